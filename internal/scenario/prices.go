@@ -61,6 +61,22 @@ func resolvePrices(listed *file.Prices, c *topology.Cluster, pools []rental.Pool
 	return prices
 }
 
+// withBoughtPrices gives a bought GPU model that has no price of its own that of its first offer.
+func withBoughtPrices(listed *file.Prices, offers []file.Offer) *file.Prices {
+	if listed == nil {
+		return nil
+	}
+	prices := *listed
+	prices.GPUHour = map[string]float64{}
+	maps.Copy(prices.GPUHour, listed.GPUHour)
+	for _, o := range offers {
+		if o.Buy > 0 && o.GPUs > 0 && o.GPUModel != "" && !hasPrice(&prices, o.GPUModel) {
+			prices.GPUHour[o.GPUModel] = o.NodeHour / float64(o.GPUs)
+		}
+	}
+	return &prices
+}
+
 func checkPrices(field string, given map[string]float64, models []string, r *stage.Report) {
 	for _, model := range slices.Sorted(maps.Keys(given)) {
 		if price := given[model]; price < 0 || price > highestPrice {

@@ -163,7 +163,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	limitOutages(c, r)
 	checkFrozenCapacity(c, r)
 	noteUnreadLimits(c, r)
-	c.Prices = resolvePrices(f.Prices, c.Cluster, rental.PoolsOf(c), r)
+	c.Prices = resolvePrices(withBoughtPrices(f.Prices, f.Offers), c.Cluster, rental.PoolsOf(c), r)
 	if err := r.Err(); err != nil {
 		return nil, err
 	}

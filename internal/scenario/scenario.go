@@ -165,6 +165,14 @@ func (s *Scenario) Nodes() int {
 	return n
 }
 
+// OwnedGPUs returns the milli-GPUs of all nodes but the rented ones.
+func (s *Scenario) OwnedGPUs() (milli int64) {
+	for _, ofModel := range rental.OwnedGPUs(s.Config.Cluster, rental.PoolsOf(s.Config)) {
+		milli += ofModel
+	}
+	return milli
+}
+
 // StatesLimits reports whether the scenario has queues, or is an import, which has the limits of its site.
 func (s *Scenario) StatesLimits() bool {
 	return s.file.Queues != nil || s.file.Slurm != nil || s.file.Cluster.Imported

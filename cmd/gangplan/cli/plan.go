@@ -274,6 +274,8 @@ func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) (remedy strin
 	switch found.Obstacle {
 	case plan.UnknownLimits:
 		return "State them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none.", nil
+	case plan.NoPrice:
+		return "State it with --price, for one GPU and one hour.", nil
 	case plan.DoubtfulLoad:
 		return "If the log and the nodes are right, --accept-load gives the answer.", nil
 	}

@@ -44,7 +44,8 @@ func (f *siteFlags) evaluator(cmd *cobra.Command, name string) (*study.Evaluator
 // changesSite reports whether the flags may change the cluster or its rules. The jobs are left out, because a
 // changed demand is known to be a what-if.
 func (f *siteFlags) changesSite() bool {
-	harmless := []string{"workload.", "scale.demand", "scale.tenantDemand", "scale.load", "scale.quotas", "prices", "offers", "seed", "replays"}
+	harmless := []string{"workload.", "scale.demand", "scale.tenantDemand", "scale.load", "scale.quotas", "seed", "replays",
+		"prices", "offers", "speeds", "reference", "rented"}
 	isOfSite := func(set string) bool {
 		return !slices.ContainsFunc(harmless, func(prefix string) bool { return strings.HasPrefix(set, prefix) })
 	}

@@ -40,7 +40,10 @@ func newSize() *cobra.Command {
 example the fewest nodes for a wait time, or the highest load that a cluster sustains.
 
 Without --vary the field is nodes, which scales the cluster, and the answer comes with a
-recommendation that has headroom. FIELD may be any path, such as waitForPodsReady.timeout. Several
+recommendation that has headroom. If the scenario has offers, it also gives the cheapest purchase,
+and if it has rented pools, the owned nodes with the least total cost.
+
+FIELD may be any path, such as waitForPodsReady.timeout. Several
 --vary flags advance together. A null metric meets no target. With several seeds, the pass rate
 must exceed --share at --confidence. A value is rejected if more work arrives than its cluster can
 do, or if jobs never fit that fit at another value. See docs/guides/size.md.

@@ -22,8 +22,8 @@ type planView struct {
 	Alerts      []string // could reverse the decision
 	Figures     []keyFigure
 	ChangeTexts []string
-	Chart       []template.HTML
-	Tables      []answer.Table // who loses, and the idle GPU-hours
+	Chart       []template.HTML // wide, and then narrow
+	Tables      []answer.Table  // the choices of hardware, who loses, and the idle GPU-hours
 	Trust       []string
 	Notes       []string
 }
@@ -39,6 +39,10 @@ func Plan(p *plan.Plan) (*Page, error) {
 			v.Alerts = append(v.Alerts, n.Sentence())
 		}
 	}
+	if g := p.HardwareTable(); len(g.Rows) > 0 {
+		g.Title = "What each choice costs"
+		v.Tables = append(v.Tables, answer.Table{Grid: g})
+	}
 	if p.Kind != plan.CannotTell && len(p.Changes) > 0 {
 		for _, c := range p.Changes {
 			v.ChangeTexts = append(v.ChangeTexts, c.Text)
@@ -46,9 +50,13 @@ func Plan(p *plan.Plan) (*Page, error) {
 		v.Tables = append(v.Tables, losersTable(p))
 	}
 	if p.AsIs.At(p.Nodes.Today) != nil {
+		// The text of an SVG shrinks with it, so a phone gets a chart of its own width.
+		const wide, narrow = 6.5, 3.6 // inches
 		var drawn section
-		if err := drawn.draw(planChart(p)); err != nil {
-			return nil, err
+		for _, width := range []float64{wide, narrow} {
+			if err := drawn.draw(planChart(p, width)); err != nil {
+				return nil, err
+			}
 		}
 		v.Chart, v.Tables = drawn.Figures, append(v.Tables, idleTable(p))
 	}
@@ -72,15 +80,21 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	}
 
 	toBuy := *p.Nodes.ToBuy
-	all := text.Count(p.Nodes.Today+toBuy, "node")
-	if point := p.Decided().At(p.Nodes.Today + toBuy); point != nil {
-		after.Value, after.Note = plan.Time(point.Wait), "expected on "+all
-	}
+	all := text.Count(p.After.Nodes, "node")
+	after.Value, after.Note = plan.Time(p.After.Wait), "expected on "+all
 	if p.Kind == plan.Keep {
 		after.Value, after.Note = today.Value, "nothing has to change"
 	}
 	buy.Value = strconv.Itoa(toBuy)
+	if p.Offer != "" {
+		buy.Label += " of " + p.Offer
+	}
 	switch {
+	case p.Mix != nil:
+		buy = keyFigure{"nodes to own", strconv.Itoa(p.After.Nodes), p.Cost.String() + " for 30 days, with any rent"}
+		if p.Mix.Cheapest.Rents {
+			after.Note += " and the rented ones"
+		}
 	case toBuy == 0:
 		buy.Note = "no cost for hardware"
 	case p.Cost == nil:
@@ -92,7 +106,7 @@ func keyFigures(p *plan.Plan) []keyFigure {
 }
 
 // planChart draws the sizes near the decision. The search also tries far larger ones, which would squeeze them.
-func planChart(p *plan.Plan) *figure.Chart {
+func planChart(p *plan.Plan, width float64) *figure.Chart {
 	const room = 1.35
 	largest := p.Nodes.Today
 	for _, n := range []*int{p.Nodes.AsIs, p.Nodes.WithChanges} {
@@ -137,10 +151,16 @@ func planChart(p *plan.Plan) *figure.Chart {
 	if p.AsIs.Corrected {
 		caption = "The recorded wait plus the change that the simulation predicts. The rings mark today's nodes."
 	}
-	if p.Kind == plan.CannotTell {
+	switch {
+	case p.Kind == plan.CannotTell:
 		caption += " These curves support no purchase."
+	case p.Mix != nil:
+		caption += " Jobs also use rented nodes."
+		panel.X.Label = "owned nodes"
+	case p.Offer != "":
+		caption += " All nodes here are of today's kind."
 	}
-	return &figure.Chart{Title: "The " + metrics.Title(p.Metric) + " by the number of nodes", Width: 6.5, Height: 3.3,
+	return &figure.Chart{Title: "The " + metrics.Title(p.Metric) + " by the number of nodes", Width: width, Height: 3.3,
 		Panels: []figure.Panel{panel}, Caption: caption}
 }
 
@@ -164,9 +184,7 @@ func idleTable(p *plan.Plan) answer.Table {
 	t := newTable("Where the idle GPU-hours go, in the simulation", 1, "", "today")
 	points := []*plan.Point{p.AsIs.At(p.Nodes.Today)}
 	if p.Kind != plan.Keep && p.Kind != plan.CannotTell {
-		if after := p.Decided().At(p.Nodes.Today + *p.Nodes.ToBuy); after != nil {
-			t.Header, points = append(t.Header, "after"), append(points, after)
-		}
+		t.Header, points = append(t.Header, "after"), append(points, p.After)
 	}
 	t.Rows = [][]string{{"idle GPU-hours"}, {" held by jobs that do not run"}, {" free, but waiting jobs cannot use them"}, {" free, and no job waits"}}
 	for _, point := range points {
@@ -193,7 +211,7 @@ func trustOf(p *plan.Plan) (list []string) {
 	if p.Input.PolicyAssumed {
 		list = append(list, "Nobody has named today's scheduler, so it is taken to be "+p.Input.Policy+".")
 	}
-	list = append(list, p.Caveats...)
+	list = slices.Concat(list, p.Caveats, p.Offers.Sources())
 	if p.Kind != plan.CannotTell {
 		list = append(list, "The plan replays the demand of this one period. Other jobs, or faster GPUs, give other sizes.")
 	}

@@ -2,7 +2,7 @@ package file
 
 import "cmp"
 
-// Offer is a kind of node that can be bought. `size` and `plan` find the
+// Offer is a kind of node that can be [bought](../guides/hardware.md). `size` and `plan` find the
 // cheapest purchase. The new nodes take labels, taints, partitions, and CPU and memory per GPU from
 // one of today's nodes, if possible of the same GPU model.
 type Offer struct {

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -24,9 +26,26 @@ type evidence struct {
 	covered    bool         // the record has the figure of a target
 	metInLog   bool         // and that figure meets it, on this very cluster
 
-	today             int
-	asIs, withChanges int  // the nodes that each setup needs, or 0; at least today's
+	asIs, withChanges need
 	simulationMeets   bool // some size does, in some setup
+
+	rents, unpriced bool // the cluster has rented pools, and its owned nodes have no price
+}
+
+// A need is what one setup of the scheduler takes to meet the targets.
+type need struct {
+	isKnown bool
+	nodes   int     // beyond today's
+	cost    float64 // of an offer or a mix, whose nodes are not comparable; otherwise 0
+}
+
+func (n need) isNothing() bool { return n.isKnown && n.nodes == 0 }
+
+func (n need) exceeds(other need) bool {
+	if n.cost > 0 && other.cost > 0 {
+		return n.cost > other.cost
+	}
+	return n.nodes > other.nodes
 }
 
 // decide returns the kind of a decision and, for CannotTell, its cause.
@@ -37,18 +56,20 @@ func decide(e evidence) (Kind, Cause) {
 	}
 
 	// 2. A cluster that really met the targets, and can keep doing so, needs no model of its waits.
-	if e.metInLog && e.asIs == e.today && !e.tooShort {
+	if e.metInLog && e.asIs.isNothing() && !e.tooShort && !e.rents {
 		return Keep, ""
 	}
 
 	// 3. Every other decision rests on the simulation. It must explain the record, and know the limits: the
 	// cure for waits at a limit is not more nodes. A good match vouches for a cluster without limits.
-	hasSize := e.asIs > 0 || e.withChanges > 0
+	hasSize := e.asIs.isKnown || e.withChanges.isKnown
 	switch {
 	case e.tooShort:
 		return CannotTell, TooShort
 	case e.verdict == advise.Unranked:
 		return CannotTell, UnknownOutcomes
+	case e.unpriced:
+		return CannotTell, NoPrice
 	case e.overstates, e.match == record.Poor && !e.covered, e.match != "" && !hasSize && e.simulationMeets:
 		return CannotTell, UnexplainedWaits
 	case e.limits == record.LimitsGuessed, e.limits == record.LimitsUnknown && e.match != record.Good:
@@ -58,14 +79,19 @@ func decide(e evidence) (Kind, Cause) {
 	}
 
 	// 4. Prefer what costs least: nothing, then a change, then nodes. Nodes are bought only if the log is
-	// long enough to show that no change would do.
+	// long enough to show that no change would do. With pools, today's nodes have a cost to save too.
+	changesSave := e.withChanges.isKnown && (!e.asIs.isKnown || e.asIs.exceeds(e.withChanges))
 	switch {
-	case e.asIs == e.today:
+	case e.asIs.isNothing() && !e.rents:
 		return Keep, ""
-	case e.withChanges == e.today:
+	case e.withChanges.isNothing() && !e.rents:
 		return Change, ""
 	case e.verdict == advise.TooShort:
 		return CannotTell, TooShort
+	case e.rents && changesSave:
+		return ChangeAndOwn, ""
+	case e.rents:
+		return Own, ""
 	case e.changesHelp():
 		return ChangeAndBuy, ""
 	}
@@ -75,17 +101,18 @@ func decide(e evidence) (Kind, Cause) {
 // changesHelp reports whether the changes need no more nodes than today's setup. advise lowers mean delays,
 // which can raise the wait that a target bounds.
 func (e evidence) changesHelp() bool {
-	return e.withChanges > 0 && (e.asIs == 0 || e.withChanges <= e.asIs)
+	return e.withChanges.isKnown && (!e.asIs.isKnown || !e.withChanges.exceeds(e.asIs))
 }
 
-func (e evidence) changesHarm() bool { return e.asIs > 0 && !e.changesHelp() }
+func (e evidence) changesHarm() bool { return e.asIs.isKnown && !e.changesHelp() }
 
 // plan draws the conclusions of the steps.
 func (s *steps) plan() *Plan {
 	first := s.targets[0]
 	p := &Plan{Input: s.input(), DefaultTarget: s.Targets == nil, Metric: first.Metric, Bound: first.Value, Growth: s.Growth,
 		Limits: s.advice.Limits, Changes: s.advice.Changes, Losers: s.advice.Losers, Nodes: Nodes{Today: s.today.Nodes()},
-		Steps: s.listed(), steps: s, Assumptions: s.advice.Assumptions, Warnings: notice.Join(s.notes, s.advice.Warnings)}
+		Currency: file.Or(s.file.Prices, file.Prices{}).Currency,
+		Steps:    s.listed(), steps: s, Assumptions: s.advice.Assumptions, Warnings: notice.Join(s.notes, s.advice.Warnings)}
 	for _, t := range s.targets {
 		p.Targets = append(p.Targets, t.String())
 	}
@@ -107,7 +134,7 @@ func (s *steps) plan() *Plan {
 func (s *steps) input() Input {
 	c := s.today.Config
 	in := Input{Name: cmp.Or(s.today.Name, "the scenario"), Policy: s.today.Policies[0].Label, PolicyAssumed: len(s.notes) > 0,
-		GPUs: float64(c.Cluster.Capacity()[topology.GPU]) / topology.Milli}
+		GPUs: float64(scenario.InService(c).Total()[topology.GPU]) / topology.Milli}
 	if log := s.file.Workload.Trace; log != nil {
 		in.Name = filepath.Base(log.File)
 	}
@@ -164,15 +191,18 @@ func valueOf(values report.Values, metric string) *float64 {
 func (s *sizing) curve(metric string) *Sizing {
 	c := &Sizing{Corrected: s.result.Curve[0].Corrected.Has(metric)}
 	for i := range s.result.Curve {
-		from := &s.result.Curve[i]
-		point := Point{Nodes: from.Nodes(), Simulated: valueOf(from.Metrics, metric),
-			Idle: valueOf(from.Metrics, "window.idle_gpu_hours"), Shares: from.WindowSplit}
-		if seconds, ok := from.Expected(metric); ok {
-			point.Wait = &seconds
-		}
-		c.Curve = append(c.Curve, point)
+		c.Curve = append(c.Curve, pointOf(&s.result.Curve[i], metric))
 	}
 	return c
+}
+
+func pointOf(from *size.Point, metric string) Point {
+	point := Point{Nodes: from.Nodes(), Simulated: valueOf(from.Metrics, metric),
+		Idle: valueOf(from.Metrics, "window.idle_gpu_hours"), Shares: from.WindowSplit}
+	if seconds, ok := from.Expected(metric); ok {
+		point.Wait = &seconds
+	}
+	return point
 }
 
 // at returns the point of a number of nodes, or nil.
@@ -186,7 +216,7 @@ func (s *sizing) at(nodes int) *size.Point {
 
 func (s *steps) evidence(p *Plan) evidence {
 	isSample := s.file.Workload.Trace != nil || s.file.Workload.Synthetic != nil
-	e := evidence{verdict: s.advice.Verdict, limits: p.Limits, today: p.Nodes.Today,
+	e := evidence{verdict: s.advice.Verdict, limits: p.Limits,
 		tooShort: s.tooShort || isSample && s.advice.HeldOutJobs == 0}
 	if s.asIs == nil {
 		return e
@@ -195,11 +225,27 @@ func (s *steps) evidence(p *Plan) evidence {
 	e.match, e.covered = result.Match, result.Today.RecordedMet != nil
 	e.overstates = e.match == record.Poor && !result.Record.UnderstatesWaits()
 	e.metInLog = s.isRecordedCluster() && e.covered && *p.Today.Met
-	e.asIs, e.simulationMeets = s.asIs.Needed, result.Met
+	e.rents, e.unpriced = result.Mix != nil, result.Mix != nil && !result.Mix.Priced
+	e.asIs, e.simulationMeets = s.asIs.need(), s.asIs.simulationMeets()
 	if s.withChanges != nil {
-		e.withChanges, e.simulationMeets = s.withChanges.Needed, result.Met || s.withChanges.result.Met
+		e.withChanges, e.simulationMeets = s.withChanges.need(), e.simulationMeets || s.withChanges.simulationMeets()
 	}
 	return e
+}
+
+func (s *sizing) need() need {
+	if s.Point == nil {
+		return need{}
+	}
+	n := need{isKnown: true, nodes: s.Needed - s.result.Today.Nodes}
+	if s.Offer != nil || s.result.Mix != nil {
+		n.cost = *s.Cost
+	}
+	return n
+}
+
+func (s *sizing) simulationMeets() bool {
+	return slices.ContainsFunc(s.result.Curve, func(p size.Point) bool { return p.Met })
 }
 
 // decided returns the search of the setup that the decision leaves the cluster with.
@@ -216,23 +262,29 @@ func (s *steps) countNodes(p *Plan) {
 	if p.Kind == CannotTell && p.Obstacle != UnknownLimits {
 		return
 	}
-	positive := func(n int) *int {
-		if n == 0 {
+	fewest := func(found *sizing) *int {
+		rentsAll := found.Point != nil && found.Needed == 0
+		if found.Fewest == 0 && !rentsAll {
 			return nil
 		}
-		return &n
+		return &found.Fewest
 	}
-	p.Nodes.AsIs, p.Nodes.WithChanges = positive(s.asIs.Fewest), positive(cmp.Or(s.withChanges, s.asIs).Fewest)
+	p.Nodes.AsIs, p.Nodes.WithChanges = fewest(s.asIs), fewest(cmp.Or(s.withChanges, s.asIs))
 	if p.Kind == CannotTell {
 		return
 	}
 	decided := s.decided(p)
-	p.Nodes.ToBuy = new(decided.Needed - p.Nodes.Today)
-	p.QuotasGrow = decided.quotasGrow && *p.Nodes.ToBuy > 0
-	if purchase := decided.result.Purchase; purchase != nil {
+	p.Nodes.ToBuy, p.After = new(max(0, decided.Needed-p.Nodes.Today)), new(pointOf(decided.Point, p.Metric))
+	p.Offers, p.Mix = decided.result.Offers, decided.result.Mix
+	if decided.Offer != nil {
+		p.Offer = decided.Offer.Name
+	}
+	rents := p.Mix != nil && p.Mix.Cheapest.Rents
+	p.QuotasGrow = decided.quotasGrow && (*p.Nodes.ToBuy > 0 || rents)
+	if purchase := decided.result.Purchase; purchase != nil && decided.Offer == nil {
 		p.Nodes.WithHeadroom = new(purchase.Today + purchase.Difference)
 	}
 	if decided.Cost != nil {
-		p.Cost = &Cost{Amount: *decided.Cost, Currency: s.today.Config.Prices.Currency}
+		p.Cost = &Cost{Amount: *decided.Cost, Currency: p.Currency}
 	}
 }

@@ -8,33 +8,40 @@ import (
 )
 
 func TestDecide(t *testing.T) {
+	more := func(nodes int) need { return need{isKnown: true, nodes: nodes} }
+	priced := func(nodes int, cost float64) need { return need{isKnown: true, nodes: nodes, cost: cost} }
 	for _, c := range []struct {
 		name  string
-		e     evidence // of a cluster of 10 nodes
+		e     evidence
 		kind  Kind
 		cause Cause
 	}{
-		{"today suffices", evidence{asIs: 10, withChanges: 10}, Keep, ""},
-		{"a change suffices", evidence{asIs: 14, withChanges: 10}, Change, ""},
-		{"only a change meets the target", evidence{withChanges: 10}, Change, ""},
-		{"a change saves some nodes", evidence{asIs: 14, withChanges: 12}, ChangeAndBuy, ""},
-		{"a change costs nodes", evidence{asIs: 14, withChanges: 15}, Buy, ""},
-		{"no change", evidence{asIs: 14}, Buy, ""},
+		{"today suffices", evidence{asIs: more(0), withChanges: more(0)}, Keep, ""},
+		{"a change suffices", evidence{asIs: more(4), withChanges: more(0)}, Change, ""},
+		{"only a change meets the target", evidence{withChanges: more(0)}, Change, ""},
+		{"a change saves some nodes", evidence{asIs: more(4), withChanges: more(2)}, ChangeAndBuy, ""},
+		{"a change costs nodes", evidence{asIs: more(4), withChanges: more(5)}, Buy, ""},
+		{"no change", evidence{asIs: more(4)}, Buy, ""},
 		{"no size", evidence{}, CannotTell, NoSize},
-		{"a doubtful load", evidence{verdict: advise.Doubtful, asIs: 10}, CannotTell, DoubtfulLoad},
-		{"a short log that met the target", evidence{tooShort: true, metInLog: true, asIs: 10}, CannotTell, TooShort},
-		{"a purchase that a change might spare", evidence{verdict: advise.TooShort, asIs: 14}, CannotTell, TooShort},
-		{"jobs without an end", evidence{verdict: advise.Unranked, asIs: 10}, CannotTell, UnknownOutcomes},
-		{"a poor match without the target's figure", evidence{match: record.Poor, asIs: 10}, CannotTell, UnexplainedWaits},
-		{"a poor match that is corrected", evidence{match: record.Poor, covered: true, asIs: 14}, Buy, ""},
-		{"a simulation with far longer waits", evidence{match: record.Poor, covered: true, overstates: true, asIs: 14}, CannotTell, UnexplainedWaits},
+		{"a doubtful load", evidence{verdict: advise.Doubtful, asIs: more(0)}, CannotTell, DoubtfulLoad},
+		{"a short log that met the target", evidence{tooShort: true, metInLog: true, asIs: more(0)}, CannotTell, TooShort},
+		{"a purchase that a change might spare", evidence{verdict: advise.TooShort, asIs: more(4)}, CannotTell, TooShort},
+		{"jobs without an end", evidence{verdict: advise.Unranked, asIs: more(0)}, CannotTell, UnknownOutcomes},
+		{"a poor match without the target's figure", evidence{match: record.Poor, asIs: more(0)}, CannotTell, UnexplainedWaits},
+		{"a poor match that is corrected", evidence{match: record.Poor, covered: true, asIs: more(4)}, Buy, ""},
+		{"a simulation with far longer waits", evidence{match: record.Poor, covered: true, overstates: true, asIs: more(4)}, CannotTell, UnexplainedWaits},
 		{"a record that no size meets", evidence{match: record.Fair, covered: true, simulationMeets: true}, CannotTell, UnexplainedWaits},
-		{"unknown limits", evidence{limits: record.LimitsUnknown, asIs: 10}, CannotTell, UnknownLimits},
-		{"unknown limits and a good match", evidence{limits: record.LimitsUnknown, match: record.Good, asIs: 14}, Buy, ""},
-		{"guessed limits", evidence{limits: record.LimitsGuessed, match: record.Good, asIs: 14}, CannotTell, UnknownLimits},
-		{"a record that met the target", evidence{limits: record.LimitsGuessed, match: record.Poor, covered: true, metInLog: true, asIs: 10}, Keep, ""},
+		{"unknown limits", evidence{limits: record.LimitsUnknown, asIs: more(0)}, CannotTell, UnknownLimits},
+		{"unknown limits and a good match", evidence{limits: record.LimitsUnknown, match: record.Good, asIs: more(4)}, Buy, ""},
+		{"guessed limits", evidence{limits: record.LimitsGuessed, match: record.Good, asIs: more(4)}, CannotTell, UnknownLimits},
+		{"a record that met the target", evidence{limits: record.LimitsGuessed, match: record.Poor, covered: true, metInLog: true, asIs: more(0)}, Keep, ""},
+		{"a change that takes more nodes of a cheaper offer", evidence{asIs: priced(2, 50), withChanges: priced(3, 40)}, ChangeAndBuy, ""},
+		{"a change that takes a dearer offer", evidence{asIs: priced(3, 40), withChanges: priced(2, 50)}, Buy, ""},
+		{"pools beside a record that met the target", evidence{rents: true, metInLog: true, asIs: priced(0, 90)}, Own, ""},
+		{"a change that lowers the bill", evidence{rents: true, asIs: priced(0, 90), withChanges: priced(0, 80)}, ChangeAndOwn, ""},
+		{"a change that leaves the bill", evidence{rents: true, asIs: priced(-2, 90), withChanges: priced(-2, 90)}, Own, ""},
+		{"pools without a price for owned nodes", evidence{rents: true, unpriced: true}, CannotTell, NoPrice},
 	} {
-		c.e.today = 10
 		if kind, cause := decide(c.e); kind != c.kind || cause != c.cause {
 			t.Errorf("%s: got %s %s, want %s %s", c.name, kind, cause, c.kind, c.cause)
 		}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -169,14 +170,25 @@ func (s *steps) settleToday(ctx context.Context) error {
 	// A scenario that an earlier step has written, or a what-if, is not the recorded cluster any more.
 	isAsRecorded := given.Record.Match == nil && given.Record.Changes == nil && record.ChangedDemand(e.Base) == nil
 	isInDoubt := record.Doubts(given) != nil && !s.AcceptLoad
+	pairs := []string{"policies", file.Block([]file.Policy{given.Policies[0].Entry()})}
 	if record.Exists(given) && isAsRecorded && !isInDoubt {
+		withoutPools, err := record.WithoutNewPools(ctx, e, s.Policy)
+		if err != nil {
+			return err
+		}
+		if withoutPools != nil { // the backtest is that of the recorded cluster, and the later steps get them back
+			pairs = append(pairs, "rented", file.Block(e.Base.Rented))
+		}
+		e.Base, err = e.Base.With(withoutPools...)
+		if err != nil {
+			return err
+		}
 		s.backtest, err = backtest.Run(ctx, e, s.Policy)
 		s.tooShort = errors.Is(err, backtest.ErrTooShort)
 		if err != nil && !s.tooShort {
 			return err
 		}
 	}
-	pairs := []string{"policies", file.Block([]file.Policy{given.Policies[0].Entry()})}
 	if s.backtest != nil {
 		e.Base, err = s.backtest.ScoredFile()
 		if err != nil {
@@ -187,9 +199,10 @@ func (s *steps) settleToday(ctx context.Context) error {
 	}
 
 	// Nobody buys nodes that no quota can use. A scenario that scales its cluster keeps its own choice,
-	// because the field would change today's quotas too.
+	// because the field would change today's quotas too. So does one whose quotas already cover its pools.
 	scale := e.Base.Scale
-	if given.StatesLimits() && scale.Quotas == "" && cmp.Or(scale.Cluster, 1) == 1 {
+	coversPools := len(rental.PoolsOf(given.Config)) > 0 && !size.QuotasShutOutPools(given)
+	if given.StatesLimits() && !coversPools && scale.Quotas == "" && cmp.Or(scale.Cluster, 1) == 1 {
 		pairs = append(pairs, "scale.quotas", "proportional")
 	}
 	overrides, err := record.Sets(pairs...)

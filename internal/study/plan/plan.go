@@ -33,9 +33,16 @@ type Plan struct {
 	Losers   []advise.Loser  `json:"losers"`
 
 	Nodes      Nodes   `json:"nodes"`
-	Cost       *Cost   `json:"cost"`             // of the nodes to buy; null without prices
+	Cost       *Cost   `json:"cost"`             // of the nodes to buy, or with pools of all; null without prices
 	QuotasGrow bool    `json:"quotas_must_grow"` // with the nodes to buy
 	Growth     float64 `json:"monthly_growth,omitempty"`
+
+	// These describe the setup that the decision leaves the cluster with.
+	After    *Point      `json:"after"`           // null if the plan cannot tell
+	Offer    string      `json:"offer,omitempty"` // whose nodes to buy; "" for more of today's
+	Offers   size.Offers `json:"offers,omitempty"`
+	Mix      *size.Mix   `json:"own_or_rent,omitempty"`
+	Currency string      `json:"currency,omitempty"`
 
 	AsIs        *Sizing `json:"as_is"`        // null if the load is in doubt
 	WithChanges *Sizing `json:"with_changes"` // null if the advice has none
@@ -62,6 +69,10 @@ const (
 	Buy          Kind = "buy"
 	ChangeAndBuy Kind = "change-and-buy"
 	CannotTell   Kind = "cannot-tell"
+
+	// With rented pools, the decision is how many nodes to own.
+	Own          Kind = "own"
+	ChangeAndOwn Kind = "change-and-own"
 )
 
 // Cause says why a plan cannot tell.
@@ -74,6 +85,7 @@ const (
 	UnknownLimits    Cause = "unknown-limits"
 	TooShort         Cause = "too-short"
 	UnknownOutcomes  Cause = "unknown-outcomes" // the run ends before its jobs do
+	NoPrice          Cause = "no-price"         // of the owned nodes, to weigh against rented ones
 	NoSize           Cause = "no-size"          // not even the simulation meets the targets with more nodes
 )
 
@@ -100,7 +112,7 @@ type Today struct {
 // Nodes are counts of nodes. A null means that the log supports no number.
 type Nodes struct {
 	Today       int  `json:"today"`
-	AsIs        *int `json:"as_is"`        // the fewest that meet the targets
+	AsIs        *int `json:"as_is"`        // the fewest that meet the targets; with pools, the cheapest to own
 	WithChanges *int `json:"with_changes"` // equal to AsIs if the advice has no changes
 	ToBuy       *int `json:"to_buy"`
 	// WithHeadroom is the recommendation of size for the decided setup.
@@ -154,4 +166,6 @@ func (p *Plan) Decided() *Sizing {
 }
 
 // MakesChanges reports whether the decision needs the changes.
-func (p *Plan) MakesChanges() bool { return p.Kind == Change || p.Kind == ChangeAndBuy }
+func (p *Plan) MakesChanges() bool {
+	return p.Kind == Change || p.Kind == ChangeAndBuy || p.Kind == ChangeAndOwn
+}

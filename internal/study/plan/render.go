@@ -17,8 +17,9 @@ func Formats() []string { return []string{"table", "brief", "json"} }
 func (p *Plan) Answer() *answer.Answer {
 	brief := &answer.Brief{Subject: p.Subject(), Headline: slices.Concat([]string{p.Decision}, p.Reasons, p.Hazards),
 		Table: p.Table(), TableLeads: true, Caveats: p.Caveats}
+	brief.Legend = p.Offers.Sources()
 	if len(brief.Table.Rows) > 0 && p.AsIs.Corrected {
-		brief.Legend = []string{"Expected: the recorded wait plus the change that the simulation predicts."}
+		brief.Legend = append(brief.Legend, "Expected waits are the recorded ones plus the change that is simulated.")
 	}
 	part := answer.Part{}
 	if len(p.Caveats) > 0 {
@@ -31,11 +32,21 @@ func (p *Plan) Answer() *answer.Answer {
 	return &answer.Answer{Parts: []answer.Part{part}, Layout: answer.Inventory, Brief: brief, Assumptions: p.Assumptions, Warnings: p.Warnings}
 }
 
-// Table has today's cluster and the fewest nodes, without and with the changes. It has no rows if nothing
-// was simulated.
+// HardwareTable compares the mixes of owned and rented nodes, or the offers. It has no rows unless the decision
+// is between those.
+func (p *Plan) HardwareTable() tableprint.Grid {
+	if p.Mix != nil {
+		return p.Mix.Table(p.Metric)
+	}
+	return p.Offers.Table(p.Metric, p.Currency)
+}
+
+// Table is HardwareTable, or else has today's cluster and the fewest nodes, without and with the changes. It has
+// no rows if nothing was simulated.
 func (p *Plan) Table() tableprint.Grid {
-	if p.AsIs == nil {
-		return tableprint.Grid{}
+	hardware := p.HardwareTable()
+	if p.AsIs == nil || len(hardware.Rows) > 0 {
+		return hardware
 	}
 	title := metrics.Title(p.Metric)
 	g := tableprint.Grid{Header: []string{"", "nodes", title, "busy"}, Words: 1}

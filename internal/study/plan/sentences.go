@@ -65,7 +65,7 @@ func Time(seconds *float64) string {
 }
 
 // String formats the amount with its currency.
-func (c *Cost) String() string { return strings.TrimSpace(text.Number(c.Amount, 0) + " " + c.Currency) }
+func (c *Cost) String() string { return size.Money(c.Amount, c.Currency) }
 
 // Subject says what was simulated.
 func (p *Plan) Subject() string {
@@ -96,25 +96,42 @@ func (s *steps) conclude(p *Plan) {
 		return
 	}
 	p.Reasons = append(p.Reasons, s.alternativeSentences(p)...)
+	switch {
+	case p.Mix != nil:
+		p.Reasons, p.Hazards = append(p.Reasons, p.Mix.Alternative()...), append(p.Hazards, p.Mix.Hazards()...)
+	case p.Offer != "":
+		p.Hazards = append(p.Hazards, p.Offers.Conditions()...)
+	case *p.Nodes.ToBuy > 0:
+		p.Hazards = append(p.Hazards, p.Offers.Sentences(p.Currency)...)
+	}
 	p.Hazards = append(p.Hazards, s.hazards(p)...)
 	p.Caveats = append(p.Caveats, s.caveats(p)...)
 }
 
 func (s *steps) decision(p *Plan) string {
 	purchase := "buy no nodes"
-	if n := *p.Nodes.ToBuy; n > 0 {
+	switch n := *p.Nodes.ToBuy; {
+	case p.Mix != nil:
+		purchase = p.Mix.Action(p.Mix.Cheapest) + ", for " + p.Cost.String() + " a month in all"
+	case p.Offer != "":
+		purchase = "buy " + p.Offers.Cheapest().Purchase() + " for " + p.Cost.String() + " a month"
+	case n > 0 && p.Cost != nil:
+		purchase = "buy " + text.Count(n, "node") + " for " + p.Cost.String() + " a month"
+	case n > 0:
 		purchase = "buy " + text.Count(n, "node")
-		if p.Cost != nil {
-			purchase += " for " + p.Cost.String() + " a month"
-		}
-		if p.QuotasGrow {
-			purchase += ", raising the quotas in proportion"
-		}
+	}
+	switch {
+	case p.QuotasGrow && p.Mix != nil && p.Mix.Cheapest.Rents:
+		purchase += ", with quotas that cover the rented nodes in proportion"
+	case p.QuotasGrow:
+		purchase += ", raising the quotas in proportion"
 	}
 	var sentence string
 	switch {
 	case p.MakesChanges():
 		sentence = actionOf(p.Changes) + ", and " + purchase
+	case p.Kind == Own:
+		sentence = purchase
 	case p.Kind == Buy:
 		sentence = purchase + ", and change no other setting"
 	case len(p.Changes) > 0:
@@ -128,6 +145,8 @@ func (s *steps) decision(p *Plan) string {
 		sentence += "; but only the simulation meets the target then, and the record does not confirm it"
 	case restsOnSimulation && p.Match != nil && *p.Match == record.Poor:
 		sentence += "; but this is uncertain, as the simulation matches the record poorly"
+	case len(p.Offers.Undecided()) > 0:
+		sentence += "; but an offer whose speed nobody has stated may cost less"
 	}
 	return text.Sentence(sentence)
 }
@@ -142,6 +161,8 @@ func (s *steps) obstacle(p *Plan) (because string, more []string) {
 		return s.advice.Doubts[0], more
 	case TooShort:
 		return "it is too short to confirm a change on jobs that did not choose it", []string{"Use a log with several busy periods."}
+	case NoPrice:
+		return "the owned nodes have no price to weigh against the rented ones", nil
 	case UnknownOutcomes:
 		return "the simulation ends before some of its jobs do", []string{"Let the scenario run for longer."}
 	case UnknownLimits:
@@ -195,8 +216,12 @@ func (s *steps) todaySentence(p *Plan) string {
 // alternativeSentences say what the other setup would need.
 func (s *steps) alternativeSentences(p *Plan) []string {
 	switch {
-	case p.MakesChanges() && s.asIs.Needed == 0:
+	case p.MakesChanges() && s.asIs.Point == nil:
 		return []string{"Without " + p.ChangeName() + ", no size is shown to meet it."}
+	case p.Kind == ChangeAndOwn:
+		return []string{fmt.Sprintf("Without %s the least cost is %s a month.", p.ChangeName(), size.Money(*s.asIs.Cost, p.Currency))}
+	case p.MakesChanges() && s.asIs.Offer != nil:
+		return []string{fmt.Sprintf("Without %s it takes %s, for %s a month.", p.ChangeName(), s.asIs.Offer.Purchase(), size.Money(*s.asIs.Cost, p.Currency))}
 	case p.MakesChanges() && s.asIs.Needed == s.withChanges.Needed:
 		return []string{text.Sentence(p.ChangeName() + " would lower the delays, and leave the number of nodes as it is")}
 	case p.MakesChanges():
@@ -227,7 +252,7 @@ func (s *steps) gain() string {
 
 // undecidedSentences give what the simulation alone says, for a plan that cannot tell.
 func (s *steps) undecidedSentences(p *Plan) (list []string) {
-	if p.Obstacle == UnknownLimits && s.asIs.Needed > 0 {
+	if p.Obstacle == UnknownLimits && s.asIs.Fewest > 0 && s.asIs.result.Mix == nil {
 		condition := "If the queues share one pool"
 		if p.Limits == record.LimitsGuessed {
 			condition = "If the guessed limits are right, stay, and grow with the cluster"
@@ -273,10 +298,10 @@ func (s *steps) hazards(p *Plan) (list []string) {
 			list = append(list, fmt.Sprintf("If the cluster %s when the log began, the target takes %s.", premise, text.Count(*other.Nodes, "node")))
 		}
 	}
-	if p.Kind != Keep && decided.result.Today.Met && !decided.Suffices {
+	if p.Kind != Keep && p.Mix == nil && decided.result.Today.Met && !decided.Suffices {
 		list = append(list, "The simulation alone needs no more nodes; the purchase is for waits that it does not explain.")
 	}
-	if p.Kind == Buy || p.Kind == ChangeAndBuy {
+	if *p.Nodes.ToBuy > 0 {
 		list = append(list, s.untriedSentences()...)
 	}
 	if p.MakesChanges() {
@@ -305,7 +330,7 @@ func (s *steps) untriedSentences() []string {
 
 func (s *steps) growthSentences(p *Plan) []string {
 	purchase := s.decided(p).result.Purchase
-	if purchase == nil {
+	if purchase == nil || p.Offer != "" {
 		return nil
 	}
 	var parts []string
@@ -339,19 +364,20 @@ func (s *steps) caveats(p *Plan) (list []string) {
 		}
 		list = append(list, sentence+".")
 	}
-	if point := decided.at(decided.Needed); point != nil && len(point.Misses) > 0 {
+	point := decided.Point
+	if len(point.Misses) > 0 {
 		m := point.Misses[0]
 		group := metrics.Group{Kind: m.Kind, Name: m.Name}
 		list = append(list, fmt.Sprintf("On %s, %s (%.0f%% of the work) still miss the target.", text.Count(decided.Needed, "node"), group.Label(), 100*m.Share))
 	}
-	if point := decided.at(decided.Needed); point != nil && point.Undone.Unfinished.Jobs > 0 {
+	if point.Undone.Unfinished.Jobs > 0 {
 		list = append(list, text.Count(point.Undone.Unfinished.Jobs, "job")+" cannot finish on this cluster, and more nodes do not change that.")
 	}
 	if p.Limits != "" {
 		list = append(list, "Nobody has stated the limits of the log's queues.")
 	}
 	if p.SetAside != nil {
-		list = append(list, "It would lower the mean delays to "+actionOf(p.SetAside)+", but the target would then take more nodes.")
+		list = append(list, "It would lower the mean delays to "+actionOf(p.SetAside)+", but the target would then cost more to meet.")
 	}
 	for _, c := range p.Changes {
 		list = append(list, c.Caveats...)

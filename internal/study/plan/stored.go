@@ -109,7 +109,7 @@ func Read(path string) (*Plan, error) {
 	switch {
 	case p.Decision == "":
 		return nil, nil
-	case err != nil, isDecided && (p.Decided() == nil || p.AsIs == nil || p.Nodes.ToBuy == nil), p.Match != nil && p.Record == nil:
+	case err != nil, isDecided && (p.Decided() == nil || p.After == nil || p.AsIs == nil || p.Nodes.ToBuy == nil), p.Match != nil && p.Record == nil:
 		return nil, fmt.Errorf("%s: expected the output of `gangplan plan -o json`, or a folder written with --out", path)
 	}
 	return p, nil

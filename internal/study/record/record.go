@@ -279,29 +279,10 @@ func (r *Record) Correct(metric string, simulated float64) (seconds float64, ok 
 // FitStart gives an evaluator's scenario the start, empty or warm, with which it matches its record better
 // under the policy that selectPolicy leaves first. It changes nothing without a record.
 func FitStart(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenario.Scenario) error) error {
-	var best []file.Override
-	least := math.Inf(1)
-	for _, name := range []string{"warm", "empty"} { // a tie goes to the start that needs more nodes
-		start, err := Sets("workload.start", name)
-		if err != nil {
-			return err
-		}
-		s, _, err := AsLogged(e, start...)
-		if err != nil || !Exists(s) {
-			return err
-		}
-		if err := selectPolicy(s); err != nil {
-			return err
-		}
-		outcome, err := replay(ctx, s, false, 1)
-		if err != nil {
-			return err
-		}
-		r := &Record{Stated: !HasWaits(s.Config)}
-		r.compare(s, outcome.Result, allWaits())
-		if r.Error < least {
-			best, least = start, r.Error
-		}
+	// A tie goes to the start that needs more nodes.
+	best, err := bestFit(ctx, e, selectPolicy, []string{"workload.start", "warm"}, []string{"workload.start", "empty"})
+	if err != nil || best == nil {
+		return err
 	}
 	base, err := e.Base.With(best...)
 	if err != nil {
@@ -309,6 +290,45 @@ func FitStart(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 	}
 	e.Base = base
 	return nil
+}
+
+// WithoutNewPools returns the overrides that remove a scenario's rented pools if its record is that of a
+// cluster without them, and otherwise nil. No log says whether a pool existed, so the better match decides.
+func WithoutNewPools(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenario.Scenario) error) ([]file.Override, error) {
+	ownsNothing := e.Base.Cluster.Nodes != nil && len(e.Base.Cluster.Nodes) == 0
+	if len(e.Base.Rented) == 0 || ownsNothing {
+		return nil, nil
+	}
+	return bestFit(ctx, e, selectPolicy, nil, []string{"rented", "null"})
+}
+
+// bestFit returns the first of some variants, each as the pairs of Sets, with which a scenario matches its
+// record best. It returns nil without a record.
+func bestFit(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenario.Scenario) error, variants ...[]string) (best []file.Override, err error) {
+	least := math.Inf(1)
+	for _, pairs := range variants {
+		overrides, err := Sets(pairs...)
+		if err != nil {
+			return nil, err
+		}
+		s, _, err := AsLogged(e, overrides...)
+		if err != nil || !Exists(s) {
+			return nil, err
+		}
+		if err := selectPolicy(s); err != nil {
+			return nil, err
+		}
+		outcome, err := replay(ctx, s, false, 1)
+		if err != nil {
+			return nil, err
+		}
+		r := &Record{Stated: !HasWaits(s.Config)}
+		r.compare(s, outcome.Result, allWaits())
+		if r.Error < least {
+			best, least = overrides, r.Error
+		}
+	}
+	return best, nil
 }
 
 // allWaits returns the metrics on the waits of all jobs.

@@ -27,6 +27,8 @@ type Answer struct {
 	Seeds      []uint64       `json:"seeds"`
 	Policies   []PolicyResult `json:"policies"`
 
+	Offers Offers `json:"offers,omitempty"` // those of the first policy
+
 	Doubts  []string      `json:"doubts,omitempty"` // why the load can hardly be the cluster's; nothing is then recommended
 	Limits  record.Limits `json:"limits,omitempty"`
 	Changes []string      `json:"changes,omitempty"` // that advise has made to the scenario
@@ -63,11 +65,18 @@ type PolicyResult struct {
 	Record     *record.Record `json:"record,omitempty"`
 	OtherStart *OtherStart    `json:"other_start,omitempty"`
 
+	// In a search for the fewest nodes, Offers answers for a scenario's offers, and Mix for its rented pools.
+	// Answer and Recommended are then the owned nodes of the cheapest mix.
+	Offers Offers `json:"offers,omitempty"`
+	Mix    *Mix   `json:"own_or_rent,omitempty"`
+
 	// Headline counts the first Sentences, which state the answer and its caveats.
 	Headline int `json:"headline_sentences"`
 
 	answer, steady int // positions in Curve; -1 if there is none
 	bisected       bool
+	poolsAreNew    bool
+	unconfirmed    bool
 }
 
 // Level lists the ranges in which a metric stays within 1 %.
@@ -87,16 +96,16 @@ type Flat struct {
 	from int // position in Curve
 }
 
-// AllMet reports whether every policy has an answer.
+// AllMet reports whether every policy has an answer, or an offer that meets the targets.
 func (a *Answer) AllMet() bool {
-	return !slices.ContainsFunc(a.Policies, func(f PolicyResult) bool { return !f.Met })
+	return !slices.ContainsFunc(a.Policies, func(f PolicyResult) bool { return !f.Met && f.Offers.Cheapest() == nil })
 }
 
 func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
 	a := &Answer{Scenario: s.Name, Field: q.Field, From: label(q.Values[0]), To: label(q.Values[len(q.Values)-1]), Count: len(q.Values),
 		Seeds: q.Seeds, question: q, Doubts: q.doubts, Limits: q.limits, Changes: q.changes,
 		Assumptions: append(notice.List{}, s.Assumptions...), Warnings: append(notice.List{}, s.Warnings...)}
-	if q.buysNodes() { // the smallest cluster of the range may lack whole kinds of node; see result
+	if q.buysNodes() { // the smallest cluster of the range may lack whole kinds of node; see complete
 		a.Warnings = notice.List{}
 	}
 	for _, t := range q.Targets {
@@ -111,16 +120,20 @@ func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
 	return a
 }
 
-func (s *search) result(today *Today, purchase *Purchase, other *OtherStart) *PolicyResult {
-	f := &PolicyResult{Policy: s.label, Monotone: s.monotone(), Curve: []Point{}, Purchase: purchase, answer: -1, steady: -1, bisected: s.bisected}
-	f.Today, f.OtherStart, f.Record = today, other, s.record
+// complete adds the curve and the conclusions to the findings of a search.
+func (s *search) complete(f *PolicyResult) {
+	f.Policy, f.Monotone, f.Curve, f.Record = s.label, s.monotone(), []Point{}, s.record
+	f.answer, f.steady, f.bisected, f.poolsAreNew = -1, -1, s.bisected, s.poolsAreNew
 	if s.record != nil {
 		f.Match = s.record.Match
 	}
-	if purchase != nil {
-		f.Recommended = []string{strconv.Itoa(purchase.Today + purchase.Difference)}
+	if p := f.Purchase; p != nil {
+		f.Recommended = []string{strconv.Itoa(p.Today + p.Difference)}
 	}
 	first, steady := s.first(), s.steady()
+	if f.Mix != nil { // the cheapest size stands for the answer, whatever larger ones do
+		first, f.Monotone = s.cheapest(), true
+	}
 	for i, p := range s.points {
 		if p == nil {
 			continue
@@ -146,7 +159,6 @@ func (s *search) result(today *Today, purchase *Purchase, other *OtherStart) *Po
 	f.conclude(s.q)
 	s.warn(f)
 	s.warnOfNeverFits(f)
-	return f
 }
 
 // conclude derives the answer, plateaus and summary from the curve.
@@ -157,6 +169,13 @@ func (f *PolicyResult) conclude(q *Question) {
 		if n := len(best.Seeds); best.differs() {
 			f.Confidence = 1 - stats.BinomialTail(n, best.SeedsMet, q.Share)
 		}
+	}
+	if f.Mix != nil {
+		f.Met, f.Answer = f.Mix.Cheapest != nil, nil
+		if f.Met {
+			f.Answer = f.Mix.Cheapest.Point.Values
+		}
+		f.Recommended = f.Answer
 	}
 	if !f.Monotone && f.steady >= 0 {
 		f.Steady = f.Curve[f.steady].Values

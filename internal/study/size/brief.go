@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -38,9 +39,18 @@ func (a *Answer) brief() *answer.Brief {
 	for _, d := range first.doubtsOf(q) {
 		b.Headline = append(b.Headline, d.sentence)
 	}
-	b.Table, b.Caveats = a.valueTable(first), first.shortCaveats(q)
-	if first.Curve[0].Corrected != nil {
-		b.Legend = []string{"Corrected: the simulated figure, adjusted by how far it missed the real one."}
+	b.Table, b.Caveats = first.hardwareTable(q), first.shortCaveats(q)
+	isCorrected := first.Curve[0].Corrected != nil
+	switch {
+	case len(b.Table.Rows) > 0:
+		b.TableLeads, b.Legend = true, first.Offers.Sources()
+		if isCorrected {
+			b.Legend = append(b.Legend, "The waits are adjusted by how far the simulation missed the real ones.")
+		}
+	case isCorrected:
+		b.Table, b.Legend = a.valueTable(first), []string{"Corrected: the simulated figure, adjusted by how far it missed the real one."}
+	default:
+		b.Table = a.valueTable(first)
 	}
 	if first.Match == record.Good {
 		b.Legend = append(b.Legend, first.Record.Short())
@@ -87,6 +97,9 @@ func (q *Question) todaysSubject(nodes int) string {
 	if len(q.changes) > 0 {
 		return fmt.Sprintf("With the advice (%s), today's %s", strings.Join(q.changes, ", then "), text.Count(nodes, "node"))
 	}
+	if q.rents {
+		return "With the rented ones, today's " + text.Count(nodes, "node")
+	}
 	return "Today's " + text.Count(nodes, "node")
 }
 
@@ -100,7 +113,7 @@ func meetOrMiss(nodes int, met bool) string {
 // isWhatIf reports whether the record is that of another setup than today's row.
 func (f *PolicyResult) isWhatIf(q *Question) bool {
 	r := f.Record
-	return len(q.changes) > 0 || q.demandChanged || r.Changed || r.Nodes != f.Today.Nodes || r.Policy != f.Policy
+	return len(q.changes) > 0 || q.demandChanged || f.poolsAreNew || r.Changed || r.Nodes != f.Today.Nodes || r.Policy != f.Policy
 }
 
 // recordedFigure gives the recorded value of the first target that the record misses, or else of the first.
@@ -152,11 +165,17 @@ func (f *PolicyResult) shortToday(q *Question) []string {
 // shortAnswer gives the first value that meets the targets, and then what to have.
 func (f *PolicyResult) shortAnswer(q *Question) []string {
 	c := f.Corrected
-	if c != nil && c.Answer == nil && f.Purchase == nil {
-		if t := c.unreachable(q); t != nil {
-			return []string{fmt.Sprintf("No %s is shown to meet the target: %s of the recorded %s is not explained by the simulation.",
-				q.valueNoun(), shortValue(c.Unexplained, t.Metric), metrics.Title(t.Metric)), f.Record.ShortCause()}
-		}
+	if f.saysUnexplained(q) {
+		t := c.unreachable(q)
+		return []string{fmt.Sprintf("No %s is shown to meet the target: %s of the recorded %s is not explained by the simulation.",
+			q.valueNoun(), shortValue(c.Unexplained, t.Metric), metrics.Title(t.Metric)), f.Record.ShortCause()}
+	}
+	offers := f.Offers.Sentences(q.currency)
+	switch {
+	case f.Mix != nil:
+		return append(f.Mix.sentences(), offers...)
+	case f.Offers.Cheapest() != nil && f.Purchase != nil:
+		return offers
 	}
 	sentences := []string{f.firstValueSentence(q)}
 	switch {
@@ -172,7 +191,15 @@ func (f *PolicyResult) shortAnswer(q *Question) []string {
 			sentences = append(sentences, l.sentence(q.Growth))
 		}
 	}
-	return sentences
+	return append(offers, sentences...)
+}
+
+// hardwareTable compares the mixes of a cluster with pools, or else the offers. It may have no rows.
+func (f *PolicyResult) hardwareTable(q *Question) tableprint.Grid {
+	if f.Mix != nil {
+		return f.Mix.Table(q.Targets[0].Metric)
+	}
+	return f.Offers.Table(q.Targets[0].Metric, q.currency)
 }
 
 func (q *Question) valueNoun() string {
@@ -230,7 +257,8 @@ func (p *Purchase) shortSentence(base string) string {
 		change = fmt.Sprintf("%d fewer than today", -p.Difference)
 	}
 	if p.Cost != nil && p.Difference != 0 {
-		change += fmt.Sprintf(", %s in 30 days", strings.TrimSpace(text.Number(math.Abs(*p.Cost), 0)+" "+p.Currency))
+		verb := map[bool]string{true: "saving", false: "for"}[*p.Cost < 0]
+		change += fmt.Sprintf(", %s %s in 30 days", verb, Money(math.Abs(*p.Cost), p.Currency))
 	}
 	if !p.simulated {
 		change += "; not simulated"
@@ -252,14 +280,25 @@ func (p *Purchase) shortSentence(base string) string {
 
 // shortCaveats names the groups that miss the target at the answer, and a pool that may hide limits.
 func (f *PolicyResult) shortCaveats(q *Question) (sentences []string) {
-	hasAnswer := f.answer >= 0 && !f.saysUnexplained(q)
-	if p := f.decisive(); hasAnswer && len(p.Misses) > 0 {
+	p, hasAnswer := f.decisive(), f.answer >= 0 && !f.saysUnexplained(q)
+	onCurve := false
+	switch {
+	case f.Mix != nil && f.Met:
+		p, hasAnswer = f.Mix.Cheapest.Point, true
+	case f.Offers.Cheapest() != nil:
+		p, hasAnswer = f.Offers.Cheapest().Point, true
+	default:
+		onCurve = true
+	}
+	if hasAnswer && len(p.Misses) > 0 {
 		m := p.Misses[0]
 		group := metrics.Group{Kind: m.Kind, Name: m.Name}
 		s := fmt.Sprintf("At %s, %s (%.0f%% of the work) have a %s of %s.", label(p.Values), group.Label(), 100*m.Share, metrics.Title(m.Metric), m.short)
-		if f.AllGroups == nil {
+		switch {
+		case !onCurve:
+		case f.AllGroups == nil:
 			s += " No value serves all groups."
-		} else {
+		default:
 			s += " As simulated, all groups meet the target at " + label(f.AllGroups) + "."
 		}
 		sentences = append(sentences, s)

@@ -48,6 +48,9 @@ func (f *PolicyResult) doubtsOf(q *Question) (doubts []doubt) {
 	if f.answer < 0 && slices.ContainsFunc(f.Curve, func(p Point) bool { return p.passedOver }) {
 		add("the target holds only where jobs never fit", "The target holds only where some jobs never fit; --allow-never-fits accepts that.")
 	}
+	if f.unconfirmed && (f.Mix != nil && f.Met || f.Offers.Cheapest() != nil) {
+		add("the record does not confirm the answer", unconfirmedSentence)
+	}
 	if f.Match == record.Poor && !f.saysUnexplained(q) {
 		add("the simulation matches the record poorly", f.Record.Short())
 	}
@@ -96,7 +99,7 @@ func (f *PolicyResult) doubtsOf(q *Question) (doubts []doubt) {
 // saysUnexplained reports whether shortAnswer already says that the simulation lacks the real waits.
 func (f *PolicyResult) saysUnexplained(q *Question) bool {
 	c := f.Corrected
-	return c != nil && c.Answer == nil && f.Purchase == nil && c.unreachable(q) != nil
+	return c != nil && c.Answer == nil && f.Purchase == nil && !f.unconfirmed && c.unreachable(q) != nil
 }
 
 // comparedAnswers is the conclusion for several policies.
@@ -121,7 +124,14 @@ func (a *Answer) comparedAnswers() (sentences []string) {
 	if q.buysNodes() {
 		what = "Before headroom, the nodes needed are "
 	}
-	return append(sentences, what+strings.Join(parts, "; ")+".")
+	if q.rents {
+		what = "The owned nodes with the least total cost are "
+	}
+	sentences = append(sentences, what+strings.Join(parts, "; ")+".")
+	if q.catalogue != nil {
+		sentences = append(sentences, "These are more of today's nodes; --policy NAME compares the offers.")
+	}
+	return sentences
 }
 
 func (a *Answer) comparedToday() string {
@@ -144,7 +154,9 @@ const unknown, noneInRange = "unknown", "none"
 // unless the record has decided.
 func (f *PolicyResult) needed() string {
 	switch {
-	case f.Purchase != nil && f.Purchase.Basis == ByRecord:
+	case f.Mix != nil && !f.Met:
+		return unknown
+	case f.Mix != nil, f.Purchase != nil && f.Purchase.Basis == ByRecord:
 		return label(f.Recommended)
 	case f.Corrected != nil && f.Corrected.Answer == nil:
 		return unknown

@@ -38,7 +38,7 @@ func capacityBetween(r *sim.Result, from, to int64) (capacity float64) {
 // lateLoadSentences warns if the load with which a log ends would overload the recommended nodes or,
 // without a recommendation, the answer.
 func (f *PolicyResult) lateLoadSentences(q *Question) []string {
-	if f.answer < 0 || !q.loadVaries {
+	if f.answer < 0 || !q.loadVaries || q.rents {
 		return nil
 	}
 	p := &f.Curve[f.answer]

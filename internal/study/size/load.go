@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -33,7 +34,11 @@ func steadyStateOf(r *sim.Result, offered *demand.Offered) steadyState {
 		jobs = append(jobs, demand.Job{Submit: row.Submit, Duration: min(row.Work, limit), GPUs: row.GPUs})
 	}
 	work := demand.WorkOf(slices.Values(jobs), offered.Arrivals, offered.Window(r.Config.Until))
-	load := work.SteadyLoad(usableGPUs(r))
+	gpus := usableGPUs(r)
+	if rental.PoolsOf(r.Config) != nil { // the nodes that were rented follow the load, so they say nothing on overload
+		gpus = float64(r.Config.Cluster.Capacity()[topology.GPU])
+	}
+	load := work.SteadyLoad(gpus)
 	if load == 0 {
 		return steadyState{}
 	}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 	"strconv"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // An Outlook is what a search for the fewest nodes means for a purchase without headroom.
@@ -12,9 +14,15 @@ type Outlook struct {
 	Suffices bool
 	// Fewest is the fewest nodes that the simulation and the record both support, or 0.
 	Fewest int
-	// Needed is today's nodes if they suffice, and otherwise the fewest above them that meet the targets, or 0.
+
+	// Point is the cluster to have, or nil, and Needed its owned nodes. That is today's if it suffices, and
+	// otherwise today's with the cheapest offer, or else with the fewest further nodes of its own kind. With rented
+	// pools it is the cheapest mix, and Fewest equals Needed.
+	Point  *Point
 	Needed int
-	// Cost is the price, for 30 days, of the nodes that Needed adds. It is nil without prices.
+	Offer  *Offer // whose nodes Needed adds, or nil
+	// Cost is the price, for 30 days, of the nodes that Needed adds; with pools, of all owned and rented nodes.
+	// It is nil without prices.
 	Cost *float64
 
 	Hazards []Hazard
@@ -55,13 +63,18 @@ func (a *Answer) Outlook(ctx context.Context) (o Outlook, err error) {
 	q, f := a.question, &a.Policies[0]
 	today := f.Today.Nodes
 	o.Suffices, o.Hazards = f.Today.suffices(), f.hazards(q)
+	if f.Mix != nil {
+		if best := f.Mix.Cheapest; best != nil {
+			o.Point, o.Needed, o.Fewest, o.Cost = best.Point, best.Owned, best.Owned, new(best.CostPerHour*metrics.HoursOfMonth)
+		}
+		return o, nil
+	}
 
 	// 1. A size counts if it meets the targets as simulated and as corrected. A record that leaves the
 	// simulation alone, in either direction, decides alone.
-	isUnconfirmed := slices.Contains(o.Hazards, Unconfirming)
 	meets := func(p Point) bool {
 		switch {
-		case f.Corrected == nil || isUnconfirmed:
+		case f.Corrected == nil || f.unconfirmed:
 			return p.Met
 		case f.Corrected.Answer == nil || p.Nodes() < f.Curve[f.Corrected.last].Nodes():
 			return false
@@ -74,14 +87,20 @@ func (a *Answer) Outlook(ctx context.Context) (o Outlook, err error) {
 
 	// 2. A smaller cluster can meet the targets by chance where today's misses them, so a purchase looks
 	// only at larger ones.
-	if o.Suffices && o.Fewest > 0 {
-		o.Needed = today
-	} else if at := slices.IndexFunc(f.Curve, func(p Point) bool { return p.Nodes() > today && meets(p) }); at >= 0 {
-		o.Needed = f.Curve[at].Nodes()
-	}
-	if o.Needed == 0 {
+	larger := slices.IndexFunc(f.Curve, func(p Point) bool { return p.Nodes() > today && meets(p) })
+	o.Offer = f.Offers.Cheapest()
+	switch {
+	case o.Suffices && o.Fewest > 0:
+		o.Point = f.Today.point
+	case o.Offer != nil:
+		o.Point, o.Needed, o.Cost = o.Offer.Point, o.Offer.Point.Nodes(), new(*o.Offer.CostPerHour*metrics.HoursOfMonth)
+		return o, nil
+	case larger >= 0:
+		o.Point = &f.Curve[larger]
+	default:
 		return o, nil
 	}
+	o.Needed = o.Point.Nodes()
 
 	given, _, err := q.evaluator.Resolve(nil)
 	if err != nil {
@@ -102,12 +121,12 @@ func (f *PolicyResult) hazards(q *Question) (found []Hazard) {
 	deadlocks := func(p Point) bool {
 		return p.partialGangsWhere(func(g *partialGangs) bool { return g.Mutual && !g.placesWhole }) != nil
 	}
-	add(Unconfirming, f.Purchase != nil && f.Purchase.Basis == Unconfirmed)
+	add(Unconfirming, f.unconfirmed)
 	add(Deadlocks, slices.ContainsFunc(f.Curve, deadlocks))
 	add(RisingLoad, f.lateLoadSentences(q) != nil)
 	add(ShortLog, f.emptyStartSentences() != nil)
 	add(IgnoredSettings, f.ignoredSentences() != nil)
-	add(MixedNodes, q.mixedNodes)
+	add(MixedNodes, q.mixedNodes && f.Offers.Cheapest() == nil)
 	add(RandomFailures, f.decisive().Seeds[0].basis.RandomFailures)
 	return found
 }

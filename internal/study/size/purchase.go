@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/report"
 )
 
 // Purchase compares the recommended number of nodes with the scenario's own.
@@ -80,9 +81,30 @@ func (q *Question) withHeadroom(nodes int) int {
 	return int(math.Ceil(float64(float64(nodes)*(1+q.Headroom)) - rounding))
 }
 
+// isUnconfirmed reports whether the simulation alone has to size the cluster. A good match also leaves a
+// little of a long wait unexplained, and that part may miss the targets at every size. The simulated answer then
+// stands for a recorded cluster that the simulation finds too small, but it is called unconfirmed.
+func (s *search) isUnconfirmed(today *Today) bool {
+	if today == nil || today.point.Corrected == nil || s.record == nil {
+		return false
+	}
+	isTooSmall := !today.Met || s.poolsAreNew && !s.q.meetsTargets(s.record.Simulated)
+	return s.firstCorrected() < 0 && s.record.Match == record.Good && isTooSmall
+}
+
+// meetsTargets judges the targets that some figures cover.
+func (q *Question) meetsTargets(seconds map[string]float64) bool {
+	return !slices.ContainsFunc(q.Targets, func(t Target) bool {
+		figure, isCovered := seconds[t.Metric]
+		return isCovered && !t.Meets(report.Values{valueOf(t.Metric, figure)})
+	})
+}
+
+const unconfirmedSentence = "Only the simulation meets the target there, and the record does not confirm it."
+
 // recommend returns the nodes to have, or nil if the question or the evidence supports no number.
 func (s *search) recommend(today *Today) (*Purchase, error) {
-	if s.q.doubts != nil {
+	if s.q.doubts != nil || s.q.rents { // a pool is the headroom of a cluster that has one
 		return nil, nil
 	}
 	// 1. The simulation proposes its answer with headroom.
@@ -94,11 +116,9 @@ func (s *search) recommend(today *Today) (*Purchase, error) {
 
 	// 2. The corrected waits can ask for more, or show that no size is enough. If they meet the targets on
 	// today's nodes and the simulated ones do not, the simulation overstates the need.
-	// A good match also leaves a little of a long wait unexplained. If that part misses the target, the
-	// proposal stands for a cluster that the simulation finds too small, but as unconfirmed.
 	switch at := s.firstCorrected(); {
 	case today.point.Corrected == nil:
-	case at < 0 && s.record != nil && s.record.Match == record.Good && !today.Met:
+	case s.unconfirmed:
 		basis = Unconfirmed
 	case at < 0:
 		return nil, nil
@@ -232,7 +252,7 @@ func (f *PolicyResult) purchaseSentences(q *Question) []string {
 	}
 	sentences := []string{b.String() + "."}
 	if p.Basis == Unconfirmed {
-		sentences = append(sentences, "Only the simulation meets the target there, and the record does not confirm it.")
+		sentences = append(sentences, unconfirmedSentence)
 	}
 	if p.Difference > 0 && f.Today.suffices() {
 		sentences = append(sentences, "Today's nodes suffice for this demand, so the further ones are headroom, which is your choice.")

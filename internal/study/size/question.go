@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -74,6 +75,12 @@ type Question struct {
 	mayHaveRecord, demandChanged bool
 	hasLog                       bool
 	startIsOpen                  bool // its jobs come from a log that does not say what ran before
+	currency                     string
+
+	// These are set only in a search for the fewest nodes.
+	catalogue      *catalogue // nil without offers
+	rents          bool       // some pool can have nodes
+	unlimitedStock bool       // and states no stock
 }
 
 // readGiven notes what the answer must say of the scenario, whichever value it is about.
@@ -94,7 +101,17 @@ func (q *Question) readGiven() error {
 	if !q.AcceptLoad {
 		q.doubts = record.Doubts(s)
 	}
-	return nil
+	q.currency = file.Or(f.Prices, file.Prices{}).Currency
+	if !q.buysNodes() {
+		return nil
+	}
+	for _, pool := range rental.PoolsOf(s.Config) {
+		canRent := len(pool.Nodes) > 0
+		q.rents = q.rents || canRent
+		q.unlimitedStock = q.unlimitedStock || canRent && len(pool.Stock) == 0
+	}
+	q.catalogue, err = catalogueOf(s, f, q.Targets)
+	return err
 }
 
 // Of builds a question for an evaluator's scenario.
@@ -237,6 +254,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	if slices.ContainsFunc(a.Policies, inHeadline) {
 		a.Warnings = append(notice.List{}, a.Warnings.Without(notice.LateWork)...)
 	}
+	a.Offers = a.Policies[0].Offers
 	if !a.SeedsDiffer() {
 		a.Confidence = 0
 	}
@@ -255,7 +273,13 @@ func (q *Question) targetMetrics() []string {
 	return group.Distinct(names)
 }
 
-func (q *Question) metrics() []string { return group.Distinct(append(q.targetMetrics(), Shown...)) }
+func (q *Question) metrics() []string {
+	names := append(q.targetMetrics(), Shown...)
+	if q.rents {
+		names = append(names, billMetrics...)
+	}
+	return group.Distinct(names)
+}
 
 // pick returns the named values in order, and then what tells the reason of each null.
 func pick(vs report.Values, names []string) report.Values {

@@ -28,6 +28,13 @@ func quotaCapOf(s *scenario.Scenario) *quotaCap {
 	return &quotaCap{float64(total) / topology.Milli, float64(capacity) / topology.Milli}
 }
 
+// QuotasShutOutPools reports whether a scenario's quotas add up to no more than its owned GPUs, so that no job
+// could be admitted to a further, rented one.
+func QuotasShutOutPools(s *scenario.Scenario) bool {
+	total, isLimit := totalGPUQuota(s.Config)
+	return isLimit && total <= s.OwnedGPUs()
+}
+
 // totalGPUQuota returns the nominal milli-GPUs of all queues and cohorts. They limit nothing if some queue
 // admits GPUs without quota.
 func totalGPUQuota(c *sim.Config) (total int64, isLimit bool) {

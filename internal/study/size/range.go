@@ -4,30 +4,33 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // DefaultVary returns a range of nodes, in the form of ParseVary, that has the scenario's own number.
-// It begins at the mean demand for GPUs, and ends at twice the peak that the jobs would reach if none
-// waited, which leaves room for fragmentation and headroom.
+// It begins at the mean demand for GPUs, or at one node if others can be rented, and ends at ampleGPUs.
 func DefaultVary(s *scenario.Scenario) (string, error) {
 	c := s.Config
-	nodes, capacity := float64(s.Nodes()), float64(c.Cluster.Capacity()[topology.GPU])
+	pools := rental.PoolsOf(c)
+	nodes, capacity := float64(s.Nodes()), float64(s.OwnedGPUs())
+	if nodes == 0 {
+		return "", errors.New("the cluster owns no node that a larger one could repeat: list one in cluster; owning none is still a possible answer")
+	}
 	if capacity == 0 {
 		return "", errors.New("the cluster has no GPUs, so there is no default range: expected --vary FIELD=LO..HI")
 	}
-	var steps []demand.Step
 	var work float64
 	var end int64
 	typical := scenario.TypicalTimes(c)
 	for i := range c.NumJobs() {
 		j := c.Job(i)
 		j.Duration = typical(&j, j.Duration)
-		steps = demand.Hold(steps, j.Submit, max(1, j.Work()), j.TotalGPUs())
 		if j.Work() < workloads.MaxTime && !j.Carried {
 			work += float64(float64(j.TotalGPUs()) * float64(j.Work()))
 			end = max(end, j.Submit+j.Work())
@@ -38,8 +41,24 @@ func DefaultVary(s *scenario.Scenario) (string, error) {
 	if demand.IsBatch(float64(last-first), float64(end-first)) {
 		mean = 0 // a batch may wait as long as the targets allow
 	}
-	perNode := capacity / float64(len(c.Cluster.Nodes))
+	perNode := capacity / float64(rental.OwnedNodes(c.Cluster, pools))
 	low := max(1, min(nodes, math.Floor(mean/perNode)))
-	high := max(nodes, math.Ceil(2*float64(demand.Peak(steps))/perNode), low+1)
+	if slices.ContainsFunc(pools, func(p rental.Pool) bool { return len(p.Nodes) > 0 }) {
+		low = 1
+	}
+	high := max(nodes, math.Ceil(ampleGPUs(s)*topology.Milli/perNode), low+1)
 	return fmt.Sprintf("%s=%.0f..%.0f", Nodes, low, high), nil
+}
+
+// ampleGPUs returns twice the peak that the jobs would reach if none waited, which leaves room for
+// fragmentation and headroom.
+func ampleGPUs(s *scenario.Scenario) float64 {
+	var steps []demand.Step
+	typical := scenario.TypicalTimes(s.Config)
+	for i := range s.Config.NumJobs() {
+		j := s.Config.Job(i)
+		j.Duration = typical(&j, j.Duration)
+		steps = demand.Hold(steps, j.Submit, max(1, j.Work()), j.TotalGPUs())
+	}
+	return 2 * float64(demand.Peak(steps)) / topology.Milli
 }

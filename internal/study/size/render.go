@@ -120,6 +120,9 @@ func (a *Answer) columns() []column {
 		}
 		all = append(all, a.correctedColumns(name)...)
 	}
+	if a.Policies[0].Mix != nil {
+		all = append(all, column{"cost of\nan hour", func(p *Point) string { return p.text(metrics.CostPerHour) }})
+	}
 	if a.leavesWork() {
 		all = append(all, column{"undone", func(p *Point) string { return percent(p.Undone.Unfinished.Share) }})
 	}

@@ -29,6 +29,9 @@ type search struct {
 	runs     *runs
 	bisected bool // the answer was found by bisection alone
 
+	poolsAreNew bool // the record is that of the cluster without its rented pools
+	unconfirmed bool // see isUnconfirmed
+
 	ahead study.Ahead[int, []*Point] // by position; each has one point
 }
 
@@ -52,15 +55,26 @@ func (s *search) run() (result *PolicyResult, err error) {
 	if err != nil {
 		return nil, err
 	}
-	purchase, err := s.recommend(today)
+	s.unconfirmed = s.isUnconfirmed(today)
+	f := &PolicyResult{Today: today, unconfirmed: s.unconfirmed}
+	f.Purchase, err = s.recommend(today)
 	if err != nil {
 		return nil, err
 	}
-	other, err := s.otherStart()
+	f.OtherStart, err = s.otherStart()
 	if err != nil {
 		return nil, err
 	}
-	return s.result(today, purchase, other), nil
+	f.Mix, err = s.chooseMix(today)
+	if err != nil {
+		return nil, err
+	}
+	f.Offers, err = s.compareOffers(today)
+	if err != nil {
+		return nil, err
+	}
+	s.complete(f)
+	return f, nil
 }
 
 // scanRange scans the range, bisects for the answer, checks its neighbours, then bisects for plateaus.

@@ -69,11 +69,27 @@ func (f *PolicyResult) headline(q *Question) []string {
 	if f.Record != nil {
 		basis = append(basis, f.Record.Sentence())
 	}
+	if f.Mix != nil {
+		return slices.Concat(f.todaySentences(q), basis, f.mixSentences(q), f.Offers.Sentences(q.currency), f.deadlockSentences(q),
+			f.emptyStartSentences(), f.ignoredSentences(), q.mixedSentences(), f.failureSentences())
+	}
 	purchase := f.purchaseSentences(q)
 	purchase = slices.Insert(purchase, min(1, len(purchase)), f.lateLoadSentences(q)...) // right after the recommendation
-	return slices.Concat(f.todaySentences(q), basis, []string{f.answerText(q)}, f.correctedSentences(q), f.overrideSentences(q), f.otherStartSentences(),
+	return slices.Concat(f.todaySentences(q), basis, f.Offers.Sentences(q.currency), []string{f.answerText(q)},
+		f.correctedSentences(q), f.overrideSentences(q), f.otherStartSentences(),
 		f.deadlockSentences(q), f.missSentences(), f.overloadSentences(), f.emptyStartSentences(), f.quotaSentences(q),
 		purchase, f.ignoredSentences(), q.mixedSentences(), f.failureSentences())
+}
+
+// mixSentences answers for a cluster with pools, unless the record allows no answer.
+func (f *PolicyResult) mixSentences(q *Question) []string {
+	switch {
+	case f.Mix.Priced && f.saysUnexplained(q):
+		return append(f.Mix.sentences(), f.correctedSentences(q)...)
+	case f.unconfirmed && f.Met:
+		return append(f.Mix.sentences(), unconfirmedSentence)
+	}
+	return f.Mix.sentences()
 }
 
 // ignoredSentences repeats beside an answer what its policy ignores. Among several policies, the one

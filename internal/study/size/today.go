@@ -37,12 +37,16 @@ func (t *Today) suffices() bool {
 	return t.Met
 }
 
+// over returns a search with the same targets and record over other values. The caller closes its ahead.
+func (s *search) over(values [][]string, build func(i int) (*scenario.Scenario, error)) *search {
+	q := *s.q
+	q.Values, q.Build = values, build
+	return &search{ctx: s.ctx, q: &q, label: s.label, need: s.need, runs: s.runs, record: s.record, points: make([]*Point, len(values))}
+}
+
 // aside evaluates a number of nodes, with further overrides, apart from the curve.
 func (s *search) aside(nodes int, more ...file.Override) (*Point, error) {
-	q := *s.q
-	q.Values = [][]string{{strconv.Itoa(nodes)}}
-	q.Build = func(int) (*scenario.Scenario, error) { return s.q.withNodes(nodes, more...) }
-	single := &search{ctx: s.ctx, q: &q, label: s.label, need: s.need, runs: s.runs, record: s.record, points: make([]*Point, 1)}
+	single := s.over([][]string{{strconv.Itoa(nodes)}}, func(int) (*scenario.Scenario, error) { return s.q.withNodes(nodes, more...) })
 	defer single.ahead.Close()
 	err := single.visit(0)
 	return single.points[0], err
@@ -53,14 +57,22 @@ func (s *search) readRecord() error {
 	if !s.q.mayHaveRecord || s.q.doubts != nil {
 		return nil
 	}
-	logged, _, err := record.AsLogged(s.q.evaluator)
+	// The record is that of the site's own scheduler, whose waits are no credit to another one.
+	selectPolicy := func(logged *scenario.Scenario) error {
+		return logged.Select([]string{cmp.Or(logged.SitePolicy(), s.label)})
+	}
+	withoutPools, err := record.WithoutNewPools(s.ctx, s.q.evaluator, selectPolicy)
 	if err != nil {
 		return err
 	}
-	// The record is that of the site's own scheduler, whose waits are no credit to another one.
-	if err := logged.Select([]string{cmp.Or(logged.SitePolicy(), s.label)}); err != nil {
+	logged, _, err := record.AsLogged(s.q.evaluator, withoutPools...)
+	if err != nil {
 		return err
 	}
+	if err := selectPolicy(logged); err != nil {
+		return err
+	}
+	s.poolsAreNew = withoutPools != nil
 	s.record, err = record.Of(s.ctx, logged, s.q.targetMetrics())
 	return err
 }
@@ -116,6 +128,9 @@ func (f *PolicyResult) todaySentences(q *Question) []string {
 		return nil
 	}
 	subject := "Today's " + text.Count(t.Nodes, "node")
+	if q.rents {
+		subject = "With the rented ones, today's " + text.Count(t.Nodes, "node")
+	}
 	if len(q.changes) > 0 {
 		subject = fmt.Sprintf("With the advised changes (%s), today's %s", strings.Join(q.changes, ", then "), text.Count(t.Nodes, "node"))
 	}
@@ -161,7 +176,7 @@ type OtherStart struct {
 // otherStart returns nil unless the fewest nodes differ by more than a tenth between an empty and a warm start.
 func (s *search) otherStart() (*OtherStart, error) {
 	q, answer := s.q, s.first()
-	if answer < 0 || !q.buysNodes() || s.record != nil || q.doubts != nil || !q.startIsOpen {
+	if answer < 0 || !q.buysNodes() || s.record != nil || q.doubts != nil || !q.startIsOpen || q.rents {
 		return nil, nil
 	}
 

@@ -1,0 +1,59 @@
+package cli
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/plan"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// The log's p95 wait was 3.4h on 8 nodes.
+const reactingSite = `apiVersion: gangplan/v1alpha1
+kind: Scenario
+cluster: {synthetic: {hosts: 8, gpus: 8, gpuModel: a100}}
+policies: [backfill]
+workload: {trace: {file: reacting.csv.gz}}
+`
+
+func TestAPlanBuysTheCheapestOffer(t *testing.T) {
+	inRecordedLogs(t)
+	write(t, "site.yaml", reactingSite+`reference: {gpuModel: a100}
+speeds: {a100: 1, h100: 3}
+offers: [{name: old, gpus: 8, gpuModel: a100, nodeHour: 12}, {name: new, gpus: 8, gpuModel: h100, nodeHour: 13}]`)
+	const target = " --target p95<=1h"
+	p := answerOf[plan.Plan](t, "plan -f site.yaml --forbid packing,backfill-window,strategy --out p"+target)
+	best := p.Offers.Cheapest()
+	if p.Offer != "new" || *p.Nodes.ToBuy != *best.Nodes || p.Cost.Amount != float64(*best.Nodes*13*720) || *p.After.Wait > 3600 {
+		t.Fatalf("%s %+v", p.Decision, p.Offers)
+	}
+	wantHeadline(t, []string{pageOf(t, "p")}, best.Purchase(), "published ratios are 1.5 to 2.8", "llm-foundry")
+
+	// The purchase is the one of size, and a run of it has the same wait.
+	if a := answerOf[size.Answer](t, "size -f p/today/scenario.yaml"+target); *a.Offers[0].Nodes != *best.Nodes {
+		t.Errorf("size buys %s, and the plan %s", a.Offers[0].Purchase(), best.Purchase())
+	}
+	bought := sizeOf(t, fmt.Sprintf("-f p/today/scenario.yaml --vary offers[new].buy=%d", *best.Nodes)+target)
+	if bought.Curve[0].Seeds[0].Digest != best.Point.Seeds[0].Digest {
+		t.Error("the scenario with the purchase is not the one that was sized")
+	}
+}
+
+func TestAPoolThatTheRecordNeverHadIsAWhatIf(t *testing.T) {
+	inRecordedLogs(t)
+	write(t, "site.yaml", reactingSite+"rented: [{name: cloud, max: 16, gpus: 8, nodeHour: 30}]")
+	const flags = " -f site.yaml --target p95<=1h"
+	if p := answerOf[plan.Plan](t, "plan"+flags); p.Obstacle != plan.NoPrice || *p.Match == record.Poor {
+		t.Errorf("%s match: %s", *p.Match, p.Decision)
+	}
+	p := answerOf[plan.Plan](t, "plan --price 1.5 --out p"+flags)
+	if p.Mix == nil || *p.Today.Met || *p.Match == record.Poor {
+		t.Fatalf("%s match: %s", *p.Match, p.Decision)
+	}
+	wantHeadline(t, []string{pageOf(t, "p")}, "nodes to own")
+	f := sizeOf(t, "--set prices.gpuHour.default=1.5"+flags)
+	if f.Match != *p.Match || f.Mix.Cheapest == nil {
+		t.Errorf("%s match: %v", f.Match, f.Sentences)
+	}
+}

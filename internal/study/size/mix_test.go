@@ -1,0 +1,56 @@
+package size
+
+import (
+	"fmt"
+	"math"
+	"testing"
+)
+
+// Four nodes are always busy, and eight more for two hours of each day.
+const dailyPeak = `cluster: {synthetic: {hosts: 6, gpus: 8}}
+workload:
+  jobs:
+    - {id: base, count: 240, submitEvery: 1h, gpus: 8, duration: 4h}
+    - {id: peak, count: 10, submit: 12h, submitEvery: 1d, pods: 8, gpusPerPod: 8, duration: 2h}
+policies: [gang]
+window: {from: 1d, to: 9d}
+rented: [{name: cloud, max: 12, gpus: 8, nodeHour: %v, boot: 0s, idle: 0s, atomic: true}]
+`
+
+func mixOf(t *testing.T, rent float64, more, vary string) *PolicyResult {
+	t.Helper()
+	_, f := findAnswer(t, askOf(t, parse(t, fmt.Sprintf(dailyPeak, rent)+more), []string{vary}, "wait.max_seconds<=1m"))
+	return f
+}
+
+func TestTheCheapestMix(t *testing.T) {
+	const owned = "prices: {nodeHour: {default: 10}}\n"
+	for _, c := range []struct {
+		rent    float64
+		nodes   int
+		rents   bool
+		perHour float64
+	}{
+		{30, 4, true, 4*10 + 8*30*2/24.0},
+		{6, 0, true, 4*6 + 8*6*2/24.0},
+		{150, 12, false, 120},
+	} {
+		f := mixOf(t, c.rent, owned, "nodes=1..40")
+		best := f.Mix.Cheapest
+		if best == nil || best.Owned != c.nodes || best.Rents != c.rents || math.Abs(best.CostPerHour-c.perHour) > 1e-6 {
+			t.Errorf("at a rent of %v: %v, want %d nodes for %v", c.rent, f.Sentences, c.nodes, c.perHour)
+		}
+		if want := fmt.Sprint(c.nodes); label(f.Answer) != want || label(f.Recommended) != want {
+			t.Errorf("at a rent of %v: the answer is %v, and %v is recommended", c.rent, f.Answer, f.Recommended)
+		}
+	}
+	wantSentence(t, mixOf(t, 30, owned, "nodes=5..14"), "one beyond it may cost less")
+}
+
+func TestNoMixWithoutAPriceOfOwnedNodes(t *testing.T) {
+	f := mixOf(t, 30, "", "nodes=1..14")
+	if f.Answer != nil || f.Recommended != nil {
+		t.Errorf("the answer is %v, and %v is recommended", f.Answer, f.Recommended)
+	}
+	wantSentence(t, f, "the owned nodes have no price")
+}

@@ -1,0 +1,97 @@
+package size
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// Action words a bill as what to do, with the difference from today's nodes.
+func (m *Mix) Action(b *Bill) string {
+	change := "as today"
+	switch more := b.Owned - m.Today.Owned; {
+	case more > 0:
+		change = fmt.Sprintf("%d more than today", more)
+	case more < 0:
+		change = fmt.Sprintf("%d fewer than today", -more)
+	}
+	switch {
+	case b.Owned == 0:
+		return "own no nodes and rent all"
+	case b.Rents:
+		return fmt.Sprintf("own %s (%s) and rent the rest", text.Count(b.Owned, "node"), change)
+	}
+	return fmt.Sprintf("own %s (%s) and rent none", text.Count(b.Owned, "node"), change)
+}
+
+// sentences returns the cheapest mix, and what could reverse it.
+func (m *Mix) sentences() []string {
+	switch {
+	case !m.Priced:
+		return []string{"How many nodes to own is unknown, because the owned nodes have no price. State one, as in prices: {nodeHour: {default: 12}}."}
+	case m.Cheapest == nil:
+		return []string{"No number of owned nodes is shown to meet the target, with or without renting."}
+	}
+	first := fmt.Sprintf("The least total cost is %s an hour: %s.", Money(m.Cheapest.CostPerHour, m.Currency), m.Action(m.Cheapest))
+	return slices.Concat([]string{first}, m.Alternative(), m.Hazards())
+}
+
+// Alternative compares the cheapest mix with the best one that does, or does not, rent.
+func (m *Mix) Alternative() []string {
+	best := m.Cheapest
+	switch {
+	case best.Rents && m.OwnedAlone == nil:
+		return []string{"Without renting, no size that was tried meets the target."}
+	case best.Rents:
+		return []string{fmt.Sprintf("That is %s less than owning all, which takes %s.", shareText(best.Saving(m.OwnedAlone)), text.Count(m.OwnedAlone.Owned, "node"))}
+	case m.WithPools == nil:
+		return []string{"With renting, no size that was tried meets the target."}
+	case best.Saving(m.WithPools) == 0:
+		return []string{"Renting saves nothing."}
+	}
+	return []string{fmt.Sprintf("That is %s less than the best mix with rented nodes, which owns %d.", shareText(best.Saving(m.WithPools)), m.WithPools.Owned)}
+}
+
+func shareText(share float64) string {
+	if share < 0.01 {
+		return "under 1%"
+	}
+	return fmt.Sprintf("%.0f%%", 100*share)
+}
+
+// Hazards returns what could reverse the cheapest mix.
+func (m *Mix) Hazards() (sentences []string) {
+	if m.AtEdge {
+		sentences = append(sentences, "That size is at an end of those that were tried, so one beyond it may cost less.")
+	}
+	if m.Cheapest.Owned < m.Today.Owned {
+		sentences = append(sentences, "Owning fewer nodes saves only if their whole price stops when they go.")
+	}
+	if m.Cheapest.Rents && m.Cheapest.RentPerHour > 0 && m.unlimitedStock {
+		sentences = append(sentences, "This presumes that rented nodes are always in stock.")
+	}
+	return sentences
+}
+
+// Table has today's nodes and the best mixes, with one metric of the targets.
+func (m *Mix) Table(metric string) tableprint.Grid {
+	g := tableprint.Grid{Words: 1,
+		Header: []string{"", "owned nodes", perHour(m.Currency), "of that, rent", metrics.Title(metric), "meets it"}}
+	add := func(name string, b *Bill) {
+		if b == nil {
+			return
+		}
+		met := map[bool]string{true: "yes", false: "no"}[b.Met]
+		g.Rows = append(g.Rows, []string{name, strconv.Itoa(b.Owned), Money(b.CostPerHour, ""), Money(b.RentPerHour, ""), b.Point.expectedText(metric), met})
+	}
+	if m.Priced {
+		add("today's nodes, renting", &m.Today)
+		add("cheapest, renting", m.WithPools)
+		add("fewest, not renting", m.OwnedAlone)
+	}
+	return g
+}

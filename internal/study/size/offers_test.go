@@ -1,0 +1,113 @@
+package size
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// The jobs keep 15.5 nodes of A100 busy at even intervals, and today's cluster has 8.
+const evenJobs = `cluster: {synthetic: {hosts: 8, gpus: 8, gpuModel: a100}}
+workload: {jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, duration: 930m}]}
+policies: [gang]
+`
+
+const twoOffers = `offers:
+  - {name: old, gpus: 8, gpuModel: a100, nodeHour: 12}
+  - {name: new, gpus: 8, gpuModel: NVIDIA-H100-80GB, nodeHour: %v}
+`
+
+func offersOf(t *testing.T, scenario string) (*PolicyResult, string) {
+	t.Helper()
+	_, f := findAnswer(t, askOf(t, parse(t, scenario), []string{"nodes=8..20"}, "wait.p90_seconds<=6h"))
+	var parts []string
+	for _, o := range f.Offers {
+		parts = append(parts, fmt.Sprintf("%s: %d for %v", o.Name, file.Or(o.Nodes, -1), file.Or(o.CostPerHour, -1)))
+	}
+	return f, strings.Join(parts, ", ")
+}
+
+func wantSentence(t *testing.T, f *PolicyResult, part string) {
+	t.Helper()
+	if headline := strings.Join(f.Sentences[:f.Headline], " "); !strings.Contains(headline, part) {
+		t.Errorf("the headline lacks %q: %s", part, headline)
+	}
+}
+
+func TestOffersComeCheapestFirst(t *testing.T) {
+	const speeds = "reference: {gpuModel: a100}\nspeeds: {a100: 1, NVIDIA-H100-80GB: 2}\n"
+	for price, want := range map[float64]string{20: "new: 4 for 80, old: 8 for 96", 30: "old: 8 for 96, new: 4 for 120"} {
+		f, got := offersOf(t, evenJobs+speeds+fmt.Sprintf(twoOffers, price))
+		if got != want {
+			t.Errorf("at a price of %v: %s, want %s", price, got, want)
+		}
+		wantSentence(t, f, "the scenario says 2; published ratios are 1.5 to 2.8")
+	}
+}
+
+// Four new nodes cost less than eight old ones, and must do the work of 7.5: 7.5 / 4 = 1.875.
+func TestAnOfferWithoutASpeedHasOnlyABreakEven(t *testing.T) {
+	f, got := offersOf(t, evenJobs+fmt.Sprintf(twoOffers, 20))
+	if want := "old: 8 for 96, new: -1 for -1"; got != want {
+		t.Fatalf("%s, want %s", got, want)
+	}
+	o := f.Offers[1]
+	if speed := *o.BreakEven.Speed; speed < 1.85 || speed > 1.95 || *o.NodesAtEqualSpeed != 8 {
+		t.Errorf("break-even at %v, and %d nodes at equal speed", speed, *o.NodesAtEqualSpeed)
+	}
+	wantSentence(t, f, "depends on the speed of new, which nobody has stated")
+}
+
+func TestAnOfferIsBoughtInWholeUnits(t *testing.T) {
+	f, got := offersOf(t, evenJobs+"offers: [{name: rack, gpus: 8, nodes: 6, nodeHour: 10}, {name: single, gpus: 8, nodeHour: 12}]\n")
+	if want := "single: 8 for 96, rack: 12 for 120"; got != want {
+		t.Errorf("%s, want %s", got, want)
+	}
+	wantSentence(t, f, "The cheapest purchase is 8 nodes of single, for 96 an hour, against 120 for 12 nodes of rack.")
+}
+
+func TestAnOfferThatCannotUndercutAtAnySpeedDecidesNothing(t *testing.T) {
+	f, _ := offersOf(t, evenJobs+fmt.Sprintf(twoOffers, 96))
+	wantSentence(t, f, "The cheapest purchase is 8 nodes of old")
+}
+
+func TestNothingIsBoughtWhileTodaySuffices(t *testing.T) {
+	_, got := offersOf(t, strings.Replace(evenJobs, "hosts: 8", "hosts: 16", 1)+fmt.Sprintf(twoOffers, 20))
+	if want := "old: 0 for 0, new: 0 for 0"; got != want {
+		t.Errorf("%s, want %s", got, want)
+	}
+}
+
+// The one large job fits only on nine nodes of eight GPUs, and does not move the median.
+func TestAnOfferMustFitTheJobsThatMoreOfTodaysNodesFit(t *testing.T) {
+	f := parse(t, `cluster: {synthetic: {hosts: 8, gpus: 8}}
+workload: {jobs: [{id: j, count: 9, submitEvery: 1h, gpus: 1, duration: 1h}, {id: big, pods: 9, gpusPerPod: 8, duration: 1h}]}
+policies: [gang]
+offers: [{name: small, gpus: 4, nodeHour: 1}, {name: large, gpus: 8, nodeHour: 12}]`)
+	_, found := findAnswer(t, askOf(t, f, []string{"nodes=8..12"}, "wait.p50_seconds<=2h"))
+	if cheapest := found.Offers.Cheapest(); cheapest == nil || cheapest.Purchase() != "1 node of large" || found.Offers[1].Nodes != nil {
+		t.Errorf("%v", found.Sentences)
+	}
+	wantSentence(t, found, "The nodes of small are too small for the pods of 89% of the work")
+}
+
+func TestPublishedRatios(t *testing.T) {
+	for pair, want := range map[[2]string]string{
+		{"NVIDIA-H100-80GB-HBM3", "a100"}: "1.5 to 2.8",
+		{"a100", "h100"}:                  "0.35 to 0.69",
+		{"B200", "H100"}:                  "1.1 to 2.2",
+		{"gb200", "h100"}:                 "",
+		{"b200", "a100"}:                  "",
+		{"h100", "A100-MIG-1g.10gb"}:      "",
+	} {
+		got := ""
+		if p := publishedRatio(pair[0], pair[1]); p != nil {
+			got = p.span()
+		}
+		if got != want {
+			t.Errorf("%v: %q, want %q", pair, got, want)
+		}
+	}
+}

@@ -1,0 +1,201 @@
+package size
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// Offers are the purchases of all offers, with the cheapest first. Their sentences name no flag, so that the
+// page of a plan can have them.
+type Offers []Offer
+
+// Cheapest returns the cheapest purchase among the offers of known speed, or nil if there is none to make.
+func (offers Offers) Cheapest() *Offer {
+	if len(offers) == 0 || offers[0].Point == nil {
+		return nil
+	}
+	return &offers[0]
+}
+
+// Undecided returns the offers that may cost less than the cheapest, because nobody has stated their speed.
+func (offers Offers) Undecided() Offers {
+	return slices.DeleteFunc(slices.Clone(offers), func(o Offer) bool {
+		isNeverCheaper := o.BreakEven != nil && o.BreakEven.Speed == nil
+		return o.Speed != nil || o.Nodes != nil || isNeverCheaper
+	})
+}
+
+// helps reports whether some nodes of the offer are needed and meet the targets, if only at an assumed speed.
+func (o Offer) helps() bool { return o.Point != nil || o.NodesAtEqualSpeed != nil }
+
+func (offers Offers) names() (names []string) {
+	for i := range offers {
+		names = append(names, offers[i].Name)
+	}
+	return names
+}
+
+// Purchase words the nodes of an offer that has some.
+func (o *Offer) Purchase() string { return text.Count(*o.Nodes, "node") + " of " + o.Name }
+
+// Money writes an amount with its currency, which may be empty.
+func Money(amount float64, currency string) string {
+	decimals := 0
+	if amount < 100 && amount != math.Round(amount) {
+		decimals = 2
+	}
+	return strings.TrimSpace(text.Number(amount, decimals) + " " + currency)
+}
+
+func perHour(currency string) string { return cmp.Or(currency, "cost") + " an hour" }
+
+func ratioText(ratio float64) string { return strconv.FormatFloat(ratio, 'g', 3, 64) }
+
+// Sentences returns what to buy, and the speeds at which that changes.
+func (offers Offers) Sentences(currency string) []string {
+	if len(offers) == 0 {
+		return nil
+	}
+	if n := offers[0].Nodes; n != nil && *n == 0 {
+		return []string{"No offer has to be bought."}
+	}
+	cheapest, undecided := offers.Cheapest(), offers.Undecided()
+	var first string
+	switch {
+	case cheapest == nil && !slices.ContainsFunc(offers, Offer.helps):
+		return append([]string{"No offer is shown to meet the target, however many nodes are bought."}, offers.tooSmall()...)
+	case cheapest == nil:
+		return []string{"The offers cannot be compared, because nobody has stated how fast their GPUs are against today's. " + stateSpeeds}
+	case len(undecided) > 0:
+		first = fmt.Sprintf("Which offer is cheapest depends on the speed of %s, which nobody has stated. %s meet the target for %s an hour.",
+			text.List(undecided.names()), cheapest.Purchase(), Money(*cheapest.CostPerHour, currency))
+	default:
+		first = fmt.Sprintf("The cheapest purchase is %s, for %s an hour%s.", cheapest.Purchase(), Money(*cheapest.CostPerHour, currency), offers.runnerUp(currency))
+	}
+	return append([]string{first}, offers.Conditions()...)
+}
+
+// tooSmall names the offers that lose to the shape of the jobs, which a log often does not fix.
+func (offers Offers) tooSmall() (sentences []string) {
+	const matters = 0.1
+	for i := range offers {
+		if o := &offers[i]; o.TooSmallFor >= matters && o != offers.Cheapest() {
+			sentences = append(sentences, fmt.Sprintf("The nodes of %s are too small for the pods of %.0f%% of the work, so it may do better with pods of at most %s.",
+				o.Name, 100*o.TooSmallFor, text.Count(o.GPUs, "GPU")))
+		}
+	}
+	return sentences
+}
+
+const stateSpeeds = "State them, as in reference: {gpuModel: a100} and speeds: {a100: 1, h100: 2}."
+
+// runnerUp continues the sentence on the cheapest purchase.
+func (offers Offers) runnerUp(currency string) string {
+	switch {
+	case len(offers) < 2 || offers[1].Point == nil:
+		return ""
+	case *offers[1].CostPerHour == *offers[0].CostPerHour:
+		return "; " + offers[1].Purchase() + " cost as much"
+	}
+	return fmt.Sprintf(", against %s for %s", Money(*offers[1].CostPerHour, currency), offers[1].Purchase())
+}
+
+// Conditions says when the cheapest purchase would be another. Of the break-evens, which the table has all,
+// it gives those of the two cheapest offers, of the undecided ones, and any that a published ratio reaches.
+func (offers Offers) Conditions() (sentences []string) {
+	for i := range offers {
+		o, b := &offers[i], offers[i].BreakEven
+		switch {
+		case b == nil && o.Speed == nil && o.Nodes == nil:
+			sentences = append(sentences, stateSpeeds)
+		case b == nil || b.Speed == nil:
+		case i <= 1 || o.Speed == nil || b.Published != nil && *b.Speed <= b.Published.Most:
+			sentences = append(sentences, b.sentence(o))
+		}
+	}
+	return append(group.Distinct(sentences), offers.tooSmall()...)
+}
+
+func (b *BreakEven) sentence(o *Offer) string {
+	if *b.Speed == speedStep {
+		return fmt.Sprintf("The offer %s is cheaper than %s at any speed.", o.Name, b.Rival)
+	}
+	s := fmt.Sprintf("The offer %s is cheaper than %s if your jobs run at least %s times as fast on it", o.Name, b.Rival, ratioText(*b.Speed))
+	if b.Stated != nil {
+		s += "; the scenario says " + ratioText(*b.Stated)
+	}
+	if b.Published != nil {
+		s += "; published ratios are " + b.Published.span()
+	}
+	return s + "."
+}
+
+func (p *Published) span() string {
+	return fmt.Sprintf("%.2g to %.2g", p.Least+1e-9, p.Most) // 1.45 rounds up
+}
+
+// Sources credits the published ratios, or is nil without any.
+func (offers Offers) Sources() []string {
+	var sources []string
+	for i := range offers {
+		if b := offers[i].BreakEven; b != nil && b.Published != nil {
+			sources = append(sources, strings.Split(b.Published.Source, " and ")...)
+		}
+	}
+	if sources == nil {
+		return nil
+	}
+	return []string{"Published: training benchmarks in " + text.List(group.Distinct(sources)) + "."}
+}
+
+// Table has a row for each offer, with one metric of the targets. It has none if nothing has to be bought,
+// or nothing helps.
+func (offers Offers) Table(metric, currency string) tableprint.Grid {
+	if !slices.ContainsFunc(offers, Offer.helps) {
+		return tableprint.Grid{}
+	}
+	g := tableprint.Grid{Words: 1,
+		Header: []string{"offer", "nodes", perHour(currency), metrics.Title(metric), "speed", "break-even", "published"}}
+	for i := range offers {
+		o := &offers[i]
+		nodes, cost, wait, speed := "none", tableprint.None, tableprint.None, "unknown"
+		switch {
+		case o.Point != nil:
+			nodes, cost, wait = strconv.Itoa(*o.Nodes), Money(*o.CostPerHour, ""), o.Point.expectedText(metric)
+		case o.NodesAtEqualSpeed != nil:
+			nodes = strconv.Itoa(*o.NodesAtEqualSpeed) + " at speed 1"
+		}
+		if o.Speed != nil {
+			speed = ratioText(*o.Speed)
+		}
+		breakEven, published := tableprint.None, tableprint.None
+		if b := o.BreakEven; b != nil {
+			breakEven = "never"
+			if b.Speed != nil {
+				breakEven = ratioText(*b.Speed) + " × " + b.Rival
+			}
+			if b.Published != nil {
+				published = b.Published.span()
+			}
+		}
+		g.Rows = append(g.Rows, []string{o.Name, nodes, cost, wait, speed, breakEven, published})
+	}
+	return g
+}
+
+// expectedText writes the value of Expected.
+func (p *Point) expectedText(metric string) string {
+	if p.Corrected.Has(metric) {
+		return shortValue(p.Corrected, metric)
+	}
+	return shortValue(p.Metrics, metric)
+}

@@ -1,0 +1,49 @@
+package size
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Published is the range of the speeds that public benchmarks measured for one GPU model over another.
+type Published struct {
+	Least  float64 `json:"least"`
+	Most   float64 `json:"most"`
+	Source string  `json:"source"`
+}
+
+const (
+	lambdaSource = "lambdal/deeplearning-benchmark aa5addb6"
+	mosaicSource = "mosaicml/llm-foundry 8c8dd48f7"
+)
+
+// publishedRatios has, by a faster and a slower model, the extremes over the benchmarks of training.
+// Ratios of other pairs are not derived from these, since the extremes belong to different networks.
+var publishedRatios = map[[2]string]Published{
+	{"h100", "a100"}: {1.45, 2.84, mosaicSource + " and " + lambdaSource},
+	{"h200", "h100"}: {1.06, 1.48, lambdaSource},
+	{"b200", "h100"}: {1.10, 2.20, lambdaSource},
+	{"a100", "v100"}: {1.90, 5.17, lambdaSource},
+}
+
+// publishedRatio returns the range of the speed of a model over another, or nil.
+func publishedRatio(model, other string) *Published {
+	for pair, p := range publishedRatios {
+		switch {
+		case isModel(model, pair[0]) && isModel(other, pair[1]):
+			return &p
+		case isModel(model, pair[1]) && isModel(other, pair[0]):
+			return &Published{1 / p.Most, 1 / p.Least, p.Source}
+		}
+	}
+	return nil
+}
+
+var wordPattern = regexp.MustCompile(`[a-z0-9]+`)
+
+// isModel recognises h100 in NVIDIA-H100-80GB-HBM3, but not b200 in gb200, and no slice of a GPU.
+func isModel(name, model string) bool {
+	words := wordPattern.FindAllString(strings.ToLower(name), -1)
+	return slices.Contains(words, model) && !slices.Contains(words, "mig") && !slices.Contains(words, "shared")
+}
