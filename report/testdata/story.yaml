@@ -221,6 +221,17 @@ runs:
       failures.recovery_seconds: null
       failures.cost: null
       window.goodput: null
+      rented.gpu_hours: null
+      rented.booting_gpu_hours: null
+      rented.idle_gpu_hours: null
+      rented.partial_gang_gpu_hours: null
+      cost.rented: null
+      cost.rented.booting: null
+      cost.rented.idle: null
+      cost.rented.partial_gang: null
+      cost.owned: null
+      cost.total: null
+      cost.per_hour: null
     verdicts:
       - kind: "deadlock"
         time_ns: 12300000000000
@@ -473,6 +484,17 @@ runs:
       failures.recovery_seconds: null
       failures.cost: null
       window.goodput: null
+      rented.gpu_hours: null
+      rented.booting_gpu_hours: null
+      rented.idle_gpu_hours: null
+      rented.partial_gang_gpu_hours: null
+      cost.rented: null
+      cost.rented.booting: null
+      cost.rented.idle: null
+      cost.rented.partial_gang: null
+      cost.owned: null
+      cost.total: null
+      cost.per_hour: null
     verdicts:
       - kind: "livelock"
         time_ns: 600000000000
@@ -727,6 +749,17 @@ runs:
       failures.recovery_seconds: null
       failures.cost: null
       window.goodput: null
+      rented.gpu_hours: null
+      rented.booting_gpu_hours: null
+      rented.idle_gpu_hours: null
+      rented.partial_gang_gpu_hours: null
+      cost.rented: null
+      cost.rented.booting: null
+      cost.rented.idle: null
+      cost.rented.partial_gang: null
+      cost.owned: null
+      cost.total: null
+      cost.per_hour: null
     verdicts: []
     groups:
       - kind: "size"

@@ -55,7 +55,7 @@ func TestNothingStarted(t *testing.T) {
 	vs := Measure(reporttest.Result(3, 8), nil)
 	for _, v := range vs {
 		statistic := slices.ContainsFunc([]string{"wait.", "admission_wait.", "jct.", "bounded_", "allreduce_", "locality_", "contention_", "step_", "makespan", "utilisation", "window.utilisation", "cost.", "fragmentation.", "delay.", "window.offered_load",
-			"window.availability", "window.goodput", "failures.nodes_down", "failures.interruptions", "failures.lost", "failures.recovery", "failures.cost"},
+			"window.availability", "window.goodput", "failures.nodes_down", "failures.interruptions", "failures.lost", "failures.recovery", "failures.cost", "rented."},
 			func(prefix string) bool { return strings.HasPrefix(v.Name, prefix) })
 		if v.Null != statistic {
 			t.Errorf("%s: null is %v", v.Name, v.Null)

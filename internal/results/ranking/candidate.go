@@ -87,6 +87,9 @@ func (c *Candidate) hasUnknownJobs() bool {
 
 // hourlyCost is the price of the candidate's cluster for an hour, and false without prices.
 func (c *Candidate) hourlyCost() (float64, bool) {
+	if c.rents() {
+		return c.mean(metrics.CostPerHour)
+	}
 	cost, priced := c.mean("cost.capacity")
 	seconds := c.amount("window.seconds")
 	return cost / seconds * 3600, priced && seconds > 0

@@ -404,3 +404,12 @@ record:
   waits: {mean: 31m}
   changes: [borrowing]
   match: {policy: gang, nodes: 4, error: 1.2, recorded: {mean: 31m}, simulated: {mean: 37m}, baseline: {mean: 35m}}
+---
+apiVersion: gangplan/v1alpha1
+kind: Scenario
+cluster: {synthetic: {hosts: 2, gpus: 8, gpuModel: h100}}
+prices: {nodeHour: {h100: 20}}
+rented:
+- {name: spot, max: 4, gpus: 8, nodeHour: 18, boot: 3m, idle: 15s, notice: 30s, stock: [{at: 6h, nodes: 0}]}
+- {name: on-demand, max: 8, gpus: 8, gpuModel: h100, nodeHour: 48, after: 30m, atomic: true}
+workload: {jobs: [{id: a, duration: 1h, gpus: 32}]}
