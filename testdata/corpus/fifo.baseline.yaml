@@ -222,6 +222,17 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [1]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "best-effort"
   policy: "gang"
   parameters:
@@ -438,6 +449,17 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [1]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "strict-topology"
   policy: "gang-topology"
   parameters:
@@ -654,6 +676,17 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [1]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "best-effort-topology"
   policy: "gang-topology"
   parameters:
@@ -870,3 +903,14 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [1]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]

@@ -220,6 +220,17 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [1]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "best-fit"
   policy: "per-pod"
   parameters:
@@ -436,6 +447,17 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [1]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "fgd"
   policy: "per-pod"
   parameters:
@@ -652,6 +674,17 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [1]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "gpu-packing"
   policy: "per-pod"
   parameters:
@@ -868,6 +901,17 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [1]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "dot-product"
   policy: "per-pod"
   parameters:
@@ -1084,6 +1128,17 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [1]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "random"
   policy: "per-pod"
   parameters:
@@ -1300,3 +1355,14 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [1]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]

@@ -220,6 +220,17 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [0.9417583924174262]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "late"
   policy: "per-pod"
   parameters:
@@ -436,6 +447,17 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [0.9419662894441153]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "pack"
   policy: "per-pod"
   parameters:
@@ -654,6 +676,17 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [0.9237559483522453]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "polite"
   policy: "per-pod"
   parameters:
@@ -870,3 +903,14 @@ policies:
     failures.recovery_seconds: [none]
     failures.cost: [none]
     window.goodput: [1]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]

@@ -220,6 +220,17 @@ policies:
     failures.recovery_seconds: [13500]
     failures.cost: [none]
     window.goodput: [0.5027431677177869]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "v0.17"
   policy: "gang-topology"
   parameters:
@@ -436,6 +447,17 @@ policies:
     failures.recovery_seconds: [1400]
     failures.cost: [none]
     window.goodput: [0.9151256012827365]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "v0.13"
   policy: "gang-topology"
   parameters:
@@ -652,6 +674,17 @@ policies:
     failures.recovery_seconds: [15750]
     failures.cost: [none]
     window.goodput: [0.7675961624674975]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "balanced"
   policy: "gang-topology"
   parameters:
@@ -868,6 +901,17 @@ policies:
     failures.recovery_seconds: [13500]
     failures.cost: [none]
     window.goodput: [0.5027431677177869]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
 - label: "retry"
   policy: "gang-topology"
   parameters:
@@ -1085,3 +1129,14 @@ policies:
     failures.recovery_seconds: [15700]
     failures.cost: [none]
     window.goodput: [0.5209791169287341]
+    rented.gpu_hours: [none]
+    rented.booting_gpu_hours: [none]
+    rented.idle_gpu_hours: [none]
+    rented.partial_gang_gpu_hours: [none]
+    cost.rented: [none]
+    cost.rented.booting: [none]
+    cost.rented.idle: [none]
+    cost.rented.partial_gang: [none]
+    cost.owned: [none]
+    cost.total: [none]
+    cost.per_hour: [none]
