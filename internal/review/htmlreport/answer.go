@@ -15,6 +15,9 @@ import (
 // addAnswer is the writer of an answer for a page.
 func (p *Page) addAnswer(a *answer.Answer) error {
 	for _, part := range a.Parts {
+		if len(a.Parts) == 1 { // it needs no name, and gets a paragraph for each sentence
+			part.Name = ""
+		}
 		s := p.addPart(withoutFlags(part))
 		for _, c := range part.Figures {
 			if err := s.draw(chartOf(c)); err != nil {

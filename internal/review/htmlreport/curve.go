@@ -13,6 +13,7 @@ import (
 
 // chartOf draws a curve with its targets, today's nodes and the recorded value.
 func chartOf(c answer.Curve) *figure.Chart {
+	c = withoutFlatTail(c)
 	panel := figure.Panel{X: figure.Axis{Label: c.Field, Whole: true}, Y: figure.Axis{Label: metrics.Title(c.Metric)}}
 	if m, known := metrics.Lookup(c.Metric); known && m.Unit == "s" {
 		panel.Y.Scale, panel.Y.Format = figure.LogSeconds, tableprint.Duration
@@ -60,4 +61,33 @@ func chartOf(c answer.Curve) *figure.Chart {
 		panel.Lines = append(panel.Lines, figure.Line{Name: "recorded", Marks: []figure.Point{{X: nodes, Y: r.Value}}, Texts: []string{"recorded"}})
 	}
 	return &figure.Chart{Title: "The " + metrics.Title(c.Metric) + " by " + c.Field, Height: 3.2, Panels: []figure.Panel{panel}, Caption: c.Caption}
+}
+
+// withoutFlatTail ends a curve of node counts where it has become level. A search tries clusters of many
+// times today's size, which would squeeze the sizes that matter into a corner.
+func withoutFlatTail(c answer.Curve) answer.Curve {
+	if c.Today == 0 {
+		return c
+	}
+	changesAt := func(points []answer.Point, i int) bool {
+		if i >= len(points) {
+			return false
+		}
+		const tolerance = 0.01
+		last := points[len(points)-1].Value
+		return !(math.Abs(points[i].Value-last) <= tolerance*math.Abs(last))
+	}
+	end := len(c.Points)
+	for end > 2 {
+		nodes, _ := strconv.Atoi(c.Points[end-2].Label) // it is a count
+		if nodes < c.Today || changesAt(c.Points, end-2) || changesAt(c.Corrected, end-2) {
+			break
+		}
+		end--
+	}
+	if end < len(c.Points) {
+		c.Caption += " The curve stays level up to " + c.Points[len(c.Points)-1].Label + " nodes."
+		c.Points, c.Corrected = c.Points[:end], c.Corrected[:min(end, len(c.Corrected))]
+	}
+	return c
 }

@@ -24,3 +24,14 @@ func TestACurveOfNodesHasATrueAxisAndMarksToday(t *testing.T) {
 		t.Errorf("names are not evenly spaced: %+v", named)
 	}
 }
+
+func TestALevelTailDoesNotSqueezeACurveOfNodes(t *testing.T) {
+	c := answer.Curve{Metric: "wait.p95_seconds", Field: "nodes",
+		Points: []answer.Point{{Label: "10", Value: 7200}, {Label: "12"}, {Label: "20"}, {Label: "160"}}}
+	for today, want := range map[int]int{10: 2, 20: 3, 160: 4} {
+		c.Today = today
+		if got := chartOf(c).Panels[0].Lines[0].Points; len(got) != want {
+			t.Errorf("with %d nodes today: %v", today, got)
+		}
+	}
+}
