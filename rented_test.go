@@ -88,6 +88,10 @@ func TestRentedArithmetic(t *testing.T) {
 		// Eight jobs of one GPU share one node.
 		{"small jobs share a node", rentedScenario(0, object{"boot": "6m"}, object{"id": "a", "count": 8, "gpus": 1, "duration": "54m"}),
 			figures{end: 3600, hours: 8}},
+		// The node fails after 30 minutes of work, and its replacement boots like the first.
+		{"a failed node is replaced", with(rentedScenario(0, object{"max": 1, "boot": "10m"}, gangOf("a", 1, "0s", "1h")),
+			"events", []object{{"at": "40m", "do": "down", "node": "cloud-0", "for": "9d"}, {"at": 0, "do": "cordon", "node": "cloud-0"}}),
+			figures{end: 110 * 60, hours: 110 * 8.0 / 60, booting: 20 * 8.0 / 60}},
 		// Each pod needs a host of its own.
 		{"anti-affinity", with(rentedScenario(0, nil, object{"id": "a", "pods": 3, "gpusPerPod": 1, "duration": "1h",
 			"podAntiAffinity": []object{{"level": "host"}}}), "policies", []string{"per-pod", "gang"}), figures{end: 3600, hours: 24}},
@@ -110,6 +114,16 @@ func TestRentedArithmetic(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// A pool of thousands of nodes spaces its reviews. Its jobs start late by at most two intervals.
+func TestBusyPoolReactsWithinTenSeconds(t *testing.T) {
+	s := rentedScenario(0, object{"max": 1500, "boot": "5m", "idle": "10m"},
+		object{"id": "a", "count": 1500, "submitEvery": "100ms", "gpus": 8, "duration": "1h"})
+	m := numbersOf(runsOf(t, with(s, "policies", []string{"gang-topology"}))["gang-topology"])
+	if longest := m["wait.max_seconds"]; m["jobs.finished"] != 1500 || longest <= 300 || longest > 320 {
+		t.Errorf("%v jobs finish and the longest wait is %v s, want 1500 and up to 10 s late for both launch and boot", m["jobs.finished"], longest)
 	}
 }
 
@@ -193,6 +207,9 @@ func TestRentedRunsAddUp(t *testing.T) {
 	for seed := range uint64(seedsOfRentedTests()) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			s := with(randomScenario(seed), "rented", randomPools(seed))
+			if seed%3 == 0 {
+				s["failures"] = object{"meanUptime": "20h", "meanRepair": "1h"}
+			}
 			s["policies"] = append(s["policies"].([]object), object{"name": "slurm"})
 			for policy, run := range runsOf(t, s) {
 				checkAccounts(t, s, run)

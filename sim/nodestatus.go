@@ -29,14 +29,10 @@ type nodeStatus struct {
 
 func (s *nodeStatus) isDown() bool { return s.absent || s.failed || s.outages > 0 }
 
-// isWithheld reports whether a failure or an operator keeps pods off the node.
-func (s *nodeStatus) isWithheld() bool {
-	return s.failed || s.outages > 0 || s.cordoned || s.cordons > 0
-}
-
 func (e *Engine) changeNode(do ActionKind, node int32) {
-	if (do == DoAdd || do == DoRetire) && e.rented.isRented(node) {
-		return // only its pool launches and removes it
+	if e.rented.isRented(node) {
+		e.rented.change(e, do, node)
+		return
 	}
 	s := &e.nodes.status[node]
 	switch do {
@@ -61,11 +57,18 @@ func (e *Engine) changeNode(do ActionKind, node int32) {
 }
 
 func (e *Engine) beginOutage(node int32, do ActionKind) {
+	if e.rented.isRented(node) {
+		e.rented.lose(e, do, node)
+		return
+	}
 	e.nodes.status[node].outages++
 	e.takeDown(node, do)
 }
 
 func (e *Engine) endOutage(node int32) {
+	if e.rented.isRented(node) {
+		return
+	}
 	e.nodes.status[node].outages--
 	e.bringUp(node)
 }
@@ -116,6 +119,9 @@ func (e *Engine) untaint(node int32) {
 
 // countCordon begins a cordon that has a known end, or ends one if by is -1.
 func (e *Engine) countCordon(node, by int32) {
+	if e.rented.isRented(node) {
+		return
+	}
 	e.nodes.status[node].cordons += by
 	e.applyStatus(node)
 	if by < 0 {

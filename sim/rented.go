@@ -288,6 +288,26 @@ func (r *rentedPools) remove(e *Engine, node int32) {
 	e.nodeChanged(node)
 }
 
+// change applies an action to a rented node. Only those that take it down concern it, because the pool
+// alone says when it takes pods.
+func (r *rentedPools) change(e *Engine, do ActionKind, node int32) {
+	switch do {
+	case DoDown, DoUnreachable, DoDelete:
+		e.countFailure(node)
+		r.lose(e, do, node)
+	case DoMaintain:
+		r.lose(e, do, node)
+	}
+}
+
+// lose gives back a node that goes down. Nobody waits for its repair, since the pool can launch another.
+func (r *rentedPools) lose(e *Engine, do ActionKind, node int32) {
+	if !e.nodes.down[node] {
+		e.nodeDown(node, do)
+		r.remove(e, node)
+	}
+}
+
 // openAndClose shows the controllers the nodes that the plan needs. A node without a free GPU stays
 // open, so that its pods can be preempted.
 func (r *rentedPools) openAndClose(e *Engine) {

@@ -44,8 +44,8 @@ func (o *nodeOffers) collect(e *Engine) {
 	for _, use := range [...]rental.Use{rental.InUse, rental.PartialGang, rental.Idle, rental.Booting} {
 		for i := range r.pools {
 			for _, node := range r.pools[i].watched {
-				n, s := &r.nodes[node], &e.nodes.status[node]
-				if n.use == use && n.launched && n.takenAt == Never && !s.isWithheld() {
+				n := &r.nodes[node]
+				if n.use == use && n.launched && n.takenAt == Never {
 					o.at[node] = int32(len(o.list))
 					o.list = append(o.list, nodeOffer{node, i, e.idleGPUs(node)})
 				}

@@ -20,8 +20,8 @@ func (c *Candidate) hasTotalCost() bool {
 	return ok
 }
 
-// Bills within this factor count as equal, because they move that much with the order of a few jobs.
-const equalBills = 1.02
+// Costs count as equal within this share of the rented bill, which moves that much with the order of a few jobs.
+const billTolerance = 0.02
 
 // paysMoreThan compares two candidates of which at least one rents. Without a price for the owned
 // nodes, each may cost more than the other: one has more GPUs, and the other the higher bill.
@@ -31,10 +31,11 @@ func (c *Candidate) paysMoreThan(other *Candidate) bool {
 	if compared(c, other).Outright { // a bill is low if the work is not done
 		return ownsMore
 	}
+	margin := billTolerance * max(c.amount(metrics.RentedCost), other.amount(metrics.RentedCost))
 	if c.hasTotalCost() && other.hasTotalCost() && Currency(c.Runs[0]) == Currency(other.Runs[0]) {
-		return c.amount(metrics.TotalCost) > other.amount(metrics.TotalCost)*equalBills
+		return c.amount(metrics.TotalCost) > other.amount(metrics.TotalCost)*rounding+margin
 	}
-	return ownsMore || c.amount(metrics.RentedCost) > other.amount(metrics.RentedCost)*equalBills
+	return ownsMore || c.amount(metrics.RentedCost) > other.amount(metrics.RentedCost)+margin
 }
 
 // sumOfMoney rounds an amount for a sentence or a short table.
