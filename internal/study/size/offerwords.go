@@ -117,7 +117,11 @@ func (offers Offers) Conditions() (sentences []string) {
 		switch {
 		case b == nil && o.Speed == nil && o.Nodes == nil:
 			sentences = append(sentences, stateSpeeds)
-		case b == nil || b.Speed == nil:
+		case b == nil:
+		case b.Speed == nil:
+			if o.Speed == nil && o.TooSmallFor == 0 {
+				sentences = append(sentences, fmt.Sprintf("The offer %s costs more than %s, even at %d times its speed.", o.Name, b.Rival, fastestTried))
+			}
 		case i <= 1 || o.Speed == nil || b.Published != nil && *b.Speed <= b.Published.Most:
 			sentences = append(sentences, b.sentence(o))
 		}
