@@ -68,8 +68,11 @@ func TestNodesOutOfServiceChangeNoWait(t *testing.T) {
 		{"an idle spare", func(s object) { s["spares"] = 1 }},
 		{"idle spares in each rack", func(s object) { s["spares"] = object{"count": 2, "per": "rack"} }},
 		{"a delivery after the end", func(s object) {
-			nodes := nodesOf(s)
-			for i, rack := range []string{"rack0", "rack9", "rack9", "rack9"} {
+			nodes, racks := nodesOf(s), []string{"rack0", "rack9", "rack9", "rack9"}
+			if s["fabric"] != nil { // the network is built for all nodes, so a larger rack would change it
+				racks = []string{"rack8", "rack9", "rack9"}
+			}
+			for i, rack := range racks {
 				late := maps.Clone(nodes[0])
 				late["name"], late["rack"] = fmt.Sprint("purchase", i), rack
 				nodes = append(nodes, late)
@@ -83,7 +86,6 @@ func TestNodesOutOfServiceChangeNoWait(t *testing.T) {
 			base := func() object {
 				s := underEveryPolicy(seed)
 				delete(s, "events") // a spare would replace a node that fails
-				delete(s, "fabric") // the network is built for all nodes
 				return s
 			}
 			before := runsOf(t, base())

@@ -51,7 +51,9 @@ func TestRunTimeOnAnotherModel(t *testing.T) {
 		"waves":            {[]string{oneH100, oneJob(`"pods": 2, "gpusPerPod": 4, "completions": 5, "duration": "2h"`)}, 3 * 3600},
 		"its own speed": {[]string{oneH100, `"workload": {"jobs": [{"id": "j", "tenant": "llm", "gpus": 8, "duration": "2h"}],
 			"rules": [{"set": {"speeds": {"h100": 3}}}, {"when": {"tenant": "llm"}, "set": {"speeds": {"h100": 4}}}]}`}, 1800},
-		"the log names its model":  {[]string{oneOfEach, logOf(t, "id,submit_s,duration_s,gpus,gpu_models\nj,0,7200,8,h100\n")}, 7200},
+		"the log names its model": {[]string{oneOfEach, logOf(t, "id,submit_s,duration_s,gpus,gpu_models\nj,0,7200,8,h100\n")}, 7200},
+		"it took any type": {[]string{oneH100, `"speeds": {"v100": 0.5, "a100": 1, "h100": 2}`, logOf(t, "JobID|Submit|Start|End|State|AllocTRES|ReqTRES\n"+
+			"1|2026-01-01T00:00:00|2026-01-01T00:00:00|2026-01-01T02:00:00|COMPLETED|cpu=8,gres/gpu=8,gres/gpu:v100=8,node=1|cpu=8,gres/gpu=8,node=1\n")}, 1800},
 		"Slurm's log names a type": {[]string{oneH100, logOf(t, "id,submit_s,duration_s,gpus,slurm_gpu_type\nj,0,7200,8,V100\n"), `"speeds": {"v100": 0.5, "a100": 1, "h100": 2}`}, 1800},
 	} {
 		t.Run(name, func(t *testing.T) {

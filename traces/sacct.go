@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -203,6 +204,10 @@ func runUntilCancelled(j *job) {
 
 func (s *sacct) allocate(e *entry, tres slurm.TRES) {
 	e.job.Slurm.GPUType, e.job.Slurm.Shards = s.name("gpus", s.gpuType(tres)), int32(tres.Shards)
+	tookAnyType := tres.GPUType != "" && e.job.Slurm.GPUType == ""
+	if tookAnyType && *labels.WantsMeasuredOn(&s.Options) {
+		e.job.Labels = map[string]string{labels.MeasuredOn: s.name("gpus", tres.GPUType)}
+	}
 	if tres.Nodes == 0 {
 		tres.Nodes = s.amount("nodes", s.cell(roleNodes), pods)
 	}

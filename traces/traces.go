@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -60,7 +61,11 @@ type Options struct {
 	// NodeGPUs is the size of the pods of a row that constrains them, as by a topology, but gives only
 	// a total of GPUs. 0 selects workloads.DefaultNodeGPUs.
 	NodeGPUs int64
+
+	labelOptions // only a scenario can set them
 }
+
+type labelOptions = labels.InOptions
 
 func (o Options) withDefaults() Options {
 	if o.Model == nil {

@@ -132,7 +132,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	failures, outageLog := readFailures(f.Failures, cluster, files, r)
 	work := workload.Resolve(workload.Spec{
 		Workload: &f.Workload, Scale: &f.Scale, Cluster: &f.Cluster, Fabric: f.Fabric,
-		Resources: f.Resources, Events: f.Events, Until: f.Until, Sample: f.Sample,
+		Resources: f.Resources, Events: f.Events, Until: f.Until, Sample: f.Sample, HasSpeeds: speeds != nil,
 	}, workload.Platform{
 		Cluster: cluster, Queues: queues, Fabric: c.Fabric, Reference: c.Reference, Failures: failures, Speeds: speeds,
 	}, c.Seed, traces, files, r)

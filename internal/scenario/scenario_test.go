@@ -156,6 +156,25 @@ func TestWithSeedShares(t *testing.T) {
 	}
 }
 
+// A stored run is replayed through WithSeed, so that must give what a file with the seed gives.
+func TestWithSeedDrawsModelsAgain(t *testing.T) {
+	const listed = "jobs: [{id: j, count: 30, submitEvery: 1m, duration: 1h, gpus: 8}, {id: own, duration: 1h, gpus: 16, model: {gradientGB: 1, communication: 0.3}}]"
+	for _, sources := range []string{"trace: jobs.csv", listed, "trace: jobs.csv, synthetic: {mix: llm, jobs: 9, load: 0.9}, " + listed} {
+		text := "fabric: h100-ndr\nworkload: {models: {byGPUs: [{of: [resnet-50, vgg-16, bert-large]}]}, " + sources + "}"
+		one := mustResolve(t, text)
+		for seed := range uint64(5) {
+			got, err := one.WithSeed(seed)
+			if err != nil {
+				t.Fatal(err)
+			}
+			want := mustResolve(t, fmt.Sprint(text, "\nseed: ", seed))
+			if !reflect.DeepEqual(got.Config.Expanded().Jobs, want.Config.Expanded().Jobs) {
+				t.Errorf("%s: WithSeed(%d) has other jobs than a file with that seed", sources, seed)
+			}
+		}
+	}
+}
+
 // Scaling the cluster must not scale the load that is made for it.
 func TestClusterScaleLeavesJobs(t *testing.T) {
 	for _, w := range []string{"synthetic: {mix: llm, jobs: 50, load: 0.9}", "trace: jobs.csv", "jobs: [{id: a, duration: 1m, gpus: 100}]"} {

@@ -41,7 +41,7 @@ func newBounds(f *Fabric) bounds {
 	domains, gpus := make([]int64, len(c.Domains)), make([]int64, len(c.Domains))
 	seen := make([]bool, f.domains)
 	for i := range c.Nodes {
-		g := c.Nodes[i].Allocatable[topology.GPU]
+		g := regularGPUs(&c.Nodes[i])
 		for l := range c.Levels {
 			d := c.DomainOf(int32(i), int32(l))
 			gpus[d] += g
@@ -66,7 +66,7 @@ func newBounds(f *Fabric) bounds {
 func kindsOf(f *Fabric) []domainKind {
 	hosts := make([][]int64, f.domains)
 	for i := range f.cluster.Nodes {
-		if g := f.cluster.Nodes[i].Allocatable[topology.GPU]; g > 0 {
+		if g := regularGPUs(&f.cluster.Nodes[i]); g > 0 {
 			d := f.nvlink[i]
 			hosts[d] = append(hosts[d], g)
 		}

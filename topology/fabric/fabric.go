@@ -1,11 +1,13 @@
 package fabric
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -143,16 +145,30 @@ func nvlinkDomains(c *topology.Cluster) (of []int32, count int, err error) {
 	return of, count, nil
 }
 
-// gpuHosts counts the hosts with GPUs in each domain.
+// regularGPUs returns a node's milli-GPU, or 0 for a spare. A spare only takes the place of another node, so it
+// makes no placement better than the best without it.
+func regularGPUs(n *topology.Node) int64 {
+	if _, isSpare := n.Labels[labels.Spare]; isSpare {
+		return 0
+	}
+	return n.Allocatable[topology.GPU]
+}
+
+// gpuHosts counts the hosts with GPUs in each domain. Spares count only in a domain that has no others.
 func gpuHosts(c *topology.Cluster) []int64 {
-	hosts := make([]int64, len(c.Domains))
+	regular, all := make([]int64, len(c.Domains)), make([]int64, len(c.Domains))
 	for i := range c.Nodes {
 		if c.Nodes[i].Allocatable[topology.GPU] == 0 {
 			continue
 		}
 		for l := range c.Levels {
-			hosts[c.DomainOf(int32(i), int32(l))]++
+			d := c.DomainOf(int32(i), int32(l))
+			all[d]++
+			regular[d] += min(1, regularGPUs(&c.Nodes[i]))
 		}
 	}
-	return hosts
+	for d := range regular {
+		regular[d] = cmp.Or(regular[d], all[d])
+	}
+	return regular
 }

@@ -42,7 +42,7 @@ func (f *Fabric) pack(nodes, podGPUs []int32) []Pod {
 func (f *Fabric) packingOrders() [][]int32 {
 	var nodes []int32
 	for i := range f.cluster.Nodes {
-		if f.cluster.Nodes[i].Allocatable[topology.GPU] > 0 {
+		if regularGPUs(&f.cluster.Nodes[i]) > 0 {
 			nodes = append(nodes, int32(i))
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
@@ -15,20 +16,13 @@ import (
 // Speeds says how fast each GPU model is. The durations of a Config stay as they were measured, so that a log
 // keeps its meaning, and a Pace converts them.
 type Speeds struct {
-	Reference string // the model on which a job was measured, unless it has a MeasuredLabel
-	// Tables hold the speeds by model, in SpeedUnit. A job has the first, unless it has a TableLabel.
+	Reference string // the model on which a job was measured, unless it has labels.MeasuredOn
+	// Tables hold the speeds by model, in SpeedUnit. A job has the first, unless it has labels.SpeedTable.
 	Tables []map[string]int64
 }
 
 // SpeedUnit is a speed of 1.
 const SpeedUnit = 1_000_000
-
-// A job carries its exceptions as labels, which follow it through every copy. No label of Kubernetes has a space,
-// so no selector sees these.
-const (
-	MeasuredLabel = "gangplan measured on" // a GPU model
-	TableLabel    = "gangplan speeds"      // an index of Speeds.Tables
-)
 
 // Matter reports whether any job is faster on one model than on another. s may be nil.
 func (s *Speeds) Matter() bool {
@@ -46,14 +40,14 @@ func (s *Speeds) Matter() bool {
 
 // MeasuredOn returns the model on which the duration of a job holds.
 func (s *Speeds) MeasuredOn(j *workloads.Job) string {
-	if model, ok := j.Labels[MeasuredLabel]; ok {
+	if model, ok := j.Labels[labels.MeasuredOn]; ok {
 		return model
 	}
 	return s.Reference
 }
 
 func (s *Speeds) tableOf(j *workloads.Job) map[string]int64 {
-	label, ok := j.Labels[TableLabel]
+	label, ok := j.Labels[labels.SpeedTable]
 	if !ok {
 		return s.Tables[0]
 	}

@@ -30,6 +30,9 @@ type GPUs struct {
 	MeasuredHours float64 `json:"measured_gpu_hours"` // of all jobs that end, by those durations
 }
 
+// HasSpeeds reports whether the scenario states speeds. s may be nil.
+func (s *Setup) HasSpeeds() bool { return s != nil && s.GPUs != nil && s.GPUs.Speeds }
+
 // GPUsOf returns nil if the cluster has no GPU model with a name, and there are no speeds.
 func GPUsOf(c *sim.Config) *GPUs {
 	models, speeds := c.Cluster.Models, hardware.Of(c).Speeds

@@ -17,7 +17,7 @@ func (c *Candidate) gpus() *metrics.GPUs {
 	return nil
 }
 
-func (c *Candidate) hasSpeeds() bool { return c.gpus() != nil && c.gpus().Speeds }
+func (c *Candidate) hasSpeeds() bool { return c.Runs[0].Setup.HasSpeeds() }
 
 // LacksSpeeds reports whether a ranking of some candidates would compare GPU models of unknown speed.
 func LacksSpeeds(candidates []Candidate) bool { return lackOfSpeeds(candidates) != "" }

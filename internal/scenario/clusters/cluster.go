@@ -120,6 +120,9 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 // Largest returns all the nodes that are ever in service.
 func (c *Cluster) Largest() *hardware.Service { return hardware.NewService(c.Cluster, c.Spares) }
 
+// IsDeliveredLater reports whether a node is absent at time 0, until an event adds it.
+func (c *Cluster) IsDeliveredLater(n *topology.Node) bool { return c.later[n.Name] }
+
 // FirstGPUs returns the milli-GPU by model of the owned nodes, without spares and those that are delivered later.
 func (c *Cluster) FirstGPUs() []int64 {
 	service := c.Largest()
@@ -127,7 +130,7 @@ func (c *Cluster) FirstGPUs() []int64 {
 		service.Set(node, false)
 	}
 	for node := range c.Nodes {
-		if c.later[c.Nodes[node].Name] {
+		if c.IsDeliveredLater(&c.Nodes[node]) {
 			service.Set(int32(node), false)
 		}
 	}

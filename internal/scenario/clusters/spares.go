@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -149,4 +150,21 @@ func accessOf(given []file.Flavor, site *file.Slurm, cluster *Cluster) func(*top
 		}
 		return fmt.Sprint(n.Taints, flavors, slices.Compact(partitions[n.Name]))
 	}
+}
+
+// WithSparesMarked returns the cluster, or a copy in which the spares have labels.Spare.
+func (c *Cluster) WithSparesMarked() *topology.Cluster {
+	if len(c.Spares) == 0 {
+		return c.Cluster
+	}
+	marked := *c.Cluster
+	marked.Nodes = slices.Clone(c.Nodes)
+	for _, pool := range c.Spares {
+		for _, spare := range pool.Spares {
+			own := map[string]string{labels.Spare: ""}
+			maps.Copy(own, c.Nodes[spare].Labels)
+			marked.Nodes[spare].Labels = own
+		}
+	}
+	return &marked
 }

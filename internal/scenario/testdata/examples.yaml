@@ -325,6 +325,13 @@ workload:
   rules:
   - {when: {user: ann, account: lab, partition: short, qos: low}, set: {priority: 1}}
 ---
+cluster: {synthetic: {hosts: 2, gpus: 8, gpuModel: h100}}
+reference: {gpuModel: a100}
+speeds: {a100: 1, h100: 2}
+workload:
+  jobs: [{id: a, tenant: vision, duration: 1h, gpus: 8}]
+  rules: [{when: {tenant: vision}, set: {speeds: {h100: 1.4}}}]
+---
 cluster: {nodes: [{name: a, count: 4, gpus: 8, rack: r1}, {name: b, count: 4, gpus: 8, rack: r2}]}
 slurm:
   scheduler: {type: backfill, schedInterval: 30s, batchSchedDelay: 0, defaultQueueDepth: 200, defer: true, bfInterval: 1m,

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/training"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/topology"
@@ -82,7 +83,7 @@ func (fitter *modelFitter) onGPUs(jobs *joblist.List, r *stage.Report) {
 // modelFitter fits training models to the cluster's GPUs and to the fabric. Jobs with equal models share the
 // result.
 type modelFitter struct {
-	declared          *topology.Cluster
+	cluster           *clusters.Cluster
 	fabric, reference *fabric.Fabric   // as in sim.Config
 	speeds            *hardware.Speeds // nil unless they matter
 
@@ -93,7 +94,7 @@ type modelFitter struct {
 }
 
 func newModelFitter(on Platform) *modelFitter {
-	fitter := &modelFitter{declared: on.Cluster.Declared, fabric: on.Fabric, reference: on.Reference,
+	fitter := &modelFitter{cluster: on.Cluster, fabric: on.Fabric, reference: on.Reference,
 		models: map[modelOn]*workloads.ModelProfile{}, shareModels: map[*workloads.ModelProfile]shareModel{}}
 	if on.Speeds.Matter() {
 		fitter.speeds = on.Speeds
@@ -130,7 +131,7 @@ func (fitter *modelFitter) gpuOf(j *workloads.Job) string {
 		return fitter.speeds.MeasuredOn(j)
 	}
 	if fitter.gpus == nil {
-		fitter.gpus = fitter.declared.GPUsByModel()
+		fitter.gpus = fitter.declaredGPUs()
 	}
 	accepts := func(string) bool { return true }
 	for i := range j.PodSets {
@@ -139,12 +140,26 @@ func (fitter *modelFitter) gpuOf(j *workloads.Job) string {
 		}
 	}
 	best, most := "", int64(0)
-	for i, name := range fitter.declared.Models {
+	for i, name := range fitter.cluster.Declared.Models {
 		if accepts(name) && fitter.gpus[i] > most {
 			best, most = name, fitter.gpus[i]
 		}
 	}
 	return best
+}
+
+// declaredGPUs returns the milli-GPU of each model. It leaves out the nodes that are delivered later, but no
+// model falls below 1, so that a job which accepts no other still finds it.
+func (fitter *modelFitter) declaredGPUs() []int64 {
+	declared := fitter.cluster.Declared
+	gpus := declared.GPUsByModel()
+	for i := range declared.Nodes {
+		n := &declared.Nodes[i]
+		if n.Model >= 0 && fitter.cluster.IsDeliveredLater(n) {
+			gpus[n.Model] = max(1, gpus[n.Model]-n.Allocatable[topology.GPU])
+		}
+	}
+	return gpus
 }
 
 // checkReplicas warns about jobs smaller than one model replica. That is rarely

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -69,7 +69,7 @@ func applyRules(jobs *joblist.List, rules []file.Rule, selected []int, cluster *
 				j.RequestedTime = int64(set.RequestedTime)
 			}
 			if len(set.Speeds) > 0 {
-				setLabel(j, hardware.TableLabel, strconv.Itoa(table))
+				setLabel(j, labels.SpeedTable, strconv.Itoa(table))
 			}
 		}
 	}

@@ -1,9 +1,11 @@
 package workload
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
@@ -42,16 +44,16 @@ func markMeasured(jobs *joblist.List, isLog bool, speeds *hardware.Speeds, r *st
 				decode.Quote(j.ID), decode.Quote(named), text.Hint(named, known))
 			return
 		}
-		if known[at] != speeds.Reference {
-			setLabel(j, hardware.MeasuredLabel, known[at])
+		if known[at] != speeds.MeasuredOn(j) {
+			setLabel(j, labels.MeasuredOn, known[at])
 		}
 	}
 }
 
-// loggedModel returns the GPU model that a log names for a job, or "": its type in Slurm, or the only one that
-// its pods accept.
+// loggedModel returns the GPU model that a log names for a job, or "": the type that it had in Slurm, or the only
+// one that its pods accept.
 func loggedModel(j *workloads.Job) (only string) {
-	if model := clusters.WholeGPUType(j); model != "" {
+	if model := cmp.Or(j.Labels[labels.MeasuredOn], clusters.WholeGPUType(j)); model != "" {
 		return model
 	}
 	for i := range j.PodSets {
@@ -69,8 +71,8 @@ func loggedModel(j *workloads.Job) (only string) {
 
 // setLabel copies the labels, because jobs share them.
 func setLabel(j *workloads.Job, key, value string) {
-	labels := map[string]string{}
-	maps.Copy(labels, j.Labels)
-	labels[key] = value
-	j.Labels = labels
+	own := map[string]string{}
+	maps.Copy(own, j.Labels)
+	own[key] = value
+	j.Labels = own
 }

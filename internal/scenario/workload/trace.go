@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/coverage"
@@ -85,6 +86,7 @@ func traceJobs(spec Spec, warm bool, cache *Traces, cluster *clusters.Cluster, f
 	formats := append([]string{"auto"}, traces.Formats()...)
 	format := stage.Enum(r, p.To("format"), given.Format, formats, formats...)
 	options.Objects, options.NodeGPUs = log.Objects, cluster.NodeGPUs
+	*labels.WantsMeasuredOn(&options) = spec.HasSpeeds
 	if t := loadTrace(p, given, format, options, cache, files, r); t != nil {
 		log.Format, log.SHA256, log.Budgets, log.firstRuns = t.Format, t.input.SHA256, t.Budgets, t.FirstRuns
 		log.Covers, log.BeginsLate = t.Coverage(), keepToCoverage(t, spec.Workload.CompleteFrom, r)

@@ -6,6 +6,7 @@ import (
 	"io"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
@@ -23,7 +24,7 @@ type Traces struct {
 	read map[traceKey]*sharedTrace
 }
 
-// traceKey is the text of a file.Trace without its window, and that of cluster.objects.
+// traceKey is the text of a file.Trace without its window, of the labels that are wanted, and of cluster.objects.
 type traceKey string
 
 // loadedTrace is a trace whose sorted jobs are in a list instead of Trace.Jobs.
@@ -63,7 +64,7 @@ func loadTrace(p decode.Path, given *file.Trace, format string, options traces.O
 	}
 	key := *given
 	key.Format, key.Window = format, nil
-	s := cache.of(traceKey(fmt.Sprintf("%#v\n%s", key, options.Objects)))
+	s := cache.of(traceKey(fmt.Sprintf("%#v %t\n%s", key, *labels.WantsMeasuredOn(&options), options.Objects)))
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	t := cmp.Or(s.byNodeGPUs[anyNodeGPUs], s.byNodeGPUs[options.NodeGPUs])

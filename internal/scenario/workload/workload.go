@@ -32,6 +32,7 @@ type Spec struct {
 	Resources     *file.Resources
 	Events        []file.Event
 	Until, Sample file.Duration
+	HasSpeeds     bool
 }
 
 // Platform is what the jobs run on: the results of the earlier stages.
@@ -56,6 +57,7 @@ type Workload struct {
 	Feedback bool // workload.feedback asks for it, and some job has a user
 
 	resamples bool
+	undrawn   *joblist.List // the jobs of the trace before workload.models drew for them, or nil
 	spec      Spec
 	on        Platform
 }
@@ -93,6 +95,9 @@ func Resolve(spec Spec, on Platform, seed uint64, traces *Traces, files *stage.F
 	if given.Trace != nil {
 		var list jobList
 		list, w.Log = traceJobs(spec, w.Warm, traces, on.Cluster, files, r)
+		if given.Models != nil && list.jobs != nil {
+			w.undrawn = list.jobs.Clone()
+		}
 		add(list)
 	}
 	if given.Jobs != nil {
@@ -134,7 +139,9 @@ func NamesUsers(jobs sim.JobSource) bool {
 }
 
 // DependsOnSeed reports whether Redraw can give other jobs.
-func (w *Workload) DependsOnSeed() bool { return w.spec.Workload.Synthetic != nil || w.resamples }
+func (w *Workload) DependsOnSeed() bool {
+	return w.spec.Workload.Synthetic != nil || w.spec.Workload.Models != nil || w.resamples
+}
 
 // SeedReordersJobs reports whether a job can have another position under another seed.
 func (w *Workload) SeedReordersJobs() bool { return len(w.Sources) > 1 || w.resamples }
@@ -142,16 +149,28 @@ func (w *Workload) SeedReordersJobs() bool { return len(w.Sources) > 1 || w.resa
 // Redraw returns the jobs that another seed draws, or nil after an error. It passes a new source to edit, which
 // repeats what later stages have done to Sources. It does not change w.
 func (w *Workload) Redraw(seed uint64, edit func(*joblist.List), r *stage.Report) *joblist.List {
-	sources := w.Sources
-	if given := w.spec.Workload; given.Synthetic != nil {
-		list := syntheticJobs(given, seed, w.on.Cluster, r)
+	given, sources, fitter := w.spec.Workload, slices.Clone(w.Sources), newModelFitter(w.on)
+	replace := func(at int, list jobList) {
 		if r.Errors.Len() > 0 {
-			return nil
+			return
 		}
-		last := len(sources) - 1
-		complete(list, last == 0, make([]int, len(given.Rules)), w.spec, w.on, seed, newModelFitter(w.on), r)
+		complete(list, at == 0, make([]int, len(given.Rules)), w.spec, w.on, seed, fitter, r)
 		edit(list.jobs)
-		sources = append(slices.Clip(sources[:last]), list.jobs)
+		sources[at] = list.jobs
+	}
+
+	// The seed draws the training models of every source, and all of a synthetic one.
+	if w.undrawn != nil {
+		jobs := w.undrawn.Clone()
+		replace(0, jobList{jobs: jobs, report: func(i int, field, msg string) {
+			r.Fail(decode.At("workload", "trace"), "job %s: %s: %s", decode.Quote(jobs.Job(i).ID), field, msg)
+		}})
+	}
+	if given.Models != nil && w.Listed != nil {
+		replace(slices.Index(sources, w.Listed), listedJobs(given.Jobs, w.on.Cluster, w.on.Failures, fitter, r))
+	}
+	if given.Synthetic != nil {
+		replace(len(sources)-1, syntheticJobs(given, seed, w.on.Cluster, r))
 	}
 	if r.Errors.Len() > 0 {
 		return nil

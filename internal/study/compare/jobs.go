@@ -113,6 +113,8 @@ func pairJobs(x, y *run, count *JobPairs) (out [2]paired, err error) {
 	if err != nil {
 		return out, err
 	}
+	// With speeds, the work of a job depends on its GPUs. The ranking compares the work as it was measured.
+	comparesWork := !x.Summary.Setup.HasSpeeds() && !y.Summary.Setup.HasSpeeds()
 	for _, id := range slices.Sorted(maps.Keys(a)) {
 		j := a[id]
 		other, ok := b[id]
@@ -121,7 +123,7 @@ func pairJobs(x, y *run, count *JobPairs) (out [2]paired, err error) {
 			continue
 		}
 		count.Paired++
-		if j.submit != other.submit || j.work != other.work || j.gpus != other.gpus {
+		if j.submit != other.submit || comparesWork && j.work != other.work || j.gpus != other.gpus {
 			count.Changed++
 		}
 		for k := range out {

@@ -1,0 +1,24 @@
+// Package labels names the labels with which gangplan marks jobs and nodes for its own use. A label follows its
+// owner through every copy, and adds nothing to the public API. No label of Kubernetes has a space, so no selector
+// sees these.
+package labels
+
+// The labels of jobs.
+const (
+	MeasuredOn = "gangplan measured on" // the GPU model on which its duration holds
+	SpeedTable = "gangplan speeds"      // an index of hardware.Speeds.Tables
+)
+
+// Spare marks a spare in the cluster from which a fabric is built.
+const Spare = "gangplan spare"
+
+// InOptions is the part of traces.Options that asks a reader for MeasuredOn where a job has no other field for
+// the model on which it ran. It has no exported member.
+type InOptions struct{ measuredOn bool }
+
+func (o *InOptions) wantsMeasuredOn() *bool { return &o.measuredOn }
+
+// WantsMeasuredOn returns that setting of a *traces.Options, which its owner may change.
+func WantsMeasuredOn(options interface{ wantsMeasuredOn() *bool }) *bool {
+	return options.wantsMeasuredOn()
+}
