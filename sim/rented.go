@@ -59,7 +59,7 @@ func (r *rentedPools) isRented(node int32) bool { return r.nodes != nil && r.nod
 
 func (r *rentedPools) start(e *Engine, self uint32) {
 	r.self, r.wakeAt, r.paidUntil = self, Never, -burstOfSteps*nanosPerStep
-	given := rental.PoolsOf(e.cfg)
+	given := rental.PoolsOf(&e.cfg.rentalInput)
 	r.pools = make([]rentedPool, len(given))
 	for i := range given {
 		p := &r.pools[i]

@@ -106,7 +106,7 @@ func (e *Engine) Finish() *Result {
 	e.must(e.stallsBalanced(), "the stalls by bottleneck do not add up to the accounts")
 	r.Stalls, r.Window = e.network.stalls, e.closeWindow()
 	r.Unavailable, r.Availability = e.window.unavailable(), e.closeAvailability()
-	rental.SetTimes(r, e.rented.closeBill(e))
+	rental.SetTimes(&r.rentalOutput, e.rented.closeBill(e))
 	r.quotas = slices.Clone(e.quotas.steps)
 	r.Idle = e.idle.close(e)
 	r.Usage = e.closeUsage()

@@ -31,9 +31,9 @@ func (c *Candidate) paysMoreThan(other *Candidate) bool {
 	if compared(c, other).Outright { // a bill is low if the work is not done
 		return ownsMore
 	}
-	margin := billTolerance * max(c.amount(metrics.RentedCost), other.amount(metrics.RentedCost))
+	margin := float64(billTolerance * max(c.amount(metrics.RentedCost), other.amount(metrics.RentedCost))) // never fused
 	if c.hasTotalCost() && other.hasTotalCost() && Currency(c.Runs[0]) == Currency(other.Runs[0]) {
-		return c.amount(metrics.TotalCost) > other.amount(metrics.TotalCost)*rounding+margin
+		return c.amount(metrics.TotalCost) > float64(other.amount(metrics.TotalCost)*rounding)+margin
 	}
 	return ownsMore || c.amount(metrics.RentedCost) > other.amount(metrics.RentedCost)+margin
 }
