@@ -420,3 +420,4 @@ rented:
 - {name: spot, max: 4, gpus: 8, nodeHour: 18, boot: 3m, idle: 15s, notice: 30s, stock: [{at: 6h, nodes: 0}]}
 - {name: on-demand, max: 8, gpus: 8, gpuModel: h100, nodeHour: 48, after: 30m, atomic: true}
 workload: {jobs: [{id: a, duration: 1h, gpus: 32}]}
+offers: [{name: rack, gpus: 8, gpuModel: h100, nodes: 2, nodeHour: 19, buy: 1}]
