@@ -165,7 +165,7 @@ func TestDefaultQuotaFollowsTheNodesInService(t *testing.T) {
 }
 
 func TestDeliveryChangesNoSyntheticJob(t *testing.T) {
-	const rest = `"workload": {"synthetic": {"jobs": 60, "load": 0.9}}, "policies": ["gang"]}`
+	const rest = `"workload": {"synthetic": {"mix": "llm", "jobs": 60, "load": 0.9}}, "policies": ["gang"]}`
 	today := scenarioOf(t, `{"cluster": {"nodes": [{"name": "old", "count": 32, "gpus": 8}]}, `+rest)
 	plan := scenarioOf(t, `{"cluster": {"nodes": [{"name": "old", "count": 32, "gpus": 8}, {"name": "new", "count": 90, "gpus": 4}]},
 		"events": [{"at": "900d", "do": "add", "nodes": "new*"}], `+rest)

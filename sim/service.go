@@ -26,10 +26,11 @@ type defaultQuota struct {
 
 // startService begins with every node but the spares. The nodes that are delivered later leave at time 0.
 func (e *Engine) startService() {
+	spec := hardware.Of(&e.cfg.configHardware)
 	e.service = hardware.NewService(e.cfg.Cluster, e.cfg.Spares)
-	e.pace = hardware.NewPace(hardware.Of(e.cfg).Speeds, e.cfg.Cluster, e.cfg.Fabric, e.cfg.Reference)
+	e.pace = hardware.NewPace(spec.Speeds, e.cfg.Cluster, e.cfg.Fabric, e.cfg.Reference)
 	e.tx.viewHardware = hardware.Viewing(e.service, e.pace)
-	given := hardware.Of(e.cfg).Quotas
+	given := spec.Quotas
 	for i := range given {
 		q := defaultQuota{DefaultQuota: &given[i]}
 		if q.Cohort {

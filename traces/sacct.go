@@ -205,7 +205,7 @@ func runUntilCancelled(j *job) {
 func (s *sacct) allocate(e *entry, tres slurm.TRES) {
 	e.job.Slurm.GPUType, e.job.Slurm.Shards = s.name("gpus", s.gpuType(tres)), int32(tres.Shards)
 	tookAnyType := tres.GPUType != "" && e.job.Slurm.GPUType == ""
-	if tookAnyType && *labels.WantsMeasuredOn(&s.Options) {
+	if tookAnyType && *labels.WantsMeasuredOn(&s.labelOptions) {
 		e.job.Labels = map[string]string{labels.MeasuredOn: s.name("gpus", tres.GPUType)}
 	}
 	if tres.Nodes == 0 {
