@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -29,6 +30,8 @@ type decisionFlags struct {
 	headroom, growth, perHour string
 	targets, forbid           []string
 	parallel                  int
+
+	isSaved bool // the plan is in the folder of --out
 }
 
 func newPlan() *cobra.Command {
@@ -76,7 +79,7 @@ func (f *decisionFlags) add(cmd *cobra.Command) {
 // The made-up month of `demo plan`, and a target that its record can confirm.
 const (
 	demoLog    = "month.csv"
-	demoTarget = "p95<=4h"
+	demoTarget = "p95<=6h"
 )
 
 func newDemoPlan() *cobra.Command {
@@ -95,12 +98,9 @@ func newDemoPlan() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return f.withInputFolder(func(dir string) error {
-				if err := staging.WriteFiles(dir, []staging.File{{Name: demoLog, Data: log}}); err != nil {
-					return err
-				}
+			return f.findWithInput(cmd, func(dir string) error {
 				f.start.trace = filepath.Join(dir, demoLog)
-				return f.find(cmd)
+				return staging.WriteFiles(dir, []staging.File{{Name: demoLog, Data: log}})
 			})
 		},
 	}
@@ -114,18 +114,29 @@ func isFolder(path string) bool {
 	return err == nil && info.IsDir()
 }
 
-// withInputFolder calls use with a folder for inputs that the plan makes itself. The written scenarios name
-// them, so it lies in that of --out. Without --out it is temporary.
-func (f *decisionFlags) withInputFolder(use func(dir string) error) error {
-	if f.out != "" {
-		return use(filepath.Join(f.out, "input"))
+// findWithInput plans an input that prepare writes into a folder. The written scenarios name its files, so the
+// folder lies in that of --out, and a plan that fails leaves it as it was. Without --out it is temporary.
+func (f *decisionFlags) findWithInput(cmd *cobra.Command, prepare func(dir string) error) error {
+	if f.out == "" {
+		dir, err := os.MkdirTemp("", "gangplan-plan-")
+		if err != nil {
+			return err
+		}
+		defer os.RemoveAll(dir)
+		if err := prepare(dir); err != nil {
+			return err
+		}
+		return f.find(cmd)
 	}
-	dir, err := os.MkdirTemp("", "gangplan-plan-")
+	undo, err := plan.ReplaceInput(f.out, prepare)
 	if err != nil {
 		return err
 	}
-	defer os.RemoveAll(dir)
-	return use(dir)
+	err = f.find(cmd)
+	if err != nil && !f.isSaved {
+		return errors.Join(err, undo())
+	}
+	return err
 }
 
 func (f *decisionFlags) run(cmd *cobra.Command) error {
@@ -139,12 +150,9 @@ func (f *decisionFlags) run(cmd *cobra.Command) error {
 		f.file = written
 		return f.find(cmd)
 	}
-	return f.withInputFolder(func(dir string) error {
-		if err := importDump(f.dump, dir); err != nil {
-			return err
-		}
+	return f.findWithInput(cmd, func(dir string) error {
 		f.file = filepath.Join(dir, advise.ScenarioFile)
-		return f.find(cmd)
+		return importDump(f.dump, dir)
 	})
 }
 
@@ -237,11 +245,10 @@ func (f *decisionFlags) find(cmd *cobra.Command) error {
 		return tableprint.WriteJSON(cmd.OutOrStdout(), found)
 	}
 	a := found.Answer()
-	remedy, next := f.next(cmd, found)
-	if remedy != "" {
+	if remedy := remedies[found.Obstacle]; remedy != "" {
 		a.Brief.Headline = slices.Insert(a.Brief.Headline, 1, remedy)
 	}
-	return writeAnswer(cmd, f.format, a, wrote, next)
+	return writeAnswer(cmd, f.format, a, wrote, f.next(cmd, found))
 }
 
 // write returns the words for the files in the folder of --out.
@@ -262,25 +269,37 @@ func (f *decisionFlags) write(cmd *cobra.Command, found *plan.Plan) (string, err
 	if err := stored.Save(f.out, html.Bytes()); err != nil {
 		return "", err
 	}
+	f.isSaved = true
 	wrote := filepath.Join(f.out, plan.Page)
-	if len(found.Changes) > 0 && found.Kind != plan.CannotTell {
+	if len(found.Changes) > 0 && found.TrustsChanges() {
 		wrote += ", and the changes in " + filepath.Join(f.out, plan.AdviceFolder)
 	}
 	return wrote, nil
 }
 
-// next returns the sentence with the flag that a plan which cannot tell asks for, and the next command.
-func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) (remedy string, next []string) {
-	switch found.Obstacle {
-	case plan.UnknownLimits:
-		return "State them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none.", nil
-	case plan.NoPrice:
-		return "State it with --price, for one GPU and one hour.", nil
-	case plan.DoubtfulLoad:
-		return "If the log and the nodes are right, --accept-load gives the answer.", nil
+// remedies name the flag that a plan which cannot tell asks for.
+var remedies = map[plan.Cause]string{
+	plan.UnknownLimits: "State them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none.",
+	plan.NoPrice:       "State it with --price, for one GPU and one hour.",
+	plan.DoubtfulLoad:  "If the log and the nodes are right, --accept-load gives the answer.",
+}
+
+// next returns the next command. It guesses no limit or price, and never accepts a load for the user.
+func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) []string {
+	today := plan.Scenarios(f.out)[0]
+	switch {
+	case found.ReachableTarget != "":
+		words := givenWords(cmd, func(flag string) bool { return flag != "output" && flag != "target" })
+		if slices.Contains(words, "-") {
+			return nil
+		}
+		return nextCommand(slices.Concat(strings.Fields(commandName(cmd)), words, []string{"--target", found.ReachableTarget})...)
+	case f.out == "":
+		return again(cmd, "--out", unusedName("plan"))
+	case found.Obstacle == plan.UnexplainedWaits, found.Obstacle == plan.Unconfirmed:
+		return nextCommand("backtest", "-f", today)
+	case found.Kind == plan.CannotTell:
+		return nextCommand("run", "-f", today)
 	}
-	if f.out == "" {
-		return "", again(cmd, "--out", unusedName("plan"))
-	}
-	return "", nil
+	return nil
 }

@@ -1,11 +1,13 @@
 package cli
 
 import (
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
 	"reflect"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -73,6 +75,97 @@ func TestPlanEqualsItsSteps(t *testing.T) {
 	p = answerOf[plan.Plan](t, "demo plan --forbid topology,borrowing,packing,strategy,timeout,longer-timeout --out p --target p95<=1d")
 	if p.Kind != plan.Keep || p.Decision != "Change nothing and buy nothing." || !isAbsent(filepath.Join("p/size-with-changes", size.File)) {
 		t.Errorf("%s: %s", p.Kind, p.Decision)
+	}
+}
+
+// stepOf returns the arguments with which a step of a plan is repeated in the plan's folder.
+func stepOf(p *plan.Plan, folder string) string {
+	at := slices.IndexFunc(p.Steps, func(s plan.Step) bool { return s.Folder == folder })
+	return strings.ReplaceAll(strings.TrimPrefix(p.Steps[at].Command, "gangplan "), "'", "")
+}
+
+// advise proposes borrowing and then topology, which cannot be undone. Borrowing alone meets the demo's target.
+func TestAPlanMakesOnlyTheChangesThatItsTargetNeeds(t *testing.T) {
+	t.Chdir(t.TempDir())
+	p := answerOf[plan.Plan](t, "demo plan --out .")
+	if p.Decision != "Allow borrowing between the queues, and buy no nodes." || len(p.Hazards) > 0 {
+		t.Fatalf("%s %v", p.Decision, p.Hazards)
+	}
+	script, err := os.ReadFile("advice/kueue-patches.sh")
+	if err != nil || strings.Contains(string(script), "topology") || !isAbsent("advice/kube-scheduler.yaml") {
+		t.Errorf("the patches are not those of the decision: %v\n%s", err, script)
+	}
+	if a := answerOf[advise.Answer](t, stepOf(&p, "advice")); !reflect.DeepEqual(a.Changes, p.Changes) {
+		t.Errorf("advise gives %+v, and the plan %+v", a.Changes, p.Changes)
+	}
+	for _, point := range answerOf[size.Answer](t, stepOf(&p, "size-with-changes")).Policies[0].Curve {
+		if want, _ := point.Expected(p.Metric); *p.WithChanges.At(point.Nodes()).Wait != want {
+			t.Errorf("the wait on %d nodes is not that of size, %v", point.Nodes(), want)
+		}
+	}
+}
+
+// The month's record has two hours of wait that the simulation lacks.
+func TestAPlanBuysNothingThatTheRecordCannotConfirm(t *testing.T) {
+	p := answerOf[plan.Plan](t, "demo plan --forbid topology,packing --target p95<=30m")
+	if p.Obstacle != plan.Unconfirmed || p.Nodes.AsIs != nil || p.ReachableTarget != "wait.p95_seconds<=3h" {
+		t.Errorf("%s Try %s.", p.Decision, p.ReachableTarget)
+	}
+	wantHeadline(t, p.Reasons, "below 2.2h", "It does help to allow borrowing")
+}
+
+// The pool hides the waits for quota, so only a search without it finds borrowing.
+func TestAPlanDoesNotRentWhatAChangeWouldSpare(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plans a month twice")
+	}
+	const pool = `rented=[{"name":"cloud","max":32,"gpus":8,"nodeHour":60}]`
+	p := answerOf[plan.Plan](t, "plan ../../../docs/guides/month.csv --nodes 3x4x8 --policy gang --quotas llm=48,speech=16,vision=32 "+
+		"--forbid topology,packing --target p95<=6h --price 1.5 --set "+pool)
+	if p.Decision != "Allow borrowing between the queues, and neither buy nor rent nodes." {
+		t.Error(p.Decision, p.Reasons)
+	}
+}
+
+func TestAPlanThatFailsLeavesTheInputAsItWas(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if code := execute(t.Context(), strings.Fields("demo plan --forbid nothing --out a/p"), nil, io.Discard, io.Discard); code != 2 || !isAbsent("a") {
+		t.Errorf("exit code %d, and the folder is absent: %v", code, isAbsent("a"))
+	}
+	fill := func(content string, names ...string) func(string) error {
+		return func(dir string) (err error) {
+			for _, name := range names {
+				err = errors.Join(err, os.MkdirAll(dir, 0o777), os.WriteFile(filepath.Join(dir, name), []byte(content), 0o666))
+			}
+			return err
+		}
+	}
+	if _, err := plan.ReplaceInput("p", fill("earlier", "log")); err != nil {
+		t.Fatal(err)
+	}
+	undo, err := plan.ReplaceInput("p", fill("later", "log", "more"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = undo()
+	if log, _ := os.ReadFile("p/input/log"); err != nil || string(log) != "earlier" || !isAbsent("p/input/more") {
+		t.Errorf("the input is %q: %v", log, err)
+	}
+}
+
+func TestAPlanNamesAShortLogInItsDecision(t *testing.T) {
+	t.Chdir(t.TempDir())
+	log := "submit_seconds,duration_seconds,gpus\n"
+	for i := range 600 {
+		log += strconv.Itoa(60*i) + ",400,8\n"
+	}
+	write(t, "log.csv", log)
+	const command = "plan log.csv --nodes 10x8 --target "
+	if p := answerOf[plan.Plan](t, command+"p95<=30m"); !strings.HasSuffix(p.Decision, "but this rests on a log of only 10h.") {
+		t.Error(p.Decision)
+	}
+	if p := answerOf[plan.Plan](t, command+"p95<=6h"); p.Obstacle != plan.TooShort {
+		t.Error(p.Decision)
 	}
 }
 

@@ -1,6 +1,7 @@
 package htmlreport
 
 import (
+	"cmp"
 	"fmt"
 	"html/template"
 	"math"
@@ -13,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/plan"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -43,7 +45,7 @@ func Plan(p *plan.Plan) (*Page, error) {
 		g.Title = "What each choice costs"
 		v.Tables = append(v.Tables, answer.Table{Grid: g})
 	}
-	if p.Kind != plan.CannotTell && len(p.Changes) > 0 {
+	if p.TrustsChanges() && len(p.Changes) > 0 {
 		for _, c := range p.Changes {
 			v.ChangeTexts = append(v.ChangeTexts, c.Text)
 		}
@@ -51,10 +53,9 @@ func Plan(p *plan.Plan) (*Page, error) {
 	}
 	if p.AsIs.At(p.Nodes.Today) != nil {
 		// The text of an SVG shrinks with it, so a phone gets a chart of its own width.
-		const wide, narrow = 6.5, 3.6 // inches
 		var drawn section
-		for _, width := range []float64{wide, narrow} {
-			if err := drawn.draw(planChart(p, width)); err != nil {
+		for _, isNarrow := range []bool{false, true} {
+			if err := drawn.draw(planChart(p, isNarrow)); err != nil {
 				return nil, err
 			}
 		}
@@ -76,6 +77,9 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	}
 	today.Note += "; the target is " + tableprint.Rounded(p.Bound)
 	if p.Kind == plan.CannotTell {
+		if changed := p.WithChanges.At(p.Nodes.Today); changed != nil && p.TrustsChanges() && len(p.Changes) > 0 {
+			after.Value, after.Note = plan.Time(changed.Wait), "expected on "+nodes
+		}
 		return []keyFigure{today, after, buy}
 	}
 
@@ -92,6 +96,8 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	switch {
 	case p.Mix != nil:
 		buy = keyFigure{"nodes to own", strconv.Itoa(p.After.Nodes), p.Cost.String() + " for 30 days, with any rent"}
+		owned := (p.Mix.Today.CostPerHour - p.Mix.Today.RentPerHour) * metrics.HoursOfMonth
+		buy.Note += "; today's " + nodes + " alone cost " + size.Money(owned, p.Currency)
 		if p.Mix.Cheapest.Rents {
 			after.Note += " and the rented ones"
 		}
@@ -105,47 +111,84 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	return []keyFigure{today, after, buy}
 }
 
-// planChart draws the sizes near the decision. The search also tries far larger ones, which would squeeze them.
-func planChart(p *plan.Plan, width float64) *figure.Chart {
-	const room = 1.35
+// planChart draws the wait by the nodes or, if the plan has chosen a mix, the cost by the owned nodes.
+func planChart(p *plan.Plan, isNarrow bool) *figure.Chart {
+	chart := waitChart(p)
+	if p.Mix != nil {
+		chart = costChart(p)
+	}
+	chart.Width, chart.Height = 6.5, 3.1 // inches
+	if !isNarrow {
+		return chart
+	}
+	// A legend would take a third of the width.
+	chart.Width, chart.Height = 2.9, 3.1
+	lines := chart.Panels[0].Lines
+	if len(lines) > 1 {
+		chart.Caption = "Solid: " + lines[0].Name + ". Dashed: " + lines[1].Name + ". " + chart.Caption
+	}
+	for i := range lines {
+		lines[i].Name = ""
+	}
+	return chart
+}
+
+// sizesPanel draws a value of the sizes near the decision, without and with the changes. The search also tries far
+// larger ones, which would squeeze them. A value of nil leaves a gap.
+func sizesPanel(p *plan.Plan, value func(*plan.Point) *float64) figure.Panel {
 	largest := p.Nodes.Today
 	for _, n := range []*int{p.Nodes.AsIs, p.Nodes.WithChanges} {
 		if n != nil {
 			largest = max(largest, *n)
 		}
 	}
-	panel := figure.Panel{X: figure.Axis{Label: "nodes", Whole: true},
-		Y:      figure.Axis{Label: metrics.Title(p.Metric), Scale: figure.LogSeconds, Format: tableprint.Duration},
-		Guides: []figure.Guide{{Y: p.Bound, Text: "target"}}}
-	add := func(name, today string, s *plan.Sizing) {
+	const room, farOut = 1.35, 2
+	panel := figure.Panel{X: figure.Axis{Label: "nodes", Whole: true, Min: math.Inf(1), Max: float64(largest + 1)}}
+	add := func(name string, s *plan.Sizing) {
 		line := figure.Line{Name: name}
-		for _, point := range s.Curve {
-			at := figure.Point{X: float64(point.Nodes), Y: math.NaN()}
-			if point.Wait != nil {
-				at.Y = *point.Wait
+		for i := range s.Curve {
+			at := figure.Point{X: float64(s.Curve[i].Nodes), Y: math.NaN()}
+			if at.X > farOut*float64(largest) && len(line.Points) > 1 {
+				break
+			}
+			if y := value(&s.Curve[i]); y != nil {
+				at.Y = *y
 			}
 			line.Points = append(line.Points, at)
-			if point.Nodes == p.Nodes.Today && point.Wait != nil {
-				line.Marks, line.Texts = []figure.Point{at}, []string{today}
-			}
+			panel.X.Min, panel.X.Max = min(panel.X.Min, at.X-1), max(panel.X.Max, at.X)
 			if at.X > room*float64(largest) {
 				break
 			}
 		}
 		panel.Lines = append(panel.Lines, line)
 	}
+	add("as it is", p.AsIs)
+	if p.WithChanges != nil {
+		add("with "+p.ChangeName(), p.WithChanges)
+	}
+	return panel
+}
+
+// mark rings the point of a number of nodes, if the line has one.
+func mark(line *figure.Line, nodes int, label string) {
+	for _, at := range line.Points {
+		if at.X == float64(nodes) && !math.IsNaN(at.Y) {
+			line.Marks, line.Texts = append(line.Marks, at), append(line.Texts, label)
+		}
+	}
+}
+
+func waitChart(p *plan.Plan) *figure.Chart {
+	panel := sizesPanel(p, func(point *plan.Point) *float64 { return point.Wait })
+	panel.Y = figure.Axis{Label: metrics.Title(p.Metric), Scale: figure.LogSeconds, Format: tableprint.Duration}
+	panel.Guides = []figure.Guide{{Y: p.Bound, Text: "target"}}
 	today := "today"
-	if p.Today.Recorded != nil {
+	if p.ShowsRecord() {
 		today = "today, as recorded"
 	}
-	add("as it is", today, p.AsIs)
+	mark(&panel.Lines[0], p.Nodes.Today, today)
 	if p.WithChanges != nil {
-		add("with "+p.ChangeName(), "today's nodes", p.WithChanges)
-	}
-	panel.X.Min, panel.X.Max = math.Inf(1), float64(largest+1)
-	for _, line := range panel.Lines {
-		panel.X.Min = min(panel.X.Min, line.Points[0].X-1)
-		panel.X.Max = max(panel.X.Max, line.Points[len(line.Points)-1].X)
+		mark(&panel.Lines[1], p.Nodes.Today, "today's nodes")
 	}
 	caption := "Simulated waits. The rings mark today's nodes."
 	if p.AsIs.Corrected {
@@ -154,14 +197,33 @@ func planChart(p *plan.Plan, width float64) *figure.Chart {
 	switch {
 	case p.Kind == plan.CannotTell:
 		caption += " These curves support no purchase."
-	case p.Mix != nil:
-		caption += " Jobs also use rented nodes."
-		panel.X.Label = "owned nodes"
 	case p.Offer != "":
 		caption += " All nodes here are of today's kind."
 	}
-	return &figure.Chart{Title: "The " + metrics.Title(p.Metric) + " by the number of nodes", Width: width, Height: 3.3,
-		Panels: []figure.Panel{panel}, Caption: caption}
+	return &figure.Chart{Title: "The " + metrics.Title(p.Metric) + " by the number of nodes", Panels: []figure.Panel{panel}, Caption: caption}
+}
+
+// costChart serves a cluster that rents, whose waits hardly depend on the nodes that it owns.
+func costChart(p *plan.Plan) *figure.Chart {
+	panel := sizesPanel(p, func(point *plan.Point) *float64 {
+		if point.Wait == nil || *point.Wait > p.Bound {
+			return nil
+		}
+		return point.CostPerHour
+	})
+	panel.X.Label, panel.Y.Label = "owned nodes", cmp.Or(p.Currency, "cost")+" an hour"
+	mark(&panel.Lines[0], p.Nodes.Today, "today's nodes")
+	decided := &panel.Lines[0]
+	if p.MakesChanges() {
+		decided = &panel.Lines[1]
+	}
+	if p.Mix.Cheapest.Rents {
+		mark(decided, p.After.Nodes, "cheapest")
+	} else {
+		panel.Guides = []figure.Guide{{Y: p.Mix.Cheapest.CostPerHour, Text: "renting none"}}
+	}
+	return &figure.Chart{Title: "The total cost by the number of owned nodes", Panels: []figure.Panel{panel},
+		Caption: "Owned and rented nodes together. Sizes that miss the target are left out."}
 }
 
 func losersTable(p *plan.Plan) answer.Table {
@@ -182,6 +244,9 @@ func losersTable(p *plan.Plan) answer.Table {
 
 func idleTable(p *plan.Plan) answer.Table {
 	t := newTable("Where the idle GPU-hours go, in the simulation", 1, "", "today")
+	if p.Mix != nil {
+		t.Header[1] = "today, renting"
+	}
 	points := []*plan.Point{p.AsIs.At(p.Nodes.Today)}
 	if p.Kind != plan.Keep && p.Kind != plan.CannotTell {
 		t.Header, points = append(t.Header, "after"), append(points, p.After)

@@ -211,6 +211,21 @@ func (a *Answer) record(today *trial, choices []choice, confirmed bool) {
 	}
 }
 
+// IrreversibleCandidates returns the names with which Question.Forbid leaves out the changes that cannot be
+// undone. It needs an answer of Find.
+func (a *Answer) IrreversibleCandidates() (names []string) {
+	var ofEdits []string
+	for _, c := range a.Changes {
+		ofEdits = append(append(ofEdits, c.Includes...), c.Name)
+	}
+	for i, e := range a.edits {
+		if slices.ContainsFunc(e.risks, func(r Risk) bool { return r.Kind == Irreversible }) {
+			names = append(names, ofEdits[i])
+		}
+	}
+	return names
+}
+
 func adviceOf(c choice, confirmed bool) Advice {
 	before, after := measuresOf(c.before), measuresOf(c.after)
 	advice := Advice{Name: c.name, Includes: append([]string{}, c.includes...), Caveats: []string{}, Risks: []Risk{}, Confirmed: confirmed,

@@ -2,11 +2,14 @@ package plan
 
 import (
 	"cmp"
+	"fmt"
+	"math"
 	"path/filepath"
 	"slices"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
@@ -28,6 +31,7 @@ type evidence struct {
 
 	asIs, withChanges need
 	simulationMeets   bool // some size does, in some setup
+	curesDeadlock     bool // the changes do
 
 	rents, unpriced bool // the cluster has rented pools, and its owned nodes have no price
 }
@@ -48,6 +52,9 @@ func (n need) exceeds(other need) bool {
 	return n.nodes > other.nodes
 }
 
+// isBelow reports whether n meets the targets with less than another need, or where that does not.
+func (n need) isBelow(other need) bool { return n.isKnown && (!other.isKnown || other.exceeds(n)) }
+
 // decide returns the kind of a decision and, for CannotTell, its cause.
 func decide(e evidence) (Kind, Cause) {
 	// 1. A load that is not the cluster's supports nothing.
@@ -63,6 +70,7 @@ func decide(e evidence) (Kind, Cause) {
 	// 3. Every other decision rests on the simulation. It must explain the record, and know the limits: the
 	// cure for waits at a limit is not more nodes. A good match vouches for a cluster without limits.
 	hasSize := e.asIs.isKnown || e.withChanges.isKnown
+	onlySimulationMeets := e.match != "" && !hasSize && e.simulationMeets
 	switch {
 	case e.tooShort:
 		return CannotTell, TooShort
@@ -70,17 +78,20 @@ func decide(e evidence) (Kind, Cause) {
 		return CannotTell, UnknownOutcomes
 	case e.unpriced:
 		return CannotTell, NoPrice
-	case e.overstates, e.match == record.Poor && !e.covered, e.match != "" && !hasSize && e.simulationMeets:
+	case e.overstates, e.match == record.Poor && !e.covered, onlySimulationMeets && e.match != record.Good:
 		return CannotTell, UnexplainedWaits
 	case e.limits == record.LimitsGuessed, e.limits == record.LimitsUnknown && e.match != record.Good:
 		return CannotTell, UnknownLimits
+	case onlySimulationMeets:
+		return CannotTell, Unconfirmed
 	case !hasSize:
 		return CannotTell, NoSize
 	}
 
 	// 4. Prefer what costs least: nothing, then a change, then nodes. Nodes are bought only if the log is
-	// long enough to show that no change would do. With pools, today's nodes have a cost to save too.
-	changesSave := e.withChanges.isKnown && (!e.asIs.isKnown || e.asIs.exceeds(e.withChanges))
+	// long enough to show that no change would do. With pools, today's nodes have a cost to save too. A change
+	// that saves nothing is optional, unless it rules out a deadlock.
+	changesSave := e.withChanges.isBelow(e.asIs)
 	switch {
 	case e.asIs.isNothing() && !e.rents:
 		return Keep, ""
@@ -92,19 +103,15 @@ func decide(e evidence) (Kind, Cause) {
 		return ChangeAndOwn, ""
 	case e.rents:
 		return Own, ""
-	case e.changesHelp():
+	case changesSave, e.curesDeadlock && !e.changesHarm():
 		return ChangeAndBuy, ""
 	}
 	return Buy, ""
 }
 
-// changesHelp reports whether the changes need no more nodes than today's setup. advise lowers mean delays,
-// which can raise the wait that a target bounds.
-func (e evidence) changesHelp() bool {
-	return e.withChanges.isKnown && (!e.asIs.isKnown || !e.withChanges.exceeds(e.asIs))
-}
-
-func (e evidence) changesHarm() bool { return e.asIs.isKnown && !e.changesHelp() }
+// changesHarm reports whether the changes need more than today's setup. advise lowers mean delays, which can raise
+// the wait that a target bounds.
+func (e evidence) changesHarm() bool { return e.asIs.isBelow(e.withChanges) }
 
 // plan draws the conclusions of the steps.
 func (s *steps) plan() *Plan {
@@ -127,6 +134,7 @@ func (s *steps) plan() *Plan {
 	if s.asIs != nil {
 		s.countNodes(p)
 	}
+	p.ReachableTarget = s.reachableTarget(p)
 	s.conclude(p)
 	return p
 }
@@ -168,6 +176,9 @@ func (s *steps) describeToday(p *Plan) {
 		// The record may lack some of the targets, which the simulation then judges.
 		met := *today.RecordedMet && (len(today.Recorded) == len(s.targets) || s.asIs.Suffices)
 		p.Today.Met, p.Today.Recorded = &met, valueOf(today.Recorded, p.Metric)
+		if seconds, ok := result.Record.Simulated[p.Metric]; ok && result.Mix != nil { // the record may be without the pools
+			p.Today.Simulated = &seconds
+		}
 	}
 	p.AsIs = s.asIs.curve(p.Metric)
 	if s.withChanges != nil {
@@ -197,7 +208,7 @@ func (s *sizing) curve(metric string) *Sizing {
 }
 
 func pointOf(from *size.Point, metric string) Point {
-	point := Point{Nodes: from.Nodes(), Simulated: valueOf(from.Metrics, metric),
+	point := Point{Nodes: from.Nodes(), CostPerHour: valueOf(from.Metrics, metrics.CostPerHour), Simulated: valueOf(from.Metrics, metric),
 		Idle: valueOf(from.Metrics, "window.idle_gpu_hours"), Shares: from.WindowSplit}
 	if seconds, ok := from.Expected(metric); ok {
 		point.Wait = &seconds
@@ -216,8 +227,8 @@ func (s *sizing) at(nodes int) *size.Point {
 
 func (s *steps) evidence(p *Plan) evidence {
 	isSample := s.file.Workload.Trace != nil || s.file.Workload.Synthetic != nil
-	e := evidence{verdict: s.advice.Verdict, limits: p.Limits,
-		tooShort: s.tooShort || isSample && s.advice.HeldOutJobs == 0}
+	e := evidence{verdict: s.all.advice.Verdict, limits: p.Limits,
+		tooShort: s.tooShort || isSample && s.advice.HeldOutJobs == 0 || s.isShortForTargets(p)}
 	if s.asIs == nil {
 		return e
 	}
@@ -229,12 +240,24 @@ func (s *steps) evidence(p *Plan) evidence {
 	e.asIs, e.simulationMeets = s.asIs.need(), s.asIs.simulationMeets()
 	if s.withChanges != nil {
 		e.withChanges, e.simulationMeets = s.withChanges.need(), e.simulationMeets || s.withChanges.simulationMeets()
+		e.curesDeadlock = s.asIs.has(size.Deadlocks) && !s.withChanges.has(size.Deadlocks)
 	}
 	return e
 }
 
+// isShortForTargets reports whether a log ends before waits as long as a target could build up in it.
+func (s *steps) isShortForTargets(p *Plan) bool {
+	const periods = 2
+	isTooLong := func(t size.Target) bool { return p.Input.Seconds < periods*t.Value }
+	return s.file.Workload.Trace != nil && slices.ContainsFunc(s.targets, isTooLong)
+}
+
+func (s *sizing) has(h size.Hazard) bool { return slices.Contains(s.Hazards, h) }
+
+// need is unknown for a size that the record does not confirm: its expected wait misses the target, so a
+// purchase would promise what the plan's own figure denies.
 func (s *sizing) need() need {
-	if s.Point == nil {
+	if s.Point == nil || s.has(size.Unconfirming) {
 		return need{}
 	}
 	n := need{isKnown: true, nodes: s.Needed - s.result.Today.Nodes}
@@ -246,6 +269,33 @@ func (s *sizing) need() need {
 
 func (s *sizing) simulationMeets() bool {
 	return slices.ContainsFunc(s.result.Curve, func(p size.Point) bool { return p.Met })
+}
+
+// lowestWait returns the least expected wait of all sizes, with or without the changes. It is infinite if some jobs
+// never start at any.
+func (p *Plan) lowestWait() float64 {
+	lowest := math.Inf(1)
+	for _, point := range slices.Concat(p.AsIs.Curve, file.Or(p.WithChanges, Sizing{}).Curve) {
+		lowest = min(lowest, file.Or(point.Wait, lowest))
+	}
+	return lowest
+}
+
+// reachableTarget returns a round target between the lowest expected wait and today's, or "". It serves a plan
+// that has no size for its one target, although it trusts the simulation.
+func (s *steps) reachableTarget(p *Plan) string {
+	lacksSize := p.Obstacle == Unconfirmed || p.Obstacle == UnexplainedWaits || p.Obstacle == NoSize
+	if !lacksSize || len(s.targets) > 1 || file.Or(p.Match, "") == record.Poor || p.AsIs.At(p.Nodes.Today) == nil {
+		return ""
+	}
+	const room, hour = 1.2, 3600 // the lowest wait itself takes a cluster that is nearly idle
+	lowest, today := max(p.Bound, p.lowestWait()), file.Or(p.AsIs.At(p.Nodes.Today).Wait, math.Inf(1))
+	for _, hours := range []float64{1, 2, 3, 4, 6, 8, 12, 18, 24, 48, 96} {
+		if hours*hour >= room*lowest && hours*hour < today {
+			return fmt.Sprintf("%s<=%.0fh", p.Metric, hours)
+		}
+	}
+	return ""
 }
 
 // decided returns the search of the setup that the decision leaves the cluster with.
@@ -264,7 +314,7 @@ func (s *steps) countNodes(p *Plan) {
 	}
 	fewest := func(found *sizing) *int {
 		rentsAll := found.Point != nil && found.Needed == 0
-		if found.Fewest == 0 && !rentsAll {
+		if found.Fewest == 0 && !rentsAll || found.has(size.Unconfirming) {
 			return nil
 		}
 		return &found.Fewest

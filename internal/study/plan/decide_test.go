@@ -21,6 +21,9 @@ func TestDecide(t *testing.T) {
 		{"only a change meets the target", evidence{withChanges: more(0)}, Change, ""},
 		{"a change saves some nodes", evidence{asIs: more(4), withChanges: more(2)}, ChangeAndBuy, ""},
 		{"a change costs nodes", evidence{asIs: more(4), withChanges: more(5)}, Buy, ""},
+		{"a change that saves nothing", evidence{asIs: more(4), withChanges: more(4)}, Buy, ""},
+		{"a change that only cures a deadlock", evidence{asIs: more(4), withChanges: more(4), curesDeadlock: true}, ChangeAndBuy, ""},
+		{"a good match that confirms no size", evidence{match: record.Good, covered: true, simulationMeets: true}, CannotTell, Unconfirmed},
 		{"no change", evidence{asIs: more(4)}, Buy, ""},
 		{"no size", evidence{}, CannotTell, NoSize},
 		{"a doubtful load", evidence{verdict: advise.Doubtful, asIs: more(0)}, CannotTell, DoubtfulLoad},
@@ -44,6 +47,27 @@ func TestDecide(t *testing.T) {
 	} {
 		if kind, cause := decide(c.e); kind != c.kind || cause != c.cause {
 			t.Errorf("%s: got %s %s, want %s %s", c.name, kind, cause, c.kind, c.cause)
+		}
+	}
+}
+
+func TestAnIrreversibleChangeMustSaveMuch(t *testing.T) {
+	const nodes = 20
+	for _, c := range []struct {
+		with, without need
+		rents, want   bool
+	}{
+		{need{true, 0, 0}, need{}, false, true},
+		{need{}, need{}, false, false},
+		{need{true, 0, 0}, need{true, 2, 0}, false, false},
+		{need{true, 1, 0}, need{true, 4, 0}, false, true},
+		{need{true, 1, 20}, need{true, 4, 24}, false, false},
+		{need{true, 4, 12}, need{true, 4, 48}, false, true},
+		{need{true, -5, 95}, need{true, 0, 100}, true, false},
+		{need{true, 0, 85}, need{true, 0, 100}, true, true},
+	} {
+		if got := c.with.savesMuch(c.without, nodes, c.rents); got != c.want {
+			t.Errorf("%+v against %+v: %v", c.with, c.without, got)
 		}
 	}
 }

@@ -61,10 +61,34 @@ type steps struct {
 	notes    notice.List        // on the choice of the policy
 	backtest *backtest.Report   // nil without a record, or if the scenario has the match of an earlier one
 	tooShort bool               // the log has a record, but is too short to backtest
-	advice   *advise.Answer
+	base     *file.File         // the evaluator's, for today
 
-	asIs, withChanges *sizing // withChanges is nil if the advice has none
+	all        *proposal // every change that lowers the delays
+	chosen     *proposal // those of the plan
+	reversible *proposal // the alternative to a chosen change that cannot be undone, or nil
+	declined   *proposal // has a change that cannot be undone, and saves little; or nil
+
+	advice            *advise.Answer // of chosen
+	asIs, withChanges *sizing        // withChanges is that of chosen
+
+	rentSentence string // compares the plans with and without the rented pools
+
+	shown float64 // the share that Progress has received
 }
+
+// A stage is a part of the progress bar.
+type stage struct {
+	name     string
+	from, to float64
+}
+
+var (
+	settling        = stage{"comparing with the record", 0, 0.1}
+	advising        = stage{"looking for changes", 0.1, 0.4}
+	sizingAsIs      = stage{"sizing the cluster as it is", 0.4, 0.7}
+	sizingChanges   = stage{"sizing the cluster with the changes", 0.7, 0.95}
+	trimmingChanges = stage{"trying fewer changes", 0.95, 1}
+)
 
 // sizing is one search for the fewest nodes.
 type sizing struct {
@@ -80,52 +104,50 @@ func Find(ctx context.Context, q *Question) (*Plan, error) {
 	if err := s.check(); err != nil {
 		return nil, err
 	}
-	e := q.Evaluator
 
 	// 1. Settle today's scenario: one policy, the start that fits the record, and quotas that follow the cluster.
-	s.progress(0, "comparing with the record")
+	s.progress(settling, 0)
 	if err := s.settleToday(ctx); err != nil {
 		return nil, err
 	}
 
-	// 2. Look for changes. The advice also finds a load that is in doubt, for which no size is worth a search.
-	const adviceBegins, sizingBegins, secondSizingBegins = 0.1, 0.4, 0.7
-	question := advise.Of(e)
-	question.Policy = func(*scenario.Scenario) error { return nil }
-	question.Forbid, question.Parallel, question.AcceptLoad = q.Forbid, q.Parallel, q.AcceptLoad
-	question.Progress = func(done float64) {
-		s.progress(adviceBegins+float64((sizingBegins-adviceBegins)*done/advise.DefaultRuns), "looking for changes")
-	}
-	var err error
-	s.advice, err = advise.Find(ctx, question)
-	if err != nil {
+	// 2. Look for changes and sizes.
+	if err := s.search(ctx); err != nil {
 		return nil, err
 	}
-	if s.advice.Verdict == advise.Doubtful {
-		return s.plan(), nil
-	}
+	p := s.plan()
 
-	// 3. Size the cluster as it is, and then with the changes.
-	if len(s.advice.Changes) == 0 {
-		s.asIs, err = s.size(ctx, "sizing the cluster", sizingBegins, 1)
+	// 3. A mix of owned and rented nodes has to beat the best plan without renting.
+	if p.Mix == nil {
+		return p, nil
+	}
+	return s.weighOwning(ctx, p)
+}
+
+// search looks for changes of the base, and sizes it as it is and with those that the targets need.
+func (s *steps) search(ctx context.Context) (err error) {
+	s.Evaluator.Base = s.base
+	s.today, s.file, err = s.Evaluator.Resolve(nil)
+	if err != nil {
+		return err
+	}
+	s.all, err = s.propose(ctx, advising)
+	if err != nil {
+		return err
+	}
+	s.chosen = s.all
+	if s.all.advice.Verdict != advise.Doubtful { // such a load is worth no search
+		s.asIs, err = s.size(ctx, s.base, sizingAsIs)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		return s.plan(), nil
+		s.chosen, err = s.chooseChanges(ctx)
+		if err != nil {
+			return err
+		}
 	}
-	s.asIs, err = s.size(ctx, "sizing the cluster as it is", sizingBegins, secondSizingBegins)
-	if err != nil {
-		return nil, err
-	}
-	e.Base, err = s.advice.AdvisedFile()
-	if err != nil {
-		return nil, err
-	}
-	s.withChanges, err = s.size(ctx, "sizing the cluster with the changes", secondSizingBegins, 1)
-	if err != nil {
-		return nil, err
-	}
-	return s.plan(), nil
+	s.advice, s.withChanges = s.chosen.advice, s.chosen.sizing
+	return nil
 }
 
 // check parses the targets, and fails on a question that a later step would refuse.
@@ -149,13 +171,15 @@ func (q *Question) givenTargets() []string {
 	return q.Targets
 }
 
-func (q *Question) progress(share float64, step string) {
-	if q.Progress != nil {
-		q.Progress(share, step)
+// progress reports the share of a stage that is done. A stage can repeat, and the bar never goes back.
+func (s *steps) progress(of stage, done float64) {
+	s.shown = max(s.shown, of.from+float64((of.to-of.from)*done))
+	if s.Progress != nil {
+		s.Progress(s.shown, of.name)
 	}
 }
 
-// settleToday makes the scenario that the plan writes the base of the evaluator.
+// settleToday makes the scenario that the plan writes its base.
 func (s *steps) settleToday(ctx context.Context) error {
 	e := s.Evaluator
 	given, _, err := e.Resolve(nil)
@@ -164,6 +188,9 @@ func (s *steps) settleToday(ctx context.Context) error {
 	}
 	if err := s.Policy(given); err != nil {
 		return err
+	}
+	if given.Nodes() == 0 {
+		return size.ErrOwnsNothing
 	}
 	s.notes = given.Warnings.Where(func(n notice.Note) bool { return n.Code == notice.UsualPolicy })
 
@@ -209,17 +236,28 @@ func (s *steps) settleToday(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	e.Base, err = e.Base.With(overrides...)
-	if err != nil {
-		return err
-	}
-	s.today, s.file, err = e.Resolve(nil)
+	s.base, err = e.Base.With(overrides...)
 	return err
 }
 
-// size searches the evaluator's scenario for the fewest nodes. It reports progress between two shares.
-func (s *steps) size(ctx context.Context, step string, from, to float64) (*sizing, error) {
+// sizeQuestion asks for the fewest nodes of the evaluator's scenario in a range.
+func (s *steps) sizeQuestion(nodes string) (*size.Question, error) {
+	vary, err := size.ParseVary([]string{nodes}, s.Evaluator.Base)
+	if err != nil {
+		return nil, err
+	}
+	q, err := size.Of(vary, s.Evaluator, s.targets)
+	if err != nil {
+		return nil, err
+	}
+	q.Bisect, q.Parallel, q.AcceptLoad = true, s.Parallel, s.AcceptLoad
+	return q, nil
+}
+
+// size searches a scenario for the fewest nodes.
+func (s *steps) size(ctx context.Context, of *file.File, during stage) (*sizing, error) {
 	e := s.Evaluator
+	e.Base = of
 	given, _, err := e.Resolve(nil)
 	if err != nil {
 		return nil, err
@@ -228,20 +266,15 @@ func (s *steps) size(ctx context.Context, step string, from, to float64) (*sizin
 	if err != nil {
 		return nil, err
 	}
-	vary, err := size.ParseVary([]string{spec}, e.Base)
+	q, err := s.sizeQuestion(spec)
 	if err != nil {
 		return nil, err
 	}
-	q, err := size.Of(vary, e, s.targets)
-	if err != nil {
-		return nil, err
-	}
-	q.Bisect, q.Parallel, q.AcceptLoad = true, s.Parallel, s.AcceptLoad
 	q.Headroom, q.Growth = s.Headroom, s.Growth
 
-	// A search does not know its length, so the bar approaches the end of the step and never goes back.
+	// A search does not know its length, so the bar approaches the end of the stage.
 	const usualRuns = 8
-	q.Progress = func(done float64, _ int) { s.progress(from+float64((to-from)*done/(done+usualRuns)), step) }
+	q.Progress = func(done float64, _ int) { s.progress(during, done/(done+usualRuns)) }
 	answer, err := size.Find(ctx, q)
 	if err != nil {
 		return nil, err
@@ -285,8 +318,8 @@ func (s *steps) listed() (list []Step) {
 		add(todayFolder, s.backtest.Sentences, "backtest", "-f", today)
 	}
 	words := []string{"advise", "-f", today}
-	if s.Forbid != nil {
-		words = append(words, "--forbid", strings.Join(s.Forbid, ","))
+	if s.chosen.forbid != nil {
+		words = append(words, "--forbid", strings.Join(s.chosen.forbid, ","))
 	}
 	add(AdviceFolder, s.advice.Sentences, words...)
 

@@ -1,6 +1,8 @@
 package plan
 
 import (
+	"math"
+
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -15,6 +17,8 @@ type Plan struct {
 	Decision string `json:"decision"` // one sentence
 	Kind     Kind   `json:"kind"`
 	Obstacle Cause  `json:"cannot_tell_because,omitempty"`
+	// ReachableTarget is a looser target that the log can size for, if it cannot for the given one.
+	ReachableTarget string `json:"reachable_target,omitempty"`
 
 	Input         Input    `json:"input"`
 	Targets       []string `json:"targets"`
@@ -27,7 +31,7 @@ type Plan struct {
 	Limits record.Limits  `json:"limits,omitempty"`
 	Today  Today          `json:"today"`
 
-	// Changes are those of the advice. If they make the targets harder to meet, they are in SetAside instead.
+	// Changes are those of the advice that the targets need. If they make the targets harder to meet, they are in SetAside instead.
 	Changes  []advise.Advice `json:"changes"`
 	SetAside []advise.Advice `json:"set_aside,omitempty"`
 	Losers   []advise.Loser  `json:"losers"`
@@ -82,6 +86,7 @@ type Cause string
 const (
 	DoubtfulLoad     Cause = "doubtful-load"
 	UnexplainedWaits Cause = "unexplained-waits" // the simulation does not reproduce the record
+	Unconfirmed      Cause = "unconfirmed"       // despite a good match, only the simulation meets the targets
 	UnknownLimits    Cause = "unknown-limits"
 	TooShort         Cause = "too-short"
 	UnknownOutcomes  Cause = "unknown-outcomes" // the run ends before its jobs do
@@ -138,6 +143,8 @@ type Point struct {
 	Simulated *float64   `json:"simulated_seconds"`
 	Idle      *float64   `json:"idle_gpu_hours"`
 	Shares    size.Split `json:"share_of_capacity"`
+
+	CostPerHour *float64 `json:"cost_per_hour,omitempty"` // of all owned and rented nodes; only with pools
 }
 
 // At returns the point of a number of nodes, or nil.
@@ -168,4 +175,19 @@ func (p *Plan) Decided() *Sizing {
 // MakesChanges reports whether the decision needs the changes.
 func (p *Plan) MakesChanges() bool {
 	return p.Kind == Change || p.Kind == ChangeAndBuy || p.Kind == ChangeAndOwn
+}
+
+// TrustsChanges reports whether the log supports the effect of the changes, if not a size.
+func (p *Plan) TrustsChanges() bool {
+	return p.Kind != CannotTell || p.Obstacle == Unconfirmed
+}
+
+// ShowsRecord reports whether today's point of AsIs has the recorded wait. It has not if the scenario adds pools
+// to the recorded cluster.
+func (p *Plan) ShowsRecord() bool {
+	today := p.AsIs.At(p.Nodes.Today)
+	if today == nil || today.Wait == nil || p.Today.Recorded == nil {
+		return false
+	}
+	return math.Abs(*today.Wait-*p.Today.Recorded) < 1
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -17,6 +18,10 @@ func Formats() []string { return []string{"table", "brief", "json"} }
 func (p *Plan) Answer() *answer.Answer {
 	brief := &answer.Brief{Subject: p.Subject(), Headline: slices.Concat([]string{p.Decision}, p.Reasons, p.Hazards),
 		Table: p.Table(), TableLeads: true, Caveats: p.Caveats}
+	brief.Covers = func(n notice.Note) bool { return n.Code == notice.UncorrectedWaits } // the table says which are corrected
+	for row := len(p.Offers) - 1; row >= 2 && row < len(brief.Table.Rows); row-- {       // the dearest offers
+		brief.SpareRows = append(brief.SpareRows, row)
+	}
 	brief.Legend = p.Offers.Sources()
 	if len(brief.Table.Rows) > 0 && p.AsIs.Corrected {
 		brief.Legend = append(brief.Legend, "Expected waits are the recorded ones plus the change that is simulated.")
@@ -65,17 +70,19 @@ func (p *Plan) Table() tableprint.Grid {
 		g.Rows = append(g.Rows, append(row, fmt.Sprintf("%.0f%%", 100*point.Shares.Useful)))
 	}
 	today := "today"
-	if p.Today.Recorded != nil {
+	if p.ShowsRecord() {
 		today = "today, as recorded"
 	}
 	add(today, p.AsIs, &p.Nodes.Today)
-	if p.Kind == CannotTell {
-		return g
+	addFewest := func(label string, s *Sizing, nodes *int) {
+		if p.Kind != CannotTell && nodes != nil && *nodes != p.Nodes.Today {
+			add(label, s, nodes)
+		}
 	}
-	add("fewest", p.AsIs, p.Nodes.AsIs)
-	if len(p.Changes) > 0 {
+	addFewest("fewest", p.AsIs, p.Nodes.AsIs)
+	if len(p.Changes) > 0 && p.TrustsChanges() {
 		add("today, with "+p.ChangeName(), p.WithChanges, &p.Nodes.Today)
-		add("fewest, with "+p.ChangeName(), p.WithChanges, p.Nodes.WithChanges)
+		addFewest("fewest, with "+p.ChangeName(), p.WithChanges, p.Nodes.WithChanges)
 	}
 	return g
 }

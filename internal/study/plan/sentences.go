@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -50,10 +51,14 @@ func actionOf(changes []advise.Advice) string {
 
 // ChangeName is what tables and charts call the changes of a plan.
 func (p *Plan) ChangeName() string {
-	if names := namesOf(slices.Concat(p.Changes, p.SetAside)); len(names) == 1 {
+	names := namesOf(slices.Concat(p.Changes, p.SetAside))
+	switch {
+	case len(names) != 1:
+		return "the changes"
+	case names[0] == "borrowing", names[0] == "packing": // other names, such as user-limits, do not say what changes
 		return names[0]
 	}
-	return "the changes"
+	return "the change"
 }
 
 // Time formats a wait of a plan.
@@ -82,10 +87,17 @@ func (s *steps) conclude(p *Plan) {
 	p.Reasons, p.Hazards, p.Caveats = []string{}, []string{}, []string{}
 	if p.Kind == CannotTell {
 		because, more := s.obstacle(p)
-		p.Decision = "This log cannot tell what to change or buy, because " + because + "."
+		what := "what to change or buy"
+		if p.TrustsChanges() {
+			what = "what to buy"
+		}
+		p.Decision = "This log cannot tell " + what + ", because " + because + "."
 		p.Reasons = append(p.Reasons, more...)
 	} else {
 		p.Decision = s.decision(p)
+		if p.MakesChanges() && !p.namesChanges() {
+			p.Reasons = append(p.Reasons, "The changes are to "+actionOf(p.Changes)+".")
+		}
 	}
 	if s.asIs == nil {
 		return
@@ -93,12 +105,21 @@ func (s *steps) conclude(p *Plan) {
 	p.Reasons = append(p.Reasons, s.todaySentence(p))
 	if p.Kind == CannotTell {
 		p.Caveats = append(p.Caveats, s.undecidedSentences(p)...)
+		if p.TrustsChanges() && len(p.Changes) > 0 {
+			p.Reasons, p.Hazards = append(p.Reasons, "It does help to "+actionOf(p.Changes)+": "+s.gain()+"."), risksOf(p.Changes)
+		}
 		return
+	}
+	switch {
+	case s.rentSentence != "":
+		p.Reasons = append(p.Reasons, s.rentSentence)
+	case p.Mix != nil:
+		p.Reasons = append(p.Reasons, p.Mix.Alternative()...)
 	}
 	p.Reasons = append(p.Reasons, s.alternativeSentences(p)...)
 	switch {
 	case p.Mix != nil:
-		p.Reasons, p.Hazards = append(p.Reasons, p.Mix.Alternative()...), append(p.Hazards, p.Mix.Hazards()...)
+		p.Hazards = append(p.Hazards, p.Mix.Hazards()...)
 	case p.Offer != "":
 		p.Hazards = append(p.Hazards, p.Offers.Conditions()...)
 	case *p.Nodes.ToBuy > 0:
@@ -106,6 +127,15 @@ func (s *steps) conclude(p *Plan) {
 	}
 	p.Hazards = append(p.Hazards, s.hazards(p)...)
 	p.Caveats = append(p.Caveats, s.caveats(p)...)
+}
+
+// namesChanges reports whether the changes are few enough for the sentence of the decision.
+func (p *Plan) namesChanges() bool { return len(namesOf(p.Changes)) <= 2 }
+
+// coversLittle reports whether the jobs are those of a log that lacks the cycle of a week.
+func (s *steps) coversLittle(p *Plan) bool {
+	const sixDays = 6 * 24 * 3600
+	return s.file.Workload.Trace != nil && p.Input.Seconds < sixDays
 }
 
 func (s *steps) decision(p *Plan) string {
@@ -122,18 +152,26 @@ func (s *steps) decision(p *Plan) string {
 	}
 	switch {
 	case p.QuotasGrow && p.Mix != nil && p.Mix.Cheapest.Rents:
-		purchase += ", with quotas that cover the rented nodes in proportion"
+		purchase += ", raising the quotas to cover them"
 	case p.QuotasGrow:
 		purchase += ", raising the quotas in proportion"
 	}
+	switch rentsNone := p.Mix == nil && s.rentSentence != ""; {
+	case rentsNone && *p.Nodes.ToBuy == 0:
+		purchase = "neither buy nor rent nodes"
+	case rentsNone:
+		purchase += ", and rent none"
+	}
 	var sentence string
 	switch {
-	case p.MakesChanges():
+	case p.MakesChanges() && p.namesChanges():
 		sentence = actionOf(p.Changes) + ", and " + purchase
-	case p.Kind == Own:
+	case p.MakesChanges():
+		sentence = fmt.Sprintf("make %d changes to the scheduler, and %s", len(namesOf(p.Changes)), purchase)
+	case p.Kind == Own, p.Kind == Buy && (p.QuotasGrow || len(p.Changes) > 0):
 		sentence = purchase
 	case p.Kind == Buy:
-		sentence = purchase + ", and change no other setting"
+		sentence = purchase + ", and change no setting"
 	case len(p.Changes) > 0:
 		sentence = "buy nothing: no change is needed either"
 	default:
@@ -141,10 +179,10 @@ func (s *steps) decision(p *Plan) string {
 	}
 	restsOnSimulation := p.Kind != Keep || p.Today.Recorded == nil
 	switch {
-	case slices.Contains(s.decided(p).Hazards, size.Unconfirming):
-		sentence += "; but only the simulation meets the target then, and the record does not confirm it"
 	case restsOnSimulation && p.Match != nil && *p.Match == record.Poor:
 		sentence += "; but this is uncertain, as the simulation matches the record poorly"
+	case s.coversLittle(p):
+		sentence += "; but this rests on a log of only " + tableprint.Rounded(p.Input.Seconds)
 	case len(p.Offers.Undecided()) > 0:
 		sentence += "; but an offer whose speed nobody has stated may cost less"
 	}
@@ -159,7 +197,12 @@ func (s *steps) obstacle(p *Plan) (because string, more []string) {
 			more = append(more, "Also, "+doubt+".")
 		}
 		return s.advice.Doubts[0], more
+	case Unconfirmed:
+		return "only the simulation meets the target, and the record confirms that at no size", s.unconfirmedSentences(p)
 	case TooShort:
+		if s.isShortForTargets(p) {
+			return "it covers only " + tableprint.Rounded(p.Input.Seconds) + ", too little for waits as long as the target", []string{"Use a log of some weeks."}
+		}
 		return "it is too short to confirm a change on jobs that did not choose it", []string{"Use a log with several busy periods."}
 	case NoPrice:
 		return "the owned nodes have no price to weigh against the rented ones", nil
@@ -179,6 +222,28 @@ func (s *steps) obstacle(p *Plan) (because string, more []string) {
 	last := cmp.Or(s.withChanges, s.asIs).result.Curve
 	return "no change and no size up to " + text.Count(last[len(last)-1].Nodes(), "node") + " meets the target",
 		[]string{"Jobs may wait at a limit that does not grow with the cluster, or for a kind of node that it lacks."}
+}
+
+// unconfirmedSentences set the sizes of the simulation beside the wait that the record leaves.
+func (s *steps) unconfirmedSentences(p *Plan) []string {
+	var sizes []string
+	if s.asIs.Point != nil {
+		sizes = append(sizes, text.Count(s.asIs.Needed, "node"))
+	}
+	if s.withChanges != nil && s.withChanges.Point != nil {
+		sizes = append(sizes, text.Count(s.withChanges.Needed, "node")+" with "+p.ChangeName())
+	}
+	var parts []string
+	if sizes != nil && s.asIs.result.Mix == nil {
+		parts = append(parts, "the simulation alone needs "+strings.Join(sizes, ", or "))
+	}
+	if lowest := p.lowestWait(); lowest > p.Bound {
+		parts = append(parts, fmt.Sprintf("no size is expected to bring the %s below %s", metrics.Title(p.Metric), tableprint.Rounded(lowest)))
+	}
+	if parts == nil {
+		return nil
+	}
+	return []string{text.Sentence(strings.Join(parts, "; "))}
 }
 
 // target words the targets, and says if nobody chose them.
@@ -213,27 +278,53 @@ func (s *steps) todaySentence(p *Plan) string {
 	return fmt.Sprintf("%s. %s: simulated waits are off by a factor of %.1f.", sentence, p.Match.Opening(), p.Record.Error)
 }
 
-// alternativeSentences say what the other setup would need.
-func (s *steps) alternativeSentences(p *Plan) []string {
+// purchaseOf words what a setup has to buy, with its cost.
+func purchaseOf(s *sizing, p *Plan) string {
+	words := fmt.Sprintf("%s (%d in all)", text.CountOf(s.Needed-p.Nodes.Today, "more node", "more nodes"), s.Needed)
 	switch {
-	case p.MakesChanges() && s.asIs.Point == nil:
-		return []string{"Without " + p.ChangeName() + ", no size is shown to meet it."}
-	case p.Kind == ChangeAndOwn:
-		return []string{fmt.Sprintf("Without %s the least cost is %s a month.", p.ChangeName(), size.Money(*s.asIs.Cost, p.Currency))}
-	case p.MakesChanges() && s.asIs.Offer != nil:
-		return []string{fmt.Sprintf("Without %s it takes %s, for %s a month.", p.ChangeName(), s.asIs.Offer.Purchase(), size.Money(*s.asIs.Cost, p.Currency))}
-	case p.MakesChanges() && s.asIs.Needed == s.withChanges.Needed:
-		return []string{text.Sentence(p.ChangeName() + " would lower the delays, and leave the number of nodes as it is")}
-	case p.MakesChanges():
-		sentence := fmt.Sprintf("Without %s it takes %s, %d more than today", p.ChangeName(), text.Count(s.asIs.Needed, "node"), s.asIs.Needed-p.Nodes.Today)
-		if s.asIs.quotasGrow {
-			sentence += ", with quotas that grow in proportion"
-		}
-		return []string{sentence + "."}
-	case len(p.Changes) > 0:
-		return []string{"You may " + actionOf(p.Changes) + ": " + s.gain() + "."}
+	case s.result.Mix != nil:
+		words = text.Count(s.Needed, "owned node")
+	case s.need().isNothing():
+		return "no more nodes"
+	case s.Offer != nil:
+		words = s.Offer.Purchase()
 	}
-	return nil
+	if s.Cost != nil {
+		words += " for " + size.Money(*s.Cost, p.Currency) + " a month"
+	}
+	return words
+}
+
+// alternativeSentences say what the other setups would need.
+func (s *steps) alternativeSentences(p *Plan) (list []string) {
+	if !p.MakesChanges() {
+		if len(p.Changes) > 0 {
+			list = append(list, "You may also "+actionOf(p.Changes)+": "+s.gain()+".")
+		}
+		return list
+	}
+	switch {
+	case s.asIs.has(size.Unconfirming) && s.asIs.Point != nil && p.Mix == nil:
+		list = append(list, "Buying alone would take at least "+purchaseOf(s.asIs, p)+", and the record confirms no size.")
+	case !s.asIs.need().isKnown:
+		list = append(list, "More nodes alone are not shown to meet the target.")
+	case p.Mix != nil:
+		list = append(list, fmt.Sprintf("With today's settings the least cost is %s a month.", size.Money(*s.asIs.Cost, p.Currency)))
+	case !s.withChanges.need().isBelow(s.asIs.need()):
+		list = append(list, "The same nodes meet the target with today's settings, but those can deadlock.")
+	case s.asIs.quotasGrow:
+		list = append(list, "Buying alone would take "+purchaseOf(s.asIs, p)+", and larger quotas.")
+	default:
+		list = append(list, "Buying alone would take "+purchaseOf(s.asIs, p)+".")
+	}
+	switch {
+	case s.reversible == nil || s.reversible.sizing == nil || !s.reversible.sizing.need().isKnown:
+	case !s.reversible.finishesAsMuchAs(s.chosen):
+		list = append(list, "With only changes that can be undone, more jobs never finish.")
+	default:
+		list = append(list, "With only changes that can be undone, the target takes "+purchaseOf(s.reversible.sizing, p)+".")
+	}
+	return list
 }
 
 // gain says what the advice saves, in the delay that it lowers most.
@@ -265,7 +356,7 @@ func (s *steps) undecidedSentences(p *Plan) (list []string) {
 	if p.Obstacle != UnknownLimits && p.Limits != "" {
 		list = append(list, "Nobody has stated the limits of the log's queues, which may explain its waits.")
 	}
-	if len(p.Changes) > 0 {
+	if len(p.Changes) > 0 && !p.TrustsChanges() {
 		list = append(list, "In the simulation alone, it helps to "+actionOf(p.Changes)+": "+s.gain()+".")
 	}
 	return list
@@ -298,34 +389,38 @@ func (s *steps) hazards(p *Plan) (list []string) {
 			list = append(list, fmt.Sprintf("If the cluster %s when the log began, the target takes %s.", premise, text.Count(*other.Nodes, "node")))
 		}
 	}
-	if p.Kind != Keep && p.Mix == nil && decided.result.Today.Met && !decided.Suffices {
-		list = append(list, "The simulation alone needs no more nodes; the purchase is for waits that it does not explain.")
+	if *p.Nodes.ToBuy > 0 && p.Mix == nil && decided.result.Today.Met && !decided.Suffices {
+		list = append(list, "The simulation alone needs no more nodes; the purchase rests on its correction by the record.")
 	}
-	if *p.Nodes.ToBuy > 0 {
-		list = append(list, s.untriedSentences()...)
-	}
-	if p.MakesChanges() {
-		for _, c := range p.Changes {
-			for _, r := range c.Risks {
-				list = append(list, r.Text)
-			}
-		}
-	}
-	return append(list, s.growthSentences(p)...)
+	list = append(list, s.untriedSentences(p, true)...)
+	return slices.Concat(list, risksOf(p.Changes), s.growthSentences(p))
 }
 
-// untriedSentences name the changes that could have spared a purchase.
-func (s *steps) untriedSentences() []string {
-	var names []string
-	for _, u := range s.advice.Untried {
-		if !slices.Contains(names, u.Name) && !slices.Contains(namesOf(s.advice.Changes), u.Name) {
-			names = append(names, u.Name)
+// risksOf also serves optional changes, which can do the same harm.
+func risksOf(changes []advise.Advice) []string {
+	list := []string{}
+	for _, c := range changes {
+		for _, r := range c.Risks {
+			list = append(list, r.Text)
 		}
 	}
-	if names == nil {
+	return list
+}
+
+// untriedSentences name the changes that the search left out before a purchase: either those that lift a limit,
+// which can spare the whole of it, or the others.
+func (s *steps) untriedSentences(p *Plan, liftLimits bool) []string {
+	var parts []string
+	for _, u := range s.all.advice.Untried {
+		liftsLimit := u.Name == "borrowing" || u.Name == "user-limits"
+		if liftsLimit == liftLimits && !slices.Contains(namesOf(s.all.advice.Changes), u.Name) {
+			parts = append(parts, actions[u.Name])
+		}
+	}
+	if parts == nil || *p.Nodes.ToBuy == 0 {
 		return nil
 	}
-	return []string{"A change that was left out might need fewer nodes: " + strings.Join(names, ", ") + "."}
+	return []string{"The plan did not try to " + strings.Join(group.Distinct(parts), " or ") + ", which might spare nodes."}
 }
 
 func (s *steps) growthSentences(p *Plan) []string {
@@ -352,6 +447,9 @@ func (s *steps) growthSentences(p *Plan) []string {
 // caveats returns what could change the figures of a decision, the heaviest first.
 func (s *steps) caveats(p *Plan) (list []string) {
 	decided := s.decided(p)
+	if s.declined != nil {
+		list = append(list, "With a change that cannot be undone, the target takes "+purchaseOf(s.declined.sizing, p)+". That saves too little to propose it.")
+	}
 	if n := p.Nodes.WithHeadroom; n != nil && *n > decided.Needed {
 		list = append(list, fmt.Sprintf("There is little room for growth: %s of headroom takes %s in all.", percent(s.Headroom), text.Count(*n, "node")))
 	}
@@ -382,6 +480,7 @@ func (s *steps) caveats(p *Plan) (list []string) {
 	for _, c := range p.Changes {
 		list = append(list, c.Caveats...)
 	}
+	list = append(list, s.untriedSentences(p, false)...)
 	return list
 }
 

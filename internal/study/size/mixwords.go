@@ -47,13 +47,13 @@ func (m *Mix) Alternative() []string {
 	case best.Rents && m.OwnedAlone == nil:
 		return []string{"Without renting, no size that was tried meets the target."}
 	case best.Rents:
-		return []string{fmt.Sprintf("That is %s less than owning all, which takes %s.", shareText(best.Saving(m.OwnedAlone)), text.Count(m.OwnedAlone.Owned, "node"))}
+		return []string{fmt.Sprintf("This mix costs %s less than owning all, which takes %s.", shareText(best.Saving(m.OwnedAlone)), text.Count(m.OwnedAlone.Owned, "node"))}
 	case m.WithPools == nil:
 		return []string{"With renting, no size that was tried meets the target."}
 	case best.Saving(m.WithPools) == 0:
 		return []string{"Renting saves nothing."}
 	}
-	return []string{fmt.Sprintf("That is %s less than the best mix with rented nodes, which owns %d.", shareText(best.Saving(m.WithPools)), m.WithPools.Owned)}
+	return []string{fmt.Sprintf("Owning all costs %s less than the best mix with rented nodes, which owns %d.", shareText(best.Saving(m.WithPools)), m.WithPools.Owned)}
 }
 
 func shareText(share float64) string {

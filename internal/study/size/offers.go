@@ -7,7 +7,9 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
@@ -39,7 +41,8 @@ type Offer struct {
 	BreakEven *BreakEven `json:"break_even,omitempty"`
 	Point     *Point     `json:"point,omitempty"` // the cluster with Nodes
 
-	position int // among the scenario's offers
+	position int    // among the scenario's offers
+	unstated string // how to state the speeds that the scenario lacks
 }
 
 // BreakEven says from which speed an offer costs less than the cheapest one of another GPU model. All
@@ -109,6 +112,19 @@ func workInLargerPods(c *sim.Config, gpus int) float64 {
 	return larger / max(1, all)
 }
 
+// howToState returns the sentence that asks for the missing speeds, with the scenario's own names of the models.
+func (c *catalogue) howToState() string {
+	var entries []string
+	for _, model := range group.Distinct(slices.Concat([]string{c.base}, c.today.Models, c.models)) {
+		speed := "?"
+		if stated, isKnown := c.speeds[model]; isKnown {
+			speed = ratioText(stated)
+		}
+		entries = append(entries, model+": "+speed)
+	}
+	return fmt.Sprintf("State them as reference: {gpuModel: %s} and speeds: {%s}.", c.base, strings.Join(entries, ", "))
+}
+
 // baseSpeed returns the speed of the base in the scale of the scenario's speeds.
 func (c *catalogue) baseSpeed() float64 { return cmp.Or(c.speeds[c.base], 1) }
 
@@ -148,7 +164,7 @@ func (s *search) compareOffers(today *Today) (Offers, error) {
 	offers := make(Offers, len(c.offers))
 	for i := range offers {
 		given, o := &c.offers[i], &offers[i]
-		*o = Offer{Name: given.Name, GPUModel: c.models[i], GPUs: given.GPUs, TooSmallFor: c.tooSmallFor[i], position: i}
+		*o = Offer{Name: given.Name, GPUModel: c.models[i], GPUs: given.GPUs, TooSmallFor: c.tooSmallFor[i], position: i, unstated: c.howToState()}
 		speed, isKnown := c.speeds[o.GPUModel]
 		if isKnown {
 			o.Speed = new(speed / c.baseSpeed())

@@ -47,6 +47,16 @@ func TestOffersComeCheapestFirst(t *testing.T) {
 	}
 }
 
+func TestOffersSayWhatATargetOnWaitsLeavesOut(t *testing.T) {
+	f, _ := offersOf(t, evenJobs+"reference: {gpuModel: a100}\nspeeds: {a100: 1, v100: 0.5}\noffers: [{name: slow, gpus: 8, gpuModel: v100, nodeHour: 1}]")
+	wantSentence(t, f, "Jobs run longer on slower GPUs")
+}
+
+func TestTheSpeedsToStateHaveTheScenariosModels(t *testing.T) {
+	f, _ := offersOf(t, strings.Replace(evenJobs, ", gpuModel: a100", "", 1)+"offers: [{name: new, gpus: 8, gpuModel: h100, nodeHour: 1}]")
+	wantSentence(t, f, "reference: {gpuModel: gpu} and speeds: {gpu: 1, h100: ?}")
+}
+
 // Four new nodes cost less than eight old ones, and must do the work of 7.5: 7.5 / 4 = 1.875.
 func TestAnOfferWithoutASpeedHasOnlyABreakEven(t *testing.T) {
 	f, got := offersOf(t, evenJobs+fmt.Sprintf(twoOffers, 20))

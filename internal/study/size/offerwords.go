@@ -74,7 +74,7 @@ func (offers Offers) Sentences(currency string) []string {
 	case cheapest == nil && !slices.ContainsFunc(offers, Offer.helps):
 		return append([]string{"No offer is shown to meet the target, however many nodes are bought."}, offers.tooSmall()...)
 	case cheapest == nil:
-		return []string{"The offers cannot be compared, because nobody has stated how fast their GPUs are against today's. " + stateSpeeds}
+		return []string{"The offers cannot be compared, because nobody has stated how fast their GPUs are against today's. " + offers[0].unstated}
 	case len(undecided) > 0:
 		first = fmt.Sprintf("Which offer is cheapest depends on the speed of %s, which nobody has stated. %s meet the target for %s an hour.",
 			text.List(undecided.names()), cheapest.Purchase(), Money(*cheapest.CostPerHour, currency))
@@ -96,7 +96,18 @@ func (offers Offers) tooSmall() (sentences []string) {
 	return sentences
 }
 
-const stateSpeeds = "State them, as in reference: {gpuModel: a100} and speeds: {a100: 1, h100: 2}."
+// slowerThanToday warns of a cheap offer whose slow GPUs lengthen the jobs.
+func (offers Offers) slowerThanToday() (sentences []string) {
+	for i := range offers {
+		o, b := &offers[i], offers[i].BreakEven
+		isSlower := o == offers.Cheapest() && *o.Speed < 1
+		maybeSlower := o.Speed == nil && b != nil && b.Speed != nil && *b.Speed < 1
+		if isSlower || maybeSlower {
+			sentences = append(sentences, "Jobs run longer on slower GPUs, which a target on waits does not count.")
+		}
+	}
+	return sentences
+}
 
 // runnerUp continues the sentence on the cheapest purchase.
 func (offers Offers) runnerUp(currency string) string {
@@ -116,7 +127,7 @@ func (offers Offers) Conditions() (sentences []string) {
 		o, b := &offers[i], offers[i].BreakEven
 		switch {
 		case b == nil && o.Speed == nil && o.Nodes == nil:
-			sentences = append(sentences, stateSpeeds)
+			sentences = append(sentences, "Some speeds are unknown. "+o.unstated)
 		case b == nil:
 		case b.Speed == nil:
 			if o.Speed == nil && o.TooSmallFor == 0 {
@@ -126,7 +137,7 @@ func (offers Offers) Conditions() (sentences []string) {
 			sentences = append(sentences, b.sentence(o))
 		}
 	}
-	return append(group.Distinct(sentences), offers.tooSmall()...)
+	return group.Distinct(slices.Concat(sentences, offers.slowerThanToday(), offers.tooSmall()))
 }
 
 func (b *BreakEven) sentence(o *Offer) string {

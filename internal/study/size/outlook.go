@@ -61,13 +61,30 @@ func (p *Point) Expected(metric string) (value float64, ok bool) {
 // It fails if the scenario cannot be priced.
 func (a *Answer) Outlook(ctx context.Context) (o Outlook, err error) {
 	q, f := a.question, &a.Policies[0]
+	o = f.sizes()
+	o.Hazards = f.hazards(q)
+	if o.Point == nil || o.Cost != nil {
+		return o, nil
+	}
+	given, _, err := q.evaluator.Resolve(nil)
+	if err != nil {
+		return o, err
+	}
+	purchase := &Purchase{Today: f.Today.Nodes, Difference: o.Needed - f.Today.Nodes}
+	err = (&search{ctx: ctx, q: q, label: f.Policy}).price(purchase, given)
+	o.Cost = purchase.Cost
+	return o, err
+}
+
+// sizes returns an Outlook without its hazards, and without the cost of more nodes of today's kind.
+func (f *PolicyResult) sizes() (o Outlook) {
 	today := f.Today.Nodes
-	o.Suffices, o.Hazards = f.Today.suffices(), f.hazards(q)
+	o.Suffices = f.Today.suffices()
 	if f.Mix != nil {
 		if best := f.Mix.Cheapest; best != nil {
 			o.Point, o.Needed, o.Fewest, o.Cost = best.Point, best.Owned, best.Owned, new(best.CostPerHour*metrics.HoursOfMonth)
 		}
-		return o, nil
+		return o
 	}
 
 	// 1. A size counts if it meets the targets as simulated and as corrected. A record that leaves the
@@ -94,22 +111,14 @@ func (a *Answer) Outlook(ctx context.Context) (o Outlook, err error) {
 		o.Point = f.Today.point
 	case o.Offer != nil:
 		o.Point, o.Needed, o.Cost = o.Offer.Point, o.Offer.Point.Nodes(), new(*o.Offer.CostPerHour*metrics.HoursOfMonth)
-		return o, nil
+		return o
 	case larger >= 0:
 		o.Point = &f.Curve[larger]
 	default:
-		return o, nil
+		return o
 	}
 	o.Needed = o.Point.Nodes()
-
-	given, _, err := q.evaluator.Resolve(nil)
-	if err != nil {
-		return o, err
-	}
-	purchase := &Purchase{Today: today, Difference: o.Needed - today}
-	err = (&search{ctx: ctx, q: q, label: f.Policy}).price(purchase, given)
-	o.Cost = purchase.Cost
-	return o, err
+	return o
 }
 
 func (f *PolicyResult) hazards(q *Question) (found []Hazard) {

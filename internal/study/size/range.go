@@ -13,6 +13,9 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
+// ErrOwnsNothing is the error of a search for nodes in a cluster that has only rented ones.
+var ErrOwnsNothing = errors.New("the cluster owns no node that a larger one could repeat: list one in cluster; owning none is still a possible answer")
+
 // DefaultVary returns a range of nodes, in the form of ParseVary, that has the scenario's own number.
 // It begins at the mean demand for GPUs, or at one node if others can be rented, and ends at ampleGPUs.
 func DefaultVary(s *scenario.Scenario) (string, error) {
@@ -20,7 +23,7 @@ func DefaultVary(s *scenario.Scenario) (string, error) {
 	pools := rental.PoolsOf(c)
 	nodes, capacity := float64(s.Nodes()), float64(s.OwnedGPUs())
 	if nodes == 0 {
-		return "", errors.New("the cluster owns no node that a larger one could repeat: list one in cluster; owning none is still a possible answer")
+		return "", ErrOwnsNothing
 	}
 	if capacity == 0 {
 		return "", errors.New("the cluster has no GPUs, so there is no default range: expected --vary FIELD=LO..HI")
