@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 )
 
 // role is a field whose column is interpreted together with others, not by fields.go alone.
@@ -253,7 +254,8 @@ func (r *reading) warnUnused(expected []string) {
 	}
 	var names []string
 	for i, name := range r.header {
-		if name == "" || tableread.Key(name) == tableread.Key(escapedColumn) || r.uses(i) || tableread.Column(expected, name) >= 0 {
+		isOwn := tableread.Column([]string{escapedColumn, coverage.Column}, name) >= 0
+		if name == "" || isOwn || r.uses(i) || tableread.Column(expected, name) >= 0 {
 			continue
 		}
 		hint := text.Hint(name, fields)

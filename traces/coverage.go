@@ -1,15 +1,39 @@
 package traces
 
 import (
+	"fmt"
+	"io"
 	"math"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Coverage returns what the file says or shows that it covers. Its holes are among the Warnings.
 func (t *Trace) Coverage() coverage.Coverage { return t.coverage }
+
+// WriteCovered is WriteCSV, WriteJSONL or WriteParquet, by the name of the format. The first job also has
+// what the jobs cover, in a further column, unless c is the zero value.
+func WriteCovered(w io.Writer, format string, jobs []workloads.Job, c coverage.Coverage) error {
+	switch format {
+	case "csv":
+		return writeCSV(w, jobs, c.Cell())
+	case "jsonl":
+		return writeJSONL(w, jobs, c.Cell())
+	case "parquet":
+		return writeParquet(w, jobs, c.Cell())
+	}
+	return fmt.Errorf("format %q: expected csv, jsonl or parquet", format)
+}
+
+// readCoverageCell keeps what the current row says that its log covers. Joined logs have several such rows.
+func (r *reading) readCoverageCell(column int) {
+	if column >= 0 && column < len(r.cells) {
+		r.table.Annotations = append(r.table.Annotations, coverage.CellLines(r.cells[column])...)
+	}
+}
 
 // concludeCoverage joins what the file states with what its rows have shown.
 func (r *reading) concludeCoverage() error {
@@ -26,6 +50,9 @@ func (r *reading) concludeCoverage() error {
 
 	// A job that ended before the stated period shows that older rows were added to the file.
 	c := &t.coverage
+	if r.Arrivals != "" {
+		c.CompleteFrom = 0
+	}
 	statedHolds := !c.From.IsZero() && (r.firstEnd == 0 || r.firstEnd >= c.From.UnixNano()-minute)
 	switch {
 	case t.Origin == 0: // the jobs have no dates, or have lost them

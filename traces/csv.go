@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/parquet"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -17,7 +18,10 @@ import (
 // no job uses are left out. A job that CSV cannot express is an error that names it, and
 // nothing is written. Text that a spreadsheet would evaluate gets a leading apostrophe, which the
 // reader removes.
-func WriteCSV(w io.Writer, jobs []workloads.Job) error {
+func WriteCSV(w io.Writer, jobs []workloads.Job) error { return writeCSV(w, jobs, "") }
+
+// writeCSV gives the first job the text covers, unless it is empty.
+func writeCSV(w io.Writer, jobs []job, covers string) error {
 	columns, err := usedColumns(jobs)
 	if err != nil {
 		return err
@@ -25,7 +29,7 @@ func WriteCSV(w io.Writer, jobs []workloads.Job) error {
 	out := csv.NewWriter(w)
 	record := make([]string, len(columns))
 	escaped := needsEscapes(jobs)
-	write := func(cells []string, mark string) {
+	write := func(cells []string, mark, coverageCell string) {
 		record = record[:len(columns)]
 		for k, slot := range columns {
 			record[k] = cells[slot]
@@ -34,11 +38,16 @@ func WriteCSV(w io.Writer, jobs []workloads.Job) error {
 			escapeCells(record)
 			record = append(record, mark)
 		}
+		if covers != "" {
+			record = append(record, coverageCell)
+		}
 		out.Write(record) // out.Error reports write errors
 	}
-	write(columnNames, escapedColumn)
+	write(columnNames, escapedColumn, coverage.Column)
+	coverageCell := covers
 	for i := range jobs {
-		write(cellsOf(jsonTexts(&jobs[i])), "true")
+		write(cellsOf(jsonTexts(&jobs[i])), "true", coverageCell)
+		coverageCell = ""
 	}
 	out.Flush()
 	return out.Error()
@@ -89,14 +98,25 @@ func cellsOf(texts [][]string) []string {
 
 // WriteParquet is like WriteCSV. A column is of integers or floats if that keeps all its values,
 // and otherwise of strings. It fails on 32-bit processors.
-func WriteParquet(w io.Writer, jobs []workloads.Job) error {
+func WriteParquet(w io.Writer, jobs []workloads.Job) error { return writeParquet(w, jobs, "") }
+
+// writeParquet gives the first job the text covers, unless it is empty.
+func writeParquet(w io.Writer, jobs []job, covers string) error {
 	used, err := usedColumns(jobs)
 	if err != nil {
 		return err
 	}
 	columns := parquetColumns(jobs, used)
+	if covers != "" {
+		columns = append(columns, parquet.Column{Name: coverage.Column, Kind: parquet.String})
+	}
 	t := parquet.NewTable(columns...)
 	for i := range jobs {
+		if covers != "" && i == 0 {
+			t.AppendString(len(used), covers)
+		} else if covers != "" {
+			t.AppendNull(len(used))
+		}
 		cells := cellsOf(jsonTexts(&jobs[i]))
 		for k, slot := range used {
 			switch s := cells[slot]; {

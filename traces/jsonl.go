@@ -2,18 +2,23 @@ package traces
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/json"
 	"io"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // WriteJSONL writes jobs so that reading them back gives equal jobs, if they are in the
 // order of workloads.Sort and the reader finds their models by name. A job that cannot be
 // expressed is an error that names it, and nothing is written.
-func WriteJSONL(w io.Writer, jobs []workloads.Job) error {
+func WriteJSONL(w io.Writer, jobs []workloads.Job) error { return writeJSONL(w, jobs, "") }
+
+// writeJSONL gives the first job the text covers, unless it is empty.
+func writeJSONL(w io.Writer, jobs []job, covers string) error {
 	for i := range jobs {
 		if err := checkReadBack(&jobs[i], jsonTexts(&jobs[i])...); err != nil {
 			return err
@@ -21,7 +26,12 @@ func WriteJSONL(w io.Writer, jobs []workloads.Job) error {
 	}
 	out := bufio.NewWriter(w)
 	for i := range jobs {
-		out.Write(appendJSON(nil, jsonTexts(&jobs[i]))) // Flush reports write errors
+		line := appendJSON(nil, jsonTexts(&jobs[i]))
+		if i == 0 && covers != "" {
+			line = append(bytes.TrimSuffix(line, []byte("}\n")), `,"`+coverage.Column+`":`...)
+			line = append(appendText(line, covers), "}\n"...)
+		}
+		out.Write(line) // Flush reports write errors
 	}
 	return out.Flush()
 }

@@ -4,11 +4,13 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -50,6 +52,7 @@ func readKubernetes(r *reading, src *tableread.Source) error {
 	if err := limits.Jobs.Check(int64(len(jobs))); err != nil {
 		return src.Errorf(0, 0, "", "the objects make %v", err)
 	}
+	t.coverage.Add(d.Holes()...)
 	t.warnings = notice.Join(t.warnings, d.TypedNotes(), ignoredWarnings(d))
 	if len(jobs) == 0 {
 		why := append([]string{"expected objects that make pods, or the output of `kubectl get workloads`"}, t.warnings.Strings()...)
@@ -65,7 +68,10 @@ func readKubernetes(r *reading, src *tableread.Source) error {
 // ignoredWarnings returns warnings for unmodelled fields and ignored kinds.
 func ignoredWarnings(d *kube.Dump) (warnings notice.List) {
 	for _, what := range d.NotModelled() {
-		warnings = append(warnings, notice.KindNotModelled.Note("kubernetes-objects", "%s", what))
+		isHole := slices.ContainsFunc(d.Holes(), func(h coverage.Hole) bool { return h.Detail == what })
+		if !isHole {
+			warnings = append(warnings, notice.KindNotModelled.Note("kubernetes-objects", "%s", what))
+		}
 	}
 	var kinds []string
 	for _, k := range d.Ignored {

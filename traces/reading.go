@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 )
 
 // reading is the state of one pass over a trace.
@@ -163,12 +164,15 @@ func (r *reading) mapRows(header []string, read func(*entry) error) error {
 	var e entry
 	blank := entry{draft: newDraft(0)}
 	escaped := tableread.Column(header, escapedColumn) >= 0
+	coverageColumn := tableread.Column(header, coverage.Column)
 	err := r.eachRow(func() error {
 		if !rewritten && len(r.cells) > len(r.header) {
 			if err := r.bind(r.table.Header); err != nil {
 				return err
 			}
+			coverageColumn = tableread.Column(r.header, coverage.Column)
 		}
+		r.readCoverageCell(coverageColumn)
 		if r.table.Kind == "jsonl" && !r.own {
 			for i, cell := range r.cells {
 				r.cells[i] = strings.TrimSpace(cell)

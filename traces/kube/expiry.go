@@ -22,6 +22,7 @@ type expiry struct {
 	created    []time.Time           // of the jobs with a queue or a device
 	firstDump  time.Time             // zero for a single dump
 	longestGap time.Duration         // between two dumps
+	holes      []coverage.Hole       // that noteExpiry has found
 }
 
 // retention is how long the jobs that set a field are kept after they finish.
@@ -168,7 +169,11 @@ func (d *Dump) noteExpiry(canCut bool) (covers coverage.Coverage) {
 	if e.runsLost {
 		lacks(coverage.Jobs, "a CronJob replaced all the runs that it keeps between two dumps, so the load may be understated; dump more often")
 	}
+	e.holes = covers.Holes
 	return covers
 }
+
+// Holes returns what deleted jobs leave out of the last conversion. NotModelled lists them too.
+func (d *Dump) Holes() []coverage.Hole { return d.expiry.holes }
 
 const expiryRemedy = "import regular dumps together"

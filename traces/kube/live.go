@@ -25,10 +25,9 @@ type Demand struct {
 	Notes   []string
 	Lags    Lags
 
-	// Covers has the holes that deleted jobs leave, which NotModelled lists too. CompleteFrom is its From as a
-	// time of Jobs, or 0.
-	Covers       coverage.Coverage
-	CompleteFrom time.Duration
+	// Covers has the holes that deleted jobs leave, which NotModelled lists too. Its period is given as
+	// CompleteFrom, a time of Jobs.
+	Covers coverage.Coverage
 }
 
 // Demand combines Jobs and Manifests for the dump of a cluster. Unknown durations are guessed.
@@ -63,9 +62,10 @@ func (d *Dump) Demand(levels map[string]string) (*Demand, error) {
 		origin = earlier(origin, created)
 	}
 	m.submit()
-	out.Covers = d.noteExpiry(true)
-	if from := out.Covers.From; !from.IsZero() {
-		out.CompleteFrom = max(0, from.Sub(origin))
+	covers := d.noteExpiry(true)
+	out.Covers.Holes = covers.Holes
+	if !covers.From.IsZero() {
+		out.Covers.CompleteFrom = max(0, covers.From.Sub(origin))
 	}
 	d.noteMissingConfiguration()
 	out.Jobs, out.Budgets, out.Lags = m.Jobs, m.Budgets, d.lags.summary()

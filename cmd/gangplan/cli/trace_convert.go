@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
@@ -30,9 +30,7 @@ type convertFlags struct {
 	anonymize                    bool
 }
 
-var traceWriters = map[string]func(io.Writer, []workloads.Job) error{
-	"csv": traces.WriteCSV, "jsonl": traces.WriteJSONL, "parquet": traces.WriteParquet,
-}
+var writtenFormats = []string{"csv", "jsonl", "parquet"}
 
 func newTraceConvert() *cobra.Command {
 	var f convertFlags
@@ -63,7 +61,7 @@ standard input. Without --out, counts and warnings go to standard error.`,
 }
 
 func (f *convertFlags) run(cmd *cobra.Command, args []string) error {
-	write, err := f.check(cmd, args)
+	format, err := f.check(cmd, args)
 	if err != nil {
 		return err
 	}
@@ -86,9 +84,9 @@ func (f *convertFlags) run(cmd *cobra.Command, args []string) error {
 	notes := cmd.OutOrStdout()
 	if f.out == "" || f.out == "-" {
 		notes = cmd.ErrOrStderr()
-		err = write(cmd.OutOrStdout(), jobs)
+		err = traces.WriteCovered(cmd.OutOrStdout(), format, jobs, f.coverageOf(t))
 	} else {
-		err = writeLog(f.out, f.format, jobs, f.holesOf(t), write)
+		err = writeLog(f.out, format, jobs, f.coverageOf(t))
 	}
 	if err != nil {
 		return err
@@ -103,66 +101,64 @@ func (f *convertFlags) run(cmd *cobra.Command, args []string) error {
 	return out.Err
 }
 
-// check validates the flags and returns the writer of the output format.
-func (f *convertFlags) check(cmd *cobra.Command, args []string) (write func(io.Writer, []workloads.Job) error, err error) {
+// check validates the flags and returns the output format.
+func (f *convertFlags) check(cmd *cobra.Command, args []string) (format string, err error) {
 	if len(args) > 1 || (len(args) == 1) == (f.mix.Mix != "") {
-		return nil, errors.New("trace convert: expected either one job log or --mix; the output is given as --out")
+		return "", errors.New("trace convert: expected either one job log or --mix; the output is given as --out")
 	}
 	if len(args) == 1 && slices.ContainsFunc([]string{"jobs", "load", "nodes"}, cmd.Flags().Changed) {
-		return nil, errors.New("trace convert: --jobs, --load and --nodes apply to --mix only")
+		return "", errors.New("trace convert: --jobs, --load and --nodes apply to --mix only")
 	}
 	if f.filter.From, err = durationFlag("from", f.from); err != nil {
-		return nil, err
+		return "", err
 	}
 	if f.filter.To, err = durationFlag("to", f.to); err != nil {
-		return nil, err
+		return "", err
 	}
 	if f.to != "" && f.filter.To <= f.filter.From {
-		return nil, fmt.Errorf("--to %s: expected a time after --from", f.to)
+		return "", fmt.Errorf("--to %s: expected a time after --from", f.to)
 	}
-	return traceWriter(f.format, f.out)
+	return traceFormat(f.format, f.out)
 }
 
-// traceWriter returns the writer of a format, which by default follows from the name of the file.
-func traceWriter(format, file string) (func(io.Writer, []workloads.Job) error, error) {
-	format = traceFormat(format, file)
-	write := traceWriters[format]
-	if write == nil {
-		return nil, unknownValue("output format", format, slices.Sorted(maps.Keys(traceWriters)))
+// traceFormat returns the format to write, which by default follows from the name of the file.
+func traceFormat(given, file string) (string, error) {
+	format := cmp.Or(given, strings.ToLower(strings.TrimPrefix(filepath.Ext(file), ".")), "csv")
+	if !slices.Contains(writtenFormats, format) {
+		return "", unknownValue("output format", format, writtenFormats)
 	}
-	return write, nil
+	return format, nil
 }
 
-// holesOf returns the holes that a converted log keeps. Their details can hold names.
-func (f *convertFlags) holesOf(t *traces.Trace) (holes []coverage.Hole) {
-	for _, h := range t.Coverage().Holes {
-		if f.anonymize {
+// coverageOf returns what a converted log covers.
+func (f *convertFlags) coverageOf(t *traces.Trace) (c coverage.Coverage) {
+	original := t.Coverage()
+	for _, h := range original.Holes {
+		if f.anonymize { // a detail can hold names
 			h.Detail = "what the original log lacks (" + string(h.Lacks) + ")"
 		}
-		holes = append(holes, h)
+		c.Add(h)
 	}
-	// The copy has no dates, so it cannot state the period.
-	if from := t.Coverage().From; !from.IsZero() && from.UnixNano()-t.Origin > f.filter.From {
-		holes = append(holes, coverage.Hole{Lacks: coverage.Period,
-			Detail: "the early jobs, since this copy begins before its log is complete: run the original, or convert it with a later --from"})
+	// The copy has no dates, and its time 0 is --from.
+	complete := original.CompleteFrom
+	if !original.From.IsZero() {
+		complete = time.Duration(original.From.UnixNano() - t.Origin)
 	}
-	return holes
+	c.CompleteFrom = max(0, complete-time.Duration(f.filter.From))
+	return c
 }
 
-// writeLog writes jobs to a file, and in CSV their holes above them.
-func writeLog(path, format string, jobs []workloads.Job, holes []coverage.Hole, write func(io.Writer, []workloads.Job) error) error {
+// writeLog writes jobs to a file, with what they cover. CSV has that above its header, where a reader sees it.
+func writeLog(path, format string, jobs []workloads.Job, covers coverage.Coverage) error {
 	return staging.WriteFile(path, staging.Trace, func(w io.Writer) error {
-		if traceFormat(format, path) == "csv" {
-			if _, err := io.WriteString(w, coverage.Coverage{Holes: holes}.Lines()); err != nil {
-				return err
-			}
+		if format != "csv" {
+			return traces.WriteCovered(w, format, jobs, covers)
 		}
-		return write(w, jobs)
+		if _, err := io.WriteString(w, covers.Lines()); err != nil {
+			return err
+		}
+		return traces.WriteCSV(w, jobs)
 	})
-}
-
-func traceFormat(given, file string) string {
-	return cmp.Or(given, strings.ToLower(strings.TrimPrefix(filepath.Ext(file), ".")), "csv")
 }
 
 func (f *convertFlags) source(cmd *cobra.Command, args []string) (*traces.Trace, error) {

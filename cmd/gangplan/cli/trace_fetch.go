@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/duration"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/prometheus"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/spf13/cobra"
@@ -65,7 +65,7 @@ func (f *fetchFlags) run(cmd *cobra.Command) error {
 	if err := f.setPeriod(time.Now()); err != nil {
 		return err
 	}
-	write, err := traceWriter(f.format, f.out)
+	format, err := traceFormat(f.format, f.out)
 	if err != nil {
 		return err
 	}
@@ -80,10 +80,7 @@ func (f *fetchFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if log.Holes != nil && traceFormat(f.format, f.out) != "csv" {
-		log.Warnings.Add(notice.Warning("holes-not-stored", "only a CSV file keeps what the log lacks, so no result will show it"))
-	}
-	if err := writeLog(f.out, f.format, log.Jobs, log.Holes, write); err != nil {
+	if err := writeLog(f.out, format, log.Jobs, coverage.Coverage{Holes: log.Holes}); err != nil {
 		return err
 	}
 	return f.describe(cmd.OutOrStdout(), log)

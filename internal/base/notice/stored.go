@@ -100,6 +100,7 @@ var heavy = []Note{
 	{Weight: MayReverse, Text: "jobs are assumed to run as fast on "},
 	{Weight: MayReverse, Text: NodesOfOneMomentText},
 	{Weight: MayReverse, Text: "the pool does not see these constraints"},
+	{Weight: MayReverse, Text: "of the work rests on guessed run times"},
 	{Weight: MayReverse, Text: "the warm start has only the "},
 	{Weight: MayReverse, Text: "of the log's work lies after its last submission"},
 	{Weight: MayReverse, Text: "the log's recorded starts need more than the cluster's"},

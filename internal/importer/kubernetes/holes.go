@@ -24,10 +24,13 @@ func (im *importer) noteForbidden(resource string) {
 	}
 }
 
-// keepHoles stores with the workload what the history lacks, so that --trace drops it.
+// keepHoles takes what the history lacks out of the notices of the cluster, so that --trace drops it. The
+// trace holds it, or the scenario's workload if there is no trace.
 func (im *importer) keepHoles() {
 	for _, h := range im.covers.Holes {
-		im.file.Workload.Holes = append(im.file.Workload.Holes, file.Hole{Lacks: string(h.Lacks), Detail: printable(h.Detail)})
+		if len(im.Jobs) == 0 {
+			im.file.Workload.Holes = append(im.file.Workload.Holes, file.Hole{Lacks: string(h.Lacks), Detail: printable(h.Detail)})
+		}
 		im.file.NotModelled = slices.DeleteFunc(im.file.NotModelled, func(sentence string) bool { return sentence == h.Detail })
 	}
 }

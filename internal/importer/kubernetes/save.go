@@ -89,9 +89,9 @@ func recordedTrace(dir string) []string {
 // writeTrace writes the jobs and the objects as the files that the scenario names.
 func (im *importer) writeTrace() error {
 	var b bytes.Buffer
-	err := traces.WriteJSONL(&b, im.Jobs)
+	err := traces.WriteCovered(&b, "jsonl", im.Jobs, im.covers)
 	if err != nil && im.dropUnwritable() {
-		err = traces.WriteJSONL(&b, im.Jobs)
+		err = traces.WriteCovered(&b, "jsonl", im.Jobs, im.covers)
 	}
 	if im.trace = b.Bytes(); err != nil {
 		return err

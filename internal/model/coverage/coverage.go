@@ -12,7 +12,9 @@ type Coverage struct {
 	// From and To bound the period in which the source is complete. Of the jobs submitted before From it has
 	// only those that had not ended by then. Both are zero if the period is unknown.
 	From, To time.Time
-	Holes    []Hole
+	// CompleteFrom takes the place of From in a log without dates, and counts from its time 0.
+	CompleteFrom time.Duration
+	Holes        []Hole
 }
 
 // Hole is something that a source is known to lack.

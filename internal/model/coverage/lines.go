@@ -15,12 +15,34 @@ func (c Coverage) Lines() string {
 	if !c.From.IsZero() {
 		fmt.Fprintf(&b, "# gangplan covers: %s to %s\n", stamp(c.From), stamp(c.To))
 	}
+	if c.CompleteFrom > 0 {
+		fmt.Fprintf(&b, "%s%s\n", completeFrom, c.CompleteFrom)
+	}
 	for _, h := range c.Holes {
 		// A quote or a line break would make a reader of CSV take further lines for this one.
 		words := strings.FieldsFunc(strings.ReplaceAll(h.Detail, `"`, "'"), unicode.IsControl)
 		fmt.Fprintf(&b, "# gangplan lacks %s: %s\n", h.Lacks, strings.Join(words, " "))
 	}
 	return b.String()
+}
+
+// Column holds the Cell in the first row of a log that cannot have lines above its header.
+const Column = "gangplan_coverage"
+
+const (
+	lineStart    = "# gangplan "
+	completeFrom = lineStart + "complete from: "
+)
+
+// Cell returns the Lines as one line.
+func (c Coverage) Cell() string { return strings.TrimSpace(strings.ReplaceAll(c.Lines(), "\n", " ")) }
+
+// CellLines returns the lines of a Cell, for Parse.
+func CellLines(cell string) []string {
+	if cell == "" {
+		return nil
+	}
+	return strings.Split(strings.ReplaceAll(cell, " "+lineStart, "\n"+lineStart), "\n")
 }
 
 func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }
@@ -38,6 +60,12 @@ func Parse(lines []string) (c Coverage, err error) {
 		hole := holeLine.FindStringSubmatch(line)
 		if hole != nil && slices.Contains(Kinds, Kind(hole[1])) {
 			c.Add(Hole{Kind(hole[1]), hole[2]})
+			continue
+		}
+		value, isStart := strings.CutPrefix(line, completeFrom)
+		start, badStart := time.ParseDuration(value)
+		if isStart && badStart == nil && start >= 0 {
+			c.CompleteFrom = max(c.CompleteFrom, start)
 			continue
 		}
 		period, ok := parsePeriod(line)

@@ -29,7 +29,7 @@ type Workload struct {
 	Rules    []Rule `yaml:"rules" json:",omitzero"`
 	// written by `cluster import`, and dropped by `--trace`
 	Holes []Hole `yaml:"holes" json:",omitzero"`
-	// the time from which a trace without dates is [complete](traces.md#what-a-log-covers); written and dropped as holes is
+	// the time from which the trace is [complete](traces.md#what-a-log-covers), in place of its own; dropped by `--trace`
 	CompleteFrom Duration `yaml:"completeFrom" json:",omitzero"`
 }
 

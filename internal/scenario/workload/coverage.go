@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -27,6 +28,7 @@ func noteHoles(holes []file.Hole, r *stage.Report) {
 // start. Time 0 stays, because the other times of a scenario count from it. A time that the scenario states
 // takes the place of the log's own.
 func keepToCoverage(t *loadedTrace, stated file.Duration, r *stage.Report) (changed bool) {
+	stated = cmp.Or(stated, file.Duration(t.Coverage().CompleteFrom))
 	from, when := int64(stated), stated.String()
 	if date := t.Coverage().From; stated == 0 && !date.IsZero() {
 		from, when = date.UnixNano()-t.Origin, date.UTC().Format(time.RFC3339)

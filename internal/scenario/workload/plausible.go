@@ -77,6 +77,10 @@ func checkRecordedUse(jobs *joblist.List, log *Log, cluster *clusters.Cluster, r
 	}
 }
 
+// doubtfulGuesses is the share of the GPU-hours from which guessed durations stand in the headline. The
+// jobs that have ended by a dump are the short ones, so a guess from them is usually too low.
+const doubtfulGuesses = 0.25
+
 // noteGuesses states the share of the base's GPU-hours that belongs to jobs of guessed duration.
 func noteGuesses(sources []*joblist.List, spec Spec, r *stage.Report) {
 	jobs := sources[0]
@@ -97,6 +101,10 @@ func noteGuesses(sources []*joblist.List, spec Spec, r *stage.Report) {
 	if len(names) > 0 {
 		r.Assumptions.Add(notice.KindGuessed.Note("guessed-durations", "%.1f %% of the GPU-hours: the duration of %d of %s (%s)",
 			100*guessed/max(1, all), len(names), text.Count(jobs.Len(), "job"), text.Few(names, 3)))
+		if guessed > 0 && guessed >= doubtfulGuesses*all {
+			r.Doubt("many-guessed-durations", "%.0f %% of the work rests on guessed run times, as of jobs that had not ended, so the load and the "+
+				"waits may be far off: use a longer log, in which most jobs have ended", 100*guessed/all)
+		}
 	} else if spec.Cluster.Imported && spec.Workload.Synthetic != nil && len(sources) == 1 {
 		r.Assumptions.Add(notice.KindGuessed.Note(notice.SyntheticWorkload, "100 %% of the GPU-hours: the jobs are synthetic").Weighing(notice.StopsAnswer))
 	} else if spec.Cluster.Imported {
