@@ -98,22 +98,24 @@ func interruption(err error) string {
 func newRoot() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "gangplan",
-		Short: "Replay a job trace against a GPU cluster under several schedulers",
-		Long: `gangplan replays a job trace against a modelled GPU cluster, under several schedulers,
-in virtual time, and reports for each: idle GPU-hours by cause, waits,
-evictions and requeues, all-reduce slowdowns.`,
-		Example: `  gangplan demo
-  gangplan run --trace jobs.csv --nodes 32x8`,
+		Short: "Simulate a GPU cluster, and decide what to change and what to buy",
+		Long: `gangplan simulates your job log on a model of your GPU cluster, and tells you which scheduler
+setting to change and how many nodes to buy or rent. It also compares schedulers by their delays,
+idle GPU-hours, all-reduce slowdowns and requeues.`,
+		Example: `  gangplan demo plan                                # 1. see the demo
+  gangplan plan jobs.csv --nodes 32x8 --out plan    # 2. plan your own log
+  gangplan cluster dump --out dump                  # 3. plan your real cluster
+  gangplan plan dump --out plan`,
 		Version:       version(),
 		SilenceUsage:  true,
 		SilenceErrors: true,
 	}
 	addLimits(root.PersistentFlags())
 	listLimitsOnce(root)
-	addGroup(root, "Simulate", newDemo(), newInit(), newRun(), newPolicies())
-	addGroup(root, "Import a cluster or a job log", newCluster(), newTrace())
-	addGroup(root, "Plan capacity", newPlan(), newBacktest(), newAdvise(), newSize(), newSweep(), newCompare())
-	addGroup(root, "Read results", newReport(), newExplain(), newPlot(), newDiff())
+	addGroup(root, "Begin", newDemo(), newPlan())
+	addGroup(root, "Bring your data", newCluster(), newTrace(), newInit())
+	addGroup(root, "Answer a question", newRun(), newBacktest(), newAdvise(), newSize(), newSweep(), newCompare(), newPolicies())
+	addGroup(root, "Read a result", newReport(), newExplain(), newPlot(), newDiff())
 	addGroup(root, "Study the network and node scoring", newFabric(), newFragmentation())
 	addGroup(root, "Check", newCheck(), newVerify())
 	root.AddCommand(newVersion())

@@ -193,7 +193,7 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario) []string {
 	case f.out != "" && f.report == "":
 		return nextCommand("report", f.out, "-o", "report.html")
 	case cmd.Name() == "demo":
-		return nextCommand("run", "YOUR-LOG.csv", "--nodes", "32x8")
+		return nextCommand("plan", "YOUR-LOG.csv", "--nodes", "32x8", "--out", "plan")
 	case f.file != "" && notStored == nil:
 		return nextCommand("report", f.file, "-o", "report.html")
 	}

@@ -34,7 +34,7 @@ type Failures struct {
 	// level name: failures of a whole domain, with all its nodes
 	Levels map[string]FailureRate `yaml:"levels"`
 
-	Trace  string `yaml:"trace"`  // a [log of outages](../guides/failures.md#replay-a-log), instead of meanUptime
+	Trace  string `yaml:"trace"`  // a [log of outages](../guides/failures.md#use-a-log-of-outages), instead of meanUptime
 	SHA256 string `yaml:"sha256"` // its expected checksum
 	// how many nodes the log covers, with those that never failed; default: the cluster's, before scaling
 	TraceNodes int `yaml:"traceNodes,positive"`

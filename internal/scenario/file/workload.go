@@ -20,7 +20,7 @@ type Workload struct {
 	Gang      *Gang          `yaml:"gang"`
 	Models    *Models        `yaml:"models"`
 
-	// warm adds the jobs that are [running at the start](../guides/size.md#a-warm-start); one of empty, warm
+	// warm adds the jobs that are [running at the start](../guides/what-if.md#a-warm-start); one of empty, warm
 	Start string `yaml:"start" json:",omitzero"`
 	// lets the seed [draw the days](../guides/what-if.md#other-days); one of none, days
 	Resample string `yaml:"resample" json:",omitzero"`
