@@ -314,7 +314,7 @@ type Budget struct {
 	MaxUnavailable *Share         `yaml:"maxUnavailable"` // instead of minAvailable
 }
 
-// PodSet is a named part of a job, with its [role](../concepts/roles.md). Its labels and terms add
+// PodSet is a named part of a job, with its [role](../concepts/jobs.md#roles). Its labels and terms add
 // to the job's, and a term without a selector is about its own pods.
 type PodSet struct {
 	Name string `yaml:"name,required"`
