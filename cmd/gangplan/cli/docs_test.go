@@ -31,8 +31,8 @@ func pages(t *testing.T) map[string]string {
 }
 
 // TestDocs runs every command of a console block and compares its output. It understands
-// `| tail -1`, `| grep -E PATTERN`, `# exits with N` and continuation lines. The commands of a page
-// share a folder that has the repository's testdata and the files that the page says to save.
+// `# exits with N` and continuation lines, but no pipe, so that an example is a whole output. The commands
+// of a page share a folder that has the repository's testdata and the files that the page says to save.
 // GANGPLAN_UPDATE=1 rewrites the blocks. With -short, the README and the tutorial are the sample.
 func TestDocs(t *testing.T) {
 	ran := 0
@@ -110,7 +110,6 @@ func (b consoleBlock) check(t *testing.T, file, folder string) {
 	file, _ = filepath.Abs(file)
 	t.Chdir(folder)
 	line, comment, _ := strings.Cut(b.command, " # ")
-	line, filter, _ := strings.Cut(line, " | ")
 	want := exitOK
 	if _, code, ok := strings.Cut(comment, "exits with "); ok {
 		want = int(code[0] - '0')
@@ -124,12 +123,6 @@ func (b consoleBlock) check(t *testing.T, file, folder string) {
 		t.Fatalf("exit code %d: %s", code, errOut.String())
 	}
 	got := strings.Trim(out.String(), "\n")
-	if strings.HasPrefix(filter, "tail -1") {
-		got = got[strings.LastIndex(got, "\n")+1:]
-	}
-	if words, ok := strings.CutPrefix(filter, "grep -E "); ok {
-		got = grep(t, strings.Trim(words, "'"), got)
-	}
 	switch {
 	case trimRight(got) == trimRight(strings.Trim(b.want, "\n")):
 	case os.Getenv("GANGPLAN_UPDATE") != "":
@@ -183,21 +176,6 @@ func write(t *testing.T, name, text string) {
 	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-}
-
-func grep(t *testing.T, pattern, text string) string {
-	t.Helper()
-	p, err := regexp.Compile(pattern)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var kept []string
-	for line := range strings.SplitSeq(text, "\n") { // no newline, so that $ matches
-		if p.MatchString(line) {
-			kept = append(kept, line)
-		}
-	}
-	return strings.Trim(strings.Join(kept, "\n"), "\n")
 }
 
 // trimRight drops blanks at the ends of lines, which editors remove.

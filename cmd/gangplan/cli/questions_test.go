@@ -9,7 +9,7 @@ import (
 var shellBlock = regexp.MustCompile("(?s)```sh\n(.*?)```")
 
 // conclusion matches the line by which each command on the page gives its answer.
-var conclusion = regexp.MustCompile(`(?m)^(finding$|Advised: |Simulated waits miss|\w+ = \d+ is the smallest|  It waited )`)
+var conclusion = regexp.MustCompile(`(?m)^(> \S|  It waited )`)
 
 // TestQuestions runs the commands of docs/questions.md in order, in one folder.
 func TestQuestions(t *testing.T) {
@@ -19,7 +19,7 @@ func TestQuestions(t *testing.T) {
 	page := pages(t)["../../../docs/questions.md"]
 	t.Chdir(scratchCheckout(t))
 	blocks := shellBlock.FindAllStringSubmatch(page, -1)
-	if len(blocks) < 21 { // the two first steps, and twenty questions
+	if len(blocks) < 21 { // the plan, and twenty questions
 		t.Errorf("the page has %d blocks of commands", len(blocks))
 	}
 	for _, block := range blocks {
