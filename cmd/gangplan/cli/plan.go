@@ -196,6 +196,8 @@ func (f *decisionFlags) question(cmd *cobra.Command) (q *plan.Question, err erro
 		if price == nil {
 			return nil, fmt.Errorf("--price %s: expected the price of one GPU for one hour, such as 2.50 or '2.50 USD'", f.perHour)
 		}
+		given := f.start.set
+		defer func() { f.start.set = given }() // a command that repeats this one has --price itself
 		f.start.set = append(f.start.set, fmt.Sprintf("prices={currency: %q, gpuHour: {default: %s}}", price[2], price[1]))
 	}
 	q.Policy = func(s *scenario.Scenario) error {

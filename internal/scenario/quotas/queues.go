@@ -36,7 +36,7 @@ type Queues struct {
 	Defaults []hardware.DefaultQuota // the quotas that the file does not state
 
 	Listed bool    // false for the one queue of a scenario that lists none
-	Factor float64 // by which scale.quotas changes every quota
+	Factor float64 // by which scale.quotas changes a quota that is not that of a flavor
 }
 
 // Resolve reads the queues. Without any there is one that covers the cluster.
@@ -66,7 +66,7 @@ func Resolve(spec Spec, cluster *clusters.Cluster, r *stage.Report) Queues {
 	}
 	out.Cohorts = resolveCohorts(spec.Cohorts, spec.Flavors, spec.GPUResource, r)
 	checkScale(spec.Scale, r)
-	scaleQuotas(&out, spec.Queues, r)
+	scaleQuotas(&out, spec.Queues, cluster, r)
 	out.Locals = resolveLocalQueues(spec.LocalQueues, out.Names(), r)
 	out.Usage, out.ExtendedWeights = resolveAdmissionFairSharing(spec.FairSharing, spec.Imported, r)
 	return out

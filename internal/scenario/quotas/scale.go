@@ -34,12 +34,13 @@ func AssumeScaled(r *stage.Report) {
 
 // scaleQuotas gives queues and cohorts the same share of a scaled cluster as of the declared one, if
 // scale.quotas asks for that.
-func scaleQuotas(queues *Queues, given []file.Queue, r *stage.Report) {
+func scaleQuotas(queues *Queues, given []file.Queue, cluster *clusters.Cluster, r *stage.Report) {
 	factor := queues.Factor
 	if factor == 1 {
 		return
 	}
 	AssumeScaled(r)
+	ofFlavor := flavorFactors(queues.Flavors, cluster, factor)
 	for i := range queues.Queues {
 		if given[i].Quota == nil && given[i].ResourceGroups == nil {
 			continue // it has the whole of the scaled cluster already
@@ -47,31 +48,62 @@ func scaleQuotas(queues *Queues, given []file.Queue, r *stage.Report) {
 		for resource := range queues.Queues[i].Nominal {
 			ScaleAmount(&queues.Queues[i].Nominal[resource], resource, factor)
 		}
-		scaleGroups(queues.Queues[i].Groups, factor)
+		scaleGroups(queues.Queues[i].Groups, ofFlavor)
 	}
 	for i := range queues.Cohorts {
-		scaleGroups(queues.Cohorts[i].Groups, factor)
+		scaleGroups(queues.Cohorts[i].Groups, ofFlavor)
+	}
+}
+
+// flavorFactors returns the factor of each flavor's quota, which follows that flavor's own GPUs. Kueue would admit
+// jobs to quota that has grown without its nodes, where they wait although another flavor has room. A flavor
+// without GPUs gets the factor of the cluster.
+func flavorFactors(flavors []topology.Flavor, cluster *clusters.Cluster, ofCluster float64) func(flavor int32) float64 {
+	service := cluster.Largest()
+	factors := make([]float64, len(flavors))
+	for f := range flavors {
+		var before, after int64
+		for i := range cluster.Declared.Nodes {
+			if n := &cluster.Declared.Nodes[i]; flavors[f].Has(n) {
+				before += n.Allocatable[topology.GPU]
+			}
+		}
+		for i := range cluster.Nodes {
+			if n := &cluster.Nodes[i]; flavors[f].Has(n) && service.Has(int32(i)) {
+				after += n.Allocatable[topology.GPU]
+			}
+		}
+		factors[f] = ofCluster
+		if before > 0 {
+			factors[f] = float64(after) / float64(before)
+		}
+	}
+	return func(flavor int32) float64 {
+		if flavor < 0 || int(flavor) >= len(factors) { // a scenario need not list its one flavor
+			return ofCluster
+		}
+		return factors[flavor]
 	}
 }
 
 // ExtendedResource stands for any resource beyond those of topology.Resource.
 const ExtendedResource = quota.Resources
 
-func scaleGroups(groups []quota.Group, factor float64) {
-	scale := func(q *quota.Quota, resource int) {
+func scaleGroups(groups []quota.Group, ofFlavor func(int32) float64) {
+	scale := func(q *quota.Quota, resource int, flavor int32) {
 		for _, amount := range []*int64{&q.Nominal, &q.Borrowing.N, &q.Lending.N} {
-			ScaleAmount(amount, resource, factor)
+			ScaleAmount(amount, resource, ofFlavor(flavor))
 		}
 	}
 	for _, g := range groups {
 		for f := range g.Flavors {
 			for resource := range g.Flavors[f].Quota {
-				scale(&g.Flavors[f].Quota[resource], resource)
+				scale(&g.Flavors[f].Quota[resource], resource, g.Flavors[f].Flavor)
 			}
 		}
 		for _, extended := range g.Extended {
 			for f := range extended.Quota {
-				scale(&extended.Quota[f], ExtendedResource)
+				scale(&extended.Quota[f], ExtendedResource, g.Flavors[f].Flavor)
 			}
 		}
 	}

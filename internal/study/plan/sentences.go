@@ -107,6 +107,7 @@ func (s *steps) conclude(p *Plan) {
 		p.Caveats = append(p.Caveats, s.undecidedSentences(p)...)
 		if p.TrustsChanges() && len(p.Changes) > 0 {
 			p.Reasons, p.Hazards = append(p.Reasons, "It does help to "+actionOf(p.Changes)+": "+s.gain()+"."), risksOf(p.Changes)
+			p.Caveats = append(p.Caveats, changeCaveats(p)...)
 		}
 		return
 	}
@@ -261,7 +262,15 @@ func (s *steps) target(p *Plan) string {
 // todaySentence says whether today meets the targets, and how well the simulation reproduces it.
 func (s *steps) todaySentence(p *Plan) string {
 	verbs := map[bool]string{true: "meets", false: "misses"}
-	sentence := fmt.Sprintf("Today %s %s", verbs[*p.Today.Met], s.target(p))
+	subject := "Today"
+	switch {
+	case s.asIs.result.Mix == nil || p.Today.Recorded != nil:
+	case s.asIs.quotasGrow:
+		subject = "With the rented nodes, and quotas that cover them, today"
+	default:
+		subject = "With the rented nodes, today"
+	}
+	sentence := fmt.Sprintf("%s %s %s", subject, verbs[*p.Today.Met], s.target(p))
 	point := s.asIs.at(p.Nodes.Today)
 	switch {
 	case point == nil || s.asIs.Suffices:
@@ -367,7 +376,7 @@ var hazardSentences = map[size.Hazard]string{
 	size.RisingLoad:      "The load rises: if that of the log's last quarter lasts, this is too few nodes.",
 	size.ShortLog:        "The log is short against its jobs. If such jobs ran before it, this is too few nodes.",
 	size.IgnoredSettings: "The simulated scheduler ignores some of the site's rules.",
-	size.MixedNodes:      "The nodes are of several kinds, and each size repeats today's mix.",
+	size.MixedNodes:      "The nodes are of several kinds, and the further ones copy them in the order of their list. Another kind may do better.",
 	size.RandomFailures:  "The sizes rest on one draw of random failures.",
 }
 
@@ -453,15 +462,7 @@ func (s *steps) caveats(p *Plan) (list []string) {
 	if n := p.Nodes.WithHeadroom; n != nil && *n > decided.Needed {
 		list = append(list, fmt.Sprintf("There is little room for growth: %s of headroom takes %s in all.", percent(s.Headroom), text.Count(*n, "node")))
 	}
-	if len(p.Changes) > 0 && len(p.Losers) > 0 {
-		l := p.Losers[0]
-		const hour = 3600
-		sentence := fmt.Sprintf("With %s, %s end %s late in place of %s", p.ChangeName(), LoserName(l), tableprint.Rounded(l.After*hour), tableprint.Rounded(l.Before*hour))
-		if others := len(p.Losers) - 1; others > 0 {
-			sentence += fmt.Sprintf("; %s too", text.CountOf(others, "more group loses", "more groups lose"))
-		}
-		list = append(list, sentence+".")
-	}
+	list = append(list, changeCaveats(p)...)
 	point := decided.Point
 	if len(point.Misses) > 0 {
 		m := point.Misses[0]
@@ -477,10 +478,24 @@ func (s *steps) caveats(p *Plan) (list []string) {
 	if p.SetAside != nil {
 		list = append(list, "It would lower the mean delays to "+actionOf(p.SetAside)+", but the target would then cost more to meet.")
 	}
+	list = append(list, s.untriedSentences(p, false)...)
+	return list
+}
+
+// changeCaveats say who loses by the changes, and what the simulation cannot show about them.
+func changeCaveats(p *Plan) (list []string) {
+	if len(p.Changes) > 0 && len(p.Losers) > 0 {
+		l := p.Losers[0]
+		const hour = 3600
+		sentence := fmt.Sprintf("With %s, %s end %s late in place of %s", p.ChangeName(), LoserName(l), tableprint.Rounded(l.After*hour), tableprint.Rounded(l.Before*hour))
+		if others := len(p.Losers) - 1; others > 0 {
+			sentence += fmt.Sprintf("; %s too", text.CountOf(others, "more group loses", "more groups lose"))
+		}
+		list = append(list, sentence+".")
+	}
 	for _, c := range p.Changes {
 		list = append(list, c.Caveats...)
 	}
-	list = append(list, s.untriedSentences(p, false)...)
 	return list
 }
 

@@ -68,3 +68,20 @@ func TestProportionalQuotaGrowsWithTheCluster(t *testing.T) {
 		}
 	}
 }
+
+// The first nodes to be added are of the second flavor. Quota of the first that grew too would have no nodes.
+func TestTheQuotaOfAFlavorFollowsItsOwnNodes(t *testing.T) {
+	f := parse(t, `cluster:
+  nodes: [{name: b, count: 4, gpus: 8, labels: {pool: b}}, {name: a, count: 4, gpus: 8, labels: {pool: a}}]
+flavors: [{name: a, nodeLabels: {pool: a}}, {name: b, nodeLabels: {pool: b}}]
+queues: [{name: q, resourceGroups: [{flavors: [{name: a, quota: {gpu: 32}}, {name: b, quota: {gpu: 32}}]}]}]
+workload: {jobs: [{id: j, count: 10, queue: q, gpus: 8, duration: 1h}]}
+policies: [gang]
+scale: {quotas: proportional}
+`)
+	_, result := findAnswer(t, askOf(t, f, []string{"nodes=8..16"}, "wait.max_seconds<=1m"))
+	if label(result.Answer) != "10" {
+		t.Errorf("the answer is %v, want 10", result.Answer)
+	}
+	wantSentence(t, result, "The nodes are of several kinds")
+}

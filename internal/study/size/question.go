@@ -63,7 +63,7 @@ type Question struct {
 	evaluator  *study.Evaluator
 	correction *file.Correction // nil if the scenario has none
 	loadVaries bool             // the varied field changes the jobs or the cluster
-	mixedNodes bool             // nodes is varied, and they differ in their GPUs
+	mixedNodes bool             // nodes is varied, and they differ in their GPUs or flavors
 	baseNodes  int              // before scale.cluster; 0 unless nodes is varied
 
 	// These describe the scenario as it was given.
@@ -126,7 +126,7 @@ func Of(v *Vary, e *study.Evaluator, targets []Target) (*Question, error) {
 		if err != nil {
 			return nil, err
 		}
-		q.baseNodes, q.mixedNodes = declared.Nodes(), isMixed(declared.Config.Cluster)
+		q.baseNodes, q.mixedNodes = declared.Nodes(), isMixed(declared.Config)
 	}
 	build, err := v.builder(e, q.baseNodes)
 	if err != nil {

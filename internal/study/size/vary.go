@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -238,10 +239,15 @@ func (v *Vary) checkNodes(i int, s *scenario.Scenario) error {
 	return nil
 }
 
-// isMixed reports whether the nodes differ in the model or number of their GPUs.
-func isMixed(c *topology.Cluster) bool {
-	return slices.ContainsFunc(c.Nodes, func(n topology.Node) bool {
-		return n.Model != c.Nodes[0].Model || n.Allocatable[topology.GPU] != c.Nodes[0].Allocatable[topology.GPU]
+// isMixed reports whether the nodes differ in the model or number of their GPUs, or in their flavors.
+func isMixed(c *sim.Config) bool {
+	if len(c.Cluster.Nodes) == 0 {
+		return false
+	}
+	first := &c.Cluster.Nodes[0]
+	return slices.ContainsFunc(c.Cluster.Nodes, func(n topology.Node) bool {
+		hasOneOnly := func(f topology.Flavor) bool { return f.Has(&n) != f.Has(first) }
+		return n.Model != first.Model || n.Allocatable[topology.GPU] != first.Allocatable[topology.GPU] || slices.ContainsFunc(c.Flavors, hasOneOnly)
 	})
 }
 
