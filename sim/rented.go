@@ -376,7 +376,9 @@ func (r *rentedPools) setUse(e *Engine, node int32, use rental.Use) {
 
 func (*rentedPools) bill(e *Engine, n *rentedNode, until int64) {
 	milli := e.cfg.Cluster.Nodes[n.pool.Nodes[0]].Allocatable[topology.GPU]
-	n.pool.time[n.use].AddProduct(uint64(milli), uint64(e.window.overlap(n.since, until)))
+	inWindow := e.window.overlap(n.since, until)
+	n.pool.time.InWindow[n.use].AddProduct(uint64(milli), uint64(inWindow))
+	n.pool.time.Outside.AddProduct(uint64(milli), uint64(until-n.since-inWindow))
 	n.since = until
 }
 
@@ -415,8 +417,13 @@ func (r *rentedPools) closeBill(e *Engine) (times []rental.Time) {
 	for i := range r.pools {
 		p := &r.pools[i]
 		for _, node := range p.Nodes {
-			if n := &r.nodes[node]; n.launched {
-				r.bill(e, n, e.window.To)
+			n := &r.nodes[node]
+			if !n.launched {
+				continue
+			}
+			r.bill(e, n, max(e.now, e.window.To))
+			if n.use == rental.PartialGang {
+				p.time.Held++
 			}
 		}
 		times = append(times, p.time)

@@ -38,8 +38,12 @@ const (
 	NumUses
 )
 
-// Time is the time of a pool's nodes in the measurement window by their use, in milli-GPU x ns.
-type Time [NumUses]uint128.Uint128
+// Time is the time for which the nodes of a pool are billed, in milli-GPU x ns.
+type Time struct {
+	InWindow [NumUses]uint128.Uint128 // the measurement window, by use
+	Outside  uint128.Uint128          // before and after the window
+	Held     int                      // the nodes that partial gangs still hold when the run ends
+}
 
 // OwnedNodes counts the nodes that are in no pool. They are the first of the cluster.
 func OwnedNodes(c *topology.Cluster, pools []Pool) int {

@@ -43,13 +43,40 @@ func rentedBill(r *sim.Result, uses ...rental.Use) (gpuHours, cost float64, ok b
 		}
 		var sum ledger.Uint128
 		for _, use := range uses {
-			sum.Add(times[i][use])
+			sum.Add(times[i].InWindow[use])
 		}
-		gpus := r.Config.Cluster.Nodes[pool.Nodes[0]].Allocatable[topology.GPU] / topology.Milli
 		gpuHours += Hours(sum)
-		cost += float64(Hours(sum)*pool.NodeHour) / float64(gpus) // never fused
+		cost += poolCost(r, pool, sum)
 	}
 	return gpuHours, cost, times != nil
+}
+
+// poolCost prices milli-GPU x ns of a pool that has nodes.
+func poolCost(r *sim.Result, pool *rental.Pool, time ledger.Uint128) float64 {
+	gpus := r.Config.Cluster.Nodes[pool.Nodes[0]].Allocatable[topology.GPU] / topology.Milli
+	return float64(Hours(time)*pool.NodeHour) / float64(gpus) // never fused
+}
+
+// FurtherBill is what rented nodes cost beyond RentedCost, which covers only the measurement window.
+type FurtherBill struct {
+	OutsideWindow float64 `json:"outside_window"` // before the window, and from its end to that of the run
+	HeldPerHour   float64 `json:"held_per_hour"`  // of the nodes that partial gangs still hold when the run ends
+}
+
+// furtherBill returns nil if there is none.
+func furtherBill(r *sim.Result) *FurtherBill {
+	var bill FurtherBill
+	for i, time := range rental.TimesOf(r) {
+		pool := &rental.PoolsOf(r.Config)[i]
+		if len(pool.Nodes) > 0 {
+			bill.OutsideWindow += poolCost(r, pool, time.Outside)
+			bill.HeldPerHour += float64(float64(time.Held) * pool.NodeHour) // never fused
+		}
+	}
+	if bill == (FurtherBill{}) {
+		return nil
+	}
+	return &bill
 }
 
 // ownedCost prices the owned GPUs from their delivery to their retirement, whether they work or not.
@@ -91,7 +118,7 @@ func unrentedTime(r *sim.Result, model int32) (sum ledger.Uint128) {
 			continue
 		}
 		sum.AddProduct(uint64(node.Allocatable[topology.GPU])*uint64(len(nodes)), uint64(r.Window.To-r.Window.From))
-		for _, present := range time[rental.Booting+1:] {
+		for _, present := range time.InWindow[rental.Booting+1:] {
 			sum.Sub(present)
 		}
 	}

@@ -22,6 +22,8 @@ type Run struct {
 	Verdicts   []Verdict `json:"verdicts"`
 	Cost       *Cost     `json:"cost,omitempty"` // nil without prices
 
+	FurtherBill *FurtherBill `json:"further_rented_bill,omitempty"`
+
 	// Overload is the work that arrives over what the cluster can do meanwhile, where that exceeds 1 and the
 	// window ends with the run. Other windows have the metric window.offered_load.
 	Overload float64 `json:"overload,omitempty"`
@@ -51,7 +53,7 @@ func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
 	}
 	return Run{Policy: label, Seed: r.Seed, Digest: HexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
 		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: values, Verdicts: verdicts(r), Cost: newCost(r),
-		Undone: undone, Groups: groups, Overload: overloadOf(r, values), WaitingTime: newWaitingTime(r)}
+		Undone: undone, Groups: groups, Overload: overloadOf(r, values), FurtherBill: furtherBill(r), WaitingTime: newWaitingTime(r)}
 }
 
 // HexDigest formats a digest as 16 hex digits.

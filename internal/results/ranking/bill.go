@@ -32,10 +32,53 @@ func (c *Candidate) paysMoreThan(other *Candidate) bool {
 		return ownsMore
 	}
 	margin := float64(billTolerance * max(c.amount(metrics.RentedCost), other.amount(metrics.RentedCost))) // never fused
-	if c.hasTotalCost() && other.hasTotalCost() && Currency(c.Runs[0]) == Currency(other.Runs[0]) {
-		return c.amount(metrics.TotalCost) > float64(other.amount(metrics.TotalCost)*rounding)+margin
+
+	// With the same owned nodes, a bill that falls after the window is no saving.
+	ownsLess := other.amount("gpus.capacity") > c.amount("gpus.capacity")*rounding
+	if !ownsMore && !ownsLess && c.wholeBill() > float64(other.wholeBill()*(1+billTolerance)) && c.ownedPerHour()*rounding >= other.ownedPerHour() {
+		return true
 	}
-	return ownsMore || c.amount(metrics.RentedCost) > other.amount(metrics.RentedCost)+margin
+	if !c.hasTotalCost() || !other.hasTotalCost() || Currency(c.Runs[0]) != Currency(other.Runs[0]) {
+		return ownsMore || c.amount(metrics.RentedCost) > other.amount(metrics.RentedCost)+margin
+	}
+
+	// Owned nodes are paid for after a run has ended too, so both totals cover the longer window.
+	hours := max(c.amount("window.seconds"), other.amount("window.seconds")) / 3600
+	total := func(c *Candidate) float64 { return float64(c.ownedPerHour()*hours) + c.amount(metrics.RentedCost) }
+	return total(c) > float64(total(other)*rounding)+margin
+}
+
+func (c *Candidate) ownedPerHour() float64 {
+	if c.amount("window.seconds") == 0 {
+		return 0
+	}
+	return c.amount(metrics.OwnedCost) / c.amount("window.seconds") * 3600
+}
+
+// furtherBill is the mean over the seeds.
+func (c *Candidate) furtherBill() (mean metrics.FurtherBill) {
+	for _, r := range c.Runs {
+		if r.FurtherBill != nil {
+			mean.OutsideWindow += r.FurtherBill.OutsideWindow / float64(len(c.Runs))
+			mean.HeldPerHour += r.FurtherBill.HeldPerHour / float64(len(c.Runs))
+		}
+	}
+	return mean
+}
+
+// wholeBill is what the rented nodes cost from the start of a run to its end.
+func (c *Candidate) wholeBill() float64 {
+	return c.amount(metrics.RentedCost) + c.furtherBill().OutsideWindow
+}
+
+// paysOutsideWindow reports whether RentedCost leaves out more than a reader would neglect.
+func (c *Candidate) paysOutsideWindow() bool {
+	return c.furtherBill().OutsideWindow > billTolerance*c.wholeBill()
+}
+
+// paysForDeadlock reports whether the bill of a run would grow for ever.
+func (c *Candidate) paysForDeadlock() bool {
+	return c.verdict(deadlock) != nil && c.mostUndoneJobs() > 0 && c.furtherBill().HeldPerHour > 0
 }
 
 // sumOfMoney rounds an amount for a sentence or a short table.
@@ -48,8 +91,16 @@ func sumOfMoney(v float64) string {
 
 // moneySpan gives a cost of some candidates, as a range if they differ.
 func moneySpan(candidates []*Candidate, metric string) string {
-	amount := func(c *Candidate, metric string) string { return sumOfMoney(c.amount(metric)) }
-	return strings.TrimSpace(spanOf(candidates, metric, amount) + " " + Currency(candidates[0].Runs[0]))
+	return spanOfSums(candidates, func(c *Candidate) float64 { return c.amount(metric) })
+}
+
+func spanOfSums(candidates []*Candidate, sum func(*Candidate) float64) string {
+	var sums []float64
+	for _, c := range candidates {
+		sums = append(sums, sum(c))
+	}
+	ends := slices.Compact([]string{sumOfMoney(slices.Min(sums)), sumOfMoney(slices.Max(sums))})
+	return strings.TrimSpace(strings.Join(ends, " to ") + " " + Currency(candidates[0].Runs[0]))
 }
 
 // Bill says what the rented nodes of some candidates cost, how much of that buys no work, and what
@@ -62,7 +113,11 @@ func Bill(candidates []*Candidate) string {
 	pays := func(metric string) bool {
 		return slices.ContainsFunc(renters, func(c *Candidate) bool { return c.amount(metric) > 0 })
 	}
-	s := "No node is rented."
+	when := ""
+	if slices.ContainsFunc(renters, (*Candidate).paysOutsideWindow) {
+		when = " in the measurement window"
+	}
+	s := "No node is rented" + when + "."
 	if pays(metrics.RentedCost) {
 		var parts []string
 		for _, part := range metrics.BillParts {
@@ -70,7 +125,7 @@ func Bill(candidates []*Candidate) string {
 				parts = append(parts, moneySpan(renters, part.Cost)+" for "+part.Nodes)
 			}
 		}
-		s = "Rented nodes cost " + moneySpan(renters, metrics.RentedCost)
+		s = "Rented nodes cost " + moneySpan(renters, metrics.RentedCost) + when
 		if parts != nil {
 			s += ", with " + text.List(parts)
 		}
@@ -78,9 +133,16 @@ func Bill(candidates []*Candidate) string {
 	}
 	switch {
 	case len(filter(renters, (*Candidate).hasTotalCost)) < len(renters):
-		return s + " There is no total cost, because the owned nodes have no price (prices.nodeHour)."
+		s += " There is no total cost, because the owned nodes have no price (prices.nodeHour)."
 	case pays(metrics.OwnedCost):
-		return s + " With the owned nodes, the total is " + moneySpan(renters, metrics.TotalCost) + "."
+		s += " With the owned nodes, the total is " + moneySpan(renters, metrics.TotalCost) + "."
+	}
+	if when != "" {
+		s += " Over the whole run, rented nodes cost " + spanOfSums(renters, (*Candidate).wholeBill) + "."
+	}
+	if locked := filter(renters, (*Candidate).paysForDeadlock); len(locked) > 0 {
+		perHour := spanOfSums(locked, func(c *Candidate) float64 { return c.furtherBill().HeldPerHour })
+		s += " " + text.Sentence(under(locked, candidates)+"the deadlock keeps rented nodes, which cost a further "+perHour+" for every hour that it lasts")
 	}
 	return s
 }
@@ -103,7 +165,10 @@ func clusterWithPool(c *Candidate) string {
 	if c.amount("gpus.capacity") == 0 {
 		s = "a "
 	}
-	if c.amount(metrics.OwnedCost) > 0 {
+	switch {
+	case c.paysOutsideWindow():
+		return s + "bill of " + spanOfSums([]*Candidate{c}, (*Candidate).wholeBill) + " for the whole run"
+	case c.amount(metrics.OwnedCost) > 0 && c.Runs[0].Window != "own": // totals of unequal periods do not compare
 		return s + "total cost of " + moneySpan([]*Candidate{c}, metrics.TotalCost)
 	}
 	return s + "bill of " + moneySpan([]*Candidate{c}, metrics.RentedCost)

@@ -142,6 +142,9 @@ func shortAdvantage(winner, other *Candidate) string {
 		return fmt.Sprintf("it leaves %s GPU-hours undone, against %s under %s",
 			hours(winner.amount(metrics.UndoneWork)), hours(other.amount(metrics.UndoneWork)), other.Name)
 	}
+	if c.bySpeedAlone() {
+		return speedAdvantage(winner, other)
+	}
 	metric := metrics.WorkDelay
 	if c.WorkDelay != A {
 		metric = metrics.JobDelay
@@ -170,6 +173,8 @@ func (f *Finding) shortTradeOff() string {
 		return start + fmt.Sprintf("work finishes sooner under %s (%s late against %s), and the average job under %s (%s against %s).",
 			a.Name, rounded(a, metrics.WorkDelay), rounded(b, metrics.WorkDelay),
 			b.Name, rounded(b, metrics.JobDelay), rounded(a, metrics.JobDelay))
+	case speedDisagrees:
+		return start + speedAgainstDelay(a, b)
 	case fasterLeavesMore:
 		return start + fmt.Sprintf("%s leaves more undone, but %s.", a.Name, shortAdvantage(a, b))
 	}

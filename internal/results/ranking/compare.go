@@ -35,6 +35,7 @@ const (
 type Comparison struct {
 	JobDelay, WorkDelay Side
 	Undone              Side // by any amount
+	Speed               Side // its GPUs are faster, and its jobs end sooner for it
 	Outright            bool // the excess of undone work decides alone
 	Winner              Side
 	// Overlap reports a delay whose means are far enough apart, but which varies too much between
@@ -58,7 +59,9 @@ func Compare(a, b *Candidate) (Comparison, bool) {
 	c.Overlap = jobsOverlap || workOverlaps
 	c.Undone, c.Outright = lessUndone(a, b)
 
-	byDelay := cmp.Or(c.JobDelay, c.WorkDelay)
+	c.Speed = fasterGPUs(a, b)
+
+	byDelay := cmp.Or(c.JobDelay, c.WorkDelay, c.Speed)
 	switch {
 	case c.Outright:
 		c.Winner = c.Undone
@@ -68,9 +71,14 @@ func Compare(a, b *Candidate) (Comparison, bool) {
 	return c, true
 }
 
+// bySpeedAlone reports whether A wins for no other reason than its faster GPUs.
+func (c Comparison) bySpeedAlone() bool {
+	return !c.Outright && c.Speed == A && c.JobDelay != A && c.WorkDelay != A
+}
+
 // conflicts reports whether each side is better in some measure.
 func (c *Comparison) conflicts() bool {
-	sides := []Side{c.JobDelay, c.WorkDelay, c.Undone}
+	sides := []Side{c.JobDelay, c.WorkDelay, c.Undone, c.Speed}
 	return slices.Contains(sides, A) && slices.Contains(sides, B)
 }
 

@@ -113,6 +113,9 @@ func advantage(winner, other *Candidate) string {
 		return fmt.Sprintf("it leaves %s GPU-hours undone against %s under %s",
 			hours(winner.amount(metrics.UndoneWork)), hours(other.amount(metrics.UndoneWork)), other.Name)
 	}
+	if compared(winner, other).bySpeedAlone() {
+		return speedAdvantage(winner, other)
+	}
 	return delaysAgainst(winner, other)
 }
 
@@ -196,6 +199,8 @@ func (f *Finding) tradeOffSentence() string {
 		return start + fmt.Sprintf("%s has the lower work delay (%s against %s), and %s the lower job delay (%s against %s).",
 			a.Name, delay(a, metrics.WorkDelay), delay(b, metrics.WorkDelay),
 			b.Name, delay(b, metrics.JobDelay), delay(a, metrics.JobDelay))
+	case speedDisagrees:
+		return start + speedAgainstDelay(a, b)
 	case fasterLeavesMore:
 		return start + fmt.Sprintf("%s leaves more undone, but %s.", a.Name, delaysAgainst(a, b))
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -76,10 +77,57 @@ func sameMeasuredWork(a, b *metrics.Run) bool {
 	return max(x, y)-min(x, y) <= outrightShare*max(x, y)
 }
 
+const submittedWork, completion = "work.submitted_gpu_hours", "jct.mean_seconds"
+
+// fasterGPUs returns the side whose GPUs need less time for the same jobs, if these also end sooner. A delay
+// starts from the time that a job takes on the GPUs that it has, so it cannot show this.
+func fasterGPUs(a, b *Candidate) Side {
+	workA, workB := a.amount(submittedWork), b.amount(submittedWork)
+	sameSpeed := math.Abs(workA-workB) <= outrightShare*max(workA, workB)
+	if sameSpeed || !a.hasSpeeds() && !b.hasSpeeds() {
+		return Neither
+	}
+	timeA, endsA := a.mean(completion)
+	timeB, endsB := b.mean(completion)
+	faster := lower(workA, workB)
+	if !endsA || !endsB || !FarApart(timeA, timeB) || lower(timeA, timeB) != faster {
+		return Neither
+	}
+	return faster
+}
+
+// speedAdvantage is for a candidate that wins by fasterGPUs alone.
+func speedAdvantage(winner, other *Candidate) string {
+	return fmt.Sprintf("its GPUs are faster, so the average job takes %s from submission to end, against %s under %s",
+		rounded(winner, completion), rounded(other, completion), other.Name)
+}
+
+// speedAgainstDelay is for two candidates of which one has the faster GPUs, and the other is better in another measure.
+func speedAgainstDelay(fast, other *Candidate) string {
+	better := "delays jobs less"
+	if c := compared(other, fast); c.JobDelay != A && c.WorkDelay != A {
+		better = "leaves less undone"
+	}
+	return fmt.Sprintf("%s %s, but %s has faster GPUs, so its average job takes %s from submission to end, against %s.",
+		other.Name, better, fast.Name, rounded(fast, completion), rounded(other, completion))
+}
+
+// concludesFromSpeed reports whether the conclusion has the completion times already.
+func (f *Finding) concludesFromSpeed() bool {
+	switch f.Outcome {
+	case Winner:
+		return compared(f.best[0], f.defeated()[0]).bySpeedAlone()
+	case TradeOff:
+		kind, a, b := f.tradeOff()
+		return kind == speedDisagrees || kind == dearerWins && compared(a, b).bySpeedAlone()
+	}
+	return false
+}
+
 // runTimes gives the completion times if the candidates run their jobs at different speeds, which no delay shows.
 func (f *Finding) runTimes() string {
-	const work, completion = "work.submitted_gpu_hours", "jct.mean_seconds"
-	if f.Outcome == Unranked || !slices.ContainsFunc(f.all, (*Candidate).hasSpeeds) {
+	const work = submittedWork
+	if f.Outcome == Unranked || !slices.ContainsFunc(f.all, (*Candidate).hasSpeeds) || f.concludesFromSpeed() {
 		return ""
 	}
 	byWork := func(a, b *Candidate) int { return cmp.Compare(a.amount(work), b.amount(work)) }
@@ -100,11 +148,15 @@ func (f *Finding) cheapestModel() string {
 	if f.Outcome != TradeOff || !slices.ContainsFunc(f.best, (*Candidate).hasSpeeds) {
 		return ""
 	}
+	if len(f.all) == 2 { // the conclusion names both
+		return ""
+	}
 	var leading []*Candidate
-	for _, c := range f.best {
+	for _, c := range f.all {
 		against := compared(f.best[0], c)
+		delaysMore := against.JobDelay == A || against.WorkDelay == A || against.Undone == A
 		_, priced := c.hourlyCost()
-		if priced && c.gpus() != nil && against.Winner != A && !against.conflicts() {
+		if priced && c.gpus() != nil && !delaysMore {
 			leading = append(leading, c)
 		}
 	}

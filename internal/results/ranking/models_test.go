@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -42,6 +43,37 @@ func TestRankAcrossGPUModels(t *testing.T) {
 		a.Runs[0].Setup, b.Runs[0].Setup = &metrics.Setup{GPUs: c.a}, &metrics.Setup{GPUs: c.b}
 		if f := Rank([]Candidate{a, b}); f.Outcome != c.want {
 			t.Errorf("%s: %s, want %s: %s", name, f.Outcome, c.want, f.Sentences[0])
+		}
+	}
+}
+
+// The slow model needs 1,000 GPU-hours for jobs that take 10 hours each, and its cluster costs 100.
+func TestFasterGPUsCountInTheRanking(t *testing.T) {
+	const hour = 3600
+	model := func(name string, speed, delay, cost float64) Candidate {
+		c := seeds(name, measures{job: delay, work: delay})
+		c.Runs[0].Setup = &metrics.Setup{GPUs: &metrics.GPUs{Speeds: true, MeasuredOn: "slow", MeasuredHours: 1000}}
+		for i := range c.Runs[0].Metrics {
+			if value := &c.Runs[0].Metrics[i]; value.Name == submittedWork {
+				value.Number /= speed
+			}
+		}
+		return with(with(with(c, completion, 10*hour/speed+delay), "cost.capacity", cost), "window.seconds", hour)
+	}
+	for name, c := range map[string]struct {
+		fast    Candidate
+		outcome Outcome
+		says    string
+	}{
+		"at the same price":         {model("fast", 2, 0, 100), Winner, "fast wins over slow: its GPUs are faster"},
+		"dearer":                    {model("fast", 2, 0, 150), TradeOff, "takes 5.0h from submission to end, against 10h"},
+		"later, and yet sooner":     {model("fast", 2, hour, 100), TradeOff, "slow delays jobs less, but fast has faster GPUs"},
+		"so late that it is slower": {model("fast", 2, 9*hour, 100), Winner, "slow wins"},
+		"hardly faster":             {model("fast", 1.05, 0, 100), Tie, " tie"},
+	} {
+		f := Rank([]Candidate{model("slow", 1, 0, 100), c.fast})
+		if f.Outcome != c.outcome || !strings.Contains(f.Sentences[0], c.says) {
+			t.Errorf("%s: %s, want %s and %q: %s", name, f.Outcome, c.outcome, c.says, f.Sentences[0])
 		}
 	}
 }

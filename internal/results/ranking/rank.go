@@ -157,6 +157,7 @@ const (
 	dearerWins                           // a wins against b, with a dearer cluster
 	delaysDisagree                       // a has the lower work delay, and b the lower job delay
 	fasterLeavesMore                     // a has the lower delays, and leaves more undone
+	speedDisagrees                       // a has the faster GPUs, and b is better in another measure
 )
 
 // tradeOff says how the first two opposed candidates of a TradeOff differ.
@@ -166,6 +167,8 @@ func (f *Finding) tradeOff() (kind tradeOffKind, a, b *Candidate) {
 	switch c := compared(a, b); {
 	case c.Winner != Neither:
 		kind, swap = dearerWins, c.Winner == B
+	case c.Speed != Neither && c.JobDelay != c.Speed && c.WorkDelay != c.Speed:
+		kind, swap = speedDisagrees, c.Speed == B
 	case c.JobDelay == -c.WorkDelay:
 		kind, swap = delaysDisagree, c.WorkDelay == B
 	default:
