@@ -28,7 +28,7 @@ type expiry struct {
 // retention is how long the jobs that set a field are kept after they finish.
 type retention struct {
 	shortest time.Duration
-	jobs     int
+	created  []time.Time // of those jobs
 }
 
 // ttlFields are the fields of a spec that delete a finished job after a number of seconds.
@@ -55,7 +55,7 @@ func (e *expiry) noteRetention(o *Object) {
 	for _, path := range ttlFields {
 		seconds, err := strconv.ParseUint(scalar(decode.Child(spec, path...)), 10, 31)
 		if err == nil && o.Kind != "RayJob" { // its TTL deletes only its cluster
-			e.addRule(path[len(path)-1], time.Duration(seconds)*time.Second)
+			e.addRule(path[len(path)-1], time.Duration(seconds)*time.Second, created)
 		}
 	}
 }
@@ -79,12 +79,12 @@ func (e *expiry) noteOverlap(overlaps map[string]bool) {
 	}
 }
 
-func (e *expiry) addRule(field string, keep time.Duration) {
+func (e *expiry) addRule(field string, keep time.Duration, created time.Time) {
 	if e.rules == nil {
 		e.rules = map[string]*retention{}
 	}
 	r := cmp.Or(e.rules[field], &retention{shortest: keep})
-	r.shortest, r.jobs = min(r.shortest, keep), r.jobs+1
+	r.shortest, r.created = min(r.shortest, keep), append(r.created, created)
 	e.rules[field] = r
 }
 
@@ -131,12 +131,15 @@ func (d *Dump) noteExpiry(canCut bool) (covers coverage.Coverage) {
 		covers.Add(hole)
 		d.unknown.add(hole.Detail)
 	}
-	check := func(rule string, keep time.Duration, jobs int) {
-		kind, forMost := coverage.Jobs, 2*jobs >= len(created)
+	check := func(rule string, keep time.Duration, expiring []time.Time) {
+		completeFrom := cmp.Or(e.firstDump, d.latest).Add(-keep)
+		kind := coverage.Jobs.ForShare(deletedShare(expiring, created, completeFrom, d.latest))
+		forMost := 2*len(expiring) >= len(created)
 		if forMost {
 			kind = coverage.Load
+		} else if kind == coverage.Load && len(expiring) < fewestForRate {
+			kind = coverage.Uncounted
 		}
-		completeFrom := cmp.Or(e.firstDump, d.latest).Add(-keep)
 		cause := fmt.Sprintf("finished jobs are deleted after %s (%s)", keep, rule)
 		switch {
 		case e.longestGap > keep:
@@ -152,13 +155,13 @@ func (d *Dump) noteExpiry(canCut bool) (covers coverage.Coverage) {
 	}
 	for _, field := range sortedKeys(e.rules) {
 		r := e.rules[field]
-		check(fmt.Sprintf("%s of %s", field, text.Count(r.jobs, "job")), r.shortest, r.jobs)
+		check(fmt.Sprintf("%s of %s", field, text.Count(len(r.created), "job")), r.shortest, r.created)
 	}
 	if c := d.Configuration; c != nil && c.T.ObjectRetention != nil && c.T.ObjectRetention.Workloads != nil {
 		if keep, err := time.ParseDuration(c.T.ObjectRetention.Workloads.AfterFinished); err == nil {
-			expiring := len(created)
+			expiring := created
 			if len(e.created) > len(d.Workloads) { // their jobs outlive them
-				expiring = 0
+				expiring = nil
 			}
 			check("Kueue's objectRetentionPolicies", keep, expiring)
 		}
@@ -171,6 +174,26 @@ func (d *Dump) noteExpiry(canCut bool) (covers coverage.Coverage) {
 	}
 	e.holes = covers.Holes
 	return covers
+}
+
+// fewestForRate is the number of jobs from which deletedShare is trusted. A single one may be a test.
+const fewestForRate = 3
+
+// deletedShare estimates the share of a history that a rule has deleted, from the creation of the jobs that
+// are left: those under the rule, and all. A count of them would mislead, since a rule that keeps jobs for
+// an hour leaves few, however many it has deleted. So their rate is extended to the period of all jobs.
+func deletedShare(expiring, all []time.Time, completeFrom, latest time.Time) float64 {
+	if len(expiring) == 0 {
+		return 0
+	}
+	// Twice the median age is the length of a period with steady arrivals, and ignores a few old jobs.
+	period := func(created []time.Time) float64 {
+		middle := slices.SortedFunc(slices.Values(created), time.Time.Compare)[len(created)/2]
+		return 2 * latest.Sub(middle).Seconds()
+	}
+	kept := max(period(expiring), latest.Sub(completeFrom).Seconds(), 1)
+	deleted := float64(len(expiring)) * max(0, period(all)/kept-1)
+	return deleted / (float64(deleted) + float64(len(all)))
 }
 
 // Holes returns what deleted jobs leave out of the last conversion. NotModelled lists them too.

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/model/coverage"
+
 	"github.com/google/go-cmp/cmp"
 )
 
@@ -141,5 +143,33 @@ func TestMergeKeepsEachObjectOnce(t *testing.T) {
 	size := func(d *Dump) [3]int { return [3]int{len(d.manifests), len(d.seen), len(d.pods.runs)} }
 	if few, many := size(mustMerge(t, dumps[:2]...)), size(mustMerge(t, dumps...)); few != many {
 		t.Errorf("2 dumps keep %v, and 20 keep %v", few, many)
+	}
+}
+
+// The jobs with a TTL are few in a dump, even if most jobs had one.
+func TestTheRateOfExpiringJobsShowsHowManyAreGone(t *testing.T) {
+	const end = 1200
+	for _, c := range []struct {
+		name          string
+		ttl, expiring int // in minutes, and one every ten minutes before the end
+		want          coverage.Kind
+	}{
+		{"as frequent as the kept ones", 40, 4, coverage.Load},
+		{"too few to tell", 10, 1, coverage.Uncounted},
+		{"kept for most of the period", 1000, 4, coverage.Jobs},
+	} {
+		var jobs []string
+		for at := 0; at < end; at += 20 {
+			jobs = append(jobs, batchJob(fmt.Sprint("kept-", at), fmt.Sprint("k", at), at, at+5, 1, ""))
+		}
+		for i := range c.expiring {
+			at, ttl := end-10*(i+1), fmt.Sprintf("ttlSecondsAfterFinished: %d,", 60*c.ttl)
+			jobs = append(jobs, batchJob(fmt.Sprint("expiring-", i), fmt.Sprint("e", i), at, at+5, 1, ttl))
+		}
+		d := mustMerge(t, dumpAt(end, jobs...))
+		historyOf(t, d)
+		if holes := d.Holes(); len(holes) != 1 || holes[0].Lacks != c.want {
+			t.Errorf("%s: got %v, want one hole of kind %s", c.name, holes, c.want)
+		}
 	}
 }

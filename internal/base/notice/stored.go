@@ -81,6 +81,14 @@ func WrongLoad(code Code, what string) Note {
 	return KindNotModelled.Note(code, "%s", what+wrongLoad).Weighing(StopsAnswer)
 }
 
+// uncountedLoad ends the sentence of UncountedLoad.
+const uncountedLoad = "; nothing shows how many jobs are missing"
+
+// UncountedLoad returns the notice that a source lacks jobs that may be many.
+func UncountedLoad(code Code, what string) Note {
+	return KindNotModelled.Note(code, "%s", what+uncountedLoad).Weighing(MayReverse)
+}
+
 func weightOfNotice(sentence string) Weight {
 	storedByRelease := sentence == "guessed: there is no output of sacct, so the workload is synthetic" ||
 		strings.HasPrefix(sentence, "not modelled: the jobs of other users, which PrivateData=jobs hides")
@@ -98,6 +106,7 @@ var heavy = []Note{
 	{Weight: StopsAnswer, Text: " is in no GPU-hours: to count it"},
 	{Weight: StopsAnswer, Text: "the cluster is idle for years before the first job"},
 	{Weight: MayReverse, Text: "jobs are assumed to run as fast on "},
+	{Weight: MayReverse, Text: uncountedLoad},
 	{Weight: MayReverse, Text: NodesOfOneMomentText},
 	{Weight: MayReverse, Text: "the pool does not see these constraints"},
 	{Weight: MayReverse, Text: "of the work rests on guessed run times"},

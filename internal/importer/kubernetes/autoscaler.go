@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // A nodeManager creates and removes nodes, and leaves marks on them.
@@ -17,6 +18,15 @@ type nodeManager struct {
 	name   string
 	marks  []string // beginnings of the keys of labels, annotations and taints
 	scales bool     // otherwise its pools may have a fixed size, which nodes do not show
+}
+
+// scaleDownDisabled is the annotation by which an operator keeps Cluster Autoscaler from removing a node.
+const scaleDownDisabled = "cluster-autoscaler.kubernetes.io/scale-down-disabled"
+
+// isClusterAutoscaler recognises its pod by the name that its manifests and its Helm chart give it. It is
+// often the only sign, because Cluster Autoscaler marks a node only when it is about to remove it.
+func isClusterAutoscaler(pod workloads.PodSet) bool {
+	return strings.Contains(pod.Name, "cluster-autoscaler")
 }
 
 // nodeManagers lists the autoscalers before the clouds on which they run.
@@ -53,22 +63,34 @@ func (im *importer) noteAutoscaler() {
 	if nodes == nil {
 		nodes, noun = all, "node"
 	}
+	how, managed := managerOf(nodes, noun)
+	if how == "" && im.runsAutoscaler && nodes != nil {
+		how, managed = "Cluster Autoscaler runs in the cluster, and may manage "+text.Count(len(nodes), noun), nodes
+	}
+	if how == "" {
+		return
+	}
+	sentence := fmt.Sprintf("%s: %s. To let their number change, move them from cluster.nodes to a pool with your own max and nodeHour, as in %s",
+		notice.NodesOfOneMomentText, how, im.examplePool(managed))
+	im.note("%s", sentence)
+	im.file.Assumed = appendOnce(im.file.Assumed, sentence)
+}
+
+// managerOf returns the nodes of the first manager that has marked any, and a clause that names it.
+func managerOf(nodes []*kube.Item[kube.Node], noun string) (how string, marked []*kube.Item[kube.Node]) {
 	for i := range nodeManagers {
 		m := &nodeManagers[i]
-		marked := slices.DeleteFunc(slices.Clone(nodes), func(n *kube.Item[kube.Node]) bool { return !m.hasMarked(&n.T) })
+		marked = slices.DeleteFunc(slices.Clone(nodes), func(n *kube.Item[kube.Node]) bool { return !m.hasMarked(&n.T) })
 		if len(marked) == 0 {
 			continue
 		}
-		how := m.name + " manages " + text.Count(len(marked), noun)
+		how = m.name + " manages " + text.Count(len(marked), noun)
 		if !m.scales {
 			how += ", perhaps with an autoscaler"
 		}
-		sentence := fmt.Sprintf("%s: %s. To let their number change, move them from cluster.nodes to a pool with your own max and nodeHour, as in %s",
-			notice.NodesOfOneMomentText, how, im.examplePool(marked))
-		im.note("%s", sentence)
-		im.file.Assumed = appendOnce(im.file.Assumed, sentence)
-		return
+		return how, marked
 	}
+	return "", nil
 }
 
 // examplePool writes the field rented for nodes like the first. The price is left to the user.

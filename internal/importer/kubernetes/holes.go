@@ -20,7 +20,7 @@ func (im *importer) noteForbidden(resource string) {
 	case len(im.Jobs) == 0:
 		im.covers.Add(coverage.Hole{Lacks: coverage.Log, Detail: detail})
 	default:
-		im.covers.Add(coverage.Hole{Lacks: coverage.Jobs, Detail: detail})
+		im.covers.Add(coverage.Hole{Lacks: coverage.Uncounted, Detail: detail})
 	}
 }
 

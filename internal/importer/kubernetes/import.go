@@ -52,7 +52,9 @@ type importer struct {
 	versionKnown bool
 	lags         kube.Lags
 	covers       coverage.Coverage
-	featureGates map[string]bool
+
+	runsAutoscaler bool // a pod of Cluster Autoscaler is among the objects
+	featureGates   map[string]bool
 }
 
 // New imports a dump. Levels default to those of a Topology, or are inferred from node labels.

@@ -32,6 +32,7 @@ func (im *importer) readJobs() {
 		}
 	}
 	im.lags, im.covers = demand.Lags, demand.Covers
+	im.runsAutoscaler = slices.ContainsFunc(demand.Foreign, isClusterAutoscaler)
 	im.convertVGPURequests(demand.Jobs, demand.Foreign)
 	im.subtractForeign(demand.Foreign)
 	im.Jobs = im.inQueues(demand.Jobs)

@@ -67,6 +67,10 @@ func isSchedulers(name string) bool {
 
 func namesPerson(name string) bool { return isSchedulers(name) && identityKey.MatchString(name) }
 
+func isKeptAnnotation(name string) bool {
+	return isSchedulers(name) && !namesPerson(name) || name == scaleDownDisabled
+}
+
 func keepOnly(value any, keys ...string) object {
 	o, _ := value.(object)
 	maps.DeleteFunc(o, func(key string, _ any) bool { return !slices.Contains(keys, key) })
@@ -93,7 +97,7 @@ func redact(value any) {
 			redactContainers(child)
 		case "annotations":
 			annotations, _ := child.(object)
-			maps.DeleteFunc(annotations, func(name string, _ any) bool { return !isSchedulers(name) || namesPerson(name) })
+			maps.DeleteFunc(annotations, func(name string, _ any) bool { return !isKeptAnnotation(name) })
 		default:
 			redact(child)
 		}

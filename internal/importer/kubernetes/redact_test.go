@@ -70,3 +70,11 @@ func TestRedactionKeepsEvidenceAndNoIdentities(t *testing.T) {
 		t.Errorf("got %s", got)
 	}
 }
+
+func TestRedactionKeepsTheMarkOfClusterAutoscaler(t *testing.T) {
+	annotations := object{scaleDownDisabled: "true", "example.com/owner": "someone"}
+	redactObject(object{"kind": "Node", "metadata": object{"annotations": annotations}})
+	if len(annotations) != 1 || annotations[scaleDownDisabled] == nil {
+		t.Errorf("the dump keeps %v", annotations)
+	}
+}

@@ -15,8 +15,6 @@ import (
 const (
 	// shortGaps is the time without samples, in seconds, that is no hole yet. A restart of the server takes minutes.
 	shortGaps = 15 * 60
-	// largeShare is the part of the period, or of the pods, without which the load is wrong.
-	largeShare = 0.2
 	// usualShareNeverRan is the part of the jobs that may never start in any cluster, as for a mistyped image.
 	usualShareNeverRan = 0.05
 )
@@ -26,10 +24,7 @@ const nameAsGPU = "if one of these is a whole GPU, name it with --gpu-resource"
 // findHoles records what the log is known to lack.
 func (b *builder) findHoles(h *history) {
 	lacks := func(kind coverage.Kind, share float64, format string, args ...any) {
-		if share >= largeShare {
-			kind = coverage.Load
-		}
-		b.log.Holes = append(b.log.Holes, coverage.Hole{Lacks: kind, Detail: fmt.Sprintf(format, args...)})
+		b.log.Holes = append(b.log.Holes, coverage.Hole{Lacks: kind.ForShare(share), Detail: fmt.Sprintf(format, args...)})
 	}
 	sampled := span{h.sampling.spans[0].from, h.sampling.spans[len(h.sampling.spans)-1].to}
 

@@ -35,13 +35,26 @@ const (
 	GPUs       Kind = "gpus"        // the GPUs that jobs held
 	Load       Kind = "load"        // another large part of the work
 
+	Uncounted Kind = "uncounted" // jobs that may be many, which the headline of a result says
+
 	Jobs    Kind = "jobs"    // some jobs
 	Period  Kind = "period"  // a stretch of time
 	Objects Kind = "objects" // nodes, rules or other objects of the cluster
 )
 
 // Kinds lists every Kind.
-var Kinds = []Kind{Log, OtherUsers, GPUs, Load, Jobs, Period, Objects}
+var Kinds = []Kind{Log, OtherUsers, GPUs, Load, Uncounted, Jobs, Period, Objects}
+
+// largeShare is the part of the period, or of the jobs, without which the load is wrong.
+const largeShare = 0.2
+
+// ForShare returns the kind of a hole that takes a share of the period or of the jobs: Load if that is large.
+func (k Kind) ForShare(share float64) Kind {
+	if share >= largeShare {
+		return Load
+	}
+	return k
+}
 
 func (k Kind) makesLoadWrong() bool { return k == Log || k == OtherUsers || k == GPUs || k == Load }
 
@@ -50,6 +63,9 @@ func (h Hole) Note() notice.Note {
 	code := notice.Code("lacks-" + h.Lacks)
 	if h.Lacks.makesLoadWrong() {
 		return notice.WrongLoad(code, h.Detail)
+	}
+	if h.Lacks == Uncounted {
+		return notice.UncountedLoad(code, h.Detail)
 	}
 	return notice.KindNotModelled.Note(code, "%s", h.Detail)
 }

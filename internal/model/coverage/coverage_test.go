@@ -60,6 +60,8 @@ func TestWeightsSurviveStorage(t *testing.T) {
 		want := notice.MayChange
 		if kind == Log || kind == OtherUsers || kind == GPUs || kind == Load {
 			want = notice.StopsAnswer
+		} else if kind == Uncounted {
+			want = notice.MayReverse
 		}
 		note := Hole{kind, "something"}.Note()
 		for _, n := range []notice.Note{note, notice.Parse(note.Text)[0], notice.ParseStated(note.Text)} {

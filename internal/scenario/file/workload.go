@@ -36,8 +36,8 @@ type Workload struct {
 // Hole is something that the source of the jobs [is known to lack](traces.md#what-a-log-covers). It stands above
 // every result and fails `--strict`.
 type Hole struct {
-	// after one of the first four, `size` and `advise` give no answer; one of log, other-users, gpus, load, jobs,
-	// period, objects
+	// after one of the first four, `size` and `advise` give no answer; one of log, other-users, gpus, load, uncounted,
+	// jobs, period, objects
 	Lacks  string `yaml:"lacks,required"`
 	Detail string `yaml:"detail,required"` // what is missing, and the remedy
 }
