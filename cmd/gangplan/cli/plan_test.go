@@ -237,3 +237,19 @@ func BenchmarkPlanVenus(b *testing.B) {
 		b.Errorf("the plan takes %v, and a run %v", best["plan"], best["run"])
 	}
 }
+
+// The jobs keep 7.5 nodes busy. Seven more of today's kind cost 84 an hour, and three of the offer 60.
+func TestAPlanWeighsAnOfferAgainstRenting(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "site.yaml", `apiVersion: gangplan/v1alpha1
+kind: Scenario
+cluster: {synthetic: {hosts: 1, gpus: 8, gpuModel: a100}}
+workload: {jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, duration: 450m}]}
+policies: [backfill]
+reference: {gpuModel: a100}
+speeds: {a100: 1, h100: 3}
+offers: [{name: new, gpus: 8, gpuModel: h100, nodeHour: 20}]
+rented: [{name: cloud, max: 10, gpus: 8, gpuModel: a100, nodeHour: 35}]`)
+	p := answerOf[plan.Plan](t, "plan -f site.yaml --price 1.5 --target p95<=2h")
+	wantHeadline(t, []string{p.Decision}, "Buy 3 nodes of new", "rent none")
+}

@@ -13,7 +13,7 @@ import (
 
 // weighOwning returns the cheaper of a plan that chooses a mix, and the plan of the same cluster without its pools.
 // Rented nodes hide the delays by which advise finds a change such as borrowing, so the search of the mix can
-// overrate what it costs to own all.
+// overrate what it costs to own all. It also knows no offers.
 func (s *steps) weighOwning(ctx context.Context, mixed *Plan) (*Plan, error) {
 	alone := &steps{Question: s.Question, targets: s.targets, notes: s.notes, backtest: s.backtest, shown: s.shown}
 	withoutPools, err := record.Sets("rented", "null")
@@ -28,20 +28,24 @@ func (s *steps) weighOwning(ctx context.Context, mixed *Plan) (*Plan, error) {
 		return nil, err
 	}
 	owning := alone.plan()
-	if !owning.MakesChanges() || owning.Offer != "" {
+	if !owning.MakesChanges() && owning.Offer == "" { // the search of the mix has tried that
 		return mixed, nil
 	}
 
 	today := mixed.Mix.Today
 	nodes := owning.After.Nodes
-	cost := (today.CostPerHour - today.RentPerHour) / float64(today.Owned) * float64(nodes) * metrics.HoursOfMonth
+	perNode := (today.CostPerHour - today.RentPerHour) / float64(today.Owned) * metrics.HoursOfMonth
+	cost := perNode * float64(nodes)
+	if owning.Offer != "" {
+		cost = float64(perNode*float64(today.Owned)) + owning.Cost.Amount
+	}
 	switch best := mixed.Mix.OwnedAlone; {
 	case cost < mixed.Cost.Amount:
 		alone.rentSentence = fmt.Sprintf("The nodes then cost %s a month in all, and the best plan with the rented pools %s.", size.Money(cost, mixed.Currency), mixed.Cost)
 		return alone.plan(), nil
 	case mixed.Mix.Cheapest.Rents && (best == nil || nodes < best.Owned):
 		s.rentSentence = fmt.Sprintf("Owning all would take %s, for %s a month", text.Count(nodes, "node"), size.Money(cost, mixed.Currency))
-		if !slices.Equal(namesOf(owning.Changes), namesOf(mixed.Changes)) {
+		if owning.MakesChanges() && !slices.Equal(namesOf(owning.Changes), namesOf(mixed.Changes)) {
 			s.rentSentence += ", and other changes"
 		}
 		s.rentSentence += "."

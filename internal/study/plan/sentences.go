@@ -169,7 +169,7 @@ func (s *steps) decision(p *Plan) string {
 		sentence = actionOf(p.Changes) + ", and " + purchase
 	case p.MakesChanges():
 		sentence = fmt.Sprintf("make %d changes to the scheduler, and %s", len(namesOf(p.Changes)), purchase)
-	case p.Kind == Own, p.Kind == Buy && (p.QuotasGrow || len(p.Changes) > 0):
+	case p.Kind == Own, p.Kind == Buy && (p.QuotasGrow || s.rentSentence != "" || len(p.Changes) > 0):
 		sentence = purchase
 	case p.Kind == Buy:
 		sentence = purchase + ", and change no setting"

@@ -28,6 +28,7 @@ type Mix struct {
 	AtEdge bool `json:"at_edge_of_range"`
 
 	unlimitedStock bool // of some pool
+	hasOffers      bool
 }
 
 // Bill is the cost of a number of owned nodes, and of what is rented beside them.
@@ -65,7 +66,8 @@ func (s *search) chooseMix(today *Today) (*Mix, error) {
 		return nil, nil
 	}
 	_, isPriced := today.point.Metrics.Get(metrics.TotalCost)
-	m := &Mix{Today: *s.billOf(today.point, true), Priced: isPriced, Currency: s.q.currency, unlimitedStock: s.q.unlimitedStock}
+	m := &Mix{Today: *s.billOf(today.point, true), Priced: isPriced, Currency: s.q.currency, unlimitedStock: s.q.unlimitedStock,
+		hasOffers: s.q.catalogue != nil}
 	if !isPriced {
 		return m, nil
 	}

@@ -68,6 +68,9 @@ func (m *Mix) Hazards() (sentences []string) {
 	if m.AtEdge {
 		sentences = append(sentences, "That size is at an end of those that were tried, so one beyond it may cost less.")
 	}
+	if m.hasOffers {
+		sentences = append(sentences, "All owned nodes here are of today's kind: a mix with the nodes of an offer may cost less.")
+	}
 	if m.Cheapest.Owned < m.Today.Owned {
 		sentences = append(sentences, "Owning fewer nodes saves only if their whole price stops when they go.")
 	}

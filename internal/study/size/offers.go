@@ -158,6 +158,9 @@ func (s *search) compareOffers(today *Today) (Offers, error) {
 	if c == nil || today == nil || s.q.doubts != nil {
 		return nil, nil
 	}
+	if s.q.rents && today.suffices() { // a purchase of nothing would hide that an offer may cost less than the rent
+		return nil, nil
+	}
 
 	// 1. Each offer needs the fewest units that meet the targets. One of unknown speed gets no cost, since
 	// a GPU model that is assumed to be as fast as today's would lose or win by its price alone.
