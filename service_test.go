@@ -69,7 +69,7 @@ func TestNodesOutOfServiceChangeNoWait(t *testing.T) {
 		{"idle spares in each rack", func(s object) { s["spares"] = object{"count": 2, "per": "rack"} }},
 		{"a delivery after the end", func(s object) {
 			nodes, racks := nodesOf(s), []string{"rack0", "rack9", "rack9", "rack9"}
-			if s["fabric"] != nil { // the network is built for all nodes, so a larger rack would change it
+			if s["fabric"] != nil { // uplinks are built for all nodes, so one more in an old rack would widen its own
 				racks = []string{"rack8", "rack9", "rack9"}
 			}
 			for i, rack := range racks {
@@ -177,4 +177,28 @@ func TestSpreadCountsNoSpare(t *testing.T) {
 	s := scenarioOf(t, `{"cluster": {"synthetic": {"hosts": 2, "gpus": 8}}, "spares": 1, "policies": ["per-pod", "volcano", "yunikorn"],
 		"workload": {"jobs": [{"id": "j", "pods": 4, "gpusPerPod": 1, "duration": "1h", "topologySpreadConstraints": [{"level": "host"}]}]}}`)
 	expectMetric(t, s, "jobs.finished", 1)
+}
+
+// Each job spans two of the small racks. A larger rack that is not there yet must not make that placement a slow one.
+func TestLaterNodesLeaveTheIdealPlacement(t *testing.T) {
+	base := func(more ...object) object {
+		s := scenarioOf(t, `{"fabric": {"profile": "legacy-25g", "levels": {"rack": {"oversubscription": 4}}}, "policies": ["gang-topology"],
+			"workload": {"jobs": [{"id": "a", "count": 4, "pods": 4, "gpusPerPod": 8, "duration": "1h", "model": "vgg-16"}]}}`)
+		for rack := range 4 {
+			more = append(more, object{"name": fmt.Sprint("old", rack), "count": 2, "gpus": 8, "rack": fmt.Sprint("rack", rack)})
+		}
+		return with(s, "cluster", object{"nodes": more})
+	}
+	pool := func(after string) []object {
+		return []object{{"name": "cloud", "max": 16, "gpus": 8, "nodeHour": 1, "boot": 0, "after": after}}
+	}
+	delivery := with(base(object{"name": "new", "count": 4, "gpus": 8, "rack": "large"}), "events", []object{{"at": "90d", "do": "add", "nodes": "new*"}})
+	for _, s := range []object{base(), with(base(), "rented", pool("90d")), delivery} {
+		expectMetric(t, s, "makespan_seconds", 7200)
+	}
+
+	// Jobs are no faster than their durations in the pool's one rack, also those that only fit there.
+	expectMetric(t, with(base(), "rented", pool("0s")), "jct.mean_seconds", 3600)
+	wide := with(with(gangOf("wide", 16, "0s", "1h"), "model", "vgg-16"), "topology", object{"required": "rack"})
+	expectMetric(t, with(with(base(), "rented", pool("0s")), "workload", object{"jobs": []object{wide}}), "makespan_seconds", 3600)
 }

@@ -41,7 +41,7 @@ func newBounds(f *Fabric) bounds {
 	domains, gpus := make([]int64, len(c.Domains)), make([]int64, len(c.Domains))
 	seen := make([]bool, f.domains)
 	for i := range c.Nodes {
-		g := regularGPUs(&c.Nodes[i])
+		g := f.idealGPUs(&c.Nodes[i])
 		for l := range c.Levels {
 			d := c.DomainOf(int32(i), int32(l))
 			gpus[d] += g
@@ -53,10 +53,16 @@ func newBounds(f *Fabric) bounds {
 	}
 	for l := range c.Levels[:len(c.Levels)-1] {
 		first, last := c.DomainsAt(int32(l))
+		uplinks := slices.Clone(f.uplink[first:last])
+		for i := range uplinks {
+			if gpus[int(first)+i] == 0 {
+				uplinks[i] = 0
+			}
+		}
 		b.levels = append(b.levels, levelBounds{
 			nvlink:  runningSum(descending(domains[first:last])),
 			gpus:    runningSum(descending(gpus[first:last])),
-			uplinks: descending(f.uplink[first:last]),
+			uplinks: descending(uplinks),
 		})
 	}
 	return b
@@ -66,7 +72,7 @@ func newBounds(f *Fabric) bounds {
 func kindsOf(f *Fabric) []domainKind {
 	hosts := make([][]int64, f.domains)
 	for i := range f.cluster.Nodes {
-		if g := regularGPUs(&f.cluster.Nodes[i]); g > 0 {
+		if g := f.idealGPUs(&f.cluster.Nodes[i]); g > 0 {
 			d := f.nvlink[i]
 			hosts[d] = append(hosts[d], g)
 		}
@@ -147,7 +153,7 @@ func runningSum(v []int64) []int64 {
 //
 // It takes O(pods log pods) and allocates only to grow the scratch.
 func (f *Fabric) Best(s *Scratch, podGPUs []int32, t Traffic) Cost {
-	sh := f.bestShape(s, podGPUs, &t)
+	sh := f.fitting(podGPUs).bestShape(s, podGPUs, &t)
 	return f.cost(&t, &sh)
 }
 

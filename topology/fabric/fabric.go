@@ -37,6 +37,11 @@ type Fabric struct {
 	meshGPUs int64
 	best     bounds
 	packing  [][]int32 // orders of the GPU nodes; see Packings
+
+	// Durations were not measured on nodes that come later, so best and packing leave those out. grown is
+	// the fabric with them, for the gangs that need them. It is nil if it would be the same.
+	withoutLater bool
+	grown        *Fabric
 }
 
 // New compiles a profile for a cluster. Levels absent from levels use the profile's tiers, counted
@@ -70,7 +75,41 @@ func New(p Profile, c *topology.Cluster, levels map[string]Level) (*Fabric, erro
 	if f.meshGPUs == 0 {
 		f.meshGPUs = f.best.largest() / topology.Milli
 	}
-	return f, nil
+	return f.atTimeZero(), nil
+}
+
+// atTimeZero returns the fabric whose ideal placements are on the nodes that are there from the start.
+func (f *Fabric) atTimeZero() *Fabric {
+	first := *f
+	first.withoutLater, first.grown = true, f
+	var some, fewer bool
+	for i := range f.cluster.Nodes {
+		node := &f.cluster.Nodes[i]
+		some = some || first.idealGPUs(node) > 0
+		fewer = fewer || first.idealGPUs(node) < f.idealGPUs(node)
+	}
+	if !some || !fewer {
+		return f
+	}
+	first.best, first.packing = newBounds(&first), first.packingOrders()
+	return &first
+}
+
+// fitting returns the fabric that has the ideal placement of a gang.
+func (f *Fabric) fitting(podGPUs []int32) *Fabric {
+	fits := func(order []int32) bool { return f.fill(order, podGPUs, func(Pod) {}) }
+	if f.grown == nil || slices.ContainsFunc(f.packing, fits) {
+		return f
+	}
+	return f.grown
+}
+
+// idealGPUs returns the milli-GPU of a node that an ideal placement may use.
+func (f *Fabric) idealGPUs(n *topology.Node) int64 {
+	if _, isLater := n.Labels[labels.Later]; isLater && f.withoutLater {
+		return 0
+	}
+	return regularGPUs(n)
 }
 
 // Profile returns the profile the fabric was made from.

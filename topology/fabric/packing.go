@@ -14,7 +14,7 @@ import (
 // There is none if the pods do not fit.
 func (f *Fabric) Packings(podGPUs []int32) [][]Pod {
 	var all [][]Pod
-	for _, order := range f.packing {
+	for _, order := range f.fitting(podGPUs).packing {
 		pods := f.pack(order, podGPUs)
 		if pods != nil && !slices.ContainsFunc(all, func(p []Pod) bool { return slices.Equal(p, pods) }) {
 			all = append(all, pods)
@@ -25,24 +25,34 @@ func (f *Fabric) Packings(podGPUs []int32) [][]Pod {
 
 // pack fills nodes one after the other. It returns nil if they do not suffice.
 func (f *Fabric) pack(nodes, podGPUs []int32) []Pod {
-	pods, used := make([]Pod, 0, len(podGPUs)), int64(0)
+	pods := make([]Pod, 0, len(podGPUs))
+	if !f.fill(nodes, podGPUs, func(p Pod) { pods = append(pods, p) }) {
+		return nil
+	}
+	return pods
+}
+
+// fill is pack without its list, so that Best need not allocate.
+func (f *Fabric) fill(nodes, podGPUs []int32, place func(Pod)) (fits bool) {
+	used := int64(0)
 	for _, g := range podGPUs {
 		for len(nodes) > 0 && used+int64(g) > f.cluster.Nodes[nodes[0]].Allocatable[topology.GPU] {
 			nodes, used = nodes[1:], 0
 		}
 		if len(nodes) == 0 {
-			return nil
+			return false
 		}
-		pods, used = append(pods, Pod{nodes[0], g}), used+int64(g)
+		place(Pod{nodes[0], g})
+		used += int64(g)
 	}
-	return pods
+	return true
 }
 
 // packingOrders returns the distinct node orders of Packings.
 func (f *Fabric) packingOrders() [][]int32 {
 	var nodes []int32
 	for i := range f.cluster.Nodes {
-		if regularGPUs(&f.cluster.Nodes[i]) > 0 {
+		if f.idealGPUs(&f.cluster.Nodes[i]) > 0 {
 			nodes = append(nodes, int32(i))
 		}
 	}

@@ -6,8 +6,11 @@ const (
 	SpeedTable = "gangplan speeds"      // an index of hardware.Speeds.Tables
 )
 
-// Spare marks a spare in the cluster from which a fabric is built.
-const Spare = "gangplan spare"
+// These mark nodes in the cluster from which a fabric is built.
+const (
+	Spare = "gangplan spare"
+	Later = "gangplan later" // the node is rented, or delivered after time 0
+)
 
 // InOptions is the part of traces.Options that asks a reader for MeasuredOn where a job has no other field for
 // the model on which it ran. It has no exported member.

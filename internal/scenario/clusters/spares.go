@@ -152,18 +152,31 @@ func accessOf(given []file.Flavor, site *file.Slurm, cluster *Cluster) func(*top
 	}
 }
 
-// WithSparesMarked returns the cluster, or a copy in which the spares have labels.Spare.
-func (c *Cluster) WithSparesMarked() *topology.Cluster {
-	if len(c.Spares) == 0 {
+// Marked returns the cluster, or a copy in which the nodes that are not in service at time 0 have
+// labels.Spare or labels.Later.
+func (c *Cluster) Marked() *topology.Cluster {
+	rented := slices.Concat(c.Rented...)
+	if len(c.Spares)+len(rented)+len(c.later) == 0 {
 		return c.Cluster
 	}
 	marked := *c.Cluster
 	marked.Nodes = slices.Clone(c.Nodes)
+	mark := func(node int32, label string) {
+		own := map[string]string{label: ""}
+		maps.Copy(own, marked.Nodes[node].Labels)
+		marked.Nodes[node].Labels = own
+	}
 	for _, pool := range c.Spares {
 		for _, spare := range pool.Spares {
-			own := map[string]string{labels.Spare: ""}
-			maps.Copy(own, c.Nodes[spare].Labels)
-			marked.Nodes[spare].Labels = own
+			mark(spare, labels.Spare)
+		}
+	}
+	for _, node := range rented {
+		mark(node, labels.Later)
+	}
+	for node := range int32(len(c.Nodes)) {
+		if c.later[c.Nodes[node].Name] {
+			mark(node, labels.Later)
 		}
 	}
 	return &marked
