@@ -357,7 +357,11 @@ func (s *steps) undecidedSentences(p *Plan) (list []string) {
 		if p.Limits == record.LimitsGuessed {
 			condition = "If the guessed limits are right, stay, and grow with the cluster"
 		}
-		list = append(list, fmt.Sprintf("%s, the target takes %s.", condition, text.Count(s.asIs.Fewest, "node")))
+		nodes := text.Count(s.asIs.Fewest, "node")
+		if s.asIs.has(size.Unconfirming) {
+			nodes += " in the simulation alone"
+		}
+		list = append(list, fmt.Sprintf("%s, the target takes %s.", condition, nodes))
 	}
 	if p.Obstacle == UnknownLimits && p.Record != nil && p.Record.UnderstatesWaits() {
 		list = append(list, "Real waits were longer than the simulated ones. "+p.Record.Cause())
