@@ -87,7 +87,7 @@ func consoleBlocks(text string) []consoleBlock {
 		body, text, _ = strings.Cut(rest, "```")
 		for _, part := range strings.Split("\n"+body, "\n$ ")[1:] {
 			command, want, _ := strings.Cut(strings.ReplaceAll(part, "\\\n", "\x00"), "\n")
-			blocks = append(blocks, consoleBlock{strings.ReplaceAll(command, "\x00", "\\\n"), want})
+			blocks = append(blocks, consoleBlock{strings.ReplaceAll(command, "\x00", "\\\n"), strings.ReplaceAll(want, "\x00", "\\\n")})
 		}
 	}
 }
