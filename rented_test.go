@@ -53,7 +53,7 @@ func TestRentedArithmetic(t *testing.T) {
 	spotJob := func() object {
 		return with(with(gangOf("a", 4, "0s", "120m"), "startup", "10m"), "checkpoint", object{"interval": "30m"})
 	}
-	quotaOwners := []string{"gang", "gang-topology", "backfill", "slurm"}
+	quotaOwners := []string{"gang", "gang-topology", "backfill", "slurm", "volcano", "yunikorn"}
 	for _, c := range []struct {
 		name     string
 		scenario object
@@ -100,6 +100,9 @@ func TestRentedArithmetic(t *testing.T) {
 		// The quota lets one job run at a time, so one node serves all three.
 		{"a stated quota stays", with(with(rentedScenario(0, object{"boot": "1h"}, with(gangOf("a", 1, "0s", "1h"), "count", 3)),
 			"queues", []object{{"name": "q", "quota": object{"gpu": 8}}}), "policies", quotaOwners), figures{end: 4 * 3600, hours: 32}},
+		// b arrives when one node exists, and is no less welcome than at time 0.
+		{"a gang that is larger than the present nodes", rentedScenario(0, object{"max": 5}, gangOf("a", 1, "0s", "5h"), gangOf("b", 4, "1h", "1h")),
+			figures{"jobs.finished": 2, hours: 72}},
 		// The rack has two nodes, so all four are rented.
 		{"a required rack", with(rentedScenario(2, nil, with(gang(), "topology", object{"required": "rack"})), "policies", []string{"gang-topology"}),
 			figures{end: 3600, hours: 32}},

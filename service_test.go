@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/policies"
 )
 
 // scenarioOf completes a scenario that is written as JSON.
@@ -201,4 +202,10 @@ func TestLaterNodesLeaveTheIdealPlacement(t *testing.T) {
 	expectMetric(t, with(base(), "rented", pool("0s")), "jct.mean_seconds", 3600)
 	wide := with(with(gangOf("wide", 16, "0s", "1h"), "model", "vgg-16"), "topology", object{"required": "rack"})
 	expectMetric(t, with(with(base(), "rented", pool("0s")), "workload", object{"jobs": []object{wide}}), "makespan_seconds", 3600)
+}
+
+func TestGangWaitsForADeliveryThatItNeeds(t *testing.T) {
+	s := scenarioOf(t, `{"cluster": {"synthetic": {"hosts": 2, "gpus": 8}}, "events": [{"at": "2h", "do": "add", "node": "host-1"}],
+		"workload": {"jobs": [{"id": "first", "gpus": 8, "duration": "1m"}, {"id": "wide", "submit": "115m", "gpus": 16, "duration": "1h"}]}}`)
+	expectMetric(t, with(s, "policies", policies.Names()), "wait.max_seconds", 300)
 }

@@ -45,9 +45,15 @@ type nodeClaims struct {
 }
 
 type queuePlan struct {
-	listed  bool  // in rentalPlan.touched
-	quota   int64 // milli-GPU that are left after the earlier jobs
-	blocked bool  // an earlier job cannot start
+	listed   bool  // in rentalPlan.touched
+	quota    int64 // milli-GPU that are left after the earlier jobs
+	headroom int64 // likewise, of a limitingBinder
+	blocked  bool  // an earlier job cannot start
+}
+
+// limitingBinder is a Binder that enforces quotas itself, on jobs that were admitted without any.
+type limitingBinder interface {
+	GPUHeadroom(queue int32) (milli int64)
 }
 
 // renter is what the pools keep of a job.
@@ -162,7 +168,8 @@ func (p *rentalPlan) addJob(e *Engine, j int32) (short bool) {
 	// 1. More nodes do not help a job that lacks quota, or that its policy holds back.
 	want := jb.request[topology.GPU]
 	needsQuota := jb.state != Admitted && !jb.charged && !e.hasDefaultQuota(jb.queue)
-	if needsQuota && want > queue.quota {
+	_, unbound := e.lacks(j)
+	if needsQuota && want > queue.quota || unbound > max(0, queue.headroom) {
 		p.blocked, queue.blocked = true, true
 		return false
 	}
@@ -176,6 +183,7 @@ func (p *rentalPlan) addJob(e *Engine, j int32) (short bool) {
 	if needsQuota {
 		queue.quota -= want
 	}
+	queue.headroom -= unbound
 
 	// 2. Look for room on owned nodes, then on launched ones, then on new ones.
 	p.bookings = p.bookings[:0]
@@ -217,7 +225,10 @@ func (p *rentalPlan) queueOf(e *Engine, q int32) *queuePlan {
 	queue := &p.queues[q]
 	if !queue.listed {
 		queue.listed, p.touched = true, append(p.touched, q)
-		queue.quota = e.gpuQuota(q, e.quota.Available)
+		queue.quota, queue.headroom = e.gpuQuota(q, e.quota.Available), Never
+		if b, ok := e.policy.Binder.(limitingBinder); ok && !e.hasDefaultQuota(q) {
+			queue.headroom = b.GPUHeadroom(q)
+		}
 	}
 	return queue
 }

@@ -82,7 +82,7 @@ func (b *binder) exceedsMax(job int32, pods func(set int32) int32) bool {
 		total = total.Plus(b.v.PodRequest(set).Times(int64(pods(set))))
 	}
 	for q := b.leaves[b.v.Queue(job)]; q != nil; q = q.parent {
-		if batch.Exceeds(&topology.Resources{}, &total, &q.max) {
+		if batch.Exceeds(&topology.Resources{}, &total, &q.ceiling) {
 			return true
 		}
 	}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -15,6 +17,10 @@ type queue struct {
 	queueSpec
 	parent   *queue
 	children []*queue
+
+	// ceiling is the max beyond which an application is rejected. A default quota only stands for the nodes
+	// in service, and YuniKorn rejects nothing for a lack of nodes, so it counts at its largest.
+	ceiling clauses.Limits
 
 	usage   topology.Resources // pods, placeholders, and asks whose victims are terminating
 	awaited topology.Resources // the last of these
@@ -75,6 +81,9 @@ func (b *binder) syncQuota() {
 	for i, fresh := range b.buildTree(b.v.Quota().Unused()).leaves {
 		for q := b.leaves[i]; q != nil; q, fresh = q.parent, fresh.parent {
 			q.guaranteed, q.max = fresh.guaranteed, fresh.max
+			if hardware.InService(b.v).QuotaEvents {
+				q.ceiling = fresh.max
+			}
 		}
 	}
 	b.settled = false
@@ -119,6 +128,7 @@ func (c *config) derive(quotas *quota.Tree, n int32, derived map[int32]*queue) *
 }
 
 func (q *queue) inherit(parent *queueSpec) {
+	q.ceiling = q.max
 	q.sort, q.preemptionDelay = cmp.Or(q.sort, parent.sort), cmp.Or(q.preemptionDelay,
 		parent.preemptionDelay)
 	if q.preemptionPolicy == "" && parent.preemptionPolicy == "disabled" {
@@ -141,6 +151,18 @@ func (q *queue) limiting(request *topology.Resources) *queue {
 		q = q.parent
 	}
 	return q
+}
+
+// GPUHeadroom returns the milli-GPU that a queue of the scenario can still get under every max on its path.
+// A rented pool launches no nodes beyond it.
+func (b *binder) GPUHeadroom(queue int32) int64 {
+	milli := int64(math.MaxInt64)
+	for q := b.leaves[queue]; q != nil; q = q.parent {
+		if limit := q.max[topology.GPU]; limit.Set {
+			milli = min(milli, limit.N-q.usage[topology.GPU])
+		}
+	}
+	return milli
 }
 
 // offset returns a priority within the queue as its parent sees it.

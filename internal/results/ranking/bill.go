@@ -76,9 +76,10 @@ func (c *Candidate) paysOutsideWindow() bool {
 	return c.furtherBill().OutsideWindow > billTolerance*c.wholeBill()
 }
 
-// paysForDeadlock reports whether the bill of a run would grow for ever.
-func (c *Candidate) paysForDeadlock() bool {
-	return c.verdict(deadlock) != nil && c.mostUndoneJobs() > 0 && c.furtherBill().HeldPerHour > 0
+// paysForEver reports whether jobs that never finish keep rented nodes when the run ends.
+func (c *Candidate) paysForEver() bool {
+	stuck := c.verdict(deadlock) != nil || c.verdict(livelock) != nil || c.verdict(starvation) != nil
+	return stuck && c.mostUndoneJobs() > 0 && c.furtherBill().HeldPerHour > 0
 }
 
 // sumOfMoney rounds an amount for a sentence or a short table.
@@ -140,9 +141,9 @@ func Bill(candidates []*Candidate) string {
 	if when != "" {
 		s += " Over the whole run, rented nodes cost " + spanOfSums(renters, (*Candidate).wholeBill) + "."
 	}
-	if locked := filter(renters, (*Candidate).paysForDeadlock); len(locked) > 0 {
+	if locked := filter(renters, (*Candidate).paysForEver); len(locked) > 0 {
 		perHour := spanOfSums(locked, func(c *Candidate) float64 { return c.furtherBill().HeldPerHour })
-		s += " " + text.Sentence(under(locked, candidates)+"the deadlock keeps rented nodes, which cost a further "+perHour+" for every hour that it lasts")
+		s += " " + text.Sentence(under(locked, candidates)+"gangs that never finish keep rented nodes, at a further "+perHour+" an hour")
 	}
 	return s
 }
