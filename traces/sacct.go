@@ -37,7 +37,7 @@ type sacct struct {
 	*reading
 
 	// Columns, or -1.
-	user, cluster, requested, submitLine, reason, jobName, constraints, segment int
+	user, cluster, requested, submitLine, reason, jobName, constraints, segment, partition int
 
 	interrupted map[string]*entry // jobs that may have a further attempt, by cluster and id
 	components  map[string]*entry // heterogeneous jobs, likewise
@@ -70,6 +70,7 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 		requested: tableread.Column(header, "ReqTRES"), submitLine: tableread.Column(header, "SubmitLine"),
 		reason: tableread.Column(header, "Reason"), jobName: tableread.Column(header, "JobName"),
 		constraints: tableread.Column(header, "Constraints"), segment: tableread.Column(header, "SegmentSize"), clusters: map[string]bool{},
+		partition:  tableread.Column(header, "Partition"),
 		singletons: map[uint64]string{}, arrayHolds: map[uint64]int64{}, unmodelled: map[string]int{},
 		interrupted: map[string]*entry{}, components: map[string]*entry{}, gpuTypes: map[string]bool{},
 		running: runningWork{byKey: map[string]float64{}}}
@@ -156,7 +157,7 @@ func (s *sacct) record(e *entry) error {
 		return &fieldError{"gpus", err.Error()}
 	}
 	line := slurm.ParseSubmitLine(s.optional(s.submitLine))
-	s.completeGPUs(&tres, line)
+	s.completeGPUs(&tres, line, e.job.Submit)
 	s.allocate(e, tres)
 	if s.readFields(e); s.err == nil && e.job.Tenant == "" {
 		s.err = s.put(e, slots["tenant"], s.optional(s.user))

@@ -105,3 +105,28 @@ func TestGPUsThatOnlyTheCommandShows(t *testing.T) {
 		}
 	}
 }
+
+func TestASiteThatBeganToRecordGPUsDuringTheLog(t *testing.T) {
+	for _, c := range []struct {
+		name, early string // the partition of the first 30 jobs, which show no GPUs
+		minutes     int    // between their submissions
+		wrong       bool
+	}{
+		{"in the partition of the GPU jobs", "gpu", 1, true},
+		{"in a partition without GPUs", "cpu", 1, false},
+		{"one array", "gpu", 0, false},
+	} {
+		log := "JobID|Partition|Submit|Start|End|AllocTRES\n"
+		for i := range 60 {
+			partition, minute, gpus := c.early, i*c.minutes, ""
+			if i >= 30 {
+				partition, minute, gpus = "gpu", i, ",gres/gpu=1"
+			}
+			log += fmt.Sprintf("%d|%s|2026-03-02T08:%02[3]d:00|2026-03-02T08:%02[3]d:00|2026-03-02T10:00:00|cpu=1,node=1%[4]s\n", i+1, partition, minute, gpus)
+		}
+		covers := mustRead(t, log, "").Coverage()
+		if covers.Lacks(coverage.Load) != c.wrong || c.wrong && !strings.Contains(covers.Holes[0].Detail, "30 records from before 2026-03-02T08:30:00") {
+			t.Errorf("%s: got %v", c.name, covers.Holes)
+		}
+	}
+}

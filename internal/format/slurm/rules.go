@@ -45,9 +45,13 @@ func (e Entry) Errorf(field, format string, args ...any) *decode.Error {
 // Add reads a file, and reports whether it has any rules. The weights of nodes do not count.
 func (r *Rules) Add(file, text string) (found bool, err *decode.Error) {
 	lines := strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n")
-	header := strings.Split(strings.ToLower(strings.ReplaceAll(lines[0], " ", "")), "|")
-	if table := r.tableFor(header); table != nil {
-		return true, readTable(file, header, lines, table)
+	const mostLinesAbove = 10 // such as the command itself, or a warning
+	for i, line := range lines[:min(len(lines), mostLinesAbove+1)] {
+		header := strings.Split(strings.ToLower(strings.ReplaceAll(line, " ", "")), "|")
+		table := r.tableFor(header)
+		if table != nil {
+			return true, readTable(file, header, lines, i+1, table)
+		}
 	}
 	return r.readSettings(file, text), nil
 }
@@ -80,16 +84,17 @@ func (r *Rules) tableFor(header []string) *[]Entry {
 	return nil
 }
 
-func readTable(file string, header, lines []string, table *[]Entry) *decode.Error {
+// readTable reads the lines from the index first on.
+func readTable(file string, header, lines []string, first int, table *[]Entry) *decode.Error {
 	if *table == nil {
 		*table = []Entry{} // an empty table differs from a missing one
 	}
 	reason := slices.Index(header, "reason")
-	for i, line := range lines[1:] {
+	for i, line := range lines[first:] {
 		if strings.TrimSpace(line) == "" {
 			continue
 		}
-		e := Entry{record: record{file: file, line: i + 2, fields: map[string]string{}}}
+		e := Entry{record: record{file: file, line: first + i + 1, fields: map[string]string{}}}
 		row := strings.Split(line, "|")
 		if extra := len(row) - len(header); extra > 0 && reason >= 0 { // free text may hold the separator
 			row = slices.Delete(row, reason, reason+extra)

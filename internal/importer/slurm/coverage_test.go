@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan"
+	format "github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
@@ -109,6 +111,25 @@ func TestMonthlyDumpsShowTheTrueUtilisation(t *testing.T) {
 					t.Errorf("%s from day %d: the utilisation is %.3f, but was %.3f", site.log, from/day, got, want)
 				}
 			}
+		}
+	}
+}
+
+func TestGPUTypesThatTheAccountingDoesNotRecord(t *testing.T) {
+	nodes := []format.Node{{Name: "h1", GPUModel: "H100", GPUs: 8}, {Name: "a1", GPUModel: "a100", GPUs: 4}, {Name: "c1"}}
+	log := &importedLog{jobs: &sim.Config{Jobs: []workloads.Job{{ID: "1"}}}}
+	for recorded, want := range map[string]string{
+		"cpu,gres/gpu:h100":               "the GPUs that jobs held on a1,",
+		"cpu,gres/gpu:h100,gres/gpu":      "",
+		"cpu,gres/gpu:h100,gres/gpu:a100": "",
+	} {
+		var rules format.Rules
+		if _, err := rules.Add("slurm.conf", "AccountingStorageTRES="+recorded); err != nil {
+			t.Fatal(err)
+		}
+		holes := log.unrecordedTypes(&rules, nodes)
+		if (holes != nil) != (want != "") || !strings.Contains(fmt.Sprint(holes), want) {
+			t.Errorf("%s: got %v, want %q", recorded, holes, want)
 		}
 	}
 }

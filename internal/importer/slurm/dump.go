@@ -113,6 +113,9 @@ func (d Dump) Write(ctx context.Context, dir string) (rows [][]string, notes []s
 		data = log.text()
 		out.notes = append(out.notes, log.covers.Notes().Strings()...)
 	}
+	if refusal == nil && len(log.rows) == 0 && hasRecords(filepath.Join(dir, logFile)) {
+		refusal = errors.New("sacct lists no job since " + formatDate(d.Since))
+	}
 	if err := out.add(logFile, data, refusal); err != nil {
 		return nil, nil, err
 	}
@@ -123,10 +126,16 @@ func (d Dump) Write(ctx context.Context, dir string) (rows [][]string, notes []s
 // since Slurm may have purged what that holds.
 func (d *dumping) add(name string, data []byte, refusal error) error {
 	outcome := text.Count(bytes.Count(data, []byte("\n")), "line")
+	path := filepath.Join(d.dir, name)
+	earlier, err := os.Stat(path)
+	hadContent := err == nil && earlier.Size() > 0
+	// Every command but that for the topology prints at least a header or a sentence when it works.
+	if refusal == nil && data == nil && hadContent && name != topologyFile {
+		refusal = errors.New("its command printed nothing")
+	}
 	if refusal != nil {
-		path, cause := filepath.Join(d.dir, name), decode.Printable(refusal.Error())
-		earlier, err := os.Stat(path)
-		if err == nil && earlier.Size() > 0 {
+		cause := decode.Printable(refusal.Error())
+		if hadContent {
 			return fmt.Errorf("%s would become empty, so nothing was written: %s; try again later, or give another folder as --out", path, cause)
 		}
 		outcome = "refused"

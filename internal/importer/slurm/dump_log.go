@@ -52,11 +52,12 @@ func fetchLog(ctx context.Context, since, now time.Time, a *slurm.Anonymizer) (*
 		}
 		data, err := output(ctx, command)
 		tooWide := err != nil && strings.Contains(err.Error(), "Too wide of a date range")
+		mayLackField := err != nil && !databaseError.MatchString(err.Error())
 		switch {
 		case tooWide && length >= 2*shortestQuery:
 			length = (length / 2).Truncate(time.Second)
 			continue
-		case err != nil && !tooWide && log.header == "" && len(fields) > 1:
+		case mayLackField && log.header == "" && len(fields) > 1:
 			fields = fields[1:]
 			continue
 		case err != nil:
@@ -111,6 +112,12 @@ func (l *dumpedLog) add(data []byte, a *slurm.Anonymizer) (dropped int, err erro
 		l.index[key], l.rows = len(l.rows), append(l.rows, row)
 	}
 	return cleaned.Dropped, nil
+}
+
+// hasRecords reports whether a file is a log of sacct with any job.
+func hasRecords(path string) (has bool) {
+	err := eachRecord(path, nil, func(func(string) string) { has = true })
+	return err == nil && has
 }
 
 func (l *dumpedLog) text() []byte { return logText(l.covers, l.header, l.rows) }

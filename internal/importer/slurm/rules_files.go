@@ -16,7 +16,7 @@ func (s *Files) setRules(c *quickstart.Changes, dir string) (*file.Slurm, notice
 	var log *importedLog
 	if len(s.logs) > 0 {
 		log = &importedLog{path: s.logs[0], jobs: withoutRules.Config, origin: withoutRules.Start, covers: withoutRules.LogCovers()}
-		c.SetHoles(log.hiddenJobs(&s.rules)...)
+		c.SetHoles(append(log.hiddenJobs(&s.rules), log.unrecordedTypes(&s.rules, s.Nodes)...)...)
 	}
 	rules, notices, err := importRules(&s.rules, &s.Cluster, log)
 	if err != nil {

@@ -2,6 +2,7 @@ package slurm
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -65,6 +66,34 @@ func (l *importedLog) hiddenJobs(rules *format.Rules) []coverage.Hole {
 		return nil
 	}
 	return []coverage.Hole{privateJobs}
+}
+
+// unrecordedTypes returns a hole if AccountingStorageTRES lists some types of GPU, but neither gres/gpu nor the
+// type of some node. Jobs on such a node then look like jobs without GPUs.
+func (l *importedLog) unrecordedTypes(rules *format.Rules, nodes []format.Node) []coverage.Hole {
+	recorded := list(strings.ToLower(get(rules.Config["accountingstoragetres"], "AccountingStorageTRES")))
+	isOfType := func(tres string) bool { return strings.HasPrefix(tres, "gres/gpu:") }
+	if slices.Contains(recorded, "gres/gpu") || !slices.ContainsFunc(recorded, isOfType) {
+		return nil
+	}
+	someLackGPUs := false
+	for j := range l.jobs.Templates() {
+		someLackGPUs = someLackGPUs || j.TotalGPUs() == 0
+	}
+	var names []string
+	for _, n := range nodes {
+		for model := range strings.SplitSeq(strings.ToLower(n.GPUModel), "+") {
+			if n.GPUs > 0 && !slices.Contains(recorded, "gres/gpu:"+model) {
+				names = append(names, decode.Printable(n.Name))
+				break
+			}
+		}
+	}
+	if names == nil || !someLackGPUs {
+		return nil
+	}
+	return []coverage.Hole{{Lacks: coverage.GPUs, Detail: "the GPUs that jobs held on " + text.Few(names, 3) +
+		", since AccountingStorageTRES has neither their type nor gres/gpu"}}
 }
 
 // eachRecord reads the output of sacct -P, and fails unless that has the needed columns. A cell of any other

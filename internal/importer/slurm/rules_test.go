@@ -149,3 +149,12 @@ func TestUsageAtTheStartLeavesOutTheLog(t *testing.T) {
 		t.Errorf("after six half-lives: %s\n%v", got, notices)
 	}
 }
+
+func TestLinesAboveTheHeaderOfATable(t *testing.T) {
+	const table = "Name|Priority\nhigh|10\n"
+	want, _ := convert(t, "", table)
+	got, _ := convert(t, "", "$ sacctmgr -P show qos\n\n"+table)
+	if got != want || !strings.Contains(got, "high") {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
