@@ -82,9 +82,9 @@ func WrongLoad(code Code, what string) Note {
 }
 
 // uncountedLoad ends the sentence of UncountedLoad.
-const uncountedLoad = "; nothing shows how many jobs are missing"
+const uncountedLoad = "; nothing shows how much work is missing"
 
-// UncountedLoad returns the notice that a source lacks jobs that may be many.
+// UncountedLoad returns the notice that a source lacks work that may be much of its load.
 func UncountedLoad(code Code, what string) Note {
 	return KindNotModelled.Note(code, "%s", what+uncountedLoad).Weighing(MayReverse)
 }

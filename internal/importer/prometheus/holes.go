@@ -41,7 +41,11 @@ func (b *builder) findHoles(h *history) {
 	if resources, pods := h.leftOut(); pods > 0 {
 		// Most are parts of a GPU, so they weigh less than the pods in the log.
 		const partsOfGPU = 4
-		lacks(coverage.Jobs, float64(pods)/float64(pods+partsOfGPU*b.pods), "the pods that request %s: %s", resources, nameAsGPU)
+		kind := coverage.Jobs
+		if kind.ForShare(float64(pods)/float64(pods+b.pods)) == coverage.Load { // if they are renamed whole GPUs
+			kind = coverage.Uncounted
+		}
+		lacks(kind, float64(pods)/float64(pods+partsOfGPU*b.pods), "the pods that request %s: %s", resources, nameAsGPU)
 	}
 	if n := len(b.neverRan) + len(b.neverAdmitted(h)); float64(n) > usualShareNeverRan*float64(len(b.log.Jobs)) {
 		lacks(coverage.Jobs, 0, "%s that never ran and so gave no duration", text.Count(n, "job"))

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/prometheus/common/model"
 )
 
@@ -157,6 +158,21 @@ func TestSharedAndRenamedGPUs(t *testing.T) {
 	sliced := ranPod("b", "", "", 1, 100, 700)
 	sliced.requests[0].resource = "gpu_intel_com_i915"
 	expectNote(t, logOf(t, historyOf(ranPod("a", "", "", 1, 100, 700), sliced)), "the pods that request gpu_intel_com_i915 (1 pod)")
+}
+
+func TestTheHoleOfUnknownResourcesGrowsWithTheirPods(t *testing.T) {
+	for known, want := range map[int]coverage.Kind{1: coverage.Load, 3: coverage.Uncounted, 9: coverage.Jobs} {
+		renamed := ranPod("renamed", "", "", 1, 100, 700)
+		renamed.requests[0].resource = "nvidia_com_a100"
+		pods := []*pod{renamed}
+		for i := range known {
+			pods = append(pods, ranPod(fmt.Sprint("known", i), "", "", 1, 100, 700))
+		}
+		holes := logOf(t, historyOf(pods...)).Holes
+		if len(holes) != 1 || holes[0].Lacks != want {
+			t.Errorf("beside %d known pods: got %v, want a hole of kind %s", known, holes, want)
+		}
+	}
 }
 
 func TestOnlyLabelsOfClustersDivideThePods(t *testing.T) {

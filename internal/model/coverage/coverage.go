@@ -35,7 +35,7 @@ const (
 	GPUs       Kind = "gpus"        // the GPUs that jobs held
 	Load       Kind = "load"        // another large part of the work
 
-	Uncounted Kind = "uncounted" // jobs that may be many, which the headline of a result says
+	Uncounted Kind = "uncounted" // work that may be much, which the headline of a result says
 
 	Jobs    Kind = "jobs"    // some jobs
 	Period  Kind = "period"  // a stretch of time
