@@ -26,8 +26,10 @@ demo: ## replay the embedded scenario under three policies
 	$(GO) run ./cmd/gangplan demo
 
 # Most of a first run is compilation. So vet is left to lint, and the compiler collects less garbage and
-# writes no debugging information.
-test long: export GOFLAGS := $(shell $(GO) env GOFLAGS) -gcflags=all=-dwarf=false
+# writes no debugging information. It inlines only where the tests spend their time, which saves a third.
+HOT := sim/... policies/... topology/... workloads/... internal/base/... internal/model/... internal/results/metrics
+INLINED := std $(addprefix github.com/gangplan/gangplan/,$(HOT))
+test long: export GOFLAGS := $(shell $(GO) env GOFLAGS) '-gcflags=all=-dwarf=false -l' $(foreach packages,$(INLINED),-gcflags=$(packages)=-dwarf=false)
 
 test: ## run the tests on small samples (PKGS=./sim/... for some)
 	GOGC=400 $(GO) test -vet=off -short $(PKGS)

@@ -74,6 +74,9 @@ func TestFalsifiedTimelines(t *testing.T) {
 
 // A race is outside if no seed gives any of its recorded values.
 func TestFalsifiedRace(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	line := lineOf(t, "b1")
 	if o := outcomeOf(t, line); o.Verdict != Within || !strings.HasPrefix(o.Reason, "a race: ") {
 		t.Errorf("as recorded: %s %q", o.Verdict, o.Reason)

@@ -64,6 +64,9 @@ var remarks = map[string]bool{"reported_buggy_outcome": true, "worse_alternative
 
 // Changing any expectation other than a remark puts an exact case outside.
 func TestScenariosCompare(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	compared := 0
 	for _, c := range allVariants(t) {
 		for _, policy := range c.Policy {

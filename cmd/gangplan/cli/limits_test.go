@@ -69,6 +69,9 @@ func outputUnder(t *testing.T, memory string, args ...string) string {
 }
 
 func TestTheErrorForARecordingNamesAnAmountThatSuffices(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	scenario, err := filepath.Abs("../../../testdata/watch/scenario.yaml")
 	if err != nil {
 		t.Fatal(err)

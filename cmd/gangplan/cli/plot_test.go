@@ -22,6 +22,9 @@ var (
 
 // The plot guide's commands reproduce its images, which serve as golden files for every kind.
 func TestPlotsPage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	page, err := os.ReadFile("../../../docs/guides/plot.md")
 	if err != nil {
 		t.Fatal(err)
