@@ -7,8 +7,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Lags are the usual delays of a cluster's control plane, measured on its finished Workloads with
-// devices. A delay that too few of them show is nil.
+// Lags are the usual delays of a cluster's control plane, measured on its Workloads with devices
+// that have started. A delay that too few of them show is nil.
 type Lags struct {
 	Workloads int // that show any
 
@@ -32,7 +32,7 @@ const fewestLags = 5
 func (l *lags) add(w *Workload, job *workloads.Job, r *jobRun) {
 	finished := w.Since("Finished")
 	usesDevices := slices.ContainsFunc(job.PodSets, func(s workloads.PodSet) bool { return hasDevice(&s) })
-	if finished.IsZero() || r.admitted.IsZero() || r.last.from.IsZero() || !usesDevices {
+	if r.admitted.IsZero() || r.last.from.IsZero() || !usesDevices {
 		return
 	}
 	shown := false
@@ -45,6 +45,9 @@ func (l *lags) add(w *Workload, job *workloads.Job, r *jobRun) {
 	// Older dumps lack the times of containers. Their pods seem to end with the Workload.
 	endsKnown := !slices.ContainsFunc(r.held, func(h holding) bool { return h.estimated })
 	switch ready := condition(w.Status.Conditions, "PodsReady"); {
+	case len(r.held) > 0 && finished.IsZero(): // a dump in mid-run has few others
+		measure(&l.create, r.admitted, r.created)
+		measure(&l.start, r.bound, r.last.from)
 	case len(r.held) > 0 && endsKnown:
 		measure(&l.create, r.admitted, r.created)
 		measure(&l.start, r.bound, r.last.from)

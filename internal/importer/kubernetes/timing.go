@@ -46,6 +46,6 @@ func (im *importer) readTiming() {
 	}
 	timing.Start.P99 = timing.Start.Median
 	im.file.Timing = timing
-	im.assume("%sthe control plane has the latencies of %d finished Workloads, and an evicted pod exits after %s",
+	im.assume("%sthe control plane has the latencies of %d Workloads, and an evicted pod exits after %s",
 		asImported, lags.Workloads, promptExit)
 }
