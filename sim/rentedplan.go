@@ -275,7 +275,8 @@ func (e *Engine) quotaGrowsWithNodes(j int32, queue *queuePlan) bool {
 	_, want := e.lacks(j)
 	isVolcano := e.policy.PodsAtOnce != nil
 	if e.hasDefaultQuota(jb.queue) {
-		hitsSlurmLimit := e.cfg.Slurm != nil && !isVolcano && want <= queue.quota
+		_, limitsInBinder := e.policy.Binder.(limitingBinder)
+		hitsSlurmLimit := e.cfg.Slurm != nil && !isVolcano && !limitsInBinder && want <= queue.quota
 		return !hitsSlurmLimit
 	}
 	// Volcano gives a queue at most its share of the nodes that exist.
