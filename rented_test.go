@@ -130,6 +130,22 @@ func TestBusyPoolReactsWithinTenSeconds(t *testing.T) {
 	}
 }
 
+// The executors appear after the driver, and their nodes boot for longer than the timeout. They are given back
+// during the backoff, so each attempt is like the one before.
+func TestNodesThatAlwaysBootTooLateEndTheRun(t *testing.T) {
+	s := rentedScenario(0, object{"boot": "5m"}, with(gangOf("a", 2, "0s", "1h"), "spark", object{}))
+	s["policies"], s["timing"], s["waitForPodsReady"] = []string{"gang"}, "kubernetes", object{"timeout": "60s"}
+	run := runsOf(t, s)["gang"]
+	if len(run.Verdicts) != 1 || run.Verdicts[0].Kind != "livelock" {
+		t.Errorf("the verdicts are %+v, want a livelock", run.Verdicts)
+	}
+}
+
+func TestYuniKornRentsBesideTheRulesOfSlurm(t *testing.T) {
+	s := rentedScenario(1, nil, gangOf("a", 1, "0s", "5h"), gangOf("b", 3, "1h", "1h"))
+	expectMetric(t, with(s, "slurm", object{"topology": "tree"}), "wait.max_seconds", 0)
+}
+
 func TestOwnedNodesWithoutAPriceHaveNoTotal(t *testing.T) {
 	run := runsOf(t, with(rentedScenario(2, nil, gangOf("a", 4, "0s", "1h")), "policies", []string{"gang"}))["gang"]
 	if bill, _ := run.Metrics.Get(metrics.RentedCost); bill != 64 {

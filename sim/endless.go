@@ -162,9 +162,6 @@ func (e *Engine) timedOutForOutage(j int32) bool {
 	if !e.endless.on {
 		return false
 	}
-	if e.rented.awaitedBy(e, j) {
-		return true
-	}
 	_, want := e.lacks(j)
 	free := e.freeGPUs(0) - e.reservedForOthers(j, 0)
 	for _, slot := range e.terminating.all {

@@ -57,6 +57,14 @@ func (e *Engine) noteEviction(j int32, c Cause) {
 	case jb.disrupted:
 	case c == CauseNode:
 		e.countBurst(j) // no pod was lost, so the scheduler may choose the same node again
+	case e.rented.awaitedBy(e, j):
+		// A boot ends, but a job that gives its nodes back at each timeout can launch others for ever.
+		if e.rented.onlyBoot {
+			e.countFutileEviction()
+		}
+		if e.livelock.futile >= e.futileLimit() {
+			e.reportLivelock(j, "times out again and again before its rented nodes have booted")
+		}
 	case e.timedOutForOutage(j):
 	default:
 		e.countRepeat(j, evictionKey{c, noPreemptor, wholeJob})

@@ -31,6 +31,7 @@ type rentedPools struct {
 	wakeAt    int64 // of the event that is scheduled, or Never
 	nodesDue  bool  // a node is about to boot or to be removed
 	nodesCome bool  // a waiting job can expect nodes
+	onlyBoot  bool  // it expects none but those that boot
 }
 
 type rentedPool struct {
@@ -80,7 +81,10 @@ func (r *rentedPools) start(e *Engine, self uint32) {
 	r.schedule(e)
 }
 
-func (r *rentedPools) mayAdd(*Engine) bool { return r.nodesCome }
+// mayAdd no longer counts on nodes that boot once so many have come in vain that the run is in a livelock.
+func (r *rentedPools) mayAdd(e *Engine) bool {
+	return r.nodesCome && (!r.onlyBoot || e.livelock.futile < e.futileLimit())
+}
 
 // awaitedBy reports whether a job lacks nodes that a pool will deliver.
 func (r *rentedPools) awaitedBy(e *Engine, j int32) bool {
@@ -388,7 +392,7 @@ func (r *rentedPools) schedule(e *Engine) {
 		return
 	}
 	nodeAt, stockAt := int64(Never), int64(Never)
-	r.nodesCome = r.plan.dueAt != Never
+	booting, later := false, r.plan.dueAt != Never
 	for i := range r.pools {
 		p := &r.pools[i]
 		for _, node := range p.watched {
@@ -396,18 +400,18 @@ func (r *rentedPools) schedule(e *Engine) {
 			nodeAt = min(nodeAt, n.removeAt, n.takenAt)
 			if n.use == rental.Booting {
 				nodeAt = min(nodeAt, n.launchedAt+p.Boot)
-				r.nodesCome = r.nodesCome || r.plan.claims[node].kept
+				booting = booting || r.plan.claims[node].kept
 			}
 			// A node that has notice makes way for a new one, if the stock has risen again.
-			r.nodesCome = r.nodesCome || r.plan.short[i] && n.takenAt != Never && p.counted < p.stock
+			later = later || r.plan.short[i] && n.takenAt != Never && p.counted < p.stock
 		}
 		if steps := p.Stock[p.nextStep:]; len(steps) > 0 {
 			stockAt = min(stockAt, steps[0].At)
 			rises := func(s rental.Stock) bool { return s.Nodes > p.stock }
-			r.nodesCome = r.nodesCome || r.plan.short[i] && slices.ContainsFunc(steps, rises)
+			later = later || r.plan.short[i] && slices.ContainsFunc(steps, rises)
 		}
 	}
-	r.nodesDue = nodeAt != Never
+	r.nodesDue, r.nodesCome, r.onlyBoot = nodeAt != Never, booting || later, !later
 	r.wake(e, min(nodeAt, stockAt, r.plan.dueAt))
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/model/rental"
+	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -74,6 +75,10 @@ func notePoolLimits(c *sim.Config, r *stage.Report) {
 	if limit, limited := totalGPUQuota(c); limited && limit <= owned && !hasDefaultQuota {
 		r.Warn("quotas-exclude-pool", "the quotas add up to %s GPUs and %s are owned, so policies that obey them rent little: raise the quotas",
 			text.Number(float64(limit)/topology.Milli, 0), text.Number(float64(owned)/topology.Milli, 0))
+	}
+	if c.Slurm != nil && c.Slurm.Topology.Plugin == slurmsite.Block {
+		r.Doubt("pool-ignores-blocks", "the pool does not see Slurm's blocks, so under slurm a job may wait for a whole block "+
+			"although nodes could be rented")
 	}
 	for job := range c.DistinctTemplates() {
 		if podsets.HasTermsBeyondOwnHosts(job, c.Cluster.Levels[c.Cluster.HostLevel()]) {
