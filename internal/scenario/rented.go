@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"slices"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -15,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // The defaults of a rented pool. docs/concepts/rented.md gives their sources.
@@ -73,18 +75,22 @@ func notePoolLimits(c *sim.Config, r *stage.Report) {
 	}
 	hasDefaultQuota := r.Assumptions.Has(notice.WholeClusterQuota)
 	if limit, limited := totalGPUQuota(c); limited && limit <= owned && !hasDefaultQuota {
-		r.Warn("quotas-exclude-pool", "the quotas add up to %s GPUs and %s are owned, so policies that obey them rent little: raise the quotas",
+		r.Doubt("quotas-exclude-pool", "the quotas add up to %s GPUs and %s are owned, so policies that obey them rent little: raise the quotas",
 			text.Number(float64(limit)/topology.Milli, 0), text.Number(float64(owned)/topology.Milli, 0))
 	}
 	if c.Slurm != nil && c.Slurm.Topology.Plugin == slurmsite.Block {
 		r.Doubt("pool-ignores-blocks", "the pool does not see Slurm's blocks, so under slurm a job may wait for a whole block "+
 			"although nodes could be rented")
 	}
+	requiresLevel := func(s workloads.PodSet) bool { return s.Topology.Mode == workloads.TopologyRequired }
 	for job := range c.DistinctTemplates() {
+		if len(job.PodSets) > 1 && slices.ContainsFunc(job.PodSets, requiresLevel) {
+			r.Doubt("pool-ignores-roles", "some jobs have several roles and a required level; the pool does not see that a launcher or driver "+
+				"can tie its job to a domain without room")
+		}
 		if podsets.HasTermsBeyondOwnHosts(job, c.Cluster.Levels[c.Cluster.HostLevel()]) {
 			r.Doubt("pool-ignores-terms", "some jobs require pod affinity, anti-affinity or a spread; the pool does not see these constraints, "+
 				"and may launch too few nodes for them")
-			return
 		}
 	}
 }
