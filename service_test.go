@@ -70,9 +70,6 @@ func TestNodesOutOfServiceChangeNoWait(t *testing.T) {
 		{"idle spares in each rack", func(s object) { s["spares"] = object{"count": 2, "per": "rack"} }},
 		{"a delivery after the end", func(s object) {
 			nodes, racks := nodesOf(s), []string{"rack0", "rack9", "rack9", "rack9"}
-			if s["fabric"] != nil { // uplinks are built for all nodes, so one more in an old rack would widen its own
-				racks = []string{"rack8", "rack9", "rack9"}
-			}
 			for i, rack := range racks {
 				late := maps.Clone(nodes[0])
 				late["name"], late["rack"] = fmt.Sprint("purchase", i), rack
@@ -197,6 +194,14 @@ func TestLaterNodesLeaveTheIdealPlacement(t *testing.T) {
 	for _, s := range []object{base(), with(base(), "rented", pool("90d")), delivery} {
 		expectMetric(t, s, "makespan_seconds", 7200)
 	}
+
+	// Nor must more nodes in the old racks widen their uplinks before they come, which jobs in steps would feel.
+	inSteps := func(s object) object {
+		return with(s, "workload", object{"jobs": []object{{"id": "a", "pods": 4, "gpusPerPod": 8, "steps": 1000, "model": "vgg-16"}}})
+	}
+	filled := with(base(object{"name": "newa", "count": 2, "gpus": 8, "rack": "rack0"}, object{"name": "newb", "count": 2, "gpus": 8, "rack": "rack1"}),
+		"events", delivery["events"])
+	expectMetric(t, inSteps(filled), "makespan_seconds", numbersOf(runsOf(t, inSteps(base()))["gang-topology"])["makespan_seconds"])
 
 	// Jobs are no faster than their durations in the pool's one rack, also those that only fit there.
 	expectMetric(t, with(base(), "rented", pool("0s")), "jct.mean_seconds", 3600)

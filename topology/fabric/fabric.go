@@ -193,21 +193,28 @@ func regularGPUs(n *topology.Node) int64 {
 	return n.Allocatable[topology.GPU]
 }
 
-// gpuHosts counts the hosts with GPUs in each domain. Spares count only in a domain that has no others.
+// gpuHosts counts the hosts with GPUs for which the uplink of each domain is built. An uplink has one width for
+// the whole run, and a node must change nothing before it comes. So later nodes count only in a domain that has
+// none at time 0, and spares only in one that has no others.
 func gpuHosts(c *topology.Cluster) []int64 {
-	regular, all := make([]int64, len(c.Domains)), make([]int64, len(c.Domains))
+	first, later, spares := make([]int64, len(c.Domains)), make([]int64, len(c.Domains)), make([]int64, len(c.Domains))
 	for i := range c.Nodes {
-		if c.Nodes[i].Allocatable[topology.GPU] == 0 {
+		node, counts := &c.Nodes[i], first
+		_, isLater := node.Labels[labels.Later]
+		switch {
+		case node.Allocatable[topology.GPU] == 0:
 			continue
+		case regularGPUs(node) == 0:
+			counts = spares
+		case isLater:
+			counts = later
 		}
 		for l := range c.Levels {
-			d := c.DomainOf(int32(i), int32(l))
-			all[d]++
-			regular[d] += min(1, regularGPUs(&c.Nodes[i]))
+			counts[c.DomainOf(int32(i), int32(l))]++
 		}
 	}
-	for d := range regular {
-		regular[d] = cmp.Or(regular[d], all[d])
+	for d := range first {
+		first[d] = cmp.Or(first[d], later[d], spares[d])
 	}
-	return regular
+	return first
 }
