@@ -1,8 +1,6 @@
 package report
 
 import (
-	"fmt"
-	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -35,9 +33,6 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 	row := make([]string, len(b.Table.Header))
 	row[0], row[slices.Index(b.Table.Header, waits.Heading)] = "recorded", roundedWait(logged.Recorded.P95)
 	b.Table.Rows = append(b.Table.Rows, row)
-	if mismatch := mismatchOf(logged); mismatch != "" {
-		b.Headline = append(b.Headline, mismatch)
-	}
 	return b
 }
 
@@ -58,29 +53,4 @@ func roundedWait(seconds *float64) string {
 		return "never"
 	}
 	return tableprint.Rounded(*seconds)
-}
-
-// mismatchOf warns if no run comes within a factor of two of the recorded mean wait.
-func mismatchOf(g *Group) string {
-	if g.Recorded.Mean == nil {
-		return ""
-	}
-	recorded, nearest := *g.Recorded.Mean, math.Inf(1)
-	for _, r := range g.Runs {
-		if r.Mean == nil {
-			continue
-		}
-		isClose := max(recorded, *r.Mean) < 2*min(recorded, *r.Mean) || !ranking.FarApart(recorded, *r.Mean)
-		if isClose {
-			return ""
-		}
-		if math.Abs(*r.Mean-recorded) < math.Abs(nearest-recorded) {
-			nearest = *r.Mean
-		}
-	}
-	if math.IsInf(nearest, 1) {
-		return ""
-	}
-	return fmt.Sprintf("Poor match with the log: its mean wait was %s, and here it is %s.",
-		tableprint.Rounded(recorded), tableprint.Rounded(nearest))
 }

@@ -44,7 +44,7 @@ func (e *Engine) findStalled(since int64) {
 			if !e.activity.over {
 				continue
 			}
-			detail = "is held for a job that never ends"
+			detail = "is on hold for a job that never ends"
 		} else if e.endless.hopeless {
 			detail = "is unfinished when the run ends, because failures keep interrupting the jobs before any can save its progress"
 		} else if !livelocked {

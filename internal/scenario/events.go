@@ -283,7 +283,7 @@ func fromTimeZero(p decode.Path, given file.Moment, start time.Time, r *stage.Re
 	date := given.DateIn(start.Location())
 	switch {
 	case start.IsZero():
-		r.Fail(p, "%s: time 0 has no date: set startDate, or replay a log with dates at its own pace", given)
+		r.Fail(p, "%s: time 0 has no date: set startDate, or simulate a log with dates at its own pace", given)
 		return 0, false
 	case date.Before(start):
 		r.Fail(p, "%s: expected a date from time 0 on, which is %s", given, file.FormatWallClock(start))

@@ -114,7 +114,7 @@ func Choices(s *scenario.Scenario) []Choice {
 			Params:  p.Declaration.Complete(p.Params),
 			Notices: notices,
 			Setup: &metrics.Setup{Placement: p.Placement(), Ignores: notices.IgnoredSettings(), Excluded: excluded,
-				RandomFailures: s.Config.Failures.IsRandom(), GPUs: gpus},
+				RandomFailures: s.Config.Failures.IsRandom(), GPUs: gpus, OneNode: len(s.Config.Cluster.Nodes) == 1},
 			New: func() sim.Policy { return p.Declaration.New(p.Params) },
 		}
 	}

@@ -136,3 +136,8 @@ func markToday(b *answer.Brief, policy string) {
 func canBacktest(s *scenario.Scenario) bool {
 	return record.Exists(s) && s.Record.Changes == nil && record.ChangedDemand(s.Parsed()) == nil
 }
+
+// planOwnLog returns the command that follows a demo.
+func planOwnLog() []string {
+	return nextCommand("plan", "YOUR-LOG.csv", "--nodes", "32x8", "--out", unusedName("plan"))
+}

@@ -23,8 +23,8 @@ func newBacktest() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "backtest (-f scenario.yaml | LOG --nodes 32x8)",
 		Short: "Measure how well simulated waits predict those of a job log",
-		Long: `Replay a log that has recorded waits on the cluster that it came from. The first 60 % of the log
-choose the start and suggest quotas. The rest gives the verdict: a good, fair or poor match.
+		Long: `Simulate a log that has recorded waits on the cluster that it came from. The first 60 % of the log
+choose the start and suggest quotas. The rest gives the match: good, fair or poor.
 --out writes the scenario that was scored, for advise and size.
 See docs/guides/backtest.md.`,
 		Example: "  gangplan backtest --trace jobs.csv --nodes 32x8 --out checked",
@@ -71,7 +71,7 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 			return err
 		}
 	}
-	meter := progress.Start(cmd.ErrOrStderr(), "replaying the log")
+	meter := progress.Start(cmd.ErrOrStderr(), "simulating the log")
 	defer meter.Stop()
 	evaluator, err := f.start.evaluator(cmd, f.file)
 	if err != nil {

@@ -308,3 +308,39 @@ func TestThePagesOfStepsProposeNoFlags(t *testing.T) {
 		}
 	}
 }
+
+func TestAWhatIfIsNoMismatch(t *testing.T) {
+	inFolderWithLogs(t)
+	const month = "docs/guides/month.csv --nodes 3x4x8 --policy kueue"
+	gangplan(t, exitOK, words("backtest "+month+" --quotas llm=48,speech=16,vision=32 --out today")...)
+	const withoutQuotas = "run today/scenario.yaml --set queues=null --set workload.rules=null"
+	for line, want := range map[string]bool{
+		withoutQuotas: false,
+		withoutQuotas + " --set record.match.error=2": true,
+		"run " + month + " --set scale.demand=0.5":    false,
+	} {
+		if out, _ := gangplan(t, exitOK, words(line+" -o brief")...); strings.Contains(out, "Poor match") != want {
+			t.Errorf("%s: want a poor match: %v, got\n%s", line, want, out)
+		}
+	}
+}
+
+func TestTheDemoPlanLeadsToTheOwnLog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	t.Chdir(t.TempDir())
+	const want = "Next:  gangplan plan YOUR-LOG.csv --nodes 32x8 --out plan-2"
+	if out, _ := gangplan(t, exitOK, words("demo plan --out plan -o brief")...); !strings.Contains(out, want) {
+		t.Errorf("want %q in\n%s", want, out)
+	}
+}
+
+func TestRoundedQuotasNeedNotGrow(t *testing.T) {
+	inFolderWithLogs(t)
+	const line = "size calm.yaml --policy gang --target p95<=30m --headroom 100% --set scale.quotas=proportional -o brief " +
+		"--set 'queues=[{name: default, quota: {gpu: 12}}, {name: b, quota: {gpu: 1.5}}, {name: c, quota: {gpu: 2.499}}]'"
+	if out, _ := gangplan(t, exitOK, words(line)...); strings.Contains(out, "must grow") {
+		t.Errorf("quotas that follow the cluster are said to need growth:\n%s", out)
+	}
+}

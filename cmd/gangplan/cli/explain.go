@@ -32,7 +32,7 @@ func newExplain() *cobra.Command {
 		Short: "Tell why a job waited",
 		Long: `Tell a job's life in order: each stretch of waiting with its reason and the jobs that held what it
 needed, and each eviction with its backoff. RUN is a run directory, a folder of them, or a sweep
-with --where. The run is replayed, and must have its stored digest.`,
+with --where. The run is repeated, and must have its stored digest.`,
 		Example: `  gangplan explain results/gang job-17
   gangplan explain results --worst wait
   gangplan explain results/gang --at 1d2h -o json`,
@@ -107,7 +107,7 @@ func (f *explainFlags) open(path string) (runs []*rundir.Run, err error) {
 }
 
 func (f *explainFlags) answer(cmd *cobra.Command, path string) (*explain.Document, error) {
-	meter := progress.Start(cmd.ErrOrStderr(), "replaying")
+	meter := progress.Start(cmd.ErrOrStderr(), "repeating the run")
 	defer meter.Stop()
 	runs, err := f.open(path)
 	if err != nil {

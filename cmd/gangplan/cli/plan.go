@@ -298,6 +298,8 @@ func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) []string {
 		return nextCommand(slices.Concat(strings.Fields(commandName(cmd)), words, []string{"--target", found.ReachableTarget})...)
 	case f.out == "":
 		return again(cmd, "--out", unusedName("plan"))
+	case cmd.Parent().Name() == "demo":
+		return planOwnLog()
 	case found.Obstacle == plan.UnexplainedWaits, found.Obstacle == plan.Unconfirmed:
 		return nextCommand("backtest", "-f", today)
 	case found.Kind == plan.CannotTell:

@@ -30,7 +30,7 @@ func newReport() *cobra.Command {
 size wrote with --out, or the JSON of one of the last four. Folders of backtest, advise and size can be
 given together. Folders of different scenarios, such as today's cluster and a
 proposal, are compared with their costs. Folders of one scenario are its seeds, and the first is
-replayed for the timeline.`,
+repeated for the timeline.`,
 		Example: "  gangplan report results -o report.html\n  gangplan report today proposal -o report.html\n  gangplan report sweep --where timeout=5m -o report.html",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 || out == "" {
@@ -57,7 +57,7 @@ replayed for the timeline.`,
 }
 
 func replayProgress(m *progress.Meter) func(float64) {
-	return func(share float64) { m.Set(share, "replaying for the timeline") }
+	return func(share float64) { m.Set(share, "repeating the runs for the timeline") }
 }
 
 func (f *replayFlags) page(cmd *cobra.Command, paths []string) (_ *htmlreport.Page, err error) {

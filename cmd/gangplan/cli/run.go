@@ -23,6 +23,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/report"
 )
@@ -177,6 +178,9 @@ func (f *runFlags) show(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 		return report.Render(cmd.OutOrStdout(), f.format, d)
 	}
 	a := study.Answer(s, d, answer.MediumOf(f.format))
+	if mismatch := record.Mismatch(s, d); mismatch != "" {
+		a.Brief.Headline = append(a.Brief.Headline, mismatch)
+	}
 	a.Brief.Legend = append(a.Brief.Legend, policyLegend(s.Policies)...)
 	if len(s.Policies) > 1 {
 		markToday(a.Brief, f.sitePolicy)
@@ -193,7 +197,7 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario) []string {
 	case f.out != "" && f.report == "":
 		return nextCommand("report", f.out, "-o", "report.html")
 	case cmd.Name() == "demo":
-		return nextCommand("plan", "YOUR-LOG.csv", "--nodes", "32x8", "--out", "plan")
+		return planOwnLog()
 	case f.file != "" && notStored == nil:
 		return nextCommand("report", f.file, "-o", "report.html")
 	}

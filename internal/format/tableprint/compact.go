@@ -11,9 +11,12 @@ import (
 // headingWidth is where the heading of a column of short numbers is wrapped.
 const headingWidth = 10
 
+// shortestHeading is the least that an abbreviation leaves of a heading.
+const shortestHeading = 8
+
 // Compact returns the lines of a table without a rule, in as few lines as fit a width. To fit, it
-// wraps the headings, and then the widest text column. It cuts nothing, so a table of very many
-// columns stays too wide.
+// wraps the headings, and then the widest text column, whose heading it abbreviates if that is one word.
+// It cuts no cell, so a table of very many columns stays too wide.
 func Compact(g *Grid, width int) []string {
 	table := append([][]string{slices.Clone(g.Header)}, g.folded()...)
 	textColumns := min(g.textColumns(), len(g.Header))
@@ -35,9 +38,21 @@ func Compact(g *Grid, width int) []string {
 			break
 		}
 		room := max(MinTextWidth, columnWidth(table, k)-over)
+		heading := []rune(table[0][k])
+		if len(heading) > room && len(tokens(table[0][k])) == 1 {
+			kept := min(room, max(shortestHeading, columnWidth(table[1:], k), len(heading)-over))
+			table[0][k] = string(heading[:kept-1]) + "…"
+		}
 		for _, row := range table {
 			row[k] = WrapCell(row[k], room)
 		}
+	}
+	for k := textColumns; k < len(g.Header) && excess(table, width) > 0; k++ {
+		room := columnWidth(table[1:], k)
+		for word := range strings.FieldsSeq(g.Header[k]) {
+			room = max(room, CellWidth(word))
+		}
+		table[0][k] = strings.Join(Wrap(g.Header[k], room), "\n")
 	}
 	return aligned(table, textColumns)
 }

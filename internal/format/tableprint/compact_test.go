@@ -26,3 +26,10 @@ func TestCompactWrapsHeadingsAndThenLabels(t *testing.T) {
 		}
 	}
 }
+
+func TestCompactAbbreviatesALongHeading(t *testing.T) {
+	g := &Grid{Header: []string{"oversubscription", "time of the end"}, Rows: [][]string{{"4", "7h"}}, Words: 1}
+	if got, want := strings.Join(Compact(g, 14), "|"), "oversub…  time|            of|           the|           end|4           7h"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

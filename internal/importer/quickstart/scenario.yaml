@@ -6,7 +6,7 @@ kind: Scenario
 cluster:
   synthetic: {hosts: 1, gpus: 8}
 # `gangplan trace inspect FILE` shows how a trace is read. Under trace,
-# `window: {from: 7d, to: 14d}` replays a part of it.
+# `window: {from: 7d, to: 14d}` simulates a part of it.
 workload:
   synthetic: {mix: llm, jobs: 400, load: 0.8}
 # `instant` starts pods without delay; `kubernetes` has the latencies of a control plane.

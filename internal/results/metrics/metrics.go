@@ -233,7 +233,7 @@ var accountDocs = [ledger.Slots]struct {
 	ledger.Checkpoint:          {Lower, "allocated while checkpoints were written"},
 	ledger.Terminating:         {Lower, "allocated to terminating pods"},
 	ledger.Down:                {Neutral, "on nodes that were down"},
-	ledger.BlockedReserved:     {Lower, "free, reserved by the policy"},
+	ledger.BlockedReserved:     {Lower, "free, kept by the policy for a waiting job"},
 	ledger.BlockedBackoff:      {Lower, "free, requested by jobs in backoff"},
 	ledger.BlockedGate:         {Lower, "free, requested by jobs behind a gate"},
 	ledger.BlockedOrder:        {Lower, "free, requested by jobs that are not head of their StrictFIFO queue"},

@@ -14,6 +14,8 @@ import (
 type Setup struct {
 	Placement string   `json:"placement,omitempty"` // "packs" or "spreads"
 	Ignores   []string `json:"ignores,omitempty"`   // settings of the scenario that the policy ignores
+	// OneNode says that the cluster has a single node, so that Placement decides nothing.
+	OneNode bool `json:"one_node,omitempty"`
 	// Excluded lists the effects that the scenario makes impossible.
 	Excluded []Exclusion `json:"excluded_effects,omitempty"`
 	// RandomFailures says that the outages of a run are one draw, which the seed or a replay changes.

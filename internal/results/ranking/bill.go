@@ -160,17 +160,33 @@ func billColumns(rows []Row) (columns []Measure) {
 	return columns
 }
 
+// clusterAgainst sets two clusters against each other, without the owned GPUs if only the bills differ.
+func clusterAgainst(a, b *Candidate) string {
+	kind, sum := payment(a)
+	otherKind, otherSum := payment(b)
+	ownTheSame := a.amount("gpus.capacity") == b.amount("gpus.capacity")
+	if a.rents() && b.rents() && ownTheSame && kind == otherKind {
+		return kind + sum + " against " + otherSum
+	}
+	return cluster(a) + " against " + cluster(b)
+}
+
 // clusterWithPool is cluster for a candidate that rents.
 func clusterWithPool(c *Candidate) string {
-	s := tableprint.Decimal(c.amount("gpus.capacity")) + " owned GPUs and a "
+	kind, sum := payment(c)
 	if c.amount("gpus.capacity") == 0 {
-		s = "a "
+		return kind + sum
 	}
+	return tableprint.Decimal(c.amount("gpus.capacity")) + " owned GPUs and " + kind + sum
+}
+
+// payment gives the sum by which a candidate that rents can be compared.
+func payment(c *Candidate) (kind, sum string) {
 	switch {
 	case c.paysOutsideWindow():
-		return s + "bill of " + spanOfSums([]*Candidate{c}, (*Candidate).wholeBill) + " for the whole run"
+		return "a bill of ", spanOfSums([]*Candidate{c}, (*Candidate).wholeBill) + " for the whole run"
 	case c.amount(metrics.OwnedCost) > 0 && c.Runs[0].Window != "own": // totals of unequal periods do not compare
-		return s + "total cost of " + moneySpan([]*Candidate{c}, metrics.TotalCost)
+		return "a total cost of ", moneySpan([]*Candidate{c}, metrics.TotalCost)
 	}
-	return s + "bill of " + moneySpan([]*Candidate{c}, metrics.RentedCost)
+	return "a bill of ", moneySpan([]*Candidate{c}, metrics.RentedCost)
 }

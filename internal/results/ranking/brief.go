@@ -27,6 +27,9 @@ func Brief(f *Finding, more ...Measure) *answer.Brief {
 		}
 	}
 	b := &answer.Brief{Subject: Subject(f.all), Headline: ShortHeadline(f), Caveats: Caveats(f), Remarks: f.remarks(), SpareRows: spare}
+	if cause := f.mainWait(); f.Outcome == Single && cause != "" { // without a comparison, the cause is the answer
+		b.Headline = append(b.Headline, cause)
+	}
 	if len(f.all) > 1 && f.Outcome != Unranked {
 		b.LightCaveats = f.exclusions()
 	}
@@ -98,12 +101,27 @@ func (f *Finding) conclusion() string {
 	}
 	losers := ""
 	if f.beaten != nil {
-		losers = " " + few(names(f.beaten)) + text.Plural(len(f.beaten), " loses.", " lose.")
+		losers = " " + few(names(f.beaten)) + text.Plural(len(f.beaten), " loses.", " lose.") + f.lossByJobDelay()
 	}
 	if f.Outcome == Tie {
 		return f.shortTie() + losers
 	}
 	return f.shortTradeOff() + losers
+}
+
+// lossByJobDelay explains a loser that has the lowest work delay, and so looks best in a table.
+func (f *Finding) lossByJobDelay() string {
+	loser := f.beaten[0]
+	if slices.ContainsFunc(f.best, func(c *Candidate) bool { return c.amount(metrics.WorkDelay) <= loser.amount(metrics.WorkDelay) }) {
+		return ""
+	}
+	for _, best := range f.best {
+		if c := compared(best, loser); c.Winner == A && c.JobDelay == A && !c.Outright {
+			return fmt.Sprintf(" The job delay decides: %s under %s, against %s under %s.",
+				rounded(loser, metrics.JobDelay), loser.Name, rounded(best, metrics.JobDelay), best.Name)
+		}
+	}
+	return ""
 }
 
 func (c *Candidate) finishesAJob() bool {
@@ -168,7 +186,7 @@ func (f *Finding) shortTradeOff() string {
 	kind, a, b := f.tradeOff()
 	switch kind {
 	case dearerWins:
-		return start + fmt.Sprintf("%s needs %s against %s, but %s.", a.Name, cluster(a), cluster(b), shortAdvantage(a, b))
+		return start + fmt.Sprintf("%s needs %s, but %s.", a.Name, clusterAgainst(a, b), shortAdvantage(a, b))
 	case delaysDisagree:
 		return start + fmt.Sprintf("work finishes sooner under %s (%s late against %s), and the average job under %s (%s against %s).",
 			a.Name, rounded(a, metrics.WorkDelay), rounded(b, metrics.WorkDelay),
@@ -254,11 +272,8 @@ func Caveats(f *Finding) (sentences []string) {
 	return slices.DeleteFunc(sentences, isEmpty)
 }
 
-// remarks say why jobs wait under a single candidate, and where the losers of a comparison lose GPU time.
+// remarks say where the losers of a comparison lose GPU time.
 func (f *Finding) remarks() (sentences []string) {
-	if f.Outcome == Single {
-		return slices.DeleteFunc([]string{f.mainWait()}, isEmpty)
-	}
 	for _, c := range f.beaten[:min(2, len(f.beaten))] {
 		cause, amount := c.mainCause()
 		matters := amount > outrightShare*c.amount("window.gpu_hours.capacity")

@@ -129,7 +129,9 @@ func ShortValue(m *metrics.Metric, v float64) string {
 		return tableprint.Rounded(v)
 	case m.Unit == "GPU-hours":
 		return hours(v)
-	case strings.HasSuffix(m.Name, "utilisation"):
+	case m.Unit == metrics.Money:
+		return sumOfMoney(v)
+	case strings.HasSuffix(m.Name, "utilisation"), strings.HasSuffix(m.Name, metrics.WindowShare):
 		return tableprint.Percent(v, 1)
 	}
 	return m.Text(v, true)

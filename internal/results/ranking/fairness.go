@@ -17,8 +17,8 @@ func (c *Candidate) setup() *metrics.Setup {
 }
 
 func (c *Candidate) placement() string { return c.setup().Placement }
-func (c *Candidate) packs() bool       { return c.placement() == "packs" }
-func (c *Candidate) spreads() bool     { return c.placement() == "spreads" }
+func (c *Candidate) packs() bool       { return c.placement() == "packs" && !c.setup().OneNode }
+func (c *Candidate) spreads() bool     { return c.placement() == "spreads" && !c.setup().OneNode }
 
 func filter(candidates []*Candidate, keep func(*Candidate) bool) []*Candidate {
 	return slices.DeleteFunc(slices.Clone(candidates), func(c *Candidate) bool { return !keep(c) })
@@ -27,13 +27,22 @@ func filter(candidates []*Candidate, keep func(*Candidate) bool) []*Candidate {
 // packingMayDecide reports whether the best all pack and some loser spreads. Packing is one setting
 // of any scheduler, so such a result is no reason to change schedulers.
 func (f *Finding) packingMayDecide() bool {
-	return len(filter(f.best, (*Candidate).packs)) == len(f.best) && slices.ContainsFunc(f.beaten, (*Candidate).spreads)
+	bestPack := len(filter(f.best, (*Candidate).packs)) == len(f.best)
+	return bestPack && slices.ContainsFunc(f.beaten, (*Candidate).spreads) && !f.variesPacking()
+}
+
+// variesPacking reports whether one policy runs with both placements. Packing is then the question, and
+// no hidden cause.
+func (f *Finding) variesPacking() bool {
+	return slices.ContainsFunc(filter(f.all, (*Candidate).packs), func(packing *Candidate) bool {
+		return slices.ContainsFunc(f.all, func(c *Candidate) bool { return c.spreads() && c.Runs[0].Policy == packing.Runs[0].Policy })
+	})
 }
 
 // packing says which candidates pack and which spread, where that matters.
 func (f *Finding) packing() string {
 	packing, spreading := filter(f.all, (*Candidate).packs), filter(f.all, (*Candidate).spreads)
-	if len(spreading) == 0 {
+	if len(spreading) == 0 || f.variesPacking() {
 		return ""
 	}
 	spread := func(some []*Candidate) string {

@@ -192,3 +192,30 @@ func TestOnlyCommonSeedsAreRanked(t *testing.T) {
 		}
 	}
 }
+
+func TestPackingIsNoHiddenCauseWhereItIsVaried(t *testing.T) {
+	for loser, want := range map[string]bool{"volcano": true, "gang": false} {
+		a, b := seeds("a", delays(100)...), seeds("b", delays(1000)...)
+		a.Runs[0].Policy, a.Runs[0].Setup = "gang", &metrics.Setup{Placement: "packs"}
+		b.Runs[0].Policy, b.Runs[0].Setup = loser, &metrics.Setup{Placement: "spreads"}
+		if got := Rank([]Candidate{a, b}).doubts().packing != ""; got != want {
+			t.Errorf("against %s: doubts the packing: %v, want %v", loser, got, want)
+		}
+	}
+}
+
+func TestALoserWithTheLowestWorkDelayIsExplained(t *testing.T) {
+	f := Rank([]Candidate{seeds("a", measures{job: 600, work: 5000}), seeds("b", measures{job: 600, work: 5001}), seeds("c", measures{job: 1200, work: 4900})})
+	if got, want := f.lossByJobDelay(), " The job delay decides: 20m under c, against 10m under a."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestPackingDecidesNothingOnOneNode(t *testing.T) {
+	a, b := seeds("a", delays(100)...), seeds("b", delays(1000)...)
+	a.Runs[0].Policy, a.Runs[0].Setup = "backfill", &metrics.Setup{Placement: "packs", OneNode: true}
+	b.Runs[0].Policy, b.Runs[0].Setup = "gang", &metrics.Setup{Placement: "spreads", OneNode: true}
+	if f := Rank([]Candidate{a, b}); f.packingMayDecide() || f.packing() != "" {
+		t.Errorf("packing is named as a cause: %q", f.Sentences)
+	}
+}

@@ -12,12 +12,23 @@ import (
 type Case struct {
 	Setting string
 	*Finding
+	BestSet string // a shorter name for several best candidates than their list, or ""
+}
+
+func (c Case) summary() string {
+	if c.BestSet == "" || c.Outcome != Tie {
+		return Summary(c.Finding)
+	}
+	if len(c.Beaten) > 0 {
+		return c.BestSet + " tie, and the others lose"
+	}
+	return c.BestSet + " tie"
 }
 
 // Tally is the short headline of several findings: who is best with which settings, who loses by it,
 // and one doubt of each kind. Hazards are left to the caller, whose names tell all candidates apart.
 func Tally(cases []Case) (conclusions, doubted []string) {
-	byOutcome := group.By(cases, func(c Case) string { return Summary(c.Finding) })
+	byOutcome := group.By(cases, Case.summary)
 	for i, same := range byOutcome {
 		if i == shownNames {
 			conclusions = append(conclusions, "The other settings have "+text.Count(len(byOutcome)-i, "more outcome")+".")
@@ -31,7 +42,7 @@ func Tally(cases []Case) (conclusions, doubted []string) {
 		if len(same) == len(cases) && len(cases) > 1 {
 			where = fmt.Sprintf("In each of the %d settings", len(cases))
 		}
-		conclusions = append(conclusions, where+", "+Summary(same[0].Finding)+".")
+		conclusions = append(conclusions, where+", "+same[0].summary()+".")
 	}
 	if at := slices.IndexFunc(cases, func(c Case) bool { return c.worstLoss() != "" }); at >= 0 {
 		conclusions = append(conclusions, fmt.Sprintf("But with %s, %s.", cases[at].Setting, shortLoss(cases[at].Losses[0])))

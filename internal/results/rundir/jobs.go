@@ -158,7 +158,7 @@ var verdictFields = []field[*jobView]{
 
 var logFields = []field[*jobView]{
 	number("recorded_wait_ns", "ns", "wait in the log that the job comes from, less its recorded hold; null if it has none", timed(func(j *jobView) int64 { return j.recordedWait })),
-	number("held_ns", "ns", "time after submit in which a dependency, a begin time or its array held it", always(func(j *jobView) int64 { return j.Held })),
+	number("held_ns", "ns", "time after submit in which a dependency, a begin time or its array kept it on hold", always(func(j *jobView) int64 { return j.Held })),
 	number("cancel_ns", "ns", "when it was cancelled; null if it was not", func(j *jobView) (int64, bool) { return j.CancelledAt, j.State == sim.Cancelled }),
 }
 

@@ -127,7 +127,7 @@ var queuesTable = newTable(queuesFile, "one queue averaged over a time bucket, i
 		float("bound_gpus", "GPUs", "allocated to pods that are starting, held, running or checkpointing", meanGPUs(sim.BoundGPUs)),
 		float("nominal_gpus", "GPUs", "nominal quota over all flavors; this and later columns are null without GPU quota", (*queueRow).nominal),
 		float("charged_gpus", "GPUs", "quota reserved by admitted jobs", ofQuota(meanGPUs(sim.ChargedGPUs))),
-		float("borrowed_gpus", "GPUs", "reserved above the nominal quota", ofQuota(meanGPUs(sim.BorrowedGPUs))),
+		float("borrowed_gpus", "GPUs", "quota reserved above the nominal quota", ofQuota(meanGPUs(sim.BorrowedGPUs))),
 		float("utilisation", "ratio", "bound_gpus over nominal_gpus; null if that is 0", (*queueRow).utilisation),
 	},
 	func(r *Record) int { return buckets(r) * len(r.Result.Config.Queues) },

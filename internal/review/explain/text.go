@@ -29,9 +29,9 @@ var reasons = map[string]string{
 	"starting":     "its pods are bound and not all ready",
 	"never_fits":   "it could not run on the empty cluster",
 	"deactivated":  "it is in no queue",
-	"dependency":   "it is held for another job",
-	"begin_time":   "it is held until its begin time",
-	"array_limit":  "it is held while its array is at its limit",
+	"dependency":   "it is on hold for another job",
+	"begin_time":   "it is on hold until its begin time",
+	"array_limit":  "it is on hold while its array is at its limit",
 }
 
 var eventTexts = map[string]string{
@@ -66,7 +66,7 @@ func (d *Document) Write(w io.Writer, format string) error {
 		if i > 0 {
 			p.Printf("\n")
 		}
-		p.Printf("%s · seed %d · replayed with digest %s\n", name(r.Policy), r.Seed, r.Digest)
+		p.Printf("%s · seed %d · repeated with digest %s\n", name(r.Policy), r.Seed, r.Digest)
 		if r.overview {
 			p.overview(r)
 			continue
@@ -263,7 +263,7 @@ func (s *Stretch) meaning() string {
 	case s.Reason == "quota" && s.SchedulerReason != "":
 		return "it would exceed that limit"
 	case s.SchedulerReason == "ReqNodeNotAvail":
-		return "nodes that it needs are drained, or reserved before it would end"
+		return "nodes that it needs are drained, or in a reservation before it would end"
 	case s.SchedulerReason == "Reservation":
 		return "its reservation has not begun"
 	}

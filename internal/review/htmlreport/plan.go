@@ -251,7 +251,7 @@ func idleTable(p *plan.Plan) answer.Table {
 	if p.Kind != plan.Keep && p.Kind != plan.CannotTell {
 		t.Header, points = append(t.Header, "after"), append(points, p.After)
 	}
-	t.Rows = [][]string{{"idle GPU-hours"}, {" held by jobs that do not run"}, {" free, but waiting jobs cannot use them"}, {" free, and no job waits"}}
+	t.Rows = [][]string{{"idle GPU-hours"}, {" allocated to jobs that do not run"}, {" free, but waiting jobs cannot use them"}, {" free, and no job waits"}}
 	for _, point := range points {
 		idle := "–"
 		if point.Idle != nil {
@@ -278,7 +278,7 @@ func trustOf(p *plan.Plan) (list []string) {
 	}
 	list = slices.Concat(list, p.Caveats, p.Offers.Sources())
 	if p.Kind != plan.CannotTell {
-		list = append(list, "The plan replays the demand of this one period. Other jobs, or faster GPUs, give other sizes.")
+		list = append(list, "The plan simulates the demand of this one period. Other jobs, or faster GPUs, give other sizes.")
 	}
 	const shownNotices = 3
 	notices := notice.Join(p.Assumptions, p.Warnings).Notices().Strings()

@@ -86,7 +86,7 @@ func (p *Page) addRuns(ctx context.Context, runs []*rundir.Run, o Options) error
 		if _, broken := errors.AsType[*study.InternalError](err); broken || ctx.Err() != nil || wrongFile(err, o) {
 			return err
 		}
-		p.section(hosts).say("The timeline and the table of tenants need a replay, which is not possible: " + err.Error() + ".")
+		p.section(hosts).say("The timeline and the table of tenants need the runs to be repeated, which is not possible: " + err.Error() + ".")
 	}
 	return p.finishDetails(runs, d)
 }
@@ -124,7 +124,7 @@ func wrongFile(err error, o Options) bool {
 // describe says what the sections mean, or why one is empty.
 func (p *Page) describe(d *report.Document) {
 	p.section(answer.Badput).say("Badput is GPU-time that jobs wanted and that did no useful work: stalls, discarded progress, checkpoints " +
-		"and waste, which is GPUs that were idle while a job held or wanted them. It explains the delays and does not rank, " +
+		"and waste, which is GPUs that were idle while a job had or wanted them. It explains the delays and does not rank, " +
 		"because a policy can lower it by refusing jobs.")
 	length := func(r report.Run) float64 {
 		seconds, _ := r.WindowMetrics().Get("window.seconds")

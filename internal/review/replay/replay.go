@@ -84,9 +84,9 @@ func Run(ctx context.Context, s *scenario.Scenario, i int, r *rundir.Run, w stud
 		return out[0].Result, nil
 	}
 	if "sha256:"+s.Hash() == stored.Scenario.Hash {
-		return nil, fmt.Errorf("%s has the digest %s and its replay %s: %w than gangplan %s did; run it again",
+		return nil, fmt.Errorf("%s has the digest %s and its repetition %s: %w than gangplan %s did; run it again",
 			r.Dir, stored.Digest, got, ErrCorrected, stored.Version)
 	}
-	return nil, fmt.Errorf("%s has the digest %s and its replay %s: the scenario has changed, or gangplan %s "+
+	return nil, fmt.Errorf("%s has the digest %s and its repetition %s: the scenario has changed, or gangplan %s "+
 		"simulated it differently; run it again", r.Dir, stored.Digest, got, stored.Version)
 }

@@ -43,7 +43,7 @@ type Failures struct {
 	// the date of time 0, for a log with dates; default: startDate, else the log's first day
 	Start  string `yaml:"start"`
 	Repeat bool   `yaml:"repeat"` // the log begins again when it ends
-	// draws stretches of this length from the log at random, instead of replaying it
+	// draws stretches of this length from the log at random, instead of following it
 	Resample Duration `yaml:"resample,positive"`
 }
 

@@ -4,7 +4,7 @@ import "reflect"
 
 // Slurm is the rules of a Slurm site. The policy `slurm` obeys them, and every policy obeys the
 // drains. Names and defaults are those of slurm.conf and sacctmgr. Times count from the first
-// submission of the log, whichever part of it is replayed.
+// submission of the log, whichever part of it is simulated.
 type Slurm struct {
 	Scheduler  SlurmScheduler  `yaml:"scheduler"`
 	Priority   SlurmPriority   `yaml:"priority"`

@@ -121,7 +121,7 @@ func Resolve(spec Spec, on Platform, seed uint64, traces *Traces, files *stage.F
 	w.Jobs, w.LogEnd = w.assemble(w.Sources, seed, r)
 	w.Feedback = given.Feedback && NamesUsers(w.Jobs)
 	if given.Feedback && !w.Feedback {
-		r.Warn("feedback-without-users", "no job has a user, so the jobs are replayed without feedback, which overstates what a change does to the waits")
+		r.Warn("feedback-without-users", "no job has a user, so the jobs are simulated without feedback, which overstates what a change does to the waits")
 	}
 	checkSmallNodes(w.Jobs, podGPUs, on.Cluster, r)
 	limitSamples(w.Jobs, spec, on.Cluster, r)

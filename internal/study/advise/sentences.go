@@ -12,7 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// fewHeldOut is the number of held-out jobs below which the answer warns of chance.
+// fewHeldOut is the number of later jobs below which the answer warns of chance.
 const fewHeldOut = 200
 
 // conclude writes the sentences.
@@ -106,7 +106,7 @@ func (a *Answer) measuredJobs() string {
 	if a.HeldOutJobs == 0 {
 		return "these " + text.Count(a.FirstJobs, "job")
 	}
-	return "the " + text.Count(a.HeldOutJobs, "held-out job")
+	return "the " + text.Count(a.HeldOutJobs, "later job")
 }
 
 // movement describes how a delay in hours changes.
@@ -182,7 +182,7 @@ func (a *Answer) evidenceSentences() []string {
 	case a.HeldOutJobs == 0:
 		return []string{"The jobs are too few, or too close in time, to hold some out, so the scenario is too short to tell whether this holds for other jobs."}
 	case a.HeldOutJobs < fewHeldOut:
-		return []string{"So few held-out jobs can agree by chance: check this on a longer log."}
+		return []string{"So few later jobs can agree by chance: check this on a longer log."}
 	}
 	return nil
 }
@@ -195,7 +195,7 @@ func (a *Answer) nothingSentences() []string {
 	why := "no candidate that was tried wins"
 	switch failed := a.names(func(t *Tried) bool { return t.Stage == Confirming }); {
 	case failed != nil:
-		why = strings.Join(failed, " and ") + " won on the first part, but not on the held-out jobs"
+		why = strings.Join(failed, " and ") + " won on the first part, but not on the later jobs"
 	case len(a.Tried) == 0:
 		why = "there is no candidate to try for " + a.Policy + " on this scenario"
 	}
@@ -221,11 +221,11 @@ func (a *Answer) tooShortSentences() []string {
 		}
 		return []string{opening + sentence}
 	case a.Before.hasDelay():
-		return []string{opening + fmt.Sprintf("Its first part has hardly any delay to choose a change by, although the held-out jobs "+
+		return []string{opening + fmt.Sprintf("Its first part has hardly any delay to choose a change by, although the later jobs "+
 			"have a work delay of %s. Use a log with several busy periods.", hours(a.Before.WorkDelay))}
 	}
 	winners := a.names(func(t *Tried) bool { return t.Stage == Confirming })
-	return []string{opening + fmt.Sprintf("On its first part %s lowered a work delay of %s, but the held-out jobs have hardly any "+
+	return []string{opening + fmt.Sprintf("On its first part %s lowered a work delay of %s, but the later jobs have hardly any "+
 		"delay to confirm that by. Use a log with several busy periods.", strings.Join(winners, " and "), hours(a.first.WorkDelay))}
 }
 
@@ -287,7 +287,7 @@ func (a *Answer) tradeOffSentences() (sentences []string) {
 func (a *Answer) details() (sentences []string) {
 	unconfirmed := a.names(func(t *Tried) bool { return t.Stage == Confirming && t.Result != Wins })
 	if a.Verdict == Change && unconfirmed != nil {
-		sentences = append(sentences, strings.Join(unconfirmed, " and ")+" won on the first part too, but not on the held-out jobs.")
+		sentences = append(sentences, strings.Join(unconfirmed, " and ")+" won on the first part too, but not on the later jobs.")
 	}
 	method := fmt.Sprintf("The search took %d of %d runs.", a.Runs, a.Budget)
 	if a.HeldOutJobs > 0 && a.Verdict != Unranked {

@@ -242,7 +242,7 @@ func (s *setup) modifySlurm(in instructions, entity, name string, settings ...st
 // riskSlurmPreemption is for a change that lets more jobs start.
 func (e *edit) riskSlurmPreemption(site *file.Slurm) {
 	if kind := site.Preemption.Type; kind != "" && kind != "none" {
-		e.risk(Evicts, "Preemption is on, so a job that a limit held back can preempt running jobs at once.")
+		e.risk(Evicts, "Preemption is on, so a job that a limit kept waiting can preempt running jobs at once.")
 	}
 }
 

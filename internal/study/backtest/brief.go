@@ -22,7 +22,7 @@ var shortAdvice = map[record.Match]string{
 func (r *Report) brief() *answer.Brief {
 	s := r.variant.scenario
 	b := &answer.Brief{
-		Subject:  fmt.Sprintf("Replayed a log on %s under %s, against its real waits.", text.Count(s.Nodes(), "node"), r.Policy),
+		Subject:  fmt.Sprintf("Simulated a log on %s under %s, against its real waits.", text.Count(s.Nodes(), "node"), r.Policy),
 		Headline: r.shortHeadline(),
 		Table:    tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
 		Covers:   record.Covers(true),

@@ -95,7 +95,7 @@ func (r *Report) conclude() {
 		list = append(list, r.quotaSentence())
 	}
 	if r.Stated {
-		list = append(list, "This compares the whole log with the figures that you stated, and no jobs were held out.")
+		list = append(list, "This compares the whole log with the figures that you stated, and no later jobs were kept apart to check it.")
 		r.Headline, r.Sentences = len(list), append(list, r.startSentence())
 		return
 	}
@@ -122,7 +122,7 @@ func (r *Report) conclude() {
 		list = append(list, r.quotaSentence())
 	}
 	if r.UserLimit > 0 {
-		list = append(list, fmt.Sprintf("No user held more than %g GPUs, and jobs mostly waited while their user was at that. "+
+		list = append(list, fmt.Sprintf("No user had more than %g GPUs, and jobs mostly waited while their user was at that. "+
 			"Such a limit is simulated only if you state it, as an import of a Slurm site does.", r.UserLimit))
 	}
 	r.Sentences = slices.Concat(list, []string{r.startSentence()}, useSentences(&r.Use))

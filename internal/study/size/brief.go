@@ -293,7 +293,11 @@ func (f *PolicyResult) shortCaveats(q *Question) (sentences []string) {
 	if hasAnswer && len(p.Misses) > 0 {
 		m := p.Misses[0]
 		group := metrics.Group{Kind: m.Kind, Name: m.Name}
-		s := fmt.Sprintf("At %s, %s (%.0f%% of the work) have a %s of %s.", label(p.Values), group.Label(), 100*m.Share, metrics.Title(m.Metric), m.short)
+		where := "At " + label(p.Values)
+		if !onCurve { // the headline names a purchase, and not this total
+			where = "With that choice"
+		}
+		s := fmt.Sprintf("%s, %s (%.0f%% of the work) have a %s of %s.", where, group.Label(), 100*m.Share, metrics.Title(m.Metric), m.short)
 		switch {
 		case !onCurve:
 		case f.AllGroups == nil:

@@ -51,7 +51,7 @@ func (f *PolicyResult) failureSentences() (sentences []string) {
 	}
 	if failures != nil && len(failures.Rates) > 0 {
 		sentences = append(sentences, "It assumes independent failures. Real ones cluster, and can need twice the spares; "+
-			"failures.trace replays a log.")
+			"failures.trace takes a log of real ones.")
 	}
 	return sentences
 }

@@ -76,7 +76,7 @@ func (offers Offers) Sentences(currency string) []string {
 	case cheapest == nil:
 		return []string{"The offers cannot be compared, because nobody has stated how fast their GPUs are against today's. " + offers[0].unstated}
 	case len(undecided) > 0:
-		first = fmt.Sprintf("Which offer is cheapest depends on the speed of %s, which nobody has stated. %s meet the target for %s an hour.",
+		first = fmt.Sprintf("Which offer is cheapest depends on the speed of %s, which nobody has stated. Buying %s meets the target for %s an hour.",
 			text.List(undecided.names()), cheapest.Purchase(), Money(*cheapest.CostPerHour, currency))
 	default:
 		first = fmt.Sprintf("The cheapest purchase is %s, for %s an hour%s.", cheapest.Purchase(), Money(*cheapest.CostPerHour, currency), offers.runnerUp(currency))

@@ -22,7 +22,9 @@ func quotaCapOf(s *scenario.Scenario) *quotaCap {
 	}
 	total, isLimit := totalGPUQuota(s.Config)
 	capacity := hardware.NewService(s.Config.Cluster, s.Config.Spares).Total()[topology.GPU]
-	if !isLimit || total >= capacity {
+	// Quotas that follow the cluster are each rounded, which can leave a few GPUs over.
+	isRounding := s.Parsed().Scale.GrowsQuotas() && capacity-total < int64(len(s.Config.Queues))*topology.Milli
+	if !isLimit || total >= capacity || isRounding {
 		return nil
 	}
 	return &quotaCap{float64(total) / topology.Milli, float64(capacity) / topology.Milli}

@@ -42,6 +42,9 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 	ofGroup := g.groupColumn()
 	b.Table, b.Legend = ranking.BriefTable(headings, rows, slices.Concat(g.metricColumn(m), ofGroup)...)
 	b.TableLeads = g.policyAxis() >= 0 || ofGroup != nil // scripts should meet no more new rows than necessary
+	if m.Better != report.Neutral {                      // otherwise the headline has them
+		b.Remarks = g.listed(g.furtherMetrics())
+	}
 	var covers []string
 	if len(shown) < len(g.points) {
 		covers = append(covers, fmt.Sprintf("These are %d of %d settings.", len(shown), len(g.points)))
@@ -66,14 +69,21 @@ func (g *pointGrid) shortHeadline(f *Finding, m *report.Metric, all []*ranking.C
 
 	// The metric that the study names comes first, with the ranking's objection to its best setting.
 	sentences := []string{inert}
-	if g.MetricIsNamed() && f.ranksAll() {
+	var asked []string
+	switch {
+	case !g.asksBeyondRanking(m) || len(f.Rankings) == 0:
+	case m.Better == report.Neutral: // it has no best value, so its values are the answer
+		asked = g.listed(append([]string{m.Name}, g.furtherMetrics()...))
+	case f.ranksAll():
 		r := f.Rankings[0]
 		r.short = true
-		sentences = append(sentences, r.bestSentence(m))
+		asked = []string{r.bestSentence(m), g.effects(m, g.points)}
+	default:
+		asked = g.overview(m)
 	}
 	switch {
 	case f.ranksAll():
-		sentences = append(sentences, ranking.ShortHeadline(f.Rankings[0].Finding)...)
+		sentences = slices.Concat(sentences, asked, ranking.ShortHeadline(f.Rankings[0].Finding))
 	case len(f.Rankings) == 0:
 		sentences = slices.Concat([]string{g.trend(m), g.otherJobs(g.byJobs())}, sentences, ranking.Hazards(all))
 		if ranking.BasisOf(candidates(g.points)).Replays == 1 {
@@ -82,10 +92,10 @@ func (g *pointGrid) shortHeadline(f *Finding, m *report.Metric, all []*ranking.C
 	default:
 		var cases []ranking.Case
 		for _, r := range f.Rankings {
-			cases = append(cases, ranking.Case{Setting: r.Setting, Finding: r.Finding})
+			cases = append(cases, ranking.Case{Setting: r.Setting, Finding: r.Finding, BestSet: g.tiedSet(&r)})
 		}
 		conclusions, doubts := ranking.Tally(cases)
-		sentences = slices.Concat(conclusions, sentences, ranking.Hazards(all), doubts)
+		sentences = slices.Concat(asked, conclusions, sentences, ranking.Hazards(all), doubts)
 	}
 	return slices.DeleteFunc(sentences, func(s string) bool { return s == "" })
 }
@@ -108,15 +118,15 @@ func shortSpread(m *report.Metric, cells []*Cell) Spread {
 }
 
 // shownPoints returns the points of the table in the order of the study, and those that it can spare. Of too
-// many, it keeps today's, the best of the metric and of the rankings, and fills up with evenly spaced ones.
+// many, it keeps today's, the metric's extremes and the best of the rankings, and fills up with evenly spaced ones.
 func (g *pointGrid) shownPoints(f *Finding, m *report.Metric) (shown []*point, spare []int) {
 	var chosen []*Cell // the first cell of each point, which its renamed copies share; the most important first
 	if at := slices.IndexFunc(g.points, g.isTodaysPoint); at >= 0 {
 		chosen = append(chosen, g.points[at].cells[0])
 	}
-	if f.ranksAll() && g.MetricIsNamed() && m.Better != report.Neutral {
-		if leader, _ := f.Rankings[0].extremes(m); leader != nil {
-			chosen = append(chosen, leader.cells[0])
+	if g.asksBeyondRanking(m) && m.Better != report.Neutral {
+		if first, last := (&Ranking{points: g.atLastLoad()}).extremes(m); first != nil {
+			chosen = append(chosen, first.cells[0], last.cells[0])
 		}
 	}
 	var todays, nextBest []*Cell
@@ -133,7 +143,7 @@ func (g *pointGrid) shownPoints(f *Finding, m *report.Metric) (shown []*point, s
 			todays = append(todays, r.points[at].cells[0])
 		}
 	}
-	chosen = slices.Concat(chosen, todays, nextBest)
+	chosen = slices.Concat(chosen, todays, eachBestOnce(f.Rankings), nextBest)
 	for _, p := range evenlySpaced(g.points, briefRows) {
 		chosen = append(chosen, p.cells[0])
 	}
@@ -146,6 +156,19 @@ func (g *pointGrid) shownPoints(f *Finding, m *report.Metric) (shown []*point, s
 		spare = append(spare, slices.IndexFunc(shown, func(p *point) bool { return p.cells[0] == c }))
 	}
 	return shown, spare
+}
+
+// eachBestOnce returns a cell for each setting that some ranking names among its best, from the last such ranking.
+func eachBestOnce(rankings []Ranking) (cells []*Cell) {
+	var named []string
+	for _, r := range slices.Backward(rankings) {
+		for _, p := range r.points {
+			if slices.Contains(r.Best, p.Name) && !slices.Contains(named, p.Name) {
+				named, cells = append(named, p.Name), append(cells, p.cells[0])
+			}
+		}
+	}
+	return cells
 }
 
 func (g *pointGrid) hasTodaysPolicy(p *point) bool {
@@ -188,7 +211,11 @@ func (g *pointGrid) metricColumn(m *report.Metric) []ranking.Measure {
 	}
 	return []ranking.Measure{{Heading: metrics.Title(m.Name), Cell: func(c *ranking.Candidate) string {
 		at := slices.IndexFunc(g.points, func(p *point) bool { return &p.Candidate == c })
-		return shortSpread(m, g.points[at].cells).Text
+		spread := shortSpread(m, g.points[at].cells)
+		if spread.AtLeast {
+			return "≥" + ranking.ShortValue(m, spread.Median)
+		}
+		return spread.Text
 	}}}
 }
 

@@ -94,6 +94,14 @@ func bestSentences(m *report.Metric, rankings []Ranking) (sentences []string) {
 	return sentences
 }
 
+// clusterNote is empty in a brief, whose ranking says which cluster is dearer.
+func (r *Ranking) clusterNote(p *point) string {
+	if r.short {
+		return ""
+	}
+	return clusterNote(p, r.points)
+}
+
 // spread summarises a metric of a point as the ranking's sentences write it.
 func (r *Ranking) spread(m *report.Metric, p *point) Spread {
 	if r.short {
@@ -164,9 +172,9 @@ func (r *Ranking) bestSentence(m *report.Metric) string {
 	case len(equals) == len(r.points)-1:
 		return fmt.Sprintf("Every setting has the same %s: %s.", metrics.Title(m.Name), spreads[first].Text)
 	}
-	s := fmt.Sprintf("%s%s has the %s %s: %s", first.Name, clusterNote(first, r.points), best, metrics.Title(m.Name), spreads[first].Text)
+	s := fmt.Sprintf("%s%s has the %s %s: %s", first.Name, r.clusterNote(first), best, metrics.Title(m.Name), spreads[first].Text)
 	if spreads[last].Text != spreads[first].Text {
-		s += fmt.Sprintf(", against %s with %s%s", spreads[last].Text, last.Name, clusterNote(last, r.points))
+		s += fmt.Sprintf(", against %s with %s%s", spreads[last].Text, last.Name, r.clusterNote(last))
 	}
 	s += "."
 	if equals != nil {
