@@ -59,6 +59,9 @@ func TestSourceAndSliceGiveEqualResults(t *testing.T) {
 // A job that has ended keeps its entry, its row and its indexes. Its state and that of its pods,
 // 2 KB in all, must be reused.
 func TestMemoryAndInstantsOfAFurtherJob(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const jobs, mostBytes, mostInstants = 2000, 480, 52
 	measure := func(policy string, n int) (bytes, instants int) {
 		e := engineOf(t, configOf(t, gangs(n)), policy)

@@ -216,7 +216,7 @@ func randomPools(seed uint64) (pools []object) {
 
 func seedsOfRentedTests() int {
 	if testing.Short() {
-		return 12
+		return 6
 	}
 	return 150
 }
@@ -249,6 +249,9 @@ func TestRentedRunsAddUp(t *testing.T) {
 
 // With nodes to spare, no job is left waiting that finishes without the pool, whatever its policy.
 func TestAmplePoolStrandsNoJob(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	hasAntiAffinity := func(job object) bool { return job["podAntiAffinity"] != nil }
 	for seed := range uint64(seedsOfRentedTests()) {
 		pool := randomPools(seed)[0]

@@ -59,7 +59,7 @@ func checkSameWaits(t *testing.T, change string, before, after map[string]metric
 
 func propertySeeds() uint64 {
 	if testing.Short() {
-		return 12
+		return 6
 	}
 	return 150
 }

@@ -59,6 +59,9 @@ func runScenario(t *testing.T, s *scenario.Scenario, o Options) []Outcome {
 }
 
 func TestFollowedJobsEndAsWithoutUntil(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	followed := 0
 	for seed := range 12 {
 		whole := runScenario(t, busyScenario(t, seed, ""), Options{})

@@ -72,6 +72,9 @@ const mm1 = `{"id": "T-2", "policy": ["StrictFIFO"], "cluster": {"nodes": 1}, "q
    "tolerance": "%s standard errors, from 20 batches of 500 consecutive jobs, first batch dropped, seed fixed"}}`
 
 func TestSteadyScenario(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	hour := 1.0 / 60
 	for _, c := range []struct {
 		name          string

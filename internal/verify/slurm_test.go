@@ -106,6 +106,9 @@ func TestSlurmRecordingsNeedTheRules(t *testing.T) {
 }
 
 func TestSlurmSites(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	if r := checkShipped(t, "slurm-sites", 1); r.Cases != 7 || r.Within != 7 {
 		t.Errorf("want 7 cases within their bounds, got %+v", r.Results)
 	}

@@ -59,6 +59,9 @@ func sameEntry(a, b *Entry) bool {
 }
 
 func TestSavedNominationsEqualComputedOnes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	var reused int64
 	for seed := range uint64(300) {
 		saving, got := changingCycles(seed, true)

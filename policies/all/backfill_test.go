@@ -95,6 +95,9 @@ func TestConservativeDelaysNobody(t *testing.T) {
 }
 
 func TestBackfillStartsAllJobsWithWrongEstimates(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for seed := range uint64(200) {
 		cfg, r := backlog(t, seed), rand.New(rand.NewPCG(seed, 1))
 		for i := range cfg.Jobs {

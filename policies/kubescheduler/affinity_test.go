@@ -310,6 +310,9 @@ func TestSelectorsAgainstScan(t *testing.T) {
 }
 
 func TestTermsAgainstScan(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	refused := 0
 	for _, nodes := range []int{3, 12, 130} {
 		for i, settings := range []map[string]string{{}, {"ties": "random"}, {"profile": "pack", "sampling": "off"}, {"profile": "random"}} {

@@ -311,6 +311,9 @@ func (w *preempting) cheaper(v sim.View, a, b *candidate) bool {
 }
 
 func TestPreemptionAgainstScan(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	made, violations, infeasible := 0, 0, 0
 	for seed := range uint64(12) {
 		r := rand.New(rand.NewPCG(seed, 77))

@@ -210,6 +210,9 @@ func watchPolicy(t *testing.T, c *topology.Cluster, jobs []workloads.Job, policy
 }
 
 func TestKubeAgainstScan(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	refused := 0
 	for _, nodes := range []int{2, 7, 40, 130, 1000} {
 		for i, settings := range []map[string]string{

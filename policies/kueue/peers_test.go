@@ -153,6 +153,9 @@ var settings = map[string]func(cfg *sim.Config, params map[string]string){
 }
 
 func TestGroupsChangeNoResult(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for setting, apply := range settings {
 		var saved int
 		for seed := range uint64(40) {
@@ -182,6 +185,9 @@ func TestGroupsChangeNoResult(t *testing.T) {
 }
 
 func TestEntriesGrowWithJobsAndNotWithQueues(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	entries := func(setting string, queues int, p quota.Preemption) int {
 		cfg := &sim.Config{Cluster: hostsInRacks(t, queues/2), Timing: sim.Instant}
 		for i := range queues {

@@ -96,6 +96,9 @@ workload:
 }
 
 func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithLogs(t)
 	const (
 		gridlock = "testdata/corpus/gridlock.yaml"
@@ -143,6 +146,9 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 }
 
 func TestEachNextCommandWorks(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithLogs(t)
 	for _, line := range []string{
 		"run calm.yaml", "run calm.yaml --out runs", "run runs", "compare runs/gang runs/per-pod",

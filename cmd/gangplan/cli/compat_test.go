@@ -234,6 +234,9 @@ func replaceIn(t *testing.T, path, old, replacement string) {
 
 // A correction changes what a replay gives. Another parameter in the manifest has that effect here.
 func TestRunWhoseReplayDiffersIsStillReported(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inSecondRelease(t)
 	replaceIn(t, "runs/gang/manifest.json", `"strategy": "queue"`, `"strategy": "StrictFIFO"`)
 	for _, flags := range []string{"", " -f scenario.yaml"} {

@@ -33,12 +33,11 @@ func pages(t *testing.T) map[string]string {
 // TestDocs runs every command of a console block and compares its output. It understands
 // `# exits with N` and continuation lines, but no pipe, so that an example is a whole output. The commands
 // of a page share a folder that has the repository's testdata and the files that the page says to save.
-// GANGPLAN_UPDATE=1 rewrites the blocks. With -short, the README and the tutorial are the sample.
+// GANGPLAN_UPDATE=1 rewrites the blocks. With -short, the README is the sample.
 func TestDocs(t *testing.T) {
 	ran := 0
 	for file, text := range pages(t) {
-		inSample := filepath.Base(file) == "README.md" || filepath.Base(file) == "tutorial.md"
-		if testing.Short() && !inSample {
+		if testing.Short() && filepath.Base(file) != "README.md" {
 			continue
 		}
 		folder := scratchCheckout(t)

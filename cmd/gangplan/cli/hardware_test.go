@@ -18,6 +18,9 @@ workload: {trace: {file: reacting.csv.gz}}
 `
 
 func TestAPlanBuysTheCheapestOffer(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inRecordedLogs(t)
 	write(t, "site.yaml", reactingSite+`reference: {gpuModel: a100}
 speeds: {a100: 1, h100: 3}
@@ -41,6 +44,9 @@ offers: [{name: old, gpus: 8, gpuModel: a100, nodeHour: 12}, {name: new, gpus: 8
 }
 
 func TestAPoolThatTheRecordNeverHadIsAWhatIf(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inRecordedLogs(t)
 	write(t, "site.yaml", reactingSite+"rented: [{name: cloud, max: 16, gpus: 8, nodeHour: 30}]")
 	const flags = " -f site.yaml --target p95<=1h"

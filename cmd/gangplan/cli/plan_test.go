@@ -86,6 +86,9 @@ func stepOf(p *plan.Plan, folder string) string {
 
 // advise proposes borrowing and then topology, which cannot be undone. Borrowing alone meets the demo's target.
 func TestAPlanMakesOnlyTheChangesThatItsTargetNeeds(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	p := answerOf[plan.Plan](t, "demo plan --out .")
 	if p.Decision != "Allow borrowing between the queues, and buy no nodes." || len(p.Hazards) > 0 {

@@ -29,6 +29,9 @@ matrix:
 // The generated Indexed Job's commands, run per index with one retry and then merged, give the
 // results of one process.
 func TestIndexedJobRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "study.yaml"), []byte(indexedStudy), 0o666); err != nil {
 		t.Fatal(err)

@@ -42,6 +42,9 @@ func onTerminal(t *testing.T, args ...string) string {
 }
 
 func TestATerminalGetsBriefAndAPipeTheTable(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithLogs(t)
 	if shown := onTerminal(t, "run", "calm.yaml", "--trade"); !strings.Contains(shown, "break-even wait") {
 		t.Errorf("--trade does not show its table:\n%s", shown)

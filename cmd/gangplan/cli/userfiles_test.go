@@ -60,6 +60,9 @@ func expectRefusal(t *testing.T, line, path string) {
 }
 
 func TestUserFilesAndLinksInTheWayAreRefused(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, c := range [][2]string{
 		{rerun, "runs/per-pod"},
 		{rerun, "runs/per-pod/jobs.parquet"},
@@ -93,6 +96,9 @@ func TestUserFilesAndLinksInTheWayAreRefused(t *testing.T) {
 }
 
 func TestUserFilesBesideResultsAreKept(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inReleasedFiles(t)
 	expectCommand(t, "sweep -f study.yaml --out .", exitOK, "")
 	cells, err := filepath.Glob("cells/*")
@@ -185,6 +191,9 @@ var scenarioWriters = map[string]string{
 }
 
 func TestNoCommandReplacesTheScenarioOfAnother(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inThirdRelease(t)
 	for range 2 { // the release's scenario, and then today's
 		for folder, own := range scenarioWriters {

@@ -24,6 +24,9 @@ import (
 //	says TEXT             in the import's files or notes, the inspection, or the run's notes or verdicts
 //	strict                everything is modelled
 func TestDumpsRunAsTheirClusters(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	paths, _ := filepath.Glob("testdata/dumps/*.txtar")
 	for _, path := range paths {
 		t.Run(filepath.Base(path), func(t *testing.T) {

@@ -170,6 +170,9 @@ func TestImportedScenarioGivesTheSameAdmissions(t *testing.T) {
 // Memory is validated against recorded answers. If nodes are not scored by it, an extended resource
 // in its place must give the same transitions.
 func TestExtendedResourceBehavesAsMemory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const unscored = "profile: custom, resources: cpu=1, weights: NodeResourcesBalancedAllocation=0, "
 	asMemory := strings.NewReplacer("memory: 1Ti, ", "", "memoryPerPod: 0, resources: {ephemeral-storage", "memoryPerPod",
 		"resources: {ephemeral-storage", "memory", "Gi}", "Gi")

@@ -94,6 +94,9 @@ func medianOf(s *sweep.Sweep, metric string, values map[string]string) float64 {
 
 // The points of curves are medians over the seeds, with each value of the axis at its number.
 func TestRealCurve(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	in, _ := realSweep(t)
 	for _, metric := range in.Sweep.Shown {
 		c := drawn(t, "sweep-curve", in, Options{Metric: metric, X: "cluster", Where: []string{"timeout=5m"}})
@@ -310,6 +313,9 @@ func TestOpen(t *testing.T) {
 
 // Every metric of a real sweep can be drawn and is described.
 func TestEveryMetricOfASweep(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	in, _ := realSweep(t)
 	for _, m := range report.Metrics() {
 		c := drawn(t, "sweep-curve", in, Options{Metric: m.Name, X: "cluster", Where: []string{"timeout=5m"}})

@@ -376,6 +376,9 @@ func TestRealFragmentation(t *testing.T) {
 
 // Single and multiple runs render in every format.
 func TestRealPictures(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	in, _ := realRuns(t)
 	for i := range kinds {
 		if kinds[i].Sweep {

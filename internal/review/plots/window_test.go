@@ -24,6 +24,9 @@ func skipWithoutParquet(t *testing.T) {
 // A run has one utilisation and one number of idle GPU-hours: alone, beside other policies, in a
 // sweep with other cluster sizes, and in every plot.
 func TestHeadlineDoesNotDependOnOtherRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	skipWithoutParquet(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, window := range []string{"window: auto", "window: own", "window: arrivals", "window: {from: 1h, to: 90d}", "until: 9h"} {

@@ -15,6 +15,9 @@ import (
 
 // A random File survives encoding and parsing unchanged.
 func TestRoundTrip(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for seed := range uint64(300) {
 		g := &writer{rand: rand.New(rand.NewPCG(seed, 0))}
 		want := &File{}

@@ -123,6 +123,9 @@ func TestRunningJobsPreventExtension(t *testing.T) {
 }
 
 func TestWarnings(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const only = "policies: [gang, gang-topology]"
 	gangs := func(version string, seeds []uint64, changes ...string) string {
 		return write(t, t.TempDir(), randomScenario, version, seeds, append(changes, only, "policies: [gang]")...)

@@ -45,6 +45,9 @@ func written(t *testing.T, s *Sweep, format string) string {
 }
 
 func TestFinding(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for name, c := range map[string]struct {
 		study      string
 		says, omit []string

@@ -139,6 +139,9 @@ func TestKilled(t *testing.T) {
 
 // A full disk gives an error and no partial cell, and the sweep can resume afterwards.
 func TestFilesCannotGrow(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	p := planOf(t, small)
 	want, dir := finished(t, p, 0), t.TempDir()
 	c, errOut := childOf(t, dir, small)

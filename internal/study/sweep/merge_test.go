@@ -54,6 +54,9 @@ func TestMergeWithMissingCells(t *testing.T) {
 
 // A merge deduplicates cells and does not modify its sources.
 func TestMergeWithDuplicates(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	p := planOf(t, small)
 	a, b, c := shardOf(t, p, 0, 2), shardOf(t, p, 1, 2), shardOf(t, p, 1, 3)
 	before := files(t, a)

@@ -136,6 +136,9 @@ func recorded(t *testing.T) map[string]*Record {
 
 // Real recordings round-trip through kubectl's format.
 func TestRecordedRunsReadBack(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	runs := recorded(t)
 	begin := time.Date(2026, 3, 1, 12, 0, 0, 363e6, time.UTC)
 	for n, id := range sorted(runs) {

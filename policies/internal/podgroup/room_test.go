@@ -114,6 +114,9 @@ func protectSome(r *rand.Rand, jobs []workloads.Job) []workloads.Job {
 }
 
 func TestFewNodesGiveTheAnswersOfTheWholeCluster(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	withVictims := 0
 	compare := func(b *binder, tx *sim.Tx, j int32) {
 		if nominations, _ := b.clearNominations(tx, j); len(nominations) > 0 { // as an attempt does
