@@ -25,11 +25,14 @@ dist: ## build archives for Linux, macOS and Windows, with checksums, into dist/
 demo: ## replay the embedded scenario under three policies
 	$(GO) run ./cmd/gangplan demo
 
-# Most of a first run is compilation. So vet is left to lint, and the compiler collects less garbage and
-# writes no debugging information. It inlines only where the tests spend their time, which saves a third.
+# Most of a first run is compilation. So vet is left to lint, and the compiler writes no debugging information,
+# collects less garbage, and takes one processor for each package. It inlines only where the tests spend their
+# time, which saves a third. Of several patterns, the last that matches a package applies.
 HOT := sim/... policies/... topology/... workloads/... internal/base/... internal/model/... internal/results/metrics
-INLINED := std $(addprefix github.com/gangplan/gangplan/,$(HOT))
-test long: export GOFLAGS := $(shell $(GO) env GOFLAGS) '-gcflags=all=-dwarf=false -l' $(foreach packages,$(INLINED),-gcflags=$(packages)=-dwarf=false)
+inlined = $(foreach packages,$(1),-gcflags=$(packages)=-dwarf=false)
+plain = $(foreach packages,$(1),'-gcflags=$(packages)=-dwarf=false -l')
+test long: export GOFLAGS := $(shell $(GO) env GOFLAGS) '-toolexec=env GOMAXPROCS=1' $(call plain,all) \
+  $(call inlined,std $(addprefix github.com/gangplan/gangplan/,$(HOT))) $(call plain,crypto/... go/... net/...)
 
 test: ## run the tests on small samples (PKGS=./sim/... for some)
 	GOGC=400 $(GO) test -vet=off -short $(PKGS)
