@@ -179,6 +179,9 @@ func randomCase(r *rand.Rand, id int) kubeCase {
 }
 
 func TestKubeScoreRandomCases(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	r := rand.New(rand.NewPCG(9, 9))
 	infeasible, several := 0, 0
 	for i := range 700 {

@@ -46,6 +46,9 @@ func TestKueueTASVersions(t *testing.T) {
 
 // Recordings of Kueue 0.17.0 with other gates cover slices with leaders, slice layers and BestFit.
 func TestKueueTASGates(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	path := filepath.Join("..", "..", "testdata", "conformance", "kueue_tas_gates.jsonl.gz")
 	r, err := kueueTAS.Check(Options{Cases: path})
 	if err != nil {

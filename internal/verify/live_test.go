@@ -8,6 +8,9 @@ import (
 )
 
 func TestLiveRunsAgree(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	r, err := liveSuite.Check(Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -26,6 +29,9 @@ func TestLiveRunsAgree(t *testing.T) {
 }
 
 func TestNineInTenStartsOfKueueAgree(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	var stable, missed float64
 	check := func(c *liveCase) (Outcome, error) {
 		o, err := c.check()
@@ -52,6 +58,9 @@ var withoutGangs = map[string]func(params map[string]string){
 }
 
 func TestLiveRunsFailWithoutGangs(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	check := func(c *liveCase) (Outcome, error) { return c.checkEdited(withoutGangs[c.Policy]) }
 	r, err := Suite{Run: recordedSuite(testdata.Live, check)}.Check(Options{})
 	if err != nil {

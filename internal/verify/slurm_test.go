@@ -33,6 +33,9 @@ func squeueName(shown string) string {
 
 // The suite compares starts. The recordings have the nodes and the reasons too.
 func TestSlurmRecordings(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	var stable, sameNodes, withNodes, sameReasons, reasons int
 	for _, c := range slurmCases(t) {
 		simulated, err := c.simulate()
@@ -75,6 +78,9 @@ func TestSlurmRecordings(t *testing.T) {
 
 // A suite that passed without a rule would not test it.
 func TestSlurmRecordingsNeedTheRules(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	cases := slurmCases(t)
 	for _, c := range []struct{ id, path, value string }{
 		{"limits-2", "slurm.accounts[research].grpTRES", "null"},

@@ -279,6 +279,9 @@ func TestABurstOrAFullClusterIsNoOverload(t *testing.T) {
 }
 
 func TestManyPoliciesOfASiteFitAScreenWithTodays(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithLogs(t)
 	either(t, "cluster", "import", "testdata/compat/19b04c40/dump", "--out", "site")
 	for _, line := range []string{

@@ -29,6 +29,9 @@ func TestLimitsAreDocumented(t *testing.T) {
 
 // Standard input stays open, so the command would load for ever.
 func TestSignalWhileLoading(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	if runtime.GOOS == "windows" {
 		t.Skip("a process cannot be sent an interrupt")
 	}

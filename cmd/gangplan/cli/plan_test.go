@@ -110,6 +110,9 @@ func TestAPlanMakesOnlyTheChangesThatItsTargetNeeds(t *testing.T) {
 
 // The month's record has two hours of wait that the simulation lacks.
 func TestAPlanBuysNothingThatTheRecordCannotConfirm(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	p := answerOf[plan.Plan](t, "demo plan --forbid topology,packing --target p95<=30m")
 	if p.Obstacle != plan.Unconfirmed || p.Nodes.AsIs != nil || p.ReachableTarget != "wait.p95_seconds<=3h" {
 		t.Errorf("%s Try %s.", p.Decision, p.ReachableTarget)
@@ -173,6 +176,9 @@ func TestAPlanNamesAShortLogInItsDecision(t *testing.T) {
 }
 
 func TestPlanCannotTell(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inRecordedLogs(t)
 	for flags, want := range map[string]plan.Cause{
 		"late-jobs.csv.gz --nodes 4x8 --target p95<=1h":                                plan.UnknownLimits,

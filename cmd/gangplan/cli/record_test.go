@@ -269,6 +269,9 @@ func TestCorrectedWaitOfARealGrowth(t *testing.T) {
 
 // The log's p95 wait was 3.4h on 8 nodes.
 func TestTheRecordIsCreditedOnlyToTheSetupThatHadIt(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inRecordedLogs(t)
 	const sizes = " --vary nodes=8,9"
 	answerOf[backtest.Report](t, "backtest reacting.csv.gz --nodes 8x8 --out today")

@@ -147,6 +147,9 @@ func TestUserFilesBesideResultsAreKept(t *testing.T) {
 }
 
 func TestOutputsAreReplacedUntilEdited(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inReleasedFiles(t)
 	released := workingFiles(t)["imported/scenario.yaml"]
 	expectCommand(t, reimport, exitOK, "")

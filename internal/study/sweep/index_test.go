@@ -17,6 +17,9 @@ import (
 )
 
 func TestReadIsWhatFinishReturned(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	p, dir := planOf(t, small), t.TempDir()
 	run(t, p, Options{Dir: dir})
 	want := finish(t, p, dir)

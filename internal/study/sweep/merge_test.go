@@ -71,6 +71,9 @@ func TestMergeWithDuplicates(t *testing.T) {
 }
 
 func TestMergeOfForeignCells(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	p := planOf(t, small)
 	own := []string{shardOf(t, p, 0, 2), shardOf(t, p, 1, 2)}
 	old, err := tryPlan(tiny+small, "v0.9.0")

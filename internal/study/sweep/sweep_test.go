@@ -226,6 +226,9 @@ func TestResultsOfAnotherStudy(t *testing.T) {
 
 // Any damaged cell is detected and run again.
 func TestDamage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	matrix := "matrix: {policy: [gang]}\n"
 	p := planOf(t, matrix)
 	want := finished(t, p, 0)
