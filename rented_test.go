@@ -262,6 +262,10 @@ func TestAmplePoolStrandsNoJob(t *testing.T) {
 			if policy == "gang-topology" && slices.ContainsFunc(jobsOf(randomScenario(seed)), hasAntiAffinity) {
 				continue // Kueue assigns nodes without regard to it, so these jobs start only by luck
 			}
+			isDeadlock := len(run.Verdicts) > 0 && run.Verdicts[0].Kind == "deadlock"
+			if policy == "yunikorn" && isDeadlock && randomScenario(seed)["queues"] != nil {
+				continue // its partial Soft gangs can use up a stated quota, which no further node cures
+			}
 			if len(without[policy].Verdicts) == 0 && len(run.Verdicts) > 0 {
 				t.Errorf("seed %d: with the pool %v, %s has the verdicts %+v", seed, pool, policy, run.Verdicts)
 			}

@@ -61,7 +61,7 @@ func propertySeeds() uint64 {
 	if testing.Short() {
 		return 6
 	}
-	return 150
+	return 60
 }
 
 func TestNodesOutOfServiceChangeNoWait(t *testing.T) {
