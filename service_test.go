@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"regexp"
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -64,42 +65,121 @@ func propertySeeds() uint64 {
 	return 60
 }
 
-func TestNodesOutOfServiceChangeNoWait(t *testing.T) {
-	changes := []change{
-		{"an idle spare", func(s object) { s["spares"] = 1 }},
-		{"idle spares in each rack", func(s object) { s["spares"] = object{"count": 2, "per": "rack"} }},
-		{"a delivery after the end", func(s object) {
-			nodes, racks := nodesOf(s), []string{"rack0", "rack9", "rack9", "rack9"}
-			for i, rack := range racks {
-				late := maps.Clone(nodes[0])
-				late["name"], late["rack"] = fmt.Sprint("purchase", i), rack
-				nodes = append(nodes, late)
-			}
-			s["cluster"] = object{"nodes": nodes}
-			s["events"] = []object{{"at": "90d", "do": "add", "nodes": "purchase*"}}
-		}},
+// withDelivery returns a change that lists further nodes before or after the others. Each is like the first node,
+// but for its rack, and is delivered when the run is over.
+func withDelivery(name string, first bool, racks ...string) change {
+	return change{name, func(s object) {
+		var late []object
+		for i, rack := range racks {
+			node := maps.Clone(nodesOf(s)[0])
+			node["name"], node["rack"] = fmt.Sprint("purchase", i), rack
+			late = append(late, node)
+		}
+		nodes := slices.Concat(nodesOf(s), late)
+		if first {
+			nodes = slices.Concat(nodesOf(s)[:1], late, nodesOf(s)[1:])
+		}
+		s["cluster"].(object)["nodes"] = nodes
+		events, _ := s["events"].([]object)
+		s["events"] = append(events, object{"at": "90d", "do": "add", "nodes": "purchase*"})
+	}}
+}
+
+func withPool(name string, more object) change {
+	return change{name, func(s object) {
+		pool := object{"name": "cloud", "max": 20, "gpus": 8, "nodeHour": 1}
+		if model := nodesOf(s)[0]["gpuModel"]; model != nil {
+			pool["gpuModel"] = model
+		}
+		maps.Copy(pool, more)
+		s["rented"] = []object{pool}
+	}}
+}
+
+var nodesOutOfService = []change{
+	{"an idle spare", func(s object) { s["spares"] = 1 }},
+	{"idle spares in each rack", func(s object) { s["spares"] = object{"count": 2, "per": "rack"} }},
+	withDelivery("a delivery after the end", false, "rack0", "new", "new", "new"),
+	withDelivery("a delivery that is listed early", true, "rack0", "rack0", "new"),
+	withPool("a pool with max: 0", object{"max": 0}),
+	withPool("a pool that launches after the end", object{"after": "90d"}),
+}
+
+func checkNodesOutOfService(t *testing.T, base func() object) {
+	before := runsOf(t, base())
+	for _, c := range nodesOutOfService {
+		s := base()
+		c.apply(s)
+		checkSameWaits(t, c.name, before, runsOf(t, s))
 	}
+}
+
+// The seeds take both timings in turn. For every third, all nodes are in one rack.
+func TestNodesOutOfServiceChangeNoWait(t *testing.T) {
 	for seed := range propertySeeds() {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			base := func() object {
+			checkNodesOutOfService(t, func() object {
 				s := underEveryPolicy(seed)
-				delete(s, "events") // a spare would replace a node that fails
-				return s
-			}
-			before := runsOf(t, base())
-			for _, c := range changes {
-				s := base()
-				c.apply(s)
-				after, compared := runsOf(t, s), maps.Clone(before)
-				if s["events"] != nil { // a job that is left waiting would see the delivery
-					maps.DeleteFunc(compared, func(_ string, r metrics.Run) bool {
-						return numbersOf(r)["jobs.finished"]+numbersOf(r)["jobs.failed"] < float64(len(jobsOf(s)))
-					})
+				s["until"], s["timing"] = "4h", []string{"instant", "kubernetes"}[seed/2%2]
+				delete(s, "window")
+				events, _ := s["events"].([]object)
+				events = slices.DeleteFunc(events, func(e object) bool { return e["node"] != nil }) // a spare would step in
+				s["events"] = events
+				if len(events) == 0 {
+					delete(s, "events")
 				}
-				checkSameWaits(t, c.name, compared, after)
-			}
+				for _, node := range nodesOf(s) {
+					if seed%3 == 0 {
+						node["rack"] = "rack0"
+					}
+				}
+				return s
+			})
 		})
 	}
+}
+
+// Only the delivery would give wide its third node.
+func TestJobThatNeedsNodesAfterTheEndNeverFits(t *testing.T) {
+	s := scenarioOf(t, `{"cluster": {"synthetic": {"hosts": 3, "gpus": 8}}, "until": "1d", "events": [{"at": "90d", "do": "add", "node": "host-2"}],
+		"workload": {"jobs": [{"id": "wide", "gpus": 24, "duration": "1h"}]}}`)
+	expectMetric(t, with(s, "policies", policies.Names()), "verdicts.never_fits", 1)
+}
+
+// A failed attempt takes time, and stands for all groups of its class. In one rack, a and b are of one class.
+func TestAbsentRackCostsNoAttempt(t *testing.T) {
+	checkNodesOutOfService(t, func() object {
+		inOneRack := with(gangOf("b", 2, "1m", "1h"), "topology", object{"required": "rack"})
+		s := rentedScenario(2, nil, gangOf("long", 1, "0s", "1h"), gangOf("short", 1, "0s", "10m"),
+			gangOf("a", 2, "1m", "1h"), inOneRack, gangOf("c", 1, "2m", "1m"))
+		delete(s, "rented")
+		s["timing"], s["until"], s["policies"] = "kubernetes", "1d", []string{"native-gang"}
+		return s
+	})
+}
+
+// Above 100 nodes, schedulers score a sample that begins where the last one ended, and kube-scheduler takes the
+// zones in turn. The nodes have two speeds, so another choice of a node shows in the completion times.
+func TestNodesOutOfServiceMoveNoSample(t *testing.T) {
+	checkNodesOutOfService(t, func() object {
+		var nodes, jobs []object
+		for i := range 230 {
+			zone := min(1, i/120)
+			nodes = append(nodes, object{"name": fmt.Sprint("node", i), "gpus": 8, "gpuModel": []string{"a100", "h100"}[i%7%2],
+				"zone": fmt.Sprint("zone", zone), "rack": fmt.Sprint("rack", i/10)})
+		}
+		for i := range 24 {
+			job := gangOf(fmt.Sprint("job", i), 1+i%3, fmt.Sprint(i, "m"), fmt.Sprint(3+i, "m"))
+			if i%4 == 0 {
+				job["topology"] = object{"required": "zone"}
+			}
+			jobs = append(jobs, job)
+		}
+		s := scenarioOf(t, `{"until": "1d", "timing": "kubernetes", "reference": {"gpuModel": "a100"}, "speeds": {"a100": 1, "h100": 2}}`)
+		s["cluster"], s["workload"] = object{"nodes": nodes}, object{"jobs": jobs}
+		s["policies"] = []any{"per-pod", "gang", "volcano", "native-gang", object{"name": "per-pod", "as": "random", "ties": "random"}}
+		return s
+	})
 }
 
 // The job wide arrives after 10m, and reserves both nodes for the end of first at 2h.

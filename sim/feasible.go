@@ -46,10 +46,11 @@ func (e *Engine) capacityFor(j int32) topology.Resources {
 	return sum
 }
 
-// eligible reports whether a node counts towards the room that a PodSet can ever have. A spare adds none.
+// eligible reports whether a node counts towards the room that a PodSet can ever have. A spare adds none,
+// and neither does a node that comes after the end.
 func (e *Engine) eligible(s, node int32) bool {
 	st := &e.sets[s]
-	if e.nodes.status[node].spare && st.pinned != node {
+	if status := &e.nodes.status[node]; status.tooLate || status.spare && st.pinned != node {
 		return false
 	}
 	m := e.cfg.Cluster.Nodes[node].Model

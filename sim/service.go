@@ -24,10 +24,11 @@ type defaultQuota struct {
 	stated [topology.Pods]bool // by resource: an event has set the quota, which then stays fixed
 }
 
-// startService begins with every node but the spares. The nodes that are delivered later leave at time 0.
+// startService begins with every node that the run can have, but the spares. Those that come later leave at time 0.
 func (e *Engine) startService() {
 	spec := hardware.Of(&e.cfg.configHardware)
 	e.service = hardware.NewService(e.cfg.Cluster, e.cfg.Spares)
+	someTooLate := e.markLaterNodes()
 	e.pace = hardware.NewPace(spec.Speeds, e.cfg.Cluster, e.cfg.Fabric, e.cfg.Reference)
 	e.tx.viewHardware = hardware.Viewing(e.service, e.pace)
 	given := spec.Quotas
@@ -44,16 +45,55 @@ func (e *Engine) startService() {
 				q.add(&e.cfg.Cluster.Nodes[node], 1)
 			}
 		}
+		if someTooLate { // the scenario has counted them
+			e.quota.SetNominal(q.owner, q.items()...)
+		}
 		e.quotas.defaults = append(e.quotas.defaults, q)
 	}
 }
 
-// nodesAtStart counts the nodes in service after the retirements of time 0, when none is rented yet.
-func (e *Engine) nodesAtStart() int {
-	nodes := e.service.CountIn(0, int32(rental.OwnedNodes(e.cfg.Cluster, rental.PoolsOf(e.cfg))))
+// markLaterNodes finds the nodes that are rented, or retired at time 0. Those that cannot come before the
+// run is cut off give no job a reason to wait, or to hold and reserve other nodes meanwhile.
+func (e *Engine) markLaterNodes() (someTooLate bool) {
+	comesAt := slices.Repeat([]int64{Never}, len(e.cfg.Cluster.Nodes))
 	for _, a := range e.cfg.Actions {
-		if a.Time == 0 && a.Do == DoRetire && a.Node >= 0 && e.service.Has(a.Node) {
-			nodes--
+		if a.Do == DoRetire && a.Node >= 0 && a.Time == 0 {
+			e.service.MarkLater(a.Node)
+		}
+		if a.Do == DoAdd && a.Node >= 0 {
+			comesAt[a.Node] = min(comesAt[a.Node], a.Time)
+		}
+	}
+	for _, entry := range e.cfg.Calendar {
+		for _, node := range entry.Nodes {
+			if entry.Do == DoAdd {
+				comesAt[node] = min(comesAt[node], entry.At)
+			}
+		}
+	}
+	for _, pool := range rental.PoolsOf(e.cfg) {
+		for _, node := range pool.Nodes {
+			e.service.MarkLater(node)
+			comesAt[node] = pool.After
+		}
+	}
+	for node := range int32(len(comesAt)) {
+		isLater := e.service.Has(node) && !e.service.HadAtStart(node)
+		if isLater && e.cfg.Until > 0 && comesAt[node] > e.cfg.Until {
+			e.nodes.status[node].tooLate = true
+			e.refresh(Empty, node)
+			e.service.Set(node, false)
+			someTooLate = true
+		}
+	}
+	return someTooLate
+}
+
+// nodesAtStart returns the number of nodes that a cycle of the Binder has to consider, which is at least one.
+func (e *Engine) nodesAtStart() (nodes int) {
+	for node := range int32(len(e.cfg.Cluster.Nodes)) {
+		if e.service.HadAtStart(node) {
+			nodes++
 		}
 	}
 	return max(1, nodes)
@@ -88,18 +128,23 @@ func (e *Engine) updateService(node int32) {
 			continue
 		}
 		q.add(&e.cfg.Cluster.Nodes[node], by)
-		amounts := q.total
-		amounts[topology.GPU] = max(amounts[topology.GPU], q.slices)
-		items := make([]quota.Item, 0, len(q.stated))
-		for resource, stated := range q.stated {
-			if !stated {
-				items = append(items, quota.Item{FR: quota.Of(q.Flavor, resource), Amount: amounts[resource]})
-			}
-		}
-		if len(items) > 0 {
+		if items := q.items(); len(items) > 0 {
 			e.setQuota(q.owner, items)
 		}
 	}
+}
+
+// items returns the amounts that no event has set.
+func (q *defaultQuota) items() []quota.Item {
+	amounts := q.total
+	amounts[topology.GPU] = max(amounts[topology.GPU], q.slices)
+	items := make([]quota.Item, 0, len(q.stated))
+	for resource, stated := range q.stated {
+		if !stated {
+			items = append(items, quota.Item{FR: quota.Of(q.Flavor, resource), Amount: amounts[resource]})
+		}
+	}
+	return items
 }
 
 // stateQuota applies a DoSetQuota. What it sets no longer follows the nodes.

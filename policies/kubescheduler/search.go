@@ -24,7 +24,7 @@ func (k *binder) resetSearch(v sim.View) {
 	preferences := k.resetRequests(v)
 	k.images = k.images && k.scorer == "" && k.profile.Weights[plugins.ImageLocality] != 0
 	k.imageSets = map[int32]imageSet{}
-	k.order = nodeOrder(v.Cluster())
+	k.order = nodeOrder(v.Cluster(), hardware.InService(v).HadAtStart)
 	k.newFleet = func() *plugins.Fleet {
 		f := plugins.NewFleet(v, k.profile, scorer, preferences)
 		f.Promised, f.FreeExtended = k.nominatedUsage, k.freeExtended
@@ -122,8 +122,9 @@ func kindsOfPods(v sim.View) []plugins.Typical {
 	return kinds
 }
 
-// nodeOrder returns kube-scheduler's node order: round-robin over the level named zone, if any.
-func nodeOrder(c *topology.Cluster) []int32 {
+// nodeOrder returns kube-scheduler's node order: round-robin over the level named zone, if any. A zone
+// lists its nodes as they joined, so those that come later do not move the others.
+func nodeOrder(c *topology.Cluster, isThereAtStart func(node int32) bool) []int32 {
 	order := make([]int32, 0, len(c.Nodes))
 	level := c.Level("zone")
 	if level < 0 {
@@ -133,10 +134,18 @@ func nodeOrder(c *topology.Cluster) []int32 {
 		return order
 	}
 	first, last := c.DomainsAt(level)
-	for turn := int32(0); len(order) < len(c.Nodes); turn++ {
-		for d := first; d < last; d++ {
-			if n := c.Domains[d].First + turn; n < c.Domains[d].Last {
-				order = append(order, n)
+	zones := make([][]int32, last-first)
+	for _, atStart := range [...]bool{true, false} {
+		for n := range int32(len(c.Nodes)) {
+			if zone := c.DomainOf(n, level) - first; isThereAtStart(n) == atStart {
+				zones[zone] = append(zones[zone], n)
+			}
+		}
+	}
+	for turn := 0; len(order) < len(c.Nodes); turn++ {
+		for _, nodes := range zones {
+			if turn < len(nodes) {
+				order = append(order, nodes[turn])
 			}
 		}
 	}

@@ -242,10 +242,14 @@ func TestNodeOrder(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := nodeOrder(c); !slices.Equal(got, []int32{0, 3, 4, 1, 5, 2}) {
+	all := func(int32) bool { return true }
+	if got := nodeOrder(c, func(node int32) bool { return node != 0 }); !slices.Equal(got, []int32{1, 3, 4, 2, 5, 0}) {
+		t.Errorf("if node 0 comes later, the order is %v", got)
+	}
+	if got := nodeOrder(c, all); !slices.Equal(got, []int32{0, 3, 4, 1, 5, 2}) {
 		t.Errorf("%v", got)
 	}
-	if got := nodeOrder(cluster(t, 1, 1)); !slices.Equal(got, []int32{0, 1}) {
+	if got := nodeOrder(cluster(t, 1, 1), all); !slices.Equal(got, []int32{0, 1}) {
 		t.Errorf("without zones %v", got)
 	}
 }

@@ -36,7 +36,7 @@ type nodeCache struct {
 
 	rows        [scoreRows]scoreRow
 	scored      []uint64 // by node: the rows whose score is current
-	cursor      int32    // where the next sample of nodes starts
+	cursor      int      // the nodes in service that the next sample skips
 	idle, later []candidate
 }
 
@@ -199,7 +199,7 @@ func (s *scheduler) findFeasible(set, first, last int32) bool {
 	from, to := s.terms.Span(set, first, last)
 	idle, later, terms := s.idle[:0], s.later[:0], s.terms.CurrentFilter(set)
 	room, enough := batch.Room(s.v, sim.Physical, set), sampleSize(s.v, first, last)
-	n, left := first+s.cursor%(last-first), last-first
+	n, left := s.sampleStart(first, last), last-first
 	visit := func(n int32) {
 		switch {
 		case s.isUnsettled[n] && !s.v.FitsFutureIdle(set, n), !terms.Allows(n):
@@ -228,21 +228,39 @@ func (s *scheduler) findFeasible(set, first, last int32) bool {
 		}
 	}
 	if s.idle, s.later = idle, later; left > 0 {
-		s.cursor = n - first
+		s.endSample(first, last, n)
 	}
 	return len(idle)+len(later) > 0
+}
+
+// sampleStart returns the node at which a sample of [first, last) begins.
+func (s *scheduler) sampleStart(first, last int32) int32 {
+	service := hardware.InService(s.v)
+	if s.cursor == 0 || service.CountIn(first, last) == 0 {
+		return first
+	}
+	return service.NthIn(first, last, s.cursor%service.CountIn(first, last))
+}
+
+// endSample moves the cursor to the first node that a sample did not need, unless it saw all nodes in service.
+func (s *scheduler) endSample(first, last, next int32) {
+	service := hardware.InService(s.v)
+	nodes := max(1, service.CountIn(first, last))
+	if at := service.CountIn(first, next) % nodes; at != s.cursor%nodes {
+		s.cursor = at
+	}
 }
 
 // sampleIdle is the sample where only room decides. It has no branch on the room of a node, which a
 // processor cannot predict.
 func (s *scheduler) sampleIdle(room []int32, first, last int32, enough int) []candidate {
 	list, found := slices.Grow(s.idle[:0], enough)[:enough], 0
-	start := first + s.cursor%(last-first)
+	start := s.sampleStart(first, last)
 	for _, span := range [...][2]int32{{start, last}, {first, start}} {
 		for i, pods := range room[span[0]:span[1]] {
 			n := span[0] + int32(i)
 			if found == len(list) {
-				s.cursor = n - first
+				s.endSample(first, last, n)
 				return list
 			}
 			list[found].node = n

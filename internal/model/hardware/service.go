@@ -1,6 +1,11 @@
 package hardware
 
-import "github.com/gangplan/gangplan/topology"
+import (
+	"slices"
+	"sort"
+
+	"github.com/gangplan/gangplan/topology"
+)
 
 // Service is the set of the nodes in service. Only the engine changes that of a run.
 type Service struct {
@@ -9,6 +14,7 @@ type Service struct {
 
 	cluster  *topology.Cluster
 	has      []bool
+	atStart  []bool
 	count    int
 	total    topology.Resources
 	gpus     []int64
@@ -40,6 +46,7 @@ func NewService[P SparePool](c *topology.Cluster, pools []P) *Service {
 			s.Set(spare, false)
 		}
 	}
+	s.atStart = slices.Clone(s.has)
 	return s
 }
 
@@ -68,6 +75,13 @@ func (s *Service) Set(node int32, inService bool) (changed bool) {
 
 // Has reports whether a node is in service.
 func (s *Service) Has(node int32) bool { return s.has[node] }
+
+// MarkLater records that a node leaves at time 0, because it is delivered later or rented.
+func (s *Service) MarkLater(node int32) { s.atStart[node] = false }
+
+// HadAtStart reports whether a node is in service when the first job can start. Unlike Has, it is
+// already known when the controllers are reset.
+func (s *Service) HadAtStart(node int32) bool { return s.atStart[node] }
 
 // SetMissing records whether a node is missing.
 func (s *Service) SetMissing(node int32, missing bool) {
@@ -116,6 +130,14 @@ func (s *Service) CountIn(first, last int32) int {
 		}
 	}
 	return int(s.before[last] - s.before[first])
+}
+
+// NthIn returns the node in service that has n others before it in [first, last), or last if there is none.
+func (s *Service) NthIn(first, last int32, n int) int32 {
+	if s.count == len(s.has) {
+		return min(last, first+int32(n))
+	}
+	return first + int32(sort.Search(int(last-first), func(i int) bool { return s.CountIn(first, first+int32(i)+1) > n }))
 }
 
 // Total returns the allocatable resources of the nodes in service.

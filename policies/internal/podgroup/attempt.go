@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/policies/internal/obstacle"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 type placement struct{ pod, node int32 }
@@ -195,25 +194,12 @@ func (b *binder) bind(tx *sim.Tx, j int32) {
 	}
 }
 
-// requiredLevel returns the highest level that a PodSet requires, or -1: a PodGroup has one key.
-// A level with a single domain excludes no node, and counts as none.
-func (b *binder) requiredLevel(v sim.View, j int32) int32 {
-	level, sets := int32(-1), v.Template(j).PodSets
-	for i := range sets {
-		if t := &sets[i].Topology; b.Topology && t.Mode == workloads.TopologyRequired {
-			l := v.Cluster().Level(t.Level)
-			first, last := v.Cluster().DomainsAt(l)
-			if last-first > 1 && (level < 0 || l < level) {
-				level = l
-			}
-		}
-	}
-	return level
-}
-
 // WhyNeverBound gives the engine the verdict on a job with a PodSet that fits no domain of its level.
 func (b *binder) WhyNeverBound(v sim.View, j int32) string {
-	level := b.requiredLevel(v, j)
+	level := b.highestRequired(v, j, func(level int32) bool {
+		first, last := v.Cluster().DomainsAt(level)
+		return last-first > 1
+	})
 	if level < 0 {
 		return ""
 	}

@@ -64,6 +64,7 @@ type state struct {
 	classOf map[string]int32
 	unused  []int32 // own classes without a group
 	key     []byte
+	levels  levels
 
 	permits    []permit
 	backingOff []int32 // groups that timed out, and follow all others
@@ -98,7 +99,7 @@ type class struct {
 func (b *binder) Reset(v sim.View) {
 	b.state = state{placer: kubescheduler.NewPlacer(v, b.profile), groups: make([]group, v.Jobs()),
 		visible: make([]bool, v.Pods()), queue: queue.NewClasses(v.Jobs()), classOf: map[string]int32{},
-		lowest: order.Highest, preempts: b.Preemption && kubescheduler.PrioritiesDiffer(v)}
+		levels: newLevels(v), lowest: order.Highest, preempts: b.Preemption && kubescheduler.PrioritiesDiffer(v)}
 	if b.preempts {
 		b.scheduled, b.serialOf = order.NewList(order.NewCompactArena(v.Jobs())), slots.New[int64](v.Jobs())
 		for j := int32(0); j < int32(v.Jobs()) && !b.wholeGroups; j++ {
@@ -154,6 +155,9 @@ func (b *binder) handleSignals(v sim.View) {
 			b.epoch++
 		case sim.NodeFreed, sim.NodeUp:
 			b.rooms = b.rooms[:0]
+			if s.Kind == sim.NodeUp {
+				b.noteNode(v, s.Place)
+			}
 			if s.Job >= 0 && v.Template(s.Job).HasRoles() { // a completed pod can lower the minimum
 				b.touch(s.Job)
 			}
