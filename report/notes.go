@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -24,7 +24,7 @@ const shownJobs = 3
 func (d *Document) verdicts() (verdicts []answer.Verdict) {
 	kindAndReason := func(v Verdict) [2]string { return [2]string{v.Kind, v.Detail} }
 	for i := range d.Runs {
-		for _, same := range group.By(d.Runs[i].Verdicts, kindAndReason) {
+		for _, same := range lists.GroupBy(d.Runs[i].Verdicts, kindAndReason) {
 			verdicts = append(verdicts, answer.Verdict{Policy: d.Runs[i].Policy, Text: verdictText(same)})
 		}
 	}
@@ -45,7 +45,7 @@ func verdictText(same []Verdict) string {
 		jobs = append(jobs, v.Jobs...)
 	}
 	if len(jobs) > 0 {
-		line += ": " + text.Few(group.Distinct(jobs), shownJobs)
+		line += ": " + text.Few(lists.Distinct(jobs), shownJobs)
 	}
 	if first.Detail != "" {
 		line += " (" + first.Detail + ")"

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -51,11 +52,8 @@ func hasUsage(runs []Run) bool {
 	return len(runs) > 0 && !slices.ContainsFunc(runs, func(r Run) bool { return r.WaitingTime == nil })
 }
 
-func policyLabels(runs []Run) (labels []string) {
-	for i := range runs {
-		labels = append(labels, runs[i].Policy)
-	}
-	return labels
+func policyLabels(runs []Run) []string {
+	return lists.Map(runs, func(r Run) string { return r.Policy })
 }
 
 // wholePercent formats a share, and keeps a small one apart from none.

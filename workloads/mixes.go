@@ -1,6 +1,7 @@
 package workloads
 
 import (
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -128,11 +129,7 @@ var mixes = [...]mix{
 
 // Mixes returns the names of the synthetic mixes.
 func Mixes() []string {
-	names := make([]string, len(mixes))
-	for i := range mixes {
-		names[i] = mixes[i].name
-	}
-	return names
+	return lists.Map(mixes[:], func(m mix) string { return m.name })
 }
 
 // ModelChoice lists the models for jobs of up to MaxGPUs GPUs; 0 means unbounded.
@@ -197,12 +194,7 @@ func fitting(choices []ModelChoice, gpus int64) []*ModelProfile {
 }
 
 func lookupMix(name string) *mix {
-	for i := range mixes {
-		if mixes[i].name == name {
-			return &mixes[i]
-		}
-	}
-	return nil
+	return lists.Find(mixes[:], func(m *mix) bool { return m.name == name })
 }
 
 // class returns the class that owns a slot of a block.

@@ -1,5 +1,7 @@
 package workloads
 
+import "github.com/gangplan/gangplan/internal/base/lists"
+
 // DefaultOverlapMilli is the share of the backward pass that hides communication where
 // nothing better is known. Horovod's published VGG-16 scaling lies between no overlap
 // and full overlap; half explains it.
@@ -82,19 +84,11 @@ var profiles = [...]ModelProfile{
 
 // LookupModel returns the profile with the exact name. It is shared: copy it before modifying it.
 func LookupModel(name string) (*ModelProfile, bool) {
-	for i := range profiles {
-		if profiles[i].Name == name {
-			return &profiles[i], true
-		}
-	}
-	return nil, false
+	p := lists.Find(profiles[:], func(p *ModelProfile) bool { return p.Name == name })
+	return p, p != nil
 }
 
 // ModelNames returns the names LookupModel knows, smallest model first.
 func ModelNames() []string {
-	names := make([]string, len(profiles))
-	for i := range profiles {
-		names[i] = profiles[i].Name
-	}
-	return names
+	return lists.Map(profiles[:], func(p ModelProfile) string { return p.Name })
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/coverage"
@@ -130,11 +130,8 @@ func (s *Scenario) named(label string) ([]PolicyChoice, error) {
 
 // policyNames returns the labels, followed by the other registered names.
 func (s *Scenario) policyNames() []string {
-	var names []string
-	for _, c := range s.Policies {
-		names = append(names, c.Label)
-	}
-	return group.Distinct(append(names, policies.Names()...))
+	names := lists.Map(s.Policies, func(c PolicyChoice) string { return c.Label })
+	return lists.Distinct(append(names, policies.Names()...))
 }
 
 // WithSeed returns a copy with another seed and the jobs that it draws. Everything else is

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -108,7 +108,7 @@ func measuredModels(f *file.File, c *sim.Config) (models []string) {
 	if models == nil {
 		models = f.OriginalGPUModels()
 	}
-	return group.Distinct(models)
+	return lists.Distinct(models)
 }
 
 // TypicalTimes returns a function that converts a measured time of a job, in ns, to the time that it typically

@@ -5,18 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
 )
 
 // MetricNames are the names of all metrics.
 func MetricNames() []string {
-	names := make([]string, len(report.Metrics()))
-	for i := range names {
-		names[i] = report.Metrics()[i].Name
-	}
-	return names
+	return lists.Map(report.Metrics(), func(m report.Metric) string { return m.Name })
 }
 
 // CheckMetric returns an error, with a suggestion, unless a name is that of a metric.
@@ -43,7 +39,7 @@ func ChooseMetrics(words []string) ([]string, error) {
 		}
 		chosen = append(chosen, names...)
 	}
-	return group.Distinct(chosen), nil
+	return lists.Distinct(chosen), nil
 }
 
 func matchesMetric(word, name string) bool {

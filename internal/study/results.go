@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -95,11 +96,7 @@ func StoredNotes(s *scenario.Scenario) notice.List {
 
 // Labels returns the label of each choice.
 func Labels(choices []Choice) []string {
-	labels := make([]string, len(choices))
-	for i := range choices {
-		labels[i] = choices[i].Label
-	}
-	return labels
+	return lists.Map(choices, func(c Choice) string { return c.Label })
 }
 
 // Choices returns the policies that a scenario names, ready to be run.

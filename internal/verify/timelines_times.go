@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/verify/watch"
 )
 
@@ -63,7 +64,7 @@ func timesByField(j *watch.Job) []fieldTimes {
 // mapping and only the number is compared.
 func compareTimesOf(what string, recorded any, times []int64) *difference {
 	differs := func(format string, args ...any) *difference {
-		return &difference{what + ": " + fmt.Sprintf(format, args...), recorded, inSeconds(times)}
+		return &difference{what + ": " + fmt.Sprintf(format, args...), recorded, lists.Map(times, sec)}
 	}
 	if lengths, ok := recorded.(map[string]any); ok {
 		list, _ := lengths["lengths"].([]any)
@@ -111,13 +112,6 @@ func (c *timelineCase) trackFarthest(r *watch.Record) {
 			}
 		}
 	}
-}
-
-func inSeconds(times []int64) (list []float64) {
-	for _, t := range times {
-		list = append(list, sec(t))
-	}
-	return list
 }
 
 // rangesOf returns the range of each occurrence, from a list of [min, median, max] or a single

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -61,11 +62,8 @@ func (p *part) after(names ...string) {
 	}
 }
 
-func (g *gang) names() (names []string) {
-	for i := range g.parts {
-		names = append(names, g.parts[i].name)
-	}
-	return names
+func (g *gang) names() []string {
+	return lists.Map(g.parts, func(p part) string { return p.name })
 }
 
 // dropEmptyParts also drops the dependencies on them, which hold at once.

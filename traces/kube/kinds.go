@@ -7,6 +7,8 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // jobKind describes a kind of object that makes pods.
@@ -82,12 +84,7 @@ var auxiliaryKinds = []jobKind{
 
 // kindIn returns the entry of a table for an object, or nil.
 func kindIn(table []jobKind, o *Object) *jobKind {
-	for i := range table {
-		if k := &table[i]; k.name == o.Kind && k.group == o.group() {
-			return k
-		}
-	}
-	return nil
+	return lists.Find(table, func(k *jobKind) bool { return k.name == o.Kind && k.group == o.group() })
 }
 
 // OperatorResources lists the custom resources that describe a cluster's jobs, as kubectl names

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
@@ -86,10 +87,7 @@ func (s *schema) field(name string) *field {
 }
 
 func (s *schema) names() []string {
-	var names []string
-	for i := range s.fields {
-		names = append(names, s.fields[i].name)
-	}
+	names := lists.Map(s.fields, func(f field) string { return f.name })
 	return append(append(names, s.also...), s.quiet...)
 }
 

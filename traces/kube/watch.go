@@ -17,6 +17,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // WatchEvent is one observed state of an object.
@@ -45,22 +47,12 @@ func (s *WatchEvent) String() string {
 
 // Controller returns the controlling owner reference, or nil.
 func (s *WatchEvent) Controller() *Owner {
-	for i := range s.OwnerReferences {
-		if o := &s.OwnerReferences[i]; o.Controller {
-			return o
-		}
-	}
-	return nil
+	return lists.Find(s.OwnerReferences, func(o *Owner) bool { return o.Controller })
 }
 
 // Condition returns a condition of the object, or nil.
 func (s *WatchEvent) Condition(name string) *ConditionState {
-	for i := range s.Conditions {
-		if c := &s.Conditions[i]; c.Type == name {
-			return c
-		}
-	}
-	return nil
+	return lists.Find(s.Conditions, func(c *ConditionState) bool { return c.Type == name })
 }
 
 // Is reports whether a condition of the object holds.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -117,11 +118,8 @@ func (w *Workload) atFullSize(job *workloads.Job, d time.Duration) time.Duration
 }
 
 // ownerKeys returns the keys of the objects that a Workload stands for.
-func ownerKeys(w *Item[Workload]) (keys []string) {
-	for _, o := range w.T.Metadata.OwnerReferences {
-		keys = append(keys, w.keyOfRelative(o.Kind, o.Name))
-	}
-	return keys
+func ownerKeys(w *Item[Workload]) []string {
+	return lists.Map(w.T.Metadata.OwnerReferences, func(o Owner) string { return w.keyOfRelative(o.Kind, o.Name) })
 }
 
 // lastAdmission returns the run of a Workload's last admission. Its pods are the best evidence.

@@ -8,6 +8,8 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/verify"
 	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 func newVerify() *cobra.Command {
@@ -67,11 +69,7 @@ func writableSuites() (names []string) {
 }
 
 func suiteNames() []string {
-	var names []string
-	for _, s := range verify.Suites() {
-		names = append(names, s.Name)
-	}
-	return names
+	return lists.Map(verify.Suites(), func(s verify.Suite) string { return s.Name })
 }
 
 func listSuites() string {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
@@ -56,9 +57,7 @@ func (l List) Notices() List {
 				settings = append(settings, s)
 			}
 			for _, label := range n.Policies {
-				if !slices.Contains(ignoredBy[s], label) {
-					ignoredBy[s] = append(ignoredBy[s], label)
-				}
+				ignoredBy[s] = lists.AppendNew(ignoredBy[s], label)
 			}
 		}
 	}

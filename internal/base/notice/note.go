@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
@@ -124,14 +125,7 @@ func (l List) Has(code Code) bool {
 }
 
 // Where returns the notes that keep accepts.
-func (l List) Where(keep func(Note) bool) (kept List) {
-	for _, n := range l {
-		if keep(n) {
-			kept = append(kept, n)
-		}
-	}
-	return kept
-}
+func (l List) Where(keep func(Note) bool) List { return lists.Filter(l, keep) }
 
 // Without returns the notes that have none of the codes.
 func (l List) Without(codes ...Code) List {
@@ -152,9 +146,4 @@ func (l List) IgnoredBy(label string) List {
 }
 
 // Strings returns the sentences, or nil if there are none.
-func (l List) Strings() (sentences []string) {
-	for _, n := range l {
-		sentences = append(sentences, n.Text)
-	}
-	return sentences
-}
+func (l List) Strings() []string { return lists.Map(l, Note.String) }

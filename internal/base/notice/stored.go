@@ -6,6 +6,8 @@ package notice
 import (
 	"slices"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // MarshalText returns the stored form of a note, which is its sentence.
@@ -20,12 +22,7 @@ func (n *Note) UnmarshalText(sentence []byte) error {
 // Parse reads stored sentences. A sentence tells its kind and the settings that a policy ignores.
 // Other codes and weights are not stored: a notice weighs MayChange and any other note Background,
 // unless its words show it to be heavier.
-func Parse(sentences ...string) (notes List) {
-	for _, s := range sentences {
-		notes = append(notes, parse(s))
-	}
-	return notes
-}
+func Parse(sentences ...string) List { return lists.Map(sentences, parse) }
 
 // stated begins a user's sentence that would otherwise pass for one of KindIgnored when it is read back.
 const stated = "the scenario says: "

@@ -56,7 +56,7 @@ var allowedImports = map[string][]string{
 }
 
 // utilities may be imported by every package, also by the deterministic core.
-var utilities = []string{"internal/base/duration", "internal/base/text", "internal/base/uint128", "internal/base/notice", "internal/base/slots", "internal/base/labels"}
+var utilities = []string{"internal/base/duration", "internal/base/text", "internal/base/uint128", "internal/base/notice", "internal/base/slots", "internal/base/labels", "internal/base/lists"}
 
 // basics are the layers below the engine.
 var basics = []string{"internal/base", "internal/format", "internal/model", "topology", "workloads"}

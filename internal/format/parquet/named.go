@@ -3,6 +3,8 @@ package parquet
 import (
 	"fmt"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // Values is one column. A null is zero in All; At distinguishes the two.
@@ -51,9 +53,5 @@ func named[T any](t *Table, name string, kind Kind, values func(column int) []T)
 }
 
 func (t *Table) names() []string {
-	names := make([]string, len(t.columns))
-	for i := range t.columns {
-		names[i] = t.columns[i].Name
-	}
-	return names
+	return lists.Map(t.columns, func(c Column) string { return c.Name })
 }

@@ -9,6 +9,8 @@ import (
 	"github.com/olekukonko/tablewriter"
 	"github.com/olekukonko/tablewriter/renderer"
 	"github.com/olekukonko/tablewriter/tw"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 const (
@@ -147,11 +149,7 @@ func (p *Printer) EscapedRow(cells []string) { p.Printf("| %s |\n", strings.Join
 
 // MarkdownCells escapes cells and collapses their white space.
 func MarkdownCells(cells []string) []string {
-	escaped := make([]string, len(cells))
-	for i, c := range cells {
-		escaped[i] = markdownInline(strings.Join(strings.Fields(c), " "))
-	}
-	return escaped
+	return lists.Map(cells, func(c string) string { return markdownInline(strings.Join(strings.Fields(c), " ")) })
 }
 
 // Line is a table row: a label, a direction arrow and values. A section title has no cells.

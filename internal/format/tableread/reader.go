@@ -2,6 +2,7 @@ package tableread
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 	"regexp"
@@ -248,14 +249,7 @@ func (r *Reader) fit() ([]string, error) {
 }
 
 // First returns the first cell that is not empty.
-func First(cells []string) string {
-	for _, c := range cells {
-		if c != "" {
-			return c
-		}
-	}
-	return ""
-}
+func First(cells []string) string { return cmp.Or(cells...) }
 
 var totalLabel = regexp.MustCompile(
 	`(?i)^((grand |sub)?total[se]?|totaal|sum|summe|suma|somme|gesamt\w*)( *:| .*)?$`)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/traces/kube"
@@ -27,11 +28,7 @@ func (im *importer) checkNames() {
 }
 
 func namesOf[T any](list []kube.Item[T]) []string {
-	names := make([]string, len(list))
-	for i := range list {
-		names[i] = list[i].Name
-	}
-	return names
+	return lists.Map(list, func(item kube.Item[T]) string { return item.Name })
 }
 
 // names holds the object names of one kind, for lookups and suggestions.

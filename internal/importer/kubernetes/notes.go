@@ -2,10 +2,10 @@ package kubernetes
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"unicode"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -61,11 +61,8 @@ func (n *note) sentence() string {
 }
 
 // sentences formats the notes in order of creation.
-func (im *importer) sentences() (list []string) {
-	for _, n := range im.notes {
-		list = append(list, n.sentence())
-	}
-	return list
+func (im *importer) sentences() []string {
+	return lists.Map(im.notes, func(n *note) string { return n.sentence() })
 }
 
 // keepNotices stores the notices in the file and in s, which was resolved from it.
@@ -96,9 +93,5 @@ func printable(sentence string) string {
 }
 
 func appendOnce(list []string, sentence string) []string {
-	sentence = printable(sentence)
-	if slices.Contains(list, sentence) {
-		return list
-	}
-	return append(list, sentence)
+	return lists.AppendNew(list, printable(sentence))
 }

@@ -2,11 +2,13 @@ package quickstart
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/training"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/gangplan/gangplan/workloads"
@@ -17,12 +19,7 @@ const rackOversubscription = 4
 
 // sets reports whether a field was given, even as null.
 func (c *Changes) sets(path string) bool {
-	for _, o := range c.list {
-		if o.Path.String() == path {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(c.list, func(o file.Override) bool { return o.Path.String() == path })
 }
 
 // splitFabric sets apart the changes to fields of a fabric whose profile is not given.

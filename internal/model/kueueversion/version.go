@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // Version is one minor version of Kueue.
@@ -97,9 +99,6 @@ func Lookup(name string) (Version, bool) {
 }
 
 // Minors returns the minor names, oldest first.
-func Minors() (names []string) {
-	for _, v := range All {
-		names = append(names, v.Minor)
-	}
-	return names
+func Minors() []string {
+	return lists.Map(All, func(v Version) string { return v.Minor })
 }

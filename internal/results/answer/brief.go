@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -126,7 +126,7 @@ func (a *Answer) caveats() (c caveats) {
 		}
 		return list
 	}
-	c.others = group.Distinct(slices.Concat(a.Brief.Caveats, sentences(a.Warnings), notices, a.Brief.LightCaveats, sentences(a.Assumptions)))
+	c.others = lists.Distinct(slices.Concat(a.Brief.Caveats, sentences(a.Warnings), notices, a.Brief.LightCaveats, sentences(a.Assumptions)))
 	isBackground := func(n notice.Note) bool { return n.Weight == notice.Background }
 	c.background = len(notice.Join(a.Notes()).Where(isBackground))
 	return c
@@ -138,7 +138,7 @@ func countIgnored(ignored notice.List) string {
 	for _, n := range ignored {
 		policies = append(policies, n.Policies...)
 	}
-	return text.CountOf(len(group.Distinct(policies)), "policy ignores", "policies ignore") + " rules of the site, which -o table lists."
+	return text.CountOf(len(lists.Distinct(policies)), "policy ignores", "policies ignore") + " rules of the site, which -o table lists."
 }
 
 // writeBrief fills a screen. The headline and whatever fails --strict stay even if they need more lines.

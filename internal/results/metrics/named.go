@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -158,12 +159,7 @@ func (vs Values) With(more Values) Values {
 
 // Group returns the group of a kind and name, or nil.
 func (r *Run) Group(kind GroupKind, name string) *Group {
-	for i := range r.Groups {
-		if g := &r.Groups[i]; g.Kind == kind && g.Name == name {
-			return g
-		}
-	}
-	return nil
+	return lists.Find(r.Groups, func(g *Group) bool { return g.Kind == kind && g.Name == name })
 }
 
 // valuesOf returns a value and those that Metric.TextIn needs beside it, or nil if the run lacks it.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -107,7 +108,7 @@ func spanOfSums(candidates []*Candidate, sum func(*Candidate) float64) string {
 // Bill says what the rented nodes of some candidates cost, how much of that buys no work, and what
 // the owned nodes add. It returns "" if none has a pool.
 func Bill(candidates []*Candidate) string {
-	renters := filter(candidates, (*Candidate).rents)
+	renters := lists.Filter(candidates, (*Candidate).rents)
 	if len(renters) == 0 {
 		return ""
 	}
@@ -133,7 +134,7 @@ func Bill(candidates []*Candidate) string {
 		s += "."
 	}
 	switch {
-	case len(filter(renters, (*Candidate).hasTotalCost)) < len(renters):
+	case len(lists.Filter(renters, (*Candidate).hasTotalCost)) < len(renters):
 		s += " There is no total cost, because the owned nodes have no price (prices.nodeHour)."
 	case pays(metrics.OwnedCost):
 		s += " With the owned nodes, the total is " + moneySpan(renters, metrics.TotalCost) + "."
@@ -141,7 +142,7 @@ func Bill(candidates []*Candidate) string {
 	if when != "" {
 		s += " Over the whole run, rented nodes cost " + spanOfSums(renters, (*Candidate).wholeBill) + "."
 	}
-	if locked := filter(renters, (*Candidate).paysForEver); len(locked) > 0 {
+	if locked := lists.Filter(renters, (*Candidate).paysForEver); len(locked) > 0 {
 		perHour := spanOfSums(locked, func(c *Candidate) float64 { return c.furtherBill().HeldPerHour })
 		s += " " + text.Sentence(under(locked, candidates)+"gangs that never finish keep rented nodes, at a further "+perHour+" an hour")
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -20,28 +21,24 @@ func (c *Candidate) placement() string { return c.setup().Placement }
 func (c *Candidate) packs() bool       { return c.placement() == "packs" && !c.setup().OneNode }
 func (c *Candidate) spreads() bool     { return c.placement() == "spreads" && !c.setup().OneNode }
 
-func filter(candidates []*Candidate, keep func(*Candidate) bool) []*Candidate {
-	return slices.DeleteFunc(slices.Clone(candidates), func(c *Candidate) bool { return !keep(c) })
-}
-
 // packingMayDecide reports whether the best all pack and some loser spreads. Packing is one setting
 // of any scheduler, so such a result is no reason to change schedulers.
 func (f *Finding) packingMayDecide() bool {
-	bestPack := len(filter(f.best, (*Candidate).packs)) == len(f.best)
+	bestPack := len(lists.Filter(f.best, (*Candidate).packs)) == len(f.best)
 	return bestPack && slices.ContainsFunc(f.beaten, (*Candidate).spreads) && !f.variesPacking()
 }
 
 // variesPacking reports whether one policy runs with both placements. Packing is then the question, and
 // no hidden cause.
 func (f *Finding) variesPacking() bool {
-	return slices.ContainsFunc(filter(f.all, (*Candidate).packs), func(packing *Candidate) bool {
+	return slices.ContainsFunc(lists.Filter(f.all, (*Candidate).packs), func(packing *Candidate) bool {
 		return slices.ContainsFunc(f.all, func(c *Candidate) bool { return c.spreads() && c.Runs[0].Policy == packing.Runs[0].Policy })
 	})
 }
 
 // packing says which candidates pack and which spread, where that matters.
 func (f *Finding) packing() string {
-	packing, spreading := filter(f.all, (*Candidate).packs), filter(f.all, (*Candidate).spreads)
+	packing, spreading := lists.Filter(f.all, (*Candidate).packs), lists.Filter(f.all, (*Candidate).spreads)
 	if len(spreading) == 0 || f.variesPacking() {
 		return ""
 	}
@@ -53,7 +50,7 @@ func (f *Finding) packing() string {
 		return f.remedied(pack+" pods onto few nodes and "+spread(spreading)+" them, which can matter more than the scheduler",
 			"--packing packs with all")
 	}
-	if fragmented := filter(spreading, (*Candidate).isFragmented); len(fragmented) > 0 {
+	if fragmented := lists.Filter(spreading, (*Candidate).isFragmented); len(fragmented) > 0 {
 		return f.remedied(spread(fragmented)+" pods, which leaves free GPUs on nodes where the waiting pods do not fit", "try --packing")
 	}
 	return ""

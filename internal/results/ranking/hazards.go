@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -27,10 +27,10 @@ func Hazards(candidates []*Candidate) []string {
 		}
 	}
 	affectedBy := func(kind string) []*Candidate {
-		return filter(candidates, func(c *Candidate) bool { return c.verdict(kind) != nil })
+		return lists.Filter(candidates, func(c *Candidate) bool { return c.verdict(kind) != nil })
 	}
 	where := func(kind string) string { return under(affectedBy(kind), candidates) }
-	for _, same := range group.By(group.Distinct(kinds), where) {
+	for _, same := range lists.GroupBy(lists.Distinct(kinds), where) {
 		var events []string
 		for _, kind := range same {
 			events = append(events, shortVerdict(affectedBy(kind)[0].verdict(kind)))
@@ -56,7 +56,7 @@ func (c *Candidate) mostUndoneJobs() float64 {
 }
 
 func neverFinish(all []*Candidate) string {
-	affected := filter(all, func(c *Candidate) bool { return c.mostUndoneJobs() > 0 })
+	affected := lists.Filter(all, func(c *Candidate) bool { return c.mostUndoneJobs() > 0 })
 	if len(affected) == 0 {
 		return ""
 	}
@@ -89,7 +89,7 @@ func shortVerdict(v *metrics.Verdict) string {
 }
 
 func overloadHazard(all []*Candidate) string {
-	affected := filter(all, func(c *Candidate) bool { return c.steadyLoad() > 1 })
+	affected := lists.Filter(all, func(c *Candidate) bool { return c.steadyLoad() > 1 })
 	if len(affected) == 0 {
 		return ""
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -91,7 +92,7 @@ func (f *Finding) singleSentence() string {
 // defeated returns the losers that the winner beats itself, or all if there are none. Another
 // candidate may have beaten one with which the winner ties.
 func (f *Finding) defeated() []*Candidate {
-	defeated := filter(f.beaten, func(c *Candidate) bool { return beats(f.best[0], c) })
+	defeated := lists.Filter(f.beaten, func(c *Candidate) bool { return beats(f.best[0], c) })
 	if len(defeated) == 0 {
 		return f.beaten
 	}
@@ -234,7 +235,7 @@ func (f *Finding) indirectLoss() string {
 	if loser == nil {
 		return ""
 	}
-	by := filter(f.all, func(c *Candidate) bool { return beats(c, loser) })
+	by := lists.Filter(f.all, func(c *Candidate) bool { return beats(c, loser) })
 	return fmt.Sprintf("%s loses to %s but not to %s, with %s.", loser.Name, few(names(by)), f.best[0].Name, bothDelays(loser))
 }
 

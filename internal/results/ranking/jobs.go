@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -83,7 +83,7 @@ func ByJobs(candidates []Candidate) (groups [][]int) {
 func OnCommonSeeds(candidates []Candidate) (common []Candidate, leftOut bool) {
 	holders := map[uint64]int{} // by seed, the candidates that have it
 	for _, c := range candidates {
-		seeds, _ := group.Keyed(c.Runs, func(r *metrics.Run) uint64 { return r.Seed })
+		seeds, _ := lists.Keyed(c.Runs, func(r *metrics.Run) uint64 { return r.Seed })
 		for _, seed := range seeds {
 			holders[seed]++
 		}

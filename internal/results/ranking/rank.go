@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -191,11 +192,8 @@ func (f *Finding) tradeOff() (kind tradeOffKind, a, b *Candidate) {
 	return kind, a, b
 }
 
-func names(candidates []*Candidate) (list []string) {
-	for _, c := range candidates {
-		list = append(list, c.Name)
-	}
-	return list
+func names(candidates []*Candidate) []string {
+	return lists.Map(candidates, func(c *Candidate) string { return c.Name })
 }
 
 // newFinding returns the finding before any comparison.

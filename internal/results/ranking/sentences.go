@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -75,7 +75,7 @@ func (f *Finding) whoLoses() (sentences []string) {
 	if f.Outcome == Single || f.Outcome == Winner && len(f.Losses) > 0 {
 		return nil
 	}
-	for _, same := range group.By(f.best, f.losers) {
+	for _, same := range lists.GroupBy(f.best, f.losers) {
 		under := text.List(names(same))
 		if len(same) == len(f.best) {
 			under = f.listBest("all")
@@ -117,7 +117,7 @@ func (f *Finding) withShorterLongestDelay(c *Candidate) *Candidate {
 }
 
 func (f *Finding) undoneSentences(candidates []*Candidate) (sentences []string) {
-	for _, same := range group.By(candidates, undone) {
+	for _, same := range lists.GroupBy(candidates, undone) {
 		if what := undone(same[0]); what != "" {
 			sentences = append(sentences, fmt.Sprintf("Under %s, %s.", text.List(names(same)), what))
 		}
@@ -167,7 +167,7 @@ func cluster(c *Candidate) string {
 
 // differInCluster ignores the bills for rented nodes, which are results and have their own place.
 func differInCluster(candidates []*Candidate) bool {
-	return len(group.By(candidates, func(c *Candidate) string {
+	return len(lists.GroupBy(candidates, func(c *Candidate) string {
 		if c.rents() {
 			return tableprint.Decimal(c.amount("gpus.capacity"))
 		}
@@ -176,7 +176,7 @@ func differInCluster(candidates []*Candidate) bool {
 }
 
 func (f *Finding) clusters() string {
-	parts := group.By(f.all, cluster)
+	parts := lists.GroupBy(f.all, cluster)
 	if !differInCluster(f.all) {
 		return ""
 	}

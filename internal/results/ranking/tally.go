@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
@@ -28,7 +28,7 @@ func (c Case) summary() string {
 // Tally is the short headline of several findings: who is best with which settings, who loses by it,
 // and one doubt of each kind. Hazards are left to the caller, whose names tell all candidates apart.
 func Tally(cases []Case) (conclusions, doubted []string) {
-	byOutcome := group.By(cases, Case.summary)
+	byOutcome := lists.GroupBy(cases, Case.summary)
 	for i, same := range byOutcome {
 		if i == shownNames {
 			conclusions = append(conclusions, "The other settings have "+text.Count(len(byOutcome)-i, "more outcome")+".")

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -32,7 +32,7 @@ func (c *Candidate) verdict(kind string) *metrics.Verdict {
 // lockSentences states the deadlocks and livelocks that the measures do not show.
 func lockSentences(candidates []*Candidate) (sentences []string) {
 	for _, describe := range []func(*Candidate) string{deadlockOutsideWindow, futileEvictions} {
-		for _, same := range group.By(candidates, describe) {
+		for _, same := range lists.GroupBy(candidates, describe) {
 			if what := describe(same[0]); what != "" {
 				sentences = append(sentences, fmt.Sprintf("Under %s there is %s.", few(names(same)), what))
 			}

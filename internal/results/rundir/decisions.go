@@ -1,6 +1,7 @@
 package rundir
 
 import (
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -55,11 +56,7 @@ func nameStep(cfg *sim.Config, x sim.Transition) Step {
 }
 
 func nameSteps(cfg *sim.Config, ts sim.Transitions) []Step {
-	steps := make([]Step, len(ts))
-	for i := range ts {
-		steps[i] = nameStep(cfg, ts[i])
-	}
-	return steps
+	return lists.Map(ts, func(t sim.Transition) Step { return nameStep(cfg, t) })
 }
 
 // queueName returns the name of a queue, "" where the scenario has none.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -87,12 +88,7 @@ func (d *Difference) findDivergence(a, b []Step) {
 
 // laterStep returns the first step with the identity of s, or nil.
 func laterStep(steps []Step, s *Step) *Step {
-	for i := range steps {
-		if s != nil && identity(steps[i].Transition) == identity(s.Transition) {
-			return &steps[i]
-		}
-	}
-	return nil
+	return lists.Find(steps, func(later *Step) bool { return s != nil && identity(later.Transition) == identity(s.Transition) })
 }
 
 // identity reduces a transition to its kind and subject, without time and place.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -85,7 +85,7 @@ func differences(sides []*side) (list []difference, unknown []string) {
 		all[i].addManifests(s, sides)
 		paths = append(paths, all[i].paths...)
 	}
-	for _, path := range group.Distinct(paths) {
+	for _, path := range lists.Distinct(paths) {
 		d := difference{path: path}
 		for i := range all {
 			d.values = append(d.values, all[i].values[path])
@@ -114,7 +114,7 @@ func (s *section) listDifferences(names []string, list []difference, unknown []s
 	part := func(d difference) string {
 		return strings.FieldsFunc(d.path, func(r rune) bool { return r == '.' || r == '[' })[0]
 	}
-	for _, same := range group.By(list, part) {
+	for _, same := range lists.GroupBy(list, part) {
 		for _, d := range same[:min(len(same), shownPerPart)] {
 			row := []string{d.path}
 			for _, v := range d.values {

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -26,7 +26,7 @@ type side struct {
 // sidesOf joins the folders that hold further seeds or policies of the same scenario.
 func sidesOf(folders [][]*rundir.Run) (sides []*side, err error) {
 	for _, folder := range folders {
-		for _, runs := range group.By(folder, func(r *rundir.Run) string { return r.Manifest.Scenario.Hash }) {
+		for _, runs := range lists.GroupBy(folder, func(r *rundir.Run) string { return r.Manifest.Scenario.Hash }) {
 			if slices.ContainsFunc(sides, func(s *side) bool { return s.hasAll(runs) }) {
 				m := &runs[0].Manifest
 				return nil, fmt.Errorf("%s: a second run of %s with seed %d: expected another scenario, policy or seed", runs[0].Dir, m.Label, m.Seed)
@@ -95,7 +95,7 @@ func nameSides(sides []*side) {
 }
 
 func (s *side) byPolicy() [][]*rundir.Run {
-	return group.By(s.runs, func(r *rundir.Run) string { return r.Manifest.Label })
+	return lists.GroupBy(s.runs, func(r *rundir.Run) string { return r.Manifest.Label })
 }
 
 // An option is one policy of one side.
@@ -183,7 +183,7 @@ func (p *Page) compare(sides []*side, options []option) {
 	if f.Outcome == ranking.Unranked || len(options) == len(sides) {
 		return
 	}
-	for _, same := range group.By(options, func(o option) string { return o.policy }) {
+	for _, same := range lists.GroupBy(options, func(o option) string { return o.policy }) {
 		if len(same) > 1 {
 			p.section(answer.Finding).say("With " + same[0].policy + " alone: " + ranking.WithoutFlags(ranking.Rank(candidatesOf(same))).Sentences[0])
 		}

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -38,9 +38,9 @@ func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 	if err := p.section("Sweep").addSweep(s, cells, f.Metric, o.Where); err != nil {
 		return nil, err
 	}
-	settings := group.By(cells, func(c *sweep.Cell) string { return setting(s, c) })
+	settings := lists.GroupBy(cells, func(c *sweep.Cell) string { return setting(s, c) })
 	var runs []*rundir.Run
-	for _, c := range group.By(settings[0], func(c *sweep.Cell) uint64 { return c.Seed })[0] {
+	for _, c := range lists.GroupBy(settings[0], func(c *sweep.Cell) uint64 { return c.Seed })[0] {
 		r, err := rundir.Open(c.Dir)
 		if err != nil {
 			return nil, err
@@ -111,7 +111,7 @@ func (to *section) addSweep(s *sweep.Sweep, cells []*sweep.Cell, leading string,
 		data.Axes = slices.Delete(slices.Clone(s.Axes), seed, seed+1)
 		position = func(c *sweep.Cell) []int { return slices.Delete(slices.Clone(c.At), seed, seed+1) }
 	}
-	points := group.By(cells, func(c *sweep.Cell) string { return fmt.Sprint(position(c)) })
+	points := lists.GroupBy(cells, func(c *sweep.Cell) string { return fmt.Sprint(position(c)) })
 	if slices.ContainsFunc(points, func(seeds []*sweep.Cell) bool { return len(seeds) > 1 && !sweep.SeedsChangeNothing(seeds) }) {
 		to.say("Each value is the median over the seeds, above their minimum and maximum.")
 	}
@@ -124,7 +124,7 @@ func (to *section) addSweep(s *sweep.Sweep, cells []*sweep.Cell, leading string,
 	} else {
 		to.say("The sweep is large, so only the metrics of its study can be selected.")
 	}
-	for _, name := range group.Distinct(names) {
+	for _, name := range lists.Distinct(names) {
 		if c, defined := column(s, name, points); defined {
 			data.Metrics = append(data.Metrics, c)
 		}

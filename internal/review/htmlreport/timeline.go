@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -48,7 +48,7 @@ func newLayout(c *topology.Cluster, rows int) *layout {
 		}
 	}
 	rack := func(n int) string { return strings.Join(c.Nodes[n].Path, "/") }
-	racks, size := group.By(nodes, rack), max(1, (len(nodes)+rows-1)/rows)
+	racks, size := lists.GroupBy(nodes, rack), max(1, (len(nodes)+rows-1)/rows)
 	if len(racks) > rows {
 		racks = [][]int{nodes}
 	}

@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -101,7 +101,7 @@ func (t *table) candidates(price float64, over *seeds) (candidates []candidate, 
 	if len(axes) == 0 {
 		return nil, fmt.Errorf("expected a sweep in which the number of GPUs varies")
 	}
-	names, groups := group.Keyed(t.cells, func(c *sweep.Cell) string { return t.rest(c, axes) })
+	names, groups := lists.Keyed(t.cells, func(c *sweep.Cell) string { return t.rest(c, axes) })
 	for _, name := range names {
 		some := t.candidatesOf(name, groups[name], func(c *sweep.Cell) float64 { return sizes[c] }, axes, over)
 		for i := range some {
@@ -117,7 +117,7 @@ func (t *table) candidates(price float64, over *seeds) (candidates []candidate, 
 
 // candidatesOf returns one policy's candidates without their costs.
 func (t *table) candidatesOf(name string, cells []*sweep.Cell, size func(*sweep.Cell) float64, axes []int, over *seeds) (some []candidate) {
-	places, groups := group.Keyed(cells, func(c *sweep.Cell) string { return fmt.Sprint(t.valuesOn(c, axes)) })
+	places, groups := lists.Keyed(cells, func(c *sweep.Cell) string { return fmt.Sprint(t.valuesOn(c, axes)) })
 	for _, place := range places {
 		over.observe(groups[place])
 		if median, _, ok := t.median(groups[place]); ok {
@@ -161,7 +161,7 @@ func (t *table) sizeAxes(sizes map[*sweep.Cell]float64) (axes []int) {
 		if !t.varies[i] || t.isSeed(i) || t.isPolicy(i) {
 			continue
 		}
-		_, groups := group.Keyed(t.cells, func(c *sweep.Cell) string { return fmt.Sprint(t.othersOf(c, i)) })
+		_, groups := lists.Keyed(t.cells, func(c *sweep.Cell) string { return fmt.Sprint(t.othersOf(c, i)) })
 		for _, cells := range groups {
 			if slices.ContainsFunc(cells, func(c *sweep.Cell) bool { return sizes[c] != sizes[cells[0]] }) {
 				axes = append(axes, i)
@@ -177,11 +177,8 @@ func (t *table) othersOf(c *sweep.Cell, axis int) []int {
 	return slices.Delete(slices.Clone(c.At), axis, axis+1)
 }
 
-func (t *table) valuesOn(c *sweep.Cell, axes []int) (values []int) {
-	for _, i := range axes {
-		values = append(values, c.At[i])
-	}
-	return values
+func (t *table) valuesOn(c *sweep.Cell, axes []int) []int {
+	return lists.Map(axes, func(i int) int { return c.At[i] })
 }
 
 // dominated reports whether o is excluded, infinite or Pareto-dominated in cost and value.

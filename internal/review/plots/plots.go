@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -84,11 +85,7 @@ var kinds = []Kind{
 
 // Names returns the names of all kinds.
 func Names() []string {
-	names := make([]string, len(kinds))
-	for i := range kinds {
-		names[i] = kinds[i].Name
-	}
-	return names
+	return lists.Map(kinds, func(k Kind) string { return k.Name })
 }
 
 // Find looks up a kind by name. The error suggests a close match.

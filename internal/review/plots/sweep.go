@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -100,7 +100,7 @@ func newDrawing(in *Input, o *Options, what string, flags ...string) (*drawing, 
 		}
 		d.axes = append(d.axes, axis)
 	}
-	d.names, d.groups = group.Keyed(t.cells, func(c *sweep.Cell) string { return t.rest(c, d.axes) })
+	d.names, d.groups = lists.Keyed(t.cells, func(c *sweep.Cell) string { return t.rest(c, d.axes) })
 	return d, tooMany(len(d.names), what)
 }
 
@@ -205,7 +205,7 @@ func (t *table) rest(c *sweep.Cell, drawn []int) string {
 
 // groupByAxis groups cells by their index on an axis, in ascending order.
 func groupByAxis(cells []*sweep.Cell, axis int) (values []int, groups map[int][]*sweep.Cell) {
-	values, groups = group.Keyed(cells, func(c *sweep.Cell) int { return c.At[axis] })
+	values, groups = lists.Keyed(cells, func(c *sweep.Cell) int { return c.At[axis] })
 	slices.SortStableFunc(values, cmp.Compare[int])
 	return values, groups
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -57,11 +58,7 @@ func NewNodeFinder(names []string) NodeFinder {
 
 // NamesOf returns the names of the nodes in order.
 func NamesOf(nodes []topology.Node) []string {
-	names := make([]string, len(nodes))
-	for i := range nodes {
-		names[i] = nodes[i].Name
-	}
-	return names
+	return lists.Map(nodes, func(n topology.Node) string { return n.Name })
 }
 
 // LevelAboveHost returns the index of a level, or -1 after an error.
@@ -93,11 +90,8 @@ func UnknownLevel(level string, c *topology.Cluster) string {
 }
 
 // IndexesOf looks up names in a result of NodeIndex.
-func IndexesOf(names []string, index map[string]int32) (nodes []int32) {
-	for _, name := range names {
-		nodes = append(nodes, index[name])
-	}
-	return nodes
+func IndexesOf(names []string, index map[string]int32) []int32 {
+	return lists.Map(names, func(name string) int32 { return index[name] })
 }
 
 // HostIndex finds the nodes that a name in a hostlist stands for.

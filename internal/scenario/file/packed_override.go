@@ -12,6 +12,8 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/policies"
 	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // descendPacked applies an override whose path leads into a packed parameter of a policy, and
@@ -91,11 +93,8 @@ func (e packedEditor) edit(steps []step) {
 	}
 }
 
-func (e packedEditor) names(group int) (names []string) {
-	for _, c := range e.groups[group] {
-		names = append(names, c.Name)
-	}
-	return names
+func (e packedEditor) names(group int) []string {
+	return lists.Map(e.groups[group], func(c *clauses.Clause) string { return c.Name })
 }
 
 // editTiers follows tiers[1].plugins[binpack] or, as each plugin is listed once, tiers[binpack].

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
@@ -58,11 +59,7 @@ type Field struct {
 
 // Names lists the keys of the fields in order.
 func (s *Schema) Names() []string {
-	names := make([]string, len(s.Fields))
-	for i := range s.Fields {
-		names[i] = s.Fields[i].Name
-	}
-	return names
+	return lists.Map(s.Fields, func(f Field) string { return f.Name })
 }
 
 // Lookup returns the index of the field with a key or alias, or -1.

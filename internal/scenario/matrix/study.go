@@ -10,6 +10,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -344,11 +345,7 @@ func (r *studyReader) readExclusion(n *yaml.Node) {
 }
 
 func (r *studyReader) axisNames() []string {
-	names := make([]string, len(r.Axes))
-	for i := range names {
-		names[i] = r.Axes[i].Name
-	}
-	return names
+	return lists.Map(r.Axes, func(a Axis) string { return a.Name })
 }
 
 func (r *studyReader) pointNamed(a *Axis, n *yaml.Node) int {

@@ -1,6 +1,7 @@
 package quotas
 
 import (
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
@@ -73,11 +74,8 @@ func Resolve(spec Spec, cluster *clusters.Cluster, r *stage.Report) Queues {
 }
 
 // Names returns the names of the ClusterQueues.
-func (q *Queues) Names() (names []string) {
-	for i := range q.Queues {
-		names = append(names, q.Queues[i].Name)
-	}
-	return names
+func (q *Queues) Names() []string {
+	return lists.Map(q.Queues, func(queue quota.Queue) string { return queue.Name })
 }
 
 func resolveQueue(p decode.Path, given *file.Queue, spec Spec, cluster *clusters.Cluster, r *stage.Report) quota.Queue {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -250,8 +251,8 @@ func (s *siteResolver) noteSharedNodes(jobs *joblist.List) {
 		scopes := []slurmsite.Scope{slurmsite.Group, slurmsite.PerAccount, slurmsite.PerUser}
 		return slices.ContainsFunc(scopes, func(scope slurmsite.Scope) bool { return l[scope][slurmsite.Nodes] != slurmsite.Unlimited })
 	}
-	ofQOS := firstThat(s.site.QOS, func(q *slurmsite.QOS) bool { return limitsNodes(&q.Limits) })
-	ofAssociation := firstThat(s.site.Associations, func(a *slurmsite.Association) bool { return limitsNodes(&a.Limits) })
+	ofQOS := lists.Find(s.site.QOS, func(q *slurmsite.QOS) bool { return limitsNodes(&q.Limits) })
+	ofAssociation := lists.Find(s.site.Associations, func(a *slurmsite.Association) bool { return limitsNodes(&a.Limits) })
 	if ofQOS == nil && ofAssociation == nil || s.report.Errors.Len() > 0 {
 		return
 	}

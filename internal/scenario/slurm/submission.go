@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
@@ -58,21 +59,11 @@ func refusals(s *file.Slurm, jobs iter.Seq[*workloads.Job]) iter.Seq[Refusal] {
 	}
 }
 
-// firstThat returns the first item that matches, or nil.
-func firstThat[T any](list []T, matches func(*T) bool) *T {
-	for i := range list {
-		if matches(&list[i]) {
-			return &list[i]
-		}
-	}
-	return nil
-}
-
 // partitionsOf returns the partitions that a job names, else the default one.
 func partitionsOf(s *file.Slurm, key classKey) (list []*file.SlurmPartition) {
 	job := workloads.Job{Partition: key.partitions}
 	for _, name := range job.Partitions() {
-		if p := firstThat(s.Partitions, func(p *file.SlurmPartition) bool { return p.Name == name }); p != nil {
+		if p := lists.Find(s.Partitions, func(p *file.SlurmPartition) bool { return p.Name == name }); p != nil {
 			list = append(list, p)
 		}
 	}
@@ -82,20 +73,20 @@ func partitionsOf(s *file.Slurm, key classKey) (list []*file.SlurmPartition) {
 	case len(s.Partitions) == 0:
 		return []*file.SlurmPartition{{}}
 	}
-	return []*file.SlurmPartition{cmp.Or(firstThat(s.Partitions, func(p *file.SlurmPartition) bool { return p.Default }), &s.Partitions[0])}
+	return []*file.SlurmPartition{cmp.Or(lists.Find(s.Partitions, func(p *file.SlurmPartition) bool { return p.Default }), &s.Partitions[0])}
 }
 
 // qosNamed returns a QOS without limits if the site has none of that name.
 func qosNamed(s *file.Slurm, name string) *file.SlurmQOS {
-	return cmp.Or(firstThat(s.QOS, func(q *file.SlurmQOS) bool { return q.Name == name }), &file.SlurmQOS{})
+	return cmp.Or(lists.Find(s.QOS, func(q *file.SlurmQOS) bool { return q.Name == name }), &file.SlurmQOS{})
 }
 
 // associationsOf returns a job's user, or an empty one, and its accounts from the nearest upwards.
 func associationsOf(s *file.Slurm, key classKey, partition string) (user *file.SlurmUser, accounts []*file.SlurmAccount) {
 	userIn := func(a *file.SlurmAccount, partition string) *file.SlurmUser {
-		return firstThat(a.Users, func(u *file.SlurmUser) bool { return u.Name == key.user && u.Partition == partition })
+		return lists.Find(a.Users, func(u *file.SlurmUser) bool { return u.Name == key.user && u.Partition == partition })
 	}
-	account := firstThat(s.Accounts, func(a *file.SlurmAccount) bool {
+	account := lists.Find(s.Accounts, func(a *file.SlurmAccount) bool {
 		return a.Name == key.account || key.account == "" && cmp.Or(userIn(a, partition), userIn(a, "")) != nil
 	})
 	user = &file.SlurmUser{}
@@ -105,7 +96,7 @@ func associationsOf(s *file.Slurm, key classKey, partition string) (user *file.S
 	for account != nil && !slices.Contains(accounts, account) { // the root is its own parent
 		accounts = append(accounts, account)
 		parent := cmp.Or(account.Parent, slurmsite.RootAccount)
-		account = firstThat(s.Accounts, func(a *file.SlurmAccount) bool { return a.Name == parent })
+		account = lists.Find(s.Accounts, func(a *file.SlurmAccount) bool { return a.Name == parent })
 	}
 	return user, accounts
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
@@ -74,10 +75,8 @@ var candidates = []candidate{
 }
 
 // Names returns the names of the candidates, in the order that breaks ties.
-func Names() (names []string) {
-	for _, c := range candidates {
-		names = append(names, c.name)
-	}
+func Names() []string {
+	names := lists.Map(candidates, func(c candidate) string { return c.name })
 	return slices.Compact(names)
 }
 

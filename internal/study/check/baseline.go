@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -231,9 +232,6 @@ func quoted(s string) string {
 }
 
 func flow[T any](list []T, text func(T) string) string {
-	parts := make([]string, len(list))
-	for i := range list {
-		parts[i] = text(list[i])
-	}
+	parts := lists.Map(list, text)
 	return "[" + strings.Join(parts, ", ") + "]"
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -288,10 +289,7 @@ func (v value) at(worst float64) float64 {
 }
 
 func median(vs []value, worst float64) float64 {
-	numbers := make([]float64, len(vs))
-	for i := range vs {
-		numbers[i] = vs[i].at(worst)
-	}
+	numbers := lists.Map(vs, func(v value) float64 { return v.at(worst) })
 	return stats.Median(numbers)
 }
 

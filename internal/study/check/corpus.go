@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/staging"
@@ -188,12 +189,7 @@ func (b *baseline) base(label string) *basePolicy {
 	if b == nil {
 		return nil
 	}
-	for i := range b.Policies {
-		if b.Policies[i].Label == label {
-			return &b.Policies[i]
-		}
-	}
-	return nil
+	return lists.Find(b.Policies, func(p *basePolicy) bool { return p.Label == label })
 }
 
 func (e *entry) has(label string) bool {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -67,7 +68,7 @@ func (c *Comparison) deciding() (names []string) {
 	for i := range c.Groups {
 		if g := &c.Groups[i]; g.worsened() {
 			for _, name := range named(g.Rows, Worse) {
-				names = union(names, name)
+				names = lists.AppendNew(names, name)
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -110,7 +111,7 @@ func (c *Comparison) rowOfMetric(t *testing.T, metric string) *Row {
 func (c *Comparison) codes() string {
 	var codes []string
 	for _, w := range c.Warnings {
-		codes = union(codes, w.Code)
+		codes = lists.AppendNew(codes, w.Code)
 	}
 	return strings.Join(codes, " ")
 }

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -172,18 +173,18 @@ func filter(path string, runs []run, d Dimension) ([]run, error) {
 	var names, values []string
 	for i := range runs {
 		for _, at := range runs[i].at {
-			names = union(names, at.Name)
+			names = lists.AppendNew(names, at.Name)
 		}
 		if d.Name == seedPath {
-			values = union(values, fmt.Sprint(runs[i].Manifest.Seed))
+			values = lists.AppendNew(values, fmt.Sprint(runs[i].Manifest.Seed))
 		} else if slices.ContainsFunc(runs[i].at, func(at Dimension) bool { return at.Name == d.Name }) {
-			values = union(values, runs[i].value(d.Name))
+			values = lists.AppendNew(values, runs[i].value(d.Name))
 		}
 		if d.Name == seedPath && fmt.Sprint(runs[i].Manifest.Seed) == d.Value || d.Name != seedPath && runs[i].value(d.Name) == d.Value {
 			kept = append(kept, runs[i])
 		}
 	}
-	names = union(names, seedPath)
+	names = lists.AppendNew(names, seedPath)
 	switch {
 	case len(values) == 0:
 		return nil, fmt.Errorf("%s: the runs do not differ by %q: expected one of %s%s", path, d.Name, strings.Join(names, ", "), text.Hint(d.Name, names))
@@ -191,13 +192,6 @@ func filter(path string, runs []run, d Dimension) ([]run, error) {
 		return nil, fmt.Errorf("%s: no run has %s=%s: expected one of %s%s", path, d.Name, d.Value, strings.Join(values, ", "), text.Hint(d.Value, values))
 	}
 	return kept, nil
-}
-
-func union(list []string, s string) []string {
-	if slices.Contains(list, s) {
-		return list
-	}
-	return append(list, s)
 }
 
 // distinct sorts the runs and rejects two with the same dimensions and seed.
@@ -230,9 +224,6 @@ func naturalCompare(a, b string) int {
 }
 
 func formatDimensions(at []Dimension) string {
-	parts := make([]string, len(at))
-	for i, d := range at {
-		parts[i] = d.Name + "=" + d.Value
-	}
+	parts := lists.Map(at, func(d Dimension) string { return d.Name + "=" + d.Value })
 	return strings.Join(parts, ", ")
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -43,7 +44,7 @@ func (p *pairing) sortDimensions() {
 	var names []string
 	for _, side := range []*Side{p.a, p.b} {
 		for _, d := range side.runs[0].at {
-			names = union(names, d.Name)
+			names = lists.AppendNew(names, d.Name)
 		}
 	}
 	for _, name := range names {
@@ -60,7 +61,7 @@ func (p *pairing) sortDimensions() {
 func valuesOf(runs []run, name string) []string {
 	var values []string
 	for i := range runs {
-		values = union(values, runs[i].value(name))
+		values = lists.AppendNew(values, runs[i].value(name))
 	}
 	return values
 }
@@ -68,7 +69,7 @@ func valuesOf(runs []run, name string) []string {
 func listDimensions(runs []run) string {
 	var all []string
 	for i := range runs {
-		all = union(all, formatDimensions(runs[i].at))
+		all = lists.AppendNew(all, formatDimensions(runs[i].at))
 	}
 	const few = 4
 	if len(all) > few {
@@ -78,11 +79,7 @@ func listDimensions(runs []run) string {
 }
 
 func (p *pairing) groupKey(r *run) []Dimension {
-	var at []Dimension
-	for _, name := range p.kept {
-		at = append(at, Dimension{name, r.value(name)})
-	}
-	return at
+	return lists.Map(p.kept, func(name string) Dimension { return Dimension{name, r.value(name)} })
 }
 
 // makeGroups makes the groups in the order of the first side.

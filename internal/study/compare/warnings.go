@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -138,7 +139,7 @@ func differingInputs(a, b []rundir.Input) []string {
 	for _, list := range [][]rundir.Input{a, b} {
 		for _, in := range list {
 			if !slices.Contains(a, in) || !slices.Contains(b, in) {
-				files = union(files, in.Name)
+				files = lists.AppendNew(files, in.Name)
 			}
 		}
 	}

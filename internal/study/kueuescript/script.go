@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/study/launch"
 )
 
@@ -75,20 +76,13 @@ func (p *Plan) script(comments, opposite, remains string, risks []Risk, precondi
 
 	var commands []string
 	for _, step := range steps {
-		commands = append(commands, strings.Join(shellLines(step), " \\\n    "))
+		commands = append(commands, strings.Join(lists.Map(step, launch.ShellLine), " \\\n    "))
 	}
 	writeFunction(&b, "steps", "Each step has the fields that it reads, their values before and after it, and its patch.", commands)
-	writeFunction(&b, "preconditions", "What must still hold for the steps to be safe.", shellLines(preconditions))
-	writeFunction(&b, "risks", "What the administrator must accept.", shellLines(accepted))
+	writeFunction(&b, "preconditions", "What must still hold for the steps to be safe.", lists.Map(preconditions, launch.ShellLine))
+	writeFunction(&b, "risks", "What the administrator must accept.", lists.Map(accepted, launch.ShellLine))
 	b.WriteString("\n" + runtime)
 	return []byte(b.String())
-}
-
-func shellLines(commands [][]string) (lines []string) {
-	for _, words := range commands {
-		lines = append(lines, launch.ShellLine(words))
-	}
-	return lines
 }
 
 func writeFunction(b *strings.Builder, name, comment string, commands []string) {

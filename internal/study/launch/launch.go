@@ -11,6 +11,7 @@ import (
 	"strings"
 	"text/template"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
@@ -193,9 +194,6 @@ func quoteShell(s string) string {
 
 // ShellLine joins arguments into a command line for a POSIX shell.
 func ShellLine(words []string) string {
-	quoted := make([]string, len(words))
-	for i, w := range words {
-		quoted[i] = quoteShell(w)
-	}
+	quoted := lists.Map(words, quoteShell)
 	return strings.Join(quoted, " ")
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -42,10 +42,7 @@ func namesOf(changes []advise.Advice) (names []string) {
 }
 
 func actionOf(changes []advise.Advice) string {
-	var parts []string
-	for _, name := range namesOf(changes) {
-		parts = append(parts, actions[name])
-	}
+	parts := lists.Map(namesOf(changes), func(name string) string { return actions[name] })
 	return text.List(parts)
 }
 
@@ -433,7 +430,7 @@ func (s *steps) untriedSentences(p *Plan, liftLimits bool) []string {
 	if parts == nil || *p.Nodes.ToBuy == 0 {
 		return nil
 	}
-	return []string{"The plan did not try to " + strings.Join(group.Distinct(parts), " or ") + ", which might spare nodes."}
+	return []string{"The plan did not try to " + strings.Join(lists.Distinct(parts), " or ") + ", which might spare nodes."}
 }
 
 func (s *steps) growthSentences(p *Plan) []string {

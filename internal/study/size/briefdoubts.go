@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -117,7 +117,7 @@ func (a *Answer) comparedAnswers() (sentences []string) {
 		return append(sentences, "No "+q.valueNoun()+" is shown to meet the target under any policy.")
 	}
 	var parts []string
-	for _, same := range group.By(a.Policies, func(f PolicyResult) string { return f.needed() }) {
+	for _, same := range lists.GroupBy(a.Policies, func(f PolicyResult) string { return f.needed() }) {
 		parts = append(parts, same[0].needed()+" under "+text.List(policiesOf(same)))
 	}
 	what := fmt.Sprintf("The %s %s that meets the target is ", q.Extreme, q.valueNoun())
@@ -190,7 +190,7 @@ func (a *Answer) comparedDoubts() []string {
 		}
 	}
 	var parts []string
-	for _, clause := range group.Distinct(clauses) {
+	for _, clause := range lists.Distinct(clauses) {
 		if len(concerned[clause]) < len(a.Policies) {
 			clause = "under " + text.List(concerned[clause]) + " " + clause
 		}

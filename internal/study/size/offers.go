@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -115,7 +115,7 @@ func workInLargerPods(c *sim.Config, gpus int) float64 {
 // howToState returns the sentence that asks for the missing speeds, with the scenario's own names of the models.
 func (c *catalogue) howToState() string {
 	var entries []string
-	for _, model := range group.Distinct(slices.Concat([]string{c.base}, c.today.Models, c.models)) {
+	for _, model := range lists.Distinct(slices.Concat([]string{c.base}, c.today.Models, c.models)) {
 		speed := "?"
 		if stated, isKnown := c.speeds[model]; isKnown {
 			speed = ratioText(stated)

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -137,7 +137,7 @@ func (offers Offers) Conditions() (sentences []string) {
 			sentences = append(sentences, b.sentence(o))
 		}
 	}
-	return group.Distinct(slices.Concat(sentences, offers.slowerThanToday(), offers.tooSmall()))
+	return lists.Distinct(slices.Concat(sentences, offers.slowerThanToday(), offers.tooSmall()))
 }
 
 func (b *BreakEven) sentence(o *Offer) string {
@@ -169,7 +169,7 @@ func (offers Offers) Sources() []string {
 	if sources == nil {
 		return nil
 	}
-	return []string{"Published: training benchmarks in " + text.List(group.Distinct(sources)) + "."}
+	return []string{"Published: training benchmarks in " + text.List(lists.Distinct(sources)) + "."}
 }
 
 // Table has a row for each offer, with one metric of the targets. It has none if nothing has to be bought,

@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/model/rental"
@@ -270,7 +270,7 @@ func (q *Question) targetMetrics() []string {
 	for _, t := range q.Targets {
 		names = append(names, t.Metric)
 	}
-	return group.Distinct(names)
+	return lists.Distinct(names)
 }
 
 func (q *Question) metrics() []string {
@@ -278,7 +278,7 @@ func (q *Question) metrics() []string {
 	if q.rents {
 		names = append(names, billMetrics...)
 	}
-	return group.Distinct(names)
+	return lists.Distinct(names)
 }
 
 // pick returns the named values in order, and then what tells the reason of each null.

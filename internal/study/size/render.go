@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -40,7 +40,7 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 		table, sentences := answer.Table{Grid: a.grid(f), Topic: part.Topic}, f.Sentences
 		if medium == answer.Page {
 			table.Title, table.Words = a.seedText(), 1
-			table.Header, sentences = inWords(table.Header), inWords(sentences)
+			table.Header, sentences = lists.Map(table.Header, metrics.InWords), lists.Map(sentences, metrics.InWords)
 		}
 		part.Tables = []answer.Table{table}
 		part.Conclude(sentences, f.Headline)
@@ -55,17 +55,9 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 	return out
 }
 
-// inWords calls metrics by their titles. A stored answer has only the sentences with their names.
-func inWords(texts []string) (worded []string) {
-	for _, t := range texts {
-		worded = append(worded, metrics.InWords(t))
-	}
-	return worded
-}
-
 func (a *Answer) curve(f *PolicyResult, metric string) answer.Curve {
 	c := answer.Curve{Name: f.Policy, Metric: metric, Field: a.Field,
-		Caption: "Evaluated values. Rings meet " + strings.Join(inWords(a.Targets), " and ") + "."}
+		Caption: "Evaluated values. Rings meet " + strings.Join(lists.Map(a.Targets, metrics.InWords), " and ") + "."}
 	value := func(vs report.Values) float64 {
 		if v, defined := vs.Get(metric); defined {
 			return v
@@ -107,7 +99,7 @@ type column struct {
 // columns returns the numeric columns. With several seeds, target ranges replace the p90.
 func (a *Answer) columns() []column {
 	targetMetrics := a.question.targetMetrics()
-	names := group.Distinct(append([]string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds", "wait.max_seconds"}, targetMetrics...))
+	names := lists.Distinct(append([]string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds", "wait.max_seconds"}, targetMetrics...))
 	var all []column
 	for _, name := range names {
 		isTarget := slices.Contains(targetMetrics, name)

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -147,7 +147,7 @@ func (g *pointGrid) shownPoints(f *Finding, m *report.Metric) (shown []*point, s
 	for _, p := range evenlySpaced(g.points, briefRows) {
 		chosen = append(chosen, p.cells[0])
 	}
-	chosen = group.Distinct(chosen)
+	chosen = lists.Distinct(chosen)
 	chosen = chosen[:min(len(chosen), briefRows)]
 
 	shown = slices.DeleteFunc(slices.Clone(g.points), func(p *point) bool { return !slices.Contains(chosen, p.cells[0]) })

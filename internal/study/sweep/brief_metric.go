@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report"
@@ -77,7 +77,7 @@ func (g *pointGrid) effects(m *report.Metric, points []*point) string {
 	var effects []effect
 	axes := 0
 	for _, a := range g.varying {
-		lines := group.By(points, func(p *point) string { return g.name(p, g.except(a)) })
+		lines := lists.GroupBy(points, func(p *point) string { return g.name(p, g.except(a)) })
 		if len(lines) == len(points) {
 			continue
 		}
@@ -131,7 +131,7 @@ func (g *pointGrid) nameOfSet(some, all []*point) string {
 		for _, p := range points {
 			values = append(values, p.cells[0].Values[axis])
 		}
-		return group.Distinct(values)
+		return lists.Distinct(values)
 	}
 	var parts []string
 	selected := slices.Clone(all)

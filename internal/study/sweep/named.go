@@ -3,16 +3,14 @@ package sweep
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 )
 
 // CheckMetrics fails if a name is that of a queue or tenant which no scenario of the study has.
 func (p *Plan) CheckMetrics(names []string) error {
-	var groups []metrics.GroupNames
-	for _, v := range p.variants {
-		groups = append(groups, v.groups)
-	}
+	groups := lists.Map(p.variants, func(v *variant) metrics.GroupNames { return v.groups })
 	return metrics.CheckGroups(names, groups)
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -15,11 +16,7 @@ func Window(cells []*Cell) string { return metrics.Period(Values(cells)...) }
 
 // Values returns the metrics of each cell.
 func Values(cells []*Cell) []report.Values {
-	values := make([]report.Values, len(cells))
-	for i, c := range cells {
-		values[i] = c.Metrics
-	}
-	return values
+	return lists.Map(cells, func(c *Cell) report.Values { return c.Metrics })
 }
 
 // inWindow returns the metric that measures the same as a whole-run metric, but in the window.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -111,7 +111,7 @@ func (g *pointGrid) except(axis int) []int {
 // along groups the points that differ only on one axis.
 func (g *pointGrid) along(axis int) (lines [][]*point) {
 	others := g.except(axis)
-	return group.By(g.points, func(p *point) string {
+	return lists.GroupBy(g.points, func(p *point) string {
 		var positions []int
 		for _, a := range others {
 			positions = append(positions, p.at(a))
@@ -181,9 +181,5 @@ func (g *pointGrid) nameWithin(points []*point) (setting string, named []*point)
 }
 
 func candidates(points []*point) []ranking.Candidate {
-	list := make([]ranking.Candidate, len(points))
-	for i, p := range points {
-		list[i] = p.Candidate
-	}
-	return list
+	return lists.Map(points, func(p *point) ranking.Candidate { return p.Candidate })
 }

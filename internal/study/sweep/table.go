@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -158,7 +158,7 @@ func seeds(rows [][]*Cell) string {
 func (s *Sweep) rows(over int) [][]*Cell { return rowsOf(s.cells(), over) }
 
 func rowsOf(cells []*Cell, over int) [][]*Cell {
-	return group.By(cells, func(c *Cell) string {
+	return lists.GroupBy(cells, func(c *Cell) string {
 		positions := slices.Clone(c.At)
 		if over >= 0 {
 			positions[over] = 0

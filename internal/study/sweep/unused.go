@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -45,7 +45,7 @@ func (p *Plan) checkAxesAreUsed() error {
 			name = p.variants[0].policies[i].Label
 		}
 		return fmt.Errorf("no run would use %s, because the sweep runs %s: add --vary policy=%s or, in a study, that value to the axis policy",
-			a.Paths[0], text.List(group.Distinct(labels)), name)
+			a.Paths[0], text.List(lists.Distinct(labels)), name)
 	}
 	return nil
 }
@@ -95,7 +95,7 @@ func (g *pointGrid) withoutCopies(points []*point) []*point {
 		return points
 	}
 	points = slices.Clone(points)
-	policies := group.By(points, func(p *point) int { return p.at(axis) })
+	policies := lists.GroupBy(points, func(p *point) int { return p.at(axis) })
 	for _, own := range policies {
 		if len(own) < 2 || len(policies) < 2 || differ(own) {
 			continue

@@ -11,6 +11,7 @@ import (
 	"unicode"
 
 	"github.com/gangplan/gangplan/internal/base/duration"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
@@ -200,11 +201,8 @@ func (j *Job) ends() []int64 {
 	return j.Finished
 }
 
-func admittedAt(j *Job) (list []int64) {
-	for _, a := range j.Admissions {
-		list = append(list, a.At)
-	}
-	return list
+func admittedAt(j *Job) []int64 {
+	return lists.Map(j.Admissions, func(a Admission) int64 { return a.At })
 }
 
 // requeueTimes returns the job's requeueAt times. Those after the end of the record are omitted,

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // Watched is the record of a real cluster.
@@ -147,11 +149,8 @@ func (w *Watch) end(c *clock) (end int64) {
 	return end
 }
 
-func momentsOf(list []change) (out []moment) {
-	for _, x := range list {
-		out = append(out, x.moment)
-	}
-	return out
+func momentsOf(list []change) []moment {
+	return lists.Map(list, func(x change) moment { return x.moment })
 }
 
 func (w *Watch) nodes(out *Watched) {
