@@ -15,7 +15,7 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 	waits := ranking.Measure{Heading: "p95 wait", Cell: func(c *ranking.Candidate) string {
 		if logged != nil { // only the jobs with a recorded start, so that the rows can be compared
 			at := slices.IndexFunc(d.Runs, func(r Run) bool { return r.Policy == c.Name })
-			return roundedWait(logged.Runs[at].P95)
+			return tableprint.RoundedWait(logged.Runs[at].P95)
 		}
 		values := c.Runs[0].Metrics
 		if bound, cutOff := values.AtLeast(tail); cutOff {
@@ -31,7 +31,7 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 		return b
 	}
 	row := make([]string, len(b.Table.Header))
-	row[0], row[slices.Index(b.Table.Header, waits.Heading)] = "recorded", roundedWait(logged.Recorded.P95)
+	row[0], row[slices.Index(b.Table.Header, waits.Heading)] = "recorded", tableprint.RoundedWait(logged.Recorded.P95)
 	b.Table.Rows = append(b.Table.Rows, row)
 	return b
 }
@@ -46,11 +46,4 @@ func (d *Document) loggedWaits() *Group {
 		return nil
 	}
 	return all
-}
-
-func roundedWait(seconds *float64) string {
-	if seconds == nil {
-		return "never"
-	}
-	return tableprint.Rounded(*seconds)
 }

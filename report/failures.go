@@ -24,17 +24,11 @@ func failureRows() []row {
 
 // ifAnyFailed shows a row, whatever its values, if something failed in one of the runs.
 func ifAnyFailed(r row) row {
-	own, write := r.amount, r.write
-	r.amount = func(vs Values) (float64, bool) {
+	return r.onlyIf(func(vs Values) bool {
 		failures, _ := vs.Get(metrics.NodeFailures)
 		interruptions, _ := vs.Get(metrics.Interruptions)
-		return failures + interruptions, true
-	}
-	r.write = func(c *tableStyle, _ float64, _ bool, vs Values) string {
-		v, ok := own(vs)
-		return write(c, v, ok, vs)
-	}
-	return r.onlyIfAny()
+		return failures+interruptions > 0
+	})
 }
 
 // withFailures adds interruptions and lost work to the columns of the summary. They take the place

@@ -20,16 +20,10 @@ func rentedRows() []row {
 
 // ifAnyRents shows a row, whatever its values, if one of the runs has a pool.
 func ifAnyRents(r row) row {
-	own, write := r.amount, r.write
-	r.amount = func(vs Values) (float64, bool) {
+	return r.onlyIf(func(vs Values) bool {
 		_, rents := vs.Get(metrics.RentedHours)
-		return 1, rents
-	}
-	r.write = func(c *tableStyle, _ float64, _ bool, vs Values) string {
-		v, ok := own(vs)
-		return write(c, v, ok, vs)
-	}
-	return r.onlyIfAny()
+		return rents
+	})
 }
 
 func writePriced(c *tableStyle, v float64, ok bool, vs Values) string {

@@ -22,11 +22,11 @@ type rowGroup struct {
 	rows  []row
 }
 
-// row is one line of the comparison table. A rare row is hidden if it is zero in every run.
+// row is one line of the comparison table.
 type row struct {
 	label  string
 	better Direction
-	rare   bool
+	needed func(vs Values) bool // the row is hidden unless some run needs it; nil shows it always
 	amount func(vs Values) (float64, bool)
 	write  cellWriter
 }
@@ -70,12 +70,12 @@ func neutral(r row) row {
 
 func outcomeRows() []row {
 	rows := []row{
-		{"jobs finished", Higher, false, metric("jobs.finished"), writeFinished},
+		{"jobs finished", Higher, nil, metric("jobs.finished"), writeFinished},
 		plain("jobs not started", "jobs.unstarted").onlyIfAny(),
 		plain("jobs failed", "jobs.failed").onlyIfAny(),
 		plain("jobs deactivated", "jobs.deactivated").onlyIfAny(),
 		plain("jobs cancelled", "jobs.cancelled").onlyIfAny(),
-		{"makespan", Lower, false, metric("makespan_seconds"), writeSpan},
+		{"makespan", Lower, nil, metric("makespan_seconds"), writeSpan},
 		plain("requeues", "requeues"),
 	}
 	for c := range sim.NumCauses {
@@ -100,7 +100,7 @@ func waitRows() []row {
 		duration("admission wait, p95", "admission_wait.p95_seconds"),
 		duration("completion time, p50", "jct.p50_seconds"),
 		duration("completion time, p95", "jct.p95_seconds"),
-		{"bounded slowdown, p95", Lower, false, metric("bounded_slowdown.p95"), orAtLeast("bounded_slowdown.p95", writeSlowdown)},
+		{"bounded slowdown, p95", Lower, nil, metric("bounded_slowdown.p95"), orAtLeast("bounded_slowdown.p95", writeSlowdown)},
 	})
 }
 
@@ -124,8 +124,8 @@ func gpuHourRows() []row {
 		account("cordoned, idle", ledger.Cordoned).onlyIfAny(),
 		account("spare", ledger.Spare).onlyIfAny(),
 		account("down", ledger.Down).onlyIfAny(),
-		row{"capacity", Neutral, false, metric("window.gpu_hours.capacity"), writeAmount},
-		row{"quota reserved, unused", Lower, true, metric("window.quota_reserved_unused"), writeHours},
+		row{"capacity", Neutral, nil, metric("window.gpu_hours.capacity"), writeAmount},
+		row{"quota reserved, unused", Lower, nil, metric("window.quota_reserved_unused"), writeHours}.onlyIfAny(),
 	)
 }
 
@@ -142,7 +142,18 @@ func causes(accounts []ledger.Account) []row {
 	return rows
 }
 
-func (r row) onlyIfAny() row { r.rare = true; return r }
+func (r row) onlyIf(needed func(vs Values) bool) row {
+	r.needed = needed
+	return r
+}
+
+// onlyIfAny hides a row that is zero in every run.
+func (r row) onlyIfAny() row {
+	return r.onlyIf(func(vs Values) bool {
+		v, ok := r.amount(vs)
+		return ok && v != 0
+	})
+}
 
 func metric(name string) func(vs Values) (float64, bool) {
 	return func(vs Values) (float64, bool) { return vs.Get(name) }
@@ -153,7 +164,7 @@ func named(label, name string, write cellWriter) row {
 	if !ok {
 		panic("report: no metric " + name)
 	}
-	return row{label, m.Better, false, metric(name), write}
+	return row{label, m.Better, nil, metric(name), write}
 }
 
 func plain(label, name string) row    { return named(label, name, writeCount) }
@@ -165,7 +176,7 @@ func account(label string, a ledger.Account) row {
 }
 
 func accountsRow(label string, accounts []ledger.Account) row {
-	return row{label, Lower, false, func(vs Values) (float64, bool) {
+	return row{label, Lower, nil, func(vs Values) (float64, bool) {
 		var sum float64
 		for _, a := range accounts {
 			v, _ := vs.Get("window.gpu_hours." + a.String())
@@ -248,15 +259,7 @@ func writeAmount(c *tableStyle, v float64, _ bool, _ Values) string {
 const shareWidth = len(" 100.0%")
 
 func (r *row) visible(runs []Run) bool {
-	if !r.rare {
-		return true
-	}
-	for i := range runs {
-		if v, ok := r.amount(runs[i].Metrics); ok && v != 0 {
-			return true
-		}
-	}
-	return false
+	return r.needed == nil || slices.ContainsFunc(runs, func(run Run) bool { return r.needed(run.Metrics) })
 }
 
 // newTableStyle chooses the decimals of GPU-hours from the capacity.
@@ -365,13 +368,13 @@ func (c *tableStyle) withTiers(label string) string {
 func sizeRows() []row {
 	var rows []row
 	for k := range metrics.NumSizes {
-		r := duration("  "+metrics.SizeLabel(k), "wait."+metrics.SizeName(k)+".p95_seconds").onlyIfAny()
+		r := duration("  "+metrics.SizeLabel(k), "wait."+metrics.SizeName(k)+".p95_seconds")
 		r.amount = func(vs Values) (float64, bool) { return waitOfSize(vs, metrics.SizeName(k)) }
 		write := r.write
 		r.write = func(c *tableStyle, v float64, _ bool, vs Values) string {
 			return write(c, v, !math.IsInf(v, 1), vs)
 		}
-		rows = append(rows, neutral(r))
+		rows = append(rows, neutral(r.onlyIfAny()))
 	}
 	return rows
 }

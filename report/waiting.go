@@ -32,11 +32,7 @@ func waitingGrid(runs []Run, tenants int) *tableprint.Grid {
 	}
 	grid.Rows = waitingRows(&all, leastCauseOfAll)
 	for _, g := range waitingGroups(runs, metrics.BySize) {
-		for class := range metrics.NumSizes {
-			if g.name == metrics.SizeName(class) {
-				g.name = metrics.SizeLabel(class)
-			}
-		}
+		g.name = metrics.SizeLabelOf(g.name)
 		grid.Rows = append(grid.Rows, waitingRows(&g, leastCauseOfGroup)...)
 	}
 	ofTenants := waitingGroups(runs, metrics.ByTenant)

@@ -2,11 +2,10 @@ package traces
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -35,13 +34,7 @@ func setLabels(c *context, j *job, s string) error {
 	return nil
 }
 
-func getLabels(j *job) string {
-	var parts []string
-	for _, key := range slices.Sorted(maps.Keys(j.Labels)) {
-		parts = append(parts, key+"="+j.Labels[key])
-	}
-	return strings.Join(parts, "|")
-}
+func getLabels(j *job) string { return text.Pairs(j.Labels, "|") }
 
 // The preemption policies of Kubernetes.
 const (

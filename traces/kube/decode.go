@@ -217,20 +217,11 @@ func (d *decoder) text(n *yaml.Node, v reflect.Value, f *field) {
 			d.note(n) // a value of a newer version: the default stands in
 			v.SetString("")
 		} else if !slices.Contains(words, n.Value) {
-			d.Fail(n, "%s: expected %s%s", decode.Quote(n.Value), orList(words), text.Hint(n.Value, words))
+			d.Fail(n, "%s: expected %s%s", decode.Quote(n.Value), text.Alternatives(words), text.Hint(n.Value, words))
 		}
 	case f.format != nil:
 		d.check(n, f.format)
 	}
-}
-
-// orList writes words as in a, b or c.
-func orList(words []string) string {
-	last := len(words) - 1
-	if last < 1 {
-		return strings.Join(words, "")
-	}
-	return strings.Join(words[:last], ", ") + " or " + words[last]
 }
 
 // setScalar sets a number or boolean and reports whether n has that type.

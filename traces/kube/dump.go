@@ -185,7 +185,7 @@ func (d *Dump) checkAPIVersion(o *Object) bool {
 	if alpha || !strings.HasPrefix(v, "v1alpha") && v != "" {
 		return true
 	}
-	d.report(o.Fail(At("apiVersion"), "%s: expected version %s", decode.Quote(o.APIVersion), orList(versions)))
+	d.report(o.Fail(At("apiVersion"), "%s: expected version %s", decode.Quote(o.APIVersion), text.Alternatives(versions)))
 	return false
 }
 

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
@@ -147,7 +148,7 @@ func (f *field) expected(t reflect.Type) string {
 	case isString && f.format != nil:
 		return f.format.description
 	case isString && len(f.enum) > 0:
-		return orList(f.enum)
+		return text.Alternatives(f.enum)
 	}
 	return decode.Expected(t)
 }

@@ -1,16 +1,12 @@
 package cli
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
@@ -21,11 +17,10 @@ import (
 )
 
 type adviseFlags struct {
-	start                siteFlags
-	file, policy, format string
-	out, report          string
-	forbid               []string
-	runs, parallel       int
+	todayFlags
+	report         string
+	forbid         []string
+	runs, parallel int
 }
 
 func newAdvise() *cobra.Command {
@@ -43,12 +38,10 @@ The candidates are ` + strings.Join(advise.Names(), ", ") + `.`,
 		Args: inputArgument(&f.file, &f.start.startFlags),
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
 	}
+	f.addInput(cmd, "")
 	flags := cmd.Flags()
-	flags.StringVarP(&f.file, "file", "f", "", "the scenario; - reads standard input")
-	flags.StringVar(&f.policy, "policy", "", todaysPolicyUsage)
 	flags.StringSliceVar(&f.forbid, "forbid", nil, "candidates to leave out, with those that need them")
 	countVar(flags, &f.runs, "runs", advise.DefaultRuns, 1, "the most runs to spend; each replay counts")
-	f.start.add(flags)
 	f.start.addAcceptLoad(flags)
 	flags.StringVar(&f.out, "out", "", "folder for the changed scenario, the scheduler's patches or lines, and advice.json")
 	flags.StringVar(&f.report, "report", "", "HTML page to write")
@@ -58,17 +51,16 @@ The candidates are ` + strings.Join(advise.Names(), ", ") + `.`,
 }
 
 func (f *adviseFlags) run(cmd *cobra.Command) error {
-	if err := f.checkOutputs(cmd); err != nil {
+	if err := f.checkScenarios(cmd, filepath.Join(f.out, advise.ScenarioFile)); err != nil {
+		return err
+	}
+	if err := checkReport(f.report, f.out); err != nil {
 		return err
 	}
 	meter := progress.Start(cmd.ErrOrStderr(), "loading")
 	defer meter.Stop()
 	selectPolicy := func(s *scenario.Scenario) error {
-		usual := s.UsualPolicy()
-		if f.file == "" && isBatchLog(s.TraceFormat) {
-			usual = "backfill"
-		}
-		if err := selectToday(cmd, s, f.policy, usual); err != nil || f.out == "" {
+		if err := f.selectToday(cmd, s, isBatchLog(s.TraceFormat)); err != nil || f.out == "" {
 			return err
 		}
 		return advise.CheckOut(f.out, s.Policies[0].Name)
@@ -92,14 +84,11 @@ func (f *adviseFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if !answer.Writes(f.format) {
-		return advice.Render(cmd.OutOrStdout(), f.format)
-	}
 	wrote := ""
 	if names != nil {
 		wrote = strings.Join(names, ", ") + " in " + f.out
 	}
-	return writeAnswer(cmd, f.format, advice.Answer(answer.Text), wrote, f.next(cmd, advice))
+	return f.show(cmd, advice, advice.Answer(answer.Text), wrote, f.next(cmd, advice))
 }
 
 // next returns the command that a planner needs after an advice.
@@ -120,47 +109,6 @@ func (f *adviseFlags) next(cmd *cobra.Command, advice *advise.Answer) []string {
 
 // isBatchLog reports whether a format of traces comes only from batch systems.
 func isBatchLog(format string) bool { return strings.HasPrefix(format, "sacct") || format == "swf" }
-
-const todaysPolicyUsage = "the scheduler that the cluster runs today; default the scenario's first, or the imported cluster's own"
-
-// selectToday leaves a scenario with the policy of --policy, or else the usual one.
-func selectToday(cmd *cobra.Command, s *scenario.Scenario, given, usual string) error {
-	label := cmp.Or(given, usual)
-	guessed := given == "" && len(s.Policies) > 1
-	if err := s.Select([]string{label}); err != nil {
-		return err
-	}
-	if len(s.Policies) > 1 {
-		return fmt.Errorf("%s: --policy %s selects %d policies: expected the one that the cluster runs", commandName(cmd), label, len(s.Policies))
-	}
-	if guessed {
-		s.Warnings.Add(notice.Warning(notice.UsualPolicy, "the cluster is taken to run %s: if it runs another scheduler, name that with --policy", label))
-	}
-	return nil
-}
-
-// checkOutputs fails before the search if its results could not be written.
-func (f *adviseFlags) checkOutputs(cmd *cobra.Command) error {
-	if f.out != "" {
-		if err := f.start.checkLasting(cmd); err != nil {
-			return err
-		}
-		if err := checkNotInput(filepath.Join(f.out, advise.ScenarioFile), f.file); err != nil {
-			return err
-		}
-	}
-	return checkReport(f.report, f.out)
-}
-
-// checkNotInput keeps a changed scenario from replacing the one that it is compared with.
-func checkNotInput(output, input string) error {
-	written, absentOutput := os.Stat(output)
-	read, absentInput := os.Stat(input)
-	if errors.Join(absentOutput, absentInput) == nil && os.SameFile(written, read) {
-		return fmt.Errorf("--out would replace %s, the scenario of -f: expected another folder", output)
-	}
-	return nil
-}
 
 // write returns the names of the files in the folder of --out.
 func (f *adviseFlags) write(cmd *cobra.Command, advice *advise.Answer) (names []string, err error) {

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"fmt"
 	"os"
 	"slices"
 	"strconv"
@@ -66,22 +65,15 @@ func nextOnSameInput(cmd *cobra.Command, command string, more ...string) []strin
 		new(siteFlags).add(inputs)
 	}
 	takesLoad := command == "advise" || command == "size"
-	words := givenWords(cmd, func(name string) bool {
+	isInput := func(name string) bool {
 		return name == "file" || inputs.Lookup(name) != nil || name == "accept-load" && takesLoad
-	})
-	if slices.Contains(words, "-") {
-		return nil
 	}
-	return nextCommand(slices.Concat([]string{command}, words, more)...)
+	return withGivenFlags(cmd, command, isInput, more...)
 }
 
 // again returns the command of cmd with more flags, or nil if it read standard input.
 func again(cmd *cobra.Command, more ...string) []string {
-	words := givenWords(cmd, func(flag string) bool { return flag != "output" })
-	if slices.Contains(words, "-") {
-		return nil
-	}
-	return nextCommand(slices.Concat(strings.Fields(commandName(cmd)), words, more)...)
+	return withGivenFlags(cmd, commandName(cmd), func(flag string) bool { return flag != "output" }, more...)
 }
 
 // unusedName returns a name for the folder of a proposed command, which must replace nothing.
@@ -93,16 +85,6 @@ func unusedName(base string) string {
 		}
 		name = base + "-" + strconv.Itoa(n)
 	}
-}
-
-// writeAnswer writes an answer. wrote names the files of the command, and next is as in answer.Brief.
-func writeAnswer(cmd *cobra.Command, format string, a *answer.Answer, wrote string, next []string) error {
-	a.Brief.Wrote, a.Brief.Next = wrote, next
-	if err := a.Write(cmd.OutOrStdout(), format); err != nil || wrote == "" || format == briefFormat {
-		return err
-	}
-	_, err := fmt.Fprintf(cmd.OutOrStdout(), "\nwrote %s\n", wrote)
-	return err
 }
 
 // schedulerNames says which schedulers the built-in policies model.
@@ -140,4 +122,14 @@ func canBacktest(s *scenario.Scenario) bool {
 // planOwnLog returns the command that follows a demo.
 func planOwnLog() []string {
 	return nextCommand("plan", "YOUR-LOG.csv", "--nodes", "32x8", "--out", unusedName("plan"))
+}
+
+// withGivenFlags returns a command with the arguments of this one, the flags that keep accepts, and more.
+// It returns nil if an input was standard input, which cannot be read again.
+func withGivenFlags(cmd *cobra.Command, command string, keep func(flag string) bool, more ...string) []string {
+	words := givenWords(cmd, keep)
+	if slices.Contains(words, "-") {
+		return nil
+	}
+	return nextCommand(slices.Concat(strings.Fields(command), words, more)...)
 }

@@ -3,6 +3,8 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -227,4 +229,16 @@ func isTableOfJobs(path string) bool {
 	info, err := os.Stat(path)
 	ofLogs := []string{".csv", ".tsv", ".txt", ".swf", ".xlsx", ".parquet", ".jsonl", ".gz", ".zst"}
 	return err == nil && info.Mode().IsRegular() && slices.Contains(ofLogs, filepath.Ext(path)) && !file.IsScenario(path)
+}
+
+// openInput opens a file, or standard input for -.
+func openInput(cmd *cobra.Command, name string) (io.ReadCloser, error) {
+	if name == "-" {
+		return io.NopCloser(cmd.InOrStdin()), nil
+	}
+	in, err := os.Open(name)
+	if e, ok := errors.AsType[*fs.PathError](err); ok {
+		return nil, fmt.Errorf("%s: cannot be read: %w", name, e.Err)
+	}
+	return in, err
 }

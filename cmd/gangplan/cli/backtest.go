@@ -1,22 +1,18 @@
 package cli
 
 import (
-	"bytes"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/progress"
 )
 
-type backtestFlags struct {
-	start                     siteFlags
-	file, policy, out, format string
-}
+type backtestFlags struct{ todayFlags }
 
 func newBacktest() *cobra.Command {
 	var f backtestFlags
@@ -31,11 +27,8 @@ See docs/guides/backtest.md.`,
 		Args:    inputArgument(&f.file, &f.start.startFlags),
 		RunE:    func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
 	}
-	flags := cmd.Flags()
-	flags.StringVarP(&f.file, "file", "f", "", "the scenario; - reads standard input")
-	flags.StringVar(&f.policy, "policy", "", todaysPolicyUsage+", or backfill for a log alone")
-	f.start.add(flags)
-	flags.StringVar(&f.out, "out", "", "folder, or name of a .yaml file, for the scenario that was scored")
+	f.addInput(cmd, ", or backfill for a log alone")
+	cmd.Flags().StringVar(&f.out, "out", "", "folder, or name of a .yaml file, for the scenario that was scored")
 	formatVar(cmd, &f.format, backtest.Formats()...)
 	return cmd
 }
@@ -60,13 +53,10 @@ func (f *backtestFlags) files(source, result []byte) []staging.File {
 
 func (f *backtestFlags) run(cmd *cobra.Command) error {
 	dir, name := f.outFile()
+	if err := f.checkScenarios(cmd, filepath.Join(dir, name)); err != nil {
+		return err
+	}
 	if f.out != "" {
-		if err := f.start.checkLasting(cmd); err != nil {
-			return err
-		}
-		if err := checkNotInput(filepath.Join(dir, name), f.file); err != nil {
-			return err
-		}
 		if err := staging.CheckWrite(dir, f.files(nil, nil)...); err != nil {
 			return err
 		}
@@ -77,19 +67,13 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	report, err := backtest.Run(cmd.Context(), evaluator, func(s *scenario.Scenario) error {
-		usual := "backfill"
-		if f.file != "" {
-			usual = s.UsualPolicy()
-		}
-		return selectToday(cmd, s, f.policy, usual)
-	})
+	report, err := backtest.Run(cmd.Context(), evaluator, func(s *scenario.Scenario) error { return f.selectToday(cmd, s, true) })
 	meter.Stop()
 	if err != nil {
 		return err
 	}
 	if f.out == "" {
-		return f.show(cmd, report, "", again(cmd, "--out", unusedName("today")))
+		return f.show(cmd, report, report.Answer(), "", again(cmd, "--out", unusedName("today")))
 	}
 	source, err := report.Scenario(dir)
 	if err != nil {
@@ -97,20 +81,13 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 	}
 	stored := *report
 	stored.Command, stored.Version = commandLine(cmd), version()
-	var result bytes.Buffer
-	if err := stored.Render(&result, "json"); err != nil {
+	result, err := tableprint.JSON(&stored)
+	if err != nil {
 		return err
 	}
-	if err := staging.WriteFiles(dir, f.files(source, result.Bytes())); err != nil {
+	if err := staging.WriteFiles(dir, f.files(source, result)); err != nil {
 		return err
 	}
 	path := filepath.Join(dir, name)
-	return f.show(cmd, report, path, nextCommand("advise", "-f", path, "--out", unusedName("advice")))
-}
-
-func (f *backtestFlags) show(cmd *cobra.Command, report *backtest.Report, wrote string, next []string) error {
-	if !answer.Writes(f.format) {
-		return report.Render(cmd.OutOrStdout(), f.format)
-	}
-	return writeAnswer(cmd, f.format, report.Answer(), wrote, next)
+	return f.show(cmd, report, report.Answer(), path, nextCommand("advise", "-f", path, "--out", unusedName("advice")))
 }

@@ -9,6 +9,12 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/testdata"
 	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 func newDemo() *cobra.Command {
@@ -34,7 +40,7 @@ such as -o table, it gives the full result.`,
 				_, err := cmd.OutOrStdout().Write(source)
 				return err
 			}
-			s, err := parse("demo.yaml", source)
+			s, err := varyDemo(source)
 			if err != nil {
 				return err
 			}
@@ -42,7 +48,7 @@ such as -o table, it gives the full result.`,
 				return runFailuresDemo(cmd, source)
 			}
 			if s.Name == cloudDemo && cmd.Flags().NFlag() == 0 {
-				return runCloudDemo(cmd, source)
+				return runCloudDemo(cmd, source, s.Config.Prices.Currency)
 			}
 			if len(args) > 0 && cmd.Flags().NFlag() == 0 {
 				return runSmallDemo(cmd, s, source)
@@ -54,4 +60,31 @@ such as -o table, it gives the full result.`,
 	f.add(cmd)
 	cmd.AddCommand(newDemoPlan())
 	return cmd
+}
+
+// demoTitle returns the first line of a demo's comment.
+func demoTitle(source []byte) string {
+	title, _, _ := strings.Cut(strings.TrimPrefix(string(source), "# "), "\n")
+	return title
+}
+
+// varyDemo resolves a demo with changed fields, which are pairs of a path and a value.
+func varyDemo(source []byte, pairs ...string) (*scenario.Scenario, error) {
+	f, err := file.Parse("demo.yaml", source)
+	if err == nil && pairs != nil {
+		f, err = record.With(f, pairs...)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return scenario.Resolve(f, "")
+}
+
+// measureDemo runs the first policy of a demo.
+func measureDemo(cmd *cobra.Command, s *scenario.Scenario) (metrics.Values, error) {
+	outcomes, err := study.Run(cmd.Context(), s.Config, study.Choices(s)[:1], study.Options{})
+	if err != nil {
+		return nil, err
+	}
+	return metrics.Measure(outcomes[0].Result, nil), nil
 }

@@ -11,26 +11,18 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study"
 )
 
 const cloudDemo = "cloud"
 
 // runCloudDemo prints the comment that opens the scenario's text, and the bills of its gang when the
 // nodes come one by one and when they come together.
-func runCloudDemo(cmd *cobra.Command, source []byte) error {
-	f, err := file.Parse("demo.yaml", source)
+func runCloudDemo(cmd *cobra.Command, source []byte, currency string) error {
+	byNode, err := measureCloudDemo(cmd, source, false)
 	if err != nil {
 		return err
 	}
-	evaluator := &study.Evaluator{Base: f}
-	byNode, err := measureCloudDemo(cmd, evaluator, false)
-	if err != nil {
-		return err
-	}
-	atomic, err := measureCloudDemo(cmd, evaluator, true)
+	atomic, err := measureCloudDemo(cmd, source, true)
 	if err != nil {
 		return err
 	}
@@ -39,7 +31,7 @@ func runCloudDemo(cmd *cobra.Command, source []byte) error {
 		v, _ := vs.Get(name)
 		return text.Number(v, 0)
 	}
-	header := []string{"nodes come", "job ends", "GPU-hours", "bill, " + f.Prices.Currency}
+	header := []string{"nodes come", "job ends", "GPU-hours", "bill, " + currency}
 	for _, part := range metrics.BillParts {
 		header = append(header, strings.TrimSuffix(part.Nodes, " nodes"))
 	}
@@ -51,14 +43,13 @@ func runCloudDemo(cmd *cobra.Command, source []byte) error {
 		}
 		return cells
 	}
-	comment, _, _ := strings.Cut(strings.TrimPrefix(string(source), "# "), "\n")
 	conclusion := fmt.Sprintf("The job costs %s %s node by node, and %s %[2]s if all its nodes are launched at once. "+
 		"The difference is paid for a partial gang, whose nodes wait for the last one.",
-		amount(byNode, metrics.RentedCost), f.Prices.Currency, amount(atomic, metrics.RentedCost))
+		amount(byNode, metrics.RentedCost), currency, amount(atomic, metrics.RentedCost))
 
 	p := &tableprint.Printer{W: cmd.OutOrStdout()}
 	paragraph := func(s string) { p.Printf("%s\n", strings.Join(tableprint.Wrap(s, answer.ScreenWidth), "\n")) }
-	paragraph(comment)
+	paragraph(demoTitle(source))
 	p.Printf("\n")
 	paragraph(conclusion)
 	p.Printf("\n")
@@ -69,19 +60,10 @@ func runCloudDemo(cmd *cobra.Command, source []byte) error {
 	return p.Err
 }
 
-func measureCloudDemo(cmd *cobra.Command, evaluator *study.Evaluator, atomic bool) (metrics.Values, error) {
-	override, err := file.Set("demo", "rented[0].atomic", strconv.FormatBool(atomic))
+func measureCloudDemo(cmd *cobra.Command, source []byte, atomic bool) (metrics.Values, error) {
+	s, err := varyDemo(source, "rented[0].atomic", strconv.FormatBool(atomic))
 	if err != nil {
 		return nil, err
 	}
-	s, _, err := evaluator.Resolve([]file.Override{override})
-	if err != nil {
-		return nil, err
-	}
-	variant := &study.Variant{Load: func() (*scenario.Scenario, error) { return s, nil }}
-	outcome, _, err := evaluator.Evaluate(cmd.Context(), study.Trial{Variant: variant, Policy: s.Policies[0].Label})
-	if err != nil {
-		return nil, err
-	}
-	return metrics.Measure(outcome.Result, nil), nil
+	return measureDemo(cmd, s)
 }

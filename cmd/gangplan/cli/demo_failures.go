@@ -3,7 +3,6 @@ package cli
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -11,9 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study"
 )
 
 const failuresDemo = "failures"
@@ -27,49 +23,38 @@ const failureSeeds = 5
 
 // runFailuresDemo prints the comment that opens the scenario's text, and a line for each variant.
 func runFailuresDemo(cmd *cobra.Command, source []byte) error {
-	f, err := file.Parse("demo.yaml", source)
-	if err != nil {
-		return err
-	}
-	evaluator := &study.Evaluator{Base: f}
 	var rows [][]string
 	for _, v := range failureVariants {
-		row, err := failureRow(cmd, evaluator, v.spares, v.interval)
+		row, err := failureRow(cmd, source, v.spares, v.interval)
 		if err != nil {
 			return err
 		}
 		rows = append(rows, row)
 	}
-	comment, _, _ := strings.Cut(strings.TrimPrefix(string(source), "# "), "\n")
 	p := &tableprint.Printer{W: cmd.OutOrStdout()}
-	p.Printf("%s\n\n", comment)
+	p.Printf("%s\n\n", demoTitle(source))
 	p.Cells([]string{"spares", "checkpoint", "days", "range", "interruptions", "goodput", "cost, USD"}, rows, 2)
 	p.Printf("\nMeans of %d draws of independent failures. Real failures cluster, and need more spares.\n"+
 		"The cost is that of all nodes until the run ends. --show prints the scenario.\n", failureSeeds)
 	return p.Err
 }
 
-func failureRow(cmd *cobra.Command, evaluator *study.Evaluator, spares, interval string) ([]string, error) {
-	var overrides []file.Override
-	for _, set := range [][2]string{{"spares", spares}, {"workload.jobs[0].checkpoint.interval", interval}} {
-		o, err := file.Set("demo", set[0], set[1])
-		if err != nil {
-			return nil, err
-		}
-		overrides = append(overrides, o)
-	}
-	s, _, err := evaluator.Resolve(overrides)
+func failureRow(cmd *cobra.Command, source []byte, spares, interval string) ([]string, error) {
+	s, err := varyDemo(source, "spares", spares, "workload.jobs[0].checkpoint.interval", interval)
 	if err != nil {
 		return nil, err
 	}
-	variant := &study.Variant{Load: func() (*scenario.Scenario, error) { return s, nil }}
 	values := map[string][]float64{}
 	for seed := uint64(1); seed <= failureSeeds; seed++ {
-		outcome, _, err := evaluator.Evaluate(cmd.Context(), study.Trial{Variant: variant, Policy: s.Policies[0].Label, Seed: &seed})
+		drawn, err := s.WithSeed(seed)
 		if err != nil {
 			return nil, err
 		}
-		for _, v := range metrics.Measure(outcome.Result, nil) {
+		measured, err := measureDemo(cmd, drawn)
+		if err != nil {
+			return nil, err
+		}
+		for _, v := range measured {
 			values[v.Name] = append(values[v.Name], v.Number)
 		}
 	}

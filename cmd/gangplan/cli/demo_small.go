@@ -2,15 +2,15 @@ package cli
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // smallDemos gives the PodSets whose bound pods each small demo counts.
@@ -52,9 +52,8 @@ func runSmallDemo(cmd *cobra.Command, s *scenario.Scenario, text []byte) error {
 		}
 		rows = append(rows, append(row, ending(o.Result)))
 	}
-	comment, _, _ := strings.Cut(strings.TrimPrefix(string(text), "# "), "\n")
 	p := &tableprint.Printer{W: cmd.OutOrStdout()}
-	p.Printf("%s\n\n", comment)
+	p.Printf("%s\n\n", demoTitle(text))
 	p.Cells(append(header, "outcome"), rows, 1)
 	if timelineJob >= 0 {
 		return printTimeline(cmd.Context(), p, s, timelineJob)
@@ -82,11 +81,8 @@ func boundPods(o *study.Outcome, name string) string {
 }
 
 func heldGPUHours(r *sim.Result) float64 {
-	var sum ledger.Uint128
-	for m := range r.Books.Models() {
-		sum.Add(r.Books.Sum(m, ledger.Held))
-	}
-	return sum.Float64() / float64(1000*time.Hour)
+	held, _ := metrics.Measure(r, nil).Get("gpu_hours.held")
+	return held
 }
 
 func ending(r *sim.Result) string {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -64,12 +65,7 @@ func nodeLines(cfg *sim.Config) (lines []timelineLine) {
 
 // jobLines words the transitions of a job. Pods that become ready together share a line.
 func jobLines(o *study.Outcome, job int) (lines []timelineLine) {
-	var own []sim.Transition
-	for _, t := range o.Transitions {
-		if int(t.Job) == job {
-			own = append(own, t)
-		}
-	}
+	own := lists.Filter(o.Transitions, func(t sim.Transition) bool { return int(t.Job) == job })
 	pods, ready := int(o.Result.Row(job).Pods), 0
 	for i, t := range own {
 		var what string

@@ -8,12 +8,10 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/advise"
@@ -24,9 +22,8 @@ import (
 )
 
 type decisionFlags struct {
-	start                     siteFlags
-	file, dump                string
-	policy, out, format       string
+	todayFlags
+	dump                      string
 	headroom, growth, perHour string
 	targets, forbid           []string
 	parallel                  int
@@ -54,11 +51,8 @@ gangplan applies nothing. See docs/guides/plan.md.`,
 		},
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
 	}
-	flags := cmd.Flags()
-	flags.StringVarP(&f.file, "file", "f", "", "the scenario; - reads standard input")
-	flags.StringVar(&f.policy, "policy", "", todaysPolicyUsage+", or backfill for a log alone")
-	f.start.add(flags)
-	f.start.addAcceptLoad(flags)
+	f.addInput(cmd, ", or backfill for a log alone")
+	f.start.addAcceptLoad(cmd.Flags())
 	f.add(cmd)
 	return cmd
 }
@@ -83,7 +77,7 @@ const (
 )
 
 func newDemoPlan() *cobra.Command {
-	f := decisionFlags{policy: "gang"}
+	f := decisionFlags{todayFlags: todayFlags{policy: "gang"}}
 	f.start.nodes, f.start.quotas = "3x4x8", "llm=48,speech=16,vision=32"
 	cmd := &cobra.Command{
 		Use:     "plan [--out DIR]",
@@ -201,11 +195,7 @@ func (f *decisionFlags) question(cmd *cobra.Command) (q *plan.Question, err erro
 		f.start.set = append(f.start.set, fmt.Sprintf("prices={currency: %q, gpuHour: {default: %s}}", price[2], price[1]))
 	}
 	q.Policy = func(s *scenario.Scenario) error {
-		usual := "backfill"
-		if f.file != "" {
-			usual = s.UsualPolicy()
-		}
-		if err := selectToday(cmd, s, f.policy, usual); err != nil || f.out == "" {
+		if err := f.selectToday(cmd, s, true); err != nil || f.out == "" {
 			return err
 		}
 		return plan.CheckOut(f.out, s.Policies[0].Name)
@@ -216,15 +206,8 @@ func (f *decisionFlags) question(cmd *cobra.Command) (q *plan.Question, err erro
 
 // find plans the log or the scenario of the flags.
 func (f *decisionFlags) find(cmd *cobra.Command) error {
-	if f.out != "" {
-		if err := f.start.checkLasting(cmd); err != nil {
-			return err
-		}
-		for _, path := range plan.Scenarios(f.out) {
-			if err := checkNotInput(path, f.file); err != nil {
-				return err
-			}
-		}
+	if err := f.checkScenarios(cmd, plan.Scenarios(f.out)...); err != nil {
+		return err
 	}
 	meter := progress.Start(cmd.ErrOrStderr(), "loading")
 	defer meter.Stop()
@@ -243,14 +226,11 @@ func (f *decisionFlags) find(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if f.format == "json" {
-		return tableprint.WriteJSON(cmd.OutOrStdout(), found)
-	}
 	a := found.Answer()
 	if remedy := remedies[found.Obstacle]; remedy != "" {
 		a.Brief.Headline = slices.Insert(a.Brief.Headline, 1, remedy)
 	}
-	return writeAnswer(cmd, f.format, a, wrote, f.next(cmd, found))
+	return f.show(cmd, found, a, wrote, f.next(cmd, found))
 }
 
 // write returns the words for the files in the folder of --out.
@@ -291,11 +271,8 @@ func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) []string {
 	today := plan.Scenarios(f.out)[0]
 	switch {
 	case found.ReachableTarget != "":
-		words := givenWords(cmd, func(flag string) bool { return flag != "output" && flag != "target" })
-		if slices.Contains(words, "-") {
-			return nil
-		}
-		return nextCommand(slices.Concat(strings.Fields(commandName(cmd)), words, []string{"--target", found.ReachableTarget})...)
+		stays := func(flag string) bool { return flag != "output" && flag != "target" }
+		return withGivenFlags(cmd, commandName(cmd), stays, "--target", found.ReachableTarget)
 	case f.out == "":
 		return again(cmd, "--out", unusedName("plan"))
 	case cmd.Parent().Name() == "demo":

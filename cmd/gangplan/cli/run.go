@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -20,7 +19,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -120,20 +118,12 @@ func complete(words []string) cobra.CompletionFunc {
 }
 
 // load reads a scenario file, or standard input for -.
-func load(name string, in io.Reader) (*scenario.Scenario, error) {
-	file, err := readScenario("run", name, in)
+func load(cmd *cobra.Command, name string) (*scenario.Scenario, error) {
+	file, err := readScenario(cmd, name)
 	if err != nil {
 		return nil, err
 	}
 	return scenario.Resolve(file, filepath.Dir(name))
-}
-
-func parse(name string, data []byte) (*scenario.Scenario, error) {
-	f, err := file.Parse(name, data)
-	if err != nil {
-		return nil, err
-	}
-	return scenario.Resolve(f, "")
 }
 
 // run is shared by the run and demo commands.

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"fmt"
-	"io"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
@@ -11,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -158,15 +156,7 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	if err != nil {
 		return nil, err
 	}
-	specs, err := f.varied(evaluator)
-	if err != nil {
-		return nil, err
-	}
-	vary, err := size.ParseVary(specs, evaluator.Base)
-	if err != nil {
-		return nil, err
-	}
-	q, err := size.Of(vary, evaluator, targets)
+	q, err := size.Ask(f.vary, evaluator, targets)
 	if err != nil {
 		return nil, err
 	}
@@ -178,30 +168,14 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	return q, nil
 }
 
-// varied returns the values of --vary, or the default.
-func (f *sizeFlags) varied(evaluator *study.Evaluator) ([]string, error) {
-	if f.vary != nil {
-		return f.vary, nil
+// readScenario reads a file, or standard input for -.
+func readScenario(cmd *cobra.Command, name string) (*file.File, error) {
+	if name != "-" {
+		return file.Load(name)
 	}
-	s, _, err := evaluator.Resolve(nil)
+	data, err := file.ReadText(cmd.InOrStdin())
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("standard input: %w", err)
 	}
-	spec, err := size.DefaultVary(s)
-	return []string{spec}, err
-}
-
-// readScenario reads a scenario file, or standard input for -, and does not resolve it.
-func readScenario(command, f string, in io.Reader) (*file.File, error) {
-	switch f {
-	case "":
-		return nil, fmt.Errorf("%s: expected -f scenario.yaml", command)
-	case "-":
-		data, err := file.ReadText(in)
-		if err != nil {
-			return nil, fmt.Errorf("standard input: %w", err)
-		}
-		return file.Parse("-", data)
-	}
-	return file.Load(f)
+	return file.Parse("-", data)
 }

@@ -157,6 +157,11 @@ func (f *startFlags) file(cmd *cobra.Command, name string, cache *workload.Trace
 		start.Keep(start.Simplifications().Strings()...)
 		return start.File()
 	}
+	return f.changed(cmd, name)
+}
+
+// changed reads the scenario of -f, and applies the flags to it.
+func (f *startFlags) changed(cmd *cobra.Command, name string) (*file.File, error) {
 	if err := checkNotALog(cmd, name); err != nil {
 		return nil, err
 	}
@@ -164,7 +169,7 @@ func (f *startFlags) file(cmd *cobra.Command, name string, cache *workload.Trace
 	if err != nil {
 		return nil, err
 	}
-	parsed, err := readScenario(command, name, cmd.InOrStdin())
+	parsed, err := readScenario(cmd, name)
 	if err != nil {
 		return nil, err
 	}
@@ -219,18 +224,8 @@ func (f *startFlags) scenario(cmd *cobra.Command, name string) (*scenario.Scenar
 		}
 		return s.Scenario, nil
 	}
-	if err := checkNotALog(cmd, name); err != nil {
-		return nil, err
-	}
 	dir := filepath.Dir(name)
-	c, err := f.changes(dir)
-	if err != nil {
-		return nil, err
-	}
-	file, err := readScenario("run", name, cmd.InOrStdin())
-	if err == nil {
-		file, err = c.Apply(file)
-	}
+	file, err := f.changed(cmd, name)
 	switch {
 	case err != nil:
 		return nil, err

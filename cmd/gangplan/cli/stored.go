@@ -33,7 +33,7 @@ func (f *replayFlags) add(flags *pflag.FlagSet) {
 func (f *replayFlags) options(cmd *cobra.Command) (o replay.Options, err error) {
 	if o.Folders = f.inputs; f.file != "" {
 		o.Folders = append(o.Folders, filepath.Dir(f.file))
-		o.File, err = readScenario(commandName(cmd), f.file, cmd.InOrStdin())
+		o.File, err = readScenario(cmd, f.file)
 	}
 	return o, err
 }

@@ -3,11 +3,8 @@ package cli
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -87,7 +84,7 @@ func (f *validateFlags) run(cmd *cobra.Command, file string) error {
 	if err != nil {
 		return err
 	}
-	s, err := load(file, cmd.InOrStdin())
+	s, err := load(cmd, file)
 	if err != nil {
 		return err
 	}
@@ -95,7 +92,7 @@ func (f *validateFlags) run(cmd *cobra.Command, file string) error {
 	if err != nil {
 		return err
 	}
-	watched, err := f.watched(cmd.InOrStdin(), s)
+	watched, err := f.watched(cmd, s)
 	if err != nil {
 		return err
 	}
@@ -181,10 +178,10 @@ func (f *validateFlags) choose(s *scenario.Scenario) (study.Choice, error) {
 }
 
 // watched reads the cluster's watch logs.
-func (f *validateFlags) watched(in io.Reader, s *scenario.Scenario) (*watch.Watched, error) {
+func (f *validateFlags) watched(cmd *cobra.Command, s *scenario.Scenario) (*watch.Watched, error) {
 	w := watch.Watch{Namespace: f.namespace}
 	for _, name := range f.against {
-		if err := readWatch(&w, name, in); err != nil {
+		if err := readWatch(cmd, &w, name); err != nil {
 			return nil, err
 		}
 	}
@@ -199,19 +196,13 @@ func (f *validateFlags) watched(in io.Reader, s *scenario.Scenario) (*watch.Watc
 	return out, nil
 }
 
-func readWatch(w *watch.Watch, name string, in io.Reader) error {
-	if name == "-" {
-		return w.Read(name, in)
+func readWatch(cmd *cobra.Command, w *watch.Watch, name string) error {
+	in, err := openInput(cmd, name)
+	if err != nil {
+		return err
 	}
-	file, err := os.Open(name)
-	if err == nil {
-		defer file.Close()
-		return w.Read(name, file)
-	}
-	if e, ok := errors.AsType[*fs.PathError](err); ok {
-		err = e.Err
-	}
-	return fmt.Errorf("%s: cannot be read: %w", name, err)
+	defer in.Close()
+	return w.Read(name, in)
 }
 
 func (f *validateFlags) write(w io.Writer, v *validation) error {

@@ -2,11 +2,8 @@ package cli
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
 	"runtime/debug"
 
 	"github.com/spf13/cobra"
@@ -27,13 +24,10 @@ func (f *readFlags) open(cmd *cobra.Command, name string) (in io.ReadCloser, o t
 	if o, err = f.trace.Options(); err != nil {
 		return nil, o, fmt.Errorf("--timezone %w", err)
 	}
-	if o.Duration, err = durationFlag("duration", f.duration); err != nil || name == "-" {
-		return io.NopCloser(cmd.InOrStdin()), o, err
+	if o.Duration, err = durationFlag("duration", f.duration); err != nil {
+		return nil, o, err
 	}
-	in, err = os.Open(name)
-	if e, ok := errors.AsType[*fs.PathError](err); ok {
-		err = fmt.Errorf("%s: cannot be read: %w", name, e.Err)
-	}
+	in, err = openInput(cmd, name)
 	return in, o, err
 }
 

@@ -1,6 +1,8 @@
 package text
 
 import (
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -34,12 +36,41 @@ func Group(number string) string {
 }
 
 // List writes "a, b and c".
-func List(words []string) string {
+func List(words []string) string { return joinLast(words, " and ") }
+
+// Alternatives writes words as in a, b or c.
+func Alternatives(words []string) string { return joinLast(words, " or ") }
+
+func joinLast(words []string, conjunction string) string {
 	last := len(words) - 1
 	if last < 1 {
 		return strings.Join(words, "")
 	}
-	return strings.Join(words[:last], ", ") + " and " + words[last]
+	return strings.Join(words[:last], ", ") + conjunction + words[last]
+}
+
+// Span writes the least and the largest value as in "2 to 5", or one of them if they read the same.
+// It returns "" if there are no values.
+func Span(values []float64, format func(float64) string) string {
+	if len(values) == 0 {
+		return ""
+	}
+	return strings.Join(slices.Compact([]string{format(slices.Min(values)), format(slices.Max(values))}), " to ")
+}
+
+// Pairs writes a map as key=value, in the order of the keys.
+func Pairs(m map[string]string, separator string) string {
+	var pairs []string
+	for _, key := range slices.Sorted(maps.Keys(m)) {
+		pairs = append(pairs, key+"="+m[key])
+	}
+	return strings.Join(pairs, separator)
+}
+
+// Trimmed is Number without the zeros at the end of the fraction.
+func Trimmed(v float64, decimals int) string {
+	whole, fraction, _ := strings.Cut(Number(v, decimals), ".")
+	return strings.TrimSuffix(whole+"."+strings.TrimRight(fraction, "0"), ".")
 }
 
 // Few writes at most limit words and counts the rest: "a, b and 3 more".

@@ -119,3 +119,11 @@ func Rounded(seconds float64) string {
 	}
 	return text.Number(amount, 0) + unit
 }
+
+// RoundedWait is Rounded for a wait, which is nil if it never ends.
+func RoundedWait(seconds *float64) string {
+	if seconds == nil {
+		return "never"
+	}
+	return Rounded(*seconds)
+}

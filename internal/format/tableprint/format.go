@@ -1,9 +1,7 @@
 package tableprint
 
 import (
-	"encoding/json"
 	"fmt"
-	"io"
 	"math"
 	"strconv"
 	"strings"
@@ -55,9 +53,23 @@ func Percent(part, whole float64) string {
 }
 
 // Decimal formats a number with up to four decimals.
-func Decimal(v float64) string {
-	s := text.Number(v, 4)
-	return strings.TrimSuffix(strings.TrimRight(s, "0"), ".")
+func Decimal(v float64) string { return text.Trimmed(v, 4) }
+
+// GPUs writes a number of GPUs, which may have a fraction.
+func GPUs(n float64) string {
+	if n == 1 {
+		return "1 GPU"
+	}
+	return Decimal(n) + " GPUs"
+}
+
+// Money writes an amount with its currency, which may be empty. Only a small amount has cents.
+func Money(amount float64, currency string) string {
+	decimals := 0
+	if amount < 100 && amount != math.Round(amount) {
+		decimals = 2
+	}
+	return strings.TrimSpace(text.Number(amount, decimals) + " " + currency)
 }
 
 // Wrap breaks text at spaces into lines of at most width runes. A longer word gets its own line.
@@ -81,14 +93,6 @@ func Wrap(text string, width int) []string {
 	return lines
 }
 
-// WriteJSON writes v indented, with a newline at the end and without escaping <, > and &.
-func WriteJSON(w io.Writer, v any) error {
-	e := json.NewEncoder(w)
-	e.SetEscapeHTML(false)
-	e.SetIndent("", "  ")
-	return e.Encode(v)
-}
-
 // None is the cell for a missing value.
 const None = "–"
 
@@ -106,4 +110,13 @@ func Exact(v *float64) string {
 		return ""
 	}
 	return strconv.FormatFloat(*v, 'g', -1, 64)
+}
+
+// Hang wraps a text to a width that includes its indents: first before the first line, and later before the others.
+func Hang(first, later, text string, width int) []string {
+	lines := Wrap(text, width-utf8.RuneCountInString(later))
+	for i := range lines {
+		lines[i], first = first+lines[i], later
+	}
+	return lines
 }

@@ -110,11 +110,7 @@ func Columns(g *Grid, leading, from, to int) (header []string, rows [][]string) 
 func Width(header []string, rows [][]string) int {
 	sum := -gap
 	for column := range header {
-		w := CellWidth(header[column])
-		for _, row := range rows {
-			w = max(w, CellWidth(row[column]))
-		}
-		sum += w + gap
+		sum += max(CellWidth(header[column]), columnWidth(rows, column)) + gap
 	}
 	return sum
 }

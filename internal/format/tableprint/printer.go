@@ -31,15 +31,8 @@ func (p *Printer) Columns(rows [][]string) {
 	}
 	const indent = "    "
 	rows = fitText(rows, len(rows[0]), TerminalWidth-len(indent))
-	widths, _, _ := columnWidths(rows, len(rows[0]))
-	for _, row := range rows {
-		for _, cells := range linesOf(row) {
-			line := indent
-			for i, cell := range cells {
-				line += cell + strings.Repeat(" ", gap+widths[i]-utf8.RuneCountInString(cell))
-			}
-			p.Printf("%s\n", strings.TrimRight(line, " "))
-		}
+	for _, line := range aligned(rows, len(rows[0])) {
+		p.Printf("%s\n", strings.TrimRight(indent+line, " "))
 	}
 }
 
@@ -74,8 +67,10 @@ func (p *Printer) Heading(title string) {
 	p.Printf("\n")
 }
 
-func (p *Printer) wrapped(text string) {
-	for _, line := range Wrap(text, TerminalWidth) {
+func (p *Printer) wrapped(text string) { p.print(Wrap(text, TerminalWidth)) }
+
+func (p *Printer) print(lines []string) {
+	for _, line := range lines {
 		p.Printf("%s\n", line)
 	}
 }
@@ -108,13 +103,7 @@ func (p *Printer) Hanging(label, text string) {
 		p.Printf("%s\n", strings.ReplaceAll(WrapCell(label, TerminalWidth), "\n", "\n    "))
 		label = strings.Repeat(" ", indent-1)
 	}
-	for i, l := range Wrap(text, TerminalWidth-indent) {
-		if i == 0 {
-			p.Printf("%s %s\n", label, l)
-		} else {
-			p.Printf("%s%s\n", strings.Repeat(" ", indent), l)
-		}
-	}
+	p.print(Hang(label+" ", strings.Repeat(" ", indent), text, TerminalWidth))
 }
 
 // MarkdownTitle writes the title above a table, or nothing if it is empty.
@@ -254,15 +243,10 @@ func (p *Printer) MarkdownNotices(sentences []string) {
 
 // Words writes text after head with a hanging indent, however long head is.
 func (p *Printer) Words(head, text string) {
-	line := head
-	for _, word := range strings.Fields(text) {
-		if len(line)+len(word) > TerminalWidth && strings.TrimSpace(line) != "" {
-			p.Printf("%s\n", strings.TrimRight(line, " "))
-			line = strings.Repeat(" ", len(head))
-		}
-		line += word + " "
+	if strings.TrimSpace(text) == "" {
+		p.Printf("%s\n", strings.TrimRight(head, " "))
 	}
-	p.Printf("%s\n", strings.TrimRight(line, " "))
+	p.print(Hang(head, strings.Repeat(" ", len(head)), text, TerminalWidth))
 }
 
 // Section writes a title after a blank line and indented items under it, or nothing without items.

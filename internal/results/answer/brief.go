@@ -71,20 +71,14 @@ func (a *Answer) uncovered(notes notice.List) notice.List {
 // headline surrounds the command's own headline with the notes that are too heavy for a caveat.
 func (a *Answer) headline() (sentences []string) {
 	notes := a.uncovered(a.Notes())
-	weighing := func(w notice.Weight) notice.List {
-		return notes.Where(func(n notice.Note) bool { return n.Weight == w })
+	weighing := func(w notice.Weight) []string {
+		return lists.Map(notes.Where(func(n notice.Note) bool { return n.Weight == w }), notice.Note.Sentence)
 	}
-	for i, n := range weighing(notice.StopsAnswer) {
-		if i == 0 {
-			sentences = append(sentences, "Do not act on this result.")
-		}
-		sentences = append(sentences, n.Sentence())
+	stopping := weighing(notice.StopsAnswer)
+	if stopping != nil {
+		sentences = append(sentences, "Do not act on this result.")
 	}
-	sentences = append(sentences, a.Brief.Headline...)
-	for _, n := range weighing(notice.MayReverse) {
-		sentences = append(sentences, n.Sentence())
-	}
-	return sentences
+	return slices.Concat(sentences, stopping, a.Brief.Headline, weighing(notice.MayReverse))
 }
 
 // caveats is what the headline leaves of the notes.
@@ -120,11 +114,8 @@ func (a *Answer) caveats() (c caveats) {
 		c.shortStrict = append(c.shortStrict, countIgnored(ignored))
 	}
 
-	sentences := func(notes notice.List) (list []string) {
-		for _, n := range a.uncovered(notes).Ordinary().Where(isCaveat) {
-			list = append(list, n.Sentence())
-		}
-		return list
+	sentences := func(notes notice.List) []string {
+		return lists.Map(a.uncovered(notes).Ordinary().Where(isCaveat), notice.Note.Sentence)
 	}
 	c.others = lists.Distinct(slices.Concat(a.Brief.Caveats, sentences(a.Warnings), notices, a.Brief.LightCaveats, sentences(a.Assumptions)))
 	isBackground := func(n notice.Note) bool { return n.Weight == notice.Background }
@@ -240,11 +231,7 @@ func writeLead(out *tableprint.Printer, a *Answer) {
 
 // hanging wraps a sentence after two prefixes of equal length, or with a shorter first one.
 func hanging(first, later, sentence string) []string {
-	lines := tableprint.Wrap(sentence, ScreenWidth-len(later))
-	for i := range lines {
-		lines[i], first = first+lines[i], later
-	}
-	return lines
+	return tableprint.Hang(first, later, sentence, ScreenWidth)
 }
 
 // commandLines breaks a command between its words, so that a shell still takes it as one.

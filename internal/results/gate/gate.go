@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -165,13 +166,7 @@ func (p *Policy) Fails() bool {
 }
 
 func (p *Policy) count(is func(Verdict) bool) int {
-	n := 0
-	for i := range p.Metrics {
-		if is(p.Metrics[i].Verdict) {
-			n++
-		}
-	}
-	return n
+	return len(lists.Filter(p.Metrics, func(m Metric) bool { return is(m.Verdict) }))
 }
 
 func only(v Verdict) func(Verdict) bool {
@@ -179,13 +174,7 @@ func only(v Verdict) func(Verdict) bool {
 }
 
 func (p *Policy) digestsChanged() int {
-	n := 0
-	for _, d := range p.Digests {
-		if d.Verdict != OK && d.Verdict != New {
-			n++
-		}
-	}
-	return n
+	return len(lists.Filter(p.Digests, func(d Digest) bool { return d.Verdict != OK && d.Verdict != New }))
 }
 
 // ranked returns the metrics whose verdict matches, by descending severity.

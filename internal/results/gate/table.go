@@ -103,10 +103,7 @@ func (s *Scenario) silent(o Options) bool {
 
 // headline summarises the differences from the baseline, or returns "" if there are none.
 func (p *Policy) headline(updated bool) string {
-	parts := p.counts()
-	if updated {
-		parts = p.changes()
-	}
+	parts := p.counts(updated)
 	if n := p.improved(); n > 0 && !updated {
 		parts[0] += fmt.Sprintf(" (%d improved, but must be equal)", n)
 	}
@@ -127,38 +124,27 @@ func (p *Policy) headline(updated bool) string {
 
 const allEqual = "equal to the baseline"
 
-// counts formats the number of metrics for each verdict other than OK.
-func (p *Policy) counts() (parts []string) {
-	for _, v := range []struct {
-		verdict Verdict
-		text    string
-	}{{Failed, "failed"}, {Missing, "missing"}, {Better, "better"}, {Changed, "changed within their tolerance"}, {New, "new"}} {
-		if n := p.count(only(v.verdict)); n > 0 {
-			parts = append(parts, p.tally(n, v.text, parts == nil))
+// counts words how many metrics have each verdict. After an update nothing fails, so all differences count alike.
+func (p *Policy) counts(updated bool) (parts []string) {
+	add := func(what string, verdicts ...Verdict) {
+		switch n := p.count(func(v Verdict) bool { return slices.Contains(verdicts, v) }); {
+		case n == 0:
+		case parts == nil:
+			parts = append(parts, fmt.Sprintf("%d of %s %s", n, text.Count(len(p.Metrics), "metric"), what))
+		default:
+			parts = append(parts, fmt.Sprintf("%d %s", n, what))
 		}
 	}
-	return parts
-}
-
-// tally counts some metrics. The first count of a list says of how many.
-func (p *Policy) tally(n int, what string, first bool) string {
-	if first {
-		return fmt.Sprintf("%d of %s %s", n, text.Count(len(p.Metrics), "metric"), what)
+	if updated {
+		add("changed", Failed, Better, Changed)
+		add("gone", Missing)
+	} else {
+		add("failed", Failed)
+		add("missing", Missing)
+		add("better", Better)
+		add("changed within their tolerance", Changed)
 	}
-	return fmt.Sprintf("%d %s", n, what)
-}
-
-// changes replaces counts for an update, in which nothing fails.
-func (p *Policy) changes() (parts []string) {
-	different := func(v Verdict) bool { return v == Failed || v == Better || v == Changed }
-	for _, v := range []struct {
-		is   func(Verdict) bool
-		text string
-	}{{different, "changed"}, {only(Missing), "gone"}, {only(New), "new"}} {
-		if n := p.count(v.is); n > 0 {
-			parts = append(parts, p.tally(n, v.text, parts == nil))
-		}
-	}
+	add("new", New)
 	return parts
 }
 
@@ -311,11 +297,7 @@ func short(v float64) string {
 	for size := math.Abs(v); size >= 10 && decimals > 1; size /= 10 {
 		decimals--
 	}
-	s := text.Number(v, decimals)
-	if strings.Contains(s, ".") {
-		s = strings.TrimSuffix(strings.TrimRight(s, "0"), ".")
-	}
-	return s
+	return text.Trimmed(v, decimals)
 }
 
 // distinguish formats two unequal numbers with the fewest digits that differ, at least six.

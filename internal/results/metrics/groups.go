@@ -33,10 +33,8 @@ type Group struct {
 
 // Label names the group's jobs in a sentence: "jobs of 2 to 8 GPUs", "jobs of queue a".
 func (g *Group) Label() string {
-	for class := range NumSizes {
-		if g.Kind == BySize && g.Name == SizeName(class) {
-			return "jobs of " + SizeLabel(class)
-		}
+	if g.Kind == BySize {
+		return "jobs of " + SizeLabelOf(g.Name)
 	}
 	return "jobs of " + string(g.Kind) + " " + cmp.Or(g.Name, "(none)")
 }

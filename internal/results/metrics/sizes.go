@@ -69,3 +69,13 @@ func SizeRange(i int) string {
 	}
 	return fmt.Sprintf("%d to %d", sizeClasses[i-1]+1, sizeClasses[i])
 }
+
+// SizeLabelOf returns the SizeLabel of the class with a SizeName. Any other name, such as all, is its own label.
+func SizeLabelOf(name string) string {
+	for class := range NumSizes {
+		if SizeName(class) == name {
+			return SizeLabel(class)
+		}
+	}
+	return spaced(name)
+}

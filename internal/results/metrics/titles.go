@@ -149,7 +149,7 @@ func Title(name string) string {
 	case "gpu_hours":
 		return accountTitle(rest) + ofWholeRun
 	case "jobs":
-		return "jobs of " + sizeTitle(rest)
+		return "jobs of " + SizeLabelOf(rest)
 	case "evictions":
 		return "evictions (" + spaced(rest) + ")"
 	case "verdicts":
@@ -165,20 +165,11 @@ var spaced = strings.NewReplacer(".", " ", "_", " ").Replace
 // statisticTitle takes the rest of a name, such as "p95_seconds" or "gpus_2_8.mean".
 func statisticTitle(quantity, rest string) string {
 	if size, statistic, ok := strings.Cut(rest, "."); ok {
-		return statisticTitle(quantity, statistic) + " of jobs of " + sizeTitle(size)
+		return statisticTitle(quantity, statistic) + " of jobs of " + SizeLabelOf(size)
 	}
 	statistic := strings.TrimSuffix(rest, "_seconds")
 	words := map[string]string{"p50": "median", "max": "maximum"}
 	return cmp.Or(words[statistic], spaced(statistic)) + " " + quantity
-}
-
-func sizeTitle(name string) string {
-	for class := range NumSizes {
-		if SizeName(class) == name {
-			return SizeLabel(class)
-		}
-	}
-	return spaced(name)
 }
 
 func accountTitle(name string) string {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -55,7 +56,7 @@ func (f *Finding) badput() string {
 	if len(ordered) == 0 {
 		return ""
 	}
-	most := slices.MaxFunc(ordered, func(a, b *Candidate) int { return cmp.Compare(a.amount(badputMetric), b.amount(badputMetric)) })
+	most := slices.MaxFunc(ordered, byAmount(badputMetric))
 	if most.amount(badputMetric) == 0 {
 		return ""
 	}
@@ -63,11 +64,7 @@ func (f *Finding) badput() string {
 	if most == ordered[0] {
 		shown = ordered[:min(2, len(ordered))]
 	}
-	var parts []string
-	for _, c := range shown {
-		parts = append(parts, c.describeBadput())
-	}
-	s := "Badput in the window is " + text.List(parts) + "."
+	s := "Badput in the window is " + text.List(lists.Map(shown, (*Candidate).describeBadput)) + "."
 	if cause, _ := most.mainCause(); cause == blockedCause {
 		return s + " Free GPUs count in full however little work waits for them, so badput is not a saving."
 	}

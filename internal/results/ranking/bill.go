@@ -11,15 +11,9 @@ import (
 )
 
 // rents reports whether the candidate has a pool of rented nodes, used or not.
-func (c *Candidate) rents() bool {
-	_, ok := c.mean(metrics.RentedCost)
-	return ok
-}
+func (c *Candidate) rents() bool { return c.has(metrics.RentedCost) }
 
-func (c *Candidate) hasTotalCost() bool {
-	_, ok := c.mean(metrics.TotalCost)
-	return ok
-}
+func (c *Candidate) hasTotalCost() bool { return c.has(metrics.TotalCost) }
 
 // Costs count as equal within this share of the rented bill, which moves that much with the order of a few jobs.
 const billTolerance = 0.02
@@ -84,12 +78,7 @@ func (c *Candidate) paysForEver() bool {
 }
 
 // sumOfMoney rounds an amount for a sentence or a short table.
-func sumOfMoney(v float64) string {
-	if v >= 100 || v == float64(int64(v)) {
-		return text.Number(v, 0)
-	}
-	return text.Number(v, 2)
-}
+func sumOfMoney(v float64) string { return tableprint.Money(v, "") }
 
 // moneySpan gives a cost of some candidates, as a range if they differ.
 func moneySpan(candidates []*Candidate, metric string) string {
@@ -97,12 +86,7 @@ func moneySpan(candidates []*Candidate, metric string) string {
 }
 
 func spanOfSums(candidates []*Candidate, sum func(*Candidate) float64) string {
-	var sums []float64
-	for _, c := range candidates {
-		sums = append(sums, sum(c))
-	}
-	ends := slices.Compact([]string{sumOfMoney(slices.Min(sums)), sumOfMoney(slices.Max(sums))})
-	return strings.TrimSpace(strings.Join(ends, " to ") + " " + Currency(candidates[0].Runs[0]))
+	return strings.TrimSpace(text.Span(lists.Map(candidates, sum), sumOfMoney) + " " + Currency(candidates[0].Runs[0]))
 }
 
 // Bill says what the rented nodes of some candidates cost, how much of that buys no work, and what

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -14,14 +14,9 @@ import (
 
 // Brief returns a finding for one screen, with a row for each candidate, the best first.
 func Brief(f *Finding, more ...Measure) *answer.Brief {
-	ordered := slices.Concat(f.best, f.beaten)
-	if f.Outcome == Unranked {
-		ordered = f.all
-	}
-	var rows []Row
+	ordered := f.ordered()
 	var spare []int
 	for i, c := range ordered {
-		rows = append(rows, Row{Labels: []string{c.Name}, Candidate: c})
 		if i >= 2 && c != f.all[0] { // the first that was given is what the others are set against
 			spare = slices.Insert(spare, 0, i)
 		}
@@ -33,7 +28,7 @@ func Brief(f *Finding, more ...Measure) *answer.Brief {
 	if len(f.all) > 1 && f.Outcome != Unranked {
 		b.LightCaveats = f.exclusions()
 	}
-	b.Table, b.Legend = BriefTable([]string{""}, rows, more...)
+	b.Table, b.Legend = BriefTable([]string{""}, lists.Map(ordered, namedRow), more...)
 	return b
 }
 
@@ -50,10 +45,7 @@ func Subject(candidates []*Candidate) string {
 		for _, c := range candidates {
 			values = append(values, valuesOf(metric, c.Runs)...)
 		}
-		if values == nil {
-			return ""
-		}
-		return strings.Join(slices.Compact([]string{format(slices.Min(values)), format(slices.Max(values))}), " to ")
+		return text.Span(values, format)
 	}
 	count := cmp.Or(amounts("work.jobs", whole), amounts("jobs.submitted", whole), "the")
 	s := "Simulated " + count + " jobs"
@@ -124,10 +116,7 @@ func (f *Finding) lossByJobDelay() string {
 	return ""
 }
 
-func (c *Candidate) finishesAJob() bool {
-	_, ok := c.mean(metrics.JobDelay)
-	return ok
-}
+func (c *Candidate) finishesAJob() bool { return c.has(metrics.JobDelay) }
 
 // What each delay measures, as the subject of "finishes late".
 var lateSubjects = map[string]string{metrics.JobDelay: "the average job", metrics.WorkDelay: "work"}
@@ -141,12 +130,7 @@ func lateness(candidates []*Candidate) string {
 	return fmt.Sprintf("work finishes %s late, and the average job %s late", spanOf(candidates, metrics.WorkDelay, rounded), job)
 }
 
-func rounded(c *Candidate, metric string) string {
-	if v, ok := c.mean(metric); ok {
-		return tableprint.Rounded(v)
-	}
-	return tableprint.None
-}
+func rounded(c *Candidate, metric string) string { return c.meanText(metric, tableprint.Rounded) }
 
 func (f *Finding) shortWin() string {
 	winner, defeated := f.best[0], f.defeated()

@@ -44,7 +44,15 @@ func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Gr
 	}
 	columns = append(columns, SideEffects()...)
 
-	g = tableprint.Grid{Header: slices.Clone(headings), Words: len(headings)}
+	if len(rows) > 1 {
+		legend = append(legend, "Idle hours do not rank: a GPU that waits for the network counts as busy.")
+	}
+	return gridOf(headings, rows, columns), legend
+}
+
+// gridOf lays out the labels of the rows under the headings, and then a column for each measure.
+func gridOf(headings []string, rows []Row, columns []Measure) tableprint.Grid {
+	g := tableprint.Grid{Header: slices.Clone(headings), Words: len(headings)}
 	for _, m := range columns {
 		g.Header = append(g.Header, m.Heading)
 	}
@@ -55,11 +63,11 @@ func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Gr
 		}
 		g.Rows = append(g.Rows, cells)
 	}
-	if len(rows) > 1 {
-		legend = append(legend, "Idle hours do not rank: a GPU that waits for the network counts as busy.")
-	}
-	return g, legend
+	return g
 }
+
+// namedRow is the row of a candidate with its name as the only label.
+func namedRow(c *Candidate) Row { return Row{Labels: []string{c.Name}, Candidate: c} }
 
 // SideEffects returns the columns that every comparison of policies has, although they do not rank.
 func SideEffects() []Measure {
@@ -94,12 +102,7 @@ func delayColumn(metric string) Measure {
 }
 
 func meanColumn(heading, metric string, format func(float64) string) Measure {
-	return Measure{heading, func(c *Candidate) string {
-		if v, ok := c.mean(metric); ok {
-			return format(v)
-		}
-		return tableprint.None
-	}}
+	return Measure{heading, func(c *Candidate) string { return c.meanText(metric, format) }}
 }
 
 func (c *Candidate) idleCell() string {

@@ -1,9 +1,12 @@
 package ranking
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -16,14 +19,12 @@ type Candidate struct {
 
 // ByPolicy makes a candidate of the runs of each policy label, in the order of their first runs.
 func ByPolicy(runs []metrics.Run) (candidates []Candidate) {
+	var all []*metrics.Run
 	for i := range runs {
-		r := &runs[i]
-		at := slices.IndexFunc(candidates, func(c Candidate) bool { return c.Name == r.Policy })
-		if at < 0 {
-			at = len(candidates)
-			candidates = append(candidates, Candidate{Name: r.Policy})
-		}
-		candidates[at].Runs = append(candidates[at].Runs, r)
+		all = append(all, &runs[i])
+	}
+	for _, own := range lists.GroupBy(all, func(r *metrics.Run) string { return r.Policy }) {
+		candidates = append(candidates, Candidate{Name: own[0].Policy, Runs: own})
 	}
 	return candidates
 }
@@ -69,12 +70,7 @@ func observations(metric string, runs ...*metrics.Run) (values []float64) {
 }
 
 // measured reports whether all runs have the metrics of the ranking. Those of a release do not.
-func (c *Candidate) measured() bool {
-	return !slices.ContainsFunc(c.Runs, func(r *metrics.Run) bool {
-		_, ok := r.Metrics.Get("work.jobs")
-		return !ok
-	})
-}
+func (c *Candidate) measured() bool { return len(valuesOf("work.jobs", c.Runs)) == len(c.Runs) }
 
 // rankable reports whether the outcome of every job is known.
 func (c *Candidate) rankable() bool {
@@ -110,15 +106,12 @@ func (c *Candidate) CostsMoreThan(other *Candidate) bool {
 }
 
 // hasWorkDelay is false if no finished job used a GPU.
-func (c *Candidate) hasWorkDelay() bool {
-	_, ok := c.mean(metrics.WorkDelay)
-	return ok
-}
+func (c *Candidate) hasWorkDelay() bool { return c.has(metrics.WorkDelay) }
 
 // Cluster gives the size of the candidate's cluster, and its price if it has one. It returns "" for
 // runs that were stored without the size.
 func (c *Candidate) Cluster() string {
-	if _, ok := c.mean("gpus.capacity"); !ok {
+	if !c.has("gpus.capacity") {
 		return ""
 	}
 	return cluster(c)
@@ -130,4 +123,19 @@ func Currency(r *metrics.Run) string {
 		return ""
 	}
 	return r.Cost.Currency
+}
+
+// meanText writes the mean of a metric, or a dash if no run has it.
+func (c *Candidate) meanText(metric string, format func(float64) string) string {
+	if v, ok := c.mean(metric); ok {
+		return format(v)
+	}
+	return tableprint.None
+}
+
+func (c *Candidate) has(metric string) bool { return valuesOf(metric, c.Runs) != nil }
+
+// byAmount orders candidates by their mean of a metric.
+func byAmount(metric string) func(a, b *Candidate) int {
+	return func(a, b *Candidate) int { return cmp.Compare(a.amount(metric), b.amount(metric)) }
 }

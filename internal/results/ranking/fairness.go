@@ -125,13 +125,10 @@ var exclusionEffects = map[metrics.Exclusion]string{
 }
 
 // excluded returns the defaults that rule out an effect under every candidate.
-func (f *Finding) excluded() (common []metrics.Exclusion) {
-	for _, e := range f.all[0].setup().Excluded {
-		if !slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.setup().Excludes(e) }) {
-			common = append(common, e)
-		}
-	}
-	return common
+func (f *Finding) excluded() []metrics.Exclusion {
+	return lists.Filter(f.all[0].setup().Excluded, func(e metrics.Exclusion) bool {
+		return !slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.setup().Excludes(e) })
+	})
 }
 
 // exclusions has a sentence for each effect that cannot occur, with the flag that allows it.
@@ -144,12 +141,6 @@ func (f *Finding) exclusions() (sentences []string) {
 
 // excludedEffects lists the effects that cannot occur, or returns "".
 func (f *Finding) excludedEffects() string {
-	var effects []string
-	for _, e := range f.excluded() {
-		effects = append(effects, exclusionEffects[e])
-	}
-	if effects == nil {
-		return ""
-	}
+	effects := lists.Map(f.excluded(), func(e metrics.Exclusion) string { return exclusionEffects[e] })
 	return text.List(slices.Compact(effects))
 }

@@ -1,7 +1,6 @@
 package ranking
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -60,9 +59,7 @@ func neverFinish(all []*Candidate) string {
 	if len(affected) == 0 {
 		return ""
 	}
-	worst := slices.MaxFunc(affected, func(a, b *Candidate) int {
-		return cmp.Compare(a.amount(metrics.UndoneWork), b.amount(metrics.UndoneWork))
-	})
+	worst := slices.MaxFunc(affected, byAmount(metrics.UndoneWork))
 	amount := jobs(worst.mostUndoneJobs())
 	if submitted := worst.amount("work.submitted_gpu_hours"); submitted > 0 {
 		amount += " (" + share(worst.amount(metrics.UndoneWork), submitted) + " of the work)"
@@ -111,9 +108,5 @@ func (c *Candidate) steadyLoad() float64 {
 		return c.amount("window.offered_load")
 	}
 	// A window that ends with its run grows with the queue, so its load stays below 1.
-	var overloads []float64
-	for _, r := range c.Runs {
-		overloads = append(overloads, r.Overload)
-	}
-	return stats.Mean(overloads)
+	return stats.Mean(lists.Map(c.Runs, func(r *metrics.Run) float64 { return r.Overload }))
 }

@@ -78,7 +78,7 @@ func (f *Finding) whyUnranked() string {
 
 func (f *Finding) singleSentence() string {
 	c := f.best[0]
-	if _, ok := c.mean(metrics.JobDelay); !ok {
+	if !c.finishesAJob() {
 		return fmt.Sprintf("Under %s no job of the window finishes.", c.Name)
 	}
 	if !c.hasWorkDelay() {

@@ -11,12 +11,7 @@ import (
 )
 
 // gpus returns the GPU models of a candidate, or nil if they have no names or a release stored its runs.
-func (c *Candidate) gpus() *metrics.GPUs {
-	if setup := c.Runs[0].Setup; setup != nil {
-		return setup.GPUs
-	}
-	return nil
-}
+func (c *Candidate) gpus() *metrics.GPUs { return c.setup().GPUs }
 
 func (c *Candidate) hasSpeeds() bool { return c.Runs[0].Setup.HasSpeeds() }
 
@@ -130,7 +125,7 @@ func (f *Finding) runTimes() string {
 	if f.Outcome == Unranked || !slices.ContainsFunc(f.all, (*Candidate).hasSpeeds) || f.concludesFromSpeed() {
 		return ""
 	}
-	byWork := func(a, b *Candidate) int { return cmp.Compare(a.amount(work), b.amount(work)) }
+	byWork := byAmount(work)
 	fast, slow := slices.MinFunc(f.best, byWork), slices.MaxFunc(f.best, byWork)
 	if fastest := slices.MinFunc(f.all, byWork); fastest.amount(work) < (1-outrightShare)*fast.amount(work) {
 		fast = fastest

@@ -56,9 +56,7 @@ func Rank(candidates []Candidate) *Finding {
 	f.differentJobs = len(ByJobs(candidates)) > 1
 	f.unknownSpeeds = lackOfSpeeds(candidates)
 	switch {
-	case f.unknownSpeeds != "":
-		f.Outcome = Unranked
-	case f.differentJobs || f.windowIsEmpty() || slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.rankable() }):
+	case f.unknownSpeeds != "", f.differentJobs || f.windowIsEmpty() || slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.rankable() }):
 		f.Outcome = Unranked
 	case len(f.all) == 1:
 		f.Outcome, f.best = Single, f.all
@@ -121,8 +119,7 @@ func (f *Finding) separate() {
 	slices.SortStableFunc(sorted, func(a, b *Candidate) int {
 		undone, _ := lessUndone(b, a)
 		return cmp.Or(int(undone),
-			cmp.Compare(a.amount(metrics.WorkDelay), b.amount(metrics.WorkDelay)),
-			cmp.Compare(a.amount(metrics.JobDelay), b.amount(metrics.JobDelay)))
+			byAmount(metrics.WorkDelay)(a, b), byAmount(metrics.JobDelay)(a, b))
 	})
 	for _, c := range sorted {
 		if slices.ContainsFunc(sorted, func(other *Candidate) bool { return other != c && beats(other, c) }) {
@@ -204,4 +201,12 @@ func newFinding(candidates []Candidate) *Finding {
 		f.all = append(f.all, &candidates[i])
 	}
 	return f
+}
+
+// ordered returns the candidates with the best first, or as they were given if there is no ranking.
+func (f *Finding) ordered() []*Candidate {
+	if f.Outcome == Unranked {
+		return f.all
+	}
+	return slices.Concat(f.best, f.beaten)
 }

@@ -1,7 +1,6 @@
 package ranking
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -39,7 +38,7 @@ const shownNames = 3
 
 // losers names the groups that lose under one of the best, or returns "".
 func (f *Finding) losers(c *Candidate) string {
-	losses := slices.DeleteFunc(slices.Clone(f.Losses), func(l Loss) bool { return l.Under != c.Name })
+	losses := lists.Filter(f.Losses, func(l Loss) bool { return l.Under == c.Name })
 	var parts []string
 	for i, l := range losses {
 		if i >= shownNames && !isFirstOfItsKind(losses, i) {
@@ -192,9 +191,7 @@ func (f *Finding) unequalWork() string {
 	if slices.ContainsFunc(f.all, (*Candidate).hasSpeeds) {
 		return f.runTimes()
 	}
-	byWork := func(a, b *Candidate) int {
-		return cmp.Compare(a.amount("work.submitted_gpu_hours"), b.amount("work.submitted_gpu_hours"))
-	}
+	byWork := byAmount(submittedWork)
 	least, most := slices.MinFunc(f.all, byWork), slices.MaxFunc(f.all, byWork)
 	less, more := least.amount("work.submitted_gpu_hours"), most.amount("work.submitted_gpu_hours")
 	if more-less <= outrightShare*more {
@@ -246,7 +243,7 @@ func span(candidates []*Candidate, metric string) string { return spanOf(candida
 
 // spanOf is span for any metric and its format.
 func spanOf(candidates []*Candidate, metric string, format func(*Candidate, string) string) string {
-	byDelay := func(a, b *Candidate) int { return cmp.Compare(a.amount(metric), b.amount(metric)) }
+	byDelay := byAmount(metric)
 	least, most := format(slices.MinFunc(candidates, byDelay), metric), format(slices.MaxFunc(candidates, byDelay), metric)
 	if least == most {
 		return least

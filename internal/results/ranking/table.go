@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -16,15 +17,9 @@ func (f *Finding) Grid() *tableprint.Grid { return f.grid(Style{}) }
 // Style adapts the table of a finding to its place.
 type Style struct {
 	Medium    answer.Medium
-	Heading   string   // of the candidates
-	NoCluster bool     // the clusters are described elsewhere
-	More      []Column // follow the result
-}
-
-// Column has a cell for each candidate, by its position among those that were ranked.
-type Column struct {
-	Heading string
-	Cell    func(candidate int) string
+	Heading   string    // of the candidates
+	NoCluster bool      // the clusters are described elsewhere
+	More      []Measure // follow the result
 }
 
 // Tables returns the table of a finding, or none if a candidate lacks its measures.
@@ -49,22 +44,12 @@ func (f *Finding) grid(style Style) *tableprint.Grid {
 	if len(f.all) == 0 || slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.measured() }) {
 		return nil
 	}
-	ordered := slices.Concat(f.best, f.beaten)
-	if f.Outcome == Unranked {
-		ordered = f.all
-	}
-	g := &tableprint.Grid{Header: []string{style.Heading}, Rows: make([][]string, len(ordered)), Words: 1}
-	for i, c := range ordered {
-		g.Rows[i] = []string{c.Name}
-	}
+	ordered := f.ordered()
+	var columns []Measure
 	// A column appears if it has something to say about some candidate.
 	column := func(heading string, cell func(c *Candidate) string) {
-		if !slices.ContainsFunc(ordered, func(c *Candidate) bool { return cell(c) != "" }) {
-			return
-		}
-		g.Header = append(g.Header, heading)
-		for i, c := range ordered {
-			g.Rows[i] = append(g.Rows[i], cell(c))
+		if slices.ContainsFunc(ordered, func(c *Candidate) bool { return cell(c) != "" }) {
+			columns = append(columns, Measure{heading, cell})
 		}
 	}
 	unit := "GPU-h"
@@ -84,14 +69,14 @@ func (f *Finding) grid(style Style) *tableprint.Grid {
 	column("placement", (*Candidate).placement)
 	column("result", f.result)
 	for _, more := range style.More {
-		column(more.Heading, func(c *Candidate) string { return more.Cell(slices.Index(f.all, c)) })
+		column(more.Heading, more.Cell)
 	}
-	return g
+	return new(gridOf([]string{style.Heading}, lists.Map(ordered, namedRow), columns))
 }
 
 // delayCell gives a mean, with the range of the replays and seeds.
 func (c *Candidate) delayCell(metric string) string {
-	if _, ok := c.mean(metric); !ok {
+	if !c.has(metric) {
 		return tableprint.None
 	}
 	values := observations(metric, c.Runs...)
@@ -103,11 +88,10 @@ func (c *Candidate) delayCell(metric string) string {
 }
 
 func (c *Candidate) hoursCell(metric string) string {
-	v, ok := c.mean(metric)
-	if !ok || metric == badputMetric && c.stopsEarly() {
+	if metric == badputMetric && c.stopsEarly() {
 		return tableprint.None
 	}
-	return hours(v)
+	return c.meanText(metric, hours)
 }
 
 func (c *Candidate) costCell() string {

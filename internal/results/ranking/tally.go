@@ -34,11 +34,7 @@ func Tally(cases []Case) (conclusions, doubted []string) {
 			conclusions = append(conclusions, "The other settings have "+text.Count(len(byOutcome)-i, "more outcome")+".")
 			break
 		}
-		var settings []string
-		for _, c := range same {
-			settings = append(settings, c.Setting)
-		}
-		where := "With " + few(settings)
+		where := "With " + few(lists.Map(same, func(c Case) string { return c.Setting }))
 		if len(same) == len(cases) && len(cases) > 1 {
 			where = fmt.Sprintf("In each of the %d settings", len(cases))
 		}

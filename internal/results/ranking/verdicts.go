@@ -2,7 +2,6 @@ package ranking
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -20,10 +19,8 @@ const (
 // verdict returns the first verdict of a kind in the first run that has one, or nil.
 func (c *Candidate) verdict(kind string) *metrics.Verdict {
 	for _, r := range c.Runs {
-		for i := range r.Verdicts {
-			if r.Verdicts[i].Kind == kind {
-				return &r.Verdicts[i]
-			}
+		if v := lists.Find(r.Verdicts, func(v *metrics.Verdict) bool { return v.Kind == kind }); v != nil {
+			return v
 		}
 	}
 	return nil
@@ -45,7 +42,7 @@ func lockSentences(candidates []*Candidate) (sentences []string) {
 // The sentence on undone work has the other deadlocks.
 func deadlockOutsideWindow(c *Candidate) string {
 	v := c.verdict(deadlock)
-	if v == nil || slices.Max(observations(metrics.UndoneJobs, c.Runs...)) > 0 {
+	if v == nil || c.mostUndoneJobs() > 0 {
 		return ""
 	}
 	return describeVerdict(v) + ", which the ranking leaves out because every job of the window finishes"

@@ -81,15 +81,12 @@ func (r *Run) missing(file string) error {
 
 func (r *Run) readSummary() error {
 	path := filepath.Join(r.Dir, summaryFile)
-	b, err := os.ReadFile(path)
+	err := readJSON(path, &r.Summary)
 	if errors.Is(err, fs.ErrNotExist) {
 		return r.missing(summaryFile)
 	}
 	if err != nil {
 		return err
-	}
-	if err := json.Unmarshal(b, &r.Summary); err != nil {
-		return fmt.Errorf("%s: damaged: %w", path, err)
 	}
 	s := &r.Summary
 	if s.Digest != r.Manifest.Digest || s.Policy != r.Manifest.Label || s.Seed != r.Manifest.Seed {
@@ -164,4 +161,15 @@ func (r *Run) checkOwner(path string, meta [][2]string) error {
 		return nil
 	}
 	return fmt.Errorf("%s: expected %s in its metadata: gangplan did not write this file", path, manifestKey)
+}
+
+func readJSON(path string, into any) error {
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	if err := json.Unmarshal(data, into); err != nil {
+		return fmt.Errorf("%s: damaged: %w", path, err)
+	}
+	return nil
 }

@@ -1,9 +1,7 @@
 package rundir
 
 import (
-	"encoding/json"
 	"fmt"
-	"os"
 	"path/filepath"
 )
 
@@ -26,13 +24,9 @@ func NewSource(scenario []byte) *Source {
 // Source reads replay.json. The error is fs.ErrNotExist if the run was stored without one.
 func (r *Run) Source() (*Source, error) {
 	path := filepath.Join(r.Dir, sourceFile)
-	b, err := os.ReadFile(path)
-	if err != nil {
-		return nil, err
-	}
 	s := &Source{}
-	if err := json.Unmarshal(b, s); err != nil {
-		return nil, fmt.Errorf("%s: damaged: %w", path, err)
+	if err := readJSON(path, s); err != nil {
+		return nil, err
 	}
 	if s.Kind != sourceKind || s.APIVersion != apiVersion {
 		return nil, fmt.Errorf("%s: expected apiVersion %s and kind %s", path, apiVersion, sourceKind)

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/parquet"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -14,28 +15,25 @@ type field[R any] struct {
 	put func(t *parquet.Table, column int, row R)
 }
 
+// nullable is a field that is null in the rows for which of reports false.
+func nullable[R, T any](c parquet.Column, add func(t *parquet.Table, column int, v T), of func(row R) (T, bool)) field[R] {
+	return field[R]{c, func(t *parquet.Table, column int, row R) {
+		if v, ok := of(row); ok {
+			add(t, column, v)
+		} else {
+			t.AppendNull(column)
+		}
+	}}
+}
+
 // number declares a nullable int64 column.
 func number[R any](name, unit, doc string, of func(row R) (int64, bool)) field[R] {
-	return field[R]{parquet.Column{Name: name, Unit: unit, Doc: doc, Kind: parquet.Int64},
-		func(t *parquet.Table, column int, row R) {
-			if v, ok := of(row); ok {
-				t.AppendInt64(column, v)
-			} else {
-				t.AppendNull(column)
-			}
-		}}
+	return nullable(parquet.Column{Name: name, Unit: unit, Doc: doc, Kind: parquet.Int64}, (*parquet.Table).AppendInt64, of)
 }
 
 // float declares a nullable float64 column.
 func float[R any](name, unit, doc string, of func(row R) (float64, bool)) field[R] {
-	return field[R]{parquet.Column{Name: name, Unit: unit, Doc: doc, Kind: parquet.Float64},
-		func(t *parquet.Table, column int, row R) {
-			if v, ok := of(row); ok {
-				t.AppendFloat64(column, v)
-			} else {
-				t.AppendNull(column)
-			}
-		}}
+	return nullable(parquet.Column{Name: name, Unit: unit, Doc: doc, Kind: parquet.Float64}, (*parquet.Table).AppendFloat64, of)
 }
 
 // ratio is a factor; zero is null.
@@ -58,19 +56,15 @@ func gpuHours[R any](name, doc string, of func(row R) ledger.Uint128) field[R] {
 
 // str is a string column; "" is null. Names that repeat are stored as a dictionary.
 func str[R any](name, doc string, dict bool, of func(row R) string) field[R] {
-	return field[R]{parquet.Column{Name: name, Unit: "name", Doc: doc, Kind: parquet.String, Dict: dict},
-		func(t *parquet.Table, column int, row R) {
-			if s := of(row); s != "" {
-				t.AppendString(column, s)
-			} else {
-				t.AppendNull(column)
-			}
-		}}
+	column := parquet.Column{Name: name, Unit: "name", Doc: doc, Kind: parquet.String, Dict: dict}
+	return nullable(column, (*parquet.Table).AppendString, func(row R) (string, bool) {
+		s := of(row)
+		return s, s != ""
+	})
 }
 
 func flag[R any](name, doc string, of func(row R) bool) field[R] {
-	return field[R]{parquet.Column{Name: name, Unit: "flag", Doc: doc, Kind: parquet.Bool},
-		func(t *parquet.Table, column int, row R) { t.AppendBool(column, of(row)) }}
+	return nullable(parquet.Column{Name: name, Unit: "flag", Doc: doc, Kind: parquet.Bool}, (*parquet.Table).AppendBool, always(of))
 }
 
 // always is for values that every row has.
@@ -110,8 +104,8 @@ func newTable[R any](file, row, when string, fields []field[R], rows func(r *Rec
 func (t *Table) describe() string {
 	var b strings.Builder
 	for i, c := range t.Columns {
-		name, _ := compact(c.Name) // strings do not fail
-		about, _ := compact(struct {
+		name, _ := tableprint.JSONLine(c.Name) // strings do not fail
+		about, _ := tableprint.JSONLine(struct {
 			Unit string `json:"unit"`
 			Doc  string `json:"doc"`
 		}{c.Unit, c.Doc})

@@ -1,8 +1,6 @@
 package rundir
 
 import (
-	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -73,17 +71,17 @@ func (s *stage) write(name string, r *Record) (warning string, err error) {
 		return "", err
 	}
 	manifest := r.Manifest.complete(r.Label, r.Result)
-	if err := writeFile(filepath.Join(to, manifestFile), func(w io.Writer) error { return tableprint.WriteJSON(w, &manifest) }); err != nil {
+	if err := writeJSON(filepath.Join(to, manifestFile), &manifest); err != nil {
 		return "", err
 	}
 	summary := metrics.NewSummary(r.Label, r.Result)
 	summary.Setup = r.Setup
 	metrics.AddReplays(&summary.Run, r.Replays)
-	if err := writeFile(filepath.Join(to, summaryFile), func(w io.Writer) error { return tableprint.WriteJSON(w, summary) }); err != nil {
+	if err := writeJSON(filepath.Join(to, summaryFile), summary); err != nil {
 		return "", err
 	}
 	if r.Source != nil {
-		if err := writeFile(filepath.Join(to, sourceFile), func(w io.Writer) error { return tableprint.WriteJSON(w, r.Source) }); err != nil {
+		if err := writeJSON(filepath.Join(to, sourceFile), r.Source); err != nil {
 			return "", err
 		}
 	}
@@ -96,7 +94,7 @@ func (s *stage) write(name string, r *Record) (warning string, err error) {
 
 // writeTables writes the Parquet files, with the manifest in the metadata of each.
 func writeTables(dir string, manifest *Manifest, r *Record) error {
-	inLine, err := compact(manifest)
+	inLine, err := tableprint.JSONLine(manifest)
 	if err != nil {
 		return err
 	}
@@ -115,15 +113,6 @@ func writeTables(dir string, manifest *Manifest, r *Record) error {
 	return nil
 }
 
-// compact returns v as one-line JSON.
-func compact(v any) (string, error) {
-	var b bytes.Buffer
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false)
-	err := e.Encode(v)
-	return string(bytes.TrimSpace(b.Bytes())), err
-}
-
 func writeFile(path string, fill func(w io.Writer) error) error {
 	f, err := os.Create(path)
 	if err != nil {
@@ -133,4 +122,8 @@ func writeFile(path string, fill func(w io.Writer) error) error {
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	return nil
+}
+
+func writeJSON(path string, v any) error {
+	return writeFile(path, func(w io.Writer) error { return tableprint.WriteJSON(w, v) })
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // mostOf is the share of a stretch from which an amount counts as lasting throughout.
@@ -39,7 +40,7 @@ func (s *Stretch) qualify(peakText string, peak float64, lasted int64, gpuHours 
 func (s *Stretch) outlasts(ns int64) bool { return float64(ns) < mostOf*float64(s.Duration) }
 
 func (s *Stretch) holderText(h *Holder) string {
-	amount := gpuText(h.GPUs)
+	amount := tableprint.GPUs(h.GPUs)
 	if s.outlasts(h.Duration) {
 		amount += " for " + span(h.Duration)
 	}
@@ -47,7 +48,7 @@ func (s *Stretch) holderText(h *Holder) string {
 	case h.Unplaced > 0 && h.Unplaced >= h.GPUs:
 		amount += ", booked for pods that fit on no node"
 	case h.Unplaced > 0:
-		amount += ", " + gpuText(h.Unplaced) + " of them booked for pods that fit on no node"
+		amount += ", " + tableprint.GPUs(h.Unplaced) + " of them booked for pods that fit on no node"
 	case h.Idle:
 		amount += ", idle"
 	}

@@ -106,13 +106,6 @@ func clock(ns int64) string {
 	return t
 }
 
-func gpuText(n float64) string {
-	if n == 1 {
-		return "1 GPU"
-	}
-	return tableprint.Decimal(n) + " GPUs"
-}
-
 func (p *printer) overview(r *Run) {
 	waiting := slices.DeleteFunc(slices.Clone(r.Jobs), func(j *Job) bool { return j.At.Reason == "" })
 	p.Printf("\nAt %s: %s running, %s waiting.\n", clock(*r.At), text.Count(len(r.Jobs)-len(waiting), "job"),
@@ -125,13 +118,13 @@ func (p *printer) overview(r *Run) {
 			p.Printf("  and %d more; -o wide shows all\n", len(waiting)-i)
 			break
 		}
-		p.Printf("  %s, %s, submitted %s before\n", name(j.ID), gpuText(j.GPUs), span(*r.At-j.Submit))
+		p.Printf("  %s, %s, submitted %s before\n", name(j.ID), tableprint.GPUs(j.GPUs), span(*r.At-j.Submit))
 		p.Hanging("   ", p.describe(j, j.At))
 	}
 }
 
 func (p *printer) job(r *Run, j *Job) {
-	about := gpuText(j.GPUs) + " in " + text.Count(int(j.Pods), "pod")
+	about := tableprint.GPUs(j.GPUs) + " in " + text.Count(int(j.Pods), "pod")
 	if j.Tenant != "" {
 		about += ", tenant " + name(j.Tenant)
 	}
@@ -282,7 +275,7 @@ func (p *printer) describe(j *Job, s *Stretch) string {
 		parts = append(parts, "the quota is the whole cluster")
 	}
 	if s.Held > 0 && s.Reason != "starting" {
-		held := fmt.Sprintf("%s of its %s", tableprint.Decimal(s.Held), gpuText(j.GPUs))
+		held := fmt.Sprintf("%s of its %s", tableprint.Decimal(s.Held), tableprint.GPUs(j.GPUs))
 		parts = append(parts, "it holds "+s.qualify(held, s.Held, s.HeldFor, s.HeldGPUHours))
 	}
 	if len(s.Behind) > limit {
@@ -301,11 +294,11 @@ func (p *printer) describe(j *Job, s *Stretch) string {
 		parts = append(parts, "in use by "+text.List(holders))
 	}
 	if s.Unavailable > 0 {
-		down := gpuText(s.Unavailable) + " down or cordoned"
+		down := tableprint.GPUs(s.Unavailable) + " down or cordoned"
 		parts = append(parts, s.qualify(down, s.Unavailable, s.UnavailableFor, s.UnavailableGPUHours))
 	}
 	if s.Unrented > 0 {
-		parts = append(parts, "up to "+gpuText(s.Unrented)+" of rented pools not launched or still booting")
+		parts = append(parts, "up to "+tableprint.GPUs(s.Unrented)+" of rented pools not launched or still booting")
 	}
 	return strings.Join(parts, "; ")
 }

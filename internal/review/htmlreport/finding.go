@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -15,19 +16,15 @@ import (
 	"github.com/gangplan/gangplan/internal/review/plots"
 )
 
-// A subject is some runs that the top of the page describes together.
+// A subject is a candidate whose cluster and jobs the page describes.
 type subject struct {
-	name    string
-	runs    []*metrics.Run
-	example *rundir.Run // one of them
+	ranking.Candidate
+	example *rundir.Run // one of its runs
 }
 
 func subjectOf(name string, runs []*rundir.Run) subject {
-	s := subject{name: name, example: runs[0]}
-	for _, r := range runs {
-		s.runs = append(s.runs, &r.Summary.Run)
-	}
-	return s
+	summaries := lists.Map(runs, func(r *rundir.Run) *metrics.Run { return &r.Summary.Run })
+	return subject{ranking.Candidate{Name: name, Runs: summaries}, runs[0]}
 }
 
 // facts describes the cluster, the jobs, the period and the load, with a column for each subject.
@@ -36,7 +33,7 @@ func facts(subjects ...subject) *answer.Table {
 	if len(subjects) > 1 {
 		t.Header = []string{""}
 		for _, s := range subjects {
-			t.Header = append(t.Header, s.name)
+			t.Header = append(t.Header, s.Name)
 		}
 	}
 	add := func(label string, fact func(s *subject) string) {
@@ -63,7 +60,7 @@ func (s *subject) span(value func(metrics.Values) (float64, bool), format func(f
 // ends returns the least and the greatest of a value, or one text if they read the same.
 func (s *subject) ends(value func(metrics.Values) (float64, bool), format func(float64) string) []string {
 	var values []float64
-	for _, r := range s.runs {
+	for _, r := range s.Runs {
 		if v, ok := value(r.WindowMetrics()); ok {
 			values = append(values, v)
 		}
@@ -132,7 +129,7 @@ func (s *subject) price(hours float64) string {
 	return strings.TrimSpace(price + " " + s.currency())
 }
 
-func (s *subject) currency() string { return ranking.Currency(s.runs[0]) }
+func (s *subject) currency() string { return ranking.Currency(s.Runs[0]) }
 
 func (s *subject) jobs() string {
 	jobs := s.span(metric("work.jobs"), whole)
@@ -162,11 +159,11 @@ func (s *subject) period() string {
 		description += ", beginning " + from + " after the start"
 	}
 	rules := map[string]string{"arrivals": " (the first to the last submission)", "own": " (each run to its own end)"}
-	return description + rules[s.runs[0].Window]
+	return description + rules[s.Runs[0].Window]
 }
 
 func (s *subject) load() string {
-	if slices.ContainsFunc(s.runs, func(r *metrics.Run) bool { return r.Window == "own" }) {
+	if slices.ContainsFunc(s.Runs, func(r *metrics.Run) bool { return r.Window == "own" }) {
 		// The work over a period that the work itself sets would be the utilisation.
 		batch := s.span(secondsOfWork, tableprint.Duration)
 		if batch == "" {

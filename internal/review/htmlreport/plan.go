@@ -14,7 +14,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/plan"
-	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -71,21 +70,21 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	buy := keyFigure{"nodes to buy", "unknown", "this log cannot tell"}
 	switch {
 	case p.Today.Recorded != nil:
-		today.Value, today.Note = plan.Time(p.Today.Recorded), "as recorded on "+nodes
+		today.Value, today.Note = tableprint.RoundedWait(p.Today.Recorded), "as recorded on "+nodes
 	case p.AsIs.At(p.Nodes.Today) != nil:
-		today.Value, today.Note = plan.Time(p.AsIs.At(p.Nodes.Today).Wait), "as simulated on "+nodes
+		today.Value, today.Note = tableprint.RoundedWait(p.AsIs.At(p.Nodes.Today).Wait), "as simulated on "+nodes
 	}
 	today.Note += "; the target is " + tableprint.Rounded(p.Bound)
 	if p.Kind == plan.CannotTell {
 		if changed := p.WithChanges.At(p.Nodes.Today); changed != nil && p.TrustsChanges() && len(p.Changes) > 0 {
-			after.Value, after.Note = plan.Time(changed.Wait), "expected on "+nodes
+			after.Value, after.Note = tableprint.RoundedWait(changed.Wait), "expected on "+nodes
 		}
 		return []keyFigure{today, after, buy}
 	}
 
 	toBuy := *p.Nodes.ToBuy
 	all := text.Count(p.After.Nodes, "node")
-	after.Value, after.Note = plan.Time(p.After.Wait), "expected on "+all
+	after.Value, after.Note = tableprint.RoundedWait(p.After.Wait), "expected on "+all
 	if p.Kind == plan.Keep {
 		after.Value, after.Note = today.Value, "nothing has to change"
 	}
@@ -97,7 +96,7 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	case p.Mix != nil:
 		buy = keyFigure{"nodes to own", strconv.Itoa(p.After.Nodes), p.Cost.String() + " for 30 days, with any rent"}
 		owned := (p.Mix.Today.CostPerHour - p.Mix.Today.RentPerHour) * metrics.HoursOfMonth
-		buy.Note += "; today's " + nodes + " alone cost " + size.Money(owned, p.Currency)
+		buy.Note += "; today's " + nodes + " alone cost " + tableprint.Money(owned, p.Currency)
 		if p.Mix.Cheapest.Rents {
 			after.Note += " and the rented ones"
 		}
@@ -231,7 +230,7 @@ func losersTable(p *plan.Plan) answer.Table {
 	title := "Who loses by the change: how late a job ends on average, on today's nodes"
 	t := newTable(title, 1, "", "today", "after")
 	for _, l := range p.Losers[:min(shown, len(p.Losers))] {
-		t.Rows = append(t.Rows, []string{plan.LoserName(l), tableprint.Rounded(l.Before * hour), tableprint.Rounded(l.After * hour)})
+		t.Rows = append(t.Rows, []string{l.Label(), tableprint.Rounded(l.Before * hour), tableprint.Rounded(l.After * hour)})
 	}
 	if len(p.Losers) > shown {
 		t.Title += fmt.Sprintf(" (%d of %d groups)", shown, len(p.Losers))
@@ -271,7 +270,7 @@ func idleTable(p *plan.Plan) answer.Table {
 func trustOf(p *plan.Plan) (list []string) {
 	if p.Today.Recorded != nil {
 		list = append(list, fmt.Sprintf("On today's cluster the %s was %s, and is %s in the simulation.",
-			metrics.Title(p.Metric), plan.Time(p.Today.Recorded), plan.Time(p.Today.Simulated)))
+			metrics.Title(p.Metric), tableprint.RoundedWait(p.Today.Recorded), tableprint.RoundedWait(p.Today.Simulated)))
 	}
 	if p.Input.PolicyAssumed {
 		list = append(list, "Nobody has named today's scheduler, so it is taken to be "+p.Input.Policy+".")

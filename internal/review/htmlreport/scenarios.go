@@ -1,6 +1,7 @@
 package htmlreport
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"path/filepath"
@@ -98,35 +99,28 @@ func (s *side) byPolicy() [][]*rundir.Run {
 	return lists.GroupBy(s.runs, func(r *rundir.Run) string { return r.Manifest.Label })
 }
 
-// An option is one policy of one side.
-type option struct {
-	subject
-	policy string
-	origin ranking.Origin
-}
-
-// optionsOf names an option after its side alone if all have the same policy.
-func optionsOf(sides []*side) (options []option) {
+// optionsOf returns an option for each policy of each side. It is named after its side alone if all have the same policy.
+func optionsOf(sides []*side) (options []subject) {
 	otherPolicy := func(r *rundir.Run) bool { return r.Manifest.Label != sides[0].runs[0].Manifest.Label }
 	severalPolicies := slices.ContainsFunc(sides, func(s *side) bool { return slices.ContainsFunc(s.runs, otherPolicy) })
 	for _, s := range sides {
 		origin := study.OriginOf(s.runs[0])
 		for _, runs := range s.byPolicy() {
-			name, policy := s.name, runs[0].Manifest.Label
+			option := subjectOf(s.name, runs)
+			option.Origin = origin
 			if severalPolicies {
-				name += "/" + policy
+				option.Name += "/" + option.policy()
 			}
-			options = append(options, option{subjectOf(name, runs), policy, origin})
+			options = append(options, option)
 		}
 	}
 	return options
 }
 
-func candidatesOf(options []option) (candidates []ranking.Candidate) {
-	for _, o := range options {
-		candidates = append(candidates, ranking.Candidate{Name: o.name, Runs: o.runs, Origin: o.origin})
-	}
-	return candidates
+func (s subject) policy() string { return s.example.Manifest.Label }
+
+func rank(options []subject) *ranking.Finding {
+	return ranking.Rank(lists.Map(options, func(o subject) ranking.Candidate { return o.Candidate }))
 }
 
 // scenarios makes the page that compares several sides. It needs no replay, and has no timeline.
@@ -147,13 +141,13 @@ func scenarios(sides []*side, o Options) (*Page, error) {
 	var shown []*rundir.Run
 	for _, o := range options {
 		renamed := *o.example
-		renamed.Summary.Policy = o.name
+		renamed.Summary.Policy = o.Name
 		if !haveOneCurrency(subjects) {
 			renamed.Summary.Cost = nil
 		}
 		shown = append(shown, &renamed)
 	}
-	if slices.ContainsFunc(options, func(o option) bool { return len(o.runs) > 1 }) {
+	if slices.ContainsFunc(options, func(o subject) bool { return len(o.Runs) > 1 }) {
 		top.say("The following tables and figures show the first seed of each.")
 	}
 	d := p.startDetails(shown, nil)
@@ -169,28 +163,25 @@ func scenarios(sides []*side, o Options) (*Page, error) {
 }
 
 // compare ranks all options, and then the sides under each policy that they share.
-func (p *Page) compare(sides []*side, options []option) {
-	f := ranking.Rank(candidatesOf(options))
+func (p *Page) compare(sides []*side, options []subject) {
+	f := rank(options)
 	style := ranking.Style{Heading: "scenario", NoCluster: true} // the top of the page has the clusters
-	addColumn := func(heading string, cell func(o *option) string) {
-		style.More = append(style.More, ranking.Column{Heading: heading, Cell: func(i int) string { return cell(&options[i]) }})
-	}
 	if ranking.HasDifferentJobs(f) {
-		addColumn(metrics.Title("jct.mean_seconds"), (*option).completionTime)
+		style.More = append(style.More, ranking.Measure{Heading: metrics.Title("jct.mean_seconds"), Cell: completionTime})
 	}
-	addColumn("cost of 30 days", (*option).monthlyCost)
+	style.More = append(style.More, ranking.Measure{Heading: "cost of 30 days", Cell: monthlyCost})
 	p.addFinding(f, style)
 	if f.Outcome == ranking.Unranked || len(options) == len(sides) {
 		return
 	}
-	for _, same := range lists.GroupBy(options, func(o option) string { return o.policy }) {
+	for _, same := range lists.GroupBy(options, subject.policy) {
 		if len(same) > 1 {
-			p.section(answer.Finding).say("With " + same[0].policy + " alone: " + ranking.WithoutFlags(ranking.Rank(candidatesOf(same))).Sentences[0])
+			p.section(answer.Finding).say("With " + same[0].policy() + " alone: " + ranking.WithoutFlags(rank(same)).Sentences[0])
 		}
 	}
 }
 
-func isPriced(s subject) bool { return s.runs[0].Cost != nil }
+func isPriced(s subject) bool { return s.Runs[0].Cost != nil }
 
 func haveOneCurrency(subjects []subject) bool {
 	return !slices.ContainsFunc(subjects, func(s subject) bool { return !isPriced(s) || s.currency() != subjects[0].currency() })
@@ -201,7 +192,7 @@ func priceSentences(subjects []subject, changes []difference) []string {
 	var unpriced []string
 	for _, s := range subjects {
 		if !isPriced(s) {
-			unpriced = append(unpriced, s.name)
+			unpriced = append(unpriced, s.Name)
 		}
 	}
 	const byGPUs = ", so the clusters are compared by their GPUs alone."
@@ -241,15 +232,12 @@ func (p *Page) reproduceSides(sides []*side, o Options) {
 	}
 }
 
-func (o *option) monthlyCost() string {
-	if price := o.price(metrics.HoursOfMonth); price != "" {
-		return price
-	}
-	return "no prices"
+func monthlyCost(c *ranking.Candidate) string {
+	return cmp.Or((&subject{Candidate: *c}).price(metrics.HoursOfMonth), "no prices")
 }
 
-func (o *option) completionTime() string {
+func completionTime(c *ranking.Candidate) string {
 	m, _ := metrics.Lookup("jct.mean_seconds")
 	followed := func(vs metrics.Values) (float64, bool) { return vs.Followed(m.Name) }
-	return o.span(followed, func(v float64) string { return m.Text(v, true) })
+	return (&subject{Candidate: *c}).span(followed, func(v float64) string { return m.Text(v, true) })
 }

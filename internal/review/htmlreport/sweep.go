@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study"
@@ -53,11 +54,7 @@ func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 	if err := p.addRuns(ctx, runs, o); err != nil {
 		return nil, err
 	}
-	all := subject{example: runs[0]}
-	for _, c := range cells {
-		all.runs = append(all.runs, c.Run())
-	}
-	top.Facts = facts(all)
+	top.Facts = facts(subject{ranking.Candidate{Runs: lists.Map(cells, (*sweep.Cell).Run)}, runs[0]})
 	p.assume(a.Notes())
 	o.Command = shell("sweep", "-f", "STUDY", "--out", o.Paths[0])
 	p.section(reproduction).say("A sweep does not record the name of its study file: put it in the place of STUDY.")

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -257,7 +258,7 @@ func classesOf(sizes []float64) (out []class) {
 	}
 	if len(sizes) <= maxSizes {
 		for _, s := range sizes {
-			add(s, gpus(s))
+			add(s, tableprint.GPUs(s))
 		}
 		return out
 	}
@@ -269,17 +270,10 @@ func classesOf(sizes []float64) (out []class) {
 			limit = 8
 			add(8, "2 to 8 GPUs")
 		default:
-			add(limit, number(last+1)+" to "+gpus(limit))
+			add(limit, number(last+1)+" to "+tableprint.GPUs(limit))
 		}
 	}
 	return out
-}
-
-func gpus(n float64) string {
-	if n == 1 {
-		return "1 GPU"
-	}
-	return number(n) + " GPUs"
 }
 
 // byQueue splits jobs by queue, busiest first, and merges the queues beyond maxLines.

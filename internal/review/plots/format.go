@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/report"
@@ -27,11 +28,7 @@ func listValues(all []titleValue) string {
 	if len(all) > 3 {
 		return fmt.Sprintf("%s, %s (best and worst of %d)", one(all[0]), one(all[len(all)-1]), len(all))
 	}
-	parts := make([]string, len(all))
-	for i := range all {
-		parts[i] = one(all[i])
-	}
-	return strings.Join(parts, ", ")
+	return strings.Join(lists.Map(all, one), ", ")
 }
 
 // percent formats a fraction, with one decimal below 10% and above 99%.
@@ -49,14 +46,11 @@ func number(v float64) string {
 	for limit := 100.0; decimals < 3 && math.Abs(v) < limit && v != math.Trunc(v); limit /= 10 {
 		decimals++
 	}
-	s := strconv.FormatFloat(v, 'f', decimals, 64)
-	if decimals > 0 {
-		s = strings.TrimRight(strings.TrimRight(s, "0"), ".")
-	}
+	s := text.Trimmed(v, decimals)
 	if s == "-0" {
 		return "0"
 	}
-	return text.Group(s)
+	return s
 }
 
 // span writes seconds as the tables do, and 0 without a unit.

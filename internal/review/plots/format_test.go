@@ -5,6 +5,7 @@ import (
 	"math"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/report"
 )
@@ -23,7 +24,7 @@ func TestNumbers(t *testing.T) {
 	for _, c := range []struct{ got, want string }{
 		{percent(0), "0%"}, {percent(0.0004), "0%"}, {percent(0.007), "0.7%"}, {percent(0.0899), "9%"}, {percent(0.123), "12%"}, {percent(0.996), "99.6%"}, {percent(1), "100%"},
 		{number(0), "0"}, {number(1234567), "1,234,567"}, {number(-1234), "-1,234"}, {number(-123), "-123"}, {number(3.14159), "3.14"}, {number(0.12345), "0.123"}, {number(99.95), "100"}, {number(123.4), "123"}, {number(2.5), "2.5"},
-		{gpus(1), "1 GPU"}, {gpus(0.5), "0.5 GPUs"},
+		{tableprint.GPUs(1), "1 GPU"}, {tableprint.GPUs(0.5), "0.5 GPUs"},
 		{span(0), "0"}, {span(90), "1m30s"}, {waited(math.Inf(1)), "never"}, {waited(0), "0s"},
 	} {
 		if c.got != c.want {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -120,7 +121,7 @@ func levelsChart(all []series, levels []string, label string) *figure.Chart {
 	c := &figure.Chart{Panels: []figure.Panel{largest, unusable}, Caption: "Policy " + label + ". " + sampledCaption}
 	level := levels[max(0, len(levels)-2)]
 	c.Title = fmt.Sprintf("Of %s free GPUs on average, %s are in a %s that fits no waiting gang; the largest gang that would fit into one has %s",
-		number(math.Round(mean(find(all, "free", "")))), number(math.Round(mean(find(all, "unusable", level)))), level, gpus(math.Round(mean(find(all, "largest_gang", level)))))
+		number(math.Round(mean(find(all, "free", "")))), number(math.Round(mean(find(all, "unusable", level)))), level, tableprint.GPUs(math.Round(mean(find(all, "largest_gang", level)))))
 	return c
 }
 
@@ -155,7 +156,7 @@ func runsChart(in *Input, all [][]series, level string) *figure.Chart {
 			panels[k].Lines = append(panels[k].Lines, figure.Line{Name: in.Runs[i].Label, Points: points})
 		}
 		if m := mean(find(s, "largest_gang", level)); !math.IsNaN(m) {
-			entries = append(entries, titleValue{in.Runs[i].Label, gpus(math.Round(m)), -m})
+			entries = append(entries, titleValue{in.Runs[i].Label, tableprint.GPUs(math.Round(m)), -m})
 		}
 	}
 	return &figure.Chart{Panels: panels, Title: "Largest gang that fits into one " + level + ", on average: " + listValues(entries), Caption: sampledCaption}

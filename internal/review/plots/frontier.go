@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -54,7 +55,7 @@ func frontier(in *Input, o *Options) (*figure.Chart, error) {
 	p.Y = metricAxis(t.metric, values)
 	t.markTarget(&p, o.Target)
 	if t.Today != nil {
-		today := figure.Upright{X: t.Today.GPUs, Text: "today: " + gpus(t.Today.GPUs)}
+		today := figure.Upright{X: t.Today.GPUs, Text: "today: " + tableprint.GPUs(t.Today.GPUs)}
 		if o.Cost > 0 {
 			today.X = metrics.MonthlyCost(t.Today.GPUs, o.Cost)
 		}
@@ -76,11 +77,11 @@ func candidateLines(candidates []candidate) (lines []figure.Line, never []string
 		l := &lines[len(lines)-1]
 		l.Points = append(l.Points, figure.Point{X: of.cost, Y: of.y})
 		if math.IsInf(of.y, 1) {
-			never = append(never, under(withBound(gpus(of.gpus), of.bound), of.seriesName))
+			never = append(never, under(withBound(tableprint.GPUs(of.gpus), of.bound), of.seriesName))
 		}
 		if !dominated(of, candidates) {
 			l.Marks = append(l.Marks, figure.Point{X: of.cost, Y: of.y})
-			l.Texts = append(l.Texts, gpus(of.gpus))
+			l.Texts = append(l.Texts, tableprint.GPUs(of.gpus))
 		}
 	}
 	return lines, never
@@ -117,13 +118,12 @@ func (t *table) candidates(price float64, over *seeds) (candidates []candidate, 
 
 // candidatesOf returns one policy's candidates without their costs.
 func (t *table) candidatesOf(name string, cells []*sweep.Cell, size func(*sweep.Cell) float64, axes []int, over *seeds) (some []candidate) {
-	places, groups := lists.Keyed(cells, func(c *sweep.Cell) string { return fmt.Sprint(t.valuesOn(c, axes)) })
-	for _, place := range places {
-		over.observe(groups[place])
-		if median, _, ok := t.median(groups[place]); ok {
-			runs := sweep.Values(groups[place])
-			some = append(some, candidate{seriesName: name, gpus: size(groups[place][0]), y: median,
-				neverFit: sumMetric(runs, "verdicts.never_fits") / float64(len(runs)), caveat: caveat(runs...), bound: t.bound(groups[place])})
+	for _, place := range lists.GroupBy(cells, func(c *sweep.Cell) string { return fmt.Sprint(t.valuesOn(c, axes)) }) {
+		over.observe(place)
+		if median, _, ok := t.median(place); ok {
+			runs := sweep.Values(place)
+			some = append(some, candidate{seriesName: name, gpus: size(place[0]), y: median,
+				neverFit: sumMetric(runs, "verdicts.never_fits") / float64(len(runs)), caveat: caveat(runs...), bound: t.bound(place)})
 		}
 	}
 	for i := range some {
@@ -161,8 +161,7 @@ func (t *table) sizeAxes(sizes map[*sweep.Cell]float64) (axes []int) {
 		if !t.varies[i] || t.isSeed(i) || t.isPolicy(i) {
 			continue
 		}
-		_, groups := lists.Keyed(t.cells, func(c *sweep.Cell) string { return fmt.Sprint(t.othersOf(c, i)) })
-		for _, cells := range groups {
+		for _, cells := range sweep.RowsOf(t.cells, i) {
 			if slices.ContainsFunc(cells, func(c *sweep.Cell) bool { return sizes[c] != sizes[cells[0]] }) {
 				axes = append(axes, i)
 				break
@@ -170,11 +169,6 @@ func (t *table) sizeAxes(sizes map[*sweep.Cell]float64) (axes []int) {
 		}
 	}
 	return axes
-}
-
-// othersOf are the positions of a cell on all axes but one.
-func (t *table) othersOf(c *sweep.Cell, axis int) []int {
-	return slices.Delete(slices.Clone(c.At), axis, axis+1)
 }
 
 func (t *table) valuesOn(c *sweep.Cell, axes []int) []int {
@@ -190,19 +184,14 @@ func dominated(o candidate, all []candidate) bool {
 
 // frontierTitle states both ends of the frontier.
 func (t *table) frontierTitle(candidates []candidate) string {
-	var on []candidate
-	for _, o := range candidates {
-		if !dominated(o, candidates) {
-			on = append(on, o)
-		}
-	}
+	on := lists.Filter(candidates, func(c candidate) bool { return !dominated(c, candidates) })
 	slices.SortStableFunc(on, func(a, b candidate) int { return cmp.Compare(a.cost, b.cost) })
 	if len(on) == 0 {
 		return upper(title(t.metric)) + ": " + t.infinity() + ", at every size"
 	}
 	first, last := on[0], on[len(on)-1]
 	describe := func(o candidate) string {
-		return formatValue(t.metric, o.y) + " with " + under(gpus(o.gpus), o.seriesName) + o.caveat
+		return formatValue(t.metric, o.y) + " with " + under(tableprint.GPUs(o.gpus), o.seriesName) + o.caveat
 	}
 	if first == last {
 		return upper(title(t.metric)) + ": " + describe(first) + ", and no cluster is better"

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -150,7 +151,7 @@ func TestRealWaitsOfParts(t *testing.T) {
 		for _, p := range c.Panels {
 			r := results[p.Title]
 			for _, l := range p.Lines {
-				some := func(row *sim.JobRow) bool { return gpus(float64(row.GPUs)/1000) == l.Name }
+				some := func(row *sim.JobRow) bool { return tableprint.GPUs(float64(row.GPUs)/1000) == l.Name }
 				if by == "queue" {
 					some = func(row *sim.JobRow) bool { return r.Config.Queues[row.Queue].Name == l.Name }
 				}

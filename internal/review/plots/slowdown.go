@@ -24,15 +24,14 @@ func extend(p *figure.Panel, end float64) {
 
 // factor is the all-reduce slowdown or one of its components.
 type factor struct {
-	title  string
-	metric string
-	of     func(*job) float64
+	title string
+	of    func(*job) float64
 }
 
 var factors = []factor{
-	{"all-reduce slowdown", "allreduce_slowdown", func(j *job) float64 { return j.allReduce }},
-	{"slowdown from placement", "locality_slowdown", func(j *job) float64 { return j.locality }},
-	{"slowdown from contention", "contention_slowdown", func(j *job) float64 { return j.contention }},
+	{"all-reduce slowdown", func(j *job) float64 { return j.allReduce }},
+	{"slowdown from placement", func(j *job) float64 { return j.locality }},
+	{"slowdown from contention", func(j *job) float64 { return j.contention }},
 }
 
 // slowdownCDF draws the slowdown and each component that contributes to it.

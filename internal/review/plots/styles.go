@@ -3,6 +3,7 @@ package plots
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -34,19 +35,14 @@ func styles(labels []string) []int {
 func applyStyles(c *figure.Chart) {
 	for i := range c.Panels {
 		p := &c.Panels[i]
-		var names []string
 		switch {
 		case p.Bars != nil && p.Bars.Grouped:
-			for _, l := range p.Bars.Layers {
-				names = append(names, l.Name)
-			}
+			names := lists.Map(p.Bars.Layers, func(l figure.Layer) string { return l.Name })
 			for k, style := range styles(names) {
 				p.Bars.Layers[k].Color = figure.Style(style)
 			}
 		case !p.Ordered && len(p.Lines) > 0 && p.Lines[0].Style == 0:
-			for _, l := range p.Lines {
-				names = append(names, l.Name)
-			}
+			names := lists.Map(p.Lines, func(l figure.Line) string { return l.Name })
 			for k, style := range styles(names) {
 				p.Lines[k].Style = style + 1
 			}

@@ -150,10 +150,7 @@ func (t *table) axisNamed(flag, name string) (int, error) {
 	if i := t.Axis(name); i >= 0 {
 		return i, nil
 	}
-	var names []string
-	for i := range t.Axes {
-		names = append(names, t.Axes[i].Name)
-	}
+	names := lists.Map(t.Axes, func(a sweep.Axis) string { return a.Name })
 	return 0, fmt.Errorf("%s: the sweep has no axis %q: expected one of %s%s", flag, name, strings.Join(names, ", "), text.Hint(name, names))
 }
 

@@ -1,10 +1,10 @@
 package plots
 
 import (
-	"math"
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -115,19 +115,16 @@ func timeAxis(end float64) figure.Axis {
 
 // averaged states the interval length, which can differ between runs.
 func averaged(timelines []*timeline[amounts]) string {
-	least, most := math.Inf(1), 0.0
+	var lengths []float64
 	for _, c := range timelines {
 		if len(c.values) > 0 {
-			least, most = min(least, c.seconds(0)), max(most, c.seconds(0))
+			lengths = append(lengths, c.seconds(0))
 		}
 	}
-	switch {
-	case most == 0:
+	if lengths == nil {
 		return ""
-	case least == most:
-		return "Averages over intervals of " + tableprint.Duration(most) + "."
 	}
-	return "Averages over intervals of " + tableprint.Duration(least) + " to " + tableprint.Duration(most) + "."
+	return "Averages over intervals of " + text.Span(lengths, tableprint.Duration) + "."
 }
 
 // ledgerTime draws a stack per run.

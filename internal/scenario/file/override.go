@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"fmt"
 	"io"
 	"maps"
@@ -13,6 +12,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // Override replaces one field of a scenario before decoding, so that its value is validated like
@@ -167,7 +168,7 @@ func (f *File) Fingerprint() string {
 	jobs := content.Workload.Jobs
 	content.Workload.Jobs = jobs[:0] // their JSON is many times the file, so it is hashed job by job
 	const list = `"Jobs":[`
-	head, tail, isListed := bytes.Cut(mustJSON(&content), []byte(list))
+	head, tail, isListed := bytes.Cut([]byte(tableprint.MustMarshal(&content)), []byte(list))
 	sum := sha256.New()
 	sum.Write(head)
 	if isListed {
@@ -177,18 +178,10 @@ func (f *File) Fingerprint() string {
 		if i > 0 {
 			io.WriteString(sum, ",")
 		}
-		sum.Write(mustJSON(&jobs[i]))
+		io.WriteString(sum, tableprint.MustMarshal(&jobs[i]))
 	}
 	sum.Write(tail)
 	return hex.EncodeToString(sum.Sum(nil))
-}
-
-func mustJSON(v any) []byte {
-	text, err := json.Marshal(v)
-	if err != nil {
-		panic("scenario: a file cannot be written: " + err.Error())
-	}
-	return text
 }
 
 func (f *File) nameOf(n *yaml.Node) string {

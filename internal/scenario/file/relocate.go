@@ -11,9 +11,9 @@ import (
 // fileKeys are the keys whose value, in a long or a short form, can be the name of a file.
 var fileKeys = []string{"file", "trace", "from", "objects"}
 
-// Relocated returns a copy of a file for another folder. The relative names of its inputs, which are
+// Relocated returns the text of a file for another folder. The relative names of its inputs, which are
 // those of its Scenario, lead from there to the same files.
-func (f *File) Relocated(inputs []Input, from, to string) (*File, error) {
+func (f *File) Relocated(inputs []Input, from, to string) ([]byte, error) {
 	moved, err := f.With()
 	if err != nil {
 		return nil, err
@@ -33,7 +33,11 @@ func (f *File) Relocated(inputs []Input, from, to string) (*File, error) {
 			name.SetString(RelativePath(filepath.Join(from, name.Value), to))
 		}
 	}
-	return moved.With() // decodes the changed names
+	moved, err = moved.With() // decodes the changed names
+	if err != nil {
+		return nil, err
+	}
+	return moved.Source()
 }
 
 // RelativePath returns the name by which a scenario in the folder dir refers to a file. A

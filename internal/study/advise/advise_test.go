@@ -48,7 +48,7 @@ func want(t *testing.T, a *Answer, verdict Verdict, changes ...string) {
 	t.Helper()
 	var got []string
 	for _, c := range a.Changes {
-		got = append(got, label(c.Name, c.Includes))
+		got = append(got, c.Label())
 	}
 	if a.Verdict != verdict || !slices.Equal(got, changes) {
 		t.Fatalf("%s %q, want %s %q:\n%s", a.Verdict, got, verdict, changes, strings.Join(a.Sentences, "\n"))

@@ -3,6 +3,7 @@ package advise
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -115,6 +116,9 @@ type Loser struct {
 	After  float64           `json:"job_delay_after_hours"`
 }
 
+// Label names the jobs of the group.
+func (l Loser) Label() string { return (&metrics.Group{Kind: l.Kind, Name: l.Name}).Label() }
+
 // Stage says on which jobs a candidate was tried.
 type Stage string
 
@@ -191,9 +195,7 @@ func (a *Answer) addTried(stage Stage, st *step, earlier []choice, after, before
 }
 
 func (a *Answer) addUntried(name, reason string) {
-	if u := (Untried{name, reason}); !slices.Contains(a.Untried, u) {
-		a.Untried = append(a.Untried, u)
-	}
+	a.Untried = lists.AppendNew(a.Untried, Untried{name, reason})
 }
 
 // record makes some choices the advice.
@@ -214,10 +216,7 @@ func (a *Answer) record(today *trial, choices []choice, confirmed bool) {
 // IrreversibleCandidates returns the names with which Question.Forbid leaves out the changes that cannot be
 // undone. It needs an answer of Find.
 func (a *Answer) IrreversibleCandidates() (names []string) {
-	var ofEdits []string
-	for _, c := range a.Changes {
-		ofEdits = append(append(ofEdits, c.Includes...), c.Name)
-	}
+	ofEdits := NamesOf(a.Changes)
 	for i, e := range a.edits {
 		if slices.ContainsFunc(e.risks, func(r Risk) bool { return r.Kind == Irreversible }) {
 			names = append(names, ofEdits[i])
@@ -247,3 +246,14 @@ func adviceOf(c choice, confirmed bool) Advice {
 	}
 	return advice
 }
+
+// NamesOf lists the candidates of some changes, with those that they include.
+func NamesOf(changes []Advice) (names []string) {
+	for _, c := range changes {
+		names = append(append(names, c.Includes...), c.Name)
+	}
+	return names
+}
+
+// Label names a change after the candidates that it makes.
+func (c Advice) Label() string { return label(c.Name, c.Includes) }

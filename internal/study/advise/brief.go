@@ -32,7 +32,7 @@ func (a *Answer) brief() *answer.Brief {
 	for i, t := range a.steps {
 		name := "today"
 		if i > 0 {
-			name = "+ " + label(a.Changes[i-1].Name, a.Changes[i-1].Includes)
+			name = "+ " + a.Changes[i-1].Label()
 		}
 		rows = append(rows, ranking.Row{Labels: []string{name}, Candidate: t.shown(t.deadlocks)})
 	}
@@ -59,7 +59,7 @@ func (a *Answer) brief() *answer.Brief {
 	}
 
 	for _, c := range a.Changes {
-		b.Remarks = append(b.Remarks, label(c.Name, c.Includes)+": "+c.Text)
+		b.Remarks = append(b.Remarks, c.Label()+": "+c.Text)
 		for _, caveat := range c.Caveats {
 			b.Caveats = append(b.Caveats, c.Name+": "+caveat)
 		}
@@ -94,11 +94,7 @@ func rounded(h float64) string { return tableprint.Rounded(h * secondsPerHour) }
 func (a *Answer) shortVerdict() string {
 	switch {
 	case a.Verdict == Change:
-		var names []string
-		for _, c := range a.Changes {
-			names = append(names, label(c.Name, c.Includes))
-		}
-		return "Advised: " + strings.Join(names, ", then ") + ". " + a.shortEffect()
+		return a.advisedSentence() + " " + a.shortEffect()
 	case a.Verdict == TooShort:
 		return "This log is too short to tell. Use one with several busy periods."
 	case a.Limits != "":
@@ -137,7 +133,7 @@ func (a *Answer) shortRisks() (sentences []string) {
 		var names []string
 		for _, c := range a.Changes {
 			if slices.ContainsFunc(c.Risks, func(r Risk) bool { return r.Kind == risk.kind }) {
-				names = append(names, label(c.Name, c.Includes))
+				names = append(names, c.Label())
 			}
 		}
 		if names != nil {
@@ -154,8 +150,7 @@ func (a *Answer) shortRisks() (sentences []string) {
 func (a *Answer) shortCosts() (sentences []string) {
 	if len(a.Losers) > 0 {
 		l := slices.MaxFunc(a.Losers, func(x, y Loser) int { return cmp.Compare(x.After-x.Before, y.After-y.Before) })
-		group := metrics.Group{Kind: l.Kind, Name: l.Name}
-		s := fmt.Sprintf("But %s finish %s late, against %s today", group.Label(), rounded(l.After), rounded(l.Before))
+		s := fmt.Sprintf("But %s finish %s late, against %s today", l.Label(), rounded(l.After), rounded(l.Before))
 		if more := len(a.Losers) - 1; more > 0 {
 			s += "; " + text.CountOf(more, "more group loses", "more groups lose")
 		}

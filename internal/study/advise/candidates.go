@@ -92,9 +92,5 @@ func CheckNames(given []string) error {
 
 // lookUp returns the candidate of a name for a policy, or nil.
 func lookUp(name, policy string) *candidate {
-	at := slices.IndexFunc(candidates, func(c candidate) bool { return c.name == name && slices.Contains(c.policies, policy) })
-	if at < 0 {
-		return nil
-	}
-	return &candidates[at]
+	return lists.Find(candidates, func(c *candidate) bool { return c.name == name && slices.Contains(c.policies, policy) })
 }

@@ -3,6 +3,7 @@ package advise
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
 )
@@ -35,9 +36,7 @@ func (a *Answer) kueuePlan() (plan *kueuescript.Plan, whyNone string) {
 		e.patch(plan, seen)
 		plan.ExpectsNoPreemption = plan.ExpectsNoPreemption || e.expectsNoPreemption
 		for _, r := range e.risks {
-			if risk := (kueuescript.Risk{Option: riskOptions[r.Kind], Text: r.Text}); !slices.Contains(plan.Risks, risk) {
-				plan.Risks = append(plan.Risks, risk)
-			}
+			plan.Risks = lists.AppendNew(plan.Risks, kueuescript.Risk{Option: riskOptions[r.Kind], Text: r.Text})
 		}
 	}
 	if slices.ContainsFunc(plan.Risks, func(r kueuescript.Risk) bool { return r.Option == kueuescript.AllowEvictions }) {

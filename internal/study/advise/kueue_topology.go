@@ -116,7 +116,7 @@ func enableTAS(s *setup) *edit {
 			flavor.Permanent = true
 			flavor.Set(kueuescript.Absent, kueuescript.Text(name), "topologyName")
 			flavor.Set(kueuescript.Labels(f.NodeLabels), kueuescript.Labels(nodeLabels), "nodeLabels")
-			p.ExpectNodes(f.Name, selectorOf(f.NodeLabels), required)
+			p.ExpectNodes(f.Name, text.Pairs(f.NodeLabels, ","), required)
 		}
 		p.ExpectFlavors(seen.KueueAPI, flavorsOfQueues(seen))
 	}
@@ -213,14 +213,6 @@ func whyUnusedWithTAS(f *topology.Flavor, node *topology.Node, levels []string) 
 		}
 	}
 	return ""
-}
-
-func selectorOf(labels map[string]string) string {
-	var terms []string
-	for _, key := range slices.Sorted(maps.Keys(labels)) {
-		terms = append(terms, key+"="+labels[key])
-	}
-	return strings.Join(terms, ",")
 }
 
 func flavorsOfQueues(seen *file.Seen) map[string][]string {

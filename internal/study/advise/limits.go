@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -129,3 +130,8 @@ func sayUnseenLimits(do, undo instructions, limit string, queues []string) {
 	}
 	undo.say("Set %s to the values that you wrote down.", limit)
 }
+
+// object is a Kubernetes object, or a part of one.
+type object map[string]any
+
+func (o object) String() string { return tableprint.MustMarshal(o) }

@@ -1,7 +1,6 @@
 package advise
 
 import (
-	"io"
 	"slices"
 	"strings"
 
@@ -13,14 +12,6 @@ import (
 
 // Formats returns the formats of Render, the default first.
 func Formats() []string { return []string{"table", "json", "markdown", "brief"} }
-
-// Render writes the answer in a format.
-func (a *Answer) Render(w io.Writer, format string) error {
-	if format == "json" {
-		return tableprint.WriteJSON(w, a)
-	}
-	return a.Answer(answer.Text).Write(w, format)
-}
 
 // Answer presents the advice. As text it has the changes or, without any, what was tried.
 func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
@@ -55,8 +46,7 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 func losersGrid(losers []Loser) tableprint.Grid {
 	g := tableprint.Grid{Title: "job delay", Header: []string{"", "today", "with the changes"}, Words: 1}
 	for _, l := range losers {
-		group := metrics.Group{Kind: l.Kind, Name: l.Name}
-		g.Rows = append(g.Rows, []string{group.Label(), hours(l.Before), hours(l.After)})
+		g.Rows = append(g.Rows, []string{l.Label(), hours(l.Before), hours(l.After)})
 	}
 	return g
 }
@@ -84,7 +74,7 @@ func (a *Answer) changesGrid() *tableprint.Grid {
 	measures := []Measures{a.Before}
 	for _, c := range a.Changes {
 		work, job = c.After.delayTexts()
-		g.Rows = append(g.Rows, []string{label(c.Name, c.Includes), work, c.saving(c.SavedWorkDelay),
+		g.Rows = append(g.Rows, []string{c.Label(), work, c.saving(c.SavedWorkDelay),
 			job, c.saving(c.SavedJobDelay), text.Number(max(0, c.Discards), 0), countLosers(c.Losers)})
 		measures = append(measures, c.After)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -121,9 +122,8 @@ func movement(before, after float64) string {
 }
 
 func (a *Answer) changeSentences() []string {
-	var names, steps []string
+	var steps []string
 	for i, c := range a.Changes {
-		names = append(names, label(c.Name, c.Includes))
 		parts := append([]string{fmt.Sprintf("(%d) %s", i+1, c.Text)}, c.Caveats...)
 		for _, r := range c.Risks {
 			parts = append(parts, r.Text)
@@ -134,7 +134,7 @@ func (a *Answer) changeSentences() []string {
 		}
 		steps = append(steps, strings.Join(parts, " "))
 	}
-	effect := "Advised: " + strings.Join(names, ", then ") + ". " + a.effect()
+	effect := a.advisedSentence() + " " + a.effect()
 	cost := "Against today, no queue, size class or tenant loses."
 	if len(a.Losers) > 0 {
 		cost = "Against today, the job delay rises for " + losersText(a.Losers) + "."
@@ -167,8 +167,7 @@ func losersText(losers []Loser) string {
 	var groups []string
 	shown := shownTenants
 	for _, l := range losers {
-		group := metrics.Group{Kind: l.Kind, Name: l.Name}
-		groups = append(groups, fmt.Sprintf("%s (%s to %s)", group.Label(), hours(l.Before), hours(l.After)))
+		groups = append(groups, fmt.Sprintf("%s (%s to %s)", l.Label(), hours(l.Before), hours(l.After)))
 		if l.Kind != metrics.ByTenant {
 			shown++
 		}
@@ -233,8 +232,8 @@ func (a *Answer) tooShortSentences() []string {
 func (a *Answer) names(selects func(t *Tried) bool) (names []string) {
 	for i := range a.Tried {
 		t := &a.Tried[i]
-		if name := label(t.Name, t.Includes); selects(t) && !slices.Contains(names, name) {
-			names = append(names, name)
+		if selects(t) {
+			names = lists.AppendNew(names, label(t.Name, t.Includes))
 		}
 	}
 	return names
@@ -309,4 +308,8 @@ func (a *Answer) lastRound() (round []Tried) {
 		round = append(round, t)
 	}
 	return round
+}
+
+func (a *Answer) advisedSentence() string {
+	return "Advised: " + strings.Join(lists.Map(a.Changes, Advice.Label), ", then ") + "."
 }

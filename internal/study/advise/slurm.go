@@ -21,10 +21,7 @@ import (
 const multifactor = "priority/multifactor"
 
 func (s *setup) site() *file.Slurm {
-	if s.file.Slurm == nil {
-		return &file.Slurm{}
-	}
-	return s.file.Slurm
+	return cmp.Or(s.file.Slurm, &file.Slurm{})
 }
 
 // confValue matches what a line of slurm.conf takes without quotes.

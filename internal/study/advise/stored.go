@@ -1,13 +1,13 @@
 package advise
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -54,23 +54,19 @@ func CheckOut(dir, policy string) error {
 func (a *Answer) Save(dir, command string) (names []string, err error) {
 	stored := *a
 	stored.Command = command
-	var answer bytes.Buffer
-	if err := tableprint.WriteJSON(&answer, &stored); err != nil {
+	answer, err := tableprint.JSON(&stored)
+	if err != nil {
 		return nil, err
 	}
 	advised, err := a.AdvisedFile()
 	if err != nil {
 		return nil, err
 	}
-	moved, err := advised.Relocated(a.advised.Inputs, a.dir, dir)
+	source, err := advised.Relocated(a.advised.Inputs, a.dir, dir)
 	if err != nil {
 		return nil, err
 	}
-	source, err := moved.Source()
-	if err != nil {
-		return nil, err
-	}
-	files := []staging.File{{Name: File, Data: answer.Bytes()}, {Name: ScenarioFile, Data: source, Command: staging.Advise}}
+	files := []staging.File{{Name: File, Data: answer}, {Name: ScenarioFile, Data: source, Command: staging.Advise}}
 	var outdated []string
 	for _, name := range schedulerFiles {
 		if data := a.schedulerFile(name); data != nil {
@@ -96,10 +92,7 @@ func (a *Answer) AdvisedFile() (*file.File, error) {
 	if len(a.edits) == 0 {
 		return f, nil
 	}
-	changes := slices.Clone(a.advised.Record.Changes)
-	for _, c := range a.Changes {
-		changes = append(changes, label(c.Name, c.Includes))
-	}
+	changes := slices.Concat(a.advised.Record.Changes, lists.Map(a.Changes, Advice.Label))
 	pairs := []string{"record.changes", file.Inline(changes)}
 	if a.Record != nil {
 		pairs = append(pairs, "record.match", file.Block(a.Record.Stored()))
@@ -107,11 +100,7 @@ func (a *Answer) AdvisedFile() (*file.File, error) {
 	if f.Seen != nil {
 		pairs = append(pairs, "seen", "null")
 	}
-	overrides, err := record.Sets(pairs...)
-	if err != nil {
-		return nil, err
-	}
-	return f.With(overrides...)
+	return record.With(f, pairs...)
 }
 
 // schedulerFile returns nil if no change concerns a file.

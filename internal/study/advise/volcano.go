@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
@@ -173,9 +174,7 @@ func borrowWithVolcano(s *setup) *edit {
 	exempt := func(c *clauses.Clause) bool { return c.Name == "root" || c.Text("state") == "Closed" }
 	for _, c := range e.liftEntryLimits(s, "capability", "capability", exempt) {
 		if !s.sawQueue(c) {
-			if !slices.Contains(unseen, c.Name) {
-				unseen = append(unseen, c.Name)
-			}
+			unseen = lists.AppendNew(unseen, c.Name)
 			continue
 		}
 		if len(e.lines) == 0 {

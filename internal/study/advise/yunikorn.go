@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/sim/quota"
 )
@@ -88,9 +89,7 @@ func borrowWithYuniKorn(s *setup) *edit {
 	unseen := e.liftQuotaLimits(s)
 	for _, c := range e.liftEntryLimits(s, "max", "resources.max", func(*clauses.Clause) bool { return false }) {
 		if name := strings.TrimPrefix(c.Name, "root."); !s.sawQueue(c) {
-			if !slices.Contains(unseen, name) {
-				unseen = append(unseen, name)
-			}
+			unseen = lists.AppendNew(unseen, name)
 			continue
 		}
 		if len(e.lines) == 0 {

@@ -2,7 +2,6 @@ package backtest
 
 import (
 	"fmt"
-	"io"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -14,14 +13,6 @@ import (
 
 // Formats returns the formats of Render, the default first.
 func Formats() []string { return []string{"table", "json", "markdown", "brief"} }
-
-// Render writes the report in a format.
-func (r *Report) Render(w io.Writer, format string) error {
-	if format == "json" {
-		return tableprint.WriteJSON(w, r)
-	}
-	return r.Answer().Write(w, format)
-}
 
 // Answer presents a report that Run has returned.
 func (r *Report) Answer() *answer.Answer {

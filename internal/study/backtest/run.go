@@ -205,11 +205,7 @@ func (r *Report) ScoredFile() (*file.File, error) {
 	if !r.Stated {
 		pairs = append(pairs, "correction", file.Block(r.correction()))
 	}
-	overrides, err := record.Sets(pairs...)
-	if err != nil {
-		return nil, err
-	}
-	return r.variant.file.With(overrides...)
+	return record.With(r.variant.file, pairs...)
 }
 
 // Scenario returns the text of ScoredFile for a folder.
@@ -218,11 +214,7 @@ func (r *Report) Scenario(dir string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	f, err = f.Relocated(r.variant.scenario.Inputs, r.dir, dir)
-	if err != nil {
-		return nil, err
-	}
-	return f.Source()
+	return f.Relocated(r.variant.scenario.Inputs, r.dir, dir)
 }
 
 // correction returns the factors, rounded to what they can mean.

@@ -1,7 +1,6 @@
 package check
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -223,13 +223,7 @@ func (w *yamlText) line(format string, args ...any) {
 }
 
 // quoted returns a JSON string, which is also valid YAML.
-func quoted(s string) string {
-	b, err := json.Marshal(s)
-	if err != nil {
-		panic("check: " + err.Error()) // unreachable for a string
-	}
-	return string(b)
-}
+func quoted(s string) string { return tableprint.MustMarshal(s) }
 
 func flow[T any](list []T, text func(T) string) string {
 	parts := lists.Map(list, text)

@@ -38,19 +38,17 @@ func Run(ctx context.Context, dir string, o Options) (*gate.Report, error) {
 	if err := c.simulate(ctx, o); err != nil {
 		return nil, err
 	}
-	g := &gate.Report{Version: o.Version, Corpus: slash(dir)}
+	g := &gate.Report{Version: o.Version, Corpus: filepath.ToSlash(dir)}
 	for _, e := range c.entries {
-		g.Scenarios = append(g.Scenarios, e.compare(slash(dir), o.Version))
+		g.Scenarios = append(g.Scenarios, e.compare(filepath.ToSlash(dir), o.Version))
 	}
 	for _, name := range c.orphans {
-		g.Scenarios = append(g.Scenarios, gate.Scenario{Name: name, File: slash(filepath.Join(dir, name+baselineSuffix)),
-			Problem: fmt.Sprintf("the baseline has no scenario %s%s; gangplan check %s --update removes it", name, scenarioSuffix, slash(dir))})
+		g.Scenarios = append(g.Scenarios, gate.Scenario{Name: name, File: filepath.ToSlash(filepath.Join(dir, name+baselineSuffix)),
+			Problem: fmt.Sprintf("the baseline has no scenario %s%s; gangplan check %s --update removes it", name, scenarioSuffix, filepath.ToSlash(dir))})
 	}
 	g.Finish()
 	return g, nil
 }
-
-func slash(path string) string { return filepath.ToSlash(path) }
 
 // cell identifies one run by scenario, policy and seed.
 type cell struct {
@@ -94,7 +92,7 @@ func (c *cell) simulate(ctx context.Context, update bool) error {
 	p := &c.e.policies[c.policy]
 	outcomes, err := study.Run(ctx, c.e.configs[c.seed], []study.Choice{p.choice()}, study.Options{Record: true, Parallel: 1, Replays: c.e.scenario.Replays})
 	if err != nil {
-		return fmt.Errorf("%s: %w", slash(c.e.file), err)
+		return fmt.Errorf("%s: %w", filepath.ToSlash(c.e.file), err)
 	}
 	r, ts := outcomes[0].Result, outcomes[0].Transitions
 	measured := report.NewRun(p.Label, r, nil)

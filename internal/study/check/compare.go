@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -23,7 +24,7 @@ const (
 )
 
 func (e *entry) compare(dir, version string) gate.Scenario {
-	g := gate.Scenario{Name: e.name, File: slash(e.file), Notices: e.notices()}
+	g := gate.Scenario{Name: e.name, File: filepath.ToSlash(e.file), Notices: e.notices()}
 	if problem := e.problem(); problem != "" {
 		g.Problem = problem + "; gangplan check " + dir + " --update accepts the current results"
 		return g
@@ -85,7 +86,7 @@ func (e *entry) notes(dir, version string) []string {
 	}
 	if problem := e.recordProblem(); problem != "" {
 		notes = append(notes, fmt.Sprintf("%s: the file is %s, so divergences cannot be located; gangplan check %s --update rewrites it",
-			slash(e.sibling(recordSuffix)), problem, dir))
+			filepath.ToSlash(e.sibling(recordSuffix)), problem, dir))
 	}
 	return notes
 }

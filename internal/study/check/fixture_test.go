@@ -140,7 +140,7 @@ func render(t testing.TB, g *gate.Report, dir string) string {
 	if err := g.Write(&b, "table", gate.Options{}); err != nil {
 		t.Fatal(err)
 	}
-	return strings.ReplaceAll(b.String(), slash(dir), "DIR")
+	return strings.ReplaceAll(b.String(), filepath.ToSlash(dir), "DIR")
 }
 
 // wantReport checks the outcome and that the table contains all parts.

@@ -41,7 +41,7 @@ func (c *corpus) resolveNamed(whole bool) error {
 			inBaseline := e.baseline.has(name)
 			known[name] = known[name] || inBaseline
 			if err != nil && own && runs != nil && !inBaseline {
-				return fmt.Errorf("%s: scenario %s: %w", slash(filepath.Join(c.dir, configFile)), e.name, err)
+				return fmt.Errorf("%s: scenario %s: %w", filepath.ToSlash(filepath.Join(c.dir, configFile)), e.name, err)
 			}
 		}
 	}
@@ -51,7 +51,7 @@ func (c *corpus) resolveNamed(whole bool) error {
 	ofAll := onDemand(c.entries[0].rules.layers[1].Metrics)
 	ofAll = slices.DeleteFunc(ofAll, func(name string) bool { return known[name] })
 	if err := metrics.Resolve(ofAll, ofCorpus...); err != nil {
-		return fmt.Errorf("%s: %w", slash(filepath.Join(c.dir, configFile)), err)
+		return fmt.Errorf("%s: %w", filepath.ToSlash(filepath.Join(c.dir, configFile)), err)
 	}
 	return nil
 }

@@ -28,7 +28,7 @@ func (c *corpus) update(ctx context.Context, o Options) (g *gate.Report, err err
 	if err := c.simulate(ctx, o); err != nil {
 		return nil, err
 	}
-	g = &gate.Report{Version: o.Version, Corpus: slash(c.dir), Updated: true, Passed: true}
+	g = &gate.Report{Version: o.Version, Corpus: filepath.ToSlash(c.dir), Updated: true, Passed: true}
 	for _, e := range c.entries {
 		row, err := e.update(s, o.Version)
 		if err != nil {
@@ -38,7 +38,7 @@ func (c *corpus) update(ctx context.Context, o Options) (g *gate.Report, err err
 	}
 	for _, name := range c.orphans {
 		s.obsolete = append(s.obsolete, name+baselineSuffix, name+recordSuffix)
-		g.Scenarios = append(g.Scenarios, gate.Scenario{Name: name, File: slash(filepath.Join(c.dir, name+baselineSuffix)), Baseline: "removed"})
+		g.Scenarios = append(g.Scenarios, gate.Scenario{Name: name, File: filepath.ToSlash(filepath.Join(c.dir, name+baselineSuffix)), Baseline: "removed"})
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, err
@@ -49,7 +49,7 @@ func (c *corpus) update(ctx context.Context, o Options) (g *gate.Report, err err
 // update stages a scenario's changed files and reports the changes.
 func (e *entry) update(s *stage, version string) (gate.Scenario, error) {
 	next := newBaseline(e, version)
-	g := gate.Scenario{Name: e.name, File: slash(e.file), Baseline: e.updateStatus(next), Notices: e.notices()}
+	g := gate.Scenario{Name: e.name, File: filepath.ToSlash(e.file), Baseline: e.updateStatus(next), Notices: e.notices()}
 	if problem := e.problem(); problem != "" {
 		if g.Fresh = true; e.baseline != nil {
 			g.Notes = append(g.Notes, problem)

@@ -82,10 +82,7 @@ func (c *Comparison) deciding() (names []string) {
 
 // gateSentences explains the exit code, where the ranking alone does not.
 func (c *Comparison) gateSentences() []string {
-	var titles []string
-	for _, name := range c.deciding() {
-		titles = append(titles, titleOf(name))
-	}
+	titles := lists.Map(c.deciding(), titleOf)
 	switch {
 	case c.Worsened():
 		return []string{"The comparison fails: B is worse in " + text.Few(titles, 2) + "."}

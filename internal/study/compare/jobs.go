@@ -67,18 +67,11 @@ func jobsOf(r *run) (map[int64]jobTimes, error) {
 	if err != nil {
 		return nil, err
 	}
-	carried, err := t.BoolColumn("carried")
-	if err != nil {
-		return nil, err
-	}
-	state, err := t.StringColumn("state")
-	if err != nil {
-		return nil, err
-	}
 	id, submit, work, gpus := t.Int64s(0), t.Int64s(1), t.Int64s(2), t.Int64s(3)
+	carried, state := t.Bools(4), t.Strings(5)
 	jobs := make(map[int64]jobTimes, t.Rows())
 	for row := range t.Rows() {
-		if carried.All[row] || state.All[row] == "future" {
+		if carried[row] || state[row] == "future" {
 			continue
 		}
 		j := jobTimes{submit: submit[row], work: work[row], gpus: gpus[row]}

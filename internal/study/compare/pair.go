@@ -59,18 +59,11 @@ func (p *pairing) sortDimensions() {
 }
 
 func valuesOf(runs []run, name string) []string {
-	var values []string
-	for i := range runs {
-		values = lists.AppendNew(values, runs[i].value(name))
-	}
-	return values
+	return lists.Distinct(lists.Map(runs, func(r run) string { return r.value(name) }))
 }
 
 func listDimensions(runs []run) string {
-	var all []string
-	for i := range runs {
-		all = lists.AppendNew(all, formatDimensions(runs[i].at))
-	}
+	all := lists.Distinct(lists.Map(runs, func(r run) string { return formatDimensions(r.at) }))
 	const few = 4
 	if len(all) > few {
 		return fmt.Sprintf("%s and %d more", strings.Join(all[:few], "; "), len(all)-few)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -26,9 +27,7 @@ var utilisationMetrics = []string{"window.utilisation", "utilisation"}
 func (c *Comparison) candidates(g *group) []ranking.Candidate {
 	sides := []ranking.Candidate{{Name: c.A.Name}, {Name: c.B.Name}}
 	for i, runs := range [][]*run{g.a, g.b} {
-		for _, r := range runs {
-			sides[i].Runs = append(sides[i].Runs, &r.Summary.Run)
-		}
+		sides[i].Runs = lists.Map(runs, func(r *run) *metrics.Run { return &r.Summary.Run })
 		sides[i].Origin = study.OriginOf(runs[0].Run)
 	}
 	sides, _ = ranking.OnCommonSeeds(sides) // warnOfSeeds counts the other runs

@@ -3,6 +3,8 @@ package kueuescript
 import (
 	"encoding/json"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // A Value is the JSON of a field. The zero Value stands for an absent field.
@@ -40,13 +42,7 @@ func Levels(labels []string) Value {
 }
 
 // encode takes only the plain values of this package, which cannot fail.
-func encode[T any](v T) Value {
-	data, err := json.Marshal(v)
-	if err != nil {
-		panic("kueuescript: a value cannot be written: " + err.Error())
-	}
-	return Value(data)
-}
+func encode(v any) Value { return Value(tableprint.MustMarshal(v)) }
 
 // MarshalJSON writes an absent value as null, which removes the field in a merge patch.
 func (v Value) MarshalJSON() ([]byte, error) {

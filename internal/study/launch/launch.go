@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"embed"
-	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -13,6 +12,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // Job describes a sharded sweep to launch.
@@ -145,7 +145,7 @@ func (j *Job) Merge() []string {
 }
 
 var functions = template.FuncMap{
-	"yaml":    quoteYAML,
+	"yaml":    tableprint.JSONLine,
 	"shell":   quoteShell,
 	"line":    ShellLine,
 	"last":    func(n int) int { return n - 1 },
@@ -173,15 +173,6 @@ func indices(n int) string {
 		list[i] = fmt.Sprint(i)
 	}
 	return strings.Join(list, ", ")
-}
-
-// quoteYAML writes a string or a list of strings as JSON, which is valid YAML.
-func quoteYAML(v any) (string, error) {
-	var b bytes.Buffer
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false)
-	err := e.Encode(v)
-	return strings.TrimSpace(b.String()), err
 }
 
 func quoteShell(s string) string {

@@ -64,7 +64,7 @@ func (s *steps) chooseChanges(ctx context.Context) (*proposal, error) {
 		return chosen, err
 	}
 	for n := 1; n < len(chosen.advice.Changes); n++ {
-		first, err := s.propose(ctx, trimmingChanges, s.allBut(chosen, namesOf(chosen.advice.Changes[:n]))...)
+		first, err := s.propose(ctx, trimmingChanges, s.allBut(chosen, advise.NamesOf(chosen.advice.Changes[:n]))...)
 		if err != nil {
 			return nil, err
 		}
@@ -141,11 +141,7 @@ func (s *steps) sufficesWith(ctx context.Context, p *proposal) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	withoutOffers, err := record.Sets("offers", "null")
-	if err != nil {
-		return false, err
-	}
-	s.Evaluator.Base, err = advised.With(withoutOffers...)
+	s.Evaluator.Base, err = record.With(advised, "offers", "null")
 	if err != nil {
 		return false, err
 	}

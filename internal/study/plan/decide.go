@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -218,11 +219,7 @@ func pointOf(from *size.Point, metric string) Point {
 
 // at returns the point of a number of nodes, or nil.
 func (s *sizing) at(nodes int) *size.Point {
-	i := slices.IndexFunc(s.result.Curve, func(p size.Point) bool { return p.Nodes() == nodes })
-	if i < 0 {
-		return nil
-	}
-	return &s.result.Curve[i]
+	return lists.Find(s.result.Curve, func(p *size.Point) bool { return p.Nodes() == nodes })
 }
 
 func (s *steps) evidence(p *Plan) evidence {

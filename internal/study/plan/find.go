@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -232,21 +231,13 @@ func (s *steps) settleToday(ctx context.Context) error {
 	if given.StatesLimits() && !coversPools && scale.Quotas == "" && cmp.Or(scale.Cluster, 1) == 1 {
 		pairs = append(pairs, "scale.quotas", "proportional")
 	}
-	overrides, err := record.Sets(pairs...)
-	if err != nil {
-		return err
-	}
-	s.base, err = e.Base.With(overrides...)
+	s.base, err = record.With(e.Base, pairs...)
 	return err
 }
 
 // sizeQuestion asks for the fewest nodes of the evaluator's scenario in a range.
-func (s *steps) sizeQuestion(nodes string) (*size.Question, error) {
-	vary, err := size.ParseVary([]string{nodes}, s.Evaluator.Base)
-	if err != nil {
-		return nil, err
-	}
-	q, err := size.Of(vary, s.Evaluator, s.targets)
+func (s *steps) sizeQuestion(nodes ...string) (*size.Question, error) {
+	q, err := size.Ask(nodes, s.Evaluator, s.targets)
 	if err != nil {
 		return nil, err
 	}
@@ -258,15 +249,7 @@ func (s *steps) sizeQuestion(nodes string) (*size.Question, error) {
 func (s *steps) size(ctx context.Context, of *file.File, during stage) (*sizing, error) {
 	e := s.Evaluator
 	e.Base = of
-	given, _, err := e.Resolve(nil)
-	if err != nil {
-		return nil, err
-	}
-	spec, err := size.DefaultVary(given)
-	if err != nil {
-		return nil, err
-	}
-	q, err := s.sizeQuestion(spec)
+	q, err := s.sizeQuestion()
 	if err != nil {
 		return nil, err
 	}
@@ -323,9 +306,9 @@ func (s *steps) listed() (list []Step) {
 	}
 	add(AdviceFolder, s.advice.Sentences, words...)
 
-	flags := []string{"--headroom", percent(s.Headroom)}
+	flags := []string{"--headroom", size.PercentOf(s.Headroom)}
 	if s.Growth != 0 {
-		flags = append(flags, "--growth", percent(s.Growth))
+		flags = append(flags, "--growth", size.PercentOf(s.Growth))
 	}
 	for _, t := range s.givenTargets() {
 		flags = append(flags, "--target", t)
@@ -338,5 +321,3 @@ func (s *steps) listed() (list []Step) {
 	}
 	return list
 }
-
-func percent(share float64) string { return strconv.FormatFloat(100*share, 'g', 6, 64) + "%" }

@@ -3,6 +3,7 @@ package plan
 import (
 	"math"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -149,12 +150,10 @@ type Point struct {
 
 // At returns the point of a number of nodes, or nil.
 func (s *Sizing) At(nodes int) *Point {
-	for i := 0; s != nil && i < len(s.Curve); i++ {
-		if s.Curve[i].Nodes == nodes {
-			return &s.Curve[i]
-		}
+	if s == nil {
+		return nil
 	}
-	return nil
+	return lists.Find(s.Curve, func(p *Point) bool { return p.Nodes == nodes })
 }
 
 // Step is one of the commands that the plan composes, with its finding.

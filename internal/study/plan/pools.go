@@ -6,9 +6,10 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // weighOwning returns the cheaper of a plan that chooses a mix, and the plan of the same cluster without its pools.
@@ -16,11 +17,8 @@ import (
 // overrate what it costs to own all. It also knows no offers.
 func (s *steps) weighOwning(ctx context.Context, mixed *Plan) (*Plan, error) {
 	alone := &steps{Question: s.Question, targets: s.targets, notes: s.notes, backtest: s.backtest, shown: s.shown}
-	withoutPools, err := record.Sets("rented", "null")
-	if err != nil {
-		return nil, err
-	}
-	alone.base, err = s.base.With(withoutPools...)
+	var err error
+	alone.base, err = record.With(s.base, "rented", "null")
 	if err != nil {
 		return nil, err
 	}
@@ -41,11 +39,11 @@ func (s *steps) weighOwning(ctx context.Context, mixed *Plan) (*Plan, error) {
 	}
 	switch best := mixed.Mix.OwnedAlone; {
 	case cost < mixed.Cost.Amount:
-		alone.rentSentence = fmt.Sprintf("The nodes then cost %s a month in all, and the best plan with the rented pools %s.", size.Money(cost, mixed.Currency), mixed.Cost)
+		alone.rentSentence = fmt.Sprintf("The nodes then cost %s a month in all, and the best plan with the rented pools %s.", tableprint.Money(cost, mixed.Currency), mixed.Cost)
 		return alone.plan(), nil
 	case mixed.Mix.Cheapest.Rents && (best == nil || nodes < best.Owned):
-		s.rentSentence = fmt.Sprintf("Owning all would take %s, for %s a month", text.Count(nodes, "node"), size.Money(cost, mixed.Currency))
-		if owning.MakesChanges() && !slices.Equal(namesOf(owning.Changes), namesOf(mixed.Changes)) {
+		s.rentSentence = fmt.Sprintf("Owning all would take %s, for %s a month", text.Count(nodes, "node"), tableprint.Money(cost, mixed.Currency))
+		if owning.MakesChanges() && !slices.Equal(advise.NamesOf(owning.Changes), advise.NamesOf(mixed.Changes)) {
 			s.rentSentence += ", and other changes"
 		}
 		s.rentSentence += "."

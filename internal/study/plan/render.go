@@ -63,9 +63,9 @@ func (p *Plan) Table() tableprint.Grid {
 			return
 		}
 		point := s.At(*nodes)
-		row := []string{label, strconv.Itoa(*nodes), Time(point.Wait)}
+		row := []string{label, strconv.Itoa(*nodes), tableprint.RoundedWait(point.Wait)}
 		if p.AsIs.Corrected {
-			row = append(row, Time(point.Simulated))
+			row = append(row, tableprint.RoundedWait(point.Simulated))
 		}
 		g.Rows = append(g.Rows, append(row, fmt.Sprintf("%.0f%%", 100*point.Shares.Useful)))
 	}

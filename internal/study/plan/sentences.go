@@ -33,22 +33,14 @@ var actions = map[string]string{
 	"longer-timeout":  "lengthen the timeout for incomplete jobs",
 }
 
-// namesOf lists the candidates of some changes, with those that they include.
-func namesOf(changes []advise.Advice) (names []string) {
-	for _, c := range changes {
-		names = append(append(names, c.Includes...), c.Name)
-	}
-	return names
-}
-
 func actionOf(changes []advise.Advice) string {
-	parts := lists.Map(namesOf(changes), func(name string) string { return actions[name] })
+	parts := lists.Map(advise.NamesOf(changes), func(name string) string { return actions[name] })
 	return text.List(parts)
 }
 
 // ChangeName is what tables and charts call the changes of a plan.
 func (p *Plan) ChangeName() string {
-	names := namesOf(slices.Concat(p.Changes, p.SetAside))
+	names := advise.NamesOf(slices.Concat(p.Changes, p.SetAside))
 	switch {
 	case len(names) != 1:
 		return "the changes"
@@ -58,16 +50,8 @@ func (p *Plan) ChangeName() string {
 	return "the change"
 }
 
-// Time formats a wait of a plan.
-func Time(seconds *float64) string {
-	if seconds == nil {
-		return "never"
-	}
-	return tableprint.Rounded(*seconds)
-}
-
 // String formats the amount with its currency.
-func (c *Cost) String() string { return size.Money(c.Amount, c.Currency) }
+func (c *Cost) String() string { return tableprint.Money(c.Amount, c.Currency) }
 
 // Subject says what was simulated.
 func (p *Plan) Subject() string {
@@ -128,7 +112,7 @@ func (s *steps) conclude(p *Plan) {
 }
 
 // namesChanges reports whether the changes are few enough for the sentence of the decision.
-func (p *Plan) namesChanges() bool { return len(namesOf(p.Changes)) <= 2 }
+func (p *Plan) namesChanges() bool { return len(advise.NamesOf(p.Changes)) <= 2 }
 
 // coversLittle reports whether the jobs are those of a log that lacks the cycle of a week.
 func (s *steps) coversLittle(p *Plan) bool {
@@ -165,7 +149,7 @@ func (s *steps) decision(p *Plan) string {
 	case p.MakesChanges() && p.namesChanges():
 		sentence = actionOf(p.Changes) + ", and " + purchase
 	case p.MakesChanges():
-		sentence = fmt.Sprintf("make %d changes to the scheduler, and %s", len(namesOf(p.Changes)), purchase)
+		sentence = fmt.Sprintf("make %d changes to the scheduler, and %s", len(advise.NamesOf(p.Changes)), purchase)
 	case p.Kind == Own, p.Kind == Buy && (p.QuotasGrow || s.rentSentence != "" || len(p.Changes) > 0):
 		sentence = purchase
 	case p.Kind == Buy:
@@ -296,7 +280,7 @@ func purchaseOf(s *sizing, p *Plan) string {
 		words = s.Offer.Purchase()
 	}
 	if s.Cost != nil {
-		words += " for " + size.Money(*s.Cost, p.Currency) + " a month"
+		words += " for " + tableprint.Money(*s.Cost, p.Currency) + " a month"
 	}
 	return words
 }
@@ -315,7 +299,7 @@ func (s *steps) alternativeSentences(p *Plan) (list []string) {
 	case !s.asIs.need().isKnown:
 		list = append(list, "More nodes alone are not shown to meet the target.")
 	case p.Mix != nil:
-		list = append(list, fmt.Sprintf("With today's settings the least cost is %s a month.", size.Money(*s.asIs.Cost, p.Currency)))
+		list = append(list, fmt.Sprintf("With today's settings the least cost is %s a month.", tableprint.Money(*s.asIs.Cost, p.Currency)))
 	case !s.withChanges.need().isBelow(s.asIs.need()):
 		list = append(list, "The same nodes meet the target with today's settings, but those can deadlock.")
 	case s.asIs.quotasGrow:
@@ -423,7 +407,7 @@ func (s *steps) untriedSentences(p *Plan, liftLimits bool) []string {
 	var parts []string
 	for _, u := range s.all.advice.Untried {
 		liftsLimit := u.Name == "borrowing" || u.Name == "user-limits"
-		if liftsLimit == liftLimits && !slices.Contains(namesOf(s.all.advice.Changes), u.Name) {
+		if liftsLimit == liftLimits && !slices.Contains(advise.NamesOf(s.all.advice.Changes), u.Name) {
 			parts = append(parts, actions[u.Name])
 		}
 	}
@@ -451,7 +435,7 @@ func (s *steps) growthSentences(p *Plan) []string {
 	if parts == nil {
 		return nil
 	}
-	return []string{fmt.Sprintf("With %s more demand each month, %s.", percent(p.Growth), text.List(parts))}
+	return []string{fmt.Sprintf("With %s more demand each month, %s.", size.PercentOf(p.Growth), text.List(parts))}
 }
 
 // caveats returns what could change the figures of a decision, the heaviest first.
@@ -461,7 +445,7 @@ func (s *steps) caveats(p *Plan) (list []string) {
 		list = append(list, "With a change that cannot be undone, the target takes "+purchaseOf(s.declined.sizing, p)+". That saves too little to propose it.")
 	}
 	if n := p.Nodes.WithHeadroom; n != nil && *n > decided.Needed {
-		list = append(list, fmt.Sprintf("There is little room for growth: %s of headroom takes %s in all.", percent(s.Headroom), text.Count(*n, "node")))
+		list = append(list, fmt.Sprintf("There is little room for growth: %s of headroom takes %s in all.", size.PercentOf(s.Headroom), text.Count(*n, "node")))
 	}
 	list = append(list, changeCaveats(p)...)
 	point := decided.Point
@@ -488,7 +472,7 @@ func changeCaveats(p *Plan) (list []string) {
 	if len(p.Changes) > 0 && len(p.Losers) > 0 {
 		l := p.Losers[0]
 		const hour = 3600
-		sentence := fmt.Sprintf("With %s, %s end %s late in place of %s", p.ChangeName(), LoserName(l), tableprint.Rounded(l.After*hour), tableprint.Rounded(l.Before*hour))
+		sentence := fmt.Sprintf("With %s, %s end %s late in place of %s", p.ChangeName(), l.Label(), tableprint.Rounded(l.After*hour), tableprint.Rounded(l.Before*hour))
 		if others := len(p.Losers) - 1; others > 0 {
 			sentence += fmt.Sprintf("; %s too", text.CountOf(others, "more group loses", "more groups lose"))
 		}
@@ -499,6 +483,3 @@ func changeCaveats(p *Plan) (list []string) {
 	}
 	return list
 }
-
-// LoserName names the jobs of a group that loses.
-func LoserName(l advise.Loser) string { return (&metrics.Group{Kind: l.Kind, Name: l.Name}).Label() }

@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"path/filepath"
@@ -46,11 +45,7 @@ func Scenarios(dir string) []string {
 // removes the unedited results of an earlier plan's steps that this one lacks.
 func (p *Plan) Save(dir string, page []byte) error {
 	s := p.steps
-	moved, err := s.file.Relocated(s.today.Inputs, s.Evaluator.Dir, filepath.Join(dir, todayFolder))
-	if err != nil {
-		return err
-	}
-	source, err := moved.Source()
+	source, err := s.file.Relocated(s.today.Inputs, s.Evaluator.Dir, filepath.Join(dir, todayFolder))
 	if err != nil {
 		return err
 	}
@@ -79,11 +74,11 @@ func (p *Plan) Save(dir string, page []byte) error {
 			outdated = append(outdated, name)
 			continue
 		}
-		var b bytes.Buffer
-		if err := tableprint.WriteJSON(&b, results[name]); err != nil {
+		data, err := tableprint.JSON(results[name])
+		if err != nil {
 			return err
 		}
-		files = append(files, staging.File{Name: name, Data: b.Bytes()})
+		files = append(files, staging.File{Name: name, Data: data})
 	}
 
 	defer staging.Hold()() // an interrupt must not part the patches from their plan

@@ -77,6 +77,15 @@ func Sets(pairs ...string) (overrides []file.Override, err error) {
 	return overrides, nil
 }
 
+// With returns a copy of a file with the changes of Sets.
+func With(f *file.File, pairs ...string) (*file.File, error) {
+	overrides, err := Sets(pairs...)
+	if err != nil {
+		return nil, err
+	}
+	return f.With(overrides...)
+}
+
 // Exists reports whether a scenario has recorded waits, in its log or as stated figures.
 func Exists(s *scenario.Scenario) bool { return len(s.Record.Waits) > 0 || HasWaits(s.Config) }
 

@@ -31,7 +31,7 @@ func (a *Answer) brief() *answer.Brief {
 		}
 		b.Legend = []string{"The figures on the right are those of " + a.comparedAt() + "."}
 		if q.buysNodes() {
-			b.Legend = append(b.Legend, "Plan for: the simulated answer with "+percentOf(q.Headroom)+" headroom, unless the record differs.")
+			b.Legend = append(b.Legend, "Plan for: the simulated answer with "+PercentOf(q.Headroom)+" headroom, unless the record differs.")
 		}
 		return b
 	}
@@ -258,7 +258,7 @@ func (p *Purchase) shortSentence(base string) string {
 	}
 	if p.Cost != nil && p.Difference != 0 {
 		verb := map[bool]string{true: "saving", false: "for"}[*p.Cost < 0]
-		change += fmt.Sprintf(", %s %s in 30 days", verb, Money(math.Abs(*p.Cost), p.Currency))
+		change += fmt.Sprintf(", %s %s in 30 days", verb, tableprint.Money(math.Abs(*p.Cost), p.Currency))
 	}
 	if !p.simulated {
 		change += "; not simulated"
@@ -270,12 +270,12 @@ func (p *Purchase) shortSentence(base string) string {
 	case ByRecord:
 		return "Plan for " + nodes + ": the record supports no larger change."
 	case Unconfirmed:
-		return fmt.Sprintf("With %s headroom that is %s, which the record does not confirm.", percentOf(p.Headroom), nodes)
+		return fmt.Sprintf("With %s headroom that is %s, which the record does not confirm.", PercentOf(p.Headroom), nodes)
 	}
 	if p.Headroom == 0 {
 		return "Without headroom, plan for " + nodes + "."
 	}
-	return fmt.Sprintf("Headroom is your choice: %s%s makes it %s.", percentOf(p.Headroom), base, nodes)
+	return fmt.Sprintf("Headroom is your choice: %s%s makes it %s.", PercentOf(p.Headroom), base, nodes)
 }
 
 // shortCaveats names the groups that miss the target at the answer, and a pool that may hide limits.

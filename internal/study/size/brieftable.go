@@ -50,7 +50,7 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 	if p := f.Purchase; p != nil && p.Basis == ByRecord {
 		mark(f.Recommended, "planned")
 	} else if p != nil && p.Basis != ByCorrected && p.Headroom > 0 {
-		mark(f.Recommended, "+ "+percentOf(p.Headroom))
+		mark(f.Recommended, "+ "+PercentOf(p.Headroom))
 	}
 	for i := range points {
 		name := label(points[i].Values)

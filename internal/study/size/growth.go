@@ -104,5 +104,5 @@ func (l Lifetime) sentence(growth float64) string {
 		outcome = "break"
 	}
 	return fmt.Sprintf("If demand grows by %s a month, the targets %s on %s in month %d, at %.2f times today's demand.",
-		percentOf(growth), outcome, cluster, l.Month, l.Demand)
+		PercentOf(growth), outcome, cluster, l.Month, l.Demand)
 }

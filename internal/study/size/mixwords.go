@@ -36,7 +36,7 @@ func (m *Mix) sentences() []string {
 	case m.Cheapest == nil:
 		return []string{"No number of owned nodes is shown to meet the target, with or without renting."}
 	}
-	first := fmt.Sprintf("The least total cost is %s an hour: %s.", Money(m.Cheapest.CostPerHour, m.Currency), m.Action(m.Cheapest))
+	first := fmt.Sprintf("The least total cost is %s an hour: %s.", tableprint.Money(m.Cheapest.CostPerHour, m.Currency), m.Action(m.Cheapest))
 	return slices.Concat([]string{first}, m.Alternative(), m.Hazards())
 }
 
@@ -89,7 +89,7 @@ func (m *Mix) Table(metric string) tableprint.Grid {
 			return
 		}
 		met := map[bool]string{true: "yes", false: "no"}[b.Met]
-		g.Rows = append(g.Rows, []string{name, strconv.Itoa(b.Owned), Money(b.CostPerHour, ""), Money(b.RentPerHour, ""), b.Point.expectedText(metric), met})
+		g.Rows = append(g.Rows, []string{name, strconv.Itoa(b.Owned), tableprint.Money(b.CostPerHour, ""), tableprint.Money(b.RentPerHour, ""), b.Point.expectedText(metric), met})
 	}
 	if m.Priced {
 		add("today's nodes, renting", &m.Today)

@@ -3,7 +3,6 @@ package size
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -47,15 +46,6 @@ func (offers Offers) names() (names []string) {
 // Purchase words the nodes of an offer that has some.
 func (o *Offer) Purchase() string { return text.Count(*o.Nodes, "node") + " of " + o.Name }
 
-// Money writes an amount with its currency, which may be empty.
-func Money(amount float64, currency string) string {
-	decimals := 0
-	if amount < 100 && amount != math.Round(amount) {
-		decimals = 2
-	}
-	return strings.TrimSpace(text.Number(amount, decimals) + " " + currency)
-}
-
 func perHour(currency string) string { return cmp.Or(currency, "cost") + " an hour" }
 
 func ratioText(ratio float64) string { return strconv.FormatFloat(ratio, 'g', 3, 64) }
@@ -77,9 +67,9 @@ func (offers Offers) Sentences(currency string) []string {
 		return []string{"The offers cannot be compared, because nobody has stated how fast their GPUs are against today's. " + offers[0].unstated}
 	case len(undecided) > 0:
 		first = fmt.Sprintf("Which offer is cheapest depends on the speed of %s, which nobody has stated. Buying %s meets the target for %s an hour.",
-			text.List(undecided.names()), cheapest.Purchase(), Money(*cheapest.CostPerHour, currency))
+			text.List(undecided.names()), cheapest.Purchase(), tableprint.Money(*cheapest.CostPerHour, currency))
 	default:
-		first = fmt.Sprintf("The cheapest purchase is %s, for %s an hour%s.", cheapest.Purchase(), Money(*cheapest.CostPerHour, currency), offers.runnerUp(currency))
+		first = fmt.Sprintf("The cheapest purchase is %s, for %s an hour%s.", cheapest.Purchase(), tableprint.Money(*cheapest.CostPerHour, currency), offers.runnerUp(currency))
 	}
 	return append([]string{first}, offers.Conditions()...)
 }
@@ -117,7 +107,7 @@ func (offers Offers) runnerUp(currency string) string {
 	case *offers[1].CostPerHour == *offers[0].CostPerHour:
 		return "; " + offers[1].Purchase() + " cost as much"
 	}
-	return fmt.Sprintf(", against %s for %s", Money(*offers[1].CostPerHour, currency), offers[1].Purchase())
+	return fmt.Sprintf(", against %s for %s", tableprint.Money(*offers[1].CostPerHour, currency), offers[1].Purchase())
 }
 
 // Conditions says when the cheapest purchase would be another. Of the break-evens, which the table has all,
@@ -185,7 +175,7 @@ func (offers Offers) Table(metric, currency string) tableprint.Grid {
 		nodes, cost, wait, speed := "none", tableprint.None, tableprint.None, "unknown"
 		switch {
 		case o.Point != nil:
-			nodes, cost, wait = strconv.Itoa(*o.Nodes), Money(*o.CostPerHour, ""), o.Point.expectedText(metric)
+			nodes, cost, wait = strconv.Itoa(*o.Nodes), tableprint.Money(*o.CostPerHour, ""), o.Point.expectedText(metric)
 		case o.NodesAtEqualSpeed != nil:
 			nodes = strconv.Itoa(*o.NodesAtEqualSpeed) + " at speed 1"
 		}

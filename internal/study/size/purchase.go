@@ -226,8 +226,8 @@ func (f *PolicyResult) purchaseSentences(q *Question) []string {
 	}
 	var b strings.Builder
 	reasons := map[Basis]string{
-		ByHeadroom:  "with " + percentOf(p.Headroom) + " headroom",
-		Unconfirmed: "with " + percentOf(p.Headroom) + " headroom",
+		ByHeadroom:  "with " + PercentOf(p.Headroom) + " headroom",
+		Unconfirmed: "with " + PercentOf(p.Headroom) + " headroom",
 		ByCorrected: "which the corrected waits need",
 		ByRecord:    "since the recorded waits support no larger change",
 	}
@@ -275,7 +275,8 @@ func (f *PolicyResult) purchaseSentences(q *Question) []string {
 	return sentences
 }
 
-func percentOf(share float64) string { return strconv.FormatFloat(100*share, 'g', 6, 64) + "%" }
+// PercentOf writes a share as ParsePercent reads it.
+func PercentOf(share float64) string { return strconv.FormatFloat(100*share, 'g', 6, 64) + "%" }
 
 // ParsePercent parses the value of a flag, such as 20% or 20, into a share from 0 to 10.
 func ParsePercent(flag, s string) (float64, error) {

@@ -139,6 +139,26 @@ func Of(v *Vary, e *study.Evaluator, targets []Target) (*Question, error) {
 	return q, nil
 }
 
+// Ask is Of for the values of --vary. Without any, it varies the nodes as DefaultVary does.
+func Ask(specs []string, e *study.Evaluator, targets []Target) (*Question, error) {
+	if specs == nil {
+		s, _, err := e.Resolve(nil)
+		if err != nil {
+			return nil, err
+		}
+		spec, err := DefaultVary(s)
+		if err != nil {
+			return nil, err
+		}
+		specs = []string{spec}
+	}
+	vary, err := ParseVary(specs, e.Base)
+	if err != nil {
+		return nil, err
+	}
+	return Of(vary, e, targets)
+}
+
 // ParseSeeds parses 1..10 or 3,5,8. It returns nil for "".
 func ParseSeeds(s string) ([]uint64, error) {
 	if s == "" {

@@ -1,7 +1,6 @@
 package size
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -54,9 +53,9 @@ func Read(path string) (*Answer, error) {
 func (a *Answer) Save(dir, command string) error {
 	stored := *a
 	stored.Command = command
-	var b bytes.Buffer
-	if err := tableprint.WriteJSON(&b, &stored); err != nil {
+	data, err := tableprint.JSON(&stored)
+	if err != nil {
 		return err
 	}
-	return staging.WriteFiles(dir, []staging.File{{Name: File, Data: b.Bytes()}})
+	return staging.WriteFiles(dir, []staging.File{{Name: File, Data: data}})
 }

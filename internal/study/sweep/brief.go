@@ -22,10 +22,7 @@ const briefRows = 8
 func (s *Sweep) brief(f *Finding) *answer.Brief {
 	g := s.newPointGrid(s.cells())
 	m, _ := report.LookupMetric(f.Metric)
-	var all []*ranking.Candidate
-	for _, p := range g.points {
-		all = append(all, &p.Candidate)
-	}
+	all := lists.Map(g.points, func(p *point) *ranking.Candidate { return &p.Candidate })
 	b := &answer.Brief{Subject: ranking.Subject(all), Headline: g.shortHeadline(f, m, all)}
 	policy := s.Cells[0].Policy
 	hasOnePolicy := g.policyAxis() < 0 && !slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Policy != policy })

@@ -127,11 +127,8 @@ func (g *pointGrid) effects(m *report.Metric, points []*point) string {
 // nameOfSet names some of the points by the values that select them, as in "timeout=5m or 15m". It returns
 // "" if they are all points, or if those values select others too.
 func (g *pointGrid) nameOfSet(some, all []*point) string {
-	valuesOn := func(axis int, points []*point) (values []string) {
-		for _, p := range points {
-			values = append(values, p.cells[0].Values[axis])
-		}
-		return lists.Distinct(values)
+	valuesOn := func(axis int, points []*point) []string {
+		return lists.Distinct(lists.Map(points, func(p *point) string { return p.cells[0].Values[axis] }))
 	}
 	var parts []string
 	selected := slices.Clone(all)

@@ -64,7 +64,7 @@ func newSeal(dir string, names []string, id string, key json.RawMessage) ([]byte
 		}
 		s.Files = append(s.Files, f)
 	}
-	return indented(&s)
+	return tableprint.JSON(&s)
 }
 
 func sealOf(dir, name string) (sealed, error) {
@@ -76,12 +76,6 @@ func sealOf(dir, name string) (sealed, error) {
 	sum := sha256.New()
 	n, err := io.Copy(sum, f)
 	return sealed{name, n, hex.EncodeToString(sum.Sum(nil))}, err
-}
-
-func indented(v any) ([]byte, error) {
-	var b bytes.Buffer
-	err := tableprint.WriteJSON(&b, v)
-	return b.Bytes(), err
 }
 
 // verify checks a cell against its seal. The error is fs.ErrNotExist if the cell is missing.

@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // The JSON of a cell is larger than the cell, and encoding/json holds a whole value several times.
@@ -22,7 +24,7 @@ func (s *Sweep) writeJSON(w io.Writer, f *Finding) error {
 	const list, cellIndent = "\n  \"cells\": [", "    "
 	withoutCells := *s
 	withoutCells.Cells = []Cell{}
-	frame, err := indented(withFinding{&withoutCells, f})
+	frame, err := tableprint.JSON(withFinding{&withoutCells, f})
 	if err != nil {
 		return err
 	}

@@ -3,13 +3,15 @@ package sweep
 import (
 	"bytes"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 func TestTheIndexIsWrittenAsOneValueWouldBe(t *testing.T) {
 	s := fixedSweep(1, 2, 3, 4, 5, 6)
 	s.Name, s.Cells[0].Policy = "<a>\n  \"cells\": [", "<b>"
 	f := &Finding{Sentences: []string{"a & b"}}
-	want, err := indented(withFinding{s, f})
+	want, err := tableprint.JSON(withFinding{s, f})
 	if err != nil {
 		t.Fatal(err)
 	}

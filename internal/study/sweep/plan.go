@@ -240,10 +240,7 @@ type identity struct {
 const folderFormat = 1
 
 func (p *Plan) identify(t *task) {
-	key, err := json.Marshal(identity{folderFormat, p.manifest(t), t.variant.fingerprint, p.study.Keep})
-	if err != nil {
-		panic("sweep: the identity of a cell cannot be written: " + err.Error())
-	}
+	key := []byte(tableprint.MustMarshal(identity{folderFormat, p.manifest(t), t.variant.fingerprint, p.study.Keep}))
 	t.id, t.key = idOf(key), key
 }
 

@@ -41,14 +41,11 @@ func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {
 			g.varying = append(g.varying, a)
 		}
 	}
-	for _, row := range rowsOf(cells, s.seedAxis()) {
-		p := &point{cells: row}
+	for _, row := range RowsOf(cells, s.seedAxis()) {
+		p := &point{Candidate: ranking.Candidate{Runs: lists.Map(row, (*Cell).Run)}, cells: row}
 		p.Name = g.name(p, g.varying)
 		if p.Name == "" {
 			p.Name = row[0].Policy
-		}
-		for _, c := range row {
-			p.Runs = append(p.Runs, c.Run())
 		}
 		g.points = append(g.points, p)
 	}
@@ -111,13 +108,7 @@ func (g *pointGrid) except(axis int) []int {
 // along groups the points that differ only on one axis.
 func (g *pointGrid) along(axis int) (lines [][]*point) {
 	others := g.except(axis)
-	return lists.GroupBy(g.points, func(p *point) string {
-		var positions []int
-		for _, a := range others {
-			positions = append(positions, p.at(a))
-		}
-		return fmt.Sprint(positions)
-	})
+	return lists.GroupBy(g.points, func(p *point) string { return fmt.Sprint(lists.Map(others, p.at)) })
 }
 
 // byJobs groups the points that got the same jobs. Only those can be compared.

@@ -154,10 +154,10 @@ func seeds(rows [][]*Cell) string {
 	return fmt.Sprintf("%d to %s", fewest, text.Count(most, "seed"))
 }
 
-// rows groups the cells that differ only on one axis, in the order of the first of each.
-func (s *Sweep) rows(over int) [][]*Cell { return rowsOf(s.cells(), over) }
+func (s *Sweep) rows(over int) [][]*Cell { return RowsOf(s.cells(), over) }
 
-func rowsOf(cells []*Cell, over int) [][]*Cell {
+// RowsOf groups the cells that differ only on the axis over, in the order of the first of each.
+func RowsOf(cells []*Cell, over int) [][]*Cell {
 	return lists.GroupBy(cells, func(c *Cell) string {
 		positions := slices.Clone(c.At)
 		if over >= 0 {

@@ -115,10 +115,7 @@ func (g *pointGrid) nothingMatters() bool {
 
 // inertSentence names the inert settings, or returns "".
 func (g *pointGrid) inertSentence() string {
-	var names []string
-	for _, a := range g.inert {
-		names = append(names, g.Axes[a].Name)
-	}
+	names := lists.Map(g.inert, func(a int) string { return g.Axes[a].Name })
 	if names == nil {
 		return ""
 	}
