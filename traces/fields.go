@@ -156,17 +156,22 @@ func nameField[T any](name string, at func(*T) *string) field[T] {
 
 // quantity is a field that holds a number of units.
 func quantity[T any](name string, u unit, at func(*T) *int64) field[T] {
+	return amountField(name, number, u.parse, u.format, at)
+}
+
+// amountField holds an amount, and leaves its cell empty for 0.
+func amountField[T any](name string, form form, parse func(string) (int64, error), format func(int64) string, at func(*T) *int64) field[T] {
 	set := func(_ *context, v *T, s string) (err error) {
-		*at(v), err = u.parse(s)
+		*at(v), err = parse(s)
 		return err
 	}
 	get := func(v *T) string {
 		if *at(v) == 0 {
 			return ""
 		}
-		return u.format(*at(v))
+		return format(*at(v))
 	}
-	return field[T]{name, number, set, get}
+	return field[T]{name, form, set, get}
 }
 
 // always makes a numeric field write zero instead of omitting it.
@@ -228,17 +233,7 @@ func count[T any](name string, at func(*T) *int32) field[T] {
 
 // bytesField is a field that holds an amount of memory.
 func bytesField[T any](name string, at func(*T) *int64) field[T] {
-	set := func(_ *context, v *T, s string) (err error) {
-		*at(v), err = parseMemory(s)
-		return err
-	}
-	get := func(v *T) string {
-		if *at(v) == 0 {
-			return ""
-		}
-		return formatMemory(*at(v))
-	}
-	return field[T]{name, memory, set, get}
+	return amountField(name, memory, parseMemory, formatMemory, at)
 }
 
 func nonZero(n int64) string {

@@ -2,6 +2,7 @@ package verify
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -14,7 +15,7 @@ import (
 var collectives = Suite{
 	Name: "collectives",
 	Doc:  "the all-reduce cost of simulations on one-dimensional fabrics, against ASTRA-sim; 1 ns and 1 byte a message",
-	Run:  runCollectives,
+	Run:  recordedSuite(testdata.Astra, (*astraCase).check),
 }
 
 // astraGB converts the recordings' GiB/s to bytes per nanosecond.
@@ -42,21 +43,12 @@ type astraCase struct {
 	OracleOK     bool      `json:"oracle_ok"`
 }
 
-func runCollectives(o Options) ([]Outcome, error) {
-	var out []Outcome
-	err := eachCase(o.Cases, testdata.Astra, &out, func(line []byte) error {
-		var c astraCase
-		if err := readCase(line, &c); err != nil {
-			return err
-		}
-		n := len(c.Ranks)
-		if n == 0 || len(c.Topologies) != n || len(c.Bandwidth) != n || len(c.Latency) != n || len(c.Algorithms) != n {
-			return fmt.Errorf("expected lists of one length, one entry per dimension")
-		}
-		out = append(out, c.outcome())
-		return nil
-	})
-	return out, err
+func (c *astraCase) check() (Outcome, error) {
+	n := len(c.Ranks)
+	if n == 0 || len(c.Topologies) != n || len(c.Bandwidth) != n || len(c.Latency) != n || len(c.Algorithms) != n {
+		return Outcome{}, errors.New("expected lists of one length, one entry per dimension")
+	}
+	return c.outcome(), nil
 }
 
 func (c *astraCase) outcome() Outcome {

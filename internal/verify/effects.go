@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"
 )
@@ -60,14 +59,17 @@ func runEffects(o Options) ([]Outcome, error) {
 
 // measureEffects simulates every effect. Scenario paths are relative to the case file.
 func measureEffects(o Options, unreadable *[]Outcome) ([]effectResult, error) {
-	files, shipped := fs.FS(testdata.Effects), mustRead("effects/effects.jsonl")
-	folder := "effects"
+	shipped, err := testdata.Effects.ReadFile("effects/effects.jsonl")
+	if err != nil {
+		return nil, err
+	}
+	files, folder := fs.FS(testdata.Effects), "effects"
 	if o.Cases != "" {
 		files, folder = os.DirFS(filepath.Dir(o.Cases)), "."
 	}
 	p := runCache{files: files, folder: folder, runs: map[jobRef]*sim.Result{}}
 	var rows []effectResult
-	err := eachCase(o.Cases, shipped, unreadable, func(line []byte) error {
+	err = eachCase(o.Cases, shipped, unreadable, func(line []byte) error {
 		row := effectResult{}
 		if err := readCase(line, &row.effect); err != nil {
 			return err
@@ -91,14 +93,6 @@ func measureEffects(o Options, unreadable *[]Outcome) ([]effectResult, error) {
 		return nil
 	})
 	return rows, err
-}
-
-func mustRead(name string) []byte {
-	data, err := testdata.Effects.ReadFile(name)
-	if err != nil {
-		panic("verify: " + err.Error())
-	}
-	return data
 }
 
 // runCache runs each scenario once.
@@ -128,14 +122,8 @@ func (p *runCache) run(ref jobRef) (*sim.Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	d, _ := policies.Lookup(s.Policies[0].Name)
-	e, err := sim.New(s.Config, d.New(s.Policies[0].Params), nil)
-	if err != nil {
-		return nil, err
-	}
-	r := e.Run()
-	p.runs[ref] = r
-	return r, nil
+	p.runs[ref], err = runToEnd(s.Config, newPolicy(s.Policies[0].Name, s.Policies[0].Params), nil)
+	return p.runs[ref], err
 }
 
 // nanos returns a job's mean step time or mean communication time.

@@ -21,6 +21,15 @@ func unlimitedConfig(c *topology.Cluster) *sim.Config {
 	return &sim.Config{Cluster: c, Queues: []quota.Queue{q}}
 }
 
+// runToEnd simulates a configuration. The recorder may be nil.
+func runToEnd(cfg *sim.Config, p sim.Policy, recorder sim.Recorder) (*sim.Result, error) {
+	e, err := sim.New(cfg, p, recorder)
+	if err != nil {
+		return nil, err
+	}
+	return e.Run(), nil
+}
+
 // simulate runs the engine until cfg.Until. The policy's controllers collect the results.
 func simulate(cfg *sim.Config, p sim.Policy) error {
 	e, err := sim.New(cfg, p, nil)

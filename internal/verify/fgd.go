@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"math"
@@ -10,6 +11,7 @@ import (
 	"strconv"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/fragmentation"
 	"github.com/gangplan/gangplan/testdata"
 )
@@ -52,20 +54,23 @@ func runFGD(o Options) ([]Outcome, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := study{data: o.Data, workloads: map[string]*fragmentation.Workload{}, skip: map[string]string{}}
+	s := fgdStudy{data: o.Data, workloads: map[string]*fragmentation.Workload{}, skip: map[string]string{}}
 	for _, c := range cases {
 		if err := s.load(c.Workload); err != nil {
 			return nil, err
 		}
 	}
 	outcomes := make([]Outcome, len(cases))
-	fragmentation.Parallel(len(cases), func(i int) { outcomes[i] = s.check(&cases[i]) })
+	err = study.Each(context.Background(), len(cases), 0, func(_ context.Context, i int) error {
+		outcomes[i] = s.check(&cases[i])
+		return nil
+	})
 	s.checkMeans(cases, outcomes)
-	return append(unreadable, outcomes...), nil
+	return append(unreadable, outcomes...), err
 }
 
-// study caches the workloads of a folder and the reasons for skipping them.
-type study struct {
+// fgdStudy caches the workloads of a folder and the reasons for skipping them.
+type fgdStudy struct {
 	data      string
 	workloads map[string]*fragmentation.Workload
 	skip      map[string]string
@@ -73,7 +78,7 @@ type study struct {
 }
 
 // load reads a workload once. A missing file skips its cases; an unreadable one is an error.
-func (s *study) load(name string) error {
+func (s *fgdStudy) load(name string) error {
 	if s.workloads[name] != nil || s.skip[name] != "" {
 		return nil
 	}
@@ -93,7 +98,7 @@ func (s *study) load(name string) error {
 }
 
 // check runs one case and compares every column.
-func (s *study) check(c *fgdCase) Outcome {
+func (s *fgdStudy) check(c *fgdCase) Outcome {
 	if why := s.skip[c.Workload]; why != "" {
 		return Outcome{ID: c.ID, Verdict: Skipped, Reason: why}
 	}
@@ -160,7 +165,7 @@ func pointAt(points []fragmentation.Point, key string, column func(fragmentation
 
 // checkMeans applies the tighter bound to the mean of each workload's random runs. A violation is
 // reported on the group's first run.
-func (s *study) checkMeans(cases []fgdCase, outcomes []Outcome) {
+func (s *fgdStudy) checkMeans(cases []fgdCase, outcomes []Outcome) {
 	groups := map[string][]int{}
 	for i := range cases {
 		if !cases[i].Exact && outcomes[i].Verdict == Within {
@@ -183,7 +188,7 @@ func (s *study) checkMeans(cases []fgdCase, outcomes []Outcome) {
 }
 
 // meanDifference returns the mean of simulated minus published allocation at a percentage.
-func (s *study) meanDifference(cases []fgdCase, members []int, key string) float64 {
+func (s *fgdStudy) meanDifference(cases []fgdCase, members []int, key string) float64 {
 	sum := 0.0
 	for _, i := range members {
 		points, _ := s.means.Load(cases[i].ID)

@@ -18,7 +18,7 @@ import (
 var fluid = Suite{
 	Name: "fluid",
 	Doc:  "contention: fluid, the default; run times of the ring-jobs cases in a simulation, against SimGrid",
-	Run:  runFluid,
+	Run:  recordedSuite(testdata.SimGridJobs, (*fluidCase).check),
 }
 
 // fluidTolerance bounds the mean relative error of the run times of a case's jobs.
@@ -43,20 +43,12 @@ type closNetwork struct {
 	Core   float64 `json:"oversubscription_core"`
 }
 
-func runFluid(o Options) ([]Outcome, error) {
-	var out []Outcome
-	err := eachCase(o.Cases, testdata.SimGridJobs, &out, func(line []byte) error {
-		var c fluidCase
-		if err := readCase(line, &c); err != nil {
-			return err
-		}
-		errs, err := c.runTimeErrors()
-		if err == nil {
-			out = append(out, c.judge(errs))
-		}
-		return err
-	})
-	return out, err
+func (c *fluidCase) check() (Outcome, error) {
+	errs, err := c.runTimeErrors()
+	if err != nil {
+		return Outcome{}, err
+	}
+	return c.judge(errs), nil
 }
 
 // judge reports the error of every case. The tolerance applies only to networks with one uplink per
@@ -105,12 +97,12 @@ func (c *fluidCase) runTimeErrors() ([]float64, error) {
 		job.Duration = int64(r.Iterations) * job.Model.StepNanos(ideal)
 		cfg.Jobs = append(cfg.Jobs, job)
 	}
-	e, err := sim.New(cfg, newPolicy("per-pod", nil), nil)
+	result, err := runToEnd(cfg, newPolicy("per-pod", nil), nil)
 	if err != nil {
 		return nil, err
 	}
 	var errs []float64
-	for i, row := range e.Run().Jobs {
+	for i, row := range result.Jobs {
 		r := &c.Jobs[i]
 		if row.FirstStart != cfg.Jobs[i].Submit {
 			return nil, errors.New("expected jobs that share no host")

@@ -3,11 +3,11 @@ package verify
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/policies/admission"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -138,7 +138,7 @@ func (c *kueueCase) build(waiting []kueueWorkload) (*kueueWorld, error) {
 func (w *kueueWorld) specs() (queues []quota.Queue, cohorts []quota.Cohort, err error) {
 	for i := range w.case_.Cohorts {
 		given := &w.case_.Cohorts[i]
-		c := quota.Cohort{Name: given.Name, Parent: given.Parent, Weight: weight(given.Weight)}
+		c := quota.Cohort{Name: given.Name, Parent: given.Parent, Weight: quotas.WeightOf(given.Weight)}
 		if c.Groups, err = w.groups(given.Groups); err != nil {
 			return nil, nil, err
 		}
@@ -147,7 +147,7 @@ func (w *kueueWorld) specs() (queues []quota.Queue, cohorts []quota.Cohort, err 
 	for i := range w.case_.Queues {
 		given := &w.case_.Queues[i]
 		w.queues[given.Name] = int32(i)
-		q := quota.Queue{Name: given.Name, Cohort: given.Cohort, Weight: weight(given.Weight)}
+		q := quota.Queue{Name: given.Name, Cohort: given.Cohort, Weight: quotas.WeightOf(given.Weight)}
 		if q.Groups, err = w.groups(given.Groups); err != nil {
 			return nil, nil, err
 		}
@@ -158,13 +158,6 @@ func (w *kueueWorld) specs() (queues []quota.Queue, cohorts []quota.Cohort, err 
 		queues = append(queues, q)
 	}
 	return queues, cohorts, nil
-}
-
-func weight(given *float64) quota.Limit {
-	if given == nil {
-		return quota.Limit{}
-	}
-	return quota.Max(int64(math.Round(*given * 1000)))
 }
 
 func limit(given *int64) quota.Limit {

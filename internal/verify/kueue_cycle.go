@@ -2,6 +2,7 @@ package verify
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -14,7 +15,7 @@ import (
 var kueueCycle = Suite{
 	Name: "kueue-cycle",
 	Doc:  "queues with pending workloads, cycle by cycle: order, admissions, preemptions, inadmissible workloads, as in Kueue v0.17.0",
-	Run:  runKueueCycle,
+	Run:  recordedSuite(testdata.KueueCycle, (*cycleCase).check),
 }
 
 type cycleCase struct {
@@ -33,20 +34,11 @@ const (
 	maxCycles   = 40
 )
 
-func runKueueCycle(o Options) ([]Outcome, error) {
-	var out []Outcome
-	err := eachCase(o.Cases, testdata.KueueCycle, &out, func(line []byte) error {
-		var c cycleCase
-		if err := readCase(line, &c); err != nil {
-			return err
-		}
-		if c.ID == "" || c.StopCycles < 1 {
-			return fmt.Errorf("expected an id and when victims stop")
-		}
-		out = append(out, c.outcome())
-		return nil
-	})
-	return out, err
+func (c *cycleCase) check() (Outcome, error) {
+	if c.ID == "" || c.StopCycles < 1 {
+		return Outcome{}, errors.New("expected an id and when victims stop")
+	}
+	return c.outcome(), nil
 }
 
 func (c *cycleCase) outcome() Outcome {

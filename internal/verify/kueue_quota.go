@@ -2,7 +2,9 @@ package verify
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/gangplan/gangplan/policies/admission"
@@ -13,7 +15,7 @@ import (
 var kueueQuota = Suite{
 	Name: "kueue-quota",
 	Doc:  "one workload against admitted ones: flavors, mode, victims and shares as Kueue v0.17.0 decided",
-	Run:  runKueueQuota,
+	Run:  recordedSuite(testdata.KueueQuota, (*quotaCase).check),
 }
 
 type quotaCase struct {
@@ -22,20 +24,11 @@ type quotaCase struct {
 	Expected map[string]any `json:"expected"`
 }
 
-func runKueueQuota(o Options) ([]Outcome, error) {
-	var out []Outcome
-	err := eachCase(o.Cases, testdata.KueueQuota, &out, func(line []byte) error {
-		var c quotaCase
-		if err := readCase(line, &c); err != nil {
-			return err
-		}
-		if c.ID == "" || c.Expected == nil {
-			return fmt.Errorf("expected an id and what is expected")
-		}
-		out = append(out, c.outcome())
-		return nil
-	})
-	return out, err
+func (c *quotaCase) check() (Outcome, error) {
+	if c.ID == "" || c.Expected == nil {
+		return Outcome{}, errors.New("expected an id and what is expected")
+	}
+	return c.outcome(), nil
 }
 
 func (c *quotaCase) outcome() Outcome {
@@ -76,12 +69,7 @@ func compareFields(id string, want map[string]any, got map[string]any) Outcome {
 }
 
 func unionOfKeys(a, b map[string]any) []string {
-	var keys []string
-	for _, m := range []map[string]any{a, b} {
-		for key := range m {
-			keys = append(keys, key)
-		}
-	}
+	keys := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
 	slices.Sort(keys)
 	return slices.Compact(keys)
 }

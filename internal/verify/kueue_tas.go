@@ -1,7 +1,6 @@
 package verify
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strconv"
@@ -17,7 +16,7 @@ import (
 var kueueTAS = Suite{
 	Name: "kueue-tas",
 	Doc:  "topology assignments of Kueue 0.17.0: fit or not, the failing PodSet, pods per leaf, the text",
-	Run:  runKueueTAS,
+	Run:  recordedSuite(testdata.KueueTAS, (*tasCase).check),
 }
 
 // tasCase is a cluster and one workload. With Assigned, the case replaces the first node of Down.
@@ -100,41 +99,34 @@ type tasDomain struct {
 	Count  int32    `json:"count"`
 }
 
-func runKueueTAS(o Options) ([]Outcome, error) {
-	var out []Outcome
-	err := eachCase(o.Cases, testdata.KueueTAS, &out, func(line []byte) error {
-		var c tasCase
-		if err := readCase(line, &c); err != nil {
-			return err
-		}
-		w, err := newTASWorld(&c.tasCluster)
-		if err != nil {
-			return err
-		}
-		answer := w.place
-		if c.Assigned != nil {
-			answer = func(requests []tasRequest) (*tasAnswer, error) { return w.replaceNode(requests, c.Assigned, c.Down[0]) }
-		}
-		got, err := answer(c.Requests)
-		if err != nil {
-			return err
-		}
-		outcome := compareTAS(c.ID, &c.Expected, got)
-		if outcome.Verdict == Equal && c.Assigned == nil {
-			outcome, err = w.checkAdmitter(&c.tasCluster, c.Requests, &c.Expected)
-		}
-		out = append(out, outcome)
-		return err
-	})
-	return out, err
+func (c *tasCase) check() (Outcome, error) {
+	w, err := newTASWorld(&c.tasCluster)
+	if err != nil {
+		return Outcome{}, err
+	}
+	if c.Assigned == nil {
+		_, outcome, err := w.checkPlacement(&c.tasCluster, c.Requests, &c.Expected)
+		return outcome, err
+	}
+	got, err := w.replaceNode(c.Requests, c.Assigned, c.Down[0])
+	return compareTAS(c.ID, &c.Expected, got), err
+}
+
+// checkPlacement compares the search with a recorded answer and, if they agree, the Admitter too.
+func (w *tasWorld) checkPlacement(c *tasCluster, requests []tasRequest, want *tasAnswer) (*tasAnswer, Outcome, error) {
+	got, err := w.place(requests)
+	outcome := compareTAS(c.ID, want, got)
+	if err == nil && outcome.Verdict == Equal {
+		outcome, err = w.checkAdmitter(c, requests, want)
+	}
+	return got, outcome, err
 }
 
 // compareTAS compares everything that a user of Kueue sees.
 func compareTAS(id string, want, got *tasAnswer) Outcome {
 	o := Outcome{ID: id, Verdict: Equal}
-	a, _ := json.Marshal(want)
-	b, _ := json.Marshal(got)
-	if string(a) != string(b) {
+	a, b := asJSON(want), asJSON(got)
+	if a != b {
 		o.Verdict, o.Want, o.Got = Outside, want, got
 		o.Reason = fmt.Sprintf("want %s, got %s", a, b)
 	}

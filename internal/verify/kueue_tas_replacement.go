@@ -2,9 +2,9 @@ package verify
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/policies/tas"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -22,10 +22,7 @@ func (w *tasWorld) filterOf(r *tasRequest) (*tas.Verdicts, error) {
 }
 
 func (r *tasRequest) filter() (*tas.Filter, error) {
-	f := tas.Filter{Tolerations: r.Tolerations}
-	for _, key := range slices.Sorted(maps.Keys(r.Selector)) {
-		f.Selector = append(f.Selector, topology.Requirement{Key: key, Operator: topology.In, Values: []string{r.Selector[key]}})
-	}
+	f := tas.Filter{Tolerations: r.Tolerations, Selector: podsets.Equalities(r.Selector)}
 	for _, list := range r.Affinity {
 		var term topology.Term
 		for _, e := range list {

@@ -9,7 +9,7 @@ import (
 var kueueTASSequences = Suite{
 	Name: "kueue-tas-sequences",
 	Doc:  "the same, workload after workload on one cluster, with releases in between",
-	Run:  runKueueTASSequences,
+	Run:  recordedSuite(testdata.KueueTASSequences, (*tasSequence).check),
 }
 
 // tasSequence is one line of the table. Every place step is a case of its own.
@@ -25,26 +25,12 @@ type tasStep struct {
 	Expected tasAnswer    `json:"expected"`
 }
 
-func runKueueTASSequences(o Options) ([]Outcome, error) {
-	var out []Outcome
-	err := eachCase(o.Cases, testdata.KueueTASSequences, &out, func(line []byte) error {
-		var c tasSequence
-		if err := readCase(line, &c); err != nil {
-			return err
-		}
-		w, err := newTASWorld(&c.tasCluster)
-		if err != nil {
-			return err
-		}
-		outcome, err := w.runSequence(&c)
-		out = append(out, outcome)
-		return err
-	})
-	return out, err
-}
-
-// runSequence compares every step and reports the first difference.
-func (w *tasWorld) runSequence(c *tasSequence) (Outcome, error) {
+// check compares every step and reports the first difference.
+func (c *tasSequence) check() (Outcome, error) {
+	w, err := newTASWorld(&c.tasCluster)
+	if err != nil {
+		return Outcome{}, err
+	}
 	result := Outcome{ID: c.ID, Verdict: Equal}
 	held := map[string][]*tasAnswer{}
 	requests := map[string][]tasRequest{}
@@ -57,15 +43,9 @@ func (w *tasWorld) runSequence(c *tasSequence) (Outcome, error) {
 			}
 			delete(held, step.Job)
 		case "place":
-			got, err := w.place(step.Requests)
+			got, o, err := w.checkPlacement(&c.tasCluster, step.Requests, &step.Expected)
 			if err != nil {
 				return result, err
-			}
-			o := compareTAS(c.ID, &step.Expected, got)
-			if o.Verdict == Equal {
-				if o, err = w.checkAdmitter(&c.tasCluster, step.Requests, &step.Expected); err != nil {
-					return result, err
-				}
 			}
 			if o.Verdict == Outside {
 				result.Verdict, result.Want, result.Got = Outside, o.Want, o.Got

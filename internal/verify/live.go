@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
@@ -69,11 +70,11 @@ func (c *liveCase) checkEdited(edit func(params map[string]string)) (Outcome, er
 	choice := imported.Policies[0]
 	params := choice.Declaration.Complete(choice.Params)
 	edit(params)
-	e, err := sim.New(imported.Config, choice.Declaration.New(params), nil)
+	result, err := runToEnd(imported.Config, choice.Declaration.New(params), nil)
 	if err != nil {
 		return Outcome{}, err
 	}
-	misses := c.misses(e.Run())
+	misses := c.misses(result)
 	outcome := Outcome{ID: c.ID, Verdict: Within, Basis: basisOf(c.Fitted), Reason: strings.Join(misses, "; ")}
 	outcome.Error = float64(len(misses)) / float64(c.stableJobs())
 	if outcome.Error > c.MayMiss {
@@ -82,24 +83,14 @@ func (c *liveCase) checkEdited(edit func(params map[string]string)) (Outcome, er
 	return outcome, nil
 }
 
-func (c *liveCase) stableJobs() (n int) {
-	for _, j := range c.Jobs {
-		if j.Stable {
-			n++
-		}
-	}
-	return n
+func (c *liveCase) stableJobs() int {
+	return len(lists.Filter(c.Jobs, func(j liveJob) bool { return j.Stable }))
 }
 
 // importInto does what `cluster import` does, and loads the scenario that it writes.
 func (c *liveCase) importInto(dir string) (*scenario.Scenario, error) {
-	for name, objects := range c.Dump {
-		if name != filepath.Base(name) || !filepath.IsLocal(name) {
-			return nil, fmt.Errorf(`%q in "dump": expected the name of a file, without a folder`, name)
-		}
-		if err := os.WriteFile(filepath.Join(dir, name), objects, 0o600); err != nil {
-			return nil, err
-		}
+	if err := writeDump(dir, c.Dump); err != nil {
+		return nil, err
 	}
 	dump, err := kubernetes.Read(dir)
 	if err != nil {

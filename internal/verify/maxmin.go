@@ -3,6 +3,7 @@ package verify
 import (
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/gangplan/gangplan/testdata"
 	"github.com/gangplan/gangplan/topology/fabric/flow"
@@ -15,13 +16,13 @@ const flowTolerance = 1e-6
 var maxMin = Suite{
 	Name: "maxmin",
 	Doc:  "contention: flow; finish times of flows that share links by max-min, recorded from SimGrid; relative 1e-6",
-	Run:  runMaxMin,
+	Run:  recordedSuite(testdata.SimGrid, (*flowCase).check),
 }
 
 var ringJobs = Suite{
 	Name: "ring-jobs",
 	Doc:  "contention: flow; ends of the iterations of training jobs that share a fabric, recorded from SimGrid; relative 1e-6",
-	Run:  runRingJobs,
+	Run:  recordedSuite(testdata.SimGridJobs, (*jobsCase).outcome),
 }
 
 type recordedLink struct {
@@ -41,29 +42,20 @@ type flowCase struct {
 	} `json:"flows"`
 }
 
-func runMaxMin(o Options) ([]Outcome, error) {
-	var out []Outcome
-	err := eachCase(o.Cases, testdata.SimGrid, &out, func(line []byte) error {
-		var c flowCase
-		if err := readCase(line, &c); err != nil {
-			return err
+func (c *flowCase) check() (Outcome, error) {
+	capacity, err := capacities(c.Links)
+	if err != nil {
+		return Outcome{}, err
+	}
+	flows, want := make([]flow.Flow, len(c.Flows)), make([]float64, len(c.Flows))
+	for i, f := range c.Flows {
+		if err := checkRoute(f.Route, capacity); err != nil {
+			return Outcome{}, err
 		}
-		capacity, err := capacities(c.Links)
-		if err != nil {
-			return err
-		}
-		flows, want := make([]flow.Flow, len(c.Flows)), make([]float64, len(c.Flows))
-		for i, f := range c.Flows {
-			if err := checkRoute(f.Route, capacity); err != nil {
-				return err
-			}
-			flows[i] = flow.Flow{Route: f.Route, Bytes: f.Bytes, Start: picos(f.Start)}
-			want[i] = f.Finish
-		}
-		out = append(out, compareTimes(c.Case, want, flow.Finish(capacity, flows)))
-		return nil
-	})
-	return out, err
+		flows[i] = flow.Flow{Route: f.Route, Bytes: f.Bytes, Start: picos(f.Start)}
+		want[i] = f.Finish
+	}
+	return compareTimes(c.Case, want, flow.Finish(capacity, flows)), nil
 }
 
 // jobsCase is one line of the file of jobs.
@@ -84,20 +76,6 @@ type recordedJob struct {
 		Route []int32 `json:"route"`
 	} `json:"flows"`
 	Ends []float64 `json:"iteration_end_s"`
-}
-
-func runRingJobs(o Options) ([]Outcome, error) {
-	var out []Outcome
-	err := eachCase(o.Cases, testdata.SimGridJobs, &out, func(line []byte) error {
-		var c jobsCase
-		if err := readCase(line, &c); err != nil {
-			return err
-		}
-		outcome, err := c.outcome()
-		out = append(out, outcome)
-		return err
-	})
-	return out, err
 }
 
 func (c *jobsCase) outcome() (Outcome, error) {
@@ -121,10 +99,7 @@ func (c *jobsCase) outcome() (Outcome, error) {
 		}
 		want = append(want, r.Ends...)
 	}
-	var got []int64
-	for _, ends := range flow.Iterations(capacity, jobs, flow.Never) {
-		got = append(got, ends...)
-	}
+	got := slices.Concat(flow.Iterations(capacity, jobs, flow.Never)...)
 	return compareTimes(c.Case, want, got), nil
 }
 

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"os"
+	"path/filepath"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
@@ -120,3 +122,16 @@ func recordedSuite[C any](shipped []byte, check func(*C) (Outcome, error)) func(
 
 // maxCasePods bounds a PodSet of a case, so that a wrong count cannot exhaust memory.
 const maxCasePods = 100_000
+
+// writeDump writes the files that a case has recorded into a folder.
+func writeDump[Text ~string | ~[]byte](dir string, dump map[string]Text) error {
+	for name, content := range dump {
+		if name != filepath.Base(name) || !filepath.IsLocal(name) {
+			return fmt.Errorf(`%q in "dump": expected the name of a file, without a folder`, name)
+		}
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
+			return err
+		}
+	}
+	return nil
+}

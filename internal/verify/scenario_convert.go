@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -312,14 +313,8 @@ func (c *scenarioCase) convertReadiness(f *file.File) error {
 
 // onlyKeys returns an error that names the unknown keys.
 func onlyKeys(what string, given map[string]any, known ...string) error {
-	var unknown []string
-	for key := range given {
-		if !slices.Contains(known, key) {
-			unknown = append(unknown, key)
-		}
-	}
-	if len(unknown) > 0 {
-		slices.Sort(unknown)
+	unknown := lists.Filter(slices.Sorted(maps.Keys(given)), func(key string) bool { return !slices.Contains(known, key) })
+	if unknown != nil {
 		return cannot("%s: %s", what, strings.Join(unknown, ", "))
 	}
 	return nil

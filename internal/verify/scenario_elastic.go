@@ -30,16 +30,6 @@ func convertElastic(job map[string]any, out *file.Job) error {
 	return nil
 }
 
-// firstTimeOf returns the time of a job's first transition of a kind, or nil.
-func (r *caseRun) firstTimeOf(j int32, kind sim.TransitionKind) any {
-	for _, t := range r.transitions {
-		if t.Kind == kind && t.Job == j && t.Rank < 0 {
-			return sec(t.Time)
-		}
-	}
-	return nil
-}
-
 // reservedAt returns a job's reserved GPU quota at the end of an instant.
 func (r *caseRun) reservedAt(id, at string) (any, error) {
 	seconds, err := strconv.ParseFloat(at, 64)

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -36,7 +37,7 @@ func (r *caseRun) measure(key string, want any) (any, error) {
 		return float64(r.result.Row(int(j)).Admitted), nil
 	}
 	if j, ok := r.index[strings.TrimSuffix(key, "_evicted")]; ok && strings.HasSuffix(key, "_evicted") {
-		return r.firstTimeOf(j, sim.Evict), nil
+		return r.firstTime(func(t *sim.Transition) bool { return t.Kind == sim.Evict && t.Job == j && t.Rank < 0 }), nil
 	}
 	if at, ok := strings.CutPrefix(key, "free_gpus_at_"); ok {
 		return r.freeGPUsAt(at)
@@ -102,7 +103,7 @@ var measures = map[string]measureFunc{
 
 	"admit":          func(r *caseRun, _ any) (any, error) { return r.timesOfEvicted(sim.Admit), nil },
 	"evict":          func(r *caseRun, _ any) (any, error) { return r.timesOfEvicted(sim.Evict), nil },
-	"deactivated_at": func(r *caseRun, _ any) (any, error) { return r.firstTime(sim.Deactivate), nil },
+	"deactivated_at": firstDeactivation,
 
 	"pods_bound_at_0":                 boundAtZero,
 	"deadlock_detected_at":            verdictTime(sim.Deadlock),
@@ -232,15 +233,22 @@ func unallocated(r *caseRun, _ any) (any, error) {
 	return r.gpuSeconds(free...), nil
 }
 
+// sumOverJobs adds up a count of each job.
+func sumOverJobs(r *sim.Result, count func(*sim.JobRow) int32) (sum float64) {
+	for _, row := range r.Rows() {
+		sum += float64(count(row))
+	}
+	return sum
+}
+
+// countJobs counts the jobs for which a condition holds.
+func countJobs(r *sim.Result, holds func(sim.JobRow) bool) float64 {
+	return float64(len(lists.Filter(rowsOf(r), holds)))
+}
+
 func countStates(state sim.JobState) measureFunc {
 	return func(r *caseRun, _ any) (any, error) {
-		n := 0
-		for i := range r.result.NumJobs() {
-			if r.result.Row(i).State == state {
-				n++
-			}
-		}
-		return float64(n), nil
+		return countJobs(r.result, func(row sim.JobRow) bool { return row.State == state }), nil
 	}
 }
 
@@ -254,11 +262,7 @@ func waves(r *caseRun, _ any) (any, error) {
 }
 
 func requeues(r *caseRun, _ any) (any, error) {
-	n := int32(0)
-	for i := range r.result.NumJobs() {
-		n += r.result.Row(i).Requeues
-	}
-	return float64(n), nil
+	return sumOverJobs(r.result, func(row *sim.JobRow) int32 { return row.Requeues }), nil
 }
 
 func (r *caseRun) makespan() any {
@@ -288,13 +292,16 @@ func (r *caseRun) timesOfEvicted(kind sim.TransitionKind) any {
 	return times
 }
 
-func (r *caseRun) firstTime(kind sim.TransitionKind) any {
-	for _, t := range r.transitions {
-		if t.Kind == kind {
-			return sec(t.Time)
-		}
+// firstTime returns the time of the first transition that matches, or nil.
+func (r *caseRun) firstTime(matches func(*sim.Transition) bool) any {
+	if t := lists.Find(r.transitions, matches); t != nil {
+		return sec(t.Time)
 	}
 	return nil
+}
+
+func firstDeactivation(r *caseRun, _ any) (any, error) {
+	return r.firstTime(func(t *sim.Transition) bool { return t.Kind == sim.Deactivate }), nil
 }
 
 func boundAtZero(r *caseRun, want any) (any, error) {

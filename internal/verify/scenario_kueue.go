@@ -9,14 +9,11 @@ import (
 )
 
 func preemptions(r *caseRun, want any) (any, error) {
-	n := int32(0)
-	for i := range r.result.NumJobs() {
-		n += r.result.Row(i).Evictions[sim.CausePreempted]
-	}
+	n := sumOverJobs(r.result, func(row *sim.JobRow) int32 { return row.Evictions[sim.CausePreempted] })
 	if want == "unbounded" && n > 10 {
 		return want, nil
 	}
-	return float64(n), nil
+	return n, nil
 }
 
 // preempted returns the sorted ids of the preempted jobs.
@@ -56,12 +53,7 @@ func (r *caseRun) countOf(id string, kind sim.TransitionKind) (any, error) {
 }
 
 func livelock(r *caseRun, _ any) (any, error) {
-	for _, f := range r.result.Findings {
-		if f.Kind == sim.Livelock {
-			return true, nil
-		}
-	}
-	return false, nil
+	return slices.ContainsFunc(r.result.Findings, func(f sim.Finding) bool { return f.Kind == sim.Livelock }), nil
 }
 
 // neverSatisfiable checks that job a4 has a NeverFits finding.

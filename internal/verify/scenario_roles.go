@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -31,23 +32,14 @@ func convertRoles(groups []any, out *file.Job) error {
 }
 
 func diagnosis(r *caseRun, _ any) (any, error) {
-	var details []string
-	for _, f := range r.result.Findings {
-		details = append(details, f.Detail)
-	}
+	details := lists.Map(r.result.Findings, func(f sim.Finding) string { return f.Detail })
 	return strings.Join(details, "; "), nil
 }
 
 // countStarted counts the jobs that have, or have not, passed their barrier.
 func countStarted(started bool) measureFunc {
 	return func(r *caseRun, _ any) (any, error) {
-		n := 0.0
-		for i := range r.result.NumJobs() {
-			if (r.result.Row(i).FirstStart >= 0) == started {
-				n++
-			}
-		}
-		return n, nil
+		return countJobs(r.result, func(row sim.JobRow) bool { return (row.FirstStart >= 0) == started }), nil
 	}
 }
 

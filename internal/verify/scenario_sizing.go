@@ -57,13 +57,7 @@ func (c *scenarioCase) answerSizing(policy string) (map[string]any, error) {
 
 // question builds a sizing search over the given node counts.
 func (c *scenarioCase) question(policy, target string, sizes []int) (*size.Question, error) {
-	bound := target
-	for _, name := range []string{"p50", "p90", "p95", "p99", "max", "mean"} {
-		if rest, ok := strings.CutPrefix(target, name); ok {
-			bound = "wait." + name + "_seconds" + rest
-		}
-	}
-	t, err := size.ParseTarget(bound)
+	t, err := size.ParseTarget(target)
 	if err != nil {
 		return nil, cannot("the target %q", target)
 	}

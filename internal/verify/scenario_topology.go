@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -104,11 +105,7 @@ func (c *scenarioCase) convertGroups(f *file.File) error {
 // numbers returns a list of whole numbers, or nil.
 func numbers(v any) []int {
 	list, _ := v.([]any)
-	var out []int
-	for _, x := range list {
-		out = append(out, int(number(x)))
-	}
-	return out
+	return lists.Map(list, func(x any) int { return int(number(x)) })
 }
 
 func convertTopology(given any) (*file.Topology, error) {
@@ -255,13 +252,7 @@ func settledCount(states ...sim.JobState) measureFunc {
 		if err != nil {
 			return nil, err
 		}
-		n := 0
-		for i := range then.NumJobs() {
-			if slices.Contains(states, then.Row(i).State) {
-				n++
-			}
-		}
-		return float64(n), nil
+		return countJobs(then, func(row sim.JobRow) bool { return slices.Contains(states, row.State) }), nil
 	}
 }
 

@@ -3,13 +3,13 @@ package verify
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"
 )
@@ -88,11 +88,7 @@ func (c *scenarioCase) outcome(policy string) Outcome {
 	}
 	if len(different) > 0 {
 		slices.Sort(different)
-		for key := range got {
-			if !slices.Contains(different, key) {
-				delete(got, key)
-			}
-		}
+		maps.DeleteFunc(got, func(key string, _ any) bool { return !slices.Contains(different, key) })
 		o.Verdict, o.Reason, o.Want, o.Got = Outside, "differs in "+strings.Join(different, ", "), want, got
 	}
 	return o
@@ -185,23 +181,17 @@ func (c *scenarioCase) runFile(f *file.File) (*caseRun, error) {
 		return nil, fmt.Errorf("not a valid scenario: %w", err)
 	}
 	choice := s.Policies[0]
-	d, _ := policies.Lookup(choice.Name)
 	r := &caseRun{source: c, scenario: s, index: map[string]int32{}}
 	r.until = func(t int64) (*sim.Result, error) {
 		config := *s.Config
 		config.Until = t
-		e, err := sim.New(&config, d.New(choice.Params), nil)
-		if err != nil {
-			return nil, err
-		}
-		return e.Run(), nil
+		return runToEnd(&config, choice.Declaration.New(choice.Params), nil)
 	}
 	r.again = func() (*sim.Result, error) { return r.until(s.Config.Until) }
-	e, err := sim.New(s.Config, d.New(choice.Params), &r.transitions)
+	r.result, err = runToEnd(s.Config, choice.Declaration.New(choice.Params), &r.transitions)
 	if err != nil {
 		return nil, err
 	}
-	r.result = e.Run()
 	for j := range s.Config.NumJobs() {
 		r.index[s.Config.Job(j).ID] = int32(j)
 	}

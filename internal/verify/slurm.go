@@ -100,13 +100,8 @@ func (c *slurmCase) simulate(overrides ...file.Override) (map[string]*slurmJob, 
 }
 
 func (c *slurmCase) importInto(dir string, overrides []file.Override) (*scenario.Scenario, error) {
-	for name, content := range c.Dump {
-		if filepath.Base(name) != name || !filepath.IsLocal(name) {
-			return nil, fmt.Errorf(`"dump": %q: expected the name of a file, without a folder`, name)
-		}
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
-			return nil, err
-		}
+	if err := writeDump(dir, c.Dump); err != nil {
+		return nil, err
 	}
 	files, err := slurm.Read(dir)
 	if err != nil {
@@ -124,11 +119,7 @@ func (c *slurmCase) importInto(dir string, overrides []file.Override) (*scenario
 	if err != nil {
 		return nil, err
 	}
-	text, err := os.ReadFile(written[0])
-	if err != nil {
-		return nil, err
-	}
-	f, err := file.Parse(written[0], text)
+	f, err := file.Load(written[0])
 	if err != nil {
 		return nil, err
 	}

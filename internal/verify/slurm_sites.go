@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/testdata"
 )
@@ -67,13 +69,7 @@ func (c *slurmSiteCase) check() (Outcome, error) {
 
 	var misses []string
 	compare := func(name string, jobs []int, figure func([]float64) float64, t waitTolerance) []float64 {
-		of := func(wait func(job int) float64) float64 {
-			var waits []float64
-			for _, j := range jobs {
-				waits = append(waits, wait(j))
-			}
-			return figure(waits)
-		}
+		of := func(wait func(job int) float64) float64 { return figure(lists.Map(jobs, wait)) }
 		var recorded []float64
 		for k := range c.Jobs[0].Waits {
 			recorded = append(recorded, of(func(j int) float64 { return c.Jobs[j].Waits[k] }))
@@ -85,10 +81,10 @@ func (c *slurmSiteCase) check() (Outcome, error) {
 		return recorded
 	}
 	all, groups := c.groups()
-	recordedMeans := compare("the mean wait", all, meanWait, meanTolerance)
+	recordedMeans := compare("the mean wait", all, stats.Mean, meanTolerance)
 	compare("the p90 wait", all, p90Wait, p90Tolerance)
 	for _, name := range slices.Sorted(maps.Keys(groups)) {
-		compare("the mean wait of "+name, groups[name], meanWait, groupTolerance)
+		compare("the mean wait of "+name, groups[name], stats.Mean, groupTolerance)
 	}
 
 	for _, change := range c.Changes {
@@ -96,7 +92,7 @@ func (c *slurmSiteCase) check() (Outcome, error) {
 		if err != nil {
 			return Outcome{}, err
 		}
-		got := meanWait(after)/meanWait(simulated) - 1
+		got := stats.Mean(after)/stats.Mean(simulated) - 1
 		least := slices.Min(change.MeanWaits)/slices.Max(recordedMeans) - 1
 		most := slices.Max(change.MeanWaits)/slices.Min(recordedMeans) - 1
 		if !(got >= least-changeTolerance && got <= most+changeTolerance) {
@@ -151,14 +147,6 @@ func (c *slurmSiteCase) waits(set map[string]string) (waits []float64, err error
 		waits = append(waits, wait)
 	}
 	return waits, nil
-}
-
-func meanWait(waits []float64) float64 {
-	var sum float64
-	for _, w := range waits {
-		sum += w
-	}
-	return sum / float64(len(waits))
 }
 
 func p90Wait(waits []float64) float64 {

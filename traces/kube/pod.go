@@ -1,13 +1,14 @@
 package kube
 
 import (
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // setNodeConstraints copies the node selector, tolerations and node affinity of the spec at p.
 func setNodeConstraints(o *Object, p Path, spec *PodSpec, set *workloads.PodSet) error {
-	set.NodeSelector, set.Node = equalities(spec.NodeSelector), spec.NodeName
+	set.NodeSelector, set.Node = podsets.Equalities(spec.NodeSelector), spec.NodeName
 	set.Tolerations = TolerationsOf(spec.Tolerations)
 	a := spec.Affinity.NodeAffinity
 	if a == nil {

@@ -123,7 +123,7 @@ func setLabelSelector(o *Object, p Path, s *LabelSelector, out *workloads.PodSel
 }
 
 func requirements(o *Object, p Path, s *LabelSelector) (list []topology.Requirement, err error) {
-	list = equalities(s.MatchLabels)
+	list = podsets.Equalities(s.MatchLabels)
 	for i := range s.MatchExpressions {
 		q, err := requirement(o, p.To("matchExpressions", i), &s.MatchExpressions[i])
 		if err != nil {

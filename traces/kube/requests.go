@@ -1,9 +1,9 @@
 package kube
 
 import (
-	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -150,7 +150,7 @@ func (d *Dump) completePod(namespace string, spec *PodSpec, booked requests, set
 	}
 	r.put(set)
 	if c := find(d.runtimeClasses, "RuntimeClass", "", spec.RuntimeClassName); c != nil {
-		set.NodeSelector = slices.Concat(set.NodeSelector, equalities(c.Scheduling.NodeSelector))
+		set.NodeSelector = slices.Concat(set.NodeSelector, podsets.Equalities(c.Scheduling.NodeSelector))
 		set.Tolerations = slices.Concat(set.Tolerations, TolerationsOf(c.Scheduling.Tolerations))
 	} else if spec.RuntimeClassName != "" {
 		d.unknown.add("RuntimeClass " + spec.RuntimeClassName + ", which is not among the objects")
@@ -189,11 +189,4 @@ func (d *Dump) notePod(spec *PodSpec) {
 			d.unknown.add("tolerations with the operator " + t.Operator + ": it counts as Equal")
 		}
 	}
-}
-
-func equalities(labels map[string]string) (list []topology.Requirement) {
-	for _, key := range slices.Sorted(maps.Keys(labels)) {
-		list = append(list, topology.Requirement{Key: key, Operator: topology.In, Values: []string{labels[key]}})
-	}
-	return list
 }

@@ -188,7 +188,7 @@ func (d *Dump) noteTaskGroup(t *taskGroup, set *workloads.PodSet) {
 	}
 	terms := set.Terms
 	hasAffinity := len(set.NodeAffinity.Required)+len(terms.Affinity)+len(terms.AntiAffinity) > 0
-	sameSelector := slices.EqualFunc(equalities(t.NodeSelector), set.NodeSelector, func(a, b topology.Requirement) bool {
+	sameSelector := slices.EqualFunc(podsets.Equalities(t.NodeSelector), set.NodeSelector, func(a, b topology.Requirement) bool {
 		return a.Key == b.Key && slices.Equal(a.Values, b.Values)
 	})
 	if !sameSelector || hasAffinity != (len(t.Affinity) > 0) ||

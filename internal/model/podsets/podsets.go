@@ -1,6 +1,7 @@
 package podsets
 
 import (
+	"maps"
 	"reflect"
 	"slices"
 
@@ -97,4 +98,12 @@ func GPUTime(j *workloads.Job, add func(milliGPUs, ns uint64)) {
 			add(milli*(pods*(pods-1)/2), uint64(s.Role.Stagger))
 		}
 	}
+}
+
+// Equalities returns the requirements of a node selector that lists labels, in the order of their keys.
+func Equalities(labels map[string]string) (list []topology.Requirement) {
+	for _, key := range slices.Sorted(maps.Keys(labels)) {
+		list = append(list, topology.Requirement{Key: key, Operator: topology.In, Values: []string{labels[key]}})
+	}
+	return list
 }

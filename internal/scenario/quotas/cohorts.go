@@ -12,7 +12,7 @@ import (
 // resolveSharing reads a queue's cohort, limits, weight and preemption. A queue without limits
 // keeps the short form of its quota.
 func resolveSharing(p decode.Path, given *file.Queue, q *quota.Queue, gpuResource string, r *stage.Report) {
-	q.Cohort, q.Weight = given.Cohort, weightOf(given.FairWeight)
+	q.Cohort, q.Weight = given.Cohort, WeightOf(given.FairWeight)
 	if given.Cohort == "" {
 		refuseLimits(p, "a queue without a cohort", given.BorrowingLimit, given.LendingLimit, r)
 	}
@@ -28,7 +28,8 @@ func resolveSharing(p decode.Path, given *file.Queue, q *quota.Queue, gpuResourc
 	}
 }
 
-func weightOf(given *float64) quota.Limit {
+// WeightOf converts a fair-sharing weight, which may be absent, to thousandths.
+func WeightOf(given *float64) quota.Limit {
 	if given == nil {
 		return quota.Limit{}
 	}
@@ -127,7 +128,7 @@ func resolveCohorts(given []file.Cohort, flavors []file.Flavor, gpuResource stri
 }
 
 func resolveCohort(p decode.Path, given *file.Cohort, flavors []file.Flavor, gpuResource string, r *stage.Report) quota.Cohort {
-	c := quota.Cohort{Name: given.Name, Parent: given.Parent, Weight: weightOf(given.FairWeight)}
+	c := quota.Cohort{Name: given.Name, Parent: given.Parent, Weight: WeightOf(given.FairWeight)}
 	if given.Parent == "" {
 		refuseLimits(p, "a cohort without a parent", given.BorrowingLimit, given.LendingLimit, r)
 	}

@@ -32,7 +32,7 @@ func resolveLocalQueues(given []file.LocalQueue, names []string, r *stage.Report
 		if slices.Contains(names, l.Name) || slices.ContainsFunc(given[:i], func(o file.LocalQueue) bool { return o.Name == l.Name }) {
 			r.Fail(p.To("name"), "%s is the name of another queue too", decode.Quote(l.Name))
 		}
-		locals = append(locals, quota.LocalQueue{Name: l.Name, ClusterQueue: l.ClusterQueue, Weight: weightOf(l.FairWeight),
+		locals = append(locals, quota.LocalQueue{Name: l.Name, ClusterQueue: l.ClusterQueue, Weight: WeightOf(l.FairWeight),
 			Stopped: isStopped(p, l.StopPolicy, r)})
 	}
 	return locals

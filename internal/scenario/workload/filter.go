@@ -1,7 +1,6 @@
 package workload
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -12,14 +11,6 @@ import (
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
-
-// selector converts required labels to requirements, sorted by key.
-func selector(given map[string]string) (list []topology.Requirement) {
-	for _, key := range slices.Sorted(maps.Keys(given)) {
-		list = append(list, topology.Requirement{Key: key, Operator: topology.In, Values: []string{given[key]}})
-	}
-	return list
-}
 
 // Operators is indexed by topology.Operator.
 var Operators = []string{"In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -205,7 +206,7 @@ func shapedSets(p decode.Path, j *file.Job, cluster *clusters.Cluster, r *stage.
 	affinity := nodeAffinityOf(p.To("nodeAffinity"), j.Pods.NodeAffinity, r)
 	for i := range sets {
 		sets[i].Node, sets[i].Models, sets[i].Topology = j.Pods.Node, j.Pods.GPUModels, request
-		sets[i].NodeSelector, sets[i].NodeAffinity, sets[i].Tolerations = selector(j.Pods.NodeSelector), affinity, tolerations
+		sets[i].NodeSelector, sets[i].NodeAffinity, sets[i].Tolerations = podsets.Equalities(j.Pods.NodeSelector), affinity, tolerations
 		sets[i].Extended = file.Amounts(j.Pods.Resources)
 		sets[i].NotPreemptable = !file.Or(j.Pods.Preemptable, true)
 	}
@@ -239,7 +240,7 @@ func podSetOf(p decode.Path, name string, s *file.Pods, cluster *clusters.Cluste
 	}
 	out := workloads.PodSet{Name: name, Count: max(1, s.Pods), MinCount: s.MinPods, Models: s.GPUModels, Node: s.Node,
 		NeverReady: int32(s.NeverReady), Topology: topologyRequest(p.To("topology"), s.Topology, r),
-		NodeSelector: selector(s.NodeSelector), NodeAffinity: nodeAffinityOf(p.To("nodeAffinity"), s.NodeAffinity, r),
+		NodeSelector: podsets.Equalities(s.NodeSelector), NodeAffinity: nodeAffinityOf(p.To("nodeAffinity"), s.NodeAffinity, r),
 		Tolerations: clusters.TolerationsOf(p.To("tolerations"), s.Tolerations, r), Extended: file.Amounts(s.Resources),
 		NotPreemptable: !file.Or(s.Preemptable, true)}
 	if s.NeverReady == file.AllPods {

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -154,7 +155,7 @@ func fitShare(p decode.Path, j *workloads.Job, s *file.LoadShare, nodeGPUs int64
 	j.Queue, j.PodSets = s.Queue, workloads.Shape(j.GPUs, cmp.Or(int64(s.GPUsPerPod), nodeGPUs), perGPU)
 	for k := range j.PodSets {
 		set := &j.PodSets[k]
-		set.NodeSelector, set.Tolerations = selector(s.NodeSelector), clusters.TolerationsOf(p.To("tolerations"), s.Tolerations, r)
+		set.NodeSelector, set.Tolerations = podsets.Equalities(s.NodeSelector), clusters.TolerationsOf(p.To("tolerations"), s.Tolerations, r)
 		set.Topology = topologyRequest(p.To("topology"), s.Topology, r)
 		if s.Resource != "" {
 			set.Extended = map[string]int64{s.Resource: set.Request[topology.GPU] / topology.Milli}

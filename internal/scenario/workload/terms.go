@@ -2,6 +2,7 @@ package workload
 
 import (
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -63,7 +64,7 @@ func podTerms(p decode.Path, given []file.PodTerm, cluster *clusters.Cluster, r 
 }
 
 func labelSelector(p decode.Path, s *file.LabelSelector, r *stage.Report) []topology.Requirement {
-	list := selector(s.MatchLabels)
+	list := podsets.Equalities(s.MatchLabels)
 	for i, e := range s.MatchExpressions {
 		at := p.To("matchExpressions", i)
 		if e.Operator == "Gt" || e.Operator == "Lt" {

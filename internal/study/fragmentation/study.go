@@ -3,9 +3,8 @@ package fragmentation
 import (
 	"context"
 	"path/filepath"
-	"runtime"
-	"sync"
 
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/traces"
 )
 
@@ -53,17 +52,16 @@ func (s *Study) Run(ctx context.Context, folder string) ([]Curve, error) {
 	}
 	seeds, policies := len(s.Seeds), len(s.Policies)
 	runs := make([][]Point, len(workloads)*policies*seeds)
-	Parallel(len(runs), func(i int) {
-		if ctx.Err() == nil {
-			curve, seed := i/seeds, s.Seeds[i%seeds]
-			runs[i] = workloads[curve/policies].Run(s.Policies[curve%policies], seed, s.Ratio).Points()
-		}
+	err := study.Each(ctx, len(runs), 0, func(_ context.Context, i int) error {
+		curve, seed := i/seeds, s.Seeds[i%seeds]
+		runs[i] = workloads[curve/policies].Run(s.Policies[curve%policies], seed, s.Ratio).Points()
+		return nil
 	})
 	var curves []Curve
 	for c := range len(workloads) * policies {
 		curves = append(curves, Curve{s.Workloads[c/policies], s.Policies[c%policies], Means(runs[c*seeds : (c+1)*seeds])})
 	}
-	return curves, ctx.Err()
+	return curves, err
 }
 
 // Means averages the runs at every percentage that any of them has.
@@ -97,22 +95,4 @@ func (c *Curve) At(arrived int) (Point, bool) {
 		}
 	}
 	return Point{}, false
-}
-
-// Parallel calls f for 0 to n-1 on all processors.
-func Parallel(n int, f func(i int)) {
-	var wait sync.WaitGroup
-	next := make(chan int)
-	for range runtime.GOMAXPROCS(0) {
-		wait.Go(func() {
-			for i := range next {
-				f(i)
-			}
-		})
-	}
-	for i := range n {
-		next <- i
-	}
-	close(next)
-	wait.Wait()
 }
