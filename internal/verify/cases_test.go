@@ -13,7 +13,9 @@ var shippedCases = map[string][]byte{"scenarios": testdata.Scenarios, "kube-scor
 	"kueue-tas-sequences": testdata.KueueTASSequences, "timelines": testdata.Timelines, "maxmin": testdata.SimGrid,
 	"fluid": testdata.SimGridJobs, "volcano": testdata.Volcano, "yunikorn": testdata.YuniKorn, "live": testdata.Live,
 	"slurm": testdata.Slurm, "slurm-sites": testdata.SlurmSites, "kueue-live": testdata.KueueRuns,
-	"ring-jobs": testdata.SimGridJobs, "collectives": testdata.Astra, "nccl": testdata.NCCL, "effects": mustRead("effects/effects.jsonl")}
+	"ring-jobs": testdata.SimGridJobs, "collectives": testdata.Astra, "nccl": testdata.NCCL, "effects": shippedEffects}
+
+var shippedEffects, _ = testdata.Effects.ReadFile("effects/effects.jsonl")
 
 func TestUnreadableCaseFailsAlone(t *testing.T) {
 	dir := t.TempDir()

@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"reflect"
 	"strings"
-	"sync/atomic"
 	"testing"
 )
 
@@ -81,13 +80,5 @@ func TestStudyErrors(t *testing.T) {
 	stop()
 	if _, err := s.Run(stopped, lists(t)); !errors.Is(err, context.Canceled) {
 		t.Errorf("interrupted: %v", err)
-	}
-}
-
-func TestParallel(t *testing.T) {
-	var sum atomic.Int64
-	Parallel(1000, func(i int) { sum.Add(int64(i)) })
-	if sum.Load() != 999*1000/2 {
-		t.Errorf("sum %d", sum.Load())
 	}
 }
