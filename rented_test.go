@@ -100,6 +100,20 @@ func TestRentedArithmetic(t *testing.T) {
 		// The quota lets one job run at a time, so one node serves all three.
 		{"a stated quota stays", with(with(rentedScenario(0, object{"boot": "1h"}, with(gangOf("a", 1, "0s", "1h"), "count", 3)),
 			"queues", []object{{"name": "q", "quota": object{"gpu": 8}}}), "policies", quotaOwners), figures{end: 4 * 3600, hours: 32}},
+		// Four jobs arrive together, and the quota lets two run. So two nodes boot, and serve all.
+		{"no nodes beyond a quota", with(with(rentedScenario(0, object{"boot": "1h"}, with(gangOf("a", 1, "0s", "1h"), "count", 4)),
+			"queues", []object{{"name": "q", "quota": object{"gpu": 16}}}), "policies", quotaOwners), figures{end: 3 * 3600, hours: 48}},
+		{"no nodes beyond a quota of CPUs", with(with(rentedScenario(0, object{"boot": "1h"}, with(gangOf("a", 1, "0s", "1h"), "count", 4)),
+			"queues", []object{{"name": "q", "quota": object{"gpu": 64, "cpu": 200}}}), "policies", []string{"volcano", "yunikorn"}), figures{hours: 48}},
+		// The owned node has room for the minimum, but these policies place all three pods. Two rent after 10 minutes.
+		{"a minimum that the policy ignores", with(rentedScenario(1, object{"after": "10m"}, with(gangOf("a", 3, "0s", "1h"), "minPods", 1)),
+			"policies", []any{"slurm", "backfill", object{"name": "gang", "partialAdmission": "off"}}), figures{end: 4200, hours: 16}},
+		// wide can never be complete while a runs, and does not keep small from the one node that is left.
+		{"a short gang uses no quota", with(rentedScenario(0, object{"atomic": true}, gangOf("a", 3, "0s", "5h"), gangOf("wide", 4, "1h", "1h"),
+			gangOf("small", 1, "2h", "1h")), "policies", []string{"gang", "volcano"}), figures{"wait.gpus_2_8.max_seconds": 0}},
+		// Its waves have three pods and two.
+		{"completions", with(rentedScenario(1, object{"after": "10m"}, with(gangOf("a", 3, "0s", "1h"), "completions", 5)),
+			"policies", []string{"slurm", "backfill", "gang"}), figures{end: 7800}},
 		// b arrives when one node exists, and is no less welcome than at time 0.
 		{"a gang that is larger than the present nodes", rentedScenario(0, object{"max": 5}, gangOf("a", 1, "0s", "5h"), gangOf("b", 4, "1h", "1h")),
 			figures{"jobs.finished": 2, hours: 72}},
@@ -120,14 +134,11 @@ func TestRentedArithmetic(t *testing.T) {
 	}
 }
 
-// A pool of thousands of nodes spaces its reviews. Its jobs start late by at most two intervals.
-func TestBusyPoolReactsWithinTenSeconds(t *testing.T) {
-	s := rentedScenario(0, object{"max": 1500, "boot": "5m", "idle": "10m"},
-		object{"id": "a", "count": 1500, "submitEvery": "100ms", "gpus": 8, "duration": "1h"})
-	m := numbersOf(runsOf(t, with(s, "policies", []string{"gang-topology"}))["gang-topology"])
-	if longest := m["wait.max_seconds"]; m["jobs.finished"] != 1500 || longest <= 300 || longest > 320 {
-		t.Errorf("%v jobs finish and the longest wait is %v s, want 1500 and up to 10 s late for both launch and boot", m["jobs.finished"], longest)
-	}
+// Ten jobs arrive in each second, and each waits for the boot alone.
+func TestBusyPoolReactsAtOnce(t *testing.T) {
+	s := rentedScenario(0, object{"max": 900, "boot": "5m", "idle": "10m"},
+		object{"id": "a", "count": 900, "submitEvery": "100ms", "gpus": 8, "duration": "1h"})
+	expectMetric(t, with(s, "policies", []string{"gang-topology"}), "wait.max_seconds", 300)
 }
 
 // The executors appear after the driver, and their nodes boot for longer than the timeout. They are given back

@@ -47,8 +47,9 @@
 //     failures*.go files draw, and of the changes that calendar.go plans.
 //     nodestatus.go combines them for each node, spares.go replaces nodes, owners.go reserves them
 //     and quotachange.go sets quota. endless.go keeps these from prolonging a run, and
-//     availability.go measures them. rented.go launches and removes rented nodes, rentedplan.go
-//     decides which of them the waiting jobs need, and rentedfit.go finds room for their pods.
+//     availability.go measures them.
+//   - Rented nodes: rentedreview.go has the algorithm. rentedplan.go decides which nodes the waiting jobs
+//     need, rentedfit.go finds room for their pods, and rented.go follows a node from launch to removal.
 //   - The network: traffic.go, contention.go and bottleneck.go.
 //   - Accounting: waiting.go, claims.go, claimruns.go and claimgroups.go attribute free GPUs to
 //     waiting jobs. window.go, timeline.go, cost.go and costrates.go divide the ledger by time and by

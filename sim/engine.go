@@ -294,7 +294,7 @@ func (d *driver) woken(now int64) {
 // signal tells both controllers of a change. The arguments are the fields of a Signal.
 func (e *Engine) signal(k SignalKind, job, pod, set, place int32) {
 	e.claimChanged(job)
-	e.rented.stale = true
+	e.rented.noteSignal(e, k, pod)
 	for _, d := range [...]*driver{&e.admit, &e.bind} {
 		// Filling a Signal in place is several times faster than copying one that was just filled.
 		d.signals = append(d.signals, Signal{})

@@ -15,9 +15,7 @@ type (
 )
 
 // rentedPools is the capacitySource of the rented nodes, which are absent unless they have booted.
-//
-// No policy knows that a node is rented. Jobs prefer owned nodes because a rented node is closed, as
-// if it were cordoned, while the waiting jobs have room without it. rentedplan.go decides that.
+// runWithRentedNodes tells how they come and go.
 type rentedPools struct {
 	self    uint32
 	pools   []rentedPool
@@ -26,8 +24,6 @@ type rentedPools struct {
 	plan    rentalPlan
 
 	stale     bool  // a job or a node has changed since the last review
-	paidUntil int64 // see pace
-	reviewAt  int64 // no review takes place before
 	wakeAt    int64 // of the event that is scheduled, or Never
 	nodesDue  bool  // a node is about to boot or to be removed
 	nodesCome bool  // a waiting job can expect nodes
@@ -43,6 +39,10 @@ type rentedPool struct {
 	stock    int
 	nextStep int // in Stock
 	time     rental.Time
+
+	// The plan sets these.
+	toLaunch int
+	short    bool // a job lacks more nodes than the pool has for it
 }
 
 // rentedNode is the state of a node of a pool. Times that do not apply are Never.
@@ -59,7 +59,7 @@ type rentedNode struct {
 func (r *rentedPools) isRented(node int32) bool { return r.nodes != nil && r.nodes[node].pool != nil }
 
 func (r *rentedPools) start(e *Engine, self uint32) {
-	r.self, r.wakeAt, r.paidUntil = self, Never, -burstOfSteps*nanosPerStep
+	r.self, r.wakeAt = self, Never
 	given := rental.PoolsOf(&e.cfg.rentalInput)
 	r.pools = make([]rentedPool, len(given))
 	for i := range given {
@@ -152,6 +152,19 @@ func (r *rentedPools) notePod(w *clusterState, j, node int32) {
 	}
 }
 
+// noteSignal calls for a review, unless a pod only moves on towards the owned node that it was assigned.
+func (r *rentedPools) noteSignal(e *Engine, k SignalKind, pod int32) {
+	if r.nodes == nil || k == JobReady {
+		return
+	}
+	if k == PodCreated || k == PodBound {
+		if pd := e.pods.At(pod); pd.assigned && pd.pin >= 0 && !r.isRented(pd.pin) {
+			return
+		}
+	}
+	r.stale = true
+}
+
 // noteWait is told of each job that begins to wait for admission or for nodes.
 func (r *rentedPools) noteWait(e *Engine, j int32) {
 	job := &e.jobs[j].renter
@@ -177,80 +190,11 @@ func (r *rentedPools) watch(node int32) {
 	}
 }
 
-// runWithRentedNodes runs the controllers between reviews of the pools. The first review chooses the
-// nodes that they see. The later ones know why jobs still wait, and launch and remove nodes.
-func (e *Engine) runWithRentedNodes() {
-	r := &e.rented
-	e.drain()
-	if e.now < r.reviewAt {
-		e.runControllers()
-		r.postpone(e)
-		return
-	}
-	anyWatched := slices.ContainsFunc(r.pools, func(p rentedPool) bool { return len(p.watched) > 0 })
-	if r.stale && anyWatched {
-		r.plan.make(e, beforeControllers)
-		r.openAndClose(e)
-	}
-	e.runControllers()
-	if !r.stale && !r.plan.undecided {
-		return
-	}
-	// These reviews close no node, and remove one only at the end, so the loop is finite.
-	for {
-		r.plan.make(e, afterControllers)
-		r.stale = false
-		r.launch(e)
-		r.openAndClose(e)
-		if !r.stale {
-			break
-		}
-		e.runControllers()
-	}
-	r.stale = false
-	r.settle(e)
-	if r.stale { // the controllers must hear of removed nodes
-		e.runControllers()
-	}
-	r.stale = false
-	r.schedule(e)
-	r.pace(e)
-}
-
-// Reviews take place at every change, unless hundreds of jobs and nodes change every second. A token
-// bucket of their steps then spaces them, by at most the scan interval of Cluster Autoscaler.
-const (
-	nanosPerStep    = 20 * ms
-	burstOfSteps    = 200_000
-	longestInterval = 10_000 * ms
-)
-
-func (r *rentedPools) pace(e *Engine) {
-	r.paidUntil = max(r.paidUntil, e.now-burstOfSteps*nanosPerStep) + r.plan.steps*nanosPerStep
-	r.paidUntil = min(r.paidUntil, e.now+longestInterval)
-	r.reviewAt, r.plan.steps = r.paidUntil, 0
-}
-
-// postpone makes the run wait for a review that is due.
-func (r *rentedPools) postpone(e *Engine) {
-	if r.stale || r.plan.undecided {
-		r.stale, r.nodesDue, r.nodesCome = true, true, true
-		r.wake(e, r.reviewAt)
-	}
-}
-
-func (r *rentedPools) wake(e *Engine, at int64) {
-	if at < r.wakeAt {
-		r.wakeAt = at
-		e.events.push(at, evRented, 0, r.self)
-	}
-}
-
 // launch starts the nodes that the plan has chosen.
 func (r *rentedPools) launch(e *Engine) {
 	for i := range r.pools {
 		p := &r.pools[i]
-		for range r.plan.launches[i] {
+		for range p.toLaunch {
 			node := p.absent[len(p.absent)-1]
 			p.absent = p.absent[:len(p.absent)-1]
 			p.counted++
@@ -312,22 +256,6 @@ func (r *rentedPools) lose(e *Engine, do ActionKind, node int32) {
 	}
 }
 
-// openAndClose shows the controllers the nodes that the plan needs. A node without a free GPU stays
-// open, so that its pods can be preempted.
-func (r *rentedPools) openAndClose(e *Engine) {
-	for i := range r.pools {
-		for _, node := range r.pools[i].watched {
-			if n := &r.nodes[node]; !n.launched || n.use == rental.Booting || n.takenAt != Never {
-				continue
-			}
-			open := r.plan.opensAll() || r.plan.claims[node].kept || e.idleGPUs(node) == 0
-			if open || r.plan.phase == beforeControllers {
-				r.setClosed(e, node, !open)
-			}
-		}
-	}
-}
-
 func (r *rentedPools) setClosed(e *Engine, node int32, closed bool) {
 	s := &e.nodes.status[node]
 	if s.closed == closed {
@@ -337,35 +265,6 @@ func (r *rentedPools) setClosed(e *Engine, node int32, closed bool) {
 	e.applyStatus(node)
 	if !closed {
 		e.signalUp(node)
-	}
-}
-
-// settle records what each node does from now on, and removes those that have been idle for long enough.
-func (r *rentedPools) settle(e *Engine) {
-	for i := range r.pools {
-		p := &r.pools[i]
-		for _, node := range p.watched {
-			n := &r.nodes[node]
-			if !n.launched || n.use == rental.Booting {
-				continue
-			}
-			r.setUse(e, node, r.plan.useOf(e, node))
-			if r.plan.claims[node].kept || !e.isEmpty(node) {
-				n.removeAt = Never
-				continue
-			}
-			n.removeAt = min(n.removeAt, e.now+p.Idle)
-			if n.removeAt <= e.now {
-				r.remove(e, node)
-			}
-		}
-		p.watched = slices.DeleteFunc(p.watched, func(node int32) bool {
-			n := &r.nodes[node]
-			isFull := e.nodes.status[node].allocated == e.cfg.Cluster.Nodes[node].Allocatable[topology.GPU]
-			works := isFull && n.use == rental.InUse && n.takenAt == Never
-			n.watched = n.launched && !works
-			return !n.watched
-		})
 	}
 }
 
@@ -384,35 +283,6 @@ func (*rentedPools) bill(e *Engine, n *rentedNode, until int64) {
 	n.pool.time.InWindow[n.use].AddProduct(uint64(milli), uint64(inWindow))
 	n.pool.time.Outside.AddProduct(uint64(milli), uint64(until-n.since-inWindow))
 	n.since = until
-}
-
-// schedule plans the next event, and notes whether the run must wait for it.
-func (r *rentedPools) schedule(e *Engine) {
-	if r.nodes == nil {
-		return
-	}
-	nodeAt, stockAt := int64(Never), int64(Never)
-	booting, later := false, r.plan.dueAt != Never
-	for i := range r.pools {
-		p := &r.pools[i]
-		for _, node := range p.watched {
-			n := &r.nodes[node]
-			nodeAt = min(nodeAt, n.removeAt, n.takenAt)
-			if n.use == rental.Booting {
-				nodeAt = min(nodeAt, n.launchedAt+p.Boot)
-				booting = booting || r.plan.claims[node].kept
-			}
-			// A node that has notice makes way for a new one, if the stock has risen again.
-			later = later || r.plan.short[i] && n.takenAt != Never && p.counted < p.stock
-		}
-		if steps := p.Stock[p.nextStep:]; len(steps) > 0 {
-			stockAt = min(stockAt, steps[0].At)
-			rises := func(s rental.Stock) bool { return s.Nodes > p.stock }
-			later = later || r.plan.short[i] && slices.ContainsFunc(steps, rises)
-		}
-	}
-	r.nodesDue, r.nodesCome, r.onlyBoot = nodeAt != Never, booting || later, !later
-	r.wake(e, min(nodeAt, stockAt, r.plan.dueAt))
 }
 
 // closeBill returns the time of each pool once the window is closed. Like the ledger, it extends the

@@ -15,67 +15,54 @@ import (
 type booking struct {
 	node     int32
 	request  topology.Resources // of all these pods
-	launches int                // the pool that must launch the node, or -1
+	launcher *rentedPool        // which must launch the node for them, or nil
 }
 
-// nodeOffers lists the launched nodes that may take pods. Those in use come before the empty ones, so
+// openNodes lists the launched nodes that may take pods. Those in use come before the empty ones, so
 // that these can be removed, and the booting ones come last.
-type nodeOffers struct {
-	list   []nodeOffer
-	at     []int32      // by node: its position in list, where it has one
-	starts []offerStart // spare each job a walk over the nodes that earlier jobs have filled
+type openNodes struct {
+	list  []int32
+	skips []fullNodes // spare each job a walk over the nodes that earlier jobs have filled
 }
 
-type nodeOffer struct {
-	node int32
-	pool int
-	free int64 // milli-GPU that are neither in use nor booked
-}
-
-// offerStart is the first position that may have some milli-GPU free.
-type offerStart struct {
+// fullNodes counts the first nodes of the list that have less than some milli-GPU left.
+type fullNodes struct {
 	milli int64
-	at    int
+	count int
 }
 
-func (o *nodeOffers) collect(e *Engine) {
-	r := &e.rented
-	o.list, o.starts = o.list[:0], o.starts[:0]
+func (o *openNodes) collect(r *rentedPools) {
+	o.list, o.skips = o.list[:0], o.skips[:0]
 	for _, use := range [...]rental.Use{rental.InUse, rental.PartialGang, rental.Idle, rental.Booting} {
 		for i := range r.pools {
 			for _, node := range r.pools[i].watched {
-				n := &r.nodes[node]
-				if n.use == use && n.launched && n.takenAt == Never {
-					o.at[node] = int32(len(o.list))
-					o.list = append(o.list, nodeOffer{node, i, e.idleGPUs(node)})
+				if n := &r.nodes[node]; n.use == use && n.launched && n.takenAt == Never {
+					o.list = append(o.list, node)
 				}
 			}
 		}
 	}
 }
 
-// from returns the offers, beginning with the first that has some milli-GPU free.
-func (o *nodeOffers) from(milli int64) []nodeOffer {
-	i := slices.IndexFunc(o.starts, func(s offerStart) bool { return s.milli == milli })
-	if i < 0 {
-		i, o.starts = len(o.starts), append(o.starts, offerStart{milli: milli})
+// openWith yields the open nodes that have some milli-GPU neither in use nor booked.
+func (p *rentalPlan) openWith(e *Engine, milli int64) iter.Seq[int32] {
+	o := &p.open
+	at := slices.IndexFunc(o.skips, func(f fullNodes) bool { return f.milli == milli })
+	if at < 0 {
+		at, o.skips = len(o.skips), append(o.skips, fullNodes{milli: milli})
 	}
-	start := &o.starts[i]
-	for start.at < len(o.list) && o.list[start.at].free < milli {
-		start.at++
-	}
-	return o.list[start.at:]
-}
-
-// take books milli-GPU of a node, or gives them back if the amount is negative.
-func (o *nodeOffers) take(node int32, milli int64) {
-	at := int(o.at[node])
-	if at >= len(o.list) || o.list[at].node != node {
-		return
-	}
-	o.list[at].free -= milli
-	for i := 0; milli < 0 && i < len(o.starts); i++ {
-		o.starts[i].at = min(o.starts[i].at, at)
+	return func(yield func(int32) bool) {
+		full := &o.skips[at].count
+		for i := *full; i < len(o.list); i++ {
+			node := o.list[i]
+			isFull := e.idleGPUs(node)-p.claims[node].booked[topology.GPU] < milli
+			if isFull && i == *full {
+				*full++
+			}
+			if !isFull && !yield(node) {
+				return
+			}
+		}
 	}
 }
 
@@ -101,10 +88,7 @@ func (p *rentalPlan) place(e *Engine, j int32, whole bool) (complete bool) {
 		search := roomSearch{e: e, set: set, whole: whole, together: 1}
 		levels := e.cfg.Cluster.Levels
 		search.apart = st.onePerNode || podsets.KeepsApart(jb.template, int(set-jb.setBase), levels[len(levels)-1])
-		optional := st.count - st.min
-		if partial := e.tx.MinCount(set); partial > 0 {
-			optional = max(optional, st.count-partial)
-		}
+		optional := st.count - e.fewestPods(set)
 		complete = search.placeSet() <= int64(optional) && complete
 	}
 	return complete
@@ -114,10 +98,10 @@ func (p *rentalPlan) unbook(keep int) {
 	for _, b := range p.bookings[keep:] {
 		c := &p.claims[b.node]
 		c.booked = c.booked.Minus(b.request)
-		p.offers.take(b.node, -b.request[topology.GPU])
-		if b.launches >= 0 {
-			p.launches[b.launches]--
+		if b.launcher != nil {
+			b.launcher.toLaunch--
 		}
+		p.open.skips = p.open.skips[:0]
 	}
 	p.bookings = p.bookings[:keep]
 }
@@ -147,7 +131,7 @@ func (s *roomSearch) placeAnywhere(pods int64) int64 {
 			pods = s.onOwned(shape, first, last, pods)
 		}
 	}
-	return s.onRented(0, len(s.e.rented.pools), pods)
+	return s.onRented(nil, pods)
 }
 
 // placeAssigned serves pods with a topology assignment. One that has a node needs another only if that is lost.
@@ -162,7 +146,9 @@ func (s *roomSearch) placeAssigned() (left int64) {
 		switch pd := e.pods.At(id); {
 		case pd.node >= 0 || pd.done:
 		case pd.within >= 0:
-			left += s.inDomain(pd.within, 1)
+			if pool := e.rented.nodes[e.cfg.Cluster.Domains[pd.within].First].pool; pool != nil {
+				left += s.onRented(pool, 1)
+			}
 		case pd.pin < 0 || e.nodes.down[pd.pin]:
 			lost++
 		}
@@ -193,24 +179,13 @@ func (s *roomSearch) placeInOneDomain(level int32, pods int64) int64 {
 		if len(pool.Nodes) == 0 || int64(len(pool.Nodes))*s.roomIfEmpty(pool.Nodes[0]) < pods {
 			continue
 		}
-		left := s.onRented(i, i+1, pods)
+		left := s.onRented(pool, pods)
 		if left == 0 || left < pods && !s.whole {
 			return left
 		}
 		p.unbook(before)
 	}
 	return pods
-}
-
-func (s *roomSearch) inDomain(domain int32, pods int64) int64 {
-	r := &s.e.rented
-	node := s.e.cfg.Cluster.Domains[domain].First
-	for i := range r.pools {
-		if r.nodes[node].pool == &r.pools[i] {
-			return s.onRented(i, i+1, pods)
-		}
-	}
-	return 0 // rented nodes cannot help
 }
 
 // onOwned books room on the owned nodes of the domains [first, last).
@@ -226,43 +201,45 @@ func (s *roomSearch) onOwned(shape capacity.Shape, first, last int32, pods int64
 		case domain.Level < c.HostLevel():
 			pods = s.onOwned(shape, domain.FirstChild, domain.LastChild, pods)
 		default:
-			pods = s.book(domain.First, min(pods, int64(counts[d])), pods, -1)
+			pods = s.book(domain.First, min(pods, int64(counts[d])), pods, nil)
 		}
 	}
 	return pods
 }
 
-// onRented books room in the pools [first, last), and launches nodes last.
-func (s *roomSearch) onRented(first, last int, pods int64) int64 {
-	r, milli := &s.e.rented, s.e.sets[s.set].request[topology.GPU]
+// onRented books room in one pool, or in all if only is nil. It launches nodes last.
+func (s *roomSearch) onRented(only *rentedPool, pods int64) int64 {
+	r := &s.e.rented
 	if pods == 0 {
 		return 0
 	}
-	offers := r.plan.offers.from(milli)
-	for i := 0; i < len(offers) && pods > 0; i++ {
-		o := &offers[i]
-		if o.free >= milli && first <= o.pool && o.pool < last && (s.whole || s.mayLaunch(&r.pools[o.pool])) {
-			pods = s.book(o.node, s.roomOnRented(o.node), pods, -1)
+	for node := range r.plan.openWith(s.e, s.e.sets[s.set].request[topology.GPU]) {
+		pool := r.nodes[node].pool
+		if (only == nil || pool == only) && (s.whole || s.mayLaunch(pool)) {
+			pods = s.book(node, s.roomOnRented(node), pods, nil)
+		}
+		if pods == 0 {
+			return 0
 		}
 	}
-	for i := first; i < last && pods > 0; i++ {
-		pool := &r.pools[i]
-		if !s.mayLaunch(pool) || len(pool.absent) == 0 || s.roomIfEmpty(pool.absent[0]) < s.together {
-			continue
+	for i := range r.pools {
+		if pool := &r.pools[i]; (only == nil || pool == only) && s.mayLaunch(pool) {
+			pods = s.onNew(pool, pods)
 		}
-		// Earlier jobs may have left room on the nodes that are launched for them.
-		launchable := min(len(pool.absent), pool.stock-pool.counted)
-		for k := 0; k < launchable && pods > 0; k++ {
-			node, launches := pool.absent[len(pool.absent)-1-k], -1
-			if k >= r.plan.launches[i] {
-				launches = i
-			}
-			before := pods
-			pods = s.book(node, s.roomIfEmpty(node), pods, launches)
-			if launches >= 0 && pods == before {
-				break // nodes are launched in order
-			}
+	}
+	return pods
+}
+
+// onNew books room on the nodes that a pool launches for earlier jobs, and then on further ones.
+func (s *roomSearch) onNew(pool *rentedPool, pods int64) int64 {
+	launchable := min(len(pool.absent), pool.stock-pool.counted)
+	for k := 0; k < launchable && k <= pool.toLaunch && pods > 0; k++ {
+		node := pool.absent[len(pool.absent)-1-k]
+		var launcher *rentedPool
+		if k == pool.toLaunch {
+			launcher = pool
 		}
+		pods = s.book(node, s.roomIfEmpty(node), pods, launcher)
 	}
 	return pods
 }
@@ -295,9 +272,8 @@ func (s *roomSearch) roomIfEmpty(node int32) (room int64) {
 }
 
 // book gives a node at most room of the pods, as far as its pods, assignments and bookings allow.
-func (s *roomSearch) book(node int32, room, pods int64, launches int) int64 {
+func (s *roomSearch) book(node int32, room, pods int64, launcher *rentedPool) int64 {
 	e, p, st := s.e, &s.e.rented.plan, &s.e.sets[s.set]
-	p.steps++
 	if room == 0 || st.pinned >= 0 && st.pinned != node {
 		return pods
 	}
@@ -317,12 +293,11 @@ func (s *roomSearch) book(node int32, room, pods int64, launches int) int64 {
 	if n < s.together {
 		return pods
 	}
-	b, c := booking{node, st.request.Times(n), launches}, p.claim(node)
+	b, c := booking{node, st.request.Times(n), launcher}, p.claim(node)
 	c.booked = c.booked.Plus(b.request)
-	p.offers.take(node, b.request[topology.GPU])
 	p.bookings = append(p.bookings, b)
-	if launches >= 0 {
-		p.launches[launches]++
+	if launcher != nil {
+		launcher.toLaunch++
 	}
 	return pods - n
 }

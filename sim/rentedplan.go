@@ -1,8 +1,9 @@
 package sim
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/model/rental"
-	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -19,41 +20,48 @@ const (
 type rentalPlan struct {
 	phase    reviewPhase
 	claims   []nodeClaims // by node
-	claimed  []int32      // the nodes whose claims are not zero
-	offers   nodeOffers
-	steps    int64     // the nodes and jobs that it has looked at
-	bookings []booking // of the job that is being placed
-	launches []int     // by pool: how many nodes to launch
+	claimed  []int32      // the nodes whose claims may not be zero
 	queues   []queuePlan
-	touched  []int32 // the queues whose plans are not zero
+	open     openNodes
+	bookings []booking // of the job that is being placed
 
-	short     []bool // by pool: a job lacks more nodes than it has
-	dueAt     int64  // when the next job that lacks room has waited for long enough, or Never
-	undecided bool   // the policy has yet to try a job that lacks room
-	blocked   bool   // a job cannot start even with rented nodes
-	preempts  bool   // a job waits for its victims
-	owned     bool   // the policy has yet to try a job that has room on owned nodes
+	dueAt     int64 // when the next job that lacks room has waited for long enough, or Never
+	undecided bool  // the policy has yet to try a job that lacks room
+	blocked   bool  // a job cannot start even with rented nodes
+	preempts  bool  // a job waits for its victims
+	owned     bool  // the policy has yet to try a job that has room on owned nodes
 }
 
 // nodeClaims is what the waiting jobs want of a node.
 type nodeClaims struct {
-	listed  bool // in rentalPlan.claimed
 	booked  topology.Resources
 	kept    bool  // a job needs it
 	partial bool  // that job lacks other nodes
 	held    int64 // milli-GPU that such jobs have on it already
 }
 
+// queuePlan is what the earlier jobs of the plan leave of a queue.
 type queuePlan struct {
-	listed   bool  // in rentalPlan.touched
-	quota    int64 // milli-GPU that are left after the earlier jobs
-	headroom int64 // likewise, of a limitingBinder
-	blocked  bool  // an earlier job cannot start
+	known    bool
+	quota    int64              // milli-GPU, or Never if the quota grows with the nodes
+	headroom topology.Resources // under the limits of a limitingBinder
+	blocked  bool               // an earlier job cannot start
+}
+
+func (q *queuePlan) charge(e *Engine, j int32) {
+	_, all := e.unplaced(j)
+	q.quota, q.headroom = q.quota-e.jobs[j].quotaToReserve(), q.headroom.Minus(all)
 }
 
 // limitingBinder is a Binder that enforces quotas itself, on jobs that were admitted without any.
 type limitingBinder interface {
-	GPUHeadroom(queue int32) (milli int64)
+	// Headroom returns what a queue could still get if all rented nodes were there.
+	Headroom(queue int32) topology.Resources
+}
+
+// partialAdmitter is an Admitter that does not need room for all pods of a job.
+type partialAdmitter interface {
+	FewestPods(v View, set int32) int32
 }
 
 // renter is what the pools keep of a job.
@@ -74,9 +82,7 @@ func (r *renter) start() { r.waits, r.mayRent = false, true }
 const maxShortJobs = 32
 
 func newRentalPlan(cfg *Config) rentalPlan {
-	pools := len(rental.PoolsOf(cfg))
-	return rentalPlan{claims: make([]nodeClaims, len(cfg.Cluster.Nodes)), queues: make([]queuePlan, len(cfg.Queues)),
-		launches: make([]int, pools), short: make([]bool, pools), offers: nodeOffers{at: make([]int32, len(cfg.Cluster.Nodes))}, dueAt: Never}
+	return rentalPlan{claims: make([]nodeClaims, len(cfg.Cluster.Nodes)), queues: make([]queuePlan, len(cfg.Queues)), dueAt: Never}
 }
 
 // opensAll reports whether the policy should see all rented nodes. A job that cannot start may
@@ -84,15 +90,13 @@ func newRentalPlan(cfg *Config) rentalPlan {
 func (p *rentalPlan) opensAll() bool { return p.preempts || p.blocked && !p.owned }
 
 func (p *rentalPlan) make(e *Engine, phase reviewPhase) {
-	p.reset(phase)
+	p.reset(e, phase)
 	p.keepHeldNodes(e)
-	p.offers.collect(e)
-	p.steps += int64(len(p.offers.list))
+	p.open.collect(&e.rented)
 	short := 0
 	for _, list := range [...]*waitList{&e.unbound, &e.queued} {
 		list.rewind()
 		for w := list.next(allModels); w != nil && short < maxShortJobs; w = list.next(allModels) {
-			p.steps++
 			if p.addJob(e, w.job) {
 				short++
 			}
@@ -101,25 +105,21 @@ func (p *rentalPlan) make(e *Engine, phase reviewPhase) {
 	p.undecided = p.undecided || p.blocked && p.owned
 }
 
-func (p *rentalPlan) reset(phase reviewPhase) {
+func (p *rentalPlan) reset(e *Engine, phase reviewPhase) {
 	for _, node := range p.claimed {
 		p.claims[node] = nodeClaims{}
 	}
-	for _, q := range p.touched {
-		p.queues[q] = queuePlan{}
+	for i := range e.rented.pools {
+		e.rented.pools[i].toLaunch, e.rented.pools[i].short = 0, false
 	}
-	clear(p.launches)
-	clear(p.short)
-	p.phase, p.claimed, p.touched, p.dueAt = phase, p.claimed[:0], p.touched[:0], Never
+	clear(p.queues)
+	p.phase, p.claimed, p.dueAt = phase, p.claimed[:0], Never
 	p.undecided, p.blocked, p.preempts, p.owned = false, false, false, false
 }
 
 func (p *rentalPlan) claim(node int32) *nodeClaims {
-	c := &p.claims[node]
-	if !c.listed {
-		c.listed, p.claimed = true, append(p.claimed, node)
-	}
-	return c
+	p.claimed = append(p.claimed, node)
+	return &p.claims[node]
 }
 
 // keepHeldNodes claims the rented nodes on which waiting jobs have pods, placeholders or assignments.
@@ -135,7 +135,6 @@ func (p *rentalPlan) keepHeldNodes(e *Engine) {
 			continue
 		}
 		holders = append(holders, j)
-		p.steps += int64(jb.slots)
 		hold := func(node, set int32) {
 			if r.isRented(node) && !jb.running {
 				r.watch(node)
@@ -162,39 +161,27 @@ func (p *rentalPlan) keepHeldNodes(e *Engine) {
 
 // addJob claims nodes for a waiting job. It reports whether the job looked for room in vain.
 func (p *rentalPlan) addJob(e *Engine, j int32) (short bool) {
-	jb := &e.jobs[j]
-	queue := p.queueOf(e, jb.queue)
+	job, queue := &e.jobs[j].renter, p.queueOf(e, e.jobs[j].queue)
 
 	// 1. More nodes do not help a job that lacks quota, or that its policy holds back.
-	want := jb.request[topology.GPU]
-	needsQuota := jb.state != Admitted && !jb.charged && !e.hasDefaultQuota(jb.queue)
-	_, unbound := e.lacks(j)
-	if needsQuota && want > queue.quota || unbound > max(0, queue.headroom) {
+	if !p.onlyLacksRoom(e, j, queue) {
 		p.blocked, queue.blocked = true, true
 		return false
 	}
-	if p.phase == afterControllers {
-		p.askPolicy(e, j, queue)
-	}
-	if jb.renter.refused && !jb.renter.mayRent {
-		p.blocked, queue.blocked = true, true
-		return false
-	}
-	if needsQuota {
-		queue.quota -= want
-	}
-	queue.headroom -= unbound
 
 	// 2. Look for room on owned nodes, then on launched ones, then on new ones.
 	p.bookings = p.bookings[:0]
 	complete := p.place(e, j, true)
 	if complete && !p.booksRented(e) {
-		p.owned = p.owned || !jb.renter.refused
+		p.owned = p.owned || !job.refused
+		queue.charge(e, j)
 		return false
 	}
-	p.undecided = p.undecided || !jb.renter.refused
+	p.undecided = p.undecided || !job.refused
 	if complete {
-		p.keepBooked(e, !p.booksOnlyReady(e))
+		lacksNodes := slices.ContainsFunc(p.bookings, func(b booking) bool { return e.nodes.down[b.node] })
+		p.keepBooked(e, lacksNodes)
+		queue.charge(e, j)
 		return false
 	}
 
@@ -204,44 +191,101 @@ func (p *rentalPlan) addJob(e *Engine, j int32) (short bool) {
 	p.place(e, j, false)
 	if p.booksRented(e) {
 		p.keepBooked(e, true)
+		queue.charge(e, j)
 	} else {
 		p.unbook(0)
 	}
-	suitsSome := false
+
+	// 4. It waits for the pools that suit it: for their stock, or until it has waited for long enough.
 	for i := range e.rented.pools {
 		pool := &e.rented.pools[i]
 		if !e.suits(j, pool) {
 			continue
 		}
-		suitsSome, p.short[i] = true, true
-		if at := jb.renter.since + pool.After; at > e.now && jb.renter.mayRent && pool.counted < pool.stock {
+		short, pool.short = true, true
+		if at := job.since + pool.After; at > e.now && job.mayRent && pool.counted < pool.stock {
 			p.dueAt = min(p.dueAt, at)
 		}
 	}
-	return suitsSome
+	return short
+}
+
+// onlyLacksRoom reports whether nothing but room can keep a job from starting.
+func (p *rentalPlan) onlyLacksRoom(e *Engine, j int32, queue *queuePlan) bool {
+	jb := &e.jobs[j]
+	if jb.quotaToReserve() > queue.quota {
+		return false
+	}
+	if fewest, _ := e.unplaced(j); !fewest.FitsIn(&queue.headroom) {
+		p.undecided = p.undecided || e.policy.Binder.Undecided() // its usage may be out of date
+		return false
+	}
+	if p.phase == afterControllers {
+		p.askPolicy(e, j, queue)
+	}
+	return !jb.renter.refused || jb.renter.mayRent
+}
+
+// quotaToReserve returns the milli-GPU that the admission of a job will take from its queue.
+func (jb *job) quotaToReserve() int64 {
+	if jb.state == Admitted || jb.charged {
+		return 0
+	}
+	return jb.request[topology.GPU]
+}
+
+// unplaced returns the requests of the pods of a job that have no node: of those that it needs, and of all.
+func (e *Engine) unplaced(j int32) (fewest, all topology.Resources) {
+	for set, end := e.tx.SetsOf(j); set < end; set++ {
+		st := &e.sets[set]
+		placed := st.bound + st.done + e.tx.Placeholders(set)
+		fewest = fewest.Plus(st.request.Times(int64(max(0, e.fewestPods(set)-placed))))
+		all = all.Plus(st.request.Times(int64(max(0, st.count-placed))))
+	}
+	return fewest, all
+}
+
+// fewestPods returns how many pods of a PodSet must have room. Before the admission, that is up to the policy.
+func (e *Engine) fewestPods(set int32) int32 {
+	st := &e.sets[set]
+	if e.jobs[st.job].state == Admitted {
+		return st.min
+	}
+	if a, ok := e.policy.Admitter.(partialAdmitter); ok {
+		return a.FewestPods(e.tx.View, set)
+	}
+	return st.count
 }
 
 func (p *rentalPlan) queueOf(e *Engine, q int32) *queuePlan {
 	queue := &p.queues[q]
-	if !queue.listed {
-		queue.listed, p.touched = true, append(p.touched, q)
-		queue.quota, queue.headroom = e.gpuQuota(q, e.quota.Available), Never
-		if b, ok := e.policy.Binder.(limitingBinder); ok && !e.hasDefaultQuota(q) {
-			queue.headroom = b.GPUHeadroom(q)
-		}
+	if queue.known {
+		return queue
+	}
+	queue.known, queue.quota = true, Never
+	for r := range queue.headroom {
+		queue.headroom[r] = Never
+	}
+	isStated := !e.hasDefaultQuota(q)
+	if isStated {
+		queue.quota = e.availableGPUs(q)
+	}
+	// With events, a Binder takes its limits from the quotas of the moment, and so from the present nodes.
+	if b, ok := e.policy.Binder.(limitingBinder); ok && (isStated || !e.service.QuotaEvents) {
+		queue.headroom = b.Headroom(q)
 	}
 	return queue
 }
 
-// gpuQuota sums an amount of a queue over its flavors, in milli-GPU. A quota without GPUs limits none.
-func (e *Engine) gpuQuota(q int32, amount func(int32, quota.FR) int64) (milli int64) {
+// availableGPUs sums the unused quota of a queue over its flavors, in milli-GPU. A quota without GPUs limits none.
+func (e *Engine) availableGPUs(q int32) (milli int64) {
 	if !e.quota.Lists(q, int(topology.GPU)) {
 		return Never
 	}
 	for flavor := range int32(e.quota.Flavors()) {
-		milli += amount(q, e.quota.Of(flavor, int(topology.GPU)))
+		milli += e.quota.Available(q, e.quota.Of(flavor, int(topology.GPU)))
 	}
-	return milli
+	return max(0, milli)
 }
 
 // askPolicy learns whether more nodes can help a job. While an attempt is due, the last answer holds.
@@ -263,48 +307,31 @@ func (p *rentalPlan) askPolicy(e *Engine, j int32, queue *queuePlan) {
 	case ReasonOrder:
 		jb.renter.mayRent = !queue.blocked
 	case ReasonQuota:
-		jb.renter.mayRent = e.quotaGrowsWithNodes(j, queue)
+		jb.renter.mayRent = e.quotaGrowsWithNodes(j)
 	default:
 		jb.renter.mayRent = true
 	}
 }
 
 // quotaGrowsWithNodes reports whether a job that is refused for its quota would get more with more nodes.
-func (e *Engine) quotaGrowsWithNodes(j int32, queue *queuePlan) bool {
-	jb := &e.jobs[j]
-	_, want := e.lacks(j)
-	isVolcano := e.policy.PodsAtOnce != nil
-	if e.hasDefaultQuota(jb.queue) {
-		_, limitsInBinder := e.policy.Binder.(limitingBinder)
-		hitsSlurmLimit := e.cfg.Slurm != nil && !isVolcano && !limitsInBinder && want <= queue.quota
-		return !hitsSlurmLimit
+func (e *Engine) quotaGrowsWithNodes(j int32) bool {
+	if isVolcano := e.policy.PodsAtOnce != nil; isVolcano { // it gives a queue at most its share of the nodes that exist
+		return true
 	}
-	// Volcano gives a queue at most its share of the nodes that exist.
-	bound := e.series.queues[jb.queue].present[BoundGPUs]
-	return isVolcano && bound+want <= e.gpuQuota(jb.queue, e.quota.Potential)
+	q := e.jobs[j].queue
+	_, limitsInBinder := e.policy.Binder.(limitingBinder)
+	_, want := e.lacks(j)
+	hitsSlurmLimit := e.cfg.Slurm != nil && !limitsInBinder && want <= e.availableGPUs(q)
+	return e.hasDefaultQuota(q) && !hitsSlurmLimit
 }
 
 func (p *rentalPlan) booksRented(e *Engine) bool {
-	for _, b := range p.bookings {
-		if e.rented.isRented(b.node) {
-			return true
-		}
-	}
-	return false
-}
-
-func (p *rentalPlan) booksOnlyReady(e *Engine) bool {
-	for _, b := range p.bookings {
-		if e.nodes.down[b.node] {
-			return false
-		}
-	}
-	return true
+	return slices.ContainsFunc(p.bookings, func(b booking) bool { return e.rented.isRented(b.node) })
 }
 
 func (p *rentalPlan) keepBooked(e *Engine, partial bool) {
 	for _, b := range p.bookings {
-		if c := p.claim(b.node); e.rented.isRented(b.node) {
+		if c := &p.claims[b.node]; e.rented.isRented(b.node) {
 			c.kept, c.partial = true, c.partial || partial
 		}
 	}

@@ -28,6 +28,14 @@ func (k *admitter) podSets(v sim.View, j int32) []admission.PodSet {
 	return k.sets
 }
 
+// FewestPods tells a rented pool for how many pods of a PodSet an admission needs room.
+func (k *admitter) FewestPods(v sim.View, set int32) int32 {
+	if k.partial && v.MinCount(set) > 0 {
+		return min(v.MinCount(set), v.Count(set))
+	}
+	return v.Count(set)
+}
+
 // counted returns the part of a request that needs quota.
 func counted(v sim.View, request quota.Amounts) quota.Amounts {
 	for r, not := range v.QuotaCheck().Excluded {

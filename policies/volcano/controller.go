@@ -189,6 +189,9 @@ func (admitter) NextWake() int64 { return sim.Never }
 func (b binder) NextWake() int64 { return b.nextSession }
 func (b binder) Undecided() bool { return b.nextSession != sim.Never }
 
+// FewestPods tells a rented pool that a job is enqueued with room for its minimum.
+func (admitter) FewestPods(v sim.View, set int32) int32 { return v.BarrierPods(set) }
+
 func (a admitter) CanEver(v sim.View, id int32) bool { return a.whyNever(v, id) == "" }
 
 // Diagnose names the rule that keeps a job from starting, for the engine's verdict.

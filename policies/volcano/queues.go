@@ -1,8 +1,10 @@
 package volcano
 
 import (
+	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -121,7 +123,7 @@ func (s *scheduler) resetQueues() {
 		q.jobHeap.compare = s.compareJobs
 	}
 	s.setCeilings(s.hyperNodes[s.root].capacity)
-	for _, q := range s.queues {
+	for _, q := range s.allQueues {
 		q.fullCeiling = q.ceiling
 	}
 }
@@ -252,6 +254,23 @@ func (s *scheduler) isAllocatable(q *queue, request *topology.Resources) bool {
 		}
 	}
 	return s.hasQuota(q, request)
+}
+
+// Headroom returns what a queue could still get if all nodes were up. A rented pool launches no nodes beyond it.
+func (b binder) Headroom(queue int32) (left topology.Resources) {
+	for r := range left {
+		left[r] = math.MaxInt64
+	}
+	for q := b.queues[queue]; q != nil && b.checksQuota; q = q.parent {
+		for _, r := range quotaResources {
+			limit := int64(q.fullCeiling[r])
+			if now := q.spec.capability[r]; now.Set && hardware.InService(b.v).QuotaEvents {
+				limit = min(limit, now.N)
+			}
+			left[r] = min(left[r], limit-q.allocated[r])
+		}
+	}
+	return left
 }
 
 // hasQuota tests a queue alone, without its ancestors.

@@ -153,16 +153,18 @@ func (q *queue) limiting(request *topology.Resources) *queue {
 	return q
 }
 
-// GPUHeadroom returns the milli-GPU that a queue of the scenario can still get under every max on its path.
+// Headroom returns what a queue of the scenario can still get under every ceiling on its path.
 // A rented pool launches no nodes beyond it.
-func (b *binder) GPUHeadroom(queue int32) int64 {
-	milli := int64(math.MaxInt64)
-	for q := b.leaves[queue]; q != nil; q = q.parent {
-		if limit := q.max[topology.GPU]; limit.Set {
-			milli = min(milli, limit.N-q.usage[topology.GPU])
+func (b *binder) Headroom(queue int32) (left topology.Resources) {
+	for r := range left {
+		left[r] = math.MaxInt64
+		for q := b.leaves[queue]; q != nil; q = q.parent {
+			if limit := q.ceiling[r]; limit.Set {
+				left[r] = min(left[r], limit.N-q.usage[r])
+			}
 		}
 	}
-	return milli
+	return left
 }
 
 // offset returns a priority within the queue as its parent sees it.
