@@ -34,8 +34,10 @@ plain = $(foreach packages,$(1),'-gcflags=$(packages)=-dwarf=false -l')
 test long: export GOFLAGS := $(shell $(GO) env GOFLAGS) '-toolexec=env GOMAXPROCS=1' $(call plain,all) \
   $(call inlined,std $(addprefix github.com/gangplan/gangplan/,$(HOT))) $(call plain,crypto/... go/... net/...)
 
+# The tag short leaves out the tests that compile Kubernetes' API types, and lint runs those of internal/dev.
+test: PKGS = $$($(GO) list ./... | grep -v /internal/dev/)
 test: ## run the tests on small samples (PKGS=./sim/... for some)
-	GOGC=400 $(GO) test -vet=off -short $(PKGS)
+	GOGC=400 $(GO) test -vet=off -short -tags short $(PKGS)
 
 long: ## run the tests on full samples and on the public traces
 	DATADRIVEN_QUIET_LOG=true $(GO) test -vet=off -v -timeout 20m $(PKGS) | awk -f .ci/summary.awk
