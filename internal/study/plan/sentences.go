@@ -232,12 +232,12 @@ func (s *steps) unconfirmedSentences(p *Plan) []string {
 func (s *steps) target(p *Plan) string {
 	var parts []string
 	for _, t := range s.targets {
-		parts = append(parts, fmt.Sprintf("a %s of %s", metrics.Title(t.Metric), tableprint.Rounded(t.Value)))
+		parts = append(parts, fmt.Sprintf("%s at most %s", metrics.Title(t.Metric), tableprint.Rounded(t.Value)))
 	}
 	if p.DefaultTarget {
-		return "the default target, " + parts[0]
+		return "the default target (" + parts[0] + ")"
 	}
-	return "the target, " + text.List(parts)
+	return "the target (" + text.List(parts) + ")"
 }
 
 // todaySentence says whether today meets the targets, and how well the simulation reproduces it.
