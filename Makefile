@@ -22,7 +22,7 @@ build: ## build bin/gangplan
 dist: ## build archives for Linux, macOS and Windows, with checksums, into dist/
 	.ci/dist
 
-demo: ## replay the embedded scenario under three policies
+demo: ## simulate the embedded scenario under three policies
 	$(GO) run ./cmd/gangplan demo
 
 # Most of a first run is compilation. So vet is left to lint, and the compiler writes no debugging information,
@@ -35,7 +35,7 @@ test long: export GOFLAGS := $(shell $(GO) env GOFLAGS) '-toolexec=env GOMAXPROC
   $(call inlined,std $(addprefix github.com/gangplan/gangplan/,$(HOT))) $(call plain,crypto/... go/... net/...)
 
 # The tag short leaves out the tests that compile Kubernetes' API types, and lint runs those of internal/dev.
-test: PKGS = $$($(GO) list ./... | grep -v /internal/dev/)
+test: PKGS = $$($(GO) list -e ./... | grep -v /internal/dev/)
 test: ## run the tests on small samples (PKGS=./sim/... for some)
 	GOGC=400 $(GO) test -vet=off -short -tags short $(PKGS)
 

@@ -109,7 +109,7 @@ func finishFailures(c *sim.Config, log *outages.Log, start time.Time, hasTrace b
 	}
 	if len(c.Failures.Rates) > 0 {
 		r.Caveat("independent-failures", "failures at a rate are independent, but real failures cluster: more nodes are down at once, "+
-			"and more spares are needed; failures.trace replays a log")
+			"and more spares are needed; failures.trace takes a real log")
 	}
 	if c.Failures.IsRandom() {
 		r.Caveat("random-failures", "the failures are random, and a seed is one draw of them; several replays or seeds show the spread")
