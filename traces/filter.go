@@ -11,21 +11,9 @@ import (
 // setNodeSelector reads labels that a node must have, as in pool=spot|gen=h100.
 func setNodeSelector(c *context, p *podSet, s string) error {
 	p.NodeSelector = nil
-	for part := range strings.SplitSeq(s, "|") {
-		key, value, ok := strings.Cut(part, "=")
-		if !ok || key == "" {
-			return fmt.Errorf("%s is not a label: expected KEY=VALUE such as pool=spot", decode.Quote(part))
-		}
-		key, err := c.intern(key)
-		if err == nil {
-			value, err = c.intern(value)
-		}
-		if err != nil {
-			return err
-		}
+	return c.eachLabel(s, "pool=spot", func(key, value string) {
 		p.NodeSelector = append(p.NodeSelector, topology.Requirement{Key: key, Operator: topology.In, Values: []string{value}})
-	}
-	return nil
+	})
 }
 
 func getNodeSelector(p *podSet) string {

@@ -18,18 +18,24 @@ import (
 
 func setLabels(c *context, j *job, s string) error {
 	j.Labels = map[string]string{}
+	return c.eachLabel(s, "app=web", func(key, value string) { j.Labels[key] = value })
+}
+
+// eachLabel reads a cell of KEY=VALUE pairs with | between them. The example is for its error.
+func (c *context) eachLabel(s, example string, add func(key, value string)) error {
 	for part := range strings.SplitSeq(s, "|") {
 		key, value, ok := strings.Cut(part, "=")
 		if !ok || key == "" {
-			return fmt.Errorf("%s is not a label: expected KEY=VALUE such as app=web", decode.Quote(part))
+			return fmt.Errorf("%s is not a label: expected KEY=VALUE such as %s", decode.Quote(part), example)
 		}
 		key, err := c.intern(key)
+		if err == nil {
+			value, err = c.intern(value)
+		}
 		if err != nil {
 			return err
 		}
-		if j.Labels[key], err = c.intern(value); err != nil {
-			return err
-		}
+		add(key, value)
 	}
 	return nil
 }

@@ -175,9 +175,6 @@ func (s *Scenario) StatesLimits() bool {
 	return s.file.Queues != nil || s.file.Slurm != nil || s.file.Cluster.Imported
 }
 
-// OneQueue is the assumption that a generated scenario states while it has no queues.
-const OneQueue = "one queue for all jobs, without quotas for tenants"
-
 // Text returns the scenario after all overrides as YAML, without its policies and seed. The text
 // does not depend on the formatting of the original.
 func (s *Scenario) Text() ([]byte, error) {

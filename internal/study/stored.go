@@ -1,10 +1,10 @@
 package study
 
 import (
+	"encoding/json"
+	"fmt"
 	"io"
-	"os"
 
-	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -35,17 +35,19 @@ func OriginOf(r *rundir.Run) ranking.Origin {
 	return origin
 }
 
-// ReadAnswer returns the text of an answer that a command stored or printed as JSON.
-func ReadAnswer(path string) ([]byte, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	text, err := tableread.Open(f, path, limits.InputBytes) // PowerShell redirects into UTF-16
-	if err != nil {
-		return nil, err
-	}
-	text.AllowLongLines()
-	return io.ReadAll(text)
+// ReadAnswer decodes into v an answer that a command stored or printed as JSON. isWhole is false if
+// the text is no JSON or does not suit v, which then has what did.
+func ReadAnswer(path string, v any) (isWhole bool, err error) {
+	err = tableread.WithFile(path, func(text *tableread.Source) error { // PowerShell redirects into UTF-16
+		text.AllowLongLines()
+		data, err := io.ReadAll(text)
+		isWhole = json.Unmarshal(data, v) == nil
+		return err
+	})
+	return isWhole, err
+}
+
+// NoAnswerOf is the error for a file that is not a whole answer of a command.
+func NoAnswerOf(command, path string) error {
+	return fmt.Errorf("%s: expected the output of `gangplan %s -o json`, or a folder written with --out", path, command)
 }

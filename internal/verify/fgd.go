@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/fragmentation"
 	"github.com/gangplan/gangplan/testdata"
@@ -155,10 +156,8 @@ func pointAt(points []fragmentation.Point, key string, column func(fragmentation
 	if err != nil {
 		return math.NaN(), err
 	}
-	for _, p := range points {
-		if p.Arrived == q {
-			return column(p), nil
-		}
+	if p := lists.Find(points, func(p *fragmentation.Point) bool { return p.Arrived == q }); p != nil {
+		return column(*p), nil
 	}
 	return math.NaN(), fmt.Errorf("nothing arrived at %d%%", q)
 }

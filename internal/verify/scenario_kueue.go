@@ -89,12 +89,11 @@ func (r *caseRun) lastBarrier(j int32) int64 {
 func boundFirst(r *caseRun, _ any) (any, error) {
 	got := map[string]any{}
 	for _, t := range r.transitions {
-		id := r.scenario.Config.Job(int(t.Job)).ID
 		if t.Kind == sim.Evict {
 			break
 		}
-		if n, _ := got[id].(float64); t.Kind == sim.Bind {
-			got[id] = n + 1
+		if t.Kind == sim.Bind {
+			increment(got, r.scenario.Config.Job(int(t.Job)).ID)
 		}
 	}
 	return got, nil

@@ -196,9 +196,7 @@ func assignment(r *caseRun, want any) (any, error) {
 	got := map[string]any{}
 	for _, t := range r.transitions {
 		if t.Kind == sim.Bind {
-			name := c.Domains[c.DomainOf(t.Place, level)].Name
-			n, _ := got[name].(float64)
-			got[name] = n + 1
+			increment(got, c.Domains[c.DomainOf(t.Place, level)].Name)
 		}
 	}
 	return got, nil

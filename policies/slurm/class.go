@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
@@ -199,23 +200,7 @@ func (a *admitter) classOf(j, switches int32) *class {
 func userOf(j *workloads.Job) string { return cmp.Or(j.User, j.Tenant) }
 
 // gpuTypeOf lets a job's only GPU model stand for the type in a workload that does not come from Slurm.
-func gpuTypeOf(j *workloads.Job) string {
-	if j.Slurm.GPUType != "" {
-		return j.Slurm.GPUType
-	}
-	var only string
-	for i := range j.PodSets {
-		set := &j.PodSets[i]
-		if set.Request[topology.GPU] == 0 {
-			continue
-		}
-		if len(set.Models) != 1 || only != "" && only != set.Models[0] {
-			return ""
-		}
-		only = set.Models[0]
-	}
-	return only
-}
+func gpuTypeOf(j *workloads.Job) string { return cmp.Or(j.Slurm.GPUType, podsets.OnlyModel(j)) }
 
 func (a *admitter) qosOf(j *workloads.Job, own *association) *slurmsite.QOS {
 	if j.QOS == "" && own.DefaultQOS != slurmsite.None {

@@ -82,7 +82,7 @@ func (f *explainFlags) parse(cmd *cobra.Command, args []string) error {
 	return nil
 }
 
-func (f *explainFlags) open(path string) (runs []*rundir.Run, err error) {
+func (f *explainFlags) open(path string) ([]*rundir.Run, error) {
 	if !sweep.Is(path) {
 		return f.openRuns(path)
 	}
@@ -91,19 +91,17 @@ func (f *explainFlags) open(path string) (runs []*rundir.Run, err error) {
 		return nil, err
 	}
 	cells, err := plots.Cells(s, f.where)
+	if err != nil {
+		return nil, err
+	}
 	for _, c := range cells {
 		for i, a := range s.Axes {
 			if c.At[i] != cells[0].At[i] && !a.Sets("policy") {
 				return nil, fmt.Errorf("%s: choose one value of %s, as with --where %s=%s", path, a.Name, a.Name, cells[0].Values[i])
 			}
 		}
-		r, err := rundir.Open(c.Dir)
-		if err != nil {
-			return nil, err
-		}
-		runs = append(runs, r)
 	}
-	return runs, err
+	return sweep.Open(cells)
 }
 
 func (f *explainFlags) answer(cmd *cobra.Command, path string) (*explain.Document, error) {

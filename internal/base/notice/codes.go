@@ -16,6 +16,7 @@ const (
 	GuessedQuotas         Code = "peak-quotas"           // a backtest has guessed the quotas from a log
 	NodesOfOneMoment      Code = "nodes-of-one-moment"   // an import has found marks of an autoscaler
 	QueuesPooled          Code = "queues-pooled"         // a log names queues, and the scenario has none
+	OneQueue              Code = "one-queue"             // a generated scenario has no queues
 	UncorrectedWaits      Code = "uncorrected-waits"     // a backtest has found the waits to be off
 	LogExceedsCluster     Code = "log-exceeds-cluster"   // the recorded starts need more GPUs than the cluster has
 	UsualPolicy           Code = "usual-policy"          // nobody has named today's scheduler

@@ -46,11 +46,15 @@ func ParseStated(sentence string) Note {
 // NodesOfOneMomentText begins the sentence of NodesOfOneMoment.
 const NodesOfOneMomentText = "the nodes are those of one moment"
 
+// OneQueueText is the assumption that a generated scenario states while it has no queues.
+const OneQueueText = "one queue for all jobs, without quotas for tenants"
+
 // known has the beginnings of the sentences that commands store in a scenario, and that later commands act on.
 var known = []Note{
 	{Code: GuessedQuotas, Weight: MayChange, Text: "guessed: the quotas are peaks of recorded use"},
 	{Code: NodesOfOneMoment, Weight: MayReverse, Text: NodesOfOneMomentText},
 	{Code: SyntheticWorkload, Weight: StopsAnswer, Text: "guessed: there is no output of sacct"},
+	{Code: OneQueue, Text: OneQueueText},
 }
 
 func parse(sentence string) Note {

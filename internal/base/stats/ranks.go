@@ -1,6 +1,7 @@
 package stats
 
 import (
+	"cmp"
 	"math"
 	"slices"
 )
@@ -18,12 +19,7 @@ func doubledRanks(values []float64) (ranks []int64, ties float64) {
 		}
 		order[i] = i
 	}
-	slices.SortStableFunc(order, func(a, b int) int {
-		if values[a] < values[b] {
-			return -1
-		}
-		return int(asBit(values[a] > values[b]))
-	})
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(values[a], values[b]) })
 	ranks = make([]int64, len(values))
 	for from := 0; from < len(order); {
 		to := from + 1

@@ -46,10 +46,6 @@ func (s *Sample) Quantile(p int) (int64, bool) {
 	return s.values[rank-1], true
 }
 
-// Max returns the largest value. It reports false when any value is missing or the
-// sample is empty.
-func (s *Sample) Max() (int64, bool) { return s.Quantile(100) }
-
 // Mean returns the mean of the values that are not missing, and false if there are none.
 // The sum is exact in 128 bits; only the result is rounded.
 func (s *Sample) Mean() (float64, bool) {

@@ -80,13 +80,13 @@ func mustPanic(t *testing.T, f func()) {
 }
 
 func TestMax(t *testing.T) {
-	if got, ok := sample(0, 3, 9, 5).Max(); got != 9 || !ok {
+	if got, ok := sample(0, 3, 9, 5).Quantile(100); got != 9 || !ok {
 		t.Errorf("Max = %d, %v", got, ok)
 	}
-	if _, ok := sample(1, 3, 9, 5).Max(); ok {
+	if _, ok := sample(1, 3, 9, 5).Quantile(100); ok {
 		t.Error("a maximum over a missing value is present")
 	}
-	if _, ok := sample(0).Max(); ok {
+	if _, ok := sample(0).Quantile(100); ok {
 		t.Error("an empty sample has a maximum")
 	}
 }

@@ -56,20 +56,11 @@ func SignedRank(differences []float64) SignedRankTest {
 
 // exactSignedRank is the two-sided probability of a doubled rank sum of at most low.
 func exactSignedRank(ranks []int64, low int64) float64 {
-	sum := int64(0)
-	for _, r := range ranks {
-		sum += r
-	}
-	counts := make([]int64, sum+1)
-	counts[0] = 1
-	for _, r := range ranks {
-		for s := sum; s >= r; s-- {
-			counts[s] += counts[s-r]
-		}
-	}
 	below := int64(0)
-	for s := range low + 1 {
-		below += counts[s]
+	for _, counts := range subsets(ranks, len(ranks)) {
+		for _, n := range counts[:low+1] {
+			below += n
+		}
 	}
 	return twoSided(math.Ldexp(float64(below), -len(ranks)))
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 )
 
 // Plural returns one if n is 1, and many otherwise.
@@ -105,3 +106,6 @@ func Sentence(clause string) string {
 	}
 	return strings.TrimSuffix(clause, ".") + "."
 }
+
+// OneLine replaces each run of control characters by a space, and drops those at the ends.
+func OneLine(s string) string { return strings.Join(strings.FieldsFunc(s, unicode.IsControl), " ") }

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"os"
 	"regexp"
 	"strings"
 
@@ -172,4 +173,18 @@ func (l *lineLimit) Read(p []byte) (int, error) {
 		}
 	}
 	return n, err
+}
+
+// WithFile opens the file at a path as an input, and passes it to use.
+func WithFile(path string, use func(*Source) error) error {
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	src, err := Open(f, path, limits.InputBytes)
+	if err != nil {
+		return err
+	}
+	return use(src)
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
@@ -96,7 +97,7 @@ func (im *importer) dropFabric(err error) bool {
 	}
 	im.file.Fabric = nil
 	im.notes = slices.DeleteFunc(im.notes, func(n *note) bool { return n.text == im.fabricNote })
-	im.file.Assumed = slices.DeleteFunc(im.file.Assumed, func(s string) bool { return s == printable(asImported+im.fabricNote) })
+	im.file.Assumed = slices.DeleteFunc(im.file.Assumed, func(s string) bool { return s == text.OneLine(asImported+im.fabricNote) })
 	im.noteFabric("no fabric: %s", list[0].Msg)
 	return true
 }

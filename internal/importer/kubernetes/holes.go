@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
@@ -29,7 +30,7 @@ func (im *importer) noteForbidden(resource string) {
 func (im *importer) keepHoles() {
 	for _, h := range im.covers.Holes {
 		if len(im.Jobs) == 0 {
-			im.file.Workload.Holes = append(im.file.Workload.Holes, file.Hole{Lacks: string(h.Lacks), Detail: printable(h.Detail)})
+			im.file.Workload.Holes = append(im.file.Workload.Holes, file.Hole{Lacks: string(h.Lacks), Detail: text.OneLine(h.Detail)})
 		}
 		im.file.NotModelled = slices.DeleteFunc(im.file.NotModelled, func(sentence string) bool { return sentence == h.Detail })
 	}

@@ -2,8 +2,8 @@ package kubernetes
 
 import (
 	"fmt"
+	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -30,13 +30,10 @@ func (im *importer) note(format string, args ...any) { im.notice("", "", format,
 
 // notice is note for input that is left out or guessed, which every result of the scenario shows.
 func (im *importer) notice(kind notice.Kind, code notice.Code, format string, args ...any) {
-	text := fmt.Sprintf(format, args...)
-	for _, n := range im.notes {
-		if n.text == text {
-			return
-		}
+	sentence := fmt.Sprintf(format, args...)
+	if !slices.ContainsFunc(im.notes, func(n *note) bool { return n.text == sentence }) {
+		im.notes = append(im.notes, &note{text: sentence, kind: kind, code: code})
 	}
-	im.notes = append(im.notes, &note{text: text, kind: kind, code: code})
 }
 
 // noteName adds a name to the summary with the given templates.
@@ -61,15 +58,13 @@ func (n *note) sentence() string {
 }
 
 // sentences formats the notes in order of creation.
-func (im *importer) sentences() []string {
-	return lists.Map(im.notes, func(n *note) string { return n.sentence() })
-}
+func (im *importer) sentences() []string { return lists.Map(im.notes, (*note).sentence) }
 
 // keepNotices stores the notices in the file and in s, which was resolved from it.
 func (im *importer) keepNotices(s *scenario.Scenario) {
 	for _, n := range im.notes {
 		if n.kind != "" {
-			kept := n.kind.Note(n.code, "%s", printable(n.sentence()))
+			kept := n.kind.Note(n.code, "%s", text.OneLine(n.sentence()))
 			im.file.Assumed = appendOnce(im.file.Assumed, kept.Text)
 			s.Assumptions.Add(kept)
 		}
@@ -87,11 +82,6 @@ func (im *importer) notModelled(format string, args ...any) {
 	im.file.NotModelled = appendOnce(im.file.NotModelled, fmt.Sprintf(format, args...))
 }
 
-// printable replaces control characters, which the names in a sentence may have.
-func printable(sentence string) string {
-	return strings.Join(strings.FieldsFunc(sentence, unicode.IsControl), " ")
-}
-
 func appendOnce(list []string, sentence string) []string {
-	return lists.AppendNew(list, printable(sentence))
+	return lists.AppendNew(list, text.OneLine(sentence))
 }

@@ -1,12 +1,12 @@
 package quickstart
 
 import (
-	"encoding/json"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -17,19 +17,17 @@ func (s *Start) labelNodes(c *Changes) (assumed notice.List) {
 		return nil
 	}
 	accepted, labels := s.selectedValues(), map[string]string{}
-	var pairs []string
 	for _, key := range slices.Sorted(maps.Keys(accepted)) {
 		_, has := s.Config.Cluster.Nodes[0].Labels[key]
 		if values := accepted[key]; len(values) > 0 && !has && key != "kubernetes.io/hostname" {
-			labels[key], pairs = values[0], append(pairs, key+"="+values[0])
+			labels[key] = values[0]
 		}
 	}
-	if pairs == nil {
+	if len(labels) == 0 {
 		return nil
 	}
-	value, _ := json.Marshal(labels) // strings always encode
-	c.Set("--nodes", "cluster.synthetic.labels", string(value))
-	return notice.List{notice.Assumption("generated-labels", "all nodes have the labels that pods select: %s", strings.Join(pairs, ", "))}
+	c.Set("--nodes", "cluster.synthetic.labels", tableprint.MustMarshal(labels))
+	return notice.List{notice.Assumption("generated-labels", "all nodes have the labels that pods select: %s", text.Pairs(labels, ", "))}
 }
 
 // selectedValues returns, by node label, the values that every pod which requires one accepts.

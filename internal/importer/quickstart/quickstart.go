@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
@@ -57,8 +57,7 @@ func (c *Changes) SetTrace(path, dir string) {
 func (c *Changes) SetHoles(holes ...coverage.Hole) {
 	var list strings.Builder
 	for _, h := range holes {
-		words := strings.FieldsFunc(h.Detail, unicode.IsControl)
-		fmt.Fprintf(&list, "- {lacks: %s, detail: %s}\n", h.Lacks, strconv.Quote(strings.Join(words, " ")))
+		fmt.Fprintf(&list, "- {lacks: %s, detail: %s}\n", h.Lacks, strconv.Quote(text.OneLine(h.Detail)))
 	}
 	if len(holes) > 0 {
 		c.Set("the generated scenario", "workload.holes", list.String())
@@ -175,10 +174,7 @@ func New(c *Changes, dir string, cache *workload.Traces) (s *Start, err error) {
 
 // Keep adds assumptions or notices to the saved scenario, so that every result of it shows them.
 func (s *Start) Keep(sentences ...string) {
-	for _, sentence := range sentences {
-		words := strings.FieldsFunc(sentence, unicode.IsControl) // names of files are user text
-		s.kept = append(s.kept, strings.Join(words, " "))
-	}
+	s.kept = append(s.kept, lists.Map(sentences, text.OneLine)...) // names of files are user text
 }
 
 // File returns the scenario with the kept sentences.
@@ -192,14 +188,6 @@ func (s *Start) File() (*file.File, error) {
 		c.Set("the generated scenario", "assumed", list.String())
 	}
 	return c.Apply(s.file)
-}
-
-func (s *Start) source() ([]byte, error) {
-	file, err := s.File()
-	if err != nil {
-		return nil, err
-	}
-	return file.Source()
 }
 
 // fitNodes enlarges default nodes to the largest pod, which the recorded cluster did hold.
@@ -241,7 +229,7 @@ func (s *Start) assumptions() (list notice.List) {
 // Simplifications returns what the scenario leaves out of a real cluster of any size.
 func (s *Start) Simplifications() (list notice.List) {
 	if s.file.Queues == nil {
-		list = append(list, notice.Assumption("one-queue", scenario.OneQueue))
+		list = append(list, notice.Assumption(notice.OneQueue, notice.OneQueueText))
 	}
 	if s.Config.Timing.Name == sim.Instant.Name {
 		list = append(list, notice.Assumption("instant-timing", "timing instant: pods start and stop without delay"))
@@ -254,7 +242,11 @@ func (s *Start) Simplifications() (list notice.List) {
 
 // Save writes the scenario and a study of it, and returns their paths.
 func (s *Start) Save(by staging.Command) ([]string, error) {
-	data, err := s.source()
+	f, err := s.File()
+	if err != nil {
+		return nil, err
+	}
+	data, err := f.Source()
 	if err != nil {
 		return nil, err
 	}

@@ -2,12 +2,10 @@ package slurm
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -31,7 +29,7 @@ func (s *Files) WriteAnonymous(dir string) (notes []string, err error) {
 		files = append(files, staging.File{Name: anonymousName(f.path, i), Data: data})
 	}
 	for _, path := range s.logs { // Start allows at most one
-		err := withSource(path, func(src *tableread.Source) error {
+		err := tableread.WithFile(path, func(src *tableread.Source) error {
 			log, err := slurm.CleanSacct(src, &a)
 			if err != nil {
 				return err
@@ -58,17 +56,4 @@ func anonymousName(path string, index int) string {
 		return name
 	}
 	return fmt.Sprintf("file-%02d.txt", index+1)
-}
-
-func withSource(path string, use func(*tableread.Source) error) error {
-	f, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	defer f.Close()
-	src, err := tableread.Open(f, path, limits.InputBytes)
-	if err != nil {
-		return err
-	}
-	return use(src)
 }

@@ -99,7 +99,7 @@ func (l *importedLog) unrecordedTypes(rules *format.Rules, nodes []format.Node) 
 // eachRecord reads the output of sacct -P, and fails unless that has the needed columns. A cell of any other
 // column may be empty.
 func eachRecord(log string, needed []string, read func(cell func(column string) string)) error {
-	return withSource(log, func(src *tableread.Source) error {
+	return tableread.WithFile(log, func(src *tableread.Source) error {
 		table, err := format.OpenSacct(src)
 		if err != nil {
 			return err

@@ -96,7 +96,7 @@ func Read(path string) (*Files, error) {
 
 // classify lists a file as a log, as used or as another. It returns the paths of the files that it includes.
 func (s *Files) classify(path string) (included []string) {
-	err := withSource(path, func(src *tableread.Source) error {
+	err := tableread.WithFile(path, func(src *tableread.Source) error {
 		head := src.Head()
 		hasSettings := slurm.Describes(head) || slurm.HasRules(head) || filepath.Ext(path) == ".conf" && slurm.Includes(head) != nil
 		switch {
@@ -129,7 +129,7 @@ func (s *Files) classify(path string) (included []string) {
 var looksLikeLog = regexp.MustCompile(`(?i)sacct(\W|_|$)`)
 
 func isLog(path string) (is bool) {
-	err := withSource(path, func(src *tableread.Source) error {
+	err := tableread.WithFile(path, func(src *tableread.Source) error {
 		is = slurm.IsSacct(src)
 		return nil
 	})

@@ -1,7 +1,6 @@
 package explain
 
 import (
-	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -19,7 +18,7 @@ func gpuHourText(hours float64) string {
 	if hours >= 10 {
 		decimals = 0
 	}
-	number := strings.TrimSuffix(text.Number(hours, decimals), ".0")
+	number := text.Trimmed(hours, decimals)
 	if number == "1" {
 		return "1 GPU-hour"
 	}

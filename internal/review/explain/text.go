@@ -10,6 +10,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -188,16 +189,9 @@ func (p *printer) life(r *Run, j *Job) {
 
 // stretches prints consecutive stretches. If reasons alternate often, each reason gets one line.
 func (p *printer) stretches(j *Job, list []*Stretch) {
-	var groups [][]*Stretch
-	for _, s := range list {
-		at := -1
-		if !p.wide && len(list) > shownStretches {
-			at = slices.IndexFunc(groups, func(g []*Stretch) bool { return g[0].label() == s.label() })
-		}
-		if at < 0 {
-			at, groups = len(groups), append(groups, nil)
-		}
-		groups[at] = append(groups[at], s)
+	groups := slices.Collect(slices.Chunk(list, 1))
+	if !p.wide && len(list) > shownStretches {
+		groups = lists.GroupBy(list, (*Stretch).label)
 	}
 	for _, g := range groups {
 		var total int64

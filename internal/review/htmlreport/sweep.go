@@ -15,7 +15,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/launch"
@@ -40,13 +39,9 @@ func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 		return nil, err
 	}
 	settings := lists.GroupBy(cells, func(c *sweep.Cell) string { return setting(s, c) })
-	var runs []*rundir.Run
-	for _, c := range lists.GroupBy(settings[0], func(c *sweep.Cell) uint64 { return c.Seed })[0] {
-		r, err := rundir.Open(c.Dir)
-		if err != nil {
-			return nil, err
-		}
-		runs = append(runs, r)
+	runs, err := sweep.Open(lists.GroupBy(settings[0], func(c *sweep.Cell) uint64 { return c.Seed })[0])
+	if err != nil {
+		return nil, err
 	}
 	details, first := p.section("Details"), setting(s, cells[0])
 	details.say("The following sections show the runs with " + strings.TrimPrefix(fmt.Sprintf("%s, seed=%d", first, cells[0].Seed), ", ") +

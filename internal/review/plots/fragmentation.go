@@ -78,12 +78,9 @@ func levelsOf(all []series) (levels []string) {
 
 // fragmentation draws all levels of one run, or one level of several.
 func fragmentation(in *Input, o *Options) (*figure.Chart, error) {
-	all := make([][]series, len(in.Runs))
-	for i := range in.Runs {
-		var err error
-		if all[i], err = readSeries(&in.Runs[i]); err != nil {
-			return nil, err
-		}
+	all, err := readEach(in, readSeries)
+	if err != nil {
+		return nil, err
 	}
 	levels := levelsOf(all[0])
 	if len(levels) == 0 {

@@ -56,13 +56,17 @@ func readJobs(r *Run) ([]job, error) {
 	return jobs, boundWaits(r, jobs)
 }
 
-func readAllJobs(in *Input) ([][]job, error) {
-	all := make([][]job, len(in.Runs))
+// readEach reads a table of every run.
+func readEach[T any](in *Input, read func(*Run) (T, error)) ([]T, error) {
+	all := make([]T, len(in.Runs))
 	for i := range in.Runs {
 		var err error
-		if all[i], err = readJobs(&in.Runs[i]); err != nil {
+		all[i], err = read(&in.Runs[i])
+		if err != nil {
 			return nil, err
 		}
 	}
 	return all, nil
 }
+
+func readAllJobs(in *Input) ([][]job, error) { return readEach(in, readJobs) }

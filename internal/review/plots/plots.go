@@ -148,14 +148,10 @@ func cellsOf(in *Input, where []string) (*Input, error) {
 	if len(t.cells) > maxRuns {
 		return nil, fmt.Errorf("the sweep has %d runs; choose at most %d with --where axis=value", len(t.cells), maxRuns)
 	}
+	runs, err := sweep.Open(t.cells)
 	out := &Input{}
-	for _, c := range t.cells {
-		r, err := rundir.Open(c.Dir)
-		if err != nil {
-			return nil, err
-		}
-		label := cmp.Or(t.rest(c, nil), c.Policy)
-		out.Runs = append(out.Runs, NewRun(label, r))
+	for i, r := range runs {
+		out.Runs = append(out.Runs, NewRun(cmp.Or(t.rest(t.cells[i], nil), t.cells[i].Policy), r))
 	}
-	return out, nil
+	return out, err
 }

@@ -130,13 +130,12 @@ func averaged(timelines []*timeline[amounts]) string {
 // ledgerTime draws a stack per run.
 func ledgerTime(in *Input, _ *Options) (*figure.Chart, error) {
 	end := latest(in.Runs)
-	timelines := make([]*timeline[amounts], len(in.Runs))
+	timelines, err := readEach(in, readLedger)
+	if err != nil {
+		return nil, err
+	}
 	totals := make([]amounts, len(in.Runs))
 	for i := range in.Runs {
-		var err error
-		if timelines[i], err = readLedger(&in.Runs[i]); err != nil {
-			return nil, err
-		}
 		for _, v := range timelines[i].values {
 			for a := range totals[i] {
 				totals[i][a] += v[a]

@@ -28,6 +28,10 @@ func Parse(name string, data []byte) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
+	return decodeScenario(name, root)
+}
+
+func decodeScenario(name string, root *yaml.Node) (*File, error) {
 	f := &File{name: name, root: root}
 	if err := f.decodeWith(newDecoder(f)); err != nil {
 		return nil, err
@@ -152,9 +156,5 @@ func ParseInline(name string, n *yaml.Node) (*File, error) {
 			whole.Content = append(slices.Clip(whole.Content), &key, &value)
 		}
 	}
-	f := &File{name: name, root: &whole}
-	if err := f.decodeWith(newDecoder(f)); err != nil {
-		return nil, err
-	}
-	return f, nil
+	return decodeScenario(name, &whole)
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/duration"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/workloads"
@@ -193,18 +194,23 @@ func quantity(s string, base int64, description, step string) (int64, error) {
 	if tail != "" {
 		number, unit = "", ""
 	}
-	n, err := scaled(number, unit, QuantityUnits, base, workloads.MaxQuantity)
-	switch err {
-	case nil:
-		return n, nil
-	case errTooLarge:
-		return 0, fmt.Errorf("%s is too large", decode.Quote(s))
-	case errTooFine:
-		return 0, fmt.Errorf("%s is finer than %s", decode.Quote(s), step)
-	case errNegative:
-		return 0, fmt.Errorf("%s is negative: expected 0 or more", decode.Quote(s))
+	u := lists.Find(QuantityUnits, func(u *Unit) bool { return u.Name == unit })
+	digits, negative := strings.CutPrefix(number, "-")
+	if u == nil || !IsDecimal(digits) {
+		return 0, fmt.Errorf("%s: expected %s%s", decode.Quote(s), description, unitHint(unit, QuantityUnits))
 	}
-	return 0, fmt.Errorf("%s: expected %s%s", decode.Quote(s), description, unitHint(unit, QuantityUnits))
+	value, _ := new(big.Rat).SetString(digits) // it accepts every decimal
+	value.Mul(value, big.NewRat(u.num, u.den))
+	value.Mul(value, big.NewRat(base, 1))
+	switch {
+	case negative:
+		return 0, fmt.Errorf("%s is negative: expected 0 or more", decode.Quote(s))
+	case value.Cmp(big.NewRat(workloads.MaxQuantity, 1)) > 0:
+		return 0, fmt.Errorf("%s is too large", decode.Quote(s))
+	case !value.IsInt():
+		return 0, fmt.Errorf("%s is finer than %s", decode.Quote(s), step)
+	}
+	return value.Num().Int64(), nil
 }
 
 // split cuts a text into a number, the letters that follow it, and the rest.
@@ -216,43 +222,6 @@ func split(s string) (number, unit, rest string) {
 		end = len(s)
 	}
 	return number, s[:end], s[end:]
-}
-
-type unitError string
-
-func (e unitError) Error() string { return string(e) }
-
-const (
-	errSyntax   unitError = "not a number with a unit"
-	errNegative unitError = "negative"
-	errTooFine  unitError = "too fine"
-	errTooLarge unitError = "too large"
-)
-
-// scaled returns number x unit x base, from 0 to most. Nothing is rounded. The error is
-// one of the unitErrors.
-func scaled(number, unit string, units []Unit, base, most int64) (int64, error) {
-	i := slices.IndexFunc(units, func(u Unit) bool { return u.Name == unit })
-	digits, negative := strings.CutPrefix(number, "-")
-	if i < 0 || !IsDecimal(digits) {
-		return 0, errSyntax
-	}
-	if negative {
-		return 0, errNegative
-	}
-	value, ok := new(big.Rat).SetString(digits)
-	if !ok {
-		return 0, errSyntax
-	}
-	factor := new(big.Rat).SetFrac(new(big.Int).Mul(big.NewInt(units[i].num), big.NewInt(base)), big.NewInt(units[i].den))
-	value.Mul(value, factor)
-	switch {
-	case value.Cmp(new(big.Rat).SetInt64(most)) > 0:
-		return 0, errTooLarge
-	case !value.IsInt():
-		return 0, errTooFine
-	}
-	return value.Num().Int64(), nil
 }
 
 // IsDecimal reports whether s is digits, or digits, a point and digits, and not too long.

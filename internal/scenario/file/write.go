@@ -192,10 +192,10 @@ func textOf(v reflect.Value) string {
 		return strconv.FormatInt(int64(*x), 10) + "m"
 	case *Amount:
 		if *x >= 1<<20 {
-			return bytesText(int64(*x))
+			return Bytes(*x).String()
 		}
 	case *Bytes:
-		return bytesText(int64(*x))
+		return x.String()
 	case *NeverReady:
 		if *x == AllPods {
 			return "true"
@@ -206,14 +206,4 @@ func textOf(v reflect.Value) string {
 		}
 	}
 	return fmt.Sprint(v.Int())
-}
-
-// bytesText formats n in the largest unit, up to Ti, that divides it.
-func bytesText(n int64) string {
-	for _, u := range []Unit{{"Ti", 1 << 40, 1}, {"Gi", 1 << 30, 1}, {"Mi", 1 << 20, 1}, {"Ki", 1 << 10, 1}} {
-		if n > 0 && n%u.num == 0 {
-			return strconv.FormatInt(n/u.num, 10) + u.Name
-		}
-	}
-	return strconv.FormatInt(n, 10)
 }

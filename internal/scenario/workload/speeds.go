@@ -10,9 +10,9 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
-	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -52,21 +52,8 @@ func markMeasured(jobs *joblist.List, isLog bool, speeds *hardware.Speeds, r *st
 
 // loggedModel returns the GPU model that a log names for a job, or "": the type that it had in Slurm, or the only
 // one that its pods accept.
-func loggedModel(j *workloads.Job) (only string) {
-	if model := cmp.Or(j.Labels[labels.MeasuredOn], clusters.WholeGPUType(j)); model != "" {
-		return model
-	}
-	for i := range j.PodSets {
-		s := &j.PodSets[i]
-		if s.Request[topology.GPU] == 0 {
-			continue
-		}
-		if len(s.Models) != 1 || only != "" && only != s.Models[0] {
-			return ""
-		}
-		only = s.Models[0]
-	}
-	return only
+func loggedModel(j *workloads.Job) string {
+	return cmp.Or(j.Labels[labels.MeasuredOn], clusters.WholeGPUType(j), podsets.OnlyModel(j))
 }
 
 // setLabel copies the labels, because jobs share them.

@@ -2,8 +2,6 @@ package advise
 
 import (
 	"cmp"
-	"encoding/json"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -166,17 +164,15 @@ func writeLines(b *strings.Builder, file, heading string, all []lines) {
 
 // Read reads an answer in the format json. It returns nil without an error for any other JSON.
 func Read(path string) (*Answer, error) {
-	data, err := study.ReadAnswer(path)
-	if err != nil {
-		return nil, err
-	}
 	a := &Answer{}
-	err = json.Unmarshal(data, a)
+	isWhole, err := study.ReadAnswer(path, a)
 	switch {
+	case err != nil:
+		return nil, err
 	case a.Verdict == "":
 		return nil, nil
-	case err != nil || a.Headline < 1 || a.Headline > len(a.Sentences):
-		return nil, fmt.Errorf("%s: expected the output of `gangplan advise -o json`, or a folder written with --out", path)
+	case !isWhole || a.Headline < 1 || a.Headline > len(a.Sentences):
+		return nil, study.NoAnswerOf("advise", path)
 	}
 	return a, nil
 }

@@ -76,16 +76,6 @@ type Row struct {
 	Factor    float64 `json:"factor"`            // recorded over simulated in the first part
 }
 
-// label names the size class of a row.
-func (r *Row) label() string {
-	for class := range metrics.NumSizes {
-		if metrics.SizeName(class) == r.Size {
-			return metrics.SizeLabel(class)
-		}
-	}
-	return "all"
-}
-
 // waits holds the waits of the same jobs in seconds.
 type waits struct{ recorded, simulated []float64 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -30,7 +31,7 @@ func (r *Report) Findings() *answer.Answer {
 	part.Conclude(r.Sentences, r.Headline)
 	g := tableprint.Grid{Header: []string{"size", "wait", "jobs", "recorded", "raw", "corrected", "naive"}}
 	for _, row := range r.Rows {
-		cells := []string{row.label(), row.Statistic, text.Number(float64(row.Jobs), 0)}
+		cells := []string{metrics.SizeLabelOf(row.Size), row.Statistic, text.Number(float64(row.Jobs), 0)}
 		for _, seconds := range []float64{row.Recorded, row.Raw, row.Corrected, row.Naive} {
 			cells = append(cells, tableprint.Duration(seconds))
 		}

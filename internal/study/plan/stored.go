@@ -1,8 +1,6 @@
 package plan
 
 import (
-	"encoding/json"
-	"fmt"
 	"path/filepath"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
@@ -94,18 +92,16 @@ func (p *Plan) Save(dir string, page []byte) error {
 
 // Read reads a plan in the format json. It returns nil without an error for any other JSON.
 func Read(path string) (*Plan, error) {
-	data, err := study.ReadAnswer(path)
-	if err != nil {
-		return nil, err
-	}
 	p := &Plan{}
-	err = json.Unmarshal(data, p)
+	isWhole, err := study.ReadAnswer(path, p)
 	isDecided := p.Kind != CannotTell
 	switch {
+	case err != nil:
+		return nil, err
 	case p.Decision == "":
 		return nil, nil
-	case err != nil, isDecided && (p.Decided() == nil || p.After == nil || p.AsIs == nil || p.Nodes.ToBuy == nil), p.Match != nil && p.Record == nil:
-		return nil, fmt.Errorf("%s: expected the output of `gangplan plan -o json`, or a folder written with --out", path)
+	case !isWhole, isDecided && (p.Decided() == nil || p.After == nil || p.AsIs == nil || p.Nodes.ToBuy == nil), p.Match != nil && p.Record == nil:
+		return nil, study.NoAnswerOf("plan", path)
 	}
 	return p, nil
 }

@@ -174,6 +174,6 @@ func (p *Proposal) overrides(f *file.File, s *scenario.Scenario, assume ...strin
 	for _, name := range p.groups {
 		rules = append(rules, file.Rule{When: p.selector(name), Set: file.JobChanges{Queue: cmp.Or(queueOf[name], others)}})
 	}
-	assumed := slices.DeleteFunc(slices.Clone(f.Assumed), func(sentence string) bool { return sentence == scenario.OneQueue })
+	assumed := slices.DeleteFunc(slices.Clone(f.Assumed), func(sentence string) bool { return notice.ParseStated(sentence).Code == notice.OneQueue })
 	return Sets("queues", file.Block(queues), "workload.rules", file.Block(rules), "assumed", listOrNull(append(assumed, assume...)))
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -341,9 +342,4 @@ func bestFit(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenari
 }
 
 // allWaits returns the metrics on the waits of all jobs.
-func allWaits() (names []string) {
-	for _, statistic := range file.WaitStatistics {
-		names = append(names, MetricOf(statistic))
-	}
-	return names
-}
+func allWaits() []string { return lists.Map(file.WaitStatistics, MetricOf) }

@@ -26,11 +26,8 @@ func StateWaits(e *study.Evaluator, figures []string) error {
 		}
 		pairs = append(pairs, "record.waits."+statistic, value)
 	}
-	overrides, err := Sets(pairs...)
-	if err != nil {
-		return err
-	}
-	e.Base, err = e.Base.With(overrides...)
+	var err error
+	e.Base, err = With(e.Base, pairs...)
 	return err
 }
 
@@ -98,11 +95,8 @@ func dropGuesses(e *study.Evaluator) error {
 	if f.Record != nil && f.Record.Match != nil {
 		pairs = append(pairs, "record.match", "null")
 	}
-	overrides, err := Sets(pairs...)
-	if err != nil {
-		return err
-	}
-	e.Base, err = f.With(overrides...)
+	var err error
+	e.Base, err = With(f, pairs...)
 	return err
 }
 

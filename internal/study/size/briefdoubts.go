@@ -168,11 +168,8 @@ func (f *PolicyResult) needed() string {
 	return label(f.Answer)
 }
 
-func policiesOf(results []PolicyResult) (labels []string) {
-	for i := range results {
-		labels = append(labels, results[i].Policy)
-	}
-	return labels
+func policiesOf(results []PolicyResult) []string {
+	return lists.Map(results, func(f PolicyResult) string { return f.Policy })
 }
 
 // comparedDoubts names each doubt once, with the policies that it concerns.

@@ -286,11 +286,7 @@ var Shown = []string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds",
 	"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "window.from_seconds", "window.to_seconds"}
 
 func (q *Question) targetMetrics() []string {
-	var names []string
-	for _, t := range q.Targets {
-		names = append(names, t.Metric)
-	}
-	return lists.Distinct(names)
+	return lists.Distinct(lists.Map(q.Targets, func(t Target) string { return t.Metric }))
 }
 
 func (q *Question) metrics() []string {

@@ -1,7 +1,6 @@
 package size
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -16,17 +15,17 @@ const File = "size.json"
 
 // Read reads an answer in the format json.
 func Read(path string) (*Answer, error) {
-	data, err := study.ReadAnswer(path)
+	a := &Answer{question: &Question{}}
+	isWhole, err := study.ReadAnswer(path, a)
 	if err != nil {
 		return nil, err
 	}
-	a := &Answer{question: &Question{}}
 	incomplete := func(f PolicyResult) bool {
 		return len(f.Sentences) == 0 || len(f.Curve) == 0 ||
 			slices.ContainsFunc(f.Curve, func(p Point) bool { return len(p.Seeds) == 0 })
 	}
-	if json.Unmarshal(data, a) != nil || len(a.Policies) == 0 || len(a.Seeds) == 0 || slices.ContainsFunc(a.Policies, incomplete) {
-		return nil, fmt.Errorf("%s: expected the output of `gangplan size -o json`, or a folder written with --out", path)
+	if !isWhole || len(a.Policies) == 0 || len(a.Seeds) == 0 || slices.ContainsFunc(a.Policies, incomplete) {
+		return nil, study.NoAnswerOf("size", path)
 	}
 	for _, l := range a.Policies[0].Levels {
 		if _, ok := metrics.Lookup(l.Metric); !ok {

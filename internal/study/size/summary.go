@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -15,11 +16,7 @@ import (
 func label(values []string) string { return strings.Join(values, " / ") }
 
 func (q *Question) condition() string {
-	var parts []string
-	for _, t := range q.Targets {
-		parts = append(parts, t.String())
-	}
-	return strings.Join(parts, " and ")
+	return strings.Join(lists.Map(q.Targets, Target.String), " and ")
 }
 
 func (p *Point) text(metric string) string { return metricText(p.Metrics, metric) }

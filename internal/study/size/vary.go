@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -130,20 +131,12 @@ func (v *Vary) Len() int { return len(v.axes[0].values) }
 
 // Field joins the paths of the varied fields.
 func (v *Vary) Field() string {
-	names := make([]string, len(v.axes))
-	for i, a := range v.axes {
-		names[i] = a.path
-	}
-	return strings.Join(names, " + ")
+	return strings.Join(lists.Map(v.axes, func(a axis) string { return a.path }), " + ")
 }
 
 // Values returns the i-th value of each field.
 func (v *Vary) Values(i int) []string {
-	values := make([]string, len(v.axes))
-	for k, a := range v.axes {
-		values[k] = a.values[i]
-	}
-	return values
+	return lists.Map(v.axes, func(a axis) string { return a.values[i] })
 }
 
 // Extreme returns "smallest" if the first field ascends, "largest" if it descends, else "first".

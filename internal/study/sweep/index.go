@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -175,3 +176,15 @@ func (s *Sweep) Axis(name string) int {
 const idDigits = 32
 
 func isID(s string) bool { return len(s) == idDigits && strings.Trim(s, "0123456789abcdef") == "" }
+
+// Open reads the run directories of cells.
+func Open(cells []*Cell) (runs []*rundir.Run, err error) {
+	for _, c := range cells {
+		r, err := rundir.Open(c.Dir)
+		if err != nil {
+			return nil, err
+		}
+		runs = append(runs, r)
+	}
+	return runs, nil
+}
