@@ -77,8 +77,14 @@ func (o *options) build(dir string) (binaries []string, err error) {
 		}
 	}
 	for i, tree := range trees {
+		linked := filepath.Join(dir, fmt.Sprint("linked", i))
+		if _, err := output(tree, "go", "build", "-o", linked, "./cmd/gangplan"); err != nil {
+			return nil, err
+		}
+		// The peak counts the mapped pages of the program. Linux can map many more of a file that the linker
+		// has just written than of one from the build cache, so each side runs from a copy.
 		binaries = append(binaries, filepath.Join(dir, fmt.Sprint("gangplan", i)))
-		if _, err := output(tree, "go", "build", "-o", binaries[i], "./cmd/gangplan"); err != nil {
+		if _, err := output("", "cp", linked, binaries[i]); err != nil {
 			return nil, err
 		}
 	}
