@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -71,7 +72,12 @@ func newFeedback(cfg *Config) feedback {
 
 	// 2. Give each job the last of these ends before its submission. A job that depends on others must
 	// arrive after them, so it follows the submission of the last of those instead. One that an action or a
-	// restart names keeps its time, as these do.
+	// restart names keeps its time, as these do. So does one behind a job that is larger than the cluster,
+	// whose own submission may come too late to release it.
+	var capacity int64
+	for _, milli := range cfg.Cluster.GPUsByModel() {
+		capacity += milli
+	}
 	keepsTime := make([]bool, n)
 	for _, a := range cfg.Actions {
 		if a.Job >= 0 && int(a.Job) < n {
@@ -88,8 +94,9 @@ func newFeedback(cfg *Config) feedback {
 		if other, depends := awaited[j]; depends {
 			after, bySubmission[j] = end{cfg.submit(int(other)), other}, true
 		}
+		canFollow := after.job >= 0 && (bySubmission[j] || fewestGPUs(cfg.Template(int(after.job))) <= capacity)
 		f.links[j] = link{think: submit - after.time, ofEnd: -1, ofSubmission: -1, next: -1}
-		f.links[j].follows = after.job >= 0 && !keepsTime[j] && !template.Carried && len(template.Restarts) == 0
+		f.links[j].follows = canFollow && !keepsTime[j] && !template.Carried && len(template.Restarts) == 0
 		predecessor[j] = after.job
 	}
 
@@ -106,6 +113,16 @@ func newFeedback(cfg *Config) feedback {
 		f.unknown++
 	}
 	return f
+}
+
+// fewestGPUs returns the milli-GPU without which a job cannot start.
+func fewestGPUs(job *workloads.Job) (milli int64) {
+	for i := range job.PodSets {
+		set := &job.PodSets[i]
+		pods := min(set.BarrierPods(), cmp.Or(set.MinCount, set.Count))
+		milli += int64(pods) * set.Request[topology.GPU]
+	}
+	return milli
 }
 
 // lastAwaited returns, for each job with dependencies, the last earlier job that they name.

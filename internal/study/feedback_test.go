@@ -47,6 +47,7 @@ func TestSubmissionsFollowTheirPredecessors(t *testing.T) {
 		{"the last end, not the last submission", "a,0,100,60,8,u,\nb,1,0,10,8,u,\nc,165,0,10,8,u,\n", 2, []int64{0, 1, 65}},
 		{"no predecessor that has ended", "a,0,100,60,8,u,\nb,150,0,10,8,u,\n", 2, []int64{0, 150}},
 		{"a predecessor that never fits", "a,0,100,60,16,u,\nb,170,0,60,8,u,\n", 1, []int64{0, 170}},
+		{"a late predecessor that never fits", "x,0,0,100,8,v,\na,1,0,10,8,u,\nb,20,0,10,16,u,\nc,40,0,10,8,u,\n", 1, []int64{0, 1, 119, 40}},
 		{"jobs without a user are one user", "x,0,0,1,8,v,\na,1,100,60,8,,\nb,171,0,60,8,,\n", 2, []int64{0, 1, 71}},
 		{"no users at all", "a,0,100,60,8,,\nb,170,0,60,8,,\n", 2, []int64{0, 170}},
 		{"a dependent stays behind its job", "a,0,100,60,8,u,\nx,165,0,60,8,v,\nb,170,55,10,8,u,afterok:x\n", 2, []int64{0, 165, 170}},
