@@ -175,6 +175,35 @@ func TestAPlanNamesAShortLogInItsDecision(t *testing.T) {
 	}
 }
 
+// The record of late-jobs has chosen an empty start, and the log names partitions. That of holds had 16 nodes.
+func TestThePlanHeadlineHasOnlyOpenDoubts(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	inRecordedLogs(t)
+	_, headline := briefOf(t, "plan late-jobs.csv.gz --nodes 4x8 --target p95<=6h")
+	if strings.Contains(headline, "starts empty") || !strings.Contains(headline, "limits of the log's queues") {
+		t.Error(headline)
+	}
+	_, headline = briefOf(t, "plan holds.csv.gz --nodes 12x8")
+	if strings.Count(headline, "come from a larger cluster") != 1 {
+		t.Error(headline)
+	}
+}
+
+func TestCorrectedWaitsAreSaidToHoldForOneMonth(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	inRecordedLogs(t)
+	for _, command := range []string{"plan", "size --policy backfill"} {
+		brief, _ := briefOf(t, command+" reacting.csv.gz --nodes 8x8 --target p95<=2h")
+		if !strings.Contains(brief, "Another month's waits") {
+			t.Error(brief)
+		}
+	}
+}
+
 func TestPlanCannotTell(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")

@@ -36,7 +36,7 @@ func Plan(p *plan.Plan) (*Page, error) {
 	v := &planView{Plan: p, Figures: keyFigures(p), Trust: trustOf(p), Notes: notice.Join(p.Assumptions, p.Warnings).Strings()}
 	v.Alerts = slices.Clone(p.Hazards)
 	for _, n := range notice.Join(p.Assumptions, p.Warnings) {
-		if n.Weight == notice.MayReverse {
+		if n.Weight == notice.MayReverse && !p.Covers(n) {
 			v.Alerts = append(v.Alerts, n.Sentence())
 		}
 	}

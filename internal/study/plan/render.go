@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // Formats returns the formats of a plan, the default of a pipe first.
@@ -17,9 +18,8 @@ func Formats() []string { return []string{"table", "brief", "json"} }
 // Answer presents the plan. Its table has the findings of the steps.
 func (p *Plan) Answer() *answer.Answer {
 	brief := &answer.Brief{Subject: p.Subject(), Headline: slices.Concat([]string{p.Decision}, p.Reasons, p.Hazards),
-		Table: p.Table(), TableLeads: true, Caveats: p.Caveats}
-	brief.Covers = func(n notice.Note) bool { return n.Code == notice.UncorrectedWaits } // the table says which are corrected
-	for row := len(p.Offers) - 1; row >= 2 && row < len(brief.Table.Rows); row-- {       // the dearest offers
+		Table: p.Table(), TableLeads: true, Caveats: p.Caveats, Covers: p.Covers}
+	for row := len(p.Offers) - 1; row >= 2 && row < len(brief.Table.Rows); row-- { // the dearest offers
 		brief.SpareRows = append(brief.SpareRows, row)
 	}
 	brief.Legend = p.Offers.Sources()
@@ -35,6 +35,13 @@ func (p *Plan) Answer() *answer.Answer {
 	}
 	part.Lists = append(part.Lists, answer.List{Title: "assumed", Items: p.Assumptions.Strings()}, answer.List{Title: "warnings", Items: p.Warnings.Strings()})
 	return &answer.Answer{Parts: []answer.Part{part}, Layout: answer.Inventory, Brief: brief, Assumptions: p.Assumptions, Warnings: p.Warnings}
+}
+
+// Covers reports whether the plan has weighed a note itself, so that its headline need not repeat it.
+func (p *Plan) Covers(n notice.Note) bool {
+	isJudgedStart := n.Code == notice.LateWork && p.Match != nil // by the record
+	isStatedDoubt := p.Obstacle == DoubtfulLoad && record.CoversDoubts(n)
+	return isJudgedStart || isStatedDoubt || n.Code == notice.UncorrectedWaits // the table says which are corrected
 }
 
 // HardwareTable compares the mixes of owned and rented nodes, or the offers. It has no rows unless the decision

@@ -374,6 +374,9 @@ func (s *steps) hazards(p *Plan) (list []string) {
 			list = append(list, sentence)
 		}
 	}
+	if p.Limits != "" {
+		list = append(list, "Nobody has stated the limits of the log's queues.")
+	}
 	if other := decided.result.OtherStart; other != nil {
 		premise := map[string]string{"warm": "was busy", "empty": "was empty"}[other.Start]
 		switch {
@@ -457,8 +460,8 @@ func (s *steps) caveats(p *Plan) (list []string) {
 	if point.Undone.Unfinished.Jobs > 0 {
 		list = append(list, text.Count(point.Undone.Unfinished.Jobs, "job")+" cannot finish on this cluster, and more nodes do not change that.")
 	}
-	if p.Limits != "" {
-		list = append(list, "Nobody has stated the limits of the log's queues.")
+	if p.AsIs.Corrected && *p.Nodes.ToBuy > 0 {
+		list = append(list, record.MonthsDiffer)
 	}
 	if p.SetAside != nil {
 		list = append(list, "It would lower the mean delays to "+actionOf(p.SetAside)+", but the target would then cost more to meet.")

@@ -44,6 +44,19 @@ func TestACorrectionKeepsWhatIsUnexplained(t *testing.T) {
 	}
 }
 
+func TestAGoodMatchNamesAPoorFigureAsAnException(t *testing.T) {
+	p95 := MetricOf("p95")
+	for simulated, want := range map[float64]string{
+		4 * 3600: "Good match: the real p95 wait was 3.0h, and the simulated one 4.0h.",
+		6 * 3600: "Good match overall, but the real p95 wait was 3.0h, and the simulated one 6.0h.",
+	} {
+		r := &Record{Match: Good, Recorded: map[string]float64{p95: 3 * 3600}, Simulated: map[string]float64{p95: simulated}}
+		if got := r.Short(); got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+}
+
 func TestAStoredMatchHoldsOnlyForItsOwnLog(t *testing.T) {
 	withMean := func(seconds float64) *Record {
 		recorded := map[string]float64{MetricOf("mean"): seconds, MetricOf("p90"): 0, MetricOf("p95"): 0}

@@ -38,12 +38,19 @@ func (r *Record) Sentence() string {
 		r.Match.Opening(), r.Error, text.Count(r.Nodes, "node"), statistic, tableprint.Duration(p.Recorded), tableprint.Duration(p.Predicted))
 }
 
-// Short is Sentence for a brief.
+// MonthsDiffer qualifies a corrected wait. docs/validation.md has the evidence.
+const MonthsDiffer = "Another month's waits often differ from these by a factor of two or more."
+
+// Short is Sentence for a brief. It names a figure that matches poorly as an exception to a better verdict.
 func (r *Record) Short() string {
 	statistic := r.worst()
 	p := r.Pair(statistic)
-	return fmt.Sprintf("%s: the real %s wait was %s, and the simulated one %s.",
-		r.Match.Opening(), statistic, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
+	opening := r.Match.Opening() + ":"
+	if r.Match != Poor && MatchOf(Error([]Pair{p})) == Poor {
+		opening = r.Match.Opening() + " overall, but"
+	}
+	return fmt.Sprintf("%s the real %s wait was %s, and the simulated one %s.",
+		opening, statistic, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
 }
 
 // Cause says why real waits may have been longer than the simulated ones.

@@ -55,6 +55,9 @@ func (a *Answer) brief() *answer.Brief {
 	if first.Match == record.Good {
 		b.Legend = append(b.Legend, first.Record.Short())
 	}
+	if isCorrected && first.Record != nil {
+		b.Legend = append(b.Legend, record.MonthsDiffer)
+	}
 	if first.Match == record.Fair {
 		b.LightCaveats = append(b.LightCaveats, first.Record.Short())
 	}
