@@ -29,7 +29,7 @@ type GPUs struct {
 	Speeds  bool               `json:"speeds"`
 	// MeasuredOn is the model on which the durations hold: the reference, or without speeds the cluster's only one.
 	MeasuredOn    string  `json:"measured_on,omitempty"`
-	MeasuredHours float64 `json:"measured_gpu_hours"` // of all jobs that end, by those durations
+	MeasuredHours float64 `json:"measured_gpu_hours"` // of all jobs that end, by those durations; 0 if unknown
 }
 
 // HasSpeeds reports whether the scenario states speeds. s may be nil.
@@ -60,6 +60,30 @@ func GPUsOf(c *sim.Config) *GPUs {
 	}
 	g.MeasuredHours = Hours(work)
 	return g
+}
+
+// RecoverGPUs takes the GPU models of a run that a release stored from its ledger, whose accounts hold every
+// GPU. No release had speeds.
+func (s *Summary) RecoverGPUs() {
+	isNamed := func(m ModelTotals) bool { return m.Model != topology.UnnamedModel }
+	if s.Setup != nil && s.Setup.GPUs != nil || !slices.ContainsFunc(s.Models, isNamed) {
+		return
+	}
+	g := &GPUs{ByModel: map[string]float64{}}
+	for _, m := range s.Models {
+		milli := m.Running
+		for _, account := range m.Accounts {
+			milli += account.Held
+		}
+		g.ByModel[m.Model] = float64(milli) / topology.Milli
+	}
+	if len(s.Models) == 1 {
+		g.MeasuredOn = s.Models[0].Model
+	}
+	if s.Setup == nil {
+		s.Setup = &Setup{}
+	}
+	s.Setup.GPUs = g
 }
 
 // Exclusion is a setting, usually a default, under which some effect cannot occur.

@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// gpus returns the GPU models of a candidate, or nil if they have no names or a release stored its runs.
+// gpus returns the GPU models of a candidate, or nil if they have no names.
 func (c *Candidate) gpus() *metrics.GPUs { return c.setup().GPUs }
 
 func (c *Candidate) hasSpeeds() bool { return c.Runs[0].Setup.HasSpeeds() }
@@ -69,7 +69,7 @@ func sameMeasuredWork(a, b *metrics.Run) bool {
 		return true
 	}
 	x, y := a.Setup.GPUs.MeasuredHours, b.Setup.GPUs.MeasuredHours
-	return max(x, y)-min(x, y) <= outrightShare*max(x, y)
+	return min(x, y) == 0 || max(x, y)-min(x, y) <= outrightShare*max(x, y)
 }
 
 const submittedWork, completion = "work.submitted_gpu_hours", "jct.mean_seconds"

@@ -96,6 +96,7 @@ func (r *Run) readSummary() error {
 	if len(s.Metrics) == 0 {
 		return fmt.Errorf("%s: damaged: expected metrics", path)
 	}
+	s.RecoverGPUs()
 	return nil
 }
 
