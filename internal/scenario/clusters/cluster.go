@@ -91,7 +91,12 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 	cluster := &Cluster{Cluster: declared, Declared: declared, DeclaredNames: NamesOf(declaredList.nodes), Scale: growth.Scale,
 		entries: described.Nodes, likes: map[string]string{}}
 	cluster.SizeJobsWithout(nil)
-	if growth.Scale != 0 && growth.Scale != 1 && !ownsNone {
+	switch {
+	case ownsNone && growth.Scale != 0:
+		cluster.Scale = 0 // stated quotas have no owned nodes to be in proportion to
+		cluster.addOwned(&list, &growth.Rented[0], growth.Scale, r)
+		cluster.Cluster = buildTree(list, described, r)
+	case growth.Scale != 0 && growth.Scale != 1:
 		list = scaleCluster(list, growth.Scale, r)
 		cluster.Cluster = buildTree(list, described, r)
 	}

@@ -3,6 +3,7 @@ package clusters
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
@@ -58,6 +59,20 @@ func declareRented(pools []file.RentedPool, levels []string, r *stage.Report) no
 		}
 	}
 	return list
+}
+
+// addOwned gives a cluster that lists no nodes as many as scale.cluster says, in one domain of each level.
+func (cluster *Cluster) addOwned(list *nodeList, like *file.RentedPool, count float64, r *stage.Report) {
+	p := decode.At("scale", "cluster")
+	if count != math.Trunc(count) || count > float64(limits.Nodes.Int()) {
+		r.Fail(p, "%g: the cluster lists no nodes, so this is the number of owned ones: expected a whole number up to %d", count, limits.Nodes.Int())
+		return
+	}
+	r.Assume("owned-like-pool", "the owned nodes are like those of the pool %s", like.Name)
+	cluster.addNodes(list, addition{at: p, name: "owned", model: like.GPUModel, gpus: like.GPUs, count: int(count)}, r)
+	for k := range list.nodes {
+		list.nodes[k].Path = slices.Repeat([]string{"owned"}, max(0, len(list.levels)-1))
+	}
 }
 
 // addRented appends the nodes of the pools to the list, and builds the cluster again.

@@ -122,7 +122,8 @@ type LoadScale struct {
 // Scale leaves job sizes, durations and explicit quotas unchanged.
 type Scale struct {
 	Load float64 `yaml:"load,positive"` // divides interarrival times; default: 1
-	// 0.5 keeps the first half of the nodes, 2 copies every rack; default: 1
+	// 0.5 keeps the first half of the nodes, 2 copies every rack; default: 1. If the cluster has only rented
+	// nodes, it is a number of owned ones like those of the first pool
 	Cluster float64 `yaml:"cluster,positive"`
 	// whether the quotas of queues and cohorts change with cluster; one of fixed, proportional
 	Quotas string `yaml:"quotas" json:",omitzero"`

@@ -117,7 +117,7 @@ func Find(ctx context.Context, q *Question) (*Plan, error) {
 	p := s.plan()
 
 	// 3. A mix of owned and rented nodes has to beat the best plan without renting.
-	if p.Mix == nil {
+	if p.Mix == nil || p.Mix.Today.Owned == 0 { // without pools there would be no cluster to advise on
 		return p, nil
 	}
 	return s.weighOwning(ctx, p)
@@ -187,9 +187,6 @@ func (s *steps) settleToday(ctx context.Context) error {
 	}
 	if err := s.Policy(given); err != nil {
 		return err
-	}
-	if given.Nodes() == 0 {
-		return size.ErrOwnsNothing
 	}
 	s.notes = given.Warnings.Where(func(n notice.Note) bool { return n.Code == notice.UsualPolicy })
 

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // weighOwning returns the cheaper of a plan that chooses a mix, and the plan of the same cluster without its pools.
@@ -18,7 +19,7 @@ import (
 func (s *steps) weighOwning(ctx context.Context, mixed *Plan) (*Plan, error) {
 	alone := &steps{Question: s.Question, targets: s.targets, notes: s.notes, backtest: s.backtest, shown: s.shown}
 	var err error
-	alone.base, err = record.With(s.base, "rented", "null")
+	alone.base, err = record.With(s.base, size.WithoutPools(s.base)...)
 	if err != nil {
 		return nil, err
 	}

@@ -100,6 +100,9 @@ func (q *Question) todaysSubject(nodes int) string {
 	if len(q.changes) > 0 {
 		return fmt.Sprintf("With the advice (%s), today's %s", strings.Join(q.changes, ", then "), text.Count(nodes, "node"))
 	}
+	if nodes == 0 {
+		return "Today's rented nodes"
+	}
 	if q.rents {
 		return "With the rented ones, today's " + text.Count(nodes, "node")
 	}

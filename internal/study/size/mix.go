@@ -2,6 +2,7 @@ package size
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -65,7 +66,8 @@ func (s *search) chooseMix(today *Today) (*Mix, error) {
 	if !s.q.rents || today == nil || s.q.doubts != nil {
 		return nil, nil
 	}
-	_, isPriced := today.point.Metrics.Get(metrics.TotalCost)
+	owning := s.points[s.before(len(s.points))] // today may own no node, and then needs no price
+	_, isPriced := owning.Metrics.Get(metrics.TotalCost)
 	m := &Mix{Today: *s.billOf(today.point, true), Priced: isPriced, Currency: s.q.currency, unlimitedStock: s.q.unlimitedStock,
 		hasOffers: s.q.catalogue != nil}
 	if !isPriced {
@@ -86,6 +88,7 @@ func (s *search) chooseMix(today *Today) (*Mix, error) {
 	isTodayCheaper := m.Today.Met && (m.WithPools == nil || totalCost(today.point) <= totalCost(m.WithPools.Point))
 	if isTodayCheaper { // it may lie outside the range
 		m.WithPools = &m.Today
+		m.AtEdge = m.AtEdge && m.Today.Owned > 0
 	}
 
 	// 2. Rent everything, if one owned node is the best so far.
@@ -180,12 +183,24 @@ func (s *search) withoutOwnedNodes(today *Point) (*Point, error) {
 // renting, or nil.
 func (s *search) fewestWithoutPools() (*Point, error) {
 	at, point, err := s.firstAccepted(len(s.q.Values), func(at int) ([]file.Override, error) {
-		return record.Sets("rented", "null", "scale.cluster", scaleFor(s.q.nodesAt(at), s.q.baseNodes))
+		return record.Sets(append(WithoutPools(s.q.evaluator.Base), "scale.cluster", scaleFor(s.q.nodesAt(at), s.q.baseNodes))...)
 	})
 	if point != nil {
 		point.Values = []string{strconv.Itoa(s.q.nodesAt(at))}
 	}
 	return point, err
+}
+
+// WithoutPools returns the paths and values that keep a scenario from renting. A cluster that lists no nodes
+// takes its owned ones and the size of its jobs from its pools, so these stay, without stock.
+func WithoutPools(f *file.File) (pairs []string) {
+	if listsNone := f.Cluster.Nodes != nil && len(f.Cluster.Nodes) == 0; !listsNone {
+		return []string{"rented", "null"}
+	}
+	for i := range f.Rented {
+		pairs = append(pairs, fmt.Sprintf("rented[%d].stock", i), "[{at: 0s, nodes: 0}]")
+	}
+	return pairs
 }
 
 // Saving returns the share of another bill that b saves.

@@ -3,6 +3,7 @@ package size
 import (
 	"fmt"
 	"math"
+	"strings"
 	"testing"
 )
 
@@ -45,6 +46,21 @@ func TestTheCheapestMix(t *testing.T) {
 		}
 	}
 	wantSentence(t, mixOf(t, 30, owned, "nodes=5..14"), "one beyond it may cost less")
+}
+
+func TestTheCheapestMixOfAClusterThatOwnsNothing(t *testing.T) {
+	ask := func(rent float64, more string) *PolicyResult {
+		text := strings.Replace(fmt.Sprintf(dailyPeak, rent), "synthetic: {hosts: 6, gpus: 8}", "nodes: []", 1)
+		_, f := findAnswer(t, askOf(t, parse(t, text+more), []string{"nodes=1..16"}, "wait.max_seconds<=1m"))
+		return f
+	}
+	for rent, nodes := range map[float64]int{30: 4, 6: 0, 150: 12} {
+		m := ask(rent, "prices: {nodeHour: {default: 10}}\n").Mix
+		if m.Today.Owned != 0 || m.Cheapest == nil || m.Cheapest.Owned != nodes || m.AtEdge {
+			t.Errorf("at a rent of %v: %v, want %d nodes", rent, m.sentences(), nodes)
+		}
+	}
+	wantSentence(t, ask(30, ""), "the owned nodes have no price")
 }
 
 func TestNoMixWithoutAPriceOfOwnedNodes(t *testing.T) {

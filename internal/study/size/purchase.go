@@ -63,6 +63,9 @@ func (q *Question) nodesAt(i int) int {
 
 // withNodes returns the scenario on a number of nodes, with further overrides.
 func (q *Question) withNodes(n int, more ...file.Override) (*scenario.Scenario, error) {
+	if n == 0 { // today's cluster, which owns none
+		return q.scaledBy("null", more...)
+	}
 	return q.scaledBy(scaleFor(n, q.baseNodes), more...)
 }
 

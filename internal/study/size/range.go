@@ -13,19 +13,17 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// ErrOwnsNothing is the error of a search for nodes in a cluster that has only rented ones.
-var ErrOwnsNothing = errors.New("the cluster owns no node that a larger one could repeat: list one in cluster; owning none is still a possible answer")
-
 // DefaultVary returns a range of nodes, in the form of ParseVary, that has the scenario's own number.
 // It begins at the mean demand for GPUs, or at one node if others can be rented, and ends at ampleGPUs.
 func DefaultVary(s *scenario.Scenario) (string, error) {
 	c := s.Config
 	pools := rental.PoolsOf(c)
 	nodes, capacity := float64(s.Nodes()), float64(s.OwnedGPUs())
-	if nodes == 0 {
-		return "", ErrOwnsNothing
+	perNode := capacity / float64(rental.OwnedNodes(c.Cluster, pools))
+	if nodes == 0 { // owned nodes will be like the rented ones
+		perNode = float64(c.Cluster.Nodes[0].Allocatable[topology.GPU])
 	}
-	if capacity == 0 {
+	if perNode == 0 {
 		return "", errors.New("the cluster has no GPUs, so there is no default range: expected --vary FIELD=LO..HI")
 	}
 	var work float64
@@ -44,7 +42,6 @@ func DefaultVary(s *scenario.Scenario) (string, error) {
 	if demand.IsBatch(float64(last-first), float64(end-first)) {
 		mean = 0 // a batch may wait as long as the targets allow
 	}
-	perNode := capacity / float64(rental.OwnedNodes(c.Cluster, pools))
 	low := max(1, min(nodes, math.Floor(mean/perNode)))
 	if slices.ContainsFunc(pools, func(p rental.Pool) bool { return len(p.Nodes) > 0 }) {
 		low = 1

@@ -131,6 +131,9 @@ func (f *PolicyResult) todaySentences(q *Question) []string {
 	if q.rents {
 		subject = "With the rented ones, today's " + text.Count(t.Nodes, "node")
 	}
+	if t.Nodes == 0 {
+		subject = "Today's rented nodes"
+	}
 	if len(q.changes) > 0 {
 		subject = fmt.Sprintf("With the advised changes (%s), today's %s", strings.Join(q.changes, ", then "), text.Count(t.Nodes, "node"))
 	}
