@@ -45,12 +45,15 @@ func underEveryPolicy(seed uint64) object {
 
 var waitMetric = regexp.MustCompile(`^(jobs\.|wait\.|jct\.|requeues|evictions\.)`)
 
+// pastUntil matches the metrics that follow jobs beyond the end of a run, where any delivery arrives at last.
+var pastUntil = regexp.MustCompile(`\.(followed|at_least)$`)
+
 func checkSameWaits(t *testing.T, change string, before, after map[string]metrics.Run) {
 	t.Helper()
 	for policy := range before {
 		was, is := numbersOf(before[policy]), numbersOf(after[policy])
 		for name := range was {
-			if waitMetric.MatchString(name) && !near(was[name], is[name]) {
+			if waitMetric.MatchString(name) && !pastUntil.MatchString(name) && was[name] != is[name] {
 				t.Errorf("%s: %s changes %s from %v to %v", policy, change, name, was[name], is[name])
 				break
 			}
@@ -105,45 +108,62 @@ var nodesOutOfService = []change{
 	withPool("a pool that launches after the end", object{"after": "90d"}),
 }
 
-func checkNodesOutOfService(t *testing.T, base func() object) {
+func checkNodesOutOfService(t *testing.T, base func() object, more ...change) {
 	before := runsOf(t, base())
-	for _, c := range nodesOutOfService {
+	for _, c := range slices.Concat(nodesOutOfService, more) {
 		s := base()
 		c.apply(s)
 		checkSameWaits(t, c.name, before, runsOf(t, s))
 	}
 }
 
+// withoutJobsThatNeverFit removes the jobs that would wait for further nodes, which then come before the end.
+// It also removes the events of nodes, for which a spare would not stay idle.
+func withoutJobsThatNeverFit(s object, runs map[string]metrics.Run) object {
+	var ids []any
+	for _, run := range runs {
+		for _, v := range run.Verdicts {
+			if v.Kind == "never_fits" {
+				ids = append(ids, v.Jobs[0])
+			}
+		}
+	}
+	s["workload"] = object{"jobs": slices.DeleteFunc(jobsOf(s), func(j object) bool { return slices.Contains(ids, j["id"]) })}
+	events, _ := s["events"].([]object)
+	events = slices.DeleteFunc(events, func(e object) bool { return e["node"] != nil || slices.Contains(ids, e["job"]) })
+	s["events"] = events
+	if len(events) == 0 {
+		delete(s, "events")
+	}
+	return s
+}
+
 // The seeds take both timings in turn. For every third, all nodes are in one rack.
 func TestNodesOutOfServiceChangeNoWait(t *testing.T) {
 	for seed := range propertySeeds() {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			checkNodesOutOfService(t, func() object {
+			drawn := func() object {
 				s := underEveryPolicy(seed)
 				s["until"], s["timing"] = "4h", []string{"instant", "kubernetes"}[seed/2%2]
 				delete(s, "window")
-				events, _ := s["events"].([]object)
-				events = slices.DeleteFunc(events, func(e object) bool { return e["node"] != nil }) // a spare would step in
-				s["events"] = events
-				if len(events) == 0 {
-					delete(s, "events")
-				}
 				for _, node := range nodesOf(s) {
 					if seed%3 == 0 {
 						node["rack"] = "rack0"
 					}
 				}
 				return s
-			})
+			}
+			runs := runsOf(t, drawn())
+			checkNodesOutOfService(t, func() object { return withoutJobsThatNeverFit(drawn(), runs) })
 		})
 	}
 }
 
-// Only the delivery would give wide its third node.
-func TestJobThatNeedsNodesAfterTheEndNeverFits(t *testing.T) {
-	s := scenarioOf(t, `{"cluster": {"synthetic": {"hosts": 3, "gpus": 8}}, "until": "1d", "events": [{"at": "90d", "do": "add", "node": "host-2"}],
+// Only the delivery gives wide its third node, so that is not after the end, wherever the run is cut off.
+func TestJobIsFollowedToADeliveryAfterUntil(t *testing.T) {
+	s := scenarioOf(t, `{"cluster": {"synthetic": {"hosts": 3, "gpus": 8}}, "until": "1d", "events": [{"at": "2d", "do": "add", "node": "host-2"}],
 		"workload": {"jobs": [{"id": "wide", "gpus": 24, "duration": "1h"}]}}`)
-	expectMetric(t, with(s, "policies", policies.Names()), "verdicts.never_fits", 1)
+	expectMetric(t, with(s, "policies", policies.Names()), "verdicts.never_fits", 0)
 }
 
 // A failed attempt takes time, and stands for all groups of its class. In one rack, a and b are of one class.
@@ -170,16 +190,17 @@ func TestNodesOutOfServiceMoveNoSample(t *testing.T) {
 		}
 		for i := range 24 {
 			job := gangOf(fmt.Sprint("job", i), 1+i%3, fmt.Sprint(i, "m"), fmt.Sprint(3+i, "m"))
-			if i%4 == 0 {
-				job["topology"] = object{"required": "zone"}
+			if i%4 == 0 { // it is larger than a rack
+				job["pods"], job["topology"] = 11, object{"required": "zone"}
 			}
 			jobs = append(jobs, job)
 		}
 		s := scenarioOf(t, `{"until": "1d", "timing": "kubernetes", "reference": {"gpuModel": "a100"}, "speeds": {"a100": 1, "h100": 2}}`)
 		s["cluster"], s["workload"] = object{"nodes": nodes}, object{"jobs": jobs}
-		s["policies"] = []any{"per-pod", "gang", "volcano", "native-gang", object{"name": "per-pod", "as": "random", "ties": "random"}}
+		s["policies"] = []any{"per-pod", "gang", "volcano", "native-gang", object{"name": "volcano", "as": "drawn", "ties": "random"},
+			object{"name": "per-pod", "as": "random", "ties": "random"}}
 		return s
-	})
+	}, withDelivery("a large delivery", true, slices.Repeat([]string{"rack0"}, 40)...))
 }
 
 // The job wide arrives after 10m, and reserves both nodes for the end of first at 2h.
@@ -287,6 +308,27 @@ func TestLaterNodesLeaveTheIdealPlacement(t *testing.T) {
 	expectMetric(t, with(base(), "rented", pool("0s")), "jct.mean_seconds", 3600)
 	wide := with(with(gangOf("wide", 16, "0s", "1h"), "model", "vgg-16"), "topology", object{"required": "rack"})
 	expectMetric(t, with(with(base(), "rented", pool("0s")), "workload", object{"jobs": []object{wide}}), "makespan_seconds", 3600)
+}
+
+// A job spans two racks of two nodes. Once each has two more, it runs as it would have on those racks from the start.
+func TestDeliveryWidensTheUplinkOfItsRack(t *testing.T) {
+	makespan := func(events ...object) float64 {
+		s := scenarioOf(t, `{"fabric": {"profile": "legacy-25g", "levels": {"rack": {"oversubscription": 8}}}, "policies": ["gang"],
+			"cluster": {"nodes": [{"name": "whole", "count": 4, "gpus": 8, "rack": "c"},
+				{"name": "a", "count": 2, "gpus": 8, "rack": "a", "labels": {"old": "y"}}, {"name": "newa", "count": 2, "gpus": 8, "rack": "a"},
+				{"name": "b", "count": 2, "gpus": 8, "rack": "b", "labels": {"old": "y"}}, {"name": "newb", "count": 2, "gpus": 8, "rack": "b"}]},
+			"workload": {"jobs": [{"id": "j", "pods": 4, "gpusPerPod": 8, "duration": "1h", "model": "vgg-16", "nodeSelector": {"old": "y"}}]}}`)
+		if events != nil {
+			s["events"] = events
+		}
+		return numbersOf(runsOf(t, s)["gang"])["makespan_seconds"]
+	}
+	deliveredAt := func(at string) float64 { return makespan(object{"at": at, "do": "add", "nodes": "new*"}) }
+	wide, narrow := makespan(), deliveredAt("90d")
+	want := 1800 + wide*(1-1800/narrow)
+	if got := deliveredAt("30m"); narrow < 1.5*wide || !near(got, want) {
+		t.Errorf("the job takes %v s, want %v: %v s on narrow uplinks and %v s on wide ones", got, want, narrow, wide)
+	}
 }
 
 func TestGangWaitsForADeliveryThatItNeeds(t *testing.T) {

@@ -11,12 +11,14 @@ import (
 
 // network is the fabric state of a run; it is zero without a fabric.
 type network struct {
-	scratch *fabric.Scratch
-	planner *training.Planner
-	loads   []fabric.Load // of the job being placed, by exchange
-	costs   []fabric.Cost // of the job being rerated, likewise
-	sharing sharing
-	stalls  Stalls
+	fabric    *fabric.Fabric // Config.Fabric with the uplinks of the present
+	delivered bool           // an owned node has come in this instant
+	scratch   *fabric.Scratch
+	planner   *training.Planner
+	loads     []fabric.Load // of the job being placed, by exchange
+	costs     []fabric.Cost // of the job being rerated, likewise
+	sharing   sharing
+	stalls    Stalls
 }
 
 // sharing is the contention state. It is solved at the end of an instant that changed a placement.
@@ -66,6 +68,9 @@ func TrafficOf(m *workloads.ModelProfile) fabric.Traffic { return training.Gradi
 // shareLinks updates the rates of all jobs on the fabric.
 func (e *Engine) shareLinks() {
 	s := &e.network.sharing
+	if e.network.delivered {
+		e.widenUplinks()
+	}
 	for _, j := range s.resized {
 		e.reshape(j)
 	}
@@ -83,6 +88,19 @@ func (e *Engine) shareLinks() {
 	}
 	if len(s.flowJobs) > 0 {
 		e.flowRates()
+	}
+}
+
+// widenUplinks keeps the oversubscription of a domain that has got further nodes, also for the jobs that run.
+func (e *Engine) widenUplinks() {
+	n := &e.network
+	before := n.fabric
+	n.fabric, n.delivered = before.Widened(e.service.Has), false
+	if n.fabric == before {
+		return
+	}
+	for _, j := range e.active {
+		e.resizes(j)
 	}
 }
 
@@ -131,7 +149,7 @@ const flowSteps = 64
 // flowRates simulates every message of every job on the fabric, all beginning a step now,
 // and takes the mean time of each exchange.
 func (e *Engine) flowRates() {
-	links, on := e.cfg.Fabric.Links(), e.network.sharing.flowJobs
+	links, on := e.network.fabric.Links(), e.network.sharing.flowJobs
 	jobs, horizon := make([]flow.Job, len(on)), int64(0)
 	for i, j := range on {
 		jobs[i], links = e.flowJob(j, links)
@@ -158,8 +176,8 @@ func (e *Engine) flowJob(j int32, links []int64) (flow.Job, []int64) {
 	for k, x := range t.Exchanges {
 		var load fabric.Load
 		var edges []flow.Edge
-		e.cfg.Fabric.Load(e.network.scratch, gang, x.Traffic, &load)
-		edges, links = e.cfg.Fabric.Edges(e.network.scratch, gang, x.Traffic, &load, links)
+		e.network.fabric.Load(e.network.scratch, gang, x.Traffic, &load)
+		edges, links = e.network.fabric.Edges(e.network.scratch, gang, x.Traffic, &load, links)
 		phases[k] = load.FlowJob(t.phase(k), edges)
 	}
 	phases[0].Then = phases[1:]

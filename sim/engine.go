@@ -103,6 +103,7 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 	e.delayer, _ = policy.Admitter.(requeueDelayer)
 	e.observer, _ = recorder.(Observer)
 	if cfg.Fabric != nil {
+		e.network.fabric = cfg.Fabric
 		e.network.scratch = fabric.NewScratch(cfg.Fabric)
 		e.network.sharing = newSharing(cfg)
 	}

@@ -46,11 +46,10 @@ func (e *Engine) capacityFor(j int32) topology.Resources {
 	return sum
 }
 
-// eligible reports whether a node counts towards the room that a PodSet can ever have. A spare adds none,
-// and neither does a node that comes after the end.
+// eligible reports whether a node counts towards the room that a PodSet can ever have. A spare adds none.
 func (e *Engine) eligible(s, node int32) bool {
 	st := &e.sets[s]
-	if status := &e.nodes.status[node]; status.tooLate || status.spare && st.pinned != node {
+	if e.nodes.status[node].spare && st.pinned != node {
 		return false
 	}
 	m := e.cfg.Cluster.Nodes[node].Model

@@ -15,7 +15,6 @@ type nodeStatus struct {
 	bookedFor uint64         // the owners for which its idle GPUs are booked as reserved
 
 	absent   bool // not delivered yet, retired, or not rented at present
-	tooLate  bool // it is absent until after Config.Until
 	failed   bool
 	cordoned bool
 	standby  bool // it is up, and its pool does not need it

@@ -24,11 +24,11 @@ type defaultQuota struct {
 	stated [topology.Pods]bool // by resource: an event has set the quota, which then stays fixed
 }
 
-// startService begins with every node that the run can have, but the spares. Those that come later leave at time 0.
+// startService begins with every node but the spares. Those that come later leave at time 0.
 func (e *Engine) startService() {
 	spec := hardware.Of(&e.cfg.configHardware)
 	e.service = hardware.NewService(e.cfg.Cluster, e.cfg.Spares)
-	someTooLate := e.markLaterNodes()
+	e.markLaterNodes()
 	e.pace = hardware.NewPace(spec.Speeds, e.cfg.Cluster, e.cfg.Fabric, e.cfg.Reference)
 	e.tx.viewHardware = hardware.Viewing(e.service, e.pace)
 	given := spec.Quotas
@@ -45,48 +45,22 @@ func (e *Engine) startService() {
 				q.add(&e.cfg.Cluster.Nodes[node], 1)
 			}
 		}
-		if someTooLate { // the scenario has counted them
-			e.quota.SetNominal(q.owner, q.items()...)
-		}
 		e.quotas.defaults = append(e.quotas.defaults, q)
 	}
 }
 
-// markLaterNodes finds the nodes that are rented, or retired at time 0. Those that cannot come before the
-// run is cut off give no job a reason to wait, or to hold and reserve other nodes meanwhile.
-func (e *Engine) markLaterNodes() (someTooLate bool) {
-	comesAt := slices.Repeat([]int64{Never}, len(e.cfg.Cluster.Nodes))
-	for _, a := range e.cfg.Actions {
-		if a.Do == DoRetire && a.Node >= 0 && a.Time == 0 {
-			e.service.MarkLater(a.Node)
-		}
-		if a.Do == DoAdd && a.Node >= 0 {
-			comesAt[a.Node] = min(comesAt[a.Node], a.Time)
-		}
-	}
-	for _, entry := range e.cfg.Calendar {
-		for _, node := range entry.Nodes {
-			if entry.Do == DoAdd {
-				comesAt[node] = min(comesAt[node], entry.At)
-			}
-		}
-	}
+// markLaterNodes tells the service of the nodes that are rented, or retired at time 0.
+func (e *Engine) markLaterNodes() {
 	for _, pool := range rental.PoolsOf(e.cfg) {
 		for _, node := range pool.Nodes {
 			e.service.MarkLater(node)
-			comesAt[node] = pool.After
 		}
 	}
-	for node := range int32(len(comesAt)) {
-		isLater := e.service.Has(node) && !e.service.HadAtStart(node)
-		if isLater && e.cfg.Until > 0 && comesAt[node] > e.cfg.Until {
-			e.nodes.status[node].tooLate = true
-			e.refresh(Empty, node)
-			e.service.Set(node, false)
-			someTooLate = true
+	for _, a := range e.cfg.Actions {
+		if a.Time == 0 && a.Do == DoRetire && a.Node >= 0 {
+			e.service.MarkLater(a.Node)
 		}
 	}
-	return someTooLate
 }
 
 // nodesAtStart returns the number of nodes that a cycle of the Binder has to consider, which is at least one.
@@ -121,6 +95,9 @@ func (e *Engine) updateService(node int32) {
 	by := int64(-1)
 	if inService {
 		by = 1
+	}
+	if inService && e.cfg.Fabric != nil && !e.rented.isRented(node) { // a pool's uplink is built for all its nodes
+		e.network.delivered = true
 	}
 	for i := range e.quotas.defaults {
 		q := &e.quotas.defaults[i]

@@ -305,7 +305,7 @@ func (n *nodes) isMissingFrom(p Plane, node int32) bool {
 		return n.unschedulable(node)
 	}
 	s := &n.status[node]
-	return s.tooLate || s.spare && (s.standby || n.down[node])
+	return s.spare && (s.standby || n.down[node])
 }
 
 func (w *clusterState) refresh(p Plane, node int32) {

@@ -52,7 +52,7 @@ func (e *Engine) setRates(j int32) {
 	*t = traffic{Plan: plan, ideal: ideal, idleCosts: t.idleCosts[:0]}
 	n.loads = slices.Grow(n.loads[:0], len(plan.Exchanges))[:len(plan.Exchanges)]
 	for i := range n.loads {
-		e.cfg.Fabric.Load(n.scratch, gang, plan.Exchanges[i].Traffic, &n.loads[i])
+		n.fabric.Load(n.scratch, gang, plan.Exchanges[i].Traffic, &n.loads[i])
 		t.idleCosts = append(t.idleCosts, n.loads[i].Idle)
 	}
 	t.idle = t.Times(t.idleCosts).AtLeast(ideal)

@@ -29,6 +29,7 @@ type Fabric struct {
 	cluster *topology.Cluster
 	nic     float64   // GB/s that one NIC reaches
 	uplink  []float64 // C_X in GB/s, by domain; above the host only
+	perHost []float64 // GB/s that each host adds to an uplink, by level above the host
 	caps    []float64 // GB/s that a host may send out of a domain, by level above the host; 0 is no bound
 	delays  []float64 // ns added to a step out of a domain, likewise
 	nvlink  []int32   // NVLink domain by node
@@ -64,6 +65,7 @@ func New(p Profile, c *topology.Cluster, levels map[string]Level) (*Fabric, erro
 	for l := range host {
 		level := p.levelOf(levels, c, l)
 		perHost := float64(p.NICs) * p.NICGBps * p.NetEfficiency * level.share()
+		f.perHost = append(f.perHost, perHost)
 		f.caps, f.delays = append(f.caps, level.HostGBps), append(f.delays, level.LatencyMicros*1000)
 		for d := c.LevelStart[l]; d < c.LevelStart[l+1]; d++ {
 			f.uplink[d] = float64(hosts[d]) * perHost
@@ -93,6 +95,28 @@ func (f *Fabric) atTimeZero() *Fabric {
 	}
 	first.best, first.packing = newBounds(&first), first.packingOrders()
 	return &first
+}
+
+// Widened returns the fabric after a delivery, or f if that changes nothing. Each uplink is then at least
+// as wide as its oversubscription asks for the hosts in service. The ideal placements stay the same.
+func (f *Fabric) Widened(inService func(node int32) bool) *Fabric {
+	c := f.cluster
+	uplink := slices.Clone(f.uplink)
+	for d := range uplink {
+		hosts := 0
+		for node := c.Domains[d].First; node < c.Domains[d].Last; node++ {
+			if inService(node) && regularGPUs(&c.Nodes[node]) > 0 {
+				hosts++
+			}
+		}
+		uplink[d] = max(uplink[d], float64(hosts)*f.perHost[c.Domains[d].Level])
+	}
+	if slices.Equal(uplink, f.uplink) {
+		return f
+	}
+	wider := *f
+	wider.uplink = uplink
+	return &wider
 }
 
 // fitting returns the fabric that has the ideal placement of a gang.
@@ -193,9 +217,9 @@ func regularGPUs(n *topology.Node) int64 {
 	return n.Allocatable[topology.GPU]
 }
 
-// gpuHosts counts the hosts with GPUs for which the uplink of each domain is built. An uplink has one width for
-// the whole run, and a node must change nothing before it comes. So later nodes count only in a domain that has
-// none at time 0, and spares only in one that has no others.
+// gpuHosts counts the hosts with GPUs for which the uplink of each domain is built at time 0. A node must change
+// nothing before it comes. So later nodes count only in a domain that has none at time 0, and spares only in one
+// that has no others.
 func gpuHosts(c *topology.Cluster) []int64 {
 	first, later, spares := make([]int64, len(c.Domains)), make([]int64, len(c.Domains)), make([]int64, len(c.Domains))
 	for i := range c.Nodes {
