@@ -1,6 +1,7 @@
 package traces
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -58,10 +59,7 @@ func setTolerations(c *context, p *podSet, s string) error {
 func getTolerations(p *podSet) string {
 	var parts []string
 	for _, t := range p.Tolerations {
-		part := t.Key
-		if part == "" {
-			part = everyTaint
-		}
+		part := cmp.Or(t.Key, everyTaint)
 		if !t.Exists {
 			part += "=" + t.Value
 		}

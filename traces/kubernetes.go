@@ -3,11 +3,11 @@ package traces
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/model/coverage"
@@ -73,11 +73,7 @@ func ignoredWarnings(d *kube.Dump) (warnings notice.List) {
 			warnings = append(warnings, notice.KindNotModelled.Note("kubernetes-objects", "%s", what))
 		}
 	}
-	var kinds []string
-	for _, k := range d.Ignored {
-		kinds = append(kinds, fmt.Sprintf("%d %s", k.Count, k.Name))
-	}
-	if len(kinds) > 0 {
+	if kinds := lists.Map(d.Ignored, kube.Kind.String); len(kinds) > 0 {
 		warnings = append(warnings, notice.Warning("objects-without-pods", "objects that make no pods were left out: %s", strings.Join(kinds, ", ")).Weighing(notice.Background))
 	}
 	return warnings

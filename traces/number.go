@@ -3,6 +3,7 @@ package traces
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"math/bits"
 	"strconv"
 	"strings"
@@ -108,17 +109,10 @@ func (u unit) fraction(s string) (int64, bool) {
 	short := len(s) <= maxFraction
 	s = s[:min(len(s), maxFraction)]
 	n, _ := strconv.ParseUint(s, 10, 64) // validated above
+	scale := uint64(math.Pow10(len(s)))  // exact, since s is short
 	hi, lo := bits.Mul64(n, uint64(u.size))
-	quotient, rest := bits.Div64(hi, lo, power10(len(s)))
-	return int64(quotient + 2*rest/power10(len(s))), short && rest == 0
-}
-
-func power10(n int) uint64 {
-	p := uint64(1)
-	for range n {
-		p *= 10
-	}
-	return p
+	quotient, rest := bits.Div64(hi, lo, scale)
+	return int64(quotient + 2*rest/scale), short && rest == 0
 }
 
 func (u unit) tooLarge(s string) error {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
 )
 
@@ -101,9 +102,7 @@ func (s *sacct) inferPartitions(tasks []arrayTask) {
 	var names []string
 	for i := range tasks {
 		for _, name := range tasks[i].job.Partitions() {
-			if !slices.Contains(names, name) {
-				names = append(names, name)
-			}
+			names = lists.AppendNew(names, name)
 		}
 	}
 	list := strings.Join(names, ",")

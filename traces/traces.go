@@ -222,7 +222,7 @@ func checkChoice(what, name string, known ...string) error {
 	if name == "" || slices.Contains(known, name) {
 		return nil
 	}
-	return fmt.Errorf("unknown %s %q: expected %s%s", what, name, strings.Join(known, ", "), text.Hint(name, known))
+	return fmt.Errorf("unknown %s %q: expected %s", what, name, text.ListAndHint(name, known))
 }
 
 // span formats ns for messages, rounded to days from two days on.

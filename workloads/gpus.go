@@ -1,6 +1,10 @@
 package workloads
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+)
 
 // gpu is a GPU model and its peak in dense 16-bit TFLOP/s, by its maker's data sheet.
 type gpu struct {
@@ -19,12 +23,7 @@ var gpus = [...]gpu{
 
 func lookupGPU(name string) *gpu {
 	name = strings.ToLower(name)
-	for i := range gpus {
-		if strings.Contains(name, gpus[i].word) {
-			return &gpus[i]
-		}
-	}
-	return nil
+	return lists.Find(gpus[:], func(g *gpu) bool { return strings.Contains(name, g.word) })
 }
 
 // On returns the profile for a GPU product name such as NVIDIA-H100-80GB-HBM3. It uses a published

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
@@ -51,12 +52,7 @@ var actions = []actionSpec{
 	{name: "setQuota", kind: sim.DoSetQuota, takes: []string{"every", "times", "queue", "flavor", "quota"}, needs: []string{"queue", "quota"}},
 }
 
-var actionNames = func() (names []string) {
-	for _, a := range actions {
-		names = append(names, a.name)
-	}
-	return names
-}()
+var actionNames = lists.Map(actions, func(a actionSpec) string { return a.name })
 
 // resolveEvents orders the events by time, and makes Actions and calendar entries of them.
 func resolveEvents(given []file.Event, start time.Time, jobs *joblist.List, cluster *clusters.Cluster, queues quotas.Queues, r *stage.Report) ([]sim.Action, []sim.CalendarEntry) {
@@ -65,11 +61,7 @@ func resolveEvents(given []file.Event, start time.Time, jobs *joblist.List, clus
 		return nil, nil
 	}
 	find, ids := clusters.NewNodeFinder(clusters.NamesOf(cluster.Nodes)), jobIndex(jobs, events)
-	index := make([]int, len(events))
-	for i := range index {
-		index[i] = i
-	}
-	slices.SortStableFunc(index, func(a, b int) int { return cmp.Compare(events[a].At, events[b].At) })
+	index := lists.Order(len(events), func(i int) file.Moment { return events[i].At })
 	var list []sim.Action
 	var calendar []sim.CalendarEntry
 	deliveries := deliveries{known: map[int32]bool{}}

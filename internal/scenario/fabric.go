@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -87,8 +86,8 @@ func resolveProfile(f *file.Fabric, r *stage.Report) (fabric.Profile, bool) {
 		}
 	case !ok:
 		names := append(fabric.Names(), file.CustomProfile)
-		r.Fail(decode.At("fabric", "profile"), "unknown profile %s: expected one of %s%s",
-			decode.Quote(f.Profile), strings.Join(names, ", "), text.Hint(f.Profile, names))
+		r.Fail(decode.At("fabric", "profile"), "unknown profile %s: expected one of %s",
+			decode.Quote(f.Profile), text.ListAndHint(f.Profile, names))
 		return p, false
 	}
 	if !stage.Enum(r, decode.At("fabric", "nvls"), f.NVLS, []string{"on", "off"}, true, false) {

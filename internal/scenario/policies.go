@@ -81,7 +81,7 @@ func resolvePolicy(p decode.Path, given *file.Policy, kueue string, r *stage.Rep
 	d, ok := policies.Lookup(file.PolicyName(given.Name))
 	if !ok {
 		names := policies.Names()
-		r.Fail(p.To("name"), "unknown policy %s: expected one of %s%s", decode.Quote(given.Name), strings.Join(names, ", "), text.Hint(given.Name, names))
+		r.Fail(p.To("name"), "unknown policy %s: expected one of %s", decode.Quote(given.Name), text.ListAndHint(given.Name, names))
 		return PolicyChoice{}, false
 	}
 	for _, name := range slices.Sorted(maps.Keys(given.Params)) {
@@ -101,12 +101,12 @@ func checkParam(p decode.Path, d *policies.Declaration, name, value string, r *s
 			if err := d.Check(name, value); err != nil && len(param.Values) == 0 {
 				r.FailParam(p.To(name), &param, errors.Unwrap(err))
 			} else if err != nil {
-				r.Fail(p.To(name), "%s: expected %s%s", decode.Quote(value), strings.Join(param.Values, ", "), text.Hint(value, param.Values))
+				r.Fail(p.To(name), "%s: expected %s", decode.Quote(value), text.ListAndHint(value, param.Values))
 			}
 			return
 		}
 	}
-	r.Fail(p.To(name), "policy %s has no such parameter: expected some of %s%s", d.Name, strings.Join(known, ", "), text.Hint(name, known))
+	r.Fail(p.To(name), "policy %s has no such parameter: expected some of %s", d.Name, text.ListAndHint(name, known))
 }
 
 // checkLevels checks parameters that name a level. The requested level must not be below the leaf.

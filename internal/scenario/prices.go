@@ -3,7 +3,6 @@ package scenario
 import (
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -82,8 +81,8 @@ func checkPrices(field string, given map[string]float64, models []string, r *sta
 		if price := given[model]; price < 0 || price > highestPrice {
 			r.Fail(decode.At("prices", field, model), "%g: expected a price from 0 to %g", price, highestPrice)
 		} else if model != otherModels && !slices.Contains(models, model) {
-			r.Remark("unused-price", "the price of %s is not used: the GPU models of the cluster are %s%s",
-				decode.Quote(model), strings.Join(models, ", "), text.Hint(model, models))
+			r.Remark("unused-price", "the price of %s is not used: the GPU models of the cluster are %s",
+				decode.Quote(model), text.ListAndHint(model, models))
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -69,10 +70,7 @@ func notePoolLimits(c *sim.Config, r *stage.Report) {
 	if r.Errors.Len() > 0 || rental.OwnedNodes(c.Cluster, pools) == len(c.Cluster.Nodes) {
 		return
 	}
-	var owned int64
-	for _, milli := range rental.OwnedGPUs(c.Cluster, pools) {
-		owned += milli
-	}
+	owned := lists.Sum(rental.OwnedGPUs(c.Cluster, pools))
 	hasDefaultQuota := r.Assumptions.Has(notice.WholeClusterQuota)
 	if limit, limited := totalGPUQuota(c); limited && limit <= owned && !hasDefaultQuota {
 		r.Doubt("quotas-exclude-pool", "the quotas add up to %s GPUs and %s are owned, so policies that obey them rent little: raise the quotas",

@@ -123,7 +123,7 @@ func (s *Scenario) named(label string) ([]PolicyChoice, error) {
 	d, ok := policies.Lookup(label)
 	if !ok {
 		known := s.policyNames()
-		return nil, fmt.Errorf("unknown policy %q: expected some of %s%s", label, strings.Join(known, ", "), text.Hint(label, known))
+		return nil, fmt.Errorf("unknown policy %q: expected some of %s", label, text.ListAndHint(label, known))
 	}
 	return []PolicyChoice{s.defaults.choice(d)}, nil
 }
@@ -164,10 +164,7 @@ func (s *Scenario) Nodes() int {
 
 // OwnedGPUs returns the milli-GPUs of all nodes but the rented ones.
 func (s *Scenario) OwnedGPUs() (milli int64) {
-	for _, ofModel := range rental.OwnedGPUs(s.Config.Cluster, rental.PoolsOf(s.Config)) {
-		milli += ofModel
-	}
-	return milli
+	return lists.Sum(rental.OwnedGPUs(s.Config.Cluster, rental.PoolsOf(s.Config)))
 }
 
 // StatesLimits reports whether the scenario has queues, or is an import, which has the limits of its site.

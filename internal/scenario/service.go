@@ -45,8 +45,7 @@ func deliveredLater(given []file.Event, startDate string, c *topology.Cluster) m
 
 // followNodes makes the default quotas follow the nodes in service, if any come or go.
 func followNodes(c *sim.Config, queues quotas.Queues, r *stage.Report) {
-	comesOrGoes := func(e sim.CalendarEntry) bool { return e.Do == sim.DoAdd || e.Do == sim.DoRetire }
-	delivers := slices.ContainsFunc(c.Actions, changesCapacity) || slices.ContainsFunc(c.Calendar, comesOrGoes)
+	delivers := DeliversOrRetires(c)
 	rents := rental.OwnedNodes(c.Cluster, rental.PoolsOf(c)) < len(c.Cluster.Nodes)
 	if delivers || rents {
 		hardware.Of(c).Quotas = queues.Defaults
@@ -73,4 +72,10 @@ func InService(c *sim.Config) *hardware.Service {
 		}
 	}
 	return service
+}
+
+// DeliversOrRetires reports whether events add nodes to the cluster or remove some for good.
+func DeliversOrRetires(c *sim.Config) bool {
+	comesOrGoes := func(e sim.CalendarEntry) bool { return e.Do == sim.DoAdd || e.Do == sim.DoRetire }
+	return slices.ContainsFunc(c.Actions, changesCapacity) || slices.ContainsFunc(c.Calendar, comesOrGoes)
 }

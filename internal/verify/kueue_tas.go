@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -237,10 +238,7 @@ func groupsOf(requests []tasRequest) [][]tasRequest {
 	var groups [][]tasRequest
 	at := map[string]int{}
 	for i, r := range requests {
-		key := r.Group
-		if key == "" {
-			key = strconv.Itoa(i)
-		}
+		key := cmp.Or(r.Group, strconv.Itoa(i))
 		if _, known := at[key]; !known {
 			at[key] = len(groups)
 			groups = append(groups, nil)

@@ -119,10 +119,7 @@ func convertNode(raw any, i int) (file.Node, error) {
 	if err := onlyKeys("node", node, "name", "gpus", "slots", "count", "cpus", "max_pods", "unit"); err != nil {
 		return file.Node{}, err
 	}
-	name := asString(node["name"])
-	if name == "" {
-		name = "n" + strconv.Itoa(i+1)
-	}
+	name := cmp.Or(asString(node["name"]), "n"+strconv.Itoa(i+1))
 	n := file.Node{Name: name, GPUs: int(number(node["gpus"]) + number(node["slots"])),
 		Count: int(number(node["count"])), Pods: int64(number(node["max_pods"]))}
 	if cpus := milli(node["cpus"]); cpus != nil {

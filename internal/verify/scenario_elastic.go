@@ -3,6 +3,7 @@ package verify
 import (
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -60,14 +61,8 @@ func quotaInvariant(r *caseRun, want any) (any, error) {
 	}
 	var unused ledger.Uint128
 	taken, bound, since := int64(0), make([]int64, r.result.NumJobs()), int64(0)
-	sum := func() (n int64) {
-		for _, b := range bound {
-			n += b
-		}
-		return taken - n
-	}
 	for _, t := range r.transitions {
-		unused.AddProduct(uint64(t.Time-since), uint64(sum()))
+		unused.AddProduct(uint64(t.Time-since), uint64(taken-lists.Sum(bound)))
 		since = t.Time
 		spec := r.scenario.Config.Job(int(t.Job))
 		switch {

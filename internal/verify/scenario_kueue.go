@@ -3,6 +3,7 @@ package verify
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -35,9 +36,8 @@ func preempted(r *caseRun, _ any) (any, error) {
 func totalEvictions(r *caseRun, _ any) (any, error) {
 	n := int32(0)
 	for i := range r.result.NumJobs() {
-		for _, count := range r.result.Row(i).Evictions {
-			n += count
-		}
+		row := r.result.Row(i)
+		n += lists.Sum(row.Evictions[:])
 	}
 	return float64(n), nil
 }
@@ -136,11 +136,7 @@ func (r *caseRun) allocatedAt(at int64) []int64 {
 
 // freeAt returns the total of free GPUs after an instant.
 func (r *caseRun) freeAt(at int64) float64 {
-	sum := int64(0)
-	for _, free := range r.freeByNode(at) {
-		sum += free
-	}
-	return float64(sum) / topology.Milli
+	return float64(lists.Sum(r.freeByNode(at))) / topology.Milli
 }
 
 // sharesAtEnd returns each queue's final share of the cluster's GPUs.

@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -62,10 +63,7 @@ func (a *timelineAction) convert() (file.Event, error) {
 	if err != nil {
 		return file.Event{}, err
 	}
-	e := file.Event{At: file.Moment(seconds(a.At)), Do: do, Node: a.Node, Job: a.Job, Pod: a.Index}
-	if e.Node == "" {
-		e.Node = a.Name
-	}
+	e := file.Event{At: file.Moment(seconds(a.At)), Do: do, Node: cmp.Or(a.Node, a.Name), Job: a.Job, Pod: a.Index}
 	if a.Spec != nil {
 		e.Node = a.Spec.Name
 	}

@@ -164,20 +164,14 @@ func sameOrder(want, got any, times []int64) bool {
 	if len(a) != len(b) || len(b) != len(times) {
 		return false
 	}
-	taken := make([]bool, len(b))
+	b = slices.Clone(b)            // a name that is taken becomes nil
 	place := make([]int64, len(a)) // the times of b in the order of a
 	for i, name := range a {
-		at := -1
-		for k := range b {
-			if !taken[k] && b[k] == name {
-				at = k
-				break
-			}
-		}
+		at := slices.Index(b, name)
 		if at < 0 {
 			return false
 		}
-		taken[at], place[i] = true, times[at]
+		b[at], place[i] = nil, times[at]
 	}
 	latest := int64(0)
 	for _, t := range place {
@@ -195,13 +189,9 @@ func timesOf(field string, r *watch.Record) (times []int64) {
 		j := &r.Jobs[i]
 		switch field {
 		case admissionOrder:
-			for _, a := range j.Admissions {
-				times = append(times, a.At)
-			}
+			times = append(times, j.AdmittedAt()...)
 		case evictionOrder:
-			for _, e := range j.Evictions {
-				times = append(times, e.At)
-			}
+			times = append(times, j.EvictedAt()...)
 		case completionOrder:
 			if len(j.JobComplete) > 0 {
 				times = append(times, j.JobComplete[0])

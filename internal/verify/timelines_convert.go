@@ -76,20 +76,18 @@ func (s *timelineScenario) timing(of conditions) file.Timing {
 	return t
 }
 
-const hostnameLabel = "kubernetes.io/hostname"
-
 // levels are the levels of the topology, from the highest down: those of Kueue's Topology, or
 // of the labels that recorded nodes have.
 func (s *timelineScenario) levels() ([]string, error) {
-	levels := []string{"zone", "block", "rack", hostnameLabel}
+	levels := []string{"zone", "block", "rack", hostLabel}
 	if s.topologyAware() {
 		if n := len(s.Kueue.Topologies); n != 1 {
 			return nil, cannot("%d topologies: one is expected", n)
 		}
 		levels = slices.Clone(s.Kueue.Topologies[0].Levels)
 	}
-	if n := len(levels); n == 0 || levels[n-1] != hostnameLabel {
-		return nil, cannot("a topology whose lowest level is not %s", hostnameLabel)
+	if n := len(levels); n == 0 || levels[n-1] != hostLabel {
+		return nil, cannot("a topology whose lowest level is not %s", hostLabel)
 	}
 	levels[len(levels)-1] = "host"
 	return levels, nil
@@ -273,7 +271,7 @@ func (j *timelineJob) convert(levels []string) (*file.Job, error) {
 	out.Labels = map[string]string{"app": j.Name}
 	out.Pods = file.Pods{Pods: j.Pods, MinPods: j.MinPods, GPUsPerPod: milli(j.GPUs), CPUPerPod: milli(j.CPU), MemoryPerPod: new(gibibytes(j.MemGi))}
 	for _, key := range slices.Sorted(maps.Keys(j.Selector)) {
-		if key == hostnameLabel {
+		if key == hostLabel {
 			out.Pods.Node = j.Selector[key]
 			continue
 		}
@@ -341,7 +339,7 @@ func (j *timelineJob) topology() (*file.Topology, error) {
 
 // level converts a topology key to a level name.
 func level(key string) string {
-	if key == hostnameLabel {
+	if key == hostLabel {
 		return "host"
 	}
 	return key

@@ -2,8 +2,10 @@ package verify
 
 import (
 	"reflect"
+	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/verify/watch"
 )
 
@@ -57,22 +59,12 @@ func renaming(classes [][]string, want, got any) map[string]string {
 // firstSeen sorts the names of a class by first appearance in list.
 func firstSeen(class []string, list any) (out []string) {
 	entries, _ := list.([]any)
-	seen := map[string]bool{}
-	take := func(name string) {
-		for _, of := range class {
-			if of == name && !seen[name] {
-				seen[name], out = true, append(out, name)
-			}
+	for _, e := range entries {
+		if name, _, _ := strings.Cut(asString(e), ":"); slices.Contains(class, name) {
+			out = append(out, name)
 		}
 	}
-	for _, e := range entries {
-		name, _, _ := strings.Cut(asString(e), ":")
-		take(name)
-	}
-	for _, name := range class {
-		take(name)
-	}
-	return out
+	return lists.Distinct(append(out, class...))
 }
 
 // renamed returns a copy of r with the jobs renamed.

@@ -2,6 +2,7 @@ package verify
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 )
@@ -141,11 +142,7 @@ func (l *timelineLimit) UnmarshalJSON(b []byte) error {
 	if err := strictJSON(b, &of); err != nil {
 		return err
 	}
-	for _, n := range []*float64{of.GPU, of.Nominal, of.Quota} {
-		if n != nil {
-			l.nominal = n
-		}
-	}
+	l.nominal = cmp.Or(of.Quota, of.Nominal, of.GPU, l.nominal)
 	l.borrowing, l.lending = of.Borrowing, of.Lending
 	return nil
 }

@@ -41,21 +41,15 @@ type fieldTimes struct {
 
 // timesByField are the times of a job under the names of the recorded cases.
 func timesByField(j *watch.Job) []fieldTimes {
-	var created, admitted, evicted, bound []int64
+	var created, bound []int64
 	if j.WorkloadCreated != watch.Never {
 		created = []int64{j.WorkloadCreated}
-	}
-	for _, a := range j.Admissions {
-		admitted = append(admitted, a.At)
-	}
-	for _, e := range j.Evictions {
-		evicted = append(evicted, e.At)
 	}
 	if len(j.Bound) > 0 {
 		bound = []int64{j.Bound[0].At}
 	}
-	return []fieldTimes{{"workload_created_s", created}, {"admitted_s", admitted}, {"unsuspended_s", j.Unsuspended}, {firstBound, bound},
-		{"all_ready_s", j.AllReady}, {"barrier_lost_s", j.BarrierLost}, {"evicted_s", evicted}, {"suspended_s", j.Suspended},
+	return []fieldTimes{{"workload_created_s", created}, {"admitted_s", j.AdmittedAt()}, {"unsuspended_s", j.Unsuspended}, {firstBound, bound},
+		{"all_ready_s", j.AllReady}, {"barrier_lost_s", j.BarrierLost}, {"evicted_s", j.EvictedAt()}, {"suspended_s", j.Suspended},
 		{"admission_cleared_s", j.Cleared}, {"deactivated_s", j.Deactivated}, {"run_complete_s", j.RunComplete},
 		{"job_complete_s", j.JobComplete}, {"finished_s", j.Finished}}
 }

@@ -137,14 +137,9 @@ func below(v float64, time bool) float64 {
 
 // decade returns floor(log10(v)) for v > 0 from its digits, since Log10 rounds differently by CPU.
 func decade(v float64) int {
-	text := strconv.FormatFloat(v, 'e', -1, 64)
-	for i := range text {
-		if text[i] == 'e' {
-			n, _ := strconv.Atoi(text[i+1:])
-			return n
-		}
-	}
-	return 0
+	_, exponent, _ := strings.Cut(strconv.FormatFloat(v, 'e', -1, 64), "e")
+	n, _ := strconv.Atoi(exponent)
+	return n
 }
 
 // scaleBreak returns the position of the break in an axis with a slot for 0.
@@ -231,13 +226,9 @@ func (t *ticker) label(at, step float64) string {
 		return t.axis.Format(at)
 	}
 	if t.axis.Scale.log() && at > 0 {
-		digits := strconv.FormatFloat(at, 'f', max(0, 1-decade(at)), 64)
-		if strings.Contains(digits, ".") {
-			digits = strings.TrimRight(strings.TrimRight(digits, "0"), ".")
-		}
-		return text.Group(digits)
+		return text.Trimmed(at, max(0, 1-decade(at)))
 	}
-	return text.Group(strconv.FormatFloat(at, 'f', max(0, -decade(step*1.0000001)), 64))
+	return text.Number(at, max(0, -decade(step*1.0000001)))
 }
 
 // fits reports whether no two labels touch.

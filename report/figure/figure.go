@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math"
@@ -155,13 +156,8 @@ const (
 
 // size returns the size in points.
 func (c *Chart) size() (width, height vg.Length) {
-	w, h := c.Width, c.Height
-	if w == 0 {
-		w = usualWidth
-	}
-	if h == 0 {
-		h = usualHeight + float64(moreHeight*float64(c.rows()-1))
-	}
+	w := cmp.Or(c.Width, usualWidth)
+	h := cmp.Or(c.Height, usualHeight+float64(moreHeight*float64(c.rows()-1)))
 	return vg.Length(w) * vg.Inch, vg.Length(h) * vg.Inch
 }
 

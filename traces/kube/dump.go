@@ -3,6 +3,7 @@ package kube
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"io"
 	"maps"
 	"slices"
@@ -407,15 +408,11 @@ func (d *Dump) noteTimes(o *Object) {
 		d.latest = later(d.latest, parseTime(scalar(decode.Child(c, "state", "terminated", "finishedAt"))))
 	}
 	for _, field := range []string{"startTime", "completionTime", "endTime", "terminationTime"} {
-		if t := parseTime(o.text("status", field)); t.After(d.latest) {
-			d.latest = t
-		}
+		d.latest = later(d.latest, parseTime(o.text("status", field)))
 	}
 	for _, c := range decode.Items(decode.Child(o.node, "status", "conditions")) {
 		for _, field := range []string{"lastTransitionTime", "lastHeartbeatTime"} {
-			if t := parseTime(scalar(decode.Child(c, field))); t.After(d.latest) {
-				d.latest = t
-			}
+			d.latest = later(d.latest, parseTime(scalar(decode.Child(c, field))))
 		}
 	}
 }
@@ -503,3 +500,6 @@ func lineOf(text string, line int) string {
 func indentOf(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }
 
 func sortedKeys[K cmp.Ordered, V any](m map[K]V) []K { return slices.Sorted(maps.Keys(m)) }
+
+// String writes the count and the kind, as in 3 Pod.
+func (k Kind) String() string { return fmt.Sprintf("%d %s", k.Count, k.Name) }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -85,9 +86,5 @@ func meanLag(all []time.Duration) *time.Duration {
 
 // mean recovers the fraction of a second, since the errors of truncated times cancel.
 func mean(all []time.Duration) *time.Duration {
-	var sum time.Duration
-	for _, lag := range all {
-		sum += lag
-	}
-	return new((sum / time.Duration(len(all))).Round(100 * time.Millisecond))
+	return new((lists.Sum(all) / time.Duration(len(all))).Round(100 * time.Millisecond))
 }

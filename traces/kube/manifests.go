@@ -219,9 +219,7 @@ func (m *Manifests) addCopies(o *Object, g *gang, one workloads.Job) error {
 func (m *Manifests) submit() {
 	var first time.Time
 	for _, t := range m.created {
-		if !t.IsZero() && (first.IsZero() || t.Before(first)) {
-			first = t
-		}
+		first = earlier(first, t)
 	}
 	for i := range m.Jobs {
 		if j := &m.Jobs[i]; j.Submit < 0 {

@@ -79,12 +79,7 @@ func numberOf(s string) *int64 {
 }
 
 func (s *schema) field(name string) *field {
-	for i := range s.fields {
-		if s.fields[i].name == name {
-			return &s.fields[i]
-		}
-	}
-	return nil
+	return lists.Find(s.fields, func(f *field) bool { return f.name == name })
 }
 
 func (s *schema) names() []string {

@@ -1,5 +1,7 @@
 package kube
 
+import "cmp"
+
 // ResourceFlavor is a class of nodes with its own quota.
 type ResourceFlavor struct {
 	Head     `yaml:",inline"`
@@ -104,10 +106,7 @@ type Cohort struct {
 
 // ParentName returns the parent in whichever version it is given.
 func (c *Cohort) ParentName() string {
-	if c.Spec.ParentName != "" {
-		return c.Spec.ParentName
-	}
-	return c.Spec.Parent
+	return cmp.Or(c.Spec.ParentName, c.Spec.Parent)
 }
 
 // LocalQueue points a namespace to a ClusterQueue.

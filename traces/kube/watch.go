@@ -162,8 +162,7 @@ func (w *watchReader) event(n *yaml.Node, received time.Time) error {
 	kind, object := stringField(n, "type"), decode.Child(n, "object")
 	switch {
 	case !slices.Contains(eventTypes, kind):
-		return w.fail(cmp.Or(decode.Child(n, "type"), n), "type", "%q: expected one of %s%s", kind,
-			strings.Join(eventTypes, ", "), text.Hint(kind, eventTypes))
+		return w.fail(cmp.Or(decode.Child(n, "type"), n), "type", "%q: expected one of %s", kind, text.ListAndHint(kind, eventTypes))
 	case kind == "BOOKMARK" || kind == "ERROR":
 		w.ignored = countKind(w.ignored, strings.ToLower(kind))
 		return nil

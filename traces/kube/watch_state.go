@@ -91,9 +91,7 @@ func readPod(s sighting) error {
 	}
 	s.Pod = &PodState{Node: o.Spec.NodeName, Phase: o.Status.Phase, Rank: s.rank(), Job: cmp.Or(s.Labels[jobLabel], s.Labels[jobLabelOld]), Group: s.Labels[groupLabel]}
 	for _, c := range o.Status.ContainerStatuses {
-		if t := parseTime(c.State.Terminated.FinishedAt); t.After(s.Pod.Ended) {
-			s.Pod.Ended = t
-		}
+		s.Pod.Ended = later(s.Pod.Ended, parseTime(c.State.Terminated.FinishedAt))
 	}
 	return nil
 }

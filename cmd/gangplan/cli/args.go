@@ -188,8 +188,7 @@ func formatVar(cmd *cobra.Command, to *string, formats ...string) {
 }
 
 func unknownValue(what, got string, known []string) error {
-	return fmt.Errorf("unknown %s %q, expected one of %s%s",
-		what, got, strings.Join(known, ", "), text.Hint(got, known))
+	return fmt.Errorf("unknown %s %q, expected one of %s", what, got, text.ListAndHint(got, known))
 }
 
 // count is an integer flag with a minimum.

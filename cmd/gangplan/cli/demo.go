@@ -32,8 +32,8 @@ such as -o table, it gives the full result.`,
 			source := testdata.Demo
 			if name := strings.Join(args, " "); len(args) > 0 {
 				if source, err = testdata.Demos.ReadFile("demos/" + name + ".yaml"); err != nil {
-					return fmt.Errorf("demo: unexpected argument %q: expected none, or one of %s%s", name,
-						strings.Join(cmd.ValidArgs, ", "), text.Hint(name, cmd.ValidArgs))
+					return fmt.Errorf("demo: unexpected argument %q: expected none, or one of %s", name,
+						text.ListAndHint(name, cmd.ValidArgs))
 				}
 			}
 			if show {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -70,9 +71,7 @@ func (c *collectiveFlags) run(op fabric.Collective, w io.Writer) error {
 	if err := limits.Nodes.Check(int64(c.nodes)); err != nil {
 		return fmt.Errorf("--nodes %d: %w", c.nodes, err)
 	}
-	if c.gpus == 0 {
-		c.gpus = p.HostGPUs()
-	}
+	c.gpus = cmp.Or(c.gpus, p.HostGPUs())
 	sizes := fabric.SweepSizes()
 	if !c.sweep {
 		size, err := parseSize(c.size)

@@ -5,7 +5,6 @@ import (
 	"io"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -97,8 +96,7 @@ func (f *fragmentationFlags) study() (*matrix.Fragmentation, *fragmentation.Stud
 	s := &fragmentation.Study{Workloads: file.Workloads, Policies: file.Scorers, Ratio: file.Load}
 	for _, w := range f.workloads {
 		if !slices.Contains(file.Workloads, w) {
-			return nil, nil, fmt.Errorf("the study has no workload %q: expected one of %s%s", w,
-				strings.Join(file.Workloads, ", "), text.Hint(w, file.Workloads))
+			return nil, nil, fmt.Errorf("the study has no workload %q: expected one of %s", w, text.ListAndHint(w, file.Workloads))
 		}
 	}
 	if len(f.workloads) > 0 {

@@ -173,8 +173,8 @@ func (f *plotFlags) chosenFormat() (string, error) {
 	case f.out == "-" && f.format == "":
 		return "", fmt.Errorf("plot: -o - needs --format, one of %s", strings.Join(figure.Formats(), ", "))
 	case !slices.Contains(figure.Formats(), format):
-		return "", fmt.Errorf("plot: %s: unknown format %q, expected one of %s%s", said, format,
-			strings.Join(figure.Formats(), ", "), text.Hint(format, figure.Formats()))
+		return "", fmt.Errorf("plot: %s: unknown format %q, expected one of %s", said, format,
+			text.ListAndHint(format, figure.Formats()))
 	case extension != format && slices.Contains(figure.Formats(), extension):
 		return "", fmt.Errorf("plot: --format %s and -o %s: the extension does not match the format", format, f.out)
 	}

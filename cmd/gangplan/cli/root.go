@@ -88,8 +88,7 @@ func exitCode(err error, args []string, errOut io.Writer) int {
 }
 
 func interruption(err error) string {
-	var stopped *sweep.Interrupted
-	if errors.As(err, &stopped) {
+	if stopped, ok := errors.AsType[*sweep.Interrupted](err); ok {
 		return stopped.Error()
 	}
 	return "interrupted; nothing was written"

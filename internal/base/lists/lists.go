@@ -1,6 +1,9 @@
 package lists
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Keyed returns the distinct keys in order, and the elements of each.
 func Keyed[T any, K comparable](all []T, key func(T) K) (keys []K, groups map[K][]T) {
@@ -64,4 +67,22 @@ func Find[T any](all []T, matches func(*T) bool) *T {
 		}
 	}
 	return nil
+}
+
+// Sum adds the elements in their order.
+func Sum[T ~int | ~int32 | ~int64 | ~float64](all []T) (sum T) {
+	for _, x := range all {
+		sum += x
+	}
+	return sum
+}
+
+// Order returns the positions 0 to n-1, sorted stably by a key.
+func Order[K cmp.Ordered](n int, key func(i int) K) []int {
+	order := make([]int, n)
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(key(a), key(b)) })
+	return order
 }

@@ -1,9 +1,6 @@
 package stats
 
-import (
-	"cmp"
-	"slices"
-)
+import "github.com/gangplan/gangplan/internal/base/lists"
 
 // Holm adjusts p-values for multiple comparisons and keeps their order. It controls the family-wise
 // error rate under any dependence.
@@ -11,11 +8,7 @@ import (
 // source: Holm, A simple sequentially rejective multiple test procedure, Scandinavian Journal of
 // Statistics 6, 1979.
 func Holm(ps []float64) []float64 {
-	order := make([]int, len(ps))
-	for i := range order {
-		order[i] = i
-	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(ps[a], ps[b]) })
+	order := lists.Order(len(ps), func(i int) float64 { return ps[i] })
 	adjusted := make([]float64, len(ps))
 	highest := 0.0
 	for k, i := range order {

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
 )
 
@@ -100,9 +101,5 @@ func signInterval(sorted []float64, confidence float64) Interval {
 
 // Mean returns the arithmetic mean, and 0 for no values.
 func Mean(values []float64) float64 {
-	sum := 0.0
-	for _, v := range values {
-		sum += v
-	}
-	return sum / float64(max(1, len(values)))
+	return lists.Sum(values) / float64(max(1, len(values)))
 }

@@ -190,8 +190,8 @@ func bruteRankSum(a, b []float64) float64 {
 		}
 		if size == len(a) {
 			all++
-			below += float64(asBit(sum <= observed))
-			above += float64(asBit(sum >= observed))
+			below += float64(OneIf(sum <= observed))
+			above += float64(OneIf(sum >= observed))
 		}
 	}
 	return min(1, 2*min(below, above)/all)

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // doubledRanks returns twice the rank of each value, counting from 1: values that are
@@ -36,8 +38,9 @@ func doubledRanks(values []float64) (ranks []int64, ties float64) {
 	return ranks, ties
 }
 
-func asBit(b bool) int64 {
-	if b {
+// OneIf is the indicator of a condition: 1 if it holds, and otherwise 0.
+func OneIf(condition bool) int {
+	if condition {
 		return 1
 	}
 	return 0
@@ -47,10 +50,7 @@ func asBit(b bool) int64 {
 // k of the items, which are not negative, and sum to s. Counts are exact as long as there
 // are fewer than 2^63 subsets of a size. O(n most sum).
 func subsets(items []int64, most int) [][]int64 {
-	sum := int64(0)
-	for _, x := range items {
-		sum += x
-	}
+	sum := lists.Sum(items)
 	counts := make([][]int64, most+1)
 	for k := range counts {
 		counts[k] = make([]int64, sum+1)

@@ -2,7 +2,9 @@ package stats
 
 import (
 	"math"
+	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
 )
 
@@ -22,12 +24,9 @@ type RankSumTest struct {
 // source: Mann and Whitney, On a test of whether one of two random variables is
 // stochastically larger than the other, Annals of Mathematical Statistics 18, 1947.
 func RankSum(a, b []float64) RankSumTest {
-	both := append(append([]float64(nil), a...), b...)
+	both := slices.Concat(a, b)
 	ranks, ties := doubledRanks(both)
-	sum := int64(0)
-	for _, r := range ranks[:len(a)] {
-		sum += r
-	}
+	sum := lists.Sum(ranks[:len(a)])
 	m, n := float64(len(a)), float64(len(b))
 	t := RankSumTest{U: float64(sum)/2 - m*(m+1)/2, P: 1, Exact: max(len(a), len(b)) <= MaxExactPairs}
 	switch {
@@ -47,8 +46,8 @@ func exactRankSum(ranks []int64, m int, sum int64) float64 {
 	var below, above, all int64
 	for s, c := range counts {
 		all += c
-		below += c * asBit(int64(s) <= sum)
-		above += c * asBit(int64(s) >= sum)
+		below += c * int64(OneIf(int64(s) <= sum))
+		above += c * int64(OneIf(int64(s) >= sum))
 	}
 	return twoSided(float64(min(below, above)) / float64(all))
 }

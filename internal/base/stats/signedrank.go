@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
 )
 
@@ -40,8 +41,8 @@ func SignedRank(differences []float64) SignedRankTest {
 	ranks, ties := doubledRanks(sizes)
 	var plus, minus int64
 	for i, d := range kept {
-		plus += ranks[i] * asBit(d > 0)
-		minus += ranks[i] * asBit(d < 0)
+		plus += ranks[i] * int64(OneIf(d > 0))
+		minus += ranks[i] * int64(OneIf(d < 0))
 	}
 	t.Plus, t.Minus = float64(plus)/2, float64(minus)/2
 	switch {
@@ -58,9 +59,7 @@ func SignedRank(differences []float64) SignedRankTest {
 func exactSignedRank(ranks []int64, low int64) float64 {
 	below := int64(0)
 	for _, counts := range subsets(ranks, len(ranks)) {
-		for _, n := range counts[:low+1] {
-			below += n
-		}
+		below += lists.Sum(counts[:low+1])
 	}
 	return twoSided(math.Ldexp(float64(below), -len(ranks)))
 }

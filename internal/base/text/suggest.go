@@ -36,6 +36,11 @@ func Hint(got string, known []string) string {
 	return ""
 }
 
+// ListAndHint returns all known words and then Hint, to follow "expected one of".
+func ListAndHint(got string, known []string) string {
+	return strings.Join(known, ", ") + Hint(got, known)
+}
+
 // HintOrList returns Hint, or else ": expected some of" and the known words.
 func HintOrList(got string, known []string) string {
 	return cmp.Or(Hint(got, known), ": expected some of "+strings.Join(known, ", "))

@@ -11,6 +11,8 @@ import (
 	"os"
 	"slices"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 func main() {
@@ -50,9 +52,7 @@ type generator struct {
 }
 
 func (g *generator) qualifier(p *types.Package) string {
-	if !slices.Contains(g.imports, p) {
-		g.imports = append(g.imports, p)
-	}
+	g.imports = lists.AppendNew(g.imports, p)
 	return fmt.Sprint(p.Name(), slices.Index(g.imports, p))
 }
 

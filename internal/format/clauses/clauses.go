@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/duration"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -82,8 +83,7 @@ func (c *Clause) Set(key string, value any) {
 func (c *Clause) Err() error {
 	for _, key := range slices.Sorted(maps.Keys(c.args)) {
 		if c.err == nil && !slices.Contains(c.known, key) {
-			return fmt.Errorf("%q has no setting %q: expected some of %s%s", c.Name, key,
-				strings.Join(c.known, ", "), text.Hint(key, c.known))
+			return fmt.Errorf("%q has no setting %q: expected some of %s", c.Name, key, text.ListAndHint(key, c.known))
 		}
 	}
 	return c.err
@@ -97,9 +97,7 @@ func (c *Clause) expect(ok bool, key, what string) {
 
 // Text returns an argument, or "".
 func (c *Clause) Text(key string) string {
-	if !slices.Contains(c.known, key) {
-		c.known = append(c.known, key)
-	}
+	c.known = lists.AppendNew(c.known, key)
 	return c.args[key]
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
@@ -27,11 +28,7 @@ func Compact(g *Grid, width int) []string {
 			table[0][k] = strings.Join(Wrap(g.Header[k], max(room, columnWidth(table[1:], k))), "\n")
 		}
 	}
-	byWidth := make([]int, textColumns)
-	for k := range byWidth {
-		byWidth[k] = k
-	}
-	slices.SortStableFunc(byWidth, func(a, b int) int { return columnWidth(table, b) - columnWidth(table, a) })
+	byWidth := lists.Order(textColumns, func(k int) int { return -columnWidth(table, k) })
 	for _, k := range byWidth {
 		over := excess(table, width)
 		if over <= 0 {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/coverage"
@@ -102,21 +103,13 @@ func New(d *kube.Dump, name string, levels ...LevelLabel) (*Import, error) {
 
 // describeObjects summarises the objects of a dump without nodes.
 func describeObjects(d *kube.Dump) string {
-	var have []string
-	for _, list := range []struct {
-		kind  string
-		count int
-	}{
-		{"ClusterQueue", len(d.Queues)}, {"Cohort", len(d.Cohorts)}, {"LocalQueue", len(d.LocalQueues)}, {"ResourceFlavor", len(d.Flavors)},
-		{"Topology", len(d.Topologies)}, {"Workload", len(d.Workloads)},
-	} {
-		if list.count > 0 {
-			have = append(have, fmt.Sprintf("%d %s", list.count, list.kind))
-		}
+	kinds := []kube.Kind{
+		{Name: "ClusterQueue", Count: len(d.Queues)}, {Name: "Cohort", Count: len(d.Cohorts)},
+		{Name: "LocalQueue", Count: len(d.LocalQueues)}, {Name: "ResourceFlavor", Count: len(d.Flavors)},
+		{Name: "Topology", Count: len(d.Topologies)}, {Name: "Workload", Count: len(d.Workloads)},
 	}
-	for _, k := range d.Ignored {
-		have = append(have, fmt.Sprintf("%d %s", k.Count, k.Name))
-	}
+	kinds = slices.DeleteFunc(kinds, func(k kube.Kind) bool { return k.Count == 0 })
+	have := lists.Map(append(kinds, d.Ignored...), kube.Kind.String)
 	if len(have) == 0 {
 		return ", which have no objects"
 	}
@@ -224,7 +217,7 @@ func (im *importer) noteObjects() {
 		if resource, ok := strings.CutPrefix(k.Name, forbiddenKind); ok {
 			im.noteForbidden(resource)
 		} else if slices.Contains(irrelevantKinds, k.Name) {
-			im.noteName("kind of object is irrelevant to scheduling: %s", "kinds of object are irrelevant to scheduling: %s", fmt.Sprintf("%d %s", k.Count, k.Name))
+			im.noteName("kind of object is irrelevant to scheduling: %s", "kinds of object are irrelevant to scheduling: %s", k.String())
 		} else {
 			im.notModelled("objects of kind %s (%d)", k.Name, k.Count)
 		}

@@ -1,7 +1,6 @@
 package kubernetes
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -11,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -39,7 +39,7 @@ func (names dumpFiles) read(add func(name string, r io.Reader) error) error {
 	for _, name := range names {
 		f, err := os.Open(name)
 		if err != nil {
-			return fmt.Errorf("%s cannot be read: %w", name, cause(err))
+			return fmt.Errorf("%s cannot be read: %w", name, file.Cause(err))
 		}
 		err = add(name, f)
 		f.Close()
@@ -54,7 +54,7 @@ func dumpsOf(path string) ([]dumpFiles, error) {
 	info, err := os.Stat(path)
 	switch {
 	case err != nil:
-		return nil, fmt.Errorf("%s cannot be read: %w", path, cause(err))
+		return nil, fmt.Errorf("%s cannot be read: %w", path, file.Cause(err))
 	case info.Mode().IsRegular():
 		return []dumpFiles{{path}}, nil
 	case !info.IsDir():
@@ -86,7 +86,7 @@ var extensions = []string{".yaml", ".yml", ".json"}
 
 func filesOf(dir string) (names []string, err error) {
 	if err := walk(dir, &names); err != nil {
-		return nil, fmt.Errorf("%s cannot be read: %w", dir, cause(err))
+		return nil, fmt.Errorf("%s cannot be read: %w", dir, file.Cause(err))
 	}
 	if len(names) == 0 {
 		return nil, fmt.Errorf("%s has no files that end in .yaml, .yml or .json", dir)
@@ -123,15 +123,4 @@ func isFile(path string, e fs.DirEntry) bool {
 	}
 	info, err := os.Stat(path)
 	return err != nil || info.Mode().IsRegular()
-}
-
-// cause is an error of the file system without its path.
-func cause(err error) error {
-	if e, ok := errors.AsType[*fs.PathError](err); ok {
-		return e.Err
-	}
-	if e, ok := errors.AsType[*os.LinkError](err); ok {
-		return e.Err
-	}
-	return err
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies/volcano"
@@ -110,18 +111,12 @@ func (im *importer) noteVolcanoNodes() {
 // byAge returns the indexes of the queues in the order in which Volcano breaks ties between them:
 // older first, then by name. Queues that a user wrote keep their order.
 func byAge(objects []*kube.Object, queues []volcanoQueue) []int {
-	order := make([]int, len(queues))
-	for i := range order {
-		order[i] = i
-	}
-	key := func(i int) string {
+	return lists.Order(len(queues), func(i int) string {
 		if created := queues[i].Metadata.CreationTimestamp; created != "" {
 			return created + objects[i].Name // the API server writes UTC, which sorts as text
 		}
 		return ""
-	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(key(a), key(b)) })
-	return order
+	})
 }
 
 // volcanoActions keeps the modelled actions. A later enqueue only delays jobs by one session, so it

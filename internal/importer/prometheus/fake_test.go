@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/gangplan/gangplan/internal/base/stats"
 )
 
 // epoch is time 0 of a fakeCluster.
@@ -74,7 +76,7 @@ func (c *fakeCluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			if k > 0 {
 				out.WriteByte(',')
 			}
-			fmt.Fprintf(out, `[%d,"%d"]`, epoch+t, oneIf(p.start <= t && t < p.end))
+			fmt.Fprintf(out, `[%d,"%d"]`, epoch+t, stats.OneIf(p.start <= t && t < p.end))
 		}
 		out.WriteString("]}")
 	}
@@ -82,7 +84,7 @@ func (c *fakeCluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // samples returns the scrapes in a period that see a pod.
 func (c *fakeCluster) samples(p *fakePod, from, to int) (times []int) {
-	gone := p.end + 300*oneIf(p.succeeds)
+	gone := p.end + 300*stats.OneIf(p.succeeds)
 	first := (max(0, from, p.created) + c.interval - 1) / c.interval * c.interval
 	for t := first; t <= to && t < gone; t += c.interval {
 		if t < c.outage[0] || t >= c.outage[1] {
@@ -98,7 +100,7 @@ func (p *fakePod) series(metric, matchers string, now int) (labels string, value
 	case metric == "kube_pod_container_resource_requests" && strings.Contains(matchers, "gpu"):
 		return `"container":"main","resource":"nvidia_com_gpu",`, 8
 	case metric == "kube_pod_status_phase":
-		return `"phase":"Succeeded",`, oneIf(done)
+		return `"phase":"Succeeded",`, stats.OneIf(done)
 	case metric == "kube_pod_owner" && p.owner != "":
 		return fmt.Sprintf(`"owner_kind":%q,"owner_name":%q,`, p.ownerKind, p.owner), 1
 	case metric == "kube_pod_created":

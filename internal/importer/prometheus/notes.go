@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
@@ -29,25 +30,18 @@ func (t *tally) countPods(name string, g *gang, size int) {
 	ran := 0
 	for _, p := range g.pods {
 		t.priorityClasses[p.priorityClass] = true
-		t.sampledStarts += oneIf(p.didRun() && p.sampledStart)
-		t.sampledEnds += oneIf(p.didRun() && p.sampledEnd)
-		t.withoutUID += oneIf(p.uid == "")
-		t.withoutOwner += oneIf(p.ownerKind == "" && p.group == "")
-		t.withoutCPU += oneIf(p.shape.milliCPU == 0 || p.shape.memory == 0)
+		t.sampledStarts += stats.OneIf(p.didRun() && p.sampledStart)
+		t.sampledEnds += stats.OneIf(p.didRun() && p.sampledEnd)
+		t.withoutUID += stats.OneIf(p.uid == "")
+		t.withoutOwner += stats.OneIf(p.ownerKind == "" && p.group == "")
+		t.withoutCPU += stats.OneIf(p.shape.milliCPU == 0 || p.shape.memory == 0)
 		t.pods++
-		t.unknownShares += oneIf(p.hasUnknownShare())
-		ran += oneIf(p.didRun())
+		t.unknownShares += stats.OneIf(p.hasUnknownShare())
+		ran += stats.OneIf(p.didRun())
 	}
 	if ran > size {
 		t.restarted = append(t.restarted, name)
 	}
-}
-
-func oneIf(condition bool) int {
-	if condition {
-		return 1
-	}
-	return 0
 }
 
 func (b *builder) writeNotes(h *history, serverWarnings []string) {
@@ -103,7 +97,7 @@ func (b *builder) writeNotes(h *history, serverWarnings []string) {
 
 func (h *history) placeholders() (n int) {
 	for _, p := range h.pods {
-		n += oneIf(p.isPlaceholder())
+		n += stats.OneIf(p.isPlaceholder())
 	}
 	return n
 }

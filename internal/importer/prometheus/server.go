@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
 	"os"
@@ -20,6 +21,8 @@ import (
 	"github.com/prometheus/client_golang/api"
 	v1 "github.com/prometheus/client_golang/api/prometheus/v1"
 	"github.com/prometheus/common/model"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // Connection says how to reach a server. Errors and notes never contain its credentials.
@@ -160,9 +163,7 @@ type headerTransport struct {
 // RoundTrip implements http.RoundTripper.
 func (t *headerTransport) RoundTrip(request *http.Request) (*http.Response, error) {
 	request = request.Clone(request.Context())
-	for name, values := range t.header {
-		request.Header[name] = values
-	}
+	maps.Copy(request.Header, t.header)
 	if host := t.header.Get("Host"); host != "" {
 		request.Host = host
 	}
@@ -295,9 +296,7 @@ func (s *server) try(ctx context.Context, expression string, at time.Time) (mode
 		if !harmlessWarning.MatchString(w) {
 			return value, fmt.Errorf("%w: %s", errPartial, w)
 		}
-		if !slices.Contains(s.warnings, w) {
-			s.warnings = append(s.warnings, w)
-		}
+		s.warnings = lists.AppendNew(s.warnings, w)
 	}
 	return value, nil
 }

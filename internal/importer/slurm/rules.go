@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -126,12 +127,7 @@ func isNeutral(value string) bool {
 
 // get returns the first of several fields that has a value, by their names as Slurm spells them.
 func get(e slurm.Entry, fields ...string) string {
-	for _, field := range fields {
-		if value := e.Get(strings.ToLower(field)); value != "" {
-			return value
-		}
-	}
-	return ""
+	return e.Get(lists.Map(fields, strings.ToLower)...)
 }
 
 func list(value string) []string {
@@ -168,13 +164,6 @@ func unless[T comparable](p *T, usual T) *T {
 		return nil
 	}
 	return p
-}
-
-func valueOf[T any](p *T) (value T) {
-	if p != nil {
-		value = *p
-	}
-	return value
 }
 
 func seconds(n int64) file.Duration {

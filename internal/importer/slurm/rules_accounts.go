@@ -34,7 +34,7 @@ func (m *ruleImport) limits(e slurm.Entry, owner string) file.SlurmLimits {
 		GrpJobs:        number[int64](m, e, "GrpJobs"),
 		MaxTRES:        m.tres(e, owner, "MaxTRES", "MaxTRESPerJob"),
 		MaxTRESPerNode: m.tres(e, owner, "MaxTRESPerNode"),
-		MaxWall:        valueOf(m.span(e, "MaxWall")),
+		MaxWall:        file.Or(m.span(e, "MaxWall"), 0),
 		GrpTRESRunMins: m.runMinutes(e, owner, "GrpTRESRunMins"),
 	}
 }
@@ -48,7 +48,7 @@ func (m *ruleImport) runMinutes(e slurm.Entry, owner string, fields ...string) f
 
 func (m *ruleImport) qosList() {
 	for _, e := range m.QOS {
-		q := file.SlurmQOS{Name: get(e, "Name"), Priority: valueOf(number[uint32](m, e, "Priority"))}
+		q := file.SlurmQOS{Name: get(e, "Name"), Priority: file.Or(number[uint32](m, e, "Priority"), 0)}
 		owner := "QOS " + q.Name
 		for _, flag := range list(get(e, "Flags")) {
 			if slices.Contains(file.SlurmQOSFlags, flag) {
@@ -70,7 +70,7 @@ func (m *ruleImport) qosList() {
 		}
 		q.PreemptMode = m.preemptMode(e, owner)
 		q.PreemptExemptTime = m.span(e, "PreemptExemptTime")
-		q.GraceTime = valueOf(m.span(e, "GraceTime"))
+		q.GraceTime = file.Or(m.span(e, "GraceTime"), 0)
 		if slices.Contains(list(get(e, "Flags")), "Relative") { // its limits on resources are percentages
 			m.lacks("limits of a QOS with Flags=Relative", owner)
 		} else if m.enforcesLimits() {

@@ -1,6 +1,7 @@
 package slurm
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -124,7 +125,7 @@ func (m *ruleImport) priority() {
 	if m.setting("PriorityType") == "priority/basic" {
 		return
 	}
-	weight := func(key string) uint32 { return valueOf(number[uint32](m, m.entry(key), key)) }
+	weight := func(key string) uint32 { return file.Or(number[uint32](m, m.entry(key), key), 0) }
 	span := func(key string) *file.Duration { return m.span(m.entry(key), key) }
 	to := &m.out.Priority
 	to.WeightAge = weight("PriorityWeightAge")
@@ -135,9 +136,9 @@ func (m *ruleImport) priority() {
 	to.WeightQOS = weight("PriorityWeightQOS")
 	to.WeightTRES = m.weights(m.entry("PriorityWeightTRES"), "", "PriorityWeightTRES")
 	to.FavorSmall = isYes(m.setting("PriorityFavorSmall"))
-	to.MaxAge = valueOf(span("PriorityMaxAge"))
+	to.MaxAge = file.Or(span("PriorityMaxAge"), 0)
 	to.DecayHalfLife = span("PriorityDecayHalfLife")
-	to.CalcPeriod = valueOf(span("PriorityCalcPeriod"))
+	to.CalcPeriod = file.Or(span("PriorityCalcPeriod"), 0)
 
 	// slurmctld calculates priorities when it starts, and then once in each period.
 	boot, err := parseDate(get(m.entry("BOOT_TIME"), "BOOT_TIME"))
@@ -176,11 +177,8 @@ func (m *ruleImport) preemption() {
 		return
 	}
 	to.Type = kind
-	to.Mode = m.preemptMode(m.entry("PreemptMode"), "")
-	if to.Mode == "" {
-		to.Mode = "off"
-	}
-	to.ExemptTime = valueOf(m.span(m.entry("PreemptExemptTime"), "PreemptExemptTime"))
+	to.Mode = cmp.Or(m.preemptMode(m.entry("PreemptMode"), ""), "off")
+	to.ExemptTime = file.Or(m.span(m.entry("PreemptExemptTime"), "PreemptExemptTime"), 0)
 	to.YoungestFirst = strings.Contains(m.setting("SchedulerParameters"), "preempt_youngest_first")
 	for _, parameter := range list(m.setting("PreemptParameters")) {
 		switch name, _, _ := strings.Cut(parameter, "="); name {

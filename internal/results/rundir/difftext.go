@@ -1,6 +1,7 @@
 package rundir
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -138,10 +139,7 @@ func (s *Step) why() string {
 }
 
 func orPosition(name string, position int32) string {
-	if name == "" {
-		return fmt.Sprintf("#%d", position)
-	}
-	return name
+	return cmp.Or(name, fmt.Sprintf("#%d", position))
 }
 
 // sideBySide returns one row per field and marks the differences. A nil step is the end of a run.

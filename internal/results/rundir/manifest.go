@@ -1,6 +1,7 @@
 package rundir
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -80,9 +81,7 @@ func (m Manifest) complete(label string, r *sim.Result) Manifest {
 	m.APIVersion, m.Kind = apiVersion, manifestKind
 	m.Label, m.Policy, m.Seed, m.Digest = label, r.Policy, r.Seed, metrics.HexDigest(r.Digest)
 	m.Timing, m.UntilNanos = r.Config.Timing.Name, r.Config.Until
-	if m.Timing == "" {
-		m.Timing = sim.Instant.Name // the zero value is that preset
-	}
+	m.Timing = cmp.Or(m.Timing, sim.Instant.Name) // the zero value is that preset
 	if m.Inputs == nil {
 		m.Inputs = []Input{}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -12,12 +13,7 @@ import (
 // amounts are GPU-hours, or other amounts, by account.
 type amounts [ledger.Slots]float64
 
-func (a *amounts) sum() (s float64) {
-	for _, v := range a {
-		s += v
-	}
-	return s
-}
+func (a *amounts) sum() float64 { return lists.Sum(a[:]) }
 
 // band is one or more accounts that are drawn as one.
 type band struct {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -57,7 +56,7 @@ var groupings = []string{"policy", "gang", "queue", "tenant"}
 // waitCDF draws one panel of all policies or, grouped otherwise, one per policy.
 func waitCDF(in *Input, o *Options) (*figure.Chart, error) {
 	if o.By != "" && !slices.Contains(groupings, o.By) {
-		return nil, fmt.Errorf("unknown --by %q, expected one of %s%s", o.By, strings.Join(groupings, ", "), text.Hint(o.By, groupings))
+		return nil, fmt.Errorf("unknown --by %q, expected one of %s", o.By, text.ListAndHint(o.By, groupings))
 	}
 	read := readAllJobs
 	if o.By == "tenant" {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -87,7 +86,7 @@ func fragmentation(in *Input, o *Options) (*figure.Chart, error) {
 		return nil, fmt.Errorf("%s has no samples: expected a run of a scenario with `sample`, such as sample: 10m", in.Runs[0].Label)
 	}
 	if o.Level != "" && !slices.Contains(levels, o.Level) {
-		return nil, fmt.Errorf("no level %q: expected one of %s%s", o.Level, strings.Join(levels, ", "), text.Hint(o.Level, levels))
+		return nil, fmt.Errorf("no level %q: expected one of %s", o.Level, text.ListAndHint(o.Level, levels))
 	}
 	if len(in.Runs) == 1 && o.Level == "" {
 		return labelBelow(levelsChart(all[0], levels, in.Runs[0].Label)), nil

@@ -27,9 +27,7 @@ type candidate struct {
 
 // frontier draws a metric against cluster size or cost, per policy.
 func frontier(in *Input, o *Options) (*figure.Chart, error) {
-	if o.Metric == "" {
-		o.Metric = defaultMetric
-	}
+	o.Metric = cmp.Or(o.Metric, defaultMetric)
 	t, err := newTable(in, o)
 	if err != nil {
 		return nil, err

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -93,7 +92,7 @@ func Find(name string) (*Kind, error) {
 	if i := slices.IndexFunc(kinds, func(k Kind) bool { return k.Name == name }); i >= 0 {
 		return &kinds[i], nil
 	}
-	return nil, fmt.Errorf("unknown kind of plot %q, expected one of %s%s", name, strings.Join(Names(), ", "), text.Hint(name, Names()))
+	return nil, fmt.Errorf("unknown kind of plot %q, expected one of %s", name, text.ListAndHint(name, Names()))
 }
 
 // Draw builds the chart. It fails if the input lacks data that the kind needs.

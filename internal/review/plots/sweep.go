@@ -118,8 +118,8 @@ func (t *table) where(conditions []string) (func(*sweep.Cell) bool, error) {
 		}
 		k := t.valueNamed(i, value)
 		if k < 0 {
-			return nil, fmt.Errorf("--where %s: the axis %s has no %q: expected one of %s%s", c, name, value,
-				strings.Join(t.Axes[i].Values, ", "), text.Hint(value, t.Axes[i].Values))
+			return nil, fmt.Errorf("--where %s: the axis %s has no %q: expected one of %s", c, name, value,
+				text.ListAndHint(value, t.Axes[i].Values))
 		}
 		if allowed[i] == nil {
 			allowed[i] = map[int]bool{}
@@ -151,7 +151,7 @@ func (t *table) axisNamed(flag, name string) (int, error) {
 		return i, nil
 	}
 	names := lists.Map(t.Axes, func(a sweep.Axis) string { return a.Name })
-	return 0, fmt.Errorf("%s: the sweep has no axis %q: expected one of %s%s", flag, name, strings.Join(names, ", "), text.Hint(name, names))
+	return 0, fmt.Errorf("%s: the sweep has no axis %q: expected one of %s", flag, name, text.ListAndHint(name, names))
 }
 
 func (t *table) isSeed(i int) bool {

@@ -241,7 +241,7 @@ func syntheticNodes(given *file.Synthetic, described *file.Cluster, r *stage.Rep
 	for _, name := range slices.Sorted(maps.Keys(given.Counts)) {
 		if !slices.Contains(words, name) {
 			known := append(slices.Clone(words), "gpus", "gpuModel", "cpu", "memory", "nvlinkHosts", "resources", "gpuShares", "labels")
-			r.Fail(p.To(name), "unknown field: expected some of %s%s", strings.Join(known, ", "), text.Hint(name, known))
+			r.Fail(p.To(name), "unknown field: expected some of %s", text.ListAndHint(name, known))
 		}
 	}
 	s := topology.Synthetic{Levels: levels, GPUs: given.GPUs, GPUModel: given.GPUModel, CPU: int64(given.CPU), Memory: int64(given.Memory),

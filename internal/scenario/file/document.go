@@ -18,7 +18,7 @@ type Document struct {
 func LoadDocument(name, kind, expected string, v any) (*Document, error) {
 	data, err := ReadFile(name)
 	if err != nil {
-		return nil, decode.Errors{{File: name, Msg: "cannot be read: " + Reason(err)}}
+		return nil, decode.Errors{{File: name, Msg: "cannot be read: " + Cause(err).Error()}}
 	}
 	return ParseDocument(name, data, kind, expected, v)
 }

@@ -368,8 +368,8 @@ func (l *overrider) namedPolicy(v *yaml.Node) *yaml.Node {
 	case registered:
 		return v
 	default:
-		l.Errs.Add(decode.Errorf(l.given.Value.Origin, v.Line, v.Column, PolicyPath, "unknown policy %s: expected one of %s%s",
-			decode.Quote(v.Value), strings.Join(known, ", "), text.Hint(v.Value, known)))
+		l.Errs.Add(decode.Errorf(l.given.Value.Origin, v.Line, v.Column, PolicyPath, "unknown policy %s: expected one of %s",
+			decode.Quote(v.Value), text.ListAndHint(v.Value, known)))
 	}
 	return nil
 }

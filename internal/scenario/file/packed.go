@@ -8,6 +8,7 @@ import (
 
 	"gopkg.in/yaml.v3"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/policies"
@@ -34,12 +35,7 @@ func packedParam(policy, name string) *policies.Param {
 	if !ok {
 		return nil
 	}
-	for i, p := range d.Params {
-		if p.Name == name && p.Packing.Form != clauses.Single {
-			return &d.Params[i]
-		}
-	}
-	return nil
+	return lists.Find(d.Params, func(p *policies.Param) bool { return p.Name == name && p.Packing.Form != clauses.Single })
 }
 
 func unpack(form clauses.Form, text string) (*packed, error) {

@@ -53,7 +53,7 @@ func (f *File) decodeWith(d *Decoder) error {
 func Load(name string) (*File, error) {
 	data, err := ReadFile(name)
 	if err != nil {
-		return nil, decode.Errors{{File: name, Msg: "cannot be read: " + Reason(err)}}
+		return nil, decode.Errors{{File: name, Msg: "cannot be read: " + Cause(err).Error()}}
 	}
 	return Parse(name, data)
 }
@@ -71,12 +71,12 @@ func ReadFile(name string) ([]byte, error) {
 // ReadText reads the text of a scenario or a study. It fails past limits.ScenarioBytes.
 func ReadText(r io.Reader) ([]byte, error) { return io.ReadAll(limits.ScenarioBytes.Reader(r)) }
 
-// Reason returns the message of a file error without the path, which the caller prints.
-func Reason(err error) string {
+// Cause returns a file error without the path, which the caller prints.
+func Cause(err error) error {
 	if e, ok := errors.AsType[*fs.PathError](err); ok {
-		return e.Err.Error()
+		return e.Err
 	}
-	return err.Error()
+	return err
 }
 
 // document returns the only YAML document of a text.

@@ -72,7 +72,7 @@ func (f *Fragmentation) check(d *file.Document, scorers []string) {
 	}
 	for i, s := range f.Scorers {
 		if !slices.Contains(scorers, s) {
-			d.Fail(decode.At("scorers", i), "unknown scorer %s: expected one of %s%s", decode.Quote(s), strings.Join(scorers, ", "), text.Hint(s, scorers))
+			d.Fail(decode.At("scorers", i), "unknown scorer %s: expected one of %s", decode.Quote(s), text.ListAndHint(s, scorers))
 		}
 	}
 	if err := limits.Values.Check(int64(f.Seeds.Count)); err != nil {

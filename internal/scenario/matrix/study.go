@@ -65,7 +65,7 @@ type Point struct {
 func LoadStudy(name string, checkMetric func(name string) error) (*Study, error) {
 	data, err := file.ReadFile(name)
 	if err != nil {
-		return nil, decode.Errors{{File: name, Msg: "cannot be read: " + file.Reason(err)}}
+		return nil, decode.Errors{{File: name, Msg: "cannot be read: " + file.Cause(err).Error()}}
 	}
 	return ParseStudy(name, data, filepath.Dir(name), checkMetric)
 }
@@ -101,7 +101,7 @@ func (r *studyReader) read(checkMetric func(name string) error) {
 		}
 	}
 	if r.Keep = cmp.Or(r.Keep, Keeps[0]); !slices.Contains(Keeps, r.Keep) {
-		r.failAtPath(decode.At("keep"), "%s: expected one of %s%s", decode.Quote(r.Keep), strings.Join(Keeps, ", "), text.Hint(r.Keep, Keeps))
+		r.failAtPath(decode.At("keep"), "%s: expected one of %s", decode.Quote(r.Keep), text.ListAndHint(r.Keep, Keeps))
 	}
 	if r.Base == nil {
 		r.Step("scenario", r.readScenario)
@@ -140,7 +140,7 @@ func (r *studyReader) readScenario() {
 		}
 		data, unreadable := file.ReadFile(name)
 		if unreadable != nil {
-			r.Fail(n, "%s cannot be read: %s", decode.Quote(n.Value), file.Reason(unreadable))
+			r.Fail(n, "%s cannot be read: %s", decode.Quote(n.Value), file.Cause(unreadable))
 			return
 		}
 		r.Dir = filepath.Dir(name)
@@ -293,9 +293,7 @@ func (r *studyReader) groups(n *yaml.Node) (points []Point, paths []string) {
 		}
 		r.EachField(group, func(key, value *yaml.Node) {
 			p.Set = append(p.Set, file.Override{Path: file.Value{Origin: r.File.Origin(), Node: key}, Value: file.Value{Origin: r.File.Origin(), Node: value}})
-			if !slices.Contains(paths, key.Value) {
-				paths = append(paths, key.Value)
-			}
+			paths = lists.AppendNew(paths, key.Value)
 		})
 		points = append(points, p)
 	})
@@ -330,7 +328,7 @@ func (r *studyReader) readExclusion(n *yaml.Node) {
 		i := slices.IndexFunc(r.Axes, func(a Axis) bool { return a.Name == key.Value || slices.Equal(a.Paths, []string{key.Value}) })
 		if i < 0 {
 			names := r.axisNames()
-			r.Fail(key, "there is no such axis: expected one of %s%s", strings.Join(names, ", "), text.Hint(key.Value, names))
+			r.Fail(key, "there is no such axis: expected one of %s", text.ListAndHint(key.Value, names))
 			return
 		}
 		list := []*yaml.Node{value}

@@ -35,8 +35,8 @@ func ResolveCheck(given *file.Resources, imported bool, r *stage.Report) (check 
 	}
 	for i, prefix := range given.ExcludeResourcePrefixes {
 		if !exclude(&check, prefix, given.GPUResource()) && !looksExtended(prefix, imported) {
-			r.Fail(decode.At("resources", "excludeResourcePrefixes", i), "%s: expected the start of the name of a resource, %s%s", decode.Quote(prefix),
-				strings.Join(quotaNames, ", "), text.Hint(prefix, quotaNames))
+			r.Fail(decode.At("resources", "excludeResourcePrefixes", i), "%s: expected the start of the name of a resource, %s", decode.Quote(prefix),
+				text.ListAndHint(prefix, quotaNames))
 		}
 	}
 	return check

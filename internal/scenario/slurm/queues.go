@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
@@ -118,9 +119,7 @@ func warnOfPooledPartitions(given *file.Slurm, sources []*joblist.List, queues q
 }
 
 func (m *Mapping) lack(rule string) {
-	if !slices.Contains(m.lacks, rule) {
-		m.lacks = append(m.lacks, rule)
-	}
+	m.lacks = lists.AppendNew(m.lacks, rule)
 }
 
 // findPools joins the partitions that share a node. A pool has the name of its largest partition.

@@ -30,7 +30,7 @@ func (files *Files) Read(p decode.Path, name, checksum string, read func(shown s
 func (files *Files) ReadAt(nameAt, checksumAt decode.Path, name, checksum string, read func(shown string, in io.Reader), r *Report) {
 	shown, f, err := files.Open(name)
 	if err != nil {
-		r.Fail(nameAt, "%s cannot be read: %s", decode.Quote(name), file.Reason(err))
+		r.Fail(nameAt, "%s cannot be read: %s", decode.Quote(name), file.Cause(err))
 		return
 	}
 	defer f.Close()
@@ -41,7 +41,7 @@ func (files *Files) ReadAt(nameAt, checksumAt decode.Path, name, checksum string
 		return
 	}
 	if _, err := io.Copy(io.Discard, in); err != nil {
-		r.Fail(nameAt, "%s cannot be read: %s", decode.Quote(name), file.Reason(err))
+		r.Fail(nameAt, "%s cannot be read: %s", decode.Quote(name), file.Cause(err))
 		return
 	}
 	got := hex.EncodeToString(sum.Sum(nil))

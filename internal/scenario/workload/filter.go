@@ -2,7 +2,6 @@ package workload
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -54,7 +53,7 @@ func nodeTerm(p decode.Path, t *file.NodeTerm, r *stage.Report) (term topology.T
 func requirementOf(p decode.Path, e *file.Expression, r *stage.Report) (q topology.Requirement, ok bool) {
 	op := slices.Index(Operators, e.Operator)
 	if op < 0 {
-		r.Fail(p.To("operator"), "%s: expected one of %s%s", decode.Quote(e.Operator), strings.Join(Operators, ", "), text.Hint(e.Operator, Operators))
+		r.Fail(p.To("operator"), "%s: expected one of %s", decode.Quote(e.Operator), text.ListAndHint(e.Operator, Operators))
 		return q, false
 	}
 	q = topology.Requirement{Key: e.Key, Operator: topology.Operator(op), Values: e.Values}

@@ -247,7 +247,7 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 		for _, q := range c.tree.Locals {
 			known = append(known, q.Name)
 		}
-		return "queue", fmt.Sprintf("unknown queue %s: expected one of %s%s", decode.Quote(j.Queue), strings.Join(known, ", "), text.Hint(j.Queue, known))
+		return "queue", fmt.Sprintf("unknown queue %s: expected one of %s", decode.Quote(j.Queue), text.ListAndHint(j.Queue, known))
 	}
 	return "", ""
 }

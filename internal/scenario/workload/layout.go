@@ -5,7 +5,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -71,7 +70,7 @@ func windowsOf(p decode.Path, given map[string]float64, r *stage.Report) map[str
 	kinds, windows := training.Kinds[:], map[string]int64{}
 	for _, kind := range slices.Sorted(maps.Keys(given)) {
 		if !slices.Contains(kinds, kind) {
-			r.Fail(p.To(kind), "unknown kind: expected one of %s%s", strings.Join(kinds, ", "), text.Hint(kind, kinds))
+			r.Fail(p.To(kind), "unknown kind: expected one of %s", text.ListAndHint(kind, kinds))
 		} else if x := given[kind]; !(x >= 0 && x <= 1) {
 			r.Fail(p.To(kind), "%v: expected a number from 0 to 1", x)
 		}

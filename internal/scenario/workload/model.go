@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"math"
 	"reflect"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -24,8 +23,7 @@ func (fitter *modelFitter) resolveModel(p decode.Path, m *file.Model, r *stage.R
 	if m.Name != "" {
 		known, ok := workloads.LookupModel(m.Name)
 		if !ok {
-			r.Fail(p, "unknown model %s: expected one of %s%s", decode.Quote(m.Name),
-				strings.Join(workloads.ModelNames(), ", "), text.Hint(m.Name, workloads.ModelNames()))
+			r.Fail(p, "unknown model %s: expected one of %s", decode.Quote(m.Name), text.ListAndHint(m.Name, workloads.ModelNames()))
 			return nil
 		}
 		if reflect.DeepEqual(*m, file.Model{Name: m.Name}) {

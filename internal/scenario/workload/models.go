@@ -3,7 +3,6 @@ package workload
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -47,7 +46,7 @@ func modelChoices(p decode.Path, m *file.Models, fitter *modelFitter, r *stage.R
 	if m.Mix != "" {
 		choices, ok := workloads.MixModels(m.Mix)
 		if !ok {
-			r.Fail(p, "%s: expected one of %s%s", decode.Quote(m.Mix), strings.Join(workloads.Mixes(), ", "), text.Hint(m.Mix, workloads.Mixes()))
+			r.Fail(p, "%s: expected one of %s", decode.Quote(m.Mix), text.ListAndHint(m.Mix, workloads.Mixes()))
 		}
 		return choices
 	}

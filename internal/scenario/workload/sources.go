@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"math/bits"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -63,7 +62,7 @@ func syntheticJobs(w *file.Workload, seed uint64, cluster *clusters.Cluster, r *
 	given := w.Synthetic
 	p := decode.At("workload", "synthetic")
 	if mixes := workloads.Mixes(); !slices.Contains(mixes, given.Mix) {
-		r.Fail(p.To("mix"), "%s: expected one of %s%s", decode.Quote(given.Mix), strings.Join(mixes, ", "), text.Hint(given.Mix, mixes))
+		r.Fail(p.To("mix"), "%s: expected one of %s", decode.Quote(given.Mix), text.ListAndHint(given.Mix, mixes))
 		return jobList{}
 	}
 	if len(cluster.Declared.Models) == 0 {

@@ -3,7 +3,6 @@ package advise
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -84,7 +83,7 @@ func Names() []string {
 func CheckNames(given []string) error {
 	for _, name := range given {
 		if names := Names(); !slices.Contains(names, name) {
-			return fmt.Errorf("--forbid %q: expected some of %s%s", name, strings.Join(names, ", "), text.Hint(name, names))
+			return fmt.Errorf("--forbid %q: expected some of %s", name, text.ListAndHint(name, names))
 		}
 	}
 	return nil

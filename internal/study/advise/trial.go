@@ -1,6 +1,7 @@
 package advise
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -78,10 +79,7 @@ func (s *search) measureHeldOut(of *setup) (*trial, error) {
 }
 
 func (s *search) replaysAtOnce() int {
-	if s.Parallel == 0 {
-		return replays
-	}
-	return s.Parallel
+	return cmp.Or(s.Parallel, replays)
 }
 
 func (t *trial) as(name string) ranking.Candidate {

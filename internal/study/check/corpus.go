@@ -70,7 +70,7 @@ func open(dir string, only []string) (*corpus, error) {
 	}
 	for _, name := range only {
 		if !slices.Contains(names, name) {
-			return nil, fmt.Errorf("%s: there is no scenario %s%s: expected some of %s%s", dir, name, scenarioSuffix, strings.Join(names, ", "), text.Hint(name, names))
+			return nil, fmt.Errorf("%s: there is no scenario %s%s: expected some of %s", dir, name, scenarioSuffix, text.ListAndHint(name, names))
 		}
 	}
 	for _, name := range names {

@@ -107,7 +107,7 @@ func loadConfig(f string, names []string) (*config, error) {
 	c.All.check(d)
 	for _, name := range slices.Sorted(maps.Keys(c.Scenarios)) {
 		if !slices.Contains(names, name) {
-			d.Fail([]any{"scenarios", name}, "there is no scenario %s.yaml here: expected some of %s%s", name, strings.Join(names, ", "), text.Hint(name, names))
+			d.Fail([]any{"scenarios", name}, "there is no scenario %s.yaml here: expected some of %s", name, text.ListAndHint(name, names))
 		}
 		s := c.Scenarios[name]
 		s.check(d, "scenarios", name)

@@ -1,11 +1,13 @@
 package compare
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
@@ -70,9 +72,7 @@ type Group struct {
 
 // Compare pairs the runs of two sides and tests each metric. It fails if no runs match.
 func Compare(a, b *Side, o Options) (*Comparison, error) {
-	if o.Confidence == 0 {
-		o.Confidence = 0.95
-	}
+	o.Confidence = cmp.Or(o.Confidence, 0.95)
 	if !(o.Confidence > 0 && o.Confidence < 1) {
 		return nil, fmt.Errorf("a confidence of %v: expected more than 0 and less than 1", o.Confidence)
 	}
@@ -214,7 +214,7 @@ func chosen(words []string) ([]*report.Metric, error) {
 			out = append(out, m)
 		}
 	}
-	slices.SortStableFunc(out, func(a, b *report.Metric) int { return one(inWindow(b)) - one(inWindow(a)) })
+	slices.SortStableFunc(out, func(a, b *report.Metric) int { return stats.OneIf(inWindow(b)) - stats.OneIf(inWindow(a)) })
 	slices.SortStableFunc(out, rankingFirst)
 	return out, nil
 }

@@ -45,9 +45,9 @@ func (p *JobPairs) changes(metric int) *JobChanges {
 }
 
 func (c *JobChanges) add(difference float64) {
-	c.Sooner += one(difference < 0)
-	c.Later += one(difference > 0)
-	c.Same += one(difference == 0)
+	c.Sooner += stats.OneIf(difference < 0)
+	c.Later += stats.OneIf(difference > 0)
+	c.Same += stats.OneIf(difference == 0)
 }
 
 // jobTimes holds a job's wait and completion time in seconds (+Inf for never) and its demand.

@@ -187,9 +187,9 @@ func filter(path string, runs []run, d Dimension) ([]run, error) {
 	names = lists.AppendNew(names, seedPath)
 	switch {
 	case len(values) == 0:
-		return nil, fmt.Errorf("%s: the runs do not differ by %q: expected one of %s%s", path, d.Name, strings.Join(names, ", "), text.Hint(d.Name, names))
+		return nil, fmt.Errorf("%s: the runs do not differ by %q: expected one of %s", path, d.Name, text.ListAndHint(d.Name, names))
 	case len(kept) == 0:
-		return nil, fmt.Errorf("%s: no run has %s=%s: expected one of %s%s", path, d.Name, d.Value, strings.Join(values, ", "), text.Hint(d.Value, values))
+		return nil, fmt.Errorf("%s: no run has %s=%s: expected one of %s", path, d.Name, d.Value, text.ListAndHint(d.Value, values))
 	}
 	return kept, nil
 }

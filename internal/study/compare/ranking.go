@@ -142,5 +142,5 @@ func (c *Comparison) conclusion(g *Group) []string {
 
 // rankingFirst orders the metrics of the ranking before the others.
 func rankingFirst(a, b *report.Metric) int {
-	return cmp.Compare(one(slices.Contains(rankingMetrics, b.Name)), one(slices.Contains(rankingMetrics, a.Name)))
+	return cmp.Compare(stats.OneIf(slices.Contains(rankingMetrics, b.Name)), stats.OneIf(slices.Contains(rankingMetrics, a.Name)))
 }

@@ -71,8 +71,8 @@ func countedRow(m *report.Metric, a, b, ds []float64) Row {
 	r.Pairs = len(ds)
 	for _, d := range ds {
 		r.largest = max(r.largest, math.Abs(d))
-		r.Lower += one(d < 0)
-		r.Higher += one(d > 0)
+		r.Lower += stats.OneIf(d < 0)
+		r.Higher += stats.OneIf(d > 0)
 	}
 	return r
 }
@@ -139,13 +139,6 @@ func rowOf(m *report.Metric, a, b []float64, d float64) Row {
 		r.Relative = tableprint.Finite(d / math.Abs(r.a))
 	}
 	return r
-}
-
-func one(b bool) int {
-	if b {
-		return 1
-	}
-	return 0
 }
 
 // isLower reports whether the pairs have B below A.

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
@@ -144,7 +145,7 @@ func (r *Row) phrase() string {
 		return fmt.Sprintf("is more often higher in %s (%d of %d)", r.Metric, r.Higher, r.Pairs)
 	}
 	if words, ok := phrases[r.Metric]; ok {
-		line := fmt.Sprintf(words[one(!lower)], size)
+		line := fmt.Sprintf(words[stats.OneIf(!lower)], size)
 		if noun, counts := countedNouns[r.Metric]; counts && size == "1" {
 			line += noun
 		} else if counts {

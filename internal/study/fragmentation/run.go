@@ -1,6 +1,7 @@
 package fragmentation
 
 import (
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim/devices"
@@ -74,16 +75,8 @@ func (r *run) refresh(n int32) {
 	r.groups.File(n, r.nodes[n])
 	r.amounts[n] = r.w.measure.Amount(&r.nodes[n].NodeInfo)
 	b := int(n) / block
-	r.blocks[b] = sum(r.amounts[b*block : min(len(r.amounts), (b+1)*block)])
-	r.fragments = sum(r.blocks)
-}
-
-func sum(x []float64) float64 {
-	total := 0.0
-	for _, v := range x {
-		total += v
-	}
-	return total
+	r.blocks[b] = lists.Sum(r.amounts[b*block : min(len(r.amounts), (b+1)*block)])
+	r.fragments = lists.Sum(r.blocks)
 }
 
 // choose returns the node for the i-th pod, or -1.

@@ -1,6 +1,10 @@
 package fragmentation
 
-import "math"
+import (
+	"math"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+)
 
 // Samples holds one measurement per pod of a run.
 type Samples struct {
@@ -76,7 +80,7 @@ func mean(x []float64) float64 { return pairwise(x) / float64(len(x)) }
 func pairwise(x []float64) float64 {
 	n := len(x)
 	if n < 8 {
-		return sum(x)
+		return lists.Sum(x)
 	}
 	if n > 128 {
 		half := n / 2

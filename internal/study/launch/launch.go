@@ -61,7 +61,7 @@ func Formats() []string {
 // Write writes the launcher for an engine.
 func (j *Job) Write(w io.Writer, format string) error {
 	if !slices.Contains(Formats(), format) {
-		return fmt.Errorf("unknown launcher %q, expected one of %s%s", format, strings.Join(Formats(), ", "), text.Hint(format, Formats()))
+		return fmt.Errorf("unknown launcher %q, expected one of %s", format, text.ListAndHint(format, Formats()))
 	}
 	engine := engines[slices.Index(Formats(), format)]
 	if err := cmp.Or(j.check(), j.checkText(), engine.check(j)); err != nil {
@@ -107,10 +107,7 @@ func Name(study string) string {
 	})
 	name := strings.Join(words, "-")
 	name = strings.TrimRight(name[:min(len(name), longestName)], "-")
-	if name == "" {
-		return "sweep"
-	}
-	return name
+	return cmp.Or(name, "sweep")
 }
 
 // Shard is the command line of a shard that reads its index from the environment.

@@ -255,13 +255,7 @@ func (f *PolicyResult) headroomBase(q *Question) string {
 
 // shortSentence keeps headroom, which is the planner's choice, apart from what the targets need.
 func (p *Purchase) shortSentence(base string) string {
-	change := "as today"
-	switch {
-	case p.Difference > 0:
-		change = fmt.Sprintf("%d more than today", p.Difference)
-	case p.Difference < 0:
-		change = fmt.Sprintf("%d fewer than today", -p.Difference)
-	}
+	change := againstToday(p.Difference)
 	if p.Cost != nil && p.Difference != 0 {
 		verb := map[bool]string{true: "saving", false: "for"}[*p.Cost < 0]
 		change += fmt.Sprintf(", %s %s in 30 days", verb, tableprint.Money(math.Abs(*p.Cost), p.Currency))
@@ -314,4 +308,15 @@ func (f *PolicyResult) shortCaveats(q *Question) (sentences []string) {
 		sentences = append(sentences, s)
 	}
 	return append(sentences, q.mixedSentences()...)
+}
+
+// againstToday words a difference in nodes.
+func againstToday(more int) string {
+	switch {
+	case more > 0:
+		return fmt.Sprintf("%d more than today", more)
+	case more < 0:
+		return fmt.Sprintf("%d fewer than today", -more)
+	}
+	return "as today"
 }

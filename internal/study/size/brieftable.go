@@ -3,7 +3,6 @@ package size
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -26,8 +25,7 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 	if t := f.Today; t != nil {
 		mark(t.point.Values, "today")
 		points = append(points, *t.point)
-		nodes := func(p Point) int { n, _ := strconv.Atoi(p.Values[0]); return n } // Build has checked it
-		slices.SortStableFunc(points, func(a, b Point) int { return nodes(a) - nodes(b) })
+		slices.SortStableFunc(points, func(a, b Point) int { return a.Nodes() - b.Nodes() })
 	}
 	switch {
 	case f.answer < 0:

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -147,12 +148,10 @@ func (s *search) correctedAnswer(curve []Point) *Corrected {
 
 // unreachable returns a target that the unexplained wait alone misses, or nil.
 func (c *Corrected) unreachable(q *Question) *Target {
-	for i, t := range q.Targets {
-		if seconds, ok := c.Unexplained.Get(t.Metric); ok && seconds > 0 && t.BoundsTime() && !t.Meets(c.Unexplained) {
-			return &q.Targets[i]
-		}
-	}
-	return nil
+	return lists.Find(q.Targets, func(t *Target) bool {
+		seconds, ok := c.Unexplained.Get(t.Metric)
+		return ok && seconds > 0 && t.BoundsTime() && !t.Meets(c.Unexplained)
+	})
 }
 
 func (f *PolicyResult) correctedSentences(q *Question) []string {

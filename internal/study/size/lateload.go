@@ -3,7 +3,6 @@ package size
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -72,8 +71,7 @@ func (f *PolicyResult) nearestToRecommended() (p *Point, added float64) {
 		return &f.Curve[i], 0
 	}
 	p = &f.Curve[len(f.Curve)-1]
-	simulated, _ := strconv.Atoi(p.Values[0]) // Build has checked it
-	return p, float64(f.Purchase.Today+f.Purchase.Difference)/float64(simulated) - 1
+	return p, float64(f.Purchase.Today+f.Purchase.Difference)/float64(p.Nodes()) - 1
 }
 
 // keepsTimesOfLog reports whether the jobs come from a log whose times are those of the run, and

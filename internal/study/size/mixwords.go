@@ -12,13 +12,7 @@ import (
 
 // Action words a bill as what to do, with the difference from today's nodes.
 func (m *Mix) Action(b *Bill) string {
-	change := "as today"
-	switch more := b.Owned - m.Today.Owned; {
-	case more > 0:
-		change = fmt.Sprintf("%d more than today", more)
-	case more < 0:
-		change = fmt.Sprintf("%d fewer than today", -more)
-	}
+	change := againstToday(b.Owned - m.Today.Owned)
 	switch {
 	case b.Owned == 0:
 		return "own no nodes and rent all"

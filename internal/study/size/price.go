@@ -1,19 +1,16 @@
 package size
 
 import (
-	"slices"
-
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
 )
 
 // price fills in what the recommended cluster has and costs more than today's.
 func (s *search) price(p *Purchase, today *scenario.Scenario) error {
-	prices, changes := today.Config.Prices, deliversOrRetires(today.Config)
+	prices, changes := today.Config.Prices, scenario.DeliversOrRetires(today.Config)
 	if prices == nil && !changes {
 		return nil
 	}
@@ -43,12 +40,6 @@ func (s *search) price(p *Purchase, today *scenario.Scenario) error {
 	return nil
 }
 
-func deliversOrRetires(c *sim.Config) bool {
-	changes := func(do sim.ActionKind) bool { return do == sim.DoAdd || do == sim.DoRetire }
-	return slices.ContainsFunc(c.Actions, func(a sim.Action) bool { return changes(a.Do) }) ||
-		slices.ContainsFunc(c.Calendar, func(e sim.CalendarEntry) bool { return changes(e.Do) })
-}
-
 // meanGPUs returns, by model, the GPUs that exist on average in the window. If nodes come and go, it
 // takes a run, so that they count as in the cost of any result.
 func (s *search) meanGPUs(cluster *scenario.Scenario) ([]float64, error) {
@@ -57,7 +48,7 @@ func (s *search) meanGPUs(cluster *scenario.Scenario) ([]float64, error) {
 	for _, milli := range c.Cluster.GPUsByModel() {
 		gpus = append(gpus, float64(milli)/topology.Milli)
 	}
-	if !deliversOrRetires(c) {
+	if !scenario.DeliversOrRetires(c) {
 		return gpus, nil
 	}
 	once := *cluster

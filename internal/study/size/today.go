@@ -137,8 +137,7 @@ func (f *PolicyResult) todaySentences(q *Question) []string {
 	if len(q.changes) > 0 {
 		subject = fmt.Sprintf("With the advised changes (%s), today's %s", strings.Join(q.changes, ", then "), text.Count(t.Nodes, "node"))
 	}
-	verb := map[bool]string{true: text.Plural(t.Nodes, "meets", "meet"), false: text.Plural(t.Nodes, "misses", "miss")}
-	simulated := fmt.Sprintf("%s %s the target in the simulation: %s.", subject, verb[t.Met], q.at(t.point))
+	simulated := fmt.Sprintf("%s %s the target in the simulation: %s.", subject, meetOrMiss(t.Nodes, t.Met), q.at(t.point))
 	if t.RecordedMet == nil {
 		return []string{simulated}
 	}

@@ -44,9 +44,7 @@ func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {
 	for _, row := range RowsOf(cells, s.seedAxis()) {
 		p := &point{Candidate: ranking.Candidate{Runs: lists.Map(row, (*Cell).Run)}, cells: row}
 		p.Name = g.name(p, g.varying)
-		if p.Name == "" {
-			p.Name = row[0].Policy
-		}
+		p.Name = cmp.Or(p.Name, row[0].Policy)
 		g.points = append(g.points, p)
 	}
 	g.inert = g.inertAxes()

@@ -125,7 +125,7 @@ type comparer struct {
 
 // Compare compares the record with a replay of the same jobs.
 func (w *Watched) Compare(run *Replay, tolerance Tolerance) *Comparison {
-	c := &comparer{watched: w, run: run, tolerance: tolerance, coarse: w.anyCoarse(), sameNames: run.knowsNodes(w)}
+	c := &comparer{watched: w, run: run, tolerance: tolerance, coarse: w.Coarse, sameNames: run.knowsNodes(w)}
 	out := &Comparison{Seconds: seconds(w.End), Tolerance: tolerance.String(), OnlyCluster: append([]string{}, w.Others...),
 		OnlyModel: append([]string{}, run.missing...), Notes: append(append([]string{}, w.Notes...), run.notes...)}
 	if c.coarse {
@@ -147,15 +147,6 @@ func (w *Watched) Compare(run *Replay, tolerance Tolerance) *Comparison {
 	return out
 }
 
-func (w *Watched) anyCoarse() bool {
-	for _, is := range w.Coarse {
-		if is {
-			return true
-		}
-	}
-	return false
-}
-
 func (c *Comparison) count(v Verdict) {
 	switch v {
 	case Equal:
@@ -172,7 +163,7 @@ func seconds(ns int64) float64 { return float64(ns) / 1e9 }
 func (c *comparer) job(j *Job) []Line {
 	m := c.run.Long.job(j.Name)
 	c.lines, c.submitted = nil, j.Submit
-	c.times("admitted", admittedAt(j), admittedAt(m))
+	c.times("admitted", j.AdmittedAt(), m.AdmittedAt())
 	if len(j.Admissions) > 0 {
 		c.exact("pods admitted", list(c.sizes(j, m)), list(c.sizes(m, j)))
 	}
@@ -199,10 +190,6 @@ func (j *Job) ends() []int64 {
 		return j.JobComplete
 	}
 	return j.Finished
-}
-
-func admittedAt(j *Job) []int64 {
-	return lists.Map(j.Admissions, func(a Admission) int64 { return a.At })
 }
 
 // requeueTimes returns the job's requeueAt times. Those after the end of the record are omitted,
@@ -320,11 +307,7 @@ func trimUnrecorded[T any](c *comparer, list []T, other int, at func(T) int64) [
 // sizes returns the pod count of each admission.
 func (c *comparer) sizes(j, other *Job) (sizes []int32) {
 	for _, a := range trimUnrecorded(c, j.Admissions, len(other.Admissions), func(a Admission) int64 { return a.At }) {
-		n := int32(0)
-		for _, pods := range a.Counts {
-			n += pods
-		}
-		sizes = append(sizes, n)
+		sizes = append(sizes, lists.Sum(a.Counts))
 	}
 	return sizes
 }

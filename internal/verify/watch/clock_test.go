@@ -17,14 +17,14 @@ func TestClockSkew(t *testing.T) {
 	if d := differences(sample(), behind, 400*msec); d != "" || !strings.Contains(notes(behind), "is behind the cluster's by") {
 		t.Errorf("behind: %s\nnotes %q", d, behind.Notes)
 	}
-	if behind.Coarse["train"] {
+	if behind.Coarse {
 		t.Error("behind: the times count as whole seconds")
 	}
 	ahead := read(t, sample(), all(render(sample(), noon, watchFormat{receipt: true, skew: 30 * time.Second})))
 	if d := differences(sample(), ahead, 1000*msec); d != "" || !strings.Contains(notes(ahead), "2 of 2 jobs predate the watch") {
 		t.Errorf("ahead: %s\nnotes %q", d, ahead.Notes)
 	}
-	if !ahead.Coarse["train"] || !ahead.Coarse["single"] {
+	if !ahead.Coarse {
 		t.Error("ahead: the times do not count as whole seconds")
 	}
 }
@@ -73,7 +73,7 @@ func TestWatchThatBeginsLate(t *testing.T) {
 	if d := differences(sample(), late, 1000*msec); d != "" {
 		t.Error(d)
 	}
-	if !late.Coarse["train"] || !strings.Contains(notes(late), "2 of 2 jobs predate the watch") {
+	if !late.Coarse || !strings.Contains(notes(late), "2 of 2 jobs predate the watch") {
 		t.Errorf("coarse %v, notes %q", late.Coarse, late.Notes)
 	}
 	later := read(t, sample(), watchedFrom(text, noon.Add(14*time.Second)))

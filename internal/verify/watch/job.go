@@ -3,6 +3,9 @@ package watch
 import (
 	"cmp"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
 )
 
 // submitted returns the creation time in Unix nanoseconds.
@@ -112,17 +115,11 @@ type podHistory struct {
 
 // set records the pod's state from a time on.
 func (l *podHistory) set(at int64, bound, ready bool, done int32) {
-	x := podDelta{at, l.order, one(bound) - one(l.bound), one(ready) - one(l.ready), done}
+	change := func(was, is bool) int32 { return int32(stats.OneIf(is) - stats.OneIf(was)) }
+	x := podDelta{at, l.order, change(l.bound, bound), change(l.ready, ready), done}
 	if l.bound, l.ready = bound, ready; x != (podDelta{at: at, order: l.order}) {
 		l.deltas = append(l.deltas, x)
 	}
-}
-
-func one(is bool) int32 {
-	if is {
-		return 1
-	}
-	return 0
 }
 
 func (u *jobGroup) fromPods(j *Job, c *clock) {
@@ -178,16 +175,12 @@ func (u *jobGroup) size(j *Job, at int64) (parallelism, all int32) {
 		all += cmp.Or(t.Job.Completions, t.Job.Parallelism)
 	}
 	if len(u.jobs) == 0 {
-		for _, n := range u.workloads[len(u.workloads)-1].Workload.Pods {
-			parallelism, all = parallelism+n, all+n
-		}
+		all = lists.Sum(u.workloads[len(u.workloads)-1].Workload.Pods)
+		parallelism = all
 	}
 	for i := range j.Admissions {
 		if a := &j.Admissions[i]; a.At <= at {
-			parallelism = 0
-			for _, n := range a.Counts {
-				parallelism += n
-			}
+			parallelism = lists.Sum(a.Counts)
 		}
 	}
 	return parallelism, all

@@ -56,7 +56,7 @@ func (w *Watch) missing(named map[string]*jobGroup) (notes []string) {
 		if k.Name == "error" {
 			notes = append(notes, "the server ended a watch with an error: later events may be missing")
 		} else if k.Name != "bookmark" {
-			ignored = append(ignored, fmt.Sprintf("%d %s", k.Count, k.Name))
+			ignored = append(ignored, k.String())
 		}
 	}
 	if len(ignored) > 0 {

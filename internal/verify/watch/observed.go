@@ -12,7 +12,7 @@ import (
 type Watched struct {
 	Record
 	Begin  time.Time        // time 0 of the record: the first of the scenario's jobs was created
-	Coarse map[string]bool  // jobs with a time that has only one-second precision
+	Coarse bool             // some job has a time with only one-second precision
 	Second map[string]int64 // Workload creation time in Unix seconds, by job
 	Others []string         // jobs that the scenario does not have
 	Hosts  []string         // sorted node names
@@ -72,7 +72,7 @@ func (w *Watch) Record(ids []string) (*Watched, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &Watched{Coarse: map[string]bool{}, Second: map[string]int64{}}
+	out := &Watched{Second: map[string]int64{}}
 	c := newClock(w.order)
 	for _, u := range named {
 		if at := u.submitted(c); c.zero == 0 || at < c.zero {
@@ -84,7 +84,7 @@ func (w *Watch) Record(ids []string) (*Watched, error) {
 		if u := named[id]; u != nil {
 			c.coarse = false
 			out.Jobs = append(out.Jobs, u.record(c, id))
-			out.Coarse[id] = c.coarse
+			out.Coarse = out.Coarse || c.coarse
 			order = append(order, u.decisions(c, id)...)
 			out.Second[id] = u.second()
 		}

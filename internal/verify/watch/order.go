@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
@@ -65,11 +66,7 @@ func (c *comparer) recordedOnly(model []admissionOf) []admissionOf {
 
 // without returns the set difference.
 func without(one, other []admissionOf) []admissionOf {
-	have := map[admissionOf]bool{}
-	for _, a := range other {
-		have[a] = true
-	}
-	return slices.DeleteFunc(slices.Clone(one), func(a admissionOf) bool { return have[a] })
+	return lists.Filter(one, func(a admissionOf) bool { return !slices.Contains(other, a) })
 }
 
 func onlyOne(cluster, model []admissionOf) string {

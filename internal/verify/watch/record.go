@@ -1,5 +1,7 @@
 package watch
 
+import "github.com/gangplan/gangplan/internal/base/lists"
+
 // Never is the time of an event that did not happen.
 const Never int64 = -1
 
@@ -112,4 +114,14 @@ func (j *Job) FinalBound() int32 {
 		return 0
 	}
 	return j.Steps[len(j.Steps)-1].N
+}
+
+// AdmittedAt returns the times of the admissions.
+func (j *Job) AdmittedAt() []int64 {
+	return lists.Map(j.Admissions, func(a Admission) int64 { return a.At })
+}
+
+// EvictedAt returns the times of the evictions.
+func (j *Job) EvictedAt() []int64 {
+	return lists.Map(j.Evictions, func(e Eviction) int64 { return e.At })
 }

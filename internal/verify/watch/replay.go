@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -26,7 +27,7 @@ func (w *Watched) Replay(cfg *sim.Config, tolerance Tolerance, simulate func(*si
 	r := &Replay{cfg: cfg}
 	base := w.base(cfg)
 	slack := tolerance.of(w.End)
-	if w.anyCoarse() {
+	if w.Coarse {
 		slack += int64(time.Second)
 	}
 	submits := w.submits(cfg, base)
@@ -35,7 +36,7 @@ func (w *Watched) Replay(cfg *sim.Config, tolerance Tolerance, simulate func(*si
 		end int64
 	}{{&r.Before, w.End - slack}, {&r.At, w.End}, {&r.Long, w.End + slack}} {
 		run := withSubmits(cfg, submits)
-		if !w.anyCoarse() {
+		if !w.Coarse {
 			run.Timing.SecondOffset = ((w.Offset()-base)%1e9 + 1e9) % 1e9
 		}
 		run.Until = max(1, base+x.end)
@@ -78,7 +79,7 @@ func (w *Watched) submits(cfg *sim.Config, base int64) []int64 {
 	for i := range cfg.Jobs {
 		submits[i] = cfg.Jobs[i].Submit
 		at, ok := seen[cfg.Jobs[i].ID]
-		if d := max(at-submits[i], submits[i]-at); ok && (!w.anyCoarse() || d > int64(time.Second)) {
+		if d := max(at-submits[i], submits[i]-at); ok && (!w.Coarse || d > int64(time.Second)) {
 			submits[i] = at
 		}
 	}
@@ -88,7 +89,7 @@ func (w *Watched) submits(cfg *sim.Config, base int64) []int64 {
 // submitTime returns the submission time that reproduces the Workload's creation time, which
 // decides the queue order and follows the Job's by a random delay.
 func (w *Watched) submitTime(j *Job, cfg *sim.Config) int64 {
-	if j.WorkloadCreated == Never || w.anyCoarse() {
+	if j.WorkloadCreated == Never || w.Coarse {
 		return j.Submit
 	}
 	return max(0, j.WorkloadCreated-cfg.Timing.Workload)
@@ -97,11 +98,7 @@ func (w *Watched) submitTime(j *Job, cfg *sim.Config) int64 {
 // withSubmits returns a copy of cfg with the given submission times, and its jobs sorted by them.
 func withSubmits(cfg *sim.Config, submits []int64) *sim.Config {
 	out := *cfg
-	order := make([]int, len(cfg.Jobs))
-	for i := range order {
-		order[i] = i
-	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(submits[a], submits[b]) })
+	order := lists.Order(len(cfg.Jobs), func(i int) int64 { return submits[i] })
 	out.Jobs, out.Stable = slices.Clone(cfg.Jobs), slices.Clone(cfg.Stable)
 	place := make([]int32, len(order))
 	for to, from := range order {
