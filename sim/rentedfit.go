@@ -44,26 +44,23 @@ func (o *openNodes) collect(r *rentedPools) {
 	}
 }
 
-// openWith yields the open nodes that have some milli-GPU neither in use nor booked.
-func (p *rentalPlan) openWith(e *Engine, milli int64) iter.Seq[int32] {
+// hasLeft reports whether a rented node has some milli-GPU that are neither in use nor booked.
+func (p *rentalPlan) hasLeft(e *Engine, node int32, milli int64) bool {
+	return e.idleGPUs(node)-p.claims[node].booked[topology.GPU] >= milli
+}
+
+// openFrom returns the open nodes, beginning with the first that has some milli-GPU left.
+func (p *rentalPlan) openFrom(e *Engine, milli int64) []int32 {
 	o := &p.open
 	at := slices.IndexFunc(o.skips, func(f fullNodes) bool { return f.milli == milli })
 	if at < 0 {
 		at, o.skips = len(o.skips), append(o.skips, fullNodes{milli: milli})
 	}
-	return func(yield func(int32) bool) {
-		full := &o.skips[at].count
-		for i := *full; i < len(o.list); i++ {
-			node := o.list[i]
-			isFull := e.idleGPUs(node)-p.claims[node].booked[topology.GPU] < milli
-			if isFull && i == *full {
-				*full++
-			}
-			if !isFull && !yield(node) {
-				return
-			}
-		}
+	full := &o.skips[at]
+	for full.count < len(o.list) && !p.hasLeft(e, o.list[full.count], milli) {
+		full.count++
 	}
+	return o.list[full.count:]
 }
 
 // roomSearch looks for room for pods of one PodSet.
@@ -209,13 +206,14 @@ func (s *roomSearch) onOwned(shape capacity.Shape, first, last int32, pods int64
 
 // onRented books room in one pool, or in all if only is nil. It launches nodes last.
 func (s *roomSearch) onRented(only *rentedPool, pods int64) int64 {
-	r := &s.e.rented
+	r, milli := &s.e.rented, s.e.sets[s.set].request[topology.GPU]
 	if pods == 0 {
 		return 0
 	}
-	for node := range r.plan.openWith(s.e, s.e.sets[s.set].request[topology.GPU]) {
+	for _, node := range r.plan.openFrom(s.e, milli) {
 		pool := r.nodes[node].pool
-		if (only == nil || pool == only) && (s.whole || s.mayLaunch(pool)) {
+		mayUse := (only == nil || pool == only) && (s.whole || s.mayLaunch(pool))
+		if mayUse && r.plan.hasLeft(s.e, node, milli) {
 			pods = s.book(node, s.roomOnRented(node), pods, nil)
 		}
 		if pods == 0 {

@@ -44,13 +44,25 @@ type nodeClaims struct {
 type queuePlan struct {
 	known    bool
 	quota    int64              // milli-GPU, or Never if the quota grows with the nodes
-	headroom topology.Resources // under the limits of a limitingBinder
+	limited  bool               // by a limitingBinder
+	headroom topology.Resources // under its limits
 	blocked  bool               // an earlier job cannot start
 }
 
 func (q *queuePlan) charge(e *Engine, j int32) {
-	_, all := e.unplaced(j)
-	q.quota, q.headroom = q.quota-e.jobs[j].quotaToReserve(), q.headroom.Minus(all)
+	q.quota -= e.jobs[j].quotaToReserve()
+	if q.limited {
+		_, all := e.unplaced(j)
+		q.headroom = q.headroom.Minus(all)
+	}
+}
+
+func (q *queuePlan) lacksHeadroom(e *Engine, j int32) bool {
+	if !q.limited {
+		return false
+	}
+	fewest, _ := e.unplaced(j)
+	return !fewest.FitsIn(&q.headroom)
 }
 
 // limitingBinder is a Binder that enforces quotas itself, on jobs that were admitted without any.
@@ -216,7 +228,7 @@ func (p *rentalPlan) onlyLacksRoom(e *Engine, j int32, queue *queuePlan) bool {
 	if jb.quotaToReserve() > queue.quota {
 		return false
 	}
-	if fewest, _ := e.unplaced(j); !fewest.FitsIn(&queue.headroom) {
+	if queue.lacksHeadroom(e, j) {
 		p.undecided = p.undecided || e.policy.Binder.Undecided() // its usage may be out of date
 		return false
 	}
@@ -263,16 +275,13 @@ func (p *rentalPlan) queueOf(e *Engine, q int32) *queuePlan {
 		return queue
 	}
 	queue.known, queue.quota = true, Never
-	for r := range queue.headroom {
-		queue.headroom[r] = Never
-	}
 	isStated := !e.hasDefaultQuota(q)
 	if isStated {
 		queue.quota = e.availableGPUs(q)
 	}
 	// With events, a Binder takes its limits from the quotas of the moment, and so from the present nodes.
 	if b, ok := e.policy.Binder.(limitingBinder); ok && (isStated || !e.service.QuotaEvents) {
-		queue.headroom = b.Headroom(q)
+		queue.limited, queue.headroom = true, b.Headroom(q)
 	}
 	return queue
 }

@@ -17,8 +17,7 @@ func (e *Engine) runWithRentedNodes() {
 	e.drain()
 
 	// 1. Close the rented nodes that the plan does not need, as a cordon would. So jobs prefer owned nodes.
-	anyWatched := slices.ContainsFunc(r.pools, func(p rentedPool) bool { return len(p.watched) > 0 })
-	if r.stale && anyWatched {
+	if r.stale && r.hasRoom(e) {
 		r.plan.make(e, beforeControllers)
 		r.openAndClose(e)
 	}
@@ -51,6 +50,12 @@ func (e *Engine) runWithRentedNodes() {
 
 	// 5. Wake up for the next boot, removal, change of the stock, or job that has waited for long enough.
 	r.schedule(e)
+}
+
+// hasRoom reports whether some node that has booted is not full, and so can be closed or opened.
+func (r *rentedPools) hasRoom(e *Engine) bool {
+	hasRoom := func(node int32) bool { return !e.nodes.down[node] && e.idleGPUs(node) > 0 }
+	return slices.ContainsFunc(r.pools, func(p rentedPool) bool { return slices.ContainsFunc(p.watched, hasRoom) })
 }
 
 // openAndClose shows the controllers the nodes that the plan needs. A node without a free GPU stays
