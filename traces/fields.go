@@ -160,16 +160,17 @@ func quantity[T any](name string, u unit, at func(*T) *int64) field[T] {
 }
 
 // amountField holds an amount, and leaves its cell empty for 0.
-func amountField[T any](name string, form form, parse func(string) (int64, error), format func(int64) string, at func(*T) *int64) field[T] {
-	set := func(_ *context, v *T, s string) (err error) {
-		*at(v), err = parse(s)
+func amountField[T any, N ~int32 | ~int64](name string, form form, parse func(string) (int64, error), format func(int64) string, at func(*T) *N) field[T] {
+	set := func(_ *context, v *T, s string) error {
+		n, err := parse(s)
+		*at(v) = N(n)
 		return err
 	}
 	get := func(v *T) string {
 		if *at(v) == 0 {
 			return ""
 		}
-		return format(*at(v))
+		return format(int64(*at(v)))
 	}
 	return field[T]{name, form, set, get}
 }
@@ -223,12 +224,7 @@ func optionalAmount(amount field[int64], at func(*podSet) **int64) field[podSet]
 
 // count is a field that holds a number of pods.
 func count[T any](name string, at func(*T) *int32) field[T] {
-	set := func(_ *context, v *T, s string) error {
-		n, err := pods.parse(s)
-		*at(v) = int32(n)
-		return err
-	}
-	return field[T]{name, number, set, func(v *T) string { return nonZero(int64(*at(v))) }}
+	return amountField(name, number, pods.parse, pods.format, at)
 }
 
 // bytesField is a field that holds an amount of memory.
@@ -310,18 +306,12 @@ func getStartup(j *job) string {
 
 // delay is a duration field that defaults to the timing's value.
 func delay[T any](name string, at func(*T) *workloads.Delay) field[T] {
-	set := func(_ *context, v *T, s string) error {
+	parse := func(s string) (int64, error) {
 		n, err := seconds.parse(s)
-		*at(v) = workloads.DelayOf(n)
-		return err
+		return int64(workloads.DelayOf(n)), err
 	}
-	get := func(v *T) string {
-		if *at(v) == 0 {
-			return ""
-		}
-		return seconds.format(at(v).Or(0))
-	}
-	return field[T]{name, number, set, get}
+	format := func(delay int64) string { return seconds.format(workloads.Delay(delay).Or(0)) }
+	return amountField(name, number, parse, format, at)
 }
 
 // boolField is a boolean field; false is omitted.

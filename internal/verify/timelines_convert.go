@@ -125,9 +125,7 @@ func (n *timelineNode) convert(levels []string) file.Node {
 			out.Labels[key] = value
 		}
 	}
-	for _, t := range n.Taints {
-		out.Taints = append(out.Taints, file.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
-	}
+	out.Taints = slices.Clone(n.Taints)
 	if n.Unschedulable {
 		out.Taints = append(out.Taints, file.Taint{Key: "node.kubernetes.io/unschedulable", Effect: "NoSchedule"})
 	}

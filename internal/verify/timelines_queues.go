@@ -62,9 +62,7 @@ func (q *timelineQueue) convert(flavors []file.Flavor) (*file.Queue, error) {
 		}
 		out.ResourceGroups = []file.ResourceGroup{group}
 	}
-	if g := q.Fungibility; g != nil {
-		out.FlavorFungibility = &file.FlavorFungibility{WhenCanBorrow: g.WhenCanBorrow, WhenCanPreempt: g.WhenCanPreempt}
-	}
+	out.FlavorFungibility = q.Fungibility
 	if p := q.Preemption; p != nil {
 		out.Preemption = &file.Preemption{WithinClusterQueue: p.Within, ReclaimWithinCohort: p.Reclaim}
 		if p.Borrow != nil {

@@ -5,6 +5,8 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // timelineScenario is the input of a recording. Unknown fields are errors.
@@ -28,14 +30,8 @@ type timelineNode struct {
 	CPU           float64           `json:"cpu"`
 	MemGi         float64           `json:"mem_gi"`
 	Labels        map[string]string `json:"labels"`
-	Taints        []timelineTaint   `json:"taints"`
+	Taints        []file.Taint      `json:"taints"`
 	Unschedulable bool              `json:"unschedulable"`
-}
-
-type timelineTaint struct {
-	Key    string `json:"key"`
-	Value  string `json:"value"`
-	Effect string `json:"effect"`
 }
 
 type timelineKueue struct {
@@ -88,17 +84,12 @@ type timelineQueue struct {
 	Borrowing    *timelineLimit           `json:"borrowingLimit"`
 	Lending      *timelineLimit           `json:"lendingLimit"`
 	FairSharing  *timelineWeight          `json:"fairSharing"`
-	Fungibility  *timelineFungibility     `json:"flavorFungibility"`
+	Fungibility  *file.FlavorFungibility  `json:"flavorFungibility"`
 	QueueingName string                   `json:"queueingStrategy"`
 }
 
 type timelineWeight struct {
 	Weight *float64 `json:"weight"`
-}
-
-type timelineFungibility struct {
-	WhenCanBorrow  string `json:"whenCanBorrow"`
-	WhenCanPreempt string `json:"whenCanPreempt"`
 }
 
 type timelineCohort struct {

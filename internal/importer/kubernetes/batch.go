@@ -42,8 +42,8 @@ func (im *importer) readBatchSchedulers() {
 	}
 }
 
-// decodeBatch reports whether an object is valid.
-func (im *importer) decodeBatch(o *kube.Object, into any) bool {
+// decode reports whether an object is valid.
+func (im *importer) decode(o *kube.Object, into any) bool {
 	errs, _ := im.dump.Decode(o, into).(kube.Errors)
 	im.errs = append(im.errs, errs...)
 	return len(errs) == 0

@@ -85,7 +85,7 @@ func (im *importer) linkHyperNodes() ([]*vertex, map[int32]string) {
 			&vertex{name: n.Name, tier: -1, labels: n.T.Metadata.Labels})
 	}
 	for i, o := range objects {
-		if !im.decodeBatch(o, &decoded[i]) {
+		if !im.decode(o, &decoded[i]) {
 			return nil, nil
 		}
 		spec := &decoded[i].Spec

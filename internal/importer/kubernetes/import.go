@@ -125,13 +125,12 @@ func (im *importer) finish() (*Import, error) {
 	if err := im.writeTrace(); err != nil {
 		return nil, err
 	}
-	files := memoryFS{TraceFile: im.trace, objectsFile: im.objects}
-	s, err := scenario.ResolveFS(&im.file, files, ".")
+	s, err := scenario.ResolveWith(&im.file, im.open)
 	if err != nil && im.dropFabric(err) {
-		s, err = scenario.ResolveFS(&im.file, files, ".")
+		s, err = scenario.ResolveWith(&im.file, im.open)
 	}
 	if err == nil && im.checkUndeclared(s) {
-		s, err = scenario.ResolveFS(&im.file, files, ".")
+		s, err = scenario.ResolveWith(&im.file, im.open)
 	}
 	if err != nil {
 		return nil, im.locate(err)

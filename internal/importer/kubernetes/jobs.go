@@ -99,8 +99,7 @@ func (im *importer) readBudgets(budgets []workloads.Budget) {
 	for _, b := range budgets {
 		out := file.Budget{Name: b.Name, Namespace: b.Namespace, Selector: &file.LabelSelector{}}
 		for _, r := range b.Of.Match {
-			operator := [...]string{"In", "NotIn", "Exists", "DoesNotExist"}[r.Operator]
-			out.Selector.MatchExpressions = append(out.Selector.MatchExpressions, file.Expression{Key: r.Key, Operator: operator, Values: r.Values})
+			out.Selector.MatchExpressions = append(out.Selector.MatchExpressions, file.Expression{Key: r.Key, Operator: workload.Operators[r.Operator], Values: r.Values})
 		}
 		share := file.Share(min(b.N, workloads.MaxPods))
 		if b.Percent {

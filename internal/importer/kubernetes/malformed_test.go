@@ -242,10 +242,9 @@ func readBack(t *testing.T, im *Import) {
 	if err != nil {
 		t.Fatalf("%v in\n%s", err, text)
 	}
-	files := memoryFS{TraceFile: im.trace, objectsFile: im.objects}
-	want, err := scenario.ResolveFS(im.File, files, ".")
+	want, err := scenario.ResolveWith(im.File, im.open)
 	check(t, err)
-	if s, err := scenario.ResolveFS(f, files, "."); err != nil || s.Hash() != want.Hash() {
+	if s, err := scenario.ResolveWith(f, im.open); err != nil || s.Hash() != want.Hash() {
 		t.Fatalf("%v, of\n%s", err, text)
 	}
 }

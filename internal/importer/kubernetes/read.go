@@ -84,36 +84,30 @@ func dumpsOf(path string) ([]dumpFiles, error) {
 
 var extensions = []string{".yaml", ".yml", ".json"}
 
+// filesOf lists files recursively. It skips links to directories, which can form cycles.
 func filesOf(dir string) (names []string, err error) {
-	if err := walk(dir, &names); err != nil {
+	root := dir + string(filepath.Separator) // so that dir itself may be a link
+	err = filepath.WalkDir(root, func(path string, e fs.DirEntry, err error) error {
+		if err != nil || path == root {
+			return err
+		}
+		isHidden := strings.HasPrefix(e.Name(), ".")
+		if isHidden && e.IsDir() {
+			return fs.SkipDir
+		}
+		isInput := slices.Contains(extensions, strings.ToLower(filepath.Ext(path))) || e.Name() == "volcano-scheduler.conf"
+		if !isHidden && isInput && isFile(path, e) {
+			names = append(names, path)
+		}
+		return nil
+	})
+	if err != nil {
 		return nil, fmt.Errorf("%s cannot be read: %w", dir, file.Cause(err))
 	}
 	if len(names) == 0 {
 		return nil, fmt.Errorf("%s has no files that end in .yaml, .yml or .json", dir)
 	}
 	return names, nil
-}
-
-// walk lists files recursively. It skips links to directories, which can form cycles.
-func walk(dir string, names *[]string) error {
-	entries, err := os.ReadDir(dir)
-	if err != nil {
-		return err
-	}
-	for _, e := range entries {
-		path := filepath.Join(dir, e.Name())
-		switch {
-		case strings.HasPrefix(e.Name(), "."):
-		case e.IsDir():
-			if err := walk(path, names); err != nil {
-				return err
-			}
-		case slices.Contains(extensions, strings.ToLower(filepath.Ext(path))) && isFile(path, e),
-			e.Name() == "volcano-scheduler.conf" && isFile(path, e):
-			*names = append(*names, path)
-		}
-	}
-	return nil
 }
 
 // isFile accepts regular files, links to them, and broken links, which are reported when opened.

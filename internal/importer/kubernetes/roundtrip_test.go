@@ -125,10 +125,10 @@ func (w *twin) job(i int) {
 		meta, priority, pods, annotation, spec, at(100), at(100+length))
 }
 
-func resolveText(t *testing.T, text string, files memoryFS) *scenario.Scenario {
+func resolveText(t *testing.T, text string, im *Import) *scenario.Scenario {
 	f, err := file.Parse("twin.yaml", []byte(text))
 	check(t, err)
-	s, err := scenario.ResolveFS(f, files, ".")
+	s, err := scenario.ResolveWith(f, im.open)
 	check(t, err)
 	return s
 }
@@ -158,7 +158,7 @@ func TestImportedScenarioGivesTheSameAdmissions(t *testing.T) {
 		check(t, err)
 		text, err := im.File.Text()
 		check(t, err)
-		got := digests(t, resolveText(t, string(text), memoryFS{TraceFile: im.trace, objectsFile: im.objects}))
+		got := digests(t, resolveText(t, string(text), im))
 		// A twin's Workloads are all admitted at once, which no cluster could have done.
 		notModelled := slices.DeleteFunc(im.File.NotModelled, func(s string) bool { return strings.Contains(s, "more GPUs in use") })
 		if want := digests(t, resolveText(t, w.scenario.String(), nil)); !slices.Equal(got, want) || len(notModelled) > 0 {

@@ -116,21 +116,6 @@ func (im *importer) dropUnwritable() bool {
 	return len(im.Jobs) > 0
 }
 
-// memoryFS is an fs.FS of the files that are not saved yet.
-type memoryFS map[string][]byte
-
-func (t memoryFS) Open(name string) (fs.File, error) {
-	if t[name] == nil {
-		return nil, &fs.PathError{Op: "open", Path: name, Err: fs.ErrNotExist}
-	}
-	return &traceFile{bytes.NewReader(t[name])}, nil
-}
-
-type traceFile struct{ *bytes.Reader }
-
-func (t *traceFile) Stat() (fs.FileInfo, error) { return nil, fs.ErrInvalid }
-func (t *traceFile) Close() error               { return nil }
-
 // Summary returns the counts of imported objects, as lines of text.
 func (im *Import) Summary() []string {
 	c := im.Scenario.Config
@@ -146,3 +131,12 @@ func (im *Import) Summary() []string {
 
 // span formats ns in whole seconds.
 func span(ns int64) string { return file.Duration(ns - ns%1e9).String() }
+
+// open serves the files of the scenario before they are written.
+func (im *Import) open(name string) (io.ReadCloser, error) {
+	data := map[string][]byte{TraceFile: im.trace, objectsFile: im.objects}[name]
+	if data == nil {
+		return nil, &fs.PathError{Op: "open", Path: name, Err: fs.ErrNotExist}
+	}
+	return io.NopCloser(bytes.NewReader(data)), nil
+}

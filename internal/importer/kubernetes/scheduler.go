@@ -66,8 +66,7 @@ func (im *importer) readScheduler() (params map[string]string, preempts bool) {
 	params = map[string]string{}
 	var c schedulerConfig
 	if im.dump.Scheduler != nil {
-		errs, _ := im.dump.Decode(im.dump.Scheduler, &c).(kube.Errors)
-		im.errs = append(im.errs, errs...)
+		im.decode(im.dump.Scheduler, &c)
 	}
 	if cmp.Or(c.Backoff, 1) != 1 || cmp.Or(c.MaxBackoff, 10) != 10 {
 		im.notModelled("kube-scheduler's pod backoff: set timing.podBackoff and timing.podBackoffMax")

@@ -20,7 +20,7 @@ func TestThePresetAddsNoInitialisationToAHistory(t *testing.T) {
 	}
 	for want, start := range map[time.Duration]*file.StartUp{0: nil, time.Minute: {InitMax: new(file.Duration(time.Minute))}} {
 		im.File.Timing = file.Timing{Preset: "kubernetes", Start: start}
-		s, err := scenario.ResolveFS(im.File, memoryFS{TraceFile: im.trace, objectsFile: im.objects}, ".")
+		s, err := scenario.ResolveWith(im.File, im.open)
 		check(t, err)
 		if got := time.Duration(s.Config.Timing.Start.InitMax); got != want {
 			t.Errorf("the initialisation takes up to %v, want %v", got, want)

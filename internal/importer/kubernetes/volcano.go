@@ -59,7 +59,7 @@ func (im *importer) readVolcano() (*file.Policy, []batchQueue) {
 	var c volcanoConfig
 	if len(configs) == 0 {
 		im.assume("Volcano has the actions and plugins of its installer: its ConfigMap is not among the files")
-	} else if im.decodeBatch(configs[0], &c) {
+	} else if im.decode(configs[0], &c) {
 		params["actions"], params["tiers"] = im.volcanoActions(c.Actions), im.volcanoTiers(configs[0], &c)
 		im.file.Seen.VolcanoActions = strings.Join(strings.Fields(c.Actions), " ")
 		for _, name := range sorted(params) {
@@ -73,7 +73,7 @@ func (im *importer) readVolcano() (*file.Policy, []batchQueue) {
 	objects, parents := im.dump.Batch("Queue"), map[string]bool{"root": true}
 	decoded := make([]volcanoQueue, len(objects))
 	for i, o := range objects {
-		im.decodeBatch(o, &decoded[i])
+		im.decode(o, &decoded[i])
 		parents[decoded[i].Spec.Parent] = true
 	}
 	for _, i := range byAge(objects, decoded) {

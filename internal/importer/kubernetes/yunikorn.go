@@ -56,7 +56,7 @@ var queueName = regexp.MustCompile(`^[\w:#/@-]+$`)
 func (im *importer) readYuniKorn() (*file.Policy, []batchQueue) {
 	var c yunikornConfig
 	configs := im.dump.Batch("queues.yaml")
-	if len(configs) == 0 || !im.decodeBatch(configs[0], &c) {
+	if len(configs) == 0 || !im.decode(configs[0], &c) {
 		return nil, nil
 	}
 	i := max(0, slices.IndexFunc(c.Partitions,
