@@ -1,7 +1,6 @@
 package traces
 
 import (
-	"os"
 	"slices"
 	"strings"
 
@@ -64,27 +63,20 @@ func OpenOpenbNodes(path string) ([]topology.Node, error) {
 }
 
 func readOpenbFile[T any](path string, rows *limits.Limit, known, required string, read func(*openbRow) T) (list []T, err error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
 	r := newReading(Options{}, rows)
-	src, err := tableread.Open(f, path, limits.InputBytes)
-	if err == nil {
-		r.table, err = src.Table(scoreBy(wordsOf(known)), "")
-	}
-	if err != nil {
-		return nil, exported(err)
-	}
-	if column := lacks(r.table.Header, required); column != "" {
-		return nil, exported(r.missingColumn(column, ""))
-	}
-	err = eachOpenbRow(r, known, func(row *openbRow) error {
-		if v := read(row); r.err == nil {
-			list = append(list, v)
+	err = tableread.WithFile(path, func(src *tableread.Source) (err error) {
+		if r.table, err = src.Table(scoreBy(wordsOf(known)), ""); err != nil {
+			return err
 		}
-		return r.err
+		if column := lacks(r.table.Header, required); column != "" {
+			return r.missingColumn(column, "")
+		}
+		return eachOpenbRow(r, known, func(row *openbRow) error {
+			if v := read(row); r.err == nil {
+				list = append(list, v)
+			}
+			return r.err
+		})
 	})
 	return list, exported(err)
 }
