@@ -11,8 +11,8 @@ import (
 	"testing"
 )
 
-// lists writes a folder with a small cluster and one workload, named small.
-func lists(t *testing.T) string {
+// writeLists writes a folder with a small cluster and one workload, named small.
+func writeLists(t *testing.T) string {
 	t.Helper()
 	folder := t.TempDir()
 	nodes, pods := "sn,cpu_milli,memory_mib,gpu,model\n", "name,cpu_milli,memory_mib,num_gpu,gpu_milli,gpu_spec\n"
@@ -31,7 +31,7 @@ func lists(t *testing.T) string {
 }
 
 func TestStudyIsTheMeanOfItsRuns(t *testing.T) {
-	folder := lists(t)
+	folder := writeLists(t)
 	s := &Study{Workloads: []string{"small"}, Policies: []string{"fgd", "best-fit"}, Seeds: []int64{3, 4}, Ratio: 1.3}
 	curves, err := s.Run(context.Background(), folder)
 	if err != nil {
@@ -69,7 +69,7 @@ func TestMeans(t *testing.T) {
 
 func TestStudyErrors(t *testing.T) {
 	s := &Study{Workloads: []string{"large"}, Policies: []string{"fgd"}, Seeds: []int64{1}}
-	if _, err := s.Run(context.Background(), lists(t)); err == nil || !strings.Contains(err.Error(), PodList("large")) {
+	if _, err := s.Run(context.Background(), writeLists(t)); err == nil || !strings.Contains(err.Error(), PodList("large")) {
 		t.Errorf("a workload that is not there: %v", err)
 	}
 	if _, err := s.Run(context.Background(), t.TempDir()); err == nil || !strings.Contains(err.Error(), NodeList) {
@@ -78,7 +78,7 @@ func TestStudyErrors(t *testing.T) {
 	s.Workloads = []string{"small"}
 	stopped, stop := context.WithCancel(context.Background())
 	stop()
-	if _, err := s.Run(stopped, lists(t)); !errors.Is(err, context.Canceled) {
+	if _, err := s.Run(stopped, writeLists(t)); !errors.Is(err, context.Canceled) {
 		t.Errorf("interrupted: %v", err)
 	}
 }
