@@ -59,7 +59,7 @@ func SignedRank(differences []float64) SignedRankTest {
 func exactSignedRank(ranks []int64, low int64) float64 {
 	below := int64(0)
 	for _, counts := range subsets(ranks, len(ranks)) {
-		below += lists.Sum(counts[:low+1])
+		below += lists.Sum(counts[:max(0, low+1)])
 	}
 	return twoSided(math.Ldexp(float64(below), -len(ranks)))
 }
