@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -72,7 +73,7 @@ func notePoolLimits(c *sim.Config, r *stage.Report) {
 	}
 	owned := lists.Sum(rental.OwnedGPUs(c.Cluster, pools))
 	hasDefaultQuota := r.Assumptions.Has(notice.WholeClusterQuota)
-	if limit, limited := totalGPUQuota(c); limited && limit <= owned && !hasDefaultQuota {
+	if limit, limited := TotalGPUQuota(c); limited && limit <= owned && !hasDefaultQuota {
 		r.Doubt("quotas-exclude-pool", "the quotas add up to %s GPUs and %s are owned, so policies that obey them rent little: raise the quotas",
 			text.Number(float64(limit)/topology.Milli, 0), text.Number(float64(owned)/topology.Milli, 0))
 	}
@@ -93,16 +94,26 @@ func notePoolLimits(c *sim.Config, r *stage.Report) {
 	}
 }
 
-// totalGPUQuota sums the milli-GPU of all queues and cohorts. limited is false if a queue has no quota for GPUs.
-func totalGPUQuota(c *sim.Config) (milli int64, limited bool) {
-	tree := quota.NewTree(c.Queues, c.Cohorts)
-	for node := range int32(tree.Nodes()) {
-		if int(node) < tree.Len() && !tree.Lists(node, int(topology.GPU)) {
-			return 0, false
+// TotalGPUQuota returns the nominal milli-GPUs of all queues and cohorts. They limit nothing if some queue
+// admits GPUs without quota.
+func TotalGPUQuota(c *sim.Config) (total int64, isLimit bool) {
+	add := func(groups []quota.Group) (covers bool) {
+		for _, g := range groups {
+			covers = covers || g.Covers[topology.GPU]
+			for _, f := range g.Flavors {
+				total += f.Quota[topology.GPU].Nominal
+			}
 		}
-		for flavor := range int32(tree.Flavors()) {
-			milli += tree.Nominal(node, tree.Of(flavor, int(topology.GPU)))
-		}
+		return covers
 	}
-	return milli, true
+	isLimit = true
+	for i := range c.Queues {
+		covers := add(c.Queues[i].Resolved())
+		isBlocked := c.Check.BlockUndeclared && c.Queues[i].Name != workload.OutsideKueue
+		isLimit = isLimit && (covers || isBlocked)
+	}
+	for i := range c.Cohorts {
+		add(c.Cohorts[i].Groups)
+	}
+	return total, isLimit && total > 0
 }
