@@ -44,6 +44,22 @@ func (o *openNodes) collect(r *rentedPools) {
 	}
 }
 
+// scarceRoom remembers where the owned nodes have room for a shape, once a job has found too little there.
+// That spares the later jobs of the plan, which mostly fare no better, a walk over the cluster.
+type scarceRoom struct {
+	lists   []roomList
+	visited []nodeRoom // by all walks of the plan; the lists are parts of it
+}
+
+type roomList struct {
+	shape capacity.Shape
+	milli int64 // of a pod; nodes with fewer unclaimed GPUs are left out
+	nodes []nodeRoom
+}
+
+// nodeRoom is the number of pods that fit on a node without any bookings.
+type nodeRoom struct{ node, pods int32 }
+
 // hasLeft reports whether a rented node has some milli-GPU that are neither in use nor booked.
 func (p *rentalPlan) hasLeft(e *Engine, node int32, milli int64) bool {
 	return e.idleGPUs(node)-p.claims[node].booked[topology.GPU] >= milli
@@ -122,13 +138,33 @@ func (s *roomSearch) placeSet() int64 {
 }
 
 func (s *roomSearch) placeAnywhere(pods int64) int64 {
-	first, last := s.e.cfg.Cluster.DomainsAt(0)
 	for shape := range s.e.shapesOf(s.set) {
-		if pods > 0 && s.e.tx.Total(Physical, shape) > 0 {
-			pods = s.onOwned(shape, first, last, pods)
+		if pods > 0 {
+			pods = s.onAnyOwned(shape, pods)
 		}
 	}
 	return s.onRented(nil, pods)
+}
+
+// onAnyOwned is onOwned for the whole cluster.
+func (s *roomSearch) onAnyOwned(shape capacity.Shape, pods int64) int64 {
+	scarce, milli := &s.e.rented.plan.scarce, s.e.sets[s.set].request[topology.GPU]
+	at := slices.IndexFunc(scarce.lists, func(l roomList) bool { return l.shape == shape && l.milli == milli })
+	if at >= 0 {
+		for _, room := range scarce.lists[at].nodes {
+			pods = s.book(room.node, min(pods, int64(room.pods)), pods, nil)
+		}
+		return pods
+	}
+	before := len(scarce.visited)
+	if s.e.tx.Total(Physical, shape) > 0 {
+		first, last := s.e.cfg.Cluster.DomainsAt(0)
+		pods = s.onOwned(shape, first, last, pods)
+	}
+	if pods > 0 { // so the walk has left out no node
+		scarce.lists = append(scarce.lists, roomList{shape, milli, scarce.visited[before:]})
+	}
+	return pods
 }
 
 // placeAssigned serves pods with a topology assignment. One that has a node needs another only if that is lost.
@@ -188,6 +224,7 @@ func (s *roomSearch) placeInOneDomain(level int32, pods int64) int64 {
 // onOwned books room on the owned nodes of the domains [first, last).
 func (s *roomSearch) onOwned(shape capacity.Shape, first, last int32, pods int64) int64 {
 	e, c := s.e, s.e.cfg.Cluster
+	scarce, milli := &e.rented.plan.scarce, e.sets[s.set].request[topology.GPU]
 	counts := e.tx.Counts(Physical, shape)
 	for d := first; d < last && pods > 0; d++ {
 		if counts[d] == 0 {
@@ -197,7 +234,8 @@ func (s *roomSearch) onOwned(shape capacity.Shape, first, last int32, pods int64
 		case e.rented.isRented(domain.First):
 		case domain.Level < c.HostLevel():
 			pods = s.onOwned(shape, domain.FirstChild, domain.LastChild, pods)
-		default:
+		case e.unclaimed(domain.First, int(topology.GPU)) >= milli:
+			scarce.visited = append(scarce.visited, nodeRoom{domain.First, counts[d]})
 			pods = s.book(domain.First, min(pods, int64(counts[d])), pods, nil)
 		}
 	}
@@ -282,10 +320,9 @@ func (s *roomSearch) book(node int32, room, pods int64, launcher *rentedPool) in
 		}
 		room = 1
 	}
-	free := e.cfg.Cluster.Nodes[node].Allocatable
+	var free topology.Resources
 	for i := range free {
-		used := max(e.nodes.planes[Physical].used[node][i], e.nodes.planes[Assigned].used[node][i])
-		free[i] = max(0, free[i]-used-p.claims[node].booked[i])
+		free[i] = max(0, e.unclaimed(node, i)-p.claims[node].booked[i])
 	}
 	n := min(room, pods, st.request.CountIn(&free))
 	if n < s.together {
@@ -298,6 +335,12 @@ func (s *roomSearch) book(node int32, room, pods int64, launcher *rentedPool) in
 		launcher.toLaunch++
 	}
 	return pods - n
+}
+
+// unclaimed returns the amount of a resource on a node that neither pods nor assignments take.
+func (e *Engine) unclaimed(node int32, resource int) int64 {
+	used := max(e.nodes.planes[Physical].used[node][resource], e.nodes.planes[Assigned].used[node][resource])
+	return max(0, e.cfg.Cluster.Nodes[node].Allocatable[resource]-used)
 }
 
 // shapesOf yields the shapes that a PodSet can still get: one for each choice of flavors.

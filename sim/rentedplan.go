@@ -23,6 +23,7 @@ type rentalPlan struct {
 	claimed  []int32      // the nodes whose claims may not be zero
 	queues   []queuePlan
 	open     openNodes
+	scarce   scarceRoom
 	bookings []booking // of the job that is being placed
 
 	dueAt     int64 // when the next job that lacks room has waited for long enough, or Never
@@ -125,6 +126,7 @@ func (p *rentalPlan) reset(e *Engine, phase reviewPhase) {
 		e.rented.pools[i].toLaunch, e.rented.pools[i].short = 0, false
 	}
 	clear(p.queues)
+	p.scarce = scarceRoom{p.scarce.lists[:0], p.scarce.visited[:0]}
 	p.phase, p.claimed, p.dueAt = phase, p.claimed[:0], Never
 	p.undecided, p.blocked, p.preempts, p.owned = false, false, false, false
 }
