@@ -45,6 +45,33 @@ offers: [{name: old, gpus: 8, gpuModel: a100, nodeHour: 12}, {name: new, gpus: 8
 	}
 }
 
+func TestAPlanOfAClusterThatOwnsNothing(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const site = `apiVersion: gangplan/v1alpha1
+kind: Scenario
+cluster: {nodes: []}
+policies: [backfill]
+prices: {nodeHour: {default: 20}}
+rented: [{name: cloud, max: 2, gpus: 8, nodeHour: 30}]
+workload: {trace: jobs.csv}
+`
+	write(t, "site.yaml", site)
+	for column, want := range map[string]string{"recorded_wait_minutes": "as recorded on rented nodes", "priority": "as simulated on rented nodes"} {
+		log := "id,submit_minutes,duration_minutes,gpus," + column + "\n"
+		for i := range 200 {
+			log += fmt.Sprintf("%d,%d,60,8,5\n", i, 240*i)
+		}
+		write(t, "jobs.csv", log)
+		p := answerOf[plan.Plan](t, "plan -f site.yaml --out "+column)
+		if p.Mix == nil || p.Mix.Cheapest.Owned != 0 || !strings.Contains(p.Subject(), "on rented nodes") {
+			t.Errorf("%s: %s %s", column, p.Subject(), p.Decision)
+		}
+		if page, _ := os.ReadFile(column + "/plan.html"); !strings.Contains(string(page), want) {
+			t.Errorf("%s: the page lacks today's wait %s", column, want)
+		}
+	}
+}
+
 func TestAPoolThatTheRecordNeverHadIsAWhatIf(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")

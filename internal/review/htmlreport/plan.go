@@ -65,6 +65,10 @@ func Plan(p *plan.Plan) (*Page, error) {
 
 func keyFigures(p *plan.Plan) []keyFigure {
 	wait, nodes := metrics.Title(p.Metric), text.Count(p.Nodes.Today, "node")
+	rentsAll := p.Nodes.Today == 0
+	if rentsAll {
+		nodes = "rented nodes"
+	}
 	today := keyFigure{wait + " today", "unknown", "on " + nodes}
 	after := keyFigure{wait + " after the change", "unknown", "this log cannot tell"}
 	buy := keyFigure{"nodes to buy", "unknown", "this log cannot tell"}
@@ -73,6 +77,8 @@ func keyFigures(p *plan.Plan) []keyFigure {
 		today.Value, today.Note = tableprint.RoundedWait(p.Today.Recorded), "as recorded on "+nodes
 	case p.AsIs.At(p.Nodes.Today) != nil:
 		today.Value, today.Note = tableprint.RoundedWait(p.AsIs.At(p.Nodes.Today).Wait), "as simulated on "+nodes
+	case rentsAll && p.AsIs != nil: // the curve begins at one node
+		today.Value, today.Note = tableprint.RoundedWait(p.Today.Simulated), "as simulated on "+nodes
 	}
 	today.Note += "; the target is " + tableprint.Rounded(p.Bound)
 	if p.Kind == plan.CannotTell {
@@ -96,7 +102,9 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	case p.Mix != nil:
 		buy = keyFigure{"nodes to own", strconv.Itoa(p.After.Nodes), p.Cost.String() + " for 30 days, with any rent"}
 		owned := (p.Mix.Today.CostPerHour - p.Mix.Today.RentPerHour) * metrics.HoursOfMonth
-		buy.Note += "; today's " + nodes + " alone cost " + tableprint.Money(owned, p.Currency)
+		if !rentsAll {
+			buy.Note += "; today's " + nodes + " alone cost " + tableprint.Money(owned, p.Currency)
+		}
 		if p.Mix.Cheapest.Rents {
 			after.Note += " and the rented ones"
 		}

@@ -14,7 +14,7 @@ type Record struct {
 // as in Record.
 type Match struct {
 	Policy string  `yaml:"policy,required"`
-	Nodes  int     `yaml:"nodes,required,positive"`
+	Nodes  int     `yaml:"nodes,required"`          // the owned ones; 0 if all are rented
 	Error  float64 `yaml:"error,required,positive"` // the factor by which the simulated waits missed
 
 	Recorded  map[string]Duration `yaml:"recorded,required"`

@@ -60,7 +60,11 @@ func (p *Plan) Subject() string {
 	if in.From != "" {
 		period += " from " + in.From
 	}
-	return fmt.Sprintf("%s: %s %s on %s GPUs, under %s.", in.Name, text.Count(in.Jobs, "job"), period, text.Number(in.GPUs, 0), in.Policy)
+	cluster := text.Number(in.GPUs, 0) + " GPUs"
+	if p.Nodes.Today == 0 {
+		cluster = "rented nodes"
+	}
+	return fmt.Sprintf("%s: %s %s on %s, under %s.", in.Name, text.Count(in.Jobs, "job"), period, cluster, in.Policy)
 }
 
 // conclude words the decision, and all that qualifies it.
