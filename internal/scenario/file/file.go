@@ -103,6 +103,9 @@ type Cluster struct {
 	Imported bool `yaml:"imported"`
 }
 
+// ListsNoNodes reports whether the cluster is written as nodes: [], as one with only rented nodes is.
+func (c *Cluster) ListsNoNodes() bool { return c.Nodes != nil && len(c.Nodes) == 0 }
+
 // Synthetic is a regular cluster, with domains numbered like `rack-07`.
 type Synthetic struct {
 	// plural level name (`racks`): count per parent, required for the lowest; default: 1

@@ -305,8 +305,7 @@ func FitStart(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 // WithoutNewPools returns the overrides that remove a scenario's rented pools if its record is that of a
 // cluster without them, and otherwise nil. No log says whether a pool existed, so the better match decides.
 func WithoutNewPools(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenario.Scenario) error) ([]file.Override, error) {
-	ownsNothing := e.Base.Cluster.Nodes != nil && len(e.Base.Cluster.Nodes) == 0
-	if len(e.Base.Rented) == 0 || ownsNothing {
+	if len(e.Base.Rented) == 0 || e.Base.Cluster.ListsNoNodes() {
 		return nil, nil
 	}
 	return bestFit(ctx, e, selectPolicy, nil, []string{"rented", "null"})

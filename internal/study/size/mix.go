@@ -30,6 +30,7 @@ type Mix struct {
 
 	unlimitedStock bool // of some pool
 	hasOffers      bool
+	ownedLike      string // as in Question
 }
 
 // Bill is the cost of a number of owned nodes, and of what is rented beside them.
@@ -69,7 +70,7 @@ func (s *search) chooseMix(today *Today) (*Mix, error) {
 	owning := s.points[s.before(len(s.points))] // today may own no node, and then needs no price
 	_, isPriced := owning.Metrics.Get(metrics.TotalCost)
 	m := &Mix{Today: *s.billOf(today.point, true), Priced: isPriced, Currency: s.q.currency, unlimitedStock: s.q.unlimitedStock,
-		hasOffers: s.q.catalogue != nil}
+		hasOffers: s.q.catalogue != nil, ownedLike: s.q.ownedLike}
 	if !isPriced {
 		return m, nil
 	}
@@ -194,7 +195,7 @@ func (s *search) fewestWithoutPools() (*Point, error) {
 // WithoutPools returns the paths and values that keep a scenario from renting. A cluster that lists no nodes
 // takes its owned ones and the size of its jobs from its pools, so these stay, without stock.
 func WithoutPools(f *file.File) (pairs []string) {
-	if listsNone := f.Cluster.Nodes != nil && len(f.Cluster.Nodes) == 0; !listsNone {
+	if !f.Cluster.ListsNoNodes() {
 		return []string{"rented", "null"}
 	}
 	for i := range f.Rented {

@@ -63,6 +63,20 @@ func TestTheCheapestMixOfAClusterThatOwnsNothing(t *testing.T) {
 	wantSentence(t, ask(30, ""), "the owned nodes have no price")
 }
 
+func TestAMixSaysWhichKindOfNodeItTried(t *testing.T) {
+	const more = "prices: {nodeHour: {default: 10}}\n"
+	ask := func(cluster string) (*Answer, *PolicyResult) {
+		text := strings.Replace(fmt.Sprintf(dailyPeak, 30.0), "synthetic: {hosts: 6, gpus: 8}", cluster, 1)
+		text = strings.Replace(text, "rented: [", "rented: [{name: small, max: 1, gpus: 4, nodeHour: 15}, ", 1)
+		return findAnswer(t, askOf(t, parse(t, text+more), []string{"nodes=1..2"}, "wait.max_seconds<=1m"))
+	}
+	_, f := ask("nodes: []")
+	wantSentence(t, f, "Only nodes like those of the pool small were tried")
+	if a, _ := ask("synthetic: {hosts: 6, gpus: 8}"); a.question.mixedNodes {
+		t.Error("a pool of another kind makes the owned nodes count as mixed")
+	}
+}
+
 func TestNoMixWithoutAPriceOfOwnedNodes(t *testing.T) {
 	f := mixOf(t, 30, "", "nodes=1..14")
 	if f.Answer != nil || f.Recommended != nil {

@@ -62,7 +62,10 @@ func (m *Mix) Hazards() (sentences []string) {
 	if m.AtEdge {
 		sentences = append(sentences, "That size is at an end of those that were tried, so one beyond it may cost less.")
 	}
-	if m.hasOffers {
+	switch {
+	case m.ownedLike != "":
+		sentences = append(sentences, "Only nodes like those of the pool "+m.ownedLike+" were tried as owned ones: another kind, or an offer, may cost less.")
+	case m.hasOffers:
 		sentences = append(sentences, "All owned nodes here are of today's kind: a mix with the nodes of an offer may cost less.")
 	}
 	if m.Cheapest.Owned < m.Today.Owned {

@@ -64,6 +64,7 @@ type Question struct {
 	correction *file.Correction // nil if the scenario has none
 	loadVaries bool             // the varied field changes the jobs or the cluster
 	mixedNodes bool             // nodes is varied, and they differ in their GPUs or flavors
+	ownedLike  string           // the pool that stands for the owned nodes, if none is listed and there are other kinds
 	baseNodes  int              // before scale.cluster; 0 unless nodes is varied
 
 	// These describe the scenario as it was given.
@@ -110,6 +111,10 @@ func (q *Question) readGiven() error {
 		q.rents = q.rents || canRent
 		q.unlimitedStock = q.unlimitedStock || canRent && len(pool.Stock) == 0
 	}
+	hasOtherKinds := len(f.Offers) > 0 || isMixed(s.Config, s.Config.Cluster.Nodes)
+	if f.Cluster.ListsNoNodes() && hasOtherKinds {
+		q.ownedLike = f.Rented[0].Name
+	}
 	q.catalogue, err = catalogueOf(s, f, q.Targets)
 	return err
 }
@@ -126,7 +131,9 @@ func Of(v *Vary, e *study.Evaluator, targets []Target) (*Question, error) {
 		if err != nil {
 			return nil, err
 		}
-		q.baseNodes, q.mixedNodes = declared.Nodes(), isMixed(declared.Config)
+		c := declared.Config
+		owned := c.Cluster.Nodes[:rental.OwnedNodes(c.Cluster, rental.PoolsOf(c))]
+		q.baseNodes, q.mixedNodes = declared.Nodes(), isMixed(c, owned)
 	}
 	build, err := v.builder(e, q.baseNodes)
 	if err != nil {

@@ -232,13 +232,13 @@ func (v *Vary) checkNodes(i int, s *scenario.Scenario) error {
 	return nil
 }
 
-// isMixed reports whether the nodes differ in the model or number of their GPUs, or in their flavors.
-func isMixed(c *sim.Config) bool {
-	if len(c.Cluster.Nodes) == 0 {
+// isMixed reports whether some nodes of a run differ in the model or number of their GPUs, or in their flavors.
+func isMixed(c *sim.Config, nodes []topology.Node) bool {
+	if len(nodes) == 0 {
 		return false
 	}
-	first := &c.Cluster.Nodes[0]
-	return slices.ContainsFunc(c.Cluster.Nodes, func(n topology.Node) bool {
+	first := &nodes[0]
+	return slices.ContainsFunc(nodes, func(n topology.Node) bool {
 		hasOneOnly := func(f topology.Flavor) bool { return f.Has(&n) != f.Has(first) }
 		return n.Model != first.Model || n.Allocatable[topology.GPU] != first.Allocatable[topology.GPU] || slices.ContainsFunc(c.Flavors, hasOneOnly)
 	})
