@@ -60,7 +60,9 @@ func BenchmarkFailures(b *testing.B) {
 
 // BenchmarkRented does the same with a pool of rented nodes.
 func BenchmarkRented(b *testing.B) {
-	benchmarkAddition(b, "rented: [{name: cloud, max: 1250, gpus: 8, nodeHour: 48}]\n")
+	for _, pool := range []string{"max: 1250", "max: 32, after: 30m, atomic: true"} { // the second leaves a backlog
+		b.Run(pool, func(b *testing.B) { benchmarkAddition(b, "rented: [{name: cloud, gpus: 8, nodeHour: 48, "+pool+"}]\n") })
+	}
 }
 
 func benchmarkAddition(b *testing.B, addition string) {

@@ -45,6 +45,8 @@ type rentedPool struct {
 	short    bool // a job lacks more nodes than the pool has for it
 }
 
+func (p *rentedPool) launchable() int { return min(len(p.absent), p.stock-p.counted) }
+
 // rentedNode is the state of a node of a pool. Times that do not apply are Never.
 type rentedNode struct {
 	pool              *rentedPool // nil for an owned node

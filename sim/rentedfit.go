@@ -107,6 +107,18 @@ func (p *rentalPlan) place(e *Engine, j int32, whole bool) (complete bool) {
 	return complete
 }
 
+// mayGetSomeNodes reports whether a job that stays short can get any rented node. Behind a backlog, most cannot.
+func (p *rentalPlan) mayGetSomeNodes(e *Engine, j int32) bool {
+	search := roomSearch{e: e, set: e.jobs[j].setBase}
+	for i := range e.rented.pools {
+		pool := &e.rented.pools[i]
+		if search.mayLaunch(pool) && (len(pool.watched) > 0 || pool.launchable() > 0) {
+			return true
+		}
+	}
+	return false
+}
+
 func (p *rentalPlan) unbook(keep int) {
 	for _, b := range p.bookings[keep:] {
 		c := &p.claims[b.node]
@@ -268,8 +280,7 @@ func (s *roomSearch) onRented(only *rentedPool, pods int64) int64 {
 
 // onNew books room on the nodes that a pool launches for earlier jobs, and then on further ones.
 func (s *roomSearch) onNew(pool *rentedPool, pods int64) int64 {
-	launchable := min(len(pool.absent), pool.stock-pool.counted)
-	for k := 0; k < launchable && k <= pool.toLaunch && pods > 0; k++ {
+	for k := 0; k < pool.launchable() && k <= pool.toLaunch && pods > 0; k++ {
 		node := pool.absent[len(pool.absent)-1-k]
 		var launcher *rentedPool
 		if k == pool.toLaunch {

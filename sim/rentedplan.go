@@ -202,7 +202,9 @@ func (p *rentalPlan) addJob(e *Engine, j int32) (short bool) {
 	// 3. The job stays short. It keeps what the pools that deliver node by node have for it.
 	p.unbook(0)
 	p.blocked, queue.blocked = true, true
-	p.place(e, j, false)
+	if p.mayGetSomeNodes(e, j) {
+		p.place(e, j, false)
+	}
 	if p.booksRented(e) {
 		p.keepBooked(e, true)
 		queue.charge(e, j)
