@@ -170,6 +170,9 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 
 // readScenario reads a file, or standard input for -.
 func readScenario(cmd *cobra.Command, name string) (*file.File, error) {
+	if name == "" {
+		return nil, fmt.Errorf("%s: expected the name of a scenario file", commandName(cmd))
+	}
 	if name != "-" {
 		return file.Load(name)
 	}
