@@ -2,11 +2,11 @@ package kubernetes
 
 import (
 	"errors"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -72,21 +72,15 @@ func (im *importer) originOf(e *decode.Error) (*kube.Error, bool) {
 	return best.from.Fail(path, ""), true
 }
 
-var jobRow = regexp.MustCompile(`^job ".*" \(row (\d+)\): `)
-
 // originOfJob positions a trace error at its Workload.
 func (im *importer) originOfJob(e *decode.Error) (*kube.Error, bool) {
-	m := jobRow.FindStringSubmatch(e.Msg)
-	if m == nil {
-		return nil, false
-	}
-	row, _ := strconv.ParseInt(m[1], 10, 64)
 	for i := range im.Jobs {
-		if im.Jobs[i].Row != row {
+		msg, isAboutJob := strings.CutPrefix(e.Msg, workload.ErrorPrefix(im.Jobs[i].ID, im.Jobs[i].Row))
+		if !isAboutJob {
 			continue
 		}
 		if o := im.workload(im.Jobs[i].ID); o != nil {
-			e.Msg = e.Msg[len(m[0]):]
+			e.Msg = msg
 			return o.Fail(nil, ""), true
 		}
 	}

@@ -2,6 +2,7 @@ package workload
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"time"
@@ -67,6 +68,12 @@ type Log struct {
 	earlierPart int64           // ns of the log before its window that give a warm start, or 0
 }
 
+// ErrorPrefix begins the message of an error in a job of a log. An importer finds the job by it, because
+// the public error type has no field for one.
+func ErrorPrefix(id string, row int64) string {
+	return fmt.Sprintf("job %s (row %d): ", decode.Quote(id), row)
+}
+
 // traceJobs reads the jobs in the window of the trace, and gives them their pods.
 func traceJobs(spec Spec, warm bool, cache *Traces, cluster *clusters.Cluster, files *stage.Files, r *stage.Report) (jobList, Log) {
 	given := spec.Workload.Trace
@@ -77,7 +84,7 @@ func traceJobs(spec Spec, warm bool, cache *Traces, cluster *clusters.Cluster, f
 		if field = podField(field, msg); field != "" {
 			msg = field + ": " + msg
 		}
-		r.Fail(p, "job %s (row %d): %s", decode.Quote(jobs.Job(i).ID), jobs.Job(i).Row, msg)
+		r.Fail(p, "%s%s", ErrorPrefix(jobs.Job(i).ID, jobs.Job(i).Row), msg)
 	}}
 	options, err := given.Options()
 	if err != nil {
