@@ -4,6 +4,7 @@ package notice
 // nothing else of a note.
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -175,4 +176,40 @@ func (l List) Public() (notices []Notice) {
 		notices = append(notices, Notice{Kind: n.Kind, Text: n.Text, Policies: slices.Clone(n.Policies)})
 	}
 	return notices
+}
+
+var (
+	sentenceEnd  = regexp.MustCompile(`[.?] `)
+	quoted       = regexp.MustCompile("`[^`]*`")
+	flag         = regexp.MustCompile(`(^| )--[a-z]`)
+	flagInParens = regexp.MustCompile(` \(([^()]* )?--[a-z][^()]*\)`)
+	clauseStart  = regexp.MustCompile(`[;:] |, so `)
+)
+
+// CutRemedies ends each sentence of a paragraph before the clause with its first flag. A stored answer keeps
+// only the sentences for a terminal, and the reader of a page has none. A whole command in backticks stays.
+func CutRemedies(paragraph string) string {
+	var kept []string
+	rest := flagInParens.ReplaceAllString(paragraph, "")
+	for rest != "" {
+		end := len(rest)
+		if at := sentenceEnd.FindStringIndex(rest); at != nil {
+			end = at[1]
+		}
+		kept, rest = append(kept, beforeFlag(strings.TrimSpace(rest[:end]))), rest[end:]
+	}
+	return strings.Join(slices.DeleteFunc(kept, func(s string) bool { return s == "" }), " ")
+}
+
+func beforeFlag(sentence string) string {
+	unquoted := quoted.ReplaceAllStringFunc(sentence, func(command string) string { return strings.Repeat("x", len(command)) })
+	at := flag.FindStringIndex(unquoted)
+	if at == nil {
+		return sentence
+	}
+	clauses := clauseStart.FindAllStringIndex(sentence[:at[1]], -1)
+	if clauses == nil {
+		return ""
+	}
+	return sentence[:clauses[len(clauses)-1][0]] + "."
 }

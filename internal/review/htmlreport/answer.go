@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -27,6 +28,23 @@ func (p *Page) addAnswer(a *answer.Answer) error {
 	}
 	p.assume(a.Notes())
 	return nil
+}
+
+// withoutFlags returns a part whose sentences propose no flags.
+func withoutFlags(part answer.Part) answer.Part {
+	each := func(paragraphs []string) (kept []string) {
+		for _, paragraph := range paragraphs {
+			if rest := notice.CutRemedies(paragraph); rest != "" {
+				kept = append(kept, rest)
+			}
+		}
+		return kept
+	}
+	if headline := each(part.Headline); headline != nil {
+		part.Headline = headline
+	}
+	part.Details, part.Remarks = each(part.Details), each(part.Remarks)
+	return part
 }
 
 // addPart adds the sentences and tables, and returns the section of the details.
