@@ -72,7 +72,7 @@ func (a *admitter) counter(key counterKey) *slurmsite.Amounts {
 // is stricter. The order is the partition's QOS, the job's QOS, the user, and then its accounts.
 func (a *admitter) limitsOf(o *option, requested int64) limits {
 	b := limitBuilder{option: o}
-	for _, q := range a.qosOrder(o) {
+	for _, q := range a.site.QOSOrder(o.partition.Partition, o.qos) {
 		owners := [...]string{slurmsite.Group: "", slurmsite.PerAccount: o.association.Account, slurmsite.PerUser: o.association.User}
 		for scope, name := range owners {
 			used := a.counter(counterKey{q, slurmsite.Scope(scope), name})
@@ -97,19 +97,6 @@ func (a *admitter) limitsOf(o *option, requested int64) limits {
 	b.addPartition()
 	a.addFurtherLimits(&b, requested)
 	return b.limits
-}
-
-func (a *admitter) qosOrder(o *option) (order []*slurmsite.QOS) {
-	if i := o.partition.QOS; i != slurmsite.None && &a.site.QOS[i] != o.qos {
-		order = append(order, &a.site.QOS[i])
-	}
-	if o.qos != nil {
-		order = append(order, o.qos)
-		if o.qos.OverPartQOS {
-			slices.Reverse(order)
-		}
-	}
-	return order
 }
 
 type limitBuilder struct {

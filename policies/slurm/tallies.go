@@ -69,7 +69,7 @@ func (a *admitter) addFurtherLimits(b *limitBuilder, requested int64) {
 	}
 
 	owners := [slurmsite.NumScopes]string{slurmsite.PerAccount: o.association.Account, slurmsite.PerUser: o.association.User}
-	for _, q := range a.qosOrder(o) {
+	for _, q := range a.site.QOSOrder(o.partition.Partition, o.qos) {
 		for i := range q.Further {
 			add("QOS", &q.Further[i], owners[q.Further[i].Scope])
 		}

@@ -1,5 +1,7 @@
 package slurmsite
 
+import "slices"
+
 // Site is the rules of one Slurm cluster. Runs share it and only read it.
 type Site struct {
 	Partitions   []Partition // none: all nodes form one partition without limits
@@ -64,6 +66,20 @@ type QOS struct {
 	// Slurm's flags of the same names.
 	OverPartQOS, NoReserve                                   bool
 	PartitionTimeLimit, PartitionMaxNodes, PartitionMinNodes bool
+}
+
+// QOSOrder returns the QOS of a partition and that of a job, which may be nil. The definitions of the first one hold.
+func (s *Site) QOSOrder(p *Partition, ofJob *QOS) (order []*QOS) {
+	if p.QOS != None && &s.QOS[p.QOS] != ofJob {
+		order = append(order, &s.QOS[p.QOS])
+	}
+	if ofJob != nil {
+		order = append(order, ofJob)
+		if ofJob.OverPartQOS {
+			slices.Reverse(order)
+		}
+	}
+	return order
 }
 
 // Association is an account, or a user within an account.

@@ -59,7 +59,11 @@ func (m *Mapping) sharedLimits() (all []*sharedLimit) {
 				l.overridden = l.overridden || l.most[r.slurm] != slurmsite.Unlimited && defined[scope][r.slurm] != slurmsite.Unlimited
 			}
 		}
-		for _, q := range m.qosOrder(c) {
+		var qos *slurmsite.QOS
+		if c.qos != slurmsite.None {
+			qos = &m.site.QOS[c.qos]
+		}
+		for _, q := range m.site.QOSOrder(&m.site.Partitions[c.partitions[0]], qos) {
 			add(joinName("qos", q.Name), &q.Limits, slurmsite.Group)
 			add(joinName("qos", q.Name, "account", c.account), &q.Limits, slurmsite.PerAccount)
 			add(joinName("qos", q.Name, "user", c.user), &q.Limits, slurmsite.PerUser)
@@ -115,20 +119,6 @@ func (m *Mapping) lackOfSizes(limits *slurmsite.Limits) {
 			m.lack("limits on the size of one job")
 		}
 	}
-}
-
-// qosOrder returns the QOS of a class and of its partition, the one whose definitions hold first.
-func (m *Mapping) qosOrder(c *jobClass) (order []*slurmsite.QOS) {
-	if i := m.site.Partitions[c.partitions[0]].QOS; i != slurmsite.None && i != c.qos {
-		order = append(order, &m.site.QOS[i])
-	}
-	if c.qos != slurmsite.None {
-		order = append(order, &m.site.QOS[c.qos])
-		if m.site.QOS[c.qos].OverPartQOS {
-			slices.Reverse(order)
-		}
-	}
-	return order
 }
 
 // nest arranges limits as a tree, and returns those that fit into it, parents first, with the innermost one
