@@ -147,6 +147,7 @@ func TestLateLoad(t *testing.T) {
 		{"steady", growing(400, hour, hour), 1, 1},
 		{"doubled", growing(400, hour, 2*hour), 2, 1.6},
 		{"one large job is an event", oneLarge, 1, 1},
+		{"a straggler adds no idle days", append(growing(400, hour, 2*hour), Job{Submit: 9 * Week}), 2, 1.6},
 		{"a quarter shorter than a day", growing(400, hour/5, 2*hour), 0, 0},
 		{"too few late jobs", growing(80, Day, 2*hour), 0, 0},
 	} {
@@ -155,5 +156,13 @@ func TestLateLoad(t *testing.T) {
 		if math.Abs(load-c.load) > 0.05 || math.Abs(l.Rise-c.rise) > 0.05 || !near(doubled, load/2) {
 			t.Errorf("%s: load %v, with twice the GPUs %v, rise %v", c.name, load, doubled, l.Rise)
 		}
+	}
+}
+
+// Half of the cluster is retired, so adding half of it doubles what is left.
+func TestAddedGPUsCountAgainstThoseThatAreLeft(t *testing.T) {
+	l := LateLoadOf(stream(400, hour, hour), 2000, func(from, to int64) float64 { return 1000 * float64(to-from) })
+	if load, added := l.WithMoreGPUs(0), l.WithMoreGPUs(0.5); load == 0 || !near(added, load/2) {
+		t.Errorf("the load goes from %v to %v, want half", load, added)
 	}
 }

@@ -219,3 +219,59 @@ func TestPackingDecidesNothingOnOneNode(t *testing.T) {
 		t.Errorf("packing is named as a cause: %q", f.Sentences)
 	}
 }
+
+func TestUndoneJobsCountWhereTheHoursAreEqual(t *testing.T) {
+	fast, slow := seeds("fast", delays(100)...), seeds("slow", delays(1000)...)
+	values := fast.Runs[0].Metrics
+	values[slices.IndexFunc(values, func(v metrics.Value) bool { return v.Name == metrics.UndoneJobs })].Number = 1
+	if got, _ := Compare(&fast, &slow); got.Undone != B || got.Winner != Neither {
+		t.Errorf("a job without GPUs is undone under the faster candidate: %+v", got)
+	}
+}
+
+func TestOnlyDistinctAndClearDrawsCount(t *testing.T) {
+	low := delays(1000, 2000, 3000, 4000, 5000)
+	for _, c := range []struct {
+		name string
+		a, b Candidate
+		want Side
+	}{
+		{"five draws", seeds("a", low...), seeds("b", delays(1500, 3000, 4500, 6000, 7500)...), A},
+		{"one draw hardly differs", seeds("a", low...), seeds("b", delays(1010, 3000, 4500, 6000, 7500)...), Neither},
+		{"a sixth seed repeats the fifth", seeds("a", append(low, low[4])...), seeds("b", delays(1010, 3000, 4500, 6000, 7500, 7500)...), Neither},
+	} {
+		for _, r := range slices.Concat(c.a.Runs, c.b.Runs) {
+			r.Setup = &metrics.Setup{RandomFailures: true}
+		}
+		if got, _ := Compare(&c.a, &c.b); got.Winner != c.want {
+			t.Errorf("%s: the winner is %v, want %v", c.name, got.Winner, c.want)
+		}
+	}
+}
+
+func TestWhichClusterCostsMore(t *testing.T) {
+	owning := func(gpus, perHour float64, currency string) Candidate {
+		c := with(seeds("owner", measures{}), "gpus.capacity", gpus)
+		c.Runs[0].Cost = &metrics.Cost{Currency: currency}
+		return with(with(c, "window.seconds", 3600), "cost.capacity", perHour)
+	}
+	renting := func(bill, undone float64) Candidate {
+		return with(seeds("renter", measures{undone: undone}), metrics.RentedCost, bill)
+	}
+	for _, c := range []struct {
+		name string
+		a, b Candidate
+		more bool
+	}{
+		{"fewer GPUs at a higher price", owning(8, 30, "USD"), owning(16, 20, "USD"), true},
+		{"fewer GPUs in another currency", owning(8, 3000, "JPY"), owning(16, 40, "USD"), false},
+		{"more GPUs in another currency", owning(16, 40, "USD"), owning(8, 3000, "JPY"), true},
+		{"a bill that is 1 % higher", renting(101, 0), renting(100, 0), false},
+		{"a bill that is 3 % higher", renting(103, 0), renting(100, 0), true},
+		{"the lower bill leaves the work undone", renting(200, 0), renting(100, 500), false},
+	} {
+		if got := c.a.CostsMoreThan(&c.b); got != c.more {
+			t.Errorf("%s: costs more is %v", c.name, got)
+		}
+	}
+}

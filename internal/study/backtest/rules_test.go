@@ -5,10 +5,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // jobs returns a part with n jobs of one GPU, with their recorded and simulated waits in seconds.
@@ -108,6 +110,35 @@ func TestTheHeadlineHasEveryDoubt(t *testing.T) {
 		doubts := strings.Join(r.Sentences[1:r.Headline], " ")
 		if !strings.Contains(doubts, c.says) || (doubts == "") != (c.says == "") {
 			t.Errorf("want %q, got %q", c.says, doubts)
+		}
+	}
+}
+
+// Three jobs arrive a minute apart, and the cut lies at 90 s. The first is learned from, and the last is scored.
+func TestWhichPartHasTheJobBeforeTheCut(t *testing.T) {
+	for _, c := range []struct {
+		name               string
+		recordedWait       int64 // of the second job, in seconds
+		starts             bool  // in the simulation
+		learned, unstarted int
+	}{
+		{"it really started before the cut", 20, true, 2, 0},
+		{"its wait was not known at the cut", 40, true, 1, 0},
+		{"it never starts in the simulation", 20, false, 1, 1},
+	} {
+		r := reporttest.Result(3, 8)
+		for j, wait := range []int64{1, c.recordedWait, 1} {
+			r.Config.Jobs[j].RecordedWait = workloads.DelayOf(wait * reporttest.Second)
+			if j != 1 || c.starts {
+				reporttest.Finish(&r.Jobs[j], 0, 100)
+			}
+		}
+		got, err := score("gang", r, 90*reporttest.Second)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got.Learned != c.learned || got.Scored != 1 || got.Unstarted != c.unstarted {
+			t.Errorf("%s: %d learned, %d scored and %d unstarted", c.name, got.Learned, got.Scored, got.Unstarted)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 func TestDecide(t *testing.T) {
@@ -23,6 +24,7 @@ func TestDecide(t *testing.T) {
 		{"a change costs nodes", evidence{asIs: more(4), withChanges: more(5)}, Buy, ""},
 		{"a change that saves nothing", evidence{asIs: more(4), withChanges: more(4)}, Buy, ""},
 		{"a change that only cures a deadlock", evidence{asIs: more(4), withChanges: more(4), curesDeadlock: true}, ChangeAndBuy, ""},
+		{"a cure that costs nodes", evidence{asIs: more(4), withChanges: more(5), curesDeadlock: true}, Buy, ""},
 		{"a good match that confirms no size", evidence{match: record.Good, covered: true, simulationMeets: true}, CannotTell, Unconfirmed},
 		{"no change", evidence{asIs: more(4)}, Buy, ""},
 		{"no size", evidence{}, CannotTell, NoSize},
@@ -76,6 +78,18 @@ func TestEachCandidateHasAnAction(t *testing.T) {
 	for _, name := range advise.Names() {
 		if actions[name] == "" {
 			t.Errorf("a decision has no words for %s", name)
+		}
+	}
+}
+
+func TestASizeThatTheRecordDoesNotConfirmIsNoNeed(t *testing.T) {
+	for hazard, want := range map[size.Hazard]need{size.Deadlocks: {isKnown: true, nodes: 2}, size.Unconfirming: {}} {
+		s := &sizing{
+			Outlook: size.Outlook{Point: &size.Point{}, Needed: 6, Hazards: []size.Hazard{hazard}},
+			result:  &size.PolicyResult{Today: &size.Today{Nodes: 4}},
+		}
+		if got := s.need(); got != want {
+			t.Errorf("%s: %+v, want %+v", hazard, got, want)
 		}
 	}
 }

@@ -4,8 +4,10 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/report"
 )
 
 func TestBoundsOfAMatch(t *testing.T) {
@@ -83,6 +85,40 @@ func TestWaitingAtALimit(t *testing.T) {
 	}{{8, 100, waiting{100, 10}, true}, {12, 100, waiting{100, 100}, false}, {8, 50, waiting{50, 0}, true}, {8, 0, waiting{}, false}} {
 		if got := e.waitingUnder(c.limit, c.cut); got != c.want || got.isAtLimit() != c.isAtLimit {
 			t.Errorf("%+v: %+v", c, got)
+		}
+	}
+}
+
+// With the slack, a prediction of 200 s allows a recorded wait of 400 s.
+func TestAFigureMissesBeyondAGoodMatch(t *testing.T) {
+	for longer, want := range map[float64]bool{400: false, 401: true} {
+		tooShort, tooLong := Pair{Recorded: longer, Predicted: 200}.TooShort(), Pair{Recorded: 200, Predicted: longer}.TooLong()
+		if tooShort != want || tooLong != want {
+			t.Errorf("200 s against %v s: too short is %v and too long %v", longer, tooShort, tooLong)
+		}
+	}
+}
+
+func TestARunAdmitsMissingTheMeanWaitByAFactorOfTwo(t *testing.T) {
+	for _, c := range []struct {
+		recorded, simulated float64
+		admits              bool
+	}{{1000, 1999, false}, {1000, 2000, true}, {1000, 500, true}, {5, 50, false}} {
+		all := &report.Group{Recorded: &report.GroupWaits{Mean: &c.recorded}, Runs: []report.GroupWaits{{Mean: &c.simulated}}}
+		if got := farFromRecord(all); (got != "") != c.admits {
+			t.Errorf("%+v: %q", c, got)
+		}
+	}
+}
+
+// A group used two of eight GPUs before the cut, and the log ends 100 s after it.
+func TestAPeakIsNoQuotaIfLaterJobsAskForMore(t *testing.T) {
+	const end = 200 * reporttest.Second
+	r, _ := reporttest.Simulate(t, "gang", nil, reporttest.Gang("last", 200, 1, 1))
+	for laterGPUs, want := range map[int64]bool{2000: true, 3000: false} {
+		e := &groupEvidence{changes: demand.Hold(nil, 0, end/2, 2000), later: demand.Hold(nil, end/2, end/2, laterGPUs)}
+		if milli, ok := e.quota(r.Config, end/2); milli != 2000 || ok != want {
+			t.Errorf("later jobs of %d milli-GPU: a quota of %d, %v", laterGPUs, milli, ok)
 		}
 	}
 }

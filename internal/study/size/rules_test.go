@@ -121,3 +121,14 @@ func TestAnEmptyStartIsSaidOnce(t *testing.T) {
 		t.Errorf("it is said %d times:\n%s", n, &b)
 	}
 }
+
+func TestATargetJudgesTheJobsThatUntilCutsOff(t *testing.T) {
+	const name = "wait.mean_seconds"
+	target := Target{Metric: name, Op: "<=", Value: 60}
+	for afterUntil, want := range map[float64]bool{60: true, 61: false} {
+		measured := metrics.Values{{Name: name, Number: 10}, {Name: name + ".followed", Number: afterUntil}}
+		if got := target.Meets(followed(measured)); got != want {
+			t.Errorf("a wait of %v s once all jobs have started: met is %v", afterUntil, got)
+		}
+	}
+}
