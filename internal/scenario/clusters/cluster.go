@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
@@ -234,10 +235,7 @@ func Plural(level string) string {
 func syntheticNodes(given *file.Synthetic, described *file.Cluster, r *stage.Report) nodeList {
 	levels := file.FirstNonNil(described.Levels, SyntheticLevels)
 	p := decode.At("cluster", "synthetic")
-	words := make([]string, len(levels))
-	for i, l := range levels {
-		words[i] = Plural(l)
-	}
+	words := lists.Map(levels, Plural)
 	for _, name := range slices.Sorted(maps.Keys(given.Counts)) {
 		if !slices.Contains(words, name) {
 			known := append(slices.Clone(words), "gpus", "gpuModel", "cpu", "memory", "nvlinkHosts", "resources", "gpuShares", "labels")

@@ -27,10 +27,7 @@ func NodeIndex(c *topology.Cluster) map[string]int32 {
 // UnknownNode returns the message for an unknown node. It bounds the search for a suggestion, which is
 // slow in a very large cluster.
 func UnknownNode(name string, c *topology.Cluster) string {
-	var known []string
-	for i := range c.Nodes[:min(len(c.Nodes), 10_000)] {
-		known = append(known, c.Nodes[i].Name)
-	}
+	known := NamesOf(c.Nodes[:min(len(c.Nodes), 10_000)])
 	return decode.Quote(name) + ": expected the name of a node" + text.Hint(name, known)
 }
 

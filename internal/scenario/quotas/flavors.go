@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
@@ -104,10 +105,7 @@ func resolveGroup(p decode.Path, given *file.ResourceGroup, owner quotaOwner, us
 }
 
 func flavorIndex(p decode.Path, name string, flavors []file.Flavor, r *stage.Report) int32 {
-	names := make([]string, len(flavors))
-	for i := range flavors {
-		names[i] = flavors[i].Name
-	}
+	names := lists.Map(flavors, func(f file.Flavor) string { return f.Name })
 	i := slices.Index(names, name)
 	if i < 0 {
 		r.Fail(p, "%s: there is no such flavor%s", decode.Quote(name), text.Hint(name, names))

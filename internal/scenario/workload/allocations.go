@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -103,12 +104,7 @@ func (a *allocator) resolve(j *workloads.Job) {
 func (a *allocator) modelsOf(gpuType string) []string {
 	a.types[gpuType] = true
 	models := a.cluster.Declared.Models
-	var suitable []string
-	for _, model := range models {
-		if clusters.HasGPUType(model, gpuType) {
-			suitable = append(suitable, model)
-		}
-	}
+	suitable := lists.Filter(models, func(model string) bool { return clusters.HasGPUType(model, gpuType) })
 	if suitable == nil {
 		a.unknownTypes[decode.Printable(gpuType)] = true
 	}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -76,10 +77,7 @@ func awaitedEntry(p decode.Path, earlier []file.Job, id string, submit file.Dura
 		}
 		return i
 	}
-	var known []string
-	for i := range earlier {
-		known = append(known, earlier[i].ID)
-	}
+	known := lists.Map(earlier, func(j file.Job) string { return j.ID })
 	r.Fail(p, "%s is no job of an earlier entry%s", decode.Quote(id), text.Hint(id, known))
 	return -1
 }
