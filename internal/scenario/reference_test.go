@@ -13,11 +13,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
-	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
@@ -98,7 +98,7 @@ func enumTables() map[string][]string {
 		"SyntheticJobs.Mix":   workloads.Mixes(),
 		"Model.Name":          workloads.ModelNames(),
 		"Trace.Format":        append([]string{"auto"}, traces.Formats()...),
-		"Expression.Operator": workload.Operators,
+		"Expression.Operator": labels.Operators,
 		"Event.Do":            actionNames,
 	}
 }

@@ -55,6 +55,17 @@ func eachCase(path string, shipped []byte, out *[]Outcome, f func(line []byte) e
 	return err
 }
 
+// decoding makes a function for eachCase of one that takes a case.
+func decoding[C any](f func(*C) error) func(line []byte) error {
+	return func(line []byte) error {
+		var c C
+		if err := readCase(line, &c); err != nil {
+			return err
+		}
+		return f(&c)
+	}
+}
+
 // catchPanic turns a panic of f into an error. Cases reach the engine without the validation
 // that scenarios get, so an inconsistent one can violate its invariants.
 func catchPanic(f func()) (err error) {

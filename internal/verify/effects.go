@@ -69,11 +69,7 @@ func measureEffects(o Options, unreadable *[]Outcome) ([]effectResult, error) {
 	}
 	p := runCache{files: files, folder: folder, runs: map[jobRef]*sim.Result{}}
 	var rows []effectResult
-	err = eachCase(o.Cases, shipped, unreadable, func(line []byte) error {
-		row := effectResult{}
-		if err := readCase(line, &row.effect); err != nil {
-			return err
-		}
+	err = eachCase(o.Cases, shipped, unreadable, decoding(func(row *effect) error {
 		if row.ID == "" || row.Measure != "step" && row.Measure != "exchange" || !(row.Low <= row.High) {
 			return fmt.Errorf("expected an id, the measure step or exchange, and low up to high")
 		}
@@ -88,10 +84,9 @@ func measureEffects(o Options, unreadable *[]Outcome) ([]effectResult, error) {
 		if err != nil {
 			return fmt.Errorf("%s: %w", row.ID, err)
 		}
-		row.model = a / b
-		rows = append(rows, row)
+		rows = append(rows, effectResult{*row, a / b})
 		return nil
-	})
+	}))
 	return rows, err
 }
 

@@ -38,14 +38,10 @@ type fgdCase struct {
 
 // fgdCases reads a file of published runs, or those shipped.
 func fgdCases(file string, unreadable *[]Outcome) (cases []fgdCase, err error) {
-	err = eachCase(file, testdata.FGD, unreadable, func(line []byte) error {
-		var c fgdCase
-		err := readCase(line, &c)
-		if err == nil {
-			cases = append(cases, c)
-		}
-		return err
-	})
+	err = eachCase(file, testdata.FGD, unreadable, decoding(func(c *fgdCase) error {
+		cases = append(cases, *c)
+		return nil
+	}))
 	return cases, err
 }
 

@@ -271,7 +271,7 @@ func (w *tasWorld) placeGroup(g []tasRequest, placed map[string]tasPodSet) (reas
 		p := podOf(leader)
 		r.Leader, lead = true, &p
 	}
-	filter, err := w.filterOf(workers)
+	filter, err := workers.filter()
 	if err != nil {
 		return "", err
 	}
@@ -283,7 +283,8 @@ func (w *tasWorld) placeGroup(g []tasRequest, placed map[string]tasPodSet) (reas
 }
 
 // searchOnce returns the failure message of one search, or "".
-func (w *tasWorld) searchOnce(r *tas.Request, pod, lead *topology.Resources, filter *tas.Verdicts) string {
+func (w *tasWorld) searchOnce(r *tas.Request, pod, lead *topology.Resources, nodes *tas.Filter) string {
+	filter := nodes.Apply(w.cluster)
 	skip := filter.Skip
 	if w.leaf < w.cluster.HostLevel() {
 		skip = nil

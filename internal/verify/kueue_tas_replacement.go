@@ -4,33 +4,23 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/policies/tas"
 	"github.com/gangplan/gangplan/topology"
 )
-
-var tasOperators = map[string]topology.Operator{"In": topology.In, "NotIn": topology.NotIn, "Exists": topology.Exists,
-	"DoesNotExist": topology.DoesNotExist, "Gt": topology.Gt, "Lt": topology.Lt}
-
-// filterOf applies a PodSet's node filter to every node.
-func (w *tasWorld) filterOf(r *tasRequest) (*tas.Verdicts, error) {
-	f, err := r.filter()
-	if err != nil {
-		return nil, err
-	}
-	return f.Apply(w.cluster), nil
-}
 
 func (r *tasRequest) filter() (*tas.Filter, error) {
 	f := tas.Filter{Tolerations: r.Tolerations, Selector: podsets.Equalities(r.Selector)}
 	for _, list := range r.Affinity {
 		var term topology.Term
 		for _, e := range list {
-			op, ok := tasOperators[e.Operator]
-			if !ok {
+			op := slices.Index(labels.Operators, e.Operator)
+			if op < 0 {
 				return nil, fmt.Errorf("podset %s: operator %q is not known", r.Name, e.Operator)
 			}
-			term = append(term, topology.Requirement{Key: e.Key, Operator: op, Values: e.Values})
+			term = append(term, topology.Requirement{Key: e.Key, Operator: topology.Operator(op), Values: e.Values})
 		}
 		f.Affinity.Required = append(f.Affinity.Required, term)
 	}
@@ -62,7 +52,7 @@ func (w *tasWorld) replaceNode(requests []tasRequest, assigned []tasDomain, fail
 	if err != nil {
 		return nil, err
 	}
-	filter, err := w.filterOf(q)
+	filter, err := q.filter()
 	if err != nil {
 		return nil, err
 	}
@@ -88,11 +78,7 @@ func (w *tasWorld) merge(kept []tas.Slot) []tasDomain {
 		}
 	}
 	w.sortByPath(kept)
-	var out []tasDomain
-	for _, s := range kept {
-		out = append(out, tasDomain{w.values(s.Leaf), s.Count})
-	}
-	return out
+	return lists.Map(kept, func(s tas.Slot) tasDomain { return tasDomain{w.values(s.Leaf), s.Count} })
 }
 
 func (w *tasWorld) sortByPath(slots []tas.Slot) {

@@ -70,11 +70,7 @@ func compareNCCL(o Options, unreadable *[]Outcome) ([]compared, error) {
 		return nil, err
 	}
 	var rows []compared
-	err = eachCase(o.Cases, testdata.NCCL, unreadable, func(line []byte) error {
-		row := compared{}
-		if err := readCase(line, &row.measurement); err != nil {
-			return err
-		}
+	err = eachCase(o.Cases, testdata.NCCL, unreadable, decoding(func(row *compared) error {
 		row.Fitted = row.Fitted || slices.ContainsFunc(fitted, row.sameValues)
 		row.Nodes = max(row.Nodes, row.M)
 		if row.Name == "" || row.Nodes < 1 || row.Ranks < int64(row.Nodes) || row.Ranks%int64(row.Nodes) != 0 {
@@ -83,9 +79,9 @@ func compareNCCL(o Options, unreadable *[]Outcome) ([]compared, error) {
 		if err := row.compare(); err != nil {
 			row.skip = err.Error()
 		}
-		rows = append(rows, row)
+		rows = append(rows, *row)
 		return nil
-	})
+	}))
 	return rows, err
 }
 
@@ -173,14 +169,12 @@ func (c *compared) platform() (fabric.Profile, error) {
 
 // calibration returns the shipped measurements that constants of the profiles were fitted on.
 func calibration() (fitted []measurement, err error) {
-	err = eachLine("", testdata.NCCL, func(line []byte) error {
-		var m measurement
-		err := readCase(line, &m)
+	err = eachLine("", testdata.NCCL, decoding(func(m *measurement) error {
 		if m.Fitted {
-			fitted = append(fitted, m)
+			fitted = append(fitted, *m)
 		}
-		return err
-	})
+		return nil
+	}))
 	return fitted, err
 }
 

@@ -107,15 +107,11 @@ func checkedPolicy(d policies.Declaration, params map[string]string) (sim.Policy
 // recordedSuite returns the Run function of a suite with one case of type C per line.
 func recordedSuite[C any](shipped []byte, check func(*C) (Outcome, error)) func(Options) ([]Outcome, error) {
 	return func(o Options) (out []Outcome, _ error) {
-		err := eachCase(o.Cases, shipped, &out, func(line []byte) error {
-			var c C
-			if err := readCase(line, &c); err != nil {
-				return err
-			}
-			outcome, err := check(&c)
+		err := eachCase(o.Cases, shipped, &out, decoding(func(c *C) error {
+			outcome, err := check(c)
 			out = append(out, outcome)
 			return err
-		})
+		}))
 		return out, err
 	}
 }

@@ -68,9 +68,7 @@ func convertPolicy(f *file.File, name string) error {
 		if base != "gang-topology" && !strings.HasPrefix(base, "TAS ") {
 			return cannot("policy %q", name)
 		}
-		if err := topologyPolicy(&p, base, variant); err != nil {
-			return err
-		}
+		topologyPolicy(&p, base, variant)
 	}
 	f.Policies = []file.Policy{p}
 	return nil

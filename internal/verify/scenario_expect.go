@@ -110,7 +110,7 @@ var measures = map[string]measureFunc{
 	"extra_wait_after_space_exists_s": extraWait,
 	"identical_report_sha256":         identical,
 	"nodes_of_s":                      nodesOfSmall,
-	"largest_free_block":              func(r *caseRun, _ any) (any, error) { return r.largestFreeBlock() },
+	"largest_free_block":              largestFreeBlock,
 
 	"assignment":            assignment,
 	"verdict":               verdict,
@@ -118,10 +118,10 @@ var measures = map[string]measureFunc{
 	"hosts_used":            hostsUsed,
 	"hosts_idle":            hostsIdle,
 	"hosts_idle_first_wave": hostsIdle,
-	"running":               settledCount(sim.Admitted),
-	"pending":               settledCount(sim.Queued, sim.Backoff),
-	"free_gpus":             settledFree,
-	"stranded_gpus":         settledStranded,
+	"running":               settled(inStates(sim.Admitted)),
+	"pending":               settled(inStates(sim.Queued, sim.Backoff)),
+	"free_gpus":             settled(freeGPUs),
+	"stranded_gpus":         settled(strandedGPUs),
 	"note":                  remark,
 
 	"diagnosis":            diagnosis,
@@ -350,7 +350,7 @@ func extraWait(r *caseRun, _ any) (any, error) {
 
 // identical runs the scenario again and compares everything that is reported.
 func identical(r *caseRun, _ any) (any, error) {
-	again, err := r.again()
+	again, err := r.until(r.scenario.Config.Until)
 	if err != nil {
 		return nil, err
 	}

@@ -5,54 +5,52 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
-// freeByNode returns each node's free milli-GPU after an instant. It assumes immediate termination
-// and no node failures.
-func (r *caseRun) freeByNode(ns int64) []int64 {
-	type pod struct{ job, rank int32 }
-	free := make([]int64, len(r.scenario.Config.Cluster.Nodes))
-	for n := range free {
-		free[n] = r.scenario.Config.Cluster.Nodes[n].Allocatable[topology.GPU]
+// boundPods has the node of each pod that is bound. It assumes immediate termination and no node failures.
+type boundPods map[podOfJob]int32
+
+type podOfJob struct{ job, rank int32 }
+
+func (bound boundPods) apply(t sim.Transition) {
+	switch t.Kind {
+	case sim.Bind:
+		bound[podOfJob{t.Job, t.Rank}] = t.Place
+	case sim.Finish, sim.Fail, sim.Evict, sim.Deactivate:
+		maps.DeleteFunc(bound, func(p podOfJob, _ int32) bool { return p.job == t.Job && (t.Rank < 0 || p.rank == t.Rank) })
 	}
-	on := map[pod]int32{}
-	release := func(p pod) {
-		if n, ok := on[p]; ok {
-			free[n] += r.gpusOf(p.job, p.rank)
-			delete(on, p)
-		}
-	}
+}
+
+// boundAfter returns the pods that are bound after an instant.
+func (r *caseRun) boundAfter(ns int64) boundPods {
+	bound := boundPods{}
 	for _, t := range r.transitions {
-		if t.Time > ns {
-			break
+		if t.Time <= ns {
+			bound.apply(t)
 		}
-		switch p := (pod{t.Job, t.Rank}); t.Kind {
-		case sim.Bind:
-			on[p] = t.Place
-			free[t.Place] -= r.gpusOf(t.Job, t.Rank)
-		case sim.Finish, sim.Fail, sim.Evict, sim.Deactivate:
-			for other := range maps.Clone(on) {
-				if other.job == t.Job && (t.Rank < 0 || other.rank == t.Rank) {
-					release(other)
-				}
-			}
-		}
+	}
+	return bound
+}
+
+// freeByNode returns each node's free milli-GPU after an instant.
+func (r *caseRun) freeByNode(ns int64) []int64 {
+	free := lists.Map(r.scenario.Config.Cluster.Nodes, func(n topology.Node) int64 { return n.Allocatable[topology.GPU] })
+	for pod, node := range r.boundAfter(ns) {
+		free[node] -= r.podSetOf(pod).Request[topology.GPU]
 	}
 	return free
 }
 
-// gpusOf returns a pod's request in milli-GPU.
-func (r *caseRun) gpusOf(job, rank int32) int64 {
-	for i := range r.scenario.Config.Template(int(job)).PodSets {
-		s := &r.scenario.Config.Template(int(job)).PodSets[i]
-		if rank < s.Count {
-			return s.Request[topology.GPU]
-		}
-		rank -= s.Count
+func (r *caseRun) podSetOf(pod podOfJob) *workloads.PodSet {
+	sets, rank := r.scenario.Config.Template(int(pod.job)).PodSets, pod.rank
+	for rank >= sets[0].Count {
+		sets, rank = sets[1:], rank-sets[0].Count
 	}
-	return 0
+	return &sets[0]
 }
 
 // freeGPUsAt answers free_gpus_at_SECONDS.
@@ -65,10 +63,6 @@ func (r *caseRun) freeGPUsAt(at string) (any, error) {
 }
 
 // largestFreeBlock returns the most free GPUs on any node when the last job was submitted.
-func (r *caseRun) largestFreeBlock() (any, error) {
-	last := int64(0)
-	for i := range r.result.NumJobs() {
-		last = max(last, r.result.Row(i).Submit)
-	}
-	return float64(slices.Max(r.freeByNode(last))) / topology.Milli, nil
+func largestFreeBlock(r *caseRun, _ any) (any, error) {
+	return float64(slices.Max(r.freeByNode(r.lastSubmission()))) / topology.Milli, nil
 }

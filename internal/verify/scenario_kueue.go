@@ -34,12 +34,7 @@ func preempted(r *caseRun, _ any) (any, error) {
 }
 
 func totalEvictions(r *caseRun, _ any) (any, error) {
-	n := int32(0)
-	for i := range r.result.NumJobs() {
-		row := r.result.Row(i)
-		n += lists.Sum(row.Evictions[:])
-	}
-	return float64(n), nil
+	return sumOverJobs(r.result, func(row *sim.JobRow) int32 { return lists.Sum(row.Evictions[:]) }), nil
 }
 
 func (r *caseRun) countOf(id string, kind sim.TransitionKind) (any, error) {
@@ -115,21 +110,11 @@ func evictEach(r *caseRun, _ any) (any, error) {
 	return times[0], nil
 }
 
-// allocatedAt returns the whole GPUs bound by each job at the end of an instant.
-func (r *caseRun) allocatedAt(at int64) []int64 {
+// heldAtEnd returns the whole GPUs that each job has bound when the run ends.
+func (r *caseRun) heldAtEnd() []int64 {
 	held := make([]int64, r.result.NumJobs())
-	for _, t := range r.transitions {
-		per := r.scenario.Config.Template(int(t.Job)).PodSets[0].Request[topology.GPU] / topology.Milli
-		switch {
-		case t.Time > at:
-			return held
-		case t.Kind == sim.Bind:
-			held[t.Job] += per
-		case t.Kind == sim.Evict && t.Rank >= 0:
-			held[t.Job] -= per
-		case t.Kind == sim.Evict || t.Kind == sim.Finish || t.Kind == sim.Fail || t.Kind == sim.Deactivate:
-			held[t.Job] = 0
-		}
+	for pod := range r.boundAfter(sim.Never) {
+		held[pod.job] += r.podSetOf(pod).Request[topology.GPU] / topology.Milli
 	}
 	return held
 }
@@ -146,7 +131,7 @@ func sharesAtEnd(r *caseRun, _ any) (any, error) {
 		got[r.scenario.Config.Queues[i].Name] = 0.0
 	}
 	all := float64(r.scenario.Config.Cluster.Capacity()[topology.GPU] / topology.Milli)
-	for j, held := range r.allocatedAt(sim.Never) {
+	for j, held := range r.heldAtEnd() {
 		queue := r.scenario.Config.Template(j).Queue
 		sum, _ := got[queue].(float64)
 		got[queue] = sum + float64(held)/all
@@ -159,7 +144,7 @@ func (r *caseRun) heldBelow(node string) float64 {
 	c := r.scenario.Config
 	tree := quota.NewTree(c.Queues, c.Cohorts)
 	sum := int64(0)
-	for j, held := range r.allocatedAt(sim.Never) {
+	for j, held := range r.heldAtEnd() {
 		q := slices.IndexFunc(c.Queues, func(q quota.Queue) bool { return q.Name == c.Template(j).Queue })
 		for n := int32(q); n != quota.None; n = tree.Parent(n) {
 			if tree.Name(n) == node {

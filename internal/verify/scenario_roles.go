@@ -62,15 +62,8 @@ func boundOf(name string) measureFunc {
 	return func(r *caseRun, _ any) (any, error) {
 		n := 0.0
 		for _, t := range r.transitions {
-			if t.Kind != sim.Bind {
-				continue
-			}
-			rank := t.Rank
-			for _, s := range r.scenario.Config.Template(int(t.Job)).PodSets {
-				if s.Name == name && rank >= 0 && rank < s.Count {
-					n++
-				}
-				rank -= s.Count
+			if t.Kind == sim.Bind && r.podSetOf(podOfJob{t.Job, t.Rank}).Name == name {
+				n++
 			}
 		}
 		return n, nil

@@ -14,15 +14,15 @@ import (
 )
 
 // topologyPolicy configures gang-topology with a default topology request or a placement algorithm.
-func topologyPolicy(p *file.Policy, base, variant string) error {
+func topologyPolicy(p *file.Policy, base, variant string) {
 	p.Name = "gang-topology"
 	if name, ok := strings.CutPrefix(base, "TAS "); ok {
 		if name == "Balanced" {
 			p.Params["balanced"] = "on"
-			return nil
+			return
 		}
 		p.Params["mode"], p.Params["placement"] = "unconstrained", name
-		return nil
+		return
 	}
 	mode, level, _ := strings.Cut(variant, " ")
 	switch mode {
@@ -35,7 +35,6 @@ func topologyPolicy(p *file.Policy, base, variant string) error {
 	default:
 		p.Params["placement"] = variant
 	}
-	return nil
 }
 
 // convertRacks makes the nodes of racks that list their hosts.
@@ -235,30 +234,26 @@ func hostsIdle(r *caseRun, _ any) (any, error) {
 	return float64(len(r.scenario.Config.Cluster.Nodes) - r.firstWave()), nil
 }
 
-// settled reruns the scenario until just after the last submission.
-func (r *caseRun) settled() (*sim.Result, error) {
-	last := int64(0)
-	for i := range r.scenario.Config.NumJobs() {
-		last = max(last, r.scenario.Config.Job(i).Submit)
-	}
-	return r.until(last + 1)
-}
-
-func settledCount(states ...sim.JobState) measureFunc {
+// settled measures a second run of the scenario, which ends just after the last submission.
+func settled(measure func(then *sim.Result) float64) measureFunc {
 	return func(r *caseRun, _ any) (any, error) {
-		then, err := r.settled()
+		then, err := r.until(r.lastSubmission() + 1)
 		if err != nil {
 			return nil, err
 		}
-		return countJobs(then, func(row sim.JobRow) bool { return slices.Contains(states, row.State) }), nil
+		return measure(then), nil
 	}
 }
 
-func settledFree(r *caseRun, _ any) (any, error) {
-	then, err := r.settled()
-	if err != nil {
-		return nil, err
+func (r *caseRun) lastSubmission() int64 { return r.scenario.Config.Job(r.result.NumJobs() - 1).Submit }
+
+func inStates(states ...sim.JobState) func(*sim.Result) float64 {
+	return func(r *sim.Result) float64 {
+		return countJobs(r, func(row sim.JobRow) bool { return slices.Contains(states, row.State) })
 	}
+}
+
+func freeGPUs(then *sim.Result) float64 {
 	var free int64
 	for m := range then.Books.Models() {
 		for a, rate := range then.Books.Rates(m) {
@@ -267,13 +262,7 @@ func settledFree(r *caseRun, _ any) (any, error) {
 			}
 		}
 	}
-	return float64(free) / topology.Milli, nil
+	return float64(free) / topology.Milli
 }
 
-func settledStranded(r *caseRun, _ any) (any, error) {
-	then, err := r.settled()
-	if err != nil {
-		return nil, err
-	}
-	return float64(then.Last.Stranded()) / topology.Milli, nil
-}
+func strandedGPUs(then *sim.Result) float64 { return float64(then.Last.Stranded()) / topology.Milli }

@@ -43,11 +43,7 @@ func cannot(format string, args ...any) error { return unsupportedError(fmt.Spri
 
 func runScenarios(o Options) ([]Outcome, error) {
 	var out []Outcome
-	err := eachCase(o.Cases, testdata.Scenarios, &out, func(line []byte) error {
-		var c scenarioCase
-		if err := readCase(line, &c); err != nil {
-			return err
-		}
+	err := eachCase(o.Cases, testdata.Scenarios, &out, decoding(func(c *scenarioCase) error {
 		if c.ID == "" || len(c.Policy) == 0 {
 			return fmt.Errorf("expected an id and a list of policies")
 		}
@@ -60,7 +56,7 @@ func runScenarios(o Options) ([]Outcome, error) {
 			out = append(out, v.outcome(v.Policy[0]))
 		}
 		return nil
-	})
+	}))
 	return out, err
 }
 
@@ -161,8 +157,7 @@ type caseRun struct {
 	scenario    *scenario.Scenario
 	result      *sim.Result
 	transitions sim.Transitions
-	index       map[string]int32 // job id -> position in the trace
-	again       func() (*sim.Result, error)
+	index       map[string]int32                   // job id -> position in the trace
 	until       func(t int64) (*sim.Result, error) // the same run, cut off
 }
 
@@ -187,7 +182,6 @@ func (c *scenarioCase) runFile(f *file.File) (*caseRun, error) {
 		config.Until = t
 		return runToEnd(&config, choice.Declaration.New(choice.Params), nil)
 	}
-	r.again = func() (*sim.Result, error) { return r.until(s.Config.Until) }
 	r.result, err = runToEnd(s.Config, choice.Declaration.New(choice.Params), &r.transitions)
 	if err != nil {
 		return nil, err

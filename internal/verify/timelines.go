@@ -128,17 +128,13 @@ func validSeconds(seconds float64) bool { return seconds >= 0 && seconds <= 100*
 func readTimelines(o Options, unreadable *[]Outcome) ([]*timelineCase, error) {
 	var cases []*timelineCase
 	byID := map[string]*timelineCase{}
-	err := eachCase(o.Cases, testdata.Timelines, unreadable, func(line []byte) error {
-		c := &timelineCase{}
-		if err := readCase(line, c); err != nil {
-			return err
-		}
+	err := eachCase(o.Cases, testdata.Timelines, unreadable, decoding(func(c *timelineCase) error {
 		if err := c.check(byID); err != nil {
 			return err
 		}
 		cases, byID[c.ID] = append(cases, c), c
 		return nil
-	})
+	}))
 	if err != nil {
 		return nil, err
 	}

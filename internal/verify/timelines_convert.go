@@ -376,8 +376,5 @@ func (t *timelineTerm) convert(weight int32) file.PodTerm {
 
 func readTimeline(raw json.RawMessage) (*timelineScenario, error) {
 	s := &timelineScenario{}
-	if err := strictJSON(raw, s); err != nil {
-		return nil, err
-	}
-	return s, nil
+	return s, strictJSON(raw, s)
 }

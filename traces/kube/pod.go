@@ -42,9 +42,6 @@ func TolerationsOf(given []Toleration) (list []topology.Toleration) {
 	return list
 }
 
-// operators is indexed by topology.Operator.
-var operators = []string{"In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"}
-
 func termOf(o *Object, p Path, given *NodeTerm) (term topology.Term, err error) {
 	for i := range given.MatchExpressions {
 		e := &given.MatchExpressions[i]

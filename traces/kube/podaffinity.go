@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -135,7 +136,7 @@ func requirements(o *Object, p Path, s *LabelSelector) (list []topology.Requirem
 }
 
 func requirement(o *Object, p Path, e *Expression) (topology.Requirement, error) {
-	q := topology.Requirement{Key: e.Key, Operator: topology.Operator(max(0, slices.Index(operators, e.Operator))), Values: e.Values}
+	q := topology.Requirement{Key: e.Key, Operator: topology.Operator(max(0, slices.Index(labels.Operators, e.Operator))), Values: e.Values}
 	if wrong, problem := q.Problem(); problem != "" {
 		return q, o.Fail(p.To(wrong), "%s", problem)
 	}

@@ -1,5 +1,8 @@
 package labels
 
+// Operators has the names by which a selector compares a label, indexed by topology.Operator.
+var Operators = []string{"In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"}
+
 // The labels of jobs.
 const (
 	MeasuredOn = "gangplan measured on" // the GPU model on which its duration holds

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -99,7 +100,7 @@ func (im *importer) readBudgets(budgets []workloads.Budget) {
 	for _, b := range budgets {
 		out := file.Budget{Name: b.Name, Namespace: b.Namespace, Selector: &file.LabelSelector{}}
 		for _, r := range b.Of.Match {
-			out.Selector.MatchExpressions = append(out.Selector.MatchExpressions, file.Expression{Key: r.Key, Operator: workload.Operators[r.Operator], Values: r.Values})
+			out.Selector.MatchExpressions = append(out.Selector.MatchExpressions, file.Expression{Key: r.Key, Operator: labels.Operators[r.Operator], Values: r.Values})
 		}
 		share := file.Share(min(b.N, workloads.MaxPods))
 		if b.Percent {

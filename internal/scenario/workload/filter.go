@@ -3,6 +3,7 @@ package workload
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -10,9 +11,6 @@ import (
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
-
-// Operators is indexed by topology.Operator.
-var Operators = []string{"In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"}
 
 func nodeAffinityOf(p decode.Path, given *file.NodeAffinity, r *stage.Report) (a topology.NodeAffinity) {
 	if given == nil {
@@ -51,9 +49,9 @@ func nodeTerm(p decode.Path, t *file.NodeTerm, r *stage.Report) (term topology.T
 }
 
 func requirementOf(p decode.Path, e *file.Expression, r *stage.Report) (q topology.Requirement, ok bool) {
-	op := slices.Index(Operators, e.Operator)
+	op := slices.Index(labels.Operators, e.Operator)
 	if op < 0 {
-		r.Fail(p.To("operator"), "%s: expected one of %s", decode.Quote(e.Operator), text.ListAndHint(e.Operator, Operators))
+		r.Fail(p.To("operator"), "%s: expected one of %s", decode.Quote(e.Operator), text.ListAndHint(e.Operator, labels.Operators))
 		return q, false
 	}
 	q = topology.Requirement{Key: e.Key, Operator: topology.Operator(op), Values: e.Values}
