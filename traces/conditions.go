@@ -12,7 +12,7 @@ type conditions = workloads.Conditions
 
 // conditionFields say when a job becomes eligible, and when it is cancelled.
 var conditionFields = []field[job]{
-	ofConditions(field[conditions]{"after_jobs", list, setAfterJobs, getAfterJobs}),
+	ofConditions(listField("after_jobs", jobDependency, jobDependencyText, func(c *conditions) *[]workloads.JobDependency { return &c.After })),
 	ofConditions(boolField("after_any_job", func(c *conditions) *bool { return &c.AnyOf })),
 	ofConditions(quantity("begin_after_seconds", seconds, func(c *conditions) *int64 { return &c.Begin })),
 	ofConditions(nameField("job_array", func(c *conditions) *string { return &c.Array })),
@@ -23,14 +23,7 @@ var conditionFields = []field[job]{
 
 // ofConditions makes a field of a job from one of its Conditions, which most jobs lack.
 func ofConditions(f field[conditions]) field[job] {
-	set := func(c *context, j *job, s string) error { return f.set(c, conditionsOf(j), s) }
-	get := func(j *job) string {
-		if j.Conditions == nil {
-			return ""
-		}
-		return f.get(j.Conditions)
-	}
-	return field[job]{f.name, f.form, set, get}
+	return behindPointer(f, func(j *job) **conditions { return &j.Conditions })
 }
 
 // conditionsOf returns the Conditions of a job that is being read, which no other job shares yet.
@@ -41,38 +34,29 @@ func conditionsOf(j *job) *conditions {
 	return j.Conditions
 }
 
-// setAfterJobs reads dependencies, each KIND:JOB or KIND+DELAY:JOB with the delay in seconds.
-func setAfterJobs(_ *context, c *conditions, s string) (err error) {
-	for item := range strings.SplitSeq(s, "|") {
-		event, id, ok := strings.Cut(item, ":")
-		if !ok {
-			return fmt.Errorf("%s is not a dependency: expected KIND:JOB, such as afterok:17", decode.Quote(item))
-		}
-		if err := checkName(id); err != nil {
-			return err
-		}
-		kind, delay, delayed := strings.Cut(event, "+")
-		d := workloads.JobDependency{Kind: workloads.DependencyKind(strings.Clone(kind)), Job: strings.Clone(id)}
-		if delayed {
-			if d.Delay, err = seconds.parse(delay); err != nil {
-				return err
-			}
-		}
-		c.After = append(c.After, d)
+// jobDependency reads KIND:JOB, or KIND+DELAY:JOB with the delay in seconds.
+func jobDependency(_ *context, item string) (d workloads.JobDependency, err error) {
+	event, id, ok := strings.Cut(item, ":")
+	if !ok {
+		return d, fmt.Errorf("%s is not a dependency: expected KIND:JOB, such as afterok:17", decode.Quote(item))
 	}
-	return nil
+	if err := checkName(id); err != nil {
+		return d, err
+	}
+	kind, delay, delayed := strings.Cut(event, "+")
+	d = workloads.JobDependency{Kind: workloads.DependencyKind(strings.Clone(kind)), Job: strings.Clone(id)}
+	if delayed {
+		d.Delay, err = seconds.parse(delay)
+	}
+	return d, err
 }
 
-func getAfterJobs(c *conditions) string {
-	items := make([]string, len(c.After))
-	for i, d := range c.After {
-		items[i] = string(d.Kind)
-		if d.Delay > 0 {
-			items[i] += "+" + seconds.format(d.Delay)
-		}
-		items[i] += ":" + d.Job
+func jobDependencyText(d workloads.JobDependency) string {
+	event := string(d.Kind)
+	if d.Delay > 0 {
+		event += "+" + seconds.format(d.Delay)
 	}
-	return strings.Join(items, "|")
+	return event + ":" + d.Job
 }
 
 // readEligible keeps the time for which the log shows a job as held. Only a column that the user maps

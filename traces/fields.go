@@ -2,12 +2,14 @@ package traces
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
@@ -49,8 +51,8 @@ var jobFields = slices.Concat([]field[job]{
 	nameField("queue", func(j *job) *string { return &j.Queue }),
 	nameField("tenant", func(j *job) *string { return &j.Tenant }),
 	nameField("namespace", func(j *job) *string { return &j.Namespace }),
-	{"labels", list, setLabels, getLabels},
-	{"priority", number, setPriority, func(j *job) string { return nonZero(int64(j.Priority)) }},
+	labelsField("labels", func(j *job) *map[string]string { return &j.Labels }),
+	integer("priority", parsePriority, func(j *job) *int32 { return &j.Priority }),
 	{"preemption_policy", word, setPreemption, getPreemption},
 	{"model", word, setModel, getModel},
 	quantity("time_limit_seconds", seconds, func(j *job) *int64 { return &j.TimeLimit }),
@@ -63,24 +65,24 @@ var jobFields = slices.Concat([]field[job]{
 	nameField("image", func(j *job) *string { return &j.Image }),
 	bytesField("image_size", func(j *job) *int64 { return &j.ImageBytes }),
 	boolField("carried", func(j *job) *bool { return &j.Carried }),
-	affinity("pod_affinity", func(j *job) *[]workloads.PodTerm { return &j.Affinity }),
-	affinity("pod_anti_affinity", func(j *job) *[]workloads.PodTerm { return &j.AntiAffinity }),
-	{"topology_spread", list, setSpread, getSpread},
-	{"restarts", list, setRestarts, getRestarts},
-	{"completions", number, setCompletions, getCompletions},
+	listField("pod_affinity", podTerm, podTermText, func(j *job) *[]workloads.PodTerm { return &j.Affinity }),
+	listField("pod_anti_affinity", podTerm, podTermText, func(j *job) *[]workloads.PodTerm { return &j.AntiAffinity }),
+	listField("topology_spread", spreadConstraint, spreadText, func(j *job) *[]workloads.SpreadConstraint { return &j.Spread }),
+	listField("restarts", restart, restartText, func(j *job) *[]workloads.Restart { return &j.Restarts }),
+	count("completions", func(j *job) *int32 { return &j.Completions }),
 	boolField("plain_pods", func(j *job) *bool { return &j.PlainPods }),
 	quantity("requested_time_seconds", seconds, func(j *job) *int64 { return &j.RequestedTime }),
 	delay("recorded_wait_seconds", func(j *job) *workloads.Delay { return &j.RecordedWait }),
-	{"pod_priority", number, setPodPriority, getPodPriority},
+	optionalAmount(integer("pod_priority", parsePriority, itself), func(j *job) **int32 { return &j.PodPriority }),
 	boolField("guessed", func(j *job) *bool { return &j.Guessed }),
 	count("min_member", func(j *job) *int32 { return &j.MinMember }),
 	shortForm,
 	boolField("pods_at_once", func(j *job) *bool { return &j.PodsAtOnce }),
 	boolField("no_min_resources", func(j *job) *bool { return &j.NoMinResources }),
-	{"job_policies", list, setPolicies, getPolicies},
-	{"max_retry", number, setMaxRetry, func(j *job) string { return nonZero(int64(j.MaxRetry)) }},
+	listField("job_policies", lifecyclePolicy, policyText, func(j *job) *[]workloads.LifecyclePolicy { return &j.Policies }),
+	integer("max_retry", parseMaxRetry, func(j *job) *int32 { return &j.MaxRetry }),
 }, siteFields, conditionFields, []field[job]{
-	{"backoff_limit", number, setBackoffLimit, getBackoffLimit},
+	optionalAmount(integer("backoff_limit", parseBackoffLimit, itself), func(j *job) **int32 { return &j.BackoffLimit }),
 })
 
 // podFields are the fields of a PodSet. A job with one PodSet has them at the top level.
@@ -95,9 +97,9 @@ var podFields = slices.Concat([]field[podSet]{
 	{"topology", word, setTopology, getTopology},
 	{"slices", list, setSlices, getSlices},
 	nameField("group", func(p *podSet) *string { return &p.Topology.Group }),
-	{"node_selector", list, setNodeSelector, getNodeSelector},
+	listField("node_selector", nodeLabel, nodeLabelText, func(p *podSet) *[]topology.Requirement { return &p.NodeSelector }),
 	{"node_affinity", list, setNodeAffinity, getNodeAffinity},
-	{"tolerations", list, setTolerations, getTolerations},
+	listField("tolerations", toleration, tolerationText, func(p *podSet) *[]topology.Toleration { return &p.Tolerations }),
 	nameField("node", func(p *podSet) *string { return &p.Node }),
 	count("never_ready", func(p *podSet) *int32 { return &p.NeverReady }),
 	{"resources", list, setExtended, getExtended},
@@ -154,6 +156,23 @@ func nameField[T any](name string, at func(*T) *string) field[T] {
 	return field[T]{name, word, set, func(v *T) string { return *at(v) }}
 }
 
+// listField is a field whose text has items with | between them. parse and format convert one item.
+func listField[T, E any](name string, parse func(*context, string) (E, error), format func(E) string, at func(*T) *[]E) field[T] {
+	set := func(c *context, v *T, s string) error {
+		*at(v) = nil
+		for part := range strings.SplitSeq(s, "|") {
+			item, err := parse(c, part)
+			if err != nil {
+				return err
+			}
+			*at(v) = append(*at(v), item)
+		}
+		return nil
+	}
+	get := func(v *T) string { return strings.Join(lists.Map(*at(v), format), "|") }
+	return field[T]{name, list, set, get}
+}
+
 // quantity is a field that holds a number of units.
 func quantity[T any](name string, u unit, at func(*T) *int64) field[T] {
 	return amountField(name, number, u.parse, u.format, at)
@@ -204,22 +223,29 @@ func explicitZero(r topology.Resource, f field[podSet]) field[podSet] {
 	return f
 }
 
-func itself(n *int64) *int64 { return n }
-
-// optionalAmount stores an amount behind a pointer, so that zero differs from a missing value.
-func optionalAmount(amount field[int64], at func(*podSet) **int64) field[podSet] {
-	amount = always(amount)
-	set := func(c *context, p *podSet, s string) error {
-		*at(p) = new(int64)
-		return amount.set(c, *at(p), s)
+// behindPointer makes a field of a T from one of a V that the T may lack. Setting it allocates the V, which
+// nothing else shares while a job is being read.
+func behindPointer[T, V any](f field[V], at func(*T) **V) field[T] {
+	set := func(c *context, v *T, s string) error {
+		if *at(v) == nil {
+			*at(v) = new(V)
+		}
+		return f.set(c, *at(v), s)
 	}
-	get := func(p *podSet) string {
-		if *at(p) == nil {
+	get := func(v *T) string {
+		if *at(v) == nil {
 			return ""
 		}
-		return amount.get(*at(p))
+		return f.get(*at(v))
 	}
-	return field[podSet]{amount.name, amount.form, set, get}
+	return field[T]{f.name, f.form, set, get}
+}
+
+func itself[N any](n *N) *N { return n }
+
+// optionalAmount stores an amount behind a pointer, so that zero differs from a missing value.
+func optionalAmount[T, N any](amount field[N], at func(*T) **N) field[T] {
+	return behindPointer(always(amount), at)
 }
 
 // count is a field that holds a number of pods.
@@ -232,11 +258,19 @@ func bytesField[T any](name string, at func(*T) *int64) field[T] {
 	return amountField(name, memory, parseMemory, formatMemory, at)
 }
 
-func nonZero(n int64) string {
-	if n == 0 {
-		return ""
+// integer is a field that holds a whole number without a unit.
+func integer[T any](name string, parse func(string) (int64, error), at func(*T) *int32) field[T] {
+	format := func(n int64) string { return strconv.FormatInt(n, 10) }
+	return amountField(name, number, parse, format, at)
+}
+
+// parseInt32 reads a whole number from least on. what and expected are for its error.
+func parseInt32(s string, least int64, what, expected string) (int64, error) {
+	n, err := strconv.ParseInt(s, 10, 32)
+	if err != nil || n < least {
+		return 0, fmt.Errorf("%s is not %s: expected %s", decode.Quote(s), what, expected)
 	}
-	return strconv.FormatInt(n, 10)
+	return n, nil
 }
 
 func setGPUs(_ *context, j *job, s string) error {
@@ -253,17 +287,13 @@ func getGPUs(j *job) string {
 	return strconv.Itoa(int(j.GPUs))
 }
 
-func setPriority(_ *context, j *job, s string) error {
+var expectedPriority = "a whole number from -2147483648 to 2147483647" + toIgnore("priority")
+
+func parsePriority(s string) (int64, error) {
 	if whole, fraction, _ := strings.Cut(s, "."); strings.Trim(fraction, "0") == "" {
 		s = whole
 	}
-	n, err := strconv.ParseInt(s, 10, 32)
-	if err != nil {
-		return fmt.Errorf("%s is not a priority: expected a whole number from -2147483648 to 2147483647%s",
-			decode.Quote(s), toIgnore("priority"))
-	}
-	j.Priority = int32(n)
-	return nil
+	return parseInt32(s, math.MinInt32, "a priority", expectedPriority)
 }
 
 // toIgnore returns the remedy for a column that has the name of a field but another meaning.

@@ -37,17 +37,3 @@ func getExtended(p *podSet) string {
 	}
 	return strings.Join(parts, "|")
 }
-
-func setPodPriority(c *context, j *job, s string) error {
-	var parsed job
-	err := setPriority(c, &parsed, s)
-	j.PodPriority = new(parsed.Priority)
-	return err
-}
-
-func getPodPriority(j *job) string {
-	if j.PodPriority == nil {
-		return ""
-	}
-	return strconv.Itoa(int(*j.PodPriority))
-}

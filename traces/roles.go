@@ -1,7 +1,6 @@
 package traces
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
@@ -10,20 +9,23 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-type podRole = workloads.Role
+type (
+	podRole  = workloads.Role
+	podTerms = workloads.Terms
+)
 
 // roleFields are the fields of a PodSet's role and of its own terms.
 var roleFields = []field[podSet]{
-	ofRole(field[podRole]{"created_after", list, setAfter, getAfter}),
+	ofRole(listField("created_after", dependency, dependencyText, func(r *podRole) *[]workloads.Dependency { return &r.After })),
 	ofRole(count("min_ready", func(r *podRole) *int32 { return &r.MinReady })),
 	ofRole(boolField("podset_optional", func(r *podRole) *bool { return &r.Optional })),
 	ofRole(delay("podset_duration_seconds", func(r *podRole) *workloads.Delay { return &r.Duration })),
 	ofRole(quantity("stagger_seconds", seconds, func(r *podRole) *int64 { return &r.Stagger })),
 	ofRole(boolField("ends_job", func(r *podRole) *bool { return &r.EndsJob })),
-	ofTerms(field[job]{"podset_labels", list, setLabels, getLabels}),
-	ofTerms(affinity("podset_affinity", func(j *job) *[]workloads.PodTerm { return &j.Affinity })),
-	ofTerms(affinity("podset_anti_affinity", func(j *job) *[]workloads.PodTerm { return &j.AntiAffinity })),
-	ofTerms(field[job]{"podset_spread", list, setSpread, getSpread}),
+	ofTerms(labelsField("podset_labels", func(t *podTerms) *map[string]string { return &t.Labels })),
+	ofTerms(listField("podset_affinity", podTerm, podTermText, func(t *podTerms) *[]workloads.PodTerm { return &t.Affinity })),
+	ofTerms(listField("podset_anti_affinity", podTerm, podTermText, func(t *podTerms) *[]workloads.PodTerm { return &t.AntiAffinity })),
+	ofTerms(listField("podset_spread", spreadConstraint, spreadText, func(t *podTerms) *[]workloads.SpreadConstraint { return &t.Spread })),
 }
 
 func ofRole(f field[podRole]) field[podSet] {
@@ -40,48 +42,23 @@ func ofRole(f field[podRole]) field[podSet] {
 	}}
 }
 
-// ofTerms applies the syntax of a job's labels or constraints to those of a PodSet.
-func ofTerms(f field[job]) field[podSet] {
-	asJob := func(t *workloads.Terms) *job {
-		return &job{Labels: t.Labels, Affinity: t.Affinity, AntiAffinity: t.AntiAffinity, Spread: t.Spread}
-	}
-	set := func(c *context, p *podSet, s string) error {
-		j := asJob(cmp.Or(p.Terms, &workloads.Terms{}))
-		err := f.set(c, j, s)
-		p.Terms = &workloads.Terms{Labels: j.Labels, Affinity: j.Affinity, AntiAffinity: j.AntiAffinity,
-			Spread: j.Spread}
-		return err
-	}
-	return field[podSet]{f.name, f.form, set, func(p *podSet) string {
-		if p.Terms == nil {
-			return ""
-		}
-		return f.get(asJob(p.Terms))
-	}}
+func ofTerms(f field[podTerms]) field[podSet] {
+	return behindPointer(f, func(p *podSet) **podTerms { return &p.Terms })
 }
 
 const completeSuffix = ":complete"
 
-func setAfter(c *context, r *podRole, s string) error {
-	for item := range strings.SplitSeq(s, "|") {
-		name, complete := strings.CutSuffix(item, completeSuffix)
-		name, err := c.intern(name)
-		if err != nil {
-			return err
-		}
-		r.After = append(r.After, workloads.Dependency{PodSet: name, Complete: complete})
-	}
-	return nil
+func dependency(c *context, item string) (workloads.Dependency, error) {
+	name, complete := strings.CutSuffix(item, completeSuffix)
+	name, err := c.intern(name)
+	return workloads.Dependency{PodSet: name, Complete: complete}, err
 }
 
-func getAfter(r *podRole) string {
-	items := make([]string, len(r.After))
-	for i, d := range r.After {
-		if items[i] = d.PodSet; d.Complete {
-			items[i] += completeSuffix
-		}
+func dependencyText(d workloads.Dependency) string {
+	if d.Complete {
+		return d.PodSet + completeSuffix
 	}
-	return strings.Join(items, "|")
+	return d.PodSet
 }
 
 // shortForm is the field that adds a launcher or a driver. The draft keeps its text until the pods

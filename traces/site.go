@@ -2,8 +2,8 @@ package traces
 
 import (
 	"fmt"
+	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -20,7 +20,7 @@ var siteFields = []field[job]{
 	nameField("recorded_queue", func(j *job) *string { return &j.RecordedQueue }),
 	boolField("one_pod_per_node", func(j *job) *bool { return &j.OnePodPerNode }),
 	nameField("slurm_reservation", func(j *job) *string { return &j.Slurm.Reservation }),
-	{"slurm_nice", number, setNice, func(j *job) string { return nonZero(int64(j.Slurm.Nice)) }},
+	integer("slurm_nice", parseNice, func(j *job) *int32 { return &j.Slurm.Nice }),
 	count("slurm_switches", func(j *job) *int32 { return &j.Slurm.Switches }),
 	quantity("slurm_switches_wait_seconds", seconds, func(j *job) *int64 { return &j.Slurm.SwitchesWait }),
 	count("slurm_segment", func(j *job) *int32 { return &j.Slurm.Segment }),
@@ -56,13 +56,8 @@ func needsEmptyTenant(texts []string) bool {
 	return texts[slots["tenant"]] == "" && (texts[slots["user"]] != "" || texts[slots["account"]] != "")
 }
 
-func setNice(_ *context, j *job, s string) error {
-	n, err := strconv.ParseInt(s, 10, 32)
-	if err != nil {
-		return fmt.Errorf("%s is not a nice value: expected a whole number such as 100", decode.Quote(s))
-	}
-	j.Slurm.Nice = int32(n)
-	return nil
+func parseNice(s string) (int64, error) {
+	return parseInt32(s, math.MinInt32, "a nice value", "a whole number such as 100")
 }
 
 var requeueTexts = [...]string{workloads.RequeueDefault: "", workloads.RequeueYes: "true", workloads.RequeueNo: "false"}

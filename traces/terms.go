@@ -16,31 +16,34 @@ import (
 // syntax, optionally prefixed by NAMESPACE;NAMESPACE# or by *# for all namespaces. @- selects no
 // pod.
 
-func setLabels(c *context, j *job, s string) error {
-	j.Labels = map[string]string{}
-	return c.eachLabel(s, "app=web", func(key, value string) { j.Labels[key] = value })
-}
-
-// eachLabel reads a cell of KEY=VALUE pairs with | between them. The example is for its error.
-func (c *context) eachLabel(s, example string, add func(key, value string)) error {
-	for part := range strings.SplitSeq(s, "|") {
-		key, value, ok := strings.Cut(part, "=")
-		if !ok || key == "" {
-			return fmt.Errorf("%s is not a label: expected KEY=VALUE such as %s", decode.Quote(part), example)
+// labelsField is a field that holds labels with | between them.
+func labelsField[T any](name string, at func(*T) *map[string]string) field[T] {
+	set := func(c *context, v *T, s string) error {
+		*at(v) = map[string]string{}
+		for item := range strings.SplitSeq(s, "|") {
+			key, value, err := c.label(item, "app=web")
+			if err != nil {
+				return err
+			}
+			(*at(v))[key] = value
 		}
-		key, err := c.intern(key)
-		if err == nil {
-			value, err = c.intern(value)
-		}
-		if err != nil {
-			return err
-		}
-		add(key, value)
+		return nil
 	}
-	return nil
+	return field[T]{name, list, set, func(v *T) string { return text.Pairs(*at(v), "|") }}
 }
 
-func getLabels(j *job) string { return text.Pairs(j.Labels, "|") }
+// label reads KEY=VALUE. The example is for its error.
+func (c *context) label(item, example string) (key, value string, err error) {
+	key, value, ok := strings.Cut(item, "=")
+	if !ok || key == "" {
+		return "", "", fmt.Errorf("%s is not a label: expected KEY=VALUE such as %s", decode.Quote(item), example)
+	}
+	key, err = c.intern(key)
+	if err == nil {
+		value, err = c.intern(value)
+	}
+	return key, value, err
+}
 
 // The preemption policies of Kubernetes.
 const (
@@ -63,31 +66,12 @@ func getPreemption(j *job) string {
 	return ""
 }
 
-// affinity is a field that holds terms of pod affinity.
-func affinity(name string, at func(*job) *[]workloads.PodTerm) field[job] {
-	set := func(c *context, j *job, s string) error {
-		*at(j) = nil
-		for item := range strings.SplitSeq(s, "|") {
-			term, err := podTerm(c, item)
-			if err != nil {
-				return err
-			}
-			*at(j) = append(*at(j), term)
-		}
-		return nil
+func podTermText(t workloads.PodTerm) string {
+	item := t.Level
+	if t.Weight > 0 {
+		item += ":" + strconv.Itoa(int(t.Weight))
 	}
-	get := func(j *job) string {
-		var items []string
-		for _, t := range *at(j) {
-			item := t.Level
-			if t.Weight > 0 {
-				item += ":" + strconv.Itoa(int(t.Weight))
-			}
-			items = append(items, item+selectorText(t.Of))
-		}
-		return strings.Join(items, "|")
-	}
-	return field[job]{name, list, set, get}
+	return item + selectorText(t.Of)
 }
 
 func podTerm(c *context, item string) (t workloads.PodTerm, err error) {
@@ -147,18 +131,6 @@ func within(s string, most int32) (int32, bool) {
 	return int32(n), err == nil && n >= 1 && int32(n) <= most
 }
 
-func setSpread(c *context, j *job, s string) error {
-	j.Spread = nil
-	for item := range strings.SplitSeq(s, "|") {
-		constraint, err := spreadConstraint(c, item)
-		if err != nil {
-			return err
-		}
-		j.Spread = append(j.Spread, constraint)
-	}
-	return nil
-}
-
 func spreadConstraint(c *context, item string) (out workloads.SpreadConstraint, err error) {
 	text, of, selects := strings.Cut(item, "@")
 	parts := strings.Split(text, ":")
@@ -198,19 +170,15 @@ func spreadOption(s *workloads.SpreadConstraint, option string) (ok bool) {
 	return true
 }
 
-func getSpread(j *job) string {
-	var items []string
-	for _, s := range j.Spread {
-		item := s.Level + ":" + strconv.Itoa(int(s.MaxSkew))
-		for _, option := range []struct {
-			set  bool
-			text string
-		}{{s.Soft, ":soft"}, {s.MinDomains > 0, ":min=" + strconv.Itoa(int(s.MinDomains))}, {s.Taints, ":taints"}, {s.AllNodes, ":all-nodes"}, {s.Default, ":default"}} {
-			if option.set {
-				item += option.text
-			}
+func spreadText(s workloads.SpreadConstraint) string {
+	item := s.Level + ":" + strconv.Itoa(int(s.MaxSkew))
+	for _, option := range []struct {
+		set  bool
+		text string
+	}{{s.Soft, ":soft"}, {s.MinDomains > 0, ":min=" + strconv.Itoa(int(s.MinDomains))}, {s.Taints, ":taints"}, {s.AllNodes, ":all-nodes"}, {s.Default, ":default"}} {
+		if option.set {
+			item += option.text
 		}
-		items = append(items, item+selectorText(s.Of))
 	}
-	return strings.Join(items, "|")
+	return item + selectorText(s.Of)
 }
