@@ -3,10 +3,10 @@ package traces
 import (
 	"bufio"
 	"bytes"
-	"encoding/json"
 	"io"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/workloads"
@@ -29,7 +29,7 @@ func writeJSONL(w io.Writer, jobs []job, covers string) error {
 		line := appendJSON(nil, jsonTexts(&jobs[i]))
 		if i == 0 && covers != "" {
 			line = append(bytes.TrimSuffix(line, []byte("}\n")), `,"`+coverage.Column+`":`...)
-			line = append(appendText(line, covers), "}\n"...)
+			line = append(line, tableprint.MustMarshal(covers)+"}\n"...)
 		}
 		out.Write(line) // Flush reports write errors
 	}
@@ -101,22 +101,7 @@ func appendValue(b []byte, f form, s string) []byte {
 	case f == number || f == flag || f == memory && tableread.Digits(s):
 		return append(b, s...)
 	case f == list:
-		b = append(b, '[')
-		for i, item := range strings.Split(s, "|") {
-			if i > 0 {
-				b = append(b, ',')
-			}
-			b = appendText(b, item)
-		}
-		return append(b, ']')
+		return append(b, tableprint.MustMarshal(strings.Split(s, "|"))...)
 	}
-	return appendText(b, s)
-}
-
-func appendText(b []byte, s string) []byte {
-	quoted, err := json.Marshal(s)
-	if err != nil {
-		panic(err) // marshalling a string cannot fail
-	}
-	return append(b, quoted...)
+	return append(b, tableprint.MustMarshal(s)...)
 }
