@@ -11,13 +11,12 @@ import (
 	"time"
 	"unique"
 
-	"gopkg.in/yaml.v3"
-
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/memory"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"gopkg.in/yaml.v3"
 )
 
 // Dump holds the objects of a cluster in reading order. An identical duplicate counts once; a
@@ -239,9 +238,6 @@ func hashFields(n *yaml.Node) (parts []fieldHash) {
 		}
 	}
 	each := func(prefix string, n *yaml.Node, without ...string) {
-		if n == nil || n.Kind != yaml.MappingNode {
-			return
-		}
 		for _, m := range decode.Members(n) {
 			if !slices.Contains(without, m.Key.Value) {
 				add(prefix+m.Key.Value, decode.Resolve(m.Value))
@@ -426,11 +422,11 @@ func (d *Dump) addConfigMap(o *Object) {
 		d.unknown.add("a compressed queues.yaml: add it to the files decompressed")
 	}
 	key, text := configKey, decode.Child(o.node, "data", configKey)
-	if data := decode.Child(o.node, "data"); text != nil {
+	if text != nil {
 		d.KueueVersion = cmp.Or(d.KueueVersion, strings.Clone(o.text("metadata", "labels", "app.kubernetes.io/version")))
 		d.installation.Namespace, d.installation.ConfigMap = o.Namespace, o.Name
-	} else if data != nil && data.Kind == yaml.MappingNode {
-		for _, m := range decode.Members(data) {
+	} else {
+		for _, m := range decode.Members(decode.Child(o.node, "data")) {
 			if m.Key.Value == "service.disableGangScheduling" && m.Value.Value == "true" {
 				d.unknown.add(m.Key.Value + ": give the policy yunikorn the style none")
 			}

@@ -4,11 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 	"gopkg.in/yaml.v3"
-
-	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // jobKind describes a kind of object that makes pods.
@@ -140,11 +139,7 @@ func (d *Dump) skip(o *Object, kind string) {
 // limitsCompute reports whether a ResourceQuota limits devices, CPU or memory. Some providers put a quota
 // on the number of objects into every namespace.
 func limitsCompute(quota *Object) bool {
-	hard := decode.Child(quota.node, "spec", "hard")
-	if hard == nil || hard.Kind != yaml.MappingNode {
-		return false
-	}
-	for _, m := range decode.Members(hard) {
+	for _, m := range decode.Members(decode.Child(quota.node, "spec", "hard")) {
 		name := strings.TrimPrefix(strings.TrimPrefix(m.Key.Value, "requests."), "limits.")
 		isOfStorage := strings.Contains(name, ".storageclass.storage.k8s.io/")
 		if name == "cpu" || name == "memory" || isDevice(name) && !strings.HasPrefix(name, "count/") && !isOfStorage {

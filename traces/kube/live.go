@@ -7,8 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"gopkg.in/yaml.v3"
-
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/coverage"
@@ -114,10 +112,8 @@ func groupKey(o *Object) string {
 	pod := cmp.Or(decode.Child(o.node, "spec", "template"), o.node)
 	entries := func(field string) map[string]string {
 		all := map[string]string{}
-		if n := decode.Child(pod, "metadata", field); n != nil && n.Kind == yaml.MappingNode {
-			for _, m := range decode.Members(n) {
-				all[m.Key.Value] = scalar(m.Value)
-			}
+		for _, m := range decode.Members(decode.Child(pod, "metadata", field)) {
+			all[m.Key.Value] = scalar(m.Value)
 		}
 		return all
 	}

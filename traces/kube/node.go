@@ -58,16 +58,12 @@ func copyWithout(n *yaml.Node, field string, budget *int) *yaml.Node {
 		return &yaml.Node{Kind: yaml.ScalarNode, Line: n.Line, Column: n.Column}
 	}
 	out := &yaml.Node{Kind: n.Kind, Style: n.Style, Tag: n.Tag, Value: strings.Clone(n.Value), Line: n.Line, Column: n.Column}
-	if n.Kind == yaml.SequenceNode {
-		for _, c := range n.Content {
-			out.Content = append(out.Content, copyWithout(c, "", budget))
-		}
+	for _, c := range decode.Items(n) {
+		out.Content = append(out.Content, copyWithout(c, "", budget))
 	}
-	if n.Kind == yaml.MappingNode {
-		for _, m := range decode.Members(n) {
-			if key := m.Key.Value; (field == "" || key != field) && key != "managedFields" {
-				out.Content = append(out.Content, copyWithout(m.Key, "", budget), copyWithout(m.Value, "", budget))
-			}
+	for _, m := range decode.Members(n) {
+		if key := m.Key.Value; (field == "" || key != field) && key != "managedFields" {
+			out.Content = append(out.Content, copyWithout(m.Key, "", budget), copyWithout(m.Value, "", budget))
 		}
 	}
 	return out

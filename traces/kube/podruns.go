@@ -113,11 +113,7 @@ func (p *podRun) readRequests(spec *yaml.Node) {
 	for _, c := range decode.Items(decode.Child(spec, "containers")) {
 		var gpus int64
 		for _, field := range []string{"requests", "limits"} {
-			amounts := decode.Child(c, "resources", field)
-			if amounts == nil || amounts.Kind != yaml.MappingNode {
-				continue
-			}
-			for _, m := range decode.Members(amounts) {
+			for _, m := range decode.Members(decode.Child(c, "resources", field)) {
 				n, _ := Quantity(topology.GPU, scalar(m.Value))
 				p.device = p.device || n > 0 && isDevice(m.Key.Value)
 				if ResourceOf(m.Key.Value) == topology.GPU {

@@ -44,8 +44,11 @@ func Describe(n *yaml.Node) string {
 type Member struct{ Key, Value *yaml.Node }
 
 // Members returns the entries of a mapping, followed by the entries of its merge keys (<<) that it
-// does not override.
+// does not override. It returns nil if n is nil or not a mapping.
 func Members(n *yaml.Node) []Member {
+	if n == nil || n.Kind != yaml.MappingNode {
+		return nil
+	}
 	const maxMergeDepth = 4
 	out := make([]Member, 0, len(n.Content)/2)
 	var merged []*yaml.Node
