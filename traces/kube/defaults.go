@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 	"gopkg.in/yaml.v3"
@@ -22,31 +23,6 @@ type references struct {
 	slices         []Item[resourceSlice]
 	devices        map[string][]Device // cache of Devices
 	auxiliary      map[string]*Object  // by key; decoded when a job refers to them
-}
-
-// storeReference decodes such an object, and reports whether o is one.
-func (d *Dump) storeReference(o *Object) bool {
-	switch o.Kind {
-	case "LimitRange":
-		put(d, &d.limitRanges, o)
-	case "RuntimeClass":
-		put(d, &d.runtimeClasses, o)
-	case "Namespace":
-		put(d, &d.namespaces, o)
-	case "ResourceClaim", "ResourceClaimTemplate":
-		if len(ownersOf(o)) == 0 || o.Kind != "ResourceClaim" { // a pod's copy of a template adds nothing
-			put(d, &d.claims, o)
-		}
-	case "DeviceClass":
-		put(d, &d.deviceClasses, o)
-	case "ResourceSlice":
-		put(d, &d.slices, o)
-	case "ClusterTrainingRuntime", "TrainingRuntime", "PodGroup":
-		d.storeAuxiliary(o)
-	default:
-		return false
-	}
-	return true
 }
 
 func find[T any](list []Item[T], kind, namespace, name string) *T {
@@ -110,11 +86,8 @@ func (d *Dump) Defaults() ([]byte, error) {
 	return bytes.Join(parts, []byte("---\n")), nil
 }
 
-func documentsOf[T any](list []Item[T]) (documents []any) {
-	for i := range list {
-		documents = append(documents, decode.Resolve(list[i].node))
-	}
-	return documents
+func documentsOf[T any](list []Item[T]) []any {
+	return lists.Map(list, func(item Item[T]) any { return decode.Resolve(item.node) })
 }
 
 // Inherit adds the output of Defaults. Objects that the dump already has take precedence. The

@@ -317,10 +317,23 @@ func (d *Dump) store(o *Object) {
 		d.storeBatch(o)
 	case schedulerKind:
 		d.Scheduler = o
-	default:
-		if d.storeReference(o) {
-			return
+	case "LimitRange":
+		put(d, &d.limitRanges, o)
+	case "RuntimeClass":
+		put(d, &d.runtimeClasses, o)
+	case "Namespace":
+		put(d, &d.namespaces, o)
+	case "ResourceClaim", "ResourceClaimTemplate":
+		if len(ownersOf(o)) == 0 || o.Kind != "ResourceClaim" { // a pod's copy of a template adds nothing
+			put(d, &d.claims, o)
 		}
+	case "DeviceClass":
+		put(d, &d.deviceClasses, o)
+	case "ResourceSlice":
+		put(d, &d.slices, o)
+	case "ClusterTrainingRuntime", "TrainingRuntime", "PodGroup":
+		d.storeAuxiliary(o)
+	default:
 		d.noteTimes(o)
 		d.readManager(o)
 		d.indexPods(o)

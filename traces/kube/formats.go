@@ -1,6 +1,7 @@
 package kube
 
 import (
+	"math"
 	"strings"
 	"time"
 
@@ -21,9 +22,9 @@ var formats = map[string]*stringFormat{
 	"value":     {passes(validation.IsValidLabelValue), "a value of at most 63 letters, digits, -, _ and ."},
 	"quantity":  {isQuantity, "a quantity such as 8, 500m or 96Gi"},
 	"amount":    {isAmount, "a quantity of at least 0, such as 8, 500m or 96Gi"},
-	"duration":  {isDuration, "a duration such as 90s or 1h30m"},
-	"span":      {isNonNegativeDuration, "a duration of at least 0, such as 90s or 1h30m"},
-	"longer":    {isPositiveDuration, "a duration of more than 0, such as 90s or 1h30m"},
+	"duration":  {isDurationFrom(math.MinInt64), "a duration such as 90s or 1h30m"},
+	"span":      {isDurationFrom(0), "a duration of at least 0, such as 90s or 1h30m"},
+	"longer":    {isDurationFrom(time.Nanosecond), "a duration of more than 0, such as 90s or 1h30m"},
 	"time":      {isTime, "a time such as 2025-06-01T12:00:00Z"},
 	"intorpart": {isIntOrPercent, "a number of pods or a percentage"},
 }
@@ -62,19 +63,11 @@ func isAmount(s string) bool {
 	return err == nil && q.Sign() >= 0
 }
 
-func isDuration(s string) bool {
-	_, err := time.ParseDuration(s)
-	return err == nil
-}
-
-func isNonNegativeDuration(s string) bool {
-	d, err := time.ParseDuration(s)
-	return err == nil && d >= 0
-}
-
-func isPositiveDuration(s string) bool {
-	d, err := time.ParseDuration(s)
-	return err == nil && d > 0
+func isDurationFrom(least time.Duration) func(string) bool {
+	return func(s string) bool {
+		d, err := time.ParseDuration(s)
+		return err == nil && d >= least
+	}
 }
 
 func isTime(s string) bool {

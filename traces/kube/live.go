@@ -55,11 +55,7 @@ func (d *Dump) Demand(levels map[string]string) (*Demand, error) {
 	} else {
 		m.Jobs = append(m.Jobs, jobs...)
 	}
-	var origin time.Time
-	for _, created := range m.created {
-		origin = earlier(origin, created)
-	}
-	m.submit()
+	origin := m.submit()
 	covers := d.noteExpiry(true)
 	out.Covers.Holes = covers.Holes
 	if !covers.From.IsZero() {

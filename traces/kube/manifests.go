@@ -215,9 +215,8 @@ func (m *Manifests) addCopies(o *Object, g *gang, one workloads.Job) error {
 }
 
 // submit defaults each submission to the creation time, relative to the earliest, and sorts the
-// jobs.
-func (m *Manifests) submit() {
-	var first time.Time
+// jobs. It returns that earliest time.
+func (m *Manifests) submit() (first time.Time) {
 	for _, t := range m.created {
 		first = earlier(first, t)
 	}
@@ -232,6 +231,7 @@ func (m *Manifests) submit() {
 	slices.SortStableFunc(m.Jobs, func(a, b workloads.Job) int {
 		return cmp.Or(cmp.Compare(a.Submit, b.Submit), cmp.Compare(a.Row, b.Row))
 	})
+	return first
 }
 
 // decode decodes an object and returns its first error.

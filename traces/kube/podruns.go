@@ -184,8 +184,3 @@ func (x *podIndex) of(since time.Time, keys ...string) (pods []*podRun) {
 	}
 	return pods
 }
-
-// podsWhere returns the pods that pass a test.
-func podsWhere(pods []*podRun, keep func(*podRun) bool) []*podRun {
-	return slices.DeleteFunc(slices.Clone(pods), func(p *podRun) bool { return !keep(p) })
-}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -89,7 +90,7 @@ func sizeOf(sets []workloads.PodSet) (size gangSize) {
 
 // runOf combines the evidence on a job, the best first.
 func (d *Dump) runOf(all []*podRun, size gangSize, status jobStatus) jobRun {
-	pods := podsWhere(all, func(p *podRun) bool { return !slices.Contains(size.tasks, p.role) })
+	pods := lists.Filter(all, func(p *podRun) bool { return !slices.Contains(size.tasks, p.role) })
 	r, complete := d.runOfGang(pods, size, status)
 	finished := !status.end.IsZero()
 	waiting := slices.ContainsFunc(pods, func(p *podRun) bool { return p.phase == "Pending" })
@@ -102,7 +103,7 @@ func (d *Dump) runOf(all []*podRun, size gangSize, status jobStatus) jobRun {
 	default:
 		r = d.runOfRemains(pods, size, status)
 	}
-	failed := podsWhere(all, func(p *podRun) bool { return p.phase == "Failed" })
+	failed := lists.Filter(all, func(p *podRun) bool { return p.phase == "Failed" })
 	if status.restarts > 0 || status.failedPods > len(failed) {
 		r.doubt = cmp.Or(r.doubt, doubtInterrupted)
 		if r.first.Equal(r.last.from) {
@@ -127,7 +128,7 @@ func (d *Dump) runOfGang(pods []*podRun, size gangSize, status jobStatus) (jobRu
 		return r, false
 	}
 	size.pods, size.width = size.devicePods, size.devicePods
-	return d.runOfPods(podsWhere(pods, func(p *podRun) bool { return p.device }), size, status)
+	return d.runOfPods(lists.Filter(pods, func(p *podRun) bool { return p.device }), size, status)
 }
 
 // runOfRemains estimates the run of a job that has lost some or all of its pods.

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/podsets"
@@ -91,7 +92,7 @@ func waitsFor(j *workloads.Job, set, other int) bool {
 
 // meanRunTime returns the ns for which the succeeded pods of a role ran, or -1 if none shows it.
 func meanRunTime(pods []*podRun, role string) int64 {
-	pods = podsWhere(pods, func(p *podRun) bool {
+	pods = lists.Filter(pods, func(p *podRun) bool {
 		return strings.EqualFold(p.role, role) && p.phase == "Succeeded" && !p.ended.IsZero()
 	})
 	if len(pods) == 0 {

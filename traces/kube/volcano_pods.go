@@ -114,16 +114,12 @@ func (m *Manifests) noteMinResources(spec *podGroupSpec, j *workloads.Job) {
 	if spec == nil || len(spec.MinResources) == 0 {
 		return
 	}
-	var derived, given topology.Resources
+	var derived topology.Resources
 	for i := range j.PodSets {
 		set := &j.PodSets[i]
 		derived = derived.Plus(set.Request.Times(int64(min(set.BarrierPods(), max(1, spec.MinMember)))))
 	}
-	for name, text := range spec.MinResources {
-		if r := ResourceOf(name); r != NoUnit {
-			given[r], _ = Quantity(r, text)
-		}
-	}
+	given := Amounts(spec.MinResources).resources()
 	given[topology.Pods] = derived[topology.Pods]
 	if given != derived {
 		m.dump.unknown.add("minResources of a PodGroup that differ from the requests of minMember pods: those apply")

@@ -123,10 +123,7 @@ func readJob(s sighting) error {
 	if err := s.decode(&o, &o.Metadata, &o.Status.Conditions); err != nil {
 		return err
 	}
-	s.Job = &JobState{Suspended: o.Spec.Suspend, Parallelism: 1, Active: o.Status.Active, Queue: s.Labels[queueLabel]}
-	if o.Spec.Parallelism != nil {
-		s.Job.Parallelism = *o.Spec.Parallelism
-	}
+	s.Job = &JobState{Suspended: o.Spec.Suspend, Parallelism: int32(orOne(o.Spec.Parallelism)), Active: o.Status.Active, Queue: s.Labels[queueLabel]}
 	if o.Spec.Completions != nil {
 		s.Job.Completions = *o.Spec.Completions
 	}
@@ -186,11 +183,7 @@ func readWorkload(s sighting) error {
 	}
 	s.Workload = &WorkloadState{Active: o.Spec.Active == nil || *o.Spec.Active}
 	for _, set := range o.Spec.PodSets {
-		pods := int32(1)
-		if set.Count != nil {
-			pods = *set.Count
-		}
-		s.Workload.Pods = append(s.Workload.Pods, pods)
+		s.Workload.Pods = append(s.Workload.Pods, int32(orOne(set.Count)))
 	}
 	if a := o.Status.Admission; a != nil {
 		if err := s.assignments(a.PodSetAssignments); err != nil {

@@ -135,7 +135,7 @@ func (d *Dump) lastAdmission(w *Item[Workload], job *workloads.Job) jobRun {
 	for i := range sets {
 		sets[i].Count, _ = w.T.assignment(&sets[i])
 	}
-	pods := podsWhere(d.pods.of(time.Time{}, ownerKeys(w)...), func(p *podRun) bool {
+	pods := lists.Filter(d.pods.of(time.Time{}, ownerKeys(w)...), func(p *podRun) bool {
 		return p.started.IsZero() || !p.started.Before(admitted.Add(-controllerLag))
 	})
 	size := sizeOf(sets)

@@ -61,12 +61,7 @@ func (w *Workload) check(c *checker) {
 }
 
 // count defaults to 1.
-func (s *PodSet) count() int32 {
-	if s.Count == nil {
-		return 1
-	}
-	return *s.Count
-}
+func (s *PodSet) count() int32 { return int32(orOne(s.Count)) }
 
 // reserved rejects requests for the pods resource, which Kueue counts itself.
 func (c *checker) reserved(p Path, s *PodSpec) {
