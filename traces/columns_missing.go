@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 )
@@ -56,10 +57,7 @@ func (r *reading) requireColumns() error {
 }
 
 func (r *reading) missingColumn(name, remedy string) error {
-	var names []string
-	for _, name := range r.table.Header {
-		names = append(names, quoteName(name))
-	}
+	names := lists.Map(r.table.Header, quoteName)
 	if names == nil {
 		return r.table.HeaderError(-1, "", "no jobs in the trace: expected objects with fields")
 	}

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // Error is an input error with its position.
@@ -45,11 +47,7 @@ const MaxErrors = 10
 
 // Error returns one error per line.
 func (e Errors) Error() string {
-	lines := make([]string, len(e))
-	for i := range e {
-		lines[i] = e[i].Error()
-	}
-	return strings.Join(lines, "\n")
+	return strings.Join(lists.Map(e, (*Error).Error), "\n")
 }
 
 // maxQuoted is how many bytes of an input value a message shows.

@@ -38,8 +38,10 @@ func ParseTRES(list string) (t TRES, err error) {
 			var n int64
 			n, ok = amount(value, 1, maxCount)
 			typedShards += n
-		case name == "gres/mps", strings.HasPrefix(name, "license/"):
-			t.Others = append(t.Others, otherKind(name))
+		case name == "gres/mps":
+			t.Others = append(t.Others, name)
+		case strings.HasPrefix(name, "license/"):
+			t.Others = append(t.Others, "license")
 		case name == "gres/gpu":
 			t.GPUs, ok = amount(value, 1, maxCount)
 		case name == "node":
@@ -58,13 +60,6 @@ func ParseTRES(list string) (t TRES, err error) {
 		t.GPUType = ""
 	}
 	return t, nil
-}
-
-func otherKind(name string) string {
-	if strings.HasPrefix(name, "license/") {
-		return "license"
-	}
-	return name
 }
 
 const mebibyte, maxCount, maxBytes = 1 << 20, 1 << 30, 1 << 60

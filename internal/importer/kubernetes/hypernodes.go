@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/topology"
@@ -119,7 +120,7 @@ func (im *importer) adopt(o *kube.Object, p kube.Path, parent *vertex, members [
 	}
 }
 
-func (im *importer) selectMembers(o *kube.Object, p kube.Path, m *hyperNodeMember, all []*vertex) (members []*vertex) {
+func (im *importer) selectMembers(o *kube.Object, p kube.Path, m *hyperNodeMember, all []*vertex) []*vertex {
 	var matches func(*vertex) bool
 	switch s := &m.Selector; {
 	case s.Exact != nil && s.Regex == nil && s.Labels == nil:
@@ -143,10 +144,5 @@ func (im *importer) selectMembers(o *kube.Object, p kube.Path, m *hyperNodeMembe
 		im.report(o.Fail(p, "expected one of exactMatch, regexMatch and, for nodes, labelMatch"))
 		return nil
 	}
-	for _, v := range all {
-		if matches(v) {
-			members = append(members, v)
-		}
-	}
-	return members
+	return lists.Filter(all, matches)
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/traces/kube"
@@ -79,20 +80,11 @@ func (im *importer) originOfJob(e *decode.Error) (*kube.Error, bool) {
 		if !isAboutJob {
 			continue
 		}
-		if o := im.workload(im.Jobs[i].ID); o != nil {
+		ofJob := func(w *kube.Item[kube.Workload]) bool { return w.Namespace+"/"+w.Name == im.Jobs[i].ID }
+		if w := lists.Find(im.dump.Workloads, ofJob); w != nil {
 			e.Msg = msg
-			return o.Fail(nil, ""), true
+			return w.Fail(nil, ""), true
 		}
 	}
 	return nil, false
-}
-
-// workload returns the object of a job.
-func (im *importer) workload(id string) *kube.Object {
-	for i := range im.dump.Workloads {
-		if o := &im.dump.Workloads[i].Object; o.Namespace+"/"+o.Name == id {
-			return o
-		}
-	}
-	return nil
 }

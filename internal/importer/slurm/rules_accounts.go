@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
@@ -64,10 +65,7 @@ func (m *ruleImport) qosList() {
 			}
 			q.UsageFactor = unless(&factor, 1)
 		}
-		q.Preempt = slices.DeleteFunc(list(get(e, "Preempt")), func(name string) bool { return name == q.Name || !m.hasQOS(name) })
-		if len(q.Preempt) == 0 {
-			q.Preempt = nil
-		}
+		q.Preempt = lists.Filter(list(get(e, "Preempt")), func(name string) bool { return name != q.Name && m.hasQOS(name) })
 		q.PreemptMode = m.preemptMode(e, owner)
 		q.PreemptExemptTime = m.span(e, "PreemptExemptTime")
 		q.GraceTime = file.Or(m.span(e, "GraceTime"), 0)

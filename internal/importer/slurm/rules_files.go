@@ -3,15 +3,14 @@ package slurm
 import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // setRules adds the site's rules to the changes, and lists the policy that obeys them first. It
-// returns the rules and the notices about them.
-func (s *Files) setRules(c *quickstart.Changes, dir string) (*file.Slurm, notice.List, error) {
+// returns the notices about them.
+func (s *Files) setRules(c *quickstart.Changes, dir string) (notice.List, error) {
 	withoutRules, err := quickstart.New(c, dir, nil) // only the log knows the date of time 0
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	var log *importedLog
 	if len(s.logs) > 0 {
@@ -20,14 +19,14 @@ func (s *Files) setRules(c *quickstart.Changes, dir string) (*file.Slurm, notice
 	}
 	rules, notices, err := importRules(&s.rules, &s.Cluster, log)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	rules.MapToQueues = len(rules.Partitions) > 0
 	text, err := rules.Text()
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	c.Set(s.path, "slurm", string(text))
 	c.Set(s.path, "policies", "[slurm, per-pod, gang, gang-topology]")
-	return rules, notices, nil
+	return notices, nil
 }

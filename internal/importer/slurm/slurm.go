@@ -187,10 +187,6 @@ func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
 	if err != nil {
 		return nil, err
 	}
-	var kept notice.List // the notes as notices of the scenario
-	for _, note := range s.Notes {
-		kept = append(kept, notice.KindNotImported.Note(note.Code, "%s", note.Text))
-	}
 	var c quickstart.Changes
 	c.Set(s.path, "cluster", string(cluster))
 	switch len(s.logs) {
@@ -202,11 +198,13 @@ func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
 		return nil, fmt.Errorf("%s: expected one output of sacct: keep one, or join those of sacct -P with cat", text.List(s.logs))
 	}
 	if s.others != nil {
-		unused := notice.Warning("unused-files", "files that were not used: %s", text.Few(s.others, 5))
-		s.Notes = append(s.Notes, unused)
-		kept = append(kept, notice.KindNotImported.Note(unused.Code, "%s", unused.Text))
+		s.Notes = append(s.Notes, notice.Warning("unused-files", "files that were not used: %s", text.Few(s.others, 5)))
 	}
-	_, ruleNotices, err := s.setRules(&c, dir)
+	var kept notice.List // the notes as notices of the scenario
+	for _, note := range s.Notes {
+		kept = append(kept, notice.KindNotImported.Note(note.Code, "%s", note.Text))
+	}
+	ruleNotices, err := s.setRules(&c, dir)
 	if err != nil {
 		return nil, err
 	}
