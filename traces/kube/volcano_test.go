@@ -68,6 +68,7 @@ func TestVolcanoFields(t *testing.T) {
 		{grouped("{minMember: 1}"), "podsAtOnce noMinResources minMember=1", ""},
 		{grouped("{minMember: 2, minResources: {nvidia.com/gpu: 2}}"), "podsAtOnce", ""},
 		{grouped("{minMember: 2, minResources: {nvidia.com/gpu: 1}}"), "podsAtOnce", "minResources of a PodGroup that differ"},
+		{grouped("{minMember: 2, minResources: {nvidia.com/gpu: 1, amd.com/gpu: 1}}"), "podsAtOnce", ""}, // vendors count as one
 		{grouped("{minMember: 1, minResources: {nvidia.com/gpu: 2}}"), "podsAtOnce minMember=1", "minResources of a PodGroup that differ"},
 	} {
 		m, d := mustMake(t, c.text, ManifestOptions{Duration: hour})
