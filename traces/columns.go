@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -83,8 +84,23 @@ type mapping struct {
 	bound   map[string]binding // by the name of a role or a slot
 	roles   [numRoles]binding
 	plain   []struct{ slot, column int }
-	renamed []string // FIELD from COLUMN, for recognised names
-	own     bool     // the header is that of this package's writers, so values are read back unchanged
+	renamed []renaming
+	own     bool // the header is that of this package's writers, so values are read back unchanged
+}
+
+// renaming is a field whose columns were recognised by other names. A point in time may have two.
+type renaming struct {
+	field   string
+	columns []string
+}
+
+func (n renaming) String() string {
+	return n.field + " from " + text.List(lists.Map(n.columns, quoteName))
+}
+
+// forgetRenaming keeps a field out of the assumption that lists the recognised names.
+func (m *mapping) forgetRenaming(f role) {
+	m.renamed = slices.DeleteFunc(m.renamed, func(n renaming) bool { return n.field == roleNames[f] })
 }
 
 func (m *mapping) has(f role) bool { return m.roles[f].column >= 0 }
@@ -198,7 +214,7 @@ func (m *mapping) bindCommon() {
 					unit, ok = tableread.TimeTitle(m.header[at], name)
 				}
 				if ok && !m.uses(at) && m.set(c.field, binding{column: at, unit: unit}) && name != tableread.Key(c.field) {
-					m.renamed = append(m.renamed, c.field+" from "+quoteName(m.header[at]))
+					m.renamed = append(m.renamed, renaming{c.field, []string{m.header[at]}})
 				}
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -55,11 +56,11 @@ func (r *reading) conclude(src *tableread.Source) error {
 	}
 	for _, f := range []role{roleWait, roleRequested} {
 		if r.unitless[f] { // checkUnits says that it was not used
-			r.renamed = slices.DeleteFunc(r.renamed, func(s string) bool { return strings.HasPrefix(s, roleNames[f]+" from ") })
+			r.forgetRenaming(f)
 		}
 	}
 	if len(r.renamed) > 0 {
-		r.assume("column-names", "columns: %s", strings.Join(r.renamed, ", "))
+		r.assume("column-names", "columns: %s", strings.Join(lists.Map(r.renamed, renaming.String), ", "))
 	}
 	r.concludeClocks()
 	if err := r.concludeCoverage(); err != nil {

@@ -1,7 +1,6 @@
 package traces
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -28,9 +27,8 @@ func (r *reading) withOtherHalf(f role, cell string) string {
 	b := r.roles[f]
 	whole, joined := tableread.JoinHalves(cell, r.cells[b.half])
 	if joined && r.set(roleNames[f]+" half", binding{column: b.half}) {
-		from := roleNames[f] + " from " + quoteName(r.header[b.column])
-		r.renamed = append(slices.DeleteFunc(r.renamed, func(s string) bool { return s == from }),
-			from+" and "+quoteName(r.header[b.half]))
+		r.forgetRenaming(f)
+		r.renamed = append(r.renamed, renaming{roleNames[f], []string{r.header[b.column], r.header[b.half]}})
 	}
 	return whole
 }
