@@ -2,6 +2,7 @@ package replay
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"crypto/sha256"
 	"encoding/json"
@@ -84,19 +85,19 @@ func (in *inputs) open(name string) (io.ReadCloser, error) {
 	if packed, ok := in.stored[name]; ok {
 		return gzip.NewReader(bytes.NewReader(packed))
 	}
-	problem := "is missing"
+	var changed string
 	for _, dir := range in.folders {
 		for _, path := range []string{within(dir, name), filepath.Join(dir, filepath.Base(name)), dir} {
 			sum := checksum(path)
 			if slices.ContainsFunc(in.run.Manifest.Inputs, func(i rundir.Input) bool { return i.Hash == sum }) {
 				return os.Open(path)
 			}
-			if sum != "" && problem == "is missing" {
-				problem = "has changed since the run (" + path + " has another checksum)"
+			if sum != "" && changed == "" {
+				changed = "has changed since the run (" + path + " has another checksum)"
 			}
 		}
 	}
-	in.err = fmt.Errorf("%s: its input %s %s: restore it, or give explain or report the original with --inputs", in.run.Dir, name, problem)
+	in.err = fmt.Errorf("%s: its input %s %s: restore it, or give explain or report the original with --inputs", in.run.Dir, name, cmp.Or(changed, "is missing"))
 	return nil, in.err
 }
 

@@ -131,13 +131,16 @@ func (g *pointGrid) nameOfSet(some, all []*point) string {
 		return lists.Distinct(lists.Map(points, func(p *point) string { return p.cells[0].Values[axis] }))
 	}
 	var parts []string
-	selected := slices.Clone(all)
+	selected, separator := slices.Clone(all), "/"
 	for _, a := range g.varying {
 		values := valuesOn(a, some)
 		if len(values) == len(valuesOn(a, all)) {
 			continue
 		}
 		selected = slices.DeleteFunc(selected, func(p *point) bool { return !slices.Contains(values, p.cells[0].Values[a]) })
+		if len(values) > 1 {
+			separator = " and "
+		}
 		if g.Axes[a].Sets(policyPath) {
 			parts = slices.Insert(parts, 0, strings.Join(values, " or "))
 		} else {
@@ -147,10 +150,7 @@ func (g *pointGrid) nameOfSet(some, all []*point) string {
 	if len(selected) != len(some) {
 		return ""
 	}
-	if slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(part, " or ") }) {
-		return strings.Join(parts, " and ")
-	}
-	return strings.Join(parts, "/")
+	return strings.Join(parts, separator)
 }
 
 // tiedSet returns a short name for the best of a ranking over several axes, or "".
