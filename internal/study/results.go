@@ -1,6 +1,9 @@
 package study
 
 import (
+	"encoding/binary"
+	"encoding/hex"
+	"hash/fnv"
 	"slices"
 	"time"
 
@@ -103,6 +106,7 @@ func Labels(choices []Choice) []string {
 func Choices(s *scenario.Scenario) []Choice {
 	choices := make([]Choice, len(s.Policies))
 	excluded, gpus := metrics.Exclusions(s.Config, s.LimitedUplinks), metrics.GPUsOf(s.Config)
+	arrivals := arrivalsOf(s.Config)
 	for i, p := range s.Policies {
 		notices := p.Declaration.TypedNotes(p.Label, p.Params, s.Config).IgnoredBy(p.Label)
 		choices[i] = Choice{
@@ -111,11 +115,34 @@ func Choices(s *scenario.Scenario) []Choice {
 			Params:  p.Declaration.Complete(p.Params),
 			Notices: notices,
 			Setup: &metrics.Setup{Placement: p.Placement(), Ignores: notices.IgnoredSettings(), Excluded: excluded,
-				RandomFailures: s.Config.Failures.IsRandom(), GPUs: gpus, OneNode: len(s.Config.Cluster.Nodes) == 1},
+				RandomFailures: s.Config.Failures.IsRandom(), GPUs: gpus, OneNode: len(s.Config.Cluster.Nodes) == 1, Arrivals: arrivals},
 			New: func() sim.Policy { return p.Declaration.New(p.Params) },
 		}
 	}
 	return choices
+}
+
+// arrivalsOf returns Setup.Arrivals. The times count from the first job and are rounded to seconds, so that
+// a log keeps its checksum in another format and with another time 0.
+func arrivalsOf(c *sim.Config) string {
+	sum, first := fnv.New64a(), int64(-1)
+	var offset [8]byte
+	for i := range c.NumJobs() {
+		template := c.Template(i)
+		submit := template.Submit // without a Source, a template is the whole job
+		if c.Source != nil {
+			submit, _ = c.Source.Times(i)
+		}
+		if template.Carried || !scenario.IsMeasured(c, submit) {
+			continue
+		}
+		if first < 0 {
+			first = submit
+		}
+		binary.BigEndian.PutUint64(offset[:], uint64(time.Duration(submit-first).Round(time.Second)))
+		sum.Write(offset[:])
+	}
+	return hex.EncodeToString(sum.Sum(nil))
 }
 
 // Extended is an unmodified result with its ledger totals extended to a common end.

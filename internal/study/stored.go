@@ -28,9 +28,16 @@ func StoredFile(name string, r *rundir.Run) *file.File {
 // OriginOf returns what a stored run tells the ranking about its jobs.
 func OriginOf(r *rundir.Run) ranking.Origin {
 	origin := ranking.Origin{Scenario: r.Manifest.Scenario.Hash}
-	if stored := StoredFile(r.Dir, r); stored != nil {
-		origin.Load = ranking.Load{}
-		stored.EachField(origin.Load.Set)
+	stored := StoredFile(r.Dir, r)
+	if stored == nil {
+		return origin
+	}
+	origin.Load = ranking.Load{}
+	stored.EachField(origin.Load.Set)
+	for _, input := range r.Manifest.Inputs {
+		if stored.Workload.Trace != nil && input.Name == stored.Workload.Trace.File {
+			origin.Log = input.Hash
+		}
 	}
 	return origin
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -32,7 +33,8 @@ func TestCompareSweepAndReportAgree(t *testing.T) {
 		{"scale", "{load: 1}", "{cluster: 2}", ranking.TradeOff},
 		{"scale.demand", "1", "2", noWinner},
 		{"workload.jobs[1].duration", "1h", "3h", noWinner},
-		{"workload.jobs[2].submit", "80m", "4h", ranking.Winner},
+		{"workload.jobs[2].submit", "80m", "4800.2s", ranking.Tie},
+		{"workload.jobs[2].submit", "80m", "4h", noWinner},
 		{"cluster.synthetic.hosts", "1", "3", ranking.TradeOff},
 		{"cluster.synthetic.hosts", "3", "4", ranking.Tie},
 	} {
@@ -85,5 +87,39 @@ policies: [gang, {name: gang, as: twin}]
 	measures := regexp.MustCompile(`tie, with a work delay of [^.]*\.`)
 	if want := measures.FindString(compared); want == "" || measures.FindString(page) != want {
 		t.Errorf("report says %q, and compare %q", measures.FindString(page), want)
+	}
+}
+
+func TestCompareStatesWhatUnlikeRunsRestOn(t *testing.T) {
+	for name, c := range map[string]struct {
+		second []string
+		want   string
+	}{
+		"another seed":   {[]string{"--policy", "gang", "--seed", "2"}, "differ only in their seeds"},
+		"more replays":   {[]string{"--policy", "backfill", "--replays", "5"}, "rests on one replay"},
+		"denser arrival": {[]string{"--policy", "gang", "--set", "workload.jobs[1].submit=1m", "--set", "workload.jobs[2].submit=2m"}, "does not show B to be worse"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			write(t, "s.yaml", batch)
+			gangplan(t, 0, "run", "-f", "s.yaml", "--out", "a")
+			gangplan(t, 0, append([]string{"run", "-f", "s.yaml", "--out", "b"}, c.second...)...)
+			brief, _ := gangplan(t, 0, "compare", "a", "b", "--exit-zero", "-o", "brief")
+			if !strings.Contains(strings.ReplaceAll(brief, "\n> ", " "), c.want) {
+				t.Errorf("the answer lacks %q:\n%s", c.want, brief)
+			}
+		})
+	}
+}
+
+// The first replay is the same run, but the later ones are new evidence.
+func TestReportTakesARunWithMoreReplays(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "s.yaml", batch)
+	gangplan(t, 0, "run", "-f", "s.yaml", "--out", "a")
+	gangplan(t, 0, "run", "-f", "s.yaml", "--replays", "3", "--out", "b")
+	page, _ := gangplan(t, 0, "report", "a", "b", "-o", "-")
+	if !strings.Contains(page, "<td>tie</td>") {
+		t.Error("the runs do not tie")
 	}
 }

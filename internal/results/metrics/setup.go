@@ -21,6 +21,8 @@ type Setup struct {
 	// RandomFailures says that the outages of a run are one draw, which the seed or a replay changes.
 	RandomFailures bool  `json:"random_failures,omitempty"`
 	GPUs           *GPUs `json:"gpus,omitempty"` // nil if no GPU model has a name
+	// Arrivals is a checksum of the submission times of the measured jobs. It is "" in the runs of a release.
+	Arrivals string `json:"arrivals,omitempty"`
 }
 
 // GPUs says on which GPU models a run's jobs ran, and whether it knew their speeds.

@@ -5,6 +5,7 @@ import (
 	"math/big"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -21,7 +22,8 @@ func (s *Summary) Extended(endNanos int64) (Values, error) {
 	}
 	for _, m := range s.Models {
 		if m.Running != 0 && !s.Livelock && endNanos > s.EndNanos {
-			return nil, fmt.Errorf("jobs are still running at its end, %d ns: it cannot be extended to %d ns", s.EndNanos, endNanos)
+			return nil, fmt.Errorf("jobs are still running at its end, %s: it cannot be extended to %s",
+				tableprint.Duration(float64(s.EndNanos)/1e9), tableprint.Duration(float64(endNanos)/1e9))
 		}
 	}
 	b.ExtendTo(endNanos)

@@ -15,17 +15,28 @@ type Basis struct {
 	Seeds          int  // that each candidate ran with
 	Replays        int  // the most of one candidate, without those that repeat another exactly
 	RandomFailures bool // each seed and each replay is one draw of the failures
+	unequal        bool // the candidates were replayed unequally often, and Replays is the least
 }
 
 // BasisOf returns the basis of a comparison of candidates.
 func BasisOf(candidates []Candidate) (b Basis) {
+	if len(candidates) == 0 {
+		return b
+	}
+	b.Seeds = len(candidates[0].Runs)
+	var replays []int
 	for i := range candidates {
 		c := &candidates[i]
-		b.Replays = max(b.Replays, c.replays())
+		replays = append(replays, c.replays())
 		b.RandomFailures = b.RandomFailures || c.setup().RandomFailures
+		b.unequal = b.unequal || len(c.Runs[0].Replays) != len(candidates[0].Runs[0].Replays)
 	}
-	if len(candidates) > 0 {
-		b.Seeds = len(candidates[0].Runs)
+
+	// A candidate that repeats itself under equal trials is known not to vary. One that had fewer trials
+	// is only less known, and the comparison with it.
+	b.Replays = slices.Max(replays)
+	if b.unequal {
+		b.Replays = slices.Min(replays)
 	}
 	return b
 }
@@ -143,6 +154,8 @@ func (f *Finding) basisSentence() string {
 		return f.remedied("These figures come from one replay", "--replays 5 shows how they vary")
 	case b.Replays == 1:
 		return ""
+	case b.unequal:
+		return fmt.Sprintf("The delays are means of unequal numbers of replays, of which the least is %d.", b.Replays)
 	case b.Seeds == 1 && b.RandomFailures:
 		return fmt.Sprintf("The delays are means of %d replays, each with its own draw of the failures. All other figures are those of the first draw.", b.Replays)
 	case b.Seeds == 1:

@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -15,6 +16,8 @@ import (
 type Origin struct {
 	Scenario string // tells the scenarios of a ranking apart, as a hash does; seed and policy are no part of it
 	Load     Load   // nil if it is unknown
+	Log      string // tells the job logs apart, as a checksum does; "" without one
+	Policy   string // with its parameters and the version that ran it; "" if the names tell the policies apart
 }
 
 // Load holds, by their paths, the fields of a scenario that move or multiply its submissions. Metrics
@@ -37,11 +40,11 @@ func (l Load) Set(path, value string) {
 // syntheticLoad is the only field of the load that is no factor.
 const syntheticLoad = "workload.synthetic.load"
 
-var loadFields = []string{"scale.load", "scale.demand", "scale.tenantDemand", "workload.scale.load", syntheticLoad}
+var loadFields = []string{"scale.load", "scale.demand", "scale.tenantDemand", "workload.scale.load", "workload.trace.arrivals", syntheticLoad}
 
 // ChangesLoad reports whether a field of a scenario belongs to its Load.
 func ChangesLoad(path string) bool {
-	return slices.ContainsFunc(loadFields, func(field string) bool { return strings.HasPrefix(path, field) })
+	return slices.ContainsFunc(loadFields, func(field string) bool { return strings.HasPrefix(path+".", field+".") })
 }
 
 // HoldsLoad reports whether a part of a scenario has fields of its Load inside it.
@@ -113,6 +116,9 @@ func sameJobs(a, b *Candidate) bool {
 	if pairs := distinctPairs(a, b); pairs != nil {
 		xs, ys = pairs[0][:1], pairs[0][1:]
 	}
+	if arriveDifferently(a, b, xs[0], ys[0]) {
+		return false
+	}
 	within := func(share float64, metric string) bool {
 		vs, ws := valuesOf(metric, xs), valuesOf(metric, ys)
 		if vs == nil || ws == nil {
@@ -131,10 +137,35 @@ func sameJobs(a, b *Candidate) bool {
 	return within(0, "work.jobs") && within(outrightShare, "work.submitted_gpu_hours")
 }
 
+// arriveDifferently reports whether a run of each candidate has other submission times. The same jobs wait
+// less if they arrive further apart. Where the runs cannot tell, two logs are taken to differ in them.
+func arriveDifferently(a, b *Candidate, ofA, ofB *metrics.Run) bool {
+	x, y := cmp.Or(ofA.Setup, &metrics.Setup{}).Arrivals, cmp.Or(ofB.Setup, &metrics.Setup{}).Arrivals
+	if x != "" && y != "" && (x == y || ofA.Seed == ofB.Seed) { // a seed can draw them
+		return x != y
+	}
+	return a.Log != "" && b.Log != "" && a.Log != b.Log
+}
+
+// differInSeedsAlone reports whether the candidates are runs of one scenario and policy with other seeds.
+func differInSeedsAlone(candidates []Candidate) bool {
+	if len(candidates) != 2 {
+		return false
+	}
+	a, b := &candidates[0], &candidates[1]
+	return a.Policy != "" && a.Policy == b.Policy && a.Scenario == b.Scenario && distinctPairs(a, b) == nil
+}
+
+// onlySeeds is the finding on such candidates.
+const onlySeeds = "There is no winner, because both have the same scenario and policy, and differ only in their seeds."
+
 // differentJobs is the finding on candidates that ByJobs separates.
-const differentJobs = "There is no winner, because the scenarios differ in their jobs, in the jobs' ideal " +
-	"durations or in the period that selects the jobs. The table shows the delays of each scenario's own jobs. " +
+const differentJobs = "There is no winner, because the scenarios differ in their jobs, in the jobs' submission times " +
+	"or ideal durations, or in the period that selects the jobs. The table shows the delays of each scenario's own jobs. " +
 	"To rank clusters, give both the same jobs, window and reference."
 
 // HasDifferentJobs reports whether there is no ranking because the candidates got different jobs.
 func HasDifferentJobs(f *Finding) bool { return f.differentJobs }
+
+// IsIncomparable reports whether a difference between the candidates says nothing of their policies or clusters.
+func IsIncomparable(f *Finding) bool { return f.differentJobs || f.onlySeeds || HasUnknownSpeeds(f) }

@@ -36,6 +36,7 @@ type Finding struct {
 	best, beaten  []*Candidate
 	basis         Basis
 	differentJobs bool
+	onlySeeds     bool
 	unknownSpeeds string // the reason, if the candidates differ in GPU models of unknown speed
 	leftOutSeeds  bool
 	withoutFlags  bool // the sentences are for a page, whose reader has no command line
@@ -52,6 +53,11 @@ func Unrankable(candidates []Candidate, reason string) *Finding {
 // Rank compares candidates, if they ran the same jobs. Each needs at least one run.
 func Rank(candidates []Candidate) *Finding {
 	candidates, leftOut := OnCommonSeeds(candidates)
+	if differInSeedsAlone(candidates) {
+		f := Unrankable(candidates, onlySeeds)
+		f.onlySeeds = true
+		return f
+	}
 	f := newFinding(candidates)
 	f.differentJobs = len(ByJobs(candidates)) > 1
 	f.unknownSpeeds = lackOfSpeeds(candidates)

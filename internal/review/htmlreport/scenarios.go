@@ -52,7 +52,8 @@ func (s *side) hasAll(runs []*rundir.Run) bool {
 	for _, r := range runs {
 		repeats := func(own *rundir.Run) bool {
 			a, b := &own.Manifest, &r.Manifest
-			return a.Scenario.Hash == b.Scenario.Hash && a.Label == b.Label && a.Seed == b.Seed && a.Digest == b.Digest && samePolicy(a, b)
+			sameRun := a.Seed == b.Seed && a.Digest == b.Digest && len(own.Summary.Replays) == len(r.Summary.Replays)
+			return a.Scenario.Hash == b.Scenario.Hash && a.Label == b.Label && samePolicy(a, b) && sameRun
 		}
 		if !slices.ContainsFunc(s.runs, repeats) {
 			return false

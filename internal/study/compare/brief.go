@@ -48,7 +48,7 @@ func (c *Comparison) brief() *answer.Brief {
 	}
 	b.Headline = slices.Insert(b.Headline, min(1, len(b.Headline)), c.gateSentences()...)
 	for i := range c.Groups {
-		if changed := c.Groups[i].changedJobs(); changed != "" && !ranking.HasDifferentJobs(c.Groups[i].Finding) {
+		if changed := c.Groups[i].changedJobs(); changed != "" && !c.Groups[i].isUnranked() {
 			b.Headline = append(b.Headline, changed)
 			break
 		}
@@ -84,6 +84,8 @@ func (c *Comparison) deciding() (names []string) {
 func (c *Comparison) gateSentences() []string {
 	titles := lists.Map(c.deciding(), titleOf)
 	switch {
+	case c.Worsened() && !slices.ContainsFunc(c.Groups, func(g Group) bool { return g.worsened() && !g.isUnranked() }):
+		return []string{failsUnranked("B", text.Few(titles, 2))}
 	case c.Worsened():
 		return []string{"The comparison fails: B is worse in " + text.Few(titles, 2) + "."}
 	case titles != nil:

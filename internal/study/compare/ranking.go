@@ -2,6 +2,7 @@ package compare
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -29,6 +30,8 @@ func (c *Comparison) candidates(g *group) []ranking.Candidate {
 	for i, runs := range [][]*run{g.a, g.b} {
 		sides[i].Runs = lists.Map(runs, func(r *run) *metrics.Run { return &r.Summary.Run })
 		sides[i].Origin = study.OriginOf(runs[0].Run)
+		m := &runs[0].Manifest
+		sides[i].Policy = fmt.Sprint(m.Version, m.Policy, m.Parameters)
 	}
 	sides, _ = ranking.OnCommonSeeds(sides) // warnOfSeeds counts the other runs
 	return sides
@@ -42,7 +45,7 @@ func (c *Comparison) applyRanking(g *Group) {
 	if !ok || ranking.HasUnknownSpeeds(g.Finding) {
 		return
 	}
-	if !ranking.HasDifferentJobs(g.Finding) {
+	if !ranking.IsIncomparable(g.Finding) {
 		g.bWins = ranked.Winner == ranking.B
 		g.Finding.Sentences[0] += g.changedJobs()
 	}
@@ -134,10 +137,20 @@ func (c *Comparison) conclusion(g *Group) []string {
 	case len(worse) == 0:
 	case !g.worsened():
 		sentences = append(sentences, "Because "+c.B.Name+" wins, the metrics in which it is worse do not fail the comparison.")
+	case g.isUnranked():
+		sentences = append(sentences, failsUnranked(c.B.Name, text.Few(worse, 4)))
 	case g.explicit || g.Finding.Outcome != ranking.Winner:
 		sentences = append(sentences, "The comparison fails, because "+c.B.Name+" is worse in "+text.Few(worse, 4)+".")
 	}
 	return sentences
+}
+
+// isUnranked reports whether the sides differ in a way that rules out a winner.
+func (g *Group) isUnranked() bool { return ranking.IsIncomparable(g.Finding) }
+
+// failsUnranked explains an exit code that is no judgement of the sides.
+func failsUnranked(side, names string) string {
+	return "The comparison fails on the figures of " + side + " in " + names + ", but that does not show " + side + " to be worse."
 }
 
 // rankingFirst orders the metrics of the ranking before the others.

@@ -114,6 +114,11 @@ func (g *pointGrid) byJobs() (groups [][]*point) {
 	var points []*point
 	for setting, policies := range g.along(g.policyAxis()) {
 		origin := ranking.Origin{Scenario: strconv.Itoa(setting), Load: g.load(policies[0])}
+		for _, a := range g.varying {
+			if g.Axes[a].Sets("workload.trace.file") {
+				origin.Log = policies[0].cells[0].Values[a]
+			}
+		}
 		for _, p := range policies {
 			p.Origin = origin
 		}
