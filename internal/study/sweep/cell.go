@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -38,20 +39,22 @@ type sealed struct {
 
 const sealKind = "Cell"
 
-// sealedNames lists the files that a cell's seal covers. Other files in its folder are the user's.
-func sealedNames(dir string) (names []string, err error) {
-	text, err := os.ReadFile(filepath.Join(dir, sealFile))
+// loadSeal returns the seal of a cell, and its text.
+func loadSeal(dir string) (s *seal, text []byte, err error) {
+	text, err = os.ReadFile(filepath.Join(dir, sealFile))
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	var s seal
-	if err := json.Unmarshal(text, &s); err != nil {
-		return nil, fmt.Errorf("%s: %w", sealFile, err)
+	s = &seal{}
+	if err := json.Unmarshal(text, s); err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", sealFile, err)
 	}
-	for _, f := range s.Files {
-		names = append(names, filepath.Base(f.Name))
-	}
-	return names, nil
+	return s, text, nil
+}
+
+// names lists the files that a seal covers. Other files in the cell's folder are the user's.
+func (s *seal) names() []string {
+	return lists.Map(s.Files, func(f sealed) string { return filepath.Base(f.Name) })
 }
 
 // newSeal hashes the named files and returns the encoded seal.
@@ -84,15 +87,11 @@ func (t *task) verify(cells string) error {
 	if _, err := os.Stat(dir); err != nil {
 		return err
 	}
-	got, err := os.ReadFile(filepath.Join(dir, sealFile))
+	stored, got, err := loadSeal(dir)
 	if err != nil {
 		return damaged(dir, err)
 	}
-	names, err := sealedNames(dir)
-	if err != nil {
-		return damaged(dir, err)
-	}
-	want, err := newSeal(dir, names, t.id, t.key)
+	want, err := newSeal(dir, stored.names(), t.id, t.key)
 	if err != nil {
 		return damaged(dir, err)
 	}
@@ -118,19 +117,23 @@ func damaged(dir string, err error) error {
 	return &damagedError{dir, err}
 }
 
-// write stages a cell and publishes it atomically, or repairs a damaged one. It does not fsync: the
-// seal detects data lost in a power failure.
-func (p *Plan) write(cells string, t *task, o *study.Outcome) (err error) {
+// store lets fill make the task's cell in a staging folder, and publishes it atomically or repairs a
+// damaged one. It does not fsync: the seal detects data lost in a power failure.
+func (t *task) store(cells string, fill func(tmp string) error) (err error) {
 	defer staging.Hold()()
 	tmp, err := staging.New(cells, tempPrefix)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, tmp.Remove()) }()
-	return tmp.Named(filepath.Join(cells, t.id), p.fill(tmp.Path, cells, t, o))
+	if err = fill(tmp.Path); err == nil {
+		err = t.place(tmp.Path, cells)
+	}
+	return tmp.Named(filepath.Join(cells, t.id), err)
 }
 
-func (p *Plan) fill(tmp, cells string, t *task, o *study.Outcome) error {
+// fill writes the cell of an outcome into a staging folder.
+func (p *Plan) fill(tmp string, t *task, o *study.Outcome) error {
 	record := o.Record(p.manifest(t)) // it adds the notices, which are not part of the cell's identity but follow from it
 	record.Slim = p.study.Keep == "summary"
 	if _, err := rundir.Write(tmp, []rundir.Record{record}); err != nil {
@@ -151,10 +154,7 @@ func (p *Plan) fill(tmp, cells string, t *task, o *study.Outcome) error {
 	if err := os.WriteFile(filepath.Join(dir, sealFile), text, 0o666); err != nil {
 		return err
 	}
-	if err := os.Rename(dir, filepath.Join(tmp, t.id)); err != nil {
-		return err
-	}
-	return t.place(tmp, cells)
+	return os.Rename(dir, filepath.Join(tmp, t.id))
 }
 
 // place publishes a staged cell, unless another process already has. It repairs a damaged cell file

@@ -13,7 +13,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -160,32 +159,24 @@ func truncateLines(lines []string) string {
 }
 
 // fetch copies a cell to the destination unless a valid copy is there.
-func (m *merger) fetch(f foundCell) (err error) {
-	defer staging.Hold()()
+func (m *merger) fetch(f foundCell) error {
 	if f.dir == m.cells || f.task.verify(m.cells) == nil {
 		return nil
 	}
-	tmp, err := staging.New(m.cells, tempPrefix)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, tmp.Remove()) }()
-	copied := filepath.Join(tmp.Path, f.task.id)
-	if err := copyCell(filepath.Join(f.dir, f.task.id), copied); err != nil {
-		return tmp.Named(filepath.Join(m.cells, f.task.id), err)
-	}
-	return tmp.Named(filepath.Join(m.cells, f.task.id), f.task.place(tmp.Path, m.cells))
+	return f.task.store(m.cells, func(tmp string) error {
+		return copyCell(filepath.Join(f.dir, f.task.id), filepath.Join(tmp, f.task.id))
+	})
 }
 
 func copyCell(from, to string) error {
 	if err := os.Mkdir(to, 0o777); err != nil {
 		return err
 	}
-	names, err := sealedNames(from)
+	s, _, err := loadSeal(from)
 	if err != nil {
 		return err
 	}
-	for _, name := range append(names, sealFile) {
+	for _, name := range append(s.names(), sealFile) {
 		if err := copyFile(filepath.Join(from, name), filepath.Join(to, name)); err != nil {
 			return err
 		}
@@ -195,13 +186,12 @@ func copyCell(from, to string) error {
 
 // readSeal returns a cell's seal and the identity in it, or nils if the seal is missing or damaged.
 func readSeal(dir string) (*seal, *identity) {
-	text, err := os.ReadFile(filepath.Join(dir, sealFile))
-	var s seal
+	s, _, err := loadSeal(dir)
 	var id identity
-	if err != nil || json.Unmarshal(text, &s) != nil || json.Unmarshal(s.Key, &id) != nil || !s.matches(filepath.Base(dir)) {
+	if err != nil || json.Unmarshal(s.Key, &id) != nil || !s.matches(filepath.Base(dir)) {
 		return nil, nil
 	}
-	return &s, &id
+	return s, &id
 }
 
 func (p *Plan) ofAnotherVersion(dir string) bool {

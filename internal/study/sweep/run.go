@@ -145,5 +145,5 @@ func (p *Plan) execute(ctx context.Context, cells string, t *task) error {
 		return err
 	}
 	outcome.Source = rundir.NewSource(source)
-	return p.write(cells, t, outcome)
+	return t.store(cells, func(tmp string) error { return p.fill(tmp, t, outcome) })
 }
