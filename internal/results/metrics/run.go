@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -94,6 +95,14 @@ func (vs Values) Get(name string) (float64, bool) {
 		}
 	}
 	return 0, false
+}
+
+// Unrounded writes a metric for a cell of CSV, and "" if it is null or absent.
+func Unrounded(vs Values, name string) string {
+	if v, ok := vs.Get(name); ok {
+		return tableprint.Exact(&v)
+	}
+	return ""
 }
 
 // Text returns the value as JSON writes it, and "" for null.

@@ -29,7 +29,7 @@ func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 	}
 	p := &Page{Title: cmp.Or(s.Name, "Sweep"), About: text.Count(len(cells), "cell") + " · gangplan " + s.Version}
 	top := p.section(answer.Finding)
-	f, err := s.PageFinding(cells)
+	f, err := s.Finding(cells, answer.Page)
 	if err != nil {
 		return nil, err
 	}

@@ -247,7 +247,7 @@ func (a *Answer) sheet() *tableprint.Grid {
 			row := []string{a.Policies[i].Policy, label(p.Values), strconv.FormatBool(p.Met), strconv.Itoa(p.SeedsMet), strconv.Itoa(len(p.Seeds)),
 				tableprint.Exact(p.OfferedLoad), tableprint.Exact(&p.Split.Useful), tableprint.Exact(&p.Split.AllocatedIdle), tableprint.Exact(&p.Split.Blocked), tableprint.Exact(&p.Split.Free)}
 			for _, name := range names {
-				row = append(row, valueText(p.Metrics, name), valueText(p.Low, name), valueText(p.High, name))
+				row = append(row, metrics.Unrounded(p.Metrics, name), metrics.Unrounded(p.Low, name), metrics.Unrounded(p.High, name))
 			}
 			row = append(row, strconv.FormatBool(p.Excluded), tableprint.Exact(&p.Undone.Unfinished.GPUHours),
 				strconv.Itoa(p.Undone.NeverFits.Jobs), tableprint.Exact(&p.Undone.NeverFits.GPUHours))
@@ -255,11 +255,4 @@ func (a *Answer) sheet() *tableprint.Grid {
 		}
 	}
 	return g
-}
-
-func valueText(vs report.Values, name string) string {
-	if v, ok := vs.Get(name); ok {
-		return tableprint.Exact(&v)
-	}
-	return ""
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -60,13 +61,9 @@ func (s *Sweep) leadingMetric() (*report.Metric, error) {
 	return m, nil
 }
 
-// Finding concludes from some cells of the sweep, at least one. It fails for an unknown metric.
-func (s *Sweep) Finding(cells []*Cell) (*Finding, error) { return s.finding(cells, answer.Text) }
-
-// PageFinding is Finding with sentences that propose no flags.
-func (s *Sweep) PageFinding(cells []*Cell) (*Finding, error) { return s.finding(cells, answer.Page) }
-
-func (s *Sweep) finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
+// Finding concludes from some cells of the sweep, at least one. On a page its sentences propose no flags.
+// It fails for an unknown metric.
+func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	m, err := s.leadingMetric()
 	if err != nil {
 		return nil, err
@@ -239,10 +236,7 @@ func (f *Finding) addUndone(g *pointGrid) {
 
 // addSeeds says what the values rest on, unless a ranking has done so.
 func (f *Finding) addSeeds(g *pointGrid) {
-	var rows [][]*Cell
-	for _, p := range g.points {
-		rows = append(rows, p.cells)
-	}
+	rows := lists.Map(g.points, func(p *point) []*Cell { return p.cells })
 	oneSeed := !slices.ContainsFunc(rows, func(row []*Cell) bool { return len(row) > 1 })
 	switch {
 	case oneSeed && g.points[0].Runs[0].Replays == nil && !g.stated.OneReplay:

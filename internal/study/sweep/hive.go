@@ -1,8 +1,6 @@
 package sweep
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -68,9 +66,8 @@ func hiveName(s string) string {
 	}
 	name := b.String()
 	if len(name) > longestName {
-		sum := sha256.Sum256([]byte(s))
 		cut := strings.TrimRight(name[:longestName-12], "%0123456789ABCDEF") // do not split a %XX
-		name = cut + "-" + hex.EncodeToString(sum[:5])
+		name = cut + "-" + staging.Checksum([]byte(s))[:10]
 	}
 	return name
 }

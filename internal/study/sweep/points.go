@@ -125,11 +125,7 @@ func (g *pointGrid) byJobs() (groups [][]*point) {
 		points = append(points, policies...)
 	}
 	for _, positions := range ranking.ByJobs(candidates(points)) {
-		var same []*point
-		for _, i := range positions {
-			same = append(same, points[i])
-		}
-		groups = append(groups, same)
+		groups = append(groups, lists.Map(positions, func(i int) *point { return points[i] }))
 	}
 	return groups
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study"
@@ -37,7 +38,7 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if err != nil {
 		return nil, err
 	}
-	finding, err := s.Finding(s.cells())
+	finding, err := s.Finding(s.cells(), answer.Text)
 	if err != nil {
 		return nil, err
 	}
@@ -203,6 +204,11 @@ func (s *Sweep) runsTable() *parquet.Table {
 		metricAt[m.Name] = len(columns)
 		columns = append(columns, parquet.Column{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Kind: parquet.Float64})
 	}
+	for a := range of {
+		if slices.ContainsFunc(columns[of:], func(c parquet.Column) bool { return c.Name == columns[a].Name }) {
+			columns[a].Name = "axis." + columns[a].Name
+		}
+	}
 	t := parquet.NewTableFor(len(s.Cells), columns...)
 	for i := range s.Cells {
 		c := &s.Cells[i]
@@ -227,18 +233,10 @@ func (s *Sweep) runsTable() *parquet.Table {
 
 // axisColumns returns one column per axis, numeric if all its values are.
 func (s *Sweep) axisColumns() []parquet.Column {
-	taken := map[string]bool{"label": true, "random_seed": true, "cell": true, "digest": true, "end_seconds": true, "verdicts": true}
-	for _, m := range report.Metrics() {
-		taken[m.Name] = true
-	}
-	taken[partitionColumn.Name] = true
 	var columns []parquet.Column
 	for i := range s.Axes {
 		a := &s.Axes[i]
 		c := parquet.Column{Name: a.Name, Unit: a.Unit, Doc: "axis of the study", Kind: parquet.String, Dict: true}
-		if taken[c.Name] {
-			c.Name = "axis." + c.Name
-		}
 		if a.Numbers != nil {
 			c.Kind, c.Dict = parquet.Float64, false
 		}

@@ -34,7 +34,7 @@ func (s *Sweep) Write(w io.Writer, format string, next ...string) error {
 	if format == "csv" {
 		return s.allCells().Write(w, "csv")
 	}
-	f, err := s.Finding(s.cells())
+	f, err := s.Finding(s.cells(), answer.Text)
 	if err != nil {
 		return err
 	}
@@ -181,16 +181,11 @@ func (s *Sweep) allCells() *tableprint.Grid {
 		}
 	}
 	g.Header = append(g.Header, names...)
-	exact := func(v float64) string { return strconv.FormatFloat(v, 'g', -1, 64) }
 	for i := range s.Cells {
 		c := &s.Cells[i]
-		row := append(slices.Clone(c.Values), c.ID, c.Digest, exact(c.EndSeconds), strconv.Itoa(c.Verdicts))
+		row := append(slices.Clone(c.Values), c.ID, c.Digest, tableprint.Exact(&c.EndSeconds), strconv.Itoa(c.Verdicts))
 		for _, name := range names {
-			text := ""
-			if v, ok := c.Metrics.Get(name); ok {
-				text = exact(v)
-			}
-			row = append(row, text)
+			row = append(row, metrics.Unrounded(c.Metrics, name))
 		}
 		g.Rows = append(g.Rows, row)
 	}
