@@ -111,13 +111,7 @@ func (s *search) firstCorrected() int {
 	return s.firstWith((*Point).meetsCorrected)
 }
 
-func (s *search) findCorrected() error {
-	yes := s.firstCorrected()
-	if yes < 0 {
-		return nil
-	}
-	return s.bisect(s.before(yes), yes, (*Point).meetsCorrected)
-}
+func (s *search) findCorrected() error { return s.bisect(s.firstCorrected(), (*Point).meetsCorrected) }
 
 // correctedAnswer returns nil if no target is corrected.
 func (s *search) correctedAnswer(curve []Point) *Corrected {

@@ -74,12 +74,10 @@ func (s *search) lifetime(nodes int) (Lifetime, error) {
 			holds = month
 			continue
 		}
-		if err := months.bisect(holds, month, breaks); err != nil {
+		if err := months.bisect(month, breaks); err != nil {
 			return Lifetime{}, err
 		}
-		for month = holds + 1; months.points[month] == nil || !breaks(months.points[month]); {
-			month++
-		}
+		month = months.firstWith(breaks)
 		return Lifetime{Nodes: nodes, Breaks: true, Month: month, Demand: factors[month]}, nil
 	}
 	return Lifetime{Nodes: nodes, Month: last, Demand: factors[last]}, nil

@@ -265,7 +265,7 @@ func (s *search) firstAccepted(n int, overrides func(at int) ([]file.Override, e
 	if err := variants.visit(n - 1); err != nil || !s.accepts(variants.points[n-1]) {
 		return 0, nil, err
 	}
-	if err := variants.bisect(-1, n-1, s.accepts); err != nil {
+	if err := variants.bisect(n-1, s.accepts); err != nil {
 		return 0, nil, err
 	}
 	at := variants.firstWith(s.accepts)

@@ -3,6 +3,7 @@ package size
 import (
 	"math"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -74,10 +75,7 @@ func (p *Point) sum(need int) {
 
 // addBounds keeps a null that is merely cut off by `until` from reading as "never".
 func (p *Point) addBounds() {
-	var seeds []report.Values
-	for i := range p.Seeds {
-		seeds = append(seeds, p.Seeds[i].Metrics)
-	}
+	seeds := lists.Map(p.Seeds, func(s Seed) report.Values { return s.Metrics })
 	for k, v := range p.Metrics {
 		m, _ := report.LookupMetric(v.Name)
 		if bound, cutOff := m.MedianBound(seeds...); cutOff && v.Null && m.Infinite(nil) {

@@ -144,13 +144,7 @@ func (s *search) holdsFrom(has func(p *Point) bool) int {
 }
 
 // bisectToFirst closes the gap before the first evaluated value at which a condition holds, if any.
-func (s *search) bisectToFirst(has func(p *Point) bool) error {
-	yes := s.firstWith(has)
-	if yes < 0 {
-		return nil
-	}
-	return s.bisect(s.before(yes), yes, has)
-}
+func (s *search) bisectToFirst(has func(p *Point) bool) error { return s.bisect(s.firstWith(has), has) }
 
 // narrow bisects between the first passing value and its evaluated predecessor. If none passes, it
 // first bisects each target separately, because all may hold only between two scanned values.
@@ -182,8 +176,10 @@ func (s *search) before(i int) int {
 	return i
 }
 
-// bisect narrows (no, yes] to adjacent positions. has is true at yes and false at no, unless -1.
-func (s *search) bisect(no, yes int, has func(p *Point) bool) error {
+// bisect finds where a condition begins to hold, between a position at which it does and the evaluated
+// one before that. It does nothing for the position -1.
+func (s *search) bisect(yes int, has func(p *Point) bool) error {
+	no := s.before(yes)
 	for yes-no > 1 {
 		middle := no + (yes-no)/2
 		if err := s.visitBefore(s.within(gap{no: no, yes: yes, probes: 1}), middle); err != nil {
@@ -231,8 +227,7 @@ func (s *search) steady() int { return s.holdsFrom(isMet) }
 func (s *search) level() error {
 	for _, metric := range s.q.targetMetrics() {
 		asLast := func(p *Point) bool { return same(metric, s.points[len(s.points)-1], p) }
-		from := s.holdsFrom(asLast)
-		if err := s.bisect(s.before(from), from, asLast); err != nil {
+		if err := s.bisect(s.holdsFrom(asLast), asLast); err != nil {
 			return err
 		}
 	}
