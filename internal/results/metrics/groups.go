@@ -31,6 +31,12 @@ type Group struct {
 	Metrics Values    `json:"metrics"`
 }
 
+// GroupKey identifies a group across runs.
+type GroupKey struct {
+	Kind GroupKind
+	Name string
+}
+
 // Label names the group's jobs in a sentence: "jobs of 2 to 8 GPUs", "jobs of queue a".
 func (g *Group) Label() string {
 	if g.Kind == BySize {
@@ -96,20 +102,14 @@ var groupMetrics = []groupMetric{
 	{JobDelay, func(s *groupSums) (float64, bool) { return s.delays.jobDelay() }},
 	{WorkDelay, func(s *groupSums) (float64, bool) { return s.delays.workDelay() }},
 	{UndoneWork, func(s *groupSums) (float64, bool) { return s.delays.undoneHours() }},
-	{"wait.mean_seconds", func(s *groupSums) (float64, bool) {
-		ns, ok := s.waits.Mean()
-		return ns / 1e9, ok
-	}},
+	{"wait.mean_seconds", func(s *groupSums) (float64, bool) { return inSeconds(s.waits.Mean()) }},
 	{"wait.p50_seconds", waitQuantile(50)},
 	{"wait.p95_seconds", waitQuantile(95)},
 	{"wait.max_seconds", waitQuantile(100)},
 }
 
 func waitQuantile(percent int) func(s *groupSums) (float64, bool) {
-	return func(s *groupSums) (float64, bool) {
-		ns, ok := s.waits.Quantile(percent)
-		return float64(ns) / 1e9, ok
-	}
+	return func(s *groupSums) (float64, bool) { return inSeconds(s.waits.Quantile(percent)) }
 }
 
 // grouping holds the sums of one kind of group, by key.

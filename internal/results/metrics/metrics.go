@@ -172,19 +172,18 @@ var quantiles = []struct {
 // sampleMetrics declares the mean and quantiles, in seconds, of a sample in ns. The mean skips jobs
 // without a value; quantiles count them as infinite.
 func sampleMetrics(name, doc string, of func(f *aggregates) *stats.Sample) []Metric {
-	ms := []Metric{{name + ".mean_seconds", "s", Lower, false, doc + "; mean over the jobs that have one", func(f *aggregates) (float64, bool) {
-		mean, ok := of(f).Mean()
-		return mean / 1e9, ok
-	}}}
+	ms := []Metric{{name + ".mean_seconds", "s", Lower, false, doc + "; mean over the jobs that have one",
+		func(f *aggregates) (float64, bool) { return inSeconds(of(f).Mean()) }}}
 	for _, q := range quantiles {
 		ms = append(ms, Metric{name + "." + q.name + "_seconds", "s", Lower, false,
-			doc + "; " + q.name + " over all jobs, null if it falls on a job without a value", func(f *aggregates) (float64, bool) {
-				v, ok := of(f).Quantile(q.percent)
-				return float64(v) / 1e9, ok
-			}})
+			doc + "; " + q.name + " over all jobs, null if it falls on a job without a value",
+			func(f *aggregates) (float64, bool) { return inSeconds(of(f).Quantile(q.percent)) }})
 	}
 	return ms
 }
+
+// inSeconds converts a statistic of a sample in ns, which may be undefined.
+func inSeconds[T int64 | float64](ns T, ok bool) (float64, bool) { return float64(ns) / 1e9, ok }
 
 func slowdownMetrics(name, doc string, percents []int, of func(f *aggregates) *stats.Weighted) []Metric {
 	ms := []Metric{{name + ".mean", "ratio", Lower, false, doc + "; mean", func(f *aggregates) (float64, bool) { return of(f).Mean() }}}

@@ -39,17 +39,13 @@ func AddReplays(r *Run, later []Replay) {
 		return
 	}
 	r.Replays = append([]Replay{replayOf(r)}, later...)
-	type groupKey struct {
-		kind GroupKind
-		name string
-	}
 	var ofRun []Values
-	ofGroup := map[groupKey][]Values{}
+	ofGroup := map[GroupKey][]Values{}
 	for i := range r.Replays {
 		replay := &r.Replays[i]
 		ofRun = append(ofRun, replay.Metrics)
 		for _, g := range replay.groups {
-			key := groupKey{g.Kind, g.Name}
+			key := GroupKey{g.Kind, g.Name}
 			ofGroup[key] = append(ofGroup[key], g.Metrics)
 		}
 		replay.groups = nil
@@ -60,7 +56,7 @@ func AddReplays(r *Run, later []Replay) {
 		setMeans(r.Metrics, nil)
 	}
 	for _, g := range r.Groups {
-		setMeans(g.Metrics, ofGroup[groupKey{g.Kind, g.Name}])
+		setMeans(g.Metrics, ofGroup[GroupKey{g.Kind, g.Name}])
 	}
 }
 

@@ -39,10 +39,7 @@ func sizeMetrics() []Metric {
 			if q.percent >= 95 && q.percent != 99 {
 				ms = append(ms, Metric{"wait." + SizeName(k) + "." + q.name + "_seconds", "s", Lower, false,
 					"wait of jobs that request " + SizeLabel(k) + "; " + q.name + ", null if it falls on an unstarted job or the class is empty",
-					func(f *aggregates) (float64, bool) {
-						v, ok := f.waitOfSize[k].Quantile(q.percent)
-						return float64(v) / 1e9, ok
-					}})
+					func(f *aggregates) (float64, bool) { return inSeconds(f.waitOfSize[k].Quantile(q.percent)) }})
 			}
 		}
 	}

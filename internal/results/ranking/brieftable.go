@@ -93,7 +93,7 @@ const DelayLegend = "Delay: finish minus ideal finish, averaged by GPU-hours (wo
 
 // delayColumn hides the delay of a candidate that deadlocks, whose few finished jobs may look perfect.
 func delayColumn(metric string) Measure {
-	return Measure{delayNames[metric], func(c *Candidate) string {
+	return Measure{metrics.Title(metric), func(c *Candidate) string {
 		if c.verdict(deadlock) != nil && c.mostUndoneJobs() > 0 {
 			return deadlock
 		}

@@ -130,8 +130,8 @@ func delaysAgainst(c, other *Candidate) string {
 		slices.Reverse(order)
 	}
 	return fmt.Sprintf("its %s is %s against %s under %s, and its %s %s against %s",
-		delayNames[order[0]], delay(c, order[0]), delay(other, order[0]), other.Name,
-		delayNames[order[1]], delay(c, order[1]), delay(other, order[1]))
+		metrics.Title(order[0]), delay(c, order[0]), delay(other, order[0]), other.Name,
+		metrics.Title(order[1]), delay(c, order[1]), delay(other, order[1]))
 }
 
 func (f *Finding) tieSentence() string {

@@ -23,11 +23,6 @@ type Loss struct {
 	label string
 }
 
-type groupKey struct {
-	kind metrics.GroupKind
-	name string
-}
-
 // groupMeasures holds the measures of one group, by seed.
 type groupMeasures struct {
 	label          string
@@ -44,13 +39,13 @@ func TrimGroups(r *metrics.Run) {
 }
 
 // groups returns the candidate's groups, except those that are the only one of their kind.
-func (c *Candidate) groups() (keys []groupKey, measures map[groupKey]*groupMeasures) {
-	measures = map[groupKey]*groupMeasures{}
+func (c *Candidate) groups() (keys []metrics.GroupKey, measures map[metrics.GroupKey]*groupMeasures) {
+	measures = map[metrics.GroupKey]*groupMeasures{}
 	ofKind := map[metrics.GroupKind]int{}
 	for _, r := range c.Runs {
 		for i := range r.Groups {
 			g := &r.Groups[i]
-			key := groupKey{g.Kind, g.Name}
+			key := metrics.GroupKey{Kind: g.Kind, Name: g.Name}
 			if measures[key] == nil {
 				measures[key] = &groupMeasures{label: g.Label()}
 				keys = append(keys, key)
@@ -65,13 +60,13 @@ func (c *Candidate) groups() (keys []groupKey, measures map[groupKey]*groupMeasu
 			}
 		}
 	}
-	return slices.DeleteFunc(keys, func(k groupKey) bool { return ofKind[k.kind] == 1 }), measures
+	return slices.DeleteFunc(keys, func(k metrics.GroupKey) bool { return ofKind[k.Kind] == 1 }), measures
 }
 
 // findLosses lists the losses under each of the best, the largest first.
 func (f *Finding) findLosses() {
-	keys := map[*Candidate][]groupKey{}
-	measures := map[*Candidate]map[groupKey]*groupMeasures{}
+	keys := map[*Candidate][]metrics.GroupKey{}
+	measures := map[*Candidate]map[metrics.GroupKey]*groupMeasures{}
 	for _, c := range f.all {
 		keys[c], measures[c] = c.groups()
 	}
@@ -82,7 +77,7 @@ func (f *Finding) findLosses() {
 			for _, other := range f.all {
 				loss := lossAgainst(measures[c][key], measures[other][key])
 				if loss != nil && (worst == nil || byLoss(*loss, *worst) < 0) {
-					loss.Under, loss.Against, loss.Kind, loss.Name = c.Name, other.Name, key.kind, key.name
+					loss.Under, loss.Against, loss.Kind, loss.Name = c.Name, other.Name, key.Kind, key.Name
 					worst = loss
 				}
 			}

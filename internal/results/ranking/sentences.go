@@ -220,8 +220,6 @@ func (f *Finding) seedsWon() (won int) {
 	return won
 }
 
-var delayNames = map[string]string{metrics.JobDelay: "job delay", metrics.WorkDelay: "work delay"}
-
 func delay(c *Candidate, metric string) string {
 	if v, ok := c.mean(metric); ok {
 		return tableprint.Duration(v)

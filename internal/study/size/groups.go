@@ -24,11 +24,6 @@ type Miss struct {
 	value, short string // of the metric, for display and for a brief
 }
 
-type groupKey struct {
-	kind metrics.GroupKind
-	name string
-}
-
 // missesOf applies the upper bounds on waits and delays of the whole run to each size class and tenant.
 func (q *Question) missesOf(run *report.Run, r *sim.Result) (misses []Miss) {
 	for _, g := range run.Groups {
@@ -48,18 +43,18 @@ func (q *Question) missesOf(run *report.Run, r *sim.Result) (misses []Miss) {
 	if misses == nil {
 		return nil
 	}
-	work, total := map[groupKey]float64{}, 0.0
+	work, total := map[metrics.GroupKey]float64{}, 0.0
 	for j, row := range r.Rows() {
 		if row.State == sim.Future || row.Carried {
 			continue
 		}
 		amount := float64(float64(row.GPUs) * float64(row.Work))
-		work[groupKey{metrics.BySize, metrics.SizeName(metrics.SizeClass(row.GPUs))}] += amount
-		work[groupKey{metrics.ByTenant, r.Config.Template(j).Tenant}] += amount
+		work[metrics.GroupKey{Kind: metrics.BySize, Name: metrics.SizeName(metrics.SizeClass(row.GPUs))}] += amount
+		work[metrics.GroupKey{Kind: metrics.ByTenant, Name: r.Config.Template(j).Tenant}] += amount
 		total += amount
 	}
 	for i := range misses {
-		misses[i].Share = work[groupKey{misses[i].Kind, misses[i].Name}] / max(1, total)
+		misses[i].Share = work[metrics.GroupKey{Kind: misses[i].Kind, Name: misses[i].Name}] / max(1, total)
 	}
 	return misses
 }
@@ -67,17 +62,17 @@ func (q *Question) missesOf(run *report.Run, r *sim.Result) (misses []Miss) {
 // misses returns the groups that meet the targets in fewer seeds than needed, those with most work first.
 // The figures of each are those of the first seed in which it misses.
 func (p *Point) misses(need int) (list []Miss) {
-	seeds := map[groupKey]int{}
+	seeds := map[metrics.GroupKey]int{}
 	for i := range p.Seeds {
 		for _, m := range p.Seeds[i].misses {
-			key := groupKey{m.Kind, m.Name}
+			key := metrics.GroupKey{Kind: m.Kind, Name: m.Name}
 			if seeds[key] == 0 {
 				list = append(list, m)
 			}
 			seeds[key]++
 		}
 	}
-	list = slices.DeleteFunc(list, func(m Miss) bool { return len(p.Seeds)-seeds[groupKey{m.Kind, m.Name}] >= need })
+	list = slices.DeleteFunc(list, func(m Miss) bool { return len(p.Seeds)-seeds[metrics.GroupKey{Kind: m.Kind, Name: m.Name}] >= need })
 	slices.SortStableFunc(list, func(a, b Miss) int { return cmp.Compare(b.Share, a.Share) })
 	return list
 }
