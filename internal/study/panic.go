@@ -33,10 +33,7 @@ func newInternalError(label string, seed uint64, t *recorder, panicked any) *Int
 		return b
 	}
 	if t.keep {
-		b.Digest = sim.NewDigest
-		for _, x := range t.all {
-			b.Digest = b.Digest.Add(x)
-		}
+		b.Digest = DigestOf(t.all)
 	}
 	return b
 }

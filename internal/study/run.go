@@ -213,6 +213,15 @@ func (t *recorder) share(cfg *sim.Config) float64 {
 	return min(share, 1)
 }
 
+// DigestOf returns the digest of a run that has made some transitions.
+func DigestOf(transitions sim.Transitions) sim.Digest {
+	d := sim.NewDigest
+	for _, x := range transitions {
+		d = d.Add(x)
+	}
+	return d
+}
+
 // Watcher follows one run without changing it.
 type Watcher interface {
 	sim.Recorder

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -167,33 +168,33 @@ func release(version string) string {
 
 // write puts each metric on its own line, so that a diff of two baselines lists the changes.
 func (b *baseline) write(name string) []byte {
-	w := &yamlText{}
-	w.line("# Baseline of %s, written by `gangplan check --update`. Review the diff before committing.", name+scenarioSuffix)
-	w.line("apiVersion: %s\nkind: %s\ngangplan: %s", b.APIVersion, b.Kind, quoted(b.Version))
-	w.line("scenario: %s\ndemand: %s", quoted(b.Hash), quoted(b.Demand))
-	w.line("seeds: %s", flow(b.Seeds, func(s uint64) string { return strconv.FormatUint(s, 10) }))
-	w.line("policies:")
+	var w bytes.Buffer
+	fmt.Fprintf(&w, "# Baseline of %s, written by `gangplan check --update`. Review the diff before committing.\n", name+scenarioSuffix)
+	fmt.Fprintf(&w, "apiVersion: %s\nkind: %s\ngangplan: %s\n", b.APIVersion, b.Kind, quoted(b.Version))
+	fmt.Fprintf(&w, "scenario: %s\ndemand: %s\n", quoted(b.Hash), quoted(b.Demand))
+	fmt.Fprintf(&w, "seeds: %s\n", flow(b.Seeds, func(s uint64) string { return strconv.FormatUint(s, 10) }))
+	fmt.Fprintf(&w, "policies:\n")
 	for i := range b.Policies {
 		p := &b.Policies[i]
-		w.line("- label: %s\n  policy: %s", quoted(p.Label), quoted(p.Policy))
+		fmt.Fprintf(&w, "- label: %s\n  policy: %s\n", quoted(p.Label), quoted(p.Policy))
 		if len(p.Parameters) > 0 {
-			w.line("  parameters:")
+			fmt.Fprintf(&w, "  parameters:\n")
 		}
 		for _, name := range slices.Sorted(maps.Keys(p.Parameters)) {
-			w.line("    %s: %s", name, quoted(p.Parameters[name]))
+			fmt.Fprintf(&w, "    %s: %s\n", name, quoted(p.Parameters[name]))
 		}
-		w.line("  digests: %s", flow(p.Digests, quoted))
-		w.line("  transitions: %s", flow(p.Transitions, strconv.Itoa))
-		w.line("  metrics:")
+		fmt.Fprintf(&w, "  digests: %s\n", flow(p.Digests, quoted))
+		fmt.Fprintf(&w, "  transitions: %s\n", flow(p.Transitions, strconv.Itoa))
+		fmt.Fprintf(&w, "  metrics:\n")
 		for _, name := range p.names() {
 			key := name
 			if metrics.OnDemand(name) {
 				key = quoted(name)
 			}
-			w.line("    %s: %s", key, flow(p.values[name], value.text))
+			fmt.Fprintf(&w, "    %s: %s\n", key, flow(p.values[name], value.text))
 		}
 	}
-	return w.b
+	return w.Bytes()
 }
 
 // names lists the metrics in registry order, then those that rules name, then the unknown ones.
@@ -214,12 +215,6 @@ func (p *basePolicy) unknown() (names []string) {
 		}
 	}
 	return names
-}
-
-type yamlText struct{ b []byte }
-
-func (w *yamlText) line(format string, args ...any) {
-	w.b = append(fmt.Appendf(w.b, format, args...), '\n')
 }
 
 // quoted returns a JSON string, which is also valid YAML.

@@ -90,7 +90,7 @@ func (c *corpus) simulate(ctx context.Context, o Options) error {
 // simulate locates any divergence immediately, so that only an update retains transitions.
 func (c *cell) simulate(ctx context.Context, update bool) error {
 	p := &c.e.policies[c.policy]
-	outcomes, err := study.Run(ctx, c.e.configs[c.seed], []study.Choice{p.choice()}, study.Options{Record: true, Parallel: 1, Replays: c.e.scenario.Replays})
+	outcomes, err := study.Run(ctx, c.e.configs[c.seed], []study.Choice{p.choice}, study.Options{Record: true, Parallel: 1, Replays: c.e.scenario.Replays})
 	if err != nil {
 		return fmt.Errorf("%s: %w", filepath.ToSlash(c.e.file), err)
 	}

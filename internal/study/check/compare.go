@@ -209,7 +209,7 @@ func compareMetric(m *report.Metric, r rule, base, now []value) gate.Metric {
 	g.Limit = gate.Limit{Low: tableprint.Finite(low), High: tableprint.Finite(high)}
 	c := changeOf(base, now, worst)
 	if len(now) > 1 && r.kind == within {
-		g.Change = &gate.Change{Median: c.median, Low: c.interval.Low, High: c.interval.High}
+		g.Change = &c
 	}
 	g.Verdict = r.verdict(m, &c, median(now, worst), before, g.Differ)
 	return g
@@ -240,7 +240,7 @@ func (r *rule) tolerance(before float64) float64 {
 	return float64(r.relative*math.Abs(before)) + r.absolute
 }
 
-func (r *rule) verdict(m *report.Metric, c *change, value, before float64, different int) gate.Verdict {
+func (r *rule) verdict(m *report.Metric, c *gate.Change, value, before float64, different int) gate.Verdict {
 	low, high := r.limits(m, before)
 	t := r.tolerance(before)
 	switch {
@@ -250,22 +250,17 @@ func (r *rule) verdict(m *report.Metric, c *change, value, before float64, diffe
 		return gate.Changed
 	case r.kind == equal:
 		return gate.Failed
-	case value > high && c.interval.Low > 0, value < low && c.interval.High < 0:
+	case value > high && c.Low > 0, value < low && c.High < 0:
 		return gate.Failed
-	case m.Better == report.Lower && value < before-t && c.interval.High < 0,
-		m.Better == report.Higher && value > before+t && c.interval.Low > 0:
+	case m.Better == report.Lower && value < before-t && c.High < 0,
+		m.Better == report.Higher && value > before+t && c.Low > 0:
 		return gate.Better
 	}
 	return gate.Changed
 }
 
-// change summarises the per-seed differences.
-type change struct {
-	median   float64
-	interval stats.Interval
-}
-
-func changeOf(base, now []value, worst float64) change {
+// changeOf summarises the per-seed differences.
+func changeOf(base, now []value, worst float64) gate.Change {
 	diffs := make([]float64, len(now))
 	for i := range diffs {
 		a, b := base[i].at(worst), now[i].at(worst)
@@ -273,10 +268,10 @@ func changeOf(base, now []value, worst float64) change {
 			diffs[i] = b - a
 		}
 	}
-	c := change{median: stats.Median(diffs)}
-	c.interval = stats.Interval{Low: c.median, High: c.median}
+	middle := stats.Median(diffs)
+	c := gate.Change{Median: middle, Low: middle, High: middle}
 	if interval, ok := stats.MedianInterval(diffs, confidence, bootstrapSeed); ok {
-		c.interval = interval
+		c.Low, c.High = interval.Low, interval.High
 	}
 	return c
 }

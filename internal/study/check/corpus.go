@@ -43,7 +43,8 @@ type entry struct {
 // policy is one policy of a scenario and its runs, one for each seed.
 type policy struct {
 	scenario.PolicyChoice
-	runs []runResult
+	choice study.Choice
+	runs   []runResult
 }
 
 type runResult struct {
@@ -159,8 +160,8 @@ func (e *entry) load() error {
 		e.seeds = append(e.seeds, seed)
 		e.configs = append(e.configs, other.Config)
 	}
-	for _, c := range s.Policies {
-		e.policies = append(e.policies, policy{c, make([]runResult, len(e.seeds))})
+	for i, choice := range study.Choices(s) {
+		e.policies = append(e.policies, policy{s.Policies[i], choice, make([]runResult, len(e.seeds))})
 	}
 	if e.baseline, err = loadBaseline(e.sibling(baselineSuffix)); err != nil || e.baseline == nil {
 		return err
@@ -178,10 +179,6 @@ func loadRecord(file string) ([]runLog, error) {
 		return nil, err
 	}
 	return unpackLogs(b)
-}
-
-func (p *policy) choice() study.Choice {
-	return study.Choice{Label: p.Label, Name: p.Name, Params: p.Params, New: func() sim.Policy { return p.Declaration.New(p.Params) }}
 }
 
 // base returns the baseline's policy with that label, or nil.

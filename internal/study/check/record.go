@@ -9,6 +9,7 @@ import (
 	"math"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -27,14 +28,6 @@ type runLog struct {
 	label       string
 	seed        uint64
 	transitions sim.Transitions
-}
-
-func (t *runLog) digest() sim.Digest {
-	d := sim.NewDigest
-	for _, x := range t.transitions {
-		d = d.Add(x)
-	}
-	return d
 }
 
 // packLogs encodes runs as one gzip file with a column per field. Each value is a delta from a
@@ -332,7 +325,7 @@ func (m *predictor) learn(t sim.Transition) {
 func findLog(logs []runLog, label string, seed uint64, digest string) (*runLog, error) {
 	for i := range logs {
 		if t := &logs[i]; t.label == label && t.seed == seed {
-			if metrics.HexDigest(t.digest()) != digest {
+			if metrics.HexDigest(study.DigestOf(t.transitions)) != digest {
 				return nil, errors.New("out of date with the baseline")
 			}
 			return t, nil

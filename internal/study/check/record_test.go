@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -40,7 +41,7 @@ func TestLogsRoundTrip(t *testing.T) {
 			for k := range got[i].transitions {
 				same = same && got[i].transitions[k] == logs[i].transitions[k]
 			}
-			if !same || got[i].label != logs[i].label || got[i].seed != logs[i].seed || got[i].digest() != logs[i].digest() {
+			if !same || got[i].label != logs[i].label || got[i].seed != logs[i].seed || study.DigestOf(got[i].transitions) != study.DigestOf(logs[i].transitions) {
 				t.Fatalf("%+v was packed, %+v unpacked", logs[i], got[i])
 			}
 		}

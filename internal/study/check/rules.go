@@ -151,9 +151,8 @@ func unitOf(name string) (unit string, known bool) {
 	if m, ok := report.LookupMetric(name); ok {
 		return m.Unit, true
 	}
-	prefix, pattern := strings.CutSuffix(name, "*")
 	for _, m := range report.Metrics() {
-		if m.Name != name && !(pattern && matches(prefix, m.Name)) {
+		if !matches(name, m.Name) {
 			continue
 		}
 		if known && unit != m.Unit {
@@ -164,8 +163,9 @@ func unitOf(name string) (unit string, known bool) {
 	return unit, known
 }
 
-func matches(prefix, metric string) bool {
-	return strings.HasSuffix(prefix, ".") && strings.HasPrefix(metric, prefix)
+// matches reports whether a name ends in .* and covers a metric.
+func matches(name, metric string) bool {
+	return strings.HasSuffix(name, ".*") && strings.HasPrefix(metric, strings.TrimSuffix(name, "*"))
 }
 
 // ruleSet is the effective settings of one scenario.
@@ -176,14 +176,7 @@ type ruleSet struct {
 
 func (c *config) of(name string) ruleSet {
 	own := c.Scenarios[name]
-	g := ruleSet{seeds: 1, layers: []settings{own, c.All, {Tolerance: defaultTolerance}}}
-	for _, s := range g.layers {
-		if s.Seeds > 0 {
-			g.seeds = s.Seeds
-			break
-		}
-	}
-	return g
+	return ruleSet{seeds: cmp.Or(own.Seeds, c.All.Seeds, 1), layers: []settings{own, c.All, {Tolerance: defaultTolerance}}}
 }
 
 // rule returns the longest matching rule of the most specific layer. By default exact metrics must
@@ -225,9 +218,8 @@ func (s *settings) named(metric string) (text string, ok bool) {
 	}
 	longest := 0
 	for name, t := range s.Metrics { // the longest prefix is unique, so map order is irrelevant
-		prefix, pattern := strings.CutSuffix(name, "*")
-		if pattern && matches(prefix, metric) && len(prefix) > longest {
-			longest, text, ok = len(prefix), t, true
+		if matches(name, metric) && len(name) > longest {
+			longest, text, ok = len(name), t, true
 		}
 	}
 	return text, ok

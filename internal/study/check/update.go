@@ -111,17 +111,14 @@ func newStage(dir string) (*stage, error) {
 }
 
 func (s *stage) add(file string, content []byte) error {
-	f, err := os.OpenFile(s.stagedPath(file), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+	name := filepath.Base(file)
+	f, err := os.OpenFile(filepath.Join(s.folder.Path, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 	if err != nil {
 		return s.folder.Named(file, err)
 	}
 	_, err = f.Write(content)
-	s.files = append(s.files, filepath.Base(file))
+	s.files = append(s.files, name)
 	return s.folder.Named(file, errors.Join(err, f.Sync(), f.Close()))
-}
-
-func (s *stage) stagedPath(file string) string {
-	return filepath.Join(s.folder.Path, filepath.Base(file))
 }
 
 // publish moves a scenario's transitions before its baseline: after a crash in between, the
