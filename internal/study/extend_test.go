@@ -33,12 +33,12 @@ func TestExtendBalances(t *testing.T) {
 	}
 	var want ledger.Uint128
 	extended := Extend(results)
-	want.AddProduct(8000, uint64(extended[0].Totals.End))
+	want.AddProduct(8000, uint64(extended[0].End))
 	for i, x := range extended {
-		if x.Result != results[i] || x.Totals.End != max(results[0].End, results[1].End, results[2].End) {
-			t.Errorf("run %d is extended to %d", i, x.Totals.End)
+		if x.End != max(results[0].End, results[1].End, results[2].End) {
+			t.Errorf("run %d is extended to %d", i, x.End)
 		}
-		if got := total(x.Totals, 0); got != want {
+		if got := total(x, 0); got != want {
 			t.Errorf("%s accounts for %v of %v", results[i].Policy, got, want)
 		}
 	}
@@ -54,10 +54,10 @@ func TestExtendKeepsFinalRates(t *testing.T) {
 	own, x := report.NewLedgerTotals(hung), Extend([]*sim.Result{hung, whole})
 	held := own.Sums[0][ledger.Held]
 	held.AddProduct(uint64(hung.Books.Rates(0)[ledger.Held]), uint64(whole.End-hung.End))
-	if x[0].Totals.Sums[0][ledger.Held] != held || hung.Books.Rates(0)[ledger.Held] == 0 {
-		t.Errorf("held is %v, want %v", x[0].Totals.Sums[0][ledger.Held], held)
+	if x[0].Sums[0][ledger.Held] != held || hung.Books.Rates(0)[ledger.Held] == 0 {
+		t.Errorf("held is %v, want %v", x[0].Sums[0][ledger.Held], held)
 	}
-	if x[1].Totals.Sums[0] != report.NewLedgerTotals(whole).Sums[0] {
+	if x[1].Sums[0] != report.NewLedgerTotals(whole).Sums[0] {
 		t.Error("the longest run was extended")
 	}
 }
@@ -77,7 +77,7 @@ func TestExtendOfOneAndNone(t *testing.T) {
 		t.Error("nothing was extended to something")
 	}
 	r := runAll(t, Options{}, "gang")[0].Result
-	if x := Extend([]*sim.Result{r}); x[0].Totals.End != r.End || x[0].Totals.Sums[0] != report.NewLedgerTotals(r).Sums[0] {
+	if x := Extend([]*sim.Result{r}); x[0].End != r.End || x[0].Sums[0] != report.NewLedgerTotals(r).Sums[0] {
 		t.Error("one run alone was extended")
 	}
 }
@@ -95,7 +95,7 @@ func TestExtendRefusesRunningJobs(t *testing.T) {
 		return outcomes[0].Result
 	}
 	short := simulate(300 * sec)
-	if Extend([]*sim.Result{short, simulate(300 * sec)})[0].Totals.End != 300*sec {
+	if Extend([]*sim.Result{short, simulate(300 * sec)})[0].End != 300*sec {
 		t.Error("not at the common end")
 	}
 	defer func() {

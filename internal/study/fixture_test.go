@@ -45,7 +45,7 @@ func choose(t testing.TB, names ...string) []Choice {
 		if !ok {
 			t.Fatalf("no policy %s", name)
 		}
-		choices = append(choices, Choice{Label: name, Name: name, New: func() sim.Policy { return d.New(nil) }})
+		choices = append(choices, Choice{Label: name, New: func() sim.Policy { return d.New(nil) }})
 	}
 	return choices
 }
@@ -84,7 +84,7 @@ func (r *faultyController) Cycle(tx *sim.Tx) (progressed bool) {
 
 // faultyChoice is a policy whose Admitter calls bad in its nth cycle.
 func faultyChoice(label string, at int, bad func(tx *sim.Tx)) Choice {
-	return Choice{Label: label, Name: "rogue", New: func() sim.Policy {
+	return Choice{Label: label, New: func() sim.Policy {
 		return sim.Policy{Name: "rogue", Admitter: &faultyController{at: at, bad: bad}, Binder: &faultyController{}}
 	}}
 }

@@ -3,8 +3,9 @@ package study
 import (
 	"testing"
 
-	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"pgregory.net/rapid"
+
+	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -33,24 +34,24 @@ func TestExtendedLedgersBalance(t *testing.T) {
 		far := &sim.Result{Books: ledger.New(nil), End: rapid.Int64Range(0, 1<<60).Draw(t, "far")}
 		extended := Extend(append(results, far))
 		for i, x := range extended {
-			for m := range x.Totals.Sums {
+			for m := range x.Sums {
 				var capacity int64
 				for _, rate := range results[i].Books.Rates(m) {
 					capacity += rate
 				}
 				var want ledger.Uint128
-				want.AddProduct(uint64(capacity), uint64(x.Totals.End))
-				if got := total(x.Totals, m); got != want {
+				want.AddProduct(uint64(capacity), uint64(x.End))
+				if got := total(x, m); got != want {
 					t.Fatalf("run %d, model %d: %v of %v", i, m, got, want)
 				}
 			}
 		}
 		near := Extend(results)
 		for i := range results {
-			near[i].Totals.ExtendTo(extended[i].Totals.End)
-			for m := range near[i].Totals.Sums {
-				if near[i].Totals.Sums[m] != extended[i].Totals.Sums[m] {
-					t.Fatalf("run %d: two steps give %v, one %v", i, near[i].Totals.Sums[m], extended[i].Totals.Sums[m])
+			near[i].ExtendTo(extended[i].End)
+			for m := range near[i].Sums {
+				if near[i].Sums[m] != extended[i].Sums[m] {
+					t.Fatalf("run %d: two steps give %v, one %v", i, near[i].Sums[m], extended[i].Sums[m])
 				}
 			}
 		}

@@ -21,16 +21,13 @@ import (
 // Compare makes the document of a scenario's outcomes, each extended to the latest end.
 func Compare(s *scenario.Scenario, outcomes []Outcome) *report.Document {
 	header := report.Document{Scenario: s.Name, Assumptions: s.Assumptions.Strings(), Warnings: s.Warnings.Strings()}
-	results := make([]*sim.Result, len(outcomes))
-	for i := range outcomes {
-		results[i] = outcomes[i].Result
-	}
+	results := lists.Map(outcomes, func(o Outcome) *sim.Result { return o.Result })
 	header.Runs = make([]report.Run, len(outcomes))
-	for i, x := range Extend(results) {
-		header.Runs[i] = report.NewRun(outcomes[i].Label, x.Result, x.Totals)
+	for i, totals := range Extend(results) {
+		header.Runs[i] = report.NewRun(outcomes[i].Label, results[i], totals)
 		header.Runs[i].Setup = outcomes[i].Setup
 		metrics.AddReplays(&header.Runs[i], outcomes[i].Replays)
-		header.EndSeconds = float64(x.Totals.End) / 1e9
+		header.EndSeconds = float64(totals.End) / 1e9
 	}
 	header.AddGroups(results)
 	header.Finding = ranking.Rank(ranking.ByPolicy(header.Runs))
@@ -111,7 +108,6 @@ func Choices(s *scenario.Scenario) []Choice {
 		notices := p.Declaration.TypedNotes(p.Label, p.Params, s.Config).IgnoredBy(p.Label)
 		choices[i] = Choice{
 			Label:   p.Label,
-			Name:    p.Name,
 			Params:  p.Declaration.Complete(p.Params),
 			Notices: notices,
 			Setup: &metrics.Setup{Placement: p.Placement(), Ignores: notices.IgnoredSettings(), Excluded: excluded,
@@ -145,24 +141,17 @@ func arrivalsOf(c *sim.Config) string {
 	return hex.EncodeToString(sum.Sum(nil))
 }
 
-// Extended is an unmodified result with its ledger totals extended to a common end.
-type Extended struct {
-	Result *sim.Result
-	Totals *report.LedgerTotals
-}
-
 // Extend extends all ledgers to the latest end: a deadlocked run keeps holding its GPUs and a
 // finished run has no demand. Only GPU-time changes. Extend panics if a shorter run still has
 // running jobs, so compared runs must share their `until`.
-func Extend(results []*sim.Result) []Extended {
+func Extend(results []*sim.Result) []*report.LedgerTotals {
 	latest := int64(0)
 	for _, r := range results {
 		latest = max(latest, r.End)
 	}
-	out := make([]Extended, len(results))
-	for i, r := range results {
-		out[i] = Extended{r, report.NewLedgerTotals(r)}
-		out[i].Totals.ExtendTo(latest)
+	totals := lists.Map(results, report.NewLedgerTotals)
+	for _, t := range totals {
+		t.ExtendTo(latest)
 	}
-	return out
+	return totals
 }

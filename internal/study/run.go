@@ -18,7 +18,6 @@ import (
 // Choice is one policy to be run.
 type Choice struct {
 	Label  string            // unique within a study; names the table column and the run directory
-	Name   string            // of the policy
 	Params map[string]string // including defaults, for the manifest
 	Setup  *metrics.Setup    // may be nil
 	New    func() sim.Policy // policies are stateful, so each run needs a new one

@@ -11,11 +11,9 @@ import (
 
 // stage is a hidden directory in which runs are written before they are moved into place.
 type stage struct {
-	dir  string // the destination
-	made bool   // dir did not exist before
-	path string
-
-	staging *staging.Folder // at path
+	dir     string // the destination
+	made    bool   // dir did not exist before
+	staging *staging.Folder
 }
 
 func newStage(dir string) (*stage, error) {
@@ -28,7 +26,6 @@ func newStage(dir string) (*stage, error) {
 	if s.staging, err = staging.New(dir, staging.Prefix); err != nil {
 		return nil, err
 	}
-	s.path = s.staging.Path
 	return s, nil
 }
 
@@ -45,8 +42,8 @@ func (s *stage) close() error {
 func (s *stage) publish(names []string) error {
 	for _, name := range names {
 		final := filepath.Join(s.dir, name)
-		err := os.Rename(filepath.Join(s.path, name), final)
-		if _, gone := os.Lstat(filepath.Join(s.path, name)); err != nil && gone == nil {
+		err := os.Rename(filepath.Join(s.staging.Path, name), final)
+		if _, gone := os.Lstat(filepath.Join(s.staging.Path, name)); err != nil && gone == nil {
 			err = s.replace(name)
 		}
 		if err != nil {
@@ -65,7 +62,7 @@ func (s *stage) replace(name string) error {
 	var staged []string
 	stale := []string{filepath.Join(name, summaryFile)}
 	for _, file := range runFiles(name) {
-		if _, err := os.Lstat(filepath.Join(s.path, file)); err == nil {
+		if _, err := os.Lstat(filepath.Join(s.staging.Path, file)); err == nil {
 			staged = append(staged, file)
 		} else {
 			stale = append(stale, file)
@@ -74,7 +71,7 @@ func (s *stage) replace(name string) error {
 	if err := staging.Remove(s.dir, stale...); err != nil {
 		return err
 	}
-	return staging.Publish(s.path, s.dir, staged...)
+	return staging.Publish(s.staging.Path, s.dir, staged...)
 }
 
 // runFiles lists the files that a run in a folder can have, the manifest first, the summary last.

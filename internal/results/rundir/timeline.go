@@ -4,6 +4,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // bucket is one interval of the run's timeline.
@@ -81,19 +82,16 @@ func (q *queueRow) nominal() (gpus float64, ok bool) {
 		return milli / 1000, true
 	}
 	for _, g := range q.spec().Resolved() {
-		if !g.Covers[gpuResource] {
+		if !g.Covers[topology.GPU] {
 			continue
 		}
 		ok = true
 		for _, f := range g.Flavors {
-			gpus += float64(f.Quota[gpuResource].Nominal) / 1000
+			gpus += float64(f.Quota[topology.GPU].Nominal) / 1000
 		}
 	}
 	return gpus, ok
 }
-
-// gpuResource is the position of GPUs among resources.
-const gpuResource = 0
 
 // ofQuota makes a value null for queues without GPU quota.
 func ofQuota(of func(q *queueRow) (float64, bool)) func(q *queueRow) (float64, bool) {

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -32,10 +33,7 @@ type Record struct {
 // replaces an earlier run's files, keeps other files and fails on any other conflict. Warnings name
 // files that this platform cannot write.
 func Write(dir string, records []Record) (warnings []string, err error) {
-	labels := make([]string, len(records))
-	for i := range records {
-		labels[i] = records[i].Label
-	}
+	labels := lists.Map(records, func(r Record) string { return r.Label })
 	if len(records) == 0 {
 		return nil, nil
 	}
@@ -66,7 +64,7 @@ func Write(dir string, records []Record) (warnings []string, err error) {
 
 // write stages one run.
 func (s *stage) write(name string, r *Record) (warning string, err error) {
-	to := filepath.Join(s.path, name)
+	to := filepath.Join(s.staging.Path, name)
 	if err := os.Mkdir(to, 0o777); err != nil {
 		return "", err
 	}

@@ -20,7 +20,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
-	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -326,9 +325,6 @@ func TestQueueWithoutQuota(t *testing.T) {
 		if at := table.Index(c.Name); table.IsNull(at, 0) != (ofQuota || c.Name == "cohort") {
 			t.Errorf("%s is null: %v", c.Name, table.IsNull(at, 0))
 		}
-	}
-	if gpuResource != int(topology.GPU) {
-		t.Error("GPUs are another resource")
 	}
 }
 
