@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -80,10 +81,7 @@ func Compare(a, b *Side, o Options) (*Comparison, error) {
 	if err != nil {
 		return nil, err
 	}
-	var summaries []*metrics.Run
-	for _, r := range slices.Concat(a.runs, b.runs) {
-		summaries = append(summaries, &r.Summary.Run)
-	}
+	summaries := lists.Map(slices.Concat(a.runs, b.runs), func(r run) *metrics.Run { return &r.Summary.Run })
 	if err := metrics.Resolve(o.Metrics, summaries...); err != nil {
 		return nil, err
 	}
@@ -168,7 +166,7 @@ func (c *Comparison) add(g *group, explicit bool) error {
 		c.Threshold.apply(&out.Rows[i])
 	}
 	c.discountUnfinished(&out)
-	c.applyWindow(&out, explicit)
+	c.applyWindow(&out)
 	if !explicit {
 		out.discountIdle()
 	}
@@ -208,9 +206,8 @@ func chosen(words []string) ([]*report.Metric, error) {
 		return nil, err
 	}
 	var out []*report.Metric
-	for _, name := range append(study.MetricNames(), names...) {
-		listed := slices.ContainsFunc(out, func(m *report.Metric) bool { return m.Name == name })
-		if m, _ := report.LookupMetric(name); slices.Contains(names, name) && !listed {
+	for _, name := range lists.Distinct(append(study.MetricNames(), names...)) {
+		if m, _ := report.LookupMetric(name); slices.Contains(names, name) {
 			out = append(out, m)
 		}
 	}

@@ -40,6 +40,10 @@ type Dimension struct {
 	Value string `json:"value"`
 }
 
+func (r *run) dimensions() []string {
+	return lists.Map(r.at, func(d Dimension) string { return d.Name })
+}
+
 func (r *run) value(name string) string {
 	for _, d := range r.at {
 		if d.Name == name {
@@ -134,27 +138,22 @@ func cellsOf(dir string) ([]run, error) {
 func runsOf(path string) ([]run, error) {
 	stored, err := rundir.OpenAll(path)
 	if err != nil {
-		deeper, found := foldersOf(path)
-		if !found {
-			return nil, err
-		}
-		stored = deeper
+		stored = foldersOf(path)
 	}
-	runs := make([]run, len(stored))
-	for i, r := range stored {
-		runs[i] = run{r, []Dimension{{policyName, r.Manifest.Label}}}
+	if stored == nil {
+		return nil, err
 	}
-	return runs, nil
+	return lists.Map(stored, func(r *rundir.Run) run { return run{r, []Dimension{{policyName, r.Manifest.Label}}} }), nil
 }
 
-// foldersOf opens the runs two levels below path.
-func foldersOf(path string) (runs []*rundir.Run, found bool) {
+// foldersOf opens the runs two levels below path, or returns nil.
+func foldersOf(path string) (runs []*rundir.Run) {
 	if _, err := rundir.ReadManifest(path); !errors.Is(err, fs.ErrNotExist) {
-		return nil, false // path is a damaged run
+		return nil // path is a damaged run
 	}
 	entries, err := os.ReadDir(path)
 	if err != nil {
-		return nil, false
+		return nil
 	}
 	for _, e := range entries {
 		if !e.IsDir() || strings.HasPrefix(e.Name(), ".") {
@@ -164,31 +163,24 @@ func foldersOf(path string) (runs []*rundir.Run, found bool) {
 			runs = append(runs, some...)
 		}
 	}
-	return runs, len(runs) > 0
+	return runs
 }
 
-// filter keeps the runs that match d, and fails if none does.
+// filter keeps the runs that match d, and fails if none does. All runs of a side have the same dimensions.
 func filter(path string, runs []run, d Dimension) ([]run, error) {
-	var kept []run
-	var names, values []string
-	for i := range runs {
-		for _, at := range runs[i].at {
-			names = lists.AppendNew(names, at.Name)
-		}
-		if d.Name == seedPath {
-			values = lists.AppendNew(values, fmt.Sprint(runs[i].Manifest.Seed))
-		} else if slices.ContainsFunc(runs[i].at, func(at Dimension) bool { return at.Name == d.Name }) {
-			values = lists.AppendNew(values, runs[i].value(d.Name))
-		}
-		if d.Name == seedPath && fmt.Sprint(runs[i].Manifest.Seed) == d.Value || d.Name != seedPath && runs[i].value(d.Name) == d.Value {
-			kept = append(kept, runs[i])
-		}
-	}
-	names = lists.AppendNew(names, seedPath)
-	switch {
-	case len(values) == 0:
+	names := lists.Distinct(append(runs[0].dimensions(), seedPath))
+	if !slices.Contains(names, d.Name) {
 		return nil, fmt.Errorf("%s: the runs do not differ by %q: expected one of %s", path, d.Name, text.ListAndHint(d.Name, names))
-	case len(kept) == 0:
+	}
+	valueOf := func(r run) string {
+		if d.Name == seedPath {
+			return fmt.Sprint(r.Manifest.Seed)
+		}
+		return r.value(d.Name)
+	}
+	kept := lists.Filter(runs, func(r run) bool { return valueOf(r) == d.Value })
+	if kept == nil {
+		values := lists.Distinct(lists.Map(runs, valueOf))
 		return nil, fmt.Errorf("%s: no run has %s=%s: expected one of %s", path, d.Name, d.Value, text.ListAndHint(d.Value, values))
 	}
 	return kept, nil

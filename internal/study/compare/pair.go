@@ -41,12 +41,7 @@ func pair(a, b *Side) (*pairing, error) {
 
 // sortDimensions classifies each dimension as defining groups or as distinguishing the sides.
 func (p *pairing) sortDimensions() {
-	var names []string
-	for _, side := range []*Side{p.a, p.b} {
-		for _, d := range side.runs[0].at {
-			names = lists.AppendNew(names, d.Name)
-		}
-	}
+	names := lists.Distinct(append(p.a.runs[0].dimensions(), p.b.runs[0].dimensions()...))
 	for _, name := range names {
 		a, b := valuesOf(p.a.runs, name), valuesOf(p.b.runs, name)
 		switch {

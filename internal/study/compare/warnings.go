@@ -136,11 +136,9 @@ func (c *Comparison) warnOfInputs(g *Group) {
 
 func differingInputs(a, b []rundir.Input) []string {
 	var files []string
-	for _, list := range [][]rundir.Input{a, b} {
-		for _, in := range list {
-			if !slices.Contains(a, in) || !slices.Contains(b, in) {
-				files = lists.AppendNew(files, in.Name)
-			}
+	for _, in := range slices.Concat(a, b) {
+		if !slices.Contains(a, in) || !slices.Contains(b, in) {
+			files = lists.AppendNew(files, in.Name)
 		}
 	}
 	return files

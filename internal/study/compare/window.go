@@ -30,8 +30,7 @@ func (v *values) windowsDiffer() bool {
 }
 
 // applyWindow names the period of a group and chooses between the rows that have two periods.
-// explicit is whether the user chose the metrics.
-func (c *Comparison) applyWindow(g *Group, explicit bool) {
+func (c *Comparison) applyWindow(g *Group) {
 	v := g.values
 	if !v.stored("window.seconds") {
 		return
@@ -41,7 +40,7 @@ func (c *Comparison) applyWindow(g *Group, explicit bool) {
 	for i := range g.Rows {
 		r := &g.Rows[i]
 		// A row that sets the exit code is always shown.
-		r.hidden = !explicit && slices.Contains(extended, r.Metric) && r.Verdict != Worse
+		r.hidden = !g.explicit && slices.Contains(extended, r.Metric) && r.Verdict != Worse
 		// A run that deadlocks early has few idle hours only because its window is short.
 		if differ && inWindow(r.metric) && r.Unit == "GPU-hours" && (r.Verdict == Better || r.Verdict == Worse) {
 			r.Verdict = Changed
