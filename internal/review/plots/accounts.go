@@ -131,10 +131,8 @@ func accountNamed(name string) int {
 	return -1
 }
 
-// allocatedIdle sums the accounts of GPUs that are allocated to jobs that do not run.
-func allocatedIdle(a *amounts) float64 {
-	return a[ledger.Held] + a[ledger.Starting] + a[ledger.Terminating]
-}
+// allocatedIdle has the GPUs that are allocated to jobs that do not run.
+var allocatedIdle = band{"allocated, not running", orange, metrics.AllocatedAccounts}
 
 // ledgerBars draws one bar per run.
 func ledgerBars(in *Input, _ *Options) (*figure.Chart, error) {

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/report/figure"
@@ -12,9 +13,10 @@ import (
 
 // waits is a sorted sample of waits in seconds, +Inf for a job that never started.
 type waits struct {
-	name   string
-	values []float64
-	cutOff []float64 // lower bounds of those infinite values whose jobs may yet start
+	name     string
+	values   []float64
+	cutOff   []float64 // lower bounds of those infinite values whose jobs may yet start
+	gpuHours float64   // of the jobs, if readTenants has read them
 }
 
 func (w *waits) started() int {
@@ -98,6 +100,7 @@ func collect(name string, jobs []job, of func(*job) bool) waits {
 	for i := range jobs {
 		if jobs[i].counted && of(&jobs[i]) {
 			w.values = append(w.values, jobs[i].wait)
+			w.gpuHours += jobs[i].gpuHours
 			if jobs[i].cutOff && math.IsInf(jobs[i].wait, 1) {
 				w.cutOff = append(w.cutOff, jobs[i].waitSoFar)
 			}
@@ -275,17 +278,20 @@ func classesOf(sizes []float64) (out []class) {
 	return out
 }
 
-// byQueue splits jobs by queue, busiest first, and merges the queues beyond maxLines.
-func byQueue(all [][]job) (subsets []subset) {
-	names := busiest(all)
-	var others []string
-	if len(names) > maxLines {
-		names, others = names[:maxLines-1], names[maxLines-1:]
+// byQueue splits jobs by queue, busiest first.
+func byQueue(all [][]job) []subset {
+	return byName(busiest(all), "other queue", func(j *job) string { return j.queue })
+}
+
+// byName gives each name a subset, and merges the last names if there are more than maxLines.
+func byName(names []string, otherNoun string, nameOf func(*job) string) []subset {
+	named := func(name string) subset { return subset{name, func(j *job) bool { return nameOf(j) == name }} }
+	if len(names) <= maxLines {
+		return lists.Map(names, named)
 	}
-	for _, name := range names {
-		subsets = append(subsets, subset{name, func(j *job) bool { return j.queue == name }})
-	}
-	return append(subsets, subset{text.Count(len(others), "other queue"), func(j *job) bool { return slices.Contains(others, j.queue) }})
+	own := names[:maxLines-1]
+	isOther := func(j *job) bool { return !slices.Contains(own, nameOf(j)) }
+	return append(lists.Map(own, named), subset{text.Count(len(names)-len(own), otherNoun), isOther})
 }
 
 // busiest lists the queues by descending number of counted jobs.

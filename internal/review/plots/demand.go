@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -85,7 +84,7 @@ func demandPanel(accounts *timeline[amounts], queues *timeline[queued]) (p figur
 	}
 	p.Stack = stackOf(accounts, []band{
 		{"running", blue, []ledger.Account{ledger.Useful, ledger.StallLocality, ledger.StallContention, ledger.Checkpoint, ledger.Lost}},
-		{"allocated, not running", orange, metrics.AllocatedAccounts},
+		allocatedIdle,
 	})
 	waiting := figure.Layer{Name: "asked for by waiting jobs", Color: purple, Values: make([]float64, len(accounts.values))}
 	for i := range min(len(waiting.Values), len(queues.values)) { // both tables have the same intervals

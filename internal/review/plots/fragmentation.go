@@ -6,35 +6,39 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// series are the samples of one metric at one level.
-type series struct {
-	metric, level string
-	points        []figure.Point // X in s, Y in GPUs
+// A series is one metric at one level, or of the whole cluster if the level is "".
+type series struct{ metric, level string }
+
+// samples are the series of a run.
+type samples struct {
+	levels []string                  // from the widest to the host
+	points map[series][]figure.Point // X in s, Y in GPUs
 }
 
-// readSeries reads the samples of a run, in the order in which the series appear.
-func readSeries(r *Run) ([]series, error) {
+// of returns the points of a series, nil if there is none.
+func (s *samples) of(metric, level string) []figure.Point { return s.points[series{metric, level}] }
+
+func readSamples(r *Run) (*samples, error) {
 	t, err := r.Tables.Series("time_ns", "metric", "level", "value")
 	if err != nil {
 		return nil, err
 	}
-	var all []series
+	all := &samples{points: map[series][]figure.Point{}}
 	for i := range t.Rows() {
-		metric, level := t.Strings(1)[i], t.Strings(2)[i]
-		k := slices.IndexFunc(all, func(s series) bool { return s.metric == metric && s.level == level })
-		if k < 0 {
-			k = len(all)
-			all = append(all, series{metric: metric, level: level})
+		s := series{t.Strings(1)[i], t.Strings(2)[i]}
+		if s.metric == "unusable" {
+			all.levels = lists.AppendNew(all.levels, s.level)
 		}
-		all[k].points = append(all[k].points, figure.Point{X: float64(t.Int64s(0)[i]) / 1e9, Y: float64(t.Int64s(3)[i]) / 1000})
+		all.points[s] = append(all.points[s], figure.Point{X: float64(t.Int64s(0)[i]) / 1e9, Y: float64(t.Int64s(3)[i]) / 1000})
 	}
-	for i := range all {
-		all[i].points = downsamplePoints(all[i].points)
+	for s, points := range all.points {
+		all.points[s] = downsamplePoints(points)
 	}
 	return all, nil
 }
@@ -55,33 +59,13 @@ func downsamplePoints(points []figure.Point) []figure.Point {
 	return out
 }
 
-// find returns the points of a series, nil if there is none.
-func find(all []series, metric, level string) []figure.Point {
-	for i := range all {
-		if all[i].metric == metric && all[i].level == level {
-			return all[i].points
-		}
-	}
-	return nil
-}
-
-// levelsOf are the levels of a run from the widest to the host.
-func levelsOf(all []series) (levels []string) {
-	for i := range all {
-		if all[i].metric == "unusable" {
-			levels = append(levels, all[i].level)
-		}
-	}
-	return levels
-}
-
 // fragmentation draws all levels of one run, or one level of several.
 func fragmentation(in *Input, o *Options) (*figure.Chart, error) {
-	all, err := readEach(in, readSeries)
+	all, err := readEach(in, readSamples)
 	if err != nil {
 		return nil, err
 	}
-	levels := levelsOf(all[0])
+	levels := all[0].levels
 	if len(levels) == 0 {
 		return nil, fmt.Errorf("%s has no samples: expected a run of a scenario with `sample`, such as sample: 10m", in.Runs[0].Label)
 	}
@@ -99,25 +83,25 @@ const sampledCaption = "Sampled after the last decision of an instant. A gang fi
 	"free GPUs are unusable in domains that fit no waiting gang, and on hosts that fit no waiting pod."
 
 // levelsChart draws one run with a line per level. Of identical levels it keeps the widest.
-func levelsChart(all []series, levels []string, label string) *figure.Chart {
+func levelsChart(all *samples, levels []string, label string) *figure.Chart {
 	largest, unusable := seriesPanel("largest gang that would fit"), seriesPanel("free and unusable GPUs")
-	wider := find(all, "largest_gang", "")
+	wider := all.of("largest_gang", "")
 	largest.Lines = []figure.Line{{Name: "in the cluster", Points: wider, Style: 7}}
 	for i, level := range levels {
-		line := figure.Line{Name: "in one " + level, Points: find(all, "largest_gang", level), Style: i + 1}
+		line := figure.Line{Name: "in one " + level, Points: all.of("largest_gang", level), Style: i + 1}
 		if slices.Equal(line.Points, wider) {
 			continue
 		}
 		wider = line.Points
 		largest.Lines = append(largest.Lines, line)
-		unusable.Lines = append(unusable.Lines, figure.Line{Name: line.Name, Points: find(all, "unusable", level), Style: i + 1})
+		unusable.Lines = append(unusable.Lines, figure.Line{Name: line.Name, Points: all.of("unusable", level), Style: i + 1})
 	}
-	unusable.Lines = append(unusable.Lines, figure.Line{Name: "by a typical pod (FGD)", Points: find(all, "fgd", ""), Style: len(levels) + 1})
-	unusable.Stack = areaOf("total free", find(all, "free", ""))
+	unusable.Lines = append(unusable.Lines, figure.Line{Name: "by a typical pod (FGD)", Points: all.of("fgd", ""), Style: len(levels) + 1})
+	unusable.Stack = areaOf("total free", all.of("free", ""))
 	c := &figure.Chart{Panels: []figure.Panel{largest, unusable}, Caption: "Policy " + label + ". " + sampledCaption}
 	level := levels[max(0, len(levels)-2)]
 	c.Title = fmt.Sprintf("Of %s free GPUs on average, %s are in a %s that fits no waiting gang; the largest gang that would fit into one has %s",
-		number(math.Round(mean(find(all, "free", "")))), number(math.Round(mean(find(all, "unusable", level)))), level, tableprint.GPUs(math.Round(mean(find(all, "largest_gang", level)))))
+		number(math.Round(mean(all.of("free", "")))), number(math.Round(mean(all.of("unusable", level)))), level, tableprint.GPUs(math.Round(mean(all.of("largest_gang", level)))))
 	return c
 }
 
@@ -137,7 +121,7 @@ func areaOf(name string, points []figure.Point) *figure.Stack {
 }
 
 // runsChart draws one level with a line per run.
-func runsChart(in *Input, all [][]series, level string) *figure.Chart {
+func runsChart(in *Input, all []*samples, level string) *figure.Chart {
 	panels := []figure.Panel{
 		seriesPanel("largest gang that would fit into one " + level),
 		seriesPanel("free, in a " + level + " that fits no waiting gang"),
@@ -148,10 +132,10 @@ func runsChart(in *Input, all [][]series, level string) *figure.Chart {
 	}
 	var entries []titleValue
 	for i, s := range all {
-		for k, points := range [][]figure.Point{find(s, "largest_gang", level), find(s, "unusable", level), find(s, "fgd", "")} {
+		for k, points := range [][]figure.Point{s.of("largest_gang", level), s.of("unusable", level), s.of("fgd", "")} {
 			panels[k].Lines = append(panels[k].Lines, figure.Line{Name: in.Runs[i].Label, Points: points})
 		}
-		if m := mean(find(s, "largest_gang", level)); !math.IsNaN(m) {
+		if m := mean(s.of("largest_gang", level)); !math.IsNaN(m) {
 			entries = append(entries, titleValue{in.Runs[i].Label, tableprint.GPUs(math.Round(m)), -m})
 		}
 	}

@@ -46,10 +46,7 @@ func frontier(in *Input, o *Options) (*figure.Chart, error) {
 	if err := tooMany(len(p.Lines), "lines"); err != nil {
 		return nil, err
 	}
-	var values []float64
-	for _, of := range candidates {
-		values = append(values, of.y)
-	}
+	values := lists.Map(candidates, func(c candidate) float64 { return c.y })
 	p.Y = metricAxis(t.metric, values)
 	t.markTarget(&p, o.Target)
 	if t.Today != nil {

@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -82,16 +83,18 @@ func tenants(in *Input, _ *Options) (*figure.Chart, error) {
 	if err != nil {
 		return nil, err
 	}
-	names := largestTenants(jobs)
+	subsets := byTenant(jobs)
+	names := lists.Map(subsets, func(s subset) string { return s.name })
 	hours, wait := &figure.Bars{Grouped: true, Categories: names}, &figure.Bars{Grouped: true, Categories: names}
 	runs, parts := make([]waits, len(jobs)), make([][]waits, len(jobs))
 	for i, r := range in.Runs {
 		runs[i].name = r.Label
-		h, w, sums := figure.Layer{Name: r.Label}, figure.Layer{Name: r.Label}, hoursByTenant(jobs[i])
-		for _, name := range names {
-			h.Values, h.Texts = append(h.Values, sums[name]), append(h.Texts, number(sums[name]))
+		h, w := figure.Layer{Name: r.Label}, figure.Layer{Name: r.Label}
+		for _, s := range subsets {
+			part := collect(s.name, jobs[i], s.has)
+			h.Values, h.Texts = append(h.Values, part.gpuHours), append(h.Texts, number(part.gpuHours))
 			length, label := 0.0, ""
-			if part := collect(name, jobs[i], func(j *job) bool { return j.tenant == name }); len(part.values) > 0 {
+			if len(part.values) > 0 {
 				if parts[i], label = append(parts[i], part), part.tailText(); !math.IsInf(part.quantile(95), 1) {
 					length = part.quantile(95) / 3600
 				}
@@ -112,41 +115,17 @@ func tenants(in *Input, _ *Options) (*figure.Chart, error) {
 	return c, nil
 }
 
-func hoursByTenant(runs ...[]job) map[string]float64 {
+// byTenant splits jobs by tenant, with most GPU-hours first.
+func byTenant(all [][]job) []subset {
 	sums := map[string]float64{}
-	for _, jobs := range runs {
+	for _, jobs := range all {
 		for i := range jobs {
 			if jobs[i].counted {
 				sums[jobs[i].tenant] += jobs[i].gpuHours
 			}
 		}
 	}
-	return sums
-}
-
-// largestTenants orders the tenants by GPU-hours, and gives the jobs of the smallest one tenant.
-func largestTenants(runs [][]job) []string {
-	sums := hoursByTenant(runs...)
 	names := slices.Sorted(maps.Keys(sums))
 	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(sums[b], sums[a]) })
-	if len(names) <= maxLines {
-		return names
-	}
-	names, others := names[:maxLines-1], text.Count(len(names)-maxLines+1, "other tenant")
-	for _, jobs := range runs {
-		for i := range jobs {
-			if !slices.Contains(names, jobs[i].tenant) {
-				jobs[i].tenant = others
-			}
-		}
-	}
-	return append(names, others)
-}
-
-// byTenant splits jobs by tenant.
-func byTenant(all [][]job) (subsets []subset) {
-	for _, name := range largestTenants(all) {
-		subsets = append(subsets, subset{name, func(j *job) bool { return j.tenant == name }})
-	}
-	return subsets
+	return byName(names, "other tenant", func(j *job) string { return j.tenant })
 }

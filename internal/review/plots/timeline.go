@@ -172,7 +172,7 @@ func allocatedTitle(runs []Run) string {
 	entries := make([]titleValue, len(runs))
 	for i := range runs {
 		hours := windowHours(&runs[i])
-		entries[i] = titleValue{runs[i].titleLabel(), number(allocatedIdle(&hours)), allocatedIdle(&hours)}
+		entries[i] = titleValue{runs[i].titleLabel(), number(allocatedIdle.of(&hours)), allocatedIdle.of(&hours)}
 	}
 	return "Allocated, idle GPU-hours: " + listValues(entries)
 }
