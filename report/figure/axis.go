@@ -6,9 +6,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/text"
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
+
+	"github.com/gangplan/gangplan/internal/base/text"
 )
 
 // extent is the range of some numbers, with the smallest positive one for logarithmic axes.
@@ -69,13 +70,9 @@ func boundLog(a *plot.Axis, want Axis, e extent) {
 		e.positive /= logRoom // keep lines off the edge
 	}
 	s := logScale{floor: below(e.positive, want.Scale.time())}
+	a.Min = s.floor
 	if e.min <= 0 {
-		s.slot = zeroSlot
-	} else {
-		a.Min = s.floor
-	}
-	if e.min <= 0 {
-		a.Min = 0
+		a.Min, s.slot = 0, zeroSlot
 	}
 	a.Max, a.Scale = max(e.max*logRoom, s.floor*2), s
 }
@@ -159,7 +156,7 @@ type ticker struct {
 // Ticks implements plot.Ticker.
 func (t *ticker) Ticks(from, to float64) []plot.Tick {
 	if t.axis.Ticks != nil {
-		return t.given(from, to)
+		return t.thinned(t.within(t.axis.Ticks, from, to), from, to)
 	}
 	if t.axis.Scale.log() {
 		return t.logTicks(from, to)
@@ -177,15 +174,14 @@ func (t *ticker) Ticks(from, to float64) []plot.Tick {
 	}
 }
 
-// given returns the explicit ticks that fit.
-func (t *ticker) given(from, to float64) []plot.Tick {
-	ticks := make([]plot.Tick, 0, len(t.axis.Ticks))
-	for _, at := range t.axis.Ticks {
+// within returns a tick for each position that lies in a range.
+func (t *ticker) within(positions []float64, from, to float64) (ticks []plot.Tick) {
+	for _, at := range positions {
 		if at >= from && at <= to {
 			ticks = append(ticks, plot.Tick{Value: at, Label: t.label(at, at)})
 		}
 	}
-	return t.thinned(ticks, from, to)
+	return ticks
 }
 
 // step returns the i-th candidate interval, in ascending order, until at most one tick remains.
@@ -261,11 +257,7 @@ func (t *ticker) logTicks(from, to float64) []plot.Tick {
 		if from == 0 {
 			ticks = append(ticks, plot.Tick{Value: 0, Label: t.label(0, 1)})
 		}
-		for _, at := range set {
-			if at >= floor && at <= to {
-				ticks = append(ticks, plot.Tick{Value: at, Label: t.label(at, at)})
-			}
-		}
+		ticks = append(ticks, t.within(set, floor, to)...)
 		if best == nil || len(ticks) <= maxTicks && t.fits(ticks, from, to) {
 			best = ticks
 		}

@@ -18,8 +18,7 @@ const (
 
 // draw lays out title, caption and panels. The legend goes right, or below if its names are long.
 func (c *Chart) draw(canvas draw.Canvas) {
-	canvas.SetColor(color.White)
-	canvas.Fill(canvas.Rectangle.Path())
+	fill(canvas, canvas.Rectangle, color.White)
 	canvas = draw.Crop(canvas, margin, -margin, margin, -margin)
 	canvas = drawTitle(canvas, c.Title)
 	canvas = drawCaption(canvas, c.Caption)
@@ -97,7 +96,7 @@ func (p *Panel) drawTexts(c, data draw.Canvas, size vg.Point) {
 	for i, line := range p.xLabel(size) {
 		write(c, style, at.Add(vg.Point{Y: vg.Length(len(p.xLabel(size))-1-i) * labelStep}), line)
 	}
-	style.Rotation = pi / 2
+	style.Rotation = math.Pi / 2
 	at = vg.Point{X: c.Min.X + style.FontExtents().Ascent, Y: data.Center().Y}
 	for i, line := range p.yLabel(size) {
 		write(c, style, at.Add(vg.Point{X: vg.Length(i) * labelStep}), line)

@@ -86,11 +86,9 @@ func (m *lineMark) drawBand(c draw.Canvas, x, y func(float64) vg.Length, run [2]
 		high = append(high, vg.Point{X: at, Y: edge(c, y, m.Band[i].High)})
 		low = append(low, vg.Point{X: at, Y: edge(c, y, m.Band[i].Low)})
 	}
-	for i := range low {
-		high = append(high, low[len(low)-1-i])
-	}
+	slices.Reverse(low)
 	solid := m.style.Color.(color.RGBA)
-	c.FillPolygon(color.NRGBA{R: solid.R, G: solid.G, B: solid.B, A: alpha}, c.ClipPolygonXY(high))
+	c.FillPolygon(color.NRGBA{R: solid.R, G: solid.G, B: solid.B, A: alpha}, c.ClipPolygonXY(append(high, low...)))
 }
 
 // edge is an end of a range, which may be infinite.
@@ -163,15 +161,13 @@ type ring struct{}
 func (ring) DrawGlyph(c *draw.Canvas, style draw.GlyphStyle, at vg.Point) {
 	var p vg.Path
 	p.Move(vg.Point{X: at.X + style.Radius, Y: at.Y})
-	p.Arc(at, style.Radius, 0, 2*pi)
+	p.Arc(at, style.Radius, 0, 2*math.Pi)
 	p.Close()
 	c.SetColor(paper)
 	c.Fill(p)
 	c.SetLineStyle(draw.LineStyle{Color: style.Color, Width: vg.Points(1.4)})
 	c.Stroke(p)
 }
-
-const pi = 3.14159265358979323846
 
 // markTexts labels the marks of a panel. It omits a label that would overlap others or a mark.
 type markTexts struct{ lines []lineMark }

@@ -353,7 +353,7 @@ func TestGlyphs(t *testing.T) {
 		}
 	}
 	r := raster{pen: pen{cos: 1}}
-	r.Rotate(pi / 2)
+	r.Rotate(math.Pi / 2)
 	if math.Abs(r.cos) > 1e-15 || r.sin != 1 {
 		t.Errorf("turned by a right angle: %v, %v", r.cos, r.sin)
 	}

@@ -15,6 +15,8 @@ import (
 	"codeberg.org/go-pdf/fpdf"
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // pdfCanvas draws a one-page PDF with font subsets. The plotting library's canvas embeds only one
@@ -59,11 +61,7 @@ func (c *pdfCanvas) Push()                    { c.doc.TransformBegin() }
 func (c *pdfCanvas) Pop()                     { c.doc.TransformEnd() }
 
 func (c *pdfCanvas) SetLineDash(pattern []vg.Length, offset vg.Length) {
-	points := make([]float64, len(pattern))
-	for i, p := range pattern {
-		points[i] = p.Points()
-	}
-	c.doc.SetDashPattern(points, offset.Points())
+	c.doc.SetDashPattern(lists.Map(pattern, vg.Length.Points), offset.Points())
 }
 
 func (c *pdfCanvas) SetColor(of color.Color) {
