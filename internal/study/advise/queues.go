@@ -12,7 +12,6 @@ type sharing struct {
 	root    string   // the cohort that then holds all queues
 	queues  []string // that join it
 	cohorts []string // that get it as their parent
-	limited []string // the queues that lose a borrowing or lending limit
 }
 
 // shareQuota adds the overrides by which the scenario's queues share their quota.
@@ -31,9 +30,7 @@ func (e *edit) shareQuota(f *file.File) (s sharing) {
 			e.set(strconv.Quote(s.root), "queues[%d].cohort", i)
 			s.queues = append(s.queues, q.Name)
 		}
-		if e.removeLimits(i, q) {
-			s.limited = append(s.limited, q.Name)
-		}
+		e.removeLimits(i, q)
 	}
 	if len(roots) > 1 {
 		s.cohorts = roots
@@ -85,9 +82,8 @@ func (e *edit) setParents(f *file.File, roots []string, parent string) {
 	e.set(file.Inline(cohorts), "cohorts")
 }
 
-// removeLimits reports whether the i-th queue had a borrowing or lending limit.
-func (e *edit) removeLimits(i int, q *file.Queue) bool {
-	before := len(e.sets)
+// removeLimits lifts the borrowing and lending limits of the i-th queue.
+func (e *edit) removeLimits(i int, q *file.Queue) {
 	remove := func(path string, borrowing, lending *file.Quota) {
 		if borrowing != nil {
 			e.set("null", "queues[%d].%sborrowingLimit", i, path)
@@ -102,7 +98,6 @@ func (e *edit) removeLimits(i int, q *file.Queue) bool {
 			remove("resourceGroups["+strconv.Itoa(g)+"].flavors["+strconv.Itoa(k)+"].", f.BorrowingLimit, f.LendingLimit)
 		}
 	}
-	return len(e.sets) > before
 }
 
 // reclaimQuota adds the overrides by which every queue of a cohort reclaims, and returns those that did not.

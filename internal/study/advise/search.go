@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -189,10 +190,7 @@ func (s *search) choose(today *setup, on part, confirmation int) (first *trial, 
 		if len(steps) == 0 {
 			break
 		}
-		var setups []*setup
-		for _, st := range steps {
-			setups = append(setups, st.to)
-		}
+		setups := lists.Map(steps, func(st *step) *setup { return st.to })
 		trials, err = s.measure(on, setups...)
 		if err != nil {
 			return nil, nil, err
@@ -281,10 +279,7 @@ func (t *trial) isAhead(other *trial) bool {
 // confirm keeps each chosen change that wins on the held-out part too, on top of those kept before it.
 // The runners-up of a change that fails come last, since they won on the first part as well.
 func (s *search) confirm(today *setup, heldOut *trial, chosen []choice) (confirmed []choice, err error) {
-	var names []string
-	for _, c := range chosen {
-		names = append(names, c.name)
-	}
+	names := lists.Map(chosen, func(c choice) string { return c.name })
 	at, current := today, heldOut
 	for i := 0; i < len(names); i++ {
 		st, err := s.apply(names[i], at)

@@ -76,9 +76,7 @@ func (a *Answer) Save(dir, command string) (names []string, err error) {
 	if err := staging.WriteFiles(dir, files); err != nil {
 		return nil, err
 	}
-	for _, f := range files {
-		names = append(names, f.Name)
-	}
+	names = lists.Map(files, func(f staging.File) string { return f.Name })
 	return names, staging.Remove(dir, outdated...)
 }
 
