@@ -139,7 +139,7 @@ func newBaseline(e *entry, version string) *baseline {
 		p := &e.policies[i]
 		out := basePolicy{Label: p.Label, Policy: p.Name, Parameters: nonDefaultParams(p.PolicyChoice), values: e.values(p)}
 		for _, r := range p.runs {
-			out.Digests = append(out.Digests, metrics.HexDigest(r.digest))
+			out.Digests = append(out.Digests, r.measured.Digest)
 			out.Transitions = append(out.Transitions, r.transitions)
 		}
 		b.Policies = append(b.Policies, out)

@@ -98,12 +98,12 @@ func (c *cell) simulate(ctx context.Context, update bool) error {
 	measured := report.NewRun(p.Label, r, nil)
 	metrics.AddReplays(&measured, outcomes[0].Replays)
 	out := &p.runs[c.seed]
-	*out = runResult{digest: r.Digest, transitions: len(ts), measured: &measured}
+	*out = runResult{transitions: len(ts), measured: &measured}
 	if update {
 		out.log = ts
 	}
 	base := c.e.baseline.base(p.Label)
-	if base == nil || c.e.problem() != "" || base.Digests[c.seed] == metrics.HexDigest(r.Digest) {
+	if base == nil || c.e.problem() != "" || base.Digests[c.seed] == measured.Digest {
 		return nil
 	}
 	if was, err := findLog(c.e.record, p.Label, c.e.seeds[c.seed], base.Digests[c.seed]); err == nil {

@@ -13,7 +13,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/gate"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -171,7 +170,7 @@ func differentPolicy(base *basePolicy, p *policy) []string {
 func (e *entry) compareDigests(base *basePolicy, p *policy) []gate.Digest {
 	out := make([]gate.Digest, len(p.runs))
 	for i := range p.runs {
-		d := gate.Digest{Seed: e.seeds[i], Value: metrics.HexDigest(p.runs[i].digest), Verdict: gate.New}
+		d := gate.Digest{Seed: e.seeds[i], Value: p.runs[i].measured.Digest, Verdict: gate.New}
 		if len(base.Digests) > 0 {
 			d.Baseline = base.Digests[i]
 			switch {

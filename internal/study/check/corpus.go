@@ -48,7 +48,6 @@ type policy struct {
 }
 
 type runResult struct {
-	digest      sim.Digest
 	transitions int
 	measured    *report.Run      // nil until it is simulated
 	log         sim.Transitions  // for an update
