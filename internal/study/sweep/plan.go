@@ -12,6 +12,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -88,7 +89,9 @@ func NewPlan(ctx context.Context, s *matrix.Study, version string, parallel int)
 		p.assumptions.Add(v.assumptions...)
 		p.warnings.Add(v.warnings...)
 	}
-	p.addCells(of)
+	if err := p.addCells(of); err != nil {
+		return nil, err
+	}
 	p.today = p.findToday()
 	p.sort()
 	return p, nil
@@ -184,7 +187,7 @@ func (p *Plan) allPolicies(axis int) file.Override {
 	return file.Join(list)
 }
 
-func (p *Plan) addCells(of []*variant) {
+func (p *Plan) addCells(of []*variant) error {
 	tasks := map[string]*task{}
 	for i, at := range p.study.Cells() {
 		c := plannedCell{at: at, values: make([]string, len(at))}
@@ -195,7 +198,11 @@ func (p *Plan) addCells(of []*variant) {
 			case axis.Sets(policyPath):
 				t.choice = k
 			case axis.Sets(seedPath):
-				t.seed = mustSeed(c.values[a])
+				seed, err := seedOf(&p.study.Axes[a].Points[k], t.seed)
+				if err != nil {
+					return err
+				}
+				t.seed = seed
 			}
 		}
 		t.cell = p.describe(&c)
@@ -207,15 +214,20 @@ func (p *Plan) addCells(of []*variant) {
 		c.task = tasks[t.id]
 		p.cells = append(p.cells, c)
 	}
+	return nil
 }
 
-// mustSeed parses a seed that the study has validated.
-func mustSeed(s string) uint64 {
-	seed, err := strconv.ParseUint(s, 10, 64)
-	if err != nil {
-		panic("sweep: invalid seed in a validated study: " + err.Error())
+// seedOf returns the seed that a value of an axis of seeds sets. A named value may set none.
+func seedOf(point *matrix.Point, otherwise uint64) (uint64, error) {
+	if len(point.Set) == 0 {
+		return otherwise, nil
 	}
-	return seed
+	given := point.Set[0].Value
+	seed, err := strconv.ParseUint(given.Node.Value, 10, 64)
+	if err != nil {
+		return 0, decode.Errorf(given.Origin, given.Node.Line, given.Node.Column, seedPath, "%s: expected a whole number such as 1", decode.Quote(given.String()))
+	}
+	return seed, nil
 }
 
 // describe names a cell by its values.
