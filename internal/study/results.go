@@ -3,6 +3,7 @@ package study
 import (
 	"encoding/binary"
 	"encoding/hex"
+	"hash"
 	"hash/fnv"
 	"slices"
 	"time"
@@ -103,7 +104,7 @@ func Labels(choices []Choice) []string {
 func Choices(s *scenario.Scenario) []Choice {
 	choices := make([]Choice, len(s.Policies))
 	excluded, gpus := metrics.Exclusions(s.Config, s.LimitedUplinks), metrics.GPUsOf(s.Config)
-	arrivals := arrivalsOf(s.Config)
+	arrivals, sizes := checksumsOf(s.Config)
 	for i, p := range s.Policies {
 		notices := p.Declaration.TypedNotes(p.Label, p.Params, s.Config).IgnoredBy(p.Label)
 		choices[i] = Choice{
@@ -111,34 +112,37 @@ func Choices(s *scenario.Scenario) []Choice {
 			Params:  p.Declaration.Complete(p.Params),
 			Notices: notices,
 			Setup: &metrics.Setup{Placement: p.Placement(), Ignores: notices.IgnoredSettings(), Excluded: excluded,
-				RandomFailures: s.Config.Failures.IsRandom(), GPUs: gpus, OneNode: len(s.Config.Cluster.Nodes) == 1, Arrivals: arrivals},
+				RandomFailures: s.Config.Failures.IsRandom(), GPUs: gpus, OneNode: len(s.Config.Cluster.Nodes) == 1, Arrivals: arrivals, Sizes: sizes},
 			New: func() sim.Policy { return p.Declaration.New(p.Params) },
 		}
 	}
 	return choices
 }
 
-// arrivalsOf returns Setup.Arrivals. The times count from the first job and are rounded to seconds, so that
-// a log keeps its checksum in another format and with another time 0.
-func arrivalsOf(c *sim.Config) string {
-	sum, first := fnv.New64a(), int64(-1)
-	var offset [8]byte
+// checksumsOf returns Setup.Arrivals and Sizes for the Config of a scenario. Times count from the first job and
+// are rounded to seconds, so that a log keeps its checksums in another format and with another time 0.
+func checksumsOf(c *sim.Config) (arrivals, sizes string) {
+	ofArrivals, ofSizes, first := fnv.New64a(), fnv.New64a(), int64(-1)
+	var buffer []byte
+	add := func(sum hash.Hash, n int64) {
+		buffer = binary.AppendVarint(buffer[:0], n)
+		sum.Write(buffer)
+	}
+	rounded := func(ns int64) int64 { return int64(time.Duration(ns).Round(time.Second)) }
 	for i := range c.NumJobs() {
 		template := c.Template(i)
-		submit := template.Submit // without a Source, a template is the whole job
-		if c.Source != nil {
-			submit, _ = c.Source.Times(i)
-		}
+		submit, duration := c.Source.Times(i)
 		if template.Carried || !scenario.IsMeasured(c, submit) {
 			continue
 		}
 		if first < 0 {
 			first = submit
 		}
-		binary.BigEndian.PutUint64(offset[:], uint64(time.Duration(submit-first).Round(time.Second)))
-		sum.Write(offset[:])
+		add(ofArrivals, rounded(submit-first))
+		add(ofSizes, rounded(duration))
+		add(ofSizes, template.TotalGPUs())
 	}
-	return hex.EncodeToString(sum.Sum(nil))
+	return hex.EncodeToString(ofArrivals.Sum(nil)), hex.EncodeToString(ofSizes.Sum(nil))
 }
 
 // Extend extends all ledgers to the latest end: a deadlocked run keeps holding its GPUs and a

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -34,12 +35,22 @@ func OriginOf(r *rundir.Run) ranking.Origin {
 	}
 	origin.Load = ranking.Load{}
 	stored.EachField(origin.Load.Set)
-	for _, input := range r.Manifest.Inputs {
-		if stored.Workload.Trace != nil && input.Name == stored.Workload.Trace.File {
-			origin.Log = input.Hash
+	origin.Source = sourceOfJobs(&stored.Workload, r.Manifest.Inputs)
+	return origin
+}
+
+// sourceOfJobs returns Origin.Source: a checksum of the log, and of the times of the listed jobs.
+func sourceOfJobs(w *file.Workload, inputs []rundir.Input) string {
+	var facts []byte
+	for _, input := range inputs {
+		if w.Trace != nil && input.Name == w.Trace.File {
+			facts = fmt.Appendln(facts, input.Hash, w.Trace.Arrivals)
 		}
 	}
-	return origin
+	for i := range w.Jobs {
+		facts = fmt.Appendln(facts, w.Jobs[i].Submit, w.Jobs[i].Count, w.Jobs[i].SubmitEvery, w.Jobs[i].Duration)
+	}
+	return staging.Checksum(facts)
 }
 
 // ReadAnswer decodes into v an answer that a command stored or printed as JSON. isWhole is false if

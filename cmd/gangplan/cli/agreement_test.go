@@ -32,6 +32,8 @@ func TestCompareSweepAndReportAgree(t *testing.T) {
 		{"scale", "{load: 1}", "{load: 2}", noWinner},
 		{"scale", "{load: 1}", "{cluster: 2}", ranking.TradeOff},
 		{"scale.demand", "1", "2", noWinner},
+		{"workload.jobs", "[{id: a, gpus: 8, duration: 4h}, {id: b, gpus: 8, duration: 1h}]",
+			"[{id: a, gpus: 8, duration: 1h}, {id: b, gpus: 8, duration: 4h}]", noWinner},
 		{"workload.jobs[1].duration", "1h", "3h", noWinner},
 		{"workload.jobs[2].submit", "80m", "4800.2s", ranking.Tie},
 		{"workload.jobs[2].submit", "80m", "4h", noWinner},
@@ -96,6 +98,7 @@ func TestCompareStatesWhatUnlikeRunsRestOn(t *testing.T) {
 		want   string
 	}{
 		"another seed":   {[]string{"--policy", "gang", "--seed", "2"}, "differ only in their seeds"},
+		"seed and times": {[]string{"--seed", "2", "--set", "workload.jobs[2].submit=5h"}, "the scenarios differ in their jobs"},
 		"more replays":   {[]string{"--policy", "backfill", "--replays", "5"}, "rests on one replay"},
 		"denser arrival": {[]string{"--policy", "gang", "--set", "workload.jobs[1].submit=1m", "--set", "workload.jobs[2].submit=2m"}, "does not show B to be worse"},
 	} {
@@ -121,5 +124,20 @@ func TestReportTakesARunWithMoreReplays(t *testing.T) {
 	page, _ := gangplan(t, 0, "report", "a", "b", "-o", "-")
 	if !strings.Contains(page, "<td>tie</td>") {
 		t.Error("the runs do not tie")
+	}
+}
+
+func TestANamedAxisCanSetTheSeed(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "s.yaml", batch)
+	const head = "apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: s.yaml\nmatrix:\n"
+	write(t, "study.yaml", head+"  draw: {today: {}, other: {seed: 7}}\n")
+	gangplan(t, 0, "sweep", "-f", "study.yaml", "--out", "sweep", "--plots=false")
+	gangplan(t, 0, "compare", "sweep/seed=1", "sweep/seed=7")
+
+	write(t, "study.yaml", head+"  draw: {today: {}, other: {seed: seven}}\n")
+	_, problem := gangplan(t, 2, "sweep", "-f", "study.yaml", "--out", "wrong")
+	if !strings.Contains(problem, "study.yaml:5:") {
+		t.Errorf("the error has no position: %s", problem)
 	}
 }

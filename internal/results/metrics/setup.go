@@ -21,8 +21,10 @@ type Setup struct {
 	// RandomFailures says that the outages of a run are one draw, which the seed or a replay changes.
 	RandomFailures bool  `json:"random_failures,omitempty"`
 	GPUs           *GPUs `json:"gpus,omitempty"` // nil if no GPU model has a name
-	// Arrivals is a checksum of the submission times of the measured jobs. It is "" in the runs of a release.
+	// Arrivals and Sizes are checksums of the measured jobs: of their submission times, and of their GPUs and
+	// durations. They are "" in the runs of a release.
 	Arrivals string `json:"arrivals,omitempty"`
+	Sizes    string `json:"sizes,omitempty"`
 }
 
 // GPUs says on which GPU models a run's jobs ran, and whether it knew their speeds.

@@ -146,6 +146,8 @@ func (f *Finding) chance() string {
 func (f *Finding) basisSentence() string {
 	b := f.basis
 	switch {
+	case b.unequal:
+		return "The runs have unequal numbers of replays, so the finding is only as certain as the least replayed."
 	case b.Replays == 1 && b.Seeds > 1:
 		return OneObservation(fmt.Sprintf("%d seeds", b.Seeds))
 	case b.Replays == 1 && f.Outcome == Single && b.RandomFailures:
@@ -154,8 +156,6 @@ func (f *Finding) basisSentence() string {
 		return f.remedied("These figures come from one replay", "--replays 5 shows how they vary")
 	case b.Replays == 1:
 		return ""
-	case b.unequal:
-		return fmt.Sprintf("The delays are means of unequal numbers of replays, of which the least is %d.", b.Replays)
 	case b.Seeds == 1 && b.RandomFailures:
 		return fmt.Sprintf("The delays are means of %d replays, each with its own draw of the failures. All other figures are those of the first draw.", b.Replays)
 	case b.Seeds == 1:

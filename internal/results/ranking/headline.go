@@ -62,7 +62,7 @@ func (f *Finding) whyUnranked() string {
 	case f.unknownSpeeds != "":
 		return f.unknownSpeeds
 	case f.differentJobs:
-		return differentJobs
+		return f.differentJobsSentence()
 	case old != nil:
 		return fmt.Sprintf("There is no ranking, because %s %s stored without delays. Run the scenario again to get one; "+
 			"idle and wasted GPU-hours do not show which is better.", few(old), text.Plural(len(old), "was", "were"))

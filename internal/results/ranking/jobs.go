@@ -16,7 +16,7 @@ import (
 type Origin struct {
 	Scenario string // tells the scenarios of a ranking apart, as a hash does; seed and policy are no part of it
 	Load     Load   // nil if it is unknown
-	Log      string // tells the job logs apart, as a checksum does; "" without one
+	Source   string // tells logs and lists of jobs apart, as a checksum does; "" if it is unknown
 	Policy   string // with its parameters and the version that ran it; "" if the names tell the policies apart
 }
 
@@ -32,7 +32,7 @@ func (l Load) Set(path, value string) {
 	if number, err := strconv.ParseFloat(value, 64); err == nil {
 		value = strconv.FormatFloat(number, 'g', -1, 64)
 	}
-	if changesNothing := value == "1" && path != syntheticLoad; !changesNothing {
+	if changesNothing := value == "1" && path != syntheticLoad || value == "false"; !changesNothing {
 		l[path] = value
 	}
 }
@@ -40,7 +40,7 @@ func (l Load) Set(path, value string) {
 // syntheticLoad is the only field of the load that is no factor.
 const syntheticLoad = "workload.synthetic.load"
 
-var loadFields = []string{"scale.load", "scale.demand", "scale.tenantDemand", "workload.scale.load", "workload.trace.arrivals", syntheticLoad}
+var loadFields = []string{"scale.load", "scale.demand", "scale.tenantDemand", "workload.scale.load", "workload.feedback", syntheticLoad}
 
 // ChangesLoad reports whether a field of a scenario belongs to its Load.
 func ChangesLoad(path string) bool {
@@ -137,14 +137,19 @@ func sameJobs(a, b *Candidate) bool {
 	return within(0, "work.jobs") && within(outrightShare, "work.submitted_gpu_hours")
 }
 
-// arriveDifferently reports whether a run of each candidate has other submission times. The same jobs wait
-// less if they arrive further apart. Where the runs cannot tell, two logs are taken to differ in them.
+// arriveDifferently reports whether the jobs of a run of each candidate come at other times. The same jobs
+// wait less if they arrive further apart, or in another order.
 func arriveDifferently(a, b *Candidate, ofA, ofB *metrics.Run) bool {
-	x, y := cmp.Or(ofA.Setup, &metrics.Setup{}).Arrivals, cmp.Or(ofB.Setup, &metrics.Setup{}).Arrivals
-	if x != "" && y != "" && (x == y || ofA.Seed == ofB.Seed) { // a seed can draw them
-		return x != y
+	x, y := cmp.Or(ofA.Setup, &metrics.Setup{}), cmp.Or(ofB.Setup, &metrics.Setup{})
+	areRecorded := x.Arrivals != "" && y.Arrivals != ""
+
+	// Another file may hold the same jobs, which only the checksums can show.
+	if a.Source != "" && b.Source != "" && a.Source != b.Source {
+		return !areRecorded || x.Arrivals != y.Arrivals || x.Sizes != y.Sizes
 	}
-	return a.Log != "" && b.Log != "" && a.Log != b.Log
+
+	// The fabric and the nodes can change the sizes of one source's jobs, and a seed can draw their times.
+	return areRecorded && ofA.Seed == ofB.Seed && x.Arrivals != y.Arrivals
 }
 
 // differInSeedsAlone reports whether the candidates are runs of one scenario and policy with other seeds.
@@ -162,10 +167,23 @@ const onlySeeds = "There is no winner, because both have the same scenario and p
 // differentJobs is the finding on candidates that ByJobs separates.
 const differentJobs = "There is no winner, because the scenarios differ in their jobs, in the jobs' submission times " +
 	"or ideal durations, or in the period that selects the jobs. The table shows the delays of each scenario's own jobs. " +
-	"To rank clusters, give both the same jobs, window and reference."
+	"To rank clusters, give both the same jobs, window and reference; scale.cluster resizes a cluster and keeps its jobs."
+
+// unrecordedArrivals follows differentJobs if the difference may be one of files alone.
+const unrecordedArrivals = " A run of an earlier version counts as different if its log is another file: run it again to be sure."
 
 // HasDifferentJobs reports whether there is no ranking because the candidates got different jobs.
 func HasDifferentJobs(f *Finding) bool { return f.differentJobs }
 
 // IsIncomparable reports whether a difference between the candidates says nothing of their policies or clusters.
 func IsIncomparable(f *Finding) bool { return f.differentJobs || f.onlySeeds || HasUnknownSpeeds(f) }
+
+// differentJobsSentence is the finding on such candidates.
+func (f *Finding) differentJobsSentence() string {
+	isUnrecorded := func(c *Candidate) bool { return c.setup().Arrivals == "" }
+	hasOtherSource := func(c *Candidate) bool { return c.Source != f.all[0].Source }
+	if slices.ContainsFunc(f.all, isUnrecorded) && slices.ContainsFunc(f.all, hasOtherSource) {
+		return differentJobs + unrecordedArrivals
+	}
+	return differentJobs
+}

@@ -6,30 +6,26 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-func TestArrivalsOrElseLogsSeparateScenarios(t *testing.T) {
-	first := Candidate{Runs: []*metrics.Run{{Setup: &metrics.Setup{Arrivals: "x"}}}, Origin: Origin{Scenario: "a", Log: "log"}}
-	for _, c := range []struct {
-		arrivals, log string
-		seed          uint64
-		groups        int
+func TestArrivalsAndSourcesSeparateScenarios(t *testing.T) {
+	first := Candidate{Runs: []*metrics.Run{{Setup: &metrics.Setup{Arrivals: "x", Sizes: "x"}}}, Origin: Origin{Scenario: "a", Source: "log"}}
+	for name, c := range map[string]struct {
+		arrivals, sizes, source string
+		seed                    uint64
+		groups                  int
 	}{
-		{"x", "converted", 0, 1}, {"x", "converted", 1, 1}, {"y", "log", 0, 2},
-		{"y", "log", 1, 1}, {"y", "other", 1, 2}, {"", "log", 0, 1}, {"", "other", 0, 2},
+		"a converted log":              {"x", "x", "other", 1, 1},
+		"other jobs at the same times": {"x", "y", "other", 0, 2},
+		"other times and another seed": {"y", "x", "other", 1, 2},
+		"another fabric":               {"x", "y", "log", 0, 1},
+		"other times from one source":  {"y", "x", "log", 0, 2},
+		"times that the seed draws":    {"y", "y", "log", 1, 1},
+		"a release's run of the log":   {"", "", "log", 0, 1},
+		"a release's run of another":   {"", "", "other", 0, 2},
 	} {
-		run := &metrics.Run{Seed: c.seed, Setup: &metrics.Setup{Arrivals: c.arrivals}}
-		second := Candidate{Runs: []*metrics.Run{run}, Origin: Origin{Scenario: "b", Log: c.log}}
+		run := &metrics.Run{Seed: c.seed, Setup: &metrics.Setup{Arrivals: c.arrivals, Sizes: c.sizes}}
+		second := Candidate{Runs: []*metrics.Run{run}, Origin: Origin{Scenario: "b", Source: c.source}}
 		if got := len(ByJobs([]Candidate{first, second})); got != c.groups {
-			t.Errorf("%+v: %d groups", c, got)
-		}
-	}
-}
-
-func TestDrawnArrivalsBelongToTheLoad(t *testing.T) {
-	for path, want := range map[string]bool{
-		"workload.trace.arrivals": true, "workload.trace.arrivalsOnly": false, "scale.tenantDemand.ml": true,
-	} {
-		if ChangesLoad(path) != want {
-			t.Errorf("ChangesLoad(%q) is not %t", path, want)
+			t.Errorf("%s: %d groups, want %d", name, got, c.groups)
 		}
 	}
 }
@@ -52,5 +48,16 @@ func TestUnequalReplaysRestOnTheFewest(t *testing.T) {
 	one, three := seeds("a", measures{job: 1}), replays("b", measures{job: 4}, measures{job: 5}, measures{job: 6})
 	if got := BasisOf([]Candidate{one, three}).Replays; got != 1 {
 		t.Errorf("the basis is %d replays, want 1", got)
+	}
+}
+
+// Users who react to their waits submit at other times, which no checksum of the log shows.
+func TestFeedbackBelongsToTheLoad(t *testing.T) {
+	for value, want := range map[string]int{"true": 1, "false": 0} {
+		load := Load{}
+		load.Set("workload.feedback", value)
+		if len(load) != want {
+			t.Errorf("feedback %s gives the load %v", value, load)
+		}
 	}
 }

@@ -214,7 +214,7 @@ func (g *pointGrid) otherJobs(groups [][]*point) string {
 		return "The jobs change with " + text.List(axes) + ", so no value of " + text.Plural(len(axes), "it", "them") + " is a winner."
 	}
 	return "The jobs or their ideal speed change with " + text.List(axes) + ", so delays give no winner. " +
-		"If only the speed changes, compare the completion times."
+		"If only the speed changes, compare the completion times. scale.cluster resizes a cluster and keeps its jobs."
 }
 
 // addUndone names the settings whose other metrics leave out jobs, unless a ranking has done so.

@@ -113,12 +113,8 @@ func (g *pointGrid) along(axis int) (lines [][]*point) {
 func (g *pointGrid) byJobs() (groups [][]*point) {
 	var points []*point
 	for setting, policies := range g.along(g.policyAxis()) {
-		origin := ranking.Origin{Scenario: strconv.Itoa(setting), Load: g.load(policies[0])}
-		for _, a := range g.varying {
-			if g.Axes[a].Sets("workload.trace.file") {
-				origin.Log = policies[0].cells[0].Values[a]
-			}
-		}
+		origin := g.origin(policies[0])
+		origin.Scenario = strconv.Itoa(setting)
 		for _, p := range policies {
 			p.Origin = origin
 		}
@@ -130,25 +126,24 @@ func (g *pointGrid) byJobs() (groups [][]*point) {
 	return groups
 }
 
-// load returns the part of a point's load that the axes vary.
-func (g *pointGrid) load(p *point) ranking.Load {
-	load := ranking.Load{}
+// origin returns what the axes change of a point's jobs.
+func (g *pointGrid) origin(p *point) ranking.Origin {
+	origin := ranking.Origin{Load: ranking.Load{}}
+	needsText := false // an axis can replace a log or a whole part of the scenario, which only the cell shows
 	for _, a := range g.varying {
 		for _, path := range g.Axes[a].Paths {
-			load.Set(path, p.cells[0].Values[a])
+			origin.Load.Set(path, p.cells[0].Values[a])
+			needsText = needsText || ranking.HoldsLoad(path) || strings.HasPrefix(path, "workload")
 		}
 	}
-
-	// An axis can also replace a whole part of the scenario, whose fields only the cell's text shows.
-	replacesPart := func(a int) bool { return slices.ContainsFunc(g.Axes[a].Paths, ranking.HoldsLoad) }
-	if !slices.ContainsFunc(g.varying, replacesPart) {
-		return load
+	if !needsText {
+		return origin
 	}
 	stored, err := rundir.Open(p.cells[0].Dir)
 	if err != nil {
-		return load // an index can be shown without its cells
+		return origin // an index can be shown without its cells
 	}
-	return study.OriginOf(stored).Load
+	return study.OriginOf(stored)
 }
 
 // nameWithin names the setting that some points share, and returns copies of them that are named by
