@@ -11,6 +11,8 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/stats"
 )
 
 // sample is one run of a binary.
@@ -28,6 +30,7 @@ type sample struct {
 type row struct {
 	work
 	now, base *sample
+	faster    float64 // the median over the rounds of the base's time by today's
 }
 
 func (o *options) measure(w work, dir string, binaries []string) (row, error) {
@@ -51,9 +54,14 @@ func (o *options) measure(w work, dir string, binaries []string) (row, error) {
 			}
 		}
 	}
+	// The speed of a shared machine drifts, so each run is compared with the one next to it.
+	var ratios []float64
+	for round := range min(len(samples[0]), len(samples[1])) {
+		ratios = append(ratios, samples[1][round].seconds/samples[0][round].seconds)
+	}
 	r := row{work: w, now: median(samples[0])}
 	if len(binaries) > 1 && samples[1][0].err == nil {
-		r.base = median(samples[1])
+		r.base, r.faster = median(samples[1]), stats.Median(ratios)
 	}
 	return r, r.now.err
 }
@@ -107,13 +115,13 @@ func (s *sample) String() string {
 func (r row) String() string {
 	rest := "| | | |"
 	if r.base != nil && !r.now.timedOut {
-		switch ratio := r.base.seconds / r.now.seconds; {
+		switch {
 		case r.base.timedOut:
-			rest = fmt.Sprintf("%v | > %.1f× | |", r.base, ratio)
+			rest = fmt.Sprintf("%v | > %.1f× | |", r.base, r.faster)
 		case r.now.agrees(r.base):
-			rest = fmt.Sprintf("%v | %.1f× | equal |", r.base, ratio)
+			rest = fmt.Sprintf("%v | %.2f× | equal |", r.base, r.faster)
 		default:
-			rest = fmt.Sprintf("%v | %.1f× | differ |", r.base, ratio)
+			rest = fmt.Sprintf("%v | %.2f× | differ |", r.base, r.faster)
 		}
 	}
 	return fmt.Sprintf("| %s | %v | %s", r.name, r.now, rest)
