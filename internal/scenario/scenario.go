@@ -175,7 +175,7 @@ func (s *Scenario) StatesLimits() bool {
 // Text returns the scenario after all overrides as YAML, without its policies and seed. The text
 // does not depend on the formatting of the original.
 func (s *Scenario) Text() ([]byte, error) {
-	f := *s.file
+	f := s.file.Standalone()
 	f.Policies, f.Seed = nil, nil
 	return f.Text()
 }

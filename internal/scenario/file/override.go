@@ -10,8 +10,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
@@ -261,6 +262,24 @@ func (f *File) OriginalGPUModels() (models []string) {
 
 // Base returns the scenario whose network f varies, or nil, and whether the cluster differs from it too.
 func (f *File) Base() (base *File, ownCluster bool) { return f.base, f.ownCluster }
+
+// Standalone returns a copy of f that names the reference which Vary has given it, so that its text needs no base.
+func (f *File) Standalone() *File {
+	out := *f
+	reference := Or(f.Reference, Reference{})
+	takesBaseFabric := f.Fabric != nil && f.base != nil && f.base.Fabric != nil && reference.Fabric == nil
+	if takesBaseFabric {
+		reference.Fabric = f.base.Fabric
+	}
+	if reference.Fabric == nil {
+		return &out
+	}
+	if f.ownCluster && reference.Cluster == nil {
+		reference.Cluster = &f.base.Cluster
+	}
+	out.Reference = &reference
+	return &out
+}
 
 // OfReference returns a File with only the reference fabric, whose errors point into that field of f.
 func (f *File) OfReference() *File {

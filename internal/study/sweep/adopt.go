@@ -98,7 +98,9 @@ func (c *storedCell) answers(t *task) bool {
 	if c.fingerprint == "" {
 		return c.Manifest.Scenario.Hash == planned.Scenario.Hash
 	}
-	return c.fingerprint == t.variant.fingerprint && slices.Equal(c.Manifest.Inputs, planned.Inputs)
+	// The releases stored a scenario without the reference that it took from the base.
+	sameScenario := c.fingerprint == t.variant.standalone || c.fingerprint == t.variant.fingerprint
+	return sameScenario && slices.Equal(c.Manifest.Inputs, planned.Inputs)
 }
 
 // otherDefaults lists the parameters in which the cell differs from a planned run, as name=value.

@@ -27,6 +27,7 @@ type variant struct {
 	policies    []scenario.PolicyChoice
 	seed        uint64
 	fingerprint string
+	standalone  string // the fingerprint of the scenario that its cells store
 	cost        float64
 	assumptions notice.List
 	warnings    notice.List
@@ -41,6 +42,7 @@ func (s *variant) describe(e *study.Evaluator) error {
 	}
 	s.manifest = *study.Manifest("", r)
 	s.policies, s.seed, s.fingerprint = r.Policies, r.Config.Seed, f.Fingerprint()
+	s.standalone = f.Standalone().Fingerprint()
 	s.assumptions, s.warnings = study.StoredNotes(r), r.Warnings
 	s.cost = cost(r.Config)
 	s.groups = metrics.GroupNamesOf(r.Config)
