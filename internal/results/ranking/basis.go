@@ -69,6 +69,9 @@ func SeedsChangeNothing[Run any](runs []Run, result func(Run) (digest string, va
 // OneObservation says that some seeds, such as "5 seeds", change nothing.
 func OneObservation(seeds string) string { return "The " + oneObservation(seeds) + "." }
 
+// OneObservationTitle is OneObservation for the title of a table.
+func OneObservationTitle(seeds string) string { return seeds + " that change nothing: one observation" }
+
 func oneObservation(seeds string) string {
 	return seeds + " change nothing, so they are one observation"
 }
@@ -96,6 +99,7 @@ const (
 	OneSeed   = "This rests on one seed. Other seeds repeat it, unless the scenario draws jobs, models or failures at random."
 	OneDraw   = "This rests on one draw of the failures, and another may give another answer; use --seeds."
 	OneReplay = "Each value comes from one replay, so small differences may be chance."
+	OneSizing = "This rests on one replay; other arrival times can shift it a little."
 )
 
 const onlyCommonSeeds = "The ranking leaves out the runs with a seed that the others were not run with."

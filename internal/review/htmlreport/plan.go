@@ -101,9 +101,8 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	switch {
 	case p.Mix != nil:
 		buy = keyFigure{"nodes to own", strconv.Itoa(p.After.Nodes), p.Cost.String() + " for 30 days, with any rent"}
-		owned := (p.Mix.Today.CostPerHour - p.Mix.Today.RentPerHour) * metrics.HoursOfMonth
 		if !rentsAll {
-			buy.Note += "; today's " + nodes + " alone cost " + tableprint.Money(owned, p.Currency)
+			buy.Note += "; today's " + nodes + " alone cost " + tableprint.Money(p.Mix.Today.OwnedMonthly(), p.Currency)
 		}
 		if p.Mix.Cheapest.Rents {
 			after.Note += " and the rented ones"

@@ -7,7 +7,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -33,7 +32,7 @@ func (s *steps) weighOwning(ctx context.Context, mixed *Plan) (*Plan, error) {
 
 	today := mixed.Mix.Today
 	nodes := owning.After.Nodes
-	perNode := (today.CostPerHour - today.RentPerHour) / float64(today.Owned) * metrics.HoursOfMonth
+	perNode := today.OwnedMonthly() / float64(today.Owned)
 	cost := perNode * float64(nodes)
 	if owning.Offer != "" {
 		cost = float64(perNode*float64(today.Owned)) + owning.Cost.Amount

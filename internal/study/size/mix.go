@@ -43,6 +43,9 @@ type Bill struct {
 	Point       *Point  `json:"point"`
 }
 
+// OwnedMonthly is the cost of the owned nodes alone for metrics.HoursOfMonth.
+func (b *Bill) OwnedMonthly() float64 { return (b.CostPerHour - b.RentPerHour) * metrics.HoursOfMonth }
+
 // billMetrics are reported for each point of a scenario with pools.
 var billMetrics = []string{metrics.TotalCost, metrics.CostPerHour, metrics.OwnedCost, metrics.RentedCost, metrics.RentedHours}
 

@@ -134,7 +134,7 @@ func (s *Sweep) title(over int) string {
 func aggregation(rows [][]*Cell) string {
 	unchanged := unchangedRows(rows)
 	if unchanged == len(rows) {
-		return seeds(rows) + " that change nothing: one observation"
+		return ranking.OneObservationTitle(seeds(rows))
 	}
 	s := "median (min – max) of " + seeds(rows)
 	if unchanged > 0 {
