@@ -1,10 +1,6 @@
 package study
 
 import (
-	"encoding/binary"
-	"encoding/hex"
-	"hash"
-	"hash/fnv"
 	"slices"
 	"time"
 
@@ -72,7 +68,7 @@ func Save(dir string, manifest rundir.Manifest, outcomes []Outcome) (warnings no
 
 // Record returns the outcome as rundir writes it, with the common fields of its manifest.
 func (o *Outcome) Record(m rundir.Manifest) rundir.Record {
-	m.Parameters, m.Notices = o.Params, o.Notices.Strings()
+	m.Parameters, m.Notices, m.Doubts = o.Params, o.Notices.Strings(), o.Doubts.Strings()
 	return rundir.Record{Label: o.Label, Manifest: m, Result: o.Result, Transitions: o.Transitions,
 		Source: o.Source, Replays: o.Replays, Setup: o.Setup}
 }
@@ -103,46 +99,21 @@ func Labels(choices []Choice) []string {
 // Choices returns the policies that a scenario names, ready to be run.
 func Choices(s *scenario.Scenario) []Choice {
 	choices := make([]Choice, len(s.Policies))
-	excluded, gpus := metrics.Exclusions(s.Config, s.LimitedUplinks), metrics.GPUsOf(s.Config)
-	arrivals, sizes := checksumsOf(s.Config)
+	common := setupOf(s)
 	for i, p := range s.Policies {
 		notices := p.Declaration.TypedNotes(p.Label, p.Params, s.Config).IgnoredBy(p.Label)
+		setup := common
+		setup.Placement, setup.Ignores = p.Placement(), notices.IgnoredSettings()
 		choices[i] = Choice{
 			Label:   p.Label,
 			Params:  p.Declaration.Complete(p.Params),
 			Notices: notices,
-			Setup: &metrics.Setup{Placement: p.Placement(), Ignores: notices.IgnoredSettings(), Excluded: excluded,
-				RandomFailures: s.Config.Failures.IsRandom(), GPUs: gpus, OneNode: len(s.Config.Cluster.Nodes) == 1, Arrivals: arrivals, Sizes: sizes},
-			New: func() sim.Policy { return p.Declaration.New(p.Params) },
+			Doubts:  s.Warnings.Ordinary().Where(notice.Note.InHeadline),
+			Setup:   &setup,
+			New:     func() sim.Policy { return p.Declaration.New(p.Params) },
 		}
 	}
 	return choices
-}
-
-// checksumsOf returns Setup.Arrivals and Sizes for the Config of a scenario. Times count from the first job and
-// are rounded to seconds, so that a log keeps its checksums in another format and with another time 0.
-func checksumsOf(c *sim.Config) (arrivals, sizes string) {
-	ofArrivals, ofSizes, first := fnv.New64a(), fnv.New64a(), int64(-1)
-	var buffer []byte
-	add := func(sum hash.Hash, n int64) {
-		buffer = binary.AppendVarint(buffer[:0], n)
-		sum.Write(buffer)
-	}
-	rounded := func(ns int64) int64 { return int64(time.Duration(ns).Round(time.Second)) }
-	for i := range c.NumJobs() {
-		template := c.Template(i)
-		submit, duration := c.Source.Times(i)
-		if template.Carried || !scenario.IsMeasured(c, submit) {
-			continue
-		}
-		if first < 0 {
-			first = submit
-		}
-		add(ofArrivals, rounded(submit-first))
-		add(ofSizes, rounded(duration))
-		add(ofSizes, template.TotalGPUs())
-	}
-	return hex.EncodeToString(ofArrivals.Sum(nil)), hex.EncodeToString(ofSizes.Sum(nil))
 }
 
 // Extend extends all ledgers to the latest end: a deadlocked run keeps holding its GPUs and a

@@ -23,6 +23,7 @@ type Choice struct {
 	New    func() sim.Policy // policies are stateful, so each run needs a new one
 
 	Notices notice.List // what the policy ignores of the scenario
+	Doubts  notice.List // the scenario's ordinary warnings that belong in a headline
 }
 
 // Outcome is the result of running a Choice.

@@ -4,7 +4,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"regexp"
+	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -26,30 +29,55 @@ func StoredFile(name string, r *rundir.Run) *file.File {
 	return stored
 }
 
-// OriginOf returns what a stored run tells the ranking about its jobs.
+// NotesOf returns the notes that some compared runs have stored. The match with the log is that of the first,
+// which stands for today: a proposal is meant to have other waits than the recorded ones.
+func NotesOf(runs []*rundir.Run) (notes notice.List) {
+	for i, r := range runs {
+		own := notice.Parse(slices.Concat(r.Manifest.Assumptions, r.Manifest.Notices, r.Manifest.Doubts)...)
+		if i > 0 {
+			own = own.Without(notice.PoorMatch)
+		}
+		notes.Add(own...)
+	}
+	return notes
+}
+
+// OriginOf returns what a stored run tells the ranking about its jobs and its policy.
 func OriginOf(r *rundir.Run) ranking.Origin {
-	origin := ranking.Origin{Scenario: r.Manifest.Scenario.Hash}
+	origin := OriginInManifest(&r.Manifest)
 	stored := StoredFile(r.Dir, r)
 	if stored == nil {
 		return origin
 	}
 	origin.Load = ranking.Load{}
 	stored.EachField(origin.Load.Set)
-	origin.Source = sourceOfJobs(&stored.Workload, r.Manifest.Inputs)
+	origin.Source = sourceOfJobs(stored, r.Manifest.Inputs)
 	return origin
 }
 
-// sourceOfJobs returns Origin.Source: a checksum of the log, and of the times of the listed jobs.
-func sourceOfJobs(w *file.Workload, inputs []rundir.Input) string {
-	var facts []byte
+// OriginInManifest is OriginOf without the cost of parsing the scenario. It is enough for runs that are known
+// to share their workload and its scale.
+func OriginInManifest(m *rundir.Manifest) ranking.Origin {
+	return ranking.Origin{Scenario: m.Scenario.Hash, Policy: fmt.Sprint(m.Version, m.Policy, m.Parameters)}
+}
+
+// listedDemand matches the fields that say when listed jobs come, and what they ask for.
+var listedDemand = regexp.MustCompile(`^workload\.jobs\[.*\.(submit|submitEvery|count|duration|gpus|pods|gpusPerPod)$`)
+
+// sourceOfJobs returns Origin.Source: a checksum of the log, of the listed jobs, and of what runs at the start.
+func sourceOfJobs(f *file.File, inputs []rundir.Input) string {
+	trace := file.Or(f.Workload.Trace, file.Trace{})
+	facts := fmt.Appendln(nil, f.Workload.Start == "warm", trace.Window != nil && trace.Window.Carry == "running")
 	for _, input := range inputs {
-		if w.Trace != nil && input.Name == w.Trace.File {
-			facts = fmt.Appendln(facts, input.Hash, w.Trace.Arrivals)
+		if input.Name == trace.File {
+			facts = fmt.Appendln(facts, input.Hash, trace.Arrivals)
 		}
 	}
-	for i := range w.Jobs {
-		facts = fmt.Appendln(facts, w.Jobs[i].Submit, w.Jobs[i].Count, w.Jobs[i].SubmitEvery, w.Jobs[i].Duration)
-	}
+	f.EachField(func(path, value string) {
+		if listedDemand.MatchString(path) {
+			facts = fmt.Appendln(facts, path, value)
+		}
+	})
 	return staging.Checksum(facts)
 }
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
 // batch arrives faster than it runs, so its window, its jobs and its work are the same at every load.
@@ -34,6 +35,8 @@ func TestCompareSweepAndReportAgree(t *testing.T) {
 		{"scale.demand", "1", "2", noWinner},
 		{"workload.jobs", "[{id: a, gpus: 8, duration: 4h}, {id: b, gpus: 8, duration: 1h}]",
 			"[{id: a, gpus: 8, duration: 1h}, {id: b, gpus: 8, duration: 4h}]", noWinner},
+		{"workload.jobs", "[{id: a, gpus: 8, duration: 4h}, {id: b, gpus: 4, duration: 4h}, {id: c, submit: 9h, gpus: 4, duration: 4h}]",
+			"[{id: a, gpus: 4, duration: 4h}, {id: b, gpus: 4, duration: 4h}, {id: c, submit: 9h, gpus: 8, duration: 4h}]", noWinner},
 		{"workload.jobs[1].duration", "1h", "3h", noWinner},
 		{"workload.jobs[2].submit", "80m", "4800.2s", ranking.Tie},
 		{"workload.jobs[2].submit", "80m", "4h", noWinner},
@@ -46,30 +49,85 @@ func TestCompareSweepAndReportAgree(t *testing.T) {
 			write(t, "study.yaml", fmt.Sprintf("apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: s.yaml\nmatrix: {%q: [%s, %s]}\n", c.path, c.a, c.b))
 			gangplan(t, 0, "run", "-f", "s.yaml", "--set", c.path+"="+c.a, "--out", "a")
 			gangplan(t, 0, "run", "-f", "s.yaml", "--set", c.path+"="+c.b, "--out", "b")
-			compared, _ := gangplan(t, 0, "compare", "b", "a", "--exit-zero", "-o", "json")
-			swept, _ := gangplan(t, 0, "sweep", "-f", "study.yaml", "--out", "sweep", "--plots=false", "-o", "json")
-			gangplan(t, 0, "report", "b", "a", "-o", "both.html")
-			page, err := os.ReadFile("both.html")
-			if err != nil {
-				t.Fatal(err)
-			}
+			wantAgreement(t, c.want)
+		})
+	}
+}
 
-			// A sweep has no ranking of settings with different jobs, and a page no column of results.
-			outcome := func(pattern, output string) ranking.Outcome {
-				m := regexp.MustCompile(pattern).FindStringSubmatch(output)
-				switch {
-				case m == nil:
-					return noWinner
-				case m[1] == "wins":
-					return ranking.Winner
+// wantAgreement checks the outcome of the runs in the folders a and b, and of the same two in study.yaml.
+func wantAgreement(t *testing.T, want ranking.Outcome) {
+	t.Helper()
+	compared, _ := gangplan(t, 0, "compare", "b", "a", "--exit-zero", "-o", "json")
+	swept, _ := gangplan(t, 0, "sweep", "-f", "study.yaml", "--out", "sweep", "--plots=false", "-o", "json")
+	gangplan(t, 0, "report", "b", "a", "-o", "both.html")
+	page, err := os.ReadFile("both.html")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	// A sweep has no ranking of settings with different jobs, and a page no column of results.
+	outcome := func(pattern, output string) ranking.Outcome {
+		m := regexp.MustCompile(pattern).FindStringSubmatch(output)
+		switch {
+		case m == nil:
+			return ranking.Unranked
+		case m[1] == "wins":
+			return ranking.Winner
+		}
+		return ranking.Outcome(m[1])
+	}
+	const inJSON, inTable = `"outcome": "([a-z-]+)"`, `<td>(wins|tie|trade-off)</td>`
+	got := [3]ranking.Outcome{outcome(inJSON, compared), outcome(inJSON, swept), outcome(inTable, string(page))}
+	if got != [3]ranking.Outcome{want, want, want} {
+		t.Errorf("compare, sweep and report find %v, want %s", got, want)
+	}
+}
+
+// One user's first job fills the host, and each later one is submitted when the one before it has ended.
+const chainLog = `id,user,submit_seconds,start_seconds,duration_seconds,gpus
+long,a,0,0,36000,8
+b1,b,3600,3600,3600,8
+b2,b,7200,7200,3600,8
+b3,b,10800,10800,3600,8
+`
+
+const ofChainLog = scenarioHead + "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {trace: {file: log.csv}}\npolicies: [gang]\n"
+
+func TestCompareSweepAndReportAgreeOnSeveralFields(t *testing.T) {
+	const noWinner = ranking.Unranked
+	for name, c := range map[string]struct {
+		scenario, both, a, b string
+		want                 ranking.Outcome
+	}{
+		"one load under two names": {batch, "scale.load=2", "", "scale.cluster=2", ranking.TradeOff},
+		"two spellings of a load":  {batch, "", "scale.load=2", "workload.scale.load=2 scale.cluster=2", ranking.TradeOff},
+		"less before the window":   {batch, "window.from=30m", "", "workload.jobs[0].duration=1h", noWinner},
+		"as much before it":        {batch, "window.from=30m", "", "scale.cluster=2", ranking.TradeOff},
+		"nothing carried in":       {ofChainLog, "workload.trace.window.from=30m until=2d", "", "workload.trace.window.carry=running", noWinner},
+		"an explicit empty start":  {ofChainLog, "", "", "workload.start=empty scale.cluster=2", ranking.TradeOff},
+		"feedback to the end":      {ofChainLog, "workload.feedback=true", "", "scale.cluster=2", ranking.TradeOff},
+		"feedback that is cut off": {ofChainLog, "workload.feedback=true until=5h", "", "scale.cluster=2", noWinner},
+		"seeds alone": {strings.Replace(batch, "[gang]", "[{name: gang, as: old}, {name: gang, as: new}]", 1) + "failures: {meanUptime: 3h, meanRepair: 1h}\n",
+			"", "policy=old seed=1", "policy=new seed=2", noWinner},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			write(t, "s.yaml", c.scenario)
+			write(t, "log.csv", chainLog)
+			study := "apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: s.yaml\nmatrix:\n  side:\n"
+			for _, side := range [][2]string{{"a", c.a}, {"b", c.b}} {
+				args := []string{"run", "-f", "s.yaml", "--out", side[0]}
+				var fields []string
+				for setting := range strings.FieldsSeq(c.both + " " + side[1]) {
+					path, value, _ := strings.Cut(setting, "=")
+					args = append(args, "--set", setting)
+					fields = append(fields, fmt.Sprintf("%q: %s", path, value))
 				}
-				return ranking.Outcome(m[1])
+				gangplan(t, 0, args...)
+				study += fmt.Sprintf("    %s: {%s}\n", side[0], strings.Join(fields, ", "))
 			}
-			const inJSON, inTable = `"outcome": "([a-z-]+)"`, `<td>(wins|tie|trade-off)</td>`
-			got := [3]ranking.Outcome{outcome(inJSON, compared), outcome(inJSON, swept), outcome(inTable, string(page))}
-			if got != [3]ranking.Outcome{c.want, c.want, c.want} {
-				t.Errorf("compare, sweep and report find %v, want %s", got, c.want)
-			}
+			write(t, "study.yaml", study)
+			wantAgreement(t, c.want)
 		})
 	}
 }
@@ -139,5 +197,22 @@ func TestANamedAxisCanSetTheSeed(t *testing.T) {
 	_, problem := gangplan(t, 2, "sweep", "-f", "study.yaml", "--out", "wrong")
 	if !strings.Contains(problem, "study.yaml:5:") {
 		t.Errorf("the error has no position: %s", problem)
+	}
+}
+
+// The cell's durations hold on the base scenario's fabric and cluster, which it must therefore store.
+func TestACellOnAnotherNetworkRepeatsItsDigest(t *testing.T) {
+	for _, more := range []string{"", "--vary cluster.synthetic.gpus=16", "--set reference.fabric=a3-mega"} {
+		t.Chdir(t.TempDir())
+		write(t, "s.yaml", onFastNetwork)
+		gangplan(t, 0, strings.Fields("sweep -f s.yaml --vary fabric=legacy-25g --plots=false --out sweep "+more)...)
+		stored, err := sweep.Read("sweep")
+		if err != nil {
+			t.Fatal(err)
+		}
+		again, _ := gangplan(t, 0, "run", "-f", stored.Cells[0].Dir, "-o", "csv")
+		if !strings.Contains(again, stored.Cells[0].Digest) {
+			t.Errorf("with %q, the repetition has another digest", more)
+		}
 	}
 }

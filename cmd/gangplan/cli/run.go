@@ -140,14 +140,17 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 		return err
 	}
 	runtime.GC() // so that the report reuses the memory of the engines, and does not raise the peak
+	document := study.Compare(s, outcomes)
+	for i := range outcomes {
+		outcomes[i].Doubts.Add(record.Mismatch(s, document)...)
+	}
 	warnings, err := f.save(s, outcomes)
 	if err != nil {
 		return err
 	}
 	shown := *s // the page has only the scenario's own warnings
 	shown.Warnings = slices.Concat(s.Warnings, warnings)
-	document := study.Compare(&shown, outcomes)
-	document.Version = version()
+	document.Version, document.Warnings = version(), shown.Warnings.Strings()
 	if f.trade {
 		document.Trades = study.Trades(outcomes)
 	}
@@ -168,9 +171,7 @@ func (f *runFlags) show(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 		return report.Render(cmd.OutOrStdout(), f.format, d)
 	}
 	a := study.Answer(s, d, answer.MediumOf(f.format))
-	if mismatch := record.Mismatch(s, d); mismatch != "" {
-		a.Brief.Headline = append(a.Brief.Headline, mismatch)
-	}
+	a.Brief.Headline = answer.Headline(a.Brief.Headline, record.Mismatch(s, d))
 	a.Brief.Legend = append(a.Brief.Legend, policyLegend(s.Policies)...)
 	if len(s.Policies) > 1 {
 		markToday(a.Brief, f.sitePolicy)

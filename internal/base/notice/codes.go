@@ -19,6 +19,7 @@ const (
 	OneQueue              Code = "one-queue"             // a generated scenario has no queues
 	UncorrectedWaits      Code = "uncorrected-waits"     // a backtest has found the waits to be off
 	LogExceedsCluster     Code = "log-exceeds-cluster"   // the recorded starts need more GPUs than the cluster has
+	PoorMatch             Code = "poor-match"            // the waits of a run are far from the recorded ones
 	UsualPolicy           Code = "usual-policy"          // nobody has named today's scheduler
 	QuotasFollowCluster   Code = "quotas-follow-cluster" // scale.quotas has changed a quota
 	EquallyFast           Code = "equally-fast"          // the scenario has no speeds for GPU models that may differ

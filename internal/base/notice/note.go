@@ -94,6 +94,9 @@ func (n Note) Subject() string { return strings.TrimPrefix(n.Text, n.Kind.prefix
 // IsNotice reports whether the note must stand above the numbers.
 func (n Note) IsNotice() bool { return n.Kind != "" }
 
+// InHeadline reports whether the note is too heavy for a caveat.
+func (n Note) InHeadline() bool { return n.Weight >= MayReverse }
+
 // FailsStrict reports whether the note makes --strict exit with 1.
 func (n Note) FailsStrict() bool {
 	return n.Kind == KindNotModelled || slices.ContainsFunc(n.Settings, func(s Setting) bool { return s.OfSite })

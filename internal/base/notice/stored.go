@@ -22,7 +22,7 @@ func (n *Note) UnmarshalText(sentence []byte) error {
 
 // Parse reads stored sentences. A sentence tells its kind and the settings that a policy ignores.
 // Other codes and weights are not stored: a notice weighs MayChange and any other note Background,
-// unless its words show it to be heavier.
+// unless its words show it to be one of the heavy notes.
 func Parse(sentences ...string) List { return lists.Map(sentences, parse) }
 
 // stated begins a user's sentence that would otherwise pass for one of KindIgnored when it is read back.
@@ -66,7 +66,7 @@ func parse(sentence string) Note {
 	}
 	label, list, found := strings.Cut(sentence, ignores)
 	if !found || strings.HasPrefix(sentence, stated) {
-		return Note{Weight: weightOf(sentence, Background), Text: sentence}
+		return weighed(sentence)
 	}
 	var settings []Setting
 	for _, name := range splitSettings(list) {
@@ -97,7 +97,7 @@ func weightOfNotice(sentence string) Weight {
 	if strings.HasSuffix(sentence, wrongLoad) || storedByRelease {
 		return StopsAnswer
 	}
-	return weightOf(sentence, MayChange)
+	return max(weighed(sentence).Weight, MayChange)
 }
 
 // heavy has a phrase of each note that belongs in the headline, so that a stored result keeps it there.
@@ -107,23 +107,28 @@ var heavy = []Note{
 	{Weight: StopsAnswer, Text: "some times look like Unix times and others count from 0"},
 	{Weight: StopsAnswer, Text: " is in no GPU-hours: to count it"},
 	{Weight: StopsAnswer, Text: "the cluster is idle for years before the first job"},
-	{Weight: MayReverse, Text: "jobs are assumed to run as fast on "},
+	{Code: EquallyFast, Weight: MayReverse, Text: "jobs are assumed to run as fast on "},
 	{Weight: MayReverse, Text: uncountedLoad},
 	{Weight: MayReverse, Text: NodesOfOneMomentText},
-	{Weight: MayReverse, Text: "the pool does not see these constraints"},
-	{Weight: MayReverse, Text: "of the work rests on guessed run times"},
-	{Weight: MayReverse, Text: "the warm start has only the "},
-	{Weight: MayReverse, Text: "of the log's work lies after its last submission"},
-	{Weight: MayReverse, Text: "the log's recorded starts need more than the cluster's"},
+	{Code: "quotas-exclude-pool", Weight: MayReverse, Text: "so policies that obey them rent little"},
+	{Code: "pool-ignores-blocks", Weight: MayReverse, Text: "the pool does not see Slurm's blocks"},
+	{Code: "pool-ignores-roles", Weight: MayReverse, Text: "the pool does not see that a launcher"},
+	{Code: "pool-ignores-terms", Weight: MayReverse, Text: "the pool does not see these constraints"},
+	{Code: "many-guessed-durations", Weight: MayReverse, Text: "of the work rests on guessed run times"},
+	{Code: "short-warm-start", Weight: MayReverse, Text: "the warm start has only the "},
+	{Code: PoorMatch, Weight: MayReverse, Text: "poor match with the log: "},
+	{Code: LateWork, Weight: MayReverse, Text: "of the log's work lies after its last submission"},
+	{Code: LogExceedsCluster, Weight: MayReverse, Text: "the log's recorded starts need more than the cluster's"},
 }
 
-func weightOf(sentence string, otherwise Weight) Weight {
+// weighed returns a sentence with the weight and any code that heavy has for it.
+func weighed(sentence string) Note {
 	for _, n := range heavy {
 		if strings.Contains(sentence, n.Text) {
-			return n.Weight
+			return Note{Code: n.Code, Weight: n.Weight, Text: sentence}
 		}
 	}
-	return otherwise
+	return Note{Text: sentence}
 }
 
 // AsWarnings returns stored notes that were warnings. One whose weight is lost could change an answer.

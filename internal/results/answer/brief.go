@@ -57,7 +57,7 @@ const tableWidth = ScreenWidth - len(leadMark)
 // lead returns the lines with which both brief and table begin.
 func (a *Answer) lead() []string {
 	lines := append(hanging("", "  ", a.Brief.Subject), "")
-	for _, sentence := range a.headline() {
+	for _, sentence := range Headline(a.Brief.Headline, a.uncovered(a.Notes())) {
 		lines = append(lines, hanging(leadMark, leadMark, sentence)...)
 	}
 	return lines
@@ -68,17 +68,25 @@ func (a *Answer) uncovered(notes notice.List) notice.List {
 	return notice.Join(notes).Where(func(n notice.Note) bool { return a.Brief.Covers == nil || !a.Brief.Covers(n) })
 }
 
-// headline surrounds the command's own headline with the notes that are too heavy for a caveat.
-func (a *Answer) headline() (sentences []string) {
-	notes := a.uncovered(a.Notes())
-	weighing := func(w notice.Weight) []string {
-		return lists.Map(notes.Where(func(n notice.Note) bool { return n.Weight == w }), notice.Note.Sentence)
+// Headline surrounds a command's own headline with those of some notes that are too heavy for a caveat.
+func Headline(own []string, notes notice.List) []string {
+	var before, after []string
+	notes = notes.Where(notice.Note.InHeadline)
+	for i, n := range notes {
+		// Each value of an axis can raise a doubt with figures of its own. The first and the last show their range.
+		hasOwnCode := !n.IsNotice() && n.Code != "" && n.Code != notice.Stated
+		isRepeated := hasOwnCode && notes[:i].Has(n.Code) && notes[i+1:].Has(n.Code)
+		switch {
+		case n.Weight == notice.StopsAnswer:
+			before = append(before, n.Sentence())
+		case n.Weight == notice.MayReverse && !isRepeated:
+			after = append(after, n.Sentence())
+		}
 	}
-	stopping := weighing(notice.StopsAnswer)
-	if stopping != nil {
-		sentences = append(sentences, "Do not act on this result.")
+	if before != nil {
+		before = slices.Insert(before, 0, "Do not act on this result.")
 	}
-	return slices.Concat(sentences, stopping, a.Brief.Headline, weighing(notice.MayReverse))
+	return slices.Concat(before, own, after)
 }
 
 // caveats is what the headline leaves of the notes.

@@ -100,3 +100,13 @@ func TestAFullScreenCountsIgnoredRulesAndSpareRows(t *testing.T) {
 		}
 	}
 }
+
+func TestAHeadlineHasTheFirstAndLastOfARepeatedDoubt(t *testing.T) {
+	var notes notice.List
+	for _, gpus := range []int{8, 16, 24, 32} {
+		notes.Add(notice.Warning(notice.LogExceedsCluster, "over %d", gpus).Weighing(notice.MayReverse))
+	}
+	if got := strings.Join(Headline([]string{"A wins."}, notes), " "); got != "A wins. Over 8. Over 32." {
+		t.Error(got)
+	}
+}

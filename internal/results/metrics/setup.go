@@ -25,6 +25,11 @@ type Setup struct {
 	// durations. They are "" in the runs of a release.
 	Arrivals string `json:"arrivals,omitempty"`
 	Sizes    string `json:"sizes,omitempty"`
+	// Backlog is a checksum of the jobs that are carried in or submitted before the window, or "" without any.
+	Backlog string `json:"backlog,omitempty"`
+	// Reference is a checksum of the fabric profile on which the durations hold, or "" without a fabric.
+	Reference string `json:"reference,omitempty"`
+	Feedback  bool   `json:"feedback,omitempty"` // users react to their waits, so the run decides when jobs arrive
 }
 
 // GPUs says on which GPU models a run's jobs ran, and whether it knew their speeds.

@@ -203,7 +203,7 @@ func shortLoss(l Loss) string {
 }
 
 // doubts are the reasons for which a comparison may be unfair or chance. Each is a sentence, or "".
-type doubts struct{ indirectLoss, excludedEffects, packing, otherRules, unspentWork, chance string }
+type doubts struct{ indirectLoss, excludedEffects, packing, otherRules, otherReferences, unspentWork, chance string }
 
 func (f *Finding) doubts() (d doubts) {
 	if f.Outcome == Unranked || f.Outcome == Single {
@@ -218,18 +218,20 @@ func (f *Finding) doubts() (d doubts) {
 	if f.packingMayDecide() {
 		d.packing = "Packing pods onto few nodes may be the cause; --packing does so under all."
 	}
-	d.otherRules, d.unspentWork, d.chance = f.otherRules(), f.unspentWork(), f.chance()
+	d.otherRules, d.otherReferences = f.otherRules(), f.otherReferences()
+	d.unspentWork, d.chance = f.unspentWork(), f.chance()
 	return d
 }
 
 // or fills the kinds of doubt that d lacks from other.
 func (d doubts) or(other doubts) doubts {
 	return doubts{cmp.Or(d.indirectLoss, other.indirectLoss), cmp.Or(d.excludedEffects, other.excludedEffects), cmp.Or(d.packing, other.packing),
-		cmp.Or(d.otherRules, other.otherRules), cmp.Or(d.unspentWork, other.unspentWork), cmp.Or(d.chance, other.chance)}
+		cmp.Or(d.otherRules, other.otherRules), cmp.Or(d.otherReferences, other.otherReferences),
+		cmp.Or(d.unspentWork, other.unspentWork), cmp.Or(d.chance, other.chance)}
 }
 
 func (d doubts) sentences() []string {
-	return slices.DeleteFunc([]string{d.indirectLoss, d.excludedEffects, d.packing, d.otherRules, d.unspentWork, d.chance}, isEmpty)
+	return slices.DeleteFunc([]string{d.indirectLoss, d.excludedEffects, d.packing, d.otherRules, d.otherReferences, d.unspentWork, d.chance}, isEmpty)
 }
 
 // Caveats returns what could change a finding without reversing it, the heaviest first.

@@ -81,6 +81,16 @@ func (f *Finding) otherRules() string {
 	return ""
 }
 
+// otherReferences warns if each network is its own reference. A slow one then looks as good as a fast one.
+func (f *Finding) otherReferences() string {
+	references := lists.Map(f.all, func(c *Candidate) string { return c.setup().Reference })
+	if len(lists.Distinct(slices.DeleteFunc(references, isEmpty))) < 2 {
+		return ""
+	}
+	return "This does not compare the speed of the networks, because each scenario takes the durations to hold on " +
+		"another one: give all the same reference.fabric, which acts on jobs with a model."
+}
+
 // unspentWork warns if one of the best finishes jobs with fewer GPU-hours than their work, and
 // another candidate does so less. A job with its minimum of pods runs at full speed, except under
 // partial admission, so the model favours a policy that starts it short of pods.

@@ -2,7 +2,6 @@ package ranking
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
@@ -86,18 +85,25 @@ func shortVerdict(v *metrics.Verdict) string {
 }
 
 func overloadHazard(all []*Candidate) string {
-	affected := lists.Filter(all, func(c *Candidate) bool { return c.steadyLoad() > 1 })
-	if len(affected) == 0 {
+	where, load := overloaded(all)
+	if load == "" {
 		return ""
 	}
-	percent := func(c *Candidate, _ string) string { return whole(math.Ceil(100*c.steadyLoad())) + "%" }
-	where := ""
+	return fmt.Sprintf("The cluster is overloaded%s: jobs ask for %s of it. If that lasts, delays grow without bound under every policy.", where, load)
+}
+
+// overloaded gives the load of the overloaded candidates, or "" without any. It names them unless they are all.
+func overloaded(all []*Candidate) (where, load string) {
+	affected := lists.Filter(all, func(c *Candidate) bool { return c.steadyLoad() > 1 })
 	if len(affected) < len(all) {
 		where = " under " + few(names(affected))
 	}
-	return fmt.Sprintf("The cluster is overloaded%s: jobs ask for %s of it. If that lasts, delays grow without bound under every policy.",
-		where, spanOf(affected, "window.offered_load", percent))
+	percent := func(load float64) string { return fmt.Sprintf("%.0f%%", max(101, 100*load)) } // 100% would be no overload
+	return where, text.Span(lists.Map(affected, (*Candidate).steadyLoad), percent)
 }
+
+// A window with fewer jobs or seconds than these shows a burst, and no rate of demand.
+const steadyJobs, steadySeconds = 20, 3600
 
 // steadyLoad returns the offered load, or 0 if the window shows no rate of demand.
 func (c *Candidate) steadyLoad() float64 {

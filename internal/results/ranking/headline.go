@@ -37,7 +37,7 @@ func (f *Finding) headline() string {
 	if f.packingMayDecide() {
 		parts = append(parts, f.packing())
 	}
-	parts = append(parts, Bill(f.all), f.otherRules(), f.unspentWork(), f.overload(), f.chance())
+	parts = append(parts, Bill(f.all), f.otherRules(), f.otherReferences(), f.unspentWork(), f.overload(), f.chance())
 	return strings.Join(slices.DeleteFunc(parts, isEmpty), " ")
 }
 
@@ -239,17 +239,11 @@ func (f *Finding) indirectLoss() string {
 	return fmt.Sprintf("%s loses to %s but not to %s, with %s.", loser.Name, few(names(by)), f.best[0].Name, bothDelays(loser))
 }
 
-// A window with fewer jobs or seconds than these shows a burst, and no rate of demand.
-const steadyJobs, steadySeconds = 20, 3600
-
 // overload warns of a cluster that no policy can make keep up.
 func (f *Finding) overload() string {
-	least := f.best[0].steadyLoad()
-	for _, c := range f.all {
-		least = min(least, c.steadyLoad())
-	}
-	if least <= 1 {
+	where, load := overloaded(f.all)
+	if load == "" {
 		return ""
 	}
-	return fmt.Sprintf("The window's jobs ask for %.0f%% of its capacity. If that demand lasts, delays grow without bound under every policy.", 100*least)
+	return fmt.Sprintf("The window's jobs ask for %s of its capacity%s. If that demand lasts, delays grow without bound under every policy.", load, where)
 }

@@ -29,6 +29,9 @@ func (l Load) Set(path, value string) {
 	if !ChangesLoad(path) {
 		return
 	}
+	if path == "workload.scale.load" { // a scenario has only one of the two spellings
+		path = "scale.load"
+	}
 	if number, err := strconv.ParseFloat(value, 64); err == nil {
 		value = strconv.FormatFloat(number, 'g', -1, 64)
 	}
@@ -60,9 +63,10 @@ func ByJobs(candidates []Candidate) (groups [][]int) {
 	for i := range candidates {
 		c := &candidates[i]
 
-		// The policies of one scenario and seed get the same jobs, whatever they make of them.
+		// The policies of one scenario and seed get the same jobs, whatever they make of them, unless users react.
 		known, seen := ofScenario[c.Scenario]
-		if seen && (c.Scenario == "" || distinctPairs(c, &candidates[known.first]) != nil) {
+		sharesSeed := seen && (c.Scenario == "" || distinctPairs(c, &candidates[known.first]) != nil)
+		if sharesSeed && !c.setup().Feedback {
 			groups[known.group] = append(groups[known.group], i)
 			continue
 		}
@@ -137,19 +141,27 @@ func sameJobs(a, b *Candidate) bool {
 	return within(0, "work.jobs") && within(outrightShare, "work.submitted_gpu_hours")
 }
 
+// DifferInDemand reports whether two candidates differ in more than the ideal speed of their jobs.
+func DifferInDemand(a, b *Candidate) bool { return arriveDifferently(a, b, a.Runs[0], b.Runs[0]) }
+
 // arriveDifferently reports whether the jobs of a run of each candidate come at other times. The same jobs
-// wait less if they arrive further apart, or in another order.
+// wait less if they arrive further apart, in another order, or behind fewer others.
 func arriveDifferently(a, b *Candidate, ofA, ofB *metrics.Run) bool {
 	x, y := cmp.Or(ofA.Setup, &metrics.Setup{}), cmp.Or(ofB.Setup, &metrics.Setup{})
 	areRecorded := x.Arrivals != "" && y.Arrivals != ""
 
 	// Another file may hold the same jobs, which only the checksums can show.
 	if a.Source != "" && b.Source != "" && a.Source != b.Source {
-		return !areRecorded || x.Arrivals != y.Arrivals || x.Sizes != y.Sizes
+		return !areRecorded || x.Arrivals != y.Arrivals || x.Sizes != y.Sizes || x.Backlog != y.Backlog
 	}
 
-	// The fabric and the nodes can change the sizes of one source's jobs, and a seed can draw their times.
-	return areRecorded && ofA.Seed == ofB.Seed && x.Arrivals != y.Arrivals
+	// A seed can draw the times of one source's jobs. The fabric and the nodes can change their sizes, and
+	// faster GPUs leave less of a backlog.
+	if !areRecorded || ofA.Seed != ofB.Seed {
+		return false
+	}
+	hardwareMatters := x.Sizes != y.Sizes || x.HasSpeeds() || y.HasSpeeds()
+	return x.Arrivals != y.Arrivals || x.Backlog != y.Backlog && !hardwareMatters
 }
 
 // differInSeedsAlone reports whether the candidates are runs of one scenario and policy with other seeds.
@@ -169,6 +181,30 @@ const differentJobs = "There is no winner, because the scenarios differ in their
 	"or ideal durations, or in the period that selects the jobs. The table shows the delays of each scenario's own jobs. " +
 	"To rank clusters, give both the same jobs, window and reference; scale.cluster resizes a cluster and keeps its jobs."
 
+// WhyOneLogDiffers returns the finding on candidates that ByJobs separates although they have the same
+// jobs to measure. It returns "" if it knows no better reason than differentJobs.
+func WhyOneLogDiffers(candidates []*Candidate) string {
+	first := candidates[0].setup()
+	otherBacklog, feedbackIsCutOff := false, true
+	for _, c := range candidates {
+		s := c.setup()
+		if s.Arrivals != first.Arrivals || s.Sizes != first.Sizes {
+			return ""
+		}
+		otherBacklog = otherBacklog || s.Backlog != first.Backlog
+		feedbackIsCutOff = feedbackIsCutOff && s.Feedback && c.Runs[0].Window != "own"
+	}
+	switch {
+	case otherBacklog:
+		return "There is no winner, because the scenarios differ in the jobs that run at the start or come before the window. " +
+			"To rank them, give all the same workload.start and the same earlier jobs."
+	case feedbackIsCutOff:
+		return "There is no winner, because users who react to their waits submit other jobs within the measured period of each run. " +
+			"To rank the runs, remove until and the window, or the feedback."
+	}
+	return ""
+}
+
 // unrecordedArrivals follows differentJobs if the difference may be one of files alone.
 const unrecordedArrivals = " A run of an earlier version counts as different if its log is another file: run it again to be sure."
 
@@ -185,5 +221,5 @@ func (f *Finding) differentJobsSentence() string {
 	if slices.ContainsFunc(f.all, isUnrecorded) && slices.ContainsFunc(f.all, hasOtherSource) {
 		return differentJobs + unrecordedArrivals
 	}
-	return differentJobs
+	return cmp.Or(WhyOneLogDiffers(f.all), differentJobs)
 }

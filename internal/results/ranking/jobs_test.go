@@ -61,3 +61,34 @@ func TestFeedbackBelongsToTheLoad(t *testing.T) {
 		}
 	}
 }
+
+func TestABacklogSeparatesScenariosUnlessTheHardwareChangesIt(t *testing.T) {
+	first := Candidate{Runs: []*metrics.Run{{Setup: &metrics.Setup{Arrivals: "x", Backlog: "x"}}}, Origin: Origin{Source: "log"}}
+	speeds := &metrics.GPUs{Speeds: true}
+	for name, c := range map[string]struct {
+		setup  metrics.Setup
+		source string
+		differ bool
+	}{
+		"the same in another log": {metrics.Setup{Backlog: "x"}, "other", false},
+		"none in another log":     {metrics.Setup{GPUs: speeds}, "other", true},
+		"another in the same log": {metrics.Setup{Backlog: "y"}, "log", true},
+		"faster GPUs":             {metrics.Setup{Backlog: "y", GPUs: speeds}, "log", false},
+		"another fabric":          {metrics.Setup{Backlog: "y", Sizes: "y"}, "log", false},
+	} {
+		c.setup.Arrivals = "x"
+		second := Candidate{Runs: []*metrics.Run{{Setup: &c.setup}}, Origin: Origin{Source: c.source}}
+		if got := arriveDifferently(&first, &second, first.Runs[0], second.Runs[0]); got != c.differ {
+			t.Errorf("%s: the jobs differ: %t", name, got)
+		}
+	}
+}
+
+func TestFeedbackCanGiveThePoliciesOfAScenarioOtherJobs(t *testing.T) {
+	withJobs := func(n float64) Candidate {
+		return Candidate{Runs: []*metrics.Run{{Setup: &metrics.Setup{Feedback: true}, Metrics: metrics.Values{{Name: "work.jobs", Number: n}}}}}
+	}
+	if got := len(ByJobs([]Candidate{withJobs(80), withJobs(90), withJobs(80)})); got != 2 {
+		t.Errorf("%d groups, want 2", got)
+	}
+}

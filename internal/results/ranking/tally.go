@@ -40,6 +40,10 @@ func Tally(cases []Case) (conclusions, doubted []string) {
 		}
 		conclusions = append(conclusions, where+", "+same[0].summary()+".")
 	}
+	allAlike := len(cases) > 1 && len(lists.GroupBy(cases, Case.conclusion)) == 1
+	if allAlike && cases[0].Outcome == Unranked {
+		conclusions = []string{cases[0].conclusion()}
+	}
 	if at := slices.IndexFunc(cases, func(c Case) bool { return c.worstLoss() != "" }); at >= 0 {
 		conclusions = append(conclusions, fmt.Sprintf("But with %s, %s.", cases[at].Setting, shortLoss(cases[at].Losses[0])))
 	}

@@ -59,6 +59,9 @@ type Manifest struct {
 	// Notices says what this run's policy ignores. It is nil for the runs of releases that did not
 	// store it, and in the identity of a sweep's cell.
 	Notices []string `json:"notices,omitzero"`
+	// Doubts are the other warnings that belong in a headline. No release stored them, and they are no
+	// part of the identity of a cell either.
+	Doubts []string `json:"doubts,omitempty"`
 }
 
 // StartTime returns the date of time 0, or the zero time if the run has none.

@@ -64,6 +64,7 @@ func (p *Page) addPart(part answer.Part) *section {
 }
 
 func (p *Page) addFinding(f *ranking.Finding, style ranking.Style) {
+	p.covers = ranking.Covers(f)
 	style.Medium = answer.Page
 	part := answer.Part{Tables: ranking.Tables(f, style)}
 	part.Conclude(ranking.WithoutFlags(f).Sentences, 1)
@@ -91,7 +92,7 @@ func (p *Page) addTables(tables []answer.Table) {
 
 // Advice makes the page of an advice.
 func Advice(a *advise.Answer) (*Page, error) {
-	p := &Page{Title: cmp.Or(a.Scenario, "Advice"), About: "starting from " + a.Policy + " · gangplan " + a.Version}
+	p := &Page{Title: cmp.Or(a.Scenario, "Advice"), About: "starting from " + a.Policy + " · gangplan " + a.Version, covers: a.Covers}
 	if err := p.addAnswer(a.Answer(answer.Page)); err != nil {
 		return nil, err
 	}
@@ -106,7 +107,7 @@ func Advice(a *advise.Answer) (*Page, error) {
 
 // Size makes the page of a sizing result.
 func Size(a *size.Answer) (*Page, error) {
-	p := &Page{Title: cmp.Or(a.Scenario, "Sizing"), About: "sizing by " + a.Field + " · gangplan " + a.Version}
+	p := &Page{Title: cmp.Or(a.Scenario, "Sizing"), About: "sizing by " + a.Field + " · gangplan " + a.Version, covers: a.Covers}
 	if err := p.addAnswer(a.Answer(answer.Page)); err != nil {
 		return nil, err
 	}

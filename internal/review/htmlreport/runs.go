@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -53,22 +53,17 @@ func Runs(ctx context.Context, folders [][]*rundir.Run, o Options) (*Page, error
 	}
 	runs := sides[0].runs
 	m := &runs[0].Manifest
-	var summaries []metrics.Run
-	var first []*rundir.Run
-	for _, r := range runs {
-		summaries = append(summaries, r.Summary.Run)
-		if r.Manifest.Seed == m.Seed {
-			first = append(first, r)
-		}
-	}
+	first := lists.Filter(runs, func(r *rundir.Run) bool { return r.Manifest.Seed == m.Seed })
 	p := &Page{Title: cmp.Or(m.Scenario.Name, "Capacity review"), About: fmt.Sprintf("seed %d · gangplan %s", m.Seed, m.Version)}
-	candidates := ranking.ByPolicy(summaries)
-	for i := range candidates {
-		candidates[i].Scenario = m.Scenario.Hash // the folders may give each policy another seed
+	var options []subject
+	for _, own := range sides[0].byPolicy() {
+		option := subjectOf(own[0].Summary.Policy, own)
+		option.Origin = study.OriginInManifest(&own[0].Manifest)
+		options = append(options, option)
 	}
 	top := p.section(answer.Finding)
 	top.Facts = facts(subjectOf("", runs))
-	p.addFinding(ranking.Rank(candidates), ranking.Style{Heading: "policy"})
+	p.addFinding(rank(options), ranking.Style{Heading: "policy"})
 	if len(first) < len(runs) {
 		top.say(fmt.Sprintf("The following tables and figures show seed %d.", m.Seed))
 	}
@@ -99,8 +94,8 @@ func (p *Page) startDetails(runs []*rundir.Run, trades []report.Trade) *report.D
 	d := &report.Document{Trades: trades}
 	for _, r := range runs {
 		d.Runs = append(d.Runs, r.Summary.Run)
-		p.assume(notice.Parse(slices.Concat(r.Manifest.Assumptions, r.Manifest.Notices)...))
 	}
+	p.assume(study.NotesOf(runs))
 	return d
 }
 

@@ -105,10 +105,9 @@ func optionsOf(sides []*side) (options []subject) {
 	otherPolicy := func(r *rundir.Run) bool { return r.Manifest.Label != sides[0].runs[0].Manifest.Label }
 	severalPolicies := slices.ContainsFunc(sides, func(s *side) bool { return slices.ContainsFunc(s.runs, otherPolicy) })
 	for _, s := range sides {
-		origin := study.OriginOf(s.runs[0])
 		for _, runs := range s.byPolicy() {
 			option := subjectOf(s.name, runs)
-			option.Origin = origin
+			option.Origin = study.OriginOf(runs[0])
 			if severalPolicies {
 				option.Name += "/" + option.policy()
 			}

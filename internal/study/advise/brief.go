@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -17,10 +18,10 @@ import (
 
 // brief presents the advice on one screen. It needs the trials, which a stored answer lacks.
 func (a *Answer) brief() *answer.Brief {
-	b := &answer.Brief{Subject: "Searched the settings of " + a.Policy + " for lower delays.", Covers: record.Covers(a.Record != nil)}
+	b := &answer.Brief{Subject: "Searched the settings of " + a.Policy + " for lower delays.", Covers: a.Covers}
 	switch a.Verdict {
 	case Doubtful:
-		b.Headline, b.Covers = record.DoubtSentences("No advice is given", a.Doubts), record.CoversDoubts
+		b.Headline = record.DoubtSentences("No advice is given", a.Doubts)
 		return b
 	case Unranked:
 		b.Headline = []string{"No advice is possible. " + a.whyUnranked}
@@ -168,4 +169,12 @@ func (a *Answer) shortTradeOffs() (sentences []string) {
 			label(t.Name, t.Includes), rounded(t.Before.WorkDelay), rounded(t.After.WorkDelay), rounded(t.Before.JobDelay), rounded(t.After.JobDelay)))
 	}
 	return sentences
+}
+
+// Covers reports whether the advice has weighed a note itself, so that its headline need not repeat it.
+func (a *Answer) Covers(n notice.Note) bool {
+	if a.Verdict == Doubtful {
+		return record.CoversDoubts(n)
+	}
+	return record.Covers(a.Record != nil)(n)
 }

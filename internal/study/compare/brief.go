@@ -42,6 +42,7 @@ func (c *Comparison) brief() *answer.Brief {
 
 	if len(cases) == 1 {
 		b.Headline, b.Caveats = ranking.ShortHeadline(cases[0].Finding), ranking.Caveats(cases[0].Finding)
+		b.Covers = ranking.Covers(cases[0].Finding)
 	} else {
 		conclusions, doubts := ranking.Tally(cases)
 		b.Headline = slices.Concat(conclusions, ranking.Hazards(sides), doubts)

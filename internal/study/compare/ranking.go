@@ -2,7 +2,6 @@ package compare
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -30,8 +29,6 @@ func (c *Comparison) candidates(g *group) []ranking.Candidate {
 	for i, runs := range [][]*run{g.a, g.b} {
 		sides[i].Runs = lists.Map(runs, func(r *run) *metrics.Run { return &r.Summary.Run })
 		sides[i].Origin = study.OriginOf(runs[0].Run)
-		m := &runs[0].Manifest
-		sides[i].Policy = fmt.Sprint(m.Version, m.Policy, m.Parameters)
 	}
 	sides, _ = ranking.OnCommonSeeds(sides) // warnOfSeeds counts the other runs
 	return sides

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -48,16 +49,14 @@ func (c *Comparison) warn() {
 		c.warnOfSeeds(g)
 		c.warnOfInputs(g)
 		c.warnOfJobs(g)
-		for _, run := range slices.Concat(g.runs.a, g.runs.b) {
-			stored := notice.Parse(slices.Concat(run.Manifest.Assumptions, run.Manifest.Notices)...)
-			c.notes.Add(stored.Where(notice.Note.IsNotice)...)
-		}
+		runs := lists.Map(slices.Concat(g.runs.a, g.runs.b), func(r *run) *rundir.Run { return r.Run })
+		c.notes.Add(study.NotesOf(runs).Where(func(n notice.Note) bool { return n.IsNotice() || n.InHeadline() })...)
 	}
 	if c.A.Path == c.B.Path {
 		c.note("same-path", "A and B are the same: %s", cmp.Or(c.A.Path, "."))
 	}
 	for _, n := range c.notes {
-		w := Warning{string(n.Code), n.Text}
+		w := Warning{cmp.Or(string(n.Code), "doubt"), n.Text}
 		if n.IsNotice() {
 			w.Code = "notice"
 		}

@@ -105,7 +105,7 @@ func TestARunAdmitsMissingTheMeanWaitByAFactorOfTwo(t *testing.T) {
 		admits              bool
 	}{{1000, 1999, false}, {1000, 2000, true}, {1000, 500, true}, {5, 50, false}} {
 		all := &report.Group{Recorded: &report.GroupWaits{Mean: &c.recorded}, Runs: []report.GroupWaits{{Mean: &c.simulated}}}
-		if got := farFromRecord(all); (got != "") != c.admits {
+		if got := farFromRecord(all); (got != nil) != c.admits {
 			t.Errorf("%+v: %q", c, got)
 		}
 	}

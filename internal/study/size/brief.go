@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -19,9 +20,9 @@ import (
 // brief presents the answer on one screen. It needs the question, which a stored answer lacks.
 func (a *Answer) brief() *answer.Brief {
 	q, first := a.question, &a.Policies[0]
-	b := &answer.Brief{Subject: a.subject(), Covers: record.Covers(true)} // doubtsOf tells of an empty start
+	b := &answer.Brief{Subject: a.subject(), Covers: a.Covers}
 	if q.doubts != nil {
-		b.Headline, b.Covers = record.DoubtSentences("No answer is given", q.doubts), record.CoversDoubts
+		b.Headline = record.DoubtSentences("No answer is given", q.doubts)
 		return b
 	}
 	if len(a.Policies) > 1 {
@@ -62,9 +63,17 @@ func (a *Answer) brief() *answer.Brief {
 		b.LightCaveats = append(b.LightCaveats, first.Record.Short())
 	}
 	if p := first.decisive(); !p.differs() && p.Seeds[0].basis.Replays <= 1 {
-		b.LightCaveats = append(b.LightCaveats, "This rests on one replay; other arrival times can shift it a little.")
+		b.LightCaveats = append(b.LightCaveats, ranking.OneSizing)
 	}
 	return b
+}
+
+// Covers reports whether the answer has weighed a note itself, so that its headline need not repeat it.
+func (a *Answer) Covers(n notice.Note) bool {
+	if a.Doubts != nil {
+		return record.CoversDoubts(n)
+	}
+	return record.Covers(true)(n) // doubtsOf tells of an empty start
 }
 
 var boundWords = map[string]string{"<=": "at most", "<": "under", ">=": "at least", ">": "over", "==": "exactly"}

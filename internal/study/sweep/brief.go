@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -22,8 +23,8 @@ const briefRows = 8
 func (s *Sweep) brief(f *Finding) *answer.Brief {
 	g := s.newPointGrid(s.cells())
 	m, _ := report.LookupMetric(f.Metric)
-	all := lists.Map(g.points, func(p *point) *ranking.Candidate { return &p.Candidate })
-	b := &answer.Brief{Subject: ranking.Subject(all), Headline: g.shortHeadline(f, m, all)}
+	all := g.all()
+	b := &answer.Brief{Subject: ranking.Subject(all), Headline: g.shortHeadline(f, m, all), Covers: f.Covers}
 	policy := s.Cells[0].Policy
 	hasOnePolicy := g.policyAxis() < 0 && !slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Policy != policy })
 	if hasOnePolicy && len(all) > 1 {
@@ -58,6 +59,11 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 // ranksAll reports whether one ranking covers the whole sweep.
 func (f *Finding) ranksAll() bool { return len(f.Rankings) == 1 && f.Rankings[0].Setting == "" }
 
+// Covers reports whether the headline states the fact of a note itself.
+func (f *Finding) Covers(n notice.Note) bool {
+	return f.ranksAll() && ranking.Covers(f.Rankings[0].Finding)(n)
+}
+
 func (g *pointGrid) shortHeadline(f *Finding, m *report.Metric, all []*ranking.Candidate) []string {
 	inert := g.inertSentence()
 	if g.nothingMatters() {
@@ -80,7 +86,7 @@ func (g *pointGrid) shortHeadline(f *Finding, m *report.Metric, all []*ranking.C
 	}
 	switch {
 	case f.ranksAll():
-		sentences = slices.Concat(sentences, asked, ranking.ShortHeadline(f.Rankings[0].Finding))
+		sentences = slices.Concat(sentences, asked, ranking.ShortHeadline(f.Rankings[0].Finding), []string{g.unranked(f)})
 	case len(f.Rankings) == 0:
 		sentences = slices.Concat([]string{g.trend(m), g.otherJobs(g.byJobs())}, sentences, ranking.Hazards(all))
 		if ranking.BasisOf(candidates(g.points)).Replays == 1 {
@@ -92,7 +98,7 @@ func (g *pointGrid) shortHeadline(f *Finding, m *report.Metric, all []*ranking.C
 			cases = append(cases, ranking.Case{Setting: r.Setting, Finding: r.Finding, BestSet: g.tiedSet(&r)})
 		}
 		conclusions, doubts := ranking.Tally(cases)
-		sentences = slices.Concat(asked, conclusions, sentences, ranking.Hazards(all), doubts)
+		sentences = slices.Concat(asked, conclusions, []string{g.unranked(f)}, sentences, ranking.Hazards(all), doubts)
 	}
 	return slices.DeleteFunc(sentences, func(s string) bool { return s == "" })
 }

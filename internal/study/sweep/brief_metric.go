@@ -3,12 +3,14 @@ package sweep
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report"
 )
@@ -25,12 +27,7 @@ func (g *pointGrid) asksBeyondRanking(m *report.Metric) bool {
 // waits, and is no better for it.
 func (g *pointGrid) atLastLoad() []*point {
 	last := g.points[len(g.points)-1]
-	hasOtherLoad := func(p *point) bool {
-		return slices.ContainsFunc(g.varying, func(a int) bool {
-			return slices.ContainsFunc(g.Axes[a].Paths, ranking.ChangesLoad) && p.at(a) != last.at(a)
-		})
-	}
-	return slices.DeleteFunc(slices.Clone(g.points), hasOtherLoad)
+	return lists.Filter(g.points, func(p *point) bool { return maps.Equal(p.Load, last.Load) })
 }
 
 // overview says where a metric is best and worst across the rankings, and how much each axis moves it.
@@ -57,9 +54,13 @@ func (g *pointGrid) overview(m *report.Metric) []string {
 	if m.Better == report.Higher {
 		slices.Reverse(words)
 	}
-	s := fmt.Sprintf("%s is %s with %s (%s), and %s with %s (%s).", heading(m), words[0], nameOf(first), best.Text, words[1], nameOf(last), worst.Text)
+	subject := heading(m)
 	if setting != "" {
-		s = "With " + setting + ", the" + strings.TrimPrefix(s, "The")
+		subject = "With " + setting + ", the " + metrics.Title(m.Name)
+	}
+	s := fmt.Sprintf("%s is %s with %s (%s), and %s with %s (%s).", subject, words[0], nameOf(first), best.Text, words[1], nameOf(last), worst.Text)
+	if ranking.DifferInDemand(&first.Candidate, &last.Candidate) {
+		s += " These settings differ in their jobs."
 	}
 	if countsGPUTime(m) {
 		s += " That does not make a setting the best."

@@ -22,6 +22,8 @@ type Finding struct {
 	Axis      string    `json:"axis,omitempty"` // along which the sentences follow the metric
 	Sentences []string  `json:"sentences"`      // the first is the headline
 	Rankings  []Ranking `json:"rankings"`       // one for each set of settings with the same jobs
+
+	alone []string // the points that share their jobs with no other
 }
 
 // A Ranking compares the settings and policies that got the same jobs.
@@ -80,6 +82,8 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 			setting, named := g.nameWithin(points)
 			named = g.withoutCopies(named)
 			f.Rankings = append(f.Rankings, Ranking{Setting: setting, Finding: g.rank(named), points: named})
+		} else {
+			f.alone = append(f.alone, points[0].Name)
 		}
 	}
 	axis := g.mainAxis()
@@ -111,6 +115,10 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	}
 	f.addUndone(g)
 	f.addSeeds(g)
+	f.Sentences = lists.Distinct(f.Sentences) // the policies of a setting may be all that has its jobs
+	if left := g.unranked(f); left != "" {
+		f.Sentences[0] += " " + left
+	}
 	return f, nil
 }
 
@@ -166,7 +174,7 @@ func (g *pointGrid) policySentences() (sentences []string) {
 		outcome := ranking.Summary(f)
 		if settings[outcome] == nil {
 			outcomes = append(outcomes, outcome)
-			if len(sentences) < shownGroups {
+			if len(sentences) < shownGroups && !ranking.HasDifferentJobs(f) { // otherJobs gives that reason
 				sentences = append(sentences, with(setting, g.stated.Headline(f)))
 			}
 		}
@@ -188,8 +196,19 @@ func (g *pointGrid) policySentences() (sentences []string) {
 	return append([]string{tally}, sentences...)
 }
 
+// unranked names the points that the rankings leave out, if there are rankings and such points.
+func (g *pointGrid) unranked(f *Finding) string {
+	if len(f.Rankings) == 0 || f.alone == nil || g.nothingMatters() {
+		return ""
+	}
+	return "No ranking includes " + text.Few(f.alone, 2) + ", whose jobs or their ideal speed differ from all others."
+}
+
 // otherJobs says which settings cannot be compared.
 func (g *pointGrid) otherJobs(groups [][]*point) string {
+	if reason := ranking.WhyOneLogDiffers(g.all()); reason != "" {
+		return reason
+	}
 	groupOf := map[*point]int{}
 	for i, points := range groups {
 		for _, p := range points {

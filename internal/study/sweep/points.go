@@ -47,6 +47,7 @@ func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {
 		p.Name = cmp.Or(p.Name, row[0].Policy)
 		g.points = append(g.points, p)
 	}
+	g.findOrigins()
 	g.inert = g.inertAxes()
 	return g
 }
@@ -111,39 +112,44 @@ func (g *pointGrid) along(axis int) (lines [][]*point) {
 
 // byJobs groups the points that got the same jobs. Only those can be compared.
 func (g *pointGrid) byJobs() (groups [][]*point) {
-	var points []*point
-	for setting, policies := range g.along(g.policyAxis()) {
-		origin := g.origin(policies[0])
-		origin.Scenario = strconv.Itoa(setting)
-		for _, p := range policies {
-			p.Origin = origin
-		}
-		points = append(points, policies...)
-	}
+	points := slices.Concat(g.along(g.policyAxis())...)
 	for _, positions := range ranking.ByJobs(candidates(points)) {
 		groups = append(groups, lists.Map(positions, func(i int) *point { return points[i] }))
 	}
 	return groups
 }
 
-// origin returns what the axes change of a point's jobs.
-func (g *pointGrid) origin(p *point) ranking.Origin {
-	origin := ranking.Origin{Load: ranking.Load{}}
-	needsText := false // an axis can replace a log or a whole part of the scenario, which only the cell shows
-	for _, a := range g.varying {
-		for _, path := range g.Axes[a].Paths {
-			origin.Load.Set(path, p.cells[0].Values[a])
-			needsText = needsText || ranking.HoldsLoad(path) || strings.HasPrefix(path, "workload")
+// findOrigins gives each point the origin that compare and report find for its first cell.
+func (g *pointGrid) findOrigins() {
+	mayChangeJobs := func(path string) bool {
+		return ranking.ChangesLoad(path) || ranking.HoldsLoad(path) || strings.HasPrefix(path, "workload")
+	}
+	jobsVary := slices.ContainsFunc(g.varying, func(a int) bool { return slices.ContainsFunc(g.Axes[a].Paths, mayChangeJobs) })
+	for setting, policies := range g.along(g.policyAxis()) {
+		for _, p := range policies {
+			dir := p.cells[0].Dir
+			m, err := rundir.ReadManifest(dir)
+			switch {
+			case err != nil: // an index can be shown without its cells
+				p.Origin = ranking.Origin{Scenario: strconv.Itoa(setting), Load: g.labelledLoad(p)}
+			case jobsVary:
+				p.Origin = study.OriginOf(&rundir.Run{Dir: dir, Manifest: *m})
+			default:
+				p.Origin = study.OriginInManifest(m)
+			}
 		}
 	}
-	if !needsText {
-		return origin
+}
+
+// labelledLoad takes the labels of a point for the values of their fields, so each named value is another load.
+func (g *pointGrid) labelledLoad(p *point) ranking.Load {
+	load := ranking.Load{}
+	for _, a := range g.varying {
+		for _, path := range g.Axes[a].Paths {
+			load.Set(path, p.cells[0].Values[a])
+		}
 	}
-	stored, err := rundir.Open(p.cells[0].Dir)
-	if err != nil {
-		return origin // an index can be shown without its cells
-	}
-	return study.OriginOf(stored)
+	return load
 }
 
 // nameWithin names the setting that some points share, and returns copies of them that are named by
@@ -167,4 +173,9 @@ func (g *pointGrid) nameWithin(points []*point) (setting string, named []*point)
 
 func candidates(points []*point) []ranking.Candidate {
 	return lists.Map(points, func(p *point) ranking.Candidate { return p.Candidate })
+}
+
+// all returns the candidate of each point.
+func (g *pointGrid) all() []*ranking.Candidate {
+	return lists.Map(g.points, func(p *point) *ranking.Candidate { return &p.Candidate })
 }

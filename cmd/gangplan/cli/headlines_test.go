@@ -1,0 +1,138 @@
+package cli
+
+import (
+	"html"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// headlineFor runs a command, and returns the headline of its brief or its page.
+func headlineFor(t *testing.T, line string) string {
+	t.Helper()
+	if !strings.HasPrefix(line, "report ") {
+		brief, _ := gangplan(t, 0, strings.Fields(line+" -o brief")...)
+		return headlineOf(brief)
+	}
+	page, _ := gangplan(t, 0, strings.Fields(line+" -o -")...)
+	return html.UnescapeString(regexp.MustCompile(`<p class="headline">[^<]*`).FindString(page))
+}
+
+func TestStoredRunsKeepTheirHeadline(t *testing.T) {
+	const overloaded = scenarioHead + `cluster: {synthetic: {hosts: 1, gpus: 8}}
+workload: {jobs: [{id: a, count: 40, submitEvery: 1h, gpus: 8, duration: 90m}]}
+policies: [gang]
+`
+	withHole := strings.Replace(ofChainLog, "log.csv}", "log.csv}, holes: [{lacks: other-users, detail: the jobs of others}]", 1)
+	for want, scenario := range map[string]string{
+		"more than the cluster's 8 GPUs": ofChainLog,
+		"Do not act on this result.":     withHole,
+		"jobs ask for 150%":              overloaded,
+	} {
+		t.Run(want, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			write(t, "s.yaml", scenario)
+			write(t, "log.csv", chainLog+"wide,c,0,0,36000,8\n")
+			gangplan(t, 0, "run", "-f", "s.yaml", "--set", "scale.cluster=2", "--out", "b")
+			for _, line := range []string{
+				"run -f s.yaml --out a", "compare a b", "report a", "report a b",
+				"sweep -f s.yaml --vary cluster.synthetic.hosts=1,2 --plots=false --out sweep", "sweep show sweep", "report sweep",
+				"compare sweep/hosts=1 sweep/hosts=2",
+			} {
+				if headline := headlineFor(t, line); strings.Count(headline, want) != 1 {
+					t.Errorf("the headline of %s should say it once: %s", line, headline)
+				}
+			}
+		})
+	}
+}
+
+func TestStoredRunsAdmitAPoorMatchOfToday(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "s.yaml", ofChainLog)
+	write(t, "log.csv", "id,submit_seconds,start_seconds,duration_seconds,gpus\na,0,7200,60,8\nb,600,9000,60,8\n")
+	gangplan(t, 0, "run", "-f", "s.yaml", "--out", "a")
+	gangplan(t, 0, "run", "-f", "s.yaml", "--set", "scale.cluster=2", "--out", "b")
+	for line, want := range map[string]bool{"report a": true, "report a b": true, "compare a b": true, "report b": false, "compare b a": false} {
+		if headline := headlineFor(t, line); strings.Contains(headline, "Poor match") != want {
+			t.Errorf("%s: %s", line, headline)
+		}
+	}
+}
+
+func TestAnUnrankedHeadlineGivesItsReason(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "s.yaml", ofChainLog)
+	write(t, "log.csv", chainLog)
+	gangplan(t, 0, "run", "-f", "s.yaml", "--policy", "gang,backfill", "--seed", "1", "--out", "a")
+	gangplan(t, 0, "run", "-f", "s.yaml", "--policy", "gang,backfill", "--seed", "2", "--out", "b")
+	for line, want := range map[string]string{
+		"compare a b": "differ only in their seeds",
+		"sweep -f s.yaml --set workload.trace.window.from=30m --vary workload.start=empty,warm --plots=false --out start": "jobs that run at the start",
+		"sweep -f s.yaml --set workload.feedback=true --set until=5h --vary scale.cluster=1,2,3 --plots=false --out some": "No ranking includes cluster=1",
+		"sweep -f s.yaml --set workload.feedback=true --set until=5h --vary scale.cluster=1,2 --plots=false --out sweep":  "users who react",
+	} {
+		if headline := headlineFor(t, line); !strings.Contains(headline, want) {
+			t.Errorf("%s: %s", line, headline)
+		}
+	}
+}
+
+func TestASweepFindsTheBestOfAMetricWithinOneLoad(t *testing.T) {
+	for axis, want := range map[string]string{
+		"scale: [{load: 1}, {load: 2}]":         "With scale={load: 2}, the p95 wait is lowest",
+		`"workload.jobs[0].duration": [4h, 9h]`: "These settings differ in their jobs",
+	} {
+		t.Chdir(t.TempDir())
+		write(t, "s.yaml", batch)
+		write(t, "study.yaml", "apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: s.yaml\nmetrics: [wait.p95_seconds]\n"+
+			"matrix: {cluster.synthetic.hosts: [1, 2], "+axis+"}\n")
+		if headline := headlineFor(t, "sweep -f study.yaml --plots=false --out sweep"); !strings.Contains(headline, want) {
+			t.Errorf("%s: %s", axis, headline)
+		}
+	}
+}
+
+func TestASweepPrintsEachRankingOnce(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "s.yaml", batch)
+	out, _ := gangplan(t, 0, strings.Fields("sweep -f s.yaml --vary policy=gang,backfill --vary scale.load=1,2 --plots=false --out sweep")...)
+	if strings.Count(out, "With load=1: ") != 1 {
+		t.Error(out)
+	}
+}
+
+const onFastNetwork = scenarioHead + `cluster: {synthetic: {hosts: 4, gpus: 8}}
+fabric: h100-ndr
+workload: {jobs: [{id: a, count: 2, gpus: 32, duration: 1h}], models: llm}
+policies: [gang]
+`
+
+func TestNetworksAreComparedOnlyWithOneReference(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "s.yaml", onFastNetwork)
+	gangplan(t, 0, "run", "-f", "s.yaml", "--out", "fast")
+	gangplan(t, 0, "run", "-f", "s.yaml", "--set", "fabric=legacy-25g", "--out", "slow")
+	gangplan(t, 0, "run", "-f", "s.yaml", "--set", "fabric=legacy-25g", "--set", "reference.fabric=h100-ndr", "--out", "fair")
+	for line, want := range map[string]bool{
+		"compare slow fast": true, "report slow fast": true, "compare fair fast": false,
+		"sweep -f s.yaml --vary fabric=h100-ndr,legacy-25g --plots=false --out sweep": false,
+	} {
+		if headline := headlineFor(t, line); strings.Contains(headline, "reference.fabric") != want {
+			t.Errorf("%s: %s", line, headline)
+		}
+	}
+}
+
+func TestAHeadlineSaysOnceThatSpeedsAreMissing(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "s.yaml", strings.Replace(batch, "hosts: 1", "hosts: 1, gpuModel: a100", 1))
+	for _, line := range []string{
+		"sweep -f s.yaml --vary cluster.synthetic.gpuModel=a100,h100 --plots=false --out sweep", "report sweep",
+		"compare sweep/gpuModel=a100 sweep/gpuModel=h100",
+	} {
+		if headline := headlineFor(t, line); strings.Count(headline, "are assumed to run") != 1 {
+			t.Errorf("%s: %s", line, headline)
+		}
+	}
+}

@@ -1,0 +1,73 @@
+package study
+
+import (
+	"cmp"
+	"encoding/binary"
+	"encoding/hex"
+	"hash"
+	"hash/fnv"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// setupOf returns the part of a run's setup that all policies of a scenario share.
+func setupOf(s *scenario.Scenario) metrics.Setup {
+	c := s.Config
+	setup := metrics.Setup{
+		Excluded:       metrics.Exclusions(c, s.LimitedUplinks),
+		RandomFailures: c.Failures.IsRandom(),
+		GPUs:           metrics.GPUsOf(c),
+		OneNode:        len(c.Cluster.Nodes) == 1,
+		Feedback:       c.Feedback,
+	}
+	setup.Arrivals, setup.Sizes, setup.Backlog = checksumsOf(c)
+	if reference := cmp.Or(c.Reference, c.Fabric); reference != nil {
+		setup.Reference = staging.Checksum([]byte(tableprint.MustMarshal(reference.Profile())))[:16]
+	}
+	return setup
+}
+
+// checksumsOf returns the checksums of the jobs in the Config of a scenario. Times count from the first job of
+// their kind and are rounded to seconds, so that a log keeps its checksums in another format and with another time 0.
+func checksumsOf(c *sim.Config) (arrivals, sizes, backlog string) {
+	var buffer []byte
+	add := func(sum hash.Hash, n int64) {
+		buffer = binary.AppendVarint(buffer[:0], n)
+		sum.Write(buffer)
+	}
+	rounded := func(ns int64) int64 { return int64(time.Duration(ns).Round(time.Second)) }
+
+	ofArrivals, ofSizes, ofBacklog := fnv.New64a(), fnv.New64a(), fnv.New64a()
+	firstMeasured, firstEarlier := int64(-1), int64(-1)
+	for i := range c.NumJobs() {
+		template := c.Template(i)
+		submit, duration := c.Source.Times(i)
+		precedesWindow := c.Window.Kind == sim.WindowFixed && submit < c.Window.From
+		switch {
+		case template.Carried || precedesWindow:
+			if firstEarlier < 0 {
+				firstEarlier = submit
+			}
+			add(ofBacklog, rounded(submit-firstEarlier))
+			add(ofBacklog, rounded(duration))
+			add(ofBacklog, template.TotalGPUs())
+		case scenario.IsMeasured(c, submit):
+			if firstMeasured < 0 {
+				firstMeasured = submit
+			}
+			add(ofArrivals, rounded(submit-firstMeasured))
+			add(ofSizes, rounded(duration))
+			add(ofSizes, template.TotalGPUs())
+		}
+	}
+	if firstEarlier >= 0 {
+		add(ofBacklog, rounded(firstMeasured-firstEarlier))
+		backlog = hex.EncodeToString(ofBacklog.Sum(nil))
+	}
+	return hex.EncodeToString(ofArrivals.Sum(nil)), hex.EncodeToString(ofSizes.Sum(nil)), backlog
+}
