@@ -207,6 +207,93 @@ func TestFoldersOfTheThirdReleaseAreRerun(t *testing.T) {
 	}
 }
 
+// inFourthRelease is inReleasedFiles for the files that release 9a0a89be wrote.
+func inFourthRelease(t *testing.T) {
+	t.Helper()
+	inReleasedFiles(t)
+	t.Chdir("9a0a89be")
+}
+
+// The release stored its warnings as sentences. They must not sink into the list of assumptions.
+func TestPagesOfTheFourthReleaseKeepAnswersAndWarnings(t *testing.T) {
+	inFourthRelease(t)
+	const poorMatch, guessedQuotas, hiddenJobs = "poor match", "guessed", "PrivateData=jobs hides"
+	assumptions := regexp.MustCompile(`<h2>Assumptions|<summary>Appendix`)
+	for folder, phrases := range map[string][]string{
+		"runs/poor":      {poorMatch, `id="timeline"`},
+		"runs/hidden":    {hiddenJobs},
+		"runs/speeds":    {"44.00 USD an hour", `id="timeline"`},
+		"runs/rented":    {"31.16 USD an hour", `id="timeline"`},
+		"sweep":          {"buy=1", "44.00 USD an hour"},
+		"checked/good":   {"good match", "mostly chance"},
+		"checked/poor":   {poorMatch, "2.09", guessedQuotas},
+		"checked/hidden": {"match"},
+		"advice/poor":    {"cannot judge", poorMatch, guessedQuotas},
+		"advice/hidden":  {hiddenJobs},
+		"size/poor":      {"19 nodes", poorMatch, guessedQuotas},
+		"size/hidden":    {hiddenJobs},
+		"size/offers":    {"1 node of a100, for 12 USD", "b200 costs more"},
+		"size/rented":    {"31.16 USD an hour: own 2 nodes", "always in stock"},
+		"plans/record":   {"allow borrowing", "good match", "28,800 USD", "from month 7"},
+		"plans/dump":     {"cannot tell", "one user", hiddenJobs},
+		"plans/offers":   {"buy 1 node of a100 for 8,640 USD", "no recorded waits"},
+		"plans/rented":   {"own 2 nodes", "22,436 USD", "always in stock"},
+	} {
+		var page strings.Builder
+		if code := execute(t.Context(), []string{"report", folder, "-o", "-"}, strings.NewReader(""), &page, &page); code != exitOK {
+			t.Errorf("gangplan report %s: exit code %d\n%s", folder, code, &page)
+			continue
+		}
+		answer := strings.ToLower(assumptions.Split(page.String(), 2)[0])
+		for _, phrase := range phrases {
+			if !strings.Contains(answer, strings.ToLower(phrase)) {
+				t.Errorf("the page of %s lacks %q before its assumptions", folder, phrase)
+			}
+		}
+	}
+}
+
+func TestFilesOfTheFourthReleaseAreRead(t *testing.T) {
+	inFourthRelease(t)
+	for _, step := range [][2]string{
+		{"run -f runs/speeds --out new/speeds", "stated speeds"},
+		{"diff runs/speeds/gang new/speeds/gang", "The runs are equal"},
+		{"run -f runs/rented --out new/rented", "1,697"},
+		{"diff runs/rented/gang new/rented/gang", "The runs are equal"},
+		{"compare runs/rented/gang new/rented/gang", "wait"},
+		{"sweep show sweep", "buy=1"},
+		{"report plans/record/advice -o -", "borrow"},
+		{"report plans/rented/size-as-is -o -", "own 2 nodes"},
+		{"run -f plans/record/advice/scenario.yaml", "100 of 100"},
+		{"run -f plans/dump/today/scenario.yaml", "100 of 100"},
+		{"size -f plans/record/today/scenario.yaml --target p95<=30m", "corrected"},
+		{"size -f plans/offers/today/scenario.yaml --target p95<=30m", "1 node of a100"},
+		{"size -f plans/rented/today/scenario.yaml --target p95<=30m", "own 2 nodes"},
+	} {
+		expectCommand(t, step[0], exitOK, step[1])
+	}
+}
+
+func TestFoldersOfTheFourthReleaseAreRerun(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	inFourthRelease(t)
+	for _, step := range [][2]string{
+		{"run -f rented.yaml --seed 2 --out runs/rented", "120 of 120"},
+		{"sweep -f study.yaml --out sweep", "2 cells"},
+		{"advise -f checked/poor/scenario.yaml --out advice/poor", "wrote"},
+		{"backtest -f poor.yaml --out checked/poor", "wrote"},
+		{"size -f offers.yaml --target p95<=30m --out size/offers", "1 node of a100"},
+		{"plan -f checked/good/scenario.yaml --out plans/record", "Allow borrowing"},
+		{"plan ../19b04c40/dump --out plans/dump", "cannot tell"},
+		{"plan -f offers.yaml --out plans/offers", "Buy 1 node of a100"},
+		{"plan -f rented.yaml --out plans/rented", "Own 2 nodes"},
+	} {
+		expectCommand(t, step[0], exitOK, step[1])
+	}
+}
+
 func TestShardsOfAReleaseAreMerged(t *testing.T) {
 	inReleasedFiles(t)
 	expectCommand(t, "sweep merge -f study.yaml --out half shard0", exitUsage, "name all shards of one version")

@@ -1,0 +1,43 @@
+# Run it with: gangplan run -f scenario.yaml
+apiVersion: gangplan/v1alpha1
+kind: Scenario
+# Under synthetic, hosts counts per rack and gpus per host. Placement changes a job's speed through
+# `fabric` and `workload.models`: see `gangplan fabric profiles` and `gangplan fabric models`.
+cluster:
+  synthetic: {racks: 1, hosts: 2, gpus: 8}
+# `gangplan trace inspect FILE` shows how a trace is read. Under trace,
+# `window: {from: 7d, to: 14d}` simulates a part of it.
+workload:
+  trace:
+    file: "../../../../19b04c40/jobs.csv"
+  models: llm
+  rules:
+    - {when: {queue: speech}, set: {queue: speech}}
+    - {when: {queue: vision}, set: {queue: vision}}
+  start: empty
+# `instant` starts pods without delay; `kubernetes` has the latencies of a control plane.
+timing: instant
+# All jobs share one queue unless you add `queues`. `gangplan policies` lists the schedulers.
+policies: [{name: gang}]
+fabric: h100-ndr
+assumed: ['as generated, jobs of several GPUs train language models that suit their size (workload.models: llm)', 'as generated, fabric h100-ndr; a job takes its duration at its best placement', 'timing instant: pods start and stop without delay']
+queues:
+  - {name: vision, quota: {gpu: 8}, cohort: "shared"}
+  - {name: speech, quota: {gpu: 8}, cohort: "shared"}
+record:
+  match:
+    policy: gang
+    nodes: 2
+    error: 1
+    recorded: {max: 1h, mean: 29m24s, p50: 0s, p90: 1h, p95: 1h, p99: 1h}
+    simulated: {max: 1h, mean: 29m24s, p50: 0s, p90: 1h, p95: 1h, p99: 1h}
+    baseline: {max: 1h, mean: 29m24s, p50: 0s, p90: 1h, p95: 1h, p99: 1h}
+  changes: [borrowing]
+correction:
+  policy: gang
+  factors: {all: {mean: 1, p90: 1}}
+
+prices: {currency: "USD", gpuHour: {default: 2.50}}
+scale:
+  quotas: proportional
+# written by gangplan, sha256:56e01fb3afeb948693fa3b4d6f790dfe30bc019a5abe2d93833663e01e70cb19 (advise)
