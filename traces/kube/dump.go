@@ -60,6 +60,7 @@ type Dump struct {
 	schedulers   []string      // that the pods name
 	packer       decode.Packer // of the nodes that are kept
 	recentPods   [][]PodSpec   // see sharedPods
+	podRules     []PodRule
 	references
 
 	notes notice.List // see TypedNotes
@@ -156,6 +157,9 @@ func (d *Dump) add(o *Object) error {
 	d.objects++
 	if err := limits.Objects.Check(d.objects); err != nil {
 		return o.Fail(nil, "the dump has %v", err)
+	}
+	if isOfKueue(o) {
+		d.notePodRule(o, o)
 	}
 	group, known := groups[o.Kind]
 	switch {

@@ -105,8 +105,12 @@ func merged[M ~map[string]string](list ...M) M {
 func (m *Manifests) readGang(o *Object) (gang, error) {
 	k := kindIn(jobKinds, o)
 	g, err := k.read(m, o)
+	m.dump.notePodRule(o, o)
 	for i := range g.parts {
 		p := &g.parts[i]
+		if p.in != nil {
+			m.dump.notePodRule(o, p.in)
+		}
 		if p.in = cmp.Or(p.in, o); k.label != "" {
 			p.labels = merged(p.labels, map[string]string{k.label: o.Name})
 		}

@@ -78,3 +78,21 @@ func TestRedactionKeepsTheMarkOfClusterAutoscaler(t *testing.T) {
 		t.Errorf("the dump keeps %v", annotations)
 	}
 }
+
+func TestRedactionKeepsRulesBetweenPods(t *testing.T) {
+	for field, pod := range map[string]string{
+		"podAntiAffinity":           "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone}]}}",
+		"topologySpreadConstraints": "topologySpreadConstraints: [{topologyKey: zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]",
+		"hostPort":                  "initContainers: [{name: i, ports: [{containerPort: 80, hostPort: 80}]}]",
+		"hostNetwork":               "hostNetwork: true, containers: [{name: c, ports: [{containerPort: 80}]}]",
+	} {
+		list, err := yaml.YAMLToJSON([]byte(`items: [{apiVersion: kubeflow.org/v1, kind: PyTorchJob,
+  metadata: {name: j, labels: {kueue.x-k8s.io/queue-name: a}}, spec: {pytorchReplicaSpecs: {Worker: {template: {spec: {` + pod + `}}}}}}]`))
+		check(t, err)
+		var d kube.Dump
+		check(t, d.Add("dump", bytes.NewReader(redacted(t, list))))
+		if diff := cmp.Diff([]kube.PodRule{{Job: "default/j", Field: field}}, d.PodRules()); diff != "" {
+			t.Error(diff)
+		}
+	}
+}

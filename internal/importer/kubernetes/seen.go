@@ -19,8 +19,11 @@ import (
 func (im *importer) recordSeen(s *scenario.Scenario) error {
 	d, seen := im.dump, im.file.Seen
 	seen.ClusterUID = d.Installation().ClusterUID
+	for _, rule := range d.PodRules() {
+		seen.PodRules = append(seen.PodRules, file.SeenPodRule(rule))
+	}
 	if len(d.Queues) == 0 {
-		if seen.ClusterUID == "" && seen.SchedulerName == "" && seen.VolcanoActions == "" {
+		if seen.ClusterUID == "" && seen.SchedulerName == "" && seen.VolcanoActions == "" && seen.PodRules == nil {
 			im.file.Seen = nil
 		}
 		return nil

@@ -11,11 +11,18 @@ type Seen struct {
 	// the feature gate TopologyAwareScheduling is off
 	WithoutTopology bool               `yaml:"withoutTopology"`
 	Configuration   *SeenConfiguration `yaml:"configuration"` // of Kueue
+	PodRules        []SeenPodRule      `yaml:"podRules"`      // of the first few jobs that have one
 
 	SchedulerName   string `yaml:"schedulerName"`   // the profile in kube-scheduler's configuration
 	ScoringStrategy string `yaml:"scoringStrategy"` // of its plugin NodeResourcesFit, as JSON
 
 	VolcanoActions string `yaml:"volcanoActions"` // all of them, also those that are not modelled
+}
+
+// SeenPodRule is a hard rule between pods, which rules out topology-aware scheduling.
+type SeenPodRule struct {
+	Job   string `yaml:"job,required"`
+	Field string `yaml:"field,required"` // such as `hostPort`
 }
 
 // SeenQueue is a ClusterQueue.

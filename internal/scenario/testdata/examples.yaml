@@ -398,6 +398,7 @@ seen:
     resourceGroups: [{flavors: [{name: gpu, limits: [{resource: cpu, position: 1, borrowingLimit: 500m}]}]}]
   topologies: [{name: racks, levels: [example.com/rack]}]
   withoutTopology: true
+  podRules: [{job: ml/ring, field: hostPort}]
   configuration:
     version: v1beta1
     configMap: kueue-config

@@ -103,6 +103,7 @@ func TestPreconditionsOfKueue(t *testing.T) {
 	const withSpot = "{coveredResources: [nvidia.com/gpu], flavors: [{name: gpu, resources: [" + gpuQuota + "]}, {name: spot, resources: [" + gpuQuota + "]}]}"
 	const taint = "taints: [{key: nvidia.com/gpu, value: present, effect: NoSchedule}]"
 	tooLarge := workload("typo", 2, "nvidia.com/gpu: 8")
+	withPort := strings.Replace(workload("ring", 2, "nvidia.com/gpu: 1"), "name: c,", "name: c, ports: [{hostPort: 80}],", 1)
 	const flagged = "--- {apiVersion: apps/v1, kind: Deployment, metadata: {name: kueue}, spec: {template: {spec: {containers: " +
 		"[{name: manager, image: 'kueue:v0.19.2', args: [--feature-gates=DisableWaitForPodsReady=true]}]}}}}\n"
 	for _, c := range []struct {
@@ -123,6 +124,8 @@ func TestPreconditionsOfKueue(t *testing.T) {
 		{"topology", site{objects: fmt.Sprintf(v1beta2, ", featureGates: {TopologyAwareScheduling: false}")}, "TopologyAwareScheduling is off"},
 		{"topology", site{objects: workload("launcher", 1, "")}, "default/launcher has pods without requests"},
 		{"topology", site{queue: "queueingStrategy: StrictFIFO", objects: tooLarge}, "default/typo in it can never run"},
+		{"topology", site{objects: withPort}, "the hostPort of job default/ring"},
+		{"borrowing", site{objects: withPort}, ""},
 
 		{"strategy", site{objects: workload("fits", 1, "nvidia.com/gpu: 8")}, ""},
 		{"strategy", site{objects: tooLarge}, "the import saw 1 such Workload: default/typo"},
@@ -169,7 +172,7 @@ func TestWhatTheScriptsHold(t *testing.T) {
 			has: []string{irreversible, `"name":"default-2"`, `"topologyName":"default-2"`}, undo: []string{"Kueue allows no undo"}},
 		{name: "a fitting Topology", candidates: []string{"topology"},
 			site: site{objects: kueueObject("Topology", "racks", "levels: [{nodeLabel: "+rackLabel+"}, {nodeLabel: kubernetes.io/hostname}]")},
-			has:  []string{`"topologyName":"racks"`}, lacks: []string{`"kind":"Topology"`}},
+			has:  []string{`"topologyName":"racks"`, "\n  expect_no_pod_rules\n"}, lacks: []string{`"kind":"Topology"`}},
 		{name: "v1beta1", site: site{objects: "--- {apiVersion: config.kueue.x-k8s.io/v1beta1, kind: Configuration}"}, candidates: []string{"timeout"},
 			has: []string{evictions, `"enable":true,"timeout":"8760h0m0s"`, `"enable":true,"timeout":"5m0s"`}, undo: []string{`{"waitForPodsReady":null}`}},
 		{name: "the gate", site: site{objects: fmt.Sprintf(v1beta2, ", featureGates: {DisableWaitForPodsReady: true}")}, candidates: []string{"timeout"},

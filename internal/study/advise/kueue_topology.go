@@ -61,7 +61,7 @@ func enableTAS(s *setup) *edit {
 	}
 	labels, known := s.levelLabels()
 	levels := append(slices.Clone(labels), hostnameLabel)
-	if why := cmp.Or(s.whyQueuesStallWithTAS(), s.whyFlavorsStallWithTAS(levels)); why != "" {
+	if why := cmp.Or(s.whyQueuesStallWithTAS(), s.whyFlavorsStallWithTAS(levels), s.whyPodsStallWithTAS()); why != "" {
 		return refuse("%s, and a flavor's topologyName cannot be patched back", why)
 	}
 
@@ -119,6 +119,7 @@ func enableTAS(s *setup) *edit {
 			p.ExpectNodes(f.Name, text.Pairs(f.NodeLabels, ","), required)
 		}
 		p.ExpectFlavors(seen.KueueAPI, flavorsOfQueues(seen))
+		p.ExpectNoPodRules()
 	}
 	return e
 }

@@ -126,6 +126,9 @@ func (p *Plan) ExpectNodes(flavor, selector string, labels []string) {
 	p.require(append([]string{"expect_nodes", flavor, selector}, labels...)...)
 }
 
+// ExpectNoPodRules makes the script stop if a Workload, finished or not, has a hard rule between pods.
+func (p *Plan) ExpectNoPodRules() { p.require("expect_no_pod_rules") }
+
 // ExpectAdmissible makes the script stop if one of the ClusterQueues holds a Workload that Kueue can
 // never admit.
 func (p *Plan) ExpectAdmissible(queues []string) {

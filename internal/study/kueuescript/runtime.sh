@@ -133,6 +133,25 @@ $found"
   done
 }
 
+# expect_no_pod_rules stops if a Workload has a hard rule between pods. A finished one counts too, because
+# its job can be submitted again. With hostNetwork, every port of a pod is a host port.
+expect_no_pod_rules() {
+  listed=$(retry kube get workloads.kueue.x-k8s.io --all-namespaces -o 'go-template=
+    {{- range .items}}{{.metadata.namespace}}/{{.metadata.name}}:
+      {{- range .spec.podSets}}{{with $pod := .template.spec}}
+        {{- if .affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution}} podAntiAffinity{{end}}
+        {{- if .affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution}} podAffinity{{end}}
+        {{- range .topologySpreadConstraints}}{{if ne .whenUnsatisfiable "ScheduleAnyway"}} topologySpreadConstraints{{end}}{{end}}
+        {{- range .containers}}{{range .ports}}{{if .hostPort}} hostPort{{else if $pod.hostNetwork}} hostNetwork{{end}}{{end}}{{end}}
+        {{- range .initContainers}}{{range .ports}}{{if .hostPort}} hostPort{{else if $pod.hostNetwork}} hostNetwork{{end}}{{end}}{{end}}
+      {{- end}}{{end}}{{"\n"}}
+    {{- end}}') || stop "the Workloads cannot be read."
+  found=$(say "$listed" | awk 'NF > 1 { print "  " $1, $2 }') || stop "the Workloads cannot be checked."
+  [ -z "$found" ] || stop "Kueue would ignore these rules between pods when it assigns nodes, so such pods can stay Pending:
+$found
+$start_again"
+}
+
 # workloads prints a line for each Workload, with tabs between its namespace, name and LocalQueue, the
 # status of Finished, Admitted and PodsReady, whether it is active, and the message of QuotaReserved.
 workloads() {
