@@ -1,4 +1,4 @@
-package gangplan
+package runtest
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package gangplan_test
+package runtest
 
 import (
 	"bytes"

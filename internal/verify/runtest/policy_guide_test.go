@@ -1,4 +1,4 @@
-package gangplan_test
+package runtest
 
 import (
 	"fmt"
@@ -18,7 +18,7 @@ func TestPolicyGuide(t *testing.T) {
 	}
 	blocks := map[string][]string{}
 	fence := regexp.MustCompile("(?ms)^```([a-z]+)\n(.*?)^```$")
-	for _, m := range fence.FindAllStringSubmatch(readFile(t, "docs/guides/write-a-policy.md"), -1) {
+	for _, m := range fence.FindAllStringSubmatch(readFile(t, "../../../docs/guides/write-a-policy.md"), -1) {
 		blocks[m[1]] = append(blocks[m[1]], m[2])
 	}
 	enterNewModule(t)
@@ -41,20 +41,19 @@ func TestPolicyGuide(t *testing.T) {
 	wantMatch(t, command(t, 1, "./myplan check corpus"), `✗ order · smallest-first`)
 }
 
-// enterNewModule changes to a module that requires this checkout. It copies the requirements in
-// place of `go mod tidy`, which would need the network.
+// enterNewModule changes to a new module in a workspace with this checkout. A workspace needs no
+// `go mod tidy`, which would use the network, and it reuses the packages that are already compiled.
 func enterNewModule(t *testing.T) {
-	const module = "github.com/gangplan/gangplan"
-	checkout, err := os.Getwd()
+	checkout, err := filepath.Abs("../../..")
 	if err != nil {
 		t.Fatal(err)
 	}
-	mod, sum := strings.Replace(readFile(t, "go.mod"), module, "example.com/myplan", 1), readFile(t, "go.sum")
 	t.Chdir(t.TempDir())
 	t.Setenv("GOWORK", "off")
-	t.Setenv("GOFLAGS", "-ldflags=-s") // links faster
-	writeFile(t, "go.mod", fmt.Sprintf("%s\nrequire %s v0.0.0\nreplace %[2]s => %q\n", mod, module, checkout))
-	writeFile(t, "go.sum", sum)
+	command(t, 0, "go mod init example.com/myplan")
+	t.Setenv("GOWORK", "auto")
+	command(t, 0, "go work init .")
+	writeFile(t, "go.work", fmt.Sprintf("%s\nuse %q\n", readFile(t, "go.work"), checkout))
 }
 
 func command(t *testing.T, exitCode int, line string) string {

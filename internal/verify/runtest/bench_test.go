@@ -1,4 +1,4 @@
-package gangplan_test
+package runtest
 
 import (
 	"fmt"
@@ -66,7 +66,7 @@ func BenchmarkRented(b *testing.B) {
 }
 
 func benchmarkAddition(b *testing.B, addition string) {
-	text, err := os.ReadFile("testdata/works/scale-100k.yaml")
+	text, err := os.ReadFile("../../../testdata/works/scale-100k.yaml")
 	if err != nil {
 		b.Fatal(err)
 	}
