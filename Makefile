@@ -11,7 +11,7 @@ RUNS ?= 3
 FUZZTIME ?= 10s
 export GO FUZZTIME
 
-.PHONY: help build dist demo test long race lint check e2e bench microbench golden fuzz cover
+.PHONY: help build dist demo test long race lint check e2e ci bench microbench golden fuzz cover
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z0-9]+:.*## / { printf "%-10s %s\n", $$1, $$2 }' Makefile
@@ -25,14 +25,19 @@ dist: ## build archives for Linux, macOS and Windows, with checksums, into dist/
 demo: ## simulate the embedded scenario under three policies
 	$(GO) run ./cmd/gangplan demo
 
-# Most of a first run is compilation. So vet is left to lint, and the compiler writes no debugging information,
-# collects less garbage, and takes one processor for each package. It inlines only where the tests spend their
-# time, which saves a third. Of several patterns, the last that matches a package applies.
+# Most of a first run is compilation, so all checks share these flags, and with them the compiled packages. The
+# compiler writes no debugging information, collects less garbage, and takes one processor for each package. It
+# inlines only where the tests spend their time, which saves a third. Of several patterns, the last that matches a
+# package applies. -trimpath and CGO_ENABLED=0 are those of a release. What users run or time is built without these flags.
 HOT := sim/... policies/... topology/... workloads/... internal/base/... internal/model/... internal/results/metrics
 inlined = $(foreach packages,$(1),-gcflags=$(packages)=-dwarf=false)
 plain = $(foreach packages,$(1),'-gcflags=$(packages)=-dwarf=false -l')
-test long: export GOFLAGS := $(shell $(GO) env GOFLAGS) '-toolexec=env GOMAXPROCS=1' $(call plain,all) \
+SHARED := -trimpath -buildvcs=false -ldflags=-w '-toolexec=env GOMAXPROCS=1 GOGC=400' $(call plain,all) \
   $(call inlined,std $(addprefix github.com/gangplan/gangplan/,$(HOT))) $(call plain,crypto/... go/... net/...)
+E2E := e2e-kueue e2e-cross e2e-slurm e2e-race e2e-chromium e2e-duckdb e2e-kube e2e-prometheus e2e-archive
+CHECKS := test long longer lint apidiff rerun golden $(E2E)
+$(CHECKS): export GOFLAGS := $(shell $(GO) env GOFLAGS) $(SHARED)
+$(CHECKS): export CGO_ENABLED := 0
 
 # The tag short leaves out the tests that compile Kubernetes' API types, and lint runs those of internal/dev.
 test: PKGS = $$($(GO) list -e ./... | grep -v /internal/dev/)
@@ -40,7 +45,9 @@ test: ## run the tests on small samples (PKGS=./sim/... for some)
 	GOGC=400 $(GO) test -vet=off -short -tags short $(PKGS)
 
 long: ## run the tests on full samples and on the public traces
-	DATADRIVEN_QUIET_LOG=true $(GO) test -vet=off -v -timeout 20m $(PKGS) | awk -f .ci/summary.awk
+longer: PKGS = $$(.ci/longer)
+long longer:
+	packages="$(PKGS)"; DATADRIVEN_QUIET_LOG=true $(GO) test -vet=off -v -timeout 30m $$packages | awk -f .ci/summary.awk
 
 race: ## run all tests under the race detector (PKGS=./internal/study for some)
 	$(GO) test -race $(PKGS)
@@ -48,25 +55,9 @@ race: ## run all tests under the race detector (PKGS=./internal/study for some)
 lint: ## golangci-lint if installed, else go vet and staticcheck; then the rules of internal/dev/archtest
 	.ci/lint
 
-check: gofmt build lint apidiff corpus test long cross rerun ## what CI runs first: gofmt, build, lint, apidiff, the corpus, test, long, vet for 386, determinism on one processor
+check: gofmt lint apidiff test longer rerun ## all checks that need only Go: gofmt, lint, apidiff, test, what long adds to it, determinism on one processor
 
-e2e: ## slow checks that need more than Go: the same bytes on 386 and arm64, one processor, with -race; run directories read by DuckDB; reports in Chromium; a sweep on Slurm; a dump of a kube-apiserver; the scripts of advise on Kueue; a fetch from Prometheus; the release archive
-	$(MAKE) -j2 e2e-kueue e2e-others
-
-# Kueue's cases mostly wait for its controllers, so they run beside the other checks.
-.PHONY: e2e-kueue e2e-others
-e2e-kueue:
-	.ci/kueue
-
-e2e-others:
-	.ci/cross
-	.ci/duckdb
-	.ci/chromium
-	.ci/slurm
-	.ci/kube
-	.ci/prometheus
-	.ci/archive
-	$(GO) test -vet=off -short -race ./internal/study/...
+e2e: $(E2E) ## slow checks that need more than Go: the same bytes on 386 and arm64, one processor, with -race; run directories read by DuckDB; reports in Chromium; a sweep on Slurm; a dump of a kube-apiserver; the scripts of advise on Kueue; a fetch from Prometheus; the release archive
 
 bench: ## time whole runs (BASE=commit to compare, WORKS=regexp, RUNS=3, PLOT=docs/scaling.svg)
 	$(GO) run ./internal/dev/bench -base '$(BASE)' -plot '$(PLOT)' -count $(RUNS) $(if $(WORKS),-works '$(WORKS)')
@@ -84,8 +75,17 @@ cover: ## statement coverage of the whole module, by function in cover.out
 	$(GO) test -coverpkg=./... -coverprofile=cover.out ./...
 	$(GO) tool cover -func=cover.out | tail -n 1
 
-# The steps of check.
-.PHONY: gofmt apidiff corpus cross rerun
+# What .ci/run does after `make test`: the rest of check and e2e. The longest steps begin first.
+ci: $(addprefix timed-,e2e-kueue longer e2e-cross e2e-slurm lint $(E2E) apidiff rerun)
+
+timed-%:
+	@.ci/step $* $(MAKE) --no-print-directory $*
+
+# Side by side, these two would both compile every package for the race detector.
+timed-e2e-race: timed-e2e-cross
+
+# The steps of check and e2e.
+.PHONY: gofmt apidiff longer rerun $(E2E)
 
 gofmt:
 	@files=$$(gofmt -l .); \
@@ -94,11 +94,11 @@ gofmt:
 apidiff:
 	.ci/apidiff
 
-corpus:
-	$(GO) run ./cmd/gangplan check testdata/corpus
-
-cross:
-	GOARCH=386 $(GO) vet ./...
-
 rerun:
 	.ci/rerun
+
+$(filter-out e2e-race,$(E2E)): e2e-%:
+	.ci/$*
+
+e2e-race:
+	CGO_ENABLED=1 $(GO) test -vet=off -short -race ./internal/study/...
