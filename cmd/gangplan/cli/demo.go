@@ -10,22 +10,21 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 	"github.com/spf13/cobra"
 
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 func newDemo() *cobra.Command {
 	var f runFlags
+	var start startFlags
 	var show bool
 	cmd := &cobra.Command{
 		Use:   "demo [flags] [seven-of-eight|mpi|spark|failures|cloud]",
 		Short: "Run the embedded scenario: the same day under three schedulers",
 		Long: `Run the embedded scenario, one of three small ones about partial gangs, one about failures,
-spares and checkpoints, or one about rented nodes. A named demo prints a short table; with any flag,
-such as -o table, it gives the full result.`,
+spares and checkpoints, or one about rented nodes. A named demo prints a short table; -o table adds
+the full result. With any other flag, such as --set, it runs the one scenario as gangplan run does.`,
 		ValidArgs: append([]string{cloudDemo, failuresDemo}, slices.Sorted(maps.Keys(smallDemos))...),
 		Args:      cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
@@ -40,23 +39,22 @@ such as -o table, it gives the full result.`,
 				_, err := cmd.OutOrStdout().Write(source)
 				return err
 			}
-			s, err := varyDemo(source)
+			s, err := demoWithFlags(source, &start)
 			if err != nil {
 				return err
 			}
-			if s.Name == failuresDemo && cmd.Flags().NFlag() == 0 {
-				return runFailuresDemo(cmd, source)
-			}
-			if s.Name == cloudDemo && cmd.Flags().NFlag() == 0 {
-				return runCloudDemo(cmd, source, s.Config.Prices.Currency)
-			}
-			if len(args) > 0 && cmd.Flags().NFlag() == 0 {
-				return runSmallDemo(cmd, s, source)
+			given := cmd.Flags().NFlag()
+			hasOnlyFormat := given == 0 || given == 1 && cmd.Flags().Changed("output")
+			if len(args) > 0 && hasOnlyFormat {
+				demo := namedDemo{source: source, scenario: s}
+				return demo.run(cmd, &f)
 			}
 			return f.run(cmd, s)
 		},
 	}
 	cmd.Flags().BoolVar(&show, "show", false, "print the scenario instead of running it")
+	cmd.Flags().StringArrayVar(&start.set, "set", nil, "override a field of the scenario, as path=value; may be repeated")
+	cmd.MarkFlagsMutuallyExclusive("show", "set")
 	f.add(cmd)
 	cmd.AddCommand(newDemoPlan())
 	return cmd
@@ -80,11 +78,21 @@ func varyDemo(source []byte, pairs ...string) (*scenario.Scenario, error) {
 	return scenario.Resolve(f, "")
 }
 
-// measureDemo runs the first policy of a demo.
-func measureDemo(cmd *cobra.Command, s *scenario.Scenario) (metrics.Values, error) {
-	outcomes, err := study.Run(cmd.Context(), s.Config, study.Choices(s)[:1], study.Options{})
+// demoWithFlags resolves a demo with the changes of --set.
+func demoWithFlags(source []byte, start *startFlags) (*scenario.Scenario, error) {
+	if start.set == nil {
+		return varyDemo(source)
+	}
+	changes, err := start.changes(".")
 	if err != nil {
 		return nil, err
 	}
-	return metrics.Measure(outcomes[0].Result, nil), nil
+	f, err := file.Parse("demo.yaml", source)
+	if err == nil {
+		f, err = changes.Apply(f)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return scenario.Resolve(f, "")
 }

@@ -1,11 +1,11 @@
 package cli
 
 import (
+	"context"
 	"fmt"
+	"io"
 	"strconv"
 	"strings"
-
-	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -15,14 +15,15 @@ import (
 
 const cloudDemo = "cloud"
 
-// runCloudDemo prints the comment that opens the scenario's text, and the bills of its gang when the
+// printCloud prints the comment that opens the scenario's text, and the bills of its gang when the
 // nodes come one by one and when they come together.
-func runCloudDemo(cmd *cobra.Command, source []byte, currency string) error {
-	byNode, err := measureCloudDemo(cmd, source, false)
+func (d *namedDemo) printCloud(ctx context.Context, w io.Writer) error {
+	currency := d.scenario.Config.Prices.Currency
+	byNode, err := d.measureCloud(ctx, "node by node", false)
 	if err != nil {
 		return err
 	}
-	atomic, err := measureCloudDemo(cmd, source, true)
+	atomic, err := d.measureCloud(ctx, "atomic", true)
 	if err != nil {
 		return err
 	}
@@ -47,9 +48,9 @@ func runCloudDemo(cmd *cobra.Command, source []byte, currency string) error {
 		"The difference is paid for a partial gang, whose nodes wait for the last one.",
 		amount(byNode, metrics.RentedCost), currency, amount(atomic, metrics.RentedCost))
 
-	p := &tableprint.Printer{W: cmd.OutOrStdout()}
+	p := &tableprint.Printer{W: w}
 	paragraph := func(s string) { p.Printf("%s\n", strings.Join(tableprint.Wrap(s, answer.ScreenWidth), "\n")) }
-	paragraph(demoTitle(source))
+	paragraph(demoTitle(d.source))
 	p.Printf("\n")
 	paragraph(conclusion)
 	p.Printf("\n")
@@ -60,10 +61,10 @@ func runCloudDemo(cmd *cobra.Command, source []byte, currency string) error {
 	return p.Err
 }
 
-func measureCloudDemo(cmd *cobra.Command, source []byte, atomic bool) (metrics.Values, error) {
-	s, err := varyDemo(source, "rented[0].atomic", strconv.FormatBool(atomic))
+func (d *namedDemo) measureCloud(ctx context.Context, label string, atomic bool) (metrics.Values, error) {
+	s, err := varyDemo(d.source, "rented[0].atomic", strconv.FormatBool(atomic))
 	if err != nil {
 		return nil, err
 	}
-	return measureDemo(cmd, s)
+	return d.measure(ctx, label, s)
 }

@@ -1,10 +1,10 @@
 package cli
 
 import (
+	"context"
 	"fmt"
+	"io"
 	"slices"
-
-	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -21,26 +21,26 @@ var failureVariants = []struct{ spares, interval string }{
 
 const failureSeeds = 5
 
-// runFailuresDemo prints the comment that opens the scenario's text, and a line for each variant.
-func runFailuresDemo(cmd *cobra.Command, source []byte) error {
+// printFailures prints the comment that opens the scenario's text, and a line for each variant.
+func (d *namedDemo) printFailures(ctx context.Context, w io.Writer) error {
 	var rows [][]string
 	for _, v := range failureVariants {
-		row, err := failureRow(cmd, source, v.spares, v.interval)
+		row, err := d.failureRow(ctx, v.spares, v.interval)
 		if err != nil {
 			return err
 		}
 		rows = append(rows, row)
 	}
-	p := &tableprint.Printer{W: cmd.OutOrStdout()}
-	p.Printf("%s\n\n", demoTitle(source))
+	p := &tableprint.Printer{W: w}
+	p.Printf("%s\n\n", demoTitle(d.source))
 	p.Cells([]string{"spares", "checkpoint", "days", "range", "interruptions", "goodput", "cost, USD"}, rows, 2)
 	p.Printf("\nMeans of %d draws of independent failures. Real failures cluster, and need more spares.\n"+
 		"The cost is that of all nodes until the run ends. --show prints the scenario.\n", failureSeeds)
 	return p.Err
 }
 
-func failureRow(cmd *cobra.Command, source []byte, spares, interval string) ([]string, error) {
-	s, err := varyDemo(source, "spares", spares, "workload.jobs[0].checkpoint.interval", interval)
+func (d *namedDemo) failureRow(ctx context.Context, spares, interval string) ([]string, error) {
+	s, err := varyDemo(d.source, "spares", spares, "workload.jobs[0].checkpoint.interval", interval)
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +50,7 @@ func failureRow(cmd *cobra.Command, source []byte, spares, interval string) ([]s
 		if err != nil {
 			return nil, err
 		}
-		measured, err := measureDemo(cmd, drawn)
+		measured, err := d.measure(ctx, fmt.Sprintf("spares=%s checkpoint=%s seed=%d", spares, interval, seed), drawn)
 		if err != nil {
 			return nil, err
 		}

@@ -1,14 +1,15 @@
 package cli
 
 import (
+	"context"
 	"fmt"
+	"io"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -23,15 +24,15 @@ var smallDemos = map[string][]string{
 // demoSnapshot is when they are counted. No pod of these scenarios has left its node by then.
 const demoSnapshot = 2 * time.Minute
 
-// runSmallDemo prints the comment that opens the scenario's text, and a line for each policy.
-func runSmallDemo(cmd *cobra.Command, s *scenario.Scenario, text []byte) error {
+// printSmallDemo prints the comment that opens the scenario's text, and a line for each policy.
+func printSmallDemo(ctx context.Context, w io.Writer, s *scenario.Scenario, text []byte) error {
 	// The table covers the time before the job whose timeline follows it.
 	before := *s.Config
 	timelineJob := jobIndex(s.Config, timelineJobs[s.Name])
 	if timelineJob >= 0 {
 		before.Until = s.Config.Job(timelineJob).Submit - 1
 	}
-	outcomes, err := study.Run(cmd.Context(), &before, study.Choices(s), study.Options{Record: true})
+	outcomes, err := study.Run(ctx, &before, study.Choices(s), study.Options{Record: true})
 	if err != nil {
 		return err
 	}
@@ -52,11 +53,11 @@ func runSmallDemo(cmd *cobra.Command, s *scenario.Scenario, text []byte) error {
 		}
 		rows = append(rows, append(row, ending(o.Result)))
 	}
-	p := &tableprint.Printer{W: cmd.OutOrStdout()}
+	p := &tableprint.Printer{W: w}
 	p.Printf("%s\n\n", demoTitle(text))
 	p.Cells(append(header, "outcome"), rows, 1)
 	if timelineJob >= 0 {
-		return printTimeline(cmd.Context(), p, s, timelineJob)
+		return printTimeline(ctx, p, s, timelineJob)
 	}
 	return p.Err
 }

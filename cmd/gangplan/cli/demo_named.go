@@ -1,0 +1,83 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/report"
+)
+
+// A namedDemo makes its point in a short table, which may compare variants of its scenario.
+type namedDemo struct {
+	source   []byte
+	scenario *scenario.Scenario
+	variants []report.Run // those that the short table has measured
+}
+
+// run prints the short table as the brief. Other text has it above the full result, and data has the runs of
+// its variants after those of the scenario.
+func (d *namedDemo) run(cmd *cobra.Command, f *runFlags) error {
+	ctx, out := cmd.Context(), cmd.OutOrStdout()
+	if f.format == briefFormat || !cmd.Flags().Changed("output") {
+		return d.printShort(ctx, out)
+	}
+	var short strings.Builder
+	if err := d.printShort(ctx, &short); err != nil {
+		return err
+	}
+	var err error
+	switch {
+	case f.format == "markdown":
+		_, err = fmt.Fprintf(out, "```text\n%s```\n\n", &short)
+	case answer.Writes(f.format):
+		_, err = fmt.Fprintln(out, &short)
+	case d.variants != nil:
+		return d.printData(ctx, out, f.format)
+	}
+	if err != nil {
+		return err
+	}
+	return f.run(cmd, d.scenario)
+}
+
+func (d *namedDemo) printShort(ctx context.Context, w io.Writer) error {
+	switch d.scenario.Name {
+	case failuresDemo:
+		return d.printFailures(ctx, w)
+	case cloudDemo:
+		return d.printCloud(ctx, w)
+	}
+	return printSmallDemo(ctx, w, d.scenario, d.source)
+}
+
+func (d *namedDemo) printData(ctx context.Context, w io.Writer, format string) error {
+	s := d.scenario
+	outcomes, err := study.Run(ctx, s.Config, study.Choices(s), study.Options{Replays: s.Replays})
+	if err != nil {
+		return err
+	}
+	document := study.Compare(s, outcomes)
+	document.Version = version()
+	document.Runs = append(document.Runs, d.variants...)
+	return report.Render(w, format, document)
+}
+
+// measure runs the first policy of a variant, and keeps the run under a label.
+func (d *namedDemo) measure(ctx context.Context, label string, s *scenario.Scenario) (metrics.Values, error) {
+	outcomes, err := study.Run(ctx, s.Config, study.Choices(s)[:1], study.Options{})
+	if err != nil {
+		return nil, err
+	}
+	run := report.NewRun(label, outcomes[0].Result, nil)
+	run.Setup = outcomes[0].Setup
+	d.variants = append(d.variants, run)
+	return run.Metrics, nil
+}

@@ -1,0 +1,40 @@
+package cli
+
+import (
+	"math"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/report"
+)
+
+func TestANamedDemoKeepsItsVariantsInEveryFormat(t *testing.T) {
+	for _, name := range []string{"cloud", "seven-of-eight"} {
+		short := either(t, "demo", name)
+		if brief := either(t, "demo", name, "-o", "brief"); brief != short {
+			t.Errorf("the brief of %s is\n%s", name, brief)
+		}
+		for _, format := range []string{"table", "wide", "markdown"} {
+			if full := either(t, "demo", name, "-o", format); !strings.Contains(full, short) {
+				t.Errorf("%s as %s lacks its short table", name, format)
+			}
+		}
+	}
+	bills := map[string]int{}
+	for _, run := range answerOf[report.Document](t, "demo cloud").Runs {
+		bill, _ := run.Metrics.Get(metrics.RentedCost)
+		bills[run.Policy] = int(math.Round(bill))
+	}
+	if bills["gang"] != 3744 || bills["atomic"] != 2400 {
+		t.Errorf("the bills are %v", bills)
+	}
+}
+
+func TestADemoTakesTheFlagThatItSuggests(t *testing.T) {
+	instant := answerOf[report.Document](t, "demo seven-of-eight")
+	timed := answerOf[report.Document](t, "demo seven-of-eight --set timing=kubernetes")
+	if instant.Runs[0].Digest == timed.Runs[0].Digest {
+		t.Error("--set has no effect")
+	}
+}
