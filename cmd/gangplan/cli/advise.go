@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -112,17 +113,35 @@ func isBatchLog(format string) bool { return strings.HasPrefix(format, "sacct") 
 
 // write returns the names of the files in the folder of --out.
 func (f *adviseFlags) write(cmd *cobra.Command, advice *advise.Answer) (names []string, err error) {
-	if f.out != "" {
-		names, err = advice.Save(f.out, commandLine(cmd))
-	}
-	if err != nil || f.report == "" {
-		return names, err
+	if f.report == "" {
+		return f.save(cmd, advice)
 	}
 	shown := *advice
 	shown.Command = commandLine(cmd)
 	page, err := htmlreport.Advice(&shown)
 	if err != nil {
-		return names, err
+		return nil, err
+	}
+	name := staging.PathFrom(f.out, f.report)
+	isBesidePatches := f.out != "" && filepath.IsLocal(name) && filepath.Ext(name) == ".html"
+	if isBesidePatches {
+		var html bytes.Buffer
+		if err := page.Write(&html); err != nil {
+			return nil, err
+		}
+		return f.save(cmd, advice, staging.File{Name: name, Data: html.Bytes()})
+	}
+	defer staging.Hold()() // an interrupt must not part the patches from their page
+	names, err = f.save(cmd, advice)
+	if err != nil {
+		return nil, err
 	}
 	return names, staging.WriteFile(f.report, staging.HTML, page.Write)
+}
+
+func (f *adviseFlags) save(cmd *cobra.Command, advice *advise.Answer, pages ...staging.File) ([]string, error) {
+	if f.out == "" {
+		return nil, nil
+	}
+	return advice.Save(f.out, commandLine(cmd), pages...)
 }

@@ -28,7 +28,7 @@ type decisionFlags struct {
 	targets, forbid           []string
 	parallel                  int
 
-	isSaved bool // the plan is in the folder of --out
+	input *staging.Draft // nil unless the plan makes its own input for --out
 }
 
 func newPlan() *cobra.Command {
@@ -109,7 +109,7 @@ func isFolder(path string) bool {
 }
 
 // findWithInput plans an input that prepare writes into a folder. The written scenarios name its files, so the
-// folder lies in that of --out, and a plan that fails leaves it as it was. Without --out it is temporary.
+// folder lies in that of --out, as a draft until the plan is saved. Without --out it is temporary.
 func (f *decisionFlags) findWithInput(cmd *cobra.Command, prepare func(dir string) error) error {
 	if f.out == "" {
 		dir, err := os.MkdirTemp("", "gangplan-plan-")
@@ -122,15 +122,13 @@ func (f *decisionFlags) findWithInput(cmd *cobra.Command, prepare func(dir strin
 		}
 		return f.find(cmd)
 	}
-	undo, err := plan.ReplaceInput(f.out, prepare)
+	input, err := staging.NewDraft(f.out, plan.InputFolder, prepare)
 	if err != nil {
 		return err
 	}
-	err = f.find(cmd)
-	if err != nil && !f.isSaved {
-		return errors.Join(err, undo())
-	}
-	return err
+	f.input = input
+	err = input.Named(f.find(cmd))
+	return errors.Join(err, input.Discard())
 }
 
 func (f *decisionFlags) run(cmd *cobra.Command) error {
@@ -248,12 +246,11 @@ func (f *decisionFlags) write(cmd *cobra.Command, found *plan.Plan) (string, err
 	if err := page.Write(&html); err != nil {
 		return "", err
 	}
-	if err := stored.Save(f.out, html.Bytes()); err != nil {
+	if err := stored.Save(f.out, html.Bytes(), f.input); err != nil {
 		return "", err
 	}
-	f.isSaved = true
 	wrote := filepath.Join(f.out, plan.Page)
-	if len(found.Changes) > 0 && found.TrustsChanges() {
+	if found.HasPatches() {
 		wrote += ", and the changes in " + filepath.Join(f.out, plan.AdviceFolder)
 	}
 	return wrote, nil

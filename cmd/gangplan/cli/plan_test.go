@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"errors"
 	"io"
 	"os"
 	"path/filepath"
@@ -137,25 +136,6 @@ func TestAPlanThatFailsLeavesTheInputAsItWas(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if code := execute(t.Context(), strings.Fields("demo plan --forbid nothing --out a/p"), nil, io.Discard, io.Discard); code != 2 || !isAbsent("a") {
 		t.Errorf("exit code %d, and the folder is absent: %v", code, isAbsent("a"))
-	}
-	fill := func(content string, names ...string) func(string) error {
-		return func(dir string) (err error) {
-			for _, name := range names {
-				err = errors.Join(err, os.MkdirAll(dir, 0o777), os.WriteFile(filepath.Join(dir, name), []byte(content), 0o666))
-			}
-			return err
-		}
-	}
-	if _, err := plan.ReplaceInput("p", fill("earlier", "log")); err != nil {
-		t.Fatal(err)
-	}
-	undo, err := plan.ReplaceInput("p", fill("later", "log", "more"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	err = undo()
-	if log, _ := os.ReadFile("p/input/log"); err != nil || string(log) != "earlier" || !isAbsent("p/input/more") {
-		t.Errorf("the input is %q: %v", log, err)
 	}
 }
 

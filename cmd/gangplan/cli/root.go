@@ -152,10 +152,14 @@ func strictHelp(root *cobra.Command) {
 // interruptGrace is the time a command has to stop and report its progress.
 const interruptGrace = time.Second
 
-// interruptible returns a context that SIGINT and SIGTERM cancel. Parsers and blocked reads ignore
+// interruptible returns a context that SIGINT, SIGTERM and SIGHUP cancel. Parsers and blocked reads ignore
 // contexts, so after the grace period the process exits as soon as it is not writing files.
 func interruptible() (context.Context, context.CancelFunc) {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
+	if !signal.Ignored(syscall.SIGHUP) { // a handler would undo nohup
+		signals = append(signals, syscall.SIGHUP)
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), signals...)
 	disarm := context.AfterFunc(ctx, func() {
 		for range time.Tick(interruptGrace) {
 			staging.IfIdle(func() {

@@ -55,39 +55,51 @@ func move(from, to string, names []string) (err error) {
 	return nil
 }
 
-// replace renames a staged file. A file that it replaces hands on its permissions, as it would to a
-// program that writes in place, so an output that the user has made private stays so.
 func replace(staged, final string) error {
+	inheritMode(staged, final)
+	return rename(staged, final)
+}
+
+// inheritMode gives a staged file the permissions of the file that it replaces, as a program that
+// writes in place would, so an output that the user has made private stays so.
+func inheritMode(staged, final string) {
 	earlier, err := os.Lstat(final)
 	if err == nil && earlier.Mode().IsRegular() {
 		_ = os.Chmod(staged, earlier.Mode().Perm()) // some file systems have no permissions
 	}
-	return os.Rename(staged, final)
 }
 
 // Remove removes those of the named files that gangplan wrote, and the folders below dir that
 // this leaves empty. Any other file stays, without an error.
 func Remove(dir string, names ...string) error {
+	names, err := removable(dir, names)
+	if err != nil {
+		return err
+	}
 	for _, name := range names {
-		path := filepath.Join(dir, name)
+		if err := unlessAbsent(os.Remove(filepath.Join(dir, name))); err != nil {
+			return err
+		}
+		removeEmptyFolders(dir, name)
+	}
+	return nil
+}
+
+// removable returns those of the named files that exist as gangplan wrote them.
+func removable(dir string, names []string) (own []string, err error) {
+	for _, name := range names {
 		err := Check(dir, name)
 		if _, users := errors.AsType[*Conflict](err); users {
 			continue
 		} else if err != nil {
-			return err
+			return nil, err
 		}
-		if info, err := os.Lstat(path); err != nil || info.Size() == 0 {
-			continue // an empty file has no signature
-		}
-		if err := unlessAbsent(os.Remove(path)); err != nil {
-			return err
-		}
-		parent := filepath.Dir(name)
-		for parent != "." && os.Remove(filepath.Join(dir, parent)) == nil {
-			parent = filepath.Dir(parent)
+		info, err := os.Lstat(filepath.Join(dir, name))
+		if err == nil && info.Size() > 0 { // an empty file has no signature
+			own = append(own, name)
 		}
 	}
-	return nil
+	return own, nil
 }
 
 // List returns the regular files below the folder sub of dir, sorted and relative to dir.
@@ -113,12 +125,15 @@ type File struct {
 	Data     []byte
 	Replaces []string // checksums of earlier contents that the caller knows to be gangplan's
 	Command  Command  // of a scenario
+
+	isStamped bool // Data is that of a file in a Draft
 }
 
-// WriteFiles stamps files and writes them into a folder, which is made if need be. All are staged
-// before any is moved into place, and after a *Conflict nothing is written. A file that already
-// has the content to be written is no conflict.
-func WriteFiles(dir string, files []File) (err error) {
+// WriteFiles stamps files and writes them into a folder, which is made if need be, and removes the
+// outdated ones as Remove does. After an error, such as a *Conflict, the folder has its earlier files.
+// Old and new files are never there together, and the last of files is there only with all others.
+// A file that already has the content to be written is no conflict.
+func WriteFiles(dir string, files []File, outdated ...string) (err error) {
 	defer Hold()()
 	names := make([]string, len(files))
 	for i, f := range files {
@@ -128,27 +143,43 @@ func WriteFiles(dir string, files []File) (err error) {
 			return err
 		}
 	}
-	if err := os.MkdirAll(dir, 0o777); err != nil {
+	outdated, err = removable(dir, outdated)
+	if err != nil {
 		return err
 	}
-	if err := Prune(dir, Prefix); err != nil {
-		return err
-	}
-	stage, err := New(dir, Prefix)
+	stage, err := newStage(dir)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, stage.Remove()) }()
 	for _, f := range files {
-		path := filepath.Join(stage.Path, f.Name)
-		if err = os.MkdirAll(filepath.Dir(path), 0o777); err == nil {
-			err = os.WriteFile(path, formatOf(f.Name).stamp(f.Data, f.Command), 0o666)
+		if !f.isStamped {
+			f.Data = formatOf(f.Name).stamp(f.Data, f.Command)
 		}
-		if err != nil {
+		if err := create(filepath.Join(stage.Path, newFiles, f.Name), f.Data); err != nil {
 			return stage.Named(filepath.Join(dir, f.Name), err)
 		}
 	}
-	return move(stage.Path, dir, names)
+	return swap(stage.Path, dir, names, outdated)
+}
+
+// newStage makes dir if need be, and replaces its abandoned staging folders by a new one.
+func newStage(dir string) (*Folder, error) {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
+		return nil, err
+	}
+	if err := Prune(dir, Prefix); err != nil {
+		return nil, err
+	}
+	return New(dir, Prefix)
+}
+
+// create writes a file with the folders above it.
+func create(path string, data []byte) error {
+	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+		return err
+	}
+	return os.WriteFile(path, data, 0o666)
 }
 
 // WriteFile stamps and writes a file that the user names, whole or not at all. The error is a

@@ -47,37 +47,44 @@ func CheckOut(dir, policy string) error {
 	return staging.CheckWrite(dir, files...)
 }
 
-// Save writes the answer, the advised scenario and the scheduler's files into a folder, and returns
-// their names. It removes the unedited files of an earlier answer that no longer apply.
-func (a *Answer) Save(dir, command string) (names []string, err error) {
+// Save writes the answer, the advised scenario, the scheduler's files and any pages into a folder, all or none.
+// It returns the names of all but the pages, and removes the unedited files of an earlier answer that no
+// longer apply.
+func (a *Answer) Save(dir, command string, pages ...staging.File) (names []string, err error) {
+	files, outdated, err := a.Files(dir, command, true)
+	if err != nil {
+		return nil, err
+	}
+	names = lists.Map(files, func(f staging.File) string { return f.Name })
+	slices.Reverse(files) // an undo arrives before its script, and the answer after both
+	return names, staging.WriteFiles(dir, append(files, pages...), outdated...)
+}
+
+// Files returns the files of the answer for a folder, and the names of the scheduler's files that are not among them.
+func (a *Answer) Files(dir, command string, withPatches bool) (files []staging.File, outdated []string, err error) {
 	stored := *a
 	stored.Command = command
 	answer, err := tableprint.JSON(&stored)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	advised, err := a.AdvisedFile()
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	source, err := advised.Relocated(a.advised.Inputs, a.dir, dir)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	files := []staging.File{{Name: File, Data: answer}, {Name: ScenarioFile, Data: source, Command: staging.Advise}}
-	var outdated []string
+	files = []staging.File{{Name: File, Data: answer}, {Name: ScenarioFile, Data: source, Command: staging.Advise}}
 	for _, name := range schedulerFiles {
-		if data := a.schedulerFile(name); data != nil {
+		if data := a.schedulerFile(name); data != nil && withPatches {
 			files = append(files, staging.File{Name: name, Data: data})
 		} else {
 			outdated = append(outdated, name)
 		}
 	}
-	if err := staging.WriteFiles(dir, files); err != nil {
-		return nil, err
-	}
-	names = lists.Map(files, func(f staging.File) string { return f.Name })
-	return names, staging.Remove(dir, outdated...)
+	return files, outdated, nil
 }
 
 // AdvisedFile returns the scenario after the changes. It keeps the match from before them, by which size

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"path/filepath"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -16,6 +17,9 @@ const (
 	File = "plan.json"
 	Page = "plan.html"
 )
+
+// InputFolder has the inputs that a plan makes itself, such as the import of a dump.
+const InputFolder = "input"
 
 var (
 	todaysScenario = filepath.Join(todayFolder, advise.ScenarioFile)
@@ -39,20 +43,30 @@ func Scenarios(dir string) []string {
 	return []string{filepath.Join(dir, todaysScenario), filepath.Join(dir, AdviceFolder, advise.ScenarioFile)}
 }
 
-// Save writes a plan that Find has returned into a folder, with its page and the folders of its steps. It
-// removes the unedited results of an earlier plan's steps that this one lacks.
-func (p *Plan) Save(dir string, page []byte) error {
+// HasPatches reports whether the plan offers changes to apply. It offers none that it has set aside, or whose
+// effect the log does not support.
+func (p *Plan) HasPatches() bool { return len(p.Changes) > 0 && p.TrustsChanges() }
+
+// Save writes a plan that Find has returned into a folder, with its page, the folders of its steps and the draft
+// of InputFolder, which may be nil. It removes the unedited files of an earlier plan's steps that this one lacks.
+// After an error the folder has the earlier plan.
+func (p *Plan) Save(dir string, page []byte, input *staging.Draft) error {
 	s := p.steps
 	source, err := s.file.Relocated(s.today.Inputs, s.Evaluator.Dir, filepath.Join(dir, todayFolder))
 	if err != nil {
 		return err
 	}
-	files := []staging.File{{Name: todaysScenario, Data: source, Command: staging.Plan}, {Name: Page, Data: page}}
 
 	commands := map[string]string{}
 	for _, step := range p.Steps {
 		commands[step.Folder] = step.Command
 	}
+	files, outdated, err := p.adviceFiles(dir, commands[AdviceFolder])
+	if err != nil {
+		return err
+	}
+	files = append(files, staging.File{Name: todaysScenario, Data: source, Command: staging.Plan})
+
 	results := map[string]any{File: p}
 	if s.backtest != nil {
 		stored := *s.backtest
@@ -66,7 +80,6 @@ func (p *Plan) Save(dir string, page []byte) error {
 			results[filepath.Join(folder, size.File)] = &stored
 		}
 	}
-	var outdated []string
 	for _, name := range []string{backtestFile, filepath.Join(asIsFolder, size.File), filepath.Join(withChangesFolder, size.File), File} {
 		if results[name] == nil {
 			outdated = append(outdated, name)
@@ -79,15 +92,26 @@ func (p *Plan) Save(dir string, page []byte) error {
 		files = append(files, staging.File{Name: name, Data: data})
 	}
 
-	defer staging.Hold()() // an interrupt must not part the patches from their plan
-	s.advice.Version = p.Version
-	if _, err := s.advice.Save(filepath.Join(dir, AdviceFolder), commands[AdviceFolder]); err != nil {
-		return err
+	files = append(files, staging.File{Name: Page, Data: page}) // last, so that only a whole plan has a page
+	if input != nil {
+		files = input.With(files)
 	}
-	if err := staging.WriteFiles(dir, files); err != nil {
-		return err
+	return staging.WriteFiles(dir, files, outdated...)
+}
+
+// adviceFiles returns the files to write into AdviceFolder and those to remove, relative to the plan's folder.
+func (p *Plan) adviceFiles(dir, command string) (files []staging.File, outdated []string, err error) {
+	advice := *p.steps.advice
+	advice.Version = p.Version
+	files, outdated, err = advice.Files(filepath.Join(dir, AdviceFolder), command, p.HasPatches())
+	for i, f := range files {
+		files[i].Name = filepath.Join(AdviceFolder, f.Name)
 	}
-	return staging.Remove(dir, outdated...)
+	for i, name := range outdated {
+		outdated[i] = filepath.Join(AdviceFolder, name)
+	}
+	slices.Reverse(files) // an undo arrives before its script
+	return files, outdated, err
 }
 
 // Read reads a plan in the format json. It returns nil without an error for any other JSON.

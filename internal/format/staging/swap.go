@@ -1,0 +1,79 @@
+package staging
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+)
+
+// The folders of a stage of WriteFiles.
+const (
+	newFiles = "new"
+	oldFiles = "old"
+)
+
+// rename is a variable so that a test can fail each step of a swap.
+var rename = os.Rename
+
+// swap replaces the files of dir by those of the same names in a stage, and takes the outdated ones out.
+//
+// No file system renames several files at once, and dir itself has to stay, because it may be a working
+// directory or a mount point. So all old files leave before the first new one arrives, and a process that is
+// killed leaves files of one output only. The last name leaves first and arrives last: if that file is
+// there, the output is whole.
+func swap(stage, dir string, names, outdated []string) error {
+	staged, kept := filepath.Join(stage, newFiles), filepath.Join(stage, oldFiles)
+	all := slices.Concat(outdated, names)
+	if len(names) == 1 && len(outdated) == 0 {
+		return move(staged, dir, names) // one rename is atomic
+	}
+
+	var left, arrived []string
+	undo := func(cause error) error {
+		for _, name := range slices.Backward(arrived) {
+			if err := os.Remove(filepath.Join(dir, name)); unlessAbsent(err) != nil {
+				return errors.Join(cause, err) // old files must not join a new one
+			}
+		}
+		slices.Reverse(left)
+		err := move(kept, dir, left)
+		removeEmptyFolders(dir, names...)
+		return errors.Join(cause, err)
+	}
+
+	// 1. Move the old files into the stage.
+	for _, name := range slices.Backward(all) {
+		final, old := filepath.Join(dir, name), filepath.Join(kept, name)
+		inheritMode(filepath.Join(staged, name), final)
+		err := os.MkdirAll(filepath.Dir(old), 0o777)
+		if err == nil {
+			err = rename(final, old)
+		}
+		if err == nil {
+			left = append(left, name)
+		} else if unlessAbsent(err) != nil {
+			return undo(named(stage, final, err))
+		}
+	}
+
+	// 2. Move the new files into place.
+	for _, name := range names {
+		if err := move(staged, dir, []string{name}); err != nil {
+			return undo(err)
+		}
+		arrived = append(arrived, name)
+	}
+	removeEmptyFolders(dir, outdated...)
+	return nil
+}
+
+// removeEmptyFolders removes the empty folders between dir and the named files.
+func removeEmptyFolders(dir string, names ...string) {
+	for _, name := range names {
+		parent := filepath.Dir(name)
+		for parent != "." && os.Remove(filepath.Join(dir, parent)) == nil {
+			parent = filepath.Dir(parent)
+		}
+	}
+}

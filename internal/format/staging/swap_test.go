@@ -1,0 +1,112 @@
+package staging
+
+import (
+	"errors"
+	"maps"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func filesWith(content string, names ...string) (files []File) {
+	for _, name := range names {
+		files = append(files, File{Name: name, Data: []byte(content + "\n")})
+	}
+	return files
+}
+
+// firstLines returns the first line of each file that is not staged.
+func firstLines(t *testing.T, dir string) map[string]string {
+	t.Helper()
+	all, err := List(dir, "")
+	lines := map[string]string{}
+	for _, name := range all {
+		if !strings.HasPrefix(name, Prefix) {
+			data, failed := os.ReadFile(filepath.Join(dir, name))
+			err = errors.Join(err, failed)
+			lines[filepath.ToSlash(name)], _, _ = strings.Cut(string(data), "\n")
+		}
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return lines
+}
+
+func isPartOf(part, whole map[string]string) bool {
+	joined := maps.Clone(whole)
+	maps.Copy(joined, part)
+	return maps.Equal(joined, whole)
+}
+
+// Each rename fails once. What the folder has before a rename is what SIGKILL would leave.
+func TestAFolderHasOneOutputAtEveryStep(t *testing.T) {
+	t.Cleanup(func() { rename = os.Rename })
+	dir := t.TempDir()
+	err := errors.Join(WriteFiles(dir, filesWith("old", "a/x-patches.sh", "b/y-changes.txt", "page.html")),
+		create(filepath.Join(dir, "a/my-changes.txt"), []byte("mine")))
+	if err != nil {
+		t.Fatal(err)
+	}
+	before := firstLines(t, dir)
+	after := map[string]string{"a/my-changes.txt": "mine", "a/x-patches.sh": "new", "c/z.yaml": "new", "page.html": "new"}
+	full := errors.New("no space left")
+	for failing := 1; ; failing++ {
+		step := 0
+		rename = func(from, to string) error {
+			now := firstLines(t, dir)
+			isWhole := maps.Equal(now, before) || maps.Equal(now, after)
+			isMixed := !isPartOf(now, before) && !isPartOf(now, after)
+			if isMixed || now["page.html"] != "" && !isWhole {
+				t.Errorf("after %d renames the folder has %v", step, now)
+			}
+			if step++; step == failing {
+				return full
+			}
+			return os.Rename(from, to)
+		}
+		err := WriteFiles(dir, filesWith("new", "a/x-patches.sh", "c/z.yaml", "page.html"), "b/y-changes.txt", "a/my-changes.txt")
+		now := firstLines(t, dir)
+		if err == nil && step < failing && maps.Equal(now, after) {
+			return
+		}
+		if !errors.Is(err, full) || !maps.Equal(now, before) {
+			t.Fatalf("a failure of rename %d leaves %v: %v", failing, now, err)
+		}
+	}
+}
+
+func TestADraftArrivesOnlyWithItsOutput(t *testing.T) {
+	dir := t.TempDir()
+	var drafted string
+	importing := func(content string) func(string) error {
+		return func(folder string) error {
+			drafted = filepath.Base(folder)
+			return WriteFiles(folder, []File{{Name: "s.yaml", Data: []byte(content + "\n"), Command: Import}})
+		}
+	}
+	for _, content := range []string{"first", "second", "second"} {
+		before := firstLines(t, dir)
+		d, err := NewDraft(dir, "input", importing(content))
+		if now := firstLines(t, dir); err != nil || !maps.Equal(now, before) {
+			t.Fatalf("the draft leaves %v: %v", now, err)
+		}
+		err = errors.Join(WriteFiles(dir, d.With(filesWith(drafted+"/s.yaml", "page.html"))), d.Discard())
+		want := map[string]string{"input/s.yaml": content, "page.html": "input/s.yaml"}
+		if now := firstLines(t, dir); err != nil || !maps.Equal(now, want) {
+			t.Fatalf("the output is %v: %v", now, err)
+		}
+	}
+	edited := filepath.Join(dir, "input", "s.yaml")
+	if err := create(edited, []byte("mine")); err != nil {
+		t.Fatal(err)
+	}
+	_, err := NewDraft(dir, "input", importing("third"))
+	if _, refused := errors.AsType[*Conflict](err); !refused || !strings.HasPrefix(err.Error(), edited) {
+		t.Errorf("an edited input gives %v", err)
+	}
+	if strings.Contains(names(t, dir), Prefix) {
+		t.Error("a draft is left")
+	}
+}

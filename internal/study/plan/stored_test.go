@@ -1,0 +1,24 @@
+package plan
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/advise"
+)
+
+func TestOnlyOfferedChangesHavePatches(t *testing.T) {
+	one := make([]advise.Advice, 1)
+	for name, c := range map[string]struct {
+		plan Plan
+		want bool
+	}{
+		"needed":           {Plan{Kind: Change, Changes: one}, true},
+		"set aside":        {Plan{Kind: Buy, SetAside: one}, false},
+		"unconfirmed size": {Plan{Kind: CannotTell, Obstacle: Unconfirmed, Changes: one}, true},
+		"unsupported":      {Plan{Kind: CannotTell, Obstacle: UnexplainedWaits, Changes: one}, false},
+	} {
+		if got := c.plan.HasPatches(); got != c.want {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}
