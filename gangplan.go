@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/run"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -53,5 +54,5 @@ func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document
 	if err != nil {
 		return nil, err
 	}
-	return study.Compare(&selected, outcomes), nil
+	return run.Complete(&selected, outcomes), nil
 }

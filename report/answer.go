@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -16,7 +17,9 @@ import (
 // pageTenants is how many tenants the tables of a page show.
 const pageTenants = 20
 
-// AnswerOf prepares a document for gangplan's own writers. Other programs use Render or Tables.
+// AnswerOf prepares a document for gangplan's own writers.
+//
+// Deprecated: Its types are internal. Use Render, Document.Tables or Document.Findings.
 func AnswerOf(d *Document, medium answer.Medium) *answer.Answer {
 	// The runs are ranked anew, so that a Document which a program built or decoded has a finding too.
 	f := ranking.Rank(ranking.ByPolicy(d.Runs))
@@ -39,8 +42,12 @@ func AnswerOf(d *Document, medium answer.Medium) *answer.Answer {
 		}
 		part.Tables = append(part.Tables, d.detailTables(shownTenants)...)
 	}
-	return &answer.Answer{Parts: []answer.Part{part}, Layout: answer.Compact, Brief: d.brief(f),
-		Assumptions: notice.Parse(d.Assumptions...), Warnings: notice.Parse(d.Warnings...).AsWarnings()}
+	a := &answer.Answer{Parts: []answer.Part{part}, Layout: answer.Compact, Brief: d.brief(f),
+		Assumptions: notice.Restore(notice.Parse(d.Assumptions...), d.Findings),
+		Warnings:    notice.Restore(notice.Parse(d.Warnings...).AsWarnings(), d.Findings)}
+	a.Findings = ranking.Findings(ranking.Notes(f), a.Assumptions, a.Warnings)
+	a.Brief.Caveats = lists.Map(ranking.Notes(f).OfWeight(notice.MayChange), notice.Note.Brief)
+	return a
 }
 
 func (d *Document) title() string {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -65,4 +66,8 @@ type Document struct {
 	Backtest    []Group  `json:"backtest,omitempty"` // jobs with a recorded wait: by gang size, then all
 	Tenants     []Group  `json:"tenants,omitempty"`  // most GPU-hours first
 	Finding     *Finding `json:"finding,omitempty"`  // derived from Runs, which tables read
+
+	// Findings are all notes on the result, the heaviest first. Each has a Code, a Text, a Remedy and a Weight from
+	// 0 to 3: it is background, may change the answer, may reverse it, or stops it.
+	Findings notice.Findings `json:"findings,omitempty"`
 }

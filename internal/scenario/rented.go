@@ -74,8 +74,9 @@ func notePoolLimits(c *sim.Config, r *stage.Report) {
 	owned := lists.Sum(rental.OwnedGPUs(c.Cluster, pools))
 	hasDefaultQuota := r.Assumptions.Has(notice.WholeClusterQuota)
 	if limit, limited := TotalGPUQuota(c); limited && limit <= owned && !hasDefaultQuota {
-		r.Doubt("quotas-exclude-pool", "the quotas add up to %s GPUs and %s are owned, so policies that obey them rent little: raise the quotas",
-			text.Number(float64(limit)/topology.Milli, 0), text.Number(float64(owned)/topology.Milli, 0))
+		r.Warnings.Add(notice.Doubt("quotas-exclude-pool", "the quotas add up to %s GPUs and %s are owned, so policies that obey them rent little",
+			text.Number(float64(limit)/topology.Milli, 0), text.Number(float64(owned)/topology.Milli, 0)).
+			WithRemedy(": ", "raise the quotas"))
 	}
 	if c.Slurm != nil && c.Slurm.Topology.Plugin == slurmsite.Block {
 		r.Doubt("pool-ignores-blocks", "the pool does not see Slurm's blocks, so under slurm a job may wait for a whole block "+

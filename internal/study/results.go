@@ -6,7 +6,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -29,14 +28,8 @@ func Compare(s *scenario.Scenario, outcomes []Outcome) *report.Document {
 	header.AddGroups(results)
 	header.Finding = ranking.Rank(ranking.ByPolicy(header.Runs))
 	header.Notices = slices.Concat(s.Assumptions, s.Warnings).Public()
+	header.Findings = ranking.Findings(ranking.Notes(header.Finding), s.Assumptions, s.Warnings)
 	return &header
-}
-
-// Answer presents the document of a scenario, whose notes it takes with their kinds and weights.
-func Answer(s *scenario.Scenario, d *report.Document, medium answer.Medium) *answer.Answer {
-	a := report.AnswerOf(d, medium)
-	a.Assumptions, a.Warnings = s.Assumptions, s.Warnings
-	return a
 }
 
 // Trades compares each later outcome with the first, job by job.
@@ -69,6 +62,7 @@ func Save(dir string, manifest rundir.Manifest, outcomes []Outcome) (warnings no
 // Record returns the outcome as rundir writes it, with the common fields of its manifest.
 func (o *Outcome) Record(m rundir.Manifest) rundir.Record {
 	m.Parameters, m.Notices, m.Doubts = o.Params, o.Notices.Strings(), o.Doubts.Strings()
+	m.Findings = notice.Findings(notice.Join(o.Caveats, o.Notices, o.Doubts))
 	return rundir.Record{Label: o.Label, Manifest: m, Result: o.Result, Transitions: o.Transitions,
 		Source: o.Source, Replays: o.Replays, Setup: o.Setup}
 }
@@ -109,6 +103,7 @@ func Choices(s *scenario.Scenario) []Choice {
 			Params:  p.Declaration.Complete(p.Params),
 			Notices: notices,
 			Doubts:  s.Warnings.Ordinary().Where(notice.Note.InHeadline),
+			Caveats: StoredNotes(s).Where(func(n notice.Note) bool { return n.Weight > notice.Background }),
 			Setup:   &setup,
 			New:     func() sim.Policy { return p.Declaration.New(p.Params) },
 		}

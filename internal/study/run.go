@@ -24,6 +24,7 @@ type Choice struct {
 
 	Notices notice.List // what the policy ignores of the scenario
 	Doubts  notice.List // the scenario's ordinary warnings that belong in a headline
+	Caveats notice.List // the StoredNotes that could change an answer
 }
 
 // Outcome is the result of running a Choice.

@@ -34,6 +34,7 @@ func StoredFile(name string, r *rundir.Run) *file.File {
 func NotesOf(runs []*rundir.Run) (notes notice.List) {
 	for i, r := range runs {
 		own := notice.Parse(slices.Concat(r.Manifest.Assumptions, r.Manifest.Notices, r.Manifest.Doubts)...)
+		own = notice.Restore(own, r.Manifest.Findings)
 		if i > 0 {
 			own = own.Without(notice.PoorMatch)
 		}

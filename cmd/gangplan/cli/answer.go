@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/launch"
-	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // briefFormat is the default on a terminal, for the commands that have it.
@@ -112,11 +111,6 @@ func markToday(b *answer.Brief, policy string) {
 	}
 	b.Table.Rows[at][0] += answer.TodayMark
 	b.SpareRows = slices.DeleteFunc(b.SpareRows, func(row int) bool { return row == at })
-}
-
-// canBacktest reports whether a scenario has recorded waits, and its jobs and settings are those of its log.
-func canBacktest(s *scenario.Scenario) bool {
-	return record.Exists(s) && s.Record.Changes == nil && record.ChangedDemand(s.Parsed()) == nil
 }
 
 // planOwnLog returns the command that follows a demo.

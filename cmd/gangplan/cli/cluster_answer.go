@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -63,6 +64,7 @@ func addImportBrief(cmd *cobra.Command, a *answer.Answer, what string, s *scenar
 	// What another scheduler would ignore is no flaw of the import.
 	ofImport := func(n notice.Note) bool { return n.Kind != notice.KindIgnored }
 	a.Assumptions, a.Warnings = notice.Join(s.Assumptions, kept).Where(ofImport), s.Warnings.Where(ofImport)
+	a.Findings = notice.Collect(nil, nil, a.Assumptions, a.Warnings)
 
 	conclusion := "The scenario is ready, and nothing that gangplan found is left out."
 	notices := a.Notes().OfScenario()
@@ -88,7 +90,7 @@ func addImportBrief(cmd *cobra.Command, a *answer.Answer, what string, s *scenar
 	}
 	b.Wrote = strings.Join(files, ", ")
 	next := "run"
-	if canBacktest(s) {
+	if record.CanBacktest(s) {
 		next = "backtest"
 	}
 	b.Next = nextCommand(next, "-f", filepath.Join(cmd.Flag("out").Value.String(), "scenario.yaml"))

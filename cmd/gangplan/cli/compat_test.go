@@ -227,7 +227,7 @@ func TestPagesOfTheFourthReleaseKeepAnswersAndWarnings(t *testing.T) {
 		"sweep":          {"buy=1", "44.00 USD an hour"},
 		"checked/good":   {"good match", "mostly chance"},
 		"checked/poor":   {poorMatch, "2.09", guessedQuotas},
-		"checked/hidden": {"match"},
+		"checked/hidden": {hiddenJobs},
 		"advice/poor":    {"cannot judge", poorMatch, guessedQuotas},
 		"advice/hidden":  {hiddenJobs},
 		"size/poor":      {"19 nodes", poorMatch, guessedQuotas},

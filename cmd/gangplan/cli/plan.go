@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -224,11 +223,7 @@ func (f *decisionFlags) find(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	a := found.Answer()
-	if remedy := remedies[found.Obstacle]; remedy != "" {
-		a.Brief.Headline = slices.Insert(a.Brief.Headline, 1, remedy)
-	}
-	return f.show(cmd, found, a, wrote, f.next(cmd, found))
+	return f.show(cmd, found, found.Answer(), wrote, f.next(cmd, found))
 }
 
 // write returns the words for the files in the folder of --out.
@@ -254,13 +249,6 @@ func (f *decisionFlags) write(cmd *cobra.Command, found *plan.Plan) (string, err
 		wrote += ", and the changes in " + filepath.Join(f.out, plan.AdviceFolder)
 	}
 	return wrote, nil
-}
-
-// remedies name the flag that a plan which cannot tell asks for.
-var remedies = map[plan.Cause]string{
-	plan.UnknownLimits: "State them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none.",
-	plan.NoPrice:       "State it with --price, for one GPU and one hour.",
-	plan.DoubtfulLoad:  "If the log and the nodes are right, --accept-load gives the answer.",
 }
 
 // next returns the next command. It guesses no limit or price, and never accepts a load for the user.

@@ -54,7 +54,7 @@ func answersPage(paths, files []string) (*htmlreport.Page, error) {
 			return nil, err
 		}
 		if report != nil {
-			steps = append(steps, htmlreport.Step{Title: "Backtest: " + paths[i], Command: report.Command, Answer: report.Findings()})
+			steps = append(steps, htmlreport.Step{Title: "Backtest: " + paths[i], Command: report.Command, Answer: report.Answer()})
 			continue
 		}
 

@@ -22,6 +22,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/run"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/report"
 )
@@ -140,17 +141,13 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 		return err
 	}
 	runtime.GC() // so that the report reuses the memory of the engines, and does not raise the peak
-	document := study.Compare(s, outcomes)
-	for i := range outcomes {
-		outcomes[i].Doubts.Add(record.Mismatch(s, document)...)
-	}
+	document := run.Complete(s, outcomes)
 	warnings, err := f.save(s, outcomes)
 	if err != nil {
 		return err
 	}
-	shown := *s // the page has only the scenario's own warnings
-	shown.Warnings = slices.Concat(s.Warnings, warnings)
-	document.Version, document.Warnings = version(), shown.Warnings.Strings()
+	run.Warn(document, warnings)
+	document.Version = version()
 	if f.trade {
 		document.Trades = study.Trades(outcomes)
 	}
@@ -158,7 +155,7 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 		return err
 	}
 	f.meter.Stop()
-	if err := f.show(cmd, &shown, document); err != nil {
+	if err := f.show(cmd, s, document); err != nil {
 		return err
 	}
 	notModelled := slices.ContainsFunc(slices.Concat(s.Assumptions, s.Warnings), notice.Note.FailsStrict)
@@ -170,8 +167,7 @@ func (f *runFlags) show(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	if !answer.Writes(f.format) {
 		return report.Render(cmd.OutOrStdout(), f.format, d)
 	}
-	a := study.Answer(s, d, answer.MediumOf(f.format))
-	a.Brief.Headline = answer.Headline(a.Brief.Headline, record.Mismatch(s, d))
+	a := run.Answer(d, answer.MediumOf(f.format))
 	a.Brief.Legend = append(a.Brief.Legend, policyLegend(s.Policies)...)
 	if len(s.Policies) > 1 {
 		markToday(a.Brief, f.sitePolicy)
@@ -196,7 +192,7 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario) []string {
 	if len(s.Policies) == 1 && cmd.Flags().Changed("policy") {
 		policy = []string{"--policy", s.Policies[0].Label}
 	}
-	if canBacktest(s) {
+	if record.CanBacktest(s) {
 		return nextOnSameInput(cmd, "backtest", policy...)
 	}
 	return nextOnSameInput(cmd, "advise", policy...)

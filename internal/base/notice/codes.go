@@ -27,3 +27,26 @@ const (
 	// SlurmInclude says that slurm.conf includes files that were not read.
 	SlurmInclude Code = "slurm-include"
 )
+
+// The codes of the notes on a result that several commands give or ask for.
+const (
+	DoubtfulLoad     Code = "doubtful-load"     // the log's load can hardly be the cluster's
+	UnexplainedWaits Code = "unexplained-waits" // real waits were longer than the simulation can account for
+	Unconfirmed      Code = "unconfirmed"       // only the simulation meets the targets
+	ShortLog         Code = "short-log"         // too few jobs or days support the answer
+	UndoneWork       Code = "undone-work"       // some jobs can never finish
+	EngineVerdict    Code = "verdict"           // a deadlock, a livelock, starvation or a job that never fits
+	Deadlocks        Code = "deadlock"          // gangs block each other
+	Overloaded       Code = "overloaded"        // more work arrives than the cluster can do
+	RisingLoad       Code = "rising-load"       // the last quarter of the log overloads the answer
+	OtherStart       Code = "other-start"       // an empty and a warm start need different sizes
+	IgnoredSettings  Code = "ignored-settings"  // the answer holds only without what its policy ignores
+	MixedNodes       Code = "mixed-nodes"       // sizes repeat a list of unlike nodes
+	RandomFailures   Code = "random-failures"   // one draw of failures decides
+	Chance           Code = "chance"            // the result was seen in one replay
+	GroupsLose       Code = "groups-lose"       // a queue, tenant or size class is worse off
+	GroupsMiss       Code = "groups-miss"       // a tenant or size class misses the target
+	ChangeRisk       Code = "change-risk"       // an advised change can harm the cluster
+	ChangeCaveat     Code = "change-caveat"     // what the simulation cannot show about a change
+	Untried          Code = "untried"           // the search left a change out
+)

@@ -1,6 +1,7 @@
 package notice
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,9 +15,13 @@ type Note struct {
 	Kind     Kind // empty for an ordinary assumption or warning
 	Code     Code
 	Weight   Weight
-	Text     string    // the whole sentence
+	Text     string    // the fact, as a clause or as whole sentences
+	Remedy   string    // what to do about it, without a full stop; a page leaves it out
+	Short    string    // both for one screen, or ""; notes with equal short texts share a line there
 	Policies []string  // the labels of the policies that it is about; none if it holds under all
 	Settings []Setting // what they ignore, for KindIgnored
+
+	joint string // the punctuation between Text and Remedy
 }
 
 // Kind says why an input does not reach the result as it was given.
@@ -55,6 +60,21 @@ func Warning(code Code, format string, args ...any) Note {
 	return Note{Code: code, Weight: MayChange, Text: fmt.Sprintf(format, args...)}
 }
 
+// Doubt formats a note of weight MayReverse.
+func Doubt(code Code, format string, args ...any) Note {
+	return Warning(code, format, args...).Weighing(MayReverse)
+}
+
+// Each returns a note for each of some texts that is not empty.
+func Each(code Code, w Weight, texts ...string) (notes List) {
+	for _, t := range texts {
+		if t != "" {
+			notes = append(notes, Note{Code: code, Weight: w, Text: t})
+		}
+	}
+	return notes
+}
+
 // Note formats a notice of weight MayChange, whose sentence begins with the name of the kind. For
 // KindIgnored, use Ignores.
 func (k Kind) Note(code Code, format string, args ...any) Note {
@@ -69,27 +89,61 @@ func (n Note) Weighing(w Weight) Note {
 	return n
 }
 
+// WithRemedy returns the note with a remedy, which a terminal prints after a joint such as "; " or ". ".
+func (n Note) WithRemedy(joint, format string, args ...any) Note {
+	n.joint, n.Remedy = joint, fmt.Sprintf(format, args...)
+	return n
+}
+
+// WithShort returns the note with a short text.
+func (n Note) WithShort(format string, args ...any) Note {
+	n.Short = fmt.Sprintf(format, args...)
+	return n
+}
+
 // About returns an ordinary note with the name of its file before its sentence.
 func (n Note) About(file string) Note {
 	n.Text = file + ": " + n.Text
 	return n
 }
 
-// String returns the sentence.
-func (n Note) String() string { return n.Text }
+// String returns the fact with its remedy.
+func (n Note) String() string {
+	if n.Remedy == "" {
+		return n.Text
+	}
+	fact, isSentence := strings.CutSuffix(n.Text, ".")
+	both := fact + cmp.Or(n.joint, "; ") + n.Remedy
+	if isSentence {
+		both += "."
+	}
+	return both
+}
 
-// Sentence returns the text with a capital letter and a full stop.
+// Sentence returns the fact and its remedy with a capital letter and a full stop.
 func (n Note) Sentence() string {
+	if strings.HasSuffix(n.Text, ".") {
+		return n.String()
+	}
 	first, _, _ := strings.Cut(n.Text, " ")
 	beginsWithName := n.Kind == KindIgnored || n.Kind == "" && strings.HasSuffix(first, ":") // of a policy or a file
 	if beginsWithName {
-		return n.Text + "."
+		return n.String() + "."
 	}
-	return text.Sentence(n.Text)
+	return text.Sentence(n.String())
 }
 
+// Fact is Sentence without the remedy.
+func (n Note) Fact() string {
+	n.Remedy = ""
+	return n.Sentence()
+}
+
+// Brief returns the short text, or else the sentence.
+func (n Note) Brief() string { return cmp.Or(n.Short, n.Sentence()) }
+
 // Subject returns the sentence without the name of its kind.
-func (n Note) Subject() string { return strings.TrimPrefix(n.Text, n.Kind.prefix()) }
+func (n Note) Subject() string { return strings.TrimPrefix(n.String(), n.Kind.prefix()) }
 
 // IsNotice reports whether the note must stand above the numbers.
 func (n Note) IsNotice() bool { return n.Kind != "" }
@@ -109,7 +163,7 @@ type List []Note
 // Add appends the notes whose sentences the list lacks.
 func (l *List) Add(notes ...Note) {
 	for _, n := range notes {
-		if !slices.ContainsFunc(*l, func(have Note) bool { return have.Text == n.Text }) {
+		if !slices.ContainsFunc(*l, func(have Note) bool { return have.Text == n.Text || have.String() == n.String() }) {
 			*l = append(slices.Clip(*l), n)
 		}
 	}
@@ -129,6 +183,17 @@ func (l List) Has(code Code) bool {
 
 // Where returns the notes that keep accepts.
 func (l List) Where(keep func(Note) bool) List { return lists.Filter(l, keep) }
+
+// Only returns the notes that have one of the codes, in the order of the codes.
+func (l List) Only(codes ...Code) (notes List) {
+	for _, code := range codes {
+		notes = append(notes, l.Where(func(n Note) bool { return n.Code == code })...)
+	}
+	return notes
+}
+
+// OfWeight returns the notes with a weight.
+func (l List) OfWeight(w Weight) List { return l.Where(func(n Note) bool { return n.Weight == w }) }
 
 // Without returns the notes that have none of the codes.
 func (l List) Without(codes ...Code) List {
@@ -150,3 +215,6 @@ func (l List) IgnoredBy(label string) List {
 
 // Strings returns the sentences, or nil if there are none.
 func (l List) Strings() []string { return lists.Map(l, Note.String) }
+
+// Sentences returns the Sentence of each note.
+func (l List) Sentences() []string { return lists.Map(l, Note.Sentence) }

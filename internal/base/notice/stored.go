@@ -1,7 +1,7 @@
 package notice
 
-// This file alone reads the words of a sentence, because stored results and the public API keep
-// nothing else of a note.
+// This file alone interprets the words of a sentence. It serves the results of releases that stored no findings,
+// and the sentences in scenario files.
 
 import (
 	"regexp"
@@ -12,7 +12,7 @@ import (
 )
 
 // MarshalText returns the stored form of a note, which is its sentence.
-func (n Note) MarshalText() ([]byte, error) { return []byte(n.Text), nil }
+func (n Note) MarshalText() ([]byte, error) { return []byte(n.String()), nil }
 
 // UnmarshalText reads a stored sentence, as Parse does.
 func (n *Note) UnmarshalText(sentence []byte) error {
@@ -100,7 +100,7 @@ func weightOfNotice(sentence string) Weight {
 	return max(weighed(sentence).Weight, MayChange)
 }
 
-// heavy has a phrase of each note that belongs in the headline, so that a stored result keeps it there.
+// heavy has a phrase of each note that a release put into the headline. A new note needs none.
 var heavy = []Note{
 	{Weight: StopsAnswer, Text: "of the GPU-hours: the jobs are synthetic"},
 	{Weight: StopsAnswer, Text: "no job has a GPU, since PAI's instance table"},
@@ -191,9 +191,18 @@ var (
 	clauseStart  = regexp.MustCompile(`[;:] |, so `)
 )
 
-// CutRemedies ends each sentence of a paragraph before the clause with its first flag. A stored answer keeps
-// only the sentences for a terminal, and the reader of a page has none. A whole command in backticks stays.
-func CutRemedies(paragraph string) string {
+// CutRemedies prepares for a page the paragraphs of a result that has no findings to tell its remedies by. A
+// paragraph that is only a remedy becomes empty, unless it is the first.
+func CutRemedies(paragraphs []string) []string {
+	cut := lists.Map(paragraphs, cutRemedies)
+	if len(cut) > 0 && cut[0] == "" {
+		cut[0] = paragraphs[0]
+	}
+	return cut
+}
+
+// cutRemedies ends each sentence before the clause with its first flag. A whole command in backticks stays.
+func cutRemedies(paragraph string) string {
 	var kept []string
 	rest := flagInParens.ReplaceAllString(paragraph, "")
 	for rest != "" {

@@ -13,7 +13,7 @@ func TestAPageKeepsTheFactsOfASentenceWithAFlag(t *testing.T) {
 		"Queue a--b waits: it lacks quota.":                                "Queue a--b waits: it lacks quota.",
 		command:                                                            command,
 	} {
-		if got := CutRemedies(sentence); got != want {
+		if got := cutRemedies(sentence); got != want {
 			t.Errorf("%q became %q", sentence, got)
 		}
 	}

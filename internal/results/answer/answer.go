@@ -17,7 +17,10 @@ type Answer struct {
 	Layout Layout
 	Brief  *Brief // the whole answer on one screen; the format table begins with its headline
 
-	Assumptions, Warnings notice.List // of all parts
+	// Findings are all notes of the result. They alone say what stands in a headline or among the caveats.
+	Findings notice.Findings
+	// Assumptions and Warnings are the notes that the long formats list under these titles.
+	Assumptions, Warnings notice.List
 }
 
 // Part is one conclusion.
@@ -172,6 +175,17 @@ func (p *Part) Conclude(sentences []string, n int) {
 
 func (p *Part) sentences() []string { return slices.Concat(p.Headline, p.Details) }
 
+// Unquoted returns the findings that could change the answer, and that no sentence or list of it quotes. The long
+// formats add them, so that none depends on a command to have a place for it.
+func (a *Answer) Unquoted() notice.List {
+	quoted := a.Notes().Strings()
+	for i := range a.Parts {
+		quoted = append(quoted, a.Parts[i].sentences()...)
+	}
+	matters := func(n notice.Note) bool { return n.Weight > notice.Background }
+	return notice.List(a.Findings).Where(matters).NotIn(quoted...)
+}
+
 // paragraphs returns the text right under the tables of a part.
 func (a *Answer) paragraphs(p *Part) []string {
 	if a.Layout == Paragraphs {
@@ -196,6 +210,7 @@ func (a *Answer) notesOf(i int) (notices, assumed, warnings []string) {
 	}
 	if i == len(a.Parts)-1 {
 		assumed, warnings = a.Assumptions.Ordinary().Strings(), a.Warnings.Ordinary().Strings()
+		warnings = append(warnings, a.Unquoted().Strings()...)
 	}
 	return notices, assumed, warnings
 }

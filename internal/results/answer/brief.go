@@ -15,7 +15,7 @@ import (
 type Brief struct {
 	Subject string // what was simulated, in one sentence that begins with a verb
 
-	// Headline is the conclusion, and then each fact that could reverse it. None is ever left out.
+	// Headline is the conclusion. The writer adds the findings that could reverse it.
 	Headline []string
 
 	Table tableprint.Grid
@@ -28,11 +28,9 @@ type Brief struct {
 	Legend  []string // defines the terms of the table
 	Remarks []string // explain the result, and are the first to make room
 
-	// Both could change the answer, and have the heaviest first. The warnings of the scenario rank
-	// between them.
+	// No writer reads these. They stay for the programs that reach them through report.AnswerOf.
 	Caveats, LightCaveats []string
-	// Covers, which may be nil, selects the notes whose facts the brief has weighed itself.
-	Covers func(notice.Note) bool
+	Covers                func(notice.Note) bool
 
 	Wrote string   // the files that the command wrote
 	Next  []string // the words of a command, quoted for a shell
@@ -57,36 +55,27 @@ const tableWidth = ScreenWidth - len(leadMark)
 // lead returns the lines with which both brief and table begin.
 func (a *Answer) lead() []string {
 	lines := append(hanging("", "  ", a.Brief.Subject), "")
-	for _, sentence := range Headline(a.Brief.Headline, a.uncovered(a.Notes())) {
+	for _, sentence := range Headline(a.Brief.Headline, notice.List(a.Findings), notice.Note.Brief) {
 		lines = append(lines, hanging(leadMark, leadMark, sentence)...)
 	}
 	return lines
 }
 
-// uncovered returns the distinct notes that the brief has yet to weigh.
-func (a *Answer) uncovered(notes notice.List) notice.List {
-	return notice.Join(notes).Where(func(n notice.Note) bool { return a.Brief.Covers == nil || !a.Brief.Covers(n) })
-}
+// doNotAct precedes the notes that stop an answer.
+const doNotAct = "Do not act on this result."
 
-// Headline surrounds a command's own headline with those of some notes that are too heavy for a caveat.
-func Headline(own []string, notes notice.List) []string {
-	var before, after []string
-	notes = notes.Where(notice.Note.InHeadline)
-	for i, n := range notes {
-		// Each value of an axis can raise a doubt with figures of its own. The first and the last show their range.
-		hasOwnCode := !n.IsNotice() && n.Code != "" && n.Code != notice.Stated
-		isRepeated := hasOwnCode && notes[:i].Has(n.Code) && notes[i+1:].Has(n.Code)
-		switch {
-		case n.Weight == notice.StopsAnswer:
-			before = append(before, n.Sentence())
-		case n.Weight == notice.MayReverse && !isRepeated:
-			after = append(after, n.Sentence())
-		}
+// Headline surrounds a conclusion with the notes that stop or could reverse it, each in the form that word
+// gives. It does not repeat a note that the conclusion quotes, as a refusal quotes its reason.
+func Headline(conclusion []string, notes notice.List, word func(notice.Note) string) []string {
+	sentences := func(w notice.Weight) []string {
+		lines := lists.GroupBy(notes.OfWeight(w).NotIn(conclusion...), notice.Note.Brief)
+		return lists.Map(lines, func(same []notice.Note) string { return word(same[0]) })
 	}
+	before := sentences(notice.StopsAnswer)
 	if before != nil {
-		before = slices.Insert(before, 0, "Do not act on this result.")
+		before = slices.Insert(before, 0, doNotAct)
 	}
-	return slices.Concat(before, own, after)
+	return slices.Concat(before, conclusion, sentences(notice.MayReverse))
 }
 
 // caveats is what the headline leaves of the notes.
@@ -98,12 +87,12 @@ type caveats struct {
 }
 
 func (a *Answer) caveats() (c caveats) {
-	isCaveat := func(n notice.Note) bool { return n.Weight == notice.MayChange }
+	notes := notice.List(a.Findings).OfWeight(notice.MayChange).NotIn(a.Brief.Headline...)
 
 	// Notices of one kind share a caveat, since an imported cluster can have many.
 	var notModelled, notices []string
 	var ignored notice.List
-	for _, n := range a.uncovered(a.Notes()).Notices().Where(isCaveat) {
+	for _, n := range notes.Notices() {
 		switch {
 		case n.Kind == notice.KindNotModelled:
 			notModelled = append(notModelled, n.Subject())
@@ -122,12 +111,14 @@ func (a *Answer) caveats() (c caveats) {
 		c.shortStrict = append(c.shortStrict, countIgnored(ignored))
 	}
 
-	sentences := func(notes notice.List) []string {
-		return lists.Map(a.uncovered(notes).Ordinary().Where(isCaveat), notice.Note.Sentence)
+	for _, n := range notes {
+		if n.IsNotice() { // the merged notices take the place of the first
+			c.others, notices = append(c.others, notices...), nil
+		} else {
+			c.others = lists.AppendNew(c.others, n.Brief())
+		}
 	}
-	c.others = lists.Distinct(slices.Concat(a.Brief.Caveats, sentences(a.Warnings), notices, a.Brief.LightCaveats, sentences(a.Assumptions)))
-	isBackground := func(n notice.Note) bool { return n.Weight == notice.Background }
-	c.background = len(notice.Join(a.Notes()).Where(isBackground))
+	c.background = len(notice.Join(a.Notes()).OfWeight(notice.Background))
 	return c
 }
 

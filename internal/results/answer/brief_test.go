@@ -21,6 +21,7 @@ func written(t *testing.T, a *Answer, format string) string {
 func withBrief(warnings ...notice.Note) *Answer {
 	a := example(Listed)
 	a.Brief, a.Warnings = &Brief{Subject: "Simulated two.", Headline: []string{"first wins."}, Table: a.Parts[0].Tables[0].Grid}, warnings
+	a.Findings = notice.Collect(nil, nil, a.Assumptions, warnings)
 	return a
 }
 
@@ -106,7 +107,30 @@ func TestAHeadlineHasTheFirstAndLastOfARepeatedDoubt(t *testing.T) {
 	for _, gpus := range []int{8, 16, 24, 32} {
 		notes.Add(notice.Warning(notice.LogExceedsCluster, "over %d", gpus).Weighing(notice.MayReverse))
 	}
-	if got := strings.Join(Headline([]string{"A wins."}, notes), " "); got != "A wins. Over 8. Over 32." {
+	if got := strings.Join(Headline([]string{"A wins."}, notice.List(notice.Collect(nil, nil, nil, notes)), notice.Note.Brief), " "); got != "A wins. Over 8. Over 32." {
 		t.Error(got)
+	}
+}
+
+func TestEveryFormatHasAFindingOnce(t *testing.T) {
+	quoted := notice.Doubt("a", "The log is short.").WithRemedy(": ", "use a longer one")
+	a := withBrief()
+	a.Parts[0].Details = []string{quoted.Sentence()}
+	a.Findings = notice.Findings{quoted, notice.Doubt("b", "The load rises."), notice.Warning("c", "A team loses.")}
+	for _, format := range []string{"brief", "wide", "markdown"} {
+		got := written(t, a, format)
+		for _, n := range a.Findings {
+			if strings.Count(got, n.Sentence()) != 1 {
+				t.Errorf("%s: expected %q once:\n%s", format, n, got)
+			}
+		}
+	}
+}
+
+func TestARefusalIsNotPrecededByItsOwnReason(t *testing.T) {
+	reason := notice.WrongLoad("a", "jobs are hidden")
+	refusal := []string{"No answer is given: " + reason.Subject() + "."}
+	if got := Headline(refusal, notice.List{reason}, notice.Note.Brief); !slices.Equal(got, refusal) {
+		t.Errorf("%q", got)
 	}
 }

@@ -3,5 +3,5 @@
 // run, size, advise, backtest, sweep, compare and cluster import each build an [Answer] from their own
 // result, which stays their JSON type. brief.go writes an answer on one screen, text.go in full for a
 // terminal, markdown.go as Markdown, and package htmlreport as a page. A writer arranges what it is
-// given and chooses among the notes by their weights. It never reads or edits a sentence.
+// given and chooses among the notes by their weights. It never decides whether a note applies.
 package answer

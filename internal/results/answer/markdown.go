@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
@@ -11,6 +12,10 @@ func writeMarkdown(out *tableprint.Printer, a *Answer) {
 	for i := range a.Parts {
 		p := &a.Parts[i]
 		notices, assumed, warnings := a.notesOf(i)
+		stopping := notice.List(a.Findings).OfWeight(notice.StopsAnswer).NotIn(p.Headline...)
+		if i == 0 && stopping != nil {
+			notices = slices.Concat([]string{doNotAct}, stopping.Ordinary().Strings(), notices)
+		}
 		if i > 0 {
 			out.Printf("\n")
 		}

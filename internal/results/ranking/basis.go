@@ -97,23 +97,23 @@ func NoConfidence(seeds string) string {
 // The sentences on results that no ranking qualifies.
 const (
 	OneSeed   = "This rests on one seed. Other seeds repeat it, unless the scenario draws jobs, models or failures at random."
-	OneDraw   = "This rests on one draw of the failures, and another may give another answer; use --seeds."
 	OneReplay = "Each value comes from one replay, so small differences may be chance."
-	OneSizing = "This rests on one replay; other arrival times can shift it a little."
 )
 
 const onlyCommonSeeds = "The ranking leaves out the runs with a seed that the others were not run with."
 
 // OfTargets says what a verdict on some targets rests on if no seed changes it. Replays average only
 // the delays.
-func (b Basis) OfTargets(onlyDelays bool) string {
+func (b Basis) OfTargets(onlyDelays bool) notice.Note {
 	switch {
 	case b.Replays > 1 && onlyDelays:
-		return fmt.Sprintf("The delays are means over %d replays of the jobs.", b.Replays)
+		return notice.Assumption(notice.Chance, "The delays are means over %d replays of the jobs.", b.Replays)
 	case b.Replays > 1:
-		return fmt.Sprintf("Only delays are means over the %d replays; other targets rest on one replay.", b.Replays)
+		return notice.Assumption(notice.Chance, "Only delays are means over the %d replays; other targets rest on one replay.", b.Replays)
 	}
-	return "This rests on one replay of the jobs; other arrival times or --seeds can change it."
+	return notice.Warning(notice.Chance, "This rests on one replay of the jobs.").
+		WithRemedy("; ", "other arrival times or --seeds can change it").
+		WithShort("This rests on one replay; other arrival times can shift it a little.")
 }
 
 // Stated says which parts of their basis some sentences give, so that none is given twice.
@@ -121,7 +121,7 @@ type Stated struct{ OneReplay, OneObservation bool }
 
 // Headline returns the first sentence of a finding, and notes what it states.
 func (s *Stated) Headline(f *Finding) string {
-	s.OneReplay = s.OneReplay || f.chance() != ""
+	s.OneReplay = s.OneReplay || f.notes.Has(notice.Chance)
 	return f.Sentences[0]
 }
 
@@ -133,17 +133,31 @@ func (s *Stated) Sentences(f *Finding) []string {
 	return f.Sentences
 }
 
-// chance is the part of the headline which says that a difference was seen only once, or "".
-func (f *Finding) chance() string {
+// chanceNotes says that a difference was seen only once.
+func (f *Finding) chanceNotes() notice.List {
+	fact, remedy := "This rests on one replay and may be chance.", "confirm it with --replays 5"
 	switch {
-	case f.basis.Replays > 1 || f.Outcome == Single || f.Outcome == Unranked:
-		return ""
+	case f.basis.Replays > 1 || f.Outcome == Single:
+		return nil
 	case f.basis.RandomFailures:
-		return f.remedied("This rests on one draw of the failures and may be chance", "confirm it with --replays 5")
+		fact = "This rests on one draw of the failures and may be chance."
 	case f.Outcome == Tie && f.beaten == nil:
-		return f.remedied("This rests on one replay", "--replays 5 tests it")
+		fact, remedy = "This rests on one replay.", "--replays 5 tests it"
 	}
-	return f.remedied("This rests on one replay and may be chance", "confirm it with --replays 5")
+	return notice.List{notice.Doubt(notice.Chance, "%s", fact).WithRemedy("; ", "%s", remedy)}
+}
+
+// basisNotes says what the figures rest on, unless chanceNotes has.
+func (f *Finding) basisNotes() notice.List {
+	isOneRun := f.Outcome == Single && f.basis.Replays == 1 && f.basis.Seeds == 1
+	if !isOneRun {
+		return notice.Each(basis, notice.Background, f.basisSentence())
+	}
+	n := notice.Assumption(basis, "These figures come from one replay.")
+	if f.basis.RandomFailures {
+		n = notice.Warning(basis, "These figures come from one draw of the failures.")
+	}
+	return notice.List{n.WithRemedy("; ", "--replays 5 shows how they vary")}
 }
 
 // basisSentence says how many replays and seeds the finding rests on, unless the headline has.
@@ -154,10 +168,6 @@ func (f *Finding) basisSentence() string {
 		return "The runs have unequal numbers of replays, so the finding is only as certain as the least replayed."
 	case b.Replays == 1 && b.Seeds > 1:
 		return OneObservation(fmt.Sprintf("%d seeds", b.Seeds))
-	case b.Replays == 1 && f.Outcome == Single && b.RandomFailures:
-		return f.remedied("These figures come from one draw of the failures", "--replays 5 shows how they vary")
-	case b.Replays == 1 && f.Outcome == Single:
-		return f.remedied("These figures come from one replay", "--replays 5 shows how they vary")
 	case b.Replays == 1:
 		return ""
 	case b.Seeds == 1 && b.RandomFailures:

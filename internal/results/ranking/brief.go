@@ -21,12 +21,9 @@ func Brief(f *Finding, more ...Measure) *answer.Brief {
 			spare = slices.Insert(spare, 0, i)
 		}
 	}
-	b := &answer.Brief{Subject: Subject(f.all), Headline: ShortHeadline(f), Caveats: Caveats(f), Remarks: f.remarks(), SpareRows: spare}
+	b := &answer.Brief{Subject: Subject(f.all), Headline: Conclusion(f), Remarks: f.remarks(), SpareRows: spare}
 	if cause := f.mainWait(); f.Outcome == Single && cause != "" { // without a comparison, the cause is the answer
 		b.Headline = append(b.Headline, cause)
-	}
-	if len(f.all) > 1 && f.Outcome != Unranked {
-		b.LightCaveats = f.exclusions()
 	}
 	b.Table, b.Legend = BriefTable([]string{""}, lists.Map(ordered, namedRow), more...)
 	return b
@@ -74,10 +71,9 @@ func Subject(candidates []*Candidate) string {
 	return s + "."
 }
 
-// ShortHeadline returns the conclusion of a finding, and then all that could reverse it.
-func ShortHeadline(f *Finding) []string {
-	sentences := slices.Concat([]string{f.conclusion(), f.cheapestModel(), f.runTimes()}, Hazards(f.all), []string{Bill(f.all), f.worstLoss()}, f.doubts().sentences())
-	return slices.DeleteFunc(sentences, isEmpty)
+// Conclusion returns the short headline of a finding, without its notes.
+func Conclusion(f *Finding) []string {
+	return slices.DeleteFunc([]string{f.conclusion(), f.cheapestModel(), Bill(f.all)}, isEmpty)
 }
 
 func (f *Finding) conclusion() string {
@@ -181,81 +177,6 @@ func (f *Finding) shortTradeOff() string {
 		return start + fmt.Sprintf("%s leaves more undone, but %s.", a.Name, shortAdvantage(a, b))
 	}
 	return start + "each is beaten by another."
-}
-
-// worstLoss names the group of jobs that loses most under a winner, or returns "".
-func (f *Finding) worstLoss() string {
-	if f.Outcome != Winner || len(f.Losses) == 0 {
-		return ""
-	}
-	s := "But " + shortLoss(f.Losses[0])
-	if more := len(f.Losses) - 1; more > 0 {
-		s += "; " + text.CountOf(more, "more group loses", "more groups lose")
-	}
-	return s + "."
-}
-
-func shortLoss(l Loss) string {
-	if l.Metric == metrics.UndoneWork {
-		return fmt.Sprintf("%s have %s GPU-hours undone, against %s under %s", l.label, hours(l.Value), hours(l.AgainstValue), l.Against)
-	}
-	return fmt.Sprintf("%s finish %s late, against %s under %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.Against)
-}
-
-// doubts are the reasons for which a comparison may be unfair or chance. Each is a sentence, or "".
-type doubts struct{ indirectLoss, excludedEffects, packing, otherRules, otherReferences, unspentWork, chance string }
-
-func (f *Finding) doubts() (d doubts) {
-	if f.Outcome == Unranked || f.Outcome == Single {
-		return d
-	}
-	if loser := f.undefeatedLoser(); loser != nil {
-		d.indirectLoss = fmt.Sprintf("%s loses to another, but not to %s.", loser.Name, f.best[0].Name)
-	}
-	if effects := f.excludedEffects(); effects != "" && f.Outcome == Tie {
-		d.excludedEffects = "The scenario rules out " + effects + ", which could separate them."
-	}
-	if f.packingMayDecide() {
-		d.packing = "Packing pods onto few nodes may be the cause; --packing does so under all."
-	}
-	d.otherRules, d.otherReferences = f.otherRules(), f.otherReferences()
-	d.unspentWork, d.chance = f.unspentWork(), f.chance()
-	return d
-}
-
-// or fills the kinds of doubt that d lacks from other.
-func (d doubts) or(other doubts) doubts {
-	return doubts{cmp.Or(d.indirectLoss, other.indirectLoss), cmp.Or(d.excludedEffects, other.excludedEffects), cmp.Or(d.packing, other.packing),
-		cmp.Or(d.otherRules, other.otherRules), cmp.Or(d.otherReferences, other.otherReferences),
-		cmp.Or(d.unspentWork, other.unspentWork), cmp.Or(d.chance, other.chance)}
-}
-
-func (d doubts) sentences() []string {
-	return slices.DeleteFunc([]string{d.indirectLoss, d.excludedEffects, d.packing, d.otherRules, d.otherReferences, d.unspentWork, d.chance}, isEmpty)
-}
-
-// Caveats returns what could change a finding without reversing it, the heaviest first.
-func Caveats(f *Finding) (sentences []string) {
-	if f.Outcome == Unranked {
-		return nil
-	}
-	if f.Outcome != Winner && len(f.Losses) > 0 {
-		sentences = append(sentences, fmt.Sprintf("Under %s, %s.", f.Losses[0].Under, shortLoss(f.Losses[0])))
-	}
-	if other := f.withShorterLongestDelay(f.best[0]); other != nil && len(f.Losses) == 0 {
-		sentences = append(sentences, fmt.Sprintf("Under %s the latest job is %s late, against %s under %s.",
-			f.best[0].Name, rounded(f.best[0], metrics.LongestDelay), rounded(other, metrics.LongestDelay), other.Name))
-	}
-	if !f.packingMayDecide() {
-		sentences = append(sentences, f.packing())
-	}
-	if f.unequalWork() != "" {
-		sentences = append(sentences, "The jobs' ideal work differs, which delays leave out: compare the completion times too.")
-	}
-	if f.Outcome == Single && f.basis.RandomFailures && f.basis.Replays == 1 {
-		sentences = append(sentences, f.basisSentence())
-	}
-	return slices.DeleteFunc(sentences, isEmpty)
 }
 
 // remarks say where the losers of a comparison lose GPU time.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -78,12 +79,13 @@ func SideEffects() []Measure {
 	}
 }
 
-// Outline returns as much of a run as SideEffects read, and its undone jobs, for a caller with many runs.
+// Outline returns as much of a run as SideEffects read, its undone jobs and the first verdict of each kind, for a
+// caller with many runs.
 func Outline(r *metrics.Run) *metrics.Run {
 	isUnread := func(v metrics.Value) bool { return !ShownInBrief(v.Name) && v.Name != metrics.UndoneJobs }
 	outline := &metrics.Run{Window: r.Window, Metrics: slices.Clone(slices.DeleteFunc(slices.Clone(r.Metrics), isUnread))}
-	if v := (&Candidate{Runs: []*metrics.Run{r}}).verdict(deadlock); v != nil {
-		outline.Verdicts = []metrics.Verdict{{Kind: v.Kind}}
+	for _, same := range lists.GroupBy(r.Verdicts, func(v metrics.Verdict) string { return v.Kind }) {
+		outline.Verdicts = append(outline.Verdicts, same[0])
 	}
 	return outline
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -36,24 +37,28 @@ func (f *Finding) variesPacking() bool {
 	})
 }
 
-// packing says which candidates pack and which spread, where that matters.
-func (f *Finding) packing() string {
-	packing, spreading := lists.Filter(f.all, (*Candidate).packs), lists.Filter(f.all, (*Candidate).spreads)
+// packingNotes says which candidates pack and which spread, where that matters.
+func (f *Finding) packingNotes() notice.List {
+	packers, spreading := lists.Filter(f.all, (*Candidate).packs), lists.Filter(f.all, (*Candidate).spreads)
 	if len(spreading) == 0 || f.variesPacking() {
-		return ""
+		return nil
 	}
 	spread := func(some []*Candidate) string {
 		return few(names(some)) + text.Plural(len(some), " spreads", " spread")
 	}
-	if len(packing) > 0 {
-		pack := few(names(packing)) + text.Plural(len(packing), " packs", " pack")
-		return f.remedied(pack+" pods onto few nodes and "+spread(spreading)+" them, which can matter more than the scheduler",
-			"--packing packs with all")
+	if len(packers) > 0 {
+		pack := few(names(packers)) + text.Plural(len(packers), " packs", " pack")
+		n := notice.Warning(packing, "%s pods onto few nodes and %s them, which can matter more than the scheduler.", pack, spread(spreading))
+		if f.packingMayDecide() {
+			n = n.Weighing(notice.MayReverse).WithShort("Packing pods onto few nodes may be the cause; --packing does so under all.")
+		}
+		return notice.List{n.WithRemedy("; ", "--packing packs with all")}
 	}
 	if fragmented := lists.Filter(spreading, (*Candidate).isFragmented); len(fragmented) > 0 {
-		return f.remedied(spread(fragmented)+" pods, which leaves free GPUs on nodes where the waiting pods do not fit", "try --packing")
+		n := notice.Warning(packing, "%s pods, which leaves free GPUs on nodes where the waiting pods do not fit.", spread(fragmented))
+		return notice.List{n.WithRemedy("; ", "try --packing")}
 	}
-	return ""
+	return nil
 }
 
 // isFragmented reports whether most of the candidate's wasted GPU-hours are due to shape, and
@@ -81,15 +86,15 @@ func (f *Finding) otherRules() string {
 	return ""
 }
 
-// otherReferences warns if each network is its own reference. A slow one then looks as good as a fast one.
-func (f *Finding) otherReferences() string {
-	references := lists.Map(f.all, func(c *Candidate) string { return c.setup().Reference })
-	if len(lists.Distinct(slices.DeleteFunc(references, isEmpty))) < 2 {
-		return ""
-	}
-	return "This does not compare the speed of the networks, because each scenario takes the durations to hold on " +
-		"another one: give all the same reference.fabric, which acts on jobs with a model."
+// differInReference reports whether each network is its own reference. A slow one then looks as good as a fast one.
+func differInReference(candidates []*Candidate) bool {
+	references := lists.Map(candidates, func(c *Candidate) string { return c.setup().Reference })
+	return len(lists.Distinct(slices.DeleteFunc(references, isEmpty))) > 1
 }
+
+// otherNetworks is the finding on such candidates.
+const otherNetworks = "There is no ranking. This does not compare the speed of the networks, because each scenario takes the " +
+	"durations to hold on another one: give all the same reference.fabric, which acts on jobs with a model."
 
 // unspentWork warns if one of the best finishes jobs with fewer GPU-hours than their work, and
 // another candidate does so less. A job with its minimum of pods runs at full speed, except under
@@ -141,12 +146,18 @@ func (f *Finding) excluded() []metrics.Exclusion {
 	})
 }
 
-// exclusions has a sentence for each effect that cannot occur, with the flag that allows it.
-func (f *Finding) exclusions() (sentences []string) {
-	for _, e := range f.excluded() {
-		sentences = append(sentences, f.remedied(exclusionSentences[e].clause, exclusionSentences[e].remedy))
+// exclusionNotes has a note for each effect that cannot occur, with the flag that allows it. They matter only
+// to a comparison.
+func (f *Finding) exclusionNotes() (notes notice.List) {
+	weight := notice.MayChange
+	if f.Outcome == Single {
+		weight = notice.Background
 	}
-	return sentences
+	for _, e := range f.excluded() {
+		words := exclusionSentences[e]
+		notes.Add(notice.Warning(excludedEffect, "%s.", words.clause).WithRemedy("; ", "%s", words.remedy).Weighing(weight))
+	}
+	return notes
 }
 
 // excludedEffects lists the effects that cannot occur, or returns "".

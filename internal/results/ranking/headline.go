@@ -6,13 +6,13 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// headline returns the first paragraph of the finding. A reader may see nothing else, so it also has
-// every fact that would reverse a decision: undone work, deadlocks and livelocks, unequal settings,
-// overload and chance.
+// headline returns the first paragraph of the finding. A program may read nothing else, so it quotes the notes
+// that count against the best.
 func (f *Finding) headline() string {
 	var first string
 	switch f.Outcome {
@@ -31,13 +31,10 @@ func (f *Finding) headline() string {
 	if f.Outcome != Winner && f.beaten != nil {
 		parts = append(parts, f.beatenSentence())
 	}
-	parts = append(parts, f.indirectLoss())
-	parts = append(parts, f.undoneSentences(f.best)...)
-	parts = append(parts, lockSentences(f.best)...)
-	if f.packingMayDecide() {
-		parts = append(parts, f.packing())
-	}
-	parts = append(parts, Bill(f.all), f.otherRules(), f.otherReferences(), f.unspentWork(), f.overload(), f.chance())
+	heavy := f.notes.OfWeight(notice.MayReverse)
+	parts = slices.Concat(parts, heavy.Only(indirectLoss).Sentences(), about(f.best, f.notes).Sentences(),
+		heavy.Only(packing).Sentences(), []string{Bill(f.all)},
+		heavy.Only(unequalRules, unspentWork, notice.Overloaded, notice.Chance).Sentences())
 	return strings.Join(slices.DeleteFunc(parts, isEmpty), " ")
 }
 
@@ -63,6 +60,8 @@ func (f *Finding) whyUnranked() string {
 		return f.unknownSpeeds
 	case f.differentJobs:
 		return f.differentJobsSentence()
+	case f.otherNetworks:
+		return otherNetworks
 	case old != nil:
 		return fmt.Sprintf("There is no ranking, because %s %s stored without delays. Run the scenario again to get one; "+
 			"idle and wasted GPU-hours do not show which is better.", few(old), text.Plural(len(old), "was", "were"))
@@ -145,10 +144,7 @@ func (f *Finding) tieSentence() string {
 	if cheapest := f.cheapest(); cheapest != nil {
 		s += "; " + cheapest.isCheapest()
 	}
-	if effects := f.excludedEffects(); effects != "" {
-		return s + ". The scenario rules out " + effects + ", which could separate them."
-	}
-	return s + "."
+	return strings.Join(append([]string{s + "."}, f.notes.Only(untestedTie).Sentences()...), " ")
 }
 
 // bestOverlap reports whether only the spread of replays or seeds keeps two of the best from differing.
@@ -218,32 +214,4 @@ func (f *Finding) beatenSentence() string {
 		return s + fmt.Sprintf(", with %s GPU-hours undone.", hours(loser.amount(metrics.UndoneWork)))
 	}
 	return s + ", with " + bothDelays(loser) + "."
-}
-
-// undefeatedLoser returns the first loser that the winner does not beat itself, or nil. Wins are not
-// transitive, so that loser may tie with the winner or be better in one measure.
-func (f *Finding) undefeatedLoser() *Candidate {
-	at := slices.IndexFunc(f.beaten, func(loser *Candidate) bool { return !beats(f.best[0], loser) })
-	if f.Outcome != Winner || at < 0 {
-		return nil
-	}
-	return f.beaten[at]
-}
-
-func (f *Finding) indirectLoss() string {
-	loser := f.undefeatedLoser()
-	if loser == nil {
-		return ""
-	}
-	by := lists.Filter(f.all, func(c *Candidate) bool { return beats(c, loser) })
-	return fmt.Sprintf("%s loses to %s but not to %s, with %s.", loser.Name, few(names(by)), f.best[0].Name, bothDelays(loser))
-}
-
-// overload warns of a cluster that no policy can make keep up.
-func (f *Finding) overload() string {
-	where, load := overloaded(f.all)
-	if load == "" {
-		return ""
-	}
-	return fmt.Sprintf("The window's jobs ask for %s of its capacity%s. If that demand lasts, delays grow without bound under every policy.", load, where)
 }

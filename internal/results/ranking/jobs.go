@@ -212,7 +212,9 @@ const unrecordedArrivals = " A run of an earlier version counts as different if 
 func HasDifferentJobs(f *Finding) bool { return f.differentJobs }
 
 // IsIncomparable reports whether a difference between the candidates says nothing of their policies or clusters.
-func IsIncomparable(f *Finding) bool { return f.differentJobs || f.onlySeeds || HasUnknownSpeeds(f) }
+func IsIncomparable(f *Finding) bool {
+	return f.differentJobs || f.onlySeeds || f.otherNetworks || HasUnknownSpeeds(f)
+}
 
 // differentJobsSentence is the finding on such candidates.
 func (f *Finding) differentJobsSentence() string {

@@ -7,7 +7,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -18,11 +17,6 @@ func (c *Candidate) hasSpeeds() bool { return c.Runs[0].Setup.HasSpeeds() }
 
 // LacksSpeeds reports whether a ranking of some candidates would compare GPU models of unknown speed.
 func LacksSpeeds(candidates []Candidate) bool { return lackOfSpeeds(candidates) != "" }
-
-// Covers selects the notes whose facts the headline of a finding states itself.
-func Covers(f *Finding) func(notice.Note) bool {
-	return func(n notice.Note) bool { return HasUnknownSpeeds(f) && n.Code == notice.EquallyFast }
-}
 
 // HasUnknownSpeeds reports whether that is why a finding has no ranking.
 func HasUnknownSpeeds(f *Finding) bool { return f.unknownSpeeds != "" }

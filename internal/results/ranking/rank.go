@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -39,14 +40,15 @@ type Finding struct {
 	onlySeeds     bool
 	unknownSpeeds string // the reason, if the candidates differ in GPU models of unknown speed
 	leftOutSeeds  bool
-	withoutFlags  bool // the sentences are for a page, whose reader has no command line
+	otherNetworks bool
+	notes         notice.List
 }
 
 // Unrankable returns the finding on candidates that must not be ranked, for a reason that the caller
 // gives as a sentence. Its table still has their measures.
 func Unrankable(candidates []Candidate, reason string) *Finding {
 	f := newFinding(candidates)
-	f.Sentences = []string{reason}
+	f.notes, f.Sentences = f.check(), []string{reason}
 	return f
 }
 
@@ -61,8 +63,9 @@ func Rank(candidates []Candidate) *Finding {
 	f := newFinding(candidates)
 	f.differentJobs = len(ByJobs(candidates)) > 1
 	f.unknownSpeeds = lackOfSpeeds(candidates)
+	f.otherNetworks = differInReference(f.all)
 	switch {
-	case f.unknownSpeeds != "", f.differentJobs || f.windowIsEmpty() || slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.rankable() }):
+	case f.unknownSpeeds != "", f.otherNetworks, f.differentJobs || f.windowIsEmpty() || slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.rankable() }):
 		f.Outcome = Unranked
 	case len(f.all) == 1:
 		f.Outcome, f.best = Single, f.all
@@ -74,6 +77,7 @@ func Rank(candidates []Candidate) *Finding {
 	f.Best = append(f.Best, names(f.best)...)
 	f.Beaten = append(f.Beaten, names(f.beaten)...)
 	f.leftOutSeeds = leftOut
+	f.notes = f.check()
 	f.Sentences = f.sentences()
 	return f
 }
@@ -89,19 +93,8 @@ func DecidesBy(metric string, candidates []Candidate) bool {
 // WithoutFlags returns a finding whose sentences propose no flags.
 func WithoutFlags(f *Finding) *Finding {
 	plain := *f
-	plain.withoutFlags = true
-	if f.Outcome != Unranked { // its only sentence may be the caller's
-		plain.Sentences = plain.sentences()
-	}
+	plain.Sentences = f.notes.WithoutRemedies(f.Sentences)
 	return &plain
-}
-
-// remedied ends a clause with what to do about it, where the reader can.
-func (f *Finding) remedied(clause, remedy string) string {
-	if f.withoutFlags {
-		return clause + "."
-	}
-	return clause + "; " + remedy + "."
 }
 
 // windowIsEmpty reports whether no candidate has a job to rank by.

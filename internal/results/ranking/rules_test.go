@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -198,7 +199,7 @@ func TestPackingIsNoHiddenCauseWhereItIsVaried(t *testing.T) {
 		a, b := seeds("a", delays(100)...), seeds("b", delays(1000)...)
 		a.Runs[0].Policy, a.Runs[0].Setup = "gang", &metrics.Setup{Placement: "packs"}
 		b.Runs[0].Policy, b.Runs[0].Setup = loser, &metrics.Setup{Placement: "spreads"}
-		if got := Rank([]Candidate{a, b}).doubts().packing != ""; got != want {
+		if got := Rank([]Candidate{a, b}).notes.OfWeight(notice.MayReverse).Has(packing); got != want {
 			t.Errorf("against %s: doubts the packing: %v, want %v", loser, got, want)
 		}
 	}
@@ -215,7 +216,7 @@ func TestPackingDecidesNothingOnOneNode(t *testing.T) {
 	a, b := seeds("a", delays(100)...), seeds("b", delays(1000)...)
 	a.Runs[0].Policy, a.Runs[0].Setup = "backfill", &metrics.Setup{Placement: "packs", OneNode: true}
 	b.Runs[0].Policy, b.Runs[0].Setup = "gang", &metrics.Setup{Placement: "spreads", OneNode: true}
-	if f := Rank([]Candidate{a, b}); f.packingMayDecide() || f.packing() != "" {
+	if f := Rank([]Candidate{a, b}); f.packingMayDecide() || f.notes.Has(packing) {
 		t.Errorf("packing is named as a cause: %q", f.Sentences)
 	}
 }
@@ -272,6 +273,16 @@ func TestWhichClusterCostsMore(t *testing.T) {
 	} {
 		if got := c.a.CostsMoreThan(&c.b); got != c.more {
 			t.Errorf("%s: costs more is %v", c.name, got)
+		}
+	}
+}
+
+func TestNetworksWithoutACommonReferenceNeitherWinNorTie(t *testing.T) {
+	for reference, want := range map[string]Outcome{"fast": Tie, "slow": Unranked} {
+		a, b := seeds("a", delays(100)...), seeds("b", delays(100)...)
+		a.Runs[0].Setup, b.Runs[0].Setup = &metrics.Setup{Reference: "fast"}, &metrics.Setup{Reference: reference}
+		if f := Rank([]Candidate{a, b}); f.Outcome != want {
+			t.Errorf("%s: %s, want %s", reference, f.Outcome, want)
 		}
 	}
 }

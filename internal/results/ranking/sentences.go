@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -18,14 +19,10 @@ func (f *Finding) sentences() []string {
 	all := []string{f.headline()}
 	if f.Outcome != Unranked {
 		all = append(all, f.cheapestModel())
-		all = append(all, f.whoLoses()...)
-		all = append(all, f.undoneSentences(f.beaten)...)
-		all = append(all, lockSentences(f.beaten)...)
-		if !f.packingMayDecide() {
-			all = append(all, f.packing())
-		}
-		all = append(all, f.exclusions()...)
-		all = append(all, f.clusters(), f.unequalWork(), f.badput(), f.mainWait(), f.basisSentence())
+		light := f.notes.Where(func(n notice.Note) bool { return !n.InHeadline() })
+		all = slices.Concat(all, light.Only(notice.GroupsLose, jobsLose, nobodyLoses).Sentences(), about(f.beaten, f.notes).Sentences(),
+			light.Only(packing, excludedEffect).Sentences(), []string{f.clusters()}, f.notes.Only(unequalWork).Sentences(),
+			[]string{f.badput(), f.mainWait()}, f.notes.Only(basis).Sentences())
 	}
 	if f.leftOutSeeds {
 		all = append(all, onlyCommonSeeds)
@@ -66,62 +63,6 @@ func (f *Finding) losers(c *Candidate) string {
 // isFirstOfItsKind keeps a losing size class or queue from being hidden behind many tenants.
 func isFirstOfItsKind(losses []Loss, i int) bool {
 	return slices.IndexFunc(losses, func(l Loss) bool { return l.Kind == losses[i].Kind }) == i
-}
-
-// whoLoses has a sentence for each set of the best with the same losers. The headline has those of
-// a winner.
-func (f *Finding) whoLoses() (sentences []string) {
-	if f.Outcome == Single || f.Outcome == Winner && len(f.Losses) > 0 {
-		return nil
-	}
-	for _, same := range lists.GroupBy(f.best, f.losers) {
-		under := text.List(names(same))
-		if len(same) == len(f.best) {
-			under = f.listBest("all")
-		}
-		if losers := f.losers(same[0]); losers != "" {
-			sentences = append(sentences, fmt.Sprintf("Under %s, %s.", under, losers))
-		} else if longest := f.longestDelay(same[0]); longest != "" {
-			sentences = append(sentences, longest)
-		} else if f.Outcome != TradeOff && slices.ContainsFunc(same[0].Runs, hasGroups) {
-			sentences = append(sentences, fmt.Sprintf("No size class, queue, tenant or priority loses under %s.", under))
-		}
-	}
-	return sentences
-}
-
-func hasGroups(r *metrics.Run) bool { return r.Groups != nil }
-
-// longestDelay names a loss that no group shows: that of the job which is delayed most.
-func (f *Finding) longestDelay(c *Candidate) string {
-	other := f.withShorterLongestDelay(c)
-	if other == nil {
-		return ""
-	}
-	return fmt.Sprintf("Single jobs lose under %s: its longest delay is %s against %s under %s.",
-		c.Name, delay(c, metrics.LongestDelay), delay(other, metrics.LongestDelay), other.Name)
-}
-
-// withShorterLongestDelay returns a candidate that finishes as much and delays no job as long, or nil.
-func (f *Finding) withShorterLongestDelay(c *Candidate) *Candidate {
-	own := c.amount(metrics.LongestDelay)
-	for _, other := range f.all {
-		others, ok := other.mean(metrics.LongestDelay)
-		finishesAsMuch := compared(c, other).Undone != A
-		if ok && finishesAsMuch && own > others && FarApart(own, others) {
-			return other
-		}
-	}
-	return nil
-}
-
-func (f *Finding) undoneSentences(candidates []*Candidate) (sentences []string) {
-	for _, same := range lists.GroupBy(candidates, undone) {
-		if what := undone(same[0]); what != "" {
-			sentences = append(sentences, fmt.Sprintf("Under %s, %s.", text.List(names(same)), what))
-		}
-	}
-	return sentences
 }
 
 // undone describes the jobs that can never finish, or returns "".
@@ -184,22 +125,6 @@ func (f *Finding) clusters() string {
 		list = append(list, cluster(same[0])+" under "+few(names(same)))
 	}
 	return "The clusters differ: " + text.List(list) + "."
-}
-
-// unequalWork warns where the candidates did not get the same jobs.
-func (f *Finding) unequalWork() string {
-	if slices.ContainsFunc(f.all, (*Candidate).hasSpeeds) {
-		return f.runTimes()
-	}
-	byWork := byAmount(submittedWork)
-	least, most := slices.MinFunc(f.all, byWork), slices.MaxFunc(f.all, byWork)
-	less, more := least.amount("work.submitted_gpu_hours"), most.amount("work.submitted_gpu_hours")
-	if more-less <= outrightShare*more {
-		return ""
-	}
-	return fmt.Sprintf("The work differs, with %s ideal GPU-hours under %s and %s under %s. Delays leave out a change in the "+
-		"jobs or in their ideal durations; the mean completion times are %s and %s.",
-		hours(less), least.Name, hours(more), most.Name, delay(least, "jct.mean_seconds"), delay(most, "jct.mean_seconds"))
 }
 
 // seedsWon counts the seeds on which the winner wins too.

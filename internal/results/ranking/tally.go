@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
@@ -25,9 +26,8 @@ func (c Case) summary() string {
 	return c.BestSet + " tie"
 }
 
-// Tally is the short headline of several findings: who is best with which settings, who loses by it,
-// and one doubt of each kind. Hazards are left to the caller, whose names tell all candidates apart.
-func Tally(cases []Case) (conclusions, doubted []string) {
+// Tally is the conclusion of several findings: who is best with which settings.
+func Tally(cases []Case) (conclusions []string) {
 	byOutcome := lists.GroupBy(cases, Case.summary)
 	for i, same := range byOutcome {
 		if i == shownNames {
@@ -44,14 +44,25 @@ func Tally(cases []Case) (conclusions, doubted []string) {
 	if allAlike && cases[0].Outcome == Unranked {
 		conclusions = []string{cases[0].conclusion()}
 	}
-	if at := slices.IndexFunc(cases, func(c Case) bool { return c.worstLoss() != "" }); at >= 0 {
-		conclusions = append(conclusions, fmt.Sprintf("But with %s, %s.", cases[at].Setting, shortLoss(cases[at].Losses[0])))
+	return conclusions
+}
+
+// TallyNotes returns the notes of several findings: the first loss under a winner, the RunNotes of all, whose
+// names tell the settings apart, and the first doubt of each other kind.
+func TallyNotes(cases []Case, all []*Candidate) (notes notice.List) {
+	hasLoss := func(c Case) bool { return c.notes.OfWeight(notice.MayReverse).Has(notice.GroupsLose) }
+	if at := slices.IndexFunc(cases, hasLoss); at >= 0 {
+		notes.Add(notice.Doubt(notice.GroupsLose, "But with %s, %s.", cases[at].Setting, shortLoss(cases[at].Losses[0])))
 	}
-	var all doubts
+	notes.Add(RunNotes(all)...)
 	for _, c := range cases {
-		all = all.or(c.doubts())
+		for _, n := range c.notes.OfWeight(notice.MayReverse) {
+			if !notes.Has(n.Code) {
+				notes.Add(n)
+			}
+		}
 	}
-	return conclusions, all.sentences()
+	return notes
 }
 
 // NoRanking is the Summary of a finding that prefers no candidate.

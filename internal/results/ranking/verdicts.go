@@ -26,18 +26,6 @@ func (c *Candidate) verdict(kind string) *metrics.Verdict {
 	return nil
 }
 
-// lockSentences states the deadlocks and livelocks that the measures do not show.
-func lockSentences(candidates []*Candidate) (sentences []string) {
-	for _, describe := range []func(*Candidate) string{deadlockOutsideWindow, futileEvictions} {
-		for _, same := range lists.GroupBy(candidates, describe) {
-			if what := describe(same[0]); what != "" {
-				sentences = append(sentences, fmt.Sprintf("Under %s there is %s.", few(names(same)), what))
-			}
-		}
-	}
-	return sentences
-}
-
 // deadlockOutsideWindow describes a deadlock that leaves no job of the window undone, or returns "".
 // The sentence on undone work has the other deadlocks.
 func deadlockOutsideWindow(c *Candidate) string {

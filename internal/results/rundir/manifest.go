@@ -13,6 +13,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
@@ -59,9 +60,10 @@ type Manifest struct {
 	// Notices says what this run's policy ignores. It is nil for the runs of releases that did not
 	// store it, and in the identity of a sweep's cell.
 	Notices []string `json:"notices,omitzero"`
-	// Doubts are the other warnings that belong in a headline. No release stored them, and they are no
-	// part of the identity of a cell either.
+	// Doubts are the other warnings that belong in a headline. They are no part of the identity of a cell either.
 	Doubts []string `json:"doubts,omitempty"`
+	// Findings has the code, weight and remedy of each sentence above that could change an answer.
+	Findings notice.Findings `json:"findings,omitempty"`
 }
 
 // StartTime returns the date of time 0, or the zero time if the run has none.

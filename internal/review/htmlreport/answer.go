@@ -3,8 +3,10 @@ package htmlreport
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -19,32 +21,39 @@ func (p *Page) addAnswer(a *answer.Answer) error {
 		if len(a.Parts) == 1 { // it needs no name, and gets a paragraph for each sentence
 			part.Name = ""
 		}
-		s := p.addPart(withoutFlags(part))
+		s := p.addPart(withoutRemedies(part, a))
 		for _, c := range part.Figures {
 			if err := s.draw(chartOf(c)); err != nil {
 				return err
 			}
 		}
 	}
+	p.qualify(a)
 	p.assume(a.Notes())
 	return nil
 }
 
-// withoutFlags returns a part whose sentences propose no flags.
-func withoutFlags(part answer.Part) answer.Part {
-	each := func(paragraphs []string) (kept []string) {
-		for _, paragraph := range paragraphs {
-			if rest := notice.CutRemedies(paragraph); rest != "" {
-				kept = append(kept, rest)
-			}
-		}
-		return kept
-	}
-	if headline := each(part.Headline); headline != nil {
-		part.Headline = headline
-	}
-	part.Details, part.Remarks = each(part.Details), each(part.Remarks)
+// withoutRemedies prepares a part of an answer for the reader of a page, who has no command line.
+func withoutRemedies(part answer.Part, of *answer.Answer) answer.Part {
+	notes := notice.List(of.Findings)
+	part.Headline, part.Details = notes.WithoutRemedies(part.Headline), notes.WithoutRemedies(part.Details)
 	return part
+}
+
+// qualify adds the findings of an answer to the section Finding.
+func (p *Page) qualify(a *answer.Answer) { p.section(answer.Finding).qualify(a) }
+
+// qualify adds to a section that has the sentences of an answer those findings that they do not quote. What could
+// reverse the answer goes into the headline.
+func (s *section) qualify(a *answer.Answer) {
+	var quoted []string
+	for _, part := range a.Parts {
+		quoted = append(quoted, part.Headline...)
+	}
+	headline := answer.Headline([]string{s.Headline}, notice.List(a.Findings).NotIn(quoted...), notice.Note.Fact)
+	s.Headline = strings.TrimSpace(strings.Join(headline, " "))
+	s.say(lists.Map(a.Unquoted(), notice.Note.Fact)...)
+	s.Sentences = slices.DeleteFunc(s.Sentences, func(sentence string) bool { return slices.Contains(headline, sentence) })
 }
 
 // addPart adds the sentences and tables, and returns the section of the details.
@@ -63,12 +72,19 @@ func (p *Page) addPart(part answer.Part) *section {
 	return s
 }
 
-func (p *Page) addFinding(f *ranking.Finding, style ranking.Style) {
-	p.covers = ranking.Covers(f)
+// addFinding adds a ranking. The caller gives the result to qualifyRuns, once the page has the notes of the runs.
+func (p *Page) addFinding(f *ranking.Finding, style ranking.Style) *answer.Answer {
 	style.Medium = answer.Page
 	part := answer.Part{Tables: ranking.Tables(f, style)}
 	part.Conclude(ranking.WithoutFlags(f).Sentences, 1)
 	p.addPart(part)
+	return &answer.Answer{Parts: []answer.Part{part}, Findings: notice.Findings(ranking.Notes(f))}
+}
+
+func (p *Page) qualifyRuns(ranked *answer.Answer) {
+	ranked.Warnings = p.notes
+	ranked.Findings = ranking.Findings(notice.List(ranked.Findings), nil, p.notes)
+	p.qualify(ranked)
 }
 
 // shownVerdicts bounds a table that grows with the input.
@@ -92,7 +108,7 @@ func (p *Page) addTables(tables []answer.Table) {
 
 // Advice makes the page of an advice.
 func Advice(a *advise.Answer) (*Page, error) {
-	p := &Page{Title: cmp.Or(a.Scenario, "Advice"), About: "starting from " + a.Policy + " · gangplan " + a.Version, covers: a.Covers}
+	p := &Page{Title: cmp.Or(a.Scenario, "Advice"), About: "starting from " + a.Policy + " · gangplan " + a.Version}
 	if err := p.addAnswer(a.Answer(answer.Page)); err != nil {
 		return nil, err
 	}
@@ -107,7 +123,7 @@ func Advice(a *advise.Answer) (*Page, error) {
 
 // Size makes the page of a sizing result.
 func Size(a *size.Answer) (*Page, error) {
-	p := &Page{Title: cmp.Or(a.Scenario, "Sizing"), About: "sizing by " + a.Field + " · gangplan " + a.Version, covers: a.Covers}
+	p := &Page{Title: cmp.Or(a.Scenario, "Sizing"), About: "sizing by " + a.Field + " · gangplan " + a.Version}
 	if err := p.addAnswer(a.Answer(answer.Page)); err != nil {
 		return nil, err
 	}

@@ -40,8 +40,6 @@ type Page struct {
 	notes        notice.List
 	Sections     []*section
 
-	covers func(notice.Note) bool // as in answer.Brief
-
 	timeline *timeline
 	host     *section // of the timeline
 
@@ -96,38 +94,18 @@ func (p *Page) assume(notes notice.List) {
 	p.section(answer.Assumed).Items = p.notes.Ordinary().Strings()
 }
 
-// inHeadline reports whether headline states a note.
-func (p *Page) inHeadline(n notice.Note) bool {
-	return n.InHeadline() && (p.covers == nil || !p.covers(n))
-}
-
-// headline returns that of a section. The finding's has the notes that a terminal shows in its headline.
-func (p *Page) headline(s *section) string {
-	if s.Title != answer.Finding {
-		return s.Headline
-	}
-	heavy := p.notes.Where(p.inHeadline)
-	for i, n := range heavy {
-		if !n.IsNotice() { // the list of assumptions has its whole sentence
-			heavy[i].Text = strings.TrimSuffix(notice.CutRemedies(n.Text), ".")
-		}
-	}
-	return strings.TrimSpace(strings.Join(answer.Headline([]string{s.Headline}, heavy), " "))
-}
-
 // Notices returns the texts that stand at the top of the page.
 func (p *Page) Notices() []string {
-	return p.notes.Where(func(n notice.Note) bool { return !p.inHeadline(n) }).Notices().Strings()
+	return p.notes.Where(func(n notice.Note) bool { return !n.InHeadline() }).Notices().Strings()
 }
 
 // Write writes the page. Equal results give equal bytes.
 func (p *Page) Write(w io.Writer) error {
 	t, err := template.New("").Funcs(template.FuncMap{
-		"style":    p.style,
-		"plan":     func() *planView { return p.plan },
-		"script":   func() template.JS { return timelineJS + pageJS },
-		"cells":    cells,
-		"headline": p.headline,
+		"style":  p.style,
+		"plan":   func() *planView { return p.plan },
+		"script": func() template.JS { return timelineJS + pageJS },
+		"cells":  cells,
 	}).Parse(pageHTML + planHTML)
 	if err != nil {
 		return err

@@ -20,7 +20,6 @@ import (
 // planView is what plan.html shows beside the plan's own sentences.
 type planView struct {
 	*plan.Plan
-	Alerts      []string // could reverse the decision
 	Figures     []keyFigure
 	ChangeTexts []string
 	Chart       []template.HTML // wide, and then narrow
@@ -34,17 +33,11 @@ type keyFigure struct{ Label, Value, Note string }
 // Plan makes the page of a plan.
 func Plan(p *plan.Plan) (*Page, error) {
 	v := &planView{Plan: p, Figures: keyFigures(p), Trust: trustOf(p), Notes: notice.Join(p.Assumptions, p.Warnings).Strings()}
-	v.Alerts = slices.Clone(p.Hazards)
-	for _, n := range notice.Join(p.Assumptions, p.Warnings) {
-		if n.Weight == notice.MayReverse && !p.Covers(n) {
-			v.Alerts = append(v.Alerts, n.Sentence())
-		}
-	}
 	if g := p.HardwareTable(); len(g.Rows) > 0 {
 		g.Title = "What each choice costs"
 		v.Tables = append(v.Tables, answer.Table{Grid: g})
 	}
-	if p.TrustsChanges() && len(p.Changes) > 0 {
+	if p.HasPatches() {
 		for _, c := range p.Changes {
 			v.ChangeTexts = append(v.ChangeTexts, c.Text)
 		}
@@ -82,7 +75,7 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	}
 	today.Note += "; the target is " + tableprint.Rounded(p.Bound)
 	if p.Kind == plan.CannotTell {
-		if changed := p.WithChanges.At(p.Nodes.Today); changed != nil && p.TrustsChanges() && len(p.Changes) > 0 {
+		if changed := p.WithChanges.At(p.Nodes.Today); changed != nil && p.HasPatches() {
 			after.Value, after.Note = tableprint.RoundedWait(changed.Wait), "expected on "+nodes
 		}
 		return []keyFigure{today, after, buy}

@@ -19,6 +19,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/launch"
+	"github.com/gangplan/gangplan/internal/study/run"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -63,13 +64,14 @@ func Runs(ctx context.Context, folders [][]*rundir.Run, o Options) (*Page, error
 	}
 	top := p.section(answer.Finding)
 	top.Facts = facts(subjectOf("", runs))
-	p.addFinding(rank(options), ranking.Style{Heading: "policy"})
+	ranked := p.addFinding(rank(options), ranking.Style{Heading: "policy"})
 	if len(first) < len(runs) {
 		top.say(fmt.Sprintf("The following tables and figures show seed %d.", m.Seed))
 	}
 	if err := p.addRuns(ctx, first, o); err != nil {
 		return nil, err
 	}
+	p.qualifyRuns(ranked)
 	p.reproduce(runs, o)
 	return p, nil
 }
@@ -101,7 +103,7 @@ func (p *Page) startDetails(runs []*rundir.Run, trades []report.Trade) *report.D
 
 // finishDetails adds the document's tables and the figures of the runs.
 func (p *Page) finishDetails(runs []*rundir.Run, d *report.Document) error {
-	p.addTables(report.AnswerOf(d, answer.Page).Parts[0].Tables)
+	p.addTables(run.Answer(d, answer.Page).Parts[0].Tables)
 	p.describe(d)
 	in := &plots.Input{}
 	for _, r := range runs {

@@ -134,7 +134,7 @@ func scenarios(sides []*side, o Options) (*Page, error) {
 	top, options := p.section(answer.Finding), optionsOf(sides)
 	changes, unknown := differences(sides)
 	top.Facts = facts(subjects...)
-	p.compare(sides, options)
+	ranked := p.compare(sides, options)
 	top.say(priceSentences(subjects, changes)...)
 	p.section("What differs").listDifferences(names, changes, unknown)
 
@@ -158,27 +158,29 @@ func scenarios(sides []*side, o Options) (*Page, error) {
 	if slices.ContainsFunc(subjects, isPriced) && !haveOneCurrency(subjects) {
 		p.section(answer.Cost).Sentences = []string{"The costs by cause need prices in one currency in every scenario."}
 	}
+	p.qualifyRuns(ranked)
 	p.reproduceSides(sides, o)
 	return p, nil
 }
 
 // compare ranks all options, and then the sides under each policy that they share.
-func (p *Page) compare(sides []*side, options []subject) {
+func (p *Page) compare(sides []*side, options []subject) *answer.Answer {
 	f := rank(options)
 	style := ranking.Style{Heading: "scenario", NoCluster: true} // the top of the page has the clusters
 	if ranking.HasDifferentJobs(f) {
 		style.More = append(style.More, ranking.Measure{Heading: metrics.Title("jct.mean_seconds"), Cell: completionTime})
 	}
 	style.More = append(style.More, ranking.Measure{Heading: "cost of 30 days", Cell: monthlyCost})
-	p.addFinding(f, style)
+	ranked := p.addFinding(f, style)
 	if f.Outcome == ranking.Unranked || len(options) == len(sides) {
-		return
+		return ranked
 	}
 	for _, same := range lists.GroupBy(options, subject.policy) {
 		if len(same) > 1 {
 			p.section(answer.Finding).say("With " + same[0].policy() + " alone: " + ranking.WithoutFlags(rank(same)).Sentences[0])
 		}
 	}
+	return ranked
 }
 
 func isPriced(s subject) bool { return s.Runs[0].Cost != nil }

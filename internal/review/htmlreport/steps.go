@@ -21,7 +21,7 @@ func Steps(steps []Step) (*Page, error) {
 		s := p.section(answer.Topic(step.Title))
 		s.Command = step.Command
 		for _, part := range step.Answer.Parts {
-			part = withoutFlags(part)
+			part = withoutRemedies(part, step.Answer)
 			s.Headline = cmp.Or(s.Headline, part.Headline[0])
 			if len(step.Answer.Parts) > 1 {
 				s.Headline = ""
@@ -38,6 +38,7 @@ func Steps(steps []Step) (*Page, error) {
 				}
 			}
 		}
+		s.qualify(step.Answer)
 	}
 	for _, step := range steps {
 		p.assume(step.Answer.Notes())

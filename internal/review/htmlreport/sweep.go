@@ -35,7 +35,7 @@ func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 	}
 	a := s.Answer(f, nil, answer.Page)
 	p.addPart(a.Parts[0])
-	p.covers = f.Covers
+	p.qualify(a)
 	if err := p.section("Sweep").addSweep(s, cells, f.Metric, o.Where); err != nil {
 		return nil, err
 	}

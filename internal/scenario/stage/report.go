@@ -62,7 +62,7 @@ func (r *Report) Warn(code notice.Code, format string, args ...any) {
 
 // Doubt records, once, a warning that is likely to reverse an answer.
 func (r *Report) Doubt(code notice.Code, format string, args ...any) {
-	r.Warnings.Add(notice.Warning(code, format, args...).Weighing(notice.MayReverse))
+	r.Warnings.Add(notice.Doubt(code, format, args...))
 }
 
 // Remark records, once, a warning that changes no answer, such as one of an unused field.

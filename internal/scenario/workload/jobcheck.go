@@ -213,9 +213,11 @@ func (c *jobChecker) checkAccelerators(s *workloads.PodSet) {
 			continue
 		case slices.ContainsFunc(c.cluster.Nodes, counts):
 		case accelerator.MatchString(name):
-			c.report.Warnings.Add(notice.Warning("uncounted-accelerator", "%s is in no GPU-hours: to count it, give its nodes gpus and gpuShares: {%[1]s: 1}", name).Weighing(notice.StopsAnswer))
+			c.report.Warnings.Add(notice.Warning("uncounted-accelerator", "%s is in no GPU-hours", name).
+				WithRemedy(": ", "to count it, give its nodes gpus and gpuShares: {%s: 1}", name).Weighing(notice.StopsAnswer))
 		case isPart:
-			c.report.Warnings.Add(notice.Warning("uncounted-accelerator", "%s is in no GPU-hours: to count it, give its nodes gpus, and its pods a fraction in gpusPerPod", name).Weighing(notice.StopsAnswer))
+			c.report.Warnings.Add(notice.Warning("uncounted-accelerator", "%s is in no GPU-hours", name).
+				WithRemedy(": ", "to count it, give its nodes gpus, and its pods a fraction in gpusPerPod").Weighing(notice.StopsAnswer))
 		}
 		c.ignored["resource "+name] = true
 	}

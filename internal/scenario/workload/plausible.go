@@ -102,8 +102,8 @@ func noteGuesses(sources []*joblist.List, spec Spec, r *stage.Report) {
 		r.Assumptions.Add(notice.KindGuessed.Note("guessed-durations", "%.1f %% of the GPU-hours: the duration of %d of %s (%s)",
 			100*guessed/max(1, all), len(names), text.Count(jobs.Len(), "job"), text.Few(names, 3)))
 		if guessed > 0 && guessed >= doubtfulGuesses*all {
-			r.Doubt("many-guessed-durations", "%.0f %% of the work rests on guessed run times, so the load and the waits may be far off: "+
-				"use a log that shows when most jobs ran and ended", 100*guessed/all)
+			r.Warnings.Add(notice.Doubt("many-guessed-durations", "%.0f %% of the work rests on guessed run times, so the load and the waits may be far off",
+				100*guessed/all).WithRemedy(": ", "use a log that shows when most jobs ran and ended"))
 		}
 	} else if spec.Cluster.Imported && spec.Workload.Synthetic != nil && len(sources) == 1 {
 		r.Assumptions.Add(notice.KindGuessed.Note(notice.SyntheticWorkload, "100 %% of the GPU-hours: the jobs are synthetic").Weighing(notice.StopsAnswer))

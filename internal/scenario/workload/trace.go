@@ -46,8 +46,8 @@ func alignClocks(t *loadedTrace, spec Spec, zone *time.Location, r *stage.Report
 		}
 	}
 	if first := file.Duration(t.jobs.Job(0).Submit); first-w.From >= file.UnixTimes {
-		r.Warnings.Add(notice.Warning("idle-for-years", "the cluster is idle for years before the first job: if the trace has Unix times, "+
-			"set workload.trace.window.from to %s", first).Weighing(notice.StopsAnswer))
+		r.Warnings.Add(notice.Warning("idle-for-years", "the cluster is idle for years before the first job").
+			WithRemedy(": ", "if the trace has Unix times, set workload.trace.window.from to %s", first).Weighing(notice.StopsAnswer))
 	}
 	return start
 }

@@ -151,10 +151,11 @@ func checkEmptyStart(jobs *joblist.List, warm bool, earlierPart int64, r *stage.
 	switch {
 	case late < demand.EmptyStartMatters:
 	case warmedByLog:
-		r.Doubt("short-warm-start", "the warm start has only the %s of the log before its window, and jobs run much longer: it may lack %.0f %% of the "+
-			"work, so that waits are too short; begin the window later, or with the log", file.Duration(earlierPart/1e9*1e9), 100*late)
+		r.Warnings.Add(notice.Doubt("short-warm-start", "the warm start has only the %s of the log before its window, and jobs run much longer: it may lack %.0f %% of the "+
+			"work, so that waits are too short", file.Duration(earlierPart/1e9*1e9), 100*late).
+			WithRemedy("; ", "begin the window later, or with the log"))
 	default:
-		r.Doubt(notice.LateWork, "the cluster starts empty, and %.0f %% of the log's work lies after its last submission: if such jobs ran "+
-			"before too, waits are too short; --set workload.start=warm adds them", 100*late)
+		r.Warnings.Add(notice.Doubt(notice.LateWork, "the cluster starts empty, and %.0f %% of the log's work lies after its last submission: if such jobs ran "+
+			"before too, waits are too short", 100*late).WithRemedy("; ", "--set workload.start=warm adds them"))
 	}
 }

@@ -51,18 +51,19 @@ type Answer struct {
 	Tried   []Tried   `json:"tried"`
 	Untried []Untried `json:"untried"`
 
-	Sentences   []string    `json:"sentences"`
-	Headline    int         `json:"headline_sentences"` // counts the first Sentences, which state the answer
-	Assumptions notice.List `json:"assumptions"`
-	Warnings    notice.List `json:"warnings"`
+	Sentences   []string        `json:"sentences"`
+	Headline    int             `json:"headline_sentences"` // counts the first Sentences, which state the answer
+	Assumptions notice.List     `json:"assumptions"`
+	Warnings    notice.List     `json:"warnings"`
+	Findings    notice.Findings `json:"findings"`
 
-	first          Measures // today's on the first part
-	steps          []*trial // today's, and that after each of Changes
-	whyUnranked    string
-	limitsSentence string
-	advised        *setup
-	edits          []*edit
-	dir            string // at which the scenario's relative paths start
+	first       Measures // today's on the first part
+	steps       []*trial // today's, and that after each of Changes
+	whyUnranked string
+	notes       notice.List // the advice's own findings
+	advised     *setup
+	edits       []*edit
+	dir         string // at which the scenario's relative paths start
 }
 
 // Measures are means over the replays, except Discarded, which is that of the first.

@@ -9,12 +9,8 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-const (
-	// fewestJobs is the least number of jobs in each part of a workload that can be cut.
-	fewestJobs = 30
-	// replays is the number of replays that confirm a change.
-	replays = 5
-)
+// replays is the number of replays that confirm a change.
+const replays = 5
 
 // A split cuts the measured period of a workload in two. Times are in ns. The first part is submitted
 // before cut, and the held-out part from then on.
@@ -26,9 +22,9 @@ type split struct {
 // splitOf returns false if the workload is too short to be cut, or is one batch.
 func splitOf(c *sim.Config) (split, bool) {
 	jobs := scenario.MeasuredJobs(c)
-	p := demand.Cut(jobs, fewestJobs)
+	p := demand.Cut(jobs, demand.JobsPerPart)
 	work := demand.WorkOf(slices.Values(jobs), demand.Arrivals{First: p.From, Last: p.To}, 0)
-	if min(p.First, p.HeldOut) < fewestJobs || p.Cut == p.To || work.IsBatch() {
+	if min(p.First, p.HeldOut) < demand.JobsPerPart || p.Cut == p.To || work.IsBatch() {
 		return split{first: len(jobs)}, false
 	}
 	return split{from: p.From, cut: p.Cut, to: p.To, first: p.First, heldOut: p.HeldOut}, true

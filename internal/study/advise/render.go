@@ -40,7 +40,7 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 		shown.Title = ""
 		part.Tables = []answer.Table{shown}
 	}
-	return &answer.Answer{Parts: []answer.Part{part}, Brief: brief, Assumptions: a.Assumptions, Warnings: a.Warnings}
+	return &answer.Answer{Parts: []answer.Part{part}, Brief: brief, Findings: a.Findings, Assumptions: a.Assumptions, Warnings: a.Warnings}
 }
 
 func losersGrid(losers []Loser) tableprint.Grid {

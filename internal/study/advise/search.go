@@ -77,8 +77,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	}
 	s := &search{Question: q, ctx: ctx, answer: newAnswer(q, given, today)}
 	if doubts := record.Doubts(given); doubts != nil && !q.AcceptLoad {
-		s.answer.Verdict, s.answer.Doubts = Doubtful, doubts
-		s.answer.conclude()
+		s.answer.refuseLoad(doubts)
 		return s.answer, nil
 	}
 	if err := s.readRecord(today); err != nil {
@@ -101,7 +100,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 // readRecord compares today's setup with the recorded waits, and notes what is known of its limits.
 func (s *search) readRecord(today *setup) error {
 	a := s.answer
-	a.Limits, a.limitsSentence = record.LimitsOf(today.Scenario)
+	a.Limits, a.notes = record.LimitsOf(today.Scenario)
 	if !record.Exists(today.Scenario) && record.ChangedDemand(today.file) == nil {
 		return nil
 	}

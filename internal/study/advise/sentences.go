@@ -6,37 +6,42 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// fewHeldOut is the number of later jobs below which the answer warns of chance.
-const fewHeldOut = 200
+// refuseLoad ends a search whose load can hardly be the cluster's.
+func (a *Answer) refuseLoad(doubts notice.List) {
+	a.Verdict, a.Doubts = Doubtful, lists.Map(doubts, notice.Note.Subject)
+	a.Sentences, a.notes = record.Refusal("No advice is given", doubts)
+	a.Headline = len(a.Sentences)
+	a.Findings = record.Findings(a.notes, a.Assumptions, a.Warnings, false)
+}
 
-// conclude writes the sentences.
+// quote returns the sentences of the notes with some codes.
+func (a *Answer) quote(codes ...notice.Code) []string { return a.notes.Only(codes...).Sentences() }
+
+// conclude decides the notes, and writes the sentences.
 func (a *Answer) conclude() {
+	a.notes = a.check(a.notes)
+	a.Findings = record.Findings(a.notes, a.Assumptions, a.Warnings, a.Record != nil)
 	switch a.Verdict {
-	case Doubtful:
-		a.Sentences = record.DoubtSentences("No advice is given", a.Doubts)
-		a.Headline = len(a.Sentences)
-		return
 	case Change:
 		a.Sentences = a.changeSentences()
 	case Nothing:
 		a.Sentences = a.nothingSentences()
 	case TooShort:
-		a.Sentences = append(a.tooShortSentences(), a.undoneSentences()...)
+		a.Sentences = append(a.tooShortSentences(), a.quote(notice.UndoneWork)...)
 	case Unranked:
 		a.Sentences = []string{"No advice is possible. " + a.whyUnranked}
 	}
-	a.Sentences = append(a.remainingDeadlockSentences(), a.withRecord(a.Sentences)...)
-	if a.Verdict != TooShort {
-		a.Sentences = append(a.Sentences, a.tradeOffSentences()...)
-	}
-	a.Sentences = append(a.Sentences, a.untriedSentences()...)
+	a.Sentences = slices.Concat(a.quote(notice.Deadlocks), a.withRecord(a.Sentences), a.quote(tradeOff, notice.Untried))
+	a.Sentences = append(a.Sentences, a.notes.Where(notice.Note.InHeadline).NotIn(a.Sentences...).Sentences()...)
 	a.Headline = len(a.Sentences)
 	a.Sentences = append(a.Sentences, a.scriptSentences()...)
 	a.Sentences = append(a.Sentences, a.details()...)
@@ -47,21 +52,13 @@ func (a *Answer) conclude() {
 func (a *Answer) withRecord(sentences []string) []string {
 	var caveats []string
 	if a.Record != nil {
-		caveats = append(caveats, a.Record.Sentence())
+		caveats = []string{strings.Join(a.quote(a.Match.Code(), notice.UnexplainedWaits), " ")}
 	}
-	if a.Match == record.Poor && a.Verdict != Unranked {
-		caveats[0] += " The advice and its figures may therefore not hold for the cluster."
+	limits := a.quote(notice.GuessedQuotas, notice.QueuesPooled)
+	if limits == nil || a.Verdict != Nothing {
+		return slices.Insert(sentences, 1, append(limits, caveats...)...)
 	}
-	if a.Record != nil && a.Record.UnderstatesWaits() {
-		caveats[0] += " " + a.Record.Cause()
-	}
-	if a.Limits == "" {
-		return slices.Insert(sentences, 1, caveats...)
-	}
-	if a.Verdict != Nothing {
-		return slices.Insert(sentences, 1, append([]string{a.limitsSentence}, caveats...)...)
-	}
-	opening := "gangplan cannot judge this cluster without the limits of its queues. " + a.limitsSentence
+	opening := "gangplan cannot judge this cluster without the limits of its queues. " + limits[0]
 	if a.Limits == record.LimitsGuessed {
 		opening += " Lifting them is tried only once you state them."
 	}
@@ -70,28 +67,7 @@ func (a *Answer) withRecord(sentences []string) []string {
 
 func (a *Answer) todaysDelays() string {
 	today := fmt.Sprintf("On %s, the work delay is %s and the job delay %s.", a.measuredJobs(), hours(a.Before.WorkDelay), hours(a.Before.JobDelay))
-	return strings.Join(append([]string{today}, a.undoneSentences()...), " ")
-}
-
-// remainingDeadlockSentences leads any answer that does not cure a deadlock, which matters more than its delays.
-func (a *Answer) remainingDeadlockSentences() []string {
-	if !a.After.Deadlock {
-		return nil
-	}
-	setup := "Today's setup"
-	if a.Verdict == Change {
-		setup = "Even the advised setup"
-	}
-	return []string{fmt.Sprintf("%s deadlocks: jobs of %s can never finish, and delays leave them out. "+
-		"Compare other schedulers with run --policy all.", setup, gpuHours(a.After.Undone))}
-}
-
-// undoneSentences qualifies today's delays, unless the answer begins with a deadlock.
-func (a *Answer) undoneSentences() []string {
-	if a.Before.Undone == 0 || a.Before.Deadlock {
-		return nil
-	}
-	return []string{"Jobs of " + gpuHours(a.Before.Undone) + " can never finish, and delays leave them out; run says why."}
+	return strings.Join(append([]string{today}, a.quote(notice.UndoneWork)...), " ")
 }
 
 func hours(h float64) string { return tableprint.Duration(h * secondsPerHour) }
@@ -135,14 +111,8 @@ func (a *Answer) changeSentences() []string {
 		steps = append(steps, strings.Join(parts, " "))
 	}
 	effect := a.advisedSentence() + " " + a.effect()
-	cost := "Against today, no queue, size class or tenant loses."
-	if len(a.Losers) > 0 {
-		cost = "Against today, the job delay rises for " + losersText(a.Losers) + "."
-	}
-	if more := a.After.Discarded - a.Before.Discarded; more >= 0.5 {
-		cost += " Evictions discard " + gpuHours(more) + " more of work."
-	}
-	return slices.Concat([]string{effect}, steps, []string{cost}, a.evidenceSentences())
+	cost := strings.Join(a.quote(nobodyLoses, notice.GroupsLose, discardedWork), " ")
+	return slices.Concat([]string{effect}, steps, []string{cost}, a.quote(notice.ShortLog))
 }
 
 // effect says what the advice gains. Undone work comes first, because delays leave out the jobs that
@@ -175,17 +145,6 @@ func losersText(losers []Loser) string {
 	return text.Few(groups, shown)
 }
 
-// evidenceSentences say where a verdict rests on few jobs.
-func (a *Answer) evidenceSentences() []string {
-	switch {
-	case a.HeldOutJobs == 0:
-		return []string{"The jobs are too few, or too close in time, to hold some out, so the scenario is too short to tell whether this holds for other jobs."}
-	case a.HeldOutJobs < fewHeldOut:
-		return []string{"So few later jobs can agree by chance: check this on a longer log."}
-	}
-	return nil
-}
-
 func (a *Answer) nothingSentences() []string {
 	today := a.todaysDelays()
 	if !a.Before.hasDelay() && len(a.Tried) == 0 {
@@ -202,7 +161,7 @@ func (a *Answer) nothingSentences() []string {
 	if a.Before.hasDelay() && len(a.Untried) == 0 {
 		sentences = append(sentences, "What remains may need more nodes (size) or another scheduler (run --policy all).")
 	}
-	return append(sentences, a.evidenceSentences()...)
+	return append(sentences, a.quote(notice.ShortLog)...)
 }
 
 func (m Measures) hasDelay() bool {
@@ -210,11 +169,11 @@ func (m Measures) hasDelay() bool {
 }
 
 func (a *Answer) tooShortSentences() []string {
-	const opening = "This log is too short to tell. "
+	const opening = tooShort + " "
 	switch {
 	case a.HeldOutJobs == 0:
 		sentence := fmt.Sprintf("It has %s. Choosing a change and confirming it take %d each, submitted over some hours at least.",
-			text.Count(a.FirstJobs, "job"), fewestJobs)
+			text.Count(a.FirstJobs, "job"), demand.JobsPerPart)
 		if len(a.Tried) > 0 {
 			sentence += " The trials on all its jobs are no evidence for other jobs."
 		}
@@ -239,49 +198,6 @@ func (a *Answer) names(selects func(t *Tried) bool) (names []string) {
 	return names
 }
 
-func (a *Answer) untriedSentences() (sentences []string) {
-	var skipped, ruledOut []string
-	for _, u := range a.Untried {
-		switch u.Reason {
-		case overBudget:
-			skipped = append(skipped, u.Name)
-		case forbidden:
-			ruledOut = append(ruledOut, u.Name)
-		default:
-			sentences = append(sentences, fmt.Sprintf("The search left out %s, because %s.", u.Name, u.Reason))
-		}
-	}
-	if ruledOut != nil {
-		sentences = append(sentences, "The search was told to leave out "+strings.Join(ruledOut, ", ")+" (--forbid).")
-	}
-	if skipped != nil {
-		sentences = append(sentences, fmt.Sprintf("The budget of %d runs ended the search before its last round had tried %s; "+
-			"a larger --runs may find more.", a.Budget, strings.Join(skipped, ", ")))
-	}
-	return sentences
-}
-
-// tradeOffs returns the last trials of the candidates that are better in one delay and worse in the other.
-func (a *Answer) tradeOffs() (trials []Tried) {
-	heldOut := slices.DeleteFunc(slices.Clone(a.Tried), func(t Tried) bool { return t.Stage != Confirming })
-	for _, t := range append(a.lastRound(), heldOut...) {
-		isAdvised := slices.ContainsFunc(a.Changes, func(c Advice) bool { return c.Name == t.Name || slices.Contains(c.Includes, t.Name) })
-		if t.Result == TradeOff && !isAdvised {
-			trials = append(trials, t)
-		}
-	}
-	return trials
-}
-
-func (a *Answer) tradeOffSentences() (sentences []string) {
-	for _, t := range a.tradeOffs() {
-		sentences = append(sentences, fmt.Sprintf("Adding %s is a trade-off, which is yours to decide: where it was tried, the work delay %s, "+
-			"and the job delay %s.", label(t.Name, t.Includes), movement(t.Before.WorkDelay, t.After.WorkDelay),
-			movement(t.Before.JobDelay, t.After.JobDelay)))
-	}
-	return sentences
-}
-
 // details returns the sentences that follow the headline.
 func (a *Answer) details() (sentences []string) {
 	unconfirmed := a.names(func(t *Tried) bool { return t.Stage == Confirming && t.Result != Wins })
@@ -294,20 +210,6 @@ func (a *Answer) details() (sentences []string) {
 			text.Count(a.FirstJobs, "job"), tableprint.Duration(a.Cut), replays)
 	}
 	return append(sentences, method)
-}
-
-// lastRound returns the trials of the last round of choosing.
-func (a *Answer) lastRound() (round []Tried) {
-	for _, t := range a.Tried {
-		if t.Stage != Choosing {
-			continue
-		}
-		if len(round) > 0 && len(t.OnTopOf) > len(round[0].OnTopOf) {
-			round = nil
-		}
-		round = append(round, t)
-	}
-	return round
 }
 
 func (a *Answer) advisedSentence() string {

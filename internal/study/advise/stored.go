@@ -144,7 +144,7 @@ func (a *Answer) linesOf(name string) []byte {
 	head := "# gangplan has changed nothing in your cluster. Review these lines before you use them.\n"
 	for _, n := range notice.Join(a.Assumptions, a.Warnings) {
 		if n.Kind == notice.KindGuessed { // such as queues that the cluster does not have
-			head += "# " + strings.Join(strings.Fields(n.Text), " ") + "\n"
+			head += "# " + strings.Join(strings.Fields(n.String()), " ") + "\n"
 		}
 	}
 	return []byte(head + b.String())
@@ -178,6 +178,10 @@ func Read(path string) (*Answer, error) {
 		return nil, nil
 	case !isWhole || a.Headline < 1 || a.Headline > len(a.Sentences):
 		return nil, study.NoAnswerOf("advise", path)
+	}
+	if a.Findings == nil {
+		a.Sentences = notice.CutRemedies(a.Sentences)
+		a.Findings = record.Findings(nil, a.Assumptions, a.Warnings, a.Record != nil)
 	}
 	return a, nil
 }

@@ -6,15 +6,13 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
 )
-
-// fewestInClass is the least number of scored jobs for which a size class has rows of its own.
-const fewestInClass = 100
 
 // Report is the result of a backtest. Times are in seconds.
 type Report struct {
@@ -45,14 +43,14 @@ type Report struct {
 	// UserLimit is the GPUs to which each user seems to be limited, or 0. It is not simulated.
 	UserLimit float64 `json:"user_limit_gpus"`
 
-	Sentences   []string    `json:"sentences"`
-	Headline    int         `json:"headline_sentences"` // counts the first Sentences, which state the answer
-	Assumptions notice.List `json:"assumptions"`
-	Warnings    notice.List `json:"warnings"`
+	Sentences   []string        `json:"sentences"`
+	Headline    int             `json:"headline_sentences"` // counts the first Sentences, which state the answer
+	Assumptions notice.List     `json:"assumptions"`
+	Warnings    notice.List     `json:"warnings"`
+	Findings    notice.Findings `json:"findings"`
 
 	variant *variant
 	record  *record.Record // of the whole log
-	limits  string         // the sentence on limits that nobody has given, or ""
 	dir     string         // at which the relative paths of its file start
 }
 
@@ -132,7 +130,7 @@ func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 func (r *Report) addAllRows(learned, scored *part) {
 	r.addRows(all, learned, scored)
 	for class := range metrics.NumSizes {
-		if len(scored[class].recorded) >= fewestInClass {
+		if len(scored[class].recorded) >= demand.JobsForMatch {
 			r.addRows(class, learned, scored)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -96,7 +97,6 @@ func TestTheHeadlineHasEveryDoubt(t *testing.T) {
 		{"p95 wait matches poorly", func(r *Report) {
 			r.Match, r.Rows = record.Good, append(r.Rows, Row{Size: file.AllSizes, Statistic: "p95", Recorded: 400})
 		}},
-		{"no limits", func(r *Report) { r.limits = "no limits" }},
 		{"is guessed", func(r *Report) { r.Quotas, r.QuotasUsed, r.PooledError = []record.Quota{{Name: "a"}}, true, &Errors{} }},
 		{"hardly wait", func(r *Report) { r.Rows[0] = Row{} }},
 		{"99 jobs scored", func(r *Report) { r.Scored = 99 }},
@@ -106,7 +106,7 @@ func TestTheHeadlineHasEveryDoubt(t *testing.T) {
 		r := &Report{Learned: 100, Scored: 100, Match: record.Poor, Error: Errors{2, 2, 2}, record: &record.Record{},
 			Rows: []Row{{Size: file.AllSizes, Recorded: 1800, Raw: 1800}}, Use: record.Use{MonthlyPeaks: []float64{8}}}
 		c.change(r)
-		r.conclude()
+		r.conclude(r.check(nil, nil))
 		doubts := strings.Join(r.Sentences[1:r.Headline], " ")
 		if !strings.Contains(doubts, c.says) || (doubts == "") != (c.says == "") {
 			t.Errorf("want %q, got %q", c.says, doubts)
@@ -139,6 +139,18 @@ func TestWhichPartHasTheJobBeforeTheCut(t *testing.T) {
 		}
 		if got.Learned != c.learned || got.Scored != 1 || got.Unstarted != c.unstarted {
 			t.Errorf("%s: %d learned, %d scored and %d unstarted", c.name, got.Learned, got.Scored, got.Unstarted)
+		}
+	}
+}
+
+func TestAGoodMatchOnADoubtfulLoadIsNoReasonToSize(t *testing.T) {
+	limits := notice.List{notice.Doubt(notice.QueuesPooled, "No limits.")}
+	for _, load := range []notice.List{nil, {notice.Doubt(notice.DoubtfulLoad, "one user")}} {
+		r := &Report{Stated: true, Match: record.Good}
+		r.conclude(r.check(limits, load))
+		headline := strings.Join(r.Sentences[:r.Headline], " ")
+		if strings.Contains(headline, "size the cluster") != (load == nil) || !strings.Contains(headline, "No limits.") {
+			t.Errorf("with %v: %s", load, headline)
 		}
 	}
 }

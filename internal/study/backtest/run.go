@@ -113,13 +113,11 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 	}
 	report.record.Error, report.record.Match = report.Error.Raw, report.Match
 	report.Use, report.UserLimit = record.UseOf(given.scenario), record.UserLimit(s)
-	if !report.QuotasUsed { // otherwise the report names the guesses itself
-		_, report.limits = record.LimitsOf(s)
-	}
 	report.variant, report.dir = chosen, evaluator.Dir
-	report.conclude()
 	report.Assumptions = append(notice.List{}, s.Assumptions...)
 	report.Warnings = append(notice.List{}, s.Warnings...)
+	_, limits := record.LimitsOf(s)
+	report.conclude(report.check(limits, record.LoadNotes(s)))
 	return report, nil
 }
 

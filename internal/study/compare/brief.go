@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -20,40 +19,18 @@ const briefGroups = 4
 // brief presents the comparison on one screen.
 func (c *Comparison) brief() *answer.Brief {
 	b := &answer.Brief{Subject: fmt.Sprintf("Compared %s (A) with %s (B).", c.A.displayName(), c.B.displayName()), TableLeads: true}
-	var cases []ranking.Case
-	var sides []*ranking.Candidate // by side and group
+	cases, sides := c.cases()
 	var rows []ranking.Row
-	for i := range c.Groups {
-		g := &c.Groups[i]
-		var setting []string // without commas, because sentences list such names
-		for _, d := range g.Of {
-			setting = append(setting, d.Name+"="+d.Value)
-		}
-		cases = append(cases, ranking.Case{Setting: strings.Join(setting, "/"), Finding: g.Finding})
-		for _, side := range ranking.Candidates(g.Finding) {
-			own := *side
-			own.Name = strings.Join(append([]string{side.Name}, setting...), "/")
-			sides = append(sides, &own)
-			if i < briefGroups {
-				rows = append(rows, ranking.Row{Labels: []string{own.Name}, Candidate: side})
-			}
+	for _, shown := range cases[:min(len(cases), briefGroups)] {
+		for _, side := range ranking.Candidates(shown.Finding) {
+			rows = append(rows, ranking.Row{Labels: []string{sides[len(rows)].Name}, Candidate: side})
 		}
 	}
-
-	if len(cases) == 1 {
-		b.Headline, b.Caveats = ranking.ShortHeadline(cases[0].Finding), ranking.Caveats(cases[0].Finding)
-		b.Covers = ranking.Covers(cases[0].Finding)
-	} else {
-		conclusions, doubts := ranking.Tally(cases)
-		b.Headline = slices.Concat(conclusions, ranking.Hazards(sides), doubts)
+	b.Headline = ranking.Conclusion(cases[0].Finding)
+	if len(cases) > 1 {
+		b.Headline = ranking.Tally(cases)
 	}
 	b.Headline = slices.Insert(b.Headline, min(1, len(b.Headline)), c.gateSentences()...)
-	for i := range c.Groups {
-		if changed := c.Groups[i].changedJobs(); changed != "" && !c.Groups[i].isUnranked() {
-			b.Headline = append(b.Headline, changed)
-			break
-		}
-	}
 
 	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows, c.decidingColumn()...)
 	if len(c.Groups) > briefGroups {

@@ -42,6 +42,8 @@ type Comparison struct {
 	Groups     []Group   `json:"groups"`
 	Warnings   []Warning `json:"warnings"`
 
+	Findings notice.Findings `json:"findings"`
+
 	notes   notice.List // from which Warnings is made
 	pairing *pairing
 	metrics []*report.Metric

@@ -3,6 +3,7 @@ package compare
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
@@ -44,7 +45,9 @@ func (c *Comparison) applyRanking(g *Group) {
 	}
 	if !ranking.IsIncomparable(g.Finding) {
 		g.bWins = ranked.Winner == ranking.B
-		g.Finding.Sentences[0] += g.changedJobs()
+	}
+	for _, n := range g.changedJobs() {
+		g.Finding.Sentences[0] += " " + n.Text
 	}
 	better := map[string]ranking.Side{metrics.JobDelay: ranked.JobDelay, metrics.WorkDelay: ranked.WorkDelay}
 	if ranked.Outright {
@@ -56,15 +59,6 @@ func (c *Comparison) applyRanking(g *Group) {
 			*r = g.values.rankedRow(r, better[r.Metric])
 		}
 	}
-}
-
-// changedJobs continues the headline if the sides have as many jobs and as much work, but not the
-// same jobs.
-func (g *Group) changedJobs() string {
-	if g.Jobs == nil || g.Jobs.Changed+g.Jobs.OnlyA+g.Jobs.OnlyB == 0 {
-		return ""
-	}
-	return " Some jobs differ between the sides in name, submission, work or size, which may explain the result."
 }
 
 // rankedRow replaces the medians and the test of a row by the means and the verdict of the ranking.
@@ -153,4 +147,22 @@ func failsUnranked(side, names string) string {
 // rankingFirst orders the metrics of the ranking before the others.
 func rankingFirst(a, b *report.Metric) int {
 	return cmp.Compare(stats.OneIf(slices.Contains(rankingMetrics, b.Name)), stats.OneIf(slices.Contains(rankingMetrics, a.Name)))
+}
+
+// cases returns the finding of each group, and the sides of all under names that include their groups.
+func (c *Comparison) cases() (cases []ranking.Case, sides []*ranking.Candidate) {
+	for i := range c.Groups {
+		g := &c.Groups[i]
+		var setting []string // without commas, because sentences list such names
+		for _, d := range g.Of {
+			setting = append(setting, d.Name+"="+d.Value)
+		}
+		cases = append(cases, ranking.Case{Setting: strings.Join(setting, "/"), Finding: g.Finding})
+		for _, side := range ranking.Candidates(g.Finding) {
+			own := *side
+			own.Name = strings.Join(append([]string{side.Name}, setting...), "/")
+			sides = append(sides, &own)
+		}
+	}
+	return cases, sides
 }

@@ -32,7 +32,7 @@ func (c *Comparison) Render(w io.Writer, format string, next ...string) error {
 
 // Answer has a part for each group.
 func (c *Comparison) Answer() *answer.Answer {
-	a := &answer.Answer{Layout: answer.Listed, Brief: c.brief(), Warnings: c.notes}
+	a := &answer.Answer{Layout: answer.Listed, Brief: c.brief(), Findings: c.Findings, Warnings: c.notes}
 	for i := range c.Groups {
 		g := &c.Groups[i]
 		const relative = 5 // the column of the relative differences, which the sentences repeat

@@ -173,7 +173,7 @@ func (s *steps) describeToday(p *Plan) {
 	if result.Record != nil {
 		p.Match, p.Record = &result.Match, result.Record
 	}
-	if s.isRecordedCluster() && today.RecordedMet != nil {
+	if s.recordJudgesToday() {
 		// The record may lack some of the targets, which the simulation then judges.
 		met := *today.RecordedMet && (len(today.Recorded) == len(s.targets) || s.asIs.Suffices)
 		p.Today.Met, p.Today.Recorded = &met, valueOf(today.Recorded, p.Metric)
@@ -187,10 +187,10 @@ func (s *steps) describeToday(p *Plan) {
 	}
 }
 
-// isRecordedCluster reports whether the record is that of the scenario as it is, and not of an earlier one.
-func (s *steps) isRecordedCluster() bool {
-	r := s.asIs.result.Record
-	return r != nil && r.Nodes == s.today.Nodes() && s.today.Record.Changes == nil && record.ChangedDemand(s.file) == nil
+// recordJudgesToday reports whether the record covers a target, and is that of today's cluster.
+func (s *steps) recordJudgesToday() bool {
+	r := s.asIs.result
+	return r.Today.RecordedMet != nil && record.DifferenceOf(s.file).With(r.Record, s.today.Nodes(), r.Policy).Allows(record.ForToday)
 }
 
 func valueOf(values report.Values, metric string) *float64 {
@@ -232,12 +232,12 @@ func (s *steps) evidence(p *Plan) evidence {
 	result := s.asIs.result
 	e.match, e.covered = result.Match, result.Today.RecordedMet != nil
 	e.overstates = e.match == record.Poor && !result.Record.UnderstatesWaits()
-	e.metInLog = s.isRecordedCluster() && e.covered && *p.Today.Met
+	e.metInLog = s.recordJudgesToday() && *p.Today.Met
 	e.rents, e.unpriced = result.Mix != nil, result.Mix != nil && !result.Mix.Priced
 	e.asIs, e.simulationMeets = s.asIs.need(), s.asIs.simulationMeets()
 	if s.withChanges != nil {
 		e.withChanges, e.simulationMeets = s.withChanges.need(), e.simulationMeets || s.withChanges.simulationMeets()
-		e.curesDeadlock = s.asIs.has(size.Deadlocks) && !s.withChanges.has(size.Deadlocks)
+		e.curesDeadlock = s.asIs.has(notice.Deadlocks) && !s.withChanges.has(notice.Deadlocks)
 	}
 	return e
 }
@@ -249,12 +249,12 @@ func (s *steps) isShortForTargets(p *Plan) bool {
 	return s.file.Workload.Trace != nil && slices.ContainsFunc(s.targets, isTooLong)
 }
 
-func (s *sizing) has(h size.Hazard) bool { return slices.Contains(s.Hazards, h) }
+func (s *sizing) has(code notice.Code) bool { return s.result.Notes.Has(code) }
 
 // need is unknown for a size that the record does not confirm: its expected wait misses the target, so a
 // purchase would promise what the plan's own figure denies.
 func (s *sizing) need() need {
-	if s.Point == nil || s.has(size.Unconfirming) {
+	if s.Point == nil || s.has(notice.Unconfirmed) {
 		return need{}
 	}
 	n := need{isKnown: true, nodes: s.Needed - s.result.Today.Nodes}
@@ -311,7 +311,7 @@ func (s *steps) countNodes(p *Plan) {
 	}
 	fewest := func(found *sizing) *int {
 		rentsAll := found.Point != nil && found.Needed == 0
-		if found.Fewest == 0 && !rentsAll || found.has(size.Unconfirming) {
+		if found.Fewest == 0 && !rentsAll || found.has(notice.Unconfirmed) {
 			return nil
 		}
 		return &found.Fewest

@@ -3,6 +3,7 @@ package plan
 import (
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -27,6 +28,9 @@ func TestDecide(t *testing.T) {
 		{"a cure that costs nodes", evidence{asIs: more(4), withChanges: more(5), curesDeadlock: true}, Buy, ""},
 		{"a good match that confirms no size", evidence{match: record.Good, covered: true, simulationMeets: true}, CannotTell, Unconfirmed},
 		{"no change", evidence{asIs: more(4)}, Buy, ""},
+		{"today suffices, and no change can be validated", evidence{verdict: advise.TooShort, asIs: more(0)}, Keep, ""},
+		{"a record that met the target on an overloaded cluster", evidence{match: record.Good, metInLog: true, asIs: more(2)}, Buy, ""},
+		{"a good match and no size at all", evidence{match: record.Good, covered: true}, CannotTell, NoSize},
 		{"no size", evidence{}, CannotTell, NoSize},
 		{"a doubtful load", evidence{verdict: advise.Doubtful, asIs: more(0)}, CannotTell, DoubtfulLoad},
 		{"a short log that met the target", evidence{tooShort: true, metInLog: true, asIs: more(0)}, CannotTell, TooShort},
@@ -83,13 +87,13 @@ func TestEachCandidateHasAnAction(t *testing.T) {
 }
 
 func TestASizeThatTheRecordDoesNotConfirmIsNoNeed(t *testing.T) {
-	for hazard, want := range map[size.Hazard]need{size.Deadlocks: {isKnown: true, nodes: 2}, size.Unconfirming: {}} {
+	for code, want := range map[notice.Code]need{notice.Deadlocks: {isKnown: true, nodes: 2}, notice.Unconfirmed: {}} {
 		s := &sizing{
-			Outlook: size.Outlook{Point: &size.Point{}, Needed: 6, Hazards: []size.Hazard{hazard}},
-			result:  &size.PolicyResult{Today: &size.Today{Nodes: 4}},
+			Outlook: size.Outlook{Point: &size.Point{}, Needed: 6},
+			result:  &size.PolicyResult{Today: &size.Today{Nodes: 4}, Notes: notice.List{{Code: code}}},
 		}
 		if got := s.need(); got != want {
-			t.Errorf("%s: %+v, want %+v", hazard, got, want)
+			t.Errorf("%s: %+v, want %+v", code, got, want)
 		}
 	}
 }

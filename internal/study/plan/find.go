@@ -190,11 +190,10 @@ func (s *steps) settleToday(ctx context.Context) error {
 	}
 	s.notes = given.Warnings.Where(func(n notice.Note) bool { return n.Code == notice.UsualPolicy })
 
-	// A scenario that an earlier step has written, or a what-if, is not the recorded cluster any more.
-	isAsRecorded := given.Record.Match == nil && given.Record.Changes == nil && record.ChangedDemand(e.Base) == nil
+	needsBacktest := record.CanBacktest(given) && given.Record.Match == nil
 	isInDoubt := record.Doubts(given) != nil && !s.AcceptLoad
 	pairs := []string{"policies", file.Block([]file.Policy{given.Policies[0].Entry()})}
-	if record.Exists(given) && isAsRecorded && !isInDoubt {
+	if needsBacktest && !isInDoubt {
 		withoutPools, err := record.WithoutNewPools(ctx, e, s.Policy)
 		if err != nil {
 			return err

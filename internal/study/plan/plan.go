@@ -52,14 +52,16 @@ type Plan struct {
 	AsIs        *Sizing `json:"as_is"`        // null if the load is in doubt
 	WithChanges *Sizing `json:"with_changes"` // null if the advice has none
 
-	// Reasons follow the decision, and Hazards could reverse it. Caveats could change its figures.
+	// Reasons follow the decision, and Hazards could reverse it. Caveats could change its figures. The last two
+	// are filled from Findings.
 	Reasons []string `json:"reasons"`
 	Hazards []string `json:"hazards"`
 	Caveats []string `json:"caveats"`
 
-	Steps       []Step      `json:"steps"`
-	Assumptions notice.List `json:"assumptions"`
-	Warnings    notice.List `json:"warnings"`
+	Steps       []Step          `json:"steps"`
+	Assumptions notice.List     `json:"assumptions"`
+	Warnings    notice.List     `json:"warnings"`
+	Findings    notice.Findings `json:"findings"`
 
 	steps *steps // nil in a plan that was read
 }

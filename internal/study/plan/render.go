@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // Formats returns the formats of a plan, the default of a pipe first.
@@ -17,8 +16,12 @@ func Formats() []string { return []string{"table", "brief", "json"} }
 
 // Answer presents the plan. Its table has the findings of the steps.
 func (p *Plan) Answer() *answer.Answer {
-	brief := &answer.Brief{Subject: p.Subject(), Headline: slices.Concat([]string{p.Decision}, p.Reasons, p.Hazards),
-		Table: p.Table(), TableLeads: true, Caveats: p.Caveats, Covers: p.Covers}
+	brief := &answer.Brief{Subject: p.Subject(), Headline: p.conclusion(), Table: p.Table(), TableLeads: true}
+	for _, n := range notice.List(p.Findings).Only(notice.Code(p.Obstacle)) {
+		if n.Remedy != "" { // the decision quotes the obstacle without it
+			brief.Headline = slices.Insert(brief.Headline, 1, n.Remedy+".")
+		}
+	}
 	for row := len(p.Offers) - 1; row >= 2 && row < len(brief.Table.Rows); row-- { // the dearest offers
 		brief.SpareRows = append(brief.SpareRows, row)
 	}
@@ -34,14 +37,15 @@ func (p *Plan) Answer() *answer.Answer {
 		part.Lists = append(part.Lists, answer.List{Title: step.Command, Items: step.Sentences})
 	}
 	part.Lists = append(part.Lists, answer.List{Title: "assumed", Items: p.Assumptions.Strings()}, answer.List{Title: "warnings", Items: p.Warnings.Strings()})
-	return &answer.Answer{Parts: []answer.Part{part}, Layout: answer.Inventory, Brief: brief, Assumptions: p.Assumptions, Warnings: p.Warnings}
+	return &answer.Answer{Parts: []answer.Part{part}, Layout: answer.Inventory, Brief: brief,
+		Findings: p.Findings, Assumptions: p.Assumptions, Warnings: p.Warnings}
 }
 
-// Covers reports whether the plan has weighed a note itself, so that its headline need not repeat it.
-func (p *Plan) Covers(n notice.Note) bool {
-	isJudgedStart := n.Code == notice.LateWork && p.Match != nil // by the record
-	isStatedDoubt := p.Obstacle == DoubtfulLoad && record.CoversDoubts(n)
-	return isJudgedStart || isStatedDoubt || n.Code == notice.UncorrectedWaits // the table says which are corrected
+func (p *Plan) conclusion() []string { return append([]string{p.Decision}, p.Reasons...) }
+
+// Alerts returns for a page what stops or could reverse the decision, and is no part of it or its reasons.
+func (p *Plan) Alerts() []string {
+	return answer.Headline(nil, notice.List(p.Findings).NotIn(p.conclusion()...), notice.Note.Fact)
 }
 
 // HardwareTable compares the mixes of owned and rented nodes, or the offers. It has no rows unless the decision
@@ -87,7 +91,7 @@ func (p *Plan) Table() tableprint.Grid {
 		}
 	}
 	addFewest("fewest", p.AsIs, p.Nodes.AsIs)
-	if len(p.Changes) > 0 && p.TrustsChanges() {
+	if p.HasPatches() {
 		add("today, with "+p.ChangeName(), p.WithChanges, &p.Nodes.Today)
 		addFewest("fewest, with "+p.ChangeName(), p.WithChanges, p.Nodes.WithChanges)
 	}

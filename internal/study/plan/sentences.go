@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // The sentences of a plan go onto its page, so they name no flag and no key of a metric.
@@ -67,9 +67,10 @@ func (p *Plan) Subject() string {
 	return fmt.Sprintf("%s: %s %s on %s, under %s.", in.Name, text.Count(in.Jobs, "job"), period, cluster, in.Policy)
 }
 
-// conclude words the decision, and all that qualifies it.
+// conclude decides the notes, and words the decision with its reasons.
 func (s *steps) conclude(p *Plan) {
-	p.Reasons, p.Hazards, p.Caveats = []string{}, []string{}, []string{}
+	notes := s.notesOf(p)
+	p.Reasons = []string{}
 	if p.Kind == CannotTell {
 		because, more := s.obstacle(p)
 		what := "what to change or buy"
@@ -79,52 +80,42 @@ func (s *steps) conclude(p *Plan) {
 		p.Decision = "This log cannot tell " + what + ", because " + because + "."
 		p.Reasons = append(p.Reasons, more...)
 	} else {
-		p.Decision = s.decision(p)
-		if p.MakesChanges() && !p.namesChanges() {
-			p.Reasons = append(p.Reasons, "The changes are to "+actionOf(p.Changes)+".")
-		}
+		p.Decision = s.decision(p, notes)
 	}
+	p.Reasons = append(p.Reasons, s.reasons(p)...)
+
+	p.Findings = p.collect(notes)
+	further := notes.NotIn(p.conclusion()...)
+	p.Hazards = append([]string{}, further.OfWeight(notice.MayReverse).Sentences()...)
+	p.Caveats = append([]string{}, further.OfWeight(notice.MayChange).Sentences()...)
+}
+
+// reasons says how today's cluster does, and what the alternatives to the decision would take.
+func (s *steps) reasons(p *Plan) (list []string) {
 	if s.asIs == nil {
-		return
+		return nil
 	}
-	p.Reasons = append(p.Reasons, s.todaySentence(p))
-	if p.Kind == CannotTell {
-		p.Caveats = append(p.Caveats, s.undecidedSentences(p)...)
-		if p.TrustsChanges() && len(p.Changes) > 0 {
-			p.Reasons, p.Hazards = append(p.Reasons, "It does help to "+actionOf(p.Changes)+": "+s.gain()+"."), risksOf(p.Changes)
-			p.Caveats = append(p.Caveats, changeCaveats(p)...)
-		}
-		return
+	if p.MakesChanges() && !p.namesChanges() {
+		list = append(list, "The changes are to "+actionOf(p.Changes)+".")
 	}
+	list = append(list, s.todaySentence(p))
 	switch {
+	case p.Kind == CannotTell && p.HasPatches():
+		return append(list, "It does help to "+actionOf(p.Changes)+": "+s.gain()+".")
+	case p.Kind == CannotTell:
+		return list
 	case s.rentSentence != "":
-		p.Reasons = append(p.Reasons, s.rentSentence)
+		list = append(list, s.rentSentence)
 	case p.Mix != nil:
-		p.Reasons = append(p.Reasons, p.Mix.Alternative()...)
+		list = append(list, p.Mix.Alternative()...)
 	}
-	p.Reasons = append(p.Reasons, s.alternativeSentences(p)...)
-	switch {
-	case p.Mix != nil:
-		p.Hazards = append(p.Hazards, p.Mix.Hazards()...)
-	case p.Offer != "":
-		p.Hazards = append(p.Hazards, p.Offers.Conditions()...)
-	case *p.Nodes.ToBuy > 0:
-		p.Hazards = append(p.Hazards, p.Offers.Sentences(p.Currency)...)
-	}
-	p.Hazards = append(p.Hazards, s.hazards(p)...)
-	p.Caveats = append(p.Caveats, s.caveats(p)...)
+	return append(list, s.alternativeSentences(p)...)
 }
 
 // namesChanges reports whether the changes are few enough for the sentence of the decision.
 func (p *Plan) namesChanges() bool { return len(advise.NamesOf(p.Changes)) <= 2 }
 
-// coversLittle reports whether the jobs are those of a log that lacks the cycle of a week.
-func (s *steps) coversLittle(p *Plan) bool {
-	const sixDays = 6 * 24 * 3600
-	return s.file.Workload.Trace != nil && p.Input.Seconds < sixDays
-}
-
-func (s *steps) decision(p *Plan) string {
+func (s *steps) decision(p *Plan, notes notice.List) string {
 	purchase := "buy no nodes"
 	switch n := *p.Nodes.ToBuy; {
 	case p.Mix != nil:
@@ -164,13 +155,11 @@ func (s *steps) decision(p *Plan) string {
 		sentence = "change nothing and buy nothing"
 	}
 	restsOnSimulation := p.Kind != Keep || p.Today.Recorded == nil
-	switch {
-	case restsOnSimulation && p.Match != nil && *p.Match == record.Poor:
+	switch doubts := notes.Only(notice.ShortLog, unknownSpeed); {
+	case restsOnSimulation && notes.Has(notice.PoorMatch):
 		sentence += "; but this is uncertain, as the simulation matches the record poorly"
-	case s.coversLittle(p):
-		sentence += "; but this rests on a log of only " + tableprint.Rounded(p.Input.Seconds)
-	case len(p.Offers.Undecided()) > 0:
-		sentence += "; but an offer whose speed nobody has stated may cost less"
+	case doubts != nil:
+		sentence += "; but " + doubts[0].Text
 	}
 	return text.Sentence(sentence)
 }
@@ -203,7 +192,7 @@ func (s *steps) obstacle(p *Plan) (because string, more []string) {
 		if p.Record.Match == record.Poor && !p.Record.UnderstatesWaits() {
 			return "simulated waits are much longer than the real ones", []string{"Check the nodes and the scheduler."}
 		}
-		return "the simulation does not explain the real waits", []string{"More nodes are not shown to shorten them. " + p.Record.Cause()}
+		return "the simulation does not explain the real waits", []string{"More nodes are not shown to shorten them. " + p.Record.Cause().Text}
 	}
 	last := cmp.Or(s.withChanges, s.asIs).result.Curve
 	return "no change and no size up to " + text.Count(last[len(last)-1].Nodes(), "node") + " meets the target",
@@ -266,10 +255,7 @@ func (s *steps) todaySentence(p *Plan) string {
 	case point.Overloaded:
 		sentence += ": more work arrives than it can do"
 	}
-	if p.Match == nil {
-		return sentence + ". No recorded waits check the simulation."
-	}
-	return fmt.Sprintf("%s. %s: simulated waits are off by a factor of %.1f.", sentence, p.Match.Opening(), p.Record.Error)
+	return sentence + ". " + p.matchNote().Text
 }
 
 // purchaseOf words what a setup has to buy, with its cost.
@@ -298,7 +284,7 @@ func (s *steps) alternativeSentences(p *Plan) (list []string) {
 		return list
 	}
 	switch {
-	case s.asIs.has(size.Unconfirming) && s.asIs.Point != nil && p.Mix == nil:
+	case s.asIs.has(notice.Unconfirmed) && s.asIs.Point != nil && p.Mix == nil:
 		list = append(list, "Buying alone would take at least "+purchaseOf(s.asIs, p)+", and the record confirms no size.")
 	case !s.asIs.need().isKnown:
 		list = append(list, "More nodes alone are not shown to meet the target.")
@@ -333,160 +319,4 @@ func (s *steps) gain() string {
 		name, from, to = "GPU-hour of work", before.WorkDelay, after.WorkDelay
 	}
 	return fmt.Sprintf("the mean %s then ends %s late, in place of %s", name, tableprint.Rounded(to*hour), tableprint.Rounded(from*hour))
-}
-
-// undecidedSentences give what the simulation alone says, for a plan that cannot tell.
-func (s *steps) undecidedSentences(p *Plan) (list []string) {
-	if p.Obstacle == UnknownLimits && s.asIs.Fewest > 0 && s.asIs.result.Mix == nil {
-		condition := "If the queues share one pool"
-		if p.Limits == record.LimitsGuessed {
-			condition = "If the guessed limits are right, stay, and grow with the cluster"
-		}
-		nodes := text.Count(s.asIs.Fewest, "node")
-		if s.asIs.has(size.Unconfirming) {
-			nodes += " in the simulation alone"
-		}
-		list = append(list, fmt.Sprintf("%s, the target takes %s.", condition, nodes))
-	}
-	if p.Obstacle == UnknownLimits && p.Record != nil && p.Record.UnderstatesWaits() {
-		list = append(list, "Real waits were longer than the simulated ones. "+p.Record.Cause())
-	}
-	if p.Obstacle != UnknownLimits && p.Limits != "" {
-		list = append(list, "Nobody has stated the limits of the log's queues, which may explain its waits.")
-	}
-	if len(p.Changes) > 0 && !p.TrustsChanges() {
-		list = append(list, "In the simulation alone, it helps to "+actionOf(p.Changes)+": "+s.gain()+".")
-	}
-	return list
-}
-
-var hazardSentences = map[size.Hazard]string{
-	size.Deadlocks:       "This scheduler can deadlock, which more nodes make rarer and do not rule out.",
-	size.RisingLoad:      "The load rises: if that of the log's last quarter lasts, this is too few nodes.",
-	size.ShortLog:        "The log is short against its jobs. If such jobs ran before it, this is too few nodes.",
-	size.IgnoredSettings: "The simulated scheduler ignores some of the site's rules.",
-	size.MixedNodes:      "The nodes are of several kinds, and the further ones copy them in the order of their list. Another kind may do better.",
-	size.RandomFailures:  "The sizes rest on one draw of random failures.",
-}
-
-// hazards returns what could reverse the decision, or harm the cluster.
-func (s *steps) hazards(p *Plan) (list []string) {
-	decided := s.decided(p)
-	for _, h := range decided.Hazards {
-		isIrrelevant := h == size.MixedNodes && *p.Nodes.ToBuy == 0
-		if sentence := hazardSentences[h]; sentence != "" && !isIrrelevant {
-			list = append(list, sentence)
-		}
-	}
-	if p.Limits != "" {
-		list = append(list, "Nobody has stated the limits of the log's queues.")
-	}
-	if other := decided.result.OtherStart; other != nil {
-		premise := map[string]string{"warm": "was busy", "empty": "was empty"}[other.Start]
-		switch {
-		case other.Nodes == nil:
-			list = append(list, "If the cluster "+premise+" when the log began, no size meets the target.")
-		case max(*other.Nodes, p.Nodes.Today) != decided.Needed:
-			list = append(list, fmt.Sprintf("If the cluster %s when the log began, the target takes %s.", premise, text.Count(*other.Nodes, "node")))
-		}
-	}
-	if *p.Nodes.ToBuy > 0 && p.Mix == nil && decided.result.Today.Met && !decided.Suffices {
-		list = append(list, "The simulation alone needs no more nodes; the purchase rests on its correction by the record.")
-	}
-	list = append(list, s.untriedSentences(p, true)...)
-	return slices.Concat(list, risksOf(p.Changes), s.growthSentences(p))
-}
-
-// risksOf also serves optional changes, which can do the same harm.
-func risksOf(changes []advise.Advice) []string {
-	list := []string{}
-	for _, c := range changes {
-		for _, r := range c.Risks {
-			list = append(list, r.Text)
-		}
-	}
-	return list
-}
-
-// untriedSentences name the changes that the search left out before a purchase: either those that lift a limit,
-// which can spare the whole of it, or the others.
-func (s *steps) untriedSentences(p *Plan, liftLimits bool) []string {
-	var parts []string
-	for _, u := range s.all.advice.Untried {
-		liftsLimit := u.Name == "borrowing" || u.Name == "user-limits"
-		if liftsLimit == liftLimits && !slices.Contains(advise.NamesOf(s.all.advice.Changes), u.Name) {
-			parts = append(parts, actions[u.Name])
-		}
-	}
-	if parts == nil || *p.Nodes.ToBuy == 0 {
-		return nil
-	}
-	return []string{"The plan did not try to " + strings.Join(lists.Distinct(parts), " or ") + ", which might spare nodes."}
-}
-
-func (s *steps) growthSentences(p *Plan) []string {
-	purchase := s.decided(p).result.Purchase
-	if purchase == nil || p.Offer != "" {
-		return nil
-	}
-	var parts []string
-	for _, l := range purchase.Lifetimes {
-		switch {
-		case l.Nodes < s.decided(p).Needed:
-		case l.Breaks:
-			parts = append(parts, fmt.Sprintf("%s miss the target from month %d", text.Count(l.Nodes, "node"), l.Month))
-		default:
-			parts = append(parts, fmt.Sprintf("%s still meet the target in month %d", text.Count(l.Nodes, "node"), l.Month))
-		}
-	}
-	if parts == nil {
-		return nil
-	}
-	return []string{fmt.Sprintf("With %s more demand each month, %s.", size.PercentOf(p.Growth), text.List(parts))}
-}
-
-// caveats returns what could change the figures of a decision, the heaviest first.
-func (s *steps) caveats(p *Plan) (list []string) {
-	decided := s.decided(p)
-	if s.declined != nil {
-		list = append(list, "With a change that cannot be undone, the target takes "+purchaseOf(s.declined.sizing, p)+". That saves too little to propose it.")
-	}
-	if n := p.Nodes.WithHeadroom; n != nil && *n > decided.Needed {
-		list = append(list, fmt.Sprintf("There is little room for growth: %s of headroom takes %s in all.", size.PercentOf(s.Headroom), text.Count(*n, "node")))
-	}
-	list = append(list, changeCaveats(p)...)
-	point := decided.Point
-	if len(point.Misses) > 0 {
-		m := point.Misses[0]
-		group := metrics.Group{Kind: m.Kind, Name: m.Name}
-		list = append(list, fmt.Sprintf("On %s, %s (%.0f%% of the work) still miss the target.", text.Count(decided.Needed, "node"), group.Label(), 100*m.Share))
-	}
-	if point.Undone.Unfinished.Jobs > 0 {
-		list = append(list, text.Count(point.Undone.Unfinished.Jobs, "job")+" cannot finish on this cluster, and more nodes do not change that.")
-	}
-	if p.AsIs.Corrected && *p.Nodes.ToBuy > 0 {
-		list = append(list, record.MonthsDiffer)
-	}
-	if p.SetAside != nil {
-		list = append(list, "It would lower the mean delays to "+actionOf(p.SetAside)+", but the target would then cost more to meet.")
-	}
-	list = append(list, s.untriedSentences(p, false)...)
-	return list
-}
-
-// changeCaveats say who loses by the changes, and what the simulation cannot show about them.
-func changeCaveats(p *Plan) (list []string) {
-	if len(p.Changes) > 0 && len(p.Losers) > 0 {
-		l := p.Losers[0]
-		const hour = 3600
-		sentence := fmt.Sprintf("With %s, %s end %s late in place of %s", p.ChangeName(), l.Label(), tableprint.Rounded(l.After*hour), tableprint.Rounded(l.Before*hour))
-		if others := len(p.Losers) - 1; others > 0 {
-			sentence += fmt.Sprintf("; %s too", text.CountOf(others, "more group loses", "more groups lose"))
-		}
-		list = append(list, sentence+".")
-	}
-	for _, c := range p.Changes {
-		list = append(list, c.Caveats...)
-	}
-	return list
 }

@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/study"
@@ -126,6 +127,9 @@ func Read(path string) (*Plan, error) {
 		return nil, nil
 	case !isWhole, isDecided && (p.Decided() == nil || p.After == nil || p.AsIs == nil || p.Nodes.ToBuy == nil), p.Match != nil && p.Record == nil:
 		return nil, study.NoAnswerOf("plan", path)
+	}
+	if p.Findings == nil {
+		p.Findings = p.collect(append(notice.Each("hazard", notice.MayReverse, p.Hazards...), notice.Each("caveat", notice.MayChange, p.Caveats...)...))
 	}
 	return p, nil
 }

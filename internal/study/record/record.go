@@ -37,22 +37,6 @@ type Record struct {
 	causes   causes             // of waits that the simulation lacks, as far as the log shows them
 }
 
-// ChangedDemand returns the paths of the fields that make a what-if of the log.
-func ChangedDemand(f *file.File) (paths []string) {
-	scales := func(factor float64) bool { return factor != 0 && factor != 1 }
-	add := func(changes bool, path string) {
-		if changes {
-			paths = append(paths, path)
-		}
-	}
-	add(scales(f.Scale.Demand), "scale.demand")
-	add(len(f.Scale.TenantDemand) > 0, "scale.tenantDemand")
-	add(scales(f.Scale.Load), "scale.load")
-	add(scales(f.Workload.Scale.Load), "workload.scale.load")
-	add(f.Workload.Resample == "days", "workload.resample")
-	return paths
-}
-
 // AsLogged resolves an evaluator's scenario with the jobs of its log as they were, and further overrides.
 func AsLogged(e *study.Evaluator, more ...file.Override) (*scenario.Scenario, *file.File, error) {
 	var pairs []string

@@ -7,7 +7,6 @@ import (
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/report"
 )
 
 func TestBoundsOfAMatch(t *testing.T) {
@@ -53,7 +52,7 @@ func TestAGoodMatchNamesAPoorFigureAsAnException(t *testing.T) {
 		6 * 3600: "Good match overall, but the real p95 wait was 3.0h, and the simulated one 6.0h.",
 	} {
 		r := &Record{Match: Good, Recorded: map[string]float64{p95: 3 * 3600}, Simulated: map[string]float64{p95: simulated}}
-		if got := r.Short(); got != want {
+		if got := r.Note().Short; got != want {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}
@@ -104,8 +103,7 @@ func TestARunAdmitsMissingTheMeanWaitByAFactorOfTwo(t *testing.T) {
 		recorded, simulated float64
 		admits              bool
 	}{{1000, 1999, false}, {1000, 2000, true}, {1000, 500, true}, {5, 50, false}} {
-		all := &report.Group{Recorded: &report.GroupWaits{Mean: &c.recorded}, Runs: []report.GroupWaits{{Mean: &c.simulated}}}
-		if got := farFromRecord(all); (got != nil) != c.admits {
+		if got := (Reference{mean: &c.recorded}).Mismatch([]float64{c.simulated}); (got != nil) != c.admits {
 			t.Errorf("%+v: %q", c, got)
 		}
 	}

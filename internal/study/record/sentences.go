@@ -5,6 +5,7 @@ import (
 	"math"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -30,34 +31,38 @@ func (r *Record) worst() string {
 // UnderstatesWaits reports whether the match is poor because real waits were longer.
 func (r *Record) UnderstatesWaits() bool { return r.Match == Poor && r.Pair(r.worst()).TooShort() }
 
-// Sentence states the match, with the figure that differs most.
-func (r *Record) Sentence() string {
-	statistic := r.worst()
-	p := r.Pair(statistic)
-	return fmt.Sprintf("%s with the record: simulated waits are off by a factor of %.2f. On %s the %s wait was %s, and is %s in the simulation.",
-		r.Match.Opening(), r.Error, text.Count(r.Nodes, "node"), statistic, tableprint.Duration(p.Recorded), tableprint.Duration(p.Predicted))
+// Code returns that of the note on a match: good-match, fair-match or notice.PoorMatch.
+func (m Match) Code() notice.Code { return notice.Code(m + "-match") }
+
+// Note words a match and its error. A poor match could reverse an answer, and a fair one change it.
+func (m Match) Note(format string, args ...any) notice.Note {
+	weights := map[Match]notice.Weight{Good: notice.Background, Fair: notice.MayChange, Poor: notice.MayReverse}
+	return notice.Warning(m.Code(), m.Opening()+format, args...).Weighing(weights[m])
 }
 
-// MonthsDiffer qualifies a corrected wait. docs/validation.md has the evidence.
-const MonthsDiffer = "Another month's waits often differ from these by a factor of two or more."
-
-// Short is Sentence for a brief. It names a figure that matches poorly as an exception to a better verdict.
-func (r *Record) Short() string {
+// Note states the match, with the figure that differs most. The short text names a figure that matches poorly as
+// an exception to a better match.
+func (r *Record) Note() notice.Note {
 	statistic := r.worst()
 	p := r.Pair(statistic)
 	opening := r.Match.Opening() + ":"
 	if r.Match != Poor && MatchOf(Error([]Pair{p})) == Poor {
 		opening = r.Match.Opening() + " overall, but"
 	}
-	return fmt.Sprintf("%s the real %s wait was %s, and the simulated one %s.",
-		opening, statistic, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
+	return r.Match.Note(" with the record: simulated waits are off by a factor of %.2f. On %s the %s wait was %s, and is %s in the simulation.",
+		r.Error, text.Count(r.Nodes, "node"), statistic, tableprint.Duration(p.Recorded), tableprint.Duration(p.Predicted)).
+		WithShort("%s the real %s wait was %s, and the simulated one %s.",
+			opening, statistic, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
 }
 
-// Cause says why real waits may have been longer than the simulated ones.
-func (r *Record) Cause() string { return r.causes.sentence(tableprint.Duration) }
+// MonthsDiffer qualifies a corrected wait. docs/validation.md has the evidence.
+const MonthsDiffer = "Another month's waits often differ from these by a factor of two or more."
 
-// ShortCause is Cause for a brief.
-func (r *Record) ShortCause() string { return r.causes.sentence(tableprint.Rounded) }
+// Cause says why real waits may have been longer than the simulated ones.
+func (r *Record) Cause() notice.Note {
+	return notice.Doubt(notice.UnexplainedWaits, "%s", r.causes.sentence(tableprint.Duration)).
+		WithShort("%s", r.causes.sentence(tableprint.Rounded))
+}
 
 // causes is what a log shows to have held jobs back, and the scenario lacks.
 type causes struct {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -33,8 +34,9 @@ type Answer struct {
 	Limits  record.Limits `json:"limits,omitempty"`
 	Changes []string      `json:"changes,omitempty"` // that advise has made to the scenario
 
-	Assumptions notice.List `json:"assumptions"`
-	Warnings    notice.List `json:"warnings"`
+	Assumptions notice.List     `json:"assumptions"`
+	Warnings    notice.List     `json:"warnings"`
+	Findings    notice.Findings `json:"findings"`
 
 	question *Question
 }
@@ -73,6 +75,8 @@ type PolicyResult struct {
 	// Headline counts the first Sentences, which state the answer and its caveats.
 	Headline int `json:"headline_sentences"`
 
+	Notes notice.List `json:"-"` // Answer.Findings stores those of all policies
+
 	answer, steady int // positions in Curve; -1 if there is none
 	bisected       bool
 	poolsAreNew    bool
@@ -103,7 +107,7 @@ func (a *Answer) AllMet() bool {
 
 func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
 	a := &Answer{Scenario: s.Name, Field: q.Field, From: label(q.Values[0]), To: label(q.Values[len(q.Values)-1]), Count: len(q.Values),
-		Seeds: q.Seeds, question: q, Doubts: q.doubts, Limits: q.limits, Changes: q.changes,
+		Seeds: q.Seeds, question: q, Doubts: lists.Map(q.doubts, notice.Note.Subject), Limits: q.limits, Changes: q.changes,
 		Assumptions: append(notice.List{}, s.Assumptions...), Warnings: append(notice.List{}, s.Warnings...)}
 	if q.buysNodes() { // the smallest cluster of the range may lack whole kinds of node; see complete
 		a.Warnings = notice.List{}
@@ -183,6 +187,7 @@ func (f *PolicyResult) conclude(q *Question) {
 	for _, metric := range q.targetMetrics() {
 		f.Levels = append(f.Levels, f.level(metric))
 	}
+	f.Notes = f.check(q)
 	headline := f.headline(q)
 	f.Headline, f.Sentences = len(headline), append(headline, f.details(q)...)
 }

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -20,13 +19,13 @@ import (
 // brief presents the answer on one screen. It needs the question, which a stored answer lacks.
 func (a *Answer) brief() *answer.Brief {
 	q, first := a.question, &a.Policies[0]
-	b := &answer.Brief{Subject: a.subject(), Covers: a.Covers}
+	b := &answer.Brief{Subject: a.subject()}
 	if q.doubts != nil {
-		b.Headline = record.DoubtSentences("No answer is given", q.doubts)
+		b.Headline = first.Sentences[:first.Headline]
 		return b
 	}
 	if len(a.Policies) > 1 {
-		b.Headline, b.Table = slices.Concat(a.comparedAnswers(), a.Limits.Short(), a.comparedDoubts()), a.policyTable()
+		b.Headline, b.Table = a.comparedAnswers(), a.policyTable()
 		for i := len(a.Policies) - 1; i > 0; i-- { // the headline has the answer of each
 			b.SpareRows = append(b.SpareRows, i)
 		}
@@ -36,11 +35,7 @@ func (a *Answer) brief() *answer.Brief {
 		}
 		return b
 	}
-	b.Headline = slices.Concat(first.shortToday(q), first.shortAnswer(q), a.Limits.Short())
-	for _, d := range first.doubtsOf(q) {
-		b.Headline = append(b.Headline, d.sentence)
-	}
-	b.Table, b.Caveats = first.hardwareTable(q), first.shortCaveats(q)
+	b.Headline, b.Table = slices.Concat(first.shortToday(q), first.shortAnswer(q)), first.hardwareTable(q)
 	isCorrected := first.Curve[0].Corrected != nil
 	switch {
 	case len(b.Table.Rows) > 0:
@@ -54,26 +49,12 @@ func (a *Answer) brief() *answer.Brief {
 		b.Table = a.valueTable(first)
 	}
 	if first.Match == record.Good {
-		b.Legend = append(b.Legend, first.Record.Short())
+		b.Legend = append(b.Legend, first.Record.Note().Short)
 	}
 	if isCorrected && first.Record != nil {
 		b.Legend = append(b.Legend, record.MonthsDiffer)
 	}
-	if first.Match == record.Fair {
-		b.LightCaveats = append(b.LightCaveats, first.Record.Short())
-	}
-	if p := first.decisive(); !p.differs() && p.Seeds[0].basis.Replays <= 1 {
-		b.LightCaveats = append(b.LightCaveats, ranking.OneSizing)
-	}
 	return b
-}
-
-// Covers reports whether the answer has weighed a note itself, so that its headline need not repeat it.
-func (a *Answer) Covers(n notice.Note) bool {
-	if a.Doubts != nil {
-		return record.CoversDoubts(n)
-	}
-	return record.Covers(true)(n) // doubtsOf tells of an empty start
 }
 
 var boundWords = map[string]string{"<=": "at most", "<": "under", ">=": "at least", ">": "over", "==": "exactly"}
@@ -125,10 +106,12 @@ func meetOrMiss(nodes int, met bool) string {
 	return text.Plural(nodes, "misses", "miss")
 }
 
-// isWhatIf reports whether the record is that of another setup than today's row.
-func (f *PolicyResult) isWhatIf(q *Question) bool {
-	r := f.Record
-	return len(q.changes) > 0 || q.demandChanged || f.poolsAreNew || r.Changed || r.Nodes != f.Today.Nodes || r.Policy != f.Policy
+// hasOwnRecord reports whether the record covers a target, and is that of the setup in today's row.
+func (f *PolicyResult) hasOwnRecord(q *Question) bool {
+	if f.Today == nil || f.Today.RecordedMet == nil || f.poolsAreNew {
+		return false
+	}
+	return q.difference.With(f.Record, f.Today.Nodes, f.Policy).Allows(record.ForSimulation)
 }
 
 // recordedFigure gives the recorded value of the first target that the record misses, or else of the first.
@@ -148,7 +131,7 @@ func (f *PolicyResult) shortToday(q *Question) []string {
 		return nil
 	}
 	subject := q.todaysSubject(t.Nodes)
-	if t.RecordedMet != nil && !f.isWhatIf(q) {
+	if f.hasOwnRecord(q) {
 		s := fmt.Sprintf("%s %s the target: %s.", subject, meetOrMiss(t.Nodes, *t.RecordedMet), t.recordedFigure(q))
 		switch {
 		case t.Met && !*t.RecordedMet:
@@ -183,7 +166,7 @@ func (f *PolicyResult) shortAnswer(q *Question) []string {
 	if f.saysUnexplained(q) {
 		t := c.unreachable(q)
 		return []string{fmt.Sprintf("No %s is shown to meet the target: %s of the recorded %s is not explained by the simulation.",
-			q.valueNoun(), shortValue(c.Unexplained, t.Metric), metrics.Title(t.Metric)), f.Record.ShortCause()}
+			q.valueNoun(), shortValue(c.Unexplained, t.Metric), metrics.Title(t.Metric))}
 	}
 	offers := f.Offers.Sentences(q.currency)
 	switch {
@@ -287,38 +270,6 @@ func (p *Purchase) shortSentence(base string) string {
 	return fmt.Sprintf("Headroom is your choice: %s%s makes it %s.", PercentOf(p.Headroom), base, nodes)
 }
 
-// shortCaveats names the groups that miss the target at the answer, and a pool that may hide limits.
-func (f *PolicyResult) shortCaveats(q *Question) (sentences []string) {
-	p, hasAnswer := f.decisive(), f.answer >= 0 && !f.saysUnexplained(q)
-	onCurve := false
-	switch {
-	case f.Mix != nil && f.Met:
-		p, hasAnswer = f.Mix.Cheapest.Point, true
-	case f.Offers.Cheapest() != nil:
-		p, hasAnswer = f.Offers.Cheapest().Point, true
-	default:
-		onCurve = true
-	}
-	if hasAnswer && len(p.Misses) > 0 {
-		m := p.Misses[0]
-		group := metrics.Group{Kind: m.Kind, Name: m.Name}
-		where := "At " + label(p.Values)
-		if !onCurve { // the headline names a purchase, and not this total
-			where = "With that choice"
-		}
-		s := fmt.Sprintf("%s, %s (%.0f%% of the work) have a %s of %s.", where, group.Label(), 100*m.Share, metrics.Title(m.Metric), m.short)
-		switch {
-		case !onCurve:
-		case f.AllGroups == nil:
-			s += " No value serves all groups."
-		default:
-			s += " As simulated, all groups meet the target at " + label(f.AllGroups) + "."
-		}
-		sentences = append(sentences, s)
-	}
-	return append(sentences, q.mixedSentences()...)
-}
-
 // againstToday words a difference in nodes.
 func againstToday(more int) string {
 	switch {
@@ -328,4 +279,10 @@ func againstToday(more int) string {
 		return fmt.Sprintf("%d fewer than today", -more)
 	}
 	return "as today"
+}
+
+// saysUnexplained reports whether shortAnswer already says that the simulation lacks the real waits.
+func (f *PolicyResult) saysUnexplained(q *Question) bool {
+	c := f.Corrected
+	return c != nil && c.Answer == nil && f.Purchase == nil && !f.unconfirmed && c.unreachable(q) != nil
 }

@@ -78,7 +78,7 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 			continue
 		}
 		heading := "recorded"
-		if f.isWhatIf(q) {
+		if !f.hasOwnRecord(q) {
 			heading = "recorded before"
 		}
 		column(heading, func(p markedPoint) string {

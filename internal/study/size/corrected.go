@@ -160,7 +160,7 @@ func (f *PolicyResult) correctedSentences(q *Question) []string {
 	negation := map[bool]string{true: " not", false: ""}[q.buysNodes()]
 	if t := c.unreachable(q); t != nil && c.Answer == nil {
 		return []string{fmt.Sprintf("%s%s shown to meet the target: the simulation does not explain %s of the recorded %s, and that part alone misses it. %s",
-			remedy, negation, metricText(c.Unexplained, t.Metric), t.Metric, f.Record.Cause())}
+			remedy, negation, metricText(c.Unexplained, t.Metric), t.Metric, f.Record.Cause().Text)}
 	}
 
 	sentences := []string{f.correctedAnswerText()}
@@ -168,7 +168,7 @@ func (f *PolicyResult) correctedSentences(q *Question) []string {
 		recorded := f.Record.Recorded[v.Name]
 		if v.Number > 0 && ranking.FarApart(max(recorded, v.Number), max(0, recorded-v.Number)) {
 			sentences = append(sentences, fmt.Sprintf("%s%s shown to remove %s of %s, which the simulation does not explain. %s",
-				remedy, negation, tableprint.Duration(v.Number), v.Name, f.Record.Cause()))
+				remedy, negation, tableprint.Duration(v.Number), v.Name, f.Record.Cause().Text))
 			break
 		}
 	}
@@ -188,7 +188,7 @@ func (f *PolicyResult) correctedAnswerText() string {
 	if c.Answer == nil {
 		p := &f.Curve[c.last]
 		metric := p.Corrected[0].Name
-		return fmt.Sprintf("%s, no evaluated value meets the targets: at %s %s is %s. A wider range in --vary may have one.",
+		return fmt.Sprintf("%s, no evaluated value meets the targets: at %s %s is %s. "+widerRange+".",
 			opening, label(p.Values), metric, metricText(p.Corrected, metric))
 	}
 	if slices.Equal(c.Answer, f.Answer) {

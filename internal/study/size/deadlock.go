@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
@@ -49,9 +50,9 @@ func (p *Point) partialGangsWhere(test func(*partialGangs) bool) *partialGangs {
 	return nil
 }
 
-// deadlockSentences names the last value at which gangs block each other. Without one, it names a
+// deadlockNotes names the last value at which gangs block each other. Without one, it names a
 // deadlock of another cause at the answer, or says that instant timing may hide one.
-func (f *PolicyResult) deadlockSentences(q *Question) []string {
+func (f *PolicyResult) deadlockNotes(q *Question) notice.List {
 	const shownJobs = 3
 	describe := func(p *Point, gangs *partialGangs) string {
 		holders := fmt.Sprintf(text.Plural(len(gangs.Jobs), "job %s holds", "jobs %s hold"), text.Few(gangs.Jobs, shownJobs))
@@ -61,18 +62,19 @@ func (f *PolicyResult) deadlockSentences(q *Question) []string {
 		p := &f.Curve[i]
 		gangs := p.partialGangsWhere(func(g *partialGangs) bool { return g.Mutual && !g.placesWhole })
 		if gangs != nil {
-			return []string{describe(p, gangs) + " With other arrival times that can happen at other values too. More GPUs make " +
-				"such a deadlock rarer but do not rule it out, so also size a policy that admits a job only with a node for " +
-				"every pod, such as gang-topology."}
+			n := notice.Doubt(notice.Deadlocks, "%s With other arrival times that can happen at other values too. More GPUs make "+
+				"such a deadlock rarer but do not rule it out.", describe(p, gangs))
+			return notice.List{n.WithRemedy(", so ", "also size a policy that admits a job only with a node for every pod, such as gang-topology")}
 		}
 	}
 	decisive := f.decisive()
 	if gangs := decisive.partialGangsWhere(func(g *partialGangs) bool { return g.Jobs != nil }); gangs != nil {
-		return []string{describe(decisive, gangs)}
+		return notice.Each(partialGang, notice.MayReverse, describe(decisive, gangs))
 	}
 	if f.answer >= 0 && decisive.partialGangsWhere(func(g *partialGangs) bool { return g.untimed }) != nil {
-		return []string{fmt.Sprintf("With %s = %s, gangs wait while %s binds their pods one by one. Instant timing hides the "+
-			"deadlocks that this can cause, so check the answer with --set timing=kubernetes.", q.Field, label(decisive.Values), f.Policy)}
+		n := notice.Doubt(partialGang, "With %s = %s, gangs wait while %s binds their pods one by one. Instant timing hides the "+
+			"deadlocks that this can cause.", q.Field, label(decisive.Values), f.Policy)
+		return notice.List{n.WithRemedy(", so ", "check the answer with --set timing=kubernetes")}
 	}
 	return nil
 }

@@ -1,10 +1,8 @@
 package size
 
 import (
-	"fmt"
-
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
@@ -34,24 +32,25 @@ func usableGPUs(r *sim.Result) float64 {
 // fewFailures is the count below which its relative standard error exceeds a sixth or so.
 const fewFailures = 30
 
-// failureSentences says what an answer under random failures rests on.
-func (f *PolicyResult) failureSentences() (sentences []string) {
+// failureNotes says what an answer under random failures rests on.
+func (f *PolicyResult) failureNotes() (notes notice.List) {
 	seeds := f.decisive().Seeds
 	failures, basis := seeds[0].failures, seeds[0].basis
 	if basis.RandomFailures && len(seeds) == 1 {
-		sentences = append(sentences, ranking.OneDraw)
+		notes.Add(notice.Doubt(notice.RandomFailures, "This rests on one draw of the failures, and another may give another answer.").
+			WithRemedy("; ", "use --seeds"))
 	}
 	var seen int64
 	for i := range seeds {
 		seen += seeds[i].failedNodes
 	}
 	if basis.RandomFailures && seen < fewFailures {
-		sentences = append(sentences, fmt.Sprintf("The runs at this value saw %s in their windows, too few to show what failures cost; "+
-			"use more seeds or a later until.", text.Count(int(seen), "node failure")))
+		notes.Add(notice.Doubt(failureModel, "The runs at this value saw %s in their windows, too few to show what failures cost.",
+			text.Count(int(seen), "node failure")).WithRemedy("; ", "use more seeds or a later until"))
 	}
 	if failures != nil && len(failures.Rates) > 0 {
-		sentences = append(sentences, "It assumes independent failures. Real ones cluster, and can need twice the spares; "+
-			"failures.trace takes a log of real ones.")
+		notes.Add(notice.Doubt(failureModel, "It assumes independent failures. Real ones cluster, and can need twice the spares.").
+			WithRemedy("; ", "failures.trace takes a log of real ones"))
 	}
-	return sentences
+	return notes
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -82,21 +83,37 @@ func (p *Point) servesAll() bool { return p.Met && len(p.Misses) == 0 }
 // shownMisses bounds the groups that a sentence names. JSON has all.
 const shownMisses = 4
 
-func (f *PolicyResult) missSentences() []string {
-	if f.answer < 0 || f.Curve[f.answer].servesAll() {
-		return nil
+// missNotes names the groups that miss the target at the answer, and with the cheapest mix or offer.
+func (f *PolicyResult) missNotes(q *Question) (notes notice.List) {
+	worst := func(p *Point) string {
+		m := p.Misses[0]
+		group := metrics.Group{Kind: m.Kind, Name: m.Name}
+		return fmt.Sprintf("%s (%.0f%% of the work) have a %s of %s", group.Label(), 100*m.Share, metrics.Title(m.Metric), m.short)
 	}
-	p := &f.Curve[f.answer]
+	chosen := f.chosenHardware()
+	if chosen != nil && len(chosen.Misses) > 0 {
+		notes.Add(notice.Warning(notice.GroupsMiss, "With that choice, %s.", worst(chosen)))
+	}
+	p := f.decisive()
+	if f.answer < 0 || f.Mix != nil || len(p.Misses) == 0 {
+		return notes
+	}
 	var groups []string
 	for _, m := range p.Misses {
 		group := metrics.Group{Kind: m.Kind, Name: m.Name}
 		groups = append(groups, fmt.Sprintf("%s (%.0f%% of the work; %s is %s)", group.Label(), 100*m.Share, m.Metric, m.value))
 	}
-	remedy := "No evaluated value serves every size class and tenant."
+	served, short := "No evaluated value serves every size class and tenant", "No value serves all groups"
 	if f.AllGroups != nil {
-		remedy = "Every size class and tenant meets it at " + label(f.AllGroups) + "."
+		served = "Every size class and tenant meets it at " + label(f.AllGroups)
+		short = "As simulated, all groups meet the target at " + label(f.AllGroups)
 	}
-	return []string{fmt.Sprintf("At %s the target is missed by %s. %s", label(p.Values), text.Few(groups, shownMisses), remedy)}
+	n := notice.Warning(notice.GroupsMiss, "At %s the target is missed by %s. %s.", label(p.Values), text.Few(groups, shownMisses), served).
+		WithShort("At %s, %s. %s.", label(p.Values), worst(p), short)
+	if isProposed := chosen == nil && !f.saysUnexplained(q); !isProposed {
+		n.Weight = notice.Background
+	}
+	return append(notes, n)
 }
 
 // quotaLimit returns the queue that waits longest for quota, or "" unless quota causes more than half
@@ -129,30 +146,36 @@ func borrowsFreely(queues []file.Queue) bool {
 	return len(queues) > 0 && !slices.ContainsFunc(queues, isConfined)
 }
 
-// quotaSentences says that no answer was found because quota does not grow with the cluster, or that
+// quotaNotes says that no answer was found because quota does not grow with the cluster, or that
 // the last nodes of an answer are bought only for their quota.
-func (f *PolicyResult) quotaSentences(q *Question) []string {
+func (f *PolicyResult) quotaNotes(q *Question) notice.List {
 	if f.answer > 0 && q.buysNodes() {
 		below := &f.Curve[f.answer-1]
 		if below.Seeds[0].quotaLimit == "" || below.onlyOverloaded || borrowsFreely(q.evaluator.Base.Queues) {
 			return nil
 		}
-		return []string{fmt.Sprintf("At %s most waiting is for quota, while enough GPUs are free. If the queues could borrow "+
-			"from each other, fewer nodes might do: run advise before you buy.", label(below.Values))}
+		n := notice.Doubt(waitsForQuota, "At %s most waiting is for quota, while enough GPUs are free. If the queues could borrow "+
+			"from each other, fewer nodes might do.", label(below.Values)).
+			WithRemedy(": ", "run advise before you buy").
+			WithShort("Jobs wait mostly for quota, so borrowing may save nodes: run advise first.")
+		return notice.List{n}
 	}
 	last := f.decisive()
 	queue := last.Seeds[0].quotaLimit
 	if f.answer >= 0 || queue == "" || !q.loadVaries || strings.Contains(q.Field, "quota") {
 		return nil
 	}
+	waitsFor := func(what, remedy string) notice.List {
+		return notice.List{notice.Doubt(waitsForQuota, "At %s most waiting is for %s.", label(last.Values), what).WithRemedy(". ", "%s", remedy)}
+	}
 	switch base := q.evaluator.Base; {
 	case base.Scale.GrowsQuotas():
-		return []string{fmt.Sprintf("At %s most waiting is for quota, although quotas follow the cluster's size. A small quota may "+
-			"need a larger range (--vary), and a limit per user or job does not grow: run advise before you buy.", label(last.Values))}
+		return waitsFor("quota, although quotas follow the cluster's size",
+			"A small quota may need a larger range (--vary), and a limit per user or job does not grow: run advise before you buy")
 	case base.Slurm != nil && base.Queues == nil:
-		return []string{fmt.Sprintf("At %s most waiting is for Slurm's limits, and more nodes raise none. --set scale.quotas=proportional "+
-			"lets GrpTRES grow with the cluster; a limit per user or job needs a --set of its own.", label(last.Values))}
+		return waitsFor("Slurm's limits, and more nodes raise none",
+			"--set scale.quotas=proportional lets GrpTRES grow with the cluster; a limit per user or job needs a --set of its own")
 	}
-	return []string{fmt.Sprintf("At %s most waiting is for quota, above all in queue %s, and more nodes add no quota. "+
-		"--set scale.quotas=proportional lets all quotas grow with the cluster, or vary one with a second --vary 'queues[%s].quota.gpu=...' of as many values.", label(last.Values), queue, queue)}
+	return waitsFor("quota, above all in queue "+queue+", and more nodes add no quota", "--set scale.quotas=proportional lets all quotas "+
+		"grow with the cluster, or vary one with a second --vary 'queues["+queue+"].quota.gpu=...' of as many values")
 }

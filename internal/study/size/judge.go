@@ -78,7 +78,7 @@ func (a *Answer) SeedsDiffer() bool {
 }
 
 // basisSentences says where the answer rests on less than it seems to.
-func (f *PolicyResult) basisSentences(q *Question) (out []string) {
+func (f *PolicyResult) basisSentences() (out []string) {
 	anySeed := func(is func(s Seed) bool) int {
 		return slices.IndexFunc(f.Curve, func(p Point) bool { return slices.ContainsFunc(p.Seeds, is) })
 	}
@@ -88,11 +88,6 @@ func (f *PolicyResult) basisSentences(q *Question) (out []string) {
 	}
 	if anySeed(func(s Seed) bool { return s.followed }) >= 0 {
 		out = append(out, "Jobs that until cuts off are followed to their end for waits and completion times.")
-	}
-	p := f.decisive()
-	onlyDelays := !slices.ContainsFunc(q.Targets, func(t Target) bool { return !isDelay(t.Metric) })
-	if !p.differs() {
-		out = append(out, p.Seeds[0].basis.OfTargets(onlyDelays))
 	}
 	return out
 }

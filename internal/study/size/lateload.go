@@ -1,10 +1,10 @@
 package size
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -34,9 +34,9 @@ func capacityBetween(r *sim.Result, from, to int64) (capacity float64) {
 	return capacity
 }
 
-// lateLoadSentences warns if the load with which a log ends would overload the recommended nodes or,
+// lateLoadNotes warns if the load with which a log ends would overload the recommended nodes or,
 // without a recommendation, the answer.
-func (f *PolicyResult) lateLoadSentences(q *Question) []string {
+func (f *PolicyResult) lateLoadNotes(q *Question) notice.List {
 	if f.answer < 0 || !q.loadVaries || q.rents {
 		return nil
 	}
@@ -56,12 +56,12 @@ func (f *PolicyResult) lateLoadSentences(q *Question) []string {
 		from = max(from, p.Seeds[i].steady.late.From)
 	}
 	start := file.Duration(time.Duration(from).Round(time.Hour))
-	sentence := fmt.Sprintf("In the last quarter of the period, from %s on, the load is %.1f times its mean and overloads the cluster "+
+	n := notice.Doubt(notice.RisingLoad, "In the last quarter of the period, from %s on, the load is %.1f times its mean and overloads the cluster "+
 		"(load %.2f with %s = %s). If that lasts, %s.", start, rise, load, q.Field, label(values), verdict)
 	if keepsTimesOfLog(q.evaluator.Base) {
-		sentence += fmt.Sprintf(" To size that part alone, add --set workload.trace.window.from=%s.", start)
+		n = n.WithRemedy(". ", "To size that part alone, add --set workload.trace.window.from=%s", start)
 	}
-	return []string{sentence}
+	return notice.List{n.WithShort("The load rises in the last quarter of the log. If it stays there, this answer is too small.")}
 }
 
 // nearestToRecommended returns the recommended point. A recommendation beyond the range has no run,

@@ -2,9 +2,9 @@ package size
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -57,29 +57,33 @@ func (p *Point) steadyLoad() float64 {
 // isOverloaded tolerates the rounding of a load of exactly 1.
 func (p *Point) isOverloaded() bool { return p.steadyLoad() > 1+1e-9 }
 
-// overloadSentences explains the values that meet the targets only because the log ends.
-func (f *PolicyResult) overloadSentences() []string {
+// overloadNotes explains the values that meet the targets only because the log ends.
+func (f *PolicyResult) overloadNotes() notice.List {
 	const why = "more work arrives than the cluster can do (load %.2f), so the queue grows for as long as this demand lasts"
 	if f.answer >= 0 && f.Curve[f.answer].isOverloaded() {
 		p := &f.Curve[f.answer]
-		return []string{fmt.Sprintf("The answer holds only for a burst of this length: at %s "+why+".", label(p.Values), p.steadyLoad())}
+		n := notice.Doubt(notice.Overloaded, "The answer holds only for a burst of this length: at %s "+why+".", label(p.Values), p.steadyLoad())
+		return notice.List{n.WithShort("At %s jobs ask for %.0f%% of the cluster, so this holds only for a burst.", label(p.Values), 100*p.steadyLoad())}
 	}
 	i := slices.IndexFunc(f.Curve, func(p Point) bool { return p.onlyOverloaded })
 	if i < 0 {
 		return nil
 	}
 	p := &f.Curve[i]
-	return []string{fmt.Sprintf("At %s the targets hold only because the jobs end: "+why+"; --allow-overload accepts that.",
-		label(p.Values), p.steadyLoad())}
+	n := notice.Doubt(onlyOverloaded, "At %s the targets hold only because the jobs end: "+why+".", label(p.Values), p.steadyLoad())
+	return notice.List{n.WithRemedy("; ", "--allow-overload accepts that").Weighing(f.weightOfRejected())}
 }
 
-func (f *PolicyResult) emptyStartSentences() []string {
+func (f *PolicyResult) emptyStartNotes() notice.List {
 	late := f.decisive().median(func(s *Seed) float64 { return s.steady.lateShare })
 	if late < demand.EmptyStartMatters || f.Record != nil { // a record shows how well the start fits
 		return nil
 	}
-	return []string{fmt.Sprintf("The cluster starts empty, and the log is short against its jobs: %.0f%% of their work lies after "+
-		"the last submission. If such jobs ran before too, the answer is too optimistic; --set workload.start=warm adds them.", 100*late)}
+	n := notice.Doubt(notice.LateWork, "The cluster starts empty, and the log is short against its jobs: %.0f%% of their work lies after "+
+		"the last submission. If such jobs ran before too, the answer is too optimistic.", 100*late).
+		WithRemedy("; ", "--set workload.start=warm adds them").
+		WithShort("The cluster starts empty, which is too optimistic for jobs this long; try --set workload.start=warm.")
+	return notice.List{n}
 }
 
 // decisive returns the answer or, without one, the last value.

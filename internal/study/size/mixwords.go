@@ -31,7 +31,7 @@ func (m *Mix) sentences() []string {
 		return []string{"No number of owned nodes is shown to meet the target, with or without renting."}
 	}
 	first := fmt.Sprintf("The least total cost is %s an hour: %s.", tableprint.Money(m.Cheapest.CostPerHour, m.Currency), m.Action(m.Cheapest))
-	return slices.Concat([]string{first}, m.Alternative(), m.Hazards())
+	return slices.Concat([]string{first}, m.Alternative(), m.conditions())
 }
 
 // Alternative compares the cheapest mix with the best one that does, or does not, rent.
@@ -57,8 +57,8 @@ func shareText(share float64) string {
 	return fmt.Sprintf("%.0f%%", 100*share)
 }
 
-// Hazards returns what could reverse the cheapest mix.
-func (m *Mix) Hazards() (sentences []string) {
+// conditions returns what could reverse the cheapest mix.
+func (m *Mix) conditions() (sentences []string) {
 	if m.AtEdge {
 		sentences = append(sentences, "That size is at an end of those that were tried, so one beyond it may cost less.")
 	}

@@ -24,23 +24,7 @@ type Outlook struct {
 	// Cost is the price, for 30 days, of the nodes that Needed adds; with pools, of all owned and rented nodes.
 	// It is nil without prices.
 	Cost *float64
-
-	Hazards []Hazard
 }
-
-// A Hazard is a finding of a search that can make its answer too small.
-type Hazard string
-
-// The hazards, the heaviest first.
-const (
-	Unconfirming    Hazard = "unconfirmed"      // only the simulation meets the targets; see Unconfirmed
-	Deadlocks       Hazard = "deadlock"         // at some size
-	RisingLoad      Hazard = "rising-load"      // the last quarter of the log overloads the recommended nodes
-	ShortLog        Hazard = "short-log"        // the cluster starts empty, and the jobs are long against the log
-	IgnoredSettings Hazard = "ignored-settings" // the policy has no equivalent of some rules of the site
-	MixedNodes      Hazard = "mixed-nodes"      // sizes repeat a list of unlike nodes
-	RandomFailures  Hazard = "random-failures"  // one draw of failures decides
-)
 
 // Nodes returns the value of a point in a search for the fewest nodes.
 func (p *Point) Nodes() int {
@@ -62,7 +46,6 @@ func (p *Point) Expected(metric string) (value float64, ok bool) {
 func (a *Answer) Outlook(ctx context.Context) (o Outlook, err error) {
 	q, f := a.question, &a.Policies[0]
 	o = f.sizes()
-	o.Hazards = f.hazards(q)
 	if o.Point == nil || o.Cost != nil {
 		return o, nil
 	}
@@ -76,7 +59,7 @@ func (a *Answer) Outlook(ctx context.Context) (o Outlook, err error) {
 	return o, err
 }
 
-// sizes returns an Outlook without its hazards, and without the cost of more nodes of today's kind.
+// sizes returns an Outlook without the cost of more nodes of today's kind.
 func (f *PolicyResult) sizes() (o Outlook) {
 	today := f.Today.Nodes
 	o.Suffices = f.Today.suffices()
@@ -119,23 +102,4 @@ func (f *PolicyResult) sizes() (o Outlook) {
 	}
 	o.Needed = o.Point.Nodes()
 	return o
-}
-
-func (f *PolicyResult) hazards(q *Question) (found []Hazard) {
-	add := func(h Hazard, applies bool) {
-		if applies {
-			found = append(found, h)
-		}
-	}
-	deadlocks := func(p Point) bool {
-		return p.partialGangsWhere(func(g *partialGangs) bool { return g.Mutual && !g.placesWhole }) != nil
-	}
-	add(Unconfirming, f.unconfirmed)
-	add(Deadlocks, slices.ContainsFunc(f.Curve, deadlocks))
-	add(RisingLoad, f.lateLoadSentences(q) != nil)
-	add(ShortLog, f.emptyStartSentences() != nil)
-	add(IgnoredSettings, f.ignoredSentences() != nil)
-	add(MixedNodes, q.mixedNodes && f.Offers.Cheapest() == nil)
-	add(RandomFailures, f.decisive().Seeds[0].basis.RandomFailures)
-	return found
 }

@@ -1,9 +1,10 @@
 package size
 
 import (
-	"slices"
 	"strconv"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
 )
 
 // resultOf makes a search from its points for 1, 2, 3... nodes. In simulated and corrected, y meets the targets.
@@ -62,7 +63,7 @@ func TestAnOutlookPricesWhatItAdds(t *testing.T) {
 	} {
 		a, _ := findAnswer(t, askOf(t, parse(t, evenJobs+more), []string{"nodes=8..20"}, "wait.p90_seconds<=6h"))
 		o, err := a.Outlook(t.Context())
-		if err != nil || o.Needed != 16 || *o.Cost != want || slices.Contains(o.Hazards, Unconfirming) {
+		if err != nil || o.Needed != 16 || *o.Cost != want || a.Policies[0].Notes.Has(notice.Unconfirmed) {
 			t.Errorf("%s: %+v, %v", more, o, err)
 		}
 	}

@@ -103,8 +103,6 @@ func (q *Question) meetsTargets(seconds map[string]float64) bool {
 	})
 }
 
-const unconfirmedSentence = "Only the simulation meets the target there, and the record does not confirm it."
-
 // recommend returns the nodes to have, or nil if the question or the evidence supports no number.
 func (s *search) recommend(today *Today) (*Purchase, error) {
 	if s.q.doubts != nil || s.q.rents { // a pool is the headroom of a cluster that has one
@@ -254,24 +252,16 @@ func (f *PolicyResult) purchaseSentences(q *Question) []string {
 		b.WriteString(". Some size classes or tenants still miss the target there")
 	}
 	sentences := []string{b.String() + "."}
-	if p.Basis == Unconfirmed {
-		sentences = append(sentences, unconfirmedSentence)
-	}
 	if p.Difference > 0 && f.Today.suffices() {
 		sentences = append(sentences, "Today's nodes suffice for this demand, so the further ones are headroom, which is your choice.")
 	}
-	if p.quotaCap != nil {
-		sentences = append(sentences, p.quotaCap.sentence())
-	}
+	sentences = append(sentences, f.Notes.Only(quotasMustGrow).Sentences()...)
 	if p.MeanGPUs != nil {
 		sentences = append(sentences, fmt.Sprintf("Both counts include nodes that are delivered later or retired. On average over the window, "+
 			"the scenario has %s GPUs and the recommended cluster %s; any cost is for that difference.",
 			text.Number(p.MeanGPUs[0], 0), text.Number(p.MeanGPUs[1], 0)))
 	}
-	if p.pooledLog {
-		sentences = append(sentences, "All jobs share one pool here. Quotas, limits per user and outages make real waits "+
-			"longer, so check with backtest that today's cluster gives today's waits.")
-	}
+	sentences = append(sentences, f.Notes.Only(onePool).Sentences()...)
 	for _, l := range p.Lifetimes {
 		sentences = append(sentences, l.sentence(q.Growth))
 	}

@@ -68,15 +68,16 @@ type Question struct {
 	baseNodes  int              // before scale.cluster; 0 unless nodes is varied
 
 	// These describe the scenario as it was given.
-	todaysNodes                  int
-	changes                      []string // that advise has made to it
-	doubts                       []string // on its load, unless that is accepted
-	limits                       record.Limits
-	limitsSentence               string
-	mayHaveRecord, demandChanged bool
-	hasLog                       bool
-	startIsOpen                  bool // its jobs come from a log that does not say what ran before
-	currency                     string
+	todaysNodes   int
+	changes       []string    // that advise has made to it
+	doubts        notice.List // on its load, unless that is accepted
+	limits        record.Limits
+	limitNotes    notice.List
+	difference    record.Difference
+	mayHaveRecord bool
+	hasLog        bool
+	startIsOpen   bool // its jobs come from a log that does not say what ran before
+	currency      string
 
 	// These are set only in a search for the fewest nodes.
 	catalogue      *catalogue // nil without offers
@@ -94,9 +95,9 @@ func (q *Question) readGiven() error {
 		return err
 	}
 	q.todaysNodes, q.changes = s.Nodes(), s.Record.Changes
-	q.limits, q.limitsSentence = record.LimitsOf(s)
-	q.demandChanged = record.ChangedDemand(f) != nil
-	q.mayHaveRecord = record.Exists(s) || q.demandChanged && f.Workload.Trace != nil
+	q.limits, q.limitNotes = record.LimitsOf(s)
+	q.difference = record.DifferenceOf(f)
+	q.mayHaveRecord = record.Exists(s) || record.ChangedDemand(f) != nil && f.Workload.Trace != nil
 	q.hasLog = s.TraceFormat != ""
 	q.startIsOpen = f.Workload.Trace != nil && f.Workload.Trace.Window == nil && !f.Cluster.Imported
 	if !q.AcceptLoad {
@@ -277,10 +278,11 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	for _, s := range searches {
 		a.Warnings.Add(s.warnings...)
 	}
-	inHeadline := func(f PolicyResult) bool { return f.emptyStartSentences() != nil }
+	inHeadline := func(f PolicyResult) bool { return f.Notes.Has(notice.LateWork) }
 	if slices.ContainsFunc(a.Policies, inHeadline) {
 		a.Warnings = append(notice.List{}, a.Warnings.Without(notice.LateWork)...)
 	}
+	a.Findings = record.Findings(a.ownNotes(), a.Assumptions, a.Warnings, true)
 	a.Offers = a.Policies[0].Offers
 	if !a.SeedsDiffer() {
 		a.Confidence = 0

@@ -1,8 +1,7 @@
 package size
 
 import (
-	"fmt"
-
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -34,7 +33,9 @@ func QuotasShutOutPools(s *scenario.Scenario) bool {
 	return isLimit && total <= s.OwnedGPUs()
 }
 
-func (c *quotaCap) sentence() string {
-	return fmt.Sprintf("The quotas must grow too: they add up to %s GPUs, so Kueue would never use all %s at once. "+
-		"--set scale.quotas=proportional sizes the cluster with quotas that follow it.", text.Number(c.quota, 0), text.Number(c.cluster, 0))
+func (c *quotaCap) note() notice.Note {
+	quota, cluster := text.Number(c.quota, 0), text.Number(c.cluster, 0)
+	return notice.Doubt(quotasMustGrow, "The quotas must grow too: they add up to %s GPUs, so Kueue would never use all %s at once.", quota, cluster).
+		WithRemedy(". ", "--set scale.quotas=proportional sizes the cluster with quotas that follow it").
+		WithShort("The quotas must grow too: they cover %s of the %s GPUs. See --set scale.quotas=proportional.", quota, cluster)
 }

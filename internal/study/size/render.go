@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -33,7 +34,10 @@ func (a *Answer) Render(w io.Writer, format string) error {
 
 // Answer has a part for each policy.
 func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
-	out := &answer.Answer{Assumptions: a.Assumptions, Warnings: a.Warnings}
+	out := &answer.Answer{Findings: a.Findings, Assumptions: a.Assumptions, Warnings: a.Warnings}
+	if medium == answer.Page {
+		out.Findings = lists.Map(a.Findings, inWords)
+	}
 	for i := range a.Policies {
 		f := &a.Policies[i]
 		part := answer.Part{Title: a.title(f), Name: f.Policy, Topic: answer.Topic("Policy " + f.Policy), Remarks: []string{f.period()}}
@@ -53,6 +57,12 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 		out.Brief = a.brief()
 	}
 	return out
+}
+
+// inWords calls the metrics of a note by their titles, as the sentences that quote it do on a page.
+func inWords(n notice.Note) notice.Note {
+	n.Text, n.Remedy = metrics.InWords(n.Text), metrics.InWords(n.Remedy)
+	return n
 }
 
 func (a *Answer) curve(f *PolicyResult, metric string) answer.Curve {

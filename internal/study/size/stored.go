@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // File is the name of the answer in the folder of `size --out`.
@@ -32,6 +34,12 @@ func Read(path string) (*Answer, error) {
 			return nil, fmt.Errorf("%s: unknown metric %q", path, l.Metric)
 		}
 		a.question.Targets = append(a.question.Targets, Target{Metric: l.Metric})
+	}
+	if a.Findings == nil {
+		a.Findings = record.Findings(nil, a.Assumptions, a.Warnings, true)
+		for k := range a.Policies {
+			a.Policies[k].Sentences = notice.CutRemedies(a.Policies[k].Sentences)
+		}
 	}
 	for k := range a.Policies {
 		f := &a.Policies[k]

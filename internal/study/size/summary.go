@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -54,60 +54,34 @@ func (p *Point) ends(metric string) string {
 	return metricText(p.Low, metric) + "–" + metricText(p.High, metric)
 }
 
-// headline returns the answer, and what a reader must know before acting on it.
+// headline returns the answer, with the notes that a reader must know before acting on it.
 func (f *PolicyResult) headline(q *Question) []string {
 	if q.doubts != nil {
-		return record.DoubtSentences("No answer is given", q.doubts)
+		sentences, _ := q.refusal()
+		return sentences
 	}
-	var basis []string // what the whole answer rests on
-	if q.limitsSentence != "" {
-		basis = append(basis, q.limitsSentence)
-	}
-	if f.Record != nil {
-		basis = append(basis, f.Record.Sentence())
-	}
+	quote := func(codes ...notice.Code) []string { return f.Notes.Only(codes...).Sentences() }
+	list := append(f.todaySentences(q), quote(notice.GuessedQuotas, notice.QueuesPooled, f.Match.Code())...)
+	offers := f.Offers.Sentences(q.currency)
 	if f.Mix != nil {
-		return slices.Concat(f.todaySentences(q), basis, f.mixSentences(q), f.Offers.Sentences(q.currency), f.deadlockSentences(q),
-			f.emptyStartSentences(), f.ignoredSentences(), q.mixedSentences(), f.failureSentences())
+		list = slices.Concat(list, f.mixSentences(q), quote(notice.Unconfirmed), offers, quote(notice.Deadlocks, partialGang, notice.LateWork))
+	} else {
+		purchase := f.purchaseSentences(q)
+		purchase = slices.Insert(purchase, min(1, len(purchase)), quote(notice.RisingLoad, notice.Unconfirmed)...) // right after the recommendation
+		list = slices.Concat(list, offers, []string{f.answerText(q)}, f.correctedSentences(q),
+			quote(overriddenRecord, notice.OtherStart, notice.Deadlocks, partialGang, notice.GroupsMiss,
+				notice.Overloaded, onlyOverloaded, notice.LateWork, waitsForQuota), purchase)
 	}
-	purchase := f.purchaseSentences(q)
-	purchase = slices.Insert(purchase, min(1, len(purchase)), f.lateLoadSentences(q)...) // right after the recommendation
-	return slices.Concat(f.todaySentences(q), basis, f.Offers.Sentences(q.currency), []string{f.answerText(q)},
-		f.correctedSentences(q), f.overrideSentences(q), f.otherStartSentences(),
-		f.deadlockSentences(q), f.missSentences(), f.overloadSentences(), f.emptyStartSentences(), f.quotaSentences(q),
-		purchase, f.ignoredSentences(), q.mixedSentences(), f.failureSentences())
+	list = append(list, quote(notice.IgnoredSettings, notice.MixedNodes)...)
+	return append(list, f.Notes.Where(notice.Note.InHeadline).NotIn(list...).Sentences()...)
 }
 
 // mixSentences answers for a cluster with pools, unless the record allows no answer.
 func (f *PolicyResult) mixSentences(q *Question) []string {
-	switch {
-	case f.Mix.Priced && f.saysUnexplained(q):
+	if f.Mix.Priced && f.saysUnexplained(q) {
 		return append(f.Mix.sentences(), f.correctedSentences(q)...)
-	case f.unconfirmed && f.Met:
-		return append(f.Mix.sentences(), unconfirmedSentence)
 	}
 	return f.Mix.sentences()
-}
-
-// ignoredSentences repeats beside an answer what its policy ignores. Among several policies, the one
-// that ignores a limit may be the only one with an answer.
-func (f *PolicyResult) ignoredSentences() []string {
-	if f.answer < 0 {
-		return nil
-	}
-	ignored := f.Curve[f.answer].Seeds[0].notices.IgnoredSettings()
-	if len(ignored) == 0 {
-		return nil
-	}
-	return []string{fmt.Sprintf("This answer holds only for a cluster without what %s ignores: %s.", f.Policy, strings.Join(ignored, ", "))}
-}
-
-func (q *Question) mixedSentences() []string {
-	if !q.mixedNodes {
-		return nil
-	}
-	return []string{"The nodes are of several kinds, and their list is repeated or cut in its order, whichever kind the jobs need. " +
-		"To size one kind, vary its count, as in --vary 'cluster.nodes[0].count=4..16'."}
 }
 
 // details returns the sentences that follow the headline.
@@ -115,17 +89,14 @@ func (f *PolicyResult) details(q *Question) (all []string) {
 	if f.answer >= 0 {
 		all = append(all, f.exactlyMet(q)...)
 	}
-	if !f.Monotone {
-		all = append(all, f.nonMonotoneText(q))
-	}
-	all = append(all, f.undoneSentences()...)
-	all = append(all, f.basisSentences(q)...)
+	light := f.Notes.Where(func(n notice.Note) bool { return !n.InHeadline() })
+	all = slices.Concat(all, light.Only(onlyUnfit).Sentences(), f.undoneSentences(), f.basisSentences(), light.Only(notice.Chance).Sentences())
 	if len(f.Curve) > 1 {
 		for i := range f.Levels {
 			all = append(all, f.levelText(&f.Levels[i]))
 		}
 	}
-	return append(all, fmt.Sprintf("Evaluated %s.", f.coverage(q)))
+	return append(all, f.Notes.Only(valuesTried).Sentences()...)
 }
 
 // levelText describes a metric's flat ranges and plateau.
@@ -200,22 +171,6 @@ func (f *PolicyResult) exactlyMet(q *Question) []string {
 	return out
 }
 
-// nonMonotoneText names the first failing value after the answer.
-func (f *PolicyResult) nonMonotoneText(q *Question) string {
-	for i := f.answer + 1; i < len(f.Curve); i++ {
-		p := &f.Curve[i]
-		if p.Met {
-			continue
-		}
-		text := fmt.Sprintf("The result is not monotone: %s misses the targets (%s)", label(p.Values), q.at(p))
-		if f.steady >= 0 {
-			return fmt.Sprintf("%s; from %s on all evaluated values meet them.", text, label(f.Steady))
-		}
-		return text + "."
-	}
-	panic("size: no failing value on a non-monotone curve")
-}
-
 // coverage describes which values were evaluated.
 func (f *PolicyResult) coverage(q *Question) string {
 	n := len(f.Curve)
@@ -225,7 +180,7 @@ func (f *PolicyResult) coverage(q *Question) string {
 	case n == len(q.Values):
 		return fmt.Sprintf("all %d values", n)
 	case f.bisected:
-		return fmt.Sprintf("%d of %d values, by bisection. Neighbouring sizes can differ by chance; --vary with --all tries each", n, len(q.Values))
+		return fmt.Sprintf("%d of %d values, by bisection. Neighbouring sizes can differ by chance", n, len(q.Values))
 	}
 	return fmt.Sprintf("%d of %d values: %d evenly spaced, then by bisection and beside any answer", n, len(q.Values), scanPoints)
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -147,7 +148,7 @@ func (f *PolicyResult) todaySentences(q *Question) []string {
 		figures = append(figures, v.Name+" was "+metricText(t.Recorded, v.Name))
 	}
 	nodes, outcome := text.Count(f.Record.Nodes, "node"), map[bool]string{true: "met", false: "missed"}[*t.RecordedMet]
-	if f.isWhatIf(q) {
+	if !f.hasOwnRecord(q) {
 		return []string{simulated, fmt.Sprintf("As recorded, without what this scenario changes, %s %s it: %s.", nodes, outcome, strings.Join(figures, "; "))}
 	}
 	recorded := fmt.Sprintf("Today's %s %s the target as recorded: %s.", nodes, outcome, strings.Join(figures, "; "))
@@ -158,15 +159,6 @@ func (f *PolicyResult) todaySentences(q *Question) []string {
 		return []string{recorded + " The simulation says that they meet it (" + q.at(t.point) + "), so its sizes are too small."}
 	}
 	return []string{recorded + " The simulation says that they miss it (" + q.at(t.point) + "), so its sizes are too large."}
-}
-
-// overrideSentences warn that a correction cancels the effect of a change which no backtest came before.
-func (f *PolicyResult) overrideSentences(q *Question) []string {
-	if !q.Overridden || f.Corrected == nil || f.Record == nil || f.Record.Backtested {
-		return nil
-	}
-	return []string{"The record is taken to be that of the scenario with your changes, so the corrected waits show no effect of them. " +
-		"For a what-if, first write the unchanged scenario with backtest --out."}
 }
 
 // OtherStart is the answer with the other start of a log that has no record to choose one by.
@@ -218,15 +210,18 @@ func (s *search) otherStart() (*OtherStart, error) {
 	return other, nil
 }
 
-func (f *PolicyResult) otherStartSentences() []string {
+func (f *PolicyResult) otherStartNotes() notice.List {
 	o := f.OtherStart
 	if o == nil {
 		return nil
 	}
-	answer := "no value of the range meets the targets"
+	answer, short := "no value of the range meets the targets", "no size meets the target"
 	if o.Nodes != nil {
 		answer = fmt.Sprintf("the answer is %d in place of %s", *o.Nodes, label(f.Answer))
+		short = "the fewest are " + text.Count(*o.Nodes, "node")
 	}
-	return []string{fmt.Sprintf("If the cluster starts %s, %s. The log has no waits that tell which start is right; "+
-		"a figure that you know does, as in --recorded mean=31m.", o.Start, answer)}
+	n := notice.Doubt(notice.OtherStart, "If the cluster starts %s, %s. The log has no waits that tell which start is right.", o.Start, answer).
+		WithRemedy("; ", "a figure that you know does, as in --recorded mean=31m").
+		WithShort("If the cluster starts %s, %s. A real wait, as in --recorded mean=31m, tells which start is right.", o.Start, short)
+	return notice.List{n}
 }

@@ -55,10 +55,6 @@ func (f *PolicyResult) undoneSentences() []string {
 	if f.answer >= 0 {
 		at = f.answer
 	}
-	if i := slices.IndexFunc(f.Curve[:at+1], func(p Point) bool { return p.passedOver }); i >= 0 {
-		out = append(out, fmt.Sprintf("At %s the targets hold, but %s can never fit; "+
-			"--allow-never-fits accepts that.", label(f.Curve[i].Values), workText(f.Curve[i].Undone.NeverFits)))
-	}
 	cutShort := func(p Point) bool { return slices.ContainsFunc(p.Seeds, func(s Seed) bool { return s.cutShort }) }
 	if i := slices.IndexFunc(f.Curve, cutShort); i >= 0 {
 		out = append(out, fmt.Sprintf("At %s the window is empty or ends in a deadlock, so it meets no window "+

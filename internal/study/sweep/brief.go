@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -24,14 +23,11 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 	g := s.newPointGrid(s.cells())
 	m, _ := report.LookupMetric(f.Metric)
 	all := g.all()
-	b := &answer.Brief{Subject: ranking.Subject(all), Headline: g.shortHeadline(f, m, all), Covers: f.Covers}
+	b := &answer.Brief{Subject: ranking.Subject(all), Headline: g.conclusion(f, m)}
 	policy := s.Cells[0].Policy
 	hasOnePolicy := g.policyAxis() < 0 && !slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Policy != policy })
 	if hasOnePolicy && len(all) > 1 {
 		b.Subject = strings.TrimSuffix(b.Subject, ".") + ", under " + policy + "."
-	}
-	if f.ranksAll() {
-		b.Caveats = ranking.Caveats(f.Rankings[0].Finding)
 	}
 
 	shown, spare := g.shownPoints(f, m)
@@ -59,15 +55,10 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 // ranksAll reports whether one ranking covers the whole sweep.
 func (f *Finding) ranksAll() bool { return len(f.Rankings) == 1 && f.Rankings[0].Setting == "" }
 
-// Covers reports whether the headline states the fact of a note itself.
-func (f *Finding) Covers(n notice.Note) bool {
-	return f.ranksAll() && ranking.Covers(f.Rankings[0].Finding)(n)
-}
-
-func (g *pointGrid) shortHeadline(f *Finding, m *report.Metric, all []*ranking.Candidate) []string {
+func (g *pointGrid) conclusion(f *Finding, m *report.Metric) []string {
 	inert := g.inertSentence()
 	if g.nothingMatters() {
-		return append([]string{inert}, ranking.Hazards(all)...)
+		return []string{inert}
 	}
 
 	// The metric that the study names comes first, with the ranking's objection to its best setting.
@@ -86,19 +77,11 @@ func (g *pointGrid) shortHeadline(f *Finding, m *report.Metric, all []*ranking.C
 	}
 	switch {
 	case f.ranksAll():
-		sentences = slices.Concat(sentences, asked, ranking.ShortHeadline(f.Rankings[0].Finding), []string{g.unranked(f)})
+		sentences = slices.Concat(sentences, asked, ranking.Conclusion(f.Rankings[0].Finding))
 	case len(f.Rankings) == 0:
-		sentences = slices.Concat([]string{g.trend(m), g.otherJobs(g.byJobs())}, sentences, ranking.Hazards(all))
-		if ranking.BasisOf(candidates(g.points)).Replays == 1 {
-			sentences = append(sentences, ranking.OneReplay)
-		}
+		sentences = slices.Concat([]string{g.trend(m), g.otherJobs(g.byJobs())}, sentences)
 	default:
-		var cases []ranking.Case
-		for _, r := range f.Rankings {
-			cases = append(cases, ranking.Case{Setting: r.Setting, Finding: r.Finding, BestSet: g.tiedSet(&r)})
-		}
-		conclusions, doubts := ranking.Tally(cases)
-		sentences = slices.Concat(asked, conclusions, []string{g.unranked(f)}, sentences, ranking.Hazards(all), doubts)
+		sentences = slices.Concat(asked, ranking.Tally(g.cases(f)), sentences)
 	}
 	return slices.DeleteFunc(sentences, func(s string) bool { return s == "" })
 }

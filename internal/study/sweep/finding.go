@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -23,7 +24,8 @@ type Finding struct {
 	Sentences []string  `json:"sentences"`      // the first is the headline
 	Rankings  []Ranking `json:"rankings"`       // one for each set of settings with the same jobs
 
-	alone []string // the points that share their jobs with no other
+	notes notice.Findings // of the whole sweep, which JSON has beside the finding
+	alone []string        // the points that share their jobs with no other
 }
 
 // A Ranking compares the settings and policies that got the same jobs.
@@ -113,11 +115,13 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	if len(g.inert) > 0 && !g.nothingMatters() {
 		f.Sentences = slices.Insert(f.Sentences, 0, g.inertSentence())
 	}
+	own := g.check(f)
+	f.notes = ranking.Findings(own, s.Assumptions, s.Warnings.AsWarnings())
 	f.addUndone(g)
 	f.addSeeds(g)
 	f.Sentences = lists.Distinct(f.Sentences) // the policies of a setting may be all that has its jobs
-	if left := g.unranked(f); left != "" {
-		f.Sentences[0] += " " + left
+	for _, n := range own.Only(unrankedSettings) {
+		f.Sentences[0] += " " + n.Text
 	}
 	return f, nil
 }
@@ -194,14 +198,6 @@ func (g *pointGrid) policySentences() (sentences []string) {
 	}
 	tally := "The policies are ranked by delay in " + text.Count(len(lines), "setting") + ": " + strings.Join(parts, "; ") + "."
 	return append([]string{tally}, sentences...)
-}
-
-// unranked names the points that the rankings leave out, if there are rankings and such points.
-func (g *pointGrid) unranked(f *Finding) string {
-	if len(f.Rankings) == 0 || f.alone == nil || g.nothingMatters() {
-		return ""
-	}
-	return "No ranking includes " + text.Few(f.alone, 2) + ", whose jobs or their ideal speed differ from all others."
 }
 
 // otherJobs says which settings cannot be compared.

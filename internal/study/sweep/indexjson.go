@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
@@ -16,7 +17,8 @@ import (
 // withFinding is a sweep as JSON has it. Read skips the finding, which depends on the chosen metrics.
 type withFinding struct {
 	*Sweep
-	Finding *Finding `json:"finding"`
+	Finding  *Finding        `json:"finding"`
+	Findings notice.Findings `json:"findings"`
 }
 
 // writeJSON writes what tableprint.WriteJSON would of a withFinding. The sweep must have a cell.
@@ -24,7 +26,7 @@ func (s *Sweep) writeJSON(w io.Writer, f *Finding) error {
 	const list, cellIndent = "\n  \"cells\": [", "    "
 	withoutCells := *s
 	withoutCells.Cells = []Cell{}
-	frame, err := tableprint.JSON(withFinding{&withoutCells, f})
+	frame, err := tableprint.JSON(withFinding{&withoutCells, f, f.notes})
 	if err != nil {
 		return err
 	}
@@ -86,7 +88,10 @@ func readJSON(r io.Reader) (*Sweep, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s, json.Unmarshal(frame, s)
+	stored := withFinding{Sweep: s}
+	err = json.Unmarshal(frame, &stored)
+	s.Assumptions, s.Warnings = notice.Restore(s.Assumptions, stored.Findings), notice.Restore(s.Warnings, stored.Findings)
+	return s, err
 }
 
 func readCells(d *json.Decoder) (cells []Cell, err error) {

@@ -11,7 +11,7 @@ func TestTheIndexIsWrittenAsOneValueWouldBe(t *testing.T) {
 	s := fixedSweep(1, 2, 3, 4, 5, 6)
 	s.Name, s.Cells[0].Policy = "<a>\n  \"cells\": [", "<b>"
 	f := &Finding{Sentences: []string{"a & b"}}
-	want, err := tableprint.JSON(withFinding{s, f})
+	want, err := tableprint.JSON(withFinding{s, f, nil})
 	if err != nil {
 		t.Fatal(err)
 	}

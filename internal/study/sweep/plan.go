@@ -20,6 +20,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -40,6 +41,7 @@ type Plan struct {
 	tasks     []*task       // distinct runs, the most expensive first
 	variants  []*variant    // the distinct scenarios
 	today     *Today
+	log       record.Reference // of the scenario as written
 
 	assumptions, warnings notice.List
 }
@@ -103,6 +105,7 @@ func (p *Plan) findToday() *Today {
 	if err != nil {
 		return nil
 	}
+	p.log = record.ReferenceOf(s)
 	today := &Today{GPUs: float64(s.Config.Cluster.Capacity()[topology.GPU]) / topology.Milli, Policy: s.SitePolicy()}
 	hash := "sha256:" + s.Hash()
 	for _, c := range p.cells {

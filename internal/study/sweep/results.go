@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/memory"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/format/staging"
@@ -38,6 +39,7 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if err != nil {
 		return nil, err
 	}
+	s.Warnings.Add(s.mismatch(p.log)...)
 	finding, err := s.Finding(s.cells(), answer.Text)
 	if err != nil {
 		return nil, err
@@ -90,8 +92,8 @@ func (p *Plan) produces(s *Sweep) bool {
 		own.Cells[i] = s.Cells[i] // compare only the cell's identity
 		own.Cells[i].ID, own.Cells[i].At, own.Cells[i].Values = p.cells[i].task.id, p.cells[i].at, p.cells[i].values
 	}
-	// An index stores only the sentences of its notes.
-	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(own.Warnings.Strings(), s.Warnings.Strings())
+	// The match with the log is known only after the runs.
+	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(own.Warnings.Strings(), s.Warnings.Without(notice.PoorMatch).Strings())
 	own.Assumptions, own.Warnings = s.Assumptions, s.Warnings
 	return sameNotes && reflect.DeepEqual(own, s)
 }

@@ -51,7 +51,7 @@ const shownSettings = 24
 
 // Answer presents a finding. As text it has a table of some metrics, and on a page the ranking.
 func (s *Sweep) Answer(f *Finding, shown []string, medium answer.Medium) *answer.Answer {
-	a := &answer.Answer{Layout: answer.Listed, Parts: make([]answer.Part, 1), Assumptions: s.Assumptions, Warnings: s.Warnings}
+	a := &answer.Answer{Layout: answer.Listed, Parts: make([]answer.Part, 1), Findings: f.notes, Assumptions: s.Assumptions, Warnings: s.Warnings}
 	part := &a.Parts[0]
 	part.Conclude(f.Sentences, 1)
 	if medium == answer.Page {

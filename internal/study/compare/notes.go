@@ -56,12 +56,33 @@ func (c *Comparison) warn() {
 		c.note("same-path", "A and B are the same: %s", cmp.Or(c.A.Path, "."))
 	}
 	for _, n := range c.notes {
-		w := Warning{cmp.Or(string(n.Code), "doubt"), n.Text}
+		w := Warning{cmp.Or(string(n.Code), "doubt"), n.String()}
 		if n.IsNotice() {
 			w.Code = "notice"
 		}
 		c.Warnings = append(c.Warnings, w)
 	}
+	c.Findings = ranking.Findings(c.rankingNotes(), nil, c.notes)
+}
+
+// rankingNotes returns what qualifies the findings of the groups.
+func (c *Comparison) rankingNotes() notice.List {
+	notes := ranking.Notes(c.Groups[0].Finding)
+	if len(c.Groups) > 1 {
+		notes = ranking.TallyNotes(c.cases())
+	}
+	for i := range c.Groups {
+		notes.Add(c.Groups[i].changedJobs()...)
+	}
+	return notes
+}
+
+// changedJobs warns if the sides have as many jobs and as much work, but not the same jobs.
+func (g *Group) changedJobs() notice.List {
+	if g.isUnranked() || g.Jobs == nil || g.Jobs.Changed+g.Jobs.OnlyA+g.Jobs.OnlyB == 0 {
+		return nil
+	}
+	return notice.List{notice.Doubt("changed-jobs", "Some jobs differ between the sides in name, submission, work or size, which may explain the result.")}
 }
 
 func (c *Comparison) warnOfSeeds(g *Group) {

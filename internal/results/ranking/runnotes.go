@@ -6,21 +6,28 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// Hazards says under which candidates the delays hide something worse: jobs that never finish, a
+// RunNotes says under which candidates the delays hide something worse: jobs that never finish, a
 // verdict of the engine, or more work than the cluster can do.
-func Hazards(candidates []*Candidate) []string {
-	sentences := []string{neverFinish(candidates)}
+func RunNotes(candidates []*Candidate) notice.List {
+	return slices.Concat(notice.Each(notice.UndoneWork, notice.MayReverse, neverFinish(candidates)),
+		verdictNotes(candidates), overloadNotes(candidates))
+}
+
+// verdictNotes has a note for each set of candidates with the same kinds of verdict.
+func verdictNotes(candidates []*Candidate) (notes notice.List) {
 	var kinds []string
 	for _, c := range candidates {
 		for _, r := range c.Runs {
 			for _, v := range r.Verdicts {
-				kinds = append(kinds, v.Kind)
+				kinds = lists.AppendNew(kinds, v.Kind)
 			}
 		}
 	}
@@ -28,14 +35,11 @@ func Hazards(candidates []*Candidate) []string {
 		return lists.Filter(candidates, func(c *Candidate) bool { return c.verdict(kind) != nil })
 	}
 	where := func(kind string) string { return under(affectedBy(kind), candidates) }
-	for _, same := range lists.GroupBy(lists.Distinct(kinds), where) {
-		var events []string
-		for _, kind := range same {
-			events = append(events, shortVerdict(affectedBy(kind)[0].verdict(kind)))
-		}
-		sentences = append(sentences, text.Sentence(where(same[0])+"there is "+text.List(events)))
+	for _, same := range lists.GroupBy(kinds, where) {
+		events := lists.Map(same, func(kind string) string { return shortVerdict(affectedBy(kind)[0].verdict(kind)) })
+		notes.Add(notice.Doubt(notice.EngineVerdict, "%s", text.Sentence(where(same[0])+"there is "+text.List(events))))
 	}
-	return slices.DeleteFunc(append(sentences, overloadHazard(candidates)), isEmpty)
+	return notes
 }
 
 // under begins a clause on some of the candidates.
@@ -84,30 +88,29 @@ func shortVerdict(v *metrics.Verdict) string {
 	return "a verdict of " + strings.ReplaceAll(v.Kind, "_", " ") + at
 }
 
-func overloadHazard(all []*Candidate) string {
-	where, load := overloaded(all)
-	if load == "" {
-		return ""
-	}
-	return fmt.Sprintf("The cluster is overloaded%s: jobs ask for %s of it. If that lasts, delays grow without bound under every policy.", where, load)
-}
-
-// overloaded gives the load of the overloaded candidates, or "" without any. It names them unless they are all.
-func overloaded(all []*Candidate) (where, load string) {
+// overloadNotes warns of a cluster that no policy can make keep up.
+func overloadNotes(all []*Candidate) notice.List {
 	affected := lists.Filter(all, func(c *Candidate) bool { return c.steadyLoad() > 1 })
+	if len(affected) == 0 {
+		return nil
+	}
+	where := ""
 	if len(affected) < len(all) {
 		where = " under " + few(names(affected))
 	}
 	percent := func(load float64) string { return fmt.Sprintf("%.0f%%", max(101, 100*load)) } // 100% would be no overload
-	return where, text.Span(lists.Map(affected, (*Candidate).steadyLoad), percent)
+	load := text.Span(lists.Map(affected, (*Candidate).steadyLoad), percent)
+	const effect = "delays grow without bound under every policy."
+	n := notice.Doubt(notice.Overloaded, "The window's jobs ask for %s of its capacity%s. If that demand lasts, "+effect, load, where)
+	return notice.List{n.WithShort("The cluster is overloaded%s: jobs ask for %s of it. If that lasts, "+effect, where, load)}
 }
 
-// A window with fewer jobs or seconds than these shows a burst, and no rate of demand.
-const steadyJobs, steadySeconds = 20, 3600
+// A window with fewer seconds than these shows a burst, and no rate of demand.
+const steadySeconds = 3600
 
 // steadyLoad returns the offered load, or 0 if the window shows no rate of demand.
 func (c *Candidate) steadyLoad() float64 {
-	if c.amount("work.jobs") < steadyJobs || c.amount("window.seconds") < steadySeconds {
+	if c.amount("work.jobs") < demand.JobsForRate || c.amount("window.seconds") < steadySeconds {
 		return 0
 	}
 	if c.Runs[0].Window != "own" {

@@ -1,0 +1,45 @@
+package notice
+
+import (
+	"encoding/json"
+	"reflect"
+	"slices"
+	"testing"
+)
+
+func TestCollectReplacesByCodeAndOrdersByWeight(t *testing.T) {
+	own, minor := List{Warning(LateWork, "judged")}, List{Warning("m", "minor")}
+	assumptions, warnings := List{Assumption("a", "assumed")}, List{Doubt(LateWork, "raw"), Warning("w", "warned"), Doubt("d", "doubted")}
+	got := List(Collect(own, minor, assumptions, warnings)).Strings()
+	if want := []string{"doubted", "judged", "warned", "minor", "assumed"}; !slices.Equal(got, want) {
+		t.Errorf("%q, want %q", got, want)
+	}
+}
+
+func TestAStoredNoteKeepsItsCodeWeightAndRemedy(t *testing.T) {
+	for _, joint := range joints {
+		notes := List{Doubt("new", "no table knows these words").WithRemedy(joint, "give --flag"), Ignores([]string{"gang"}, []Setting{SiteRule("QOS")})}
+		data, err := json.Marshal(Findings(notes))
+		if err != nil {
+			t.Fatal(err)
+		}
+		var stored Findings
+		if err := json.Unmarshal(data, &stored); err != nil {
+			t.Fatal(err)
+		}
+		got := Restore(Parse(notes.Strings()...), stored)
+		if !reflect.DeepEqual(got[0], notes[0]) || !got[1].FailsStrict() {
+			t.Errorf("%#v", got)
+		}
+		if page := List(stored).WithoutRemedies(notes.Sentences()); page[0] != "No table knows these words." {
+			t.Errorf("a page has %q", page)
+		}
+	}
+}
+
+func TestAnUnknownWeightIsAnError(t *testing.T) {
+	var stored Findings
+	if err := json.Unmarshal([]byte(`[{"weight": "grave"}]`), &stored); err == nil {
+		t.Errorf("read %v", stored)
+	}
+}

@@ -1,0 +1,166 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// The codes of the notes on a ranking, beside those that package notice has.
+const (
+	indirectLoss   notice.Code = "indirect-loss"
+	untestedTie    notice.Code = "untested-tie"
+	packing        notice.Code = "packing"
+	unequalRules   notice.Code = "unequal-rules"
+	unspentWork    notice.Code = "unspent-work"
+	unequalWork    notice.Code = "unequal-work"
+	excludedEffect notice.Code = "excluded-effect"
+	verdictDetail  notice.Code = "verdict-detail"
+	jobsLose       notice.Code = "jobs-lose"
+	nobodyLoses    notice.Code = "nobody-loses"
+	basis          notice.Code = "basis"
+)
+
+// Notes returns all that qualifies a finding.
+func Notes(f *Finding) notice.List { return f.notes }
+
+// Findings joins the notes of one or more rankings with those of their scenarios.
+func Findings(own, assumptions, warnings notice.List) notice.Findings {
+	return notice.Collect(own.Without(excludedEffect), own.Only(excludedEffect), assumptions, warnings)
+}
+
+// check decides the notes of a finding whose outcome is known.
+func (f *Finding) check() notice.List {
+	if f.Outcome == Unranked {
+		return append(notice.Each(notice.EquallyFast, notice.MayReverse, f.unknownSpeeds), RunNotes(f.all)...)
+	}
+	notes := slices.Concat(f.workNotes(), f.undoneNotes(), verdictNotes(f.all), overloadNotes(f.all), f.lossNotes(), f.indirectLossNotes())
+	if effects := f.excludedEffects(); effects != "" && f.Outcome == Tie {
+		notes.Add(notice.Doubt(untestedTie, "The scenario rules out %s, which could separate them.", effects))
+	}
+	return slices.Concat(notes, f.packingNotes(), notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
+		notice.Each(unspentWork, notice.MayReverse, f.unspentWork()), f.chanceNotes(), f.basisNotes(), f.exclusionNotes())
+}
+
+// about returns the notes on the jobs that some candidates leave undone, and on their verdicts.
+func about(candidates []*Candidate, notes notice.List) notice.List {
+	return notes.Only(notice.UndoneWork, verdictDetail).Where(func(n notice.Note) bool {
+		return slices.Contains(names(candidates), n.Policies[0])
+	})
+}
+
+// undoneNotes names the jobs that never finish, and those of the deadlocks and livelocks that no measure shows.
+// The best and the beaten get notes of their own, and share one line of a screen.
+func (f *Finding) undoneNotes() (notes notice.List) {
+	add := func(describe func(*Candidate) string, note func(under []string, what string) notice.Note) {
+		for _, same := range slices.Concat(lists.GroupBy(f.best, describe), lists.GroupBy(f.beaten, describe)) {
+			if what := describe(same[0]); what != "" {
+				n := note(names(same), what)
+				n.Policies = names(same)
+				notes = append(notes, n)
+			}
+		}
+	}
+	short := neverFinish(f.all)
+	add(undone, func(under []string, what string) notice.Note {
+		return notice.Doubt(notice.UndoneWork, "Under %s, %s.", text.List(under), what).WithShort("%s", short)
+	})
+	detail := func(under []string, what string) notice.Note {
+		return notice.Assumption(verdictDetail, "Under %s there is %s.", few(under), what)
+	}
+	add(deadlockOutsideWindow, detail)
+	add(futileEvictions, detail)
+	return notes
+}
+
+// lossNotes says who loses under each set of the best with the same losers. That could reverse a win.
+func (f *Finding) lossNotes() (notes notice.List) {
+	if f.Outcome == Single {
+		return nil
+	}
+	if f.Outcome == Winner && len(f.Losses) > 0 {
+		short := "But " + shortLoss(f.Losses[0])
+		if more := len(f.Losses) - 1; more > 0 {
+			short += "; " + text.CountOf(more, "more group loses", "more groups lose")
+		}
+		return notice.List{notice.Doubt(notice.GroupsLose, "%s", f.losers(f.best[0])).WithShort("%s.", short)}
+	}
+	for _, same := range lists.GroupBy(f.best, f.losers) {
+		c, under := same[0], text.List(names(same))
+		if len(same) == len(f.best) {
+			under = f.listBest("all")
+		}
+		losers, other := f.losers(c), f.withShorterLongestDelay(c)
+		switch {
+		case losers != "":
+			notes.Add(notice.Warning(notice.GroupsLose, "Under %s, %s.", under, losers).
+				WithShort("Under %s, %s.", f.Losses[0].Under, shortLoss(f.Losses[0])))
+		case other != nil:
+			const longest = metrics.LongestDelay
+			notes.Add(notice.Warning(jobsLose, "Single jobs lose under %s: its longest delay is %s against %s under %s.",
+				c.Name, delay(c, longest), delay(other, longest), other.Name).
+				WithShort("Under %s the latest job is %s late, against %s under %s.", c.Name, rounded(c, longest), rounded(other, longest), other.Name))
+		case f.Outcome != TradeOff && slices.ContainsFunc(c.Runs, hasGroups):
+			notes.Add(notice.Assumption(nobodyLoses, "No size class, queue, tenant or priority loses under %s.", under))
+		}
+	}
+	return notes
+}
+
+func shortLoss(l Loss) string {
+	if l.Metric == metrics.UndoneWork {
+		return fmt.Sprintf("%s have %s GPU-hours undone, against %s under %s", l.label, hours(l.Value), hours(l.AgainstValue), l.Against)
+	}
+	return fmt.Sprintf("%s finish %s late, against %s under %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.Against)
+}
+
+func hasGroups(r *metrics.Run) bool { return r.Groups != nil }
+
+// withShorterLongestDelay returns a candidate that finishes as much and delays no job as long, or nil.
+func (f *Finding) withShorterLongestDelay(c *Candidate) *Candidate {
+	own := c.amount(metrics.LongestDelay)
+	for _, other := range f.all {
+		others, ok := other.mean(metrics.LongestDelay)
+		finishesAsMuch := compared(c, other).Undone != A
+		if ok && finishesAsMuch && own > others && FarApart(own, others) {
+			return other
+		}
+	}
+	return nil
+}
+
+// indirectLossNotes names the first loser that the winner does not beat itself. Wins are not transitive, so
+// that loser may tie with the winner or be better in one measure.
+func (f *Finding) indirectLossNotes() notice.List {
+	winner := f.best[0]
+	at := slices.IndexFunc(f.beaten, func(loser *Candidate) bool { return !beats(winner, loser) })
+	if f.Outcome != Winner || at < 0 {
+		return nil
+	}
+	loser := f.beaten[at]
+	by := lists.Filter(f.all, func(c *Candidate) bool { return beats(c, loser) })
+	n := notice.Doubt(indirectLoss, "%s loses to %s but not to %s, with %s.", loser.Name, few(names(by)), winner.Name, bothDelays(loser))
+	return notice.List{n.WithShort("%s loses to another, but not to %s.", loser.Name, winner.Name)}
+}
+
+// workNotes warns where the same jobs take the candidates different times, which no delay shows.
+func (f *Finding) workNotes() notice.List {
+	if slices.ContainsFunc(f.all, (*Candidate).hasSpeeds) {
+		return notice.Each(unequalWork, notice.MayReverse, f.runTimes())
+	}
+	byWork := byAmount(submittedWork)
+	least, most := slices.MinFunc(f.all, byWork), slices.MaxFunc(f.all, byWork)
+	less, more := least.amount(submittedWork), most.amount(submittedWork)
+	if more-less <= outrightShare*more {
+		return nil
+	}
+	n := notice.Warning(unequalWork, "The work differs, with %s ideal GPU-hours under %s and %s under %s. Delays leave out a change in the "+
+		"jobs or in their ideal durations; the mean completion times are %s and %s.",
+		hours(less), least.Name, hours(more), most.Name, delay(least, completion), delay(most, completion))
+	return notice.List{n.WithShort("The jobs' ideal work differs, which delays leave out: compare the completion times too.")}
+}

@@ -1,0 +1,207 @@
+package advise
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// The codes of the notes on an advice, beside those that package notice has.
+const (
+	nobodyLoses   notice.Code = "nobody-loses"
+	discardedWork notice.Code = "discarded-work"
+	tradeOff      notice.Code = "trade-off"
+)
+
+// check decides the notes of a search that has ended. limits are those of record.LimitsOf.
+func (a *Answer) check(limits notice.List) notice.List {
+	return slices.Concat(a.changeNotes(), a.remainingNotes(), limits, a.recordNotes(), a.evidenceNotes(), a.tradeOffNotes(), a.untriedNotes())
+}
+
+// changeNotes says what the advised changes risk and cost.
+func (a *Answer) changeNotes() (notes notice.List) {
+	if a.Verdict != Change {
+		return nil
+	}
+	for _, c := range a.Changes {
+		for _, r := range c.Risks {
+			notes.Add(notice.Doubt(notice.ChangeRisk, "%s", r.Text).WithShort("%s", a.shortRisks()))
+		}
+		for _, caveat := range c.Caveats {
+			notes.Add(notice.Warning(notice.ChangeCaveat, "%s", caveat).WithShort("%s: %s", c.Name, caveat))
+		}
+	}
+	notes.Add(a.lossNote())
+	if more := a.After.Discarded - a.Before.Discarded; more >= 0.5 {
+		notes.Add(notice.Doubt(discardedWork, "Evictions discard %s more of work.", gpuHours(more)))
+	}
+	return notes
+}
+
+// shortRisks names the changes with each kind of risk.
+func (a *Answer) shortRisks() string {
+	var parts []string
+	for _, risk := range []struct {
+		kind  RiskKind
+		words string
+	}{{Irreversible, "cannot be fully undone"}, {Evicts, "can evict running jobs"}} {
+		var names []string
+		for _, c := range a.Changes {
+			if slices.ContainsFunc(c.Risks, func(r Risk) bool { return r.Kind == risk.kind }) {
+				names = append(names, c.Label())
+			}
+		}
+		if names != nil {
+			parts = append(parts, text.List(names)+" "+risk.words)
+		}
+	}
+	return "Take care: " + strings.Join(parts, ", and ") + ". Read -o table first."
+}
+
+func (a *Answer) lossNote() notice.Note {
+	if len(a.Losers) == 0 {
+		return notice.Assumption(nobodyLoses, "Against today, no queue, size class or tenant loses.")
+	}
+	l := slices.MaxFunc(a.Losers, func(x, y Loser) int { return cmp.Compare(x.After-x.Before, y.After-y.Before) })
+	short := fmt.Sprintf("But %s finish %s late, against %s today", l.Label(), rounded(l.After), rounded(l.Before))
+	if more := len(a.Losers) - 1; more > 0 {
+		short += "; " + text.CountOf(more, "more group loses", "more groups lose")
+	}
+	return notice.Doubt(notice.GroupsLose, "Against today, the job delay rises for %s.", losersText(a.Losers)).WithShort("%s.", short)
+}
+
+// remainingNotes says what stays wrong in the last setup, which matters more than its delays.
+func (a *Answer) remainingNotes() (notes notice.List) {
+	if len(a.steps) > 0 && a.Verdict != Unranked {
+		notes = ranking.RunNotes([]*ranking.Candidate{a.steps[len(a.steps)-1].shown(false)})
+	}
+	const leftOut = "can never finish, and delays leave them out."
+	var undone notice.Note
+	switch hours := gpuHours(a.After.Undone); {
+	case a.After.Deadlock:
+		setup := "Today's setup"
+		if a.Verdict == Change {
+			setup = "Even the advised setup"
+		}
+		undone = notice.Doubt(notice.Deadlocks, "%s deadlocks: jobs of %s "+leftOut, setup, hours).
+			WithRemedy(". ", "Compare other schedulers with run --policy all")
+	case a.After.Undone > 0:
+		undone = notice.Doubt(notice.UndoneWork, "Jobs of %s "+leftOut, hours).WithRemedy("; ", "run says why")
+		undone.Short = strings.Join(notes.Only(notice.UndoneWork).Sentences(), " ")
+	default:
+		return notes
+	}
+	return append(notice.List{undone}, notes.Without(notice.UndoneWork)...)
+}
+
+func (a *Answer) recordNotes() notice.List {
+	if a.Record == nil {
+		return nil
+	}
+	match := a.Record.Note()
+	if a.Match == record.Poor && a.Verdict != Unranked {
+		match.Text += " The advice and its figures may therefore not hold for the cluster."
+		match.Short += " This may not hold for the cluster."
+	}
+	if !a.Record.UnderstatesWaits() {
+		return notice.List{match}
+	}
+	return notice.List{match, a.Record.Cause().Weighing(a.weightOfOmission())}
+}
+
+// weightOfOmission is that of a note on something that the search has not simulated. If the search has found
+// nothing, that may be the setting to change.
+func (a *Answer) weightOfOmission() notice.Weight {
+	if a.Verdict == Nothing {
+		return notice.MayReverse
+	}
+	return notice.MayChange
+}
+
+// evidenceNotes says where a verdict rests on few jobs.
+func (a *Answer) evidenceNotes() notice.List {
+	n := notice.Doubt(notice.ShortLog, "So few later jobs can agree by chance.").WithRemedy(": ", "check this on a longer log")
+	switch {
+	case a.Verdict == TooShort:
+		return notice.Each(notice.ShortLog, notice.StopsAnswer, tooShort)
+	case a.Verdict == Unranked:
+		return notice.Each("unranked", notice.StopsAnswer, a.whyUnranked)
+	case a.HeldOutJobs >= demand.JobsToValidate:
+		return nil
+	case a.HeldOutJobs == 0:
+		n = notice.Doubt(notice.ShortLog, "The jobs are too few, or too close in time, to hold some out, so the scenario is too short "+
+			"to tell whether this holds for other jobs.")
+	}
+	return notice.List{n.WithShort("So few jobs can agree by chance: check this on a longer log.")}
+}
+
+const tooShort = "This log is too short to tell."
+
+func (a *Answer) tradeOffNotes() (notes notice.List) {
+	for _, t := range a.tradeOffs() {
+		name, before, after := label(t.Name, t.Includes), t.Before, t.After
+		notes.Add(notice.Warning(tradeOff, "Adding %s is a trade-off, which is yours to decide: where it was tried, the work delay %s, "+
+			"and the job delay %s.", name, movement(before.WorkDelay, after.WorkDelay), movement(before.JobDelay, after.JobDelay)).
+			WithShort("Adding %s is a trade-off: the work delay goes from %s to %s, and the job delay from %s to %s.",
+				name, rounded(before.WorkDelay), rounded(after.WorkDelay), rounded(before.JobDelay), rounded(after.JobDelay)))
+	}
+	return notes
+}
+
+// tradeOffs returns the last trials of the candidates that are better in one delay and worse in the other.
+func (a *Answer) tradeOffs() (trials []Tried) {
+	heldOut := slices.DeleteFunc(slices.Clone(a.Tried), func(t Tried) bool { return t.Stage != Confirming })
+	for _, t := range append(a.lastRound(), heldOut...) {
+		isAdvised := slices.ContainsFunc(a.Changes, func(c Advice) bool { return c.Name == t.Name || slices.Contains(c.Includes, t.Name) })
+		if t.Result == TradeOff && !isAdvised {
+			trials = append(trials, t)
+		}
+	}
+	return trials
+}
+
+// lastRound returns the trials of the last round of choosing.
+func (a *Answer) lastRound() (round []Tried) {
+	for _, t := range a.Tried {
+		if t.Stage != Choosing {
+			continue
+		}
+		if len(round) > 0 && len(t.OnTopOf) > len(round[0].OnTopOf) {
+			round = nil
+		}
+		round = append(round, t)
+	}
+	return round
+}
+
+func (a *Answer) untriedNotes() (notes notice.List) {
+	note := func(format string, args ...any) notice.Note {
+		return notice.Warning(notice.Untried, format, args...).Weighing(a.weightOfOmission())
+	}
+	var skipped, ruledOut []string
+	for _, u := range a.Untried {
+		switch u.Reason {
+		case overBudget:
+			skipped = append(skipped, u.Name)
+		case forbidden:
+			ruledOut = append(ruledOut, u.Name)
+		default:
+			notes.Add(note("The search left out %s, because %s.", u.Name, u.Reason))
+		}
+	}
+	if ruledOut != nil {
+		notes.Add(note("The search was told to leave out %s (--forbid).", strings.Join(ruledOut, ", ")))
+	}
+	if skipped != nil {
+		notes.Add(note("The budget of %d runs ended the search before its last round had tried %s.", a.Budget, strings.Join(skipped, ", ")).
+			WithRemedy("; ", "a larger --runs may find more"))
+	}
+	return notes
+}

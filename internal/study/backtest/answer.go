@@ -1,0 +1,123 @@
+package backtest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// Formats returns the formats of Render, the default first.
+func Formats() []string { return []string{"table", "json", "markdown", "brief"} }
+
+// Answer presents a report. One that was read has no brief.
+func (r *Report) Answer() *answer.Answer {
+	part := answer.Part{
+		Title: fmt.Sprintf("%s · learned from %s before %s · scored on %s after it", r.Policy,
+			text.Count(r.Learned, "job"), tableprint.Duration(r.Cut), text.Count(r.Scored, "job")),
+	}
+	part.Conclude(r.Sentences, r.Headline)
+	g := tableprint.Grid{Header: []string{"size", "wait", "jobs", "recorded", "raw", "corrected", "naive"}}
+	for _, row := range r.Rows {
+		cells := []string{metrics.SizeLabelOf(row.Size), row.Statistic, text.Number(float64(row.Jobs), 0)}
+		for _, seconds := range []float64{row.Recorded, row.Raw, row.Corrected, row.Naive} {
+			cells = append(cells, tableprint.Duration(seconds))
+		}
+		g.Rows = append(g.Rows, cells)
+	}
+	if r.Stated {
+		const measured = 5 // columns
+		part.Title = r.Policy + tableprint.Separator + text.Count(r.Scored, "job") + " against the stated figures"
+		g.Header, g.Rows = tableprint.Columns(&g, measured, measured, measured)
+	}
+	part.Tables = []answer.Table{{Grid: g}}
+	a := &answer.Answer{Parts: []answer.Part{part}, Findings: r.Findings, Assumptions: r.Assumptions, Warnings: r.Warnings}
+	if r.variant != nil {
+		a.Brief = r.brief()
+	}
+	return a
+}
+
+// brief presents the report on one screen.
+func (r *Report) brief() *answer.Brief {
+	s := r.variant.scenario
+	b := &answer.Brief{
+		Subject:  fmt.Sprintf("Simulated a log on %s under %s, against its real waits.", text.Count(s.Nodes(), "node"), r.Policy),
+		Headline: r.conclusion(),
+		Table:    tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
+	}
+	for _, row := range r.Rows {
+		if row.Size == file.AllSizes {
+			b.Table.Rows = append(b.Table.Rows, []string{row.Statistic + " wait", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)})
+		}
+	}
+	b.Legend = []string{"These are the last " + text.Count(r.Scored, "job") + " of the log, to which nothing was fitted."}
+	if r.Stated {
+		b.Legend = []string{"These are all " + text.Count(r.Scored, "job") + ", against the figures that you stated."}
+	}
+	return b
+}
+
+// matchAdvice says what a scenario with a match is good for.
+var matchAdvice = map[record.Match]string{
+	record.Good: "Use this scenario to compare settings and to size the cluster.",
+	record.Fair: "Use this scenario to compare settings, and size the cluster by the corrected waits.",
+	record.Poor: "Use this scenario to compare settings at most, and do not buy or give up nodes on its waits alone.",
+}
+
+// conclusion gives the match and, unless that proves nothing, what the scenario is good for.
+func (r *Report) conclusion() []string {
+	notes := notice.List(r.Findings)
+	sentences := notes.Only(r.Match.Code()).Sentences()
+	if r.Match == record.Poor || !provesNothing(notes) {
+		sentences = append(sentences, matchAdvice[r.Match])
+	}
+	return sentences
+}
+
+// conclude stores the notes, and writes the sentences. The headline has the match and all that qualifies it.
+func (r *Report) conclude(notes notice.List) {
+	r.Findings = record.Findings(notes, r.Assumptions, r.Warnings, true)
+	details := notes.Only(unusedQuotas, userLimit)
+	list := append([]string{strings.Join(r.conclusion(), " ")}, notes.Without(r.Match.Code(), unusedQuotas, userLimit).Sentences()...)
+	r.Headline = len(list)
+	if r.Stated {
+		r.Sentences = append(list, r.startSentence())
+		return
+	}
+
+	e := r.Error
+	list = append(list, fmt.Sprintf("Simulated waits miss the recorded ones by a factor of %.2f, and by %.2f once they are corrected "+
+		"from the first part. Repeating the first part's waits (naive) misses by %.2f.", e.Raw, e.Corrected, e.Naive))
+	if e.Naive < min(e.Raw, e.Corrected) {
+		list = append(list, "Naive wins: on this log the simulation predicts waits worse than their own past does.")
+	}
+	r.Sentences = slices.Concat(list, details.Sentences(), []string{r.startSentence()}, useSentences(&r.Use))
+}
+
+func (r *Report) startSentence() string { return "The run that was scored starts " + r.Start + "." }
+
+func useSentences(u *record.Use) (list []string) {
+	low, high := slices.Min(u.MonthlyPeaks), slices.Max(u.MonthlyPeaks)
+	peak := fmt.Sprintf("The recorded use peaks at %g of the %g GPUs.", high, u.GPUs)
+	if low < high {
+		peak = fmt.Sprintf("The monthly peaks of the recorded use lie between %g and %g of the %g GPUs.", low, high, u.GPUs)
+	}
+	const nearlyAll = 0.9
+	if low < nearlyAll*u.GPUs {
+		peak += " If jobs waited meanwhile, fewer GPUs may have been usable."
+	}
+	list = append(list, peak)
+	if len(u.Outages) == 0 {
+		return list
+	}
+	return append(list, fmt.Sprintf("The log shows %s, of %s in all, in which jobs waited on a nearly idle cluster. "+
+		"The simulation has them only if the scenario does.", text.Count(len(u.Outages), "outage"), tableprint.Duration(u.OutageSeconds())))
+}

@@ -1,0 +1,134 @@
+package backtest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// The codes that the conclusion asks for.
+const (
+	noContention  notice.Code = "no-contention"
+	unstartedJobs notice.Code = "unstarted-jobs"
+	unusedQuotas  notice.Code = "unused-quotas"
+	userLimit     notice.Code = "user-limit"
+)
+
+// provesNothing reports whether a good match would be no reason to use the scenario.
+func provesNothing(notes notice.List) bool {
+	isStopped := notes.OfWeight(notice.StopsAnswer) != nil
+	return isStopped || notes.Only(noContention, unstartedJobs, notice.ShortLog, notice.DoubtfulLoad) != nil
+}
+
+// check decides the notes of the report. limits and load are those that package record has on its scenario.
+func (r *Report) check(limits, load notice.List) notice.List {
+	notes := slices.Concat(r.matchNotes(), r.limitNotes(limits), r.evidenceNotes())
+	for _, n := range load {
+		notes.Add(notice.Doubt(n.Code, "This load can hardly be the cluster's: %s.", n.Text))
+	}
+	return notes
+}
+
+// matchNotes gives the match, the direction and cause of an error, and a p95 that is further off.
+func (r *Report) matchNotes() (notes notice.List) {
+	const factor = ": simulated waits are off by a factor of %.2f"
+	overall, isGood := r.overall(), r.Match == record.Good
+	switch {
+	case !isGood && overall.TooShort():
+		notes.Add(r.Match.Note(factor+", and mostly too short.", r.Error.Raw), r.record.Cause())
+	case !isGood && overall.TooLong():
+		notes.Add(r.Match.Note(factor+", and mostly too long.", r.Error.Raw), notice.Doubt("overstated-waits", "Check the nodes and the policy."))
+	default:
+		notes.Add(r.Match.Note(factor+".", r.Error.Raw))
+	}
+	if row := r.poorTail(); row != nil {
+		const opening = "The p95 wait matches poorly all the same: it was %s, and is %s "
+		notes.Add(notice.Doubt("poor-tail", opening+"in the simulation.", tableprint.Duration(row.Recorded), tableprint.Duration(row.Raw)).
+			WithShort(opening+"here.", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)))
+	}
+	return notes
+}
+
+// overall sums the rows of all jobs, which tells in which direction the simulation errs.
+func (r *Report) overall() (sum record.Pair) {
+	for _, row := range r.Rows {
+		if row.Size == file.AllSizes {
+			sum.Recorded += row.Recorded
+			sum.Predicted += row.Raw
+		}
+	}
+	return sum
+}
+
+// poorTail returns the row of a p95 that is further off than the match suggests, or nil. Most targets are
+// on the p95.
+func (r *Report) poorTail() *Row {
+	at := slices.IndexFunc(r.Rows, func(row Row) bool { return row.Size == file.AllSizes && row.Statistic == "p95" })
+	if at < 0 || r.Match == record.Poor {
+		return nil
+	}
+	row := &r.Rows[at]
+	if record.MatchOf(record.Error([]record.Pair{{Recorded: row.Recorded, Predicted: row.Raw}})) != record.Poor {
+		return nil
+	}
+	return row
+}
+
+// limitNotes adds the limits that the log suggests to the notes on those that nobody has stated.
+func (r *Report) limitNotes(notes notice.List) notice.List {
+	if len(r.Quotas) > 0 {
+		const shown = 6
+		quotas := lists.Map(r.Quotas, func(q record.Quota) string { return fmt.Sprintf("%s (%g GPUs)", q.Name, q.GPUs) })
+		who := "Each " + r.Quotas[0].Kind + " whose jobs waited"
+		limits := "its peak use in the first part: " + text.Few(quotas, shown)
+		if r.QuotasUsed {
+			guessed := notice.Doubt(notice.GuessedQuotas, "%s is guessed to be limited to %s. Without these quotas the factor is %.2f.",
+				who, limits, r.PooledError.Raw).WithRemedy(". ", "If you know the real limits, state them with --quotas")
+			guessed.Short = strings.Join(lists.Map(notes, notice.Note.Brief), " ")
+			notes = notice.List{guessed}
+		} else {
+			notes.Add(notice.Assumption(unusedQuotas, "%s may have been limited to %s. Those quotas fit the first part no better, "+
+				"so they are not used.", who, limits))
+		}
+	}
+	if r.UserLimit > 0 {
+		notes.Add(notice.Warning(userLimit, "No user had more than %g GPUs, and jobs mostly waited while their user was at that. "+
+			"Such a limit is simulated only if you state it, as an import of a Slurm site does.", r.UserLimit).
+			WithShort("Users seem to be limited to %g GPUs each, which is simulated only if you state it.", r.UserLimit))
+	}
+	return notes
+}
+
+// evidenceNotes says where the match rests on too little.
+func (r *Report) evidenceNotes() (notes notice.List) {
+	if r.Stated {
+		return notice.Each("stated-waits", notice.Background,
+			"This compares the whole log with the figures that you stated, and no later jobs were kept apart to check it.")
+	}
+	if mean := &r.Rows[0]; mean.Recorded < record.Slack && mean.Raw < record.Slack {
+		notes.Add(notice.Doubt(noContention, "Jobs hardly wait in this log, so it does not show how well waits under contention are predicted.").
+			WithShort("But jobs hardly wait in this log, so it does not test a busy cluster."))
+	}
+	switch scored := text.Count(r.Scored, "job"); {
+	case r.Scored < demand.JobsForMatch:
+		notes.Add(notice.Doubt(notice.ShortLog, "With %s scored, these factors are mostly chance.", scored).
+			WithShort("With %s scored, that is mostly chance: use a longer log.", scored))
+	case r.Learned < demand.JobsForMatch:
+		notes.Add(notice.Warning("short-first-part", "With %s to learn from, the correction is mostly chance.", text.Count(r.Learned, "job")))
+	}
+	if r.Unstarted > 0 {
+		jobs := text.Count(r.Unstarted, "job")
+		notes.Add(notice.Doubt(unstartedJobs, "The figures leave out %s that really ran but never start in the simulation.", jobs).
+			WithRemedy(": ", "check the nodes").
+			WithShort("It leaves out %s that really ran but never start here: check the nodes.", jobs))
+	}
+	return notes
+}

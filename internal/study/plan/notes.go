@@ -1,0 +1,225 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// unknownSpeed is the code of the note on an offer that cannot be compared.
+const unknownSpeed notice.Code = "unknown-speed"
+
+// remedies name the flag that a plan which cannot tell asks for.
+var remedies = map[Cause]string{
+	UnknownLimits: "State them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none",
+	NoPrice:       "State it with --price, for one GPU and one hour",
+	DoubtfulLoad:  "If the log and the nodes are right, --accept-load gives the answer",
+}
+
+// notesOf decides the notes of a plan whose kind and sizes are known.
+func (s *steps) notesOf(p *Plan) (notes notice.List) {
+	if p.Kind != CannotTell {
+		return slices.Concat(notice.List{p.matchNote()}, s.doubts(p), s.caveats(p))
+	}
+	because, _ := s.obstacle(p)
+	notes.Add(notice.Doubt(notice.Code(p.Obstacle), "%s", because).WithRemedy(". ", "%s", remedies[p.Obstacle]).Weighing(notice.StopsAnswer))
+	if s.asIs == nil {
+		return notes
+	}
+	notes = slices.Concat(notes, notice.List{p.matchNote()}, s.undecidedNotes(p))
+	if p.TrustsChanges() {
+		notes = slices.Concat(notes, risksOf(p.Changes), changeCaveats(p))
+	}
+	return notes
+}
+
+// collect joins the plan's own notes with those of its scenario. The table says which waits are corrected, and a
+// record judges the start.
+func (p *Plan) collect(own notice.List) notice.Findings {
+	settled := []notice.Code{notice.UncorrectedWaits}
+	if p.Match != nil {
+		settled = append(settled, notice.LateWork)
+	}
+	return notice.Collect(own, nil, p.Assumptions.Without(settled...), p.Warnings.Without(settled...))
+}
+
+func (p *Plan) matchNote() notice.Note {
+	if p.Match == nil {
+		return notice.Warning("no-record", "No recorded waits check the simulation.")
+	}
+	return p.Match.Note(": simulated waits are off by a factor of %.1f.", p.Record.Error)
+}
+
+// undecidedNotes gives what the simulation alone says, for a plan that cannot tell.
+func (s *steps) undecidedNotes(p *Plan) (notes notice.List) {
+	if p.Obstacle == UnknownLimits && s.asIs.Fewest > 0 && s.asIs.result.Mix == nil {
+		condition := "If the queues share one pool"
+		if p.Limits == record.LimitsGuessed {
+			condition = "If the queues have the guessed limits, and those grow with the cluster"
+		}
+		nodes := text.Count(s.asIs.Fewest, "node")
+		if s.asIs.has(notice.Unconfirmed) {
+			nodes += " in the simulation alone"
+		}
+		notes.Add(notice.Warning("conditional-size", "%s, the target takes %s.", condition, nodes))
+	}
+	if p.Obstacle == UnknownLimits && p.Record != nil && p.Record.UnderstatesWaits() {
+		notes.Add(notice.Warning(notice.UnexplainedWaits, "Real waits were longer than the simulated ones. %s", p.Record.Cause().Text))
+	}
+	if p.Obstacle != UnknownLimits && p.Limits != "" {
+		notes.Add(notice.Warning(notice.Code(UnknownLimits), "Nobody has stated the limits of the log's queues, which may explain its waits."))
+	}
+	if len(p.Changes) > 0 && !p.TrustsChanges() {
+		notes.Add(notice.Warning("untrusted-change", "In the simulation alone, it helps to %s: %s.", actionOf(p.Changes), s.gain()))
+	}
+	return notes
+}
+
+// ofSearch words for a plan those notes of a search for the fewest nodes that can make its answer too small.
+var ofSearch = notice.List{
+	notice.Doubt(notice.Deadlocks, "This scheduler can deadlock, which more nodes make rarer and do not rule out."),
+	notice.Doubt(notice.RisingLoad, "The load rises: if that of the log's last quarter lasts, this is too few nodes."),
+	notice.Doubt(notice.LateWork, "The log is short against its jobs. If such jobs ran before it, this is too few nodes."),
+	notice.Doubt(notice.IgnoredSettings, "The simulated scheduler ignores some of the site's rules."),
+	notice.Doubt(notice.MixedNodes, "The nodes are of several kinds, and the further ones copy them in the order of their list. Another kind may do better."),
+	notice.Doubt(notice.RandomFailures, "The sizes rest on one draw of random failures."),
+}
+
+// doubts returns what could reverse the decision, or harm the cluster.
+func (s *steps) doubts(p *Plan) (notes notice.List) {
+	const sixDays = 6 * 24 * 3600 // a shorter log lacks the cycle of a week
+	if s.file.Workload.Trace != nil && p.Input.Seconds < sixDays {
+		notes.Add(notice.Doubt(notice.ShortLog, "this rests on a log of only %s", tableprint.Rounded(p.Input.Seconds)))
+	}
+	if len(p.Offers.Undecided()) > 0 {
+		notes.Add(notice.Doubt(unknownSpeed, "an offer whose speed nobody has stated may cost less"))
+	}
+	decided := s.decided(p)
+	copiesNodes := *p.Nodes.ToBuy > 0 && p.Offer == ""
+	switch {
+	case p.Mix != nil, p.Offer != "":
+		notes.Add(decided.result.Notes.Only(size.OtherHardware)...)
+	case copiesNodes:
+		notes.Add(notice.Each(size.OtherHardware, notice.MayReverse, p.Offers.Sentences(p.Currency)...)...)
+	}
+	notes.Add(ofSearch.Where(func(n notice.Note) bool { return decided.has(n.Code) && (n.Code != notice.MixedNodes || copiesNodes) })...)
+	notes.Add(decided.Point.Verdicts()...)
+	if p.Limits != "" {
+		notes.Add(notice.Doubt(notice.Code(UnknownLimits), "Nobody has stated the limits of the log's queues."))
+	}
+	if other := decided.result.OtherStart; other != nil {
+		premise := map[string]string{"warm": "was busy", "empty": "was empty"}[other.Start]
+		switch {
+		case other.Nodes == nil:
+			notes.Add(notice.Doubt(notice.OtherStart, "If the cluster %s when the log began, no size meets the target.", premise))
+		case max(*other.Nodes, p.Nodes.Today) != decided.Needed:
+			notes.Add(notice.Doubt(notice.OtherStart, "If the cluster %s when the log began, the target takes %s.", premise, text.Count(*other.Nodes, "node")))
+		}
+	}
+	if *p.Nodes.ToBuy > 0 && p.Mix == nil && decided.result.Today.Met && !decided.Suffices {
+		notes.Add(notice.Doubt("rests-on-correction", "The simulation alone needs no more nodes; the purchase rests on its correction by the record."))
+	}
+	return slices.Concat(notes, s.untriedNotes(p, notice.MayReverse), risksOf(p.Changes), s.growthNotes(p))
+}
+
+// risksOf also serves optional changes, which can do the same harm.
+func risksOf(changes []advise.Advice) (notes notice.List) {
+	for _, c := range changes {
+		for _, r := range c.Risks {
+			notes.Add(notice.Doubt(notice.ChangeRisk, "%s", r.Text))
+		}
+	}
+	return notes
+}
+
+// untriedNotes names the changes of a weight that the search left out before a purchase. One that lifts a limit can
+// spare the whole purchase, and so may reverse it.
+func (s *steps) untriedNotes(p *Plan, w notice.Weight) notice.List {
+	var parts []string
+	for _, u := range s.all.advice.Untried {
+		liftsLimit := u.Name == "borrowing" || u.Name == "user-limits"
+		if liftsLimit == (w == notice.MayReverse) && !slices.Contains(advise.NamesOf(s.all.advice.Changes), u.Name) {
+			parts = append(parts, actions[u.Name])
+		}
+	}
+	if parts == nil || *p.Nodes.ToBuy == 0 {
+		return nil
+	}
+	return notice.Each(notice.Untried, w, "The plan did not try to "+strings.Join(lists.Distinct(parts), " or ")+", which might spare nodes.")
+}
+
+func (s *steps) growthNotes(p *Plan) notice.List {
+	purchase := s.decided(p).result.Purchase
+	if purchase == nil || p.Offer != "" {
+		return nil
+	}
+	var parts []string
+	for _, l := range purchase.Lifetimes {
+		switch {
+		case l.Nodes < s.decided(p).Needed:
+		case l.Breaks:
+			parts = append(parts, fmt.Sprintf("%s miss the target from month %d", text.Count(l.Nodes, "node"), l.Month))
+		default:
+			parts = append(parts, fmt.Sprintf("%s still meet the target in month %d", text.Count(l.Nodes, "node"), l.Month))
+		}
+	}
+	if parts == nil {
+		return nil
+	}
+	return notice.List{notice.Doubt("growth", "With %s more demand each month, %s.", size.PercentOf(p.Growth), text.List(parts))}
+}
+
+// caveats returns what could change the figures of a decision, the heaviest first.
+func (s *steps) caveats(p *Plan) (notes notice.List) {
+	decided := s.decided(p)
+	if s.declined != nil {
+		notes.Add(notice.Warning("declined-change", "With a change that cannot be undone, the target takes %s. That saves too little to propose it.", purchaseOf(s.declined.sizing, p)))
+	}
+	if n := p.Nodes.WithHeadroom; n != nil && *n > decided.Needed {
+		notes.Add(notice.Warning("little-headroom", "There is little room for growth: %s of headroom takes %s in all.", size.PercentOf(s.Headroom), text.Count(*n, "node")))
+	}
+	notes.Add(changeCaveats(p)...)
+	point := decided.Point
+	if len(point.Misses) > 0 {
+		m := point.Misses[0]
+		group := metrics.Group{Kind: m.Kind, Name: m.Name}
+		notes.Add(notice.Warning(notice.GroupsMiss, "On %s, %s (%.0f%% of the work) still miss the target.", text.Count(decided.Needed, "node"), group.Label(), 100*m.Share))
+	}
+	if point.Undone.Unfinished.Jobs > 0 {
+		notes.Add(notice.Warning(notice.UndoneWork, "%s cannot finish on this cluster, and more nodes do not change that.", text.Count(point.Undone.Unfinished.Jobs, "job")))
+	}
+	if p.AsIs.Corrected && *p.Nodes.ToBuy > 0 {
+		notes.Add(notice.Warning("months-differ", record.MonthsDiffer))
+	}
+	if p.SetAside != nil {
+		notes.Add(notice.Warning("set-aside", "It would lower the mean delays to %s, but the target would then cost more to meet.", actionOf(p.SetAside)))
+	}
+	notes.Add(s.untriedNotes(p, notice.MayChange)...)
+	return notes
+}
+
+// changeCaveats say who loses by the changes, and what the simulation cannot show about them.
+func changeCaveats(p *Plan) (notes notice.List) {
+	if len(p.Changes) > 0 && len(p.Losers) > 0 {
+		l := p.Losers[0]
+		const hour = 3600
+		sentence := fmt.Sprintf("With %s, %s end %s late in place of %s", p.ChangeName(), l.Label(), tableprint.Rounded(l.After*hour), tableprint.Rounded(l.Before*hour))
+		if others := len(p.Losers) - 1; others > 0 {
+			sentence += fmt.Sprintf("; %s too", text.CountOf(others, "more group loses", "more groups lose"))
+		}
+		notes.Add(notice.Warning(notice.GroupsLose, "%s.", sentence))
+	}
+	for _, c := range p.Changes {
+		notes.Add(notice.Each(notice.ChangeCaveat, notice.MayChange, c.Caveats...)...)
+	}
+	return notes
+}

@@ -1,0 +1,82 @@
+package record
+
+import (
+	"cmp"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// Difference is a set of the ways in which a scenario is not the cluster that its log has recorded.
+type Difference uint8
+
+// The differences.
+const (
+	otherDemand Difference = 1 << iota // the jobs are scaled or resampled
+	advised                            // advise has changed the scheduler
+	scaled                             // scale.cluster changes the nodes
+	otherNodes                         // a backtest has seen another number of nodes
+	otherRules                         // a backtest has seen another policy, or other waits
+)
+
+// The differences that rule out each use of a record.
+const (
+	// ForBacktest allows other nodes, because a user who backtests with them says that the cluster had them.
+	ForBacktest = otherDemand | advised
+	// forMismatch does not: nobody has said so, and other waits are the point of a scaled run.
+	forMismatch = ForBacktest | scaled
+	// ForToday is for showing the recorded waits as today's. Those stay today's if a scenario gets rented pools or
+	// other settings, which a plan then weighs against them.
+	ForToday = ForBacktest | otherNodes
+	// ForSimulation is for setting the recorded waits against the simulated ones of the same scenario.
+	ForSimulation = ForToday | otherRules
+)
+
+// DifferenceOf returns what a scenario's file shows.
+func DifferenceOf(f *file.File) (d Difference) {
+	if ChangedDemand(f) != nil {
+		d |= otherDemand
+	}
+	if f.Record != nil && len(f.Record.Changes) > 0 {
+		d |= advised
+	}
+	if cmp.Or(f.Scale.Cluster, 1) != 1 {
+		d |= scaled
+	}
+	return d
+}
+
+// With adds what a record shows of a scenario with some nodes, under a policy.
+func (d Difference) With(r *Record, nodes int, policy string) Difference {
+	if r.Nodes != nodes {
+		d |= otherNodes
+	}
+	if r.Changed || r.Policy != policy {
+		d |= otherRules
+	}
+	return d
+}
+
+// Allows reports whether a record serves a use, such as ForBacktest.
+func (d Difference) Allows(use Difference) bool { return d&use == 0 }
+
+// CanBacktest reports whether a scenario has recorded waits, and the jobs and settings of its log.
+func CanBacktest(s *scenario.Scenario) bool {
+	return Exists(s) && DifferenceOf(s.Parsed()).Allows(ForBacktest)
+}
+
+// ChangedDemand returns the paths of the fields that make a what-if of the log.
+func ChangedDemand(f *file.File) (paths []string) {
+	scales := func(factor float64) bool { return factor != 0 && factor != 1 }
+	add := func(changes bool, path string) {
+		if changes {
+			paths = append(paths, path)
+		}
+	}
+	add(scales(f.Scale.Demand), "scale.demand")
+	add(len(f.Scale.TenantDemand) > 0, "scale.tenantDemand")
+	add(scales(f.Scale.Load), "scale.load")
+	add(scales(f.Workload.Scale.Load), "workload.scale.load")
+	add(f.Workload.Resample == "days", "workload.resample")
+	return paths
+}

@@ -1,0 +1,191 @@
+package size
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// The codes of the notes on a search, beside those that package notice has.
+const (
+	// OtherHardware says when another offer or mix would cost less.
+	OtherHardware notice.Code = "other-hardware"
+
+	overriddenRecord notice.Code = "overridden-record"
+	partialGang      notice.Code = "partial-gang"
+	onlyOverloaded   notice.Code = "only-overloaded"
+	onlyUnfit        notice.Code = "only-unfit"
+	quotasMustGrow   notice.Code = "quotas-must-grow"
+	waitsForQuota    notice.Code = "waits-for-quota"
+	notMonotone      notice.Code = "not-monotone"
+	onePool          notice.Code = "one-pool"
+	failureModel     notice.Code = "failure-model"
+	valuesTried      notice.Code = "values-tried"
+)
+
+func (q *Question) refusal() ([]string, notice.List) {
+	return record.Refusal("No answer is given", q.doubts)
+}
+
+// check decides the notes of one policy's result.
+func (f *PolicyResult) check(q *Question) notice.List {
+	if q.doubts != nil {
+		_, notes := q.refusal()
+		return append(notes, f.searchNotes(q)...)
+	}
+	return slices.Concat(f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
+		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
+		f.missNotes(q), f.setupNotes(q), f.failureNotes(), f.searchNotes(q))
+}
+
+// chosenHardware returns the point of the cheapest mix or offer, or nil.
+func (f *PolicyResult) chosenHardware() *Point {
+	switch {
+	case f.Mix != nil && f.Met:
+		return f.Mix.Cheapest.Point
+	case f.Offers.Cheapest() != nil:
+		return f.Offers.Cheapest().Point
+	}
+	return nil
+}
+
+func (f *PolicyResult) hardwareNotes() notice.List {
+	switch {
+	case f.Mix != nil && f.Met:
+		return notice.Each(OtherHardware, notice.MayReverse, f.Mix.conditions()...)
+	case f.Offers.Cheapest() != nil:
+		return notice.Each(OtherHardware, notice.MayReverse, f.Offers.Conditions()...)
+	}
+	return nil
+}
+
+// widerRange is the remedy if no value meets the targets with corrected waits.
+const widerRange = "A wider range in --vary may have one"
+
+// recordNotes says how far the record supports the answer.
+func (f *PolicyResult) recordNotes(q *Question) (notes notice.List) {
+	switch {
+	case f.saysUnexplained(q):
+		notes.Add(f.Record.Cause())
+	case f.Corrected != nil && f.Corrected.Answer == nil:
+		notes.Add(notice.Assumption("no-corrected-answer", "no evaluated value meets the targets with corrected waits").WithRemedy(". ", widerRange))
+	}
+	if f.Record == nil {
+		return notes
+	}
+	if q.Overridden && f.Corrected != nil && !f.Record.Backtested { // the correction cancels the effect of the changes
+		notes.Add(notice.Doubt(overriddenRecord, "The record is taken to be that of the scenario with your changes, so the corrected waits "+
+			"show no effect of them.").WithRemedy(". ", "For a what-if, first write the unchanged scenario with backtest --out"))
+	}
+	if f.unconfirmed {
+		notes.Add(notice.Doubt(notice.Unconfirmed, "Only the simulation meets the target there, and the record does not confirm it."))
+	}
+	return append(notes, f.Record.Note())
+}
+
+// weightOfRejected is that of a note on a value which meets the targets but does not count. It matters only if
+// no other value does.
+func (f *PolicyResult) weightOfRejected() notice.Weight {
+	if f.answer < 0 {
+		return notice.MayReverse
+	}
+	return notice.Background
+}
+
+// undoneNotes names the jobs that never finish at the answer, and an earlier value at which some never fit.
+func (f *PolicyResult) undoneNotes() (notes notice.List) {
+	// Point.Undone also counts the jobs that until merely cuts off.
+	p := f.decisive()
+	_, undone := p.extremes(func(s *Seed) float64 {
+		jobs, _ := s.outline.Metrics.Get(metrics.UndoneJobs)
+		return jobs
+	})
+	if undone > 0 {
+		jobs := text.Count(int(math.Ceil(undone)), "job")
+		notes.Add(notice.Doubt(notice.UndoneWork, "At %s, %s can never finish.", label(p.Values), jobs).WithRemedy("; ", "run says why"))
+	}
+	at := slices.IndexFunc(f.Curve, func(p Point) bool { return p.passedOver })
+	if comesFirst := at >= 0 && (f.answer < 0 || at <= f.answer); comesFirst {
+		unfit := &f.Curve[at]
+		notes.Add(notice.Doubt(onlyUnfit, "At %s the targets hold, but %s can never fit.", label(unfit.Values), workText(unfit.Undone.NeverFits)).
+			WithRemedy("; ", "--allow-never-fits accepts that").
+			WithShort("The target holds only where some jobs never fit; --allow-never-fits accepts that.").
+			Weighing(f.weightOfRejected()))
+	}
+	return notes
+}
+
+// Verdicts returns the notes on the engine's verdicts at a point, such as starvation.
+func (p *Point) Verdicts() notice.List {
+	runs := lists.Map(p.Seeds, func(s Seed) *metrics.Run { return s.outline })
+	return ranking.RunNotes([]*ranking.Candidate{{Runs: runs}}).Only(notice.EngineVerdict)
+}
+
+// purchaseNotes qualifies a recommended number of nodes.
+func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
+	p := f.Purchase
+	if p == nil {
+		return nil
+	}
+	if p.quotaCap != nil {
+		notes.Add(p.quotaCap.note())
+	}
+	if jobs := f.decisive().Seeds[0].demand.Jobs; q.hasLog && jobs < demand.JobsForRate {
+		notes.Add(notice.Doubt(notice.ShortLog, "A log of %s hardly shows the demand.", text.Count(jobs, "job")).WithRemedy(": ", "size a longer one"))
+	}
+	if p.pooledLog {
+		notes.Add(notice.Doubt(onePool, "All jobs share one pool here. Quotas, limits per user and outages make real waits longer.").
+			WithRemedy(", so ", "check with backtest that today's cluster gives today's waits").
+			WithShort("All jobs share one pool here. Limits and outages make real waits longer."))
+	}
+	return notes
+}
+
+// monotoneNotes names the first value after the answer that misses the targets.
+func (f *PolicyResult) monotoneNotes(q *Question) notice.List {
+	if f.Monotone {
+		return nil
+	}
+	p := lists.Find(f.Curve[f.answer+1:], func(p *Point) bool { return !p.Met })
+	steady, short := "", "and no value is safe from there on"
+	if f.Steady != nil {
+		steady = "; from " + label(f.Steady) + " on all evaluated values meet them"
+		short = "but all from " + label(f.Steady) + " on meet it"
+	}
+	n := notice.Doubt(notMonotone, "The result is not monotone: %s misses the targets (%s)%s.", label(p.Values), q.at(p), steady)
+	return notice.List{n.WithShort("Some values after %s miss the target, %s.", label(f.Answer), short)}
+}
+
+// setupNotes says where the simulated cluster is not the one that was asked about. Among several policies, the one
+// that ignores a limit may be the only one with an answer.
+func (f *PolicyResult) setupNotes(q *Question) (notes notice.List) {
+	if ignored := f.decisive().Seeds[0].notices.IgnoredSettings(); f.answer >= 0 && len(ignored) > 0 {
+		notes.Add(notice.Doubt(notice.IgnoredSettings, "This answer holds only for a cluster without what %s ignores: %s.", f.Policy, strings.Join(ignored, ", ")))
+	}
+	if q.mixedNodes {
+		notes.Add(notice.Warning(notice.MixedNodes, "The nodes are of several kinds, and their list is repeated or cut in its order, whichever "+
+			"kind the jobs need.").WithRemedy(". ", "To size one kind, vary its count, as in --vary 'cluster.nodes[0].count=4..16'"))
+	}
+	return notes
+}
+
+// searchNotes says on which runs the answer rests.
+func (f *PolicyResult) searchNotes(q *Question) (notes notice.List) {
+	if p := f.decisive(); !p.differs() {
+		onlyDelays := !slices.ContainsFunc(q.Targets, func(t Target) bool { return !isDelay(t.Metric) })
+		notes.Add(p.Seeds[0].basis.OfTargets(onlyDelays))
+	}
+	n := notice.Assumption(valuesTried, "Evaluated %s.", f.coverage(q))
+	if f.bisected && len(f.Curve) < len(q.Values) {
+		n = n.WithRemedy("; ", "--vary with --all tries each")
+	}
+	return append(notes, n)
+}

@@ -1,0 +1,149 @@
+package size
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+)
+
+// comparedAnswers is the conclusion for several policies.
+func (a *Answer) comparedAnswers() (sentences []string) {
+	q := a.question
+	hasOwnRecord := func(f PolicyResult) bool { return f.hasOwnRecord(q) }
+	if at := slices.IndexFunc(a.Policies, hasOwnRecord); at >= 0 {
+		t := a.Policies[at].Today
+		sentences = append(sentences, fmt.Sprintf("%s %s the target: %s.", q.todaysSubject(t.Nodes), meetOrMiss(t.Nodes, *t.RecordedMet), t.recordedFigure(q)))
+	} else if a.Policies[0].Today != nil {
+		sentences = append(sentences, a.comparedToday())
+	}
+	hasAnswer := func(f PolicyResult) bool { return f.needed() != unknown && f.needed() != noneInRange }
+	if !slices.ContainsFunc(a.Policies, hasAnswer) {
+		return append(sentences, "No "+q.valueNoun()+" is shown to meet the target under any policy.")
+	}
+	var parts []string
+	for _, same := range lists.GroupBy(a.Policies, func(f PolicyResult) string { return f.needed() }) {
+		parts = append(parts, same[0].needed()+" under "+text.List(policiesOf(same)))
+	}
+	what := fmt.Sprintf("The %s %s that meets the target is ", q.Extreme, q.valueNoun())
+	if q.buysNodes() {
+		what = "Before headroom, the nodes needed are "
+	}
+	if q.rents {
+		what = "The owned nodes with the least total cost are "
+	}
+	sentences = append(sentences, what+strings.Join(parts, "; ")+".")
+	if q.catalogue != nil {
+		sentences = append(sentences, "These are more of today's nodes; --policy NAME compares the offers.")
+	}
+	return sentences
+}
+
+func (a *Answer) comparedToday() string {
+	q, t := a.question, a.Policies[0].Today
+	met := slices.DeleteFunc(slices.Clone(a.Policies), func(f PolicyResult) bool { return !f.Today.suffices() })
+	s := q.todaysSubject(t.Nodes) + " " + meetOrMiss(t.Nodes, len(met) > 0) + " the target"
+	if 0 < len(met) && len(met) < len(a.Policies) {
+		s += " only under " + text.List(policiesOf(met))
+	}
+	if t.missedInRecord() {
+		s += ". As recorded, without this scenario's changes, " + t.recordedFigure(q)
+	}
+	return s + "."
+}
+
+// What needed returns for a policy without an answer.
+const unknown, noneInRange = "unknown", "none"
+
+// needed is the one value that stands for a policy: the later of the simulated and the corrected answer,
+// unless the record has decided.
+func (f *PolicyResult) needed() string {
+	switch {
+	case f.Mix != nil && !f.Met:
+		return unknown
+	case f.Mix != nil, f.Purchase != nil && f.Purchase.Basis == ByRecord:
+		return label(f.Recommended)
+	case f.Corrected != nil && f.Corrected.Answer == nil:
+		return unknown
+	case f.Corrected != nil && (f.answer < 0 || f.Corrected.last > f.answer):
+		return label(f.Corrected.Answer)
+	case f.answer < 0:
+		return noneInRange
+	}
+	return label(f.Answer)
+}
+
+func policiesOf(results []PolicyResult) []string {
+	return lists.Map(results, func(f PolicyResult) string { return f.Policy })
+}
+
+// topics stand for the doubts of a search beside the names of policies.
+var topics = map[notice.Code]string{
+	overriddenRecord:        "the record is taken to include your changes",
+	notice.Deadlocks:        "gangs can deadlock",
+	partialGang:             "gangs can deadlock",
+	notice.UndoneWork:       "some jobs never finish",
+	notice.Overloaded:       "the answer is overloaded",
+	onlyOverloaded:          "only overloaded values meet the target",
+	onlyUnfit:               "the target holds only where jobs never fit",
+	notice.Unconfirmed:      "the record does not confirm the answer",
+	notice.PoorMatch:        "the simulation matches the record poorly",
+	notice.UnexplainedWaits: "the recorded waits have a cause that is not simulated",
+	quotasMustGrow:          "the quotas must grow too",
+	waitsForQuota:           "jobs wait mostly for quota",
+	notice.RisingLoad:       "the load at the end of the log is too high",
+	notice.OtherStart:       "the start of the log decides",
+	notice.LateWork:         "the empty start is too optimistic",
+	notMonotone:             "some later values miss the target",
+	notice.ShortLog:         "the log is too short",
+	onePool:                 "all jobs share one pool",
+	notice.IgnoredSettings:  "settings of the scenario are ignored",
+	notice.RandomFailures:   "the failures are uncertain",
+	failureModel:            "the failures are uncertain",
+	OtherHardware:           "other hardware may cost less",
+}
+
+// ownNotes joins the notes of all policies. With several policies each note names those that it concerns, and the
+// doubts share one line of a screen.
+func (a *Answer) ownNotes() (notes notice.List) {
+	if len(a.Policies) == 1 || a.Doubts != nil {
+		return a.Policies[0].Notes
+	}
+	var all notice.List
+	for i := range a.Policies {
+		for _, n := range a.Policies[i].Notes {
+			n.Policies = []string{a.Policies[i].Policy}
+			all = append(all, n)
+		}
+	}
+	concerned := func(same []notice.Note) []string {
+		return lists.Distinct(lists.Map(same, func(n notice.Note) string { return n.Policies[0] }))
+	}
+	topicOf := func(n notice.Note) string { return topics[n.Code] }
+	sharesLine := func(n notice.Note) bool { return n.InHeadline() && topicOf(n) != "" }
+
+	var clauses []string
+	for _, same := range lists.GroupBy(all.Where(sharesLine), topicOf) {
+		clause := topicOf(same[0])
+		if policies := concerned(same); len(policies) < len(a.Policies) {
+			clause = "under " + text.List(policies) + " " + clause
+		}
+		clauses = append(clauses, clause)
+	}
+	for _, same := range lists.GroupBy(all, notice.Note.String) {
+		n := slices.MaxFunc(same, func(x, y notice.Note) int { return cmp.Compare(x.Weight, y.Weight) })
+		n.Policies = concerned(same)
+		switch {
+		case sharesLine(n):
+			n.Short = "Beware: " + strings.Join(clauses, "; ") + ". --policy NAME says more."
+		case len(n.Policies) < len(a.Policies):
+			n.Short = text.List(n.Policies) + ": " + n.Brief()
+		}
+		notes = append(notes, n)
+	}
+	return notes
+}
