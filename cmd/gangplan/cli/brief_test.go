@@ -121,7 +121,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"sweep -f busy.yaml --vary cluster.synthetic.hosts=1,2 --out small --plots=false", []string{"overloaded"}},
 		{"sweep -f busy.yaml --vary scale.load=0.5,1 --out load --plots=false", []string{"goes from", "overloaded under load=1"}},
 		{"sweep -f calm.yaml --vary policy=gang --vary waitForPodsReady.timeout=5m,10m --out inert --plots=false", []string{"No run depends on timeout"}},
-		{"backtest long-holds.csv.gz --nodes 8x8", []string{"Poor match", "Do not buy or give up nodes"}},
+		{"backtest long-holds.csv.gz --nodes 8x8", []string{"Poor match", "do not buy or give up nodes"}},
 		{"advise busy.yaml", []string{"overloaded"}},
 		{"advise " + gridlock + " --policy per-pod --forbid gang-admission,packing", []string{"deadlocks"}},
 		{"advise " + month + " --runs 20", []string{"limits of the log's queues are unknown", "Poor match"}},
