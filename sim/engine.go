@@ -33,6 +33,7 @@ type Engine struct {
 	actions      actionList // one of the sources
 	service      *hardware.Service
 	pace         *hardware.Pace // nil unless the GPU models differ in speed
+	calibration  calibration
 	pools        []pool
 	quotas       quotaHistory
 	endless      endlessWatch
@@ -97,6 +98,10 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 		livelock:   livelockDetector{finishedAt: -1, safeAt: -1, reported: make([]bool, cfg.NumJobs())},
 		starvation: starvationDetector{starts: newStartCounter(w), overdue: make([][]int32, len(cfg.Queues))},
 		buf:        buffers{perModel: make([]int64, len(cfg.Cluster.Models)), unclaimed: make([]int64, len(cfg.Cluster.Models))},
+	}
+	e.calibration, err = calibrationOf(cfg)
+	if err != nil {
+		return nil, err
 	}
 	e.queued.classifier, _ = policy.Admitter.(ReasonClassifier)
 	e.unbound.classifier, _ = policy.Binder.(ReasonClassifier)

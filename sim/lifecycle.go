@@ -25,8 +25,7 @@ func (e *Engine) arrive(j int32) {
 		visible = created - e.now + e.cfg.Timing.JobVisible
 	}
 	jb.queueTime = jb.created
-	jb.remaining = ledger.Shl32(jb.duration)
-	jb.safe = jb.remaining
+	e.giveWork(j)
 	e.emit(Submit, j, -1, jb.queue, jb.pods)
 	if e.conditions != nil {
 		e.trackConditions(j)

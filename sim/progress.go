@@ -3,6 +3,7 @@ package sim
 import (
 	"math/bits"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
@@ -41,7 +42,8 @@ type progress struct {
 	slowdowns        *slowdowns // nil without a fabric
 	runNanos         int64
 
-	settled ledger.Spent
+	settled  ledger.Spent
+	recorded *hardware.Progress // nil unless the run records a calibration
 }
 
 // slowdowns are in ppm of the ideal. The sums are weighted by running time.
@@ -92,7 +94,7 @@ func (e *Engine) scheduleWork(j int32) {
 func (e *Engine) scheduleFinish(j int32) {
 	jb := &e.jobs[j]
 	jb.finishGen++
-	d, ok := jb.remaining.CeilDiv(jb.rate)
+	d, ok := jb.remaining.CeilDiv(jb.workRate())
 	if !ok {
 		d = Never - e.now
 	}
@@ -121,7 +123,11 @@ func (jb *job) advance(now int64) {
 	jb.wall += dt
 	jb.traffic.advance(dt)
 	jb.runNanos += dt
-	jb.remaining.SubProduct(uint64(dt), jb.rate)
+	jb.remaining.SubProduct(uint64(dt), jb.workRate())
+	if jb.recorded != nil {
+		jb.recorded.Work.AddProduct(uint64(dt), jb.rate)
+		jb.recorded.Nanos += dt
+	}
 	jb.useful.AddProduct(uint64(dt), jb.rate)
 	jb.unsharedU.AddProduct(uint64(dt), jb.unshared)
 	jb.slowdowns.advance(dt)
@@ -225,6 +231,9 @@ func (e *Engine) interrupt(j int32) {
 	e.lose(j)
 	jb.useful, jb.unsharedU = ledger.Uint128{}, ledger.Uint128{}
 	jb.remaining = jb.safe
+	if jb.recorded != nil && jb.template.CheckpointInterval == 0 { // the job begins again
+		*jb.recorded = hardware.Progress{}
+	}
 	e.stopRunning(j, ledger.Held)
 }
 

@@ -146,7 +146,9 @@ func (e *Engine) writeRow(j int32) {
 		if submit, duration = e.cfg.times(int(j)); e.cfg.Fabric != nil {
 			bounds = &Bounds{}
 		}
+		_, duration = e.idealWork(j, duration)
 	}
+	e.recordProgress(j)
 	r := JobRow{State: jb.state, Queue: jb.queue, Pods: jb.slots, Admitted: jb.granted, GPUs: spec.TotalGPUs(), Submit: submit,
 		FirstAdmit: jb.firstAdmit, FirstStart: jb.firstStart, Finish: -1, Work: e.workOf(j, duration),
 		Evictions: jb.evictions, Requeues: jb.requeues, RunNanos: jb.runNanos, Spent: jb.settled, Refusal: jb.refusal, NeverFits: jb.neverFits, Carried: spec.Carried}

@@ -306,7 +306,7 @@ func (v View) ExpectedEnd(j int32) int64 {
 	if !jb.running || jb.rate == 0 {
 		return Never
 	}
-	d, ok := jb.remaining.CeilDiv(jb.rate)
+	d, ok := jb.remaining.CeilDiv(jb.workRate())
 	if !ok || d > Never-jb.settledAt {
 		return Never
 	}

@@ -69,6 +69,7 @@ type identity struct {
 
 	Slurm    *slurmsite.Site
 	Hardware hardware.Spec
+	Logged   *file.Logged // stands for Hardware.Calibrate
 }
 
 // demand returns only the nodes and jobs, without the queues of listed jobs.
@@ -142,6 +143,9 @@ func identify(f *file.File, c *sim.Config, cluster *clusters.Cluster, reference 
 		id.Resources.ExcludeResourcePrefixes = nil
 	}
 	id.Uplinks, id.Reference = uplinksOf(f.Fabric), reference
+	if id.Hardware.Calibrate != nil {
+		id.Logged, id.Hardware.Calibrate = f.Workload.Logged, nil
+	}
 	id.addWorkload(&f.Workload, &f.Scale, log.SHA256)
 	return id
 }

@@ -72,7 +72,7 @@ func (s *Scenario) everyPolicy() []PolicyChoice {
 // policyNotes says what each chosen policy ignores or assumes.
 func (s *Scenario) policyNotes() (notes notice.List) {
 	for _, c := range s.Policies {
-		notes = append(notes, c.Declaration.TypedNotes(c.Label, c.Params, s.Config)...)
+		notes = append(notes, s.NotesOn(c)...)
 	}
 	return notes
 }
@@ -231,4 +231,20 @@ func (s *Scenario) variantOf(name string) string {
 		return usual
 	}
 	return name
+}
+
+// NotesOn says what a policy ignores or assumes. A timeout that nobody has asked for belongs to Kueue alone, so no
+// other scheduler is said to ignore it.
+func (s *Scenario) NotesOn(c PolicyChoice) notice.List {
+	config := *s.Config
+	if s.file != nil && assumesTimeout(s.file) {
+		config.PodsReady.Enabled = false
+	}
+	return c.Declaration.TypedNotes(c.Label, c.Params, &config)
+}
+
+// assumesTimeout reports whether a log without a dump runs with Kueue's default waitForPodsReady.
+func assumesTimeout(f *file.File) bool {
+	isLogAlone := f.Workload.Logged != nil && !f.Cluster.Imported
+	return isLogAlone && f.WaitForPodsReady != nil && *f.WaitForPodsReady == file.WaitForPodsReady{}
 }

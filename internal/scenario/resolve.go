@@ -93,6 +93,9 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	c.Timing, c.Creation = resolveTiming(&f.Timing, f.PodCreation, r)
 	kueue := kueueVersion(f.Kueue, r)
 	c.PodsReady = resolvePodsReady(f.WaitForPodsReady, kueue, r)
+	if assumesTimeout(f) {
+		r.Assume("default-timeout", "Kueue requeues a job whose pods are not ready within its default of %s (waitForPodsReady)", file.Duration(c.PodsReady.Timeout))
+	}
 	c.Notice = resolveNotice(f.Notice, r)
 	c.Check = quotas.ResolveCheck(f.Resources, f.Cluster.Imported, r)
 	c.Budgets = workload.ResolveBudgets(f.Budgets, r)
@@ -164,6 +167,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	checkFrozenCapacity(c, r)
 	noteUnreadLimits(c, r)
 	c.Prices = resolvePrices(withBoughtPrices(f.Prices, f.Offers), c.Cluster, rental.PoolsOf(c), r)
+	resolveLogged(f, c, open, traces, r)
 	if err := r.Err(); err != nil {
 		return nil, err
 	}

@@ -95,7 +95,7 @@ func Choices(s *scenario.Scenario) []Choice {
 	choices := make([]Choice, len(s.Policies))
 	common := setupOf(s)
 	for i, p := range s.Policies {
-		notices := p.Declaration.TypedNotes(p.Label, p.Params, s.Config).IgnoredBy(p.Label)
+		notices := s.NotesOn(p).IgnoredBy(p.Label)
 		setup := common
 		setup.Placement, setup.Ignores = p.Placement(), notices.IgnoredSettings()
 		choices[i] = Choice{

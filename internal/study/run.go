@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/memory"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/sim"
@@ -112,6 +113,11 @@ func attempt(ctx context.Context, cfg *sim.Config, c Choice, opts Options, claim
 	}()
 	if ctx.Err() != nil { // while it waited for memory
 		return Outcome{}, ctx.Err()
+	}
+	if calibrate := hardware.Of(cfg).Calibrate; calibrate != nil { // sim.New would do so, but cannot be interrupted
+		if _, err := calibrate(cfg.Seed, ctx.Err); err != nil {
+			return Outcome{}, err
+		}
 	}
 	e, err := sim.New(cfg, c.New(), t)
 	if err != nil {

@@ -10,8 +10,10 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -24,6 +26,10 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		GPUs:           metrics.GPUsOf(c),
 		OneNode:        len(c.Cluster.Nodes) == 1,
 		Feedback:       c.Feedback,
+	}
+	if hardware.Of(c).Calibrate != nil {
+		w := &s.Parsed().Workload
+		setup.LoggedUnder, setup.GuessedModels = file.PolicyName(w.Logged.Scheduler().Name), w.GuessesModels()
 	}
 	setup.Arrivals, setup.Sizes, setup.Backlog = checksumsOf(c)
 	if reference := cmp.Or(c.Reference, c.Fabric); reference != nil {

@@ -129,7 +129,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"size docs/guides/month.csv --nodes 400x8 --policy backfill --vary nodes=399,400" + target, []string{"No answer is given"}},
 		{"size " + month + target, []string{"Today's 12 nodes miss the target: the p95 wait was 18h", "No number of nodes is shown", "unknown"}},
 		{"backtest " + month + " --quotas llm=48,speech=16,vision=32 --set scale.quotas=proportional --out today", []string{"Good match"}},
-		{"advise today/scenario.yaml --out advice", []string{"Advised: borrowing", "cannot be fully undone"}},
+		{"advise today/scenario.yaml --forbid packing --out advice", []string{"Advised: borrowing", "cannot be fully undone"}},
 		{"size advice/scenario.yaml" + target, []string{"With the advice", "the p95 wait was 18h", "the record does not confirm"}},
 		{"size calm.yaml --policy gang --set 'queues=[{name: default, quota: {gpu: 16}}]' --headroom 200%" + target, []string{"quotas must grow"}},
 		{"size few.csv --nodes 2x8 --policy gang" + target, []string{"A log of 2 jobs hardly shows the demand"}},

@@ -30,7 +30,7 @@ func pageOf(t *testing.T, folders ...string) string {
 
 func TestPlanEqualsItsSteps(t *testing.T) {
 	t.Chdir(t.TempDir())
-	const target = " --target p95<=3h"
+	const target = " --target p95<=2h"
 	p := answerOf[plan.Plan](t, "demo plan --price 2 --forbid topology --out p"+target)
 	if p.Kind != plan.ChangeAndBuy || !p.QuotasGrow || *p.Today.Met {
 		t.Fatalf("%s: %s", p.Kind, p.Decision)
@@ -113,10 +113,10 @@ func TestAPlanBuysNothingThatTheRecordCannotConfirm(t *testing.T) {
 		t.Skip("takes some seconds")
 	}
 	p := answerOf[plan.Plan](t, "demo plan --forbid topology,packing --target p95<=30m")
-	if p.Obstacle != plan.Unconfirmed || p.Nodes.AsIs != nil || p.ReachableTarget != "wait.p95_seconds<=3h" {
+	if p.Obstacle != plan.Unconfirmed || p.Nodes.AsIs != nil || p.ReachableTarget != "wait.p95_seconds<=2h" {
 		t.Errorf("%s Try %s.", p.Decision, p.ReachableTarget)
 	}
-	wantHeadline(t, p.Reasons, "below 2.2h", "It does help to allow borrowing")
+	wantHeadline(t, p.Reasons, "below 1.5h", "It does help to allow borrowing")
 }
 
 // The pool hides the waits for quota, so only a search without it finds borrowing.

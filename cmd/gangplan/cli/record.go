@@ -7,9 +7,13 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/policies"
 )
 
 // siteFlags are startFlags, and what a site knows beside its log. backtest, advise and size share them.
@@ -18,6 +22,8 @@ type siteFlags struct {
 	quotas     string
 	recorded   []string
 	acceptLoad bool
+
+	asksAboutNetwork bool // the question has no answer without training models
 }
 
 func (f *siteFlags) add(flags *pflag.FlagSet) {
@@ -31,7 +37,11 @@ func (f *siteFlags) addAcceptLoad(flags *pflag.FlagSet) {
 }
 
 func (f *siteFlags) evaluator(cmd *cobra.Command, name string) (*study.Evaluator, error) {
+	f.isToday = name == ""
 	e, err := f.startFlags.evaluator(cmd, name)
+	if err == nil {
+		e.Base, err = f.forDecisions(cmd, e.Base)
+	}
 	if err == nil && f.quotas != "" {
 		err = record.StateQuotas(e, f.quotas)
 	}
@@ -39,6 +49,25 @@ func (f *siteFlags) evaluator(cmd *cobra.Command, name string) (*study.Evaluator
 		err = record.StateWaits(e, f.recorded)
 	}
 	return e, err
+}
+
+// forDecisions keeps guessed training models from deciding a purchase or a change, unless the question is about
+// them. The run times of jobs with stated models are those under the policy that the user has named as today's.
+func (f *siteFlags) forDecisions(cmd *cobra.Command, base *file.File) (_ *file.File, err error) {
+	logged, policy := base.Workload.Logged, cmd.Flag("policy")
+	if logged != nil && logged.Policy == nil && policy != nil {
+		name := file.PolicyName(strings.Trim(policy.Value.String(), "[]")) // size takes a list
+		if _, isOnePolicy := policies.Lookup(name); isOnePolicy {
+			base, err = record.With(base, "workload.logged.policy", name)
+		}
+	}
+	switch {
+	case err != nil:
+		return nil, err
+	case f.asksAboutNetwork && base.Workload.GuessesModels():
+		return record.With(base, "assumed", file.Block(append(slices.Clone(base.Assumed), notice.GuessedModelsText)))
+	}
+	return quickstart.WithoutGuessedModels(base)
 }
 
 // changesSite reports whether the flags may change the cluster or its rules. The jobs are left out, because a

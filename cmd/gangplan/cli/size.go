@@ -3,6 +3,8 @@ package cli
 import (
 	"fmt"
 	"path/filepath"
+	"regexp"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -143,6 +145,7 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	if err != nil {
 		return nil, err
 	}
+	f.start.asksAboutNetwork = slices.ContainsFunc(slices.Concat(f.vary, f.targets), ofNetwork.MatchString)
 	evaluator, err := f.start.planningEvaluator(cmd, f.file, func(s *scenario.Scenario) error {
 		if f.policies == nil { // the default list begins with per-pod, whose deadlocks would decide
 			return s.Select([]string{"backfill"})
@@ -182,3 +185,6 @@ func readScenario(cmd *cobra.Command, name string) (*file.File, error) {
 	}
 	return file.Parse("-", data)
 }
+
+// ofNetwork matches the fields and the metrics that mean nothing unless jobs communicate.
+var ofNetwork = regexp.MustCompile(`^fabric|^workload\.models|(allreduce|locality|contention|step)_slowdown|stall`)

@@ -83,6 +83,7 @@ type startFlags struct {
 	trace, nodes string
 	set          []string
 	warm         bool // the command asks for a warm start, which a --set can still undo
+	isToday      bool // --set describes the logged cluster, and asks no what-if
 }
 
 func (f *startFlags) add(flags *pflag.FlagSet) {
@@ -95,7 +96,7 @@ func (f *startFlags) add(flags *pflag.FlagSet) {
 // changes returns the flags as overrides of a scenario in the folder dir.
 func (f *startFlags) changes(dir string) (*quickstart.Changes, error) {
 	const trace = "workload.trace."
-	c := &quickstart.Changes{}
+	c := &quickstart.Changes{AreWhatIfs: !f.isToday}
 	if f.trace != "" {
 		c.SetTrace(f.trace, dir)
 	}
@@ -257,6 +258,7 @@ log, and study.yaml, which varies its demand. Without --trace the workload is sy
 			if f.trace != "" {
 				f.warm = true
 			}
+			f.isToday = true
 			s, err := f.generate(cmd, out, nil)
 			if err != nil {
 				return err

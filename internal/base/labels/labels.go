@@ -7,6 +7,7 @@ var Operators = []string{"In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"}
 const (
 	MeasuredOn = "gangplan measured on" // the GPU model on which its duration holds
 	SpeedTable = "gangplan speeds"      // an index of hardware.Speeds.Tables
+	Logged     = "gangplan logged"      // its duration includes the network stalls that it had; see hardware.Calibration
 )
 
 // These mark nodes in the cluster from which a fabric is built.

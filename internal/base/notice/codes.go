@@ -22,6 +22,8 @@ const (
 	PoorMatch             Code = "poor-match"            // the waits of a run are far from the recorded ones
 	UsualPolicy           Code = "usual-policy"          // nobody has named today's scheduler
 	QuotasFollowCluster   Code = "quotas-follow-cluster" // scale.quotas has changed a quota
+	LoggedPolicy          Code = "logged-policy"         // the scheduler under which a log's run times were measured
+	GuessedModels         Code = "guessed-models"        // the result depends on training models that were drawn at random
 	EquallyFast           Code = "equally-fast"          // the scenario has no speeds for GPU models that may differ
 
 	// SlurmInclude says that slurm.conf includes files that were not read.

@@ -50,11 +50,15 @@ const NodesOfOneMomentText = "the nodes are those of one moment"
 // OneQueueText is the assumption that a generated scenario states while it has no queues.
 const OneQueueText = "one queue for all jobs, without quotas for tenants"
 
+// GuessedModelsText is stated by a search that needs the guessed training models of a log.
+const GuessedModelsText = "this answer rests on guessed training models, and supports no purchase until workload.rules states the real ones"
+
 // known has the beginnings of the sentences that commands store in a scenario, and that later commands act on.
 var known = []Note{
 	{Code: GuessedQuotas, Weight: MayChange, Text: "guessed: the quotas are peaks of recorded use"},
 	{Code: NodesOfOneMoment, Weight: MayReverse, Text: NodesOfOneMomentText},
 	{Code: SyntheticWorkload, Weight: StopsAnswer, Text: "guessed: there is no output of sacct"},
+	{Code: GuessedModels, Weight: MayReverse, Text: GuessedModelsText},
 	{Code: OneQueue, Text: OneQueueText},
 }
 

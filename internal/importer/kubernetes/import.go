@@ -138,6 +138,8 @@ func (im *importer) finish() (*Import, error) {
 	if err := im.recordSeen(s); err != nil {
 		return nil, err
 	}
+	today := lists.Find(s.Policies, func(c *scenario.PolicyChoice) bool { return c.Label == s.UsualPolicy() })
+	im.file.Workload.Logged = &file.Logged{Policy: &file.Policy{Name: today.Name, Params: today.Params}}
 	im.shareLabels()
 	im.keepNotices(s)
 	im.File, im.Scenario, im.Notes = &im.file, s, im.sentences()

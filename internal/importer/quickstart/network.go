@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
@@ -18,16 +19,31 @@ import (
 const rackOversubscription = 4
 
 // sets reports whether a field was given, even as null.
-func (c *Changes) sets(path string) bool {
-	return slices.ContainsFunc(c.list, func(o file.Override) bool { return o.Path.String() == path })
+func (c *Changes) sets(path string) bool { return c.find(path) != nil }
+
+// find returns the last override of a field, or nil.
+func (c *Changes) find(path string) *file.Override {
+	for i := range slices.Backward(c.list) {
+		if c.list[i].Path.String() == path {
+			return &c.list[i]
+		}
+	}
+	return nil
 }
 
-// splitFabric sets apart the changes to fields of a fabric whose profile is not given.
+// statesUplink reports whether the changes give the capacity of a level's uplinks, which a default would contradict.
+func (c *Changes) statesUplink(level string) bool {
+	uplink := decode.At("fabric", "levels", level)
+	return slices.ContainsFunc([]decode.Path{uplink[:2], uplink, uplink.To("oversubscription")},
+		func(p decode.Path) bool { return c.sets(p.String()) })
+}
+
+// splitFabric sets apart the changes to fields of a fabric that is not given whole.
 func (c *Changes) splitFabric() (rest, inFabric *Changes) {
 	rest, inFabric = &Changes{err: c.err}, &Changes{}
 	for _, o := range c.list {
 		to := rest
-		if strings.HasPrefix(o.Path.String(), "fabric.") && !c.sets("fabric") && !c.sets("fabric.profile") {
+		if strings.HasPrefix(o.Path.String(), "fabric.") && !c.sets("fabric") {
 			to = inFabric
 		}
 		to.list = append(to.list, o)
@@ -37,7 +53,6 @@ func (c *Changes) splitFabric() (rest, inFabric *Changes) {
 
 // chooseNetwork returns the fabric and the models that the user left open, and their descriptions.
 func (s *Start) chooseNetwork(given *Changes) (c *Changes, assumed notice.List) {
-	const origin = "the generated scenario"
 	c = &Changes{}
 	some := func(is func(workloads.Job) bool) bool {
 		for j := range s.Config.NumJobs() {
@@ -53,31 +68,35 @@ func (s *Start) chooseNetwork(given *Changes) (c *Changes, assumed notice.List) 
 		return c, nil
 	}
 	if w := &s.file.Workload; w.Trace != nil && w.Models == nil && !given.sets("workload.models") {
-		c.Set(origin, "workload.models", "llm")
-		assumed = append(assumed, simplified("generated-models", "jobs of several GPUs train language models that suit their size (workload.models: llm)"))
+		c.Set(generated, "workload.models", "llm")
+		assumed = append(assumed, simplified("generated-models", guessedModels))
 	}
 	cluster := s.Config.Cluster
 	if s.file.Fabric != nil {
 		return c, assumed
 	}
 	profile := training.ProfileFor(commonGPU(cluster))
-	shipped, _ := fabric.Lookup(profile)
-	if _, err := fabric.New(shipped, cluster, nil); err != nil {
-		return &Changes{}, notice.List{simplified("no-fabric", "fabric %s does not fit the cluster: %v", profile, err)}
-	}
-	value, note := profile, "fabric "+profile
-	_, own := given.splitFabric()
-	if rack := cluster.HostLevel() - 1; own.list == nil && rack >= 0 && cluster.LevelStart[rack+1]-cluster.LevelStart[rack] > 1 {
-		ratio, why := rackOversubscription, ""
-		if some(func(j workloads.Job) bool { return j.RecordedWait != 0 }) {
-			ratio, why = 1, ", to keep waits comparable with the recorded ones"
+	if named := given.find("fabric.profile"); named != nil {
+		profile = named.Value.Node.Value
+	} else {
+		shipped, _ := fabric.Lookup(profile)
+		if _, err := fabric.New(shipped, cluster, nil); err != nil {
+			return &Changes{}, notice.List{simplified("no-fabric", "fabric %s does not fit the cluster: %v", profile, err)}
 		}
-		level := cluster.Levels[rack]
-		value = fmt.Sprintf("{profile: %s, levels: {%s: {oversubscription: %d}}}", profile, strconv.Quote(level), ratio)
-		note += fmt.Sprintf(" with %s uplinks at %d:1 (fabric.levels.%[1]s.oversubscription)%[3]s", level, ratio, why)
 	}
-	c.Set(origin, "fabric", value)
-	return c, append(assumed, simplified("generated-fabric", "%s; a job takes its duration at its best placement", note))
+	value, note := file.Inline(profile), "fabric "+profile
+	rack := cluster.HostLevel() - 1
+	hasRacks := rack >= 0 && cluster.LevelStart[rack+1]-cluster.LevelStart[rack] > 1
+	if hasRacks && !given.statesUplink(cluster.Levels[rack]) {
+		level := cluster.Levels[rack]
+		value = fmt.Sprintf("{profile: %s, levels: {%s: {oversubscription: %d}}}", value, strconv.Quote(level), rackOversubscription)
+		note += fmt.Sprintf(" with %s uplinks at %d:1 (fabric.levels.%[1]s.oversubscription)", level, rackOversubscription)
+	}
+	c.Set(generated, "fabric", value)
+	if s.file.Workload.Logged == nil {
+		note += "; a job takes its duration at its best placement"
+	}
+	return c, append(assumed, simplified("generated-fabric", "%s", note))
 }
 
 // commonGPU returns the model of which the cluster has most GPUs, or "".

@@ -34,6 +34,9 @@ var (
 type Changes struct {
 	list []file.Override
 	err  error
+
+	// AreWhatIfs says that the logged cluster did not have the changes; see file.File.AsWhatIfOf.
+	AreWhatIfs bool
 }
 
 // Set adds an override whose value is YAML. origin names a flag, for errors.
@@ -60,7 +63,7 @@ func (c *Changes) SetHoles(holes ...coverage.Hole) {
 		fmt.Fprintf(&list, "- {lacks: %s, detail: %s}\n", h.Lacks, strconv.Quote(text.OneLine(h.Detail)))
 	}
 	if len(holes) > 0 {
-		c.Set("the generated scenario", "workload.holes", list.String())
+		c.Set(generated, "workload.holes", list.String())
 	}
 }
 
@@ -98,7 +101,11 @@ func (c *Changes) Apply(f *file.File) (*file.File, error) {
 	if c.err != nil || c.list == nil {
 		return f, c.err
 	}
-	return f.With(c.list...)
+	changed, err := f.With(c.list...)
+	if err != nil || !c.AreWhatIfs {
+		return changed, err
+	}
+	return changed.AsWhatIfOf(f, c.list)
 }
 
 // Shape is a regular cluster: Hosts per rack, and GPUs per host.
@@ -131,10 +138,11 @@ type Start struct {
 // may be nil.
 func New(c *Changes, dir string, cache *workload.Traces) (s *Start, err error) {
 	s = &Start{dir: dir}
-	if s.file, err = file.Parse("the generated scenario", template); err != nil {
+	if s.file, err = file.Parse(generated, template); err != nil {
 		return nil, err
 	}
 	cache = cmp.Or(cache, &workload.Traces{})
+	blank := s.file
 	resolve := func(c *Changes) (err error) {
 		if s.file, err = c.Apply(s.file); err == nil {
 			s.Scenario, err = scenario.ResolveSharing(s.file, dir, cache)
@@ -143,6 +151,7 @@ func New(c *Changes, dir string, cache *workload.Traces) (s *Start, err error) {
 	}
 	// Changes within the fabric wait until there is one.
 	first, inFabric := c.splitFabric()
+	first.list = slices.Concat(c.defaultsOfLog().list, first.list)
 	if err := resolve(first); err != nil {
 		return nil, err
 	}
@@ -154,7 +163,14 @@ func New(c *Changes, dir string, cache *workload.Traces) (s *Start, err error) {
 			return nil, err
 		}
 	}
-	if inFabric.list != nil {
+	unmarked := s.file
+	if c.AreWhatIfs {
+		s.file, err = c.whatIfs(s.file, blank)
+		if err != nil {
+			return nil, err
+		}
+	}
+	if inFabric.list != nil || s.file != unmarked {
 		if err := resolve(inFabric); err != nil {
 			return nil, err
 		}
@@ -167,7 +183,7 @@ func New(c *Changes, dir string, cache *workload.Traces) (s *Start, err error) {
 	s.Assumptions = slices.Concat(s.assumptions(), assumed, s.Assumptions)
 	for _, guess := range assumed {
 		// The file does not show that these values are guesses, and its user may replace them.
-		s.Keep("as generated, " + guess.Text)
+		s.Keep(asGenerated + guess.Text)
 	}
 	return s, nil
 }
@@ -185,7 +201,7 @@ func (s *Start) File() (*file.File, error) {
 		for _, sentence := range slices.Concat(s.file.Assumed, s.kept) {
 			list.WriteString("- " + strconv.Quote(sentence) + "\n")
 		}
-		c.Set("the generated scenario", "assumed", list.String())
+		c.Set(generated, "assumed", list.String())
 	}
 	return c.Apply(s.file)
 }

@@ -28,5 +28,6 @@ func (s *Files) setRules(c *quickstart.Changes, dir string) (notice.List, error)
 	}
 	c.Set(s.path, "slurm", string(text))
 	c.Set(s.path, "policies", "[slurm, per-pod, gang, gang-topology]")
+	c.Set(s.path, "workload.logged.policy", "slurm")
 	return notices, nil
 }

@@ -5,6 +5,12 @@ type Spec struct {
 	// Quotas is empty if no node comes or goes.
 	Quotas []DefaultQuota
 	Speeds *Speeds // nil: every model is as fast as any other
+
+	// Calibrate returns the calibration for a seed, which it simulates at its first call. It gives up with the error
+	// of stop, which may be nil. Calibrate is nil if all durations are ideal ones.
+	Calibrate func(seed uint64, stop func() error) (*Calibration, error)
+	// Recording makes a run the one that fills a calibration.
+	Recording *Calibration
 }
 
 // DefaultQuota is a nominal quota of GPUs, CPU and memory that nobody has stated. The Config gives it the value

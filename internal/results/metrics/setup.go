@@ -30,6 +30,10 @@ type Setup struct {
 	// Reference is a checksum of the fabric profile on which the durations hold, or "" without a fabric.
 	Reference string `json:"reference,omitempty"`
 	Feedback  bool   `json:"feedback,omitempty"` // users react to their waits, so the run decides when jobs arrive
+	// LoggedUnder is the policy under which logged jobs take their logged times, or "" if all durations are ideal.
+	LoggedUnder string `json:"logged_under,omitempty"`
+	// GuessedModels says that the training models of logged jobs were drawn at random.
+	GuessedModels bool `json:"guessed_models,omitempty"`
 }
 
 // GPUs says on which GPU models a run's jobs ran, and whether it knew their speeds.

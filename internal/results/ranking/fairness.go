@@ -64,7 +64,8 @@ func (f *Finding) packingNotes() notice.List {
 // isFragmented reports whether most of the candidate's wasted GPU-hours are due to shape, and
 // jobs wait for that reason. A cluster that is too small wastes little, and all of it may be shape.
 func (c *Candidate) isFragmented() bool {
-	mostWaste := c.amount("window.gpu_hours.blocked_shape") > c.amount("window.wasted_gpu_hours")/2
+	// With a readiness timeout, a job that fits no nodes spends part of its wait in backoff.
+	mostWaste := c.amount("window.gpu_hours.blocked_shape")+c.amount("window.gpu_hours.blocked_backoff") > c.amount("window.wasted_gpu_hours")/2
 	return mostWaste && c.waitingSeconds(shapeWait) >= leastShare*c.waitingSeconds(metrics.WaitingTotal)
 }
 

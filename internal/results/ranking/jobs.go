@@ -135,6 +135,10 @@ func sameJobs(a, b *Candidate) bool {
 	if spansArrivals && !within(0, "window.seconds") {
 		return false
 	}
+	// Two clusters that are each taken for the logged one find other stalls in the same run times.
+	if x, y := a.setup(), b.setup(); x.LoggedUnder != "" && y.LoggedUnder != "" && x.Sizes == y.Sizes {
+		return within(0, "work.jobs")
+	}
 	if a.hasSpeeds() || b.hasSpeeds() {
 		return within(0, "work.jobs") && sameMeasuredWork(xs[0], ys[0])
 	}

@@ -43,7 +43,7 @@ func (f *Finding) check() notice.List {
 	if effects := f.excludedEffects(); effects != "" && f.Outcome == Tie {
 		notes.Add(notice.Doubt(untestedTie, "The scenario rules out %s, which could separate them.", effects))
 	}
-	return slices.Concat(notes, f.packingNotes(), notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
+	return slices.Concat(notes, f.guessedModelNotes(), f.packingNotes(), notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
 		notice.Each(unspentWork, notice.MayReverse, f.unspentWork()), f.chanceNotes(), f.basisNotes(), f.exclusionNotes())
 }
 

@@ -222,6 +222,10 @@ func (f *File) Vary(overrides ...Override) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
+	out, err = out.AsWhatIfOf(f, overrides)
+	if err != nil {
+		return nil, err
+	}
 	sets := func(field string) bool {
 		return slices.ContainsFunc(overrides, func(o Override) bool {
 			return strings.HasPrefix(o.Path.String()+".", field+".")

@@ -20,6 +20,8 @@ type Workload struct {
 	Gang      *Gang          `yaml:"gang"`
 	Models    *Models        `yaml:"models"`
 
+	// the run times of the trace [include their network stalls](../concepts/fabric.md#logged-run-times); default: they are ideal
+	Logged *Logged `yaml:"logged" json:",omitzero"`
 	// warm adds the jobs that are [running at the start](../guides/what-if.md#a-warm-start); one of empty, warm
 	Start string `yaml:"start" json:",omitzero"`
 	// lets the seed [draw the days](../guides/what-if.md#other-days); one of none, days

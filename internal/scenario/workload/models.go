@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
@@ -240,5 +241,14 @@ func noteOwnReference(jobs *joblist.List, f *file.Fabric, listed []file.Job, r *
 	modelled := someTemplate(jobs, func(j *workloads.Job) bool { return j.Model != nil })
 	if modelled && (listed == nil || slices.ContainsFunc(listed, func(j file.Job) bool { return j.Steps == 0 })) {
 		r.Assume("own-fabric-is-reference", "durations hold on this fabric, whatever its speed; reference.fabric names another")
+	}
+}
+
+// markLogged labels the jobs whose logged run times can include network stalls.
+func markLogged(jobs *joblist.List) {
+	for _, j := range jobs.DistinctTemplates() {
+		if j.Model != nil {
+			setLabel(j, labels.Logged, "true")
+		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -22,6 +23,31 @@ type Traces struct {
 
 	mu   sync.Mutex
 	read map[traceKey]*sharedTrace
+
+	calibrations map[string]*sharedCalibration
+}
+
+type sharedCalibration struct {
+	mu    sync.Mutex // held while it is made
+	value *hardware.Calibration
+}
+
+// Calibration returns the calibration with a key. It calls calibrate unless an earlier call has succeeded.
+func (t *Traces) Calibration(key string, calibrate func() (*hardware.Calibration, error)) (c *hardware.Calibration, err error) {
+	t.mu.Lock()
+	if t.calibrations == nil {
+		t.calibrations = map[string]*sharedCalibration{}
+	}
+	shared := cmp.Or(t.calibrations[key], &sharedCalibration{})
+	t.calibrations[key] = shared
+	t.mu.Unlock()
+
+	shared.mu.Lock()
+	defer shared.mu.Unlock()
+	if shared.value == nil {
+		shared.value, err = calibrate()
+	}
+	return shared.value, err
 }
 
 // traceKey is the text of a file.Trace without its window, of the labels that are wanted, and of cluster.objects.

@@ -192,6 +192,9 @@ func complete(list jobList, isBase bool, selected []int, spec Spec, on Platform,
 	applyRules(jobs, spec.Workload.Rules, selected, on.Cluster, on.Failures, fitter, r)
 	assignModels(jobs, spec.Workload.Models, seed, fitter, r)
 	fitter.onGPUs(jobs, r)
+	if isBase && spec.Workload.Trace != nil && spec.Workload.Logged != nil && on.Fabric != nil {
+		markLogged(jobs)
+	}
 	if on.Fabric != nil {
 		checkReplicas(jobs, r)
 	}

@@ -1,0 +1,72 @@
+package quickstart
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+const generated = "the generated scenario"
+
+// defaultsOfLog returns what a scenario with a job log has unless the changes say otherwise. Its run times were
+// measured. A log without a site's own rules also gets the waitForPodsReady that its version of Kueue has by default.
+func (c *Changes) defaultsOfLog() *Changes {
+	defaults := &Changes{}
+	if !c.sets("workload.trace.file") {
+		return defaults
+	}
+	if !c.sets("workload.logged") {
+		defaults.Set(generated, "workload.logged", "{}")
+	}
+	version := kueueversion.Default()
+	if given := c.find("kueue"); given != nil {
+		version, _ = kueueversion.Lookup(given.Value.Node.Value) // the scenario reports an unknown one
+	}
+	if version.Has(kueueversion.PodsReadyByDefault) && !c.sets("slurm") && !c.sets("waitForPodsReady") {
+		defaults.Set(generated, "waitForPodsReady", "{}")
+	}
+	return defaults
+}
+
+// describesSite reports whether the jobs of a log might not run at all without a change.
+func describesSite(o file.Override) bool {
+	top, _, _ := strings.Cut(o.Field(), ".")
+	return slices.Contains([]string{"cluster", "workload", "queues", "cohorts", "flavors", "localQueues", "resources", "slurm"}, top)
+}
+
+// whatIfs marks the changes of a generated file as what-ifs, but for those that describe the site. A sweep does the
+// same with its axes, so a cell equals the run with its values as changes.
+func (c *Changes) whatIfs(f, template *file.File) (*file.File, error) {
+	if f.Workload.Logged == nil {
+		return f, nil
+	}
+	site := &Changes{list: lists.Filter(c.list, describesSite)}
+	today, err := site.defaultsOfLog().Apply(template)
+	if err != nil {
+		return nil, err
+	}
+	isWhatIf := func(o file.Override) bool { return !describesSite(o) }
+	return f.AsWhatIfOf(today, lists.Filter(c.list, isWhatIf))
+}
+
+// WithoutGuessedModels returns the scenario of a log without the training models that were drawn for its jobs, so
+// that those jobs take their logged times wherever they run. It returns any other scenario as it is.
+func WithoutGuessedModels(f *file.File) (*file.File, error) {
+	if !f.Workload.GuessesModels() {
+		return f, nil
+	}
+	assumed := lists.Filter(f.Assumed, func(sentence string) bool { return sentence != asGenerated+guessedModels })
+	assumed = append(assumed, "guessed training models are left out, so jobs take their logged times; workload.rules can state the real ones")
+	var c Changes
+	c.Set(generated, "workload.models", "null")
+	c.Set(generated, "assumed", file.Block(assumed))
+	return c.Apply(f)
+}
+
+const (
+	asGenerated   = "as generated, "
+	guessedModels = "jobs of several GPUs train language models that suit their size (workload.models: llm)"
+)

@@ -1,0 +1,35 @@
+package ranking
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func logged(name string, delay, work, stalls float64) Candidate {
+	c := seeds(name, delays(delay)...)
+	r := c.Runs[0]
+	r.Metrics = r.Metrics.With(metrics.Values{{Name: submittedWork, Number: work}, {Name: "gpu_hours.stall_locality", Number: stalls}})
+	r.Setup, c.Scenario = &metrics.Setup{LoggedUnder: "gang", GuessedModels: true, Sizes: "same"}, name
+	return c
+}
+
+func TestAGainByGuessedModelsIsShownAsSuch(t *testing.T) {
+	for _, c := range []struct {
+		stalls        float64
+		guessed, want bool
+	}{{50, true, true}, {10.5, true, false}, {50, false, false}} {
+		a, b := logged("a", 100, 1000, 10), logged("b", 1000, 1000, c.stalls)
+		b.Runs[0].Setup.GuessedModels = c.guessed
+		if f := Rank([]Candidate{a, b}); f.notes.Has(notice.GuessedModels) != c.want {
+			t.Errorf("%+v: %s", c, f.Sentences[0])
+		}
+	}
+}
+
+func TestOneLogIsTheSameJobsUnderTwoCalibrations(t *testing.T) {
+	if f := Rank([]Candidate{logged("a", 100, 1000, 0), logged("b", 1000, 900, 100)}); f.Outcome != Winner {
+		t.Error(f.Sentences[0])
+	}
+}

@@ -1,0 +1,135 @@
+package file
+
+import (
+	"cmp"
+	"maps"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Logged describes the cluster on which the run times of a trace were measured.
+type Logged struct {
+	Policy *Policy `yaml:"policy"` // its scheduler; default: gang, which results list as assumed
+	// the YAML of each field in which it differs from this scenario; written by what-ifs
+	Fields map[string]string `yaml:"fields"`
+}
+
+// Scheduler returns Policy or its default. That does not depend on the policies that are compared, so that a run is
+// the same beside any others.
+func (l *Logged) Scheduler() Policy { return Or(l.Policy, Policy{Name: "gang"}) }
+
+// notOfLoggedCluster are the fields that AsLogged removes. They ask a what-if, or change no placement.
+var notOfLoggedCluster = []string{"scale", "workload.scale", "workload.resample", "workload.feedback", "offers", "packing",
+	"policies", "seed", "replays", "sample", "prices", "record", "correction", "assumed", "name", "workload.logged"}
+
+var leadingField = regexp.MustCompile(`^(workload\.)?\w*`)
+
+// Field returns the path of the field of the file, or of its workload, within which an override applies.
+func (o *Override) Field() string { return leadingField.FindString(o.Path.String()) }
+
+// field returns a field of the file, or of its workload, by its path. It is invalid if there is none.
+func (f *File) field(path string) reflect.Value {
+	v := reflect.ValueOf(f).Elem()
+	name, inWorkload := strings.CutPrefix(path, "workload.")
+	if inWorkload {
+		v = reflect.ValueOf(&f.Workload).Elem()
+	}
+	for _, known := range SchemaOf(v.Type()).Fields {
+		if known.Name == name {
+			return v.FieldByIndex(known.Index)
+		}
+	}
+	return reflect.Value{}
+}
+
+func (f *File) fieldText(path string) string {
+	v := f.field(path)
+	if !v.IsValid() || v.IsZero() {
+		return "null"
+	}
+	return Value{Node: encodeValue(v)}.String()
+}
+
+func (w *Workload) hasModelRules() bool {
+	return slices.ContainsFunc(w.Rules, func(r Rule) bool { return r.Set.Model != nil })
+}
+
+// AsWhatIfOf takes f to be today's scenario with some overrides, and returns it with today's values of their fields
+// under workload.logged. Both scenarios then give their jobs the same work. The error is a decode.Errors.
+func (f *File) AsWhatIfOf(today *File, overrides []Override) (*File, error) {
+	w := &f.Workload
+	communicates := f.Fabric != nil && (w.Models != nil || w.hasModelRules())
+	if w.Logged == nil || !communicates {
+		return f, nil
+	}
+	fields := map[string]string{}
+	for _, o := range overrides {
+		path := o.Field()
+		if path == "workload.trace" && Or(w.Trace, Trace{}).File != Or(today.Workload.Trace, Trace{}).File {
+			return f, nil // another log may be that of another cluster
+		}
+		if f.isWhatIf(path) && today.fieldText(path) != f.fieldText(path) {
+			fields[path] = today.fieldText(path)
+		}
+	}
+	maps.Copy(fields, w.Logged.Fields) // today may be a what-if itself
+	if len(fields) == len(w.Logged.Fields) {
+		return f, nil
+	}
+	kept, err := Set(f.name, "workload.logged.fields", Block(fields))
+	if err != nil {
+		return nil, err
+	}
+	return f.With(kept)
+}
+
+// isWhatIf reports whether Logged.Fields has to keep a changed field. Other jobs and models need a calibration of
+// their own, the reference tells the logged network, and a calibration covers the scenario's own period.
+func (f *File) isWhatIf(path string) bool {
+	switch path {
+	case "workload.jobs", "workload.synthetic":
+		return true
+	case "workload.rules":
+		return !f.Workload.hasModelRules()
+	case "fabric", "reference", "speeds", "until", "window":
+		return false
+	}
+	return !strings.HasPrefix(path, "workload") && !slices.Contains(notOfLoggedCluster, path)
+}
+
+// AsLogged returns the scenario of the cluster that Workload.Logged describes, without its policy. It fails if
+// Logged.Fields has an invalid entry.
+func (f *File) AsLogged() (*File, error) {
+	out, fields := f.Standalone(), f.Workload.Logged.Fields
+	reference := Or(out.Reference, Reference{})
+	if len(fields) > 0 {
+		var overrides []Override
+		for _, path := range slices.Sorted(maps.Keys(fields)) {
+			o, err := Set(f.name+": workload.logged.fields", path, fields[path])
+			if err != nil {
+				return nil, err
+			}
+			overrides = append(overrides, o)
+		}
+		var err error
+		out, err = f.With(overrides...)
+		if err != nil {
+			return nil, err
+		}
+	}
+	for _, path := range notOfLoggedCluster {
+		out.field(path).SetZero()
+	}
+	out.Workload.Logged = &Logged{}
+	out.Fabric, out.Cluster = cmp.Or(reference.Fabric, out.Fabric), Or(reference.Cluster, out.Cluster)
+	out.Reference, out.base, out.ownCluster = nil, nil, false
+	if reference.GPUModel != "" {
+		out.Reference = &Reference{GPUModel: reference.GPUModel}
+	}
+	return out, nil
+}
+
+// GuessesModels reports whether the training models of logged jobs are drawn at random.
+func (w *Workload) GuessesModels() bool { return w.Trace != nil && w.Logged != nil && w.Models != nil }
