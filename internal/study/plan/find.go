@@ -216,7 +216,7 @@ func (s *steps) settleToday(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-	} else if s.LogAlone && e.Base.Workload.Start == "" {
+	} else if s.LogAlone && e.Base.Workload.Start == "" && hasContention(given) {
 		pairs = append(pairs, "workload.start", "warm")
 	}
 
