@@ -17,6 +17,7 @@ const (
 	untestedTie    notice.Code = "untested-tie"
 	packing        notice.Code = "packing"
 	unequalRules   notice.Code = "unequal-rules"
+	otherReference notice.Code = "other-reference"
 	unspentWork    notice.Code = "unspent-work"
 	unequalWork    notice.Code = "unequal-work"
 	excludedEffect notice.Code = "excluded-effect"
@@ -37,7 +38,7 @@ func Findings(own, assumptions, warnings notice.List) notice.Findings {
 // check decides the notes of a finding whose outcome is known.
 func (f *Finding) check() notice.List {
 	if f.Outcome == Unranked {
-		return append(notice.Each(notice.EquallyFast, notice.MayReverse, f.unknownSpeeds), RunNotes(f.all)...)
+		return append(f.speedNotes(), RunNotes(f.all)...)
 	}
 	notes := slices.Concat(f.workNotes(), f.undoneNotes(), verdictNotes(f.all), overloadNotes(f.all), f.lossNotes(), f.indirectLossNotes())
 	if effects := f.excludedEffects(); effects != "" && f.Outcome == Tie {
@@ -45,6 +46,14 @@ func (f *Finding) check() notice.List {
 	}
 	return slices.Concat(notes, f.guessedModelNotes(), f.packingNotes(), notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
 		notice.Each(unspentWork, notice.MayReverse, f.unspentWork()), f.chanceNotes(), f.basisNotes(), f.exclusionNotes())
+}
+
+// speedNotes names the unknown speed, of GPU models or else of networks, that rules out a ranking.
+func (f *Finding) speedNotes() notice.List {
+	if onlyNetworks := f.otherNetworks && f.unknownSpeeds == "" && !f.differentJobs; onlyNetworks {
+		return notice.Each(otherReference, notice.MayReverse, otherNetworks)
+	}
+	return notice.Each(notice.EquallyFast, notice.MayReverse, f.unknownSpeeds)
 }
 
 // about returns the notes on the jobs that some candidates leave undone, and on their verdicts.

@@ -281,7 +281,11 @@ func TestNetworksWithoutACommonReferenceNeitherWinNorTie(t *testing.T) {
 	for reference, want := range map[string]Outcome{"fast": Tie, "slow": Unranked} {
 		a, b := seeds("a", delays(100)...), seeds("b", delays(100)...)
 		a.Runs[0].Setup, b.Runs[0].Setup = &metrics.Setup{Reference: "fast"}, &metrics.Setup{Reference: reference}
-		if f := Rank([]Candidate{a, b}); f.Outcome != want {
+		f := Rank([]Candidate{a, b})
+		if Notes(f).Has(otherReference) != (want == Unranked) {
+			t.Errorf("reference %s: notes %q", reference, Notes(f).Strings())
+		}
+		if f.Outcome != want {
 			t.Errorf("%s: %s, want %s", reference, f.Outcome, want)
 		}
 	}
