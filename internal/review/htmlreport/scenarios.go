@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/compare"
 )
 
 // A side is the runs of one scenario, such as today's cluster or a proposal, with any number of
@@ -172,7 +173,13 @@ func (p *Page) compare(sides []*side, options []subject) *answer.Answer {
 	}
 	style.More = append(style.More, ranking.Measure{Heading: "cost of 30 days", Cell: monthlyCost})
 	ranked := p.addFinding(f, style)
-	if f.Outcome == ranking.Unranked || len(options) == len(sides) {
+	if f.Outcome == ranking.Unranked {
+		return ranked
+	}
+	for _, other := range sides[1:] {
+		ranked.Findings = append(ranked.Findings, compare.ChangedJobs(sides[0].runs[0], other.runs[0])...)
+	}
+	if len(options) == len(sides) {
 		return ranked
 	}
 	for _, same := range lists.GroupBy(options, subject.policy) {

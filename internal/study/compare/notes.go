@@ -79,7 +79,27 @@ func (c *Comparison) rankingNotes() notice.List {
 
 // changedJobs warns if the sides have as many jobs and as much work, but not the same jobs.
 func (g *Group) changedJobs() notice.List {
-	if g.isUnranked() || g.Jobs == nil || g.Jobs.Changed+g.Jobs.OnlyA+g.Jobs.OnlyB == 0 {
+	if g.isUnranked() || g.Jobs == nil {
+		return nil
+	}
+	return g.Jobs.changeNotes()
+}
+
+// ChangedJobs warns if two runs with one seed do not have the same jobs. It returns nil if the jobs of either
+// cannot be read, since a ranking does not need them.
+func ChangedJobs(a, b *rundir.Run) notice.List {
+	if a.Manifest.Seed != b.Manifest.Seed {
+		return nil
+	}
+	var count JobPairs
+	if _, err := pairJobs(&run{Run: a}, &run{Run: b}, &count); err != nil {
+		return nil
+	}
+	return count.changeNotes()
+}
+
+func (p *JobPairs) changeNotes() notice.List {
+	if p.Changed+p.OnlyA+p.OnlyB == 0 {
 		return nil
 	}
 	return notice.List{notice.Doubt("changed-jobs", "Some jobs differ between the sides in name, submission, work or size, which may explain the result.")}
