@@ -1,0 +1,188 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"html"
+	"regexp"
+	"strings"
+	"testing"
+
+	library "github.com/gangplan/gangplan"
+	"github.com/gangplan/gangplan/internal/base/notice"
+)
+
+// findingCases has commands on the files of inFolderWithDoubts, with the codes that must stop or could reverse
+// their answers.
+var findingCases = []struct{ line, codes string }{
+	{"run -f poor.yaml", "poor-match"},
+	{"run -f starved.yaml", "verdict"},
+	{"run -f unfit.yaml", "undone-work verdict"},
+	{"run -f over.yaml", "overloaded"},
+	{"run -f long.yaml", "late-work"},
+	{"run -f clocks.yaml", "mixed-clocks"},
+	{"run -f twelve.yaml", "chance"},
+	{"run -f gangs.yaml", "untested-tie"},
+	{"run -f quotas.yaml", "unequal-rules"},
+	{"run -f spread.yaml", "packing"},
+	{"run -f rented.yaml", "quotas-exclude-pool"},
+	{"run -f rushed.yaml", "log-exceeds-cluster"},
+	{"run -f warm.yaml", "short-warm-start"},
+	{"sweep -f poor.yaml --vary cluster.synthetic.hosts=2,3", "poor-match"},
+	{"sweep -f over.yaml --vary cluster.synthetic.hosts=2,3", "overloaded"},
+	{"compare fast slow", "other-reference"},
+	{"compare a100 h100", "equally-fast"},
+	{"compare calm renamed", "changed-jobs"},
+	{"compare fast fast", "same-path"},
+	{"backtest oneuser.csv --nodes 2x8 --policy kueue", "doubtful-load no-contention short-log"},
+	{"backtest poor.csv --nodes 2x8 --policy kueue", "poor-match unexplained-waits"},
+	{"backtest rushed.csv --nodes 2x8 --policy kueue", "overstated-waits unstarted-jobs"},
+	{"advise over.csv --nodes 2x8 --policy kueue", "overloaded short-log"},
+	{"advise oneuser.csv --nodes 2x8 --policy kueue", "doubtful-load load-not-accepted"},
+	{"advise teams.csv --nodes 2x8 --policy kueue --quotas a=8,b=24 --forbid borrowing", "untried"},
+	{"advise teams.csv --nodes 4x8 --policy kueue --quotas a=8,b=24", "short-log"},
+	{"advise -f unfit.yaml", "verdict"},
+	{"advise -f spread.yaml --policy kueue --forbid packing", "change-risk"},
+	{"size twelve.csv --nodes 8x8 --policy kueue --target p95<=30m", "short-log one-pool"},
+	{"size oneuser.csv --nodes 2x8 --policy kueue --target p95<=30m", "doubtful-load load-not-accepted"},
+	{"size teams.csv --nodes 2x8 --policy kueue --target p95<=30m", "queues-pooled"},
+	{"size -f poor.yaml --target p95<=30m", "poor-match unexplained-waits"},
+	{"size -f failing.yaml --target p95<=30m", "random-failures failure-model"},
+	{"size -f long.yaml --target p95<=30m", "late-work"},
+	{"size -f rising.yaml --target p50<=20h --headroom 0 --vary cluster.synthetic.hosts=1,2", "rising-load"},
+	{"size -f over.yaml --target p95<=90h --vary cluster.synthetic.hosts=2,3", "only-overloaded"},
+	{"size -f unfit.yaml --target p50<=30m --vary cluster.synthetic.hosts=2,3", "undone-work"},
+	{"size -f quotas.yaml --policy per-pod --target p95<=30m", "ignored-settings"},
+	{"size -f gangs.yaml --policy per-pod --target p95<=9h", "partial-gang"},
+	{"size -f gangs.yaml --policy per-pod --set timing=kubernetes --target p95<=9h", "deadlock"},
+	{"size -f poor.yaml --set timing=kubernetes --target p95<=9h", "overridden-record"},
+	{"size teams.csv --nodes 4x8 --policy kueue --quotas a=8,b=24 --target p95<=30m --vary cluster.synthetic.hosts=4,5", "waits-for-quota"},
+	{"plan -f starved.yaml", "verdict"},
+	{"plan -f failing.yaml --growth 10%", "random-failures short-log growth"},
+	{"plan -f rented.yaml", "no-price"},
+	{"plan -f quotas.yaml --policy kueue --forbid borrowing", "untried"},
+	{"plan -f poor.yaml", "unexplained-waits poor-match"},
+	{"plan twelve.csv --nodes 8x8 --policy kueue", "too-short"},
+	{"plan oneuser.csv --nodes 2x8 --policy kueue", "doubtful-load"},
+	{"plan teams.csv --nodes 2x8 --policy kueue", "unknown-limits"},
+}
+
+func inFolderWithDoubts(t *testing.T) {
+	t.Chdir(t.TempDir())
+	scenario := func(name, workload, rest string) {
+		write(t, name+".yaml", "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\n"+
+			"workload: {"+workload+"}\n"+rest+"\n")
+	}
+	// Each log has a job every half hour, and then perhaps one that differs.
+	for _, log := range []struct {
+		name                 string
+		jobs                 int
+		columns, cells, last string
+	}{
+		{"calm", 100, "", "3000,4", ""},
+		{"twelve", 12, "", "3000,8", ""},
+		{"over", 80, "", "9000,8", ""},
+		{"long", 80, "", "200000,1", ""},
+		{"unfit", 80, "", "3000,4", "big,9000,600,64\n"},
+		{"clocks", 12, "", "3000,4", "unix,1700000000,600,1\n"},
+		{"teams", 100, ",queue", "3000,8,a", "other,9000,600,1,b\n"},
+		{"poor", 240, ",recorded_wait_seconds", "3000,4,20000", ""},
+		{"rushed", 80, ",recorded_wait_seconds", "9000,8,0", "big,140000,600,64,0\n"},
+		{"oneuser", 80, ",recorded_wait_seconds,user", "3000,4,0,u", ""},
+	} {
+		rows := "id,submit_seconds,duration_seconds,gpus" + log.columns + "\n"
+		for i := range log.jobs {
+			rows += fmt.Sprintf("j%d,%d,%s\n", i, 1800*i, log.cells)
+		}
+		write(t, log.name+".csv", rows+log.last)
+		scenario(log.name, "trace: "+log.name+".csv", "policies: [gang]")
+	}
+	scenario("twelve", "trace: twelve.csv", "policies: [gang, per-pod]")
+	scenario("failing", "trace: calm.csv", "policies: [gang]\nfailures: {meanUptime: 2d, meanRepair: 10m}")
+	scenario("starved", "jobs: [{id: s, count: 250, submitEvery: 1h, gpus: 4, duration: 150m}, "+
+		"{id: big, submit: 90m, gpus: 16, duration: 1h}]", "policies: [gang]")
+	scenario("rising", "jobs: [{id: early, count: 250, submitEvery: 3h, gpus: 1, duration: 1h}, "+
+		"{id: late, count: 125, submit: 750h, submitEvery: 2h, gpus: 8, duration: 5h}]", "policies: [gang]")
+	const quotas = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]\n"
+	scenario("quotas", "trace: teams.csv", quotas+"policies: [kueue, per-pod]")
+	scenario("rented", "trace: teams.csv", quotas+"policies: [kueue]\nrented: [{name: cloud, max: 2, gpus: 8, nodeHour: 18}]")
+	scenario("warm", "trace: {file: long.csv, window: {from: 5h}}, start: warm", "policies: [gang]")
+	scenario("gangs", "jobs: [{id: g, count: 3, gpus: 16, duration: 1h}]", "policies: [gang, per-pod]")
+	scenario("spread", "jobs: [{id: a, count: 40, submitEvery: 4h, gpus: 1, duration: 2h}, {id: b, count: 40, submitEvery: 4h, gpus: 1, duration: 2h}, "+
+		"{id: whole, count: 40, submit: 1m, submitEvery: 4h, gpus: 8, duration: 1h}]", "policies: [kueue, gang-topology]")
+	scenario("renamed", "jobs: [{id: r, count: 100, submitEvery: 30m, gpus: 4, duration: 50m}]", "policies: [gang]")
+	scenario("network", "jobs: [{id: t, count: 10, submitEvery: 3h, gpus: 16, duration: 2h, model: llama-3-8b}]",
+		"policies: [gang-topology]\nfabric: h100-ndr")
+	either(t, words("run -f network.yaml --out fast")...)
+	either(t, words("run -f network.yaml --set fabric=legacy-25g --out slow")...)
+	either(t, words("run -f calm.yaml --out calm")...)
+	either(t, words("run -f renamed.yaml --out renamed")...)
+	for _, model := range []string{"a100", "h100"} {
+		either(t, "run", "-f", "calm.yaml", "--set", "cluster.synthetic.gpuModel="+model, "--out", model)
+	}
+}
+
+func TestEveryFormatHasTheHeavyFindings(t *testing.T) {
+	inFolderWithDoubts(t)
+	for _, c := range findingCases {
+		t.Run(c.line, func(t *testing.T) {
+			heavy, outputs := findingsAndOutputs(t, words(c.line))
+			for code := range strings.FieldsSeq(c.codes) {
+				if !heavy.Has(notice.Code(code)) {
+					t.Errorf("JSON has no heavy finding %s: %q", code, heavy.Strings())
+				}
+			}
+			for format, output := range outputs {
+				for _, n := range heavy {
+					if !statesNote(output, n) {
+						t.Errorf("%s lacks %s: %s", format, n.Code, n.Text)
+					}
+				}
+			}
+		})
+	}
+}
+
+// findingsAndOutputs returns the heavy findings in a command's JSON, and the text of its other formats by name.
+func findingsAndOutputs(t *testing.T, args []string) (notice.List, map[string]string) {
+	t.Helper()
+	command, stored := args[0], args[1:]
+	if command != "compare" {
+		stored = []string{t.TempDir()}
+		args = append(args, "--out", stored[0])
+	}
+	as := func(format string) string { return either(t, append(args, "-o", format)...) }
+	var result struct{ Findings notice.Findings }
+	if err := json.Unmarshal([]byte(as("json")), &result); err != nil {
+		t.Fatal(err)
+	}
+	outputs := map[string]string{"the brief's headline": headlineOf(as("brief")), "table": as("table")}
+	if command != "plan" {
+		outputs["Markdown"] = as("markdown")
+	}
+	// report takes a folder only once.
+	if isRepeated := len(stored) == 2 && stored[0] == stored[1]; !isRepeated {
+		outputs["the page"] = html.UnescapeString(pageOf(t, stored...))
+	}
+	if command == "run" {
+		s, err := library.Load(args[2])
+		if err != nil {
+			t.Fatal(err)
+		}
+		d, err := library.Run(t.Context(), s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		outputs["gangplan.Run"] = strings.Join(notice.List(d.Findings).Where(notice.Note.InHeadline).Strings(), "\n")
+	}
+	return notice.List(result.Findings).Where(notice.Note.InHeadline), outputs
+}
+
+var betweenWords = regexp.MustCompile(`[^a-z0-9]+`)
+
+// statesNote looks for a note's fact or short text, however a format wraps and escapes it.
+func statesNote(output string, n notice.Note) bool {
+	letters := func(s string) string { return betweenWords.ReplaceAllString(strings.ToLower(s), "") }
+	output = letters(output)
+	return strings.Contains(output, letters(n.Text)) || strings.Contains(output, letters(n.Brief()))
+}

@@ -1,0 +1,42 @@
+package run
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+func TestCompleteReportsAndStoresAPoorMatch(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for wait, want := range map[int]bool{1: false, 36000: true} {
+		for name, text := range map[string]string{
+			"jobs.csv": fmt.Sprintf("id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds\na,0,3600,8,%d\n", wait),
+			"s.yaml": "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 1, gpus: 8}}\n" +
+				"workload: {trace: jobs.csv}\npolicies: [gang]\n",
+		} {
+			if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+				t.Fatal(err)
+			}
+		}
+		s, err := scenario.Load("s.yaml")
+		if err != nil {
+			t.Fatal(err)
+		}
+		outcomes, err := study.Run(t.Context(), s.Config, study.Choices(s), study.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		d := Complete(s, outcomes)
+		found := notice.List(d.Findings).Only(notice.PoorMatch)
+		isReported := len(found) == 1 && slices.Contains(d.Warnings, found[0].String())
+		isStored := outcomes[0].Doubts.Has(notice.PoorMatch)
+		if isReported != want || isStored != want {
+			t.Errorf("recorded wait of %ds: reported %v, stored %v, want %v", wait, isReported, isStored, want)
+		}
+	}
+}
