@@ -112,9 +112,20 @@ async function checkSelectors(page, {axes, cells}) {
   }
 }
 
+// checkOpening requires a sentence, three figures and a chart on the first screen, and then unfolds the rest.
+async function checkOpening(page, name) {
+  await page.setViewportSize({width: 1280, height: 900});
+  assert.equal(await page.locator('.opening .figures div').count(), 3);
+  const chart = await page.locator('.opening svg').boundingBox();
+  assert.ok(chart.y + Math.min(chart.height, 340) <= 900, `the chart of ${name} begins at ${chart.y}`);
+  assert.doesNotMatch(await page.innerText('.opening'), /--\w/);
+  assert.equal(await page.locator('section:visible').count(), 0);
+  for (const summary of await page.locator('summary').all()) await summary.click();
+}
+
 const checks = {
   eighth: async page => {
-    assert.equal(await page.textContent('header .notices'), 'not modelled: <b>volumes');
+    assert.equal(await page.textContent('header > .notices'), 'not modelled: <b>volumes');
     await checkNumbers(page, json('eighth'));
     await checkTimeline(page);
   },
@@ -147,6 +158,7 @@ try {
     await page.goto(url);
     const ready = name === 'plan' ? 'h1' : '[data-ready]'; // a plan has no script
     await page.waitForSelector(ready).finally(() => assert.deepEqual(problems, []));
+    if (!['plan', 'size'].includes(name)) await checkOpening(page, name);
     for (const width of [400, 1280]) {
       await page.setViewportSize({width, height: 900});
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is wider than ${width}`);

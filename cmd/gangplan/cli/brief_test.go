@@ -176,7 +176,7 @@ func TestEachNextCommandWorks(t *testing.T) {
 
 func TestEveryComparisonOfPoliciesHasItsSideEffects(t *testing.T) {
 	inFolderWithLogs(t)
-	columns := regexp.MustCompile(`(?s)idle.*all-reduce.*requeues`)
+	columns := regexp.MustCompile(`(?s)held.*free.*all-reduce.*requeues`)
 	for _, line := range []string{
 		"run calm.yaml --out runs", "compare runs/gang runs/per-pod", "advise teams.yaml", "size calm.yaml --target p95<=30m",
 		"sweep -f calm.yaml --vary policy=kueue,kube-scheduler --out swept --plots=false",
@@ -214,7 +214,7 @@ func TestWhatPeopleType(t *testing.T) {
 		{"advise jobs.csv", exitUsage, "expected --nodes"},
 		{"advise -f jobs.csv", exitUsage, "gangplan advise --trace jobs.csv --nodes"},
 		{"run jobs.csv --trace jobs.csv --nodes 2x8", exitUsage, "--trace gives jobs.csv already"},
-		{"sweep jobs.csv", exitUsage, "gangplan init jobs.csv --nodes"},
+		{"sweep jobs.csv", exitUsage, "expected --vary"},
 		{"init jobs.csv --nodes 2x8 --out started", exitOK, "wrote"},
 		{"report r -o page.pdf", exitUsage, "page.html"},
 		{"sweep -f calm.yaml --vary policy=backfill,per-pod --vary waitForPodsReady.timeout=5m,9m --out two --plots=false",

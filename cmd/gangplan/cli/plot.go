@@ -28,7 +28,7 @@ type plotFlags struct {
 func newPlot() *cobra.Command {
 	var f plotFlags
 	cmd := &cobra.Command{
-		Use:   "plot RUN... --kind KIND -o FILE",
+		Use:   "plot RUN... [--kind KIND] -o FILE",
 		Short: "Draw runs or a sweep as SVG, PNG or PDF",
 		Long: `Draw runs or a sweep. RUN is a run directory, a folder of runs, or the folder of a finished
 sweep. The extension of FILE selects the format: svg, png or pdf. Equal results give equal bytes.
@@ -36,6 +36,7 @@ sweep. The extension of FILE selects the format: svg, png or pdf. Equal results 
 Kinds:
 ` + kindList(),
 		Example: `  gangplan run -f scenario.yaml --out runs
+  gangplan plot runs -o summary.png
   gangplan plot runs --kind wait-cdf -o waits.svg
   gangplan plot runs/gang runs/per-pod --kind ledger -o ledger.pdf
   gangplan plot sweep --kind sweep-curve --x timeout --metric requeues -o requeues.png`,
@@ -47,7 +48,7 @@ Kinds:
 
 func (f *plotFlags) add(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringVar(&f.kind, "kind", "", "kind of plot; see --list")
+	flags.StringVar(&f.kind, "kind", plots.DefaultKind, "kind of plot; see --list")
 	flags.BoolVar(&f.list, "list", false, "list the kinds")
 	flags.StringVarP(&f.out, "output", "o", "", "file to write; - is standard output")
 	flags.StringVar(&f.format, "format", "", "svg, png or pdf; default from the file extension")
@@ -141,9 +142,6 @@ func (f *plotFlags) write(stdout io.Writer, chart *figure.Chart, format string) 
 
 // check validates the flags before any input is read.
 func (f *plotFlags) check(cmd *cobra.Command, args []string) (*plots.Kind, string, error) {
-	if f.kind == "" {
-		return nil, "", fmt.Errorf("plot: expected --kind, one of %s", strings.Join(plots.Names(), ", "))
-	}
 	kind, err := plots.Find(f.kind)
 	if err != nil {
 		return nil, "", err

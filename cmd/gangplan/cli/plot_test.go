@@ -44,6 +44,8 @@ func TestPlotsPage(t *testing.T) {
 			gangplan(t, exitOK, args[1:]...)
 			if i := slices.Index(args, "--kind"); i > 0 {
 				kinds[args[i+1]] = true
+			} else if args[1] == "plot" {
+				kinds[plots.DefaultKind] = true
 			}
 		}
 	}

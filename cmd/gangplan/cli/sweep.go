@@ -1,10 +1,8 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 
 	"github.com/spf13/cobra"
 
@@ -14,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
@@ -30,45 +27,42 @@ type sweepFlags struct {
 	metrics  []string
 	format   string
 
-	vary  []string // the axes, if file is a scenario
-	start startFlags
+	vary     []string // the axes, if file is a scenario
+	policies []string
+	start    startFlags
 }
 
 func newSweep() *cobra.Command {
 	var f sweepFlags
 	cmd := &cobra.Command{
-		Use:   "sweep (-f study.yaml | -f scenario.yaml --vary FIELD=A,B) --out DIR",
+		Use:   "sweep (-f study.yaml | (LOG --nodes 32x8 | -f scenario.yaml) --vary FIELD=A,B) --out DIR",
 		Short: "Run a scenario under every combination of a study's values",
 		Long: `Run a scenario under every combination of the values of a study, on all cores, and show the
 results in a table. The folder gets a run directory per cell, all results as Parquet, plots,
-and an index, sweep.json. With --vary, -f is a scenario and needs no study file.
+and an index, sweep.json. With --vary, a job log or a scenario needs no study file; that of a
+log is written to DIR/study.yaml.
 
 Repeat the command to resume an interrupted sweep; a changed study runs only its new cells.
 --shard runs one part of the cells, "sweep merge" combines the parts, and "sweep plan" generates
 launchers for Kubernetes, Slurm and others. See docs/guides/sweep.md.`,
-		Example: `  gangplan sweep -f study.yaml --out results
+		Example: `  gangplan sweep jobs.csv --nodes 32x8 --vary nodes=28,32,36 --out results
+  gangplan sweep -f study.yaml --out results
   gangplan sweep -f scenario.yaml --vary scale.demand=1,1.5 --vary seed=1..5 --out results
   gangplan sweep -f study.yaml --out results --shard 2/6
   gangplan sweep merge -f study.yaml --out results`,
-		Args: sweepArguments,
+		Args: f.arguments,
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
 	}
 	f.add(cmd)
 	f.addResults(cmd)
 	cmd.Flags().StringVar(&f.shard, "shard", "", "run only part i of n, as in 0/6; auto/6 takes i from the job index of Kubernetes or Slurm")
-	cmd.Flags().StringArrayVar(&f.vary, "vary", nil, "an axis: FIELD=A,B,C or FIELD=LO..HI[:STEP]; may be repeated")
-	cmd.Flags().StringArrayVar(&f.start.set, "set", nil, "with --vary, override a field of the scenario, as path=value; may be repeated")
+	cmd.Flags().StringArrayVar(&f.vary, "vary", nil, "an axis: FIELD=A,B,C or FIELD=LO..HI[:STEP], where FIELD may be nodes; may be repeated")
+	cmd.Flags().StringSliceVar(&f.policies, "policy", nil, "with --vary, the policies to run; default those of the scenario")
+	f.start.add(cmd.Flags())
+	cmd.Flags().Lookup("trace").Usage = "the job log"
 	cmd.Flags().Lookup("file").Usage = "the study or, with --vary, the scenario; - reads standard input"
 	cmd.AddCommand(newSweepMerge(), newSweepPlan(), newSweepShow())
 	return cmd
-}
-
-// sweepArguments refuses arguments. A job log cannot be given as -f either, so it gets another hint.
-func sweepArguments(cmd *cobra.Command, args []string) error {
-	if len(args) > 0 && isTableOfJobs(args[0]) {
-		return fmt.Errorf("sweep: unexpected %q: expected a study, which `gangplan init %s --nodes 32x8` writes", args[0], launch.ShellLine(args[:1]))
-	}
-	return noArguments("the study is given as -f")(cmd, args)
 }
 
 func (f *sweepFlags) add(cmd *cobra.Command) {
@@ -147,28 +141,18 @@ func (f *sweepFlags) plan(cmd *cobra.Command) (*sweep.Plan, error) {
 	if err == nil && f.plots {
 		err = p.CheckPlots(f.out)
 	}
+	if err == nil && f.startsFromLog() {
+		err = saveStudy(s)
+	}
 	return p, err
 }
 
-// study reads the study, or makes one of a scenario and --vary.
-func (f *sweepFlags) study(cmd *cobra.Command) (*matrix.Study, error) {
-	switch {
-	case f.vary == nil && f.start.set != nil:
-		return nil, errors.New("sweep: --set needs --vary: in a study, give the field an axis with one value")
-	case f.vary == nil:
-		return loadStudy(cmd, f.file)
-	case f.shard != "":
-		return nil, errors.New("sweep: --shard needs a study file, which sweep merge reads too: move the axes of --vary into one")
-	}
-	base, err := f.start.file(cmd, f.file, nil)
-	if err != nil {
-		return nil, err
-	}
-	return matrix.StudyOf(base, filepath.Dir(f.file), f.vary)
-}
-
 func (f *sweepFlags) run(cmd *cobra.Command) error {
-	if err := requireFlags(cmd, "file", "out"); err != nil {
+	required := []string{"file", "out"}
+	if f.startsFromLog() {
+		required[0] = "vary"
+	}
+	if err := requireFlags(cmd, required...); err != nil {
 		return err
 	}
 	shard, err := sweep.ParseShard(f.shard, os.Getenv)

@@ -18,6 +18,7 @@ const (
 	Backtest Command = "backtest"
 	Advise   Command = "advise"
 	Plan     Command = "plan"
+	Sweep    Command = "sweep"
 )
 
 // checkCommand returns a *Conflict if another command wrote a stamped YAML file.

@@ -52,6 +52,11 @@ const leadMark = "> "
 
 const tableWidth = ScreenWidth - len(leadMark)
 
+// Fits reports whether a table is narrow enough for a brief.
+func Fits(g tableprint.Grid) bool {
+	return !slices.ContainsFunc(tableprint.Compact(&g, tableWidth), func(line string) bool { return tableprint.CellWidth(line) > tableWidth })
+}
+
 // lead returns the lines with which both brief and table begin.
 func (a *Answer) lead() []string {
 	lines := append(hanging("", "  ", a.Brief.Subject), "")
@@ -88,6 +93,8 @@ type caveats struct {
 
 func (a *Answer) caveats() (c caveats) {
 	notes := notice.List(a.Findings).OfWeight(notice.MayChange).NotIn(a.Brief.Headline...)
+	legend := strings.Join(a.Brief.Legend, " ")
+	notes = notes.Where(func(n notice.Note) bool { return !strings.Contains(legend, n.Brief()) })
 
 	// Notices of one kind share a caveat, since an imported cluster can have many.
 	var notModelled, notices []string

@@ -139,7 +139,7 @@ func delayMetrics() []Metric {
 	return []Metric{
 		{JobDelay, "s", Lower, false, "finish less submission less ideal duration; mean over the finished jobs" + of + ", followed past until",
 			func(f *aggregates) (float64, bool) { return f.delays.jobDelay() }},
-		{WorkDelay, "s", Lower, false, "the same mean, weighted by the jobs' ideal GPU-hours",
+		{WorkDelay, "s", Lower, false, "mean delay of the jobs, weighted by their ideal GPU-hours",
 			func(f *aggregates) (float64, bool) { return f.delays.workDelay() }},
 		{LongestDelay, "s", Lower, false, "the longest delay of those jobs",
 			func(f *aggregates) (float64, bool) {

@@ -108,6 +108,7 @@ const (
 	OneRack       Exclusion = "one-rack"       // no job crosses an uplink
 	FullUplinks   Exclusion = "full-uplinks"   // no uplink is oversubscribed
 	InstantTiming Exclusion = "instant-timing" // the pods of two gangs cannot race
+	NoEvictions   Exclusion = "no-evictions"   // there is no timeout, no outage and no job to preempt
 )
 
 // Excludes reports whether the setup, which may be nil, has an exclusion.
@@ -130,7 +131,27 @@ func Exclusions(c *sim.Config, limitedUplinks bool) (list []Exclusion) {
 	if c.Timing.Name == sim.Instant.Name && c.Creation == sim.Burst {
 		list = append(list, InstantTiming)
 	}
+	if !mayEvict(c) {
+		list = append(list, NoEvictions)
+	}
 	return list
+}
+
+// mayEvict reports whether some policy could have a reason to requeue a job.
+func mayEvict(c *sim.Config) bool {
+	hasTimeout := c.PodsReady.Enabled || c.Notice != sim.Notice{}
+	hasOutages := c.Failures != nil || len(c.Actions) > 0 || len(c.Calendar) > 0
+	mayReclaim := len(c.Queues) > 1 || c.Slurm != nil
+	if hasTimeout || hasOutages || mayReclaim {
+		return true
+	}
+	first := c.Template(0).Priority
+	for job := range c.DistinctTemplates() {
+		if job.Priority != first {
+			return true
+		}
+	}
+	return false
 }
 
 func hasGangs(c *sim.Config) bool {

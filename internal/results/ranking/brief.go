@@ -32,6 +32,9 @@ func Brief(f *Finding, more ...Measure) *answer.Brief {
 // Candidates returns those of a finding, as they were given.
 func Candidates(f *Finding) []*Candidate { return f.all }
 
+// Ordered returns the candidates of a finding, the best first.
+func Ordered(f *Finding) []*Candidate { return f.ordered() }
+
 // Subject says what some candidates simulated.
 func Subject(candidates []*Candidate) string {
 	if len(candidates) == 0 {
@@ -73,7 +76,7 @@ func Subject(candidates []*Candidate) string {
 
 // Conclusion returns the short headline of a finding, without its notes.
 func Conclusion(f *Finding) []string {
-	return slices.DeleteFunc([]string{f.conclusion(), f.cheapestModel(), Bill(f.all)}, isEmpty)
+	return slices.DeleteFunc([]string{f.conclusion(), f.heldInTie(), WhyGangLoses(f), f.cheapestModel(), Bill(f.all)}, isEmpty)
 }
 
 func (f *Finding) conclusion() string {

@@ -6,10 +6,11 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/sim/ledger"
 )
 
 // Row is a candidate in the table of a brief, with a cell for each heading of the labels.
@@ -27,10 +28,26 @@ type Measure struct {
 // BriefTable returns the one table of a comparison, and the definitions that it needs. The further
 // measures follow the delays.
 func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Grid, legend []string) {
+	columns, legend := BriefMeasures(rows, more...)
+	// A table that is too wide gives up the figures that have no values, and then the free GPU-hours.
+	isBlank := func(m Measure) bool {
+		return !slices.ContainsFunc(rows, func(r Row) bool { return m.Cell(r.Candidate) != tableprint.None })
+	}
+	spare := append(lists.Filter(columns[len(columns)-len(Figures()):], isBlank), Measure{Heading: Free.Heading})
+	for _, dropped := range spare {
+		if answer.Fits(gridOf(headings, rows, columns)) {
+			break
+		}
+		columns = slices.DeleteFunc(columns, func(m Measure) bool { return m.Heading == dropped.Heading })
+	}
+	return gridOf(headings, rows, columns), legend
+}
+
+// BriefMeasures returns the columns of BriefTable, of which SideEffects are the last.
+func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []string) {
 	some := func(is func(*Candidate) bool) bool {
 		return slices.ContainsFunc(rows, func(r Row) bool { return is(r.Candidate) })
 	}
-	var columns []Measure
 	if some((*Candidate).measured) {
 		columns = []Measure{delayColumn(metrics.WorkDelay), delayColumn(metrics.JobDelay)}
 		legend = []string{DelayLegend}
@@ -43,12 +60,10 @@ func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Gr
 	if some(func(c *Candidate) bool { return c.mostUndoneJobs() > 0 }) {
 		columns = append(columns, Measure{"undone GPU-h", func(c *Candidate) string { return c.hoursCell(metrics.UndoneWork) }})
 	}
-	columns = append(columns, SideEffects()...)
-
-	if len(rows) > 1 {
-		legend = append(legend, "Idle hours do not rank: a GPU that waits for the network counts as busy.")
-	}
-	return gridOf(headings, rows, columns), legend
+	all := lists.Map(rows, func(r Row) *Candidate { return r.Candidate })
+	columns = append(columns, SideEffects(all...)...)
+	legend = slices.Concat(dashLegend(all), legend, []string{IdleLegend})
+	return columns, legend
 }
 
 // gridOf lays out the labels of the rows under the headings, and then a column for each measure.
@@ -70,19 +85,12 @@ func gridOf(headings []string, rows []Row, columns []Measure) tableprint.Grid {
 // namedRow is the row of a candidate with its name as the only label.
 func namedRow(c *Candidate) Row { return Row{Labels: []string{c.Name}, Candidate: c} }
 
-// SideEffects returns the columns that every comparison of policies has, although they do not rank.
-func SideEffects() []Measure {
-	return []Measure{
-		{"idle GPU-h", (*Candidate).idleCell},
-		meanColumn("all-reduce slowdown", "allreduce_slowdown.mean", func(v float64) string { return text.Number(v, 2) + "×" }),
-		meanColumn("requeues", "requeues", whole),
-	}
-}
-
 // Outline returns as much of a run as SideEffects read, its undone jobs and the first verdict of each kind, for a
 // caller with many runs.
 func Outline(r *metrics.Run) *metrics.Run {
-	isUnread := func(v metrics.Value) bool { return !ShownInBrief(v.Name) && v.Name != metrics.UndoneJobs }
+	isUnread := func(v metrics.Value) bool {
+		return !ShownInBrief(v.Name) && !slices.Contains(Free.metrics, v.Name) && v.Name != metrics.UndoneJobs
+	}
 	outline := &metrics.Run{Window: r.Window, Metrics: slices.Clone(slices.DeleteFunc(slices.Clone(r.Metrics), isUnread))}
 	for _, same := range lists.GroupBy(r.Verdicts, func(v metrics.Verdict) string { return v.Kind }) {
 		outline.Verdicts = append(outline.Verdicts, same[0])
@@ -105,20 +113,6 @@ func delayColumn(metric string) Measure {
 
 func meanColumn(heading, metric string, format func(float64) string) Measure {
 	return Measure{heading, func(c *Candidate) string { return c.meanText(metric, format) }}
-}
-
-func (c *Candidate) idleCell() string {
-	var values []float64
-	for _, r := range c.Runs {
-		isStored := r.Metrics.Has("window.idle_gpu_hours") || r.Metrics.Has("gpu_hours.idle")
-		if v, ok := r.WindowMetrics().Get("window.idle_gpu_hours"); ok && isStored {
-			values = append(values, v)
-		}
-	}
-	if values == nil || c.stopsEarly() {
-		return tableprint.None
-	}
-	return hours(stats.Mean(values))
 }
 
 func whole(v float64) string { return text.Number(v, 0) }
@@ -144,5 +138,5 @@ func ShortValue(m *metrics.Metric, v float64) string {
 
 // ShownInBrief reports whether BriefTable has a column for a metric without being asked.
 func ShownInBrief(metric string) bool {
-	return slices.Contains([]string{metrics.WorkDelay, metrics.JobDelay, "window.idle_gpu_hours", "allreduce_slowdown.mean", "requeues"}, metric)
+	return slices.Contains([]string{metrics.WorkDelay, metrics.JobDelay, accountMetric(ledger.Held), "allreduce_slowdown.mean", "requeues"}, metric)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/sim/ledger"
 )
 
 // setup is empty for a run that a program measured without a scenario.
@@ -26,7 +27,11 @@ func (c *Candidate) spreads() bool     { return c.placement() == "spreads" && !c
 // of any scheduler, so such a result is no reason to change schedulers.
 func (f *Finding) packingMayDecide() bool {
 	bestPack := len(lists.Filter(f.best, (*Candidate).packs)) == len(f.best)
-	return bestPack && slices.ContainsFunc(f.beaten, (*Candidate).spreads) && !f.variesPacking()
+	mayGain := func(c *Candidate) bool { // packing fills nodes, and does not keep a job off the uplinks
+		cause, _ := c.mainCause()
+		return c.spreads() && cause != badputCauses[ledger.StallContention]
+	}
+	return bestPack && slices.ContainsFunc(f.beaten, mayGain) && !f.variesPacking()
 }
 
 // variesPacking reports whether one policy runs with both placements. Packing is then the question, and
@@ -50,7 +55,7 @@ func (f *Finding) packingNotes() notice.List {
 		pack := few(names(packers)) + text.Plural(len(packers), " packs", " pack")
 		n := notice.Warning(packing, "%s pods onto few nodes and %s them, which can matter more than the scheduler.", pack, spread(spreading))
 		if f.packingMayDecide() {
-			n = n.Weighing(notice.MayReverse).WithShort("Packing pods onto few nodes may be the cause; --packing does so under all.")
+			n = n.Weighing(notice.MayReverse).WithShort("Packing pods onto few nodes may explain the lead; --packing does so under all.")
 		}
 		return notice.List{n.WithRemedy("; ", "--packing packs with all")}
 	}
@@ -130,7 +135,15 @@ var exclusionSentences = map[metrics.Exclusion]struct{ clause, remedy string }{
 		"give racks, as with --nodes 4x8x8, and --set fabric.levels.rack.oversubscription=4"},
 	metrics.FullUplinks: {"No uplink is oversubscribed, so crossing racks costs next to nothing",
 		"if yours are, give the ratio, as with --set fabric.levels.rack.oversubscription=4"},
+	metrics.NoEvictions:   {"Nothing can requeue a job", "--set waitForPodsReady={} adds Kueue's timeout"},
 	metrics.InstantTiming: {"Instant timing hides races between gangs, which can end in a deadlock", "try --set timing=kubernetes"},
+}
+
+// shortExclusions fit one line under a table.
+var shortExclusions = map[metrics.Exclusion]string{
+	metrics.NoFabric:    "No fabric slows a job; try --set fabric=h100-ndr --set workload.models=llm.",
+	metrics.OneRack:     "With one rack, no uplink can slow a job; give racks, as with --nodes 4x8x8.",
+	metrics.FullUplinks: "No uplink is oversubscribed; try --set fabric.levels.rack.oversubscription=4.",
 }
 
 var exclusionEffects = map[metrics.Exclusion]string{
@@ -140,25 +153,43 @@ var exclusionEffects = map[metrics.Exclusion]string{
 	metrics.InstantTiming: "races between gangs",
 }
 
-// excluded returns the defaults that rule out an effect under every candidate.
+// excluded returns the defaults that rule out an effect under every candidate. A lack of evictions only
+// explains a dash, as many real clusters have none.
 func (f *Finding) excluded() []metrics.Exclusion {
 	return lists.Filter(f.all[0].setup().Excluded, func(e metrics.Exclusion) bool {
-		return !slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.setup().Excludes(e) })
+		return e != metrics.NoEvictions && !slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.setup().Excludes(e) })
 	})
 }
 
 // exclusionNotes has a note for each effect that cannot occur, with the flag that allows it. They matter only
-// to a comparison.
+// to a comparison, and a tie names them in its headline.
 func (f *Finding) exclusionNotes() (notes notice.List) {
 	weight := notice.MayChange
-	if f.Outcome == Single {
+	if f.Outcome == Single || f.Outcome == Tie {
 		weight = notice.Background
 	}
 	for _, e := range f.excluded() {
-		words := exclusionSentences[e]
-		notes.Add(notice.Warning(excludedEffect, "%s.", words.clause).WithRemedy("; ", "%s", words.remedy).Weighing(weight))
+		notes.Add(exclusionNote(e).Weighing(weight))
 	}
 	return notes
+}
+
+func exclusionNote(e metrics.Exclusion) notice.Note {
+	words := exclusionSentences[e]
+	return notice.Warning(excludedEffect, "%s.", words.clause).WithRemedy("; ", "%s", words.remedy).WithShort("%s", shortExclusions[e])
+}
+
+// untestedTieNotes warns of a tie that the excluded effects could break.
+func (f *Finding) untestedTieNotes() notice.List {
+	effects := f.excludedEffects()
+	if effects == "" || f.Outcome != Tie {
+		return nil
+	}
+	n := notice.Doubt(untestedTie, "The scenario rules out %s, which could separate them.", effects)
+	if slices.Contains(f.excluded(), metrics.InstantTiming) { // the other flags stand under the table
+		n = n.WithRemedy("; ", "%s", exclusionSentences[metrics.InstantTiming].remedy)
+	}
+	return notice.List{n}
 }
 
 // excludedEffects lists the effects that cannot occur, or returns "".

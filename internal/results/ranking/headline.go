@@ -32,7 +32,7 @@ func (f *Finding) headline() string {
 		parts = append(parts, f.beatenSentence())
 	}
 	heavy := f.notes.OfWeight(notice.MayReverse)
-	parts = slices.Concat(parts, heavy.Only(indirectLoss).Sentences(), about(f.best, f.notes).Sentences(),
+	parts = slices.Concat(parts, heavy.Only(indirectLoss, queuePays).Sentences(), about(f.best, f.notes).Sentences(),
 		heavy.Only(packing).Sentences(), []string{Bill(f.all)},
 		heavy.Only(notice.GuessedModels, unequalRules, unspentWork, notice.Overloaded, notice.Chance).Sentences())
 	return strings.Join(slices.DeleteFunc(parts, isEmpty), " ")

@@ -22,6 +22,7 @@ const (
 	unequalWork    notice.Code = "unequal-work"
 	excludedEffect notice.Code = "excluded-effect"
 	verdictDetail  notice.Code = "verdict-detail"
+	queuePays      notice.Code = "queue-pays"
 	jobsLose       notice.Code = "jobs-lose"
 	nobodyLoses    notice.Code = "nobody-loses"
 	basis          notice.Code = "basis"
@@ -41,10 +42,8 @@ func (f *Finding) check() notice.List {
 		return append(f.speedNotes(), RunNotes(f.all)...)
 	}
 	notes := slices.Concat(f.workNotes(), f.undoneNotes(), verdictNotes(f.all), overloadNotes(f.all), f.lossNotes(), f.indirectLossNotes())
-	if effects := f.excludedEffects(); effects != "" && f.Outcome == Tie {
-		notes.Add(notice.Doubt(untestedTie, "The scenario rules out %s, which could separate them.", effects))
-	}
-	return slices.Concat(notes, f.guessedModelNotes(), f.packingNotes(), notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
+	notes = slices.Concat(notes, f.untestedTieNotes(), f.guessedModelNotes(), f.packingNotes())
+	return slices.Concat(notes, notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
 		notice.Each(unspentWork, notice.MayReverse, f.unspentWork()), f.chanceNotes(), f.basisNotes(), f.exclusionNotes())
 }
 
@@ -93,12 +92,10 @@ func (f *Finding) lossNotes() (notes notice.List) {
 		return nil
 	}
 	if f.Outcome == Winner && len(f.Losses) > 0 {
-		short := "But " + shortLoss(f.Losses[0])
-		if more := len(f.Losses) - 1; more > 0 {
-			short += "; " + text.CountOf(more, "more group loses", "more groups lose")
-		}
+		short := "But " + shortLosses(f.Losses)
 		return notice.List{notice.Doubt(notice.GroupsLose, "%s", f.losers(f.best[0])).WithShort("%s.", short)}
 	}
+	notes = f.queueNotes()
 	for _, same := range lists.GroupBy(f.best, f.losers) {
 		c, under := same[0], text.List(names(same))
 		if len(same) == len(f.best) {
@@ -107,8 +104,12 @@ func (f *Finding) lossNotes() (notes notice.List) {
 		losers, other := f.losers(c), f.withShorterLongestDelay(c)
 		switch {
 		case losers != "":
-			notes.Add(notice.Warning(notice.GroupsLose, "Under %s, %s.", under, losers).
-				WithShort("Under %s, %s.", f.Losses[0].Under, shortLoss(f.Losses[0])))
+			own := lists.Filter(f.Losses, func(l Loss) bool { return l.Under == c.Name })
+			n := notice.Warning(notice.GroupsLose, "Under %s, %s.", under, losers).WithShort("Under %s, %s.", c.Name, shortLosses(own))
+			if notes.Has(queuePays) && len(f.all) == 2 && own[0].Kind == metrics.ByQueue { // the headline has said it
+				n = n.Weighing(notice.Background)
+			}
+			notes.Add(n)
 		case other != nil:
 			const longest = metrics.LongestDelay
 			notes.Add(notice.Warning(jobsLose, "Single jobs lose under %s: its longest delay is %s against %s under %s.",
@@ -119,6 +120,34 @@ func (f *Finding) lossNotes() (notes notice.List) {
 		}
 	}
 	return notes
+}
+
+// queueNotes names the queue that pays for the gain of another, which the means of a tie or a trade-off hide.
+// The candidate that was given first is the one that the others would replace.
+func (f *Finding) queueNotes() notice.List {
+	isQueueDelay := func(l *Loss) bool { return l.Kind == metrics.ByQueue && l.Metric == metrics.JobDelay }
+	before := f.all[0]
+	for _, c := range lists.Filter(f.best, func(c *Candidate) bool { return c != before }) {
+		pays, gains := lists.Find(Losses(c, before), isQueueDelay), lists.Find(Losses(before, c), isQueueDelay)
+		if pays != nil && gains != nil {
+			return notice.List{notice.Doubt(queuePays, "Under %s, queue %s pays for the gain of %s: its jobs finish %s late, against %s under %s.",
+				c.Name, pays.Name, gains.Name, tableprint.Rounded(pays.Value), tableprint.Rounded(pays.AgainstValue), before.Name)}
+		}
+	}
+	return nil
+}
+
+// shortLosses gives the largest of some losses, and counts the others. It names a team if there is one among them.
+func shortLosses(losses []Loss) string {
+	s := shortLoss(losses[0])
+	if more := len(losses) - 1; more > 0 {
+		s += "; " + text.CountOf(more, "more group loses", "more groups lose")
+	}
+	isTeam := func(l Loss) bool { return l.Kind == metrics.ByQueue || l.Kind == metrics.ByTenant }
+	if at := slices.IndexFunc(losses, isTeam); at > 0 {
+		s += ", including " + losses[at].label
+	}
+	return s
 }
 
 func shortLoss(l Loss) string {

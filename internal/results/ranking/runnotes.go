@@ -50,6 +50,11 @@ func under(some, all []*Candidate) string {
 	case len(some) == len(all):
 		return "in every case, "
 	}
+	policy := some[0].Runs[0].Policy
+	withPolicy := lists.Filter(all, func(c *Candidate) bool { return c.Runs[0].Policy == policy })
+	if len(some) > 1 && slices.Equal(some, withPolicy) {
+		return "under " + policy + " with every setting, "
+	}
 	return "under " + few(names(some)) + ", "
 }
 
@@ -95,7 +100,14 @@ func overloadNotes(all []*Candidate) notice.List {
 		return nil
 	}
 	where := ""
-	if len(affected) < len(all) {
+	bySize := byAmount("gpus.capacity")
+	largest := slices.MaxFunc(affected, bySize)
+	areTheSmallest := len(lists.Filter(all, func(c *Candidate) bool { return bySize(c, largest) <= 0 })) == len(affected)
+	switch {
+	case len(affected) == len(all):
+	case areTheSmallest && len(affected) > 1:
+		where = " with up to " + tableprint.GPUs(largest.amount("gpus.capacity"))
+	default:
 		where = " under " + few(names(affected))
 	}
 	percent := func(load float64) string { return fmt.Sprintf("%.0f%%", max(101, 100*load)) } // 100% would be no overload

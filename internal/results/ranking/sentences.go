@@ -18,7 +18,7 @@ import (
 func (f *Finding) sentences() []string {
 	all := []string{f.headline()}
 	if f.Outcome != Unranked {
-		all = append(all, f.cheapestModel())
+		all = append(all, f.cheapestModel(), WhyGangLoses(f))
 		light := f.notes.Where(func(n notice.Note) bool { return !n.InHeadline() })
 		all = slices.Concat(all, light.Only(notice.GroupsLose, jobsLose, nobodyLoses).Sentences(), about(f.beaten, f.notes).Sentences(),
 			light.Only(packing, excludedEffect).Sentences(), []string{f.clusters()}, f.notes.Only(unequalWork).Sentences(),

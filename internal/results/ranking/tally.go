@@ -52,7 +52,7 @@ func Tally(cases []Case) (conclusions []string) {
 func TallyNotes(cases []Case, all []*Candidate) (notes notice.List) {
 	hasLoss := func(c Case) bool { return c.notes.OfWeight(notice.MayReverse).Has(notice.GroupsLose) }
 	if at := slices.IndexFunc(cases, hasLoss); at >= 0 {
-		notes.Add(notice.Doubt(notice.GroupsLose, "But with %s, %s.", cases[at].Setting, shortLoss(cases[at].Losses[0])))
+		notes.Add(notice.Doubt(notice.GroupsLose, "But with %s, %s.", cases[at].Setting, shortLosses(cases[at].Losses)))
 	}
 	notes.Add(RunNotes(all)...)
 	for _, c := range cases {

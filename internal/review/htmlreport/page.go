@@ -38,6 +38,7 @@ var (
 type Page struct {
 	Title, About string
 	notes        notice.List
+	Opening      *opening // nil leaves the sections unfolded
 	Sections     []*section
 
 	timeline *timeline
@@ -127,7 +128,7 @@ func (p *Page) Write(w io.Writer) error {
 }
 
 func (p *Page) style() template.CSS {
-	if p.plan != nil {
+	if p.plan != nil || p.Opening != nil {
 		return pageCSS + planCSS
 	}
 	return pageCSS

@@ -56,6 +56,10 @@ function showSweep(root, {axes, points, metrics}) {
 
 for (const [id, show] of [['sweep', showSweep], ['timeline', (root, data) => new Timeline(root, data)]]) {
   const root = document.getElementById(id);
-  if (root) show(root, await unpack(root.dataset.packed));
+  if (!root) continue;
+  // A folded section has no width to draw in.
+  const data = await unpack(root.dataset.packed), folded = root.closest('details:not([open])');
+  if (folded) folded.addEventListener('toggle', () => show(root, data), {once: true});
+  else show(root, data);
 }
 document.body.dataset.ready = 'true';

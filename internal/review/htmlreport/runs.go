@@ -21,6 +21,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/run"
 	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -64,7 +65,8 @@ func Runs(ctx context.Context, folders [][]*rundir.Run, o Options) (*Page, error
 	}
 	top := p.section(answer.Finding)
 	top.Facts = facts(subjectOf("", runs))
-	ranked := p.addFinding(rank(options), ranking.Style{Heading: "policy"})
+	f := rank(options)
+	ranked := p.addFinding(f, ranking.Style{Heading: "policy"})
 	if len(first) < len(runs) {
 		top.say(fmt.Sprintf("The following tables and figures show seed %d.", m.Seed))
 	}
@@ -73,7 +75,7 @@ func Runs(ctx context.Context, folders [][]*rundir.Run, o Options) (*Page, error
 	}
 	p.qualifyRuns(ranked)
 	p.reproduce(runs, o)
-	return p, nil
+	return p, p.openRuns(f, ranked.Findings)
 }
 
 // addRuns adds the sections on runs of one scenario and seed.
@@ -179,16 +181,24 @@ func (p *Page) addFigures(in *plots.Input, d *report.Document) error {
 }
 
 func (s *section) plot(name string, in *plots.Input, o plots.Options) error {
-	kind, err := plots.Find(name)
+	chart, err := chartOfKind(name, in, o)
 	if err != nil {
 		return err
+	}
+	return s.draw(chart)
+}
+
+func chartOfKind(name string, in *plots.Input, o plots.Options) (*figure.Chart, error) {
+	kind, err := plots.Find(name)
+	if err != nil {
+		return nil, err
 	}
 	chart, err := kind.Draw(in, o)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	chart.Title = cmp.Or(neutralTitle(kind, o), chart.Title)
-	return s.draw(chart)
+	return chart, nil
 }
 
 // neutralTitle replaces the titles that name a best run or setting by another measure than the

@@ -135,7 +135,8 @@ func scenarios(sides []*side, o Options) (*Page, error) {
 	top, options := p.section(answer.Finding), optionsOf(sides)
 	changes, unknown := differences(sides)
 	top.Facts = facts(subjects...)
-	ranked := p.compare(sides, options)
+	f := rank(options)
+	ranked := p.compare(f, sides, options)
 	top.say(priceSentences(subjects, changes)...)
 	p.section("What differs").listDifferences(names, changes, unknown)
 
@@ -161,12 +162,11 @@ func scenarios(sides []*side, o Options) (*Page, error) {
 	}
 	p.qualifyRuns(ranked)
 	p.reproduceSides(sides, o)
-	return p, nil
+	return p, p.openRuns(f, ranked.Findings)
 }
 
-// compare ranks all options, and then the sides under each policy that they share.
-func (p *Page) compare(sides []*side, options []subject) *answer.Answer {
-	f := rank(options)
+// compare adds the ranking of all options, and then ranks the sides under each policy that they share.
+func (p *Page) compare(f *ranking.Finding, sides []*side, options []subject) *answer.Answer {
 	style := ranking.Style{Heading: "scenario", NoCluster: true} // the top of the page has the clusters
 	if ranking.HasDifferentJobs(f) {
 		style.More = append(style.More, ranking.Measure{Heading: metrics.Title("jct.mean_seconds"), Cell: completionTime})

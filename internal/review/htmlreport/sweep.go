@@ -21,13 +21,14 @@ import (
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
-// Sweep makes the page of a sweep. Its details are the runs of one setting and seed.
+// Sweep makes the page of a sweep. Its details are the runs of one seed and setting, today's if it has that.
 func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 	cells, err := plots.Cells(s, o.Where)
 	if err != nil {
 		return nil, err
 	}
-	p := &Page{Title: cmp.Or(s.Name, "Sweep"), About: text.Count(len(cells), "cell") + " · gangplan " + s.Version}
+	axes := lists.Map(s.Axes, func(a sweep.Axis) string { return a.Name })
+	p := &Page{Title: cmp.Or(s.Name, "Sweep of "+text.List(axes)), About: text.Count(len(cells), "cell") + " · gangplan " + s.Version}
 	top := p.section(answer.Finding)
 	f, err := s.Finding(cells, answer.Page)
 	if err != nil {
@@ -39,13 +40,14 @@ func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 	if err := p.section("Sweep").addSweep(s, cells, f.Metric, o.Where); err != nil {
 		return nil, err
 	}
-	settings := lists.GroupBy(cells, func(c *sweep.Cell) string { return setting(s, c) })
-	runs, err := sweep.Open(lists.GroupBy(settings[0], func(c *sweep.Cell) uint64 { return c.Seed })[0])
+	detailed := cells[max(0, slices.IndexFunc(cells, s.IsToday))]
+	first := setting(s, detailed)
+	runs, err := sweep.Open(lists.Filter(cells, func(c *sweep.Cell) bool { return setting(s, c) == first && c.Seed == detailed.Seed }))
 	if err != nil {
 		return nil, err
 	}
-	details, first := p.section("Details"), setting(s, cells[0])
-	details.say("The following sections show the runs with " + strings.TrimPrefix(fmt.Sprintf("%s, seed=%d", first, cells[0].Seed), ", ") +
+	details := p.section("Details")
+	details.say("The following sections show the runs with " + strings.TrimPrefix(fmt.Sprintf("%s, seed=%d", first, detailed.Seed), ", ") +
 		". To see others, make the report with --where axis=value.")
 	if err := p.addRuns(ctx, runs, o); err != nil {
 		return nil, err
@@ -59,7 +61,7 @@ func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 			`/*; do gangplan run -f "$cell"; done`
 	}
 	p.reproduce(runs, o)
-	return p, nil
+	return p, p.open(f.Conclusion(), a.Findings, f.Central(), leadingChart(s, f, o.Where))
 }
 
 // setting names a cell's values on the axes that vary, other than policy and seed.

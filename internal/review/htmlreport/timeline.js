@@ -1,6 +1,6 @@
 const states = [
   ['running', '#8fbddd'], ['held, gang incomplete', '#c8331b'], ['starting', '#f0b840'],
-  ['terminating', '#a0619a'], ['reserved', '#1f9e7a'], ['down', '#4a4a4a'],
+  ['terminating', '#b07800'], ['reserved', '#1f9e7a'], ['down', '#4a4a4a'],
   ['cordoned, spare or absent', '#b5ad78'], ['free', '#f4f4f4'],
 ];
 const [RUNNING, HELD, FREE] = [0, 1, 7];

@@ -33,27 +33,32 @@ var (
 	blue   = figure.Color{R: 0, G: 114, B: 178}
 	sky    = figure.Color{R: 86, G: 180, B: 233}
 	green  = figure.Color{R: 0, G: 158, B: 115}
-	red    = figure.Color{R: 213, G: 94, B: 0}
+	brown  = figure.Color{R: 110, G: 60, B: 20}
 	orange = figure.Color{R: 230, G: 159, B: 0}
 	purple = figure.Color{R: 190, G: 100, B: 150}
 	olive  = figure.Color{R: 140, G: 130, B: 50}
 	light  = figure.Color{R: 224, G: 224, B: 224}
 	dark   = figure.Color{R: 95, G: 95, B: 95}
+
+	// The timeline of a page gives these states the same colours.
+	heldColor        = figure.Color{R: 0xc8, G: 0x33, B: 0x1b}
+	startingColor    = figure.Color{R: 0xf0, G: 0xb8, B: 0x40}
+	terminatingColor = figure.Color{R: 0xb0, G: 0x78, B: 0x00}
 )
 
 // bandsOf returns the non-empty bands, bottom first: running, allocated idle, blocked, free, down.
 func bandsOf(all []amounts) []band {
-	stalls, allocated := figure.Shades(sky, 2), figure.Shades(orange, 3)
+	stalls := figure.Shades(sky, 2)
 	withheld := figure.Shades(olive, 3)
 	bands := []band{
 		{"useful", blue, []ledger.Account{ledger.Useful}},
 		{"stall, locality", stalls[0], []ledger.Account{ledger.StallLocality}},
 		{"stall, contention", stalls[1], []ledger.Account{ledger.StallContention}},
 		{"checkpoints", green, []ledger.Account{ledger.Checkpoint}},
-		{"lost work", red, []ledger.Account{ledger.Lost}},
-		{"held, gang incomplete", allocated[0], []ledger.Account{ledger.Held}},
-		{"starting", allocated[1], []ledger.Account{ledger.Starting}},
-		{"terminating", allocated[2], []ledger.Account{ledger.Terminating}},
+		{"lost work", brown, []ledger.Account{ledger.Lost}},
+		{"held, gang incomplete", heldColor, []ledger.Account{ledger.Held}},
+		{"starting", startingColor, []ledger.Account{ledger.Starting}},
+		{"terminating", terminatingColor, []ledger.Account{ledger.Terminating}},
 	}
 	bands = append(bands, blockedBands(all)...)
 	bands = append(bands, band{"free, no demand", light, []ledger.Account{ledger.NoDemand}},
@@ -142,6 +147,7 @@ func ledgerBars(in *Input, _ *Options) (*figure.Chart, error) {
 		all[i] = windowHours(&in.Runs[i])
 		bars.Categories = append(bars.Categories, in.Runs[i].Label)
 	}
+	losses := &figure.Bars{Categories: bars.Categories}
 	for _, b := range bandsOf(all) {
 		layer := figure.Layer{Name: b.name, Color: b.color}
 		for i := range all {
@@ -149,10 +155,18 @@ func ledgerBars(in *Input, _ *Options) (*figure.Chart, error) {
 			layer.Texts = append(layer.Texts, percent(b.of(&all[i])/max(all[i].sum(), 1e-300)))
 		}
 		bars.Layers = append(bars.Layers, layer)
+		if metrics.IsBadput(b.accounts[0]) {
+			layer.Texts = lists.Map(layer.Values, number)
+			losses.Layers = append(losses.Layers, layer)
+		}
 	}
 	c := &figure.Chart{Title: ledgerTitle(in.Runs), Height: 2 + float64(0.62*float64(max(3, len(all)))),
 		Caption: "Idle GPU-hours (wasted, or without demand): " + windowValues(in.Runs, "window.idle_gpu_hours") + ". " + windowCaption(in.Runs),
 		Panels:  []figure.Panel{{X: figure.Axis{Label: "GPU-hours"}, Bars: bars}}}
+	if losses.Layers != nil { // beside the useful hours they are too narrow for a label
+		c.Panels = append(c.Panels, figure.Panel{Title: "the losses alone", X: figure.Axis{Label: "GPU-hours"}, Bars: losses})
+		c.Height *= 1.5
+	}
 	return c, nil
 }
 

@@ -204,10 +204,16 @@ func sweepCurve(in *Input, o *Options) (*figure.Chart, error) {
 		}
 	}
 	t.markTarget(&p, o.Target)
-	if today := t.Today; today != nil && today.At != nil && today.At[x] >= 0 {
-		p.Uprights = []figure.Upright{{X: t.position(x, today.At[x]), Text: "today"}}
-	}
+	p.Uprights = t.todayOn(x)
 	return &figure.Chart{Title: top.title(t.Axes[x].Name), Panels: []figure.Panel{p}, Caption: t.caption() + over.caption(true) + t.notDrawn(never)}, nil
+}
+
+// todayOn marks the scenario's own value on an axis, if the axis has it.
+func (t *table) todayOn(axis int) []figure.Upright {
+	if t.Today == nil || t.Today.At == nil || t.Today.At[axis] < 0 {
+		return nil
+	}
+	return []figure.Upright{{X: t.position(axis, t.Today.At[axis]), Text: "today"}}
 }
 
 func (t *table) markTarget(p *figure.Panel, target *float64) {

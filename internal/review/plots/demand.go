@@ -52,7 +52,7 @@ func demand(in *Input, _ *Options) (*figure.Chart, error) {
 		}
 	}
 	c.Caption = averaged(timelines) + " Capacity leaves out nodes that are down. Waiting jobs include those that never fit. " +
-		"A panel ends with its run, unless a deadlock lasts."
+		"The axis ends with the measurement window."
 	return labelBelow(c), nil
 }
 

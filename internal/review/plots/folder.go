@@ -45,6 +45,15 @@ func drawDefault(s *sweep.Sweep, name, metric string) []byte {
 	if metric == metrics.UndoneWork && !s.MetricIsNamed() && !slices.ContainsFunc(s.Cells, leavesWorkUndone) {
 		return nil
 	}
+	first, _ := s.Cells[0].Metrics.Get(metric)
+	varies := slices.ContainsFunc(s.Cells, func(c sweep.Cell) bool {
+		v, _ := c.Metrics.Get(metric)
+		return v != first
+	})
+	isSideEffect := !s.MetricIsNamed() && !slices.Contains(s.Shown, metric)
+	if isSideEffect && !varies {
+		return nil
+	}
 	kind, err := Find(name)
 	if err != nil {
 		panic("plots: " + err.Error())

@@ -38,7 +38,7 @@ func TestWriteDefaults(t *testing.T) {
 	for _, c := range []struct {
 		in    *Input
 		plots string
-	}{{two, "wait.p95_seconds-curve.svg wait.p95_seconds-heat.svg"}, {one, "wait.p95_seconds-curve.svg"}, {none, ""}} {
+	}{{two, "wait.p95_seconds-curve.svg wait.p95_seconds-heat.svg"}, {one, "wait.p95_seconds-curve.svg wait.p95_seconds-heat.svg"}, {none, ""}} {
 		if err := WriteDefaults(dir, c.in.Sweep); err != nil {
 			t.Fatal(err)
 		}

@@ -69,11 +69,12 @@ func waited(seconds float64) string {
 	return tableprint.Duration(seconds)
 }
 
-// latest is the last end of some runs, in seconds.
+// latest is the last end of the measurement windows of some runs, in seconds. After it a cluster only drains.
 func latest(runs []Run) float64 {
 	end := 0.0
 	for _, r := range runs {
-		end = max(end, r.Summary.EndSeconds)
+		to, _ := r.Summary.WindowMetrics().Get("window.to_seconds")
+		end = max(end, cmp.Or(to, r.Summary.EndSeconds))
 	}
 	return end
 }

@@ -67,6 +67,7 @@ type Kind struct {
 func Kinds() []Kind { return kinds }
 
 var kinds = []Kind{
+	{DefaultKind, "idle GPU-hours, all-reduce slowdown and requeues, by policy or over a swept axis", false, []string{"x", "where"}, drawSummary},
 	{"wait-cdf", "share of jobs started within a time, by policy, gang size, queue or tenant", false, []string{"by", "where"}, waitCDF},
 	{"slowdown-cdf", "share of GPU-time by all-reduce slowdown, from placement and from contention", false, []string{"where"}, slowdownCDF},
 	{"ledger", "GPU-hours by account: one bar per policy", false, []string{"where"}, ledgerBars},
@@ -100,7 +101,8 @@ func (k *Kind) Draw(in *Input, o Options) (*figure.Chart, error) {
 	if k.Sweep && in.Sweep == nil {
 		return nil, fmt.Errorf("%s: draws a sweep: expected the folder of one (gangplan sweep -f study.yaml --out DIR), got runs", k.Name)
 	}
-	if !k.Sweep {
+	drawsSweep := k.Sweep || k.Name == DefaultKind && in.Sweep != nil
+	if !drawsSweep {
 		var err error
 		if in, err = runsOf(in, o.Where); err != nil {
 			return nil, fmt.Errorf("%s: %w", k.Name, err)

@@ -242,7 +242,7 @@ func TestDefaultPlotsConcurrently(t *testing.T) {
 	}
 	all.Wait()
 	wantText(t, "the folder", listing(t, dir), sweep.PlotsDir)
-	wantText(t, "the plots", listing(t, filepath.Join(dir, sweep.PlotsDir)), "wait.p95_seconds-curve.svg")
+	wantText(t, "the plots", listing(t, filepath.Join(dir, sweep.PlotsDir)), "wait.p95_seconds-curve.svg wait.p95_seconds-heat.svg")
 	wellFormed(t, filepath.Join(dir, sweep.PlotsDir, "wait.p95_seconds-curve.svg"))
 }
 

@@ -33,10 +33,11 @@ func styles(labels []string) []int {
 
 // applyStyles colours the lines and grouped bars of a chart by their names.
 func applyStyles(c *figure.Chart) {
+	hasColor := func(l figure.Layer) bool { return l.Color != figure.Color{} }
 	for i := range c.Panels {
 		p := &c.Panels[i]
 		switch {
-		case p.Bars != nil && p.Bars.Grouped:
+		case p.Bars != nil && p.Bars.Grouped && !slices.ContainsFunc(p.Bars.Layers, hasColor):
 			names := lists.Map(p.Bars.Layers, func(l figure.Layer) string { return l.Name })
 			for k, style := range styles(names) {
 				p.Bars.Layers[k].Color = figure.Style(style)

@@ -160,7 +160,8 @@ func (t *table) isSeed(i int) bool {
 
 func (t *table) isPolicy(i int) bool { return t.Axes[i].Name == "policy" }
 
-// pick returns the named axis, or a free one that varies: numeric first, never seed or policy.
+// pick returns the named axis, or a free one that varies: numeric first, never the seed, and the policy only
+// as the last choice for a second axis.
 func (t *table) pick(flag, name string, taken ...int) (int, error) {
 	if name != "" {
 		i, err := t.axisNamed(flag, name)
@@ -177,6 +178,9 @@ func (t *table) pick(flag, name string, taken ...int) (int, error) {
 		if best < 0 || t.Axes[best].Numbers == nil && t.Axes[i].Numbers != nil {
 			best = i
 		}
+	}
+	if policy := t.Axis("policy"); best < 0 && len(taken) > 0 && policy >= 0 && t.varies[policy] && taken[0] != policy {
+		best = policy
 	}
 	if best < 0 {
 		return 0, fmt.Errorf("expected a sweep that varies more than policy and seed, for %s", flag)

@@ -188,7 +188,7 @@ func TestSweepErrors(t *testing.T) {
 		{"sweep-curve", falling(), Options{Where: []string{"racks"}}, `--where "racks": expected axis=value`},
 		{"sweep-curve", falling(), Options{Where: []string{"racks=3"}}, `the axis racks has no "3": expected one of 2, 4, 8`},
 		{"sweep-curve", falling(), Options{Where: []string{"racks=2"}}, "expected a sweep that varies more than policy and seed, for --x"},
-		{"sweep-heat", falling(), Options{}, "for --y"},
+		{"sweep-heat", falling(), Options{Where: []string{"policy=gang"}}, "for --y"},
 		{"sweep-heat", falling(), Options{X: "racks", Y: "racks"}, "--y: the axis racks is already in use"},
 		{"sweep-curve", large, Options{X: "b"}, "would draw 26 lines; at most 12"},
 		{"sweep-heat", large, Options{X: "b", Y: "c"}, "would draw 13 panels; at most 12"},

@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -177,7 +178,7 @@ func allocatedTitle(runs []Run) string {
 	return "Allocated, idle GPU-hours: " + listValues(entries)
 }
 
-// timeCaption says which period the title covers; the axis shows the whole run.
+// timeCaption says which period the title covers; the axis also shows the time before it.
 func timeCaption(runs []Run, timelines []*timeline[amounts]) string {
 	return strings.TrimSpace(averaged(timelines) + " The title covers the window only. " + windowCaption(runs))
 }
@@ -214,10 +215,20 @@ func utilisation(in *Input, _ *Options) (*figure.Chart, error) {
 	for k := range panels[1:] {
 		if p := &panels[1+k]; hasBurst(p.Lines) {
 			p.Y.Scale, p.Y.Label = figure.Log, p.Y.Label+", log scale"
+			roundToWhole(p.Lines)
 		}
 	}
 	c := &figure.Chart{Panels: panels, Caption: timeCaption(in.Runs, timelines), Title: utilisationTitle(in.Runs)}
 	return labelBelow(c), nil
+}
+
+// roundToWhole keeps a logarithmic axis from spending its room on fractions of a job or a GPU.
+func roundToWhole(lines []figure.Line) {
+	for _, line := range lines {
+		for i := range line.Points {
+			line.Points[i].Y = math.Round(line.Points[i].Y)
+		}
+	}
 }
 
 // hasBurst reports whether a linear axis would press half of the positive values into its lowest

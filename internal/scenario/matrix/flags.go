@@ -8,6 +8,9 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
+// ScenarioFile is the name by which the Source of a study refers to its scenario.
+const ScenarioFile = "scenario.yaml"
+
 // StudyOf makes a study of a scenario whose relative paths start at dir. Each axis is the value of a
 // flag --vary: FIELD=LO..HI[:STEP], or FIELD=A,B,C with values in YAML.
 func StudyOf(base *file.File, dir string, axes []string) (*Study, error) {
@@ -17,9 +20,6 @@ func StudyOf(base *file.File, dir string, axes []string) (*Study, error) {
 		if !ok || path == "" || values == "" {
 			return nil, fmt.Errorf("--vary %q: expected FIELD=A,B,C or FIELD=LO..HI:STEP, as in scale.demand=1,1.5", axis)
 		}
-		if strings.TrimSpace(path) == "nodes" {
-			return nil, fmt.Errorf("--vary %q: only size varies nodes: expected factors of the cluster, as in scale.cluster=1,1.5", axis)
-		}
 		entry := strconv.Quote(strings.TrimSpace(path)) + ": " + axisText(values)
 		if _, err := file.ParseValue("--vary "+axis, entry); err != nil {
 			return nil, err
@@ -27,8 +27,8 @@ func StudyOf(base *file.File, dir string, axes []string) (*Study, error) {
 		matrix = append(matrix, entry)
 	}
 	const origin = "--vary"
-	text := fmt.Sprintf("apiVersion: %s\nkind: %s\nscenario: given\nmatrix:\n  %s\n", file.APIVersion, StudyKind, strings.Join(matrix, "\n  "))
-	s := &Study{Dir: dir}
+	text := fmt.Sprintf("apiVersion: %s\nkind: %s\nscenario: %s\nmatrix:\n  %s\n", file.APIVersion, StudyKind, ScenarioFile, strings.Join(matrix, "\n  "))
+	s := &Study{Dir: dir, Source: []byte(text)}
 	doc, err := file.ParseDocument(origin, []byte(text), StudyKind, expectedStudy, s)
 	if err != nil {
 		return nil, err

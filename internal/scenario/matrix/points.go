@@ -121,6 +121,9 @@ func (v *axisValues) between(n *yaml.Node, texts [3]string, nodes [3]*yaml.Node)
 
 // typeAt returns the type of the field at a path, or nil.
 func typeAt(p string) reflect.Type {
+	if p == NodesPath {
+		return reflect.TypeFor[int]()
+	}
 	steps, ok := file.SplitPath(p)
 	if !ok {
 		return nil

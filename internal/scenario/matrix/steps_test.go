@@ -29,7 +29,7 @@ func TestSteps(t *testing.T) {
 
 func TestStepsErrors(t *testing.T) {
 	for _, c := range []struct{ path, from, to, step, want string }{
-		{"nodes", "4", "x", "", `"x": expected a number`},
+		{"nodes", "4", "x", "", `"x": expected a whole number`},
 		{"nodes", "4", "200", "", "more than 100 values: expected a larger step"},
 		{"nodes", "4", "8", "0", "a step of 0: expected more than 0"},
 		{"scale.load", "0.5", "2", "", "expected a step, as in 0.5..2:STEP"},

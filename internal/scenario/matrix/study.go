@@ -20,6 +20,9 @@ import (
 // StudyKind is the kind of a study file.
 const StudyKind = "Study"
 
+// NodesPath is no field of a scenario. An axis sets the number of nodes with it, and keeps the jobs.
+const NodesPath = "nodes"
+
 // Study runs one scenario for every combination of the values in a matrix.
 type Study struct {
 	APIVersion string `yaml:"apiVersion,required"`
@@ -36,6 +39,7 @@ type Study struct {
 
 	Base       *file.File // the scenario
 	Dir        string     // base directory of the scenario's files
+	Source     []byte     // the text of a study that StudyOf made
 	Axes       []Axis
 	exclusions [][][]int
 }
@@ -173,6 +177,10 @@ func (r *studyReader) readMatrix() {
 		}
 		r.Axes = append(r.Axes, a)
 	})
+	byNodes, byFactor := setBy[NodesPath], setBy["scale.cluster"]
+	if byNodes != "" && byFactor != "" {
+		r.Fail(n, "nodes and scale.cluster both set the size of the cluster: expected one of them")
+	}
 }
 
 // addPolicies prepends an axis of the scenario's policies, unless an axis sets the policy.

@@ -36,8 +36,7 @@ func (a *Answer) brief() *answer.Brief {
 		}
 		rows = append(rows, ranking.Row{Labels: []string{name}, Candidate: t.shown(t.deadlocks)})
 	}
-	b.Table, _ = ranking.BriefTable([]string{""}, rows)
-	b.Legend = []string{ranking.DelayLegend}
+	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows)
 	if a.HeldOutJobs > 0 {
 		b.Legend = append(b.Legend, "Delays are those of the last "+text.Count(a.HeldOutJobs, "job")+", which did not guide the search.")
 	}

@@ -29,7 +29,7 @@ func (a *Answer) brief() *answer.Brief {
 		for i := len(a.Policies) - 1; i > 0; i-- { // the headline has the answer of each
 			b.SpareRows = append(b.SpareRows, i)
 		}
-		b.Legend = []string{"The figures on the right are those of " + a.comparedAt() + "."}
+		b.Legend = []string{"The figures on the right are those of " + a.comparedAt() + ".", ranking.IdleLegend}
 		if q.buysNodes() {
 			b.Legend = append(b.Legend, "Plan for: the simulated answer with "+PercentOf(q.Headroom)+" headroom, unless the record differs.")
 		}

@@ -70,7 +70,7 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 		g.Header, cells = append(g.Header, heading), append(cells, cell)
 	}
 	for _, name := range q.targetMetrics() {
-		column(metrics.Title(name), func(p markedPoint) string { return shortValue(p.Metrics, name) })
+		column(metrics.Title(name), func(p markedPoint) string { return p.targetCell(q, name) })
 		if f.Curve[0].Corrected.Has(name) {
 			column("corrected", func(p markedPoint) string { return shortValue(p.Corrected, name) })
 		}
@@ -106,6 +106,24 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 		g.Rows = append(g.Rows, row)
 	}
 	return g
+}
+
+// targetCell writes the median of a target's metric. Where that meets the target although too many seeds miss it,
+// the cell also has the worst seed.
+func (p *Point) targetCell(q *Question, metric string) string {
+	median := shortValue(p.Metrics, metric)
+	for i, t := range q.Targets {
+		hidesMiss := t.Metric == metric && len(p.Seeds) > 1 && !p.each[i] && t.Meets(p.Metrics)
+		if !hidesMiss {
+			continue
+		}
+		worst := p.Low
+		if t.Meets(worst) {
+			worst = p.High
+		}
+		return median + ", worst seed " + shortValue(worst, metric)
+	}
+	return median
 }
 
 // comparedAt names the value at which policyTable measures the policies.

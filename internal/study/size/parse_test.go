@@ -30,7 +30,7 @@ func TestParseVary(t *testing.T) {
 		{specs: "nodes", err: "expected FIELD=LO..HI"},
 		{specs: "=1..2", err: "expected FIELD=LO..HI"},
 		{specs: "nodes=", err: "an empty value"},
-		{specs: "nodes=4..", err: "expected a number"},
+		{specs: "nodes=4..", err: "expected a whole number"},
 		{specs: "nodes=1..3000000", err: "more than 1000000 values"},
 		{specs: "nodes=4..6;queues[0].quota.gpu=32..64:8", err: "5 values, but nodes has 3"},
 	} {

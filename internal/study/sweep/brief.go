@@ -20,7 +20,7 @@ const briefRows = 8
 
 // brief presents the finding of all cells on one screen.
 func (s *Sweep) brief(f *Finding) *answer.Brief {
-	g := s.newPointGrid(s.cells())
+	g := f.grid
 	m, _ := report.LookupMetric(f.Metric)
 	all := g.all()
 	b := &answer.Brief{Subject: ranking.Subject(all), Headline: g.conclusion(f, m)}
@@ -34,13 +34,15 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 	b.SpareRows, b.OmittedRows = spare, len(g.points)-len(shown)
 	headings, rows := g.briefRows(shown)
 	ofGroup := g.groupColumn()
-	b.Table, b.Legend = ranking.BriefTable(headings, rows, slices.Concat(g.metricColumn(m), ofGroup)...)
-	b.TableLeads = g.policyAxis() >= 0 || ofGroup != nil // scripts should meet no more new rows than necessary
-	if m.Better != report.Neutral {                      // otherwise the headline has them
+	asked := slices.Concat(g.metricColumn(m), ofGroup)
+	b.Table, b.Legend = ranking.BriefTable(headings, rows, asked...)
+	g.crossAxes(b, f, asked)
+	b.TableLeads = g.policyAxis() >= 0 || ofGroup != nil || len(g.varying) == 2 // scripts should meet no more new rows than necessary
+	if m.Better != report.Neutral {                                             // otherwise the headline has them
 		b.Remarks = g.listed(g.furtherMetrics())
 	}
 	var covers []string
-	if len(shown) < len(g.points) {
+	if b.OmittedRows > 0 {
 		covers = append(covers, fmt.Sprintf("These are %d of %d settings.", len(shown), len(g.points)))
 	}
 	if n := len(g.points[0].cells); n > 1 {
@@ -50,6 +52,27 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 		b.Legend = slices.Insert(b.Legend, 0, strings.Join(covers, " "))
 	}
 	return b
+}
+
+// Conclusion returns the headline of the brief, without its notes.
+func (f *Finding) Conclusion() []string {
+	m, _ := report.LookupMetric(f.Metric)
+	return f.grid.conclusion(f, m)
+}
+
+// Central returns the ranking that stands for the sweep: that at the size which the conclusion starts from, or else
+// today's, or else the last. If the settings share no jobs, it has all of them unranked.
+func (f *Finding) Central() Ranking {
+	if f.sizes != nil {
+		return f.sizes.rankings[f.sizes.base]
+	}
+	isToday := func(p *point) bool { return f.grid.IsToday(p.cells[0]) }
+	for i, r := range f.Rankings {
+		if slices.ContainsFunc(r.points, isToday) || i == len(f.Rankings)-1 {
+			return r
+		}
+	}
+	return Ranking{Finding: ranking.Unrankable(candidates(f.grid.points), f.Sentences[0])}
 }
 
 // ranksAll reports whether one ranking covers the whole sweep.
@@ -76,12 +99,14 @@ func (g *pointGrid) conclusion(f *Finding, m *report.Metric) []string {
 		asked = g.overview(m)
 	}
 	switch {
+	case f.sizes != nil:
+		sentences = slices.Concat(sentences, asked, g.sizeSentences(f.sizes))
 	case f.ranksAll():
 		sentences = slices.Concat(sentences, asked, ranking.Conclusion(f.Rankings[0].Finding))
 	case len(f.Rankings) == 0:
 		sentences = slices.Concat([]string{g.trend(m), g.otherJobs(g.byJobs())}, sentences)
 	default:
-		sentences = slices.Concat(asked, ranking.Tally(g.cases(f)), sentences)
+		sentences = slices.Concat(asked, ranking.Tally(g.cases(f.Rankings)), sentences)
 	}
 	return slices.DeleteFunc(sentences, func(s string) bool { return s == "" })
 }
@@ -163,7 +188,7 @@ func (g *pointGrid) hasTodaysPolicy(p *point) bool {
 
 // isTodaysPoint also accepts the one policy of a sweep whose scenario does not say which it runs.
 func (g *pointGrid) isTodaysPoint(p *point) bool {
-	return g.isToday(p.cells[0]) && (g.hasTodaysPolicy(p) || g.Today.Policy == "" && g.policyAxis() < 0)
+	return g.IsToday(p.cells[0]) && (g.hasTodaysPolicy(p) || g.Today.Policy == "" && g.policyAxis() < 0)
 }
 
 // briefRows labels points by their values on the axes that vary.

@@ -26,6 +26,8 @@ type Finding struct {
 
 	notes notice.Findings // of the whole sweep, which JSON has beside the finding
 	alone []string        // the points that share their jobs with no other
+	sizes *sizeRankings   // nil unless the sweep compares choices at several sizes
+	grid  *pointGrid
 }
 
 // A Ranking compares the settings and policies that got the same jobs.
@@ -77,7 +79,7 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	}
 	g := s.newPointGrid(cells)
 	g.medium = medium
-	f := &Finding{Metric: m.Name, Rankings: []Ranking{}}
+	f := &Finding{Metric: m.Name, Rankings: []Ranking{}, grid: g}
 	groups := g.byJobs()
 	for _, points := range groups {
 		if len(points) > 1 || len(groups) == 1 {
@@ -115,7 +117,15 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	if len(g.inert) > 0 && !g.nothingMatters() {
 		f.Sentences = slices.Insert(f.Sentences, 0, g.inertSentence())
 	}
+	f.sizes = g.rankBySize(f)
 	own := g.check(f)
+	if f.sizes != nil && !s.MetricIsNamed() {
+		word := notice.Note.Sentence
+		if medium == answer.Page {
+			word = notice.Note.Fact
+		}
+		f.Sentences = slices.Insert(f.Sentences, 0, strings.Join(answer.Headline(g.sizeSentences(f.sizes), own, word), " "))
+	}
 	f.notes = ranking.Findings(own, s.Assumptions, s.Warnings.AsWarnings())
 	f.addUndone(g)
 	f.addSeeds(g)

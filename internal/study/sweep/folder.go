@@ -26,8 +26,12 @@ func PlotFile(metric, kind string) string {
 	return filepath.Join(PlotsDir, url.QueryEscape(metric)+"-"+kind+".svg")
 }
 
-// Plotted expands metric patterns into distinct names and skips unknown ones.
+// Plotted expands metric patterns into distinct names and skips unknown ones. To the default
+// metrics it adds the side effects of a policy.
 func Plotted(shown []string) (metrics []string) {
+	if slices.Equal(shown, defaultMetrics) {
+		metrics = []string{"window.gpu_hours.held", "allreduce_slowdown.mean", "requeues"}
+	}
 	for _, pattern := range shown {
 		if some, err := study.ChooseMetrics([]string{pattern}); err == nil {
 			metrics = append(metrics, some...)

@@ -50,8 +50,8 @@ type Today struct {
 	At []int `json:"at,omitempty"`
 }
 
-// isToday reports whether a cell has the scenario as it is, under any policy and seed.
-func (s *Sweep) isToday(c *Cell) bool {
+// IsToday reports whether a cell has the scenario as it is, under any policy and seed.
+func (s *Sweep) IsToday(c *Cell) bool {
 	if s.Today == nil || s.Today.At == nil {
 		return false
 	}
@@ -75,6 +75,7 @@ type Cell struct {
 	Values     []string      `json:"values"` // its value on each axis, as written
 	Policy     string        `json:"policy"` // the label
 	Seed       uint64        `json:"seed"`
+	Nodes      int           `json:"nodes,omitempty"` // 0 in the sweep of a release
 	Digest     string        `json:"digest"`
 	EndSeconds float64       `json:"end_seconds"` // its own end
 	Verdicts   int           `json:"verdicts"`

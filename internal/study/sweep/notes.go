@@ -25,14 +25,18 @@ func (g *pointGrid) check(f *Finding) (notes notice.List) {
 	if f.alone != nil {
 		notes.Add(notice.Doubt(unrankedSettings, "No ranking includes %s, whose jobs or their ideal speed differ from all others.", text.Few(f.alone, 2)))
 	}
+	if f.sizes != nil {
+		caveats := ranking.Notes(f.Central().Finding).OfWeight(notice.MayChange)
+		return append(ranking.TallyNotes(g.cases(f.sizes.rankings), g.all()), caveats...)
+	}
 	if f.ranksAll() {
 		return append(notes, ranking.Notes(f.Rankings[0].Finding)...)
 	}
-	return append(notes, ranking.TallyNotes(g.cases(f), g.all())...)
+	return append(notes, ranking.TallyNotes(g.cases(f.Rankings), g.all())...)
 }
 
-func (g *pointGrid) cases(f *Finding) []ranking.Case {
-	return lists.Map(f.Rankings, func(r Ranking) ranking.Case {
+func (g *pointGrid) cases(rankings []Ranking) []ranking.Case {
+	return lists.Map(rankings, func(r Ranking) ranking.Case {
 		return ranking.Case{Setting: r.Setting, Finding: r.Finding, BestSet: g.tiedSet(&r)}
 	})
 }
@@ -40,7 +44,7 @@ func (g *pointGrid) cases(f *Finding) []ranking.Case {
 // mismatch compares the log with the cells that are the scenario as written. The others are meant to differ from it.
 func (s *Sweep) mismatch(log record.Reference) notice.List {
 	var means []float64
-	for _, c := range lists.Filter(s.cells(), s.isToday) {
+	for _, c := range lists.Filter(s.cells(), s.IsToday) {
 		if mean, ok := c.Metrics.Get("wait.mean_seconds"); ok {
 			means = append(means, mean)
 		}

@@ -118,7 +118,7 @@ func (p *Plan) gather(ctx context.Context, dir string, parallel int) (*Sweep, er
 		summary := run.Summary
 		s.Cells[i] = Cell{ID: c.task.id, At: c.at, Values: c.values, Policy: summary.Policy, Seed: summary.Seed,
 			Digest: summary.Digest, EndSeconds: summary.EndSeconds, Verdicts: len(summary.Verdicts), Dir: run.Dir,
-			outline: outlineOf(summary.Run)}
+			Nodes: c.task.variant.nodes, outline: outlineOf(summary.Run)}
 		// Until all ends are known, only what Extended reads is kept.
 		summary.Run = metrics.Run{Metrics: summary.Metrics, Window: summary.Window}
 		summary.Fragmentation, summary.Waiting = nil, nil

@@ -1,0 +1,100 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
+)
+
+// studyFile is the study that the sweep of a log writes into its folder.
+const studyFile = "study.yaml"
+
+// arguments accepts a log or a scenario. Any other word may be a study or a misspelt subcommand.
+func (f *sweepFlags) arguments(cmd *cobra.Command, args []string) error {
+	namesInput := len(args) > 0 && (f.vary != nil || f.start.nodes != "" || isTableOfJobs(args[0]))
+	if !namesInput {
+		return noArguments("the study is given as -f")(cmd, args)
+	}
+	if err := inputArgument(&f.file, &f.start)(cmd, args); err != nil || f.file == "" {
+		return err
+	}
+	return cmd.Flags().Set("file", f.file)
+}
+
+func (f *sweepFlags) startsFromLog() bool { return f.file == "" && f.start.trace != "" }
+
+// study reads the study, or makes one of --vary and a scenario or a log.
+func (f *sweepFlags) study(cmd *cobra.Command) (*matrix.Study, error) {
+	if f.vary == nil {
+		if flag := givenScenarioFlag(cmd); flag != "" {
+			return nil, fmt.Errorf("sweep: --%s needs --vary: in a study, give the field an axis with one value", flag)
+		}
+		return loadStudy(cmd, f.file)
+	}
+	axes := f.vary
+	if f.policies != nil {
+		axes = append([]string{"policy=" + strings.Join(f.policies, ",")}, axes...)
+	}
+	if f.startsFromLog() {
+		return f.studyOfLog(cmd, axes)
+	}
+	if f.shard != "" {
+		return nil, errors.New("sweep: --shard needs a study file, which sweep merge reads too: move the axes of --vary into one")
+	}
+	base, err := f.start.file(cmd, f.file, nil)
+	if err != nil {
+		return nil, err
+	}
+	return matrix.StudyOf(base, filepath.Dir(f.file), axes)
+}
+
+// givenScenarioFlag returns the name of a given flag that changes a scenario, or "".
+func givenScenarioFlag(cmd *cobra.Command) (name string) {
+	ofScenario := pflag.NewFlagSet("", pflag.ContinueOnError)
+	new(startFlags).add(ofScenario)
+	cmd.Flags().Visit(func(flag *pflag.Flag) {
+		if flag.Name == "policy" || ofScenario.Lookup(flag.Name) != nil {
+			name = flag.Name
+		}
+	})
+	return name
+}
+
+// studyOfLog varies the scenario that run makes of the same flags. Its paths start at the sweep's folder, so that
+// the saved study finds the same cells.
+func (f *sweepFlags) studyOfLog(cmd *cobra.Command, axes []string) (*matrix.Study, error) {
+	if f.start.trace == "-" {
+		return nil, errors.New("sweep: --trace -: expected a file, which the scenario can name")
+	}
+	if err := f.start.checkLasting(cmd); err != nil {
+		return nil, err
+	}
+	start, err := f.start.generate(cmd, f.out, nil)
+	if err != nil {
+		return nil, err
+	}
+	base, err := start.File()
+	if err != nil {
+		return nil, err
+	}
+	return matrix.StudyOf(base, f.out, axes)
+}
+
+// saveStudy writes a study and its scenario, unless the user has edited earlier ones.
+func saveStudy(s *matrix.Study) error {
+	source, err := s.Base.Source()
+	if err != nil {
+		return err
+	}
+	return staging.WriteFiles(s.Dir, []staging.File{
+		{Name: matrix.ScenarioFile, Data: source, Command: staging.Sweep},
+		{Name: studyFile, Data: s.Source, Command: staging.Sweep},
+	})
+}

@@ -1,0 +1,113 @@
+package ranking
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/sim/ledger"
+)
+
+// A Figure is a side effect of a policy. Every screen, page and plot of a comparison shows it, although it
+// does not rank.
+type Figure struct {
+	Heading string // of a column
+	Title   string
+	Format  func(float64) string
+
+	metrics []string // whose sum it is
+	// Under any of these exclusions, the value floor is a property of the input and no result.
+	exclusions []metrics.Exclusion
+	floor      float64
+}
+
+// The figures. Held and Free are the idle GPU-hours that a policy causes. All idle hours would not tell
+// policies apart, since they are the capacity less the same work.
+var (
+	Held = &Figure{Heading: "held GPU-h", Title: "GPU-hours held by incomplete gangs", Format: hours,
+		metrics: []string{accountMetric(ledger.Held)}}
+	Free = &Figure{Heading: "free GPU-h", Title: "GPU-hours free while jobs wait", Format: hours,
+		metrics: lists.Map(metrics.BlockedAccounts, accountMetric)}
+	Slowdown = &Figure{Heading: "all-reduce slowdown", Title: "all-reduce slowdown", Format: factor,
+		metrics:    []string{"allreduce_slowdown.mean"},
+		exclusions: []metrics.Exclusion{metrics.NoFabric, metrics.OneRack, metrics.FullUplinks}, floor: 1}
+	Requeues = &Figure{Heading: "requeues", Title: "requeues", Format: whole,
+		metrics: []string{"requeues"}, exclusions: []metrics.Exclusion{metrics.NoEvictions}}
+)
+
+// Figures returns all figures, in the order of a table.
+func Figures() []*Figure { return []*Figure{Held, Free, Slowdown, Requeues} }
+
+// IdleLegend defines Held and Free in one line.
+const IdleLegend = "Idle GPU-hours: held by incomplete gangs, or left free while jobs wait."
+
+func accountMetric(a ledger.Account) string { return "window.gpu_hours." + a.String() }
+
+func factor(v float64) string { return text.Number(v, 2) + "×" }
+
+// Is reports whether the figure is a metric.
+func (f *Figure) Is(metric string) bool { return slices.Equal(f.metrics, []string{metric}) }
+
+// Of returns the mean over a candidate's seeds, and false if it is unknown.
+func (f *Figure) Of(c *Candidate) (float64, bool) {
+	var sums []float64
+	for _, r := range c.Runs {
+		values, sum, known := r.WindowMetrics(), 0.0, false
+		for _, name := range f.metrics {
+			v, ok := values.Get(name)
+			sum, known = sum+v, known || ok
+		}
+		if known {
+			sums = append(sums, sum)
+		}
+	}
+	isCutShort := (f == Held || f == Free) && c.stopsEarly()
+	return stats.Mean(sums), sums != nil && !isCutShort
+}
+
+// Text writes the figure of a candidate, or a dash.
+func (f *Figure) Text(c *Candidate) string {
+	if v, ok := f.Of(c); ok {
+		return f.Format(v)
+	}
+	return tableprint.None
+}
+
+// RuledOut reports whether the input keeps the figure from telling some candidates apart. The note has the
+// reason and the flag that would supply the figure.
+func (f *Figure) RuledOut(all []*Candidate) (why notice.Note, is bool) {
+	for _, c := range slices.Backward(all) {
+		at := slices.IndexFunc(f.exclusions, c.setup().Excludes)
+		v, known := f.Of(c)
+		occurs := known && f.Format(v) != f.Format(f.floor) // pods can slow each other within one rack
+		if at < 0 || occurs {
+			return notice.Note{}, false
+		}
+		why = exclusionNote(f.exclusions[at])
+	}
+	return why, len(all) > 0
+}
+
+// SideEffects returns a column for each figure. It has dashes if the input rules the figure out among the candidates.
+func SideEffects(among ...*Candidate) []Measure {
+	return lists.Map(Figures(), func(f *Figure) Measure {
+		if _, ruledOut := f.RuledOut(among); ruledOut {
+			return Measure{f.Heading, func(*Candidate) string { return tableprint.None }}
+		}
+		return Measure{f.Heading, f.Text}
+	})
+}
+
+// dashLegend explains the columns of SideEffects that have dashes.
+func dashLegend(all []*Candidate) (legend []string) {
+	for _, f := range Figures() {
+		if why, ruledOut := f.RuledOut(all); ruledOut {
+			legend = append(legend, tableprint.None+" "+why.Brief())
+		}
+	}
+	return legend
+}

@@ -1,0 +1,71 @@
+package ranking
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/sim/ledger"
+)
+
+// This file explains the two results that contradict what gang scheduling promises: a loss and a tie.
+
+// WhyGangLoses gives the cause if gang loses to per-pod in one scenario, and else returns "".
+func WhyGangLoses(f *Finding) string {
+	for _, gang := range f.beaten {
+		for _, perPod := range f.all {
+			isPair := gang.Runs[0].Policy == "gang" && perPod.Runs[0].Policy == "per-pod" && gang.Scenario == perPod.Scenario
+			if !isPair || !beats(perPod, gang) {
+				continue
+			}
+			if cause := causeOfLoss(gang, perPod); cause != "" {
+				return fmt.Sprintf("%s loses to %s because %s.", gang.Name, perPod.Name, cause)
+			}
+		}
+	}
+	return ""
+}
+
+// causeOfLoss completes "because", or returns "" if the measures show no cause.
+func causeOfLoss(gang, perPod *Candidate) string {
+	if compared(perPod, gang).Outright {
+		return "it leaves more work undone"
+	}
+	addedWait := func(c metrics.WaitCause) float64 {
+		return gang.waitingSeconds(c.Metric) - perPod.waitingSeconds(c.Metric)
+	}
+	grown := slices.MaxFunc(metrics.WaitCauses(), func(a, b metrics.WaitCause) int { return cmp.Compare(addedWait(a), addedWait(b)) })
+	waitsLonger := gang.waitingSeconds(metrics.WaitingTotal) > perPod.waitingSeconds(metrics.WaitingTotal)
+
+	// Admitted pods without a node show as unused quota, beside free GPUs that do not suit them.
+	free, _ := Free.Of(gang)
+	free -= gang.amount(accountMetric(ledger.BlockedBackoff)) // it follows a timeout, whatever the cause
+	misfit := min(gang.amount("window.quota_reserved_unused"), gang.amount(accountMetric(ledger.BlockedShape)))
+	badput, _ := gang.mainCause()
+	losesToIdling := badput == blockedCause || badput == badputCauses[ledger.Held]
+	switch {
+	case losesToIdling && misfit > free/2:
+		return "its quota admits jobs that fit no nodes"
+	case waitsLonger:
+		return "jobs spend more time in which " + grown.Label
+	case gang.amount(badputMetric) > perPod.amount(badputMetric):
+		return "it wastes more GPU-hours, above all on " + badput
+	}
+	return ""
+}
+
+// heldInTie says that one side of a tie holds far more GPUs idle, which would delay other jobs if there were any.
+func (f *Finding) heldInTie() string {
+	if f.Outcome != Tie {
+		return ""
+	}
+	held := accountMetric(ledger.Held)
+	least, most := slices.MinFunc(f.best, byAmount(held)), slices.MaxFunc(f.best, byAmount(held))
+	excess := most.amount(held) - least.amount(held)
+	if excess <= max(least.amount(held), outrightShare*most.amount("window.gpu_hours.capacity")) {
+		return ""
+	}
+	return fmt.Sprintf("But under %s, incomplete gangs hold %s GPU-hours idle, against %s under %s.",
+		most.Name, hours(most.amount(held)), hours(least.amount(held)), least.Name)
+}

@@ -1,0 +1,157 @@
+package plots
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// DefaultKind is the kind of a plot for which none is named. It draws both runs and sweeps.
+const DefaultKind = "summary"
+
+const summaryTitle = "Idle GPU-hours, all-reduce slowdown and requeues"
+
+// drawSummary draws the figures of a brief by run, or over an axis of a sweep.
+func drawSummary(in *Input, o *Options) (*figure.Chart, error) {
+	if in.Sweep == nil {
+		if o.X != "" {
+			return nil, errors.New("--x chooses an axis of a sweep, got runs")
+		}
+		return Summary(lists.Map(in.Runs, func(r Run) *ranking.Candidate {
+			return &ranking.Candidate{Name: r.Label, Runs: []*metrics.Run{&r.Summary.Run}}
+		})), nil
+	}
+	t, err := newTable(in, o)
+	if err != nil {
+		return nil, err
+	}
+	if _, noAxis := t.pick("--x", ""); noAxis != nil && o.X == "" {
+		return Summary(lists.Map(sweep.RowsOf(t.cells, t.Axis("seed")), candidateOf)), nil
+	}
+	d, err := newDrawing(in, o, "lines", "--x")
+	if err != nil {
+		return nil, err
+	}
+	return d.summaryCurves(), nil
+}
+
+func candidateOf(seeds []*sweep.Cell) *ranking.Candidate {
+	return &ranking.Candidate{Name: seeds[0].Policy, Runs: lists.Map(seeds, (*sweep.Cell).Run)}
+}
+
+// Summary draws the figures of a brief as bars, for as many of some candidates as fit.
+func Summary(all []*ranking.Candidate) *figure.Chart {
+	shown := all[:min(len(all), maxRuns)]
+	c := &figure.Chart{Title: summaryTitle, Caption: summaryCaption(all), Columns: 3, Width: 11, Height: 2 + float64(0.45*float64(max(3, len(shown))))}
+	if len(shown) < len(all) {
+		c.Caption += fmt.Sprintf(" These are the first %d of %d.", len(shown), len(all))
+	}
+	layer := func(f *ranking.Figure, name string, color figure.Color) figure.Layer {
+		return figure.Layer{Name: name, Color: color, Texts: lists.Map(shown, f.Text),
+			Values: lists.Map(shown, func(c *ranking.Candidate) float64 { return valueOf(f, c) })}
+	}
+	names := lists.Map(shown, func(c *ranking.Candidate) string { return c.Name + caveat(c.Runs[0].Metrics) })
+	add := func(title string, f *ranking.Figure, layers ...figure.Layer) {
+		p := newPanel(title, f, all)
+		if p.Empty == "" {
+			p.Bars = &figure.Bars{Categories: names, Layers: layers, Grouped: true}
+			p.X = figure.Axis{Format: number, Whole: f == ranking.Requeues, Max: endOfBars(layers)}
+			names = make([]string, len(names)) // the panels share their rows
+		}
+		c.Panels = append(c.Panels, p)
+	}
+	add("idle GPU-hours", ranking.Held, layer(ranking.Held, "held, gang incomplete", heldColor), layer(ranking.Free, "free, jobs wait", purple))
+	add(ranking.Slowdown.Title, ranking.Slowdown, layer(ranking.Slowdown, "", sky))
+	add(ranking.Requeues.Title, ranking.Requeues, layer(ranking.Requeues, "", dark))
+	return c
+}
+
+// endOfBars leaves room for the text of the longest bar in a narrow panel.
+func endOfBars(layers []figure.Layer) (end float64) {
+	for _, l := range layers {
+		for _, v := range l.Values {
+			if !math.IsNaN(v) {
+				end = max(end, 1.45*v)
+			}
+		}
+	}
+	return end
+}
+
+// summaryCurves has a panel for each figure, with a line for each combination of the other axes.
+func (d *drawing) summaryCurves() *figure.Chart {
+	x := d.axes[0]
+	all := lists.Map(sweep.RowsOf(d.cells, d.Axis("seed")), candidateOf)
+	c := &figure.Chart{Title: summaryTitle + " by " + d.Axes[x].Name, Caption: summaryCaption(all), Columns: 2}
+	for _, f := range ranking.Figures() {
+		p := newPanel(f.Title, f, all)
+		if p.Empty == "" {
+			p.X, p.Y, p.Uprights = d.xAxis(x), figure.Axis{Format: number, Whole: f == ranking.Requeues}, d.todayOn(x)
+			p.Lines = lists.Map(d.names, func(name string) figure.Line { return d.figureLine(f, name) })
+		}
+		if f == ranking.Slowdown {
+			p.Y.Format = nil // three digits would not tell its ticks apart
+		}
+		c.Panels = append(c.Panels, p)
+	}
+	return c
+}
+
+func (d *drawing) figureLine(f *ranking.Figure, name string) figure.Line {
+	x := d.axes[0]
+	values, seeds := groupByAxis(d.groups[name], x)
+	points := lists.Map(values, func(k int) figure.Point {
+		return figure.Point{X: d.position(x, k), Y: valueOf(f, candidateOf(seeds[k]))}
+	})
+	slices.SortStableFunc(points, func(a, b figure.Point) int { return cmp.Compare(a.X, b.X) })
+	return figure.Line{Name: name, Points: points, Marks: points}
+}
+
+// valueOf returns NaN for an unknown figure.
+func valueOf(f *ranking.Figure, c *ranking.Candidate) float64 {
+	if v, ok := f.Of(c); ok {
+		return v
+	}
+	return math.NaN()
+}
+
+// newPanel returns a panel without ticks if the figure has nothing to show.
+func newPanel(title string, f *ranking.Figure, all []*ranking.Candidate) figure.Panel {
+	p := figure.Panel{Title: title, Empty: whyEmpty(f, all)}
+	if p.Empty != "" {
+		p.X.Names, p.Y.Names = []string{""}, []string{""}
+	}
+	return p
+}
+
+// whyEmpty returns the text of a panel that has nothing to show, or "".
+func whyEmpty(f *ranking.Figure, all []*ranking.Candidate) string {
+	if _, ruledOut := f.RuledOut(all); ruledOut {
+		return "ruled out by the input"
+	}
+	if !slices.ContainsFunc(all, func(c *ranking.Candidate) bool { return !math.IsNaN(valueOf(f, c)) }) {
+		return "not measured"
+	}
+	return ""
+}
+
+func summaryCaption(all []*ranking.Candidate) string {
+	caption := "Idle GPU-hours leave out those that no job asked for."
+	for _, f := range ranking.Figures() {
+		if why, ruledOut := f.RuledOut(all); ruledOut {
+			caption += " " + why.Fact()
+		}
+	}
+	if len(all[0].Runs) > 1 {
+		caption += " Each value is the mean over the seeds."
+	}
+	return caption
+}

@@ -1,0 +1,24 @@
+package plots
+
+import (
+	"testing"
+)
+
+func TestSummaryOfRuns(t *testing.T) {
+	r := runOf("gang")
+	r.Summary.Metrics = metricValues("window.gpu_hours.held", 7.0, "window.gpu_hours.blocked_shape", 5.0, "requeues", 3.0)
+	panels := drawn(t, DefaultKind, &Input{Runs: []Run{r}}, Options{}).Panels
+	idle := panels[0].Bars.Layers
+	wantText(t, "figures", sprint(idle[0].Values, idle[1].Values, panels[1].Empty, panels[2].Bars.Layers[0].Values), "[7] [5] not measured [3]")
+}
+
+func TestSummaryFollowsTheSweptAxis(t *testing.T) {
+	in := sweepOf("requeues", func(at []int) float64 { return float64(10*at[0] + at[1]) }, words("policy", "a", "b"), numbers("nodes", "", 8, 4))
+	wantText(t, "requeues of b", sprint(drawn(t, DefaultKind, in, Options{}).Panels[3].Lines[1].Points), "[{4 11} {8 10}]")
+}
+
+func TestTimeAxesEndWithTheWindow(t *testing.T) {
+	r := runOf("gang")
+	r.Summary.EndSeconds, r.Summary.Metrics = 900, metricValues("window.seconds", 600.0, "window.to_seconds", 600.0)
+	wantText(t, "end", sprint(dateAxis([]Run{r}).Max), "600")
+}
