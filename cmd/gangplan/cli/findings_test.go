@@ -30,6 +30,8 @@ var findingCases = []struct{ line, codes string }{
 	{"run -f warm.yaml", "short-warm-start"},
 	{"sweep -f poor.yaml --vary cluster.synthetic.hosts=2,3", "poor-match"},
 	{"sweep -f over.yaml --vary cluster.synthetic.hosts=2,3", "overloaded"},
+	{"sweep -f rivals.yaml --vary workload.jobs[0].priority=1,3", "queue-pays"},
+	{"sweep over.csv --nodes 2x8 --vary nodes=2,6", "overloaded"},
 	{"compare fast slow", "other-reference"},
 	{"compare a100 h100", "equally-fast"},
 	{"compare calm renamed", "changed-jobs"},
@@ -106,6 +108,8 @@ func inFolderWithDoubts(t *testing.T) {
 	const quotas = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]\n"
 	scenario("quotas", "trace: teams.csv", quotas+"policies: [kueue, per-pod]")
 	scenario("rented", "trace: teams.csv", quotas+"policies: [kueue]\nrented: [{name: cloud, max: 2, gpus: 8, nodeHour: 18}]")
+	scenario("rivals", "jobs: [{id: x, queue: a, gpus: 16, duration: 1h}, {id: y, queue: b, priority: 2, gpus: 16, duration: 1h}]",
+		"queues: [{name: a, cohort: c, quota: {gpu: 8}}, {name: b, cohort: c, quota: {gpu: 8}}]\npolicies: [kueue]")
 	scenario("warm", "trace: {file: long.csv, window: {from: 5h}}, start: warm", "policies: [gang]")
 	scenario("gangs", "jobs: [{id: g, count: 3, gpus: 16, duration: 1h}]", "policies: [gang, per-pod]")
 	scenario("spread", "jobs: [{id: a, count: 40, submitEvery: 4h, gpus: 1, duration: 2h}, {id: b, count: 40, submitEvery: 4h, gpus: 1, duration: 2h}, "+

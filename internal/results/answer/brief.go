@@ -166,7 +166,7 @@ func writeBrief(out *tableprint.Printer, a *Answer) {
 		case tooLong && len(legend) > 0:
 			legend = legend[:len(legend)-1]
 		case tooLong && shown > 0:
-			shown--
+			shown, legend = 0, a.Brief.Legend // a line of the legend may fit where the caveat did not
 		case tooLong && cutRows < len(a.Brief.SpareRows):
 			cutRows++
 		default:
