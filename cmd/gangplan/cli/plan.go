@@ -255,6 +255,9 @@ func (f *decisionFlags) write(cmd *cobra.Command, found *plan.Plan) (string, err
 func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) []string {
 	today := plan.Scenarios(f.out)[0]
 	switch {
+	case found.NodesOfLog != "" && f.file == "":
+		stays := func(flag string) bool { return flag != "output" && flag != "nodes" }
+		return withGivenFlags(cmd, commandName(cmd), stays, "--nodes", found.NodesOfLog)
 	case found.ReachableTarget != "":
 		stays := func(flag string) bool { return flag != "output" && flag != "target" }
 		return withGivenFlags(cmd, commandName(cmd), stays, "--target", found.ReachableTarget)

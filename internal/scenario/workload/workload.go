@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology/fabric"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // A workload has up to three sources: a trace, listed jobs and a synthetic mix, in this order. The
@@ -126,6 +127,16 @@ func Resolve(spec Spec, on Platform, seed uint64, traces *Traces, files *stage.F
 	checkSmallNodes(w.Jobs, podGPUs, on.Cluster, r)
 	limitSamples(w.Jobs, spec, on.Cluster, r)
 	return w
+}
+
+// UserOf returns the person who submitted a job, or "". A tenant counts unless it is the job's namespace or
+// queue, which many people share.
+func UserOf(j *workloads.Job) string {
+	isShared := j.Tenant == j.Namespace || j.Tenant == j.Queue || j.Tenant == j.RecordedQueue
+	if j.User != "" || isShared {
+		return j.User
+	}
+	return j.Tenant
 }
 
 // NamesUsers reports whether some job has a user or a tenant, which feedback needs.

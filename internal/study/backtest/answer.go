@@ -79,14 +79,17 @@ func (r *Report) conclusion() []string {
 	if r.Match == record.Poor || !provesNothing(notes) {
 		sentences = append(sentences, matchAdvice[r.Match])
 	}
+	if r.HasWaiting() && !notes.Has(notice.UnexplainedWaits) { // that note has the same words
+		sentences = append(sentences, r.Explanation())
+	}
 	return sentences
 }
 
 // conclude stores the notes, and writes the sentences. The headline has the match and all that qualifies it.
 func (r *Report) conclude(notes notice.List) {
 	r.Findings = record.Findings(notes, r.Assumptions, r.Warnings, true)
-	details := notes.Only(unusedQuotas, userLimit)
-	list := append([]string{strings.Join(r.conclusion(), " ")}, notes.Without(r.Match.Code(), unusedQuotas, userLimit).Sentences()...)
+	details := notes.Only(unusedQuotas)
+	list := append([]string{strings.Join(r.conclusion(), " ")}, notes.Without(r.Match.Code(), unusedQuotas).Sentences()...)
 	r.Headline = len(list)
 	if r.Stated {
 		r.Sentences = append(list, r.startSentence())

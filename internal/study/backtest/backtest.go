@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -40,8 +41,9 @@ type Report struct {
 	QuotasUsed  bool           `json:"quotas_used"` // they fit the first part better, so Error and Rows rest on them
 	PooledError *Errors        `json:"error_without_quotas,omitempty"`
 	Use         record.Use     `json:"recorded_use"`
-	// UserLimit is the GPUs to which each user seems to be limited, or 0. It is not simulated.
+	// UserLimit is the GPUs to which some user seems to be limited, or 0. It is not simulated.
 	UserLimit float64 `json:"user_limit_gpus"`
+	audit.Summary
 
 	Sentences   []string        `json:"sentences"`
 	Headline    int             `json:"headline_sentences"` // counts the first Sentences, which state the answer

@@ -19,7 +19,6 @@ const (
 	noContention  notice.Code = "no-contention"
 	unstartedJobs notice.Code = "unstarted-jobs"
 	unusedQuotas  notice.Code = "unused-quotas"
-	userLimit     notice.Code = "user-limit"
 )
 
 // provesNothing reports whether a good match would be no reason to use the scenario.
@@ -98,11 +97,6 @@ func (r *Report) limitNotes(notes notice.List) notice.List {
 			notes.Add(notice.Assumption(unusedQuotas, "%s may have been limited to %s. Those quotas fit the first part no better, "+
 				"so they are not used.", who, limits))
 		}
-	}
-	if r.UserLimit > 0 {
-		notes.Add(notice.Warning(userLimit, "No user had more than %g GPUs, and jobs mostly waited while their user was at that. "+
-			"Such a limit is simulated only if you state it, as an import of a Slurm site does.", r.UserLimit).
-			WithShort("Users seem to be limited to %g GPUs each, which is simulated only if you state it.", r.UserLimit))
 	}
 	return notes
 }

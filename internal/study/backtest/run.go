@@ -112,12 +112,17 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 		}
 	}
 	report.record.Error, report.record.Match = report.Error.Raw, report.Match
-	report.Use, report.UserLimit = record.UseOf(given.scenario), record.UserLimit(s)
+	report.Use = record.UseOf(given.scenario)
+	audited := record.Audit(given.scenario)
+	if audited != nil {
+		report.Summary, report.UserLimit = audited.Summary, audited.UserGPUs()
+	}
+	tooManyNodes, _ := record.SmallerCluster(given.scenario, audited)
 	report.variant, report.dir = chosen, evaluator.Dir
 	report.Assumptions = append(notice.List{}, s.Assumptions...)
 	report.Warnings = append(notice.List{}, s.Warnings...)
 	_, limits := record.LimitsOf(s)
-	report.conclude(report.check(limits, record.LoadNotes(s)))
+	report.conclude(append(tooManyNodes, report.check(limits, record.LoadNotes(s))...))
 	return report, nil
 }
 

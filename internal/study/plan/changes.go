@@ -2,7 +2,6 @@ package plan
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -127,7 +126,7 @@ func (s *steps) needOf(ctx context.Context, p *proposal) (need, error) {
 		if err != nil {
 			return need{}, err
 		}
-		p.sizing, err = s.size(ctx, advised, sizingChanges)
+		p.sizing, err = s.size(ctx, advised, sizingChanges, s.todayOnly)
 		if err != nil {
 			return need{}, err
 		}
@@ -145,7 +144,7 @@ func (s *steps) sufficesWith(ctx context.Context, p *proposal) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	q, err := s.sizeQuestion(fmt.Sprintf("%s=%d..%[2]d", size.Nodes, s.today.Nodes()))
+	q, err := s.sizeQuestion(only(s.today.Nodes()))
 	if err != nil {
 		return false, err
 	}

@@ -89,8 +89,7 @@ func decide(e evidence) (Kind, Cause) {
 		return CannotTell, NoSize
 	}
 
-	// 4. Prefer what costs least: nothing, then a change, then nodes. Nodes are bought only if the log is
-	// long enough to show that no change would do. With pools, today's nodes have a cost to save too. A change
+	// 4. Prefer what costs least: nothing, then a change, then nodes. With pools, today's nodes have a cost to save too. A change
 	// that saves nothing is optional, unless it rules out a deadlock.
 	changesSave := e.withChanges.isBelow(e.asIs)
 	switch {
@@ -98,8 +97,6 @@ func decide(e evidence) (Kind, Cause) {
 		return Keep, ""
 	case e.withChanges.isNothing() && !e.rents:
 		return Change, ""
-	case e.verdict == advise.TooShort:
-		return CannotTell, TooShort
 	case e.rents && changesSave:
 		return ChangeAndOwn, ""
 	case e.rents:
@@ -129,10 +126,22 @@ func (s *steps) plan() *Plan {
 	}
 	e := s.evidence(p)
 	p.Kind, p.Obstacle = decide(e)
-	if s.withChanges != nil && e.changesHarm() {
+	if s.audit != nil {
+		p.Summary, p.Options, p.NodesOfLog = s.audit.Summary, s.options, s.nodesOfLog
+	}
+	outgrowsRecord := e.metInLog && p.Kind != CannotTell // more work arrives than the cluster can do
+	byOptions := s.optionsApply() && yieldsToOptions(p.Kind, p.Obstacle) && !outgrowsRecord
+	changesHarm := e.changesHarm()
+	if byOptions {
+		changesHarm = p.WithChanges.waitAt(p.Nodes.Today) > p.AsIs.waitAt(p.Nodes.Today)
+	}
+	if s.withChanges != nil && changesHarm {
 		p.Changes, p.SetAside, p.Losers = []advise.Advice{}, p.Changes, []advise.Loser{}
 	}
-	if s.asIs != nil {
+	switch {
+	case byOptions:
+		s.decideByOptions(p)
+	case s.asIs != nil:
 		s.countNodes(p)
 	}
 	p.ReachableTarget = s.reachableTarget(p)
@@ -227,6 +236,7 @@ func (s *steps) evidence(p *Plan) evidence {
 	e := evidence{verdict: s.all.advice.Verdict, limits: p.Limits,
 		tooShort: s.tooShort || isSample && s.advice.HeldOutJobs == 0 || s.isShortForTargets(p)}
 	if s.asIs == nil {
+		e.verdict = advise.Doubtful
 		return e
 	}
 	result := s.asIs.result
@@ -278,17 +288,28 @@ func (p *Plan) lowestWait() float64 {
 	return lowest
 }
 
-// reachableTarget returns a round target between the lowest expected wait and today's, or "". It serves a plan
-// that has no size for its one target, although it trusts the simulation.
+// waitAt is infinite for a size that was not simulated, or on which some jobs never start.
+func (s *Sizing) waitAt(nodes int) float64 {
+	return file.Or(file.Or(s.At(nodes), Point{}).Wait, math.Inf(1))
+}
+
+// reachableTarget returns a round target below today's wait for which the plan would have a size, or "".
 func (s *steps) reachableTarget(p *Plan) string {
+	const room, hour = 1.2, 3600 // the lowest wait of a curve takes a cluster that is nearly idle
 	lacksSize := p.Obstacle == Unconfirmed || p.Obstacle == UnexplainedWaits || p.Obstacle == NoSize
-	if !lacksSize || len(s.targets) > 1 || file.Or(p.Match, "") == record.Poor || p.AsIs.At(p.Nodes.Today) == nil {
+	var lowest, today float64
+	switch {
+	case len(s.targets) > 1:
+		return ""
+	case p.Kind == Options, p.Kind == OutOfReach:
+		lowest, today = p.largestOption().Wait.High, *p.Today.Recorded
+	case lacksSize && file.Or(p.Match, "") != record.Poor && p.AsIs.At(p.Nodes.Today) != nil:
+		lowest, today = room*max(p.Bound, p.lowestWait()), p.AsIs.waitAt(p.Nodes.Today)
+	default:
 		return ""
 	}
-	const room, hour = 1.2, 3600 // the lowest wait itself takes a cluster that is nearly idle
-	lowest, today := max(p.Bound, p.lowestWait()), file.Or(p.AsIs.At(p.Nodes.Today).Wait, math.Inf(1))
 	for _, hours := range []float64{1, 2, 3, 4, 6, 8, 12, 18, 24, 48, 96} {
-		if hours*hour >= room*lowest && hours*hour < today {
+		if hours*hour >= lowest && hours*hour < today {
 			return fmt.Sprintf("%s<=%.0fh", p.Metric, hours)
 		}
 	}

@@ -34,7 +34,7 @@ func TestDecide(t *testing.T) {
 		{"no size", evidence{}, CannotTell, NoSize},
 		{"a doubtful load", evidence{verdict: advise.Doubtful, asIs: more(0)}, CannotTell, DoubtfulLoad},
 		{"a short log that met the target", evidence{tooShort: true, metInLog: true, asIs: more(0)}, CannotTell, TooShort},
-		{"a purchase that a change might spare", evidence{verdict: advise.TooShort, asIs: more(4)}, CannotTell, TooShort},
+		{"a purchase that a change might spare", evidence{verdict: advise.TooShort, asIs: more(4)}, Buy, ""},
 		{"jobs without an end", evidence{verdict: advise.Unranked, asIs: more(0)}, CannotTell, UnknownOutcomes},
 		{"a poor match without the target's figure", evidence{match: record.Poor, asIs: more(0)}, CannotTell, UnexplainedWaits},
 		{"a poor match that is corrected", evidence{match: record.Poor, covered: true, asIs: more(4)}, Buy, ""},

@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -70,6 +71,15 @@ type steps struct {
 	advice            *advise.Answer // of chosen
 	asIs, withChanges *sizing        // withChanges is that of chosen
 
+	audit        *audit.Audit // nil unless the log has the waits of today's cluster
+	options      []Option
+	purchase     *Option // the fewest nodes that the options support, or nil
+	todaysMean   float64 // as meanWait gives it
+	todayOnly    bool    // the options will decide, so the changes are simulated on no other size
+	tooManyNodes notice.List
+	nodesOfLog   string
+
+	withoutPools bool   // the user's scenario has some
 	rentSentence string // compares the plans with and without the rented pools
 
 	shown float64 // the share that Progress has received
@@ -94,7 +104,8 @@ type sizing struct {
 	size.Outlook
 	answer     *size.Answer
 	result     *size.PolicyResult
-	quotasGrow bool // its quotas follow the cluster
+	vary       []string // its range, unless that is the default
+	quotasGrow bool     // its quotas follow the cluster
 }
 
 // Find makes a plan. It fails on an invalid question, scenario or run.
@@ -135,9 +146,14 @@ func (s *steps) search(ctx context.Context) (err error) {
 		return err
 	}
 	s.chosen = s.all
-	if s.all.advice.Verdict != advise.Doubtful { // such a load is worth no search
-		s.asIs, err = s.size(ctx, s.base, sizingAsIs)
-		if err != nil {
+	s.auditToday()
+	if s.audit != nil {
+		if err := s.findOptions(ctx); err != nil {
+			return err
+		}
+	}
+	if s.all.advice.Verdict != advise.Doubtful && s.tooManyNodes == nil { // such a load is worth no search
+		if err := s.sizeAsIs(ctx); err != nil {
 			return err
 		}
 		s.chosen, err = s.chooseChanges(ctx)
@@ -148,6 +164,27 @@ func (s *steps) search(ctx context.Context) (err error) {
 	s.advice, s.withChanges = s.chosen.advice, s.chosen.sizing
 	return nil
 }
+
+// sizeAsIs sizes today's setup. Where the options will decide, only a good match is worth a search of other sizes.
+func (s *steps) sizeAsIs(ctx context.Context) (err error) {
+	s.todayOnly = s.optionsApply() && !s.recorded().highMeets
+	if s.todayOnly && len(s.all.advice.Changes) > 0 {
+		needed, err := s.needOf(ctx, s.all)
+		if err != nil {
+			return err
+		}
+		if needed.isNothing() {
+			s.todayOnly, s.all.sizing = false, nil
+		}
+	}
+	match := s.today.Record.Match
+	mayBeGood := match == nil || record.MatchOf(match.Error) == record.Good
+	s.asIs, err = s.size(ctx, s.base, sizingAsIs, s.todayOnly && !mayBeGood)
+	return err
+}
+
+// only returns the range of a search that tries one size.
+func only(nodes int) string { return fmt.Sprintf("%s=%d..%[2]d", size.Nodes, nodes) }
 
 // check parses the targets, and fails on a question that a later step would refuse.
 func (s *steps) check() (err error) {
@@ -242,10 +279,14 @@ func (s *steps) sizeQuestion(nodes ...string) (*size.Question, error) {
 }
 
 // size searches a scenario for the fewest nodes.
-func (s *steps) size(ctx context.Context, of *file.File, during stage) (*sizing, error) {
+func (s *steps) size(ctx context.Context, of *file.File, during stage, todayOnly bool) (*sizing, error) {
 	e := s.Evaluator
 	e.Base = of
-	q, err := s.sizeQuestion()
+	var vary []string
+	if todayOnly {
+		vary = []string{only(s.today.Nodes())}
+	}
+	q, err := s.sizeQuestion(vary...)
 	if err != nil {
 		return nil, err
 	}
@@ -258,7 +299,7 @@ func (s *steps) size(ctx context.Context, of *file.File, during stage) (*sizing,
 	if err != nil {
 		return nil, err
 	}
-	found := &sizing{answer: answer, result: &answer.Policies[0]}
+	found := &sizing{answer: answer, result: &answer.Policies[0], vary: vary}
 	found.quotasGrow, err = hasGrowingQuotas(e)
 	if err != nil {
 		return nil, err
@@ -309,11 +350,17 @@ func (s *steps) listed() (list []Step) {
 	for _, t := range s.givenTargets() {
 		flags = append(flags, "--target", t)
 	}
-	if s.asIs != nil {
-		add(asIsFolder, s.asIs.result.Sentences, append([]string{"size", "-f", today}, flags...)...)
+	addSize := func(folder, scenario string, found *sizing) {
+		if found == nil {
+			return
+		}
+		words := append([]string{"size", "-f", scenario}, flags...)
+		for _, nodes := range found.vary {
+			words = append(words, "--vary", nodes)
+		}
+		add(folder, found.result.Sentences, words...)
 	}
-	if s.withChanges != nil {
-		add(withChangesFolder, s.withChanges.result.Sentences, append([]string{"size", "-f", advised}, flags...)...)
-	}
+	addSize(asIsFolder, today, s.asIs)
+	addSize(withChangesFolder, advised, s.withChanges)
 	return list
 }

@@ -18,6 +18,9 @@ import (
 // unknownSpeed is the code of the note on an offer that cannot be compared.
 const unknownSpeed notice.Code = "unknown-speed"
 
+// unvalidated is the code of the note on a purchase that a change might spare.
+const unvalidated notice.Code = "unvalidated-changes"
+
 // remedies name the flag that a plan which cannot tell asks for.
 var remedies = map[Cause]string{
 	UnknownLimits: "State them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none",
@@ -27,11 +30,18 @@ var remedies = map[Cause]string{
 
 // notesOf decides the notes of a plan whose kind and sizes are known.
 func (s *steps) notesOf(p *Plan) (notes notice.List) {
+	if p.ByOptions {
+		return s.optionNotes(p)
+	}
 	if p.Kind != CannotTell {
 		return slices.Concat(notice.List{p.matchNote()}, s.doubts(p), s.caveats(p))
 	}
 	because, _ := s.obstacle(p)
-	notes.Add(notice.Doubt(notice.Code(p.Obstacle), "%s", because).WithRemedy(". ", "%s", remedies[p.Obstacle]).Weighing(notice.StopsAnswer))
+	remedy := remedies[p.Obstacle]
+	if s.tooManyNodes != nil {
+		remedy = s.tooManyNodes[0].Remedy + ". " + remedy
+	}
+	notes.Add(notice.Doubt(notice.Code(p.Obstacle), "%s", because).WithRemedy(". ", "%s", remedy).Weighing(notice.StopsAnswer))
 	if s.asIs == nil {
 		return notes
 	}
@@ -42,12 +52,37 @@ func (s *steps) notesOf(p *Plan) (notes notice.List) {
 	return notes
 }
 
+// optionNotes qualify a decision that rests on the options.
+func (s *steps) optionNotes(p *Plan) notice.List {
+	notes := notice.List{p.matchNote()}
+	if p.Kind != Keep && p.Waiting.Nodes < 0.5 { // missing jobs or nodes look like room
+		notes.Add(notice.Doubt("room-in-record", "This holds only if the log has all jobs, and all %s GPUs were in service.", text.Number(p.Input.GPUs, 0)))
+	}
+	if p.Kind == Buy {
+		notes.Add(ofSearch.Without(notice.LateWork).Where(func(n notice.Note) bool { return s.asIs.has(n.Code) })...)
+	}
+	if p.Kind != Keep {
+		notes.Add(notice.Warning("no-forecast", "Users who wait less submit more, so real waits can exceed these."))
+	}
+	if p.Limits != "" {
+		notes.Add(notice.Warning(notice.Code(UnknownLimits), "Nobody has stated the limits of the log's queues.").WithRemedy(". ", "%s", remedies[UnknownLimits]))
+	}
+	if p.Kind == Buy {
+		notes.Add(notice.Warning("months-differ", record.MonthsDiffer))
+		notes.Add(slices.Concat(s.untriedNotes(p, notice.MayReverse), s.untriedNotes(p, notice.MayChange))...)
+	}
+	return slices.Concat(notes, risksOf(p.Changes), changeCaveats(p))
+}
+
 // collect joins the plan's own notes with those of its scenario. The table says which waits are corrected, and a
 // record judges the start.
 func (p *Plan) collect(own notice.List) notice.Findings {
 	settled := []notice.Code{notice.UncorrectedWaits}
 	if p.Match != nil {
 		settled = append(settled, notice.LateWork)
+	}
+	if p.ByOptions { // they are simulated without
+		settled = append(settled, notice.GuessedQuotas)
 	}
 	return notice.Collect(own, nil, p.Assumptions.Without(settled...), p.Warnings.Without(settled...))
 }
@@ -96,9 +131,11 @@ var ofSearch = notice.List{
 
 // doubts returns what could reverse the decision, or harm the cluster.
 func (s *steps) doubts(p *Plan) (notes notice.List) {
-	const sixDays = 6 * 24 * 3600 // a shorter log lacks the cycle of a week
 	if s.file.Workload.Trace != nil && p.Input.Seconds < sixDays {
 		notes.Add(notice.Doubt(notice.ShortLog, "this rests on a log of only %s", tableprint.Rounded(p.Input.Seconds)))
+	}
+	if s.all.advice.Verdict == advise.TooShort && *p.Nodes.ToBuy > 0 {
+		notes.Add(notice.Doubt(unvalidated, "The log has too few jobs to validate a change, which might spare nodes."))
 	}
 	if len(p.Offers.Undecided()) > 0 {
 		notes.Add(notice.Doubt(unknownSpeed, "an offer whose speed nobody has stated may cost less"))

@@ -6,6 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -32,6 +33,14 @@ type Plan struct {
 	Limits record.Limits  `json:"limits,omitempty"`
 	Today  Today          `json:"today"`
 
+	// The audit and the options need a log with waits.
+	audit.Summary
+	Options   []Option `json:"options,omitempty"`
+	ByOptions bool     `json:"decided_by_options,omitempty"`
+	Purchase  *Option  `json:"purchase,omitempty"` // if the options decide to buy
+	// NodesOfLog is the value of --nodes that the recorded use suggests, if the given one is in doubt.
+	NodesOfLog string `json:"nodes_of_log,omitempty"`
+
 	// Changes are those of the advice that the targets need. If they make the targets harder to meet, they are in SetAside instead.
 	Changes  []advise.Advice `json:"changes"`
 	SetAside []advise.Advice `json:"set_aside,omitempty"`
@@ -43,11 +52,12 @@ type Plan struct {
 	Growth     float64 `json:"monthly_growth,omitempty"`
 
 	// These describe the setup that the decision leaves the cluster with.
-	After    *Point      `json:"after"`           // null if the plan cannot tell
-	Offer    string      `json:"offer,omitempty"` // whose nodes to buy; "" for more of today's
-	Offers   size.Offers `json:"offers,omitempty"`
-	Mix      *size.Mix   `json:"own_or_rent,omitempty"`
-	Currency string      `json:"currency,omitempty"`
+	After      *Point       `json:"after"`                 // null if the plan cannot tell
+	AfterRange *audit.Range `json:"after_range,omitempty"` // of the wait: by the options, or under other assumptions
+	Offer      string       `json:"offer,omitempty"`       // whose nodes to buy; "" for more of today's
+	Offers     size.Offers  `json:"offers,omitempty"`
+	Mix        *size.Mix    `json:"own_or_rent,omitempty"`
+	Currency   string       `json:"currency,omitempty"`
 
 	AsIs        *Sizing `json:"as_is"`        // null if the load is in doubt
 	WithChanges *Sizing `json:"with_changes"` // null if the advice has none
@@ -76,6 +86,10 @@ const (
 	Buy          Kind = "buy"
 	ChangeAndBuy Kind = "change-and-buy"
 	CannotTell   Kind = "cannot-tell"
+
+	// These give the waits on more nodes, and no purchase.
+	Options    Kind = "options"
+	OutOfReach Kind = "out-of-reach" // even the low end of the largest option misses the user's target
 
 	// With rented pools, the decision is how many nodes to own.
 	Own          Kind = "own"

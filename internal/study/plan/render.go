@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -26,8 +27,12 @@ func (p *Plan) Answer() *answer.Answer {
 		brief.SpareRows = append(brief.SpareRows, row)
 	}
 	brief.Legend = p.Offers.Sources()
-	if len(brief.Table.Rows) > 0 && p.AsIs.Corrected {
-		brief.Legend = append(brief.Legend, "Expected waits are the recorded ones plus the change that is simulated.")
+	if len(brief.Table.Rows) > 0 && p.AsIs.Corrected && !p.ByOptions {
+		brief.Legend = append(brief.Legend, p.Correction())
+	}
+	isExplained := strings.Contains(strings.Join(slices.Concat(p.Reasons, p.Caveats), " "), p.Explanation())
+	if p.HasWaiting() && p.AsIs != nil && !isExplained {
+		brief.Legend = append(brief.Legend, p.Shares())
 	}
 	part := answer.Part{}
 	if len(p.Caveats) > 0 {
@@ -41,6 +46,17 @@ func (p *Plan) Answer() *answer.Answer {
 		Findings: p.Findings, Assumptions: p.Assumptions, Warnings: p.Warnings}
 }
 
+// Correction says how the expected waits of a corrected sizing were found.
+func (p *Plan) Correction() string {
+	switch {
+	case p.Record == nil:
+		return "Expected waits are the simulated ones times the factors of a backtest."
+	case p.Record.Feedback:
+		return "Expected: the record plus the change in other runs, with users who react."
+	}
+	return "Expected waits are the recorded ones plus the change that is simulated."
+}
+
 func (p *Plan) conclusion() []string { return append([]string{p.Decision}, p.Reasons...) }
 
 // Alerts returns for a page what stops or could reverse the decision, and is no part of it or its reasons.
@@ -48,9 +64,12 @@ func (p *Plan) Alerts() []string {
 	return answer.Headline(nil, notice.List(p.Findings).NotIn(p.conclusion()...), notice.Note.Fact)
 }
 
-// HardwareTable compares the mixes of owned and rented nodes, or the offers. It has no rows unless the decision
+// HardwareTable compares the options, the mixes of owned and rented nodes, or the offers. It has no rows unless the decision
 // is between those.
 func (p *Plan) HardwareTable() tableprint.Grid {
+	if p.ByOptions {
+		return p.optionsTable()
+	}
 	if p.Mix != nil {
 		return p.Mix.Table(p.Metric)
 	}

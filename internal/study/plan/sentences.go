@@ -79,6 +79,8 @@ func (s *steps) conclude(p *Plan) {
 		}
 		p.Decision = "This log cannot tell " + what + ", because " + because + "."
 		p.Reasons = append(p.Reasons, more...)
+	} else if p.ByOptions {
+		p.Decision = p.optionsDecision()
 	} else {
 		p.Decision = s.decision(p, notes)
 	}
@@ -98,7 +100,13 @@ func (s *steps) reasons(p *Plan) (list []string) {
 	if p.MakesChanges() && !p.namesChanges() {
 		list = append(list, "The changes are to "+actionOf(p.Changes)+".")
 	}
+	if p.ByOptions {
+		list = append(list, p.Explanation())
+	}
 	list = append(list, s.todaySentence(p))
+	if p.ByOptions && p.Nodes.AsIs != nil {
+		list = append(list, "The simulation alone meets the target on "+text.Count(*p.Nodes.AsIs, "node")+".")
+	}
 	switch {
 	case p.Kind == CannotTell && p.HasPatches():
 		return append(list, "It does help to "+actionOf(p.Changes)+": "+s.gain()+".")
@@ -145,7 +153,7 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 		sentence = actionOf(p.Changes) + ", and " + purchase
 	case p.MakesChanges():
 		sentence = fmt.Sprintf("make %d changes to the scheduler, and %s", len(advise.NamesOf(p.Changes)), purchase)
-	case p.Kind == Own, p.Kind == Buy && (p.QuotasGrow || s.rentSentence != "" || len(p.Changes) > 0):
+	case p.Kind == Own, p.Kind == Buy && (p.QuotasGrow || s.rentSentence != "" || len(p.Changes) > 0 || notes.Has(unvalidated)):
 		sentence = purchase
 	case p.Kind == Buy:
 		sentence = purchase + ", and change no setting"
@@ -168,6 +176,9 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 func (s *steps) obstacle(p *Plan) (because string, more []string) {
 	switch p.Obstacle {
 	case DoubtfulLoad:
+		if s.tooManyNodes != nil {
+			return s.tooManyNodes[0].Text, nil
+		}
 		for _, doubt := range s.advice.Doubts[1:] {
 			more = append(more, "Also, "+doubt+".")
 		}

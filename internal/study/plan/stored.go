@@ -119,13 +119,15 @@ func (p *Plan) adviceFiles(dir, command string) (files []staging.File, outdated 
 func Read(path string) (*Plan, error) {
 	p := &Plan{}
 	isWhole, err := study.ReadAnswer(path, p)
-	isDecided := p.Kind != CannotTell
+	isDecided := p.Kind != CannotTell && p.Kind != Options && p.Kind != OutOfReach
+	lacksOptions := len(p.Options) == 0 || p.Today.Recorded == nil || !p.ByOptions
+	needsOptions := p.ByOptions || p.Kind == Options || p.Kind == OutOfReach
 	switch {
 	case err != nil:
 		return nil, err
 	case p.Decision == "":
 		return nil, nil
-	case !isWhole, isDecided && (p.Decided() == nil || p.After == nil || p.AsIs == nil || p.Nodes.ToBuy == nil), p.Match != nil && p.Record == nil:
+	case !isWhole, needsOptions && lacksOptions, isDecided && (p.Decided() == nil || p.After == nil || p.AsIs == nil || p.Nodes.ToBuy == nil), p.Match != nil && p.Record == nil:
 		return nil, study.NoAnswerOf("plan", path)
 	}
 	if p.Findings == nil {

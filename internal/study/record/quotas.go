@@ -7,10 +7,8 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -104,35 +102,16 @@ func Propose(s *scenario.Scenario, cut int64) (p Proposal) {
 	return p
 }
 
-// UserLimit returns the GPUs to which a log's users seem to be limited, or 0. That is the most that any user
-// held, if several reached it and jobs waited while their user was at it.
-func UserLimit(s *scenario.Scenario) float64 {
-	if f := s.Parsed(); f.Slurm != nil || f.Cluster.Imported { // an import has the site's own limits
-		return 0
-	}
-	evidence := evidenceBy(func(j *workloads.Job) string { return cmp.Or(j.User, j.Tenant) }, s, workloads.MaxTime)
-	delete(evidence, "")
-	users := slices.Sorted(maps.Keys(evidence))
-	var limit int64
-	reached := 0
-	for _, name := range users {
-		switch peak := demand.Peak(evidence[name].changes); {
-		case peak > limit:
-			limit, reached = peak, 1
-		case peak == limit:
-			reached++
+// OnePool returns the pairs for Sets that put all jobs of a file with guessed quotas into one queue without a quota.
+func OnePool(f *file.File) []string {
+	const name = "all"
+	rules := slices.Clone(f.Workload.Rules)
+	for i := range rules {
+		if rules[i].Set.Queue != "" {
+			rules[i].Set.Queue = name
 		}
 	}
-	var all waiting
-	for _, name := range users {
-		all.add(evidence[name].waitingUnder(limit, workloads.MaxTime))
-	}
-	isQuota := func(q quota.Queue) bool { return q.Nominal[topology.GPU] == limit }
-	isStated := !s.Assumptions.Has(notice.GuessedQuotas) && slices.ContainsFunc(s.Config.Queues, isQuota)
-	if reached < 2 || isStated || limit >= scenario.InService(s.Config).Total()[topology.GPU] || !all.isAtLimit() {
-		return 0
-	}
-	return float64(limit) / topology.Milli
+	return []string{"queues", file.Block([]file.Queue{{Name: name}}), "workload.rules", file.Block(rules)}
 }
 
 var guessedQuotas = notice.KindGuessed.Note(notice.GuessedQuotas, "the quotas are peaks of recorded use that backtest has found, not the site's own limits")

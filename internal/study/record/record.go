@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -12,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -33,8 +35,8 @@ type Record struct {
 	Backtested bool `json:"backtested,omitempty"`
 	Changed    bool `json:"changed,omitempty"`
 
-	baseline map[string]float64 // as a replay for a correction gives them on the recorded cluster
-	causes   causes             // of waits that the simulation lacks, as far as the log shows them
+	baseline map[string]float64  // as a replay for a correction gives them on the recorded cluster
+	audit    func() *audit.Audit // nil in a record that was read
 }
 
 // AsLogged resolves an evaluator's scenario with the jobs of its log as they were, and further overrides.
@@ -81,7 +83,7 @@ func Of(ctx context.Context, s *scenario.Scenario, names []string) (*Record, err
 		return nil, nil
 	}
 	r := &Record{Policy: s.Policies[0].Label, Nodes: s.Nodes(), Stated: !HasWaits(s.Config), baseline: map[string]float64{}}
-	r.Feedback = !r.Stated && workload.NamesUsers(s.Config.Source)
+	r.Feedback = !r.Stated && namesPeople(s)
 	wanted := allWaits()
 	for _, name := range names {
 		wanted = append(wanted, waitBehind(name))
@@ -119,9 +121,34 @@ func Of(ctx context.Context, s *scenario.Scenario, names []string) (*Record, err
 	if len(r.Recorded) == 0 {
 		return nil, nil // no measured job has a recorded wait
 	}
-	r.causes = causesOf(s)
+	r.audit = sync.OnceValue(func() *audit.Audit { return Audit(s) })
 	r.adopt(s.Record.Match)
 	return r, nil
+}
+
+// namesPeople reports whether some job has a user who could wait for its result before submitting the next.
+func namesPeople(s *scenario.Scenario) bool {
+	for j := range s.Config.DistinctTemplates() {
+		if workload.UserOf(j) != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// MeanWait replays a scenario without feedback, and returns the mean wait in seconds of the measured jobs that start.
+func MeanWait(ctx context.Context, s *scenario.Scenario) (float64, error) {
+	outcome, err := replay(ctx, s, false, 1)
+	if err != nil {
+		return 0, err
+	}
+	var seconds, jobs float64
+	for _, job := range samplesOf(outcome.Result) {
+		if job.simulated >= 0 {
+			seconds, jobs = seconds+job.simulated, jobs+1
+		}
+	}
+	return seconds / max(1, jobs), nil
 }
 
 func replay(ctx context.Context, s *scenario.Scenario, feedback bool, replays int) (study.Outcome, error) {

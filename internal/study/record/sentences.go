@@ -1,14 +1,10 @@
 package record
 
 import (
-	"fmt"
-	"math"
-	"strings"
-
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/audit"
 )
 
 // Opening returns the first words of a sentence on a match, such as "Poor match".
@@ -58,47 +54,11 @@ func (r *Record) Note() notice.Note {
 // MonthsDiffer qualifies a corrected wait. docs/validation.md has the evidence.
 const MonthsDiffer = "Another month's waits often differ from these by a factor of two or more."
 
-// Cause says why real waits may have been longer than the simulated ones.
+// Cause says why the recorded jobs waited, for an answer whose simulated waits are too short.
 func (r *Record) Cause() notice.Note {
-	return notice.Doubt(notice.UnexplainedWaits, "%s", r.causes.sentence(tableprint.Duration)).
-		WithShort("%s", r.causes.sentence(tableprint.Rounded))
-}
-
-// causes is what a log shows to have held jobs back, and the scenario lacks.
-type causes struct {
-	outages       int
-	outageSeconds float64
-	outageShare   float64 // of the recorded waiting
-	userLimit     float64 // GPUs, or 0
-}
-
-func causesOf(s *scenario.Scenario) causes {
-	c := causes{userLimit: UserLimit(s)}
-	if s.Config.Failures == nil {
-		use := UseOf(s)
-		c.outages, c.outageSeconds, c.outageShare = len(use.Outages), use.OutageSeconds(), use.waitingInOutages/max(1, use.waiting)
+	var found audit.Summary
+	if r.audit != nil && r.audit() != nil {
+		found = r.audit().Summary
 	}
-	return c
-}
-
-// leastOutageShare is the share of the recorded waiting that outages must hold to be called its likely cause.
-// A few held jobs on a quiet cluster look like an outage too.
-const leastOutageShare = 0.1
-
-func (c causes) sentence(duration func(seconds float64) string) string {
-	outages := fmt.Sprintf("%s of %s in all", text.Count(c.outages, "outage"), duration(c.outageSeconds))
-	var list []string
-	if c.outageShare >= leastOutageShare {
-		list = append(list, outages+", in which jobs waited on a nearly idle cluster")
-	}
-	if c.userLimit > 0 {
-		list = append(list, fmt.Sprintf("a limit of %g GPUs for each user", c.userLimit))
-	}
-	switch {
-	case list != nil:
-		return "A likely cause is " + strings.Join(list, "; another is ") + "."
-	case c.outages > 0:
-		return fmt.Sprintf("The log shows %s, with only %.0f%% of the waiting. Holds, dependencies or limits may cause the rest.", outages, math.Ceil(100*c.outageShare))
-	}
-	return "The log does not show the cause: it may be holds, dependencies, limits or outages."
+	return notice.Doubt(notice.UnexplainedWaits, "%s", found.Explanation())
 }

@@ -26,8 +26,6 @@ type Use struct {
 	GPUs         float64   `json:"cluster_gpus"`
 	MonthlyPeaks []float64 `json:"monthly_peak_gpus"` // in each 30 days from the first submission
 	Outages      []Outage  `json:"outages"`
-
-	waiting, waitingInOutages float64 // of all jobs, in ns
 }
 
 // An Outage is an hour or more in which less than 5 % of the GPUs were in use, while three jobs waited.
@@ -66,20 +64,15 @@ func UseOf(s *scenario.Scenario) Use {
 	months := max(1, (last-first+month/2)/month)
 	use := Use{GPUs: float64(capacity) / topology.Milli, MonthlyPeaks: make([]float64, months), Outages: []Outage{}}
 	idleFrom, idleTo := int64(-1), int64(-1)
-	var idleWaiting float64
 	endIdle := func() {
 		if idleTo-idleFrom >= shortestOutage {
 			use.Outages = append(use.Outages, Outage{float64(idleFrom) / 1e9, float64(idleTo) / 1e9})
-			use.waitingInOutages += idleWaiting
 		}
-		idleWaiting = 0
 	}
 	demand.EachStretch(changes, func(from, to, gpus int64, waiting int) {
 		for m := min(months-1, (from-first)/month); m <= min(months-1, (to-1-first)/month); m++ {
 			use.MonthlyPeaks[m] = max(use.MonthlyPeaks[m], float64(gpus)/topology.Milli)
 		}
-		waited := float64(float64(waiting) * float64(to-from))
-		use.waiting += waited
 		if idle := 20*gpus < capacity && waiting >= fewestWaiting; !idle {
 			return
 		}
@@ -88,7 +81,6 @@ func UseOf(s *scenario.Scenario) Use {
 			idleFrom = from
 		}
 		idleTo = to
-		idleWaiting += waited
 	})
 	endIdle()
 	return use

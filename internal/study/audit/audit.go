@@ -1,0 +1,139 @@
+package audit
+
+import (
+	"cmp"
+	"math"
+	"slices"
+)
+
+// Log is the record of a cluster. Times are in seconds, and GPUs in milli-GPU.
+type Log struct {
+	Jobs    []Job
+	GPUs    int64
+	Outages []Outage // in order; each begins and ends with a submission, start or end
+}
+
+// Job is a job with a recorded start.
+type Job struct {
+	Submit, Start, End float64
+	Requested          float64 // running time
+	GPUs               int64
+	User, Queue        string
+	Unmeasured         bool // it uses GPUs, but its wait is in no figure
+}
+
+// Outage is a time in which jobs waited on a nearly idle cluster.
+type Outage struct{ From, To float64 }
+
+// Causes divides waiting by its cause.
+type Causes struct {
+	Nodes   float64 `json:"nodes"`
+	Limits  float64 `json:"limits"`
+	Outages float64 `json:"outages"`
+	Held    float64 `json:"held"`    // the job had room
+	Unclear float64 `json:"unclear"` // the cluster was full, but the job was held later
+}
+
+func (c Causes) sum() float64 { return c.Nodes + c.Limits + c.Outages + c.Held + c.Unclear }
+
+func (c *Causes) add(other Causes, factor float64) {
+	c.Nodes += float64(other.Nodes * factor)
+	c.Limits += float64(other.Limits * factor)
+	c.Outages += float64(other.Outages * factor)
+	c.Held += float64(other.Held * factor)
+	c.Unclear += float64(other.Unclear * factor)
+}
+
+// Summary is what an answer stores of an audit.
+type Summary struct {
+	Waiting       *Causes  `json:"waiting,omitempty"` // shares; all 0 if no job waited
+	EvidentLimits []Limit  `json:"evident_limits,omitzero"`
+	Periods       []Period `json:"waiting_over_time,omitempty"`
+}
+
+// Period has the mean number of waiting jobs in a part of the log, whose times count from the first submission.
+type Period struct {
+	From float64 `json:"from_seconds"`
+	To   float64 `json:"to_seconds"`
+	Jobs Causes  `json:"jobs"`
+}
+
+// Audit is the result of Of.
+type Audit struct {
+	Summary
+	Seconds float64 // from the first submission to the last
+	Peak    int64   // milli-GPU in use
+
+	log   Log
+	waits []Causes // seconds, of each measured job
+}
+
+// Of audits a log. It returns nil if no job is measured.
+func Of(log Log) *Audit {
+	if !slices.ContainsFunc(log.Jobs, func(j Job) bool { return !j.Unmeasured }) {
+		return nil
+	}
+
+	// 1. A pass without limits shows which groups were held at their peak. If some were, a second pass has those limits.
+	s := newSweep(log)
+	s.run()
+	if s.adoptLimits() {
+		s.run()
+	}
+	var seen, all Causes
+	for i := range s.jobs {
+		if !s.jobs[i].Unmeasured {
+			seen.add(s.jobs[i].waited, 1)
+		}
+	}
+
+	// 2. The log lacks the jobs that came after its last submission, so later waiting is split like the earlier.
+	a := &Audit{Seconds: s.last - s.first, Peak: s.cluster.peak.gpus, log: log}
+	for i := range s.jobs {
+		j := &s.jobs[i]
+		if j.Unmeasured {
+			continue
+		}
+		like := cmp.Or(j.waited, seen, Causes{Unclear: 1})
+		var wait Causes
+		wait.add(like, (j.Start-j.Submit)/like.sum())
+		a.waits = append(a.waits, wait)
+		all.add(wait, 1)
+	}
+	a.Waiting = &Causes{}
+	a.Waiting.add(all, 1/cmp.Or(all.sum(), 1))
+	a.EvidentLimits, a.Periods = s.limits(a.Waiting.Limits/cmp.Or(seen.Limits, 1)), s.periods()
+	return a
+}
+
+// Range is a wait in seconds. It is no confidence interval.
+type Range struct {
+	Low      float64 `json:"low"`
+	Expected float64 `json:"expected"`
+	High     float64 `json:"high"`
+}
+
+// Scaled returns a statistic of the recorded waits on a cluster whose simulated mean wait is ratio times today's.
+// Only the waiting for nodes shrinks, and at the low end the unclear waiting too.
+func (a *Audit) Scaled(ratio float64, statistic func(seconds []float64) float64) Range {
+	seconds := make([]float64, len(a.waits))
+	with := func(nodes, unclear float64) float64 {
+		for i, w := range a.waits {
+			w.Nodes, w.Unclear = float64(w.Nodes*nodes), float64(w.Unclear*unclear)
+			seconds[i] = w.sum()
+		}
+		return math.Round(1e3*statistic(seconds)) / 1e3
+	}
+	root := math.Sqrt(ratio)
+	return Range{Low: with(ratio*root, ratio*root), Expected: with(ratio, 1), High: with(root, 1)}
+}
+
+// SuggestsFewerGPUs reports whether the use stayed far below the cluster, and a cluster of just Peak would
+// explain most of the waiting.
+func (a *Audit) SuggestsFewerGPUs() bool {
+	if a.Peak == 0 || 3*a.Peak > 2*a.log.GPUs {
+		return false
+	}
+	smaller := Of(Log{Jobs: a.log.Jobs, GPUs: a.Peak}).Waiting
+	return smaller.Nodes+smaller.Unclear >= 0.5
+}

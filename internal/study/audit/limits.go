@@ -1,0 +1,118 @@
+package audit
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/topology"
+)
+
+// Limit is a peak of a user or a queue at which its jobs waited although they had room. It is never simulated.
+type Limit struct {
+	User  string   `json:"user,omitempty"`
+	Queue string   `json:"queue,omitempty"`
+	GPUs  *float64 `json:"gpus"`
+	Jobs  *int64   `json:"jobs"`  // that run at once
+	Share float64  `json:"share"` // of all waiting
+}
+
+type owner struct{ user, queue string }
+
+type usage struct{ gpus, jobs int64 }
+
+// A group is the jobs of one user or queue.
+type group struct {
+	owner
+	used, peak usage
+
+	held, heldAtGPUs, heldAtJobs float64 // seconds: all, and those at each peak
+	limitsGPUs, limitsJobs       bool
+	limited                      float64 // seconds
+}
+
+// groupBy adds the groups of a column, unless that has only one value.
+func (s *sweep) groupBy(ownerOf func(*Job) owner) {
+	if !slices.ContainsFunc(s.jobs, func(j job) bool { return ownerOf(j.Job) != ownerOf(s.jobs[0].Job) }) {
+		return
+	}
+	groups := map[owner]*group{}
+	for i := range s.jobs {
+		o := ownerOf(s.jobs[i].Job)
+		if o == (owner{}) {
+			continue
+		}
+		if groups[o] == nil {
+			groups[o] = &group{owner: o}
+			s.groups = append(s.groups, groups[o])
+		}
+		s.jobs[i].groups = append(s.jobs[i].groups, groups[o])
+	}
+}
+
+func (g *group) use(e event) {
+	g.used = usage{g.used.gpus + e.running*e.job.GPUs, g.used.jobs + e.running}
+	g.peak = usage{max(g.peak.gpus, g.used.gpus), max(g.peak.jobs, g.used.jobs)}
+}
+
+func (g *group) exceedsGPUs(j *job) bool { return g.used.gpus > 0 && g.used.gpus+j.GPUs > g.peak.gpus }
+func (g *group) exceedsJobs() bool       { return g.used.jobs > 0 && g.used.jobs >= g.peak.jobs }
+
+func (g *group) hold(j *job, seconds float64) {
+	g.held += seconds
+	if g.exceedsGPUs(j) {
+		g.heldAtGPUs += seconds
+	}
+	if g.exceedsJobs() {
+		g.heldAtJobs += seconds
+	}
+}
+
+// limitedBy returns the first group whose limit the job would exceed, or nil.
+func (j *job) limitedBy() *group {
+	for _, g := range j.groups {
+		if g.limitsGPUs && g.exceedsGPUs(j) || g.limitsJobs && g.exceedsJobs() {
+			return g
+		}
+	}
+	return nil
+}
+
+// adoptLimits makes a limit of each peak that accounts for half of its group's held time, and for an hour.
+func (s *sweep) adoptLimits() (found bool) {
+	const hour = 3600
+	for _, g := range s.groups {
+		least := max(hour, g.held/2)
+		g.limitsGPUs, g.limitsJobs = g.heldAtGPUs >= least, g.heldAtJobs >= least
+		found = found || g.limitsGPUs || g.limitsJobs
+	}
+	return found
+}
+
+// limits lists those with a tenth of the waiting or more, the heaviest first.
+func (s *sweep) limits(sharePerSecond float64) []Limit {
+	list := []Limit{}
+	for _, g := range s.groups {
+		l := Limit{User: g.user, Queue: g.queue, Share: g.limited * sharePerSecond}
+		if g.limitsGPUs {
+			l.GPUs = new(float64(g.peak.gpus) / topology.Milli)
+		}
+		if g.limitsJobs {
+			l.Jobs = new(g.peak.jobs)
+		}
+		if l.Share >= 0.1 {
+			list = append(list, l)
+		}
+	}
+	slices.SortStableFunc(list, func(a, b Limit) int { return cmp.Compare(b.Share, a.Share) })
+	return list
+}
+
+// UserGPUs returns the GPUs of the heaviest evident limit of a user, or 0.
+func (s Summary) UserGPUs() float64 {
+	for _, l := range s.EvidentLimits {
+		if l.User != "" && l.GPUs != nil {
+			return *l.GPUs
+		}
+	}
+	return 0
+}

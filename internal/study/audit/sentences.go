@@ -1,0 +1,73 @@
+package audit
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// Part is one of the Causes, with the words that follow "waiting".
+type Part struct {
+	Words string
+	Value float64
+}
+
+// Parts lists the causes in a fixed order.
+func (c Causes) Parts() []Part {
+	return []Part{{"for nodes", c.Nodes}, {"at limits", c.Limits}, {"for outages", c.Outages},
+		{"beside free GPUs", c.Held}, {"of unclear cause", c.Unclear}}
+}
+
+// HasWaiting reports whether the log has waits, and some job did wait.
+func (s Summary) HasWaiting() bool { return s.Waiting != nil && s.Waiting.sum() > 0 }
+
+// Shares names the causes with a tenth of the waiting or more.
+func (s Summary) Shares() string {
+	switch {
+	case s.Waiting == nil:
+		return "Only a log with start times can show why jobs waited."
+	case !s.HasWaiting():
+		return "No job of the log waited."
+	}
+	parts := s.Waiting.Parts()
+	slices.SortStableFunc(parts, func(a, b Part) int { return cmp.Compare(b.Value, a.Value) })
+	sentence := fmt.Sprintf("%.0f%% of the waiting was %s", 100*parts[0].Value, parts[0].Words)
+	for _, p := range parts[1:] {
+		if p.Value >= 0.1 {
+			sentence += fmt.Sprintf(", %.0f%% %s", 100*p.Value, p.Words)
+		}
+	}
+	return sentence + "."
+}
+
+// Explanation is Shares with a question about the heaviest limit.
+func (s Summary) Explanation() string {
+	if len(s.EvidentLimits) == 0 {
+		return s.Shares()
+	}
+	return s.Shares() + " " + s.EvidentLimits[0].question()
+}
+
+func (l Limit) question() string {
+	who := "user " + l.User
+	if l.User == "" {
+		who = "queue " + l.Queue
+	}
+	var bounds []string
+	if l.GPUs != nil {
+		bounds = append(bounds, fmt.Sprintf("%g GPUs", *l.GPUs))
+	}
+	if l.Jobs != nil {
+		bounds = append(bounds, text.Count(int(*l.Jobs), "running job"))
+	}
+	return "Is " + who + " limited to " + strings.Join(bounds, " or ") + "?"
+}
+
+// String gives both ends, or one if they round alike.
+func (r Range) String() string {
+	return strings.Join(slices.Compact([]string{tableprint.Rounded(r.Low), tableprint.Rounded(r.High)}), " to ")
+}

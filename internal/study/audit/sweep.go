@@ -1,0 +1,185 @@
+package audit
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/topology"
+)
+
+const (
+	longHold   = 30 * 60 // seconds on end, after which a job may have been held all along
+	numPeriods = 56      // half days in four weeks
+)
+
+type job struct {
+	*Job
+	groups []*group
+
+	waited   Causes
+	heldFor  float64  // seconds on end
+	forNodes []charge // the parts of waited.Nodes
+}
+
+// A charge is the seconds that a job waited in one period.
+type charge struct {
+	period  int
+	seconds float64
+}
+
+// An event changes the running jobs by 1 or -1. With 0, its job begins to wait.
+type event struct {
+	time    float64
+	job     *job
+	running int64
+}
+
+// A sweep visits the stretches of time in which no job arrives, starts or ends.
+type sweep struct {
+	jobs        []job
+	events      []event
+	groups      []*group
+	cluster     group
+	outages     []Outage
+	full        int64   // milli-GPU beyond which a job is blocked
+	first, last float64 // submission
+
+	waiting  []*job // by their start
+	byPeriod [numPeriods]Causes
+}
+
+func newSweep(log Log) *sweep {
+	s := &sweep{jobs: make([]job, len(log.Jobs)), events: make([]event, 0, 3*len(log.Jobs)), outages: log.Outages, first: math.Inf(1)}
+	s.full = (9*log.GPUs/topology.Milli + 9) / 10 * topology.Milli
+	for i := range s.jobs {
+		j := &s.jobs[i]
+		j.Job = &log.Jobs[i]
+		s.first, s.last = min(s.first, j.Submit), max(s.last, j.Submit)
+		s.events = append(s.events, event{j.Submit, j, 0}, event{j.Start, j, 1}, event{j.End, j, -1})
+	}
+	slices.SortFunc(s.events, func(a, b event) int { return cmp.Or(cmp.Compare(a.time, b.time), cmp.Compare(a.running, b.running)) })
+	s.groupBy(func(j *Job) owner { return owner{user: j.User} })
+	s.groupBy(func(j *Job) owner { return owner{queue: j.Queue} })
+	for _, e := range s.events { // finds the peaks, and leaves nothing in use
+		s.use(e)
+	}
+	return s
+}
+
+func (s *sweep) use(e event) {
+	s.cluster.use(e)
+	for _, g := range e.job.groups {
+		g.use(e)
+	}
+}
+
+// edge returns the time at which a period begins.
+func (s *sweep) edge(period int) float64 {
+	return s.last - (s.last-s.first)*float64(numPeriods-period)/numPeriods
+}
+
+// run gives a cause to all waiting up to the last submission.
+func (s *sweep) run() {
+	for i := range s.jobs {
+		s.jobs[i] = job{Job: s.jobs[i].Job, groups: s.jobs[i].groups}
+	}
+	s.byPeriod = [numPeriods]Causes{}
+	now, period, outages := s.first, 0, s.outages
+	for _, e := range s.events {
+		for now < min(e.time, s.last) {
+			for s.edge(period+1) <= now {
+				period++
+			}
+			for len(outages) > 0 && outages[0].To <= now {
+				outages = outages[1:]
+			}
+			to := min(e.time, s.edge(period+1))
+			s.explain(now, to, period, outages)
+			now = to
+		}
+		s.use(e)
+		if e.running == 0 {
+			at, _ := slices.BinarySearchFunc(s.waiting, e.job, func(a, b *job) int { return cmp.Compare(a.Start, b.Start) })
+			s.waiting = slices.Insert(s.waiting, at, e.job)
+		}
+		for len(s.waiting) > 0 && s.waiting[0].Start <= e.time {
+			s.waiting = s.waiting[1:]
+		}
+	}
+}
+
+func (s *sweep) isBlocked(j *job) bool {
+	used := s.cluster.used.gpus
+	return used > 0 && used+j.GPUs > s.full
+}
+
+// explain divides one stretch for each waiting job. outages are those that have not ended.
+func (s *sweep) explain(from, to float64, period int, outages []Outage) {
+	nextBlocked := math.Inf(1)
+	if at := slices.IndexFunc(s.waiting, func(j *job) bool { return s.isBlocked(j) && j.limitedBy() == nil }); at >= 0 {
+		nextBlocked = s.waiting[at].Start
+	}
+	for _, j := range s.waiting {
+		if j.Unmeasured {
+			continue
+		}
+		if g := j.limitedBy(); g != nil {
+			g.limited += to - from
+			s.charge(j, period, Causes{Limits: to - from})
+			continue
+		}
+
+		// As time passes, the job's requested time reaches the start of a blocked job, or the next outage.
+		requested := max(j.Requested, j.End-j.Start)
+		outageFrom := to
+		if len(outages) > 0 && (outages[0].From <= from || j.Start >= outages[0].To) {
+			outageFrom = min(to, max(from, outages[0].From-requested))
+		}
+		nodesFrom := outageFrom
+		switch {
+		case s.isBlocked(j):
+			nodesFrom = from
+		case nextBlocked <= j.Start:
+			nodesFrom = min(outageFrom, max(from, nextBlocked-requested))
+		}
+		s.charge(j, period, Causes{Held: nodesFrom - from, Nodes: outageFrom - nodesFrom, Outages: to - outageFrom})
+	}
+}
+
+// charge adds the seconds of a stretch, of which the held ones come first.
+func (s *sweep) charge(j *job, period int, seconds Causes) {
+	for _, g := range j.groups {
+		g.hold(j, seconds.Held)
+	}
+	j.heldFor += seconds.Held
+	if j.heldFor >= longHold {
+		for _, c := range j.forNodes {
+			s.byPeriod[c.period].add(Causes{Nodes: -1, Unclear: 1}, c.seconds)
+		}
+		j.waited.Unclear += j.waited.Nodes
+		j.waited.Nodes, j.forNodes = 0, j.forNodes[:0]
+	}
+	if seconds.sum() > seconds.Held {
+		j.heldFor = 0
+	}
+	j.waited.add(seconds, 1)
+	s.byPeriod[period].add(seconds, 1)
+	if n := len(j.forNodes); n == 0 || j.forNodes[n-1].period != period {
+		j.forNodes = append(j.forNodes, charge{period: period})
+	}
+	j.forNodes[len(j.forNodes)-1].seconds += seconds.Nodes
+}
+
+func (s *sweep) periods() (list []Period) {
+	if s.last == s.first {
+		return nil
+	}
+	for i, seconds := range s.byPeriod {
+		p := Period{From: max(0, s.edge(i)-s.first), To: s.edge(i+1) - s.first}
+		seconds.Nodes = max(0, seconds.Nodes) // rounding can leave less
+		p.Jobs.add(seconds, numPeriods/(s.last-s.first))
+		list = append(list, p)
+	}
+	return list
+}

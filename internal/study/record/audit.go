@@ -1,0 +1,63 @@
+package record
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// Audit explains the recorded waits of a scenario's log. It returns nil if no measured job has one.
+func Audit(s *scenario.Scenario) *audit.Audit {
+	c := s.Config
+	if !HasWaits(c) {
+		return nil
+	}
+	seconds := func(ns int64) float64 { return float64(ns) / 1e9 }
+	log := audit.Log{GPUs: scenario.InService(c).Total()[topology.GPU], Jobs: make([]audit.Job, 0, c.NumJobs())}
+	queues, names := groupsOf(s)
+	for i := range c.NumJobs() {
+		j := c.Job(i)
+		start, ok := Start(&j)
+		if !ok {
+			continue
+		}
+		queue := cmp.Or(j.RecordedQueue, j.Queue)
+		if names != nil {
+			queue = queues.of(&j)
+		}
+		log.Jobs = append(log.Jobs, audit.Job{
+			Submit: seconds(start - j.RecordedQueueWait()), Start: seconds(start), End: seconds(start + s.RecordedRun(&j)),
+			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(),
+			User: workload.UserOf(&j), Queue: queue, Unmeasured: !scenario.IsMeasured(c, j.Submit)})
+	}
+	for _, o := range UseOf(s).Outages {
+		log.Outages = append(log.Outages, audit.Outage(o))
+	}
+	return audit.Of(log)
+}
+
+// HasRealLimits reports whether a scenario has limits that the site has stated. Guessed quotas are none, nor is
+// one queue with the whole cluster.
+func HasRealLimits(s *scenario.Scenario) bool {
+	f := s.Parsed()
+	isOnePool := len(f.Queues) == 1 && f.Queues[0].Quota == nil && f.Queues[0].ResourceGroups == nil && f.Slurm == nil
+	return s.StatesLimits() && !isOnePool && !s.Assumptions.Has(notice.GuessedQuotas)
+}
+
+// SmallerCluster returns a doubt if jobs waited as if the cluster were far smaller, and the value of --nodes that
+// the log shows. The audit may be nil.
+func SmallerCluster(s *scenario.Scenario, a *audit.Audit) (doubt notice.List, nodes string) {
+	if a == nil || s.Nodes() == 0 || HasRealLimits(s) || !a.SuggestsFewerGPUs() {
+		return nil, ""
+	}
+	all := scenario.InService(s.Config).Total()[topology.GPU] / topology.Milli
+	peak, perNode := (a.Peak+topology.Milli-1)/topology.Milli, max(1, all/int64(s.Nodes()))
+	nodes = fmt.Sprintf("%dx%d", (peak+perNode-1)/perNode, perNode)
+	n := notice.Doubt(notice.DoubtfulLoad, "jobs waited while at most %d of the %d GPUs were in use", peak, all)
+	return notice.List{n.WithRemedy(". ", "The log suggests --nodes %s", nodes)}, nodes
+}
