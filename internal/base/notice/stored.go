@@ -231,3 +231,11 @@ func beforeFlag(sentence string) string {
 	}
 	return sentence[:clauses[len(clauses)-1][0]] + "."
 }
+
+// NotListed follows the name of a resource in the notice that a dump lacks it.
+const NotListed = ", which the dump was not allowed to list"
+
+// LacksList reports whether the notices of an import say that its dump lacks a resource.
+func (l List) LacksList(resource string) bool {
+	return len(l.Where(func(n Note) bool { return strings.Contains(n.Text, resource+NotListed) })) > 0
+}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -12,7 +13,7 @@ import (
 // noteForbidden reports a list that the dump was not allowed to read. A list of jobs is a hole of the
 // history, which another log fills. Any other is missing from the cluster, whatever jobs it runs.
 func (im *importer) noteForbidden(resource string) {
-	detail := resource + ", which the dump was not allowed to list"
+	detail := resource + notice.NotListed
 	isWorkloads := strings.HasPrefix(resource, "workloads.")
 	holdsJobs := isWorkloads || resource == "jobs.batch" || slices.Contains(operatorResources, resource)
 	switch {

@@ -20,12 +20,13 @@ import (
 // planView is what plan.html shows beside the plan's own sentences.
 type planView struct {
 	*plan.Plan
-	Figures     []keyFigure
-	ChangeTexts []string
-	Chart       []template.HTML // wide, and then narrow
-	Tables      []answer.Table  // the choices of hardware, who loses, and the idle GPU-hours
-	Trust       []string
-	Notes       []string
+	Figures      []keyFigure
+	ChangeTexts  []string
+	Chart        []template.HTML // wide, and then narrow
+	WaitingChart []template.HTML // none without recorded waits
+	Tables       []answer.Table  // the choices of hardware, who loses, and the idle GPU-hours
+	Trust        []string
+	Notes        []string
 }
 
 type keyFigure struct{ Label, Value, Note string }
@@ -35,6 +36,9 @@ func Plan(p *plan.Plan) (*Page, error) {
 	v := &planView{Plan: p, Figures: keyFigures(p), Trust: trustOf(p), Notes: notice.Join(p.Assumptions, p.Warnings).Strings()}
 	if g := p.HardwareTable(); len(g.Rows) > 0 {
 		g.Title = "What each choice costs"
+		if p.ByOptions {
+			g.Title = "What more nodes would give"
+		}
 		v.Tables = append(v.Tables, answer.Table{Grid: g})
 	}
 	if p.HasPatches() {
@@ -52,6 +56,13 @@ func Plan(p *plan.Plan) (*Page, error) {
 			}
 		}
 		v.Chart, v.Tables = drawn.Figures, append(v.Tables, idleTable(p))
+	}
+	if p.HasWaiting() && len(p.Periods) > 0 {
+		var drawn section
+		if err := drawn.draw(waitingChart(p)); err != nil {
+			return nil, err
+		}
+		v.WaitingChart = drawn.Figures
 	}
 	return &Page{Title: "Capacity plan", About: p.Subject(), plan: v}, nil
 }
@@ -81,9 +92,18 @@ func keyFigures(p *plan.Plan) []keyFigure {
 		return []keyFigure{today, after, buy}
 	}
 
+	if p.Kind == plan.Options || p.Kind == plan.OutOfReach {
+		o := p.Featured()
+		return []keyFigure{today, {wait + " on " + text.Count(o.Nodes, "node"), o.Wait.String(), "for the same jobs"},
+			{"waiting for nodes", fmt.Sprintf("%.0f%%", 100*p.Waiting.Nodes), "of all recorded waiting"}}
+	}
+
 	toBuy := *p.Nodes.ToBuy
 	all := text.Count(p.After.Nodes, "node")
 	after.Value, after.Note = tableprint.RoundedWait(p.After.Wait), "expected on "+all
+	if p.AfterRange != nil {
+		after.Value = p.AfterRange.String()
+	}
 	if p.Kind == plan.Keep {
 		after.Value, after.Note = today.Value, "nothing has to change"
 	}
@@ -115,6 +135,9 @@ func planChart(p *plan.Plan, isNarrow bool) *figure.Chart {
 	chart := waitChart(p)
 	if p.Mix != nil {
 		chart = costChart(p)
+	}
+	if p.ByOptions {
+		chart = optionsChart(p)
 	}
 	chart.Width, chart.Height = 6.5, 3.1 // inches
 	if !isNarrow {
@@ -191,7 +214,7 @@ func waitChart(p *plan.Plan) *figure.Chart {
 	}
 	caption := "Simulated waits. The rings mark today's nodes."
 	if p.AsIs.Corrected {
-		caption = "The recorded wait plus the change that the simulation predicts. The rings mark today's nodes."
+		caption = p.Correction() + " The rings mark today's nodes."
 	}
 	switch {
 	case p.Kind == plan.CannotTell:
@@ -247,7 +270,7 @@ func idleTable(p *plan.Plan) answer.Table {
 		t.Header[1] = "today, renting"
 	}
 	points := []*plan.Point{p.AsIs.At(p.Nodes.Today)}
-	if p.Kind != plan.Keep && p.Kind != plan.CannotTell {
+	if p.Kind != plan.Keep && p.Kind != plan.CannotTell && !p.ByOptions {
 		t.Header, points = append(t.Header, "after"), append(points, p.After)
 	}
 	t.Rows = [][]string{{"idle GPU-hours"}, {" allocated to jobs that do not run"}, {" free, but waiting jobs cannot use them"}, {" free, and no job waits"}}
@@ -271,6 +294,9 @@ func trustOf(p *plan.Plan) (list []string) {
 	if p.Today.Recorded != nil {
 		list = append(list, fmt.Sprintf("On today's cluster the %s was %s, and is %s in the simulation.",
 			metrics.Title(p.Metric), tableprint.RoundedWait(p.Today.Recorded), tableprint.RoundedWait(p.Today.Simulated)))
+	}
+	for _, c := range p.Checks {
+		list = append(list, fmt.Sprintf("With %s, the plan's %s is %s.", c.Assumption, metrics.Title(p.Metric), tableprint.RoundedWait(c.Wait)))
 	}
 	if p.Input.PolicyAssumed {
 		list = append(list, "Nobody has named today's scheduler, so it is taken to be "+p.Input.Policy+".")

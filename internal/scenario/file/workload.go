@@ -132,6 +132,8 @@ type Scale struct {
 
 	// [multiplies the jobs](../guides/what-if.md#more-of-the-same-jobs) over the same period; default: 1
 	Demand float64 `yaml:"demand,positive" json:",omitzero"`
+	// the further jobs arrive together with their originals; default: false
+	SamePeaks bool `yaml:"samePeaks" json:",omitzero"`
 	// tenant: its own factor, in place of demand
 	TenantDemand map[string]float64 `yaml:"tenantDemand" json:",omitzero"`
 }

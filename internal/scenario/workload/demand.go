@@ -37,6 +37,9 @@ func scaleDemand(jobs *joblist.List, scale *file.Scale, r *stage.Report) *joblis
 	// Copies that were rotated into an almost empty stretch would compete with nothing.
 	submitted := demand.MainArrivalsOf(jobs)
 	rot := newRotation(submitted, layers)
+	if scale.SamePeaks {
+		clear(rot.shifts)
+	}
 	draws := evenDraws(jobs)
 	out := &joblist.List{}
 	var workBefore, workAfter float64
@@ -58,7 +61,7 @@ func scaleDemand(jobs *joblist.List, scale *file.Scale, r *stage.Report) *joblis
 	}
 	limitPods(out, r)
 	r.Assume("scaled-demand", "the scaled demand is %s with %.2f times the GPU-hours%s", text.Count(out.Len(), "job"), workAfter/max(1, workBefore), rot.describe())
-	if layers > 1 && submitted != demand.ArrivalsOf(jobs) {
+	if layers > 1 && !scale.SamePeaks && submitted != demand.ArrivalsOf(jobs) {
 		r.Assume("rotation-period", "most jobs are submitted from %s to %s, so copies rotate within that time; the others arrive with their originals",
 			file.Duration(submitted.First/1e9*1e9), file.Duration(submitted.Last/1e9*1e9))
 	}
@@ -176,6 +179,8 @@ func (rot *rotation) describe() string {
 		return ""
 	case rot.unit == "":
 		return "; the copies arrive with their originals, since all jobs are submitted at once"
+	case slices.Max(rot.shifts) == 0:
+		return "; the copies arrive with their originals"
 	case rot.unit == "weeks":
 		return "; the copies are rotated by whole weeks"
 	}

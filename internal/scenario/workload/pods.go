@@ -25,8 +25,8 @@ type podSplit struct {
 }
 
 // podSplitOf returns the split for trace jobs: by node size, unless workload.gang overrides it.
-func podSplitOf(gang *file.Gang, cluster *clusters.Cluster, r *stage.Report) podSplit {
-	c := podSplit{size: cluster.NodeGPUs, perGPU: workloads.PerGPU(), defaulted: true}
+func podSplitOf(gang *file.Gang, perGPU topology.Resources, cluster *clusters.Cluster, r *stage.Report) podSplit {
+	c := podSplit{size: cluster.NodeGPUs, perGPU: perGPU, defaulted: true}
 	if gang == nil {
 		return c
 	}
@@ -45,8 +45,8 @@ func podSplitOf(gang *file.Gang, cluster *clusters.Cluster, r *stage.Report) pod
 }
 
 // shapeJobs builds PodSets for jobs that have only a GPU total. It returns the size of their pods, or 0 if there are none.
-func shapeJobs(jobs *joblist.List, gang *file.Gang, cluster *clusters.Cluster, r *stage.Report) (podGPUs int64) {
-	c, shaped := podSplitOf(gang, cluster, r), 0
+func shapeJobs(jobs *joblist.List, gang *file.Gang, perGPU topology.Resources, cluster *clusters.Cluster, r *stage.Report) (podGPUs int64) {
+	c, shaped := podSplitOf(gang, perGPU, cluster, r), 0
 	shapes := map[int32][]workloads.PodSet{} // jobs of one size share their PodSets
 	for _, j := range jobs.DistinctTemplates() {
 		if j.PodSets != nil {
@@ -67,7 +67,7 @@ func shapeJobs(jobs *joblist.List, gang *file.Gang, cluster *clusters.Cluster, r
 		r.Assume("shapes-from-totals", "job shapes from GPU totals: pods of %d", c.size)
 		podGPUs = c.size
 		if c.defaulted {
-			assumePods(cluster, r)
+			assumeRequests(perGPU, cluster, r)
 		}
 	case gang != nil && jobs.Len() > 0:
 		r.Remark("unused-gang", "workload.gang changes nothing: every job in the trace has a shape")
@@ -76,15 +76,15 @@ func shapeJobs(jobs *joblist.List, gang *file.Gang, cluster *clusters.Cluster, r
 }
 
 // fillPods sets default CPU and memory requests where the trace gives none.
-func fillPods(jobs *joblist.List, cluster *clusters.Cluster, r *stage.Report) {
+func fillPods(jobs *joblist.List, perGPU topology.Resources, cluster *clusters.Cluster, r *stage.Report) {
 	for _, j := range jobs.DistinctTemplates() {
 		for k := range j.PodSets {
 			request := &j.PodSets[k].Request
-			usual := defaultRequests(request[topology.GPU])
+			usual := requestsOf(request[topology.GPU], perGPU)
 			for _, resource := range []topology.Resource{topology.CPU, topology.Memory} {
 				if request[resource] == 0 && !j.PodSets[k].None[resource] {
 					request[resource] = usual[resource]
-					assumePods(cluster, r)
+					assumeRequests(perGPU, cluster, r)
 				}
 			}
 		}
@@ -92,13 +92,14 @@ func fillPods(jobs *joblist.List, cluster *clusters.Cluster, r *stage.Report) {
 }
 
 // defaultRequests returns the default requests of a pod with the given milli-GPUs.
-func defaultRequests(gpus int64) topology.Resources {
+func defaultRequests(gpus int64) topology.Resources { return requestsOf(gpus, workloads.PerGPU()) }
+
+func requestsOf(gpus int64, per topology.Resources) topology.Resources {
 	if gpus <= 0 {
 		return topology.Resources{topology.CPU: workloads.CPUPodCPU, topology.Memory: workloads.CPUPodMemory}
 	}
 	gpus = min(gpus, workloads.MaxGPUs*topology.Milli)
 	whole, part := gpus/topology.Milli, gpus%topology.Milli
-	per := workloads.PerGPU()
 	return topology.Resources{
 		topology.GPU:    gpus,
 		topology.CPU:    per[topology.CPU]*whole + per[topology.CPU]*part/topology.Milli,
@@ -108,15 +109,19 @@ func defaultRequests(gpus int64) topology.Resources {
 
 // assumePods records the default requests as an assumption, and warns if nodes offer less.
 func assumePods(cluster *clusters.Cluster, r *stage.Report) {
+	assumeRequests(workloads.PerGPU(), cluster, r)
+}
+
+func assumeRequests(perGPU topology.Resources, cluster *clusters.Cluster, r *stage.Report) {
 	if r.Assumptions.Has(notice.DefaultRequests) {
 		return
 	}
-	r.Assume(notice.DefaultRequests, "pods without CPU or memory: %d CPU and %d GiB per GPU, %d CPU and %d GiB without GPUs",
-		workloads.PodCPUPerGPU/topology.Milli, workloads.PodMemoryPerGPU/topology.GiB,
+	r.Assume(notice.DefaultRequests, "pods without CPU or memory: %.3g CPU and %.3g GiB per GPU, %d CPU and %d GiB without GPUs",
+		float64(perGPU[topology.CPU])/topology.Milli, float64(perGPU[topology.Memory])/topology.GiB,
 		workloads.CPUPodCPU/topology.Milli, workloads.CPUPodMemory/topology.GiB)
 	for i := range cluster.Declared.Nodes {
 		have := &cluster.Declared.Nodes[i].Allocatable
-		need := defaultRequests(have[topology.GPU])
+		need := requestsOf(have[topology.GPU], perGPU)
 		if have[topology.GPU] > 0 && (have[topology.CPU] < need[topology.CPU] || have[topology.Memory] < need[topology.Memory]) {
 			r.Warn("nodes-below-default-requests", "node %s offers less CPU or memory per GPU than pods request by default: it cannot use all its GPUs unless pods set their requests",
 				cluster.Declared.Nodes[i].Name)

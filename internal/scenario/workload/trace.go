@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/joblist"
-	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/topology"
@@ -75,7 +74,8 @@ func ErrorPrefix(id string, row int64) string {
 }
 
 // traceJobs reads the jobs in the window of the trace, and gives them their pods.
-func traceJobs(spec Spec, warm bool, cache *Traces, cluster *clusters.Cluster, files *stage.Files, r *stage.Report) (jobList, Log) {
+func traceJobs(spec Spec, warm bool, cache *Traces, on Platform, files *stage.Files, r *stage.Report) (jobList, Log) {
+	cluster := on.Cluster
 	given := spec.Workload.Trace
 	log := Log{Objects: readObjects(spec.Cluster.Objects, files, r)}
 	p := decode.At("workload", "trace")
@@ -112,9 +112,13 @@ func traceJobs(spec Spec, warm bool, cache *Traces, cluster *clusters.Cluster, f
 	if load := cmp.Or(spec.Scale.Load, spec.Workload.Scale.Load, 1); load != 1 {
 		log.Start = time.Time{} // the submissions leave their dates
 	}
-	list.podGPUs = shapeJobs(jobs, spec.Workload.Gang, cluster, r)
+	perGPU := workloads.PerGPU()
+	if spec.Cluster.Imported && on.Queues.Listed {
+		perGPU = requestsWithin(on.Queues.Queues)
+	}
+	list.podGPUs = shapeJobs(jobs, spec.Workload.Gang, perGPU, cluster, r)
 	resolveAllocations(jobs, log.Format, cluster, r)
-	fillPods(jobs, cluster, r)
+	fillPods(jobs, perGPU, cluster, r)
 	if !spec.Cluster.Imported { // an import has checked its history already
 		checkRecordedUse(jobs, &log, cluster, r)
 	}

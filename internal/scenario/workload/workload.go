@@ -95,7 +95,7 @@ func Resolve(spec Spec, on Platform, seed uint64, traces *Traces, files *stage.F
 	}
 	if given.Trace != nil {
 		var list jobList
-		list, w.Log = traceJobs(spec, w.Warm, traces, on.Cluster, files, r)
+		list, w.Log = traceJobs(spec, w.Warm, traces, on, files, r)
 		if given.Models != nil && list.jobs != nil {
 			w.undrawn = list.jobs.Clone()
 		}

@@ -153,6 +153,9 @@ const (
 	overBudget = "the budget of runs was spent"
 )
 
+// IsRefused reports whether the change would do harm or cannot be made, so that trying it is no remedy.
+func (u Untried) IsRefused() bool { return u.Reason != forbidden && u.Reason != overBudget }
+
 func newAnswer(q *Question, given *scenario.Scenario, today *setup) *Answer {
 	return &Answer{Scenario: given.Name, Policy: given.Policies[0].Label, Budget: q.Runs,
 		Changes: []Advice{}, Losers: []Loser{}, Tried: []Tried{}, Untried: []Untried{},

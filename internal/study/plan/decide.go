@@ -30,6 +30,8 @@ type evidence struct {
 	covered    bool         // the record has the figure of a target
 	metInLog   bool         // and that figure meets it, on this very cluster
 
+	lacksQuotas bool // the dump was not allowed to list some
+
 	asIs, withChanges need
 	simulationMeets   bool // some size does, in some setup
 	curesDeadlock     bool // the changes do
@@ -97,6 +99,8 @@ func decide(e evidence) (Kind, Cause) {
 		return Keep, ""
 	case e.withChanges.isNothing() && !e.rents:
 		return Change, ""
+	case e.lacksQuotas:
+		return CannotTell, UnlistedQuotas
 	case e.rents && changesSave:
 		return ChangeAndOwn, ""
 	case e.rents:
@@ -233,7 +237,7 @@ func (s *sizing) at(nodes int) *size.Point {
 
 func (s *steps) evidence(p *Plan) evidence {
 	isSample := s.file.Workload.Trace != nil || s.file.Workload.Synthetic != nil
-	e := evidence{verdict: s.all.advice.Verdict, limits: p.Limits,
+	e := evidence{verdict: s.all.advice.Verdict, limits: p.Limits, lacksQuotas: s.unlistedQuotas() != nil,
 		tooShort: s.tooShort || isSample && s.advice.HeldOutJobs == 0 || s.isShortForTargets(p)}
 	if s.asIs == nil {
 		e.verdict = advise.Doubtful
@@ -250,6 +254,22 @@ func (s *steps) evidence(p *Plan) evidence {
 		e.curesDeadlock = s.asIs.has(notice.Deadlocks) && !s.withChanges.has(notice.Deadlocks)
 	}
 	return e
+}
+
+// unlistedQuotas returns the resources with quotas that a dump lacks.
+func (s *steps) unlistedQuotas() (lacking []string) {
+	resources := []string{"clusterqueues.kueue.x-k8s.io", "localqueues.kueue.x-k8s.io", "resourceflavors.kueue.x-k8s.io",
+		"queues.scheduling.volcano.sh", "resourcequotas"}
+	if slices.ContainsFunc(s.file.Queues, func(q file.Queue) bool { return q.Cohort != "" }) {
+		resources = append(resources, "cohorts.kueue.x-k8s.io")
+	}
+	notes := notice.Join(s.today.Assumptions, s.today.Warnings)
+	for _, resource := range resources {
+		if notes.LacksList(resource) {
+			lacking = append(lacking, resource)
+		}
+	}
+	return lacking
 }
 
 // isShortForTargets reports whether a log ends before waits as long as a target could build up in it.

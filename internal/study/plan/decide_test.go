@@ -27,6 +27,7 @@ func TestDecide(t *testing.T) {
 		{"a change that only cures a deadlock", evidence{asIs: more(4), withChanges: more(4), curesDeadlock: true}, ChangeAndBuy, ""},
 		{"a cure that costs nodes", evidence{asIs: more(4), withChanges: more(5), curesDeadlock: true}, Buy, ""},
 		{"a good match that confirms no size", evidence{match: record.Good, covered: true, simulationMeets: true}, CannotTell, Unconfirmed},
+		{"a dump without its quotas", evidence{lacksQuotas: true, asIs: more(4)}, CannotTell, UnlistedQuotas},
 		{"no change", evidence{asIs: more(4)}, Buy, ""},
 		{"today suffices, and no change can be validated", evidence{verdict: advise.TooShort, asIs: more(0)}, Keep, ""},
 		{"a record that met the target on an overloaded cluster", evidence{match: record.Good, metInLog: true, asIs: more(2)}, Buy, ""},

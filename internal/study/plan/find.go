@@ -102,6 +102,7 @@ var (
 // sizing is one search for the fewest nodes.
 type sizing struct {
 	size.Outlook
+	base       *file.File
 	answer     *size.Answer
 	result     *size.PolicyResult
 	vary       []string // its range, unless that is the default
@@ -128,10 +129,16 @@ func Find(ctx context.Context, q *Question) (*Plan, error) {
 	p := s.plan()
 
 	// 3. A mix of owned and rented nodes has to beat the best plan without renting.
-	if p.Mix == nil || p.Mix.Today.Owned == 0 { // without pools there would be no cluster to advise on
-		return p, nil
+	if p.Mix != nil && p.Mix.Today.Owned > 0 { // otherwise there would be no cluster to advise on
+		cheaper, err := s.weighOwning(ctx, p)
+		if err != nil {
+			return nil, err
+		}
+		p = cheaper
 	}
-	return s.weighOwning(ctx, p)
+
+	// 4. Find what would overturn the decision.
+	return p, p.steps.testFirmness(ctx, p)
 }
 
 // search looks for changes of the base, and sizes it as it is and with those that the targets need.
@@ -299,7 +306,7 @@ func (s *steps) size(ctx context.Context, of *file.File, during stage, todayOnly
 	if err != nil {
 		return nil, err
 	}
-	found := &sizing{answer: answer, result: &answer.Policies[0], vary: vary}
+	found := &sizing{answer: answer, result: &answer.Policies[0], vary: vary, base: of}
 	found.quotasGrow, err = hasGrowingQuotas(e)
 	if err != nil {
 		return nil, err

@@ -23,9 +23,10 @@ const unvalidated notice.Code = "unvalidated-changes"
 
 // remedies name the flag that a plan which cannot tell asks for.
 var remedies = map[Cause]string{
-	UnknownLimits: "State them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none",
-	NoPrice:       "State it with --price, for one GPU and one hour",
-	DoubtfulLoad:  "If the log and the nodes are right, --accept-load gives the answer",
+	UnknownLimits:  "State them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none",
+	UnlistedQuotas: "Give the account of the dump that permission, and dump again",
+	NoPrice:        "State it with --price, for one GPU and one hour",
+	DoubtfulLoad:   "If the log and the nodes are right, --accept-load gives the answer",
 }
 
 // notesOf decides the notes of a plan whose kind and sizes are known.
@@ -71,7 +72,7 @@ func (s *steps) optionNotes(p *Plan) notice.List {
 		notes.Add(notice.Warning("months-differ", record.MonthsDiffer))
 		notes.Add(slices.Concat(s.untriedNotes(p, notice.MayReverse), s.untriedNotes(p, notice.MayChange))...)
 	}
-	return slices.Concat(notes, risksOf(p.Changes), changeCaveats(p))
+	return slices.Concat(notes, p.firmnessNotes(), risksOf(p.Changes), changeCaveats(p))
 }
 
 // collect joins the plan's own notes with those of its scenario. The table says which waits are corrected, and a
@@ -165,7 +166,7 @@ func (s *steps) doubts(p *Plan) (notes notice.List) {
 	if *p.Nodes.ToBuy > 0 && p.Mix == nil && decided.result.Today.Met && !decided.Suffices {
 		notes.Add(notice.Doubt("rests-on-correction", "The simulation alone needs no more nodes; the purchase rests on its correction by the record."))
 	}
-	return slices.Concat(notes, s.untriedNotes(p, notice.MayReverse), risksOf(p.Changes), s.growthNotes(p))
+	return slices.Concat(notes, s.untriedNotes(p, notice.MayReverse), risksOf(p.Changes), p.firmnessNotes())
 }
 
 // risksOf also serves optional changes, which can do the same harm.
@@ -181,43 +182,30 @@ func risksOf(changes []advise.Advice) (notes notice.List) {
 // untriedNotes names the changes of a weight that the search left out before a purchase. One that lifts a limit can
 // spare the whole purchase, and so may reverse it.
 func (s *steps) untriedNotes(p *Plan, w notice.Weight) notice.List {
-	var parts []string
+	if *p.Nodes.ToBuy == 0 {
+		return nil
+	}
+	var parts, sentences []string
 	for _, u := range s.all.advice.Untried {
 		liftsLimit := u.Name == "borrowing" || u.Name == "user-limits"
-		if liftsLimit == (w == notice.MayReverse) && !slices.Contains(advise.NamesOf(s.all.advice.Changes), u.Name) {
+		switch {
+		case liftsLimit != (w == notice.MayReverse), slices.Contains(advise.NamesOf(s.all.advice.Changes), u.Name):
+		case u.IsRefused():
+			sentences = append(sentences, text.Sentence("the plan does not "+actions[u.Name]+": "+u.Reason))
+		default:
 			parts = append(parts, actions[u.Name])
 		}
 	}
-	if parts == nil || *p.Nodes.ToBuy == 0 {
-		return nil
+	if parts != nil {
+		sentences = append(sentences, "The plan did not try to "+strings.Join(lists.Distinct(parts), " or ")+", which might spare nodes.")
 	}
-	return notice.Each(notice.Untried, w, "The plan did not try to "+strings.Join(lists.Distinct(parts), " or ")+", which might spare nodes.")
-}
-
-func (s *steps) growthNotes(p *Plan) notice.List {
-	purchase := s.decided(p).result.Purchase
-	if purchase == nil || p.Offer != "" {
-		return nil
-	}
-	var parts []string
-	for _, l := range purchase.Lifetimes {
-		switch {
-		case l.Nodes < s.decided(p).Needed:
-		case l.Breaks:
-			parts = append(parts, fmt.Sprintf("%s miss the target from month %d", text.Count(l.Nodes, "node"), l.Month))
-		default:
-			parts = append(parts, fmt.Sprintf("%s still meet the target in month %d", text.Count(l.Nodes, "node"), l.Month))
-		}
-	}
-	if parts == nil {
-		return nil
-	}
-	return notice.List{notice.Doubt("growth", "With %s more demand each month, %s.", size.PercentOf(p.Growth), text.List(parts))}
+	return notice.Each(notice.Untried, w, sentences...)
 }
 
 // caveats returns what could change the figures of a decision, the heaviest first.
 func (s *steps) caveats(p *Plan) (notes notice.List) {
 	decided := s.decided(p)
+	notes.Add(s.untriedNotes(p, notice.MayChange)...)
 	if s.declined != nil {
 		notes.Add(notice.Warning("declined-change", "With a change that cannot be undone, the target takes %s. That saves too little to propose it.", purchaseOf(s.declined.sizing, p)))
 	}
@@ -240,7 +228,6 @@ func (s *steps) caveats(p *Plan) (notes notice.List) {
 	if p.SetAside != nil {
 		notes.Add(notice.Warning("set-aside", "It would lower the mean delays to %s, but the target would then cost more to meet.", actionOf(p.SetAside)))
 	}
-	notes.Add(s.untriedNotes(p, notice.MayChange)...)
 	return notes
 }
 

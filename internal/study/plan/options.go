@@ -25,8 +25,8 @@ type Option struct {
 	Wait  audit.Range `json:"target_wait,omitzero"` // of the plan's metric, if that is a wait of all jobs
 	Cost  *Cost       `json:"cost"`                 // of the further nodes; null without prices
 
-	ratio               float64 // of the simulated mean wait to today's
-	lowMeets, highMeets bool    // all targets
+	ratio                              float64 // of the simulated mean wait to today's
+	lowMeets, expectedMeets, highMeets bool    // all targets
 }
 
 // statisticOf returns the statistic of a target on the waits of all jobs, and otherwise "".
@@ -66,13 +66,14 @@ func (s *steps) optionOf(nodes int, ratio float64) Option {
 	scaled := func(statistic string) audit.Range {
 		return s.audit.Scaled(ratio, func(seconds []float64) float64 { return record.Statistic(statistic, seconds) })
 	}
-	o := Option{Nodes: nodes, Mean: scaled("mean"), P90: scaled("p90"), P95: scaled("p95"), ratio: ratio, lowMeets: true, highMeets: true}
+	o := Option{Nodes: nodes, Mean: scaled("mean"), P90: scaled("p90"), P95: scaled("p95"), ratio: ratio, lowMeets: true, expectedMeets: true, highMeets: true}
 	for i, t := range s.targets {
 		if statisticOf(t) == "" {
 			continue
 		}
 		wait := scaled(statisticOf(t))
 		o.lowMeets, o.highMeets = o.lowMeets && meets(t, wait.Low), o.highMeets && meets(t, wait.High)
+		o.expectedMeets = o.expectedMeets && meets(t, wait.Expected)
 		if i == 0 {
 			o.Wait = wait
 		}
@@ -174,7 +175,7 @@ func (s *steps) findOptions(ctx context.Context) error {
 
 // yieldsToOptions reports whether the options replace a decision of the search, where they apply.
 func yieldsToOptions(kind Kind, cause Cause) bool {
-	return kind != Keep && kind != Change && cause != DoubtfulLoad && cause != UnknownOutcomes
+	return kind != Keep && kind != Change && cause != DoubtfulLoad && cause != UnknownOutcomes && cause != UnlistedQuotas
 }
 
 // kindOfOptions decides from today's cluster and the largest option.

@@ -52,12 +52,14 @@ type Plan struct {
 	Growth     float64 `json:"monthly_growth,omitempty"`
 
 	// These describe the setup that the decision leaves the cluster with.
-	After      *Point       `json:"after"`                 // null if the plan cannot tell
-	AfterRange *audit.Range `json:"after_range,omitempty"` // of the wait: by the options, or under other assumptions
-	Offer      string       `json:"offer,omitempty"`       // whose nodes to buy; "" for more of today's
-	Offers     size.Offers  `json:"offers,omitempty"`
-	Mix        *size.Mix    `json:"own_or_rent,omitempty"`
-	Currency   string       `json:"currency,omitempty"`
+	After      *Point         `json:"after"`                 // null if the plan cannot tell
+	AfterRange *audit.Range   `json:"after_range,omitempty"` // of the wait: by the options, or under other assumptions
+	Checks     []Check        `json:"other_assumptions,omitempty"`
+	Lifetime   *size.Lifetime `json:"lifetime,omitempty"` // with growth
+	Offer      string         `json:"offer,omitempty"`    // whose nodes to buy; "" for more of today's
+	Offers     size.Offers    `json:"offers,omitempty"`
+	Mix        *size.Mix      `json:"own_or_rent,omitempty"`
+	Currency   string         `json:"currency,omitempty"`
 
 	AsIs        *Sizing `json:"as_is"`        // null if the load is in doubt
 	WithChanges *Sizing `json:"with_changes"` // null if the advice has none
@@ -105,6 +107,7 @@ const (
 	UnexplainedWaits Cause = "unexplained-waits" // the simulation does not reproduce the record
 	Unconfirmed      Cause = "unconfirmed"       // despite a good match, only the simulation meets the targets
 	UnknownLimits    Cause = "unknown-limits"
+	UnlistedQuotas   Cause = "unlisted-quotas" // the dump was not allowed to list them
 	TooShort         Cause = "too-short"
 	UnknownOutcomes  Cause = "unknown-outcomes" // the run ends before its jobs do
 	NoPrice          Cause = "no-price"         // of the owned nodes, to weigh against rented ones

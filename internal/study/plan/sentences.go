@@ -190,6 +190,8 @@ func (s *steps) obstacle(p *Plan) (because string, more []string) {
 			return "it covers only " + tableprint.Rounded(p.Input.Seconds) + ", too little for waits as long as the target", []string{"Use a log of some weeks."}
 		}
 		return "it is too short to confirm a change on jobs that did not choose it", []string{"Use a log with several busy periods."}
+	case UnlistedQuotas:
+		return "the dump lacks quotas: it was not allowed to list " + text.List(s.unlistedQuotas()), nil
 	case NoPrice:
 		return "the owned nodes have no price to weigh against the rented ones", nil
 	case UnknownOutcomes:

@@ -120,7 +120,7 @@ func Read(path string) (*Plan, error) {
 	p := &Plan{}
 	isWhole, err := study.ReadAnswer(path, p)
 	isDecided := p.Kind != CannotTell && p.Kind != Options && p.Kind != OutOfReach
-	lacksOptions := len(p.Options) == 0 || p.Today.Recorded == nil || !p.ByOptions
+	lacksOptions := len(p.Options) == 0 || p.Today.Recorded == nil || p.Waiting == nil || !p.ByOptions
 	needsOptions := p.ByOptions || p.Kind == Options || p.Kind == OutOfReach
 	switch {
 	case err != nil:

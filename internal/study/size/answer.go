@@ -39,6 +39,7 @@ type Answer struct {
 	Findings    notice.Findings `json:"findings"`
 
 	question *Question
+	first    *search // of the first policy
 }
 
 // PolicyResult is the answer for one policy.

@@ -4,12 +4,10 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // Growth is followed for at most this many months, and up to this factor of demand.
@@ -24,6 +22,9 @@ type Lifetime struct {
 	Breaks bool    `json:"breaks"` // false: the targets still hold in Month, the last that was tried
 	Month  int     `json:"month"`  // 0 is today
 	Demand float64 `json:"demand"` // in that month, over today's
+
+	// SamePeaks is the other end: there the new jobs arrive with today's, and here at other times.
+	SamePeaks *Lifetime `json:"at_same_peaks,omitempty"`
 }
 
 func (q *Question) checkGrowth() error {
@@ -40,56 +41,73 @@ func (q *Question) checkGrowth() error {
 	return nil
 }
 
-// lifetime bisects the months for the first in which a cluster misses the targets.
-func (s *search) lifetime(nodes int) (Lifetime, error) {
+// LifetimeOf finds both ends of a cluster's lifetime under a monthly growth. holds judges a factor of today's demand.
+func LifetimeOf(nodes int, growth float64, holds func(factor float64, samePeaks bool) (bool, error)) (Lifetime, error) {
 	factors := []float64{1}
 	for len(factors) <= maxMonths && factors[len(factors)-1] < maxGrowth {
-		factors = append(factors, factors[len(factors)-1]*(1+s.q.Growth))
+		factors = append(factors, factors[len(factors)-1]*(1+growth))
 	}
-	today := cmp.Or(s.q.evaluator.Base.Scale.Demand, 1)
-	q := &Question{Targets: s.q.Targets, Seeds: s.q.Seeds, Parallel: s.q.Parallel,
-		AllowNeverFits: s.q.AllowNeverFits, AllowOverload: s.q.AllowOverload, loadVaries: true, evaluator: s.q.evaluator}
-	for _, factor := range factors {
-		q.Values = append(q.Values, []string{strconv.FormatFloat(today*factor, 'g', 6, 64)})
+	var ends []Lifetime
+	for _, samePeaks := range []bool{false, true} {
+		last := len(factors) - 1
+		held, broken := -1, last+1
+		for broken-held > 1 {
+			month := (held + broken) / 2
+			if broken > last { // the steps double, because a run far beyond the breaking point is slow
+				month = min(last, max(0, 2*held+1))
+			}
+			ok, err := holds(factors[month], samePeaks)
+			switch {
+			case err != nil:
+				return Lifetime{}, err
+			case ok:
+				held = month
+			default:
+				broken = month
+			}
+		}
+		month := min(broken, last)
+		ends = append(ends, Lifetime{Nodes: nodes, Breaks: broken <= last, Month: month, Demand: factors[month]})
 	}
-	q.Build = func(month int) (*scenario.Scenario, error) {
-		demand, err := file.Set("--growth", "scale.demand", q.Values[month][0])
-		if err != nil {
-			return nil, err
-		}
-		return s.q.withNodes(nodes, demand)
-	}
-	months := &search{ctx: s.ctx, q: q, label: s.label, need: s.need, points: make([]*Point, len(factors)), runs: s.runs}
-	defer months.ahead.Close()
-	// Copies renumber the jobs, so Excluded, which compares the jobs that never fit, has no meaning here.
-	breaks := func(p *Point) bool { return p.SeedsMet < s.need || p.Overloaded }
-
-	// The steps double, because a run far beyond the breaking point is slow.
-	holds, last := -1, len(factors)-1
-	for month := 0; holds < last; month = min(last, 2*month+1) {
-		if err := months.visitBefore(slices.Values(doubledSteps(month, last)), month); err != nil {
-			return Lifetime{}, err
-		}
-		if !breaks(months.points[month]) {
-			holds = month
-			continue
-		}
-		if err := months.bisect(month, breaks); err != nil {
-			return Lifetime{}, err
-		}
-		month = months.firstWith(breaks)
-		return Lifetime{Nodes: nodes, Breaks: true, Month: month, Demand: factors[month]}, nil
-	}
-	return Lifetime{Nodes: nodes, Month: last, Demand: factors[last]}, nil
+	ends[0].SamePeaks = &ends[1]
+	return ends[0], nil
 }
 
-// doubledSteps returns the months that lifetime tries after one in which the targets hold.
-func doubledSteps(month, last int) (months []int) {
-	for month < last {
-		month = min(last, 2*month+1)
-		months = append(months, month)
+// lifetime judges the months by the simulation alone.
+func (s *search) lifetime(nodes int) (Lifetime, error) {
+	today := cmp.Or(s.q.evaluator.Base.Scale.Demand, 1)
+	uncorrected := s.over(nil, nil)
+	uncorrected.record = nil
+	return LifetimeOf(nodes, s.q.Growth, func(factor float64, samePeaks bool) (bool, error) {
+		more, err := record.Sets("scale.demand", strconv.FormatFloat(today*factor, 'g', 6, 64), "scale.samePeaks", strconv.FormatBool(samePeaks))
+		if err != nil {
+			return false, err
+		}
+		p, err := uncorrected.aside(nodes, more...)
+		return err == nil && p.SeedsMet >= s.need && !p.Overloaded, err
+	})
+}
+
+// Outcome words both ends, to follow a number of nodes.
+func (l Lifetime) Outcome() string {
+	if l.Breaks {
+		return fmt.Sprintf("miss the target from month %d%s", l.Month, l.otherEnd())
 	}
-	return months
+	return fmt.Sprintf("still meet the target in month %d%s", l.Month, l.otherEnd())
+}
+
+// otherEnd is a clause on SamePeaks, or "" if both ends agree.
+func (l Lifetime) otherEnd() string {
+	const condition = " if the new jobs come at today's peaks"
+	switch other := l.SamePeaks; {
+	case other == nil || other.Breaks == l.Breaks && other.Month == l.Month:
+		return ""
+	case !other.Breaks:
+		return ", or later" + condition
+	case l.Breaks:
+		return fmt.Sprintf(", or month %d"+condition, other.Month)
+	}
+	return fmt.Sprintf(", but not from month %d"+condition, l.SamePeaks.Month)
 }
 
 func (l Lifetime) sentence(growth float64) string {
@@ -101,6 +119,6 @@ func (l Lifetime) sentence(growth float64) string {
 	if l.Breaks {
 		outcome = "break"
 	}
-	return fmt.Sprintf("If demand grows by %s a month, the targets %s on %s in month %d, at %.2f times today's demand.",
-		PercentOf(growth), outcome, cluster, l.Month, l.Demand)
+	return fmt.Sprintf("If demand grows by %s a month, the targets %s on %s in month %d, at %.2f times today's demand%s.",
+		PercentOf(growth), outcome, cluster, l.Month, l.Demand, l.otherEnd())
 }

@@ -283,6 +283,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 		a.Warnings = append(notice.List{}, a.Warnings.Without(notice.LateWork)...)
 	}
 	a.Findings = record.Findings(a.ownNotes(), a.Assumptions, a.Warnings, true)
+	a.first = searches[0]
 	a.Offers = a.Policies[0].Offers
 	if !a.SeedsDiffer() {
 		a.Confidence = 0

@@ -1,0 +1,121 @@
+package plan
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"strconv"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// Check is the decided cluster under one other assumption.
+type Check struct {
+	Assumption string   `json:"assumption"`
+	Wait       *float64 `json:"seconds"` // null if some jobs never start
+	Met        bool     `json:"met"`
+}
+
+// An assumption has the words that follow "with", and the pairs for record.Sets.
+type assumption struct {
+	words string
+	pairs []string
+}
+
+// assumptions returns the main ones that the scenario leaves open.
+func (s *steps) assumptions() (list []assumption) {
+	if len(s.file.Scale.TenantDemand) == 0 {
+		list = append(list, assumption{"5% more demand", s.moreDemand(1.05, true)})
+	}
+	policy := s.today.Policies[0].Name
+	hasPods := policy != "backfill" && policy != "slurm"
+	if hasPods && s.file.Timing == (file.Timing{}) {
+		list = append(list, assumption{"the start-up times of Kubernetes", []string{"timing", "kubernetes"}})
+	}
+	return list
+}
+
+func (s *steps) moreDemand(factor float64, atPeaks bool) []string {
+	factor *= cmp.Or(s.file.Scale.Demand, 1)
+	return []string{"scale.demand", strconv.FormatFloat(factor, 'g', 6, 64), "scale.samePeaks", strconv.FormatBool(atPeaks)}
+}
+
+// try judges the decided cluster with some changes, by the method that decided it.
+func (s *steps) try(ctx context.Context, p *Plan, pairs []string) (Check, error) {
+	decided := s.decided(p)
+	s.Evaluator.Base = decided.base
+	if !p.ByOptions {
+		point, met, err := decided.answer.Try(ctx, pairs...)
+		if err != nil {
+			return Check{}, err
+		}
+		return Check{Wait: pointOf(point, p.Metric).Wait, Met: met}, nil
+	}
+	q, err := s.sizeQuestion(only(p.After.Nodes))
+	if err != nil {
+		return Check{}, err
+	}
+	mean, err := s.meanWait(ctx, q, p.After.Nodes, pairs...)
+	o := s.optionOf(p.After.Nodes, mean/s.todaysMean)
+	return Check{Wait: &o.Wait.Expected, Met: o.expectedMeets}, err
+}
+
+// testFirmness runs the decided cluster under each assumption, and follows its growth. Rented pools answer more
+// demand with a higher bill, so a mix is not tested.
+func (s *steps) testFirmness(ctx context.Context, p *Plan) error {
+	if p.After == nil || p.After.Wait == nil || p.Mix != nil {
+		return nil
+	}
+	wait := *p.After.Wait
+	spread := &audit.Range{Low: wait, Expected: wait, High: wait}
+	for _, a := range s.assumptions() {
+		check, err := s.try(ctx, p, a.pairs)
+		if err != nil {
+			return fmt.Errorf("trying the plan with %s: %w", a.words, err)
+		}
+		check.Assumption = a.words
+		p.Checks = append(p.Checks, check)
+		spread.Low, spread.High = min(spread.Low, file.Or(check.Wait, wait)), max(spread.High, file.Or(check.Wait, wait))
+	}
+	p.AfterRange = cmp.Or(p.AfterRange, spread)
+	if s.Growth != 0 {
+		lifetime, err := size.LifetimeOf(p.After.Nodes, s.Growth, func(factor float64, atPeaks bool) (bool, error) {
+			check, err := s.try(ctx, p, s.moreDemand(factor, atPeaks))
+			return check.Met, err
+		})
+		if err != nil {
+			return err
+		}
+		p.Lifetime = &lifetime
+	}
+	s.conclude(p)
+	return nil
+}
+
+// firmnessNotes names the assumptions and the growth that overturn the decision.
+func (p *Plan) firmnessNotes() (notes notice.List) {
+	var parts []string
+	for _, c := range p.Checks {
+		switch {
+		case c.Met:
+		case file.Or(c.Wait, math.Inf(1)) > p.Bound:
+			parts = append(parts, fmt.Sprintf("with %s (%s %s)", c.Assumption, metrics.Title(p.Metric), tableprint.RoundedWait(c.Wait)))
+		default: // by overload, or another target
+			parts = append(parts, "with "+c.Assumption)
+		}
+	}
+	if parts != nil {
+		notes.Add(notice.Doubt("overturned", "The plan misses the target %s.", text.List(parts)))
+	}
+	if l := p.Lifetime; l != nil {
+		notes.Add(notice.Doubt("growth", "With %s more demand each month, %s %s.", size.PercentOf(p.Growth), text.Count(l.Nodes, "node"), l.Outcome()))
+	}
+	return notes
+}
