@@ -133,7 +133,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"size advice/scenario.yaml" + target, []string{"With the advice", "the p95 wait was 18h", "the record does not confirm"}},
 		{"size calm.yaml --policy gang --set 'queues=[{name: default, quota: {gpu: 16}}]' --headroom 200%" + target, []string{"quotas must grow"}},
 		{"size few.csv --nodes 2x8 --policy gang" + target, []string{"A log of 2 jobs hardly shows the demand"}},
-		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Change nothing", "16 GPUs for each user"}},
+		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Change nothing", "limited to 16 GPUs?"}},
 		{"size calm.yaml --policy gang" + target, []string{"Today's 2 nodes meet the target", "Headroom is your choice"}},
 		{"size " + gridlock + " --vary nodes=4..8" + target, []string{"under per-pod gangs can deadlock"}},
 		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"Today's 1 node misses"}},

@@ -63,7 +63,10 @@ var findingCases = []struct{ line, codes string }{
 	{"plan -f failing.yaml --growth 10%", "random-failures short-log growth"},
 	{"plan -f rented.yaml", "no-price"},
 	{"plan -f quotas.yaml --policy kueue --forbid borrowing", "untried"},
-	{"plan -f poor.yaml", "unexplained-waits poor-match"},
+	{"plan -f poor.yaml", "doubtful-load"},
+	{"plan -f poor.yaml --accept-load", "unexplained-waits poor-match"},
+	{"plan held.csv --nodes 2x8 --accept-load", "room-in-record"},
+	{"plan steady.csv --nodes 2x8 --target max<=1m", "unvalidated-changes overturned"},
 	{"plan twelve.csv --nodes 8x8 --policy kueue", "too-short"},
 	{"plan oneuser.csv --nodes 2x8 --policy kueue", "doubtful-load"},
 	{"plan teams.csv --nodes 2x8 --policy kueue", "unknown-limits"},
@@ -71,6 +74,13 @@ var findingCases = []struct{ line, codes string }{
 
 func inFolderWithDoubts(t *testing.T) {
 	t.Chdir(t.TempDir())
+	held, steady := "submit_seconds,duration_seconds,gpus,recorded_wait_seconds\n", "submit_seconds,duration_seconds,gpus\n"
+	for i := range 60 {
+		held += fmt.Sprintf("%d,3000,8,5000\n", 10_000*i)
+		steady += fmt.Sprintf("%d,25000,8\n", 10_000*i)
+	}
+	write(t, "held.csv", held)
+	write(t, "steady.csv", steady)
 	scenario := func(name, workload, rest string) {
 		write(t, name+".yaml", "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\n"+
 			"workload: {"+workload+"}\n"+rest+"\n")

@@ -190,7 +190,6 @@ func TestPlanCannotTell(t *testing.T) {
 	}
 	inRecordedLogs(t)
 	for flags, want := range map[string]plan.Cause{
-		"late-jobs.csv.gz --nodes 4x8 --target p95<=1h":                                plan.UnknownLimits,
 		"reacting.csv.gz --nodes 6x8 --accept-load":                                    plan.UnexplainedWaits, // the log is that of 8 nodes
 		"late-jobs.csv.gz --nodes 400x8":                                               plan.DoubtfulLoad,
 		"late-jobs.csv.gz --nodes 4x8 --set workload.trace.window.to=6h --accept-load": plan.TooShort,
@@ -199,6 +198,18 @@ func TestPlanCannotTell(t *testing.T) {
 		if p.Obstacle != want || p.Nodes.ToBuy != nil || !strings.HasPrefix(p.Decision, "This log cannot tell") {
 			t.Errorf("%s: %s, want %s: %s", flags, p.Obstacle, want, p.Decision)
 		}
+	}
+}
+
+func TestAPlanWithOptionsIsStoredWhole(t *testing.T) {
+	inRecordedLogs(t)
+	for target, want := range map[string]plan.Kind{"": plan.Options, " --target p95<=1h": plan.OutOfReach} {
+		dir := t.TempDir()
+		p := answerOf[plan.Plan](t, "plan late-jobs.csv.gz --nodes 4x8 --price 2 --out "+dir+target)
+		if p.Kind != want || p.Nodes.ToBuy != nil || len(p.Options) != 2 || p.Options[1].Cost.Amount != 2*8*2*720 {
+			t.Errorf("%s, want %s: %+v", p.Kind, want, p.Options)
+		}
+		wantHeadline(t, []string{pageOf(t, dir)}, "Why jobs waited", "What more nodes would give")
 	}
 }
 
@@ -227,10 +238,8 @@ func TestPlansOfPublicLogs(t *testing.T) {
 	theta := answerOf[plan.Plan](t, "plan thetagpu/jobs.csv.gz --nodes 24x1")
 	wantHeadline(t, theta.Reasons, "Poor match", "outages")
 	openb := answerOf[plan.Plan](t, "plan openb-v2023/openb_pod_list_default.csv --nodes openb-v2023/openb_node_list_gpu_node.csv")
-	for _, p := range []plan.Plan{theta, openb} {
-		if p.Kind != plan.CannotTell || p.Nodes.AsIs != nil || p.Nodes.WithChanges != nil {
-			t.Errorf("%s: %s", p.Input.Name, p.Decision)
-		}
+	if theta.Kind != plan.Options || openb.Kind != plan.CannotTell || theta.Nodes.AsIs != nil || openb.Nodes.AsIs != nil {
+		t.Errorf("ThetaGPU: %s OpenB: %s", theta.Decision, openb.Decision)
 	}
 }
 

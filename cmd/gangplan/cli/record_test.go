@@ -111,7 +111,7 @@ func TestLimitsOfUsersAreNoQuotas(t *testing.T) {
 	if f.Recommended != nil {
 		t.Errorf("recommended %v", f.Recommended)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "missed the target as recorded", "More nodes are not shown", "16 GPUs for each user")
+	wantHeadline(t, f.Sentences[:f.Headline], "missed the target as recorded", "More nodes are not shown", "limited to 16 GPUs?")
 }
 
 // A quarter of the jobs is held for 4 hours on 16 half-used nodes. With the holds, the p95 on 10 nodes is 4h45m.
@@ -311,7 +311,7 @@ func TestAStatedFigureBoundsAHigherQuantile(t *testing.T) {
 func TestHeldJobsAreNotBlamedOnOutages(t *testing.T) {
 	inRecordedLogs(t)
 	_, headline := briefOf(t, "backtest long-holds.csv.gz --nodes 12x8")
-	wantHeadline(t, []string{headline}, "4 outages of 8.9h in all, with only 4% of the waiting")
+	wantHeadline(t, []string{headline}, "94% of the waiting was beside free GPUs")
 
 	log := "id,submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
 	for hour := range 200 { // nothing starts from hour 150 to hour 170
@@ -323,7 +323,7 @@ func TestHeldJobsAreNotBlamedOnOutages(t *testing.T) {
 	}
 	write(t, "outage.csv", log)
 	_, headline = briefOf(t, "backtest outage.csv --nodes 10x8")
-	wantHeadline(t, []string{headline}, "A likely cause is 1 outage")
+	wantHeadline(t, []string{headline}, "100% of the waiting was for outages")
 }
 
 func TestTheNextCommandHasOnlyTheGivenOverrides(t *testing.T) {

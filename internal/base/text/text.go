@@ -104,6 +104,9 @@ func Sentence(clause string) string {
 	if word != "" && strings.Trim(word, "abcdefghijklmnopqrstuvwxyz") == "" {
 		clause = strings.ToUpper(clause[:1]) + clause[1:]
 	}
+	if strings.HasSuffix(clause, "?") {
+		return clause
+	}
 	return strings.TrimSuffix(clause, ".") + "."
 }
 

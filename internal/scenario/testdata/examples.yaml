@@ -157,7 +157,7 @@ workload:
 ---
 scale: {load: 1.5, cluster: 2}
 ---
-scale: {demand: 1.5, tenantDemand: {vision: 2}}
+scale: {demand: 1.5, samePeaks: true, tenantDemand: {vision: 2}}
 workload:
   start: warm
   resample: days

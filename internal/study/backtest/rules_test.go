@@ -92,7 +92,7 @@ func TestTheHeadlineHasEveryDoubt(t *testing.T) {
 	}{
 		{"", func(*Report) {}},
 		{"", func(r *Report) { r.Rows[0].Recorded = 2400 }},
-		{"does not show the cause", func(r *Report) { r.Rows[0].Recorded = 2500 }},
+		{"why jobs waited", func(r *Report) { r.Rows[0].Recorded = 2500 }},
 		{"Check the nodes", func(r *Report) { r.Rows[0].Raw = 2500 }},
 		{"p95 wait matches poorly", func(r *Report) {
 			r.Match, r.Rows = record.Good, append(r.Rows, Row{Size: file.AllSizes, Statistic: "p95", Recorded: 400})

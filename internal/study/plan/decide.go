@@ -236,9 +236,8 @@ func (s *sizing) at(nodes int) *size.Point {
 }
 
 func (s *steps) evidence(p *Plan) evidence {
-	isSample := s.file.Workload.Trace != nil || s.file.Workload.Synthetic != nil
 	e := evidence{verdict: s.all.advice.Verdict, limits: p.Limits, lacksQuotas: s.unlistedQuotas() != nil,
-		tooShort: s.tooShort || isSample && s.advice.HeldOutJobs == 0 || s.isShortForTargets(p)}
+		tooShort: s.tooShort || s.holdsNoJobsOut() && p.Input.Seconds < sixDays || s.isShortForTargets(p)}
 	if s.asIs == nil {
 		e.verdict = advise.Doubtful
 		return e
@@ -254,6 +253,12 @@ func (s *steps) evidence(p *Plan) evidence {
 		e.curesDeadlock = s.asIs.has(notice.Deadlocks) && !s.withChanges.has(notice.Deadlocks)
 	}
 	return e
+}
+
+// holdsNoJobsOut reports whether a log or a drawn workload has too few jobs to validate any change.
+func (s *steps) holdsNoJobsOut() bool {
+	isSample := s.file.Workload.Trace != nil || s.file.Workload.Synthetic != nil
+	return isSample && s.advice.HeldOutJobs == 0
 }
 
 // unlistedQuotas returns the resources with quotas that a dump lacks.

@@ -135,7 +135,7 @@ func (s *steps) doubts(p *Plan) (notes notice.List) {
 	if s.file.Workload.Trace != nil && p.Input.Seconds < sixDays {
 		notes.Add(notice.Doubt(notice.ShortLog, "this rests on a log of only %s", tableprint.Rounded(p.Input.Seconds)))
 	}
-	if s.all.advice.Verdict == advise.TooShort && *p.Nodes.ToBuy > 0 {
+	if (s.all.advice.Verdict == advise.TooShort || s.holdsNoJobsOut()) && *p.Nodes.ToBuy > 0 {
 		notes.Add(notice.Doubt(unvalidated, "The log has too few jobs to validate a change, which might spare nodes."))
 	}
 	if len(p.Offers.Undecided()) > 0 {

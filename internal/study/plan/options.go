@@ -50,7 +50,8 @@ func (s *steps) optionsApply() bool {
 // auditToday audits the log if it is the record of today's cluster.
 func (s *steps) auditToday() {
 	match := s.today.Record.Match
-	if !record.CanBacktest(s.today) || s.today.Nodes() == 0 || match != nil && match.Nodes != s.today.Nodes() {
+	hadOtherNodes := match != nil && match.Nodes != s.today.Nodes() || record.Doubts(s.today).Has(notice.LogExceedsCluster)
+	if !record.CanBacktest(s.today) || s.today.Nodes() == 0 || hadOtherNodes {
 		return
 	}
 	s.audit = record.Audit(s.today)

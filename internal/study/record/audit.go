@@ -3,11 +3,14 @@ package record
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -38,7 +41,21 @@ func Audit(s *scenario.Scenario) *audit.Audit {
 	for _, o := range UseOf(s).Outages {
 		log.Outages = append(log.Outages, audit.Outage(o))
 	}
-	return audit.Of(log)
+	a := audit.Of(log)
+	if a != nil && HasRealLimits(s) {
+		a.EvidentLimits = slices.DeleteFunc(a.EvidentLimits, func(l audit.Limit) bool { return isStated(s, l) })
+	}
+	return a
+}
+
+// isStated reports whether a scenario with real limits leaves no question about an evident one. An import has all
+// limits of its site, and any other scenario those of its queues.
+func isStated(s *scenario.Scenario, l audit.Limit) bool {
+	isQuota := func(q quota.Queue) bool {
+		return l.GPUs != nil && float64(q.Nominal[topology.GPU]) == *l.GPUs*topology.Milli
+	}
+	f := s.Parsed()
+	return f.Slurm != nil || f.Cluster.Imported || l.Queue != "" || slices.ContainsFunc(s.Config.Queues, isQuota)
 }
 
 // HasRealLimits reports whether a scenario has limits that the site has stated. Guessed quotas are none, nor is
@@ -52,7 +69,9 @@ func HasRealLimits(s *scenario.Scenario) bool {
 // SmallerCluster returns a doubt if jobs waited as if the cluster were far smaller, and the value of --nodes that
 // the log shows. The audit may be nil.
 func SmallerCluster(s *scenario.Scenario, a *audit.Audit) (doubt notice.List, nodes string) {
-	if a == nil || s.Nodes() == 0 || HasRealLimits(s) || !a.SuggestsFewerGPUs() {
+	const startUp = 60 // seconds that jobs can wait on any cluster
+	hardlyWaits := a == nil || a.Scaled(1, stats.Mean).Expected < startUp
+	if hardlyWaits || s.Nodes() == 0 || HasRealLimits(s) || !a.SuggestsFewerGPUs() {
 		return nil, ""
 	}
 	all := scenario.InService(s.Config).Total()[topology.GPU] / topology.Milli

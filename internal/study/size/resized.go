@@ -42,6 +42,8 @@ func (a *Answer) Try(ctx context.Context, pairs ...string) (p *Point, met bool, 
 		return s, err
 	})
 	single.ctx = ctx
+	single.runs.searches.Add(1)
+	defer single.runs.searches.Add(-1)
 	defer single.ahead.Close()
 	if err := single.visit(0); err != nil {
 		return nil, false, err

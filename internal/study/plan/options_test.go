@@ -1,0 +1,45 @@
+package plan
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/study/advise"
+)
+
+func TestKindOfOptions(t *testing.T) {
+	meets, mayMeet, misses := Option{lowMeets: true, highMeets: true}, Option{lowMeets: true}, Option{}
+	for _, c := range []struct {
+		today, largest Option
+		isDefault      bool
+		want           Kind
+	}{
+		{meets, meets, false, Keep},
+		{misses, meets, false, Buy},
+		{misses, mayMeet, false, Options},
+		{misses, misses, false, OutOfReach},
+		{misses, misses, true, Options},
+	} {
+		if got := kindOfOptions(c.today, c.largest, c.isDefault); got != c.want {
+			t.Errorf("%+v: %s", c, got)
+		}
+	}
+}
+
+func TestARefusedChangeGivesItsReason(t *testing.T) {
+	for reason, want := range map[string]string{"job a would stall": "topology: job a would stall.", "forbidden": "might spare nodes."} {
+		s := &steps{all: &proposal{advice: &advise.Answer{Untried: []advise.Untried{{Name: "topology", Reason: reason}}}}}
+		notes := s.untriedNotes(&Plan{Nodes: Nodes{ToBuy: new(1)}}, notice.MayChange)
+		if len(notes) != 1 || !strings.HasSuffix(notes[0].Text, want) {
+			t.Errorf("%s: %v", reason, notes)
+		}
+	}
+}
+
+func TestOnlyAssumptionsThatOverturnAreNamed(t *testing.T) {
+	p := &Plan{Metric: "wait.p95_seconds", Bound: 600, Checks: []Check{{"this", new(60.0), true}, {"that", new(1200.0), false}}}
+	if notes := p.firmnessNotes(); len(notes) != 1 || notes[0].Text != "The plan misses the target with that (p95 wait 20m)." {
+		t.Error(notes)
+	}
+}
