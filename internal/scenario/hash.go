@@ -177,7 +177,7 @@ func (id *identity) addWorkload(w *file.Workload, scale *file.Scale, traceSHA256
 		id.Load = 0
 	}
 	if scale.ChangesDemand() {
-		id.Growth = file.Scale{Demand: scale.Demand, TenantDemand: scale.TenantDemand}
+		id.Growth = file.Scale{Demand: scale.Demand, SamePeaks: scale.SamePeaks, TenantDemand: scale.TenantDemand}
 	}
 	id.Resampled, id.Rules = w.Resample == "days", w.Rules
 	if w.Trace != nil {

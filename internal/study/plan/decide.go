@@ -327,7 +327,7 @@ func (s *steps) reachableTarget(p *Plan) string {
 	case len(s.targets) > 1:
 		return ""
 	case p.Kind == Options, p.Kind == OutOfReach:
-		lowest, today = p.largestOption().Wait.High, *p.Today.Recorded
+		lowest, today = p.largestOption().Wait.High, clearGain**p.Today.Recorded
 	case lacksSize && file.Or(p.Match, "") != record.Poor && p.AsIs.At(p.Nodes.Today) != nil:
 		lowest, today = room*max(p.Bound, p.lowestWait()), p.AsIs.waitAt(p.Nodes.Today)
 	default:

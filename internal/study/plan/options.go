@@ -16,6 +16,9 @@ import (
 // sixDays is in seconds. A shorter log lacks the cycle of a week.
 const sixDays = 6 * 24 * 3600
 
+// clearGain is the share of today's wait below which another is worth naming.
+const clearGain = 0.9
+
 // Option is the waits that the recorded jobs would have had on more nodes.
 type Option struct {
 	Nodes int         `json:"nodes"`

@@ -14,9 +14,14 @@ func (p *Plan) increase(o Option) string {
 	return fmt.Sprintf("%.0f%%", 100*float64(o.Nodes-p.Nodes.Today)/float64(p.Nodes.Today))
 }
 
+// nodesFallShort reports whether even the largest option misses the user's target, or hardly helps.
+func (p *Plan) nodesFallShort() bool {
+	return p.Kind == OutOfReach || p.largestOption().Wait.Low > clearGain**p.Today.Recorded
+}
+
 // Featured returns the option that the decision names, for the kinds Options and OutOfReach.
 func (p *Plan) Featured() Option {
-	if p.Kind == OutOfReach {
+	if p.nodesFallShort() {
 		return p.largestOption()
 	}
 	return p.Options[(len(p.Options)-1)/2]
@@ -35,7 +40,7 @@ func (p *Plan) optionsDecision() string {
 		return fmt.Sprintf("Buy %s: these jobs' %s of %s would then be %s.", purchase, wait, today, p.Purchase.Wait)
 	case p.Kind == OutOfReach && len(p.Targets) > 1:
 		return fmt.Sprintf("Even %s more nodes would not meet all targets.", p.increase(o))
-	case p.Kind == OutOfReach:
+	case p.nodesFallShort():
 		return fmt.Sprintf("Even %s more nodes would leave the %s at %s.", p.increase(o), wait, o.Wait)
 	}
 	return fmt.Sprintf("With %s more nodes, these jobs' %s of %s would be %s.", p.increase(o), wait, today, o.Wait)

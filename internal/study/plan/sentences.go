@@ -105,7 +105,11 @@ func (s *steps) reasons(p *Plan) (list []string) {
 	}
 	list = append(list, s.todaySentence(p))
 	if p.ByOptions && p.Nodes.AsIs != nil {
-		list = append(list, "The simulation alone meets the target on "+text.Count(*p.Nodes.AsIs, "node")+".")
+		sentence := "The simulation alone meets the target on " + text.Count(*p.Nodes.AsIs, "node")
+		if p.Limits == record.LimitsGuessed {
+			sentence += ", if the guessed limits grow too"
+		}
+		list = append(list, sentence+".")
 	}
 	switch {
 	case p.Kind == CannotTell && p.HasPatches():
