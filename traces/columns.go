@@ -2,6 +2,7 @@ package traces
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -34,11 +35,12 @@ const (
 	roleCPUs
 	roleState
 	rolePodSets
+	roleCluster
 	numRoles
 )
 
 var roleNames = [numRoles]string{"submit", "start", "end", "duration", "recorded_wait",
-	"eligible", "not_before", "requested_time", "id", "gpus", "nodes", "cpus", "state", podSetsKey}
+	"eligible", "not_before", "requested_time", "id", "gpus", "nodes", "cpus", "state", podSetsKey, "cluster"}
 
 // commonNames lists the tableread.Key of columns by field, the best first. A unit may follow the name
 // of a time. walltime is absent: it means a limit as often as a duration.
@@ -63,14 +65,20 @@ var commonNames = []struct{ field, names string }{
 	{"eligible", "eligible eligibletime timeeligible eligibleat"},
 	{"recorded_queue", "vc virtualcluster"},
 	{"state", "state status jobstate"},
+	{gpuTypeField, "gputype gpumodel gpukind gpuproduct gpuname gpusku acceleratortype acceleratormodel requestedgputype"},
+	{"cluster", "cluster clustername clusterid site datacenter region"},
 	{podSetsKey, podSetsKey},
 }
 
+// gpuTypeField keeps a job to the GPU model that it had. A mapping may call it gpu_type.
+const gpuTypeField = "slurm_gpu_type"
+
 // binding is the column of a field.
 type binding struct {
-	column int    // -1 if there is none
-	unit   int64  // ns of a plain number; 0 if nothing states it
-	key    string // if not empty, the cell is a list of KEY=VALUE, and this key has the value
+	column   int    // -1 if there is none
+	constant string // the value of every row, if there is no column
+	unit     int64  // ns of a plain number; 0 if nothing states it
+	key      string // if not empty, the cell is a list of KEY=VALUE, and this key has the value
 
 	// Points in time only.
 	utc    bool // the column's name says so
@@ -83,10 +91,23 @@ type mapping struct {
 	header  []string
 	bound   map[string]binding // by the name of a role or a slot
 	roles   [numRoles]binding
-	plain   []struct{ slot, column int }
+	plain   []slotBinding
 	renamed []renaming
 	own     bool // the header is that of this package's writers, so values are read back unchanged
+
+	isMapped       bool  // the file is a table, and the user's mapping suits it
+	identifiesJobs bool  // it has a column of ids
+	partColumns    []int // see ofPart
+	watched        []watchedColumn
+	assumedUnits   []role // whose unit only the format gives
 }
+
+type slotBinding struct {
+	slot int
+	binding
+}
+
+func (b *binding) exists() bool { return b.column >= 0 || b.constant != "" }
 
 // renaming is a field whose columns were recognised by other names. A point in time may have two.
 type renaming struct {
@@ -95,7 +116,7 @@ type renaming struct {
 }
 
 func (n renaming) String() string {
-	return n.field + " from " + text.List(lists.Map(n.columns, quoteName))
+	return mappedName(n.field) + " from " + text.List(lists.Map(n.columns, quoteName))
 }
 
 // forgetRenaming keeps a field out of the assumption that lists the recognised names.
@@ -103,7 +124,7 @@ func (m *mapping) forgetRenaming(f role) {
 	m.renamed = slices.DeleteFunc(m.renamed, func(n renaming) bool { return n.field == roleNames[f] })
 }
 
-func (m *mapping) has(f role) bool { return m.roles[f].column >= 0 }
+func (m *mapping) has(f role) bool { return m.roles[f].exists() }
 
 func (m *mapping) uses(column int) bool {
 	for _, b := range m.bound {
@@ -144,7 +165,10 @@ func (r *reading) bind(header []string) error {
 		name, column, _ := strings.Cut(pair, "=")
 		if at := tableread.Column(header, column); at >= 0 {
 			field, unit := splitUnit(name)
-			r.set(field, binding{column: at, unit: unit})
+			isNew := r.set(field, binding{column: at, unit: unit})
+			if isNew && unit != 0 && tableread.UnitInName(column) == 0 {
+				r.assumedUnits = append(r.assumedUnits, role(slices.Index(roleNames[:], field)))
+			}
 		}
 	}
 	if r.format.columns == "" {
@@ -162,6 +186,8 @@ func (r *reading) bind(header []string) error {
 			return r.table.HeaderError(i, name, "the column is duplicated")
 		}
 	}
+	r.findIdentity()
+	r.watchUnused()
 	return r.requireColumns()
 }
 
@@ -169,18 +195,28 @@ func (r *reading) bindGiven() error {
 	known := slices.Concat(roleNames[:], slotNames)
 	for _, name := range slices.Sorted(maps.Keys(r.Columns)) {
 		field, unit := splitUnit(name)
+		if field == "gpu_type" {
+			field = gpuTypeField
+		}
 		if !slices.Contains(known, field) {
 			return r.table.HeaderError(-1, "columns", "%s is not a field: expected FIELD: COLUMN, as in "+
 				"{duration_minutes: Runtime}%s", decode.Quote(name), text.Hint(name, known))
 		}
 		b := binding{column: -1, unit: unit}
-		if column := r.Columns[name]; column != "none" {
+		column := r.Columns[name]
+		if constantValue.MatchString(column) && !slices.Contains(r.header, column) {
+			var err error
+			b.constant, err = constantOf(field, strings.TrimPrefix(column, "="), unit)
+			if err != nil {
+				return r.table.HeaderError(-1, "columns", "%s: %v", name, err)
+			}
+		} else if column != "none" {
 			if m := keyedColumn.FindStringSubmatch(column); m != nil && field == "gpus" && tableread.Column(r.header, column) < 0 {
 				column, b.key = m[1], m[2]
 			}
 			b.column = tableread.Column(r.header, column)
 			if b.column < 0 {
-				return r.missingColumn(column, "")
+				return r.missingColumn(column)
 			}
 			b.unit = cmp.Or(unit, tableread.UnitInName(column))
 		}
@@ -192,6 +228,23 @@ func (r *reading) bindGiven() error {
 }
 
 var keyedColumn = regexp.MustCompile(`^(.+)\[(.+)\]$`) // as in tres_alloc[1002]
+
+var constantValue = regexp.MustCompile(`^(=.+|\d+(\.\d+)?)$`)
+
+// constantOf returns a constant as a cell would have it. unit is that of a plain number in ns, or 0.
+func constantOf(field, value string, unit int64) (string, error) {
+	switch f := role(slices.Index(roleNames[:], field)); {
+	case f == roleDuration, f == roleWait, f == roleRequested:
+		if unit == 0 && tableread.IsNumber(value) {
+			return "", fmt.Errorf("%s has no unit: expected one, as in %s_minutes=%[1]s", value, field)
+		}
+		ns, err := parseDuration(value, cmp.Or(unit, second))
+		return seconds.format(ns) + "s", err
+	case f == roleID, isTime(field):
+		return "", errors.New("it differs from job to job: expected a column, and no constant")
+	}
+	return value, nil
+}
 
 func (m *mapping) bindCommon() {
 	for _, name := range slotNames {
@@ -241,13 +294,14 @@ func (m *mapping) settlePods() {
 func (m *mapping) index() (numeric []int) {
 	for f, name := range roleNames {
 		m.set(name, binding{column: -1})
-		if m.roles[f] = m.bound[name]; m.has(role(f)) && (isTime(name) || role(f) == roleGPUs && m.roles[f].key == "") {
+		if m.roles[f] = m.bound[name]; m.roles[f].column >= 0 && (isTime(name) || role(f) == roleGPUs && m.roles[f].key == "") {
 			numeric = append(numeric, m.roles[f].column)
 		}
 	}
 	for slot, name := range slotNames {
-		if b, ok := m.bound[name]; ok && b.column >= 0 && !slices.Contains(roleNames[:], name) {
-			if m.plain = append(m.plain, struct{ slot, column int }{slot, b.column}); formAt(slot) == number {
+		if b, ok := m.bound[name]; ok && b.exists() && !slices.Contains(roleNames[:], name) {
+			m.plain = append(m.plain, slotBinding{slot, b})
+			if formAt(slot) == number && b.column >= 0 {
 				numeric = append(numeric, b.column)
 			}
 		}

@@ -63,6 +63,8 @@ func (r *reading) conclude(src *tableread.Source) error {
 		r.assume("column-names", "columns: %s", strings.Join(lists.Map(r.renamed, renaming.String), ", "))
 	}
 	r.concludeClocks()
+	r.noteOverlap()
+	r.noteDoubts()
 	if err := r.concludeCoverage(); err != nil {
 		return err
 	}
@@ -84,7 +86,7 @@ func (r *reading) leftOut(except ...skip) string {
 	return fmt.Sprintf("%d of %d rows were left out: %s", sum, r.trace.Rows, strings.Join(parts, ", "))
 }
 
-// checkUnits returns an error, with one mapping for them all, if columns that make the jobs have
+// checkUnits returns an error if columns that make the jobs have
 // plain numbers without a unit. No range of values tells minutes from seconds.
 func (r *reading) checkUnits() error {
 	if r.fractional && !r.notSerial && !r.unitless[roleSubmit] && r.latest-r.earliest < minute && !r.own && r.Columns == nil {
@@ -92,37 +94,31 @@ func (r *reading) checkUnits() error {
 			r.remap(roleSubmit, "days"))
 	}
 	var names []string
-	columns, hint := map[string]string{}, ""
-	maps.Copy(columns, r.Columns)
 	for f := range numRoles {
 		if !r.unitless[f] {
 			continue
 		}
-		name, unit := r.header[r.roles[f].column], "_seconds"
+		name := r.nameOf(f)
 		if f > roleDuration {
 			r.warn("column-without-unit", "column %s states no unit and was not used: name it, as in %s", quoteName(name), r.remap(f, r.likelyUnit(f, name)))
 			continue
 		}
-		if f < roleDuration && r.unitless[roleSubmit] && !r.notSerial {
-			unit, hint = "_days", "; the submissions may be a spreadsheet's dates, which count days"
-		}
-		delete(columns, roleNames[f])
-		names, columns[roleNames[f]+unit] = append(names, name), name
+		names = append(names, name)
 	}
 	if names == nil {
 		return nil
 	}
-	return r.table.HeaderError(slices.Index(r.header, names[0]), strings.Join(names, ", "),
-		"the unit is ambiguous%s: name it (ms, seconds, minutes, hours or days), as in %s", hint, formatMapping(columns))
+	return r.table.HeaderError(slices.Index(r.header, names[0]), strings.Join(names, ", "), "the unit is ambiguous")
 }
+
+var unitNames = map[int64]string{1e6: "ms", second: "seconds", minute: "minutes", hour: "hours", day: "days"}
 
 // likelyUnit proposes a unit for a column that states none: that of the duration, if it is stated.
 func (r *reading) likelyUnit(f role, column string) string {
 	if strings.EqualFold(strings.ReplaceAll(column, "_", ""), "timelimit") {
 		return "minutes" // Slurm's column, whatever the unit of the others
 	}
-	units := map[int64]string{1e6: "ms", second: "seconds", minute: "minutes", hour: "hours", day: "days"}
-	if unit := units[r.roles[roleDuration].unit]; unit != "" {
+	if unit := unitNames[r.roles[roleDuration].unit]; unit != "" {
 		return unit
 	}
 	if f == roleWait && r.clocks == unix {

@@ -83,15 +83,15 @@ func TestCSVKeepsOddNames(t *testing.T) {
 }
 
 func paste(field string) string {
-	return ". Check this mapping and its units, then add it to workload.trace: columns: {" +
+	return ". Check this mapping, then add it to workload.trace: columns: {" +
 		field + ": COLUMN} (or --columns " + field + "=COLUMN)"
 }
 
 func TestCSVHeaderErrors(t *testing.T) {
 	for text, want := range map[string]string{
 		"id,submit_seconds,duration_seconds,gpus,id\n": "t:1:41: id: the column is duplicated",
-		"id,submit_seconds,gpus\n":                     "t:1:1: duration_seconds: missing column: the header has id, submit_seconds, gpus" + paste("duration_seconds"),
-		"\nid,submit_seconds,duration_seconds,pods\n":  "t:2:1: gpus: missing column: the header has id, submit_seconds, duration_seconds, pods" + paste("gpus"),
+		"id,submit_seconds,gpus\n":                     "t:1:1: duration_seconds: missing column: the header has id, submit_seconds, gpus" + paste("duration"),
+		"\nid,submit_seconds,duration_seconds\n":       "t:2:1: gpus: missing column: the header has id, submit_seconds, duration_seconds. If a column counts whole nodes, give pods=COLUMN,gpus_per_pod=GPUS_PER_NODE instead" + paste("gpus"),
 		"id,submit_seconds\"\n":                        `t:1:18: bare " in non-quoted-field`,
 	} {
 		wantError(t, text, "csv", want)
@@ -123,7 +123,7 @@ func TestCSVRowErrors(t *testing.T) {
 		{more + "a,0,1,,2,1,,,:rack,,,,,,\n", `t:2:14: topology: ":rack" is not a topology request: expected required:LEVEL, preferred:LEVEL, unconstrained or slice-only`},
 		{more + "a,0,1,,2,1,,,,A100||H100,,,,,\n", `t:2:15: gpu_models: "A100||H100" names an empty GPU model: expected names such as A100|H100`},
 		{more + "a,0,1,1,,,,,,,resnet50,,,,\n", `t:2:15: model: "resnet50" is not a known model (did you mean resnet-50?); columns: {model: none} (or --columns model=none) ignores the column`},
-		{more + "a,0,1,1,,,,,,,,high,,,\n", `t:2:16: priority: "high" is not a priority: expected a whole number from -2147483648 to 2147483647` + toIgnore("priority")},
+		{more + "a,0,1,1,,,,,,,,high,,,\n", `t:2:16: priority: "high" is not a priority: expected a whole number from -2147483648 to 2147483647. The column priority holds no numbers` + strings.ReplaceAll(paste("priority"), "COLUMN", "none")},
 		{more + "a,0,1,1,,,,,,,,2147483648,,,\n", `t:2:16: priority: "2147483648" is not a priority: expected a whole number from -2147483648 to 2147483647` + toIgnore("priority")},
 		{more + "a,0,1,1,,,,,,,,,yes,,\n", `t:2:17: carried: "yes" is neither true nor false`},
 	} {

@@ -68,7 +68,7 @@ var formats = []format{
 	{name: "pai", signature: "job_name inst_id status start_time end_time", read: refusePAITable},
 	{name: "alibaba-spot", signature: "job_name organization gpu_request worker_num job_type",
 		columns: "id=job_name tenant=organization pods=worker_num gpus_per_pod=gpu_request " +
-			"cpus_per_pod=cpu_request submit_s=submit_time duration_s=duration", others: "gpu_model"},
+			"cpus_per_pod=cpu_request submit_s=submit_time duration_s=duration slurm_gpu_type=gpu_model"},
 	{name: "muri", signature: "job_id num_gpu submit_time duration iteration_time resource_time_0",
 		columns: "id=job_id gpus=num_gpu submit_ms=submit_time duration_ms=duration",
 		others:  "iterations model_name batch_size interval resource_time_1 resource_time_2 priority"},
@@ -104,14 +104,28 @@ func lacks(header []string, signature string) string {
 	return ""
 }
 
-// read reads a source in the named format, or for "" in the one that its content shows.
-func (r *reading) read(src *tableread.Source, name string) (err error) {
+// read reads a source in the named format, or else in the one that its content shows.
+func (r *reading) read(src *tableread.Source) error {
 	head := src.Head()
+	isKubernetes := r.named == kubernetesFormat || r.named == "" && looksLikeKubernetes(head)
+	if isKubernetes && len(bytes.TrimSpace(head)) > 0 {
+		return readKubernetes(r, src)
+	}
+	if err := r.openTable(src); err != nil {
+		return err
+	}
+	if r.format.read != nil {
+		return r.format.read(r)
+	}
+	return r.mapRows(nil, r.readJob)
+}
+
+// openTable finds the header of a source, and its format.
+func (r *reading) openTable(src *tableread.Source) (err error) {
+	head, name := src.Head(), r.named
 	switch {
 	case len(bytes.TrimSpace(head)) == 0:
 		return src.Errorf(1, 1, "", "no jobs in the trace: the file is empty")
-	case name == kubernetesFormat, name == "" && looksLikeKubernetes(head):
-		return readKubernetes(r, src)
 	case name == "swf", name == "" && swfStart.Match(head):
 		r.table = openSWF(r, src)
 	case paiHeaderOf(head) != nil:
@@ -129,13 +143,7 @@ func (r *reading) read(src *tableread.Source, name string) (err error) {
 			return err
 		}
 	}
-	if err := r.pick(name); err != nil {
-		return err
-	}
-	if r.format.read != nil {
-		return r.format.read(r)
-	}
-	return r.mapRows(nil, r.readJob)
+	return r.pick(name)
 }
 
 // The records of the accounting logs of other schedulers, whose quotes a reader of CSV would complain of.
@@ -147,8 +155,8 @@ var (
 // pick selects the format by the header, among those of a name if there is one.
 func (r *reading) pick(name string) (err error) {
 	var missing string
-	for i := range formats {
-		f := &formats[i]
+	for i := range r.formats {
+		f := &r.formats[i]
 		if name != "" && f.name != name {
 			continue
 		}
@@ -167,13 +175,13 @@ func (r *reading) pick(name string) (err error) {
 		}
 		return err
 	}
-	return r.missingColumn(missing, "")
+	return r.missingColumn(missing)
 }
 
 // headerScore counts the names that any format or the user's mapping knows.
 func (r *reading) headerScore() tableread.Score {
 	names := slices.Concat(slotNames, slices.Collect(maps.Values(r.Columns)))
-	for _, f := range formats {
+	for _, f := range r.formats {
 		names = append(names, wordsOf(f.signature)...)
 	}
 	for _, c := range commonNames {

@@ -7,10 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
-	"pgregory.net/rapid"
 )
 
 func TestJSONL(t *testing.T) {
@@ -69,8 +70,8 @@ func TestJSONLErrors(t *testing.T) {
 
 func TestJSONLCountsLines(t *testing.T) {
 	good := `{"id":"a","submit_seconds":0,"duration_seconds":1,"gpus":1}`
-	wantError(t, good+"\r\n\r\n  \n"+good+"\n{\"id\":1}\n", "jsonl", "t:5:1: submit_seconds: missing")
-	if got := len(mustRead(t, good+"\r\n\n"+good, "jsonl").Jobs); got != 2 {
+	wantError(t, good+"\r\n\r\n  \n"+good+"\n{\"id\":1,\"gpus\":1}\n", "jsonl", "t:5:1: submit_seconds: missing")
+	if got := len(mustRead(t, good+"\r\n\n"+strings.Replace(good, "a", "b", 1), "jsonl").Jobs); got != 2 {
 		t.Errorf("%d jobs, want 2", got)
 	}
 }

@@ -32,6 +32,16 @@ func readKubernetes(r *reading, src *tableread.Source) error {
 	if err := d.Add(src.Name, src); err != nil {
 		return objectError(err)
 	}
+	for _, f := range r.unread {
+		next, err := src.OpenNext(f.Content, f.Name)
+		if err != nil {
+			return err
+		}
+		next.AllowLongLines()
+		if err := d.Add(f.Name, next); err != nil {
+			return objectError(err)
+		}
+	}
 	if err := d.Inherit("cluster.objects", r.Objects); err != nil {
 		return objectError(err)
 	}

@@ -69,7 +69,7 @@ func readOpenbFile[T any](path string, rows *limits.Limit, known, required strin
 			return err
 		}
 		if column := lacks(r.table.Header, required); column != "" {
-			return r.missingColumn(column, "")
+			return r.missingColumn(column)
 		}
 		return eachOpenbRow(r, known, func(row *openbRow) error {
 			if v := read(row); r.err == nil {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/model/coverage"
@@ -22,6 +23,13 @@ type reading struct {
 	format *format
 	table  *tableread.Reader
 
+	formats []format   // a field, since their readers open further files and so cannot refer to the variable
+	named   string     // the format that the caller has named, or ""
+	unread  []File     // of the same log
+	isProbe bool       // see probedRows
+	sample  [][]string // the first rows of the table, for a proposal
+	doubts
+
 	cells []string // the current row
 	err   error    // its first error
 
@@ -35,6 +43,8 @@ type reading struct {
 	notSerial, fractional bool           // of some submission
 
 	seen               hashSet // rows
+	repeats            int64   // rows without a number
+	equalWithoutID     int     // jobs that equal one of another file
 	jobs, cpuJobs      int64
 	sumGPUs, sumLength int64 // to recognise a row of totals
 	earliest, latest   int64 // submissions
@@ -47,6 +57,9 @@ type fieldError struct{ field, msg string }
 
 func (e *fieldError) Error() string { return e.field + ": " + e.msg }
 
+// headerError is an error of a whole table that shows only at a row, so that it is no bad row to skip.
+type headerError struct{ error }
+
 // skip is the reason why a row makes no job of its own.
 type skip string
 
@@ -56,6 +69,7 @@ const (
 	neverStarted   skip = "never started"
 	unfinished     skip = "unfinished"
 	endsTooEarly   skip = "ends before its start"
+	noGPUs         skip = "no GPUs"
 	jobStep        skip = "job step"
 	furtherAttempt skip = "further attempt of a job"
 	furtherPart    skip = "further part of a job"
@@ -86,14 +100,20 @@ func (r *reading) suspect(reason string) {
 	(*list)[i].Rows++
 }
 
-// eachRow calls read for each row, which is in r.cells. read returns nil, a skip or an error.
-func (r *reading) eachRow(read func() error) (err error) {
+// startTable prepares the table for its first row.
+func (r *reading) startTable() error {
 	r.table.Notation.DateOrder = r.DateOrder
 	r.table.Notation.Decimal = map[string]byte{"point": '.', "comma": ','}[r.Decimal]
-	if r.limit != nil {
-		if err := r.table.LimitRows(r.limit); err != nil {
-			return err
-		}
+	if r.limit == nil {
+		return nil
+	}
+	return r.table.LimitRows(r.limit)
+}
+
+// eachRow calls read for each row of all files, which is in r.cells. read returns nil, a skip or an error.
+func (r *reading) eachRow(read func() error) (err error) {
+	if err := r.startTable(); err != nil {
+		return err
 	}
 	for {
 		r.cells, err = r.table.Next()
@@ -104,7 +124,13 @@ func (r *reading) eachRow(read func() error) (err error) {
 			}
 			continue
 		}
-		if r.cells == nil {
+		if r.cells == nil && err == nil && len(r.unread) > 0 {
+			if err := r.nextFile(); err != nil {
+				return err
+			}
+			continue
+		}
+		if r.cells == nil || r.isProbe && r.trace.Rows >= probedRows {
 			return err
 		}
 		if r.trace.Rows++; r.limit != nil && r.trace.Rows > r.limit.Max() {
@@ -115,11 +141,14 @@ func (r *reading) eachRow(read func() error) (err error) {
 		if err = read(); err == nil {
 			continue
 		}
+		if e, ok := err.(headerError); ok {
+			return e.error
+		}
 		if reason, ok := errors.AsType[skip](err); reason == tableread.TotalRow || r.labelledTotal() && !r.hasDate() {
 			r.trace.Rows-- // the rows below keep their numbers
 			r.table.Filler[tableread.TotalRow]++
 		} else if ok {
-			r.trace.Skipped[string(reason)]++
+			r.countSkipped(reason)
 		} else if err := r.badRow(r.locate(err)); err != nil {
 			return err
 		} else {
@@ -166,10 +195,14 @@ func (r *reading) mapRows(header []string, read func(*entry) error) error {
 	escaped := tableread.Column(header, escapedColumn) >= 0
 	coverageColumn := tableread.Column(header, coverage.Column)
 	err := r.eachRow(func() error {
-		if !rewritten && len(r.cells) > len(r.header) {
-			if err := r.bind(r.table.Header); err != nil {
-				return err
+		if isNextFile := r.bound == nil; isNextFile || !rewritten && len(r.cells) > len(r.header) {
+			if !rewritten {
+				header = r.table.Header
 			}
+			if err := r.bind(header); err != nil {
+				return headerError{err}
+			}
+			escaped = tableread.Column(header, escapedColumn) >= 0
 			coverageColumn = tableread.Column(r.header, coverage.Column)
 		}
 		r.readCoverageCell(coverageColumn)
@@ -181,8 +214,11 @@ func (r *reading) mapRows(header []string, read func(*entry) error) error {
 		if escaped {
 			unescapeCells(r.cells)
 		}
+		if len(r.sample) < sampledRows {
+			r.sample = append(r.sample, lists.Map(r.cells, strings.Clone))
+		}
 		e = blank
-		e.job.Row = r.trace.Rows
+		e.job.Row = r.trace.Rows - r.repeats
 		return read(&e)
 	})
 	r.warnUnused(wordsOf(r.format.signature + " " + r.format.others))
@@ -212,7 +248,7 @@ func (r *reading) locate(err error) error {
 func (r *reading) emit(j *job) {
 	if j.GPUs == 0 && j.TotalGPUs() == 0 && j.Slurm.Shards == 0 {
 		if r.GPUJobsOnly {
-			r.trace.Skipped["no GPUs"]++
+			r.trace.Skipped[string(noGPUs)]++
 			return
 		}
 		r.cpuJobs++

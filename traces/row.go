@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/topology"
@@ -35,15 +34,20 @@ const (
 	repeatedRow = "has the id, submission and duration of an earlier row"
 )
 
-func (r *reading) cell(f role) string {
-	switch b := &r.roles[f]; {
+func (r *reading) cell(f role) string { return r.roles[f].valueIn(r.cells) }
+
+func (b *binding) valueIn(cells []string) string {
+	switch {
 	case b.column < 0:
-		return ""
+		return b.constant
 	case b.key != "":
-		return valueOfKey(r.cells[b.column], b.key)
-	default:
-		return r.cells[b.column]
+		return valueOfKey(cells[b.column], b.key)
 	}
+	return cells[b.column]
+}
+
+func isAnyType(gpuType string) bool {
+	return tableread.IsMissing(gpuType) || strings.EqualFold(gpuType, "any")
 }
 
 // valueOfKey reads a list such as 1=20,1002=2. A list without the key has none of that resource.
@@ -80,7 +84,11 @@ func (r *reading) readJob(e *entry) error {
 		r.suspect("read as a job, although it is labelled like a row of totals")
 	}
 	r.sumGPUs, r.sumLength = r.sumGPUs+milliGPUs(j), r.sumLength+j.Duration
-	if r.limit == nil && !r.seen.add(rng.ID2(rng.StableID(j.ID, j.Submit), uint64(j.Duration))) {
+	if r.repeatsJob(j) {
+		return repeatedRecord
+	}
+	r.observe(j)
+	if r.limit == nil && !r.identifiesJobs && r.isRepeated(j.ID, j.Submit, uint64(j.Duration)) {
 		r.suspect(repeatedRow)
 	}
 	r.emit(j)
@@ -142,7 +150,7 @@ func (r *reading) runTime(start, end, length int64) (int64, error) {
 		return 0, neverStarted
 	case length != absent:
 		if start != absent && end != absent && max(end-start-length, length-end+start) > minute {
-			r.suspect("the duration, which was used, is not end minus start" + r.zoneHint())
+			r.suspectDuration("the duration, which was used, is not end minus start", length, end-start)
 		}
 		return length, nil
 	case start == absent || !r.has(roleEnd):
@@ -150,6 +158,7 @@ func (r *reading) runTime(start, end, length int64) (int64, error) {
 	case end == absent:
 		return 0, unfinished
 	case end >= start:
+		r.checkUnitlessDuration(end - start)
 		return end - start, nil
 	case r.format.public:
 		return 0, endsTooEarly
@@ -190,10 +199,13 @@ func (r *reading) readFields(e *entry) {
 	e.job.ID = strings.Clone(id)
 	for _, p := range r.plain {
 		if r.err == nil {
-			r.err = r.put(e, p.slot, r.cells[p.column])
+			r.err = r.put(e, p.slot, p.valueIn(r.cells))
 		}
 	}
 	if !r.own {
+		if isAnyType(e.job.Slurm.GPUType) {
+			e.job.Slurm.GPUType = ""
+		}
 		e.job.Tenant = tableread.Composed(e.job.Tenant)
 		e.job.User, e.job.Account = tableread.Composed(e.job.User), tableread.Composed(e.job.Account)
 	}
@@ -251,6 +263,9 @@ func (r *reading) readShape(e *entry) {
 	}
 	cell := r.cell(roleGPUs)
 	if tableread.IsMissing(cell) {
+		if hasPods := e.sets != nil || e.has("gpus_per_pod"); r.GPUJobsOnly && !hasPods && r.err == nil {
+			r.err = noGPUs
+		}
 		return
 	}
 	total := topology.Resources{topology.GPU: r.amount("gpus", cell, devices),

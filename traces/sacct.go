@@ -11,7 +11,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -24,7 +23,7 @@ const (
 	sacctColumns = "id=JobID id=JobIDRaw tenant=Account tenant=User state=State submit=Submit start=Start " +
 		"end=End duration_s=ElapsedRaw duration_s=Elapsed requested_time_min=Timelimit " +
 		"requested_time_min=TimelimitRaw gpus=AllocTRES gpus=ReqTRES nodes=NNodes nodes=AllocNodes " +
-		"eligible=Eligible user=User account=Account partition=Partition qos=QOS slurm_reservation=Reservation"
+		"eligible=Eligible user=User account=Account partition=Partition qos=QOS slurm_reservation=Reservation cluster=Cluster"
 
 	// sameJobWithin separates the records of one job from those of a job with a recycled id.
 	sameJobWithin = 7 * day
@@ -37,7 +36,7 @@ type sacct struct {
 	*reading
 
 	// Columns, or -1.
-	user, cluster, requested, submitLine, reason, jobName, constraints, segment, partition int
+	user, requested, submitLine, reason, jobName, constraints, segment, partition int
 
 	interrupted map[string]*entry // jobs that may have a further attempt, by cluster and id
 	components  map[string]*entry // heterogeneous jobs, likewise
@@ -52,7 +51,6 @@ type sacct struct {
 	running  runningWork
 	start    logStart
 	gpusFrom gpuSources
-	clusters map[string]bool
 
 	heldAsRecorded      int // jobs
 	inferredThrottles   int // arrays
@@ -66,10 +64,10 @@ func readSacct(r *reading) error {
 
 // readRecords reads rows that prepare has brought into the form of sacct -P.
 func readRecords(r *reading, header []string, prepare func() error) error {
-	s := &sacct{reading: r, user: tableread.Column(header, "User"), cluster: tableread.Column(header, "Cluster"),
+	s := &sacct{reading: r, user: tableread.Column(header, "User"),
 		requested: tableread.Column(header, "ReqTRES"), submitLine: tableread.Column(header, "SubmitLine"),
 		reason: tableread.Column(header, "Reason"), jobName: tableread.Column(header, "JobName"),
-		constraints: tableread.Column(header, "Constraints"), segment: tableread.Column(header, "SegmentSize"), clusters: map[string]bool{},
+		constraints: tableread.Column(header, "Constraints"), segment: tableread.Column(header, "SegmentSize"),
 		partition:  tableread.Column(header, "Partition"),
 		singletons: map[uint64]string{}, arrayHolds: map[uint64]int64{}, unmodelled: map[string]int{},
 		interrupted: map[string]*entry{}, components: map[string]*entry{}, gpuTypes: map[string]bool{},
@@ -105,7 +103,7 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 	}
 	if len(s.clusters) > 1 {
 		r.trace.warnings.Add(notice.KindNotModelled.Note("several-clusters", "the log has the jobs of several clusters (%s), which all run on this one: "+
-			"take it with sacct --local", text.Few(slices.Sorted(maps.Keys(s.clusters)), maxListed)))
+			"take it with sacct --local", text.Few(s.clusters.quoted(), maxListed)))
 	}
 	s.noteGPUSources()
 	r.firstEnd = s.start.firstEnd
@@ -131,7 +129,7 @@ func (s *sacct) record(e *entry) error {
 	case state == "PENDING", strings.Contains(id, "["):
 		return neverStarted
 	case state == "RUNNING", state == "SUSPENDED":
-		s.countRunning(s.optional(s.cluster) + "/" + id)
+		s.countRunning(s.cell(roleCluster) + "/" + id)
 		return unfinished
 	}
 	s.readTimes(e)
@@ -162,15 +160,13 @@ func (s *sacct) record(e *entry) error {
 	if s.readFields(e); s.err == nil && e.job.Tenant == "" {
 		s.err = s.put(e, slots["tenant"], s.optional(s.user))
 	}
-	e.key = s.optional(s.cluster) + "/" + id
-	if s.err == nil && !s.seen.add(rng.ID2(rng.StableID(e.key, e.job.Submit), uint64(e.end^e.job.Duration))) {
-		return skip("repeated record") // exports of adjacent periods overlap
+	e.key = s.cell(roleCluster) + "/" + id
+	if s.err == nil && s.isRepeated(e.key, e.job.Submit, uint64(e.end^e.job.Duration)) {
+		return repeatedRecord
 	}
 	s.countEnded(e, tres.GPUs)
 	s.start.add(e.job.Submit, max(e.end, e.job.Submit+e.job.RecordedWait.Or(0)+e.job.Duration))
-	if name := s.optional(s.cluster); name != "" {
-		s.clusters[quoteName(name)] = true
-	}
+	s.clusters.add(s.cell(roleCluster))
 	e.options = line
 	s.readOptions(&e.job, line)
 	for _, kind := range tres.Others {

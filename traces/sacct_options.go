@@ -105,7 +105,7 @@ func (s *sacct) readHolds(e *entry) {
 // userHolds are the values of Reason for a hold that depends on no other job.
 var userHolds = []string{"BeginTime", "JobHeldUser", "JobHeldAdmin"}
 
-func (s *sacct) jobKey(id string) uint64 { return rng.StableID(s.optional(s.cluster)+"/"+id, 0) }
+func (s *sacct) jobKey(id string) uint64 { return rng.StableID(s.cell(roleCluster)+"/"+id, 0) }
 
 // readDependencies keeps the dependencies on jobs of earlier rows, and reports whether those are all.
 func (s *sacct) readDependencies(j *job, line slurm.SubmitLine, task string) (complete bool) {

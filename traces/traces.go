@@ -44,7 +44,8 @@ type Options struct {
 	Objects string
 
 	// Columns maps fields to the columns of a table. The name of a time may end in its unit, as
-	// in duration_minutes. The column "none" leaves a field unset.
+	// in duration_minutes. The column "none" leaves a field unset. A number, or any value after "=", is a
+	// constant.
 	Columns map[string]string
 
 	Sheet     string // of a workbook; "" selects the one that looks most like a job table
@@ -62,10 +63,23 @@ type Options struct {
 	// a total of GPUs. 0 selects workloads.DefaultNodeGPUs.
 	NodeGPUs int64
 
+	// More are further files of the same log, in any order. They must have its format.
+	More []File
+
 	labelOptions // only a scenario can set them
+	proposalOptions
 }
 
-type labelOptions = labels.InOptions
+type (
+	labelOptions    = labels.InOptions
+	proposalOptions = tableread.InOptions
+)
+
+// File is the content of a trace, with the name that errors give it.
+type File struct {
+	Name    string
+	Content io.Reader
+}
 
 func (o Options) withDefaults() Options {
 	if o.Model == nil {
@@ -177,15 +191,14 @@ func (t *Trace) Rebase(j *workloads.Job) {
 	}
 }
 
-// Stream is Scan for a caller that keeps copies of the jobs. Like Read, it limits their number and
-// does not look for repeated rows.
+// Stream is Scan for a caller that keeps copies of the jobs. Like Read, it limits their number.
 func Stream(r io.Reader, name, format string, o Options, each func(*workloads.Job)) (*Trace, error) {
 	return newReading(o, limits.Jobs).scan(r, name, format, each)
 }
 
 // Scan is like Read, but passes each job to a function instead of keeping it in Jobs. The jobs
 // come unsorted, are valid during the call only, and their times still include Origin. Scan also
-// lists repeated rows as Suspicious.
+// lists as Suspicious the rows that equal an earlier one, but have only a name for an id.
 func Scan(r io.Reader, name, format string, o Options, each func(*workloads.Job)) (*Trace, error) {
 	return newReading(o, nil).scan(r, name, format, each)
 }
@@ -203,15 +216,18 @@ func (r *reading) scan(in io.Reader, name, format string, each func(*job)) (*Tra
 		return nil, err
 	}
 	r.trace.Source, r.each = name, each
-	src, err := tableread.Open(in, name, limits.InputBytes)
+	r.formats, r.named = formats, strings.TrimPrefix(format, "auto")
+	files := r.inLogOrder(append([]File{{name, in}}, r.More...))
+	r.unread = files[1:]
+	src, err := tableread.Open(files[0].Content, files[0].Name, limits.InputBytes)
 	if err == nil {
-		err = r.read(src, strings.TrimPrefix(format, "auto"))
+		err = r.read(src)
 	}
 	if err == nil {
 		err = r.conclude(src)
 	}
 	if err != nil {
-		return nil, exported(err)
+		return nil, exported(r.withProposal(err))
 	}
 	r.trace.Assumptions, r.trace.Warnings = r.trace.assumptions.Strings(), r.trace.warnings.Strings()
 	return r.trace, nil

@@ -217,8 +217,8 @@ func TestUnsortedRowsWarn(t *testing.T) {
 		{"9158400 0", "1 of 2 rows come after a row submitted later, by up to 106 days: jobs were sorted by submission"},
 	} {
 		text := header
-		for s := range strings.FieldsSeq(c.submits) {
-			text += "j," + s + ",1,1\n"
+		for i, s := range strings.Fields(c.submits) {
+			text += fmt.Sprintf("j%d,%s,1,1\n", i, s)
 		}
 		if got := strings.Join(mustRead(t, text, "csv").Warnings, "; "); got != c.want {
 			t.Errorf("%s: warnings %q, want %q", c.submits, got, c.want)

@@ -182,7 +182,7 @@ func (id *identity) addWorkload(w *file.Workload, scale *file.Scale, traceSHA256
 	id.Resampled, id.Rules = w.Resample == "days", w.Rules
 	if w.Trace != nil {
 		t := *w.Trace
-		t.File, t.SHA256 = traceSHA256, ""
+		t.File, t.SHA256, t.More = traceSHA256, "", nil
 		if t.Format == "auto" {
 			t.Format = ""
 		}

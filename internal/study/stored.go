@@ -70,7 +70,7 @@ func sourceOfJobs(f *file.File, inputs []rundir.Input) string {
 	trace := file.Or(f.Workload.Trace, file.Trace{})
 	facts := fmt.Appendln(nil, f.Workload.Start == "warm", trace.Window != nil && trace.Window.Carry == "running")
 	for _, input := range inputs {
-		if input.Name == trace.File {
+		if slices.ContainsFunc(trace.Files(), func(f file.TraceFile) bool { return f.File == input.Name }) {
 			facts = fmt.Appendln(facts, input.Hash, trace.Arrivals)
 		}
 	}

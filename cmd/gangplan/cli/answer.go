@@ -21,7 +21,7 @@ const briefFormat = "brief"
 func givenWords(cmd *cobra.Command, keep func(flag string) bool) []string {
 	words := slices.Clone(cmd.Flags().Args())
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		switch list, isList := f.Value.(pflag.SliceValue); {
+		switch list, isList := f.Value.(interface{ GetSlice() []string }); {
 		case !keep(f.Name):
 		case isList:
 			for _, value := range list.GetSlice() {

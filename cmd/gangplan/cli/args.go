@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -52,17 +54,10 @@ func noArguments(where string) cobra.PositionalArgs {
 	}
 }
 
-// inputArgument takes one argument in place of -f or --trace, by what the file holds. scenarioFile is
+// inputArgument takes arguments in place of -f or --trace, by what each file holds. scenarioFile is
 // nil for a command that takes only a log.
 func inputArgument(scenarioFile *string, start *startFlags) cobra.PositionalArgs {
-	return func(cmd *cobra.Command, args []string) error {
-		if len(args) == 0 {
-			return nil
-		}
-		if err := exactly(1, "one job log or scenario")(cmd, args); err != nil {
-			return err
-		}
-		path := args[0]
+	take := func(cmd *cobra.Command, path string) error {
 		info, err := os.Stat(path)
 		if err != nil && path != "-" {
 			return fmt.Errorf("%s: unexpected %q: expected a job log or a scenario, and there is no such file", commandName(cmd), path)
@@ -71,15 +66,18 @@ func inputArgument(scenarioFile *string, start *startFlags) cobra.PositionalArgs
 		isScenario := err == nil && info.Mode().IsRegular() && file.IsScenario(path) // a pipe can be read only once
 		// A scenario with a mistake must get the errors of a scenario. Manifests need a cluster.
 		aloneInYAML := isYAML(path) && start.nodes == "" && !cmd.Flags().Changed("file")
-		to, flag := &start.trace, "--trace"
-		if scenarioFile != nil && (isScenario || notStored == nil || aloneInYAML) {
-			to, flag = scenarioFile, "-f"
+		switch {
+		case scenarioFile == nil || !isScenario && notStored != nil && !aloneInYAML:
+			start.addLog(path)
+		case *scenarioFile != "":
+			return fmt.Errorf("%s: unexpected %q: -f gives %s already", commandName(cmd), path, *scenarioFile)
+		default:
+			*scenarioFile = path
 		}
-		if *to != "" {
-			return fmt.Errorf("%s: unexpected %q: %s gives %s already", commandName(cmd), path, flag, *to)
-		}
-		*to = path
 		return nil
+	}
+	return func(cmd *cobra.Command, args []string) error {
+		return cmp.Or(lists.Map(args, func(path string) error { return take(cmd, path) })...)
 	}
 }
 

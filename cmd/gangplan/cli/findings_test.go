@@ -28,6 +28,11 @@ var findingCases = []struct{ line, codes string }{
 	{"run -f rented.yaml", "quotas-exclude-pool"},
 	{"run -f rushed.yaml", "log-exceeds-cluster"},
 	{"run -f warm.yaml", "short-warm-start"},
+	{"run -f sites.yaml", "several-clusters decisive-column unknown-gpu-types"},
+	{"run -f misread.yaml", "nodes-as-gpus conflicting-durations"},
+	{"run -f joined.yaml", "repeated-records assumed-unit"},
+	{"run -f twice.yaml", "overlapping-files"},
+	{"plan sites.csv --nodes 2x8", "several-clusters decisive-column unknown-gpu-types"},
 	{"sweep -f poor.yaml --vary cluster.synthetic.hosts=2,3", "poor-match"},
 	{"sweep -f over.yaml --vary cluster.synthetic.hosts=2,3", "overloaded"},
 	{"sweep -f rivals.yaml --vary workload.jobs[0].priority=1,3", "queue-pays"},
@@ -98,6 +103,8 @@ func inFolderWithDoubts(t *testing.T) {
 		{"unfit", 80, "", "3000,4", "big,9000,600,64\n"},
 		{"clocks", 12, "", "3000,4", "unix,1700000000,600,1\n"},
 		{"teams", 100, ",queue", "3000,8,a", "other,9000,600,1,b\n"},
+		{"sites", 80, ",cluster,pool,gpu_type", "3000,4,east,a,h100", "far,9000,600,1,west,b,v100\n"},
+		{"misread", 12, ",nodes,start_seconds,end_seconds", "3000,2,2,30000,90000", ""},
 		{"poor", 240, ",recorded_wait_seconds", "3000,4,20000", ""},
 		{"rushed", 80, ",recorded_wait_seconds", "9000,8,0", "big,140000,600,64,0\n"},
 		{"oneuser", 80, ",recorded_wait_seconds,user", "3000,4,0,u", ""},
@@ -109,6 +116,9 @@ func inFolderWithDoubts(t *testing.T) {
 		write(t, log.name+".csv", rows+log.last)
 		scenario(log.name, "trace: "+log.name+".csv", "policies: [gang]")
 	}
+	write(t, "joined.csv", "job_id,num_gpu,submit_time,model_name,duration,interval\n"+strings.Repeat("1,8,0,m,600,0\n", 2))
+	scenario("joined", "trace: joined.csv", "policies: [gang]")
+	scenario("twice", "trace: {file: held.csv, more: [steady.csv]}", "policies: [gang]")
 	scenario("twelve", "trace: twelve.csv", "policies: [gang, per-pod]")
 	scenario("failing", "trace: calm.csv", "policies: [gang]\nfailures: {meanUptime: 2d, meanRepair: 10m}")
 	scenario("starved", "jobs: [{id: s, count: 250, submitEvery: 1h, gpus: 4, duration: 150m}, "+

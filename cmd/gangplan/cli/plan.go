@@ -42,7 +42,7 @@ gangplan applies nothing. See docs/guides/plan.md.`,
 		Example: `  gangplan plan jobs.csv --nodes 32x8 --policy kueue --quotas llm=160,vision=96 --out plan
   gangplan plan dump --target 'p95<=2h' --price '2.50 USD' --growth 5% --out plan`,
 		Args: func(cmd *cobra.Command, args []string) error {
-			if len(args) == 1 && isFolder(args[0]) {
+			if len(args) == 1 && isFolder(args[0]) && !isFolderOfLogs(args[0]) {
 				f.dump = args[0]
 				return nil
 			}

@@ -19,7 +19,6 @@ import (
 // siteFlags are startFlags, and what a site knows beside its log. backtest, advise and size share them.
 type siteFlags struct {
 	startFlags
-	quotas     string
 	recorded   []string
 	acceptLoad bool
 

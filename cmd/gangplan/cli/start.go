@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/slurm"
@@ -54,7 +55,7 @@ func (f *readFlags) add(flags *pflag.FlagSet) {
 	for _, t := range f.textFlags() {
 		flags.StringVar(t.to, t.name, "", t.usage)
 	}
-	flags.StringArrayVar(&f.columns, "columns", nil, "columns of the trace, as submit=Queued,duration_minutes=Runtime")
+	flags.StringArrayVar(&f.columns, "columns", nil, "columns of the trace, as submit=Queued,duration_minutes=Runtime; a number is a constant")
 	flags.BoolVar(&f.trace.GPUJobsOnly, "gpu-jobs-only", false, "leave out jobs without GPUs")
 	flags.BoolVar(&f.trace.SkipBadRows, "skip-bad-rows", false, "leave out and count the rows that would be errors")
 	flags.BoolVar(&f.trace.ArrivalsOnly, "arrivals-only", false, "the pods of an openb trace never end")
@@ -81,13 +82,15 @@ func (f *readFlags) parseColumns() (columns map[string]string, err error) {
 type startFlags struct {
 	read         readFlags
 	trace, nodes string
+	moreLogs     []string // further files or folders of the log
+	quotas       string   // as in --quotas, for the commands that have it
 	set          []string
 	warm         bool // the command asks for a warm start, which a --set can still undo
 	isToday      bool // --set describes the logged cluster, and asks no what-if
 }
 
 func (f *startFlags) add(flags *pflag.FlagSet) {
-	flags.StringVar(&f.trace, "trace", "", "the job log; - reads standard input")
+	flags.Var(&logFlag{start: f}, "trace", logUsage+"; - reads standard input")
 	flags.StringVar(&f.nodes, "nodes", "", "the cluster: 32x8 is 32 nodes of 8 GPUs, 4x8x8 the same in 4 racks; or a file of nodes")
 	flags.StringArrayVar(&f.set, "set", nil, "override a field of the scenario, as path=value; may be repeated")
 	f.read.add(flags)
@@ -98,7 +101,11 @@ func (f *startFlags) changes(dir string) (*quickstart.Changes, error) {
 	const trace = "workload.trace."
 	c := &quickstart.Changes{AreWhatIfs: !f.isToday}
 	if f.trace != "" {
-		c.SetTrace(f.trace, dir)
+		logs, err := f.logs()
+		if err != nil {
+			return nil, err
+		}
+		c.SetTrace(logs, dir)
 	}
 	if f.nodes != "" {
 		c.SetNodes(f.nodes, dir)
@@ -179,7 +186,9 @@ func (f *startFlags) changed(cmd *cobra.Command, name string) (*file.File, error
 
 // checkLasting refuses an input that a written scenario could not name, such as <(zcat jobs.csv.gz).
 func (f *startFlags) checkLasting(cmd *cobra.Command) error {
-	for _, input := range []struct{ flag, path string }{{"trace", f.trace}, {"nodes", f.nodes}} {
+	type given struct{ flag, path string }
+	more := lists.Map(f.moreLogs, func(path string) given { return given{"trace", path} })
+	for _, input := range append(more, given{"trace", f.trace}, given{"nodes", f.nodes}) {
 		info, err := os.Stat(input.path)
 		isPipe := err == nil && !info.Mode().IsRegular() && !info.IsDir()
 		isDescriptor := input.path == "/dev/stdin" || filepath.Dir(input.path) == "/dev/fd"
@@ -206,13 +215,15 @@ func checkNotALog(cmd *cobra.Command, name string) error {
 // generate makes a scenario of the flags alone.
 func (f *startFlags) generate(cmd *cobra.Command, dir string, cache *workload.Traces) (*quickstart.Start, error) {
 	if f.nodes == "" {
-		return nil, fmt.Errorf("%s: expected --nodes, such as 32x8 for 32 nodes of 8 GPUs", commandName(cmd))
+		return nil, f.lacksNodes(cmd)
 	}
 	c, err := f.changes(dir)
 	if err != nil {
 		return nil, err
 	}
-	return quickstart.New(c, dir, cache)
+	s, err := quickstart.New(c, dir, cache)
+	logs, _ := f.logs() // changes has checked them
+	return s, f.read.withHint(cmd, logs, f.nodes, err)
 }
 
 // scenario returns the scenario in a file with the flags applied, or without a file the
@@ -271,7 +282,7 @@ log, and study.yaml, which varies its demand. Without --trace the workload is sy
 		},
 	}
 	f.add(cmd.Flags())
-	cmd.Flags().Lookup("trace").Usage = "the job log"
+	cmd.Flags().Lookup("trace").Usage = logUsage
 	cmd.Flags().StringVar(&out, "out", ".", "folder to write into")
 	return cmd
 }

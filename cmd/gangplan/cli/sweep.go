@@ -59,7 +59,7 @@ launchers for Kubernetes, Slurm and others. See docs/guides/sweep.md.`,
 	cmd.Flags().StringArrayVar(&f.vary, "vary", nil, "an axis: FIELD=A,B,C or FIELD=LO..HI[:STEP], where FIELD may be nodes; may be repeated")
 	cmd.Flags().StringSliceVar(&f.policies, "policy", nil, "with --vary, the policies to run; default those of the scenario")
 	f.start.add(cmd.Flags())
-	cmd.Flags().Lookup("trace").Usage = "the job log"
+	cmd.Flags().Lookup("trace").Usage = logUsage
 	cmd.Flags().Lookup("file").Usage = "the study or, with --vary, the scenario; - reads standard input"
 	cmd.AddCommand(newSweepMerge(), newSweepPlan(), newSweepShow())
 	return cmd

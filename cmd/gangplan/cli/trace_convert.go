@@ -11,6 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -19,7 +21,6 @@ import (
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
-	"github.com/spf13/cobra"
 )
 
 type convertFlags struct {
@@ -35,7 +36,7 @@ var writtenFormats = []string{"csv", "jsonl", "parquet"}
 func newTraceConvert() *cobra.Command {
 	var f convertFlags
 	cmd := &cobra.Command{
-		Use:   "convert FILE|--mix NAME [--out FILE]",
+		Use:   "convert FILE...|--mix NAME [--out FILE]",
 		Short: "Write a job log, a part of it or a synthetic mix as CSV, JSONL or Parquet",
 		Long: `Write a job log, a part of it or a synthetic mix with gangplan's own columns. FILE may be - for
 standard input. Without --out, counts and warnings go to standard error.`,
@@ -103,10 +104,11 @@ func (f *convertFlags) run(cmd *cobra.Command, args []string) error {
 
 // check validates the flags and returns the output format.
 func (f *convertFlags) check(cmd *cobra.Command, args []string) (format string, err error) {
-	if len(args) > 1 || (len(args) == 1) == (f.mix.Mix != "") {
+	namesOutput := len(args) > 1 && isAbsent(args[len(args)-1])
+	if namesOutput || (len(args) > 0) == (f.mix.Mix != "") {
 		return "", errors.New("trace convert: expected either one job log or --mix; the output is given as --out")
 	}
-	if len(args) == 1 && slices.ContainsFunc([]string{"jobs", "load", "nodes"}, cmd.Flags().Changed) {
+	if len(args) > 0 && slices.ContainsFunc([]string{"jobs", "load", "nodes"}, cmd.Flags().Changed) {
 		return "", errors.New("trace convert: --jobs, --load and --nodes apply to --mix only")
 	}
 	if f.filter.From, err = durationFlag("from", f.from); err != nil {
@@ -162,13 +164,17 @@ func writeLog(path, format string, jobs []workloads.Job, covers coverage.Coverag
 }
 
 func (f *convertFlags) source(cmd *cobra.Command, args []string) (*traces.Trace, error) {
-	if len(args) == 1 {
-		in, options, err := f.read.open(cmd, args[0])
+	if len(args) > 0 {
+		logs, err := logFiles(args, f.out)
 		if err != nil {
 			return nil, err
 		}
-		defer in.Close()
-		return traces.Read(in, args[0], f.read.trace.Format, options)
+		var t *traces.Trace
+		err = f.read.withLogs(cmd, logs, func(first traces.File, o traces.Options) (err error) {
+			t, err = traces.Read(first.Content, first.Name, f.read.trace.Format, o)
+			return err
+		})
+		return t, f.read.withHint(cmd, logs, "", err)
 	}
 	var c quickstart.Changes
 	c.SetNodes(f.nodes, ".")

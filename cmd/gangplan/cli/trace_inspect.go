@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"runtime/debug"
 
 	"github.com/spf13/cobra"
@@ -16,19 +15,16 @@ import (
 	"github.com/gangplan/gangplan/traces"
 )
 
-// open returns a trace, or standard input for -, and the options to read it with.
-func (f *readFlags) open(cmd *cobra.Command, name string) (in io.ReadCloser, o traces.Options, err error) {
+// options returns those with which the flags read a trace.
+func (f *readFlags) options() (o traces.Options, err error) {
 	if f.trace.Columns, err = f.parseColumns(); err != nil {
-		return nil, o, err
+		return o, err
 	}
 	if o, err = f.trace.Options(); err != nil {
-		return nil, o, fmt.Errorf("--timezone %w", err)
+		return o, fmt.Errorf("--timezone %w", err)
 	}
-	if o.Duration, err = durationFlag("duration", f.duration); err != nil {
-		return nil, o, err
-	}
-	in, err = openInput(cmd, name)
-	return in, o, err
+	o.Duration, err = durationFlag("duration", f.duration)
+	return o, err
 }
 
 // durationFlag reads a duration as scenarios write it, in ns. "" is 0.
@@ -61,27 +57,33 @@ func newTraceInspect() *cobra.Command {
 	var f readFlags
 	var nodes, format string
 	cmd := &cobra.Command{
-		Use:   "inspect FILE",
+		Use:   "inspect FILE...",
 		Short: "Show how a job log is read, and what it holds",
 		Long: `Show a job log's format, jobs, skipped and suspicious rows, sizes and offered load.
 FILE may be - for standard input. The jobs are not kept in memory, so --max-jobs does not apply.`,
 		Example: "  gangplan trace inspect jobs.csv --nodes 32x8\n  gangplan trace inspect sacct.txt -o json",
-		Args:    exactly(1, "a job log"),
+		Args: func(cmd *cobra.Command, args []string) error {
+			return exactly(max(1, len(args)), "a job log")(cmd, args)
+		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			inspector, err := inspectorFor(nodes)
 			if err != nil {
 				return err
 			}
-			in, options, err := f.open(cmd, args[0])
+			logs, err := logFiles(args, nodes)
 			if err != nil {
 				return err
 			}
-			defer in.Close()
 			// What is kept has no pointers, so collecting often costs little and bounds the peak.
 			defer debug.SetGCPercent(debug.SetGCPercent(50))
-			t, err := traces.Scan(in, args[0], f.trace.Format, options, inspector.Add)
-			if err != nil {
+			var t *traces.Trace
+			err = f.withLogs(cmd, logs, func(first traces.File, o traces.Options) (err error) {
+				o.NodeGPUs = inspector.NodeGPUs
+				t, err = traces.Scan(first.Content, first.Name, f.trace.Format, o, inspector.Add)
 				return err
+			})
+			if err != nil {
+				return f.withHint(cmd, logs, nodes, err)
 			}
 			if format == "json" {
 				return tableprint.WriteJSON(cmd.OutOrStdout(), inspector.Summary(t))

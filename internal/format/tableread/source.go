@@ -13,11 +13,12 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/limits"
-	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"
 	"golang.org/x/text/encoding/unicode"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 const (
@@ -34,12 +35,21 @@ type Source struct {
 	Name string
 
 	size  *limits.Limit
+	bytes *int64     // unpacked so far, with those of the earlier files of the same input
 	lines *lineLimit // nil unless the file is text
 }
 
 // Open unpacks r, which may hold size bytes, and rejects binary files that are no tables.
 func Open(r io.Reader, name string, size *limits.Limit) (*Source, error) {
-	s := &Source{Name: name, size: size}
+	return openAs(r, &Source{Name: name, size: size, bytes: new(int64)})
+}
+
+// OpenNext is Open for a further file of the same input. The limit applies to all of them together.
+func (s *Source) OpenNext(r io.Reader, name string) (*Source, error) {
+	return openAs(r, &Source{Name: name, size: s.size, bytes: s.bytes})
+}
+
+func openAs(r io.Reader, s *Source) (*Source, error) {
 	s.use(r)
 	if err := s.unpack(); err != nil {
 		return nil, s.readError(1, err)
@@ -60,7 +70,7 @@ func Open(r io.Reader, name string, size *limits.Limit) (*Source, error) {
 		return nil, s.readError(1, err)
 	}
 	returns := bytes.Count(head, []byte("\r"))
-	s.lines = &lineLimit{r: s.Reader, name: name, line: 1, most: maxLine,
+	s.lines = &lineLimit{r: s.Reader, name: s.Name, line: 1, most: maxLine,
 		returns: returns > bytes.Count(head, []byte("\n")) && !bytes.Contains(head, []byte("\r\n"))}
 	s.use(s.lines)
 	return s, nil
@@ -85,7 +95,7 @@ func (s *Source) unpack() (err error) {
 	if err != nil {
 		return err
 	}
-	s.use(s.size.Reader(r))
+	s.use(s.size.SharedReader(r, s.bytes))
 	if _, err := tar.NewReader(bytes.NewReader(s.Head())).Next(); err == nil {
 		return errors.New("it is a tar archive: unpack it first")
 	}

@@ -31,7 +31,7 @@ func onLog(t testing.TB, cache *workload.Traces, pairs ...string) *Start {
 		t.Fatal(err)
 	}
 	c := &Changes{AreWhatIfs: true}
-	c.SetTrace(path, dir)
+	c.SetTrace([]string{path}, dir)
 	c.SetNodes("2x4x8", dir)
 	for pair := range slices.Chunk(pairs, 2) {
 		c.Set("--set", pair[0], pair[1])

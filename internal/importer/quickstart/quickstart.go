@@ -45,15 +45,17 @@ func (c *Changes) Set(origin, path, value string) {
 	c.list, c.err = append(c.list, o), cmp.Or(c.err, err)
 }
 
-// SetTrace replaces the workload. path is relative to the working directory, and dir is the
+// SetTrace replaces the workload. paths are relative to the working directory, and dir is the
 // folder of the scenario.
-func (c *Changes) SetTrace(path, dir string) {
+func (c *Changes) SetTrace(paths []string, dir string) {
 	c.Set("--trace", "workload.synthetic", "null")
 	c.Set("--trace", "workload.jobs", "null")
 	c.Set("--trace", "workload.holes", "null")
 	c.Set("--trace", "workload.completeFrom", "null")
 	c.Set("--trace", "workload.trace.sha256", "null")
-	c.Set("--trace", "workload.trace.file", quotePath(path, dir))
+	c.Set("--trace", "workload.trace.file", quotePath(paths[0], dir))
+	more := lists.Map(paths[1:], func(path string) string { return "- {file: " + quotePath(path, dir) + "}" })
+	c.Set("--trace", "workload.trace.more", cmp.Or(strings.Join(more, "\n"), "null"))
 }
 
 // SetHoles states what the source of the jobs lacks. Call it after SetTrace, which drops earlier holes.

@@ -193,7 +193,7 @@ func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
 	case 0:
 		c.SetHoles(noLog)
 	case 1:
-		c.SetTrace(s.logs[0], dir)
+		c.SetTrace(s.logs, dir)
 	default:
 		return nil, fmt.Errorf("%s: expected one output of sacct: keep one, or join those of sacct -P with cat", text.List(s.logs))
 	}

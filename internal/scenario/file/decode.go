@@ -8,9 +8,10 @@ import (
 	"strings"
 	"unicode"
 
+	"gopkg.in/yaml.v3"
+
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"gopkg.in/yaml.v3"
 )
 
 // Decoder applies the rules of gangplan's own files: no value is converted or ignored.
@@ -207,8 +208,8 @@ func SetScalar(v reflect.Value, s string) bool {
 		v.SetString(s)
 		return !strings.ContainsFunc(s, unicode.IsControl)
 	case v.Kind() == reflect.Bool:
-		v.SetBool(s == "true")
-		return s == "true" || s == "false"
+		v.SetBool(strings.EqualFold(s, "true"))
+		return slices.Contains([]string{"true", "True", "TRUE", "false", "False", "FALSE"}, s)
 	case v.Kind() == reflect.Float64:
 		x, err := strconv.ParseFloat(s, 64)
 		v.SetFloat(x)

@@ -173,10 +173,10 @@ func (b *Bytes) FromText(s string) error {
 // FromText implements Textual.
 func (n *NeverReady) FromText(s string) error {
 	switch s {
-	case "true":
+	case "true", "True", "TRUE":
 		*n = AllPods
 		return nil
-	case "false":
+	case "false", "False", "FALSE":
 		*n = 0
 		return nil
 	}

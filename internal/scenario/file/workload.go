@@ -65,6 +65,8 @@ type Trace struct {
 	Window   *Window `yaml:"window"`
 	Timezone string  `yaml:"timezone"` // for times without an offset; default: the format's
 
+	// further files of the [same log](traces.md#several-files)
+	More []TraceFile `yaml:"more" json:",omitzero"`
 	// openb: jobs never end, requires until
 	ArrivalsOnly bool `yaml:"arrivalsOnly" json:",omitzero"`
 	// kubernetes: for objects without one
@@ -85,6 +87,15 @@ type Trace struct {
 	// leaves out and counts the rows of a table that would be errors
 	SkipBadRows bool `yaml:"skipBadRows" json:",omitzero"`
 }
+
+// TraceFile is one file of a log.
+type TraceFile struct {
+	File   string `yaml:"file,required,short"`
+	SHA256 string `yaml:"sha256"` // of the file as stored
+}
+
+// Files returns all files of the trace.
+func (t *Trace) Files() []TraceFile { return append([]TraceFile{{t.File, t.SHA256}}, t.More...) }
 
 // Window keeps trace jobs submitted in [from, to).
 type Window struct {

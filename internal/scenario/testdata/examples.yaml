@@ -70,6 +70,8 @@ workload: {trace: {file: jobs.csv, sha256: d284a95b372576902197699b76ed6cb4328bf
 ---
 workload: {trace: jobs.csv, models: llm}
 ---
+workload: {trace: {file: jobs.csv, more: [{file: jobs.csv, sha256: d284a95b372576902197699b76ed6cb4328bfaa41c6a06ece5569b8c7811effc}]}}
+---
 workload:
   trace: {file: jobs.csv}
   models:

@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
+	"unicode"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -21,6 +23,7 @@ import (
 type allocator struct {
 	cluster      *clusters.Cluster
 	report       *stage.Report
+	isSacct      bool // its types are those of the nodes, letter by letter
 	kinds        []nodeKind
 	shardsPerGPU int64 // on most nodes that have shards; 0 if none has
 
@@ -67,7 +70,7 @@ func someTemplate(jobs *joblist.List, has func(*workloads.Job) bool) bool {
 // resolveAllocations gives the jobs of a trace their GPU types, slices, shards and uneven pods.
 func resolveAllocations(jobs *joblist.List, format string, cluster *clusters.Cluster, r *stage.Report) {
 	needed := func(j *workloads.Job) bool { return j.OnePodPerNode || j.Slurm.GPUType != "" || j.Slurm.Shards > 0 }
-	a := &allocator{cluster: cluster, report: r, types: map[string]bool{}, unknownTypes: map[string]bool{}}
+	a := &allocator{cluster: cluster, report: r, isSacct: format == "sacct", types: map[string]bool{}, unknownTypes: map[string]bool{}}
 	if someTemplate(jobs, needed) {
 		a.kinds = nodeKinds(cluster.Declared)
 		a.findShards(jobs)
@@ -77,7 +80,7 @@ func resolveAllocations(jobs *joblist.List, format string, cluster *clusters.Clu
 			}
 		}
 	}
-	a.note(format)
+	a.note()
 }
 
 func (a *allocator) resolve(j *workloads.Job) {
@@ -105,6 +108,9 @@ func (a *allocator) modelsOf(gpuType string) []string {
 	a.types[gpuType] = true
 	models := a.cluster.Declared.Models
 	suitable := lists.Filter(models, func(model string) bool { return clusters.HasGPUType(model, gpuType) })
+	if suitable == nil && !a.isSacct {
+		suitable = lists.Filter(models, func(model string) bool { return abbreviates(model, gpuType) || abbreviates(gpuType, model) })
+	}
 	if suitable == nil {
 		a.unknownTypes[decode.Printable(gpuType)] = true
 	}
@@ -112,6 +118,15 @@ func (a *allocator) modelsOf(gpuType string) []string {
 		return nil
 	}
 	return slices.Clip(suitable)
+}
+
+// abbreviates reports whether a name has only words of another, as h100 has of NVIDIA-H100-80GB.
+func abbreviates(short, long string) bool {
+	words := func(name string) []string {
+		return strings.FieldsFunc(strings.ToLower(name), func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) })
+	}
+	all := words(long)
+	return !slices.ContainsFunc(words(short), func(word string) bool { return !slices.Contains(all, word) })
 }
 
 // takeSlices makes the GPUs of a pod MIG slices. On a cluster without such slices they are parts of GPUs.
@@ -255,14 +270,17 @@ func proportionalSets(like workloads.PodSet, nodes []nodeKind, total, room topol
 	return sets
 }
 
-func (a *allocator) note(format string) {
+func (a *allocator) note() {
 	unknown, several := text.Few(slices.Sorted(maps.Keys(a.unknownTypes)), stage.MaxListed), len(a.cluster.Declared.Models) > 1
 	switch {
+	case len(a.unknownTypes) > 0 && !a.isSacct && (several || len(a.types) > 1):
+		a.report.Warnings.Add(notice.Doubt("unknown-gpu-types", "no node has the log's GPU types (%s), so their jobs run on any GPU", unknown).
+			WithRemedy(": ", "give each node its gpuModel in a file for --nodes, or accept that with --columns gpu_type=none"))
 	case len(a.unknownTypes) > 0 && several:
 		a.report.Assumptions.Add(notice.KindNotModelled.Note("unknown-gpu-types", "GPU types that no node has as its gpuModel (%s): their jobs run on any GPU", unknown))
 	case len(a.unknownTypes) > 0 && len(a.types) > 1:
 		a.report.Warn("several-gpu-types", "jobs ran on several GPU types (%s), but may run on any in the simulation", text.Few(slices.Sorted(maps.Keys(a.types)), stage.MaxListed))
-	case len(a.types) == 0 && several && format == "sacct":
+	case len(a.types) == 0 && several && a.isSacct:
 		a.report.Warn("no-gpu-types", "the log names no GPU types, so its jobs may run on any of %s: Slurm records a type only if AccountingStorageTRES lists it",
 			text.Few(a.cluster.Declared.Models, stage.MaxListed))
 	}

@@ -54,7 +54,7 @@ func alignClocks(t *loadedTrace, spec Spec, zone *time.Location, r *stage.Report
 // Log is what a trace says beside its jobs.
 type Log struct {
 	Format  string    // as detected
-	SHA256  string    // of the file
+	SHA256  string    // of its files
 	Objects string    // the text of cluster.objects
 	Start   time.Time // the date of time 0; zero unless the log has dates and keeps its pace
 	Budgets []workloads.Budget
@@ -95,7 +95,7 @@ func traceJobs(spec Spec, warm bool, cache *Traces, on Platform, files *stage.Fi
 	options.Objects, options.NodeGPUs = log.Objects, cluster.NodeGPUs
 	*labels.WantsMeasuredOn(&options) = spec.HasSpeeds
 	if t := loadTrace(p, given, format, options, cache, files, r); t != nil {
-		log.Format, log.SHA256, log.Budgets, log.firstRuns = t.Format, t.input.SHA256, t.Budgets, t.FirstRuns
+		log.Format, log.SHA256, log.Budgets, log.firstRuns = t.Format, t.checksums(), t.Budgets, t.FirstRuns
 		log.Covers, log.BeginsLate = t.Coverage(), keepToCoverage(t, spec.Workload.CompleteFrom, r)
 		log.Start = alignClocks(t, spec, options.Location, r)
 		r.Assumptions = append(r.Assumptions, t.assumptions...)

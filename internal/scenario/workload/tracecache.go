@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
 	"sync"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
@@ -56,8 +59,8 @@ type traceKey string
 // loadedTrace is a trace whose sorted jobs are in a list instead of Trace.Jobs.
 type loadedTrace struct {
 	traces.Trace
-	jobs  *joblist.List
-	input file.Input
+	jobs   *joblist.List
+	inputs []file.Input
 
 	assumptions, warnings notice.List
 }
@@ -106,7 +109,7 @@ func loadTrace(p decode.Path, given *file.Trace, format string, options traces.O
 			s.byNodeGPUs[anyNodeGPUs] = t
 		}
 	} else {
-		files.Inputs = append(files.Inputs, t.input)
+		files.Inputs = append(files.Inputs, t.inputs...)
 	}
 	own := *t
 	own.jobs = own.jobs.Clone()
@@ -116,9 +119,11 @@ func loadTrace(p decode.Path, given *file.Trace, format string, options traces.O
 func readTrace(p decode.Path, given *file.Trace, format string, options traces.Options, files *stage.Files, r *stage.Report) *loadedTrace {
 	var out *loadedTrace
 	before := r.Errors.Len()
-	files.Read(p, given.File, given.SHA256, func(shown string, in io.Reader) {
+	earlierInputs := len(files.Inputs)
+	openAll(p, given.Files(), nil, files, r, func(open []traces.File) {
 		jobs := &joblist.List{}
-		t, err := traces.Stream(in, shown, format, options, jobs.Append)
+		options.More = open[1:]
+		t, err := traces.Stream(open[0].Content, open[0].Name, format, options, jobs.Append)
 		if err != nil {
 			traceError(p.To("file"), err, r)
 			return
@@ -131,10 +136,32 @@ func readTrace(p decode.Path, given *file.Trace, format string, options traces.O
 		jobs.Sort()
 		out = &loadedTrace{Trace: *t, jobs: jobs}
 		out.assumptions, out.warnings = t.TypedNotes()
-	}, r)
+	})
 	if r.Errors.Len() > before {
 		return nil
 	}
-	out.input = files.Inputs[len(files.Inputs)-1]
+	out.inputs = slices.Clone(files.Inputs[earlierInputs:])
 	return out
+}
+
+// openAll calls read while all files of the trace at p are open. open has those that are so already.
+func openAll(p decode.Path, all []file.TraceFile, open []traces.File, files *stage.Files, r *stage.Report, read func([]traces.File)) {
+	n, at := len(open), p
+	if n == len(all) {
+		read(open)
+		return
+	}
+	if n > 0 {
+		at = p.To("more", n-1)
+	}
+	files.Read(at, all[n].File, all[n].SHA256, func(shown string, in io.Reader) {
+		openAll(p, all, append(open, traces.File{Name: shown, Content: in}), files, r, read)
+	}, r)
+}
+
+// checksums joins those of the files, in an order that does not depend on theirs.
+func (t *loadedTrace) checksums() string {
+	sums := lists.Map(t.inputs, func(in file.Input) string { return in.SHA256 })
+	slices.Sort(sums)
+	return strings.Join(sums, ",")
 }

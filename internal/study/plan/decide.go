@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -159,6 +160,9 @@ func (s *steps) input() Input {
 		GPUs: float64(scenario.InService(c).Total()[topology.GPU]) / topology.Milli}
 	if log := s.file.Workload.Trace; log != nil {
 		in.Name = filepath.Base(log.File)
+		if len(log.More) > 0 {
+			in.Name += " and " + text.Count(len(log.More), "more file")
+		}
 	}
 	var first, last int64
 	for j := range c.NumJobs() {

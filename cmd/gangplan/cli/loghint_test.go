@@ -1,0 +1,91 @@
+package cli
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+)
+
+// hintOf runs a command that must fail, and returns its errors and the command that they propose.
+func hintOf(t *testing.T, line string) (errs, hint string) {
+	t.Helper()
+	var out strings.Builder
+	if code := execute(t.Context(), words(line), strings.NewReader(""), &out, &out); code != 2 {
+		t.Fatalf("%s: exit code %d: %s", line, code, &out)
+	}
+	errs, hint, _ = strings.Cut(out.String(), "try: gangplan ")
+	return errs, strings.TrimSpace(hint)
+}
+
+func TestTheHintReadsTheLog(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, c := range []struct{ name, log, jobs, gpuHours string }{
+		{"host names and blanks", "JobID,SubmitTime,StartTime,EndTime,Nodes,GPUs\n" +
+			"1,2026-03-02 08:00,2026-03-02 08:00,2026-03-02 09:00,cpu01,\n" +
+			"2,2026-03-02 08:10,2026-03-02 08:15,2026-03-02 10:15,gpu03,2\n" +
+			"3,2026-03-02 08:20,2026-03-02 09:00,2026-03-02 10:00,gpu[01-02],8\n", "2", "12.0"},
+		{"a price", "job,timestamp,gpu_count,latency_s,price_per_hour\na,2026-03-02 08:00,8,900,2.5\nb,2026-03-02 09:00,4,7200,2.5\n", "2", "10.0"},
+		{"whole nodes", "job_id,submit,duration_seconds,nodes_used\n1,2026-03-01 00:00,7200,2\n", "1", "16.0"},
+		{"blanks in names", "Queued On,Launched,Stopped,GPU Hours,Cards Used\n2026-03-01 00:00,2026-03-01 01:00,2026-03-01 04:00,12,4\n", "1", "12.0"},
+		{"a missing column and unit", "arrived,runtime,cards\n0,36000,2\n", "1", "20.0"},
+	} {
+		write(t, "log.csv", c.log)
+		_, hint := hintOf(t, "run log.csv --nodes 2x4")
+		either(t, words(hint)...)
+		out := strings.Join(strings.Fields(either(t, words(strings.Replace(hint, "run", "trace inspect", 1))...)), " ")
+		if !strings.Contains(out, " jobs "+c.jobs+" ") || !strings.Contains(out, " GPU-hours "+c.gpuHours+" ") {
+			t.Errorf("%s: %s gives %s", c.name, hint, out)
+		}
+	}
+}
+
+func TestTheHintLeavesOpenWhatTheLogDoesNotShow(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, c := range []struct{ log, flags, says, hint string }{
+		{"u_id,gpu_num,gap,run_seconds\n0,8,0,600\n1,4,3600,7200\n", "--nodes 2x8", "--arrivals", "--columns duration=run_seconds,submit=COLUMN"},
+		{"submit_s,duration_s,size\n0,5,2\n", "--nodes 2x8", "Candidates for gpus: size", "--columns gpus=COLUMN"},
+		{"submit_s,start_s,end_s,gpus\n0,0,9,16\n0,5,20,4\n0,9,20,8\n", "", "recorded peak is 20 GPUs", "--nodes 3x8"},
+		{"submit_s,duration_s,cards\n0,9,16\n", "", "if no job waited, its peak is 16 GPUs", "--columns gpus=cards --nodes NODESxGPUS"},
+	} {
+		write(t, "log.csv", c.log)
+		if errs, hint := hintOf(t, "plan log.csv "+c.flags); !strings.Contains(errs, c.says) || !strings.HasSuffix(hint, c.hint) {
+			t.Errorf("%q: got %s%s, want %s and %s", c.log, errs, hint, c.says, c.hint)
+		}
+	}
+}
+
+func TestEveryCommandTakesSeveralFiles(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.Mkdir("logs", 0o700); err != nil {
+		t.Fatal(err)
+	}
+	for name, from := range map[string]int{"logs/b.csv": 0, "logs/a.csv": 30} {
+		rows := "id,submit_s,duration_s,gpus,wait_s\n"
+		for i := from; i < from+47; i++ {
+			rows += fmt.Sprintf("%d,%d,3000,8,0\n", i, 2000*i)
+		}
+		write(t, name, rows)
+	}
+	write(t, "logs/README.md", "Two exports.")
+	for _, log := range []string{"logs", "logs/a.csv logs/b.csv", "--trace logs/b.csv --trace logs/a.csv"} {
+		for _, command := range []string{"run", "plan", "backtest", "advise", "size --target p95<=1h", "sweep --vary nodes=2,3"} {
+			line := fmt.Sprintf("%s %s --nodes 2x8 --policy kueue --out %s", command, log, t.TempDir())
+			if out := either(t, words(line)...); !strings.Contains(out, "17 of 94 rows were left out") {
+				t.Errorf("%s:\n%s", line, out)
+			}
+		}
+	}
+	if out := either(t, words("trace convert logs --out all.csv")...); !strings.Contains(out, "77 of 77 jobs") {
+		t.Error(out)
+	}
+}
+
+func TestJobsOfATableKeepToTheirGPUModel(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "nodes.csv", "name,count,gpus,gpuModel\nnew,1,8,h100\nold,4,8,v100\n")
+	write(t, "log.csv", "submit_s,duration_s,gpus,GPU Model\n0,36000,8,NVIDIA H100 80GB\n0,36000,8,H100\n")
+	if out := either(t, words("run log.csv --nodes nodes.csv --policy gang -o brief")...); !strings.Contains(out, "5.0h late") {
+		t.Errorf("the second job does not wait 10h:\n%s", out)
+	}
+}

@@ -1,0 +1,273 @@
+package traces
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+)
+
+// sampledRows bounds the rows on which a proposal rests.
+const sampledRows = 500
+
+// The placeholders of a proposal.
+const (
+	someColumn = "COLUMN"
+	someUnit   = "_UNIT"
+	someGPUs   = "GPUS_PER_NODE"
+)
+
+// proposer works out all that a table needs, so that its user does not learn it from one error after another. The
+// result is shown and never applied.
+type proposer struct {
+	*reading
+	out     tableread.Proposal
+	remarks []string
+}
+
+// withProposal adds to the error of a table what else stands in the way, and one mapping for it all.
+func (r *reading) withProposal(err error) error {
+	e, isPositioned := errors.AsType[*decode.Error](err)
+	if !isPositioned || r.isProbe || r.bound == nil || !r.isMapped || r.format.read != nil {
+		return err
+	}
+	r.table.Peek(func(cells []string) bool {
+		r.sample = append(r.sample, cells)
+		return len(r.sample) < sampledRows
+	})
+	p := &proposer{reading: r, out: tableread.Proposal{Columns: map[string]string{}}}
+	columns := p.out.Columns
+	maps.Copy(columns, r.Columns)
+
+	// 1. Drop the columns that only have the name of a field. 2. Find those that are missing. 3. Name the units.
+	p.dropMisnamed(e)
+	missing := r.missingFields()
+	p.findSize(missing)
+	p.findTimes(missing)
+	p.nameUnits()
+
+	isChanged := !maps.Equal(columns, r.Columns)
+	if isChanged {
+		p.remark("Check this mapping, then add it to workload.trace: %s", formatMapping(columns))
+	}
+	if to := *tableread.ProposalOf(&r.proposalOptions); to != nil && (isChanged || p.out.GPUJobsOnly) {
+		*to = p.out
+	}
+	e.Msg = strings.Join(append([]string{e.Msg}, p.remarks...), ". ")
+	return e
+}
+
+func (p *proposer) remark(format string, args ...any) {
+	p.remarks = append(p.remarks, fmt.Sprintf(format, args...))
+}
+
+// sampled returns the values of a column, and how many rows have none.
+func (p *proposer) sampled(column int) (cells []string, blank int) {
+	for _, row := range p.sample {
+		switch {
+		case tableread.First(row) == "" || tableread.IsTotal(tableread.First(row)):
+		case column >= len(row) || tableread.IsMissing(row[column]):
+			blank++
+		default:
+			cells = append(cells, row[column])
+		}
+	}
+	return cells, blank
+}
+
+// mostly reports whether nine in ten values of a column pass a test. The others may be bad rows.
+func (p *proposer) mostly(column int, test func(cell string) bool) bool {
+	cells, _ := p.sampled(column)
+	return len(cells) > 0 && 10*len(lists.Filter(cells, test)) >= 9*len(cells)
+}
+
+// assign proposes a column for a field.
+func (p *proposer) assign(field string, column int) {
+	b := binding{column: column}
+	p.out.Columns[field] = "none"
+	if column >= 0 {
+		p.out.Columns[field], b.unit = p.header[column], tableread.UnitInName(p.header[column])
+	}
+	p.bound[field] = b
+	if f := slices.Index(roleNames[:], field); f >= 0 {
+		p.roles[f] = b
+	}
+}
+
+// dropMisnamed frees the fields that count something, if their columns hold words, such as host names.
+func (p *proposer) dropMisnamed(e *decode.Error) {
+	for _, field := range []string{"gpus", "nodes", "priority"} {
+		b, isBound := p.bound[field]
+		isWord := func(cell string) bool { return !isPlainNumber(cell) && strings.ContainsFunc(cell, unicode.IsLetter) }
+		if isBound && b.column >= 0 && b.key == "" && p.mostly(b.column, isWord) {
+			p.remark("The column %s holds no numbers", quoteName(p.header[b.column]))
+			p.assign(field, -1)
+			e.Msg = strings.Replace(e.Msg, toIgnore(field), "", 1) // the mapping says so
+		}
+	}
+}
+
+// candidates returns the unused columns whose values suit a field, and those among them whose names do too.
+func (p *proposer) candidates(field string) (byValues, byBoth []int) {
+	c := clues[field]
+	for i, name := range p.header {
+		holds := func(cell string) bool { return c.holds(p.reading, cell) }
+		if name != "" && !p.uses(i) && !c.excluded.MatchString(inWords(name)) && p.mostly(i, holds) {
+			byValues = append(byValues, i)
+		}
+	}
+	for _, pattern := range c.names {
+		if byBoth == nil {
+			byBoth = lists.Filter(byValues, func(i int) bool { return pattern.MatchString(inWords(p.header[i])) })
+		}
+	}
+	return byValues, byBoth
+}
+
+// find proposes the only column that suits a field, and reports whether the field then has one.
+func (p *proposer) find(field string) bool {
+	if b, isListed := p.bound[field]; isListed && b.exists() {
+		return true
+	}
+	_, suitable := p.candidates(field)
+	if len(suitable) != 1 || p.Columns[field] == "none" {
+		return false
+	}
+	p.assign(field, suitable[0])
+	return true
+}
+
+// leaveOpen proposes a placeholder for a field, and lists its candidates.
+func (p *proposer) leaveOpen(field string) {
+	columns, suitable := p.candidates(field)
+	if suitable != nil {
+		columns = suitable
+	}
+	name := field
+	if isTime(field) && columns != nil {
+		// Any number could be a time, so dates and numbers with a unit come first.
+		withUnit := lists.Filter(columns, func(i int) bool { return tableread.UnitInName(p.header[i]) != 0 || !p.mostly(i, lacksUnit) })
+		if withUnit == nil {
+			name += someUnit
+		} else {
+			columns = withUnit
+		}
+	}
+	p.out.Columns[name], p.out.Incomplete = someColumn, true
+	if columns != nil {
+		const shown = 6
+		p.remark("Candidates for %s: %s", field, text.Few(lists.Map(columns, func(i int) string { return quoteName(p.header[i]) }), shown))
+	}
+}
+
+func lacksUnit(cell string) bool {
+	return isPlainNumber(cell) && !isUnixTime(cell) && !tableread.IsCompactDate(cell)
+}
+
+// findTimes proposes the submission and the run time. A start also gives the recorded waits.
+func (p *proposer) findTimes(missing []string) {
+	if missing == nil {
+		return
+	}
+	hasSubmit, hasStart := p.Arrivals != "" || p.find("submit"), p.find("start")
+	if !p.has(roleDuration) && !(hasStart && p.find("end")) && !p.find("duration") {
+		p.leaveOpen("duration")
+	}
+	if !hasSubmit {
+		p.leaveOpen("submit")
+		p.remark("Arrival times cannot be derived from starts, delays or hours of presence: if the log has none, " +
+			"--arrivals synthetic:poisson:60/h (workload.trace.arrivals) draws them")
+	}
+}
+
+var tresColumn = regexp.MustCompile(`(?i)^tres_?alloc$`)
+
+// findSize proposes the GPUs, or else the nodes.
+func (p *proposer) findSize(missing []string) {
+	columns := p.out.Columns
+	tres := slices.IndexFunc(p.header, tresColumn.MatchString)
+	_, gpuColumns := p.candidates("gpus")
+	switch {
+	case !slices.Contains(missing, "gpus"):
+	case tres >= 0:
+		columns["gpus"], p.out.Incomplete = p.header[tres]+"[ID]", true
+		p.remark("Slurm keeps the GPUs in %s, under an id that differs by site: put in the place of ID what `sacctmgr show tres` "+
+			"gives for gres/gpu, such as 1001", quoteName(p.header[tres]))
+	case len(gpuColumns) == 1 && perNode.MatchString(inWords(p.header[gpuColumns[0]])):
+		p.assign("gpus_per_pod", gpuColumns[0])
+		if !p.has(roleNodes) && !p.find("pods") {
+			p.leaveOpen("pods")
+		}
+	case p.find("gpus"):
+	case gpuColumns == nil && (p.has(roleNodes) || p.find("pods")):
+		columns["gpus_per_pod"] = p.gpusOfNode()
+		p.out.Incomplete = p.out.Incomplete || p.NodeGPUs == 0
+		p.remark("The log counts nodes, so the mapping gives each job all GPUs of its nodes")
+	default:
+		p.leaveOpen("gpus")
+		p.remark("If a column counts whole nodes, give pods=%s,gpus_per_pod=%s instead", someColumn, p.gpusOfNode())
+	}
+	if missing != nil && slices.Contains(p.header, "JobID") {
+		p.remark("From Slurm, use %s", sacctCommand)
+	}
+
+	_, hasPods := p.bound["gpus_per_pod"]
+	if at := p.roles[roleGPUs].column; at >= 0 && !hasPods && !p.has(rolePodSets) && !p.GPUJobsOnly {
+		if cells, blank := p.sampled(at); blank > 0 && cells != nil {
+			p.out.GPUJobsOnly = true
+			p.remark("If a blank in %s means no GPUs, gpuJobsOnly (--gpu-jobs-only) leaves those jobs out", quoteName(p.header[at]))
+		}
+	}
+}
+
+func (r *reading) gpusOfNode() string {
+	if r.NodeGPUs == 0 {
+		return someGPUs
+	}
+	return strconv.FormatInt(r.NodeGPUs, 10)
+}
+
+// nameUnits gives a unit to each time that is needed and has plain numbers. No range of values tells minutes
+// from seconds, so the remark says that it is a guess.
+func (p *proposer) nameUnits() {
+	submit := p.roles[roleSubmit].column
+	areSerial := submit >= 0 && p.roles[roleSubmit].unit == 0 && !p.notSerial && p.mostly(submit, tableread.IsSerial)
+	var names []string
+	for f := range roleDuration + 1 {
+		b := p.roles[f]
+		isNeeded := b.column >= 0 && (f != roleDuration || !p.has(roleStart) || !p.has(roleEnd))
+		if !isNeeded || b.unit != 0 || !p.unitless[f] && !p.mostly(b.column, lacksUnit) {
+			continue
+		}
+		unit := "_seconds"
+		if areSerial && f != roleDuration {
+			unit = "_days"
+		}
+		delete(p.out.Columns, roleNames[f])
+		p.out.Columns[roleNames[f]+unit], names = p.nameOf(f), append(names, quoteName(p.nameOf(f)))
+	}
+	if areSerial {
+		p.remark("The submissions may be a spreadsheet's dates, which count days")
+	}
+	if p.out.GuessesUnits = names != nil; p.out.GuessesUnits {
+		p.remark("The unit for %s is a guess: it may be ms, seconds, minutes, hours or days", text.List(names))
+	}
+}
+
+func formatMapping(columns map[string]string) string {
+	var yaml, flag []string
+	for _, field := range slices.Sorted(maps.Keys(columns)) {
+		name := quoteName(columns[field])
+		yaml, flag = append(yaml, field+": "+name), append(flag, field+"="+name)
+	}
+	return fmt.Sprintf("columns: {%s} (or --columns %s)", strings.Join(yaml, ", "), strings.Join(flag, ","))
+}
