@@ -113,7 +113,7 @@ func assumeOfEvents(events []file.Event, cluster *clusters.Cluster, r *stage.Rep
 	namesNodes := func(e file.Event) bool {
 		return e.Domain != "" || e.Nodes != "" && !strings.HasSuffix(e.Nodes, "*") || e.Node != "" && e.Every != 0
 	}
-	if cluster.Scale > 1 && slices.ContainsFunc(events, namesNodes) {
+	if cluster.Copied && slices.ContainsFunc(events, namesNodes) {
 		r.Warn("events-skip-copies", "events that name nodes or domains apply to those alone, and not to the copies that scale.cluster adds; "+
 			"a selector or nodes with * includes them")
 	}

@@ -17,7 +17,7 @@ func selectsNodes(e *file.Event) bool { return e.Nodes != "" || e.Domain != "" |
 // remainingNodes is eventNodes for a cluster that scale.cluster may have cut. An event may name nodes of
 // the declared cluster that are gone, and allCut reports that it has no others.
 func remainingNodes(p decode.Path, e *file.Event, find clusters.NodeFinder, cluster *clusters.Cluster, r *stage.Report) (nodes []int32, allCut bool) {
-	if isCut := 0 < cluster.Scale && cluster.Scale < 1; !isCut {
+	if !cluster.Cut {
 		return eventNodes(p, e, find, cluster.Cluster, r), false
 	}
 	// The trials on both clusters have reports of their own, whose errors nobody sees.

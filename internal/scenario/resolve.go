@@ -166,7 +166,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	limitOutages(c, r)
 	checkFrozenCapacity(c, r)
 	noteUnreadLimits(c, r)
-	c.Prices = resolvePrices(withBoughtPrices(f.Prices, f.Offers), c.Cluster, rental.PoolsOf(c), r)
+	c.Prices, hardware.Of(c).NodeHour = resolvePrices(f.Prices, cluster, rental.PoolsOf(c), r)
 	resolveLogged(f, c, open, traces, r)
 	if err := r.Err(); err != nil {
 		return nil, err
@@ -177,7 +177,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 		Assumptions: r.Assumptions, Warnings: r.Warnings, Inputs: files.Inputs,
 		GPUResource: f.Resources.GPUResource(), LimitedUplinks: network.limitedUplinks,
 		TraceFormat: work.Log.Format, LogEnd: work.LogEnd, Start: start,
-		file: f, open: open, log: work.Log, defaults: defaults,
+		file: f, open: open, log: work.Log, defaults: defaults, kinds: cluster.Kinds,
 	}
 	s.Warnings.Add(s.policyNotes()...)
 	s.Hash, s.Demand = hashes(identify(f, c, cluster, referenceID, work.Log), work.Listed)
@@ -206,7 +206,7 @@ func noteStated(notModelled, assumed []string, r *stage.Report) {
 }
 
 func growthOf(f *file.File) clusters.Growth {
-	return clusters.Growth{Scale: f.Scale.Cluster, Offers: f.Offers, Spares: f.Spares, Rented: f.Rented, Flavors: f.Flavors, Slurm: f.Slurm}
+	return clusters.Growth{Scale: f.Scale.Cluster, Nodes: f.Scale.Nodes, Offers: f.Offers, Spares: f.Spares, Rented: f.Rented, Flavors: f.Flavors, Slurm: f.Slurm}
 }
 
 // logShift returns the time in a log, in ns, that is time 0 of the scenario.

@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/rental"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
@@ -57,6 +58,7 @@ type Scenario struct {
 
 	log      workload.Log // the zero value without a trace
 	defaults policyDefaults
+	kinds    func() []clusters.Kind
 	// redraw returns the jobs that another seed draws, and the actions on them. It is nil if the seed changes none.
 	redraw func(seed uint64) (*joblist.List, []sim.Action, error)
 }
@@ -160,6 +162,14 @@ func (s *Scenario) Nodes() int {
 		n -= len(pool.Spares)
 	}
 	return n
+}
+
+// Kinds returns the kinds of the nodes that the cluster lists, by name.
+func (s *Scenario) Kinds() []clusters.Kind {
+	if s.kinds == nil {
+		return nil
+	}
+	return s.kinds()
 }
 
 // OwnedGPUs returns the milli-GPUs of all nodes but the rented ones.

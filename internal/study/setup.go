@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/binary"
 	"encoding/hex"
+	"fmt"
 	"hash"
 	"hash/fnv"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -35,7 +37,28 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 	if reference := cmp.Or(c.Reference, c.Fabric); reference != nil {
 		setup.Reference = staging.Checksum([]byte(tableprint.MustMarshal(reference.Profile())))[:16]
 	}
+	if scenario.DeliversOrRetires(c) {
+		setup.Deliveries = deliveriesOf(c)
+	}
 	return setup
+}
+
+func deliveriesOf(c *sim.Config) string {
+	sum := fnv.New64a()
+	for i := range rental.OwnedNodes(c.Cluster, rental.PoolsOf(c)) {
+		fmt.Fprintln(sum, c.Cluster.Nodes[i].Allocatable, metrics.NodeHour(c, i))
+	}
+	for _, a := range c.Actions {
+		if a.Do == sim.DoAdd || a.Do == sim.DoRetire {
+			fmt.Fprintln(sum, a.Do, a.Time, a.Node)
+		}
+	}
+	for _, e := range c.Calendar {
+		if e.Do == sim.DoAdd || e.Do == sim.DoRetire {
+			fmt.Fprintln(sum, e.Do, e.At, e.For, e.Every, e.Times, e.Nodes)
+		}
+	}
+	return hex.EncodeToString(sum.Sum(nil))
 }
 
 // checksumsOf returns the checksums of the jobs in the Config of a scenario. Times count from the first job of

@@ -7,12 +7,14 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/progress"
@@ -182,14 +184,9 @@ func (f *decisionFlags) question(cmd *cobra.Command) (q *plan.Question, err erro
 	if err != nil {
 		return nil, err
 	}
-	if f.perHour != "" {
-		price := pricePattern.FindStringSubmatch(f.perHour)
-		if price == nil {
-			return nil, fmt.Errorf("--price %s: expected the price of one GPU for one hour, such as 2.50 or '2.50 USD'", f.perHour)
-		}
-		given := f.start.set
-		defer func() { f.start.set = given }() // a command that repeats this one has --price itself
-		f.start.set = append(f.start.set, fmt.Sprintf("prices={currency: %q, gpuHour: {default: %s}}", price[2], price[1]))
+	price := pricePattern.FindStringSubmatch(f.perHour)
+	if f.perHour != "" && price == nil {
+		return nil, fmt.Errorf("--price %s: expected the price of one GPU for one hour, such as 2.50 or '2.50 USD'", f.perHour)
 	}
 	q.Policy = func(s *scenario.Scenario) error {
 		if err := f.selectToday(cmd, s, true); err != nil || f.out == "" {
@@ -198,7 +195,26 @@ func (f *decisionFlags) question(cmd *cobra.Command) (q *plan.Question, err erro
 		return plan.CheckOut(f.out, s.Policies[0].Name)
 	}
 	q.Evaluator, err = f.start.evaluator(cmd, f.file)
+	if err == nil && price != nil {
+		q.Evaluator.Base, err = withPrice(q.Evaluator.Base, price[1], price[2])
+	}
 	return q, err
+}
+
+// withPrice gives all owned GPUs one price. Pools and offers keep theirs, and so the scenario's currency.
+func withPrice(base *file.File, gpuHour, currency string) (*file.File, error) {
+	stated := file.Or(base.Prices, file.Prices{}).Currency
+	if keepsPrices := len(base.Rented)+len(base.Offers) > 0; keepsPrices && stated != "" {
+		if currency != "" && !strings.EqualFold(currency, stated) {
+			return nil, fmt.Errorf("--price is in %s, but the scenario's pools and offers are in %s: expected a price in %[2]s", currency, stated)
+		}
+		currency = stated
+	}
+	prices, err := file.Set("--price", "prices", fmt.Sprintf("{currency: %q, gpuHour: {default: %s}}", currency, gpuHour))
+	if err != nil {
+		return nil, err
+	}
+	return base.With(prices)
 }
 
 // find plans the log or the scenario of the flags.

@@ -5,6 +5,8 @@ type Spec struct {
 	// Quotas is empty if no node comes or goes.
 	Quotas []DefaultQuota
 	Speeds *Speeds // nil: every model is as fast as any other
+	// NodeHour has the price of each owned node for one hour. It is nil if all GPUs of a model cost the same.
+	NodeHour []float64 `json:",omitzero"`
 
 	// Calibrate returns the calibration for a seed, which it simulates at its first call. It gives up with the error
 	// of stop, which may be nil. Calibrate is nil if all durations are ideal ones.

@@ -178,7 +178,7 @@ func (f *aggregates) clusterGPUs() (float64, bool) {
 	}
 	milli := float64(f.run.Config.Cluster.Capacity()[topology.GPU] - rentedGPUs(f.run))
 	absent := f.window.accounts[ledger.Absent]
-	absent.Sub(unrentedTime(f.run, allModels))
+	absent.Sub(unrentedTime(f.run))
 	if !absent.IsZero() {
 		milli -= absent.Float64() / float64(f.span.To-f.span.From)
 	}

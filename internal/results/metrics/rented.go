@@ -1,7 +1,6 @@
 package metrics
 
 import (
-	"github.com/gangplan/gangplan/internal/base/uint128"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -61,16 +60,20 @@ func poolCost(r *sim.Result, pool *rental.Pool, time ledger.Uint128) float64 {
 type FurtherBill struct {
 	OutsideWindow float64 `json:"outside_window"` // before the window, and from its end to that of the run
 	HeldPerHour   float64 `json:"held_per_hour"`  // of the nodes that partial gangs still hold when the run ends
+
+	PutOff      float64 `json:"put_off,omitempty"`      // the part of OutsideWindow that CostPerHour includes
+	PeriodHours float64 `json:"period_hours,omitempty"` // of CostPerHour, if that is shorter than the window
 }
 
 // furtherBill returns nil if there is none.
 func furtherBill(r *sim.Result) *FurtherBill {
-	var bill FurtherBill
+	bill := FurtherBill{OutsideWindow: rentOutsideWindow(r), PutOff: rentPutOff(r)}
 	for i, time := range rental.TimesOf(r) {
-		pool := &rental.PoolsOf(r.Config)[i]
-		if len(pool.Nodes) > 0 {
-			bill.OutsideWindow += poolCost(r, pool, time.Outside)
-			bill.HeldPerHour += float64(float64(time.Held) * pool.NodeHour) // never fused
+		bill.HeldPerHour += float64(float64(time.Held) * rental.PoolsOf(r.Config)[i].NodeHour) // never fused
+	}
+	if rental.TimesOf(r) != nil {
+		if from, to := billedPeriod(r); to < r.Window.To {
+			bill.PeriodHours = float64(to-from) / 3600e9
 		}
 	}
 	if bill == (FurtherBill{}) {
@@ -79,44 +82,30 @@ func furtherBill(r *sim.Result) *FurtherBill {
 	return &bill
 }
 
-// ownedCost prices the owned GPUs from their delivery to their retirement, whether they work or not.
-// ok is false if there are some and the scenario has no prices.
-func ownedCost(r *sim.Result) (cost float64, ok bool) {
-	if r.Config == nil || r.Config.Cluster == nil {
-		return 0, false
+func rentOutsideWindow(r *sim.Result) (rent float64) {
+	for i, time := range rental.TimesOf(r) {
+		if pool := &rental.PoolsOf(r.Config)[i]; len(pool.Nodes) > 0 {
+			rent += poolCost(r, pool, time.Outside)
+		}
 	}
-	cluster, pools := r.Config.Cluster, rental.PoolsOf(r.Config)
-	for m, milli := range rental.OwnedGPUs(cluster, pools) {
-		if milli == 0 {
-			continue
-		}
-		if r.Config.Prices == nil {
-			return 0, false
-		}
-		present := uint128.Product(uint64(milli), uint64(r.Window.To-r.Window.From))
-		if r.Unavailable != nil {
-			present.Add(unrentedTime(r, int32(m)))
-			present.Sub(r.Unavailable[m][ledger.Absent])
-		}
-		cost += float64(Hours(present) * r.Config.Prices.GPUHour[m]) // never fused
-	}
-	return cost, r.Config.Prices != nil || pools != nil
+	return rent
 }
 
-const allModels = -1
+// ownedCost is ownedPerHour for the whole measurement window.
+func ownedCost(r *sim.Result) (cost float64, ok bool) {
+	perHour, ok := ownedPerHour(r.Config, r.Window.From, r.Window.To)
+	return perHour * float64(r.Window.To-r.Window.From) / 3600e9, ok
+}
 
-// unrentedTime returns the part of the window's account Absent that is due to pools of a model: the
+// unrentedTime returns the part of the window's account Absent that is due to pools: the
 // milli-GPU x ns in which their nodes were not launched, or booted.
-func unrentedTime(r *sim.Result, model int32) (sum ledger.Uint128) {
+func unrentedTime(r *sim.Result) (sum ledger.Uint128) {
 	for i, time := range rental.TimesOf(r) {
 		nodes := rental.PoolsOf(r.Config)[i].Nodes
 		if len(nodes) == 0 {
 			continue
 		}
 		node := &r.Config.Cluster.Nodes[nodes[0]]
-		if model != allModels && model != node.Model {
-			continue
-		}
 		sum.AddProduct(uint64(node.Allocatable[topology.GPU])*uint64(len(nodes)), uint64(r.Window.To-r.Window.From))
 		for _, present := range time.InWindow[rental.Booting+1:] {
 			sum.Sub(present)
@@ -125,7 +114,7 @@ func unrentedTime(r *sim.Result, model int32) (sum ledger.Uint128) {
 	return sum
 }
 
-func (f *aggregates) unrentedHours() float64 { return Hours(unrentedTime(f.run, allModels)) }
+func (f *aggregates) unrentedHours() float64 { return Hours(unrentedTime(f.run)) }
 
 // rentedGPUs returns the milli-GPU of all pools at their largest.
 func rentedGPUs(r *sim.Result) (milli int64) {
@@ -167,10 +156,12 @@ func billMetrics() []Metric {
 		Metric{OwnedCost, Money, Neutral, true, "the owned GPUs in the measurement window, whether they work or not; null if they have no price",
 			func(f *aggregates) (float64, bool) { return ownedCost(f.run) }},
 		Metric{TotalCost, Money, Lower, true, OwnedCost + " and " + RentedCost + " together; null if owned GPUs have no price", (*aggregates).totalCost},
-		Metric{CostPerHour, Money, Lower, true, TotalCost + " for each hour of the measurement window",
+		Metric{CostPerHour, Money, Lower, true, "all nodes for each hour in which the measured jobs arrive, with the rent of work that is put off",
 			func(f *aggregates) (float64, bool) {
-				total, ok := f.totalCost()
-				nanos := f.span.To - f.span.From
-				return total / (float64(nanos) / 3600e9), ok && nanos > 0
+				if _, isPriced := ownedCost(f.run); !isPriced { // spares a pass over the jobs
+					return 0, false
+				}
+				bill := BillOf(f.run)
+				return bill.PerHour(), bill.To > bill.From
 			}})
 }

@@ -27,6 +27,8 @@ type Setup struct {
 	Sizes    string `json:"sizes,omitempty"`
 	// Backlog is a checksum of the jobs that are carried in or submitted before the window, or "" without any.
 	Backlog string `json:"backlog,omitempty"`
+	// Deliveries is a checksum of the nodes, their prices and the times at which they come and go, or "" if none does.
+	Deliveries string `json:"deliveries,omitempty"`
 	// Reference is a checksum of the fabric profile on which the durations hold, or "" without a fabric.
 	Reference string `json:"reference,omitempty"`
 	Feedback  bool   `json:"feedback,omitempty"` // users react to their waits, so the run decides when jobs arrive

@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -22,6 +23,9 @@ const billTolerance = 0.02
 // nodes, each may cost more than the other: one has more GPUs, and the other the higher bill.
 func (c *Candidate) paysMoreThan(other *Candidate) bool {
 	const rounding = 1.000001
+	if c.hasDeliveriesOf(other) {
+		return !compared(c, other).Outright && c.wholeBill() > float64(other.wholeBill()*(1+billTolerance))
+	}
 	ownsMore := c.amount("gpus.capacity") > other.amount("gpus.capacity")*rounding
 	if compared(c, other).Outright { // a bill is low if the work is not done
 		return ownsMore
@@ -37,9 +41,12 @@ func (c *Candidate) paysMoreThan(other *Candidate) bool {
 		return ownsMore || c.amount(metrics.RentedCost) > other.amount(metrics.RentedCost)+margin
 	}
 
-	// Owned nodes are paid for after a run has ended too, so both totals cover the longer window.
-	hours := max(c.amount("window.seconds"), other.amount("window.seconds")) / 3600
-	total := func(c *Candidate) float64 { return float64(c.ownedPerHour()*hours) + c.amount(metrics.RentedCost) }
+	// Both totals cover the period of the demand. A batch has none, so its owned nodes count for the longer run.
+	longerRun := max(c.amount("window.seconds"), other.amount("window.seconds")) / 3600
+	hours := cmp.Or(max(c.furtherBill().PeriodHours, other.furtherBill().PeriodHours), longerRun)
+	total := func(c *Candidate) float64 {
+		return float64(c.ownedPerHour()*hours) + c.amount(metrics.RentedCost) + c.furtherBill().PutOff
+	}
 	return total(c) > float64(total(other)*rounding)+margin
 }
 
@@ -55,6 +62,8 @@ func (c *Candidate) furtherBill() (mean metrics.FurtherBill) {
 	for _, r := range c.Runs {
 		if r.FurtherBill != nil {
 			mean.OutsideWindow += r.FurtherBill.OutsideWindow / float64(len(c.Runs))
+			mean.PutOff += r.FurtherBill.PutOff / float64(len(c.Runs))
+			mean.PeriodHours += r.FurtherBill.PeriodHours / float64(len(c.Runs))
 			mean.HeldPerHour += r.FurtherBill.HeldPerHour / float64(len(c.Runs))
 		}
 	}
@@ -149,7 +158,7 @@ func billColumns(rows []Row) (columns []Measure) {
 func clusterAgainst(a, b *Candidate) string {
 	kind, sum := payment(a)
 	otherKind, otherSum := payment(b)
-	ownTheSame := a.amount("gpus.capacity") == b.amount("gpus.capacity")
+	ownTheSame := a.hasDeliveriesOf(b) || a.amount("gpus.capacity") == b.amount("gpus.capacity")
 	if a.rents() && b.rents() && ownTheSame && kind == otherKind {
 		return kind + sum + " against " + otherSum
 	}

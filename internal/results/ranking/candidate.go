@@ -96,6 +96,9 @@ func (c *Candidate) CostsMoreThan(other *Candidate) bool {
 	if c.rents() || other.rents() {
 		return c.paysMoreThan(other)
 	}
+	if c.hasDeliveriesOf(other) {
+		return false
+	}
 	const rounding = 1.000001
 	own, ownPriced := c.hourlyCost()
 	others, otherPriced := other.hourlyCost()
@@ -103,6 +106,12 @@ func (c *Candidate) CostsMoreThan(other *Candidate) bool {
 		return own > others*rounding
 	}
 	return c.amount("gpus.capacity") > other.amount("gpus.capacity")
+}
+
+// hasDeliveriesOf reports whether two candidates own the same nodes at the same times. Their mean GPUs and costs can
+// still differ, by the lengths of their runs.
+func (c *Candidate) hasDeliveriesOf(other *Candidate) bool {
+	return c.setup().Deliveries != "" && c.setup().Deliveries == other.setup().Deliveries
 }
 
 // hasWorkDelay is false if no finished job used a GPU.

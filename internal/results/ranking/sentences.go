@@ -107,6 +107,9 @@ func cluster(c *Candidate) string {
 
 // differInCluster ignores the bills for rented nodes, which are results and have their own place.
 func differInCluster(candidates []*Candidate) bool {
+	if !slices.ContainsFunc(candidates, func(c *Candidate) bool { return !c.hasDeliveriesOf(candidates[0]) }) {
+		return false
+	}
 	return len(lists.GroupBy(candidates, func(c *Candidate) string {
 		if c.rents() {
 			return tableprint.Decimal(c.amount("gpus.capacity"))

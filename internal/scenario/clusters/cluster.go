@@ -44,11 +44,14 @@ type Cluster struct {
 	// Declared is the cluster before scale.cluster. Load and job shapes derive from it, so that jobs do not
 	// change when the cluster grows.
 	Declared *topology.Cluster
-	JobGPUs  int64   // the milli-GPU to which a load refers
-	NodeGPUs int64   // the size of node by which jobs without a shape are divided
-	Scale    float64 // as in Growth
+	JobGPUs  int64 // the milli-GPU to which a load refers
+	NodeGPUs int64 // the size of node by which jobs without a shape are divided
 	Spares   []sim.SparePool
 	Rented   [][]int32 // the nodes of each rented pool
+
+	Cut, Copied bool                   // scaling has removed some declared nodes, or repeated some
+	Kinds       func() []Kind          // of the declared nodes that are owned; nil if none is
+	Bought      map[string]*file.Offer // by node
 
 	// Names lists the owned nodes in an order that growth keeps: as given, then copies and spares.
 	// DeclaredNames has those of Declared.
@@ -62,7 +65,8 @@ type Cluster struct {
 
 // Growth says which nodes are added to the declared ones, or left out.
 type Growth struct {
-	Scale  float64 // scale.cluster; 0 means 1
+	Scale  float64        // scale.cluster; 0 means 1
+	Nodes  map[string]int // scale.nodes
 	Offers []file.Offer
 	Spares *file.Spares
 	Rented []file.RentedPool
@@ -89,17 +93,20 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 	if declared == nil {
 		return nil
 	}
-	cluster := &Cluster{Cluster: declared, Declared: declared, DeclaredNames: NamesOf(declaredList.nodes), Scale: growth.Scale,
+	cluster := &Cluster{Cluster: declared, Declared: declared, DeclaredNames: NamesOf(declaredList.nodes),
 		entries: described.Nodes, likes: map[string]string{}}
 	cluster.SizeJobsWithout(nil)
 	switch {
+	case ownsNone && len(growth.Nodes) > 0:
+		r.Fail(decode.At("scale", "nodes"), "the cluster lists no nodes: expected their number in scale.cluster")
 	case ownsNone && growth.Scale != 0:
-		cluster.Scale = 0 // stated quotas have no owned nodes to be in proportion to
 		cluster.addOwned(&list, &growth.Rented[0], growth.Scale, r)
 		cluster.Cluster = buildTree(list, described, r)
-	case growth.Scale != 0 && growth.Scale != 1:
-		list = scaleCluster(list, growth.Scale, r)
-		cluster.Cluster = buildTree(list, described, r)
+	case !ownsNone:
+		list = cluster.scale(list, growth, r)
+		if (cluster.Cut || cluster.Copied) && len(list.nodes) > 0 {
+			cluster.Cluster = buildTree(list, described, r)
+		}
 	}
 	scaled := len(list.nodes)
 	cluster.addBought(&list, growth.Offers, r)

@@ -12,6 +12,7 @@ import (
 // addBought checks the offers, and appends the nodes that are bought of them to the list.
 func (cluster *Cluster) addBought(list *nodeList, offers []file.Offer, r *stage.Report) {
 	seen := map[string]bool{}
+	cluster.Bought = map[string]*file.Offer{}
 	for i := range offers {
 		offer, p := &offers[i], decode.At("offers", i)
 		before := r.Errors.Len()
@@ -23,7 +24,9 @@ func (cluster *Cluster) addBought(list *nodeList, offers []file.Offer, r *stage.
 		if offer.Unit() > 1 {
 			bought.perRack = offer.Unit()
 		}
-		cluster.addNodes(list, bought, r)
+		for _, name := range cluster.addNodes(list, bought, r) {
+			cluster.Bought[name] = offer
+		}
 		r.Assume("bought-nodes", "the cluster has %s of the offer %s, in new racks, which accept the same jobs as the node %s",
 			text.Count(bought.count, "node"), offer.Name, likeNode(cluster.Declared, offer.GPUModel).Name)
 	}

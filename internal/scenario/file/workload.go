@@ -138,6 +138,8 @@ type Scale struct {
 	// 0.5 keeps the first half of the nodes, 2 copies every rack; default: 1. If the cluster has only rented
 	// nodes, it is a number of owned ones like those of the first pool
 	Cluster float64 `yaml:"cluster,positive"`
+	// [kind of node](../guides/hardware.md#several-kinds-of-node): its number, in place of what cluster gives it
+	Nodes map[string]int `yaml:"nodes" json:",omitzero"`
 	// whether the quotas of queues and cohorts change with cluster; one of fixed, proportional
 	Quotas string `yaml:"quotas" json:",omitzero"`
 

@@ -268,7 +268,7 @@ func (s *steps) settleToday(ctx context.Context) error {
 	// because the field would change today's quotas too. So does one whose quotas already cover its pools.
 	scale := e.Base.Scale
 	coversPools := len(rental.PoolsOf(given.Config)) > 0 && !size.QuotasShutOutPools(given)
-	if given.StatesLimits() && !coversPools && scale.Quotas == "" && cmp.Or(scale.Cluster, 1) == 1 {
+	if given.StatesLimits() && !coversPools && scale.Quotas == "" && cmp.Or(scale.Cluster, 1) == 1 && len(scale.Nodes) == 0 {
 		pairs = append(pairs, "scale.quotas", "proportional")
 	}
 	s.base, err = record.With(e.Base, pairs...)

@@ -40,7 +40,7 @@ func DifferenceOf(f *file.File) (d Difference) {
 	if f.Record != nil && len(f.Record.Changes) > 0 {
 		d |= advised
 	}
-	if cmp.Or(f.Scale.Cluster, 1) != 1 {
+	if cmp.Or(f.Scale.Cluster, 1) != 1 || len(f.Scale.Nodes) > 0 {
 		d |= scaled
 	}
 	return d

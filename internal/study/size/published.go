@@ -40,10 +40,15 @@ func publishedRatio(model, other string) *Published {
 	return nil
 }
 
-var wordPattern = regexp.MustCompile(`[a-z0-9]+`)
+var (
+	wordPattern      = regexp.MustCompile(`[a-z0-9]+`)
+	otherPartPattern = regexp.MustCompile(`^(mig|shared|\dg|pci.*|nvl|cnx|(32|40|94)(gb?)?)$`)
+)
 
-// isModel recognises h100 in NVIDIA-H100-80GB-HBM3, but not b200 in gb200, and no slice of a GPU.
+// isModel recognises h100 in NVIDIA-H100-80GB-HBM3, but not b200 in gb200, and no slice of a GPU. The benchmarks
+// measured SXM parts, of which the A100 had 80 GB and the V100 16 GB.
 func isModel(name, model string) bool {
 	words := wordPattern.FindAllString(strings.ToLower(name), -1)
-	return slices.Contains(words, model) && !slices.Contains(words, "mig") && !slices.Contains(words, "shared")
+	isOtherPart := func(word string) bool { return otherPartPattern.MatchString(word) }
+	return slices.Contains(words, model) && !slices.ContainsFunc(words, isOtherPart)
 }

@@ -82,6 +82,9 @@ func (s *variant) scaleToNodes(e *study.Evaluator) error {
 	if err != nil {
 		return err
 	}
+	if len(declared.Parsed().Scale.Nodes) > 0 {
+		return decode.Errorf(given.Origin, given.Node.Line, given.Node.Column, matrix.NodesPath, "scale.nodes sets them too: vary one of its entries")
+	}
 	return scaleBy(float64(nodes) / float64(declared.Nodes()))
 }
 

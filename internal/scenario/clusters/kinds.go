@@ -1,0 +1,125 @@
+package clusters
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// A Kind is the declared nodes that have the same GPUs, taints, flavors and partitions.
+type Kind struct {
+	// Name is the key of the kind in scale.nodes: its GPU model or, if that is not its alone, its first node by name.
+	Name  string
+	Model string // "" without GPUs
+	GPUs  int    // of one node
+	Nodes int    // after scaling, without spares
+
+	members []int // among the declared nodes
+}
+
+// kindsOf returns the kinds of the declared nodes, by name. The cluster must not be scaled yet.
+func (cluster *Cluster) kindsOf(nodes []topology.Node, growth Growth) (kinds []Kind) {
+	type key struct {
+		model, access string
+		gpus          int
+	}
+	access := accessOf(growth.Flavors, growth.Slurm, cluster)
+	index, ofModel := map[key]int{}, map[string]int{}
+	for i := range nodes {
+		n := &nodes[i]
+		k := key{access: access(n), gpus: int(n.Allocatable[topology.GPU] / topology.Milli)}
+		if k.gpus > 0 {
+			k.model = cmp.Or(n.GPUModel, topology.UnnamedModel)
+		}
+		if _, isKnown := index[k]; !isKnown {
+			index[k], kinds = len(kinds), append(kinds, Kind{Name: n.Name, Model: k.model, GPUs: k.gpus})
+			ofModel[k.model]++
+		}
+		kind := &kinds[index[k]]
+		kind.Name, kind.members = min(kind.Name, n.Name), append(kind.members, i)
+	}
+	for i := range kinds {
+		model := kinds[i].Model
+		isTaken := slices.ContainsFunc(kinds, func(k Kind) bool { return k.Name == model })
+		if model != "" && ofModel[model] == 1 && !isTaken {
+			kinds[i].Name = model
+		}
+	}
+	slices.SortFunc(kinds, func(a, b Kind) int { return cmp.Compare(a.Name, b.Name) })
+	return kinds
+}
+
+// scale applies scale.cluster and scale.nodes to the declared nodes, and sets Kinds, Cut and Copied.
+func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report) nodeList {
+	scaled := declared
+	if growth.Scale != 0 && growth.Scale != 1 {
+		scaled = scaleCluster(declared, growth.Scale, r)
+	}
+	count, total, unscaled := len(declared.nodes), len(scaled.nodes), *cluster
+	cluster.Cut, cluster.Copied = total < count, total > count
+	cluster.Kinds = func() []Kind {
+		kinds := unscaled.kindsOf(declared.nodes, growth)
+		for i := range kinds {
+			k := &kinds[i]
+			inLastCopy, _ := slices.BinarySearch(k.members, total%count)
+			k.Nodes = total/count*len(k.members) + inLastCopy
+			if stated, isStated := growth.Nodes[k.Name]; isStated {
+				k.Nodes = stated
+			}
+		}
+		return kinds
+	}
+	if len(growth.Nodes) == 0 {
+		return scaled
+	}
+	kinds := cluster.Kinds()
+	if !checkCounts(growth, kinds, r) {
+		return scaled
+	}
+
+	// Each kind is cut or repeated by itself. Its nodes keep the places that scale.cluster would give them.
+	placed := map[int64]topology.Node{}
+	for _, k := range kinds {
+		own := lists.Map(k.members, func(i int) topology.Node { return declared.nodes[i] })
+		nodes, _ := topology.Multiply(own, float64(k.Nodes)/float64(len(own))) // it fails only for no nodes
+		for i := range nodes {
+			placed[int64(i/len(own))*int64(count)+int64(k.members[i%len(own)])] = nodes[i]
+		}
+		cluster.Cut, cluster.Copied = cluster.Cut || k.Nodes < len(own), cluster.Copied || k.Nodes > len(own)
+	}
+	places := slices.Sorted(maps.Keys(placed))
+	scaled.nodes = lists.Map(places, func(place int64) topology.Node { return placed[place] })
+	scaled.report = func(node int, field, msg string) { declared.report(int(places[node]%int64(count)), field, msg) }
+	return scaled
+}
+
+// checkCounts reports whether scale.nodes is valid.
+func checkCounts(growth Growth, kinds []Kind, r *stage.Report) bool {
+	before, p := r.Errors.Len(), decode.At("scale", "nodes")
+	names := lists.Map(kinds, func(k Kind) string { return k.Name })
+	for _, name := range slices.Sorted(maps.Keys(growth.Nodes)) {
+		if !slices.Contains(names, name) {
+			r.Fail(p.To(name), "no such kind of node: expected one of %s", text.ListAndHint(name, names))
+		} else if n := growth.Nodes[name]; n < 0 || n > limits.Nodes.Int() {
+			r.Fail(p.To(name), "%d: expected 0 to %d nodes", n, limits.Nodes.Int())
+		}
+	}
+	total := lists.Sum(lists.Map(kinds, func(k Kind) int64 { return int64(k.Nodes) }))
+	buys := slices.ContainsFunc(growth.Offers, func(o file.Offer) bool { return o.Buy > 0 })
+	switch err := limits.Nodes.Check(total); {
+	case r.Errors.Len() > before:
+	case err != nil:
+		r.Fail(p, "the cluster would have %v", err)
+	case total == 0 && !buys && len(growth.Rented) == 0:
+		r.Fail(p, "no node is left: expected a number above 0, or a rented pool")
+	}
+	return r.Errors.Len() == before
+}
