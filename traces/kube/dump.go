@@ -61,6 +61,7 @@ type Dump struct {
 	packer       decode.Packer // of the nodes that are kept
 	recentPods   [][]PodSpec   // see sharedPods
 	podRules     []PodRule
+	nativeGangs  string // see Demand.NativeGangs
 	references
 
 	notes notice.List // see TypedNotes
@@ -292,6 +293,11 @@ func countKind(kinds []Kind, name string) []Kind {
 
 // store decodes an object into the list of its kind.
 func (d *Dump) store(o *Object) {
+	d.noteNativeGang(o)
+	if kindIn(auxiliaryKinds, o) != nil {
+		d.storeAuxiliary(o)
+		return
+	}
 	switch o.Kind {
 	case "Node":
 		put(d, &d.Nodes, o)
@@ -335,8 +341,6 @@ func (d *Dump) store(o *Object) {
 		put(d, &d.deviceClasses, o)
 	case "ResourceSlice":
 		put(d, &d.slices, o)
-	case "ClusterTrainingRuntime", "TrainingRuntime", "PodGroup":
-		d.storeAuxiliary(o)
 	default:
 		d.noteTimes(o)
 		d.readManager(o)

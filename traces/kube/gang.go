@@ -27,6 +27,7 @@ type gang struct {
 	deadline       *int64 // seconds
 	backoffLimit   *int32
 	minMember      int32
+	worksWith      int64  // pods, if a real job works with fewer than the simulated one
 	batchScheduler string // for which the operator prepares the pods
 	grouped        bool   // its pods join a podGroup
 

@@ -61,7 +61,11 @@ func readBatchJob(m *Manifests, o *Object) (g gang, err error) {
 		}
 		p.minCount = int32(n)
 	}
-	return gang{meta: c.Metadata, parts: []part{p}, deadline: c.Spec.ActiveDeadline, backoffLimit: backoffLimit(&c)}, nil
+	g = gang{meta: c.Metadata, parts: []part{p}, deadline: c.Spec.ActiveDeadline, backoffLimit: backoffLimit(&c)}
+	if c.Spec.Scheduling != nil {
+		err = applyJobScheduling(o, c.Spec.Scheduling, &g)
+	}
+	return g, err
 }
 
 // readReplicas reads a Deployment or the like. Pods without spread constraints get

@@ -75,6 +75,9 @@ func (m *Manifests) addReplicatedJobs(o *Object, at Path, s *jobSetSpec, g *gang
 		if r.Template.Spec.FailurePolicy.Rules != nil {
 			m.dump.unknown.add("the podFailurePolicy of a replicated Job")
 		}
+		if r.Template.Spec.Scheduling != nil {
+			m.dump.unknown.add("the scheduling of a replicated Job: the pods of its JobSet are one gang")
+		}
 		m.dump.noteKueueKeys(&r.Template.Metadata)
 		g.parts = append(g.parts, p)
 	}

@@ -65,9 +65,11 @@ func (m *Manifests) addRayCluster(at Path, s *rayClusterSpec, g *gang) {
 		m.dump.unknown.add("Ray's autoscaler: each cluster keeps its first size")
 	}
 	g.parts, g.class = []part{head}, g.meta.Labels["ray.io/priority-class-name"]
+	g.worksWith = 1
 	for i, w := range s.Workers {
 		replicas := max(w.Replicas, w.Min)
 		if replicas = min(replicas, *cmp.Or(w.Max, &replicas)); !w.Suspend {
+			g.worksWith += int64(w.Min) * int64(max(1, w.Hosts))
 			g.parts = append(g.parts, part{name: w.Name, count: int64(replicas) * int64(max(1, w.Hosts)),
 				template: w.Template, at: at.To("workerGroupSpecs", i, "template"),
 				labels: map[string]string{"ray.io/node-type": "worker", "ray.io/group": w.Name}})
@@ -102,6 +104,9 @@ func readRayJob(m *Manifests, o *Object) (gang, error) {
 	default:
 		if m.addRayCluster(specPath.To("rayClusterSpec"), s.Cluster, &g); s.Mode == "SidecarMode" {
 			g.parts[0].addContainer(raySubmitter)
+		}
+		if !s.Cluster.Autoscaling && o.text("status", "rayJobInfo", "startTime") == "" {
+			g.worksWith = 0 // KubeRay submits the job once all workers are ready
 		}
 		if !s.Shutdown || s.TTL > 0 {
 			m.dump.unknown.add("the time for which a finished RayJob keeps its cluster, with a TTL or without " +

@@ -199,6 +199,7 @@ func readSpark(m *Manifests, o *Object) (gang, error) {
 	r := &sparkReader{s, o, err}
 	driver, executors := r.part("driver", &s.Driver), r.part("executor", &s.Executor)
 	driver.role.EndsJob = true
+	g.worksWith = 2 // after a short wait, Spark starts with any executor
 	executors.after(driver.name)
 	executors.count = r.count(r.setting("executor.instances", s.Executor.Instances, "executor", "instances"), "1")
 	ratio := min(1, r.factor(r.setting("scheduler.minRegisteredResourcesRatio", ""), 1))

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -23,6 +24,10 @@ type Demand struct {
 	Notes   []string
 	Lags    Lags
 
+	Incomplete []stuck.Gang // in the latest dump
+	// NativeGangs is the first release of Kubernetes that has the dump's own gang objects, such as 1.36, or "".
+	NativeGangs string
+
 	// Covers has the holes that deleted jobs leave, which NotModelled lists too. Its period is given as
 	// CompleteFrom, a time of Jobs.
 	Covers coverage.Coverage
@@ -33,6 +38,7 @@ type Demand struct {
 // Only the levels of Workloads are named. The error is an Errors or an *Error.
 func (d *Dump) Demand(levels map[string]string) (*Demand, error) {
 	out, m := &Demand{}, &Manifests{dump: d, live: true}
+	out.Incomplete, out.NativeGangs = d.incompleteGangs(), d.nativeGangs
 	jobs, notes, err := d.workloadJobs(levels)
 	if err != nil {
 		return nil, err
@@ -115,6 +121,8 @@ func groupKey(o *Object) string {
 	}
 	t := PodTemplate{Metadata: Metadata{Labels: entries("labels"), Annotations: entries("annotations")}}
 	t.Spec.SchedulingGroup.Name = scalar(decode.Child(pod, "spec", "schedulingGroup", "podGroupName"))
+	ref := decode.Child(pod, "spec", "workloadRef")
+	t.Spec.WorkloadRef = workloadRef{stringField(ref, "name"), stringField(ref, "podGroup"), stringField(ref, "podGroupReplicaKey")}
 	if name := groupName(&t); name != "" {
 		return o.keyOfRelative("PodGroup", name)
 	}
@@ -228,6 +236,7 @@ func (d *Dump) readManager(o *Object) bool {
 	for _, c := range decode.Items(decode.Child(spec, "containers")) {
 		if m := kueueImage.FindStringSubmatch(scalar(decode.Child(c, "image"))); m != nil {
 			d.KueueVersion = cmp.Or(d.KueueVersion, strings.Clone(m[1]))
+			d.installation.Namespace = cmp.Or(d.installation.Namespace, o.Namespace)
 			if o.Kind == "Deployment" {
 				d.installation.Deployment = o.Name
 			}

@@ -134,6 +134,7 @@ func isHistory(o *Object) bool {
 func isTemplate(o *Object) bool {
 	ownClaim := o.Kind == "ResourceClaim" && len(ownersOf(o)) == 0
 	return o.group() == draGroup && (ownClaim || o.Kind == "ResourceClaimTemplate") ||
+		o.group() == nativeGroup && o.Kind == "Workload" ||
 		o.group() == trainerGroup && kindIn(auxiliaryKinds, o) != nil
 }
 

@@ -16,17 +16,24 @@ func applyGroupSpec(group *Object, s *podGroupSpec, pods *part) error {
 	if len(s.MinResources) > 0 {
 		labels[podsets.MinResourcesLabel] = "on"
 	}
-	given := decode.Resolve(decode.Child(decode.Child(group.node, "spec"), "disruptionMode"))
+	at, settings := specPath, decode.Child(group.node, "spec")
+	if group.Kind == "Job" {
+		at, settings = at.To("scheduling"), decode.Child(settings, "scheduling")
+	}
+	given := decode.Resolve(decode.Child(settings, "disruptionMode"))
 	if given != nil && given.Tag != "!!null" {
 		mode := disruptionMode(given)
 		if mode == "" {
-			return group.Fail(specPath.To("disruptionMode"), "expected Pod or PodGroup, or an object with the key single or all")
+			return group.Fail(at.To("disruptionMode"), "expected Pod or PodGroup, or an object with the key single or all")
 		}
 		labels[podsets.DisruptionModeLabel] = mode
 	}
 	pods.template.Metadata.Labels = merged(pods.template.Metadata.Labels, labels)
 	for _, t := range s.Constraints.Topology {
 		pods.topology = workloads.TopologyRequest{Mode: workloads.TopologyRequired, Level: t.Key}
+	}
+	if s.PreemptionPolicy == "Never" {
+		pods.template.Spec.PreemptionPolicy = s.PreemptionPolicy
 	}
 	// The API server writes 0 for a PodGroup without a class, which says nothing about its pods.
 	if s.Priority != nil && (*s.Priority != 0 || s.PriorityClass != "") {
@@ -48,23 +55,27 @@ func disruptionMode(n *yaml.Node) string {
 // stays one gang, so a PodGroup that makes another one is reported.
 func (m *Manifests) applyNamedGroups(o *Object, g *gang) error {
 	var pods, minimum int64
-	counted := map[*Object]bool{}
+	counted := map[string]bool{}
 	for i := range g.parts {
 		p := &g.parts[i]
 		pods += p.count
-		group := m.dump.auxiliary[keyOf("PodGroup", o.Namespace, groupName(&p.template))]
-		if group == nil || group.group() == "scheduling.volcano.sh" {
+		name := groupName(&p.template)
+		if named := m.dump.auxiliaryObject("PodGroup", o.Namespace, name); named != nil && named.group() == "scheduling.volcano.sh" {
 			continue
 		}
-		s, _, err := readSpec[podGroupSpec](m, group)
+		declared, err := m.declaredGroupOf(o.Namespace, name, &p.template.Spec)
 		if err != nil {
 			return err
 		}
+		if declared == nil {
+			continue
+		}
+		group, s := declared.object, declared.spec
 		if err := applyGroupSpec(group, s, p); err != nil {
 			return err
 		}
 		g.class = cmp.Or(g.class, s.PriorityClass)
-		counted[group] = true
+		counted[name] = true
 		minimum = int64(max(1, s.MinMember, s.Policy.Gang.MinCount))
 	}
 	switch {

@@ -38,22 +38,17 @@ type podGroupSpec struct {
 	PriorityClass string            `yaml:"priorityClassName"`
 	Network       *networkTopology  `yaml:"networkTopology"`
 	MinResources  map[string]string `yaml:"minResources" is:"amount"`
-	Policy        struct {          // of Kubernetes' own PodGroup
-		Gang struct {
-			MinCount int32 `yaml:"minCount" min:"0"`
-		} `yaml:"gang"`
-
-		_ struct{} `quiet:"basic"`
-	} `yaml:"schedulingPolicy"`
-	Constraints struct {
+	Policy        groupPolicy       `yaml:"schedulingPolicy"` // of Kubernetes' own PodGroup
+	Constraints   struct {
 		Topology []struct {
 			Key string `yaml:"key" need:"yes" is:"key"`
 		} `yaml:"topology" max:"1"`
 	} `yaml:"schedulingConstraints"`
-	Priority *int32 `yaml:"priority"`
+	Priority         *int32 `yaml:"priority"`
+	PreemptionPolicy string `yaml:"preemptionPolicy" one:"PreemptLowerPriority Never"`
 
 	// disruptionMode is read by hand: it is a word in v1alpha2, and later an object with one key.
-	_ struct{} `also:"minTaskMember scheduleTimeoutSeconds subGroupPolicy resourceClaims" quiet:"podGroupTemplateRef disruptionMode"`
+	_ struct{} `also:"minTaskMember scheduleTimeoutSeconds subGroupPolicy resourceClaims parentCompositePodGroupName" quiet:"workloadRef podGroupTemplateRef disruptionMode"`
 }
 
 // groupName returns a pod's Kueue group, PodGroup or YuniKorn application, or "".
@@ -67,7 +62,7 @@ func groupName(t *PodTemplate) string {
 		volcano = ""
 	}
 	return cmp.Or(l[groupLabel], a[groupLabel], l["scheduling.x-k8s.io/pod-group"], l["pod-group.scheduling.sigs.k8s.io"],
-		volcano, t.Spec.SchedulingGroup.Name)
+		volcano, t.Spec.SchedulingGroup.Name, t.Spec.WorkloadRef.groupName())
 }
 
 // generatedGroup matches the PodGroup that Volcano creates for any pod that has none.
@@ -108,13 +103,14 @@ func (m *Manifests) groupOf(o *Object, g *gang) (*podGroup, error) {
 	key := keyOf("PodGroup", o.Namespace, name)
 	group := cmp.Or(m.groups[key], &podGroup{job: -1, first: o, total: meta.Annotations[groupTotal]})
 	g.queue = batchQueueOf(meta)
-	if object := m.dump.auxiliary[key]; object != nil {
-		s, own, err := readSpec[podGroupSpec](m, object)
-		if err != nil {
-			return nil, err
-		}
+	declared, err := m.declaredGroupOf(o.Namespace, name, &g.parts[0].template.Spec)
+	if err != nil {
+		return nil, err
+	}
+	if declared != nil {
+		object, s := declared.object, declared.spec
 		group.minimum, g.queue, g.class = int64(max(1, s.MinMember, s.Policy.Gang.MinCount)), cmp.Or(s.Queue, g.queue), s.PriorityClass
-		g.meta.Annotations = merged(own.meta.Annotations, g.meta.Annotations)
+		g.meta.Annotations = merged(declared.annotations, g.meta.Annotations)
 		g.parts[0].topology = s.Network.request()
 		if object.group() == "scheduling.volcano.sh" {
 			g.podGroup = s

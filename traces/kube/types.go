@@ -123,6 +123,8 @@ type Controller struct {
 		Completions    *int32 `yaml:"completions" min:"0"`
 		ActiveDeadline *int64 `yaml:"activeDeadlineSeconds" min:"0"`
 
+		Scheduling *podGroupSpec `yaml:"scheduling"`
+
 		BackoffLimit  *int32 `yaml:"backoffLimit" min:"0"`
 		FailurePolicy struct {
 			Rules []failureRule `yaml:"rules"`

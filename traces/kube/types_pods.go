@@ -50,6 +50,7 @@ type PodSpec struct {
 	SchedulingGroup   struct {
 		Name string `yaml:"podGroupName"`
 	} `yaml:"schedulingGroup"`
+	WorkloadRef workloadRef `yaml:"workloadRef"`
 
 	// Irrelevant to scheduling.
 	_ struct{} `core:"yes" quiet:"dnsPolicy securityContext terminationGracePeriodSeconds serviceAccountName serviceAccount volumes imagePullSecrets subdomain hostname ephemeralContainers enableServiceLinks automountServiceAccountToken hostPID hostIPC shareProcessNamespace dnsConfig hostAliases setHostnameAsFQDN os hostUsers hostnameOverride"`

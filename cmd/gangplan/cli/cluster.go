@@ -9,6 +9,8 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/stuck"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
@@ -124,15 +126,21 @@ func newClusterInspect() *cobra.Command {
 	var levels string
 	cmd := &cobra.Command{
 		Use:   "inspect DIR|scenario.yaml",
-		Short: "Show capacity, quota, topology levels and inconsistencies",
+		Short: "Show stuck gangs, capacity, quota, topology levels and inconsistencies",
 		Long: `Show a cluster's levels, GPU models, flavors, capacity and quota. Report quota above capacity,
 flavors without nodes, nodes without a level's label and GPUs that no queue can reach.
+For a dump of Kubernetes, begin with each gang that holds nodes and lacks pods.
 The argument is a scenario, or a folder or file of kubectl output (see cluster import).`,
 		Args: exactly(1, "a scenario, or a folder of kubectl output"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			s, notes, err := inspected(args[0], levels)
+			s, notes, im, err := inspected(args[0], levels)
 			if err != nil {
 				return err
+			}
+			if im != nil {
+				if err := answer.WriteOpening(cmd.OutOrStdout(), stuck.Notes(im.Incomplete).Sentences(), historyLines(im, args[0])); err != nil {
+					return err
+				}
 			}
 			in := kubernetes.Inspect(s)
 			in.Problems = append(in.Problems, notes...)
@@ -151,24 +159,24 @@ The argument is a scenario, or a folder or file of kubectl output (see cluster i
 	return cmd
 }
 
-// inspected reads a scenario, or imports a cluster.
-func inspected(path, levels string) (*scenario.Scenario, []string, error) {
+// inspected reads a scenario, or imports a cluster. The import is nil unless that runs Kubernetes.
+func inspected(path, levels string) (*scenario.Scenario, []string, *kubernetes.Import, error) {
 	if file.IsScenario(path) {
 		s, err := scenario.Load(path)
-		return s, nil, err
+		return s, nil, nil, err
 	}
 	if s, notes, err := importSlurm(path, "", levels, 0); err != nil {
-		return nil, nil, err
+		return nil, nil, nil, err
 	} else if s != nil {
-		return s.Scenario, notes, nil
+		return s.Scenario, notes, nil, nil
 	}
 	im, err := importCluster([]string{path}, levels, "")
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, nil, err
 	}
 	notes := im.Notes
 	for _, what := range im.File.NotModelled {
 		notes = append(notes, notice.KindNotModelled.Note("cluster-feature", "%s", what).Text)
 	}
-	return im.Scenario, notes, nil
+	return im.Scenario, notes, im, nil
 }

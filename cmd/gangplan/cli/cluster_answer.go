@@ -12,8 +12,10 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -55,7 +57,17 @@ func kubernetesAnswer(cmd *cobra.Command, im *kubernetes.Import, files []string)
 		Lists:   []answer.List{{Title: "notes", Items: im.Notes}, {Title: "not modelled", Items: im.File.NotModelled}},
 	}}}
 	addImportBrief(cmd, a, "a Kubernetes cluster", im.Scenario, files, nil)
+	a.Findings = slices.Insert(a.Findings, 0, stuck.Notes(im.Incomplete)...)
+	a.Brief.Instructions = historyLines(im, cmd.Flags().Arg(0))
 	return a
+}
+
+// historyLines say how to get more jobs, if a dump has too few.
+func historyLines(im *kubernetes.Import, dump string) []string {
+	if !im.HasLittleHistory() {
+		return nil
+	}
+	return append([]string{"The dump has " + plan.History(len(im.Jobs), im.Span()) + ", and a plan needs more."}, moreHistory(dump)...)
 }
 
 // addImportBrief says whether results of the scenario can stand for the real cluster. kept are the

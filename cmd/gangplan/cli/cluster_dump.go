@@ -53,7 +53,13 @@ the scheduling options.`,
 				return err
 			}
 			grid := tableprint.Grid{Title: "wrote " + out, Words: 1, Header: []string{"resource", "objects"}, Rows: rows}
-			return grid.Write(cmd.OutOrStdout(), "table")
+			if err := grid.Write(cmd.OutOrStdout(), "table"); err != nil || !kubernetes.MissesKueue(out) {
+				return err
+			}
+			p := &tableprint.Printer{W: cmd.OutOrStdout()}
+			p.Section("notes", []string{"the cluster has ClusterQueues, but Kueue's configuration was not found in the namespace " +
+				kubectl.KueueNamespace + ": name the namespace of Kueue's manager with --kueue-namespace"})
+			return p.Err
 		},
 	}
 	flags := cmd.Flags()

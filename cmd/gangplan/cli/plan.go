@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -29,7 +30,8 @@ type decisionFlags struct {
 	targets, forbid           []string
 	parallel                  int
 
-	input *staging.Draft // nil unless the plan makes its own input for --out
+	input    *staging.Draft     // nil unless the plan makes its own input for --out
+	imported *kubernetes.Import // nil unless the input is a dump of Kubernetes
 }
 
 func newPlan() *cobra.Command {
@@ -145,7 +147,7 @@ func (f *decisionFlags) run(cmd *cobra.Command) error {
 	}
 	return f.findWithInput(cmd, func(dir string) error {
 		f.file = filepath.Join(dir, advise.ScenarioFile)
-		return importDump(f.dump, dir)
+		return f.importDump(dir)
 	})
 }
 
@@ -155,8 +157,8 @@ func isAbsent(path string) bool {
 }
 
 // importDump does what cluster import does without further flags.
-func importDump(dump, dir string) error {
-	site, _, err := importSlurm(dump, dir, "", 0)
+func (f *decisionFlags) importDump(dir string) error {
+	site, _, err := importSlurm(f.dump, dir, "", 0)
 	if err != nil {
 		return err
 	}
@@ -164,11 +166,11 @@ func importDump(dump, dir string) error {
 		_, err = site.Save(staging.Import)
 		return err
 	}
-	cluster, err := importCluster([]string{dump}, "", "")
+	f.imported, err = importCluster([]string{f.dump}, "", "")
 	if err != nil {
 		return err
 	}
-	_, err = cluster.Save(dir)
+	_, err = f.imported.Save(dir)
 	return err
 }
 
@@ -234,6 +236,7 @@ func (f *decisionFlags) find(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
+	f.addDump(found)
 	found.Version = version()
 	wrote, err := f.write(cmd, found)
 	if err != nil {
@@ -271,6 +274,8 @@ func (f *decisionFlags) write(cmd *cobra.Command, found *plan.Plan) (string, err
 func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) []string {
 	today := plan.Scenarios(f.out)[0]
 	switch {
+	case found.MoreHistory != nil:
+		return nil
 	case found.NodesOfLog != "" && f.file == "":
 		stays := func(flag string) bool { return flag != "output" && flag != "nodes" }
 		return withGivenFlags(cmd, commandName(cmd), stays, "--nodes", found.NodesOfLog)

@@ -49,6 +49,7 @@ const (
 	GroupsLose       Code = "groups-lose"       // a queue, tenant or size class is worse off
 	GroupsMiss       Code = "groups-miss"       // a tenant or size class misses the target
 	ChangeRisk       Code = "change-risk"       // an advised change can harm the cluster
+	IncompleteGang   Code = "incomplete-gang"   // in the real cluster, at the time of its dump
 	ChangeCaveat     Code = "change-caveat"     // what the simulation cannot show about a change
 	Untried          Code = "untried"           // the search left a change out
 )

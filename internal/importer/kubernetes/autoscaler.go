@@ -70,6 +70,7 @@ func (im *importer) noteAutoscaler() {
 	if how == "" {
 		return
 	}
+	im.awaitNewNodes()
 	sentence := fmt.Sprintf("%s: %s. To let their number change, move them from cluster.nodes to a pool with your own max and nodeHour, as in %s",
 		notice.NodesOfOneMomentText, how, im.examplePool(managed))
 	im.note("%s", sentence)

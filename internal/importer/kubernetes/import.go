@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/traces/kube"
@@ -25,6 +26,8 @@ type Import struct {
 	File     *file.File
 	Jobs     []workloads.Job // from the Workloads and Jobs; empty if the workload is synthetic
 	Scenario *scenario.Scenario
+
+	Incomplete []stuck.Gang // in the latest dump
 
 	Notes []string // omissions and assumptions, one sentence each
 
@@ -54,7 +57,8 @@ type importer struct {
 	lags         kube.Lags
 	covers       coverage.Coverage
 
-	runsAutoscaler bool // a pod of Cluster Autoscaler is among the objects
+	nativeGangs    string // see kube.Demand
+	runsAutoscaler bool   // a pod of Cluster Autoscaler is among the objects
 	featureGates   map[string]bool
 }
 
@@ -87,6 +91,7 @@ func New(d *kube.Dump, name string, levels ...LevelLabel) (*Import, error) {
 	}
 	im.noteAutoscaler()
 	im.readConfiguration()
+	im.noteMissedManager()
 	im.readTiming()
 	im.readResources()
 	im.readPolicies()
@@ -171,6 +176,7 @@ func (im *importer) readFlavors() {
 // readPolicies lists the cluster's Kueue configuration, with plain kube-scheduler for comparison.
 func (im *importer) readPolicies() {
 	perPod, preempts := im.readScheduler()
+	im.readNativeGangs(preempts, len(perPod) > 0)
 	gang := maps.Clone(perPod)
 	if preempts {
 		gang["podPreemption"] = "on"

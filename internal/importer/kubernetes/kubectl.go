@@ -28,7 +28,7 @@ var dumped = append(strings.Fields(`nodes namespaces pods limitranges resourcequ
 	resourceclaimtemplates.resource.k8s.io clusterqueues.kueue.x-k8s.io cohorts.kueue.x-k8s.io
 	localqueues.kueue.x-k8s.io resourceflavors.kueue.x-k8s.io topologies.kueue.x-k8s.io
 	workloadpriorityclasses.kueue.x-k8s.io workloads.kueue.x-k8s.io queues.scheduling.volcano.sh
-	hypernodes.topology.volcano.sh`), kube.OperatorResources()...)
+	hypernodes.topology.volcano.sh compositepodgroups.scheduling.k8s.io`), kube.OperatorResources()...)
 
 // forbiddenKind, followed by a resource, is the kind of the object that stands in for a list that
 // the user may not read, so that an import reports the gap.
@@ -132,4 +132,9 @@ func redactList(r io.Reader) (items [][]byte, err error) {
 		items = append(items, text)
 	}
 	return items, nil
+}
+
+// MissesKueue reports whether a dump has ClusterQueues, and not the configuration of their Kueue.
+func MissesKueue(dir string) bool {
+	return holdsObjects(filepath.Join(dir, "clusterqueues.kueue.x-k8s.io.json")) && !holdsObjects(filepath.Join(dir, "configmaps.json"))
 }

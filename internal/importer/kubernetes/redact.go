@@ -38,7 +38,7 @@ func redactObject(o object) bool {
 
 // redactPodStatus keeps the times of a pod and its containers, and no addresses, IDs or messages.
 func redactPodStatus(value any) {
-	status := keepOnly(value, "phase", "reason", "startTime", "conditions", "containerStatuses")
+	status := keepOnly(value, "phase", "reason", "nominatedNodeName", "startTime", "conditions", "containerStatuses")
 	conditions, _ := status["conditions"].([]any)
 	for _, c := range conditions {
 		keepOnly(c, "type", "status", "lastTransitionTime")
@@ -135,7 +135,7 @@ var (
 		lastTransitionTime startTime endTime completionTime terminationTime lastSubmissionAttemptTime
 		resourceVersion deletionTimestamp phase event events action timeout cleanPodPolicy runningEstimate
 		coreLimit disruptionMode schedulingConstraints schedulingGroup minTaskMember onJobFailureReasons
-		targetReplicatedJobs`)
+		targetReplicatedJobs workloadRef parentCompositePodGroupName`)
 	privateFields = strings.Fields(`env envVars envFrom envSecretKeyRefs secrets data stringData binaryData
 		hadoopConf rayStartParams gcsFaultToleranceOptions initializer lifecycle plugins`)
 	sparkSchedulingKey = regexp.MustCompile(`^spark\.(kubernetes\.)?(driver\.|executor\.)?(cores|request\.cores|` +

@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"io"
 	"slices"
 	"strings"
 
@@ -17,6 +18,8 @@ type Brief struct {
 
 	// Headline is the conclusion. The writer adds the findings that could reverse it.
 	Headline []string
+	// Instructions follow the headline. They hold commands, so no line of them is wrapped.
+	Instructions []string
 
 	Table tableprint.Grid
 	// TableLeads puts the table at the start of the format table too, whose own tables lack its columns.
@@ -59,11 +62,35 @@ func Fits(g tableprint.Grid) bool {
 
 // lead returns the lines with which both brief and table begin.
 func (a *Answer) lead() []string {
-	lines := append(hanging("", "  ", a.Brief.Subject), "")
-	for _, sentence := range Headline(a.Brief.Headline, notice.List(a.Findings), notice.Note.Brief) {
+	notes := notice.List(a.Findings)
+	// A job that is stuck now is a fact, whatever the doubts about the conclusion, so it comes before them.
+	lines := marked(lists.Map(notes.Only(notice.IncompleteGang), notice.Note.Brief), nil)
+	if lines != nil {
+		lines = append(lines, "")
+	}
+	lines = append(lines, hanging("", "  ", a.Brief.Subject)...)
+	headline := Headline(a.Brief.Headline, notes.Without(notice.IncompleteGang), notice.Note.Brief)
+	return slices.Concat(lines, []string{""}, marked(headline, a.Brief.Instructions))
+}
+
+// marked returns the lines of a headline.
+func marked(sentences, instructions []string) (lines []string) {
+	for _, sentence := range sentences {
 		lines = append(lines, hanging(leadMark, leadMark, sentence)...)
 	}
+	for _, line := range instructions {
+		lines = append(lines, leadMark+line)
+	}
 	return lines
+}
+
+// WriteOpening writes a headline, if there is any, above the tables of a command that has no Answer.
+func WriteOpening(w io.Writer, sentences, instructions []string) error {
+	out := &tableprint.Printer{W: w}
+	if lines := marked(sentences, instructions); lines != nil {
+		out.Lines(append(lines, ""))
+	}
+	return out.Err
 }
 
 // doNotAct precedes the notes that stop an answer.

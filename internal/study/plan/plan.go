@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -21,6 +22,10 @@ type Plan struct {
 	Obstacle Cause  `json:"cannot_tell_because,omitempty"`
 	// ReachableTarget is a looser target that the log can size for, if it cannot for the given one.
 	ReachableTarget string `json:"reachable_target,omitempty"`
+
+	// These need a dump of Kubernetes. MoreHistory has the commands that get the jobs which it lacks.
+	Incomplete  []stuck.Gang `json:"incomplete_gangs,omitempty"`
+	MoreHistory []string     `json:"more_history,omitempty"`
 
 	Input         Input    `json:"input"`
 	Targets       []string `json:"targets"`

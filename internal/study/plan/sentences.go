@@ -64,6 +64,9 @@ func (p *Plan) Subject() string {
 	if p.Nodes.Today == 0 {
 		cluster = "rented nodes"
 	}
+	if in.Jobs == 0 {
+		return fmt.Sprintf("%s: no jobs on %s, under %s.", in.Name, cluster, in.Policy)
+	}
 	return fmt.Sprintf("%s: %s %s on %s, under %s.", in.Name, text.Count(in.Jobs, "job"), period, cluster, in.Policy)
 }
 

@@ -1,0 +1,38 @@
+package cli
+
+import (
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/study/plan"
+)
+
+// addDump adds to a plan what only the dump of a Kubernetes cluster shows.
+func (f *decisionFlags) addDump(found *plan.Plan) {
+	im := f.imported
+	if im == nil {
+		return
+	}
+	if f.start.trace == "" {
+		isShort := found.Obstacle == plan.TooShort || found.Obstacle == plan.DoubtfulLoad && im.HasLittleHistory()
+		if isShort {
+			found.DeclineShortDump(len(im.Jobs), im.Span())
+		}
+		if isShort || found.Obstacle == plan.DoubtfulLoad {
+			found.MoreHistory = moreHistory(f.dump)
+		}
+	}
+	found.AddIncomplete(im.Incomplete)
+}
+
+// moreHistory returns the lines that tell how to get the jobs that a dump lacks.
+func moreHistory(dump string) []string {
+	const log = "log.csv"
+	command := func(words ...string) string { return "  " + strings.Join(nextCommand(words...), " ") }
+	return []string{
+		"For more history, read the last weeks from Prometheus:",
+		command("trace", "fetch", "--prometheus", "URL", "--from", "now-30d", "--to", "now", "--out", log),
+		command("plan", dump, "--trace", log),
+		"Or put this line into a crontab, and run gangplan plan ~/dumps in some weeks:",
+		`  0 * * * * gangplan cluster dump --out ~/dumps/$(date +\%s) > /dev/null`,
+	}
+}

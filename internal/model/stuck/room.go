@@ -1,0 +1,242 @@
+package stuck
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// usage says who uses the nodes. Its lists are parallel to Snapshot.Nodes.
+type usage struct {
+	*Snapshot
+	free  []Amounts
+	users [][]user
+	cost  map[*Job]int64 // of ending a job
+}
+
+// A user is a job with all that it requests on one node.
+type user struct {
+	job      *Job
+	requests Amounts
+}
+
+func (a Amounts) add(other Amounts, times int64) {
+	for resource, n := range other {
+		a[resource] += times * n
+	}
+}
+
+func (a Amounts) covers(requests Amounts) bool {
+	for resource, n := range requests {
+		if n > 0 && n > a[resource] {
+			return false
+		}
+	}
+	return true
+}
+
+func (s *Snapshot) usage() *usage {
+	u := &usage{Snapshot: s, users: make([][]user, len(s.Nodes)), cost: map[*Job]int64{}}
+	index := map[string]int{}
+	for n, node := range s.Nodes {
+		index[node.Name] = n
+		u.free = append(u.free, maps.Clone(node.Allocatable))
+	}
+	for _, j := range s.Jobs {
+		doesWork := !j.isIncomplete() || j.Evidence == Unknown
+		for _, p := range j.Bound {
+			u.cost[j]++
+			if doesWork {
+				u.cost[j] += s.gpus(p)
+			}
+			n, exists := index[p.Node]
+			if !exists {
+				continue
+			}
+			if last := len(u.users[n]) - 1; last < 0 || u.users[n][last].job != j {
+				u.users[n] = append(u.users[n], user{j, Amounts{}})
+			}
+			u.users[n][len(u.users[n])-1].requests.add(p.Requests, 1)
+			u.free[n].add(p.Requests, -1)
+		}
+	}
+	for _, users := range u.users {
+		slices.SortStableFunc(users, func(a, b user) int { return cmp.Compare(u.cost[b.job], u.cost[a.job]) })
+	}
+	return u
+}
+
+// explain places the pods that a job lacks three times: on the nodes as they are, with closed nodes opened, and
+// with other jobs ended.
+func (u *usage) explain(j *Job, g *Gang) {
+	if len(j.Bound)+len(j.Waiting) < j.Needs {
+		g.Cause = notCreated
+		return
+	}
+	g.HasRules = slices.ContainsFunc(j.Waiting, func(p Pod) bool { return p.HasRules })
+
+	asIs := u.newTrial(j)
+	left := asIs.place(func(*Pod) int { return -1 })
+	if left == nil {
+		g.Cause = unexplained
+		return
+	}
+	g.Cause, g.Shortage = noRoom, asIs.shortage(left)
+	if g.Shortage == nil {
+		g.Cause = noNode
+	}
+	if t := u.newTrial(j); t.place(t.openNode) == nil {
+		g.OpenNodes = t.opened
+	}
+	if t := u.newTrial(j); t.place(t.endJobs) == nil {
+		g.EndJobs = lists.Map(t.ended, func(j *Job) string { return j.Name })
+	}
+}
+
+// A trial is one attempt to complete a job.
+type trial struct {
+	*usage
+	job    *Job
+	left   []Amounts // by node
+	ended  []*Job
+	opened []ClosedNode
+}
+
+func (u *usage) newTrial(j *Job) *trial {
+	return &trial{usage: u, job: j, left: lists.Map(u.free, maps.Clone[Amounts])}
+}
+
+func (p *Pod) selects(n *Node) bool {
+	return topology.MatchAll(p.Selects.NodeSelector, n.Labels) && p.Selects.NodeAffinity.Allows(n.Labels)
+}
+
+// closedTo returns why a node does not take a pod, or "".
+func (n *Node) closedTo(p *Pod) string {
+	if taint := topology.Untolerated(n.Taints, p.Selects.Tolerations); taint != nil && n.Closed == "" {
+		return "has the taint " + taint.Key
+	}
+	return n.Closed
+}
+
+func (p *Pod) mayUse(n *Node) bool { return p.selects(n) && n.closedTo(p) == "" }
+
+// firstFit returns the first of some nodes that has room for a pod, or -1.
+func (t *trial) firstFit(p *Pod, among func(*Node) bool) int {
+	for n := range t.Nodes {
+		if t.left[n].covers(p.Requests) && among(&t.Nodes[n]) {
+			return n
+		}
+	}
+	return -1
+}
+
+// place returns nil once the job has the pods that it needs, and else a pod that has no node. makeRoom returns a
+// node for a pod that fits on none, or -1.
+func (t *trial) place(makeRoom func(*Pod) int) *Pod {
+	lacking := t.job.Needs - len(t.job.Bound)
+	spare := len(t.job.Waiting) - lacking
+	for i := 0; lacking > 0; i++ {
+		p := &t.job.Waiting[i]
+		n := t.firstFit(p, p.mayUse)
+		if n < 0 {
+			n = makeRoom(p)
+		}
+		switch {
+		case n >= 0:
+			t.left[n].add(p.Requests, -1)
+			lacking--
+		case spare > 0:
+			spare--
+		default:
+			return p
+		}
+	}
+	return nil
+}
+
+func (t *trial) openNode(p *Pod) int {
+	n := t.firstFit(p, p.selects)
+	if n >= 0 {
+		t.opened = lists.AppendNew(t.opened, ClosedNode{t.Nodes[n].Name, t.Nodes[n].closedTo(p)})
+	}
+	return n
+}
+
+// endJobs makes room on the node where that stops the fewest working GPUs.
+func (t *trial) endJobs(p *Pod) int {
+	best, least := -1, int64(0)
+	var chosen []*Job
+	for n := range t.Nodes {
+		if !p.mayUse(&t.Nodes[n]) {
+			continue
+		}
+		if jobs, cost := t.victims(p, n); jobs != nil && (best < 0 || cost < least) {
+			best, least, chosen = n, cost, jobs
+		}
+	}
+	for n, users := range t.users {
+		for _, other := range users {
+			if slices.Contains(chosen, other.job) {
+				t.left[n].add(other.requests, 1)
+			}
+		}
+	}
+	t.ended = append(t.ended, chosen...)
+	return best
+}
+
+// victims takes all other jobs off a node, and puts back those that leave room for the pod, the costliest first.
+// It returns nil if the pod does not fit without them either.
+func (t *trial) victims(p *Pod, n int) (jobs []*Job, cost int64) {
+	others := lists.Filter(t.users[n], func(u user) bool {
+		return u.job != t.job && !u.job.IsDaemon && !slices.Contains(t.ended, u.job)
+	})
+	free := maps.Clone(t.left[n])
+	for _, other := range others {
+		free.add(other.requests, 1)
+	}
+	if !free.covers(p.Requests) {
+		return nil, 0
+	}
+	for _, other := range others {
+		free.add(other.requests, -1)
+		if !free.covers(p.Requests) {
+			free.add(other.requests, 1)
+			jobs = append(jobs, other.job)
+			cost += t.cost[other.job]
+		}
+	}
+	return jobs, cost
+}
+
+// shortage returns nil if the pod may use no node. A node that has the GPUs comes closer than one that lacks them.
+func (t *trial) shortage(p *Pod) *Shortage {
+	closeness := func(s Shortage) float64 {
+		share := float64(s.Free) / float64(s.Needs)
+		if s.IsGPU {
+			return share
+		}
+		return 1 + share
+	}
+	byCloseness := func(a, b Shortage) int { return cmp.Compare(closeness(a), closeness(b)) }
+	resources := slices.Sorted(maps.Keys(p.Requests))
+	var ofNodes []Shortage
+	for n := range t.Nodes {
+		var lacks []Shortage
+		for _, r := range resources {
+			if free := max(0, t.left[n][r]); free < p.Requests[r] {
+				lacks = append(lacks, Shortage{Node: t.Nodes[n].Name, Resource: r, IsGPU: t.IsGPU(r), Needs: p.Requests[r], Free: free})
+			}
+		}
+		if lacks != nil && p.mayUse(&t.Nodes[n]) {
+			ofNodes = append(ofNodes, slices.MinFunc(lacks, byCloseness))
+		}
+	}
+	if ofNodes == nil {
+		return nil
+	}
+	return new(slices.MaxFunc(ofNodes, byCloseness))
+}

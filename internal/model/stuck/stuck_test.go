@@ -1,0 +1,69 @@
+package stuck
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+var noon = time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
+
+func pod(node string, gpus int64) Pod {
+	return Pod{Node: node, Since: noon, Requests: Amounts{"gpu": gpus * topology.Milli}, Runs: true, Refused: true, Selects: &workloads.PodSet{}}
+}
+
+// fragmented has a gang with one of its two pods, and a smaller job on each other node.
+func fragmented() *Snapshot {
+	s := &Snapshot{At: noon.Add(2 * time.Hour), IsGPU: func(r string) bool { return r == "gpu" }, Jobs: []*Job{
+		{Name: "train", Needs: 2, Evidence: Declared, Bound: []Pod{pod("a", 8)}, Waiting: []Pod{pod("", 8)}},
+		{Name: "eval", Bound: []Pod{pod("b", 4)}},
+		{Name: "web", Bound: []Pod{pod("c", 0)}},
+		{Name: "notebook", Bound: []Pod{pod("c", 1)}},
+	}}
+	for _, name := range []string{"a", "b", "c"} {
+		s.Nodes = append(s.Nodes, Node{Name: name, Allocatable: Amounts{"gpu": 8000, "cpu": 4000}})
+	}
+	return s
+}
+
+func TestCausesAndRemedies(t *testing.T) {
+	const none = "[]"
+	for i, c := range []struct {
+		want   string
+		change func(s *Snapshot, train *Job)
+	}{
+		{"train is stuck now, with 1 of 2 pods running. It has held 8 GPUs since 2026-03-02 12:00:00 UTC (16.0 GPU-hours). " +
+			"The last pod needs 8 GPUs on one node, and the closest, c, has 7 GPUs free. Ending notebook would make room.", func(*Snapshot, *Job) {}},
+		{"since 2026-03-02 13:00:00 UTC (8.0 GPU-hours)", func(_ *Snapshot, j *Job) { j.Waiting[0].Since = noon.Add(time.Hour) }},
+		{"Ending notebook and eval would", func(_ *Snapshot, j *Job) { j.Needs, j.Waiting = 3, append(j.Waiting, pod("", 8)) }},
+		{"Ending notebook would", func(_ *Snapshot, j *Job) { j.Waiting = []Pod{pod("", 9), pod("", 8), pod("", 8)} }},
+		{"Ending eval would", func(s *Snapshot, _ *Job) { s.Jobs[3].IsDaemon = true }},
+		{"Ending eval would", func(s *Snapshot, _ *Job) { s.Jobs[1].Needs = 2 }}, // it does no work either
+		{"Ending eval would", func(s *Snapshot, _ *Job) { s.Nodes[2].Taints = []topology.Taint{{Key: "k", Effect: "NoSchedule"}} }},
+		{"room on c (which is cordoned), or after ending eval", func(s *Snapshot, _ *Job) { s.Jobs, s.Nodes[2].Closed = s.Jobs[:3], "is cordoned" }},
+		{"needs 2 CPUs on one node, and the closest, c, has 1 CPU free. Ending web would", func(s *Snapshot, j *Job) {
+			s.Jobs = s.Jobs[:3]
+			s.Jobs[2].Bound[0].Requests["cpu"], j.Waiting[0].Requests["cpu"] = 3000, 2000
+		}},
+		{"would not make room", func(s *Snapshot, _ *Job) { s.Nodes = s.Nodes[:1] }},
+		{"matches its selector", func(_ *Snapshot, j *Job) {
+			j.Waiting[0].Selects.NodeSelector = []topology.Requirement{{Key: "pool", Values: []string{"x"}}}
+		}},
+		{"if its rules between pods allow it", func(_ *Snapshot, j *Job) { j.Waiting[0].HasRules = true }},
+		{"no fault if they work independently", func(_ *Snapshot, j *Job) { j.Evidence = Unknown }},
+		{"The nodes have room", func(s *Snapshot, _ *Job) { s.Jobs = s.Jobs[:3] }},
+		{"is stuck now", func(s *Snapshot, _ *Job) { s.At = noon }},
+		{none, func(s *Snapshot, _ *Job) { s.At, s.Jobs = noon.Add(time.Minute), s.Jobs[:3] }},
+		{none, func(s *Snapshot, j *Job) { s.At, j.Waiting[0].Refused = noon.Add(time.Minute), false }},
+	} {
+		s := fragmented()
+		c.change(s, s.Jobs[0])
+		if got := fmt.Sprint(s.Find()); !strings.Contains(got, c.want) {
+			t.Errorf("case %d: %s\nlacks %q", i, got, c.want)
+		}
+	}
+}

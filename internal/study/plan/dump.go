@@ -1,0 +1,63 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/stuck"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/audit"
+)
+
+// History words the few jobs of a dump, with the time from the first submission to the last.
+func History(jobs int, span time.Duration) string {
+	switch {
+	case jobs == 0:
+		return "no jobs"
+	case span == 0:
+		return "only " + text.Count(jobs, "job")
+	}
+	return "only " + text.Count(jobs, "job") + " from " + tableprint.Rounded(span.Seconds())
+}
+
+// DeclineShortDump rewords a plan that cannot tell because its dump has too little history.
+// The few jobs that Kubernetes has not yet deleted say nothing about the targets, so their figures go.
+func (p *Plan) DeclineShortDump(jobs int, span time.Duration) {
+	because := "it has " + History(jobs, span)
+	p.Input.Jobs, p.Input.Seconds = jobs, span.Seconds() // an import without jobs has a synthetic workload
+	p.Decision = "This dump cannot tell what to change or buy, because " + because + "."
+	p.Reasons = []string{"Kubernetes deletes finished jobs, so a plan needs a log or regular dumps."}
+	p.Today, p.Summary = Today{}, audit.Summary{}
+	p.Match, p.Record, p.AsIs, p.WithChanges = nil, nil, nil, nil
+	p.Changes, p.Losers = []advise.Advice{}, []advise.Loser{}
+	p.Hazards, p.Caveats = []string{}, []string{}
+	for i := range p.Steps {
+		p.Steps[i].Sentences = []string{}
+	}
+	obstacle := notice.Doubt(notice.Code(p.Obstacle), "%s", because).Weighing(notice.StopsAnswer)
+	p.Findings = slices.Insert(slices.DeleteFunc(p.collect(nil), notice.Note.InHeadline), 0, obstacle)
+}
+
+// AddIncomplete makes the plan begin with the gangs that are incomplete in its dump.
+func (p *Plan) AddIncomplete(gangs []stuck.Gang) {
+	p.Incomplete = gangs
+	notes := stuck.Notes(gangs)
+	p.Findings = slices.Insert(p.Findings, 0, notes...)
+	p.Hazards = slices.Insert(p.Hazards, 0, notes.Sentences()...)
+
+	// The record has only the waits that have ended.
+	var longest stuck.Gang
+	for _, g := range gangs {
+		if g.IsStuck() && g.Seconds > longest.Seconds {
+			longest = g
+		}
+	}
+	if longest.Seconds > p.Bound {
+		p.Reasons = append(p.Reasons, fmt.Sprintf("The wait of %s is already at least %s, against a target of %s.",
+			longest.Name, tableprint.Rounded(longest.Seconds), tableprint.Rounded(p.Bound)))
+	}
+}

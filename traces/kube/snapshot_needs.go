@@ -1,0 +1,161 @@
+package kube
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/model/stuck"
+)
+
+// A need is the pods without which a job does no work. It is zero for a job that is no gang.
+type need struct {
+	pods     int
+	evidence stuck.Evidence
+	created  int // the pods that a Job has ever had, if all of them are still active
+}
+
+// An owner is an object whose pods can be a gang.
+type owner struct {
+	*Object
+	gang gang
+}
+
+// ownerOf returns the outermost such object of a pod that can be read, or nil. A wrapper or a schedule can hold
+// unrelated jobs, and the replicas of a Deployment or the like are independent.
+func (c *census) ownerOf(pod *Object) (outermost *owner) {
+	keys := ownersOf(pod)
+	for i := 0; i < len(keys); i++ {
+		packed := c.objects[keys[i]]
+		if packed == nil || slices.Index(keys, keys[i]) < i {
+			continue
+		}
+		o, isRead := c.owners[keys[i]]
+		if !isRead {
+			o = c.readOwner(packed.unpacked())
+			c.owners[keys[i]] = o
+		}
+		if o == nil {
+			continue
+		}
+		keys = append(keys, ownersOf(o.Object)...)
+		if outermost == nil || o.depth() < outermost.depth() {
+			outermost = o
+		}
+	}
+	return outermost
+}
+
+func (c *census) readOwner(o *Object) *owner {
+	// During an upgrade a RayService has two RayClusters, so each of those counts for itself.
+	isOperator := o.depth() > wrapperDepth && o.depth() < controllerDepth && o.Kind != "RayService"
+	if !isOperator && o.Kind != "Job" {
+		return nil
+	}
+	g, err := c.m.readGang(o)
+	if err != nil || isOperator && c.m.applyNamedGroups(o, &g) != nil {
+		return nil
+	}
+	return &owner{o, g}
+}
+
+// created accepts nil.
+func (o *owner) created() time.Time {
+	if o == nil {
+		return time.Time{}
+	}
+	return parseTime(o.gang.meta.CreationTimestamp)
+}
+
+// isOver reports whether the controller has ended the pods, or is about to.
+func (o *owner) isOver() bool {
+	isSuspended := o.text("spec", "suspend") == "true" || o.text("spec", "runPolicy", "suspend") == "true"
+	return isSuspended || !o.gang.status.end.IsZero() || o.gang.meta.DeletionTimestamp != ""
+}
+
+func (o *owner) need() need {
+	g := &o.gang
+	declaresGang := asksForGang(o.Object)
+	worksInRounds := slices.ContainsFunc(g.parts, func(p part) bool { return p.completions > p.count }) && !declaresGang
+	isElastic := g.meta.Annotations[kueueGroup+"/elastic-job"] == "true"
+	if o.isOver() || worksInRounds || isElastic {
+		return need{}
+	}
+	var pods int64
+	for _, p := range g.parts {
+		if !p.role.Optional {
+			pods += min(p.count, cmp.Or(int64(p.role.MinReady), int64(p.minCount), p.count))
+		}
+	}
+	n := need{pods: int(min(pods, cmp.Or(g.worksWith, int64(g.minMember), pods))), evidence: stuck.Declared}
+	switch {
+	case o.group() == "batch":
+		return o.needOfJob(n)
+	case o.Kind == "RayCluster", o.Kind == "RayJob" && g.status.exact: // Ray runs tasks on the workers that it has
+		n.evidence = stuck.Unknown
+	case o.Kind == "JobSet":
+		n.evidence = stuck.Likely
+	}
+	return n
+}
+
+// needOfJob tells a gang from a parallel batch. The pods of a gang need ranks, which an Indexed Job gives them.
+func (o *owner) needOfJob(n need) need {
+	status := &statusReader{o: o.Object}
+	if status.count("failed") == 0 {
+		n.created = status.count("active")
+	}
+	switch {
+	case status.count("succeeded") > 0:
+		return need{}
+	case asksForGang(o.Object):
+	case o.text("spec", "completions") == "", o.text("spec", "backoffLimitPerIndex") != "": // a work queue, or independent indexes
+		return need{}
+	case o.text("spec", "completionMode") == "Indexed", o.gang.meta.Labels[queueLabel] != "":
+		n.evidence = stuck.Likely
+	default:
+		n.evidence = stuck.Unknown
+	}
+	return n
+}
+
+// needOfGroup returns the minimum of a pod's PodGroup or task groups, or else the size of its group in Kueue.
+func (c *census) needOfGroup(pod *Object) need {
+	g, err := readPlainPod(c.m, pod)
+	if err != nil {
+		return need{}
+	}
+	group, err := c.m.groupOf(pod, &g)
+	switch {
+	case err != nil:
+		return need{}
+	case group == nil: // its minimum is one pod
+		return need{pods: 1, evidence: stuck.Declared}
+	case group.minimum > 0:
+		return need{pods: int(group.minimum), evidence: stuck.Declared}
+	}
+	total, err := strconv.Atoi(group.total)
+	if err != nil || isReplica(pod) { // Kueue makes a group of any StatefulSet
+		return need{}
+	}
+	return need{pods: total, evidence: stuck.Declared}
+}
+
+// admittedPods returns the minimum of each admitted Workload, by the key of its owner. It serves the jobs whose own
+// objects are not read.
+func (d *Dump) admittedPods() map[string]int {
+	pods := map[string]int{}
+	for i := range d.Workloads {
+		w := &d.Workloads[i]
+		owners := w.T.Metadata.OwnerReferences
+		isActive := w.T.Status.Admission != nil && w.T.Since("Finished").IsZero() && w.deleted.to.IsZero()
+		if !isActive || len(owners) != 1 {
+			continue
+		}
+		for _, set := range w.T.trace.job.PodSets {
+			pods[w.keyOfRelative(owners[0].Kind, owners[0].Name)] += int(cmp.Or(set.MinCount, set.Count))
+		}
+	}
+	return pods
+}

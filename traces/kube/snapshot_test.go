@@ -1,0 +1,180 @@
+package kube
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/model/stuck"
+)
+
+const (
+	eightGPUs    = "containers: [{name: c, resources: {limits: {nvidia.com/gpu: 8}}}]"
+	wholeNodePod = "template: {spec: {" + eightGPUs + "}}"
+	atEight      = "creationTimestamp: '2026-03-02T08:00:00Z'"
+)
+
+// servedObject returns an object called j, as an API server prints it.
+func servedObject(apiVersion, kind, spec string) string {
+	return fmt.Sprintf("--- {apiVersion: %s, kind: %s, metadata: {name: j, uid: %[2]s, %s}, spec: {%s}}\n", apiVersion, kind, atEight, spec)
+}
+
+// podsInStates returns three nodes at 09:00, and a pod of a whole node for each letter.
+func podsInStates(letters, metadata, spec string) (objects string) {
+	const refused = "phase: Pending, conditions: [{type: PodScheduled, status: 'False'}]"
+	for n := range 3 {
+		objects += fmt.Sprintf("--- {apiVersion: v1, kind: Node, metadata: {name: n%d}, status: {allocatable: {nvidia.com/gpu: 8}, "+
+			"conditions: [{type: Ready, status: 'True', lastHeartbeatTime: '2026-03-02T09:00:00Z'}]}}\n", n)
+	}
+	for i, letter := range letters {
+		node := fmt.Sprintf("nodeName: n%d, ", i%3)
+		state := map[rune][3]string{
+			'R': {atEight, node, "phase: Running"},
+			'I': {atEight, node, "phase: Pending"}, // pulls its image
+			'S': {atEight, node, "phase: Succeeded"},
+			'T': {atEight + ", deletionTimestamp: '2026-03-02T09:00:20Z'", node, "phase: Running"},
+			'W': {atEight, "", refused},
+			'G': {atEight, "schedulingGates: [{name: g}], ", refused},
+			'N': {"creationTimestamp: '2026-03-02T08:59:50Z'", "", refused + ", nominatedNodeName: n0"},
+		}[letter]
+		objects += fmt.Sprintf("--- {apiVersion: v1, kind: Pod, metadata: {name: p%d, uid: p%[1]d, %s, %s}, spec: {%s%s, %s}, status: {%s}}\n",
+			i, state[0], strings.ReplaceAll(metadata, "PAIR", fmt.Sprint(i/2)), state[1], eightGPUs, strings.ReplaceAll(spec, "PAIR", fmt.Sprint(i/2)), state[2])
+	}
+	return objects
+}
+
+func demandOfText(t *testing.T, objects string) (*Demand, *Dump) {
+	t.Helper()
+	d := &Dump{}
+	if err := d.Add("dump.yaml", strings.NewReader(objects)); err != nil {
+		t.Fatal(err)
+	}
+	demand, err := d.Demand(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return demand, d
+}
+
+func TestWhichJobsAreIncomplete(t *testing.T) {
+	const four, indexed = "replicas: 4, " + wholeNodePod, "completions: 4, completionMode: Indexed"
+	const named, inWorkload = "schedulingGroup: {podGroupName: j}", "workloadRef: {name: j, podGroup: g, podGroupReplicaKey: rPAIR}"
+	of := func(kind string) string { return "ownerReferences: [{kind: " + kind + ", name: j}]" }
+	job := func(spec string) string {
+		return servedObject("batch/v1", "Job", "parallelism: 4, "+wholeNodePod+", "+spec)
+	}
+	kubeflow := func(kind, prefix, spec string) string {
+		return servedObject("kubeflow.org/v1", kind, prefix+"ReplicaSpecs: {Worker: {"+four+"}}, "+spec)
+	}
+	replicated := func(spec string) string {
+		return "replicatedJobs: [{name: node, template: {spec: {parallelism: 4, " + wholeNodePod + ", " + spec + "}}}]"
+	}
+	ray := func(workers string) string {
+		return "headGroupSpec: {" + wholeNodePod + "}, workerGroupSpecs: [{groupName: w, replicas: 3, " + wholeNodePod + ", " + workers + "}]"
+	}
+	volcano := func(spec string) string {
+		return servedObject("batch.volcano.sh/v1alpha1", "Job", "tasks: [{"+four+"}], "+spec)
+	}
+	native := func(policy string) string {
+		return servedObject("scheduling.k8s.io/v1beta1", "PodGroup", "schedulingPolicy: {"+policy+"}")
+	}
+	const inJobSet, inVolcano = "labels: {" + jobSetLabel + ": j}", "labels: {volcano.sh/job-name: j}"
+	const inKueueGroup = "labels: {" + groupLabel + ": j}, annotations: {" + groupTotal + ": '4'}"
+	for name, c := range map[string]struct {
+		objects, metadata, spec string
+		want                    stuck.Evidence // with three of four pods
+	}{
+		"Indexed Job":         {job(indexed), of("Job"), "", stuck.Likely},
+		"parallel Job":        {job("completions: 4"), of("Job"), "", stuck.Unknown},
+		"work queue":          {job(""), of("Job"), "", ""},
+		"Job in rounds":       {job("completions: 40, completionMode: Indexed"), of("Job"), "", ""},
+		"independent indexes": {job(indexed + ", backoffLimitPerIndex: 1"), of("Job"), "", ""},
+		"suspended Job":       {job(indexed + ", suspend: true"), of("Job"), "", ""},
+		"finishing Job":       {job(indexed + "}, status: {succeeded: 1"), of("Job"), "", ""},
+		"Job with a gang":     {job("scheduling: {schedulingPolicy: {gang: {}}}"), of("Job"), "", stuck.Declared},
+		"Job with a minimum":  {job("scheduling: {schedulingPolicy: {gang: {minCount: 3}}}"), of("Job"), "", ""},
+		"Job with a PodGroup": {job("") + native("gang: {minCount: 4}"), of("Job"), named, stuck.Declared},
+		"basic PodGroup":      {job(indexed) + native("basic: {}"), of("Job"), named, ""},
+		"Deployment":          {servedObject("apps/v1", "Deployment", four), "ownerReferences: [{kind: ReplicaSet, name: j-1}]", "", ""},
+		"StatefulSet":         {servedObject("apps/v1", "StatefulSet", four), of("StatefulSet") + ", " + inKueueGroup, "", ""},
+		"single pods":         {"", "", "", ""},
+		"Kueue's pod group":   {"", inKueueGroup, "", stuck.Declared},
+		"PyTorchJob":          {kubeflow("PyTorchJob", "pytorch", ""), of("PyTorchJob"), "", stuck.Declared},
+		"elastic PyTorchJob":  {kubeflow("PyTorchJob", "pytorch", "elasticPolicy: {minReplicas: 2}"), of("PyTorchJob"), "", ""},
+		"suspended TFJob":     {kubeflow("TFJob", "tf", "runPolicy: {suspend: true}"), of("TFJob"), "", ""},
+		"MPIJob":              {kubeflow("MPIJob", "mpi", ""), of("MPIJob"), "", stuck.Declared},
+		"JobSet":              {servedObject("jobset.x-k8s.io/v1alpha2", "JobSet", replicated("completions: 4")), inJobSet, "", stuck.Likely},
+		"JobSet in rounds":    {servedObject("jobset.x-k8s.io/v1alpha2", "JobSet", replicated("completions: 9")), inJobSet, "", ""},
+		"Volcano Job":         {volcano(""), inVolcano, "", stuck.Declared},
+		"elastic Volcano Job": {volcano("minAvailable: 3"), inVolcano, "", ""},
+		"RayJob":              {servedObject("ray.io/v1", "RayJob", "rayClusterSpec: {"+ray("")+"}"), of("RayJob"), "", stuck.Declared},
+		"autoscaled RayJob":   {servedObject("ray.io/v1", "RayJob", "rayClusterSpec: {enableInTreeAutoscaling: true, "+ray("")+"}"), of("RayJob"), "", ""},
+		"RayCluster":          {servedObject("ray.io/v1", "RayCluster", ray("minReplicas: 1")), of("RayCluster"), "", ""},
+		"small RayCluster":    {servedObject("ray.io/v1", "RayCluster", ray("minReplicas: 3")), of("RayCluster"), "", stuck.Unknown},
+
+		"Spark": {servedObject(sparkGroup+"/v1beta2", "SparkApplication", "driver: {cores: 1}, executor: {instances: 3}"), of("SparkApplication"), "", ""},
+		"TrainJob": {servedObject(trainerGroup+"/v1alpha1", "TrainJob", "runtimeRef: {name: j}, trainer: {numNodes: 4}") +
+			servedObject(trainerGroup+"/v1alpha1", "ClusterTrainingRuntime", "template: {spec: {"+replicated("")+"}}"), inJobSet, "", stuck.Declared},
+		"LeaderWorkerSet": {servedObject("leaderworkerset.x-k8s.io/v1", "LeaderWorkerSet", "replicas: 2, leaderWorkerTemplate: {size: 2, workerTemplate: {spec: {"+eightGPUs+"}}}"),
+			"labels: {" + lwsPrefix + "name: j, " + lwsPrefix + "group-index: 'PAIR'}", "", stuck.Declared},
+		"Coscheduling": {servedObject("scheduling.x-k8s.io/v1alpha1", "PodGroup", "minMember: 4"), "labels: {scheduling.x-k8s.io/pod-group: j}", "", stuck.Declared},
+		"YuniKorn": {"", "labels: {applicationId: j}, annotations: {" + taskGroupName + ": w, " + taskGroups +
+			`: '[{"name": "w", "minMember": 4, "minResource": {"nvidia.com/gpu": 8}}]'}`, "", stuck.Declared},
+		"replicas of a group of 1.35": {servedObject("scheduling.k8s.io/v1alpha1", "Workload", "podGroups: [{name: g, policy: {gang: {minCount: 2}}}]"), "", inWorkload, stuck.Declared},
+		"another kind under Kueue": {strings.Replace(servedObject("kueue.x-k8s.io/v1beta2", "Workload", "podSets: [{count: 4, "+wholeNodePod+"}]}, status: {admission: {clusterQueue: a}"),
+			"uid:", of("Run")+", uid:", 1), of("Run"), "", stuck.Likely},
+	} {
+		t.Run(name, func(t *testing.T) {
+			demand, d := demandOfText(t, c.objects+podsInStates("RRRW", c.metadata, c.spec))
+			if d.leftOut > 0 {
+				t.Fatal(d.NotModelled())
+			}
+			var got stuck.Evidence
+			for _, g := range demand.Incomplete {
+				got += g.Evidence
+				if g.Needs != g.Running+1 || g.GPUHours != float64(8*g.Running) {
+					t.Errorf("%v: expected one missing pod, for an hour", g)
+				}
+			}
+			if got != c.want {
+				t.Errorf("%v, expected the evidence %q", demand.Incomplete, c.want)
+			}
+			for _, healthy := range []string{"RRRR", "RRII", "WWWW", "RRRS", "RRR", "RRSW", "RRTW", "RRRG", "RRRN"} {
+				if demand, _ := demandOfText(t, c.objects+podsInStates(healthy, c.metadata, c.spec)); demand.Incomplete != nil {
+					t.Errorf("%s: %v", healthy, demand.Incomplete)
+				}
+			}
+		})
+	}
+
+	demand, _ := demandOfText(t, job(indexed+"}, status: {active: 3")+podsInStates("RRR", of("Job"), ""))
+	if got := fmt.Sprint(demand.Incomplete); !strings.Contains(got, "Its other pods do not exist") {
+		t.Errorf("a Job that cannot create its last pod: %s", got)
+	}
+}
+
+func TestEachFormOfANativeGang(t *testing.T) {
+	const policy, named = "schedulingPolicy: {gang: {minCount: 2}}", "schedulingGroup: {podGroupName: j}"
+	const later = policy + ", workloadRef: {workloadName: j, templateName: g}, disruptionMode: {all: {}}, preemptionPolicy: Never"
+	job := func(spec, pod string) string {
+		return servedObject("batch/v1", "Job", "parallelism: 8, template: {spec: {"+eightGPUs+", "+pod+"}}, "+spec)
+	}
+	withGroup := func(version, spec string) string {
+		return job("", named) + servedObject(nativeGroup+version, "PodGroup", spec) +
+			servedObject(nativeGroup+version, "Workload", "podGroupTemplates: [{name: g, "+policy+"}]")
+	}
+	for _, c := range []struct{ release, objects string }{
+		{"1.35", job("", "workloadRef: {name: j, podGroup: g}") +
+			servedObject(nativeGroup+"/v1alpha1", "Workload", "podGroups: [{name: f, policy: {basic: {}}}, {name: g, policy: {gang: {minCount: 2}}}]")},
+		{"1.36", withGroup("/v1alpha2", policy+", disruptionMode: PodGroup")},
+		{"1.37", withGroup("/v1alpha3", later)},
+		{"1.37", withGroup("/v1beta1", later)},
+		{"1.37", job("scheduling: {"+policy+", disruptionMode: {all: {}}}", "")},
+	} {
+		demand, d := demandOfText(t, c.objects)
+		minimum := demand.Jobs[0].PodSets[0].BarrierPods()
+		if demand.NativeGangs != c.release || minimum != 2 || len(d.NotModelled())+len(d.Ignored) > 0 {
+			t.Errorf("%s\nhas the release %q and the minimum %d, without %v %v", c.objects, demand.NativeGangs, minimum, d.NotModelled(), d.Ignored)
+		}
+	}
+}
