@@ -9,7 +9,9 @@ import (
 	"testing"
 
 	library "github.com/gangplan/gangplan"
+
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // findingCases has commands on the files of inFolderWithDoubts, with the codes that must stop or could reverse
@@ -64,6 +66,22 @@ var findingCases = []struct{ line, codes string }{
 	{"size -f gangs.yaml --policy per-pod --set timing=kubernetes --target p95<=9h", "deadlock"},
 	{"size -f poor.yaml --set timing=kubernetes --target p95<=9h", "overridden-record"},
 	{"size teams.csv --nodes 4x8 --policy kueue --quotas a=8,b=24 --target p95<=30m --vary cluster.synthetic.hosts=4,5", "waits-for-quota"},
+	{"size -f mix.yaml --target p95<=30m", "other-hardware"},
+	{"size -f mix.yaml --set rented[0].gpuModel=h100 --target p95<=30m", "unknown-speed"},
+	{"size -f long.yaml --target p95<=30m --allow-overload", "other-start"},
+	{"size -f late.yaml --target p95<=1m", "unconfirmed"},
+	{"size -f unfit.yaml --target utilisation>=0.3 --vary nodes=2,8", "only-unfit"},
+	{"size -f quotas.yaml --policy kueue --target p95<=90h --headroom 100%", "quotas-must-grow"},
+	{"size -f calm.yaml --target p95<=30m --vary scale.load=1,9,2", "not-monotone"},
+	{"plan -f mix.yaml", "other-hardware"},
+	{"plan -f mix.yaml --set rented[0].gpuModel=h100", "unknown-speed"},
+	{"plan -f over.yaml --set offers=[{\"name\":\"new\",\"gpus\":8,\"gpuModel\":\"h100\",\"nodeHour\":1}]", "unknown-speed"},
+	{"plan -f edges.yaml --target max<=1m", "other-start"},
+	{"plan -f late.yaml --target p95<=1m", "unconfirmed"},
+	{"plan -f late.yaml --target p95<=65m", "rests-on-correction"},
+	{"plan -f cpus.yaml", "mixed-nodes"},
+	{"plan -f quotas.yaml --policy kueue --forbid borrowing --set scale.quotas=fixed", "no-size"},
+	{"plan -f mix.yaml --set window.from=90d --set window.to=91d", "unknown-outcomes"},
 	{"plan -f starved.yaml", "verdict"},
 	{"plan -f failing.yaml --growth 10%", "random-failures short-log growth"},
 	{"plan -f rented.yaml", "no-price"},
@@ -119,6 +137,28 @@ func inFolderWithDoubts(t *testing.T) {
 	write(t, "joined.csv", "job_id,num_gpu,submit_time,model_name,duration,interval\n"+strings.Repeat("1,8,0,m,600,0\n", 2))
 	scenario("joined", "trace: joined.csv", "policies: [gang]")
 	scenario("twice", "trace: {file: held.csv, more: [steady.csv]}", "policies: [gang]")
+	// Of three jobs that come together the third waits an hour, and ten minutes longer in the record.
+	late := "submit_minutes,duration_minutes,gpus,recorded_wait_minutes\n"
+	for i := range 120 {
+		late += fmt.Sprintf("%d,60,8,%d\n", 180*(i/3), []int{0, 0, 70}[i%3])
+	}
+	write(t, "late.csv", late)
+	edges := "submit_minutes,duration_minutes,gpus\n" // the last jobs would still run when the first ones come again
+	for i := range 100 {
+		minutes := 10
+		if i < 4 || i >= 96 {
+			minutes = 900
+		}
+		edges += fmt.Sprintf("%d,%d,8\n", 120*i, minutes)
+	}
+	write(t, "edges.csv", edges)
+	scenario("edges", "trace: edges.csv", "policies: [gang]")
+	scenario("late", "trace: late.csv", "policies: [gang]")
+	scenario("mix", "jobs: [{id: j, count: 20, submitEvery: 4h, gpus: 8, duration: 1h}]",
+		"policies: [gang]\nprices: {nodeHour: {default: 12}}\nrented: [{name: cloud, max: 2, gpus: 8, nodeHour: 18}]")
+	write(t, "cpus.yaml", "apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [gang]\n"+
+		"cluster: {nodes: [{name: g, gpus: 8}, {name: c, gpus: 0, cpu: 500}]}\n"+
+		"workload: {jobs: [{id: g, gpus: 8, duration: 1h}, {id: c, count: 2, pods: 1, gpusPerPod: 0, cpuPerPod: 400, duration: 1h}]}")
 	scenario("twelve", "trace: twelve.csv", "policies: [gang, per-pod]")
 	scenario("failing", "trace: calm.csv", "policies: [gang]\nfailures: {meanUptime: 2d, meanRepair: 10m}")
 	scenario("starved", "jobs: [{id: s, count: 250, submitEvery: 1h, gpus: 4, duration: 150m}, "+
@@ -208,5 +248,5 @@ var betweenWords = regexp.MustCompile(`[^a-z0-9]+`)
 func statesNote(output string, n notice.Note) bool {
 	letters := func(s string) string { return betweenWords.ReplaceAllString(strings.ToLower(s), "") }
 	output = letters(output)
-	return strings.Contains(output, letters(n.Text)) || strings.Contains(output, letters(n.Brief()))
+	return strings.Contains(output, letters(n.Text)) || strings.Contains(output, letters(metrics.InWords(n.Text))) || strings.Contains(output, letters(n.Brief()))
 }

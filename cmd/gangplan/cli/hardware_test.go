@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -111,5 +112,33 @@ func TestReleasedRunsDoNotTieOnGPUModels(t *testing.T) {
 		if got := strings.Contains(fmt.Sprint(answerOf[any](t, "compare "+sides)), "cannot compare the GPU models"); got != want {
 			t.Errorf("compare %s: lacks speeds is %v, want %v", sides, got, want)
 		}
+	}
+}
+
+func TestAPriceKeepsTheCurrencyOfThePools(t *testing.T) {
+	site, err := file.Parse("site", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {nodes: []}\nworkload: {trace: jobs.csv}\n"+
+		"prices: {currency: USD}\nrented: [{name: cloud, max: 2, gpus: 8, nodeHour: 30}]"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := withPrice(site, "225", "JPY"); !strings.Contains(fmt.Sprint(err), "in JPY, but the scenario's pools and offers are in USD") {
+		t.Error(err)
+	}
+	if priced, err := withPrice(site, "2", ""); err != nil || priced.Prices.Currency != "USD" {
+		t.Error(priced, err)
+	}
+}
+
+// Three jobs come together for the two nodes of h100, while those of v100 are nearly idle.
+func TestTheOptionsBuyTheModelThatIsShort(t *testing.T) {
+	t.Chdir(t.TempDir())
+	log := "submit_minutes,duration_minutes,gpus,gpu_models,recorded_wait_minutes\n"
+	for i := range 240 {
+		log += fmt.Sprintf("%d,60,8,%s\n", 180*(i/4), []string{"v100,0", "h100,0", "h100,0", "h100,60"}[i%4])
+	}
+	write(t, "jobs.csv", log)
+	for _, rows := range []string{"v,4,8,v100\nh,2,8,h100\n", "h,2,8,h100\nv,4,8,v100\n"} {
+		write(t, "nodes.csv", "name,count,gpus,gpuModel\n"+rows)
+		wantHeadline(t, []string{answerOf[plan.Plan](t, "plan jobs.csv --nodes nodes.csv").Decision}, "Buy 1 node of h100:")
 	}
 }

@@ -265,7 +265,7 @@ func BenchmarkPlanVenus(b *testing.B) {
 	}
 }
 
-// The jobs keep 7.5 nodes busy. Seven more of today's kind cost 84 an hour, and three of the offer 60.
+// The jobs keep 7.5 nodes busy. Seven more of today's kind cost 84 an hour, three of the offer 60, and one with two 52.
 func TestAPlanWeighsAnOfferAgainstRenting(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "site.yaml", `apiVersion: gangplan/v1alpha1
@@ -278,5 +278,5 @@ speeds: {a100: 1, h100: 3}
 offers: [{name: new, gpus: 8, gpuModel: h100, nodeHour: 20}]
 rented: [{name: cloud, max: 10, gpus: 8, gpuModel: a100, nodeHour: 35}]`)
 	p := answerOf[plan.Plan](t, "plan -f site.yaml --price 1.5 --target p95<=2h")
-	wantHeadline(t, []string{p.Decision}, "Buy 3 nodes of new", "rent none")
+	wantHeadline(t, []string{p.Decision}, "Buy 1 node of a100 and 2 nodes of new (h100)", "rent none")
 }

@@ -290,3 +290,15 @@ func TestNetworksWithoutACommonReferenceNeitherWinNorTie(t *testing.T) {
 		}
 	}
 }
+
+func TestTheSameDeliveriesCostTheSameInRunsOfAnyLength(t *testing.T) {
+	of := func(meanGPUs float64, deliveries string) *Candidate {
+		return &Candidate{Runs: []*metrics.Run{{Setup: &metrics.Setup{Deliveries: deliveries}, Metrics: metrics.Values{{Name: "gpus.capacity", Number: meanGPUs}}}}}
+	}
+	for deliveries, differs := range map[string]bool{"same": false, "later": true} {
+		a, b := of(91.8, "same"), of(91.1, deliveries)
+		if a.CostsMoreThan(b) != differs || differInCluster([]*Candidate{a, b}) != differs {
+			t.Errorf("with %s deliveries, the clusters should differ: %v", deliveries, differs)
+		}
+	}
+}

@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -219,7 +220,7 @@ func waitChart(p *plan.Plan) *figure.Chart {
 	switch {
 	case p.Kind == plan.CannotTell:
 		caption += " These curves support no purchase."
-	case p.Offer != "":
+	case p.BuysOffer():
 		caption += " All nodes here are of today's kind."
 	}
 	return &figure.Chart{Title: "The " + metrics.Title(p.Metric) + " by the number of nodes", Panels: []figure.Panel{panel}, Caption: caption}
@@ -239,9 +240,13 @@ func costChart(p *plan.Plan) *figure.Chart {
 	if p.MakesChanges() {
 		decided = &panel.Lines[1]
 	}
-	if p.Mix.Cheapest.Rents {
+	onCurve := p.Decided().At(p.After.Nodes)
+	switch {
+	case p.Mix.Cheapest.Rents && onCurve != nil && file.Or(onCurve.CostPerHour, 0) == file.Or(p.After.CostPerHour, 0):
 		mark(decided, p.After.Nodes, "cheapest")
-	} else {
+	case p.Mix.Cheapest.Rents:
+		panel.Guides = []figure.Guide{{Y: p.Mix.Cheapest.CostPerHour, Text: "the plan, with other nodes"}}
+	default:
 		panel.Guides = []figure.Guide{{Y: p.Mix.Cheapest.CostPerHour, Text: "renting none"}}
 	}
 	return &figure.Chart{Title: "The total cost by the number of owned nodes", Panels: []figure.Panel{panel},
@@ -296,7 +301,11 @@ func trustOf(p *plan.Plan) (list []string) {
 			metrics.Title(p.Metric), tableprint.RoundedWait(p.Today.Recorded), tableprint.RoundedWait(p.Today.Simulated)))
 	}
 	for _, c := range p.Checks {
-		list = append(list, fmt.Sprintf("With %s, the plan's %s is %s.", c.Assumption, metrics.Title(p.Metric), tableprint.RoundedWait(c.Wait)))
+		sentence := fmt.Sprintf("With %s, the plan's %s is %s", c.Assumption, metrics.Title(p.Metric), tableprint.RoundedWait(c.Wait))
+		if c.Cost != nil {
+			sentence += ", for " + c.Cost.String() + " a month"
+		}
+		list = append(list, sentence+".")
 	}
 	if p.Input.PolicyAssumed {
 		list = append(list, "Nobody has named today's scheduler, so it is taken to be "+p.Input.Policy+".")

@@ -104,7 +104,8 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 		cluster.Cluster = buildTree(list, described, r)
 	case !ownsNone:
 		list = cluster.scale(list, growth, r)
-		if (cluster.Cut || cluster.Copied) && len(list.nodes) > 0 {
+		isScaled := cluster.Cut || cluster.Copied || len(growth.Nodes) > 0
+		if isScaled && len(list.nodes) > 0 {
 			cluster.Cluster = buildTree(list, described, r)
 		}
 	}
@@ -122,7 +123,7 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 	if cluster.Cluster == nil {
 		return nil
 	}
-	cluster.Names = NamesOf(list.nodes)
+	cluster.Names = append(cluster.Names, NamesOf(list.nodes[len(cluster.Names):])...)
 	const maxModels = 63
 	if n := len(cluster.Models); n > maxModels {
 		r.Fail(decode.At("cluster"), "%d GPU models: expected at most %d", n, maxModels)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -85,7 +86,7 @@ func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report)
 		return scaled
 	}
 
-	// Each kind is cut or repeated by itself. Its nodes keep the places that scale.cluster would give them.
+	// Each kind is cut or repeated by itself. In Names its nodes keep the places that scale.cluster would give them.
 	placed := map[int64]topology.Node{}
 	for _, k := range kinds {
 		own := lists.Map(k.members, func(i int) topology.Node { return declared.nodes[i] })
@@ -96,9 +97,24 @@ func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report)
 		cluster.Cut, cluster.Copied = cluster.Cut || k.Nodes < len(own), cluster.Copied || k.Nodes > len(own)
 	}
 	places := slices.Sorted(maps.Keys(placed))
+	cluster.Names = lists.Map(places, func(place int64) string { return placed[place].Name })
+
+	// Schedulers break ties by the order of the nodes, which must not decide between kinds.
+	if len(kinds) > 1 {
+		n := int64(count)
+		slices.SortFunc(places, func(a, b int64) int {
+			return cmp.Or(cmp.Compare(a/n, b/n), compareNames(declared.nodes[a%n].Name, declared.nodes[b%n].Name))
+		})
+	}
 	scaled.nodes = lists.Map(places, func(place int64) topology.Node { return placed[place] })
 	scaled.report = func(node int, field, msg string) { declared.report(int(places[node]%int64(count)), field, msg) }
 	return scaled
+}
+
+// compareNames puts gpu-9 before gpu-10.
+func compareNames(a, b string) int {
+	const digits = "0123456789"
+	return cmp.Or(cmp.Compare(strings.TrimRight(a, digits), strings.TrimRight(b, digits)), len(a)-len(b), cmp.Compare(a, b))
 }
 
 // checkCounts reports whether scale.nodes is valid.

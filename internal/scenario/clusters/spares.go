@@ -91,6 +91,9 @@ func groupForSpares(nodes []topology.Node, depth int, accessOf func(*topology.No
 		if key.gpus == 0 {
 			continue
 		}
+		if unnamed := (poolKey{gpus: key.gpus}); key.model == topology.UnnamedModel && accesses[unnamed] != nil { // a bought node
+			key = unnamed
+		}
 		kind, access := key, accessOf(n)
 		key.access = slices.Index(accesses[kind], access)
 		if key.access < 0 {

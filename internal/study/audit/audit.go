@@ -10,7 +10,8 @@ import (
 type Log struct {
 	Jobs    []Job
 	GPUs    int64
-	Outages []Outage // in order; each begins and ends with a submission, start or end
+	ByModel map[string]int64 // the GPUs of each model
+	Outages []Outage         // in order; each begins and ends with a submission, start or end
 }
 
 // Job is a job with a recorded start.
@@ -19,7 +20,8 @@ type Job struct {
 	Requested          float64 // running time
 	GPUs               int64
 	User, Queue        string
-	Unmeasured         bool // it uses GPUs, but its wait is in no figure
+	Model              string // the only one that it accepts, or ""
+	Unmeasured         bool   // it uses GPUs, but its wait is in no figure
 }
 
 // Outage is a time in which jobs waited on a nearly idle cluster.
@@ -132,6 +134,9 @@ func (a *Audit) Scaled(ratio float64, statistic func(seconds []float64) float64)
 // explain most of the waiting.
 func (a *Audit) SuggestsFewerGPUs() bool {
 	if a.Peak == 0 || 3*a.Peak > 2*a.log.GPUs {
+		return false
+	}
+	if hasFullModel := len(a.log.ByModel) > 1 && a.Waiting.Nodes+a.Waiting.Unclear >= 0.5; hasFullModel {
 		return false
 	}
 	smaller := Of(Log{Jobs: a.log.Jobs, GPUs: a.Peak}).Waiting

@@ -115,3 +115,12 @@ func BenchmarkTenTimesTheJobs(b *testing.B) {
 		b.Errorf("%v against %v", best[1], best[0])
 	}
 }
+
+func TestAJobWaitsForNodesOfItsModel(t *testing.T) {
+	log := logOf(jobOf("", 2, 0, 2, 3), jobOf("", 2, 0, 0, 2))
+	log.ByModel = map[string]int64{"new": 2000, "old": 8000}
+	log.Jobs[0].Model, log.Jobs[1].Model = "new", "new"
+	if a := Of(log); a.Waiting.Nodes != 1 || a.SuggestsFewerGPUs() {
+		t.Errorf("%+v", a.Waiting)
+	}
+}

@@ -16,11 +16,17 @@ const (
 type job struct {
 	*Job
 	groups []*group
+	model  *model // nil if it accepts several
 
 	waited   Causes
 	heldFor  float64  // seconds on end
 	forNodes []charge // the parts of waited.Nodes
 }
+
+// A model has the milli-GPU of the running jobs that accept no other, and those beyond which such a job is blocked.
+type model struct{ used, full int64 }
+
+func fullAt(gpus int64) int64 { return (9*gpus/topology.Milli + 9) / 10 * topology.Milli }
 
 // A charge is the seconds that a job waited in one period.
 type charge struct {
@@ -51,10 +57,14 @@ type sweep struct {
 
 func newSweep(log Log) *sweep {
 	s := &sweep{jobs: make([]job, len(log.Jobs)), events: make([]event, 0, 3*len(log.Jobs)), outages: log.Outages, first: math.Inf(1)}
-	s.full = (9*log.GPUs/topology.Milli + 9) / 10 * topology.Milli
+	s.full = fullAt(log.GPUs)
+	models := map[string]*model{}
+	for name, gpus := range log.ByModel {
+		models[name] = &model{full: fullAt(gpus)}
+	}
 	for i := range s.jobs {
 		j := &s.jobs[i]
-		j.Job = &log.Jobs[i]
+		j.Job, j.model = &log.Jobs[i], models[log.Jobs[i].Model]
 		s.first, s.last = min(s.first, j.Submit), max(s.last, j.Submit)
 		s.events = append(s.events, event{j.Submit, j, 0}, event{j.Start, j, 1}, event{j.End, j, -1})
 	}
@@ -69,6 +79,9 @@ func newSweep(log Log) *sweep {
 
 func (s *sweep) use(e event) {
 	s.cluster.use(e)
+	if m := e.job.model; m != nil {
+		m.used += e.running * e.job.GPUs
+	}
 	for _, g := range e.job.groups {
 		g.use(e)
 	}
@@ -82,7 +95,7 @@ func (s *sweep) edge(period int) float64 {
 // run gives a cause to all waiting up to the last submission.
 func (s *sweep) run() {
 	for i := range s.jobs {
-		s.jobs[i] = job{Job: s.jobs[i].Job, groups: s.jobs[i].groups}
+		s.jobs[i] = job{Job: s.jobs[i].Job, groups: s.jobs[i].groups, model: s.jobs[i].model}
 	}
 	s.byPeriod = [numPeriods]Causes{}
 	now, period, outages := s.first, 0, s.outages
@@ -111,7 +124,8 @@ func (s *sweep) run() {
 
 func (s *sweep) isBlocked(j *job) bool {
 	used := s.cluster.used.gpus
-	return used > 0 && used+j.GPUs > s.full
+	isModelFull := j.model != nil && j.model.used > 0 && j.model.used+j.GPUs > j.model.full
+	return isModelFull || used > 0 && used+j.GPUs > s.full
 }
 
 // explain divides one stretch for each waiting job. outages are those that have not ended.

@@ -152,6 +152,5 @@ func (s *steps) sufficesWith(ctx context.Context, p *proposal) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	outlook, err := answer.Outlook(ctx)
-	return outlook.Suffices, err
+	return answer.Outlook().Suffices, nil
 }

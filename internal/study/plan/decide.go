@@ -44,7 +44,7 @@ type evidence struct {
 type need struct {
 	isKnown bool
 	nodes   int     // beyond today's
-	cost    float64 // of an offer or a mix, whose nodes are not comparable; otherwise 0
+	cost    float64 // of several kinds, offers or a mix, whose nodes are not comparable; otherwise 0
 }
 
 func (n need) isNothing() bool { return n.isKnown && n.nodes == 0 }
@@ -297,7 +297,7 @@ func (s *sizing) need() need {
 		return need{}
 	}
 	n := need{isKnown: true, nodes: s.Needed - s.result.Today.Nodes}
-	if s.Offer != nil || s.result.Mix != nil {
+	if s.Cost != nil && (len(s.result.Choice.Owned) > 1 || s.result.Mix != nil) {
 		n.cost = *s.Cost
 	}
 	return n
@@ -372,13 +372,13 @@ func (s *steps) countNodes(p *Plan) {
 	}
 	decided := s.decided(p)
 	p.Nodes.ToBuy, p.After = new(max(0, decided.Needed-p.Nodes.Today)), new(pointOf(decided.Point, p.Metric))
-	p.Offers, p.Mix = decided.result.Offers, decided.result.Mix
-	if decided.Offer != nil {
-		p.Offer = decided.Offer.Name
+	p.Offers, p.Mix, p.Choice = decided.result.Offers, decided.result.Mix, decided.result.Choice
+	if bought := p.Choice.Owned.Bought(); len(bought) == 1 && bought.HasOffer() {
+		p.Offer = bought[0].Name
 	}
 	rents := p.Mix != nil && p.Mix.Cheapest.Rents
 	p.QuotasGrow = decided.quotasGrow && (*p.Nodes.ToBuy > 0 || rents)
-	if purchase := decided.result.Purchase; purchase != nil && decided.Offer == nil {
+	if purchase := decided.result.Purchase; purchase != nil && !p.BuysOffer() {
 		p.Nodes.WithHeadroom = new(purchase.Today + purchase.Difference)
 	}
 	if decided.Cost != nil {

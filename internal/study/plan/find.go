@@ -73,9 +73,10 @@ type steps struct {
 
 	audit        *audit.Audit // nil unless the log has the waits of today's cluster
 	options      []Option
-	purchase     *Option // the fewest nodes that the options support, or nil
-	todaysMean   float64 // as meanWait gives it
-	todayOnly    bool    // the options will decide, so the changes are simulated on no other size
+	resizing     *size.Question // makes the clusters of the options
+	purchase     *Option        // the fewest nodes that the options support, or nil
+	todaysMean   float64        // as meanWait gives it
+	todayOnly    bool           // the options will decide, so the changes are simulated on no other size
 	tooManyNodes notice.List
 	nodesOfLog   string
 
@@ -311,8 +312,8 @@ func (s *steps) size(ctx context.Context, of *file.File, during stage, todayOnly
 	if err != nil {
 		return nil, err
 	}
-	found.Outlook, err = answer.Outlook(ctx)
-	return found, err
+	found.Outlook = answer.Outlook()
+	return found, nil
 }
 
 // hasGrowingQuotas reports whether a larger cluster is simulated with larger quotas.

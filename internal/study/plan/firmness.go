@@ -5,7 +5,9 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -21,6 +23,10 @@ type Check struct {
 	Assumption string   `json:"assumption"`
 	Wait       *float64 `json:"seconds"` // null if some jobs never start
 	Met        bool     `json:"met"`
+
+	// With rented pools: the cost of all nodes, and what to do instead if that then meets the targets for less.
+	Cost    *Cost  `json:"cost,omitempty"`
+	Cheaper string `json:"cheaper,omitempty"`
 }
 
 // An assumption has the words that follow "with", and the pairs for record.Sets.
@@ -30,14 +36,30 @@ type assumption struct {
 }
 
 // assumptions returns the main ones that the scenario leaves open.
-func (s *steps) assumptions() (list []assumption) {
+func (s *steps) assumptions(p *Plan) (list []assumption) {
 	if len(s.file.Scale.TenantDemand) == 0 {
 		list = append(list, assumption{"5% more demand", s.moreDemand(1.05, true)})
 	}
 	policy := s.today.Policies[0].Name
 	hasPods := policy != "backfill" && policy != "slurm"
-	if hasPods && s.file.Timing == (file.Timing{}) {
+	startsAtOnce := s.file.Timing == file.Timing{} || s.file.Timing == file.Timing{Preset: "instant"}
+	if hasPods && startsAtOnce {
 		list = append(list, assumption{"the start-up times of Kubernetes", []string{"timing", "kubernetes"}})
+	}
+	if p.ByOptions {
+		return list
+	}
+	if models, pairs := s.decided(p).answer.Slower(0.9); models != nil {
+		list = append(list, assumption{text.List(models) + " 10% slower than stated", pairs})
+	}
+	var slowBoot []string
+	for i, pool := range s.file.Rented {
+		if pool.Boot == nil && slices.Contains(p.Choice.Pools, pool.Name) {
+			slowBoot = append(slowBoot, fmt.Sprintf("rented[%d].boot", i), "15m")
+		}
+	}
+	if slowBoot != nil {
+		list = append(list, assumption{"rented nodes that boot in 15m", slowBoot})
 	}
 	return list
 }
@@ -52,31 +74,48 @@ func (s *steps) try(ctx context.Context, p *Plan, pairs []string) (Check, error)
 	decided := s.decided(p)
 	s.Evaluator.Base = decided.base
 	if !p.ByOptions {
-		point, met, err := decided.answer.Try(ctx, pairs...)
+		trial, err := decided.answer.Try(ctx, p.Choice, pairs...)
 		if err != nil {
 			return Check{}, err
 		}
-		return Check{Wait: pointOf(point, p.Metric).Wait, Met: met}, nil
+		check := Check{Wait: pointOf(trial.Point, p.Metric).Wait, Met: trial.Met}
+		if p.Mix != nil {
+			check.Cost = &Cost{Amount: trial.CostPerHour * metrics.HoursOfMonth, Currency: p.Currency}
+		}
+		return check, nil
 	}
-	q, err := s.sizeQuestion(only(p.After.Nodes))
-	if err != nil {
-		return Check{}, err
-	}
-	mean, err := s.meanWait(ctx, q, p.After.Nodes, pairs...)
+	mean, err := s.meanWait(ctx, s.resizing, p.After.Nodes, pairs...)
 	o := s.optionOf(p.After.Nodes, mean/s.todaysMean)
 	return Check{Wait: &o.Wait.Expected, Met: o.expectedMeets}, err
 }
 
-// testFirmness runs the decided cluster under each assumption, and follows its growth. Rented pools answer more
-// demand with a higher bill, so a mix is not tested.
+// cheaperWith words the runner-up of a mix if, with some changes, it meets the targets for clearly less than an amount
+// a month. Pools answer most changes with a higher bill, and not with longer waits.
+func (s *steps) cheaperWith(ctx context.Context, p *Plan, pairs []string, amount float64) (string, error) {
+	const clearly = 0.99
+	other := p.Mix.RunnerUp()
+	if other == nil {
+		return "", nil
+	}
+	trial, err := s.decided(p).answer.Try(ctx, other.Choice, pairs...)
+	if err != nil || !trial.Met || trial.CostPerHour*metrics.HoursOfMonth > clearly*amount {
+		return "", err
+	}
+	return p.Mix.Action(other), nil
+}
+
+// testFirmness runs the decided cluster under each assumption, and follows its growth.
 func (s *steps) testFirmness(ctx context.Context, p *Plan) error {
-	if p.After == nil || p.After.Wait == nil || p.Mix != nil {
+	if p.After == nil || p.After.Wait == nil {
 		return nil
 	}
 	wait := *p.After.Wait
 	spread := &audit.Range{Low: wait, Expected: wait, High: wait}
-	for _, a := range s.assumptions() {
+	for _, a := range s.assumptions(p) {
 		check, err := s.try(ctx, p, a.pairs)
+		if err == nil && check.Met && p.Mix != nil {
+			check.Cheaper, err = s.cheaperWith(ctx, p, a.pairs, check.Cost.Amount)
+		}
 		if err != nil {
 			return fmt.Errorf("trying the plan with %s: %w", a.words, err)
 		}
@@ -101,9 +140,12 @@ func (s *steps) testFirmness(ctx context.Context, p *Plan) error {
 
 // firmnessNotes names the assumptions and the growth that overturn the decision.
 func (p *Plan) firmnessNotes() (notes notice.List) {
-	var parts []string
+	var parts, dearer []string
+	var instead string
 	for _, c := range p.Checks {
 		switch {
+		case c.Cheaper != "":
+			dearer, instead = append(dearer, c.Assumption), c.Cheaper
 		case c.Met:
 		case file.Or(c.Wait, math.Inf(1)) > p.Bound:
 			parts = append(parts, fmt.Sprintf("with %s (%s %s)", c.Assumption, metrics.Title(p.Metric), tableprint.RoundedWait(c.Wait)))
@@ -113,6 +155,9 @@ func (p *Plan) firmnessNotes() (notes notice.List) {
 	}
 	if parts != nil {
 		notes.Add(notice.Doubt("overturned", "The plan misses the target %s.", text.List(parts)))
+	}
+	if dearer != nil {
+		notes.Add(notice.Doubt("overturned", "With %s, it costs less to %s.", strings.Join(dearer, " or "), instead))
 	}
 	if l := p.Lifetime; l != nil {
 		notes.Add(notice.Doubt("growth", "With %s more demand each month, %s %s.", size.PercentOf(p.Growth), text.Count(l.Nodes, "node"), l.Outcome()))

@@ -15,9 +15,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
-// unknownSpeed is the code of the note on an offer that cannot be compared.
-const unknownSpeed notice.Code = "unknown-speed"
-
 // unvalidated is the code of the note on a purchase that a change might spare.
 const unvalidated notice.Code = "unvalidated-changes"
 
@@ -60,7 +57,7 @@ func (s *steps) optionNotes(p *Plan) notice.List {
 		notes.Add(notice.Doubt("room-in-record", "This holds only if the log has all jobs, and all %s GPUs were in service.", text.Number(p.Input.GPUs, 0)))
 	}
 	if p.Kind == Buy {
-		notes.Add(ofSearch.Without(notice.LateWork).Where(func(n notice.Note) bool { return s.asIs.has(n.Code) })...)
+		notes.Add(ofSearch.Without(notice.LateWork, notice.MixedNodes).Where(func(n notice.Note) bool { return s.asIs.has(n.Code) })...)
 	}
 	if p.Kind != Keep {
 		notes.Add(notice.Warning("no-forecast", "Users who wait less submit more, so real waits can exceed these."))
@@ -126,7 +123,7 @@ var ofSearch = notice.List{
 	notice.Doubt(notice.RisingLoad, "The load rises: if that of the log's last quarter lasts, this is too few nodes."),
 	notice.Doubt(notice.LateWork, "The log is short against its jobs. If such jobs ran before it, this is too few nodes."),
 	notice.Doubt(notice.IgnoredSettings, "The simulated scheduler ignores some of the site's rules."),
-	notice.Doubt(notice.MixedNodes, "The nodes are of several kinds, and the further ones copy them in the order of their list. Another kind may do better."),
+	notice.Doubt(notice.MixedNodes, "The nodes are of several kinds, and the purchase keeps their proportions. Fewer of the right kinds may do."),
 	notice.Doubt(notice.RandomFailures, "The sizes rest on one draw of random failures."),
 }
 
@@ -138,18 +135,19 @@ func (s *steps) doubts(p *Plan) (notes notice.List) {
 	if (s.all.advice.Verdict == advise.TooShort || s.holdsNoJobsOut()) && *p.Nodes.ToBuy > 0 {
 		notes.Add(notice.Doubt(unvalidated, "The log has too few jobs to validate a change, which might spare nodes."))
 	}
-	if len(p.Offers.Undecided()) > 0 {
-		notes.Add(notice.Doubt(unknownSpeed, "an offer whose speed nobody has stated may cost less"))
-	}
 	decided := s.decided(p)
-	copiesNodes := *p.Nodes.ToBuy > 0 && p.Offer == ""
-	switch {
-	case p.Mix != nil, p.Offer != "":
-		notes.Add(decided.result.Notes.Only(size.OtherHardware)...)
-	case copiesNodes:
-		notes.Add(notice.Each(size.OtherHardware, notice.MayReverse, p.Offers.Sentences(p.Currency)...)...)
+	for _, n := range decided.result.Notes.Only(size.UnknownSpeed) { // the decision takes it as a clause
+		n.Text = strings.ToLower(n.Text[:1]) + strings.TrimSuffix(n.Text[1:], ".")
+		notes.Add(n)
 	}
-	notes.Add(ofSearch.Where(func(n notice.Note) bool { return decided.has(n.Code) && (n.Code != notice.MixedNodes || copiesNodes) })...)
+	if len(p.Offers.Undecided()) > 0 && !notes.Has(size.UnknownSpeed) {
+		notes.Add(notice.Doubt(size.UnknownSpeed, "an offer whose speed nobody has stated may cost less"))
+	}
+	notes.Add(decided.result.Notes.Only(size.OtherHardware)...)
+	copiesNodes := *p.Nodes.ToBuy > 0 && !p.BuysOffer()
+	notes.Add(ofSearch.Where(func(n notice.Note) bool {
+		return decided.has(n.Code) && (n.Code != notice.MixedNodes || copiesNodes)
+	})...)
 	notes.Add(decided.Point.Verdicts()...)
 	if p.Limits != "" {
 		notes.Add(notice.Doubt(notice.Code(UnknownLimits), "Nobody has stated the limits of the log's queues."))
@@ -206,6 +204,10 @@ func (s *steps) untriedNotes(p *Plan, w notice.Weight) notice.List {
 func (s *steps) caveats(p *Plan) (notes notice.List) {
 	decided := s.decided(p)
 	notes.Add(s.untriedNotes(p, notice.MayChange)...)
+	if s.assumesSpreading(p) {
+		notes.Add(notice.Warning("assumes-spreading", "Today's figures assume that the scheduler spreads pods, as it does by default."))
+	}
+	notes.Add(decided.result.Notes.Only(size.CombinationsLeft)...)
 	if s.declined != nil {
 		notes.Add(notice.Warning("declined-change", "With a change that cannot be undone, the target takes %s. That saves too little to propose it.", purchaseOf(s.declined.sizing, p)))
 	}
@@ -229,6 +231,12 @@ func (s *steps) caveats(p *Plan) (notes notice.List) {
 		notes.Add(notice.Warning("set-aside", "It would lower the mean delays to %s, but the target would then cost more to meet.", actionOf(p.SetAside)))
 	}
 	return notes
+}
+
+// assumesSpreading reports whether the gain of packing rests on a default, which neither a dump nor a record confirms.
+func (s *steps) assumesSpreading(p *Plan) bool {
+	packs := slices.ContainsFunc(p.Changes, func(c advise.Advice) bool { return c.Name == "packing" || c.Name == "topology" })
+	return packs && s.today.Policies[0].Placement() == "spreads" && p.Match == nil && s.LogAlone
 }
 
 // changeCaveats say who loses by the changes, and what the simulation cannot show about them.

@@ -1,10 +1,13 @@
 package plan
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/audit"
@@ -27,6 +30,7 @@ type Option struct {
 	P95   audit.Range `json:"wait.p95_seconds"`
 	Wait  audit.Range `json:"target_wait,omitzero"` // of the plan's metric, if that is a wait of all jobs
 	Cost  *Cost       `json:"cost"`                 // of the further nodes; null without prices
+	Owned size.Lots   `json:"owned,omitempty"`
 
 	ratio                              float64 // of the simulated mean wait to today's
 	lowMeets, expectedMeets, highMeets bool    // all targets
@@ -122,6 +126,13 @@ func (s *steps) findOptions(ctx context.Context) error {
 		sizes = append(sizes, (s.today.Nodes()*percent+99)/100)
 	}
 	sizes = slices.Compact(sizes)
+	if q.Kinds() > 1 {
+		q, err = s.chooseKinds(ctx, q, sizes[len(sizes)-1]-sizes[0])
+		if err != nil {
+			return err
+		}
+	}
+	s.resizing = q
 	means := make([]float64, len(sizes))
 	err = study.Each(ctx, len(sizes), s.Parallel, func(ctx context.Context, i int) (err error) {
 		means[i], err = s.meanWait(ctx, q, sizes[i])
@@ -135,6 +146,7 @@ func (s *steps) findOptions(ctx context.Context) error {
 	// 2. Scale the recorded waits. More nodes never lengthen them.
 	above := func(smaller Option, nodes int, mean float64) (Option, error) {
 		o := s.optionOf(nodes, min(smaller.ratio, mean/s.todaysMean))
+		o.Owned = q.LotsAt(nodes)
 		amount, err := q.ExtraCost(ctx, s.today, nodes)
 		if amount != nil {
 			o.Cost = &Cost{Amount: *amount, Currency: file.Or(s.file.Prices, file.Prices{}).Currency}
@@ -177,6 +189,38 @@ func (s *steps) findOptions(ctx context.Context) error {
 	return nil
 }
 
+// chooseKinds gives some further nodes their kinds, by the mean wait: the options may meet no target to search for.
+func (s *steps) chooseKinds(ctx context.Context, q *size.Question, nodes int) (*size.Question, error) {
+	var further []int
+	kinds := lists.Order(q.Kinds(), func(kind int) int { return kind })
+	with := func(kind, more int) []int { return slices.Concat(further, slices.Repeat([]int{kind}, more)) }
+	rank := func(more int) error {
+		means := make([]float64, q.Kinds())
+		err := study.Each(ctx, len(kinds), s.Parallel, func(ctx context.Context, i int) (err error) {
+			added := with(kinds[i], more)
+			means[kinds[i]], err = s.meanWait(ctx, q.Adding(added), s.today.Nodes()+len(added))
+			return err
+		})
+		slices.SortStableFunc(kinds, func(a, b int) int { return cmp.Compare(means[a], means[b]) })
+		return err
+	}
+
+	// 1. Keep the kinds that help most if they get all the nodes. A few nodes may be of no use to a large gang.
+	const few, parts = 3, 8
+	if err := rank(nodes); err != nil {
+		return nil, err
+	}
+	kinds = kinds[:min(few, len(kinds))]
+
+	// 2. Give each part of the nodes to the best of those.
+	for part := (nodes + parts - 1) / parts; len(further) < nodes; further = with(kinds[0], part) {
+		if err := rank(part); err != nil {
+			return nil, err
+		}
+	}
+	return q.Adding(further), nil
+}
+
 // yieldsToOptions reports whether the options replace a decision of the search, where they apply.
 func yieldsToOptions(kind Kind, cause Cause) bool {
 	return kind != Keep && kind != Change && cause != DoubtfulLoad && cause != UnknownOutcomes && cause != UnlistedQuotas
@@ -215,6 +259,10 @@ func (s *steps) decideByOptions(p *Plan) {
 		decided, p.Purchase = s.purchase, s.purchase
 	}
 	p.Nodes.ToBuy, p.Cost = new(decided.Nodes-today.Nodes), decided.Cost
+	p.Choice = &size.Choice{Owned: s.resizing.LotsAt(decided.Nodes)}
+	if p.Cost != nil {
+		p.Choice.ExtraPerHour = new(p.Cost.Amount / metrics.HoursOfMonth)
+	}
 	p.After, p.AfterRange = &Point{Nodes: decided.Nodes, Wait: &decided.Wait.Expected}, &decided.Wait
 }
 

@@ -38,7 +38,7 @@ func TestARefusedChangeGivesItsReason(t *testing.T) {
 }
 
 func TestOnlyAssumptionsThatOverturnAreNamed(t *testing.T) {
-	p := &Plan{Metric: "wait.p95_seconds", Bound: 600, Checks: []Check{{"this", new(60.0), true}, {"that", new(1200.0), false}}}
+	p := &Plan{Metric: "wait.p95_seconds", Bound: 600, Checks: []Check{{Assumption: "this", Wait: new(60.0), Met: true}, {Assumption: "that", Wait: new(1200.0)}}}
 	if notes := p.firmnessNotes(); len(notes) != 1 || notes[0].Text != "The plan misses the target with that (p95 wait 20m)." {
 		t.Error(notes)
 	}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -33,17 +32,17 @@ func (p *Plan) optionsDecision() string {
 	case p.Kind == Keep:
 		return "Buy nothing: the recorded waits meet the target."
 	case p.Kind == Buy:
-		purchase := text.Count(*p.Nodes.ToBuy, "node")
-		if p.Cost != nil {
-			purchase += " for " + p.Cost.String() + " a month"
-		}
-		return fmt.Sprintf("Buy %s: these jobs' %s of %s would then be %s.", purchase, wait, today, p.Purchase.Wait)
+		return fmt.Sprintf("Buy %s: these jobs' %s of %s would then be %s.", p.purchase(), wait, today, p.Purchase.Wait)
 	case p.Kind == OutOfReach && len(p.Targets) > 1:
 		return fmt.Sprintf("Even %s more nodes would not meet all targets.", p.increase(o))
 	case p.nodesFallShort():
 		return fmt.Sprintf("Even %s more nodes would leave the %s at %s.", p.increase(o), wait, o.Wait)
 	}
-	return fmt.Sprintf("With %s more nodes, these jobs' %s of %s would be %s.", p.increase(o), wait, today, o.Wait)
+	more := p.increase(o) + " more nodes"
+	if len(o.Owned) > 1 {
+		more += ", namely " + o.Owned.Purchase()
+	}
+	return fmt.Sprintf("With %s, these jobs' %s of %s would be %s.", more, wait, today, o.Wait)
 }
 
 func (p *Plan) optionsTable() tableprint.Grid {

@@ -61,7 +61,8 @@ type Plan struct {
 	AfterRange *audit.Range   `json:"after_range,omitempty"` // of the wait: by the options, or under other assumptions
 	Checks     []Check        `json:"other_assumptions,omitempty"`
 	Lifetime   *size.Lifetime `json:"lifetime,omitempty"` // with growth
-	Offer      string         `json:"offer,omitempty"`    // whose nodes to buy; "" for more of today's
+	Offer      string         `json:"offer,omitempty"`    // whose nodes to buy, if there are no others
+	Choice     *size.Choice   `json:"choice,omitempty"`
 	Offers     size.Offers    `json:"offers,omitempty"`
 	Mix        *size.Mix      `json:"own_or_rent,omitempty"`
 	Currency   string         `json:"currency,omitempty"`
@@ -214,3 +215,6 @@ func (p *Plan) ShowsRecord() bool {
 	}
 	return math.Abs(*today.Wait-*p.Today.Recorded) < 1
 }
+
+// BuysOffer reports whether some of the nodes to buy are those of an offer.
+func (p *Plan) BuysOffer() bool { return p.Offer != "" || p.Choice != nil && p.Choice.Owned.HasOffer() }

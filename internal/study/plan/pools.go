@@ -14,11 +14,11 @@ import (
 
 // weighOwning returns the cheaper of a plan that chooses a mix, and the plan of the same cluster without its pools.
 // Rented nodes hide the delays by which advise finds a change such as borrowing, so the search of the mix can
-// overrate what it costs to own all. It also knows no offers.
+// overrate what it costs to own all.
 func (s *steps) weighOwning(ctx context.Context, mixed *Plan) (*Plan, error) {
 	alone := &steps{Question: s.Question, targets: s.targets, notes: s.notes, backtest: s.backtest, shown: s.shown, withoutPools: true}
 	var err error
-	alone.base, err = record.With(s.base, size.WithoutPools(s.base)...)
+	alone.base, err = record.With(s.base, size.RentingOnly(s.base)...)
 	if err != nil {
 		return nil, err
 	}
@@ -26,24 +26,18 @@ func (s *steps) weighOwning(ctx context.Context, mixed *Plan) (*Plan, error) {
 		return nil, err
 	}
 	owning := alone.plan()
-	if !owning.MakesChanges() && owning.Offer == "" { // the search of the mix has tried that
+	if !owning.MakesChanges() { // the search of the mix has tried that
 		return mixed, nil
 	}
 
-	today := mixed.Mix.Today
-	nodes := owning.After.Nodes
-	perNode := today.OwnedMonthly() / float64(today.Owned)
-	cost := perNode * float64(nodes)
-	if owning.Offer != "" {
-		cost = float64(perNode*float64(today.Owned)) + owning.Cost.Amount
-	}
+	nodes, cost := owning.After.Nodes, mixed.Mix.Today.OwnedMonthly()+owning.Cost.Amount
 	switch best := mixed.Mix.OwnedAlone; {
 	case cost < mixed.Cost.Amount:
 		alone.rentSentence = fmt.Sprintf("The nodes then cost %s a month in all, and the best plan with the rented pools %s.", tableprint.Money(cost, mixed.Currency), mixed.Cost)
 		return alone.plan(), nil
-	case mixed.Mix.Cheapest.Rents && (best == nil || nodes < best.Owned):
+	case mixed.Mix.Cheapest.Rents && (best == nil || cost < best.OwnedMonthly()):
 		s.rentSentence = fmt.Sprintf("Owning all would take %s, for %s a month", text.Count(nodes, "node"), tableprint.Money(cost, mixed.Currency))
-		if owning.MakesChanges() && !slices.Equal(advise.NamesOf(owning.Changes), advise.NamesOf(mixed.Changes)) {
+		if !slices.Equal(advise.NamesOf(owning.Changes), advise.NamesOf(mixed.Changes)) {
 			s.rentSentence += ", and other changes"
 		}
 		s.rentSentence += "."

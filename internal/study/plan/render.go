@@ -23,7 +23,7 @@ func (p *Plan) Answer() *answer.Answer {
 			brief.Headline = slices.Insert(brief.Headline, 1, n.Remedy+".")
 		}
 	}
-	for row := len(p.Offers) - 1; row >= 2 && row < len(brief.Table.Rows); row-- { // the dearest offers
+	for row := len(p.Offers) - 1; p.Mix == nil && row >= 2 && row < len(brief.Table.Rows); row-- { // the dearest offers
 		brief.SpareRows = append(brief.SpareRows, row)
 	}
 	brief.Legend = p.Offers.Sources()
@@ -73,7 +73,13 @@ func (p *Plan) HardwareTable() tableprint.Grid {
 	if p.Mix != nil {
 		return p.Mix.Table(p.Metric)
 	}
-	return p.Offers.Table(p.Metric, p.Currency)
+	g := p.Offers.Table(p.Metric, p.Currency)
+	if lacksPurchase := len(g.Rows) > 0 && p.Offer == "" && p.Choice != nil && p.Cost != nil && p.After != nil; lacksPurchase {
+		perHour, none := tableprint.Money(p.Cost.Amount/metrics.HoursOfMonth, ""), tableprint.None
+		row := []string{"the plan", strconv.Itoa(p.After.Nodes - p.Nodes.Today), perHour, tableprint.RoundedWait(p.After.Wait), none, none, none}
+		g.Rows = slices.Insert(g.Rows, 0, row)
+	}
+	return g
 }
 
 // Table is HardwareTable, or else has today's cluster and the fewest nodes, without and with the changes. It has

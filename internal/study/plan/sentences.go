@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // The sentences of a plan go onto its page, so they name no flag and no key of a metric.
@@ -130,17 +131,22 @@ func (s *steps) reasons(p *Plan) (list []string) {
 // namesChanges reports whether the changes are few enough for the sentence of the decision.
 func (p *Plan) namesChanges() bool { return len(advise.NamesOf(p.Changes)) <= 2 }
 
+// purchase words the nodes to buy, with their GPU models and their cost.
+func (p *Plan) purchase() string {
+	words := cmp.Or(p.Choice.Owned.Purchase(), text.Count(*p.Nodes.ToBuy, "node"))
+	if p.Cost != nil {
+		words += " for " + p.Cost.String() + " a month"
+	}
+	return words
+}
+
 func (s *steps) decision(p *Plan, notes notice.List) string {
 	purchase := "buy no nodes"
 	switch n := *p.Nodes.ToBuy; {
 	case p.Mix != nil:
 		purchase = p.Mix.Action(p.Mix.Cheapest) + ", for " + p.Cost.String() + " a month in all"
-	case p.Offer != "":
-		purchase = "buy " + p.Offers.Cheapest().Purchase() + " for " + p.Cost.String() + " a month"
-	case n > 0 && p.Cost != nil:
-		purchase = "buy " + text.Count(n, "node") + " for " + p.Cost.String() + " a month"
 	case n > 0:
-		purchase = "buy " + text.Count(n, "node")
+		purchase = "buy " + p.purchase()
 	}
 	switch {
 	case p.QuotasGrow && p.Mix != nil && p.Mix.Cheapest.Rents:
@@ -170,7 +176,7 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 		sentence = "change nothing and buy nothing"
 	}
 	restsOnSimulation := p.Kind != Keep || p.Today.Recorded == nil
-	switch doubts := notes.Only(notice.ShortLog, unknownSpeed); {
+	switch doubts := notes.Only(notice.ShortLog, size.UnknownSpeed); {
 	case restsOnSimulation && notes.Has(notice.PoorMatch):
 		sentence += "; but this is uncertain, as the simulation matches the record poorly"
 	case doubts != nil:
@@ -286,8 +292,8 @@ func purchaseOf(s *sizing, p *Plan) string {
 		words = text.Count(s.Needed, "owned node")
 	case s.need().isNothing():
 		return "no more nodes"
-	case s.Offer != nil:
-		words = s.Offer.Purchase()
+	case len(s.result.Choice.Owned) > 1:
+		words = s.result.Choice.Owned.Purchase()
 	}
 	if s.Cost != nil {
 		words += " for " + tableprint.Money(*s.Cost, p.Currency) + " a month"

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Audit explains the recorded waits of a scenario's log. It returns nil if no measured job has one.
@@ -22,6 +23,12 @@ func Audit(s *scenario.Scenario) *audit.Audit {
 	}
 	seconds := func(ns int64) float64 { return float64(ns) / 1e9 }
 	log := audit.Log{GPUs: scenario.InService(c).Total()[topology.GPU], Jobs: make([]audit.Job, 0, c.NumJobs())}
+	log.ByModel = map[string]int64{}
+	for model, gpus := range scenario.InService(c).GPUs() {
+		if gpus > 0 {
+			log.ByModel[c.Cluster.Models[model]] = gpus
+		}
+	}
 	queues, names := groupsOf(s)
 	for i := range c.NumJobs() {
 		j := c.Job(i)
@@ -35,7 +42,7 @@ func Audit(s *scenario.Scenario) *audit.Audit {
 		}
 		log.Jobs = append(log.Jobs, audit.Job{
 			Submit: seconds(start - j.RecordedQueueWait()), Start: seconds(start), End: seconds(start + s.RecordedRun(&j)),
-			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(),
+			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(), Model: OnlyModel(&j),
 			User: workload.UserOf(&j), Queue: queue, Unmeasured: !scenario.IsMeasured(c, j.Submit)})
 	}
 	for _, o := range UseOf(s).Outages {
@@ -46,6 +53,20 @@ func Audit(s *scenario.Scenario) *audit.Audit {
 		a.EvidentLimits = slices.DeleteFunc(a.EvidentLimits, func(l audit.Limit) bool { return isStated(s, l) })
 	}
 	return a
+}
+
+// OnlyModel returns the GPU model to which all of a job's pods with GPUs are bound, or "".
+func OnlyModel(j *workloads.Job) (model string) {
+	for i := range j.PodSets {
+		switch set := &j.PodSets[i]; {
+		case set.Request[topology.GPU] == 0:
+		case len(set.Models) != 1 || model != "" && model != set.Models[0]:
+			return ""
+		default:
+			model = set.Models[0]
+		}
+	}
+	return model
 }
 
 // isStated reports whether a scenario with real limits leaves no question about an evident one. An import has all

@@ -72,6 +72,8 @@ type PolicyResult struct {
 	// Answer and Recommended are then the owned nodes of the cheapest mix.
 	Offers Offers `json:"offers,omitempty"`
 	Mix    *Mix   `json:"own_or_rent,omitempty"`
+	// Choice is the cluster to have, without headroom: today's if it suffices and has no pools, or else the cheapest.
+	Choice *Choice `json:"choice,omitempty"`
 
 	// Headline counts the first Sentences, which state the answer and its caveats.
 	Headline int `json:"headline_sentences"`
@@ -79,6 +81,7 @@ type PolicyResult struct {
 	Notes notice.List `json:"-"` // Answer.Findings stores those of all policies
 
 	answer, steady int // positions in Curve; -1 if there is none
+	choiceNotes    notice.List
 	bisected       bool
 	poolsAreNew    bool
 	unconfirmed    bool
@@ -103,7 +106,7 @@ type Flat struct {
 
 // AllMet reports whether every policy has an answer, or an offer that meets the targets.
 func (a *Answer) AllMet() bool {
-	return !slices.ContainsFunc(a.Policies, func(f PolicyResult) bool { return !f.Met && f.Offers.Cheapest() == nil })
+	return !slices.ContainsFunc(a.Policies, func(f PolicyResult) bool { return !f.Met && !f.buysOffer() })
 }
 
 func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
@@ -137,7 +140,10 @@ func (s *search) complete(f *PolicyResult) {
 	}
 	first, steady := s.first(), s.steady()
 	if f.Mix != nil { // the cheapest size stands for the answer, whatever larger ones do
-		first, f.Monotone = s.cheapest(), true
+		first, f.Monotone = -1, true
+		if f.Choice != nil {
+			first = max(slices.Index(s.points, f.Choice.point), s.first())
+		}
 	}
 	for i, p := range s.points {
 		if p == nil {
@@ -161,6 +167,8 @@ func (s *search) complete(f *PolicyResult) {
 		s.warnings = notice.Join(f.decisive().Seeds[0].warnings, s.warnings)
 	}
 	f.Corrected = s.correctedAnswer(f.Curve)
+	f.Met = f.answer >= 0
+	s.chooseFromCurve(f)
 	f.conclude(s.q)
 	s.warn(f)
 	s.warnOfNeverFits(f)
@@ -170,7 +178,7 @@ func (s *search) complete(f *PolicyResult) {
 func (f *PolicyResult) conclude(q *Question) {
 	if f.answer >= 0 {
 		best := &f.Curve[f.answer]
-		f.Met, f.Answer = true, best.Values
+		f.Answer = best.Values
 		if n := len(best.Seeds); best.differs() {
 			f.Confidence = 1 - stats.BinomialTail(n, best.SeedsMet, q.Share)
 		}
@@ -225,7 +233,8 @@ func flats(metric string, curve []Point) []Flat {
 // warn adds caveats on changing demand and on seeds without effect.
 func (s *search) warn(f *PolicyResult) {
 	first, last := &f.Curve[0], &f.Curve[len(f.Curve)-1]
-	if !s.q.JobsVary && first.Seeds[0].demand != last.Seeds[0].demand {
+	onlySpeedsDiffer := s.q.catalogue != nil && len(s.q.catalogue.file.Speeds) > 0
+	if !s.q.JobsVary && !onlySpeedsDiffer && first.Seeds[0].demand != last.Seeds[0].demand {
 		hint := ""
 		if s.q.Field != Nodes { // these fields resize the cluster without regenerating a synthetic workload
 			hint = "; a synthetic load scales with the declared cluster, so vary " + Nodes + " or scale.cluster"

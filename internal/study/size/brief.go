@@ -168,11 +168,11 @@ func (f *PolicyResult) shortAnswer(q *Question) []string {
 		return []string{fmt.Sprintf("No %s is shown to meet the target: %s of the recorded %s is not explained by the simulation.",
 			q.valueNoun(), shortValue(c.Unexplained, t.Metric), metrics.Title(t.Metric))}
 	}
-	offers := f.Offers.Sentences(q.currency)
+	offers := f.choiceSentences(q)
 	switch {
 	case f.Mix != nil:
 		return append(f.Mix.sentences(), offers...)
-	case f.Offers.Cheapest() != nil && f.Purchase != nil:
+	case f.buysOffer() && (f.Purchase != nil || q.byKind):
 		return offers
 	}
 	sentences := []string{f.firstValueSentence(q)}

@@ -39,6 +39,9 @@ type Seed struct {
 	basis       ranking.Basis
 	outline     *metrics.Run // for a comparison of policies
 
+	bill         metrics.Bill
+	lost, putOff float64 // see undoneShares
+
 	steady      steadyState
 	partial     partialGangs
 	misses      []Miss
@@ -150,6 +153,10 @@ func (q *Question) measure(outcome *study.Outcome, logEnd int64) (Seed, report.V
 	out.basis = ranking.Basis{Seeds: 1, Replays: 1 + len(outcome.Replays), RandomFailures: r.Config.Failures.IsRandom()}
 	out.followed = !slices.Equal(out.Metrics, pick(run.Metrics, q.metrics()))
 	out.Undone = metrics.RemainingOf(r)
+	if q.buysNodes() {
+		out.bill = metrics.BillOf(r)
+		out.lost, out.putOff = q.undoneShares(r, out.bill.To)
+	}
 	out.partial = partialGangsOf(outcome)
 	out.failures, out.failedNodes = r.Config.Failures, r.Availability.Failures
 	out.steady, out.misses, out.quotaLimit = steadyStateOf(r, &d), q.missesOf(&run, r), quotaLimit(&run)

@@ -88,6 +88,9 @@ func (f *PolicyResult) emptyStartNotes() notice.List {
 
 // decisive returns the answer or, without one, the last value.
 func (f *PolicyResult) decisive() *Point {
+	if f.Mix != nil && f.Mix.Cheapest != nil {
+		return f.Mix.Cheapest.Point
+	}
 	if f.answer >= 0 {
 		return &f.Curve[f.answer]
 	}

@@ -84,11 +84,3 @@ func TestNoMixWithoutAPriceOfOwnedNodes(t *testing.T) {
 	}
 	wantSentence(t, f, "the owned nodes have no price")
 }
-
-func TestAMixSaysThatItLeavesTheOffersOut(t *testing.T) {
-	f := mixOf(t, 30, "prices: {nodeHour: {default: 10}}\noffers: [{name: cheap, gpus: 8, nodeHour: 1}]\n", "nodes=3..7")
-	wantSentence(t, f, "the nodes of an offer may cost less")
-	if f.Offers != nil {
-		t.Errorf("the offers claim a purchase of nothing: %+v", f.Offers)
-	}
-}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -12,14 +13,25 @@ import (
 
 // Action words a bill as what to do, with the difference from today's nodes.
 func (m *Mix) Action(b *Bill) string {
-	change := againstToday(b.Owned - m.Today.Owned)
+	lots, from := b.Choice.Owned, ""
+	if len(b.Choice.Pools) < len(m.Today.Choice.Pools) {
+		from = " from " + text.List(b.Choice.Pools) + " alone"
+	}
+	rent := "rent none"
+	if b.Rents {
+		rent = "rent the rest" + from
+	}
+	kept := lists.Filter(lots, func(l Lot) bool { return l.Nodes > 0 })
 	switch {
 	case b.Owned == 0:
-		return "own no nodes and rent all"
-	case b.Rents:
-		return fmt.Sprintf("own %s (%s) and rent the rest", text.Count(b.Owned, "node"), change)
+		return "own no nodes and rent all" + from
+	case m.Today.Owned == 0:
+		return "own " + lots.Purchase() + " and " + rent
+	case b.Owned > m.Today.Owned && (lots.HasOffer() || len(kept) > 1):
+		return fmt.Sprintf("buy %s, to own %d, and %s", lots.Purchase(), b.Owned, rent)
 	}
-	return fmt.Sprintf("own %s (%s) and rent none", text.Count(b.Owned, "node"), change)
+	owned := text.List(lists.Map(kept, func(l Lot) string { return l.words(l.Nodes) }))
+	return fmt.Sprintf("own %s (%s) and %s", owned, againstToday(b.Owned-m.Today.Owned), rent)
 }
 
 // sentences returns the cheapest mix, and what could reverse it.
@@ -38,6 +50,10 @@ func (m *Mix) sentences() []string {
 func (m *Mix) Alternative() []string {
 	best := m.Cheapest
 	switch {
+	case m.todayLosesWork:
+		return []string{"Today's mix does not count, because it leaves jobs unfinished that more owned nodes finish."}
+	case !m.triedPools:
+		return nil
 	case best.Rents && m.OwnedAlone == nil:
 		return []string{"Without renting, no size that was tried meets the target."}
 	case best.Rents:
@@ -62,11 +78,8 @@ func (m *Mix) conditions() (sentences []string) {
 	if m.AtEdge {
 		sentences = append(sentences, "That size is at an end of those that were tried, so one beyond it may cost less.")
 	}
-	switch {
-	case m.ownedLike != "":
-		sentences = append(sentences, "Only nodes like those of the pool "+m.ownedLike+" were tried as owned ones: another kind, or an offer, may cost less.")
-	case m.hasOffers:
-		sentences = append(sentences, "All owned nodes here are of today's kind: a mix with the nodes of an offer may cost less.")
+	if m.ownedLike != "" {
+		sentences = append(sentences, "Only nodes like those of the pool "+m.ownedLike+" were tried as owned ones: an offer of another kind may cost less.")
 	}
 	if m.Cheapest.Owned < m.Today.Owned {
 		sentences = append(sentences, "Owning fewer nodes saves only if their whole price stops when they go.")

@@ -18,6 +18,10 @@ import (
 const (
 	// OtherHardware says when another offer or mix would cost less.
 	OtherHardware notice.Code = "other-hardware"
+	// UnknownSpeed names GPU models that could not be weighed by their prices.
+	UnknownSpeed notice.Code = "unknown-speed"
+	// CombinationsLeft says that the search for hardware ran out of runs.
+	CombinationsLeft notice.Code = "combinations-left"
 
 	overriddenRecord notice.Code = "overridden-record"
 	partialGang      notice.Code = "partial-gang"
@@ -41,18 +45,17 @@ func (f *PolicyResult) check(q *Question) notice.List {
 		_, notes := q.refusal()
 		return append(notes, f.searchNotes(q)...)
 	}
-	return slices.Concat(f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
+	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
 		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
 		f.missNotes(q), f.setupNotes(q), f.failureNotes(), f.searchNotes(q))
 }
 
-// chosenHardware returns the point of the cheapest mix or offer, or nil.
+func (f *PolicyResult) buysOffer() bool { return f.Choice != nil && f.Choice.Owned.HasOffer() }
+
+// chosenHardware returns the point of a choice with pools or offers, or nil.
 func (f *PolicyResult) chosenHardware() *Point {
-	switch {
-	case f.Mix != nil && f.Met:
-		return f.Mix.Cheapest.Point
-	case f.Offers.Cheapest() != nil:
-		return f.Offers.Cheapest().Point
+	if f.buysOffer() || f.Mix != nil && f.Choice != nil {
+		return f.Choice.point
 	}
 	return nil
 }
@@ -61,7 +64,7 @@ func (f *PolicyResult) hardwareNotes() notice.List {
 	switch {
 	case f.Mix != nil && f.Met:
 		return notice.Each(OtherHardware, notice.MayReverse, f.Mix.conditions()...)
-	case f.Offers.Cheapest() != nil:
+	case f.Choice != nil:
 		return notice.Each(OtherHardware, notice.MayReverse, f.Offers.Conditions()...)
 	}
 	return nil
@@ -170,9 +173,13 @@ func (f *PolicyResult) setupNotes(q *Question) (notes notice.List) {
 	if ignored := f.decisive().Seeds[0].notices.IgnoredSettings(); f.answer >= 0 && len(ignored) > 0 {
 		notes.Add(notice.Doubt(notice.IgnoredSettings, "This answer holds only for a cluster without what %s ignores: %s.", f.Policy, strings.Join(ignored, ", ")))
 	}
-	if q.mixedNodes {
+	switch {
+	case f.Mix != nil:
+	case q.byKind && len(q.kinds) > 1 && len(q.further) == 0:
+		notes.Add(notice.Warning(notice.MixedNodes, "The nodes are of several kinds, which keep their proportions at each size."))
+	case q.mixedNodes && !q.byKind:
 		notes.Add(notice.Warning(notice.MixedNodes, "The nodes are of several kinds, and their list is repeated or cut in its order, whichever "+
-			"kind the jobs need.").WithRemedy(". ", "To size one kind, vary its count, as in --vary 'cluster.nodes[0].count=4..16'"))
+			"kind the jobs need.").WithRemedy(". ", "Without --vary, the search chooses the kinds"))
 	}
 	return notes
 }

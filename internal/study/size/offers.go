@@ -2,19 +2,12 @@ package size
 
 import (
 	"cmp"
-	"fmt"
-	"maps"
 	"math"
 	"slices"
-	"strconv"
-	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/limits"
-	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -41,7 +34,6 @@ type Offer struct {
 	BreakEven *BreakEven `json:"break_even,omitempty"`
 	Point     *Point     `json:"point,omitempty"` // the cluster with Nodes
 
-	position int    // among the scenario's offers
 	unstated string // how to state the speeds that the scenario lacks
 }
 
@@ -62,41 +54,6 @@ const (
 	fastestTried = 8
 )
 
-// A catalogue is a scenario's offers, with what it knows of their speeds.
-type catalogue struct {
-	offers      []file.Offer
-	today       *topology.Cluster
-	models      []string           // of the offers
-	tooSmallFor []float64          // likewise; see Offer
-	base        string             // the model on which the durations were measured
-	speeds      map[string]float64 // as stated, or else 1 for the base alone
-	rules       []file.Rule
-	topGPUs     float64 // more GPUs of the base's speed shorten no wait
-
-	keepPrices bool // for a target on a cost; they may not suit the new nodes, which have their own
-}
-
-// catalogueOf returns nil for a scenario without offers.
-func catalogueOf(s *scenario.Scenario, f *file.File, targets []Target) (*catalogue, error) {
-	if len(f.Offers) == 0 {
-		return nil, nil
-	}
-	c := &catalogue{offers: f.Offers, today: s.Config.Cluster, speeds: f.Speeds, rules: f.Workload.Rules, topGPUs: ampleGPUs(s)}
-	c.keepPrices = slices.ContainsFunc(targets, func(t Target) bool { return !t.BoundsTime() })
-	for i := range f.Offers {
-		if f.Offers[i].Buy > 0 {
-			return nil, fmt.Errorf("offers[%s].buy: the search for nodes chooses it: remove it, or list the bought nodes in the cluster", f.Offers[i].Name)
-		}
-		c.models = append(c.models, clusters.ModelOf(&f.Offers[i], c.today))
-		c.tooSmallFor = append(c.tooSmallFor, workInLargerPods(s.Config, f.Offers[i].GPUs))
-	}
-	c.base = cmp.Or(file.Or(f.Reference, file.Reference{}).GPUModel, clusters.ModelOf(&file.Offer{}, c.today))
-	if len(f.Speeds) == 0 {
-		c.speeds = map[string]float64{c.base: 1}
-	}
-	return c, nil
-}
-
 // workInLargerPods returns the share of the work that jobs have whose pods need more than some GPUs.
 func workInLargerPods(c *sim.Config, gpus int) float64 {
 	isLarger := func(set workloads.PodSet) bool { return set.Request[topology.GPU] > int64(gpus)*topology.Milli }
@@ -112,170 +69,113 @@ func workInLargerPods(c *sim.Config, gpus int) float64 {
 	return larger / max(1, all)
 }
 
-// howToState returns the sentence that asks for the missing speeds, with the scenario's own names of the models.
-func (c *catalogue) howToState() string {
-	var entries []string
-	for _, model := range lists.Distinct(slices.Concat([]string{c.base}, c.today.Models, c.models)) {
-		speed := "?"
-		if stated, isKnown := c.speeds[model]; isKnown {
-			speed = ratioText(stated)
-		}
-		entries = append(entries, model+": "+speed)
+// offer describes the i-th offer, without a purchase.
+func (c *catalogue) offer(i int) Offer {
+	given := &c.offers[i]
+	o := Offer{Name: given.Name, GPUModel: modelOf(given), GPUs: given.GPUs, TooSmallFor: workInLargerPods(c.today, given.GPUs), unstated: c.howToState()}
+	if c.knowsSpeed(o.GPUModel) {
+		o.Speed = new(c.speedOf(o.GPUModel))
 	}
-	return fmt.Sprintf("State them as reference: {gpuModel: %s} and speeds: {%s}.", c.base, strings.Join(entries, ", "))
+	return o
 }
 
-// baseSpeed returns the speed of the base in the scale of the scenario's speeds.
-func (c *catalogue) baseSpeed() float64 { return cmp.Or(c.speeds[c.base], 1) }
-
-// overrides buys some units of the i-th offer, whose model gets a speed in the scale of the scenario's.
-func (c *catalogue) overrides(i, units int, speed float64) ([]file.Override, error) {
-	pairs := []string{fmt.Sprintf("offers[%d].buy", i), strconv.Itoa(units)}
-	if !c.keepPrices {
-		pairs = append(pairs, "prices", "null")
+func (c *catalogue) unneededOffers() (offers Offers) {
+	for _, listed := range c.file.Offers {
+		o := c.offer(slices.IndexFunc(c.offers, func(o file.Offer) bool { return o.Name == listed.Name }))
+		o.Nodes, o.CostPerHour = new(0), new(0.0)
+		offers = append(offers, o)
 	}
-	if speed == c.speeds[c.models[i]] {
-		return record.Sets(pairs...)
-	}
-	speeds := maps.Clone(c.speeds)
-	for _, model := range c.today.Models {
-		speeds[model] = cmp.Or(speeds[model], c.baseSpeed())
-	}
-	model := c.models[i]
-	speeds[model] = speed
-	for r, rule := range c.rules { // jobs with speeds of their own change in proportion
-		if own := maps.Clone(rule.Set.Speeds); own[model] > 0 {
-			own[model] *= speed / c.speeds[model]
-			pairs = append(pairs, fmt.Sprintf("workload.rules[%d].set.speeds", r), file.Block(own))
-		}
-	}
-	return record.Sets(append(pairs, "speeds", file.Block(speeds), "reference.gpuModel", strconv.Quote(c.base))...)
+	return offers
 }
 
-// compareOffers finds the purchase of each offer, and returns them with the cheapest first.
-func (s *search) compareOffers(today *Today) (Offers, error) {
-	c := s.q.catalogue
-	if c == nil || today == nil || s.q.doubts != nil {
-		return nil, nil
+// offers returns the purchase of each offer alone, with the cheapest first.
+func (h *chooser) offers() (offers Offers, err error) {
+	c := h.q.catalogue
+	buysOnly := func(is func(Lot) bool) func(*candidate) bool {
+		return func(other *candidate) bool {
+			bought := other.Owned.Bought()
+			return len(bought) == 1 && is(bought[0]) && other.ExtraPerHour != nil
+		}
 	}
-	if s.q.rents && today.suffices() { // a purchase of nothing would hide that an offer may cost less than the rent
-		return nil, nil
-	}
+	for i := range c.offers {
+		o := c.offer(i)
+		if alone := h.cheapest(buysOnly(func(l Lot) bool { return l.IsOffer && l.Name == o.Name })); alone != nil {
+			o.Nodes, o.CostPerHour, o.Point = new(alone.Owned.Bought().nodes()), alone.ExtraPerHour, alone.point
+		}
+		counts := h.q.ampleCounts(0, c.offers[i].Unit(), o.GPUs, o.GPUModel)[1:]
+		if o.Speed == nil {
+			at, err := h.firstAccepted(len(counts), func(at int) []string { return h.buying(i, counts[at], 1) })
+			if err != nil {
+				return nil, err
+			}
+			if at >= 0 {
+				o.NodesAtEqualSpeed = &counts[at]
+			}
+		}
 
-	// 1. Each offer needs the fewest units that meet the targets. One of unknown speed gets no cost, since
-	// a GPU model that is assumed to be as fast as today's would lose or win by its price alone.
-	offers := make(Offers, len(c.offers))
-	for i := range offers {
-		given, o := &c.offers[i], &offers[i]
-		*o = Offer{Name: given.Name, GPUModel: c.models[i], GPUs: given.GPUs, TooSmallFor: c.tooSmallFor[i], position: i, unstated: c.howToState()}
-		speed, isKnown := c.speeds[o.GPUModel]
-		if isKnown {
-			o.Speed = new(speed / c.baseSpeed())
+		// Nobody knows the speed of a new model on the site's jobs, so it gets the speed at which it would undercut its
+		// cheapest rival. The speed of a model that the cluster has would change that rival too.
+		rival := h.cheapest(buysOnly(func(l Lot) bool { return l.GPUModel != o.GPUModel }))
+		isNewModel := o.GPUModel != c.base && !slices.Contains(c.today.Cluster.Models, o.GPUModel)
+		if rival != nil && isNewModel {
+			o.BreakEven, err = h.breakEven(i, counts, rival)
+			if err != nil {
+				return nil, err
+			}
 		}
-		if today.suffices() {
-			o.Nodes, o.CostPerHour = new(0), new(0.0)
-			continue
-		}
-		units, point, err := s.fewestUnits(i, cmp.Or(speed, c.baseSpeed()))
-		if err != nil {
-			return nil, err
-		}
-		nodes := units * given.Unit()
-		switch {
-		case point == nil:
-		case isKnown:
-			o.Nodes, o.CostPerHour, o.Point = &nodes, new(float64(nodes)*given.NodeHour), point
-		default:
-			o.NodesAtEqualSpeed = &nodes
-		}
+		offers = append(offers, o)
 	}
 	cost := func(o Offer) float64 { return file.Or(o.CostPerHour, math.Inf(1)) }
 	slices.SortStableFunc(offers, func(a, b Offer) int { return cmp.Compare(cost(a), cost(b)) })
-
-	// 2. Nobody knows the speed of a new model on the site's jobs, so each gets the speed at which it would
-	// undercut its cheapest rival. The speed of a model that the cluster has would change that rival too.
-	for i := range offers {
-		o := &offers[i]
-		isRival := func(other Offer) bool { return other.Point != nil && other.GPUModel != o.GPUModel }
-		rival := slices.IndexFunc(offers, isRival)
-		isNewModel := o.GPUModel != c.base && !slices.Contains(c.today.Models, o.GPUModel)
-		if rival < 0 || !isNewModel {
-			continue
-		}
-		var err error
-		o.BreakEven, err = s.breakEven(o, &offers[rival])
-		if err != nil {
-			return nil, err
-		}
-	}
 	return offers, nil
 }
 
-// fewestUnits returns the units of the i-th offer that meet the targets at a speed, and their point or nil.
-func (s *search) fewestUnits(i int, speed float64) (int, *Point, error) {
-	c := s.q.catalogue
-	offer := &c.offers[i]
-	gpusOfUnit := float64(offer.GPUs*offer.Unit()) * min(1, speed/c.baseSpeed())
-	room := (limits.Nodes.Int() - len(c.today.Nodes)) / offer.Unit()
-	most := int(max(1, min(math.Ceil(c.topGPUs/gpusOfUnit), float64(room))))
-	at, point, err := s.firstAccepted(most, func(at int) ([]file.Override, error) { return c.overrides(i, at+1, speed) })
-	if point != nil {
-		point.Values = []string{strconv.Itoa(s.q.todaysNodes + (at+1)*offer.Unit())}
-	}
-	return at + 1, point, err
+// buying returns the paths and values that add nodes of the i-th offer to today's cluster, at a speed over the base's.
+func (h *chooser) buying(i, nodes int, speed float64) []string {
+	c, lots := h.q.catalogue, h.lotsAt(h.todays)
+	lots[len(h.q.kinds)+i].Nodes = nodes
+	return append(h.q.pairsOf(&Choice{Owned: lots, Pools: namesOf(c.pools)}), c.atSpeed(map[string]float64{modelOf(&c.offers[i]): speed})...)
 }
 
-// breakEven takes the most units of an offer that cost less than a rival's purchase, and finds the lowest speed at
-// which they meet the targets.
-func (s *search) breakEven(o, rival *Offer) (*BreakEven, error) {
-	c := s.q.catalogue
-	b := &BreakEven{Rival: rival.Name, RivalModel: rival.GPUModel, Published: publishedRatio(o.GPUModel, rival.GPUModel)}
-	if o.Speed != nil {
-		b.Stated = new(*o.Speed / *rival.Speed)
+// breakEven takes the most nodes of the i-th offer that cost less than a rival's purchase, and finds the lowest speed
+// at which they meet the targets.
+func (h *chooser) breakEven(i int, counts []int, rival *candidate) (*BreakEven, error) {
+	c, other := h.q.catalogue, rival.Owned.Bought()[0]
+	model, rivalsSpeed := modelOf(&c.offers[i]), c.speedOf(other.GPUModel)
+	b := &BreakEven{Rival: other.Name, RivalModel: other.GPUModel, Published: publishedRatio(model, other.GPUModel)}
+	if c.speeds[model] > 0 {
+		b.Stated = new(c.speedOf(model) / rivalsSpeed)
 	}
-	const rounding = 1e-9
-	offer := &c.offers[o.position]
-	affordable := math.Ceil(*rival.CostPerHour/(offer.NodeHour*float64(offer.Unit()))-rounding) - 1
-	units := int(min(affordable, math.Ceil(c.topGPUs/float64(offer.GPUs*offer.Unit()))))
-	if units == 0 {
-		return b, nil
-	}
-	ratio := func(at int) float64 { return float64(at+1) / (1 / speedStep) }
-	at, point, err := s.firstAccepted(fastestTried/speedStep, func(at int) ([]file.Override, error) {
-		return c.overrides(o.position, units, ratio(at)*c.speeds[rival.GPUModel])
-	})
-	if point != nil {
-		b.Speed = new(ratio(at))
-	}
-	return b, err
-}
-
-// firstAccepted bisects n variants of the scenario, each with more capacity than the one before, for the first
-// that a purchase may rest on. Its point is nil if not even the last one is.
-func (s *search) firstAccepted(n int, overrides func(at int) ([]file.Override, error)) (int, *Point, error) {
-	variants := s.over(make([][]string, n), func(at int) (*scenario.Scenario, error) {
-		changes, err := overrides(at)
+	limit := *rival.ExtraPerHour * (1 - costRounding)
+	for _, nodes := range slices.Backward(counts) {
+		if float64(nodes)*c.offers[i].NodeHour >= limit {
+			continue
+		}
+		bought, err := h.q.with(h.buying(i, nodes, 1))
 		if err != nil {
 			return nil, err
 		}
-		variant, _, err := s.q.evaluator.Resolve(changes)
-		return variant, err
-	})
-	defer variants.ahead.Close()
-	if err := variants.visit(n - 1); err != nil || !s.accepts(variants.points[n-1]) {
-		return 0, nil, err
+		if _, withSpares := metrics.Owned(bought.Config, rival.bill.From, rival.bill.To); withSpares >= rival.bill.OwnedPerHour*(1-costRounding) {
+			continue
+		}
+		ratio := func(at int) float64 { return float64(at+1) / (1 / speedStep) }
+		at, err := h.firstAccepted(fastestTried/speedStep, func(at int) []string { return h.buying(i, nodes, ratio(at)*rivalsSpeed) })
+		if at >= 0 {
+			b.Speed = new(ratio(at))
+		}
+		return b, err
 	}
-	if err := variants.bisect(n-1, s.accepts); err != nil {
-		return 0, nil, err
-	}
-	at := variants.firstWith(s.accepts)
-	return at, variants.points[at], nil
+	return b, nil
 }
 
-// accepts reports whether a point, also one of another search, meets the targets as simulated and as corrected,
-// and fits the jobs that the points of s fit.
-func (s *search) accepts(p *Point) bool {
-	fitsFewer := !s.q.AllowNeverFits && slices.ContainsFunc(s.points, p.fitsFewerThan)
-	isContradicted := p.Corrected != nil && !p.meetsCorrected() && !s.unconfirmed
-	return p.Met && !isContradicted && !fitsFewer
+// firstAccepted bisects n variants of the scenario, each with more capacity than the one before, for the first
+// that a purchase may rest on. It returns -1 if not even the last one is.
+func (h *chooser) firstAccepted(n int, pairs func(at int) []string) (int, error) {
+	variants := h.over(make([][]string, n), func(at int) (*scenario.Scenario, error) { return h.q.with(pairs(at)) })
+	defer variants.ahead.Close()
+	if err := variants.visit(n - 1); err != nil || !h.accepts(variants.points[n-1]) {
+		return -1, err
+	}
+	err := variants.bisect(n-1, h.accepts)
+	return variants.firstWith(h.accepts), err
 }

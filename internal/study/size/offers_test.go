@@ -75,7 +75,7 @@ func TestAnOfferIsBoughtInWholeUnits(t *testing.T) {
 	if want := "single: 8 for 96, rack: 12 for 120"; got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
-	wantSentence(t, f, "The cheapest purchase is 8 nodes of single, for 96 an hour, against 120 for 12 nodes of rack.")
+	wantSentence(t, f, "6 nodes of rack (a100) and 2 nodes of single (a100) meets the target for 84 an hour, against 96 for 8 nodes of single")
 }
 
 func TestAnOfferThatCannotUndercutAtAnySpeedDecidesNothing(t *testing.T) {
@@ -108,6 +108,9 @@ func TestPublishedRatios(t *testing.T) {
 		{"NVIDIA-H100-80GB-HBM3", "a100"}: "1.5 to 2.8",
 		{"a100", "h100"}:                  "0.35 to 0.69",
 		{"B200", "H100"}:                  "1.1 to 2.2",
+		{"NVIDIA-H100-PCIe", "a100"}:      "",
+		{"H100-NVL", "a100"}:              "",
+		{"h100", "A100-SXM4-40GB"}:        "",
 		{"gb200", "h100"}:                 "",
 		{"b200", "a100"}:                  "",
 		{"h100", "A100-MIG-1g.10gb"}:      "",

@@ -44,11 +44,37 @@ func (offers Offers) names() (names []string) {
 }
 
 // Purchase words the nodes of an offer that has some.
-func (o *Offer) Purchase() string { return text.Count(*o.Nodes, "node") + " of " + o.Name }
+func (o *Offer) Purchase() string {
+	return Lot{Name: o.Name, IsOffer: true, GPUModel: o.GPUModel}.words(*o.Nodes)
+}
 
 func perHour(currency string) string { return cmp.Or(currency, "cost") + " an hour" }
 
 func ratioText(ratio float64) string { return strconv.FormatFloat(ratio, 'g', 3, 64) }
+
+// choiceSentences says what to buy, unless a mix or the number of nodes says all.
+func (f *PolicyResult) choiceSentences(q *Question) []string {
+	c, cheapest := f.Choice, f.Offers.Cheapest()
+	switch {
+	case f.Mix != nil && f.Mix.Priced:
+		return nil
+	case c == nil || c.Owned.Bought() == nil || cheapest != nil && cheapest.Point == c.point:
+		return f.Offers.Sentences(q.currency)
+	case f.Offers == nil && len(q.kinds) == 1:
+		return nil
+	}
+	first := "Buying " + c.Owned.Purchase() + " meets the target"
+	if c.ExtraPerHour != nil {
+		first += " for " + tableprint.Money(*c.ExtraPerHour, q.currency) + " an hour"
+	}
+	if cheapest == nil && !c.Owned.HasOffer() && !slices.ContainsFunc(f.Offers, func(o Offer) bool { return o.BreakEven != nil }) {
+		return append(f.Offers.Sentences(q.currency), first+".")
+	}
+	if cheapest != nil {
+		first += fmt.Sprintf(", against %s for %s", tableprint.Money(*cheapest.CostPerHour, q.currency), cheapest.Purchase())
+	}
+	return append([]string{first + "."}, f.Offers.Conditions()...)
+}
 
 // Sentences returns what to buy, and the speeds at which that changes.
 func (offers Offers) Sentences(currency string) []string {

@@ -1,7 +1,6 @@
 package size
 
 import (
-	"context"
 	"slices"
 	"strconv"
 
@@ -15,12 +14,9 @@ type Outlook struct {
 	// Fewest is the fewest nodes that the simulation and the record both support, or 0.
 	Fewest int
 
-	// Point is the cluster to have, or nil, and Needed its owned nodes. That is today's if it suffices, and
-	// otherwise today's with the cheapest offer, or else with the fewest further nodes of its own kind. With rented
-	// pools it is the cheapest mix, and Fewest equals Needed.
+	// Point is that of the result's Choice, or nil, and Needed its owned nodes. With rented pools Fewest equals Needed.
 	Point  *Point
 	Needed int
-	Offer  *Offer // whose nodes Needed adds, or nil
 	// Cost is the price, for 30 days, of the nodes that Needed adds; with pools, of all owned and rented nodes.
 	// It is nil without prices.
 	Cost *float64
@@ -42,31 +38,40 @@ func (p *Point) Expected(metric string) (value float64, ok bool) {
 }
 
 // Outlook interprets the first policy's result of a search for the fewest nodes that Find has returned.
-// It fails if the scenario cannot be priced.
-func (a *Answer) Outlook(ctx context.Context) (o Outlook, err error) {
-	q, f := a.question, &a.Policies[0]
-	o = f.sizes()
-	if o.Point == nil || o.Cost != nil {
-		return o, nil
+func (a *Answer) Outlook() Outlook {
+	f := &a.Policies[0]
+	o := f.sizes()
+	if f.Choice == nil {
+		return o
 	}
-	given, _, err := q.evaluator.Resolve(nil)
-	if err != nil {
-		return o, err
+	o.Point, o.Needed = f.Choice.point, f.Choice.point.Nodes()
+	switch extra := f.Choice.ExtraPerHour; {
+	case f.Mix != nil:
+		o.Fewest, o.Cost = o.Needed, new(f.Mix.Cheapest.CostPerHour*metrics.HoursOfMonth)
+	case extra != nil:
+		o.Cost = new(*extra * metrics.HoursOfMonth)
 	}
-	purchase := &Purchase{Today: f.Today.Nodes, Difference: o.Needed - f.Today.Nodes}
-	err = (&search{ctx: ctx, q: q, label: f.Policy}).price(purchase, given)
-	o.Cost = purchase.Cost
-	return o, err
+	return o
 }
 
-// sizes returns an Outlook without the cost of more nodes of today's kind.
+// chooseFromCurve makes the size that the curve needs the choice, unless the offers or pools have decided.
+func (s *search) chooseFromCurve(f *PolicyResult) {
+	if f.Today == nil || f.Choice != nil || s.q.doubts != nil {
+		return
+	}
+	o := f.sizes()
+	if o.Point == nil {
+		return
+	}
+	f.Choice = &Choice{Owned: s.q.LotsAt(o.Needed), point: o.Point}
+	f.Choice.price(f.Today.point)
+}
+
+// sizes returns the Outlook of the curve alone, without a cost.
 func (f *PolicyResult) sizes() (o Outlook) {
 	today := f.Today.Nodes
 	o.Suffices = f.Today.suffices()
 	if f.Mix != nil {
-		if best := f.Mix.Cheapest; best != nil {
-			o.Point, o.Needed, o.Fewest, o.Cost = best.Point, best.Owned, best.Owned, new(best.CostPerHour*metrics.HoursOfMonth)
-		}
 		return o
 	}
 
@@ -88,13 +93,9 @@ func (f *PolicyResult) sizes() (o Outlook) {
 	// 2. A smaller cluster can meet the targets by chance where today's misses them, so a purchase looks
 	// only at larger ones.
 	larger := slices.IndexFunc(f.Curve, func(p Point) bool { return p.Nodes() > today && meets(p) })
-	o.Offer = f.Offers.Cheapest()
 	switch {
 	case o.Suffices && o.Fewest > 0:
 		o.Point = f.Today.point
-	case o.Offer != nil:
-		o.Point, o.Needed, o.Cost = o.Offer.Point, o.Offer.Point.Nodes(), new(*o.Offer.CostPerHour*metrics.HoursOfMonth)
-		return o
 	case larger >= 0:
 		o.Point = &f.Curve[larger]
 	default:

@@ -62,9 +62,9 @@ func TestAnOutlookPricesWhatItAdds(t *testing.T) {
 		"offers: [{name: old, gpus: 8, gpuModel: a100, nodeHour: 12}]": 8 * 12 * 720,
 	} {
 		a, _ := findAnswer(t, askOf(t, parse(t, evenJobs+more), []string{"nodes=8..20"}, "wait.p90_seconds<=6h"))
-		o, err := a.Outlook(t.Context())
-		if err != nil || o.Needed != 16 || *o.Cost != want || a.Policies[0].Notes.Has(notice.Unconfirmed) {
-			t.Errorf("%s: %+v, %v", more, o, err)
+		o := a.Outlook()
+		if o.Needed != 16 || *o.Cost != want || a.Policies[0].Notes.Has(notice.Unconfirmed) {
+			t.Errorf("%s: %+v", more, o)
 		}
 	}
 }

@@ -37,7 +37,7 @@ func (a *Answer) comparedAnswers() (sentences []string) {
 		what = "The owned nodes with the least total cost are "
 	}
 	sentences = append(sentences, what+strings.Join(parts, "; ")+".")
-	if q.catalogue != nil {
+	if q.catalogue != nil && q.catalogue.offers != nil && !q.rents {
 		sentences = append(sentences, "These are more of today's nodes; --policy NAME compares the offers.")
 	}
 	return sentences
@@ -104,6 +104,7 @@ var topics = map[notice.Code]string{
 	notice.IgnoredSettings:  "settings of the scenario are ignored",
 	notice.RandomFailures:   "the failures are uncertain",
 	failureModel:            "the failures are uncertain",
+	UnknownSpeed:            "the speeds of some GPU models are unknown",
 	OtherHardware:           "other hardware may cost less",
 }
 

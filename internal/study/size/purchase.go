@@ -63,10 +63,23 @@ func (q *Question) nodesAt(i int) int {
 
 // withNodes returns the scenario on a number of nodes, with further overrides.
 func (q *Question) withNodes(n int, more ...file.Override) (*scenario.Scenario, error) {
+	if q.byKind {
+		return q.with(q.owning(q.LotsAt(n)), more...)
+	}
 	if n == 0 { // today's cluster, which owns none
 		return q.scaledBy("null", more...)
 	}
 	return q.scaledBy(scaleFor(n, q.baseNodes), more...)
+}
+
+// with returns the scenario with some paths and values, after further overrides.
+func (q *Question) with(pairs []string, more ...file.Override) (*scenario.Scenario, error) {
+	overrides, err := record.Sets(pairs...)
+	if err != nil {
+		return nil, err
+	}
+	s, _, err := q.evaluator.Resolve(slices.Concat(more, overrides))
+	return s, err
 }
 
 // scaledBy returns the scenario with a value of scale.cluster.

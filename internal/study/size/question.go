@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
@@ -64,7 +65,6 @@ type Question struct {
 	correction *file.Correction // nil if the scenario has none
 	loadVaries bool             // the varied field changes the jobs or the cluster
 	mixedNodes bool             // nodes is varied, and they differ in their GPUs or flavors
-	ownedLike  string           // the pool that stands for the owned nodes, if none is listed and there are other kinds
 	baseNodes  int              // before scale.cluster; 0 unless nodes is varied
 
 	// These describe the scenario as it was given.
@@ -80,9 +80,11 @@ type Question struct {
 	currency      string
 
 	// These are set only in a search for the fewest nodes.
-	catalogue      *catalogue // nil without offers
-	rents          bool       // some pool can have nodes
-	unlimitedStock bool       // and states no stock
+	catalogue *catalogue
+	rents     bool // some pool can have nodes
+	kinds     []clusters.Kind
+	byKind    bool  // see Adding
+	further   []int // positions in kinds
 }
 
 // readGiven notes what the answer must say of the scenario, whichever value it is about.
@@ -107,16 +109,8 @@ func (q *Question) readGiven() error {
 	if !q.buysNodes() {
 		return nil
 	}
-	for _, pool := range rental.PoolsOf(s.Config) {
-		canRent := len(pool.Nodes) > 0
-		q.rents = q.rents || canRent
-		q.unlimitedStock = q.unlimitedStock || canRent && len(pool.Stock) == 0
-	}
-	hasOtherKinds := len(f.Offers) > 0 || isMixed(s.Config, s.Config.Cluster.Nodes)
-	if f.Cluster.ListsNoNodes() && hasOtherKinds {
-		q.ownedLike = f.Rented[0].Name
-	}
-	q.catalogue, err = catalogueOf(s, f, q.Targets)
+	q.catalogue, err = catalogueOf(s, q.kinds)
+	q.rents = err == nil && q.catalogue.pools != nil
 	return err
 }
 
@@ -134,7 +128,7 @@ func Of(v *Vary, e *study.Evaluator, targets []Target) (*Question, error) {
 		}
 		c := declared.Config
 		owned := c.Cluster.Nodes[:rental.OwnedNodes(c.Cluster, rental.PoolsOf(c))]
-		q.baseNodes, q.mixedNodes = declared.Nodes(), isMixed(c, owned)
+		q.baseNodes, q.mixedNodes = max(1, declared.Nodes()), isMixed(c, owned)
 	}
 	build, err := v.builder(e, q.baseNodes)
 	if err != nil {
@@ -144,12 +138,24 @@ func Of(v *Vary, e *study.Evaluator, targets []Target) (*Question, error) {
 	for i := range v.Len() {
 		q.Values = append(q.Values, v.Values(i))
 	}
+	if !q.buysNodes() {
+		return q, nil
+	}
+	given, _, err := e.Resolve(nil)
+	if err != nil {
+		return nil, err
+	}
+	q.kinds = kindsOf(given)
+	if len(e.Base.Scale.Nodes) > 0 { // scale.cluster would not change these
+		return q.Adding(nil), nil
+	}
 	return q, nil
 }
 
-// Ask is Of for the values of --vary. Without any, it varies the nodes as DefaultVary does.
+// Ask is Of for the values of --vary. Without any, it varies the nodes as DefaultVary does, and chooses their kinds.
 func Ask(specs []string, e *study.Evaluator, targets []Target) (*Question, error) {
-	if specs == nil {
+	isDefault := specs == nil
+	if isDefault {
 		s, _, err := e.Resolve(nil)
 		if err != nil {
 			return nil, err
@@ -164,7 +170,11 @@ func Ask(specs []string, e *study.Evaluator, targets []Target) (*Question, error
 	if err != nil {
 		return nil, err
 	}
-	return Of(vary, e, targets)
+	q, err := Of(vary, e, targets)
+	if err == nil && isDefault && len(q.kinds) > 1 {
+		q = q.Adding(nil)
+	}
+	return q, err
 }
 
 // ParseSeeds parses 1..10 or 3,5,8. It returns nil for "".

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -47,6 +48,9 @@ func DefaultVary(s *scenario.Scenario) (string, error) {
 		low = 1
 	}
 	high := max(nodes, math.Ceil(ampleGPUs(s)*topology.Milli/perNode), low+1)
+	if len(s.Kinds()) > 1 { // today's nodes may be of no use to the jobs that wait
+		high = min(nodes+math.Ceil(ampleGPUs(s)*topology.Milli/perNode), float64(limits.Nodes.Int()))
+	}
 	return fmt.Sprintf("%s=%.0f..%.0f", Nodes, low, high), nil
 }
 

@@ -2,10 +2,11 @@ package size
 
 import (
 	"context"
+	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // WithNodes returns the scenario of a search for the fewest nodes at any size, with further overrides.
@@ -20,37 +21,45 @@ func (q *Question) ExtraCost(ctx context.Context, today *scenario.Scenario, node
 	return purchase.Cost, err
 }
 
-// Try evaluates the cluster of the answer's Outlook, which must have a Point and no pools, with the changes of
-// record.Sets. The evaluator must have the base that it had in Find.
-func (a *Answer) Try(ctx context.Context, pairs ...string) (p *Point, met bool, err error) {
-	overrides, err := record.Sets(pairs...)
+// A Trial is a choice under other assumptions.
+type Trial struct {
+	Point       *Point
+	Met         bool
+	CostPerHour float64 // of all owned and rented nodes that have a price
+}
+
+// Try evaluates a choice of the first policy with the changes of record.Sets. The evaluator must have the base that it
+// had in Find.
+func (a *Answer) Try(ctx context.Context, c *Choice, pairs ...string) (Trial, error) {
+	s := a.first.over(nil, nil)
+	s.ctx = ctx
+	s.runs.searches.Add(1)
+	defer s.runs.searches.Add(-1)
+	p, err := s.single(c.point.Nodes(), func() (*scenario.Scenario, error) { return s.q.with(slices.Concat(pairs, s.q.pairsOf(c))) })
 	if err != nil {
-		return nil, false, err
+		return Trial{}, err
 	}
-	q, outlook := a.question, a.Policies[0].sizes()
-	single := a.first.over([][]string{outlook.Point.Values}, func(int) (*scenario.Scenario, error) {
-		offer := outlook.Offer
-		if offer == nil {
-			return q.withNodes(outlook.Needed, overrides...)
-		}
-		c := q.catalogue
-		bought, err := c.overrides(offer.position, *offer.Nodes/c.offers[offer.position].Unit(), c.speeds[offer.GPUModel])
-		if err != nil {
-			return nil, err
-		}
-		s, _, err := q.evaluator.Resolve(append(bought, overrides...))
-		return s, err
-	})
-	single.ctx = ctx
-	single.runs.searches.Add(1)
-	defer single.runs.searches.Add(-1)
-	defer single.ahead.Close()
-	if err := single.visit(0); err != nil {
-		return nil, false, err
-	}
-	p = single.points[0]
+	t := Trial{Point: p, Met: p.Met, CostPerHour: p.billOver(a.Policies[0].Today.point).PerHour()}
 	if p.Corrected != nil {
-		return p, p.meetsCorrected(), nil
+		t.Met = p.meetsCorrected()
 	}
-	return p, p.Met, nil
+	return t, nil
+}
+
+// Slower returns the GPU models that the first policy's choice buys or rents at a stated speed, and the changes for
+// Try that multiply their speeds by a factor.
+func (a *Answer) Slower(factor float64) (models, pairs []string) {
+	c, choice := a.question.catalogue, a.Policies[0].Choice
+	models = lists.Map(choice.Owned.Bought(), func(l Lot) string { return l.GPUModel })
+	for _, p := range c.pools {
+		if slices.Contains(choice.Pools, p.Name) {
+			models = append(models, p.model)
+		}
+	}
+	models = lists.Filter(lists.Distinct(models), func(model string) bool { return model != c.base && c.file.Speeds[model] > 0 })
+	speeds := map[string]float64{}
+	for _, model := range models {
+		speeds[model] = factor * c.speedOf(model)
+	}
+	return models, c.atSpeed(speeds)
 }

@@ -42,13 +42,7 @@ func (s *search) run() (result *PolicyResult, err error) {
 	if err := s.readRecord(); err != nil {
 		return nil, err
 	}
-	if s.q.bisects() {
-		s.bisected, err = s.bisectRange()
-	}
-	if err == nil && !s.bisected {
-		err = s.scanRange()
-	}
-	if err != nil {
+	if err := s.searchRange(); err != nil {
 		return nil, err
 	}
 	today, err := s.today()
@@ -57,6 +51,9 @@ func (s *search) run() (result *PolicyResult, err error) {
 	}
 	s.unconfirmed = s.isUnconfirmed(today)
 	f := &PolicyResult{Today: today, unconfirmed: s.unconfirmed}
+	if err := s.chooseHardware(f); err != nil {
+		return nil, err
+	}
 	f.Purchase, err = s.recommend(today)
 	if err != nil {
 		return nil, err
@@ -65,16 +62,18 @@ func (s *search) run() (result *PolicyResult, err error) {
 	if err != nil {
 		return nil, err
 	}
-	f.Mix, err = s.chooseMix(today)
-	if err != nil {
-		return nil, err
-	}
-	f.Offers, err = s.compareOffers(today)
-	if err != nil {
-		return nil, err
-	}
 	s.complete(f)
 	return f, nil
+}
+
+func (s *search) searchRange() (err error) {
+	if s.q.bisects() {
+		s.bisected, err = s.bisectRange()
+	}
+	if err != nil || s.bisected {
+		return err
+	}
+	return s.scanRange()
 }
 
 // scanRange scans the range, bisects for the answer, checks its neighbours, then bisects for plateaus.

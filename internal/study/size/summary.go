@@ -62,7 +62,7 @@ func (f *PolicyResult) headline(q *Question) []string {
 	}
 	quote := func(codes ...notice.Code) []string { return f.Notes.Only(codes...).Sentences() }
 	list := append(f.todaySentences(q), quote(notice.GuessedQuotas, notice.QueuesPooled, f.Match.Code())...)
-	offers := f.Offers.Sentences(q.currency)
+	offers := f.choiceSentences(q)
 	if f.Mix != nil {
 		list = slices.Concat(list, f.mixSentences(q), quote(notice.Unconfirmed), offers, quote(notice.Deadlocks, partialGang, notice.LateWork))
 	} else {

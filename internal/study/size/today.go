@@ -47,7 +47,12 @@ func (s *search) over(values [][]string, build func(i int) (*scenario.Scenario, 
 
 // aside evaluates a number of nodes, with further overrides, apart from the curve.
 func (s *search) aside(nodes int, more ...file.Override) (*Point, error) {
-	single := s.over([][]string{{strconv.Itoa(nodes)}}, func(int) (*scenario.Scenario, error) { return s.q.withNodes(nodes, more...) })
+	return s.single(nodes, func() (*scenario.Scenario, error) { return s.q.withNodes(nodes, more...) })
+}
+
+// single evaluates a scenario that owns some nodes.
+func (s *search) single(nodes int, build func() (*scenario.Scenario, error)) (*Point, error) {
+	single := s.over([][]string{{strconv.Itoa(nodes)}}, func(int) (*scenario.Scenario, error) { return build() })
 	defer single.ahead.Close()
 	err := single.visit(0)
 	return single.points[0], err
@@ -83,7 +88,12 @@ func (q *Question) todaysPosition() int {
 	if !q.buysNodes() {
 		return -1
 	}
-	return slices.IndexFunc(q.Values, func(v []string) bool { return v[0] == strconv.Itoa(q.todaysNodes) })
+	return q.positionOf(q.todaysNodes)
+}
+
+func (q *Question) positionOf(nodes int) int {
+	value := strconv.Itoa(nodes)
+	return slices.IndexFunc(q.Values, func(v []string) bool { return v[0] == value })
 }
 
 // today returns nil unless the question is about the fewest nodes.

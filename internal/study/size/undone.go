@@ -51,16 +51,12 @@ func (s *search) markEligible() {
 // undoneSentences describes excluded values, and unfinished work at the answer or the last value.
 func (f *PolicyResult) undoneSentences() []string {
 	var out []string
-	at := len(f.Curve) - 1
-	if f.answer >= 0 {
-		at = f.answer
-	}
 	cutShort := func(p Point) bool { return slices.ContainsFunc(p.Seeds, func(s Seed) bool { return s.cutShort }) }
 	if i := slices.IndexFunc(f.Curve, cutShort); i >= 0 {
 		out = append(out, fmt.Sprintf("At %s the window is empty or ends in a deadlock, so it meets no window "+
 			"target; set until, or window with from and to.", label(f.Curve[i].Values)))
 	}
-	p := &f.Curve[at]
+	p := f.decisive()
 	text := workText(p.Undone.Unfinished)
 	if p.Undone.Unfinished.Jobs == 0 {
 		text = "none, every submitted job finishes"
