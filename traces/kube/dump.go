@@ -44,6 +44,7 @@ type Dump struct {
 	batch        []*Object // see Batch
 	unknown      fieldSet
 	installation Installation
+	sources      Sources
 	lost         []Kind // see noteLost
 	valid        formatCache
 	seen         map[string]*occurrence
@@ -294,6 +295,7 @@ func countKind(kinds []Kind, name string) []Kind {
 // store decodes an object into the list of its kind.
 func (d *Dump) store(o *Object) {
 	d.noteNativeGang(o)
+	d.noteManaged(o)
 	if kindIn(auxiliaryKinds, o) != nil {
 		d.storeAuxiliary(o)
 		return
@@ -473,6 +475,7 @@ func (d *Dump) addConfigMap(o *Object) {
 		if o.Name == yunikornDefaults && inner.Kind == yunikornConfig {
 			inner.Name = yunikornDefaults // so that it is no duplicate of the one that overrides it
 		}
+		d.noteConfigText(o, inner.Kind, key, text.Value)
 		d.reposition(inner.node, text)
 		inner.Line, inner.Column = inner.node.Line, inner.node.Column
 		return d.add(inner)

@@ -67,8 +67,11 @@ func isSchedulers(name string) bool {
 
 func namesPerson(name string) bool { return isSchedulers(name) && identityKey.MatchString(name) }
 
+// ownerAnnotations say which tool manages an object.
+var ownerAnnotations = []string{"argocd.argoproj.io/tracking-id", "meta.helm.sh/release-name"}
+
 func isKeptAnnotation(name string) bool {
-	return isSchedulers(name) && !namesPerson(name) || name == scaleDownDisabled
+	return isSchedulers(name) && !namesPerson(name) || name == scaleDownDisabled || slices.Contains(ownerAnnotations, name)
 }
 
 func keepOnly(value any, keys ...string) object {

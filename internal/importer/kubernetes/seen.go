@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"encoding/json"
 	"path"
+	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -22,8 +24,15 @@ func (im *importer) recordSeen(s *scenario.Scenario) error {
 	for _, rule := range d.PodRules() {
 		seen.PodRules = append(seen.PodRules, file.SeenPodRule(rule))
 	}
+	for _, m := range d.Sources().Managed {
+		seen.Managed = append(seen.Managed, file.SeenManaged(m))
+	}
+	for _, c := range d.Sources().ConfigMaps {
+		c.Text = strconv.Quote(c.Text) // no text of a scenario has control characters
+		seen.ConfigMaps = append(seen.ConfigMaps, file.SeenConfigMap(c))
+	}
 	if len(d.Queues) == 0 {
-		if seen.ClusterUID == "" && seen.SchedulerName == "" && seen.VolcanoActions == "" && seen.PodRules == nil {
+		if reflect.ValueOf(*seen).IsZero() {
 			im.file.Seen = nil
 		}
 		return nil

@@ -17,6 +17,25 @@ type Seen struct {
 	ScoringStrategy string `yaml:"scoringStrategy"` // of its plugin NodeResourcesFit, as JSON
 
 	VolcanoActions string `yaml:"volcanoActions"` // all of them, also those that are not modelled
+
+	Managed    []SeenManaged   `yaml:"managed"`
+	ConfigMaps []SeenConfigMap `yaml:"configMaps"`
+}
+
+// SeenManaged is an object that Helm, Flux or Argo CD owns.
+type SeenManaged struct {
+	Kind  string `yaml:"kind,required"`
+	Name  string `yaml:"name,required"`
+	Owner string `yaml:"owner,required"`
+}
+
+// SeenConfigMap is the text of a configuration, which a Kustomize patch replaces whole.
+type SeenConfigMap struct {
+	// `Configuration`, `KubeSchedulerConfiguration`, `volcano-scheduler.conf` or `queues.yaml`
+	Holds string `yaml:"holds,required"`
+	Name  string `yaml:"name"`
+	Key   string `yaml:"key,required"`
+	Text  string `yaml:"text,required"` // in double quotes, with `\n` for a line break
 }
 
 // SeenPodRule is a hard rule between pods, which rules out topology-aware scheduling.

@@ -85,6 +85,7 @@ type Advice struct {
 	Risks     []Risk   `json:"risks"`
 	Set       []string `json:"set"` // as for --set, on a scenario that lists only today's policy
 	Confirmed bool     `json:"confirmed"`
+	TurnsOn   bool     `json:"turns_on,omitempty"` // the readiness timeout, which is off today
 
 	Before         Measures `json:"before"`
 	After          Measures `json:"after"`
@@ -240,6 +241,7 @@ func adviceOf(c choice, confirmed bool) Advice {
 			advice.Text += " "
 		}
 		advice.Text += e.text
+		advice.TurnsOn = e.turnsOn
 		if e.caveat != "" {
 			advice.Caveats = append(advice.Caveats, e.caveat)
 		}

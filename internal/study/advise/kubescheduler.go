@@ -5,6 +5,7 @@ import (
 	"maps"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -52,6 +53,9 @@ func packWithKubeScheduler(s *setup) *edit {
 	gpu := strconv.Quote(s.gpuResource())
 	e.write(kubeSchedulerFile, "# This is a part of a configuration. Copy its scoringStrategy into the same profile of yours, keep all\n"+
 		"# else, and restart kube-scheduler. Running pods stay where they are.\n"+schedulerHeader+packingProfile, strconv.Quote(name), gpu)
+	e.rewriteAt(schedulerConfig, fitArguments(name), func(args kustomize.Node) {
+		args.Set("scoringStrategy", "{type: MostAllocated, resources: [{name: "+gpu+", weight: 5}, {name: cpu, weight: 1}, {name: memory, weight: 1}]}")
+	})
 	e.writeUndo(kubeSchedulerFile, "%s\n# Then restart kube-scheduler.", undo)
 	if s.policy().Name == "coscheduling" { // the site runs that scheduler itself
 		return e

@@ -2,6 +2,7 @@ package advise
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -142,11 +143,13 @@ func borrowWithKueue(s *setup) *edit {
 	e := &edit{text: borrowingText}
 	shared := e.shareQuota(s.file)
 	e.riskPreemption(s)
+	caveats := banSentences(s.file)
 	if limited := limitedCohorts(s.file); len(limited) > 0 {
-		e.caveat = "The borrowing and lending limits of Cohorts stay (" + text.Few(limited, fewNames) + "), and still bind the queues below them."
+		caveats = append(caveats, "The borrowing and lending limits of Cohorts stay ("+text.Few(limited, fewNames)+"), and still bind the queues below them.")
 	}
+	e.caveat = strings.Join(caveats, " ")
 	e.say("Put all ClusterQueues into one cohort, and remove their borrowingLimit and lendingLimit. " +
-		"Jobs that have borrowed keep running after an undo.")
+		"Jobs that have borrowed keep running after an undo. " + e.caveat)
 	e.patch = func(p *kueuescript.Plan, seen *file.Seen) {
 		root := kueuescript.Text(shared.root)
 		if !slices.Contains(rootCohorts(s.file), shared.root) {
@@ -168,7 +171,7 @@ func borrowWithKueue(s *setup) *edit {
 			p.Object(kueuescript.ClusterQueue, seen.KueueAPI, name).Set(kueuescript.Absent, root, cohortKey)
 		}
 		for _, q := range seen.ClusterQueues {
-			if limits := limitsOf(q); len(limits) > 0 {
+			if limits := s.limitsToLift(q); len(limits) > 0 {
 				p.Object(kueuescript.ClusterQueue, seen.KueueAPI, q.Name).Limits = limits
 			}
 		}
@@ -188,7 +191,7 @@ func limitedCohorts(f *file.File) (names []string) {
 	return names
 }
 
-func limitsOf(q file.SeenQueue) (limits []kueuescript.Limit) {
+func (s *setup) limitsToLift(q file.SeenQueue) (limits []kueuescript.Limit) {
 	for g, group := range q.ResourceGroups {
 		for f, flavor := range group.Flavors {
 			for _, l := range flavor.Limits {
@@ -198,7 +201,9 @@ func limitsOf(q file.SeenQueue) (limits []kueuescript.Limit) {
 							FlavorName: flavor.Name, ResourceName: l.Resource, Key: key, Quantity: quantity})
 					}
 				}
-				add("borrowingLimit", l.BorrowingLimit)
+				if !s.isBanned(q.Name, flavor.Name, l.Resource) {
+					add("borrowingLimit", l.BorrowingLimit)
+				}
 				add("lendingLimit", l.LendingLimit)
 			}
 		}

@@ -51,7 +51,7 @@ func (a *Answer) scriptSentences() []string {
 	if whyNone != "" {
 		return []string{whyNone}
 	}
-	if plan == nil || len(plan.Risks) == 0 {
+	if plan == nil {
 		return nil
 	}
 	options := ""
@@ -59,6 +59,12 @@ func (a *Answer) scriptSentences() []string {
 		if slices.ContainsFunc(plan.Risks, func(r kueuescript.Risk) bool { return r.Option == option }) {
 			options += " " + string(option)
 		}
+	}
+	if a.advised.managedAmong(plan.Targets()) != nil {
+		options += " --allow-managed"
+	}
+	if options == "" {
+		return nil
 	}
 	return []string{"The script " + kueueFile + " changes nothing unless it is run with" + options + "."}
 }

@@ -42,7 +42,7 @@ func setReadinessTimeout(s *setup, timeout time.Duration) *edit {
 		config = seen.Configuration
 		switch {
 		case config == nil:
-			return refuse("the import did not see Kueue's configuration, so today's timeout is unknown: add the ConfigMap kueue-manager-config to the dump")
+			return refuse("the import did not see Kueue's configuration, so today's timeout is unknown: dump again with --kueue-namespace")
 		case config.DisabledIn == file.DisabledInFlag:
 			return refuse("a flag of Kueue's manager (--feature-gates) has DisableWaitForPodsReady, which turns the timeout off")
 		}
@@ -51,6 +51,7 @@ func setReadinessTimeout(s *setup, timeout time.Duration) *edit {
 	written := file.Duration(timeout).String()
 	e := &edit{text: fmt.Sprintf("Requeue an admitted job whose pods are not ready within %s.", written)}
 	turnsOn := !s.Config.PodsReady.Enabled
+	e.configures, e.turnsOn = kueueConfig, turnsOn
 	if turnsOn && config != nil && config.WaitForPodsReady != nil && config.WaitForPodsReady.IfEnabled != nil {
 		e.set(file.Inline(config.WaitForPodsReady.IfEnabled), "waitForPodsReady") // these settings now take effect too
 	}

@@ -15,9 +15,10 @@ import (
 
 // The codes of the notes on an advice, beside those that package notice has.
 const (
-	nobodyLoses   notice.Code = "nobody-loses"
-	discardedWork notice.Code = "discarded-work"
-	tradeOff      notice.Code = "trade-off"
+	nobodyLoses    notice.Code = "nobody-loses"
+	discardedWork  notice.Code = "discarded-work"
+	managedObjects notice.Code = "managed-objects"
+	tradeOff       notice.Code = "trade-off"
 )
 
 // check decides the notes of a search that has ended. limits are those of record.LimitsOf.
@@ -38,6 +39,7 @@ func (a *Answer) changeNotes() (notes notice.List) {
 			notes.Add(notice.Warning(notice.ChangeCaveat, "%s", caveat).WithShort("%s: %s", c.Name, caveat))
 		}
 	}
+	notes.Add(a.OwnerNotes()...)
 	notes.Add(a.lossNote())
 	if more := a.After.Discarded - a.Before.Discarded; more >= 0.5 {
 		notes.Add(notice.Doubt(discardedWork, "Evictions discard %s more of work.", gpuHours(more)))

@@ -82,20 +82,24 @@ func (e *edit) setParents(f *file.File, roots []string, parent string) {
 	e.set(file.Inline(cohorts), "cohorts")
 }
 
-// removeLimits lifts the borrowing and lending limits of the i-th queue.
+// removeLimits lifts the borrowing and lending limits of the i-th queue, except for its bans.
 func (e *edit) removeLimits(i int, q *file.Queue) {
-	remove := func(path string, borrowing, lending *file.Quota) {
-		if borrowing != nil {
+	remove := func(path string, quota, borrowing, lending *file.Quota) {
+		switch bans := bansIn(quota, borrowing); {
+		case len(resourcesIn(bans, "gpu")) == len(resourcesIn(borrowing, "gpu")):
+		case bans == nil:
 			e.set("null", "queues[%d].%sborrowingLimit", i, path)
+		default:
+			e.set(file.Inline(bans), "queues[%d].%sborrowingLimit", i, path)
 		}
 		if lending != nil {
 			e.set("null", "queues[%d].%slendingLimit", i, path)
 		}
 	}
-	remove("", q.BorrowingLimit, q.LendingLimit)
+	remove("", q.Quota, q.BorrowingLimit, q.LendingLimit)
 	for g, group := range q.ResourceGroups {
 		for k, f := range group.Flavors {
-			remove("resourceGroups["+strconv.Itoa(g)+"].flavors["+strconv.Itoa(k)+"].", f.BorrowingLimit, f.LendingLimit)
+			remove("resourceGroups["+strconv.Itoa(g)+"].flavors["+strconv.Itoa(k)+"].", f.Quota, f.BorrowingLimit, f.LendingLimit)
 		}
 	}
 }

@@ -44,6 +44,7 @@ func (a *Answer) conclude() {
 	a.Sentences = append(a.Sentences, a.notes.Where(notice.Note.InHeadline).NotIn(a.Sentences...).Sentences()...)
 	a.Headline = len(a.Sentences)
 	a.Sentences = append(a.Sentences, a.scriptSentences()...)
+	a.Sentences = append(a.Sentences, a.commit().sentences()...)
 	a.Sentences = append(a.Sentences, a.details()...)
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -45,6 +46,13 @@ type edit struct {
 	installsKueue bool
 	// expectsNoPreemption says that the edit evicts no job only as long as no queue preempts.
 	expectsNoPreemption bool
+
+	// These make the change in a Kustomize component, which also has those of patch.
+	configures    string // the configuration that the edit changes, if any
+	rewrites      []rewrite
+	objectPatches []kustomize.Patch
+
+	turnsOn bool // a setting that is off today
 
 	// refusal, if not empty, says which precondition fails. The edit is then no candidate.
 	refusal refusal

@@ -32,7 +32,8 @@ const (
 	slurmFile           = "slurm-changes.txt"
 )
 
-var schedulerFiles = []string{kueueFile, kueueUndoFile, kubeSchedulerFile, secondSchedulerFile, volcanoFile, yunikornFile, slurmFile}
+var schedulerFiles = []string{kueueFile, kueueUndoFile, kubeSchedulerFile, secondSchedulerFile, volcanoFile, yunikornFile, slurmFile,
+	componentFile, newObjectsFile, secondComponentFile}
 
 // CheckOut fails before a search for a policy if Save might not be able to write into a folder after it.
 func CheckOut(dir, policy string) error {
@@ -40,7 +41,8 @@ func CheckOut(dir, policy string) error {
 	// A file's name begins with its scheduler: kube-scheduler and Kueue serve all other policies.
 	prefixes := map[string]string{"volcano": "volcano", "yunikorn": "yunikorn", "slurm": "slurm", "backfill": "slurm"}
 	for _, name := range schedulerFiles {
-		if strings.HasPrefix(name, cmp.Or(prefixes[policy], "ku")) {
+		mayBePatched := name == componentFile && prefixes[policy] != "slurm"
+		if mayBePatched || strings.HasPrefix(name, cmp.Or(prefixes[policy], "ku")) {
 			files = append(files, staging.File{Name: name})
 		}
 	}
@@ -108,6 +110,9 @@ func (a *Answer) AdvisedFile() (*file.File, error) {
 
 // schedulerFile returns nil if no change concerns a file.
 func (a *Answer) schedulerFile(name string) []byte {
+	if strings.HasPrefix(name, componentFolder) {
+		return a.componentText(name)
+	}
 	if name != kueueFile && name != kueueUndoFile {
 		return a.linesOf(name)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/topology"
@@ -89,12 +90,18 @@ func packWithVolcano(s *setup) *edit {
 			undo.say("Remove the argument %q of binpack.", siteKey)
 		}
 		binpack.Set(key, packing.Text(key))
+		e.rewriteAt(volcanoConfig, volcanoPlugin("binpack"), func(p kustomize.Node) { p.At("arguments").Set(siteKey, packing.Text(key)) })
 	}
 	if !isNew && binpack.Text(resources) == "" {
 		do.say("Add %q to its argument %s, a list with commas that may be missing.", s.gpuResource(), resources)
 		undo.say("Remove %q from its argument %s.", s.gpuResource(), resources)
 	}
 	binpack.Set(resources, gpu)
+	e.rewriteAt(volcanoConfig, volcanoPlugin("binpack"), func(p kustomize.Node) {
+		listed := splitActions(p.At("arguments").Text(resources))
+		p.At("arguments").SetText(resources, strings.Join(lists.AppendNew(listed, s.gpuResource()), ", "))
+		p.Delete("enableNodeOrder")
+	})
 	if !binpack.Enabled("enableNodeOrder") {
 		binpack.Delete("enableNodeOrder")
 		do.say("Remove its setting enableNodeOrder: false.")
@@ -114,6 +121,7 @@ func addVolcanoGangs(s *setup) *edit {
 	do.say(inVolcanoConfig + " end the first tier with:")
 	do.configure("  - name: gang\n    enablePreemptable: false")
 	undo.say("Remove the plugin gang.")
+	e.rewriteAt(volcanoConfig, volcanoPlugin("gang"), func(p kustomize.Node) { p.Set("enablePreemptable", "false") })
 	e.riskVolcanoEvictions(s)
 	return e
 }
@@ -157,6 +165,10 @@ func useCapacityPlugin(s *setup) *edit {
 	do.say(inVolcanoConfig + " rename the plugin proportion to capacity. Keep its place and\n" +
 		"its settings, except for enableHierarchy, which proportion ignores and capacity would obey.")
 	undo.say("Rename the plugin capacity to proportion.")
+	e.rewriteAt(volcanoConfig, volcanoPlugin("proportion"), func(p kustomize.Node) {
+		p.SetText("name", "capacity")
+		p.Delete("enableHierarchy")
+	})
 	for _, q := range s.Config.Queues {
 		if q.Nominal[topology.GPU] > 0 && s.derivesQueue(q.Name) {
 			do.say("The queue that %q stands for must deserve its quota of %g GPUs (spec.deserved).", q.Name, float64(q.Nominal[topology.GPU])/topology.Milli)
@@ -187,6 +199,8 @@ func borrowWithVolcano(s *setup) *edit {
 		}
 		patchCapability(do, c.Name, removed)
 		patchCapability(undo, c.Name, present)
+		queue := kustomize.Target{Group: "scheduling.volcano.sh", Kind: "Queue", Name: c.Name}
+		e.objectPatches = append(e.objectPatches, kustomize.Patch{Target: queue, Body: object{"spec": object{"capability": removed}}.String()})
 	}
 	sayUnseenLimits(do, undo, "the capability", unseen)
 	e.riskVolcanoEvictions(s)
@@ -225,6 +239,7 @@ func reclaimWithVolcano(s *setup) *edit {
 	e.set(strconv.Quote(withReclaim(seen)), "seen.volcanoActions")
 	do.say(inVolcanoConfig + " add reclaim to the actions, and keep the others:")
 	do.configure("actions: %q", withReclaim(seen))
+	e.rewriteAt(volcanoConfig, wholeText, func(text kustomize.Node) { text.SetText("actions", withReclaim(seen)) })
 	undo.configure("actions: %q", strings.Join(seen, ", "))
 	return e
 }

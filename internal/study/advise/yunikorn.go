@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
@@ -28,6 +29,7 @@ func packWithYuniKorn(s *setup) *edit {
 	do.say(inYuniKornConfig + " merge this into the partition, and keep its other weights:")
 	do.configure("    nodesortpolicy:\n      type: binpacking")
 	undo.say("Set nodesortpolicy.type to fair.")
+	e.rewriteAt(yunikornConfig, yunikornPartition, func(p kustomize.Node) { p.At("nodesortpolicy").SetText("type", "binpacking") })
 
 	// GPUs get five times the largest weight, unless the site has given them one.
 	groups, _ := clauses.SpacedPairs.Unpack(s.param("weights")) // the scenario has validated them
@@ -46,6 +48,14 @@ func packWithYuniKorn(s *setup) *edit {
 		do.configure("      resourceweights: {%q: %g}", s.gpuResource(), 5*largest)
 		undo.say("Remove %q from nodesortpolicy.resourceweights.", s.gpuResource())
 	}
+	e.rewriteAt(yunikornConfig, yunikornPartition, func(p kustomize.Node) {
+		given := p.At("nodesortpolicy", "resourceweights")
+		if s.policy().Params["weights"] == "" {
+			given.Set("vcore", "1")
+			given.Set("memory", "1")
+		}
+		given.Set(s.gpuResource(), fmt.Sprint(5*largest))
+	})
 	weights.Set("gpu", 5*largest)
 	e.setParam("weights", clauses.SpacedPairs.Pack(groups))
 	return e
@@ -99,6 +109,11 @@ func borrowWithYuniKorn(s *setup) *edit {
 		present := s.quantities(c.Limits("max"), "vcore")
 		do.say("  %q: %q", c.Name, slices.Sorted(maps.Keys(present)))
 		undo.say("  %q: %s", c.Name, present)
+		e.rewriteAt(yunikornConfig, yunikornQueue(c.Name), func(q kustomize.Node) {
+			for resource := range present {
+				q.At("resources", "max").Delete(resource)
+			}
+		})
 	}
 	sayUnseenLimits(do, undo, "resources.max", unseen)
 	if unseen != nil && slices.ContainsFunc(s.Config.Queues, func(q quota.Queue) bool { return q.Cohort != "" }) {
@@ -120,11 +135,13 @@ func reclaimWithYuniKorn(s *setup) *edit {
 		do.say("Merge into the partition:")
 		do.configure("    preemption: {enabled: true}")
 		undo.configure("    preemption: {enabled: false}")
+		e.rewriteAt(yunikornConfig, yunikornPartition, func(p kustomize.Node) { p.At("preemption").Set("enabled", "true") })
 	}
 	unfence := func(entry, queue, policy string) {
 		e.set("default", "policies[0].queues[%s].properties.preemption.policy", entry)
 		do.say("Set the property preemption.policy of %s to default.", queue)
 		undo.say("Set the property preemption.policy of %s to %s.", queue, policy)
+		e.rewriteAt(yunikornConfig, yunikornQueue(entry), func(q kustomize.Node) { q.At("properties").SetText("preemption.policy", "default") })
 	}
 	for _, c := range s.queueEntries() {
 		if policy := c.Text("preemption.policy"); policy == "fence" || policy == "disabled" {

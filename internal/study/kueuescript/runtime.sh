@@ -38,11 +38,20 @@ within() {
 # one_of STATE STATES is true if a state is one of the lines of STATES.
 one_of() { say "$2" | grep -Fxq -e "$1"; }
 
-# is_due NAME STATE FROM TO is true if a step has yet to be made, and false if it is in place. It stops
-# the script in any other state.
+# each_field_in STATE STATES is true if each field of a state has the value that it has in some line of STATES.
+each_field_in() {
+  printf '%s\n' "$1" "$2" | awk '
+    NR == 1 { fields = split($0, found) }
+    NR > 1 && NF == fields { for (i = 1; i <= NF; i++) if ($i == found[i]) known[i] = 1 }
+    END { for (i = 1; i <= fields; i++) if (!(i in known)) exit 1; exit fields == 0 }'
+}
+
+# is_due NAME STATE FROM TO is true if a step has yet to be made, and false if it is in place. A sync can
+# take back a part of a step, so each field counts for itself. It stops the script if one has a third value.
 is_due() {
-  if one_of "$2" "$4"; then return 1; fi
-  one_of "$2" "$3" || stop "$1 is not as the dump showed it.
+  if each_field_in "$2" "$4"; then return 1; fi
+  each_field_in "$2" "$3
+$4" || stop "$1 is not as the dump showed it.
   expected: $(say "$3" | head -n 1)
   found:    $2
 $start_again"
@@ -54,6 +63,25 @@ start_again='Dump and import the cluster again, and ask for new advice.'
 read_object() {
   state=$(retry kube get "$1" --ignore-not-found -o "jsonpath=$2") || stop "$1 cannot be read."
   state=${state:-absent}
+}
+
+# owner_of OBJECT OPTION... prints the tool that manages an object, if any.
+owner_of() {
+  retry kube get "$@" -o 'go-template=
+    {{- $labels := or .metadata.labels .metadata}}{{$annotations := or .metadata.annotations .metadata}}
+    {{- $manager := or (index $labels "app.kubernetes.io/managed-by") ""}}
+    {{- if or (index $labels "kustomize.toolkit.fluxcd.io/name") (index $labels "helm.toolkit.fluxcd.io/name")}}Flux
+    {{- else if or (index $annotations "argocd.argoproj.io/tracking-id") (index $labels "argocd.argoproj.io/instance")}}Argo CD
+    {{- else if or (eq $manager "Helm") (index $annotations "meta.helm.sh/release-name")}}Helm
+    {{- else if and (not $manager) (index $labels "app.kubernetes.io/instance")}}probably Argo CD
+    {{- end}}'
+}
+
+# accept_owner OBJECT OPTION... asks for --allow-managed if an object has an owner now, whatever the dump showed.
+accept_owner() {
+  owner=$(owner_of "$@") || stop "$1 cannot be read."
+  [ -z "$owner" ] || accept --allow-managed "$owner owns $1, so a change by hand is reverted, or fails the next upgrade \
+even after an undo. Change its manifest instead, as the folder kustomize does."
 }
 
 # change OBJECT TEMPLATE FROM TO COMMAND... is one step: COMMAND takes the object from a state to another.
@@ -69,6 +97,7 @@ change() {
     say "$object"
     say "  from: $state"
     say "  to:   $(say "$to" | head -n 1)"
+    [ "$state" = absent ] || accept_owner "$object"
     ;;
   save)
     [ "$state" = absent ] || save "$object"
@@ -262,6 +291,8 @@ configure() {
     say "$configmap in $namespace, with a restart of $manager"
     say "  from: $state"
     say "  to:   $(say "$to" | head -n 1)"
+    accept_owner "$configmap" -n "$namespace"
+    accept_owner "$manager" -n "$namespace"
     found=$(retry kube get "$manager" -n "$namespace" -o 'jsonpath={.spec.template.spec.containers[*].args}') ||
       stop "$manager cannot be read in the namespace $namespace."
     case $found in
@@ -353,11 +384,11 @@ main() {
   context=$(command kubectl config current-context 2> /dev/null) || context=
   while [ $# -gt 0 ]; do
     case $1 in
-    --allow-irreversible | --allow-evictions) allowed=$(printf '%s\n' "$allowed" "$1") ;;
+    --allow-irreversible | --allow-evictions | --allow-managed) allowed=$(printf '%s\n' "$allowed" "$1") ;;
     --dry-run) dry_run=yes ;;
     --context=?*) context=${1#*=} ;;
     *)
-      say "usage: sh ${0##*/} [--dry-run] [--context=NAME] [--allow-irreversible] [--allow-evictions]" >&2
+      say "usage: sh ${0##*/} [--dry-run] [--context=NAME] [--allow-irreversible] [--allow-evictions] [--allow-managed]" >&2
       exit 2
       ;;
     esac

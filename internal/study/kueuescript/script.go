@@ -24,6 +24,7 @@ const usage = `#
 #
 #   --dry-run       show and try the changes, and make none
 #   --context=NAME  use this context of kubectl in place of the current one
+#   --allow-managed change objects that Helm, Flux or Argo CD owns
 `
 
 // Script returns the script that makes the changes. The comments, which are lines that begin with #,

@@ -144,31 +144,36 @@ type operation struct {
 	Value Value  `json:"value,omitempty"`
 }
 
-func setOrRemove(path string, v Value) operation {
-	if v == Absent {
-		return operation{Op: "remove", Path: path}
+// replace returns the operations that take a field to a value, also if it has that already. The removal of an
+// absent field would fail, so it sets the field first.
+func replace(path string, from, to Value) []operation {
+	if to == Absent {
+		return []operation{{"add", path, from}, {Op: "remove", Path: path}}
 	}
-	return operation{"add", path, v}
+	return []operation{{"add", path, to}}
 }
 
-// jsonPatch carries no resourceVersion, which the status of a busy queue would outdate. Its tests make
-// sure that each position still holds the flavor and the resource that the import saw there.
+// locate returns the path of a limit, and tests that its position still holds the flavor and the resource that the
+// import saw there.
+func (l Limit) locate() (tests []operation, path string) {
+	flavor := fmt.Sprintf("/spec/resourceGroups/%d/flavors/%d", l.Group, l.Flavor)
+	entry := fmt.Sprintf("%s/resources/%d", flavor, l.Resource)
+	return []operation{{"test", flavor + "/name", Text(l.FlavorName)}, {"test", entry + "/name", Text(l.ResourceName)}}, entry + "/" + l.Key
+}
+
+// jsonPatch carries no resourceVersion, which the status of a busy queue would outdate.
 func (o *Object) jsonPatch(undo bool) Value {
 	var patch []operation
 	for _, f := range written(o.Fields, undo) {
-		patch = append(patch, setOrRemove("/"+strings.Join(f.Path, "/"), f.To))
+		patch = append(patch, replace("/"+strings.Join(f.Path, "/"), f.From, f.To)...)
 	}
 	for _, l := range o.Limits {
-		flavor := fmt.Sprintf("/spec/resourceGroups/%d/flavors/%d", l.Group, l.Flavor)
-		entry := fmt.Sprintf("%s/resources/%d", flavor, l.Resource)
-		quantity := Absent
+		from, to := Text(l.Quantity), Absent
 		if undo {
-			quantity = Text(l.Quantity)
+			from, to = to, from
 		}
-		patch = append(patch,
-			operation{"test", flavor + "/name", Text(l.FlavorName)},
-			operation{"test", entry + "/name", Text(l.ResourceName)},
-			setOrRemove(entry+"/"+l.Key, quantity))
+		tests, path := l.locate()
+		patch = slices.Concat(patch, tests, replace(path, from, to))
 	}
 	return encode(patch)
 }
@@ -192,13 +197,7 @@ func (c *Configuration) step(undo bool) [][]string {
 	}
 	var first [][]string
 	if c.TurnsTimeoutOn {
-		const year = "8760h0m0s"
-		endless := slices.Clone(c.Fields)
-		for i, f := range endless {
-			if slices.Equal(f.Path, []string{podsReadyKey, timeoutKey}) {
-				endless[i].To = Text(year)
-			}
-		}
+		endless := c.endless()
 		_, _, between := states(endless, nil)
 		from = append(from, between...) // where an interrupted run has left it
 		if !undo {
@@ -207,6 +206,18 @@ func (c *Configuration) step(undo bool) [][]string {
 	}
 	step := [][]string{{"configure", template}, {strings.Join(from, "\n")}, {strings.Join(to, "\n")}, {string(nested(patch))}}
 	return append(step, first...)
+}
+
+// endless returns the fields with a timeout that never passes.
+func (c *Configuration) endless() []Field {
+	const year = "8760h0m0s"
+	fields := slices.Clone(c.Fields)
+	for i, f := range fields {
+		if slices.Equal(f.Path, []string{podsReadyKey, timeoutKey}) {
+			fields[i].To = Text(year)
+		}
+	}
+	return fields
 }
 
 // steps returns the steps of a script in their order. The configuration comes first in both: a restart

@@ -185,13 +185,14 @@ func (s *steps) untriedNotes(p *Plan, w notice.Weight) notice.List {
 	}
 	var parts, sentences []string
 	for _, u := range s.all.advice.Untried {
+		timeoutIsOff := u.Name == "timeout" && !s.today.Config.PodsReady.Enabled && s.today.Policies[0].Name != "yunikorn" // which has its own
 		liftsLimit := u.Name == "borrowing" || u.Name == "user-limits"
 		switch {
 		case liftsLimit != (w == notice.MayReverse), slices.Contains(advise.NamesOf(s.all.advice.Changes), u.Name):
 		case u.IsRefused():
-			sentences = append(sentences, text.Sentence("the plan does not "+actions[u.Name]+": "+u.Reason))
+			sentences = append(sentences, text.Sentence("the plan does not "+action(u.Name, timeoutIsOff)+": "+u.Reason))
 		default:
-			parts = append(parts, actions[u.Name])
+			parts = append(parts, action(u.Name, timeoutIsOff))
 		}
 	}
 	if parts != nil {

@@ -34,8 +34,16 @@ var actions = map[string]string{
 	"longer-timeout":  "lengthen the timeout for incomplete jobs",
 }
 
+func action(name string, timeoutIsOff bool) string {
+	if name == "timeout" && timeoutIsOff {
+		return "turn on the timeout for incomplete jobs"
+	}
+	return actions[name]
+}
+
 func actionOf(changes []advise.Advice) string {
-	parts := lists.Map(advise.NamesOf(changes), func(name string) string { return actions[name] })
+	turnsOn := slices.ContainsFunc(changes, func(c advise.Advice) bool { return c.TurnsOn })
+	parts := lists.Map(advise.NamesOf(changes), func(name string) string { return action(name, turnsOn) })
 	return text.List(parts)
 }
 
@@ -74,6 +82,9 @@ func (p *Plan) Subject() string {
 // conclude decides the notes, and words the decision with its reasons.
 func (s *steps) conclude(p *Plan) {
 	notes := s.notesOf(p)
+	if p.HasPatches() {
+		notes.Add(s.advice.OwnerNotes()...)
+	}
 	p.Reasons = []string{}
 	if p.Kind == CannotTell {
 		because, more := s.obstacle(p)

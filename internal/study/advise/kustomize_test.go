@@ -1,0 +1,111 @@
+package advise
+
+import (
+	"fmt"
+	"maps"
+	"strings"
+	"testing"
+
+	"gopkg.in/yaml.v3"
+)
+
+func configMap(metadata, key, text string) string {
+	return fmt.Sprintf("--- {apiVersion: v1, kind: ConfigMap, metadata: {name: config, %s}, data: {%s: %q}}\n", metadata, key, text)
+}
+
+// patchedText returns the text that a component gives an entry of a ConfigMap, or "".
+func patchedText(t *testing.T, component []byte, key string) (text string) {
+	t.Helper()
+	var k struct{ Patches []struct{ Patch string } }
+	if err := yaml.Unmarshal(component, &k); err != nil {
+		t.Fatal(err)
+	}
+	for _, p := range k.Patches {
+		var body struct{ Data map[string]string }
+		if err := yaml.Unmarshal([]byte(p.Patch), &body); err != nil {
+			t.Fatal(err)
+		}
+		text += body.Data[key]
+	}
+	return text
+}
+
+// An import of the patched ConfigMap gives the advised policy, and the text keeps what is not simulated.
+func TestPatchedConfigurations(t *testing.T) {
+	const comment = "# the site's own\twords\n"
+	const queue = "- {apiVersion: scheduling.volcano.sh/v1beta1, kind: Queue, metadata: {name: %s}, spec: {weight: 1}}\n"
+	const leaves = "[{name: A, resources: {max: {vcore: 8, nvidia.com/gpu: 8}}}, {name: b, properties: {preemption.policy: fence}}]"
+	queues := fmt.Sprintf(queue+queue, "a", "b")
+	for _, c := range []struct{ key, text, objects, candidates string }{
+		{volcanoConfig, volcanoDump("allocate, backfill, shuffle", "proportion")[volcanoConfig+".yaml"], queues, "packing gang-admission strategy reclaim"},
+		{volcanoConfig, "actions: allocate\ntiers: [{plugins: [{name: gang}]}, {plugins: [{name: predicates}]}]", queues, "packing"},
+		{yunikornConfig, "partitions: [{name: default, queues: " + leaves + "}]", "", "packing borrowing reclaim"},
+		{yunikornConfig, "partitions: [{name: p, preemption: {enabled: false}, queues: [{name: root, queues: " + leaves + "}]}]", "", "reclaim"},
+		{"config.yaml", schedulerHeader + "profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: LeastAllocated}}}]}]", "", "packing"},
+	} {
+		siteWith := func(text string) trialSite {
+			return importSite(t, map[string]string{"nodes.yaml": twoNodes + c.objects, "config.yaml": configMap("", c.key, text)})
+		}
+		before := siteWith(comment + c.text)
+		for name := range strings.FieldsSeq(c.candidates) {
+			st := must(before.apply(name, before.today))
+			text := patchedText(t, (&Answer{advised: st.to, edits: st.edits}).schedulerFile(componentFile), c.key)
+			params := func(s *setup) map[string]string { return s.policy().Declaration.Complete(s.policy().Params) }
+			if got, want := params(siteWith(text).today), params(st.to); !maps.Equal(got, want) || !strings.Contains(text, comment) {
+				t.Errorf("%s gives\n%s\nwith %v\nwant %v", name, text, got, want)
+			}
+		}
+	}
+}
+
+func TestTheTimeoutTakesTwoCommits(t *testing.T) {
+	const key = "controller_manager_config.yaml"
+	off := fmt.Sprintf(v1beta2, ", featureGates: {DisableWaitForPodsReady: true}")
+	a := must(site{objects: configMap("", key, off)}.answerWith(t, "timeout", "packing"))
+	first, second := a.schedulerFile(componentFile), a.schedulerFile(secondComponentFile)
+	if !strings.Contains(patchedText(t, first, key), "8760h") || !strings.Contains(patchedText(t, second, key), "5m0s") || !a.edits[0].turnsOn {
+		t.Errorf("%s\n%s", first, second)
+	}
+	if lacking := a.commit().lacking; len(lacking) != 1 || lacking[0].text != packingText {
+		t.Errorf("kube-scheduler has no ConfigMap, but the component lacks %v", lacking)
+	}
+}
+
+func TestOwnersAreNamed(t *testing.T) {
+	for metadata, want := range map[string]string{
+		"labels: {kustomize.toolkit.fluxcd.io/name: q}":                                    "Flux",
+		"labels: {helm.toolkit.fluxcd.io/name: q, app.kubernetes.io/managed-by: Helm}":     "Flux",
+		"labels: {app.kubernetes.io/managed-by: Helm}":                                     "Helm",
+		"annotations: {argocd.argoproj.io/tracking-id: q}":                                 "Argo CD",
+		"labels: {app.kubernetes.io/instance: q}":                                          "Probably Argo CD",
+		"labels: {app.kubernetes.io/instance: q, app.kubernetes.io/managed-by: kustomize}": "",
+	} {
+		s := site{objects: configMap(metadata, "controller_manager_config.yaml", fmt.Sprintf(v1beta2, ""))}
+		notes := must(s.answerWith(t, "timeout")).OwnerNotes()
+		if got, _, _ := strings.Cut(strings.Join(notes.Strings(), ""), " owns ConfigMap config"); got != want {
+			t.Errorf("%s: %v, want the owner %q", metadata, notes, want)
+		}
+		if notes := must(s.answerWith(t, "borrowing")).OwnerNotes(); notes != nil {
+			t.Errorf("borrowing leaves the ConfigMap alone: %v", notes)
+		}
+	}
+}
+
+func TestBorrowingKeepsABan(t *testing.T) {
+	const banned = "{coveredResources: [cpu, nvidia.com/gpu], flavors: [{name: gpu, resources: " +
+		"[{name: cpu, nominalQuota: 8, borrowingLimit: 0}, {name: nvidia.com/gpu, nominalQuota: 0, borrowingLimit: 0}]}]}"
+	a := must(site{groups: banned, queue: "cohortName: lab"}.answerWith(t, "borrowing"))
+	for _, name := range []string{kueueFile, componentFile} {
+		if text := string(a.schedulerFile(name)); !strings.Contains(text, "/0/borrowingLimit") || strings.Contains(text, "/1/borrowingLimit") {
+			t.Errorf("%s must lift only the limit on CPUs:\n%s", name, text)
+		}
+	}
+	if left := flavorQuotas(&a.advised.file.Queues[0])[0].BorrowingLimit; left == nil || left.GPU == nil || left.CPU != nil {
+		t.Errorf("the advised scenario has the limits %+v", left)
+	}
+
+	a = must(site{groups: strings.ReplaceAll(banned, ", borrowingLimit: 0", "")}.answerWith(t, "borrowing"))
+	if caveat := a.edits[0].caveat; !strings.Contains(caveat, "no longer keeps jobs off the GPUs (queue a in flavor gpu)") {
+		t.Errorf("a queue without quota joins a cohort: %q", caveat)
+	}
+}

@@ -1,0 +1,16 @@
+package plan
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/advise"
+)
+
+func TestATimeoutThatIsOffIsTurnedOn(t *testing.T) {
+	for isOff, want := range map[bool]string{true: "turn on", false: "shorten"} {
+		if got := actionOf([]advise.Advice{{Name: "timeout", TurnsOn: isOff}}); !strings.HasPrefix(got, want) {
+			t.Errorf("%q, want %s", got, want)
+		}
+	}
+}

@@ -1,0 +1,65 @@
+package kube
+
+import (
+	"slices"
+	"strings"
+)
+
+// Sources says where the settings of a cluster come from, for those who change them.
+type Sources struct {
+	Managed    []ManagedObject
+	ConfigMaps []ConfigText
+}
+
+// ManagedObject is an object that Helm, Flux or Argo CD keeps equal to its manifest.
+type ManagedObject struct{ Kind, Name, Owner string }
+
+// ConfigText is the entry of a ConfigMap that configures Kueue or a scheduler.
+type ConfigText struct {
+	// Holds is Configuration, KubeSchedulerConfiguration, volcano-scheduler.conf or queues.yaml.
+	Holds           string
+	Name, Key, Text string
+}
+
+// Sources returns the owners of the queues, flavors and configurations, and the text of the last.
+func (d *Dump) Sources() Sources { return d.sources }
+
+// ownerOfSettings returns the tool that manages an object, or "". Flux and Argo CD also deploy Helm charts, so they
+// come first. The function owner_of in kueuescript/runtime.sh has the same rules.
+func ownerOfSettings(o *Object) string {
+	label := func(name string) string { return o.text("metadata", "labels", name) }
+	annotation := func(name string) string { return o.text("metadata", "annotations", name) }
+	switch manager := label("app.kubernetes.io/managed-by"); {
+	case label("kustomize.toolkit.fluxcd.io/name")+label("helm.toolkit.fluxcd.io/name") != "":
+		return "Flux"
+	case annotation("argocd.argoproj.io/tracking-id")+label("argocd.argoproj.io/instance") != "":
+		return "Argo CD"
+	case manager == "Helm", annotation("meta.helm.sh/release-name") != "":
+		return "Helm"
+	case manager == "" && label("app.kubernetes.io/instance") != "": // its only mark before version 3
+		return "probably Argo CD"
+	}
+	return ""
+}
+
+func (d *Dump) noteManaged(o *Object) {
+	if !slices.Contains([]string{"ClusterQueue", "Cohort", "ResourceFlavor", "Queue", "ConfigMap"}, o.Kind) {
+		return
+	}
+	if owner := ownerOfSettings(o); owner != "" {
+		d.sources.Managed = append(d.sources.Managed, ManagedObject{o.Kind, o.Name, owner})
+	}
+}
+
+func (d *Dump) noteConfigText(configMap *Object, holds, key, text string) {
+	entry := ConfigText{holds, configMap.Name, strings.Clone(key), strings.Clone(text)}
+	switch at := slices.IndexFunc(d.sources.ConfigMaps, func(c ConfigText) bool { return c.Holds == holds }); {
+	case at < 0:
+		d.sources.ConfigMaps = append(d.sources.ConfigMaps, entry)
+	case d.sources.ConfigMaps[at].Name == yunikornDefaults:
+		d.sources.ConfigMaps[at] = entry
+	default:
+		return
+	}
+	d.noteManaged(configMap)
+}
