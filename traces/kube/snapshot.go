@@ -146,6 +146,9 @@ func (c *census) jobOf(pod *Object) *members {
 	})
 	for _, run := range c.m.dump.pods.of(o.created(), key) {
 		j.done[run.role] = j.done[run.role] || run.phase == "Succeeded"
+		if run.phase == "Failed" { // its replacement comes after a backoff, also if the Job ignores the failure
+			j.need.created = 0
+		}
 	}
 	c.members[key] = j
 	c.order = append(c.order, j)

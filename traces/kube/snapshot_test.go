@@ -32,6 +32,7 @@ func podsInStates(letters, metadata, spec string) (objects string) {
 			'R': {atEight, node, "phase: Running"},
 			'I': {atEight, node, "phase: Pending"}, // pulls its image
 			'S': {atEight, node, "phase: Succeeded"},
+			'F': {atEight, node, "phase: Failed"},
 			'T': {atEight + ", deletionTimestamp: '2026-03-02T09:00:20Z'", node, "phase: Running"},
 			'W': {atEight, "", refused},
 			'G': {atEight, "schedulingGates: [{name: g}], ", refused},
@@ -150,6 +151,10 @@ func TestWhichJobsAreIncomplete(t *testing.T) {
 	demand, _ := demandOfText(t, job(indexed+"}, status: {active: 3")+podsInStates("RRR", of("Job"), ""))
 	if got := fmt.Sprint(demand.Incomplete); !strings.Contains(got, "Its other pods do not exist") {
 		t.Errorf("a Job that cannot create its last pod: %s", got)
+	}
+	demand, _ = demandOfText(t, job(indexed+"}, status: {active: 3")+podsInStates("RRRF", of("Job"), ""))
+	if demand.Incomplete != nil {
+		t.Errorf("a Job in its backoff: %v", demand.Incomplete)
 	}
 }
 

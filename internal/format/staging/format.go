@@ -38,11 +38,12 @@ const (
 	backtest    Format = "backtest.json"
 	plan        Format = "plan.json"
 	patches     Format = "-patches.sh"
+	undo        Format = "-undo.sh"
 	changes     Format = "-changes.txt"
 )
 
 func formatOf(path string) Format {
-	for _, f := range []Format{baseline, transitions, manifest, summary, sweepIndex, replay, sizing, inputs, advice, backtest, plan, patches, changes} {
+	for _, f := range []Format{baseline, transitions, manifest, summary, sweepIndex, replay, sizing, inputs, advice, backtest, plan, patches, undo, changes} {
 		if strings.HasSuffix(path, string(f)) {
 			return f
 		}

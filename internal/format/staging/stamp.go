@@ -29,7 +29,7 @@ func (f Format) stamp(data []byte, by Command) []byte {
 	case scenario:
 		data = stampLine.ReplaceAll(data, nil) // of the scenario that this one was derived from
 		at = len(data)
-	case patches, changes, HTML:
+	case patches, undo, changes, HTML:
 		at = len(data)
 	case SVG:
 		at = bytes.LastIndex(data, []byte("</svg>"))
@@ -51,7 +51,7 @@ func (f Format) comment(checksum string, by Command) []byte {
 		text += " (" + string(by) + ")"
 	}
 	switch f {
-	case scenario, patches, changes:
+	case scenario, patches, undo, changes:
 		return []byte("# " + text + "\n")
 	case SVG, HTML:
 		return []byte("<!-- " + text + " -->\n")

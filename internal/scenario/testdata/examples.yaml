@@ -411,6 +411,8 @@ seen:
   schedulerName: default-scheduler
   scoringStrategy: unset
   volcanoActions: allocate
+  managed: [{kind: Queue, name: research, owner: Flux}]
+  configMaps: [{holds: volcano-scheduler.conf, name: volcano, key: volcano-scheduler.conf, text: shortened}]
 record:
   waits: {mean: 31m}
   changes: [borrowing]

@@ -3,6 +3,8 @@ package advise
 import (
 	"fmt"
 	"maps"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -107,5 +109,19 @@ func TestBorrowingKeepsABan(t *testing.T) {
 	a = must(site{groups: strings.ReplaceAll(banned, ", borrowingLimit: 0", "")}.answerWith(t, "borrowing"))
 	if caveat := a.edits[0].caveat; !strings.Contains(caveat, "no longer keeps jobs off the GPUs (queue a in flavor gpu)") {
 		t.Errorf("a queue without quota joins a cohort: %q", caveat)
+	}
+}
+
+func TestLaterAdviceLeavesNoEarlierPatch(t *testing.T) {
+	dir := t.TempDir()
+	for _, candidate := range []string{"topology", "borrowing", "packing"} {
+		if _, err := must(site{}.answerWith(t, candidate)).Save(dir, "gangplan advise -f scenario.yaml"); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, name := range []string{kueueUndoFile, componentFile, newObjectsFile} {
+		if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
+			t.Errorf("%s remains", name)
+		}
 	}
 }
