@@ -46,7 +46,7 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 func deliveriesOf(c *sim.Config) string {
 	sum := fnv.New64a()
 	for i := range rental.OwnedNodes(c.Cluster, rental.PoolsOf(c)) {
-		fmt.Fprintln(sum, c.Cluster.Nodes[i].Allocatable, metrics.NodeHour(c, i))
+		fmt.Fprintln(sum, c.Cluster.Nodes[i].Allocatable, metrics.GPUHour(c, i))
 	}
 	for _, a := range c.Actions {
 		if a.Do == sim.DoAdd || a.Do == sim.DoRetire {

@@ -230,7 +230,7 @@ policies:
     cost.rented.partial_gang: [none]
     cost.owned: [11890.07263111111]
     cost.total: [11890.07263111111]
-    cost.per_hour: [184.20391243380604]
+    cost.per_hour: [161.45454545454547]
 - label: "backfill"
   policy: "backfill"
   digests: ["cf89739e1dec9b5d"]
@@ -455,7 +455,7 @@ policies:
     cost.rented.partial_gang: [none]
     cost.owned: [11561.43263111111]
     cost.total: [11561.43263111111]
-    cost.per_hour: [183.60682242097576]
+    cost.per_hour: [161.45454545454547]
 - label: "slurm"
   policy: "slurm"
   digests: ["ab82e60e2783f750"]
@@ -680,4 +680,4 @@ policies:
     cost.rented.partial_gang: [none]
     cost.owned: [10873.616844444445]
     cost.total: [10873.616844444445]
-    cost.per_hour: [182.2548054460659]
+    cost.per_hour: [161.45454545454547]

@@ -230,7 +230,7 @@ policies:
     cost.rented.partial_gang: [10.5]
     cost.owned: [160]
     cost.total: [452.3]
-    cost.per_hour: [113.075]
+    cost.per_hour: [137.43333333333334]
 - label: "gang"
   policy: "gang"
   digests: ["4dce7df84028ed22"]
@@ -455,7 +455,7 @@ policies:
     cost.rented.partial_gang: [10.5]
     cost.owned: [160]
     cost.total: [452.3]
-    cost.per_hour: [113.075]
+    cost.per_hour: [137.43333333333334]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["58a31f66145d8a81"]
@@ -680,4 +680,4 @@ policies:
     cost.rented.partial_gang: [10.5]
     cost.owned: [160]
     cost.total: [452.3]
-    cost.per_hour: [113.075]
+    cost.per_hour: [137.43333333333334]

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/uint128"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/sim"
@@ -20,6 +21,8 @@ type Bill struct {
 	OwnedPerHour float64
 	Priced       bool    // false if owned GPUs have no price
 	Rent         float64 // in the period, and for the work that is put off beyond it
+
+	owned float64 // for the whole period
 }
 
 // PerHour is the cost of all nodes for each hour of the period.
@@ -30,7 +33,8 @@ func (b Bill) hours() float64 { return float64(max(1, b.To-b.From)) / 3600e9 }
 // BillOf prices a run.
 func BillOf(r *sim.Result) (b Bill) {
 	b.From, b.To = billedPeriod(r)
-	b.OwnedPerHour, b.Priced = ownedPerHour(r.Config, b.From, b.To)
+	owned := OwnedBetween(r.Config, b.From, b.To)
+	b.OwnedPerHour, b.owned, b.Priced = owned.PerHour, owned.total, isPriced(r.Config)
 	_, b.Rent, _ = rentedBill(r, allUses...)
 	b.Rent += rentPutOff(r)
 	return b
@@ -41,9 +45,6 @@ func BillOf(r *sim.Result) (b Bill) {
 // mean duration are a batch, which has no period but that of its run.
 func billedPeriod(r *sim.Result) (from, to int64) {
 	c, w := r.Config, r.Window
-	if c == nil {
-		return w.From, w.To
-	}
 	endsWithRun := w.Kind == sim.WindowOwn || c.Window.Kind == sim.WindowFixed && c.Window.To == 0 && c.Until == 0
 	if !endsWithRun {
 		return w.From, w.To
@@ -94,45 +95,64 @@ func rentPutOff(r *sim.Result) float64 {
 	return float64(rent * min(1, (submitted-doneInside)/doneOutside)) // never fused
 }
 
-// NodeHour returns the price of an owned node for one hour, or 0 without prices.
-func NodeHour(c *sim.Config, node int) float64 {
+// GPUHour returns the price of one GPU of an owned node for one hour, or 0 without prices.
+func GPUHour(c *sim.Config, node int) float64 {
 	n := &c.Cluster.Nodes[node]
 	if c.Prices == nil || n.Model < 0 {
 		return 0
 	}
 	if own := hardware.Of(c).NodeHour; own != nil {
-		return own[node]
+		return own[node] / (float64(n.Allocatable[topology.GPU]) / topology.Milli)
 	}
-	return float64(float64(n.Allocatable[topology.GPU]) / topology.Milli * c.Prices.GPUHour[n.Model]) // never fused
+	return c.Prices.GPUHour[n.Model]
 }
 
-// ownedPerHour prices the owned nodes, spares too, whether they work or not. It is their mean cost between two times,
-// in ns. ok is false if some have GPUs and the scenario has no prices.
-func ownedPerHour(c *sim.Config, from, to int64) (cost float64, ok bool) {
+// isPriced reports whether a run has prices, or rents all its GPUs.
+func isPriced(c *sim.Config) bool {
 	if c == nil || c.Cluster == nil {
-		return 0, false
+		return false
 	}
-	if pools := rental.PoolsOf(c); c.Prices == nil {
-		return 0, pools != nil && lists.Sum(rental.OwnedGPUs(c.Cluster, pools)) == 0
-	}
-	_, cost = Owned(c, from, to)
-	return cost, true
+	pools := rental.PoolsOf(c)
+	return c.Prices != nil || pools != nil && lists.Sum(rental.OwnedGPUs(c.Cluster, pools)) == 0
 }
 
-// Owned returns the mean of the owned GPUs between two times, in ns, and of their cost for one hour. A node counts
-// from its delivery to its retirement. The times do not matter if no node comes or goes.
-func Owned(c *sim.Config, from, to int64) (gpus, perHour float64) {
-	absent := absentTimes(c, from, to)
-	nodesAt := map[float64]float64{} // by price, so that the order of the nodes does not show in the rounding
+// Owned is the owned nodes of a period, spares too, whether they work or not. A node counts from its delivery to its
+// retirement.
+type Owned struct {
+	GPUs, PerHour float64 // means, which do not depend on the period if no node comes or goes
+	total         float64
+}
+
+// OwnedBetween takes two times in ns. Stored baselines have the total to its last bit, so it is summed by model.
+func OwnedBetween(c *sim.Config, from, to int64) (o Owned) {
+	type rate struct {
+		model   int32
+		gpuHour float64
+	}
+	type sums struct {
+		milli  int64
+		absent uint128.Uint128 // milli-GPU x ns
+	}
+	absent, byRate := absentTimes(c, from, to), map[rate]sums{}
 	for node := range rental.OwnedNodes(c.Cluster, rental.PoolsOf(c)) {
-		present := 1 - float64(absent[int32(node)])/float64(max(1, to-from))
-		gpus += present * float64(c.Cluster.Nodes[node].Allocatable[topology.GPU]) / topology.Milli
-		nodesAt[NodeHour(c, node)] += present
+		n := &c.Cluster.Nodes[node]
+		r := rate{n.Model, GPUHour(c, node)}
+		s := byRate[r]
+		s.milli += n.Allocatable[topology.GPU]
+		s.absent.AddProduct(uint64(n.Allocatable[topology.GPU]), uint64(absent[int32(node)]))
+		byRate[r] = s
 	}
-	for _, price := range slices.Sorted(maps.Keys(nodesAt)) {
-		perHour += float64(nodesAt[price] * price) // never fused
+	byModel := func(a, b rate) int { return cmp.Or(cmp.Compare(a.model, b.model), cmp.Compare(a.gpuHour, b.gpuHour)) }
+	for _, r := range slices.SortedFunc(maps.Keys(byRate), byModel) {
+		s := byRate[r]
+		present := uint128.Product(uint64(s.milli), uint64(to-from))
+		present.Sub(s.absent)
+		gpus := (float64(s.milli) - s.absent.Float64()/float64(max(1, to-from))) / topology.Milli
+		o.GPUs += gpus
+		o.PerHour += float64(gpus * r.gpuHour) // never fused
+		o.total += float64(Hours(present) * r.gpuHour)
 	}
-	return gpus, perHour
+	return o
 }
 
 // absentTimes returns, by node, the ns between two times in which it is retired or not yet delivered.

@@ -91,10 +91,12 @@ func rentOutsideWindow(r *sim.Result) (rent float64) {
 	return rent
 }
 
-// ownedCost is ownedPerHour for the whole measurement window.
+// ownedCost covers the measurement window.
 func ownedCost(r *sim.Result) (cost float64, ok bool) {
-	perHour, ok := ownedPerHour(r.Config, r.Window.From, r.Window.To)
-	return perHour * float64(r.Window.To-r.Window.From) / 3600e9, ok
+	if !isPriced(r.Config) {
+		return 0, false
+	}
+	return OwnedBetween(r.Config, r.Window.From, r.Window.To).total, true
 }
 
 // unrentedTime returns the part of the window's account Absent that is due to pools: the
@@ -158,10 +160,14 @@ func billMetrics() []Metric {
 		Metric{TotalCost, Money, Lower, true, OwnedCost + " and " + RentedCost + " together; null if owned GPUs have no price", (*aggregates).totalCost},
 		Metric{CostPerHour, Money, Lower, true, "all nodes for each hour in which the measured jobs arrive, with the rent of work that is put off",
 			func(f *aggregates) (float64, bool) {
-				if _, isPriced := ownedCost(f.run); !isPriced { // spares a pass over the jobs
+				if !isPriced(f.run.Config) {
 					return 0, false
 				}
 				bill := BillOf(f.run)
-				return bill.PerHour(), bill.To > bill.From
+				window := OwnedBetween(f.run.Config, f.span.From, f.span.To)
+				if isConstant := bill.Rent == 0 && bill.OwnedPerHour == window.PerHour; isConstant { // rounds as in stored baselines
+					bill.From, bill.To, bill.owned = f.span.From, f.span.To, window.total
+				}
+				return (bill.owned + bill.Rent) / bill.hours(), bill.To > bill.From
 			}})
 }

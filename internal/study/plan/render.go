@@ -26,7 +26,9 @@ func (p *Plan) Answer() *answer.Answer {
 	for row := len(p.Offers) - 1; p.Mix == nil && row >= 2 && row < len(brief.Table.Rows); row-- { // the dearest offers
 		brief.SpareRows = append(brief.SpareRows, row)
 	}
-	brief.Legend = p.Offers.Sources()
+	if p.Mix == nil {
+		brief.Legend = p.Offers.Sources()
+	}
 	if len(brief.Table.Rows) > 0 && p.AsIs.Corrected && !p.ByOptions {
 		brief.Legend = append(brief.Legend, p.Correction())
 	}

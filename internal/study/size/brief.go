@@ -39,7 +39,10 @@ func (a *Answer) brief() *answer.Brief {
 	isCorrected := first.Curve[0].Corrected != nil
 	switch {
 	case len(b.Table.Rows) > 0:
-		b.TableLeads, b.Legend = true, first.Offers.Sources()
+		b.TableLeads = true
+		if first.Mix == nil {
+			b.Legend = first.Offers.Sources()
+		}
 		if isCorrected {
 			b.Legend = append(b.Legend, "The waits are adjusted by how far the simulation missed the real ones.")
 		}

@@ -214,6 +214,9 @@ func TestChoices(t *testing.T) {
 			"own 10 nodes of a100 (as today) and rent none", 120, false},
 	} {
 		f, words, perHour := choiceOf(t, "policies: [gang]\n"+c.scenario, "wait.p95_seconds<=30m")
+		if f.buysOffer() && f.Offers == nil {
+			t.Errorf("%s: the offers are not listed", name)
+		}
 		if words != c.want || math.Abs(perHour-c.perHour) > 1e-6 || f.Notes.Has(UnknownSpeed) != c.lacksSpeed {
 			t.Errorf("%s: %s for %v, want %s for %v; %q", name, words, perHour, c.want, c.perHour, f.Notes.Strings())
 		}

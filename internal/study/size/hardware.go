@@ -39,7 +39,8 @@ func (s *search) chooseHardware(f *PolicyResult) error {
 		return err
 	}
 	best := h.cheapest(anyCandidate)
-	if !f.Today.suffices() {
+	buysOffer := best != nil && best.Owned.HasOffer()
+	if !f.Today.suffices() || buysOffer {
 		f.Offers, err = h.offers()
 	}
 	if err != nil || f.Mix != nil {
@@ -57,6 +58,9 @@ func (s *search) chooseHardware(f *PolicyResult) error {
 	}
 	if q.byKind && !q.rents {
 		return s.redraw(best)
+	}
+	if q.rents && buysOffer { // the curve shows what today's kinds would cost up to that size
+		return s.visit(scan(q.positionOf(best.Owned.nodes())+1, scanPoints)...)
 	}
 	return nil
 }

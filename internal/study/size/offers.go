@@ -155,7 +155,7 @@ func (h *chooser) breakEven(i int, counts []int, rival *candidate) (*BreakEven, 
 		if err != nil {
 			return nil, err
 		}
-		if _, withSpares := metrics.Owned(bought.Config, rival.bill.From, rival.bill.To); withSpares >= rival.bill.OwnedPerHour*(1-costRounding) {
+		if withSpares := metrics.OwnedBetween(bought.Config, rival.bill.From, rival.bill.To); withSpares.PerHour >= rival.bill.OwnedPerHour*(1-costRounding) {
 			continue
 		}
 		ratio := func(at int) float64 { return float64(at+1) / (1 / speedStep) }

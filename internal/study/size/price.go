@@ -27,13 +27,13 @@ func (s *search) price(p *Purchase, today *scenario.Scenario) error {
 		}
 		period = metrics.BillOf(outcome.Result)
 	}
-	todaysGPUs, todaysCost := metrics.Owned(today.Config, period.From, period.To)
-	gpus, cost := metrics.Owned(proposed.Config, period.From, period.To)
+	before := metrics.OwnedBetween(today.Config, period.From, period.To)
+	after := metrics.OwnedBetween(proposed.Config, period.From, period.To)
 	if changes {
-		p.MeanGPUs = []float64{todaysGPUs, gpus}
+		p.MeanGPUs = []float64{before.GPUs, after.GPUs}
 	}
 	if prices != nil {
-		p.Cost, p.Currency = new((cost-todaysCost)*metrics.HoursOfMonth), prices.Currency
+		p.Cost, p.Currency = new((after.PerHour-before.PerHour)*metrics.HoursOfMonth), prices.Currency
 	}
 	return nil
 }
