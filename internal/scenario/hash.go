@@ -41,6 +41,7 @@ type identity struct {
 	Warm, Resampled     bool
 	Feedback            bool
 	Rules               []file.Rule
+	Routes              map[string]string
 	Queues              []quota.Queue
 	Cohorts             []quota.Cohort
 	Flavors             []topology.Flavor
@@ -179,7 +180,7 @@ func (id *identity) addWorkload(w *file.Workload, scale *file.Scale, traceSHA256
 	if scale.ChangesDemand() {
 		id.Growth = file.Scale{Demand: scale.Demand, SamePeaks: scale.SamePeaks, TenantDemand: scale.TenantDemand}
 	}
-	id.Resampled, id.Rules = w.Resample == "days", w.Rules
+	id.Resampled, id.Rules, id.Routes = w.Resample == "days", w.Rules, w.Queues
 	if w.Trace != nil {
 		t := *w.Trace
 		t.File, t.SHA256, t.More = traceSHA256, "", nil

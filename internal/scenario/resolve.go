@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/rental"
@@ -83,6 +84,9 @@ func Load(name string) (*Scenario, error) {
 // result, and adds its errors and notes to r. The order of the assumptions enters the keys of sweep cells.
 func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenario, error) {
 	r, files := stage.NewReport(f), &stage.Files{Open: open}
+	if f.Manifests != "" { // package manifests replaces the field
+		r.Fail(decode.At("manifests"), "only check, and commands that take the scenario with -f, read manifests: use `gangplan cluster import` here")
+	}
 	noteStated(f.NotModelled, f.Assumed, r)
 	if len(f.Rented) > 0 { // the user has done what the import's note asks for
 		r.Assumptions = r.Assumptions.Where(func(n notice.Note) bool { return n.Code != notice.NodesOfOneMoment })

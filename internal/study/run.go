@@ -52,6 +52,9 @@ type Options struct {
 
 	Progress func(share float64) // of all runs, 0 to 1, called serially; may be nil
 
+	// EachReplay sees the result of every replay, counted from 0, possibly concurrently. It may be nil.
+	EachReplay func(replay int, r *sim.Result)
+
 	laterReplay bool // only its delays are kept
 }
 
@@ -79,11 +82,13 @@ func Run(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options) (
 		done := func(share float64) { report(task, share) }
 		if replay == 0 {
 			outcomes[i], err = simulate(ctx, cfg, choices[i], opts, done)
+			opts.show(replay, outcomes[i].Result)
 			return err
 		}
 		out, err := simulate(ctx, jittered(cfg, replay), choices[i], Options{laterReplay: true, Optional: opts.Optional}, done)
 		if err == nil {
 			later[i][replay-1] = metrics.NewReplay(out.Result)
+			opts.show(replay, out.Result)
 		}
 		return err
 	})
@@ -94,6 +99,13 @@ func Run(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options) (
 		outcomes[i].Replays = later[i]
 	}
 	return outcomes, nil
+}
+
+// show passes a result, which is nil after an error, to EachReplay.
+func (o *Options) show(replay int, r *sim.Result) {
+	if o.EachReplay != nil && r != nil {
+		o.EachReplay(replay, r)
+	}
 }
 
 // attempt runs a choice. It returns errYielded if the claim asks for that.

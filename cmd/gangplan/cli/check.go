@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -9,8 +10,10 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/importer/manifests"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/study/check"
+	"github.com/gangplan/gangplan/internal/study/compare"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/spf13/cobra"
 )
@@ -23,33 +26,41 @@ type checkFlags struct {
 	summary  string
 	github   bool
 	exitZero bool
+	by       string
+	protect  []string
+	review   reviewFlags
 }
 
 func newCheck() *cobra.Command {
-	f := checkFlags{options: check.Options{Version: version()}}
+	f := checkFlags{options: check.Options{Version: version(), Load: manifests.Load}}
 	cmd := &cobra.Command{
-		Use:   "check DIR",
-		Short: "Compare scenarios with their baselines, as a CI gate",
-		Long: `Compare scenarios with their baselines, as a CI gate.
+		Use:   "check {DIR | --before DIR --after DIR --trace LOG --nodes 32x8}",
+		Short: "Review a change of manifests, or compare scenarios with baselines, as a CI gate",
+		Long: `Replay a job log under two versions of rendered manifests. The gate fails if the outcome is
+worse beyond chance, if jobs newly deadlock or never fit, or if a changed field could affect
+scheduling and is not modelled. -o markdown prints a comment for a pull request.
 
-DIR contains scenarios NAME.yaml. --update writes each one's metrics to NAME.baseline.yaml and
-its transitions to NAME.transitions.gz. Exact metrics must be equal and sampled metrics within
-their tolerance; DIR/corpus.yaml overrides this. For a run that differs, the report shows the
-first diverging transition. See docs/guides/ci.md.
+Or compare the scenarios NAME.yaml of DIR with their baselines, which --update writes. Exact
+metrics must be equal and sampled metrics within their tolerance; DIR/corpus.yaml overrides
+this, and --by outcome applies the rule for manifests instead. See docs/guides/ci.md.
 
 Exits with 1 if the gate fails.`,
-		Example: `  gangplan check testdata/corpus
+		Example: `  gangplan check --before main.yaml --after pr.yaml --trace jobs.csv --nodes 32x8 -o markdown
   gangplan check testdata/corpus --update
   gangplan check corpus --github --junit junit.xml --summary "$GITHUB_STEP_SUMMARY"`,
-		Args: exactly(1, "the folder of the corpus"),
-		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) },
+		Args: f.checkArguments,
+		RunE: f.run,
 	}
+	f.review.add(cmd.Flags())
 	flags := cmd.Flags()
+	flags.StringVar(&f.by, "by", "", "what decides for a corpus: metrics, the default, or outcome")
+	flags.StringSliceVar(&f.protect, "protect", nil, "queues that must not fare worse, as speech; or whose mean wait must not rise past a limit, as speech=2h")
+	flags.BoolVar(&f.options.AllowUnmodelled, "allow-unmodelled", false, "name the changed fields that are not modelled, but do not fail for them")
 	flags.BoolVar(&f.options.Update, "update", false, "rewrite the baselines and print the changes")
 	flags.StringSliceVar(&f.options.Scenarios, "scenario", nil, "scenarios to check, by name; default all")
 	countVar(flags, &f.options.Parallel, "parallel", 0, 0, "concurrent runs; 0 is one per processor")
 	formatVar(cmd, &f.format, gate.Formats()...)
-	flags.BoolVar(&f.gate.Verbose, "verbose", false, "print every metric with its baseline and limit")
+	flags.BoolVar(&f.gate.Verbose, "verbose", false, "print every metric with its baseline and limit, and every changed field and queue")
 	flags.StringVar(&f.junit, "junit", "", "file to write a JUnit report to")
 	flags.StringVar(&f.summary, "summary", "", "file to append a Markdown summary to, such as $GITHUB_STEP_SUMMARY")
 	flags.BoolVar(&f.github, "github", false, "print annotations for GitHub, on standard error unless the output is a table")
@@ -57,13 +68,42 @@ Exits with 1 if the gate fails.`,
 	return cmd
 }
 
-func (f *checkFlags) run(cmd *cobra.Command, dir string) error {
+// checkArguments keeps the flags for manifests and those for a corpus apart.
+func (f *checkFlags) checkArguments(cmd *cobra.Command, args []string) error {
+	if f.by != "" && f.by != "metrics" && f.by != "outcome" {
+		return fmt.Errorf("check: --by %q: expected metrics or outcome", f.by)
+	}
+	f.options.ByOutcome = f.by == "outcome" && !f.options.Update
+	ofReview := f.review.firstGiven()
+	switch {
+	case ofReview == "" && f.protect != nil && f.by != "outcome":
+		return errors.New("check: --protect needs --by outcome, or --before and --after")
+	case ofReview == "":
+		return exactly(1, "the folder of the corpus")(cmd, args)
+	case len(args) > 0:
+		return fmt.Errorf("check: --%s is for manifests and takes no corpus such as %s: expected %s", ofReview, args[0], reviewUsage)
+	case f.options.Update || f.options.Scenarios != nil || f.by == "metrics":
+		return errors.New("check: --update, --scenario and --by metrics are for a corpus: --before and --after need no baseline")
+	}
+	return nil
+}
+
+func (f *checkFlags) run(cmd *cobra.Command, args []string) (err error) {
+	if f.options.Protected, err = compare.ParseProtections(f.protect); err != nil {
+		return fmt.Errorf("check: --protect %w", err)
+	}
 	if err := f.checkFiles(); err != nil {
 		return err
 	}
 	bar := progress.New(cmd.ErrOrStderr(), "runs")
 	f.options.Progress = func(done, all int) { bar.Set(done, all, 0) }
-	g, err := check.Run(cmd.Context(), dir, f.options)
+	var g *gate.Report
+	if len(args) == 0 {
+		g, err = f.review.run(cmd, f.options)
+	} else {
+		g, err = check.Run(cmd.Context(), args[0], f.options)
+		err = withReviewHint(err, args[0])
+	}
 	bar.Clear()
 	if err != nil {
 		return err

@@ -177,7 +177,7 @@ func readScenario(cmd *cobra.Command, name string) (*file.File, error) {
 		return nil, fmt.Errorf("%s: expected the name of a scenario file", commandName(cmd))
 	}
 	if name != "-" {
-		return file.Load(name)
+		return loadWithManifests(name)
 	}
 	data, err := file.ReadText(cmd.InOrStdin())
 	if err != nil {

@@ -25,20 +25,23 @@ type batchQueue struct {
 
 // readBatchSchedulers puts the cluster's Volcano or YuniKorn before the other policies.
 func (im *importer) readBatchSchedulers() {
-	for _, read := range []func() (*file.Policy, []batchQueue){im.readVolcano, im.readYuniKorn} {
-		policy, queues := read()
-		if policy == nil || len(im.errs) > 0 {
-			continue
-		}
-		maps.DeleteFunc(policy.Params, func(_, value string) bool { return value == "" })
-		im.file.Policies = slices.Insert(im.file.Policies, 0, *policy)
-		if len(queues) > 0 && len(im.file.Queues) > 0 {
-			im.notModelled("two sets of queues: those of %s apply only where a name is in both", policy.Name)
-		} else if len(queues) > 0 {
-			im.addBatchQueues(queues)
-			im.assignBatchQueues()
-			im.assume("the queues are those of %s: other policies see one cohort with their GPU shares and limits", policy.Name)
-		}
+	im.readBatchScheduler(im.readVolcano)
+	im.readBatchScheduler(im.readYuniKorn)
+}
+
+func (im *importer) readBatchScheduler(read func() (*file.Policy, []batchQueue)) {
+	policy, queues := read()
+	if policy == nil || len(im.errs) > 0 {
+		return
+	}
+	maps.DeleteFunc(policy.Params, func(_, value string) bool { return value == "" })
+	im.file.Policies = slices.Insert(im.file.Policies, 0, *policy)
+	if len(queues) > 0 && len(im.file.Queues) > 0 {
+		im.notModelled("two sets of queues: those of %s apply only where a name is in both", policy.Name)
+	} else if len(queues) > 0 {
+		im.addBatchQueues(queues)
+		im.assignBatchQueues()
+		im.assume("the queues are those of %s: other policies see one cohort with their GPU shares and limits", policy.Name)
 	}
 }
 

@@ -20,7 +20,9 @@ type Report struct {
 	Corpus    string     `json:"corpus"` // the directory as the user gave it
 	Passed    bool       `json:"passed"`
 	Updated   bool       `json:"updated,omitempty"`
+	ByOutcome bool       `json:"by_outcome,omitempty"`
 	Scenarios []Scenario `json:"scenarios"`
+	Review    *Review    `json:"review,omitempty"` // of two versions of manifests, in place of a corpus
 }
 
 // Scenario is one scenario of the corpus. A Problem prevented the comparison and fails the gate.
@@ -44,6 +46,7 @@ type Policy struct {
 	Digests []Digest    `json:"digests,omitempty"`
 	Metrics []Metric    `json:"metrics,omitempty"`
 	Parting *Divergence `json:"first_difference,omitempty"`
+	Outcome *Outcome    `json:"outcome,omitempty"` // if the gate judges by it, and the runs differ
 }
 
 // Digest is the digest of one seed's run. A change fails only if the corpus's rules say so.
@@ -151,6 +154,11 @@ func newStep(s *rundir.Step) *Step {
 
 // Finish sets Passed. An update always passes.
 func (g *Report) Finish() {
+	if g.Review != nil {
+		g.Review.decide()
+		g.Passed = g.Review.passes()
+		return
+	}
 	g.Passed = g.Updated || !slices.ContainsFunc(g.Scenarios, func(s Scenario) bool { return s.Fails() })
 }
 
@@ -161,7 +169,7 @@ func (s *Scenario) Fails() bool {
 
 // Fails reports whether a policy fails the gate.
 func (p *Policy) Fails() bool {
-	return p.Problem != "" || p.count(Verdict.Fails) > 0 ||
+	return p.Problem != "" || p.Outcome.fails() || p.count(Verdict.Fails) > 0 ||
 		slices.ContainsFunc(p.Digests, func(d Digest) bool { return d.Verdict.Fails() })
 }
 

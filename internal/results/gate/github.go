@@ -19,6 +19,7 @@ const annotationLimit = 10
 type annotation struct {
 	file, title, text string
 	severity          float64
+	line              int // 0 is the first
 }
 
 // WriteGitHub writes workflow commands that annotate the scenario files: errors for failures and
@@ -37,16 +38,20 @@ func writeAnnotations(out *tableprint.Printer, kind string, as []annotation) (mo
 	slices.SortStableFunc(as, func(a, b annotation) int { return cmp.Compare(b.severity, a.severity) })
 	shown := min(len(as), annotationLimit)
 	for _, a := range as[:shown] {
-		out.Printf("::%s file=%s,line=1,title=%s::%s\n", kind, commandProperty(a.file), commandProperty(a.title), commandText(a.text))
+		out.Printf("::%s file=%s,line=%d,title=%s::%s\n", kind, commandProperty(a.file), max(1, a.line), commandProperty(a.title), commandText(a.text))
 	}
 	return len(as) - shown
 }
 
 func (g *Report) annotations() (errors, warnings []annotation) {
+	if r := g.Review; r != nil && !r.passes() {
+		first := r.byWeight()[0]
+		return []annotation{{file: first.File, line: first.Line, title: "gangplan check", text: r.headline()}}, nil
+	}
 	for i := range g.Scenarios {
 		s := &g.Scenarios[i]
 		if s.Problem != "" {
-			errors = append(errors, annotation{s.File, s.Name, s.Problem, math.Inf(1)})
+			errors = append(errors, annotation{s.File, s.Name, s.Problem, math.Inf(1), 0})
 		}
 		for k := range s.Policies {
 			p := &s.Policies[k]
@@ -61,7 +66,7 @@ func (g *Report) annotations() (errors, warnings []annotation) {
 }
 
 func (p *Policy) annotation(s *Scenario, updated bool) annotation {
-	a := annotation{s.File, s.Name + " · " + p.Label, p.headline(updated), 0}
+	a := annotation{s.File, s.Name + " · " + p.Label, p.headline(updated), 0, 0}
 	if p.Problem != "" {
 		a.severity = math.Inf(1)
 	}

@@ -60,13 +60,18 @@ func junitOut(text string) *junitText {
 // WriteJUnit writes the gate as JUnit XML.
 func (g *Report) WriteJUnit(w io.Writer) error {
 	all := junitSuites{Name: "gangplan check " + g.Corpus}
+	var suites []junitSuite
+	if r := g.Review; r != nil {
+		suites = append(suites, junitSuite{Name: "manifests", File: r.After.Path, Cases: []junitCase{outcomeCase("manifests", r.headline(), !r.passes())}})
+	}
 	for i := range g.Scenarios {
-		for _, s := range g.Scenarios[i].junit() {
-			s.count()
-			all.Suites = append(all.Suites, s)
-			all.Tests += s.Tests
-			all.Failures += s.Failures
-		}
+		suites = append(suites, g.Scenarios[i].junit()...)
+	}
+	for _, s := range suites {
+		s.count()
+		all.Suites = append(all.Suites, s)
+		all.Tests += s.Tests
+		all.Failures += s.Failures
 	}
 	if _, err := io.WriteString(w, xml.Header); err != nil {
 		return err
@@ -108,6 +113,9 @@ func (p *Policy) junit(s *Scenario) junitSuite {
 	if p.Problem != "" {
 		suite.Cases = append(suite.Cases, junitCase{Class: class, Name: "baseline", Failure: &junitFailure{p.Problem, string(Failed)}})
 	}
+	if p.Outcome != nil {
+		suite.Cases = append(suite.Cases, outcomeCase(class, p.Outcome.sentences(), p.Outcome.fails()))
+	}
 	for _, d := range p.Digests {
 		suite.Cases = append(suite.Cases, junitCaseOf(class, fmt.Sprintf("digest, seed %d", d.Seed), d.text(), d.Verdict))
 	}
@@ -116,6 +124,13 @@ func (p *Policy) junit(s *Scenario) junitSuite {
 		suite.Cases = append(suite.Cases, junitCaseOf(class, m.Name, m.sentence(), m.Verdict))
 	}
 	return suite
+}
+
+func outcomeCase(class, text string, fails bool) junitCase {
+	if fails {
+		return junitCaseOf(class, "outcome", text, Failed)
+	}
+	return junitCaseOf(class, "outcome", text, OK)
 }
 
 func junitCaseOf(class, name, text string, v Verdict) junitCase {

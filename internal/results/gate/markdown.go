@@ -22,6 +22,9 @@ func (g *Report) Summary(limit int) string { return g.markdown(limit, Options{})
 const truncationRoom = 200
 
 func (g *Report) markdown(limit int, o Options) string {
+	if g.Review != nil {
+		return g.Review.markdown(limit, o)
+	}
 	var b strings.Builder
 	mark := "✅"
 	if !g.Passed {
@@ -33,7 +36,7 @@ func (g *Report) markdown(limit int, o Options) string {
 	}
 	sections := append(g.sections(o, true), g.sections(o, false)...)
 	notices := g.markdownNotices()
-	if len(notices) > limit/2 {
+	if len(notices) > limit/2 || g.ByOutcome {
 		sections = append(sections, notices) // they must not displace the failures
 	} else if notices != "" {
 		sections = append([]string{notices}, sections...)
@@ -89,10 +92,11 @@ func (g *Report) markdownPolicy(scenario string, p *Policy, o Options) string {
 	var b strings.Builder
 	out := &tableprint.Printer{W: &b}
 	headline := cmp.Or(p.headline(g.Updated), allEqual)
-	out.Printf("\n### %s · %s\n\n%s\n", tableprint.MarkdownText(scenario), tableprint.MarkdownText(p.Label), tableprint.MarkdownText(headline))
+	out.Printf("\n### %s · %s\n\n%s\n", tableprint.MarkdownText(scenario), tableprint.MarkdownText(p.Label), commentText(headline))
 	for _, note := range p.Notes {
 		out.Printf("\n%s\n", tableprint.MarkdownText(note))
 	}
+	p.Outcome.write(comment{out}, o)
 	shown, more := p.shown(o, g.Updated)
 	if len(shown) > 0 {
 		heads := g.header(shown)

@@ -42,6 +42,10 @@ func (g *Report) Write(w io.Writer, format string, o Options) error {
 }
 
 func (g *Report) writeTable(out *tableprint.Printer, o Options) {
+	if g.Review != nil {
+		g.Review.write(terminal{out}, o)
+		return
+	}
 	out.Heading(g.title())
 	out.Notices(g.notices())
 	quiet := 0
@@ -80,6 +84,9 @@ func (g *Report) conclusion() string {
 	switch {
 	case g.Updated:
 		return "the baselines are up to date"
+	case !g.Passed && g.ByOutcome:
+		return fmt.Sprintf("failed: %d of %s; to accept intended changes, run gangplan check %s --update",
+			scenarios.failed, text.Count(scenarios.all, "scenario"), g.Corpus)
 	case !g.Passed:
 		return fmt.Sprintf("failed: %d of %s, %d of %s, %d of %s; to accept intended changes, run gangplan check %s --update",
 			scenarios.failed, text.Count(scenarios.all, "scenario"), runs.failed, text.Count(runs.all, "run"), metrics.failed, text.Count(metrics.all, "metric"), g.Corpus)
@@ -103,6 +110,9 @@ func (s *Scenario) silent(o Options) bool {
 
 // headline summarises the differences from the baseline, or returns "" if there are none.
 func (p *Policy) headline(updated bool) string {
+	if p.Outcome != nil && !updated {
+		return p.outcomeHeadline()
+	}
 	parts := p.counts(updated)
 	if n := p.improved(); n > 0 && !updated {
 		parts[0] += fmt.Sprintf(" (%d improved, but must be equal)", n)
@@ -190,6 +200,7 @@ func (g *Report) writePolicy(out *tableprint.Printer, scenario string, p *Policy
 	for _, note := range p.Notes {
 		out.Hanging("   ", note)
 	}
+	p.Outcome.write(terminal{out}, o)
 	shown, more := p.shown(o, g.Updated)
 	if len(shown) > 0 {
 		out.Table(g.header(shown), g.lines(shown))

@@ -23,6 +23,8 @@ type File struct {
 	Speeds   map[string]float64 `yaml:"speeds" json:",omitzero"`
 	Workload Workload           `yaml:"workload,required"`
 	Scale    Scale              `yaml:"scale"`
+	// a file or folder of [rendered manifests](../guides/ci.md#a-corpus), which give the queues and the policy
+	Manifests string `yaml:"manifests" json:",omitzero"`
 	// ClusterQueues; default: one queue, `default`, with the whole cluster and every job
 	Queues      []Queue      `yaml:"queues"`
 	Cohorts     []Cohort     `yaml:"cohorts"` // needed only for a parent or own quota

@@ -29,6 +29,8 @@ type Workload struct {
 	// users submit a job [after their previous one has ended](../guides/backtest.md#users-who-react), as in the log
 	Feedback bool   `yaml:"feedback" json:",omitzero"`
 	Rules    []Rule `yaml:"rules" json:",omitzero"`
+	// a job's queue, or else its tenant, as `NAME` or `NAMESPACE/NAME`: the queue that takes the job
+	Queues map[string]string `yaml:"queues" json:",omitzero"`
 	// written by `cluster import`, and dropped by `--trace`
 	Holes []Hole `yaml:"holes" json:",omitzero"`
 	// the time from which the trace is [complete](traces.md#what-a-log-covers), in place of its own; dropped by `--trace`

@@ -96,6 +96,7 @@ func (c *jobChecker) check(j *workloads.Job) (field, problem string) {
 	if problem = c.nameLevels(j); problem != "" {
 		return "", problem
 	}
+	c.route(j)
 	c.applyQueueLabel(j)
 	j.Queue = c.localQueueOf(j)
 	if field, problem = validate(j); problem != "" {

@@ -6,9 +6,9 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// requestsWithin returns the default requests per GPU, lowered so that no queue runs out of CPU or memory before
+// RequestsWithin returns the default requests per GPU, lowered so that no queue runs out of CPU or memory before
 // it runs out of GPUs. Otherwise a guess would make jobs wait at a real quota.
-func requestsWithin(queues []quota.Queue) topology.Resources {
+func RequestsWithin(queues []quota.Queue) topology.Resources {
 	perGPU := workloads.PerGPU()
 	for i := range queues {
 		var nominal topology.Resources

@@ -14,7 +14,7 @@ func TestGuessedRequestsExhaustNoQuota(t *testing.T) {
 	q.Nominal[topology.GPU], q.Nominal[topology.CPU] = 50_000, 200_000
 	want := workloads.PerGPU()
 	want[topology.CPU] = 4000
-	if got := requestsWithin([]quota.Queue{q}); got != want {
+	if got := RequestsWithin([]quota.Queue{q}); got != want {
 		t.Errorf("%v, want %v", got, want)
 	}
 }

@@ -114,7 +114,7 @@ func traceJobs(spec Spec, warm bool, cache *Traces, on Platform, files *stage.Fi
 	}
 	perGPU := workloads.PerGPU()
 	if spec.Cluster.Imported && on.Queues.Listed {
-		perGPU = requestsWithin(on.Queues.Queues)
+		perGPU = RequestsWithin(on.Queues.Queues)
 	}
 	list.podGPUs = shapeJobs(jobs, spec.Workload.Gang, perGPU, cluster, r)
 	resolveAllocations(jobs, log.Format, cluster, r)

@@ -37,6 +37,8 @@ type baseline struct {
 	Demand     string       `yaml:"demand,required"` // hash of the nodes and jobs alone
 	Seeds      []uint64     `yaml:"seeds,required"`
 	Policies   []basePolicy `yaml:"policies,required"`
+
+	Untested map[string]string `yaml:"untested"` // see Options.Load
 }
 
 // basePolicy is one policy. Lists have an entry for each seed.
@@ -134,7 +136,7 @@ func (v value) text() string {
 
 func newBaseline(e *entry, version string) *baseline {
 	b := &baseline{APIVersion: file.APIVersion, Kind: baselineKind, Version: release(version),
-		Hash: "sha256:" + e.scenario.Hash(), Demand: "sha256:" + e.scenario.Demand(), Seeds: e.seeds}
+		Hash: "sha256:" + e.scenario.Hash(), Demand: "sha256:" + e.scenario.Demand(), Seeds: e.seeds, Untested: e.untested}
 	for i := range e.policies {
 		p := &e.policies[i]
 		out := basePolicy{Label: p.Label, Policy: p.Name, Parameters: nonDefaultParams(p.PolicyChoice), values: e.values(p)}
@@ -173,6 +175,12 @@ func (b *baseline) write(name string) []byte {
 	fmt.Fprintf(&w, "apiVersion: %s\nkind: %s\ngangplan: %s\n", b.APIVersion, b.Kind, quoted(b.Version))
 	fmt.Fprintf(&w, "scenario: %s\ndemand: %s\n", quoted(b.Hash), quoted(b.Demand))
 	fmt.Fprintf(&w, "seeds: %s\n", flow(b.Seeds, func(s uint64) string { return strconv.FormatUint(s, 10) }))
+	if len(b.Untested) > 0 {
+		fmt.Fprintf(&w, "untested:\n")
+	}
+	for _, name := range slices.Sorted(maps.Keys(b.Untested)) {
+		fmt.Fprintf(&w, "  %s: %s\n", quoted(name), quoted(b.Untested[name]))
+	}
 	fmt.Fprintf(&w, "policies:\n")
 	for i := range b.Policies {
 		p := &b.Policies[i]

@@ -8,7 +8,9 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/compare"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -19,6 +21,13 @@ type Options struct {
 	Parallel  int      // concurrent runs; 0 means one per processor
 	Version   string   // of gangplan
 
+	ByOutcome       bool // judge by compare.Outcome, and by a metric only if a rule names it
+	Protected       []compare.Protection
+	AllowUnmodelled bool // a change that the runs cannot show does not fail the gate
+
+	// Load reads a scenario, with a checksum of each setting that its runs cannot show. Nil means scenario.Load.
+	Load func(name string) (s *scenario.Scenario, untested map[string]string, err error)
+
 	Progress func(done, all int) // called after each run, never concurrently; may be nil
 }
 
@@ -28,8 +37,11 @@ type Options struct {
 // The error is a decode.Errors for an invalid file, a *study.InternalError, or ctx's error. After
 // an error the baselines are unchanged, unless it says that some were already replaced.
 func Run(ctx context.Context, dir string, o Options) (*gate.Report, error) {
-	c, err := open(dir, o.Scenarios)
+	c, err := open(dir, &o)
 	if err != nil {
+		return nil, err
+	}
+	if err := checkProtected(o.Protected, c.configs()...); err != nil {
 		return nil, err
 	}
 	if o.Update {
@@ -38,7 +50,7 @@ func Run(ctx context.Context, dir string, o Options) (*gate.Report, error) {
 	if err := c.simulate(ctx, o); err != nil {
 		return nil, err
 	}
-	g := &gate.Report{Version: o.Version, Corpus: filepath.ToSlash(dir)}
+	g := &gate.Report{Version: o.Version, Corpus: filepath.ToSlash(dir), ByOutcome: o.ByOutcome}
 	for _, e := range c.entries {
 		g.Scenarios = append(g.Scenarios, e.compare(filepath.ToSlash(dir), o.Version))
 	}
@@ -103,11 +115,21 @@ func (c *cell) simulate(ctx context.Context, update bool) error {
 		out.log = ts
 	}
 	base := c.e.baseline.base(p.Label)
-	if base == nil || c.e.problem() != "" || base.Digests[c.seed] == measured.Digest {
+	if c.e.options.ByOutcome {
+		out.jobs = compare.JobsOfTransitions(ts, r, true)
+	}
+	if base == nil || c.e.problem() != "" {
+		return nil
+	}
+	if base.Digests[c.seed] == measured.Digest {
+		out.baseJobs = out.jobs
 		return nil
 	}
 	if was, err := findLog(c.e.record, p.Label, c.e.seeds[c.seed], base.Digests[c.seed]); err == nil {
 		out.divergence = gate.NewDivergence(c.e.configs[c.seed], c.e.seeds[c.seed], was.transitions, ts)
+		if c.e.options.ByOutcome {
+			out.baseJobs = compare.JobsOfTransitions(was.transitions, r, false)
+		}
 	}
 	return nil
 }

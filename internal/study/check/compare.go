@@ -30,6 +30,7 @@ func (e *entry) compare(dir, version string) gate.Scenario {
 	}
 	g.Notes = e.notes(dir, version)
 	g.Policies = e.comparePolicies()
+	e.compareUntested(&g)
 	return g
 }
 
@@ -117,7 +118,7 @@ func (e *entry) comparePolicy(p *policy) gate.Policy {
 	g.Digests = e.compareDigests(base, p)
 	now, seeds := e.values(p), p.metrics()
 	for _, m := range e.gated(p) {
-		compared := compareMetric(&m, e.rules.rule(&m), base.values[m.Name], now[m.Name])
+		compared := compareMetric(&m, e.ruleOf(&m), base.values[m.Name], now[m.Name])
 		if bound, cutOff := m.MedianBound(seeds...); cutOff && compared.Value == nil {
 			compared.AtLeast = &bound
 		}
@@ -133,6 +134,9 @@ func (e *entry) comparePolicy(p *policy) gate.Policy {
 		if g.Parting == nil {
 			g.Parting = p.runs[i].divergence
 		}
+	}
+	if e.options.ByOutcome && len(base.Digests) > 0 {
+		e.judgeOutcome(&g, base, p)
 	}
 	if differs(&g) && !slices.ContainsFunc(g.Digests, func(d gate.Digest) bool { return d.Verdict != gate.OK }) {
 		g.Notes = append(g.Notes, "all transitions match the baseline: only the metrics changed")

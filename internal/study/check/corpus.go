@@ -16,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/compare"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -31,6 +32,8 @@ type corpus struct {
 type entry struct {
 	name, file string
 	rules      ruleSet
+	options    *Options
+	untested   map[string]string // see Options.Load
 	scenario   *scenario.Scenario
 	configs    []*sim.Config // one for each seed
 	seeds      []uint64
@@ -52,10 +55,13 @@ type runResult struct {
 	measured    *report.Run      // nil until it is simulated
 	log         sim.Transitions  // for an update
 	divergence  *gate.Divergence // set if the digest changed and the baseline's transitions are available
+
+	jobs, baseJobs []compare.Job // for Options.ByOutcome; baseJobs is nil without the baseline's transitions
 }
 
 // open reads the named scenarios of a corpus, or all if none is named.
-func open(dir string, only []string) (*corpus, error) {
+func open(dir string, o *Options) (*corpus, error) {
+	only := o.Scenarios
 	names, orphans, err := list(dir)
 	if err != nil {
 		return nil, err
@@ -75,7 +81,7 @@ func open(dir string, only []string) (*corpus, error) {
 	}
 	for _, name := range names {
 		if slices.Contains(only, name) {
-			c.entries = append(c.entries, &entry{name: name, file: filepath.Join(dir, name+scenarioSuffix), rules: settings.of(name)})
+			c.entries = append(c.entries, &entry{name: name, file: filepath.Join(dir, name+scenarioSuffix), rules: settings.of(name), options: o})
 		}
 	}
 	return c, c.load()
@@ -144,12 +150,16 @@ func (e *entry) sibling(suffix string) string {
 }
 
 // load tolerates an unusable transitions file, which only serves to locate a divergence.
-func (e *entry) load() error {
-	s, err := scenario.Load(e.file)
+func (e *entry) load() (err error) {
+	if e.options.Load != nil {
+		e.scenario, e.untested, err = e.options.Load(e.file)
+	} else {
+		e.scenario, err = scenario.Load(e.file)
+	}
 	if err != nil {
 		return err
 	}
-	e.scenario = s
+	s := e.scenario
 	for i := range e.rules.seeds {
 		seed := s.Config.Seed + uint64(i)
 		other, err := s.WithSeed(seed)

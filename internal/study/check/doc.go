@@ -2,5 +2,6 @@
 //
 // A corpus is a directory of scenarios NAME.yaml. NAME.baseline.yaml stores every metric of every
 // run, and NAME.transitions.gz stores the transitions from which the first divergence is found. An
-// optional corpus.yaml sets seeds and tolerances. Package gate renders the result.
+// optional corpus.yaml sets seeds and tolerances. Review compares two scenarios instead, and needs no
+// baseline. Package gate renders the result.
 package check

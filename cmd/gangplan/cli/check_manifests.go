@@ -1,0 +1,123 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/internal/importer/manifests"
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
+	"github.com/gangplan/gangplan/internal/study/check"
+)
+
+const reviewUsage = "--before DIR --after DIR --trace LOG --nodes 32x8"
+
+// reviewFlags are those of check for two versions of manifests.
+type reviewFlags struct {
+	start                    startFlags
+	before, after, scheduler string
+	queues                   map[string]string
+
+	own *pflag.FlagSet
+}
+
+func (f *reviewFlags) add(flags *pflag.FlagSet) {
+	f.own = pflag.NewFlagSet("review", pflag.ContinueOnError)
+	f.own.StringVar(&f.before, "before", "", "today's rendered manifests: a file or a folder")
+	f.own.StringVar(&f.after, "after", "", "the manifests with the change")
+	f.own.StringVar(&f.scheduler, "scheduler", "", "the one to simulate if manifests configure several: kueue, volcano, yunikorn or kube-scheduler")
+	f.own.StringToStringVar(&f.queues, "queue", nil, "the queue of a name in the log, or the new name of a queue, as `NAME=QUEUE`")
+	f.own.Lookup("queue").DefValue = ""
+	f.start.add(f.own)
+	f.own.Lookup("trace").Usage = "the job log"
+	f.own.Lookup("nodes").Usage += ", or a dump"
+	flags.AddFlagSet(f.own)
+}
+
+// firstGiven returns the name of one of these flags that the user has set, or "".
+func (f *reviewFlags) firstGiven() (name string) {
+	f.own.VisitAll(func(flag *pflag.Flag) {
+		if flag.Changed {
+			name = cmp.Or(name, flag.Name)
+		}
+	})
+	return name
+}
+
+func (f *reviewFlags) run(cmd *cobra.Command, o check.Options) (*gate.Report, error) {
+	for _, name := range []string{"before", "after", "trace"} {
+		if f.own.Lookup(name).Value.String() == "" {
+			return nil, fmt.Errorf("check: --%s is missing: expected %s", name, reviewUsage)
+		}
+	}
+	before, err := manifests.Read(f.before)
+	if err != nil {
+		return nil, err
+	}
+	after, err := manifests.Read(f.after)
+	if err != nil {
+		return nil, err
+	}
+	site, err := f.site(cmd, before, after)
+	if err != nil {
+		return nil, err
+	}
+	change, err := site.Compare(before, after)
+	if err != nil {
+		return nil, err
+	}
+	return check.Review(cmd.Context(), change.Review, change.Before, change.After, o)
+}
+
+// site makes the scenario of the log and the nodes. Without --nodes, those among today's manifests are taken.
+func (f *reviewFlags) site(cmd *cobra.Command, before, after *manifests.Set) (site *manifests.Site, err error) {
+	site = &manifests.Site{Dir: ".", Scheduler: f.scheduler, Traces: &workload.Traces{}}
+	if site.Nodes, err = manifests.ReadNodes(cmp.Or(f.start.nodes, f.before)); err != nil {
+		return nil, err
+	}
+	start := f.start
+	start.isToday = true
+	if site.Nodes != nil {
+		cluster, err := site.Nodes.Cluster(before, after)
+		if err != nil {
+			return nil, err
+		}
+		start.nodes = "1x1" // the override replaces it
+		start.set = slices.Concat([]string{"cluster=" + file.Block(cluster)}, start.set)
+	}
+	if f.queues != nil {
+		start.set = slices.Concat(start.set, []string{"workload.queues=" + file.Block(f.queues)})
+	}
+	site.Base, err = start.file(cmd, "", site.Traces)
+	return site, err
+}
+
+// withReviewHint explains the error of a corpus that is a folder of manifests.
+func withReviewHint(err error, dir string) error {
+	if _, isInvalid := errors.AsType[decode.Errors](err); !isInvalid {
+		return err
+	}
+	names, _ := kubernetes.Files(dir) // Read fails for the same reasons
+	if _, invalid := manifests.Read(dir); invalid != nil || slices.ContainsFunc(names, file.IsScenario) {
+		return err
+	}
+	return fmt.Errorf("check: %s holds manifests and no scenario: to review a change of them, give %s", dir, reviewUsage)
+}
+
+// loadWithManifests reads a scenario, with the queues and the policy of any manifests that it refers to.
+func loadWithManifests(name string) (*file.File, error) {
+	f, err := file.Load(name)
+	if err != nil {
+		return nil, err
+	}
+	return manifests.Expand(f, filepath.Dir(name))
+}

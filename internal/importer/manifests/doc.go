@@ -1,0 +1,8 @@
+// Package manifests turns rendered Kubernetes manifests, as Helm and Kustomize print them, into the queues and the
+// policy of a scenario.
+//
+// Read brings the objects into a canonical form, in which order, layout and API version do not count. Site.Compare
+// lists the fields in which two versions differ, and imports each with package kubernetes, on the same nodes and
+// with the same jobs. No list says which fields are modelled: a change is simulated if making it alone changes the
+// import.
+package manifests

@@ -1,0 +1,178 @@
+package manifests
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// Objects of these kinds and groups cannot change which job runs when. An unknown kind can.
+var (
+	unrelatedKinds = strings.Fields(`Secret Service Endpoints EndpointSlice ServiceAccount CustomResourceDefinition
+		APIService Event Lease PersistentVolume PersistentVolumeClaim`)
+	unrelatedGroups = strings.Fields(`rbac.authorization.k8s.io networking.k8s.io gateway.networking.k8s.io storage.k8s.io
+		monitoring.coreos.com cert-manager.io external-secrets.io bitnami.com flowcontrol.apiserver.k8s.io`)
+)
+
+func isUnrelatedKind(k objectKey) bool {
+	return slices.Contains(unrelatedKinds, k.kind) || slices.Contains(unrelatedGroups, k.group)
+}
+
+// The kinds with which any program is installed. They matter if the program schedules, or takes GPUs.
+var (
+	programKinds      = strings.Fields(`Deployment StatefulSet DaemonSet Pod Job CronJob`)
+	installationKinds = append(strings.Fields(`ConfigMap MutatingWebhookConfiguration ValidatingWebhookConfiguration`), programKinds...)
+
+	ofScheduling = regexp.MustCompile(`(?i)kueue|volcano|yunikorn|scheduler|autoscaler|device-plugin|\.com/gpu`)
+	// programField matches the fields of a program that say what it does. The others say where and how it is run.
+	programField = regexp.MustCompile(`containers\[[^]]*\]($|\.(image$|args|command|env))|configMap|/gpu`)
+	// operationalField matches descriptions, and the settings of logs, metrics, ports and certificates.
+	operationalField = regexp.MustCompile(`^(apiVersion|description)$|\.clientConfig\.|^data\.log\.|` +
+		`\[--?(v|zap-.*|log.*|.*metrics.*|.*healthz.*|leader-elect.*)\]$|` +
+		`(^|yaml\.)(apiVersion|health|metrics|webhook|leaderElection|internalCertManagement|pprofBindAddress|tls)\b`)
+)
+
+// changes says of each difference whether the simulation covers it.
+func (p *pair) changes() (changes []gate.FieldChange) {
+	for _, d := range differences(p.before.Set, p.after.Set) {
+		o := cmp.Or(p.after.objects[d.key], p.before.objects[d.key])
+		c := gate.FieldChange{Object: d.key.String(), Field: d.path.String(), File: o.file, Line: o.line}
+		c.Effect, c.Reason = p.effectOf(d)
+		// A comment may be public, so it has no value that could be a credential.
+		showsValues := c.Effect != gate.Unrelated && len(d.path) > 0 && !confidential.MatchString(fmt.Sprint(c.Field, d.before, d.after))
+		c.Before, c.After = shown(d.before, showsValues), shown(d.after, showsValues)
+		changes = append(changes, c)
+	}
+	return changes
+}
+
+var confidential = regexp.MustCompile(`(?i)\benv\b|secret|passw|token|credential|(api|access|private).?key|://\S*@`)
+
+func (p *pair) effectOf(d difference) (_ gate.Effect, reason string) {
+	isWhole := len(d.path) == 0
+	isSwitch := p.before.Scheduler != p.after.Scheduler
+	switch {
+	case isUnrelatedKind(d.key):
+		return gate.Unrelated, ""
+	case isWhole && isSwitch && slices.Contains(installationKinds, d.key.kind) && d.key.kind != "ConfigMap":
+		return gate.Unrelated, ""
+	case isWhole && d.after == nil && d.key.kind == "Deployment" && p.maySchedule(d):
+		return gate.NotModelled, "the simulated scheduler always runs"
+	}
+	forward, backward := p.try(p.before, d, d.after), p.try(p.after, d, d.before)
+	unmodelled := lists.Distinct(slices.Concat(forward.unmodelled, backward.unmodelled))
+	switch isRead := forward.changesImport || backward.changesImport; {
+	case isRead && unmodelled != nil && !(isWhole && isSwitch):
+		return gate.NotModelled, strings.Join(unmodelled, "; ")
+	case isRead && p.whyUntested(d) != "":
+		return gate.NotModelled, p.whyUntested(d)
+	case isRead, isWhole && isSwitch && d.after == nil:
+		return gate.Simulated, ""
+	case unmodelled == nil && !p.maySchedule(d), isWhole && isSwitch && d.key.kind == "ConfigMap":
+		return gate.Unrelated, ""
+	case d.key.kind == "ClusterQueue" && strings.Contains(d.path.String(), "coveredResources"):
+		return gate.Simulated, "" // each flavor repeats them
+	}
+	return gate.NotModelled, ""
+}
+
+// A trial is what one difference alone does to the import of a version.
+type trial struct {
+	changesImport bool
+	unmodelled    []string // what the import lists as not modelled only with it, or only without it
+}
+
+func (p *pair) try(v *version, d difference, value any) trial {
+	changed, err := p.settingsOf(v.with(d, value), p.nodes.sample())
+	if err != nil {
+		return trial{changesImport: true} // the import reads the field together with another one
+	}
+	was, is := v.sampled.File.NotModelled, changed.File.NotModelled
+	onlyInOne := func(what string) bool { return slices.Contains(was, what) != slices.Contains(is, what) }
+	return trial{fingerprint(changed) != fingerprint(v.sampled), lists.Filter(slices.Concat(was, is), onlyInOne)}
+}
+
+// fingerprint covers all that a scenario takes from the settings.
+func fingerprint(s *kubernetes.Settings) string {
+	f := *s.File
+	f.Cluster, f.NotModelled, f.Assumed = file.Cluster{}, nil, nil
+	return fmt.Sprint(f.Fingerprint(), f.Policies)
+}
+
+// maySchedule reports whether a difference that the import does not read could change a real schedule.
+func (p *pair) maySchedule(d difference) bool {
+	field := d.path.String()
+	body := cmp.Or(p.after.objects[d.key], p.before.objects[d.key]).body
+	isProgram := slices.Contains(programKinds, d.key.kind)
+	isHook := valueAt(body, "metadata", "annotations", "helm.sh/hook") != nil
+	switch {
+	case operationalField.MatchString(field), isProgram && isHook:
+		return false
+	case strings.HasPrefix(field, "metadata."):
+		return d.key.kind == "Node" || ofScheduling.MatchString(field)
+	case d.key.kind == "Namespace":
+		return d.after == nil
+	case slices.Contains(installationKinds, d.key.kind) && !ofScheduling.MatchString(fmt.Sprint(body)):
+		return false
+	case isProgram && field == "spec.replicas":
+		return d.before == 0 || d.after == 0 || strings.Contains(fmt.Sprint(body), ".com/gpu")
+	case isProgram:
+		return field == "" || programField.MatchString(field)
+	}
+	return true
+}
+
+// whyUntested says what the nodes or the log lack to show the effect of a modelled difference, or returns "".
+func (p *pair) whyUntested(d difference) string {
+	field := d.path.String()
+	isOfQueue := slices.Contains([]string{"ClusterQueue", "LocalQueue", "Queue"}, d.key.kind) || strings.Contains(field, "queues[")
+	isNewObject := field == "" && d.before == nil
+	switch {
+	case isNewObject:
+	case d.key.kind == "Topology" && field != "":
+		return "both sides have the same levels"
+	case d.key.kind == "ResourceFlavor" && p.nodes.areGenerated && nodeField.MatchString(field):
+		return "the labels and taints of the nodes are unknown; give --nodes a dump"
+	case slices.ContainsFunc(p.uncounted, func(resource string) bool { return strings.Contains(field, "resources["+resource+"]") }):
+		return "only some queues have quota for it, so the simulated jobs need none"
+	case d.key.kind == "LocalQueue" && p.bypasses(d.key.namespace+"/"+d.key.name):
+		return "the log does not say which jobs use this LocalQueue"
+	case isOfQueue && p.unmatched != nil && !p.hasJobs(d):
+		return "no job of the log names this queue, and some name an unknown one; see --queue"
+	}
+	return ""
+}
+
+var nodeField = regexp.MustCompile(`^spec\.(nodeLabels|tolerations)`)
+
+// shown returns the text of a value, nil if it is absent, and "" if it is hidden.
+func shown(v any, showsValue bool) *string {
+	switch {
+	case v == nil:
+		return nil
+	case !showsValue:
+		return new("")
+	}
+	return new(flow(v))
+}
+
+// flow writes a value on one line, and only the name of each named item of a list.
+func flow(v any) string {
+	if list, isList := v.([]any); isList {
+		items := lists.Map(list, func(item any) string { return cmp.Or(textAt(item, "name"), flow(item)) })
+		return "[" + strings.Join(items, ", ") + "]"
+	}
+	if m := mappingOf(v); m != nil {
+		members := lists.Map(slices.Sorted(maps.Keys(m)), func(key string) string { return key + ": " + flow(m[key]) })
+		return "{" + strings.Join(members, ", ") + "}"
+	}
+	return cmp.Or(fmt.Sprint(v), `""`)
+}

@@ -1,0 +1,147 @@
+package manifests
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
+)
+
+// policyLabel is the label of the policy of a scenario with manifests. It stays the same if the scheduler changes,
+// so that a baseline still applies.
+const policyLabel = "manifests"
+
+// Expand returns a scenario with the queues and the policy of the manifests that it refers to, or else the scenario
+// itself. Its paths are relative to dir.
+func Expand(f *file.File, dir string) (*file.File, error) {
+	if f.Manifests == "" {
+		return f, nil
+	}
+	_, expanded, err := expand(f, dir)
+	return expanded, err
+}
+
+// Load is scenario.Load for a scenario that may refer to manifests. It also returns a checksum of each of their
+// settings whose change a run would not show.
+func Load(name string) (s *scenario.Scenario, untested map[string]string, err error) {
+	f, err := file.Load(name)
+	if err != nil {
+		return nil, nil, err
+	}
+	if f.Manifests == "" {
+		s, err = scenario.Resolve(f, filepath.Dir(name))
+		return s, nil, err
+	}
+	p, expanded, err := expand(f, filepath.Dir(name))
+	if err != nil {
+		return nil, nil, err
+	}
+	if s, err = p.resolve(expanded); err != nil {
+		return nil, nil, err
+	}
+	s.Demand = p.pooled.Demand // the labels and requests that follow from the manifests are no other nodes or jobs
+	return s, p.untested(expanded), nil
+}
+
+// untested covers the fields that are not modelled, and what the scenario infers from the manifests about the jobs.
+func (p *pair) untested(expanded *file.File) map[string]string {
+	checksums := map[string]string{}
+	add := func(name string, value ...any) {
+		checksums[name] = fmt.Sprintf("%.4x", sha256.Sum256(fmt.Append(nil, value...)))
+	}
+	effects := map[string]gate.Effect{} // the queues have the same fields, which one trial covers
+	for _, key := range sortedKeys(p.before.objects) {
+		if isUnrelatedKind(key) {
+			continue
+		}
+		for _, d := range (difference{key: key, before: p.before.objects[key].body}).leaves() {
+			name := key.String() + " " + d.path.String()
+			class := name
+			if strings.HasSuffix(key.kind, "Queue") {
+				class = key.kind + " " + d.path.String()
+			}
+			if effects[class] == "" {
+				effects[class], _ = p.effectOf(d)
+			}
+			if effects[class] == gate.NotModelled {
+				add(name, d.before)
+			}
+		}
+	}
+	for _, what := range p.before.File.NotModelled {
+		add(what)
+	}
+	add("the queues to which the jobs are submitted", p.before.routes)
+	add("the taints that the jobs tolerate", p.tolerated)
+	add("the CPU and memory that the quotas leave to a job", file.Or(expanded.Workload.Gang, file.Gang{}), p.uncounted)
+	return checksums
+}
+
+// leaves splits the removal of a value into that of each scalar within it.
+func (d difference) leaves() (all []difference) {
+	d.after = nil
+	var parts []difference
+	if list, isList := d.before.([]any); isList {
+		for i, item := range list {
+			var step any = i
+			if name := nameOfItem(item); name != "" {
+				step = itemName(name)
+			}
+			parts = append(parts, difference{key: d.key, path: d.path.to(step), before: item})
+		}
+	} else if m := mappingOf(d.before); m != nil {
+		parts = d.splitMappings(m, fields{})
+	} else {
+		return []difference{d}
+	}
+	for _, part := range parts {
+		all = append(all, part.leaves()...)
+	}
+	return all
+}
+
+func expand(f *file.File, dir string) (*pair, *file.File, error) {
+	for _, field := range []string{"queues", "cohorts", "flavors", "localQueues", "policies", "kueue", "waitForPodsReady", "admissionFairSharing", "resources"} {
+		if decode.Child(f.Node(nil), field) != nil {
+			return nil, nil, decode.Errors{f.ErrorAt(decode.At(field), "the manifests give this field: remove one of the two")}
+		}
+	}
+	manifests, err := Read(within(dir, f.Manifests))
+	if err != nil {
+		return nil, nil, err
+	}
+	site := &Site{Base: f, Dir: dir, Traces: &workload.Traces{}}
+	if from := f.Cluster.From; from != nil {
+		if site.Nodes, err = ReadNodes(within(dir, from.File)); err != nil {
+			return nil, nil, err
+		}
+	}
+	p, err := site.newPair(manifests, manifests)
+	if err != nil {
+		return nil, nil, err
+	}
+	expanded, _, err := p.files()
+	if err != nil {
+		return nil, nil, err
+	}
+	policy := expanded.Policies[0]
+	policy.As = policyLabel
+	o := &overrides{origin: manifests.Path}
+	set(o, "policies", []file.Policy{policy})
+	set(o, "assumed", append(p.notes().Strings(), expanded.Assumed...))
+	expanded, err = o.apply(expanded)
+	return p, expanded, err
+}
+
+func within(dir, name string) string {
+	if filepath.IsAbs(name) {
+		return name
+	}
+	return filepath.Join(dir, name)
+}

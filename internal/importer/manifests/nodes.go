@@ -1,0 +1,177 @@
+package manifests
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/traces/kube"
+)
+
+const hostnameLabel = "kubernetes.io/hostname"
+
+type node = kube.Item[kube.Node]
+
+// Nodes are the nodes on which both versions run.
+type Nodes struct {
+	items  []node
+	levels []kubernetes.LevelLabel // nil if the import finds them
+
+	areGenerated bool // they are no Node objects, so their labels are assumed
+	arePooled    bool // they are divided among several flavors
+}
+
+// ReadNodes reads the Node objects of a dump. It returns nil if the path is no folder, YAML or JSON, or has none.
+func ReadNodes(path string) (*Nodes, error) {
+	info, err := os.Stat(path)
+	if err != nil || !info.IsDir() && !slices.Contains([]string{".json", ".yaml", ".yml"}, filepath.Ext(path)) {
+		return nil, nil // the reader of other nodes reports a missing file
+	}
+	d, err := kubernetes.Read(path)
+	if err != nil || len(d.Nodes) == 0 {
+		return nil, err
+	}
+	return &Nodes{items: d.Nodes}, nil
+}
+
+// Cluster returns the nodes as a scenario has them. A network does not change with its description, so the version
+// that knows most levels gives them for all.
+func (n *Nodes) Cluster(versions ...*Set) (cluster file.Cluster, err error) {
+	for _, s := range versions {
+		own := *s.dump
+		settings, err := n.importWith(&own, "")
+		if err != nil {
+			return cluster, err
+		}
+		if len(settings.File.Cluster.Levels) > len(cluster.Levels) {
+			cluster = settings.File.Cluster
+		}
+	}
+	return cluster, nil
+}
+
+func (n *Nodes) importWith(d *kube.Dump, scheduler string) (*kubernetes.Settings, error) {
+	d.Nodes = slices.Clone(n.items)
+	for i := range d.Nodes { // the import adds the labels of HyperNodes
+		d.Nodes[i].T.Metadata.Labels = maps.Clone(d.Nodes[i].T.Metadata.Labels)
+	}
+	return kubernetes.ReadSettings(d, scheduler, n.levels...)
+}
+
+// sample returns one node of each kind, on which many imports are quick.
+func (n *Nodes) sample() *Nodes {
+	kinds := lists.GroupBy(n.items, func(item node) string {
+		isReady := slices.ContainsFunc(item.T.Status.Conditions, func(c kube.Condition) bool { return c.Type == "Ready" && c.Status == "True" })
+		return fmt.Sprint(slices.Sorted(maps.Keys(item.T.Status.Allocatable)), item.T.Spec.Unschedulable, isReady)
+	})
+	return &Nodes{items: lists.Map(kinds, func(same []node) node { return same[0] }), levels: n.levels}
+}
+
+// generateNodes makes Node objects of a scenario's cluster, with the labels that today's flavors select and those of
+// either version's Topologies.
+func generateNodes(c *topology.Cluster, before, after *Set) *Nodes {
+	n := &Nodes{areGenerated: true}
+	for _, name := range c.Levels[:c.HostLevel()] {
+		n.levels = append(n.levels, kubernetes.LevelLabel{Name: name, Label: "gangplan.io/" + name})
+	}
+	pools, gpu := poolsOf(before.dump)
+	if pools == nil {
+		pools, gpu = poolsOf(after.dump)
+	}
+	n.arePooled = len(pools) > 1
+	for i := range c.Nodes {
+		from := &c.Nodes[i]
+		labels := map[string]string{hostnameLabel: from.Name}
+		for k, level := range n.levels {
+			labels[level.Label] = from.Path[k]
+		}
+		for _, t := range slices.Concat(after.dump.Topologies, before.dump.Topologies) {
+			labelDomains(labels, &t.T, from.Path)
+		}
+		maps.Copy(labels, poolAt(pools, (float64(i)+0.5)/float64(len(c.Nodes))))
+		maps.Copy(labels, from.Labels)
+		n.items = append(n.items, nodeObject(from, labels, gpu))
+	}
+	return n
+}
+
+func nodeObject(from *topology.Node, labels map[string]string, gpu string) node {
+	out := node{Object: kube.Object{Kind: "Node", Name: from.Name}}
+	out.T.Metadata.Labels = labels
+	has := from.Allocatable
+	out.T.Status.Allocatable = kube.Amounts{gpu: fmt.Sprint(has[topology.GPU] / topology.Milli), "cpu": fmt.Sprint(has[topology.CPU], "m"),
+		"memory": fmt.Sprint(has[topology.Memory]), "pods": fmt.Sprint(has[topology.Pods])}
+	for name, amount := range from.Extended {
+		out.T.Status.Allocatable[name] = fmt.Sprint(amount)
+	}
+	for _, t := range from.Taints {
+		out.T.Spec.Taints = append(out.T.Spec.Taints, kube.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
+	}
+	return out
+}
+
+// labelDomains pairs the levels of a Topology with the domains of a node, from the lowest.
+func labelDomains(labels map[string]string, t *kube.Topology, domains []string) {
+	for _, level := range slices.Backward(t.Spec.Levels) {
+		if level.NodeLabel != hostnameLabel {
+			labels[level.NodeLabel] = cmp.Or(strings.Join(domains, "."), "all")
+			domains = domains[:max(0, len(domains)-1)]
+		}
+	}
+}
+
+// A pool is the nodes that some flavors select.
+type pool struct {
+	labels map[string]string
+	quota  int64 // milli-GPU
+}
+
+// poolsOf returns the pools of the flavors with GPU quota, and the name of that resource.
+func poolsOf(d *kube.Dump) (pools []pool, gpu string) {
+	var groups []kube.ResourceGroup
+	for i := range d.Queues {
+		groups = append(groups, d.Queues[i].T.Spec.ResourceGroups...)
+	}
+	for i := range d.Cohorts {
+		groups = append(groups, d.Cohorts[i].T.Spec.ResourceGroups...)
+	}
+	quotas := map[string]int64{} // by flavor
+	for _, g := range groups {
+		for _, f := range g.Flavors {
+			for _, r := range lists.Filter(f.Resources, func(r kube.ResourceQuota) bool { return kube.ResourceOf(r.Name) == topology.GPU }) {
+				milli, _ := kube.Quantity(topology.CPU, r.NominalQuota)
+				quotas[f.Name] += milli
+				gpu = max(gpu, r.Name) // any choice that does not depend on the order
+			}
+		}
+	}
+	byLabels := map[string]pool{}
+	for i := range d.Flavors {
+		if f := &d.Flavors[i]; quotas[f.Name] > 0 {
+			key := fmt.Sprint(f.T.Spec.NodeLabels)
+			byLabels[key] = pool{f.T.Spec.NodeLabels, byLabels[key].quota + quotas[f.Name]}
+		}
+	}
+	pools = lists.Map(slices.Sorted(maps.Keys(byLabels)), func(key string) pool { return byLabels[key] })
+	return pools, cmp.Or(gpu, topology.GPU.String())
+}
+
+// poolAt divides the range from 0 to 1 among the pools by their quota, and returns the labels at a position.
+func poolAt(pools []pool, position float64) map[string]string {
+	rest := position * float64(lists.Sum(lists.Map(pools, func(p pool) int64 { return p.quota })))
+	for _, p := range pools {
+		rest -= float64(p.quota)
+		if rest < 0 {
+			return p.labels
+		}
+	}
+	return nil
+}

@@ -1,0 +1,234 @@
+package manifests
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/traces/kube"
+)
+
+// Set is one version of the manifests.
+type Set struct {
+	Path string
+
+	dump    *kube.Dump // of the files as they are, for the positions of errors
+	objects map[objectKey]*object
+}
+
+// objectKey identifies an object across API versions.
+type objectKey struct{ group, kind, namespace, name string }
+
+// String names an object as kubectl does.
+func (k objectKey) String() string {
+	return (&kube.Object{Kind: k.kind, Namespace: k.namespace, Name: k.name}).String()
+}
+
+// fields is a YAML mapping. Its values are fields, []any, embedded and scalars.
+type fields = map[string]any
+
+// embedded is a YAML document in an entry of a ConfigMap.
+type embedded fields
+
+// MarshalYAML makes the document a string again.
+func (e embedded) MarshalYAML() (any, error) {
+	text, err := yaml.Marshal(fields(e))
+	return string(text), err
+}
+
+type object struct {
+	file string
+	line int
+	body fields
+	text []byte // body as YAML, once the import has needed it
+}
+
+// Read reads a file, or the YAML and JSON files under a folder. An error in a file has its line.
+func Read(path string) (*Set, error) {
+	names, err := kubernetes.Files(path)
+	if err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(names, func(name string) bool { return filepath.Base(name) == "Chart.yaml" }) {
+		return nil, fmt.Errorf("%s holds a Helm chart: expected rendered manifests, as `helm template` prints them", path)
+	}
+	s := &Set{Path: path, dump: &kube.Dump{}, objects: map[objectKey]*object{}}
+	for _, name := range names {
+		if strings.TrimSuffix(filepath.Base(name), filepath.Ext(name)) == "kustomization" {
+			return nil, fmt.Errorf("%s:1: the folder is not rendered: expected the output of `kubectl kustomize %s`", name, filepath.Dir(name))
+		}
+	}
+	for _, name := range names {
+		if err := s.addFile(name); err != nil {
+			return nil, err
+		}
+	}
+	if len(s.objects) == 0 {
+		return nil, fmt.Errorf("%s has no objects: expected rendered manifests; check the step that rendered them", path)
+	}
+	s.normalize()
+	return s, nil
+}
+
+func (s *Set) addFile(name string) error {
+	f, err := os.Open(name)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	if err := s.dump.Add(name, f); err != nil { // it also bounds the size of the file
+		return err
+	}
+	data, err := os.ReadFile(name)
+	if err != nil {
+		return err
+	}
+	for document, invalid := range decode.Documents(name, string(data)) {
+		if invalid != nil {
+			return invalid
+		}
+		if err := s.addNode(name, document.Content[0]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addNode adds an object, or those of a list.
+func (s *Set) addNode(file string, n *yaml.Node) error {
+	n = decode.Resolve(n)
+	if kind := decode.Child(n, "kind"); kind != nil && strings.HasSuffix(kind.Value, "List") && decode.Child(n, "items") != nil {
+		n = decode.Child(n, "items")
+	}
+	if n.Kind != yaml.MappingNode {
+		for _, item := range decode.Items(n) {
+			if err := s.addNode(file, item); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	body, isBounded := valueOf(n)
+	if !isBounded {
+		return decode.Errorf(file, n.Line, n.Column, "", "aliases expand to more than %d values: write the object out", decode.MaxAliased)
+	}
+	s.objects[keyOf(body)] = &object{file: file, line: n.Line, body: body}
+	return nil
+}
+
+// valueOf converts a mapping. Of a repeated key the last counts, as in kubectl, since charts repeat labels.
+func valueOf(mapping *yaml.Node) (_ fields, isBounded bool) {
+	budget := decode.MaxAliased
+	var convert func(n *yaml.Node) any
+	convert = func(n *yaml.Node) any {
+		budget--
+		n = decode.Resolve(n)
+		switch {
+		case budget < 0:
+			return nil
+		case n.Kind == yaml.MappingNode:
+			out := fields{}
+			for _, m := range decode.Members(n) {
+				out[m.Key.Value] = convert(m.Value)
+			}
+			return out
+		case n.Kind == yaml.SequenceNode:
+			out := []any{}
+			for _, item := range n.Content {
+				out = append(out, convert(item))
+			}
+			return out
+		}
+		var scalar any
+		if tag := n.ShortTag(); tag == "!!str" || tag == "!!timestamp" || n.Decode(&scalar) != nil {
+			return n.Value
+		}
+		return scalar
+	}
+	body := mappingOf(convert(mapping))
+	return body, budget >= 0
+}
+
+// namespacedPolicy lists the kinds of the schedulers' own groups that have a namespace. Kustomize gives one to
+// every custom resource, and the API server drops it from the others.
+var namespacedPolicy = []string{"LocalQueue", "Workload", "PodGroup"}
+
+func keyOf(body fields) objectKey {
+	k := objectKey{kind: textAt(body, "kind"), namespace: textAt(body, "metadata", "namespace")}
+	k.name = cmp.Or(textAt(body, "metadata", "name"), textAt(body, "metadata", "generateName"))
+	if group, _, hasGroup := strings.Cut(textAt(body, "apiVersion"), "/"); hasGroup {
+		k.group = group
+	}
+	switch isPolicy := k.group == kueueGroup || k.group == "scheduling.volcano.sh"; {
+	case k.kind == "" && body["partitions"] != nil:
+		k.kind = "queues.yaml"
+	case k.kind == "":
+		k.kind = "volcano-scheduler.conf"
+	case isPolicy && slices.Contains(namespacedPolicy, k.kind):
+		k.namespace = cmp.Or(k.namespace, "default")
+	case isPolicy:
+		k.namespace = ""
+	}
+	return k
+}
+
+// mappingOf returns nil for a value that is no mapping.
+func mappingOf(v any) fields {
+	if e, isEmbedded := v.(embedded); isEmbedded {
+		return e
+	}
+	m, _ := v.(fields)
+	return m
+}
+
+func valueAt(v any, path ...string) any {
+	for _, key := range path {
+		v = mappingOf(v)[key]
+	}
+	return v
+}
+
+func textAt(v any, path ...string) string {
+	if v = valueAt(v, path...); v == nil {
+		return ""
+	}
+	return fmt.Sprint(v)
+}
+
+// sortedKeys orders objects by kind and name, but ConfigMaps last: the import takes the first version of Kueue that
+// it finds, and the image is more reliable than a chart's label.
+func sortedKeys(objects map[objectKey]*object) []objectKey {
+	order := func(k objectKey) string { return fmt.Sprint(k.kind == "ConfigMap", k, k.group) }
+	return slices.SortedFunc(maps.Keys(objects), func(a, b objectKey) int { return cmp.Compare(order(a), order(b)) })
+}
+
+// dumpOf hands canonical objects to the reader of package kube.
+func dumpOf(objects map[objectKey]*object) (*kube.Dump, error) {
+	d := &kube.Dump{}
+	for _, key := range sortedKeys(objects) {
+		o := objects[key]
+		if key.kind == "Node" || isUnrelatedKind(key) {
+			continue
+		}
+		if o.text == nil {
+			text, err := yaml.Marshal(o.body)
+			if err != nil {
+				return nil, err
+			}
+			o.text = text
+		}
+		if err := d.Add(o.file, bytes.NewReader(o.text)); err != nil {
+			return nil, err
+		}
+	}
+	return d, nil
+}

@@ -1,0 +1,168 @@
+package manifests
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
+)
+
+// routeJobs finds the queue of the log's jobs in each version. A job keeps the queue to which it is submitted today,
+// so it waits for ever if the change removes or renames that queue.
+func (p *pair) routeJobs() error {
+	p.before.routes, p.after.routes = map[string]string{}, map[string]string{}
+	if w := &p.Base.Workload; w.Trace == nil || w.Jobs != nil { // listed jobs name the scenario's queues
+		p.before.routes, p.after.routes = w.Queues, w.Queues
+		return nil
+	}
+	jobs := map[string]int{} // by workload.SubmittedTo
+	for j := range p.pooled.Config.NumJobs() {
+		jobs[workload.SubmittedTo(p.pooled.Config.Template(j))]++
+	}
+	names := slices.Sorted(maps.Keys(jobs))
+	if err := p.checkStated(names); err != nil {
+		return err
+	}
+	for _, name := range names {
+		stated := cmp.Or(p.Base.Workload.Queues[name], p.Base.Workload.Queues[withoutNamespace(name)])
+		today := cmp.Or(p.before.find(name), p.before.find(stated), p.before.fallback(name, names))
+		next := p.after.find(stated)
+		switch keepsQueues := today != "" && p.before.Scheduler == p.after.Scheduler; {
+		case next != "":
+		case !keepsQueues:
+			next = cmp.Or(p.after.find(name), p.after.find(today), p.after.fallback(name, names))
+		case p.before.find(name) == "" && p.after.find(name) != "": // the tenant gets a queue of its own
+			next = p.after.find(name)
+		case p.after.clusterQueueOf(today) != "":
+			next = today
+		}
+		losesQueue := today != "" && p.before.Scheduler == p.after.Scheduler
+		if p.before.File.Queues != nil {
+			p.before.routes[name] = cmp.Or(today, gate.NoQueue)
+		}
+		if p.after.File.Queues != nil || losesQueue {
+			p.after.routes[name] = cmp.Or(next, gate.NoQueue)
+		}
+		if today == "" && next == "" && p.before.File.Queues != nil {
+			p.unmatched = append(p.unmatched, cmp.Or(name, "no name"))
+			p.unmatchedJobs += jobs[name]
+		}
+	}
+	if len(p.unmatched) == len(names) {
+		queues := lists.Map(p.before.File.Queues, func(q file.Queue) string { return q.Name })
+		return fmt.Errorf("%s: no job of the log is in one of its queues (%s); the log has %s: name the column with --columns queue=COLUMN, "+
+			"or pair the names with --queue NAME=QUEUE or workload.queues", p.before.Path, text.Few(queues, maxListed), text.Few(p.unmatched, maxListed))
+	}
+	return nil
+}
+
+const maxListed = 4
+
+func withoutNamespace(name string) string { return name[strings.IndexByte(name, '/')+1:] }
+
+// checkStated rejects a mistyped entry of workload.queues, which would have no effect.
+func (p *pair) checkStated(names []string) error {
+	names = lists.Distinct(slices.Concat(names, lists.Map(names, withoutNamespace)))
+	for _, name := range slices.Sorted(maps.Keys(p.Base.Workload.Queues)) {
+		queue := p.Base.Workload.Queues[name]
+		if !slices.Contains(names, name) {
+			return fmt.Errorf("%s=%s: no job of the log has the queue or tenant %q%s", name, queue, name, text.Hint(name, names))
+		}
+		if p.before.find(queue) == "" && p.after.find(queue) == "" {
+			return fmt.Errorf("%s=%s: the manifests have no queue %q", name, queue, queue)
+		}
+	}
+	return nil
+}
+
+// clusterQueueOf returns the queue that has a name, or to which a LocalQueue of that name leads, or "".
+func (v *version) clusterQueueOf(name string) string {
+	if l := lists.Find(v.File.LocalQueues, func(l *file.LocalQueue) bool { return l.Name == name }); l != nil {
+		return l.ClusterQueue
+	}
+	if slices.ContainsFunc(v.File.Queues, func(q file.Queue) bool { return q.Name == name }) {
+		return name
+	}
+	return ""
+}
+
+// find returns the LocalQueue or queue that a name in a log most likely means, or "".
+func (v *version) find(submitted string) string {
+	submitted = strings.ToLower(submitted) // as the names of objects are
+	namespace, _, _ := strings.Cut(submitted, "/")
+	name := strings.TrimPrefix(withoutNamespace(submitted), "root.")
+	byNamespace := name == "" || name == namespace // the log has no queue
+	for _, matches := range []func(l file.LocalQueue) bool{
+		func(l file.LocalQueue) bool { return l.Name == namespace+"/"+name },
+		func(l file.LocalQueue) bool { return withoutNamespace(l.Name) == name },
+		func(l file.LocalQueue) bool { return l.ClusterQueue == name },
+		func(l file.LocalQueue) bool { return byNamespace && l.Name == namespace+"/"+file.DefaultQueue },
+		func(l file.LocalQueue) bool { return byNamespace && strings.HasPrefix(l.Name, namespace+"/") },
+	} {
+		found := lists.Filter(v.File.LocalQueues, matches)
+		if len(found) == 1 {
+			return found[0].Name
+		}
+		if len(lists.GroupBy(found, func(l file.LocalQueue) string { return l.ClusterQueue })) == 1 {
+			return found[0].ClusterQueue
+		}
+	}
+	name = cmp.Or(name, namespace)
+	leaves := lists.Filter(v.File.Queues, func(q file.Queue) bool { return strings.HasSuffix(q.Name, "."+name) })
+	if v.clusterQueueOf(name) == "" && len(leaves) == 1 { // of YuniKorn's tree
+		return leaves[0].Name
+	}
+	return v.clusterQueueOf(name)
+}
+
+// fallback returns the queue of a name that matches none, or "". That is the only queue if no name of the log
+// matches, and Volcano's or YuniKorn's default queue for a job without any name.
+func (v *version) fallback(name string, all []string) string {
+	isFound := func(name string) bool { return v.find(name) != "" }
+	switch {
+	case len(v.File.Queues) == 1 && !slices.ContainsFunc(all, isFound):
+		return v.find(v.File.Queues[0].Name)
+	case name == "" && v.Scheduler != kubernetes.Kueue && len(all) > 1:
+		return v.find(file.DefaultQueue)
+	}
+	return ""
+}
+
+// bypasses reports whether jobs go straight to the ClusterQueue of one of today's LocalQueues.
+func (p *pair) bypasses(localQueue string) bool {
+	return p.before.Scheduler == p.after.Scheduler && p.before.routesTo(p.before.clusterQueueOf(localQueue))
+}
+
+func (v *version) routesTo(queue string) bool {
+	return slices.Contains(slices.Collect(maps.Values(v.routes)), queue)
+}
+
+// hasJobs reports whether jobs of the log use the queue in which a difference lies.
+func (p *pair) hasJobs(d difference) bool {
+	name := strings.TrimPrefix(d.key.namespace+"/"+d.key.name, "/")
+	for i, step := range d.path {
+		if item, isItem := step.(itemName); isItem && d.path[i-1] == "queues" {
+			name = string(item)
+		}
+	}
+	queue := p.before.find(name)
+	return p.before.routesTo(queue) || p.before.routesTo(p.before.clusterQueueOf(queue))
+}
+
+// addNoQueue gives a scenario the queue in which jobs without one wait.
+func addNoQueue(f *file.File) {
+	q := file.Queue{Name: gate.NoQueue, StopPolicy: "Hold", Quota: &file.Quota{GPU: new(file.Milli), Pods: new(int64(1))}}
+	if len(f.Flavors) > 0 {
+		q.ResourceGroups = []file.ResourceGroup{{Flavors: []file.FlavorQuota{{Name: f.Flavors[0].Name, Quota: q.Quota}}}}
+		q.Quota = nil
+	}
+	f.Queues = append(slices.Clip(f.Queues), q)
+}

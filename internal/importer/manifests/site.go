@@ -1,0 +1,191 @@
+package manifests
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
+)
+
+// Site is what manifests do not say.
+type Site struct {
+	Base      *file.File // the cluster and the jobs, without queues
+	Dir       string     // to which the paths of Base are relative
+	Nodes     *Nodes     // those of Base as objects; nil if they come from no dump
+	Scheduler string     // the one to simulate if the manifests configure several; may be ""
+	Traces    *workload.Traces
+}
+
+// Change is two versions of the manifests of a site.
+type Change struct {
+	Before, After *scenario.Scenario // each has one policy
+	Review        gate.Review        // without an outcome
+}
+
+// version is a Set with its import.
+type version struct {
+	*Set
+	*kubernetes.Settings
+
+	sampled *kubernetes.Settings // on Nodes.sample
+	routes  map[string]string    // as workload.queues
+}
+
+// pair holds what both versions share. It follows from today's version, under which the logged jobs did run.
+type pair struct {
+	*Site
+	before, after *version
+
+	pooled  *scenario.Scenario // of Base
+	nodes   *Nodes
+	cluster file.Cluster
+
+	tolerated     []file.Taint // by every job
+	uncounted     []string     // the resources for which jobs need no quota
+	unmatched     []string     // the names in the log that lead to no queue in either version
+	unmatchedJobs int
+}
+
+// Compare lists the changed fields, and makes a scenario of each version. The run times of a log are those under
+// the first. An error in a manifest has its file and line.
+func (s *Site) Compare(before, after *Set) (*Change, error) {
+	p, err := s.newPair(before, after)
+	if err != nil {
+		return nil, err
+	}
+	c := &Change{Review: gate.Review{Before: p.before.side(), After: p.after.side(), Changes: p.changes()}}
+	today, next, err := p.files()
+	if err != nil {
+		return nil, err
+	}
+	if c.Before, err = s.resolve(today); err != nil {
+		return nil, err
+	}
+	if c.After, err = s.resolve(next); err != nil {
+		return nil, err
+	}
+	c.Review.Findings = notice.Findings(p.notes())
+	return c, nil
+}
+
+func (s *Site) resolve(f *file.File) (*scenario.Scenario, error) {
+	return scenario.ResolveSharing(f, s.Dir, s.Traces)
+}
+
+func (v *version) side() gate.Side {
+	return gate.Side{Path: v.Path, Scheduler: cmp.Or(v.Scheduler, kubernetes.KubeScheduler)}
+}
+
+func (s *Site) newPair(before, after *Set) (p *pair, err error) {
+	p = &pair{Site: s, nodes: s.Nodes}
+	unrouted := *s.Base
+	unrouted.Workload.Queues, unrouted.Manifests = nil, ""
+	if p.pooled, err = s.resolve(&unrouted); err != nil {
+		return nil, err
+	}
+	if p.nodes == nil {
+		p.nodes = generateNodes(p.pooled.Config.Cluster, before, after)
+	}
+	if p.before, err = p.newVersion(before); err != nil {
+		return nil, err
+	}
+	if p.after, err = p.newVersion(after); err != nil {
+		return nil, err
+	}
+	if p.after.Scheduler == "" {
+		return nil, fmt.Errorf("%s configures no scheduler: expected the queues or the configuration of %s",
+			after.Path, text.Alternatives(kubernetes.SchedulerNames()))
+	}
+	if p.cluster, err = p.nodes.Cluster(before, after); err != nil {
+		return nil, err
+	}
+	p.cluster.Objects = s.Base.Cluster.Objects
+	if p.nodes.areGenerated {
+		for i := range p.cluster.Nodes {
+			p.cluster.Nodes[i].GPUModel = p.pooled.Config.Cluster.Nodes[i].GPUModel
+		}
+	}
+	p.tolerated, p.uncounted = p.toleratedTaints(), uncountedResources(p.before.File)
+	if p.before.Scheduler != kubernetes.Kueue {
+		p.uncounted = uncountedResources(p.after.File)
+	}
+	return p, p.routeJobs()
+}
+
+func (p *pair) newVersion(s *Set) (*version, error) {
+	own := *s.dump
+	written, err := p.nodes.importWith(&own, p.Scheduler)
+	if err != nil {
+		return nil, err
+	}
+	if err := written.Validate(); err != nil {
+		return nil, err
+	}
+	v := &version{Set: s}
+	if v.Settings, err = p.settingsOf(s.objects, p.nodes); err != nil {
+		return nil, err
+	}
+	v.sampled, err = p.settingsOf(s.objects, p.nodes.sample())
+	return v, err
+}
+
+func (p *pair) settingsOf(objects map[objectKey]*object, nodes *Nodes) (*kubernetes.Settings, error) {
+	d, err := dumpOf(objects)
+	if err != nil {
+		return nil, err
+	}
+	return nodes.importWith(d, p.Scheduler)
+}
+
+// notes says what was assumed to bring the manifests, the nodes and the log together.
+func (p *pair) notes() (notes notice.List) {
+	if p.unmatched != nil {
+		notes.Add(notice.Doubt("unmatched-queues", "the manifests have no queue for %s of the log (%s), which run on neither side",
+			text.Count(p.unmatchedJobs, "job"), text.Few(p.unmatched, maxListed)).WithRemedy(": ", "--queue NAME=QUEUE assigns them"))
+	}
+	if unknown := p.flavorsWithoutNodes(); unknown != nil && p.nodes.areGenerated {
+		notes.Add(notice.Doubt("unknown-node-labels", "no node is taken to have the new labels of flavor %s", text.Few(unknown, maxListed)).
+			WithRemedy(": ", "give --nodes the output of kubectl get nodes -o json"))
+	}
+	if p.nodes.arePooled {
+		notes.Add(notice.Warning("nodes-by-quota", "the nodes are divided among today's flavors in proportion to their GPU quota"))
+	}
+	if p.tolerated != nil {
+		keys := lists.Distinct(lists.Map(p.tolerated, func(t file.Taint) string { return t.Key }))
+		notes.Add(notice.Warning("tolerated-taints", "the log has no tolerations, so its jobs tolerate today's taints (%s)", text.Few(keys, maxListed)))
+	}
+	if p.uncounted != nil {
+		notes.Add(notice.Warning("uncounted-resources", "jobs need no quota for %s, which some queue does not cover", text.List(p.uncounted)))
+	}
+	if p.needsLatencies() {
+		notes.Add(notice.Warning("timing-for-timeouts", "pods start with the latencies of the timing kubernetes, since waitForPodsReady changes"))
+	}
+	return notes
+}
+
+// flavorsWithoutNodes names the flavors whose labels are new, and are those of no node.
+func (p *pair) flavorsWithoutNodes() (names []string) {
+	for _, f := range p.after.File.Flavors {
+		hasLabels := func(labels map[string]string) bool {
+			for key, value := range f.NodeLabels {
+				if labels[key] != value {
+					return false
+				}
+			}
+			return true
+		}
+		isKnown := slices.ContainsFunc(p.before.File.Flavors, func(old file.Flavor) bool { return hasLabels(old.NodeLabels) })
+		if !isKnown && !slices.ContainsFunc(p.cluster.Nodes, func(n file.Node) bool { return hasLabels(n.Labels) }) {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}

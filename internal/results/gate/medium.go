@@ -1,0 +1,132 @@
+package gate
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// A medium shows the parts of a review. It leaves out empty ones.
+type medium interface {
+	verdict(passed bool, title string)
+	paragraph(sentences string)
+	list(title string, items []string)
+	details(title string, items []string) // a list that few readers need
+	table(g *tableprint.Grid)
+}
+
+type terminal struct{ out *tableprint.Printer }
+
+func (t terminal) verdict(passed bool, title string) {
+	if passed {
+		t.out.Printf("✓ passed: %s\n", title)
+	} else {
+		t.out.Printf("✗ failed: %s\n", title)
+	}
+}
+
+func (t terminal) paragraph(sentences string) {
+	if sentences != "" {
+		t.out.Printf("\n")
+		t.out.Lines(tableprint.Wrap(text.OneLine(sentences), tableprint.TerminalWidth))
+	}
+}
+
+func (t terminal) list(title string, items []string) {
+	if len(items) > 0 {
+		t.out.Printf("\n%s:\n", title)
+	}
+	for _, item := range items {
+		t.out.Lines(tableprint.Hang("  ", "    ", item, tableprint.TerminalWidth))
+	}
+}
+
+func (t terminal) details(title string, items []string) { t.list(title, items) }
+
+func (t terminal) table(g *tableprint.Grid) {
+	if len(g.Rows) > 0 {
+		t.out.Printf("\n")
+		t.out.Fitted(g)
+	}
+}
+
+// comment is Markdown for a pull request.
+type comment struct{ out *tableprint.Printer }
+
+// autolink matches the start of a mention, a reference to an issue, an address and an emoji.
+var autolink = regexp.MustCompile(`(?i)(@|#|\bwww|:)([^\s])`)
+
+// commentText also keeps a forge from linking a name or notifying its owner, which no escape of Markdown prevents.
+func commentText(s string) string {
+	return autolink.ReplaceAllString(tableprint.MarkdownText(s), "$1&#8203;$2")
+}
+
+func (c comment) verdict(passed bool, title string) {
+	if passed {
+		c.out.Printf("## ✅ gangplan check passed: %s\n", title)
+	} else {
+		c.out.Printf("## ❌ gangplan check failed: %s\n", title)
+	}
+}
+
+func (c comment) paragraph(sentences string) {
+	if sentences != "" {
+		c.out.Printf("\n%s\n", commentText(sentences))
+	}
+}
+
+func (c comment) list(title string, items []string) {
+	if len(items) > 0 {
+		c.out.Printf("\n**%s**\n\n%s", title, bullets(items))
+	}
+}
+
+func (c comment) details(title string, items []string) {
+	if len(items) > 0 {
+		c.out.Printf("\n<details><summary>%s</summary>\n\n%s\n</details>\n", title, bullets(items))
+	}
+}
+
+func bullets(items []string) string {
+	return "- " + strings.Join(lists.Map(items, commentText), "\n- ") + "\n"
+}
+
+func (c comment) table(g *tableprint.Grid) {
+	if len(g.Rows) == 0 {
+		return
+	}
+	c.out.Printf("\n")
+	c.out.MarkdownTable(&tableprint.Grid{Header: g.Header, Words: g.Words})
+	for _, row := range g.Rows {
+		c.out.EscapedRow(lists.Map(row, commentText))
+	}
+}
+
+// limit returns how many of n rows or items are shown.
+func (o Options) limit(n int) int {
+	if o.Verbose {
+		return n
+	}
+	return min(n, fewRows)
+}
+
+func (o Options) few(items []string) []string {
+	if n := o.limit(len(items)); n < len(items) {
+		return append(items[:n:n], fmt.Sprintf("and %d more: --verbose", len(items)-n))
+	}
+	return items
+}
+
+// capped counts the rows past the limit in a last one.
+func (o Options) capped(g *tableprint.Grid, noun string) *tableprint.Grid {
+	if n := o.limit(len(g.Rows)); n < len(g.Rows) {
+		rest := make([]string, len(g.Header))
+		rest[0], rest[1] = text.Count(len(g.Rows)-n, "more "+noun), "see --verbose"
+		g.Rows = append(g.Rows[:n], rest)
+	}
+	return g
+}

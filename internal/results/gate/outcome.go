@@ -1,0 +1,243 @@
+package gate
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// NoQueue holds the jobs whose queue the manifests lack. No Kubernetes object can have this name.
+const NoQueue = "(no queue)"
+
+// Trend says how a measure has moved.
+type Trend string
+
+// The trends. Steady includes differences that are small or may be chance.
+const (
+	Improved Trend = "better"
+	Steady   Trend = "steady"
+	Worsened Trend = "worse"
+)
+
+// Harm is a reason for which an outcome fails the gate.
+type Harm string
+
+// The harms.
+const (
+	LostJobs       Harm = "lost-jobs"       // jobs that always finished never do
+	Deadlocks      Harm = "deadlocks"       // there are more
+	UndoneWork     Harm = "undone-work"     // more jobs never finish, though not the same in each run
+	LongerDelay    Harm = "delay"           // of all jobs
+	OnlyLosers     Harm = "only-losers"     // a queue fares worse, and none better
+	ProtectedQueue Harm = "protected-queue" // see Queue.Violated
+	Unranked       Harm = "unranked"        // the schedules differ, and the delays are unknown
+	NothingRuns    Harm = "nothing-runs"    // most jobs finish on neither side
+)
+
+// Outcome compares what a change does to the same jobs.
+type Outcome struct {
+	Harms        []Harm `json:"harms"`
+	Improves     bool   `json:"improves"`
+	SameSchedule bool   `json:"same_schedule"`
+
+	JobDelay   Measure `json:"job_delay_seconds"`
+	WorkDelay  Measure `json:"work_delay_seconds"`
+	UndoneJobs Measure `json:"undone_jobs"`
+	Held       Measure `json:"held_gpu_hours"`
+	Free       Measure `json:"free_gpu_hours"`
+	Slowdown   Measure `json:"allreduce_slowdown"`
+	Requeues   Measure `json:"requeues"`
+
+	Queues []Queue   `json:"queues"`    // the losers first
+	Lost   []LostJob `json:"lost_jobs"` // the largest first
+}
+
+// Measure is a mean over the runs of each side, nil if it is unknown.
+type Measure struct {
+	Before *float64 `json:"before"`
+	After  *float64 `json:"after"`
+	Trend  Trend    `json:"trend,omitempty"` // "" if it is not judged
+}
+
+// Queue covers the jobs that one queue had before the change.
+type Queue struct {
+	Name     string  `json:"name"`
+	Jobs     int     `json:"jobs"`
+	Wait     Measure `json:"mean_wait_seconds"` // of the jobs that start
+	Delay    Measure `json:"job_delay_seconds"` // of the jobs that finish on both sides
+	Lost     int     `json:"lost_jobs"`
+	Gained   int     `json:"gained_jobs"` // they finish only after the change
+	Stuck    int     `json:"stuck_jobs"`  // they finish on neither side
+	Trend    Trend   `json:"trend"`
+	Violated bool    `json:"protection_violated,omitempty"`
+}
+
+// LostJob finished in every run before the change, and does in none after it.
+type LostJob struct {
+	ID    string  `json:"id"`
+	Queue string  `json:"queue"`
+	GPUs  float64 `json:"gpus"`
+	Cause Cause   `json:"cause"`
+}
+
+// Cause says why a job is lost.
+type Cause string
+
+// The causes.
+const (
+	QueueMissing Cause = "queue-missing"
+	QueueStopped Cause = "queue-stopped"
+	NeverFits    Cause = "never-fits"
+	NeverEnds    Cause = "never-ends"
+)
+
+// causePhrases follow a number of jobs, in the singular and the plural.
+var causePhrases = map[Cause][2]string{
+	QueueMissing: {"no longer has a queue", "no longer have a queue"},
+	QueueStopped: {"waits in a stopped queue", "wait in a stopped queue"},
+	NeverFits:    {"no longer fits", "no longer fit"},
+	NeverEnds:    {"no longer finishes", "no longer finish"},
+}
+
+// The numbers of names in a sentence, and of rows or items without Options.Verbose.
+const (
+	fewNames = 3
+	fewRows  = 10
+)
+
+func (o *Outcome) fails() bool { return o != nil && len(o.Harms) > 0 }
+
+func (o *Outcome) has(h Harm) bool { return slices.Contains(o.Harms, h) }
+
+func (o *Outcome) isUndecided() bool {
+	return o.fails() && !slices.ContainsFunc(o.Harms, func(h Harm) bool { return h != Unranked && h != NothingRuns })
+}
+
+func (o *Outcome) lostByCause() [][]LostJob {
+	return lists.GroupBy(o.Lost, func(j LostJob) Cause { return j.Cause })
+}
+
+func lostClause(jobs []LostJob) string {
+	queues := lists.Distinct(lists.Map(jobs, func(j LostJob) string { return j.Queue }))
+	phrases := causePhrases[jobs[0].Cause]
+	return fmt.Sprintf("%s of %s %s", text.Count(len(jobs), "job"), text.Few(queues, fewNames), text.Plural(len(jobs), phrases[0], phrases[1]))
+}
+
+// sentences states the outcome, the reasons for a failure first.
+func (o *Outcome) sentences() string {
+	var clauses []string
+	say := func(applies bool, format string, args ...any) {
+		if applies {
+			clauses = append(clauses, fmt.Sprintf(format, args...))
+		}
+	}
+	say(o.has(NothingRuns), "most jobs finish on neither side, so check that the log, the nodes and the queues belong together")
+	say(o.has(Unranked), "the schedule changes, but some jobs never end, so the delays are unknown")
+	say(o.has(Deadlocks), "jobs newly deadlock")
+	clauses = append(clauses, lists.Map(o.lostByCause(), lostClause)...)
+	for _, q := range o.Queues {
+		say(q.Violated && q.Lost == 0, "the protected queue %s fares worse, with a mean wait that goes %s", q.Name, q.Wait.span(tableprint.Rounded))
+	}
+	say(o.Lost == nil && o.UndoneJobs.moved(), "the number of jobs that never finish %s", o.UndoneJobs.movement(tenths))
+	say(o.JobDelay.moved(), "the mean job delay %s", o.JobDelay.movement(tableprint.Rounded))
+	say(o.WorkDelay.moved() && o.WorkDelay.Trend != o.JobDelay.Trend, "the delay by GPU-hours %s", o.WorkDelay.movement(tableprint.Rounded))
+	losers := o.queueNames(func(q Queue) bool { return q.Trend == Worsened && q.Lost == 0 && !q.Violated })
+	say(o.has(OnlyLosers) && losers != "", "the jobs of %s fare worse, and no queue gains", losers)
+	say(!o.has(OnlyLosers) && losers != "", "the jobs of %s fare worse", losers)
+	winners := o.queueNames(func(q Queue) bool { return q.Trend == Improved })
+	say(!o.fails() && !o.JobDelay.moved() && winners != "", "the jobs of %s fare better", winners)
+	say(clauses == nil && o.SameSchedule, "the simulated schedule of these jobs stays the same")
+	say(clauses == nil, "the delays differ by too little to tell from chance")
+	return strings.Join(lists.Map(clauses, text.Sentence), " ")
+}
+
+func (o *Outcome) queueNames(is func(Queue) bool) string {
+	return text.Few(lists.Map(lists.Filter(o.Queues, is), func(q Queue) string { return q.Name }), fewNames)
+}
+
+func (p *Policy) outcomeHeadline() string {
+	headline := p.Outcome.sentences()
+	if n := p.count(Verdict.Fails); n > 0 {
+		headline = text.CountOf(n, "metric breaks its rule. ", "metrics break their rules. ") + headline
+	}
+	if slices.ContainsFunc(p.Digests, func(d Digest) bool { return d.Verdict.Fails() }) {
+		headline = "The digest changed, and must be equal. " + headline
+	}
+	return headline
+}
+
+func (m Measure) moved() bool { return m.Trend == Improved || m.Trend == Worsened }
+
+func (m Measure) movement(format func(float64) string) string {
+	if m.Trend == Improved {
+		return "falls " + m.span(format)
+	}
+	return "rises " + m.span(format)
+}
+
+func (m Measure) span(format func(float64) string) string {
+	return "from " + strings.Join(m.cells(format), " to ")
+}
+
+func (m Measure) cells(format func(float64) string) []string {
+	return lists.Map([]*float64{m.Before, m.After}, func(v *float64) string {
+		if v == nil {
+			return tableprint.None
+		}
+		return format(*v)
+	})
+}
+
+func whole(v float64) string  { return text.Number(v, 0) }
+func tenths(v float64) string { return text.Trimmed(v, 1) }
+func factor(v float64) string { return text.Number(v, 2) + "×" }
+
+// write shows the queues, the lost jobs and the totals. o may be nil.
+func (o *Outcome) write(out medium, options Options) {
+	if o == nil {
+		return
+	}
+	out.table(options.capped(o.queueTable(options.Verbose), "queue"))
+	for _, jobs := range o.lostByCause() {
+		names := lists.Map(jobs, func(j LostJob) string { return j.ID + " (" + tableprint.GPUs(j.GPUs) + ")" })
+		out.paragraph(lostClause(jobs) + ": " + text.Few(names, options.limit(len(names))) + ".")
+	}
+	totals := &tableprint.Grid{Header: []string{"all jobs", "before", "after"}, Words: 1}
+	add := func(label string, m Measure, format func(float64) string) {
+		totals.Rows = append(totals.Rows, append([]string{label}, m.cells(format)...))
+	}
+	add("mean job delay", o.JobDelay, tableprint.Rounded)
+	add("delay by GPU-hours", o.WorkDelay, tableprint.Rounded)
+	if !slices.Equal(o.UndoneJobs.cells(tenths), []string{"0", "0"}) {
+		add("jobs that never finish, and count in no delay", o.UndoneJobs, tenths)
+	}
+	add("idle GPU-hours, held by incomplete gangs", o.Held, whole)
+	add("idle GPU-hours, free while jobs wait", o.Free, whole)
+	add("all-reduce slowdown", o.Slowdown, factor)
+	add("requeues", o.Requeues, whole)
+	out.table(totals)
+}
+
+func (o *Outcome) queueTable(hasAll bool) *tableprint.Grid {
+	g := &tableprint.Grid{Header: []string{"queue", "result", "jobs", "mean wait before", "after"}}
+	for _, q := range o.Queues {
+		waits := q.Wait.cells(tableprint.Rounded)
+		result := string(q.Trend)
+		switch {
+		case q.Lost > 0:
+			result = "loses " + text.Count(q.Lost, "job")
+		case q.Violated:
+			result = "worse, protected"
+		case q.Trend == Steady:
+			result = "no clear change"
+		}
+		if isAffected := q.Trend != Steady || q.Violated || waits[0] != waits[1]; isAffected || hasAll {
+			g.Rows = append(g.Rows, append([]string{q.Name, result, whole(float64(q.Jobs))}, waits...))
+		}
+	}
+	return g
+}

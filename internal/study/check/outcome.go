@@ -1,0 +1,88 @@
+package check
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/compare"
+	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// ruleOf leaves a metric that no rule names to the outcome, if that decides.
+func (e *entry) ruleOf(m *report.Metric) rule {
+	isNamed := slices.ContainsFunc(e.rules.layers, func(s settings) bool { _, has := s.named(m.Name); return has })
+	if e.options.ByOutcome && !isNamed {
+		return rule{text: "any", kind: ignore}
+	}
+	return e.rules.rule(m)
+}
+
+// judgeOutcome compares a policy's runs with those of its baseline, if they differ.
+func (e *entry) judgeOutcome(g *gate.Policy, base *basePolicy, p *policy) {
+	if !slices.ContainsFunc(g.Digests, func(d gate.Digest) bool { return d.Verdict != gate.OK }) {
+		return
+	}
+	before, after := &compare.Version{Configs: e.configs}, &compare.Version{Configs: e.configs}
+	for i, r := range p.runs {
+		if r.baseJobs == nil || base.values[metrics.JobDelay] == nil {
+			g.Problem = "the baseline lacks the delays or the transitions that --by outcome needs; run --update before the change"
+			return
+		}
+		before.Runs, after.Runs = append(before.Runs, base.run(i, r.measured)), append(after.Runs, r.measured)
+		before.Jobs, after.Jobs = append(before.Jobs, [][]compare.Job{r.baseJobs}), append(after.Jobs, [][]compare.Job{r.jobs})
+	}
+	g.Outcome = compare.Outcome(before, after, e.options.Protected)
+}
+
+// run returns what the baseline has of its i-th seed. now is that seed's current run.
+func (p *basePolicy) run(i int, now *metrics.Run) *metrics.Run {
+	r := &metrics.Run{Policy: p.Label, Seed: now.Seed, Window: now.Window, Digest: p.Digests[i]}
+	for _, name := range p.names() {
+		v := p.values[name][i]
+		r.Metrics = append(r.Metrics, metrics.Value{Name: name, Number: v.number, Null: v.null})
+	}
+	return r
+}
+
+// compareUntested names the changes of a scenario's manifests that its runs cannot show.
+func (e *entry) compareUntested(g *gate.Scenario) {
+	names := slices.AppendSeq(slices.Collect(maps.Keys(e.untested)), maps.Keys(e.baseline.Untested))
+	slices.Sort(names)
+	changed := lists.Filter(slices.Compact(names), func(name string) bool { return e.untested[name] != e.baseline.Untested[name] })
+	if changed == nil {
+		return
+	}
+	const shown = 10
+	sentence := "changed, but not modelled: " + text.Few(changed, shown)
+	if e.options.AllowUnmodelled {
+		g.Notes = append(g.Notes, sentence)
+	} else {
+		g.Problem = sentence
+	}
+}
+
+func (c *corpus) configs() []*sim.Config {
+	return lists.Map(c.entries, func(e *entry) *sim.Config { return e.scenario.Config })
+}
+
+// checkProtected rejects a rule for a queue that no scenario has, since it would protect nothing.
+func checkProtected(protected []compare.Protection, configs ...*sim.Config) error {
+	var names []string
+	for _, c := range configs {
+		for i := range c.Queues {
+			names = append(names, c.Queues[i].Name)
+		}
+	}
+	for _, p := range protected {
+		if !slices.Contains(names, p.Queue) {
+			return fmt.Errorf("there is no queue %q to protect: expected one of %s", p.Queue, text.ListAndHint(p.Queue, lists.Distinct(names)))
+		}
+	}
+	return nil
+}

@@ -1,0 +1,68 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/compare"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// reviewReplays is the fewest replays of each side whose ranges part by chance less than once in a hundred times.
+const reviewReplays = 5
+
+// Review completes the review of two versions of manifests with the outcome of their scenarios, which have the same
+// jobs and one policy each. It runs nothing if the changes leave the scenario as it is.
+func Review(ctx context.Context, r gate.Review, before, after *scenario.Scenario, o Options) (*gate.Report, error) {
+	if err := checkProtected(o.Protected, before.Config, after.Config); err != nil {
+		return nil, err
+	}
+	r.AllowsUnmodelled = o.AllowUnmodelled
+	r.Jobs, r.GPUs = before.Config.NumJobs(), int(before.OwnedGPUs()/topology.Milli)
+	isSimulated := slices.ContainsFunc(r.Changes, func(c gate.FieldChange) bool { return c.Effect == gate.Simulated })
+	if isSimulated || len(r.Changes) > 0 && !sameRuns(before, after) {
+		r.Replays = cmp.Or(before.Replays, reviewReplays)
+		versions, err := replay(ctx, []*scenario.Scenario{before, after}, r.Replays, o)
+		if err != nil {
+			return nil, err
+		}
+		r.Outcome = compare.Outcome(versions[0], versions[1], o.Protected)
+		r.Findings = reviewFindings(notice.List(r.Findings), r.Outcome, before, after)
+	}
+	g := &gate.Report{Version: o.Version, Corpus: r.After.Path, ByOutcome: true, Scenarios: []gate.Scenario{}, Review: &r}
+	g.Finish()
+	return g, nil
+}
+
+func sameRuns(before, after *scenario.Scenario) bool {
+	a, b := before.Policies[0], after.Policies[0]
+	return a.Name == b.Name && maps.Equal(a.Params, b.Params) && before.Hash() == after.Hash()
+}
+
+func replay(ctx context.Context, sides []*scenario.Scenario, replays int, o Options) (versions []*compare.Version, err error) {
+	for i, s := range sides {
+		jobsOf, jobs := compare.JobsOfReplays(s.Config), make([][]compare.Job, replays)
+		options := study.Options{Parallel: o.Parallel, Replays: replays}
+		options.EachReplay = func(replay int, r *sim.Result) { jobs[replay] = jobsOf(r) }
+		if o.Progress != nil {
+			options.Progress = func(share float64) { o.Progress(int((float64(i)+share)*float64(replays)), len(sides)*replays) }
+		}
+		outcomes, err := study.Run(ctx, s.Config, study.Choices(s), options)
+		if err != nil {
+			return nil, err
+		}
+		run := metrics.NewRun(outcomes[0].Label, outcomes[0].Result, nil)
+		run.Setup = outcomes[0].Setup
+		metrics.AddReplays(&run, outcomes[0].Replays)
+		versions = append(versions, &compare.Version{Configs: []*sim.Config{s.Config}, Runs: []*metrics.Run{&run}, Jobs: [][][]compare.Job{jobs}})
+	}
+	return versions, nil
+}

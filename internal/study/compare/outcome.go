@@ -1,0 +1,136 @@
+package compare
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Version is the runs of a scenario before or after a change.
+type Version struct {
+	Configs []*sim.Config  // by seed
+	Runs    []*metrics.Run // by seed
+	Jobs    [][][]Job      // by seed, replay and position in the Config
+}
+
+func (v *Version) candidate() *ranking.Candidate { return &ranking.Candidate{Runs: v.Runs} }
+
+// Outcome judges a change by the ranking, as Compare does, for all jobs and for those of each queue. Other metrics
+// are shown and not judged, since any other schedule moves them. Both versions have the same jobs and seeds.
+func Outcome(before, after *Version, protected []Protection) *gate.Outcome {
+	a, b := before.candidate(), after.candidate()
+	ranked, isRanked := ranking.Compare(a, b)
+	o := &gate.Outcome{
+		Harms:        []gate.Harm{},
+		SameSchedule: slices.Equal(before.digests(), after.digests()),
+		JobDelay:     measure(metrics.JobDelay, a, b, ranked.JobDelay),
+		WorkDelay:    measure(metrics.WorkDelay, a, b, ranked.WorkDelay),
+		UndoneJobs:   measure(metrics.UndoneJobs, a, b, fewer(metrics.UndoneJobs, before, after)),
+		Held:         figure(ranking.Held, a, b),
+		Free:         figure(ranking.Free, a, b),
+		Slowdown:     figure(ranking.Slowdown, a, b),
+		Requeues:     figure(ranking.Requeues, a, b),
+	}
+	fates := fatesOf(before, after)
+	o.Queues, o.Lost = fates.queues(protected), fates.lost()
+
+	// A mean falls when slow jobs are lost, and rises when they are gained. The jobs of both sides then decide.
+	if o.Lost != nil || o.UndoneJobs.Trend != gate.Steady {
+		common, _ := fates.rank(fates.ofJob)
+		confirm(&o.JobDelay, common.JobDelay)
+		confirm(&o.WorkDelay, common.WorkDelay)
+	}
+	hasQueue := func(t gate.Trend) bool {
+		return slices.ContainsFunc(o.Queues, func(q gate.Queue) bool { return q.Trend == t })
+	}
+	isSlower := o.JobDelay.Trend == gate.Worsened || o.WorkDelay.Trend == gate.Worsened
+	hasGain := ranked.Winner == ranking.B || hasQueue(gate.Improved)
+	stuck := lists.Sum(lists.Map(o.Queues, func(q gate.Queue) int { return q.Stuck }))
+	harm := func(h gate.Harm, applies bool) {
+		if applies {
+			o.Harms = append(o.Harms, h)
+		}
+	}
+	harm(gate.LostJobs, o.Lost != nil)
+	harm(gate.Deadlocks, fewer("verdicts.deadlock", before, after) == ranking.A)
+	harm(gate.UndoneWork, o.Lost == nil && (o.UndoneJobs.Trend == gate.Worsened || ranked.Outright && ranked.Winner == ranking.A))
+	harm(gate.LongerDelay, isSlower && ranked.Winner != ranking.B)
+	harm(gate.OnlyLosers, len(o.Harms) == 0 && hasQueue(gate.Worsened) && !hasGain)
+	harm(gate.ProtectedQueue, slices.ContainsFunc(o.Queues, func(q gate.Queue) bool { return q.Violated }))
+	harm(gate.Unranked, !isRanked && !o.SameSchedule)
+	harm(gate.NothingRuns, 2*stuck > after.Configs[0].NumJobs() && !hasGain)
+	o.Improves = hasGain && len(o.Harms) == 0
+	return o
+}
+
+var trends = map[ranking.Side]gate.Trend{ranking.A: gate.Worsened, ranking.Neither: gate.Steady, ranking.B: gate.Improved}
+
+// confirm withdraws a trend unless a second comparison has it too.
+func confirm(m *gate.Measure, better ranking.Side) {
+	if m.Trend != trends[better] {
+		m.Trend = gate.Steady
+	}
+}
+
+func (v *Version) digests() (all []string) {
+	for _, r := range v.Runs {
+		all = append(all, r.Digest)
+		all = append(all, lists.Map(r.Replays, func(replay metrics.Replay) string { return replay.Digest })...)
+	}
+	return all
+}
+
+// counts returns a metric of each replay of each seed.
+func (v *Version) counts(metric string) (all []float64) {
+	for _, r := range v.Runs {
+		replays := r.Replays
+		if replays == nil {
+			replays = []metrics.Replay{{Metrics: r.Metrics}}
+		}
+		for _, replay := range replays {
+			n, _ := replay.Metrics.Get(metric)
+			all = append(all, n)
+		}
+	}
+	return all
+}
+
+// fewer returns the side with the lower count of a failure. If one side has the same count in all runs, as it has
+// without failures, any excess of the other counts. If both vary, their ranges must not overlap.
+func fewer(metric string, before, after *Version) ranking.Side {
+	isBelow := func(low, high []float64) bool {
+		onlyExceeds := allEqual(low) && slices.Min(high) >= low[0] && slices.Max(high) > low[0]
+		return onlyExceeds || slices.Max(low) < slices.Min(high)
+	}
+	switch a, b := before.counts(metric), after.counts(metric); {
+	case isBelow(a, b):
+		return ranking.A
+	case isBelow(b, a):
+		return ranking.B
+	}
+	return ranking.Neither
+}
+
+func measure(metric string, a, b *ranking.Candidate, better ranking.Side) gate.Measure {
+	mean := func(c *ranking.Candidate) *float64 {
+		values, _ := numbers(lists.Map(c.Runs, func(r *metrics.Run) metrics.Values { return r.Metrics }), metric)
+		return tableprint.Finite(stats.Mean(values))
+	}
+	return gate.Measure{Before: mean(a), After: mean(b), Trend: trends[better]}
+}
+
+func figure(f *ranking.Figure, a, b *ranking.Candidate) gate.Measure {
+	of := func(c *ranking.Candidate) *float64 {
+		if v, known := f.Of(c); known {
+			return &v
+		}
+		return nil
+	}
+	return gate.Measure{Before: of(a), After: of(b)}
+}
