@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -57,6 +58,11 @@ func (f *reviewFlags) run(cmd *cobra.Command, o check.Options) (*gate.Report, er
 	for _, name := range []string{"before", "after", "trace"} {
 		if f.own.Lookup(name).Value.String() == "" {
 			return nil, fmt.Errorf("check: --%s is missing: expected %s", name, reviewUsage)
+		}
+	}
+	for _, set := range f.start.set {
+		if field := set[:strings.IndexAny(set+"=", ".[=")]; manifests.GivesField(field) || field == file.PolicyPath {
+			return nil, fmt.Errorf("check: --set %s: the manifests give %s, so change it there", set, field)
 		}
 	}
 	before, err := manifests.Read(f.before)

@@ -42,7 +42,7 @@ var (
 
 // changes says of each difference whether the simulation covers it.
 func (p *pair) changes() (changes []gate.FieldChange) {
-	for _, d := range differences(p.before.Set, p.after.Set) {
+	for _, d := range p.differences {
 		o := cmp.Or(p.after.objects[d.key], p.before.objects[d.key])
 		c := gate.FieldChange{Object: d.key.String(), Field: d.path.String(), File: o.file, Line: o.line}
 		c.Effect, c.Reason = p.effectOf(d)
@@ -58,30 +58,46 @@ var confidential = regexp.MustCompile(`(?i)\benv\b|secret|passw|token|credential
 
 func (p *pair) effectOf(d difference) (_ gate.Effect, reason string) {
 	isWhole := len(d.path) == 0
-	isSwitch := p.before.Scheduler != p.after.Scheduler
 	switch {
 	case isUnrelatedKind(d.key):
 		return gate.Unrelated, ""
-	case isWhole && isSwitch && slices.Contains(installationKinds, d.key.kind) && d.key.kind != "ConfigMap":
-		return gate.Unrelated, ""
+	case isWhole && p.before.Scheduler != p.after.Scheduler:
+		return p.effectInSwitch(d)
 	case isWhole && d.after == nil && d.key.kind == "Deployment" && p.maySchedule(d):
 		return gate.NotModelled, "the simulated scheduler always runs"
 	}
 	forward, backward := p.try(p.before, d, d.after), p.try(p.after, d, d.before)
 	unmodelled := lists.Distinct(slices.Concat(forward.unmodelled, backward.unmodelled))
 	switch isRead := forward.changesImport || backward.changesImport; {
-	case isRead && unmodelled != nil && !(isWhole && isSwitch):
-		return gate.NotModelled, strings.Join(unmodelled, "; ")
+	case unmodelled != nil:
+		saysMore := func(what string) bool { return isRead || strings.Contains(what, ": ") } // than the field's name
+		return gate.NotModelled, strings.Join(lists.Filter(unmodelled, saysMore), "; ")
 	case isRead && p.whyUntested(d) != "":
 		return gate.NotModelled, p.whyUntested(d)
-	case isRead, isWhole && isSwitch && d.after == nil:
+	case isRead:
 		return gate.Simulated, ""
-	case unmodelled == nil && !p.maySchedule(d), isWhole && isSwitch && d.key.kind == "ConfigMap":
-		return gate.Unrelated, ""
-	case d.key.kind == "ClusterQueue" && strings.Contains(d.path.String(), "coveredResources"):
-		return gate.Simulated, "" // each flavor repeats them
+	case p.maySchedule(d):
+		return gate.NotModelled, ""
 	}
-	return gate.NotModelled, ""
+	return gate.Unrelated, ""
+}
+
+// effectInSwitch judges an object that comes with a new scheduler, or goes with the old one. The simulation stands
+// for the programs of both.
+func (p *pair) effectInSwitch(d difference) (_ gate.Effect, reason string) {
+	owner := p.after
+	if d.after == nil {
+		owner = p.before
+	}
+	switch without := p.try(owner, d, nil); {
+	case d.after != nil && without.unmodelled != nil:
+		return gate.NotModelled, strings.Join(without.unmodelled, "; ")
+	case without.changesImport:
+		return gate.Simulated, ""
+	case p.maySchedule(d) && !slices.Contains(installationKinds, d.key.kind):
+		return gate.NotModelled, ""
+	}
+	return gate.Unrelated, ""
 }
 
 // A trial is what one difference alone does to the import of a version.
@@ -133,10 +149,11 @@ func (p *pair) maySchedule(d difference) bool {
 // whyUntested says what the nodes or the log lack to show the effect of a modelled difference, or returns "".
 func (p *pair) whyUntested(d difference) string {
 	field := d.path.String()
-	isOfQueue := slices.Contains([]string{"ClusterQueue", "LocalQueue", "Queue"}, d.key.kind) || strings.Contains(field, "queues[")
 	isNewObject := field == "" && d.before == nil
 	switch {
 	case isNewObject:
+	case wholeProfile.MatchString(field):
+		return "the log does not say which scheduler a pod names"
 	case d.key.kind == "Topology" && field != "":
 		return "both sides have the same levels"
 	case d.key.kind == "ResourceFlavor" && p.nodes.areGenerated && nodeField.MatchString(field):
@@ -145,13 +162,16 @@ func (p *pair) whyUntested(d difference) string {
 		return "only some queues have quota for it, so the simulated jobs need none"
 	case d.key.kind == "LocalQueue" && p.bypasses(d.key.namespace+"/"+d.key.name):
 		return "the log does not say which jobs use this LocalQueue"
-	case isOfQueue && p.unmatched != nil && !p.hasJobs(d):
+	case p.unmatched != nil && p.unusedQueue(d) != "":
 		return "no job of the log names this queue, and some name an unknown one; see --queue"
 	}
 	return ""
 }
 
-var nodeField = regexp.MustCompile(`^spec\.(nodeLabels|tolerations)`)
+var (
+	nodeField    = regexp.MustCompile(`^spec\.(nodeLabels|tolerations)`)
+	wholeProfile = regexp.MustCompile(`profiles\[[^]]*\]$`)
+)
 
 // shown returns the text of a value, nil if it is absent, and "" if it is hidden.
 func shown(v any, showsValue bool) *string {

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -16,6 +17,11 @@ import (
 // policyLabel is the label of the policy of a scenario with manifests. It stays the same if the scheduler changes,
 // so that a baseline still applies.
 const policyLabel = "manifests"
+
+var givenFields = []string{"queues", "cohorts", "flavors", "localQueues", "policies", "kueue", "waitForPodsReady", "admissionFairSharing", "resources"}
+
+// GivesField reports whether manifests replace a top-level field of a scenario.
+func GivesField(name string) bool { return slices.Contains(givenFields, name) }
 
 // Expand returns a scenario with the queues and the policy of the manifests that it refers to, or else the scenario
 // itself. Its paths are relative to dir.
@@ -107,7 +113,7 @@ func (d difference) leaves() (all []difference) {
 }
 
 func expand(f *file.File, dir string) (*pair, *file.File, error) {
-	for _, field := range []string{"queues", "cohorts", "flavors", "localQueues", "policies", "kueue", "waitForPodsReady", "admissionFairSharing", "resources"} {
+	for _, field := range givenFields {
 		if decode.Child(f.Node(nil), field) != nil {
 			return nil, nil, decode.Errors{f.ErrorAt(decode.At(field), "the manifests give this field: remove one of the two")}
 		}

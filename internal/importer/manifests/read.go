@@ -170,12 +170,12 @@ func keyOf(body fields) objectKey {
 	}
 	switch isPolicy := k.group == kueueGroup || k.group == "scheduling.volcano.sh"; {
 	case k.kind == "" && body["partitions"] != nil:
-		k.kind = "queues.yaml"
+		k.kind = yunikornConfig
 	case k.kind == "":
 		k.kind = "volcano-scheduler.conf"
 	case isPolicy && slices.Contains(namespacedPolicy, k.kind):
 		k.namespace = cmp.Or(k.namespace, "default")
-	case isPolicy:
+	case isPolicy, strings.HasSuffix(k.kind, "WebhookConfiguration"):
 		k.namespace = ""
 	}
 	return k
@@ -230,5 +230,11 @@ func dumpOf(objects map[objectKey]*object) (*kube.Dump, error) {
 			return nil, err
 		}
 	}
+	hasChart := slices.ContainsFunc(sortedKeys(objects), func(k objectKey) bool { return k.name == "yunikorn-defaults" })
+	if hasChart && len(d.Batch(yunikornConfig)) == 0 { // YuniKorn then has no limits
+		return d, d.Add(yunikornConfig, strings.NewReader("partitions: [{name: default, queues: [{name: root}]}]"))
+	}
 	return d, nil
 }
+
+const yunikornConfig = "queues.yaml"

@@ -32,18 +32,7 @@ func (p *pair) routeJobs() error {
 		return err
 	}
 	for _, name := range names {
-		stated := cmp.Or(p.Base.Workload.Queues[name], p.Base.Workload.Queues[withoutNamespace(name)])
-		today := cmp.Or(p.before.find(name), p.before.find(stated), p.before.fallback(name, names))
-		next := p.after.find(stated)
-		switch keepsQueues := today != "" && p.before.Scheduler == p.after.Scheduler; {
-		case next != "":
-		case !keepsQueues:
-			next = cmp.Or(p.after.find(name), p.after.find(today), p.after.fallback(name, names))
-		case p.before.find(name) == "" && p.after.find(name) != "": // the tenant gets a queue of its own
-			next = p.after.find(name)
-		case p.after.clusterQueueOf(today) != "":
-			next = today
-		}
+		today, next := p.queuesOf(name, names)
 		losesQueue := today != "" && p.before.Scheduler == p.after.Scheduler
 		if p.before.File.Queues != nil {
 			p.before.routes[name] = cmp.Or(today, gate.NoQueue)
@@ -51,17 +40,40 @@ func (p *pair) routeJobs() error {
 		if p.after.File.Queues != nil || losesQueue {
 			p.after.routes[name] = cmp.Or(next, gate.NoQueue)
 		}
-		if today == "" && next == "" && p.before.File.Queues != nil {
+		if today == "" && next == "" && len(p.before.File.Queues)+len(p.after.File.Queues) > 0 {
 			p.unmatched = append(p.unmatched, cmp.Or(name, "no name"))
 			p.unmatchedJobs += jobs[name]
 		}
 	}
 	if len(p.unmatched) == len(names) {
-		queues := lists.Map(p.before.File.Queues, func(q file.Queue) string { return q.Name })
-		return fmt.Errorf("%s: no job of the log is in one of its queues (%s); the log has %s: name the column with --columns queue=COLUMN, "+
-			"or pair the names with --queue NAME=QUEUE or workload.queues", p.before.Path, text.Few(queues, maxListed), text.Few(p.unmatched, maxListed))
+		queues := lists.Map(file.FirstNonNil(p.before.File.Queues, p.after.File.Queues), func(q file.Queue) string { return q.Name })
+		return fmt.Errorf("no job of the log is in a queue of the manifests (%s); the log has %s: name the column with --columns queue=COLUMN, "+
+			"or pair the names with --queue NAME=QUEUE or workload.queues", text.Few(queues, maxListed), text.Few(p.unmatched, maxListed))
 	}
 	return nil
+}
+
+// queuesOf returns the queue of one of all the names of a log in each version, or "".
+func (p *pair) queuesOf(name string, all []string) (today, next string) {
+	stated := cmp.Or(p.Base.Workload.Queues[name], p.Base.Workload.Queues[withoutNamespace(name)])
+	today = cmp.Or(p.before.find(name), p.before.find(stated))
+	if today == "" {
+		today = cmp.Or(p.before.createQueue(name), p.before.fallback(name, all))
+	}
+	isResubmitted := today == "" || p.before.Scheduler != p.after.Scheduler
+	switch {
+	case p.after.find(stated) != "":
+		return today, p.after.find(stated)
+	case (isResubmitted || p.before.find(name) == "") && p.after.find(name) != "":
+		return today, p.after.find(name)
+	case p.after.clusterQueueOf(today) != "":
+		return today, today
+	case isResubmitted && p.after.find(today) != "":
+		return today, p.after.find(today)
+	case isResubmitted:
+		return today, cmp.Or(p.after.createQueue(name), p.after.fallback(name, all))
+	}
+	return today, p.after.createQueue(name)
 }
 
 const maxListed = 4
@@ -131,7 +143,7 @@ func (v *version) fallback(name string, all []string) string {
 	case len(v.File.Queues) == 1 && !slices.ContainsFunc(all, isFound):
 		return v.find(v.File.Queues[0].Name)
 	case name == "" && v.Scheduler != kubernetes.Kueue && len(all) > 1:
-		return v.find(file.DefaultQueue)
+		return cmp.Or(v.find(file.DefaultQueue), v.createQueue(file.DefaultQueue))
 	}
 	return ""
 }
@@ -145,16 +157,46 @@ func (v *version) routesTo(queue string) bool {
 	return slices.Contains(slices.Collect(maps.Values(v.routes)), queue)
 }
 
-// hasJobs reports whether jobs of the log use the queue in which a difference lies.
-func (p *pair) hasJobs(d difference) bool {
+// unusedQueue returns today's queue in which a difference lies if no job of the log uses it, or else "".
+func (p *pair) unusedQueue(d difference) string {
 	name := strings.TrimPrefix(d.key.namespace+"/"+d.key.name, "/")
+	if !strings.HasSuffix(d.key.kind, "Queue") {
+		name = ""
+	}
 	for i, step := range d.path {
 		if item, isItem := step.(itemName); isItem && d.path[i-1] == "queues" {
 			name = string(item)
 		}
 	}
-	queue := p.before.find(name)
-	return p.before.routesTo(queue) || p.before.routesTo(p.before.clusterQueueOf(queue))
+	queue := p.before.clusterQueueOf(p.before.find(name))
+	for _, used := range p.before.routes {
+		if p.before.clusterQueueOf(used) == queue {
+			return ""
+		}
+	}
+	return queue
+}
+
+// createQueue adds a queue without limits if the scheduler would, and returns its name or "". Volcano creates its
+// default queue, and YuniKorn those of its placement rules.
+func (v *version) createQueue(submitted string) string {
+	creates := func(o *object) bool {
+		partitions, _ := valueAt(orDefault(valueAt(o.body, "data", yunikornConfig), o.body), "partitions").([]any)
+		return slices.ContainsFunc(partitions, func(partition any) bool {
+			rules, _ := valueAt(partition, "placementrules").([]any)
+			return slices.ContainsFunc(rules, func(rule any) bool { return valueAt(rule, "create") == true })
+		})
+	}
+	name := strings.ToLower(withoutNamespace(strings.TrimSuffix(submitted, "/")))
+	byYuniKorn := v.Scheduler == "yunikorn" && name != "" && slices.ContainsFunc(slices.Collect(maps.Values(v.objects)), creates)
+	byVolcano := v.Scheduler == "volcano" && name == file.DefaultQueue
+	if v.File.Queues == nil || !byYuniKorn && !byVolcano {
+		return ""
+	}
+	if v.clusterQueueOf(name) == "" {
+		v.File.Queues = append(v.File.Queues, file.Queue{Name: name, Cohort: v.File.Queues[0].Cohort, Quota: &file.Quota{GPU: new(file.Milli)}})
+	}
+	return name
 }
 
 // addNoQueue gives a scenario the queue in which jobs without one wait.

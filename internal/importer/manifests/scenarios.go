@@ -61,7 +61,8 @@ func (p *pair) files() (today, next *file.File, err error) {
 	if next, err = changed.apply(today); err != nil {
 		return nil, nil, err
 	}
-	next, err = next.AsWhatIfOf(today, changed.list)
+	changesRuns := func(o file.Override) bool { return o.Field() != "notModelled" }
+	next, err = next.AsWhatIfOf(today, lists.Filter(changed.list, changesRuns))
 	return today, next, err
 }
 

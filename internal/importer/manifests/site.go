@@ -43,6 +43,7 @@ type version struct {
 type pair struct {
 	*Site
 	before, after *version
+	differences   []difference
 
 	pooled  *scenario.Scenario // of Base
 	nodes   *Nodes
@@ -85,7 +86,7 @@ func (v *version) side() gate.Side {
 }
 
 func (s *Site) newPair(before, after *Set) (p *pair, err error) {
-	p = &pair{Site: s, nodes: s.Nodes}
+	p = &pair{Site: s, nodes: s.Nodes, differences: differences(before, after)}
 	unrouted := *s.Base
 	unrouted.Workload.Queues, unrouted.Manifests = nil, ""
 	if p.pooled, err = s.resolve(&unrouted); err != nil {
@@ -148,12 +149,16 @@ func (p *pair) settingsOf(objects map[objectKey]*object, nodes *Nodes) (*kuberne
 // notes says what was assumed to bring the manifests, the nodes and the log together.
 func (p *pair) notes() (notes notice.List) {
 	if p.unmatched != nil {
-		notes.Add(notice.Doubt("unmatched-queues", "the manifests have no queue for %s of the log (%s), which run on neither side",
+		notes.Add(notice.Doubt("unmatched-queues", "the manifests have no queue for %s of the log (%s), so those never run",
 			text.Count(p.unmatchedJobs, "job"), text.Few(p.unmatched, maxListed)).WithRemedy(": ", "--queue NAME=QUEUE assigns them"))
 	}
 	if unknown := p.flavorsWithoutNodes(); unknown != nil && p.nodes.areGenerated {
-		notes.Add(notice.Doubt("unknown-node-labels", "no node is taken to have the new labels of flavor %s", text.Few(unknown, maxListed)).
+		notes.Add(notice.Doubt(gate.UnknownNodeLabels, "no node is taken to have the new labels of flavor %s", text.Few(unknown, maxListed)).
 			WithRemedy(": ", "give --nodes the output of kubectl get nodes -o json"))
+	}
+	if unused := lists.Filter(lists.Map(p.differences, p.unusedQueue), func(name string) bool { return name != "" }); unused != nil {
+		notes.Add(notice.Doubt("unused-queue", "the log has no job of %s, so the runs do not show what the change does to its users",
+			text.Few(lists.Distinct(unused), maxListed)))
 	}
 	if p.nodes.arePooled {
 		notes.Add(notice.Warning("nodes-by-quota", "the nodes are divided among today's flavors in proportion to their GPU quota"))

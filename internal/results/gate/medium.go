@@ -57,12 +57,12 @@ func (t terminal) table(g *tableprint.Grid) {
 // comment is Markdown for a pull request.
 type comment struct{ out *tableprint.Printer }
 
-// autolink matches the start of a mention, a reference to an issue, an address and an emoji.
-var autolink = regexp.MustCompile(`(?i)(@|#|\bwww|:)([^\s])`)
+// autolink matches the start of a mention, a reference to an issue, or an address.
+var autolink = regexp.MustCompile(`(?i)@|#|\bwww|:/`)
 
 // commentText also keeps a forge from linking a name or notifying its owner, which no escape of Markdown prevents.
 func commentText(s string) string {
-	return autolink.ReplaceAllString(tableprint.MarkdownText(s), "$1&#8203;$2")
+	return autolink.ReplaceAllString(tableprint.MarkdownText(s), "$0&#8203;")
 }
 
 func (c comment) verdict(passed bool, title string) {

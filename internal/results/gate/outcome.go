@@ -76,7 +76,7 @@ type Queue struct {
 	Violated bool    `json:"protection_violated,omitempty"`
 }
 
-// LostJob finished in every run before the change, and does in none after it.
+// LostJob finished in every run before the change and does in none after it, or it started and no longer fits.
 type LostJob struct {
 	ID    string  `json:"id"`
 	Queue string  `json:"queue"`
@@ -117,6 +117,11 @@ func (o *Outcome) isUndecided() bool {
 	return o.fails() && !slices.ContainsFunc(o.Harms, func(h Harm) bool { return h != Unranked && h != NothingRuns })
 }
 
+// isTradeOff reports whether the outcome fails only because one delay rises while the other falls.
+func (o *Outcome) isTradeOff() bool {
+	return slices.Equal(o.Harms, []Harm{LongerDelay}) && (o.JobDelay.Trend == Improved || o.WorkDelay.Trend == Improved)
+}
+
 func (o *Outcome) lostByCause() [][]LostJob {
 	return lists.GroupBy(o.Lost, func(j LostJob) Cause { return j.Cause })
 }
@@ -143,11 +148,12 @@ func (o *Outcome) sentences() string {
 		say(q.Violated && q.Lost == 0, "the protected queue %s fares worse, with a mean wait that goes %s", q.Name, q.Wait.span(tableprint.Rounded))
 	}
 	say(o.Lost == nil && o.UndoneJobs.moved(), "the number of jobs that never finish %s", o.UndoneJobs.movement(tenths))
-	say(o.JobDelay.moved(), "the mean job delay %s", o.JobDelay.movement(tableprint.Rounded))
-	say(o.WorkDelay.moved() && o.WorkDelay.Trend != o.JobDelay.Trend, "the delay by GPU-hours %s", o.WorkDelay.movement(tableprint.Rounded))
+	isTold := func(m Measure) bool { return m.Trend == Worsened || m.moved() && o.Lost == nil } // lost jobs free GPUs
+	say(isTold(o.JobDelay), "the mean job delay %s", o.JobDelay.movement(tableprint.Rounded))
+	say(isTold(o.WorkDelay) && o.WorkDelay.Trend != o.JobDelay.Trend, "the delay by GPU-hours %s", o.WorkDelay.movement(tableprint.Rounded))
 	losers := o.queueNames(func(q Queue) bool { return q.Trend == Worsened && q.Lost == 0 && !q.Violated })
 	say(o.has(OnlyLosers) && losers != "", "the jobs of %s fare worse, and no queue gains", losers)
-	say(!o.has(OnlyLosers) && losers != "", "the jobs of %s fare worse", losers)
+	say(!o.has(OnlyLosers) && losers != "" && len(o.Queues) > 1, "the jobs of %s fare worse", losers)
 	winners := o.queueNames(func(q Queue) bool { return q.Trend == Improved })
 	say(!o.fails() && !o.JobDelay.moved() && winners != "", "the jobs of %s fare better", winners)
 	say(clauses == nil && o.SameSchedule, "the simulated schedule of these jobs stays the same")

@@ -60,16 +60,19 @@ const (
 // Decision is the verdict of a Review.
 type Decision string
 
-// The decisions. IsWorse fails the gate, and so does NotJudged unless only allowed fields cause it.
+// The decisions. Whether IsMixed and NotJudged pass depends on the harms, and on AllowsUnmodelled.
 const (
 	Unchanged    Decision = "unchanged"
 	NotSimulated Decision = "not-simulated" // all changes are Unrelated
 	IsBetter     Decision = "better"
-	IsMixed      Decision = "mixed" // some queues gain and others lose
+	IsMixed      Decision = "mixed" // some jobs gain and others lose
 	NoWorse      Decision = "no-worse"
 	IsWorse      Decision = "worse"
 	NotJudged    Decision = "not-judged"
 )
+
+// UnknownNodeLabels is the code of the finding that a flavor selects labels which the real nodes may or may not have.
+const UnknownNodeLabels notice.Code = "unknown-node-labels"
 
 func (r *Review) with(e Effect) []FieldChange {
 	return lists.Filter(r.Changes, func(c FieldChange) bool { return c.Effect == e })
@@ -83,7 +86,9 @@ func (r *Review) decide() {
 	switch o := r.Outcome; {
 	case len(r.Changes) == 0:
 		r.Verdict, r.Changes = Unchanged, []FieldChange{}
-	case o.fails() && !o.isUndecided():
+	case o.fails() && o.isTradeOff():
+		r.Verdict = IsMixed
+	case o.fails() && !o.isUndecided() && !notice.List(r.Findings).Has(UnknownNodeLabels):
 		r.Verdict = IsWorse
 	case o.fails(), r.with(NotModelled) != nil:
 		r.Verdict = NotJudged
@@ -106,7 +111,7 @@ var titles = map[Decision]string{
 	Unchanged:    "the manifests are unchanged",
 	NotSimulated: "the changed fields are no scheduling settings",
 	IsBetter:     "the change is an improvement",
-	IsMixed:      "some queues gain and others lose",
+	IsMixed:      "some jobs gain and others lose",
 	NoWorse:      "the outcome is no worse",
 	IsWorse:      "the outcome is worse",
 	NotJudged:    "the simulation cannot judge this change",
@@ -146,14 +151,20 @@ func (r *Review) write(out medium, o Options) {
 	out.list("Changed", o.few(lists.Map(r.with(Simulated), describe)))
 	r.Outcome.write(out, o)
 	unrelated := o.few(lists.Map(r.with(Unrelated), describe))
-	if r.Outcome == nil {
+	if r.Verdict == NotSimulated {
 		out.list("Changed, not modelled and taken to be harmless", unrelated)
 		return
 	}
 	out.details("Also changed, not modelled and taken to be harmless", unrelated)
+	if r.Outcome == nil {
+		return
+	}
 	out.paragraph(fmt.Sprintf("Simulated %s on %s under %s, in %s of each side.",
 		text.Count(r.Jobs, "job"), text.Count(r.GPUs, "GPU"), text.List(lists.Distinct([]string{r.Before.Scheduler, r.After.Scheduler})), text.Count(r.Replays, "replay")))
-	isShown := func(n notice.Note) bool { return !n.InHeadline() && (n.Weight > notice.Background || o.Verbose) }
+	_, folds := out.(comment)
+	isShown := func(n notice.Note) bool {
+		return !n.InHeadline() && (n.Weight > notice.Background || o.Verbose || folds)
+	}
 	out.details("Assumed", notice.List(r.Findings).Where(isShown).Strings())
 }
 

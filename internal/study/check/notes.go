@@ -1,6 +1,7 @@
 package check
 
 import (
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -9,6 +10,8 @@ import (
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
+
+var restartsNote = notice.Doubt("both-deadlock", "both sides deadlock, so they are compared as if someone restarted each stuck gang after an hour")
 
 // reviewFindings adds the notes of an outcome and of its scenarios to those of the manifests.
 func reviewFindings(own notice.List, o *gate.Outcome, before, after *scenario.Scenario) notice.Findings {
@@ -20,6 +23,12 @@ func reviewFindings(own notice.List, o *gate.Outcome, before, after *scenario.Sc
 	if slices.ContainsFunc(o.Lost, func(j gate.LostJob) bool { return j.Cause == gate.QueueMissing }) {
 		own.Add(notice.Doubt("jobs-keep-queue", "jobs are taken to name the same queue as today").
 			WithRemedy(": ", "if they move to another, give --queue OLD=NEW"))
+	}
+	const noticeable = 0.05
+	slowdownMoves := o.Slowdown.Before != nil && o.Slowdown.After != nil && math.Abs(*o.Slowdown.After-*o.Slowdown.Before) > noticeable
+	if slowdownMoves && o.Lost == nil && before.Parsed().Workload.GuessesModels() {
+		own.Add(notice.Doubt("guessed-slowdown", "the delays include the slowdown of guessed training models").
+			WithRemedy(": ", "--set workload.models=null leaves it out"))
 	}
 	return notice.Collect(own, nil, notice.Join(before.Assumptions, after.Assumptions), notice.Join(before.Warnings, after.Warnings))
 }

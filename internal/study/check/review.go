@@ -5,6 +5,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/gate"
@@ -31,6 +32,11 @@ func Review(ctx context.Context, r gate.Review, before, after *scenario.Scenario
 	if isSimulated || len(r.Changes) > 0 && !sameRuns(before, after) {
 		r.Replays = cmp.Or(before.Replays, reviewReplays)
 		versions, err := replay(ctx, []*scenario.Scenario{before, after}, r.Replays, o)
+		if err == nil && versions[0].Deadlocks() && versions[1].Deadlocks() {
+			// The logged jobs did run, and a deadlock on both sides would hide all that comes after it.
+			r.Findings = append(r.Findings, restartsNote)
+			versions, err = replay(ctx, []*scenario.Scenario{withRestarts(before), withRestarts(after)}, r.Replays, o)
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -40,6 +46,14 @@ func Review(ctx context.Context, r gate.Review, before, after *scenario.Scenario
 	g := &gate.Report{Version: o.Version, Corpus: r.After.Path, ByOutcome: true, Scenarios: []gate.Scenario{}, Review: &r}
 	g.Finish()
 	return g, nil
+}
+
+// withRestarts adds an operator who restarts a job that has held GPUs for an hour without running.
+func withRestarts(s *scenario.Scenario) *scenario.Scenario {
+	out, cfg := *s, *s.Config
+	cfg.Notice = sim.Notice{After: int64(time.Hour), Action: sim.Restart}
+	out.Config = &cfg
+	return &out
 }
 
 func sameRuns(before, after *scenario.Scenario) bool {

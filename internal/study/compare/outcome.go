@@ -86,6 +86,9 @@ func (v *Version) digests() (all []string) {
 	return all
 }
 
+// Deadlocks reports whether some run has a deadlock.
+func (v *Version) Deadlocks() bool { return slices.Max(v.counts("verdicts.deadlock")) > 0 }
+
 // counts returns a metric of each replay of each seed.
 func (v *Version) counts(metric string) (all []float64) {
 	for _, r := range v.Runs {

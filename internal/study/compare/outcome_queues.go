@@ -79,9 +79,11 @@ func fatesOf(before, after *Version) *fates {
 			didFinish, wasUndone := always(before)
 			finishes, isUndone := always(after)
 			job := after.Configs[seed].Job(j)
+			didStart := slices.ContainsFunc(before.Jobs[seed], func(jobs []Job) bool { return jobs[j].started })
+			noLongerFits := didStart && after.Jobs[seed][0][j].neverFits && !after.Jobs[seed][0][j].started
 			f.ofJob = append(f.ofJob, fate{seed: seed, job: j, queue: f.queueOf(seed, j),
 				gpuHours: float64(job.TotalGPUs()) / topology.Milli * seconds(job.Duration) / 3600,
-				isLost:   didFinish && isUndone, isGained: wasUndone && finishes, isStuck: wasUndone && isUndone, isCommon: didFinish && finishes})
+				isLost:   didFinish && isUndone || noLongerFits, isGained: wasUndone && finishes, isStuck: wasUndone && isUndone, isCommon: didFinish && finishes})
 		}
 	}
 	return f
