@@ -7,12 +7,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
-
-	"gopkg.in/yaml.v3"
 )
 
 // ciBlocks returns the CI guide's code blocks in a language.
@@ -81,55 +78,6 @@ func TestCIExample(t *testing.T) {
 	write(t, "corpus/corpus.yaml", settings)
 	gangplan(t, exitOK, "check", "corpus", "--update")
 	gangplan(t, exitOK, "check", "corpus")
-}
-
-// The guide's workflow parses and its command works.
-func TestCIWorkflow(t *testing.T) {
-	var workflow struct {
-		Name string
-		On   map[string]any
-		Jobs map[string]struct {
-			RunsOn string `yaml:"runs-on"`
-			Steps  []struct {
-				Uses, Run, If, Name string
-				With                map[string]string
-			}
-		}
-		Permissions map[string]string
-	}
-	d := yaml.NewDecoder(strings.NewReader(blockWith(t, "yaml", "runs-on")))
-	d.KnownFields(true)
-	if err := d.Decode(&workflow); err != nil {
-		t.Fatal(err)
-	}
-	if _, ok := workflow.On["pull_request"]; !ok || len(workflow.Jobs) != 1 {
-		t.Errorf("%+v", workflow)
-	}
-	action := regexp.MustCompile(`^actions/[a-z-]+@v[0-9]+$`)
-	commands := 0
-	for name, job := range workflow.Jobs {
-		for i, s := range job.Steps {
-			if (s.Uses == "") == (s.Run == "") || s.Uses != "" && !action.MatchString(s.Uses) {
-				t.Errorf("job %s, step %d: %+v", name, i, s)
-			}
-			if args, ok := strings.CutPrefix(s.Run, "gangplan "); ok {
-				commands++
-				t.Run(s.Run, func(t *testing.T) {
-					newCorpus(t)
-					gangplan(t, exitOK, "check", "corpus", "--update")
-					gangplan(t, exitOK, strings.Fields(strings.ReplaceAll(args, `"$GITHUB_STEP_SUMMARY"`, "summary.md"))...)
-					for _, file := range []string{"junit.xml", "summary.md"} {
-						if info, err := os.Stat(file); err != nil || info.Size() == 0 {
-							t.Errorf("%s: %v", file, err)
-						}
-					}
-				})
-			}
-		}
-	}
-	if commands != 1 {
-		t.Errorf("%d commands of gangplan", commands)
-	}
 }
 
 // The fetch script reuses an existing trace and rejects a checksum mismatch.

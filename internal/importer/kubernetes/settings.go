@@ -114,6 +114,10 @@ func (s *Settings) readPolicy() {
 		})
 		im.file.Policies = ofKueue[len(ofKueue)-1:]
 	default:
+		withJobs := *im.dump // their notes and errors do not concern the settings
+		if demand, err := withJobs.Demand(im.levels); err == nil {
+			im.nativeGangs = demand.NativeGangs
+		}
 		im.readPolicies()
 		im.file.Policies = im.file.Policies[:1] // a gang plugin comes before per-pod
 		if name := im.file.Policies[0].Name; name != "per-pod" {

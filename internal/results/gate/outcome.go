@@ -32,7 +32,7 @@ const (
 	Deadlocks      Harm = "deadlocks"       // there are more
 	UndoneWork     Harm = "undone-work"     // more jobs never finish, though not the same in each run
 	LongerDelay    Harm = "delay"           // of all jobs
-	OnlyLosers     Harm = "only-losers"     // a queue fares worse, and none better
+	NetLoss        Harm = "net-loss"        // some queues lose more than the others gain
 	ProtectedQueue Harm = "protected-queue" // see Queue.Violated
 	Unranked       Harm = "unranked"        // the schedules differ, and the delays are unknown
 	NothingRuns    Harm = "nothing-runs"    // most jobs finish on neither side
@@ -152,8 +152,8 @@ func (o *Outcome) sentences() string {
 	say(isTold(o.JobDelay), "the mean job delay %s", o.JobDelay.movement(tableprint.Rounded))
 	say(isTold(o.WorkDelay) && o.WorkDelay.Trend != o.JobDelay.Trend, "the delay by GPU-hours %s", o.WorkDelay.movement(tableprint.Rounded))
 	losers := o.queueNames(func(q Queue) bool { return q.Trend == Worsened && q.Lost == 0 && !q.Violated })
-	say(o.has(OnlyLosers) && losers != "", "the jobs of %s fare worse, and no queue gains", losers)
-	say(!o.has(OnlyLosers) && losers != "" && len(o.Queues) > 1, "the jobs of %s fare worse", losers)
+	say(o.has(NetLoss) && losers != "", "the jobs of %s fare worse, and no gain of other queues makes up for it", losers)
+	say(!o.has(NetLoss) && losers != "" && len(o.Queues) > 1, "the jobs of %s fare worse", losers)
 	winners := o.queueNames(func(q Queue) bool { return q.Trend == Improved })
 	say(!o.fails() && !o.JobDelay.moved() && winners != "", "the jobs of %s fare better", winners)
 	say(clauses == nil && o.SameSchedule, "the simulated schedule of these jobs stays the same")

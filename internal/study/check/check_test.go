@@ -327,7 +327,7 @@ func TestInterrupted(t *testing.T) {
 
 // A run's error names its scenario.
 func TestBrokenRun(t *testing.T) {
-	c, err := open(folder(t, map[string]string{"a.yaml": queueing}), nil)
+	c, err := open(folder(t, map[string]string{"a.yaml": queueing}), &Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ const own = "../../../testdata/corpus"
 
 // The project's corpus passes and covers every policy. `make golden` accepts intended changes.
 func TestOwnCorpus(t *testing.T) {
-	c, err := open(own, nil)
+	c, err := open(own, &Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

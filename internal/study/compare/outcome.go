@@ -61,12 +61,28 @@ func Outcome(before, after *Version, protected []Protection) *gate.Outcome {
 	harm(gate.Deadlocks, fewer("verdicts.deadlock", before, after) == ranking.A)
 	harm(gate.UndoneWork, o.Lost == nil && (o.UndoneJobs.Trend == gate.Worsened || ranked.Outright && ranked.Winner == ranking.A))
 	harm(gate.LongerDelay, isSlower && ranked.Winner != ranking.B)
-	harm(gate.OnlyLosers, len(o.Harms) == 0 && hasQueue(gate.Worsened) && !hasGain)
+	harm(gate.NetLoss, len(o.Harms) == 0 && hasQueue(gate.Worsened) && ranked.Winner != ranking.B && !gainsOutweigh(o.Queues))
 	harm(gate.ProtectedQueue, slices.ContainsFunc(o.Queues, func(q gate.Queue) bool { return q.Violated }))
 	harm(gate.Unranked, !isRanked && !o.SameSchedule)
 	harm(gate.NothingRuns, 2*stuck > after.Configs[0].NumJobs() && !hasGain)
 	o.Improves = hasGain && len(o.Harms) == 0
 	return o
+}
+
+// gainsOutweigh reports whether the queues that fare better finish more jobs, or save more delay than those that
+// fare worse add. Any cut of a quota frees some GPUs for the others, which alone must not excuse it.
+func gainsOutweigh(queues []gate.Queue) bool {
+	saved, hasWinner := 0.0, false
+	for _, q := range queues {
+		if q.Gained > 0 {
+			return true
+		}
+		if q.Trend != gate.Steady && q.Delay.Before != nil && q.Delay.After != nil {
+			saved += float64(float64(q.Jobs) * (*q.Delay.Before - *q.Delay.After))
+		}
+		hasWinner = hasWinner || q.Trend == gate.Improved
+	}
+	return hasWinner && saved >= 0
 }
 
 var trends = map[ranking.Side]gate.Trend{ranking.A: gate.Worsened, ranking.Neither: gate.Steady, ranking.B: gate.Improved}
