@@ -36,7 +36,8 @@ func TestExamplesUseEveryField(t *testing.T) {
 	all := strings.Join(examples(t), "")
 	for _, typ := range structsUnder(reflect.TypeFor[file.File](), nil) {
 		for _, name := range file.SchemaOf(typ).Names() {
-			if typ != reflect.TypeFor[file.Timing]() && !regexp.MustCompile(`\b`+name+`:`).MatchString(all) {
+			needsImporter := name == "manifests" // TestCorpusWithManifests of package cli has its example
+			if typ != reflect.TypeFor[file.Timing]() && !needsImporter && !regexp.MustCompile(`\b`+name+`:`).MatchString(all) {
 				t.Errorf("%s.%s has no example", typ.Name(), name)
 			}
 		}
