@@ -55,17 +55,22 @@ func benchmarkLog(b *testing.B, name string, hosts, gpus int) {
 // BenchmarkFailures runs scale-100k without failures and with them at the published rate, in turn.
 // It fails if the best time with them exceeds 1.5 times the best without.
 func BenchmarkFailures(b *testing.B) {
-	benchmarkAddition(b, "failures: {meanUptime: 240d, meanRepair: 2d}\n")
+	benchmarkAddition(b, 1.5, "failures: {meanUptime: 240d, meanRepair: 2d}\n")
 }
 
 // BenchmarkRented does the same with a pool of rented nodes.
 func BenchmarkRented(b *testing.B) {
 	for _, pool := range []string{"max: 1250", "max: 32, after: 30m, atomic: true"} { // the second leaves a backlog
-		b.Run(pool, func(b *testing.B) { benchmarkAddition(b, "rented: [{name: cloud, gpus: 8, nodeHour: 48, "+pool+"}]\n") })
+		b.Run(pool, func(b *testing.B) { benchmarkAddition(b, 1.5, "rented: [{name: cloud, gpus: 8, nodeHour: 48, "+pool+"}]\n") })
 	}
 }
 
-func benchmarkAddition(b *testing.B, addition string) {
+// BenchmarkHalfRented rents half of the nodes, and allows twice the time.
+func BenchmarkHalfRented(b *testing.B) {
+	benchmarkAddition(b, 2, "scale: {cluster: 0.5}\nrented: [{name: cloud, max: 6250, gpus: 8, nodeHour: 30}]\n")
+}
+
+func benchmarkAddition(b *testing.B, bound float64, addition string) {
 	text, err := os.ReadFile("../../../testdata/works/scale-100k.yaml")
 	if err != nil {
 		b.Fatal(err)
@@ -93,7 +98,7 @@ func benchmarkAddition(b *testing.B, addition string) {
 	}
 	ratio := float64(best[1]) / float64(best[0])
 	b.ReportMetric(ratio, "ratio")
-	if ratio > 1.5 {
+	if ratio > bound {
 		b.Errorf("%v with %s, %v without", best[1], addition, best[0])
 	}
 }
