@@ -49,7 +49,8 @@
 //     and quotachange.go sets quota. endless.go keeps these from prolonging a run, and
 //     availability.go measures them.
 //   - Rented nodes: rentedreview.go has the algorithm. rentedplan.go decides which nodes the waiting jobs
-//     need, rentedfit.go finds room for their pods, and rented.go follows a node from launch to removal.
+//     need, rentedfit.go and rentedtopology.go find room for their pods, rentedpool.go lists
+//     the nodes by state, and rented.go follows a node from launch to removal.
 //   - The network: traffic.go, contention.go and bottleneck.go.
 //   - Accounting: waiting.go, claims.go, claimruns.go and claimgroups.go attribute free GPUs to
 //     waiting jobs. window.go, timeline.go, cost.go and costrates.go divide the ledger by time and by

@@ -107,6 +107,10 @@ func (e *Engine) requeue(j int32) {
 // readyTimeout evicts a gang that is not ready, or deactivates it at backoffLimitCount.
 func (e *Engine) readyTimeout(j int32) {
 	jb := &e.jobs[j]
+	if from := e.rented.provisionedAt(e, j); from > 0 && from+e.cfg.PodsReady.Timeout > e.now {
+		e.startDeadline(j, from+e.cfg.PodsReady.Timeout)
+		return
+	}
 	limit := e.cfg.PodsReady.BackoffLimit
 	if limit >= 0 && jb.backoffs+1 > limit {
 		e.deactivate(j, CauseDeactivated)

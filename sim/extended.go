@@ -87,7 +87,7 @@ func (w *clusterState) takePod(p Plane, node, set int32, by int64) {
 		w.takeExtended(p, w.cfg.Cluster.HostDomain(node), st, by)
 	}
 	w.take(p, node, &st.request, by)
-	w.rented.notePod(w, st.job, node)
+	w.rented.notePod(w, p, st.job, node)
 	if st.outsideTAS && p == Physical { // Kueue's snapshot subtracts such pods from their nodes
 		w.takePod(Assigned, node, set, by)
 	}

@@ -20,7 +20,10 @@ type rentedPools struct {
 	self    uint32
 	pools   []rentedPool
 	nodes   []rentedNode // by node of the cluster; nil if no pool has a node
+	owned   int32        // the nodes before the rented ones
 	holders []int32      // waiting jobs that may have pods on rented nodes, or assigned to them
+	watched []int32      // launched nodes that have changed, have a notice or a claim, or are yet to be closed
+	allOpen bool         // the other nodes are open
 	plan    rentalPlan
 
 	stale     bool  // a job or a node has changed since the last review
@@ -30,27 +33,11 @@ type rentedPools struct {
 	onlyBoot  bool  // it expects none but those that boot
 }
 
-type rentedPool struct {
-	*rental.Pool
-	absent []int32 // nodes that can be launched, the next one last
-	// watched has the launched nodes but those that are full of working pods, which need no review.
-	watched  []int32
-	counted  int // launched nodes that have no notice
-	stock    int
-	nextStep int // in Stock
-	time     rental.Time
-
-	// The plan sets these.
-	toLaunch int
-	short    bool // a job lacks more nodes than the pool has for it
-}
-
-func (p *rentedPool) launchable() int { return min(len(p.absent), p.stock-p.counted) }
-
 // rentedNode is the state of a node of a pool. Times that do not apply are Never.
 type rentedNode struct {
 	pool              *rentedPool // nil for an owned node
 	launched, watched bool
+	listed            bool // in its pool's withRoom
 	use               rental.Use
 	since             int64 // of that use
 	launchedAt        int64
@@ -58,7 +45,7 @@ type rentedNode struct {
 	takenAt           int64 // after a notice
 }
 
-func (r *rentedPools) isRented(node int32) bool { return r.nodes != nil && r.nodes[node].pool != nil }
+func (r *rentedPools) isRented(node int32) bool { return r.nodes != nil && node >= r.owned }
 
 func (r *rentedPools) start(e *Engine, self uint32) {
 	r.self, r.wakeAt = self, Never
@@ -66,10 +53,10 @@ func (r *rentedPools) start(e *Engine, self uint32) {
 	r.pools = make([]rentedPool, len(given))
 	for i := range given {
 		p := &r.pools[i]
-		*p = rentedPool{Pool: &given[i], absent: slices.Clone(given[i].Nodes), stock: len(given[i].Nodes)}
-		slices.Reverse(p.absent)
+		*p = newRentedPool(&given[i], e.cfg.Cluster)
 		if r.nodes == nil && len(p.Nodes) > 0 {
 			r.nodes = make([]rentedNode, len(e.cfg.Cluster.Nodes))
+			r.owned = p.first
 			r.plan = newRentalPlan(e.cfg)
 			e.endless.on = true
 		}
@@ -93,6 +80,32 @@ func (r *rentedPools) awaitedBy(e *Engine, j int32) bool {
 	return r.nodesCome && e.jobs[j].renter.mayRent
 }
 
+// provisionedAt returns the time from which the readiness timeout of an admitted job runs, or 0 for its admission.
+// Kueue admits a Workload only once its ProvisioningRequest is met, so the time is now while an atomic request waits.
+func (r *rentedPools) provisionedAt(e *Engine, j int32) (at int64) {
+	jb := &e.jobs[j]
+	if r.nodes == nil || jb.started {
+		return 0
+	}
+	for id := jb.podBase; id < jb.podBase+jb.slots; id++ {
+		if pd := e.pods.At(id); pd.node >= 0 && r.isRented(pd.node) && r.nodes[pd.node].pool.Atomic {
+			at = max(at, pd.boundAt)
+		}
+	}
+	requests := jb.lane != nil && jb.renter.mayRent && !jb.renter.needsNoAtomic
+	for i := 0; requests && i < len(r.pools); i++ {
+		p := &r.pools[i]
+		switch {
+		case !p.Atomic || !e.suits(j, p):
+		case r.nodesCome, p.counted > 0 && e.activity.running > 0: // a request that can never be met must time out
+			return e.now
+		default:
+			at = max(at, p.bootedAt)
+		}
+	}
+	return at
+}
+
 // apply makes the changes that depend on time alone. The review that follows makes the others.
 func (r *rentedPools) apply(e *Engine, _ event) {
 	if r.wakeAt > e.now {
@@ -102,14 +115,20 @@ func (r *rentedPools) apply(e *Engine, _ event) {
 	for i := range r.pools {
 		p := &r.pools[i]
 		r.followStock(e, p)
-		for _, node := range p.watched {
-			switch n := &r.nodes[node]; {
-			case !n.launched:
-			case n.takenAt <= e.now:
-				r.remove(e, node)
-			case n.use == rental.Booting && n.launchedAt+p.Boot <= e.now:
-				r.finishBoot(e, node)
-			}
+		for booting := &p.withRoom[rental.Booting]; len(*booting) > 0 && r.nodes[(*booting)[0]].launchedAt+p.Boot <= e.now; {
+			r.finishBoot(e, (*booting)[0])
+		}
+		for ; len(p.removals) > 0 && p.removals[0].at <= e.now; p.removals = p.removals[1:] {
+			r.watch(p.removals[0].node)
+		}
+	}
+	for _, node := range r.watched { // they include all that have a notice
+		switch n := &r.nodes[node]; {
+		case !n.launched:
+		case n.takenAt <= e.now:
+			r.remove(e, node)
+		case n.use == rental.Booting && n.launchedAt+n.pool.Boot <= e.now:
+			r.finishBoot(e, node)
 		}
 	}
 }
@@ -137,13 +156,19 @@ func (r *rentedPools) followStock(e *Engine, p *rentedPool) {
 	for _, node := range nodes[:p.counted-p.stock] {
 		r.nodes[node].takenAt = e.now + p.Notice
 		r.watch(node)
+		r.setListed(node, false)
 		r.setClosed(e, node, true)
 	}
 	p.counted = p.stock
 }
 
 // notePod is told of each pod that comes to a node or leaves it, in any plane.
-func (r *rentedPools) notePod(w *clusterState, j, node int32) {
+func (r *rentedPools) notePod(w *clusterState, p Plane, j, node int32) {
+	if r.nodes == nil {
+		return
+	}
+	withinAssignment := p == Physical && w.nodes.planes[Assigned].used[node][topology.Pods] > 0
+	r.plan.outdated = r.plan.outdated || !withinAssignment
 	if !r.isRented(node) || !r.nodes[node].launched {
 		return
 	}
@@ -154,13 +179,16 @@ func (r *rentedPools) notePod(w *clusterState, j, node int32) {
 	}
 }
 
-// noteSignal calls for a review, unless a pod only moves on towards the owned node that it was assigned.
+// noteSignal calls for a review, unless a pod only comes or goes within the room of its topology assignment.
 func (r *rentedPools) noteSignal(e *Engine, k SignalKind, pod int32) {
-	if r.nodes == nil || k == JobReady {
+	if r.nodes == nil || r.stale || k == JobReady {
 		return
 	}
-	if k == PodCreated || k == PodBound {
-		if pd := e.pods.At(pod); pd.assigned && pd.pin >= 0 && !r.isRented(pd.pin) {
+	if pod >= 0 && e.pods.Has(pod) {
+		pd := e.pods.At(pod)
+		hasEnded := k == NodeFreed && !e.jobs[pd.job].disrupted // the release of the assignment signals too
+		changesNoBill := k == PodCreated || k == PodBound && !r.isRented(pd.pin) || hasEnded
+		if pd.assigned && pd.pin >= 0 && changesNoBill {
 			return
 		}
 	}
@@ -174,6 +202,7 @@ func (r *rentedPools) noteWait(e *Engine, j int32) {
 		job.waits, job.since = true, e.now
 	}
 	job.refused = false
+	r.plan.outdated = r.plan.outdated || e.jobs[j].firstAdmit >= 0 // a new job has its signal yet to come
 	if job.rents {
 		r.listHolder(j, job)
 	}
@@ -185,33 +214,49 @@ func (r *rentedPools) listHolder(j int32, job *renter) {
 	}
 }
 
+// watch has the next review visit a launched node.
 func (r *rentedPools) watch(node int32) {
-	if n := &r.nodes[node]; !n.watched {
-		n.watched = true
-		n.pool.watched = append(n.pool.watched, node)
+	if n := &r.nodes[node]; n.launched && !n.watched {
+		n.watched, r.watched = true, append(r.watched, node)
+		r.setListed(node, true)
 	}
+}
+
+// setListed puts a node into the list of its use, or takes it out.
+func (r *rentedPools) setListed(node int32, listed bool) {
+	n := &r.nodes[node]
+	listed = listed && n.takenAt == Never
+	switch list := &n.pool.withRoom[n.use]; {
+	case listed && !n.listed:
+		*list = append(*list, node)
+	case !listed && n.listed:
+		at := slices.Index(*list, node)
+		*list = slices.Delete(*list, at, at+1)
+	}
+	n.listed = listed
 }
 
 // launch starts the nodes that the plan has chosen.
 func (r *rentedPools) launch(e *Engine) {
 	for i := range r.pools {
 		p := &r.pools[i]
-		for range p.toLaunch {
-			node := p.absent[len(p.absent)-1]
-			p.absent = p.absent[:len(p.absent)-1]
+		for _, node := range p.toLaunch {
 			p.counted++
 			r.nodes[node] = rentedNode{pool: p, launched: true, watched: r.nodes[node].watched, use: rental.Booting,
 				since: e.now, launchedAt: e.now, removeAt: Never, takenAt: Never}
-			r.watch(node)
+			r.setListed(node, true)
 			e.lastTransition = e.now
 			if p.Boot == 0 {
 				r.finishBoot(e, node)
 			}
 		}
+		p.toLaunch = p.toLaunch[:0]
 	}
 }
 
 func (r *rentedPools) finishBoot(e *Engine, node int32) {
+	r.nodes[node].pool.bootedAt = e.now
+	r.watch(node)
 	r.setUse(e, node, rental.Idle)
 	e.nodes.status[node].absent = false
 	e.bringUp(node)
@@ -225,8 +270,9 @@ func (r *rentedPools) remove(e *Engine, node int32) {
 	if n.takenAt == Never {
 		n.pool.counted--
 	}
-	n.launched = false
-	n.pool.absent = append(n.pool.absent, node)
+	r.setListed(node, false)
+	n.launched, n.removeAt = false, Never
+	n.pool.giveBack(node)
 	s := &e.nodes.status[node]
 	s.absent, s.closed = true, false
 	if !e.isEmpty(node) {
@@ -264,7 +310,9 @@ func (r *rentedPools) setClosed(e *Engine, node int32, closed bool) {
 		return
 	}
 	s.closed = closed
+	wasStale := r.stale
 	e.applyStatus(node)
+	r.stale = wasStale // the plan does without a node that it closes
 	if !closed {
 		e.signalUp(node)
 	}
@@ -275,12 +323,14 @@ func (r *rentedPools) setClosed(e *Engine, node int32, closed bool) {
 func (r *rentedPools) setUse(e *Engine, node int32, use rental.Use) {
 	if n := &r.nodes[node]; n.use != use {
 		r.bill(e, n, e.now)
+		r.setListed(node, false)
 		n.use, e.lastTransition = use, e.now
+		r.setListed(node, true)
 	}
 }
 
 func (*rentedPools) bill(e *Engine, n *rentedNode, until int64) {
-	milli := e.cfg.Cluster.Nodes[n.pool.Nodes[0]].Allocatable[topology.GPU]
+	milli := n.pool.milli
 	inWindow := e.window.overlap(n.since, until)
 	n.pool.time.InWindow[n.use].AddProduct(uint64(milli), uint64(inWindow))
 	n.pool.time.Outside.AddProduct(uint64(milli), uint64(until-n.since-inWindow))

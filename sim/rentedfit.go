@@ -13,16 +13,20 @@ import (
 
 // booking is room on a node that a rentalPlan has given to pods of a job.
 type booking struct {
-	node     int32
-	request  topology.Resources // of all these pods
-	launcher *rentedPool        // which must launch the node for them, or nil
+	node    int32
+	request topology.Resources // of all these pods
+
+	// A booking of coming nodes has their pool, its state before, and only the first of the nodes.
+	pool   *rentedPool
+	before poolMark
 }
 
-// openNodes lists the launched nodes that may take pods. Those in use come before the empty ones, so
-// that these can be removed, and the booting ones come last.
+// openNodes lists the booted nodes that may take pods. Those in use come before the empty ones, so
+// that these can be removed.
 type openNodes struct {
-	list  []int32
-	skips []fullNodes // spare each job a walk over the nodes that earlier jobs have filled
+	isKnown bool // most plans never need the list
+	list    []int32
+	skips   []fullNodes // spare each job a walk over the nodes that earlier jobs have filled
 }
 
 // fullNodes counts the first nodes of the list that have less than some milli-GPU left.
@@ -31,17 +35,17 @@ type fullNodes struct {
 	count int
 }
 
-func (o *openNodes) collect(r *rentedPools) {
-	o.list, o.skips = o.list[:0], o.skips[:0]
-	for _, use := range [...]rental.Use{rental.InUse, rental.PartialGang, rental.Idle, rental.Booting} {
+func (o *openNodes) collect(r *rentedPools) []int32 {
+	if o.isKnown {
+		return o.list
+	}
+	o.isKnown, o.list, o.skips = true, o.list[:0], o.skips[:0]
+	for _, use := range [...]rental.Use{rental.InUse, rental.PartialGang, rental.Idle} {
 		for i := range r.pools {
-			for _, node := range r.pools[i].watched {
-				if n := &r.nodes[node]; n.use == use && n.launched && n.takenAt == Never {
-					o.list = append(o.list, node)
-				}
-			}
+			o.list = append(o.list, r.pools[i].withRoom[use]...)
 		}
 	}
+	return o.list
 }
 
 // scarceRoom remembers where the owned nodes have room for a shape, once a job has found too little there.
@@ -57,17 +61,22 @@ type roomList struct {
 	nodes []nodeRoom
 }
 
-// nodeRoom is the number of pods that fit on a node without any bookings.
-type nodeRoom struct{ node, pods int32 }
+// nodeRoom is the pods and the milli-GPU for which a node has room without any bookings.
+type nodeRoom struct {
+	node, pods int32
+	milli      int64
+}
 
 // hasLeft reports whether a rented node has some milli-GPU that are neither in use nor booked.
 func (p *rentalPlan) hasLeft(e *Engine, node int32, milli int64) bool {
-	return e.idleGPUs(node)-p.claims[node].booked[topology.GPU] >= milli
+	unassigned := e.rented.nodes[node].pool.milli - e.nodes.planes[Assigned].used[node][topology.GPU]
+	return min(e.rented.idleGPUs(e, node), unassigned)-p.claims[node].booked[topology.GPU] >= milli
 }
 
 // openFrom returns the open nodes, beginning with the first that has some milli-GPU left.
 func (p *rentalPlan) openFrom(e *Engine, milli int64) []int32 {
 	o := &p.open
+	o.collect(&e.rented)
 	at := slices.IndexFunc(o.skips, func(f fullNodes) bool { return f.milli == milli })
 	if at < 0 {
 		at, o.skips = len(o.skips), append(o.skips, fullNodes{milli: milli})
@@ -86,6 +95,7 @@ type roomSearch struct {
 	whole    bool  // the job will take all its room or none
 	apart    bool  // each pod needs a node that has no other pod of its job
 	together int64 // the fewest pods that a node must take
+	optional int64 // pods without which the job can run
 }
 
 // place books room for the pods that a job lacks, and reports whether the job can run with it. Unless
@@ -101,8 +111,8 @@ func (p *rentalPlan) place(e *Engine, j int32, whole bool) (complete bool) {
 		search := roomSearch{e: e, set: set, whole: whole, together: 1}
 		levels := e.cfg.Cluster.Levels
 		search.apart = st.onePerNode || podsets.KeepsApart(jb.template, int(set-jb.setBase), levels[len(levels)-1])
-		optional := st.count - e.fewestPods(set)
-		complete = search.placeSet() <= int64(optional) && complete
+		search.optional = int64(st.count - e.fewestPods(set))
+		complete = search.placeSet() <= search.optional && complete
 	}
 	return complete
 }
@@ -112,7 +122,7 @@ func (p *rentalPlan) mayGetSomeNodes(e *Engine, j int32) bool {
 	search := roomSearch{e: e, set: e.jobs[j].setBase}
 	for i := range e.rented.pools {
 		pool := &e.rented.pools[i]
-		if search.mayLaunch(pool) && (len(pool.watched) > 0 || pool.launchable() > 0) {
+		if search.mayLaunch(pool) && (len(pool.coming) > 0 || pool.launchable() > 0 || len(p.openFrom(e, 1)) > 0) {
 			return true
 		}
 	}
@@ -120,11 +130,11 @@ func (p *rentalPlan) mayGetSomeNodes(e *Engine, j int32) bool {
 }
 
 func (p *rentalPlan) unbook(keep int) {
-	for _, b := range p.bookings[keep:] {
+	for _, b := range slices.Backward(p.bookings[keep:]) {
 		c := &p.claims[b.node]
 		c.booked = c.booked.Minus(b.request)
-		if b.launcher != nil {
-			b.launcher.toLaunch--
+		if b.pool != nil {
+			b.pool.undo(b.before)
 		}
 		p.open.skips = p.open.skips[:0]
 	}
@@ -141,12 +151,14 @@ func (s *roomSearch) placeSet() int64 {
 		}
 		pods -= int64(st.bound + st.held + st.done)
 	}
-	if request := e.spec(s.set).Topology; request.Mode == workloads.TopologyRequired && pods == int64(st.count) {
-		if level := e.cfg.Cluster.Level(request.Level); level >= 0 {
-			return s.placeInOneDomain(level, pods)
-		}
+	wanted := pods
+	if jb := &e.jobs[st.job]; s.optional > 0 {
+		wanted = min(pods, max(pods-s.optional, e.rented.plan.queues[jb.queue].allows(jb, &st.request)))
 	}
-	return s.placeAnywhere(pods)
+	if pods == int64(st.count) && e.spec(s.set).Topology.Mode != workloads.TopologyNone {
+		return pods - wanted + s.placeByTopology(wanted)
+	}
+	return pods - wanted + s.placeAnywhere(wanted)
 }
 
 func (s *roomSearch) placeAnywhere(pods int64) int64 {
@@ -155,7 +167,7 @@ func (s *roomSearch) placeAnywhere(pods int64) int64 {
 			pods = s.onAnyOwned(shape, pods)
 		}
 	}
-	return s.onRented(nil, pods)
+	return s.onRented(nodeRange{last: int32(len(s.e.rented.nodes))}, pods)
 }
 
 // onAnyOwned is onOwned for the whole cluster.
@@ -164,7 +176,9 @@ func (s *roomSearch) onAnyOwned(shape capacity.Shape, pods int64) int64 {
 	at := slices.IndexFunc(scarce.lists, func(l roomList) bool { return l.shape == shape && l.milli == milli })
 	if at >= 0 {
 		for _, room := range scarce.lists[at].nodes {
-			pods = s.book(room.node, min(pods, int64(room.pods)), pods, nil)
+			if room.milli-s.e.rented.plan.claims[room.node].booked[topology.GPU] >= milli {
+				pods = s.book(room.node, int64(room.pods), pods)
+			}
 		}
 		return pods
 	}
@@ -191,46 +205,14 @@ func (s *roomSearch) placeAssigned() (left int64) {
 		switch pd := e.pods.At(id); {
 		case pd.node >= 0 || pd.done:
 		case pd.within >= 0:
-			if pool := e.rented.nodes[e.cfg.Cluster.Domains[pd.within].First].pool; pool != nil {
-				left += s.onRented(pool, 1)
+			if d := &e.cfg.Cluster.Domains[pd.within]; e.rented.isRented(d.First) {
+				left += s.onRented(nodeRange{d.First, d.Last}, 1)
 			}
 		case pd.pin < 0 || e.nodes.down[pd.pin]:
 			lost++
 		}
 	}
 	return left + s.placeAnywhere(lost)
-}
-
-// placeInOneDomain serves a required level. A pool is one domain of each level above the host.
-func (s *roomSearch) placeInOneDomain(level int32, pods int64) int64 {
-	e, p := s.e, &s.e.rented.plan
-	if level == e.cfg.Cluster.HostLevel() {
-		s.together = pods
-		return s.placeAnywhere(pods)
-	}
-	before := len(p.bookings)
-	first, last := e.cfg.Cluster.DomainsAt(level)
-	for shape := range e.shapesOf(s.set) {
-		counts := e.tx.Counts(Physical, shape)
-		for d := first; d < last; d++ {
-			if int64(counts[d]) >= pods && s.onOwned(shape, d, d+1, pods) == 0 {
-				return 0
-			}
-			p.unbook(before)
-		}
-	}
-	for i := range e.rented.pools {
-		pool := &e.rented.pools[i]
-		if len(pool.Nodes) == 0 || int64(len(pool.Nodes))*s.roomIfEmpty(pool.Nodes[0]) < pods {
-			continue
-		}
-		left := s.onRented(pool, pods)
-		if left == 0 || left < pods && !s.whole {
-			return left
-		}
-		p.unbook(before)
-	}
-	return pods
 }
 
 // onOwned books room on the owned nodes of the domains [first, last).
@@ -247,53 +229,100 @@ func (s *roomSearch) onOwned(shape capacity.Shape, first, last int32, pods int64
 		case domain.Level < c.HostLevel():
 			pods = s.onOwned(shape, domain.FirstChild, domain.LastChild, pods)
 		case e.unclaimed(domain.First, int(topology.GPU)) >= milli:
-			scarce.visited = append(scarce.visited, nodeRoom{domain.First, counts[d]})
-			pods = s.book(domain.First, min(pods, int64(counts[d])), pods, nil)
+			scarce.visited = append(scarce.visited, nodeRoom{domain.First, counts[d], e.unclaimed(domain.First, int(topology.GPU))})
+			pods = s.book(domain.First, min(pods, int64(counts[d])), pods)
 		}
 	}
 	return pods
 }
 
-// onRented books room in one pool, or in all if only is nil. It launches nodes last.
-func (s *roomSearch) onRented(only *rentedPool, pods int64) int64 {
-	r, milli := &s.e.rented, s.e.sets[s.set].request[topology.GPU]
+// onRented books room on the rented nodes of a range: on those that have booted, that are coming, and on further ones.
+func (s *roomSearch) onRented(in nodeRange, pods int64) int64 {
+	r, st := &s.e.rented, &s.e.sets[s.set]
 	if pods == 0 {
 		return 0
 	}
-	for _, node := range r.plan.openFrom(s.e, milli) {
-		pool := r.nodes[node].pool
-		mayUse := (only == nil || pool == only) && (s.whole || s.mayLaunch(pool))
-		if mayUse && r.plan.hasLeft(s.e, node, milli) {
-			pods = s.book(node, s.roomOnRented(node), pods, nil)
-		}
-		if pods == 0 {
-			return 0
+	if st.pinned >= 0 {
+		in = in.within(nodeRange{st.pinned, st.pinned + 1})
+	}
+	pods = s.onListed(r.plan.openFrom(s.e, st.request[topology.GPU]), in, pods)
+	for i := range r.pools {
+		if pool := &r.pools[i]; len(pool.coming) > 0 && (s.whole || s.mayLaunch(pool)) {
+			pods = s.onComing(pool, in, s.onListed(pool.shared, in, pods), false)
 		}
 	}
 	for i := range r.pools {
-		if pool := &r.pools[i]; (only == nil || pool == only) && s.mayLaunch(pool) {
-			pods = s.onNew(pool, pods)
+		if pool := &r.pools[i]; pool.launchable() > 0 && s.mayLaunch(pool) {
+			pods = s.onComing(pool, in, pods, true)
 		}
 	}
 	return pods
 }
 
-// onNew books room on the nodes that a pool launches for earlier jobs, and then on further ones.
-func (s *roomSearch) onNew(pool *rentedPool, pods int64) int64 {
-	for k := 0; k < pool.launchable() && k <= pool.toLaunch && pods > 0; k++ {
-		node := pool.absent[len(pool.absent)-1-k]
-		var launcher *rentedPool
-		if k == pool.toLaunch {
-			launcher = pool
+func (s *roomSearch) onListed(nodes []int32, in nodeRange, pods int64) int64 {
+	r, milli := &s.e.rented, s.e.sets[s.set].request[topology.GPU]
+	for i := 0; i < len(nodes) && pods > 0; i++ {
+		node := nodes[i]
+		if in.has(node) && r.plan.hasLeft(s.e, node, milli) && (s.whole || s.mayLaunch(r.nodes[node].pool)) {
+			pods = s.book(node, s.roomOnRented(node), pods)
 		}
-		pods = s.book(node, s.roomIfEmpty(node), pods, launcher)
 	}
 	return pods
+}
+
+// onComing books empty nodes of a pool that boot, or that it launches for these pods.
+func (s *roomSearch) onComing(pool *rentedPool, in nodeRange, pods int64, launch bool) int64 {
+	p, st := &s.e.rented.plan, &s.e.sets[s.set]
+	if in = in.within(pool.nodeRange); pods == 0 || in.size() == 0 {
+		return pods
+	}
+	each := s.podsPerNode(in.first)
+	if each < s.together {
+		return pods
+	}
+	before, wanted := pool.mark(), int((pods+each-1)/each)
+	if launch {
+		pool.taken += pool.planLaunch(in, p.lastBooked(), wanted)
+	} else {
+		pool.taken += pool.gatherComing(in, wanted)
+	}
+	nodes := pool.coming[before.taken:pool.taken]
+	if len(nodes) == 0 {
+		return pods
+	}
+
+	// The nodes are equal, so those that the pods fill are only counted. A launcher may still fit beside them.
+	var filled int64
+	if each*st.request[topology.GPU] == pool.milli && s.e.jobs[st.job].sets == 1 {
+		filled = min(int64(len(nodes)), pods/each)
+	}
+	pods -= filled * each
+	for _, node := range nodes[filled:] {
+		pool.shared = append(pool.shared, node)
+		pods = s.book(node, each, pods)
+	}
+	p.bookings = append(p.bookings, booking{node: nodes[0], pool: pool, before: before})
+	return pods
+}
+
+// lastBooked returns a node that the job has booked, or -1.
+func (p *rentalPlan) lastBooked() int32 {
+	if len(p.bookings) == 0 {
+		return -1
+	}
+	return p.bookings[len(p.bookings)-1].node
+}
+
+func (s *roomSearch) podsPerNode(node int32) int64 {
+	if s.apart {
+		return min(1, s.roomIfEmpty(node))
+	}
+	return s.roomIfEmpty(node)
 }
 
 func (s *roomSearch) mayLaunch(pool *rentedPool) bool {
 	job := &s.e.jobs[s.e.sets[s.set].job].renter
-	return job.mayRent && job.since+pool.After <= s.e.now && (s.whole || !pool.Atomic)
+	return job.mayRent && job.since+pool.After <= s.e.now && (s.whole || !pool.Atomic && !pool.awaitsRack)
 }
 
 // roomOnRented bounds the pods that fit on a launched node. The planes count none while it is closed.
@@ -318,34 +347,39 @@ func (s *roomSearch) roomIfEmpty(node int32) (room int64) {
 	return room
 }
 
-// book gives a node at most room of the pods, as far as its pods, assignments and bookings allow.
-func (s *roomSearch) book(node int32, room, pods int64, launcher *rentedPool) int64 {
+// book gives a node at most room of the pods.
+func (s *roomSearch) book(node int32, room, pods int64) int64 {
+	p, n := &s.e.rented.plan, s.unbooked(node, min(room, pods))
+	if n < s.together {
+		return pods
+	}
+	b, c := booking{node: node, request: s.e.sets[s.set].request.Times(n)}, p.claim(node)
+	c.booked = c.booked.Plus(b.request)
+	p.bookings = append(p.bookings, b)
+	return pods - n
+}
+
+// unbooked reduces the room on a node to what its pods, assignments and bookings leave.
+func (s *roomSearch) unbooked(node int32, room int64) int64 {
 	e, p, st := s.e, &s.e.rented.plan, &s.e.sets[s.set]
 	if room == 0 || st.pinned >= 0 && st.pinned != node {
-		return pods
+		return 0
 	}
 	if s.apart {
 		isBooked := slices.ContainsFunc(p.bookings, func(b booking) bool { return b.node == node })
 		if isBooked || len(e.podsOn(st.job, node)) > 0 {
-			return pods
+			return 0
 		}
 		room = 1
 	}
-	var free topology.Resources
-	for i := range free {
-		free[i] = max(0, e.unclaimed(node, i)-p.claims[node].booked[i])
+	all, booked := &e.cfg.Cluster.Nodes[node].Allocatable, &p.claims[node].booked
+	physical, assigned := &e.nodes.planes[Physical].used[node], &e.nodes.planes[Assigned].used[node]
+	for i, request := range &st.request {
+		if free := max(0, all[i]-max(physical[i], assigned[i])-booked[i]); room*request > free {
+			room = free / request
+		}
 	}
-	n := min(room, pods, st.request.CountIn(&free))
-	if n < s.together {
-		return pods
-	}
-	b, c := booking{node, st.request.Times(n), launcher}, p.claim(node)
-	c.booked = c.booked.Plus(b.request)
-	p.bookings = append(p.bookings, b)
-	if launcher != nil {
-		launcher.toLaunch++
-	}
-	return pods - n
+	return room
 }
 
 // unclaimed returns the amount of a resource on a node that neither pods nor assignments take.

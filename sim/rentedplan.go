@@ -18,20 +18,41 @@ const (
 // A rentalPlan says which rented nodes the waiting jobs need. It places their pods on paper, in the
 // order in which the jobs wait, and the policy then places them as it likes. rentedfit.go finds the room.
 type rentalPlan struct {
-	phase    reviewPhase
-	claims   []nodeClaims // by node
-	claimed  []int32      // the nodes whose claims may not be zero
-	queues   []queuePlan
-	open     openNodes
-	scarce   scarceRoom
-	bookings []booking // of the job that is being placed
+	phase     reviewPhase
+	claims    []nodeClaims // by node
+	claimed   []int32      // the nodes whose claims may not be zero
+	queues    []queuePlan
+	open      openNodes
+	scarce    scarceRoom
+	bookings  []booking // of the job that is being placed
+	needsRack bool      // it must have some of its pods in one rack
 
-	dueAt     int64 // when the next job that lacks room has waited for long enough, or Never
-	undecided bool  // the policy has yet to try a job that lacks room
-	blocked   bool  // a job cannot start even with rented nodes
-	preempts  bool  // a job waits for its victims
-	owned     bool  // the policy has yet to try a job that has room on owned nodes
+	asked    []askedJob
+	outdated bool // by a change that calls for no review of its own
+
+	dueAt       int64 // when the next job that lacks room has waited for long enough, or Never
+	undecided   bool  // the policy has yet to try a job that lacks room
+	blocked     bool  // a job cannot start even with rented nodes
+	awaitsUsage bool  // a job lacks headroom, but the Binder's usage may be out of date
+	preempts    bool  // a job waits for its victims
+	owned       bool  // the policy has yet to try a job that has room on owned nodes
 }
+
+// askedJob is a job whose place in a plan depends on why its policy lets it wait.
+type askedJob struct {
+	job      int32
+	isBehind bool // an earlier job of its queue cannot start
+	outcome  planOutcome
+}
+
+type planOutcome uint8
+
+const (
+	heldBack       planOutcome = iota
+	hasRoomAlready             // in its topology assignment
+	fitsOwned
+	needsPool
+)
 
 // nodeClaims is what the waiting jobs want of a node.
 type nodeClaims struct {
@@ -51,7 +72,7 @@ type queuePlan struct {
 }
 
 func (q *queuePlan) charge(e *Engine, j int32) {
-	q.quota -= e.jobs[j].quotaToReserve()
+	q.quota = max(0, q.quota-e.jobs[j].quotaToReserve())
 	if q.limited {
 		_, all := e.unplaced(j)
 		q.headroom = q.headroom.Minus(all)
@@ -64,6 +85,18 @@ func (q *queuePlan) lacksHeadroom(e *Engine, j int32) bool {
 	}
 	fewest, _ := e.unplaced(j)
 	return !fewest.FitsIn(&q.headroom)
+}
+
+// allows returns how many further pods of a job fit the quota.
+func (q *queuePlan) allows(jb *job, request *topology.Resources) int64 {
+	pods := int64(Never)
+	if milli := request[topology.GPU]; milli > 0 && jb.quotaToReserve() > 0 {
+		pods = q.quota / milli
+	}
+	if q.limited {
+		pods = min(pods, request.CountIn(&q.headroom))
+	}
+	return max(0, pods)
 }
 
 // limitingBinder is a Binder that enforces quotas itself, on jobs that were admitted without any.
@@ -85,10 +118,14 @@ type renter struct {
 	since   int64 // of this wait, which a start ends
 	refused bool  // when the policy was last asked, it had tried the job
 	mayRent bool  // the last refusal was one that more nodes can end
+
+	needsNoAtomic bool // the last plan had room for it outside the atomic pools
 }
 
 // start ends a wait. If the job is interrupted, it may keep its nodes before the policy has tried it again.
 func (r *renter) start() { r.waits, r.mayRent = false, true }
+
+func (r *renter) isHeldBack() bool { return r.refused && !r.mayRent }
 
 // maxShortJobs bounds the work of a review behind a long backlog. Later jobs get their turn as the
 // earlier ones start.
@@ -104,8 +141,9 @@ func (p *rentalPlan) opensAll() bool { return p.preempts || p.blocked && !p.owne
 
 func (p *rentalPlan) make(e *Engine, phase reviewPhase) {
 	p.reset(e, phase)
+	e.rented.stale, p.outdated, p.asked = false, false, p.asked[:0]
 	p.keepHeldNodes(e)
-	p.open.collect(&e.rented)
+	p.open.isKnown = false
 	short := 0
 	for _, list := range [...]*waitList{&e.unbound, &e.queued} {
 		list.rewind()
@@ -113,6 +151,46 @@ func (p *rentalPlan) make(e *Engine, phase reviewPhase) {
 			if p.addJob(e, w.job) {
 				short++
 			}
+		}
+	}
+	p.noteUntried(e)
+}
+
+// stillHolds reports whether a new plan after the controllers would equal this one. Most instants change neither a
+// node nor an answer of the policy, and asking costs far less than placing.
+func (p *rentalPlan) stillHolds(e *Engine) bool {
+	if e.rented.stale || p.outdated {
+		return false
+	}
+	p.phase, p.preempts = afterControllers, false
+	for _, a := range p.asked {
+		jb := &e.jobs[a.job]
+		if jb.lane == nil && a.outcome != hasRoomAlready {
+			return false
+		}
+		if jb.lane == nil {
+			continue
+		}
+		mayRent := jb.renter.mayRent
+		p.askPolicy(e, a)
+		if jb.renter.mayRent != mayRent || jb.renter.isHeldBack() != (a.outcome == heldBack) {
+			return false
+		}
+	}
+	p.noteUntried(e)
+	return true
+}
+
+// noteUntried records whether the policy has yet to try some of the jobs.
+func (p *rentalPlan) noteUntried(e *Engine) {
+	p.owned, p.undecided = false, p.awaitsUsage
+	for _, a := range p.asked {
+		switch jb := &e.jobs[a.job]; {
+		case jb.lane == nil || jb.renter.refused:
+		case a.outcome == needsPool:
+			p.undecided = true
+		default:
+			p.owned = true
 		}
 	}
 	p.undecided = p.undecided || p.blocked && p.owned
@@ -123,17 +201,26 @@ func (p *rentalPlan) reset(e *Engine, phase reviewPhase) {
 		p.claims[node] = nodeClaims{}
 	}
 	for i := range e.rented.pools {
-		e.rented.pools[i].toLaunch, e.rented.pools[i].short = 0, false
+		e.rented.pools[i].resetPlan()
 	}
 	clear(p.queues)
 	p.scarce = scarceRoom{p.scarce.lists[:0], p.scarce.visited[:0]}
 	p.phase, p.claimed, p.dueAt = phase, p.claimed[:0], Never
-	p.undecided, p.blocked, p.preempts, p.owned = false, false, false, false
+	p.awaitsUsage, p.blocked, p.preempts = false, false, false
 }
 
 func (p *rentalPlan) claim(node int32) *nodeClaims {
 	p.claimed = append(p.claimed, node)
 	return &p.claims[node]
+}
+
+// keep claims a node, if it is rented and has booted. Its pool counts those that have not.
+func (p *rentalPlan) keep(e *Engine, node int32) (isKept bool) {
+	if isKept = e.rented.isRented(node) && !e.nodes.down[node]; isKept {
+		p.claim(node).kept = true
+		e.rented.watch(node)
+	}
+	return isKept
 }
 
 // keepHeldNodes claims the rented nodes on which waiting jobs have pods, placeholders or assignments.
@@ -160,13 +247,13 @@ func (p *rentalPlan) keepHeldNodes(e *Engine) {
 			case pd.node >= 0:
 				hold(pd.node, pd.set)
 			case pd.assigned && pd.pin >= 0 && !pd.done:
-				p.claim(pd.pin).kept = true
+				p.keep(e, pd.pin)
 			}
 		}
 		for set := jb.setBase; set < jb.setBase+jb.sets; set++ {
 			for _, placeholder := range e.sets[set].placeholders {
 				hold(placeholder.node, set)
-				p.claim(placeholder.node).kept = true
+				p.keep(e, placeholder.node)
 			}
 		}
 	}
@@ -184,14 +271,20 @@ func (p *rentalPlan) addJob(e *Engine, j int32) (short bool) {
 	}
 
 	// 2. Look for room on owned nodes, then on launched ones, then on new ones.
-	p.bookings = p.bookings[:0]
+	p.bookings, p.needsRack = p.bookings[:0], false
 	complete := p.place(e, j, true)
+	isAtomic := func(b booking) bool { return e.rented.isRented(b.node) && e.rented.nodes[b.node].pool.Atomic }
+	job.needsNoAtomic = complete && !slices.ContainsFunc(p.bookings, isAtomic)
+	outcome := &p.asked[len(p.asked)-1].outcome
 	if complete && !p.booksRented(e) {
-		p.owned = p.owned || !job.refused
+		*outcome = fitsOwned
+		if len(p.bookings) == 0 {
+			*outcome = hasRoomAlready
+		}
 		queue.charge(e, j)
 		return false
 	}
-	p.undecided = p.undecided || !job.refused
+	*outcome = needsPool
 	if complete {
 		lacksNodes := slices.ContainsFunc(p.bookings, func(b booking) bool { return e.nodes.down[b.node] })
 		p.keepBooked(e, lacksNodes)
@@ -219,6 +312,7 @@ func (p *rentalPlan) addJob(e *Engine, j int32) (short bool) {
 			continue
 		}
 		short, pool.short = true, true
+		pool.awaitsRack = pool.awaitsRack || p.needsRack && len(pool.racks) > 1
 		if at := job.since + pool.After; at > e.now && job.mayRent && pool.counted < pool.stock {
 			p.dueAt = min(p.dueAt, at)
 		}
@@ -230,16 +324,20 @@ func (p *rentalPlan) addJob(e *Engine, j int32) (short bool) {
 func (p *rentalPlan) onlyLacksRoom(e *Engine, j int32, queue *queuePlan) bool {
 	jb := &e.jobs[j]
 	if jb.quotaToReserve() > queue.quota {
-		return false
+		if fewest, _ := e.unplaced(j); fewest[topology.GPU] > queue.quota {
+			return false
+		}
 	}
 	if queue.lacksHeadroom(e, j) {
-		p.undecided = p.undecided || e.policy.Binder.Undecided() // its usage may be out of date
+		p.awaitsUsage = e.policy.Binder.Undecided()
 		return false
 	}
+	asked := askedJob{j, queue.blocked, heldBack}
+	p.asked = append(p.asked, asked)
 	if p.phase == afterControllers {
-		p.askPolicy(e, j, queue)
+		p.askPolicy(e, asked)
 	}
-	return !jb.renter.refused || jb.renter.mayRent
+	return !jb.renter.isHeldBack()
 }
 
 // quotaToReserve returns the milli-GPU that the admission of a job will take from its queue.
@@ -286,6 +384,7 @@ func (p *rentalPlan) queueOf(e *Engine, q int32) *queuePlan {
 	// With events, a Binder takes its limits from the quotas of the moment, and so from the present nodes.
 	if b, ok := e.policy.Binder.(limitingBinder); ok && (isStated || !e.service.QuotaEvents) {
 		queue.limited, queue.headroom = true, b.Headroom(q)
+		p.outdated = true // the Binder updates its usage without a signal
 	}
 	return queue
 }
@@ -302,8 +401,8 @@ func (e *Engine) availableGPUs(q int32) (milli int64) {
 }
 
 // askPolicy learns whether more nodes can help a job. While an attempt is due, the last answer holds.
-func (p *rentalPlan) askPolicy(e *Engine, j int32, queue *queuePlan) {
-	jb := &e.jobs[j]
+func (p *rentalPlan) askPolicy(e *Engine, a askedJob) {
+	j, jb := a.job, &e.jobs[a.job]
 	var why Reason
 	if jb.state == Admitted {
 		why = e.whyUnbound(j)
@@ -318,7 +417,7 @@ func (p *rentalPlan) askPolicy(e *Engine, j int32, queue *queuePlan) {
 	case ReasonPreemption:
 		jb.renter.mayRent, p.preempts = false, true
 	case ReasonOrder:
-		jb.renter.mayRent = !queue.blocked
+		jb.renter.mayRent = !a.isBehind
 	case ReasonQuota:
 		jb.renter.mayRent = e.quotaGrowsWithNodes(j)
 	default:
@@ -344,8 +443,8 @@ func (p *rentalPlan) booksRented(e *Engine) bool {
 
 func (p *rentalPlan) keepBooked(e *Engine, partial bool) {
 	for _, b := range p.bookings {
-		if c := &p.claims[b.node]; e.rented.isRented(b.node) {
-			c.kept, c.partial = true, c.partial || partial
+		if p.keep(e, b.node) && partial {
+			p.claims[b.node].partial = true
 		}
 	}
 }

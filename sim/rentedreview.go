@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/rental"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // runWithRentedNodes is the algorithm of the pools. It replaces runControllers in each instant.
@@ -17,22 +16,24 @@ func (e *Engine) runWithRentedNodes() {
 	e.drain()
 
 	// 1. Close the rented nodes that the plan does not need, as a cordon would. So jobs prefer owned nodes.
-	if r.stale && r.hasRoom(e) {
+	hasChanged := r.stale
+	if hasChanged && r.hasRoom(e) {
 		r.plan.make(e, beforeControllers)
 		r.openAndClose(e)
 	}
 
 	// 2. The policy tries the jobs, and can then say why the others wait.
 	e.runControllers()
-	if !r.stale && !r.plan.undecided {
+	if !hasChanged && !r.stale && !r.plan.undecided {
 		return
 	}
 
 	// 3. Launch and open nodes for the jobs that it has refused for lack of room, and let it try again.
 	// No node is closed or removed here, so the loop ends.
 	for {
-		r.plan.make(e, afterControllers)
-		r.stale = false
+		if !r.plan.stillHolds(e) {
+			r.plan.make(e, afterControllers)
+		}
 		r.launch(e)
 		r.openAndClose(e)
 		if !r.stale {
@@ -45,6 +46,7 @@ func (e *Engine) runWithRentedNodes() {
 	r.settle(e)
 	if r.stale { // the controllers must hear of removed nodes
 		e.runControllers()
+		r.plan.outdated = true
 	}
 	r.stale = false
 
@@ -54,53 +56,88 @@ func (e *Engine) runWithRentedNodes() {
 
 // hasRoom reports whether some node that has booted is not full, and so can be closed or opened.
 func (r *rentedPools) hasRoom(e *Engine) bool {
-	hasRoom := func(node int32) bool { return !e.nodes.down[node] && e.idleGPUs(node) > 0 }
-	return slices.ContainsFunc(r.pools, func(p rentedPool) bool { return slices.ContainsFunc(p.watched, hasRoom) })
+	for i := range r.pools {
+		for _, list := range r.pools[i].withRoom[rental.Idle:] {
+			if slices.ContainsFunc(list, func(node int32) bool { return r.idleGPUs(e, node) > 0 }) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
-// openAndClose shows the controllers the nodes that the plan needs. A node without a free GPU stays
-// open, so that its pods can be preempted.
+// idleGPUs is Engine.idleGPUs without a look at the cluster, whose nodes are too large for the cache.
+func (r *rentedPools) idleGPUs(e *Engine, node int32) int64 {
+	s := &e.nodes.status[node]
+	return r.nodes[node].pool.milli - s.allocated - s.assumed
+}
+
+// openAndClose shows the controllers the nodes that the plan needs.
 func (r *rentedPools) openAndClose(e *Engine) {
-	for i := range r.pools {
-		for _, node := range r.pools[i].watched {
-			if n := &r.nodes[node]; !n.launched || n.use == rental.Booting || n.takenAt != Never {
-				continue
-			}
-			open := r.plan.opensAll() || r.plan.claims[node].kept || e.idleGPUs(node) == 0
-			if open || r.plan.phase == beforeControllers {
-				r.setClosed(e, node, !open)
-			}
+	mayClose := r.plan.phase == beforeControllers
+	if all := r.plan.opensAll(); all != r.allOpen && (all || mayClose) {
+		r.allOpen = all
+		for _, node := range r.plan.open.collect(r) {
+			r.watch(node)
+		}
+	}
+	for _, node := range r.watched {
+		if n := &r.nodes[node]; !n.launched || n.use == rental.Booting || n.takenAt != Never {
+			continue
+		}
+		if open := r.isNeeded(e, node); open || mayClose {
+			r.setClosed(e, node, !open)
 		}
 	}
 }
 
-// settle records what each node does from now on, and removes those that have been idle for long enough.
+// isNeeded reports whether a node should be open. One without a free GPU is, so that its pods can be preempted.
+func (r *rentedPools) isNeeded(e *Engine, node int32) bool {
+	return r.allOpen || r.plan.claims[node].kept || r.idleGPUs(e, node) == 0
+}
+
+// settle records what each watched node does from now on, and removes those that have been idle for long enough.
 func (r *rentedPools) settle(e *Engine) {
-	for i := range r.pools {
-		p := &r.pools[i]
-		for _, node := range p.watched {
-			n := &r.nodes[node]
-			if !n.launched || n.use == rental.Booting {
-				continue
-			}
-			r.setUse(e, node, r.plan.useOf(e, node))
-			if r.plan.claims[node].kept || !e.isEmpty(node) {
-				n.removeAt = Never
-				continue
-			}
-			n.removeAt = min(n.removeAt, e.now+p.Idle)
-			if n.removeAt <= e.now {
-				r.remove(e, node)
-			}
+	for _, node := range r.watched {
+		n := &r.nodes[node]
+		if !n.launched || n.use == rental.Booting {
+			continue
 		}
-		p.watched = slices.DeleteFunc(p.watched, func(node int32) bool {
-			n := &r.nodes[node]
-			isFull := e.nodes.status[node].allocated == e.cfg.Cluster.Nodes[node].Allocatable[topology.GPU]
-			works := isFull && n.use == rental.InUse && n.takenAt == Never
-			n.watched = n.launched && !works
-			return !n.watched
-		})
+		r.setUse(e, node, r.plan.useOf(e, node))
+		switch {
+		case r.plan.claims[node].kept || !e.isEmpty(node):
+			n.removeAt = Never
+		case n.removeAt <= e.now, n.pool.Idle == 0:
+			r.remove(e, node)
+		case n.removeAt == Never:
+			n.removeAt = e.now + n.pool.Idle
+			n.pool.removals = append(n.pool.removals, removal{node, n.removeAt})
+		}
 	}
+	r.watched = slices.DeleteFunc(r.watched, func(node int32) bool {
+		n, s, c := &r.nodes[node], &e.nodes.status[node], &r.plan.claims[node]
+		awaitsClosing := !s.closed && !r.isNeeded(e, node)
+		n.watched = n.launched && (n.takenAt != Never || c.kept || c.held > 0 || s.assumed > 0 || awaitsClosing)
+		if !n.watched && s.allocated == n.pool.milli {
+			r.setListed(node, false)
+		}
+		return !n.watched
+	})
+}
+
+// nextChangeOf returns when the next node of a pool that has no notice boots or is removed, or Never.
+func (r *rentedPools) nextChangeOf(p *rentedPool) int64 {
+	for len(p.removals) > 0 && r.nodes[p.removals[0].node].removeAt != p.removals[0].at {
+		p.removals = p.removals[1:]
+	}
+	at := int64(Never)
+	if len(p.removals) > 0 {
+		at = p.removals[0].at
+	}
+	if booting := p.withRoom[rental.Booting]; len(booting) > 0 {
+		at = min(at, r.nodes[booting[0]].launchedAt+p.Boot)
+	}
+	return at
 }
 
 // schedule plans the next event, and notes whether the run must wait for it.
@@ -110,18 +147,22 @@ func (r *rentedPools) schedule(e *Engine) {
 	}
 	nodeAt, stockAt := int64(Never), int64(Never)
 	booting, later := false, r.plan.dueAt != Never
+	for _, node := range r.watched {
+		n := &r.nodes[node]
+		if !n.launched || n.takenAt == Never {
+			continue
+		}
+		nodeAt = min(nodeAt, n.takenAt)
+		if n.use == rental.Booting {
+			nodeAt = min(nodeAt, n.launchedAt+n.pool.Boot)
+		}
+		// A node that has notice makes way for a new one, if the stock has risen again.
+		later = later || n.pool.short && n.pool.counted < n.pool.stock
+	}
 	for i := range r.pools {
 		p := &r.pools[i]
-		for _, node := range p.watched {
-			n := &r.nodes[node]
-			nodeAt = min(nodeAt, n.removeAt, n.takenAt)
-			if n.use == rental.Booting {
-				nodeAt = min(nodeAt, n.launchedAt+p.Boot)
-				booting = booting || r.plan.claims[node].kept
-			}
-			// A node that has notice makes way for a new one, if the stock has risen again.
-			later = later || p.short && n.takenAt != Never && p.counted < p.stock
-		}
+		nodeAt, booting = min(nodeAt, r.nextChangeOf(p)), booting || p.taken > 0
+		later = later || p.awaitsRack && len(p.removals) > 0 // so does an idle node in another rack
 		if steps := p.Stock[p.nextStep:]; len(steps) > 0 {
 			stockAt = min(stockAt, steps[0].At)
 			rises := func(s rental.Stock) bool { return s.Nodes > p.stock }

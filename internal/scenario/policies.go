@@ -240,7 +240,7 @@ func (s *Scenario) NotesOn(c PolicyChoice) notice.List {
 	if s.file != nil && assumesTimeout(s.file) {
 		config.PodsReady.Enabled = false
 	}
-	return c.Declaration.TypedNotes(c.Label, c.Params, &config)
+	return append(c.Declaration.TypedNotes(c.Label, c.Params, &config), unseenDemand(c, &config)...)
 }
 
 // assumesTimeout reports whether a log without a dump runs with Kueue's default waitForPodsReady.

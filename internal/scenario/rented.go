@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"iter"
 	"slices"
 	"time"
 
@@ -93,6 +94,28 @@ func notePoolLimits(c *sim.Config, r *stage.Report) {
 				"and may launch too few nodes for them")
 		}
 	}
+}
+
+// podWithholder is an Admitter whose real counterpart may create no pods for a job until its nodes exist.
+type podWithholder interface {
+	// WithholdsPods returns the setting that would let a pool see the jobs, or "" if it does so already.
+	WithholdsPods(jobs iter.Seq[*workloads.Job], isAtomic bool) (remedy string)
+}
+
+// unseenDemand warns where a pool reacts to jobs that a real autoscaler, which watches Pending pods, would not see.
+func unseenDemand(choice PolicyChoice, c *sim.Config) notice.List {
+	for _, pool := range rental.PoolsOf(c) {
+		admitter, mayWithhold := choice.Declaration.New(choice.Params).Admitter.(podWithholder)
+		if !mayWithhold || len(pool.Nodes) == 0 {
+			continue
+		}
+		if remedy := admitter.WithholdsPods(c.DistinctTemplates(), pool.Atomic); remedy != "" {
+			n := notice.KindNotModelled.Note("no-pods-to-scale", "%s creates no pods for a job that lacks nodes, so a real autoscaler may rent none", choice.Label)
+			n.Policies = []string{choice.Label}
+			return notice.List{n.Weighing(notice.MayReverse).WithRemedy("; ", "it needs %s", remedy)}
+		}
+	}
+	return nil
 }
 
 // TotalGPUQuota returns the nominal milli-GPUs of all queues and cohorts. They limit nothing if some queue

@@ -2,6 +2,7 @@ package kueue
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 
 	"github.com/gangplan/gangplan/policies/admission"
@@ -26,6 +27,14 @@ func (k *admitter) podSets(v sim.View, j int32) []admission.PodSet {
 		}
 	}
 	return k.sets
+}
+
+// WithholdsPods names what an autoscaler needs if a job stays suspended until its topology assignment finds nodes.
+func (k *admitter) WithholdsPods(_ iter.Seq[*workloads.Job], isAtomic bool) (remedy string) {
+	if k.placer == nil || isAtomic {
+		return ""
+	}
+	return "a ProvisioningRequest (atomic: true)"
 }
 
 // FewestPods tells a rented pool for how many pods of a PodSet an admission needs room.

@@ -1,6 +1,7 @@
 package volcano
 
 import (
+	"iter"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/slots"
@@ -10,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/policies/internal/obstacle"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // scheduler is the state that the Admitter and the Binder share.
@@ -191,6 +193,17 @@ func (b binder) Undecided() bool { return b.nextSession != sim.Never }
 
 // FewestPods tells a rented pool that a job is enqueued with room for its minimum.
 func (admitter) FewestPods(v sim.View, set int32) int32 { return v.BarrierPods(set) }
+
+// WithholdsPods names what an autoscaler needs if enqueue keeps a job that exceeds the present nodes from having pods.
+func (a admitter) WithholdsPods(jobs iter.Seq[*workloads.Job], _ bool) (remedy string) {
+	c := newConfig(a.settings)
+	for job := range jobs {
+		if len(c.enqueueVoters) > 0 && !c.podsAtOnce(job) {
+			return "actions without enqueue"
+		}
+	}
+	return ""
+}
 
 func (a admitter) CanEver(v sim.View, id int32) bool { return a.whyNever(v, id) == "" }
 

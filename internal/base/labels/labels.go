@@ -3,6 +3,9 @@ package labels
 // Operators has the names by which a selector compares a label, indexed by topology.Operator.
 var Operators = []string{"In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"}
 
+// OfGPUModel has the keys under which vendors and clouds write the model of a node's GPUs.
+var OfGPUModel = []string{"nvidia.com/gpu.product", "cloud.google.com/gke-accelerator", "amd.com/gpu.product-name", "gpu.intel.com/product"}
+
 // The labels of jobs.
 const (
 	MeasuredOn = "gangplan measured on" // the GPU model on which its duration holds

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
@@ -46,9 +47,6 @@ func ready(n *kube.Node) bool {
 	return true
 }
 
-// gpuLabels are where vendors and clouds write the model of a node's GPUs.
-var gpuLabels = []string{"nvidia.com/gpu.product", "cloud.google.com/gke-accelerator", "amd.com/gpu.product-name", "gpu.intel.com/product"}
-
 func (im *importer) node(n *kube.Item[kube.Node]) file.Node {
 	have := im.supply[n.Name].base
 	if have[topology.CPU] == 0 || have[topology.Memory] == 0 {
@@ -71,7 +69,7 @@ func (im *importer) node(n *kube.Item[kube.Node]) file.Node {
 
 // modelOf returns the model of a node's GPUs, or "".
 func (im *importer) modelOf(n *kube.Item[kube.Node]) (model string) {
-	for _, key := range gpuLabels {
+	for _, key := range labels.OfGPUModel {
 		model = cmp.Or(model, n.T.Metadata.Labels[key])
 	}
 	return cmp.Or(model, im.supply[n.Name].model)

@@ -4,7 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/labels"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -20,6 +24,10 @@ type addition struct {
 	gpus    int         // of each node
 	count   int
 	perRack int // 0 is as many as the rack of that declared node has
+
+	perNVLink int               // nodes of an NVLink domain; 0 is as for that node, if it has their model
+	site      string            // their domain at each level above the rack; "" is that of that node
+	labels    map[string]string // override those of that node
 }
 
 // addNodes appends the nodes of an addition to the list, and returns their names.
@@ -36,19 +44,32 @@ func (cluster *Cluster) addNodes(list *nodeList, a addition, r *stage.Report) (n
 	perRack := cmp.Or(a.perRack, rackSize(cluster.Declared, like))
 	template := resized(like, a.gpus)
 	template.GPUModel = cmp.Or(a.model, like.GPUModel)
-	hasNVLinkDomains := topology.NVLinkDomain(like) != "" && template.GPUModel == like.GPUModel
+	perNVLink := a.perNVLink
+	if template.GPUModel == like.GPUModel {
+		perNVLink = cmp.Or(perNVLink, nvlinkSize(cluster.Declared, like, perRack))
+	} else {
+		relabel(template.Labels, like.GPUModel, template.GPUModel)
+	}
+	template.Labels = withLabels(template.Labels, a.labels)
+	aboveRack := like.Path[:max(0, len(like.Path)-1)]
+	if a.site != "" {
+		aboveRack = slices.Repeat([]string{a.site}, len(aboveRack))
+	}
 
 	known, report := len(list.nodes), list.report
 	list.nodes = slices.Clip(list.nodes)
 	for k := range a.count {
 		node, rack := template, fmt.Sprintf("%s-rack-%d", a.name, k/perRack)
 		node.Name = fmt.Sprintf("%s-%d", a.name, k)
-		if above := len(like.Path); above > 0 {
-			node.Path = append(slices.Clone(like.Path[:above-1]), rack)
+		if len(like.Path) > 0 {
+			node.Path = append(slices.Clone(aboveRack), rack)
 		}
-		if hasNVLinkDomains {
-			node.Labels = maps.Clone(node.Labels)
-			node.Labels[topology.NVLinkDomainLabel] = rack
+		if perNVLink > 0 {
+			domain := rack
+			if perNVLink < perRack {
+				domain += fmt.Sprint("-", k%perRack/perNVLink)
+			}
+			node.Labels = withLabels(node.Labels, map[string]string{topology.NVLinkDomainLabel: domain})
 		}
 		list.nodes, names = append(list.nodes, node), append(names, node.Name)
 		cluster.likes[node.Name] = like.Name
@@ -84,6 +105,46 @@ func rackSize(c *topology.Cluster, like *topology.Node) (nodes int) {
 		}
 	}
 	return nodes
+}
+
+// nvlinkSize returns how many new nodes share an NVLink domain, or 0. A domain that fills its rack fills a new one too.
+func nvlinkSize(c *topology.Cluster, like *topology.Node, perRack int) (nodes int) {
+	domain := topology.NVLinkDomain(like)
+	for i := range c.Nodes {
+		if domain != "" && topology.NVLinkDomain(&c.Nodes[i]) == domain {
+			nodes++
+		}
+	}
+	if nodes == rackSize(c, like) {
+		return perRack
+	}
+	return nodes
+}
+
+// ofHardware matches the keys of the labels that describe a machine type or its GPUs.
+var ofHardware = regexp.MustCompile(`(instance-(type|family|gpu-.+)|machine-family|/gpu\.(family|machine|memory|compute\..+))$`)
+
+// relabel makes the labels of a node true for another GPU model. It removes those whose new value is unknown.
+func relabel(own map[string]string, from, to string) {
+	for key, value := range own {
+		switch {
+		case slices.Contains(labels.OfGPUModel, key), from != "" && strings.EqualFold(value, from):
+			own[key] = to
+		case ofHardware.MatchString(key):
+			delete(own, key)
+		}
+	}
+}
+
+// withLabels returns both sets of labels, and changes neither.
+func withLabels(own, more map[string]string) map[string]string {
+	if len(more) == 0 {
+		return own
+	}
+	all := map[string]string{}
+	maps.Copy(all, own)
+	maps.Copy(all, more)
+	return all
 }
 
 // resized returns a node with a number of GPUs, without the labels that tell where the original is.

@@ -60,7 +60,8 @@ type Cluster struct {
 	later   map[string]bool // the Declared nodes that are delivered after time 0
 	entries []file.Node     // of cluster.nodes, whose names stand for all their copies in a hostlist
 
-	likes map[string]string // for each node of an addition, the declared node that it is like
+	hasGPURacks bool              // some owned node with GPUs shows how large a rack is
+	likes       map[string]string // for each node of an addition, the declared node that it is like
 }
 
 // Growth says which nodes are added to the declared ones, or left out.
@@ -96,6 +97,7 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 	cluster := &Cluster{Cluster: declared, Declared: declared, DeclaredNames: NamesOf(declaredList.nodes),
 		entries: described.Nodes, likes: map[string]string{}}
 	cluster.SizeJobsWithout(nil)
+	cluster.hasGPURacks = !ownsNone && len(declared.Models) > 0
 	switch {
 	case ownsNone && len(growth.Nodes) > 0:
 		r.Fail(decode.At("scale", "nodes"), "the cluster lists no nodes: expected their number in scale.cluster")
@@ -110,7 +112,7 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 		}
 	}
 	scaled := len(list.nodes)
-	cluster.addBought(&list, growth.Offers, r)
+	cluster.addBought(&list, growth.Offers, growth.Flavors, r)
 	if cluster.Cluster != nil && len(list.nodes) > scaled {
 		cluster.Cluster = buildTree(list, described, r)
 	}

@@ -1,6 +1,8 @@
 package clusters
 
 import (
+	"maps"
+
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -10,7 +12,7 @@ import (
 )
 
 // addBought checks the offers, and appends the nodes that are bought of them to the list.
-func (cluster *Cluster) addBought(list *nodeList, offers []file.Offer, r *stage.Report) {
+func (cluster *Cluster) addBought(list *nodeList, offers []file.Offer, flavors []file.Flavor, r *stage.Report) {
 	seen := map[string]bool{}
 	cluster.Bought = map[string]*file.Offer{}
 	for i := range offers {
@@ -21,6 +23,7 @@ func (cluster *Cluster) addBought(list *nodeList, offers []file.Offer, r *stage.
 			continue
 		}
 		bought := addition{at: p, name: offer.Name + "-bought", model: offer.GPUModel, gpus: offer.GPUs, count: offer.Buy * offer.Unit()}
+		bought.labels = labelsOfFlavors(flavors, likeNode(cluster.Declared, offer.GPUModel))
 		if offer.Unit() > 1 {
 			bought.perRack = offer.Unit()
 		}
@@ -30,6 +33,19 @@ func (cluster *Cluster) addBought(list *nodeList, offers []file.Offer, r *stage.
 		r.Assume("bought-nodes", "the cluster has %s of the offer %s, in new racks, which accept the same jobs as the node %s",
 			text.Count(bought.count, "node"), offer.Name, likeNode(cluster.Declared, offer.GPUModel).Name)
 	}
+}
+
+// labelsOfFlavors returns the labels that put a node into its flavors. Bought nodes keep them whatever their model,
+// since no queue has quota for a model that the site does not own yet.
+func labelsOfFlavors(flavors []file.Flavor, n *topology.Node) (kept map[string]string) {
+	for i := range flavors {
+		if flavor := (topology.Flavor{Labels: flavors[i].NodeLabels}); flavor.Has(n) {
+			kept = withLabels(kept, flavor.Labels)
+		}
+	}
+	copied := resized(n, 1).Labels
+	maps.DeleteFunc(kept, func(key, value string) bool { return copied[key] != value })
+	return kept
 }
 
 func checkOffer(offer *file.Offer, p decode.Path, seen map[string]bool, r *stage.Report) {

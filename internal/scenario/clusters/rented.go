@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -21,6 +22,9 @@ func checkPools(pools []file.RentedPool, r *stage.Report) bool {
 		r.CheckUnique(p, "pool", pool.Name, seen)
 		if pool.GPUs < 1 || pool.GPUs > topology.MaxGPUsPerHost {
 			r.Fail(p.To("gpus"), "%d: expected 1 to %d GPUs for each node", pool.GPUs, topology.MaxGPUsPerHost)
+		}
+		if pool.RackHosts > 0 && pool.NVLinkHosts > pool.RackHosts {
+			r.Fail(p.To("nvlinkHosts"), "%d: expected at most rackHosts, %d", pool.NVLinkHosts, pool.RackHosts)
 		}
 		if pool.Max < 0 || pool.Max > room {
 			r.Fail(p.To("max"), "%d: expected 0 to %d nodes", pool.Max, room)
@@ -40,9 +44,18 @@ func largestSize(pool *file.RentedPool) int {
 	return max(0, min(pool.Max, largest.Nodes))
 }
 
-// poolPath puts the nodes of a pool into one domain of each level, apart from all other nodes.
-func poolPath(pool *file.RentedPool, levels []string) []string {
-	return slices.Repeat([]string{"rented-" + pool.Name}, max(0, len(levels)-1))
+// additionOf describes some nodes of a pool's kind, apart from all others at every level.
+func (cluster *Cluster) additionOf(pool *file.RentedPool, at decode.Path, name string, count int) addition {
+	a := addition{at: at, name: name, model: pool.GPUModel, gpus: pool.GPUs, count: count,
+		perRack: pool.RackHosts, perNVLink: pool.NVLinkHosts, site: "rented-" + name, labels: pool.Labels}
+	switch {
+	case a.perRack > 0:
+	case !cluster.hasGPURacks:
+		a.perRack = count
+	default: // an NVLink domain lies within one rack
+		a.perRack = max(a.perNVLink, rackSize(cluster.Declared, likeNode(cluster.Declared, a.model)))
+	}
+	return a
 }
 
 // declareRented returns the nodes that stand for the declared cluster if none is owned: the pools at
@@ -52,7 +65,8 @@ func declareRented(pools []file.RentedPool, levels []string, r *stage.Report) no
 	list := nodeList{levels: levels, report: func(_ int, _, msg string) { r.Fail(decode.At("rented"), "its nodes cannot be added: %s", msg) }}
 	for i := range pools {
 		pool := &pools[i]
-		node := topology.Node{GPUModel: pool.GPUModel, Path: poolPath(pool, levels), Allocatable: topology.DefaultAllocatable(int64(pool.GPUs))}
+		path := slices.Repeat([]string{"rented-" + pool.Name}, max(0, len(levels)-1))
+		node := topology.Node{GPUModel: pool.GPUModel, Path: path, Allocatable: topology.DefaultAllocatable(int64(pool.GPUs))}
 		for k := range max(1, pool.Max) {
 			node.Name = fmt.Sprintf("%s-%d", pool.Name, k)
 			list.nodes = append(list.nodes, node)
@@ -61,7 +75,7 @@ func declareRented(pools []file.RentedPool, levels []string, r *stage.Report) no
 	return list
 }
 
-// addOwned gives a cluster that lists no nodes as many as scale.cluster says, in one domain of each level.
+// addOwned gives a cluster that lists no nodes as many as scale.cluster says.
 func (cluster *Cluster) addOwned(list *nodeList, like *file.RentedPool, count float64, r *stage.Report) {
 	p := decode.At("scale", "cluster")
 	if count != math.Trunc(count) || count > float64(limits.Nodes.Int()) {
@@ -69,10 +83,9 @@ func (cluster *Cluster) addOwned(list *nodeList, like *file.RentedPool, count fl
 		return
 	}
 	r.Assume("owned-like-pool", "the owned nodes are like those of the pool %s", like.Name)
-	cluster.addNodes(list, addition{at: p, name: "owned", model: like.GPUModel, gpus: like.GPUs, count: int(count)}, r)
-	for k := range list.nodes {
-		list.nodes[k].Path = slices.Repeat([]string{"owned"}, max(0, len(list.levels)-1))
-	}
+	owned := cluster.additionOf(like, p, "owned", int(count))
+	owned.site = owned.name
+	cluster.addNodes(list, owned, r)
 }
 
 // addRented appends the nodes of the pools to the list, and builds the cluster again.
@@ -80,13 +93,11 @@ func (cluster *Cluster) addRented(list nodeList, pools []file.RentedPool, descri
 	owned := len(list.nodes)
 	names := make([][]string, len(pools))
 	for i := range pools {
-		pool, first := &pools[i], len(list.nodes)
-		nodes := addition{at: decode.At("rented", i), name: pool.Name, model: pool.GPUModel, gpus: pool.GPUs, count: largestSize(pool)}
+		pool := &pools[i]
+		nodes := cluster.additionOf(pool, decode.At("rented", i), pool.Name, largestSize(pool))
 		names[i] = cluster.addNodes(&list, nodes, r)
-		path := poolPath(pool, list.levels)
-		for k := first; k < len(list.nodes); k++ {
-			list.nodes[k].Path = path
-			delete(list.nodes[k].Labels, topology.NVLinkDomainLabel) // nodes that come one by one share no NVLink domain
+		if hasRacks := len(list.levels) > 1 && nodes.perRack < nodes.count; hasRacks && pool.RackHosts == 0 {
+			r.Assume("rented-racks", "pool %s: its racks have %s (rackHosts)", pool.Name, text.Count(nodes.perRack, "node"))
 		}
 	}
 	switch {

@@ -1,7 +1,7 @@
 package file
 
 // RentedPool is a kind of node that is [rented](../concepts/rented.md) while jobs need it, and billed from
-// launch to removal. Its nodes take labels, taints, partitions, and CPU and memory per GPU from an
+// launch to removal. Its nodes take labels, taints, partitions, racks, and CPU and memory per GPU from an
 // owned node, if possible of the same GPU model.
 type RentedPool struct {
 	Name     string  `yaml:"name,required"`
@@ -9,6 +9,13 @@ type RentedPool struct {
 	GPUs     int     `yaml:"gpus,required"`     // of one node
 	GPUModel string  `yaml:"gpuModel"`          // default: that of the owned nodes
 	NodeHour float64 `yaml:"nodeHour,required"` // the price of one node for one hour
+
+	// added to those of the owned node, as for a flavor
+	Labels map[string]string `yaml:"labels" json:",omitzero"`
+	// nodes in one rack; default: as for the owned node, or else max
+	RackHosts int `yaml:"rackHosts,positive" json:",omitzero"`
+	// nodes in one NVLink domain; default: as for an owned node of the same model
+	NVLinkHosts int `yaml:"nvlinkHosts,positive" json:",omitzero"`
 
 	After  Duration  `yaml:"after"`  // the wait of a job before nodes are launched for it; default: 0s
 	Boot   *Duration `yaml:"boot"`   // from launch until a node takes pods; default: 5m

@@ -118,7 +118,7 @@ func TestRentedArithmetic(t *testing.T) {
 		{"a gang that is larger than the present nodes", rentedScenario(0, object{"max": 5}, gangOf("a", 1, "0s", "5h"), gangOf("b", 4, "1h", "1h")),
 			figures{"jobs.finished": 2, hours: 72}},
 		// The rack has two nodes, so all four are rented.
-		{"a required rack", with(rentedScenario(2, nil, with(gang(), "topology", object{"required": "rack"})), "policies", []string{"gang-topology"}),
+		{"a required rack", with(rentedScenario(2, object{"rackHosts": 4}, with(gang(), "topology", object{"required": "rack"})), "policies", []string{"gang-topology"}),
 			figures{end: 3600, hours: 32}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -263,25 +263,29 @@ func TestAmplePoolStrandsNoJob(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
-	hasAntiAffinity := func(job object) bool { return job["podAntiAffinity"] != nil }
 	for seed := range uint64(seedsOfRentedTests()) {
 		pool := randomPools(seed)[0]
 		pool["max"], pool["gpus"] = 100, 8
 		delete(pool, "stock")
 		without := runsOf(t, randomScenario(seed))
 		for policy, run := range runsOf(t, with(randomScenario(seed), "rented", []object{pool})) {
-			if policy == "gang-topology" && slices.ContainsFunc(jobsOf(randomScenario(seed)), hasAntiAffinity) {
-				continue // Kueue assigns nodes without regard to it, so these jobs start only by luck
-			}
-			isDeadlock := len(run.Verdicts) > 0 && run.Verdicts[0].Kind == "deadlock"
-			if policy == "yunikorn" && isDeadlock && randomScenario(seed)["queues"] != nil {
-				continue // its partial Soft gangs can use up a stated quota, which no further node cures
-			}
-			if len(without[policy].Verdicts) == 0 && len(run.Verdicts) > 0 {
+			if len(without[policy].Verdicts) == 0 && len(run.Verdicts) > 0 && !strandsItself(policy, seed, run) {
 				t.Errorf("seed %d: with the pool %v, %s has the verdicts %+v", seed, pool, policy, run.Verdicts)
 			}
 		}
 	}
+}
+
+// strandsItself reports whether a policy may leave jobs of a randomScenario waiting on any number of nodes.
+func strandsItself(policy string, seed uint64, run metrics.Run) bool {
+	s := randomScenario(seed)
+	switch policy {
+	case "gang-topology": // Kueue assigns nodes without regard to these rules, so such jobs start only by luck
+		return slices.ContainsFunc(jobsOf(s), func(job object) bool { return job["podAntiAffinity"] != nil || job["topologySpreadConstraints"] != nil })
+	case "yunikorn": // its partial Soft gangs can use up a stated quota
+		return s["queues"] != nil && numbersOf(run)["verdicts.deadlock"] > 0
+	}
+	return false
 }
 
 func TestPoolsWithoutNodesChangeNothing(t *testing.T) {
