@@ -29,7 +29,27 @@ func (e *Engine) runWithRentedNodes() {
 	}
 
 	// 3. Launch and open nodes for the jobs that it has refused for lack of room, and let it try again.
-	// No node is closed or removed here, so the loop ends.
+	r.serveWaiting(e)
+
+	// 4. Bill each node by its use, and remove those that have been idle for long enough.
+	r.settle(e)
+	if r.stale && r.plan.blocked { // their stock may now serve another rack
+		e.runControllers()
+		r.serveWaiting(e)
+		r.settle(e)
+	}
+	if r.stale { // the controllers must hear of removed nodes
+		e.runControllers()
+		r.plan.outdated = true
+	}
+	r.stale = false
+
+	// 5. Wake up for the next boot, removal, change of the stock, or job that has waited for long enough.
+	r.schedule(e)
+}
+
+// serveWaiting closes and removes no node, so its loop ends.
+func (r *rentedPools) serveWaiting(e *Engine) {
 	for {
 		if !r.plan.stillHolds(e) {
 			r.plan.make(e, afterControllers)
@@ -41,17 +61,6 @@ func (e *Engine) runWithRentedNodes() {
 		}
 		e.runControllers()
 	}
-
-	// 4. Bill each node by its use, and remove those that have been idle for long enough.
-	r.settle(e)
-	if r.stale { // the controllers must hear of removed nodes
-		e.runControllers()
-		r.plan.outdated = true
-	}
-	r.stale = false
-
-	// 5. Wake up for the next boot, removal, change of the stock, or job that has waited for long enough.
-	r.schedule(e)
 }
 
 // hasRoom reports whether some node that has booted is not full, and so can be closed or opened.

@@ -423,7 +423,7 @@ kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8, gpuModel: h100}}
 prices: {nodeHour: {h100: 20}}
 rented:
-- {name: spot, max: 4, gpus: 8, nodeHour: 18, boot: 3m, idle: 15s, notice: 30s, stock: [{at: 6h, nodes: 0}]}
+- {name: spot, max: 4, gpus: 8, labels: {capacity: spot}, rackHosts: 2, nvlinkHosts: 2, nodeHour: 18, boot: 3m, idle: 15s, notice: 30s, stock: [{at: 6h, nodes: 0}]}
 - {name: on-demand, max: 8, gpus: 8, gpuModel: h100, nodeHour: 48, after: 30m, atomic: true}
 workload: {jobs: [{id: a, duration: 1h, gpus: 32}]}
 offers: [{name: rack, gpus: 8, gpuModel: h100, nodes: 2, nodeHour: 19, buy: 1}]

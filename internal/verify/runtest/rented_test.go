@@ -280,8 +280,8 @@ func TestAmplePoolStrandsNoJob(t *testing.T) {
 func strandsItself(policy string, seed uint64, run metrics.Run) bool {
 	s := randomScenario(seed)
 	switch policy {
-	case "gang-topology": // Kueue assigns nodes without regard to these rules, so such jobs start only by luck
-		return slices.ContainsFunc(jobsOf(s), func(job object) bool { return job["podAntiAffinity"] != nil || job["topologySpreadConstraints"] != nil })
+	case "gang-topology": // Kueue assigns nodes without regard to anti-affinity, so such jobs start only by luck
+		return slices.ContainsFunc(jobsOf(s), func(job object) bool { return job["podAntiAffinity"] != nil })
 	case "yunikorn": // its partial Soft gangs can use up a stated quota
 		return s["queues"] != nil && numbersOf(run)["verdicts.deadlock"] > 0
 	}
