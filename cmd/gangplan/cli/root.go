@@ -98,25 +98,32 @@ func newRoot() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "gangplan",
 		Short: "Simulate a GPU cluster, and decide what to change and what to buy",
-		Long: `gangplan simulates your job log on a model of your GPU cluster, and tells you which scheduler
-setting to change and how many nodes to buy or rent. It also compares schedulers by their delays,
-idle GPU-hours, all-reduce slowdowns and requeues.`,
-		Example: `  gangplan demo plan                                # 1. see the demo
-  gangplan plan jobs.csv --nodes 32x8 --out plan    # 2. plan your own log
-  gangplan cluster dump --out dump                  # 3. plan your real cluster
-  gangplan plan dump --out plan`,
+		Long: `gangplan replays your job log on a model of your GPU cluster under per-pod, gang and topology-aware
+scheduling, and reports idle GPU-hours, all-reduce slowdowns and requeues.`,
+		Example: `  gangplan demo
+  # 1. Compare policies.
+  gangplan run jobs.csv --nodes 32x8
+  # 2. Sweep and plot.
+  gangplan sweep jobs.csv --nodes 32x8 --vary nodes=28,32,36 --out sweep
+  # 3. Gate a change of manifests in CI.
+  gangplan check --before old --after new --trace jobs.csv --nodes 32x8
+  # 4. Plan a purchase.
+  gangplan plan jobs.csv --nodes 32x8 --out plan`,
 		Version:       version(),
 		SilenceUsage:  true,
 		SilenceErrors: true,
 	}
 	addLimits(root.PersistentFlags())
 	listLimitsOnce(root)
-	addGroup(root, "Begin", newDemo(), newPlan())
+	addGroup(root, "Begin", newDemo())
+	addGroup(root, "Compare policies", newRun(), newCompare(), newPolicies())
+	addGroup(root, "Sweep and plot", newSweep(), newPlot(), newReport())
+	addGroup(root, "Gate a change in CI", newCheck())
+	addGroup(root, "Plan a purchase", newPlan(), newBacktest(), newAdvise(), newSize())
 	addGroup(root, "Bring your data", newCluster(), newTrace(), newInit())
-	addGroup(root, "Answer a question", newRun(), newBacktest(), newAdvise(), newSize(), newSweep(), newCompare(), newPolicies())
-	addGroup(root, "Read a result", newReport(), newExplain(), newPlot(), newDiff())
+	addGroup(root, "Read a result", newExplain(), newDiff())
 	addGroup(root, "Study the network and node scoring", newFabric(), newFragmentation())
-	addGroup(root, "Check", newCheck(), newVerify())
+	addGroup(root, "Check the model", newVerify())
 	root.AddCommand(newVersion())
 	return root
 }

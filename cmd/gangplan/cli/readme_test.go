@@ -1,0 +1,35 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+)
+
+// The commands that a newcomer pastes run in their order, with the exit codes that their comments state.
+func TestCommandsToPaste(t *testing.T) {
+	all := pages(t)
+	for _, page := range []string{"README.md", "docs/tutorial.md"} {
+		t.Run(page, func(t *testing.T) {
+			t.Chdir(scratchCheckout(t))
+			ran := 0
+			for _, block := range fence.FindAllStringSubmatch(all["../../../"+page], -1) {
+				for line := range strings.Lines(strings.ReplaceAll(block[2], "\\\n", " ")) {
+					args, isCommand := strings.CutPrefix(line, "gangplan ")
+					if block[1] != "sh" || !isCommand {
+						continue
+					}
+					args, _, fails := strings.Cut(args, "# exits with 1")
+					code := exitOK
+					if fails {
+						code = exitFailed
+					}
+					gangplan(t, code, words(args)...)
+					ran++
+				}
+			}
+			if ran == 0 {
+				t.Error("no command was found")
+			}
+		})
+	}
+}
