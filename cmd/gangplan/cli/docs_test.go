@@ -44,6 +44,12 @@ func TestDocs(t *testing.T) {
 		for _, m := range savedFile.FindAllStringSubmatch(text, -1) {
 			write(t, filepath.Join(folder, m[1]), m[2])
 		}
+		for _, command := range inlineCommands(text) {
+			t.Run(filepath.Base(file)+"/"+command, func(t *testing.T) {
+				t.Chdir(folder)
+				gangplan(t, exitOK, words(command)...)
+			})
+		}
 		for _, block := range consoleBlocks(text) {
 			ran++
 			t.Run(filepath.Base(file)+"/"+block.command, func(t *testing.T) { block.check(t, file, folder) })
@@ -52,6 +58,17 @@ func TestDocs(t *testing.T) {
 	if ran == 0 {
 		t.Error("no console block was found")
 	}
+}
+
+// inlineCommands returns the arguments of the commands in running text that read a file which the page says to save.
+func inlineCommands(text string) (commands []string) {
+	for _, saved := range savedFile.FindAllStringSubmatch(text, -1) {
+		inline := regexp.MustCompile("`gangplan (\\w+ -f " + regexp.QuoteMeta(saved[1]) + "[^`]*)`")
+		for _, m := range inline.FindAllStringSubmatch(text, -1) {
+			commands = append(commands, m[1])
+		}
+	}
+	return commands
 }
 
 // scratchCheckout returns a writable folder with links to the repository's files.

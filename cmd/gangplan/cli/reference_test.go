@@ -133,8 +133,7 @@ func TestCommandReference(t *testing.T) {
 		s.write(&b, shared)
 	}
 	b.WriteString("\n## Shared flags\n\n" + strings.Join(slices.Sorted(maps.Values(shared)), ""))
-	b.WriteString("\nEvery command accepts these [limits](limits.md):\n\n")
-	b.WriteString(strings.Join(flagItems(root.PersistentFlags()), ""))
+	b.WriteString("\nEvery command also accepts the flags of the [limits](limits.md).\n")
 	reporttest.GoldenFile(t, "../../../docs/reference/commands.md", b.String())
 }
 
