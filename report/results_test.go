@@ -65,6 +65,7 @@ var families = []struct{ pattern, doc string }{
 	{`^gpu_hours\.stall_(\w+)\.(\w+)$`, "stall time by bottleneck: NVLink, NIC, or the uplinks " +
 		"1, 2, and 3 or more levels above the host"},
 	{`^verdicts\.(\w+)$`, "number of verdicts"},
+	{`^gpu_hours\.blocked_(\w+)$`, "free while a job waited for [that reason](../concepts/measurement.md#the-ledger)"},
 }
 
 // docRow is one name or family. name has a %s for each list of variants.

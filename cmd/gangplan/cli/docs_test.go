@@ -60,13 +60,16 @@ func TestDocs(t *testing.T) {
 	}
 }
 
-// inlineCommands returns the arguments of the commands in running text that read a file which the page says to save.
+// inlineCommands returns the arguments of the commands in running text whose input exists: it is an
+// example of the manual, or the page says to save it.
 func inlineCommands(text string) (commands []string) {
+	inputs := []string{"docs/", "testdata/watch/"}
 	for _, saved := range savedFile.FindAllStringSubmatch(text, -1) {
-		inline := regexp.MustCompile("`gangplan (\\w+ -f " + regexp.QuoteMeta(saved[1]) + "[^`]*)`")
-		for _, m := range inline.FindAllStringSubmatch(text, -1) {
-			commands = append(commands, m[1])
-		}
+		inputs = append(inputs, regexp.QuoteMeta(saved[1]))
+	}
+	inline := regexp.MustCompile("`gangplan ([a-z -]+ (?:" + strings.Join(inputs, "|") + ")[^`]*)`")
+	for _, m := range inline.FindAllStringSubmatch(text, -1) {
+		commands = append(commands, m[1])
 	}
 	return commands
 }

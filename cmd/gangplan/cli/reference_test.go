@@ -82,6 +82,19 @@ func sharedFlags(sections []commandSection) map[string]string {
 	return shared
 }
 
+// logFlags say how a log is read. The reference lists them once, as a group.
+var logFlags = []string{"`--arrivals`", "`--arrivals-only`", "`--columns`", "`--date-order`", "`--decimal`", "`--duration`",
+	"`--format`", "`--gpu-jobs-only`", "`--sheet`", "`--skip-bad-rows`", "`--timezone`"}
+
+// groupLogFlags replaces the logFlags by the name of their group, if names has all of them.
+func groupLogFlags(names []string) []string {
+	others := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(logFlags, name) })
+	if len(names)-len(others) < len(logFlags) {
+		return names
+	}
+	return append(others, "log flags")
+}
+
 func (s commandSection) write(b *strings.Builder, shared map[string]string) {
 	var names, common []string
 	var usage, own string
@@ -97,7 +110,7 @@ func (s commandSection) write(b *strings.Builder, shared map[string]string) {
 		}
 	}
 	if common != nil {
-		own += "- [Shared](#shared-flags): " + strings.Join(common, ", ") + "\n"
+		own += "- [Shared](#shared-flags): " + strings.Join(groupLogFlags(common), ", ") + "\n"
 	}
 	fmt.Fprintf(b, "\n## %s\n\n%s\n", strings.Join(names, ", "), strings.TrimSpace(usage+"\n"+own))
 }
@@ -133,6 +146,7 @@ func TestCommandReference(t *testing.T) {
 		s.write(&b, shared)
 	}
 	b.WriteString("\n## Shared flags\n\n" + strings.Join(slices.Sorted(maps.Values(shared)), ""))
+	b.WriteString("\nThe *log flags* are " + text.List(logFlags) + ".\n")
 	b.WriteString("\nEvery command also accepts the flags of the [limits](limits.md).\n")
 	reporttest.GoldenFile(t, "../../../docs/reference/commands.md", b.String())
 }
