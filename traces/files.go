@@ -28,6 +28,7 @@ func (r *reading) inLogOrder(files []File) []File {
 		File
 		submits []int64
 		firstID string
+		layout  uint64
 		head    bytes.Buffer // what the probe has consumed
 	}
 	options := r.Options
@@ -44,6 +45,8 @@ func (r *reading) inLogOrder(files []File) []File {
 			p.submits, p.firstID = append(p.submits, j.Submit), cmp.Or(p.firstID, j.ID)
 		})
 		p.File, all[i] = File{f.Name, io.MultiReader(&p.head, f.Content)}, p
+		p.layout = probe.layout
+		r.layoutsDiffer = r.layoutsDiffer || p.layout != all[0].layout
 	}
 	slices.SortFunc(all, func(a, b *probed) int {
 		first := slices.Compare(a.submits[:min(1, len(a.submits))], b.submits[:min(1, len(b.submits))])

@@ -30,6 +30,11 @@ type reading struct {
 	sample  [][]string // the first rows of the table, for a proposal
 	doubts
 
+	openRecords   map[uint64]*openRecord // by recordKey
+	ended         hashSet                // see noteEnded
+	layout        uint64                 // a hash of the names of the columns
+	layoutsDiffer bool                   // among the files
+
 	cells []string // the current row
 	err   error    // its first error
 
@@ -221,6 +226,7 @@ func (r *reading) mapRows(header []string, read func(*entry) error) error {
 		e.job.Row = r.trace.Rows - r.repeats
 		return read(&e)
 	})
+	r.emitOpen()
 	r.warnUnused(wordsOf(r.format.signature + " " + r.format.others))
 	return err
 }

@@ -23,12 +23,10 @@ func (r *reading) repeatsJob(j *job) bool {
 	if !r.identifiesJobs && len(r.More) == 0 {
 		return false
 	}
-	facts := rng.ID2(rng.ID2(uint64(j.Duration), uint64(j.RecordedWait)), rng.StableID(j.Tenant, milliGPUs(j)))
-	for _, column := range r.partColumns {
-		facts = rng.StableID(r.cells[column], int64(facts))
-	}
+	facts := r.withParts(rng.ID2(rng.ID2(uint64(j.Duration), uint64(j.RecordedWait)), rng.StableID(j.Tenant, milliGPUs(j))))
 	if r.identifiesJobs {
-		return r.isRepeated(strings.TrimSuffix(j.ID, ".0"), j.Submit, facts) // one export may have ids as floats
+		id := strings.TrimSuffix(j.ID, ".0") // one export may have ids as floats
+		return r.repeatsOtherLayout(id, j) || r.isRepeated(id, j.Submit, facts)
 	}
 	inSomeFile, inThisFile := r.isRepeated("", j.Submit, facts), r.isRepeated(r.table.Name, j.Submit, facts)
 	if inSomeFile && !inThisFile {
@@ -37,13 +35,42 @@ func (r *reading) repeatsJob(j *job) bool {
 	return false
 }
 
+// repeatsOtherLayout compares a job with those of files that have other columns, by the facts that every table has.
+func (r *reading) repeatsOtherLayout(id string, j *job) bool {
+	if !r.layoutsDiffer {
+		return false
+	}
+	key := rng.ID2(rng.StableID(id, j.Submit), rng.ID2(uint64(j.Duration), uint64(milliGPUs(j))))
+	inSomeLayout, inThisLayout := key, rng.ID2(key, r.layout)
+	if r.seen.has(inSomeLayout) && !r.seen.has(inThisLayout) {
+		return true
+	}
+	r.seen.add(inSomeLayout)
+	r.seen.add(inThisLayout)
+	return false
+}
+
+// withParts adds to a hash the cells that tell apart the rows with one id.
+func (r *reading) withParts(hash uint64) uint64 {
+	for _, column := range r.partColumns {
+		hash = rng.StableID(r.cells[column], int64(hash))
+	}
+	return hash
+}
+
 // countSkipped counts the current row under a reason. A row that repeats another gets no number of its own, so
 // the later jobs draw as they do without it.
 func (r *reading) countSkipped(reason skip) {
 	keepsNumbers := r.format.name == "sacct" && len(r.More) == 0 // as in the stored runs of releases
+	mayEndLater := r.expectsUpdates() && (reason == unfinished || reason == neverStarted)
+	if mayEndLater && r.olderRecord() != nil {
+		reason = repeatedRecord
+	}
 	if !keepsNumbers && r.identifiesJobs && (reason == repeatedRecord || r.isRepeated(strings.Join(r.cells, "\n"), 0, 0)) {
 		reason = repeatedRecord
 		r.repeats++
+	} else if mayEndLater {
+		r.keepOpen(openRecord{row: r.trace.Rows - r.repeats, reason: reason})
 	}
 	r.trace.Skipped[string(reason)]++
 }
@@ -64,4 +91,5 @@ func (r *reading) findIdentity() {
 		}
 	}
 	slices.SortFunc(r.partColumns, func(a, b int) int { return cmp.Compare(r.header[a], r.header[b]) })
+	r.layout = rng.StableID(strings.Join(slices.Sorted(slices.Values(r.header)), "\n"), 0)
 }

@@ -84,12 +84,16 @@ func (r *reading) readJob(e *entry) error {
 		r.suspect("read as a job, although it is labelled like a row of totals")
 	}
 	r.sumGPUs, r.sumLength = r.sumGPUs+milliGPUs(j), r.sumLength+j.Duration
+	r.noteEnded(e)
 	if r.repeatsJob(j) {
 		return repeatedRecord
 	}
 	r.observe(j)
 	if r.limit == nil && !r.identifiesJobs && r.isRepeated(j.ID, j.Submit, uint64(j.Duration)) {
 		r.suspect(repeatedRow)
+	}
+	if r.expectsUpdates() {
+		return r.emitNewest(e)
 	}
 	r.emit(j)
 	return nil

@@ -79,6 +79,7 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 		if err := s.record(e); err != nil {
 			return err
 		}
+		r.replaceOlder(&e.job)
 		return s.attempt(e)
 	})
 	for _, e := range byRow(s.interrupted) {
