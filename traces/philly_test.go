@@ -146,7 +146,7 @@ func TestPhillyRealData(t *testing.T) {
 	if want := time.Date(2017, 12, 22, 9, 2, 11, 0, time.UTC).Sub(time.Date(2017, 9, 4, 10, 30, 41, 0, time.UTC)); span != want {
 		t.Errorf("span %v, want %v", span, want)
 	}
-	if len(tr.Warnings) != 1 || !strings.Contains(tr.Warnings[0], "by up to 106 days") {
+	if len(tr.Warnings) != 2 || !strings.Contains(tr.Warnings[0], "by up to 106 days") || !tr.warnings.Has("assumed-unit") {
 		t.Errorf("warnings %q", tr.Warnings)
 	}
 }
