@@ -35,8 +35,9 @@ type reading struct {
 	layout        uint64                 // a hash of the names of the columns
 	layoutsDiffer bool                   // among the files
 
-	cells []string // the current row
-	err   error    // its first error
+	cells  []string // the current row
+	err    error    // its first error
+	submit int64    // its submission, after readTimes
 
 	firstBadRow     error // of those that were skipped
 	splitByNodeSize bool  // some row has constraints on its pods, but only a total of GPUs

@@ -119,6 +119,7 @@ func (r *reading) validate(e *entry) error {
 // readTimes sets the submission, duration, recorded wait and requested time.
 func (r *reading) readTimes(e *entry) {
 	submit := r.instant(roleSubmit, absent)
+	r.submit = submit
 	start := r.instant(roleStart, submit)
 	e.end = r.instant(roleEnd, max(submit, start))
 	length, wait := r.length(roleDuration), r.length(roleWait)

@@ -28,8 +28,11 @@ func (r *reading) expectsUpdates() bool { return len(r.More) > 0 && r.identifies
 
 // recordKey covers the cells of the current row that stay the same while its job waits and runs.
 func (r *reading) recordKey() uint64 {
-	id := rng.StableID(strings.TrimSuffix(r.cell(roleID), ".0"), 0)
-	return r.withParts(rng.StableID(r.cell(roleSubmit), int64(id)))
+	submit := r.submit
+	if r.format.read != nil { // such a reader may skip a row before it reads the times
+		submit = int64(rng.StableID(r.cell(roleSubmit), 0))
+	}
+	return r.withParts(rng.StableID(strings.TrimSuffix(r.cell(roleID), ".0"), submit))
 }
 
 // olderRecord returns the open record that an earlier file has for the job of the current row, or nil.

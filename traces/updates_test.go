@@ -60,6 +60,14 @@ func TestAJobThatSpansExportsCountsOnce(t *testing.T) {
 	}
 }
 
+func TestAnUpdateMaySpellItsDateDifferently(t *testing.T) {
+	const header = "id,submit,state,duration_s,gpus\n"
+	tr := mustReadFiles(t, header+"a,2026-03-01 08:00,RUNNING,3,1\n", header+"a,2026-03-01T08:00:00,DONE,5,1\n")
+	if len(tr.Jobs) != 1 || tr.Jobs[0].Duration != 5*second {
+		t.Errorf("got %+v, want one job of 5 s", tr.Jobs)
+	}
+}
+
 func TestARunningRetryStays(t *testing.T) {
 	const first = "id,submit_s,state,duration_s,gpus\na,0,FAILED,5,1\n"
 	if got := len(mustReadFiles(t, first, first+"a,0,RUNNING,3,1\n").Jobs); got != 2 {
