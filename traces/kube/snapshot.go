@@ -32,6 +32,7 @@ type members struct {
 	waits map[string]bool // the roles of which a pod has no node
 
 	bound, waiting int
+	failing        int // of the bound ones; see startFailure
 	// inFlux says that a pod is terminating, gated or about to get its node by preemption.
 	inFlux   bool
 	isDaemon bool
@@ -48,7 +49,7 @@ func (d *Dump) incompleteGangs() []stuck.Gang {
 	defer func() { d.unknown, d.podRules = unknown, rules }()
 
 	c := d.takeCensus()
-	if !slices.ContainsFunc(c.order, func(j *members) bool { return j.bound < j.needs() }) {
+	if !slices.ContainsFunc(c.order, func(j *members) bool { return j.bound-j.failing < j.needs() }) {
 		return nil
 	}
 	s := stuck.Snapshot{At: d.latest, IsGPU: func(resource string) bool { return ResourceOf(resource) == topology.GPU }}
@@ -102,6 +103,9 @@ func (c *census) add(packed *Object, run *podRun) {
 		return
 	case pod.text("spec", "nodeName") != "":
 		j.bound++
+		if startFailure(pod) != "" {
+			j.failing++
+		}
 	case run.role == "evaluator", run.phase != "Pending": // a TFJob trains without its evaluator
 		return
 	default:
@@ -186,6 +190,7 @@ func (c *census) podNow(o *Object) stuck.Pod {
 	r["pods"] = 1
 	now := stuck.Pod{Node: p.Spec.NodeName, Since: cmp.Or(run.bound, run.created, d.latest), Requests: stuck.Amounts(r), Runs: run.phase == "Running"}
 	if now.Node != "" {
+		now.Failure = startFailure(o)
 		return now
 	}
 	now.Refused = slices.ContainsFunc(statusConditions(o), func(c Condition) bool { return c.Type == "PodScheduled" && c.Status == "False" })
@@ -195,6 +200,25 @@ func (c *census) podNow(o *Object) stuck.Pod {
 	d.notePodRule(o, o)
 	now.HasRules = unreadable != nil || d.podRules != nil
 	return now
+}
+
+// startErrors are the reasons of a waiting container that say that the kubelet has tried to start it, and failed.
+var startErrors = strings.Fields(`ErrImagePull ImagePullBackOff ErrImageNeverPull InvalidImageName
+	CreateContainerConfigError CreateContainerError`)
+
+// startFailure returns the error that keeps a bound pod pending, or "". A slow pull of an image is none.
+func startFailure(pod *Object) string {
+	if pod.text("status", "phase") != "Pending" {
+		return ""
+	}
+	for _, list := range []string{"initContainerStatuses", "containerStatuses"} {
+		for _, status := range decode.Items(decode.Child(pod.node, "status", list)) {
+			if reason := decode.Child(status, "state", "waiting", "reason"); reason != nil && slices.Contains(startErrors, reason.Value) {
+				return reason.Value
+			}
+		}
+	}
+	return ""
 }
 
 func (d *Dump) nodeNow(n *Item[Node]) stuck.Node {

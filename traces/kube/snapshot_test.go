@@ -31,6 +31,8 @@ func podsInStates(letters, metadata, spec string) (objects string) {
 		state := map[rune][3]string{
 			'R': {atEight, node, "phase: Running"},
 			'I': {atEight, node, "phase: Pending"}, // pulls its image
+			'E': {atEight, node, "phase: Pending, containerStatuses: [{state: {waiting: {reason: ImagePullBackOff}}}]"},
+			'C': {atEight, node, "phase: Pending, containerStatuses: [{state: {waiting: {reason: ContainerCreating}}}]"},
 			'S': {atEight, node, "phase: Succeeded"},
 			'F': {atEight, node, "phase: Failed"},
 			'T': {atEight + ", deletionTimestamp: '2026-03-02T09:00:20Z'", node, "phase: Running"},
@@ -140,7 +142,7 @@ func TestWhichJobsAreIncomplete(t *testing.T) {
 			if got != c.want {
 				t.Errorf("%v, expected the evidence %q", demand.Incomplete, c.want)
 			}
-			for _, healthy := range []string{"RRRR", "RRII", "WWWW", "RRRS", "RRR", "RRSW", "RRTW", "RRRG", "RRRN"} {
+			for _, healthy := range []string{"RRRR", "RRII", "RRRC", "WWWW", "RRRS", "RRR", "RRSW", "RRTW", "RRRG", "RRRN"} {
 				if demand, _ := demandOfText(t, c.objects+podsInStates(healthy, c.metadata, c.spec)); demand.Incomplete != nil {
 					t.Errorf("%s: %v", healthy, demand.Incomplete)
 				}
@@ -151,6 +153,10 @@ func TestWhichJobsAreIncomplete(t *testing.T) {
 	demand, _ := demandOfText(t, job(indexed+"}, status: {active: 3")+podsInStates("RRR", of("Job"), ""))
 	if got := fmt.Sprint(demand.Incomplete); !strings.Contains(got, "Its other pods do not exist") {
 		t.Errorf("a Job that cannot create its last pod: %s", got)
+	}
+	demand, _ = demandOfText(t, job(indexed)+podsInStates("RRRE", of("Job"), ""))
+	if got := fmt.Sprint(demand.Incomplete); !strings.Contains(got, "cannot start (ImagePullBackOff)") {
+		t.Errorf("a Job whose last pod lacks its image: %s", got)
 	}
 	demand, _ = demandOfText(t, job(indexed+"}, status: {active: 3")+podsInStates("RRRF", of("Job"), ""))
 	if demand.Incomplete != nil {

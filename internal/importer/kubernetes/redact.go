@@ -36,7 +36,7 @@ func redactObject(o object) bool {
 	return true
 }
 
-// redactPodStatus keeps the times of a pod and its containers, and no addresses, IDs or messages.
+// redactPodStatus keeps the times of a pod and its containers and the reason why one waits, and no addresses, IDs or messages.
 func redactPodStatus(value any) {
 	status := keepOnly(value, "phase", "reason", "nominatedNodeName", "startTime", "conditions", "containerStatuses")
 	conditions, _ := status["conditions"].([]any)
@@ -46,10 +46,10 @@ func redactPodStatus(value any) {
 	containers, _ := status["containerStatuses"].([]any)
 	for _, item := range containers {
 		c := keepOnly(item, "name", "restartCount", "state", "lastState")
-		for _, field := range []string{"state", "lastState"} {
-			for _, state := range keepOnly(c[field], "running", "terminated") {
-				keepOnly(state, "startedAt", "finishedAt", "exitCode")
-			}
+		now, last := keepOnly(c["state"], "waiting", "running", "terminated"), keepOnly(c["lastState"], "running", "terminated")
+		keepOnly(now["waiting"], "reason")
+		for _, state := range []any{now["running"], now["terminated"], last["running"], last["terminated"]} {
+			keepOnly(state, "startedAt", "finishedAt", "exitCode")
 		}
 	}
 }

@@ -52,6 +52,7 @@ func TestRedactionKeepsEvidenceAndNoIdentities(t *testing.T) {
     podIP: hidden
     conditions: [{type: PodScheduled, message: hidden, lastTransitionTime: kept3}]
     containerStatuses:
+    - state: {waiting: {reason: kept12, message: hidden}}
     - containerID: hidden
       state: {terminated: {containerID: hidden, message: hidden, finishedAt: kept4}}
       lastState: {terminated: {startedAt: kept5}, waiting: {reason: hidden}}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -48,6 +49,7 @@ type Pod struct {
 	Since    time.Time // its binding, or else its creation
 	Requests Amounts
 	Runs     bool
+	Failure  string // why a bound pod cannot start, such as ImagePullBackOff; otherwise empty
 
 	Refused  bool              // its scheduler has found no node for it
 	Selects  *workloads.PodSet // the node selector, node affinity and tolerations of a waiting pod
@@ -79,6 +81,7 @@ type Gang struct {
 
 	Cause    Cause     `json:"cause"`
 	Shortage *Shortage `json:"shortage,omitempty"`
+	Failure  string    `json:"failure,omitempty"` // of a pod that cannot start
 	// Either of these makes room for all pods that it lacks.
 	EndJobs   []string     `json:"end_jobs,omitempty"`
 	OpenNodes []ClosedNode `json:"open_nodes,omitempty"`
@@ -95,6 +98,7 @@ const (
 	noRoom      Cause = "no-room"
 	noNode      Cause = "no-matching-node"
 	notCreated  Cause = "not-created"
+	cannotStart Cause = "cannot-start"
 	unexplained Cause = "unexplained" // the nodes have room
 )
 
@@ -118,16 +122,26 @@ func (g Gang) IsStuck() bool { return g.Evidence != Unknown && !g.MayGetNodes }
 
 func (j *Job) isIncomplete() bool { return len(j.Bound) > 0 && len(j.Bound) < j.Needs }
 
+func (j *Job) failingPods() []Pod {
+	return lists.Filter(j.Bound, func(p Pod) bool { return p.Failure != "" })
+}
+
 // Find returns the incomplete gangs that are not merely starting: the stuck ones first, by the GPUs that they hold.
 func (s *Snapshot) Find() []Gang {
 	var stuck, others []Gang
 	usage := s.usage()
 	for _, j := range s.Jobs {
-		if !j.isIncomplete() {
+		var g Gang
+		switch failing := j.failingPods(); {
+		case j.isIncomplete():
+			g = s.held(j, j.Waiting)
+			usage.explain(j, &g)
+		case j.Needs > 1 && len(failing) > 0 && len(j.Bound)-len(failing) < j.Needs:
+			g = s.held(j, failing)
+			g.Cause, g.Failure, g.Starting = cannotStart, failing[0].Failure, g.Starting-len(failing)
+		default:
 			continue
 		}
-		g := s.held(j)
-		usage.explain(j, &g)
 		lacksRoom := g.Cause == noRoom || g.Cause == noNode
 		isRefused := lacksRoom && slices.ContainsFunc(j.Waiting, func(p Pod) bool { return p.Refused })
 		switch {
@@ -144,13 +158,13 @@ func (s *Snapshot) Find() []Gang {
 
 // held counts what a job holds. If a waiting pod replaces a lost one, the job may have worked until then, so no time
 // before the oldest waiting pod counts.
-func (s *Snapshot) held(j *Job) Gang {
+func (s *Snapshot) held(j *Job, waiting []Pod) Gang {
 	g := Gang{Name: j.Name, Evidence: j.Evidence, Needs: j.Needs}
 	byTime := func(a, b Pod) int { return a.Since.Compare(b.Since) }
 	last := slices.MaxFunc(j.Bound, byTime)
 	begin := last
-	if len(j.Waiting) > 0 {
-		begin = slices.MinFunc(j.Waiting, byTime)
+	if len(waiting) > 0 {
+		begin = slices.MinFunc(waiting, byTime)
 	}
 	heldSince := func(p Pod) time.Time { return slices.MaxFunc([]Pod{begin, p}, byTime).Since }
 	g.Since = heldSince(slices.MinFunc(j.Bound, byTime)).UTC()

@@ -30,6 +30,13 @@ func fragmented() *Snapshot {
 	return s
 }
 
+// failToStart binds the waiting pod, whose image is missing.
+func failToStart(j *Job) {
+	p := pod("c", 8)
+	p.Runs, p.Failure = false, "ErrImagePull"
+	j.Bound, j.Waiting = append(j.Bound, p), nil
+}
+
 func TestCausesAndRemedies(t *testing.T) {
 	const none = "[]"
 	for i, c := range []struct {
@@ -56,6 +63,9 @@ func TestCausesAndRemedies(t *testing.T) {
 		{"if its rules between pods allow it", func(_ *Snapshot, j *Job) { j.Waiting[0].HasRules = true }},
 		{"no fault if they work independently", func(_ *Snapshot, j *Job) { j.Evidence = Unknown }},
 		{"The nodes have room", func(s *Snapshot, _ *Job) { s.Jobs = s.Jobs[:3] }},
+		{"with 1 of 2 pods running. It has held 16 GPUs", func(_ *Snapshot, j *Job) { failToStart(j) }},
+		{none, func(s *Snapshot, j *Job) { failToStart(j); s.At = noon.Add(time.Minute) }},
+		{none, func(_ *Snapshot, j *Job) { failToStart(j); j.Bound = append(j.Bound, pod("b", 4)) }},
 		{"is stuck now", func(s *Snapshot, _ *Job) { s.At = noon }},
 		{none, func(s *Snapshot, _ *Job) { s.At, s.Jobs = noon.Add(time.Minute), s.Jobs[:3] }},
 		{none, func(s *Snapshot, j *Job) { s.At, j.Waiting[0].Refused = noon.Add(time.Minute), false }},

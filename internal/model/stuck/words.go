@@ -72,6 +72,8 @@ func (g Gang) cause() string {
 	switch g.Cause {
 	case notCreated:
 		return "Its other pods do not exist, as when a ResourceQuota or a webhook refuses them: see the job's events."
+	case cannotStart:
+		return "A pod has its node, but cannot start (" + g.Failure + "): see kubectl describe pod, or end this job to free what it holds."
 	case unexplained:
 		return "The nodes have room for the rest, so a rule between pods, a volume, a terminating pod or the scheduler " +
 			"keeps them waiting: see kubectl describe pod."
