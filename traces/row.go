@@ -95,6 +95,7 @@ func (r *reading) readJob(e *entry) error {
 	if r.expectsUpdates() {
 		return r.emitNewest(e)
 	}
+	r.suspectJoinedExports(e)
 	r.emit(j)
 	return nil
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
-	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // A job that waits or runs when one export is taken is in the next export too, with other times. The newer record
@@ -77,11 +76,22 @@ func (r *reading) replaceOlder(j *job) {
 }
 
 func (r *reading) isOpen(e *entry) bool {
-	switch tableread.Key(r.cell(roleState)) {
-	case "running", "pending", "queued", "suspended":
-		return true
+	state := r.cell(roleState)
+	isState := func(s string) bool { return strings.EqualFold(s, state) }
+	return slices.ContainsFunc(openStates, isState) || r.has(roleEnd) && e.end == absent
+}
+
+var openStates = []string{"running", "pending", "queued", "suspended"}
+
+// suspectJoinedExports notes a row that continues an open record of its own file. It may also be a retry, so it stays.
+func (r *reading) suspectJoinedExports(e *entry) {
+	switch {
+	case !r.identifiesJobs || r.format.public:
+	case len(r.openRecords) > 0 && r.openRecords[r.recordKey()] != nil:
+		r.suspect("counted again after a row in which the job had not ended; if exports were joined, give them as separate files")
+	case r.isOpen(e):
+		r.keepOpen(openRecord{})
 	}
-	return r.has(roleEnd) && e.end == absent
 }
 
 // emitNewest passes on the job of a table, or keeps it while a further file may have its end. The error is

@@ -68,6 +68,15 @@ func TestAnUpdateMaySpellItsDateDifferently(t *testing.T) {
 	}
 }
 
+func TestJoinedExportsAreSuspected(t *testing.T) {
+	for state, want := range map[string]int{"RUNNING": 1, "FAILED": 0} {
+		tr := mustReadFiles(t, "id,submit_s,state,duration_s,gpus\na,0,"+state+",3,1\na,0,DONE,5,1\n")
+		if len(tr.Suspicious) != want {
+			t.Errorf("after a row that is %s: %v, want %d suspicions", state, tr.Suspicious, want)
+		}
+	}
+}
+
 func TestARunningRetryStays(t *testing.T) {
 	const first = "id,submit_s,state,duration_s,gpus\na,0,FAILED,5,1\n"
 	if got := len(mustReadFiles(t, first, first+"a,0,RUNNING,3,1\n").Jobs); got != 2 {
