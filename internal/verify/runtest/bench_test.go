@@ -61,7 +61,9 @@ func BenchmarkFailures(b *testing.B) {
 // BenchmarkRented does the same with a pool of rented nodes.
 func BenchmarkRented(b *testing.B) {
 	for _, pool := range []string{"max: 1250", "max: 32, after: 30m, atomic: true"} { // the second leaves a backlog
-		b.Run(pool, func(b *testing.B) { benchmarkAddition(b, 1.5, "rented: [{name: cloud, gpus: 8, nodeHour: 48, "+pool+"}]\n") })
+		b.Run(pool, func(b *testing.B) {
+			benchmarkAddition(b, 1.5, "rented: [{name: cloud, gpus: 8, nodeHour: 48, "+pool+"}]\n")
+		})
 	}
 }
 
