@@ -2,8 +2,8 @@
 apiVersion: gangplan/v1alpha1
 kind: Baseline
 gangplan: "devel"
-scenario: "sha256:6cee54e084b144cff739907c2ac42d6521e3db82efa0cff545ed96870e45c69e"
-demand: "sha256:94be051ae7c6ca0f4842e67465c18fa0a6279dc3f3fa634a04f7025b495c2bdd"
+scenario: "sha256:59448f8a4e8fa05aca4fad3423a29fb46220afc0cdc9ed1f2db5dd6057e98a65"
+demand: "sha256:51019e99d20c854db605316a09f4f8c19bf1fd1dde4887c761fd9ac133c3a84e"
 seeds: [1]
 policies:
 - label: "per-pod"

@@ -60,7 +60,7 @@ type Cluster struct {
 	later   map[string]bool // the Declared nodes that are delivered after time 0
 	entries []file.Node     // of cluster.nodes, whose names stand for all their copies in a hostlist
 
-	hasGPURacks bool              // some owned node with GPUs shows how large a rack is
+	hasGPURacks bool              // the owned nodes show how large a rack is
 	likes       map[string]string // for each node of an addition, the declared node that it is like
 }
 
@@ -97,7 +97,7 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 	cluster := &Cluster{Cluster: declared, Declared: declared, DeclaredNames: NamesOf(declaredList.nodes),
 		entries: described.Nodes, likes: map[string]string{}}
 	cluster.SizeJobsWithout(nil)
-	cluster.hasGPURacks = !ownsNone && len(declared.Models) > 0
+	cluster.hasGPURacks = !ownsNone && showsRackSize(declared)
 	switch {
 	case ownsNone && len(growth.Nodes) > 0:
 		r.Fail(decode.At("scale", "nodes"), "the cluster lists no nodes: expected their number in scale.cluster")

@@ -44,6 +44,15 @@ func largestSize(pool *file.RentedPool) int {
 	return max(0, min(pool.Max, largest.Nodes))
 }
 
+// showsRackSize reports whether GPUs stand in several racks or in an NVLink domain. One plain rack is how a
+// scenario describes a cluster whose racks do not matter.
+func showsRackSize(c *topology.Cluster) bool {
+	some := likeNode(c, "")
+	return slices.ContainsFunc(c.Nodes, func(n topology.Node) bool {
+		return n.Model >= 0 && (topology.NVLinkDomain(&n) != "" || !slices.Equal(n.Path, some.Path))
+	})
+}
+
 // additionOf describes some nodes of a pool's kind, apart from all others at every level.
 func (cluster *Cluster) additionOf(pool *file.RentedPool, at decode.Path, name string, count int) addition {
 	a := addition{at: at, name: name, model: pool.GPUModel, gpus: pool.GPUs, count: count,

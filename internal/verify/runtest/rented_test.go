@@ -118,7 +118,7 @@ func TestRentedArithmetic(t *testing.T) {
 		{"a gang that is larger than the present nodes", rentedScenario(0, object{"max": 5}, gangOf("a", 1, "0s", "5h"), gangOf("b", 4, "1h", "1h")),
 			figures{"jobs.finished": 2, hours: 72}},
 		// The rack has two nodes, so all four are rented.
-		{"a required rack", with(rentedScenario(2, object{"rackHosts": 4}, with(gang(), "topology", object{"required": "rack"})), "policies", []string{"gang-topology"}),
+		{"a required rack", with(rentedScenario(2, nil, with(gang(), "topology", object{"required": "rack"})), "policies", []string{"gang-topology"}),
 			figures{end: 3600, hours: 32}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
