@@ -240,6 +240,8 @@ func (o *Outcome) queueTable(hasAll bool) *tableprint.Grid {
 			result = "worse, protected"
 		case q.Trend == Steady:
 			result = "no clear change"
+		case q.Delay.Trend == Steady && q.Gained+q.Stuck == 0: // the mean wait beside it may point the other way
+			result += " by GPU-hours"
 		}
 		if isAffected := q.Trend != Steady || q.Violated || waits[0] != waits[1]; isAffected || hasAll {
 			g.Rows = append(g.Rows, append([]string{q.Name, result, whole(float64(q.Jobs))}, waits...))
