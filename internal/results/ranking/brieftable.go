@@ -85,11 +85,12 @@ func gridOf(headings []string, rows []Row, columns []Measure) tableprint.Grid {
 // namedRow is the row of a candidate with its name as the only label.
 func namedRow(c *Candidate) Row { return Row{Labels: []string{c.Name}, Candidate: c} }
 
-// Outline returns as much of a run as SideEffects read, its undone jobs and the first verdict of each kind, for a
+// Outline returns as much of a run as SideEffects read, its counts of jobs and the first verdict of each kind, for a
 // caller with many runs.
 func Outline(r *metrics.Run) *metrics.Run {
 	isUnread := func(v metrics.Value) bool {
-		return !ShownInBrief(v.Name) && !slices.Contains(Free.metrics, v.Name) && v.Name != metrics.UndoneJobs
+		countsJobs := slices.Contains([]string{metrics.UndoneJobs, submittedJobs, finishedJobs, cancelledJobs}, v.Name)
+		return !ShownInBrief(v.Name) && !slices.Contains(Free.metrics, v.Name) && !countsJobs
 	}
 	outline := &metrics.Run{Window: r.Window, Metrics: slices.Clone(slices.DeleteFunc(slices.Clone(r.Metrics), isUnread))}
 	for _, same := range lists.GroupBy(r.Verdicts, func(v metrics.Verdict) string { return v.Kind }) {

@@ -128,3 +128,16 @@ func TestDrawsOfFailuresAreComparedInPairs(t *testing.T) {
 		}
 	}
 }
+
+func TestALivelockThatEndsIsNotCalledOne(t *testing.T) {
+	finishing := func(name string, jobs float64) *Candidate {
+		c := with(with(seeds(name, measures{}), "jobs.submitted", 9), "jobs.finished", jobs)
+		c.Runs[0].Verdicts = []metrics.Verdict{{Kind: livelock, TimeNanos: 600e9, Jobs: []string{"j"}}}
+		c.Runs[0] = Outline(c.Runs[0]) // as plan keeps it
+		return &c
+	}
+	got := strings.Join(verdictNotes([]*Candidate{finishing("a", 9), finishing("b", 8)}).Strings(), " ")
+	if want := "Under a, there is repeated eviction at 10m (no job is stuck). Under b, there is a livelock at 10m."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -27,16 +27,16 @@ func verdictNotes(candidates []*Candidate) (notes notice.List) {
 	for _, c := range candidates {
 		for _, r := range c.Runs {
 			for _, v := range r.Verdicts {
-				kinds = lists.AppendNew(kinds, v.Kind)
+				kinds = lists.AppendNew(kinds, c.shownKind(v.Kind))
 			}
 		}
 	}
 	affectedBy := func(kind string) []*Candidate {
-		return lists.Filter(candidates, func(c *Candidate) bool { return c.verdict(kind) != nil })
+		return lists.Filter(candidates, func(c *Candidate) bool { return c.shownVerdict(kind) != nil })
 	}
 	where := func(kind string) string { return under(affectedBy(kind), candidates) }
 	for _, same := range lists.GroupBy(kinds, where) {
-		events := lists.Map(same, func(kind string) string { return shortVerdict(affectedBy(kind)[0].verdict(kind)) })
+		events := lists.Map(same, func(kind string) string { return shortVerdict(affectedBy(kind)[0].shownVerdict(kind)) })
 		notes.Add(notice.Doubt(notice.EngineVerdict, "%s", text.Sentence(where(same[0])+"there is "+text.List(events))))
 	}
 	return notes
@@ -85,6 +85,8 @@ func shortVerdict(v *metrics.Verdict) string {
 	switch v.Kind {
 	case deadlock, livelock:
 		return "a " + v.Kind + at
+	case endedLivelock:
+		return "repeated eviction" + at + " (no job is stuck)"
 	case neverFits:
 		return "a job that never fits its nodes or quota (ID " + text.Few(v.Jobs, 1) + ")"
 	case starvation:

@@ -26,6 +26,48 @@ func (c *Candidate) verdict(kind string) *metrics.Verdict {
 	return nil
 }
 
+// endedLivelock is how a headline knows a livelock that leaves no job stuck. No run stores this kind.
+const endedLivelock = "ended_livelock"
+
+// shownKind returns the kind under which a headline states a stored verdict.
+func (c *Candidate) shownKind(stored string) string {
+	if stored == livelock && c.endsEveryJob() {
+		return endedLivelock
+	}
+	return stored
+}
+
+// shownVerdict is verdict for a result of shownKind.
+func (c *Candidate) shownVerdict(kind string) *metrics.Verdict {
+	for _, r := range c.Runs {
+		for _, v := range r.Verdicts {
+			if v.Kind = c.shownKind(v.Kind); v.Kind == kind {
+				return &v
+			}
+		}
+	}
+	return nil
+}
+
+const (
+	submittedJobs = "jobs.submitted"
+	finishedJobs  = "jobs.finished"
+	cancelledJobs = "jobs.cancelled"
+)
+
+// endsEveryJob reports whether all jobs finish or are cancelled by their users, also outside the window.
+func (c *Candidate) endsEveryJob() bool {
+	for _, r := range c.Runs {
+		submitted, isKnown := r.Metrics.Get(submittedJobs)
+		finished, _ := r.Metrics.Get(finishedJobs)
+		cancelled, _ := r.Metrics.Get(cancelledJobs)
+		if !isKnown || finished+cancelled < submitted {
+			return false
+		}
+	}
+	return c.mostUndoneJobs() == 0 && c.verdict(neverFits) == nil
+}
+
 // deadlockOutsideWindow describes a deadlock that leaves no job of the window undone, or returns "".
 // The sentence on undone work has the other deadlocks.
 func deadlockOutsideWindow(c *Candidate) string {
@@ -41,6 +83,9 @@ func futileEvictions(c *Candidate) string {
 	v := c.verdict(livelock)
 	if v == nil {
 		return ""
+	}
+	if c.endsEveryJob() {
+		return describeVerdict(v) + ", in which evictions repeat for a while but leave no job stuck"
 	}
 	return describeVerdict(v) + ", in which evictions repeat to no effect"
 }
