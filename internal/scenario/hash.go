@@ -93,9 +93,9 @@ func (id *identity) demand() *identity {
 
 func (id *identity) hash() string { return canonicalHash(*id) }
 
-// hashes returns Scenario.Hash and Demand. They take as long as a short run, and only stored results
+// hashes returns Scenario.Hash, OwnHash and Demand. They take as long as a short run, and only stored results
 // need them, so each is computed at its first call.
-func hashes(base *identity, listed *joblist.List) (hash, demand func() string) {
+func hashes(base *identity, listed *joblist.List) (hash, own, demand func() string) {
 	whole := func() *identity {
 		id := *base
 		if listed != nil {
@@ -109,8 +109,16 @@ func hashes(base *identity, listed *joblist.List) (hash, demand func() string) {
 		}
 		return &id
 	}
-	return sync.OnceValue(func() string { return whole().hash() }),
-		sync.OnceValue(func() string { return whole().demand().hash() })
+	hash = sync.OnceValue(func() string { return whole().hash() })
+	own = sync.OnceValue(func() string {
+		if base.Logged == nil || len(base.Logged.Fields) == 0 {
+			return hash()
+		}
+		id := whole()
+		id.Logged = &file.Logged{Policy: base.Logged.Policy}
+		return id.hash()
+	})
+	return hash, own, sync.OnceValue(func() string { return whole().demand().hash() })
 }
 
 // identityOf returns the part of an identity that a Config holds. A test requires that each field of

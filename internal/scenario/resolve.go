@@ -184,7 +184,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 		file: f, open: open, log: work.Log, defaults: defaults, kinds: cluster.Kinds,
 	}
 	s.Warnings.Add(s.policyNotes()...)
-	s.Hash, s.Demand = hashes(identify(f, c, cluster, referenceID, work.Log), work.Listed)
+	s.Hash, s.OwnHash, s.Demand = hashes(identify(f, c, cluster, referenceID, work.Log), work.Listed)
 	if work.DependsOnSeed() {
 		s.redraw = func(seed uint64) (*joblist.List, []sim.Action, error) {
 			r := stage.NewReport(f)

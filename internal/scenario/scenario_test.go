@@ -238,6 +238,7 @@ until: 1h`)
 		t.Error("the hashes differ")
 	}
 	got.Hash, got.Demand, want.Hash, want.Demand = nil, nil, nil, nil
+	got.OwnHash, want.OwnHash = nil, nil
 	got.kinds, want.kinds = nil, nil
 	got.file, got.open, want.file, want.open = nil, nil, nil, nil
 	if !reflect.DeepEqual(got, want) {

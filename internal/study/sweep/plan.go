@@ -107,10 +107,9 @@ func (p *Plan) findToday() *Today {
 	}
 	p.log = record.ReferenceOf(s)
 	today := &Today{GPUs: float64(s.Config.Cluster.Capacity()[topology.GPU]) / topology.Milli, Policy: s.SitePolicy()}
-	hash := "sha256:" + s.Hash()
 	for _, c := range p.cells {
 		v := c.task.variant
-		if v.manifest.Scenario.Hash != hash || changesParameters(s.Policies, v.policies[c.task.choice]) {
+		if v.ownHash != s.OwnHash() || changesParameters(s.Policies, v.policies[c.task.choice]) {
 			continue
 		}
 		at := slices.Clone(c.at)

@@ -32,6 +32,7 @@ type variant struct {
 	seed        uint64
 	fingerprint string
 	standalone  string // the fingerprint of the scenario that its cells store
+	ownHash     string
 	nodes       int
 	cost        float64
 	assumptions notice.List
@@ -51,6 +52,7 @@ func (s *variant) describe(e *study.Evaluator) error {
 	s.manifest = *study.Manifest("", r)
 	s.policies, s.seed, s.fingerprint = r.Policies, r.Config.Seed, f.Fingerprint()
 	s.standalone = f.Standalone().Fingerprint()
+	s.ownHash = r.OwnHash()
 	s.assumptions, s.warnings = study.StoredNotes(r), r.Warnings
 	s.nodes, s.cost = r.Nodes(), cost(r.Config)
 	s.groups = metrics.GroupNamesOf(r.Config)
