@@ -143,7 +143,7 @@ func (s *steps) doubts(p *Plan) (notes notice.List) {
 	if len(p.Offers.Undecided()) > 0 && !notes.Has(size.UnknownSpeed) {
 		notes.Add(notice.Doubt(size.UnknownSpeed, "an offer whose speed nobody has stated may cost less"))
 	}
-	notes.Add(decided.result.Notes.Only(size.OtherHardware)...)
+	notes.Add(decided.result.Notes.Only(size.OtherHardware, size.OtherPeaks)...)
 	copiesNodes := *p.Nodes.ToBuy > 0 && !p.BuysOffer()
 	notes.Add(ofSearch.Where(func(n notice.Note) bool {
 		return decided.has(n.Code) && (n.Code != notice.MixedNodes || copiesNodes)

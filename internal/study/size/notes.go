@@ -22,6 +22,8 @@ const (
 	UnknownSpeed notice.Code = "unknown-speed"
 	// CombinationsLeft says that the search for hardware ran out of runs.
 	CombinationsLeft notice.Code = "combinations-left"
+	// OtherPeaks says that added demand is assumed to miss the peaks of the log.
+	OtherPeaks notice.Code = "other-peaks"
 
 	overriddenRecord notice.Code = "overridden-record"
 	partialGang      notice.Code = "partial-gang"
@@ -143,6 +145,10 @@ func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
 	}
 	if jobs := f.decisive().Seeds[0].demand.Jobs; q.hasLog && jobs < demand.JobsForRate {
 		notes.Add(notice.Doubt(notice.ShortLog, "A log of %s hardly shows the demand.", text.Count(jobs, "job")).WithRemedy(": ", "size a longer one"))
+	}
+	if q.spreadsGrowth {
+		notes.Add(notice.Doubt(OtherPeaks, "The added jobs are assumed to come at other times. At today's peaks they can need far more nodes; "+
+			"--set scale.samePeaks=true gives that end."))
 	}
 	if p.pooledLog {
 		notes.Add(notice.Doubt(onePool, "All jobs share one pool here. Quotas, limits per user and outages make real waits longer.").

@@ -76,6 +76,7 @@ type Question struct {
 	difference    record.Difference
 	mayHaveRecord bool
 	hasLog        bool
+	spreadsGrowth bool // scale adds copies of a log's jobs at other times
 	startIsOpen   bool // its jobs come from a log that does not say what ran before
 	currency      string
 
@@ -101,6 +102,7 @@ func (q *Question) readGiven() error {
 	q.difference = record.DifferenceOf(f)
 	q.mayHaveRecord = record.Exists(s) || record.ChangedDemand(f) != nil && f.Workload.Trace != nil
 	q.hasLog = s.TraceFormat != ""
+	q.spreadsGrowth = q.hasLog && !f.Scale.SamePeaks && addsDemand(&f.Scale)
 	q.startIsOpen = f.Workload.Trace != nil && f.Workload.Trace.Window == nil && !f.Cluster.Imported
 	if !q.AcceptLoad {
 		q.doubts = record.Doubts(s)
@@ -112,6 +114,14 @@ func (q *Question) readGiven() error {
 	q.catalogue, err = catalogueOf(s, q.kinds)
 	q.rents = err == nil && q.catalogue.pools != nil
 	return err
+}
+
+func addsDemand(scale *file.Scale) bool {
+	most := scale.Demand
+	for _, factor := range scale.TenantDemand {
+		most = max(most, factor)
+	}
+	return most > 1
 }
 
 // Of builds a question for an evaluator's scenario.
