@@ -2,6 +2,7 @@ package quotas
 
 import (
 	"math"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -73,9 +74,14 @@ func flavorFactors(flavors []topology.Flavor, cluster *clusters.Cluster, ofClust
 				after += n.Allocatable[topology.GPU]
 			}
 		}
-		factors[f] = ofCluster
-		if before > 0 {
+		hasPool := func(nodes []int32) bool { return len(nodes) > 0 && flavors[f].Has(&cluster.Nodes[nodes[0]]) }
+		switch {
+		case before > 0:
 			factors[f] = float64(after) / float64(before)
+		case slices.ContainsFunc(cluster.Rented, hasPool): // its quota was stated for the pool
+			factors[f] = 1
+		default:
+			factors[f] = ofCluster
 		}
 	}
 	return func(flavor int32) float64 {

@@ -377,7 +377,7 @@ func (s *steps) countNodes(p *Plan) {
 		p.Offer = bought[0].Name
 	}
 	rents := p.Mix != nil && p.Mix.Cheapest.Rents
-	p.QuotasGrow = decided.quotasGrow && (*p.Nodes.ToBuy > 0 || rents)
+	p.QuotasGrow = decided.quotasGrow && (*p.Nodes.ToBuy > 0 || rents && !s.poolsHaveQuota)
 	if purchase := decided.result.Purchase; purchase != nil && !p.BuysOffer() {
 		p.Nodes.WithHeadroom = new(purchase.Today + purchase.Difference)
 	}

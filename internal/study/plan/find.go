@@ -80,8 +80,9 @@ type steps struct {
 	tooManyNodes notice.List
 	nodesOfLog   string
 
-	withoutPools bool   // the user's scenario has some
-	rentSentence string // compares the plans with and without the rented pools
+	withoutPools   bool   // the user's scenario has some
+	poolsHaveQuota bool   // see size.PoolsHaveOwnQuota
+	rentSentence   string // compares the plans with and without the rented pools
 
 	shown float64 // the share that Progress has received
 }
@@ -266,9 +267,11 @@ func (s *steps) settleToday(ctx context.Context) error {
 	}
 
 	// Nobody buys nodes that no quota can use. A scenario that scales its cluster keeps its own choice,
-	// because the field would change today's quotas too. So does one whose quotas already cover its pools.
+	// because the field would change today's quotas too. So does one whose quotas already cover its pools,
+	// unless they are flavors, whose quota the field leaves alone.
 	scale := e.Base.Scale
-	coversPools := len(rental.PoolsOf(given.Config)) > 0 && !size.QuotasShutOutPools(given)
+	s.poolsHaveQuota = size.PoolsHaveOwnQuota(given)
+	coversPools := len(rental.PoolsOf(given.Config)) > 0 && !size.QuotasShutOutPools(given) && !s.poolsHaveQuota
 	if given.StatesLimits() && !coversPools && scale.Quotas == "" && cmp.Or(scale.Cluster, 1) == 1 && len(scale.Nodes) == 0 {
 		pairs = append(pairs, "scale.quotas", "proportional")
 	}

@@ -50,3 +50,20 @@ workload: {start: empty, jobs: [{id: a, count: 40, submitEvery: 4h, gpus: 1, dur
 		t.Errorf("%s %q", p.Decision, p.Caveats)
 	}
 }
+
+// The jobs keep five nodes busy, and the pool's quota covers one.
+func TestBoughtNodesGetQuotaBesideAPoolThatIsAFlavor(t *testing.T) {
+	p := planOf(t, `cluster: {nodes: [{name: own, count: 2, gpus: 8, labels: {capacity: reserved}}]}
+rented: [{name: spot, max: 4, gpus: 8, nodeHour: 30, labels: {capacity: spot}}]
+prices: {nodeHour: {default: 10}}
+flavors: [{name: reserved, nodeLabels: {capacity: reserved}}, {name: spot, nodeLabels: {capacity: spot}}]
+queues: [{name: q, resourceGroups: [{flavors: [{name: reserved, quota: {gpu: 16}}, {name: spot, quota: {gpu: 8}}]}]}]
+workload: {jobs: [{id: t, count: 100, submitEvery: 1h, gpus: 8, duration: 290m}]}
+`)
+	if p.Mix == nil || p.Mix.Cheapest == nil || p.Mix.Cheapest.CostPerHour != 50 || !p.QuotasGrow {
+		t.Fatalf("want five owned nodes with their quota: %+v", p)
+	}
+	if *p.Today.Met {
+		t.Error("today meets the target, so the pool's quota has grown")
+	}
+}

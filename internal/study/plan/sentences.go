@@ -160,7 +160,7 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 		purchase = "buy " + p.purchase()
 	}
 	switch {
-	case p.QuotasGrow && p.Mix != nil && p.Mix.Cheapest.Rents:
+	case p.QuotasGrow && p.Mix != nil && p.Mix.Cheapest.Rents && !s.poolsHaveQuota:
 		purchase += ", raising the quotas to cover them"
 	case p.QuotasGrow:
 		purchase += ", raising the quotas in proportion"
@@ -276,7 +276,7 @@ func (s *steps) todaySentence(p *Plan) string {
 	subject := "Today"
 	switch {
 	case s.asIs.result.Mix == nil || p.Today.Recorded != nil:
-	case s.asIs.quotasGrow:
+	case s.asIs.quotasGrow && !s.poolsHaveQuota:
 		subject = "With the rented nodes, and quotas that cover them, today"
 	default:
 		subject = "With the rented nodes, today"

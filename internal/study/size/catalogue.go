@@ -25,6 +25,8 @@ type catalogue struct {
 	offers []file.Offer // by name, so that their order decides nothing
 	pools  []pool       // those that can have nodes
 
+	flavorPools map[string][]string // see poolsByFlavor
+
 	models  []string           // of the owned GPUs
 	base    string             // the model on which the durations were measured
 	speeds  map[string]float64 // as stated, or else 1 for each owned model
@@ -43,6 +45,7 @@ func catalogueOf(s *scenario.Scenario, kinds []clusters.Kind) (*catalogue, error
 		return nil, fmt.Errorf("offers[%s].buy: the search for nodes chooses it: remove it, or list the bought nodes in the cluster", bought.Name)
 	}
 	c := &catalogue{file: f, today: s.Config, speeds: f.Speeds, pinned: keepToOneModel(s.Config), topGPUs: ampleGPUs(s)}
+	c.flavorPools = poolsByFlavor(s.Config)
 	c.offers = slices.SortedFunc(slices.Values(f.Offers), func(a, b file.Offer) int { return cmp.Compare(a.Name, b.Name) })
 	for i := range c.offers {
 		if model := kinds[0].Model; c.offers[i].GPUModel == "" && model != topology.UnnamedModel {

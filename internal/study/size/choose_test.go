@@ -246,3 +246,17 @@ offers: [{name: rack, gpus: 8, nodes: 10, nodeHour: 10}, {name: single, gpus: 8,
 		t.Error(words)
 	}
 }
+
+// Four jobs come together, and two nodes start all of them within ten minutes.
+func TestAPoolThatIsGivenUpLosesItsQuota(t *testing.T) {
+	f, _, _ := choiceOf(t, `cluster: {nodes: [{name: own, count: 2, gpus: 8, labels: {capacity: reserved}}]}
+rented: [{name: spot, max: 4, gpus: 8, nodeHour: 30, labels: {capacity: spot}}]
+prices: {nodeHour: {default: 10}}
+flavors: [{name: reserved, nodeLabels: {capacity: reserved}}, {name: spot, nodeLabels: {capacity: spot}}]
+queues: [{name: q, resourceGroups: [{flavors: [{name: reserved, quota: {gpu: 16}}, {name: spot, quota: {gpu: 32}}]}]}]
+workload: {jobs: [{id: t, count: 4, gpus: 8, duration: 10m}]}
+policies: [gang]`, "max<=15m")
+	if alone := f.Mix.OwnedAlone; alone == nil || alone.Owned != 2 {
+		t.Errorf("without renting: %+v, want 2 nodes", alone)
+	}
+}

@@ -118,6 +118,9 @@ func (h *chooser) notes(best *candidate) (notes notice.List) {
 		notes.Add(notice.Doubt(UnknownSpeed, "Nobody has stated the speed of %s, so %s.", text.List(models), effect).
 			WithRemedy(". ", "%s", strings.TrimSuffix(h.q.catalogue.howToState(), ".")))
 	}
+	if c := h.q.catalogue; len(c.flavorPools) > 0 && best.Pools != nil && !c.file.Scale.GrowsQuotas() {
+		notes.Add(notice.Doubt(OtherHardware, "Bought nodes get no more quota here, so owning more may cost less; --set scale.quotas=proportional tries that."))
+	}
 	if h.isPartial {
 		notes.Add(notice.Warning(CombinationsLeft, "The search simulated %d clusters. Another combination of nodes may cost less.", len(h.tried)))
 	}

@@ -1,0 +1,64 @@
+package size
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/model/rental"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// poolsByFlavor returns the pools of each flavor that has some. It is empty unless the cluster owns nodes, and no
+// flavor has both owned and rented ones.
+func poolsByFlavor(c *sim.Config) map[string][]string {
+	pools := rental.PoolsOf(c)
+	owned := c.Cluster.Nodes[:rental.OwnedNodes(c.Cluster, pools)]
+	if len(owned) == 0 {
+		return nil
+	}
+	byFlavor := map[string][]string{}
+	for _, flavor := range c.Flavors {
+		for _, p := range pools {
+			if len(p.Nodes) > 0 && flavor.Has(&c.Cluster.Nodes[p.Nodes[0]]) {
+				byFlavor[flavor.Name] = append(byFlavor[flavor.Name], p.Name)
+			}
+		}
+		isOfFlavor := func(n topology.Node) bool { return flavor.Has(&n) }
+		if byFlavor[flavor.Name] != nil && slices.ContainsFunc(owned, isOfFlavor) {
+			return nil
+		}
+	}
+	return byFlavor
+}
+
+// PoolsHaveOwnQuota reports whether the pools are flavors apart from the owned nodes. A node that is bought cannot
+// use their quota.
+func PoolsHaveOwnQuota(s *scenario.Scenario) bool { return len(poolsByFlavor(s.Config)) > 0 }
+
+// closingFlavors returns the paths and values that take the GPU quota from the flavors whose pools are all given up.
+// Kueue would admit jobs to them, which never get a node.
+func (c *catalogue) closingFlavors(kept []string) (pairs []string) {
+	isKept := func(pool string) bool { return slices.Contains(kept, pool) }
+	closeIn := func(owner string, groups []file.ResourceGroup) {
+		for g, group := range groups {
+			for k, flavor := range group.Flavors {
+				pools := c.flavorPools[flavor.Name]
+				if pools == nil || flavor.Quota.GPU == nil || slices.ContainsFunc(pools, isKept) {
+					continue
+				}
+				path := fmt.Sprintf("%s.resourceGroups[%d].flavors[%d]", owner, g, k)
+				pairs = append(pairs, path+".quota.gpu", "0", path+".lendingLimit", "null")
+			}
+		}
+	}
+	for i, q := range c.file.Queues {
+		closeIn(fmt.Sprintf("queues[%d]", i), q.ResourceGroups)
+	}
+	for i, cohort := range c.file.Cohorts {
+		closeIn(fmt.Sprintf("cohorts[%d]", i), cohort.ResourceGroups)
+	}
+	return pairs
+}
