@@ -34,6 +34,26 @@ var findingCases = []struct{ line, codes string }{
 	{"run -f misread.yaml", "nodes-as-gpus conflicting-durations"},
 	{"run -f joined.yaml", "repeated-records assumed-unit"},
 	{"run -f twice.yaml", "overlapping-files"},
+	{"run -f strict.yaml", "groups-lose"},
+	{"run -f elastic.yaml", "unspent-work"},
+	{"run -f models.yaml", "guessed-models"},
+	{"run -f constrained.yaml", "pool-ignores-roles pool-ignores-terms"},
+	{"run -f blocks.yaml", "pool-ignores-blocks"},
+	{"run -f guessed.yaml", "many-guessed-durations"},
+	{"run -f imported.yaml", "synthetic-workload"},
+	{"run -f pai.yaml", "no-gpu-requests"},
+	{"run -f shares.yaml", "uncounted-accelerator"},
+	{"run -f unix.yaml", "idle-for-years"},
+	{"run -f enqueue.yaml", "no-pods-to-scale"},
+	{"sweep -f steps.yaml", "indirect-loss"},
+	{"sweep -f speeds.yaml --vary cluster.synthetic.gpuModel=a100,h100", "unequal-work"},
+	{"sweep -f chain.yaml --set workload.feedback=true --set until=5h --vary scale.cluster=1,2,3", "unranked-settings"},
+	{"advise -f lent.yaml", "discarded-work"},
+	{"advise -f lent.yaml --set until=149d --set workload.trace=service.yaml", "unranked"},
+	{"backtest tail.csv --nodes 2x8 --policy kueue", "poor-tail"},
+	{"backtest capped.csv --nodes 3x8 --policy kueue", "peak-quotas"},
+	{"size -f calm.yaml --target p95<=30m --set scale.demand=1.5", "other-peaks"},
+	{"plan -f calm.yaml --set scale.demand=1.5", "other-peaks"},
 	{"plan sites.csv --nodes 2x8", "several-clusters decisive-column unknown-gpu-types"},
 	{"sweep -f poor.yaml --vary cluster.synthetic.hosts=2,3", "poor-match"},
 	{"sweep -f over.yaml --vary cluster.synthetic.hosts=2,3", "overloaded"},
@@ -177,6 +197,8 @@ func inFolderWithDoubts(t *testing.T) {
 	scenario("renamed", "jobs: [{id: r, count: 100, submitEvery: 30m, gpus: 4, duration: 50m}]", "policies: [gang]")
 	scenario("network", "jobs: [{id: t, count: 10, submitEvery: 3h, gpus: 16, duration: 2h, model: llama-3-8b}]",
 		"policies: [gang-topology]\nfabric: h100-ndr")
+	writeDoubtfulInputs(t, scenario)
+	writeDoubtfulResults(t, scenario)
 	either(t, words("run -f network.yaml --out fast")...)
 	either(t, words("run -f network.yaml --set fabric=legacy-25g --out slow")...)
 	either(t, words("run -f calm.yaml --out calm")...)
@@ -184,6 +206,66 @@ func inFolderWithDoubts(t *testing.T) {
 	for _, model := range []string{"a100", "h100"} {
 		either(t, "run", "-f", "calm.yaml", "--set", "cluster.synthetic.gpuModel="+model, "--out", model)
 	}
+}
+
+// writeDoubtfulInputs writes scenarios that get a note before they run.
+func writeDoubtfulInputs(t *testing.T, scenario func(name, workload, rest string)) {
+	const gang, pool = "policies: [gang]", "\nrented: [{name: cloud, max: 2, gpus: 8, nodeHour: 18}]"
+	scenario("enqueue", "jobs: [{id: j, gpus: 32, duration: 1h}]", "policies: [volcano]"+pool)
+	scenario("constrained", "jobs: [{id: near, gpus: 8, duration: 1h, podAffinity: [{level: host}]}, "+
+		"{id: mpi, gpus: 4, duration: 1h, mpi: AtStartup, topology: {required: host}}]", "policies: [gang-topology]"+pool)
+	scenario("unix", "trace: unix.csv", gang+"\nuntil: 1700009000s")
+	write(t, "unix.csv", "submit_seconds,duration_seconds,gpus\n1700000000,600,8\n")
+	scenario("guessed", "trace: guessed.csv", gang)
+	write(t, "guessed.csv", "submit_seconds,duration_seconds,gpus,guessed\n0,600,8,true\n")
+	scenario("pai", "trace: pai.csv", gang)
+	write(t, "pai.csv", strings.Repeat("a", 24)+",worker,i,w,id,Terminated,100.0,700.0,m\n")
+	scenario("shares", "jobs: [{id: j, gpusPerPod: 0, duration: 1h, resources: {volcano.sh/gpu-memory: 500}}]", gang)
+	const head = "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"
+	write(t, "imported.yaml", head+"cluster: {imported: true, nodes: [{name: n, gpus: 8}]}\nworkload: {synthetic: {jobs: 20, mix: llm, load: 0.5}}\n"+gang)
+	write(t, "blocks.yaml", head+"cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\nworkload: {trace: twelve.csv}\n"+
+		"slurm: {topology: block}\npolicies: [slurm]"+pool)
+}
+
+// writeDoubtfulResults writes scenarios and logs whose runs get a note.
+func writeDoubtfulResults(t *testing.T, scenario func(name, workload, rest string)) {
+	scenario("elastic", "jobs: [{id: j, pods: 4, minPods: 1, gpusPerPod: 8, duration: 1h}]", "policies: [gang, per-pod]")
+	scenario("strict", "jobs: [{id: first, gpus: 8, duration: 2h}, {id: big, submit: 1m, gpus: 16, duration: 5m}, "+
+		"{id: small, count: 8, submit: 2m, gpus: 1, duration: 4h}]", "policies: [gang, {name: gang, as: strict, strategy: StrictFIFO}]")
+	write(t, "split.csv", "submit_seconds,duration_seconds,pods,gpus_per_pod\n0,36000,2,4\n40000,36000,2,4\n")
+	scenario("models", "trace: split.csv, models: llm, logged: {}", "policies: [gang, gang-topology]\nfabric: legacy-25g")
+	scenario("speeds", "trace: twelve.csv", "policies: [gang]\nspeeds: {a100: 1, h100: 1.05}\nreference: {gpuModel: a100}")
+	write(t, "service.yaml", "{apiVersion: apps/v1, kind: Deployment, metadata: {name: endless}, "+
+		"spec: {template: {spec: {containers: [{name: c, resources: {limits: {nvidia.com/gpu: 1}}}]}}}}")
+	write(t, "chain.yaml", ofChainLog)
+	write(t, "log.csv", chainLog)
+	scenario("lent", "jobs: [{id: a, queue: a, count: 150, submitEvery: 1d, gpus: 8, duration: 10h}, "+
+		"{id: borrows, queue: a, count: 150, submitEvery: 1d, gpus: 8, duration: 10h}, "+
+		"{id: b, queue: b, count: 150, submit: 5m, submitEvery: 1d, gpus: 8, duration: 2h}]",
+		"queues: [{name: a, cohort: c, quota: {gpu: 8}}, {name: b, cohort: c, quota: {gpu: 8}}]\npolicies: [kueue]")
+
+	// Each setting beats the next in work delay. The job delay falls by enough to count only from the first to the last.
+	scenario("pinned", "jobs: [{id: long, node: host-0, gpus: 8, duration: 9h}, {id: short, node: host-1, gpus: 1, duration: 1m}]", "policies: [gang]")
+	steps := "apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: pinned.yaml\nmatrix:\n  events:\n"
+	for _, minutes := range [][2]int{{100, 300}, {120, 255}, {144, 206}} {
+		steps += fmt.Sprintf("  - [{at: 0, do: maintenance, nodes: host-0, for: %dm}, "+
+			"{at: 0, do: maintenance, nodes: host-1, for: %dm}]\n", minutes[0], minutes[1])
+	}
+	write(t, "steps.yaml", steps)
+
+	// In one log every fifteenth job waits without a reason. In the other, a queue runs one job at a time.
+	const header = "submit_minutes,duration_minutes,gpus,recorded_wait_minutes,queue\n"
+	tail, capped := header, header
+	for i := range 300 {
+		wait := 0
+		if i%15 == 0 {
+			wait = 25
+		}
+		tail += fmt.Sprintf("%d,50,8,%d,a\n", 60*i, wait)
+		capped += fmt.Sprintf("%d,60,8,%s\n", 180*(i/3), []string{"0,a", "60,a", "0,b"}[i%3])
+	}
+	write(t, "tail.csv", tail)
+	write(t, "capped.csv", capped)
 }
 
 func TestEveryFormatHasTheHeavyFindings(t *testing.T) {
