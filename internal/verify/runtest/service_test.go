@@ -289,7 +289,7 @@ func TestLaterNodesLeaveTheIdealPlacement(t *testing.T) {
 		return with(s, "cluster", object{"nodes": more})
 	}
 	pool := func(after string) []object {
-		return []object{{"name": "cloud", "max": 16, "gpus": 8, "nodeHour": 1, "boot": 0, "after": after}}
+		return []object{{"name": "cloud", "max": 16, "rackHosts": 16, "gpus": 8, "nodeHour": 1, "boot": 0, "after": after}}
 	}
 	delivery := with(base(object{"name": "new", "count": 4, "gpus": 8, "rack": "large"}), "events", []object{{"at": "90d", "do": "add", "nodes": "new*"}})
 	for _, s := range []object{base(), with(base(), "rented", pool("90d")), delivery} {
