@@ -129,3 +129,12 @@ func TestLimitsApplyToAllFilesTogether(t *testing.T) {
 		})
 	}
 }
+
+func TestTasksUnderTheIDOfTheirArrayStay(t *testing.T) {
+	const log = "id,submit_s,start_s,end_s,gpus\na,0,1,9,1\na,0,2,9,1\na,0,1,9,1\na,0,2,9,1\n"
+	for _, files := range [][]string{{log}, {log, log}} {
+		if got := len(mustReadFiles(t, files...).Jobs); got != 4 {
+			t.Errorf("%d files have %d jobs, want 4", len(files), got)
+		}
+	}
+}

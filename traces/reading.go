@@ -29,6 +29,7 @@ type reading struct {
 	isProbe bool       // see probedRows
 	sample  [][]string // the first rows of the table, for a proposal
 	doubts
+	tasks arrayTasks
 
 	openRecords   map[uint64]*openRecord // by recordKey
 	ended         hashSet                // see noteEnded

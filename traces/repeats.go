@@ -26,7 +26,7 @@ func (r *reading) repeatsJob(j *job) bool {
 	facts := r.withParts(rng.ID2(rng.ID2(uint64(j.Duration), uint64(j.RecordedWait)), rng.StableID(j.Tenant, milliGPUs(j))))
 	if r.identifiesJobs {
 		id := strings.TrimSuffix(j.ID, ".0") // one export may have ids as floats
-		return r.repeatsOtherLayout(id, j) || r.isRepeated(id, j.Submit, facts)
+		return r.repeatsOtherLayout(id, j) || r.isRepeated(id, j.Submit, facts+r.tasks.equalBefore(r.table, j, facts))
 	}
 	inSomeFile, inThisFile := r.isRepeated("", j.Submit, facts), r.isRepeated(r.table.Name, j.Submit, facts)
 	if inSomeFile && !inThisFile {
