@@ -41,7 +41,8 @@ func (c *Candidate) shownKind(stored string) string {
 func (c *Candidate) shownVerdict(kind string) *metrics.Verdict {
 	for _, r := range c.Runs {
 		for _, v := range r.Verdicts {
-			if v.Kind = c.shownKind(v.Kind); v.Kind == kind {
+			v.Kind = c.shownKind(v.Kind)
+			if v.Kind == kind {
 				return &v
 			}
 		}

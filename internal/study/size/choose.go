@@ -56,7 +56,8 @@ func (s *search) chooseAmong(today *Point, isStrict bool) (h *chooser, err error
 	}
 	h.todays = lists.Map(h.supplies, func(s supply) int { return slices.Index(s.counts, s.Today) })
 	lacksPrice := slices.ContainsFunc(h.supplies, func(s supply) bool { return len(s.counts) > 1 && s.nodeHour == 0 })
-	if h.levelled = !s.q.rents && (lacksPrice || c.guessesSpeeds()); h.levelled {
+	h.levelled = !s.q.rents && (lacksPrice || c.guessesSpeeds())
+	if h.levelled {
 		levelPrices(h.supplies)
 	}
 	pools := lists.Filter(c.pools, func(p pool) bool { return c.knowsSpeed(p.model) || !isStrict })
