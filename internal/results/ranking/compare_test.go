@@ -141,3 +141,14 @@ func TestALivelockThatEndsIsNotCalledOne(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestASharedVerdictIsDatedByItsEarliestRun(t *testing.T) {
+	starvingAt := func(nanos int64) *Candidate {
+		c := seeds("any", measures{})
+		c.Runs[0].Verdicts = []metrics.Verdict{{Kind: starvation, TimeNanos: nanos}}
+		return &c
+	}
+	if got := shortVerdict(starvation, []*Candidate{starvingAt(900e9), starvingAt(600e9)}); got != "starvation at 10m or later" {
+		t.Error(got)
+	}
+}

@@ -21,12 +21,17 @@ func (f *Finding) guessedModelNotes() notice.List {
 	byStalls := func(a, b *Candidate) int { return cmp.Compare(a.stalledHours(), b.stalledHours()) }
 	least, most := slices.MinFunc(f.all, byStalls), slices.MaxFunc(f.all, byStalls)
 	setup, stalls := most.setup(), most.stalledHours()
+	negligible := leastStallShare * most.amount(submittedWork)
+	winnerGains := f.Outcome == Winner && stalls-f.best[0].stalledHours() > negligible
+	if winnerGains {
+		least = f.best[0] // the headline is about its lead
+	}
 	fact := "The delays include " + hours(stalls) + " GPU-hours of network stalls"
 	if f.Outcome != Single {
 		stalls -= least.stalledHours()
 		fact = fmt.Sprintf("%s stalls %s GPU-hours less than %s", least.Name, hours(stalls), most.Name)
 	}
-	if !setup.GuessedModels || stalls <= leastStallShare*most.amount(submittedWork) {
+	if !setup.GuessedModels || stalls <= negligible {
 		return nil
 	}
 	n := notice.Doubt(notice.GuessedModels, "%s. That rests on guessed training models, and assumes that the log ran under %s.", fact, setup.LoggedUnder)

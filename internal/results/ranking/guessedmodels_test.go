@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -31,5 +32,12 @@ func TestAGainByGuessedModelsIsShownAsSuch(t *testing.T) {
 func TestOneLogIsTheSameJobsUnderTwoCalibrations(t *testing.T) {
 	if f := Rank([]Candidate{logged("a", 100, 1000, 0), logged("b", 1000, 900, 100)}); f.Outcome != Winner {
 		t.Error(f.Sentences[0])
+	}
+}
+
+func TestTheGainByGuessedModelsIsThatOfTheWinner(t *testing.T) {
+	f := Rank([]Candidate{logged("a", 100, 1000, 20), logged("b", 1000, 1000, 10), logged("c", 2000, 1000, 70)})
+	if got := f.notes.Only(notice.GuessedModels)[0].Text; !strings.HasPrefix(got, "a stalls 50.0 GPU-hours less than c") {
+		t.Error(got)
 	}
 }

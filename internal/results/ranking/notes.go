@@ -92,7 +92,7 @@ func (f *Finding) lossNotes() (notes notice.List) {
 		return nil
 	}
 	if f.Outcome == Winner && len(f.Losses) > 0 {
-		short := "But " + shortLosses(f.Losses)
+		short := "But under " + f.best[0].Name + ", " + shortLosses(f.Losses)
 		return notice.List{notice.Doubt(notice.GroupsLose, "%s", f.losers(f.best[0])).WithShort("%s.", short)}
 	}
 	notes = f.queueNotes()
@@ -145,7 +145,7 @@ func shortLosses(losses []Loss) string {
 	}
 	isTeam := func(l Loss) bool { return l.Kind == metrics.ByQueue || l.Kind == metrics.ByTenant }
 	if at := slices.IndexFunc(losses, isTeam); at > 0 {
-		s += ", including " + losses[at].label
+		s += fmt.Sprintf(", including %s %s", losses[at].Kind, losses[at].Name)
 	}
 	return s
 }

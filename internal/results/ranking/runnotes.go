@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -36,7 +37,7 @@ func verdictNotes(candidates []*Candidate) (notes notice.List) {
 	}
 	where := func(kind string) string { return under(affectedBy(kind), candidates) }
 	for _, same := range lists.GroupBy(kinds, where) {
-		events := lists.Map(same, func(kind string) string { return shortVerdict(affectedBy(kind)[0].shownVerdict(kind)) })
+		events := lists.Map(same, func(kind string) string { return shortVerdict(kind, affectedBy(kind)) })
 		notes.Add(notice.Doubt(notice.EngineVerdict, "%s", text.Sentence(where(same[0])+"there is "+text.List(events))))
 	}
 	return notes
@@ -53,7 +54,7 @@ func under(some, all []*Candidate) string {
 	policy := some[0].Runs[0].Policy
 	withPolicy := lists.Filter(all, func(c *Candidate) bool { return c.Runs[0].Policy == policy })
 	if len(some) > 1 && slices.Equal(some, withPolicy) {
-		return "under " + policy + " with every setting, "
+		return "under " + policy + ", "
 	}
 	return "under " + few(names(some)) + ", "
 }
@@ -79,9 +80,16 @@ func neverFinish(all []*Candidate) string {
 	return text.Sentence(under(affected, all) + amount + " can never finish, which the delays leave out")
 }
 
-// shortVerdict completes "there is".
-func shortVerdict(v *metrics.Verdict) string {
-	at := " at " + tableprint.Rounded(float64(v.TimeNanos)/1e9)
+// shortVerdict completes "there is" for the candidates with one kind of verdict.
+func shortVerdict(kind string, affected []*Candidate) string {
+	verdicts := lists.Map(affected, func(c *Candidate) *metrics.Verdict { return c.shownVerdict(kind) })
+	slices.SortStableFunc(verdicts, func(a, b *metrics.Verdict) int { return cmp.Compare(a.TimeNanos, b.TimeNanos) })
+	when := func(v *metrics.Verdict) string { return tableprint.Rounded(float64(v.TimeNanos) / 1e9) }
+	v, latest := verdicts[0], verdicts[len(verdicts)-1]
+	at := " at " + when(v)
+	if when(latest) != when(v) {
+		at += " or later"
+	}
 	switch v.Kind {
 	case deadlock, livelock:
 		return "a " + v.Kind + at

@@ -52,7 +52,8 @@ func Tally(cases []Case) (conclusions []string) {
 func TallyNotes(cases []Case, all []*Candidate) (notes notice.List) {
 	hasLoss := func(c Case) bool { return c.notes.OfWeight(notice.MayReverse).Has(notice.GroupsLose) }
 	if at := slices.IndexFunc(cases, hasLoss); at >= 0 {
-		notes.Add(notice.Doubt(notice.GroupsLose, "But with %s, %s.", cases[at].Setting, shortLosses(cases[at].Losses)))
+		c := cases[at]
+		notes.Add(notice.Doubt(notice.GroupsLose, "But under %s with %s, %s.", c.Losses[0].Under, c.Setting, shortLosses(c.Losses)))
 	}
 	notes.Add(RunNotes(all)...)
 	for _, c := range cases {
