@@ -196,7 +196,7 @@ func (s *steps) untriedNotes(p *Plan, w notice.Weight) notice.List {
 		}
 	}
 	if parts != nil {
-		sentences = append(sentences, "The plan did not try to "+strings.Join(lists.Distinct(parts), " or ")+", which might spare nodes.")
+		sentences = append(sentences, "Untried changes might spare nodes: "+strings.Join(lists.Distinct(parts), "; ")+".")
 	}
 	return notice.Each(notice.Untried, w, sentences...)
 }

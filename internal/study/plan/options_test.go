@@ -28,7 +28,7 @@ func TestKindOfOptions(t *testing.T) {
 }
 
 func TestARefusedChangeGivesItsReason(t *testing.T) {
-	for reason, want := range map[string]string{"job a would stall": "topology: job a would stall.", "forbidden": "might spare nodes."} {
+	for reason, want := range map[string]string{"job a would stall": "topology: job a would stall.", "forbidden": "might spare nodes: schedule by network topology."} {
 		s := &steps{all: &proposal{advice: &advise.Answer{Untried: []advise.Untried{{Name: "topology", Reason: reason}}}}}
 		notes := s.untriedNotes(&Plan{Nodes: Nodes{ToBuy: new(1)}}, notice.MayChange)
 		if len(notes) != 1 || !strings.HasSuffix(notes[0].Text, want) {

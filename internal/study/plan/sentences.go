@@ -182,7 +182,7 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 	case p.Kind == Buy:
 		sentence = purchase + ", and change no setting"
 	case len(p.Changes) > 0:
-		sentence = "buy nothing: no change is needed either"
+		sentence = "buy nothing; an optional change of the scheduler would lower the delays"
 	default:
 		sentence = "change nothing and buy nothing"
 	}
