@@ -23,6 +23,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/run"
+	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/report"
 )
@@ -32,6 +33,7 @@ type runFlags struct {
 	sitePolicy string // of the scenario, before --policy selects others
 
 	file      string
+	vary      []string
 	policies  []string
 	seed      uint64
 	fairness  fairnessFlags
@@ -76,6 +78,7 @@ they make the command exit with 1.`,
 		},
 	}
 	cmd.Flags().StringVarP(&f.file, "file", "f", "", "the scenario, or stored runs to repeat; - reads standard input")
+	cmd.Flags().StringArrayVar(&f.vary, "vary", nil, "run the cell FIELD=VALUE of a sweep, where FIELD may be nodes; may be repeated")
 	start.add(cmd.Flags())
 	f.add(cmd)
 	return cmd
@@ -88,7 +91,14 @@ func (f *runFlags) load(cmd *cobra.Command, start *startFlags) (*scenario.Scenar
 	if f.origin.dir = filepath.Dir(f.file); f.out != "" {
 		f.origin.keepStdin(cmd)
 	}
-	return start.scenario(cmd, f.file)
+	if f.vary == nil {
+		return start.scenario(cmd, f.file)
+	}
+	e, err := start.evaluator(cmd, f.file)
+	if err != nil {
+		return nil, err
+	}
+	return sweep.ResolveCell(e, f.vary)
 }
 
 // add adds the flags that run and demo share.

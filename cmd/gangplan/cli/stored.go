@@ -9,13 +9,14 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/policies"
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 )
 
 // replayFlags are shared by the commands that replay stored runs.
@@ -59,7 +60,7 @@ func storedScenario(cmd *cobra.Command, dir string) (s *scenario.Scenario, err e
 	changing := pflag.NewFlagSet("", pflag.ContinueOnError)
 	new(startFlags).add(changing)
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		if changing.Lookup(f.Name) != nil {
+		if changing.Lookup(f.Name) != nil || f.Name == "vary" {
 			err = fmt.Errorf("run: --%s needs a scenario file, and %s holds stored runs", f.Name, dir)
 		}
 	})

@@ -29,6 +29,7 @@ type sweepFlags struct {
 
 	vary     []string // the axes, if file is a scenario
 	policies []string
+	seed     uint64
 	start    startFlags
 }
 
@@ -58,6 +59,7 @@ launchers for Kubernetes, Slurm and others. See docs/guides/sweep.md.`,
 	cmd.Flags().StringVar(&f.shard, "shard", "", "run only part i of n, as in 0/6; auto/6 takes i from the job index of Kubernetes or Slurm")
 	cmd.Flags().StringArrayVar(&f.vary, "vary", nil, "an axis: FIELD=A,B,C or FIELD=LO..HI[:STEP], where FIELD may be nodes; may be repeated")
 	cmd.Flags().StringSliceVar(&f.policies, "policy", nil, "with --vary, the policies to run; default those of the scenario")
+	cmd.Flags().Uint64Var(&f.seed, "seed", 0, "with --vary, the random seed; default from the scenario")
 	f.start.add(cmd.Flags())
 	cmd.Flags().Lookup("trace").Usage = logUsage
 	cmd.Flags().Lookup("file").Usage = "the study or, with --vary, the scenario; - reads standard input"

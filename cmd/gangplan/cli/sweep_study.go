@@ -38,6 +38,9 @@ func (f *sweepFlags) study(cmd *cobra.Command) (*matrix.Study, error) {
 		}
 		return loadStudy(cmd, f.file)
 	}
+	if cmd.Flags().Changed("seed") {
+		f.start.set = append(f.start.set, fmt.Sprint("seed=", f.seed))
+	}
 	axes := f.vary
 	if f.policies != nil {
 		axes = append([]string{"policy=" + strings.Join(f.policies, ",")}, axes...)
@@ -60,7 +63,7 @@ func givenScenarioFlag(cmd *cobra.Command) (name string) {
 	ofScenario := pflag.NewFlagSet("", pflag.ContinueOnError)
 	new(startFlags).add(ofScenario)
 	cmd.Flags().Visit(func(flag *pflag.Flag) {
-		if flag.Name == "policy" || ofScenario.Lookup(flag.Name) != nil {
+		if flag.Name == "policy" || flag.Name == "seed" || ofScenario.Lookup(flag.Name) != nil {
 			name = flag.Name
 		}
 	})

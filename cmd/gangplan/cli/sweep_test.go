@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -45,7 +46,8 @@ func TestInterruptedSweep(t *testing.T) {
 	}
 }
 
-func TestSweepOfALog(t *testing.T) {
+// besideSampleLog changes into a folder with log.csv, and returns a function that runs a command line there.
+func besideSampleLog(t *testing.T) func(wantExit int, line string) string {
 	log, err := os.ReadFile("../../../docs/guides/log.csv")
 	if err != nil {
 		t.Fatal(err)
@@ -54,7 +56,7 @@ func TestSweepOfALog(t *testing.T) {
 	if err := os.WriteFile("log.csv", log, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	output := func(want int, line string) string {
+	return func(want int, line string) string {
 		t.Helper()
 		var out bytes.Buffer
 		if code := execute(t.Context(), strings.Fields(line), strings.NewReader(""), &out, &out); code != want {
@@ -62,6 +64,35 @@ func TestSweepOfALog(t *testing.T) {
 		}
 		return out.String()
 	}
+}
+
+func TestACellHasTheDigestOfRun(t *testing.T) {
+	output := besideSampleLog(t)
+	digests := func(line string) []string {
+		return regexp.MustCompile(`"digest": "\w+"`).FindAllString(output(exitOK, line+" -o json"), -1)
+	}
+	const sweep, racks = "sweep log.csv --out swept --plots=false ", "--nodes 4x1x8 --seed 7 --vary "
+	want := func(sweepFlags, runFlags string) {
+		t.Helper()
+		cells, runs := digests(sweep+sweepFlags), digests("run log.csv "+runFlags)
+		if len(runs) == 0 || !slices.Equal(cells, runs) {
+			t.Errorf("%s: the cells have %v, and run has %v", sweepFlags, cells, runs)
+		}
+	}
+	for _, axis := range []string{"nodes=3", "nodes=6", "fabric.nicGBps=5", "cluster.synthetic.hosts=2", "scale.demand=2",
+		"waitForPodsReady.timeout=1m", "workload.gang.gpusPerPod=1", "policy=volcano,gang"} {
+		want(racks+axis, racks+axis)
+	}
+	want("--nodes 4x8 --vary nodes=3", "--nodes 3x8")
+	want("--nodes 4x8 --vary nodes=6", "--nodes 6x8")
+
+	if got := output(2, "run log.csv "+racks+"nodes=3,4"); !strings.Contains(got, "gangplan sweep") {
+		t.Errorf("several values: %s", got)
+	}
+}
+
+func TestSweepOfALog(t *testing.T) {
+	output := besideSampleLog(t)
 	const input, results = " log.csv --nodes 2x2x8 --packing --policy gang", " --out swept --plots=false -o csv"
 	const command = "sweep" + input + " --vary nodes=4,6 --vary timing=instant,kubernetes" + results
 	cells := output(exitOK, command)

@@ -40,7 +40,8 @@ func DifferenceOf(f *file.File) (d Difference) {
 	if f.Record != nil && len(f.Record.Changes) > 0 {
 		d |= advised
 	}
-	if cmp.Or(f.Scale.Cluster, 1) != 1 || len(f.Scale.Nodes) > 0 {
+	variesCluster := f.Workload.Logged != nil && f.Workload.Logged.Fields["cluster"] != ""
+	if cmp.Or(f.Scale.Cluster, 1) != 1 || len(f.Scale.Nodes) > 0 || variesCluster {
 		d |= scaled
 	}
 	return d

@@ -11,6 +11,7 @@ import (
 func TestWhichDifferencesRuleOutWhichUseOfARecord(t *testing.T) {
 	uses := []Difference{ForBacktest, forMismatch, ForToday, ForSimulation}
 	recorded := &Record{Nodes: 4, Policy: "gang"}
+	varied := file.Workload{Logged: &file.Logged{Fields: map[string]string{"cluster": "{}"}}}
 	for name, c := range map[string]struct {
 		file    file.File
 		nodes   int
@@ -21,6 +22,7 @@ func TestWhichDifferencesRuleOutWhichUseOfARecord(t *testing.T) {
 		"another policy": {file.File{}, 4, "per-pod", []bool{true, true, true, false}},
 		"other nodes":    {file.File{}, 5, "gang", []bool{true, true, false, false}},
 		"scaled":         {file.File{Scale: file.Scale{Cluster: 2}}, 4, "gang", []bool{true, false, true, true}},
+		"varied cluster": {file.File{Workload: varied}, 4, "gang", []bool{true, false, true, true}},
 		"more demand":    {file.File{Scale: file.Scale{Demand: 2}}, 4, "gang", make([]bool, 4)},
 		"advised":        {file.File{Record: &file.Record{Changes: []string{"packing"}}}, 4, "gang", make([]bool, 4)},
 	} {

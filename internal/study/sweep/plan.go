@@ -165,7 +165,7 @@ func (p *Plan) group() []*variant {
 		for a, k := range at {
 			switch axis := &p.Axes[a]; {
 			case axis.Sets(policyPath):
-				set = append(set, p.allPolicies(a))
+				set = append(set, allPolicies(&p.study.Axes[a]))
 			case !axis.Sets(seedPath):
 				set = append(set, p.study.Axes[a].Points[k].Set...)
 				key += fmt.Sprint(k, " ")
@@ -181,9 +181,9 @@ func (p *Plan) group() []*variant {
 }
 
 // allPolicies sets all values of the policy axis at once, so that their runs share the jobs.
-func (p *Plan) allPolicies(axis int) file.Override {
+func allPolicies(axis *matrix.Axis) file.Override {
 	var list []file.Override
-	for _, point := range p.study.Axes[axis].Points {
+	for _, point := range axis.Points {
 		list = append(list, point.Set...)
 	}
 	return file.Join(list)

@@ -4,18 +4,14 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
-	"strconv"
 	"strings"
 	"sync"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -42,7 +38,7 @@ type variant struct {
 
 // describe resolves the scenario and keeps only its metadata.
 func (s *variant) describe(e *study.Evaluator) error {
-	if err := s.scaleToNodes(e); err != nil {
+	if err := scaleToNodes(e, s.set); err != nil {
 		return err
 	}
 	r, f, err := e.Resolve(s.set)
@@ -58,36 +54,6 @@ func (s *variant) describe(e *study.Evaluator) error {
 	s.groups = metrics.GroupNamesOf(r.Config)
 	s.Load = func() (*scenario.Scenario, error) { return s.reload(e) }
 	return nil
-}
-
-// scaleToNodes replaces a number of nodes by the value of scale.cluster that yields it. Other axes may change
-// the cluster that is scaled.
-func (s *variant) scaleToNodes(e *study.Evaluator) error {
-	at := slices.IndexFunc(s.set, func(o file.Override) bool { return o.Path.String() == matrix.NodesPath })
-	if at < 0 {
-		return nil
-	}
-	given := s.set[at].Value
-	nodes, err := strconv.Atoi(given.String())
-	if err != nil || nodes < 1 {
-		return decode.Errorf(given.Origin, given.Node.Line, given.Node.Column, matrix.NodesPath,
-			"%s: expected a whole number above 0", decode.Quote(given.String()))
-	}
-	scaleBy := func(factor float64) (err error) {
-		s.set[at], err = file.Set(given.Origin, "scale.cluster", strconv.FormatFloat(factor, 'g', -1, 64))
-		return err
-	}
-	if err := scaleBy(1); err != nil {
-		return err
-	}
-	declared, _, err := e.Resolve(s.set)
-	if err != nil {
-		return err
-	}
-	if len(declared.Parsed().Scale.Nodes) > 0 {
-		return decode.Errorf(given.Origin, given.Node.Line, given.Node.Column, matrix.NodesPath, "scale.nodes sets them too: vary one of its entries")
-	}
-	return scaleBy(float64(nodes) / float64(declared.Nodes()))
 }
 
 // cost estimates relative run time. It grows with pods, and with load as pending jobs are retried.
