@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -145,7 +146,7 @@ func shortLosses(losses []Loss) string {
 	}
 	isTeam := func(l Loss) bool { return l.Kind == metrics.ByQueue || l.Kind == metrics.ByTenant }
 	if at := slices.IndexFunc(losses, isTeam); at > 0 {
-		s += fmt.Sprintf(", including %s %s", losses[at].Kind, losses[at].Name)
+		s += fmt.Sprintf(", including %s %s", losses[at].Kind, cmp.Or(losses[at].Name, "(none)"))
 	}
 	return s
 }
