@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"iter"
+	"reflect"
 	"slices"
 	"sync"
 
@@ -111,11 +112,17 @@ func hashes(base *identity, listed *joblist.List) (hash, own, demand func() stri
 	}
 	hash = sync.OnceValue(func() string { return whole().hash() })
 	own = sync.OnceValue(func() string {
-		if base.Logged == nil || len(base.Logged.Fields) == 0 {
+		id := *base
+		id.Queues = withoutDefaultWeights(id.Queues, func(q *quota.Queue) *quota.Limit { return &q.Weight })
+		id.Cohorts = withoutDefaultWeights(id.Cohorts, func(c *quota.Cohort) *quota.Limit { return &c.Weight })
+		id.Locals = withoutDefaultWeights(id.Locals, func(l *quota.LocalQueue) *quota.Limit { return &l.Weight })
+		if base.Logged != nil {
+			id.Logged = &file.Logged{Policy: base.Logged.Policy}
+		}
+		if reflect.DeepEqual(&id, base) {
 			return hash()
 		}
-		id := whole()
-		id.Logged = &file.Logged{Policy: base.Logged.Policy}
+		id.Jobs = whole().Jobs
 		return id.hash()
 	})
 	return hash, own, sync.OnceValue(func() string { return whole().demand().hash() })

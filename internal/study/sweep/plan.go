@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,12 +15,10 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/rundir"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // Axes on these paths share one resolved scenario.
@@ -97,40 +94,6 @@ func NewPlan(ctx context.Context, s *matrix.Study, version string, parallel int)
 	p.today = p.findToday()
 	p.sort()
 	return p, nil
-}
-
-// findToday returns nil if the scenario does not resolve by itself, which a study may well complete.
-func (p *Plan) findToday() *Today {
-	s, _, err := p.evaluator.Resolve(nil)
-	if err != nil {
-		return nil
-	}
-	p.log = record.ReferenceOf(s)
-	today := &Today{GPUs: float64(s.Config.Cluster.Capacity()[topology.GPU]) / topology.Milli, Policy: s.SitePolicy()}
-	for _, c := range p.cells {
-		v := c.task.variant
-		if v.ownHash != s.OwnHash() || changesParameters(s.Policies, v.policies[c.task.choice]) {
-			continue
-		}
-		at := slices.Clone(c.at)
-		for a := range p.Axes {
-			if p.Axes[a].Sets(policyPath) || p.Axes[a].Sets(seedPath) {
-				at[a] = -1
-			}
-		}
-		if today.At != nil && !slices.Equal(today.At, at) {
-			today.At = nil // an axis changes nothing that the hash covers, so its own value is unknown
-			break
-		}
-		today.At = at
-	}
-	return today
-}
-
-// changesParameters reports whether a policy differs from the one with its label among those of a scenario.
-func changesParameters(own []scenario.PolicyChoice, c scenario.PolicyChoice) bool {
-	at := slices.IndexFunc(own, func(o scenario.PolicyChoice) bool { return o.Label == c.Label })
-	return at >= 0 && !maps.Equal(own[at].Declaration.Complete(own[at].Params), c.Declaration.Complete(c.Params))
 }
 
 // sort puts expensive runs first, which avoids stragglers and balances round-robin shards.

@@ -1,0 +1,58 @@
+package sweep
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// findToday returns nil if the scenario does not resolve by itself, which a study may well complete.
+func (p *Plan) findToday() *Today {
+	s, _, err := p.evaluator.Resolve(nil)
+	if err != nil {
+		return nil
+	}
+	p.log = record.ReferenceOf(s)
+	today := &Today{GPUs: float64(s.Config.Cluster.Capacity()[topology.GPU]) / topology.Milli, Policy: s.SitePolicy()}
+	asWritten := func(c scenario.PolicyChoice) map[string]string { return c.Declaration.Complete(c.Params) }
+	today.At = p.positionOf(func(t *task) bool {
+		return t.variant.ownHash == s.OwnHash() && t.keepsParameters(s.Policies, s.SpelledOut)
+	})
+	if today.At == nil { // an axis may have both a default and the value that it stands for
+		today.At = p.positionOf(func(t *task) bool {
+			return t.variant.manifest.Scenario.Hash == "sha256:"+s.Hash() && t.keepsParameters(s.Policies, asWritten)
+		})
+	}
+	return today
+}
+
+// positionOf returns the position on each axis of the cells that match, with -1 for policies and seeds. It returns nil
+// unless there is exactly one, as when an axis changes nothing that the match looks at.
+func (p *Plan) positionOf(matches func(*task) bool) (found []int) {
+	for _, c := range p.cells {
+		if !matches(c.task) {
+			continue
+		}
+		at := slices.Clone(c.at)
+		for a := range p.Axes {
+			if p.Axes[a].Sets(policyPath) || p.Axes[a].Sets(seedPath) {
+				at[a] = -1
+			}
+		}
+		if found != nil && !slices.Equal(found, at) {
+			return nil
+		}
+		found = at
+	}
+	return found
+}
+
+// keepsParameters reports whether the task's policy equals the one with its label among those of a scenario, if any.
+func (t *task) keepsParameters(own []scenario.PolicyChoice, parameters func(scenario.PolicyChoice) map[string]string) bool {
+	c := t.variant.policies[t.choice]
+	at := slices.IndexFunc(own, func(o scenario.PolicyChoice) bool { return o.Label == c.Label })
+	return at < 0 || maps.Equal(parameters(own[at]), parameters(c))
+}
