@@ -16,6 +16,8 @@ const (
 type WaitingTime struct {
 	Estimated bool   `json:"estimated"` // the causes come from a sample; the totals are always exact
 	Metrics   Values `json:"metrics"`   // without the causes that took no time
+	// QuotaIsCluster says that jobs waited for quota although every queue may use the whole cluster.
+	QuotaIsCluster bool `json:"quota_is_cluster,omitempty"`
 }
 
 // WaitCause is one part of the waiting time.
@@ -136,5 +138,7 @@ func newWaitingTime(r *sim.Result) *WaitingTime {
 		return nil
 	}
 	all := totalUsage(r.Usage)
-	return &WaitingTime{Estimated: all.uncounted() > 0, Metrics: all.waiting()}
+	w := &WaitingTime{Estimated: all.uncounted() > 0, Metrics: all.waiting()}
+	w.QuotaIsCluster = w.Metrics.Has(waitCauses[sim.ReasonQuota].Metric) && everyQuotaIsCluster(r.Config)
+	return w
 }

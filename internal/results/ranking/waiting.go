@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/sim"
 )
 
 // A second cause is named if it has this share of the waiting time.
@@ -16,6 +17,8 @@ const secondCauseShare = 0.25
 const (
 	quotaWait = "waiting.quota_seconds"
 	shapeWait = "waiting.shape_seconds"
+
+	bookedQuota = "window.quota_reserved_unused"
 )
 
 // notWaits are the causes of jobs that never run. The sentences on undone work cover those.
@@ -58,6 +61,9 @@ func (f *Finding) mainWait() string {
 		return ""
 	}
 	causes := slices.Clone(metrics.WaitCauses())
+	if c.booksCluster() {
+		causes[sim.ReasonQuota].Label = "the GPUs are in use or booked"
+	}
 	slices.SortStableFunc(causes, func(a, b metrics.WaitCause) int { return cmp.Compare(seconds[b.Metric], seconds[a.Metric]) })
 	share := func(i int) float64 { return seconds[causes[i].Metric] / total }
 	subject := "Jobs"
@@ -76,10 +82,26 @@ func (f *Finding) mainWait() string {
 	return strings.TrimSpace(sentence + ". " + remedy)
 }
 
+// booksCluster reports whether quota runs out only because admitted jobs have booked the GPUs that are free.
+func (c *Candidate) booksCluster() bool {
+	return c.Runs[0].WaitingTime.QuotaIsCluster && c.booksFreeGPUs()
+}
+
+// booksFreeGPUs reports whether the quota of pods without a node explains the GPUs that are free for lack of quota.
+// A policy's own limits would leave more free.
+func (c *Candidate) booksFreeGPUs() bool {
+	booked := c.amount(bookedQuota)
+	return booked > 0 && booked >= c.amount("window.gpu_hours.blocked_quota")/2
+}
+
 // unusedQuota warns where quota is short because admitted jobs cannot be placed, and else is "".
 func (c *Candidate) unusedQuota() string {
-	unused := c.amount("window.quota_reserved_unused")
-	if unused == 0 || unused < c.amount("window.gpu_hours.blocked_quota")/2 {
+	unused := c.amount(bookedQuota)
+	if c.booksCluster() {
+		return fmt.Sprintf("The tables count booked GPUs as a lack of quota, but the quota is the whole cluster. Admitted jobs book %s GPU-hours "+
+			"for pods that have no node, so better placement may help.", hours(unused))
+	}
+	if !c.booksFreeGPUs() {
 		return ""
 	}
 	return fmt.Sprintf("Admitted jobs reserve %s GPU-hours of quota for pods that have no node, "+

@@ -83,6 +83,8 @@ type Stretch struct {
 
 	// QuotaIsCluster says that the GPU quota that it lacks is that of the whole cluster.
 	QuotaIsCluster bool `json:"quota_is_cluster,omitempty"`
+	// BookedFor is how long it lacked that quota because other jobs used or had booked the GPUs.
+	BookedFor int64 `json:"booked_ns,omitempty"`
 
 	Behind      []string `json:"behind,omitempty"`  // the first jobs that had to go before it
 	Holders     []Holder `json:"holders,omitempty"` // the largest, by GPU-time

@@ -15,6 +15,9 @@ func TestReasonsAndHolders(t *testing.T) {
 	const twoHosts = "cluster: {nodes: [{name: n, count: 2, gpus: 8}]}\n"
 	const preempting = host + "queues: [{name: q, preemption: {withinClusterQueue: LowerPriority}}]\n"
 	const urgent = "{id: x, gpus: 8, duration: 10h}, {id: urgent, submit: 9h, gpus: 8, duration: 1h, priority: 10}"
+	const cohort = "queues: [{name: p, cohort: c, quota: {gpu: 8}}, {name: q, cohort: c, quota: {gpu: 8}}]\n"
+	const booking = "{id: a, count: 2, queue: p, gpus: 1, duration: 10h}, {id: c, queue: p, submit: 1m, gpus: 8, duration: 1h}, " +
+		"{id: x, queue: q, submit: 2m, gpus: 8, duration: 1h}"
 	const preempted = "preempted by urgent, 72 GPU-hours lost"
 	for _, c := range []struct{ name, policy, settings, jobs, want string }{
 		{"Kueue preempts", "gang", preempting, urgent, "9h00m00s " + preempted},
@@ -41,6 +44,10 @@ func TestReasonsAndHolders(t *testing.T) {
 		{"quota for pods without nodes", "gang", twoHosts,
 			"{id: a, gpus: 1, duration: 10h}, {id: b, gpus: 1, duration: 10h}, {id: c, submit: 1m, gpus: 8, duration: 1h}, {id: x, submit: 2m, gpus: 7, duration: 1h}",
 			"the quota is the whole cluster; in use by c (8 GPUs, booked for pods that fit on no node)"},
+		{"a cohort with the whole cluster", "gang", twoHosts + cohort, booking, "quota 9h58m. That wait for quota was a wait for GPUs"},
+		{"a stretch in that cohort", "gang", twoHosts + cohort, booking, "quota: the GPUs are in use or booked"},
+		{"all GPUs but little CPU", "gang", host + "queues: [{name: p, quota: {gpu: 8, cpu: 12}}]\n",
+			"{id: a, gpus: 1, duration: 1h}, {id: x, gpus: 1, duration: 1h}", "quota 1h. It had"},
 		{"a brief outage", "native-gang", twoHosts + "events: [{at: 5h, do: down, node: n-1}, {at: 5h20s, do: up, node: n-1}]\n",
 			"{id: a, gpus: 8, duration: 10h, node: n-0}, {id: x, gpus: 16, duration: 1h}", "in use by a (8 GPUs); 8 GPUs down or cordoned for 20s"},
 		{"a brief holding", "per-pod", twoHosts,

@@ -100,6 +100,7 @@ func (c *cluster) observe(s *Stretch, j int32, status sim.JobStatus, from int64)
 	case "quota":
 		c.quotaHolders(s, j, add)
 		c.observeUnplaced(s, from)
+		c.observeBooked(s, j, from)
 	case "gate":
 		c.ahead(s, j)
 	case "order":
@@ -199,7 +200,8 @@ func (c *cluster) quotaHolders(s *Stretch, j int32, add addHolder) {
 	for fr := quota.FR(topology.GPU); int(fr.Flavor()) < tree.Flavors(); fr += quota.Resources {
 		limit += min(tree.Potential(queue, fr), 1<<50)
 	}
-	s.QuotaIsCluster = limit == hardware.InService(c.View).Total()[topology.GPU] && s.SchedulerReason == "" // a named limit is no queue's quota
+	isNamedLimit := s.SchedulerReason != "" // and so no queue's quota
+	s.QuotaIsCluster = !isNamedLimit && limit == hardware.InService(c.View).Total()[topology.GPU]
 	atLimit := tree.Used(queue)[topology.GPU]+c.Request(j)[topology.GPU] > limit
 	shares := func(other int32) bool {
 		return other >= 0 && (c.Queue(other) == queue || !atLimit && tree.Root(c.Queue(other)) == tree.Root(queue))
@@ -214,6 +216,19 @@ func (c *cluster) quotaHolders(s *Stretch, j int32, add addHolder) {
 			add(other, int64(c.Unbound(set))*c.PodRequest(set)[topology.GPU], false)
 		}
 	}
+}
+
+// observeBooked notes whether a job that lacks quota would also lack GPUs once all admitted pods have theirs.
+func (c *cluster) observeBooked(s *Stretch, j int32, from int64) {
+	left := hardware.InService(c.View).Total()[topology.GPU]
+	for queue := range int32(len(c.cfg.Queues)) {
+		left -= c.Quota().Used(queue)[topology.GPU]
+	}
+	booked := 0.0
+	if s.QuotaIsCluster && c.State(j) == sim.Queued && left < c.Request(j)[topology.GPU] {
+		booked = 1
+	}
+	s.meters.booked.set(from, booked)
 }
 
 // observeUnplaced notes the quota that the present holders have for pods that fit on no node.

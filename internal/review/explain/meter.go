@@ -59,6 +59,7 @@ func (m *stallMeter) until(to int64) *Stall {
 // meters are the values that may change within a stretch.
 type meters struct {
 	held, unavailable     meter
+	booked                meter // 1 while the GPUs of the cluster are in use or booked
 	placement, contention stallMeter
 }
 
@@ -73,5 +74,6 @@ func (s *Stretch) readMeters() {
 	s.Held, s.Unavailable = m.held.most, m.unavailable.most
 	s.HeldFor, s.HeldGPUHours = m.held.usage(s.To)
 	s.UnavailableFor, s.UnavailableGPUHours = m.unavailable.usage(s.To)
+	_, s.BookedFor = m.booked.until(s.To)
 	s.PlacementStall, s.ContentionStall = m.placement.until(s.To), m.contention.until(s.To)
 }

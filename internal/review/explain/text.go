@@ -159,8 +159,29 @@ func (j *Job) outcome() string {
 	if len(parts) > 0 {
 		s += ": " + strings.Join(parts, ", ")
 	}
-	return s + ". It had " + text.Count(int(j.Requeues), "requeue") + "."
+	return s + j.bookedText() + ". It had " + text.Count(int(j.Requeues), "requeue") + "."
 }
+
+// bookedText corrects the reason quota for the part of the wait in which the job lacked GPUs.
+func (j *Job) bookedText() string {
+	var booked int64
+	for _, s := range j.Stretches {
+		if s.InWait {
+			booked += s.BookedFor
+		}
+	}
+	if booked == 0 {
+		return ""
+	}
+	part := "That wait for quota"
+	if booked < j.WaitByReason["quota"] {
+		part = "Of the wait for quota, " + span(booked)
+	}
+	return ". " + part + " was a wait for GPUs: the quota is the whole cluster, and jobs admitted earlier had booked the free ones"
+}
+
+// lacksGPUs reports whether a wait for quota is one for GPUs for most of a stretch, or at its instant.
+func (s *Stretch) lacksGPUs() bool { return s.meters.booked.most > 0 && !s.outlasts(s.BookedFor) }
 
 func (p *printer) line(at int64, length, what string) {
 	p.Hanging(fmt.Sprintf("%13s %7s ", clock(at), length), what)
@@ -249,6 +270,8 @@ func (s *Stretch) meaning() string {
 	switch {
 	case s.Reason == "quota" && s.SchedulerReason != "":
 		return "it would exceed that limit"
+	case s.lacksGPUs():
+		return "the GPUs are in use or booked"
 	case s.SchedulerReason == "ReqNodeNotAvail":
 		return "nodes that it needs are drained, or in a reservation before it would end"
 	case s.SchedulerReason == "Reservation":
