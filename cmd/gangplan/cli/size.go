@@ -166,6 +166,7 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	q.Labels, q.Seeds, q.Confidence, q.Share = f.policies, seeds, f.confidence, f.share
 	q.All, q.Parallel, q.AllowNeverFits = f.all, f.parallel, f.neverFits
 	q.Bisect, q.AcceptLoad = f.vary == nil, f.start.acceptLoad
+	q.ComparesProject = true
 	q.Overridden = f.file != "" && f.start.changesSite()
 	q.AllowOverload, q.Headroom, q.Growth = f.overload, headroom, growth
 	return q, nil

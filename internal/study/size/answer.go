@@ -59,7 +59,7 @@ type PolicyResult struct {
 	// Recommended is the answer with headroom, in a search for the fewest nodes; otherwise null.
 	Recommended []string  `json:"recommended"`
 	Purchase    *Purchase `json:"purchase,omitempty"`
-	// AllGroups is the first value at which each size class and tenant meets the targets too; null if none.
+	// AllGroups is the first evaluated value at which each size class and tenant meets the targets too; null if none.
 	AllGroups []string   `json:"all_groups_from"`
 	Corrected *Corrected `json:"corrected,omitempty"` // only with a record, or the factors of a backtest
 
@@ -67,6 +67,7 @@ type PolicyResult struct {
 	Match      record.Match   `json:"match,omitempty"`
 	Record     *record.Record `json:"record,omitempty"`
 	OtherStart *OtherStart    `json:"other_start,omitempty"`
+	Project    *Project       `json:"project,omitempty"`
 
 	// In a search for the fewest nodes, Offers answers for a scenario's offers, and Mix for its rented pools.
 	// Answer and Recommended are then the owned nodes of the cheapest mix.
@@ -81,6 +82,7 @@ type PolicyResult struct {
 	Notes notice.List `json:"-"` // Answer.Findings stores those of all policies
 
 	answer, steady int // positions in Curve; -1 if there is none
+	allGroups      valueRange
 	choiceNotes    notice.List
 	bisected       bool
 	poolsAreNew    bool
@@ -166,6 +168,7 @@ func (s *search) complete(f *PolicyResult) {
 	if s.q.buysNodes() {
 		s.warnings = notice.Join(f.decisive().Seeds[0].warnings, s.warnings)
 	}
+	f.allGroups = s.allGroups()
 	f.Corrected = s.correctedAnswer(f.Curve)
 	f.Met = f.answer >= 0
 	s.chooseFromCurve(f)

@@ -80,6 +80,25 @@ func (p *Point) misses(need int) (list []Miss) {
 
 func (p *Point) servesAll() bool { return p.Met && len(p.Misses) == 0 }
 
+// valueRange has the labels of the values among which a condition begins to hold. It is zero if it never does.
+type valueRange struct{ from, to string }
+
+func (r valueRange) String() string {
+	if r.from == r.to {
+		return r.to
+	}
+	return r.from + " to " + r.to
+}
+
+// allGroups returns where all groups begin to meet the targets, which a bisection finds only roughly.
+func (s *search) allGroups() valueRange {
+	at := s.firstWith((*Point).servesAll)
+	if at < 0 {
+		return valueRange{}
+	}
+	return valueRange{label(s.q.Values[s.before(at)+1]), label(s.q.Values[at])}
+}
+
 // shownMisses bounds the groups that a sentence names. JSON has all.
 const shownMisses = 4
 
@@ -107,6 +126,14 @@ func (f *PolicyResult) missNotes(q *Question) (notes notice.List) {
 	if f.AllGroups != nil {
 		served = "Every size class and tenant meets it at " + label(f.AllGroups)
 		short = "As simulated, all groups meet the target at " + label(f.AllGroups)
+	}
+	if f.allGroups.from != f.allGroups.to {
+		served += ", and perhaps from " + f.allGroups.from
+		short = "As simulated, serving all groups takes " + f.allGroups.String()
+	}
+	if f.Project != nil && f.Project.allGroups.to != "" {
+		served = "Serving all groups of the log takes " + f.Project.allGroups.String() + "; the added jobs hide their waits at " + label(f.AllGroups)
+		short = served
 	}
 	n := notice.Warning(notice.GroupsMiss, "At %s the target is missed by %s. %s.", label(p.Values), text.Few(groups, shownMisses), served).
 		WithShort("At %s, %s. %s.", label(p.Values), worst(p), short)

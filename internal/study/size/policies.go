@@ -100,6 +100,7 @@ var topics = map[notice.Code]string{
 	notice.LateWork:         "the empty start is too optimistic",
 	notMonotone:             "some later values miss the target",
 	notice.ShortLog:         "the log is too short",
+	projectEffect:           "the answer includes the added jobs",
 	onePool:                 "all jobs share one pool",
 	notice.IgnoredSettings:  "settings of the scenario are ignored",
 	notice.RandomFailures:   "the failures are uncertain",

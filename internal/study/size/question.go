@@ -41,6 +41,9 @@ type Question struct {
 	SeedVaries bool // the varied field is the seed
 	Bisect     bool // skip the scan and the checks of neighbours, where the targets allow
 
+	// ComparesProject repeats the search without the jobs that the scenario adds to its log.
+	ComparesProject bool
+
 	// AllowNeverFits accepts a value at which jobs never fit, although another value fits them.
 	AllowNeverFits bool
 	// AllowOverload accepts a value at which more work arrives than the cluster can do.

@@ -62,6 +62,10 @@ func (s *search) run() (result *PolicyResult, err error) {
 	if err != nil {
 		return nil, err
 	}
+	f.Project, err = s.project(f)
+	if err != nil {
+		return nil, err
+	}
 	s.complete(f)
 	return f, nil
 }

@@ -1,0 +1,77 @@
+package size
+
+import (
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// Project is the jobs that a scenario adds to its log, with the simulated answers for the log alone.
+type Project struct {
+	Jobs         int     `json:"jobs"`
+	Work         float64 `json:"share_of_work"` // over that of the log
+	NodesWithout int     `json:"nodes_without"` // the fewest that meet the targets
+
+	nodes int // the fewest with the project
+	// allGroups is that of the log alone, if a group of the log misses the targets where all meet them with the project.
+	allGroups valueRange
+}
+
+// project repeats a search for the fewest nodes without the added jobs. It returns nil if there are none, or
+// if either search has no answer.
+func (s *search) project(f *PolicyResult) (*Project, error) {
+	q, answer := s.q, s.first()
+	answersInNodes := answer >= 0 && q.buysNodes() && q.doubts == nil && !q.rents && !f.buysOffer()
+	if !q.ComparesProject || !answersInNodes {
+		return nil, nil
+	}
+	w := &q.evaluator.Base.Workload
+	if addsJobs := w.Trace != nil && (len(w.Jobs) > 0 || w.Synthetic != nil); !addsJobs {
+		return nil, nil
+	}
+	onlyLog, err := record.Sets("workload.jobs", "null", "workload.synthetic", "null")
+	if err != nil {
+		return nil, err
+	}
+	without := s.over(q.Values, func(i int) (*scenario.Scenario, error) { return q.withNodes(q.nodesAt(i), onlyLog...) })
+	without.record = nil
+	defer without.ahead.Close()
+	if _, err := without.q.Build(answer); err != nil {
+		return nil, nil // the scenario needs the jobs, as when an event names one
+	}
+	if err := without.searchRange(); err != nil || without.first() < 0 {
+		return nil, err
+	}
+
+	all, logged := s.points[answer].Seeds[0].demand, without.points[without.first()].Seeds[0].demand
+	p := &Project{Jobs: all.Jobs - logged.Jobs, Work: all.Work.Float64()/max(1, logged.Work.Float64()) - 1,
+		NodesWithout: q.nodesAt(without.first()), nodes: q.nodesAt(answer)}
+	if served := s.firstWith((*Point).servesAll); served >= 0 {
+		if err := without.visit(served); err != nil {
+			return nil, err
+		}
+		if !without.points[served].servesAll() {
+			p.allGroups = without.allGroups()
+		}
+	}
+	return p, nil
+}
+
+// notes says what the project does to the answer. p may be nil.
+func (p *Project) notes() notice.List {
+	if p == nil || p.Jobs == 0 {
+		return nil
+	}
+	added := fmt.Sprintf("the %s (%s%% more work)", text.Count(p.Jobs, "added job"), text.Trimmed(100*p.Work, 1))
+	effect := "the project needs no more at its dates; at a peak of the log it may"
+	switch more := p.nodes - p.NodesWithout; {
+	case more > 0:
+		effect = fmt.Sprintf("the project needs %d more at its dates", more)
+	case more < 0:
+		effect = "plan for no fewer: the added jobs count in the target, and can hide the waits of others"
+	}
+	return notice.List{notice.Doubt(projectEffect, "Without %s the simulation needs %s, so %s.", added, text.Count(p.NodesWithout, "node"), effect)}
+}

@@ -1,0 +1,41 @@
+package size
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestAProjectIsSetAgainstTheLogAlone(t *testing.T) {
+	// Four jobs of a node each come together, and a hundred small ones later, one at a time. So one node meets
+	// the p95 of all jobs, and four that of the large ones.
+	rows := "submit_seconds,duration_seconds,gpus\n" + strings.Repeat("0,3600,8\n", 4)
+	for i := range 100 {
+		rows += fmt.Sprintf("%d,288,1\n", 3600*(10+i))
+	}
+	log := filepath.Join(t.TempDir(), "jobs.csv")
+	if err := os.WriteFile(log, []byte(rows), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	const text = "cluster: {synthetic: {hosts: 4, gpus: 8}}\npolicies: [gang]\nworkload: {trace: %q, jobs: [{id: p, gpus: 8, %s}]}"
+	for _, c := range []struct{ project, target, want string }{
+		{"count: 2, duration: 1h", "max<=1m", "Without the 2 added jobs (40% more work) the simulation needs 4 nodes, so the project needs 2 more"},
+		{"count: 2, duration: 1h, submit: 5h", "max<=1m", "needs 4 nodes, so the project needs no more at its dates"},
+		{"count: 20, duration: 1m, submit: 5h, submitEvery: 2m", "p95<=1m", "Serving all groups of the log takes 4; the added jobs hide their waits at 3"},
+		{"count: 140, duration: 1m, submit: 5h, submitEvery: 2m", "p99<=1m", "needs 3 nodes, so plan for no fewer"},
+	} {
+		q := askOf(t, parse(t, fmt.Sprintf(text, log, c.project)), []string{"nodes=1..8"}, c.target)
+		q.ComparesProject, q.AcceptLoad = true, true
+		_, f := findAnswer(t, q)
+		wantSentence(t, f, c.want)
+	}
+}
+
+func TestASizeForAllGroupsThatIsNotNarrowedDownIsARange(t *testing.T) {
+	s := &search{q: &Question{Values: [][]string{{"48"}, {"49"}, {"50"}}}, points: []*Point{{Met: true, Misses: []Miss{{}}}, nil, {Met: true}}}
+	if got := s.allGroups().String(); got != "49 to 50" {
+		t.Errorf("all groups take %s, want 49 to 50", got)
+	}
+}
