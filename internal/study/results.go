@@ -98,9 +98,11 @@ func Choices(s *scenario.Scenario) []Choice {
 		notices := s.NotesOn(p).IgnoredBy(p.Label)
 		setup := common
 		setup.Placement, setup.Ignores = p.Placement(), notices.IgnoredSettings()
+		params := p.Declaration.Complete(p.Params)
+		setup.Estimates = estimatesOf(s.Config, params)
 		choices[i] = Choice{
 			Label:   p.Label,
-			Params:  p.Declaration.Complete(p.Params),
+			Params:  params,
 			Notices: notices,
 			Doubts:  s.Warnings.Ordinary().Where(notice.Note.InHeadline),
 			Caveats: StoredNotes(s).Where(func(n notice.Note) bool { return n.Weight > notice.Background }),

@@ -28,6 +28,7 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		GPUs:           metrics.GPUsOf(c),
 		OneNode:        len(c.Cluster.Nodes) == 1,
 		Feedback:       c.Feedback,
+		NoCheckpoints:  s.Parsed().Workload.Trace != nil && !hasCheckpoints(c),
 	}
 	if hardware.Of(c).Calibrate != nil {
 		w := &s.Parsed().Workload
@@ -41,6 +42,33 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		setup.Deliveries = deliveriesOf(c)
 	}
 	return setup
+}
+
+func hasCheckpoints(c *sim.Config) bool {
+	for job := range c.DistinctTemplates() {
+		if job.CheckpointInterval != 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// estimatesOf takes the complete parameters of a policy.
+func estimatesOf(c *sim.Config, params map[string]string) *metrics.Estimates {
+	if params["estimates"] == "" {
+		return nil
+	}
+	without := 0
+	for job := range c.Templates() {
+		if cmp.Or(job.RequestedTime, job.TimeLimit, job.AdmittedLimit) == 0 {
+			without++
+		}
+	}
+	return &metrics.Estimates{
+		Actual:       params["estimates"] == "actual",
+		WithoutLimit: float64(without) / float64(max(1, c.NumJobs())),
+		DefaultTime:  params["defaultTime"],
+	}
 }
 
 func deliveriesOf(c *sim.Config) string {

@@ -83,6 +83,23 @@ func Scope(name string) (prefix, metric string) {
 	return s.with(""), s.metric
 }
 
+// ColumnTitle is Title in fewer words for the metric of a queue or a tenant, as in "llm's p95 wait".
+func ColumnTitle(name string) string {
+	s := splitName(name)
+	if s.kind != ByQueue && s.kind != ByTenant {
+		return Title(name)
+	}
+	return s.group + "'s " + s.title()
+}
+
+// title is that of the metric without its group.
+func (s scopedName) title() string {
+	if s.metric == WindowShare { // the full title would have three times "of"
+		return "GPU share"
+	}
+	return Title(s.metric)
+}
+
 func lookupOnDemand(name string) (*Metric, bool) {
 	s := splitName(name)
 	if s.kind == "" && !strings.HasPrefix(name, "waiting.") {

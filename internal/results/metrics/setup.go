@@ -36,6 +36,17 @@ type Setup struct {
 	LoggedUnder string `json:"logged_under,omitempty"`
 	// GuessedModels says that the training models of logged jobs were drawn at random.
 	GuessedModels bool `json:"guessed_models,omitempty"`
+	// NoCheckpoints says that the jobs come from a log, and that none is stated to write checkpoints.
+	NoCheckpoints bool `json:"no_checkpoints,omitempty"`
+	// Estimates is nil unless the policy can plan with either time limits or true run times.
+	Estimates *Estimates `json:"estimates,omitempty"`
+}
+
+// Estimates describes the times with which a policy plans.
+type Estimates struct {
+	Actual       bool    `json:"actual"`              // true run times replace the limits
+	WithoutLimit float64 `json:"share_without_limit"` // of the jobs
+	DefaultTime  string  `json:"default_time"`        // the policy's limit for those
 }
 
 // GPUs says on which GPU models a run's jobs ran, and whether it knew their speeds.
@@ -107,6 +118,7 @@ type Exclusion string
 // The exclusions.
 const (
 	NoFabric      Exclusion = "no-fabric"      // placement cannot slow a job
+	NoModels      Exclusion = "no-models"      // no job uses the fabric
 	OneRack       Exclusion = "one-rack"       // no job crosses an uplink
 	FullUplinks   Exclusion = "full-uplinks"   // no uplink is oversubscribed
 	InstantTiming Exclusion = "instant-timing" // the pods of two gangs cannot race
@@ -129,6 +141,8 @@ func Exclusions(c *sim.Config, limitedUplinks bool) (list []Exclusion) {
 		list = append(list, OneRack)
 	case !limitedUplinks:
 		list = append(list, FullUplinks)
+	case !hasModels(c):
+		list = append(list, NoModels)
 	}
 	if c.Timing.Name == sim.Instant.Name && c.Creation == sim.Burst {
 		list = append(list, InstantTiming)
@@ -160,6 +174,15 @@ func hasGangs(c *sim.Config) bool {
 	severalPods := func(s workloads.PodSet) bool { return s.Count > 1 }
 	for job := range c.DistinctTemplates() {
 		if len(job.PodSets) > 1 || slices.ContainsFunc(job.PodSets, severalPods) {
+			return true
+		}
+	}
+	return false
+}
+
+func hasModels(c *sim.Config) bool {
+	for job := range c.DistinctTemplates() {
+		if job.Model != nil {
 			return true
 		}
 	}

@@ -132,11 +132,7 @@ func Title(name string) string {
 		return title
 	}
 	if s := splitName(name); s.kind != "" {
-		title := Title(s.metric)
-		if s.metric == WindowShare { // the full title would have three times "of"
-			title = "GPU share"
-		}
-		return title + " of " + (&Group{Kind: s.kind, Name: s.group}).Label()
+		return s.title() + " of " + (&Group{Kind: s.kind, Name: s.group}).Label()
 	}
 	if account, ok := strings.CutPrefix(name, windowPrefix+"gpu_hours."); ok {
 		return accountTitle(account)

@@ -76,7 +76,8 @@ func Subject(candidates []*Candidate) string {
 
 // Conclusion returns the short headline of a finding, without its notes.
 func Conclusion(f *Finding) []string {
-	return slices.DeleteFunc([]string{f.conclusion(), f.heldInTie(), WhyGangLoses(f), f.cheapestModel(), Bill(f.all)}, isEmpty)
+	scope := f.notes.Only(noTimeLimits).Sentences() // it changes the question, so it precedes the answer
+	return slices.DeleteFunc(append(scope, f.conclusion(), f.heldInTie(), WhyGangLoses(f), f.cheapestModel(), Bill(f.all)), isEmpty)
 }
 
 func (f *Finding) conclusion() string {
@@ -182,8 +183,11 @@ func (f *Finding) shortTradeOff() string {
 	return start + "each is beaten by another."
 }
 
-// remarks say where the losers of a comparison lose GPU time.
+// remarks say where the losers of a comparison lose GPU time, or what a single run loses to evictions.
 func (f *Finding) remarks() (sentences []string) {
+	if f.Outcome == Single {
+		return f.best[0].preemptions()
+	}
 	for _, c := range f.beaten[:min(2, len(f.beaten))] {
 		cause, amount := c.mainCause()
 		matters := amount > outrightShare*c.amount("window.gpu_hours.capacity")
@@ -192,4 +196,17 @@ func (f *Finding) remarks() (sentences []string) {
 		}
 	}
 	return sentences
+}
+
+// preemptions tells them from timeouts, which the requeues and the verdicts do not.
+func (c *Candidate) preemptions() []string {
+	preempted, timedOut := int(c.amount("evictions.preempted")), int(c.amount("evictions.pods_ready"))
+	if preempted == 0 {
+		return nil
+	}
+	s := "Jobs are preempted " + text.Count(preempted, "time")
+	if timedOut > 0 {
+		s += ", and evicted by the readiness timeout " + text.Count(timedOut, "time")
+	}
+	return []string{s + ". In all, " + hours(c.amount("gpu_hours.lost")) + " GPU-hours of progress are discarded."}
 }

@@ -34,7 +34,7 @@ var (
 		metrics: lists.Map(metrics.BlockedAccounts, accountMetric)}
 	Slowdown = &Figure{Heading: "all-reduce slowdown", Title: "all-reduce slowdown", Format: factor,
 		metrics:    []string{"allreduce_slowdown.mean"},
-		exclusions: []metrics.Exclusion{metrics.NoFabric, metrics.OneRack, metrics.FullUplinks}, floor: 1}
+		exclusions: []metrics.Exclusion{metrics.NoFabric, metrics.OneRack, metrics.FullUplinks, metrics.NoModels}, floor: 1}
 	Requeues = &Figure{Heading: "requeues", Title: "requeues", Format: whole,
 		metrics: []string{"requeues"}, exclusions: []metrics.Exclusion{metrics.NoEvictions}}
 )

@@ -27,14 +27,14 @@ func (f *Finding) headline() string {
 	case TradeOff:
 		first = f.tradeOffSentence()
 	}
-	parts := []string{first}
+	parts := append(f.notes.Only(noTimeLimits).Sentences(), first)
 	if f.Outcome != Winner && f.beaten != nil {
 		parts = append(parts, f.beatenSentence())
 	}
 	heavy := f.notes.OfWeight(notice.MayReverse)
 	parts = slices.Concat(parts, heavy.Only(indirectLoss, queuePays).Sentences(), about(f.best, f.notes).Sentences(),
 		heavy.Only(packing).Sentences(), []string{Bill(f.all)},
-		heavy.Only(notice.GuessedModels, unequalRules, unspentWork, notice.Overloaded, notice.Chance).Sentences())
+		heavy.Only(lostFromStart, notice.GuessedModels, unequalRules, unspentWork, notice.Overloaded, notice.Chance).Sentences())
 	return strings.Join(slices.DeleteFunc(parts, isEmpty), " ")
 }
 

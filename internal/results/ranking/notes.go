@@ -43,7 +43,7 @@ func (f *Finding) check() notice.List {
 		return append(f.speedNotes(), RunNotes(f.all)...)
 	}
 	notes := slices.Concat(f.workNotes(), f.undoneNotes(), verdictNotes(f.all), overloadNotes(f.all), f.lossNotes(), f.indirectLossNotes())
-	notes = slices.Concat(notes, f.untestedTieNotes(), f.guessedModelNotes(), f.packingNotes())
+	notes = slices.Concat(notes, TimeLimitNotes(f.all), f.checkpointNotes(), f.untestedTieNotes(), f.guessedModelNotes(), f.packingNotes())
 	return slices.Concat(notes, notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
 		notice.Each(unspentWork, notice.MayReverse, f.unspentWork()), f.chanceNotes(), f.basisNotes(), f.exclusionNotes())
 }
@@ -136,6 +136,15 @@ func (f *Finding) queueNotes() notice.List {
 		}
 	}
 	return nil
+}
+
+// WhoLoses has a sentence on the groups that fare worse under one candidate than under another, if any do.
+func WhoLoses(under, against *Candidate) []string {
+	losses := Losses(under, against)
+	if len(losses) == 0 {
+		return nil
+	}
+	return []string{"Under " + under.Name + ", " + shortLosses(losses) + "."}
 }
 
 // shortLosses gives the largest of some losses, and counts the others. It names a team if there is one among them.

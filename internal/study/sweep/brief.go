@@ -39,7 +39,10 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 	g.crossAxes(b, f, asked)
 	b.TableLeads = g.policyAxis() >= 0 || ofGroup != nil || len(g.varying) == 2 // scripts should meet no more new rows than necessary
 	if m.Better != report.Neutral {                                             // otherwise the headline has them
-		b.Remarks = g.listed(g.furtherMetrics())
+		b.Legend = append(g.listed(g.furtherMetrics()), b.Legend...) // a full screen gives up definitions before these
+	}
+	if !g.MetricIsNamed() { // otherwise the study has said which costs it wants to see
+		b.Legend = append(g.costOfChange(f), b.Legend...)
 	}
 	var covers []string
 	if b.OmittedRows > 0 {
@@ -52,6 +55,16 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 		b.Legend = slices.Insert(b.Legend, 0, strings.Join(covers, " "))
 	}
 	return b
+}
+
+// costOfChange says who would lose by the one alternative to today's setting, if that setting wins. The headline
+// names only those who lose under the winner.
+func (g *pointGrid) costOfChange(f *Finding) []string {
+	today := slices.IndexFunc(g.points, g.isTodaysPoint)
+	if len(g.points) != 2 || today < 0 || !f.ranksAll() || !slices.Equal(f.Rankings[0].Best, []string{g.points[today].Name}) {
+		return nil
+	}
+	return ranking.WhoLoses(&g.points[1-today].Candidate, &g.points[today].Candidate)
 }
 
 // Conclusion returns the headline of the brief, without its notes.
@@ -220,7 +233,7 @@ func (g *pointGrid) metricColumn(m *report.Metric) []ranking.Measure {
 	if ranking.ShownInBrief(m.Name) {
 		return nil
 	}
-	return []ranking.Measure{{Heading: metrics.Title(m.Name), Cell: func(c *ranking.Candidate) string {
+	return []ranking.Measure{{Heading: metrics.ColumnTitle(m.Name), Cell: func(c *ranking.Candidate) string {
 		at := slices.IndexFunc(g.points, func(p *point) bool { return &p.Candidate == c })
 		spread := shortSpread(m, g.points[at].cells)
 		if spread.AtLeast {

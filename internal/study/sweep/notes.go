@@ -14,7 +14,7 @@ const unrankedSettings notice.Code = "unranked-settings"
 func (g *pointGrid) check(f *Finding) (notes notice.List) {
 	switch {
 	case g.nothingMatters():
-		return ranking.RunNotes(g.all())
+		return append(ranking.TimeLimitNotes(g.all()), ranking.RunNotes(g.all())...)
 	case len(f.Rankings) == 0:
 		notes = ranking.RunNotes(g.all())
 		if ranking.BasisOf(candidates(g.points)).Replays == 1 {

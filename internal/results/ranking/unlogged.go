@@ -1,0 +1,61 @@
+package ranking
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+)
+
+// This file has the notes on a comparison that turns on something which the log does not record.
+
+const (
+	noTimeLimits  notice.Code = "no-time-limits"
+	lostFromStart notice.Code = "lost-from-start"
+)
+
+const lostWork = "window.gpu_hours.lost"
+
+// leastLostShare is the difference in discarded work, as a share of all work, that can move a ranking. It is small,
+// because long jobs lose most and the work delay weights them.
+const leastLostShare = 0.001
+
+// TimeLimitNotes says what a comparison of time limits with true run times shows if jobs have no limit.
+func TimeLimitNotes(candidates []*Candidate) notice.List {
+	var defaults []string
+	hasActual, withoutLimit := false, 0.0
+	for _, c := range candidates {
+		switch e := c.setup().Estimates; {
+		case e == nil:
+		case e.Actual:
+			hasActual = true
+		default:
+			defaults = lists.AppendNew(defaults, e.DefaultTime)
+			withoutLimit = max(withoutLimit, e.WithoutLimit)
+		}
+	}
+	assumed := strings.Join(defaults, " or ")
+	switch {
+	case !hasActual || withoutLimit < leastShare:
+		return nil
+	case withoutLimit < 1:
+		return notice.List{notice.Doubt(noTimeLimits, "The log has no time limit for %.0f%% of the jobs. For those, this compares true run times "+
+			"with an assumed limit of %s, and not with what users ask for.", math.Floor(100*withoutLimit), assumed)}
+	}
+	return notice.List{notice.Doubt(noTimeLimits, "The log has no time limits, so it cannot show what wrong ones cost. "+
+		"This compares true run times with an assumed limit of %s for every job.", assumed)}
+}
+
+// checkpointNotes warns where the candidates differ in discarded work, which checkpoints would mostly save.
+func (f *Finding) checkpointNotes() notice.List {
+	least, most := slices.MinFunc(f.all, byAmount(lostWork)), slices.MaxFunc(f.all, byAmount(lostWork))
+	difference := most.amount(lostWork) - least.amount(lostWork)
+	isUnstated := most.setup().NoCheckpoints && least.setup().NoCheckpoints
+	if !isUnstated || difference <= leastLostShare*most.amount(submittedWork) {
+		return nil
+	}
+	n := notice.Doubt(lostFromStart, "The log has no checkpoints, so an interrupted job starts again from zero.")
+	return notice.List{n.WithRemedy("; ", "if yours resume, state that in workload.rules")}
+}

@@ -1,0 +1,43 @@
+package ranking
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestMissingTimeLimitsPrecedeTheConclusion(t *testing.T) {
+	for _, c := range []struct {
+		withoutLimit float64
+		actual       bool
+		want         string
+	}{
+		{1, true, "The log has no time limits, so it cannot show what wrong ones cost. This compares true run times with an assumed limit of 2d"},
+		{0.4, true, "The log has no time limit for 40% of the jobs"},
+		{0.01, true, "a and b tie"},
+		{1, false, "a and b tie"},
+	} {
+		a, b := seeds("a", delays(100)...), seeds("b", delays(100)...)
+		a.Runs[0].Setup = &metrics.Setup{Estimates: &metrics.Estimates{WithoutLimit: c.withoutLimit, DefaultTime: "2d"}}
+		b.Runs[0].Setup = &metrics.Setup{Estimates: &metrics.Estimates{WithoutLimit: c.withoutLimit, DefaultTime: "1d", Actual: c.actual}}
+		f := Rank([]Candidate{a, b})
+		if !strings.HasPrefix(Conclusion(f)[0], c.want) || !strings.HasPrefix(f.Sentences[0], c.want) {
+			t.Errorf("%+v: %q, and at length %q", c, Conclusion(f), f.Sentences[0])
+		}
+	}
+}
+
+func TestDiscardedWorkRestsOnTheLackOfCheckpoints(t *testing.T) {
+	for _, c := range []struct {
+		lost       float64
+		none, want bool
+	}{{50, true, true}, {0.5, true, false}, {50, false, false}} {
+		a, b := logged("a", 100, 1000, 0), logged("b", 1000, 1000, 0)
+		b.Runs[0].Metrics = b.Runs[0].Metrics.With(metrics.Values{{Name: lostWork, Number: c.lost}})
+		a.Runs[0].Setup.NoCheckpoints, b.Runs[0].Setup.NoCheckpoints = c.none, true
+		if f := Rank([]Candidate{a, b}); f.notes.Has(lostFromStart) != c.want {
+			t.Errorf("%+v: %s", c, f.Sentences[0])
+		}
+	}
+}

@@ -1,0 +1,30 @@
+package ranking
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestAQuotaOfTheWholeClusterIsNotBlamed(t *testing.T) {
+	for isCluster, want := range map[bool]string{true: "because the GPUs are in use or booked", false: "because the queue lacks quota"} {
+		c := seeds("a", delays(1000)...)
+		r := c.Runs[0]
+		r.Metrics = r.Metrics.With(metrics.Values{{Name: bookedQuota, Number: 80}})
+		r.WaitingTime = &metrics.WaitingTime{QuotaIsCluster: isCluster, Metrics: metrics.Values{{Name: quotaWait, Number: 1e6}}}
+		if got := Rank([]Candidate{c}).mainWait(); !strings.Contains(got, want) {
+			t.Errorf("want %q in %q", want, got)
+		}
+	}
+}
+
+func TestPreemptionsAreToldFromTimeouts(t *testing.T) {
+	c := seeds("a", delays(1000)...)
+	c.Runs[0].Metrics = c.Runs[0].Metrics.With(metrics.Values{{Name: "evictions.preempted", Number: 2},
+		{Name: "evictions.pods_ready", Number: 30}, {Name: "gpu_hours.lost", Number: 16}})
+	const want = "Jobs are preempted 2 times, and evicted by the readiness timeout 30 times. In all, 16"
+	if got := strings.Join(Brief(Rank([]Candidate{c})).Remarks, " "); !strings.HasPrefix(got, want) {
+		t.Errorf("want %q in %q", want, got)
+	}
+}
