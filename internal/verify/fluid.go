@@ -44,7 +44,7 @@ type closNetwork struct {
 }
 
 func (c *fluidCase) check() (Outcome, error) {
-	errs, err := c.runTimeErrors()
+	errs, err := c.runTimeErrors(sim.Fluid)
 	if err != nil {
 		return Outcome{}, err
 	}
@@ -74,11 +74,12 @@ func (c *fluidCase) judge(errs []float64) Outcome {
 
 // runTimeErrors simulates the jobs on their recorded hosts and returns the relative error of
 // each one's run time. A negative error means that the simulation is faster.
-func (c *fluidCase) runTimeErrors() ([]float64, error) {
+func (c *fluidCase) runTimeErrors(sharing sim.Sharing) ([]float64, error) {
 	cfg, err := c.Network.config()
 	if err != nil {
 		return nil, err
 	}
+	cfg.Sharing = sharing
 	if len(c.Jobs) == 0 {
 		return nil, errors.New("expected at least one job")
 	}
@@ -141,7 +142,6 @@ func (n *closNetwork) config() (*sim.Config, error) {
 		return nil, err
 	}
 	cfg := unlimitedConfig(cluster)
-	cfg.Sharing = sim.Fluid
 	cfg.Fabric, err = fabric.New(linkProfile(n.NIC/1e9), cluster, levels)
 	return cfg, err
 }

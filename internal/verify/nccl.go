@@ -91,7 +91,11 @@ func (c *compared) compare() error {
 	if err != nil {
 		return err
 	}
-	c.profile = p.Name
+	return c.compareOn(p)
+}
+
+func (c *compared) compareOn(p fabric.Profile) error {
+	c.profile, c.points = p.Name, nil
 	nodes := c.Nodes
 	if gpus := int(c.Ranks) / nodes; gpus == p.DomainGPUs { // nodes counts NVLink domains
 		nodes *= max(1, p.DomainHosts)
