@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"
-	"github.com/gangplan/gangplan/topology/fabric"
 )
 
 // errorPairs has the absolute errors of a model and of its trivial baseline, in percent, by case.
@@ -86,7 +85,7 @@ func againstLineRate(t *testing.T) (independent, fitted errorPairs) {
 			t.Fatal(err)
 		}
 		p.NetEfficiency, p.SpanEfficiency = 1, 0
-		p.Intra, p.Inter, p.HopMicros, p.SpanMicros = fabric.Latency{}, fabric.Latency{}, 0, 0
+		p.Intra.A1, p.Inter.A1, p.HopMicros, p.SpanMicros = 0, 0, 0, 0
 		if err := c.compareOn(p); err != nil {
 			t.Fatal(err)
 		}
@@ -95,6 +94,7 @@ func againstLineRate(t *testing.T) (independent, fitted errorPairs) {
 			group = &fitted
 		}
 		group.add(model, c.judged())
+		t.Logf("%s, %s: model %.2f, baseline %.2f", c.Name, basisOf(c.Fitted), model, c.judged())
 	}
 	return independent, fitted
 }

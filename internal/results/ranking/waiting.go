@@ -99,7 +99,7 @@ func (c *Candidate) unusedQuota() string {
 	unused := c.amount(bookedQuota)
 	if c.booksCluster() {
 		return fmt.Sprintf("The tables count booked GPUs as a lack of quota, but the quota is the whole cluster. Admitted jobs book %s GPU-hours "+
-			"for pods that have no node, so better placement may help.", hours(unused))
+			"for pods that have no node, so placement may be the limit.", hours(unused))
 	}
 	if !c.booksFreeGPUs() {
 		return ""
