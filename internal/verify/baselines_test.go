@@ -14,7 +14,8 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// errorPairs has the absolute errors of a model and of its trivial baseline, in percent, by case.
+// errorPairs has the absolute errors of a model and of its trivial baseline, in percent, by case. The manual
+// gives medians, because one case would decide the mean of a baseline.
 type errorPairs struct{ model, baseline []float64 }
 
 func (e *errorPairs) add(model, baseline float64) {
@@ -22,8 +23,8 @@ func (e *errorPairs) add(model, baseline float64) {
 }
 
 func (e *errorPairs) row(name string) string {
-	return fmt.Sprintf("|%s|%d|%.0f (%.0f)|%.0f (%.0f)|\n", name, len(e.model),
-		stats.Mean(e.model), slices.Max(e.model), stats.Mean(e.baseline), slices.Max(e.baseline))
+	return fmt.Sprintf("|%s|%d|%.1f (%.0f)|%.1f (%.0f)|\n", name, len(e.model),
+		stats.Median(e.model), slices.Max(e.model), stats.Median(e.baseline), slices.Max(e.baseline))
 }
 
 func TestTheManualGivesEachErrorBesideItsBaseline(t *testing.T) {
@@ -40,7 +41,7 @@ func TestTheManualGivesEachErrorBesideItsBaseline(t *testing.T) {
 		t.Fatal(err)
 	}
 	for baseline, e := range map[string]errorPairs{"line rate": network, "linear scaling": steps} {
-		want := fmt.Sprintf("%.0f %% in %d cases, and %s by %.0f %%", stats.Mean(e.model), len(e.model), baseline, stats.Mean(e.baseline))
+		want := fmt.Sprintf("%.0f %% in %d cases, and %s by %.0f %%", stats.Median(e.model), len(e.model), baseline, stats.Median(e.baseline))
 		if !strings.Contains(string(readme), want) {
 			t.Errorf("the README lacks %q", want)
 		}
