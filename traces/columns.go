@@ -100,7 +100,18 @@ type mapping struct {
 	partColumns    []int // see ofPart
 	watched        []watchedColumn
 	assumedUnits   []role // whose unit only the format gives
+	layout         uint64 // a hash of the names of the columns
+
+	*tally
 }
+
+// tally is what the rows of one file have shown.
+type tally struct {
+	unitless           [numRoles]bool // a plain number had no stated unit
+	sumGPUs, sumLength int64          // to recognise a row of totals
+}
+
+func unmapped() *mapping { return &mapping{tally: &tally{}} }
 
 type slotBinding struct {
 	slot int
@@ -156,7 +167,7 @@ func splitUnit(name string) (field string, unit int64) {
 
 // bind maps a header: by the user's columns, then by the format's or by common names.
 func (r *reading) bind(header []string) error {
-	r.mapping = mapping{header: header, bound: map[string]binding{}}
+	r.mapping = &mapping{header: header, bound: map[string]binding{}, tally: r.tally}
 	r.own = len(header) > 3 && slices.Equal(header[:4], slotNames[:4])
 	if err := r.bindGiven(); err != nil {
 		return err

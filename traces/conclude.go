@@ -68,7 +68,16 @@ func (r *reading) conclude(src *tableread.Source) error {
 	if err := r.concludeCoverage(); err != nil {
 		return err
 	}
-	return r.checkUnits()
+	if r.exports == nil {
+		return r.checkUnits()
+	}
+	for _, x := range r.exports {
+		r.mapping, r.table = x.mapping, x.table
+		if err := r.checkUnits(); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // leftOut describes the skipped rows, except for some reasons, or returns "".

@@ -97,7 +97,7 @@ func (r *reading) observe(j *job) {
 // suspectDuration counts a row whose two run times, in ns, differ.
 func (r *reading) suspectDuration(reason string, stated, elapsed int64) {
 	r.suspect(reason + r.zoneHint())
-	if max(stated, elapsed)/5 > min(stated, elapsed)/4 {
+	if !r.isRepeat && max(stated, elapsed)/5 > min(stated, elapsed)/4 {
 		r.offDurations++
 	}
 }
@@ -166,8 +166,8 @@ func (m *mapping) nameOf(f role) string {
 	return ""
 }
 
-// noteAssumedUnits states the unit that a layout was recognised to have. Other projects reuse such layouts with
-// other units, and a log that then lasts only hours is likely one of those.
+// noteAssumedUnits states the unit that a layout was recognised to have. The unit is a guess if other projects
+// reuse the layout, or if the log then lasts only hours.
 func (r *reading) noteAssumedUnits() {
 	if len(r.assumedUnits) == 0 || r.named != "" || r.format.read != nil {
 		return
@@ -180,10 +180,10 @@ func (r *reading) noteAssumedUnits() {
 	n := notice.Warning("assumed-unit", "the unit of %s is assumed to be %s, as in the format %s",
 		text.List(names), unitNames[r.roles[r.assumedUnits[0]].unit], r.format.name)
 	switch {
+	case r.format.reused, r.clocks == relative && r.latest-r.earliest < 2*day:
+		n.Weight = notice.StopsAnswer
 	case r.clocks != relative: // the layouts with dates are those of one site each
 		n.Weight = notice.Background
-	case r.latest-r.earliest < 2*day:
-		n.Weight = notice.MayReverse
 	}
-	r.trace.warnings.Add(n.WithRemedy(": ", "for minutes, give --columns %s", strings.Join(remedy, ",")))
+	r.trace.warnings.Add(n.WithRemedy(": ", "if so, give --format %s; for minutes, --columns %s", r.format.name, strings.Join(remedy, ",")))
 }

@@ -47,6 +47,17 @@ func TestDoubtfulTablesGetAHeavyNote(t *testing.T) {
 	}
 }
 
+func TestAGuessedUnitStopsTheAnswerUntilTheFormatIsNamed(t *testing.T) {
+	const header = "job_id,num_gpu,submit_time,model_name,duration,interval\n"
+	for _, rows := range []string{"1,1,0,m,5,0\n2,1,9000000,m,5,0\n", "1,1,1700000000,m,5,0\n"} {
+		for format, want := range map[string]bool{"": true, "tiresias": false} {
+			if tr := mustRead(t, header+rows, format); tr.warnings.OfWeight(notice.StopsAnswer).Has("assumed-unit") != want {
+				t.Errorf("%q as %q: warnings %q", rows, format, tr.Warnings)
+			}
+		}
+	}
+}
+
 func TestAFieldMayBeAConstant(t *testing.T) {
 	const log = "submit_s,n,GPU Model\n0,3,H100\n"
 	columns := map[string]string{"pods": "n", "gpus_per_pod": "4", "duration_hours": "2", "tenant": "=lab"}

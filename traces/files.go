@@ -1,77 +1,89 @@
 package traces
 
 import (
-	"bytes"
 	"cmp"
-	"io"
+	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/spool"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
-// Several files are read as one table, so that a job may continue in the next file and a record that two exports
-// share counts once.
+// An export is a sequence of rows under one header: a file, or one of those that were joined into a file.
+type export struct {
+	*mapping
+	table            *tableread.Reader
+	rows             *spool.List // packed; a row that cannot be split has no cells
+	earliest, latest int64       // submissions, once the rows are sorted
+	first            uint64      // the submission of its first row without an id, plus 1
+	copies           int         // see countCopies
+}
 
-// probedRows are the rows at the top of a file that give it its place in the log.
-const probedRows = 200
-
-// inLogOrder sorts the files of a log by their first submissions. A job's random draws follow from its row, and
-// so the jobs get the rows that they had before the log was cut, however the files are named or listed.
-func (r *reading) inLogOrder(files []File) []File {
-	if len(files) == 1 {
-		return files
-	}
-	type probed struct {
-		File
-		submits []int64
-		firstID string
-		layout  uint64
-		head    bytes.Buffer // what the probe has consumed
-	}
-	options := r.Options
-	options.More, options.Arrivals, options.GPUJobsOnly, options.proposalOptions = nil, "", false, proposalOptions{}
-	all, rising := make([]*probed, len(files)), 0
-	for i, f := range files {
-		p, probe := &probed{}, newReading(options, nil)
-		probe.isProbe = true
-		// An error is left to the pass that reads the whole file.
-		_, _ = probe.scan(io.TeeReader(f.Content, &p.head), f.Name, r.named, func(j *job) {
-			if n := len(p.submits); n > 0 {
-				rising += cmp.Compare(j.Submit, p.submits[n-1])
+// storeRows reads the rows of all files into r.exports.
+func (r *reading) storeRows() error {
+	var tables tableread.Set
+	for {
+		before := len(r.exports)
+		if err := r.storeTable(); err != nil {
+			return err
+		}
+		own := r.exports[before:]
+		tables.Add(r.table, func(yield func(string) bool) {
+			for _, x := range own {
+				for packed := range x.rows.All() {
+					if !yield(packed) {
+						return
+					}
+				}
 			}
-			p.submits, p.firstID = append(p.submits, j.Submit), cmp.Or(p.firstID, j.ID)
 		})
-		p.File, all[i] = File{f.Name, io.MultiReader(&p.head, f.Content)}, p
-		p.layout = probe.layout
-		r.layoutsDiffer = r.layoutsDiffer || p.layout != all[0].layout
+		if len(r.unread) == 0 {
+			return nil
+		}
+		if err := r.nextFile(); err != nil {
+			return err
+		}
 	}
-	slices.SortFunc(all, func(a, b *probed) int {
-		first := slices.Compare(a.submits[:min(1, len(a.submits))], b.submits[:min(1, len(b.submits))])
-		byID := cmp.Or(cmp.Compare(len(a.firstID), len(b.firstID)), cmp.Compare(a.firstID, b.firstID)) // as numbers
-		return cmp.Or(first, byID, slices.Compare(a.submits, b.submits), bytes.Compare(a.head.Bytes(), b.head.Bytes()))
-	})
-	if newestFirst := rising < 0; newestFirst {
-		slices.Reverse(all)
+}
+
+func (r *reading) storeTable() error {
+	var x *export
+	var packed []byte
+	for headers := 0; ; {
+		more, err := r.nextRow()
+		if !more {
+			return err
+		}
+		if err != nil {
+			r.cells, r.firstUnsplit = nil, cmp.Or(r.firstUnsplit, err)
+		}
+		if x == nil || x.mapping != r.mapping || headers != r.table.RepeatedHeaders {
+			x = &export{mapping: r.mapping, table: r.table, rows: r.spool.NewList(), earliest: math.MaxInt64}
+			r.exports, headers = append(r.exports, x), r.table.RepeatedHeaders
+		}
+		packed = r.table.Pack(packed[:0], r.cells)
+		x.rows.Add(packed)
+		r.checkOrder()
 	}
-	return lists.Map(all, func(p *probed) File { return p.File })
+}
+
+// load makes a stored row the current one.
+func (r *reading) load(x *export, packed string) {
+	r.mapping, r.table, r.cells = x.mapping, x.table, x.table.Unpack(packed)
 }
 
 // nextFile makes the next unread file the table. It keeps what conclude needs of the last one.
 func (r *reading) nextFile() error {
-	if err := r.checkUnits(); err != nil {
-		return err
-	}
-	clear(r.unitless[:])
 	last, format, next := r.table, r.format, r.unread[0]
 	r.unread = r.unread[1:]
+	r.mapping = unmapped()
 	src, err := last.OpenNext(next.Content, next.Name)
 	if err != nil {
 		return err
 	}
-	r.bound, r.sample, r.sumGPUs, r.sumLength = nil, nil, 0, 0
 	if err := r.openTable(src); err != nil {
 		return err
 	}
@@ -90,8 +102,8 @@ func (r *reading) nextFile() error {
 
 // noteOverlap warns where a log may hold the same period twice, or only seems to.
 func (r *reading) noteOverlap() {
-	// Files are expected to overlap. Within one, the rows may also be tasks under the id of their job.
-	if areMany := 10*r.repeats > r.trace.Rows; areMany && len(r.More) == 0 {
+	// Exports are expected to overlap. Within one, the rows may also be tasks under the id of their job.
+	if areMany := 10*r.repeats > r.trace.Rows; areMany && len(r.exports) == 1 && r.format.name != "sacct" {
 		r.trace.warnings.Add(notice.Doubt("repeated-records", "%d of %d rows repeat an earlier job, and were left out", r.repeats, r.trace.Rows).
 			WithRemedy(": ", "if they are distinct jobs, give --columns id=none"))
 	}
@@ -99,9 +111,22 @@ func (r *reading) noteOverlap() {
 		r.trace.warnings.Add(notice.Doubt("overlapping-files", "%s as in another file, and counted again for lack of an id",
 			text.CountOf(r.equalWithoutID, "job is the same", "jobs are the same")).WithRemedy(": ", "if the exports overlap, give --columns id=COLUMN"))
 	}
-	beginsAgain := len(r.More) > 0 && r.clocks == relative && 2*r.mostBack > r.latest
-	if beginsAgain && r.repeats == 0 {
+	sharesClock := r.clocks != relative || r.repeats > 0 || !r.idsUnordered
+	if len(r.More) > 0 && !sharesClock && r.beginsAgain() {
 		r.trace.warnings.Add(notice.Doubt("overlapping-files", "the times of several files count from 0, so their jobs run side by side").
 			WithRemedy(": ", "if they cover different periods, export them with dates"))
 	}
+}
+
+// beginsAgain reports whether an export begins more than half of the log before an earlier one ends.
+func (r *reading) beginsAgain() bool {
+	byStart := func(a, b *export) int { return cmp.Compare(a.earliest, b.earliest) }
+	var reached int64
+	for _, x := range slices.SortedFunc(slices.Values(r.exports), byStart) {
+		if reached-x.earliest > r.latest/2 {
+			return true
+		}
+		reached = max(reached, x.latest)
+	}
+	return false
 }

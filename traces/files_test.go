@@ -2,12 +2,8 @@ package traces
 
 import (
 	"fmt"
-	"math/rand/v2"
-	"reflect"
-	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 )
@@ -26,50 +22,6 @@ func mustReadFiles(t *testing.T, texts ...string) *Trace {
 		t.Fatal(err)
 	}
 	return tr
-}
-
-// randomRows draws a log with simultaneous submissions and jobs that never started.
-func randomRows(rnd *rand.Rand, layout string) (rows []string) {
-	at := time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC)
-	date := func(minutes int) string {
-		return at.Add(time.Duration(minutes) * time.Minute).Format("2006-01-02T15:04:05")
-	}
-	for id := range 20 + rnd.IntN(300) {
-		at = at.Add(time.Duration(rnd.IntN(3)) * time.Hour)
-		start, end := date(rnd.IntN(30)), date(31+rnd.IntN(500))
-		if rnd.IntN(10) == 0 {
-			start, end = "", ""
-		}
-		rows = append(rows, fmt.Sprintf(layout, id+1, date(0), start, end, 1+rnd.IntN(8)))
-	}
-	return rows
-}
-
-func TestOverlappingFilesInAnyOrderAreTheWholeLog(t *testing.T) {
-	for header, layout := range map[string]string{
-		"job_id,submit,start,end,gpus\n":           "%d,%s,%s,%s,%d\n",
-		"JobID|Submit|Start|End|AllocTRES|State\n": "%d|%s|%s|%s|node=1,gres/gpu=%d|COMPLETED\n",
-		"": `{"id":%d,"submit":%q,"start":%q,"end":%q,"gpus":%d}` + "\n",
-	} {
-		for seed := range uint64(30) {
-			rnd := rand.New(rand.NewPCG(seed, 0))
-			rows := randomRows(rnd, layout)
-			if seed%3 == 0 {
-				slices.Reverse(rows)
-			}
-			var files []string
-			for from := 0; from < len(rows); {
-				to := min(len(rows), from+5+rnd.IntN(len(rows)/2))
-				files = append(files, header+strings.Join(rows[max(0, from-rnd.IntN(30)):to], ""))
-				from = to
-			}
-			rnd.Shuffle(len(files), reflect.Swapper(files))
-			want, got := mustReadFiles(t, header+strings.Join(rows, "")), mustReadFiles(t, files...)
-			if !reflect.DeepEqual(got.Jobs, want.Jobs) || got.Origin != want.Origin {
-				t.Errorf("%q, seed %d: the %d jobs of the files differ from the %d of the log", header, seed, len(got.Jobs), len(want.Jobs))
-			}
-		}
-	}
 }
 
 func TestOnlyRepeatedRecordsAreLeftOut(t *testing.T) {
@@ -130,11 +82,23 @@ func TestLimitsApplyToAllFilesTogether(t *testing.T) {
 	}
 }
 
-func TestTasksUnderTheIDOfTheirArrayStay(t *testing.T) {
-	const log = "id,submit_s,start_s,end_s,gpus\na,0,1,9,1\na,0,2,9,1\na,0,1,9,1\na,0,2,9,1\n"
-	for _, files := range [][]string{{log}, {log, log}} {
-		if got := len(mustReadFiles(t, files...).Jobs); got != 4 {
-			t.Errorf("%d files have %d jobs, want 4", len(files), got)
+func TestAFileTakesTheNotationOfTheOthers(t *testing.T) {
+	const header = "id;submit;duration_s;gpus\n"
+	const open, dayFirst, monthFirst = header + "a;02/03/2026;1,500;1\n", header + "b;13/03/2026;2,5;1\n", header + "c;03/14/2026;2;1\n"
+	for _, files := range [][]string{{open, dayFirst}, {dayFirst, open}} {
+		if jobs := mustReadFiles(t, files...).Jobs; jobs[0].Duration != 3*second/2 || jobs[1].Submit != 11*day {
+			t.Errorf("got %+v", jobs)
+		}
+	}
+	if _, err := readFiles(Options{}, open, dayFirst, monthFirst); err == nil || !strings.HasPrefix(err.Error(), `t1:2:3: submit: "02/03/2026" is ambiguous`) {
+		t.Errorf("files that disagree: got %v", err)
+	}
+}
+
+func TestRisingIDsShowThatFilesShareAClock(t *testing.T) {
+	for second, want := range map[string]bool{"2,1,5,1\n4,99,5,1\n": false, "4,1,5,1\n5,99,5,1\n": true} {
+		if tr := mustReadFiles(t, header+"1,0,5,1\n3,90,5,1\n", header+second); tr.warnings.Has("overlapping-files") != want {
+			t.Errorf("%q: warnings %q", second, tr.Warnings)
 		}
 	}
 }

@@ -22,6 +22,7 @@ type format struct {
 	zone      string // of dates without an offset
 	assumes   string
 	public    bool // users cannot mend its rows, so contradictory ones are skipped
+	reused    bool // other projects have its columns with other units
 	read      func(*reading) error
 }
 
@@ -71,10 +72,10 @@ var formats = []format{
 			"cpus_per_pod=cpu_request submit_s=submit_time duration_s=duration slurm_gpu_type=gpu_model"},
 	{name: "muri", signature: "job_id num_gpu submit_time duration iteration_time resource_time_0",
 		columns: "id=job_id gpus=num_gpu submit_ms=submit_time duration_ms=duration",
-		others:  "iterations model_name batch_size interval resource_time_1 resource_time_2 priority"},
+		others:  "iterations model_name batch_size interval resource_time_1 resource_time_2 priority", reused: true},
 	{name: "tiresias", signature: "job_id num_gpu submit_time duration model_name interval|aggr_interval",
 		columns: "id=job_id gpus=num_gpu submit_s=submit_time duration_s=duration",
-		others:  "iterations start_time model_size model_scale"},
+		others:  "iterations start_time model_size model_scale", reused: true},
 	{name: "swf", signature: swfHeader, columns: swfColumns, assumes: "each processor of the log is a GPU",
 		public: true, read: readSWF},
 	{name: "csv"}, {name: "jsonl"}, {name: "json"}, {name: "xlsx"}, {name: "parquet"},
@@ -117,7 +118,7 @@ func (r *reading) read(src *tableread.Source) error {
 	if r.format.read != nil {
 		return r.format.read(r)
 	}
-	return r.mapRows(nil, r.readJob)
+	return r.mapRows(r.readJob)
 }
 
 // openTable finds the header of a source, and its format.

@@ -46,8 +46,11 @@ func readPAIInstances(r *reading) error {
 	r.trace.warnings.Add(notice.KindGuessed.Note("no-gpu-requests", "no job has a GPU, since PAI's instance table has no requests: "+
 		"simulate pai_task_table.csv instead").Weighing(notice.StopsAnswer))
 	width := len(r.table.Header)
-	err := r.mapRows(append(r.table.Header[:width:width], "gpus"), func(e *entry) error {
+	addGPUs := func() error {
 		r.cells = append(r.cells[:width:width], "0")
+		return nil
+	}
+	err := r.mapRewritten(append(r.table.Header[:width:width], "gpus"), addGPUs, func(e *entry) error {
 		if strings.Trim(r.cell(roleSubmit), "0.") == "" {
 			return skip("no recorded start")
 		}
@@ -66,7 +69,7 @@ var (
 func readPAITasks(r *reading) error {
 	cpu, memory := tableread.Column(r.table.Header, "plan_cpu"), tableread.Column(r.table.Header, "plan_mem")
 	jobs := map[string]*entry{}
-	err := r.mapRows(nil, func(e *entry) error {
+	err := r.mapRows(func(e *entry) error {
 		if strings.Trim(r.cell(roleSubmit), "0.") == "" {
 			return neverStarted
 		}

@@ -24,7 +24,11 @@ type phillyAttempt struct {
 func readPhillyJSON(r *reading) error {
 	header := slices.Clone(r.table.Header)
 	at, width := tableread.Column(header, "attempts"), len(header)
-	return r.mapRows(append(header, "start_time", "end_time", "gpus"), func(e *entry) error {
+	widen := func() error {
+		r.cells = append(r.cells[:width:width], "", "", "")
+		return nil
+	}
+	return r.mapRewritten(append(header, "start_time", "end_time", "gpus"), widen, func(e *entry) error {
 		var attempts []phillyAttempt
 		if json.Unmarshal([]byte(cmp.Or(r.cells[at], "[]")), &attempts) != nil {
 			return &fieldError{"attempts", "expected a list of objects with start_time, end_time and detail"}

@@ -37,7 +37,7 @@ type proposer struct {
 // withProposal adds to the error of a table what else stands in the way, and one mapping for it all.
 func (r *reading) withProposal(err error) error {
 	e, isPositioned := errors.AsType[*decode.Error](err)
-	if !isPositioned || r.isProbe || r.bound == nil || !r.isMapped || r.format.read != nil {
+	if !isPositioned || r.bound == nil || !r.isMapped || r.format.read != nil {
 		return err
 	}
 	r.table.Peek(func(cells []string) bool {

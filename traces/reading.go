@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/spool"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 )
@@ -16,7 +17,7 @@ import (
 // reading is the state of one pass over a trace.
 type reading struct {
 	*context
-	mapping
+	*mapping
 	trace  *Trace
 	each   func(*job)
 	limit  *limits.Limit // of rows; nil if the jobs are not kept
@@ -26,34 +27,34 @@ type reading struct {
 	formats []format   // a field, since their readers open further files and so cannot refer to the variable
 	named   string     // the format that the caller has named, or ""
 	unread  []File     // of the same log
-	isProbe bool       // see probedRows
 	sample  [][]string // the first rows of the table, for a proposal
 	doubts
-	tasks arrayTasks
 
-	openRecords   map[uint64]*openRecord // by recordKey
-	ended         hashSet                // see noteEnded
-	layout        uint64                 // a hash of the names of the columns
-	layoutsDiffer bool                   // among the files
+	prepare      func() error // makes r.cells those of the mapping; nil without one
+	rowsRead     int64        // of all files
+	spool        spool.Spool
+	exports      []*export // if the rows are stored
+	idsUnordered bool      // they are missing, or do not rise with the submissions
+	order        fileOrder
+	firstUnsplit error // of the rows that have no cells
 
-	cells  []string // the current row
-	err    error    // its first error
-	submit int64    // its submission, after readTimes
+	cells     []string // the current row
+	err       error    // its first error
+	sharesKey bool     // another stored row has its id and submission
+	isRepeat  bool     // another row counts in its place
 
 	firstBadRow     error // of those that were skipped
 	splitByNodeSize bool  // some row has constraints on its pods, but only a total of GPUs
 
 	arrivals              arrivals
 	clocks                clock
-	unitless              [numRoles]bool // a plain number had no stated unit
-	timesOfDay            bool           // a time since the start may be a time of day
-	notSerial, fractional bool           // of some submission
+	timesOfDay            bool // a time since the start may be a time of day
+	notSerial, fractional bool // of some submission
 
 	seen               hashSet // rows
 	repeats            int64   // rows without a number
 	equalWithoutID     int     // jobs that equal one of another file
 	jobs, cpuJobs      int64
-	sumGPUs, sumLength int64 // to recognise a row of totals
 	earliest, latest   int64 // submissions
 	unsorted, mostBack int64
 	firstEnd           int64 // of the records of sacct; otherwise 0
@@ -99,12 +100,16 @@ func (r *reading) fail(field, format string, args ...any) {
 
 // suspect counts the current row as suspicious.
 func (r *reading) suspect(reason string) {
+	if r.isRepeat {
+		return
+	}
 	list := &r.trace.Suspicious
 	i := slices.IndexFunc(*list, func(s Suspicion) bool { return s.Reason == reason })
 	if i < 0 {
 		i, *list = len(*list), append(*list, Suspicion{Reason: reason, FirstLine: r.table.Line()})
 	}
 	(*list)[i].Rows++
+	(*list)[i].FirstLine = min((*list)[i].FirstLine, r.table.Line())
 }
 
 // startTable prepares the table for its first row.
@@ -118,50 +123,83 @@ func (r *reading) startTable() error {
 }
 
 // eachRow calls read for each row of all files, which is in r.cells. read returns nil, a skip or an error.
-func (r *reading) eachRow(read func() error) (err error) {
+func (r *reading) eachRow(read func() error) error {
 	if err := r.startTable(); err != nil {
 		return err
 	}
 	for {
-		r.cells, err = r.table.Next()
-		if r.table.BadWidth {
+		more, err := r.nextRow()
+		switch {
+		case more && err != nil:
 			r.trace.Rows++
-			if err := r.badRow(err); err != nil {
-				return err
+			err = r.badRow(err)
+		case more:
+			if len(r.sample) < sampledRows {
+				r.sample = append(r.sample, lists.Map(r.cells, strings.Clone))
 			}
-			continue
-		}
-		if r.cells == nil && err == nil && len(r.unread) > 0 {
-			if err := r.nextFile(); err != nil {
-				return err
-			}
-			continue
-		}
-		if r.cells == nil || r.isProbe && r.trace.Rows >= probedRows {
+			err = r.readRow(read)
+		case err == nil && len(r.unread) > 0:
+			err = r.nextFile()
+		default:
 			return err
 		}
-		if r.trace.Rows++; r.limit != nil && r.trace.Rows > r.limit.Max() {
-			return r.table.CellError(-1, "rows", "the file has %v", r.limit.Exceeded())
-		}
-		r.err = nil
-		clocks := r.clocks
-		if err = read(); err == nil {
-			continue
-		}
-		if e, ok := err.(headerError); ok {
-			return e.error
-		}
-		if reason, ok := errors.AsType[skip](err); reason == tableread.TotalRow || r.labelledTotal() && !r.hasDate() {
-			r.trace.Rows-- // the rows below keep their numbers
-			r.table.Filler[tableread.TotalRow]++
-		} else if ok {
-			r.countSkipped(reason)
-		} else if err := r.badRow(r.locate(err)); err != nil {
+		if err != nil {
 			return err
-		} else {
-			r.clocks = clocks // a skipped row says nothing about the others
 		}
 	}
+}
+
+// nextRow puts the next row of the table into r.cells. If there is one, the error concerns that row alone.
+func (r *reading) nextRow() (more bool, err error) {
+	r.cells, err = r.table.Next()
+	if r.cells == nil {
+		return r.table.BadWidth, err
+	}
+	r.rowsRead++
+	if r.limit != nil && r.rowsRead > r.limit.Max() {
+		return false, r.table.CellError(-1, "rows", "the file has %v", r.limit.Exceeded())
+	}
+	if r.prepare == nil {
+		return true, nil
+	}
+	err = r.prepare()
+	if e, ok := err.(headerError); ok {
+		return false, e.error
+	}
+	return true, err
+}
+
+// readRow calls read for the current row, and counts the outcome.
+func (r *reading) readRow(read func() error) error {
+	r.trace.Rows++
+	if len(r.cells) == 0 {
+		return r.badRow(r.firstUnsplit)
+	}
+	r.err = nil
+	if r.isRepeat {
+		if r.format.read == nil {
+			_ = read() // only for the sums that a row of totals has
+		}
+		r.repeats++
+		r.trace.Skipped[string(repeatedRecord)]++
+		return nil
+	}
+	clocks := r.clocks
+	err := read()
+	if err == nil {
+		return nil
+	}
+	switch reason, isSkip := errors.AsType[skip](err); {
+	case reason == tableread.TotalRow || r.labelledTotal() && !r.hasDate():
+		r.trace.Rows-- // the rows below keep their numbers
+		r.table.Filler[tableread.TotalRow]++
+	case isSkip:
+		r.trace.Skipped[string(reason)]++
+	default:
+		r.clocks = clocks // a skipped row says nothing about the others
+		return r.badRow(r.locate(err))
+	}
+	return nil
 }
 
 // expectedJobs returns the number of rows if it is known and most rows are jobs, or else 0.
@@ -174,8 +212,12 @@ func (r *reading) expectedJobs() int {
 
 // labelledTotal reports whether the row begins like a row of totals, and follows other rows.
 func (r *reading) labelledTotal() bool {
-	return r.trace.Rows > 1 && (tableread.IsTotal(tableread.First(r.cells)) ||
-		r.bound != nil && r.roles[roleID].column < len(r.cells) && tableread.IsTotal(r.cell(roleID)))
+	return r.trace.Rows > 1 && r.hasTotalLabel()
+}
+
+func (r *reading) hasTotalLabel() bool {
+	return tableread.IsTotal(tableread.First(r.cells)) ||
+		r.bound != nil && r.roles[roleID].column < len(r.cells) && tableread.IsTotal(r.cell(roleID))
 }
 
 // hasDate reports whether the row's submission is a date, which a row of totals lacks.
@@ -187,9 +229,11 @@ func (r *reading) hasDate() bool {
 	return err == nil
 }
 
-// mapRows is eachRow with mapped columns and a new entry per row. A format that rewrites r.cells
-// passes their header.
-func (r *reading) mapRows(header []string, read func(*entry) error) error {
+// mapRows is readRows with mapped columns and a new entry per row.
+func (r *reading) mapRows(read func(*entry) error) error { return r.mapRewritten(nil, nil, read) }
+
+// mapRewritten is mapRows for a format that gives r.cells another header. rewrite may be nil.
+func (r *reading) mapRewritten(header []string, rewrite func() error, read func(*entry) error) error {
 	rewritten := header != nil
 	if !rewritten {
 		header = r.table.Header
@@ -197,11 +241,9 @@ func (r *reading) mapRows(header []string, read func(*entry) error) error {
 	if err := r.bind(header); err != nil {
 		return err
 	}
-	var e entry
-	blank := entry{draft: newDraft(0)}
 	escaped := tableread.Column(header, escapedColumn) >= 0
 	coverageColumn := tableread.Column(header, coverage.Column)
-	err := r.eachRow(func() error {
+	r.prepare = func() error {
 		if isNextFile := r.bound == nil; isNextFile || !rewritten && len(r.cells) > len(r.header) {
 			if !rewritten {
 				header = r.table.Header
@@ -221,14 +263,18 @@ func (r *reading) mapRows(header []string, read func(*entry) error) error {
 		if escaped {
 			unescapeCells(r.cells)
 		}
-		if len(r.sample) < sampledRows {
-			r.sample = append(r.sample, lists.Map(r.cells, strings.Clone))
+		if rewrite == nil {
+			return nil
 		}
+		return r.locate(rewrite())
+	}
+	var e entry
+	blank := entry{draft: newDraft(0)}
+	err := r.readRows(func() error {
 		e = blank
 		e.job.Row = r.trace.Rows - r.repeats
 		return read(&e)
 	})
-	r.emitOpen()
 	r.warnUnused(wordsOf(r.format.signature + " " + r.format.others))
 	return err
 }

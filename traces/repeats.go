@@ -2,12 +2,10 @@ package traces
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
-	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
-	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // repeatedRecord is the reason for a row that an earlier one has stated, as happens where exports overlap.
@@ -18,78 +16,146 @@ func (r *reading) isRepeated(key string, submit int64, facts uint64) bool {
 	return !r.seen.add(rng.ID2(rng.StableID(key, submit), facts))
 }
 
-// repeatsJob is isRepeated for the job of a table. Equal rows without an id are distinct jobs.
-func (r *reading) repeatsJob(j *job) bool {
-	if !r.identifiesJobs && len(r.More) == 0 {
-		return false
+// countEqualWithoutID counts a job that another file has too. Equal rows without an id are distinct jobs.
+func (r *reading) countEqualWithoutID(j *job) {
+	if r.identifiesJobs || len(r.More) == 0 {
+		return
 	}
 	facts := r.withParts(rng.ID2(rng.ID2(uint64(j.Duration), uint64(j.RecordedWait)), rng.StableID(j.Tenant, milliGPUs(j))))
-	if r.identifiesJobs {
-		id := strings.TrimSuffix(j.ID, ".0") // one export may have ids as floats
-		return r.repeatsOtherLayout(id, j) || r.isRepeated(id, j.Submit, facts+r.tasks.equalBefore(r.table, j, facts))
-	}
 	inSomeFile, inThisFile := r.isRepeated("", j.Submit, facts), r.isRepeated(r.table.Name, j.Submit, facts)
 	if inSomeFile && !inThisFile {
 		r.equalWithoutID++
 	}
-	return false
 }
 
-// repeatsOtherLayout compares a job with those of files that have other columns, by the facts that every table has.
-func (r *reading) repeatsOtherLayout(id string, j *job) bool {
-	if !r.layoutsDiffer {
-		return false
-	}
-	key := rng.ID2(rng.StableID(id, j.Submit), rng.ID2(uint64(j.Duration), uint64(milliGPUs(j))))
-	inSomeLayout, inThisLayout := key, rng.ID2(key, r.layout)
-	if r.seen.has(inSomeLayout) && !r.seen.has(inThisLayout) {
-		return true
-	}
-	r.seen.add(inSomeLayout)
-	r.seen.add(inThisLayout)
-	return false
+// A storedRow is one of the rows with the same id and submission.
+type storedRow struct {
+	export   *export
+	packed   string
+	position uint32 // in all files, from 1
+	block    uint32 // the same for adjacent rows
+	isRepeat bool
+
+	facts
+	cells uint64 // a hash, by which equal rows are chosen in any order of the files
 }
 
-// withParts adds to a hash the cells that tell apart the rows with one id.
-func (r *reading) withParts(hash uint64) uint64 {
-	for _, column := range r.partColumns {
-		hash = rng.StableID(r.cells[column], int64(hash))
-	}
-	return hash
-}
+func factsOf(row *storedRow) facts    { return row.facts }
+func layoutOf(row *storedRow) uint64  { return row.layout }
+func exportOf(row *storedRow) *export { return row.export }
 
-// countSkipped counts the current row under a reason. A row that repeats another gets no number of its own, so
-// the later jobs draw as they do without it.
-func (r *reading) countSkipped(reason skip) {
-	keepsNumbers := r.format.name == "sacct" && len(r.More) == 0 // as in the stored runs of releases
-	mayEndLater := r.expectsUpdates() && (reason == unfinished || reason == neverStarted)
-	if mayEndLater && r.olderRecord() != nil {
-		reason = repeatedRecord
+// markRepeats sorts the rows of one id and submission by their content, and marks those that do not count.
+func (r *reading) markRepeats(group []storedRow) []storedRow {
+	if len(group) == 1 {
+		group[0].export.copies = 1
+		return group
 	}
-	if !keepsNumbers && r.identifiesJobs && (reason == repeatedRecord || r.isRepeated(strings.Join(r.cells, "\n"), 0, 0)) {
-		reason = repeatedRecord
-		r.repeats++
-	} else if mayEndLater {
-		r.keepOpen(openRecord{row: r.trace.Rows - r.repeats, reason: reason})
+	numberBlocks(group)
+	rows := make([]*storedRow, len(group))
+	for i := range group {
+		rows[i] = &group[i]
+		r.readFacts(rows[i])
 	}
-	r.trace.Skipped[string(reason)]++
-}
+	slices.SortStableFunc(group, func(a, b storedRow) int {
+		return cmp.Or(cmp.Compare(a.wait, b.wait), cmp.Compare(a.duration, b.duration), cmp.Compare(a.parts, b.parts),
+			cmp.Compare(a.size, b.size), cmp.Compare(a.tenant, b.tenant), cmp.Compare(a.cells, b.cells))
+	})
 
-// ofPart matches the columns that tell apart the tasks of an array, or other rows with one id.
-var ofPart = regexp.MustCompile(`\b(task|array|instance|rank|replica|step|attempt|trial|cluster|namespace|node ?list|hostname)`)
+	for _, part := range groupBy(rows, func(row *storedRow) uint64 { return row.parts }) {
+		// 1. A job that waited or ran when one export was taken has a newer record in the next.
+		markOutdated(part)
 
-// findIdentity decides by which columns a record is repeated. Many jobs can share a name.
-func (r *reading) findIdentity() {
-	if !r.has(roleID) {
-		return
-	}
-	isName := strings.HasSuffix(tableread.Key(r.header[r.roles[roleID].column]), "name")
-	r.identifiesJobs = !isName || r.Columns["id"] != "" || r.format.columns != ""
-	for i, name := range r.header {
-		if i != r.roles[roleID].column && (name == "row" || i == r.roles[roleCluster].column || ofPart.MatchString(inWords(name))) {
-			r.partColumns = append(r.partColumns, i)
+		// 2. Equal records count once, except in an array.
+		for _, same := range groupBy(counting(part), layoutOf) {
+			if isArray(same) {
+				markRepeatedTasks(same)
+				continue
+			}
+			for _, equal := range groupBy(same, factsOf) {
+				countCopies(equal)
+				mark(equal[1:])
+			}
 		}
 	}
-	slices.SortFunc(r.partColumns, func(a, b int) int { return cmp.Compare(r.header[a], r.header[b]) })
-	r.layout = rng.StableID(strings.Join(slices.Sorted(slices.Values(r.header)), "\n"), 0)
+
+	// 3. Files with different columns are compared by the facts that every table has.
+	common := func(row *storedRow) facts { return facts{duration: row.duration, size: row.size} }
+	keepLargest(counting(rows), common, layoutOf)
+	return group
+}
+
+// markOutdated marks the records of attempts that have come further in another record.
+func markOutdated(rows []*storedRow) {
+	if !slices.ContainsFunc(rows, func(row *storedRow) bool { return row.isOpen }) {
+		return
+	}
+	progress := func(row *storedRow) int64 {
+		if row.isOpen {
+			return row.duration
+		}
+		return row.duration + 1
+	}
+	byProgress := func(a, b *storedRow) int { return cmp.Compare(progress(a), progress(b)) }
+	someStarted := rows[0].wait != notStarted
+	for _, attempt := range groupBy(rows, func(row *storedRow) int64 { return row.wait }) {
+		furthest := progress(slices.MaxFunc(attempt, byProgress))
+		for _, row := range attempt {
+			hasStartedSince := someStarted && row.wait == notStarted
+			row.isRepeat = row.isOpen && (hasStartedSince || progress(row) < furthest)
+		}
+	}
+}
+
+// keepLargest keeps, of the rows with one key, those of the source that has most.
+func keepLargest[S comparable](rows []*storedRow, key func(*storedRow) facts, source func(*storedRow) S) {
+	for _, equal := range groupBy(rows, key) {
+		largest := slices.MaxFunc(groupBy(equal, source), func(a, b []*storedRow) int { return len(a) - len(b) })
+		for _, row := range equal {
+			row.isRepeat = source(row) != source(largest[0])
+		}
+	}
+}
+
+// groupBy is lists.GroupBy without a map for a single group, which most calls have.
+func groupBy[K comparable](rows []*storedRow, key func(*storedRow) K) [][]*storedRow {
+	differs := func(row *storedRow) bool { return key(row) != key(rows[0]) }
+	if len(rows) > 0 && !slices.ContainsFunc(rows, differs) {
+		return [][]*storedRow{rows}
+	}
+	return lists.GroupBy(rows, key)
+}
+
+func mark(repeats []*storedRow) {
+	for _, row := range repeats {
+		row.isRepeat = true
+	}
+}
+
+func counting(rows []*storedRow) []*storedRow {
+	return lists.Filter(rows, func(row *storedRow) bool { return !row.isRepeat })
+}
+
+// repeatsSomeJob reports whether a row with a run time is a repeat.
+func (r *reading) repeatsSomeJob() bool {
+	if !r.sharesSomeKey() {
+		return false
+	}
+	for group := range r.groups(r.sortRows()) {
+		if slices.ContainsFunc(group, func(row storedRow) bool { return row.isRepeat && row.duration > 0 }) {
+			return true
+		}
+	}
+	return false
+}
+
+// sharesSomeKey spares most logs the sorting.
+func (r *reading) sharesSomeKey() bool {
+	var keys hashSet
+	for range r.storedRows {
+		submit, id := r.sortKey()
+		if id != "" && !keys.add(rng.StableID(id, submit)) {
+			return true
+		}
+	}
+	return false
 }

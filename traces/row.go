@@ -84,18 +84,14 @@ func (r *reading) readJob(e *entry) error {
 		r.suspect("read as a job, although it is labelled like a row of totals")
 	}
 	r.sumGPUs, r.sumLength = r.sumGPUs+milliGPUs(j), r.sumLength+j.Duration
-	r.noteEnded(e)
-	if r.repeatsJob(j) {
+	if r.isRepeat {
 		return repeatedRecord
 	}
+	r.countEqualWithoutID(j)
 	r.observe(j)
 	if r.limit == nil && !r.identifiesJobs && r.isRepeated(j.ID, j.Submit, uint64(j.Duration)) {
 		r.suspect(repeatedRow)
 	}
-	if r.expectsUpdates() {
-		return r.emitNewest(e)
-	}
-	r.suspectJoinedExports(e)
 	r.emit(j)
 	return nil
 }
@@ -120,7 +116,6 @@ func (r *reading) validate(e *entry) error {
 // readTimes sets the submission, duration, recorded wait and requested time.
 func (r *reading) readTimes(e *entry) {
 	submit := r.instant(roleSubmit, absent)
-	r.submit = submit
 	start := r.instant(roleStart, submit)
 	e.end = r.instant(roleEnd, max(submit, start))
 	length, wait := r.length(roleDuration), r.length(roleWait)

@@ -59,10 +59,10 @@ type sacct struct {
 
 func readSacct(r *reading) error {
 	slurm.RestoreSacctRows(r.table)
-	return readRecords(r, r.table.Header, func() error { return nil })
+	return readRecords(r, r.table.Header, nil)
 }
 
-// readRecords reads rows that prepare has brought into the form of sacct -P.
+// readRecords reads rows that prepare, unless it is nil, has brought into the form of sacct -P.
 func readRecords(r *reading, header []string, prepare func() error) error {
 	s := &sacct{reading: r, user: tableread.Column(header, "User"),
 		requested: tableread.Column(header, "ReqTRES"), submitLine: tableread.Column(header, "SubmitLine"),
@@ -72,14 +72,10 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 		singletons: map[uint64]string{}, arrayHolds: map[uint64]int64{}, unmodelled: map[string]int{},
 		interrupted: map[string]*entry{}, components: map[string]*entry{}, gpuTypes: map[string]bool{},
 		running: runningWork{byKey: map[string]float64{}}}
-	err := r.mapRows(header, func(e *entry) error {
-		if err := prepare(); err != nil {
-			return err
-		}
+	err := r.mapRewritten(header, prepare, func(e *entry) error {
 		if err := s.record(e); err != nil {
 			return err
 		}
-		r.replaceOlder(&e.job)
 		return s.attempt(e)
 	})
 	for _, e := range byRow(s.interrupted) {
@@ -162,7 +158,8 @@ func (s *sacct) record(e *entry) error {
 		s.err = s.put(e, slots["tenant"], s.optional(s.user))
 	}
 	e.key = s.cell(roleCluster) + "/" + id
-	if s.err == nil && s.isRepeated(e.key, e.job.Submit, uint64(e.end^e.job.Duration)) {
+	mayRepeat := s.exports == nil || s.sharesKey
+	if s.err == nil && mayRepeat && s.isRepeated(e.key, e.job.Submit, uint64(e.end^e.job.Duration)) {
 		return repeatedRecord
 	}
 	s.countEnded(e, tres.GPUs)

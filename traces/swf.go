@@ -42,13 +42,16 @@ func readSWF(r *reading) error {
 	if standard := strings.Fields(swfHeader); !slices.Equal(r.table.Header[:len(standard)], standard) {
 		return r.table.HeaderError(-1, "", "expected the fields of SWF in their standard order")
 	}
-	return r.mapRows(nil, func(e *entry) error {
-		c := r.cells
-		for i, s := range c {
+	blankUnknown := func() error {
+		for i, s := range r.cells {
 			if strings.HasPrefix(s, "-1") && (len(s) == 2 || strings.TrimRight(s, "0") == "-1.") {
-				c[i] = ""
+				r.cells[i] = ""
 			}
 		}
+		return nil
+	}
+	return r.mapRewritten(nil, blankUnknown, func(e *entry) error {
+		c := r.cells
 		allocated := c[swfProcessors] != "" && c[swfProcessors] != "0"
 		if !allocated {
 			c[swfProcessors] = c[swfRequested]

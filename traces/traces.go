@@ -66,6 +66,10 @@ type Options struct {
 	// More are further files of the same log, in any order. They must have its format.
 	More []File
 
+	// SortRows numbers the rows by submission and id, so that their order in the file changes no result. It is
+	// implied for several files, and for a table that repeats a job. Scan applies it only to the records of sacct.
+	SortRows bool
+
 	labelOptions // only a scenario can set them
 	proposalOptions
 }
@@ -104,6 +108,7 @@ type Trace struct {
 	Rows       int64
 	Skipped    map[string]int64 // by reason
 	Suspicious []Suspicion
+	Reordered  bool // sorting has given some rows other numbers; see Options.SortRows
 
 	Origin      int64 // the file's time, in ns, that became time 0; for dates, since 1970
 	ClusterGPUs int64 // of the recorded cluster; 0 if the file does not say
@@ -204,7 +209,7 @@ func Scan(r io.Reader, name, format string, o Options, each func(*workloads.Job)
 }
 
 func newReading(o Options, rows *limits.Limit) *reading {
-	return &reading{context: newContext(o.withDefaults()), limit: rows, earliest: math.MaxInt64,
+	return &reading{context: newContext(o.withDefaults()), mapping: unmapped(), limit: rows, earliest: math.MaxInt64,
 		trace: &Trace{Skipped: map[string]int64{}}}
 }
 
@@ -217,7 +222,9 @@ func (r *reading) scan(in io.Reader, name, format string, each func(*job)) (*Tra
 	}
 	r.trace.Source, r.each = name, each
 	r.formats, r.named = formats, strings.TrimPrefix(format, "auto")
-	files := r.inLogOrder(append([]File{{name, in}}, r.More...))
+	files := append([]File{{name, in}}, r.More...)
+	slices.SortStableFunc(files, func(a, b File) int { return cmp.Compare(a.Name, b.Name) })
+	defer r.spool.Close()
 	r.unread = files[1:]
 	src, err := tableread.Open(files[0].Content, files[0].Name, limits.InputBytes)
 	if err == nil {

@@ -163,6 +163,9 @@ func identify(f *file.File, c *sim.Config, cluster *clusters.Cluster, reference 
 		id.Logged, id.Hardware.Calibrate = f.Workload.Logged, nil
 	}
 	id.addWorkload(&f.Workload, &f.Scale, log.SHA256)
+	if id.Trace != nil {
+		id.Trace.SortRows = log.Reordered // a sorted log has the same jobs either way
+	}
 	return id
 }
 

@@ -125,6 +125,6 @@ func (f *readFlags) withLogs(cmd *cobra.Command, paths []string, use func(first 
 		defer in.Close()
 		files = append(files, traces.File{Name: path, Content: in})
 	}
-	o.More = files[1:]
+	o.More, o.SortRows = files[1:], true
 	return use(files[0], o)
 }

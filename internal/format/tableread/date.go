@@ -39,8 +39,14 @@ var productDates = []struct {
 // Date parses a date with an optional time. Without an offset, zoned is false and t is the wall
 // clock in UTC. The error has no position.
 func (r *Reader) Date(s string) (t time.Time, zoned bool, err error) {
-	if t, zoned, ok := isoDate(s); ok {
+	if t, zoned, ok := r.isoDate(s); ok {
 		return t, zoned, nil
+	}
+	if day, clock, _ := strings.Cut(s, " "); len(clock) == len("15:04") || len(clock) == len(time.TimeOnly) {
+		// The usual form of a spreadsheet needs its day parsed only once.
+		if since, ok := sinceMidnight(clock + ":00"); ok && r.isDay(day) {
+			return r.lastMidnight.Add(since), false, nil
+		}
 	}
 	if t, err := time.Parse(time.ANSIC, s); err == nil {
 		return t, false, nil
@@ -70,6 +76,22 @@ func (r *Reader) Date(s string) (t time.Time, zoned bool, err error) {
 		}
 	}
 	return t, false, ErrNoDate
+}
+
+// isDay reports whether s is a date of three numbers, which then is the lastDay.
+func (r *Reader) isDay(s string) bool {
+	if s == r.lastDay {
+		return s != ""
+	}
+	day, err := r.yearFirst(s)
+	if err != nil {
+		return false
+	}
+	midnight, err := time.Parse(dayLayouts[0], day)
+	if err == nil {
+		r.lastDay, r.lastMidnight = s, midnight
+	}
+	return err == nil
 }
 
 // ZoneError is the error of DateIn for the abbreviation of an unknown zone. The caller adds the remedy.
@@ -124,11 +146,16 @@ func IsSerial(s string) bool {
 	return len(whole) == 5 && whole >= "36526" && whole < "54789"
 }
 
-// isoDate uses the fast path that package time has for RFC 3339.
-func isoDate(s string) (t time.Time, zoned, ok bool) {
+// isoDate uses the fast path that package time has for RFC 3339. Most dates are on the day of the one before.
+func (r *Reader) isoDate(s string) (t time.Time, zoned, ok bool) {
 	const day, whole = len(time.DateOnly), len(time.DateTime)
 	if len(s) < whole || s[4] != '-' || s[day] != ' ' && s[day] != 'T' {
 		return t, false, false
+	}
+	if len(s) == whole && s[:day] == r.lastDay {
+		if since, ok := sinceMidnight(s[day+1:]); ok {
+			return r.lastMidnight.Add(since), false, true
+		}
 	}
 	b := append(make([]byte, 0, 40), s...)
 	b[day] = 'T'
@@ -136,7 +163,25 @@ func isoDate(s string) (t time.Time, zoned, ok bool) {
 		b = append(b, 'Z')
 	}
 	ok = t.UnmarshalText(b) == nil
+	if ok && len(s) == whole {
+		since, isClock := sinceMidnight(s[day+1:])
+		if isClock {
+			r.lastDay, r.lastMidnight = s[:day], t.Add(-since)
+		}
+	}
 	return t, zoned, ok
+}
+
+// sinceMidnight reads eight bytes of the form 15:04:05.
+func sinceMidnight(s string) (since time.Duration, ok bool) {
+	for i, limit := range [...]byte{24, 60, 60} {
+		tens, ones := s[3*i]-'0', s[3*i+1]-'0'
+		if tens > 9 || ones > 9 || 10*tens+ones >= limit {
+			return 0, false
+		}
+		since = 60*since + time.Duration(10*tens+ones)
+	}
+	return since * time.Second, s[2] == ':' && s[5] == ':'
 }
 
 // yearFirst rewrites a date of three numbers as year-month-day.
@@ -148,7 +193,7 @@ func (r *Reader) yearFirst(day string) (string, error) {
 		return m[1] + "-" + m[3] + "-" + m[4], nil
 	}
 	if n.DateOrder == "" {
-		r.search(func(cell string) bool { n.DateOrder = orderOf(cell); return n.DateOrder != "" })
+		n.DateOrder = r.settle(whichOrder)
 	}
 	switch own := orderOf(day); {
 	case n.DateOrder == "":

@@ -93,7 +93,7 @@ func (r *Reader) splitPlain(line int, to *row) bool {
 		cells, at = append(cells, strings.TrimSpace(text[from:from+n])), append(at, position{line, from + 1})
 		from += n + 1
 	}
-	*to = row{line, cells, at, utf8.ValidString(text)}
+	*to = row{line: line, cells: cells, at: at, clean: utf8.ValidString(text)}
 	r.Discard(end + 1)
 	return true
 }
@@ -152,7 +152,7 @@ func (s *Source) Words(header []string) *Reader {
 				cells, at = append(cells, text[from:i]), append(at, position{line, from + 1})
 			}
 		}
-		*to = row{line, cells, at, utf8.ValidString(text)}
+		*to = row{line: line, cells: cells, at: at, clean: utf8.ValidString(text)}
 		return nil
 	}
 	return r

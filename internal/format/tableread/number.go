@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 )
@@ -17,16 +16,72 @@ type Notation struct {
 	DateOrder string // DayFirst or MonthFirst; "" until it is known
 
 	pointMayGroup bool // 1.234 may mean 1234
+
+	shown [len(proofs)]*string // by question, once the packed rows were searched
 }
 
 // The orders of day and month in a date that ends in its year.
 const DayFirst, MonthFirst = "day-first", "month-first"
 
-// search shows find the numbers and dates from the current row on, until it returns true.
-func (r *Reader) search(find func(cell string) bool) {
+// A question is a part of the notation that one cell may leave open and another prove.
+type question int
+
+const (
+	whichOrder question = iota
+	whichMark
+)
+
+// proofs return the answer that a cell proves, or "".
+var proofs = [...]func(cell string) string{
+	whichOrder: orderOf,
+	whichMark:  func(cell string) string { return strings.Trim(string(rune(markOf(cell))), "\x00") },
+}
+
+// settle returns the answer that the table shows, or else the one on which the others of its Set agree, or "".
+func (r *Reader) settle(q question) string {
+	answer := r.search(q)
+	if answer != "" || r.set == nil {
+		return answer
+	}
+	for _, other := range r.set.tables {
+		if q == whichMark && other.comma != r.comma { // the mark goes with the separator
+			continue
+		}
+		shown := other.search(q)
+		if shown != "" && answer != "" && shown != answer {
+			return ""
+		}
+		answer = cmp.Or(answer, shown)
+	}
+	return answer
+}
+
+// search returns the first answer among the numbers and dates that Peek shows, or "".
+func (r *Reader) search(q question) (answer string) {
+	if known := r.Notation.shown[q]; known != nil {
+		return *known
+	}
 	r.Peek(func(cells []string) bool {
-		return !slices.ContainsFunc(r.Notation.Columns, func(i int) bool { return i < len(cells) && find(cells[i]) })
+		for _, i := range r.Notation.Columns {
+			if answer == "" && i < len(cells) {
+				answer = proofs[q](cells[i])
+			}
+		}
+		return answer == ""
 	})
+	if r.packed != nil {
+		r.Notation.shown[q] = &answer
+	}
+	return answer
+}
+
+// IsUnambiguous reports whether a point in time can be read without a search of other rows.
+func (r *Reader) IsUnambiguous(cell string) bool {
+	if eitherMark(cell) {
+		return r.comma == ',' && IsNumber(cell)
+	}
+	isYearFirst := len(cell) > 4 && Digits(cell[:4])
+	return isYearFirst || IsNumber(cell)
 }
 
 // Digits reports whether s is one or more decimal digits.
@@ -97,7 +152,9 @@ func (r *Reader) Number(s string) (string, error) {
 func (r *Reader) ambiguousNumber(s string) (string, error) {
 	n, at := &r.Notation, len(s)-4
 	if n.Decimal == 0 && (s[at] == ',' || n.pointMayGroup || r.comma == '\t') {
-		r.search(func(cell string) bool { n.Decimal = markOf(cell); return n.Decimal != 0 })
+		if mark := r.settle(whichMark); mark != "" {
+			n.Decimal = mark[0]
+		}
 	}
 	if n.Decimal == 0 && s[at] == '.' && !n.pointMayGroup {
 		n.Decimal = '.'

@@ -5,9 +5,11 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"iter"
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf8"
 
@@ -35,6 +37,11 @@ type Reader struct {
 	Filler map[string]int64
 	// BadWidth is whether the last error of Next was a row of another width, after which it can go on.
 	BadWidth bool
+	// RepeatedHeaders counts the headers of joined files so far.
+	RepeatedHeaders int
+
+	set    *Set             // nil until the table is added to one
+	packed iter.Seq[string] // its rows then
 
 	read      func(*row) error // io.EOF at the end
 	header    row
@@ -46,6 +53,9 @@ type Reader struct {
 	ragged    bool // short rows are complete
 	recoded   bool
 	quoted    bool // the header has quotes
+
+	lastDay      string // see isoDate
+	lastMidnight time.Time
 }
 
 // row is cells with their positions. Without positions, a cell's column is its number.
@@ -54,6 +64,8 @@ type row struct {
 	cells []string
 	at    []position
 	clean bool // the cells are known to be trimmed UTF-8
+
+	packedAt string // at, as Pack has written it
 }
 
 type position struct{ line, column int }
@@ -165,6 +177,10 @@ const maxAhead = 200_000
 
 // Peek shows the current and following rows to more, until it returns false. Rows may be short.
 func (r *Reader) Peek(more func(cells []string) bool) {
+	if r.packed != nil {
+		r.peekPacked(more)
+		return
+	}
 	if r.row.cells != nil && !more(r.row.cells) {
 		return
 	}
@@ -228,6 +244,7 @@ func (r *Reader) filler(cells []string) string {
 	case len(cells) != len(r.Header) && !r.ragged && (IsTotal(first) || rowCount.MatchString(first)):
 		return TotalRow
 	case len(cells) > 1 && len(r.Header) > 1 && slices.Equal(cells[1:], r.Header[1:]):
+		r.RepeatedHeaders++
 		return "repeated header" // of joined files; the first cell may have a byte order mark
 	}
 	return ""
@@ -302,6 +319,7 @@ func (r *Reader) HeaderError(column int, field, format string, args ...any) erro
 }
 
 func (r *Reader) errorIn(in *row, column int, field, msg string) error {
+	in.unpackPositions()
 	at := position{in.line, 1}
 	if in.at == nil {
 		at.column = max(1, column+1)

@@ -88,6 +88,8 @@ type Trace struct {
 	GPUJobsOnly bool `yaml:"gpuJobsOnly" json:",omitzero"`
 	// leaves out and counts the rows of a table that would be errors
 	SkipBadRows bool `yaml:"skipBadRows" json:",omitzero"`
+	// numbers the rows by submission and id
+	SortRows bool `yaml:"sortRows" json:",omitzero"`
 }
 
 // TraceFile is one file of a log.
@@ -540,7 +542,7 @@ type JobChanges struct {
 func (t *Trace) Options() (o traces.Options, err error) {
 	o = traces.Options{ArrivalsOnly: t.ArrivalsOnly, Duration: int64(t.Duration), Columns: t.Columns,
 		Sheet: t.Sheet, DateOrder: t.DateOrder, Decimal: t.Decimal, Arrivals: t.Arrivals, GPUJobsOnly: t.GPUJobsOnly,
-		SkipBadRows: t.SkipBadRows}
+		SkipBadRows: t.SkipBadRows, SortRows: t.SortRows}
 	if t.Timezone == "" {
 		return o, nil
 	}

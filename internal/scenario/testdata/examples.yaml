@@ -282,6 +282,7 @@ workload:
     arrivals: synthetic:poisson:30/h
     gpuJobsOnly: true
     skipBadRows: true
+    sortRows: true
 ---
 workload:
   jobs:

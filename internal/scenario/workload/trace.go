@@ -59,6 +59,8 @@ type Log struct {
 	Start   time.Time // the date of time 0; zero unless the log has dates and keeps its pace
 	Budgets []workloads.Budget
 
+	Reordered bool // as in traces.Trace
+
 	Covers coverage.Coverage
 	// BeginsLate says that the log is complete only from after its time 0. Its first jobs are then carried ones.
 	BeginsLate bool
@@ -96,6 +98,7 @@ func traceJobs(spec Spec, warm bool, cache *Traces, on Platform, files *stage.Fi
 	*labels.WantsMeasuredOn(&options) = spec.HasSpeeds
 	if t := loadTrace(p, given, format, options, cache, files, r); t != nil {
 		log.Format, log.SHA256, log.Budgets, log.firstRuns = t.Format, t.checksums(), t.Budgets, t.FirstRuns
+		log.Reordered = t.Reordered
 		log.Covers, log.BeginsLate = t.Coverage(), keepToCoverage(t, spec.Workload.CompleteFrom, r)
 		log.Start = alignClocks(t, spec, options.Location, r)
 		r.Assumptions = append(r.Assumptions, t.assumptions...)
