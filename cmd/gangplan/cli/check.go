@@ -80,12 +80,12 @@ func (f *checkFlags) checkArguments(cmd *cobra.Command, args []string) error {
 		return errors.New("check: --protect needs --by outcome, or --before and --after")
 	case ofReview == "":
 		return exactly(1, "the folder of the corpus")(cmd, args)
-	case len(args) > 0:
+	case len(args) > 0 && (f.review.start.trace == "" || isFolder(args[0])):
 		return fmt.Errorf("check: --%s is for manifests and takes no corpus such as %s: expected %s", ofReview, args[0], reviewUsage)
 	case f.options.Update || f.options.Scenarios != nil || f.by == "metrics":
 		return errors.New("check: --update, --scenario and --by metrics are for a corpus: --before and --after need no baseline")
 	}
-	return nil
+	return inputArgument(nil, &f.review.start)(cmd, args) // as after --trace *.csv
 }
 
 func (f *checkFlags) run(cmd *cobra.Command, args []string) (err error) {
@@ -98,7 +98,7 @@ func (f *checkFlags) run(cmd *cobra.Command, args []string) (err error) {
 	bar := progress.New(cmd.ErrOrStderr(), "runs")
 	f.options.Progress = func(done, all int) { bar.Set(done, all, 0) }
 	var g *gate.Report
-	if len(args) == 0 {
+	if f.review.firstGiven() != "" {
 		g, err = f.review.run(cmd, f.options)
 	} else {
 		g, err = check.Run(cmd.Context(), args[0], f.options)

@@ -56,6 +56,10 @@ func TestTheHintLeavesOpenWhatTheLogDoesNotShow(t *testing.T) {
 }
 
 func TestEveryCommandTakesSeveralFiles(t *testing.T) {
+	manifests, err := os.ReadFile("../../../docs/examples/gang.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
 	t.Chdir(t.TempDir())
 	if err := os.Mkdir("logs", 0o700); err != nil {
 		t.Fatal(err)
@@ -76,8 +80,15 @@ func TestEveryCommandTakesSeveralFiles(t *testing.T) {
 			}
 		}
 	}
-	if out := either(t, words("trace convert logs --out all.csv")...); !strings.Contains(out, "77 of 77 jobs") {
-		t.Error(out)
+	write(t, "old.yaml", string(manifests))
+	for line, want := range map[string]string{
+		"trace convert logs --out all.csv": "77 of 77 jobs",
+		"trace inspect logs":               "b.csv",
+		"check --before old.yaml --after old.yaml --nodes 2x8 -o json --trace logs/a.csv logs/b.csv": `"jobs": 77`,
+	} {
+		if out := either(t, words(line)...); !strings.Contains(out, want) {
+			t.Errorf("%s:\n%s", line, out)
+		}
 	}
 }
 

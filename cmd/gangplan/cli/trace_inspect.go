@@ -85,10 +85,12 @@ FILE may be - for standard input. The jobs are not kept in memory, so --max-jobs
 			if err != nil {
 				return f.withHint(cmd, logs, nodes, err)
 			}
+			summary := inspector.Summary(t)
+			summary.More = logs[1:]
 			if format == "json" {
-				return tableprint.WriteJSON(cmd.OutOrStdout(), inspector.Summary(t))
+				return tableprint.WriteJSON(cmd.OutOrStdout(), summary)
 			}
-			return inspector.Summary(t).WriteTable(cmd.OutOrStdout())
+			return summary.WriteTable(cmd.OutOrStdout())
 		},
 	}
 	f.add(cmd.Flags())

@@ -28,7 +28,8 @@ func (s *Files) WriteAnonymous(dir string) (notes []string, err error) {
 		}
 		files = append(files, staging.File{Name: anonymousName(f.path, i), Data: data})
 	}
-	for _, path := range s.logs { // Start allows at most one
+	var joined []byte
+	for _, path := range s.logs {
 		err := tableread.WithFile(path, func(src *tableread.Source) error {
 			log, err := slurm.CleanSacct(src, &a)
 			if err != nil {
@@ -39,12 +40,15 @@ func (s *Files) WriteAnonymous(dir string) (notes []string, err error) {
 				covers.Add(droppedRows(log.Dropped))
 				notes = append(notes, droppedRows(log.Dropped).Note().Text)
 			}
-			files = append(files, staging.File{Name: logFile, Data: logText(covers, strings.Join(log.Header, "|"), log.Rows)})
+			joined = append(joined, logText(covers, strings.Join(log.Header, "|"), log.Rows)...)
 			return err
 		})
 		if err != nil {
 			return nil, fmt.Errorf("--anonymize: %w", err)
 		}
+	}
+	if joined != nil {
+		files = append(files, staging.File{Name: logFile, Data: joined})
 	}
 	return notes, staging.WriteListed(dir, files)
 }

@@ -32,7 +32,7 @@ func (m *ruleImport) nodeChoice(log *importedLog) {
 	if m.out.Topology.Plugin != "" {
 		return // the plugin chooses
 	}
-	runs := m.placedRuns(log.path)
+	runs := m.placedRuns(log.paths)
 	slices.SortStableFunc(runs, func(a, b placedRun) int { return a.start.Compare(b.start) })
 	byEnd := slices.SortedStableFunc(slices.Values(runs), func(a, b placedRun) int { return a.end.Compare(b.end) })
 	nodes, inPartition := m.cluster.Nodes, m.partitionMembers()
@@ -105,12 +105,13 @@ func (m *ruleImport) partitionMembers() map[string]map[string]bool {
 }
 
 // placedRuns returns no runs for a log that lacks the columns, which then shows no rule.
-func (m *ruleImport) placedRuns(log string) (runs []placedRun) {
+func (m *ruleImport) placedRuns(log []string) (runs []placedRun) {
 	index := map[string]int{}
 	for i := range m.cluster.Nodes {
 		index[m.cluster.Nodes[i].Name] = i
 	}
-	err := eachRecord(log, []string{"Start", "End", "AllocTRES", "NodeList"}, func(cell func(string) string) {
+	needed, further := []string{"Start", "End", "AllocTRES", "NodeList"}, []string{"JobID", "Elapsed", "ReqTRES", "Partition"}
+	err := eachAttempt(log, needed, further, func(cell func(string) string) {
 		start, end, started := recordedPeriod(cell)
 		got, badTRES := slurm.ParseTRES(cell("AllocTRES"))
 		hosts, badHosts := slurm.Hosts(cell("NodeList"))

@@ -1,7 +1,6 @@
 package slurm
 
 import (
-	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -10,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	format "github.com/gangplan/gangplan/internal/format/slurm"
-	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/scenario/slurm"
 	"github.com/gangplan/gangplan/sim"
@@ -19,7 +17,7 @@ import (
 
 // importedLog is the output of sacct, as a scenario has read it.
 type importedLog struct {
-	path   string
+	paths  []string
 	jobs   *sim.Config
 	origin time.Time // the date of time 0; zero if it is unknown
 	covers coverage.Coverage
@@ -94,54 +92,4 @@ func (l *importedLog) unrecordedTypes(rules *format.Rules, nodes []format.Node) 
 	}
 	return []coverage.Hole{{Lacks: coverage.GPUs, Detail: "the GPUs that jobs held on " + text.Few(names, 3) +
 		", since AccountingStorageTRES has neither their type nor gres/gpu"}}
-}
-
-// eachRecord reads the output of sacct -P, and fails unless that has the needed columns. A cell of any other
-// column may be empty.
-func eachRecord(log string, needed []string, read func(cell func(column string) string)) error {
-	return tableread.WithFile(log, func(src *tableread.Source) error {
-		table, err := format.OpenSacct(src)
-		if err != nil {
-			return err
-		}
-		for _, column := range needed {
-			if tableread.Column(table.Header, column) < 0 {
-				return errors.New("no column " + column)
-			}
-		}
-		var row []string
-		positions := map[string]int{}
-		cell := func(column string) string {
-			at, known := positions[column]
-			if !known {
-				at = tableread.Column(table.Header, column)
-				positions[column] = at
-			}
-			if at < 0 {
-				return ""
-			}
-			return row[at]
-		}
-		for {
-			row, err = table.Next()
-			if row == nil {
-				return err
-			}
-			read(cell)
-		}
-	})
-}
-
-// recordedPeriod returns when an attempt started and ended, or until when it has run so far.
-func recordedPeriod(cell func(column string) string) (start, end time.Time, started bool) {
-	start, err := parseDate(cell("Start"))
-	if err != nil {
-		return start, end, false
-	}
-	end, err = parseDate(cell("End"))
-	if err != nil {
-		elapsed, _ := format.ParseTimeSpan(cell("Elapsed")) // without it the attempt counts for nothing
-		end = start.Add(time.Duration(seconds(elapsed)))
-	}
-	return start, end, true
 }

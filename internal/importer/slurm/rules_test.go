@@ -25,7 +25,7 @@ func convert(t *testing.T, log string, files ...string) (string, []string) {
 		}
 	}
 	cluster := &slurm.Cluster{Nodes: []slurm.Node{{Name: "g1"}, {Name: "g2"}, {Name: "g3"}, {Name: "g4"}}}
-	out, all, err := importRules(&rules, cluster, &importedLog{path: log, jobs: &sim.Config{}, origin: origin})
+	out, all, err := importRules(&rules, cluster, &importedLog{paths: []string{log}, jobs: &sim.Config{}, origin: origin})
 	if err != nil {
 		t.Fatal(err)
 	}

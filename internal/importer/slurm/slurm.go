@@ -189,13 +189,10 @@ func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
 	}
 	var c quickstart.Changes
 	c.Set(s.path, "cluster", string(cluster))
-	switch len(s.logs) {
-	case 0:
+	if s.logs == nil {
 		c.SetHoles(noLog)
-	case 1:
+	} else {
 		c.SetTrace(s.logs, dir)
-	default:
-		return nil, fmt.Errorf("%s: expected one output of sacct: keep one, or join those of sacct -P with cat", text.List(s.logs))
 	}
 	if s.others != nil {
 		s.Notes = append(s.Notes, notice.Warning("unused-files", "files that were not used: %s", text.Few(s.others, 5)))

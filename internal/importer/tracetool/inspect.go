@@ -18,6 +18,7 @@ import (
 // Summary describes a trace. Rows is Jobs plus all Skipped.
 type Summary struct {
 	File     string           `json:"file"`
+	More     []string         `json:"more_files,omitempty"`
 	Format   string           `json:"format"`
 	Rows     int64            `json:"rows"`
 	Jobs     int64            `json:"jobs"`

@@ -16,7 +16,8 @@ func count(n int64) string { return text.Number(float64(n), 0) }
 // WriteTable writes the summary for a terminal.
 func (s *Summary) WriteTable(w io.Writer) error {
 	p := &tableprint.Printer{W: w}
-	p.Heading(s.File)
+	const shownFiles = 3
+	p.Heading(text.Few(append([]string{s.File}, s.More...), shownFiles))
 	p.Columns(s.totals())
 	p.Printf("\n")
 	var times [][]string

@@ -1,0 +1,47 @@
+package slurm
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+)
+
+func TestOverlappingOutputsOfSacctAreOneLog(t *testing.T) {
+	const header = "JobID|Submit|Start|AllocTRES|State|End|Elapsed\n"
+	const began = "|2026-03-01T08:00:00|2026-03-01T08:00:00|node=1,gres/gpu=1|"
+	const ended, running = began + "COMPLETED|2026-03-01T10:00:00|02:00:00\n", began + "RUNNING|Unknown|01:00:00\n"
+	dir, anonymous := t.TempDir(), filepath.Join(t.TempDir(), "dump")
+	for name, text := range map[string]string{
+		"slurm.conf":  "NodeName=n1 CPUs=64 RealMemory=999999 Gres=gpu:8\n",
+		"sacct-1.txt": header + "10" + running + "9" + ended + "8" + ended,
+		"sacct-2.txt": header + "9" + ended + "10" + ended,
+	} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	check := func(dir string) *Files {
+		files, err := Read(dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		start, err := files.Start(dir, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		err = eachAttempt(files.logs, []string{"JobID", "State"}, nil, func(cell func(string) string) {
+			got = append(got, cell("JobID")+" "+cell("State"))
+		})
+		want := []string{"8 COMPLETED", "9 COMPLETED", "10 COMPLETED"}
+		if err != nil || !slices.Equal(got, want) || start.Config.NumJobs() != len(want) {
+			t.Errorf("%s: %d jobs, attempts %q, error %v", dir, start.Config.NumJobs(), got, err)
+		}
+		return files
+	}
+	if _, err := check(dir).WriteAnonymous(anonymous); err != nil {
+		t.Fatal(err)
+	}
+	check(anonymous)
+}
