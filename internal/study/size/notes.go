@@ -91,7 +91,8 @@ func (f *PolicyResult) recordNotes(q *Question) (notes notice.List) {
 		notes.Add(notice.Doubt(overriddenRecord, "The record is taken to be that of the scenario with your changes, so the corrected waits "+
 			"show no effect of them.").WithRemedy(". ", "For a what-if, first write the unchanged scenario with backtest --out"))
 	}
-	if f.unconfirmed {
+	simulationMeets := f.Answer != nil || f.Mix != nil || f.buysOffer()
+	if f.unconfirmed && simulationMeets {
 		notes.Add(notice.Doubt(notice.Unconfirmed, "Only the simulation meets the target there, and the record does not confirm it."))
 	}
 	return append(notes, f.Record.Note())

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // resultOf makes a search from its points for 1, 2, 3... nodes. In simulated and corrected, y meets the targets.
@@ -65,6 +66,15 @@ func TestAnOutlookPricesWhatItAdds(t *testing.T) {
 		o := a.Outlook()
 		if o.Needed != 16 || *o.Cost != want || a.Policies[0].Notes.Has(notice.Unconfirmed) {
 			t.Errorf("%s: %+v", more, o)
+		}
+	}
+}
+
+func TestOnlyAnAnswerIsCalledUnconfirmed(t *testing.T) {
+	for _, answer := range [][]string{nil, {"2"}} {
+		f := &PolicyResult{Answer: answer, Record: &record.Record{Match: record.Good}, unconfirmed: true}
+		if got := f.recordNotes(&Question{}); got.Has(notice.Unconfirmed) != (answer != nil) {
+			t.Errorf("%v: %v", answer, got)
 		}
 	}
 }
