@@ -24,8 +24,8 @@ import (
 
 // checkJobs checks every job by itself and against the cluster and the queues. It returns the
 // ClusterQueues, with OutsideKueue if a job needs it.
-func checkJobs(list jobList, spec Spec, cluster *clusters.Cluster, queues quotas.Queues, r *stage.Report) []quota.Queue {
-	c := &jobChecker{report: r, cluster: cluster.Cluster, spec: spec, tree: queues,
+func checkJobs(list jobList, isLog bool, spec Spec, cluster *clusters.Cluster, queues quotas.Queues, r *stage.Report) []quota.Queue {
+	c := &jobChecker{report: r, cluster: cluster.Cluster, spec: spec, tree: queues, isLog: isLog,
 		nodes: clusters.NodeIndex(cluster.Cluster), queues: map[string]bool{}, ignored: map[string]bool{}, models: map[string]bool{}}
 	for _, q := range queues.Queues {
 		c.queues[q.Name] = true
@@ -79,6 +79,7 @@ type jobChecker struct {
 	cluster *topology.Cluster
 	spec    Spec
 	tree    quotas.Queues
+	isLog   bool // the jobs are those of the trace
 
 	jobs          *joblist.List
 	first         int // the first job with the template that is being checked
@@ -232,7 +233,7 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 			c.ignored["queue "+j.Queue] = true
 			c.unknownQueues = append(c.unknownQueues, j.Queue)
 		}
-		if c.spec.Workload.Jobs == nil { // listed jobs are hashed as they are
+		if c.isLog || c.spec.Workload.Jobs == nil { // listed jobs are hashed as they are
 			j.RecordedQueue = cmp.Or(j.Queue, j.RecordedQueue)
 		}
 		j.Queue = file.DefaultQueue

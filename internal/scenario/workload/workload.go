@@ -195,26 +195,27 @@ func (w *Workload) Redraw(seed uint64, edit func(*joblist.List), r *stage.Report
 // It returns the queues, to which the jobs may have added OutsideKueue.
 func complete(list jobList, isBase bool, selected []int, spec Spec, on Platform, seed uint64, fitter *modelFitter, r *stage.Report) []quota.Queue {
 	jobs, queues := list.jobs, on.Queues
+	isLog := isBase && spec.Workload.Trace != nil
 	if !limitPods(jobs, r) || isBase && !scaleLoad(jobs, spec, r) {
 		return queues.Queues
 	}
 	separatePods(jobs, on.Cluster)
-	markMeasured(jobs, isBase && spec.Workload.Trace != nil, on.Speeds, r)
+	markMeasured(jobs, isLog, on.Speeds, r)
 	applyRules(jobs, spec.Workload.Rules, selected, on.Cluster, on.Failures, fitter, r)
 	assignModels(jobs, spec.Workload.Models, seed, fitter, r)
 	fitter.onGPUs(jobs, r)
-	if isBase && spec.Workload.Trace != nil && spec.Workload.Logged != nil && on.Fabric != nil {
+	if isLog && spec.Workload.Logged != nil && on.Fabric != nil {
 		markLogged(jobs)
 	}
 	if on.Fabric != nil {
 		checkReplicas(jobs, r)
 	}
-	queues.Queues = checkJobs(list, spec, on.Cluster, queues, r)
+	queues.Queues = checkJobs(list, isLog, spec, on.Cluster, queues, r)
 	if r.Errors.Len() == 0 {
 		resolveRequests(jobs, spec.Resources, queues, spec.Cluster.Imported, on.Cluster, r)
 		fitter.applyReference(jobs, spec, r)
 	}
-	if isBase && spec.Workload.Trace != nil && spec.Until == 0 {
+	if isLog && spec.Until == 0 {
 		checkEnd(jobs, r)
 	}
 	jobs.Sort()

@@ -24,7 +24,7 @@ const leastGain = 1.02
 // ran. Run fails if the scenario has no recorded waits, or its log lacks them in one of its two parts.
 func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *scenario.Scenario) error) (*Report, error) {
 	f := evaluator.Base
-	if fields := record.ChangedDemand(f); fields != nil {
+	if fields := record.ChangedLog(f); fields != nil { // added jobs may be work that the log lacks
 		return nil, fmt.Errorf("backtest: %s changes the jobs, so the recorded waits are not theirs: expected the log as it was", fields[0])
 	}
 	if f.Record != nil && f.Record.Changes != nil {

@@ -67,7 +67,22 @@ func CanBacktest(s *scenario.Scenario) bool {
 }
 
 // ChangedDemand returns the paths of the fields that make a what-if of the log.
-func ChangedDemand(f *file.File) (paths []string) {
+func ChangedDemand(f *file.File) []string { return append(ChangedLog(f), addedJobs(f)...) }
+
+// addedJobs returns the paths of the fields that add jobs to a log.
+func addedJobs(f *file.File) (paths []string) {
+	w := &f.Workload
+	if w.Trace != nil && len(w.Jobs) > 0 {
+		paths = append(paths, "workload.jobs")
+	}
+	if w.Trace != nil && w.Synthetic != nil {
+		paths = append(paths, "workload.synthetic")
+	}
+	return paths
+}
+
+// ChangedLog returns the paths of the fields that change the log's own jobs.
+func ChangedLog(f *file.File) (paths []string) {
 	scales := func(factor float64) bool { return factor != 0 && factor != 1 }
 	add := func(changes bool, path string) {
 		if changes {

@@ -41,8 +41,16 @@ type Record struct {
 
 // AsLogged resolves an evaluator's scenario with the jobs of its log as they were, and further overrides.
 func AsLogged(e *study.Evaluator, more ...file.Override) (*scenario.Scenario, *file.File, error) {
+	s, f, err := resolveWithout(e, ChangedDemand(e.Base), more)
+	if err != nil && addedJobs(e.Base) != nil { // an event or a rule may refer to them
+		return resolveWithout(e, ChangedLog(e.Base), more)
+	}
+	return s, f, err
+}
+
+func resolveWithout(e *study.Evaluator, paths []string, more []file.Override) (*scenario.Scenario, *file.File, error) {
 	var pairs []string
-	for _, path := range ChangedDemand(e.Base) {
+	for _, path := range paths {
 		pairs = append(pairs, path, "null")
 	}
 	overrides, err := Sets(pairs...)

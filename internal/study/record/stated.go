@@ -34,7 +34,7 @@ func StateWaits(e *study.Evaluator, figures []string) error {
 // StateQuotas gives an evaluator's scenario the quotas of --quotas: none, a list such as a=24,b=16, or the
 // name of a table. They replace those that a backtest has guessed.
 func StateQuotas(e *study.Evaluator, given string) error {
-	s, _, err := e.Resolve(nil)
+	s, _, err := AsLogged(e)
 	if err != nil {
 		return err
 	}
@@ -42,7 +42,7 @@ func StateQuotas(e *study.Evaluator, given string) error {
 		if err := dropGuesses(e); err != nil {
 			return err
 		}
-		if s, _, err = e.Resolve(nil); err != nil {
+		if s, _, err = AsLogged(e); err != nil {
 			return err
 		}
 	}
@@ -51,6 +51,9 @@ func StateQuotas(e *study.Evaluator, given string) error {
 	}
 	var p Proposal
 	p.grouping, p.groups = groupsOf(s)
+	if p.groups == nil && given == "none" {
+		return nil
+	}
 	if p.groups == nil {
 		return errors.New("--quotas: the log does not name several queues or partitions: expected such a column, which --columns queue=NAME can name")
 	}
@@ -77,7 +80,9 @@ func StateQuotas(e *study.Evaluator, given string) error {
 		return fmt.Errorf("--quotas: the log also has the %s %s: expected GPUs for each, or all of the cluster's for one without a limit",
 			text.Plural(len(missing), p.kind, p.kind+"s"), text.Few(missing, 5))
 	}
-	p.hasOthers = given == "none" || p.leavesSome(s)
+	w := &e.Base.Workload
+	addsJobsWithoutQueue := w.Synthetic != nil || slices.ContainsFunc(w.Jobs, func(j file.Job) bool { return j.Queue == "" })
+	p.hasOthers = given == "none" || p.leavesSome(s) || addsJobsWithoutQueue
 	overrides, err := p.overrides(e.Base, s)
 	if err != nil {
 		return err
