@@ -18,8 +18,14 @@ type export struct {
 	table            *tableread.Reader
 	rows             *spool.List // packed; a row that cannot be split has no cells
 	earliest, latest int64       // submissions, once the rows are sorted
-	first            uint64      // the submission of its first row without an id, plus 1
 	copies           int         // see countCopies
+}
+
+// include extends the period of an export to a result of sortKey.
+func (x *export) include(submit int64) {
+	if submit != afterAllJobs {
+		x.earliest, x.latest = min(x.earliest, submit), max(x.latest, submit)
+	}
 }
 
 // storeRows reads the rows of all files into r.exports.
@@ -112,18 +118,18 @@ func (r *reading) noteOverlap() {
 			text.CountOf(r.equalWithoutID, "job is the same", "jobs are the same")).WithRemedy(": ", "if the exports overlap, give --columns id=COLUMN"))
 	}
 	sharesClock := r.clocks != relative || r.repeats > 0 || !r.idsUnordered
-	if len(r.More) > 0 && !sharesClock && r.beginsAgain() {
+	if len(r.More) > 0 && !sharesClock && r.overlapExceeds(r.latest/2) {
 		r.trace.warnings.Add(notice.Doubt("overlapping-files", "the times of several files count from 0, so their jobs run side by side").
 			WithRemedy(": ", "if they cover different periods, export them with dates"))
 	}
 }
 
-// beginsAgain reports whether an export begins more than half of the log before an earlier one ends.
-func (r *reading) beginsAgain() bool {
+// overlapExceeds reports whether an export begins more than some ns before an earlier one ends.
+func (r *reading) overlapExceeds(ns int64) bool {
 	byStart := func(a, b *export) int { return cmp.Compare(a.earliest, b.earliest) }
 	var reached int64
 	for _, x := range slices.SortedFunc(slices.Values(r.exports), byStart) {
-		if reached-x.earliest > r.latest/2 {
+		if reached-x.earliest > ns {
 			return true
 		}
 		reached = max(reached, x.latest)

@@ -38,9 +38,8 @@ func (r *reading) readRows(read func() error) error {
 
 // keepsFileOrder reports whether the rows keep their numbers unless a job is repeated.
 func (r *reading) keepsFileOrder() bool {
-	isCitedByRow := r.format.columns != "" && !r.has(roleID) // a published trace, whose jobs have no other names
 	needsOrder := r.limit != nil || r.format.name == "sacct" // the jobs are kept, or depend on it
-	return len(r.More) == 0 && (!r.SortRows || !needsOrder || isCitedByRow || !r.has(roleSubmit))
+	return len(r.More) == 0 && (!r.SortRows || !needsOrder || !r.has(roleSubmit))
 }
 
 func (r *reading) readStored(keepsOrder bool, read func() error) error {
@@ -129,27 +128,36 @@ func (r *reading) sortKey() (submit int64, id string) {
 	return max(0, submit), id
 }
 
+// exportsArePeriods reports whether the exports, in some order, make one sorted log.
+func (r *reading) exportsArePeriods() bool {
+	for i := range r.storedRows {
+		x := r.exports[i]
+		submit, _ := r.sortKey()
+		if submit < x.latest {
+			return false
+		}
+		x.include(submit)
+	}
+	return !r.overlapExceeds(0)
+}
+
 // submitSize is the bytes with which a key begins.
 const submitSize = 8
 
 // sortRows returns for each row its key, its position, its export, the packed row and the length of the key.
 func (r *reading) sortRows() *spool.Sorter {
 	sorter, order := r.spool.NewSorter(), binary.BigEndian
+	arePeriods := len(r.exports) > 1 && !r.identifiesJobs && r.exportsArePeriods()
 	var b []byte
 	var position uint32
 	for i, packed := range r.storedRows {
 		x := r.exports[i]
 		submit, id := r.sortKey()
-		if submit != afterAllJobs {
-			x.earliest, x.latest = min(x.earliest, submit), max(x.latest, submit)
-		}
+		x.include(submit)
 		b = order.AppendUint64(b[:0], uint64(submit))
 		b = append(spool.AppendNatural(b, id), 0)
-		if id == "" { // simultaneous rows keep their order, also across a cut
-			if x.first == 0 {
-				x.first = uint64(submit) + 1
-			}
-			b = order.AppendUint64(b, x.first)
+		if arePeriods { // simultaneous rows keep their order across a cut; other files follow their names
+			b = order.AppendUint64(b, uint64(x.earliest))
 		}
 		keySize := len(b)
 		position++

@@ -139,7 +139,7 @@ func TestWhichLogsKeepTheirRows(t *testing.T) {
 		"a retry":        {header + late + early + "a,0,6,1\n", false, false, 2},
 		"a repeated job": {header + late + early + late, false, true, 1},
 		"no ids":         {"submit_s,duration_s,gpus\n9,5,1\n0,5,1\n", true, true, 1},
-		"Philly":         {phillyHeader + "2017-09-04 10:00:00,1,1,1,vc\n2017-09-04 09:00:00,1,1,1,vc\n", true, false, 2},
+		"Philly":         {phillyHeader + "2017-09-04 10:00:00,1,1,1,vc\n2017-09-04 09:00:00,1,1,1,vc\n", true, true, 1},
 	} {
 		tr, err := readFiles(Options{SortRows: c.sortRows}, c.log)
 		if err != nil {
@@ -147,6 +147,25 @@ func TestWhichLogsKeepTheirRows(t *testing.T) {
 		}
 		if tr.Jobs[0].Row != c.firstRow || tr.Reordered != c.reordered {
 			t.Errorf("%s: the first job has row %d; reordered: %v", name, tr.Jobs[0].Row, tr.Reordered)
+		}
+	}
+}
+
+func TestCuttingAnUnsortedLogWithoutIDsChangesNoJob(t *testing.T) {
+	for seed := range uint64(20) {
+		rnd := rand.New(rand.NewPCG(seed, 0))
+		var rows []string
+		for i := range 60 {
+			rows = append(rows, fmt.Sprintf("2017-09-04 %02d:00:00,%d,1,1,vc\n", rnd.IntN(24), i+1))
+		}
+		file := func(from, to int) string { return phillyHeader + strings.Join(rows[from:to], "") }
+		want, err := readFiles(Options{SortRows: true}, file(0, 60))
+		if err != nil {
+			t.Fatal(err)
+		}
+		cut := 1 + rnd.IntN(39)
+		if got := mustReadFiles(t, file(0, cut), file(cut, 40), file(40, 60)); !reflect.DeepEqual(got.Jobs, want.Jobs) {
+			t.Errorf("seed %d: other jobs than in one file", seed)
 		}
 	}
 }

@@ -171,6 +171,7 @@ func (f *convertFlags) source(cmd *cobra.Command, args []string) (*traces.Trace,
 		}
 		var t *traces.Trace
 		err = f.read.withLogs(cmd, logs, func(first traces.File, o traces.Options) (err error) {
+			o.SortRows = false // scenarios pin the digest of the output, whose rows and ids cite the source
 			t, err = traces.Read(first.Content, first.Name, f.read.trace.Format, o)
 			return err
 		})
