@@ -209,6 +209,9 @@ func (r *reading) bindGiven() error {
 		if field == "gpu_type" {
 			field = gpuTypeField
 		}
+		if strings.HasSuffix(name, someUnit) {
+			return r.table.HeaderError(-1, "columns", "%s: replace UNIT with ms, seconds, minutes, hours or days", decode.Quote(name))
+		}
 		if !slices.Contains(known, field) {
 			return r.table.HeaderError(-1, "columns", "%s is not a field: expected FIELD: COLUMN, as in "+
 				"{duration_minutes: Runtime}%s", decode.Quote(name), text.Hint(name, known))

@@ -2,6 +2,8 @@ package traces
 
 import (
 	"cmp"
+	"fmt"
+	"maps"
 	"math"
 	"regexp"
 	"slices"
@@ -11,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -23,6 +26,7 @@ type doubts struct {
 	unused        map[string]*values // by the name of a watched column
 	offDurations  int64              // rows whose duration is far from end minus start
 	oneGPUPerNode int64              // jobs of several nodes
+	longest       int64              // run time in ns
 	moreGPUs      bool               // some job has more GPUs than nodes
 }
 
@@ -79,6 +83,7 @@ func mappedName(field string) string { return strings.Replace(field, gpuTypeFiel
 
 // observe takes the row of a job.
 func (r *reading) observe(j *job) {
+	r.longest = max(r.longest, j.Duration)
 	r.clusters.add(r.cell(roleCluster))
 	for _, w := range r.watched {
 		w.add(r.cells[w.column])
@@ -144,6 +149,8 @@ func (r *reading) noteDoubts() {
 	r.noteAssumedUnits()
 }
 
+const nodesAsGPUs notice.Code = "nodes-as-gpus"
+
 // noteNodesAsGPUs warns of sizes that seem to count nodes.
 func (r *reading) noteNodesAsGPUs() {
 	at := r.roles[roleGPUs].column
@@ -153,7 +160,7 @@ func (r *reading) noteNodesAsGPUs() {
 	name := r.header[at]
 	equalsNodes := r.oneGPUPerNode > 0 && !r.moreGPUs && !r.own && countsNodes(r.nameOf(roleNodes))
 	if countsNodes(name) || equalsNodes {
-		r.trace.warnings.Add(notice.Doubt("nodes-as-gpus", "the column %s is read as GPUs, but seems to count nodes", quoteName(name)).
+		r.trace.warnings.Add(notice.Doubt(nodesAsGPUs, "the column %s is read as GPUs, but seems to count nodes", quoteName(name)).
 			WithRemedy(": ", "for whole nodes, give --columns pods=%s,gpus_per_pod=%s", quoteName(name), r.gpusOfNode()))
 	}
 }
@@ -169,21 +176,50 @@ func (m *mapping) nameOf(f role) string {
 // noteAssumedUnits states the unit that a layout was recognised to have. The unit is a guess if other projects
 // reuse the layout, or if the log then lasts only hours.
 func (r *reading) noteAssumedUnits() {
+	if r.clocks&relative == 0 { // dates and Unix times show their unit
+		r.assumedUnits = lists.Filter(r.assumedUnits, func(f role) bool { return f >= roleDuration })
+	}
 	if len(r.assumedUnits) == 0 || r.named != "" || r.format.read != nil {
 		return
 	}
-	var names, remedy []string
-	for _, f := range r.assumedUnits {
-		name := quoteName(r.nameOf(f))
-		names, remedy = append(names, name), append(remedy, roleNames[f]+"_minutes="+name)
+	names := text.List(lists.Map(r.assumedUnits, func(f role) string { return quoteName(r.nameOf(f)) }))
+	unit, other := r.roles[r.assumedUnits[0]].unit, minute
+	if unit < second {
+		other = second
 	}
-	n := notice.Warning("assumed-unit", "the unit of %s is assumed to be %s, as in the format %s",
-		text.List(names), unitNames[r.roles[r.assumedUnits[0]].unit], r.format.name)
+	n := notice.Warning(notice.AssumedUnit, "the unit of %s is assumed to be %s, as in the format %s", names, unitNames[unit], r.format.name)
 	switch {
 	case r.format.reused, r.clocks == relative && r.latest-r.earliest < 2*day:
 		n.Weight = notice.StopsAnswer
+		n.Text = fmt.Sprintf("the header gives no unit for %s: %s", names, r.lengthsIn(unit, other))
+		if to := *tableread.ProposalOf(&r.proposalOptions); to != nil {
+			*to = tableread.Proposal{Columns: r.assumedAs(someUnit), Incomplete: true}
+		}
 	case r.clocks != relative: // the layouts with dates are those of one site each
 		n.Weight = notice.Background
 	}
-	r.trace.warnings.Add(n.WithRemedy(": ", "if so, give --format %s; for minutes, --columns %s", r.format.name, strings.Join(remedy, ",")))
+	r.trace.warnings.Add(n.WithRemedy("; ", "for %s, give --format %s; for %s, --columns %s",
+		unitNames[unit], r.format.name, unitNames[other], text.Pairs(r.assumedAs("_"+unitNames[other]), ",")))
+}
+
+// assumedAs returns the user's mapping with a suffix, such as _minutes, for each assumed unit.
+func (r *reading) assumedAs(suffix string) map[string]string {
+	columns := map[string]string{}
+	maps.Copy(columns, r.Columns)
+	for _, f := range r.assumedUnits {
+		columns[roleNames[f]+suffix] = r.nameOf(f)
+	}
+	return columns
+}
+
+// lengthsIn gives a figure by which the owner of a log can tell the assumed unit from another.
+func (r *reading) lengthsIn(assumed, other int64) string {
+	subject, ns := "the longest job runs", r.longest
+	if r.latest > r.earliest && slices.Contains(r.assumedUnits, roleSubmit) {
+		subject, ns = "the log spans", r.latest-r.earliest
+	}
+	in := func(unit int64) string {
+		return tableprint.Rounded(float64(ns)/float64(assumed)*float64(unit)/float64(second)) + " in " + unitNames[unit]
+	}
+	return fmt.Sprintf("%s %s, as assumed here, or %s", subject, in(assumed), in(other))
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -197,6 +198,11 @@ func (p *proposer) findSize(missing []string) {
 	tres := slices.IndexFunc(p.header, tresColumn.MatchString)
 	_, gpuColumns := p.candidates("gpus")
 	switch {
+	case p.gpusCountNodes():
+		columns["pods"], columns["gpus_per_pod"] = p.nameOf(roleGPUs), p.gpusOfNode()
+		p.out.Incomplete = p.out.Incomplete || p.NodeGPUs == 0
+		p.remark("The column %s equals %s, so the mapping gives each job all GPUs of its nodes; for one GPU a node, make gpus_per_pod 1",
+			quoteName(p.nameOf(roleGPUs)), quoteName(p.nameOf(roleNodes)))
 	case !slices.Contains(missing, "gpus"):
 	case tres >= 0:
 		columns["gpus"], p.out.Incomplete = p.header[tres]+"[ID]", true
@@ -229,6 +235,13 @@ func (p *proposer) findSize(missing []string) {
 	}
 }
 
+// gpusCountNodes reports whether a log that was read to its end has given each job as many GPUs as nodes.
+// A part of the rows is too little evidence for multiplying the demand.
+func (p *proposer) gpusCountNodes() bool {
+	_, hasPods := p.bound["gpus_per_pod"]
+	return p.trace.warnings.Has(nodesAsGPUs) && !hasPods && p.Columns["gpus"] == "" && p.has(roleNodes) && p.cpuJobs == 0
+}
+
 func (r *reading) gpusOfNode() string {
 	if r.NodeGPUs == 0 {
 		return someGPUs
@@ -255,12 +268,42 @@ func (p *proposer) nameUnits() {
 		delete(p.out.Columns, roleNames[f])
 		p.out.Columns[roleNames[f]+unit], names = p.nameOf(f), append(names, quoteName(p.nameOf(f)))
 	}
+	for _, f := range []role{roleWait, roleRequested} {
+		if p.sharesUnitOfDuration(f) {
+			delete(p.out.Columns, roleNames[f])
+			p.out.Columns[roleNames[f]+"_seconds"], names = p.nameOf(f), append(names, quoteName(p.nameOf(f)))
+		}
+	}
 	if areSerial {
 		p.remark("The submissions may be a spreadsheet's dates, which count days")
 	}
 	if p.out.GuessesUnits = names != nil; p.out.GuessesUnits {
 		p.remark("The unit for %s is a guess: it may be ms, seconds, minutes, hours or days", text.List(names))
 	}
+}
+
+// sharesUnitOfDuration reports whether a wait or a limit, which a run would leave out for lack of a unit, can take
+// the seconds that are proposed for the duration. Limits are often minutes, and jobs then seem to exceed them.
+func (p *proposer) sharesUnitOfDuration(f role) bool {
+	b, duration := p.roles[f], p.roles[roleDuration]
+	isGuessed := duration.column >= 0 && duration.unit == 0 && p.out.Columns["duration_seconds"] != ""
+	if !isGuessed || b.column < 0 || b.unit != 0 || !p.mostly(b.column, lacksUnit) {
+		return false
+	}
+	exceedsLimit := func(row []string) bool { return numberIn(row, duration.column) > 2*numberIn(row, b.column) }
+	return f == roleWait || 50*len(lists.Filter(p.sample, exceedsLimit)) < len(p.sample)
+}
+
+// numberIn returns the plain number in a cell, or NaN.
+func numberIn(row []string, column int) float64 {
+	if column >= len(row) {
+		return math.NaN()
+	}
+	n, err := strconv.ParseFloat(strings.Replace(row[column], ",", ".", 1), 64)
+	if err != nil {
+		return math.NaN()
+	}
+	return n
 }
 
 func formatMapping(columns map[string]string) string {

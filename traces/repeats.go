@@ -84,7 +84,8 @@ func (r *reading) markRepeats(group []storedRow) []storedRow {
 	return group
 }
 
-// markOutdated marks the records of attempts that have come further in another record.
+// markOutdated marks the records of attempts that have come further in another record. Without starts, a short
+// running retry looks like an earlier record of the failed attempt, and overlapping exports make the latter more likely.
 func markOutdated(rows []*storedRow) {
 	if !slices.ContainsFunc(rows, func(row *storedRow) bool { return row.isOpen }) {
 		return

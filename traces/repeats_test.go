@@ -33,6 +33,7 @@ func TestARunningRetryStays(t *testing.T) {
 	for first, retry := range map[string]string{
 		"id,submit_s,start_s,state,duration_s,gpus\na,0,0,FAILED,5,1\n": "a,0,6,RUNNING,3,1\n",
 		"id,submit_s,state,duration_s,gpus\na,0,FAILED,5,1\n":           "a,0,RUNNING,7,1\n",
+		"id,submit_s,state,duration_s,gpus,attempt\na,0,FAILED,5,1,1\n": "a,0,RUNNING,3,1,2\n",
 	} {
 		if got := len(mustReadFiles(t, first, first+retry).Jobs); got != 2 {
 			t.Errorf("%q: %d jobs, want 2", retry, got)

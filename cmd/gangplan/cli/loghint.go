@@ -8,10 +8,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
@@ -77,6 +79,23 @@ func (s *logSurvey) command(cmd *cobra.Command, more ...string) error {
 		lead = "check the units, and try"
 	}
 	return fmt.Errorf("%s: gangplan %s %s", lead, commandName(cmd), launch.ShellLine(append(words, more...)))
+}
+
+// askForUnit makes the next command of an answer the one that states the log's unit, if a guess of it stops the answer.
+// The unit is a placeholder, so that no purchase rests on a pasted guess.
+func (f *startFlags) askForUnit(cmd *cobra.Command, a *answer.Answer) {
+	if !notice.List(a.Findings).OfWeight(notice.StopsAnswer).Has(notice.AssumedUnit) {
+		return
+	}
+	a.Brief.Next = nil // any other command would stop too
+	paths, err := f.logs()
+	if err != nil || !canBeReadAgain(paths) {
+		return
+	}
+	if columns := f.read.survey(cmd, paths, 0).proposal.Columns; columns != nil {
+		stays := func(flag string) bool { return flag != "output" && flag != "columns" }
+		a.Brief.Next = withGivenFlags(cmd, commandName(cmd), stays, "--columns", text.Pairs(columns, ","))
+	}
 }
 
 func canBeReadAgain(paths []string) bool {

@@ -28,6 +28,7 @@ func TestTheHintReadsTheLog(t *testing.T) {
 		{"a price", "job,timestamp,gpu_count,latency_s,price_per_hour\na,2026-03-02 08:00,8,900,2.5\nb,2026-03-02 09:00,4,7200,2.5\n", "2", "10.0"},
 		{"whole nodes", "job_id,submit,duration_seconds,nodes_used\n1,2026-03-01 00:00,7200,2\n", "1", "16.0"},
 		{"blanks in names", "Queued On,Launched,Stopped,GPU Hours,Cards Used\n2026-03-01 00:00,2026-03-01 01:00,2026-03-01 04:00,12,4\n", "1", "12.0"},
+		{"GPUs that count nodes", "gpu_num,node_num,submit_time,run_time\n2.0,2.0,1672529197,7200\n1.0,1.0,1672529199,3600\n", "2", "20.0"},
 		{"a missing column and unit", "arrived,runtime,cards\n0,36000,2\n", "1", "20.0"},
 	} {
 		write(t, "log.csv", c.log)
@@ -44,6 +45,8 @@ func TestTheHintLeavesOpenWhatTheLogDoesNotShow(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ log, flags, says, hint string }{
 		{"u_id,gpu_num,gap,run_seconds\n0,8,0,600\n1,4,3600,7200\n", "--nodes 2x8", "--arrivals", "--columns duration=run_seconds,submit=COLUMN"},
+		{"submit_s,run_time,wait_time,time_limit,gpus\n0,3000,5,3600,8\n", "--nodes 2x8", "is a guess", "recorded_wait_seconds=wait_time,requested_time_seconds=time_limit"},
+		{"submit_s,run_time,time_limit,gpus\n0,3000,60,8\n", "--nodes 2x8", "is a guess", "--columns duration_seconds=run_time"},
 		{"submit_s,duration_s,size\n0,5,2\n", "--nodes 2x8", "Candidates for gpus: size", "--columns gpus=COLUMN"},
 		{"submit_s,start_s,end_s,gpus\n0,0,9,16\n0,5,20,4\n0,9,20,8\n", "", "recorded peak is 20 GPUs", "--nodes 3x8"},
 		{"submit_s,duration_s,cards\n0,9,16\n", "", "if no job waited, its peak is 16 GPUs", "--columns gpus=cards --nodes NODESxGPUS"},
@@ -52,6 +55,34 @@ func TestTheHintLeavesOpenWhatTheLogDoesNotShow(t *testing.T) {
 		if errs, hint := hintOf(t, "plan log.csv "+c.flags); !strings.Contains(errs, c.says) || !strings.HasSuffix(hint, c.hint) {
 			t.Errorf("%q: got %s%s, want %s and %s", c.log, errs, hint, c.says, c.hint)
 		}
+	}
+}
+
+func TestAGuessedUnitIsAskedFor(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", "job_id,num_gpu,submit_time,model_name,duration,interval\n1,8,0,m,30000,0\n2,8,43200,m,600,0\n")
+	const columns = "--columns duration_UNIT=duration,submit_UNIT=submit_time"
+	for _, command := range []string{"run", "plan", "advise", "size --target p95<=1h"} {
+		line := command + " log.csv --nodes 2x8 -o brief "
+		out := strings.Join(strings.Fields(strings.ReplaceAll(either(t, words(line)...), "\n>", " ")), " ")
+		showsBoth := strings.Count(out, "12h in seconds, as assumed here, or 30d in minutes") == 1
+		if !showsBoth || !strings.Contains(out, columns) || strings.Contains(out, "--accept-load") {
+			t.Errorf("%s: %s", command, out)
+		}
+		if errs, _ := hintOf(t, line+columns); !strings.Contains(errs, "replace UNIT") {
+			t.Errorf("%s with the placeholder: %s", command, errs)
+		}
+		if out := either(t, words(line+strings.ReplaceAll(columns, "UNIT", "minutes"))...); strings.Contains(out, "tiresias") {
+			t.Errorf("%s in minutes: %s", command, out)
+		}
+	}
+}
+
+func TestConvertKeepsTheRowsOfAnUnsortedLog(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", "submit_s,duration_s,gpus\n9,5,1\n0,5,1\n")
+	if out := either(t, words("trace convert log.csv")...); !strings.Contains(out, "job-2,2,0,5,1\njob-1,1,9,5,1\n") {
+		t.Error(out)
 	}
 }
 

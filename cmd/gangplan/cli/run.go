@@ -32,6 +32,7 @@ import (
 type runFlags struct {
 	sitePolicy string // of the scenario, before --policy selects others
 
+	start     startFlags
 	file      string
 	vary      []string
 	policies  []string
@@ -50,7 +51,6 @@ type runFlags struct {
 
 func newRun() *cobra.Command {
 	var f runFlags
-	var start startFlags
 	cmd := &cobra.Command{
 		Use:   "run (-f scenario.yaml | LOG --nodes 32x8)",
 		Short: "Run a scenario under its policies and compare them",
@@ -63,14 +63,14 @@ they make the command exit with 1.`,
   gangplan run -f scenario.yaml --set scale.load=1.5
   gangplan run -f scenario.yaml --policy gang,gang-topology --seed 7 -o json
   gangplan run -f scenario.yaml --out results`,
-		Args: inputArgument(&f.file, &start),
+		Args: inputArgument(&f.file, &f.start),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if f.file == "" && start.trace == "" {
+			if f.file == "" && f.start.trace == "" {
 				return fmt.Errorf("run: expected -f scenario.yaml, or --trace FILE --nodes 32x8")
 			}
 			f.meter = progress.Start(cmd.ErrOrStderr(), "loading")
 			defer f.meter.Stop()
-			s, err := f.load(cmd, &start)
+			s, err := f.load(cmd)
 			if err != nil {
 				return err
 			}
@@ -79,12 +79,12 @@ they make the command exit with 1.`,
 	}
 	cmd.Flags().StringVarP(&f.file, "file", "f", "", "the scenario, or stored runs to repeat; - reads standard input")
 	cmd.Flags().StringArrayVar(&f.vary, "vary", nil, "run the cell FIELD=VALUE of a sweep, where FIELD may be nodes; may be repeated")
-	start.add(cmd.Flags())
+	f.start.add(cmd.Flags())
 	f.add(cmd)
 	return cmd
 }
 
-func (f *runFlags) load(cmd *cobra.Command, start *startFlags) (*scenario.Scenario, error) {
+func (f *runFlags) load(cmd *cobra.Command) (*scenario.Scenario, error) {
 	if _, err := rundir.Find(f.file); f.file != "" && err == nil {
 		return storedScenario(cmd, f.file)
 	}
@@ -92,9 +92,9 @@ func (f *runFlags) load(cmd *cobra.Command, start *startFlags) (*scenario.Scenar
 		f.origin.keepStdin(cmd)
 	}
 	if f.vary == nil {
-		return start.scenario(cmd, f.file)
+		return f.start.scenario(cmd, f.file)
 	}
-	e, err := start.evaluator(cmd, f.file)
+	e, err := f.start.evaluator(cmd, f.file)
 	if err != nil {
 		return nil, err
 	}
@@ -184,6 +184,7 @@ func (f *runFlags) show(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	}
 	a.Brief.Wrote = strings.Join(slices.DeleteFunc([]string{f.out, f.report}, func(path string) bool { return path == "" }), ", ")
 	a.Brief.Next = f.next(cmd, s)
+	f.start.askForUnit(cmd, a)
 	return a.Write(cmd.OutOrStdout(), f.format)
 }
 

@@ -125,6 +125,7 @@ func (f *sizeFlags) show(cmd *cobra.Command, sizing *size.Answer) error {
 	default:
 		a.Brief.Next = again(cmd, "--out", unusedName("sizing"))
 	}
+	f.start.askForUnit(cmd, a)
 	return a.Write(cmd.OutOrStdout(), f.format)
 }
 

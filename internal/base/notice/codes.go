@@ -7,6 +7,7 @@ const (
 	Stated                Code = "stated"                // a sentence under a scenario's "assumed"
 	SplitByNodeSize       Code = "split-by-node"         // a log's jobs were divided into pods of one node
 	UnixTimes             Code = "unix-times"            // a log's times were read as Unix times
+	AssumedUnit           Code = "assumed-unit"          // only the layout of a log suggests the unit of its times
 	LateWork              Code = "late-work"             // the cluster starts empty, and much work lies after the last submission
 	DefaultRequests       Code = "default-requests"      // pods got the default requests of CPU and memory
 	WholeClusterQuota     Code = "whole-cluster-quota"   // a queue without a quota has all of the cluster

@@ -39,6 +39,9 @@ func (s *steps) notesOf(p *Plan) (notes notice.List) {
 	if s.tooManyNodes != nil {
 		remedy = s.tooManyNodes[0].Remedy + ". " + remedy
 	}
+	if unit := s.guessedUnit(p); unit != nil {
+		return notice.List{unit[0].WithRemedy(". ", "%s", strings.TrimSuffix(text.Sentence(unit[0].Remedy), "."))}
+	}
 	notes.Add(notice.Doubt(notice.Code(p.Obstacle), "%s", because).WithRemedy(". ", "%s", remedy).Weighing(notice.StopsAnswer))
 	if s.asIs == nil {
 		return notes
@@ -48,6 +51,14 @@ func (s *steps) notesOf(p *Plan) (notes notice.List) {
 		notes = slices.Concat(notes, risksOf(p.Changes), changeCaveats(p))
 	}
 	return notes
+}
+
+// guessedUnit returns the note on the log's unit if that stops the plan.
+func (s *steps) guessedUnit(p *Plan) notice.List {
+	if p.Obstacle != DoubtfulLoad {
+		return nil
+	}
+	return s.today.Warnings.OfWeight(notice.StopsAnswer).Only(notice.AssumedUnit)
 }
 
 // optionNotes qualify a decision that rests on the options.

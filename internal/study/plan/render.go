@@ -18,7 +18,11 @@ func Formats() []string { return []string{"table", "brief", "json"} }
 // Answer presents the plan. Its table has the findings of the steps.
 func (p *Plan) Answer() *answer.Answer {
 	brief := &answer.Brief{Subject: p.Subject(), Headline: p.conclusion(), Table: p.Table(), TableLeads: true, Instructions: p.MoreHistory}
-	for _, n := range notice.List(p.Findings).Only(notice.Code(p.Obstacle)) {
+	obstacles := notice.List(p.Findings).Only(notice.Code(p.Obstacle))
+	if p.Obstacle == DoubtfulLoad && obstacles == nil {
+		obstacles = notice.List(p.Findings).Only(notice.AssumedUnit)
+	}
+	for _, n := range obstacles {
 		if n.Remedy != "" { // the decision quotes the obstacle without it
 			brief.Headline = slices.Insert(brief.Headline, 1, n.Remedy+".")
 		}

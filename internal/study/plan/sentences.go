@@ -200,6 +200,9 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 func (s *steps) obstacle(p *Plan) (because string, more []string) {
 	switch p.Obstacle {
 	case DoubtfulLoad:
+		if unit := s.guessedUnit(p); unit != nil {
+			return unit[0].Text, nil
+		}
 		if s.tooManyNodes != nil {
 			return s.tooManyNodes[0].Text, nil
 		}

@@ -62,6 +62,9 @@ func LoadNotes(s *scenario.Scenario) (notes notice.List) {
 // Refusal returns the conclusion and the notes of a command that gives no answer because of some Doubts.
 // withheld names the answer, as in "No advice is given".
 func Refusal(withheld string, doubts notice.List) (sentences []string, notes notice.List) {
+	if unit := doubts.Only(notice.AssumedUnit); unit != nil { // the other doubts may follow from it
+		return []string{withheld + ", because " + unit[0].Text + ".", text.Sentence(unit[0].Remedy)}, doubts
+	}
 	sentences = []string{withheld + ", because this load can hardly be the cluster's: " + doubts[0].Subject() + "."}
 	for _, doubt := range doubts[1:] {
 		sentences = append(sentences, "Also, "+doubt.Subject()+".")
