@@ -52,8 +52,8 @@ var decisiveNames = []struct {
 }
 
 type watchedColumn struct {
-	column int
-	field  string
+	column      int
+	name, field string
 	*values
 }
 
@@ -73,7 +73,7 @@ func (r *reading) watchUnused() {
 				r.unused = map[string]*values{}
 			}
 			r.unused[name] = cmp.Or(r.unused[name], &values{})
-			r.watched = append(r.watched, watchedColumn{i, d.field, r.unused[name]})
+			r.watched = append(r.watched, watchedColumn{i, name, d.field, r.unused[name]})
 		}
 	}
 }
@@ -134,9 +134,13 @@ func (r *reading) noteDoubts() {
 		notes.Add(notice.Doubt("several-clusters", "the log has the jobs of several clusters (%s), which all run on this one", text.Few(r.clusters.quoted(), shown)).
 			WithRemedy(": ", "export those of one, or accept that with --columns cluster=none"))
 	}
-	for _, w := range r.watched {
+	watched := slices.Clone(r.watched)
+	for _, x := range r.exports {
+		watched = append(watched, x.watched...)
+	}
+	for _, w := range watched {
 		namesFew := len(*w.values) > 1 && len(*w.values) <= maxListed && !tableread.IsNumber((*w.values)[0])
-		if name := quoteName(r.header[w.column]); namesFew {
+		if name := quoteName(w.name); namesFew {
 			notes.Add(notice.Doubt("decisive-column", "the column %s (%s) is not used, so its jobs share all nodes", name, text.Few(w.quoted(), shown)).
 				WithRemedy(": ", "give --columns %s=%s, or %[1]s=none", mappedName(w.field), name))
 		}

@@ -74,3 +74,10 @@ func TestAFieldMayBeAConstant(t *testing.T) {
 		}
 	}
 }
+
+func TestADecisiveColumnOfAnEarlierFileIsNoticed(t *testing.T) {
+	tr := mustReadFiles(t, "id,submit_s,duration_s,gpus,instance_type\na,0,5,1,p4\nb,1,5,1,p5\n", header+"c,2,5,1\n")
+	if !tr.warnings.Has("decisive-column") {
+		t.Errorf("warnings %q", tr.Warnings)
+	}
+}

@@ -7,7 +7,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/spool"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 )
@@ -70,6 +69,7 @@ func (r *reading) storeTable() error {
 			x = &export{mapping: r.mapping, table: r.table, rows: r.spool.NewList(), earliest: math.MaxInt64}
 			r.exports, headers = append(r.exports, x), r.table.RepeatedHeaders
 		}
+		r.similar.lacksIDs = r.similar.lacksIDs || !r.identifiesJobs
 		packed = r.table.Pack(packed[:0], r.cells)
 		x.rows.Add(packed)
 		r.checkOrder()
@@ -113,10 +113,7 @@ func (r *reading) noteOverlap() {
 		r.trace.warnings.Add(notice.Doubt("repeated-records", "%d of %d rows repeat an earlier job, and were left out", r.repeats, r.trace.Rows).
 			WithRemedy(": ", "if they are distinct jobs, give --columns id=none"))
 	}
-	if r.equalWithoutID > 0 {
-		r.trace.warnings.Add(notice.Doubt("overlapping-files", "%s as in another file, and counted again for lack of an id",
-			text.CountOf(r.equalWithoutID, "job is the same", "jobs are the same")).WithRemedy(": ", "if the exports overlap, give --columns id=COLUMN"))
-	}
+	r.noteSimilar()
 	sharesClock := r.clocks != relative || r.repeats > 0 || !r.idsUnordered
 	if len(r.More) > 0 && !sharesClock && r.overlapExceeds(r.latest/2) {
 		r.trace.warnings.Add(notice.Doubt("overlapping-files", "the times of several files count from 0, so their jobs run side by side").

@@ -85,7 +85,7 @@ func (r *reading) withParts(hash uint64) uint64 {
 }
 
 // ofPart matches the columns that tell apart the tasks of an array, or other rows with one id.
-var ofPart = regexp.MustCompile(`\b(task|array|instance|rank|replica|step|attempt|trial|cluster|namespace|node ?list|hostname)`)
+var ofPart = regexp.MustCompile(`\b(task|array|instance|rank|replica|step|attempt|trial|cluster|namespace|node ?list|hostname)|^(node|host|pod|worker) ?(name|id)?$`)
 
 // findIdentity decides by which columns a record is repeated. Many jobs can share a name.
 func (r *reading) findIdentity() {

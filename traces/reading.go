@@ -53,7 +53,7 @@ type reading struct {
 
 	seen               hashSet // rows
 	repeats            int64   // rows without a number
-	equalWithoutID     int     // jobs that equal one of another file
+	similar            similarJobs
 	jobs, cpuJobs      int64
 	earliest, latest   int64 // submissions
 	unsorted, mostBack int64

@@ -16,18 +16,6 @@ func (r *reading) isRepeated(key string, submit int64, facts uint64) bool {
 	return !r.seen.add(rng.ID2(rng.StableID(key, submit), facts))
 }
 
-// countEqualWithoutID counts a job that another file has too. Equal rows without an id are distinct jobs.
-func (r *reading) countEqualWithoutID(j *job) {
-	if r.identifiesJobs || len(r.More) == 0 {
-		return
-	}
-	facts := r.withParts(rng.ID2(rng.ID2(uint64(j.Duration), uint64(j.RecordedWait)), rng.StableID(j.Tenant, milliGPUs(j))))
-	inSomeFile, inThisFile := r.isRepeated("", j.Submit, facts), r.isRepeated(r.table.Name, j.Submit, facts)
-	if inSomeFile && !inThisFile {
-		r.equalWithoutID++
-	}
-}
-
 // A storedRow is one of the rows with the same id and submission.
 type storedRow struct {
 	export   *export

@@ -47,3 +47,9 @@ func TestExportsWithOtherColumnsOverlap(t *testing.T) {
 		t.Errorf("%d jobs, want a, b and both tasks of c", len(tr.Jobs))
 	}
 }
+
+func TestARowForEachNodeOfAJobStays(t *testing.T) {
+	if got := len(mustReadFiles(t, "id,submit_s,duration_s,gpus,node\na,0,5,8,n1\na,0,5,8,n2\n").Jobs); got != 2 {
+		t.Errorf("%d jobs, want 2", got)
+	}
+}

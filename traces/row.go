@@ -87,7 +87,7 @@ func (r *reading) readJob(e *entry) error {
 	if r.isRepeat {
 		return repeatedRecord
 	}
-	r.countEqualWithoutID(j)
+	r.countSimilar(j)
 	r.observe(j)
 	if r.limit == nil && !r.identifiesJobs && r.isRepeated(j.ID, j.Submit, uint64(j.Duration)) {
 		r.suspect(repeatedRow)
