@@ -49,7 +49,7 @@
 //     and quotachange.go sets quota. endless.go keeps these from prolonging a run, and
 //     availability.go measures them.
 //   - Rented nodes: rentedreview.go has the algorithm. rentedplan.go decides which nodes the waiting jobs
-//     need, rentedfit.go and rentedtopology.go find room for their pods, rentedpool.go lists
+//     need, rentedfit.go, rentedtopology.go and rentedgroup.go find room for their pods, rentedpool.go lists
 //     the nodes by state, and rented.go follows a node from launch to removal.
 //   - The network: traffic.go, contention.go and bottleneck.go.
 //   - Accounting: waiting.go, claims.go, claimruns.go and claimgroups.go attribute free GPUs to

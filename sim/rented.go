@@ -205,6 +205,7 @@ func (r *rentedPools) noteWait(e *Engine, j int32) {
 	r.plan.outdated = r.plan.outdated || e.jobs[j].firstAdmit >= 0 // a new job has its signal yet to come
 	if job.rents {
 		r.listHolder(j, job)
+		r.stale = r.stale || e.jobs[j].started // its next pod may be assigned to a node that is closed
 	}
 }
 

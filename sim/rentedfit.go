@@ -96,23 +96,39 @@ type roomSearch struct {
 	apart    bool  // each pod needs a node that has no other pod of its job
 	together int64 // the fewest pods that a node must take
 	optional int64 // pods without which the job can run
+
+	// placeGroup sets these.
+	ahead    bool // the job's first pod is bound only if all pods of its barrier's PodSets have room, whatever the quota
+	confined bool // to the domain
+	domain   int32
 }
 
 // place books room for the pods that a job lacks, and reports whether the job can run with it. Unless
 // whole is set, it books what there is, but nothing in atomic pools.
 func (p *rentalPlan) place(e *Engine, j int32, whole bool) (complete bool) {
-	jb := &e.jobs[j]
+	if level, ok := e.groupLevel(j); ok {
+		return p.placeGroup(e, j, level, whole)
+	}
+	search := roomSearch{e: e, whole: whole}
+	return search.placeJob(j)
+}
+
+func (s *roomSearch) placeJob(j int32) (complete bool) {
+	e, jb, levels := s.e, &s.e.jobs[j], s.e.cfg.Cluster.Levels
 	complete = true
-	for set := jb.setBase; set < jb.setBase+jb.sets && (complete || !whole); set++ {
+	for set := jb.setBase; set < jb.setBase+jb.sets && (complete || !s.whole); set++ {
 		st := &e.sets[set]
-		if st.gated && jb.state == Admitted {
+		isWanted := !st.gated || jb.state != Admitted
+		if s.ahead { // a PodSet that runs before the barrier uses its room
+			isWanted = st.min > 0
+		}
+		if !isWanted {
 			continue
 		}
-		search := roomSearch{e: e, set: set, whole: whole, together: 1}
-		levels := e.cfg.Cluster.Levels
-		search.apart = st.onePerNode || podsets.KeepsApart(jb.template, int(set-jb.setBase), levels[len(levels)-1])
-		search.optional = int64(st.count - e.fewestPods(set))
-		complete = search.placeSet() <= search.optional && complete
+		s.set, s.together = set, 1
+		s.apart = st.onePerNode || podsets.KeepsApart(jb.template, int(set-jb.setBase), levels[len(levels)-1])
+		s.optional = int64(st.count - e.fewestPods(set))
+		complete = s.placeSet() <= s.optional && complete
 	}
 	return complete
 }
@@ -152,8 +168,11 @@ func (s *roomSearch) placeSet() int64 {
 		pods -= int64(st.bound + st.held + st.done)
 	}
 	wanted := pods
-	if jb := &e.jobs[st.job]; s.optional > 0 {
+	if jb := &e.jobs[st.job]; s.optional > 0 && !s.ahead {
 		wanted = min(pods, max(pods-s.optional, e.rented.plan.queues[jb.queue].allows(jb, &st.request)))
+	}
+	if s.confined {
+		return pods - wanted + s.placeInDomain(wanted)
 	}
 	if pods == int64(st.count) && e.spec(s.set).Topology.Mode != workloads.TopologyNone {
 		return pods - wanted + s.placeByTopology(wanted)
@@ -378,6 +397,9 @@ func (s *roomSearch) unbooked(node int32, room int64) int64 {
 		if free := max(0, all[i]-max(physical[i], assigned[i])-booked[i]); room*request > free {
 			room = free / request
 		}
+	}
+	if st.extended != nil {
+		room = min(room, e.extendedRoom(Physical, node, st.extended), e.extendedRoom(Assigned, node, st.extended))
 	}
 	return room
 }

@@ -34,6 +34,7 @@ type rentalPlan struct {
 	undecided   bool  // the policy has yet to try a job that lacks room
 	blocked     bool  // a job cannot start even with rented nodes
 	awaitsUsage bool  // a job lacks headroom, but the Binder's usage may be out of date
+	reserved    bool  // such a job has reserved nodes
 	preempts    bool  // a job waits for its victims
 	owned       bool  // the policy has yet to try a job that has room on owned nodes
 }
@@ -95,6 +96,7 @@ func (p *rentalPlan) make(e *Engine, phase reviewPhase) {
 	p.reset(e, phase)
 	e.rented.stale, p.outdated, p.asked = false, false, p.asked[:0]
 	p.keepHeldNodes(e)
+	p.bookIdleReservations(e)
 	p.open.isKnown = false
 	short := 0
 	for _, list := range [...]*waitList{&e.unbound, &e.queued} {
@@ -309,7 +311,7 @@ func (p *rentalPlan) askPolicy(e *Engine, a askedJob) {
 	case ReasonPreemption:
 		jb.renter.mayRent, p.preempts = false, true
 	case ReasonOrder:
-		jb.renter.mayRent = !a.isBehind
+		jb.renter.mayRent = !a.isBehind || p.reserved
 	case ReasonQuota:
 		jb.renter.mayRent = e.quotaGrowsWithNodes(j)
 	default:

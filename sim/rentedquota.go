@@ -101,6 +101,21 @@ func (p *rentalPlan) queueOf(e *Engine, q int32) *queuePlan {
 	return queue
 }
 
+// bookIdleReservations leaves no room on the nodes that a Binder has reserved for jobs that lack headroom. The pools
+// launch nothing for these jobs, so the reservations can last for ever.
+func (p *rentalPlan) bookIdleReservations(e *Engine) {
+	p.reserved = false
+	for j, reservations := range e.reservations.byJob { // their order changes nothing
+		if !p.queueOf(e, e.jobs[j].queue).lacksHeadroom(e, j) {
+			continue
+		}
+		p.reserved = true
+		for _, r := range reservations {
+			p.claim(r.Node).booked = e.cfg.Cluster.Nodes[r.Node].Allocatable
+		}
+	}
+}
+
 // availableGPUs sums the unused quota of a queue over its flavors, in milli-GPU. A quota without GPUs limits none.
 func (e *Engine) availableGPUs(q int32) (milli int64) {
 	if !e.quota.Lists(q, int(topology.GPU)) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -103,6 +104,12 @@ func (s *scheduler) highestTier(id int32) int32 {
 		return c.HostLevel() - c.Level(level)
 	}
 	return 1
+}
+
+// GroupLevel tells the rented pools the level of the HyperNode that must have room for a job's MinResources.
+func (b binder) GroupLevel(v sim.View, id int32) (level int32, ok bool) {
+	tier := b.highestTier(id)
+	return max(-1, v.Cluster().HostLevel()-tier), tier >= 0
 }
 
 // syncDomain recovers a job's domain from its running pods, and forgets it once there are none.

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
-	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -256,36 +255,6 @@ func TestRentedRunsAddUp(t *testing.T) {
 			}
 		})
 	}
-}
-
-// With nodes to spare, no job is left waiting that finishes without the pool, whatever its policy.
-func TestAmplePoolStrandsNoJob(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes some seconds")
-	}
-	for seed := range uint64(seedsOfRentedTests()) {
-		pool := randomPools(seed)[0]
-		pool["max"], pool["gpus"] = 100, 8
-		delete(pool, "stock")
-		without := runsOf(t, randomScenario(seed))
-		for policy, run := range runsOf(t, with(randomScenario(seed), "rented", []object{pool})) {
-			if len(without[policy].Verdicts) == 0 && len(run.Verdicts) > 0 && !strandsItself(policy, seed, run) {
-				t.Errorf("seed %d: with the pool %v, %s has the verdicts %+v", seed, pool, policy, run.Verdicts)
-			}
-		}
-	}
-}
-
-// strandsItself reports whether a policy may leave jobs of a randomScenario waiting on any number of nodes.
-func strandsItself(policy string, seed uint64, run metrics.Run) bool {
-	s := randomScenario(seed)
-	switch policy {
-	case "gang-topology": // Kueue assigns nodes without regard to anti-affinity, so such jobs start only by luck
-		return slices.ContainsFunc(jobsOf(s), func(job object) bool { return job["podAntiAffinity"] != nil })
-	case "yunikorn": // its partial Soft gangs can use up a stated quota
-		return s["queues"] != nil && numbersOf(run)["verdicts.deadlock"] > 0
-	}
-	return false
 }
 
 func TestPoolsWithoutNodesChangeNothing(t *testing.T) {

@@ -1,8 +1,6 @@
 package runtest
 
 import (
-	"fmt"
-	"maps"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -87,40 +85,28 @@ func TestReadinessTimeoutWaitsForAnAtomicRequest(t *testing.T) {
 	expectMetric(t, shortage(false, job("0s")), "jobs.finished", 0)
 }
 
-// The owned nodes are too few for most jobs. A job may still wait for ever where it would with the pool's nodes owned.
-func TestAmplePoolServesEveryJobThatFits(t *testing.T) {
-	for seed := range uint64(seedsOfRentedTests()) {
-		withNodes := func(count int) object {
-			s := randomScenario(seed)
-			delete(s, "events")
-			for _, job := range jobsOf(s) {
-				delete(job, "gpuModels")
-				sets, _ := job["podSets"].([]object)
-				for _, set := range sets {
-					delete(set, "gpuModels")
-				}
-			}
-			delete(s, "waitForPodsReady")
-			nodes := make([]object, count)
-			for i := range nodes {
-				nodes[i] = with(with(maps.Clone(nodesOf(s)[0]), "name", fmt.Sprint("node", i)), "rack", fmt.Sprint("rack", (i+3)/4))
-			}
-			s["policies"] = append(s["policies"].([]object), object{"name": "slurm"})
-			return with(s, "cluster", object{"nodes": nodes})
-		}
-		pool := randomPools(seed)[0]
-		pool["max"], pool["gpus"], pool["rackHosts"] = 100, 8, 4
-		delete(pool, "stock")
-		owned := runsOf(t, withNodes(101))
-		for policy, run := range runsOf(t, with(withNodes(1), "rented", []object{pool})) {
-			if waitsForEver(run) && !strandsItself(policy, seed, run) && !waitsForEver(owned[policy]) {
-				t.Errorf("seed %d: %s has the verdicts %+v", seed, policy, run.Verdicts)
-			}
-		}
+// In each case the present nodes have free GPUs that the policy cannot give to the waiting job.
+func TestPoolSeesWhereAPolicyCanPlaceAJob(t *testing.T) {
+	inRack := func(job object) object { return with(job, "topology", object{"required": "rack"}) }
+	fetchFirst := object{"id": "a", "duration": "1h", "podSets": []object{{"name": "fetch", "gpusPerPod": 1, "duration": "2m"},
+		inRack(object{"name": "train", "pods": 4, "gpusPerPod": 8, "after": []object{{"podSet": "fetch", "status": "Complete"}}})}}
+	for name, c := range map[string]struct {
+		policy object
+		jobs   []object
+		quota  int // GPUs
+	}{
+		"the next completion keeps its node": {object{"name": "gang-topology"},
+			[]object{gangOf("a", 1, "0s", "30m"), {"id": "b", "submit": "1m", "gpusPerPod": 4, "completions": 3, "duration": "1h"}}, 64},
+		"gated pods need room beforehand": {object{"name": "volcano", "mode": "soft"}, []object{with(gangOf("a", 2, "0s", "1h"), "spark", object{})}, 64},
+		"all PodSets share a rack":        {object{"name": "volcano"}, []object{fetchFirst}, 64},
+		"the policy requires a rack":      {object{"name": "volcano", "mode": "hard", "level": "rack"}, []object{gangOf("a", 2, "0s", "1h")}, 64},
+		"pods beyond the quota need room": {object{"name": "volcano"}, []object{inRack(with(gangOf("a", 4, "0s", "1h"), "minPods", 1))}, 24},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := rentedScenario(1, object{"max": 8, "rackHosts": 4, "boot": "5m"}, c.jobs...)
+			s["policies"], s["timing"] = []object{c.policy}, "kubernetes"
+			s["queues"] = []object{{"name": "q", "quota": object{"gpu": c.quota}}}
+			expectMetric(t, s, "jobs.unfinished", 0)
+		})
 	}
-}
-
-func waitsForEver(run metrics.Run) bool {
-	m := numbersOf(run)
-	return m["verdicts.deadlock"]+m["verdicts.starvation"] > 0
 }

@@ -54,6 +54,12 @@ func (b *binder) requiredLevel(v sim.View, j int32) int32 {
 	return b.highestRequired(v, j, func(level int32) bool { return b.levels.divided[level] })
 }
 
+// GroupLevel tells the rented pools the level of a group's domain. Their nodes divide every level.
+func (b *binder) GroupLevel(v sim.View, j int32) (level int32, ok bool) {
+	level = b.highestRequired(v, j, func(int32) bool { return true })
+	return level, level >= 0
+}
+
 // highestRequired returns the highest divided level that a PodSet requires, or -1: a PodGroup has one key.
 func (b *binder) highestRequired(v sim.View, j int32, isDivided func(level int32) bool) int32 {
 	level, sets := int32(-1), v.Template(j).PodSets
