@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -15,30 +16,33 @@ import (
 func selectsNodes(e *file.Event) bool { return e.Nodes != "" || e.Domain != "" || e.Selector != nil }
 
 // remainingNodes is eventNodes for a cluster that scale.cluster may have cut. An event may name nodes of
-// the declared cluster that are gone, and allCut reports that it has no others.
+// the declared cluster that are gone, or of a pool without stock, and allCut reports that it has no others.
 func remainingNodes(p decode.Path, e *file.Event, find clusters.NodeFinder, cluster *clusters.Cluster, r *stage.Report) (nodes []int32, allCut bool) {
-	if !cluster.Cut {
+	if !cluster.Cut && cluster.Stocked == nil {
 		return eventNodes(p, e, find, cluster.Cluster, r), false
 	}
-	// The trials on both clusters have reports of their own, whose errors nobody sees.
+	// The trials have reports of their own, whose errors nobody sees.
 	scaled := stage.NewReport(&file.File{})
 	nodes = eventNodes(p, e, find, cluster.Cluster, scaled)
 	if scaled.Errors.Len() == 0 {
 		return nodes, false
 	}
-	declared := stage.NewReport(&file.File{})
-	named := eventNodes(p, e, clusters.NewNodeFinder(clusters.NamesOf(cluster.Declared.Nodes)), cluster.Declared, declared)
-	if declared.Errors.Len() > 0 {
-		return eventNodes(p, e, find, cluster.Cluster, r), false // reports the error
-	}
-	index := clusters.NodeIndex(cluster.Cluster)
-	nodes = nil
-	for _, n := range named {
-		if kept, ok := index[cluster.Declared.Nodes[n].Name]; ok {
-			nodes = append(nodes, kept)
+	for _, larger := range []*topology.Cluster{cluster.Declared, cmp.Or(cluster.Stocked, cluster.Cluster)} {
+		trial := stage.NewReport(&file.File{})
+		named := eventNodes(p, e, clusters.NewNodeFinder(clusters.NamesOf(larger.Nodes)), larger, trial)
+		if trial.Errors.Len() > 0 {
+			continue
 		}
+		index := clusters.NodeIndex(cluster.Cluster)
+		nodes = nil
+		for _, n := range named {
+			if kept, ok := index[larger.Nodes[n].Name]; ok {
+				nodes = append(nodes, kept)
+			}
+		}
+		return nodes, nodes == nil
 	}
-	return nodes, nodes == nil
+	return eventNodes(p, e, find, cluster.Cluster, r), false // reports the error
 }
 
 // eventNodes returns the node of an event, or the nodes that meet all of nodes, domain and selector.

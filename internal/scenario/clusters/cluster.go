@@ -62,6 +62,9 @@ type Cluster struct {
 
 	hasGPURacks bool              // the owned nodes show how large a rack is
 	likes       map[string]string // for each node of an addition, the declared node that it is like
+
+	// Stocked also has the nodes of pools that are never in stock, which events may name. It is nil without such pools.
+	Stocked *topology.Cluster
 }
 
 // Growth says which nodes are added to the declared ones, or left out.
@@ -120,6 +123,7 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 		list, cluster.Cluster, cluster.Spares = addSpares(list, growth, described, cluster, r)
 	}
 	if cluster.Cluster != nil && len(growth.Rented) > 0 {
+		cluster.Stocked = cluster.withFullStock(list, growth.Rented, described)
 		cluster.addRented(list, growth.Rented, described, r)
 	}
 	if cluster.Cluster == nil {

@@ -3,6 +3,7 @@ package clusters
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 
@@ -123,4 +124,20 @@ func (cluster *Cluster) addRented(list nodeList, pools []file.RentedPool, descri
 	for i := range pools {
 		cluster.Rented = append(cluster.Rented, IndexesOf(names[i], index))
 	}
+}
+
+// withFullStock returns the value of Stocked, for the list of the owned nodes.
+func (cluster *Cluster) withFullStock(list nodeList, pools []file.RentedPool, described *file.Cluster) *topology.Cluster {
+	isSoldOut := func(pool file.RentedPool) bool { return pool.Max > 0 && largestSize(&pool) == 0 }
+	if !slices.ContainsFunc(pools, isSoldOut) {
+		return nil
+	}
+	pools = slices.Clone(pools)
+	for i := range pools {
+		pools[i].Stock = nil
+	}
+	trial := *cluster
+	trial.likes, list.nodes = maps.Clone(cluster.likes), slices.Clone(list.nodes)
+	trial.addRented(list, pools, described, stage.NewReport(&file.File{}))
+	return trial.Cluster
 }

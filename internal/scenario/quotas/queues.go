@@ -67,7 +67,9 @@ func Resolve(spec Spec, cluster *clusters.Cluster, r *stage.Report) Queues {
 	}
 	out.Cohorts = resolveCohorts(spec.Cohorts, spec.Flavors, spec.GPUResource, r)
 	checkScale(spec.Scale, r)
-	scaleQuotas(&out, spec.Queues, cluster, r)
+	if spec.Scale.GrowsQuotas() {
+		scaleQuotas(&out, spec.Queues, cluster, r)
+	}
 	out.Locals = resolveLocalQueues(spec.LocalQueues, out.Names(), r)
 	out.Usage, out.ExtendedWeights = resolveAdmissionFairSharing(spec.FairSharing, spec.Imported, r)
 	return out

@@ -33,15 +33,18 @@ func AssumeScaled(r *stage.Report) {
 	r.Assume(notice.QuotasFollowCluster, "quotas change in proportion to the cluster's GPUs")
 }
 
-// scaleQuotas gives queues and cohorts the same share of a scaled cluster as of the declared one, if
-// scale.quotas asks for that.
+// scaleQuotas gives queues and cohorts the same share of a scaled cluster as of the declared one.
 func scaleQuotas(queues *Queues, given []file.Queue, cluster *clusters.Cluster, r *stage.Report) {
 	factor := queues.Factor
-	if factor == 1 {
+	ofFlavor := flavorFactors(queues.Flavors, cluster, factor)
+	changes := factor != 1
+	for flavor := range int32(len(queues.Flavors)) { // one may gain what another loses
+		changes = changes || ofFlavor(flavor) != 1
+	}
+	if !changes {
 		return
 	}
 	AssumeScaled(r)
-	ofFlavor := flavorFactors(queues.Flavors, cluster, factor)
 	for i := range queues.Queues {
 		if given[i].Quota == nil && given[i].ResourceGroups == nil {
 			continue // it has the whole of the scaled cluster already

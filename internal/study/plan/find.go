@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -266,13 +264,8 @@ func (s *steps) settleToday(ctx context.Context) error {
 		pairs = append(pairs, "workload.start", "warm")
 	}
 
-	// Nobody buys nodes that no quota can use. A scenario that scales its cluster keeps its own choice,
-	// because the field would change today's quotas too. So does one whose quotas already cover its pools,
-	// unless they are flavors, whose quota the field leaves alone.
-	scale := e.Base.Scale
 	s.poolsHaveQuota = size.PoolsHaveOwnQuota(given)
-	coversPools := len(rental.PoolsOf(given.Config)) > 0 && !size.QuotasShutOutPools(given) && !s.poolsHaveQuota
-	if given.StatesLimits() && !coversPools && scale.Quotas == "" && cmp.Or(scale.Cluster, 1) == 1 && len(scale.Nodes) == 0 {
+	if size.QuotasShouldFollow(given) {
 		pairs = append(pairs, "scale.quotas", "proportional")
 	}
 	s.base, err = record.With(e.Base, pairs...)

@@ -30,6 +30,7 @@ type candidate struct {
 	Choice
 	at       []int // for each supply, the position in its counts
 	accepted bool
+	invalid  error // why the scenario does not allow it
 	bill     metrics.Bill
 	cost     float64 // for one hour, by which it is ranked
 }
@@ -82,6 +83,7 @@ func (h *chooser) try(pools []string, positions ...[]int) error {
 		switch position := h.positionOnCurve(c); {
 		case slices.Equal(at, h.todays) && len(pools) == len(h.q.catalogue.pools):
 			c.point = h.today
+		case c.Owned.nodes() == 0 && pools == nil: // there is nothing to simulate
 		case position >= 0:
 			onCurve = append(onCurve, position)
 		default:
@@ -95,7 +97,8 @@ func (h *chooser) try(pools []string, positions ...[]int) error {
 		c := apart[i]
 		c.point, err = h.simulateChoice(&c.Choice)
 		hasLess := c.Owned.nodes() < h.q.todaysNodes || len(pools) < len(h.q.catalogue.pools)
-		if hasLess && errors.Is(err, errNoScenario) { // a job or a rule names what the candidate lacks
+		if hasLess && errors.Is(err, errNoScenario) { // as when a job names a node that the candidate lacks
+			c.invalid = err
 			return nil
 		}
 		return err

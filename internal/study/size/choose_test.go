@@ -178,7 +178,11 @@ func TestChoices(t *testing.T) {
 		instant = "max: 16, gpus: 8, boot: 0s, idle: 0s"
 		spot    = "{name: spot, " + instant + ", nodeHour: 1, stock: [{at: 50h10m, nodes: 0}, {at: 51h, nodes: 16}]}"
 		deal    = "offers: [{name: deal, gpus: 8, nodeHour: 6}]\n"
-		busy    = 200 * 9.5 / 199 // nodes, over the period of the arrivals
+		flavors = "cluster: {nodes: [{name: own, count: %d, gpus: 8, gpuModel: a100, labels: {capacity: own}}]}\n" +
+			"flavors: [{name: own, nodeLabels: {capacity: own}}, {name: c, nodeLabels: {capacity: c}}]\n" +
+			"queues: [{name: q, resourceGroups: [{flavors: [{name: own, quota: {gpu: %d}}, {name: c, quota: {gpu: 128}}]}]}]\n" +
+			"rented: [{name: c, nodeHour: %d, labels: {capacity: c}, " + instant + "}]\n"
+		busy = 200 * 9.5 / 199 // nodes, over the period of the arrivals
 	)
 	for name, c := range map[string]struct {
 		scenario, want string
@@ -202,6 +206,10 @@ func TestChoices(t *testing.T) {
 			"own no nodes and rent all", busy / 2 * 10, false},
 		"quotas without owned nodes": {four + prices + steady + "queues: [{name: q, quota: {gpu: 32}}]\nscale: {quotas: proportional}\n" +
 			"rented: [{name: c, nodeHour: 6, " + instant + "}]", "own no nodes and rent all", busy * 6, false},
+		"a dear pool is a flavor":              {fmt.Sprintf(flavors, 4, 32, 30) + prices + steady, "own 10 nodes of a100 (6 more than today) and rent none", 120, false},
+		"a flavor as large as today's cluster": {fmt.Sprintf(flavors, 16, 128, 6) + prices + steady, "own no nodes and rent all", busy * 6, false},
+		"an event names a rented node": {four + prices + steady + cloud + "events: [{at: 9h, do: down, node: cloud-01}]",
+			"own 10 nodes of a100 (6 more than today) and rent none", 120, false},
 		"a pool has no speed": {ten + prices + steady + "rented: [{name: c, gpuModel: v100, nodeHour: 1, " + instant + "}]",
 			"own 10 nodes of a100 (as today) and rent none", 120, true},
 		"jobs fail on spot nodes": {four + prices + fragile + "rented: [" + spot + "]", "own 10 nodes of a100 (6 more than today) and rent none", 120, false},
@@ -258,5 +266,17 @@ workload: {jobs: [{id: t, count: 4, gpus: 8, duration: 10m}]}
 policies: [gang]`, "max<=15m")
 	if alone := f.Mix.OwnedAlone; alone == nil || alone.Owned != 2 {
 		t.Errorf("without renting: %+v, want 2 nodes", alone)
+	}
+}
+
+func TestACheaperClusterThatTheScenarioForbidsIsNamed(t *testing.T) {
+	f, words, _ := choiceOf(t, `cluster: {nodes: [{name: own, gpus: 8}]}
+rented: [{name: cloud, max: 4, gpus: 8, nodeHour: 1}]
+prices: {nodeHour: {default: 10}}
+workload: {jobs: [{id: t, count: 9, submitEvery: 2h, gpus: 8, duration: 1h, node: own}]}
+policies: [gang]`, "max<=15m")
+	notes := strings.Join(f.Notes.Only(OtherHardware).Strings(), " ")
+	if words != "own 1 node (as today) and rent none" || !strings.Contains(notes, "workload.jobs[0].node") {
+		t.Errorf("%s; %s", words, notes)
 	}
 }

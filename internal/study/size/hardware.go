@@ -118,8 +118,13 @@ func (h *chooser) notes(best *candidate) (notes notice.List) {
 		notes.Add(notice.Doubt(UnknownSpeed, "Nobody has stated the speed of %s, so %s.", text.List(models), effect).
 			WithRemedy(". ", "%s", strings.TrimSuffix(h.q.catalogue.howToState(), ".")))
 	}
-	if c := h.q.catalogue; len(c.flavorPools) > 0 && best.Pools != nil && !c.file.Scale.GrowsQuotas() {
+	if c := h.q.catalogue; len(c.flavorPools) > 0 && best.Pools != nil && c.file.Scale.Quotas == "" { // the scenario scales its cluster
 		notes.Add(notice.Doubt(OtherHardware, "Bought nodes get no more quota here, so owning more may cost less; --set scale.quotas=proportional tries that."))
+	}
+	mayCostLess := func(c *candidate) bool { return c.invalid != nil && h.leastCost(c.at) < best.cost }
+	if at := slices.IndexFunc(h.tried, mayCostLess); at >= 0 {
+		reason, _, _ := strings.Cut(h.tried[at].invalid.Error(), "\n")
+		notes.Add(notice.Doubt(OtherHardware, "Fewer nodes or pools may cost less, but the scenario fails when %s.", reason))
 	}
 	if h.isPartial {
 		notes.Add(notice.Warning(CombinationsLeft, "The search simulated %d clusters. Another combination of nodes may cost less.", len(h.tried)))

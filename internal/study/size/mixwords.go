@@ -42,7 +42,11 @@ func (m *Mix) sentences() []string {
 	case m.Cheapest == nil:
 		return []string{"No number of owned nodes is shown to meet the target, with or without renting."}
 	}
-	first := fmt.Sprintf("The least total cost is %s an hour: %s.", tableprint.Money(m.Cheapest.CostPerHour, m.Currency), m.Action(m.Cheapest))
+	action := m.Action(m.Cheapest)
+	if m.changesQuotas {
+		action += ", changing the quotas in proportion"
+	}
+	first := fmt.Sprintf("The least total cost is %s an hour: %s.", tableprint.Money(m.Cheapest.CostPerHour, m.Currency), action)
 	return slices.Concat([]string{first}, m.Alternative(), m.conditions())
 }
 

@@ -127,7 +127,8 @@ func addsDemand(scale *file.Scale) bool {
 	return most > 1
 }
 
-// Of builds a question for an evaluator's scenario.
+// Of builds a question for an evaluator's scenario. Beside pools that are flavors, a search for the fewest nodes lets the
+// quotas of that scenario follow the owned nodes.
 func Of(v *Vary, e *study.Evaluator, targets []Target) (*Question, error) {
 	q := &Question{
 		Field: v.Field(), Extreme: v.Extreme(), JobsVary: v.ofWorkload(), SeedVaries: v.varies("seed"),
@@ -157,6 +158,12 @@ func Of(v *Vary, e *study.Evaluator, targets []Target) (*Question, error) {
 	given, _, err := e.Resolve(nil)
 	if err != nil {
 		return nil, err
+	}
+	if PoolsHaveOwnQuota(given) && QuotasShouldFollow(given) { // or renting would win, as only the pools have quota to spare
+		e.Base, err = record.With(e.Base, "scale.quotas", "proportional")
+		if err != nil {
+			return nil, err
+		}
 	}
 	q.kinds = kindsOf(given)
 	if len(e.Base.Scale.Nodes) > 0 { // scale.cluster would not change these

@@ -1,9 +1,12 @@
 package size
 
 import (
+	"cmp"
+
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -26,11 +29,17 @@ func quotaCapOf(s *scenario.Scenario) *quotaCap {
 	return &quotaCap{float64(total) / topology.Milli, float64(capacity) / topology.Milli}
 }
 
-// QuotasShutOutPools reports whether a scenario's quotas add up to no more than its owned GPUs, so that no job
-// could be admitted to a further, rented one.
-func QuotasShutOutPools(s *scenario.Scenario) bool {
+// QuotasShouldFollow reports whether a purchase for a scenario needs scale.quotas: proportional, since nobody buys nodes
+// that no quota can use. A scenario that scales its cluster keeps its own choice, because the field would change
+// today's quotas too. So does one whose quotas already cover its pools, unless they are flavors, whose quota the field
+// leaves alone.
+func QuotasShouldFollow(s *scenario.Scenario) bool {
+	scale := s.Parsed().Scale
+	hasChosen := scale.Quotas != "" || cmp.Or(scale.Cluster, 1) != 1 || len(scale.Nodes) > 0
 	total, isLimit := scenario.TotalGPUQuota(s.Config)
-	return isLimit && total <= s.OwnedGPUs()
+	exceedsOwned := !isLimit || total > s.OwnedGPUs()
+	coversPools := len(rental.PoolsOf(s.Config)) > 0 && exceedsOwned && !PoolsHaveOwnQuota(s)
+	return s.StatesLimits() && !hasChosen && !coversPools
 }
 
 func (c *quotaCap) note() notice.Note {
