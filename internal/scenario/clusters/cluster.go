@@ -63,7 +63,8 @@ type Cluster struct {
 	hasGPURacks bool              // the owned nodes show how large a rack is
 	likes       map[string]string // for each node of an addition, the declared node that it is like
 
-	// Stocked also has the nodes of pools that are never in stock, which events may name. It is nil without such pools.
+	// Stocked also has the nodes of pools that are never in stock, which events and flavors may name.
+	// It is nil without such pools.
 	Stocked *topology.Cluster
 }
 

@@ -1,6 +1,7 @@
 package quotas
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -23,6 +24,8 @@ func resolveFlavors(flavors []file.Flavor, cluster *clusters.Cluster, r *stage.R
 		return nil
 	}
 	seen := map[string]bool{}
+	// A flavor stays valid if scaling or an empty stock has left its model without nodes.
+	models := slices.Concat(cluster.Declared.Models, cmp.Or(cluster.Stocked, cluster.Cluster).Models)
 	for i := range flavors {
 		f, p := &flavors[i], decode.At("flavors", i)
 		r.CheckUnique(p, "flavor", f.Name, seen)
@@ -31,7 +34,7 @@ func resolveFlavors(flavors []file.Flavor, cluster *clusters.Cluster, r *stage.R
 			r.Fail(p.To("nodeTaints"), "%s", problem)
 		}
 		for k, model := range f.GPUModels {
-			if !slices.Contains(cluster.Models, model) {
+			if !slices.Contains(models, model) {
 				r.Fail(p.To("gpuModels", k), "%s: the cluster has no such GPUs%s", decode.Quote(model), text.Hint(model, cluster.Models))
 			}
 		}

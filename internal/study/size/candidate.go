@@ -47,9 +47,7 @@ func (q *Question) pairsOf(c *Choice) []string {
 	if q.rents {
 		pairs = append(pairs, RentingOnly(f, c.Pools...)...)
 	}
-	if !c.Owned.HasOffer() { // its nodes may be of a pool's flavor
-		pairs = append(pairs, q.catalogue.closingFlavors(c.Pools)...)
-	}
+	pairs = append(pairs, q.catalogue.closingFlavors(c)...)
 	if f.Prices == nil && c.Owned.HasOffer() { // the bill then has what is bought
 		pairs = append(pairs, "prices", "{gpuHour: {default: 0}}")
 	}

@@ -155,9 +155,10 @@ func poolSets(names []string) [][]string {
 }
 
 // RentingOnly returns the paths and values that keep a scenario from renting, but from some pools. The others stay
-// without stock, unless none is left, the cluster lists its own nodes, and no event could name theirs.
+// without stock, unless none is left, the cluster lists its own nodes, and no event or flavor could name theirs.
 func RentingOnly(f *file.File, pools ...string) (pairs []string) {
-	if len(pools) == 0 && !f.Cluster.ListsNoNodes() && len(f.Events) == 0 {
+	needsPools := f.Cluster.ListsNoNodes() || len(f.Events) > 0 || len(f.Flavors) > 0
+	if len(pools) == 0 && !needsPools {
 		return []string{"rented", "null"}
 	}
 	for i := range f.Rented {

@@ -182,6 +182,9 @@ func TestChoices(t *testing.T) {
 			"flavors: [{name: own, nodeLabels: {capacity: own}}, {name: c, nodeLabels: {capacity: c}}]\n" +
 			"queues: [{name: q, resourceGroups: [{flavors: [{name: own, quota: {gpu: %d}}, {name: c, quota: {gpu: 128}}]}]}]\n" +
 			"rented: [{name: c, nodeHour: %d, labels: {capacity: c}, " + instant + "}]\n"
+		byModel = "flavors: [{name: a, gpuModels: [a100]}, {name: h, gpuModels: [h100]}]\n" +
+			"queues: [{name: q, resourceGroups: [{flavors: [{name: a, quota: {gpu: 32}}, {name: h, quota: {gpu: 128}}]}]}]\n" +
+			"rented: [{name: c, gpuModel: h100, nodeHour: %d, " + instant + "}]\n"
 		busy = 200 * 9.5 / 199 // nodes, over the period of the arrivals
 	)
 	for name, c := range map[string]struct {
@@ -208,6 +211,9 @@ func TestChoices(t *testing.T) {
 			"rented: [{name: c, nodeHour: 6, " + instant + "}]", "own no nodes and rent all", busy * 6, false},
 		"a dear pool is a flavor":              {fmt.Sprintf(flavors, 4, 32, 30) + prices + steady, "own 10 nodes of a100 (6 more than today) and rent none", 120, false},
 		"a flavor as large as today's cluster": {fmt.Sprintf(flavors, 16, 128, 6) + prices + steady, "own no nodes and rent all", busy * 6, false},
+		"a flavor names the owned model":       {four + prices + speeds + steady + fmt.Sprintf(byModel, 10), "own no nodes and rent all", busy / 2 * 10, false},
+		"a flavor names the rented model": {four + prices + speeds + steady + fmt.Sprintf(byModel, 200),
+			"own 10 nodes of a100 (6 more than today) and rent none", 120, false},
 		"an event names a rented node": {four + prices + steady + cloud + "events: [{at: 9h, do: down, node: cloud-01}]",
 			"own 10 nodes of a100 (6 more than today) and rent none", 120, false},
 		"a pool has no speed": {ten + prices + steady + "rented: [{name: c, gpuModel: v100, nodeHour: 1, " + instant + "}]",
@@ -257,26 +263,35 @@ offers: [{name: rack, gpus: 8, nodes: 10, nodeHour: 10}, {name: single, gpus: 8,
 
 // Four jobs come together, and two nodes start all of them within ten minutes.
 func TestAPoolThatIsGivenUpLosesItsQuota(t *testing.T) {
-	f, _, _ := choiceOf(t, `cluster: {nodes: [{name: own, count: 2, gpus: 8, labels: {capacity: reserved}}]}
+	const scenario = `cluster: {nodes: [{name: own, count: 2, gpus: 8, labels: {capacity: reserved}}]}
 rented: [{name: spot, max: 4, gpus: 8, nodeHour: 30, labels: {capacity: spot}}]
 prices: {nodeHour: {default: 10}}
 flavors: [{name: reserved, nodeLabels: {capacity: reserved}}, {name: spot, nodeLabels: {capacity: spot}}]
 queues: [{name: q, resourceGroups: [{flavors: [{name: reserved, quota: {gpu: 16}}, {name: spot, quota: {gpu: 32}}]}]}]
 workload: {jobs: [{id: t, count: 4, gpus: 8, duration: 10m}]}
-policies: [gang]`, "max<=15m")
+policies: [gang]
+`
+	f, _, _ := choiceOf(t, scenario, "max<=15m")
 	if alone := f.Mix.OwnedAlone; alone == nil || alone.Owned != 2 {
 		t.Errorf("without renting: %+v, want 2 nodes", alone)
+	}
+
+	// Six jobs need a third node.
+	withOffer := strings.Replace(scenario, "count: 4", "count: 6", 1) + "offers: [{name: deal, gpus: 8, nodeHour: 6}]"
+	f, words, _ := choiceOf(t, withOffer, "max<=15m")
+	if words != "buy 1 node of deal, to own 3, and rent none" || !f.Mix.raisesQuotas || !f.Mix.lowersQuotas {
+		t.Errorf("with an offer: %q", f.Sentences)
 	}
 }
 
 func TestACheaperClusterThatTheScenarioForbidsIsNamed(t *testing.T) {
-	f, words, _ := choiceOf(t, `cluster: {nodes: [{name: own, gpus: 8}]}
+	f, words, _ := choiceOf(t, `cluster: {nodes: [{name: large, gpus: 16}, {name: own, gpus: 8}]}
 rented: [{name: cloud, max: 4, gpus: 8, nodeHour: 1}]
-prices: {nodeHour: {default: 10}}
+prices: {gpuHour: {default: 1}}
 workload: {jobs: [{id: t, count: 9, submitEvery: 2h, gpus: 8, duration: 1h, node: own}]}
 policies: [gang]`, "max<=15m")
 	notes := strings.Join(f.Notes.Only(OtherHardware).Strings(), " ")
-	if words != "own 1 node (as today) and rent none" || !strings.Contains(notes, "workload.jobs[0].node") {
+	if words != "own 1 node like own (1 fewer than today) and rent none" || !strings.Contains(notes, "workload.jobs[0].node") {
 		t.Errorf("%s; %s", words, notes)
 	}
 }

@@ -23,7 +23,8 @@ type Mix struct {
 	AtEdge bool `json:"at_edge_of_range"`
 
 	unlimitedStock bool   // of some pool
-	changesQuotas  bool   // the cheapest has other owned nodes than today, and the quotas follow them
+	raisesQuotas   bool   // of the owned flavors, beside pools that have their own
+	lowersQuotas   bool   // of the flavors whose nodes or pools are given up
 	triedPools     bool   // none is if its speed is unknown
 	todayLosesWork bool   // although it meets the targets
 	ownedLike      string // the pool that stands for the owned nodes, if none is listed and there are other kinds
@@ -61,7 +62,9 @@ func (h *chooser) mix(best *candidate) *Mix {
 	nodes, first, last := m.Cheapest.Owned, q.nodesAt(0), q.nodesAt(len(q.Values)-1)
 	keepsToRange := len(q.kinds) == 1 && !best.Owned.HasOffer() && first < last
 	m.AtEdge = keepsToRange && m.Cheapest.Rents && nodes > 0 && (nodes <= first && first > 1 || nodes >= last)
-	m.changesQuotas = len(c.flavorPools) > 0 && c.file.Scale.GrowsQuotas() && nodes != m.Today.Owned
+	quotasFollow := len(c.flavorPools) > 0 && c.file.Scale.GrowsQuotas()
+	m.raisesQuotas = quotasFollow && nodes > m.Today.Owned
+	m.lowersQuotas = quotasFollow && nodes < m.Today.Owned || c.closingFlavors(&best.Choice) != nil
 	m.unlimitedStock = slices.ContainsFunc(c.pools, func(p pool) bool { return len(p.Stock) == 0 && slices.Contains(best.Pools, p.Name) })
 	if c.file.Cluster.ListsNoNodes() && c.offers == nil && isMixed(c.today, c.today.Cluster.Nodes) {
 		m.ownedLike = c.file.Rented[0].Name

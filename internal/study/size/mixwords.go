@@ -43,8 +43,8 @@ func (m *Mix) sentences() []string {
 		return []string{"No number of owned nodes is shown to meet the target, with or without renting."}
 	}
 	action := m.Action(m.Cheapest)
-	if m.changesQuotas {
-		action += ", changing the quotas in proportion"
+	if m.raisesQuotas {
+		action += ", raising the quotas in proportion"
 	}
 	first := fmt.Sprintf("The least total cost is %s an hour: %s.", tableprint.Money(m.Cheapest.CostPerHour, m.Currency), action)
 	return slices.Concat([]string{first}, m.Alternative(), m.conditions())
@@ -87,6 +87,9 @@ func (m *Mix) conditions() (sentences []string) {
 	}
 	if m.Cheapest.Owned < m.Today.Owned {
 		sentences = append(sentences, "Owning fewer nodes saves only if their whole price stops when they go.")
+	}
+	if m.lowersQuotas {
+		sentences = append(sentences, "Remove the quota of the nodes and pools that go, or Kueue still admits jobs to it.")
 	}
 	if m.Cheapest.Rents && m.Cheapest.RentPerHour > 0 && m.unlimitedStock {
 		sentences = append(sentences, "This presumes that rented nodes are always in stock.")

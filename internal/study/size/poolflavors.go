@@ -40,7 +40,14 @@ func PoolsHaveOwnQuota(s *scenario.Scenario) bool { return len(poolsByFlavor(s.C
 
 // closingFlavors returns the paths and values that take the GPU quota from the flavors whose pools are all given up.
 // Kueue would admit jobs to them, which never get a node.
-func (c *catalogue) closingFlavors(kept []string) (pairs []string) {
+func (c *catalogue) closingFlavors(choice *Choice) (pairs []string) {
+	kept := slices.Clone(choice.Pools)
+	for _, p := range c.pools { // bought nodes of a model that is only rented today may be of its flavor
+		isOfModel := func(l Lot) bool { return l.GPUModel == p.model }
+		if !slices.Contains(c.models, p.model) && slices.ContainsFunc(choice.Owned.Bought(), isOfModel) {
+			kept = append(kept, p.Name)
+		}
+	}
 	isKept := func(pool string) bool { return slices.Contains(kept, pool) }
 	closeIn := func(owner string, groups []file.ResourceGroup) {
 		for g, group := range groups {

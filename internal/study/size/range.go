@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -46,12 +47,24 @@ func DefaultVary(s *scenario.Scenario) (string, error) {
 	low := max(1, min(nodes, math.Floor(mean/perNode)))
 	if slices.ContainsFunc(pools, func(p rental.Pool) bool { return len(p.Nodes) > 0 }) {
 		low = 1
+		if namesNodes(c) { // a smaller cluster may lack them
+			low = max(1, nodes)
+		}
 	}
 	high := max(nodes, math.Ceil(ampleGPUs(s)*topology.Milli/perNode), low+1)
 	if len(s.Kinds()) > 1 { // today's nodes may be of no use to the jobs that wait
 		high = min(nodes+math.Ceil(ampleGPUs(s)*topology.Milli/perNode), float64(limits.Nodes.Int()))
 	}
 	return fmt.Sprintf("%s=%.0f..%.0f", Nodes, low, high), nil
+}
+
+func namesNodes(c *sim.Config) bool {
+	for j := range c.DistinctTemplates() {
+		if slices.ContainsFunc(j.PodSets, func(s workloads.PodSet) bool { return s.Node != "" }) {
+			return true
+		}
+	}
+	return false
 }
 
 // ampleGPUs returns twice the peak that the jobs would reach if none waited, which leaves room for
