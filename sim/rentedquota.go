@@ -1,6 +1,11 @@
 package sim
 
-import "github.com/gangplan/gangplan/topology"
+import (
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/topology"
+)
 
 // This file keeps the pools from launching nodes that no quota lets a job use.
 
@@ -105,12 +110,15 @@ func (p *rentalPlan) queueOf(e *Engine, q int32) *queuePlan {
 // launch nothing for these jobs, so the reservations can last for ever.
 func (p *rentalPlan) bookIdleReservations(e *Engine) {
 	p.reserved = false
-	for j, reservations := range e.reservations.byJob { // their order changes nothing
+	if _, limits := e.policy.Binder.(limitingBinder); !limits {
+		return
+	}
+	for _, j := range slices.Sorted(maps.Keys(e.reservations.byJob)) {
 		if !p.queueOf(e, e.jobs[j].queue).lacksHeadroom(e, j) {
 			continue
 		}
 		p.reserved = true
-		for _, r := range reservations {
+		for _, r := range e.reservations.byJob[j] {
 			p.claim(r.Node).booked = e.cfg.Cluster.Nodes[r.Node].Allocatable
 		}
 	}

@@ -27,8 +27,8 @@ func amplePool(seed uint64) object {
 
 // The one owned node is too small for most jobs.
 func TestAmplePoolServesEveryJobThatFits(t *testing.T) {
-	// Few seeds have these: assigned extended resources, a group with bound pods, and nodes reserved without headroom.
-	seeds := []uint64{256, 262, 429, 578}
+	// Few seeds have these: assigned extended resources, and nodes reserved without headroom.
+	seeds := []uint64{256, 429, 578}
 	for seed := range uint64(seedsOfRentedTests()) {
 		seeds = append(seeds, seed)
 	}

@@ -110,3 +110,10 @@ func TestPoolSeesWhereAPolicyCanPlaceAJob(t *testing.T) {
 		})
 	}
 }
+
+// The owned node is free, but the pod must return to the rack of the other one.
+func TestPoolReplacesALostNodeInTheRackOfItsGroup(t *testing.T) {
+	s := rentedScenario(1, object{"boot": "5m"}, with(gangOf("a", 2, "0s", "1h"), "topology", object{"required": "rack"}))
+	s["policies"], s["events"] = []string{"volcano", "native-gang"}, []object{{"at": "30m", "do": "down", "node": "cloud-0"}}
+	expectMetric(t, s, "jobs.unfinished", 0)
+}
