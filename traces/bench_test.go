@@ -3,6 +3,7 @@ package traces
 import (
 	"bytes"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 )
@@ -13,6 +14,7 @@ func BenchmarkRows(b *testing.B) {
 	for _, c := range []struct{ name, header, row string }{
 		{"csv", "id,submit_seconds,duration_seconds,gpus,tenant\n", "job-%d,%[1]d,%d.5,8,vision\n"},
 		{"csv-dates", "job_id,submit,start,end,gpus,nodes,user\n", "%d,%[3]s,%[3]s,%s,16,2,ann\n"},
+		{"unsorted-dates", "job_id,submit,start,end,gpus,nodes,user\n", "%d,%[3]s,%[3]s,%s,16,2,ann\n"},
 		{"swf", "; Version: 2\n", "%7d %8[1]d 10 %d 128 -1 -1 128 14400 1200000 1 3 3 -1 1 -1 -1 -1\n"},
 		{"sacct", "JobID|Account|State|Submit|Start|End|Timelimit|AllocTRES\n",
 			"%d|vision|COMPLETED|%[3]s|%[3]s|%s|1-00:00:00|cpu=32,gres/gpu=8,mem=256G,node=2\n"},
@@ -21,10 +23,13 @@ func BenchmarkRows(b *testing.B) {
 			date := func(s int) string { return time.Unix(int64(s)+1.7e9, 0).UTC().Format(time.DateTime) }
 			log := []byte(c.header)
 			for i := range n {
+				if strings.HasPrefix(c.name, "unsorted") {
+					i = i * 61_803 % n
+				}
 				log = fmt.Appendf(log, c.row, i, i%9973, date(i), date(i+i%9973))
 			}
 			for b.Loop() {
-				if t, err := Read(bytes.NewReader(log), "log", "", Options{}); err != nil || len(t.Jobs) != n {
+				if t, err := Read(bytes.NewReader(log), "log", "", Options{SortRows: true}); err != nil || len(t.Jobs) != n {
 					b.Fatal(err)
 				}
 			}

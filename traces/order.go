@@ -173,7 +173,7 @@ func (r *reading) sortRows() *spool.Sorter {
 // unpackSorted reads a result of sortRows. The key is "" for a row without an id.
 func (r *reading) unpackSorted(s string) (key string, row storedRow) {
 	const size = 4
-	numberAt := func(i int) uint32 { return binary.BigEndian.Uint32([]byte(s[i : i+size])) }
+	numberAt := func(i int) uint32 { return spool.Uint32(s[i:]) }
 	end := len(s) - size
 	at := int(numberAt(end))
 	if s[submitSize] != 0 {

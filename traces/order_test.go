@@ -176,3 +176,15 @@ func TestSimultaneousRowsWithoutIDsKeepTheirOrderAcrossACut(t *testing.T) {
 		t.Errorf("got %+v", got.Jobs)
 	}
 }
+
+func TestAnErrorInASortedRowHasItsPositionInTheFile(t *testing.T) {
+	for log, want := range map[string]string{
+		header + "b,9,5,1\na,0,5,x\n":                                 ":3:7:",
+		header + "b,9,5,1\na , 0,5,x\n":                               ":3:9:",
+		"; Version: 2\n1 0 -1 5 1 -1 -1 1 x -1 1 1 1 -1 1 -1 -1 -1\n": ":2:20:",
+	} {
+		if _, err := readFiles(Options{SortRows: true}, log); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %v, want %s", log, err, want)
+		}
+	}
+}

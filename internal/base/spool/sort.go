@@ -28,9 +28,17 @@ type extent struct {
 
 // prefixOf returns the first bytes of a record as a number, which decides most comparisons.
 func prefixOf[T string | []byte](record T) uint64 {
+	if len(record) >= 8 {
+		return uint64(Uint32(record))<<32 | uint64(Uint32(record[4:]))
+	}
 	var first [8]byte
 	copy(first[:], record)
 	return binary.BigEndian.Uint64(first[:])
+}
+
+// Uint32 reads four big-endian bytes. Package binary would need a copy of a string, which is slow.
+func Uint32[T string | []byte](b T) uint32 {
+	return uint32(b[3]) | uint32(b[2])<<8 | uint32(b[1])<<16 | uint32(b[0])<<24
 }
 
 // NewSorter returns a sorter without records.

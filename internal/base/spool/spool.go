@@ -101,7 +101,7 @@ func (l *List) Add(record []byte) {
 	if len(l.last)+lengthSize+len(record) > pageSize {
 		l.endPage()
 	}
-	l.last = binary.LittleEndian.AppendUint32(l.last, uint32(len(record)))
+	l.last = binary.BigEndian.AppendUint32(l.last, uint32(len(record)))
 	l.last = append(l.last, record...)
 }
 
@@ -143,7 +143,7 @@ func (c *cursor) next() bool {
 	if c.rest == "" {
 		return false
 	}
-	end := lengthSize + binary.LittleEndian.Uint32([]byte(c.rest[:lengthSize]))
+	end := lengthSize + Uint32(c.rest)
 	c.record, c.rest = c.rest[lengthSize:end], c.rest[end:]
 	c.prefix = prefixOf(c.record)
 	return true

@@ -16,11 +16,32 @@ func (r *Reader) Pack(b []byte, cells []string) []byte {
 		b = binary.AppendUvarint(b, uint64(len(cell)))
 		b = append(b, cell...)
 	}
+	if r.row.hasPlainPositions(cells) {
+		return append(b, plainPositions...)
+	}
 	for _, at := range r.row.at {
 		b = binary.AppendUvarint(b, uint64(max(0, at.line-r.row.line+1))) // 0 is a cell without a position
 		b = binary.AppendUvarint(b, uint64(at.column))
 	}
 	return b
+}
+
+// plainPositions stands for positions that follow from the cells. Any others take two bytes or more.
+const plainPositions = "\x00"
+
+// hasPlainPositions reports whether the cells lie on one line, with one byte between them.
+func (to *row) hasPlainPositions(cells []string) bool {
+	if len(cells) != len(to.at) {
+		return false
+	}
+	column := 1
+	for i, cell := range cells {
+		if to.at[i] != (position{to.line, column}) {
+			return false
+		}
+		column += len(cell) + 1
+	}
+	return true
 }
 
 // Unpack makes a packed row the current one, and returns its cells as Next does.
@@ -42,6 +63,14 @@ func (to *row) unpack(packed string) {
 
 // unpackPositions is put off until an error needs them.
 func (to *row) unpackPositions() {
+	if to.packedAt == plainPositions {
+		column := 1
+		for _, cell := range to.cells {
+			to.at = append(to.at, position{to.line, column})
+			column += len(cell) + 1
+		}
+		to.packedAt = ""
+	}
 	for to.packedAt != "" {
 		var at position
 		at.line, to.packedAt = cutNumber(to.packedAt)
