@@ -158,6 +158,11 @@ func (t *ticker) Ticks(from, to float64) []plot.Tick {
 	if t.axis.Ticks != nil {
 		return t.thinned(t.within(t.axis.Ticks, from, to), from, to)
 	}
+	// Steps within a rounding error cannot be counted in a float64.
+	differsByRounding := from < to && to-from < 1e-12*math.Abs(to)
+	if differsByRounding {
+		return t.within([]float64{to}, from, to)
+	}
 	if t.axis.Scale.log() {
 		return t.logTicks(from, to)
 	}

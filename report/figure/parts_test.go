@@ -358,3 +358,10 @@ func TestGlyphs(t *testing.T) {
 		t.Errorf("turned by a right angle: %v, %v", r.cos, r.sin)
 	}
 }
+
+func TestARangeWithinRoundingHasOneTick(t *testing.T) {
+	tick := ticker{Axis{}, plot.LinearScale{}, 400, func(string) vg.Length { return 10 }}
+	if got := tick.Ticks(0.9999999999999998, 1); len(got) != 1 || got[0].Label != "1" {
+		t.Errorf("%+v", got)
+	}
+}
