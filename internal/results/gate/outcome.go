@@ -52,6 +52,9 @@ type Outcome struct {
 	Slowdown   Measure `json:"allreduce_slowdown"`
 	Requeues   Measure `json:"requeues"`
 
+	// NoSlowdown says why the input rules out a slowdown, with the remedy; "" if it does not.
+	NoSlowdown string `json:"slowdown_ruled_out,omitempty"`
+
 	Queues []Queue   `json:"queues"`    // the losers first
 	Lost   []LostJob `json:"lost_jobs"` // the largest first
 }
@@ -226,6 +229,9 @@ func (o *Outcome) write(out medium, options Options) {
 	add("all-reduce slowdown", o.Slowdown, factor)
 	add("requeues", o.Requeues, whole)
 	out.table(totals)
+	if o.NoSlowdown != "" {
+		out.paragraph(tableprint.None + " " + o.NoSlowdown)
+	}
 }
 
 func (o *Outcome) queueTable(hasAll bool) *tableprint.Grid {

@@ -37,6 +37,9 @@ func Outcome(before, after *Version, protected []Protection) *gate.Outcome {
 		Slowdown:     figure(ranking.Slowdown, a, b),
 		Requeues:     figure(ranking.Requeues, a, b),
 	}
+	if why, ruledOut := ranking.Slowdown.RuledOut([]*ranking.Candidate{a, b}); ruledOut {
+		o.Slowdown, o.NoSlowdown = gate.Measure{}, why.Brief()
+	}
 	fates := fatesOf(before, after)
 	o.Queues, o.Lost = fates.queues(protected), fates.lost()
 

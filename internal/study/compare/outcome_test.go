@@ -71,3 +71,12 @@ func TestHarmsOfAnOutcome(t *testing.T) {
 		}
 	}
 }
+
+func TestOneRackHasNoSlowdownToCompare(t *testing.T) {
+	v := versionOf([][3]float64{{1, 1, 1}})
+	v.Runs[0].Metrics = v.Runs[0].Metrics.With(metrics.Values{{Name: "allreduce_slowdown.mean", Number: 1}})
+	v.Runs[0].Setup = &metrics.Setup{Excluded: []metrics.Exclusion{metrics.OneRack}}
+	if o := Outcome(v, v, nil); o.Slowdown.After != nil || !strings.Contains(o.NoSlowdown, "--nodes") {
+		t.Errorf("the slowdown is %+v, because %q", o.Slowdown, o.NoSlowdown)
+	}
+}
