@@ -94,6 +94,9 @@ func (f *runFlags) load(cmd *cobra.Command) (*scenario.Scenario, error) {
 	if f.vary == nil {
 		return f.start.scenario(cmd, f.file)
 	}
+	if err := checkVariedFlags(cmd, f.vary); err != nil {
+		return nil, err
+	}
 	e, err := f.start.evaluator(cmd, f.file)
 	if err != nil {
 		return nil, err
@@ -198,6 +201,8 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario) []string {
 		return planOwnLog()
 	case f.file != "" && notStored == nil:
 		return nextCommand("report", f.file, "-o", "report.html")
+	case f.vary != nil: // the commands below cannot run a cell, and would answer for another cluster
+		return nil
 	}
 	var policy []string
 	if len(s.Policies) == 1 && cmd.Flags().Changed("policy") {

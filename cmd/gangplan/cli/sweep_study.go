@@ -4,12 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 )
 
@@ -38,15 +40,14 @@ func (f *sweepFlags) study(cmd *cobra.Command) (*matrix.Study, error) {
 		}
 		return loadStudy(cmd, f.file)
 	}
+	if err := checkVariedFlags(cmd, f.vary); err != nil {
+		return nil, err
+	}
 	if cmd.Flags().Changed("seed") {
 		f.start.set = append(f.start.set, fmt.Sprint("seed=", f.seed))
 	}
-	axes := f.vary
-	if f.policies != nil {
-		axes = append([]string{"policy=" + strings.Join(f.policies, ",")}, axes...)
-	}
 	if f.startsFromLog() {
-		return f.studyOfLog(cmd, axes)
+		return f.studyOfLog(cmd)
 	}
 	if f.shard != "" {
 		return nil, errors.New("sweep: --shard needs a study file, which sweep merge reads too: move the axes of --vary into one")
@@ -55,7 +56,32 @@ func (f *sweepFlags) study(cmd *cobra.Command) (*matrix.Study, error) {
 	if err != nil {
 		return nil, err
 	}
-	return matrix.StudyOf(base, filepath.Dir(f.file), axes)
+	return matrix.StudyOf(base, filepath.Dir(f.file), f.axes(base))
+}
+
+// axes returns those of --vary, after that of --policy.
+func (f *sweepFlags) axes(base *file.File) []string {
+	if f.policies == nil {
+		return f.vary
+	}
+	return append([]string{matrix.PolicyAxis(base, f.policies)}, f.vary...)
+}
+
+var policyByPosition = regexp.MustCompile(`^policies\[\d+\]`)
+
+// checkVariedFlags refuses an axis that a flag contradicts.
+func checkVariedFlags(cmd *cobra.Command, axes []string) error {
+	for _, axis := range axes {
+		field, _, _ := strings.Cut(axis, "=")
+		hasFlag := field == file.SeedPath || field == file.PolicyPath
+		if hasFlag && cmd.Flags().Changed(field) {
+			return fmt.Errorf("--%s and --vary %s both set the %s: expected one of them", field, axis, field)
+		}
+		if policyByPosition.MatchString(field) && cmd.Flags().Changed("policy") {
+			return fmt.Errorf("--vary %s: a position is ambiguous beside --policy: expected a name, as in policies[gang]", field)
+		}
+	}
+	return nil
 }
 
 // givenScenarioFlag returns the name of a given flag that changes a scenario, or "".
@@ -72,7 +98,7 @@ func givenScenarioFlag(cmd *cobra.Command) (name string) {
 
 // studyOfLog varies the scenario that run makes of the same flags. Its paths start at the sweep's folder, so that
 // the saved study finds the same cells.
-func (f *sweepFlags) studyOfLog(cmd *cobra.Command, axes []string) (*matrix.Study, error) {
+func (f *sweepFlags) studyOfLog(cmd *cobra.Command) (*matrix.Study, error) {
 	if f.start.trace == "-" {
 		return nil, errors.New("sweep: --trace -: expected a file, which the scenario can name")
 	}
@@ -87,7 +113,7 @@ func (f *sweepFlags) studyOfLog(cmd *cobra.Command, axes []string) (*matrix.Stud
 	if err != nil {
 		return nil, err
 	}
-	return matrix.StudyOf(base, f.out, axes)
+	return matrix.StudyOf(base, f.out, f.axes(base))
 }
 
 // saveStudy writes a study and its scenario, unless the user has edited earlier ones.

@@ -85,6 +85,11 @@ func TestACellHasTheDigestOfRun(t *testing.T) {
 	}
 	want("--nodes 4x8 --vary nodes=3", "--nodes 3x8")
 	want("--nodes 4x8 --vary nodes=6", "--nodes 6x8")
+	want(racks+"nodes=3 --policy all", racks+"nodes=3 --policy all")
+	for _, contradiction := range []string{"seed=2", "policy=gang --policy volcano", "policies[0].strategy=StrictFIFO --policy gang"} {
+		output(2, sweep+racks+contradiction)
+		output(2, "run log.csv "+racks+contradiction)
+	}
 
 	if got := output(2, "run log.csv "+racks+"nodes=3,4"); !strings.Contains(got, "gangplan sweep") {
 		t.Errorf("several values: %s", got)

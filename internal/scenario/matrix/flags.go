@@ -2,10 +2,13 @@ package matrix
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/policies"
 )
 
 // ScenarioFile is the name by which the Source of a study refers to its scenario.
@@ -51,4 +54,17 @@ func axisText(values string) string {
 		return fmt.Sprintf("{from: %s, to: %s, step: %s}", from, to, step)
 	}
 	return "[" + strings.ReplaceAll(values, "\n", " ") + "]"
+}
+
+// PolicyAxis returns the axis for the values of a flag --policy. As in a run, "all" stands for the scenario's
+// policies and every other registered one.
+func PolicyAxis(base *file.File, chosen []string) string {
+	own := policyLabels(base)
+	if at := slices.Index(chosen, "all"); at >= 0 && !slices.Contains(own, "all") {
+		isOther := func(name string) bool {
+			return !slices.ContainsFunc(base.Policies, func(p file.Policy) bool { return file.PolicyName(p.Name) == name })
+		}
+		chosen = slices.Concat(chosen[:at], own, lists.Filter(policies.Names(), isOther), chosen[at+1:])
+	}
+	return file.PolicyPath + "=" + strings.Join(lists.Distinct(chosen), ",")
 }

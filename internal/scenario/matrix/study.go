@@ -191,25 +191,29 @@ func (r *studyReader) addPolicies() {
 		}
 	}
 	r.rejectPoliciesAxis()
-	var labels []string
-	if r.Base.Policies == nil {
-		for _, d := range policies.Builtin() {
-			labels = append(labels, d.Name)
-		}
-	}
-	for _, p := range r.Base.Policies {
-		labels = append(labels, cmp.Or(p.As, p.Name))
-	}
 	at := r.Scenario.Node
 	word := func(s string) *yaml.Node {
 		return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: s, Line: at.Line, Column: at.Column}
 	}
 	v := axisValues{r, word(file.PolicyPath), nil, nil}
 	a := Axis{Name: file.PolicyPath, Paths: []string{file.PolicyPath}}
-	for _, label := range labels {
+	for _, label := range policyLabels(r.Base) {
 		a.Points = append(a.Points, v.point(word(label)))
 	}
 	r.Axes = slices.Insert(r.Axes, 0, a)
+}
+
+// policyLabels returns the labels of the policies that a scenario runs.
+func policyLabels(f *file.File) (labels []string) {
+	if f.Policies == nil {
+		for _, d := range policies.Builtin() {
+			labels = append(labels, d.Name)
+		}
+	}
+	for _, p := range f.Policies {
+		labels = append(labels, cmp.Or(p.As, p.Name))
+	}
+	return labels
 }
 
 // rejectPoliciesAxis rejects a `policies` axis without a `policy` axis: each cell would otherwise run a
