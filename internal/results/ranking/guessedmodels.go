@@ -16,14 +16,18 @@ func (c *Candidate) stalledHours() float64 {
 	return c.amount("gpu_hours.stall_locality") + c.amount("gpu_hours.stall_contention")
 }
 
+// GainsByGuessedModels reports whether c stalls noticeably less than other, by training models that were drawn for a log.
+func (c *Candidate) GainsByGuessedModels(other *Candidate) bool {
+	return other.setup().GuessedModels && other.stalledHours()-c.stalledHours() > leastStallShare*other.amount(submittedWork)
+}
+
 // guessedModelNotes says how much the candidates differ by training models that were drawn for a log.
 func (f *Finding) guessedModelNotes() notice.List {
 	byStalls := func(a, b *Candidate) int { return cmp.Compare(a.stalledHours(), b.stalledHours()) }
 	least, most := slices.MinFunc(f.all, byStalls), slices.MaxFunc(f.all, byStalls)
 	setup, stalls := most.setup(), most.stalledHours()
 	negligible := leastStallShare * most.amount(submittedWork)
-	winnerGains := f.Outcome == Winner && stalls-f.best[0].stalledHours() > negligible
-	if winnerGains {
+	if f.Outcome == Winner && f.best[0].GainsByGuessedModels(most) {
 		least = f.best[0] // the headline is about its lead
 	}
 	fact := "The delays include " + hours(stalls) + " GPU-hours of network stalls"

@@ -11,7 +11,7 @@ import (
 func logged(name string, delay, work, stalls float64) Candidate {
 	c := seeds(name, delays(delay)...)
 	r := c.Runs[0]
-	r.Metrics = r.Metrics.With(metrics.Values{{Name: submittedWork, Number: work}, {Name: "gpu_hours.stall_locality", Number: stalls}})
+	r.Metrics = metrics.Values{{Name: submittedWork, Number: work}, {Name: "gpu_hours.stall_locality", Number: stalls}}.With(r.Metrics)
 	r.Setup, c.Scenario = &metrics.Setup{LoggedUnder: "gang", GuessedModels: true, Sizes: "same"}, name
 	return c
 }
@@ -29,9 +29,12 @@ func TestAGainByGuessedModelsIsShownAsSuch(t *testing.T) {
 	}
 }
 
-func TestOneLogIsTheSameJobsUnderTwoCalibrations(t *testing.T) {
-	if f := Rank([]Candidate{logged("a", 100, 1000, 0), logged("b", 1000, 900, 100)}); f.Outcome != Winner {
-		t.Error(f.Sentences[0])
+func TestTwoCalibrationsAreRankedOnlyIfTheyFindTheSameWork(t *testing.T) {
+	for work, want := range map[float64]string{995: "a wins", 900: "no winner, because the scenarios assume different network stalls"} {
+		f := Rank([]Candidate{logged("a", 100, 1000, 0), logged("b", 1000, work, 1000-work)})
+		if !strings.Contains(f.Sentences[0], want) {
+			t.Errorf("%v GPU-hours: %s", work, f.Sentences[0])
+		}
 	}
 }
 

@@ -135,10 +135,6 @@ func sameJobs(a, b *Candidate) bool {
 	if spansArrivals && !within(0, "window.seconds") {
 		return false
 	}
-	// Two clusters that are each taken for the logged one find other stalls in the same run times.
-	if x, y := a.setup(), b.setup(); x.LoggedUnder != "" && y.LoggedUnder != "" && x.Sizes == y.Sizes {
-		return within(0, "work.jobs")
-	}
 	if a.hasSpeeds() || b.hasSpeeds() {
 		return within(0, "work.jobs") && sameMeasuredWork(xs[0], ys[0])
 	}
@@ -189,7 +185,7 @@ const differentJobs = "There is no winner, because the scenarios differ in their
 // jobs to measure. It returns "" if it knows no better reason than differentJobs.
 func WhyOneLogDiffers(candidates []*Candidate) string {
 	first := candidates[0].setup()
-	otherBacklog, feedbackIsCutOff := false, true
+	otherBacklog, feedbackIsCutOff, otherCalibration := false, true, false
 	for _, c := range candidates {
 		s := c.setup()
 		if s.Arrivals != first.Arrivals || s.Sizes != first.Sizes {
@@ -197,6 +193,7 @@ func WhyOneLogDiffers(candidates []*Candidate) string {
 		}
 		otherBacklog = otherBacklog || s.Backlog != first.Backlog
 		feedbackIsCutOff = feedbackIsCutOff && s.Feedback && c.Runs[0].Window != "own"
+		otherCalibration = otherCalibration || differInCalibration(candidates[0], c)
 	}
 	switch {
 	case otherBacklog:
@@ -205,8 +202,19 @@ func WhyOneLogDiffers(candidates []*Candidate) string {
 	case feedbackIsCutOff:
 		return "There is no winner, because users who react to their waits submit other jobs within the measured period of each run. " +
 			"To rank the runs, remove until and the window, or the feedback."
+	case otherCalibration:
+		return "There is no winner, because the scenarios assume different network stalls within the logged run times. " +
+			"To rank clusters, start from that of the log, and change it with --vary."
 	}
 	return ""
+}
+
+// differInCalibration reports whether two candidates find different work in the run times of one log. That happens
+// if each takes its own cluster, policy or models for those of the log.
+func differInCalibration(a, b *Candidate) bool {
+	isCalibrated := a.setup().LoggedUnder != "" || b.setup().LoggedUnder != ""
+	hasSameJobs := a.amount("work.jobs") == b.amount("work.jobs")
+	return isCalibrated && hasSameJobs && a.amount(submittedWork) != b.amount(submittedWork)
 }
 
 // unrecordedArrivals follows differentJobs if the difference may be one of files alone.

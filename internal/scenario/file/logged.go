@@ -89,7 +89,7 @@ func (f *File) AsWhatIfOf(today *File, overrides []Override) (*File, error) {
 // their own, the reference tells the logged network, and a calibration covers the scenario's own period.
 func (f *File) isWhatIf(path string) bool {
 	switch path {
-	case "workload.jobs", "workload.synthetic", "workload.queues":
+	case "workload.jobs", "workload.synthetic", "workload.queues", "workload.gang":
 		return true
 	case "workload.rules":
 		return !f.Workload.hasModelRules()

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -79,12 +80,12 @@ func (g *pointGrid) sizeSentences(s *sizeRankings) []string {
 	if len(sentences) == 1 && len(base.Best) <= shownGroups {
 		sentences[0] = ranking.Summary(base.Finding) + " at every size."
 	}
-	sentences = []string{strings.Join(sentences, " "), s.matchSentence(), ranking.WhyGangLoses(base.Finding)}
+	sentences = []string{strings.Join(sentences, " "), s.matchSentence(g.medium), ranking.WhyGangLoses(base.Finding)}
 	return lists.Filter(sentences, func(sentence string) bool { return sentence != "" })
 }
 
 // matchSentence returns "" if nothing loses at the base size.
-func (s *sizeRankings) matchSentence() string {
+func (s *sizeRankings) matchSentence(medium answer.Medium) string {
 	base := s.rankings[s.base]
 	best := base.pointNamed(base.Best[0])
 	losers := lists.Filter(base.Beaten, func(name string) bool { return !matches(base.pointNamed(name), best) })
@@ -100,7 +101,18 @@ func (s *sizeRankings) matchSentence() string {
 	if parts == nil {
 		return ""
 	}
-	return fmt.Sprintf("To match %s on %s, %s.", best.Name, base.Setting, strings.Join(parts, "; "))
+	match := fmt.Sprintf("To match %s on %s, %s", best.Name, base.Setting, strings.Join(parts, "; "))
+
+	// More nodes do not remove stalls, so a guess of them can make the count arbitrarily large.
+	stallsMore := func(name string) bool { return best.GainsByGuessedModels(&base.pointNamed(name).Candidate) }
+	if !slices.ContainsFunc(losers, stallsMore) {
+		return match + "."
+	}
+	match += " if the guessed training models are right."
+	if medium == answer.Page {
+		return match
+	}
+	return match + " For a purchase, repeat with --set workload.models=null."
 }
 
 // need bounds what a loser has to add: more than at the largest size at which it is still behind, and no more

@@ -1,6 +1,9 @@
 package sweep
 
 import (
+	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -42,5 +45,43 @@ func TestBadNodes(t *testing.T) {
 	} {
 		_, err := tryPlan(scattered+nodes, "v1.0.0")
 		wantError(t, err, want)
+	}
+}
+
+// sweepOfLog returns the brief of a sweep over a log whose jobs have eight GPUs each and never wait.
+func sweepOfLog(t *testing.T, gang, axis string) string {
+	t.Helper()
+	log := filepath.Join(t.TempDir(), "jobs.csv")
+	if err := os.WriteFile(log, []byte("submit_seconds,duration_seconds,gpus\n0,36000,8\n50000,36000,8\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	p, err := tryPlan(fmt.Sprintf(`apiVersion: gangplan/v1alpha1
+kind: Study
+keep: summary
+scenario:
+  cluster: {synthetic: {hosts: 8, gpus: 8}}
+  fabric: h100-ndr
+  workload: {trace: %q, logged: {}, models: llm, gang: %s}
+  policies: [gang, gang-topology]
+matrix: {%s}`, log, gang, axis), "v1.0.0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	run(t, p, Options{Dir: dir})
+	return strings.ReplaceAll(written(t, finish(t, p, dir), "brief"), "> ", "")
+}
+
+func TestNodesThatMakeUpForGuessedStallsAreNoPurchase(t *testing.T) {
+	const want = "gang needs over 8 more nodes if the guessed training models are right. For a purchase, repeat with"
+	if got := sweepOfLog(t, "{gpusPerPod: 1}", "nodes: [8, 16]"); !strings.Contains(got, want) {
+		t.Error(got)
+	}
+}
+
+func TestOtherPodsDoTheWorkOfTheLoggedOnes(t *testing.T) {
+	got := sweepOfLog(t, "{gpusPerPod: 8}", "workload.gang.gpusPerPod: [1, 8]")
+	if !strings.Contains(got, "gang/gpusPerPod=1 loses") {
+		t.Error(got)
 	}
 }
