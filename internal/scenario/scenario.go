@@ -219,3 +219,26 @@ func (s *Scenario) LogCovers() coverage.Coverage { return s.log.Covers }
 
 // Parsed returns the file that the scenario was resolved from. Callers must not change it.
 func (s *Scenario) Parsed() *file.File { return s.file }
+
+// AddedJobs tells, by position, which jobs the scenario adds to its log. It returns nil if there are none.
+func (s *Scenario) AddedJobs() []bool {
+	jobs, isList := s.Config.Source.(*joblist.List)
+	if !isList || jobs.Additions == nil {
+		return nil
+	}
+	type key struct {
+		id     string // which two sources may share
+		submit int64
+	}
+	ofAdditions := map[key]bool{}
+	for _, source := range jobs.Additions {
+		for _, j := range source.All() {
+			ofAdditions[key{j.ID, j.Submit}] = true
+		}
+	}
+	added := make([]bool, jobs.Len())
+	for i, j := range jobs.All() {
+		added[i] = ofAdditions[key{j.ID, j.Submit}]
+	}
+	return added
+}

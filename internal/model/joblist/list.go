@@ -17,6 +17,9 @@ type List struct {
 	templates
 	// firsts has the first job of each template. Templates are numbered in the order of these jobs.
 	firsts []int32
+
+	// Additions has the sources whose jobs were merged into a log to make this list. Sort and Clone drop it.
+	Additions []*List
 }
 
 const pageJobs = 256

@@ -240,11 +240,15 @@ func (w *Workload) assemble(sources []*joblist.List, seed uint64, r *stage.Repor
 	}
 
 	// The additions keep the size and the time that the user has given them.
-	if w.spec.Workload.Trace != nil && len(additions) > 0 {
+	addsToLog := w.spec.Workload.Trace != nil && len(additions) > 0
+	if addsToLog {
 		logEnd = checkLateAdditions(demand.ArrivalsOf(jobs), additions, r)
 	}
 	for _, addition := range additions {
 		addJobs(jobs, addition, r)
+	}
+	if addsToLog {
+		jobs.Additions = additions
 	}
 	return jobs, logEnd
 }

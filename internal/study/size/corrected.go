@@ -8,7 +8,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -82,9 +81,7 @@ func (s *search) valuesWithFeedback(ctx context.Context, own *scenario.Scenario,
 	if err != nil {
 		return nil, err
 	}
-	run := report.NewRun("", outcome.Result, nil)
-	metrics.AddReplays(&run, outcome.Replays)
-	err = s.q.resolve(&run)
+	run, err := s.q.judgedRun(outcome, own)
 	return followed(run.Metrics), err
 }
 

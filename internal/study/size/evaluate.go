@@ -120,7 +120,7 @@ func (s *search) simulate(ctx context.Context, values []int, isSpeculation bool)
 			if err != nil {
 				return err
 			}
-			seed, values, err := s.q.measure(outcome, own.LogEnd)
+			seed, values, err := s.q.measure(outcome, own)
 			if err != nil {
 				return err
 			}
@@ -135,12 +135,11 @@ func (s *search) simulate(ctx context.Context, values []int, isSpeculation bool)
 	return points, nil
 }
 
-// measure also returns all values by which the run is judged. It takes logEnd as in scenario.Scenario.
-func (q *Question) measure(outcome *study.Outcome, logEnd int64) (Seed, report.Values, error) {
+// measure also returns all values by which the run is judged.
+func (q *Question) measure(outcome *study.Outcome, own *scenario.Scenario) (Seed, report.Values, error) {
 	r := outcome.Result
-	run := report.NewRun("", r, nil)
-	metrics.AddReplays(&run, outcome.Replays)
-	if err := q.resolve(&run); err != nil {
+	run, err := q.judgedRun(outcome, own)
+	if err != nil {
 		return Seed{}, nil, err
 	}
 	d, values := demandOf(r, math.MaxInt64), followed(run.Metrics)
@@ -160,10 +159,10 @@ func (q *Question) measure(outcome *study.Outcome, logEnd int64) (Seed, report.V
 	out.partial = partialGangsOf(outcome)
 	out.failures, out.failedNodes = r.Config.Failures, r.Availability.Failures
 	out.steady, out.misses, out.quotaLimit = steadyStateOf(r, &d), q.missesOf(&run, r), quotaLimit(&run)
-	if logEnd > 0 { // a few jobs after the log must not dilute its load
-		ofLog := demandOf(r, logEnd)
-		if own := steadyStateOf(r, &ofLog); own.load > out.steady.load {
-			out.steady = own
+	if own.LogEnd > 0 { // a few jobs after the log must not dilute its load
+		ofLog := demandOf(r, own.LogEnd)
+		if steady := steadyStateOf(r, &ofLog); steady.load > out.steady.load {
+			out.steady = steady
 		}
 	}
 	for _, t := range q.Targets {

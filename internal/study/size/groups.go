@@ -131,10 +131,6 @@ func (f *PolicyResult) missNotes(q *Question) (notes notice.List) {
 		served += ", and perhaps from " + f.allGroups.from
 		short = "As simulated, serving all groups takes " + f.allGroups.String()
 	}
-	if f.Project != nil && f.Project.allGroups.to != "" {
-		served = "Serving all groups of the log takes " + f.Project.allGroups.String() + "; the added jobs hide their waits at " + label(f.AllGroups)
-		short = served
-	}
 	n := notice.Warning(notice.GroupsMiss, "At %s the target is missed by %s. %s.", label(p.Values), text.Few(groups, shownMisses), served).
 		WithShort("At %s, %s. %s.", label(p.Values), worst(p), short)
 	if isProposed := chosen == nil && !f.saysUnexplained(q); !isProposed {

@@ -7,6 +7,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -30,6 +32,17 @@ func isDelay(name string) bool {
 func undoneOf(name string) string {
 	group, _ := metrics.Scope(name)
 	return group + metrics.UndoneWork
+}
+
+// judgedRun measures the outcome of a scenario for the targets. The jobs of a log have to meet those by themselves too.
+func (q *Question) judgedRun(outcome *study.Outcome, of *scenario.Scenario) (report.Run, error) {
+	run := report.NewRun("", outcome.Result, nil)
+	metrics.AddReplays(&run, outcome.Replays)
+	if added := of.AddedJobs(); added != nil {
+		metrics.Undilute(&run, outcome.Result, added)
+	}
+	err := q.resolve(&run)
+	return run, err
 }
 
 // resolve adds the metrics of groups that the targets need to a run.

@@ -16,8 +16,6 @@ type Project struct {
 	NodesWithout int     `json:"nodes_without"` // the fewest that meet the targets
 
 	nodes int // the fewest with the project
-	// allGroups is that of the log alone, if a group of the log misses the targets where all meet them with the project.
-	allGroups valueRange
 }
 
 // project repeats a search for the fewest nodes without the added jobs. It returns nil if there are none, or
@@ -49,14 +47,6 @@ func (s *search) project(f *PolicyResult) (*Project, error) {
 	all, logged := s.points[answer].Seeds[0].demand, without.points[without.first()].Seeds[0].demand
 	p := &Project{Jobs: all.Jobs - logged.Jobs, Work: all.Work.Float64()/max(1, logged.Work.Float64()) - 1,
 		NodesWithout: q.nodesAt(without.first()), nodes: q.nodesAt(answer)}
-	if served := s.firstWith((*Point).servesAll); served >= 0 {
-		if err := without.visit(served); err != nil {
-			return nil, err
-		}
-		if !without.points[served].servesAll() {
-			p.allGroups = without.allGroups()
-		}
-	}
 	return p, nil
 }
 
@@ -71,7 +61,7 @@ func (p *Project) notes() notice.List {
 	case more > 0:
 		effect = fmt.Sprintf("the project needs %d more at its dates", more)
 	case more < 0:
-		effect = "plan for no fewer: the added jobs count in the target, and can hide the waits of others"
+		effect = "plan for no fewer: with them, the jobs only happen to start in a better order"
 	}
 	return notice.List{notice.Doubt(projectEffect, "Without %s the simulation needs %s, so %s.", added, text.Count(p.NodesWithout, "node"), effect)}
 }

@@ -23,8 +23,10 @@ func TestAProjectIsSetAgainstTheLogAlone(t *testing.T) {
 	for _, c := range []struct{ project, target, want string }{
 		{"count: 2, duration: 1h", "max<=1m", "Without the 2 added jobs (40% more work) the simulation needs 4 nodes, so the project needs 2 more"},
 		{"count: 2, duration: 1h, submit: 5h", "max<=1m", "needs 4 nodes, so the project needs no more at its dates"},
-		{"count: 20, duration: 1m, submit: 5h, submitEvery: 2m", "p95<=1m", "Serving all groups of the log takes 4; the added jobs hide their waits at 3"},
-		{"count: 140, duration: 1m, submit: 5h, submitEvery: 2m", "p99<=1m", "needs 3 nodes, so plan for no fewer"},
+		{"count: 20, duration: 1m, submit: 5h, submitEvery: 2m", "p95<=1m", "Every size class and tenant meets it at 4"},
+		{"count: 140, duration: 1m, submit: 5h, submitEvery: 2m", "p99<=1m", "needs 3 nodes, so the project needs no more"},
+		{"count: 140, duration: 1m, submit: 5h, submitEvery: 2m", "wait.mean_seconds<=40s", "needs 3 nodes, so the project needs no more"},
+		{"count: 140, duration: 1m, submit: 5h, submitEvery: 2m", "queue.default.delay.job_seconds<=40s", "needs 3 nodes, so the project needs no more"},
 	} {
 		q := askOf(t, parse(t, fmt.Sprintf(text, log, c.project)), []string{"nodes=1..8"}, c.target)
 		q.ComparesProject, q.AcceptLoad = true, true

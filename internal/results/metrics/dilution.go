@@ -1,0 +1,74 @@
+package metrics
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Undilute raises each wait, completion time and delay of a run and its groups to that of the jobs which are not
+// marked as added, where that is longer. Many added jobs that start at once would otherwise lower every mean and
+// quantile. The run is that of r, and may have further replays, whose dilution is taken to be the same.
+func Undilute(run *Run, r *sim.Result, added []bool) {
+	all, own := timesOf(r, make([]bool, len(added))), timesOf(r, added)
+	run.Metrics = undiluted(run.Metrics, all.Metrics, own.Metrics)
+	for i, g := range run.Groups {
+		ofOwn := own.Group(g.Kind, g.Name)
+		if ofOwn == nil {
+			continue
+		}
+		if jobs, _ := ofOwn.Metrics.Get(groupJobs); jobs > 0 {
+			run.Groups[i].Metrics = undiluted(g.Metrics, all.Group(g.Kind, g.Name).Metrics, ofOwn.Metrics)
+		}
+	}
+}
+
+// isTimeOfJobs reports whether a metric is a statistic of how long the jobs took or waited.
+func (m *Metric) isTimeOfJobs() bool {
+	return m.dependsOnCutOff() || strings.HasPrefix(m.Name, "delay.")
+}
+
+// timesOf measures the times and the counts of the jobs that are not left out, followed to their end.
+func timesOf(r *sim.Result, leftOut []bool) *Run {
+	f, groups := &aggregates{run: r}, newGroupings(r)
+	span, _ := windowOf(r)
+	for j, row := range r.Rows() {
+		if leftOut[j] || row.State == sim.Future || row.Carried {
+			continue
+		}
+		outcome, final := r.Outcome(j)
+		f.addOutcome(&outcome)
+		if inWindow(row, span) {
+			f.delays.add(&outcome, final)
+			groups.add(j, &outcome, final)
+		}
+	}
+	run := &Run{Groups: groups.measure()}
+	for i := range registry {
+		if m := &registry[i]; m.isTimeOfJobs() || strings.HasPrefix(m.Name, "jobs.") {
+			number, ok := m.value(f)
+			run.Metrics = append(run.Metrics, newValue(m.Name, number, ok))
+		}
+	}
+	return run
+}
+
+// undiluted returns the values, with each time raised by as much as that of own exceeds that of all.
+func undiluted(values, all, own Values) Values {
+	values = slices.Clone(values)
+	for i, v := range values {
+		m, known := Lookup(strings.TrimSuffix(v.Name, followedSuffix))
+		if !known || !m.isTimeOfJobs() || v.Null {
+			continue
+		}
+		ofAll, _ := all.Get(m.Name)
+		switch ofOwn, ok := own.Get(m.Name); {
+		case !ok && m.Infinite(own):
+			values[i] = newValue(v.Name, 0, false)
+		case ofOwn > ofAll:
+			values[i].Number = ofOwn + (v.Number - ofAll)
+		}
+	}
+	return values
+}
