@@ -29,7 +29,7 @@ func (s *hashSet) add(h uint64) bool {
 func (s *hashSet) has(h uint64) bool {
 	p := &s[h%uint64(len(s))]
 	n := uint64(len(p.slots))
-	for i, _ := bits.Mul64(h|1, n); n > 0 && p.slots[i] != 0; i = (i + 1) % n {
+	for i, _ := bits.Mul64(h|1, n); n > 0 && p.slots[i] != 0; i = nextSlot(i, n) {
 		if p.slots[i] == h|1 {
 			return true
 		}
@@ -39,11 +39,19 @@ func (s *hashSet) has(h uint64) bool {
 
 func (p *hashPart) add(h uint64) bool {
 	n := uint64(len(p.slots))
-	for i, _ := bits.Mul64(h, n); p.slots[i] != h; i = (i + 1) % n {
+	for i, _ := bits.Mul64(h, n); p.slots[i] != h; i = nextSlot(i, n) {
 		if p.slots[i] == 0 {
 			p.slots[i], p.used = h, p.used+1
 			return true
 		}
 	}
 	return false
+}
+
+// nextSlot is (i + 1) % n without the slow division.
+func nextSlot(i, n uint64) uint64 {
+	if i+1 == n {
+		return 0
+	}
+	return i + 1
 }

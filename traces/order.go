@@ -115,17 +115,25 @@ func (r *reading) sortKey() (submit int64, id string) {
 	submit = r.instant(roleSubmit, absent)
 	isBad := r.err != nil || submit == absent && r.Arrivals == ""
 	r.err, r.clocks = nil, 0 // both come up again when the row is read
-	if r.identifiesJobs {
-		id = strings.TrimSuffix(r.cell(roleID), ".0") // one export may have ids as floats
-	}
-	if r.format.name == "sacct" {
-		id = r.cell(roleID)                        // there, .0 is a step
-		isBad = isBad || strings.Contains(id, "[") // the waiting tasks of an array have another id in each export
-	}
-	if isBad {
+	id = r.comparableID()
+	isArray := r.format.name == "sacct" && strings.Contains(id, "[") // its waiting tasks have another id in each export
+	if isBad || isArray {
 		return afterAllJobs, ""
 	}
 	return max(0, submit), id
+}
+
+// comparableID returns the id of the current row as any export would have it, or "" if that identifies no job.
+func (r *reading) comparableID() string {
+	switch {
+	case len(r.cells) == 0:
+		return ""
+	case r.format.name == "sacct": // there, .0 is a step
+		return r.cell(roleID)
+	case r.identifiesJobs: // one export may have ids as floats
+		return strings.TrimSuffix(r.cell(roleID), ".0")
+	}
+	return ""
 }
 
 // exportsArePeriods reports whether the exports, in some order, make one sorted log.

@@ -126,7 +126,9 @@ func counting(rows []*storedRow) []*storedRow {
 
 // repeatsSomeJob reports whether a row with a run time is a repeat.
 func (r *reading) repeatsSomeJob() bool {
-	if !r.sharesSomeKey() {
+	// Each test spares most logs the next, which takes longer: parsing the times, and sorting.
+	idAlone := func() (int64, string) { return 0, r.comparableID() }
+	if !r.sharesSomeKey(idAlone) || !r.sharesSomeKey(r.sortKey) {
 		return false
 	}
 	for group := range r.groups(r.sortRows()) {
@@ -137,11 +139,11 @@ func (r *reading) repeatsSomeJob() bool {
 	return false
 }
 
-// sharesSomeKey spares most logs the sorting.
-func (r *reading) sharesSomeKey() bool {
+// sharesSomeKey reports whether two rows with an id may have the same key.
+func (r *reading) sharesSomeKey(keyOfRow func() (submit int64, id string)) bool {
 	var keys hashSet
 	for range r.storedRows {
-		submit, id := r.sortKey()
+		submit, id := keyOfRow()
 		if id != "" && !keys.add(rng.StableID(id, submit)) {
 			return true
 		}
