@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/coverage"
@@ -75,6 +76,17 @@ func ErrorPrefix(id string, row int64) string {
 	return fmt.Sprintf("job %s (row %d): ", decode.Quote(id), row)
 }
 
+// warningsOfLog lets an assumed unit stop the answer only where a command has made the scenario from a log. The
+// scenarios that were stored with a release lack workload.logged, and keep their answers.
+func warningsOfLog(warnings notice.List, w *file.Workload) notice.List {
+	return lists.Map(warnings, func(n notice.Note) notice.Note {
+		if w.Logged == nil && n.Code == notice.AssumedUnit && n.Weight == notice.StopsAnswer {
+			return n.Weighing(notice.MayReverse)
+		}
+		return n
+	})
+}
+
 // traceJobs reads the jobs in the window of the trace, and gives them their pods.
 func traceJobs(spec Spec, warm bool, cache *Traces, on Platform, files *stage.Files, r *stage.Report) (jobList, Log) {
 	cluster := on.Cluster
@@ -103,7 +115,7 @@ func traceJobs(spec Spec, warm bool, cache *Traces, on Platform, files *stage.Fi
 		log.Start = alignClocks(t, spec, options.Location, r)
 		r.Assumptions = append(r.Assumptions, t.assumptions...)
 		jobs, log.earlierPart = cutWindow(p.To("window"), given.Window, t.jobs, warm, r)
-		r.Warnings.Add(t.warnings...)
+		r.Warnings.Add(warningsOfLog(t.warnings, spec.Workload)...)
 
 		if t.Format == "kubernetes" && spec.Resources.GPUResource() != topology.GPU.String() {
 			jobs.Transform(func(part []workloads.Job) bool {
