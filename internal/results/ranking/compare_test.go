@@ -79,6 +79,8 @@ func TestRank(t *testing.T) {
 		{"a job that was not followed", []Candidate{with(one("a", 0, 0, 0), "work.unknown_jobs", 1), one("b", 900, 900, 0)}, Unranked, "", "could not be followed"},
 		{"wins are not transitive", []Candidate{one("a", 1000, 1000, 0), one("b", 930, 1200, 0), one("c", 850, 1400, 0)}, Winner, "a",
 			"c loses to b but not to a, with a work delay of 23m20s and a job delay of 14m10s."},
+		{"one of a tie only varies more than a loser", []Candidate{replays("a", work(100, 200)...), replays("b", work(400, 500)...),
+			replays("c", work(150, 900)...)}, Tie, "a c", "b loses to a but not to c"},
 		{"a run of a release", []Candidate{{Name: "a", Runs: []*metrics.Run{{}}}, one("b", 900, 900, 0)}, Unranked, "", "stored without delays"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

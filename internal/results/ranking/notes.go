@@ -182,18 +182,26 @@ func (f *Finding) withShorterLongestDelay(c *Candidate) *Candidate {
 	return nil
 }
 
-// indirectLossNotes names the first loser that the winner does not beat itself. Wins are not transitive, so
-// that loser may tie with the winner or be better in one measure.
+// indirectLossNotes names the first loser that the winner, or one of a tie, does not beat itself. Wins are not
+// transitive, so that loser may tie with it or be better in one measure.
 func (f *Finding) indirectLossNotes() notice.List {
-	winner := f.best[0]
-	at := slices.IndexFunc(f.beaten, func(loser *Candidate) bool { return !beats(winner, loser) })
-	if f.Outcome != Winner || at < 0 {
+	if f.Outcome == TradeOff {
 		return nil
 	}
-	loser := f.beaten[at]
-	by := lists.Filter(f.all, func(c *Candidate) bool { return beats(c, loser) })
-	n := notice.Doubt(indirectLoss, "%s loses to %s but not to %s, with %s.", loser.Name, few(names(by)), winner.Name, bothDelays(loser))
-	return notice.List{n.WithShort("%s loses to another, but not to %s.", loser.Name, winner.Name)}
+	for _, best := range f.best {
+		at := slices.IndexFunc(f.beaten, func(loser *Candidate) bool {
+			seemsNoWorse := byAmount(metrics.WorkDelay)(loser, best) <= 0 || byAmount(metrics.JobDelay)(loser, best) <= 0
+			return !beats(best, loser) && (f.Outcome == Winner || seemsNoWorse)
+		})
+		if at < 0 {
+			continue
+		}
+		loser := f.beaten[at]
+		by := lists.Filter(f.all, func(c *Candidate) bool { return beats(c, loser) })
+		fact := fmt.Sprintf("%s loses to %s but not to %s", loser.Name, few(names(by)), best.Name)
+		return notice.List{notice.Doubt(indirectLoss, "%s, with %s.", fact, bothDelays(loser)).WithShort("%s.", fact)}
+	}
+	return nil
 }
 
 // workNotes warns where the same jobs take the candidates different times, which no delay shows.
