@@ -44,3 +44,11 @@ func TestTheGainByGuessedModelsIsThatOfTheWinner(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestATallySaysWhereTheGainByGuessedModelsIs(t *testing.T) {
+	f := Rank([]Candidate{logged("a", 100, 1000, 20), logged("b", 1000, 1000, 70)})
+	notes := TallyNotes([]Case{{Setting: "10 nodes", Finding: f}}, f.all)
+	if got := notes.Only(notice.GuessedModels)[0].Short; !strings.HasPrefix(got, "With 10 nodes, a stalls 50.0") {
+		t.Error(got)
+	}
+}

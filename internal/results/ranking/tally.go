@@ -58,9 +58,14 @@ func TallyNotes(cases []Case, all []*Candidate) (notes notice.List) {
 	notes.Add(RunNotes(all)...)
 	for _, c := range cases {
 		for _, n := range c.notes.OfWeight(notice.MayReverse) {
-			if !notes.Has(n.Code) {
-				notes.Add(n)
+			if notes.Has(n.Code) {
+				continue
 			}
+			if comparesTwo := n.Code == indirectLoss || n.Code == notice.GuessedModels; comparesTwo && len(c.all) > 1 {
+				where := "With " + c.Setting + ", " // the same two compare differently in the other cases
+				n.Text, n.Short = where+n.Text, where+n.Short
+			}
+			notes.Add(n)
 		}
 	}
 	return notes
