@@ -3,6 +3,7 @@ package check
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -41,6 +42,10 @@ func Review(ctx context.Context, r gate.Review, before, after *scenario.Scenario
 			return nil, err
 		}
 		r.Outcome = compare.Outcome(versions[0], versions[1], o.Protected)
+		guessedUnit := before.Warnings.OfWeight(notice.StopsAnswer).Only(notice.AssumedUnit)
+		if guessedUnit != nil && r.Outcome.Lost == nil { // delays and timeouts depend on the unit
+			return nil, fmt.Errorf("the change cannot be judged, because %s; %s", guessedUnit[0].Text, guessedUnit[0].Remedy)
+		}
 		r.Findings = reviewFindings(notice.List(r.Findings), r.Outcome, before, after)
 	}
 	g := &gate.Report{Version: o.Version, Corpus: r.After.Path, ByOutcome: true, Scenarios: []gate.Scenario{}, Review: &r}

@@ -1,0 +1,34 @@
+package check
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+func TestAGuessedUnitPassesNoChange(t *testing.T) {
+	f, err := file.Parse("test", []byte(`apiVersion: gangplan/v1alpha1
+kind: Scenario
+cluster: {synthetic: {hosts: 1, gpus: 8}}
+workload: {jobs: [{id: j, gpus: 8, duration: 1h}]}
+policies: [gang]`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := scenario.Resolve(f, ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	change := gate.Review{Changes: []gate.FieldChange{{Effect: gate.Simulated}}}
+	for weight, wantsUnit := range map[notice.Weight]bool{notice.StopsAnswer: true, notice.MayChange: false} {
+		s.Warnings = notice.List{{Code: notice.AssumedUnit, Weight: weight, Text: "no unit", Remedy: "give --format"}}
+		_, err := Review(t.Context(), change, s, s, Options{})
+		if (err != nil) != wantsUnit || wantsUnit && !strings.Contains(err.Error(), "give --format") {
+			t.Errorf("with the weight %v: %v", weight, err)
+		}
+	}
+}
