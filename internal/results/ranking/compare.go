@@ -110,8 +110,8 @@ func lowerDelay(metric string, a, b *Candidate) (side Side, overlap bool) {
 
 // consistentlyLower reports whether a delay is lower under one candidate beyond its variation.
 //
-// Replays vary at random, so their ranges must not overlap. Seeds can also draw other jobs, which
-// moves both candidates together, so they are compared in pairs.
+// Replays vary at random, so the ranges of a few must not overlap. Seeds can also draw other jobs,
+// which moves both candidates together, so they are compared in pairs.
 func consistentlyLower(metric string, low, high *Candidate) bool {
 	if rangeIsBelow(observations(metric, low.Runs...), observations(metric, high.Runs...)) {
 		return true
@@ -121,7 +121,7 @@ func consistentlyLower(metric string, low, high *Candidate) bool {
 		return true
 	}
 	if len(pairs) < 2 {
-		return false
+		return len(pairs) == 1 && lowerOverManyReplays(metric, pairs[0])
 	}
 	var differences []float64
 	inEverySeed := true
@@ -132,6 +132,25 @@ func consistentlyLower(metric string, low, high *Candidate) bool {
 	}
 	significant := stats.SignedRank(differences).P < significance && stats.Median(differences) > 0
 	return inEverySeed || significant
+}
+
+// replaySignificance is about the chance that the ranges of five replays part by accident. Fewer than eight pairs
+// cannot reach it.
+const replaySignificance = 0.01
+
+// lowerOverManyReplays tests the replays in pairs, which share their jitter. Ranges only widen with further replays,
+// so by them alone more evidence would turn a win into a tie.
+func lowerOverManyReplays(metric string, pair [2]*metrics.Run) bool {
+	lows, highs := observations(metric, pair[0]), observations(metric, pair[1])
+	if len(lows) != len(highs) {
+		return false
+	}
+	var differences []float64
+	for i := range lows {
+		differences = append(differences, highs[i]-lows[i])
+	}
+	test := stats.SignedRank(differences)
+	return test.P < replaySignificance && test.Plus > test.Minus
 }
 
 // fewestDraws is the number of draws of the failures that must agree, as five replays must.
