@@ -101,6 +101,11 @@ func (f *runFlags) load(cmd *cobra.Command) (*scenario.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
+	e.Base, err = f.fairness.override(e.Base)
+	if err != nil {
+		return nil, err
+	}
+	f.fairness = fairnessFlags{} // as in a sweep, an axis overrides these flags
 	return sweep.ResolveCell(e, f.vary)
 }
 

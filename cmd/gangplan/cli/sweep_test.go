@@ -85,7 +85,9 @@ func TestACellHasTheDigestOfRun(t *testing.T) {
 	}
 	want("--nodes 4x8 --vary nodes=3", "--nodes 3x8")
 	want("--nodes 4x8 --vary nodes=6", "--nodes 6x8")
-	want(racks+"nodes=3 --policy all", racks+"nodes=3 --policy all")
+	for _, flags := range []string{"nodes=3 --policy all", "nodes=3 --policy kueue,all", "nodes=3 --packing", "packing=false --packing"} {
+		want(racks+flags, racks+flags)
+	}
 	for _, contradiction := range []string{"seed=2", "policy=gang --policy volcano", "policies[0].strategy=StrictFIFO --policy gang"} {
 		output(2, sweep+racks+contradiction)
 		output(2, "run log.csv "+racks+contradiction)

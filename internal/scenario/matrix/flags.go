@@ -66,5 +66,12 @@ func PolicyAxis(base *file.File, chosen []string) string {
 		}
 		chosen = slices.Concat(chosen[:at], own, lists.Filter(policies.Names(), isOther), chosen[at+1:])
 	}
-	return file.PolicyPath + "=" + strings.Join(lists.Distinct(chosen), ",")
+	withoutAlias := func(name string) string {
+		if slices.Contains(own, name) {
+			return name
+		}
+		return file.PolicyName(name)
+	}
+	distinct := lists.Map(lists.GroupBy(chosen, withoutAlias), func(same []string) string { return same[0] })
+	return file.PolicyPath + "=" + strings.Join(distinct, ",")
 }

@@ -30,7 +30,10 @@ func (g *pointGrid) crossAxes(b *answer.Brief, f *Finding, asked []ranking.Measu
 	today := slices.IndexFunc(lines, func(line []*point) bool {
 		return slices.ContainsFunc(line, func(p *point) bool { return g.IsToday(p.cells[0]) })
 	})
-	central := max(today, 0)
+	central := today
+	if today < 0 {
+		central = max(0, slices.IndexFunc(lines, f.hasBest))
+	}
 
 	grid := tableprint.Grid{Header: []string{"", g.Axes[down].Name}, Words: 2}
 	for _, column := range columns {
@@ -66,6 +69,12 @@ func (g *pointGrid) crossAxes(b *answer.Brief, f *Finding, asked []ranking.Measu
 	if full != nil && answer.Fits(grid) {
 		b.Table, b.Legend, b.SpareRows, b.OmittedRows = grid, legend, append(spare, figureRows...), 0
 	}
+}
+
+// hasBest reports whether some points include the best of the central ranking.
+func (f *Finding) hasBest(points []*point) bool {
+	r := f.Central()
+	return len(r.Best) > 0 && slices.ContainsFunc(points, func(p *point) bool { return p.cells[0] == r.pointNamed(r.Best[0]).cells[0] })
 }
 
 func cellsOf(m ranking.Measure, line []*point) []string {
