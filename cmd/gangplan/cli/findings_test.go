@@ -62,6 +62,7 @@ var findingCases = []struct{ line, codes string }{
 	{"sweep calm.csv --nodes 2x8 --vary policy=backfill --vary policies[backfill].estimates=requested,actual", "no-time-limits"},
 	{"sweep -f failing.yaml --vary failures.meanUptime=1h,90d", "lost-from-start"},
 	{`size -f failing.yaml --target p95<=30m --set workload.jobs=[{"id":"p","gpus":8,"duration":"1h"}]`, "project"},
+	{`size -f calm.yaml --target p50<=30m --set workload.jobs=[{"id":"p","count":9,"gpus":8,"duration":"1h"}]`, "added-jobs-wait"},
 	{"compare fast slow", "other-reference"},
 	{"compare a100 h100", "equally-fast"},
 	{"compare calm renamed", "changed-jobs"},

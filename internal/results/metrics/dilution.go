@@ -7,11 +7,22 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// Undilute raises each wait, completion time and delay of a run and its groups to that of the jobs which are not
-// marked as added, where that is longer. Many added jobs that start at once would otherwise lower every mean and
-// quantile. The run is that of r, and may have further replays, whose dilution is taken to be the same.
-func Undilute(run *Run, r *sim.Result, added []bool) {
-	all, own := timesOf(r, make([]bool, len(added))), timesOf(r, added)
+// Undilute keeps added jobs from improving a run. It raises each wait, completion time and delay, also of the groups,
+// to the longest of three: that of all jobs, that of the jobs which are not marked as added, and that of a result
+// without the added jobs, which may be nil. Many added jobs that start at once would otherwise lower every quantile,
+// and a few large ones can reorder the others by chance.
+//
+// The run is that of r. If it has further replays, its means rise by as much as those of r.
+func Undilute(run *Run, r *sim.Result, added []bool, without *sim.Result) {
+	own := timesOf(r, added)
+	if without != nil {
+		raiseTimes(own, own, timesOf(without, make([]bool, without.NumJobs())))
+	}
+	raiseTimes(run, timesOf(r, make([]bool, len(added))), own)
+}
+
+// raiseTimes applies undiluted to a run and its groups.
+func raiseTimes(run, all, own *Run) {
 	run.Metrics = undiluted(run.Metrics, all.Metrics, own.Metrics)
 	for i, g := range run.Groups {
 		ofOwn := own.Group(g.Kind, g.Name)

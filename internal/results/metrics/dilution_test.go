@@ -30,7 +30,7 @@ func TestAddedJobsDiluteNoWait(t *testing.T) {
 			}
 		}
 		run := NewRun("", r, nil)
-		Undilute(&run, r, []bool{false, true, true})
+		Undilute(&run, r, []bool{false, true, true}, nil)
 		if err := Resolve([]string{c.metric}, &run); err != nil {
 			t.Fatal(err)
 		}

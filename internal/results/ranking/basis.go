@@ -109,7 +109,7 @@ func (b Basis) OfTargets(onlyDelays bool) notice.Note {
 	case b.Replays > 1 && onlyDelays:
 		return notice.Assumption(notice.Chance, "The delays are means over %d replays of the jobs.", b.Replays)
 	case b.Replays > 1:
-		return notice.Assumption(notice.Chance, "Only delays are means over the %d replays; other targets rest on one replay.", b.Replays)
+		return notice.Warning(notice.Chance, "Only delays are means over the %d replays; other targets rest on one replay.", b.Replays)
 	}
 	return notice.Warning(notice.Chance, "This rests on one replay of the jobs.").
 		WithRemedy("; ", "other arrival times or --seeds can change it").

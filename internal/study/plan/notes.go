@@ -155,6 +155,7 @@ func (s *steps) doubts(p *Plan) (notes notice.List) {
 		notes.Add(notice.Doubt(size.UnknownSpeed, "an offer whose speed nobody has stated may cost less"))
 	}
 	notes.Add(decided.result.Notes.Only(size.OtherHardware, size.OtherPeaks)...)
+	notes.Add(decided.Point.AddedJobNotes(s.targets)...)
 	copiesNodes := *p.Nodes.ToBuy > 0 && !p.BuysOffer()
 	notes.Add(ofSearch.Where(func(n notice.Note) bool {
 		return decided.has(n.Code) && (n.Code != notice.MixedNodes || copiesNodes)
@@ -224,7 +225,11 @@ func (s *steps) caveats(p *Plan) (notes notice.List) {
 		notes.Add(notice.Warning("declined-change", "With a change that cannot be undone, the target takes %s. That saves too little to propose it.", purchaseOf(s.declined.sizing, p)))
 	}
 	if n := p.Nodes.WithHeadroom; n != nil && *n > decided.Needed {
-		notes.Add(notice.Warning("little-headroom", "There is little room for growth: %s of headroom takes %s in all.", size.PercentOf(s.Headroom), text.Count(*n, "node")))
+		headroom := size.PercentOf(s.Headroom) + " of headroom"
+		if decided.result.Corrected != nil {
+			headroom += " above the simulated need"
+		}
+		notes.Add(notice.Warning("little-headroom", "There is little room for growth: %s takes %s in all.", headroom, text.Count(*n, "node")))
 	}
 	notes.Add(changeCaveats(p)...)
 	point := decided.Point

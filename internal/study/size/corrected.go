@@ -81,7 +81,7 @@ func (s *search) valuesWithFeedback(ctx context.Context, own *scenario.Scenario,
 	if err != nil {
 		return nil, err
 	}
-	run, err := s.q.judgedRun(outcome, own)
+	run, err := s.q.judgedRun(ctx, trial, outcome, &reacting)
 	return followed(run.Metrics), err
 }
 

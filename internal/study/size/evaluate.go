@@ -45,6 +45,7 @@ type Seed struct {
 	steady      steadyState
 	partial     partialGangs
 	misses      []Miss
+	addedWait   float64 // the longest of a job that is added to the log, in seconds
 	quotaLimit  string
 	failures    *sim.Failures
 	failedNodes int64 // in the window
@@ -120,10 +121,11 @@ func (s *search) simulate(ctx context.Context, values []int, isSpeculation bool)
 			if err != nil {
 				return err
 			}
-			seed, values, err := s.q.measure(outcome, own)
+			run, err := s.q.judgedRun(ctx, trial, outcome, own)
 			if err != nil {
 				return err
 			}
+			seed, values := s.q.measure(run, outcome, own)
 			seed.notices, seed.warnings = outcome.Notices, own.Warnings
 			*tasks[i].to = seed
 			return s.correct(ctx, tasks[i].to, own, values, trial)
@@ -136,12 +138,8 @@ func (s *search) simulate(ctx context.Context, values []int, isSpeculation bool)
 }
 
 // measure also returns all values by which the run is judged.
-func (q *Question) measure(outcome *study.Outcome, own *scenario.Scenario) (Seed, report.Values, error) {
+func (q *Question) measure(run report.Run, outcome *study.Outcome, own *scenario.Scenario) (Seed, report.Values) {
 	r := outcome.Result
-	run, err := q.judgedRun(outcome, own)
-	if err != nil {
-		return Seed{}, nil, err
-	}
 	d, values := demandOf(r, math.MaxInt64), followed(run.Metrics)
 	out := Seed{Seed: run.Seed, Digest: run.Digest, Met: true,
 		Split: splitOf(run.Metrics, ""), WindowSplit: splitOf(run.Metrics, "window."),
@@ -156,6 +154,7 @@ func (q *Question) measure(outcome *study.Outcome, own *scenario.Scenario) (Seed
 		out.bill = metrics.BillOf(r)
 		out.lost, out.putOff = q.undoneShares(r, out.bill.To)
 	}
+	out.addedWait = longestWait(r, own.AddedJobs())
 	out.partial = partialGangsOf(outcome)
 	out.failures, out.failedNodes = r.Config.Failures, r.Availability.Failures
 	out.steady, out.misses, out.quotaLimit = steadyStateOf(r, &d), q.missesOf(&run, r), quotaLimit(&run)
@@ -175,7 +174,7 @@ func (q *Question) measure(outcome *study.Outcome, own *scenario.Scenario) (Seed
 		}
 		out.Met, out.each = out.Met && holds, append(out.each, holds)
 	}
-	return out, values, nil
+	return out, values
 }
 
 // windowCutShort reports whether the window is empty, or ends with a deadlock and so omits its cost.

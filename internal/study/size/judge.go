@@ -1,6 +1,7 @@
 package size
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -34,12 +35,16 @@ func undoneOf(name string) string {
 	return group + metrics.UndoneWork
 }
 
-// judgedRun measures the outcome of a scenario for the targets. The jobs of a log have to meet those by themselves too.
-func (q *Question) judgedRun(outcome *study.Outcome, of *scenario.Scenario) (report.Run, error) {
+// judgedRun measures the outcome of a trial for the targets. The jobs of a log have to meet those by themselves too.
+func (q *Question) judgedRun(ctx context.Context, trial study.Trial, outcome *study.Outcome, own *scenario.Scenario) (report.Run, error) {
 	run := report.NewRun("", outcome.Result, nil)
 	metrics.AddReplays(&run, outcome.Replays)
-	if added := of.AddedJobs(); added != nil {
-		metrics.Undilute(&run, outcome.Result, added)
+	if added := own.AddedJobs(); added != nil {
+		without, err := q.logAlone(ctx, trial, own)
+		if err != nil {
+			return run, err
+		}
+		metrics.Undilute(&run, outcome.Result, added, without)
 	}
 	err := q.resolve(&run)
 	return run, err

@@ -35,6 +35,7 @@ const (
 	onePool          notice.Code = "one-pool"
 	failureModel     notice.Code = "failure-model"
 	projectEffect    notice.Code = "project"
+	addedJobsWait    notice.Code = "added-jobs-wait"
 	valuesTried      notice.Code = "values-tried"
 )
 
@@ -50,7 +51,7 @@ func (f *PolicyResult) check(q *Question) notice.List {
 	}
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
 		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
-		f.Project.notes(), f.missNotes(q), f.setupNotes(q), f.failureNotes(), f.searchNotes(q))
+		f.projectNotes(q), f.missNotes(q), f.setupNotes(q), f.failureNotes(), f.searchNotes(q))
 }
 
 func (f *PolicyResult) buysOffer() bool { return f.Choice != nil && f.Choice.Owned.HasOffer() }

@@ -101,6 +101,7 @@ var topics = map[notice.Code]string{
 	notMonotone:             "some later values miss the target",
 	notice.ShortLog:         "the log is too short",
 	projectEffect:           "the answer includes the added jobs",
+	addedJobsWait:           "some added jobs wait longer than the target",
 	onePool:                 "all jobs share one pool",
 	notice.IgnoredSettings:  "settings of the scenario are ignored",
 	notice.RandomFailures:   "the failures are uncertain",

@@ -1,12 +1,17 @@
 package size
 
 import (
+	"context"
 	"fmt"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/sim"
 )
 
 // Project is the jobs that a scenario adds to its log, with the simulated answers for the log alone.
@@ -64,4 +69,51 @@ func (p *Project) notes() notice.List {
 		effect = "plan for no fewer: with them, the jobs only happen to start in a better order"
 	}
 	return notice.List{notice.Doubt(projectEffect, "Without %s the simulation needs %s, so %s.", added, text.Count(p.NodesWithout, "node"), effect)}
+}
+
+// logAlone repeats the first replay of a trial without the added jobs. It returns nil if the scenario needs them.
+func (q *Question) logAlone(ctx context.Context, trial study.Trial, own *scenario.Scenario) (*sim.Result, error) {
+	f := new(*own.Parsed()) // an override would drop the reference fabric of a varied network
+	f.Workload.Jobs, f.Workload.Synthetic = nil, nil
+	alone, err := scenario.ResolveSharing(f, q.evaluator.Dir, &q.evaluator.Traces)
+	if err != nil {
+		return nil, nil // an event or a rule names an added job
+	}
+	alone.Policies, alone.Replays, alone.Config.Feedback = own.Policies, 1, own.Config.Feedback
+	trial.Variant = &study.Variant{Load: func() (*scenario.Scenario, error) { return alone, nil }}
+	trial.Seed, trial.Progress = &own.Config.Seed, nil
+	outcome, _, err := q.evaluator.Evaluate(ctx, trial)
+	if err != nil {
+		return nil, err
+	}
+	return outcome.Result, nil
+}
+
+// longestWait is in seconds, and covers the marked jobs that start.
+func longestWait(r *sim.Result, marked []bool) (seconds float64) {
+	for j, isMarked := range marked {
+		if isMarked {
+			row, _ := r.Outcome(j)
+			seconds = max(seconds, float64(row.Wait())/1e9)
+		}
+	}
+	return seconds
+}
+
+// AddedJobNotes says how long the added jobs wait, if that exceeds a bound on a time. A few of them hardly move a
+// quantile of all jobs.
+func (p *Point) AddedJobNotes(targets []Target) notice.List {
+	wait := p.median(func(s *Seed) float64 { return s.addedWait })
+	if !slices.ContainsFunc(targets, func(t Target) bool { return t.BoundsTime() && wait > t.Value }) {
+		return nil
+	}
+	return notice.List{notice.Doubt(addedJobsWait, "The added jobs still wait up to %s.", tableprint.Rounded(wait))}
+}
+
+// projectNotes qualifies an answer that includes added jobs.
+func (f *PolicyResult) projectNotes(q *Question) notice.List {
+	if f.answer < 0 {
+		return nil
+	}
+	return slices.Concat(f.Project.notes(), f.decisive().AddedJobNotes(q.Targets))
 }

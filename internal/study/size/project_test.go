@@ -23,6 +23,7 @@ func TestAProjectIsSetAgainstTheLogAlone(t *testing.T) {
 	for _, c := range []struct{ project, target, want string }{
 		{"count: 2, duration: 1h", "max<=1m", "Without the 2 added jobs (40% more work) the simulation needs 4 nodes, so the project needs 2 more"},
 		{"count: 2, duration: 1h, submit: 5h", "max<=1m", "needs 4 nodes, so the project needs no more at its dates"},
+		{"count: 2, duration: 1h", "p90<=1m", "The added jobs still wait up to"},
 		{"count: 20, duration: 1m, submit: 5h, submitEvery: 2m", "p95<=1m", "Every size class and tenant meets it at 4"},
 		{"count: 140, duration: 1m, submit: 5h, submitEvery: 2m", "p99<=1m", "needs 3 nodes, so the project needs no more"},
 		{"count: 140, duration: 1m, submit: 5h, submitEvery: 2m", "wait.mean_seconds<=40s", "needs 3 nodes, so the project needs no more"},
@@ -39,5 +40,20 @@ func TestASizeForAllGroupsThatIsNotNarrowedDownIsARange(t *testing.T) {
 	s := &search{q: &Question{Values: [][]string{{"48"}, {"49"}, {"50"}}}, points: []*Point{{Met: true, Misses: []Miss{{}}}, nil, {Met: true}}}
 	if got := s.allGroups().String(); got != "49 to 50" {
 		t.Errorf("all groups take %s, want 49 to 50", got)
+	}
+}
+
+// The added job keeps the log's large one from starting, which lets the small ones pass it on one node.
+func TestAProjectSparesNoNode(t *testing.T) {
+	log := filepath.Join(t.TempDir(), "jobs.csv")
+	rows := "submit_seconds,duration_seconds,gpus\n0,1,1\n60,3600,8\n" + strings.Repeat("120,60,1\n", 6)
+	if err := os.WriteFile(log, []byte(rows), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	const text = "cluster: {synthetic: {hosts: 1, gpus: 8}}\npolicies: [gang]\nworkload: {trace: %q, jobs: [{id: p, gpus: 1, duration: 1h}]}"
+	q := askOf(t, parse(t, fmt.Sprintf(text, log)), []string{"nodes=1..3"}, "p50<=1m")
+	q.AcceptLoad, q.AllowOverload = true, true
+	if _, f := findAnswer(t, q); label(f.Answer) != "2" {
+		t.Errorf("the answer is %v, and the log alone needs 2", f.Answer)
 	}
 }
