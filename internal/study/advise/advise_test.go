@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -241,5 +242,16 @@ func TestVenus(t *testing.T) {
 	}
 	if lender := a.Changes[0].Losers[0]; lender.Kind != metrics.ByQueue || !strings.Contains(strings.Join(a.Sentences, " "), lender.Name) {
 		t.Errorf("no sentence names a queue that loses by borrowing: %q", a.Sentences)
+	}
+}
+
+func TestOneRackRulesOutASlowdown(t *testing.T) {
+	f := parse(t, `cluster: {synthetic: {racks: 1, hosts: 2, gpus: 8}}
+fabric: h100-ndr
+workload: {models: llm, jobs: [{id: j, count: 40, submitEvery: 3h, gpus: 16, duration: 1h}]}`)
+	a := find(t, ask(f, ".", "gang"))
+	why, ruledOut := ranking.Slowdown.RuledOut([]*ranking.Candidate{a.steps[0].inTable()})
+	if !ruledOut || !strings.Contains(why.Text, "one rack") {
+		t.Errorf("ruled out: %v, because %q", ruledOut, why.Text)
 	}
 }

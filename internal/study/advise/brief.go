@@ -34,7 +34,7 @@ func (a *Answer) brief() *answer.Brief {
 		if i > 0 {
 			name = "+ " + a.Changes[i-1].Label()
 		}
-		rows = append(rows, ranking.Row{Labels: []string{name}, Candidate: t.shown(t.deadlocks)})
+		rows = append(rows, ranking.Row{Labels: []string{name}, Candidate: t.inTable()})
 	}
 	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows)
 	if a.HeldOutJobs > 0 {
@@ -47,6 +47,16 @@ func (a *Answer) brief() *answer.Brief {
 	}
 	b.Legend = append(b.Legend, lists.Map(a.notes.Only(record.Good.Code()), notice.Note.Brief)...)
 	return b
+}
+
+// inTable lets a table explain the figures that the scenario rules out. Without training models it stays silent,
+// because its remedy would be to guess them, and advice on a log leaves guessed models out.
+func (t *trial) inTable() *ranking.Candidate {
+	c := t.shown(t.deadlocks)
+	if _, hasModels := ranking.Slowdown.Of(c); hasModels {
+		c.Runs[0].Setup = &metrics.Setup{Excluded: t.excluded}
+	}
+	return c
 }
 
 // shown returns a trial for a brief. The engine also reports a deadlock where a pod is never ready, which no

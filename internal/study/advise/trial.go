@@ -12,6 +12,8 @@ import (
 
 // A trial is a setup's result on a part of the workload.
 type trial struct {
+	excluded []metrics.Exclusion // the effects that its scenario rules out
+
 	run metrics.Run
 	// undone is the GPU-hours of all jobs that can never finish in the first replay, also of those
 	// outside the window.
@@ -48,6 +50,7 @@ func (s *search) simulate(ctx context.Context, on part, of *setup, t study.Trial
 	}
 	result := &trial{run: metrics.NewRun(outcome.Label, outcome.Result, nil), undone: metrics.NeverFinished(outcome.Result)}
 	result.deadlocks = outcome.Deadlock().Mutual
+	result.excluded = outcome.Setup.Excluded
 	metrics.AddReplays(&result.run, outcome.Replays)
 	return result, nil
 }
