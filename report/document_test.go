@@ -170,6 +170,7 @@ func TestSummarise(t *testing.T) {
 	d := &Document{Runs: []Run{{Verdicts: []Verdict{
 		{Kind: "never_fits", TimeNanos: 60e9, Jobs: []string{"a"}, Detail: "too big"},
 		{Kind: "livelock", TimeNanos: 90e9, Jobs: []string{"a"}},
+		{Kind: "livelock", TimeNanos: 91e9, Jobs: []string{"b"}, Recovered: true},
 		{Kind: "never_fits", TimeNanos: 95e9, Jobs: []string{"b", "c"}, Detail: "too big"},
 		{Kind: "never_fits", TimeNanos: 96e9, Jobs: []string{"a", "d"}, Detail: "too big"},
 	}}}}
@@ -177,7 +178,7 @@ func TestSummarise(t *testing.T) {
 	for _, v := range d.verdicts() {
 		got = append(got, v.Text)
 	}
-	want := []string{"3 × never fits, first at 1m: a, b, c and 1 more (too big)", "livelock at 1m30s: a"}
+	want := []string{"3 × never fits, first at 1m: a, b, c and 1 more (too big)", "livelock at 1m30s: a", "repeated eviction at 1m31s: b"}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)
 	}

@@ -22,7 +22,7 @@ type Notice = notice.Notice
 const shownJobs = 3
 
 func (d *Document) verdicts() (verdicts []answer.Verdict) {
-	kindAndReason := func(v Verdict) [2]string { return [2]string{v.Kind, v.Detail} }
+	kindAndReason := func(v Verdict) [2]string { return [2]string{kindInWords(v), v.Detail} }
 	for i := range d.Runs {
 		for _, same := range lists.GroupBy(d.Runs[i].Verdicts, kindAndReason) {
 			verdicts = append(verdicts, answer.Verdict{Policy: d.Runs[i].Policy, Text: verdictText(same)})
@@ -31,10 +31,17 @@ func (d *Document) verdicts() (verdicts []answer.Verdict) {
 	return verdicts
 }
 
+func kindInWords(v Verdict) string {
+	if v.Recovered {
+		return "repeated eviction"
+	}
+	return strings.ReplaceAll(v.Kind, "_", " ")
+}
+
 // verdictText sums up a run's verdicts of one kind and reason.
 func verdictText(same []Verdict) string {
 	first := same[0]
-	kind := strings.ReplaceAll(first.Kind, "_", " ")
+	kind := kindInWords(first)
 	when := " at " + tableprint.Duration(float64(first.TimeNanos)/1e9)
 	if len(same) > 1 {
 		kind, when = text.Number(float64(len(same)), 0)+" × "+kind, ", first"+when

@@ -501,11 +501,13 @@ runs:
         jobs:
           - "job-D"
         detail: "evicted three times"
+        recovered: true
       - kind: "livelock"
         time_ns: 900000000000
         jobs:
           - "job-E"
         detail: "evicted three times"
+        recovered: true
       - kind: "never_fits"
         time_ns: 0
         jobs:

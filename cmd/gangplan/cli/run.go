@@ -16,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -58,7 +59,7 @@ func newRun() *cobra.Command {
 make the scenario; with it, they replace its workload and cluster.
 
 Verdicts such as a deadlock or a job that never fits are part of the result; with --strict
-they make the command exit with 1.`,
+they make the command exit with 1. Repeated evictions after which the job finishes do not.`,
 		Example: `  gangplan run --trace jobs.csv --nodes 32x8
   gangplan run -f scenario.yaml --set scale.load=1.5
   gangplan run -f scenario.yaml --policy gang,gang-topology --seed 7 -o json
@@ -177,7 +178,7 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 		return err
 	}
 	notModelled := slices.ContainsFunc(slices.Concat(s.Assumptions, s.Warnings), notice.Note.FailsStrict)
-	hasVerdicts := slices.ContainsFunc(document.Runs, func(r report.Run) bool { return len(r.Verdicts) > 0 })
+	hasVerdicts := slices.ContainsFunc(document.Runs, metrics.FailsStrict)
 	return failedIf(f.strict && (notModelled || hasVerdicts))
 }
 

@@ -37,14 +37,6 @@ type Run struct {
 	WaitingTime *WaitingTime `json:"waiting_time,omitempty"` // nil without sim.Result.Usage
 }
 
-// Verdict is a finding on a run, such as a deadlock. Jobs are ids from the trace.
-type Verdict struct {
-	Kind      string   `json:"kind"`
-	TimeNanos int64    `json:"time_ns"`
-	Jobs      []string `json:"jobs"`
-	Detail    string   `json:"detail"`
-}
-
 // NewRun measures a run and labels it. See Measure for b.
 func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
 	values, groups := measureWithGroups(r, b)
@@ -59,17 +51,6 @@ func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
 
 // HexDigest formats a digest as 16 hex digits.
 func HexDigest(d sim.Digest) string { return fmt.Sprintf("%016x", uint64(d)) }
-
-func verdicts(r *sim.Result) []Verdict {
-	out := make([]Verdict, len(r.Findings))
-	for i, f := range r.Findings {
-		out[i] = Verdict{Kind: f.Kind.String(), TimeNanos: f.Time, Jobs: make([]string, len(f.Jobs)), Detail: f.Detail}
-		for k, j := range f.Jobs {
-			out[i].Jobs[k] = r.Config.Job(int(j)).ID
-		}
-	}
-	return out
-}
 
 // Value is one metric of one run. Null values have Number 0: a quantile that lands on a
 // job that never started, or a statistic of no jobs.

@@ -93,7 +93,8 @@ func Outline(r *metrics.Run) *metrics.Run {
 		return !ShownInBrief(v.Name) && !slices.Contains(Free.metrics, v.Name) && !countsJobs
 	}
 	outline := &metrics.Run{Window: r.Window, Metrics: slices.Clone(slices.DeleteFunc(slices.Clone(r.Metrics), isUnread))}
-	for _, same := range lists.GroupBy(r.Verdicts, func(v metrics.Verdict) string { return v.Kind }) {
+	alone := Candidate{Runs: []*metrics.Run{r}}
+	for _, same := range lists.GroupBy(r.Verdicts, alone.shownKind) {
 		outline.Verdicts = append(outline.Verdicts, same[0])
 	}
 	return outline

@@ -148,6 +148,16 @@ func TestALivelockThatEndsIsNotCalledOne(t *testing.T) {
 	}
 }
 
+func TestARecoveredJobDoesNotHideALivelock(t *testing.T) {
+	c := with(with(seeds("a", measures{}), "jobs.submitted", 9), "jobs.finished", 8)
+	c.Runs[0].Verdicts = []metrics.Verdict{{Kind: livelock, TimeNanos: 60e9, Recovered: true}, {Kind: livelock, TimeNanos: 600e9}}
+	c.Runs[0] = Outline(c.Runs[0])
+	got := strings.Join(verdictNotes([]*Candidate{&c}).Strings(), " ")
+	if want := "There is repeated eviction at 1.0m (of jobs that recover) and a livelock at 10m."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestASharedVerdictIsDatedByItsEarliestRun(t *testing.T) {
 	starvingAt := func(nanos int64) *Candidate {
 		c := seeds("any", measures{})

@@ -28,7 +28,7 @@ func verdictNotes(candidates []*Candidate) (notes notice.List) {
 	for _, c := range candidates {
 		for _, r := range c.Runs {
 			for _, v := range r.Verdicts {
-				kinds = lists.AppendNew(kinds, c.shownKind(v.Kind))
+				kinds = lists.AppendNew(kinds, c.shownKind(v))
 			}
 		}
 	}
@@ -94,6 +94,9 @@ func shortVerdict(kind string, affected []*Candidate) string {
 	case deadlock, livelock:
 		return "a " + v.Kind + at
 	case endedLivelock:
+		if slices.ContainsFunc(affected, func(c *Candidate) bool { return !c.endsEveryJob() }) {
+			return "repeated eviction" + at + " (of jobs that recover)"
+		}
 		return "repeated eviction" + at + " (no job is stuck)"
 	case neverFits:
 		return "a job that never fits its nodes or quota (ID " + text.Few(v.Jobs, 1) + ")"

@@ -26,22 +26,23 @@ func (c *Candidate) verdict(kind string) *metrics.Verdict {
 	return nil
 }
 
-// endedLivelock is how a headline knows a livelock that leaves no job stuck. No run stores this kind.
+// endedLivelock is how a headline knows repeated evictions after which the job ends. No run stores this kind.
 const endedLivelock = "ended_livelock"
 
-// shownKind returns the kind under which a headline states a stored verdict.
-func (c *Candidate) shownKind(stored string) string {
-	if stored == livelock && c.endsEveryJob() {
+// shownKind returns the kind under which a headline states a stored verdict. Releases up to 0.5 did not
+// store Recovered, so their counts of jobs decide.
+func (c *Candidate) shownKind(v metrics.Verdict) string {
+	if v.Recovered || v.Kind == livelock && c.endsEveryJob() {
 		return endedLivelock
 	}
-	return stored
+	return v.Kind
 }
 
 // shownVerdict is verdict for a result of shownKind.
 func (c *Candidate) shownVerdict(kind string) *metrics.Verdict {
 	for _, r := range c.Runs {
 		for _, v := range r.Verdicts {
-			v.Kind = c.shownKind(v.Kind)
+			v.Kind = c.shownKind(v)
 			if v.Kind == kind {
 				return &v
 			}
@@ -79,16 +80,18 @@ func deadlockOutsideWindow(c *Candidate) string {
 	return describeVerdict(v) + ", which the ranking leaves out because every job of the window finishes"
 }
 
-// futileEvictions describes a livelock, or returns "".
+// futileEvictions describes a livelock, or else repeated evictions that end, or returns "".
 func futileEvictions(c *Candidate) string {
-	v := c.verdict(livelock)
+	v := c.shownVerdict(livelock)
+	if v != nil {
+		return describeVerdict(v) + ", in which evictions repeat to no effect"
+	}
+	v = c.shownVerdict(endedLivelock)
 	if v == nil {
 		return ""
 	}
-	if c.endsEveryJob() {
-		return describeVerdict(v) + ", in which evictions repeat for a while but leave no job stuck"
-	}
-	return describeVerdict(v) + ", in which evictions repeat to no effect"
+	v.Kind = "series of evictions"
+	return describeVerdict(v) + ", which does not leave the job stuck"
 }
 
 func describeVerdict(v *metrics.Verdict) string {

@@ -1,0 +1,28 @@
+package metrics
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
+	"github.com/gangplan/gangplan/sim"
+)
+
+func TestOnlyEvictionsOfAJobThatEndsPassStrict(t *testing.T) {
+	for name, c := range map[string]struct {
+		kind  sim.VerdictKind
+		job   sim.JobRow
+		fails bool
+	}{
+		"finished":   {sim.Livelock, sim.JobRow{State: sim.Finished, Finish: 9}, false},
+		"cancelled":  {sim.Livelock, sim.JobRow{State: sim.Cancelled, Finish: -1}, false},
+		"unfinished": {sim.Livelock, sim.JobRow{Finish: -1}, true},
+		"starved":    {sim.Starvation, sim.JobRow{State: sim.Finished, Finish: 9}, true},
+	} {
+		r := reporttest.Result(2)
+		r.Jobs[0], r.Jobs[1] = c.job, sim.JobRow{Finish: -1}
+		r.Findings = []sim.Finding{{Kind: c.kind, Jobs: []int32{0}}}
+		if FailsStrict(Run{Verdicts: verdicts(r)}) != c.fails {
+			t.Errorf("%s: FailsStrict is not %v", name, c.fails)
+		}
+	}
+}
