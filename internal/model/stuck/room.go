@@ -14,7 +14,8 @@ type usage struct {
 	*Snapshot
 	free  []Amounts
 	users [][]user
-	cost  map[*Job]int64 // of ending a job
+	cost  map[*Job]int64 // of ending a job: the pods that would have to start again
+	idle  map[*Job]bool  // the jobs that are known to do no work
 }
 
 // A user is a job with all that it requests on one node.
@@ -39,19 +40,17 @@ func (a Amounts) covers(requests Amounts) bool {
 }
 
 func (s *Snapshot) usage() *usage {
-	u := &usage{Snapshot: s, users: make([][]user, len(s.Nodes)), cost: map[*Job]int64{}}
+	u := &usage{Snapshot: s, users: make([][]user, len(s.Nodes)), cost: map[*Job]int64{}, idle: map[*Job]bool{}}
 	index := map[string]int{}
 	for n, node := range s.Nodes {
 		index[node.Name] = n
 		u.free = append(u.free, maps.Clone(node.Allocatable))
 	}
 	for _, j := range s.Jobs {
-		doesWork := !j.isIncomplete() || j.Evidence == Unknown
+		if !j.HasEnded {
+			u.cost[j] = int64(len(j.Bound))
+		}
 		for _, p := range j.Bound {
-			u.cost[j]++
-			if doesWork {
-				u.cost[j] += s.gpus(p)
-			}
 			n, exists := index[p.Node]
 			if !exists {
 				continue
@@ -69,8 +68,7 @@ func (s *Snapshot) usage() *usage {
 	return u
 }
 
-// explain places the pods that a job lacks three times: on the nodes as they are, with closed nodes opened, and
-// with other jobs ended.
+// explain finds the cause by placing the pods that a job lacks on the nodes as they are.
 func (u *usage) explain(j *Job, g *Gang) {
 	if len(j.Bound)+len(j.Waiting) < j.Needs {
 		g.Cause = notCreated
@@ -79,7 +77,7 @@ func (u *usage) explain(j *Job, g *Gang) {
 	g.HasRules = slices.ContainsFunc(j.Waiting, func(p Pod) bool { return p.HasRules })
 
 	asIs := u.newTrial(j)
-	left := asIs.place(func(*Pod) int { return -1 })
+	left := asIs.place(makeNoRoom)
 	if left == nil {
 		g.Cause = unexplained
 		return
@@ -87,7 +85,29 @@ func (u *usage) explain(j *Job, g *Gang) {
 	g.Cause, g.Shortage = noRoom, asIs.shortage(left)
 	if g.Shortage == nil {
 		g.Cause = noNode
+		return
 	}
+	g.Occupants = u.occupants(g.Shortage)
+}
+
+func (u *usage) occupants(s *Shortage) (occupants []Occupant) {
+	n := slices.IndexFunc(u.Nodes, func(n Node) bool { return n.Name == s.Node })
+	for _, user := range u.users[n] {
+		holds := user.requests[s.Resource]
+		if holds > 0 {
+			occupants = append(occupants, Occupant{Name: user.job.Name, Holds: holds})
+		}
+	}
+	slices.SortStableFunc(occupants, func(a, b Occupant) int { return cmp.Compare(b.Holds, a.Holds) })
+	return occupants
+}
+
+// findRoom places the pods that a job lacks three times: without other jobs, with closed nodes opened, and with
+// idle jobs ended.
+func (u *usage) findRoom(j *Job, g *Gang) {
+	alone := u.newTrial(j)
+	alone.release(func(other *Job) bool { return other != j && !other.IsDaemon })
+	g.FitsAlone = alone.place(makeNoRoom) == nil
 	if t := u.newTrial(j); t.place(t.openNode) == nil {
 		g.OpenNodes = t.opened
 	}
@@ -157,6 +177,19 @@ func (t *trial) place(makeRoom func(*Pod) int) *Pod {
 	return nil
 }
 
+func makeNoRoom(*Pod) int { return -1 }
+
+// release frees what some jobs hold on all nodes.
+func (t *trial) release(leaves func(*Job) bool) {
+	for n, users := range t.users {
+		for _, other := range users {
+			if leaves(other.job) {
+				t.left[n].add(other.requests, 1)
+			}
+		}
+	}
+}
+
 func (t *trial) openNode(p *Pod) int {
 	n := t.firstFit(p, p.selects)
 	if n >= 0 {
@@ -165,7 +198,7 @@ func (t *trial) openNode(p *Pod) int {
 	return n
 }
 
-// endJobs makes room on the node where that stops the fewest working GPUs.
+// endJobs makes room on the node where that costs least.
 func (t *trial) endJobs(p *Pod) int {
 	best, least := -1, int64(0)
 	var chosen []*Job
@@ -177,22 +210,22 @@ func (t *trial) endJobs(p *Pod) int {
 			best, least, chosen = n, cost, jobs
 		}
 	}
-	for n, users := range t.users {
-		for _, other := range users {
-			if slices.Contains(chosen, other.job) {
-				t.left[n].add(other.requests, 1)
-			}
-		}
-	}
+	t.release(func(j *Job) bool { return slices.Contains(chosen, j) })
 	t.ended = append(t.ended, chosen...)
 	return best
 }
 
-// victims takes all other jobs off a node, and puts back those that leave room for the pod, the costliest first.
+// mayEnd reports whether a remedy may name a job. A dump does not show what work is worth, so only idle jobs qualify.
+func (t *trial) mayEnd(j *Job) bool {
+	takesPrecedence := !j.HasEnded && j.Priority > t.job.Priority
+	return t.idle[j] && j != t.job && !j.IsDaemon && !takesPrecedence
+}
+
+// victims takes the idle jobs off a node, and puts back those that leave room for the pod, the costliest first.
 // It returns nil if the pod does not fit without them either.
 func (t *trial) victims(p *Pod, n int) (jobs []*Job, cost int64) {
 	others := lists.Filter(t.users[n], func(u user) bool {
-		return u.job != t.job && !u.job.IsDaemon && !slices.Contains(t.ended, u.job)
+		return t.mayEnd(u.job) && !slices.Contains(t.ended, u.job)
 	})
 	free := maps.Clone(t.left[n])
 	for _, other := range others {
@@ -223,7 +256,7 @@ func (t *trial) shortage(p *Pod) *Shortage {
 	}
 	byCloseness := func(a, b Shortage) int { return cmp.Compare(closeness(a), closeness(b)) }
 	resources := slices.Sorted(maps.Keys(p.Requests))
-	var ofNodes []Shortage
+	var ofNodes, ofLargeEnough []Shortage
 	for n := range t.Nodes {
 		var lacks []Shortage
 		for _, r := range resources {
@@ -231,12 +264,27 @@ func (t *trial) shortage(p *Pod) *Shortage {
 				lacks = append(lacks, Shortage{Node: t.Nodes[n].Name, Resource: r, IsGPU: t.IsGPU(r), Needs: p.Requests[r], Free: free})
 			}
 		}
-		if lacks != nil && p.mayUse(&t.Nodes[n]) {
-			ofNodes = append(ofNodes, slices.MinFunc(lacks, byCloseness))
+		if lacks == nil || !p.mayUse(&t.Nodes[n]) {
+			continue
 		}
+		worst := slices.MinFunc(lacks, byCloseness)
+		ofNodes = append(ofNodes, worst)
+		if t.Nodes[n].Allocatable.covers(p.Requests) {
+			ofLargeEnough = append(ofLargeEnough, worst)
+		}
+	}
+	if ofLargeEnough != nil { // the other nodes never get room
+		ofNodes = ofLargeEnough
 	}
 	if ofNodes == nil {
 		return nil
 	}
-	return new(slices.MaxFunc(ofNodes, byCloseness))
+	// Among equally close nodes, one that the job does not fill itself shows who is in its way.
+	ownPods := map[string]int{}
+	for _, bound := range t.job.Bound {
+		ownPods[bound.Node]++
+	}
+	return new(slices.MaxFunc(ofNodes, func(a, b Shortage) int {
+		return cmp.Or(byCloseness(a, b), cmp.Compare(ownPods[b.Node], ownPods[a.Node]))
+	}))
 }

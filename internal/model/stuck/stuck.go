@@ -41,6 +41,8 @@ type Job struct {
 	Needs    int // the pods without which it does no work; 0 if it is no gang
 	Evidence Evidence
 	IsDaemon bool // its pods cannot leave their nodes
+	HasEnded bool // it has succeeded or failed, and its operator has left these pods behind
+	Priority int  // the highest of its pods
 }
 
 // A Pod is bound to a node, or waits for one.
@@ -82,10 +84,14 @@ type Gang struct {
 	Cause    Cause     `json:"cause"`
 	Shortage *Shortage `json:"shortage,omitempty"`
 	Failure  string    `json:"failure,omitempty"` // of a pod that cannot start
-	// Either of these makes room for all pods that it lacks.
+	// Occupants hold the resource of the Shortage on its node, the largest first.
+	Occupants []Occupant `json:"occupants,omitempty"`
+	// Either of these makes room for all pods that it lacks. EndJobs has only jobs that do no work.
 	EndJobs   []string     `json:"end_jobs,omitempty"`
 	OpenNodes []ClosedNode `json:"open_nodes,omitempty"`
 	HasRules  bool         `json:"unchecked_pod_rules,omitempty"`
+	// FitsAlone says that the pods that it lacks would have room once all other jobs but daemons have left.
+	FitsAlone bool `json:"fits_alone,omitempty"`
 	// MayGetNodes says that an autoscaler has not yet had the time to add nodes.
 	MayGetNodes bool `json:"may_get_nodes,omitempty"`
 }
@@ -111,6 +117,12 @@ type Shortage struct {
 	Free     int64  `json:"free"`
 }
 
+// An Occupant is a job with what it requests of one resource on one node, in the units of Amounts.
+type Occupant struct {
+	Name  string `json:"name"`
+	Holds int64  `json:"holds"`
+}
+
 // A ClosedNode has room for a pod, and does not take it.
 type ClosedNode struct {
 	Name   string `json:"name"`
@@ -119,6 +131,11 @@ type ClosedNode struct {
 
 // IsStuck reports whether the gang is taken to do no work until something else ends or changes.
 func (g Gang) IsStuck() bool { return g.Evidence != Unknown && !g.MayGetNodes }
+
+// isSurelyStuck leaves out a job that is only assumed to be a gang, because its pods may be working.
+func (g Gang) isSurelyStuck() bool { return g.IsStuck() && g.Evidence == Declared }
+
+func (g Gang) lacksRoom() bool { return g.Cause == noRoom || g.Cause == noNode }
 
 func (j *Job) isIncomplete() bool { return len(j.Bound) > 0 && len(j.Bound) < j.Needs }
 
@@ -130,30 +147,49 @@ func (j *Job) failingPods() []Pod {
 func (s *Snapshot) Find() []Gang {
 	var stuck, others []Gang
 	usage := s.usage()
+	gangs := map[*Job]*Gang{}
 	for _, j := range s.Jobs {
-		var g Gang
-		switch failing := j.failingPods(); {
-		case j.isIncomplete():
-			g = s.held(j, j.Waiting)
-			usage.explain(j, &g)
-		case j.Needs > 1 && len(failing) > 0 && len(j.Bound)-len(failing) < j.Needs:
-			g = s.held(j, failing)
-			g.Cause, g.Failure, g.Starting = cannotStart, failing[0].Failure, g.Starting-len(failing)
-		default:
+		g := usage.diagnose(j)
+		gangs[j] = g
+		usage.idle[j] = j.HasEnded || g != nil && g.isSurelyStuck()
+	}
+	for _, j := range s.Jobs {
+		g := gangs[j]
+		if g == nil {
 			continue
 		}
-		lacksRoom := g.Cause == noRoom || g.Cause == noNode
-		isRefused := lacksRoom && slices.ContainsFunc(j.Waiting, func(p Pod) bool { return p.Refused })
-		switch {
-		case !isRefused && g.Seconds < Grace.Seconds():
-		case g.IsStuck():
-			stuck = append(stuck, g)
-		default:
-			others = append(others, g)
+		if g.lacksRoom() {
+			usage.findRoom(j, g)
+		}
+		if g.IsStuck() {
+			stuck = append(stuck, *g)
+		} else {
+			others = append(others, *g)
 		}
 	}
 	slices.SortStableFunc(stuck, func(a, b Gang) int { return cmp.Compare(b.GPUs, a.GPUs) })
 	return append(stuck, others...)
+}
+
+// diagnose returns nil for a job that is complete or merely starting.
+func (u *usage) diagnose(j *Job) *Gang {
+	var g Gang
+	failing := j.failingPods()
+	switch {
+	case j.isIncomplete():
+		g = u.held(j, j.Waiting)
+		u.explain(j, &g)
+	case j.Needs > 1 && len(failing) > 0 && len(j.Bound)-len(failing) < j.Needs:
+		g = u.held(j, failing)
+		g.Cause, g.Failure, g.Starting = cannotStart, failing[0].Failure, g.Starting-len(failing)
+	default:
+		return nil
+	}
+	isRefused := g.lacksRoom() && slices.ContainsFunc(j.Waiting, func(p Pod) bool { return p.Refused })
+	if !isRefused && g.Seconds < Grace.Seconds() {
+		return nil
+	}
+	return &g
 }
 
 // held counts what a job holds. If a waiting pod replaces a lost one, the job may have worked until then, so no time

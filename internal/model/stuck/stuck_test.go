@@ -44,19 +44,20 @@ func TestCausesAndRemedies(t *testing.T) {
 		change func(s *Snapshot, train *Job)
 	}{
 		{"train is stuck now, with 1 of 2 pods running. It has held 8 GPUs since 2026-03-02 12:00:00 UTC (16.0 GPU-hours). " +
-			"The last pod needs 8 GPUs on one node, and the closest, c, has 7 GPUs free. Ending notebook would make room.", func(*Snapshot, *Job) {}},
+			"The last pod needs 8 GPUs on one node, and the closest, c, has 7 GPUs free. That node is occupied by notebook (1 GPU). " +
+			"Ending eval (which does no work) would make room.", func(*Snapshot, *Job) {}},
 		{"since 2026-03-02 13:00:00 UTC (8.0 GPU-hours)", func(_ *Snapshot, j *Job) { j.Waiting[0].Since = noon.Add(time.Hour) }},
-		{"Ending notebook and eval would", func(_ *Snapshot, j *Job) { j.Needs, j.Waiting = 3, append(j.Waiting, pod("", 8)) }},
-		{"Ending notebook would", func(_ *Snapshot, j *Job) { j.Waiting = []Pod{pod("", 9), pod("", 8), pod("", 8)} }},
-		{"Ending eval would", func(s *Snapshot, _ *Job) { s.Jobs[3].IsDaemon = true }},
-		{"Ending eval would", func(s *Snapshot, _ *Job) { s.Jobs[1].Needs = 2 }}, // it does no work either
-		{"Ending eval would", func(s *Snapshot, _ *Job) { s.Nodes[2].Taints = []topology.Taint{{Key: "k", Effect: "NoSchedule"}} }},
+		{"Ending eval and notebook (which do no work) would", func(_ *Snapshot, j *Job) { j.Needs, j.Waiting = 3, append(j.Waiting, pod("", 8)) }},
+		{"Ending eval (", func(_ *Snapshot, j *Job) { j.Waiting = []Pod{pod("", 9), pod("", 8), pod("", 8)} }},
+		{"Ending notebook (", func(s *Snapshot, _ *Job) { s.Jobs[1].IsDaemon = true }},
+		{"Ending notebook (", func(s *Snapshot, _ *Job) { s.Nodes[1].Taints = []topology.Taint{{Key: "k", Effect: "NoSchedule"}} }},
 		{"room on c (which is cordoned), or after ending eval", func(s *Snapshot, _ *Job) { s.Jobs, s.Nodes[2].Closed = s.Jobs[:3], "is cordoned" }},
-		{"needs 2 CPUs on one node, and the closest, c, has 1 CPU free. Ending web would", func(s *Snapshot, j *Job) {
+		{"needs 2 CPUs on one node, and the closest, c, has 1 CPU free. That node is occupied by web (3 CPUs).", func(s *Snapshot, j *Job) {
 			s.Jobs = s.Jobs[:3]
 			s.Jobs[2].Bound[0].Requests["cpu"], j.Waiting[0].Requests["cpu"] = 3000, 2000
 		}},
-		{"would not make room", func(s *Snapshot, _ *Job) { s.Nodes = s.Nodes[:1] }},
+		{"the closest, b,", func(s *Snapshot, _ *Job) { s.Nodes[2].Allocatable["gpu"] = 7000 }},
+		{"Add nodes that fit its pods", func(s *Snapshot, _ *Job) { s.Nodes = s.Nodes[:1] }},
 		{"matches its selector", func(_ *Snapshot, j *Job) {
 			j.Waiting[0].Selects.NodeSelector = []topology.Requirement{{Key: "pool", Values: []string{"x"}}}
 		}},
@@ -71,9 +72,48 @@ func TestCausesAndRemedies(t *testing.T) {
 		{none, func(s *Snapshot, j *Job) { s.At, j.Waiting[0].Refused = noon.Add(time.Minute), false }},
 	} {
 		s := fragmented()
+		for _, other := range s.Jobs[1:] {
+			other.HasEnded = true
+		}
 		c.change(s, s.Jobs[0])
 		if got := fmt.Sprint(s.Find()); !strings.Contains(got, c.want) {
 			t.Errorf("case %d: %s\nlacks %q", i, got, c.want)
+		}
+	}
+}
+
+func TestRemedyEndsOnlyIdleJobs(t *testing.T) {
+	for name, c := range map[string]struct {
+		want   string
+		change func(s *Snapshot, eval *Job)
+	}{
+		"stuck gang":          {"eval", func(*Snapshot, *Job) {}},
+		"working":             {"", func(_ *Snapshot, j *Job) { j.Needs = 1 }},
+		"assumed gang":        {"", func(_ *Snapshot, j *Job) { j.Evidence = Likely }},
+		"starting":            {"", func(s *Snapshot, j *Job) { j.Waiting[0].Since, j.Waiting[0].Refused = s.At, false }},
+		"higher priority":     {"", func(_ *Snapshot, j *Job) { j.Priority = 1 }},
+		"leftover pods first": {"notebook", func(s *Snapshot, _ *Job) { s.Jobs[3].HasEnded, s.Jobs[3].Priority = true, 1 }},
+	} {
+		s := fragmented()
+		eval := s.Jobs[1]
+		eval.Needs, eval.Evidence, eval.Waiting = 2, Declared, []Pod{pod("", 8)}
+		c.change(s, eval)
+		got := strings.Join(s.Find()[0].EndJobs, " ")
+		if got != c.want {
+			t.Errorf("%s: the remedy ends %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestWorkingJobsAreOnlyNamedAsOccupants(t *testing.T) {
+	const occupied = "the closest, b, has 0 GPUs free. That node is occupied by notebook (5 GPUs) and eval (3 GPUs). Wait for room or add nodes"
+	for evidence, end := range map[Evidence]string{Declared: ", or end this job", Likely: ".", Unknown: "."} {
+		s := fragmented()
+		s.Nodes, s.Jobs[0].Evidence = s.Nodes[:2], evidence
+		s.Jobs[1].Bound[0], s.Jobs[3].Bound[0] = pod("b", 3), pod("b", 5)
+		got := s.Find()[0].String()
+		if !strings.Contains(got, occupied+end) {
+			t.Errorf("%s\nlacks %q", got, occupied+end)
 		}
 	}
 }

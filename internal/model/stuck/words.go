@@ -73,7 +73,7 @@ func (g Gang) cause() string {
 	case notCreated:
 		return "Its other pods do not exist, as when a ResourceQuota or a webhook refuses them: see the job's events."
 	case cannotStart:
-		return "A pod has its node, but cannot start (" + g.Failure + "): see kubectl describe pod, or end this job to free what it holds."
+		return "A pod has its node, but cannot start (" + g.Failure + "): see kubectl describe pod" + g.orEndItself()
 	case unexplained:
 		return "The nodes have room for the rest, so a rule between pods, a volume, a terminating pod or the scheduler " +
 			"keeps them waiting: see kubectl describe pod."
@@ -81,7 +81,24 @@ func (g Gang) cause() string {
 		return pod + " has no schedulable node that matches its selector and tolerations. " + g.remedy()
 	}
 	s := g.Shortage
-	return fmt.Sprintf("%s needs %s on one node, and the closest, %s, has %s free. %s", pod, s.amount(s.Needs), s.Node, s.amount(s.Free), g.remedy())
+	return fmt.Sprintf("%s needs %s on one node, and the closest, %s, has %s free.%s %s",
+		pod, s.amount(s.Needs), s.Node, s.amount(s.Free), g.occupancy(), g.remedy())
+}
+
+func (g Gang) occupancy() string {
+	if len(g.Occupants) == 0 {
+		return ""
+	}
+	occupants := lists.Map(g.Occupants, func(o Occupant) string { return o.Name + " (" + g.Shortage.amount(o.Holds) + ")" })
+	return " That node is occupied by " + few(occupants) + "."
+}
+
+// orEndItself ends a sentence of advice.
+func (g Gang) orEndItself() string {
+	if !g.isSurelyStuck() {
+		return "."
+	}
+	return ", or end this job to free what it holds."
 }
 
 func (s *Shortage) amount(n int64) string {
@@ -101,16 +118,19 @@ func (g Gang) remedy() string {
 	if g.HasRules {
 		proviso = ", if its rules between pods allow it."
 	}
+	idleJobs := few(g.EndJobs) + text.Plural(len(g.EndJobs), " (which does no work)", " (which do no work)")
 	switch {
 	case g.OpenNodes != nil:
 		nodes := lists.Map(g.OpenNodes, func(n ClosedNode) string { return n.Name + " (which " + n.Reason + ")" })
 		sentence := "It would have room on " + few(nodes)
 		if g.EndJobs != nil {
-			sentence += ", or after ending " + few(g.EndJobs)
+			sentence += ", or after ending " + idleJobs
 		}
 		return sentence + proviso
 	case g.EndJobs != nil:
-		return "Ending " + few(g.EndJobs) + " would make room" + proviso
+		return "Ending " + idleJobs + " would make room" + proviso
+	case g.FitsAlone:
+		return "Wait for room or add nodes" + g.orEndItself()
 	}
-	return "Ending other jobs would not make room: add nodes, or end this job to free what it holds."
+	return "Add nodes that fit its pods" + g.orEndItself()
 }
