@@ -32,7 +32,7 @@ func (d *Document) verdicts() (verdicts []answer.Verdict) {
 }
 
 func kindInWords(v Verdict) string {
-	if v.Recovered {
+	if v.Recovered && v.Kind == "livelock" {
 		return "repeated eviction"
 	}
 	return strings.ReplaceAll(v.Kind, "_", " ")

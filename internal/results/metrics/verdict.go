@@ -13,8 +13,8 @@ type Verdict struct {
 	Jobs      []string `json:"jobs"`
 	Detail    string   `json:"detail"`
 
-	// Recovered marks repeated evictions after which the job finishes, or is cancelled by its user. They are
-	// only requeues. Their Kind is still livelock, because digests and baselines count them under that name.
+	// Recovered marks evictions after which the job finishes, or is cancelled by its user. They are only requeues.
+	// Their Kind is still livelock or starvation, because digests and baselines count them under those names.
 	Recovered bool `json:"recovered,omitempty"`
 }
 
@@ -27,7 +27,7 @@ func verdicts(r *sim.Result) []Verdict {
 	out := make([]Verdict, len(r.Findings))
 	for i, f := range r.Findings {
 		out[i] = Verdict{Kind: f.Kind.String(), TimeNanos: f.Time, Jobs: make([]string, len(f.Jobs)), Detail: f.Detail}
-		out[i].Recovered = f.Kind == sim.Livelock && allEnd(r, f.Jobs)
+		out[i].Recovered = isRecovered(r, f)
 		for k, j := range f.Jobs {
 			out[i].Jobs[k] = r.Config.Job(int(j)).ID
 		}
@@ -35,14 +35,18 @@ func verdicts(r *sim.Result) []Verdict {
 	return out
 }
 
-// allEnd reports whether each of some jobs is known to finish or to be cancelled.
-func allEnd(r *sim.Result, jobs []int32) bool {
-	if !hasJobs(r) {
+// isRecovered reports whether a finding is about evictions, and each of its jobs finishes or is cancelled.
+func isRecovered(r *sim.Result, f sim.Finding) bool {
+	if !hasJobs(r) || len(f.Jobs) == 0 {
 		return false
 	}
-	for _, j := range jobs {
+	for _, j := range f.Jobs {
+		// Later jobs overtake one that is requeued by waitForPodsReady, which the engine reports as starvation.
+		timedOut := r.Row(int(j)).Evictions[sim.CausePodsReady] > 0
+		isRequeued := f.Kind == sim.Livelock || f.Kind == sim.Starvation && timedOut
 		outcome, _ := r.Outcome(int(j))
-		if outcome.Finish < 0 && outcome.State != sim.Cancelled {
+		ends := outcome.Finish >= 0 || outcome.State == sim.Cancelled
+		if !isRequeued || !ends {
 			return false
 		}
 	}

@@ -8,15 +8,17 @@ import (
 )
 
 func TestOnlyEvictionsOfAJobThatEndsPassStrict(t *testing.T) {
+	timeout := [sim.NumCauses]int32{sim.CausePodsReady: 1}
 	for name, c := range map[string]struct {
 		kind  sim.VerdictKind
 		job   sim.JobRow
 		fails bool
 	}{
-		"finished":   {sim.Livelock, sim.JobRow{State: sim.Finished, Finish: 9}, false},
-		"cancelled":  {sim.Livelock, sim.JobRow{State: sim.Cancelled, Finish: -1}, false},
-		"unfinished": {sim.Livelock, sim.JobRow{Finish: -1}, true},
-		"starved":    {sim.Starvation, sim.JobRow{State: sim.Finished, Finish: 9}, true},
+		"finished":                  {sim.Livelock, sim.JobRow{State: sim.Finished, Finish: 9}, false},
+		"cancelled":                 {sim.Livelock, sim.JobRow{State: sim.Cancelled, Finish: -1}, false},
+		"unfinished":                {sim.Livelock, sim.JobRow{Finish: -1}, true},
+		"overtaken after a timeout": {sim.Starvation, sim.JobRow{State: sim.Finished, Finish: 9, Evictions: timeout}, false},
+		"starved":                   {sim.Starvation, sim.JobRow{State: sim.Finished, Finish: 9}, true},
 	} {
 		r := reporttest.Result(2)
 		r.Jobs[0], r.Jobs[1] = c.job, sim.JobRow{Finish: -1}

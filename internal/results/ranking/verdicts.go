@@ -32,7 +32,7 @@ const endedLivelock = "ended_livelock"
 // shownKind returns the kind under which a headline states a stored verdict. Releases up to 0.5 did not
 // store Recovered, so their counts of jobs decide.
 func (c *Candidate) shownKind(v metrics.Verdict) string {
-	if v.Recovered || v.Kind == livelock && c.endsEveryJob() {
+	if v.Kind == livelock && (v.Recovered || c.endsEveryJob()) {
 		return endedLivelock
 	}
 	return v.Kind
