@@ -71,11 +71,10 @@ type logStart struct {
 	firstEnd, lastEnd int64
 }
 
-func (l *logStart) add(submit, end int64) {
-	if l.submits == nil {
+func (l *logStart) addEnd(end int64) {
+	if l.lastEnd == 0 {
 		l.firstEnd = math.MaxInt64
 	}
-	l.submits = append(l.submits, submit)
 	l.firstEnd, l.lastEnd = min(l.firstEnd, end), max(l.lastEnd, end)
 }
 

@@ -27,7 +27,7 @@ type format struct {
 }
 
 const (
-	recordedTimes = " submit=submit_time start=start_time end=end_time "
+	recordedTimes = " submit=submit_time start=start_time end=end_time state=state "
 	heliosColumns = "id=job_id gpus=gpu_num nodes=node_num cpus=cpu_num" + recordedTimes
 )
 
@@ -41,7 +41,7 @@ var formats = []format{
 	{name: "philly", signature: "timestamp duration num_gpus cluster", others: "gpu_time",
 		columns: "submit=timestamp duration_s=duration gpus=num_gpus tenant=cluster recorded_queue=cluster", zone: phillyZone},
 	{name: "philly", signature: "jobid submitted_time attempts", others: "*", zone: phillyZone,
-		columns: "id=jobid tenant=vc recorded_queue=vc user=user submit=submitted_time start=start_time end=end_time gpus=gpus",
+		columns: "id=jobid tenant=vc recorded_queue=vc user=user submit=submitted_time start=start_time end=end_time state=status gpus=gpus",
 		public:  true, read: readPhillyJSON},
 	{name: "openb", signature: openbPodRequired, read: readOpenb},
 	{name: "helios", signature: "job_id vc gpu_num node_num submit_time start_time end_time",
@@ -60,11 +60,11 @@ var formats = []format{
 			"duration_s=duration recorded_wait_s=wait_time",
 		others: "job_name group gpu_type user_dur group_dur group_gpu_dur"},
 	{name: "pai", signature: "job_name inst_num plan_cpu plan_mem plan_gpu", others: paiTaskHeader,
-		columns: "id=job_name submit_s=start_time end_s=end_time gpus=plan_gpu nodes=inst_num",
+		columns: "id=job_name submit_s=start_time end_s=end_time state=status gpus=plan_gpu nodes=inst_num",
 		assumes: "jobs are submitted when their first task was launched", public: true,
 		read: readPAITasks},
 	{name: "pai", signature: paiInstanceHeader, public: true, read: readPAIInstances,
-		columns: "id=inst_name submit_s=start_time end_s=end_time gpus=gpus", others: "*",
+		columns: "id=inst_name submit_s=start_time end_s=end_time state=status gpus=gpus", others: "*",
 		assumes: "each instance is a job that is submitted when it was launched"},
 	{name: "pai", signature: "job_name inst_id status start_time end_time", read: refusePAITable},
 	{name: "alibaba-spot", signature: "job_name organization gpu_request worker_num job_type",

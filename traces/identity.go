@@ -15,6 +15,7 @@ import (
 type facts struct {
 	wait, duration int64 // ns; notStarted and 0 if the row has none
 	isOpen         bool  // the job had not ended
+	isRunning      bool  // and it had started
 
 	parts, size, tenant, layout uint64 // hashes
 }
@@ -65,15 +66,16 @@ func (r *reading) readProgress(f *facts) {
 	if f.duration == absent && start != absent && end != absent {
 		f.duration = end - start
 	}
+	lacksEnd := end == absent && (r.has(roleEnd) || f.duration == absent)
 	f.duration = max(0, f.duration)
 
-	state := strings.ToLower(r.cell(roleState))
-	isWaiting := state == "pending" || state == "queued"
+	phase := r.phase()
+	isWaiting := phase == phaseWaiting
 	if f.wait == absent || isWaiting { // the start of a waiting job is an estimate
 		f.wait = notStarted
 	}
-	lacksEnd := r.has(roleEnd) && end == absent
-	f.isOpen = isWaiting || state == "running" || state == "suspended" || lacksEnd
+	f.isOpen = isWaiting || phase == phaseRunning || lacksEnd && phase != phaseEnded
+	f.isRunning = phase == phaseRunning || f.isOpen && f.wait != notStarted
 }
 
 // withParts adds to a hash the cells that tell apart the rows with one id.

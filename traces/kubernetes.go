@@ -70,7 +70,7 @@ func readKubernetes(r *reading, src *tableread.Source) error {
 	}
 	t.Format, t.Rows = kubernetesFormat, int64(len(jobs))
 	for i := range jobs {
-		r.emit(&jobs[i])
+		r.emit(&jobs[i], openRun{})
 	}
 	return nil
 }

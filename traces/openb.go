@@ -86,16 +86,23 @@ func readOpenbFile[T any](path string, rows *limits.Limit, known, required strin
 func readOpenb(r *reading) error {
 	return eachOpenbRow(r, openbPodColumns, func(row *openbRow) error {
 		p := row.pod()
-		switch {
-		case r.err != nil:
+		if r.err != nil {
 			return r.err
+		}
+		r.advanceTo(max(p.Created, p.Bound, p.Deleted) * second)
+		var run openRun
+		switch {
 		case r.ArrivalsOnly:
-		case p.Deleted == Unknown:
+		case p.Deleted == Unknown && (p.Created == Unknown || row.columns["deletion_time"] < 0):
 			return &fieldError{"deletion_time", "missing: a list without times can only be read as arrivalsOnly (--arrivals-only)"}
 		case p.Bound == Unknown:
 			return neverStarted
+		case p.Deleted == Unknown && endedState.MatchString(tableread.Key(p.Phase)):
+			return unfinished
+		case p.Deleted == Unknown:
+			p.Deleted, run = p.Bound, openRun{true, p.Bound * second}
 		}
-		r.emit(new(p.job(r.ArrivalsOnly)))
+		r.emit(new(p.job(r.ArrivalsOnly)), run)
 		return nil
 	})
 }
@@ -128,7 +135,7 @@ func (r *openbRow) pod() OpenbPod {
 		GPUs: int32(r.number("num_gpu", workloads.MaxGPUs)), Milli: int32(min(topology.Milli, r.number("gpu_milli", 1<<20))),
 		Spec: r.text("gpu_spec"), QoS: r.text("qos"), Phase: r.text("pod_phase"),
 		Created: r.time("creation_time"), Deleted: r.time("deletion_time"), Bound: r.time("scheduled_time")}
-	if p.Bound != Unknown && p.Deleted < p.Bound {
+	if p.Deleted != Unknown && p.Deleted < p.Bound {
 		r.fail("deletion_time", "%d is before scheduled_time %d", p.Deleted, p.Bound)
 	}
 	if p.GPUs == 0 {

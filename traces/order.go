@@ -17,7 +17,7 @@ import (
 
 // readRows calls read for each row of all files, as eachRow does.
 func (r *reading) readRows(read func() error) error {
-	mayHaveRepeats := r.identifiesJobs && r.format.name != "sacct" // which leaves them out in any order
+	mayHaveRepeats := r.identifiesJobs || len(r.idCandidates()) > 0
 	keepsOrder := r.keepsFileOrder()
 	if keepsOrder && !mayHaveRepeats {
 		return r.eachRow(read)
@@ -43,18 +43,22 @@ func (r *reading) keepsFileOrder() bool {
 }
 
 func (r *reading) readStored(keepsOrder bool, read func() error) error {
+	inferred := r.inferRepeats()
+	var position uint32
 	if len(r.More) == 0 && (!r.order.isDoubtful || keepsOrder && !r.repeatsSomeJob()) {
 		for range r.storedRows {
+			position++
+			r.isRepeat, r.sharesKey = inferred[position], r.order.isDoubtful
 			if err := r.readRow(read); err != nil {
 				return err
 			}
 		}
 		return nil
 	}
-	var position uint32
 	for group := range r.groups(r.sortRows()) {
 		for i := range group {
 			row := &group[i]
+			row.isRepeat = row.isRepeat || inferred[row.position]
 			position++
 			r.trace.Reordered = r.trace.Reordered || row.position != position || row.isRepeat
 			r.load(row.export, row.packed)

@@ -82,6 +82,7 @@ func readPAITasks(r *reading) error {
 		if err := r.validate(e); err != nil {
 			return err
 		}
+		e.end = max(e.end, e.job.Submit)
 		first := jobs[e.job.ID]
 		if first == nil {
 			jobs[e.job.ID] = new(*e)
@@ -90,10 +91,11 @@ func readPAITasks(r *reading) error {
 		j := &first.job
 		j.Submit, first.end = min(j.Submit, e.job.Submit), max(first.end, e.end)
 		j.Duration = first.end - j.Submit
+		first.openRun = openRun{first.isOpen || e.isOpen, first.end}
 		return cmp.Or[error](addParts(j, e.sets), furtherPart)
 	})
 	for _, e := range byRow(jobs) {
-		r.emit(&e.job)
+		r.emit(&e.job, e.openRun)
 	}
 	r.trace.Origin = r.earliest // the times are shifted by an undisclosed amount
 	return err

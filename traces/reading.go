@@ -40,11 +40,15 @@ type reading struct {
 
 	cells     []string // the current row
 	err       error    // its first error
-	sharesKey bool     // another stored row has its id and submission
+	sharesKey bool     // another stored row may have its id and submission
 	isRepeat  bool     // another row counts in its place
 
 	firstBadRow     error // of those that were skipped
 	splitByNodeSize bool  // some row has constraints on its pods, but only a total of GPUs
+
+	running runningJobs
+	lost    lostWork
+	phases  map[string]phase // by state
 
 	arrivals              arrivals
 	clocks                clock
@@ -197,6 +201,7 @@ func (r *reading) readRow(read func() error) error {
 		r.trace.Skipped[string(reason)]++
 	default:
 		r.clocks = clocks // a skipped row says nothing about the others
+		r.weighBadRow()
 		return r.badRow(r.locate(err))
 	}
 	return nil
@@ -298,8 +303,8 @@ func (r *reading) locate(err error) error {
 	return r.table.CellError(tableread.Column(r.table.Header, name), name, "%s", e.msg)
 }
 
-// emit passes on a finished job.
-func (r *reading) emit(j *job) {
+// emit passes on a job, or holds it back if its run is open.
+func (r *reading) emit(j *job, run openRun) {
 	if j.GPUs == 0 && j.TotalGPUs() == 0 && j.Slurm.Shards == 0 {
 		if r.GPUJobsOnly {
 			r.trace.Skipped[string(noGPUs)]++
@@ -315,5 +320,19 @@ func (r *reading) emit(j *job) {
 	}
 	r.earliest, r.latest = min(r.earliest, j.Submit), max(r.latest, j.Submit)
 	r.jobs++
+	if run.isOpen {
+		r.running.held = append(r.running.held, heldJob{*j, run.since, r.table.Name})
+		return
+	}
+	if r.comparesStarts() {
+		r.noteStart(j, r.table.Name)
+	}
+	r.passOn(j)
+}
+
+func (r *reading) passOn(j *job) {
+	if r.SkipBadRows {
+		r.lost.keep(j)
+	}
 	r.each(j)
 }

@@ -85,12 +85,23 @@ func markOutdated(rows []*storedRow) {
 		return row.duration + 1
 	}
 	byProgress := func(a, b *storedRow) int { return cmp.Compare(progress(a), progress(b)) }
-	someStarted := rows[0].wait != notStarted
+	someStarted := rows[0].wait != notStarted || slices.ContainsFunc(rows, func(row *storedRow) bool { return row.isRunning })
+
+	// An export with one row a job shows only its latest attempt, so the end of an earlier one stays unknown.
+	var lastWait int64 = absent
+	if len(groupBy(rows, exportOf)) == len(rows) {
+		for _, row := range rows {
+			if row.wait != notStarted {
+				lastWait = max(lastWait, row.wait)
+			}
+		}
+	}
 	for _, attempt := range groupBy(rows, func(row *storedRow) int64 { return row.wait }) {
 		furthest := progress(slices.MaxFunc(attempt, byProgress))
 		for _, row := range attempt {
-			hasStartedSince := someStarted && row.wait == notStarted
-			row.isRepeat = row.isOpen && (hasStartedSince || progress(row) < furthest)
+			hasStartedSince := someStarted && row.wait == notStarted && !row.isRunning
+			wasRestarted := row.duration == 0 && row.wait < lastWait
+			row.isRepeat = row.isOpen && (hasStartedSince || wasRestarted || progress(row) < furthest)
 		}
 	}
 }
@@ -124,15 +135,19 @@ func counting(rows []*storedRow) []*storedRow {
 	return lists.Filter(rows, func(row *storedRow) bool { return !row.isRepeat })
 }
 
-// repeatsSomeJob reports whether a row with a run time is a repeat.
+// repeatsSomeJob reports whether a row that would make a job is a repeat.
 func (r *reading) repeatsSomeJob() bool {
 	// Each test spares most logs the next, which takes longer: parsing the times, and sorting.
 	idAlone := func() (int64, string) { return 0, r.comparableID() }
 	if !r.sharesSomeKey(idAlone) || !r.sharesSomeKey(r.sortKey) {
 		return false
 	}
+	wouldCount := func(row storedRow) bool {
+		// The reader of sacct leaves out the copies of an ended job in any order.
+		return row.isRepeat && (row.isRunning || row.duration > 0 && r.format.name != "sacct")
+	}
 	for group := range r.groups(r.sortRows()) {
-		if slices.ContainsFunc(group, func(row storedRow) bool { return row.isRepeat && row.duration > 0 }) {
+		if slices.ContainsFunc(group, wouldCount) {
 			return true
 		}
 	}

@@ -17,6 +17,7 @@ import (
 type entry struct {
 	draft
 	end int64 // recorded, or absent
+	openRun
 
 	// Slurm only.
 	key         string // cluster and id
@@ -92,7 +93,7 @@ func (r *reading) readJob(e *entry) error {
 	if r.limit == nil && !r.identifiesJobs && r.isRepeated(j.ID, j.Submit, uint64(j.Duration)) {
 		r.suspect(repeatedRow)
 	}
-	r.emit(j)
+	r.emit(j, e.openRun)
 	return nil
 }
 
@@ -102,7 +103,7 @@ func (r *reading) validate(e *entry) error {
 		r.err = e.finish()
 	}
 	switch j := &e.job; {
-	case r.err != nil:
+	case r.err != nil, e.isOpen:
 	case j.Duration == 0:
 		r.suspect(noRunTime)
 	case j.RequestedTime > 0 && j.Duration > j.RequestedTime:
@@ -141,7 +142,7 @@ func (r *reading) readTimes(e *entry) {
 	if !r.has(roleStart) && !r.has(roleDuration) {
 		start = submit // the format has one column for both
 	}
-	j.Duration, r.err = r.runTime(start, e.end, length)
+	r.readRunTime(e, submit, start, wait, length)
 }
 
 // runTime prefers a stated duration, which neither clock changes nor suspensions distort.
@@ -170,9 +171,9 @@ func (r *reading) runTime(start, end, length int64) (int64, error) {
 
 func (r *reading) withoutRunTime() error {
 	switch state := tableread.Key(r.cell(roleState)); {
-	case state == "running":
+	case r.phase() == phaseRunning:
 		return unfinished
-	case state == "pending", state == "queued", strings.HasPrefix(state, "cancel"), r.format.public:
+	case r.phase() == phaseWaiting, strings.HasPrefix(state, "cancel"), r.format.public:
 		return neverStarted
 	}
 	return &fieldError{"duration", "missing"}

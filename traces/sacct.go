@@ -48,7 +48,6 @@ type sacct struct {
 	unmodelled map[string]int    // records by option
 
 	arrays   openArrays
-	running  runningWork
 	start    logStart
 	gpusFrom gpuSources
 
@@ -70,8 +69,7 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 		constraints: tableread.Column(header, "Constraints"), segment: tableread.Column(header, "SegmentSize"),
 		partition:  tableread.Column(header, "Partition"),
 		singletons: map[uint64]string{}, arrayHolds: map[uint64]int64{}, unmodelled: map[string]int{},
-		interrupted: map[string]*entry{}, components: map[string]*entry{}, gpuTypes: map[string]bool{},
-		running: runningWork{byKey: map[string]float64{}}}
+		interrupted: map[string]*entry{}, components: map[string]*entry{}, gpuTypes: map[string]bool{}}
 	err := r.mapRewritten(header, prepare, func(e *entry) error {
 		if err := s.record(e); err != nil {
 			return err
@@ -82,7 +80,7 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 		err = cmp.Or(err, r.locate(s.component(e)))
 	}
 	for _, e := range byRow(s.components) {
-		r.emit(&e.job)
+		r.emit(&e.job, e.openRun)
 	}
 	s.closeArrays()
 	r.unsorted = 0 // sacct promises no order
@@ -93,7 +91,6 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 		r.assume("preempted-attempts", "a preempted job reruns from the beginning, so its work leaves out %s", text.Count(s.preemptions, "preempted attempt"))
 	}
 	s.noteOptions()
-	s.noteRunning()
 	if len(s.gpuTypes) > 1 {
 		r.warn("several-gpu-types", "jobs ran on several GPU types (%s), but may run on any in the simulation",
 			text.Few(slices.Sorted(maps.Keys(s.gpuTypes)), maxListed))
@@ -124,25 +121,24 @@ func (s *sacct) record(e *entry) error {
 	case strings.Contains(id, "."):
 		return jobStep
 	case state == "PENDING", strings.Contains(id, "["):
+		s.advanceToSubmission()
 		return neverStarted
-	case state == "RUNNING", state == "SUSPENDED":
-		s.countRunning(s.cell(roleCluster) + "/" + id)
-		return unfinished
 	}
 	s.readTimes(e)
 	cancelled := strings.HasPrefix(state, "CANCELLED")
 	unallocated := list == "" || s.roles[roleGPUs].column == s.requested && cancelled
-	if s.err == nil && e.job.Duration == 0 && unallocated {
+	if s.err == nil && e.job.Duration == 0 && !e.isOpen && unallocated {
 		s.err = neverStarted // Slurm sets the start of such a job to its end
 	}
 	if s.err == neverStarted && cancelled {
 		s.err = s.readCancelled(e)
 	}
+	lacksEnd := s.has(roleEnd) && e.end == absent
 	list = cmp.Or(list, s.optional(s.requested))
 	switch {
 	case s.err != nil:
 		return s.err
-	case s.has(roleEnd) && e.end == absent:
+	case lacksEnd && !e.isOpen && e.job.Duration == 0:
 		return unfinished
 	case list == "":
 		return skip("no allocation")
@@ -158,12 +154,13 @@ func (s *sacct) record(e *entry) error {
 		s.err = s.put(e, slots["tenant"], s.optional(s.user))
 	}
 	e.key = s.cell(roleCluster) + "/" + id
-	mayRepeat := s.exports == nil || s.sharesKey
-	if s.err == nil && mayRepeat && s.isRepeated(e.key, e.job.Submit, uint64(e.end^e.job.Duration)) {
+	if s.err == nil && s.sharesKey && s.isRepeated(e.key, e.job.Submit, uint64(e.end^e.job.Duration)) {
 		return repeatedRecord
 	}
-	s.countEnded(e, tres.GPUs)
-	s.start.add(e.job.Submit, max(e.end, e.job.Submit+e.job.RecordedWait.Or(0)+e.job.Duration))
+	s.start.submits = append(s.start.submits, e.job.Submit)
+	if !lacksEnd && s.phase() != phaseRunning {
+		s.start.addEnd(max(e.end, e.job.Submit+e.job.RecordedWait.Or(0)+e.job.Duration))
+	}
 	s.clusters.add(s.cell(roleCluster))
 	e.options = line
 	s.readOptions(&e.job, line)
@@ -311,6 +308,10 @@ func (s *sacct) component(e *entry) error {
 	if first != nil && max(first.job.Submit-e.job.Submit, e.job.Submit-first.job.Submit) <= minute {
 		s.trace.Skipped[string(furtherPart)]++
 		first.job.Duration = max(first.job.Duration, e.job.Duration)
+		if e.isOpen || first.isOpen { // the components start together
+			first.openRun = openRun{true, max(first.end, e.end)}
+		}
+		first.end = max(first.end, e.end)
 		first.job.RequestedTime = max(first.job.RequestedTime, e.job.RequestedTime)
 		first.job.OnePodPerNode = first.job.OnePodPerNode || e.job.OnePodPerNode
 		switch own := &first.job.Slurm.GPUType; {
@@ -323,7 +324,7 @@ func (s *sacct) component(e *entry) error {
 		return addParts(&first.job, e.job.PodSets)
 	}
 	if first != nil {
-		s.emit(&first.job)
+		s.emit(&first.job, first.openRun)
 	}
 	e.job.ID = id
 	s.components[key] = new(*e)

@@ -19,6 +19,7 @@ import (
 type arrayTask struct {
 	job job
 	hold
+	openRun
 }
 
 // hold is what the Reason and the SubmitLine say of the first hold of a job.
@@ -37,7 +38,7 @@ const mostOpenTasks = 20_000
 func (s *sacct) emitOrKeep(e *entry) {
 	c := e.job.Conditions
 	if c == nil || c.Array == "" {
-		s.emit(&e.job)
+		s.emit(&e.job, e.openRun)
 		return
 	}
 	key := arrayKey(e)
@@ -47,7 +48,7 @@ func (s *sacct) emitOrKeep(e *entry) {
 	if s.arrays.tasks == nil {
 		s.arrays.tasks = map[uint64][]arrayTask{}
 	}
-	s.arrays.tasks[key] = append(s.arrays.tasks[key], arrayTask{e.job, e.hold})
+	s.arrays.tasks[key] = append(s.arrays.tasks[key], arrayTask{e.job, e.hold, e.openRun})
 	s.arrays.count++
 }
 
@@ -62,7 +63,7 @@ func (s *sacct) closeArrays() {
 		s.inferThrottle(tasks)
 		s.inferPartitions(tasks)
 		for i := range tasks {
-			s.emit(&tasks[i].job)
+			s.emit(&tasks[i].job, tasks[i].openRun)
 		}
 	}
 	s.arrays = openArrays{}
@@ -123,7 +124,11 @@ func (s *sacct) mostAtOnce(tasks []arrayTask) (most int32) {
 			continue
 		}
 		start := j.Submit + j.RecordedWait.Or(0)
-		starts, ends = append(starts, start), append(ends, start+cmp.Or(s.trace.FirstRuns[j.Row], j.Duration))
+		length := j.Duration
+		if tasks[i].isOpen {
+			length = math.MaxInt64 - start
+		}
+		starts, ends = append(starts, start), append(ends, start+cmp.Or(s.trace.FirstRuns[j.Row], length))
 	}
 	slices.Sort(starts)
 	slices.Sort(ends)

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 )
 
@@ -44,26 +43,6 @@ func TestSiteFields(t *testing.T) {
 		}
 		return strings.Join(append(lines, tr.Warnings...), "\n")
 	})
-}
-
-func TestRunningJobsAreWeighed(t *testing.T) {
-	const (
-		header  = "JobID|State|Submit|Start|End|Elapsed|AllocTRES\n"
-		ended   = "1|COMPLETED|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-02T18:00:00|10:00:00|gres/gpu=8,node=1\n"
-		large   = "2|RUNNING|2026-03-02T08:00:00|2026-03-02T08:00:00|Unknown|15:00:00|gres/gpu=16,node=2\n"
-		small   = "2|RUNNING|2026-03-02T08:00:00|2026-03-02T08:00:00|Unknown|01:00:00|gres/gpu=1,node=1\n"
-		itsEnd  = "2|COMPLETED|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-03T08:00:00|1-00:00:00|gres/gpu=16,node=2\n"
-		warning = "not modelled: 1 job that still ran when the log was taken, with 75 % of its GPU-hours, so load and waits are too low"
-	)
-	for rows, want := range map[string][]string{ended + large: {warning}, ended + small: nil, ended + large + itsEnd: nil} {
-		tr, err := Read(strings.NewReader(header+rows), "t", "", Options{})
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := notice.Parse(tr.Warnings...).OfScenario().Strings(); !slices.Equal(got, want) {
-			t.Errorf("%s gives the notices %q, want %q", rows, got, want)
-		}
-	}
 }
 
 func TestArraysShowTheirOptions(t *testing.T) {

@@ -8,15 +8,16 @@ import (
 
 // similarJobs counts the jobs that may have been exported twice, but stay because their rows do not prove it.
 type similarJobs struct {
-	count    int64
-	lacksIDs bool // some stored row does
+	count     int64
+	lacksIDs  bool // some stored row does
+	isSettled bool // by inferRepeats
 }
 
 // countSimilar counts a job that resembles one of another file, or of a single file that may have been joined.
 func (r *reading) countSimilar(j *job) {
 	isOneFile := len(r.More) == 0
 	mayBeJoined := r.similar.lacksIDs && r.trace.Reordered
-	if isOneFile && !mayBeJoined {
+	if r.similar.isSettled || isOneFile && !mayBeJoined {
 		return
 	}
 	hash := r.similarityHash(j)

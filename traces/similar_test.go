@@ -8,7 +8,7 @@ import (
 )
 
 func TestJobsThatMayCountTwiceAreNoticed(t *testing.T) {
-	const noIDs = "note,submit_s,duration_s,gpus\n"
+	const noIDs = "priority,submit_s,duration_s,gpus\n"
 	rows := func(later, duration int) (s string) {
 		for i := range 50 {
 			s += fmt.Sprintf("%d,%d,%d,8\n", i, 1_700_000_000+5000*i+later, duration)

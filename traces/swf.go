@@ -56,12 +56,16 @@ func readSWF(r *reading) error {
 		if !allocated {
 			c[swfProcessors] = c[swfRequested]
 		}
+		isRunning := allocated && c[swfWait] != "" && c[swfRunTime] == "" && c[swfStatus] == ""
 		switch status := c[swfStatus]; {
 		case status == "2", status == "3", status == "4":
 			return skip("partial execution") // another row sums them up
+		case isRunning:
 		case c[swfRunTime] == "", c[swfRunTime] == "0" && !allocated && (status == "0" || status == "5"):
+			r.advanceToSubmission()
 			return neverStarted
 		case status == "5" && c[swfRunTime] == "0" && c[swfWait] == "":
+			r.advanceToSubmission()
 			return neverStarted
 		case strings.HasPrefix(c[swfRunTime], "-"):
 			return endsTooEarly

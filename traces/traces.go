@@ -210,7 +210,7 @@ func Scan(r io.Reader, name, format string, o Options, each func(*workloads.Job)
 
 func newReading(o Options, rows *limits.Limit) *reading {
 	return &reading{context: newContext(o.withDefaults()), mapping: unmapped(), limit: rows, earliest: math.MaxInt64,
-		trace: &Trace{Skipped: map[string]int64{}}}
+		phases: map[string]phase{}, trace: &Trace{Skipped: map[string]int64{}}}
 }
 
 func (r *reading) scan(in io.Reader, name, format string, each func(*job)) (*Trace, error) {
@@ -231,6 +231,7 @@ func (r *reading) scan(in io.Reader, name, format string, each func(*job)) (*Tra
 		err = r.read(src)
 	}
 	if err == nil {
+		r.emitRunning()
 		err = r.conclude(src)
 	}
 	if err != nil {
