@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -45,6 +46,10 @@ func Review(ctx context.Context, r gate.Review, before, after *scenario.Scenario
 		guessedUnit := before.Warnings.OfWeight(notice.StopsAnswer).Only(notice.AssumedUnit)
 		if guessedUnit != nil && r.Outcome.Lost == nil { // delays and timeouts depend on the unit
 			return nil, fmt.Errorf("the change cannot be judged, because %s; %s", guessedUnit[0].Text, guessedUnit[0].Remedy)
+		}
+		lostLoad := before.Warnings.Only(coverage.Hole{Lacks: coverage.Load}.Note().Code)
+		if lostLoad != nil && r.Outcome.Lost == nil { // a change may be harmless only at the lower load
+			return nil, fmt.Errorf("the change cannot be judged on this log: %s", lostLoad[0].Text)
 		}
 		r.Findings = reviewFindings(notice.List(r.Findings), r.Outcome, before, after)
 	}
