@@ -3,6 +3,7 @@ package kube
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -36,6 +37,8 @@ type members struct {
 	// inFlux says that a pod is terminating, gated or about to get its node by preemption.
 	inFlux   bool
 	isDaemon bool
+	hasEnded bool
+	priority int // the highest of its pods
 }
 
 // incompleteGangs must run before the manifests are converted, which releases them.
@@ -57,7 +60,8 @@ func (d *Dump) incompleteGangs() []stuck.Gang {
 		s.Nodes = append(s.Nodes, d.nodeNow(&d.Nodes[i]))
 	}
 	for _, j := range c.order {
-		job := &stuck.Job{Name: j.name, Needs: j.needs(), Evidence: j.need.evidence, IsDaemon: j.isDaemon}
+		job := &stuck.Job{Name: j.name, Needs: j.needs(), Evidence: j.need.evidence, IsDaemon: j.isDaemon,
+			HasEnded: j.hasEnded, Priority: j.priority}
 		for _, o := range j.pods {
 			if p := c.podNow(o.unpacked()); p.Node != "" {
 				job.Bound = append(job.Bound, p)
@@ -113,6 +117,10 @@ func (c *census) add(packed *Object, run *podRun) {
 		j.waits[run.role] = true
 		j.inFlux = j.inFlux || isGated || isYoung && pod.text("status", "nominatedNodeName") != ""
 	}
+	priority, _ := strconv.Atoi(pod.text("spec", "priority")) // 0 without one, as in Kubernetes
+	if len(j.pods) == 0 || priority > j.priority {
+		j.priority = priority
+	}
 	j.pods = append(j.pods, packed)
 }
 
@@ -145,6 +153,7 @@ func (c *census) jobOf(pod *Object) *members {
 		return j
 	}
 	j := &members{name: name, need: needOf(), done: map[string]bool{}, waits: map[string]bool{}}
+	j.hasEnded = o != nil && o.hasEnded()
 	j.isDaemon = slices.ContainsFunc(ownersOf(pod), func(key string) bool {
 		return strings.HasPrefix(key, "DaemonSet/") || strings.HasPrefix(key, "Node/")
 	})

@@ -74,6 +74,9 @@ func (o *owner) isOver() bool {
 	return isSuspended || !o.gang.status.end.IsZero() || o.gang.meta.DeletionTimestamp != ""
 }
 
+// hasEnded reports whether the pods are left over from a finished job. The cluster of a RayJob may serve other jobs.
+func (o *owner) hasEnded() bool { return !o.gang.status.end.IsZero() && o.group() != "ray.io" }
+
 func (o *owner) need() need {
 	g := &o.gang
 	declaresGang := asksForGang(o.Object)
