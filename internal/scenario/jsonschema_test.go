@@ -237,7 +237,7 @@ func (c comments) scenarioSchema() object {
 func (c comments) studySchema() object {
 	defs, root := c.definitions(), c.structSchema(reflect.TypeFor[matrix.Study]())
 	defs["File"]["required"] = []string{"cluster", "workload"}
-	paths := "^(" + file.PolicyPath + "|" + pathPattern(reflect.TypeFor[file.File]()) + ")$"
+	paths := "^(" + file.PolicyPath + "|" + matrix.NodesPath + "|" + pathPattern(reflect.TypeFor[file.File]()) + ")$"
 	group := object{"type": "object", "propertyNames": object{"pattern": paths}}
 	for name, rules := range map[string]object{
 		"scenario": {"anyOf": []object{{"type": "string"}, ref("File")}},
