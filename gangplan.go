@@ -54,5 +54,5 @@ func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document
 	if err != nil {
 		return nil, err
 	}
-	return run.Complete(&selected, outcomes), nil
+	return run.Complete(&selected, outcomes, nil), nil
 }

@@ -2,6 +2,8 @@ package study
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"sync"
 
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -15,6 +17,8 @@ type Evaluator struct {
 	Base *file.File
 	Dir  string // the folder at which the scenario's relative paths start
 
+	WhatIf *WhatIf // nil if Base is today's cluster
+
 	// Traces holds the traces that were read. Whoever makes Base may read through it too.
 	Traces workload.Traces
 
@@ -24,9 +28,44 @@ type Evaluator struct {
 	idle *Variant
 }
 
+// WhatIf says how the base of an evaluator differs from today's cluster.
+type WhatIf struct {
+	Today   *file.File
+	Changes []string // as an answer names them
+}
+
+// SetToday makes the base a what-if of another file, unless that is invalid or the changes only repeat its values.
+func (e *Evaluator) SetToday(today *file.File, changes []string) {
+	before, _, invalid := e.ResolveFrom(today, nil)
+	if invalid != nil {
+		return
+	}
+	after, _, invalid := e.Resolve(nil) // its user reports the error
+	isSame := invalid == nil && before.OwnHash() == after.OwnHash() &&
+		slices.EqualFunc(before.Policies, after.Policies, func(a, b scenario.PolicyChoice) bool {
+			return a.Name == b.Name && maps.Equal(a.Params, b.Params)
+		})
+	if !isSame {
+		e.WhatIf = &WhatIf{today, changes}
+	}
+}
+
+// Today returns the scenario of today's cluster, which is the one that recorded waits are compared with.
+func (e *Evaluator) Today() *file.File {
+	if e.WhatIf != nil {
+		return e.WhatIf.Today
+	}
+	return e.Base
+}
+
 // Resolve applies overrides to the base file, and returns the scenario and the changed file.
 func (e *Evaluator) Resolve(overrides []file.Override) (*scenario.Scenario, *file.File, error) {
-	f, err := e.Base.Vary(overrides...)
+	return e.ResolveFrom(e.Base, overrides)
+}
+
+// ResolveFrom is Resolve for another file in the same folder.
+func (e *Evaluator) ResolveFrom(base *file.File, overrides []file.Override) (*scenario.Scenario, *file.File, error) {
+	f, err := base.Vary(overrides...)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -27,7 +27,7 @@ type adviseFlags struct {
 func newAdvise() *cobra.Command {
 	var f adviseFlags
 	cmd := &cobra.Command{
-		Use:   "advise (-f scenario.yaml | LOG --nodes 32x8)",
+		Use:   "advise (-f scenario.yaml | LOG --nodes 32x8 | DUMP)",
 		Short: "Find the scheduler settings that lower the delays",
 		Long: `Try the changes that an administrator can make to the cluster's scheduler. The search chooses on the
 first 60 % of the log, and confirms each change on the rest. The answer gives the hours that a change
@@ -36,10 +36,10 @@ saves, who loses, and the work that it discards. gangplan applies nothing. See d
 The candidates are ` + strings.Join(advise.Names(), ", ") + `.`,
 		Example: `  gangplan advise --trace jobs.csv --nodes 32x8 --policy gang
   gangplan advise -f scenario.yaml --forbid reclaim --out advice`,
-		Args: inputArgument(&f.file, &f.start.startFlags),
-		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
+		Args: f.start.arguments,
+		RunE: func(cmd *cobra.Command, _ []string) error { return f.start.withDump(cmd, f.out, f.run) },
 	}
-	f.addInput(cmd, "")
+	f.addInput(cmd)
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.forbid, "forbid", nil, "candidates to leave out, with those that need them")
 	countVar(flags, &f.runs, "runs", advise.DefaultRuns, 1, "the most runs to spend; each replay counts")
@@ -61,16 +61,20 @@ func (f *adviseFlags) run(cmd *cobra.Command) error {
 	meter := progress.Start(cmd.ErrOrStderr(), "loading")
 	defer meter.Stop()
 	selectPolicy := func(s *scenario.Scenario) error {
-		if err := f.selectToday(cmd, s, isBatchLog(s.TraceFormat)); err != nil || f.out == "" {
+		if err := f.selectToday(s); err != nil || f.out == "" {
 			return err
 		}
 		return advise.CheckOut(f.out, s.Policies[0].Name)
 	}
-	evaluator, err := f.start.planningEvaluator(cmd, f.file, selectPolicy)
+	in, err := f.start.load(cmd, forDecisions)
 	if err != nil {
 		return err
 	}
-	q := advise.Of(evaluator)
+	whatIf, err := in.whatIf(cmd, f.policy)
+	if err != nil {
+		return err
+	}
+	q := advise.Of(in.Evaluator)
 	q.Policy, q.Forbid, q.Runs, q.Parallel, q.AcceptLoad = selectPolicy, f.forbid, f.runs, f.parallel, f.start.acceptLoad
 	q.Progress = func(done float64) {
 		meter.Set(done/float64(f.runs), fmt.Sprintf("%.2f of at most %d runs", done, f.runs))
@@ -80,7 +84,7 @@ func (f *adviseFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	advice.Version = version()
+	advice.Version, advice.Findings = version(), whatIf.AddTo(advice.Findings)
 	names, err := f.write(cmd, advice)
 	if err != nil {
 		return err
@@ -107,9 +111,6 @@ func (f *adviseFlags) next(cmd *cobra.Command, advice *advise.Answer) []string {
 	}
 	return nextOnSameInput(cmd, "size", "--policy", advice.Policy, "--target", target)
 }
-
-// isBatchLog reports whether a format of traces comes only from batch systems.
-func isBatchLog(format string) bool { return strings.HasPrefix(format, "sacct") || format == "swf" }
 
 // write returns the names of the files in the folder of --out.
 func (f *adviseFlags) write(cmd *cobra.Command, advice *advise.Answer) (names []string, err error) {
@@ -143,5 +144,5 @@ func (f *adviseFlags) save(cmd *cobra.Command, advice *advise.Answer, pages ...s
 	if f.out == "" {
 		return nil, nil
 	}
-	return advice.Save(f.out, commandLine(cmd), pages...)
+	return advice.Save(f.out, commandLine(cmd), f.start.draft, pages...)
 }

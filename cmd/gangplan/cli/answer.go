@@ -57,15 +57,9 @@ func nextCommand(words ...string) []string {
 
 // nextOnSameInput returns a command that reads the scenario of cmd, or nil if that came from standard input.
 func nextOnSameInput(cmd *cobra.Command, command string, more ...string) []string {
-	inputs := pflag.NewFlagSet("", pflag.ContinueOnError)
-	if command == "run" {
-		new(startFlags).add(inputs)
-	} else {
-		new(siteFlags).add(inputs)
-	}
 	takesLoad := command == "advise" || command == "size"
 	isInput := func(name string) bool {
-		return name == "file" || inputs.Lookup(name) != nil || name == "accept-load" && takesLoad
+		return name == "file" || name == "packing" || isInputFlag(name) || name == "accept-load" && takesLoad
 	}
 	return withGivenFlags(cmd, command, isInput, more...)
 }

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -15,9 +14,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/progress"
 )
@@ -53,35 +50,6 @@ func noArguments(where string) cobra.PositionalArgs {
 		return fmt.Errorf("%s: unexpected %q: %s%s", commandName(cmd), args[0], expected, text.Hint(args[0], subcommands(cmd)))
 	}
 }
-
-// inputArgument takes arguments in place of -f or --trace, by what each file holds. scenarioFile is
-// nil for a command that takes only a log.
-func inputArgument(scenarioFile *string, start *startFlags) cobra.PositionalArgs {
-	take := func(cmd *cobra.Command, path string) error {
-		info, err := os.Stat(path)
-		if err != nil && path != "-" {
-			return fmt.Errorf("%s: unexpected %q: expected a job log or a scenario, and there is no such file", commandName(cmd), path)
-		}
-		_, notStored := rundir.Find(path)
-		isScenario := err == nil && info.Mode().IsRegular() && file.IsScenario(path) // a pipe can be read only once
-		// A scenario with a mistake must get the errors of a scenario. Manifests need a cluster.
-		aloneInYAML := isYAML(path) && start.nodes == "" && !cmd.Flags().Changed("file")
-		switch {
-		case scenarioFile == nil || !isScenario && notStored != nil && !aloneInYAML:
-			start.addLog(path)
-		case *scenarioFile != "":
-			return fmt.Errorf("%s: unexpected %q: -f gives %s already", commandName(cmd), path, *scenarioFile)
-		default:
-			*scenarioFile = path
-		}
-		return nil
-	}
-	return func(cmd *cobra.Command, args []string) error {
-		return cmp.Or(lists.Map(args, func(path string) error { return take(cmd, path) })...)
-	}
-}
-
-func isYAML(path string) bool { return slices.Contains([]string{".yaml", ".yml"}, filepath.Ext(path)) }
 
 func subcommands(cmd *cobra.Command) (names []string) {
 	for _, c := range cmd.Commands() {

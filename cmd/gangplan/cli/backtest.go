@@ -7,7 +7,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/progress"
 )
@@ -17,17 +16,20 @@ type backtestFlags struct{ todayFlags }
 func newBacktest() *cobra.Command {
 	var f backtestFlags
 	cmd := &cobra.Command{
-		Use:   "backtest (-f scenario.yaml | LOG --nodes 32x8)",
+		Use:   "backtest (-f scenario.yaml | LOG --nodes 32x8 | DUMP)",
 		Short: "Measure how well simulated waits predict those of a job log",
 		Long: `Simulate a log that has recorded waits on the cluster that it came from. The first 60 % of the log
 choose the start and suggest quotas. The rest gives the match: good, fair or poor.
 --out writes the scenario that was scored, for advise and size.
 See docs/guides/backtest.md.`,
 		Example: "  gangplan backtest --trace jobs.csv --nodes 32x8 --out checked",
-		Args:    inputArgument(&f.file, &f.start.startFlags),
-		RunE:    func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
+		Args:    f.start.arguments,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			dir, _ := f.outFile()
+			return f.start.withDump(cmd, dir, f.run)
+		},
 	}
-	f.addInput(cmd, ", or backfill for a log alone")
+	f.addInput(cmd)
 	cmd.Flags().StringVar(&f.out, "out", "", "folder, or name of a .yaml file, for the scenario that was scored")
 	formatVar(cmd, &f.format, backtest.Formats()...)
 	return cmd
@@ -63,11 +65,13 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 	}
 	meter := progress.Start(cmd.ErrOrStderr(), "simulating the log")
 	defer meter.Stop()
-	evaluator, err := f.start.evaluator(cmd, f.file)
+	options := forDecisions
+	options.noWhatIfs = true // a backtest asks whether the cluster had these settings
+	in, err := f.start.load(cmd, options)
 	if err != nil {
 		return err
 	}
-	report, err := backtest.Run(cmd.Context(), evaluator, func(s *scenario.Scenario) error { return f.selectToday(cmd, s, true) })
+	report, err := backtest.Run(cmd.Context(), in.Evaluator, f.selectToday)
 	meter.Stop()
 	if err != nil {
 		return err
@@ -85,7 +89,7 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if err := staging.WriteFiles(dir, f.files(source, result)); err != nil {
+	if err := staging.WriteFiles(dir, f.start.draft.With(f.files(source, result))); err != nil {
 		return err
 	}
 	path := filepath.Join(dir, name)

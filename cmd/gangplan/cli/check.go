@@ -9,13 +9,15 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/manifests"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/study/check"
 	"github.com/gangplan/gangplan/internal/study/compare"
 	"github.com/gangplan/gangplan/internal/study/progress"
-	"github.com/spf13/cobra"
 )
 
 type checkFlags struct {
@@ -80,12 +82,12 @@ func (f *checkFlags) checkArguments(cmd *cobra.Command, args []string) error {
 		return errors.New("check: --protect needs --by outcome, or --before and --after")
 	case ofReview == "":
 		return exactly(1, "the folder of the corpus")(cmd, args)
-	case len(args) > 0 && (f.review.start.trace == "" || isFolder(args[0])):
+	case len(args) > 0 && (f.review.start.trace == "" || input.IsFolder(args[0])):
 		return fmt.Errorf("check: --%s is for manifests and takes no corpus such as %s: expected %s", ofReview, args[0], reviewUsage)
 	case f.options.Update || f.options.Scenarios != nil || f.by == "metrics":
 		return errors.New("check: --update, --scenario and --by metrics are for a corpus: --before and --after need no baseline")
 	}
-	return inputArgument(nil, &f.review.start)(cmd, args) // as after --trace *.csv
+	return f.review.start.arguments(cmd, args) // as after --trace *.csv
 }
 
 func (f *checkFlags) run(cmd *cobra.Command, args []string) (err error) {

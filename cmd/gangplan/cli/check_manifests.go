@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -16,7 +15,6 @@ import (
 	"github.com/gangplan/gangplan/internal/importer/manifests"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study/check"
 )
 
@@ -24,7 +22,7 @@ const reviewUsage = "--before DIR --after DIR --trace LOG --nodes 32x8"
 
 // reviewFlags are those of check for two versions of manifests.
 type reviewFlags struct {
-	start                    startFlags
+	start                    inputFlags
 	before, after, scheduler string
 	queues                   map[string]string
 
@@ -38,7 +36,7 @@ func (f *reviewFlags) add(flags *pflag.FlagSet) {
 	f.own.StringVar(&f.scheduler, "scheduler", "", "the one to simulate if manifests configure several: kueue, volcano, yunikorn or kube-scheduler")
 	f.own.StringToStringVar(&f.queues, "queue", nil, "the queue of a name in the log, or the new name of a queue, as `NAME=QUEUE`")
 	f.own.Lookup("queue").DefValue = ""
-	f.start.add(f.own)
+	f.start.addLogFlags(f.own)
 	f.own.Lookup("trace").Usage = "the job log"
 	f.own.Lookup("nodes").Usage += ", or a dump"
 	flags.AddFlagSet(f.own)
@@ -86,12 +84,11 @@ func (f *reviewFlags) run(cmd *cobra.Command, o check.Options) (*gate.Report, er
 
 // site makes the scenario of the log and the nodes. Without --nodes, those among today's manifests are taken.
 func (f *reviewFlags) site(cmd *cobra.Command, before, after *manifests.Set) (site *manifests.Site, err error) {
-	site = &manifests.Site{Dir: ".", Scheduler: f.scheduler, Traces: &workload.Traces{}}
+	site = &manifests.Site{Dir: ".", Scheduler: f.scheduler}
 	if site.Nodes, err = manifests.ReadNodes(cmp.Or(f.start.nodes, f.before)); err != nil {
 		return nil, err
 	}
 	start := f.start
-	start.isToday = true
 	if site.Nodes != nil {
 		cluster, err := site.Nodes.Cluster(before, after)
 		if err != nil {
@@ -103,8 +100,12 @@ func (f *reviewFlags) site(cmd *cobra.Command, before, after *manifests.Set) (si
 	if f.queues != nil {
 		start.set = slices.Concat(start.set, []string{"workload.queues=" + file.Block(f.queues)})
 	}
-	site.Base, err = start.file(cmd, "", site.Traces)
-	return site, err
+	in, err := start.load(cmd, loadOptions{noWhatIfs: true, keepsStart: true})
+	if err != nil {
+		return nil, err
+	}
+	site.Base, site.Traces = in.Base, &in.Traces
+	return site, nil
 }
 
 // withReviewHint explains the error of a corpus that is a folder of manifests.
@@ -117,13 +118,4 @@ func withReviewHint(err error, dir string) error {
 		return err
 	}
 	return fmt.Errorf("check: %s holds manifests and no scenario: to review a change of them, give %s", dir, reviewUsage)
-}
-
-// loadWithManifests reads a scenario, with the queues and the policy of any manifests that it refers to.
-func loadWithManifests(name string) (*file.File, error) {
-	f, err := file.Load(name)
-	if err != nil {
-		return nil, err
-	}
-	return manifests.Expand(f, filepath.Dir(name))
 }

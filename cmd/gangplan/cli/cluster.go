@@ -7,8 +7,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
-	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -61,7 +61,7 @@ Features that gangplan does not model are listed here and above the result of ev
 				}
 				args, ownNotes = []string{dir}, notes
 			}
-			s, notes, err := importSlurm(args[0], out, levels, gpus, args[1:]...)
+			s, notes, err := input.ImportSlurm(args[0], out, levels, gpus, args[1:]...)
 			if err != nil {
 				return err
 			}
@@ -78,7 +78,7 @@ Features that gangplan does not model are listed here and above the result of ev
 				}
 				return a.Write(cmd.OutOrStdout(), format)
 			}
-			im, err := importCluster(args, levels, kueue)
+			im, err := input.ImportKubernetes(args, levels, kueue)
 			if err != nil {
 				return err
 			}
@@ -101,25 +101,6 @@ Features that gangplan does not model are listed here and above the result of ev
 
 func addLevels(cmd *cobra.Command, levels *string) {
 	cmd.Flags().StringVar(levels, "levels", "", "levels above the host, outermost first, as block=LABEL,rack=LABEL; default from Kueue's Topology or cloud labels")
-}
-
-func importCluster(paths []string, levels, kueue string) (*kubernetes.Import, error) {
-	dump, err := kubernetes.Read(paths...)
-	if err != nil {
-		return nil, err
-	}
-	if _, _, ok := kueueversion.Nearest(kueue); ok {
-		dump.KueueVersion = kueue
-	} else if kueue != "" {
-		return nil, fmt.Errorf("--kueue: %q: expected a version such as 0.19 or v0.20.1", kueue)
-	}
-	var given []kubernetes.LevelLabel
-	if levels != "" {
-		if given, err = kubernetes.ParseLevels(levels); err != nil {
-			return nil, err
-		}
-	}
-	return kubernetes.New(dump, "imported", given...)
 }
 
 func newClusterInspect() *cobra.Command {
@@ -165,12 +146,12 @@ func inspected(path, levels string) (*scenario.Scenario, []string, *kubernetes.I
 		s, err := scenario.Load(path)
 		return s, nil, nil, err
 	}
-	if s, notes, err := importSlurm(path, "", levels, 0); err != nil {
+	if s, notes, err := input.ImportSlurm(path, "", levels, 0); err != nil {
 		return nil, nil, nil, err
 	} else if s != nil {
 		return s.Scenario, notes, nil, nil
 	}
-	im, err := importCluster([]string{path}, levels, "")
+	im, err := input.ImportKubernetes([]string{path}, levels, "")
 	if err != nil {
 		return nil, nil, nil, err
 	}

@@ -17,7 +17,7 @@ import (
 
 func newDemo() *cobra.Command {
 	var f runFlags
-	var start startFlags
+	var start inputFlags
 	var show bool
 	cmd := &cobra.Command{
 		Use:   "demo [flags] [seven-of-eight|mpi|spark|failures|cloud]",
@@ -79,7 +79,7 @@ func varyDemo(source []byte, pairs ...string) (*scenario.Scenario, error) {
 }
 
 // demoWithFlags resolves a demo with the changes of --set.
-func demoWithFlags(source []byte, start *startFlags) (*scenario.Scenario, error) {
+func demoWithFlags(source []byte, start *inputFlags) (*scenario.Scenario, error) {
 	if start.set == nil {
 		return varyDemo(source)
 	}

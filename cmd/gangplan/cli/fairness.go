@@ -19,6 +19,10 @@ type fairnessFlags struct {
 
 func (f *fairnessFlags) add(flags *pflag.FlagSet) {
 	countVar(flags, &f.replays, "replays", 0, 1, "runs of each policy, all but the first with jittered submissions; default from the scenario, or 1")
+	f.addPacking(flags)
+}
+
+func (f *fairnessFlags) addPacking(flags *pflag.FlagSet) {
 	flags.BoolVar(&f.packing, "packing", false, "make every policy pack pods onto few nodes")
 }
 

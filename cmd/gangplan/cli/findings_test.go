@@ -88,7 +88,7 @@ var findingCases = []struct{ line, codes string }{
 	{"size -f quotas.yaml --policy per-pod --target p95<=30m", "ignored-settings"},
 	{"size -f gangs.yaml --policy per-pod --target p95<=9h", "partial-gang"},
 	{"size -f gangs.yaml --policy per-pod --set timing=kubernetes --target p95<=9h", "deadlock"},
-	{"size -f poor.yaml --set timing=kubernetes --target p95<=9h", "overridden-record"},
+	{"size -f poor.yaml --set timing=kubernetes --target p95<=9h", "what-if"},
 	{"size teams.csv --nodes 4x8 --policy kueue --quotas a=8,b=24 --target p95<=30m --vary cluster.synthetic.hosts=4,5", "waits-for-quota"},
 	{"size -f mix.yaml --target p95<=30m", "other-hardware"},
 	{"size -f mix.yaml --set rented[0].gpuModel=h100 --target p95<=30m", "unknown-speed"},

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -121,10 +122,10 @@ func TestAPriceKeepsTheCurrencyOfThePools(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := withPrice(site, "225", "JPY"); !strings.Contains(fmt.Sprint(err), "in JPY, but the scenario's pools and offers are in USD") {
+	if _, err := input.WithPrice(site, "225 JPY"); !strings.Contains(fmt.Sprint(err), "in JPY, but the scenario's pools and offers are in USD") {
 		t.Error(err)
 	}
-	if priced, err := withPrice(site, "2", ""); err != nil || priced.Prices.Currency != "USD" {
+	if priced, err := input.WithPrice(site, "2"); err != nil || priced.Prices.Currency != "USD" {
 		t.Error(priced, err)
 	}
 }

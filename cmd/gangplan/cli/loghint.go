@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/launch"
@@ -83,7 +84,7 @@ func (s *logSurvey) command(cmd *cobra.Command, more ...string) error {
 
 // askForUnit makes the next command of an answer the one that states the log's unit, if a guess of it stops the answer.
 // The unit is a placeholder, so that no purchase rests on a pasted guess.
-func (f *startFlags) askForUnit(cmd *cobra.Command, a *answer.Answer) {
+func (f *inputFlags) askForUnit(cmd *cobra.Command, a *answer.Answer) {
 	if !notice.List(a.Findings).OfWeight(notice.StopsAnswer).Has(notice.AssumedUnit) {
 		return
 	}
@@ -109,7 +110,7 @@ func canBeReadAgain(paths []string) bool {
 func (f *readFlags) withHint(cmd *cobra.Command, paths []string, nodes string, err error) error {
 	_, isInLog := errors.AsType[*traces.Error](err)
 	if list, ok := errors.AsType[decode.Errors](err); ok {
-		isInLog = slices.ContainsFunc(list, func(e *decode.Error) bool { return isAmong(e.File, paths) })
+		isInLog = slices.ContainsFunc(list, func(e *decode.Error) bool { return input.IsAmong(e.File, paths) })
 	}
 	if !isInLog || !canBeReadAgain(paths) {
 		return err
@@ -126,7 +127,7 @@ func (f *readFlags) withHint(cmd *cobra.Command, paths []string, nodes string, e
 }
 
 // lacksNodes is the error of a command without --nodes. It has all that the log lacks too.
-func (f *startFlags) lacksNodes(cmd *cobra.Command) error {
+func (f *inputFlags) lacksNodes(cmd *cobra.Command) error {
 	err := fmt.Errorf("%s: expected --nodes, such as 32x8 for 32 nodes of 8 GPUs", commandName(cmd))
 	paths, noLog := f.logs()
 	if noLog != nil || !canBeReadAgain(paths) {

@@ -8,7 +8,7 @@ import (
 
 // addDump adds to a plan what only the dump of a Kubernetes cluster shows.
 func (f *decisionFlags) addDump(found *plan.Plan) {
-	im := f.imported
+	im := f.start.imported
 	if im == nil {
 		return
 	}
@@ -18,7 +18,7 @@ func (f *decisionFlags) addDump(found *plan.Plan) {
 			found.DeclineShortDump(len(im.Jobs), im.Span())
 		}
 		if isShort || found.Obstacle == plan.DoubtfulLoad {
-			found.MoreHistory = moreHistory(f.dump)
+			found.MoreHistory = moreHistory(f.start.dump)
 		}
 	}
 	found.AddIncomplete(im.Incomplete)

@@ -228,7 +228,7 @@ func TestBothStartsAreGivenWithoutARecord(t *testing.T) {
 	// A job of 12 hours comes each hour for 6 hours, so 6 nodes serve an empty start and about twice as many a warm one.
 	write(t, "jobs.csv", "id,submit_hours,duration_hours,gpus\n1,0,12,8\n2,1,12,8\n3,2,12,8\n4,3,12,8\n5,4,12,8\n6,5,12,8\n")
 	const flags = "--trace jobs.csv --nodes 8x8 --policy backfill --allow-overload --target wait.max_seconds<=1m --vary nodes=1..20"
-	warm, empty := sizeOf(t, flags), sizeOf(t, flags+" --set workload.start=empty")
+	warm, empty := sizeOf(t, flags+" --set workload.start=warm"), sizeOf(t, flags+" --set workload.start=empty")
 	if warm.OtherStart == nil || *warm.OtherStart.Nodes != 6 || empty.OtherStart == nil || *empty.OtherStart.Nodes != 12 {
 		t.Errorf("warm %v with %+v, empty %v with %+v", warm.Answer, warm.OtherStart, empty.Answer, empty.OtherStart)
 	}

@@ -33,12 +33,10 @@ import (
 type runFlags struct {
 	sitePolicy string // of the scenario, before --policy selects others
 
-	start     startFlags
-	file      string
+	start     inputFlags
 	vary      []string
 	policies  []string
 	seed      uint64
-	fairness  fairnessFlags
 	out       string
 	report    string
 	decisions string
@@ -46,14 +44,16 @@ type runFlags struct {
 	trade     bool
 	format    string
 
-	origin origin
-	meter  *progress.Meter // nil shows nothing
+	isWhatIf bool
+	whatIf   *record.WhatIf // nil unless it is the what-if of a log
+	origin   origin
+	meter    *progress.Meter // nil shows nothing
 }
 
 func newRun() *cobra.Command {
 	var f runFlags
 	cmd := &cobra.Command{
-		Use:   "run (-f scenario.yaml | LOG --nodes 32x8)",
+		Use:   "run (-f scenario.yaml | LOG --nodes 32x8 | DUMP)",
 		Short: "Run a scenario under its policies and compare them",
 		Long: `Run a scenario under its policies and compare them in a table. Without -f, --trace and --nodes
 make the scenario; with it, they replace its workload and cluster.
@@ -64,50 +64,57 @@ they make the command exit with 1. Repeated evictions after which the job finish
   gangplan run -f scenario.yaml --set scale.load=1.5
   gangplan run -f scenario.yaml --policy gang,gang-topology --seed 7 -o json
   gangplan run -f scenario.yaml --out results`,
-		Args: inputArgument(&f.file, &f.start),
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			if f.file == "" && f.start.trace == "" {
-				return fmt.Errorf("run: expected -f scenario.yaml, or --trace FILE --nodes 32x8")
-			}
-			f.meter = progress.Start(cmd.ErrOrStderr(), "loading")
-			defer f.meter.Stop()
-			s, err := f.load(cmd)
-			if err != nil {
-				return err
-			}
-			return f.run(cmd, s)
-		},
+		Args: f.start.arguments,
+		RunE: func(cmd *cobra.Command, _ []string) error { return f.start.withDump(cmd, "", f.loadAndRun) },
 	}
-	cmd.Flags().StringVarP(&f.file, "file", "f", "", "the scenario, or stored runs to repeat; - reads standard input")
+	cmd.Flags().StringVarP(&f.start.file, "file", "f", "", "the scenario, or stored runs to repeat; - reads standard input")
 	cmd.Flags().StringArrayVar(&f.vary, "vary", nil, "run the cell FIELD=VALUE of a sweep, where FIELD may be nodes; may be repeated")
 	f.start.add(cmd.Flags())
 	f.add(cmd)
 	return cmd
 }
 
+func (f *runFlags) loadAndRun(cmd *cobra.Command) error {
+	f.meter = progress.Start(cmd.ErrOrStderr(), "loading")
+	defer f.meter.Stop()
+	s, err := f.load(cmd)
+	if err != nil {
+		return err
+	}
+	return f.run(cmd, s)
+}
+
 func (f *runFlags) load(cmd *cobra.Command) (*scenario.Scenario, error) {
-	if _, err := rundir.Find(f.file); f.file != "" && err == nil {
-		return storedScenario(cmd, f.file)
+	if _, err := rundir.Find(f.start.file); f.start.file != "" && err == nil {
+		return storedScenario(cmd, f.start.file)
 	}
-	if f.origin.dir = filepath.Dir(f.file); f.out != "" {
+	if f.start.dump == "" { // the import of a dump is temporary, so the runs must store its files
+		f.origin.dir = filepath.Dir(f.start.file)
+	}
+	if f.out != "" {
 		f.origin.keepStdin(cmd)
-	}
-	if f.vary == nil {
-		return f.start.scenario(cmd, f.file)
 	}
 	if err := checkVariedFlags(cmd, f.vary); err != nil {
 		return nil, err
 	}
-	e, err := f.start.evaluator(cmd, f.file)
+	options := loadOptions{readsOnce: true, stores: storesNone}
+	if f.vary != nil {
+		options = loadOptions{growsQuotas: variesNodes(f.vary)}
+	}
+	in, err := f.start.load(cmd, options)
 	if err != nil {
 		return nil, err
 	}
-	e.Base, err = f.fairness.override(e.Base)
-	if err != nil {
+	f.start.fairness = fairnessFlags{} // the file has them now, and an axis may override them
+	f.isWhatIf = in.WhatIf != nil || f.vary != nil
+	f.whatIf, err = in.whatIf(cmd, f.policies...)
+	switch {
+	case err != nil:
 		return nil, err
+	case f.vary != nil:
+		return sweep.ResolveCell(in.Evaluator, f.vary)
 	}
-	f.fairness = fairnessFlags{} // as in a sweep, an axis overrides these flags
-	return sweep.ResolveCell(e, f.vary)
+	return in.scenario()
 }
 
 // add adds the flags that run and demo share.
@@ -115,7 +122,7 @@ func (f *runFlags) add(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.policies, "policy", nil, "policies to run, by label or name, or all; default those of the scenario")
 	flags.Uint64Var(&f.seed, "seed", 0, "random seed; default from the scenario")
-	f.fairness.add(flags)
+	f.start.fairness.add(flags)
 	flags.StringVar(&f.out, "out", "", "folder to write a run directory per policy into")
 	flags.StringVar(&f.report, "report", "", "HTML file to write the report into")
 	flags.StringVar(&f.decisions, "decisions", "auto", "with --out, keep every transition for diff: auto (up to 4 million), always or never")
@@ -160,7 +167,7 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 		return err
 	}
 	runtime.GC() // so that the report reuses the memory of the engines, and does not raise the peak
-	document := run.Complete(s, outcomes)
+	document := run.Complete(s, outcomes, f.whatIf)
 	warnings, err := f.save(s, outcomes)
 	if err != nil {
 		return err
@@ -188,7 +195,7 @@ func (f *runFlags) show(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	}
 	a := run.Answer(d, answer.MediumOf(f.format))
 	a.Brief.Legend = append(a.Brief.Legend, policyLegend(s.Policies)...)
-	if len(s.Policies) > 1 {
+	if len(s.Policies) > 1 && !f.isWhatIf {
 		markToday(a.Brief, f.sitePolicy)
 	}
 	a.Brief.Wrote = strings.Join(slices.DeleteFunc([]string{f.out, f.report}, func(path string) bool { return path == "" }), ", ")
@@ -199,14 +206,14 @@ func (f *runFlags) show(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 
 // next returns the command that a planner needs after this one.
 func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario) []string {
-	_, notStored := rundir.Find(f.file)
+	_, notStored := rundir.Find(f.start.file)
 	switch {
 	case f.out != "" && f.report == "":
 		return nextCommand("report", f.out, "-o", "report.html")
 	case cmd.Name() == "demo":
 		return planOwnLog()
-	case f.file != "" && notStored == nil:
-		return nextCommand("report", f.file, "-o", "report.html")
+	case f.start.file != "" && notStored == nil:
+		return nextCommand("report", f.start.file, "-o", "report.html")
 	case f.vary != nil: // the commands below cannot run a cell, and would answer for another cluster
 		return nil
 	}
@@ -214,7 +221,7 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario) []string {
 	if len(s.Policies) == 1 && cmd.Flags().Changed("policy") {
 		policy = []string{"--policy", s.Policies[0].Label}
 	}
-	if record.CanBacktest(s) {
+	if record.CanBacktest(s) && !f.isWhatIf {
 		return nextOnSameInput(cmd, "backtest", policy...)
 	}
 	return nextOnSameInput(cmd, "advise", policy...)
@@ -228,7 +235,7 @@ func (f *runFlags) adjust(cmd *cobra.Command, s *scenario.Scenario) (*scenario.S
 			return nil, err
 		}
 	}
-	f.fairness.applyTo(s)
+	f.start.fairness.applyTo(s)
 	if cmd.Flags().Changed("seed") {
 		return s.WithSeed(f.seed)
 	}

@@ -10,18 +10,16 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/progress"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 type sizeFlags struct {
-	start             siteFlags
-	fairness          fairnessFlags
+	start             inputFlags
 	headroom, growth  string
 	overload          bool
-	file, out         string
+	out               string
 	vary, targets     []string
 	policies          []string
 	seeds             string
@@ -29,12 +27,14 @@ type sizeFlags struct {
 	all, neverFits    bool
 	parallel          int
 	format            string
+
+	whatIf *record.WhatIf
 }
 
 func newSize() *cobra.Command {
 	var f sizeFlags
 	cmd := &cobra.Command{
-		Use:   "size (-f scenario.yaml | LOG --nodes 32x8) --target 'METRIC<=VALUE'",
+		Use:   "size (-f scenario.yaml | LOG --nodes 32x8 | DUMP) --target 'METRIC<=VALUE'",
 		Short: "Find the smallest value of a field that meets the targets",
 		Long: `Find the first value of a scenario field, in the given order, that meets all targets: for
 example the fewest nodes for a wait time, or the highest load that a cluster sustains.
@@ -52,18 +52,18 @@ Exits with 1 if a policy has no such value.`,
 		Example: `  gangplan size --trace jobs.csv --nodes 32x8 --target 'wait.p95_seconds<=30m' --growth 5%
   gangplan size -f scenario.yaml --vary scale.demand=2..0.5:0.1 --target 'wait.p95_seconds<=30m' --seeds 1..10
   gangplan size -f scenario.yaml --vary nodes=4..8 --vary 'queues[0].quota.gpu=32..64:8' --target 'window.utilisation>=70%'`,
-		Args: inputArgument(&f.file, &f.start.startFlags),
-		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
+		Args: f.start.arguments,
+		RunE: func(cmd *cobra.Command, _ []string) error { return f.start.withDump(cmd, "", f.run) },
 	}
 	flags := cmd.Flags()
-	flags.StringVarP(&f.file, "file", "f", "", "the scenario; - reads standard input")
+	flags.StringVarP(&f.start.file, "file", "f", "", "the scenario; - reads standard input")
 	flags.StringArrayVar(&f.vary, "vary", nil, "field and values: FIELD=LO..HI[:STEP] or FIELD=A,B,C; default nodes, in a range that suits the jobs")
 	flags.StringArrayVar(&f.targets, "target", nil, "METRIC OP VALUE, where OP is <=, <, >=, > or ==; p95<=30m bounds the wait")
 	flags.StringSliceVar(&f.policies, "policy", nil, "policies to run, by label or name; default all in the scenario")
 	flags.StringVar(&f.seeds, "seeds", "", "random seeds, as 1..10 or 3,5,8; default from the scenario")
 	flags.Float64Var(&f.confidence, "confidence", 0.95, "confidence level for the pass rate over seeds")
 	flags.Float64Var(&f.share, "share", 0.5, "pass rate over seeds that a value must exceed")
-	f.fairness.add(flags)
+	f.start.fairness.add(flags)
 	flags.BoolVar(&f.all, "all", false, "evaluate every value")
 	flags.BoolVar(&f.neverFits, "allow-never-fits", false,
 		"accept a value at which jobs never fit, although another value fits them")
@@ -98,7 +98,7 @@ func (f *sizeFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	sizing.Version = version()
+	sizing.Version, sizing.Findings = version(), f.whatIf.AddTo(sizing.Findings)
 	if f.out != "" {
 		if err := sizing.Save(f.out, commandLine(cmd)); err != nil {
 			return err
@@ -146,21 +146,17 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	if err != nil {
 		return nil, err
 	}
-	f.start.asksAboutNetwork = slices.ContainsFunc(slices.Concat(f.vary, f.targets), ofNetwork.MatchString)
-	evaluator, err := f.start.planningEvaluator(cmd, f.file, func(s *scenario.Scenario) error {
-		if f.policies == nil { // the default list begins with per-pod, whose deadlocks would decide
-			return s.Select([]string{"backfill"})
-		}
-		return s.Select(f.policies)
-	})
+	options := forDecisions
+	options.asksAboutNetwork = slices.ContainsFunc(slices.Concat(f.vary, f.targets), ofNetwork.MatchString)
+	in, err := f.start.load(cmd, options)
 	if err != nil {
 		return nil, err
 	}
-	evaluator.Base, err = f.fairness.override(evaluator.Base)
+	f.whatIf, err = in.whatIf(cmd, f.policies...)
 	if err != nil {
 		return nil, err
 	}
-	q, err := size.Ask(f.vary, evaluator, targets)
+	q, err := size.Ask(f.vary, in.Evaluator, targets)
 	if err != nil {
 		return nil, err
 	}
@@ -168,24 +164,8 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	q.All, q.Parallel, q.AllowNeverFits = f.all, f.parallel, f.neverFits
 	q.Bisect, q.AcceptLoad = f.vary == nil, f.start.acceptLoad
 	q.ComparesProject = true
-	q.Overridden = f.file != "" && f.start.changesSite()
 	q.AllowOverload, q.Headroom, q.Growth = f.overload, headroom, growth
 	return q, nil
-}
-
-// readScenario reads a file, or standard input for -.
-func readScenario(cmd *cobra.Command, name string) (*file.File, error) {
-	if name == "" {
-		return nil, fmt.Errorf("%s: expected the name of a scenario file", commandName(cmd))
-	}
-	if name != "-" {
-		return loadWithManifests(name)
-	}
-	data, err := file.ReadText(cmd.InOrStdin())
-	if err != nil {
-		return nil, fmt.Errorf("standard input: %w", err)
-	}
-	return file.Parse("-", data)
 }
 
 // ofNetwork matches the fields and the metrics that mean nothing unless jobs communicate.

@@ -57,10 +57,8 @@ func sortRuns(runs []*rundir.Run, order []string, key func(*rundir.Manifest) str
 
 // storedScenario returns the scenario of the runs in a folder, for `run -f FOLDER`.
 func storedScenario(cmd *cobra.Command, dir string) (s *scenario.Scenario, err error) {
-	changing := pflag.NewFlagSet("", pflag.ContinueOnError)
-	new(startFlags).add(changing)
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		if changing.Lookup(f.Name) != nil || f.Name == "vary" {
+		if isInputFlag(f.Name) || f.Name == "vary" {
 			err = fmt.Errorf("run: --%s needs a scenario file, and %s holds stored runs", f.Name, dir)
 		}
 	})

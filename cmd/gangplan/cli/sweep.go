@@ -13,16 +13,15 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
 // sweepFlags are the flags of sweep and its subcommands.
 type sweepFlags struct {
-	file     string
 	out      string
 	shard    string
 	parallel int
-	fairness fairnessFlags
 	plots    bool
 	metrics  []string
 	format   string
@@ -30,13 +29,15 @@ type sweepFlags struct {
 	vary     []string // the axes, if file is a scenario
 	policies []string
 	seed     uint64
-	start    startFlags
+	start    inputFlags
+	changes  *study.WhatIf
+	whatIf   *record.WhatIf
 }
 
 func newSweep() *cobra.Command {
 	var f sweepFlags
 	cmd := &cobra.Command{
-		Use:   "sweep (-f study.yaml | (LOG --nodes 32x8 | -f scenario.yaml) --vary FIELD=A,B) --out DIR",
+		Use:   "sweep (-f study.yaml | (LOG --nodes 32x8 | -f scenario.yaml | DUMP) --vary FIELD=A,B) --out DIR",
 		Short: "Run a scenario under every combination of a study's values",
 		Long: `Run a scenario under every combination of the values of a study, on all cores, and show the
 results in a table. The folder gets a run directory per cell, all results as Parquet, plots,
@@ -68,13 +69,13 @@ launchers for Kubernetes, Slurm and others. See docs/guides/sweep.md.`,
 }
 
 func (f *sweepFlags) add(cmd *cobra.Command) {
-	cmd.Flags().StringVarP(&f.file, "file", "f", "", "the study; - reads standard input")
+	cmd.Flags().StringVarP(&f.start.file, "file", "f", "", "the study; - reads standard input")
 	countVar(cmd.Flags(), &f.parallel, "parallel", 0, 0, "concurrent runs; 0 is one per processor")
 }
 
 func (f *sweepFlags) addResults(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.out, "out", "", "folder for cells and results")
-	f.fairness.add(cmd.Flags())
+	f.start.fairness.add(cmd.Flags())
 	cmd.Flags().BoolVar(&f.plots, "plots", true, "plot the study's metrics into DIR/plots")
 	f.addShow(cmd)
 }
@@ -132,11 +133,14 @@ func (f *sweepFlags) plan(cmd *cobra.Command) (*sweep.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.Base, err = f.fairness.override(s.Base)
+	s.Base, err = f.start.fairness.override(s.Base)
 	if err != nil {
 		return nil, err
 	}
 	p, err := sweep.NewPlan(cmd.Context(), s, version(), f.parallel)
+	if err == nil && f.changes != nil {
+		p.SetWhatIf(f.changes, f.whatIf)
+	}
 	if err == nil {
 		err = p.CheckMetrics(f.metrics)
 	}
@@ -151,7 +155,7 @@ func (f *sweepFlags) plan(cmd *cobra.Command) (*sweep.Plan, error) {
 
 func (f *sweepFlags) run(cmd *cobra.Command) error {
 	required := []string{"file", "out"}
-	if f.startsFromLog() {
+	if f.startsFromLog() || cmd.Flags().NArg() > 0 {
 		required[0] = "vary"
 	}
 	if err := requireFlags(cmd, required...); err != nil {

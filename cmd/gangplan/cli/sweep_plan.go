@@ -30,7 +30,7 @@ GitHub workflow.`,
 		Args: noArguments("the study is given as -f"),
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
 	}
-	cmd.Flags().StringVarP(&f.file, "file", "f", "", "path of the study as the shards see it")
+	cmd.Flags().StringVarP(&f.start.file, "file", "f", "", "path of the study as the shards see it")
 	formatVar(cmd, &f.format, append([]string{"table", "csv"}, launch.Formats()...)...)
 	f.addJob(cmd)
 	return cmd
@@ -56,7 +56,7 @@ func (f *planFlags) run(cmd *cobra.Command) error {
 	if err := requireFlags(cmd, "file"); err != nil {
 		return err
 	}
-	s, err := loadStudy(cmd, f.file)
+	s, err := loadStudy(cmd, f.start.file)
 	if err != nil {
 		return err
 	}
@@ -70,7 +70,7 @@ func (f *planFlags) run(cmd *cobra.Command) error {
 	if !slices.Contains(launch.Formats(), f.format) {
 		return p.Cells(f.job.Shards).Write(cmd.OutOrStdout(), f.format)
 	}
-	f.job.Study, f.job.Name = f.file, cmp.Or(f.job.Name, launch.Name(p.Name()))
+	f.job.Study, f.job.Name = f.start.file, cmp.Or(f.job.Name, launch.Name(p.Name()))
 	f.job.Module, f.job.Version, f.job.Flags = module, version(), limits.Args()
 	if warning := f.job.Warning(f.format); warning != "" {
 		fmt.Fprintf(cmd.ErrOrStderr(), "gangplan: warning: %s\n", warning)

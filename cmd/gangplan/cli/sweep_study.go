@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -24,13 +25,10 @@ func (f *sweepFlags) arguments(cmd *cobra.Command, args []string) error {
 	if !namesInput {
 		return noArguments("the study is given as -f")(cmd, args)
 	}
-	if err := inputArgument(&f.file, &f.start)(cmd, args); err != nil || f.file == "" {
-		return err
-	}
-	return cmd.Flags().Set("file", f.file)
+	return f.start.arguments(cmd, args)
 }
 
-func (f *sweepFlags) startsFromLog() bool { return f.file == "" && f.start.trace != "" }
+func (f *sweepFlags) startsFromLog() bool { return f.start.isLogAlone() && f.start.trace != "" }
 
 // study reads the study, or makes one of --vary and a scenario or a log.
 func (f *sweepFlags) study(cmd *cobra.Command) (*matrix.Study, error) {
@@ -38,7 +36,7 @@ func (f *sweepFlags) study(cmd *cobra.Command) (*matrix.Study, error) {
 		if flag := givenScenarioFlag(cmd); flag != "" {
 			return nil, fmt.Errorf("sweep: --%s needs --vary: in a study, give the field an axis with one value", flag)
 		}
-		return loadStudy(cmd, f.file)
+		return loadStudy(cmd, f.start.file)
 	}
 	if err := checkVariedFlags(cmd, f.vary); err != nil {
 		return nil, err
@@ -46,17 +44,25 @@ func (f *sweepFlags) study(cmd *cobra.Command) (*matrix.Study, error) {
 	if cmd.Flags().Changed("seed") {
 		f.start.set = append(f.start.set, fmt.Sprint("seed=", f.seed))
 	}
-	if f.startsFromLog() {
-		return f.studyOfLog(cmd)
+	if err := f.checkInput(cmd); err != nil {
+		return nil, err
 	}
-	if f.shard != "" {
-		return nil, errors.New("sweep: --shard needs a study file, which sweep merge reads too: move the axes of --vary into one")
+	if f.start.dump != "" { // the cells are written one by one, and each names these files
+		if err := f.start.importDump(filepath.Join(f.out, inputFolder)); err != nil {
+			return nil, err
+		}
 	}
-	base, err := f.start.file(cmd, f.file, nil)
+	// The paths of a log's scenario start at the sweep's folder, so that the saved study finds the same cells.
+	in, err := f.start.load(cmd, loadOptions{dir: f.out, growsQuotas: variesNodes(f.vary), stores: storesGuesses})
 	if err != nil {
 		return nil, err
 	}
-	return matrix.StudyOf(base, filepath.Dir(f.file), f.axes(base))
+	f.changes = in.WhatIf
+	f.whatIf, err = in.whatIf(cmd, f.policies...)
+	if err != nil {
+		return nil, err
+	}
+	return matrix.StudyOf(in.Base, in.Dir, f.axes(in.Base))
 }
 
 // axes returns those of --vary, after that of --policy.
@@ -86,34 +92,33 @@ func checkVariedFlags(cmd *cobra.Command, axes []string) error {
 
 // givenScenarioFlag returns the name of a given flag that changes a scenario, or "".
 func givenScenarioFlag(cmd *cobra.Command) (name string) {
-	ofScenario := pflag.NewFlagSet("", pflag.ContinueOnError)
-	new(startFlags).add(ofScenario)
 	cmd.Flags().Visit(func(flag *pflag.Flag) {
-		if flag.Name == "policy" || flag.Name == "seed" || ofScenario.Lookup(flag.Name) != nil {
+		if flag.Name == "policy" || flag.Name == "seed" || isInputFlag(flag.Name) {
 			name = flag.Name
 		}
 	})
 	return name
 }
 
-// studyOfLog varies the scenario that run makes of the same flags. Its paths start at the sweep's folder, so that
-// the saved study finds the same cells.
-func (f *sweepFlags) studyOfLog(cmd *cobra.Command) (*matrix.Study, error) {
-	if f.start.trace == "-" {
-		return nil, errors.New("sweep: --trace -: expected a file, which the scenario can name")
+// checkInput refuses an input that the sweep could not read again.
+func (f *sweepFlags) checkInput(cmd *cobra.Command) error {
+	switch {
+	case f.startsFromLog() && f.start.trace == "-":
+		return errors.New("sweep: --trace -: expected a file, which the scenario can name")
+	case f.startsFromLog():
+		return f.start.checkLasting(cmd)
+	case f.shard != "":
+		return errors.New("sweep: --shard needs a study file, which sweep merge reads too: move the axes of --vary into one")
 	}
-	if err := f.start.checkLasting(cmd); err != nil {
-		return nil, err
-	}
-	start, err := f.start.generate(cmd, f.out, nil)
-	if err != nil {
-		return nil, err
-	}
-	base, err := start.File()
-	if err != nil {
-		return nil, err
-	}
-	return matrix.StudyOf(base, f.out, f.axes(base))
+	return nil
+}
+
+// variesNodes reports whether one of some axes sets the size of the cluster.
+func variesNodes(axes []string) bool {
+	return slices.ContainsFunc(axes, func(axis string) bool {
+		field, _, _ := strings.Cut(axis, "=")
+		return field == matrix.NodesPath || field == "scale.cluster"
+	})
 }
 
 // saveStudy writes a study and its scenario, unless the user has edited earlier ones.

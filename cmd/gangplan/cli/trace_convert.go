@@ -16,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/tracetool"
 	"github.com/gangplan/gangplan/internal/model/coverage"
@@ -165,7 +166,7 @@ func writeLog(path, format string, jobs []workloads.Job, covers coverage.Coverag
 
 func (f *convertFlags) source(cmd *cobra.Command, args []string) (*traces.Trace, error) {
 	if len(args) > 0 {
-		logs, err := logFiles(args, f.out)
+		logs, err := input.LogFiles(args, f.out)
 		if err != nil {
 			return nil, err
 		}

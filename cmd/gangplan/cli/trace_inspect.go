@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/tracetool"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -70,7 +71,7 @@ FILE may be - for standard input. The jobs are not kept in memory, so --max-jobs
 			if err != nil {
 				return err
 			}
-			logs, err := logFiles(args, nodes)
+			logs, err := input.LogFiles(args, nodes)
 			if err != nil {
 				return err
 			}

@@ -92,8 +92,11 @@ func (d *Draft) copyEarlier() (map[string]string, error) {
 }
 
 // With returns the changed files of the draft and then the rest of the output, for WriteFiles. Paths in the
-// rest that lead into the draft, whose name is unique, lead into the subfolder afterwards.
+// rest that lead into the draft, whose name is unique, lead into the subfolder afterwards. d may be nil.
 func (d *Draft) With(rest []File) []File {
+	if d == nil {
+		return rest
+	}
 	files := append([]File{}, d.changed...)
 	for _, f := range rest {
 		f.Data = bytes.ReplaceAll(f.Data, []byte(filepath.Base(d.stage.Path)), []byte(d.sub))

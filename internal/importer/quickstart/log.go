@@ -15,7 +15,7 @@ const generated = "the generated scenario"
 // measured. A log without a site's own rules also gets the waitForPodsReady that its version of Kueue has by default.
 func (c *Changes) defaultsOfLog() *Changes {
 	defaults := &Changes{}
-	if !c.sets("workload.trace.file") {
+	if !c.SetsLog() {
 		return defaults
 	}
 	if !c.sets("workload.logged") {

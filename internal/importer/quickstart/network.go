@@ -38,17 +38,9 @@ func (c *Changes) statesUplink(level string) bool {
 		func(p decode.Path) bool { return c.sets(p.String()) })
 }
 
-// splitFabric sets apart the changes to fields of a fabric that is not given whole.
-func (c *Changes) splitFabric() (rest, inFabric *Changes) {
-	rest, inFabric = &Changes{err: c.err}, &Changes{}
-	for _, o := range c.list {
-		to := rest
-		if strings.HasPrefix(o.Path.String(), "fabric.") && !c.sets("fabric") {
-			to = inFabric
-		}
-		to.list = append(to.list, o)
-	}
-	return rest, inFabric
+// isWithinFabric reports whether a change is to a field of a fabric that is not given whole.
+func (c *Changes) isWithinFabric(o file.Override) bool {
+	return strings.HasPrefix(o.Path.String(), "fabric.") && !c.sets("fabric")
 }
 
 // chooseNetwork returns the fabric and the models that the user left open, and their descriptions.

@@ -111,6 +111,32 @@ func (c *Changes) Apply(f *file.File) (*file.File, error) {
 	return changed.AsWhatIfOf(f, c.list)
 }
 
+// Split returns the changes that match, and the others.
+func (c *Changes) Split(matches func(file.Override) bool) (matching, others *Changes) {
+	matching, others = &Changes{AreWhatIfs: c.AreWhatIfs}, &Changes{AreWhatIfs: c.AreWhatIfs, err: c.err}
+	for _, o := range c.list {
+		to := others
+		if matches(o) {
+			to = matching
+		}
+		to.list = append(to.list, o)
+	}
+	return matching, others
+}
+
+// SetsLog reports whether the changes name a job log.
+func (c *Changes) SetsLog() bool { return c.sets("workload.trace.file") }
+
+// Words returns each change as path=value or, if its value is a list or a mapping, as "the changed path".
+func (c *Changes) Words() []string {
+	return lists.Map(c.list, func(o file.Override) string {
+		if len(o.Value.Node.Content) > 0 {
+			return "the changed " + o.Path.String()
+		}
+		return text.OneLine(o.Path.String() + "=" + o.Value.String())
+	})
+}
+
 // Shape is a regular cluster: Hosts per rack, and GPUs per host.
 type Shape struct{ Racks, Hosts, GPUs int64 }
 
@@ -135,6 +161,8 @@ type Start struct {
 	file *file.File
 	dir  string
 	kept []string // the sentences that Save adds to the field assumed
+
+	guesses notice.List
 }
 
 // New applies changes to the template, for the folder dir. It reads traces through a cache, which
@@ -153,7 +181,8 @@ func New(c *Changes, dir string, cache *workload.Traces) (s *Start, err error) {
 		return err
 	}
 	// Changes within the fabric wait until there is one.
-	first, inFabric := c.splitFabric()
+	inFabric, first := c.Split(c.isWithinFabric)
+	first.AreWhatIfs, inFabric.AreWhatIfs = false, false // whatIfs marks them below
 	first.list = slices.Concat(c.defaultsOfLog().list, first.list)
 	if err := resolve(first); err != nil {
 		return nil, err
@@ -183,12 +212,29 @@ func New(c *Changes, dir string, cache *workload.Traces) (s *Start, err error) {
 		assumed = append(assumed, notice.Assumption("generated-node-size", "nodes have %d CPU and %d GiB, to fit the largest pod",
 			has[topology.CPU]/topology.Milli, has[topology.Memory]/topology.GiB))
 	}
-	s.Assumptions = slices.Concat(s.assumptions(), assumed, s.Assumptions)
+	s.guesses = assumed
+	s.describe()
 	for _, guess := range assumed {
 		// The file does not show that these values are guesses, and its user may replace them.
 		s.Keep(asGenerated + guess.Text)
 	}
 	return s, nil
+}
+
+func (s *Start) describe() { s.Assumptions = slices.Concat(s.assumptions(), s.guesses, s.Assumptions) }
+
+// Replace makes a changed copy of the generated file the scenario. The cache may be nil.
+func (s *Start) Replace(f *file.File, cache *workload.Traces) error {
+	if f == s.file {
+		return nil
+	}
+	resolved, err := scenario.ResolveSharing(f, s.dir, cache)
+	if err != nil {
+		return err
+	}
+	s.file, s.Scenario = f, resolved
+	s.describe()
+	return nil
 }
 
 // Keep adds assumptions or notices to the saved scenario, so that every result of it shows them.

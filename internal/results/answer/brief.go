@@ -42,6 +42,14 @@ type Brief struct {
 // TodayMark ends the label of today's row in a comparison.
 const TodayMark = " (today)"
 
+// BaseLabel names the row of the scenario that a command was given.
+func BaseLabel(isWhatIf bool) string {
+	if isWhatIf {
+		return "what-if"
+	}
+	return "today"
+}
+
 // The size of a screen, and the most caveats on it.
 const (
 	ScreenWidth = 80

@@ -78,6 +78,8 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	after := keyFigure{wait + " after the change", "unknown", "this log cannot tell"}
 	buy := keyFigure{"nodes to buy", "unknown", "this log cannot tell"}
 	switch {
+	case p.WhatIf != nil:
+		today.Value, today.Note = tableprint.RoundedWait(p.WhatIf.Today.Wait), "without the what-if, on "+text.Count(p.WhatIf.Today.Nodes, "node")
 	case p.Today.Recorded != nil:
 		today.Value, today.Note = tableprint.RoundedWait(p.Today.Recorded), "as recorded on "+nodes
 	case p.AsIs.At(p.Nodes.Today) != nil:
@@ -205,11 +207,7 @@ func waitChart(p *plan.Plan) *figure.Chart {
 	panel := sizesPanel(p, func(point *plan.Point) *float64 { return point.Wait })
 	panel.Y = figure.Axis{Label: metrics.Title(p.Metric), Scale: figure.LogSeconds, Format: tableprint.Duration}
 	panel.Guides = []figure.Guide{{Y: p.Bound, Text: "target"}}
-	today := "today"
-	if p.ShowsRecord() {
-		today = "today, as recorded"
-	}
-	mark(&panel.Lines[0], p.Nodes.Today, today)
+	mark(&panel.Lines[0], p.Nodes.Today, p.BaseLabel())
 	if p.WithChanges != nil {
 		mark(&panel.Lines[1], p.Nodes.Today, "today's nodes")
 	}
@@ -256,7 +254,7 @@ func costChart(p *plan.Plan) *figure.Chart {
 func losersTable(p *plan.Plan) answer.Table {
 	const shown, hour = 6, 3600
 	title := "Who loses by the change: how late a job ends on average, on today's nodes"
-	t := newTable(title, 1, "", "today", "after")
+	t := newTable(title, 1, "", answer.BaseLabel(p.WhatIf != nil), "after")
 	for _, l := range p.Losers[:min(shown, len(p.Losers))] {
 		t.Rows = append(t.Rows, []string{l.Label(), tableprint.Rounded(l.Before * hour), tableprint.Rounded(l.After * hour)})
 	}
@@ -270,7 +268,7 @@ func losersTable(p *plan.Plan) answer.Table {
 }
 
 func idleTable(p *plan.Plan) answer.Table {
-	t := newTable("Where the idle GPU-hours go, in the simulation", 1, "", "today")
+	t := newTable("Where the idle GPU-hours go, in the simulation", 1, "", answer.BaseLabel(p.WhatIf != nil))
 	if p.Mix != nil {
 		t.Header[1] = "today, renting"
 	}

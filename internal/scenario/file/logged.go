@@ -99,6 +99,29 @@ func (f *File) isWhatIf(path string) bool {
 	return !strings.HasPrefix(path, "workload") && !slices.Contains(notOfLoggedCluster, path)
 }
 
+// Scales reports whether an override changes the amount of demand or of nodes, which is always a what-if.
+func (o *Override) Scales() bool {
+	scales := slices.Contains([]string{"scale", "workload.scale", "workload.resample"}, o.Field())
+	return scales && o.Path.String() != "scale.quotas"
+}
+
+// ChangesCluster reports whether an override gives the file's cluster other hardware, rules or jobs. Those that
+// do not say how to read the log, what to measure, which scheduler runs, or what could be bought or rented.
+func (f *File) ChangesCluster(o Override) bool {
+	switch field := o.Field(); field {
+	case "fabric", "packing":
+		return true
+	case "policies":
+		return o.Path.String() != field
+	case "offers":
+		return strings.HasSuffix(o.Path.String(), ".buy")
+	case PolicyPath, "rented", "starvation", "startDate", "notModelled":
+		return false
+	default:
+		return f.isWhatIf(field)
+	}
+}
+
 // AsLogged returns the scenario of the cluster that Workload.Logged describes, without its policy. It fails if
 // Logged.Fields has an invalid entry.
 func (f *File) AsLogged() (*File, error) {

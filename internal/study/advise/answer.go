@@ -59,6 +59,7 @@ type Answer struct {
 
 	first       Measures // today's on the first part
 	steps       []*trial // today's, and that after each of Changes
+	isWhatIf    bool
 	whyUnranked string
 	notes       notice.List // the advice's own findings
 	advised     *setup

@@ -30,7 +30,7 @@ func (a *Answer) brief() *answer.Brief {
 
 	var rows []ranking.Row
 	for i, t := range a.steps {
-		name := "today"
+		name := answer.BaseLabel(a.isWhatIf)
 		if i > 0 {
 			name = "+ " + a.Changes[i-1].Label()
 		}

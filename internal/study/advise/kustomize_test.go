@@ -115,7 +115,7 @@ func TestBorrowingKeepsABan(t *testing.T) {
 func TestLaterAdviceLeavesNoEarlierPatch(t *testing.T) {
 	dir := t.TempDir()
 	for _, candidate := range []string{"topology", "borrowing", "packing"} {
-		if _, err := must(site{}.answerWith(t, candidate)).Save(dir, "gangplan advise -f scenario.yaml"); err != nil {
+		if _, err := must(site{}.answerWith(t, candidate)).Save(dir, "gangplan advise -f scenario.yaml", nil); err != nil {
 			t.Fatal(err)
 		}
 	}

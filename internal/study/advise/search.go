@@ -76,6 +76,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 		return nil, err
 	}
 	s := &search{Question: q, ctx: ctx, answer: newAnswer(q, given, today)}
+	s.answer.isWhatIf = q.evaluator.WhatIf != nil
 	if doubts := record.Doubts(given); doubts != nil && !q.AcceptLoad {
 		s.answer.refuseLoad(doubts)
 		return s.answer, nil
@@ -104,8 +105,11 @@ func (s *search) readRecord(today *setup) error {
 	if !record.Exists(today.Scenario) && record.ChangedDemand(today.file) == nil {
 		return nil
 	}
-	logged, _, err := record.AsLogged(s.evaluator, today.overrides...)
+	logged, _, err := record.AsLogged(s.evaluator)
 	if err != nil {
+		return err
+	}
+	if err := s.Policy(logged); err != nil {
 		return err
 	}
 	a.Record, err = record.Of(s.ctx, logged, nil)

@@ -52,14 +52,14 @@ func CheckOut(dir, policy string) error {
 // Save writes the answer, the advised scenario, the scheduler's files and any pages into a folder, all or none.
 // It returns the names of all but the pages, and removes the unedited files of an earlier answer that no
 // longer apply.
-func (a *Answer) Save(dir, command string, pages ...staging.File) (names []string, err error) {
+func (a *Answer) Save(dir, command string, input *staging.Draft, pages ...staging.File) (names []string, err error) {
 	files, outdated, err := a.Files(dir, command, true)
 	if err != nil {
 		return nil, err
 	}
 	names = lists.Map(files, func(f staging.File) string { return f.Name })
 	slices.Reverse(files) // an undo arrives before its script, and the answer after both
-	return names, staging.WriteFiles(dir, append(files, pages...), outdated...)
+	return names, staging.WriteFiles(dir, input.With(append(files, pages...)), outdated...)
 }
 
 // Files returns the files of the answer for a folder, and the names of the scheduler's files that are not among them.

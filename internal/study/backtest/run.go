@@ -20,10 +20,13 @@ import (
 // leastGain is the factor by which quotas must lower the error of the first part. Less can be chance.
 const leastGain = 1.02
 
-// Run backtests an evaluator's scenario. selectPolicy leaves a scenario the one policy that its cluster
+// Run backtests today's scenario with some overrides. selectPolicy leaves a scenario the one policy that its cluster
 // ran. Run fails if the scenario has no recorded waits, or its log lacks them in one of its two parts.
-func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *scenario.Scenario) error) (*Report, error) {
-	f := evaluator.Base
+func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *scenario.Scenario) error, overrides ...file.Override) (*Report, error) {
+	f, err := evaluator.Today().With(overrides...)
+	if err != nil {
+		return nil, err
+	}
 	if fields := record.ChangedLog(f); fields != nil { // added jobs may be work that the log lacks
 		return nil, fmt.Errorf("backtest: %s changes the jobs, so the recorded waits are not theirs: expected the log as it was", fields[0])
 	}
@@ -31,13 +34,55 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 		return nil, fmt.Errorf("backtest: the scenario has advised changes (%s), which the recorded cluster had not: expected the scenario "+
 			"that advise began with", strings.Join(f.Record.Changes, ", "))
 	}
+	best, err := fit(ctx, evaluator, f, selectPolicy)
+	if err != nil {
+		return nil, err
+	}
+	given, chosen, unlimited, proposed := best.given, best.chosen, best.unlimited, best.proposed
+
+	// Describe the chosen variant, which is the one that Scenario writes.
+	report, s := chosen.report, chosen.scenario
+	report.Match, report.Start = record.MatchOf(report.Error.Raw), chosen.file.Workload.Start
+	report.Quotas, report.QuotasUsed = append([]record.Quota{}, proposed.Quotas...), chosen != unlimited
+	if report.QuotasUsed {
+		report.PooledError = &unlimited.report.Error
+	}
+	if report.record == nil {
+		report.record, err = record.Of(ctx, s, nil)
+		if err != nil {
+			return nil, err
+		}
+	}
+	report.record.Error, report.record.Match = report.Error.Raw, report.Match
+	report.Use = record.UseOf(given.scenario)
+	audited := record.Audit(given.scenario)
+	if audited != nil {
+		report.Summary, report.UserLimit = audited.Summary, audited.UserGPUs()
+	}
+	tooManyNodes, _ := record.SmallerCluster(given.scenario, audited)
+	report.variant, report.dir = chosen, evaluator.Dir
+	report.Assumptions = append(notice.List{}, s.Assumptions...)
+	report.Warnings = append(notice.List{}, s.Warnings...)
+	_, limits := record.LimitsOf(s)
+	report.conclude(append(tooManyNodes, report.check(limits, record.LoadNotes(s))...))
+	return report, nil
+}
+
+// fitted is the variant of a scenario that fits the first part of its log best.
+type fitted struct {
+	given, chosen *variant
+	unlimited     *variant // chosen, without the proposed quotas
+	proposed      record.Proposal
+}
+
+func fit(ctx context.Context, evaluator *study.Evaluator, f *file.File, selectPolicy func(s *scenario.Scenario) error) (*fitted, error) {
 	load := func(overrides ...file.Override) (*variant, error) {
-		s, parsed, err := evaluator.Resolve(overrides)
+		s, parsed, err := evaluator.ResolveFrom(f, overrides)
 		if err != nil {
 			return nil, err
 		}
 		s.Record.Match = nil // that of an earlier backtest
-		return &variant{scenario: s, file: parsed}, selectPolicy(s)
+		return &variant{scenario: s, file: parsed, overrides: overrides}, selectPolicy(s)
 	}
 	given, err := load()
 	if err != nil {
@@ -97,33 +142,7 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 			chosen, unlimited = best, v
 		}
 	}
-
-	// 3. Describe the chosen variant, which is the one that Scenario writes.
-	report, s := chosen.report, chosen.scenario
-	report.Match, report.Start = record.MatchOf(report.Error.Raw), chosen.file.Workload.Start
-	report.Quotas, report.QuotasUsed = append([]record.Quota{}, proposed.Quotas...), chosen != unlimited
-	if report.QuotasUsed {
-		report.PooledError = &unlimited.report.Error
-	}
-	if report.record == nil {
-		report.record, err = record.Of(ctx, s, nil)
-		if err != nil {
-			return nil, err
-		}
-	}
-	report.record.Error, report.record.Match = report.Error.Raw, report.Match
-	report.Use = record.UseOf(given.scenario)
-	audited := record.Audit(given.scenario)
-	if audited != nil {
-		report.Summary, report.UserLimit = audited.Summary, audited.UserGPUs()
-	}
-	tooManyNodes, _ := record.SmallerCluster(given.scenario, audited)
-	report.variant, report.dir = chosen, evaluator.Dir
-	report.Assumptions = append(notice.List{}, s.Assumptions...)
-	report.Warnings = append(notice.List{}, s.Warnings...)
-	_, limits := record.LimitsOf(s)
-	report.conclude(append(tooManyNodes, report.check(limits, record.LoadNotes(s))...))
-	return report, nil
+	return &fitted{given, chosen, unlimited, proposed}, nil
 }
 
 // cutOf returns the time, in ns, from which jobs are held out. Each part should have a tenth of the jobs.
@@ -134,9 +153,10 @@ func cutOf(c *sim.Config) int64 {
 
 // A variant is the scenario with one start, and with or without the proposed quotas.
 type variant struct {
-	scenario *scenario.Scenario
-	file     *file.File
-	limited  *variant // this one with the proposed quotas, or nil
+	scenario  *scenario.Scenario
+	file      *file.File
+	overrides []file.Override // the start, and then any quotas
+	limited   *variant        // this one with the proposed quotas, or nil
 
 	report     *Report
 	firstError float64
@@ -204,11 +224,28 @@ func errorBefore(r *sim.Result, cut int64) float64 {
 // ScoredFile returns the scenario that was scored, with its policy, its match and the factors.
 func (r *Report) ScoredFile() (*file.File, error) {
 	policy := r.variant.scenario.Policies[0].Entry()
-	pairs := []string{"policies", file.Block([]file.Policy{policy}), "record.match", file.Block(r.record.Stored())}
+	return r.withMatch(r.variant.file, "policies", file.Block([]file.Policy{policy}))
+}
+
+// AddTo gives the tested scenario, or a what-if of it, the scored start and match, and any guessed quotas unless it has its own.
+func (r *Report) AddTo(whatIf *file.File) (*file.File, error) {
+	overrides := r.variant.overrides
+	if whatIf.Queues != nil {
+		overrides = overrides[:1]
+	}
+	f, err := whatIf.With(overrides...)
+	if err != nil {
+		return nil, err
+	}
+	return r.withMatch(f)
+}
+
+func (r *Report) withMatch(f *file.File, pairs ...string) (*file.File, error) {
+	pairs = append(pairs, "record.match", file.Block(r.record.Stored()))
 	if !r.Stated {
 		pairs = append(pairs, "correction", file.Block(r.correction()))
 	}
-	return record.With(r.variant.file, pairs...)
+	return record.With(f, pairs...)
 }
 
 // Scenario returns the text of ScoredFile for a folder.

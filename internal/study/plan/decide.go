@@ -129,6 +129,9 @@ func (s *steps) plan() *Plan {
 	if s.asIs != nil {
 		s.describeToday(p)
 	}
+	if s.asIs != nil && s.unchanged != nil {
+		s.describeWhatIf(p)
+	}
 	e := s.evidence(p)
 	p.Kind, p.Obstacle = decide(e)
 	if s.audit != nil {
@@ -249,7 +252,7 @@ func (s *steps) evidence(p *Plan) evidence {
 	result := s.asIs.result
 	e.match, e.covered = result.Match, result.Today.RecordedMet != nil
 	e.overstates = e.match == record.Poor && !result.Record.UnderstatesWaits()
-	e.metInLog = s.recordJudgesToday() && *p.Today.Met
+	e.metInLog = s.recordJudgesToday() && *p.Today.Met && p.WhatIf == nil
 	e.rents, e.unpriced = result.Mix != nil, result.Mix != nil && !result.Mix.Priced
 	e.asIs, e.simulationMeets = s.asIs.need(), s.asIs.simulationMeets()
 	if s.withChanges != nil {

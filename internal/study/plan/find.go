@@ -2,8 +2,8 @@ package plan
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -26,7 +26,7 @@ const DefaultTarget = "wait.p95_seconds<=30m"
 type Question struct {
 	// Evaluator has today's scenario. Find replaces its base, so that all steps share the log that it has read.
 	Evaluator *study.Evaluator
-	// LogAlone says that the scenario was made from a log, so that nobody has chosen its start.
+	// LogAlone says that the scenario was made from a log.
 	LogAlone bool
 	// Policy leaves a scenario the one policy that the cluster runs today.
 	Policy func(s *scenario.Scenario) error
@@ -60,6 +60,8 @@ type steps struct {
 	backtest *backtest.Report   // nil without a record, or if the scenario has the match of an earlier one
 	tooShort bool               // the log has a record, but is too short to backtest
 	base     *file.File         // the evaluator's, for today
+
+	unchanged *steps // has today's cluster if the plan is for a what-if; otherwise nil
 
 	all        *proposal // every change that lowers the delays
 	chosen     *proposal // those of the plan
@@ -222,56 +224,6 @@ func (s *steps) progress(of stage, done float64) {
 	}
 }
 
-// settleToday makes the scenario that the plan writes its base.
-func (s *steps) settleToday(ctx context.Context) error {
-	e := s.Evaluator
-	given, _, err := e.Resolve(nil)
-	if err != nil {
-		return err
-	}
-	if err := s.Policy(given); err != nil {
-		return err
-	}
-	s.notes = given.Warnings.Where(func(n notice.Note) bool { return n.Code == notice.UsualPolicy })
-
-	needsBacktest := record.CanBacktest(given) && given.Record.Match == nil
-	isInDoubt := record.Doubts(given) != nil && !s.AcceptLoad
-	pairs := []string{"policies", file.Block([]file.Policy{given.Policies[0].Entry()})}
-	if needsBacktest && !isInDoubt {
-		withoutPools, err := record.WithoutNewPools(ctx, e, s.Policy)
-		if err != nil {
-			return err
-		}
-		if withoutPools != nil { // the backtest is that of the recorded cluster, and the later steps get them back
-			pairs = append(pairs, "rented", file.Block(e.Base.Rented))
-		}
-		e.Base, err = e.Base.With(withoutPools...)
-		if err != nil {
-			return err
-		}
-		s.backtest, err = backtest.Run(ctx, e, s.Policy)
-		s.tooShort = errors.Is(err, backtest.ErrTooShort)
-		if err != nil && !s.tooShort {
-			return err
-		}
-	}
-	if s.backtest != nil {
-		e.Base, err = s.backtest.ScoredFile()
-		if err != nil {
-			return err
-		}
-	} else if s.LogAlone && e.Base.Workload.Start == "" && hasContention(given) {
-		pairs = append(pairs, "workload.start", "warm")
-	}
-
-	s.poolsHaveQuota = size.PoolsHaveOwnQuota(given)
-	if size.QuotasShouldFollow(given) {
-		pairs = append(pairs, "scale.quotas", "proportional")
-	}
-	s.base, err = record.With(e.Base, pairs...)
-	return err
-}
-
 // sizeQuestion asks for the fewest nodes of the evaluator's scenario in a range.
 func (s *steps) sizeQuestion(nodes ...string) (*size.Question, error) {
 	q, err := size.Ask(nodes, s.Evaluator, s.targets)
@@ -340,6 +292,9 @@ func (s *steps) listed() (list []Step) {
 	today, advised := todayFolder+"/"+advise.ScenarioFile, AdviceFolder+"/"+advise.ScenarioFile
 	if s.backtest != nil {
 		add(todayFolder, s.backtest.Sentences, "backtest", "-f", today)
+	}
+	if s.unchanged != nil {
+		today = filepath.ToSlash(whatIfScenario)
 	}
 	words := []string{"advise", "-f", today}
 	if s.chosen.forbid != nil {

@@ -58,7 +58,7 @@ func (s *steps) optionsApply() bool {
 func (s *steps) auditToday() {
 	match := s.today.Record.Match
 	hadOtherNodes := match != nil && match.Nodes != s.today.Nodes() || record.Doubts(s.today).Has(notice.LogExceedsCluster)
-	if !record.CanBacktest(s.today) || s.today.Nodes() == 0 || hadOtherNodes {
+	if !record.CanBacktest(s.today) || s.today.Nodes() == 0 || hadOtherNodes || s.unchanged != nil {
 		return
 	}
 	s.audit = record.Audit(s.today)

@@ -37,6 +37,7 @@ type Plan struct {
 	Record *record.Record `json:"record,omitempty"`
 	Limits record.Limits  `json:"limits,omitempty"`
 	Today  Today          `json:"today"`
+	WhatIf *WhatIf        `json:"what_if,omitempty"`
 
 	// The audit and the options need a log with waits.
 	audit.Summary
@@ -210,7 +211,7 @@ func (p *Plan) TrustsChanges() bool {
 // to the recorded cluster.
 func (p *Plan) ShowsRecord() bool {
 	today := p.AsIs.At(p.Nodes.Today)
-	if today == nil || today.Wait == nil || p.Today.Recorded == nil {
+	if today == nil || today.Wait == nil || p.Today.Recorded == nil || p.WhatIf != nil {
 		return false
 	}
 	return math.Abs(*today.Wait-*p.Today.Recorded) < 1

@@ -100,22 +100,22 @@ func (p *Plan) Table() tableprint.Grid {
 	if p.AsIs.Corrected {
 		g.Header = []string{"", "nodes", "expected " + title, "simulated", "busy"}
 	}
-	add := func(label string, s *Sizing, nodes *int) {
-		if nodes == nil || s.At(*nodes) == nil {
-			return
-		}
-		point := s.At(*nodes)
-		row := []string{label, strconv.Itoa(*nodes), tableprint.RoundedWait(point.Wait)}
+	addPoint := func(label string, point *Point) {
+		row := []string{label, strconv.Itoa(point.Nodes), tableprint.RoundedWait(point.Wait)}
 		if p.AsIs.Corrected {
 			row = append(row, tableprint.RoundedWait(point.Simulated))
 		}
 		g.Rows = append(g.Rows, append(row, fmt.Sprintf("%.0f%%", 100*point.Shares.Useful)))
 	}
-	today := "today"
-	if p.ShowsRecord() {
-		today = "today, as recorded"
+	add := func(label string, s *Sizing, nodes *int) {
+		if nodes != nil && s.At(*nodes) != nil {
+			addPoint(label, s.At(*nodes))
+		}
 	}
-	add(today, p.AsIs, &p.Nodes.Today)
+	if p.WhatIf != nil {
+		addPoint("today", &p.WhatIf.Today)
+	}
+	add(p.BaseLabel(), p.AsIs, &p.Nodes.Today)
 	addFewest := func(label string, s *Sizing, nodes *int) {
 		if p.Kind != CannotTell && nodes != nil && *nodes != p.Nodes.Today {
 			add(label, s, nodes)
@@ -123,7 +123,7 @@ func (p *Plan) Table() tableprint.Grid {
 	}
 	addFewest("fewest", p.AsIs, p.Nodes.AsIs)
 	if p.HasPatches() {
-		add("today, with "+p.ChangeName(), p.WithChanges, &p.Nodes.Today)
+		add(answer.BaseLabel(p.WhatIf != nil)+", with "+p.ChangeName(), p.WithChanges, &p.Nodes.Today)
 		addFewest("fewest, with "+p.ChangeName(), p.WithChanges, p.Nodes.WithChanges)
 	}
 	return g

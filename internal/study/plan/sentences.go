@@ -177,16 +177,21 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 		sentence = actionOf(p.Changes) + ", and " + purchase
 	case p.MakesChanges():
 		sentence = fmt.Sprintf("make %d changes to the scheduler, and %s", len(advise.NamesOf(p.Changes)), purchase)
-	case p.Kind == Own, p.Kind == Buy && (p.QuotasGrow || s.rentSentence != "" || len(p.Changes) > 0 || notes.Has(unvalidated)):
+	case p.Kind == Own, p.Kind == Buy && (p.QuotasGrow || s.rentSentence != "" || len(p.Changes) > 0 || p.WhatIf != nil || notes.Has(unvalidated)):
 		sentence = purchase
 	case p.Kind == Buy:
 		sentence = purchase + ", and change no setting"
 	case len(p.Changes) > 0:
 		sentence = "buy nothing; an optional change of the scheduler would lower the delays"
+	case p.WhatIf != nil:
+		sentence = "buy nothing and change nothing else"
 	default:
 		sentence = "change nothing and buy nothing"
 	}
-	restsOnSimulation := p.Kind != Keep || p.Today.Recorded == nil
+	if p.WhatIf != nil {
+		sentence = "with " + text.Few(p.WhatIf.Changes, 3) + ", " + sentence
+	}
+	restsOnSimulation := p.Kind != Keep || p.Today.Recorded == nil || p.WhatIf != nil
 	switch doubts := notes.Only(notice.ShortLog, size.UnknownSpeed); {
 	case restsOnSimulation && notes.Has(notice.PoorMatch):
 		sentence += "; but this is uncertain, as the simulation matches the record poorly"
@@ -285,12 +290,17 @@ func (s *steps) todaySentence(p *Plan) string {
 		subject = "With the rented nodes, today"
 	}
 	sentence := fmt.Sprintf("%s %s %s", subject, verbs[*p.Today.Met], s.target(p))
+	met := *p.Today.Met
+	if p.WhatIf != nil {
+		met = p.WhatIf.Met
+		sentence += fmt.Sprintf(" with %s. The what-if %s it", tableprint.RoundedWait(p.WhatIf.Today.Wait), verbs[met])
+	}
 	point := s.asIs.at(p.Nodes.Today)
 	switch {
 	case point == nil || s.asIs.Suffices:
 	case point.Excluded:
 		sentence += ": " + text.Count(point.Undone.NeverFits.Jobs, "job") + " can never fit"
-	case point.Overloaded && *p.Today.Met:
+	case point.Overloaded && met:
 		sentence += ", but more work arrives than it can do"
 	case point.Overloaded:
 		sentence += ": more work arrives than it can do"

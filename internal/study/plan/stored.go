@@ -19,11 +19,9 @@ const (
 	Page = "plan.html"
 )
 
-// InputFolder has the inputs that a plan makes itself, such as the import of a dump.
-const InputFolder = "input"
-
 var (
 	todaysScenario = filepath.Join(todayFolder, advise.ScenarioFile)
+	whatIfScenario = filepath.Join(todayFolder, "what-if.yaml")
 	backtestFile   = filepath.Join(todayFolder, backtest.File)
 )
 
@@ -31,6 +29,7 @@ var (
 func CheckOut(dir, policy string) error {
 	err := staging.CheckWrite(dir, staging.File{Name: File}, staging.File{Name: Page},
 		staging.File{Name: todaysScenario, Command: staging.Plan}, staging.File{Name: backtestFile},
+		staging.File{Name: whatIfScenario, Command: staging.Plan},
 		staging.File{Name: filepath.Join(asIsFolder, size.File)}, staging.File{Name: filepath.Join(withChangesFolder, size.File)},
 		staging.File{Name: filepath.Join(AdviceFolder, advise.File)})
 	if err != nil {
@@ -41,7 +40,7 @@ func CheckOut(dir, policy string) error {
 
 // Scenarios returns the paths of the scenarios that Save writes into a folder.
 func Scenarios(dir string) []string {
-	return []string{filepath.Join(dir, todaysScenario), filepath.Join(dir, AdviceFolder, advise.ScenarioFile)}
+	return []string{filepath.Join(dir, todaysScenario), filepath.Join(dir, whatIfScenario), filepath.Join(dir, AdviceFolder, advise.ScenarioFile)}
 }
 
 // HasPatches reports whether the plan offers changes to apply. It offers none that it has set aside, or whose
@@ -49,15 +48,10 @@ func Scenarios(dir string) []string {
 func (p *Plan) HasPatches() bool { return len(p.Changes) > 0 && p.TrustsChanges() }
 
 // Save writes a plan that Find has returned into a folder, with its page, the folders of its steps and the draft
-// of InputFolder, which may be nil. It removes the unedited files of an earlier plan's steps that this one lacks.
+// of its input, which may be nil. It removes the unedited files of an earlier plan's steps that this one lacks.
 // After an error the folder has the earlier plan.
 func (p *Plan) Save(dir string, page []byte, input *staging.Draft) error {
 	s := p.steps
-	source, err := s.file.Relocated(s.today.Inputs, s.Evaluator.Dir, filepath.Join(dir, todayFolder))
-	if err != nil {
-		return err
-	}
-
 	commands := map[string]string{}
 	for _, step := range p.Steps {
 		commands[step.Folder] = step.Command
@@ -66,7 +60,22 @@ func (p *Plan) Save(dir string, page []byte, input *staging.Draft) error {
 	if err != nil {
 		return err
 	}
-	files = append(files, staging.File{Name: todaysScenario, Data: source, Command: staging.Plan})
+	scenarios := map[string]*steps{todaysScenario: s}
+	if s.unchanged != nil {
+		scenarios = map[string]*steps{todaysScenario: s.unchanged, whatIfScenario: s}
+	}
+	for _, name := range []string{todaysScenario, whatIfScenario} {
+		of := scenarios[name]
+		if of == nil {
+			outdated = append(outdated, name)
+			continue
+		}
+		source, err := of.file.Relocated(of.today.Inputs, s.Evaluator.Dir, filepath.Join(dir, todayFolder))
+		if err != nil {
+			return err
+		}
+		files = append(files, staging.File{Name: name, Data: source, Command: staging.Plan})
+	}
 
 	results := map[string]any{File: p}
 	if s.backtest != nil {
@@ -94,10 +103,7 @@ func (p *Plan) Save(dir string, page []byte, input *staging.Draft) error {
 	}
 
 	files = append(files, staging.File{Name: Page, Data: page}) // last, so that only a whole plan has a page
-	if input != nil {
-		files = input.With(files)
-	}
-	return staging.WriteFiles(dir, files, outdated...)
+	return staging.WriteFiles(dir, input.With(files), outdated...)
 }
 
 // adviceFiles returns the files to write into AdviceFolder and those to remove, relative to the plan's folder.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // Difference is a set of the ways in which a scenario is not the cluster that its log has recorded.
@@ -16,7 +17,7 @@ const (
 	advised                            // advise has changed the scheduler
 	scaled                             // scale.cluster changes the nodes
 	otherNodes                         // a backtest has seen another number of nodes
-	otherRules                         // a backtest has seen another policy, or other waits
+	otherRules                         // a what-if, or a backtest has seen another policy or other waits
 )
 
 // The differences that rule out each use of a record.
@@ -45,6 +46,14 @@ func DifferenceOf(f *file.File) (d Difference) {
 		d |= scaled
 	}
 	return d
+}
+
+// DifferenceIn is DifferenceOf for the base of an evaluator, which may be a what-if.
+func DifferenceIn(e *study.Evaluator) Difference {
+	if e.WhatIf != nil {
+		return DifferenceOf(e.Base) | otherRules
+	}
+	return DifferenceOf(e.Base)
 }
 
 // With adds what a record shows of a scenario with some nodes, under a policy.

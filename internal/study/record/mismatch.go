@@ -43,6 +43,9 @@ func ReferenceOf(s *scenario.Scenario) Reference {
 }
 
 func newReference(s *scenario.Scenario, mean *float64) Reference {
+	if stated, isStated := s.Record.Waits["mean"]; isStated && mean == nil {
+		mean = new(float64(stated) / 1e9)
+	}
 	if mean != nil && !DifferenceOf(s.Parsed()).Allows(forMismatch) {
 		mean = nil
 	}
@@ -51,11 +54,16 @@ func newReference(s *scenario.Scenario, mean *float64) Reference {
 
 // Mismatch is Reference.Mismatch for a document, which has the waits of exactly the jobs with a recorded one.
 func Mismatch(s *scenario.Scenario, d *report.Document) notice.List {
+	var means []float64
 	if len(d.Backtest) == 0 || d.Backtest[len(d.Backtest)-1].Recorded == nil {
-		return newReference(s, nil).Mismatch(nil)
+		for _, r := range d.Runs {
+			if mean, ok := r.Metrics.Get(MetricOf("mean")); ok {
+				means = append(means, mean)
+			}
+		}
+		return newReference(s, nil).Mismatch(means)
 	}
 	all := &d.Backtest[len(d.Backtest)-1]
-	var means []float64
 	for _, r := range all.Runs {
 		if r.Mean != nil {
 			means = append(means, *r.Mean)

@@ -39,11 +39,11 @@ type Record struct {
 	audit    func() *audit.Audit // nil in a record that was read
 }
 
-// AsLogged resolves an evaluator's scenario with the jobs of its log as they were, and further overrides.
+// AsLogged resolves today's scenario with the jobs of its log as they were, and further overrides.
 func AsLogged(e *study.Evaluator, more ...file.Override) (*scenario.Scenario, *file.File, error) {
-	s, f, err := resolveWithout(e, ChangedDemand(e.Base), more)
-	if err != nil && addedJobs(e.Base) != nil { // an event or a rule may refer to them
-		return resolveWithout(e, ChangedLog(e.Base), more)
+	s, f, err := resolveWithout(e, ChangedDemand(e.Today()), more)
+	if err != nil && addedJobs(e.Today()) != nil { // an event or a rule may refer to them
+		return resolveWithout(e, ChangedLog(e.Today()), more)
 	}
 	return s, f, err
 }
@@ -57,7 +57,7 @@ func resolveWithout(e *study.Evaluator, paths []string, more []file.Override) (*
 	if err != nil {
 		return nil, nil, err
 	}
-	return e.Resolve(append(overrides, more...))
+	return e.ResolveFrom(e.Today(), append(overrides, more...))
 }
 
 // Sets parses pairs of a path and a value.
@@ -303,22 +303,6 @@ func (r *Record) Unexplained(metric string) (seconds float64, ok bool) {
 func (r *Record) Correct(metric string, simulated float64) (seconds float64, ok bool) {
 	unexplained, ok := r.Unexplained(metric)
 	return max(0, math.Round(1e3*(simulated+unexplained))/1e3), ok
-}
-
-// FitStart gives an evaluator's scenario the start, empty or warm, with which it matches its record better
-// under the policy that selectPolicy leaves first. It changes nothing without a record.
-func FitStart(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenario.Scenario) error) error {
-	// A tie goes to the start that needs more nodes.
-	best, err := bestFit(ctx, e, selectPolicy, []string{"workload.start", "warm"}, []string{"workload.start", "empty"})
-	if err != nil || best == nil {
-		return err
-	}
-	base, err := e.Base.With(best...)
-	if err != nil {
-		return err
-	}
-	e.Base = base
-	return nil
 }
 
 // WithoutNewPools returns the overrides that remove a scenario's rented pools if its record is that of a

@@ -31,9 +31,14 @@ func StateWaits(e *study.Evaluator, figures []string) error {
 	return err
 }
 
+var errOwnLimits = errors.New("--quotas: the scenario has its own limits: expected a change of those, as in --set 'queues[NAME].quota.gpu=24'")
+
 // StateQuotas gives an evaluator's scenario the quotas of --quotas: none, a list such as a=24,b=16, or the
 // name of a table. They replace those that a backtest has guessed.
 func StateQuotas(e *study.Evaluator, given string) error {
+	if e.Base.Manifests != "" {
+		return errOwnLimits
+	}
 	s, _, err := AsLogged(e)
 	if err != nil {
 		return err
@@ -47,7 +52,7 @@ func StateQuotas(e *study.Evaluator, given string) error {
 		}
 	}
 	if s.StatesLimits() {
-		return errors.New("--quotas: the scenario has its own limits: expected a change of those, as in --set 'queues[NAME].quota.gpu=24'")
+		return errOwnLimits
 	}
 	var p Proposal
 	p.grouping, p.groups = groupsOf(s)

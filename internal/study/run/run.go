@@ -11,13 +11,17 @@ import (
 
 // Complete returns the document of a scenario's outcomes with all its notes. It adds a poor match with the log
 // to the outcomes too, which store it.
-func Complete(s *scenario.Scenario, outcomes []study.Outcome) *report.Document {
+// whatIf is nil if the scenario is today's cluster.
+func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.WhatIf) *report.Document {
 	d := study.Compare(s, outcomes)
 	mismatch := record.Mismatch(s, d)
+	if whatIf != nil {
+		mismatch = record.ReferenceOf(s).Mismatch(nil) // other waits than the recorded ones are its point
+	}
 	for i := range outcomes {
 		outcomes[i].Doubts.Add(mismatch...)
 	}
-	Warn(d, mismatch)
+	Warn(d, notice.Join(mismatch, whatIf.Notes()))
 	return d
 }
 

@@ -31,7 +31,7 @@ func TestCompleteReportsAndStoresAPoorMatch(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		d := Complete(s, outcomes)
+		d := Complete(s, outcomes, nil)
 		found := notice.List(d.Findings).Only(notice.PoorMatch)
 		isReported := len(found) == 1 && slices.Contains(d.Warnings, found[0].String())
 		isStored := outcomes[0].Doubts.Has(notice.PoorMatch)

@@ -90,6 +90,9 @@ func shortValue(vs report.Values, metric string) string {
 
 // todaysSubject begins a sentence on today's nodes.
 func (q *Question) todaysSubject(nodes int) string {
+	if q.isWhatIf() {
+		return "With your changes, " + text.Count(nodes, "node")
+	}
 	if len(q.changes) > 0 {
 		return fmt.Sprintf("With the advice (%s), today's %s", strings.Join(q.changes, ", then "), text.Count(nodes, "node"))
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -23,7 +24,7 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 	mark := func(values []string, role ...string) { roles[label(values)] = append(roles[label(values)], role...) }
 	points := slices.Clone(f.Curve)
 	if t := f.Today; t != nil {
-		mark(t.point.Values, "today")
+		mark(t.point.Values, answer.BaseLabel(q.isWhatIf()))
 		points = append(points, *t.point)
 		slices.SortStableFunc(points, func(a, b Point) int { return a.Nodes() - b.Nodes() })
 	}
@@ -82,7 +83,7 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 			heading = "recorded before"
 		}
 		column(heading, func(p markedPoint) string {
-			if !slices.Contains(p.roles, "today") {
+			if !slices.Contains(p.roles, answer.BaseLabel(q.isWhatIf())) {
 				return ""
 			}
 			return shortValue(f.Today.Recorded, name)

@@ -25,18 +25,17 @@ const (
 	// OtherPeaks says that added demand is assumed to miss the peaks of the log.
 	OtherPeaks notice.Code = "other-peaks"
 
-	overriddenRecord notice.Code = "overridden-record"
-	partialGang      notice.Code = "partial-gang"
-	onlyOverloaded   notice.Code = "only-overloaded"
-	onlyUnfit        notice.Code = "only-unfit"
-	quotasMustGrow   notice.Code = "quotas-must-grow"
-	waitsForQuota    notice.Code = "waits-for-quota"
-	notMonotone      notice.Code = "not-monotone"
-	onePool          notice.Code = "one-pool"
-	failureModel     notice.Code = "failure-model"
-	projectEffect    notice.Code = "project"
-	addedJobsWait    notice.Code = "added-jobs-wait"
-	valuesTried      notice.Code = "values-tried"
+	partialGang    notice.Code = "partial-gang"
+	onlyOverloaded notice.Code = "only-overloaded"
+	onlyUnfit      notice.Code = "only-unfit"
+	quotasMustGrow notice.Code = "quotas-must-grow"
+	waitsForQuota  notice.Code = "waits-for-quota"
+	notMonotone    notice.Code = "not-monotone"
+	onePool        notice.Code = "one-pool"
+	failureModel   notice.Code = "failure-model"
+	projectEffect  notice.Code = "project"
+	addedJobsWait  notice.Code = "added-jobs-wait"
+	valuesTried    notice.Code = "values-tried"
 )
 
 func (q *Question) refusal() ([]string, notice.List) {
@@ -87,10 +86,6 @@ func (f *PolicyResult) recordNotes(q *Question) (notes notice.List) {
 	}
 	if f.Record == nil {
 		return notes
-	}
-	if q.Overridden && f.Corrected != nil && !f.Record.Backtested { // the correction cancels the effect of the changes
-		notes.Add(notice.Doubt(overriddenRecord, "The record is taken to be that of the scenario with your changes, so the corrected waits "+
-			"show no effect of them.").WithRemedy(". ", "For a what-if, first write the unchanged scenario with backtest --out"))
 	}
 	simulationMeets := f.Answer != nil || f.Mix != nil || f.buysOffer()
 	if f.unconfirmed && simulationMeets {

@@ -83,7 +83,6 @@ func policiesOf(results []PolicyResult) []string {
 
 // topics stand for the doubts of a search beside the names of policies.
 var topics = map[notice.Code]string{
-	overriddenRecord:        "the record is taken to include your changes",
 	notice.Deadlocks:        "gangs can deadlock",
 	partialGang:             "gangs can deadlock",
 	notice.UndoneWork:       "some jobs never finish",

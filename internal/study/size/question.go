@@ -51,8 +51,6 @@ type Question struct {
 
 	// AcceptLoad recommends a size also if the load can hardly be the cluster's.
 	AcceptLoad bool
-	// Overridden says that flags change the cluster or the rules of a scenario's file, which may be a what-if.
-	Overridden bool
 
 	// For a search for the fewest nodes: the share that is added to the answer, and the monthly growth
 	// of demand, or 0.
@@ -102,7 +100,7 @@ func (q *Question) readGiven() error {
 	}
 	q.todaysNodes, q.changes = s.Nodes(), s.Record.Changes
 	q.limits, q.limitNotes = record.LimitsOf(s)
-	q.difference = record.DifferenceOf(f)
+	q.difference = record.DifferenceIn(q.evaluator)
 	q.mayHaveRecord = record.Exists(s) || record.ChangedDemand(f) != nil && f.Workload.Trace != nil
 	q.hasLog = s.TraceFormat != ""
 	q.spreadsGrowth = q.hasLog && !f.Scale.SamePeaks && addsDemand(&f.Scale)
@@ -118,6 +116,8 @@ func (q *Question) readGiven() error {
 	q.rents = err == nil && q.catalogue.pools != nil
 	return err
 }
+
+func (q *Question) isWhatIf() bool { return q.evaluator != nil && q.evaluator.WhatIf != nil }
 
 func addsDemand(scale *file.Scale) bool {
 	most := scale.Demand

@@ -69,7 +69,7 @@ func (f *PolicyResult) headline(q *Question) []string {
 		purchase := f.purchaseSentences(q)
 		purchase = slices.Insert(purchase, min(1, len(purchase)), quote(notice.RisingLoad, notice.Unconfirmed)...) // right after the recommendation
 		list = slices.Concat(list, offers, []string{f.answerText(q)}, f.correctedSentences(q),
-			quote(overriddenRecord, notice.OtherStart, notice.Deadlocks, partialGang, notice.GroupsMiss,
+			quote(notice.OtherStart, notice.Deadlocks, partialGang, notice.GroupsMiss,
 				notice.Overloaded, onlyOverloaded, notice.LateWork, waitsForQuota), purchase)
 	}
 	list = append(list, quote(notice.IgnoredSettings, notice.MixedNodes)...)

@@ -148,6 +148,9 @@ func (f *PolicyResult) todaySentences(q *Question) []string {
 	if len(q.changes) > 0 {
 		subject = fmt.Sprintf("With the advised changes (%s), today's %s", strings.Join(q.changes, ", then "), text.Count(t.Nodes, "node"))
 	}
+	if q.isWhatIf() {
+		subject = "With your changes, " + text.Count(t.Nodes, "node")
+	}
 	simulated := fmt.Sprintf("%s %s the target in the simulation: %s.", subject, meetOrMiss(t.Nodes, t.Met), q.at(t.point))
 	if t.RecordedMet == nil {
 		return []string{simulated}

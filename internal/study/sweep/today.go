@@ -5,13 +5,20 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
 )
 
+// SetWhatIf says that the study's scenario is not today's cluster. today may be nil.
+func (p *Plan) SetWhatIf(whatIf *study.WhatIf, today *record.WhatIf) {
+	p.evaluator.WhatIf, p.whatIf = whatIf, today
+	p.today = p.findToday()
+}
+
 // findToday returns nil if the scenario does not resolve by itself, which a study may well complete.
 func (p *Plan) findToday() *Today {
-	s, _, err := p.evaluator.Resolve(nil)
+	s, _, err := p.evaluator.ResolveFrom(p.evaluator.Today(), nil)
 	if err != nil {
 		return nil
 	}

@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"errors"
+
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/format/staging"
+)
+
+func newInit() *cobra.Command {
+	var f inputFlags
+	var out string
+	cmd := &cobra.Command{
+		Use:   "init --trace FILE --nodes 32x8",
+		Short: "Write a commented scenario and a study for a job log",
+		Long: `Write scenario.yaml, which has the cluster that the other commands make of the same flags, and
+study.yaml, which varies its demand. Without --trace the workload is synthetic.`,
+		Example: "  gangplan init --trace jobs.csv --nodes 32x8\n  gangplan sweep -f study.yaml --out results",
+		Args:    f.arguments,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if f.trace == "-" {
+				return errors.New("init: --trace -: expected a file, which the scenario can name")
+			}
+			if err := f.checkLasting(cmd); err != nil {
+				return err
+			}
+			in, err := f.load(cmd, loadOptions{dir: out, noWhatIfs: true, plansAhead: true, stores: storesNone})
+			if err != nil {
+				return err
+			}
+			s := in.generated
+			if err := s.Replace(in.Base, &in.Traces); err != nil {
+				return err
+			}
+			files, err := s.Save(staging.Init)
+			if err != nil {
+				return err
+			}
+			return startAnswer(s, files, nil).Write(cmd.OutOrStdout(), "table")
+		},
+	}
+	f.add(cmd.Flags())
+	f.fairness.addPacking(cmd.Flags())
+	cmd.Flags().Lookup("trace").Usage = logUsage
+	cmd.Flags().StringVar(&out, "out", ".", "folder to write into")
+	return cmd
+}

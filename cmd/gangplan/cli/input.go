@@ -1,0 +1,169 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/importer/input"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/study/launch"
+)
+
+// inputFlags name the input of a command, describe today's cluster, and ask what-ifs.
+type inputFlags struct {
+	file, dump   string
+	trace, nodes string
+	moreLogs     []string // further files or folders of the log
+	read         readFlags
+	set          []string
+
+	quotas, price string
+	recorded      []string
+	fairness      fairnessFlags
+	acceptLoad    bool
+
+	draft    *staging.Draft     // nil unless the command makes its own input for --out
+	imported *kubernetes.Import // nil unless the input is a dump of Kubernetes
+}
+
+// addLogFlags adds the flags for a log and its nodes.
+func (f *inputFlags) addLogFlags(flags *pflag.FlagSet) {
+	flags.Var(&logFlag{start: f}, "trace", logUsage+"; - reads standard input")
+	flags.StringVar(&f.nodes, "nodes", "", "the cluster: 32x8 is 32 nodes of 8 GPUs, 4x8x8 the same in 4 racks; or a file of nodes")
+	flags.StringArrayVar(&f.set, "set", nil, "override a field of the scenario, as path=value; may be repeated")
+	f.read.add(flags)
+}
+
+// add adds the flags for today's cluster, but for those of fairnessFlags, which stored runs and studies take too.
+func (f *inputFlags) add(flags *pflag.FlagSet) {
+	f.addLogFlags(flags)
+	flags.StringVar(&f.quotas, "quotas", "", "GPUs of the log's queues, as vision=24,speech=16; or a table with the columns queue and gpus; or none")
+	flags.StringSliceVar(&f.recorded, "recorded", nil, "real waits for a log without any, as mean=31m or wait.p95_seconds=4h")
+	f.addPrice(flags)
+}
+
+func (f *inputFlags) addPrice(flags *pflag.FlagSet) {
+	flags.StringVar(&f.price, "price", "", "price of one GPU for one hour, such as 2.50 or '2.50 USD'")
+}
+
+func (f *inputFlags) addAcceptLoad(flags *pflag.FlagSet) {
+	flags.BoolVar(&f.acceptLoad, "accept-load", false, "answer also for a log without GPUs, with a tiny load, of one user, or of a larger cluster")
+}
+
+// isInputFlag reports whether inputFlags.add adds a flag.
+func isInputFlag(name string) bool {
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	new(inputFlags).add(flags)
+	return flags.Lookup(name) != nil
+}
+
+func (f *inputFlags) isLogAlone() bool { return f.file == "" && f.dump == "" }
+
+// arguments takes arguments in place of -f or --trace, by what each path holds.
+func (f *inputFlags) arguments(cmd *cobra.Command, args []string) error {
+	if f.file != "" && f.file != "-" {
+		_, f.file = input.KindOf(f.file)
+	}
+	for _, given := range args {
+		if _, err := os.Stat(given); err != nil && given != "-" {
+			return fmt.Errorf("%s: unexpected %q: expected a job log or a scenario, and there is no such file", commandName(cmd), given)
+		}
+		kind, path := input.KindOf(given)
+		// A scenario with a mistake must get the errors of a scenario. Manifests of jobs need a cluster.
+		hasCluster := f.nodes != "" || cmd.Flags().Changed("file")
+		takesOnlyLogs := cmd.Flags().Lookup("file") == nil
+		switch {
+		case takesOnlyLogs, kind == input.Log, kind == input.YAML && hasCluster:
+			f.addLog(given)
+		case !f.isLogAlone():
+			return fmt.Errorf("%s: unexpected %q: -f gives %s already", commandName(cmd), given, cmp.Or(f.file, f.dump))
+		case kind == input.Dump:
+			f.dump = path
+		default:
+			f.file = path
+		}
+	}
+	return nil
+}
+
+// changes returns the flags as overrides of a scenario in the folder dir.
+func (f *inputFlags) changes(dir string) (*quickstart.Changes, error) {
+	const trace = "workload.trace."
+	c := &quickstart.Changes{AreWhatIfs: true}
+	if f.trace != "" {
+		logs, err := f.logs()
+		if err != nil {
+			return nil, err
+		}
+		c.SetTrace(logs, dir)
+	}
+	if f.nodes != "" {
+		c.SetNodes(f.nodes, dir)
+	}
+	for _, t := range f.read.textFlags() {
+		if *t.to != "" {
+			c.Set("--"+t.name, trace+t.field, strconv.Quote(*t.to))
+		}
+	}
+	if f.read.trace.GPUJobsOnly {
+		c.Set("--gpu-jobs-only", trace+"gpuJobsOnly", "true")
+	}
+	if f.read.trace.SkipBadRows {
+		c.Set("--skip-bad-rows", trace+"skipBadRows", "true")
+	}
+	if f.read.trace.ArrivalsOnly {
+		c.Set("--arrivals-only", trace+"arrivalsOnly", "true")
+	}
+	columns, err := f.read.parseColumns()
+	for _, field := range slices.Sorted(maps.Keys(columns)) {
+		c.Set("--columns", trace+"columns."+field, strconv.Quote(columns[field]))
+	}
+	for _, s := range f.set {
+		path, value, ok := strings.Cut(s, "=")
+		if !ok {
+			return nil, fmt.Errorf("--set %q: expected path=value, such as scale.load=1.5", s)
+		}
+		c.Set("--set", path, value)
+	}
+	return c, err
+}
+
+// checkLasting refuses an input that a written scenario could not name, such as <(zcat jobs.csv.gz).
+func (f *inputFlags) checkLasting(cmd *cobra.Command) error {
+	type given struct{ flag, path string }
+	more := lists.Map(f.moreLogs, func(path string) given { return given{"trace", path} })
+	for _, in := range append(more, given{"trace", f.trace}, given{"nodes", f.nodes}) {
+		info, err := os.Stat(in.path)
+		isPipe := err == nil && !info.Mode().IsRegular() && !info.IsDir()
+		isDescriptor := in.path == "/dev/stdin" || filepath.Dir(in.path) == "/dev/fd"
+		if isPipe || isDescriptor {
+			return fmt.Errorf("%s: --%s %s: expected a file, which the scenario can name", commandName(cmd), in.flag, in.path)
+		}
+	}
+	return nil
+}
+
+// checkNotALog explains a job log that was given as -f.
+func checkNotALog(cmd *cobra.Command, name string) error {
+	if !isTableOfJobs(name) {
+		return nil
+	}
+	command := commandName(cmd)
+	if cmd.Flags().Lookup("trace") == nil {
+		command = "init"
+	}
+	return fmt.Errorf("%s: -f %s: expected a scenario; for a job log, run `gangplan %s --trace %s --nodes 32x8` with your nodes",
+		commandName(cmd), name, command, launch.ShellLine([]string{name}))
+}

@@ -1,0 +1,51 @@
+package cli
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/importer/input"
+)
+
+// inputFolder, within that of --out, has the inputs that a command makes itself, such as the import of a dump.
+const inputFolder = "input"
+
+// withDump runs a command, after importing its input if that is a dump. out is as in withInput.
+func (f *inputFlags) withDump(cmd *cobra.Command, out string, run func(*cobra.Command) error) error {
+	if f.dump == "" {
+		return run(cmd)
+	}
+	return f.withInput(out, f.importDump, func() error { return run(cmd) })
+}
+
+func (f *inputFlags) importDump(dir string) (err error) {
+	f.file = filepath.Join(dir, input.ScenarioFile)
+	f.imported, err = input.ImportDump(f.dump, dir)
+	return err
+}
+
+// withInput runs a command on an input that prepare writes into a folder. The scenarios that the command writes
+// into out name its files, so the folder lies there, as a draft until they are saved. If out is "", it is temporary.
+func (f *inputFlags) withInput(out string, prepare func(dir string) error, run func() error) (err error) {
+	if out == "" {
+		dir, err := os.MkdirTemp("", "gangplan-input-")
+		if err != nil {
+			return err
+		}
+		defer os.RemoveAll(dir)
+		if err := prepare(dir); err != nil {
+			return err
+		}
+		return run()
+	}
+	f.draft, err = staging.NewDraft(out, inputFolder, prepare)
+	if err != nil {
+		return err
+	}
+	err = f.draft.Named(run())
+	return errors.Join(err, f.draft.Discard())
+}

@@ -1,0 +1,230 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/importer/input"
+	"github.com/gangplan/gangplan/internal/importer/manifests"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/backtest"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/policies"
+)
+
+// loadOptions are the intended differences between the commands.
+type loadOptions struct {
+	dir string // at which the paths of a log's scenario start; default the working directory
+
+	readsOnce  bool // the log may be standard input
+	noWhatIfs  bool // all flags describe today's cluster
+	keepsStart bool // no log gets a warm start
+	// plansAhead settles the start of a log under six days too. A comparison replays such a log as it is.
+	plansAhead bool
+	// decides keeps guessed training models from deciding a purchase or a change, unless asksAboutNetwork.
+	decides, asksAboutNetwork bool
+	growsQuotas               bool // those of --quotas follow the nodes
+
+	stores storedAssumptions
+}
+
+// storedAssumptions says which assumptions of a log's scenario are written into its file. They enter the keys of
+// a sweep's cells, so each command keeps its own.
+type storedAssumptions int
+
+const (
+	storesAll storedAssumptions = iota
+	storesGuesses
+	storesNone // loaded.scenario lists them
+)
+
+var forDecisions = loadOptions{plansAhead: true, decides: true}
+
+// loaded is a command's input. Its evaluator's base has the what-ifs.
+type loaded struct {
+	*study.Evaluator
+	generated *quickstart.Start // nil unless the input is a log alone
+}
+
+// load is the one path from flags to a scenario. A dump must have been imported.
+func (f *inputFlags) load(cmd *cobra.Command, o loadOptions) (*loaded, error) {
+	e := &study.Evaluator{Dir: cmp.Or(o.dir, ".")}
+	if !f.isLogAlone() {
+		e.Dir = filepath.Dir(f.file)
+	}
+
+	// 1. Read the scenario, or generate that of the log.
+	in, err := f.open(cmd, e, o)
+	if err != nil {
+		return nil, err
+	}
+
+	// 2. Add what the site knows beside its log, and give a log alone its start.
+	if err := f.describeSite(cmd, e, o); err != nil {
+		return nil, err
+	}
+	log := in.Generated
+	if log != nil && !o.keepsStart && (o.plansAhead || backtest.CoversSixDays(log.Scenario)) {
+		if err := backtest.SettleStart(cmd.Context(), e, log.Scenario); err != nil {
+			return nil, err
+		}
+	}
+
+	// 3. Keep that as today, and apply the what-ifs to a copy.
+	site := e.Base
+	e.Base, err = in.Changed(site)
+	if err != nil {
+		return nil, err
+	}
+	if changes := in.WhatIfs(); len(changes) > 0 {
+		// A site that is invalid without the changes is completed by them, and so they are no what-if.
+		if today, invalid := in.Today(site); invalid == nil {
+			e.SetToday(today, changes)
+		}
+	}
+	return &loaded{e, log}, nil
+}
+
+// open gives an evaluator the site that the scenario or the log describes.
+func (f *inputFlags) open(cmd *cobra.Command, e *study.Evaluator, o loadOptions) (in *input.Input, err error) {
+	r := input.Request{Dir: e.Dir, Traces: &e.Traces, StatesQuotas: f.quotas != "", NoWhatIfs: o.noWhatIfs}
+	switch takesScenarios := cmd.Flags().Lookup("file") != nil; {
+	case f.trace == "-" && !o.readsOnce:
+		err = fmt.Errorf("%s: --trace -: expected a file, since the log is read more than once", commandName(cmd))
+	case !f.isLogAlone():
+		r.Scenario, err = parseScenario(cmd, f.file)
+	case f.trace == "" && takesScenarios:
+		err = fmt.Errorf("%s: expected -f scenario.yaml, or --trace FILE with --nodes", commandName(cmd))
+	case f.nodes == "":
+		err = f.lacksNodes(cmd)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if o.readsOnce {
+		e.Traces.Stdin = cmd.InOrStdin()
+	}
+	r.Changes, err = f.changes(e.Dir)
+	if err != nil {
+		return nil, err
+	}
+	// A comparison keeps the work of a log's jobs when --set changes a setting, as the cells of a sweep do.
+	r.Changes.AreWhatIfs = !f.isLogAlone() || !o.decides && !o.noWhatIfs
+	in, err = input.Load(r)
+	if err != nil {
+		logs, _ := f.logs() // changes has checked them
+		return nil, f.read.withHint(cmd, logs, f.nodes, err)
+	}
+	if f.file == "-" && readsStdin(in.Site) {
+		return nil, errors.New("standard input can hold the scenario or the trace, not both")
+	}
+
+	e.Base = in.Site
+	if in.Generated == nil || o.stores == storesNone {
+		return in, nil
+	}
+	if o.stores == storesAll {
+		in.Generated.Keep(in.Generated.Simplifications().Strings()...)
+	}
+	e.Base, err = in.Generated.File()
+	return in, err
+}
+
+func readsStdin(f *file.File) bool { return f.Workload.Trace != nil && f.Workload.Trace.File == "-" }
+
+func (f *inputFlags) describeSite(cmd *cobra.Command, e *study.Evaluator, o loadOptions) (err error) {
+	e.Base, err = f.fairness.override(e.Base)
+	if err == nil && o.decides {
+		e.Base, err = withKnownModels(cmd, e.Base, o.asksAboutNetwork)
+	}
+	if err == nil && f.quotas != "" {
+		err = record.StateQuotas(e, f.quotas)
+	}
+	statesQuotas := f.quotas != "" && f.quotas != "none"
+	if err == nil && statesQuotas && o.growsQuotas && e.Base.Scale.Quotas == "" {
+		e.Base, err = record.With(e.Base, "scale.quotas", "proportional")
+	}
+	if err == nil && f.recorded != nil {
+		err = record.StateWaits(e, f.recorded)
+	}
+	if err == nil && f.price != "" {
+		e.Base, err = input.WithPrice(e.Base, f.price)
+	}
+	return err
+}
+
+// withKnownModels removes guessed training models, unless the question is about them. The run times of jobs with
+// stated models are those under the policy that the user has named as today's.
+func withKnownModels(cmd *cobra.Command, base *file.File, asksAboutNetwork bool) (_ *file.File, err error) {
+	logged, policy := base.Workload.Logged, cmd.Flag("policy")
+	if logged != nil && logged.Policy == nil && policy != nil {
+		name := file.PolicyName(strings.Trim(policy.Value.String(), "[]")) // size takes a list
+		if _, isOnePolicy := policies.Lookup(name); isOnePolicy {
+			base, err = record.With(base, "workload.logged.policy", name)
+		}
+	}
+	switch {
+	case err != nil:
+		return nil, err
+	case asksAboutNetwork && base.Workload.GuessesModels():
+		return record.With(base, "assumed", file.Block(append(slices.Clone(base.Assumed), notice.GuessedModelsText)))
+	}
+	return quickstart.WithoutGuessedModels(base)
+}
+
+// scenario resolves the input of a command with storesNone.
+func (l *loaded) scenario() (*scenario.Scenario, error) {
+	if l.generated == nil {
+		return scenario.ResolveSharing(l.Base, l.Dir, &l.Traces)
+	}
+	err := l.generated.Replace(l.Base, &l.Traces)
+	return l.generated.Scenario, err
+}
+
+// whatIf runs today's cluster if the input is a what-if. policies are those of --policy, of which a single one
+// names today's scheduler.
+func (l *loaded) whatIf(cmd *cobra.Command, policies ...string) (*record.WhatIf, error) {
+	return record.WhatIfOf(cmd.Context(), l.Evaluator, func(s *scenario.Scenario) error {
+		if len(policies) == 1 && policies[0] != "" && policies[0] != "all" {
+			return s.Select(policies)
+		}
+		return record.SelectToday(s, "", l.generated != nil)
+	})
+}
+
+// parseScenario reads a file, or standard input for -.
+func parseScenario(cmd *cobra.Command, name string) (*file.File, error) {
+	if name == "" {
+		return nil, fmt.Errorf("%s: expected the name of a scenario file", commandName(cmd))
+	}
+	if err := checkNotALog(cmd, name); err != nil {
+		return nil, err
+	}
+	if name != "-" {
+		return file.Load(name)
+	}
+	data, err := file.ReadText(cmd.InOrStdin())
+	if err != nil {
+		return nil, fmt.Errorf("standard input: %w", err)
+	}
+	return file.Parse("-", data)
+}
+
+// readScenario is parseScenario with the manifests expanded, for a command without inputFlags.
+func readScenario(cmd *cobra.Command, name string) (*file.File, error) {
+	f, err := parseScenario(cmd, name)
+	if err != nil {
+		return nil, err
+	}
+	return manifests.Expand(f, filepath.Dir(name))
+}

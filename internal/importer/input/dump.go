@@ -1,0 +1,67 @@
+package input
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/importer/slurm"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
+)
+
+// ImportDump writes the scenario of a dump into a folder, as cluster import does without further flags. The import
+// is nil unless the cluster runs Kubernetes.
+func ImportDump(dump, dir string) (*kubernetes.Import, error) {
+	site, _, err := ImportSlurm(dump, dir, "", 0)
+	if err != nil {
+		return nil, err
+	}
+	if site != nil {
+		_, err = site.Save(staging.Import)
+		return nil, err
+	}
+	imported, err := ImportKubernetes([]string{dump}, "", "")
+	if err != nil {
+		return nil, err
+	}
+	_, err = imported.Save(dir)
+	return imported, err
+}
+
+// ImportSlurm returns nil if path has no files of Slurm.
+func ImportSlurm(path, dir, levels string, gpus int, morePaths ...string) (*quickstart.Start, []string, error) {
+	files, err := slurm.Read(path)
+	if files == nil {
+		return nil, nil, err
+	}
+	if len(morePaths) > 0 {
+		return nil, nil, errors.New("only dumps of Kubernetes add up: put the files of a Slurm cluster into one folder")
+	}
+	if levels != "" {
+		return nil, nil, errors.New("--levels names labels of Kubernetes: Slurm's levels come from topology.conf")
+	}
+	s, err := files.Start(dir, gpus)
+	return s, files.Notes.Strings(), err
+}
+
+// ImportKubernetes reads dumps of one cluster. levels and kueue are as in the flags of cluster import.
+func ImportKubernetes(paths []string, levels, kueue string) (*kubernetes.Import, error) {
+	dump, err := kubernetes.Read(paths...)
+	if err != nil {
+		return nil, err
+	}
+	if _, _, ok := kueueversion.Nearest(kueue); ok {
+		dump.KueueVersion = kueue
+	} else if kueue != "" {
+		return nil, fmt.Errorf("--kueue: %q: expected a version such as 0.19 or v0.20.1", kueue)
+	}
+	var given []kubernetes.LevelLabel
+	if levels != "" {
+		if given, err = kubernetes.ParseLevels(levels); err != nil {
+			return nil, err
+		}
+	}
+	return kubernetes.New(dump, "imported", given...)
+}

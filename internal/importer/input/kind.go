@@ -1,0 +1,134 @@
+package input
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/importer/slurm"
+	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// Kind is what a path holds.
+type Kind int
+
+// The kinds of input.
+const (
+	Log      Kind = iota // a file of a job log, or a folder of such files
+	Scenario             // a scenario file
+	YAML                 // manifests of jobs, or a scenario with a mistake
+	Dump                 // a folder with the objects of Kubernetes or the files of Slurm
+	Runs                 // stored runs
+)
+
+// ScenarioFile is the name of the scenario in a folder of results.
+const ScenarioFile = "scenario.yaml"
+
+// KindOf tells what a path holds. For the folder of an import, a sweep, a plan or one of its steps, it returns the
+// path of the scenario in it, and otherwise the path itself.
+func KindOf(path string) (Kind, string) {
+	if !IsFolder(path) {
+		return kindOfFile(path), path
+	}
+	if _, err := rundir.Find(path); err == nil {
+		return Runs, path
+	}
+	for _, written := range []string{filepath.Join(path, ScenarioFile), filepath.Join(path, "today", ScenarioFile)} {
+		if _, err := os.Stat(written); err == nil {
+			return Scenario, written
+		}
+	}
+	if entries, _ := os.ReadDir(path); len(entries) == 0 || isFolderOfLogs(path) {
+		return Log, path
+	}
+	return Dump, path
+}
+
+func kindOfFile(path string) Kind {
+	info, err := os.Stat(path)
+	canBeReadTwice := err == nil && info.Mode().IsRegular()
+	switch {
+	case canBeReadTwice && file.IsScenario(path):
+		return Scenario
+	case isYAML(path):
+		return YAML
+	}
+	return Log
+}
+
+// LogFiles replaces each folder among some paths by its tables, but for those that other flags name. The result is
+// sorted, so that no output depends on the order of the arguments.
+func LogFiles(paths []string, others ...string) (files []string, err error) {
+	if len(paths) > 1 && slices.Contains(paths, "-") {
+		return nil, errors.New("standard input is a whole log: expected either - or files")
+	}
+	for _, path := range paths {
+		found := []string{path}
+		if IsFolder(path) {
+			found = lists.Filter(tablesIn(path), func(table string) bool { return !IsAmong(table, others) })
+		}
+		if found == nil {
+			return nil, fmt.Errorf("%s: the folder has no job log: expected files such as jobs.csv in it", path)
+		}
+		files = append(files, lists.Filter(found, func(name string) bool { return !IsAmong(name, files) })...)
+	}
+	slices.Sort(files)
+	return files, nil
+}
+
+// IsAmong reports whether a path names the same file as one of some others.
+func IsAmong(path string, others []string) bool {
+	info, err := os.Stat(path)
+	return err == nil && slices.ContainsFunc(others, func(other string) bool {
+		otherInfo, err := os.Stat(other)
+		return err == nil && os.SameFile(info, otherInfo)
+	})
+}
+
+// notALog matches the files that lie beside the exports in a folder.
+var notALog = regexp.MustCompile(`(?i)^([._~]|readme|licen[sc]e)|\.(md|html?|pdf|png|svg|py|sh|sql|ipynb|ya?ml)$`)
+
+// tablesIn returns the files of a folder that may be parts of a log. It keeps any of an unknown kind, because an
+// error for it is better than a log that silently lacks it.
+func tablesIn(dir string) (paths []string) {
+	entries, _ := os.ReadDir(dir) // the caller reports a folder without files
+	for _, e := range entries {
+		if path := filepath.Join(dir, e.Name()); !IsFolder(path) && !notALog.MatchString(e.Name()) {
+			paths = append(paths, path)
+		}
+	}
+	return paths
+}
+
+// isFolderOfLogs tells a folder of exports from a dump, and from the folder of an import.
+func isFolderOfLogs(dir string) bool {
+	entries, _ := os.ReadDir(dir)
+	hasObjects := slices.ContainsFunc(entries, func(e os.DirEntry) bool {
+		isObject := isYAML(e.Name())
+		_ = tableread.WithFile(filepath.Join(dir, e.Name()), func(text *tableread.Source) error { // an unreadable file has none
+			isObject = isObject || bytes.Contains(text.Head(), []byte(`"apiVersion"`))
+			return nil
+		})
+		return isObject
+	})
+	if hasObjects || tablesIn(dir) == nil {
+		return false
+	}
+	site, err := slurm.Read(dir)
+	return site == nil && err == nil
+}
+
+// IsFolder reports whether a path names a folder.
+func IsFolder(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.IsDir()
+}
+
+func isYAML(path string) bool { return slices.Contains([]string{".yaml", ".yml"}, filepath.Ext(path)) }

@@ -1,0 +1,116 @@
+package input
+
+import (
+	"github.com/gangplan/gangplan/internal/importer/manifests"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
+)
+
+// Request is a command's input.
+type Request struct {
+	Scenario *file.File          // nil for a log alone
+	Changes  *quickstart.Changes // the flags
+	Dir      string              // the folder at which the scenario's relative paths start
+	Traces   *workload.Traces    // keeps the log that Load reads; may be nil
+
+	StatesQuotas bool // the caller adds queues to the site, so a change of them is a what-if
+	NoWhatIfs    bool // all changes describe today's cluster
+}
+
+// Input is a site, and the changes that are still to be made to it.
+type Input struct {
+	// Site has no what-if but added jobs, which the nodes and queues of a log must suit. Its manifests are not expanded.
+	Site      *file.File
+	Generated *quickstart.Start // nil unless the input is a log alone
+
+	dir         string
+	ofManifests *quickstart.Changes // describe the site in fields that its manifests give
+	whatIfs     *quickstart.Changes
+	addedJobs   *quickstart.Changes
+}
+
+// Load applies what describes the site to its scenario, or generates one for its log. The caller may add to
+// Input.Site, and then calls Today and Changed.
+func Load(r Request) (in *Input, err error) {
+	in = &Input{dir: r.Dir}
+	var site *quickstart.Changes
+	in.whatIfs, site = r.Changes.Split(r.isWhatIf)
+	in.addedJobs, _ = site.Split(r.addsJobs)
+	in.ofManifests, site = site.Split(givenByManifestsOf(r.Scenario))
+	in.whatIfs.AreWhatIfs = true
+	if r.Scenario != nil {
+		in.Site, err = site.Apply(r.Scenario)
+		return in, err
+	}
+	in.Generated, err = quickstart.New(site, r.Dir, r.Traces)
+	if err != nil {
+		return nil, err
+	}
+	in.Site = in.Generated.Parsed()
+	return in, nil
+}
+
+// isWhatIf reports whether today's cluster lacks a change. A scenario describes its cluster, so any change of that
+// is a what-if. A log alone has only flags to describe its cluster with.
+func (r *Request) isWhatIf(o file.Override) bool {
+	switch field := o.Field(); {
+	case r.NoWhatIfs || r.addsJobs(o):
+		return false
+	case o.Scales():
+		return true
+	case r.Scenario == nil:
+		return r.StatesQuotas && (field == "queues" || field == "cohorts")
+	case o.Value.Origin == "--trace", o.Value.Origin == "--nodes" && r.Changes.SetsLog():
+		return false
+	}
+	return r.Scenario.ChangesCluster(o)
+}
+
+// addsJobs reports whether a change gives a log its first further jobs.
+func (r *Request) addsJobs(o file.Override) bool {
+	w := file.Or(r.Scenario, file.File{}).Workload
+	hasOnlyLog := r.Changes.SetsLog() || w.Trace != nil && w.Jobs == nil && w.Synthetic == nil
+	setsJobs := o.Field() == "workload.jobs" || o.Field() == "workload.synthetic"
+	return hasOnlyLog && setsJobs && o.Value.Origin != "--trace" && !r.NoWhatIfs
+}
+
+func givenByManifestsOf(f *file.File) func(file.Override) bool {
+	return func(o file.Override) bool {
+		return f != nil && f.Manifests != "" && (manifests.GivesField(o.Field()) || o.Field() == file.PolicyPath)
+	}
+}
+
+// WhatIfs returns the what-ifs as an answer names them.
+func (in *Input) WhatIfs() []string { return append(in.addedJobs.Words(), in.whatIfs.Words()...) }
+
+// Changed returns a site with the what-ifs, and with its manifests expanded.
+func (in *Input) Changed(site *file.File) (*file.File, error) { return in.expand(site, in.whatIfs) }
+
+// Today returns a site without any what-if, and with its manifests expanded.
+func (in *Input) Today(site *file.File) (*file.File, error) {
+	var removal quickstart.Changes
+	if len(in.addedJobs.Words()) > 0 {
+		removal.Set("--set", "workload.jobs", "null")
+		removal.Set("--set", "workload.synthetic", "null")
+	}
+	return in.expand(site, &removal)
+}
+
+// expand expands the manifests as late as it can, because they label the nodes and route the jobs.
+func (in *Input) expand(site *file.File, changes *quickstart.Changes) (*file.File, error) {
+	after, before := changes.Split(givenByManifestsOf(site))
+	f, err := before.Apply(site)
+	if err != nil {
+		return nil, err
+	}
+	f, err = manifests.Expand(f, in.dir)
+	if err != nil {
+		return nil, err
+	}
+	f, err = in.ofManifests.Apply(f)
+	if err != nil {
+		return nil, err
+	}
+	return after.Apply(f)
+}

@@ -1,0 +1,56 @@
+package backtest
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+func TestJobsContendOnlyIfTheyOverlap(t *testing.T) {
+	for submit, want := range map[string]bool{"59m": true, "1h": false} {
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}},
+  workload: {jobs: [{id: a, gpus: 8, duration: 1h}, {id: b, gpus: 1, duration: 1h, submit: `+submit+`}]}}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := scenario.Resolve(f, ".")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if hasContention(s) != want {
+			t.Errorf("the second job at %s: want %v", submit, want)
+		}
+	}
+}
+
+// A job of an hour arrives each day. The last job outlasts the log, so after a warm start the first ones wait for it.
+func TestARecordChoosesTheStart(t *testing.T) {
+	for _, c := range []struct{ column, want string }{{"recorded_wait_seconds", "empty"}, {"unread", "warm"}} {
+		dir := t.TempDir()
+		log := "id,submit_hours,duration_hours,gpus," + c.column + "\n"
+		for day := range 30 {
+			log += fmt.Sprintf("d%d,%d,1,8,0\n", day, 24*day)
+		}
+		if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log+"long,696.5,200,8,1800\n"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario,
+  cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {trace: log.csv}}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		e := &study.Evaluator{Base: f, Dir: dir}
+		s, _, err := e.Resolve(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := SettleStart(t.Context(), e, s); err != nil || e.Base.Workload.Start != c.want {
+			t.Errorf("with the column %s: start %q, error %v, want %s", c.column, e.Base.Workload.Start, err, c.want)
+		}
+	}
+}

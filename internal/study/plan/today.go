@@ -1,0 +1,124 @@
+package plan
+
+import (
+	"context"
+	"errors"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/backtest"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// WhatIf is today's cluster in the plan of a changed one. The plan's sizes and curves are those of the changed one.
+type WhatIf struct {
+	Changes []string `json:"changes"`
+	Today   Point    `json:"today"`
+	Met     bool     `json:"met"` // with the changes, and no further nodes
+}
+
+// settleToday makes the scenario that the plan searches its base. Only today's cluster is compared with the record,
+// or the gain of a what-if would count as an error of the simulation.
+func (s *steps) settleToday(ctx context.Context) error {
+	e := s.Evaluator
+	given, err := s.withPolicy(e.Base)
+	if err != nil {
+		return err
+	}
+	today := given
+	if e.WhatIf != nil {
+		today, err = s.withPolicy(e.Today())
+		if err != nil {
+			return err
+		}
+	}
+	s.notes = given.Warnings.Only(notice.UsualPolicy)
+	s.poolsHaveQuota = size.PoolsHaveOwnQuota(given)
+
+	needsBacktest := record.CanBacktest(today) && today.Record.Match == nil
+	isInDoubt := record.Doubts(today) != nil && !s.AcceptLoad
+	if needsBacktest && !isInDoubt {
+		if err := s.runBacktest(ctx); err != nil {
+			return err
+		}
+	}
+	s.base, err = s.settled(given)
+	if err != nil || e.WhatIf == nil {
+		return err
+	}
+	e.WhatIf.Today, err = s.settled(today)
+	if err != nil || isInDoubt {
+		return err
+	}
+	return s.runUnchanged(ctx)
+}
+
+func (s *steps) withPolicy(f *file.File) (*scenario.Scenario, error) {
+	resolved, _, err := s.Evaluator.ResolveFrom(f, nil)
+	if err != nil {
+		return nil, err
+	}
+	return resolved, s.Policy(resolved)
+}
+
+// runBacktest tests the recorded cluster, which may have lacked the rented pools.
+func (s *steps) runBacktest(ctx context.Context) error {
+	withoutPools, err := record.WithoutNewPools(ctx, s.Evaluator, s.Policy)
+	if err != nil {
+		return err
+	}
+	s.backtest, err = backtest.Run(ctx, s.Evaluator, s.Policy, withoutPools...)
+	s.tooShort = errors.Is(err, backtest.ErrTooShort)
+	if s.tooShort {
+		return nil
+	}
+	return err
+}
+
+// settled returns the file of a scenario with one policy, the result of the backtest, and quotas that follow the cluster.
+func (s *steps) settled(given *scenario.Scenario) (f *file.File, err error) {
+	f = given.Parsed()
+	if s.backtest != nil {
+		f, err = s.backtest.AddTo(f)
+		if err != nil {
+			return nil, err
+		}
+	}
+	pairs := []string{"policies", file.Block([]file.Policy{given.Policies[0].Entry()})}
+	if size.QuotasShouldFollow(given) {
+		pairs = append(pairs, "scale.quotas", "proportional")
+	}
+	return record.With(f, pairs...)
+}
+
+// runUnchanged judges today's cluster as a plan without the what-if would.
+func (s *steps) runUnchanged(ctx context.Context) (err error) {
+	u := &steps{Question: s.Question, targets: s.targets}
+	u.today, u.file, err = s.Evaluator.ResolveFrom(s.Evaluator.Today(), nil)
+	if err != nil {
+		return err
+	}
+	u.asIs, err = u.size(ctx, u.file, settling, true)
+	s.unchanged = u
+	return err
+}
+
+// describeWhatIf gives Today the figures of the unchanged cluster.
+func (s *steps) describeWhatIf(p *Plan) {
+	unchanged := &Plan{Metric: p.Metric}
+	s.unchanged.describeToday(unchanged)
+	p.Today = unchanged.Today
+	today := file.Or(unchanged.AsIs.At(s.unchanged.today.Nodes()), unchanged.AsIs.Curve[0])
+	p.WhatIf = &WhatIf{Changes: s.Evaluator.WhatIf.Changes, Today: today, Met: s.asIs.Suffices}
+}
+
+// BaseLabel is what tables and charts call the cluster that the plan begins with.
+func (p *Plan) BaseLabel() string {
+	if p.ShowsRecord() {
+		return "today, as recorded"
+	}
+	return answer.BaseLabel(p.WhatIf != nil)
+}

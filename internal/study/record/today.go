@@ -1,0 +1,98 @@
+package record
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// PolicyOfLog is the scheduler that a log alone is taken to come from. It starts jobs whole and obeys quotas.
+const PolicyOfLog = "backfill"
+
+// SelectToday leaves a scenario the one policy that its cluster runs: the named one or, if that is "", the
+// scenario's usual one or PolicyOfLog. It fails unless the name stands for one policy.
+func SelectToday(s *scenario.Scenario, named string, isLogAlone bool) error {
+	isGuess := named == "" && len(s.Policies) > 1
+	label := cmp.Or(named, s.UsualPolicy())
+	if isGuess && isLogAlone {
+		label = PolicyOfLog
+	}
+	if err := s.Select([]string{label}); err != nil {
+		return err
+	}
+	if len(s.Policies) > 1 {
+		return fmt.Errorf("--policy %s selects %d policies: expected the one that the cluster runs", label, len(s.Policies))
+	}
+	if isGuess {
+		s.Warnings.Add(notice.Warning(notice.UsualPolicy, "the cluster is taken to run %s: if it runs another scheduler, name that with --policy", label))
+	}
+	return nil
+}
+
+// WhatIf is today's cluster beside an answer for a changed one.
+type WhatIf struct {
+	changes []string // that today's cluster lacks
+	nodes   int
+	policy  string
+	// The p95 waits in seconds. The simulated one is nil if some jobs never start.
+	simulated, recorded *float64
+}
+
+// WhatIfOf runs today's cluster under the policy that selectPolicy leaves first. It returns nil unless the
+// evaluator's base is a what-if of a log.
+func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenario.Scenario) error) (*WhatIf, error) {
+	if e.WhatIf == nil || e.Today().Workload.Trace == nil {
+		return nil, nil
+	}
+	s, _, err := e.ResolveFrom(e.Today(), nil)
+	if err != nil {
+		return nil, err
+	}
+	if err := selectPolicy(s); err != nil {
+		return nil, err
+	}
+	outcome, err := replay(ctx, s, s.Config.Feedback, s.Replays)
+	if err != nil {
+		return nil, err
+	}
+	w := &WhatIf{changes: e.WhatIf.Changes, nodes: s.Nodes(), policy: s.Policies[0].Label}
+	today := metrics.NewRun(w.policy, outcome.Result, nil)
+	metrics.AddReplays(&today, outcome.Replays)
+	if p95, ok := today.Metrics.Get(MetricOf("p95")); ok {
+		w.simulated = &p95
+	}
+	var r Record
+	r.compare(s, outcome.Result, allWaits())
+	if p95, ok := r.Recorded[MetricOf("p95")]; ok {
+		w.recorded = &p95
+	}
+	return w, nil
+}
+
+// Notes sets today's cluster beside the answer. It returns nil for nil.
+func (w *WhatIf) Notes() notice.List {
+	if w == nil {
+		return nil
+	}
+	today := "some jobs never start"
+	if w.simulated != nil {
+		today = "the p95 wait is " + tableprint.Rounded(*w.simulated)
+	}
+	if w.recorded != nil {
+		today += " (recorded: " + tableprint.Rounded(*w.recorded) + ")"
+	}
+	return notice.List{notice.Doubt("what-if", "This is with %s. Without that, %s on today's %s under %s.",
+		text.Few(w.changes, 3), today, text.Count(w.nodes, "node"), w.policy)}
+}
+
+// AddTo returns some findings with Notes.
+func (w *WhatIf) AddTo(findings notice.Findings) notice.Findings {
+	return notice.Collect(notice.Join(notice.List(findings), w.Notes()), nil, nil, nil)
+}
