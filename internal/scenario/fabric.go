@@ -38,7 +38,7 @@ func resolveFabric(given *file.Fabric, cluster *clusters.Cluster, r *stage.Repor
 	if !ok {
 		return network{}
 	}
-	compiled, err := fabric.New(profile, cluster.Marked(), levels)
+	compiled, err := fabric.New(profile, cluster.WithFullUplinks(), levels)
 	if err != nil {
 		r.Fail(decode.At("fabric"), "%v", err)
 		return network{}

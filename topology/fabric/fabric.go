@@ -6,6 +6,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/topology"
@@ -239,6 +240,12 @@ func gpuHosts(c *topology.Cluster) []int64 {
 	}
 	for d := range first {
 		first[d] = cmp.Or(first[d], later[d], spares[d])
+	}
+	for level, name := range c.Levels[:c.HostLevel()] {
+		for d := c.LevelStart[level]; d < c.LevelStart[level+1]; d++ {
+			full, _ := strconv.ParseInt(c.Nodes[c.Domains[d].First].Labels[labels.FullHosts+name], 10, 64) // 0 without the label
+			first[d] = max(first[d], full)
+		}
 	}
 	return first
 }

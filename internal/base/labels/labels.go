@@ -17,6 +17,8 @@ const (
 const (
 	Spare = "gangplan spare"
 	Later = "gangplan later" // the node is rented, or delivered after time 0
+	// FullHosts, followed by a level, has the hosts for which the uplink of the node's partly filled domain is built.
+	FullHosts = "gangplan hosts of a full "
 )
 
 // InOptions is the part of traces.Options that asks a reader for MeasuredOn where a job has no other field for
