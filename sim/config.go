@@ -39,6 +39,8 @@ type Config struct {
 	ExtendedWeights map[string]float64 // Usage.Weights of extended resources; 1 if absent
 	Notice          Notice
 	Creation        Creation
+	// BatchTiming replaces Timing under a Policy.Batch, whose pods are then created in a Burst. Nil keeps both.
+	BatchTiming *Timing
 
 	// Slurm holds the rules of a Slurm site, which only a scenario can set. Nil means Slurm's defaults.
 	Slurm *slurmsite.Site
@@ -130,10 +132,12 @@ type AdmissionFairSharing struct {
 // NoticeAction is what an operator does with a hung job.
 type NoticeAction uint8
 
-// Kill ends the job as failed, Restart sends it back to its queue.
+// Kill ends the job as failed, Restart sends it back to its queue. Suspend acts only on gangs that block each other or
+// cannot be completed: it suspends all but the oldest, and resumes each when no older one lacks nodes.
 const (
 	Kill NoticeAction = iota
 	Restart
+	Suspend
 )
 
 // Notice models an operator who finds jobs that hold GPUs without running.

@@ -110,6 +110,8 @@ type Policy struct {
 	// OneTASFlavor says that a PodSet under TAS is admitted only if exactly one of its flavors has a
 	// TopologyName.
 	OneTASFlavor bool
+	// Batch says that the scheduler runs outside Kubernetes, so that Config.BatchTiming applies.
+	Batch bool
 	// NoGangs says that the policy ignores a job's MinMember.
 	NoGangs bool
 	// PodsAtOnce, if set, tells the two kinds of job under Volcano apart. The pods of a job for which

@@ -45,6 +45,7 @@ type Engine struct {
 	window      windowMeter
 	usage       *usageMeter // nil unless MeasureUsage was called
 
+	operator    operator
 	restoration restoration
 	feedback    feedback
 
@@ -87,6 +88,10 @@ type driver struct {
 
 // New prepares a run. The recorder may be nil. The error names an inconsistency in cfg.
 func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
+	if policy.Batch && cfg.BatchTiming != nil {
+		cfg = new(*cfg)
+		cfg.Timing, cfg.Creation = *cfg.BatchTiming, Burst
+	}
 	w, err := newClusterState(cfg, &policy)
 	if err != nil {
 		return nil, err
@@ -166,10 +171,12 @@ func (e *Engine) Step() bool {
 	if t == e.restoration.at {
 		e.restore()
 	}
-	if e.rented.nodes != nil {
-		e.runWithRentedNodes()
-	} else {
-		e.runControllers()
+	for again := true; again; again = e.reviewGangs() {
+		if e.rented.nodes != nil {
+			e.runWithRentedNodes()
+		} else {
+			e.runControllers()
+		}
 	}
 	e.shareLinks()
 	e.claim()
@@ -301,6 +308,9 @@ func (d *driver) woken(now int64) {
 func (e *Engine) signal(k SignalKind, job, pod, set, place int32) {
 	e.claimChanged(job)
 	e.rented.noteSignal(e, k, pod)
+	if k == NodeUp || k == NodeDown {
+		e.operator.reviewDue = true
+	}
 	for _, d := range [...]*driver{&e.admit, &e.bind} {
 		// Filling a Signal in place is several times faster than copying one that was just filled.
 		d.signals = append(d.signals, Signal{})

@@ -88,6 +88,9 @@ func (e *Engine) releaseQuota(j int32) {
 
 // requeueLater schedules the requeue of an evicted job that has released its quota.
 func (e *Engine) requeueLater(j int32) {
+	if e.operator.keepsSuspended(j) {
+		return
+	}
 	jb := &e.jobs[j]
 	at := jb.requeueAt
 	if at > e.now {
@@ -133,9 +136,12 @@ func (e *Engine) deactivate(j int32, c Cause) {
 
 // noticed applies the operator's action to a hung job.
 func (e *Engine) noticed(j int32) {
-	if e.cfg.Notice.Action == Kill {
+	switch e.cfg.Notice.Action {
+	case Kill:
 		e.fail(j, CauseNotice)
-		return
+	case Suspend:
+		e.operator.reviewDue = true
+	default:
+		e.evict(j, CauseNotice)
 	}
-	e.evict(j, CauseNotice)
 }

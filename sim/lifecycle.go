@@ -264,7 +264,15 @@ func (e *Engine) noteHolding(j int32) {
 		return
 	}
 	e.deadlock.holding++
-	if e.cfg.Notice.After > 0 {
+	jb.holdingSince = e.now
+	isWatched := e.cfg.Notice.After > 0
+	if e.cfg.Notice.Action == Suspend {
+		isWatched = e.suspendsGangs() && jb.slots > 1
+		if isWatched && e.deadlock.holding > 1 { // the other may be overdue already
+			e.events.push(e.now+bindingTime, evNotice, j, jb.noticeGen)
+		}
+	}
+	if isWatched {
 		e.events.push(e.now+e.cfg.Notice.After, evNotice, j, jb.noticeGen)
 	}
 }

@@ -55,6 +55,7 @@ func (e *Engine) noteEviction(j int32, c Cause) {
 	case c == CausePreempted:
 		e.countEviction(j, e.countRepeat(j, evictionKey{c, jb.preemptor, wholeJob}))
 	case jb.disrupted:
+	case c == CauseNotice && e.suspendsGangs(): // the oldest gang keeps its nodes, so this cannot repeat for ever
 	case c == CauseNode:
 		e.countBurst(j) // no pod was lost, so the scheduler may choose the same node again
 	case e.rented.awaitedBy(e, j):

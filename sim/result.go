@@ -67,6 +67,8 @@ type Result struct {
 	Unavailable  []ledger.Sums
 	Availability Availability
 
+	Interventions int // how often the NoticeAction Suspend has separated gangs that blocked each other
+
 	rentalOutput
 	quotas   [][]quotaStep // nil unless the calendar changes quota
 	rows     *rowLog       // nil once they are in Jobs
@@ -109,6 +111,7 @@ func (e *Engine) Finish() *Result {
 	rental.SetTimes(&r.rentalOutput, e.rented.closeBill(e))
 	r.quotas = slices.Clone(e.quotas.steps)
 	r.Idle = e.idle.close(e)
+	r.Interventions = e.operator.interventions
 	r.Usage = e.closeUsage()
 	for j := range int32(len(e.jobs)) {
 		if e.live(j) || e.jobs[j].state == Future {

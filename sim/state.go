@@ -114,25 +114,26 @@ type jobState struct {
 	hasGates     bool // a pod may have a scheduling gate
 	holding      bool
 
-	requeueAt   int64
-	admittedAt  int64
-	limitAt     int64 // its time limit, Never without one
-	spent       int64 // time with quota in earlier admissions, where that is limited
-	firstAdmit  int64
-	firstStart  int64
-	finishedAt  int64
-	podsReady   bool // its Workload is PodsReady
-	statusDue   bool // a status update is scheduled
-	deadlineGen uint32
-	noticeGen   uint32
-	backoffs    int32 // requeueState.count
-	evictions   [NumCauses]int32
-	requeues    int32
-	deferred    Reason // set by the deprecated Tx.Defer
-	lostPods    int32  // pods lost since one succeeded, for the replacement backoff
-	failedPods  int32  // over all admissions, for its BackoffLimit
-	noPodsUntil int64  // end of that backoff
-	lossKnown   int64  // when the Job controller sees the loss
+	holdingSince int64
+	requeueAt    int64
+	admittedAt   int64
+	limitAt      int64 // its time limit, Never without one
+	spent        int64 // time with quota in earlier admissions, where that is limited
+	firstAdmit   int64
+	firstStart   int64
+	finishedAt   int64
+	podsReady    bool // its Workload is PodsReady
+	statusDue    bool // a status update is scheduled
+	deadlineGen  uint32
+	noticeGen    uint32
+	backoffs     int32 // requeueState.count
+	evictions    [NumCauses]int32
+	requeues     int32
+	deferred     Reason // set by the deprecated Tx.Defer
+	lostPods     int32  // pods lost since one succeeded, for the replacement backoff
+	failedPods   int32  // over all admissions, for its BackoffLimit
+	noPodsUntil  int64  // end of that backoff
+	lossKnown    int64  // when the Job controller sees the loss
 
 	dueActions []dueAction // of its lifecycle policies, in this admission
 	retries    int32       // actions that these have taken

@@ -55,6 +55,7 @@ type identity struct {
 	Rented              []rental.Pool
 	Calendar            []sim.CalendarEntry
 	Timing              sim.Timing
+	BatchTiming         *sim.Timing
 	Budgets             []workloads.Budget `json:",omitzero"`
 	PodsReady           sim.PodsReady
 	Notice              sim.Notice
@@ -69,9 +70,10 @@ type identity struct {
 	Objects         string
 	Imported        bool
 
-	Slurm    *slurmsite.Site
-	Hardware hardware.Spec
-	Logged   *file.Logged // stands for Hardware.Calibrate
+	Slurm      *slurmsite.Site
+	Hardware   hardware.Spec
+	Logged     *file.Logged // stands for Hardware.Calibrate
+	LoggedTies string       // of its run
 }
 
 // demand returns only the nodes and jobs, without the queues of listed jobs.
@@ -136,7 +138,7 @@ func identityOf(c *sim.Config) *identity {
 		Queues: c.Queues, Cohorts: c.Cohorts, Flavors: c.Flavors, Locals: c.Locals,
 		Usage: c.Usage, Check: c.Check, ExtendedWeights: c.ExtendedWeights, Slurm: c.Slurm, Hardware: *hardware.Of(c),
 		Actions: c.Actions, Failures: c.Failures, Calendar: c.Calendar,
-		Timing: c.Timing, Budgets: c.Budgets, PodsReady: c.PodsReady, Notice: c.Notice, Creation: c.Creation,
+		Timing: c.Timing, BatchTiming: c.BatchTiming, Budgets: c.Budgets, PodsReady: c.PodsReady, Notice: c.Notice, Creation: c.Creation,
 		Starvation: c.StarvationAfter, Horizon: c.Until, Window: c.Window, Prices: c.Prices, Warm: c.Warm, Feedback: c.Feedback,
 	}
 	if c.Fabric != nil {
@@ -161,6 +163,7 @@ func identify(f *file.File, c *sim.Config, cluster *clusters.Cluster, reference 
 	id.Uplinks, id.Reference = uplinksOf(f.Fabric), reference
 	if id.Hardware.Calibrate != nil {
 		id.Logged, id.Hardware.Calibrate = f.Workload.Logged, nil
+		id.LoggedTies = f.Ties
 	}
 	id.addWorkload(&f.Workload, &f.Scale, log.SHA256)
 	if id.Trace != nil {

@@ -34,11 +34,11 @@ func resolveLogged(f *file.File, c *sim.Config, open stage.Opener, traces *workl
 		return
 	}
 	given := f.Workload.Logged.Scheduler()
-	kueue := ""
+	defaults := policyDefaults{ties: today.Ties}
 	if today.Kueue != "" {
-		kueue = kueueVersion(today.Kueue, r).Minor
+		defaults.kueue = kueueVersion(today.Kueue, r).Minor
 	}
-	policy, isValid := resolvePolicy(at.To("policy"), &given, kueue, r)
+	policy, isValid := resolvePolicy(at.To("policy"), &given, defaults, r)
 	if !isValid || !hasLoggedJobs(c) {
 		return
 	}

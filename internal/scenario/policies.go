@@ -24,6 +24,7 @@ import (
 type policyDefaults struct {
 	packing bool   // every policy packs
 	kueue   string // the version of Kueue; "" keeps the policy's default
+	ties    string // likewise
 }
 
 // resolvePolicies looks up the listed policies, or the built-in ones if none is listed.
@@ -39,7 +40,7 @@ func resolvePolicies(given []file.Policy, defaults policyDefaults, r *stage.Repo
 	}
 	for i := range given {
 		p := decode.At("policies", i)
-		c, ok := resolvePolicy(p, &given[i], defaults.kueue, r)
+		c, ok := resolvePolicy(p, &given[i], defaults, r)
 		if !ok {
 			continue
 		}
@@ -55,7 +56,7 @@ func resolvePolicies(given []file.Policy, defaults policyDefaults, r *stage.Repo
 }
 
 func (defaults policyDefaults) choice(d *policies.Declaration) PolicyChoice {
-	return PolicyChoice{Label: d.Name, Name: d.Name, Params: withVersion(defaults.kueue, d, nil), Declaration: d}
+	return PolicyChoice{Label: d.Name, Name: d.Name, Params: defaults.params(d, nil), Declaration: d}
 }
 
 // everyPolicy returns the scenario's choices, then the defaults of the policies that it lacks.
@@ -77,7 +78,7 @@ func (s *Scenario) policyNotes() (notes notice.List) {
 	return notes
 }
 
-func resolvePolicy(p decode.Path, given *file.Policy, kueue string, r *stage.Report) (PolicyChoice, bool) {
+func resolvePolicy(p decode.Path, given *file.Policy, defaults policyDefaults, r *stage.Report) (PolicyChoice, bool) {
 	d, ok := policies.Lookup(file.PolicyName(given.Name))
 	if !ok {
 		names := policies.Names()
@@ -90,7 +91,7 @@ func resolvePolicy(p decode.Path, given *file.Policy, kueue string, r *stage.Rep
 	if name, profile := d.Ignored(given.Params); name != "" {
 		r.Fail(p.To(name), "applies with profile: %s only", profile)
 	}
-	return PolicyChoice{Label: cmp.Or(given.As, d.Name), Name: d.Name, Params: withVersion(kueue, d, given.Params), Declaration: d}, true
+	return PolicyChoice{Label: cmp.Or(given.As, d.Name), Name: d.Name, Params: defaults.params(d, given.Params), Declaration: d}, true
 }
 
 func checkParam(p decode.Path, d *policies.Declaration, name, value string, r *stage.Report) {
@@ -168,14 +169,20 @@ func checkPolicyQuotas(choices []PolicyChoice, queues quotas.Queues, r *stage.Re
 // statesAmount finds the keys by which a queue of Volcano or YuniKorn gets an amount of its own.
 var statesAmount = regexp.MustCompile(`\b(capability|deserved|guarantee|guaranteed|max)\b`)
 
-// withVersion defaults the version parameter of a policy that has one, unless version is empty.
-func withVersion(version string, d *policies.Declaration, given map[string]string) map[string]string {
-	if _, ok := given["version"]; ok || version == "" || !slices.ContainsFunc(d.Params, func(p policies.Param) bool { return p.Name == "version" }) {
+// params adds the scenario's version of Kueue and its ties to the parameters of a policy that has them.
+func (defaults policyDefaults) params(d *policies.Declaration, given map[string]string) map[string]string {
+	ofScenario := map[string]string{"version": defaults.kueue, "ties": defaults.ties}
+	all := map[string]string{}
+	for _, p := range d.Params {
+		if value := ofScenario[p.Name]; value != "" {
+			all[p.Name] = value
+		}
+	}
+	if len(all) == 0 {
 		return given
 	}
-	out := map[string]string{"version": version}
-	maps.Copy(out, given)
-	return out
+	maps.Copy(all, given)
+	return all
 }
 
 // StoredChoice returns the policy of a stored run, whose parameters include the defaults.

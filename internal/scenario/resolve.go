@@ -95,6 +95,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	// The settings need no cluster.
 	c := &sim.Config{Seed: file.Or(f.Seed, 1), Until: int64(f.Until), SampleEvery: int64(f.Sample)}
 	c.Timing, c.Creation = resolveTiming(&f.Timing, f.PodCreation, r)
+	c.BatchTiming = resolveBatchTiming(f.Timing, r)
 	kueue := kueueVersion(f.Kueue, r)
 	c.PodsReady = resolvePodsReady(f.WaitForPodsReady, kueue, r)
 	if assumesTimeout(f) {
@@ -105,7 +106,10 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	c.Budgets = workload.ResolveBudgets(f.Budgets, r)
 	c.StarvationAfter = starvationAfter(f.Starvation)
 	workload.CheckSample(f.Sample, f.Until, r)
-	defaults := policyDefaults{packing: f.Packing}
+	defaults := policyDefaults{packing: f.Packing, ties: f.Ties}
+	if stage.Enum(r, decode.At("ties"), f.Ties, []string{"first", "random"}, false, true) {
+		r.Assume("random-ties", "kube-scheduler and Volcano choose among equal nodes at random (ties)")
+	}
 	if f.Kueue != "" {
 		defaults.kueue = kueue.Minor
 	}

@@ -23,10 +23,29 @@ const (
 	defaultBackoffMax     = 3600 // s
 )
 
+// loggedTiming is that of Kubernetes without the start-up, which a logged duration includes.
+func loggedTiming() sim.Timing {
+	t := sim.Kubernetes
+	t.Name, t.Start = file.LoggedTiming, sim.StartUp{}
+	return t
+}
+
+// resolveBatchTiming keeps the latencies of the preset logged from the schedulers outside Kubernetes.
+func resolveBatchTiming(given file.Timing, r *stage.Report) *sim.Timing {
+	if given.Preset != file.LoggedTiming || r.Errors.Len() > 0 {
+		return nil
+	}
+	r.Assume("logged-timing", "on Kubernetes, the control plane has its usual latencies; a logged duration includes the job's start-up")
+	given.Preset = sim.Instant.Name
+	timing, _ := resolveTiming(&given, "", r)
+	return &timing
+}
+
 // resolveTiming applies the scenario's overrides to the timing preset.
 func resolveTiming(given *file.Timing, podCreation string, r *stage.Report) (timing sim.Timing, creation sim.Creation) {
 
-	timing = stage.Enum(r, decode.At("timing", "preset"), given.Preset, []string{"instant", "kubernetes"}, sim.Instant, sim.Kubernetes)
+	timing = stage.Enum(r, decode.At("timing", "preset"), given.Preset, []string{"instant", "kubernetes", file.LoggedTiming},
+		sim.Instant, sim.Kubernetes, loggedTiming())
 	changed := overlay(reflect.ValueOf(&timing).Elem(), reflect.ValueOf(*given))
 	if s := timing.Start; s.InitMin > s.InitMax {
 		r.Fail(decode.At("timing", "start"), "initMin is %s: expected at most initMax, %s", file.Duration(s.InitMin), file.Duration(s.InitMax))
@@ -39,7 +58,7 @@ func resolveTiming(given *file.Timing, podCreation string, r *stage.Report) (tim
 	}
 	creations := []string{"burst", "slow-start", "interleaved"}
 	preset := creations[0]
-	if timing.Name == sim.Kubernetes.Name {
+	if timing.Name != sim.Instant.Name {
 		preset = creations[1]
 	}
 	creation = stage.Enum(r, decode.At("podCreation"), cmp.Or(podCreation, preset), creations, sim.Burst, sim.SlowStart, sim.Interleaved)
@@ -109,7 +128,10 @@ func resolveNotice(n *file.Notice, r *stage.Report) sim.Notice {
 	if n == nil {
 		return sim.Notice{}
 	}
-	action := stage.Enum(r, decode.At("notice", "action"), n.Action, []string{"kill", "restart"}, sim.Kill, sim.Restart)
+	action := stage.Enum(r, decode.At("notice", "action"), n.Action, []string{"kill", "restart", "suspend"}, sim.Kill, sim.Restart, sim.Suspend)
+	if action == sim.Suspend {
+		r.Assume("operator", "on Kubernetes, an operator separates gangs that have blocked each other for %s (notice.after)", n.After)
+	}
 	return sim.Notice{After: int64(n.After), Action: action}
 }
 

@@ -65,7 +65,7 @@ func build(s policies.Settings) sim.Policy {
 	if s.Get("reservations") == "conservative" {
 		o.depth = int(depthParam.Get(s))
 	}
-	return sim.Policy{Admitter: &admitter{options: o}, Binder: slurmcore.NewBinder()}
+	return sim.Policy{Admitter: &admitter{options: o}, Binder: slurmcore.NewBinder(), Batch: true}
 }
 
 // length returns how long the plan expects a job to keep its nodes, on the slowest GPUs that it may get.

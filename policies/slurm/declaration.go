@@ -23,7 +23,7 @@ func Declaration() policies.Declaration {
 		Doc:    "Slurm with the partitions, limits, priorities, preemption and reservations in the scenario's field slurm",
 		Params: []policies.Param{defaultTime.Param},
 		Build: func(s policies.Settings) sim.Policy {
-			return sim.Policy{Admitter: &admitter{defaultTime: defaultTime.Get(s)}, Binder: slurmcore.NewBinder()}
+			return sim.Policy{Admitter: &admitter{defaultTime: defaultTime.Get(s)}, Binder: slurmcore.NewBinder(), Batch: true}
 		},
 		SlurmRules: true,
 		Assumes:    assumptions,

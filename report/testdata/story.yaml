@@ -232,6 +232,7 @@ runs:
       cost.owned: null
       cost.total: null
       cost.per_hour: null
+      interventions: 0
     verdicts:
       - kind: "deadlock"
         time_ns: 12300000000000
@@ -495,6 +496,7 @@ runs:
       cost.owned: null
       cost.total: null
       cost.per_hour: null
+      interventions: 0
     verdicts:
       - kind: "livelock"
         time_ns: 600000000000
@@ -762,6 +764,7 @@ runs:
       cost.owned: null
       cost.total: null
       cost.per_hour: null
+      interventions: 0
     verdicts: []
     groups:
       - kind: "size"

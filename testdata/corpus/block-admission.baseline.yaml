@@ -231,6 +231,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["147bb83ea07629f6"]
@@ -456,3 +457,4 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]

@@ -231,6 +231,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "backfill"
   policy: "backfill"
   digests: ["c69a82269045e2c5"]
@@ -456,6 +457,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "volcano"
   policy: "volcano"
   digests: ["c69a82269045e2c5"]
@@ -681,6 +683,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "yunikorn"
   policy: "yunikorn"
   digests: ["982a590483fc99f3"]
@@ -906,3 +909,4 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]

@@ -231,6 +231,7 @@ policies:
     cost.owned: [none, none, none]
     cost.total: [none, none, none]
     cost.per_hour: [none, none, none]
+    interventions: [0, 0, 0]
 - label: "gang"
   policy: "gang"
   digests: ["856f48d4eeda2722", "d1e5def01f580991", "29eb34ba8300fdad"]
@@ -456,6 +457,7 @@ policies:
     cost.owned: [none, none, none]
     cost.total: [none, none, none]
     cost.per_hour: [none, none, none]
+    interventions: [0, 0, 0]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["6b3cc5ca4eb528b1", "e7c4da10d8831320", "8a907cc5ddd04c03"]
@@ -681,3 +683,4 @@ policies:
     cost.owned: [none, none, none]
     cost.total: [none, none, none]
     cost.per_hour: [none, none, none]
+    interventions: [0, 0, 0]

@@ -231,6 +231,7 @@ policies:
     cost.owned: [11890.07263111111]
     cost.total: [11890.07263111111]
     cost.per_hour: [161.45454545454547]
+    interventions: [0]
 - label: "backfill"
   policy: "backfill"
   digests: ["cf89739e1dec9b5d"]
@@ -456,6 +457,7 @@ policies:
     cost.owned: [11561.43263111111]
     cost.total: [11561.43263111111]
     cost.per_hour: [161.45454545454547]
+    interventions: [0]
 - label: "slurm"
   policy: "slurm"
   digests: ["ab82e60e2783f750"]
@@ -681,3 +683,4 @@ policies:
     cost.owned: [10873.616844444445]
     cost.total: [10873.616844444445]
     cost.per_hour: [161.45454545454547]
+    interventions: [0]

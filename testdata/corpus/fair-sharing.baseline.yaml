@@ -233,6 +233,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "priority"
   policy: "gang"
   digests: ["fd70ba0bc4bb2d5f"]
@@ -458,6 +459,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "fair-topology"
   policy: "gang-topology"
   parameters:
@@ -685,3 +687,4 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]

@@ -233,6 +233,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "best-effort"
   policy: "gang"
   parameters:
@@ -460,6 +461,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "strict-topology"
   policy: "gang-topology"
   parameters:
@@ -687,6 +689,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "best-effort-topology"
   policy: "gang-topology"
   parameters:
@@ -914,3 +917,4 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]

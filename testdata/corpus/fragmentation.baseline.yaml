@@ -231,6 +231,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "best-fit"
   policy: "per-pod"
   parameters:
@@ -458,6 +459,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "fgd"
   policy: "per-pod"
   parameters:
@@ -685,6 +687,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "gpu-packing"
   policy: "per-pod"
   parameters:
@@ -912,6 +915,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "dot-product"
   policy: "per-pod"
   parameters:
@@ -1139,6 +1143,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "random"
   policy: "per-pod"
   parameters:
@@ -1366,3 +1371,4 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]

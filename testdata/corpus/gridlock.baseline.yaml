@@ -231,6 +231,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "gang"
   policy: "gang"
   digests: ["87e749fb5462b97e"]
@@ -456,6 +457,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["25db21a59390b40e"]
@@ -681,3 +683,4 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]

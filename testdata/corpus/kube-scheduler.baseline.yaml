@@ -231,6 +231,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "late"
   policy: "per-pod"
   parameters:
@@ -458,6 +459,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "pack"
   policy: "per-pod"
   parameters:
@@ -687,6 +689,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "polite"
   policy: "per-pod"
   parameters:
@@ -914,3 +917,4 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]

@@ -231,6 +231,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "gang"
   policy: "gang"
   digests: ["95a20f3025739e13"]
@@ -456,6 +457,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "retry"
   policy: "gang-topology"
   parameters:
@@ -683,6 +685,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "fail-fast"
   policy: "gang-topology"
   parameters:
@@ -910,6 +913,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "evict"
   policy: "gang-topology"
   parameters:
@@ -1137,3 +1141,4 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]

@@ -231,6 +231,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "gang"
   policy: "gang"
   digests: ["5c64466e4f5c10d3"]
@@ -456,6 +457,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "gang-topology"
   policy: "gang-topology"
   parameters:
@@ -683,3 +685,4 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]

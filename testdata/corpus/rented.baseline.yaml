@@ -231,6 +231,7 @@ policies:
     cost.owned: [160]
     cost.total: [452.3]
     cost.per_hour: [137.43333333333334]
+    interventions: [0]
 - label: "gang"
   policy: "gang"
   digests: ["4dce7df84028ed22"]
@@ -456,6 +457,7 @@ policies:
     cost.owned: [160]
     cost.total: [452.3]
     cost.per_hour: [137.43333333333334]
+    interventions: [0]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["58a31f66145d8a81"]
@@ -681,3 +683,4 @@ policies:
     cost.owned: [160]
     cost.total: [452.3]
     cost.per_hour: [137.43333333333334]
+    interventions: [0]

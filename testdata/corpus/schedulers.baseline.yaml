@@ -231,6 +231,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "yunikorn"
   policy: "yunikorn"
   digests: ["68b57557e6c73e56"]
@@ -456,6 +457,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "backfill"
   policy: "backfill"
   digests: ["4d952a6cf129f916"]
@@ -681,6 +683,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "conservative"
   policy: "backfill"
   parameters:
@@ -910,6 +913,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "coscheduling"
   policy: "coscheduling"
   digests: ["2dc55da3f4f5f607"]
@@ -1135,6 +1139,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "native-gang"
   policy: "native-gang"
   digests: ["2dc55da3f4f5f607"]
@@ -1360,6 +1365,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "native-1-35"
   policy: "native-gang"
   parameters:
@@ -1587,3 +1593,4 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]

@@ -231,3 +231,4 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]

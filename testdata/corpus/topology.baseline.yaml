@@ -231,6 +231,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "kueue-0.13"
   policy: "gang-topology"
   parameters:
@@ -458,6 +459,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "balanced"
   policy: "gang-topology"
   parameters:
@@ -685,6 +687,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "keep-whole"
   policy: "gang-topology"
   parameters:
@@ -912,6 +915,7 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]
 - label: "gang"
   policy: "gang"
   digests: ["00b0ddfe4ad21a84"]
@@ -1137,3 +1141,4 @@ policies:
     cost.owned: [none]
     cost.total: [none]
     cost.per_hour: [none]
+    interventions: [0]

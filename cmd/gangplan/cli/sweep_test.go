@@ -101,11 +101,11 @@ func TestACellHasTheDigestOfRun(t *testing.T) {
 func TestSweepOfALog(t *testing.T) {
 	output := besideSampleLog(t)
 	const input, results = " log.csv --nodes 2x2x8 --packing --policy gang", " --out swept --plots=false -o csv"
-	const command = "sweep" + input + " --vary nodes=4,6 --vary timing=instant,kubernetes" + results
+	const command = "sweep" + input + " --vary nodes=4,6 --vary timing=logged,kubernetes" + results
 	cells := output(exitOK, command)
 
 	digest := regexp.MustCompile(`"digest": "(\w+)"`)
-	for cell, flags := range map[string]string{"gang,4,instant": "", "gang,6,kubernetes": " --set scale.cluster=1.5 --set timing=kubernetes"} {
+	for cell, flags := range map[string]string{"gang,4,logged": "", "gang,6,kubernetes": " --set scale.cluster=1.5 --set timing=kubernetes"} {
 		want := digest.FindStringSubmatch(output(exitOK, "run"+input+flags+" -o json"))[1]
 		if !regexp.MustCompile(cell + `,\w+,` + want).MatchString(cells) {
 			t.Errorf("the cell %s lacks the digest of run, %s", cell, want)

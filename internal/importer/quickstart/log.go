@@ -12,7 +12,8 @@ import (
 const generated = "the generated scenario"
 
 // defaultsOfLog returns what a scenario with a job log has unless the changes say otherwise. Its run times were
-// measured. A log without a site's own rules also gets the waitForPodsReady that its version of Kueue has by default.
+// measured. With instant timing and the first of equal nodes, kube-scheduler would act as if it knew gangs and racks.
+// A log without a site's own rules also gets the waitForPodsReady that its version of Kueue has by default.
 func (c *Changes) defaultsOfLog() *Changes {
 	defaults := &Changes{}
 	if !c.SetsLog() {
@@ -21,6 +22,9 @@ func (c *Changes) defaultsOfLog() *Changes {
 	if !c.sets("workload.logged") {
 		defaults.Set(generated, "workload.logged", "{}")
 	}
+	defaults.Set(generated, "timing", file.LoggedTiming)
+	defaults.Set(generated, "ties", "random")
+	defaults.Set(generated, "notice", "{after: 1h, action: suspend}")
 	version := kueueversion.Default()
 	if given := c.find("kueue"); given != nil {
 		version, _ = kueueversion.Lookup(given.Value.Node.Value) // the scenario reports an unknown one

@@ -46,7 +46,7 @@ func onLog(t testing.TB, cache *workload.Traces, pairs ...string) *Start {
 func simulate(t testing.TB, s *scenario.Scenario, policy string) *sim.Result {
 	t.Helper()
 	d, _ := policies.Lookup(policy)
-	e, err := sim.New(s.Config, d.New(nil), nil)
+	e, err := sim.New(s.Config, d.New(map[string]string{"ties": s.Parsed().Ties}), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -77,6 +77,17 @@ func TestALoggedRunTimeCountsOnce(t *testing.T) {
 		}
 		if cmp.Compare(excess, 0) != c.want || c.want == 0 && differing > 0 {
 			t.Errorf("%+v: %d jobs differ, by %d ns in all", c, differing, excess)
+		}
+	}
+}
+
+func TestALogBehavesAsOnKubernetesWithoutASecondStartUp(t *testing.T) {
+	for _, pairs := range [][]string{nil, {"timing", "kubernetes"}} {
+		s := onLog(t, nil, pairs...)
+		c := s.Config
+		isTimed := c.Timing.PodBackoff > 0 && c.Timing.Start == sim.StartUp{}
+		if !isTimed || s.Policies[0].Params["ties"] != "random" || c.Notice != (sim.Notice{After: int64(time.Hour), Action: sim.Suspend}) {
+			t.Errorf("%q: %+v, %v, %+v", pairs, c.Timing, s.Policies[0].Params, c.Notice)
 		}
 	}
 }

@@ -183,7 +183,10 @@ func New(c *Changes, dir string, cache *workload.Traces) (s *Start, err error) {
 	// Changes within the fabric wait until there is one.
 	inFabric, first := c.Split(c.isWithinFabric)
 	first.AreWhatIfs, inFabric.AreWhatIfs = false, false // whatIfs marks them below
-	first.list = slices.Concat(c.defaultsOfLog().list, first.list)
+	s.file, err = c.defaultsOfLog().Apply(blank)
+	if err != nil {
+		return nil, err
+	}
 	if err := resolve(first); err != nil {
 		return nil, err
 	}

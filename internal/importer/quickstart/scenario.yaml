@@ -9,7 +9,8 @@ cluster:
 # `window: {from: 7d, to: 14d}` simulates a part of it.
 workload:
   synthetic: {mix: llm, jobs: 400, load: 0.8}
-# `instant` starts pods without delay; `kubernetes` has the latencies of a control plane.
+# `instant` starts pods without delay; `kubernetes` has the latencies of a control plane, and `logged`
+# the same without the start-up, which the durations of a log include.
 timing: instant
 # All jobs share one queue unless you add `queues`. `gangplan policies` lists the schedulers.
 policies: [per-pod, gang, gang-topology]

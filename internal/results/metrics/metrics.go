@@ -139,7 +139,12 @@ var registry = slices.Concat(
 	capacityMetrics(),
 	failureMetrics(),
 	billMetrics(),
+	[]Metric{count(Interventions, "count", Lower, "times that an operator separated gangs which blocked each other; needs `notice.action: suspend`",
+		func(f *aggregates) int { return f.run.Interventions })},
 )
+
+// Interventions is the metric of sim.Result.Interventions.
+const Interventions = "interventions"
 
 var position = func() map[string]int {
 	at := make(map[string]int, len(registry))

@@ -25,7 +25,7 @@ func NewReplay(r *sim.Result) Replay {
 
 func replayOf(r *Run) Replay {
 	replay := Replay{Digest: r.Digest, groups: r.Groups}
-	for _, name := range slices.Concat(replayed, []string{"work.unknown_jobs", "verdicts.deadlock"}) {
+	for _, name := range slices.Concat(replayed, []string{"work.unknown_jobs", "verdicts.deadlock", Interventions}) {
 		number, ok := r.Metrics.Get(name)
 		replay.Metrics = append(replay.Metrics, newValue(name, number, ok))
 	}

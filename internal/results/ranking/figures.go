@@ -28,9 +28,9 @@ type Figure struct {
 // The figures. Held and Free are the idle GPU-hours that a policy causes. All idle hours would not tell
 // policies apart, since they are the capacity less the same work.
 var (
-	Held = &Figure{Heading: "held GPU-h", Title: "GPU-hours held by incomplete gangs", Format: hours,
+	Held = &Figure{Heading: "held GPU-h", Title: "GPU-hours held by incomplete gangs", Format: idleHours,
 		metrics: []string{accountMetric(ledger.Held)}}
-	Free = &Figure{Heading: "free GPU-h", Title: "GPU-hours free while jobs wait", Format: hours,
+	Free = &Figure{Heading: "free GPU-h", Title: "GPU-hours free while jobs wait", Format: idleHours,
 		metrics: lists.Map(metrics.BlockedAccounts, accountMetric)}
 	Slowdown = &Figure{Heading: "all-reduce slowdown", Title: "all-reduce slowdown", Format: factor,
 		metrics:    []string{"allreduce_slowdown.mean"},
@@ -46,6 +46,14 @@ func Figures() []*Figure { return []*Figure{Held, Free, Slowdown, Requeues} }
 const IdleLegend = "Idle GPU-hours: held by incomplete gangs, or left free while jobs wait."
 
 func accountMetric(a ledger.Account) string { return "window.gpu_hours." + a.String() }
+
+// idleHours rounds away the milliseconds between the bindings of a gang's pods.
+func idleHours(v float64) string {
+	if v < 0.005 {
+		return "0"
+	}
+	return hours(v)
+}
 
 func factor(v float64) string { return text.Number(v, 2) + "×" }
 

@@ -33,6 +33,8 @@ type File struct {
 	Policies    []Policy     `yaml:"policies"`                  // `--policy all` runs every one; default: per-pod, gang and gang-topology
 	Packing     bool         `yaml:"packing" json:",omitempty"` // every policy packs pods onto few nodes, as with `--packing`
 	Kueue       string       `yaml:"kueue"`                     // version for policy and waitForPodsReady defaults
+	// the default of the parameter `ties`, for each policy that has it; one of first, random
+	Ties string `yaml:"ties" json:",omitempty"`
 	// the rules of a Slurm site; default: those of an empty slurm.conf
 	Slurm *Slurm `yaml:"slurm" json:",omitzero"`
 
@@ -310,7 +312,7 @@ type RequeuingStrategy struct {
 // Notice models an operator who finds hung jobs.
 type Notice struct {
 	After  Duration `yaml:"after,required,positive"` // time holding GPUs without running
-	Action string   `yaml:"action"`                  // fail or requeue; one of kill, restart
+	Action string   `yaml:"action"`                  // fail, requeue, or [separate gangs](../concepts/control-plane.md#the-defaults-of-a-log); one of kill, restart, suspend
 }
 
 // Starvation sets when an overtaken job counts as starved.
@@ -320,7 +322,7 @@ type Starvation struct {
 
 // Timing holds control-plane latencies. The preset supplies the defaults.
 type Timing struct {
-	Preset string `yaml:"preset,short"` // one of instant, kubernetes
+	Preset string `yaml:"preset,short"` // logged is [for logs](../concepts/control-plane.md#the-defaults-of-a-log); one of instant, kubernetes, logged
 
 	Workload      *Duration `yaml:"workload"`      // submission to Workload creation
 	JobVisible    *Duration `yaml:"jobVisible"`    // Workload creation to queued

@@ -156,3 +156,19 @@ func (f *File) AsLogged() (*File, error) {
 
 // GuessesModels reports whether the training models of logged jobs are drawn at random.
 func (w *Workload) GuessesModels() bool { return w.Trace != nil && w.Logged != nil && w.Models != nil }
+
+// LoggedTiming is the preset for durations that include the start-up of their jobs.
+const LoggedTiming = "logged"
+
+// withStartUpOf keeps a change from LoggedTiming to the preset kubernetes from counting the start-up twice.
+func (f *File) withStartUpOf(earlier *File) (*File, error) {
+	addsStartUp := earlier.Timing.Preset == LoggedTiming && f.Timing.Preset == "kubernetes" && f.Timing.Start == nil
+	if !addsStartUp {
+		return f, nil
+	}
+	none, err := Set(f.name, "timing.start", "{median: 0s, p99: 0s, initMin: 0s, initMax: 0s}")
+	if err != nil {
+		return nil, err
+	}
+	return f.With(none)
+}

@@ -158,7 +158,7 @@ func (f *File) With(overrides ...Override) (*File, error) {
 	if err := out.decodeWith(d); err != nil {
 		return nil, err
 	}
-	return out, nil
+	return out.withStartUpOf(f)
 }
 
 // Fingerprint returns the hex SHA-256 of every field except name, policies and seed. It is stricter

@@ -428,3 +428,7 @@ rented:
 - {name: on-demand, max: 8, gpus: 8, gpuModel: h100, nodeHour: 48, after: 30m, atomic: true}
 workload: {jobs: [{id: a, duration: 1h, gpus: 32}]}
 offers: [{name: rack, gpus: 8, gpuModel: h100, nodes: 2, nodeHour: 19, buy: 1}]
+---
+timing: logged
+ties: random
+notice: {after: 1h, action: suspend}

@@ -1,0 +1,149 @@
+package sim
+
+import (
+	"cmp"
+	"slices"
+)
+
+// operator is the state of the NoticeAction Suspend.
+type operator struct {
+	suspended     []suspension // oldest first
+	awaited       int32        // the gang for whose nodes they wait, if isWaiting
+	isWaiting     bool
+	reviewDue     bool
+	interventions int
+}
+
+// A suspension lasts until its gang has nodes again.
+type suspension struct {
+	job     int32
+	resumed bool
+}
+
+// bindingTime is how long a gang may be incomplete, in ns, merely because its pods are bound one by one.
+const bindingTime = 60e9
+
+func (e *Engine) suspendsGangs() bool {
+	return e.cfg.Notice.After > 0 && e.cfg.Notice.Action == Suspend && !e.policy.Batch
+}
+
+// reviewGangs plays an operator who separates gangs that block each other, and reports whether there was anything to
+// look at. Killing such gangs would drop their work, and after a restart they collide again.
+func (e *Engine) reviewGangs() bool {
+	o := &e.operator
+	waitHasEnded := o.isWaiting && !e.lacksNodes(o.awaited)
+	if !o.reviewDue && !waitHasEnded || !e.suspendsGangs() {
+		return false
+	}
+	o.reviewDue = false
+	heldFor := func(j int32, d int64) bool { return e.jobs[j].holding && e.now-e.jobs[j].holdingSince >= d }
+
+	// 1. List the gangs that lack nodes. One that the nodes in service cannot hold would block the others for
+	// good, so it is suspended whatever its age.
+	var gangs []int32
+	holders, isOverdue := 0, false
+	for _, j := range e.incompleteGangs() {
+		switch {
+		case e.fitsNodesUp(j):
+			gangs = append(gangs, j)
+			isOverdue = isOverdue || heldFor(j, e.cfg.Notice.After)
+			if heldFor(j, min(bindingTime, e.cfg.Notice.After)) {
+				holders++
+			}
+		case heldFor(j, e.cfg.Notice.After):
+			e.suspend(j)
+		}
+	}
+
+	// 2. If one has held GPUs for too long, and another holds some too, suspend all but the oldest.
+	if isOverdue && holders > 1 {
+		o.interventions++
+		for _, j := range gangs[1:] {
+			e.suspend(j)
+		}
+	}
+
+	// 3. Resume the oldest suspended gang, unless an older one lacks nodes. The others wait for that gang.
+	o.suspended = slices.DeleteFunc(o.suspended, func(s suspension) bool { return !e.lacksNodes(s.job) })
+	next := slices.IndexFunc(o.suspended, func(s suspension) bool { return e.fitsNodesUp(s.job) })
+	o.isWaiting = next >= 0
+	switch {
+	case next < 0:
+	case len(gangs) > 0 && gangs[0] < o.suspended[next].job:
+		o.awaited = gangs[0]
+	default:
+		o.awaited = o.suspended[next].job
+		e.resume(&o.suspended[next])
+	}
+	return true
+}
+
+// incompleteGangs returns the admitted jobs of several pods that lack nodes, oldest first.
+func (e *Engine) incompleteGangs() (gangs []int32) {
+	for _, j := range e.active {
+		if e.jobs[j].slots > 1 && e.lacksNodes(j) {
+			gangs = append(gangs, j)
+		}
+	}
+	slices.Sort(gangs)
+	return gangs
+}
+
+// lacksNodes reports whether a job does no work because too few of its pods have a node.
+func (e *Engine) lacksNodes(j int32) bool {
+	jb := &e.jobs[j]
+	if jb.state != Admitted {
+		return !jb.gone()
+	}
+	works := jb.running || jb.roles != nil && jb.roles.solo > 0
+	pods, _ := e.lacks(j)
+	return !works && pods > 0
+}
+
+// fitsNodesUp reports whether each PodSet of a job fits the schedulable nodes, if those had no other pods.
+// Any node may still be rented.
+func (e *Engine) fitsNodesUp(j int32) bool {
+	if e.jobs[j].neverFits || e.rented.nodes != nil {
+		return !e.jobs[j].neverFits
+	}
+	for s, end := e.tx.SetsOf(j); s < end; s++ {
+		st, lacking := &e.sets[s], e.fewestAtOnce(s)
+		for node := int32(0); int(node) < len(e.nodes.down) && lacking > 0; node++ {
+			if e.eligible(s, node) || e.nodes.status[node].spare {
+				lacking -= min(lacking, st.mostPerNode(), st.request.CountIn(&e.nodes.planes[Vacant].free[node]))
+			}
+		}
+		if lacking > 0 {
+			return false
+		}
+	}
+	return true
+}
+
+func (o *operator) find(j int32) (at int, found bool) {
+	return slices.BinarySearchFunc(o.suspended, j, func(s suspension, j int32) int { return cmp.Compare(s.job, j) })
+}
+
+// keepsSuspended reports whether an evicted job must stay out of its queue.
+func (o *operator) keepsSuspended(j int32) bool {
+	at, found := o.find(j)
+	return found && !o.suspended[at].resumed
+}
+
+func (e *Engine) suspend(j int32) {
+	o := &e.operator
+	at, found := o.find(j)
+	if !found {
+		o.suspended = slices.Insert(o.suspended, at, suspension{job: j})
+	}
+	o.suspended[at].resumed = false
+	e.evict(j, CauseNotice)
+}
+
+func (e *Engine) resume(s *suspension) {
+	wasSuspended := !s.resumed && e.jobs[s.job].state == Backoff
+	s.resumed = true
+	if wasSuspended && !e.jobs[s.job].charged { // otherwise the release of its quota requeues it
+		e.requeueLater(s.job)
+	}
+}
