@@ -34,3 +34,9 @@ var Slurm []byte
 //
 //go:embed conformance/slurm_sites.jsonl.gz
 var SlurmSites []byte
+
+// KubeScheduler are workloads that ran several times under the plain kube-scheduler 1.34.3, one per line, gzipped:
+// the scenario, whether each run deadlocked, and the node and the times of each bound pod.
+//
+//go:embed conformance/kube_scheduler_runs.jsonl.gz
+var KubeScheduler []byte
