@@ -50,7 +50,7 @@ func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document
 			return nil, err
 		}
 	}
-	outcomes, err := study.Run(ctx, selected.Config, study.Choices(&selected), study.Options{Replays: selected.Replays})
+	outcomes, err := study.RunWithSteps(ctx, &selected, study.Options{Replays: selected.Replays})
 	if err != nil {
 		return nil, err
 	}

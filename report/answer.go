@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -30,6 +31,7 @@ func AnswerOf(d *Document, medium answer.Medium) *answer.Answer {
 	switch medium {
 	case answer.Page:
 		part.Tables = d.pageTables(pageTenants)
+		renameUnused(part.Tables)
 	case answer.Wide:
 		all := answer.Table{Grid: runGrid(d.Runs, metricLines(d.Runs)), Fit: answer.Whole}
 		part.Tables = append([]answer.Table{all}, d.detailTables(math.MaxInt)...)
@@ -48,6 +50,24 @@ func AnswerOf(d *Document, medium answer.Medium) *answer.Answer {
 	a.Findings = ranking.Findings(ranking.Notes(f), a.Assumptions, a.Warnings)
 	a.Brief.Caveats = lists.Map(ranking.Notes(f).OfWeight(notice.MayChange), notice.Note.Brief)
 	return a
+}
+
+// unusedLabels has the labels that a page gives to all GPU-hours without work. Piped tables were released with the
+// word idle for them, which elsewhere means ranking.Idle.
+var unusedLabels = map[string]string{"idle": "unused", "idle GPU-h": "unused GPU-h", "idle GPU-hours": "unused GPU-hours",
+	equalIdleNote: "every policy does the same work in the window, so the unused GPU-hours are equal"}
+
+func renameUnused(tables []answer.Table) {
+	for _, t := range tables {
+		if t.Topic == answer.Waits { // its labels are the names of tenants
+			continue
+		}
+		for _, row := range append([][]string{t.Header}, t.Rows...) {
+			for i, cell := range row {
+				row[i] = cmp.Or(unusedLabels[strings.TrimSpace(cell)], cell)
+			}
+		}
+	}
 }
 
 func (d *Document) title() string {

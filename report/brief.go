@@ -13,7 +13,7 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 	const tail = "wait.p95_seconds"
 	logged := d.loggedWaits()
 	waits := ranking.Measure{Heading: "p95 wait", Cell: func(c *ranking.Candidate) string {
-		if logged != nil { // only the jobs with a recorded start, so that the rows can be compared
+		if logged != nil && ranking.StepsIn(f) == nil { // only the jobs with a recorded start, so that the rows can be compared
 			at := slices.IndexFunc(d.Runs, func(r Run) bool { return r.Policy == c.Name })
 			return tableprint.RoundedWait(logged.Runs[at].P95)
 		}

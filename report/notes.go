@@ -60,6 +60,8 @@ func verdictText(same []Verdict) string {
 	return line
 }
 
+const equalIdleNote = "every policy does the same work in the window, so idle is equal; wasted is idle less no demand"
+
 // readingNotes tell the reader what the table covers and what it cannot show.
 func readingNotes(runs []Run) []string {
 	var notes []string
@@ -83,7 +85,7 @@ func readingNotes(runs []Run) []string {
 		notes = append(notes, "the window is the first to the last submission; outcome and waits cover the whole run")
 	}
 	if !differ(runs, "window.idle_gpu_hours") && differ(runs, "window.wasted_gpu_hours") {
-		notes = append(notes, "every policy does the same work in the window, so idle is equal; wasted is idle less no demand")
+		notes = append(notes, equalIdleNote)
 	}
 	if slices.ContainsFunc(runs, isCutOff) {
 		notes = append(notes, "until cuts jobs off, so outcome and waits are those at that time; the delays follow every job to its end")

@@ -67,7 +67,18 @@ type Document struct {
 	Tenants     []Group  `json:"tenants,omitempty"`  // most GPU-hours first
 	Finding     *Finding `json:"finding,omitempty"`  // derived from Runs, which tables read
 
+	// Steps add one thing each to the default scheduler, and Enough names the first that no later one beats. Both are
+	// derived from Runs, and empty unless the scenario asks for steps.
+	Steps  []StepResult `json:"steps,omitempty"`
+	Enough string       `json:"enough,omitempty"`
+
 	// Findings are all notes on the result, the heaviest first. Each has a Code, a Text, a Remedy and a Weight from
 	// 0 to 3: it is background, may change the answer, may reverse it, or stops it.
 	Findings notice.Findings `json:"findings,omitempty"`
+}
+
+// StepResult is one row of a comparison in steps.
+type StepResult struct {
+	Name    string `json:"name"` // default, packing, gang or topology
+	Metrics Values `json:"metrics"`
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
@@ -21,9 +22,10 @@ func withDefaults(u file.Uplink) file.Uplink {
 
 // network is a compiled fabric. Its zero value stands for free communication.
 type network struct {
-	fabric         *fabric.Fabric
-	sharing        sim.Sharing
-	limitedUplinks bool
+	fabric           *fabric.Fabric
+	sharing          sim.Sharing
+	limitedUplinks   bool
+	oversubscription float64
 }
 
 func resolveFabric(given *file.Fabric, cluster *clusters.Cluster, r *stage.Report) network {
@@ -54,7 +56,21 @@ func resolveFabric(given *file.Fabric, cluster *clusters.Cluster, r *stage.Repor
 	if profile.Estimates != "" {
 		r.Assume("fabric-estimates", "fabric %s: estimates, not measured: %s", profile.Name, profile.Estimates)
 	}
-	return network{compiled, sharing, hasLimitedUplink(given, &profile)}
+	return network{compiled, sharing, hasLimitedUplink(given, &profile), highestRatio(levels, &profile, cluster.Cluster)}
+}
+
+// highestRatio returns the oversubscription of the narrowest uplink above the hosts.
+func highestRatio(levels map[string]fabric.Level, profile *fabric.Profile, c *topology.Cluster) float64 {
+	highest := 1.0
+	for level, name := range c.Levels[:c.HostLevel()] {
+		tier := int(c.HostLevel()) - 1 - level
+		if stated, ok := levels[name]; ok {
+			highest = max(highest, stated.Oversubscription)
+		} else if tier < len(profile.Tiers) {
+			highest = max(highest, profile.Tiers[tier].Oversubscription)
+		}
+	}
+	return highest
 }
 
 // hasLimitedUplink reports whether the profile or the scenario makes some uplink other than non-blocking.

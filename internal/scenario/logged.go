@@ -43,7 +43,7 @@ func resolveLogged(f *file.File, c *sim.Config, open stage.Opener, traces *workl
 		return
 	}
 	if f.Workload.Logged.Policy == nil {
-		r.Assumptions.Add(notice.Warning(notice.LoggedPolicy, "the log's run times are assumed to be those under %s", policy.Name).
+		r.Assumptions.Add(notice.Assumption(notice.LoggedPolicy, "the log's run times are assumed to be those under %s", policy.Name).
 			WithRemedy("; ", "--set workload.logged.policy=NAME names today's policy"))
 	} else {
 		r.Assume(notice.LoggedPolicy, "the log's run times are those under %s, with their network stalls", policy.Name)

@@ -183,7 +183,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	s := &Scenario{
 		Name: f.Name, Config: c, Policies: choices, Replays: f.Replays, Correction: f.Correction, Record: file.Or(f.Record, file.Record{}),
 		Assumptions: r.Assumptions, Warnings: r.Warnings, Inputs: files.Inputs,
-		GPUResource: f.Resources.GPUResource(), LimitedUplinks: network.limitedUplinks,
+		GPUResource: f.Resources.GPUResource(), LimitedUplinks: network.limitedUplinks, Oversubscription: network.oversubscription,
 		TraceFormat: work.Log.Format, LogEnd: work.LogEnd, Start: start,
 		file: f, open: open, log: work.Log, defaults: defaults, kinds: cluster.Kinds,
 	}

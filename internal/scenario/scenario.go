@@ -36,6 +36,8 @@ type Scenario struct {
 	LimitedUplinks bool         // some uplink of the fabric is oversubscribed, or slow in another way
 	TraceFormat    string       // as detected; "" without a trace
 
+	Oversubscription float64 // the highest ratio of an uplink of the fabric; 0 without one
+
 	// LogEnd is the last submission of the log, in ns, if further sources submit jobs after it; otherwise 0.
 	LogEnd int64
 
@@ -212,6 +214,13 @@ func (s *Scenario) SetReplays(n int) {
 	f := *s.file
 	f.Replays = n
 	s.file, s.Replays = &f, n
+}
+
+// SetSteps replaces the field steps.
+func (s *Scenario) SetSteps(shown bool) {
+	f := *s.file
+	f.Steps = shown
+	s.file = &f
 }
 
 // LogCovers returns what the trace says or shows that it covers.

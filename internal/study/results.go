@@ -21,12 +21,18 @@ func Compare(s *scenario.Scenario, outcomes []Outcome) *report.Document {
 	header.Runs = make([]report.Run, len(outcomes))
 	for i, totals := range Extend(results) {
 		header.Runs[i] = report.NewRun(outcomes[i].Label, results[i], totals)
-		header.Runs[i].Setup = outcomes[i].Setup
+		header.Runs[i].Setup, header.Runs[i].Packed = outcomes[i].Setup, outcomes[i].Packed
 		metrics.AddReplays(&header.Runs[i], outcomes[i].Replays)
 		header.EndSeconds = float64(totals.End) / 1e9
 	}
 	header.AddGroups(results)
 	header.Finding = ranking.Rank(ranking.ByPolicy(header.Runs))
+	if steps := ranking.StepsIn(header.Finding); steps != nil {
+		for _, c := range steps.All {
+			header.Steps = append(header.Steps, report.StepResult{Name: string(c.Step()), Metrics: c.Runs[0].Metrics})
+		}
+		header.Enough = header.Steps[steps.Enough].Name
+	}
 	header.Notices = slices.Concat(s.Assumptions, s.Warnings).Public()
 	header.Findings = ranking.Findings(ranking.Notes(header.Finding), s.Assumptions, s.Warnings)
 	return &header
@@ -64,7 +70,7 @@ func (o *Outcome) Record(m rundir.Manifest) rundir.Record {
 	m.Parameters, m.Notices, m.Doubts = o.Params, o.Notices.Strings(), o.Doubts.Strings()
 	m.Findings = notice.Findings(notice.Join(o.Caveats, o.Notices, o.Doubts))
 	return rundir.Record{Label: o.Label, Manifest: m, Result: o.Result, Transitions: o.Transitions,
-		Source: o.Source, Replays: o.Replays, Setup: o.Setup}
+		Source: o.Source, Replays: o.Replays, Setup: o.Setup, Packed: o.Packed}
 }
 
 // Manifest returns the manifest fields that all runs of a scenario share.

@@ -26,6 +26,8 @@ type Choice struct {
 	Notices notice.List // what the policy ignores of the scenario
 	Doubts  notice.List // the scenario's ordinary warnings that belong in a headline
 	Caveats notice.List // the StoredNotes that could change an answer
+
+	isUnstored bool // nothing reads its transitions
 }
 
 // Outcome is the result of running a Choice.
@@ -35,6 +37,7 @@ type Outcome struct {
 	Transitions sim.Transitions  // every transition in order; nil unless Options.Record asks for them
 	Source      *rundir.Source   // for Save; set by the caller
 	Replays     []metrics.Replay // those after the first, which is Result
+	Packed      *metrics.Run     // see RunWithSteps
 	Dropped     bool             // the transitions exceeded Options.RecordLimit
 }
 
@@ -44,6 +47,11 @@ type Options struct {
 	RecordLimit int  // a run with more transitions keeps none; 0 means no limit
 	Parallel    int  // concurrent runs, at most GOMAXPROCS; 0 means GOMAXPROCS
 	Replays     int  // of each choice, all but the first with jittered submissions; 0 means 1
+
+	// SkipsReplays lets RunWithSteps leave out the later replays that cannot change which step is enough.
+	SkipsReplays bool
+	// runsOnce tells from the first replays whether a choice needs no others. It may be nil.
+	runsOnce func(first []Outcome, i int) bool
 
 	// Optional marks runs whose result may never be used. They fail if other runs need their memory.
 	Optional bool
@@ -77,7 +85,7 @@ func Run(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options) (
 		later[i] = make([]metrics.Replay, replays-1)
 	}
 	report := Shares(len(choices)*replays, opts.Progress)
-	err := Each(ctx, len(choices)*replays, opts.Parallel, func(ctx context.Context, task int) (err error) {
+	runTask := func(ctx context.Context, task int) (err error) {
 		i, replay := task%len(choices), task/len(choices)
 		done := func(share float64) { report(task, share) }
 		if replay == 0 {
@@ -85,13 +93,30 @@ func Run(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options) (
 			opts.show(replay, outcomes[i].Result)
 			return err
 		}
+		if later[i] == nil {
+			done(1)
+			return nil
+		}
 		out, err := simulate(ctx, jittered(cfg, replay), choices[i], Options{laterReplay: true, Optional: opts.Optional}, done)
 		if err == nil {
 			later[i][replay-1] = metrics.NewReplay(out.Result)
 			opts.show(replay, out.Result)
 		}
 		return err
-	})
+	}
+	finished := 0
+	if opts.runsOnce != nil {
+		finished = len(choices)
+		if err := Each(ctx, finished, opts.Parallel, runTask); err != nil {
+			return nil, err
+		}
+		for i := range later {
+			if opts.runsOnce(outcomes, i) {
+				later[i] = nil
+			}
+		}
+	}
+	err := Each(ctx, len(choices)*replays-finished, opts.Parallel, func(ctx context.Context, k int) error { return runTask(ctx, finished+k) })
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +136,7 @@ func (o *Options) show(replay int, r *sim.Result) {
 // attempt runs a choice. It returns errYielded if the claim asks for that.
 func attempt(ctx context.Context, cfg *sim.Config, c Choice, opts Options, claim *memory.Claim,
 	progress func(share float64)) (out Outcome, err error) {
-	t := &recorder{keep: opts.Record, limit: opts.RecordLimit, ctx: ctx, claim: claim, watcher: opts.Watcher}
+	t := &recorder{keep: opts.Record && !c.isUnstored, limit: opts.RecordLimit, ctx: ctx, claim: claim, watcher: opts.Watcher}
 	defer func() {
 		if p := recover(); p == errCancelled {
 			err = ctx.Err()

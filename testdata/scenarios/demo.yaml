@@ -16,6 +16,7 @@ policies:
   - {name: per-pod, ties: random}
   - {name: gang, ties: random}
   - {name: gang-topology, mode: preferred, level: block}
+steps: true
 waitForPodsReady: {timeout: 5m, requeuingStrategy: {timestamp: Eviction, backoffBaseSeconds: 60, backoffMaxSeconds: 3600}}
 notice: {after: 1h, action: restart}
 timing: kubernetes

@@ -136,7 +136,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Change nothing", "limited to 16 GPUs?"}},
 		{"size calm.yaml --policy gang" + target, []string{"Today's 2 nodes meet the target", "Headroom is your choice"}},
 		{"size " + gridlock + " --vary nodes=4..8" + target, []string{"under per-pod gangs can deadlock"}},
-		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"Today's 1 node misses"}},
+		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"With your changes, 1 node misses"}},
 	} {
 		t.Run(c.line, func(t *testing.T) {
 			_, headline := inBothFormats(t, c.line)

@@ -13,7 +13,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -44,10 +43,11 @@ type runFlags struct {
 	trade     bool
 	format    string
 
-	isWhatIf bool
-	whatIf   *record.WhatIf // nil unless it is the what-if of a log
-	origin   origin
-	meter    *progress.Meter // nil shows nothing
+	takesReplays bool // without being asked
+	isWhatIf     bool
+	whatIf       *record.WhatIf // nil unless it is the what-if of a log
+	origin       origin
+	meter        *progress.Meter // nil shows nothing
 }
 
 func newRun() *cobra.Command {
@@ -123,6 +123,7 @@ func (f *runFlags) add(cmd *cobra.Command) {
 	flags.StringSliceVar(&f.policies, "policy", nil, "policies to run, by label or name, or all; default those of the scenario")
 	flags.Uint64Var(&f.seed, "seed", 0, "random seed; default from the scenario")
 	f.start.fairness.add(flags)
+	addStepsFlag(flags)
 	flags.StringVar(&f.out, "out", "", "folder to write a run directory per policy into")
 	flags.StringVar(&f.report, "report", "", "HTML file to write the report into")
 	flags.StringVar(&f.decisions, "decisions", "auto", "with --out, keep every transition for diff: auto (up to 4 million), always or never")
@@ -194,7 +195,9 @@ func (f *runFlags) show(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 		return report.Render(cmd.OutOrStdout(), f.format, d)
 	}
 	a := run.Answer(d, answer.MediumOf(f.format))
-	a.Brief.Legend = append(a.Brief.Legend, policyLegend(s.Policies)...)
+	if d.Steps == nil { // their rows have the names of the schedulers
+		a.Brief.Legend = append(a.Brief.Legend, policyLegend(s.Policies)...)
+	}
 	if len(s.Policies) > 1 && !f.isWhatIf {
 		markToday(a.Brief, f.sitePolicy)
 	}
@@ -224,6 +227,9 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario) []string {
 	if record.CanBacktest(s) && !f.isWhatIf {
 		return nextOnSameInput(cmd, "backtest", policy...)
 	}
+	if s.Parsed().Steps && f.start.isLogAlone() { // the steps are those of Kubernetes, which a log alone is not taken to run
+		policy = []string{"--policy", study.FirstStep(s)}
+	}
 	return nextOnSameInput(cmd, "advise", policy...)
 }
 
@@ -236,6 +242,9 @@ func (f *runFlags) adjust(cmd *cobra.Command, s *scenario.Scenario) (*scenario.S
 		}
 	}
 	f.start.fairness.applyTo(s)
+	if err := f.settleSteps(cmd, s); err != nil {
+		return nil, err
+	}
 	if cmd.Flags().Changed("seed") {
 		return s.WithSeed(f.seed)
 	}
@@ -251,23 +260,24 @@ func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.
 		// Most of such a heap is live, so letting garbage double it gains nothing.
 		debug.SetGCPercent(40)
 	}
-	choices := study.Choices(s)
 	shown := -1 // thousandths
 	show := func(share float64) {
 		if int(1000*share) == shown {
 			return
 		}
 		shown = int(1000 * share)
-		f.meter.Set(share, fmt.Sprintf("%.1f%% of %s", 100*share, text.Count(len(choices)*max(1, s.Replays), "run")))
+		f.meter.Set(share, fmt.Sprintf("%.1f%% of the runs", 100*share))
 	}
 	if f.out == "" {
-		return study.Run(ctx, s.Config, choices, study.Options{Replays: s.Replays, Progress: show})
-	}
-	if err := rundir.Check(f.out, study.Manifest(version(), s), study.Labels(choices)); err != nil {
+		options = study.Options{}
+	} else if err := rundir.Check(f.out, study.Manifest(version(), s), study.Labels(study.Choices(s))); err != nil {
 		return nil, err
 	}
 	options.Replays, options.Progress = s.Replays, show
-	return study.Run(ctx, s.Config, choices, options)
+	if f.takesReplays {
+		options.Replays, options.SkipsReplays = ownReplays, true
+	}
+	return study.RunWithSteps(ctx, s, options)
 }
 
 func (f *runFlags) save(s *scenario.Scenario, outcomes []study.Outcome) (warnings notice.List, err error) {

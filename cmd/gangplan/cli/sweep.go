@@ -1,12 +1,16 @@
 package cli
 
 import (
+	"bytes"
 	"fmt"
 	"os"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/review/htmlreport"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -76,7 +80,8 @@ func (f *sweepFlags) add(cmd *cobra.Command) {
 func (f *sweepFlags) addResults(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.out, "out", "", "folder for cells and results")
 	f.start.fairness.add(cmd.Flags())
-	cmd.Flags().BoolVar(&f.plots, "plots", true, "plot the study's metrics into DIR/plots")
+	addStepsFlag(cmd.Flags())
+	cmd.Flags().BoolVar(&f.plots, "plots", true, "plot the study's metrics into DIR/plots, and write the page of a log's sweep")
 	f.addShow(cmd)
 }
 
@@ -147,6 +152,9 @@ func (f *sweepFlags) plan(cmd *cobra.Command) (*sweep.Plan, error) {
 	if err == nil && f.plots {
 		err = p.CheckPlots(f.out)
 	}
+	if err == nil && f.writesPage() {
+		err = staging.Check(f.out, sweep.ReviewFiles...)
+	}
 	if err == nil && f.startsFromLog() {
 		err = saveStudy(s)
 	}
@@ -213,7 +221,29 @@ func (f *sweepFlags) finish(cmd *cobra.Command, p *sweep.Plan, s *sweep.Sweep) e
 			return err
 		}
 	}
+	if f.writesPage() {
+		if err := f.writeReview(cmd, s); err != nil {
+			return err
+		}
+	}
 	return f.show(cmd, s, f.out)
+}
+
+func (f *sweepFlags) writesPage() bool { return f.plots && f.startsFromLog() }
+
+// writeReview writes the page of a sweep, and its main charts.
+func (f *sweepFlags) writeReview(cmd *cobra.Command, s *sweep.Sweep) error {
+	meter := progress.Start(cmd.ErrOrStderr(), "writing the page")
+	defer meter.Stop()
+	page, err := htmlreport.Sweep(cmd.Context(), s, htmlreport.Options{Paths: []string{f.out}, Command: commandLine(cmd), Progress: replayProgress(meter)})
+	if err != nil {
+		return err
+	}
+	var html bytes.Buffer
+	if err := page.Write(&html); err != nil {
+		return err
+	}
+	return staging.WriteFiles(f.out, append(plots.ForReview(s), staging.File{Name: sweep.Page, Data: html.Bytes()}))
 }
 
 // check expands --metric before any input is read.
@@ -225,6 +255,9 @@ func (f *sweepFlags) check() (err error) {
 func (f *sweepFlags) show(cmd *cobra.Command, s *sweep.Sweep, dir string) error {
 	if len(f.metrics) > 0 {
 		s.Shown = f.metrics
+	}
+	if f.writesPage() {
+		return s.WriteWithFiles(cmd.OutOrStdout(), f.format, filepath.Join(dir, sweep.Page)+", the page for a review")
 	}
 	return s.Write(cmd.OutOrStdout(), f.format, nextCommand("report", dir, "-o", "report.html")...)
 }

@@ -36,7 +36,11 @@ func (f *sweepFlags) study(cmd *cobra.Command) (*matrix.Study, error) {
 		if flag := givenScenarioFlag(cmd); flag != "" {
 			return nil, fmt.Errorf("sweep: --%s needs --vary: in a study, give the field an axis with one value", flag)
 		}
-		return loadStudy(cmd, f.start.file)
+		s, err := loadStudy(cmd, f.start.file)
+		if err == nil {
+			s.Base, err = f.withSteps(cmd, s.Base)
+		}
+		return s, err
 	}
 	if err := checkVariedFlags(cmd, f.vary); err != nil {
 		return nil, err
@@ -62,7 +66,11 @@ func (f *sweepFlags) study(cmd *cobra.Command) (*matrix.Study, error) {
 	if err != nil {
 		return nil, err
 	}
-	return matrix.StudyOf(in.Base, in.Dir, f.axes(in.Base))
+	base, err := f.withSteps(cmd, in.Base)
+	if err != nil {
+		return nil, err
+	}
+	return matrix.StudyOf(base, in.Dir, f.axes(base))
 }
 
 // axes returns those of --vary, after that of --policy.

@@ -69,7 +69,7 @@ func besideSampleLog(t *testing.T) func(wantExit int, line string) string {
 func TestACellHasTheDigestOfRun(t *testing.T) {
 	output := besideSampleLog(t)
 	digests := func(line string) []string {
-		return regexp.MustCompile(`"digest": "\w+"`).FindAllString(output(exitOK, line+" -o json"), -1)
+		return regexp.MustCompile(`(?m)^ {6}"digest": "\w+"`).FindAllString(output(exitOK, line+" -o json"), -1)
 	}
 	const sweep, racks = "sweep log.csv --out swept --plots=false ", "--nodes 4x1x8 --seed 7 --vary "
 	want := func(sweepFlags, runFlags string) {

@@ -33,18 +33,28 @@ type row struct {
 	faster    float64 // the median over the rounds of the base's time by today's
 }
 
-func (o *options) measure(w work, dir string, binaries []string) (row, error) {
+// arguments writes the scenario of a work into a folder, and returns the command that runs it.
+func (w work) arguments(dir string) ([]string, error) {
+	if w.log != nil {
+		_, err := os.Stat(w.log[0])
+		return append([]string{"run", "-o", "json"}, w.log...), err
+	}
 	file := filepath.Join(dir, "scenario.yaml")
 	text, err := w.scenario(dir)
-	if err == nil {
-		err = os.WriteFile(file, []byte(text), 0o666)
-	}
 	if err != nil {
-		return row{}, err
+		return nil, err
 	}
 	args := []string{"run", "-f", file, "-o", "json"}
 	if w.policy != "" {
 		args = append(args, "--policy", w.policy)
+	}
+	return args, os.WriteFile(file, []byte(text), 0o666)
+}
+
+func (o *options) measure(w work, dir string, binaries []string) (row, error) {
+	args, err := w.arguments(dir)
+	if err != nil {
+		return row{}, err
 	}
 	var samples [2][]*sample
 	for round := range max(1, o.count) {

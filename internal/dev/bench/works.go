@@ -15,7 +15,8 @@ const header = "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"
 type work struct {
 	name     string
 	scenario source
-	policy   string // "" for the scenario's own
+	policy   string   // "" for the scenario's own
+	log      []string // the arguments of a log alone, in place of the scenario
 	axis     string
 	size     int
 }
@@ -70,6 +71,7 @@ func works(shared string) []work {
 	return append(list,
 		work{name: "philly-preempt", scenario: preempting(replay(philly, 10, 12, 1), "")},
 		work{name: "philly-preempt-drf", scenario: preempting(replay(philly, 10, 12, 1), allVotes)},
+		work{name: "venus-steps", log: []string{filepath.Join(shared, "traces/helios-venus/jobs.csv.gz"), "--nodes", "15x9x8"}},
 		work{name: "philly-x4", scenario: replay(philly, 20, 16, 4)},
 		work{name: "ricc", scenario: ricc, policy: "backfill"},
 		work{name: "ricc-slurm", scenario: ricc, policy: "slurm"},

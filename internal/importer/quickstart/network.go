@@ -61,7 +61,7 @@ func (s *Start) chooseNetwork(given *Changes) (c *Changes, assumed notice.List) 
 	}
 	if w := &s.file.Workload; w.Trace != nil && w.Models == nil && !given.sets("workload.models") {
 		c.Set(generated, "workload.models", "llm")
-		assumed = append(assumed, simplified("generated-models", guessedModels))
+		assumed = append(assumed, notice.Assumption("generated-models", guessedModels))
 	}
 	cluster := s.Config.Cluster
 	if s.file.Fabric != nil {
@@ -88,7 +88,7 @@ func (s *Start) chooseNetwork(given *Changes) (c *Changes, assumed notice.List) 
 	if s.file.Workload.Logged == nil {
 		note += "; a job takes its duration at its best placement"
 	}
-	return c, append(assumed, simplified("generated-fabric", "%s", note))
+	return c, append(assumed, notice.Assumption("generated-fabric", "%s", note))
 }
 
 // commonGPU returns the model of which the cluster has most GPUs, or "".

@@ -18,12 +18,16 @@ type Brief struct {
 
 	// Headline is the conclusion. The writer adds the findings that could reverse it.
 	Headline []string
+	// Reasons follow the headline as long as that stays short, and else stand under the table.
+	Reasons []string
 	// Instructions follow the headline. They hold commands, so no line of them is wrapped.
 	Instructions []string
 
 	Table tableprint.Grid
 	// TableLeads puts the table at the start of the format table too, whose own tables lack its columns.
 	TableLeads bool
+	// OpensMarkdown begins the format markdown with the headline and the table.
+	OpensMarkdown bool
 	// SpareRows are the positions of the rows that a full screen may leave out, the least important first.
 	SpareRows   []int
 	OmittedRows int // that the table lacks already
@@ -77,8 +81,22 @@ func (a *Answer) lead() []string {
 		lines = append(lines, "")
 	}
 	lines = append(lines, hanging("", "  ", a.Brief.Subject)...)
-	headline := Headline(a.Brief.Headline, notes.Without(notice.IncompleteGang), notice.Note.Brief)
+	headline, _ := a.headline()
 	return slices.Concat(lines, []string{""}, marked(headline, a.Brief.Instructions))
+}
+
+// shortHeadline is the number of lines up to which a headline takes reasons.
+const shortHeadline = 3
+
+// headline returns the sentences above the table, and the reasons that they have no room for.
+func (a *Answer) headline() (sentences, reasons []string) {
+	b := a.Brief
+	for n := len(b.Reasons); ; n-- {
+		sentences = Headline(slices.Concat(b.Headline, b.Reasons[:n]), notice.List(a.Findings).Without(notice.IncompleteGang), notice.Note.Brief)
+		if n == 0 || len(marked(sentences, nil)) <= shortHeadline {
+			return sentences, b.Reasons[n:]
+		}
+	}
 }
 
 // marked returns the lines of a headline.
@@ -176,7 +194,9 @@ func countIgnored(ignored notice.List) string {
 // writeBrief fills a screen. The headline and whatever fails --strict stay even if they need more lines.
 func writeBrief(out *tableprint.Printer, a *Answer) {
 	c := a.caveats()
-	strict, remarks, legend := c.strict, a.Brief.Remarks, a.Brief.Legend
+	_, reasons := a.headline()
+	wholeLegend := slices.Concat(reasons, a.Brief.Legend)
+	strict, remarks, legend := c.strict, a.Brief.Remarks, wholeLegend
 	shown := min(len(c.others), mostCaveats-len(strict))
 	dense, cutRows := false, 0
 	for {
@@ -201,7 +221,7 @@ func writeBrief(out *tableprint.Printer, a *Answer) {
 		case tooLong && len(legend) > 0:
 			legend = legend[:len(legend)-1]
 		case tooLong && shown > 0:
-			shown, legend = 0, a.Brief.Legend // a line of the legend may fit where the caveat did not
+			shown, legend = 0, wholeLegend // a line of the legend may fit where the caveat did not
 		case tooLong && cutRows < len(a.Brief.SpareRows):
 			cutRows++
 		default:

@@ -9,6 +9,13 @@ import (
 )
 
 func writeMarkdown(out *tableprint.Printer, a *Answer) {
+	if b := a.Brief; b != nil && b.OpensMarkdown {
+		headline := Headline(slices.Concat(b.Headline, b.Reasons), notice.List(a.Findings), notice.Note.Brief)
+		out.Printf("%s\n\n", tableprint.MarkdownText(strings.Join(headline, " ")))
+		out.MarkdownTable(&b.Table)
+		out.MarkdownParagraphs([]string{strings.Join(b.Legend, " ")})
+		out.Printf("\n")
+	}
 	for i := range a.Parts {
 		p := &a.Parts[i]
 		notices, assumed, warnings := a.notesOf(i)

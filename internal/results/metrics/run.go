@@ -35,6 +35,8 @@ type Run struct {
 	Replays []Replay `json:"replays,omitempty"` // nil for a single replay; else the run itself is the first
 
 	WaitingTime *WaitingTime `json:"waiting_time,omitempty"` // nil without sim.Result.Usage
+
+	Packed *Run `json:"packed,omitempty"` // the same policy with packing, if that is one of the steps
 }
 
 // NewRun measures a run and labels it. See Measure for b.

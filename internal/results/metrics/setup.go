@@ -40,6 +40,7 @@ type Setup struct {
 	NoCheckpoints bool `json:"no_checkpoints,omitempty"`
 	// Estimates is nil unless the policy can plan with either time limits or true run times.
 	Estimates *Estimates `json:"estimates,omitempty"`
+	Step      *Step      `json:"step,omitempty"` // nil unless the run is one of the steps
 }
 
 // Estimates describes the times with which a policy plans.

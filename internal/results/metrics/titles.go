@@ -32,7 +32,7 @@ var titles = map[string]string{
 	"quota_reserved_unused":        "GPU-hours of unused reserved quota" + ofWholeRun,
 	"window.utilisation":           "utilisation",
 	"window.quota_reserved_unused": "GPU-hours of unused reserved quota",
-	"window.idle_gpu_hours":        "idle GPU-hours",
+	"window.idle_gpu_hours":        "unused GPU-hours",
 	"window.wasted_gpu_hours":      "wasted GPU-hours",
 	"window.badput_gpu_hours":      "badput GPU-hours",
 	"window.offered_load":          "offered load",
@@ -41,7 +41,7 @@ var titles = map[string]string{
 	"window.to_seconds":            "end of the window",
 
 	"cost.capacity": "cost of the capacity",
-	"cost.idle":     "cost of idle GPUs",
+	"cost.idle":     "cost of unused GPUs",
 	"cost.wasted":   "cost of wasted GPU-hours",
 	"cost.badput":   "cost of badput",
 
@@ -104,7 +104,7 @@ var quantityTitles = map[string]string{
 var accountTitles = map[string]string{
 	"capacity":             "GPU-hours of capacity",
 	"useful":               "useful GPU-hours",
-	"idle":                 "idle GPU-hours",
+	"idle":                 "unused GPU-hours",
 	"at_risk":              "GPU-hours at risk",
 	"stall_locality":       "GPU-hours stalled by placement",
 	"stall_contention":     "GPU-hours stalled by contention",

@@ -14,6 +14,9 @@ import (
 
 // Brief returns a finding for one screen, with a row for each candidate, the best first.
 func Brief(f *Finding, more ...Measure) *answer.Brief {
+	if f.steps != nil {
+		return f.steps.brief(more...)
+	}
 	ordered := f.ordered()
 	var spare []int
 	for i, c := range ordered {
@@ -76,6 +79,9 @@ func Subject(candidates []*Candidate) string {
 
 // Conclusion returns the short headline of a finding, without its notes.
 func Conclusion(f *Finding) []string {
+	if f.steps != nil {
+		return append(f.steps.Headline(), f.steps.Reasons()...)
+	}
 	scope := f.notes.Only(noTimeLimits).Sentences() // it changes the question, so it precedes the answer
 	return slices.DeleteFunc(append(scope, f.conclusion(), f.heldInTie(), WhyGangLoses(f), f.cheapestModel(), Bill(f.all)), isEmpty)
 }

@@ -51,6 +51,9 @@ func (c *Candidate) amount(metric string) float64 {
 	return v
 }
 
+// Amount is the mean of a metric over the seeds, or 0 if none has it.
+func (c *Candidate) Amount(metric string) float64 { return c.amount(metric) }
+
 // observations returns a metric's value in each replay of some runs.
 func observations(metric string, runs ...*metrics.Run) (values []float64) {
 	add := func(vs metrics.Values) {

@@ -32,6 +32,8 @@ var (
 		metrics: []string{accountMetric(ledger.Held)}}
 	Free = &Figure{Heading: "free GPU-h", Title: "GPU-hours free while jobs wait", Format: idleHours,
 		metrics: lists.Map(metrics.BlockedAccounts, accountMetric)}
+	// Idle is what every brief, page and plot means by idle GPU-hours.
+	Idle     = &Figure{Title: "idle GPU-hours", Format: idleHours, metrics: slices.Concat(Held.metrics, Free.metrics)}
 	Slowdown = &Figure{Heading: "all-reduce slowdown", Title: "all-reduce slowdown", Format: factor,
 		metrics:    []string{"allreduce_slowdown.mean"},
 		exclusions: []metrics.Exclusion{metrics.NoFabric, metrics.OneRack, metrics.FullUplinks, metrics.NoModels}, floor: 1}
@@ -73,7 +75,7 @@ func (f *Figure) Of(c *Candidate) (float64, bool) {
 			sums = append(sums, sum)
 		}
 	}
-	isCutShort := (f == Held || f == Free) && c.stopsEarly()
+	isCutShort := (f == Held || f == Free || f == Idle) && c.stopsEarly()
 	return stats.Mean(sums), sums != nil && !isCutShort
 }
 

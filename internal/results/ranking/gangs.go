@@ -27,6 +27,8 @@ func WhyGangLoses(f *Finding) string {
 	return ""
 }
 
+const admitsMisfits = "it counts free GPUs, not free nodes, and admits jobs that cannot start yet"
+
 // causeOfLoss completes "because", or returns "" if the measures show no cause.
 func causeOfLoss(gang, perPod *Candidate) string {
 	if compared(perPod, gang).Outright {
@@ -46,7 +48,7 @@ func causeOfLoss(gang, perPod *Candidate) string {
 	losesToIdling := badput == blockedCause || badput == badputCauses[ledger.Held]
 	switch {
 	case losesToIdling && misfit > free/2:
-		return "its quota admits jobs that fit no nodes"
+		return admitsMisfits
 	case waitsLonger:
 		return "jobs spend more time in which " + grown.Label
 	case gang.amount(badputMetric) > perPod.amount(badputMetric):

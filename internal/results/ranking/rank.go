@@ -3,9 +3,11 @@ package ranking
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -42,6 +44,7 @@ type Finding struct {
 	leftOutSeeds  bool
 	otherNetworks bool
 	notes         notice.List
+	steps         *Steps // nil unless the candidates have them
 }
 
 // Unrankable returns the finding on candidates that must not be ranked, for a reason that the caller
@@ -78,8 +81,26 @@ func Rank(candidates []Candidate) *Finding {
 	f.Beaten = append(f.Beaten, names(f.beaten)...)
 	f.leftOutSeeds = leftOut
 	f.notes = f.check()
+	if f.Outcome != Unranked {
+		f.steps = StepsOf(f.all)
+	}
+	if f.steps != nil {
+		f.leadWithSteps()
+		return f
+	}
 	f.Sentences = f.sentences()
 	return f
+}
+
+// leadWithSteps makes the steps the conclusion. The ranking of the policies follows as a detail, without the doubts
+// that the steps have answered.
+func (f *Finding) leadWithSteps() {
+	own := f.steps.Notes()
+	f.notes = f.notes.Without(packing, notice.Chance)
+	headline := answer.Headline(append(f.steps.Headline(), f.steps.Reasons()...), own, notice.Note.Sentence)
+	f.Sentences = append([]string{strings.Join(headline, " "), "The rest compares the policies, which differ in several steps at once."}, f.sentences()...)
+	details := lists.Map(f.notes, func(n notice.Note) notice.Note { return n.Weighing(notice.Background) })
+	f.notes = notice.Join(own, details)
 }
 
 // DecidesBy reports whether the ranking of some candidates weighs a metric, and so states it itself.
@@ -111,6 +132,9 @@ func compared(a, b *Candidate) Comparison {
 // beats reports whether a wins against b without a dearer cluster. Whether less delay is worth more
 // money is the planner's decision.
 func beats(a, b *Candidate) bool { return compared(a, b).Winner == A && !a.CostsMoreThan(b) }
+
+// Beats reports whether c wins against another rankable candidate, whatever their clusters cost.
+func (c *Candidate) Beats(other *Candidate) bool { return compared(c, other).Winner == A }
 
 // separate divides the candidates into those that nothing beats and the rest.
 func (f *Finding) separate() {

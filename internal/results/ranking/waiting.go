@@ -35,14 +35,19 @@ var waitRemedies = map[string]string{
 // mainWait names the main cause of waiting under the first of the best candidates. It returns ""
 // if jobs wait less than a difference that the ranking would notice.
 func (f *Finding) mainWait() string {
+	cause, implication := f.causeOfWaits()
+	return strings.TrimSpace(cause + " " + implication)
+}
+
+func (f *Finding) causeOfWaits() (cause, implication string) {
 	if len(f.best) == 0 {
-		return ""
+		return "", ""
 	}
 	c := f.best[0]
 	seconds, total, jobs, about := map[string]float64{}, 0.0, 0.0, ""
 	for _, r := range c.Runs {
 		if r.WaitingTime == nil {
-			return ""
+			return "", ""
 		}
 		if r.WaitingTime.Estimated {
 			about = "about "
@@ -58,7 +63,7 @@ func (f *Finding) mainWait() string {
 	}
 	waitsMatter := total > leastSeconds*jobs && total > leastShare*c.amount(metrics.JobDelay)*jobs
 	if !waitsMatter || c.verdict(deadlock) != nil { // a deadlock is the cause, whatever the scheduler reports
-		return ""
+		return "", ""
 	}
 	causes := slices.Clone(metrics.WaitCauses())
 	if c.booksCluster() {
@@ -79,7 +84,7 @@ func (f *Finding) mainWait() string {
 	if seconds[quotaWait] >= secondCauseShare*total {
 		remedy = cmp.Or(c.unusedQuota(), remedy)
 	}
-	return strings.TrimSpace(sentence + ". " + remedy)
+	return sentence + ".", remedy
 }
 
 // booksCluster reports whether quota runs out only because admitted jobs have booked the GPUs that are free.

@@ -23,6 +23,7 @@ type Record struct {
 	Source      *Source          // nil: no replay.json
 	Replays     []metrics.Replay // those after the first, which is Result
 	Setup       *metrics.Setup
+	Packed      *metrics.Run
 	Slim        bool // no tables at all
 
 	named map[int32]string // verdicts by job; see verdictsOn
@@ -73,7 +74,7 @@ func (s *stage) write(name string, r *Record) (warning string, err error) {
 		return "", err
 	}
 	summary := metrics.NewSummary(r.Label, r.Result)
-	summary.Setup = r.Setup
+	summary.Setup, summary.Packed = r.Setup, r.Packed
 	metrics.AddReplays(&summary.Run, r.Replays)
 	if err := writeJSON(filepath.Join(to, summaryFile), summary); err != nil {
 		return "", err

@@ -3,6 +3,7 @@ package htmlreport
 import (
 	"html/template"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -23,6 +24,7 @@ type opening struct {
 	Alerts   []string // what could reverse the sentence
 	Whose    string   // the figures are
 	Figures  []keyFigure
+	Steps    *answer.Table // may be nil
 	Chart    []template.HTML
 }
 
@@ -36,7 +38,12 @@ func (p *Page) open(conclusion []string, notes notice.Findings, r sweep.Ranking,
 	}
 	headline := answer.Headline(conclusion, notice.List(notes), withoutFlags)
 	all := ranking.Ordered(r.Finding)
-	o := &opening{Sentence: headline[0], Whose: "Under " + all[0].Name, Figures: figuresOf(all)}
+	o := &opening{Sentence: headline[0], Whose: "Under " + all[0].Name}
+	if steps := ranking.StepsIn(r.Finding); steps != nil {
+		all = lists.Distinct([]*ranking.Candidate{steps.All[steps.Enough], steps.All[0]})
+		o.Whose, o.Steps = "At the step "+strconv.Quote(all[0].Name), &answer.Table{Grid: steps.Table()}
+	}
+	o.Figures = figuresOf(all)
 	if r.Setting != "" {
 		o.Whose += ", with " + r.Setting
 	}
@@ -55,17 +62,22 @@ func (p *Page) open(conclusion []string, notes notice.Findings, r sweep.Ranking,
 
 // openRuns is open for one ranking.
 func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings) error {
-	return p.open(ranking.Conclusion(f), notes, sweep.Ranking{Finding: f}, plots.Summary(ranking.Ordered(f)))
+	chart := plots.Summary(ranking.Ordered(f))
+	if steps := ranking.StepsIn(f); steps != nil {
+		chart = plots.Steps(steps)
+	}
+	return p.open(ranking.Conclusion(f), notes, sweep.Ranking{Finding: f}, chart)
 }
 
 // figuresOf sets the figures of the first candidate against those of the next two.
 func figuresOf(all []*ranking.Candidate) []keyFigure {
-	idle := func(c *ranking.Candidate) string { return ranking.Held.Text(c) + " + " + ranking.Free.Text(c) }
 	compare := func(label string, value func(*ranking.Candidate) string) keyFigure {
 		others := lists.Map(all[1:min(3, len(all))], func(c *ranking.Candidate) string { return c.Name + ": " + value(c) })
 		return keyFigure{Label: label, Value: value(all[0]), Note: strings.Join(others, "\n")}
 	}
-	figures := []keyFigure{compare("idle GPU-hours: held + free while jobs wait", idle)}
+	idle := compare(ranking.Idle.Title, ranking.Idle.Text)
+	idle.Note = strings.TrimSpace(ranking.Held.Text(all[0]) + " held by gangs, " + ranking.Free.Text(all[0]) + " free while jobs wait\n" + idle.Note)
+	figures := []keyFigure{idle}
 	for _, f := range []*ranking.Figure{ranking.Slowdown, ranking.Requeues} {
 		shown := compare(f.Title, f.Text)
 		if why, ruledOut := f.RuledOut(all); ruledOut {
@@ -82,6 +94,9 @@ func leadingChart(s *sweep.Sweep, f *sweep.Finding, where []string) *figure.Char
 	kinds, o := []string{"frontier", "sweep-curve"}, plots.Options{Metric: f.Metric, Where: where}
 	if s.Axis(matrix.NodesPath) >= 0 { // the frontier would count GPUs
 		kinds, o.X = kinds[1:], matrix.NodesPath
+	}
+	if where == nil { // it may name a policy
+		s = s.AsSteps()
 	}
 	for _, kind := range kinds {
 		if chart, err := chartOfKind(kind, &plots.Input{Sweep: s}, o); err == nil {

@@ -54,8 +54,12 @@ func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 	}
 	top.Facts = facts(subject{ranking.Candidate{Runs: lists.Map(cells, (*sweep.Cell).Run)}, runs[0]})
 	p.assume(a.Notes())
-	o.Command = shell("sweep", "-f", "STUDY", "--out", o.Paths[0])
-	p.section(reproduction).say("A sweep does not record the name of its study file: put it in the place of STUDY.")
+	if o.Command != "" {
+		o.Command += " " + launch.ShellLine([]string{"--out", o.Paths[0]}) + "\n"
+	} else {
+		o.Command = shell("sweep", "-f", "STUDY", "--out", o.Paths[0])
+		p.section(reproduction).say("A sweep does not record the name of its study file: put it in the place of STUDY.")
+	}
 	if _, err := runs[0].Source(); err == nil {
 		o.Command += "# or, without the study:\nfor cell in " + launch.ShellLine([]string{filepath.Join(o.Paths[0], "cells")}) +
 			`/*; do gangplan run -f "$cell"; done`

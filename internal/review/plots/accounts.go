@@ -161,7 +161,7 @@ func ledgerBars(in *Input, _ *Options) (*figure.Chart, error) {
 		}
 	}
 	c := &figure.Chart{Title: ledgerTitle(in.Runs), Height: 2 + float64(0.62*float64(max(3, len(all)))),
-		Caption: "Idle GPU-hours (wasted, or without demand): " + windowValues(in.Runs, "window.idle_gpu_hours") + ". " + windowCaption(in.Runs),
+		Caption: "Unused GPU-hours (wasted, or without demand): " + windowValues(in.Runs, "window.idle_gpu_hours") + ". " + windowCaption(in.Runs),
 		Panels:  []figure.Panel{{X: figure.Axis{Label: "GPU-hours"}, Bars: bars}}}
 	if losses.Layers != nil { // beside the useful hours they are too narrow for a label
 		c.Panels = append(c.Panels, figure.Panel{Title: "the losses alone", X: figure.Axis{Label: "GPU-hours"}, Bars: losses})

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -54,11 +55,23 @@ func drawDefault(s *sweep.Sweep, name, metric string) []byte {
 	if isSideEffect && !varies {
 		return nil
 	}
+	return svgOf(s, name, Options{Metric: metric})
+}
+
+// ForReview returns the charts of sweep.ReviewFiles that the sweep has the axes for.
+func ForReview(s *sweep.Sweep) []staging.File {
+	return lists.Filter([]staging.File{
+		{Name: sweep.SummaryPlot, Data: svgOf(s, DefaultKind, Options{})},
+		{Name: sweep.DelayPlot, Data: svgOf(s.AsSteps(), "sweep-curve", Options{Metric: metrics.WorkDelay})},
+	}, func(f staging.File) bool { return f.Data != nil })
+}
+
+func svgOf(s *sweep.Sweep, name string, o Options) []byte {
 	kind, err := Find(name)
 	if err != nil {
 		panic("plots: " + err.Error())
 	}
-	chart, err := kind.Draw(&Input{Sweep: s}, Options{Metric: metric})
+	chart, err := kind.Draw(&Input{Sweep: s}, o)
 	if err != nil {
 		return nil
 	}

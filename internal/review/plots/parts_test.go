@@ -56,8 +56,8 @@ func TestMetricAxis(t *testing.T) {
 	}{
 		{wait, []float64{60, 120, math.Inf(1), math.NaN()}, "p95 wait true false"},
 		{wait, []float64{0, 1, 7200}, "p95 wait, log scale false true"},
-		{idle, []float64{10, 20}, "idle GPU-hours false false"},
-		{idle, nil, "idle GPU-hours false false"},
+		{idle, []float64{10, 20}, "unused GPU-hours false false"},
+		{idle, nil, "unused GPU-hours false false"},
 	} {
 		a := metricAxis(c.metric, c.values)
 		wantText(t, fmt.Sprint(c.values), sprint(a.Label, a.Scale == figure.Seconds, a.Scale == figure.LogSeconds), c.want)
@@ -80,7 +80,7 @@ func TestTitlesOfTheBest(t *testing.T) {
 		{"jobs.finished", []float64{1, 5, 3}, "Highest finished jobs: 5 at b"},
 		{"window.utilisation", []float64{0.25, 0.5}, "Highest utilisation: 0.5 at b"},
 		{"jobs.submitted", []float64{1, 5, 3}, "Submitted jobs over axes"},
-		{"window.idle_gpu_hours", []float64{1000, 2000}, "Lowest idle GPU-hours: 1,000 at a"},
+		{"window.idle_gpu_hours", []float64{1000, 2000}, "Lowest unused GPU-hours: 1,000 at a"},
 	} {
 		m, ok := report.LookupMetric(c.metric)
 		if !ok {

@@ -21,11 +21,13 @@ type Run struct {
 	Summary *report.Summary
 	Tables  Tables
 	Start   time.Time // the date of time 0; zero if the log has no dates
+
+	scenario string // its hash and the seed
 }
 
 // NewRun labels a stored run.
 func NewRun(label string, r *rundir.Run) Run {
-	return Run{Label: label, Summary: &r.Summary, Tables: r, Start: r.Manifest.StartTime()}
+	return Run{Label: label, Summary: &r.Summary, Tables: r, Start: r.Manifest.StartTime(), scenario: fmt.Sprint(r.Manifest.Scenario.Hash, r.Manifest.Seed)}
 }
 
 // Tables reads a run's tables, as *rundir.Run does. The error is fs.ErrNotExist for a missing one.

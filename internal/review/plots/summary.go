@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -25,9 +26,16 @@ func drawSummary(in *Input, o *Options) (*figure.Chart, error) {
 		if o.X != "" {
 			return nil, errors.New("--x chooses an axis of a sweep, got runs")
 		}
-		return Summary(lists.Map(in.Runs, func(r Run) *ranking.Candidate {
-			return &ranking.Candidate{Name: r.Label, Runs: []*metrics.Run{&r.Summary.Run}}
-		})), nil
+		all := lists.Map(in.Runs, func(r Run) *ranking.Candidate {
+			return &ranking.Candidate{Name: r.Label, Runs: []*metrics.Run{&r.Summary.Run}, Origin: ranking.Origin{Scenario: r.scenario}}
+		})
+		if steps := ranking.StepsOf(all); steps != nil {
+			return Steps(steps), nil
+		}
+		return Summary(all), nil
+	}
+	if o.Where == nil { // it may name a policy
+		in = &Input{Sweep: in.Sweep.AsSteps()}
 	}
 	t, err := newTable(in, o)
 	if err != nil {
@@ -71,6 +79,13 @@ func Summary(all []*ranking.Candidate) *figure.Chart {
 	add("idle GPU-hours", ranking.Held, layer(ranking.Held, "held, gang incomplete", heldColor), layer(ranking.Free, "free, jobs wait", purple))
 	add(ranking.Slowdown.Title, ranking.Slowdown, layer(ranking.Slowdown, "", sky))
 	add(ranking.Requeues.Title, ranking.Requeues, layer(ranking.Requeues, "", dark))
+	return c
+}
+
+// Steps is Summary for the steps, with their terms.
+func Steps(steps *ranking.Steps) *figure.Chart {
+	c := Summary(steps.Rows())
+	c.Caption = strings.Join(append([]string{c.Caption}, ranking.Terms(steps.All)...), " ")
 	return c
 }
 
@@ -144,7 +159,7 @@ func whyEmpty(f *ranking.Figure, all []*ranking.Candidate) string {
 }
 
 func summaryCaption(all []*ranking.Candidate) string {
-	caption := "Idle GPU-hours leave out those that no job asked for."
+	caption := ranking.IdleLegend
 	for _, f := range ranking.Figures() {
 		if why, ruledOut := f.RuledOut(all); ruledOut {
 			caption += " " + why.Fact()

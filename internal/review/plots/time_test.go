@@ -86,7 +86,7 @@ func TestLedgerTime(t *testing.T) {
 		{Label: "per-pod", Summary: summary(2*hourNanos, split(10, 0, 0, 6)), Tables: stored{ledger: ledgerOf(2*hourNanos, split(10, 0, 0, 6))}},
 	}}
 	c := drawn(t, "ledger-time", in, Options{})
-	wantText(t, "title", c.Title, "Allocated, idle GPU-hours: 0 under per-pod, 8 under gang")
+	wantText(t, "title", c.Title, "GPU-hours allocated to jobs that do not run: 0 under per-pod, 8 under gang")
 	wantText(t, "caption", c.Caption, "Averages over intervals of 2h. The title covers the window only. Measurement window: 0s to 4h under gang, 0s to 2h under per-pod.")
 	wantText(t, "gang", heights(c.Panels[0].Stack.Layers), "useful [5 2]; held, gang incomplete [0 4]; free, insufficient [0 2]; free, no demand [3 0]")
 	wantText(t, "per-pod", heights(c.Panels[1].Stack.Layers), "useful [5]; held, gang incomplete [0]; free, insufficient [0]; free, no demand [3]")
@@ -136,7 +136,7 @@ func TestLedgerBars(t *testing.T) {
 	wantText(t, "title", c.Title, "Utilisation: 75% under gang, 50% under per-pod. Wasted GPU-hours: 0 under gang, 6 under per-pod")
 	wantText(t, "bars", heights(c.Panels[0].Bars.Layers), "useful [6 8]; held, gang incomplete [0 2]; free, insufficient [0 4]; free, no demand [2 2]")
 	wantText(t, "texts", fmt.Sprint(c.Panels[0].Bars.Layers[3].Texts), "[25% 12%]")
-	wantText(t, "caption", c.Caption, "Idle GPU-hours (wasted, or without demand): 2 under gang, 8 under per-pod. Measurement window: 0s to 1h under gang, 0s to 2h under per-pod.")
+	wantText(t, "caption", c.Caption, "Unused GPU-hours (wasted, or without demand): 2 under gang, 8 under per-pod. Measurement window: 0s to 1h under gang, 0s to 2h under per-pod.")
 }
 
 // Bands cover all amounts, with a bounded number of blocked bands.

@@ -175,7 +175,7 @@ func allocatedTitle(runs []Run) string {
 		hours := windowHours(&runs[i])
 		entries[i] = titleValue{runs[i].titleLabel(), number(allocatedIdle.of(&hours)), allocatedIdle.of(&hours)}
 	}
-	return "Allocated, idle GPU-hours: " + listValues(entries)
+	return "GPU-hours allocated to jobs that do not run: " + listValues(entries)
 }
 
 // timeCaption says which period the title covers; the axis also shows the time before it.

@@ -431,4 +431,5 @@ offers: [{name: rack, gpus: 8, gpuModel: h100, nodes: 2, nodeHour: 19, buy: 1}]
 ---
 timing: logged
 ties: random
+steps: true
 notice: {after: 1h, action: suspend}

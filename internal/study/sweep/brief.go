@@ -36,7 +36,15 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 	ofGroup := g.groupColumn()
 	asked := slices.Concat(g.metricColumn(m), ofGroup)
 	b.Table, b.Legend = ranking.BriefTable(headings, rows, asked...)
-	g.crossAxes(b, f, asked)
+	crossesSettings := g.policyAxis() >= 0 && len(g.varying) > 2 && len(asked) == 0 && !g.MetricIsNamed()
+	if f.steps != nil || crossesSettings {
+		g.listSettings(b, f)
+	} else {
+		g.crossAxes(b, f, asked)
+	}
+	if f.steps != nil {
+		b.Headline, b.Reasons, b.OpensMarkdown = b.Headline[:1], b.Headline[1:], true
+	}
 	b.TableLeads = g.policyAxis() >= 0 || ofGroup != nil || len(g.varying) == 2 // scripts should meet no more new rows than necessary
 	if m.Better != report.Neutral {                                             // otherwise the headline has them
 		b.Legend = append(g.listed(g.furtherMetrics()), b.Legend...) // a full screen gives up definitions before these
@@ -46,7 +54,7 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 	}
 	var covers []string
 	if b.OmittedRows > 0 {
-		covers = append(covers, fmt.Sprintf("These are %d of %d settings.", len(shown), len(g.points)))
+		covers = append(covers, fmt.Sprintf("These are %d of %d settings.", len(g.points)-b.OmittedRows, len(g.points)))
 	}
 	if n := len(g.points[0].cells); n > 1 {
 		covers = append(covers, fmt.Sprintf("Each row sums up %d seeds.", n))
@@ -76,6 +84,15 @@ func (f *Finding) Conclusion() []string {
 // Central returns the ranking that stands for the sweep: that at the size which the conclusion starts from, or else
 // today's, or else the last. If the settings share no jobs, it has all of them unranked.
 func (f *Finding) Central() Ranking {
+	if g := f.grid; f.steps != nil {
+		lines, first := g.along(g.policyAxis()), f.centralSteps().first
+		setting, named := g.nameWithin(lines[slices.IndexFunc(lines, func(line []*point) bool { return line[0] == first })])
+		central := Ranking{Setting: setting, Finding: g.rank(named), points: named}
+		if steps := ranking.StepsIn(central.Finding); steps != nil {
+			steps.Enough = f.centralSteps().Enough
+		}
+		return central
+	}
 	if f.sizes != nil {
 		return f.sizes.rankings[f.sizes.base]
 	}
@@ -92,6 +109,9 @@ func (f *Finding) Central() Ranking {
 func (f *Finding) ranksAll() bool { return len(f.Rankings) == 1 && f.Rankings[0].Setting == "" }
 
 func (g *pointGrid) conclusion(f *Finding, m *report.Metric) []string {
+	if f.steps != nil {
+		return f.stepSentences()
+	}
 	inert := g.inertSentence()
 	if g.nothingMatters() {
 		return []string{inert}

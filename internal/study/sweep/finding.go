@@ -27,6 +27,7 @@ type Finding struct {
 	notes notice.Findings // of the whole sweep, which JSON has beside the finding
 	alone []string        // the points that share their jobs with no other
 	sizes *sizeRankings   // nil unless the sweep compares choices at several sizes
+	steps []stepLine      // nil unless it compares the steps under several settings
 	grid  *pointGrid
 }
 
@@ -118,13 +119,14 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 		f.Sentences = slices.Insert(f.Sentences, 0, g.inertSentence())
 	}
 	f.sizes = g.rankBySize(f)
+	f.steps = g.findSteps()
 	own := g.check(f)
-	if f.sizes != nil && !s.MetricIsNamed() {
+	if f.steps != nil || f.sizes != nil && !s.MetricIsNamed() {
 		word := notice.Note.Sentence
 		if medium == answer.Page {
 			word = notice.Note.Fact
 		}
-		f.Sentences = slices.Insert(f.Sentences, 0, strings.Join(answer.Headline(g.sizeSentences(f.sizes), own, word), " "))
+		f.Sentences = slices.Insert(f.Sentences, 0, strings.Join(answer.Headline(f.leadingSentences(), own, word), " "))
 	}
 	f.notes = ranking.Findings(own, s.Assumptions, s.Warnings.AsWarnings())
 	f.addUndone(g)
@@ -134,6 +136,14 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 		f.Sentences[0] += " " + n.Text
 	}
 	return f, nil
+}
+
+// leadingSentences is the conclusion of a finding with steps or sizes.
+func (f *Finding) leadingSentences() []string {
+	if f.steps != nil {
+		return f.stepSentences()
+	}
+	return f.grid.sizeSentences(f.sizes)
 }
 
 func (g *pointGrid) rank(points []*point) *ranking.Finding {

@@ -17,6 +17,14 @@ var tableFiles = []string{
 	"decisions.parquet", "jobs.parquet", "ledger.parquet", "queues.parquet", "series.parquet",
 }
 
+// The files that the sweep of a log writes for a review, relative to its folder.
+var (
+	Page        = "sweep.html"
+	SummaryPlot = filepath.Join(PlotsDir, "summary.svg")
+	DelayPlot   = filepath.Join(PlotsDir, "delay.svg")
+	ReviewFiles = []string{Page, SummaryPlot, DelayPlot}
+)
+
 // PlotKinds returns the kinds of plot that a sweep draws of each metric that it shows.
 func PlotKinds() []string { return []string{"curve", "heat"} }
 
@@ -105,7 +113,7 @@ func (p *Plan) removeOutdated(dir string) error {
 		return err
 	}
 	defer staging.Hold()()
-	return staging.Remove(dir, slices.Concat([]string{indexFile}, plotFiles(shown), tables)...)
+	return staging.Remove(dir, slices.Concat([]string{indexFile}, ReviewFiles, plotFiles(shown), tables)...)
 }
 
 // storedTables lists the paths in a folder at which some sweep may have put a table. A copy that

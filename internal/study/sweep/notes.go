@@ -1,6 +1,8 @@
 package sweep
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -13,6 +15,12 @@ const unrankedSettings notice.Code = "unranked-settings"
 // check decides the notes of a finding whose rankings are made.
 func (g *pointGrid) check(f *Finding) (notes notice.List) {
 	switch {
+	case f.steps != nil:
+		notes = ranking.MinorVerdicts(g.all())
+		if ranking.BasisOf(candidates(g.points)).Replays == 1 {
+			notes = slices.Insert(notes, 0, notice.Warning(notice.Chance, ranking.OneReplay))
+		}
+		return notes
 	case g.nothingMatters():
 		return append(ranking.TimeLimitNotes(g.all()), ranking.RunNotes(g.all())...)
 	case len(f.Rankings) == 0:

@@ -34,10 +34,9 @@ type Plan struct {
 	study     *matrix.Study
 	evaluator *study.Evaluator
 	version   string
-	cells     []plannedCell  // in the order of the study
-	tasks     []*task        // distinct runs, the most expensive first
-	variants  []*variant     // the distinct scenarios
-	whatIf    *record.WhatIf // nil unless the scenario is the what-if of a log
+	cells     []plannedCell // in the order of the study
+	tasks     []*task       // distinct runs, the most expensive first
+	variants  []*variant    // the distinct scenarios
 	today     *Today
 	log       record.Reference // of the scenario as written
 

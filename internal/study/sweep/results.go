@@ -40,7 +40,6 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 		return nil, err
 	}
 	s.Warnings.Add(s.mismatch(p.log)...)
-	s.Warnings.Add(p.whatIf.Notes()...)
 	finding, err := s.Finding(s.cells(), answer.Text)
 	if err != nil {
 		return nil, err

@@ -134,6 +134,9 @@ func (p *Plan) execute(ctx context.Context, cells string, t *task) error {
 		Record:  p.study.Keep == "decisions",
 	}
 	outcome, s, err := p.evaluator.Evaluate(ctx, trial)
+	if err == nil {
+		err = outcome.AddSteps(ctx, s)
+	}
 	if errors.Is(err, context.Canceled) {
 		return err
 	}

@@ -50,6 +50,7 @@ func (g *pointGrid) rankBySize(f *Finding) *sizeRankings {
 	}
 	for i, points := range sizes {
 		_, named := g.nameWithin(points)
+		named = g.withoutCopies(named)
 		s.rankings = append(s.rankings, Ranking{Setting: text.Count(s.sizeOf(points[0]), s.unit()), Finding: g.rank(named), points: named})
 		isToday := g.Today != nil && points[0].gpus() == int(math.Round(g.Today.GPUs))
 		if isToday && i < len(sizes)-1 { // a match needs a larger size
@@ -89,7 +90,9 @@ func (s *sizeRankings) matchSentence(medium answer.Medium) string {
 	base := s.rankings[s.base]
 	best := base.pointNamed(base.Best[0])
 	losers := lists.Filter(base.Beaten, func(name string) bool { return !matches(base.pointNamed(name), best) })
-	need := func(name string) string { return s.need(name, best) }
+	need := func(name string) string {
+		return s.need("more "+s.unit(), func(size int) bool { return matches(s.rankings[size].pointNamed(name), best) })
+	}
 	var parts []string
 	for _, same := range lists.GroupBy(losers, need) {
 		who := text.List(same)
@@ -117,12 +120,12 @@ func (s *sizeRankings) matchSentence(medium answer.Medium) string {
 
 // need bounds what a loser has to add: more than at the largest size at which it is still behind, and no more
 // than at the next.
-func (s *sizeRankings) need(loser string, best *point) string {
-	added := func(i int) int { return s.sizeOf(s.rankings[i].points[0]) - s.sizeOf(best) }
-	more := func(i int) string { return text.Count(added(i), "more "+s.unit()) }
+func (s *sizeRankings) need(unit string, isMatched func(size int) bool) string {
+	added := func(i int) int { return s.sizeOf(s.rankings[i].points[0]) - s.sizeOf(s.rankings[s.base].points[0]) }
+	more := func(i int) string { return text.Count(added(i), unit) }
 	last := len(s.rankings) - 1
 	behind := last
-	for behind > s.base && matches(s.rankings[behind].pointNamed(loser), best) {
+	for behind > s.base && isMatched(behind) {
 		behind--
 	}
 	switch {
@@ -145,7 +148,11 @@ func matches(p, best *point) bool {
 
 // pointNamed returns nil if the ranking has no such point.
 func (r *Ranking) pointNamed(name string) *point {
-	if at := slices.IndexFunc(r.points, func(p *point) bool { return p.Name == name }); at >= 0 {
+	// withoutCopies names a policy alone at the sizes at which its settings do not matter.
+	standsFor := func(p *point) bool {
+		return p.Name == name || strings.HasPrefix(name, p.Name+"/") || strings.HasPrefix(p.Name, name+"/")
+	}
+	if at := slices.IndexFunc(r.points, standsFor); at >= 0 {
 		return r.points[at]
 	}
 	return nil

@@ -24,6 +24,11 @@ func Formats() []string { return []string{"table", "wide", "json", "csv", "markd
 // Write renders the results. Table and Markdown aggregate seeds; wide and CSV have a row per cell.
 // All formats but CSV end with the finding. next is as in answer.Brief.
 func (s *Sweep) Write(w io.Writer, format string, next ...string) error {
+	return s.WriteWithFiles(w, format, "", next...)
+}
+
+// WriteWithFiles is Write with the files that the reader should open.
+func (s *Sweep) WriteWithFiles(w io.Writer, format, wrote string, next ...string) error {
 	shown, err := study.ChooseMetrics(s.Shown)
 	if err != nil {
 		return err
@@ -42,7 +47,7 @@ func (s *Sweep) Write(w io.Writer, format string, next ...string) error {
 		return s.writeJSON(w, f)
 	}
 	a := s.Answer(f, shown, answer.MediumOf(format))
-	a.Brief.Next = next
+	a.Brief.Wrote, a.Brief.Next = wrote, next
 	return a.Write(w, format)
 }
 

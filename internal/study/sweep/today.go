@@ -12,7 +12,8 @@ import (
 
 // SetWhatIf says that the study's scenario is not today's cluster. today may be nil.
 func (p *Plan) SetWhatIf(whatIf *study.WhatIf, today *record.WhatIf) {
-	p.evaluator.WhatIf, p.whatIf = whatIf, today
+	p.evaluator.WhatIf = whatIf
+	p.warnings.Add(today.Notes()...)
 	p.today = p.findToday()
 }
 

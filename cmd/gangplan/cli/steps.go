@@ -1,0 +1,72 @@
+package cli
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// A comparison of up to mostReplayedJobs takes ownReplays without being asked, so that chance does not decide it.
+const ownReplays, mostReplayedJobs = 5, 50_000
+
+func addStepsFlag(flags *pflag.FlagSet) {
+	flags.Bool("steps", false, "show what packing, gang admission and topology each add; default for the demo, and for a log without --policy or --packing")
+}
+
+// showsSteps returns the value of --steps, or else whether the input has steps by default and no flag chooses the policies.
+func showsSteps(cmd *cobra.Command, byDefault bool, changes ...string) bool {
+	flags := cmd.Flags()
+	if flags.Changed("steps") {
+		asked, _ := flags.GetBool("steps") // it has that type
+		return asked
+	}
+	return byDefault && !flags.Changed("policy") && !flags.Changed("packing") && !slices.ContainsFunc(changes, choosesPolicies.MatchString)
+}
+
+var choosesPolicies = regexp.MustCompile(`^(policy|policies|packing|steps)=|^policies.*\.profile=`)
+
+// settleSteps decides whether a run shows the steps, and takes replays by itself.
+func (f *runFlags) settleSteps(cmd *cobra.Command, s *scenario.Scenario) error {
+	isLog := f.start.isLogAlone() && f.start.trace != ""
+	shows := showsSteps(cmd, isLog, slices.Concat(f.start.set, f.vary)...) || showsSteps(cmd, s.Parsed().Steps)
+	labels := lists.Map(s.Policies, func(c scenario.PolicyChoice) string { return c.Label })
+	lacking := lists.Filter(study.StepPolicies(), func(name string) bool {
+		return !slices.ContainsFunc(s.Policies, func(c scenario.PolicyChoice) bool { return c.Name == name })
+	})
+	isAsked := cmd.Flags().Changed("steps")
+	if shows && isAsked {
+		if err := s.Select(append(labels, lacking...)); err != nil {
+			return err
+		}
+	}
+	shows = shows && (isAsked || lacking == nil)
+	s.SetSteps(shows)
+	comparesLog := isLog && len(s.Policies) > 1 && !isAsked
+	isCell := f.vary != nil
+	f.takesReplays = (shows || comparesLog) && !isCell && s.Replays == 0 && s.Config.NumJobs() <= mostReplayedJobs
+	if f.takesReplays && !shows { // a repetition of the stored runs has no steps to ask for them
+		s.SetReplays(ownReplays)
+	}
+	return nil
+}
+
+// withSteps gives the scenario of a sweep the value of --steps or its default.
+func (f *sweepFlags) withSteps(cmd *cobra.Command, base *file.File) (*file.File, error) {
+	shows := showsSteps(cmd, f.startsFromLog(), slices.Concat(f.start.set, f.vary)...) || showsSteps(cmd, base.Steps)
+	if shows && cmd.Flags().Changed("steps") && f.vary != nil {
+		f.policies = append(study.StepPolicies(), f.policies...)
+	}
+	if shows == base.Steps {
+		return base, nil
+	}
+	return record.With(base, "steps", strconv.FormatBool(shows))
+}

@@ -1,0 +1,74 @@
+package ranking
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	_ "github.com/gangplan/gangplan/internal/dev/seeded"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// stepRun has both delays in minutes.
+type stepRun struct{ work, job, interventions, stalls float64 }
+
+// policiesWith makes the three policies of the runs of the four steps and of Kueue alone.
+func policiesWith(hasGangs bool, given [5]stepRun) []Candidate {
+	runs := make([]metrics.Run, len(given))
+	for i, r := range given {
+		runs[i] = metrics.Run{Policy: []string{"per-pod", "per-pod", "gang", "gang-topology", "gang"}[i], Digest: strconv.Itoa(i),
+			Setup: &metrics.Setup{GuessedModels: true}, Metrics: metrics.Values{
+				{Name: "work.jobs", Number: 100}, {Name: metrics.UndoneJobs}, {Name: metrics.UndoneWork}, {Name: submittedWork, Number: 1000},
+				{Name: metrics.WorkDelay, Number: 60 * r.work}, {Name: metrics.JobDelay, Number: 60 * r.job},
+				{Name: metrics.Interventions, Number: r.interventions}, {Name: "gpu_hours.stall_contention", Number: r.stalls},
+				{Name: badputMetric, Number: r.work}, {Name: "cost.badput", Number: 2 * r.work},
+			}}
+		if i < len(stepOrder) {
+			runs[i].Setup.Step = &metrics.Step{Name: stepOrder[i], HasGangs: hasGangs}
+		}
+	}
+	runs[0].Packed, runs[4].Packed = &runs[1], &runs[2]
+	return ByPolicy([]metrics.Run{runs[0], runs[4], runs[3]})
+}
+
+func TestTheSimplestStepThatSufficesIsEnough(t *testing.T) {
+	slow, fast, blocked := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}, stepRun{work: 10, job: 10, interventions: 3}
+	stalled, mixed := stepRun{work: 50, job: 50, stalls: 30}, stepRun{work: 50, job: 5}
+	for _, c := range []struct {
+		runs   [5]stepRun
+		enough metrics.StepName
+		want   string
+	}{
+		{[...]stepRun{fast, fast, fast, fast, slow}, metrics.DefaultStep, "The scheduler is not the problem"},
+		{[...]stepRun{fast, fast, mixed, mixed, slow}, metrics.DefaultStep, "No step is clearly better than kube-scheduler. Kueue is a trade-off"},
+		{[...]stepRun{slow, fast, fast, fast, slow}, metrics.PackingStep, "10m late instead of 50m. That avoids 40.0 idle or stalled GPU-hours, worth 80"},
+		{[...]stepRun{slow, blocked, fast, fast, slow}, metrics.GangStep, "Packing gives most of the gain, but then gangs block each other 3 times."},
+		{[...]stepRun{slow, slow, fast, fast, fast}, metrics.GangStep, "Admit whole gangs: work finishes"},
+		{[...]stepRun{blocked, blocked, slow, slow, slow}, metrics.GangStep, "but with it, work finishes 50m late instead of 10m"},
+		{[...]stepRun{blocked, blocked, blocked, blocked, slow}, metrics.DefaultStep, "no step helps"},
+		{[...]stepRun{slow, slow, slow, fast, slow}, metrics.TopologyStep, "not by a faster network"},
+		{[...]stepRun{stalled, stalled, stalled, fast, slow}, metrics.TopologyStep, "instead of 50m, if the guessed training models are right."},
+	} {
+		f := Rank(policiesWith(true, c.runs))
+		got := strings.Join(Conclusion(f), " ")
+		if enough := f.steps.All[f.steps.Enough].Step(); enough != c.enough || !strings.Contains(got, c.want) {
+			t.Errorf("%v: %s is enough, want %s and %q in %q", c.runs, enough, c.enough, c.want, got)
+		}
+	}
+}
+
+func TestSinglePodsCreditNeitherGangsNorTopology(t *testing.T) {
+	credit := regexp.MustCompile(`(?i)gang|topology`)
+	rapid.Check(t, func(t *rapid.T) {
+		var runs [5]stepRun
+		for i := range runs {
+			runs[i] = stepRun{work: float64(rapid.IntRange(0, 60).Draw(t, "work")), job: float64(rapid.IntRange(0, 60).Draw(t, "job"))}
+		}
+		if got := strings.Join(Conclusion(Rank(policiesWith(false, runs))), " "); credit.MatchString(got) {
+			t.Fatal(got)
+		}
+	})
+}

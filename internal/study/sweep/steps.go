@@ -1,0 +1,196 @@
+package sweep
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// A stepLine is the steps with one setting of the other axes.
+type stepLine struct {
+	*ranking.Steps
+	first *point // of its policies
+}
+
+// findSteps returns nil unless every setting has its steps, and the delays are the question.
+func (g *pointGrid) findSteps() (lines []stepLine) {
+	all := candidates(g.points)
+	asksForMore := g.MetricIsNamed() || ranking.DecidesBy(metrics.TotalCost, all) || ranking.LacksSpeeds(all)
+	if g.policyAxis() < 0 || len(g.varying) < 2 || asksForMore {
+		return nil
+	}
+	for _, points := range g.along(g.policyAxis()) {
+		steps := ranking.StepsOf(lists.Map(points, func(p *point) *ranking.Candidate { return &p.Candidate }))
+		if steps == nil || len(lines) > 0 && len(steps.Rows()) != len(lines[0].Rows()) {
+			return nil
+		}
+		lines = append(lines, stepLine{steps, points[0]})
+	}
+	for _, l := range lines { // a step is not needed for a lead that may be chance
+		for l.Enough > 0 && l.All[l.Enough-1].Interventions() == 0 && !gainsClearly(l.Enough, l, lines) {
+			l.Enough--
+		}
+	}
+	return lines
+}
+
+// centralSteps returns the line that the answer starts from: today's as far as the sweep has it, and one that has a
+// larger size beside it.
+func (f *Finding) centralSteps() stepLine {
+	lines := f.steps
+	if f.sizes != nil {
+		gpus := f.sizes.rankings[f.sizes.base].points[0].gpus()
+		lines = lists.Filter(lines, func(l stepLine) bool { return l.first.gpus() == gpus })
+	}
+	return lines[max(0, slices.IndexFunc(lines, func(l stepLine) bool { return f.grid.IsToday(l.first.cells[0]) }))]
+}
+
+// stepsAlong returns the lines that differ from the central one on one axis at most.
+func (f *Finding) stepsAlong(axis int) []stepLine {
+	central := f.centralSteps().first
+	return lists.Filter(f.steps, func(l stepLine) bool {
+		return !slices.ContainsFunc(f.grid.except(axis), func(a int) bool { return l.first.at(a) != central.at(a) })
+	})
+}
+
+// stepSentences says what each step is worth, and what each axis does.
+func (f *Finding) stepSentences() (sentences []string) {
+	g := f.grid
+	for _, axis := range g.except(g.policyAxis()) {
+		if f.sizes != nil && axis == f.sizes.axis {
+			sentences = append(f.worthSentences(), sentences...)
+		} else {
+			sentences = append(sentences, f.axisSentence(axis))
+		}
+	}
+	if f.sizes == nil {
+		sentences = append(sentences, f.enoughSentence())
+	}
+	return sentences
+}
+
+// worthSentences gives for each step the nodes that the steps before it would need to do as well.
+func (f *Finding) worthSentences() []string {
+	base, sizes := f.centralSteps(), f.sizes
+	lines := f.stepsAlong(sizes.axis)
+	slices.SortFunc(lines, func(a, b stepLine) int { return cmp.Compare(a.first.gpus(), b.first.gpus()) })
+	var gaining []int
+	var others []string
+	guess := ""
+	for k := 1; k < len(base.All); k++ {
+		if !gainsClearly(k, base, lines) {
+			others = append(others, base.Noun(base.All[k]))
+			continue
+		}
+		gaining = append(gaining, k)
+		if base.All[k].LeadsByGuess(base.All[k-1]) {
+			guess = ranking.GuessClause
+		}
+	}
+	worth := func(k int) string {
+		return sizes.need(sizes.unit(), func(size int) bool { return size < len(lines) && !beatsAll(base.All[k], lines[size].All[:k]) })
+	}
+	gains := lists.Map(lists.GroupBy(gaining, worth), func(same []int) string {
+		nouns := lists.Map(same, func(k int) string { return base.Noun(base.All[k]) })
+		return text.List(nouns) + text.Plural(len(same), " is worth ", " are each worth ") + worth(same[0])
+	})
+
+	where := "On " + sizes.rankings[sizes.base].Setting + ", "
+	sentences := []string{where + "no step is clearly worth a node."}
+	if len(gains) > 0 {
+		sentences[0] = where + strings.Join(gains, "; ") + guess + "."
+	}
+	if packed := base.All[1]; packed.Interventions() > 0 {
+		sentences = append(sentences, "With packing alone, "+packed.Blocking()+".")
+	}
+	if len(gains) > 0 && others != nil {
+		sentences = append(sentences, text.Sentence(text.List(others)+text.Plural(len(others), " is", " are")+" not clearly worth a node"))
+	}
+	return sentences
+}
+
+func beatsAll(step *ranking.Candidate, earlier []*ranking.Candidate) bool {
+	return len(lists.Filter(earlier, step.Beats)) == len(earlier)
+}
+
+// gainsClearly reports whether the k-th step beats the earlier ones with the base setting. In one replay a small lead may
+// be chance, so it must then recur with most settings.
+func gainsClearly(k int, base stepLine, all []stepLine) bool {
+	wins := func(l stepLine) bool { return beatsAll(l.All[k], l.All[:k]) }
+	step, before := base.All[k], base.All[k-1]
+	halves := func(metric string) bool { return 2*step.Amount(metric) < before.Amount(metric) }
+	isLarge := slices.ContainsFunc([]string{metrics.WorkDelay, metrics.JobDelay, metrics.UndoneWork}, halves)
+	isReplayed := ranking.BasisOf([]ranking.Candidate{*step}).Replays > 1
+	return wins(base) && (isLarge || isReplayed || 2*len(lists.Filter(all, wins)) > len(all))
+}
+
+// axisSentence follows the delay of the row that an axis changes most.
+func (f *Finding) axisSentence(axis int) string {
+	g, lines := f.grid, f.stepsAlong(axis)
+	sentence, widest := "The value of "+g.Axes[axis].Name+" makes no clear difference to the delays.", 0.0
+	for k, row := range lines[0].Rows() {
+		for _, metric := range []string{metrics.WorkDelay, metrics.JobDelay} {
+			delay := func(l stepLine) float64 { return l.Rows()[k].Amount(metric) }
+			byDelay := func(a, b stepLine) int { return cmp.Compare(delay(a), delay(b)) }
+			low, high := slices.MinFunc(lines, byDelay), slices.MaxFunc(lines, byDelay)
+			if !ranking.FarApart(delay(low), delay(high)) || delay(high)-delay(low) <= widest {
+				continue
+			}
+			widest = delay(high) - delay(low)
+			at := func(l stepLine) string { return tableprint.Rounded(delay(l)) + " with " + g.name(l.first, []int{axis}) }
+			sentence = fmt.Sprintf("The %s changes most under %q: it is %s, and %s.", metrics.Title(metric), row.Name, at(low), at(high))
+		}
+	}
+	return sentence
+}
+
+// enoughSentence names the simplest step that suffices with each setting.
+func (f *Finding) enoughSentence() string {
+	g := f.grid
+	enough := func(l stepLine) string { return l.Noun(l.All[l.Enough]) }
+	var parts []string
+	for _, same := range lists.GroupBy(f.steps, enough) {
+		settings := text.Few(lists.Map(same, func(l stepLine) string { return g.name(l.first, g.except(g.policyAxis())) }), 2)
+		if len(same) == len(f.steps) {
+			settings = "every setting"
+		}
+		parts = append(parts, enough(same[0])+" with "+settings)
+	}
+	sentence := "The simplest step that suffices is " + strings.Join(parts, "; ")
+	if slices.ContainsFunc(f.steps, stepLine.RestsOnGuess) {
+		sentence += ranking.GuessClause
+	}
+	return sentence + "."
+}
+
+// AsSteps returns the sweep with its steps in the place of its policies, for charts, or else the sweep itself.
+// Its cells have no folders.
+func (s *Sweep) AsSteps() *Sweep {
+	g := s.newPointGrid(s.cells())
+	lines, axis := g.findSteps(), g.policyAxis()
+	if lines == nil {
+		return s
+	}
+	out := *s
+	out.Axes, out.Cells = slices.Clone(s.Axes), nil
+	out.Axes[axis].Values = lists.Map(lines[0].Rows(), func(c *ranking.Candidate) string { return c.Name })
+	for k, name := range out.Axes[axis].Values {
+		for _, l := range lines {
+			for i, run := range l.Rows()[k].Runs {
+				like := l.first.cells[min(i, len(l.first.cells)-1)]
+				c := Cell{At: slices.Clone(like.At), Values: slices.Clone(like.Values), Policy: name, Seed: run.Seed, Nodes: like.Nodes,
+					Digest: run.Digest, Metrics: run.Metrics, outline: run}
+				c.At[axis], c.Values[axis] = k, name
+				out.Cells = append(out.Cells, c)
+			}
+		}
+	}
+	return &out
+}

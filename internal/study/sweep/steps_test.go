@@ -1,0 +1,63 @@
+package sweep
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
+)
+
+// Four small pods are spread over up to four nodes, so that without packing a whole-node job needs a fifth.
+const spreadPods = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, waitForPodsReady: {},
+  workload: {jobs: [{id: small, count: 4, gpus: 1, duration: 10h}, {id: whole, submit: 5m, gpus: 8, duration: 1h}]}}`
+
+func TestASweepSaysHowManyNodesAStepIsWorth(t *testing.T) {
+	check := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	base, err := file.Parse("test", []byte(spreadPods))
+	check(err)
+	axes, err := matrix.StudyOf(base, ".", []string{"nodes=2,4,5", "waitForPodsReady.timeout=5m,30m"})
+	check(err)
+	axes.Keep = "summary"
+	p, err := NewPlan(t.Context(), axes, "test", 1)
+	check(err)
+	dir := t.TempDir()
+	_, err = p.Run(t.Context(), Options{Dir: dir})
+	check(err)
+	_, err = p.Finish(t.Context(), dir, 1)
+	check(err)
+	s, err := Read(dir)
+	check(err)
+	var brief strings.Builder
+	check(s.Write(&brief, "brief"))
+	for _, want := range []string{"On 2 nodes, packing is worth 3 nodes.", "Kueue alone", "\n2, 5m ", "\n2, 30m (today) ", "\n4, 5m ", "\n5, 30m "} {
+		if !strings.Contains(brief.String(), want) {
+			t.Errorf("the brief lacks %q:\n%s", want, &brief)
+		}
+	}
+}
+
+func TestASmallLeadInOneReplayMustRecur(t *testing.T) {
+	line := func(minutes ...float64) stepLine {
+		return stepLine{Steps: &ranking.Steps{All: lists.Map(minutes, func(m float64) *ranking.Candidate {
+			return &ranking.Candidate{Runs: []*metrics.Run{{Metrics: metrics.Values{{Name: "work.jobs", Number: 9}, {Name: metrics.WorkDelay, Number: 60 * m}}}}}
+		})}}
+	}
+	small, large, none := line(48, 39), line(48, 10), line(15, 15)
+	for _, c := range []struct {
+		sizes []stepLine
+		want  bool
+	}{{[]stepLine{small, none, none}, false}, {[]stepLine{small, small, none}, true}, {[]stepLine{large, none, none}, true}, {[]stepLine{none, large, large}, false}} {
+		if gainsClearly(1, c.sizes[0], c.sizes) != c.want {
+			t.Errorf("%v: want %v", c.sizes, c.want)
+		}
+	}
+}
