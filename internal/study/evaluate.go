@@ -93,6 +93,9 @@ type Trial struct {
 
 	Optional bool // as in Options
 
+	// Watch, if not nil, returns the watcher of the trial's scenario, which may be nil.
+	Watch func(own *scenario.Scenario) Watcher
+
 	ParallelReplays int                 // the most replays at once; 0 means 1
 	Progress        func(share float64) // may be nil
 }
@@ -117,6 +120,9 @@ func (e *Evaluator) Evaluate(ctx context.Context, t Trial) (*Outcome, *scenario.
 		}
 	}
 	opts := Options{Record: t.Record, Parallel: max(1, t.ParallelReplays), Replays: own.Replays, Optional: t.Optional, Progress: t.Progress}
+	if t.Watch != nil {
+		opts.Watcher = t.Watch(own)
+	}
 	outcomes, err := Run(ctx, own.Config, Choices(own), opts)
 	if err != nil {
 		return nil, nil, err

@@ -19,9 +19,9 @@ import (
 
 type adviseFlags struct {
 	todayFlags
-	report         string
-	forbid         []string
-	runs, parallel int
+	report          string
+	forbid, require []string
+	runs, parallel  int
 }
 
 func newAdvise() *cobra.Command {
@@ -42,6 +42,7 @@ The candidates are ` + strings.Join(advise.Names(), ", ") + `.`,
 	f.addInput(cmd)
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.forbid, "forbid", nil, "candidates to leave out, with those that need them")
+	flags.StringSliceVar(&f.require, "require", nil, "candidates to add after the search, even if they lower no delay")
 	countVar(flags, &f.runs, "runs", advise.DefaultRuns, 1, "the most runs to spend; each replay counts")
 	f.start.addAcceptLoad(flags)
 	flags.StringVar(&f.out, "out", "", "folder for the changed scenario, the scheduler's patches or lines, and advice.json")
@@ -80,6 +81,9 @@ func (f *adviseFlags) run(cmd *cobra.Command) error {
 		meter.Set(done/float64(f.runs), fmt.Sprintf("%.2f of at most %d runs", done, f.runs))
 	}
 	advice, err := advise.Find(cmd.Context(), q)
+	for i := 0; i < len(f.require) && err == nil; i++ {
+		advice, err = advice.With(cmd.Context(), q, f.require[i])
+	}
 	meter.Stop()
 	if err != nil {
 		return err

@@ -90,3 +90,21 @@ func BenchmarkPlanOfTenTimesTheJobs(b *testing.B) {
 		b.Errorf("the plans take %v, and %v bytes", best, peak)
 	}
 }
+
+// BenchmarkPlanOfVenus plans a real month under Kueue. Compare its time with that of another commit.
+func BenchmarkPlanOfVenus(b *testing.B) {
+	shared := os.Getenv("GANGPLAN_SHARED")
+	if shared == "" {
+		b.Skip("needs GANGPLAN_SHARED")
+	}
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	log := filepath.Join(shared, "traces", "helios-venus", "jobs.csv.gz")
+	for b.Loop() {
+		var out strings.Builder
+		args := []string{"plan", log, "--nodes", "15x9x8", "--policy", "kueue", "--quotas", "none", "-o", "brief"}
+		if code := execute(b.Context(), args, nil, &out, &out); code != 0 {
+			b.Fatalf("plan exits with %d: %s", code, &out)
+		}
+		b.Log(&out)
+	}
+}

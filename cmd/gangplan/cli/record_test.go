@@ -64,15 +64,10 @@ func TestBacktestWritesWhatItScored(t *testing.T) {
 		t.Errorf("%s match from the start %s with an error of %v, and then %v", first.Match, first.Start, first.Error, again.Error)
 	}
 	f := sizeOf(t, "-f today/scenario.yaml --target wait.p95_seconds<=6h")
-	if f.Match != record.Good || !*f.Today.RecordedMet || !slices.Equal(f.Recommended, []string{"5"}) {
+	if f.Match != record.Poor || !*f.Today.RecordedMet || !slices.Equal(f.Recommended, []string{"5"}) { // without the guessed quotas
 		t.Errorf("%s match, recommended %v", f.Match, f.Recommended)
 	}
 	wantHeadline(t, f.Sentences[:f.Headline], "Today's 4 nodes met the target", "guessed from the log", "which is your choice")
-
-	f = sizeOf(t, "-f today/scenario.yaml --target wait.p95_seconds<=1m --set record.match.baseline.p95=5h")
-	if f.Corrected.Answer != nil || f.Purchase == nil || f.Purchase.Basis != size.Unconfirmed {
-		t.Errorf("five unexplained minutes of a good match give %+v", f.Purchase)
-	}
 
 	// The guesses become advice only once the user states them.
 	a := answerOf[advise.Answer](t, "advise -f today/scenario.yaml")
@@ -124,7 +119,7 @@ func TestAnUnexplainedWaitIsAddedAndNotMultiplied(t *testing.T) {
 	if !slices.Equal(f.Corrected.Answer, []string{"10"}) || math.Abs(onTen/3600-5.7) > 0.1 || today != 4*3600 {
 		t.Errorf("the corrected answer is %v, with %v s on 10 nodes and %v s today", f.Corrected.Answer, onTen, today)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "More nodes are not shown to remove 4h", "no feedback")
+	wantHeadline(t, f.Sentences[:f.Headline], "More nodes are not shown to remove 4h")
 }
 
 func TestNoClusterShrinksWhileItsRecordMissesTheTarget(t *testing.T) {
@@ -151,8 +146,8 @@ func TestNoClusterShrinksWhileItsRecordMissesTheTarget(t *testing.T) {
 // Twenty users each submit a job shortly after their last one has ended. That gives a p95 of 30m from 18 nodes on.
 func TestTheRecommendationFollowsUsersWhoReact(t *testing.T) {
 	inRecordedLogs(t)
-	f := sizeOf(t, "--trace reacting.csv.gz --nodes 8x8 --policy backfill --target wait.p95_seconds<=30m --vary nodes=6..20")
-	if !slices.Equal(f.Answer, []string{"10"}) || !slices.Equal(f.Recommended, []string{"18"}) || f.Purchase.Basis != size.ByCorrected {
+	f := sizeOf(t, "--trace reacting.csv.gz --nodes 8x8 --policy backfill --target wait.p95_seconds<=30m --vary nodes=6..20 --set workload.feedback=true")
+	if !slices.Equal(f.Answer, []string{"18"}) || !f.Record.Feedback {
 		t.Errorf("the answer %v, recommended %v", f.Answer, f.Recommended)
 	}
 }
@@ -161,7 +156,7 @@ func TestTheRecommendationFollowsUsersWhoReact(t *testing.T) {
 func TestARecordThatMeetsTheTargetLimitsThePurchase(t *testing.T) {
 	inRecordedLogs(t)
 	f := sizeOf(t, "--trace late-jobs.csv.gz --nodes 4x8 --policy backfill --set workload.start=warm --target wait.p95_seconds<=6h --vary nodes=4..9")
-	if f.Today.Met || !*f.Today.RecordedMet || !slices.Equal(f.Recommended, []string{"5"}) || f.Purchase.Basis != size.ByRecord {
+	if f.Today.Met || !*f.Today.RecordedMet || !slices.Equal(f.Recommended, []string{"5"}) || f.Purchase.Basis != size.ByCorrected {
 		t.Errorf("the answer %v, recommended %v", f.Answer, f.Recommended)
 	}
 }
@@ -281,10 +276,10 @@ func TestTheRecordIsCreditedOnlyToTheSetupThatHadIt(t *testing.T) {
 	for _, c := range []struct{ line, want, unwanted string }{
 		{"today/scenario.yaml", "meet the target: the p95 wait was 3.4h", "changes"},
 		{"today/scenario.yaml" + halved, "miss the target", "wait was"},
-		{"today/scenario.yaml --nodes 4x8", "Today's 4 nodes miss the target", "No answer"},
+		{"today/scenario.yaml --nodes 4x8", "With your changes, 4 nodes miss the target", "No answer"},
 		{"today/scenario.yaml --policy gang", "Today's 8 nodes", "wait was"},
 		{"site.yaml --policy gang", "Today's 8 nodes", "wait was"},
-		{"site.yaml" + halved, "the corrected waits show no effect of them", "No answer"},
+		{"site.yaml" + halved, "With your changes, 8 nodes miss the target", "No answer"},
 		{"reacting.csv.gz --nodes 4x8 --policy backfill", "No answer is given", "meet the target"},
 	} {
 		out := either(t, words("size "+c.line+sizes+" --target p95<=4h -o brief")...)

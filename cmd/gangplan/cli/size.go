@@ -147,6 +147,7 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 		return nil, err
 	}
 	options := forDecisions
+	options.growsQuotas = f.vary == nil // as in a plan
 	options.asksAboutNetwork = slices.ContainsFunc(slices.Concat(f.vary, f.targets), ofNetwork.MatchString)
 	in, err := f.start.load(cmd, options)
 	if err != nil {

@@ -37,7 +37,7 @@ func Plan(p *plan.Plan) (*Page, error) {
 	v := &planView{Plan: p, Figures: keyFigures(p), Trust: trustOf(p), Notes: notice.Join(p.Assumptions, p.Warnings).Strings()}
 	if g := p.HardwareTable(); len(g.Rows) > 0 {
 		g.Title = "What each choice costs"
-		if p.ByOptions {
+		if len(p.Sizes) > 0 {
 			g.Title = "What more nodes would give"
 		}
 		v.Tables = append(v.Tables, answer.Table{Grid: g})
@@ -268,28 +268,45 @@ func losersTable(p *plan.Plan) answer.Table {
 }
 
 func idleTable(p *plan.Plan) answer.Table {
-	t := newTable("Where the idle GPU-hours go, in the simulation", 1, "", answer.BaseLabel(p.WhatIf != nil))
+	t := newTable("Idle GPU-hours, in the simulation", 1, "", answer.BaseLabel(p.WhatIf != nil))
 	if p.Mix != nil {
 		t.Header[1] = "today, renting"
 	}
 	points := []*plan.Point{p.AsIs.At(p.Nodes.Today)}
-	if p.Kind != plan.Keep && p.Kind != plan.CannotTell && !p.ByOptions {
+	if p.Kind != plan.Keep && p.After != nil && p.After.Idle != nil {
 		t.Header, points = append(t.Header, "after"), append(points, p.After)
 	}
-	t.Rows = [][]string{{"idle GPU-hours"}, {" allocated to jobs that do not run"}, {" free, but waiting jobs cannot use them"}, {" free, and no job waits"}}
+	lacksIdleHours := func(point *plan.Point) bool { return point.Held == nil || point.Free == nil }
+	if slices.ContainsFunc(points, lacksIdleHours) {
+		t.Title, t.Rows = "Unused GPU-hours, in the simulation", unusedRows(points)
+		return t
+	}
+	t.Rows = [][]string{{"idle GPU-hours"}, {" held by incomplete gangs"}, {" left free while jobs wait"}}
 	for _, point := range points {
-		idle := "–"
-		if point.Idle != nil {
-			idle = text.Number(*point.Idle, 0)
-		}
-		t.Rows[0] = append(t.Rows[0], idle)
-		parts := []float64{point.Shares.AllocatedIdle, point.Shares.Blocked, point.Shares.Free}
-		for i, part := range parts {
-			share := part / max(1e-12, parts[0]+parts[1]+parts[2])
-			t.Rows[i+1] = append(t.Rows[i+1], fmt.Sprintf("%.0f%%", 100*share))
+		held, free := math.Round(*point.Held), math.Round(*point.Free)
+		for i, hours := range []float64{held + free, held, free} {
+			t.Rows[i] = append(t.Rows[i], text.Number(hours, 0))
 		}
 	}
 	return t
+}
+
+// unusedRows has the figures that earlier releases stored, which include the hours in which no job waits.
+func unusedRows(points []*plan.Point) [][]string {
+	rows := [][]string{{"unused GPU-hours"}, {" allocated to jobs that do not run"}, {" free, but waiting jobs cannot use them"}, {" free, and no job waits"}}
+	for _, point := range points {
+		unused := "–"
+		if point.Idle != nil {
+			unused = text.Number(*point.Idle, 0)
+		}
+		rows[0] = append(rows[0], unused)
+		parts := []float64{point.Shares.AllocatedIdle, point.Shares.Blocked, point.Shares.Free}
+		for i, part := range parts {
+			share := part / max(1e-12, parts[0]+parts[1]+parts[2])
+			rows[i+1] = append(rows[i+1], fmt.Sprintf("%.0f%%", 100*share))
+		}
+	}
+	return rows
 }
 
 // trustOf lists the evidence for a plan and its limits. The appendix has the notes that do not fit.
@@ -305,6 +322,7 @@ func trustOf(p *plan.Plan) (list []string) {
 		}
 		list = append(list, sentence+".")
 	}
+	list = append(list, p.HeadroomFigure()...)
 	if p.Input.PolicyAssumed {
 		list = append(list, "Nobody has named today's scheduler, so it is taken to be "+p.Input.Policy+".")
 	}

@@ -10,11 +10,11 @@ import (
 // optionsChart draws the expected wait of the options within their ranges.
 func optionsChart(p *plan.Plan) *figure.Chart {
 	var line figure.Line
-	for _, o := range p.Choices() {
+	for _, o := range p.Sizes {
 		line.Points = append(line.Points, figure.Point{X: float64(o.Nodes), Y: o.Wait.Expected})
 		line.Band = append(line.Band, figure.Range{Low: o.Wait.Low, High: o.Wait.High})
 	}
-	mark(&line, p.Nodes.Today, "today, as recorded")
+	mark(&line, p.Nodes.Today, p.BaseLabel())
 	if p.Purchase != nil {
 		mark(&line, p.Purchase.Nodes, "the purchase")
 	}

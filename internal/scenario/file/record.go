@@ -20,6 +20,11 @@ type Match struct {
 	Recorded  map[string]Duration `yaml:"recorded,required"`
 	Simulated map[string]Duration `yaml:"simulated"`
 	Baseline  map[string]Duration `yaml:"baseline"` // simulated with feedback, if the log allows that
+
+	Today map[string]Duration `yaml:"today" json:",omitzero"` // simulated, of the jobs with GPUs
+	// the part of each recorded wait that [more nodes do not remove](../guides/plan.md#how-it-decides)
+	Floor    map[string]Duration `yaml:"floor" json:",omitzero"`
+	LowFloor map[string]Duration `yaml:"lowFloor" json:",omitzero"` // floor without the waiting of unclear cause
 }
 
 // WaitStatistics are the keys of the figures of a Record.

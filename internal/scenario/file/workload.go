@@ -146,6 +146,8 @@ type Scale struct {
 	Nodes map[string]int `yaml:"nodes" json:",omitzero"`
 	// whether the quotas of queues and cohorts change with cluster; one of fixed, proportional
 	Quotas string `yaml:"quotas" json:",omitzero"`
+	// queue: its weight when proportional quotas divide the GPUs that the cluster gains; default: its quota
+	QuotaShares map[string]float64 `yaml:"quotaShares" json:",omitzero"`
 
 	// [multiplies the jobs](../guides/what-if.md#more-of-the-same-jobs) over the same period; default: 1
 	Demand float64 `yaml:"demand,positive" json:",omitzero"`

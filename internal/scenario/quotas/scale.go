@@ -16,6 +16,9 @@ import (
 // checkScale checks scale.quotas.
 func checkScale(scale *file.Scale, r *stage.Report) {
 	stage.Enum(r, decode.At("scale", "quotas"), scale.Quotas, []string{"fixed", "proportional"}, false, true)
+	if len(scale.QuotaShares) > 0 && !scale.GrowsQuotas() {
+		r.Fail(decode.At("scale", "quotaShares"), "the quotas are fixed: expected scale.quotas: proportional")
+	}
 }
 
 // quotaFactor returns the factor by which scale.quotas changes every quota. Spares bring no quota, as they
@@ -34,7 +37,11 @@ func AssumeScaled(r *stage.Report) {
 }
 
 // scaleQuotas gives queues and cohorts the same share of a scaled cluster as of the declared one.
-func scaleQuotas(queues *Queues, given []file.Queue, cluster *clusters.Cluster, r *stage.Report) {
+func scaleQuotas(queues *Queues, given []file.Queue, shares map[string]float64, cluster *clusters.Cluster, r *stage.Report) {
+	if len(shares) > 0 && checkShares(queues, shares, r) && queues.Factor > 1 {
+		divideGain(queues, shares, r)
+		return
+	}
 	factor := queues.Factor
 	ofFlavor := flavorFactors(queues.Flavors, cluster, factor)
 	changes := factor != 1

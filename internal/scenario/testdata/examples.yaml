@@ -159,6 +159,9 @@ workload:
 ---
 scale: {load: 1.5, cluster: 2}
 ---
+queues: [{name: a, quota: {gpu: 64}}, {name: b, quota: {gpu: 64}}]
+scale: {cluster: 2, quotas: proportional, quotaShares: {a: 3, b: 1}}
+---
 scale: {demand: 1.5, samePeaks: true, tenantDemand: {vision: 2}}
 workload:
   start: warm
@@ -417,7 +420,8 @@ seen:
 record:
   waits: {mean: 31m}
   changes: [borrowing]
-  match: {policy: gang, nodes: 4, error: 1.2, recorded: {mean: 31m}, simulated: {mean: 37m}, baseline: {mean: 35m}}
+  match: {policy: gang, nodes: 4, error: 1.2, recorded: {mean: 31m}, simulated: {mean: 37m}, baseline: {mean: 35m},
+    today: {mean: 37m}, floor: {mean: 3m}, lowFloor: {mean: 2m}}
 ---
 apiVersion: gangplan/v1alpha1
 kind: Scenario

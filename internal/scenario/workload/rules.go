@@ -32,45 +32,58 @@ func selects(s *file.JobSelector, j *workloads.Job) bool {
 	return gpus >= int64(s.MinGPUs)*topology.Milli
 }
 
-// applyRules adds the number of jobs that each rule selects to selected.
+// applyRules adds the number of jobs that each rule selects to selected. It edits the list once, because --quotas makes
+// a rule for each queue, and a search resolves the scenario for each candidate.
 func applyRules(jobs *joblist.List, rules []file.Rule, selected []int, cluster *clusters.Cluster, failures *sim.Failures, fitter *modelFitter, r *stage.Report) {
+	if len(rules) == 0 {
+		return
+	}
+	changes := make([]func(*workloads.Job), len(rules))
 	table := 0 // of hardware.Speeds
 	for i := range rules {
-		rule, p := &rules[i], decode.At("workload", "rules", i, "set")
-		set := &rule.Set
-		if len(set.Speeds) > 0 {
+		if len(rules[i].Set.Speeds) > 0 {
 			table++
-		} else if reflect.DeepEqual(*set, file.JobChanges{Speeds: set.Speeds}) {
-			r.Fail(p, "expected a field to change, such as priority")
 		}
-		request, model := topologyRequest(p.To("topology"), set.Topology, r), fitter.resolveModel(p.To("model"), set.Model, r)
-		setsCheckpoint := checkCheckpoint(p.To("checkpoint"), set.Checkpoint, failures, r)
-		for _, j := range jobs.Edit() {
-			if !selects(&rule.When, j) {
-				continue
+		changes[i] = changeOf(decode.At("workload", "rules", i, "set"), &rules[i].Set, table, cluster, failures, fitter, r)
+	}
+	for _, j := range jobs.Edit() {
+		for i := range rules {
+			if selects(&rules[i].When, j) {
+				selected[i]++
+				changes[i](j)
 			}
-			selected[i]++
-			if set.Queue != "" {
-				j.Queue = set.Queue
-			}
-			if set.Priority != nil {
-				j.Priority, j.PodPriority = *set.Priority, nil
-			}
-			if setsCheckpoint {
-				setCheckpoint(j, set.Checkpoint, cluster, failures)
-			}
-			if set.Topology != nil {
-				j.PodSets = withTopology(j.PodSets, request)
-			}
-			if set.Model != nil {
-				j.Model = model
-			}
-			if set.RequestedTime != 0 {
-				j.RequestedTime = int64(set.RequestedTime)
-			}
-			if len(set.Speeds) > 0 {
-				setLabel(j, labels.SpeedTable, strconv.Itoa(table))
-			}
+		}
+	}
+}
+
+// changeOf checks what a rule sets, and returns the function that does so for a job.
+func changeOf(p decode.Path, set *file.JobChanges, table int, cluster *clusters.Cluster, failures *sim.Failures, fitter *modelFitter, r *stage.Report) func(*workloads.Job) {
+	if len(set.Speeds) == 0 && reflect.DeepEqual(*set, file.JobChanges{Speeds: set.Speeds}) {
+		r.Fail(p, "expected a field to change, such as priority")
+	}
+	request, model := topologyRequest(p.To("topology"), set.Topology, r), fitter.resolveModel(p.To("model"), set.Model, r)
+	setsCheckpoint := checkCheckpoint(p.To("checkpoint"), set.Checkpoint, failures, r)
+	return func(j *workloads.Job) {
+		if set.Queue != "" {
+			j.Queue = set.Queue
+		}
+		if set.Priority != nil {
+			j.Priority, j.PodPriority = *set.Priority, nil
+		}
+		if setsCheckpoint {
+			setCheckpoint(j, set.Checkpoint, cluster, failures)
+		}
+		if set.Topology != nil {
+			j.PodSets = withTopology(j.PodSets, request)
+		}
+		if set.Model != nil {
+			j.Model = model
+		}
+		if set.RequestedTime != 0 {
+			j.RequestedTime = int64(set.RequestedTime)
+		}
+		if len(set.Speeds) > 0 {
+			setLabel(j, labels.SpeedTable, strconv.Itoa(table))
 		}
 	}
 }

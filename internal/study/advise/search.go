@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -35,10 +36,13 @@ type Question struct {
 	Progress func(done float64)
 
 	evaluator *study.Evaluator
+	trials    *sync.Map // by trialKey; the copies of a question share them
 }
 
 // Of returns the question for an evaluator's scenario.
-func Of(e *study.Evaluator) *Question { return &Question{Runs: DefaultRuns, evaluator: e} }
+func Of(e *study.Evaluator) *Question {
+	return &Question{Runs: DefaultRuns, evaluator: e, trials: new(sync.Map)}
+}
 
 type search struct {
 	*Question

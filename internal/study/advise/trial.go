@@ -7,7 +7,9 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
 )
 
 // A trial is a setup's result on a part of the workload.
@@ -40,8 +42,19 @@ func (s *search) measure(on part, setups ...*setup) ([]*trial, error) {
 	return trials, err
 }
 
+// A trialKey identifies a trial, so that a search with other forbidden changes does not run it again.
+type trialKey struct {
+	base   *file.File
+	setup  string
+	window sim.Window // which tells the parts apart
+}
+
 // simulate completes a study.Trial for a setup and runs it. It changes nothing in s.
 func (s *search) simulate(ctx context.Context, on part, of *setup, t study.Trial) (*trial, error) {
+	key := trialKey{s.evaluator.Base, of.key, on(of.Scenario).Config.Window}
+	if known, ok := s.trials.Load(key); ok {
+		return known.(*trial), nil
+	}
 	t.Variant = &study.Variant{Load: func() (*scenario.Scenario, error) { return on(of.Scenario), nil }}
 	t.Policy, t.ParallelReplays = of.policy().Label, s.replaysAtOnce()
 	outcome, _, err := s.evaluator.Evaluate(ctx, t)
@@ -52,6 +65,7 @@ func (s *search) simulate(ctx context.Context, on part, of *setup, t study.Trial
 	result.deadlocks = outcome.Deadlock().Mutual
 	result.excluded = outcome.Setup.Excluded
 	metrics.AddReplays(&result.run, outcome.Replays)
+	s.trials.Store(key, result)
 	return result, nil
 }
 

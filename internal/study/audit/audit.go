@@ -2,8 +2,10 @@ package audit
 
 import (
 	"cmp"
-	"math"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
 )
 
 // Log is the record of a cluster. Times are in seconds, and GPUs in milli-GPU.
@@ -115,20 +117,11 @@ type Range struct {
 	High     float64 `json:"high"`
 }
 
-// Scaled returns a statistic of the recorded waits on a cluster whose simulated mean wait is ratio times today's.
-// Only the waiting for nodes shrinks, and at the low end the unclear waiting too.
-func (a *Audit) Scaled(ratio float64, statistic func(seconds []float64) float64) Range {
-	seconds := make([]float64, len(a.waits))
-	with := func(nodes, unclear float64) float64 {
-		for i, w := range a.waits {
-			w.Nodes, w.Unclear = float64(w.Nodes*nodes), float64(w.Unclear*unclear)
-			seconds[i] = w.sum()
-		}
-		return math.Round(1e3*statistic(seconds)) / 1e3
-	}
-	root := math.Sqrt(ratio)
-	return Range{Low: with(ratio*root, ratio*root), Expected: with(ratio, 1), High: with(root, 1)}
-}
+// Waits returns the seconds that each measured job waited, in the order of the log.
+func (a *Audit) Waits() []Causes { return a.waits }
+
+// MeanWait is in seconds.
+func (a *Audit) MeanWait() float64 { return stats.Mean(lists.Map(a.waits, Causes.sum)) }
 
 // SuggestsFewerGPUs reports whether the use stayed far below the cluster, and a cluster of just Peak would
 // explain most of the waiting.

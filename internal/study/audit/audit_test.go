@@ -3,7 +3,6 @@ package audit
 import (
 	"math"
 	"math/rand/v2"
-	"slices"
 	"testing"
 	"time"
 )
@@ -48,13 +47,6 @@ func TestALimitIsAQuestion(t *testing.T) {
 	a := Of(logOf(jobOf("a", 2, 0, 2, 3), jobOf("a", 2, 0, 0, 2)))
 	if got := a.Explanation(); got != "100% of the waiting was at limits. Is user a limited to 2 GPUs or 1 running job?" {
 		t.Error(got)
-	}
-}
-
-func TestOnlyWaitingForNodesShrinks(t *testing.T) {
-	a := &Audit{waits: []Causes{{Nodes: 80, Unclear: 8, Held: 100}}}
-	if got, want := a.Scaled(0.25, slices.Max), (Range{111, 128, 148}); got != want {
-		t.Errorf("%#v, want %#v", got, want)
 	}
 }
 

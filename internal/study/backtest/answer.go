@@ -49,7 +49,7 @@ func (r *Report) Answer() *answer.Answer {
 func (r *Report) brief() *answer.Brief {
 	s := r.variant.scenario
 	b := &answer.Brief{
-		Subject:  fmt.Sprintf("Simulated a log on %s under %s, against its real waits.", text.Count(s.Nodes(), "node"), r.Policy),
+		Subject:  fmt.Sprintf("Simulated a log on %s under %s, against its real waits.", text.Count(s.Nodes(), "node"), record.SchedulerOf(r.Policy)),
 		Headline: r.conclusion(),
 		Table:    tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
 	}

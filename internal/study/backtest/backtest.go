@@ -52,6 +52,7 @@ type Report struct {
 	Findings    notice.Findings `json:"findings"`
 
 	variant *variant
+	pooled  *variant       // variant, without guessed quotas
 	record  *record.Record // of the whole log
 	dir     string         // at which the relative paths of its file start
 }

@@ -47,13 +47,12 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 	if report.QuotasUsed {
 		report.PooledError = &unlimited.report.Error
 	}
-	if report.record == nil {
-		report.record, err = record.Of(ctx, s, nil)
-		if err != nil {
+	for _, v := range []*variant{chosen, unlimited} {
+		if err := v.readRecord(ctx); err != nil {
 			return nil, err
 		}
 	}
-	report.record.Error, report.record.Match = report.Error.Raw, report.Match
+	report.pooled = unlimited
 	report.Use = record.UseOf(given.scenario)
 	audited := record.Audit(given.scenario)
 	if audited != nil {
@@ -183,6 +182,19 @@ func (v *variant) run(ctx context.Context, cut int64) error {
 	return nil
 }
 
+// readRecord gives the variant's report its record, with the scored error.
+func (v *variant) readRecord(ctx context.Context) (err error) {
+	r := v.report
+	if r.record == nil {
+		r.record, err = record.Of(ctx, v.scenario, nil)
+		if err != nil {
+			return err
+		}
+	}
+	r.record.Error, r.record.Match = r.Error.Raw, record.MatchOf(r.Error.Raw)
+	return nil
+}
+
 // compareWithStated scores the whole log by the figures that the site has stated.
 func (v *variant) compareWithStated(ctx context.Context) error {
 	stated, err := record.Of(ctx, v.scenario, nil)
@@ -227,17 +239,13 @@ func (r *Report) ScoredFile() (*file.File, error) {
 	return r.withMatch(r.variant.file, "policies", file.Block([]file.Policy{policy}))
 }
 
-// AddTo gives the tested scenario, or a what-if of it, the scored start and match, and any guessed quotas unless it has its own.
+// AddTo gives the tested scenario, or a what-if of it, the scored start, and the match without guessed quotas.
 func (r *Report) AddTo(whatIf *file.File) (*file.File, error) {
-	overrides := r.variant.overrides
-	if whatIf.Queues != nil {
-		overrides = overrides[:1]
-	}
-	f, err := whatIf.With(overrides...)
+	f, err := whatIf.With(r.pooled.overrides...)
 	if err != nil {
 		return nil, err
 	}
-	return r.withMatch(f)
+	return r.pooled.report.withMatch(f)
 }
 
 func (r *Report) withMatch(f *file.File, pairs ...string) (*file.File, error) {

@@ -7,25 +7,28 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // A proposal is the answer of one search for changes.
 type proposal struct {
-	advice *advise.Answer
-	forbid []string // with which advise repeats it
-	sizing *sizing  // nil if the advice has no changes, or has not been sized
+	advice          *advise.Answer
+	forbid, require []string // with which advise repeats it
+	question        *advise.Question
+	sizing          *sizing // nil if the advice has no changes, or has not been sized
 }
 
 // propose searches today's scenario for changes, other than those that the question and more forbid.
 func (s *steps) propose(ctx context.Context, during stage, more ...string) (*proposal, error) {
 	s.Evaluator.Base = s.base
 	q := advise.Of(s.Evaluator)
+	if s.all != nil { // a copy reuses the trials
+		q = new(*s.all.question)
+	}
 	q.Policy = func(*scenario.Scenario) error { return nil }
 	q.Forbid, q.Parallel, q.AcceptLoad = slices.Concat(s.Forbid, more), s.Parallel, s.AcceptLoad
 	q.Progress = func(done float64) { s.progress(during, done/advise.DefaultRuns) }
 	advice, err := advise.Find(ctx, q)
-	return &proposal{advice: advice, forbid: q.Forbid}, err
+	return &proposal{advice: advice, forbid: q.Forbid, question: q}, err
 }
 
 // chooseChanges returns the changes of the plan, with their size. advise takes every change that lowers the
@@ -43,7 +46,15 @@ func (s *steps) chooseChanges(ctx context.Context) (*proposal, error) {
 			return nil, err
 		}
 		chosen = reversible
-		if !needed.isNothing() || rents || !reversible.finishesAsMuchAs(s.all) {
+		maySaveMuch := need{isKnown: true}.savesMuch(needed, s.today.Nodes(), false) || rents || !reversible.finishesAsMuchAs(s.all)
+		if !maySaveMuch && !needed.isNothing() { // one run tells whether the change would spare the purchase
+			s.all.sizing, err = s.sizeToday(ctx, s.all)
+			if err != nil {
+				return nil, err
+			}
+			s.declined = s.all
+		}
+		if maySaveMuch {
 			neededWithAll, err := s.needOf(ctx, s.all)
 			if err != nil {
 				return nil, err
@@ -67,11 +78,11 @@ func (s *steps) chooseChanges(ctx context.Context) (*proposal, error) {
 		if err != nil {
 			return nil, err
 		}
-		suffices, err := s.sufficesWith(ctx, first)
+		today, err := s.sizeToday(ctx, first)
 		if err != nil {
 			return nil, err
 		}
-		if !suffices || !first.finishesAsMuchAs(chosen) {
+		if !today.Suffices || !first.finishesAsMuchAs(chosen) {
 			continue
 		}
 		needed, err := s.needOf(ctx, first)
@@ -126,7 +137,7 @@ func (s *steps) needOf(ctx context.Context, p *proposal) (need, error) {
 		if err != nil {
 			return need{}, err
 		}
-		p.sizing, err = s.size(ctx, advised, sizingChanges, s.todayOnly)
+		p.sizing, err = s.size(ctx, advised, sizingChanges)
 		if err != nil {
 			return need{}, err
 		}
@@ -134,23 +145,14 @@ func (s *steps) needOf(ctx context.Context, p *proposal) (need, error) {
 	return p.sizing.need(), nil
 }
 
-// sufficesWith reports whether today's nodes meet the targets with the changes of a proposal. It tries no other size.
-func (s *steps) sufficesWith(ctx context.Context, p *proposal) (bool, error) {
+// sizeToday tries only today's nodes with the changes of a proposal.
+func (s *steps) sizeToday(ctx context.Context, p *proposal) (*sizing, error) {
 	advised, err := p.advice.AdvisedFile()
-	if err != nil {
-		return false, err
+	if err == nil {
+		advised, err = record.With(advised, "offers", "null")
 	}
-	s.Evaluator.Base, err = record.With(advised, "offers", "null")
 	if err != nil {
-		return false, err
+		return nil, err
 	}
-	q, err := s.sizeQuestion(only(s.today.Nodes()))
-	if err != nil {
-		return false, err
-	}
-	answer, err := size.Find(ctx, q)
-	if err != nil {
-		return false, err
-	}
-	return answer.Outlook().Suffices, nil
+	return s.size(ctx, advised, sizingChanges, only(s.today.Nodes()))
 }

@@ -31,6 +31,9 @@ type evidence struct {
 	covered    bool         // the record has the figure of a target
 	metInLog   bool         // and that figure meets it, on this very cluster
 
+	audited    bool // see isAudited
+	outOfReach bool // no cluster meets the user's own targets, even at the low end of its range
+
 	lacksQuotas bool // the dump was not allowed to list some
 
 	asIs, withChanges need
@@ -72,16 +75,22 @@ func decide(e evidence) (Kind, Cause) {
 	}
 
 	// 3. Every other decision rests on the simulation. It must explain the record, and know the limits: the
-	// cure for waits at a limit is not more nodes. A good match vouches for a cluster without limits.
+	// cure for waits at a limit is not more nodes. A good match vouches for a cluster without limits. An audit needs
+	// neither, because its floor keeps the waiting that nodes do not cure.
 	hasSize := e.asIs.isKnown || e.withChanges.isKnown
 	onlySimulationMeets := e.match != "" && !hasSize && e.simulationMeets
 	switch {
-	case e.tooShort:
+	case e.tooShort && !e.audited:
 		return CannotTell, TooShort
 	case e.verdict == advise.Unranked:
 		return CannotTell, UnknownOutcomes
 	case e.unpriced:
 		return CannotTell, NoPrice
+	case e.audited && hasSize:
+	case e.audited && e.outOfReach:
+		return OutOfReach, ""
+	case e.audited:
+		return Options, ""
 	case e.overstates, e.match == record.Poor && !e.covered, onlySimulationMeets && e.match != record.Good:
 		return CannotTell, UnexplainedWaits
 	case e.limits == record.LimitsGuessed, e.limits == record.LimitsUnknown && e.match != record.Good:
@@ -119,7 +128,7 @@ func (e evidence) changesHarm() bool { return e.asIs.isBelow(e.withChanges) }
 // plan draws the conclusions of the steps.
 func (s *steps) plan() *Plan {
 	first := s.targets[0]
-	p := &Plan{Input: s.input(), DefaultTarget: s.Targets == nil, Metric: first.Metric, Bound: first.Value, Growth: s.Growth,
+	p := &Plan{Input: s.input(), DefaultTarget: s.Targets == nil, Metric: first.Metric, Bound: first.Value, Growth: s.Growth, Headroom: s.Headroom,
 		Limits: s.advice.Limits, Changes: s.advice.Changes, Losers: s.advice.Losers, Nodes: Nodes{Today: s.today.Nodes()},
 		Currency: file.Or(s.file.Prices, file.Prices{}).Currency,
 		Steps:    s.listed(), steps: s, Assumptions: s.advice.Assumptions, Warnings: notice.Join(s.notes, s.advice.Warnings)}
@@ -132,28 +141,30 @@ func (s *steps) plan() *Plan {
 	if s.asIs != nil && s.unchanged != nil {
 		s.describeWhatIf(p)
 	}
+	if s.backtest != nil && s.backtest.QuotasUsed && p.Limits != "" {
+		p.Limits = record.LimitsGuessed
+	}
 	e := s.evidence(p)
 	p.Kind, p.Obstacle = decide(e)
 	if s.audit != nil {
-		p.Summary, p.Options, p.NodesOfLog = s.audit.Summary, s.options, s.nodesOfLog
+		p.Summary, p.NodesOfLog = s.audit.Summary, s.nodesOfLog
 	}
-	outgrowsRecord := e.metInLog && p.Kind != CannotTell // more work arrives than the cluster can do
-	byOptions := s.optionsApply() && yieldsToOptions(p.Kind, p.Obstacle) && !outgrowsRecord
+	if s.asIs != nil && s.asIs.options != nil {
+		p.Options = s.asIs.options[1:]
+	}
 	changesHarm := e.changesHarm()
-	if byOptions {
+	if p.hasOnlyOptions() {
 		changesHarm = p.WithChanges.waitAt(p.Nodes.Today) > p.AsIs.waitAt(p.Nodes.Today)
 	}
 	if s.withChanges != nil && changesHarm {
 		p.Changes, p.SetAside, p.Losers = []advise.Advice{}, p.Changes, []advise.Loser{}
 	}
 	switch {
-	case byOptions:
-		s.decideByOptions(p)
+	case p.hasOnlyOptions():
+		s.countSimulatedNodes(p)
 	case s.asIs != nil:
 		s.countNodes(p)
 	}
-	p.ReachableTarget = s.reachableTarget(p)
-	s.conclude(p)
 	return p
 }
 
@@ -231,8 +242,13 @@ func (s *sizing) curve(metric string) *Sizing {
 func pointOf(from *size.Point, metric string) Point {
 	point := Point{Nodes: from.Nodes(), CostPerHour: valueOf(from.Metrics, metrics.CostPerHour), Simulated: valueOf(from.Metrics, metric),
 		Idle: valueOf(from.Metrics, "window.idle_gpu_hours"), Shares: from.WindowSplit}
+	held, free := from.IdleHours()
+	point.Held, point.Free = &held, &free
 	if seconds, ok := from.Expected(metric); ok {
 		point.Wait = &seconds
+	}
+	if point.Wait != nil && from.Corrected.Has(metric) {
+		point.Range = new(from.Range(metric))
 	}
 	return point
 }
@@ -244,7 +260,7 @@ func (s *sizing) at(nodes int) *size.Point {
 
 func (s *steps) evidence(p *Plan) evidence {
 	e := evidence{verdict: s.all.advice.Verdict, limits: p.Limits, lacksQuotas: s.unlistedQuotas() != nil,
-		tooShort: s.tooShort || s.holdsNoJobsOut() && p.Input.Seconds < sixDays || s.isShortForTargets(p)}
+		tooShort: s.tooShort || s.holdsNoJobsOut() && p.Input.Seconds < record.SixDays || s.isShortForTargets(p)}
 	if s.asIs == nil {
 		e.verdict = advise.Doubtful
 		return e
@@ -254,10 +270,12 @@ func (s *steps) evidence(p *Plan) evidence {
 	e.overstates = e.match == record.Poor && !result.Record.UnderstatesWaits()
 	e.metInLog = s.recordJudgesToday() && *p.Today.Met && p.WhatIf == nil
 	e.rents, e.unpriced = result.Mix != nil, result.Mix != nil && !result.Mix.Priced
+	e.audited = s.isAudited()
+	e.outOfReach = !p.DefaultTarget && !s.asIs.MayMeet && !cmp.Or(s.withChanges, s.asIs).MayMeet
 	e.asIs, e.simulationMeets = s.asIs.need(), s.asIs.simulationMeets()
 	if s.withChanges != nil {
 		e.withChanges, e.simulationMeets = s.withChanges.need(), e.simulationMeets || s.withChanges.simulationMeets()
-		e.curesDeadlock = s.asIs.has(notice.Deadlocks) && !s.withChanges.has(notice.Deadlocks)
+		e.curesDeadlock = s.asIs.blocksGangs() && !s.withChanges.blocksGangs()
 	}
 	return e
 }
@@ -265,7 +283,7 @@ func (s *steps) evidence(p *Plan) evidence {
 // holdsNoJobsOut reports whether a log or a drawn workload has too few jobs to validate any change.
 func (s *steps) holdsNoJobsOut() bool {
 	isSample := s.file.Workload.Trace != nil || s.file.Workload.Synthetic != nil
-	return isSample && s.advice.HeldOutJobs == 0
+	return isSample && s.all.advice.HeldOutJobs == 0
 }
 
 // unlistedQuotas returns the resources with quotas that a dump lacks.
@@ -293,10 +311,10 @@ func (s *steps) isShortForTargets(p *Plan) bool {
 
 func (s *sizing) has(code notice.Code) bool { return s.result.Notes.Has(code) }
 
-// need is unknown for a size that the record does not confirm: its expected wait misses the target, so a
-// purchase would promise what the plan's own figure denies.
+func (s *sizing) blocksGangs() bool { return s.has(notice.Deadlocks) || s.has(size.NeedsOperator) }
+
 func (s *sizing) need() need {
-	if s.Point == nil || s.has(notice.Unconfirmed) {
+	if s.Point == nil {
 		return need{}
 	}
 	n := need{isKnown: true, nodes: s.Needed - s.result.Today.Nodes}
@@ -334,7 +352,7 @@ func (s *steps) reachableTarget(p *Plan) string {
 	case len(s.targets) > 1:
 		return ""
 	case p.Kind == Options, p.Kind == OutOfReach:
-		lowest, today = p.largestOption().Wait.High, clearGain**p.Today.Recorded
+		lowest, today = p.largestOption().Wait.High, clearGain*p.Sizes[0].Wait.Expected
 	case lacksSize && file.Or(p.Match, "") != record.Poor && p.AsIs.At(p.Nodes.Today) != nil:
 		lowest, today = room*max(p.Bound, p.lowestWait()), p.AsIs.waitAt(p.Nodes.Today)
 	default:
@@ -364,7 +382,7 @@ func (s *steps) countNodes(p *Plan) {
 	}
 	fewest := func(found *sizing) *int {
 		rentsAll := found.Point != nil && found.Needed == 0
-		if found.Fewest == 0 && !rentsAll || found.has(notice.Unconfirmed) {
+		if found.Fewest == 0 && !rentsAll {
 			return nil
 		}
 		return &found.Fewest
@@ -375,6 +393,9 @@ func (s *steps) countNodes(p *Plan) {
 	}
 	decided := s.decided(p)
 	p.Nodes.ToBuy, p.After = new(max(0, decided.Needed-p.Nodes.Today)), new(pointOf(decided.Point, p.Metric))
+	if p.Record != nil {
+		p.AfterRange = p.After.Range
+	}
 	p.Offers, p.Mix, p.Choice = decided.result.Offers, decided.result.Mix, decided.result.Choice
 	if bought := p.Choice.Owned.Bought(); len(bought) == 1 && bought.HasOffer() {
 		p.Offer = bought[0].Name
@@ -386,5 +407,17 @@ func (s *steps) countNodes(p *Plan) {
 	}
 	if decided.Cost != nil {
 		p.Cost = &Cost{Amount: *decided.Cost, Currency: p.Currency}
+	}
+}
+
+// countSimulatedNodes gives a plan without a purchase the fewest nodes of the simulation, if that matches the record well.
+func (s *steps) countSimulatedNodes(p *Plan) {
+	fewest := lists.Find(s.asIs.result.Curve, func(point *size.Point) bool { return point.Met })
+	if fewest == nil || s.asIs.result.Match != record.Good {
+		return
+	}
+	p.Nodes.AsIs = new(fewest.Nodes())
+	if len(p.Changes) == 0 {
+		p.Nodes.WithChanges = p.Nodes.AsIs
 	}
 }

@@ -3,10 +3,8 @@ package plan
 import (
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 func TestDecide(t *testing.T) {
@@ -28,6 +26,9 @@ func TestDecide(t *testing.T) {
 		{"a cure that costs nodes", evidence{asIs: more(4), withChanges: more(5), curesDeadlock: true}, Buy, ""},
 		{"a good match that confirms no size", evidence{match: record.Good, covered: true, simulationMeets: true}, CannotTell, Unconfirmed},
 		{"a dump without its quotas", evidence{lacksQuotas: true, asIs: more(4)}, CannotTell, UnlistedQuotas},
+		{"an audit without a size", evidence{audited: true, match: record.Poor, overstates: true}, Options, ""},
+		{"an audit whose low ends miss", evidence{audited: true, outOfReach: true, rents: true}, OutOfReach, ""},
+		{"an audit beside unknown limits", evidence{audited: true, tooShort: true, limits: record.LimitsGuessed, asIs: more(2)}, Buy, ""},
 		{"no change", evidence{asIs: more(4)}, Buy, ""},
 		{"today suffices, and no change can be validated", evidence{verdict: advise.TooShort, asIs: more(0)}, Keep, ""},
 		{"a record that met the target on an overloaded cluster", evidence{match: record.Good, metInLog: true, asIs: more(2)}, Buy, ""},
@@ -83,18 +84,6 @@ func TestEachCandidateHasAnAction(t *testing.T) {
 	for _, name := range advise.Names() {
 		if actions[name] == "" {
 			t.Errorf("a decision has no words for %s", name)
-		}
-	}
-}
-
-func TestASizeThatTheRecordDoesNotConfirmIsNoNeed(t *testing.T) {
-	for code, want := range map[notice.Code]need{notice.Deadlocks: {isKnown: true, nodes: 2}, notice.Unconfirmed: {}} {
-		s := &sizing{
-			Outlook: size.Outlook{Point: &size.Point{}, Needed: 6},
-			result:  &size.PolicyResult{Today: &size.Today{Nodes: 4}, Notes: notice.List{{Code: code}}},
-		}
-		if got := s.need(); got != want {
-			t.Errorf("%s: %+v, want %+v", code, got, want)
 		}
 	}
 }

@@ -70,17 +70,12 @@ type steps struct {
 
 	advice            *advise.Answer // of chosen
 	asIs, withChanges *sizing        // withChanges is that of chosen
+	withGangs         *sizing        // nil unless saveNodes has tried gang admission
 
 	audit        *audit.Audit // nil unless the log has the waits of today's cluster
-	options      []Option
-	resizing     *size.Question // makes the clusters of the options
-	purchase     *Option        // the fewest nodes that the options support, or nil
-	todaysMean   float64        // as meanWait gives it
-	todayOnly    bool           // the options will decide, so the changes are simulated on no other size
 	tooManyNodes notice.List
 	nodesOfLog   string
 
-	withoutPools   bool   // the user's scenario has some
 	poolsHaveQuota bool   // see size.PoolsHaveOwnQuota
 	rentSentence   string // compares the plans with and without the rented pools
 
@@ -107,8 +102,8 @@ type sizing struct {
 	base       *file.File
 	answer     *size.Answer
 	result     *size.PolicyResult
-	vary       []string // its range, unless that is the default
 	quotasGrow bool     // its quotas follow the cluster
+	options    []Option // today's nodes first; see findOptions
 }
 
 // Find makes a plan. It fails on an invalid question, scenario or run.
@@ -139,8 +134,17 @@ func Find(ctx context.Context, q *Question) (*Plan, error) {
 		p = cheaper
 	}
 
-	// 4. Find what would overturn the decision.
-	return p, p.steps.testFirmness(ctx, p)
+	// 4. Show the sizes beside the decision, and find what would overturn it.
+	s = p.steps
+	if err := s.listSizes(ctx, p); err != nil {
+		return nil, err
+	}
+	if err := s.testFirmness(ctx, p); err != nil {
+		return nil, err
+	}
+	p.ReachableTarget = s.reachableTarget(p)
+	s.conclude(p)
+	return p, nil
 }
 
 // search looks for changes of the base, and sizes it as it is and with those that the targets need.
@@ -155,41 +159,27 @@ func (s *steps) search(ctx context.Context) (err error) {
 		return err
 	}
 	s.chosen = s.all
-	s.auditToday()
-	if s.audit != nil {
-		if err := s.findOptions(ctx); err != nil {
-			return err
-		}
+	if err := s.auditToday(); err != nil {
+		return err
 	}
 	if s.all.advice.Verdict != advise.Doubtful && s.tooManyNodes == nil { // such a load is worth no search
-		if err := s.sizeAsIs(ctx); err != nil {
+		s.asIs, err = s.size(ctx, s.base, sizingAsIs)
+		if err == nil && s.audit != nil {
+			err = s.findOptions(ctx, s.asIs)
+		}
+		if err != nil {
 			return err
 		}
 		s.chosen, err = s.chooseChanges(ctx)
+		if err == nil {
+			s.chosen, err = s.saveNodes(ctx, s.chosen)
+		}
 		if err != nil {
 			return err
 		}
 	}
 	s.advice, s.withChanges = s.chosen.advice, s.chosen.sizing
 	return nil
-}
-
-// sizeAsIs sizes today's setup. Where the options will decide, only a good match is worth a search of other sizes.
-func (s *steps) sizeAsIs(ctx context.Context) (err error) {
-	s.todayOnly = s.optionsApply() && !s.recorded().highMeets
-	if s.todayOnly && len(s.all.advice.Changes) > 0 {
-		needed, err := s.needOf(ctx, s.all)
-		if err != nil {
-			return err
-		}
-		if needed.isNothing() {
-			s.todayOnly, s.all.sizing = false, nil
-		}
-	}
-	match := s.today.Record.Match
-	mayBeGood := match == nil || record.MatchOf(match.Error) == record.Good
-	s.asIs, err = s.size(ctx, s.base, sizingAsIs, s.todayOnly && !mayBeGood)
-	return err
 }
 
 // only returns the range of a search that tries one size.
@@ -224,29 +214,18 @@ func (s *steps) progress(of stage, done float64) {
 	}
 }
 
-// sizeQuestion asks for the fewest nodes of the evaluator's scenario in a range.
-func (s *steps) sizeQuestion(nodes ...string) (*size.Question, error) {
-	q, err := size.Ask(nodes, s.Evaluator, s.targets)
-	if err != nil {
-		return nil, err
-	}
-	q.Bisect, q.Parallel, q.AcceptLoad = true, s.Parallel, s.AcceptLoad
-	return q, nil
-}
-
 // size searches a scenario for the fewest nodes.
-func (s *steps) size(ctx context.Context, of *file.File, during stage, todayOnly bool) (*sizing, error) {
+func (s *steps) size(ctx context.Context, of *file.File, during stage, vary ...string) (*sizing, error) {
 	e := s.Evaluator
 	e.Base = of
-	var vary []string
-	if todayOnly {
-		vary = []string{only(s.today.Nodes())}
-	}
-	q, err := s.sizeQuestion(vary...)
+	q, err := size.Ask(vary, e, s.targets)
 	if err != nil {
 		return nil, err
 	}
-	q.Headroom, q.Growth = s.Headroom, s.Growth
+	q.Bisect, q.OnlyPurchase, q.Parallel, q.AcceptLoad = true, true, s.Parallel, s.AcceptLoad
+	if vary == nil {
+		q.Headroom, q.Growth = s.Headroom, s.Growth
+	}
 
 	// A search does not know its length, so the bar approaches the end of the stage.
 	const usualRuns = 8
@@ -255,7 +234,7 @@ func (s *steps) size(ctx context.Context, of *file.File, during stage, todayOnly
 	if err != nil {
 		return nil, err
 	}
-	found := &sizing{answer: answer, result: &answer.Policies[0], vary: vary, base: of}
+	found := &sizing{answer: answer, result: &answer.Policies[0], base: of}
 	found.quotasGrow, err = hasGrowingQuotas(e)
 	if err != nil {
 		return nil, err
@@ -300,6 +279,9 @@ func (s *steps) listed() (list []Step) {
 	if s.chosen.forbid != nil {
 		words = append(words, "--forbid", strings.Join(s.chosen.forbid, ","))
 	}
+	if s.chosen.require != nil {
+		words = append(words, "--require", strings.Join(s.chosen.require, ","))
+	}
 	add(AdviceFolder, s.advice.Sentences, words...)
 
 	flags := []string{"--headroom", size.PercentOf(s.Headroom)}
@@ -314,9 +296,6 @@ func (s *steps) listed() (list []Step) {
 			return
 		}
 		words := append([]string{"size", "-f", scenario}, flags...)
-		for _, nodes := range found.vary {
-			words = append(words, "--vary", nodes)
-		}
 		add(folder, found.result.Sentences, words...)
 	}
 	addSize(asIsFolder, today, s.asIs)

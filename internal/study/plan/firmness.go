@@ -35,19 +35,20 @@ type assumption struct {
 	pairs []string
 }
 
+// someMoreDemand overturns nearly every purchase of the fewest nodes, so a plan shows it as a figure and not as a warning.
+const someMoreDemand = "5% more demand"
+
 // assumptions returns the main ones that the scenario leaves open.
 func (s *steps) assumptions(p *Plan) (list []assumption) {
 	if len(s.file.Scale.TenantDemand) == 0 {
-		list = append(list, assumption{"5% more demand", s.moreDemand(1.05, true)})
+		list = append(list, assumption{someMoreDemand, s.moreDemand(1.05, true)})
 	}
 	policy := s.today.Policies[0].Name
 	hasPods := policy != "backfill" && policy != "slurm"
 	startsAtOnce := s.file.Timing == file.Timing{} || s.file.Timing == file.Timing{Preset: "instant"}
-	if hasPods && startsAtOnce {
+	durationsHaveStartUp := s.file.Workload.Logged != nil
+	if hasPods && startsAtOnce && !durationsHaveStartUp {
 		list = append(list, assumption{"the start-up times of Kubernetes", []string{"timing", "kubernetes"}})
-	}
-	if p.ByOptions {
-		return list
 	}
 	if models, pairs := s.decided(p).answer.Slower(0.9); models != nil {
 		list = append(list, assumption{text.List(models) + " 10% slower than stated", pairs})
@@ -69,24 +70,30 @@ func (s *steps) moreDemand(factor float64, atPeaks bool) []string {
 	return []string{"scale.demand", strconv.FormatFloat(factor, 'g', 6, 64), "scale.samePeaks", strconv.FormatBool(atPeaks)}
 }
 
-// try judges the decided cluster with some changes, by the method that decided it.
-func (s *steps) try(ctx context.Context, p *Plan, pairs []string) (Check, error) {
+// try judges a cluster under the decided settings, with some changes.
+func (s *steps) try(ctx context.Context, p *Plan, cluster *size.Choice, pairs []string) (Check, error) {
 	decided := s.decided(p)
 	s.Evaluator.Base = decided.base
-	if !p.ByOptions {
-		trial, err := decided.answer.Try(ctx, p.Choice, pairs...)
-		if err != nil {
-			return Check{}, err
-		}
-		check := Check{Wait: pointOf(trial.Point, p.Metric).Wait, Met: trial.Met}
-		if p.Mix != nil {
-			check.Cost = &Cost{Amount: trial.CostPerHour * metrics.HoursOfMonth, Currency: p.Currency}
-		}
-		return check, nil
+	trial, err := decided.answer.Try(ctx, cluster, pairs...)
+	if err != nil {
+		return Check{}, err
 	}
-	mean, err := s.meanWait(ctx, s.resizing, p.After.Nodes, pairs...)
-	o := s.optionOf(p.After.Nodes, mean/s.todaysMean)
-	return Check{Wait: &o.Wait.Expected, Met: o.expectedMeets}, err
+	check := Check{Wait: pointOf(trial.Point, p.Metric).Wait, Met: trial.Met}
+	if p.Mix != nil {
+		check.Cost = &Cost{Amount: trial.CostPerHour * metrics.HoursOfMonth, Currency: p.Currency}
+	}
+	return check, nil
+}
+
+// growFeatured finds the month in which growth takes the featured option's wait above today's. It meets no target to break.
+func (s *steps) growFeatured(ctx context.Context, p *Plan) error {
+	featured := p.Featured()
+	lifetime, err := size.LifetimeOf(featured.Nodes, s.Growth, func(factor float64, atPeaks bool) (bool, error) {
+		check, err := s.try(ctx, p, featured.choice, s.moreDemand(factor, atPeaks))
+		return check.Wait != nil && *check.Wait <= p.Sizes[0].Wait.Expected, err
+	})
+	p.Lifetime = &lifetime
+	return err
 }
 
 // cheaperWith words the runner-up of a mix if, with some changes, it meets the targets for clearly less than an amount
@@ -104,15 +111,24 @@ func (s *steps) cheaperWith(ctx context.Context, p *Plan, pairs []string, amount
 	return p.Mix.Action(other), nil
 }
 
-// testFirmness runs the decided cluster under each assumption, and follows its growth.
+// testFirmness runs the decided cluster without its worst burst and under each assumption, and follows its growth.
 func (s *steps) testFirmness(ctx context.Context, p *Plan) error {
+	if p.hasOnlyOptions() && s.Growth != 0 {
+		return s.growFeatured(ctx, p)
+	}
 	if p.After == nil || p.After.Wait == nil {
 		return nil
 	}
+	s.Evaluator.Base = s.decided(p).base
+	burst, err := s.decided(p).answer.FindBurst(ctx)
+	if err != nil {
+		return err
+	}
+	p.Burst = burst
 	wait := *p.After.Wait
 	spread := &audit.Range{Low: wait, Expected: wait, High: wait}
 	for _, a := range s.assumptions(p) {
-		check, err := s.try(ctx, p, a.pairs)
+		check, err := s.try(ctx, p, p.Choice, a.pairs)
 		if err == nil && check.Met && p.Mix != nil {
 			check.Cheaper, err = s.cheaperWith(ctx, p, a.pairs, check.Cost.Amount)
 		}
@@ -126,7 +142,7 @@ func (s *steps) testFirmness(ctx context.Context, p *Plan) error {
 	p.AfterRange = cmp.Or(p.AfterRange, spread)
 	if s.Growth != 0 {
 		lifetime, err := size.LifetimeOf(p.After.Nodes, s.Growth, func(factor float64, atPeaks bool) (bool, error) {
-			check, err := s.try(ctx, p, s.moreDemand(factor, atPeaks))
+			check, err := s.try(ctx, p, p.Choice, s.moreDemand(factor, atPeaks))
 			return check.Met, err
 		})
 		if err != nil {
@@ -134,7 +150,6 @@ func (s *steps) testFirmness(ctx context.Context, p *Plan) error {
 		}
 		p.Lifetime = &lifetime
 	}
-	s.conclude(p)
 	return nil
 }
 
@@ -146,7 +161,7 @@ func (p *Plan) firmnessNotes() (notes notice.List) {
 		switch {
 		case c.Cheaper != "":
 			dearer, instead = append(dearer, c.Assumption), c.Cheaper
-		case c.Met:
+		case c.Met, c.Assumption == someMoreDemand:
 		case file.Or(c.Wait, math.Inf(1)) > p.Bound:
 			parts = append(parts, fmt.Sprintf("with %s (%s %s)", c.Assumption, metrics.Title(p.Metric), tableprint.RoundedWait(c.Wait)))
 		default: // by overload, or another target
@@ -160,7 +175,11 @@ func (p *Plan) firmnessNotes() (notes notice.List) {
 		notes.Add(notice.Doubt("overturned", "With %s, it costs less to %s.", strings.Join(dearer, " or "), instead))
 	}
 	if l := p.Lifetime; l != nil {
-		notes.Add(notice.Doubt("growth", "With %s more demand each month, %s %s.", size.PercentOf(p.Growth), text.Count(l.Nodes, "node"), l.Outcome()))
+		outcome := l.Outcome("still meet the target", "miss the target")
+		if p.hasOnlyOptions() {
+			outcome = l.Outcome("are still no slower than today", "are slower than today")
+		}
+		notes.Add(notice.Doubt("growth", "With %s more demand each month, %s %s.", size.PercentOf(p.Growth), text.Count(l.Nodes, "node"), outcome))
 	}
 	return notes
 }

@@ -13,11 +13,16 @@ import (
 
 func planOf(t *testing.T, text string) *Plan {
 	t.Helper()
-	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [gang]\n"+text))
+	return planUnder(t, "gang", text)
+}
+
+func planUnder(t *testing.T, policy, text string, forbid ...string) *Plan {
+	t.Helper()
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: ["+policy+"]\n"+text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: f}, LogAlone: true, Policy: func(*scenario.Scenario) error { return nil }})
+	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: f}, LogAlone: true, Forbid: forbid, Policy: func(*scenario.Scenario) error { return nil }})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -28,11 +28,11 @@ var remedies = map[Cause]string{
 
 // notesOf decides the notes of a plan whose kind and sizes are known.
 func (s *steps) notesOf(p *Plan) (notes notice.List) {
-	if p.ByOptions {
-		return s.optionNotes(p)
+	if p.hasOnlyOptions() {
+		return slices.Concat(notice.List{p.matchNote()}, s.recordNotes(p), p.firmnessNotes(), risksOf(p.Changes), changeCaveats(p))
 	}
 	if p.Kind != CannotTell {
-		return slices.Concat(notice.List{p.matchNote()}, s.doubts(p), s.caveats(p))
+		return slices.Concat(notice.List{p.matchNote()}, s.doubts(p), s.recordNotes(p), s.caveats(p))
 	}
 	because, _ := s.obstacle(p)
 	remedy := remedies[p.Obstacle]
@@ -47,6 +47,9 @@ func (s *steps) notesOf(p *Plan) (notes notice.List) {
 		return notes
 	}
 	notes = slices.Concat(notes, notice.List{p.matchNote()}, s.undecidedNotes(p))
+	if s.Growth != 0 {
+		notes.Add(size.UnfollowedGrowth())
+	}
 	if p.TrustsChanges() {
 		notes = slices.Concat(notes, risksOf(p.Changes), changeCaveats(p))
 	}
@@ -61,26 +64,30 @@ func (s *steps) guessedUnit(p *Plan) notice.List {
 	return s.today.Warnings.OfWeight(notice.StopsAnswer).Only(notice.AssumedUnit)
 }
 
-// optionNotes qualify a decision that rests on the options.
-func (s *steps) optionNotes(p *Plan) notice.List {
-	notes := notice.List{p.matchNote()}
-	if p.Kind != Keep && p.Waiting.Nodes < 0.5 { // missing jobs or nodes look like room
-		notes.Add(notice.Doubt("room-in-record", "This holds only if the log has all jobs, and all %s GPUs were in service.", text.Number(p.Input.GPUs, 0)))
-	}
-	if p.Kind == Buy {
-		notes.Add(ofSearch.Without(notice.LateWork, notice.MixedNodes).Where(func(n notice.Note) bool { return s.asIs.has(n.Code) })...)
-	}
-	if p.Kind != Keep {
+// recordNotes qualify the waits that a plan estimates from its log.
+func (s *steps) recordNotes(p *Plan) notice.List {
+	notes := slices.Concat(p.Burst.Notes(), s.operatorNotes(p), s.asIs.result.Notes.Only(size.GPUJobsOnly))
+	addsNodes := p.hasOnlyOptions() || *p.Nodes.ToBuy > 0
+	if addsNodes && s.isAudited() {
+		hadRoom := p.HasWaiting() && p.Waiting.Nodes < 0.5 && !p.Record.IsExplained() // missing jobs or nodes look like room
+		if hadRoom {
+			notes.Add(notice.Doubt("room-in-record", "This holds only if the log has all jobs, and all %s GPUs were in service.", text.Number(p.Input.GPUs, 0)))
+		}
 		notes.Add(notice.Warning("no-forecast", "Users who wait less submit more, so real waits can exceed these."))
 	}
+	if p.hasOnlyOptions() && s.asIs.quotasGrow {
+		notes.Add(notice.Warning(notice.QuotasFollowCluster, "These waits need quotas that grow in proportion to the nodes."))
+	}
 	if p.Limits != "" {
-		notes.Add(notice.Warning(notice.Code(UnknownLimits), "Nobody has stated the limits of the log's queues.").WithRemedy(". ", "%s", remedies[UnknownLimits]))
+		n := notice.Doubt(notice.Code(UnknownLimits), "The limits of the log's queues are unknown.").WithRemedy(". ", "%s", remedies[UnknownLimits])
+		if p.Limits == record.LimitsGuessed {
+			n.Text = record.GuessesDropped().Text
+		} else if addsNodes && s.isAudited() { // its floor has the waiting at limits
+			n.Weight = notice.MayChange
+		}
+		notes.Add(n)
 	}
-	if p.Kind == Buy {
-		notes.Add(notice.Warning("months-differ", record.MonthsDiffer))
-		notes.Add(slices.Concat(s.untriedNotes(p, notice.MayReverse), s.untriedNotes(p, notice.MayChange))...)
-	}
-	return slices.Concat(notes, p.firmnessNotes(), risksOf(p.Changes), changeCaveats(p))
+	return notes
 }
 
 // collect joins the plan's own notes with those of its scenario. The table says which waits are corrected, and a
@@ -90,15 +97,15 @@ func (p *Plan) collect(own notice.List) notice.Findings {
 	if p.Match != nil {
 		settled = append(settled, notice.LateWork)
 	}
-	if p.ByOptions { // they are simulated without
-		settled = append(settled, notice.GuessedQuotas)
-	}
 	return notice.Collect(own, nil, p.Assumptions.Without(settled...), p.Warnings.Without(settled...))
 }
 
 func (p *Plan) matchNote() notice.Note {
+	if p.Match == nil && p.steps.file.Workload.Trace == nil {
+		return notice.Warning("no-record", "The scenario has no log, so these waits are unchecked.")
+	}
 	if p.Match == nil {
-		return notice.Warning("no-record", "No recorded waits check the simulation.")
+		return notice.Warning("no-record", "The log has no start times, so these waits are unchecked.")
 	}
 	return p.Match.Note(": simulated waits are off by a factor of %.1f.", p.Record.Error)
 }
@@ -106,15 +113,7 @@ func (p *Plan) matchNote() notice.Note {
 // undecidedNotes gives what the simulation alone says, for a plan that cannot tell.
 func (s *steps) undecidedNotes(p *Plan) (notes notice.List) {
 	if p.Obstacle == UnknownLimits && s.asIs.Fewest > 0 && s.asIs.result.Mix == nil {
-		condition := "If the queues share one pool"
-		if p.Limits == record.LimitsGuessed {
-			condition = "If the queues have the guessed limits, and those grow with the cluster"
-		}
-		nodes := text.Count(s.asIs.Fewest, "node")
-		if s.asIs.has(notice.Unconfirmed) {
-			nodes += " in the simulation alone"
-		}
-		notes.Add(notice.Warning("conditional-size", "%s, the target takes %s.", condition, nodes))
+		notes.Add(notice.Warning("conditional-size", "If the queues share one pool, the target takes %s.", text.Count(s.asIs.Fewest, "node")))
 	}
 	if p.Obstacle == UnknownLimits && p.Record != nil && p.Record.UnderstatesWaits() {
 		notes.Add(notice.Warning(notice.UnexplainedWaits, "Real waits were longer than the simulated ones. %s", p.Record.Cause().Text))
@@ -140,7 +139,7 @@ var ofSearch = notice.List{
 
 // doubts returns what could reverse the decision, or harm the cluster.
 func (s *steps) doubts(p *Plan) (notes notice.List) {
-	if s.file.Workload.Trace != nil && p.Input.Seconds < sixDays {
+	if s.file.Workload.Trace != nil && p.Input.Seconds < record.SixDays {
 		notes.Add(notice.Doubt(notice.ShortLog, "this rests on a log of only %s", tableprint.Rounded(p.Input.Seconds)))
 	}
 	if (s.all.advice.Verdict == advise.TooShort || s.holdsNoJobsOut()) && *p.Nodes.ToBuy > 0 {
@@ -161,9 +160,6 @@ func (s *steps) doubts(p *Plan) (notes notice.List) {
 		return decided.has(n.Code) && (n.Code != notice.MixedNodes || copiesNodes)
 	})...)
 	notes.Add(decided.Point.Verdicts()...)
-	if p.Limits != "" {
-		notes.Add(notice.Doubt(notice.Code(UnknownLimits), "Nobody has stated the limits of the log's queues."))
-	}
 	if other := decided.result.OtherStart; other != nil {
 		premise := map[string]string{"warm": "was busy", "empty": "was empty"}[other.Start]
 		switch {
@@ -200,7 +196,7 @@ func (s *steps) untriedNotes(p *Plan, w notice.Weight) notice.List {
 		timeoutIsOff := u.Name == "timeout" && !s.today.Config.PodsReady.Enabled && s.today.Policies[0].Name != "yunikorn" // which has its own
 		liftsLimit := u.Name == "borrowing" || u.Name == "user-limits"
 		switch {
-		case liftsLimit != (w == notice.MayReverse), slices.Contains(advise.NamesOf(s.all.advice.Changes), u.Name):
+		case liftsLimit != (w == notice.MayReverse), slices.Contains(advise.NamesOf(slices.Concat(s.all.advice.Changes, p.Changes)), u.Name):
 		case u.IsRefused():
 			sentences = append(sentences, text.Sentence("the plan does not "+action(u.Name, timeoutIsOff)+": "+u.Reason))
 		default:
@@ -221,15 +217,9 @@ func (s *steps) caveats(p *Plan) (notes notice.List) {
 		notes.Add(notice.Warning("assumes-spreading", "Today's figures assume that the scheduler spreads pods, as it does by default."))
 	}
 	notes.Add(decided.result.Notes.Only(size.CombinationsLeft)...)
-	if s.declined != nil {
-		notes.Add(notice.Warning("declined-change", "With a change that cannot be undone, the target takes %s. That saves too little to propose it.", purchaseOf(s.declined.sizing, p)))
-	}
-	if n := p.Nodes.WithHeadroom; n != nil && *n > decided.Needed {
-		headroom := size.PercentOf(s.Headroom) + " of headroom"
-		if decided.result.Corrected != nil {
-			headroom += " above the simulated need"
-		}
-		notes.Add(notice.Warning("little-headroom", "There is little room for growth: %s takes %s in all.", headroom, text.Count(*n, "node")))
+	if s.declined != nil && s.declined.sizing.need().isBelow(decided.need()) {
+		notes.Add(notice.Warning("declined-change", "If you %s, the target takes %s, but that change cannot be undone.",
+			text.List(lists.Map(s.declined.advice.IrreversibleCandidates(), func(name string) string { return actions[name] })), purchaseOf(s.declined.sizing, p)))
 	}
 	notes.Add(changeCaveats(p)...)
 	point := decided.Point
@@ -261,7 +251,7 @@ func changeCaveats(p *Plan) (notes notice.List) {
 	if len(p.Changes) > 0 && len(p.Losers) > 0 {
 		l := p.Losers[0]
 		const hour = 3600
-		sentence := fmt.Sprintf("With %s, %s end %s late in place of %s", p.ChangeName(), l.Label(), tableprint.Rounded(l.After*hour), tableprint.Rounded(l.Before*hour))
+		sentence := fmt.Sprintf("With %s, %s are delayed by %s instead of %s", p.ChangeName(), l.Label(), tableprint.Rounded(l.After*hour), tableprint.Rounded(l.Before*hour))
 		if others := len(p.Losers) - 1; others > 0 {
 			sentence += fmt.Sprintf("; %s too", text.CountOf(others, "more group loses", "more groups lose"))
 		}

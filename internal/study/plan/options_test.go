@@ -8,25 +8,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study/advise"
 )
 
-func TestKindOfOptions(t *testing.T) {
-	meets, mayMeet, misses := Option{lowMeets: true, highMeets: true}, Option{lowMeets: true}, Option{}
-	for _, c := range []struct {
-		today, largest Option
-		isDefault      bool
-		want           Kind
-	}{
-		{meets, meets, false, Keep},
-		{misses, meets, false, Buy},
-		{misses, mayMeet, false, Options},
-		{misses, misses, false, OutOfReach},
-		{misses, misses, true, Options},
-	} {
-		if got := kindOfOptions(c.today, c.largest, c.isDefault); got != c.want {
-			t.Errorf("%+v: %s", c, got)
-		}
-	}
-}
-
 func TestARefusedChangeGivesItsReason(t *testing.T) {
 	for reason, want := range map[string]string{"job a would stall": "topology: job a would stall.", "forbidden": "might spare nodes: schedule by network topology."} {
 		s := &steps{all: &proposal{advice: &advise.Answer{Untried: []advise.Untried{{Name: "topology", Reason: reason}}}}}
@@ -38,7 +19,7 @@ func TestARefusedChangeGivesItsReason(t *testing.T) {
 }
 
 func TestOnlyAssumptionsThatOverturnAreNamed(t *testing.T) {
-	p := &Plan{Metric: "wait.p95_seconds", Bound: 600, Checks: []Check{{Assumption: "this", Wait: new(60.0), Met: true}, {Assumption: "that", Wait: new(1200.0)}}}
+	p := &Plan{Metric: "wait.p95_seconds", Bound: 600, Checks: []Check{{Assumption: "this", Wait: new(60.0), Met: true}, {Assumption: someMoreDemand}, {Assumption: "that", Wait: new(1200.0)}}}
 	if notes := p.firmnessNotes(); len(notes) != 1 || notes[0].Text != "The plan misses the target with that (p95 wait 20m)." {
 		t.Error(notes)
 	}

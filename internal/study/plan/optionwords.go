@@ -3,7 +3,10 @@ package plan
 import (
 	"fmt"
 	"strconv"
+	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -15,7 +18,7 @@ func (p *Plan) increase(o Option) string {
 
 // nodesFallShort reports whether even the largest option misses the user's target, or hardly helps.
 func (p *Plan) nodesFallShort() bool {
-	return p.Kind == OutOfReach || p.largestOption().Wait.Low > clearGain**p.Today.Recorded
+	return p.Kind == OutOfReach || p.largestOption().Wait.Low > clearGain*p.Sizes[0].Wait.Expected
 }
 
 // Featured returns the option that the decision names, for the kinds Options and OutOfReach.
@@ -27,12 +30,8 @@ func (p *Plan) Featured() Option {
 }
 
 func (p *Plan) optionsDecision() string {
-	wait, today, o := metrics.Title(p.Metric), tableprint.RoundedWait(p.Today.Recorded), p.Featured()
+	wait, today, o := metrics.Title(p.Metric), p.Sizes[0].Wait, p.Featured()
 	switch {
-	case p.Kind == Keep:
-		return "Buy nothing: the recorded waits meet the target."
-	case p.Kind == Buy:
-		return fmt.Sprintf("Buy %s: these jobs' %s of %s would then be %s.", p.purchase(), wait, today, p.Purchase.Wait)
 	case p.Kind == OutOfReach && len(p.Targets) > 1:
 		return fmt.Sprintf("Even %s more nodes would not meet all targets.", p.increase(o))
 	case p.nodesFallShort():
@@ -42,24 +41,74 @@ func (p *Plan) optionsDecision() string {
 	if len(o.Owned) > 1 {
 		more += ", namely " + o.Owned.Purchase()
 	}
-	return fmt.Sprintf("With %s, these jobs' %s of %s would be %s.", more, wait, today, o.Wait)
+	return fmt.Sprintf("With %s, the %s of %s would be %s.", more, wait, today, o.Wait)
 }
 
-func (p *Plan) optionsTable() tableprint.Grid {
+// sizesDecision leads a plan that would buy nodes for a target which nobody has chosen.
+func (p *Plan) sizesDecision() string {
+	named := lists.Filter(p.Sizes, func(o Option) bool { return o.Nodes <= p.Purchase.Nodes })
+	if last := len(named) - 1; last > 2 { // the table has all
+		named = []Option{named[0], named[(last+1)/2], named[last]}
+	}
+	parts := lists.Map(named, func(o Option) string {
+		return fmt.Sprintf("%s on %d (%.0f%% busy)", tableprint.Rounded(o.Wait.Expected), o.Nodes, 100*o.Busy)
+	})
+	parts[0] = strings.Replace(parts[0], " (", " nodes (", 1)
+	sentence := "the " + metrics.Title(p.Metric) + " would be " + text.List(parts)
+	if p.MakesChanges() {
+		sentence = "with " + p.ChangeName() + ", " + sentence
+	}
+	return text.Sentence(sentence)
+}
+
+func (p *Plan) sizesTable() tableprint.Grid {
 	g := tableprint.Grid{Header: []string{"", "nodes", metrics.Title(p.Metric)}, Words: 1}
-	isPriced := p.largestOption().Cost != nil
+	largest := p.Sizes[len(p.Sizes)-1]
+	hasUse, isPriced := largest.Busy > 0, largest.Cost != nil // earlier releases stored no use
+	if hasUse {
+		g.Header = append(g.Header, "busy")
+	}
 	if isPriced {
 		g.Header = append(g.Header, "more a month")
 	}
-	for i, o := range p.Choices() {
-		row := []string{"+" + p.increase(o), strconv.Itoa(o.Nodes), o.Wait.String(), "–"}
-		if i == 0 {
-			row[0] = "today, as recorded"
+	add := func(label, wait string, o Option) {
+		if o.Overloaded {
+			label += ", overloaded"
 		}
-		if o.Cost != nil {
-			row[3] = o.Cost.String()
+		row := []string{label, strconv.Itoa(o.Nodes), wait}
+		if hasUse {
+			row = append(row, fmt.Sprintf("%.0f%%", 100*o.Busy))
 		}
-		g.Rows = append(g.Rows, row[:len(g.Header)])
+		switch {
+		case isPriced && o.Cost != nil:
+			row = append(row, o.Cost.String())
+		case isPriced:
+			row = append(row, tableprint.None)
+		}
+		g.Rows = append(g.Rows, row)
+	}
+	addPoint := func(label string, point *Point) {
+		add(label, point.waitText(), Option{Nodes: point.Nodes, Busy: point.Shares.Useful})
+	}
+	if p.WhatIf != nil {
+		addPoint("today", &p.WhatIf.Today)
+	}
+	first := p.BaseLabel()
+	if today := p.AsIs.At(p.Nodes.Today); today != nil && p.MakesChanges() {
+		addPoint(first, today)
+		first = "with " + p.ChangeName()
+	}
+	add(first, p.Sizes[0].Wait.String(), p.Sizes[0])
+	for _, o := range p.Sizes[1:] {
+		add("+"+p.increase(o), o.Wait.String(), o)
 	}
 	return g
+}
+
+// waitText writes the range of the wait if there is one.
+func (p *Point) waitText() string {
+	if p.Range != nil {
+		return p.Range.String()
+	}
+	return tableprint.RoundedWait(p.Wait)
 }

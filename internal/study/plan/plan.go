@@ -42,8 +42,10 @@ type Plan struct {
 	// The audit and the options need a log with waits.
 	audit.Summary
 	Options   []Option `json:"options,omitempty"`
-	ByOptions bool     `json:"decided_by_options,omitempty"`
-	Purchase  *Option  `json:"purchase,omitempty"` // if the options decide to buy
+	ByOptions bool     `json:"decided_by_options,omitempty"` // the decision is a choice among Sizes, with the ranges of the record
+	Purchase  *Option  `json:"purchase,omitempty"`           // one of Sizes
+	// Sizes has today's nodes, the options and the purchase, under the decided settings. It needs ByOptions or DefaultTarget.
+	Sizes []Option `json:"sizes,omitempty"`
 	// NodesOfLog is the value of --nodes that the recorded use suggests, if the given one is in doubt.
 	NodesOfLog string `json:"nodes_of_log,omitempty"`
 
@@ -53,17 +55,19 @@ type Plan struct {
 	Losers   []advise.Loser  `json:"losers"`
 
 	Nodes      Nodes   `json:"nodes"`
-	Cost       *Cost   `json:"cost"`             // of the nodes to buy, or with pools of all; null without prices
-	QuotasGrow bool    `json:"quotas_must_grow"` // with the nodes to buy
+	Cost       *Cost   `json:"cost"`               // of the nodes to buy, or with pools of all; null without prices
+	QuotasGrow bool    `json:"quotas_must_grow"`   // with the nodes to buy
+	Headroom   float64 `json:"headroom,omitempty"` // of Nodes.WithHeadroom; 0.2 is 20 %
 	Growth     float64 `json:"monthly_growth,omitempty"`
 
 	// These describe the setup that the decision leaves the cluster with.
 	After      *Point         `json:"after"`                 // null if the plan cannot tell
-	AfterRange *audit.Range   `json:"after_range,omitempty"` // of the wait: by the options, or under other assumptions
+	AfterRange *audit.Range   `json:"after_range,omitempty"` // of the wait: by the record, or under other assumptions
 	Checks     []Check        `json:"other_assumptions,omitempty"`
 	Lifetime   *size.Lifetime `json:"lifetime,omitempty"` // with growth
 	Offer      string         `json:"offer,omitempty"`    // whose nodes to buy, if there are no others
 	Choice     *size.Choice   `json:"choice,omitempty"`
+	Burst      *size.Burst    `json:"burst,omitempty"`
 	Offers     size.Offers    `json:"offers,omitempty"`
 	Mix        *size.Mix      `json:"own_or_rent,omitempty"`
 	Currency   string         `json:"currency,omitempty"`
@@ -170,6 +174,12 @@ type Point struct {
 	Simulated *float64   `json:"simulated_seconds"`
 	Idle      *float64   `json:"idle_gpu_hours"`
 	Shares    size.Split `json:"share_of_capacity"`
+
+	Range *audit.Range `json:"range,omitempty"` // of Wait, if that is corrected
+
+	// A page calls the sum of these idle, while Idle also has the hours in which no job waits. Earlier releases stored neither.
+	Held *float64 `json:"held_gpu_hours,omitempty"` // by incomplete gangs
+	Free *float64 `json:"free_gpu_hours,omitempty"` // while jobs wait
 
 	CostPerHour *float64 `json:"cost_per_hour,omitempty"` // of all owned and rented nodes; only with pools
 }

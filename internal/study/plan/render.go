@@ -7,9 +7,11 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // Formats returns the formats of a plan, the default of a pipe first.
@@ -30,8 +32,9 @@ func (p *Plan) Answer() *answer.Answer {
 	for row := len(p.Offers) - 1; p.Mix == nil && row >= 2 && row < len(brief.Table.Rows); row-- { // the dearest offers
 		brief.SpareRows = append(brief.SpareRows, row)
 	}
+	brief.Legend = p.margins()
 	if p.Mix == nil {
-		brief.Legend = p.Offers.Sources()
+		brief.Legend = append(brief.Legend, p.Offers.Sources()...)
 	}
 	if len(brief.Table.Rows) > 0 && p.AsIs.Corrected && !p.ByOptions {
 		brief.Legend = append(brief.Legend, p.Correction())
@@ -57,7 +60,9 @@ func (p *Plan) Correction() string {
 	switch {
 	case p.Record == nil:
 		return "Expected waits are the simulated ones times the factors of a backtest."
-	case p.Record.Feedback:
+	case slices.ContainsFunc(p.AsIs.Curve, func(point Point) bool { return point.Range != nil }):
+		return "Expected waits are the recorded ones, scaled by the simulated change."
+	case p.Record.Feedback: // this and the next describe the plans of earlier releases
 		return "Expected: the record plus the change in other runs, with users who react."
 	}
 	return "Expected waits are the recorded ones plus the change that is simulated."
@@ -73,8 +78,8 @@ func (p *Plan) Alerts() []string {
 // HardwareTable compares the options, the mixes of owned and rented nodes, or the offers. It has no rows unless the decision
 // is between those.
 func (p *Plan) HardwareTable() tableprint.Grid {
-	if p.ByOptions {
-		return p.optionsTable()
+	if len(p.Sizes) > 0 {
+		return p.sizesTable()
 	}
 	if p.Mix != nil {
 		return p.Mix.Table(p.Metric)
@@ -82,7 +87,7 @@ func (p *Plan) HardwareTable() tableprint.Grid {
 	g := p.Offers.Table(p.Metric, p.Currency)
 	if lacksPurchase := len(g.Rows) > 0 && p.Offer == "" && p.Choice != nil && p.Cost != nil && p.After != nil; lacksPurchase {
 		perHour, none := tableprint.Money(p.Cost.Amount/metrics.HoursOfMonth, ""), tableprint.None
-		row := []string{"the plan", strconv.Itoa(p.After.Nodes - p.Nodes.Today), perHour, tableprint.RoundedWait(p.After.Wait), none, none, none}
+		row := []string{"the plan", strconv.Itoa(p.After.Nodes - p.Nodes.Today), perHour, p.After.waitText(), none, none, none}
 		g.Rows = slices.Insert(g.Rows, 0, row)
 	}
 	return g
@@ -101,7 +106,7 @@ func (p *Plan) Table() tableprint.Grid {
 		g.Header = []string{"", "nodes", "expected " + title, "simulated", "busy"}
 	}
 	addPoint := func(label string, point *Point) {
-		row := []string{label, strconv.Itoa(point.Nodes), tableprint.RoundedWait(point.Wait)}
+		row := []string{label, strconv.Itoa(point.Nodes), point.waitText()}
 		if p.AsIs.Corrected {
 			row = append(row, tableprint.RoundedWait(point.Simulated))
 		}
@@ -127,4 +132,25 @@ func (p *Plan) Table() tableprint.Grid {
 		addFewest("fewest, with "+p.ChangeName(), p.WithChanges, p.Nodes.WithChanges)
 	}
 	return g
+}
+
+// margins gives the room that the decided cluster has for more demand.
+func (p *Plan) margins() []string {
+	var parts []string
+	if len(p.Checks) > 0 && p.Checks[0].Assumption == someMoreDemand {
+		parts = append(parts, fmt.Sprintf("With %s: %s %s.", someMoreDemand, metrics.Title(p.Metric), tableprint.RoundedWait(p.Checks[0].Wait)))
+	}
+	parts = append(parts, p.HeadroomFigure()...)
+	if parts == nil {
+		return nil
+	}
+	return []string{strings.Join(parts, " ")}
+}
+
+// HeadroomFigure words the size with headroom. It is nil if the plan has none.
+func (p *Plan) HeadroomFigure() []string {
+	if p.Nodes.WithHeadroom == nil || p.Headroom == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("With %s headroom: %s.", size.PercentOf(p.Headroom), text.Count(*p.Nodes.WithHeadroom, "node"))}
 }

@@ -73,10 +73,11 @@ func (p *Plan) Subject() string {
 	if p.Nodes.Today == 0 {
 		cluster = "rented nodes"
 	}
+	scheduler := record.SchedulerOf(in.Policy)
 	if in.Jobs == 0 {
-		return fmt.Sprintf("%s: no jobs on %s, under %s.", in.Name, cluster, in.Policy)
+		return fmt.Sprintf("%s: no jobs on %s, under %s.", in.Name, cluster, scheduler)
 	}
-	return fmt.Sprintf("%s: %s %s on %s, under %s.", in.Name, text.Count(in.Jobs, "job"), period, cluster, in.Policy)
+	return fmt.Sprintf("%s: %s %s on %s, under %s.", in.Name, text.Count(in.Jobs, "job"), period, cluster, scheduler)
 }
 
 // conclude decides the notes, and words the decision with its reasons.
@@ -94,8 +95,11 @@ func (s *steps) conclude(p *Plan) {
 		}
 		p.Decision = "This log cannot tell " + what + ", because " + because + "."
 		p.Reasons = append(p.Reasons, more...)
-	} else if p.ByOptions {
-		p.Decision = p.optionsDecision()
+	} else if p.hasOnlyOptions() {
+		p.Decision = p.withWhatIf(p.optionsDecision())
+	} else if p.leadsWithSizes() {
+		p.Decision = p.sizesDecision()
+		p.Reasons = append(p.Reasons, "To meet "+s.target(p)+", "+asClause(s.decision(p, notes)))
 	} else {
 		p.Decision = s.decision(p, notes)
 	}
@@ -115,16 +119,13 @@ func (s *steps) reasons(p *Plan) (list []string) {
 	if p.MakesChanges() && !p.namesChanges() {
 		list = append(list, "The changes are to "+actionOf(p.Changes)+".")
 	}
+	list = append(list, p.Burst.Notes().Sentences()...)
 	if p.ByOptions {
 		list = append(list, p.Explanation())
 	}
 	list = append(list, s.todaySentence(p))
-	if p.ByOptions && p.Nodes.AsIs != nil {
-		sentence := "The simulation alone meets the target on " + text.Count(*p.Nodes.AsIs, "node")
-		if p.Limits == record.LimitsGuessed {
-			sentence += ", if the guessed limits grow too"
-		}
-		list = append(list, sentence+".")
+	if p.hasOnlyOptions() && p.Nodes.AsIs != nil {
+		list = append(list, "The simulation alone meets the target on "+text.Count(*p.Nodes.AsIs, "node")+".")
 	}
 	switch {
 	case p.Kind == CannotTell && p.HasPatches():
@@ -162,6 +163,8 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 	switch {
 	case p.QuotasGrow && p.Mix != nil && p.Mix.Cheapest.Rents && !s.poolsHaveQuota:
 		purchase += ", raising the quotas to cover them"
+	case p.Choice.Quotas != nil:
+		purchase += ", raising " + p.Choice.RaisedQuotas()
 	case p.QuotasGrow:
 		purchase += ", raising the quotas in proportion"
 	}
@@ -177,7 +180,7 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 		sentence = actionOf(p.Changes) + ", and " + purchase
 	case p.MakesChanges():
 		sentence = fmt.Sprintf("make %d changes to the scheduler, and %s", len(advise.NamesOf(p.Changes)), purchase)
-	case p.Kind == Own, p.Kind == Buy && (p.QuotasGrow || s.rentSentence != "" || len(p.Changes) > 0 || p.WhatIf != nil || notes.Has(unvalidated)):
+	case p.Kind == Own, p.Kind == Buy && (p.ByOptions || p.QuotasGrow || s.rentSentence != "" || len(p.Changes) > 0 || p.WhatIf != nil || notes.Has(unvalidated)):
 		sentence = purchase
 	case p.Kind == Buy:
 		sentence = purchase + ", and change no setting"
@@ -188,8 +191,8 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 	default:
 		sentence = "change nothing and buy nothing"
 	}
-	if p.WhatIf != nil {
-		sentence = "with " + text.Few(p.WhatIf.Changes, 3) + ", " + sentence
+	if p.ByOptions && !p.DefaultTarget {
+		sentence += fmt.Sprintf(": the %s of %s would then be %s", metrics.Title(p.Metric), p.Sizes[0].Wait, p.Purchase.Wait)
 	}
 	restsOnSimulation := p.Kind != Keep || p.Today.Recorded == nil || p.WhatIf != nil
 	switch doubts := notes.Only(notice.ShortLog, size.UnknownSpeed); {
@@ -198,8 +201,20 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 	case doubts != nil:
 		sentence += "; but " + doubts[0].Text
 	}
-	return text.Sentence(sentence)
+	return p.withWhatIf(text.Sentence(sentence))
 }
+
+func (p *Plan) leadsWithSizes() bool { return p.DefaultTarget && p.Purchase != nil }
+
+// withWhatIf begins a sentence with the user's changes, if there are any.
+func (p *Plan) withWhatIf(sentence string) string {
+	if p.WhatIf == nil {
+		return sentence
+	}
+	return "With " + text.Few(p.WhatIf.Changes, 3) + ", " + asClause(sentence)
+}
+
+func asClause(sentence string) string { return strings.ToLower(sentence[:1]) + sentence[1:] }
 
 // obstacle returns the clause that says why a plan cannot tell, and further sentences.
 func (s *steps) obstacle(p *Plan) (because string, more []string) {
@@ -216,12 +231,12 @@ func (s *steps) obstacle(p *Plan) (because string, more []string) {
 		}
 		return s.advice.Doubts[0], more
 	case Unconfirmed:
-		return "only the simulation meets the target, and the record confirms that at no size", s.unconfirmedSentences(p)
+		return "no size meets the target once the recorded waits are taken into account", s.unconfirmedSentences(p)
 	case TooShort:
 		if s.isShortForTargets(p) {
 			return "it covers only " + tableprint.Rounded(p.Input.Seconds) + ", too little for waits as long as the target", []string{"Use a log of some weeks."}
 		}
-		return "it is too short to confirm a change on jobs that did not choose it", []string{"Use a log with several busy periods."}
+		return "it has too few jobs to validate a change", []string{"Use a log with several busy periods."}
 	case UnlistedQuotas:
 		return "the dump lacks quotas: it was not allowed to list " + text.List(s.unlistedQuotas()), nil
 	case NoPrice:
@@ -246,16 +261,9 @@ func (s *steps) obstacle(p *Plan) (because string, more []string) {
 
 // unconfirmedSentences set the sizes of the simulation beside the wait that the record leaves.
 func (s *steps) unconfirmedSentences(p *Plan) []string {
-	var sizes []string
-	if s.asIs.Point != nil {
-		sizes = append(sizes, text.Count(s.asIs.Needed, "node"))
-	}
-	if s.withChanges != nil && s.withChanges.Point != nil {
-		sizes = append(sizes, text.Count(s.withChanges.Needed, "node")+" with "+p.ChangeName())
-	}
 	var parts []string
-	if sizes != nil && s.asIs.result.Mix == nil {
-		parts = append(parts, "the simulation alone needs "+strings.Join(sizes, ", or "))
+	if fewest := s.asIs.result.Answer; fewest != nil && s.asIs.result.Mix == nil {
+		parts = append(parts, "the simulation alone needs "+fewest[0]+" nodes")
 	}
 	if lowest := p.lowestWait(); lowest > p.Bound {
 		parts = append(parts, fmt.Sprintf("no size is expected to bring the %s below %s", metrics.Title(p.Metric), tableprint.Rounded(lowest)))
@@ -304,6 +312,8 @@ func (s *steps) todaySentence(p *Plan) string {
 		sentence += ", but more work arrives than it can do"
 	case point.Overloaded:
 		sentence += ": more work arrives than it can do"
+	case p.leadsWithSizes() && p.WhatIf == nil: // the purchase has named the target
+		return p.matchNote().Text
 	}
 	return sentence + ". " + p.matchNote().Text
 }
@@ -334,14 +344,12 @@ func (s *steps) alternativeSentences(p *Plan) (list []string) {
 		return list
 	}
 	switch {
-	case s.asIs.has(notice.Unconfirmed) && s.asIs.Point != nil && p.Mix == nil:
-		list = append(list, "Buying alone would take at least "+purchaseOf(s.asIs, p)+", and the record confirms no size.")
 	case !s.asIs.need().isKnown:
 		list = append(list, "More nodes alone are not shown to meet the target.")
 	case p.Mix != nil:
 		list = append(list, fmt.Sprintf("With today's settings the least cost is %s a month.", tableprint.Money(*s.asIs.Cost, p.Currency)))
 	case !s.withChanges.need().isBelow(s.asIs.need()):
-		list = append(list, "The same nodes meet the target with today's settings, but those can deadlock.")
+		list = append(list, "The same nodes meet the target with today's settings, but gangs can then block each other.")
 	case s.asIs.quotasGrow:
 		list = append(list, "Buying alone would take "+purchaseOf(s.asIs, p)+", and larger quotas.")
 	default:
@@ -361,12 +369,12 @@ func (s *steps) alternativeSentences(p *Plan) (list []string) {
 func (s *steps) gain() string {
 	const hour = 3600
 	before, after := s.advice.Before, s.advice.After
-	name, from, to := "job", before.JobDelay, after.JobDelay
+	name, from, to := "the mean delay", before.JobDelay, after.JobDelay
 	switch {
 	case after.Undone < before.Undone:
 		return "more jobs then finish"
 	case before.WorkDelay-after.WorkDelay > from-to:
-		name, from, to = "GPU-hour of work", before.WorkDelay, after.WorkDelay
+		name, from, to = "the delay, weighted by job size,", before.WorkDelay, after.WorkDelay
 	}
-	return fmt.Sprintf("the mean %s then ends %s late, in place of %s", name, tableprint.Rounded(to*hour), tableprint.Rounded(from*hour))
+	return fmt.Sprintf("%s falls from %s to %s", name, tableprint.Rounded(from*hour), tableprint.Rounded(to*hour))
 }

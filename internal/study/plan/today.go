@@ -24,6 +24,9 @@ type WhatIf struct {
 // or the gain of a what-if would count as an error of the simulation.
 func (s *steps) settleToday(ctx context.Context) error {
 	e := s.Evaluator
+	if _, err := record.DropGuessedQuotas(e); err != nil {
+		return err
+	}
 	given, err := s.withPolicy(e.Base)
 	if err != nil {
 		return err
@@ -101,7 +104,7 @@ func (s *steps) runUnchanged(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	u.asIs, err = u.size(ctx, u.file, settling, true)
+	u.asIs, err = u.size(ctx, u.file, settling, only(u.today.Nodes()))
 	s.unchanged = u
 	return err
 }

@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -17,10 +17,42 @@ import (
 
 // Audit explains the recorded waits of a scenario's log. It returns nil if no measured job has one.
 func Audit(s *scenario.Scenario) *audit.Audit {
-	c := s.Config
-	if !HasWaits(c) {
-		return nil
+	return auditRecord(s).Audit
+}
+
+// jobAudit is an audit with the position in the scenario of each measured job.
+type jobAudit struct {
+	*audit.Audit
+	jobs []int
+}
+
+// jobTimes are in ns.
+type jobTimes struct{ wait, start, run int64 }
+
+func auditRecord(s *scenario.Scenario) jobAudit {
+	if !HasWaits(s.Config) {
+		return jobAudit{}
 	}
+	a := auditJobs(s, UseOf(s).Outages, func(_ int, j *workloads.Job) (jobTimes, bool) {
+		start, ok := Start(j)
+		return jobTimes{j.RecordedQueueWait(), start, s.RecordedRun(j)}, ok
+	})
+	if a.Audit != nil && HasRealLimits(s) {
+		a.EvidentLimits = slices.DeleteFunc(a.EvidentLimits, func(l audit.Limit) bool { return isStated(s, l) })
+	}
+	return a
+}
+
+// auditRun audits a simulation as if it were a log. It leaves out the carried jobs, which the real log lacks too.
+func auditRun(s *scenario.Scenario, r *sim.Result) jobAudit {
+	return auditJobs(s, nil, func(i int, j *workloads.Job) (jobTimes, bool) {
+		row, _ := r.Outcome(i)
+		return jobTimes{row.Wait(), row.FirstStart, row.RunNanos}, row.FirstStart >= 0 && !j.Carried
+	})
+}
+
+func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *workloads.Job) (jobTimes, bool)) (a jobAudit) {
+	c := s.Config
 	seconds := func(ns int64) float64 { return float64(ns) / 1e9 }
 	log := audit.Log{GPUs: scenario.InService(c).Total()[topology.GPU], Jobs: make([]audit.Job, 0, c.NumJobs())}
 	log.ByModel = map[string]int64{}
@@ -32,26 +64,26 @@ func Audit(s *scenario.Scenario) *audit.Audit {
 	queues, names := groupsOf(s)
 	for i := range c.NumJobs() {
 		j := c.Job(i)
-		start, ok := Start(&j)
-		if !ok {
+		t, hasStarted := timesOf(i, &j)
+		if !hasStarted {
 			continue
+		}
+		if scenario.IsMeasured(c, j.Submit) {
+			a.jobs = append(a.jobs, i)
 		}
 		queue := cmp.Or(j.RecordedQueue, j.Queue)
 		if names != nil {
 			queue = queues.of(&j)
 		}
 		log.Jobs = append(log.Jobs, audit.Job{
-			Submit: seconds(start - j.RecordedQueueWait()), Start: seconds(start), End: seconds(start + s.RecordedRun(&j)),
+			Submit: seconds(t.start - t.wait), Start: seconds(t.start), End: seconds(t.start + t.run),
 			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(), Model: OnlyModel(&j),
 			User: workload.UserOf(&j), Queue: queue, Unmeasured: !scenario.IsMeasured(c, j.Submit)})
 	}
-	for _, o := range UseOf(s).Outages {
+	for _, o := range outages {
 		log.Outages = append(log.Outages, audit.Outage(o))
 	}
-	a := audit.Of(log)
-	if a != nil && HasRealLimits(s) {
-		a.EvidentLimits = slices.DeleteFunc(a.EvidentLimits, func(l audit.Limit) bool { return isStated(s, l) })
-	}
+	a.Audit = audit.Of(log)
 	return a
 }
 
@@ -91,7 +123,7 @@ func HasRealLimits(s *scenario.Scenario) bool {
 // the log shows. The audit may be nil.
 func SmallerCluster(s *scenario.Scenario, a *audit.Audit) (doubt notice.List, nodes string) {
 	const startUp = 60 // seconds that jobs can wait on any cluster
-	hardlyWaits := a == nil || a.Scaled(1, stats.Mean).Expected < startUp
+	hardlyWaits := a == nil || a.MeanWait() < startUp
 	if hardlyWaits || s.Nodes() == 0 || HasRealLimits(s) || !a.SuggestsFewerGPUs() {
 		return nil, ""
 	}

@@ -102,18 +102,6 @@ func Propose(s *scenario.Scenario, cut int64) (p Proposal) {
 	return p
 }
 
-// OnePool returns the pairs for Sets that put all jobs of a file with guessed quotas into one queue without a quota.
-func OnePool(f *file.File) []string {
-	const name = "all"
-	rules := slices.Clone(f.Workload.Rules)
-	for i := range rules {
-		if rules[i].Set.Queue != "" {
-			rules[i].Set.Queue = name
-		}
-	}
-	return []string{"queues", file.Block([]file.Queue{{Name: name}}), "workload.rules", file.Block(rules)}
-}
-
 var guessedQuotas = notice.KindGuessed.Note(notice.GuessedQuotas, "the quotas are peaks of recorded use that backtest has found, not the site's own limits")
 
 // Guesses returns the overrides that give a scenario and its file the proposed quotas, marked as guesses.

@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -28,15 +27,18 @@ type Record struct {
 
 	Recorded  map[string]float64 `json:"recorded"`
 	Simulated map[string]float64 `json:"simulated"`
-	// Feedback says that the replays for a correction have feedback. They need users and recorded waits.
+	// Feedback says that EstimateSmaller applies. It needs users and recorded waits.
 	Feedback bool `json:"feedback"`
 
 	// Backtested says that the match is that of a backtest, and Changed that the scenario has given other waits since.
 	Backtested bool `json:"backtested,omitempty"`
 	Changed    bool `json:"changed,omitempty"`
 
-	baseline map[string]float64  // as a replay for a correction gives them on the recorded cluster
-	audit    func() *audit.Audit // nil in a record that was read
+	// A record that was read lacks these.
+	terms    map[string]terms
+	baseline map[string]float64 // simulated with feedback on the recorded cluster
+	audit    *audit.Audit
+	work     float64 // see workOf
 }
 
 // AsLogged resolves today's scenario with the jobs of its log as they were, and further overrides.
@@ -84,52 +86,43 @@ func With(f *file.File, pairs ...string) (*file.File, error) {
 // Exists reports whether a scenario has recorded waits, in its log or as stated figures.
 func Exists(s *scenario.Scenario) bool { return len(s.Record.Waits) > 0 || HasWaits(s.Config) }
 
-// Of replays a scenario under its first policy, without and with feedback, and compares it with its record.
+// Of replays a scenario under its first policy, and compares it with its record.
 // The result covers the waits of all jobs and the given metrics. It is nil if there are no recorded waits.
 func Of(ctx context.Context, s *scenario.Scenario, names []string) (*Record, error) {
 	if !Exists(s) {
 		return nil, nil
 	}
-	r := &Record{Policy: s.Policies[0].Label, Nodes: s.Nodes(), Stated: !HasWaits(s.Config), baseline: map[string]float64{}}
+	r := &Record{Policy: s.Policies[0].Label, Nodes: s.Nodes(), Stated: !HasWaits(s.Config)}
 	r.Feedback = !r.Stated && namesPeople(s)
 	wanted := allWaits()
 	for _, name := range names {
 		wanted = append(wanted, waitBehind(name))
 	}
 
-	// The baseline is measured as size measures any other cluster, so that the two cancel on this one.
-	var plain *sim.Result
-	var baseline metrics.Run
-	err := study.Each(ctx, 2, 0, func(ctx context.Context, i int) error {
+	var plain, reacting study.Outcome
+	err := study.Each(ctx, 2, 0, func(ctx context.Context, i int) (err error) {
 		if i == 0 {
-			outcome, err := replay(ctx, s, false, 1)
-			plain = outcome.Result
-			return err
+			plain, err = replay(ctx, s, false, s.Replays)
+		} else if r.Feedback || s.Config.Feedback {
+			reacting, err = replay(ctx, s, true, s.Replays)
 		}
-		outcome, err := replay(ctx, s, r.Feedback, s.Replays)
-		if err != nil {
-			return err
-		}
-		baseline = metrics.NewRun(r.Policy, outcome.Result, nil)
-		metrics.AddReplays(&baseline, outcome.Replays)
-		return nil
+		return err
 	})
 	if err != nil {
 		return nil, err
 	}
-	for _, name := range wanted {
-		if metrics.Resolve([]string{name}, &baseline) != nil {
-			continue // a group that only the changed demand has
-		}
-		if seconds, ok := baseline.Metrics.Followed(name); ok {
-			r.baseline[name] = seconds
-		}
-	}
-	r.compare(s, plain, wanted)
+	r.compare(s, plain.Result, wanted)
 	if len(r.Recorded) == 0 {
 		return nil, nil // no measured job has a recorded wait
 	}
-	r.audit = sync.OnceValue(func() *audit.Audit { return Audit(s) })
+	today := plain
+	if s.Config.Feedback { // the user has asked for it, so every candidate has it
+		today = reacting
+	}
+	r.measureTerms(s, today)
+	if r.Feedback {
+		r.baseline = r.waitsIn(s, reacting)
+	}
 	r.adopt(s.Record.Match)
 	return r, nil
 }
@@ -142,21 +135,6 @@ func namesPeople(s *scenario.Scenario) bool {
 		}
 	}
 	return false
-}
-
-// MeanWait replays a scenario without feedback, and returns the mean wait in seconds of the measured jobs that start.
-func MeanWait(ctx context.Context, s *scenario.Scenario) (float64, error) {
-	outcome, err := replay(ctx, s, false, 1)
-	if err != nil {
-		return 0, err
-	}
-	var seconds, jobs float64
-	for _, job := range samplesOf(outcome.Result) {
-		if job.simulated >= 0 {
-			seconds, jobs = seconds+job.simulated, jobs+1
-		}
-	}
-	return seconds / max(1, jobs), nil
 }
 
 func replay(ctx context.Context, s *scenario.Scenario, feedback bool, replays int) (study.Outcome, error) {
@@ -188,14 +166,19 @@ func (r *Record) compare(s *scenario.Scenario, run *sim.Result, names []string) 
 			r.Simulated[name] = Statistic(m.statistic, simulated)
 		}
 	}
+	r.Error = r.wholeError()
+	r.Match = MatchOf(r.Error)
+}
+
+// wholeError is the Error over all jobs of the log.
+func (r *Record) wholeError() float64 {
 	var pairs []Pair
 	for _, statistic := range r.Compared() {
 		if r.Stated || InError(statistic) {
 			pairs = append(pairs, r.Pair(statistic))
 		}
 	}
-	r.Error = Error(pairs)
-	r.Match = MatchOf(r.Error)
+	return Error(pairs)
 }
 
 // Statistics are those by which a simulation is compared with the waits of a log.
@@ -233,6 +216,7 @@ func (r *Record) adopt(m *file.Match) {
 			return
 		}
 	}
+	hasSameNodes := r.Nodes == m.Nodes
 	r.Backtested = true
 	r.Policy, r.Nodes, r.Error, r.Match = m.Policy, m.Nodes, m.Error, MatchOf(m.Error)
 	for statistic, d := range m.Simulated {
@@ -240,8 +224,11 @@ func (r *Record) adopt(m *file.Match) {
 		r.Simulated[MetricOf(statistic)] = float64(d) / 1e9
 	}
 	for statistic, d := range m.Baseline {
-		r.baseline[MetricOf(statistic)] = float64(d) / 1e9
+		if r.Feedback {
+			r.baseline[MetricOf(statistic)] = float64(d) / 1e9
+		}
 	}
+	r.adoptTerms(m, hasSameNodes && !r.Changed)
 }
 
 // differs tolerates the rounding of a stored figure.
@@ -276,8 +263,13 @@ func (r *Record) Stored() *file.Match {
 		}
 		return figures
 	}
+	today, floor, lowFloor := map[string]float64{}, map[string]float64{}, map[string]float64{}
+	for name, t := range r.terms {
+		today[name], floor[name], lowFloor[name] = t.today, t.floor, t.lowFloor
+	}
 	return &file.Match{Policy: r.Policy, Nodes: r.Nodes, Error: math.Ceil(r.Error*1e4) / 1e4, // so that it keeps its verdict
-		Recorded: byStatistic(r.Recorded), Simulated: byStatistic(r.Simulated), Baseline: byStatistic(r.baseline)}
+		Recorded: byStatistic(r.Recorded), Simulated: byStatistic(r.Simulated),
+		Baseline: byStatistic(r.baseline), Today: byStatistic(today), Floor: byStatistic(floor), LowFloor: byStatistic(lowFloor)}
 }
 
 // waitBehind returns the metric whose record corrects another. A delay is a mean of waits and slowdowns, and
@@ -287,22 +279,6 @@ func waitBehind(name string) string {
 		return group + MetricOf("mean")
 	}
 	return name
-}
-
-// Unexplained returns the seconds of a recorded wait that the simulation of the recorded cluster lacks. They
-// are negative if it has more. ok is false if the record does not cover the metric.
-func (r *Record) Unexplained(metric string) (seconds float64, ok bool) {
-	name := waitBehind(metric)
-	recorded, isRecorded := r.Recorded[name]
-	baseline, hasBaseline := r.baseline[name]
-	return math.Round(1e3*(recorded-baseline)) / 1e3, isRecorded && hasBaseline
-}
-
-// Correct returns the expected value of a metric on another cluster: the recorded one, plus the change that
-// the simulation predicts. simulated is the value on that cluster, with Feedback if the record has it.
-func (r *Record) Correct(metric string, simulated float64) (seconds float64, ok bool) {
-	unexplained, ok := r.Unexplained(metric)
-	return max(0, math.Round(1e3*(simulated+unexplained))/1e3), ok
 }
 
 // WithoutNewPools returns the overrides that remove a scenario's rented pools if its record is that of a

@@ -29,22 +29,6 @@ func TestWhatIfsOfALog(t *testing.T) {
 	}
 }
 
-func TestACorrectionKeepsWhatIsUnexplained(t *testing.T) {
-	mean, p95 := MetricOf("mean"), MetricOf("p95")
-	r := &Record{Recorded: map[string]float64{mean: 100, p95: 1000}, baseline: map[string]float64{mean: 400, p95: 300}}
-	for _, c := range []struct {
-		metric          string
-		simulated, want float64
-	}{{p95, 300, 1000}, {p95, 0, 700}, {p95, 900, 1600}, {mean, 500, 200}, {mean, 100, 0}, {"delay.work_seconds", 500, 200}} {
-		if got, ok := r.Correct(c.metric, c.simulated); got != c.want || !ok {
-			t.Errorf("%s simulated as %v: %v, want %v", c.metric, c.simulated, got, c.want)
-		}
-	}
-	if _, ok := r.Correct(MetricOf("p99"), 1); ok {
-		t.Error("a metric without a record is corrected")
-	}
-}
-
 func TestAGoodMatchNamesAPoorFigureAsAnException(t *testing.T) {
 	p95 := MetricOf("p95")
 	for simulated, want := range map[float64]string{
@@ -61,7 +45,7 @@ func TestAGoodMatchNamesAPoorFigureAsAnException(t *testing.T) {
 func TestAStoredMatchHoldsOnlyForItsOwnLog(t *testing.T) {
 	withMean := func(seconds float64) *Record {
 		recorded := map[string]float64{MetricOf("mean"): seconds, MetricOf("p90"): 0, MetricOf("p95"): 0}
-		return &Record{Nodes: 4, Match: Good, Error: 1, Recorded: recorded, Simulated: map[string]float64{}, baseline: map[string]float64{}}
+		return &Record{Nodes: 4, Match: Good, Error: 1, Recorded: recorded, Simulated: map[string]float64{}, terms: map[string]terms{}}
 	}
 	earlier := withMean(100)
 	earlier.Nodes, earlier.Error = 8, 2

@@ -1,6 +1,8 @@
 package record
 
 import (
+	"cmp"
+
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -57,8 +59,14 @@ const MonthsDiffer = "Another month's waits often differ from these by a factor 
 // Cause says why the recorded jobs waited, for an answer whose simulated waits are too short.
 func (r *Record) Cause() notice.Note {
 	var found audit.Summary
-	if r.audit != nil && r.audit() != nil {
-		found = r.audit().Summary
+	if r.audit != nil {
+		found = r.audit.Summary
 	}
 	return notice.Doubt(notice.UnexplainedWaits, "%s", found.Explanation())
 }
+
+var schedulers = map[string]string{"per-pod": "kube-scheduler", "gang": "Kueue", "gang-topology": "Kueue with topology",
+	"volcano": "Volcano", "yunikorn": "YuniKorn", "slurm": "Slurm"}
+
+// SchedulerOf returns the name by which an operator knows the policy with a label, or else the label.
+func SchedulerOf(label string) string { return cmp.Or(schedulers[label], label) }

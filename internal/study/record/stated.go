@@ -4,11 +4,13 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -44,7 +46,8 @@ func StateQuotas(e *study.Evaluator, given string) error {
 		return err
 	}
 	if guessed, _ := LimitsOf(s); guessed == LimitsGuessed {
-		if err := dropGuesses(e); err != nil {
+		e.Base, err = withoutGuesses(e.Base)
+		if err != nil {
 			return err
 		}
 		if s, _, err = AsLogged(e); err != nil {
@@ -96,18 +99,36 @@ func StateQuotas(e *study.Evaluator, given string) error {
 	return err
 }
 
-// dropGuesses removes the queues of a backtest, the rules that lead to them, and the match that rested on them.
-func dropGuesses(e *study.Evaluator) error {
-	f := e.Base
+// DropGuessedQuotas removes the quotas that a backtest has guessed, so that no purchase rests on them. They stay if the
+// user or advise has built on them, because the recorded cluster cannot be simulated again then.
+func DropGuessedQuotas(e *study.Evaluator) (dropped bool, err error) {
+	today := e.Today()
+	isBuiltOn := DifferenceOf(today)&(advised|scaled) != 0 || !reflect.DeepEqual(today.Queues, e.Base.Queues)
+	if !slices.Contains(today.Assumed, guessedQuotas.Text) || isBuiltOn {
+		return false, nil
+	}
+	e.Base, err = withoutGuesses(e.Base)
+	if err == nil && e.WhatIf != nil {
+		e.WhatIf.Today, err = withoutGuesses(today)
+	}
+	return true, err
+}
+
+// GuessesDropped explains why an answer matches the record worse than its backtest did.
+func GuessesDropped() notice.Note {
+	return notice.Doubt(notice.GuessedQuotas, "Quotas guessed from the log would match its waits better, but are not simulated here.").
+		WithRemedy(". ", "State the real ones with --quotas NAME=GPUS, or say --quotas none")
+}
+
+// withoutGuesses removes the queues of a backtest, the rules that lead to them, and the match that rested on them.
+func withoutGuesses(f *file.File) (*file.File, error) {
 	rules := slices.DeleteFunc(slices.Clone(f.Workload.Rules), func(r file.Rule) bool { return r.Set.Queue != "" })
 	assumed := slices.DeleteFunc(slices.Clone(f.Assumed), func(s string) bool { return s == guessedQuotas.Text })
 	pairs := []string{"queues", "null", "scale.quotas", "null", "workload.rules", listOrNull(rules), "assumed", listOrNull(assumed)}
 	if f.Record != nil && f.Record.Match != nil {
 		pairs = append(pairs, "record.match", "null")
 	}
-	var err error
-	e.Base, err = With(f, pairs...)
-	return err
+	return With(f, pairs...)
 }
 
 func listOrNull[T any](list []T) string {

@@ -120,3 +120,11 @@ func (m waitMetric) waitsOf(r *sim.Result, samples []sample) (recorded, simulate
 	}
 	return recorded, simulated
 }
+
+// JobsOf returns whether a job of a run counts in a metric, which may be that of a group. Jobs without GPUs do not.
+func JobsOf(c *sim.Config, metric string) func(j int, row *sim.JobRow) bool {
+	m, _ := parseWaitMetric(c, metric)
+	return func(j int, row *sim.JobRow) bool {
+		return row.GPUs > 0 && !row.Carried && row.State != sim.Future && m.selects(c.Template(j), row)
+	}
+}

@@ -75,6 +75,7 @@ type PolicyResult struct {
 	Mix    *Mix   `json:"own_or_rent,omitempty"`
 	// Choice is the cluster to have, without headroom: today's if it suffices and has no pools, or else the cheapest.
 	Choice *Choice `json:"choice,omitempty"`
+	Burst  *Burst  `json:"burst,omitempty"`
 
 	// Headline counts the first Sentences, which state the answer and its caveats.
 	Headline int `json:"headline_sentences"`
@@ -86,7 +87,7 @@ type PolicyResult struct {
 	choiceNotes    notice.List
 	bisected       bool
 	poolsAreNew    bool
-	unconfirmed    bool
+	sufficient     *Point // see findSufficient; may be nil
 }
 
 // Level lists the ranges in which a metric stays within 1 %.
@@ -171,7 +172,6 @@ func (s *search) complete(f *PolicyResult) {
 	f.allGroups = s.allGroups()
 	f.Corrected = s.correctedAnswer(f.Curve)
 	f.Met = f.answer >= 0
-	s.chooseFromCurve(f)
 	f.conclude(s.q)
 	s.warn(f)
 	s.warnOfNeverFits(f)

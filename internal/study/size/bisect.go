@@ -50,17 +50,13 @@ func (s *search) bisectRange() (bool, error) {
 // answerProbes is the number of values that a round evaluates in the gap before the answer.
 const answerProbes = 2
 
-// openGaps returns the gap before the answer, and those before the first points with further
-// conditions. It leaves the answer's own gap to the answer.
+// openGaps returns the gap before the answer, and that before the first point that serves all groups.
 func (s *search) openGaps() []gap {
 	answer := s.first()
 	gaps := []gap{{no: s.before(answer), yes: answer, probes: answerProbes}}
-	add := func(yes int, share float64) {
-		if yes >= 0 && yes != answer {
-			gaps = append(gaps, gap{no: s.before(yes), yes: yes, probes: 1, share: share})
-		}
+	servesAll := s.firstWith((*Point).servesAll)
+	if servesAll >= 0 && servesAll != answer && !s.q.OnlyPurchase {
+		gaps = append(gaps, gap{no: s.before(servesAll), yes: servesAll, probes: 1, share: 0.15})
 	}
-	add(s.firstWith((*Point).servesAll), 0.15)
-	add(s.firstCorrected(), 0.02)
 	return gaps
 }

@@ -31,7 +31,7 @@ func (a *Answer) brief() *answer.Brief {
 		}
 		b.Legend = []string{"The figures on the right are those of " + a.comparedAt() + ".", ranking.IdleLegend}
 		if q.buysNodes() {
-			b.Legend = append(b.Legend, "Plan for: the simulated answer with "+PercentOf(q.Headroom)+" headroom, unless the record differs.")
+			b.Legend = append(b.Legend, "Plan for: the nodes needed, with "+PercentOf(q.Headroom)+" headroom.")
 		}
 		return b
 	}
@@ -47,7 +47,7 @@ func (a *Answer) brief() *answer.Brief {
 			b.Legend = append(b.Legend, "The waits are adjusted by how far the simulation missed the real ones.")
 		}
 	case isCorrected:
-		b.Table, b.Legend = a.valueTable(first), []string{"Corrected: the simulated figure, adjusted by how far it missed the real one."}
+		b.Table, b.Legend = a.valueTable(first), []string{"Corrected: estimated from the real waits. The high end must meet the target."}
 	default:
 		b.Table = a.valueTable(first)
 	}
@@ -74,7 +74,7 @@ func (a *Answer) subject() string {
 	}
 	s := "Simulated " + text.Count(a.Policies[0].Curve[0].Seeds[0].demand.Jobs, "job")
 	if len(a.Policies) == 1 {
-		s += " under " + a.Policies[0].Policy
+		s += " under " + record.SchedulerOf(a.Policies[0].Policy)
 	}
 	return s + ". Target: " + text.List(targets) + "."
 }
@@ -171,7 +171,7 @@ func (f *PolicyResult) shortAnswer(q *Question) []string {
 	c := f.Corrected
 	if f.saysUnexplained(q) {
 		t := c.unreachable(q)
-		return []string{fmt.Sprintf("No %s is shown to meet the target: %s of the recorded %s is not explained by the simulation.",
+		return []string{fmt.Sprintf("No %s is shown to meet the target: %s of the recorded %s has other causes.",
 			q.valueNoun(), shortValue(c.Unexplained, t.Metric), metrics.Title(t.Metric))}
 	}
 	offers := f.choiceSentences(q)
@@ -184,7 +184,7 @@ func (f *PolicyResult) shortAnswer(q *Question) []string {
 	sentences := []string{f.firstValueSentence(q)}
 	switch {
 	case f.Purchase != nil:
-		sentences = append(sentences, f.Purchase.shortSentence(f.headroomBase(q)))
+		sentences = append(sentences, f.Purchase.shortSentence(f.headroomBase(q), q.isWhatIf()))
 	case f.answer >= 0 && q.buysNodes() && (c == nil || c.Answer != nil):
 		sentences = append(sentences, "No size is recommended, because larger clusters miss a target.")
 	case f.answer >= 0 && q.buysNodes():
@@ -227,10 +227,12 @@ func (f *PolicyResult) firstValueSentence(q *Question) string {
 		s = "The fewest nodes that meet it: " + label(f.Answer)
 	}
 	switch p := f.decisive(); {
+	case c != nil && c.Answer == nil && c.MostNodes > 0:
+		s += fmt.Sprintf(" as simulated, but none up to %d does with corrected waits", c.MostNodes)
 	case c != nil && c.Answer == nil:
 		s += " as simulated, but none does with corrected waits"
 	case c != nil && !slices.Equal(c.Answer, f.Answer):
-		s += " as simulated, and " + label(c.Answer) + " with corrected waits"
+		s = strings.TrimSuffix(s, label(f.Answer)) + label(c.Answer) + " (" + label(f.Answer) + " in the simulation alone)"
 	case p.differs():
 		s += fmt.Sprintf(", in %d of %d seeds", p.SeedsMet, len(p.Seeds))
 	}
@@ -240,10 +242,10 @@ func (f *PolicyResult) firstValueSentence(q *Question) string {
 // headroomBase names the number to which headroom is added, where that is not the only one of the headline or
 // where the result is raised to a size that meets the targets.
 func (f *PolicyResult) headroomBase(q *Question) string {
-	fewest, _ := strconv.Atoi(label(f.Answer)) // Build has checked it
+	fewest := f.sufficient.Nodes()
 	base := ""
 	if f.Corrected != nil && !slices.Equal(f.Corrected.Answer, f.Answer) {
-		base = " on the simulated " + label(f.Answer)
+		base = " on " + strconv.Itoa(fewest)
 	}
 	if f.Purchase.Today+f.Purchase.Difference > q.withHeadroom(fewest) {
 		base += ", raised to a size that meets the target,"
@@ -252,8 +254,11 @@ func (f *PolicyResult) headroomBase(q *Question) string {
 }
 
 // shortSentence keeps headroom, which is the planner's choice, apart from what the targets need.
-func (p *Purchase) shortSentence(base string) string {
+func (p *Purchase) shortSentence(base string, isWhatIf bool) string {
 	change := againstToday(p.Difference)
+	if isWhatIf { // which may have other nodes than today
+		change = strings.Replace(change, "today", "the what-if", 1)
+	}
 	if p.Cost != nil && p.Difference != 0 {
 		verb := map[bool]string{true: "saving", false: "for"}[*p.Cost < 0]
 		change += fmt.Sprintf(", %s %s in 30 days", verb, tableprint.Money(math.Abs(*p.Cost), p.Currency))
@@ -262,13 +267,8 @@ func (p *Purchase) shortSentence(base string) string {
 		change += "; not simulated"
 	}
 	nodes := fmt.Sprintf("%s (%s)", text.Count(p.Today+p.Difference, "node"), change)
-	switch p.Basis {
-	case ByCorrected:
-		return "Plan for " + nodes + ", and add headroom if you want any."
-	case ByRecord:
+	if p.Basis == ByRecord {
 		return "Plan for " + nodes + ": the record supports no larger change."
-	case Unconfirmed:
-		return fmt.Sprintf("With %s headroom that is %s, which the record does not confirm.", PercentOf(p.Headroom), nodes)
 	}
 	if p.Headroom == 0 {
 		return "Without headroom, plan for " + nodes + "."
@@ -290,5 +290,5 @@ func againstToday(more int) string {
 // saysUnexplained reports whether shortAnswer already says that the simulation lacks the real waits.
 func (f *PolicyResult) saysUnexplained(q *Question) bool {
 	c := f.Corrected
-	return c != nil && c.Answer == nil && f.Purchase == nil && !f.unconfirmed && c.unreachable(q) != nil
+	return c != nil && c.Answer == nil && f.Purchase == nil && c.unreachable(q) != nil
 }

@@ -48,7 +48,7 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 	}
 	if p := f.Purchase; p != nil && p.Basis == ByRecord {
 		mark(f.Recommended, "planned")
-	} else if p != nil && p.Basis != ByCorrected && p.Headroom > 0 {
+	} else if p != nil && p.Headroom > 0 {
 		mark(f.Recommended, "+ "+PercentOf(p.Headroom))
 	}
 	for i := range points {
@@ -73,7 +73,7 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 	for _, name := range q.targetMetrics() {
 		column(metrics.Title(name), func(p markedPoint) string { return p.targetCell(q, name) })
 		if f.Curve[0].Corrected.Has(name) {
-			column("corrected", func(p markedPoint) string { return shortValue(p.Corrected, name) })
+			column("corrected", func(p markedPoint) string { return p.expectedText(name) })
 		}
 		if !hasRecord || !f.Today.Recorded.Has(name) {
 			continue
@@ -91,10 +91,10 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 	}
 	column("busy", func(p markedPoint) string { return text.Number(100*p.WindowSplit.Useful, 0) + "%" })
 	column("meets it", func(p markedPoint) string {
-		if p.Met && p.Corrected != nil && !p.meetsCorrected() {
+		if p.Met && p.Corrected != nil && !p.suffices() {
 			return "as simulated"
 		}
-		if !p.Met && p.meetsCorrected() {
+		if !p.Met && p.suffices() {
 			return "if corrected"
 		}
 		return a.metText(p.Point)
@@ -152,9 +152,6 @@ func (a *Answer) policyTable() tableprint.Grid {
 		row, p := []string{f.Policy, f.needed()}, f.decisive()
 		if q.buysNodes() {
 			recommended := cmp.Or(label(f.Recommended), tableprint.None)
-			if f.Purchase != nil && f.Purchase.Basis == Unconfirmed {
-				recommended += ", unconfirmed"
-			}
 			row, p = append(row, recommended), f.Today.point
 		}
 		row = append(row, shortValue(p.Metrics, target))

@@ -21,6 +21,8 @@ type Choice struct {
 	Pools []string `json:"pools"` // that it rents from
 	// ExtraPerHour is what its owned nodes and their spares cost more than today's. It is null without prices.
 	ExtraPerHour *float64 `json:"extra_cost_per_hour"`
+	// Quotas has the queues that get the new nodes. It is empty if no quota changes, or all do in proportion.
+	Quotas []RaisedQuota `json:"quotas,omitempty"`
 
 	point *Point
 }
@@ -168,12 +170,11 @@ func (p *Point) billOver(other *Point) metrics.Bill {
 	return bill
 }
 
-// accepts reports whether a purchase may rest on a point. It must meet the targets as simulated and as corrected, and
+// accepts reports whether a purchase may rest on a point. It must suffice, and
 // do the work that today's cluster or the largest of the range does: a bill is low if the jobs fail.
 func (h *chooser) accepts(p *Point) bool {
 	fitsFewer := !h.q.AllowNeverFits && (slices.ContainsFunc(h.points, p.fitsFewerThan) || p.fitsFewerThan(h.today))
-	isContradicted := p.Corrected != nil && !p.meetsCorrected() && !h.unconfirmed
-	return p.Met && !isContradicted && !fitsFewer && !h.finishesLess(p)
+	return p.suffices() && !fitsFewer && !h.finishesLess(p)
 }
 
 const (

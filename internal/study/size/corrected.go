@@ -7,17 +7,19 @@ import (
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/backtest"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 )
 
-// A corrected wait is the recorded wait, plus the simulated wait at a value, less the simulated wait on the
-// recorded cluster. Both simulations have feedback. What the simulation does not explain thus stays at every
-// value. Without a record of a metric, the factors that a backtest has stored apply.
+// A corrected wait is the range that record.Estimate gives for a simulated one. A value meets a target only if the high
+// end of that range does. Without a record of a metric, the factors that a backtest has stored apply.
 
 // Corrected is the answer with corrected waits.
 type Corrected struct {
@@ -25,9 +27,12 @@ type Corrected struct {
 	Answer      []string `json:"answer"`      // null if no evaluated value meets the corrected targets
 	Recommended []string `json:"recommended"` // as that of the raw answer, but not simulated
 
-	// Unexplained has, for each target that the record covers, the part of the recorded wait that the
-	// simulation lacks. It is negative if the simulation has more.
+	// Unexplained has, for each target that the record covers, the part of the recorded wait that more
+	// nodes do not remove.
 	Unexplained report.Values `json:"unexplained,omitempty"`
+
+	// MostNodes is the largest purchase that an unexplained log supports, or 0 if there is no such limit.
+	MostNodes int `json:"most_nodes,omitempty"`
 
 	last int // position in Curve of the answer, or else of the last value
 }
@@ -37,44 +42,59 @@ func (s *search) isRecorded(t Target) bool {
 	if s.record == nil || !t.BoundsTime() {
 		return false
 	}
-	_, ok := s.record.Unexplained(t.Metric)
+	_, ok := s.record.Floor(t.Metric)
 	return ok
 }
 
-// correct gives a seed the corrected values of the targets on waits and delays. own is its scenario, and
-// values are those of its run.
-func (s *search) correct(ctx context.Context, seed *Seed, own *scenario.Scenario, values report.Values, trial study.Trial) (err error) {
-	reacting := values
-	if slices.ContainsFunc(s.q.Targets, s.isRecorded) && s.record.Feedback != own.Config.Feedback {
-		reacting, err = s.valuesWithFeedback(ctx, own, trial)
-		if err != nil {
-			return err
-		}
-	}
+// estimate returns the range of a target's metric for a simulated value. ok is false if nothing corrects it.
+func (s *search) estimate(t Target, simulated float64) (wait audit.Range, ok bool) {
 	byFactors := s.q.correction != nil && (s.record == nil || s.record.Stated)
-	seed.metCorrected = true
-	for i, t := range s.q.Targets {
-		var seconds float64
-		switch {
-		case s.isRecorded(t):
-			seconds, _ = s.record.Correct(t.Metric, number(reacting, t.Metric))
-		case byFactors && t.BoundsTime():
-			seconds = backtest.Correct(s.q.correction, t.Metric, number(values, t.Metric))
-		default:
-			seed.metCorrected = seed.metCorrected && seed.each[i]
-			continue
-		}
-		seed.corrected = seed.corrected.With(report.Values{valueOf(t.Metric, seconds)})
-		rejectedAnyway := t.Meets(values) && !seed.each[i] // as a delay that hides undone work is
-		seed.metCorrected = seed.metCorrected && t.Meets(seed.corrected) && !rejectedAnyway
+	switch {
+	case s.isRecorded(t):
+		return s.record.Estimate(t.Metric, simulated)
+	case byFactors && t.BoundsTime():
+		seconds := backtest.Correct(s.q.correction, t.Metric, simulated)
+		return audit.Range{Low: seconds, Expected: seconds, High: seconds}, true
 	}
-	return nil
+	return audit.Range{Low: simulated, Expected: simulated, High: simulated}, false
 }
 
-// valuesWithFeedback repeats the trial of a scenario with the feedback that the record's baseline has.
+// correct gives a seed the ranges of its waits, and judges the targets by them. values are those of its run, and
+// reacting those of valuesWithFeedback.
+func (s *search) correct(seed *Seed, values, reacting report.Values) {
+	seed.ranges = map[string]audit.Range{}
+	for _, name := range lists.Map(record.Statistics, record.MetricOf) {
+		seed.ranges[name], _ = s.estimate(Target{Metric: name, Op: "<="}, number(values, name))
+	}
+	seed.metCorrected, seed.mayMeet = true, true
+	for i, t := range s.q.Targets {
+		wait, isCorrected := s.estimate(t, number(values, t.Metric))
+		if reacting != nil && s.isRecorded(t) {
+			wait, _ = s.record.EstimateSmaller(t.Metric, number(values, t.Metric), number(reacting, t.Metric))
+		}
+		seed.ranges[t.Metric] = wait
+		highMeets, lowMeets := seed.each[i], seed.each[i]
+		if isCorrected {
+			seed.corrected = seed.corrected.With(report.Values{valueOf(t.Metric, wait.Expected)})
+			rejectedAnyway := t.Meets(values) && !seed.each[i] // as a delay that hides undone work is
+			highMeets, lowMeets = t.allows(wait.High) && !rejectedAnyway, t.allows(wait.Low)
+		}
+		seed.metCorrected, seed.mayMeet = seed.metCorrected && highMeets, seed.mayMeet && lowMeets
+	}
+}
+
+// needsFeedback reports whether a scenario is judged by record.EstimateSmaller.
+func (s *search) needsFeedback(own *scenario.Scenario) bool {
+	return slices.ContainsFunc(s.q.Targets, s.isRecorded) && s.record.Feedback && own.Nodes() < s.record.Nodes && !own.Config.Feedback
+}
+
+// valuesWithFeedback repeats the trial of a scenario with feedback. It returns nil unless the scenario needs that.
 func (s *search) valuesWithFeedback(ctx context.Context, own *scenario.Scenario, trial study.Trial) (report.Values, error) {
+	if !s.needsFeedback(own) {
+		return nil, nil
+	}
 	reacting, config := *own, *own.Config
-	reacting.Config, config.Feedback = &config, s.record.Feedback
+	reacting.Config, config.Feedback = &config, true
 	trial.Variant = &study.Variant{Load: func() (*scenario.Scenario, error) { return &reacting, nil }}
 	trial.Seed, trial.Progress = nil, nil
 	outcome, _, err := s.q.evaluator.Evaluate(ctx, trial)
@@ -85,47 +105,104 @@ func (s *search) valuesWithFeedback(ctx context.Context, own *scenario.Scenario,
 	return followed(run.Metrics), err
 }
 
+func (t Target) allows(seconds float64) bool {
+	return t.Meets(report.Values{valueOf(t.Metric, seconds)})
+}
+
+// Range returns a target's metric, or one of record.Statistics, in seconds. It has no width without a record, and is
+// infinite if some jobs never start.
+func (p *Point) Range(metric string) audit.Range {
+	return audit.Range{
+		Low:      p.median(func(s *Seed) float64 { return s.ranges[metric].Low }),
+		Expected: p.median(func(s *Seed) float64 { return s.ranges[metric].Expected }),
+		High:     p.median(func(s *Seed) float64 { return s.ranges[metric].High }),
+	}
+}
+
 // sumCorrected aggregates the corrected values of the seeds.
 func (p *Point) sumCorrected(need int) {
 	p.metCorrected = p.count(func(s *Seed) bool { return s.metCorrected }) >= need
+	p.mayMeet = p.count(func(s *Seed) bool { return s.mayMeet }) >= need
 	for _, v := range p.Seeds[0].corrected {
-		median := p.median(func(s *Seed) float64 { return number(s.corrected, v.Name) })
-		p.Corrected = append(p.Corrected, valueOf(v.Name, median))
+		wait := p.Range(v.Name)
+		p.Corrected = append(p.Corrected, valueOf(v.Name, wait.Expected))
+		p.CorrectedLow = append(p.CorrectedLow, valueOf(v.Name, wait.Low))
+		p.CorrectedHigh = append(p.CorrectedHigh, valueOf(v.Name, wait.High))
 	}
 }
 
-func (p *Point) meetsCorrected() bool {
-	return p.Corrected != nil && p.metCorrected && !p.Excluded && !p.Overloaded
+// suffices reports whether a purchase may rest on a point: the high end of each wait meets its target, and the cluster
+// is not overloaded. It equals Met if nothing is corrected.
+func (p *Point) suffices() bool { return p.metCorrected && !p.Excluded && !p.Overloaded }
+
+// isSupported reports whether a point owns no more GPUs than record.MostNodes allows.
+func (s *search) isSupported(p *Point) bool {
+	return s.mostNodes == 0 || p.Seeds[0].ownedGPUs <= s.mostGPUs
 }
 
-// firstCorrected returns the position of the corrected answer, or -1. Users who react submit less on a small
-// cluster, so its waits can look mild by chance: a number of nodes counts only if all larger ones meet the
-// targets too.
-func (s *search) firstCorrected() int {
-	if s.q.buysNodes() {
-		return s.holdsFrom((*Point).meetsCorrected)
+// limitPurchase sets mostNodes and mostGPUs.
+func (s *search) limitPurchase() error {
+	if !s.q.buysNodes() || !slices.ContainsFunc(s.q.Targets, s.isRecorded) {
+		return nil
 	}
-	return s.firstWith((*Point).meetsCorrected)
+	nodes, isLimited := s.record.MostNodes(s.q.given)
+	if !isLimited {
+		return nil
+	}
+	largest, err := s.q.withNodes(nodes)
+	if err != nil {
+		return err
+	}
+	s.mostNodes, s.mostGPUs = nodes, largest.OwnedGPUs()
+	return nil
 }
 
-func (s *search) findCorrected() error { return s.bisect(s.firstCorrected(), (*Point).meetsCorrected) }
+// firstSufficient returns the first evaluated position that suffices, or -1. If today's nodes do not, a smaller cluster
+// can only do so by chance, and does not count.
+func (s *search) firstSufficient() int {
+	today := s.q.todaysPosition()
+	needsMore := today >= 0 && !s.points[today].suffices()
+	return s.firstWith(func(p *Point) bool { return p.suffices() && (!needsMore || p.Nodes() > s.q.todaysNodes) })
+}
+
+// findSufficient bisects for the first value that suffices, and keeps it. Runs for other purposes do not move it later, so
+// a stricter target never gets an earlier value, even where the waits do not fall steadily.
+func (s *search) findSufficient() error {
+	s.sufficient = -1
+	at := s.firstSufficient()
+	if at < 0 {
+		return nil
+	}
+	below := s.before(at)
+	if isBeyondRecord := below >= 0 && s.mostNodes > 0 && s.points[below].Seeds[0].ownedGPUs >= s.mostGPUs; isBeyondRecord {
+		return nil
+	}
+	if err := s.bisect(at, (*Point).suffices); err != nil {
+		return err
+	}
+	at = s.firstSufficient()
+	if s.isSupported(s.points[at]) {
+		s.sufficient = at
+	}
+	return nil
+}
 
 // correctedAnswer returns nil if no target is corrected.
 func (s *search) correctedAnswer(curve []Point) *Corrected {
 	if curve[0].Corrected == nil {
 		return nil
 	}
-	c := &Corrected{last: len(curve) - 1}
+	c := &Corrected{last: len(curve) - 1, MostNodes: s.mostNodes}
 	if s.q.correction != nil {
 		c.Policy = s.q.correction.Policy
 	}
 	for _, t := range s.q.Targets {
 		if s.isRecorded(t) {
-			seconds, _ := s.record.Unexplained(t.Metric)
+			seconds, _ := s.record.Floor(t.Metric)
 			c.Policy, c.Unexplained = s.record.Policy, c.Unexplained.With(report.Values{valueOf(t.Metric, seconds)})
 		}
 	}
-	at := s.firstCorrected()
+	at := s.sufficient
 	if at < 0 {
 		return c
 	}
@@ -156,7 +233,7 @@ func (f *PolicyResult) correctedSentences(q *Question) []string {
 	}
 	negation := map[bool]string{true: " not", false: ""}[q.buysNodes()]
 	if t := c.unreachable(q); t != nil && c.Answer == nil {
-		return []string{fmt.Sprintf("%s%s shown to meet the target: the simulation does not explain %s of the recorded %s, and that part alone misses it. %s",
+		return []string{fmt.Sprintf("%s%s shown to meet the target: %s of the recorded %s has other causes, and that part alone misses it. %s",
 			remedy, negation, metricText(c.Unexplained, t.Metric), t.Metric, f.Record.Cause().Text)}
 	}
 
@@ -164,7 +241,7 @@ func (f *PolicyResult) correctedSentences(q *Question) []string {
 	for _, v := range c.Unexplained {
 		recorded := f.Record.Recorded[v.Name]
 		if v.Number > 0 && ranking.FarApart(max(recorded, v.Number), max(0, recorded-v.Number)) {
-			sentences = append(sentences, fmt.Sprintf("%s%s shown to remove %s of %s, which the simulation does not explain. %s",
+			sentences = append(sentences, fmt.Sprintf("%s%s shown to remove %s of %s, which has other causes. %s",
 				remedy, negation, tableprint.Duration(v.Number), v.Name, f.Record.Cause().Text))
 			break
 		}
@@ -175,18 +252,17 @@ func (f *PolicyResult) correctedSentences(q *Question) []string {
 func (f *PolicyResult) correctedAnswerText() string {
 	c := f.Corrected
 	opening, limit := "With the waits corrected by a backtest under "+c.Policy, " The correction was measured only on the cluster that the log came from."
-	switch {
-	case c.Unexplained == nil:
-	case f.Record.Feedback:
-		opening, limit = "With the waits corrected by the record, and users who submit sooner when they wait less", ""
-	default:
-		opening, limit = "With the waits corrected by the record", " Without the users and waits of the jobs there is no feedback, which overstates the change."
+	if c.Unexplained != nil {
+		opening, limit = "With the waits corrected by the record", ""
+	}
+	if c.Answer == nil && c.MostNodes > 0 {
+		return opening + ", no size up to " + text.Count(c.MostNodes, "node") + " is sure to meet the targets. " + unexplainedLog
 	}
 	if c.Answer == nil {
 		p := &f.Curve[c.last]
 		metric := p.Corrected[0].Name
-		return fmt.Sprintf("%s, no evaluated value meets the targets: at %s %s is %s. "+widerRange+".",
-			opening, label(p.Values), metric, metricText(p.Corrected, metric))
+		return fmt.Sprintf("%s, no evaluated value meets the targets: at %s %s is up to %s. "+widerRange+".",
+			opening, label(p.Values), metric, metricText(p.CorrectedHigh, metric))
 	}
 	if slices.Equal(c.Answer, f.Answer) {
 		return opening + ", the answer is the same." + limit
@@ -205,3 +281,6 @@ func (a *Answer) correctedColumns(metric string) []column {
 	}
 	return []column{{"corrected", func(p *Point) string { return metricText(p.Corrected, metric) }}}
 }
+
+// unexplainedLog says why Corrected.MostNodes limits a purchase.
+const unexplainedLog = "The simulation explains too little of the recorded waiting to support a larger purchase."

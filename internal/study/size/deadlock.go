@@ -20,12 +20,18 @@ type partialGangs struct {
 	// untimed is true if a gang waited under a policy without gangs, in a run where the pods of two jobs
 	// cannot interleave.
 	untimed bool
+	// interventions counts how often the operator separated gangs under a policy without gang admission.
+	interventions int
 }
 
 func partialGangsOf(outcome *study.Outcome) partialGangs {
 	policy := outcome.New()
 	untimed := policy.NoGangs && outcome.Setup.Excludes(metrics.InstantTiming) && gangsContend(outcome.Result)
-	return partialGangs{Deadlock: outcome.Deadlock(), placesWhole: policy.TAS, untimed: untimed}
+	g := partialGangs{Deadlock: outcome.Deadlock(), placesWhole: policy.TAS, untimed: untimed}
+	if policy.NoGangs {
+		g.interventions = outcome.Result.Interventions
+	}
+	return g
 }
 
 // gangsContend reports whether there are two jobs of several pods, and one of them had to wait.
@@ -75,6 +81,22 @@ func (f *PolicyResult) deadlockNotes(q *Question) notice.List {
 		n := notice.Doubt(partialGang, "With %s = %s, gangs wait while %s binds their pods one by one. Instant timing hides the "+
 			"deadlocks that this can cause.", q.Field, label(decisive.Values), f.Policy)
 		return notice.List{n.WithRemedy(", so ", "check the answer with --set timing=kubernetes")}
+	}
+	return nil
+}
+
+// operatorNotes warns if today's nodes do not suffice, and the operator steps in on those or on more.
+func (f *PolicyResult) operatorNotes() notice.List {
+	if f.Today == nil || f.Today.suffices() {
+		return nil
+	}
+	for _, p := range append([]Point{*f.Today.point}, f.Curve...) {
+		gangs := p.partialGangsWhere(func(g *partialGangs) bool { return g.interventions > 0 })
+		if gangs != nil && p.Nodes() >= f.Today.Nodes {
+			n := notice.Doubt(NeedsOperator, "On %s, gangs block each other %s, so the sizes depend on how soon an operator separates them.",
+				text.Count(p.Nodes(), "node"), text.Count(gangs.interventions, "time"))
+			return notice.List{n.WithRemedy(". ", "Before you buy, run plan, which tries gang admission")}
+		}
 	}
 	return nil
 }

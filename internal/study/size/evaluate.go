@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -50,8 +51,12 @@ type Seed struct {
 	failures    *sim.Failures
 	failedNodes int64 // in the window
 
-	corrected    report.Values // of the targets on waits and delays; nil without a correction
-	metCorrected bool
+	corrected             report.Values          // of the targets on waits and delays; nil without a correction
+	ranges                map[string]audit.Range // see Point.Range
+	metCorrected, mayMeet bool                   // as in Point
+
+	ownedGPUs int64 // milli-GPU
+	late      lateJobs
 
 	notices  notice.List // what the policy ignores at this value
 	warnings notice.List // of the scenario at this value
@@ -117,7 +122,7 @@ func (s *search) simulate(ctx context.Context, values []int, isSpeculation bool)
 			if s.q.Parallel == 0 { // a round of a bisection has too few trials for a large machine
 				trial.ParallelReplays = runtime.GOMAXPROCS(0) / len(tasks)
 			}
-			outcome, own, err := s.q.evaluator.Evaluate(ctx, trial)
+			outcome, own, err := s.runTrial(ctx, trial)
 			if err != nil {
 				return err
 			}
@@ -127,8 +132,16 @@ func (s *search) simulate(ctx context.Context, values []int, isSpeculation bool)
 			}
 			seed, values := s.q.measure(run, outcome, own)
 			seed.notices, seed.warnings = outcome.Notices, own.Warnings
+			reacting, err := s.valuesWithFeedback(ctx, own, trial)
+			if err != nil {
+				return err
+			}
+			s.correct(&seed, values, reacting)
+			if s.q.buysNodes() {
+				seed.late = s.lateJobsOf(outcome.Result, values)
+			}
 			*tasks[i].to = seed
-			return s.correct(ctx, tasks[i].to, own, values, trial)
+			return nil
 		})
 	})
 	if err != nil {
@@ -151,7 +164,7 @@ func (q *Question) measure(run report.Run, outcome *study.Outcome, own *scenario
 	out.followed = !slices.Equal(out.Metrics, pick(run.Metrics, q.metrics()))
 	out.Undone = metrics.RemainingOf(r)
 	if q.buysNodes() {
-		out.bill = metrics.BillOf(r)
+		out.bill, out.ownedGPUs = metrics.BillOf(r), own.OwnedGPUs()
 		out.lost, out.putOff = q.undoneShares(r, out.bill.To)
 	}
 	out.addedWait = longestWait(r, own.AddedJobs())

@@ -113,7 +113,7 @@ func (f *PolicyResult) missNotes(q *Question) (notes notice.List) {
 	if chosen != nil && len(chosen.Misses) > 0 {
 		notes.Add(notice.Warning(notice.GroupsMiss, "With that choice, %s.", worst(chosen)))
 	}
-	p := f.decisive()
+	p := cmp.Or(f.sufficient, f.decisive())
 	if f.answer < 0 || f.Mix != nil || len(p.Misses) == 0 {
 		return notes
 	}

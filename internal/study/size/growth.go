@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -73,27 +75,24 @@ func LifetimeOf(nodes int, growth float64, holds func(factor float64, samePeaks 
 	return ends[0], nil
 }
 
-// lifetime judges the months by the simulation alone.
 func (s *search) lifetime(nodes int) (Lifetime, error) {
 	today := cmp.Or(s.q.evaluator.Base.Scale.Demand, 1)
-	uncorrected := s.over(nil, nil)
-	uncorrected.record = nil
 	return LifetimeOf(nodes, s.q.Growth, func(factor float64, samePeaks bool) (bool, error) {
 		more, err := record.Sets("scale.demand", strconv.FormatFloat(today*factor, 'g', 6, 64), "scale.samePeaks", strconv.FormatBool(samePeaks))
 		if err != nil {
 			return false, err
 		}
-		p, err := uncorrected.aside(nodes, more...)
-		return err == nil && p.SeedsMet >= s.need && !p.Overloaded, err
+		grown := s.over(nil, nil) // without the curve, which has other jobs
+		return grown.probe(nodes, func() (*scenario.Scenario, error) { return s.q.withNodes(nodes, more...) })
 	})
 }
 
 // Outcome words both ends, to follow a number of nodes.
-func (l Lifetime) Outcome() string {
+func (l Lifetime) Outcome(holds, breaks string) string {
 	if l.Breaks {
-		return fmt.Sprintf("miss the target from month %d%s", l.Month, l.otherEnd())
+		return fmt.Sprintf("%s from month %d%s", breaks, l.Month, l.otherEnd())
 	}
-	return fmt.Sprintf("still meet the target in month %d%s", l.Month, l.otherEnd())
+	return fmt.Sprintf("%s in month %d%s", holds, l.Month, l.otherEnd())
 }
 
 // otherEnd is a clause on SamePeaks, or "" if both ends agree.
@@ -121,4 +120,17 @@ func (l Lifetime) sentence(growth float64) string {
 	}
 	return fmt.Sprintf("If demand grows by %s a month, the targets %s on %s in month %d, at %.2f times today's demand%s.",
 		PercentOf(growth), outcome, cluster, l.Month, l.Demand, l.otherEnd())
+}
+
+// growthNotes says so if there is no size whose growth could be followed.
+func (f *PolicyResult) growthNotes(q *Question) notice.List {
+	if q.Growth == 0 || f.Purchase != nil {
+		return nil
+	}
+	return notice.List{UnfollowedGrowth()}
+}
+
+// UnfollowedGrowth is the note of an answer that was asked about growth, and has no size.
+func UnfollowedGrowth() notice.Note {
+	return notice.Doubt("growth", "These figures are for today's demand: without a size, growth is not simulated.")
 }

@@ -38,6 +38,12 @@ func (s *search) chooseHardware(f *PolicyResult) error {
 	if err != nil {
 		return err
 	}
+	for _, c := range h.tried { // only now, because the search takes it that more nodes never do worse
+		if c.point != nil {
+			c.accepted = c.accepted && s.isSupported(c.point)
+			s.others = append(s.others, c.point)
+		}
+	}
 	best := h.cheapest(anyCandidate)
 	buysOffer := best != nil && best.Owned.HasOffer()
 	if !f.Today.suffices() || buysOffer {

@@ -76,9 +76,6 @@ func kindsOf(s *scenario.Scenario) []clusters.Kind {
 	return kinds
 }
 
-// Kinds returns the number of today's kinds of node, in a search for the fewest nodes.
-func (q *Question) Kinds() int { return len(q.kinds) }
-
 // Adding returns the search for the fewest nodes in which further nodes are of some kinds, in an order that repeats.
 // Without any, and below today's size, the kinds keep their proportions. Neither depends on the order of the node list.
 func (q *Question) Adding(kinds []int) *Question {
@@ -143,8 +140,9 @@ func (q *Question) owning(lots Lots) (pairs []string) {
 			offers = append(offers, offer)
 		}
 	}
+	pairs = q.sharing(lots)
 	if offers != nil {
-		pairs = []string{"offers", file.Block(offers)}
+		pairs = append(pairs, "offers", file.Block(offers))
 	}
 	switch {
 	case !q.evaluator.Base.Cluster.ListsNoNodes():

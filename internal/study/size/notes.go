@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -24,7 +25,12 @@ const (
 	CombinationsLeft notice.Code = "combinations-left"
 	// OtherPeaks says that added demand is assumed to miss the peaks of the log.
 	OtherPeaks notice.Code = "other-peaks"
+	// NeedsOperator says that the size rests on the time after which an operator separates blocked gangs.
+	NeedsOperator notice.Code = "needs-operator"
+	// GPUJobsOnly says that the jobs of a log without GPUs are in none of the waits.
+	GPUJobsOnly notice.Code = "gpu-jobs-only"
 
+	oneBurst       notice.Code = "one-burst"
 	partialGang    notice.Code = "partial-gang"
 	onlyOverloaded notice.Code = "only-overloaded"
 	onlyUnfit      notice.Code = "only-unfit"
@@ -49,8 +55,9 @@ func (f *PolicyResult) check(q *Question) notice.List {
 		return append(notes, f.searchNotes(q)...)
 	}
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
+		f.operatorNotes(), f.Burst.Notes(), f.raisedQuotaNotes(q),
 		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
-		f.projectNotes(q), f.missNotes(q), f.setupNotes(q), f.failureNotes(), f.searchNotes(q))
+		f.projectNotes(q), f.missNotes(q), f.setupNotes(q), q.gpuJobNotes(), f.growthNotes(q), f.failureNotes(), f.searchNotes(q))
 }
 
 func (f *PolicyResult) buysOffer() bool { return f.Choice != nil && f.Choice.Owned.HasOffer() }
@@ -81,15 +88,13 @@ func (f *PolicyResult) recordNotes(q *Question) (notes notice.List) {
 	switch {
 	case f.saysUnexplained(q):
 		notes.Add(f.Record.Cause())
+	case f.Corrected != nil && f.Corrected.Answer == nil && f.Corrected.MostNodes > 0:
+		notes.Add(notice.Warning("no-corrected-answer", unexplainedLog), f.Record.Cause())
 	case f.Corrected != nil && f.Corrected.Answer == nil:
 		notes.Add(notice.Assumption("no-corrected-answer", "no evaluated value meets the targets with corrected waits").WithRemedy(". ", widerRange))
 	}
 	if f.Record == nil {
 		return notes
-	}
-	simulationMeets := f.Answer != nil || f.Mix != nil || f.buysOffer()
-	if f.unconfirmed && simulationMeets {
-		notes.Add(notice.Doubt(notice.Unconfirmed, "Only the simulation meets the target there, and the record does not confirm it."))
 	}
 	return append(notes, f.Record.Note())
 }
@@ -199,4 +204,17 @@ func (f *PolicyResult) searchNotes(q *Question) (notes notice.List) {
 		n = n.WithRemedy("; ", "--vary with --all tries each")
 	}
 	return append(notes, n)
+}
+
+// gpuJobNotes names the jobs that metrics.KeepGPUJobs leaves out.
+func (q *Question) gpuJobNotes() notice.List {
+	if !q.hasLog {
+		return nil
+	}
+	jobs := scenario.MeasuredJobs(q.given.Config)
+	others := len(lists.Filter(jobs, func(j demand.Job) bool { return j.GPUs == 0 }))
+	if others == 0 || others == len(jobs) {
+		return nil
+	}
+	return notice.List{notice.Warning(GPUJobsOnly, "The waits leave out %s without GPUs.", text.Count(others, "job"))}
 }

@@ -223,9 +223,12 @@ func (offers Offers) Table(metric, currency string) tableprint.Grid {
 	return g
 }
 
-// expectedText writes the value of Expected.
+// expectedText writes the range of a corrected metric, or else the simulated value.
 func (p *Point) expectedText(metric string) string {
-	if p.Corrected.Has(metric) {
+	if p.CorrectedHigh.Has(metric) {
+		return strings.Join(slices.Compact([]string{shortValue(p.CorrectedLow, metric), shortValue(p.CorrectedHigh, metric)}), " to ")
+	}
+	if p.Corrected.Has(metric) { // stored without a range
 		return shortValue(p.Corrected, metric)
 	}
 	return shortValue(p.Metrics, metric)

@@ -11,8 +11,11 @@ import (
 type Outlook struct {
 	// Suffices says that today's nodes meet the targets: with corrected waits if there are any.
 	Suffices bool
-	// Fewest is the fewest nodes that the simulation and the record both support, or 0.
+	// Fewest is the fewest nodes that suffice, or 0.
 	Fewest int
+
+	// MayMeet says that some cluster which the record supports meets the targets at the low end of its range.
+	MayMeet bool
 
 	// Point is that of the result's Choice, or nil, and Needed its owned nodes. With rented pools Fewest equals Needed.
 	Point  *Point
@@ -41,6 +44,8 @@ func (p *Point) Expected(metric string) (value float64, ok bool) {
 func (a *Answer) Outlook() Outlook {
 	f := &a.Policies[0]
 	o := f.sizes()
+	mayMeet := func(p *Point) bool { return p != nil && p.mayMeet && a.first.isSupported(p) }
+	o.MayMeet = slices.ContainsFunc(slices.Concat(a.first.points, a.first.others), mayMeet)
 	if f.Choice == nil {
 		return o
 	}
@@ -56,6 +61,9 @@ func (a *Answer) Outlook() Outlook {
 
 // chooseFromCurve makes the size that the curve needs the choice, unless the offers or pools have decided.
 func (s *search) chooseFromCurve(f *PolicyResult) {
+	if s.sufficient >= 0 {
+		f.sufficient = s.points[s.sufficient]
+	}
 	if f.Today == nil || f.Choice != nil || s.q.doubts != nil {
 		return
 	}
@@ -69,38 +77,16 @@ func (s *search) chooseFromCurve(f *PolicyResult) {
 
 // sizes returns the Outlook of the curve alone, without a cost.
 func (f *PolicyResult) sizes() (o Outlook) {
-	today := f.Today.Nodes
 	o.Suffices = f.Today.suffices()
-	if f.Mix != nil {
+	if f.Mix != nil || f.sufficient == nil {
 		return o
 	}
-
-	// 1. A size counts if it meets the targets as simulated and as corrected. A record that leaves the
-	// simulation alone, in either direction, decides alone.
-	meets := func(p Point) bool {
-		switch {
-		case f.Corrected == nil || f.unconfirmed:
-			return p.Met
-		case f.Corrected.Answer == nil || p.Nodes() < f.Curve[f.Corrected.last].Nodes():
-			return false
-		}
-		return p.Met || !f.Met || o.Suffices && p.Nodes() >= today
-	}
-	if at := slices.IndexFunc(f.Curve, meets); at >= 0 {
-		o.Fewest = f.Curve[at].Nodes()
-	}
-
-	// 2. A smaller cluster can meet the targets by chance where today's misses them, so a purchase looks
-	// only at larger ones.
-	larger := slices.IndexFunc(f.Curve, func(p Point) bool { return p.Nodes() > today && meets(p) })
+	o.Fewest = f.sufficient.Nodes()
 	switch {
-	case o.Suffices && o.Fewest > 0:
-		o.Point = f.Today.point
-	case larger >= 0:
-		o.Point = &f.Curve[larger]
-	default:
-		return o
+	case o.Suffices:
+		o.Point, o.Needed = f.Today.point, f.Today.Nodes
+	case o.Fewest > f.Today.Nodes:
+		o.Point, o.Needed = f.sufficient, o.Fewest
 	}
-	o.Needed = o.Point.Nodes()
 	return o
 }

@@ -3,54 +3,32 @@ package size
 import (
 	"strconv"
 	"testing"
-
-	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/study/record"
 )
-
-// resultOf makes a search from its points for 1, 2, 3... nodes. In simulated and corrected, y meets the targets.
-func resultOf(today int, simulated, corrected string) *PolicyResult {
-	f := &PolicyResult{}
-	for i := range simulated {
-		p := Point{Values: []string{strconv.Itoa(i + 1)}, Met: simulated[i] == 'y'}
-		f.Curve, f.Met = append(f.Curve, p), f.Met || p.Met
-	}
-	f.Today = &Today{Nodes: today, Met: f.Curve[today-1].Met, point: &f.Curve[today-1]}
-	if corrected == "" {
-		return f
-	}
-	f.Corrected = &Corrected{}
-	for i := range corrected {
-		p := &f.Curve[i]
-		p.Corrected, p.metCorrected = append(p.Corrected, valueOf("wait.p95_seconds", 0)), corrected[i] == 'y'
-		if p.metCorrected && f.Corrected.Answer == nil {
-			f.Corrected.Answer, f.Corrected.last = p.Values, i
-		}
-	}
-	return f
-}
 
 func TestTheSizesOfAnOutlook(t *testing.T) {
 	for _, c := range []struct {
-		name                 string
-		today                int
-		simulated, corrected string
-		unconfirmed          bool
-		fewest, needed       int
+		name           string
+		today, most    int
+		suffice        string // y for each of 1, 2, 3... nodes that does
+		fewest, needed int
 	}{
-		{"today suffices", 3, "-yyy", "", false, 2, 3},
-		{"a purchase", 1, "--yy", "", false, 3, 3},
-		{"a smaller cluster meets it by chance", 2, "y--y", "", false, 1, 4},
-		{"no size", 2, "----", "", false, 0, 0},
-		{"the record asks for more", 1, "-yyy", "---y", false, 4, 4},
-		{"the simulation asks for more", 1, "---y", "-yyy", false, 4, 4},
-		{"the record vouches for today", 2, "---y", "yyyy", false, 2, 2},
-		{"only the record has a size", 1, "----", "--yy", false, 3, 3},
-		{"the record denies every size", 1, "-yyy", "----", false, 0, 0},
-		{"a good match leaves the simulation alone", 1, "-yyy", "----", true, 2, 2},
+		{"today suffices", 3, 0, "-yyy", 2, 3},
+		{"a purchase", 1, 0, "--yy", 3, 3},
+		{"a smaller cluster meets it by chance", 2, 0, "y--y", 4, 4},
+		{"no size", 2, 0, "----", 0, 0},
+		{"the most that the record supports", 2, 3, "--yy", 3, 3},
+		{"more than the record supports", 2, 3, "---y", 0, 0},
 	} {
-		f := resultOf(c.today, c.simulated, c.corrected)
-		f.unconfirmed = c.unconfirmed
+		s := &search{q: &Question{Field: Nodes, Extreme: "smallest", baseNodes: c.today, todaysNodes: c.today}, mostNodes: c.most, mostGPUs: int64(c.most)}
+		for i, mark := range c.suffice {
+			p := &Point{Values: []string{strconv.Itoa(i + 1)}, metCorrected: mark == 'y', Seeds: []Seed{{ownedGPUs: int64(i + 1)}}}
+			s.points, s.q.Values = append(s.points, p), append(s.q.Values, p.Values)
+		}
+		if err := s.findSufficient(); err != nil {
+			t.Fatal(err)
+		}
+		f := &PolicyResult{Today: &Today{Nodes: c.today, point: s.points[c.today-1]}}
+		s.chooseFromCurve(f)
 		if o := f.sizes(); o.Fewest != c.fewest || o.Needed != c.needed {
 			t.Errorf("%s: the fewest are %d and the needed %d, want %d and %d", c.name, o.Fewest, o.Needed, c.fewest, c.needed)
 		}
@@ -64,17 +42,8 @@ func TestAnOutlookPricesWhatItAdds(t *testing.T) {
 	} {
 		a, _ := findAnswer(t, askOf(t, parse(t, evenJobs+more), []string{"nodes=8..20"}, "wait.p90_seconds<=6h"))
 		o := a.Outlook()
-		if o.Needed != 16 || *o.Cost != want || a.Policies[0].Notes.Has(notice.Unconfirmed) {
+		if o.Needed != 16 || *o.Cost != want {
 			t.Errorf("%s: %+v", more, o)
-		}
-	}
-}
-
-func TestOnlyAnAnswerIsCalledUnconfirmed(t *testing.T) {
-	for _, answer := range [][]string{nil, {"2"}} {
-		f := &PolicyResult{Answer: answer, Record: &record.Record{Match: record.Good}, unconfirmed: true}
-		if got := f.recordNotes(&Question{}); got.Has(notice.Unconfirmed) != (answer != nil) {
-			t.Errorf("%v: %v", answer, got)
 		}
 	}
 }

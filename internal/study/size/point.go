@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -29,12 +30,16 @@ type Point struct {
 	Misses      []Miss            `json:"missed_by,omitempty"`
 	// Corrected has the metrics of the targets on waits and delays, corrected by a backtest.
 	Corrected report.Values `json:"corrected,omitempty"`
+	// These are the ends of its range. The high one has to meet the targets.
+	CorrectedLow  report.Values `json:"corrected_low,omitempty"`
+	CorrectedHigh report.Values `json:"corrected_high,omitempty"`
 
 	each       []bool // whether enough seeds meet each target
 	passedOver bool   // excluded, although the targets hold
 
 	onlyOverloaded bool // overloaded, although all else holds
-	metCorrected   bool // enough seeds meet the targets with Corrected
+	metCorrected   bool // enough seeds meet the targets with CorrectedHigh
+	mayMeet        bool // with CorrectedLow
 }
 
 // sum aggregates the seeds.
@@ -156,4 +161,12 @@ func same(metric string, a, b *Point) bool {
 	y, okY := b.Metrics.Get(metric)
 	return okX == okY && math.Abs(x-y) <= math.Abs(x)/100 &&
 		a.Undone.NeverFits.Jobs == b.Undone.NeverFits.Jobs
+}
+
+// IdleHours returns the GPU-hours that incomplete gangs hold, and those that stay free while jobs wait.
+func (p *Point) IdleHours() (held, free float64) {
+	runs := &ranking.Candidate{Runs: lists.Map(p.Seeds, func(s Seed) *metrics.Run { return s.outline })}
+	held, _ = ranking.Held.Of(runs)
+	free, _ = ranking.Free.Of(runs)
+	return held, free
 }

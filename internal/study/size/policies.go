@@ -59,7 +59,7 @@ func (a *Answer) comparedToday() string {
 // What needed returns for a policy without an answer.
 const unknown, noneInRange = "unknown", "none"
 
-// needed is the one value that stands for a policy: the later of the simulated and the corrected answer,
+// needed is the one value that stands for a policy: the corrected answer or else the simulated one,
 // unless the record has decided.
 func (f *PolicyResult) needed() string {
 	switch {
@@ -69,7 +69,7 @@ func (f *PolicyResult) needed() string {
 		return label(f.Recommended)
 	case f.Corrected != nil && f.Corrected.Answer == nil:
 		return unknown
-	case f.Corrected != nil && (f.answer < 0 || f.Corrected.last > f.answer):
+	case f.Corrected != nil:
 		return label(f.Corrected.Answer)
 	case f.answer < 0:
 		return noneInRange
@@ -85,11 +85,12 @@ func policiesOf(results []PolicyResult) []string {
 var topics = map[notice.Code]string{
 	notice.Deadlocks:        "gangs can deadlock",
 	partialGang:             "gangs can deadlock",
+	NeedsOperator:           "gangs block each other until an operator steps in",
+	oneBurst:                "one burst of jobs decides the size",
 	notice.UndoneWork:       "some jobs never finish",
 	notice.Overloaded:       "the answer is overloaded",
 	onlyOverloaded:          "only overloaded values meet the target",
 	onlyUnfit:               "the target holds only where jobs never fit",
-	notice.Unconfirmed:      "the record does not confirm the answer",
 	notice.PoorMatch:        "the simulation matches the record poorly",
 	notice.UnexplainedWaits: "the recorded waits have a cause that is not simulated",
 	quotasMustGrow:          "the quotas must grow too",

@@ -11,7 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/report"
 )
 
 // Purchase compares the recommended number of nodes with the scenario's own.
@@ -45,10 +44,9 @@ type Basis string
 
 // The bases of a recommendation.
 const (
-	ByHeadroom  Basis = "headroom"    // the fewest nodes, with headroom
-	ByCorrected Basis = "corrected"   // the corrected waits need more than that
-	ByRecord    Basis = "record"      // the recorded waits contradict the simulated ones, and keep it nearer to today's nodes
-	Unconfirmed Basis = "unconfirmed" // as ByHeadroom, but no size meets the targets with corrected waits
+	ByHeadroom  Basis = "headroom"  // the fewest nodes, with headroom
+	ByCorrected Basis = "corrected" // as ByHeadroom, where the corrected waits need other nodes than the simulated ones
+	ByRecord    Basis = "record"    // today's nodes, because the recorded waits allow no fewer
 )
 
 // buysNodes reports whether the question asks for the fewest nodes and nothing else.
@@ -63,7 +61,7 @@ func (q *Question) nodesAt(i int) int {
 
 // withNodes returns the scenario on a number of nodes, with further overrides.
 func (q *Question) withNodes(n int, more ...file.Override) (*scenario.Scenario, error) {
-	if q.byKind {
+	if q.byKind || q.queueOrder != nil {
 		return q.with(q.owning(q.LotsAt(n)), more...)
 	}
 	if n == 0 { // today's cluster, which owns none
@@ -97,58 +95,22 @@ func (q *Question) withHeadroom(nodes int) int {
 	return int(math.Ceil(float64(float64(nodes)*(1+q.Headroom)) - rounding))
 }
 
-// isUnconfirmed reports whether the simulation alone has to size the cluster. A good match also leaves a
-// little of a long wait unexplained, and that part may miss the targets at every size. The simulated answer then
-// stands for a recorded cluster that the simulation finds too small, but it is called unconfirmed.
-func (s *search) isUnconfirmed(today *Today) bool {
-	if today == nil || today.point.Corrected == nil || s.record == nil {
-		return false
-	}
-	isTooSmall := !today.Met || s.poolsAreNew && !s.q.meetsTargets(s.record.Simulated)
-	return s.firstCorrected() < 0 && s.record.Match == record.Good && isTooSmall
-}
-
-// meetsTargets judges the targets that some figures cover.
-func (q *Question) meetsTargets(seconds map[string]float64) bool {
-	return !slices.ContainsFunc(q.Targets, func(t Target) bool {
-		figure, isCovered := seconds[t.Metric]
-		return isCovered && !t.Meets(report.Values{valueOf(t.Metric, figure)})
-	})
-}
-
 // recommend returns the nodes to have, or nil if the question or the evidence supports no number.
 func (s *search) recommend(today *Today) (*Purchase, error) {
 	if s.q.doubts != nil || s.q.rents { // a pool is the headroom of a cluster that has one
 		return nil, nil
 	}
-	// 1. The simulation proposes its answer with headroom.
+	// 1. Add headroom to the fewest nodes that suffice.
 	proposed, simulated, err := s.answerWithHeadroom()
 	if proposed == 0 || err != nil {
 		return nil, err
 	}
 	nodes, basis := proposed, ByHeadroom
-
-	// 2. The corrected waits can ask for more, or show that no size is enough. If they meet the targets on
-	// today's nodes and the simulated ones do not, the simulation overstates the need.
-	switch at := s.firstCorrected(); {
-	case today.point.Corrected == nil:
-	case s.unconfirmed:
-		basis = Unconfirmed
-	case at < 0:
-		return nil, nil
-	default:
-		corrected := s.q.nodesAt(at)
-		enough := max(today.Nodes, s.q.withHeadroom(corrected))
-		isOverstated := s.record != nil && today.point.meetsCorrected() && !today.Met
-		switch {
-		case corrected > nodes:
-			nodes, basis = corrected, ByCorrected
-		case isOverstated && enough < nodes:
-			nodes, basis = enough, ByRecord
-		}
+	if today.point.Corrected != nil && s.sufficient != s.first() {
+		basis = ByCorrected
 	}
 
-	// 3. No cluster shrinks while its record misses the targets, or shows much longer waits that cannot be
+	// 2. No cluster shrinks while its record misses the targets, or shows much longer waits that cannot be
 	// corrected for.
 	isUncorrected := s.record != nil && s.record.UnderstatesWaits() && !slices.ContainsFunc(s.q.Targets, s.isRecorded)
 	if (today.missedInRecord() || isUncorrected) && nodes < s.record.Nodes {
@@ -165,7 +127,7 @@ func (s *search) recommend(today *Today) (*Purchase, error) {
 // answerWithHeadroom returns the answer plus headroom, or 0. If the range has that value, it is simulated, and
 // gives way to the next larger one that meets the targets.
 func (s *search) answerWithHeadroom() (nodes int, simulated bool, err error) {
-	answer := s.first()
+	answer := s.sufficient
 	if answer < 0 || !s.q.buysNodes() {
 		return 0, false, nil
 	}
@@ -175,7 +137,7 @@ func (s *search) answerWithHeadroom() (nodes int, simulated bool, err error) {
 		at++
 	}
 	if at == len(s.points) {
-		if s.steady() < 0 { // more nodes break a target, such as one on utilisation
+		if s.holdsFrom((*Point).suffices) < 0 { // more nodes break a target, such as one on utilisation
 			return 0, false, nil
 		}
 		return nodes, false, nil
@@ -183,7 +145,7 @@ func (s *search) answerWithHeadroom() (nodes int, simulated bool, err error) {
 	if err := s.visit(at); err != nil {
 		return 0, false, err
 	}
-	further := slices.IndexFunc(s.points[at:], func(p *Point) bool { return p != nil && p.Met })
+	further := slices.IndexFunc(s.points[at:], func(p *Point) bool { return p != nil && p.suffices() })
 	if further < 0 {
 		return 0, false, nil
 	}
@@ -192,10 +154,7 @@ func (s *search) answerWithHeadroom() (nodes int, simulated bool, err error) {
 
 // purchase prices the recommended nodes against today's.
 func (s *search) purchase(nodes int, simulated bool) (*Purchase, error) {
-	today, _, err := s.q.evaluator.Resolve(nil)
-	if err != nil {
-		return nil, err
-	}
+	today := s.q.given
 	n := today.Nodes()
 	p := &Purchase{Headroom: s.q.Headroom, Today: n, Difference: nodes - n, simulated: simulated}
 	at := slices.IndexFunc(s.points, func(point *Point) bool { return point != nil && point.Values[0] == strconv.Itoa(nodes) })
@@ -241,8 +200,7 @@ func (f *PolicyResult) purchaseSentences(q *Question) []string {
 	var b strings.Builder
 	reasons := map[Basis]string{
 		ByHeadroom:  "with " + PercentOf(p.Headroom) + " headroom",
-		Unconfirmed: "with " + PercentOf(p.Headroom) + " headroom",
-		ByCorrected: "which the corrected waits need",
+		ByCorrected: "with " + PercentOf(p.Headroom) + " headroom on the corrected answer",
 		ByRecord:    "since the recorded waits support no larger change",
 	}
 	fmt.Fprintf(&b, "Recommended: %s, %s", text.Count(p.Today+p.Difference, "node"), reasons[p.Basis])

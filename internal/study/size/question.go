@@ -41,6 +41,10 @@ type Question struct {
 	SeedVaries bool // the varied field is the seed
 	Bisect     bool // skip the scan and the checks of neighbours, where the targets allow
 
+	// OnlyPurchase spares the runs that refine the size which serves all groups, or a simulated answer that the record
+	// contradicts. It leaves a burst to Answer.FindBurst.
+	OnlyPurchase bool
+
 	// ComparesProject repeats the search without the jobs that the scenario adds to its log.
 	ComparesProject bool
 
@@ -69,24 +73,29 @@ type Question struct {
 	baseNodes  int              // before scale.cluster; 0 unless nodes is varied
 
 	// These describe the scenario as it was given.
-	todaysNodes   int
-	changes       []string    // that advise has made to it
-	doubts        notice.List // on its load, unless that is accepted
-	limits        record.Limits
-	limitNotes    notice.List
-	difference    record.Difference
-	mayHaveRecord bool
-	hasLog        bool
-	spreadsGrowth bool // scale adds copies of a log's jobs at other times
-	startIsOpen   bool // its jobs come from a log that does not say what ran before
-	currency      string
+	given          *scenario.Scenario
+	todaysNodes    int
+	changes        []string    // that advise has made to it
+	doubts         notice.List // on its load, unless that is accepted
+	limits         record.Limits
+	limitNotes     notice.List
+	difference     record.Difference
+	mayHaveRecord  bool
+	droppedGuesses bool // see record.DropGuessedQuotas
+	hasLog         bool
+	spreadsGrowth  bool // scale adds copies of a log's jobs at other times
+	startIsOpen    bool // its jobs come from a log that does not say what ran before
+	currency       string
 
 	// These are set only in a search for the fewest nodes.
-	catalogue *catalogue
-	rents     bool // some pool can have nodes
-	kinds     []clusters.Kind
-	byKind    bool  // see Adding
-	further   []int // positions in kinds
+	catalogue  *catalogue
+	rents      bool // some pool can have nodes
+	kinds      []clusters.Kind
+	byKind     bool     // see Adding
+	further    []int    // positions in kinds
+	queueOrder []string // see raising
+
+	endsEarly bool // see probe
 }
 
 // readGiven notes what the answer must say of the scenario, whichever value it is about.
@@ -98,8 +107,11 @@ func (q *Question) readGiven() error {
 	if err != nil {
 		return err
 	}
-	q.todaysNodes, q.changes = s.Nodes(), s.Record.Changes
+	q.given, q.todaysNodes, q.changes = s, s.Nodes(), s.Record.Changes
 	q.limits, q.limitNotes = record.LimitsOf(s)
+	if q.droppedGuesses {
+		q.limits, q.limitNotes = record.LimitsGuessed, notice.List{record.GuessesDropped()}
+	}
 	q.difference = record.DifferenceIn(q.evaluator)
 	q.mayHaveRecord = record.Exists(s) || record.ChangedDemand(f) != nil && f.Workload.Trace != nil
 	q.hasLog = s.TraceFormat != ""
@@ -154,6 +166,10 @@ func Of(v *Vary, e *study.Evaluator, targets []Target) (*Question, error) {
 	}
 	if !q.buysNodes() {
 		return q, nil
+	}
+	q.droppedGuesses, err = record.DropGuessedQuotas(e)
+	if err != nil {
+		return nil, err
 	}
 	given, _, err := e.Resolve(nil)
 	if err != nil {

@@ -6,20 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 )
-
-// WithNodes returns the scenario of a search for the fewest nodes at any size, with further overrides.
-func (q *Question) WithNodes(nodes int, more ...file.Override) (*scenario.Scenario, error) {
-	return q.withNodes(nodes, more...)
-}
-
-// ExtraCost returns what a cluster of some nodes costs more than today's in 30 days, or nil without prices.
-func (q *Question) ExtraCost(ctx context.Context, today *scenario.Scenario, nodes int) (*float64, error) {
-	purchase := &Purchase{Today: today.Nodes(), Difference: nodes - today.Nodes()}
-	err := (&search{ctx: ctx, q: q, label: today.Policies[0].Label}).price(purchase, today)
-	return purchase.Cost, err
-}
 
 // A Trial is a choice under other assumptions.
 type Trial struct {
@@ -31,19 +18,13 @@ type Trial struct {
 // Try evaluates a choice of the first policy with the changes of record.Sets. The evaluator must have the base that it
 // had in Find.
 func (a *Answer) Try(ctx context.Context, c *Choice, pairs ...string) (Trial, error) {
-	s := a.first.over(nil, nil)
-	s.ctx = ctx
-	s.runs.searches.Add(1)
-	defer s.runs.searches.Add(-1)
+	s, done := a.resume(ctx)
+	defer done()
 	p, err := s.single(c.point.Nodes(), func() (*scenario.Scenario, error) { return s.q.with(slices.Concat(pairs, s.q.pairsOf(c))) })
 	if err != nil {
 		return Trial{}, err
 	}
-	t := Trial{Point: p, Met: p.Met, CostPerHour: p.billOver(a.Policies[0].Today.point).PerHour()}
-	if p.Corrected != nil {
-		t.Met = p.meetsCorrected()
-	}
-	return t, nil
+	return Trial{Point: p, Met: p.suffices(), CostPerHour: p.billOver(a.Policies[0].Today.point).PerHour()}, nil
 }
 
 // Slower returns the GPU models that the first policy's choice buys or rents at a stated speed, and the changes for
@@ -62,4 +43,12 @@ func (a *Answer) Slower(factor float64) (models, pairs []string) {
 		speeds[model] = factor * c.speedOf(model)
 	}
 	return models, c.atSpeed(speeds)
+}
+
+// resume returns a search for further runs under the first policy, and the function that ends it.
+func (a *Answer) resume(ctx context.Context) (s *search, done func()) {
+	s = a.first.over(nil, nil)
+	s.ctx = ctx
+	s.runs.searches.Add(1)
+	return s, func() { s.runs.searches.Add(-1) }
 }

@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -30,7 +31,11 @@ type search struct {
 	bisected bool // the answer was found by bisection alone
 
 	poolsAreNew bool // the record is that of the cluster without its rented pools
-	unconfirmed bool // see isUnconfirmed
+
+	sufficient int      // the position that findSufficient has found, or -1
+	mostNodes  int      // see record.MostNodes; 0 without a limit
+	mostGPUs   int64    // milli-GPU of mostNodes
+	others     []*Point // of the offers, pools and kinds of node that were tried
 
 	ahead study.Ahead[int, []*Point] // by position; each has one point
 }
@@ -45,12 +50,14 @@ func (s *search) run() (result *PolicyResult, err error) {
 	if err := s.searchRange(); err != nil {
 		return nil, err
 	}
+	if err := s.chooseQueues(); err != nil {
+		return nil, err
+	}
 	today, err := s.today()
 	if err != nil {
 		return nil, err
 	}
-	s.unconfirmed = s.isUnconfirmed(today)
-	f := &PolicyResult{Today: today, unconfirmed: s.unconfirmed}
+	f := &PolicyResult{Today: today}
 	if err := s.chooseHardware(f); err != nil {
 		return nil, err
 	}
@@ -66,11 +73,57 @@ func (s *search) run() (result *PolicyResult, err error) {
 	if err != nil {
 		return nil, err
 	}
+	s.chooseFromCurve(f)
+	if err := s.listQuotas(f.Choice); err != nil {
+		return nil, err
+	}
+	if !s.q.OnlyPurchase {
+		f.Burst, err = s.findBurst(f.Choice)
+		if err != nil {
+			return nil, err
+		}
+	}
 	s.complete(f)
 	return f, nil
 }
 
-func (s *search) searchRange() (err error) {
+// searchRange finds the first value that suffices, and the first that meets the targets as simulated.
+func (s *search) searchRange() error {
+	isRecorded := slices.ContainsFunc(s.q.Targets, s.isRecorded)
+	if !s.q.bisects() || !isRecorded && !s.q.hasLog {
+		if err := s.searchSimulated(); err != nil {
+			return err
+		}
+		return s.findSufficient()
+	}
+
+	// 1. A real cluster is seldom far too small, so begin at today's size and go up by the options.
+	for _, sizes := range [][]int{{s.q.todaysNodes}, optionSizes(s.q.todaysNodes), {s.mostNodes, s.q.nodesAt(len(s.points) - 1)}} {
+		if err := s.visit(lists.Map(slices.Compact(sizes), s.q.positionOf)...); err != nil {
+			return err
+		}
+		if s.firstSufficient() >= 0 {
+			break
+		}
+	}
+
+	// 2. Bisect for the purchase, and then for the simulated answer if an output shows it.
+	if err := s.findSufficient(); err != nil {
+		return err
+	}
+	isSimulatedAnswer := !isRecorded && s.sufficient >= 0
+	hasNoSize := isRecorded && s.sufficient < 0 && s.record.Match != record.Good
+	if s.q.OnlyPurchase && (isSimulatedAnswer || hasNoSize) {
+		s.bisected = true
+		return nil
+	}
+	if err := s.searchSimulated(); err != nil || s.sufficient >= 0 || isRecorded {
+		return err
+	}
+	return s.findSufficient() // the scan may have found a size below a largest one that misses
+}
+
+func (s *search) searchSimulated() (err error) {
 	if s.q.bisects() {
 		s.bisected, err = s.bisectRange()
 	}
@@ -94,7 +147,7 @@ func (s *search) scanRange() error {
 		return err
 	}
 	servingAll := func() error { return s.bisectToFirst((*Point).servesAll) }
-	for _, step := range []func() error{s.narrow, s.checkNeighbours, s.level, servingAll, s.findCorrected} {
+	for _, step := range []func() error{s.narrow, s.checkNeighbours, s.level, servingAll} {
 		if err := step(); err != nil {
 			return err
 		}

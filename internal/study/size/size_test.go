@@ -97,7 +97,7 @@ func TestBurstsCurve(t *testing.T) {
 	if err := a.Render(&b, "table"); err != nil {
 		t.Fatal(err)
 	}
-	const want = `Simulated 240 jobs under gang. Target: p95 wait at most 30m.
+	const want = `Simulated 240 jobs under Kueue. Target: p95 wait at most 30m.
 
 > The smallest value of cluster.nodes[0].count that meets the target is 5.
 

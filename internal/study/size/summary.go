@@ -64,10 +64,10 @@ func (f *PolicyResult) headline(q *Question) []string {
 	list := append(f.todaySentences(q), quote(notice.GuessedQuotas, notice.QueuesPooled, f.Match.Code())...)
 	offers := f.choiceSentences(q)
 	if f.Mix != nil {
-		list = slices.Concat(list, f.mixSentences(q), quote(notice.Unconfirmed), offers, quote(notice.Deadlocks, partialGang, notice.LateWork))
+		list = slices.Concat(list, f.mixSentences(q), offers, quote(notice.Deadlocks, partialGang, notice.LateWork))
 	} else {
 		purchase := f.purchaseSentences(q)
-		purchase = slices.Insert(purchase, min(1, len(purchase)), quote(notice.RisingLoad, notice.Unconfirmed)...) // right after the recommendation
+		purchase = slices.Insert(purchase, min(1, len(purchase)), quote(notice.RisingLoad)...) // right after the recommendation
 		list = slices.Concat(list, offers, []string{f.answerText(q)}, f.correctedSentences(q),
 			quote(notice.OtherStart, notice.Deadlocks, partialGang, notice.GroupsMiss,
 				notice.Overloaded, onlyOverloaded, notice.LateWork, waitsForQuota), purchase)

@@ -30,13 +30,7 @@ type Today struct {
 
 func (t *Today) missedInRecord() bool { return t != nil && t.RecordedMet != nil && !*t.RecordedMet }
 
-// suffices reports whether today's nodes meet the targets with the corrected waits or, without those, in the simulation.
-func (t *Today) suffices() bool {
-	if t.point.Corrected != nil {
-		return t.point.meetsCorrected()
-	}
-	return t.Met
-}
+func (t *Today) suffices() bool { return t.point.suffices() }
 
 // over returns a search with the same targets and record over other values. The caller closes its ahead.
 func (s *search) over(values [][]string, build func(i int) (*scenario.Scenario, error)) *search {
@@ -80,7 +74,10 @@ func (s *search) readRecord() error {
 	}
 	s.poolsAreNew = withoutPools != nil
 	s.record, err = record.Of(s.ctx, logged, s.q.targetMetrics())
-	return err
+	if err != nil {
+		return err
+	}
+	return s.limitPurchase()
 }
 
 // todaysPosition returns the position of today's nodes among the values, or -1.
@@ -117,7 +114,7 @@ func (s *search) today() (t *Today, err error) {
 	}
 	met := true
 	for _, target := range s.q.Targets {
-		if seconds, ok := s.record.Recorded[target.Metric]; ok {
+		if seconds, ok := s.record.OfGPUJobs(target.Metric); ok {
 			t.Recorded = t.Recorded.With(report.Values{valueOf(target.Metric, seconds)})
 			met = met && target.Meets(t.Recorded)
 			t.RecordedMet = &met

@@ -1,0 +1,63 @@
+package quotas
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// GPUsOf returns the nominal quota of a queue over all flavors, in milli-GPU.
+func GPUsOf(q *quota.Queue) (milli int64) {
+	for _, g := range q.Resolved() {
+		for _, f := range g.Flavors {
+			milli += f.Quota[topology.GPU].Nominal
+		}
+	}
+	return milli
+}
+
+// checkShares reports whether scale.quotaShares is valid.
+func checkShares(queues *Queues, shares map[string]float64, r *stage.Report) bool {
+	p, before := decode.At("scale", "quotaShares"), r.Errors.Len()
+	if len(queues.Queues) < 2 || len(queues.Flavors) > 1 {
+		r.Fail(p, "expected several queues, and at most one flavor")
+	}
+	for _, name := range slices.Sorted(maps.Keys(shares)) {
+		at := slices.Index(queues.Names(), name)
+		switch {
+		case at < 0:
+			r.Fail(p.To(name), "no such queue: expected one of %s", text.ListAndHint(name, queues.Names()))
+		case GPUsOf(&queues.Queues[at]) == 0:
+			r.Fail(p.To(name), "the queue has no GPU quota to raise: give it one")
+		case !(shares[name] > 0 && shares[name] <= 1e9):
+			r.Fail(p.To(name), "%v: expected a weight above 0, up to 1e9", shares[name])
+		}
+	}
+	return r.Errors.Len() == before
+}
+
+// divideGain gives the queues as much more quota in all as proportional growth would, but divided by some weights. Their
+// other resources follow their GPUs.
+func divideGain(queues *Queues, shares map[string]float64, r *stage.Report) {
+	var all, weights float64
+	for i := range queues.Queues {
+		all += float64(GPUsOf(&queues.Queues[i]))
+		weights += shares[queues.Queues[i].Name]
+	}
+	for i := range queues.Queues {
+		q := &queues.Queues[i]
+		gain := all * (queues.Factor - 1) * shares[q.Name] / weights
+		factor := 1 + gain/float64(max(1, GPUsOf(q)))
+		for resource := range q.Nominal {
+			ScaleAmount(&q.Nominal[resource], resource, factor)
+		}
+		scaleGroups(q.Groups, func(int32) float64 { return factor })
+	}
+	r.Assume(notice.QuotasFollowCluster, "the added GPUs raise the quota of %s", text.Few(slices.Sorted(maps.Keys(shares)), 5))
+}

@@ -1,0 +1,82 @@
+package advise
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// The search judges a change by the mean delays on today's nodes. This file lets a caller with another measure add one.
+
+// An Extension is a change that can be made on top of an advice.
+type Extension struct {
+	Name  string
+	File  *file.File // the advised scenario with the change
+	Risks []RiskKind
+	// Harms says that the change raised a delay, or left work undone, when the search last tried it.
+	Harms bool
+}
+
+// Harms reports whether a change has raised a delay, or may have left work undone.
+func (r Result) Harms() bool { return r != Wins && r != Same && r != Uncertain }
+
+// Extension returns nil if a candidate is part of an answer of Find, or does not apply, or is forbidden or refused.
+func (a *Answer) Extension(q *Question, name string) *Extension {
+	if a.steps == nil || slices.Contains(NamesOf(a.Changes), name) {
+		return nil
+	}
+	st, err := q.apply(name, a.advised)
+	if st == nil || err != nil {
+		return nil
+	}
+	x := &Extension{Name: name, File: st.to.file}
+	for _, e := range st.edits {
+		x.Risks = append(x.Risks, lists.Map(e.risks, func(r Risk) RiskKind { return r.Kind })...)
+	}
+	for _, t := range a.Tried {
+		if t.Name == name {
+			x.Harms = t.Result.Harms()
+		}
+	}
+	return x
+}
+
+// With returns a copy of an answer of Find with a further change, whether or not that lowers the delays. It fails if the
+// change cannot be made.
+func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, error) {
+	if a.steps == nil || slices.Contains(NamesOf(a.Changes), name) { // the first has refused to advise
+		return a, nil
+	}
+	st, err := q.apply(name, a.advised)
+	if err != nil {
+		return nil, fmt.Errorf("--require %s: %w", name, err)
+	}
+	if st == nil {
+		return nil, fmt.Errorf("--require %s: expected a change that applies to %s and is not in place, among %s", name, a.Policy, strings.Join(Names(), ", "))
+	}
+	on := whole
+	if parts, canSplit := splitOf(a.advised.Config); canSplit {
+		on = parts.heldOutPart
+	}
+	b := *a
+	b.Changes, b.Tried, b.edits, b.Warnings = slices.Clone(a.Changes), slices.Clone(a.Tried), slices.Clone(a.edits), slices.Clone(a.Warnings)
+	s := &search{Question: q, ctx: ctx, answer: &b}
+	trials, err := s.measure(on, st.to)
+	if err != nil {
+		return nil, err
+	}
+	earlier := lists.Map(a.Changes, func(c Advice) choice { return choice{step: &step{name: c.Name}} })
+	c := choice{step: st, before: a.steps[len(a.steps)-1], after: trials[0]}
+	wins := b.addTried(Confirming, st, earlier, c.after, c.before) == Wins
+	b.record(a.steps[0], []choice{c}, wins && a.HeldOutJobs > 0)
+	b.Verdict, b.steps = Change, slices.Concat(a.steps, trials)
+	b.Budget += b.Runs - a.Runs
+	b.notes = a.notes.Only(notice.GuessedQuotas, notice.QueuesPooled)
+	b.conclude()
+	return &b, nil
+}

@@ -1,0 +1,155 @@
+package plan
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+const siteNodes = 6
+
+// madeUpSite writes the log of eight days in which jobs of one node start in order, and one in four is first held for some
+// seconds. It returns the folder, and the nodes that the work fills.
+func madeUpSite(t *testing.T, seed uint64, load float64, hold int) (dir string, workNodes float64) {
+	const period, meanRun = 8 * 24 * 3600, 4 * 3600
+	random := rand.New(rand.NewPCG(seed, 0))
+	log, free := "submit_seconds,duration_seconds,gpus,recorded_wait_seconds\n", make([]int, siteNodes)
+	for submit := 0; submit < period; submit += int(random.ExpFloat64() * meanRun / siteNodes / load) {
+		slices.Sort(free)
+		start, run := max(submit, free[0]), 1+random.IntN(2*meanRun)
+		early := 0
+		if random.IntN(4) == 0 {
+			early = min(hold, submit)
+		}
+		free[0], workNodes = start+run, workNodes+float64(run)/period
+		log += fmt.Sprintf("%d,%d,8,%d\n", submit-early, run, start-submit+early)
+	}
+	dir = t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return dir, workNodes
+}
+
+func planSite(t *testing.T, dir, more string, growth float64, targets ...string) *Plan {
+	t.Helper()
+	f, err := file.Parse("test", fmt.Appendf(nil, "apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [backfill]\n"+
+		"cluster: {synthetic: {hosts: %d, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n%s", siteNodes, more))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: f, Dir: dir}, Policy: func(*scenario.Scenario) error { return nil },
+		Targets: targets, Growth: growth, Headroom: 0.2, Forbid: advise.Names()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+func TestPropertiesOfAPurchase(t *testing.T) {
+	const quote = "prices: {nodeHour: {default: 20}}\noffers: [{name: quote, gpus: 8, nodeHour: 20}]"
+	toBuy := func(p *Plan) int { return file.Or(p.Nodes.ToBuy, math.MaxInt) }
+	kinds := map[Kind]int{}
+	for seed := range 6 {
+		dir, workNodes := madeUpSite(t, uint64(seed), []float64{0.7, 0.95, 1.3}[seed%3], seed/3*5*3600)
+		looser := 0
+		for _, target := range []string{"p95<=60h", "p95<=6h", "p95<=2h", "p95<=20m"} {
+			p, quoted := planSite(t, dir, "", 0, target), planSite(t, dir, quote, 0, target)
+			if toBuy(p) < looser {
+				t.Errorf("seed %d, %s: a looser target buys %d: %s", seed, target, looser, p.Decision)
+			}
+			if quoted.Kind != p.Kind || toBuy(quoted) != toBuy(p) {
+				t.Errorf("seed %d, %s: %s With an offer: %s", seed, target, p.Decision, quoted.Decision)
+			}
+			if p.After != nil && float64(p.After.Nodes) < 0.99*workNodes {
+				t.Errorf("seed %d, %s: the work fills %.1f nodes: %s", seed, target, workNodes, p.Decision)
+			}
+			looser = toBuy(p)
+			kinds[p.Kind]++
+		}
+	}
+	if kinds[Buy] < 6 || kinds[OutOfReach] == 0 || kinds[CannotTell] > 0 {
+		t.Errorf("the sites give %v", kinds)
+	}
+}
+
+func TestAPlanDoesNotBuyAtTheOptimisticEnd(t *testing.T) {
+	dir, _ := madeUpSite(t, 1, 0.9, 0)
+	option := planSite(t, dir, "", 0).Options[0]
+	for bound, suffices := range map[float64]bool{option.Wait.Low: false, option.Wait.Expected: false, option.Wait.High: true} {
+		p := planSite(t, dir, "", 0, fmt.Sprintf("p95<=%.0fs", bound+1))
+		if (p.After.Nodes == option.Nodes) != suffices || p.AfterRange.High > p.Bound {
+			t.Errorf("%d nodes give %#v, and the target is %v: %s", option.Nodes, option.Wait, bound, p.Decision)
+		}
+	}
+}
+
+func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
+	dir, _ := madeUpSite(t, 1, 0.9, 0)
+	p := planSite(t, dir, "", 0)
+	if p.Kind != Buy || !strings.Contains(p.Decision, "% busy") || len(p.Sizes) < 4 {
+		t.Errorf("%s: %s", p.Kind, p.Decision)
+	}
+	for _, figure := range []string{"5% more demand", "20% headroom"} {
+		if !strings.Contains(p.margins()[0], figure) || strings.Contains(fmt.Sprint(p.Hazards, p.Caveats), figure) {
+			t.Errorf("%q is no figure of %q, or a warning", figure, p.margins())
+		}
+	}
+}
+
+func TestGrowthAppliesToOptions(t *testing.T) {
+	dir, _ := madeUpSite(t, 3, 0.7, 5*3600)
+	p := planSite(t, dir, "", 0.1)
+	if p.Kind != Options || p.Lifetime == nil || !p.Lifetime.Breaks || !notice.List(p.Findings).Has("growth") {
+		t.Errorf("%s %+v", p.Decision, p.Lifetime)
+	}
+}
+
+// Spread, the four small jobs take four nodes, and packed they take one. On today's only node, packing does nothing.
+func TestAChangeIsJudgedByTheNodesThatItSaves(t *testing.T) {
+	var jobs []string
+	for day := range 20 {
+		jobs = append(jobs, fmt.Sprintf("{id: s%d, count: 4, submit: %dm, gpus: 1, duration: 2h}, {id: w%[1]d, count: 4, submit: %[3]dm, gpus: 8, duration: 2h}", day, 1440*day, 1440*day+1))
+	}
+	p := planOf(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {jobs: ["+strings.Join(jobs, ", ")+"]}")
+	if p.Kind != ChangeAndBuy || p.ChangeName() != "packing" || *p.Nodes.AsIs != 8 || *p.Nodes.WithChanges != 5 {
+		t.Error(p.Kind, p.Reasons)
+	}
+}
+
+// The gangs b and c block each other, but only late in the period, so that advise has nothing to choose a change by.
+func TestGangAdmissionComesBeforeNodesForTheOperatorsHour(t *testing.T) {
+	const site = `cluster: {synthetic: {hosts: 4, gpus: 8}}
+timing: logged
+notice: {after: 1h, action: suspend}
+workload:
+  jobs:
+  - {id: calm, count: 90, submitEvery: 3h, gpus: 8, duration: 1h}
+  - {id: a, count: 10, submit: 300h, submitEvery: 3h, gpus: 8, duration: 6m}
+  - {id: b, count: 10, submit: 300h5s, submitEvery: 3h, gpus: 32, duration: 1m}
+  - {id: c, count: 10, submit: 300h3m, submitEvery: 3h, gpus: 32, duration: 1m}`
+	if p := planUnder(t, "per-pod", site); p.Kind != Change || p.Changes[0].Name != gangAdmission {
+		t.Error(p.Decision, p.Reasons)
+	}
+	if p := planUnder(t, "per-pod", site, gangAdmission); p.Kind != Buy || !notice.List(p.Findings).Has(size.NeedsOperator) {
+		t.Error(p.Decision, p.Hazards)
+	}
+
+	// Wide jobs take eight nodes in any case, so gang admission saves none, and is still a part of the decision.
+	p := planUnder(t, "per-pod", site+"\n  - {id: wide, count: 20, submit: 400h, submitEvery: 3h, gpus: 64, duration: 1h}")
+	if p.Kind != ChangeAndBuy || p.Changes[0].Name != gangAdmission || *p.Nodes.AsIs != *p.Nodes.WithChanges {
+		t.Error(p.Decision, p.Reasons)
+	}
+}

@@ -1,0 +1,131 @@
+package plan
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+const gangAdmission = "gang-admission"
+
+// saveNodes returns the proposal with which the targets take the fewest nodes. advise judges a change by the mean delays
+// on today's nodes, where a backlog can hide what it does on a larger cluster.
+func (s *steps) saveNodes(ctx context.Context, advised *proposal) (*proposal, error) {
+	if s.asIs.need().isNothing() || s.asIs.result.Mix != nil || s.all.advice.Verdict == advise.Unranked {
+		return advised, nil
+	}
+
+	// 1. Add each change that saves nodes.
+	best, err := s.addSavings(ctx, advised)
+	if err != nil || !s.sizingOf(best).has(size.NeedsOperator) {
+		return best, err
+	}
+
+	// 2. Nodes must not be bought for the time that an operator takes to separate gangs. Gang admission ends that, so it
+	// has only to need no more.
+	if s.extension(best, gangAdmission) == nil {
+		return best, nil
+	}
+	whole, err := s.extend(ctx, best, gangAdmission)
+	if err == nil {
+		whole, err = s.addSavings(ctx, whole)
+	}
+	if err != nil {
+		return nil, err
+	}
+	s.withGangs = whole.sizing
+	if !whole.sizing.need().isKnown || s.sizingOf(best).need().isBelow(whole.sizing.need()) || !whole.finishesAsMuchAs(best) {
+		return best, nil
+	}
+	return whole, nil
+}
+
+// addSavings tries each further change once, those that ask least of a site first.
+func (s *steps) addSavings(ctx context.Context, best *proposal) (*proposal, error) {
+	for _, name := range advise.Names() {
+		needed := s.sizingOf(best).need()
+		if needed.nodes == 0 || s.holdsNoJobsOut() {
+			break
+		}
+		saves, err := s.savesNodes(ctx, best, name)
+		if err != nil {
+			return nil, err
+		}
+		if !saves {
+			continue
+		}
+		extended, err := s.extend(ctx, best, name)
+		if err != nil {
+			return nil, err
+		}
+		if extended.sizing.need().isBelow(needed) && extended.finishesAsMuchAs(best) && !extended.lastHarms() {
+			best = extended
+		}
+	}
+	return best, nil
+}
+
+// savesNodes tests in at most two runs whether a further change is worth a search. Any change moves the waits a little
+// by chance, so it has to suffice with 2 % fewer nodes, and with one node more than that too.
+func (s *steps) savesNodes(ctx context.Context, p *proposal, name string) (bool, error) {
+	x, sized := s.extension(p, name), s.sizingOf(p)
+	if x == nil || x.Harms || slices.Contains(x.Risks, advise.Evicts) {
+		return false, nil
+	}
+	toBuy := max(0, sized.need().nodes-max(1, sized.Needed/50))
+	if slices.Contains(x.Risks, advise.Irreversible) { // as in savesMuch
+		toBuy = min(toBuy, sized.need().nodes-s.today.Nodes()/10-1)
+	}
+	if toBuy < 0 {
+		return false, nil
+	}
+	s.Evaluator.Base = x.File
+	suffices, err := sized.answer.SufficesWith(ctx, toBuy)
+	if !suffices {
+		return false, err
+	}
+	return sized.answer.SufficesWith(ctx, toBuy+1)
+}
+
+// lastHarms judges the change that extend has added by the held-out jobs. A percentile can fall merely because a few
+// large jobs wait much longer.
+func (p *proposal) lastHarms() bool { return p.advice.Tried[len(p.advice.Tried)-1].Result.Harms() }
+
+func (s *steps) sizingOf(p *proposal) *sizing { return cmp.Or(p.sizing, s.asIs) }
+
+func (s *steps) extension(p *proposal, name string) *advise.Extension {
+	s.Evaluator.Base = s.base
+	return p.advice.Extension(p.question, name)
+}
+
+// extend returns a proposal with one more change, and its size.
+func (s *steps) extend(ctx context.Context, p *proposal, name string) (*proposal, error) {
+	s.Evaluator.Base = s.base
+	advice, err := p.advice.With(ctx, p.question, name)
+	if err != nil {
+		return nil, err
+	}
+	extended := &proposal{advice: advice, question: p.question, forbid: p.forbid, require: append(slices.Clone(p.require), name)}
+	_, err = s.needOf(ctx, extended)
+	return extended, err
+}
+
+// operatorNotes qualifies sizes that still rest on the operator.
+func (s *steps) operatorNotes(p *Plan) notice.List {
+	notes := s.decided(p).result.Notes.Only(size.NeedsOperator)
+	if notes == nil {
+		return nil
+	}
+	alternative := "Gang admission was not tried, and might spare nodes."
+	switch {
+	case s.withGangs != nil && s.withGangs.need().isKnown:
+		alternative = "With gang admission, the target takes " + purchaseOf(s.withGangs, p) + "."
+	case s.withGangs != nil, slices.Contains(advise.NamesOf(s.advice.Changes), gangAdmission):
+		alternative = "Gang admission spares no nodes."
+	}
+	return notice.List{notice.Doubt(size.NeedsOperator, "%s %s", notes[0].Text, alternative)}
+}

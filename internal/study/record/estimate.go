@@ -1,0 +1,199 @@
+package record
+
+import (
+	"math"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// SixDays is in seconds. A shorter log lacks the cycle of a week, so its audit decides nothing.
+const SixDays = 6 * 24 * 3600
+
+// terms are the values of one statistic of the waits, in seconds, from which Estimate predicts it for another cluster.
+type terms struct {
+	recorded float64
+	today    float64 // simulated on the recorded cluster
+	floor    float64 // the part of recorded that more nodes do not remove
+	lowFloor float64 // floor, if the waiting of unclear cause was for nodes
+}
+
+// Estimate returns the range of a metric, in seconds, on a cluster whose simulation gives a value. The cluster may
+// differ from the recorded one in anything: nodes, settings, quotas or demand. ok is false if the record lacks the metric.
+func (r *Record) Estimate(metric string, simulated float64) (wait audit.Range, ok bool) {
+	t, ok := r.terms[waitBehind(metric)]
+
+	// 1. A cluster that is slower than today's adds its further simulated wait to the recorded one.
+	if toMillis(simulated) >= t.today {
+		seconds := toMillis(t.recorded + simulated - t.today)
+		return audit.Range{Low: seconds, Expected: seconds, High: seconds}, ok
+	}
+
+	// 2. A faster one shrinks the recorded wait above the floor as it shrinks the simulated wait.
+	ratio := (simulated + Slack) / (t.today + Slack)
+	shrunk := func(floor, factor float64) float64 {
+		return toMillis(floor + max(0, float64((t.recorded-floor+Slack)*factor)-Slack))
+	}
+
+	// 3. The ends of the range take the ratio to the power of 3/2, and of 1/2 or, for an explained log, 7/8. Square
+	// roots give the same bits on every processor, which math.Pow does not.
+	root := math.Sqrt(ratio)
+	cautious := root
+	if r.IsExplained() {
+		cautious = ratio / math.Sqrt(math.Sqrt(root))
+	}
+	return audit.Range{Low: shrunk(t.lowFloor, ratio*root), Expected: shrunk(t.floor, ratio), High: shrunk(t.floor, cautious)}, ok
+}
+
+// EstimateSmaller is Estimate for a cluster with fewer nodes than the recorded one. reacting is its simulated value with
+// feedback. Users who wait longer submit less, and real clusters that shrank were predicted clearly better with that.
+// Their waits can also look mild just because less gets done, so the high end is at least the value without feedback.
+func (r *Record) EstimateSmaller(metric string, simulated, reacting float64) (wait audit.Range, ok bool) {
+	t, ok := r.terms[waitBehind(metric)]
+	baseline, hasBaseline := r.baseline[waitBehind(metric)]
+	if !hasBaseline || simulated < t.today || math.IsInf(simulated, 1) {
+		return r.Estimate(metric, simulated)
+	}
+	seconds := toMillis(t.recorded + max(0, reacting-baseline))
+	return audit.Range{Low: seconds, Expected: seconds, High: max(seconds, simulated)}, ok
+}
+
+// toMillis rounds as a stored match does.
+func toMillis(seconds float64) float64 { return math.Round(1e3*seconds) / 1e3 }
+
+// IsExplained reports whether the simulation accounts for the recorded waits: the floor is at most a tenth of the mean
+// wait, and the match over the whole log is not poor. A backtest scores only the last part, and not every command makes one.
+func (r *Record) IsExplained() bool {
+	t, ok := r.terms[MetricOf(r.Compared()[0])] // the mean, unless the site has stated only quantiles
+	return ok && t.floor <= t.recorded/10 && MatchOf(r.wholeError()) != Poor
+}
+
+// IsAudited reports whether the log has six days of waits for each job, and so shows why jobs waited. r may be nil.
+func (r *Record) IsAudited() bool { return r != nil && r.audit != nil && r.audit.Seconds >= SixDays }
+
+// MostNodes returns the largest cluster, in nodes of today's mean size, whose purchase the record supports for the jobs
+// of a scenario. An unexplained log supports half as many again as it had, scaled with the demand.
+func (r *Record) MostNodes(s *scenario.Scenario) (nodes int, isLimited bool) {
+	demand := workOf(s.Config) / max(1, r.work)
+	return max(s.Nodes(), int(math.Ceil(1.5*float64(r.Nodes)*demand))), !r.IsExplained() && r.Nodes > 0 && s.Nodes() > 0
+}
+
+// workOf is in milli-GPU x ns.
+func workOf(c *sim.Config) (work float64) {
+	for _, j := range scenario.MeasuredJobs(c) {
+		work += float64(float64(j.GPUs) * float64(j.Duration))
+	}
+	return work
+}
+
+// Floor returns the seconds of a recorded wait that more nodes do not remove. ok is false if the record lacks the metric.
+func (r *Record) Floor(metric string) (seconds float64, ok bool) {
+	t, ok := r.terms[waitBehind(metric)]
+	return t.floor, ok
+}
+
+// OfGPUJobs returns a recorded wait in seconds. Unlike Recorded, it leaves out the jobs without GPUs where the log allows.
+func (r *Record) OfGPUJobs(metric string) (seconds float64, ok bool) {
+	if t, ok := r.terms[metric]; ok {
+		return t.recorded, true
+	}
+	seconds, ok = r.Recorded[metric]
+	return seconds, ok
+}
+
+// measureTerms finds the terms of each recorded metric from a run of the recorded cluster.
+func (r *Record) measureTerms(s *scenario.Scenario, today study.Outcome) {
+	var simulated jobAudit
+	recorded := auditRecord(s)
+	r.audit, r.work, r.terms = recorded.Audit, workOf(s.Config), map[string]terms{}
+	if r.IsAudited() {
+		simulated = auditRun(s, today.Result)
+	}
+	for name, onToday := range r.waitsIn(s, today) {
+		seconds := r.Recorded[name]
+		if recorded.Audit != nil {
+			seconds = recorded.statistic(name, today.Result, allCauses)
+		}
+		t := withoutAudit(seconds, onToday)
+		if simulated.Audit != nil { // waiting at a stated limit is in both audits, and cancels
+			excess := func(part func(audit.Causes) float64) float64 {
+				return toMillis(max(0, recorded.statistic(name, today.Result, part)-simulated.statistic(name, today.Result, part)))
+			}
+			t.floor = excess(notForNodes)
+			t.lowFloor = min(t.floor, excess(clearlyNotForNodes))
+		}
+		r.terms[name] = t
+	}
+}
+
+// waitsIn returns the recorded metrics of a run. It measures as size does, so that the two cancel on the recorded cluster.
+func (r *Record) waitsIn(s *scenario.Scenario, outcome study.Outcome) map[string]float64 {
+	run := metrics.NewRun(r.Policy, outcome.Result, nil)
+	metrics.AddReplays(&run, outcome.Replays)
+	if s.TraceFormat != "" {
+		metrics.KeepGPUJobs(&run, outcome.Result)
+	}
+	waits := map[string]float64{}
+	for name := range r.Recorded {
+		if metrics.Resolve([]string{name}, &run) != nil {
+			continue
+		}
+		if seconds, isFinite := run.Metrics.Followed(name); isFinite {
+			waits[name] = seconds
+		}
+	}
+	return waits
+}
+
+// withoutAudit takes all waiting that the simulation lacks as the floor.
+func withoutAudit(recorded, today float64) terms {
+	floor := toMillis(max(0, recorded-today))
+	return terms{toMillis(recorded), toMillis(today), floor, floor}
+}
+
+func clearlyNotForNodes(c audit.Causes) float64 { return c.Limits + c.Outages + c.Held }
+func notForNodes(c audit.Causes) float64        { return clearlyNotForNodes(c) + c.Unclear }
+func allCauses(c audit.Causes) float64          { return notForNodes(c) + c.Nodes }
+
+// statistic applies a metric on waits to a part of each job's wait. Jobs without GPUs count only if it has no others.
+func (a jobAudit) statistic(metric string, r *sim.Result, part func(audit.Causes) float64) float64 {
+	m, _ := parseWaitMetric(r.Config, metric)
+	var withGPUs, others []float64
+	for i, wait := range a.Waits() {
+		row := r.Row(a.jobs[i])
+		switch {
+		case !m.selects(r.Config.Template(a.jobs[i]), &row):
+		case row.GPUs > 0:
+			withGPUs = append(withGPUs, part(wait))
+		default:
+			others = append(others, part(wait))
+		}
+	}
+	switch {
+	case withGPUs != nil:
+		return Statistic(m.statistic, withGPUs)
+	case others != nil:
+		return Statistic(m.statistic, others)
+	}
+	return 0
+}
+
+// adoptTerms takes over the terms of a stored match. Those of earlier releases have no floors.
+func (r *Record) adoptTerms(m *file.Match, isRecordedCluster bool) {
+	for statistic, simulated := range m.Simulated {
+		name := MetricOf(statistic)
+		recorded, isRecorded := r.OfGPUJobs(name)
+		floor, hasFloor := m.Floor[statistic]
+		switch {
+		case !isRecorded:
+		case hasFloor:
+			r.terms[name] = terms{recorded, float64(m.Today[statistic]) / 1e9, float64(floor) / 1e9, float64(m.LowFloor[statistic]) / 1e9}
+		case !isRecordedCluster:
+			r.terms[name] = withoutAudit(recorded, float64(simulated)/1e9)
+		}
+	}
+}

@@ -1,0 +1,96 @@
+package record
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+func TestEstimate(t *testing.T) {
+	mean := MetricOf("mean")
+	const today = 256*Slack - Slack // a simulated wait of 0 is then a ratio of 1/256
+	const above = 8192*Slack - Slack
+	for _, c := range []struct {
+		name                       string
+		floor, lowFloor, simulated float64
+		matches                    bool
+		want                       [3]float64
+	}{
+		{"today", 0, 0, today, true, [3]float64{above, above, above}},
+		{"a slower cluster", 0, 0, today + 7, true, [3]float64{above + 7, above + 7, above + 7}},
+		{"an explained log", 0, 0, 0, true, [3]float64{Slack, 31 * Slack, 63 * Slack}},
+		{"a poor match", 0, 0, 0, false, [3]float64{Slack, 31 * Slack, 511 * Slack}},
+		{"a high floor", 1e6, 1e6, 0, true, [3]float64{1e6 + Slack, 1e6 + 31*Slack, 1e6 + 511*Slack}},
+		{"unclear waiting", 4096, 0, 0, true, [3]float64{Slack + 1, 4096 + 31*Slack, 4096 + 63*Slack}},
+	} {
+		recorded := above + c.floor
+		r := &Record{Recorded: map[string]float64{mean: recorded}, terms: map[string]terms{mean: {recorded, today, c.floor, c.lowFloor}}}
+		if c.matches {
+			r.Simulated = r.Recorded
+		}
+		for _, metric := range []string{mean, "delay.work_seconds"} {
+			if got, ok := r.Estimate(metric, c.simulated); [3]float64{got.Low, got.Expected, got.High} != c.want || !ok {
+				t.Errorf("%s: %#v, want %v", c.name, got, c.want)
+			}
+		}
+		if _, ok := r.Estimate(MetricOf("p99"), 1); ok {
+			t.Error("a metric without a record has an estimate")
+		}
+	}
+}
+
+// Each day two jobs of one node and one hour arrive on four nodes, and one of them waits for an hour.
+func TestTheFloorIsTheWaitingThatNoStatedLimitExplains(t *testing.T) {
+	dir, log := t.TempDir(), "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for day := range 8 {
+		log += fmt.Sprintf("%d,1,8,0\n%[1]d,1,8,3600\n%[1]d,1,0,0\n", 24*day)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	for limit, want := range map[string]float64{"": 1800, "queues: [{name: default, quota: {gpu: 8}}]": 0} {
+		f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [backfill]\n"+
+			"cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {trace: {file: jobs.csv}}\n"+limit))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := scenario.ResolveSharing(f, dir, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := Of(t.Context(), s, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		floor, _ := r.Floor(MetricOf("mean"))
+		if nodes, isLimited := r.MostNodes(s); floor != want || nodes != 6 || isLimited != (want > 0) {
+			t.Errorf("%q: a floor of %v, want %v; %d nodes are a limit: %v", limit, floor, want, nodes, isLimited)
+		}
+	}
+}
+
+func TestAStoredMatchWithoutFloors(t *testing.T) {
+	mean, own := MetricOf("mean"), terms{100, 90, 5, 5}
+	stored := &file.Match{Simulated: map[string]file.Duration{"mean": 70e9}, Baseline: map[string]file.Duration{"mean": 1e9}}
+	for isRecordedCluster, want := range map[bool]terms{true: own, false: {100, 70, 30, 30}} {
+		r := &Record{terms: map[string]terms{mean: own}}
+		r.adoptTerms(stored, isRecordedCluster)
+		if r.terms[mean] != want {
+			t.Errorf("%+v, want %+v", r.terms[mean], want)
+		}
+	}
+}
+
+func TestASmallerClusterIsEstimatedWithFeedback(t *testing.T) {
+	mean := MetricOf("mean")
+	r := &Record{terms: map[string]terms{mean: {recorded: 100, today: 60}}, baseline: map[string]float64{mean: 50}}
+	for reacting, want := range map[float64]float64{80: 130, 40: 100} {
+		if got, _ := r.EstimateSmaller(mean, 500, reacting); got.Expected != want || got.High != 500 {
+			t.Errorf("%v with feedback: %#v, want %v", reacting, got, want)
+		}
+	}
+}

@@ -1,0 +1,197 @@
+package size
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Burst is two hours of submissions without which a purchase would be at least a third smaller.
+type Burst struct {
+	From  float64 `json:"from_seconds"`
+	To    float64 `json:"to_seconds"`
+	Date  string  `json:"date,omitempty"` // if the log has dates
+	Day   int     `json:"day"`            // whole days since the log began
+	Jobs  int     `json:"jobs"`
+	Work  float64 `json:"share_of_work"`
+	ToBuy int     `json:"nodes_to_buy_without"`
+}
+
+const hour = int64(time.Hour)
+
+// lateJobs is what a run shows about the jobs that make it miss the first target.
+type lateJobs struct {
+	busiestHour int64  // the start, in ns, of the hour in which most of them were submitted; -1 if there are none
+	queue       string // with most of the jobs that wait as long as the target's statistic, or longer
+}
+
+func (s *search) lateJobsOf(r *sim.Result, values report.Values) lateJobs {
+	metric := s.q.Targets[0].Metric
+	counts, statistic := record.JobsOf(r.Config, metric), number(values, metric)
+	var submits []int64
+	byQueue := make([]int, len(r.Config.Queues))
+	for j := range r.NumJobs() {
+		row, _ := r.Outcome(j)
+		if !counts(j, &row) {
+			continue
+		}
+		neverStarts := row.Wait() < 0
+		if neverStarts || s.isLate(row.Wait()) {
+			submits = append(submits, row.Submit)
+		}
+		if neverStarts || float64(row.Wait())/1e9 >= statistic {
+			byQueue[row.Queue]++
+		}
+	}
+	return lateJobs{busiestHour(submits), r.Config.Queues[slices.Index(byQueue, slices.Max(byQueue))].Name}
+}
+
+// busiestHour returns the start of the 60 minutes with most of some times, in ns, or -1.
+func busiestHour(times []int64) int64 {
+	slices.Sort(times)
+	start, most := int64(-1), 0
+	for i, from := range times {
+		within, _ := slices.BinarySearch(times[i:], from+hour)
+		if within > most {
+			start, most = from, within
+		}
+	}
+	return start
+}
+
+// FindBurst returns the burst that decides the first policy's purchase, or nil. The evaluator must have the base that it
+// had in Find.
+func (a *Answer) FindBurst(ctx context.Context) (*Burst, error) {
+	s, done := a.resume(ctx)
+	defer done()
+	s.q, s.points = a.first.q, a.first.points
+	return s.findBurst(a.Policies[0].Choice)
+}
+
+// findBurst returns nil unless one burst decides the purchase of a choice, which may be nil.
+func (s *search) findBurst(c *Choice) (*Burst, error) {
+	q := s.q
+	if c == nil || !q.hasLog || q.rents || !q.Targets[0].BoundsTime() {
+		return nil, nil
+	}
+	bought := c.point.Nodes() - q.todaysNodes
+	enough := bought - max(2, (bought+2)/3)
+	if enough < 0 {
+		return nil, nil
+	}
+
+	// 1. With one node fewer, find the hour in which most of the late jobs were submitted.
+	below, err := s.oneNodeFewer(c)
+	if err != nil || below.Seeds[0].late.busiestHour < 0 {
+		return nil, err
+	}
+
+	// 2. Leave out that hour and the one before, whose jobs have filled the cluster. The record stays as it is.
+	peak := below.Seeds[0].late.busiestHour
+	b := burstAround(q.given, peak)
+	if isWholeLog := b.Jobs == len(scenario.MeasuredJobs(q.given.Config)); isWholeLog {
+		return nil, nil
+	}
+	calm := s.over(nil, nil)
+	calm.q.Seeds, calm.need = nil, 1 // another seed could draw the jobs again
+	suffices := func(toBuy int) (bool, error) {
+		return calm.probe(q.todaysNodes+toBuy, func() (*scenario.Scenario, error) {
+			smaller, err := q.reduced(c, toBuy)
+			if err != nil {
+				return nil, err
+			}
+			return withoutBurst(smaller, peak), nil
+		})
+	}
+
+	// 3. Try a purchase that is smaller by a third and by two nodes. If it suffices, bisect downwards.
+	if ok, err := suffices(enough); !ok {
+		return nil, err
+	}
+	for tooFew := -1; enough-tooFew > 1; {
+		middle := (tooFew + enough) / 2
+		ok, err := suffices(middle)
+		switch {
+		case err != nil:
+			return nil, err
+		case ok:
+			enough = middle
+		default:
+			tooFew = middle
+		}
+	}
+	b.ToBuy = enough
+	return b, nil
+}
+
+func (s *search) oneNodeFewer(c *Choice) (*Point, error) {
+	nodes := c.point.Nodes() - 1
+	if at := s.q.positionOf(nodes); at >= 0 && s.points[at] != nil && !c.Owned.HasOffer() {
+		return s.points[at], nil
+	}
+	return s.single(nodes, func() (*scenario.Scenario, error) { return s.q.reduced(c, nodes-s.q.todaysNodes) })
+}
+
+func isInBurst(submit, peak int64) bool { return peak-hour <= submit && submit < peak+hour }
+
+// burstAround describes the submissions within an hour of a time, in ns.
+func burstAround(s *scenario.Scenario, peak int64) *Burst {
+	b := &Burst{From: float64(max(0, peak-hour)) / 1e9, To: float64(peak+hour) / 1e9, Day: int(peak / (24 * hour))}
+	if !s.Start.IsZero() {
+		b.Date = s.Start.Add(time.Duration(peak)).Format(time.DateOnly)
+	}
+	var all float64
+	for _, j := range scenario.MeasuredJobs(s.Config) {
+		work := float64(float64(j.GPUs) * float64(j.Duration))
+		all += work
+		if isInBurst(j.Submit, peak) {
+			b.Jobs, b.Work = b.Jobs+1, b.Work+work
+		}
+	}
+	b.Work /= max(1, all)
+	return b
+}
+
+// withoutBurst returns a copy of a scenario without the jobs of burstAround, and without the events that name them.
+func withoutBurst(s *scenario.Scenario, peak int64) *scenario.Scenario {
+	own, c := *s, *s.Config
+	kept, positions := &joblist.List{}, map[int32]int32{-1: -1}
+	for j := range c.NumJobs() {
+		if job := c.Job(j); job.Carried || !isInBurst(job.Submit, peak) {
+			positions[int32(j)] = int32(kept.Len())
+			kept.Append(&job)
+		}
+	}
+	c.Source, c.Actions = kept, nil
+	for _, a := range s.Config.Actions {
+		if position, isKept := positions[a.Job]; isKept {
+			a.Job = position
+			c.Actions = append(c.Actions, a)
+		}
+	}
+	own.Config = &c
+	return &own
+}
+
+// Notes names the burst and the purchase without it. b may be nil.
+func (b *Burst) Notes() notice.List {
+	if b == nil {
+		return nil
+	}
+	need := "today's nodes"
+	if b.ToBuy > 0 {
+		need = text.CountOf(b.ToBuy, "more node", "more nodes")
+	}
+	return notice.List{notice.Doubt(oneBurst, "One burst on %s decides the purchase: without %s submitted within two hours (%s of the work), %s would do.",
+		cmp.Or(b.Date, "day "+strconv.Itoa(b.Day)), text.Count(b.Jobs, "job"), shareText(b.Work), need)}
+}

@@ -1,0 +1,109 @@
+package size
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// sizeLog searches for the fewest nodes of a log whose rows are a submission and a duration in hours, GPUs and a queue.
+func sizeLog(t *testing.T, nodes int, rows, more, target string) (*Answer, *PolicyResult) {
+	t.Helper()
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte("submit_hours,duration_hours,gpus,queue\n"+rows), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	f := parse(t, fmt.Sprintf("cluster: {synthetic: {hosts: %d, gpus: 8}}\npolicies: [backfill]\nworkload: {trace: {file: jobs.csv}}\n%s", nodes, more))
+	targets, err := ParseTargets([]string{target})
+	if err != nil {
+		t.Fatal(err)
+	}
+	q, err := Ask(nil, &study.Evaluator{Base: f, Dir: dir}, targets)
+	if err != nil {
+		t.Fatal(err)
+	}
+	q.Bisect, q.AcceptLoad = true, true
+	return findAnswer(t, q)
+}
+
+// daily returns the rows of some equal jobs on each of 20 days.
+func daily(jobs int, rest string) (rows string) {
+	for day := range 20 {
+		rows += strings.Repeat(fmt.Sprintf("%d,%s\n", 24*day, rest), jobs)
+	}
+	return rows
+}
+
+func TestThePurchaseMeetsTheTargetAtTheHighEnd(t *testing.T) {
+	a, f := sizeLog(t, 2, daily(12, "1,8,a"), "record: {waits: {p95: 5h}}", "p95<=2h")
+	if o := a.Outlook(); label(f.Answer) != "4" || o.Needed != 6 { // 4 and 5 nodes are expected to give exactly 2h
+		t.Errorf("%v nodes as simulated, and %d needed", f.Answer, o.Needed)
+	}
+}
+
+func TestOnlyASingleBurstIsNamed(t *testing.T) {
+	rows := daily(3, "4,8,a") + strings.Repeat("252,1,8,a\n", 20)
+	for _, more := range []string{"", "offers: [{name: quote, gpus: 8, nodeHour: 1}]"} {
+		_, f := sizeLog(t, 2, rows, more, "max<=1m")
+		if b := f.Burst; b == nil || b.Day != 10 || b.Jobs != 20 || b.ToBuy != 1 || f.Choice.point.Nodes() != 20 {
+			t.Errorf("%q: %+v", more, b)
+		}
+	}
+	if _, f := sizeLog(t, 2, daily(20, "1,8,a"), "", "max<=1m"); f.Burst != nil {
+		t.Errorf("a daily peak is a burst: %+v", f.Burst)
+	}
+}
+
+func TestJobsWithoutGPUsDoNotHideTheWait(t *testing.T) {
+	_, f := sizeLog(t, 2, daily(4, "4,8,a")+strings.Repeat("12,0.001,0,a\n", 900), "", "p95<=1h")
+	if label(f.Answer) != "4" || !f.Notes.Has(GPUJobsOnly) {
+		t.Error(f.Sentences)
+	}
+}
+
+func TestNewNodesGoToTheQueueThatWaits(t *testing.T) {
+	const queues = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 24}}]\nscale: {quotas: proportional}\n"
+	for _, more := range []string{"", "offers: [{name: quote, gpus: 8, nodeHour: 1}]"} {
+		_, f := sizeLog(t, 4, daily(3, "4,8,a")+daily(3, "4,8,b"), queues+more, "p95<=1m")
+		if f.Choice.point.Nodes() != 6 || !slices.Equal(f.Choice.Quotas, []RaisedQuota{{"a", 8, 24}}) {
+			t.Errorf("%q: %+v", more, f.Choice)
+		}
+	}
+}
+
+// With 19 nodes exactly 5 % of the jobs wait, which a p95 allows.
+func TestAProbeEndsOnlyARunThatHasMissed(t *testing.T) {
+	a, _ := sizeLog(t, 2, daily(20, "1,8,a"), "", "p95<=1m")
+	s, done := a.resume(t.Context())
+	defer done()
+	s.q.endsEarly = true
+	for nodes, want := range map[int]error{18: errMissed, 19: nil} {
+		if _, err := s.aside(nodes); !errors.Is(err, want) {
+			t.Errorf("%d nodes: %v, want %v", nodes, err, want)
+		}
+	}
+}
+
+func TestTheControlPlaneAloneMissesNoTarget(t *testing.T) {
+	site := parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\npolicies: [gang]\ntiming: logged\nworkload: {jobs: [{id: j, count: 2, gpus: 8, duration: 1h}]}")
+	if _, f := findAnswer(t, askOf(t, site, []string{"nodes=1..3"}, "max<=0")); label(f.Answer) != "2" {
+		t.Error(f.Sentences)
+	}
+}
+
+func TestASizeThatRestsOnTheOperatorSaysSo(t *testing.T) {
+	for interventions := range 2 {
+		today := &Point{Values: []string{"4"}, Seeds: []Seed{{partial: partialGangs{interventions: interventions}}}}
+		f := &PolicyResult{Today: &Today{Nodes: 4, point: today}}
+		if notes := f.operatorNotes().Where(notice.Note.InHeadline); len(notes) != interventions {
+			t.Errorf("%d interventions: %v", interventions, notes)
+		}
+	}
+}

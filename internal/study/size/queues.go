@@ -1,0 +1,150 @@
+package size
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// RaisedQuota is the GPU quota of a queue before and after a purchase.
+type RaisedQuota struct {
+	Queue string  `json:"queue"`
+	Today float64 `json:"today_gpus"`
+	GPUs  float64 `json:"gpus"`
+}
+
+// hasSeparateQueues reports whether the search may choose which of several queues that cannot borrow get new nodes.
+func (q *Question) hasSeparateQueues() bool {
+	if !q.Bisect || !q.buysNodes() || q.rents || len(q.kinds) != 1 || q.doubts != nil || !q.Targets[0].BoundsTime() {
+		return false
+	}
+	f := q.given.Parsed()
+	isOpen := f.Scale.GrowsQuotas() && f.Scale.QuotaShares == nil && f.Scale.Nodes == nil && q.todaysNodes == q.baseNodes
+	return isOpen && len(f.Queues) > 1 && len(f.Flavors) <= 1 && !borrowsFreely(f.Queues)
+}
+
+// chooseQueues gives the new nodes to the queues that wait, if that takes fewer than raising all quotas in proportion.
+func (s *search) chooseQueues() error {
+	q, today := s.q, s.q.todaysPosition()
+	if !q.hasSeparateQueues() || today < 0 || s.points[today].suffices() {
+		return nil
+	}
+	most := cmp.Or(s.mostNodes, q.nodesAt(len(s.points)-1)) - q.todaysNodes
+	if s.sufficient >= 0 {
+		most = q.nodesAt(s.sufficient) - q.todaysNodes - 1
+	}
+
+	// 1. Give a few nodes at a time to the queue with most of the longest waits, until the targets hold. The steps grow
+	// with the purchase, so that a large one takes few runs.
+	var order []string
+	tried := slices.Concat(s.points[:today+1], make([]*Point, len(s.points)-today-1))
+	for p := s.points[today]; !p.suffices() || slices.ContainsFunc(s.points, p.fitsFewerThan); {
+		queue, step := p.Seeds[0].late.queue, min(most-len(order), max(1, len(order)/4, q.todaysNodes/50))
+		if step <= 0 || today+len(order)+step >= len(tried) || quotaOf(q.given, queue) == 0 {
+			return nil
+		}
+		order = append(order, slices.Repeat([]string{queue}, step)...)
+		nodes := q.todaysNodes + len(order)
+		var err error
+		p, err = s.single(nodes, func() (*scenario.Scenario, error) { return q.raising(order).withNodes(nodes) })
+		if err != nil {
+			return err
+		}
+		tried[today+len(order)] = p
+	}
+
+	// 2. Make these runs the curve, and search it again.
+	s.ahead.Close()
+	s.q, s.points, s.ahead = q.raising(order), tried, study.Ahead[int, []*Point]{}
+	return s.searchRange()
+}
+
+// raising returns the search in which each further node raises the quota of one queue, in an order.
+func (q *Question) raising(order []string) *Question {
+	other := *q
+	other.queueOrder = order
+	other.Build = func(i int) (*scenario.Scenario, error) { return other.withNodes(other.nodesAt(i)) }
+	return &other
+}
+
+// quotaOf is in GPUs, and 0 for an unknown queue.
+func quotaOf(s *scenario.Scenario, queue string) float64 {
+	found := lists.Find(s.Config.Queues, func(q *quota.Queue) bool { return q.Name == queue })
+	if found == nil {
+		return 0
+	}
+	return float64(quotas.GPUsOf(found)) / topology.Milli
+}
+
+// sharing returns the path and value that divide the GPUs which some lots add by queueOrder. GPUs beyond its end, such as
+// headroom, go to all queues in proportion.
+func (q *Question) sharing(lots Lots) []string {
+	if q.queueOrder == nil {
+		return nil
+	}
+	nodes := float64(lots[0].added()) // of today's size
+	for i, l := range lots[1:] {
+		nodes += float64(l.Nodes*q.catalogue.offers[i].GPUs) / float64(q.kinds[0].GPUs)
+	}
+	shares := map[string]float64{}
+	for _, queue := range q.queueOrder {
+		if nodes > 0 {
+			shares[queue] += min(1, nodes)
+		}
+		nodes--
+	}
+	total, _ := scenario.TotalGPUQuota(q.given.Config)
+	for _, queue := range q.given.Parsed().Queues {
+		if gpus := quotaOf(q.given, queue.Name); nodes > 0 && gpus > 0 {
+			shares[queue.Name] += nodes * gpus * topology.Milli / float64(total)
+		}
+	}
+	return []string{"scale.quotaShares", file.Block(shares)}
+}
+
+// listQuotas gives a choice, which may be nil, the quotas that chooseQueues has raised.
+func (s *search) listQuotas(c *Choice) error {
+	if c == nil || s.q.queueOrder == nil {
+		return nil
+	}
+	bought, err := s.q.with(s.q.pairsOf(c))
+	if err != nil {
+		return err
+	}
+	for _, queue := range bought.Parsed().Queues {
+		raised := RaisedQuota{queue.Name, quotaOf(s.q.given, queue.Name), quotaOf(bought, queue.Name)}
+		if raised.GPUs > raised.Today {
+			c.Quotas = append(c.Quotas, raised)
+		}
+	}
+	return nil
+}
+
+// RaisedQuotas words the Quotas of a choice that has some.
+func (c *Choice) RaisedQuotas() string {
+	if len(c.Quotas) == 1 {
+		return fmt.Sprintf("the quota of %s to %g GPUs", c.Quotas[0].Queue, c.Quotas[0].GPUs)
+	}
+	return "the GPU quotas to " + text.List(lists.Map(c.Quotas, func(q RaisedQuota) string { return fmt.Sprintf("%s=%g", q.Queue, q.GPUs) }))
+}
+
+// raisedQuotaNotes says which quotas a purchase needs, if the search has raised them.
+func (f *PolicyResult) raisedQuotaNotes(q *Question) notice.List {
+	switch c := f.Choice; {
+	case c == nil || c.point.Nodes() <= q.todaysNodes || !q.hasSeparateQueues():
+		return nil
+	case c.Quotas != nil:
+		return notice.List{notice.Doubt(quotasMustGrow, "On %s, raise %s.", text.Count(c.point.Nodes(), "node"), c.RaisedQuotas())}
+	}
+	return notice.List{notice.Doubt(quotasMustGrow, "Raise all quotas in proportion to the nodes.")}
+}
