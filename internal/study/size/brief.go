@@ -171,7 +171,7 @@ func (f *PolicyResult) shortAnswer(q *Question) []string {
 	c := f.Corrected
 	if f.saysUnexplained(q) {
 		t := c.unreachable(q)
-		return []string{fmt.Sprintf("No %s is shown to meet the target: %s of the recorded %s has other causes.",
+		return []string{fmt.Sprintf("No %s is shown to meet the target: %s of the recorded %s is not explained by the simulation.",
 			q.valueNoun(), shortValue(c.Unexplained, t.Metric), metrics.Title(t.Metric))}
 	}
 	offers := f.choiceSentences(q)

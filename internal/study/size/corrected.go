@@ -233,7 +233,7 @@ func (f *PolicyResult) correctedSentences(q *Question) []string {
 	}
 	negation := map[bool]string{true: " not", false: ""}[q.buysNodes()]
 	if t := c.unreachable(q); t != nil && c.Answer == nil {
-		return []string{fmt.Sprintf("%s%s shown to meet the target: %s of the recorded %s has other causes, and that part alone misses it. %s",
+		return []string{fmt.Sprintf("%s%s shown to meet the target: the simulation does not explain %s of the recorded %s, and that part alone misses it. %s",
 			remedy, negation, metricText(c.Unexplained, t.Metric), t.Metric, f.Record.Cause().Text)}
 	}
 
@@ -241,7 +241,7 @@ func (f *PolicyResult) correctedSentences(q *Question) []string {
 	for _, v := range c.Unexplained {
 		recorded := f.Record.Recorded[v.Name]
 		if v.Number > 0 && ranking.FarApart(max(recorded, v.Number), max(0, recorded-v.Number)) {
-			sentences = append(sentences, fmt.Sprintf("%s%s shown to remove %s of %s, which has other causes. %s",
+			sentences = append(sentences, fmt.Sprintf("%s%s shown to remove %s of %s, which the simulation does not explain. %s",
 				remedy, negation, tableprint.Duration(v.Number), v.Name, f.Record.Cause().Text))
 			break
 		}
