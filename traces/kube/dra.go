@@ -57,11 +57,7 @@ func (d *Dump) addClaims(namespace string, spec *PodSpec, to requests) (missing 
 			missing = kind + " " + namespace + "/" + name
 			continue
 		}
-		for _, given := range slices.Concat(claim.Spec.Devices.Requests, claim.Spec.Spec.Devices.Requests) {
-			r := cmp.Or(given.Exactly, &given.Flat)
-			if len(given.First) > 0 {
-				r = &given.First[0]
-			}
+		for _, r := range claim.requests() {
 			if resource := d.resourceOfClass(r.Class); !r.AdminAccess && !unlimitedClass(r.Class) {
 				to[resource] += d.deviceCount(r, resource) * scaleOf(resource)
 			}
@@ -164,17 +160,38 @@ var celComparison = regexp.MustCompile(
 func (d *Dump) classSelectors() (classes []classSelector) {
 	for i := range d.deviceClasses {
 		class := &d.deviceClasses[i]
-		c := classSelector{resource: d.resourceOfClass(class.Name)}
-		for _, s := range class.T.Spec.Selectors {
-			for term := range strings.SplitSeq(strings.ReplaceAll(s.CEL.Expression, `"`, "'"), "&&") {
-				if m := celComparison.FindStringSubmatch(strings.TrimSpace(term)); m != nil {
-					c.terms = append(c.terms, celTerm{m[1] + "/" + m[2] + m[3], m[5] + m[6], m[4] == "="})
-				} else {
-					d.unknown.add("a selector of " + class.String() + ": terms other than == and != joined by && count as true")
-				}
-			}
+		terms, isWhole := celTerms(class.T.Spec.Selectors)
+		if !isWhole {
+			d.unknown.add("a selector of " + class.String() + ": terms other than == and != joined by && count as true")
 		}
-		classes = append(classes, c)
+		classes = append(classes, classSelector{d.resourceOfClass(class.Name), terms})
 	}
 	return classes
+}
+
+// celTerms returns the comparisons in some selectors, and whether those have nothing else.
+func celTerms(selectors []deviceSelector) (terms []celTerm, isWhole bool) {
+	isWhole = true
+	for _, s := range selectors {
+		for term := range strings.SplitSeq(strings.ReplaceAll(s.CEL.Expression, `"`, "'"), "&&") {
+			m := celComparison.FindStringSubmatch(strings.TrimSpace(term))
+			if m == nil {
+				isWhole = false
+				continue
+			}
+			terms = append(terms, celTerm{m[1] + "/" + m[2] + m[3], m[5] + m[6], m[4] == "="})
+		}
+	}
+	return terms, isWhole
+}
+
+func (c *resourceClaim) requests() (list []*deviceRequest) {
+	for _, given := range slices.Concat(c.Spec.Devices.Requests, c.Spec.Spec.Devices.Requests) {
+		r := cmp.Or(given.Exactly, &given.Flat)
+		if len(given.First) > 0 {
+			r = &given.First[0]
+		}
+		list = append(list, r)
+	}
+	return list
 }

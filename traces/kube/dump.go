@@ -16,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/stuck"
 	"gopkg.in/yaml.v3"
 )
 
@@ -62,7 +63,9 @@ type Dump struct {
 	packer       decode.Packer // of the nodes that are kept
 	recentPods   [][]PodSpec   // see sharedPods
 	podRules     []PodRule
-	nativeGangs  string // see Demand.NativeGangs
+	nativeGangs  string                   // see Demand.NativeGangs
+	queued       []stuck.Job              // see noteQueued
+	lostGPUs     map[string]stuck.Amounts // by node
 	references
 
 	notes notice.List // see TypedNotes
@@ -297,11 +300,13 @@ func (d *Dump) store(o *Object) {
 	d.noteNativeGang(o)
 	d.noteManaged(o)
 	if kindIn(auxiliaryKinds, o) != nil {
+		d.noteQueuedPodGroup(o)
 		d.storeAuxiliary(o)
 		return
 	}
 	switch o.Kind {
 	case "Node":
+		d.noteLostGPUs(o)
 		put(d, &d.Nodes, o)
 	case "ResourceFlavor":
 		put(d, &d.Flavors, o)
@@ -409,6 +414,7 @@ func (d *Dump) makeRoomForWorkloads() {
 }
 
 func (d *Dump) convertWorkload(w *Item[Workload]) {
+	d.noteQueuedWorkload(w)
 	for _, p := range []Path{At("metadata", "creationTimestamp"), specPath.To("queueName"), specPath.To("priorityClassName"), specPath.To("priorityClassRef", "name")} {
 		w.mark(p)
 	}

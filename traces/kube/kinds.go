@@ -79,7 +79,7 @@ var auxiliaryKinds = []jobKind{
 	{group: trainerGroup, name: "ClusterTrainingRuntime"}, {group: trainerGroup, name: "TrainingRuntime"},
 	{group: "scheduling.x-k8s.io", name: "PodGroup"}, {group: "scheduling.volcano.sh", name: "PodGroup"},
 	{group: "scheduling.sigs.k8s.io", name: "PodGroup"}, {group: nativeGroup, name: "PodGroup"},
-	{group: nativeGroup, name: "Workload"},
+	{group: nativeGroup, name: "Workload"}, {group: "scheduling.run.ai", name: "PodGroup"},
 }
 
 // kindIn returns the entry of a table for an object, or nil.

@@ -24,7 +24,8 @@ type Demand struct {
 	Notes   []string
 	Lags    Lags
 
-	Incomplete []stuck.Gang // in the latest dump
+	Present    *stuck.Report // of the latest dump
+	Incomplete []stuck.Gang  // the Gangs of Present
 	// NativeGangs is the first release of Kubernetes that has the dump's own gang objects, such as 1.36, or "".
 	NativeGangs string
 
@@ -38,7 +39,8 @@ type Demand struct {
 // Only the levels of Workloads are named. The error is an Errors or an *Error.
 func (d *Dump) Demand(levels map[string]string) (*Demand, error) {
 	out, m := &Demand{}, &Manifests{dump: d, live: true}
-	out.Incomplete, out.NativeGangs = d.incompleteGangs(), d.nativeGangs
+	out.Present = d.present()
+	out.Incomplete, out.NativeGangs = out.Present.Gangs, d.nativeGangs
 	jobs, notes, err := d.workloadJobs(levels)
 	if err != nil {
 		return nil, err

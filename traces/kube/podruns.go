@@ -13,6 +13,7 @@ import (
 
 // podRun is what a pod's status records of its life. A time that it lacks is zero.
 type podRun struct {
+	name    string
 	role    string // the name of its PodSet, if a label gives it
 	phase   string
 	gpus    int64 // in thousandths
@@ -20,7 +21,8 @@ type podRun struct {
 	evicted bool  // something other than its own containers ended it
 
 	created, bound, started, ended time.Time
-	deleted                        interval // see Object.deleted
+	unready                        time.Time // since when the condition Ready is false
+	deleted                        interval  // see Object.deleted
 }
 
 // interval is the time between two instants.
@@ -56,7 +58,12 @@ func readPodRun(o *Object) *podRun {
 	if decode.IsNull(status) || empty(status) || isPlaceholder(o) {
 		return nil
 	}
-	p := &podRun{phase: stringField(status, "phase"), deleted: o.deleted}
+	return readPodStatus(o)
+}
+
+func readPodStatus(o *Object) *podRun {
+	status := decode.Child(o.node, "status")
+	p := &podRun{name: o.Name, phase: stringField(status, "phase"), deleted: o.deleted}
 	p.created = parseTime(o.text("metadata", "creationTimestamp"))
 	p.bound = parseTime(o.text("status", "startTime"))
 	p.evicted = slices.Contains([]string{"Evicted", "Preempting"}, o.text("status", "reason")) ||
@@ -69,6 +76,10 @@ func readPodRun(o *Object) *podRun {
 		switch c.Type {
 		case "PodScheduled":
 			p.bound = cmp.Or(c.since(), p.bound)
+		case "Ready":
+			if c.Status == "False" {
+				p.unready = parseTime(c.LastTransitionTime)
+			}
 		case "Initialized":
 			initialized = c.since()
 		case "DisruptionTarget":

@@ -149,6 +149,7 @@ func (d *Dump) completePod(namespace string, spec *PodSpec, booked requests, set
 		}
 	}
 	r.put(set)
+	set.NodeSelector = append(slices.Clip(set.NodeSelector), d.claimedModels(namespace, spec)...)
 	if c := find(d.runtimeClasses, "RuntimeClass", "", spec.RuntimeClassName); c != nil {
 		set.NodeSelector = slices.Concat(set.NodeSelector, podsets.Equalities(c.Scheduling.NodeSelector))
 		set.Tolerations = slices.Concat(set.Tolerations, TolerationsOf(c.Scheduling.Tolerations))

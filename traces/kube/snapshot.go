@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 // A census sorts the pods of the latest dump into their jobs.
@@ -21,57 +21,38 @@ type census struct {
 	members map[string]*members
 	order   []*members
 
-	admitted map[string]int // see admittedPods
+	admitted map[string]int       // see admittedPods
+	notReady map[string]time.Time // since when, by node
 }
 
 // members are the pods of one job.
 type members struct {
-	name  string
-	need  need
-	pods  []*Object       // packed
-	done  map[string]bool // the roles of which a pod has succeeded
-	waits map[string]bool // the roles of which a pod has no node
-
-	bound, waiting int
-	failing        int // of the bound ones; see startFailure
-	// inFlux says that a pod is terminating, gated or about to get its node by preemption.
-	inFlux   bool
-	isDaemon bool
-	hasEnded bool
-	priority int // the highest of its pods
+	stuck.Job
+	need         need
+	succeeded    map[string]int  // pods by role
+	unfinished   map[string]bool // the roles that have such a pod
+	placeholders []stuck.Pod
 }
 
-// incompleteGangs must run before the manifests are converted, which releases them.
-func (d *Dump) incompleteGangs() []stuck.Gang {
-	if !d.pods.exists {
-		return nil
-	}
+// present reports the jobs that are stuck or waiting. It must run before the manifests are
+// converted, which releases them.
+func (d *Dump) present() *stuck.Report {
 	// This reads objects that no job comes from, so their fields are not reported.
 	unknown, rules := d.unknown, d.podRules
 	d.unknown = fieldSet{}
 	defer func() { d.unknown, d.podRules = unknown, rules }()
 
-	c := d.takeCensus()
-	if !slices.ContainsFunc(c.order, func(j *members) bool { return j.bound-j.failing < j.needs() }) {
-		return nil
-	}
 	s := stuck.Snapshot{At: d.latest, IsGPU: func(resource string) bool { return ResourceOf(resource) == topology.GPU }}
 	for i := range d.Nodes {
 		s.Nodes = append(s.Nodes, d.nodeNow(&d.Nodes[i]))
 	}
-	for _, j := range c.order {
-		job := &stuck.Job{Name: j.name, Needs: j.needs(), Evidence: j.need.evidence, IsDaemon: j.isDaemon,
-			HasEnded: j.hasEnded, Priority: j.priority}
-		for _, o := range j.pods {
-			if p := c.podNow(o.unpacked()); p.Node != "" {
-				job.Bound = append(job.Bound, p)
-			} else {
-				job.Waiting = append(job.Waiting, p)
-			}
-		}
-		s.Jobs = append(s.Jobs, job)
+	for _, j := range d.takeCensus().order {
+		s.Jobs = append(s.Jobs, j.job())
 	}
-	return s.Find()
+	s.Jobs = d.withQueued(s.Jobs)
+	report := s.Find()
+	report.LacksPods = !d.pods.exists
+	return report
 }
 
 func (d *Dump) takeCensus() *census {
@@ -87,41 +68,62 @@ func (d *Dump) takeCensus() *census {
 			c.objects[o.key()] = o
 		}
 	}
-	for _, pod := range pods {
-		if runs := d.pods.runs[pod.key()]; len(runs) > 0 && !runs[0].finished() {
-			c.add(pod, runs[0])
+	c.notReady = d.notReadyNodes()
+	jobs := map[string]*members{} // by the key of a pod
+	var placeholders []*Object
+	for _, packed := range pods {
+		runs := d.pods.runs[packed.key()]
+		if len(runs) == 0 {
+			placeholders = append(placeholders, packed)
+		} else if !runs[0].finished() {
+			pod := packed.unpacked()
+			j := c.jobOf(pod)
+			jobs[pod.key()] = j
+			c.add(j, pod, runs[0])
 		}
+	}
+	for _, packed := range placeholders {
+		c.addPlaceholder(packed.unpacked(), jobs)
 	}
 	return c
 }
 
-func (c *census) add(packed *Object, run *podRun) {
-	pod := packed.unpacked()
-	j := c.jobOf(pod)
-	isGated := len(decode.Items(decode.Child(pod.node, "spec", "schedulingGates"))) > 0
-	isYoung := c.m.dump.latest.Sub(run.created) < stuck.Grace
-	deletion := parseTime(pod.text("metadata", "deletionTimestamp"))
-	switch {
-	case !deletion.IsZero(): // on a lost node it never ends
-		j.inFlux = j.inFlux || c.m.dump.latest.Sub(deletion) < stuck.Grace
+func (c *census) add(j *members, pod *Object, run *podRun) {
+	p := c.podNow(pod, run)
+	if run.role == "evaluator" && p.Node == "" { // a TFJob trains without it
 		return
-	case pod.text("spec", "nodeName") != "":
-		j.bound++
-		if startFailure(pod) != "" {
-			j.failing++
-		}
-	case run.role == "evaluator", run.phase != "Pending": // a TFJob trains without its evaluator
-		return
-	default:
-		j.waiting++
-		j.waits[run.role] = true
-		j.inFlux = j.inFlux || isGated || isYoung && pod.text("status", "nominatedNodeName") != ""
 	}
 	priority, _ := strconv.Atoi(pod.text("spec", "priority")) // 0 without one, as in Kubernetes
-	if len(j.pods) == 0 || priority > j.priority {
-		j.priority = priority
+	if len(j.unfinished) == 0 || priority > j.Priority {
+		j.Priority = priority
 	}
-	j.pods = append(j.pods, packed)
+	j.unfinished[run.role] = true
+	j.addPod(p)
+}
+
+func (j *members) addPod(p stuck.Pod) {
+	if p.Node != "" {
+		j.Bound = append(j.Bound, p)
+	} else {
+		j.Waiting = append(j.Waiting, p)
+	}
+}
+
+// addPlaceholder gives a placeholder of YuniKorn to the job of the pod that owns it, or else to its application.
+func (c *census) addPlaceholder(pod *Object, jobs map[string]*members) {
+	if !isPlaceholder(pod) || hasFinished(pod) {
+		return
+	}
+	var j *members
+	for _, owner := range ownersOf(pod) {
+		j = cmp.Or(j, jobs[owner])
+	}
+	if j == nil {
+		j = c.jobOf(pod)
+	}
+	p := c.podNow(pod, readPodStatus(pod))
+	p.IsPlaceholder = true
+	j.placeholders = append(j.placeholders, p)
 }
 
 // jobOf returns the job of a pod: that of an operator, else its pod group, else its Job, else its Workload.
@@ -152,15 +154,21 @@ func (c *census) jobOf(pod *Object) *members {
 	if j := c.members[key]; j != nil {
 		return j
 	}
-	j := &members{name: name, need: needOf(), done: map[string]bool{}, waits: map[string]bool{}}
-	j.hasEnded = o != nil && o.hasEnded()
-	j.isDaemon = slices.ContainsFunc(ownersOf(pod), func(key string) bool {
+	j := &members{Job: stuck.Job{Name: name}, need: needOf(), succeeded: map[string]int{}, unfinished: map[string]bool{}}
+	isOver := o != nil && o.isOver()
+	if j.need.evidence != stuck.Declared && !isOver {
+		j.need = cmp.Or(c.needUnderKAI(pod, o), j.need, need{pods: 1})
+	}
+	j.HasEnded = o != nil && o.hasEnded()
+	j.IsDaemon = slices.ContainsFunc(ownersOf(pod), func(key string) bool {
 		return strings.HasPrefix(key, "DaemonSet/") || strings.HasPrefix(key, "Node/")
 	})
 	for _, run := range c.m.dump.pods.of(o.created(), key) {
-		j.done[run.role] = j.done[run.role] || run.phase == "Succeeded"
-		if run.phase == "Failed" { // its replacement comes after a backoff, also if the Job ignores the failure
-			j.need.created = 0
+		switch run.phase {
+		case "Succeeded":
+			j.succeeded[run.role]++
+		case "Failed":
+			j.Failed = append(j.Failed, stuck.Pod{Name: run.name, State: stuck.Failed, StateSince: cmp.Or(run.ended, run.unready, run.created)})
 		}
 	}
 	c.members[key] = j
@@ -174,60 +182,63 @@ func nameInKey(key string) string {
 	return name
 }
 
-// needs returns the pods without which the job does no work now, or 0.
+// job completes the job once all its pods are known.
+func (j *members) job() *stuck.Job {
+	j.Needs, j.Evidence = j.needs(), cmp.Or(j.need.evidence, stuck.Declared)
+	// YuniKorn schedules no pod of a gang until all its placeholders have nodes.
+	isReserving := slices.ContainsFunc(j.placeholders, func(p stuck.Pod) bool { return p.State == stuck.Unscheduled })
+	if isReserving {
+		j.Waiting = nil
+		j.Needs, j.Evidence = len(j.Bound)+len(j.placeholders), stuck.Declared
+	}
+	for _, p := range j.placeholders {
+		j.addPod(p)
+	}
+	return &j.Job
+}
+
+// needs returns the pods without which the job does no work now.
 func (j *members) needs() int {
-	// A pod that has succeeded did not need its peers that still wait.
-	isFinishing := slices.ContainsFunc(sortedKeys(j.done), func(role string) bool { return j.done[role] && (j.waits[role] || j.waiting == 0) })
-	existing := j.bound + j.waiting
-	switch {
-	case j.inFlux, isFinishing, j.bound == 0:
-		return 0
-	case j.need.created == existing:
-		return j.need.pods
+	succeeded := 0
+	for _, role := range sortedKeys(j.succeeded) {
+		if j.unfinished[role] { // a pod that has succeeded did not need its peers
+			return min(1, j.need.pods)
+		}
+		succeeded += j.succeeded[role]
 	}
-	return min(j.need.pods, existing) // an operator creates some pods only after others
+	created := len(j.Bound) + len(j.Waiting) + len(j.Failed) + succeeded
+	return min(j.need.pods, max(j.need.atOnce, created)) - succeeded
 }
 
-func (c *census) podNow(o *Object) stuck.Pod {
-	d, run := c.m.dump, readPodRun(o)
-	var p Pod
-	_ = c.m.decode(o, &p) // the pod takes what its valid fields request
-	r := d.podRequests("", &p.Spec)
-	if len(d.slices) > 0 { // otherwise the devices of the nodes are unknown
-		d.addClaims(cmp.Or(o.Namespace, "default"), &p.Spec, r)
-	}
-	r["pods"] = 1
-	now := stuck.Pod{Node: p.Spec.NodeName, Since: cmp.Or(run.bound, run.created, d.latest), Requests: stuck.Amounts(r), Runs: run.phase == "Running"}
-	if now.Node != "" {
-		now.Failure = startFailure(o)
-		return now
-	}
-	now.Refused = slices.ContainsFunc(statusConditions(o), func(c Condition) bool { return c.Type == "PodScheduled" && c.Status == "False" })
-	now.Selects = &workloads.PodSet{}
-	unreadable := setNodeConstraints(o, specPath, &p.Spec, now.Selects)
-	d.podRules = nil
-	d.notePodRule(o, o)
-	now.HasRules = unreadable != nil || d.podRules != nil
-	return now
-}
-
-// startErrors are the reasons of a waiting container that say that the kubelet has tried to start it, and failed.
-var startErrors = strings.Fields(`ErrImagePull ImagePullBackOff ErrImageNeverPull InvalidImageName
-	CreateContainerConfigError CreateContainerError`)
-
-// startFailure returns the error that keeps a bound pod pending, or "". A slow pull of an image is none.
-func startFailure(pod *Object) string {
-	if pod.text("status", "phase") != "Pending" {
-		return ""
-	}
-	for _, list := range []string{"initContainerStatuses", "containerStatuses"} {
-		for _, status := range decode.Items(decode.Child(pod.node, "status", list)) {
-			if reason := decode.Child(status, "state", "waiting", "reason"); reason != nil && slices.Contains(startErrors, reason.Value) {
-				return reason.Value
+func (d *Dump) notReadyNodes() map[string]time.Time {
+	since := map[string]time.Time{}
+	for i := range d.Nodes {
+		for _, c := range d.Nodes[i].T.Status.Conditions {
+			if c.Type == "Ready" && c.Status != "True" {
+				since[d.Nodes[i].Name] = parseTime(c.LastTransitionTime)
 			}
 		}
 	}
-	return ""
+	return since
+}
+
+// noteLostGPUs records the GPUs that a node's device plugin has marked as unhealthy.
+func (d *Dump) noteLostGPUs(node *Object) {
+	for _, m := range decode.Members(decode.Child(node.node, "status", "capacity")) {
+		resource := m.Key.Value
+		if ResourceOf(resource) != topology.GPU {
+			continue
+		}
+		capacity, _ := Quantity(topology.GPU, scalar(m.Value)) // 0 if it is invalid
+		allocatable, isValid := Quantity(topology.GPU, node.text("status", "allocatable", resource))
+		if !isValid || allocatable >= capacity {
+			continue
+		}
+		if d.lostGPUs == nil {
+			d.lostGPUs = map[string]stuck.Amounts{}
+		}
+		d.lostGPUs[node.Name] = stuck.Amounts{strings.Clone(resource): capacity - allocatable}
+	}
 }
 
 func (d *Dump) nodeNow(n *Item[Node]) stuck.Node {
@@ -238,7 +249,8 @@ func (d *Dump) nodeNow(n *Item[Node]) stuck.Node {
 			offers[device.Resource] += scaleOf(device.Resource)
 		}
 	}
-	now := stuck.Node{Name: n.Name, Labels: merged(map[string]string{hostname: n.Name}, n.T.Metadata.Labels), Allocatable: stuck.Amounts(offers)}
+	now := stuck.Node{Name: n.Name, Labels: merged(map[string]string{hostname: n.Name}, d.NodeLabels(n)),
+		Allocatable: stuck.Amounts(offers), LostGPUs: d.lostGPUs[n.Name]}
 	for _, t := range n.T.Spec.Taints {
 		now.Taints = append(now.Taints, topology.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
 	}

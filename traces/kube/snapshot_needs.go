@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 )
 
@@ -13,7 +14,7 @@ import (
 type need struct {
 	pods     int
 	evidence stuck.Evidence
-	created  int // the pods that a Job has ever had, if all of them are still active
+	atOnce   int // the pods that must exist from the start; an operator creates the others later
 }
 
 // An owner is an object whose pods can be a gang.
@@ -81,17 +82,22 @@ func (o *owner) need() need {
 	g := &o.gang
 	declaresGang := asksForGang(o.Object)
 	worksInRounds := slices.ContainsFunc(g.parts, func(p part) bool { return p.completions > p.count }) && !declaresGang
-	isElastic := g.meta.Annotations[kueueGroup+"/elastic-job"] == "true"
+	isElastic := g.meta.Annotations[kueueGroup+"/elastic-job"] == "true" || o.text("spec", "enableDynamicWorker") == "true"
 	if o.isOver() || worksInRounds || isElastic {
 		return need{}
 	}
-	var pods int64
+	var pods, atOnce int64
 	for _, p := range g.parts {
-		if !p.role.Optional {
-			pods += min(p.count, cmp.Or(int64(p.role.MinReady), int64(p.minCount), p.count))
+		if p.role.Optional || p.name == "evaluator" {
+			continue
+		}
+		minimum := min(p.count, cmp.Or(int64(p.role.MinReady), int64(p.minCount), p.count))
+		pods += minimum
+		if p.role.After == nil {
+			atOnce += minimum
 		}
 	}
-	n := need{pods: int(min(pods, cmp.Or(g.worksWith, int64(g.minMember), pods))), evidence: stuck.Declared}
+	n := need{pods: int(min(pods, cmp.Or(g.worksWith, int64(g.minMember), pods))), atOnce: int(atOnce), evidence: stuck.Declared}
 	switch {
 	case o.group() == "batch":
 		return o.needOfJob(n)
@@ -106,8 +112,8 @@ func (o *owner) need() need {
 // needOfJob tells a gang from a parallel batch. The pods of a gang need ranks, which an Indexed Job gives them.
 func (o *owner) needOfJob(n need) need {
 	status := &statusReader{o: o.Object}
-	if status.count("failed") == 0 {
-		n.created = status.count("active")
+	if status.count("active") >= n.atOnce { // the Job has created them, whether or not the dump has them
+		n.atOnce = 0
 	}
 	switch {
 	case status.count("succeeded") > 0:
@@ -135,14 +141,43 @@ func (c *census) needOfGroup(pod *Object) need {
 		return need{}
 	case group == nil: // its minimum is one pod
 		return need{pods: 1, evidence: stuck.Declared}
+	case group.ofTask != nil:
+		return needOfTaskGroups(group, pod)
 	case group.minimum > 0:
-		return need{pods: int(group.minimum), evidence: stuck.Declared}
+		return need{pods: int(group.minimum), atOnce: int(group.minimum), evidence: stuck.Declared}
 	}
 	total, err := strconv.Atoi(group.total)
 	if err != nil || isReplica(pod) { // Kueue makes a group of any StatefulSet
 		return need{}
 	}
-	return need{pods: total, evidence: stuck.Declared}
+	return need{pods: total, atOnce: total, evidence: stuck.Declared}
+}
+
+// needOfTaskGroups holds once an application's placeholders are gone. Under the style Soft, which is the default,
+// YuniKorn then lets it go on with the pods that fit.
+func needOfTaskGroups(group *podGroup, pod *Object) need {
+	style := group.app.labels[podsets.GangStyleLabel]
+	isSpark := pod.text("metadata", "labels", "spark-role") != ""
+	switch {
+	case style == "Soft", isSpark:
+		return need{pods: 1, evidence: stuck.Declared}
+	case style == "Hard":
+		return need{pods: int(group.minimum), evidence: stuck.Declared}
+	}
+	return need{pods: int(group.minimum), evidence: stuck.Likely}
+}
+
+// needUnderKAI returns the minimum of the PodGroup that the KAI scheduler has made for a pod's owner, if there is one.
+func (c *census) needUnderKAI(pod *Object, o *owner) need {
+	group := c.m.dump.auxiliaryObject("PodGroup", pod.Namespace, pod.text("metadata", "annotations", "pod-group-name"))
+	if group == nil || o == nil {
+		return need{}
+	}
+	minimum, err := strconv.Atoi(group.unpacked().text("spec", "minMember"))
+	if err != nil {
+		return need{}
+	}
+	return need{pods: minimum, evidence: stuck.Declared}
 }
 
 // admittedPods returns the minimum of each admitted Workload, by the key of its owner. It serves the jobs whose own

@@ -30,7 +30,11 @@ func podsInStates(letters, metadata, spec string) (objects string) {
 		node := fmt.Sprintf("nodeName: n%d, ", i%3)
 		state := map[rune][3]string{
 			'R': {atEight, node, "phase: Running"},
-			'I': {atEight, node, "phase: Pending"}, // pulls its image
+			'I': {atEight, node, "phase: Pending, startTime: '2026-03-02T08:52:00Z'"}, // pulls its image
+			'B': {atEight, node, "phase: Running, containerStatuses: [{name: c, restartCount: 12, state: {waiting: {reason: CrashLoopBackOff}}, " +
+				"lastState: {terminated: {startedAt: '2026-03-02T08:58:00Z', finishedAt: '2026-03-02T08:59:00Z'}}}]"},
+			'b': {atEight, node, "phase: Running, containerStatuses: [{name: sidecar, state: {waiting: {reason: CrashLoopBackOff}}}]"},
+			'L': {atEight, "nodeName: lost, ", "phase: Running"},
 			'E': {atEight, node, "phase: Pending, containerStatuses: [{state: {waiting: {reason: ImagePullBackOff}}}]"},
 			'C': {atEight, node, "phase: Pending, containerStatuses: [{state: {waiting: {reason: ContainerCreating}}}]"},
 			'S': {atEight, node, "phase: Succeeded"},
@@ -105,6 +109,8 @@ func TestWhichJobsAreIncomplete(t *testing.T) {
 		"PyTorchJob":          {kubeflow("PyTorchJob", "pytorch", ""), of("PyTorchJob"), "", stuck.Declared},
 		"elastic PyTorchJob":  {kubeflow("PyTorchJob", "pytorch", "elasticPolicy: {minReplicas: 2}"), of("PyTorchJob"), "", ""},
 		"suspended TFJob":     {kubeflow("TFJob", "tf", "runPolicy: {suspend: true}"), of("TFJob"), "", ""},
+		"dynamic TFJob":       {kubeflow("TFJob", "tf", "enableDynamicWorker: true"), of("TFJob"), "", ""},
+		"minimum under KAI":   {job(indexed) + servedObject("scheduling.run.ai/v2alpha2", "PodGroup", "minMember: 1"), of("Job") + ", annotations: {pod-group-name: j}", "", ""},
 		"MPIJob":              {kubeflow("MPIJob", "mpi", ""), of("MPIJob"), "", stuck.Declared},
 		"JobSet":              {servedObject("jobset.x-k8s.io/v1alpha2", "JobSet", replicated("completions: 4")), inJobSet, "", stuck.Likely},
 		"JobSet in rounds":    {servedObject("jobset.x-k8s.io/v1alpha2", "JobSet", replicated("completions: 9")), inJobSet, "", ""},
@@ -122,7 +128,7 @@ func TestWhichJobsAreIncomplete(t *testing.T) {
 			"labels: {" + lwsPrefix + "name: j, " + lwsPrefix + "group-index: 'PAIR'}", "", stuck.Declared},
 		"Coscheduling": {servedObject("scheduling.x-k8s.io/v1alpha1", "PodGroup", "minMember: 4"), "labels: {scheduling.x-k8s.io/pod-group: j}", "", stuck.Declared},
 		"YuniKorn": {"", "labels: {applicationId: j}, annotations: {" + taskGroupName + ": w, " + taskGroups +
-			`: '[{"name": "w", "minMember": 4, "minResource": {"nvidia.com/gpu": 8}}]'}`, "", stuck.Declared},
+			`: '[{"name": "w", "minMember": 4, "minResource": {"nvidia.com/gpu": 8}}]'}`, "", stuck.Likely},
 		"replicas of a group of 1.35": {servedObject("scheduling.k8s.io/v1alpha1", "Workload", "podGroups: [{name: g, policy: {gang: {minCount: 2}}}]"), "", inWorkload, stuck.Declared},
 		"another kind under Kueue": {strings.Replace(servedObject("kueue.x-k8s.io/v1beta2", "Workload", "podSets: [{count: 4, "+wholeNodePod+"}]}, status: {admission: {clusterQueue: a}"),
 			"uid:", of("Run")+", uid:", 1), of("Run"), "", stuck.Likely},
@@ -142,25 +148,69 @@ func TestWhichJobsAreIncomplete(t *testing.T) {
 			if got != c.want {
 				t.Errorf("%v, expected the evidence %q", demand.Incomplete, c.want)
 			}
-			for _, healthy := range []string{"RRRR", "RRII", "RRRC", "WWWW", "RRRS", "RRR", "RRSW", "RRTW", "RRRG", "RRRN"} {
+			for _, healthy := range []string{"RRRR", "RRII", "RRRb", "WWWW", "RRRS", "RRSW", "RRRT", "RRRN"} {
 				if demand, _ := demandOfText(t, c.objects+podsInStates(healthy, c.metadata, c.spec)); demand.Incomplete != nil {
 					t.Errorf("%s: %v", healthy, demand.Incomplete)
 				}
 			}
 		})
 	}
+}
 
-	demand, _ := demandOfText(t, job(indexed+"}, status: {active: 3")+podsInStates("RRR", of("Job"), ""))
-	if got := fmt.Sprint(demand.Incomplete); !strings.Contains(got, "Its other pods do not exist") {
-		t.Errorf("a Job that cannot create its last pod: %s", got)
+func wantReport(t *testing.T, objects, want string) {
+	t.Helper()
+	demand, _ := demandOfText(t, objects)
+	got := fmt.Sprint(demand.Present.Sentences())
+	if !strings.Contains(got, want) {
+		t.Errorf("%s\nlacks %q", got, want)
 	}
-	demand, _ = demandOfText(t, job(indexed)+podsInStates("RRRE", of("Job"), ""))
-	if got := fmt.Sprint(demand.Incomplete); !strings.Contains(got, "cannot start (ImagePullBackOff)") {
-		t.Errorf("a Job whose last pod lacks its image: %s", got)
+}
+
+const nothingStuck = "No GPU job has been stuck"
+
+func TestTheCauseIsTheStateOfTheMissingPod(t *testing.T) {
+	const lost = "--- {apiVersion: v1, kind: Node, metadata: {name: lost}, status: {conditions: [{type: Ready, status: Unknown}]}}\n"
+	job := servedObject("kubeflow.org/v1", "MPIJob", "launcherCreationPolicy: WaitForWorkersReady, mpiReplicaSpecs: "+
+		"{Launcher: {"+wholeNodePod+"}, Worker: {replicas: 4, "+wholeNodePod+"}}")
+	for states, want := range map[string]string{
+		"RRRR": nothingStuck, // the launcher comes later
+		"RRR":  "Its other pods do not exist",
+		"RRRE": "cannot start (ImagePullBackOff)",
+		"RRRC": "still starting on n0 (ContainerCreating)",
+		"RRRB": "p3 keeps crashing",
+		"RRRF": "p3 has failed",
+		"RRRG": "scheduling gate (g)",
+		"RRRL": "p3 is on lost, which is not ready",
+		"WWWW": "One of its pods needs 8 GPUs",
+	} {
+		wantReport(t, lost+job+podsInStates(states, "ownerReferences: [{kind: MPIJob, name: j}]", ""), want)
 	}
-	demand, _ = demandOfText(t, job(indexed+"}, status: {active: 3")+podsInStates("RRRF", of("Job"), ""))
-	if demand.Incomplete != nil {
-		t.Errorf("a Job in its backoff: %v", demand.Incomplete)
+}
+
+func TestASoftGangIsStuckOnlyWithPlaceholders(t *testing.T) {
+	const soft = "labels: {applicationId: j}, annotations: {" + policyParameters + ": gangSchedulingStyle=Soft, " + taskGroups + `: '[{"name": "w", "minMember": 4}]'`
+	wantReport(t, podsInStates("RRRW", soft+"}", ""), nothingStuck)
+	wantReport(t, podsInStates("RRRW", soft+", "+yunikornPrefix+"placeholder: 'true'}", ""), "3 placeholders. It has held 24 GPUs")
+}
+
+func TestAJobWithoutPodsHasItsSchedulersReason(t *testing.T) {
+	nodes := podsInStates("", "", "")
+	wantReport(t, nodes+servedObject("kueue.x-k8s.io/v1beta2", "Workload", "podSets: [{count: 4, "+wholeNodePod+"}]}, "+
+		"status: {conditions: [{type: QuotaReserved, status: 'False', message: no quota}]"), "says: no quota")
+	wantReport(t, nodes+servedObject("scheduling.volcano.sh/v1beta1", "PodGroup", "minResources: {nvidia.com/gpu: 8}}, "+
+		"status: {phase: Pending, conditions: [{type: Unschedulable, message: queue full}]"), "says: queue full")
+}
+
+func TestALostGPUIsNamed(t *testing.T) {
+	wantReport(t, strings.Replace(podsInStates("R", "", ""), "allocatable:", "capacity: {nvidia.com/gpu: 9}, allocatable:", 1), "n0 offers only 8 of its 9")
+}
+
+func TestAClaimSelectsItsModel(t *testing.T) {
+	slice := servedObject(draGroup+"/v1", "ResourceSlice", "driver: gpu.nvidia.com, nodeName: n1, devices: [{attributes: {productName: {string: NVIDIA L4}}}]")
+	for comparison, want := range map[string]string{"== 'NVIDIA L4'": "the closest, n1,", "== 'H100'": "matches its selector", "!= 'NVIDIA L4'": "the closest, n0,"} {
+		claim := servedObject(draGroup+"/v1", "ResourceClaimTemplate", "spec: {devices: {requests: [{deviceClassName: gpu.nvidia.com, "+
+			`selectors: [{cel: {expression: "device.attributes['gpu.nvidia.com'].productName `+comparison+`"}}]}]}}`)
+		wantReport(t, slice+claim+podsInStates("W", "", "resourceClaims: [{resourceClaimTemplateName: j}]"), want)
 	}
 }
 

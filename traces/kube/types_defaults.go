@@ -73,24 +73,27 @@ type deviceClaim struct {
 }
 
 type deviceRequest struct {
-	Class       string `yaml:"deviceClassName"`
-	Mode        string `yaml:"allocationMode" one:"ExactCount All"`
-	Count       int64  `yaml:"count" min:"0" max:"1000000"`
-	AdminAccess bool   `yaml:"adminAccess"`
+	Class       string           `yaml:"deviceClassName"`
+	Mode        string           `yaml:"allocationMode" one:"ExactCount All"`
+	Count       int64            `yaml:"count" min:"0" max:"1000000"`
+	AdminAccess bool             `yaml:"adminAccess"`
+	Selectors   []deviceSelector `yaml:"selectors"`
 
-	_ struct{} `core:"yes" quiet:"name" also:"selectors tolerations capacity"`
+	_ struct{} `core:"yes" quiet:"name" also:"tolerations capacity"`
+}
+
+type deviceSelector struct {
+	CEL struct {
+		Expression string `yaml:"expression"`
+	} `yaml:"cel"`
 }
 
 type deviceClass struct {
 	Head     `yaml:",inline"`
 	Metadata Metadata `yaml:"metadata"`
 	Spec     struct {
-		Selectors []struct {
-			CEL struct {
-				Expression string `yaml:"expression"`
-			} `yaml:"cel"`
-		} `yaml:"selectors"`
-		ExtendedResourceName string `yaml:"extendedResourceName" is:"key"`
+		Selectors            []deviceSelector `yaml:"selectors"`
+		ExtendedResourceName string           `yaml:"extendedResourceName" is:"key"`
 
 		_ struct{} `core:"yes" quiet:"config"`
 	} `yaml:"spec"`

@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
-	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -110,7 +109,7 @@ func newClusterInspect() *cobra.Command {
 		Short: "Show stuck gangs, capacity, quota, topology levels and inconsistencies",
 		Long: `Show a cluster's levels, GPU models, flavors, capacity and quota. Report quota above capacity,
 flavors without nodes, nodes without a level's label and GPUs that no queue can reach.
-For a dump of Kubernetes, begin with each gang that holds nodes and lacks pods.
+For a dump of Kubernetes, begin with each gang that holds GPUs and lacks pods, and the longest waits.
 The argument is a scenario, or a folder or file of kubectl output (see cluster import).`,
 		Args: exactly(1, "a scenario, or a folder of kubectl output"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -119,7 +118,7 @@ The argument is a scenario, or a folder or file of kubectl output (see cluster i
 				return err
 			}
 			if im != nil {
-				if err := answer.WriteOpening(cmd.OutOrStdout(), stuck.Notes(im.Incomplete).Sentences(), historyLines(im, args[0])); err != nil {
+				if err := answer.WriteOpening(cmd.OutOrStdout(), im.Present.Sentences(), historyLines(im, args[0])); err != nil {
 					return err
 				}
 			}

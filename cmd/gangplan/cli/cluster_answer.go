@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
-	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/plan"
@@ -57,7 +56,7 @@ func kubernetesAnswer(cmd *cobra.Command, im *kubernetes.Import, files []string)
 		Lists:   []answer.List{{Title: "notes", Items: im.Notes}, {Title: "not modelled", Items: im.File.NotModelled}},
 	}}}
 	addImportBrief(cmd, a, "a Kubernetes cluster", im.Scenario, files, nil)
-	a.Findings = slices.Insert(a.Findings, 0, stuck.Notes(im.Incomplete)...)
+	a.Findings = slices.Insert(a.Findings, 0, im.Present.Notes()...)
 	a.Brief.Instructions = historyLines(im, cmd.Flags().Arg(0))
 	return a
 }

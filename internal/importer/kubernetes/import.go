@@ -27,7 +27,7 @@ type Import struct {
 	Jobs     []workloads.Job // from the Workloads and Jobs; empty if the workload is synthetic
 	Scenario *scenario.Scenario
 
-	Incomplete []stuck.Gang // in the latest dump
+	Present *stuck.Report // of the latest dump
 
 	Notes []string // omissions and assumptions, one sentence each
 

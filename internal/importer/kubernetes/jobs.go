@@ -33,7 +33,7 @@ func (im *importer) readJobs() {
 		}
 	}
 	im.lags, im.covers = demand.Lags, demand.Covers
-	im.Incomplete, im.nativeGangs = demand.Incomplete, demand.NativeGangs
+	im.Present, im.nativeGangs = demand.Present, demand.NativeGangs
 	im.runsAutoscaler = slices.ContainsFunc(demand.Foreign, isClusterAutoscaler)
 	im.convertVGPURequests(demand.Jobs, demand.Foreign)
 	im.subtractForeign(demand.Foreign)

@@ -52,7 +52,7 @@ func (im *importer) node(n *kube.Item[kube.Node]) file.Node {
 	if have[topology.CPU] == 0 || have[topology.Memory] == 0 {
 		im.noticeName(notice.KindGuessed, "default-node-resources", "node reports no CPU or memory (%s): defaults are assumed", "nodes report no CPU or memory (%s): defaults are assumed", n.Name)
 	}
-	labels := n.T.Metadata.Labels
+	labels := im.dump.NodeLabels(n)
 	out := file.Node{Name: n.Name, Labels: labels, NVLinkDomain: nvlinkDomain(labels)}
 	im.supply[n.Name].fill(&out, im.gpu)
 	out.GPUModel = cmp.Or(out.GPUModel, im.modelOf(n))

@@ -10,9 +10,7 @@ import (
 // awaitNewNodes marks the incomplete gangs for which an autoscaler may still be starting nodes.
 func (im *importer) awaitNewNodes() {
 	const provisioning = 15 * time.Minute // Cluster Autoscaler's default max-node-provision-time
-	for i := range im.Incomplete {
-		im.Incomplete[i].MayGetNodes = im.Incomplete[i].Seconds < provisioning.Seconds()
-	}
+	im.Present.AwaitNodes(provisioning)
 }
 
 // noteMissedManager reports a dump of a running Kueue that lacks its configuration.

@@ -70,10 +70,6 @@ func (s *Snapshot) usage() *usage {
 
 // explain finds the cause by placing the pods that a job lacks on the nodes as they are.
 func (u *usage) explain(j *Job, g *Gang) {
-	if len(j.Bound)+len(j.Waiting) < j.Needs {
-		g.Cause = notCreated
-		return
-	}
 	g.HasRules = slices.ContainsFunc(j.Waiting, func(p Pod) bool { return p.HasRules })
 
 	asIs := u.newTrial(j)
@@ -102,14 +98,20 @@ func (u *usage) occupants(s *Shortage) (occupants []Occupant) {
 	return occupants
 }
 
-// findRoom places the pods that a job lacks three times: without other jobs, with closed nodes opened, and with
-// idle jobs ended.
+// findRoom places the pods that a job lacks four times: without other jobs, with closed nodes opened, with lost GPUs
+// repaired, and with idle jobs ended.
 func (u *usage) findRoom(j *Job, g *Gang) {
 	alone := u.newTrial(j)
 	alone.release(func(other *Job) bool { return other != j && !other.IsDaemon })
 	g.FitsAlone = alone.place(makeNoRoom) == nil
 	if t := u.newTrial(j); t.place(t.openNode) == nil {
 		g.OpenNodes = t.opened
+	}
+	if t := u.newTrial(j); t.place(t.repairNode) == nil {
+		g.RepairNodes = t.repaired
+	}
+	if j.Evidence != Declared { // it may be working, so nothing should end for its sake
+		return
 	}
 	if t := u.newTrial(j); t.place(t.endJobs) == nil {
 		g.EndJobs = lists.Map(t.ended, func(j *Job) string { return j.Name })
@@ -119,10 +121,11 @@ func (u *usage) findRoom(j *Job, g *Gang) {
 // A trial is one attempt to complete a job.
 type trial struct {
 	*usage
-	job    *Job
-	left   []Amounts // by node
-	ended  []*Job
-	opened []ClosedNode
+	job      *Job
+	left     []Amounts // by node
+	ended    []*Job
+	opened   []ClosedNode
+	repaired []string
 }
 
 func (u *usage) newTrial(j *Job) *trial {
@@ -156,7 +159,8 @@ func (t *trial) firstFit(p *Pod, among func(*Node) bool) int {
 // place returns nil once the job has the pods that it needs, and else a pod that has no node. makeRoom returns a
 // node for a pod that fits on none, or -1.
 func (t *trial) place(makeRoom func(*Pod) int) *Pod {
-	lacking := t.job.Needs - len(t.job.Bound)
+	staying := lists.Filter(t.job.Bound, func(p Pod) bool { return p.State != Terminating && p.State != NodeNotReady })
+	lacking := min(max(1, t.job.Needs-len(staying)), len(t.job.Waiting))
 	spare := len(t.job.Waiting) - lacking
 	for i := 0; lacking > 0; i++ {
 		p := &t.job.Waiting[i]
@@ -196,6 +200,23 @@ func (t *trial) openNode(p *Pod) int {
 		t.opened = lists.AppendNew(t.opened, ClosedNode{t.Nodes[n].Name, t.Nodes[n].closedTo(p)})
 	}
 	return n
+}
+
+func (t *trial) repairNode(p *Pod) int {
+	for n := range t.Nodes {
+		node := &t.Nodes[n]
+		if len(node.LostGPUs) == 0 || !p.mayUse(node) || slices.Contains(t.repaired, node.Name) {
+			continue
+		}
+		free := maps.Clone(t.left[n])
+		free.add(node.LostGPUs, 1)
+		if free.covers(p.Requests) {
+			t.left[n] = free
+			t.repaired = append(t.repaired, node.Name)
+			return n
+		}
+	}
+	return -1
 }
 
 // endJobs makes room on the node where that costs least.
@@ -269,7 +290,9 @@ func (t *trial) shortage(p *Pod) *Shortage {
 		}
 		worst := slices.MinFunc(lacks, byCloseness)
 		ofNodes = append(ofNodes, worst)
-		if t.Nodes[n].Allocatable.covers(p.Requests) {
+		capacity := maps.Clone(t.Nodes[n].Allocatable)
+		capacity.add(t.Nodes[n].LostGPUs, 1)
+		if capacity.covers(p.Requests) {
 			ofLargeEnough = append(ofLargeEnough, worst)
 		}
 	}

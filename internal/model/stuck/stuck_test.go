@@ -13,7 +13,11 @@ import (
 var noon = time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
 
 func pod(node string, gpus int64) Pod {
-	return Pod{Node: node, Since: noon, Requests: Amounts{"gpu": gpus * topology.Milli}, Runs: true, Refused: true, Selects: &workloads.PodSet{}}
+	p := Pod{Name: "p", Node: node, Since: noon, StateSince: noon, Requests: Amounts{"gpu": gpus * topology.Milli}, Selects: &workloads.PodSet{}}
+	if node == "" {
+		p.State = Unscheduled
+	}
+	return p
 }
 
 // fragmented has a gang with one of its two pods, and a smaller job on each other node.
@@ -33,12 +37,12 @@ func fragmented() *Snapshot {
 // failToStart binds the waiting pod, whose image is missing.
 func failToStart(j *Job) {
 	p := pod("c", 8)
-	p.Runs, p.Failure = false, "ErrImagePull"
+	p.State, p.Failure = CannotStart, "ErrImagePull"
 	j.Bound, j.Waiting = append(j.Bound, p), nil
 }
 
 func TestCausesAndRemedies(t *testing.T) {
-	const none = "[]"
+	const none = "No GPU job has been stuck"
 	for i, c := range []struct {
 		want   string
 		change func(s *Snapshot, train *Job)
@@ -46,7 +50,7 @@ func TestCausesAndRemedies(t *testing.T) {
 		{"train is stuck now, with 1 of 2 pods running. It has held 8 GPUs since 2026-03-02 12:00:00 UTC (16.0 GPU-hours). " +
 			"The last pod needs 8 GPUs on one node, and the closest, c, has 7 GPUs free. That node is occupied by notebook (1 GPU). " +
 			"Ending eval (which does no work) would make room.", func(*Snapshot, *Job) {}},
-		{"since 2026-03-02 13:00:00 UTC (8.0 GPU-hours)", func(_ *Snapshot, j *Job) { j.Waiting[0].Since = noon.Add(time.Hour) }},
+		{"since 2026-03-02 13:00:00 UTC (8.0 GPU-hours)", func(_ *Snapshot, j *Job) { j.Waiting[0].StateSince = noon.Add(time.Hour) }},
 		{"Ending eval and notebook (which do no work) would", func(_ *Snapshot, j *Job) { j.Needs, j.Waiting = 3, append(j.Waiting, pod("", 8)) }},
 		{"Ending eval (", func(_ *Snapshot, j *Job) { j.Waiting = []Pod{pod("", 9), pod("", 8), pod("", 8)} }},
 		{"Ending notebook (", func(s *Snapshot, _ *Job) { s.Jobs[1].IsDaemon = true }},
@@ -67,16 +71,26 @@ func TestCausesAndRemedies(t *testing.T) {
 		{"with 1 of 2 pods running. It has held 16 GPUs", func(_ *Snapshot, j *Job) { failToStart(j) }},
 		{none, func(s *Snapshot, j *Job) { failToStart(j); s.At = noon.Add(time.Minute) }},
 		{none, func(_ *Snapshot, j *Job) { failToStart(j); j.Bound = append(j.Bound, pod("b", 4)) }},
-		{"is stuck now", func(s *Snapshot, _ *Job) { s.At = noon }},
-		{none, func(s *Snapshot, _ *Job) { s.At, s.Jobs = noon.Add(time.Minute), s.Jobs[:3] }},
-		{none, func(s *Snapshot, j *Job) { s.At, j.Waiting[0].Refused = noon.Add(time.Minute), false }},
+		{none, func(s *Snapshot, _ *Job) { s.At = noon.Add(9 * time.Minute) }},
+		{none, func(s *Snapshot, j *Job) { failToStart(j); j.Bound[1].State, s.At = Starting, noon.Add(20*time.Minute) }},
+		{"held 8 GPUs", func(_ *Snapshot, j *Job) { failToStart(j); j.Bound[1].State = NodeNotReady }},
+		{"The last pod needs", func(_ *Snapshot, j *Job) { j.Bound[0].State = Starting }},
+		{"The last pod needs", func(s *Snapshot, j *Job) { j.Failed = []Pod{{State: Failed, StateSince: s.At}} }},
+		{none, func(s *Snapshot, j *Job) { j.Waiting, j.Failed = nil, []Pod{{State: Failed, StateSince: s.At}} }},
+		{"Wait for room or add nodes.", func(_ *Snapshot, j *Job) { j.Evidence = Likely }},
+		{"has waited for 2.0 hours", func(_ *Snapshot, j *Job) { j.Bound, j.Waiting = nil, append(j.Waiting, pod("", 8)) }},
+		{"The scheduler says: no quota.", func(_ *Snapshot, j *Job) { *j = Job{Queued: noon, Reason: "no quota"} }},
+		{"of c would make room. Repair lost GPUs before you buy any: node c offers only 7 of its 8 GPUs.", func(s *Snapshot, _ *Job) {
+			s.Jobs = s.Jobs[:3]
+			s.Nodes[2].Allocatable["gpu"], s.Nodes[2].LostGPUs = 7000, Amounts{"gpu": 1000}
+		}},
 	} {
 		s := fragmented()
 		for _, other := range s.Jobs[1:] {
 			other.HasEnded = true
 		}
 		c.change(s, s.Jobs[0])
-		if got := fmt.Sprint(s.Find()); !strings.Contains(got, c.want) {
+		if got := fmt.Sprint(s.Find().Sentences()); !strings.Contains(got, c.want) {
 			t.Errorf("case %d: %s\nlacks %q", i, got, c.want)
 		}
 	}
@@ -90,7 +104,7 @@ func TestRemedyEndsOnlyIdleJobs(t *testing.T) {
 		"stuck gang":          {"eval", func(*Snapshot, *Job) {}},
 		"working":             {"", func(_ *Snapshot, j *Job) { j.Needs = 1 }},
 		"assumed gang":        {"", func(_ *Snapshot, j *Job) { j.Evidence = Likely }},
-		"starting":            {"", func(s *Snapshot, j *Job) { j.Waiting[0].Since, j.Waiting[0].Refused = s.At, false }},
+		"starting":            {"", func(s *Snapshot, j *Job) { j.Waiting[0].StateSince = s.At }},
 		"higher priority":     {"", func(_ *Snapshot, j *Job) { j.Priority = 1 }},
 		"leftover pods first": {"notebook", func(s *Snapshot, _ *Job) { s.Jobs[3].HasEnded, s.Jobs[3].Priority = true, 1 }},
 	} {
@@ -98,7 +112,7 @@ func TestRemedyEndsOnlyIdleJobs(t *testing.T) {
 		eval := s.Jobs[1]
 		eval.Needs, eval.Evidence, eval.Waiting = 2, Declared, []Pod{pod("", 8)}
 		c.change(s, eval)
-		got := strings.Join(s.Find()[0].EndJobs, " ")
+		got := strings.Join(s.Find().Gangs[0].EndJobs, " ")
 		if got != c.want {
 			t.Errorf("%s: the remedy ends %q, want %q", name, got, c.want)
 		}
@@ -111,9 +125,26 @@ func TestWorkingJobsAreOnlyNamedAsOccupants(t *testing.T) {
 		s := fragmented()
 		s.Nodes, s.Jobs[0].Evidence = s.Nodes[:2], evidence
 		s.Jobs[1].Bound[0], s.Jobs[3].Bound[0] = pod("b", 3), pod("b", 5)
-		got := s.Find()[0].String()
+		got := s.Find().Gangs[0].String()
 		if !strings.Contains(got, occupied+end) {
 			t.Errorf("%s\nlacks %q", got, occupied+end)
 		}
+	}
+}
+
+// BenchmarkFind grows the nodes and the stuck gangs with the pods.
+func BenchmarkFind(b *testing.B) {
+	for _, pods := range []int{2_000, 20_000} {
+		s := fragmented()
+		for i := range pods / 2 {
+			name := fmt.Sprint("n", i)
+			s.Nodes = append(s.Nodes, Node{Name: name, Allocatable: Amounts{"gpu": 8000}})
+			s.Jobs = append(s.Jobs, &Job{Name: name, Needs: 2, Evidence: Declared, Bound: []Pod{pod(name, 8)}, Waiting: []Pod{pod("", 8)}})
+		}
+		b.Run(fmt.Sprint("pods=", pods), func(b *testing.B) {
+			for b.Loop() {
+				s.Find().Notes()
+			}
+		})
 	}
 }

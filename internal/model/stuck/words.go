@@ -2,6 +2,8 @@ package stuck
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -19,30 +21,57 @@ func few(names []string) string {
 	return text.Few(names, most)
 }
 
-// Notes returns a note for each gang. On one screen only the first few give their causes.
-func Notes(gangs []Gang) (notes notice.List) {
-	const explained = 2
-	for i, g := range gangs {
+// Notes returns a note for each gang, for the longest waits and for the degraded nodes. On one screen only the first
+// few give their causes.
+func (r *Report) Notes() (notes notice.List) {
+	const explained, longestWaits = 2, 3
+	named := r.Waits[:min(longestWaits, len(r.Waits))]
+	for i, g := range slices.Concat(r.Gangs, named) {
 		n := notice.Doubt(notice.IncompleteGang, "%s", g)
 		if i >= explained {
 			n = n.WithShort("%s", text.OneLine(g.state()))
 		}
 		notes = append(notes, n)
 	}
+	if more := len(r.Waits) - len(named); more > 0 {
+		notes.Add(notice.Doubt(notice.IncompleteGang, "%s waited for over %.0f minutes.", text.CountOf(more, "more job has", "more jobs have"), grace.Minutes()))
+	}
+	if r.Degraded != nil {
+		nodes := lists.Map(r.Degraded, func(n DegradedNode) string {
+			return fmt.Sprintf("%s offers only %g of its %s", n.Name, n.Allocatable, counted(n.Capacity, "GPU"))
+		})
+		notes.Add(notice.Doubt(notice.IncompleteGang, "Repair lost GPUs before you buy any: node %s.", text.OneLine(few(nodes))))
+	}
 	return notes
+}
+
+// Sentences is Notes, and also says so if no job is stuck or waiting.
+func (r *Report) Sentences() []string {
+	sentences := r.Notes().Sentences()
+	if !r.LacksPods && len(r.Gangs)+len(r.Waits) == 0 {
+		return slices.Insert(sentences, 0, fmt.Sprintf("No GPU job has been stuck or waiting for over %.0f minutes.", grace.Minutes()))
+	}
+	return sentences
 }
 
 // String describes the gang in a paragraph.
 func (g Gang) String() string {
 	paragraph := g.state() + " " + g.cause()
-	if g.Evidence == Likely {
-		paragraph += " This assumes that its pods need each other."
+	if g.Reason != "" && !g.lacksRoom() {
+		paragraph += " The scheduler says: " + strings.TrimSuffix(g.Reason, ".") + "."
 	}
 	return text.OneLine(paragraph)
 }
 
 func (g Gang) state() string {
+	since := g.Since.Format(time.DateTime) + " UTC"
+	if g.GPUs == 0 {
+		return fmt.Sprintf("Job %s has waited for %s hours, since %s.", g.Name, text.Number(g.Seconds/time.Hour.Seconds(), 1), since)
+	}
 	pods := fmt.Sprintf("%d of %d pods running", g.Running, g.Needs)
+	if g.Placeholders > 0 {
+		pods += " and " + text.Count(g.Placeholders, "placeholder")
+	}
 	if g.Starting > 0 {
 		pods += fmt.Sprintf(" and %d starting", g.Starting)
 	}
@@ -50,12 +79,10 @@ func (g Gang) state() string {
 	switch {
 	case g.MayGetNodes:
 		sentence = "Job " + g.Name + " has " + pods + ", and an autoscaler may still add nodes for the rest."
+	case g.Evidence == Likely:
+		sentence = "Job " + g.Name + " is stuck now, with " + pods + ", if its pods need each other."
 	case g.Evidence == Unknown:
 		sentence = "Job " + g.Name + " has " + pods + ", which is no fault if they work independently."
-	}
-	since := g.Since.Format(time.DateTime) + " UTC"
-	if g.GPUs == 0 {
-		return sentence + " It has been incomplete since " + since + "."
 	}
 	return fmt.Sprintf("%s It has held %s since %s (%s GPU-hours).", sentence, counted(g.GPUs, "GPU"), since, text.Number(g.GPUHours, 1))
 }
@@ -68,12 +95,18 @@ func counted(n float64, noun string) string {
 }
 
 func (g Gang) cause() string {
-	pod := text.Plural(g.Needs-g.Running-g.Starting, "The last pod", "A further pod")
+	pod := text.Plural(g.Needs-g.Running-g.Starting-g.Placeholders, "The last pod", "A further pod")
+	if g.GPUs == 0 {
+		pod = "One of its pods"
+	}
+	if state := g.podState(); state != "" {
+		return "Pod " + g.Pod + " " + state + ": see kubectl describe pod" + g.orEndItself()
+	}
 	switch g.Cause {
+	case notAdmitted:
+		return "Its queue has not admitted it."
 	case notCreated:
 		return "Its other pods do not exist, as when a ResourceQuota or a webhook refuses them: see the job's events."
-	case cannotStart:
-		return "A pod has its node, but cannot start (" + g.Failure + "): see kubectl describe pod" + g.orEndItself()
 	case unexplained:
 		return "The nodes have room for the rest, so a rule between pods, a volume, a terminating pod or the scheduler " +
 			"keeps them waiting: see kubectl describe pod."
@@ -83,6 +116,24 @@ func (g Gang) cause() string {
 	s := g.Shortage
 	return fmt.Sprintf("%s needs %s on one node, and the closest, %s, has %s free.%s %s",
 		pod, s.amount(s.Needs), s.Node, s.amount(s.Free), g.occupancy(), g.remedy())
+}
+
+// podState returns "" unless the cause is the state of one pod.
+func (g Gang) podState() string {
+	state := map[Cause]string{
+		Unscheduled:  "has no node",
+		Gated:        "still has a scheduling gate",
+		Starting:     "is still starting on " + g.Node,
+		CannotStart:  "has its node, but cannot start",
+		Crashing:     "keeps crashing",
+		Failed:       "has failed and was not replaced",
+		Terminating:  "is still terminating on " + g.Node,
+		NodeNotReady: "is on " + g.Node + ", which is not ready",
+	}[g.Cause]
+	if state != "" && g.Failure != "" {
+		return state + " (" + g.Failure + ")"
+	}
+	return state
 }
 
 func (g Gang) occupancy() string {
@@ -95,7 +146,7 @@ func (g Gang) occupancy() string {
 
 // orEndItself ends a sentence of advice.
 func (g Gang) orEndItself() string {
-	if !g.isSurelyStuck() {
+	if !g.isSurelyStuck() || g.GPUs == 0 {
 		return "."
 	}
 	return ", or end this job to free what it holds."
@@ -120,6 +171,8 @@ func (g Gang) remedy() string {
 	}
 	idleJobs := few(g.EndJobs) + text.Plural(len(g.EndJobs), " (which does no work)", " (which do no work)")
 	switch {
+	case g.RepairNodes != nil:
+		return "Repairing the lost GPUs of " + few(g.RepairNodes) + " would make room" + proviso
 	case g.OpenNodes != nil:
 		nodes := lists.Map(g.OpenNodes, func(n ClosedNode) string { return n.Name + " (which " + n.Reason + ")" })
 		sentence := "It would have room on " + few(nodes)

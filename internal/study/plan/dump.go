@@ -42,16 +42,16 @@ func (p *Plan) DeclineShortDump(jobs int, span time.Duration) {
 	p.Findings = slices.Insert(slices.DeleteFunc(p.collect(nil), notice.Note.InHeadline), 0, obstacle)
 }
 
-// AddIncomplete makes the plan begin with the gangs that are incomplete in its dump.
-func (p *Plan) AddIncomplete(gangs []stuck.Gang) {
-	p.Incomplete = gangs
-	notes := stuck.Notes(gangs)
+// AddPresent makes the plan begin with the jobs that are stuck or waiting in its dump, and with lost GPUs.
+func (p *Plan) AddPresent(now *stuck.Report) {
+	p.Incomplete, p.Waiting, p.Degraded = now.Gangs, now.Waits, now.Degraded
+	notes := now.Notes()
 	p.Findings = slices.Insert(p.Findings, 0, notes...)
 	p.Hazards = slices.Insert(p.Hazards, 0, notes.Sentences()...)
 
 	// The record has only the waits that have ended.
 	var longest stuck.Gang
-	for _, g := range gangs {
+	for _, g := range slices.Concat(now.Gangs, now.Waits) {
 		if g.IsStuck() && g.Seconds > longest.Seconds {
 			longest = g
 		}

@@ -27,6 +27,9 @@ type Plan struct {
 	Incomplete  []stuck.Gang `json:"incomplete_gangs,omitempty"`
 	MoreHistory []string     `json:"more_history,omitempty"`
 
+	Waiting  []stuck.Gang         `json:"waiting_jobs,omitempty"`
+	Degraded []stuck.DegradedNode `json:"degraded_nodes,omitempty"`
+
 	Input         Input    `json:"input"`
 	Targets       []string `json:"targets"`
 	DefaultTarget bool     `json:"default_target"`

@@ -1,0 +1,185 @@
+package stuck
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// A Report is what keeps jobs from working at the time of a snapshot.
+type Report struct {
+	Gangs     []Gang // they hold GPUs; the stuck ones come first, by those GPUs
+	Waits     []Gang // they hold none; the longest wait comes first
+	Degraded  []DegradedNode
+	LacksPods bool // the dump has none, so the lists may be incomplete
+}
+
+// A DegradedNode has GPUs that are not allocatable, as after a GPU fault.
+type DegradedNode struct {
+	Name        string  `json:"name"`
+	Allocatable float64 `json:"allocatable_gpus"`
+	Capacity    float64 `json:"capacity_gpus"`
+}
+
+// maxSearches is the number of gangs, and of waits, for which Find searches the nodes for room. Each search visits
+// all nodes, so without a limit the time would grow with the square of the cluster.
+const maxSearches = 20
+
+// A finding is a job that has lacked pods for longer than the grace.
+type finding struct {
+	job *Job
+	Gang
+}
+
+// Find applies one rule: it reports a job that has had fewer running pods on ready nodes than its minimum for longer
+// than the grace. Such a job is stuck if it holds GPUs, and otherwise it waits.
+func (s *Snapshot) Find() *Report {
+	u := s.usage()
+	var stuck, doubtful, waits []finding
+	for _, j := range s.Jobs {
+		u.idle[j] = j.HasEnded
+		g := s.diagnose(j)
+		switch {
+		case g == nil:
+		case g.GPUs == 0:
+			waits = append(waits, finding{j, *g})
+		case g.IsStuck():
+			u.idle[j] = g.isSurelyStuck()
+			stuck = append(stuck, finding{j, *g})
+		default:
+			doubtful = append(doubtful, finding{j, *g})
+		}
+	}
+	slices.SortStableFunc(stuck, func(a, b finding) int { return cmp.Compare(b.GPUs, a.GPUs) })
+	slices.SortStableFunc(waits, func(a, b finding) int { return a.Since.Compare(b.Since) })
+	return &Report{Gangs: u.explainFirst(append(stuck, doubtful...)), Waits: u.explainFirst(waits), Degraded: s.degraded()}
+}
+
+func (u *usage) explainFirst(findings []finding) (gangs []Gang) {
+	for i, f := range findings {
+		if f.Cause == Unscheduled && i < maxSearches {
+			u.explain(f.job, &f.Gang)
+		}
+		if f.lacksRoom() {
+			u.findRoom(f.job, &f.Gang)
+		}
+		gangs = append(gangs, f.Gang)
+	}
+	return gangs
+}
+
+// diagnose returns nil for a job that has its minimum, is within the grace, or does not concern GPUs.
+func (s *Snapshot) diagnose(j *Job) *Gang {
+	missing, isIncomplete := j.missingPod()
+	if !isIncomplete {
+		return nil
+	}
+	g := s.held(j, missing.StateSince)
+	g.Cause, g.Failure = missing.State, missing.Failure
+	g.Pod, g.Node = missing.Name, missing.Node
+
+	allowed := grace
+	if g.Cause == Starting {
+		allowed = startingGrace
+	}
+	holdsAsGang := g.GPUs > 0 && j.Needs > 1
+	asksForGPUs := g.Cause == notAdmitted || slices.ContainsFunc(j.Waiting, func(p Pod) bool { return s.gpus(p.Requests) > 0 })
+	waitsWhole := g.GPUs == 0 && asksForGPUs
+	isOverdue := g.Seconds >= allowed.Seconds()
+	if isOverdue && (holdsAsGang || waitsWhole) {
+		return &g
+	}
+	return nil
+}
+
+// missingPod returns the pod whose state has kept a job below its minimum for the longest time, and whether the job
+// is below it. If no such pod exists, the result has only a state and its time.
+func (j *Job) missingPod() (Pod, bool) {
+	if !j.Queued.IsZero() && len(j.Bound) == 0 {
+		return Pod{State: notAdmitted, StateSince: j.Queued}, true
+	}
+	pods := slices.Concat(j.Bound, j.Waiting)
+	missing := lists.Filter(pods, func(p Pod) bool { return p.State != "" })
+	lacking := j.Needs - (len(pods) - len(missing))
+	if lacking <= 0 || len(pods) == 0 {
+		return Pod{}, false
+	}
+	latestFirst := func(a, b Pod) int { return b.StateSince.Compare(a.StateSince) }
+
+	// A failed pod counts until another replaces it.
+	failed := slices.SortedStableFunc(slices.Values(j.Failed), latestFirst)
+	absent := max(0, j.Needs-len(pods))
+	missing = append(missing, failed[:min(absent, len(failed))]...)
+	if len(missing) == 0 {
+		return Pod{State: notCreated, StateSince: slices.MinFunc(pods, latestFirst).StateSince}, true
+	}
+
+	// An elastic job could spare the pods that it lost first.
+	slices.SortStableFunc(missing, latestFirst)
+	missing = missing[:min(lacking, len(missing))]
+
+	// A starting pod often waits for a peer in an init container, so any other state is the better cause.
+	for _, p := range slices.Backward(missing) {
+		if p.State != Starting {
+			return p, true
+		}
+	}
+	return missing[len(missing)-1], true
+}
+
+// held counts what a job has held since it fell below its minimum. The GPUs of a lost node serve nobody, and do not count.
+func (s *Snapshot) held(j *Job, incomplete time.Time) Gang {
+	g := Gang{Name: j.Name, Evidence: j.Evidence, Needs: j.Needs, Reason: j.Reason, Since: incomplete.UTC()}
+	for _, p := range j.Bound {
+		switch {
+		case p.State == NodeNotReady:
+			continue
+		case p.IsPlaceholder:
+			g.Placeholders++
+		case p.State == "":
+			g.Running++
+		case p.State == Starting:
+			g.Starting++
+		}
+		gpus := s.gpus(p.Requests)
+		since := slices.MaxFunc([]time.Time{incomplete, p.Since}, time.Time.Compare)
+		isFirstHolder := gpus > 0 && (g.GPUs == 0 || since.Before(g.Since))
+		if isFirstHolder {
+			g.Since = since.UTC()
+		}
+		g.GPUs += gpus
+		g.GPUHours += float64(gpus * max(0, s.At.Sub(since).Hours()))
+	}
+	g.Seconds = max(0, s.At.Sub(g.Since).Seconds())
+	return g
+}
+
+func (s *Snapshot) gpus(amounts Amounts) float64 {
+	var milli int64
+	for resource, n := range amounts {
+		if s.IsGPU(resource) {
+			milli += n
+		}
+	}
+	return float64(milli) / topology.Milli
+}
+
+func (s *Snapshot) degraded() (nodes []DegradedNode) {
+	for _, n := range s.Nodes {
+		if len(n.LostGPUs) > 0 {
+			allocatable := s.gpus(n.Allocatable)
+			nodes = append(nodes, DegradedNode{n.Name, allocatable, allocatable + s.gpus(n.LostGPUs)})
+		}
+	}
+	return nodes
+}
+
+// AwaitNodes marks the gangs that have lacked room for less than the time that an autoscaler may take.
+func (r *Report) AwaitNodes(provisioning time.Duration) {
+	for i, g := range r.Gangs {
+		r.Gangs[i].MayGetNodes = g.lacksRoom() && g.Seconds < provisioning.Seconds()
+	}
+}

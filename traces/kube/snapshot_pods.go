@@ -1,0 +1,108 @@
+package kube
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/stuck"
+	"github.com/gangplan/gangplan/workloads"
+	"gopkg.in/yaml.v3"
+)
+
+func (c *census) podNow(o *Object, run *podRun) stuck.Pod {
+	d, namespace := c.m.dump, cmp.Or(o.Namespace, "default")
+	var p Pod
+	_ = c.m.decode(o, &p) // the pod takes what its valid fields request
+	r := d.podRequests("", &p.Spec)
+	if len(d.slices) > 0 { // otherwise the devices of the nodes are unknown
+		d.addClaims(namespace, &p.Spec, r)
+	}
+	r["pods"] = 1
+	now := stuck.Pod{Name: o.Name, Node: p.Spec.NodeName, Since: cmp.Or(run.bound, run.created, d.latest), Requests: stuck.Amounts(r)}
+	c.setState(&now, o, &p.Spec, run)
+	if now.Node != "" {
+		return now
+	}
+	now.Selects = &workloads.PodSet{}
+	unreadable := setNodeConstraints(o, specPath, &p.Spec, now.Selects)
+	now.Selects.NodeSelector = append(now.Selects.NodeSelector, d.claimedModels(namespace, &p.Spec)...)
+	d.podRules = nil
+	d.notePodRule(o, o)
+	now.HasRules = unreadable != nil || d.podRules != nil
+	return now
+}
+
+// startErrors are the reasons of a waiting container that say that the kubelet has tried to start it, and failed.
+var startErrors = strings.Fields(`ErrImagePull ImagePullBackOff ErrImageNeverPull InvalidImageName
+	CreateContainerConfigError CreateContainerError RunContainerError`)
+
+const crashLoop = "CrashLoopBackOff"
+
+// setState says why a pod does not run on a ready node, and since when.
+func (c *census) setState(p *stuck.Pod, o *Object, spec *PodSpec, run *podRun) {
+	lost, isLost := c.notReady[p.Node]
+	deletion := parseTime(o.text("metadata", "deletionTimestamp"))
+	gates := decode.Items(decode.Child(o.node, "spec", "schedulingGates"))
+	reason, container := waitingContainer(o, spec)
+
+	p.StateSince = p.Since
+	switch {
+	case isLost:
+		p.State, p.StateSince = stuck.NodeNotReady, later(p.Since, lost)
+	case !deletion.IsZero():
+		p.State, p.StateSince = stuck.Terminating, deletion
+	case len(gates) > 0:
+		p.State, p.Failure = stuck.Gated, stringField(gates[0], "name")
+	case p.Node == "":
+		p.State = stuck.Unscheduled
+	case reason == crashLoop:
+		p.State, p.Failure = stuck.Crashing, reason
+		p.StateSince = later(p.Since, earlier(run.unready, crashingSince(container)))
+	case slices.Contains(startErrors, reason):
+		p.State, p.Failure = stuck.CannotStart, reason
+		p.StateSince = later(p.Since, run.unready)
+	case run.phase == "Pending":
+		p.State, p.Failure = stuck.Starting, reason
+	default:
+		p.StateSince = later(p.Since, run.started)
+	}
+}
+
+// waitingContainer returns the first container that waits, with its reason. A running pod works without its sidecars,
+// so if some of its containers have GPUs, only those count.
+func waitingContainer(pod *Object, spec *PodSpec) (reason string, status *yaml.Node) {
+	var withGPUs []string
+	for _, c := range spec.Containers {
+		if slices.ContainsFunc(sortedKeys(c.Resources.Limits), isDevice) {
+			withGPUs = append(withGPUs, c.Name)
+		}
+	}
+	countsAll := withGPUs == nil || pod.text("status", "phase") == "Pending"
+	for _, list := range []string{"initContainerStatuses", "containerStatuses"} {
+		for _, status := range decode.Items(decode.Child(pod.node, "status", list)) {
+			reason := stringField(decode.Child(status, "state", "waiting"), "reason")
+			counts := countsAll || slices.Contains(withGPUs, stringField(status, "name"))
+			if reason != "" && counts {
+				return reason, status
+			}
+		}
+	}
+	return "", nil
+}
+
+// crashingSince estimates when a crash loop began, because each restart resets the condition Ready. The kubelet's
+// backoff reaches five minutes at the sixth restart, and begins anew after a run of ten minutes.
+func crashingSince(container *yaml.Node) time.Time {
+	const quickRestarts, maxBackoff, healthyRun = 5, 5 * time.Minute, 10 * time.Minute
+	last := decode.Child(container, "lastState", "terminated")
+	run := interval{parseTime(stringField(last, "startedAt")), parseTime(stringField(last, "finishedAt"))}
+	if run.to.IsZero() || run.length() >= healthyRun {
+		return run.to
+	}
+	restarts, _ := strconv.ParseInt(stringField(container, "restartCount"), 10, 16) // 0 if it is absent
+	return run.to.Add(-time.Duration(max(0, restarts-quickRestarts)) * maxBackoff)
+}
