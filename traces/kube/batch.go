@@ -18,6 +18,13 @@ const (
 // yunikornDefaults is the ConfigMap of YuniKorn's Helm chart, which yunikorn-configs overrides.
 const yunikornDefaults = "yunikorn-defaults"
 
+// yunikornBuiltIn applies if neither ConfigMap has a queues.yaml: each namespace gets a queue without limits.
+const yunikornBuiltIn = `partitions:
+- name: default
+  placementrules: [{name: tag, value: namespace, create: true}]
+  queues: [{name: root, submitacl: '*'}]
+`
+
 func isBatchConfig(kind string) bool { return kind == volcanoConfig || kind == yunikornConfig }
 
 // batchConfigKind recognises such a configuration by its fields, or returns "".
@@ -47,6 +54,10 @@ func (d *Dump) Batch(kind string) []*Object {
 }
 
 func (d *Dump) storeBatch(o *Object) {
+	isWholeFile := isBatchConfig(o.Kind) && !strings.Contains(d.text, "apiVersion")
+	if isWholeFile {
+		d.noteConfigText(o, o.Kind, o.Kind, d.text)
+	}
 	budget := decode.MaxAliased
 	o.node = copyWithout(o.node, "", &budget) // the status says whether a Queue is open
 	for _, tier := range decode.Items(decode.Child(o.node, "tiers")) {

@@ -470,6 +470,9 @@ func (d *Dump) addConfigMap(o *Object) {
 			}
 		}
 	}
+	if text == nil && o.Name == yunikornDefaults {
+		key, text = yunikornConfig, &yaml.Node{Kind: yaml.ScalarNode, Value: yunikornBuiltIn, Line: o.Line, Column: o.Column}
+	}
 	if text == nil {
 		d.ignore(o.Kind)
 		return

@@ -28,6 +28,8 @@ type Demand struct {
 	Incomplete []stuck.Gang  // the Gangs of Present
 	// NativeGangs is the first release of Kubernetes that has the dump's own gang objects, such as 1.36, or "".
 	NativeGangs string
+	// Scheduler is the schedulerName of most pods with devices, or "" if the dump does not show it.
+	Scheduler string
 
 	// Covers has the holes that deleted jobs leave, which NotModelled lists too. Its period is given as
 	// CompleteFrom, a time of Jobs.
@@ -69,7 +71,7 @@ func (d *Dump) Demand(levels map[string]string) (*Demand, error) {
 	if !covers.From.IsZero() {
 		out.Covers.CompleteFrom = max(0, covers.From.Sub(origin))
 	}
-	d.noteMissingConfiguration()
+	out.Scheduler = d.mainScheduler()
 	out.Jobs, out.Budgets, out.Lags = m.Jobs, m.Budgets, d.lags.summary()
 	d.notes = notice.Join(notes, m.notes, d.checkHistory(out.permanentGPUs()))
 	out.Notes = d.notes.Strings()

@@ -19,6 +19,8 @@ type ConfigText struct {
 	// Holds is Configuration, KubeSchedulerConfiguration, volcano-scheduler.conf or queues.yaml.
 	Holds           string
 	Name, Key, Text string
+	Namespace       string
+	Release         string // of Helm, if that owns the ConfigMap
 }
 
 // Sources returns the owners of the queues, flavors and configurations, and the text of the last.
@@ -52,7 +54,10 @@ func (d *Dump) noteManaged(o *Object) {
 }
 
 func (d *Dump) noteConfigText(configMap *Object, holds, key, text string) {
-	entry := ConfigText{holds, configMap.Name, strings.Clone(key), strings.Clone(text)}
+	entry := ConfigText{Holds: holds, Name: configMap.Name, Key: strings.Clone(key), Text: strings.Clone(text), Namespace: configMap.Namespace}
+	if ownerOfSettings(configMap) == "Helm" {
+		entry.Release = strings.Clone(configMap.text("metadata", "annotations", "meta.helm.sh/release-name"))
+	}
 	switch at := slices.IndexFunc(d.sources.ConfigMaps, func(c ConfigText) bool { return c.Holds == holds }); {
 	case at < 0:
 		d.sources.ConfigMaps = append(d.sources.ConfigMaps, entry)

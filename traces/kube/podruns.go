@@ -141,15 +141,17 @@ func isDevice(resource string) bool { return strings.Contains(resource, "/") }
 
 // podIndex finds the pods of a job.
 type podIndex struct {
-	runs   map[string][]*podRun // by the key of the pod, its group and its owners
-	owned  map[string][]string  // the keys of the objects other than pods that an object owns
-	exists bool                 // the dump has a pod with a status
+	runs       map[string][]*podRun // by the key of the pod, its group and its owners
+	owned      map[string][]string  // the keys of the objects other than pods that an object owns
+	schedulers map[string]int       // the pods with devices, by schedulerName
+	exists     bool                 // the dump has a pod with a status
 }
 
 // indexPods records a pod's times, or the owners of another object.
 func (d *Dump) indexPods(o *Object) {
 	if d.pods.runs == nil {
 		d.pods.runs, d.pods.owned = map[string][]*podRun{}, map[string][]string{}
+		d.pods.schedulers = map[string]int{}
 	}
 	if o.Kind != "Pod" {
 		for _, owner := range ownersOf(o) {
@@ -162,6 +164,10 @@ func (d *Dump) indexPods(o *Object) {
 		return
 	}
 	d.pods.exists = true
+	scheduler := o.text("spec", "schedulerName")
+	if p.device && scheduler != "" && !isReplica(o) {
+		d.pods.schedulers[strings.Clone(scheduler)]++
+	}
 	d.latest = later(d.latest, p.created)
 	// A pod, such as a Spark driver, does not include the pods that it creates.
 	keys := slices.DeleteFunc(ownersOf(o), func(key string) bool { return strings.HasPrefix(key, "Pod/") })

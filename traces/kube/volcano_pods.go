@@ -142,18 +142,20 @@ func (d *Dump) noteScheduler(name string, pods *workloads.PodSet) {
 	d.noteOtherScheduler(name)
 }
 
-// noteMissingConfiguration reports pods for Volcano or YuniKorn in a dump that has nothing of that
-// scheduler, so that an import lists no policy for it.
-func (d *Dump) noteMissingConfiguration() {
-	const remedy = ", but its configuration is not among the files, so no policy stands for it; add the ConfigMap "
-	hasYuniKorn := slices.ContainsFunc(d.batch, func(o *Object) bool { return o.Kind == yunikornConfig })
-	hasVolcano := slices.ContainsFunc(d.batch, func(o *Object) bool { return o.Kind != yunikornConfig })
-	if slices.Contains(d.schedulers, "yunikorn") && !hasYuniKorn {
-		d.unknown.add("YuniKorn: pods name it" + remedy + "yunikorn-configs")
+// mainScheduler returns the scheduler of most pods with devices. A webhook may set it, so pod templates count only in
+// a dump without such pods, and only if they name another than the default.
+func (d *Dump) mainScheduler() (name string) {
+	for _, other := range sortedKeys(d.pods.schedulers) {
+		if d.pods.schedulers[other] > d.pods.schedulers[name] {
+			name = other
+		}
 	}
-	if slices.Contains(d.schedulers, volcanoScheduler) && !hasVolcano {
-		d.unknown.add("Volcano: pods name it" + remedy + "volcano-scheduler-configmap")
+	for _, other := range d.schedulers {
+		if name == "" && other != defaultScheduler {
+			name = other
+		}
 	}
+	return name
 }
 
 func (d *Dump) noteOtherScheduler(name string) {

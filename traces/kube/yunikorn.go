@@ -99,6 +99,7 @@ func (d *Dump) parameterLabels(text string) map[string]string {
 // takes pods that name no scheduler. Other jobs would get task groups when they move to it.
 func (m *Manifests) isForYuniKorn(g *gang) bool {
 	configured := slices.ContainsFunc(m.dump.batch, func(o *Object) bool { return o.Kind == yunikornConfig })
+	configured = configured || m.dump.pods.schedulers[yunikornScheduler] > 0
 	return slices.ContainsFunc(g.parts, func(p part) bool {
 		name := cmp.Or(p.template.Spec.SchedulerName, "default-scheduler")
 		annotations := p.template.Metadata.Annotations

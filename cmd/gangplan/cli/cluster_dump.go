@@ -22,10 +22,11 @@ func newClusterDump() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "dump [--slurm] --out DIR",
 		Short: "Save what cluster import needs, using your kubectl or Slurm's commands",
-		Long: `Save a cluster's nodes, pods, Jobs, devices and Kueue objects for cluster import. The command
+		Long: `Save a cluster's nodes, pods, Jobs, devices, queues and the configurations of Kueue, Volcano and
+YuniKorn for cluster import. The command
 runs only kubectl get, and skips resources that are not installed or that you may not list.
-The files have no environment variables, commands, arguments, volumes, status messages or
-submitters, and only the annotations of schedulers. Finished jobs expire, so dump regularly
+The files have no environment variables, commands, arguments, volumes or
+submitters, and only the annotations and messages of schedulers. Finished jobs expire, so dump regularly
 into a new folder each time, and import the folders together.
 
 With --slurm it saves the nodes, the site's rules and the log of jobs. It runs only scontrol show,
@@ -53,12 +54,11 @@ the scheduling options.`,
 				return err
 			}
 			grid := tableprint.Grid{Title: "wrote " + out, Words: 1, Header: []string{"resource", "objects"}, Rows: rows}
-			if err := grid.Write(cmd.OutOrStdout(), "table"); err != nil || !kubernetes.MissesKueue(out) {
+			if err := grid.Write(cmd.OutOrStdout(), "table"); err != nil {
 				return err
 			}
 			p := &tableprint.Printer{W: cmd.OutOrStdout()}
-			p.Section("notes", []string{"the cluster has ClusterQueues, but Kueue's configuration was not found in the namespace " +
-				kubectl.KueueNamespace + ": name the namespace of Kueue's manager with --kueue-namespace"})
+			p.Section("notes", kubectl.Gaps(out, rows))
 			return p.Err
 		},
 	}

@@ -21,7 +21,7 @@ func (f *decisionFlags) addDump(found *plan.Plan) {
 			found.MoreHistory = moreHistory(f.start.dump)
 		}
 	}
-	found.AddPresent(im.Present)
+	found.AddPresent(im.Present, im.SchedulerDoubts)
 }
 
 // moreHistory returns the lines that tell how to get the jobs that a dump lacks.

@@ -13,6 +13,9 @@ import (
 // given as YAML must be valid.
 type Node struct{ n *yaml.Node }
 
+// Redacted begins the comment that stands for a part that a dump left out. Writing such a text back would lose that part.
+const Redacted = "# left out by gangplan:"
+
 // Parse reports whether a text is one mapping that can be edited. With anchors, an edit could change other places.
 func Parse(text string) (Node, bool) {
 	var document yaml.Node
@@ -22,7 +25,7 @@ func Parse(text string) (Node, bool) {
 	}
 	root := document.Content[0]
 	root.HeadComment = document.HeadComment
-	return Node{root}, root.Kind == yaml.MappingNode && !hasAnchor(root)
+	return Node{root}, root.Kind == yaml.MappingNode && !hasAnchor(root) && !strings.Contains(text, Redacted)
 }
 
 func hasAnchor(n *yaml.Node) bool { return n.Anchor != "" || slices.ContainsFunc(n.Content, hasAnchor) }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -23,10 +24,29 @@ type batchQueue struct {
 	own, max quota.Limit // milli-GPU
 }
 
-// readBatchSchedulers puts the cluster's Volcano or YuniKorn before the other policies.
+// readBatchSchedulers puts the cluster's Volcano or YuniKorn before the other policies, unless the pods use another scheduler.
 func (im *importer) readBatchSchedulers() {
 	im.readBatchScheduler(im.readVolcano)
 	im.readBatchScheduler(im.readYuniKorn)
+	if slices.Contains(unmodelledSchedulers, im.scheduler) {
+		doubt := notice.Doubt(otherScheduler, "The pods use %s, which gangplan does not simulate.", im.scheduler)
+		im.SchedulerDoubts.Add(doubt.Weighing(notice.StopsAnswer))
+	}
+}
+
+const otherScheduler notice.Code = "other-scheduler"
+
+// Any other schedulerName may be that of a second kube-scheduler, or of a renamed Volcano.
+var (
+	modelledSchedulers   = []string{"default-scheduler", "volcano", "yunikorn"}
+	unmodelledSchedulers = []string{"kai-scheduler", "runai-scheduler", "koord-scheduler"}
+)
+
+// noteDefaultsOf reports a scheduler that the pods use, and whose configuration the dump lacks.
+func (im *importer) noteDefaultsOf(scheduler, configMaps string) {
+	im.notModelled("%s's configuration, so its defaults apply: dump again with the right to get %s", scheduler, configMaps)
+	im.SchedulerDoubts.Add(notice.Doubt(otherScheduler,
+		"This assumes %s's default settings, because the latest dump lacks its ConfigMap: dump again before you act.", scheduler))
 }
 
 func (im *importer) readBatchScheduler(read func() (*file.Policy, []batchQueue)) {
@@ -35,6 +55,12 @@ func (im *importer) readBatchScheduler(read func() (*file.Policy, []batchQueue))
 		return
 	}
 	maps.DeleteFunc(policy.Params, func(_, value string) bool { return value == "" })
+	isUnused := im.scheduler != policy.Name && slices.Contains(modelledSchedulers, im.scheduler)
+	if isUnused {
+		im.assume("%s is installed, but most pods with GPUs use %s", policy.Name, im.scheduler)
+		im.file.Policies = append(im.file.Policies, *policy)
+		return
+	}
 	im.file.Policies = slices.Insert(im.file.Policies, 0, *policy)
 	if len(queues) > 0 && len(im.file.Queues) > 0 {
 		im.notModelled("two sets of queues: those of %s apply only where a name is in both", policy.Name)

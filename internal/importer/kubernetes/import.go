@@ -29,6 +29,9 @@ type Import struct {
 
 	Present *stuck.Report // of the latest dump
 
+	// SchedulerDoubts say that the simulated scheduler may not be the one that the pods use.
+	SchedulerDoubts notice.List
+
 	Notes []string // omissions and assumptions, one sentence each
 
 	trace, objects []byte // content of TraceFile and objectsFile
@@ -57,6 +60,7 @@ type importer struct {
 	lags         kube.Lags
 	covers       coverage.Coverage
 
+	scheduler      string // see kube.Demand
 	nativeGangs    string // see kube.Demand
 	runsAutoscaler bool   // a pod of Cluster Autoscaler is among the objects
 	featureGates   map[string]bool

@@ -32,6 +32,7 @@ func (im *importer) readJobs() {
 			im.assume("%s", n.Text)
 		}
 	}
+	im.scheduler = demand.Scheduler
 	im.lags, im.covers = demand.Lags, demand.Covers
 	im.Present, im.nativeGangs = demand.Present, demand.NativeGangs
 	im.runsAutoscaler = slices.ContainsFunc(demand.Foreign, isClusterAutoscaler)

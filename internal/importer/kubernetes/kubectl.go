@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/traces/kube"
@@ -45,8 +46,14 @@ type Kubectl struct {
 // It runs only `kubectl get`. After an error dir is unchanged.
 func (k Kubectl) Dump(ctx context.Context, dir string) (rows [][]string, err error) {
 	var files []staging.File
-	for _, resource := range dumped {
-		items, err := k.get(ctx, resource)
+	queries := lists.Map(dumped, k.listOf)
+	for i := 0; i < len(queries); i++ {
+		q := queries[i]
+		resource := q.name
+		items, err := k.get(ctx, q)
+		if resource == "pods" {
+			queries = append(queries, schedulerConfigMaps(items)...)
+		}
 		outcome := fmt.Sprint(len(items))
 		switch {
 		case err == nil:
@@ -56,7 +63,9 @@ func (k Kubectl) Dump(ctx context.Context, dir string) (rows [][]string, err err
 			outcome = "not installed"
 		case resource != "nodes" && strings.Contains(err.Error(), "(Forbidden)"):
 			outcome = "forbidden"
-			items = [][]byte{fmt.Appendf(nil, `{"apiVersion":%q,"kind":%q}`, file.APIVersion, forbiddenKind+resource)}
+			if !q.isOptional {
+				items = [][]byte{fmt.Appendf(nil, `{"apiVersion":%q,"kind":%q}`, file.APIVersion, forbiddenKind+resource)}
+			}
 		default:
 			return nil, fmt.Errorf("%s get %s: %w", k.Program, resource, err)
 		}
@@ -83,13 +92,25 @@ func ofKueueNamespace(resource string) bool {
 	return resource == "configmaps" || resource == "deployments.apps"
 }
 
-// get returns the redacted objects of a resource as JSON.
-func (k Kubectl) get(ctx context.Context, resource string) ([][]byte, error) {
+// A query is one run of kubectl get.
+type query struct {
+	name string // of its row and its file
+	args []string
+	// isOptional says that a refusal leaves no mark in the dump, because an import sees whether it needs the objects.
+	isOptional bool
+}
+
+func (k Kubectl) listOf(resource string) query {
 	scope := "--all-namespaces"
 	if ofKueueNamespace(resource) {
 		scope = "--namespace=" + k.KueueNamespace
 	}
-	cmd := exec.CommandContext(ctx, k.Program, slices.Concat([]string{"get", resource, scope, "-o", "json"}, k.Flags)...)
+	return query{name: resource, args: []string{resource, scope}, isOptional: resource == "podgroups.scheduling.run.ai"}
+}
+
+// get returns the redacted objects as JSON.
+func (k Kubectl) get(ctx context.Context, q query) ([][]byte, error) {
+	cmd := exec.CommandContext(ctx, k.Program, slices.Concat([]string{"get"}, q.args, []string{"-o", "json"}, k.Flags)...)
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
 	stdout, err := cmd.StdoutPipe()
@@ -112,9 +133,19 @@ func (k Kubectl) get(ctx context.Context, resource string) ([][]byte, error) {
 }
 
 func redactList(r io.Reader) (items [][]byte, err error) {
-	var list struct{ Items []json.RawMessage }
-	if err := json.NewDecoder(r).Decode(&list); err != nil {
+	data, err := io.ReadAll(r)
+	if err != nil {
 		return nil, err
+	}
+	var list struct {
+		Kind  string
+		Items []json.RawMessage
+	}
+	if err := json.Unmarshal(data, &list); err != nil {
+		return nil, err
+	}
+	if list.Kind == "ConfigMap" { // fetched by name
+		list.Items = []json.RawMessage{data}
 	}
 	for _, text := range list.Items {
 		var o object
@@ -134,7 +165,18 @@ func redactList(r io.Reader) (items [][]byte, err error) {
 	return items, nil
 }
 
-// MissesKueue reports whether a dump has ClusterQueues, and not the configuration of their Kueue.
-func MissesKueue(dir string) bool {
-	return holdsObjects(filepath.Join(dir, "clusterqueues.kueue.x-k8s.io.json")) && !holdsObjects(filepath.Join(dir, "configmaps.json"))
+// Gaps returns a note for each configuration that the dump in dir, with these rows, lacks.
+func (k Kubectl) Gaps(dir string, rows [][]string) (notes []string) {
+	configMaps, _ := os.ReadFile(filepath.Join(dir, "configmaps.json")) // an absent file has no configuration
+	hasQueues := holdsObjects(filepath.Join(dir, "clusterqueues.kueue.x-k8s.io.json"))
+	if hasQueues && !bytes.Contains(configMaps, []byte(kueueConfigKey)) {
+		notes = append(notes, "the cluster has ClusterQueues, but Kueue's configuration was not found in the namespace "+
+			k.KueueNamespace+": name the namespace of Kueue's manager with --kueue-namespace")
+	}
+	isRefused := func(row []string) bool { return !slices.Contains(dumped, row[0]) && row[1] == "forbidden" }
+	if slices.ContainsFunc(rows, isRefused) {
+		notes = append(notes, "this account may not get the ConfigMaps of Volcano or YuniKorn: if you run one of them, "+
+			"update its role from docs/guides/cluster.md")
+	}
+	return notes
 }

@@ -19,32 +19,50 @@ var schedulingDomains = []string{"kueue.x-k8s.io", "gangplan.io", "volcano.sh", 
 
 // redactObject removes what may be secret, and reports whether the object belongs in a dump.
 func redactObject(o object) bool {
+	refusal := schedulerRefusal(o)
+	words := keepOnly(maps.Clone(refusal), "reason", "message")
 	redact(o)
 	group, _, _ := strings.Cut(fmt.Sprint(o["apiVersion"]), "/")
 	if slices.Contains(operatorResources, strings.ToLower(fmt.Sprint(o["kind"]))+"s."+group) {
 		redactText(o)
 	}
+	maps.Copy(refusal, words)
 	switch o["kind"] {
 	case "Pod":
 		redactPodStatus(o["status"])
 	case "ResourceClaim":
 		delete(o, "status")
 	case "ConfigMap":
-		delete(o, "binaryData")
-		return len(keepOnly(o["data"], "controller_manager_config.yaml")) > 0
+		return redactConfigMap(o)
 	}
 	return true
 }
 
+// schedulerRefusal returns the condition in which Kueue or Volcano says why a job waits, or nil.
+func schedulerRefusal(o object) object {
+	status, _ := o["status"].(object)
+	conditions, _ := status["conditions"].([]any)
+	for _, item := range conditions {
+		c, _ := item.(object)
+		ofKueue := o["kind"] == "Workload" && c["type"] == "QuotaReserved" && c["status"] == "False"
+		ofVolcano := o["kind"] == "PodGroup" && c["type"] == "Unschedulable"
+		if ofKueue || ofVolcano {
+			return c
+		}
+	}
+	return nil
+}
+
 // redactPodStatus keeps the times of a pod and its containers and the reason why one waits, and no addresses, IDs or messages.
 func redactPodStatus(value any) {
-	status := keepOnly(value, "phase", "reason", "nominatedNodeName", "startTime", "conditions", "containerStatuses")
+	status := keepOnly(value, "phase", "reason", "nominatedNodeName", "startTime", "conditions", "containerStatuses", "initContainerStatuses")
 	conditions, _ := status["conditions"].([]any)
 	for _, c := range conditions {
 		keepOnly(c, "type", "status", "lastTransitionTime")
 	}
 	containers, _ := status["containerStatuses"].([]any)
-	for _, item := range containers {
+	initContainers, _ := status["initContainerStatuses"].([]any)
+	for _, item := range slices.Concat(containers, initContainers) {
 		c := keepOnly(item, "name", "restartCount", "state", "lastState")
 		now, last := keepOnly(c["state"], "waiting", "running", "terminated"), keepOnly(c["lastState"], "running", "terminated")
 		keepOnly(now["waiting"], "reason")
@@ -62,7 +80,7 @@ var identityKey = regexp.MustCompile(`(?i)[/._-](user([._-]?(info|name|id))?|e-?
 func isSchedulers(name string) bool {
 	domain, _, _ := strings.Cut(name, "/")
 	owns := func(d string) bool { return domain == d || strings.HasSuffix(domain, "."+d) }
-	return slices.ContainsFunc(schedulingDomains, owns) || name == "sla-waiting-time" // of Volcano
+	return slices.ContainsFunc(schedulingDomains, owns) || name == "sla-waiting-time" || name == "pod-group-name" // of Volcano and KAI
 }
 
 func namesPerson(name string) bool { return isSchedulers(name) && identityKey.MatchString(name) }

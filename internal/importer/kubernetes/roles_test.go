@@ -23,6 +23,10 @@ func TestRolesOfTheGuideAllowExactlyTheDump(t *testing.T) {
 		var role rbac.Role // a ClusterRole has the same fields
 		check(t, yaml.UnmarshalStrict([]byte(document), &role))
 		for _, rule := range role.Rules {
+			if rule.ResourceNames != nil {
+				allowed[strings.Join(slices.Concat(rule.Verbs, rule.Resources), " ")] = rule.ResourceNames
+				continue
+			}
 			if !slices.Equal(rule.Verbs, []string{"list"}) {
 				t.Errorf("the verbs %v, want only list", rule.Verbs)
 			}
@@ -40,6 +44,9 @@ func TestRolesOfTheGuideAllowExactlyTheDump(t *testing.T) {
 			kind = "Role"
 		}
 		want[kind] = append(want[kind], resource)
+	}
+	for _, q := range schedulerConfigMaps(nil) {
+		want["get configmaps"] = append(want["get configmaps"], q.name)
 	}
 	if diff := cmp.Diff(want, allowed); diff != "" {
 		t.Errorf("docs/guides/cluster.md differs from what a dump lists:\n%s", diff)

@@ -51,13 +51,16 @@ type volcanoQueue struct {
 
 func (im *importer) readVolcano() (*file.Policy, []batchQueue) {
 	configs := im.dump.Batch("volcano-scheduler.conf")
-	if len(configs)+len(im.dump.Batch("Queue"))+len(im.dump.Batch("HyperNode")) == 0 {
+	isUsed := im.scheduler == "volcano"
+	if !isUsed && len(configs)+len(im.dump.Batch("Queue"))+len(im.dump.Batch("HyperNode")) == 0 {
 		return nil, nil
 	}
 	im.noteVolcanoNodes()
 	d, params := volcano.Declaration(), map[string]string{}
 	var c volcanoConfig
-	if len(configs) == 0 {
+	if len(configs) == 0 && isUsed {
+		im.noteDefaultsOf("Volcano", "volcano"+volcanoConfigSuffix)
+	} else if len(configs) == 0 {
 		im.assume("Volcano has the actions and plugins of its installer: its ConfigMap is not among the files")
 	} else if im.decode(configs[0], &c) {
 		params["actions"], params["tiers"] = im.volcanoActions(c.Actions), im.volcanoTiers(configs[0], &c)

@@ -9,11 +9,13 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies/yunikorn"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 type yunikornConfig struct {
@@ -56,6 +58,10 @@ var queueName = regexp.MustCompile(`^[\w:#/@-]+$`)
 func (im *importer) readYuniKorn() (*file.Policy, []batchQueue) {
 	var c yunikornConfig
 	configs := im.dump.Batch("queues.yaml")
+	if len(configs) == 0 && im.scheduler == "yunikorn" {
+		im.noteDefaultsOf("YuniKorn", yunikornDefaults+" and "+yunikornOverrides)
+		return &file.Policy{Name: im.scheduler, Params: map[string]string{"style": im.takeGangStyle()}}, nil
+	}
 	if len(configs) == 0 || !im.decode(configs[0], &c) {
 		return nil, nil
 	}
@@ -86,8 +92,35 @@ func (im *importer) readYuniKorn() (*file.Policy, []batchQueue) {
 		prefix = ""
 	}
 	t.add(p.Queues, kube.At("partitions", i), prefix, quota.Limit{}, false)
+	params["style"] = im.takeGangStyle()
 	params["queues"] = clauses.Format(t.specs...)
 	return &file.Policy{Name: d.Name, Params: params}, t.leaves
+}
+
+// takeGangStyle returns the style none if no job has task groups, and otherwise "". The style then replaces the label
+// of each job, so that it holds for another log too, and so that advice can change it.
+func (im *importer) takeGangStyle() string {
+	if len(im.Jobs) == 0 || slices.ContainsFunc(im.Jobs, hasTaskGroups) {
+		return ""
+	}
+	for i := range im.Jobs {
+		delete(im.Jobs[i].Labels, podsets.PlaceholdersLabel)
+		for _, set := range im.Jobs[i].PodSets {
+			if set.Terms != nil {
+				delete(set.Terms.Labels, podsets.PlaceholdersLabel)
+			}
+		}
+	}
+	return "none"
+}
+
+func hasTaskGroups(j workloads.Job) bool {
+	for i := range j.PodSets {
+		if j.Pods() > 1 && podsets.Label(&j, i, podsets.PlaceholdersLabel) != "0" {
+			return true
+		}
+	}
+	return false
 }
 
 // yunikornTree collects the queues of a partition.

@@ -36,6 +36,9 @@ type SeenConfigMap struct {
 	Name  string `yaml:"name"`
 	Key   string `yaml:"key,required"`
 	Text  string `yaml:"text,required"` // in double quotes, with `\n` for a line break
+
+	Namespace string `yaml:"namespace"`
+	Release   string `yaml:"release"` // of Helm, if that owns the ConfigMap
 }
 
 // SeenPodRule is a hard rule between pods, which rules out topology-aware scheduling.

@@ -109,6 +109,7 @@ type RiskKind string
 const (
 	Irreversible RiskKind = "irreversible" // no undo restores the cluster
 	Evicts       RiskKind = "evictions"    // running jobs can be evicted
+	Restarts     RiskKind = "restart"      // the scheduler restarts, also for the undo
 )
 
 // A Loser is a queue, size class or tenant whose job delay rises.

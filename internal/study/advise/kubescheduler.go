@@ -64,7 +64,7 @@ func packWithKubeScheduler(s *setup) *edit {
 	// A second scheduler needs a name and a lease of its own. With the default ones it would wait for the
 	// provider's lease, and replace the provider's scheduler if it ever got it.
 	const second = "packing-scheduler"
-	e.caveat = "Where the provider manages kube-scheduler and has no such setting, this takes a second scheduler, which each job must name."
+	e.caveat = "On managed Kubernetes, packing may need a second scheduler."
 	e.write(secondSchedulerFile, "# This is the whole configuration of a second kube-scheduler, for a cluster whose own cannot be configured.\n"+
 		"# Its account must be allowed to create and update the Lease below. Each job must then have\n"+
 		"# `schedulerName: %[1]s` in its pod template; the pods of other jobs are not packed.\n"+schedulerHeader+

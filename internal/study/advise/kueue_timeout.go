@@ -18,7 +18,7 @@ func shortenReadinessTimeout(s *setup) *edit {
 	}
 	e := setReadinessTimeout(s, shortTimeout)
 	e.caveat = "A job whose pods need longer to pull images and start is evicted every time: check yours first."
-	if s.Config.Timing.Name == sim.Instant.Name {
+	if s.Config.Timing.Start == (sim.StartUp{}) {
 		e.caveat = "Pods start at once in this scenario. " + e.caveat
 	}
 	e.risk(Evicts, shorterTimeoutRisk)

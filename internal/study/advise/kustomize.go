@@ -35,7 +35,7 @@ func (s *setup) configText(holds string) (configMap *file.SeenConfigMap, text ku
 	if configMap == nil {
 		return nil, text, false
 	}
-	if plain, err := strconv.Unquote(configMap.Text); err == nil && configMap.Name != "" {
+	if plain, err := strconv.Unquote(configMap.Text); err == nil {
 		text, isEditable = kustomize.Parse(plain)
 	}
 	return configMap, text, isEditable
@@ -51,13 +51,13 @@ func (a *Answer) commit() *commit {
 	if plan != nil {
 		plan.PatchObjects(&c.first)
 		c.targets = plan.Targets()
-		if configMap, text, isEditable := a.advised.configText(kueueConfig); isEditable && plan.Configuration != nil {
+		if configMap, text, isEditable := a.advised.configText(kueueConfig); isEditable && configMap.Name != "" && plan.Configuration != nil {
 			plan.Configuration.Patch(configMap.Key, text, &c.first, &c.second)
 			isPatched[kueueConfig] = true
 		}
 	}
 	for _, holds := range []string{schedulerConfig, volcanoConfig, yunikornConfig} {
-		isPatched[holds] = c.rewrite(a.advised, holds, lists.Filter(a.edits, func(e *edit) bool { return e.configures == holds }))
+		isPatched[holds] = c.rewrite(a.advised, holds, a.editsOf(holds))
 	}
 	for _, e := range a.edits {
 		for _, p := range e.objectPatches {
@@ -77,15 +77,11 @@ func (a *Answer) commit() *commit {
 // rewrite adds the patch of a scheduler's configuration, and reports whether it has all the edits.
 func (c *commit) rewrite(s *setup, holds string, edits []*edit) bool {
 	configMap, text, isEditable := s.configText(holds)
-	if edits == nil || configMap == nil {
+	if edits == nil || configMap == nil || configMap.Name == "" {
 		return false
 	}
 	c.targets = append(c.targets, kustomize.Target{Kind: "ConfigMap", Name: configMap.Name})
-	for _, e := range edits {
-		for _, apply := range e.rewrites {
-			isEditable = isEditable && apply(text)
-		}
-	}
+	isEditable = isEditable && applyRewrites(text, edits)
 	if isEditable {
 		c.first.SetText(configMap.Name, configMap.Key, text)
 	}
@@ -123,6 +119,12 @@ func (c *commit) comments() string {
 			if r.Kind == Irreversible {
 				sentences += " Every sync fails if you revert this part."
 			}
+		}
+		for _, risk := range e.undoRisks {
+			sentences += " " + risk
+		}
+		if e.changesJobs {
+			sentences += " New jobs must change too, as the advice's other files say."
 		}
 		if e.configures == schedulerConfig {
 			sentences += " Then restart kube-scheduler."
@@ -181,7 +183,13 @@ func (a *Answer) OwnerNotes() notice.List {
 		return nil
 	}
 	remedy := "commit the Kustomize patch"
-	if c.first.IsEmpty() {
+	isPlainHelm := !slices.ContainsFunc(managed, func(m file.SeenManaged) bool { return m.Owner != "Helm" })
+	switch whole := a.replacement(); {
+	case isPlainHelm && whole.usesHelm():
+		remedy = "use the Helm command in " + whole.instructions
+	case isPlainHelm:
+		remedy = "change the values of its release"
+	case c.first.IsEmpty():
 		remedy = "change the manifests"
 	}
 	sentence := text.Sentence(text.List(clauses) + ", so " + remedy + ": a change by hand is reverted, or fails the next upgrade")

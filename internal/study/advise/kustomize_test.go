@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"gopkg.in/yaml.v3"
 )
 
@@ -51,7 +52,14 @@ func TestPatchedConfigurations(t *testing.T) {
 		before := siteWith(comment + c.text)
 		for name := range strings.FieldsSeq(c.candidates) {
 			st := must(before.apply(name, before.today))
-			text := patchedText(t, (&Answer{advised: st.to, edits: st.edits}).schedulerFile(componentFile), c.key)
+			a := &Answer{advised: st.to, edits: st.edits}
+			text := patchedText(t, a.schedulerFile(componentFile), c.key)
+			if files, isBatch := map[string]configFiles{volcanoConfig: volcanoFiles, yunikornConfig: yunikornFiles}[c.key]; isBatch {
+				advised, old := string(a.schedulerFile(files.advised)), string(a.schedulerFile(files.old))
+				if advised != text || old != comment+c.text {
+					t.Errorf("%s writes\n%s\nand, as the old configuration,\n%s", name, advised, old)
+				}
+			}
 			params := func(s *setup) map[string]string { return s.policy().Declaration.Complete(s.policy().Params) }
 			if got, want := params(siteWith(text).today), params(st.to); !maps.Equal(got, want) || !strings.Contains(text, comment) {
 				t.Errorf("%s gives\n%s\nwith %v\nwant %v", name, text, got, want)
@@ -122,6 +130,25 @@ func TestLaterAdviceLeavesNoEarlierPatch(t *testing.T) {
 	for _, name := range []string{kueueUndoFile, componentFile, newObjectsFile} {
 		if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
 			t.Errorf("%s remains", name)
+		}
+	}
+}
+
+func TestTheCommandFitsTheInstallation(t *testing.T) {
+	const helm, volcanoText = "annotations: {meta.helm.sh/release-name: r}", "actions: allocate\ntiers: [{plugins: [{name: gang}]}]\n"
+	for _, c := range []struct{ name, owner, key, text, want string }{
+		{"r-scheduler-configmap", helm, volcanoConfig, volcanoText, "custom.scheduler_config_override=volcano-scheduler.old.conf"},
+		{"r-scheduler-configmap", "", volcanoConfig, volcanoText, "| kubectl patch configmap r-scheduler-configmap"},
+		{"r-scheduler-configmap", helm, volcanoConfig, volcanoText + kustomize.Redacted, "end the last tier with"},
+		{"yunikorn-defaults", helm, "log.level", "INFO", `yunikornDefaults.queues\.yaml=yunikorn-queues.yaml`},
+	} {
+		config := strings.Replace(configMap("namespace: ns, "+c.owner, c.key, c.text), "name: config", "name: "+c.name, 1)
+		s := importSite(t, map[string]string{"nodes.yaml": twoNodes, "config.yaml": config})
+		st := must(s.apply("packing", s.today))
+		a := &Answer{advised: st.to, edits: st.edits}
+		text := string(a.schedulerFile(volcanoFile)) + string(a.schedulerFile(yunikornFile))
+		if !strings.Contains(text, c.want) {
+			t.Errorf("no %q in\n%s", c.want, text)
 		}
 	}
 }

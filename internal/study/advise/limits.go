@@ -15,6 +15,8 @@ import (
 // The queues of Volcano, YuniKorn and the policy backfill have upper limits from two sources: the
 // scenario's quotas, and the entries of the policy's parameter queues, which an import writes.
 
+const oversizedJobsRisk = "Before the undo, end the waiting jobs that exceed the old limit of their queue."
+
 // queueEntries returns the entries of the policy's parameter queues, which the scenario has validated.
 func (s *setup) queueEntries() []*clauses.Clause {
 	entries, _ := clauses.Parse(s.param("queues"))

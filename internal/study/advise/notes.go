@@ -53,7 +53,7 @@ func (a *Answer) shortRisks() string {
 	for _, risk := range []struct {
 		kind  RiskKind
 		words string
-	}{{Irreversible, "cannot be fully undone"}, {Evicts, "can evict running jobs"}} {
+	}{{Irreversible, "cannot be fully undone"}, {Evicts, "can evict running jobs"}, {Restarts, "restarts the scheduler, as does its undo"}} {
 		var names []string
 		for _, c := range a.Changes {
 			if slices.ContainsFunc(c.Risks, func(r Risk) bool { return r.Kind == risk.kind }) {

@@ -19,6 +19,18 @@ const (
 // A rewrite changes the text of a configuration, and reports whether that has the place for it.
 type rewrite func(text kustomize.Node) bool
 
+// applyRewrites reports whether a text has the places for all of some edits.
+func applyRewrites(text kustomize.Node, edits []*edit) bool {
+	for _, e := range edits {
+		for _, apply := range e.rewrites {
+			if !apply(text) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
 // A place finds a part of a configuration.
 type place func(text kustomize.Node) (kustomize.Node, bool)
 

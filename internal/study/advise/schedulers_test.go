@@ -70,7 +70,7 @@ func checkChanges(t *testing.T, files map[string]string, lines string, changes [
 		if st == nil {
 			t.Fatalf("%s does not apply: %v", c.name, err)
 		}
-		text := string((&Answer{edits: st.edits}).schedulerFile(lines))
+		text := string((&Answer{advised: st.to, edits: st.edits}).schedulerFile(lines))
 		for _, part := range c.says {
 			if !strings.Contains(text, part) {
 				t.Errorf("%s: no %q in\n%s", c.name, part, text)
@@ -123,19 +123,20 @@ tiers:
 func TestVolcanoKeepsItsOtherSettings(t *testing.T) {
 	uncap := []string{", cpu: 1500m, nvidia.com/gpu: 8", "", "memory: 64Gi", ""}
 	checkChanges(t, volcanoDump("enqueue, allocate, backfill, shuffle", "proportion"), volcanoFile, []siteChange{
-		{name: "packing", says: []string{`"binpack.weight": 10`, `Set the argument "binpack.weight" of binpack to 1.`},
+		{name: "packing", says: []string{volcanoFiles.old}, omits: []string{"binpack.weight"},
 			replace: []string{"weight: 1,", "weight: 10, binpack.resources: nvidia.com/gpu, binpack.resources.nvidia.com/gpu: 5,"}},
-		{name: "gang-admission", says: []string{"\n  - name: gang\n", "Remove the plugin gang"},
+		{name: "gang-admission",
 			replace: []string{"{name: sla}", "{name: sla}, {name: gang, enablePreemptable: false}"}},
-		{name: "strategy", says: []string{"Rename the plugin capacity to proportion"}, replace: []string{"proportion", "capacity"}},
+		{name: "strategy", replace: []string{"proportion", "capacity"}},
 		{name: "borrowing", omits: []string{" root", "no-gpus", "rdma"}, replace: uncap, says: []string{
 			"\nkubectl patch --type merge --patch '{\"spec\":{\"capability\":{\"cpu\":null,\"nvidia.com/gpu\":null}}}' -- queues.scheduling.volcano.sh vision\n",
-			`{"cpu":"1500m","nvidia.com/gpu":"8"}`, `{"memory":"64Gi"}`}},
-		{name: "reclaim", replace: append(uncap, "backfill", "reclaim, backfill"), says: []string{
-			"\nactions: \"enqueue, allocate, reclaim, backfill, shuffle\"\n", `#   actions: "enqueue, allocate, backfill, shuffle"`}},
+			`{"cpu":"1500m","nvidia.com/gpu":"8"}`, `{"memory":"64Gi"}`, "Before the undo", "kubectl get podgroups"}},
+		{name: "reclaim", replace: append(uncap, "backfill", "reclaim, backfill"), says: []string{"Take care: Volcano can evict"}},
 	})
 	wantRefusal(t, importSite(t, volcanoDump("enqueue, allocate, gangpreempt", "capacity")), "reclaim", "gangpreempt")
 	wantRefusal(t, importSite(t, volcanoDump("enqueue, allocate", "drf")), "reclaim", "neither")
+	wantRefusal(t, importSite(t, volcanoDump("allocate, reclaim", "proportion")), "strategy", "spec.deserved")
+	wantRefusal(t, importSite(t, volcanoDump("allocate", "capacity")), "reclaim", "spec.deserved")
 }
 
 func TestYuniKornKeepsItsOtherSettings(t *testing.T) {
@@ -148,17 +149,24 @@ func TestYuniKornKeepsItsOtherSettings(t *testing.T) {
     queues:
     - {name: vision, resources: {guaranteed: {nvidia.com/gpu: 8}, max: {rdma/hca: 2, vcore: 1500m, nvidia.com/gpu: 8}}}
     - {name: speech, properties: {preemption.policy: disabled}}
+    - {name: fenced, properties: {preemption.policy: fence}, queues: [{name: a}]}
+    - {name: banned, properties: {preemption.policy: disabled}, queues: [{name: b, properties: {preemption.policy: fence}}]}
     - {name: no-gpus, resources: {max: {vcore: 8, nvidia.com/gpu: 0}}}
 `}
 	uncap := []string{", vcore: 1500m, nvidia.com/gpu: 8", ""}
 	checkChanges(t, dump, yunikornFile, []siteChange{
-		{name: "packing", says: []string{`resourceweights: {"nvidia.com/gpu": 10}`, "type to fair"},
+		{name: "packing",
 			replace: []string{"type: fair", "type: binpacking", "vcore: 2", "vcore: 2, nvidia.com/gpu: 10"}},
 		{name: "borrowing", omits: []string{"no-gpus", "rdma"}, replace: uncap,
-			says: []string{`"root.vision": ["nvidia.com/gpu" "vcore"]`, `"root.vision": {"nvidia.com/gpu":"8","vcore":"1500m"}`}},
-		{name: "reclaim", says: []string{`"root.speech" to disabled`, "#       preemption: {enabled: false}"}, omits: []string{`"root.vision" to`},
-			replace: append(uncap, "enabled: false", "enabled: true", "disabled", "default")},
+			says: []string{"Before the undo"}},
+		{name: "reclaim",
+			replace: append(uncap, "enabled: false", "enabled: true")},
 	})
+	site := importSite(t, dump)
+	restart := &Answer{advised: site.today, edits: []*edit{switchReservations(site.today)}}
+	if text := string(restart.schedulerFile(yunikornFile)); strings.Count(text, "each restart YuniKorn") != 2 {
+		t.Errorf("the change and its undo must both warn:\n%s", text)
+	}
 	fair := parse(t, twoQueues+"policies: [{name: yunikorn, style: none, queues: 'root.a(application.sort.policy=fair)'}]\n"+listed+pairs("p", 1, 0))
 	wantRefusal(t, siteOf(fair, ""), "gang-admission", "sorts fair")
 }
@@ -234,7 +242,7 @@ func wantOnlyWords(t *testing.T, s trialSite, lines string) {
 		if st == nil {
 			continue
 		}
-		text := string((&Answer{edits: st.edits}).schedulerFile(lines))
+		text := string((&Answer{advised: st.to, edits: st.edits}).schedulerFile(lines))
 		if strings.Count(text, "# To undo") != len(st.edits) {
 			t.Errorf("%s lacks an undo:\n%s", name, text)
 		}

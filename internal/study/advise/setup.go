@@ -33,10 +33,12 @@ func (s *setup) param(name string) string {
 
 // An edit is a candidate as it applies to one setup.
 type edit struct {
-	text   string // an imperative sentence
-	caveat string // what the simulation cannot show about it; may be empty
-	sets   []setting
-	risks  []Risk
+	text        string // an imperative sentence
+	caveat      string // what the simulation cannot show about it; may be empty
+	sets        []setting
+	risks       []Risk
+	undoRisks   []string // sentences
+	changesJobs bool     // as well as a configuration
 
 	lines, undoLines []lines
 

@@ -33,6 +33,7 @@ const (
 )
 
 var schedulerFiles = []string{kueueFile, kueueUndoFile, kubeSchedulerFile, secondSchedulerFile, volcanoFile, yunikornFile, slurmFile,
+	volcanoFiles.advised, volcanoFiles.old, yunikornFiles.advised, yunikornFiles.old,
 	componentFile, newObjectsFile, secondComponentFile}
 
 // CheckOut fails before a search for a policy if Save might not be able to write into a folder after it.
@@ -113,6 +114,10 @@ func (a *Answer) schedulerFile(name string) []byte {
 	if strings.HasPrefix(name, componentFolder) {
 		return a.componentText(name)
 	}
+	whole := a.replacement()
+	if whole != nil && whole.texts[name] != "" {
+		return []byte(whole.texts[name])
+	}
 	if name != kueueFile && name != kueueUndoFile {
 		return a.linesOf(name)
 	}
@@ -130,14 +135,19 @@ func (a *Answer) schedulerFile(name string) []byte {
 // linesOf returns what the changes write into a file, with their undo, or nil.
 func (a *Answer) linesOf(name string) []byte {
 	var b, undo strings.Builder
-	for _, e := range a.edits {
-		writeLines(&b, name, "# "+e.text, e.lines)
+	edits := a.replacement().inPlaceOf(a.edits)
+	for _, e := range edits {
+		heading := "# " + e.text
+		if name != kueueFile { // that script asks about each risk itself
+			heading += takeCare(lists.Map(e.risks, func(r Risk) string { return r.Text }))
+		}
+		writeLines(&b, name, heading, e.lines)
 	}
 	if b.Len() == 0 {
 		return nil
 	}
-	for _, e := range slices.Backward(a.edits) {
-		writeLines(&undo, name, "# To undo \""+strings.TrimSuffix(e.text, ".")+"\":", e.undoLines)
+	for _, e := range slices.Backward(edits) {
+		writeLines(&undo, name, "# To undo \""+strings.TrimSuffix(e.text, ".")+"\":"+takeCare(e.undoRisks), e.undoLines)
 	}
 	// The undo is in comments, so that a file that is pasted whole does not take its own changes back.
 	for line := range strings.Lines(undo.String()) {
@@ -153,6 +163,13 @@ func (a *Answer) linesOf(name string) []byte {
 		}
 	}
 	return []byte(head + b.String())
+}
+
+func takeCare(risks []string) (comments string) {
+	for _, risk := range slices.Compact(slices.Clone(risks)) {
+		comments += "\n" + strings.TrimSuffix(kueuescript.Comment("Take care: "+risk), "\n")
+	}
+	return comments
 }
 
 // undoPrefix begins each command or setting that takes a change back.

@@ -14,13 +14,12 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// An import leaves out the actions, plugins and arguments that are not modelled. So the lines name what to
-// add or remove, and never give a list of plugins in place of the site's.
+// The words of an edit serve where no import has seen the whole configuration. Otherwise a replacement stands for them.
 
 const inVolcanoConfig = "In volcano-scheduler.conf of the scheduler's ConfigMap,"
 
-func (e *edit) forVolcano(s *setup) (do, undo instructions) {
-	return e.instructions(volcanoFile, len(s.seenActions()) > 0)
+func (e *edit) forVolcano() (do, undo instructions) {
+	return e.instructions(volcanoFile, false)
 }
 
 // seenActions returns the site's actions, with those that are not modelled, or none if no import has seen
@@ -64,7 +63,7 @@ func packWithVolcano(s *setup) *edit {
 		return nil
 	}
 	e := &edit{text: packingText}
-	do, undo := e.forVolcano(s)
+	do, undo := e.forVolcano()
 	t, packing := s.tiers(), s.tiersOf(params).plugin("binpack")
 	binpack := t.plugin("binpack")
 	isNew := binpack == nil
@@ -76,6 +75,7 @@ func packWithVolcano(s *setup) *edit {
 		undo.say("Remove the plugin binpack.")
 	} else {
 		do.say(inVolcanoConfig + " set these arguments of the plugin binpack, and keep its others:")
+		do.configure("    arguments:")
 	}
 	// The policy calls the GPU by one name, whatever the cluster's resource is.
 	const resources = "binpack.resources"
@@ -117,7 +117,7 @@ func addVolcanoGangs(s *setup) *edit {
 	}
 	e := &edit{text: "Bind the pods of a job only if its minimum fits, with the plugin gang."}
 	e.set("{enablePreemptable: false}", "policies[0].tiers[0].plugins[gang]")
-	do, undo := e.forVolcano(s)
+	do, undo := e.forVolcano()
 	do.say(inVolcanoConfig + " end the first tier with:")
 	do.configure("  - name: gang\n    enablePreemptable: false")
 	undo.say("Remove the plugin gang.")
@@ -137,19 +137,29 @@ func preferHyperNodes(s *setup) *edit {
 	if !s.gainsFromLocality() || s.param("mode") != "none" {
 		return nil
 	}
-	e := &edit{text: localityText, caveat: annotationCaveat + " " + networkCaveat}
+	e := &edit{text: localityText, caveat: annotationCaveat + " " + networkCaveat, changesJobs: true}
 	e.setParam("mode", "soft")
 	const plugin = "network-topology-aware"
 	if t := s.tiers(); t.plugin(plugin) == nil {
 		e.set("{}", "policies[0].tiers[%d].plugins[%s]", len(t)-1, plugin)
+		e.rewriteAt(volcanoConfig, volcanoPlugin(plugin), func(kustomize.Node) {}) // finding it adds it
 	}
-	do, undo := e.forVolcano(s)
-	do.say("Describe the network by HyperNodes.\n" + inVolcanoConfig + " end the last tier with this plugin, unless a tier has it:")
-	do.configure("  - name: " + plugin)
+	do, undo := e.forVolcano()
+	do.say("Describe the network by HyperNodes. The scheduler's configuration needs the plugin %s.", plugin)
 	do.say("Add to the spec of each new Job or PodGroup that has no networkTopology:")
 	do.configure("  networkTopology: {mode: soft}")
 	undo.say("Leave networkTopology out of new jobs again, and remove the plugin if you added it.")
 	return e
+}
+
+// queuesWithoutDeserved returns the queues that can reclaim no GPUs under the plugin capacity.
+func (s *setup) queuesWithoutDeserved() (names []string) {
+	for _, q := range s.Config.Queues {
+		if !s.derivesQueue(q.Name) && !s.entryOf(q.Name).Limits("deserved")[topology.GPU].Set {
+			names = append(names, q.Name)
+		}
+	}
+	return names
 }
 
 func useCapacityPlugin(s *setup) *edit {
@@ -158,10 +168,14 @@ func useCapacityPlugin(s *setup) *edit {
 	if len(s.Config.Queues) < 2 || proportion == nil {
 		return nil
 	}
+	reclaims := slices.Contains(s.volcanoActions(), "reclaim") || slices.Contains(s.seenActions(), "gangreclaim")
+	if queues := s.queuesWithoutDeserved(); reclaims && queues != nil {
+		return refuse("the plugin capacity ignores weights, so the queue %q could no longer reclaim its share: give it spec.deserved first", queues[0])
+	}
 	e := &edit{text: "Replace the plugin proportion by capacity, which does not cap a queue at its share."}
 	proportion.Name = "capacity"
 	e.setTiers(t)
-	do, undo := e.forVolcano(s)
+	do, undo := e.forVolcano()
 	do.say(inVolcanoConfig + " rename the plugin proportion to capacity. Keep its place and\n" +
 		"its settings, except for enableHierarchy, which proportion ignores and capacity would obey.")
 	undo.say("Rename the plugin capacity to proportion.")
@@ -180,7 +194,8 @@ func useCapacityPlugin(s *setup) *edit {
 
 func borrowWithVolcano(s *setup) *edit {
 	e := &edit{text: "Remove the capability of the queues, so that each can use what the others do not."}
-	do, undo := e.forVolcano(s)
+	do, undo := e.forVolcano()
+	e.undoRisks = []string{oversizedJobsRisk + " Such a job stays Inqueue and counts against its queue, so it blocks all others there."}
 	unseen := e.liftQuotaLimits(s)
 	// Volcano's webhook refuses a change of root's resources, and any change of a queue that is closing.
 	exempt := func(c *clauses.Clause) bool { return c.Name == "root" || c.Text("state") == "Closed" }
@@ -191,6 +206,9 @@ func borrowWithVolcano(s *setup) *edit {
 		}
 		if len(e.lines) == 0 {
 			do.say("These commands act on kubectl's current context. Check that it is the cluster of the dump.")
+			undo.say("This lists the jobs with their minimum. Look for the phase Inqueue:")
+			undo.run("kubectl", "get", "podgroups.scheduling.volcano.sh", "--all-namespaces", "-o",
+				"custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,QUEUE:.spec.queue,PHASE:.status.phase,MINIMUM:.spec.minResources")
 		}
 		// Only the simulated resources lose their limits.
 		present, removed := s.quantities(c.Limits("capability"), "cpu"), object{}
@@ -226,21 +244,20 @@ func reclaimWithVolcano(s *setup) *edit {
 	if t := s.tiers(); t.plugin("proportion") == nil && t.plugin("capacity") == nil {
 		return refuse("Volcano has neither of the plugins proportion and capacity, which tell reclaim what a queue deserves")
 	}
+	if s.tiers().plugin("proportion") == nil && len(s.queuesWithoutDeserved()) == len(s.Config.Queues) {
+		return refuse("no queue has spec.deserved, without which the plugin capacity reclaims nothing")
+	}
 	e := &edit{text: reclaimText, caveat: reclaimCaveat}
 	e.risk(Evicts, "Volcano can evict running jobs as soon as it has read the new configuration.")
 	e.setParam("actions", withReclaim(actions))
-	do, undo := e.forVolcano(s)
-	if len(seen) == 0 {
-		do.say(inVolcanoConfig + " add reclaim to the actions, before backfill or else at the\n" +
-			"end, and keep the others. Do not add it beside gangpreempt or gangreclaim, with which it may not be combined.")
-		undo.say("Remove reclaim from the actions.")
-		return e
+	do, undo := e.forVolcano()
+	do.say(inVolcanoConfig + " add reclaim to the actions, before backfill or else at the\n" +
+		"end, and keep the others. Do not add it beside gangpreempt or gangreclaim, with which it may not be combined.")
+	undo.say("Remove reclaim from the actions.")
+	if len(seen) > 0 {
+		e.set(strconv.Quote(withReclaim(seen)), "seen.volcanoActions")
+		e.rewriteAt(volcanoConfig, wholeText, func(text kustomize.Node) { text.SetText("actions", withReclaim(seen)) })
 	}
-	e.set(strconv.Quote(withReclaim(seen)), "seen.volcanoActions")
-	do.say(inVolcanoConfig + " add reclaim to the actions, and keep the others:")
-	do.configure("actions: %q", withReclaim(seen))
-	e.rewriteAt(volcanoConfig, wholeText, func(text kustomize.Node) { text.SetText("actions", withReclaim(seen)) })
-	undo.configure("actions: %q", strings.Join(seen, ", "))
 	return e
 }
 

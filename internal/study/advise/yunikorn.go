@@ -13,10 +13,10 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-const inYuniKornConfig = "In queues.yaml of the ConfigMap yunikorn-configs,"
+const inYuniKornConfig = "In queues.yaml of the ConfigMap yunikorn-configs, or else of yunikorn-defaults,"
 
-func (e *edit) forYuniKorn(s *setup) (do, undo instructions) {
-	return e.instructions(yunikornFile, s.file.Cluster.Imported)
+func (e *edit) forYuniKorn() (do, undo instructions) {
+	return e.instructions(yunikornFile, false)
 }
 
 func packWithYuniKorn(s *setup) *edit {
@@ -25,7 +25,7 @@ func packWithYuniKorn(s *setup) *edit {
 	}
 	e := &edit{text: packingText}
 	e.setParam("nodeSort", "binpacking")
-	do, undo := e.forYuniKorn(s)
+	do, undo := e.forYuniKorn()
 	do.say(inYuniKornConfig + " merge this into the partition, and keep its other weights:")
 	do.configure("    nodesortpolicy:\n      type: binpacking")
 	undo.say("Set nodesortpolicy.type to fair.")
@@ -72,7 +72,7 @@ func addTaskGroups(s *setup) *edit {
 	}
 	e := &edit{text: "Schedule each job as a gang, with placeholders.", caveat: annotationCaveat}
 	e.setParam("style", "Soft")
-	do, undo := e.forYuniKorn(s)
+	do, undo := e.forYuniKorn()
 	do.say("Annotate the pods of each new job with yunikorn.apache.org/task-groups and yunikorn.apache.org/task-group-name.\n" +
 		"A group's minMember and minResource are the number of its pods and the requests of one.")
 	undo.say("Leave both annotations out of new jobs again.")
@@ -85,9 +85,13 @@ func switchReservations(s *setup) *edit {
 	if s.param("reservations") == "off" {
 		e.text, value = "Let a pod that fits on no node reserve one, so that small pods do not pass it for ever.", "on"
 	}
-	e.caveat = "No import shows whether reservations are on, so check that first. The change restarts the scheduler."
+	e.caveat = "No import shows whether reservations are on, so check that first."
+	const restart = "The change and its undo each restart YuniKorn, which can then create new placeholders for running gangs. " +
+		"These hold further GPUs until their timeout, so restart it when no gang runs."
+	e.risk(Restarts, restart)
+	e.undoRisks = []string{restart}
 	e.setParam("reservations", value)
-	do, undo := e.forYuniKorn(s)
+	do, undo := e.forYuniKorn()
 	do.say("In the Deployment of YuniKorn's scheduler, set the environment variable DISABLE_RESERVATION to %t.", value == "off")
 	undo.say("Set DISABLE_RESERVATION to %t.", value != "off")
 	return e
@@ -95,7 +99,8 @@ func switchReservations(s *setup) *edit {
 
 func borrowWithYuniKorn(s *setup) *edit {
 	e := &edit{text: "Remove the maximum of the queues, so that each can use what the others do not."}
-	do, undo := e.forYuniKorn(s)
+	do, undo := e.forYuniKorn()
+	e.undoRisks = []string{oversizedJobsRisk + " They could never start whole."}
 	unseen := e.liftQuotaLimits(s)
 	for _, c := range e.liftEntryLimits(s, "max", "resources.max", func(*clauses.Clause) bool { return false }) {
 		if name := strings.TrimPrefix(c.Name, "root."); !s.sawQueue(c) {
@@ -122,13 +127,27 @@ func borrowWithYuniKorn(s *setup) *edit {
 	return e.orNil()
 }
 
+// isProtected reports whether a queue lies below one with the preemption.policy disabled, which is a deliberate ban.
+func (s *setup) isProtected(path string) bool {
+	return slices.ContainsFunc(s.queueEntries(), func(c *clauses.Clause) bool {
+		return strings.HasPrefix(path, c.Name+".") && c.Text("preemption.policy") == "disabled"
+	})
+}
+
+// mayUnfence holds only for leaves. YuniKorn hands a parent's properties down when it creates a queue, so a change of
+// them, and its undo, would take effect only at some later restart.
+func (s *setup) mayUnfence(queue *clauses.Clause) bool {
+	isParent := slices.ContainsFunc(s.queueEntries(), func(c *clauses.Clause) bool { return strings.HasPrefix(c.Name, queue.Name+".") })
+	return queue.Text("preemption.policy") == "fence" && !isParent && !s.isProtected(queue.Name)
+}
+
 func reclaimWithYuniKorn(s *setup) *edit {
 	if len(s.Config.Queues) < 2 {
 		return nil
 	}
 	e := &edit{text: reclaimText, caveat: reclaimCaveat}
 	e.risk(Evicts, "YuniKorn can evict running jobs as soon as it has read the new configuration.")
-	do, undo := e.forYuniKorn(s)
+	do, undo := e.forYuniKorn()
 	do.say(inYuniKornConfig + " make these changes, and keep all else.")
 	if s.param("preemption") == "off" {
 		e.setParam("preemption", "on")
@@ -137,15 +156,15 @@ func reclaimWithYuniKorn(s *setup) *edit {
 		undo.configure("    preemption: {enabled: false}")
 		e.rewriteAt(yunikornConfig, yunikornPartition, func(p kustomize.Node) { p.At("preemption").Set("enabled", "true") })
 	}
-	unfence := func(entry, queue, policy string) {
+	unfence := func(entry, queue string) {
 		e.set("default", "policies[0].queues[%s].properties.preemption.policy", entry)
 		do.say("Set the property preemption.policy of %s to default.", queue)
-		undo.say("Set the property preemption.policy of %s to %s.", queue, policy)
+		undo.say("Set the property preemption.policy of %s to fence.", queue)
 		e.rewriteAt(yunikornConfig, yunikornQueue(entry), func(q kustomize.Node) { q.At("properties").SetText("preemption.policy", "default") })
 	}
 	for _, c := range s.queueEntries() {
-		if policy := c.Text("preemption.policy"); policy == "fence" || policy == "disabled" {
-			unfence(c.Name, fmt.Sprintf("%q", c.Name), policy)
+		if s.mayUnfence(c) {
+			unfence(c.Name, fmt.Sprintf("%q", c.Name))
 		}
 	}
 	// The policy fences a queue that it derives, unless that queue reclaims within a cohort.
@@ -153,8 +172,8 @@ func reclaimWithYuniKorn(s *setup) *edit {
 		entry := s.entryOf(q.Name)
 		hasOwnPolicy := entry != nil && entry.Text("preemption.policy") != ""
 		isFenced := q.Cohort == "" || q.Preemption.Reclaim == quota.Never
-		if s.derivesQueue(q.Name) && !hasOwnPolicy && isFenced {
-			unfence("root."+q.Name, fmt.Sprintf("the queue that %q stands for", q.Name), "fence")
+		if s.derivesQueue(q.Name) && !hasOwnPolicy && isFenced && !s.isProtected("root."+q.Name) {
+			unfence("root."+q.Name, fmt.Sprintf("the queue that %q stands for", q.Name))
 		}
 	}
 	return e.orNil()
@@ -171,7 +190,7 @@ func shortenPlaceholderTimeout(s *setup) *edit {
 		e.caveat += " With the style Hard, YuniKorn fails every job whose gang takes longer, as while nodes start or the queue is full."
 	}
 	e.setParam("timeout", "2m")
-	do, undo := e.forYuniKorn(s)
+	do, undo := e.forYuniKorn()
 	do.say("For each new job without a timeout of its own, add placeholderTimeoutInSeconds=%.0f to the annotation\n"+
 		"yunikorn.apache.org/schedulingPolicyParameters of its pods. Keep the other parameters, which spaces separate.", short.Seconds())
 	undo.say("Give new jobs placeholderTimeoutInSeconds=%.0f again, or leave it out if they had none.", time.Duration(timeout).Seconds())

@@ -42,10 +42,11 @@ func (p *Plan) DeclineShortDump(jobs int, span time.Duration) {
 	p.Findings = slices.Insert(slices.DeleteFunc(p.collect(nil), notice.Note.InHeadline), 0, obstacle)
 }
 
-// AddPresent makes the plan begin with the jobs that are stuck or waiting in its dump, and with lost GPUs.
-func (p *Plan) AddPresent(now *stuck.Report) {
+// AddPresent makes the plan begin with the jobs that are stuck or waiting in its dump, with lost GPUs, and with
+// the doubts about its scheduler.
+func (p *Plan) AddPresent(now *stuck.Report, doubts notice.List) {
 	p.Incomplete, p.Waiting, p.Degraded = now.Gangs, now.Waits, now.Degraded
-	notes := now.Notes()
+	notes := notice.Join(now.Notes(), doubts)
 	p.Findings = slices.Insert(p.Findings, 0, notes...)
 	p.Hazards = slices.Insert(p.Hazards, 0, notes.Sentences()...)
 
