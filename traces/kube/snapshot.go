@@ -156,7 +156,9 @@ func (c *census) jobOf(pod *Object) *members {
 	}
 	j := &members{Job: stuck.Job{Name: name}, need: needOf(), succeeded: map[string]int{}, unfinished: map[string]bool{}}
 	isOver := o != nil && o.isOver()
-	if j.need.evidence != stuck.Declared && !isOver {
+	// A replica or a Spark executor may wait while its peers work.
+	isSpare := key == pod.key() && (isReplica(pod) || pod.text("metadata", "labels", "spark-role") == "executor")
+	if j.need.evidence != stuck.Declared && !isOver && !isSpare {
 		j.need = cmp.Or(c.needUnderKAI(pod, o), j.need, need{pods: 1})
 	}
 	j.HasEnded = o != nil && o.hasEnded()
@@ -185,11 +187,12 @@ func nameInKey(key string) string {
 // job completes the job once all its pods are known.
 func (j *members) job() *stuck.Job {
 	j.Needs, j.Evidence = j.needs(), cmp.Or(j.need.evidence, stuck.Declared)
-	// YuniKorn schedules no pod of a gang until all its placeholders have nodes.
+	// YuniKorn schedules no pod of a gang until all its placeholders have nodes. After its restart, a gang that
+	// works can have placeholders again.
 	isReserving := slices.ContainsFunc(j.placeholders, func(p stuck.Pod) bool { return p.State == stuck.Unscheduled })
-	if isReserving {
+	if isReserving && len(j.Bound) == 0 {
 		j.Waiting = nil
-		j.Needs, j.Evidence = len(j.Bound)+len(j.placeholders), stuck.Declared
+		j.Needs, j.Evidence = len(j.placeholders), stuck.Declared
 	}
 	for _, p := range j.placeholders {
 		j.addPod(p)

@@ -149,6 +149,9 @@ func TestWhichJobsAreIncomplete(t *testing.T) {
 				t.Errorf("%v, expected the evidence %q", demand.Incomplete, c.want)
 			}
 			for _, healthy := range []string{"RRRR", "RRII", "RRRb", "WWWW", "RRRS", "RRSW", "RRRT", "RRRN"} {
+				if name == "LeaderWorkerSet" && healthy == "RRRS" { // its pods always restart
+					continue
+				}
 				if demand, _ := demandOfText(t, c.objects+podsInStates(healthy, c.metadata, c.spec)); demand.Incomplete != nil {
 					t.Errorf("%s: %v", healthy, demand.Incomplete)
 				}
@@ -191,6 +194,14 @@ func TestASoftGangIsStuckOnlyWithPlaceholders(t *testing.T) {
 	const soft = "labels: {applicationId: j}, annotations: {" + policyParameters + ": gangSchedulingStyle=Soft, " + taskGroups + `: '[{"name": "w", "minMember": 4}]'`
 	wantReport(t, podsInStates("RRRW", soft+"}", ""), nothingStuck)
 	wantReport(t, podsInStates("RRRW", soft+", "+yunikornPrefix+"placeholder: 'true'}", ""), "3 placeholders. It has held 24 GPUs")
+	afterRestart := strings.NewReplacer("name: p0", "name: q", "uid: p0", "uid: q").Replace(podsInStates("W", soft+", "+yunikornPrefix+"placeholder: 'true'}", ""))
+	wantReport(t, podsInStates("RRRR", soft+"}", "")+afterRestart, nothingStuck)
+}
+
+func TestSparePodsDoNotWait(t *testing.T) {
+	wantReport(t, podsInStates("RRRW", "", ""), "Pod default/p3 has waited")
+	wantReport(t, podsInStates("RRRW", "ownerReferences: [{kind: ReplicaSet, name: j-1}]", ""), nothingStuck)
+	wantReport(t, podsInStates("RRRW", "labels: {spark-role: executor}", ""), nothingStuck)
 }
 
 func TestAJobWithoutPodsHasItsSchedulersReason(t *testing.T) {

@@ -66,7 +66,8 @@ func (g Gang) String() string {
 func (g Gang) state() string {
 	since := g.Since.Format(time.DateTime) + " UTC"
 	if g.GPUs == 0 {
-		return fmt.Sprintf("Job %s has waited for %s hours, since %s.", g.Name, text.Number(g.Seconds/time.Hour.Seconds(), 1), since)
+		subject := strings.Replace("Job "+g.Name, "Job pod ", "Pod ", 1)
+		return fmt.Sprintf("%s has waited for %s hours, since %s.", subject, text.Number(g.Seconds/time.Hour.Seconds(), 1), since)
 	}
 	pods := fmt.Sprintf("%d of %d pods running", g.Running, g.Needs)
 	if g.Placeholders > 0 {
@@ -97,7 +98,7 @@ func counted(n float64, noun string) string {
 func (g Gang) cause() string {
 	pod := text.Plural(g.Needs-g.Running-g.Starting-g.Placeholders, "The last pod", "A further pod")
 	if g.GPUs == 0 {
-		pod = "One of its pods"
+		pod = text.Plural(g.Needs, "It", "One of its pods")
 	}
 	if state := g.podState(); state != "" {
 		return "Pod " + g.Pod + " " + state + ": see kubectl describe pod" + g.orEndItself()

@@ -89,6 +89,14 @@ func (a *Answer) shortVerdict() string {
 	return "Change nothing: no setting that was tried wins."
 }
 
+// baseline names the setup without the advice, which under a what-if is not today's.
+func (a *Answer) baseline() string {
+	if a.isWhatIf {
+		return "before the change"
+	}
+	return "today"
+}
+
 // shortEffect gives the gain in the one measure that matters most.
 func (a *Answer) shortEffect() string {
 	before, after := a.Before, a.After
@@ -98,7 +106,7 @@ func (a *Answer) shortEffect() string {
 	case after.Undone < before.Undone:
 		return fmt.Sprintf("Undone work falls from %s to %s.", text.Number(before.Undone, 0), gpuHours(after.Undone))
 	case after.WorkDelay < before.WorkDelay && ranking.FarApart(before.WorkDelay*secondsPerHour, after.WorkDelay*secondsPerHour):
-		return fmt.Sprintf("Work then finishes %s late, against %s today.", rounded(after.WorkDelay), rounded(before.WorkDelay))
+		return fmt.Sprintf("Work then finishes %s late, against %s %s.", rounded(after.WorkDelay), rounded(before.WorkDelay), a.baseline())
 	}
-	return fmt.Sprintf("The average job then finishes %s late, against %s today.", rounded(after.JobDelay), rounded(before.JobDelay))
+	return fmt.Sprintf("The average job then finishes %s late, against %s %s.", rounded(after.JobDelay), rounded(before.JobDelay), a.baseline())
 }

@@ -69,14 +69,14 @@ func (a *Answer) shortRisks() string {
 
 func (a *Answer) lossNote() notice.Note {
 	if len(a.Losers) == 0 {
-		return notice.Assumption(nobodyLoses, "Against today, no queue, size class or tenant loses.")
+		return notice.Assumption(nobodyLoses, "Against %s, no queue, size class or tenant loses.", a.baseline())
 	}
 	l := slices.MaxFunc(a.Losers, func(x, y Loser) int { return cmp.Compare(x.After-x.Before, y.After-y.Before) })
-	short := fmt.Sprintf("But %s finish %s late, against %s today", l.Label(), rounded(l.After), rounded(l.Before))
+	short := fmt.Sprintf("But %s finish %s late, against %s %s", l.Label(), rounded(l.After), rounded(l.Before), a.baseline())
 	if more := len(a.Losers) - 1; more > 0 {
 		short += "; " + text.CountOf(more, "more group loses", "more groups lose")
 	}
-	return notice.Doubt(notice.GroupsLose, "Against today, the job delay rises for %s.", losersText(a.Losers)).WithShort("%s.", short)
+	return notice.Doubt(notice.GroupsLose, "Against %s, the job delay rises for %s.", a.baseline(), losersText(a.Losers)).WithShort("%s.", short)
 }
 
 // remainingNotes says what stays wrong in the last setup, which matters more than its delays.

@@ -45,7 +45,7 @@ func (p *Plan) DeclineShortDump(jobs int, span time.Duration) {
 // AddPresent makes the plan begin with the jobs that are stuck or waiting in its dump, with lost GPUs, and with
 // the doubts about its scheduler.
 func (p *Plan) AddPresent(now *stuck.Report, doubts notice.List) {
-	p.Incomplete, p.Waiting, p.Degraded = now.Gangs, now.Waits, now.Degraded
+	p.Incomplete, p.WaitingJobs, p.Degraded = now.Gangs, now.Waits, now.Degraded
 	notes := notice.Join(now.Notes(), doubts)
 	p.Findings = slices.Insert(p.Findings, 0, notes...)
 	p.Hazards = slices.Insert(p.Hazards, 0, notes.Sentences()...)

@@ -27,8 +27,8 @@ type Plan struct {
 	Incomplete  []stuck.Gang `json:"incomplete_gangs,omitempty"`
 	MoreHistory []string     `json:"more_history,omitempty"`
 
-	Waiting  []stuck.Gang         `json:"waiting_jobs,omitempty"`
-	Degraded []stuck.DegradedNode `json:"degraded_nodes,omitempty"`
+	WaitingJobs []stuck.Gang         `json:"waiting_jobs,omitempty"`
+	Degraded    []stuck.DegradedNode `json:"degraded_nodes,omitempty"`
 
 	Input         Input    `json:"input"`
 	Targets       []string `json:"targets"`
