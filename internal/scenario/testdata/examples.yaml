@@ -416,7 +416,7 @@ seen:
   scoringStrategy: unset
   volcanoActions: allocate
   managed: [{kind: Queue, name: research, owner: Flux}]
-  configMaps: [{holds: volcano-scheduler.conf, name: volcano, key: volcano-scheduler.conf, text: shortened}]
+  configMaps: [{namespace: kueue-system, release: kueue, holds: volcano-scheduler.conf, name: volcano, key: volcano-scheduler.conf, text: shortened}]
 record:
   waits: {mean: 31m}
   changes: [borrowing]
