@@ -25,6 +25,9 @@ study.yaml, which varies its demand. Without --trace the workload is synthetic.`
 			if err := f.checkLasting(cmd); err != nil {
 				return err
 			}
+			if showsSteps(cmd, f.trace != "", f.set...) {
+				f.set = append(f.set, "steps=true")
+			}
 			in, err := f.load(cmd, loadOptions{dir: out, noWhatIfs: true, plansAhead: true, stores: storesNone})
 			if err != nil {
 				return err
