@@ -123,11 +123,11 @@ func (s *Steps) Rows() []*Candidate { return slices.Concat(s.All, s.Others) }
 // StepsIn returns the steps of a finding, or nil.
 func StepsIn(f *Finding) *Steps { return f.steps }
 
-// Notes returns what qualifies the step that is enough.
+// Notes returns what qualifies the setup of the headline.
 func (s *Steps) Notes() notice.List {
-	first, enough := s.All[0], s.All[s.Enough]
-	notes := MinorVerdicts([]*Candidate{enough})
-	if losses := Losses(enough, first); s.Enough > 0 && len(losses) > 0 {
+	first, chosen, enough := s.All[0], s.chosen(), s.All[s.Enough]
+	notes := MinorVerdicts([]*Candidate{chosen})
+	if losses := Losses(chosen, first); s.Enough > 0 && len(losses) > 0 {
 		notes.Add(notice.Warning(notice.GroupsLose, "With that, %s.", shortLosses(losses)))
 	}
 	if len(enough.Runs) == 1 && enough.Runs[0].Replays == nil {

@@ -263,6 +263,10 @@ func (s *Steps) brief(more ...Measure) *answer.Brief {
 	if alone := s.kueueAlone(); alone != nil && beats(s.All[0], alone) && causeOfLoss(alone, s.All[0]) == admitsMisfits {
 		b.Remarks = []string{"Kueue alone loses because " + admitsMisfits + "."}
 	}
+	once := lists.Filter(s.Rows(), func(c *Candidate) bool { return c.Runs[0].Replays == nil })
+	if len(once) > 0 && len(once) < len(s.Rows()) {
+		b.Remarks = append(b.Remarks, "The rows that cannot suffice ran once, and the others have means of replays.")
+	}
 	return b
 }
 

@@ -1,0 +1,33 @@
+package cli
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+)
+
+// The guide's commands give its table, and an answer that needs no further run.
+func TestStepsOfPublicLogs(t *testing.T) {
+	if os.Getenv("GANGPLAN_SHARED") == "" || testing.Short() {
+		t.Skip("needs GANGPLAN_SHARED")
+	}
+	page := textOf(t, "../../../docs/guides/choosing-a-scheduler.md")
+	commands := regexp.MustCompile(`(?m)^gangplan (run \$GANGPLAN_SHARED.*)`).FindAllStringSubmatch(page, -1)
+	if len(commands) != 2 {
+		t.Fatalf("the page has %d commands on public logs", len(commands))
+	}
+	row := regexp.MustCompile(`(?m)^(?:kube-scheduler|\+ \w+|Kueue alone)  +(\S+)`)
+	for _, command := range commands {
+		brief, _ := gangplan(t, exitOK, lists.Map(words(command[1]+" -o brief"), os.ExpandEnv)...)
+		delays := lists.Map(row.FindAllStringSubmatch(brief, -1), func(m []string) string { return m[1] })
+		if want := "| " + strings.Join(delays, " | ") + " |\n"; !strings.Contains(page, want) {
+			t.Errorf("the page lacks %q", want)
+		}
+		if strings.Count(brief, "\n> ") > 3 || strings.Contains(headlineOf(brief), "--") {
+			t.Errorf("the headline is long, or names a flag:\n%s", brief)
+		}
+	}
+}
