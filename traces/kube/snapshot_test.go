@@ -250,3 +250,24 @@ func TestEachFormOfANativeGang(t *testing.T) {
 		}
 	}
 }
+
+// BenchmarkPresent grows the nodes and the stuck gangs with the pods.
+func BenchmarkPresent(b *testing.B) {
+	gang := podsInStates("RRRW", "labels: {"+groupLabel+": j}, annotations: {"+groupTotal+": '4'}", "")
+	for _, pods := range []int{1_000, 10_000} {
+		b.Run(fmt.Sprint("pods=", pods), func(b *testing.B) {
+			d := &Dump{}
+			for i := range pods / 4 {
+				own := strings.NewReplacer("ame: n", fmt.Sprintf("ame: n%d-", i), "uid: ", fmt.Sprintf("namespace: t%d, uid: ", i))
+				if err := d.Add("dump.yaml", strings.NewReader(own.Replace(gang))); err != nil {
+					b.Fatal(err)
+				}
+			}
+			for b.Loop() {
+				if found := len(d.present().Gangs); found != pods/4 {
+					b.Fatalf("%d gangs are stuck", found)
+				}
+			}
+		})
+	}
+}

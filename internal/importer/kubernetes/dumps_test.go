@@ -59,6 +59,14 @@ func check(t *testing.T, err error) {
 	}
 }
 
+// makeExact removes the defaults of a log, so that results can be worked out by hand. Measured latencies stay.
+func makeExact(f *file.File) {
+	f.Ties, f.Notice = "", nil
+	if f.Timing.Preset == file.LoggedTiming {
+		f.Timing = file.Timing{}
+	}
+}
+
 func loadArchive(t *testing.T, archive *txtar.Archive) (s *scenario.Scenario, said string) {
 	files := map[string]string{}
 	for _, f := range archive.Files {
@@ -68,6 +76,7 @@ func loadArchive(t *testing.T, archive *txtar.Archive) (s *scenario.Scenario, sa
 	if files[ScenarioFile] == "" {
 		im, err := importFolder(filepath.Join(dir, "dump"))
 		check(t, err)
+		makeExact(im.File)
 		if files["jobs.yaml"] != "" {
 			im.File.Workload = file.Workload{Trace: &file.Trace{File: "jobs.yaml"}}
 		}

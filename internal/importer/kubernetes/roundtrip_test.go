@@ -156,6 +156,7 @@ func TestImportedScenarioGivesTheSameAdmissions(t *testing.T) {
 		check(t, d.Add("twin.yaml", strings.NewReader(w.objects.String())))
 		im, err := New(d, "twin")
 		check(t, err)
+		makeExact(im.File)
 		text, err := im.File.Text()
 		check(t, err)
 		got := digests(t, resolveText(t, string(text), im))

@@ -14,8 +14,12 @@ const promptExit = file.Duration(time.Second)
 
 // readTiming gives the scenario the latencies that the dump shows, and those of a quiet control plane for
 // the other steps. An imported run time already includes the job's initialisation. A dump that shows too
-// little leaves the timing instant.
+// little gets the timing of a log. No dump shows ties or operators, so those are always as for a log.
 func (im *importer) readTiming() {
+	im.file.Ties = "random"
+	im.file.Notice = &file.Notice{After: file.Duration(time.Hour), Action: "suspend"}
+	im.file.Timing = file.Timing{Preset: file.LoggedTiming}
+
 	lags, preset := im.lags, sim.Kubernetes
 	if lags.Start == nil && lags.Release == nil && lags.Ready == nil {
 		return

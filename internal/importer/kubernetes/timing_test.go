@@ -15,7 +15,7 @@ func TestThePresetAddsNoInitialisationToAHistory(t *testing.T) {
 	check(t, err)
 	im, err := importFolder(folder(t, map[string]string{"cluster.yaml": string(archive.Files[0].Data)}))
 	check(t, err)
-	if im.File.Timing.Preset != "" {
+	if im.File.Timing.Preset != file.LoggedTiming {
 		t.Errorf("three Workloads give the timing %+v", im.File.Timing)
 	}
 	for want, start := range map[time.Duration]*file.StartUp{0: nil, time.Minute: {InitMax: new(file.Duration(time.Minute))}} {

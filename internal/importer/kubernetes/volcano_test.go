@@ -71,7 +71,7 @@ func TestVGPUsShareSingleGPUs(t *testing.T) {
 		return `{apiVersion: v1, kind: Node, metadata: {name: n, annotations: {` + annotations + `}}, status: {allocatable:
   {cpu: 8, memory: 8Gi, volcano.sh/vgpu-number: 20, volcano.sh/vgpu-memory: 60000, volcano.sh/vgpu-cores: 200}}}`
 	}
-	// The first two fill most of a GPU each, so the third waits although the node has room in total.
+	// Any two fill most of a GPU each, so one of the three waits although the node has room in total.
 	objects := []string{volcanoQueueOf("default", "weight: 1", "Open"),
 		volcanoJobOf("a", "default", "volcano.sh/vgpu-number: 1, volcano.sh/vgpu-memory: 18000"),
 		volcanoJobOf("b", "default", "volcano.sh/vgpu-number: 1, volcano.sh/vgpu-memory: 3000, volcano.sh/vgpu-cores: 70"),
@@ -79,6 +79,7 @@ func TestVGPUsShareSingleGPUs(t *testing.T) {
 	}
 	const register = `volcano.sh/node-vgpu-register: "GPU-0,10,30000,A,true,hami-core:GPU-1,10,30000,A,true,hami-core:"`
 	im, hours := importAndRun(t, append(objects, node(register))...)
+	slices.Sort(hours)
 	var milli []int64
 	for i := range im.Jobs {
 		milli = append(milli, im.Jobs[i].TotalGPUs())
