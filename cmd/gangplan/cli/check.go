@@ -38,9 +38,10 @@ func newCheck() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "check {DIR | --before DIR --after DIR --trace LOG --nodes 32x8}",
 		Short: "Review a change of manifests, or compare scenarios with baselines, as a CI gate",
-		Long: `Replay a job log under two versions of rendered manifests. The gate fails if the outcome is
-worse beyond chance, if jobs newly deadlock or never fit, or if a changed field could affect
-scheduling and is not modelled. -o markdown prints a comment for a pull request.
+		Long: `Replay a job log under two versions of rendered manifests. The gate fails for a certain outage,
+for lost jobs, if all jobs or those of one queue or priority are clearly delayed, or if an unmodelled
+change alters an existing queue, flavor, priority class or the scheduling configuration.
+-o markdown prints a comment for a pull request, also after an error.
 
 Or compare the scenarios NAME.yaml of DIR with their baselines, which --update writes. Exact
 metrics must be equal and sampled metrics within their tolerance; DIR/corpus.yaml overrides
@@ -58,6 +59,7 @@ Exits with 1 if the gate fails.`,
 	flags.StringVar(&f.by, "by", "", "what decides for a corpus: metrics, the default, or outcome")
 	flags.StringSliceVar(&f.protect, "protect", nil, "queues that must not fare worse, as speech; or whose mean wait must not rise past a limit, as speech=2h")
 	flags.BoolVar(&f.options.AllowUnmodelled, "allow-unmodelled", false, "name the changed fields that are not modelled, but do not fail for them")
+	flags.BoolVar(&f.options.Strict, "strict", false, "also fail for changes that are untested or not simulated, such as a patch release")
 	flags.BoolVar(&f.options.Update, "update", false, "rewrite the baselines and print the changes")
 	flags.StringSliceVar(&f.options.Scenarios, "scenario", nil, "scenarios to check, by name; default all")
 	countVar(flags, &f.options.Parallel, "parallel", 0, 0, "concurrent runs; 0 is one per processor")
@@ -91,11 +93,12 @@ func (f *checkFlags) checkArguments(cmd *cobra.Command, args []string) error {
 }
 
 func (f *checkFlags) run(cmd *cobra.Command, args []string) (err error) {
-	if f.options.Protected, err = compare.ParseProtections(f.protect); err != nil {
-		return fmt.Errorf("check: --protect %w", err)
-	}
 	if err := f.checkFiles(); err != nil {
 		return err
+	}
+	f.options.Protected, err = compare.ParseProtections(f.protect)
+	if err != nil {
+		return f.commentOn(cmd, fmt.Errorf("check: --protect %w", err))
 	}
 	bar := progress.New(cmd.ErrOrStderr(), "runs")
 	f.options.Progress = func(done, all int) { bar.Set(done, all, 0) }
@@ -108,12 +111,28 @@ func (f *checkFlags) run(cmd *cobra.Command, args []string) (err error) {
 	}
 	bar.Clear()
 	if err != nil {
-		return err
+		return f.commentOn(cmd, err)
 	}
 	if err := f.write(cmd, g); err != nil {
 		return err
 	}
 	return failedIf(!g.Passed && !f.exitZero)
+}
+
+// commentOn writes an error wherever Markdown was asked for, so that no comment of an earlier run stays, and returns it.
+func (f *checkFlags) commentOn(cmd *cobra.Command, cause error) error {
+	g := gate.OfError(cause)
+	if f.format == "markdown" {
+		if err := g.Write(cmd.OutOrStdout(), f.format, f.gate); err != nil {
+			return errors.Join(cause, err)
+		}
+	}
+	if f.summary != "" {
+		if err := g.AppendSummary(f.summary); err != nil {
+			return errors.Join(cause, err)
+		}
+	}
+	return cause
 }
 
 // dataExtensions identify inputs and results, which appended Markdown would damage.

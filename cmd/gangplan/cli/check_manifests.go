@@ -63,29 +63,44 @@ func (f *reviewFlags) run(cmd *cobra.Command, o check.Options) (*gate.Report, er
 			return nil, fmt.Errorf("check: --set %s: the manifests give %s, so change it there", set, field)
 		}
 	}
-	before, err := manifests.Read(f.before)
-	if err != nil {
-		return nil, err
-	}
-	after, err := manifests.Read(f.after)
-	if err != nil {
-		return nil, err
-	}
-	site, err := f.site(cmd, before, after)
-	if err != nil {
-		return nil, err
-	}
-	change, err := site.Compare(before, after)
+	change, err := f.change(cmd)
 	if err != nil {
 		return nil, err
 	}
 	return check.Review(cmd.Context(), change.Review, change.Before, change.After, o)
 }
 
+// change compares the two versions. A fault in the base is no error, because the author cannot edit the base.
+func (f *reviewFlags) change(cmd *cobra.Command) (change *manifests.Change, err error) {
+	after, err := manifests.Read(f.after)
+	if err != nil {
+		return nil, err
+	}
+	var site *manifests.Site
+	before, err := manifests.Read(f.before)
+	if err == nil {
+		site, err = f.site(cmd, before, after)
+	}
+	if err == nil {
+		change, err = site.Compare(before, after)
+	}
+	fault := manifests.FaultIn(f.before, err)
+	if fault == nil {
+		return change, err
+	}
+	if site == nil {
+		site, err = f.site(cmd, after, after)
+		if err != nil {
+			return nil, err
+		}
+	}
+	return site.Repair(before, after, fault)
+}
+
 // site makes the scenario of the log and the nodes. Without --nodes, those among today's manifests are taken.
 func (f *reviewFlags) site(cmd *cobra.Command, before, after *manifests.Set) (site *manifests.Site, err error) {
 	site = &manifests.Site{Dir: ".", Scheduler: f.scheduler}
-	if site.Nodes, err = manifests.ReadNodes(cmp.Or(f.start.nodes, f.before)); err != nil {
+	if site.Nodes, err = manifests.ReadNodes(cmp.Or(f.start.nodes, before.Path)); err != nil {
 		return nil, err
 	}
 	start := f.start

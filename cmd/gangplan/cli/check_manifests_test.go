@@ -45,6 +45,7 @@ func TestReviewOfManifests(t *testing.T) {
   {name: speech, resources: {max: {nvidia.com/gpu: 16}}}, {name: vision, resources: {max: {nvidia.com/gpu: 32}}}]}]}]`
 	edit := strings.ReplaceAll
 	checked := edit(kueue, "  namespaceSelector", "  admissionChecksStrategy: {admissionChecks: [{name: x}]}\n  namespaceSelector")
+	const check = "---\n{apiVersion: kueue.x-k8s.io/v1beta2, kind: AdmissionCheck, metadata: {name: x}, spec: {controllerName: a/b}}"
 	renamed, stopped := edit(kueue, "speech", "audio"), edit(kueue, "Queue: llm", "Queue: llm, stopPolicy: Hold")
 	for _, c := range []struct {
 		before, after, flags string
@@ -60,11 +61,17 @@ func TestReviewOfManifests(t *testing.T) {
 		{renamed, edit(renamed, ": 16}", ": 8}"), "", exitFailed, gate.NotJudged, "16 → 8", "unmatched-queues unused-queue"},
 		{kueue, stopped, "", exitFailed, gate.IsWorse, "218 jobs of llm wait in a stopped queue", ""},
 		{stopped, inOneCohort(stopped), "", exitOK, gate.IsBetter, "falls", "queue-never-runs"},
-		{kueue, checked, "", exitFailed, gate.NotJudged, "admissionChecks", ""},
-		{kueue, checked, "--allow-unmodelled", exitOK, gate.NotJudged, "admissionChecks", ""},
+		{kueue, checked + check, "", exitFailed, gate.NotJudged, "admissionChecks", ""},
+		{kueue, checked, "--allow-unmodelled", exitFailed, gate.IsWorse, "admits nothing", ""},
+		{kueue, edit(kueue, "v1beta2", "v1"), "", exitFailed, gate.IsOutage, "not served", ""},
+		{kueue, kueue + check, "", exitOK, gate.NotSimulated, "but not simulated", ""},
+		{kueue, kueue + check, "--strict", exitFailed, gate.NotJudged, "AdmissionCheck/x", ""},
+		{edit(kueue, "{name: gpu}", "{name: typo}"), kueue, "", exitOK, gate.IsRepair, "no such ResourceFlavor", ""},
+		{"a: [", kueue, "", exitOK, gate.IsRepair, "a.yaml:1", ""},
+		{kueue, checked + check, "--allow-unmodelled", exitOK, gate.NotJudged, "admissionChecks", ""},
 		{kueue, edit(kueue, "{name: gpu}", "{name: gpu}\nspec: {nodeLabels: {a: b}}"), "", exitFailed, gate.NotJudged, "nodeLabels", "unknown-node-labels"},
-		{kueue, yunikorn, "", exitFailed, gate.IsWorse, "from kueue to yunikorn. Jobs newly deadlock", ""},
-		{yunikorn, edit(yunikorn, "16", "8"), "", exitFailed, gate.IsWorse, "delay rises", "both-deadlock"},
+		{kueue, yunikorn, "", exitFailed, gate.IsWorse, "gangs block each other rises from 0", ""},
+		{yunikorn, edit(yunikorn, "16", "8"), "", exitFailed, gate.IsWorse, "of speech", ""},
 	} {
 		t.Run(c.want, func(t *testing.T) {
 			write(t, "a.yaml", c.before)
@@ -108,6 +115,14 @@ func TestReviewRefuses(t *testing.T) {
 		if _, stderr := gangplan(t, 2, words(reviewLine+c.flags)...); !strings.Contains(stderr, c.want) {
 			t.Errorf("expected %q, got %s", c.want, stderr)
 		}
+	}
+}
+
+func TestErrorIsAComment(t *testing.T) {
+	write(t, "b.yaml", inFolderWithMonth(t))
+	out, _ := gangplan(t, 2, words(reviewLine+"-o markdown --summary summary.md")...)
+	if !strings.HasPrefix(out, "## ❌") || !strings.Contains(out, "a.yaml") || textOf(t, "summary.md") != out {
+		t.Errorf("got %s", out)
 	}
 }
 

@@ -1,69 +1,132 @@
 package cli
 
 import (
+	"cmp"
+	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"gopkg.in/yaml.v3"
 )
 
-// TestCIWorkflow runs the steps of the guide's workflow on the merge commit of a pull request. A shell function stands
-// in for gh, which needs GitHub, and the gangplan on the PATH for the one that the workflow installs.
+// standInForGH keeps the action's comment in $RUNNER_TEMP/posted, beside that of another action. It fails a second
+// POST, and any other request than the three that the action needs.
+const standInForGH = `gh() {
+  local posted=$RUNNER_TEMP/posted
+  touch "$posted"
+  case "$2 $4" in
+  "repos/o/r/issues/7/comments ") jq -Rs '[{id: 1, body: "other"}, {id: 2, body: .}] | map(.user.login = "github-actions[bot]")' "$posted" ;;
+  "repos/o/r/issues/7/comments POST") [ ! -s "$posted" ] && echo "${6#body=}" > "$posted" ;;
+  "repos/o/r/issues/comments/2 PATCH") echo "${6#body=}" > "$posted" ;;
+  *) return 1 ;;
+  esac
+}
+`
+
+// pullRequest leaves a shallow checkout of a merge commit, as actions/checkout does.
+const pullRequest = `git init -qb main origin; cd origin; git config user.name test; git config user.email test@example.com
+mkdir deploy; echo 'resources: [queues.yaml]' > deploy/kustomization.yaml
+mv ../old deploy/queues.yaml; mv ../jobs.csv .; git add .; git commit -qm base
+git switch -qc change; mv ../new deploy/queues.yaml; git commit -qam change
+git switch -qc merge main; git merge -q --no-ff -m merge change
+git clone -q --depth 1 "file://$PWD" ../checkout`
+
+type compositeAction struct {
+	Inputs map[string]struct{ Default string }
+	Runs   struct {
+		Steps []struct {
+			If, Run string
+			Env     map[string]string
+		}
+	}
+}
+
+func bashSucceeds(t *testing.T, script string, env ...string) bool {
+	step := exec.Command("bash", "-eo", "pipefail", "-c", script)
+	step.Env = append(os.Environ(), env...)
+	out, err := step.CombinedOutput()
+	t.Logf("%s", out)
+	return err == nil
+}
+
+// passes runs the shell steps as a runner does.
+func (a *compositeAction) passes(t *testing.T, with map[string]string, isCached bool) bool {
+	var pairs []string
+	for name, input := range a.Inputs {
+		pairs = append(pairs, "${{ inputs."+name+" }}", cmp.Or(with[name], input.Default))
+	}
+	passed := true
+	for _, step := range a.Runs.Steps {
+		if strings.Contains(step.Run, "${{") {
+			t.Errorf("an expression reaches the shell as code:\n%s", step.Run)
+		}
+		isDue := passed || strings.Contains(step.If, "!cancelled()")
+		if !isDue || isCached && strings.Contains(step.If, "cache-hit") {
+			continue
+		}
+		var env []string
+		for name, value := range step.Env {
+			env = append(env, name+"="+strings.NewReplacer(pairs...).Replace(value))
+		}
+		passed = bashSucceeds(t, standInForGH+step.Run, env...) && passed
+	}
+	return passed
+}
+
+// TestCIWorkflow lints the guide's workflow, and runs the action on successive versions of one pull request.
 func TestCIWorkflow(t *testing.T) {
 	if os.Getenv("GANGPLAN_WORKFLOW") == "" {
-		t.Skip("make e2e-workflow runs this with actionlint, git and kubectl")
+		t.Skip("make e2e-workflow runs this with actionlint, git, jq and kubectl")
 	}
-	source := blockWith(t, "yaml", "runs-on")
-	lint := exec.Command("actionlint", "-")
-	lint.Stdin = strings.NewReader(source)
-	if out, err := lint.CombinedOutput(); err != nil {
-		t.Fatalf("actionlint: %v\n%s", err, out)
-	}
-	var workflow struct {
-		Jobs map[string]struct{ Steps []struct{ Run string } }
-	}
-	if err := yaml.Unmarshal([]byte(source), &workflow); err != nil {
+	root, err := filepath.Abs("../../..")
+	if err != nil {
 		t.Fatal(err)
 	}
-	before, log := textOf(t, "../../../docs/examples/before.yaml"), textOf(t, "../../../docs/guides/month.csv")
-	for _, c := range []struct {
-		after, want string
-		fails       bool
+	var action compositeAction
+	if err := yaml.Unmarshal([]byte(textOf(t, root+"/action.yml")), &action); err != nil {
+		t.Fatal(err)
+	}
+	workflow, temp := blockWith(t, "yaml", "runs-on"), t.TempDir()
+	for name, value := range map[string]string{"GITHUB_ACTION_PATH": root, "RUNNER_TEMP": temp, "GITHUB_SHA": "HEAD", "GITHUB_REPOSITORY": "o/r",
+		"GITHUB_OUTPUT": temp + "/output", "GITHUB_STEP_SUMMARY": "summary.md", "GITHUB_EVENT_PATH": "event.json", "GIT_CONFIG_GLOBAL": os.DevNull} {
+		t.Setenv(name, value)
+	}
+	t.Chdir(t.TempDir())
+	write(t, "gate.yml", workflow)
+	if !bashSucceeds(t, `git init -q; mkdir -p .github/workflows tools/gangplan; mv gate.yml .github/workflows
+		cp "$GITHUB_ACTION_PATH/action.yml" tools/gangplan; actionlint`) {
+		t.Fatal("actionlint rejects the workflow")
+	}
+	before, harmful := textOf(t, root+"/docs/examples/before.yaml"), textOf(t, root+"/docs/examples/after.yaml")
+	for i, c := range []struct {
+		after, label, input, value, want string
+		passes                           bool
 	}{
-		{textOf(t, "../../../docs/examples/after.yaml"), "30 jobs of llm no longer fit", true},
-		{inOneCohort(before), "an improvement", false},
-		{before + "# a comment\n", "unchanged", false},
+		{after: harmful, want: "30 jobs of llm no longer fit"},
+		{after: harmful, label: "gangplan-accept", want: "accepts this result", passes: true},
+		{after: inOneCohort(before), input: "render", value: "cat deploy/queues.yaml", want: "an improvement", passes: true},
+		{after: "{", want: "The log of the job has the error"},
+		{after: before + "# a comment\n", input: "manifests", value: "deploy/queues.yaml", want: "unchanged", passes: true},
+		{after: harmful, label: "gangplan-accept", input: "args", value: "--protect $HOME", want: "HOME"},
 	} {
 		t.Chdir(t.TempDir())
-		env := append(os.Environ(), "RUNNER_TEMP="+t.TempDir(), "GITHUB_STEP_SUMMARY=summary.md", "PR=7", "GIT_CONFIG_GLOBAL="+os.DevNull)
-		succeeds := func(script string) bool {
-			step := exec.Command("bash", "-ec", `gh() { cp "$5" "posted-$3.md"; }; `+script)
-			step.Env = env
-			out, err := step.CombinedOutput()
-			t.Logf("%s", out)
-			return err == nil
-		}
-		write(t, "jobs.csv", log)
+		write(t, "jobs.csv", textOf(t, root+"/docs/guides/month.csv"))
 		write(t, "old", before)
 		write(t, "new", c.after)
-		if !succeeds(`git init -qb main; git config user.name test; git config user.email test@example.com
-			mkdir deploy; echo 'resources: [queues.yaml]' > deploy/kustomization.yaml
-			mv old deploy/queues.yaml; git add deploy jobs.csv; git commit -qm base
-			git switch -qc change; mv new deploy/queues.yaml; git commit -qam change
-			git switch -q --detach main; git merge -q --no-ff -m merge change`) {
+		if !bashSucceeds(t, pullRequest) {
 			t.Fatal("the repository could not be made")
 		}
-		failed := false
-		for _, step := range workflow.Jobs["review"].Steps {
-			if step.Run != "" && !strings.HasPrefix(step.Run, "go install") && !succeeds(step.Run) {
-				failed = true
-			}
-		}
-		comment := textOf(t, "posted-7.md")
-		if failed != c.fails || !strings.Contains(comment, c.want) || textOf(t, "summary.md") != comment {
-			t.Errorf("expected %q; failed: %v, with the comment\n%s", c.want, failed, comment)
+		t.Chdir("checkout")
+		write(t, "event.json", fmt.Sprintf(`{"pull_request": {"number": 7, "labels": [{"name": %q}], "head": {"repo": {"full_name": "o/r"}}}}`, c.label))
+		with := map[string]string{"manifests": "deploy", "trace": "jobs.csv", "nodes": "3x4x8"}
+		with[c.input] = c.value
+		passed := action.passes(t, with, i > 0)
+		comment := textOf(t, temp+"/posted")
+		if passed != c.passes || !strings.Contains(comment, c.want) || !strings.HasSuffix(comment, textOf(t, "summary.md")) {
+			t.Errorf("expected %q; passed: %v, with the comment\n%s", c.want, passed, comment)
 		}
 	}
 }

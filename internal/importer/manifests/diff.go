@@ -137,17 +137,37 @@ func byName(list []any) (names []string, items fields) {
 	return names, items
 }
 
-// with returns the objects with a value in the place of a difference. It shares all that stays the same.
-func (s *Set) with(d difference, value any) map[objectKey]*object {
+// with returns the objects after some differences. It shares all that stays the same.
+func (s *Set) with(changes []difference) map[objectKey]*object {
 	objects := maps.Clone(s.objects)
-	if len(d.path) > 0 {
-		value = replaced(objects[d.key].body, d.path, value)
-	}
-	objects[d.key] = &object{body: mappingOf(value)}
-	if value == nil {
-		delete(objects, d.key)
+	for _, d := range changes {
+		value := d.after
+		if len(d.path) > 0 {
+			value = replaced(objects[d.key].body, d.path, value)
+		}
+		objects[d.key] = &object{body: mappingOf(value)}
+		if value == nil {
+			delete(objects, d.key)
+		}
 	}
 	return objects
+}
+
+// cloned returns a copy of a value that shares nothing with it.
+func cloned(v any) any {
+	switch v := v.(type) {
+	case []any:
+		return append([]any{}, lists.Map(v, cloned)...)
+	case embedded:
+		return embedded(mappingOf(cloned(fields(v))))
+	case fields:
+		out := make(fields, len(v))
+		for key, value := range v {
+			out[key] = cloned(value)
+		}
+		return out
+	}
+	return v
 }
 
 // replaced returns a copy of v with a value at a path. A nil value removes what is there.

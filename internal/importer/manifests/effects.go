@@ -9,9 +9,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/results/gate"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // Objects of these kinds and groups cannot change which job runs when. An unknown kind can.
@@ -42,10 +40,14 @@ var (
 
 // changes says of each difference whether the simulation covers it.
 func (p *pair) changes() (changes []gate.FieldChange) {
+	tried := map[string]trials{}
+	for _, class := range lists.GroupBy(p.differences, p.classOf) {
+		tried[p.classOf(class[0])] = p.try(class...)
+	}
 	for _, d := range p.differences {
-		o := cmp.Or(p.after.objects[d.key], p.before.objects[d.key])
+		o := p.objectOf(d)
 		c := gate.FieldChange{Object: d.key.String(), Field: d.path.String(), File: o.file, Line: o.line}
-		c.Effect, c.Reason = p.effectOf(d)
+		c.Effect, c.Reason = p.effectInReview(d, tried[p.classOf(d)])
 		// A comment may be public, so it has no value that could be a credential.
 		showsValues := c.Effect != gate.Unrelated && len(d.path) > 0 && !confidential.MatchString(fmt.Sprint(c.Field, d.before, d.after))
 		c.Before, c.After = shown(d.before, showsValues), shown(d.after, showsValues)
@@ -56,17 +58,43 @@ func (p *pair) changes() (changes []gate.FieldChange) {
 
 var confidential = regexp.MustCompile(`(?i)\benv\b|secret|passw|token|credential|(api|access|private).?key|://\S*@`)
 
-func (p *pair) effectOf(d difference) (_ gate.Effect, reason string) {
+// admissionField matches the fields that whyAdmitsNothing reads in a ClusterQueue.
+var admissionField = regexp.MustCompile(`^spec\.(namespaceSelector$|admissionChecksStrategy)`)
+
+// effectInReview refines effectOf by what the log can test, and by what deserves to fail the gate.
+func (p *pair) effectInReview(d difference, t trials) (gate.Effect, string) {
+	effect, reason := p.effectOf(d, t)
+	resource := p.unstatedResource(d)
+	ofAdmission := admissionField.MatchString(d.path.String())
+	switch {
+	case effect == gate.Unrelated:
+	case resource != "":
+		return gate.Untested, "no job of the log states a request for " + resource
+	case ofAdmission && breaksQueue(p.before.Set, p.after.Set, d.key):
+		return gate.Simulated, ""
+	case ofAdmission && breaksQueue(p.after.Set, p.before.Set, d.key):
+		return gate.Routine, "it repairs the queue"
+	case effect == gate.NotModelled && !p.altersPolicy(d):
+		return gate.Routine, reason
+	}
+	return effect, reason
+}
+
+func breaksQueue(before, after *Set, key objectKey) bool {
+	return before.whyAdmitsNothing(key) == "" && after.whyAdmitsNothing(key) != ""
+}
+
+func (p *pair) effectOf(d difference, t trials) (_ gate.Effect, reason string) {
 	isWhole := len(d.path) == 0
 	switch {
 	case isUnrelatedKind(d.key):
 		return gate.Unrelated, ""
 	case isWhole && p.before.Scheduler != p.after.Scheduler:
-		return p.effectInSwitch(d)
+		return p.effectInSwitch(d, t)
 	case isWhole && d.after == nil && d.key.kind == "Deployment" && p.maySchedule(d):
 		return gate.NotModelled, "the simulated scheduler always runs"
 	}
-	forward, backward := p.try(p.before, d, d.after), p.try(p.after, d, d.before)
+	forward, backward := t.forward, t.backward
 	unmodelled := lists.Distinct(slices.Concat(forward.unmodelled, backward.unmodelled))
 	switch isRead := forward.changesImport || backward.changesImport; {
 	case unmodelled != nil:
@@ -84,12 +112,12 @@ func (p *pair) effectOf(d difference) (_ gate.Effect, reason string) {
 
 // effectInSwitch judges an object that comes with a new scheduler, or goes with the old one. The simulation stands
 // for the programs of both.
-func (p *pair) effectInSwitch(d difference) (_ gate.Effect, reason string) {
-	owner := p.after
+func (p *pair) effectInSwitch(d difference, t trials) (_ gate.Effect, reason string) {
+	without := t.backward
 	if d.after == nil {
-		owner = p.before
+		without = t.forward
 	}
-	switch without := p.try(owner, d, nil); {
+	switch {
 	case d.after != nil && without.unmodelled != nil:
 		return gate.NotModelled, strings.Join(without.unmodelled, "; ")
 	case without.changesImport:
@@ -100,33 +128,10 @@ func (p *pair) effectInSwitch(d difference) (_ gate.Effect, reason string) {
 	return gate.Unrelated, ""
 }
 
-// A trial is what one difference alone does to the import of a version.
-type trial struct {
-	changesImport bool
-	unmodelled    []string // what the import lists as not modelled only with it, or only without it
-}
-
-func (p *pair) try(v *version, d difference, value any) trial {
-	changed, err := p.settingsOf(v.with(d, value), p.nodes.sample())
-	if err != nil {
-		return trial{changesImport: true} // the import reads the field together with another one
-	}
-	was, is := v.sampled.File.NotModelled, changed.File.NotModelled
-	onlyInOne := func(what string) bool { return slices.Contains(was, what) != slices.Contains(is, what) }
-	return trial{fingerprint(changed) != fingerprint(v.sampled), lists.Filter(slices.Concat(was, is), onlyInOne)}
-}
-
-// fingerprint covers all that a scenario takes from the settings.
-func fingerprint(s *kubernetes.Settings) string {
-	f := *s.File
-	f.Cluster, f.NotModelled, f.Assumed = file.Cluster{}, nil, nil
-	return fmt.Sprint(f.Fingerprint(), f.Policies)
-}
-
 // maySchedule reports whether a difference that the import does not read could change a real schedule.
 func (p *pair) maySchedule(d difference) bool {
 	field := d.path.String()
-	body := cmp.Or(p.after.objects[d.key], p.before.objects[d.key]).body
+	body := p.objectOf(d).body
 	isProgram := slices.Contains(programKinds, d.key.kind)
 	isHook := valueAt(body, "metadata", "annotations", "helm.sh/hook") != nil
 	switch {
@@ -136,7 +141,7 @@ func (p *pair) maySchedule(d difference) bool {
 		return d.key.kind == "Node" || ofScheduling.MatchString(field)
 	case d.key.kind == "Namespace":
 		return d.after == nil
-	case slices.Contains(installationKinds, d.key.kind) && !ofScheduling.MatchString(fmt.Sprint(body)):
+	case slices.Contains(installationKinds, d.key.kind) && !p.objectOf(d).mentionsScheduling():
 		return false
 	case isProgram && field == "spec.replicas":
 		return d.before == 0 || d.after == 0 || strings.Contains(fmt.Sprint(body), ".com/gpu")

@@ -73,7 +73,7 @@ func (p *pair) untested(expanded *file.File) map[string]string {
 				class = key.kind + " " + d.path.String()
 			}
 			if effects[class] == "" {
-				effects[class], _ = p.effectOf(d)
+				effects[class], _ = p.effectOf(d, p.try(d))
 			}
 			if effects[class] == gate.NotModelled {
 				add(name, d.before)
@@ -132,6 +132,9 @@ func expand(f *file.File, dir string) (*pair, *file.File, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	if err := p.routeJobs(); err != nil {
+		return nil, nil, err
+	}
 	expanded, _, err := p.files()
 	if err != nil {
 		return nil, nil, err
@@ -140,7 +143,7 @@ func expand(f *file.File, dir string) (*pair, *file.File, error) {
 	policy.As = policyLabel
 	o := &overrides{origin: manifests.Path}
 	set(o, "policies", []file.Policy{policy})
-	set(o, "assumed", append(p.notes().Strings(), expanded.Assumed...))
+	set(o, "assumed", append(p.notes(nil).Strings(), expanded.Assumed...))
 	expanded, err = o.apply(expanded)
 	return p, expanded, err
 }

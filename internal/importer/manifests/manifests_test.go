@@ -54,36 +54,60 @@ spec:
 `
 
 const (
-	volcano  = "{apiVersion: scheduling.volcano.sh/v1beta1, kind: Queue, metadata: {name: team}, spec: {weight: 2}}\n---\n" + "actions: allocate\ntiers: [{plugins: [{name: gang}, {name: drf}]}]"
-	yunikorn = "partitions: [{name: default, queues: [{name: root, queues: [{name: org, queues: [{name: team}, {name: other}]}]}]}]"
-	plugins  = "{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, profiles: [{schedulerName: one, plugins: {multiPoint: {enabled: [{name: Coscheduling}]}}}]}"
-	native   = "{apiVersion: scheduling.k8s.io/v1alpha2, kind: Workload, metadata: {name: w}, spec: {podGroupTemplates: [{name: g, schedulingPolicy: {gang: {minCount: 2}}}]}}"
+	volcano       = "{apiVersion: scheduling.volcano.sh/v1beta1, kind: Queue, metadata: {name: team}, spec: {weight: 2}}\n---\n" + "actions: allocate\ntiers: [{plugins: [{name: gang}, {name: drf}]}]"
+	yunikorn      = "partitions: [{name: default, queues: [{name: root, queues: [{name: org, queues: [{name: team}, {name: other}]}]}]}]"
+	plugins       = "{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, profiles: [{schedulerName: one, plugins: {multiPoint: {enabled: [{name: Coscheduling}]}}}]}"
+	priorityClass = "{apiVersion: kueue.x-k8s.io/v1beta2, kind: WorkloadPriorityClass, metadata: {name: p}, value: 77}"
+	native        = "{apiVersion: scheduling.k8s.io/v1alpha2, kind: Workload, metadata: {name: w}, spec: {podGroupTemplates: [{name: g, schedulingPolicy: {gang: {minCount: 2}}}]}}"
 )
 
 func edited(text string, pairs ...string) string { return strings.NewReplacer(pairs...).Replace(text) }
 
-func changeOf(t *testing.T, before, after string) *Change {
-	t.Helper()
-	must := func(err error) {
-		t.Helper()
-		if err != nil {
+const oneJob = "id,submit_seconds,duration_seconds,gpus,tenant\nj,0,60,8,Team\n"
+
+// siteWith changes to a new working directory with a log.
+func siteWith(t testing.TB, log string) *Site {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	base, err := file.Parse("base", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, "+
+		"timing: logged, ties: random, notice: {after: 1h, action: suspend}, fabric: h100-ndr, workload: {trace: jobs.csv, models: llm, logged: {}}}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &Site{Base: base, Dir: "."}
+}
+
+func compareTexts(t testing.TB, site *Site, before, after string) (*Change, error) {
+	var sets []*Set
+	for _, side := range [][2]string{{"before.yaml", before}, {"after.yaml", after}} {
+		if err := os.WriteFile(side[0], []byte(side[1]), 0o644); err != nil {
 			t.Fatal(err)
 		}
+		s, err := Read(side[0])
+		if err != nil {
+			return nil, err
+		}
+		sets = append(sets, s)
 	}
-	t.Chdir(t.TempDir())
-	must(os.WriteFile("jobs.csv", []byte("id,submit_seconds,duration_seconds,gpus,tenant\nj,0,60,8,Team\n"), 0o644))
-	base, err := file.Parse("base", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, "+
-		"fabric: h100-ndr, workload: {trace: jobs.csv, models: llm, logged: {}}}"))
-	must(err)
-	read := func(text string) *Set {
-		must(os.WriteFile("m.yaml", []byte(text), 0o644))
-		s, err := Read("m.yaml")
-		must(err)
-		return s
+	return site.Compare(sets[0], sets[1])
+}
+
+func changeOf(t testing.TB, before, after string) *Change {
+	t.Helper()
+	c, err := compareTexts(t, siteWith(t, oneJob), before, after)
+	if err != nil {
+		t.Fatal(err)
 	}
-	c, err := (&Site{Base: base, Dir: "."}).Compare(read(before), read(after))
-	must(err)
 	return c
+}
+
+func TestDefaultsOfALogStay(t *testing.T) {
+	after := changeOf(t, kueue, edited(kueue, "16", "8")).After.Parsed()
+	if got := fmt.Sprintln(after.Timing.Preset, after.Ties, after.Notice.Action); got != "logged random suspend\n" {
+		t.Error(got)
+	}
 }
 
 func TestEffects(t *testing.T) {
@@ -98,22 +122,26 @@ func TestEffects(t *testing.T) {
 		{kueue, []string{"16", "8"}, "simulated"},
 		{kueue, []string{"5m", "1m"}, "simulated"},
 		{kueue, []string{"0.19.2", "0.17.0"}, "simulated"},
-		{kueue, []string{"0.19.2", "0.19.3"}, "not-modelled"},
-		{kueue, []string{"qps=50", "qps=1", "v=2", "v=4"}, "not-modelled unrelated"},
+		{kueue, []string{"0.19.2", "0.19.3"}, "not-simulated"},
+		{kueue, []string{"qps=50", "qps=1", "v=2", "v=4"}, "not-simulated unrelated"},
 		{kueue, []string{"--qps=50", "--qps=50, --feature-gates=Unheard=true"}, "not-modelled"},
 		{kueue, []string{"replicas: 1", "replicas: 0"}, "not-modelled"},
 		{kueue, []string{"replicas: 1", "replicas: 2", "chart: one", "chart: two"}, "unrelated unrelated"},
-		{kueue, []string{"hidden", "hidden2"}, "not-modelled unrelated"},
+		{kueue, []string{"hidden", "hidden2"}, "not-simulated unrelated"},
 		{kueue, []string{"a100", "h100"}, "not-modelled"},
-		{kueue, []string{"namespaceSelector: {}", ""}, "not-modelled"},
-		{kueue, []string{"kind: Secret", "kind: Unheard"}, "unrelated not-modelled"},
+		{kueue, []string{"namespaceSelector: {}", ""}, "simulated"},
+		{kueue, []string{"5m}", "5m}\n    manageJobsWithoutQueueName: true"}, "not-modelled"},
+		{kueue, []string{"5m}", "5m}\n    clientConnection: {burst: 200}"}, "not-simulated"},
+		{kueue + "---\n#", []string{"\n#", "\n" + priorityClass}, "not-simulated"},
+		{kueue + "---\n" + priorityClass, []string{"77", "78"}, "not-modelled"},
+		{kueue, []string{"kind: Secret", "kind: Unheard"}, "unrelated not-simulated"},
 		{volcano, []string{"weight: 2", "weight: 3, reclaimable: true"}, "simulated"},
 		{volcano, []string{"gang", "drf", "drf", "gang"}, "simulated"},
 		{volcano, []string{"drf}", "drf}, {name: tdm}"}, "not-modelled"},
 		{yunikorn, []string{"team", "other", "other", "team"}, ""},
 		{yunikorn, []string{"team", "team, maxapplications: 1"}, "not-modelled"},
 		{plugins, []string{"{name: Coscheduling}", ""}, "simulated"},
-		{plugins, []string{"one", "two"}, "not-modelled not-modelled"},
+		{plugins, []string{"one", "two"}, "not-modelled not-simulated"},
 	} {
 		changes := changeOf(t, c.before, edited(c.before, c.edits...)).Review.Changes
 		got := strings.Join(lists.Map(changes, func(c gate.FieldChange) string { return string(c.Effect) }), " ")
@@ -156,9 +184,9 @@ func TestQueueAndPolicyAfterAChange(t *testing.T) {
 
 func TestJobsAndNodesFollowTodaysManifests(t *testing.T) {
 	after := changeOf(t, kueue, edited(kueue, "64", "16", "a100", "h100", "5m", "1m")).After.Parsed()
-	got := fmt.Sprintln(int64(after.Workload.Gang.CPUPerGPU), after.Cluster.Nodes[0].Labels["gpu"], after.Flavors[0].NodeTaints,
+	got := fmt.Sprintln(after.Cluster.Nodes[0].Labels["gpu"], after.Flavors[0].NodeTaints,
 		after.Resources.ExcludeResourcePrefixes, after.Timing.Preset)
-	if want := "4000 a100 [] [memory] kubernetes\n"; got != want {
+	if want := "a100 [] [memory] kubernetes\n"; got != want {
 		t.Errorf("got %s, expected %s", got, want)
 	}
 }

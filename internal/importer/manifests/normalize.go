@@ -2,6 +2,7 @@ package manifests
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -16,7 +17,10 @@ import (
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
-const kueueGroup = "kueue.x-k8s.io"
+const (
+	kueueGroup   = "kueue.x-k8s.io"
+	volcanoGroup = "scheduling.volcano.sh"
+)
 
 // contentHash ends the name of an object that a generator of Kustomize made. It changes with the layout of the content.
 var contentHash = regexp.MustCompile(`-[bcdfghkmt24-9]{10}$`)
@@ -34,9 +38,6 @@ func (s *Set) normalize() {
 	}
 	for key, o := range s.objects {
 		dropBookkeeping(key, o.body)
-		if key.kind == "ConfigMap" {
-			parseEntries(mappingOf(o.body["data"]))
-		}
 		if key.group == kueueGroup {
 			toV1beta2(key.kind, o.body)
 		}
@@ -63,7 +64,7 @@ func dropBookkeeping(key objectKey, body fields) {
 }
 
 // parseEntries replaces the entries of a ConfigMap that are one YAML mapping.
-func parseEntries(data fields) {
+func parseEntries(data fields) error {
 	for name, entry := range data {
 		text, _ := entry.(string)
 		var document, next yaml.Node
@@ -71,10 +72,15 @@ func parseEntries(data fields) {
 		if decoder.Decode(&document) != nil || decoder.Decode(&next) == nil {
 			continue
 		}
-		if body, isBounded := valueOf(document.Content[0]); body != nil && isBounded {
+		body, err := valueOf(document.Content[0])
+		if errors.Is(err, errTooDeep) {
+			return err
+		}
+		if body != nil && err == nil {
 			data[name] = embedded(body)
 		}
 	}
+	return nil
 }
 
 // toV1beta2 converts an object of Kueue as its conversion webhook does.

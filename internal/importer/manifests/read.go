@@ -50,7 +50,25 @@ type object struct {
 	line int
 	body fields
 	text []byte // body as YAML, once the import has needed it
+
+	apiVersion string // as written, while body has the canonical one
+	mentions   *bool  // caches mentionsScheduling
 }
+
+func (o *object) mentionsScheduling() bool {
+	if o.mentions == nil {
+		o.mentions = new(ofScheduling.MatchString(fmt.Sprint(o.body)))
+	}
+	return *o.mentions
+}
+
+// maxDepth bounds the nesting of an object, since the cost of a comparison grows with a power of it.
+const maxDepth = 100
+
+var (
+	errTooDeep  = fmt.Errorf("the object is nested more than %d levels deep: leave it out of the manifests", maxDepth)
+	errTooLarge = fmt.Errorf("aliases expand to more than %d values: write the object out", decode.MaxAliased)
+)
 
 // Read reads a file, or the YAML and JSON files under a folder. An error in a file has its line.
 func Read(path string) (*Set, error) {
@@ -117,34 +135,41 @@ func (s *Set) addNode(file string, n *yaml.Node) error {
 		}
 		return nil
 	}
-	body, isBounded := valueOf(n)
-	if !isBounded {
-		return decode.Errorf(file, n.Line, n.Column, "", "aliases expand to more than %d values: write the object out", decode.MaxAliased)
+	body, err := valueOf(n)
+	if err == nil && body["kind"] == "ConfigMap" {
+		err = parseEntries(mappingOf(body["data"]))
 	}
-	s.objects[keyOf(body)] = &object{file: file, line: n.Line, body: body}
+	if err != nil {
+		return decode.Errorf(file, n.Line, n.Column, "", "%v", err)
+	}
+	s.objects[keyOf(body)] = &object{file: file, line: n.Line, body: body, apiVersion: textAt(body, "apiVersion")}
 	return nil
 }
 
 // valueOf converts a mapping. Of a repeated key the last counts, as in kubectl, since charts repeat labels.
-func valueOf(mapping *yaml.Node) (_ fields, isBounded bool) {
+func valueOf(mapping *yaml.Node) (_ fields, err error) {
 	budget := decode.MaxAliased
-	var convert func(n *yaml.Node) any
-	convert = func(n *yaml.Node) any {
+	var convert func(n *yaml.Node, depth int) any
+	convert = func(n *yaml.Node, depth int) any {
 		budget--
 		n = decode.Resolve(n)
 		switch {
+		case depth > maxDepth:
+			err = errTooDeep
+			return nil
 		case budget < 0:
+			err = errTooLarge
 			return nil
 		case n.Kind == yaml.MappingNode:
 			out := fields{}
 			for _, m := range decode.Members(n) {
-				out[m.Key.Value] = convert(m.Value)
+				out[m.Key.Value] = convert(m.Value, depth+1)
 			}
 			return out
 		case n.Kind == yaml.SequenceNode:
 			out := []any{}
 			for _, item := range n.Content {
-				out = append(out, convert(item))
+				out = append(out, convert(item, depth+1))
 			}
 			return out
 		}
@@ -154,8 +179,8 @@ func valueOf(mapping *yaml.Node) (_ fields, isBounded bool) {
 		}
 		return scalar
 	}
-	body := mappingOf(convert(mapping))
-	return body, budget >= 0
+	body := mappingOf(convert(mapping, 0))
+	return body, err
 }
 
 // namespacedPolicy lists the kinds of the schedulers' own groups that have a namespace. Kustomize gives one to
@@ -168,7 +193,7 @@ func keyOf(body fields) objectKey {
 	if group, _, hasGroup := strings.Cut(textAt(body, "apiVersion"), "/"); hasGroup {
 		k.group = group
 	}
-	switch isPolicy := k.group == kueueGroup || k.group == "scheduling.volcano.sh"; {
+	switch isPolicy := k.group == kueueGroup || k.group == volcanoGroup; {
 	case k.kind == "" && body["partitions"] != nil:
 		k.kind = yunikornConfig
 	case k.kind == "":
@@ -207,8 +232,11 @@ func textAt(v any, path ...string) string {
 // sortedKeys orders objects by kind and name, but ConfigMaps last: the import takes the first version of Kueue that
 // it finds, and the image is more reliable than a chart's label.
 func sortedKeys(objects map[objectKey]*object) []objectKey {
-	order := func(k objectKey) string { return fmt.Sprint(k.kind == "ConfigMap", k, k.group) }
-	return slices.SortedFunc(maps.Keys(objects), func(a, b objectKey) int { return cmp.Compare(order(a), order(b)) })
+	order := make(map[objectKey]string, len(objects))
+	for k := range objects {
+		order[k] = fmt.Sprint(k.kind == "ConfigMap", k, k.group)
+	}
+	return slices.SortedFunc(maps.Keys(objects), func(a, b objectKey) int { return cmp.Compare(order[a], order[b]) })
 }
 
 // dumpOf hands canonical objects to the reader of package kube.

@@ -40,6 +40,8 @@ func (p *pair) routeJobs() error {
 		if p.after.File.Queues != nil || losesQueue {
 			p.after.routes[name] = cmp.Or(next, gate.NoQueue)
 		}
+		p.before.used[p.before.clusterQueueOf(today)] = true
+		p.after.used[p.after.clusterQueueOf(next)] = true
 		if today == "" && next == "" && len(p.before.File.Queues)+len(p.after.File.Queues) > 0 {
 			p.unmatched = append(p.unmatched, cmp.Or(name, "no name"))
 			p.unmatchedJobs += jobs[name]
@@ -97,13 +99,16 @@ func (p *pair) checkStated(names []string) error {
 
 // clusterQueueOf returns the queue that has a name, or to which a LocalQueue of that name leads, or "".
 func (v *version) clusterQueueOf(name string) string {
-	if l := lists.Find(v.File.LocalQueues, func(l *file.LocalQueue) bool { return l.Name == name }); l != nil {
-		return l.ClusterQueue
+	if v.clusterQueues == nil {
+		v.clusterQueues = map[string]string{}
+		for _, q := range v.File.Queues {
+			v.clusterQueues[q.Name] = q.Name
+		}
+		for _, l := range v.File.LocalQueues {
+			v.clusterQueues[l.Name] = l.ClusterQueue
+		}
 	}
-	if slices.ContainsFunc(v.File.Queues, func(q file.Queue) bool { return q.Name == name }) {
-		return name
-	}
-	return ""
+	return v.clusterQueues[name]
 }
 
 // find returns the LocalQueue or queue that a name in a log most likely means, or "".
@@ -165,14 +170,12 @@ func (p *pair) unusedQueue(d difference) string {
 	}
 	for i, step := range d.path {
 		if item, isItem := step.(itemName); isItem && d.path[i-1] == "queues" {
-			name = string(item)
+			name = strings.TrimPrefix(strings.TrimPrefix(name+"."+string(item), "."), "root.")
 		}
 	}
-	queue := p.before.clusterQueueOf(p.before.find(name))
-	for _, used := range p.before.routes {
-		if p.before.clusterQueueOf(used) == queue {
-			return ""
-		}
+	queue := p.before.clusterQueueOf(strings.ToLower(name))
+	if p.before.used[queue] {
+		return ""
 	}
 	return queue
 }
@@ -181,8 +184,7 @@ func (p *pair) unusedQueue(d difference) string {
 // default queue, and YuniKorn those of its placement rules.
 func (v *version) createQueue(submitted string) string {
 	creates := func(o *object) bool {
-		partitions, _ := valueAt(orDefault(valueAt(o.body, "data", yunikornConfig), o.body), "partitions").([]any)
-		return slices.ContainsFunc(partitions, func(partition any) bool {
+		return slices.ContainsFunc(partitionsOf(o.body), func(partition any) bool {
 			rules, _ := valueAt(partition, "placementrules").([]any)
 			return slices.ContainsFunc(rules, func(rule any) bool { return valueAt(rule, "create") == true })
 		})
@@ -194,6 +196,7 @@ func (v *version) createQueue(submitted string) string {
 		return ""
 	}
 	if v.clusterQueueOf(name) == "" {
+		v.clusterQueues[name] = name
 		v.File.Queues = append(v.File.Queues, file.Queue{Name: name, Cohort: v.File.Queues[0].Cohort, Quota: &file.Quota{GPU: new(file.Milli)}})
 	}
 	return name

@@ -118,12 +118,12 @@ func (p *pair) sharedCluster() file.Cluster {
 
 // needsLatencies reports whether the readiness timeout changes. Pods that start at once would meet any.
 func (p *pair) needsLatencies() bool {
-	isInstant := p.pooled.Config.Timing.Name == sim.Instant.Name
-	return isInstant && p.before.Scheduler == p.after.Scheduler && !reflect.DeepEqual(p.before.File.WaitForPodsReady, p.after.File.WaitForPodsReady)
+	startsAtOnce := p.pooled.Config.Timing.Name == sim.Instant.Name || p.Base.Timing.Preset == file.LoggedTiming
+	return startsAtOnce && p.before.Scheduler == p.after.Scheduler && !reflect.DeepEqual(p.before.File.WaitForPodsReady, p.after.File.WaitForPodsReady)
 }
 
-// withFixedRequests states the CPU and memory that jobs without requests get today. A scenario lowers that default
-// to fit its quotas, which would hide a cut of them.
+// withFixedRequests gives jobs without requests the same default on both sides, lowered to fit the nodes.
+// kube-scheduler scores nodes by it. In a review it meets no quota: see liftUnstatedQuotas.
 func (p *pair) withFixedRequests(today *file.File) (*file.File, error) {
 	s, err := p.resolve(today)
 	if err != nil || today.Workload.Trace == nil || !s.Assumptions.Has(notice.DefaultRequests) {

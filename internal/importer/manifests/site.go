@@ -3,6 +3,7 @@ package manifests
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -37,6 +38,9 @@ type version struct {
 
 	sampled *kubernetes.Settings // on Nodes.sample
 	routes  map[string]string    // as workload.queues
+	used    map[string]bool      // the queues that have jobs in the log
+
+	clusterQueues map[string]string // caches clusterQueueOf
 }
 
 // pair holds what both versions share. It follows from today's version, under which the logged jobs did run.
@@ -49,9 +53,10 @@ type pair struct {
 	nodes   *Nodes
 	cluster file.Cluster
 
-	tolerated     []file.Taint // by every job
-	uncounted     []string     // the resources for which jobs need no quota
-	unmatched     []string     // the names in the log that lead to no queue in either version
+	stated        map[string]bool // see statedResources
+	tolerated     []file.Taint    // by every job
+	uncounted     []string        // the resources for which jobs need no quota
+	unmatched     []string        // the names in the log that lead to no queue in either version
 	unmatchedJobs int
 }
 
@@ -62,7 +67,22 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
+	p.stated = statedResources(p.pooled)
+	for _, v := range []*version{p.before, p.after} {
+		v.Settings, err = p.settingsOf(p.asSimulated(v.Set), p.nodes)
+		if err != nil {
+			return nil, err
+		}
+	}
+	if err := p.routeJobs(); err != nil {
+		return nil, err
+	}
 	c := &Change{Review: gate.Review{Before: p.before.side(), After: p.after.side(), Changes: p.changes()}}
+	outages := slices.Concat(after.outagesNotIn(before), rejectedUpdates(before, p.differences), p.stoppedQueues())
+	c.Review.Outages = lists.Map(outages, after.report)
+	c.Review.Repaired = lists.Map(before.outagesNotIn(after), before.report)
+	c.Review.Quotas = changedQuotas(before, after)
+	c.Review.UnusedRecipients = p.unusedRecipients(c.Review.Quotas)
 	today, next, err := p.files()
 	if err != nil {
 		return nil, err
@@ -73,8 +93,26 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 	if c.After, err = s.resolve(next); err != nil {
 		return nil, err
 	}
-	c.Review.Findings = notice.Findings(p.notes())
+	c.Review.Findings = notice.Findings(p.notes(c.Review.Changes))
 	return c, nil
+}
+
+// asSimulated returns the objects for the runs of a review. Quotas that the log cannot test are lifted, and a
+// ClusterQueue that the change breaks is stopped. Today's queues do admit jobs, since the logged ones ran.
+func (p *pair) asSimulated(s *Set) map[objectKey]*object {
+	objects := maps.Clone(s.objects)
+	for key, o := range s.objects {
+		if limitsOf(key, o.body) == nil {
+			continue
+		}
+		body := mappingOf(cloned(o.body))
+		p.liftUnstatedQuotas(key, body)
+		if key.group == kueueGroup && key.kind == "ClusterQueue" && breaksQueue(p.before.Set, s, key) {
+			maps.Copy(mappingOf(body["spec"]), fields{"stopPolicy": "Hold", "namespaceSelector": fields{}})
+		}
+		objects[key] = &object{file: o.file, line: o.line, body: body}
+	}
+	return objects
 }
 
 func (s *Site) resolve(f *file.File) (*scenario.Scenario, error) {
@@ -118,7 +156,7 @@ func (s *Site) newPair(before, after *Set) (p *pair, err error) {
 	if p.before.Scheduler != kubernetes.Kueue {
 		p.uncounted = uncountedResources(p.after.File)
 	}
-	return p, p.routeJobs()
+	return p, nil
 }
 
 func (p *pair) newVersion(s *Set) (*version, error) {
@@ -130,7 +168,7 @@ func (p *pair) newVersion(s *Set) (*version, error) {
 	if err := written.Validate(); err != nil {
 		return nil, err
 	}
-	v := &version{Set: s}
+	v := &version{Set: s, used: map[string]bool{}}
 	if v.Settings, err = p.settingsOf(s.objects, p.nodes); err != nil {
 		return nil, err
 	}
@@ -146,8 +184,9 @@ func (p *pair) settingsOf(objects map[objectKey]*object, nodes *Nodes) (*kuberne
 	return nodes.importWith(d, p.Scheduler)
 }
 
-// notes says what was assumed to bring the manifests, the nodes and the log together.
-func (p *pair) notes() (notes notice.List) {
+// notes says what was assumed to bring the manifests, the nodes and the log together. changes has one item for
+// each difference.
+func (p *pair) notes(changes []gate.FieldChange) (notes notice.List) {
 	if p.unmatched != nil {
 		notes.Add(notice.Doubt("unmatched-queues", "the manifests have no queue for %s of the log (%s), so those never run",
 			text.Count(p.unmatchedJobs, "job"), text.Few(p.unmatched, maxListed)).WithRemedy(": ", "--queue NAME=QUEUE assigns them"))
@@ -156,8 +195,14 @@ func (p *pair) notes() (notes notice.List) {
 		notes.Add(notice.Doubt(gate.UnknownNodeLabels, "no node is taken to have the new labels of flavor %s", text.Few(unknown, maxListed)).
 			WithRemedy(": ", "give --nodes the output of kubectl get nodes -o json"))
 	}
-	if unused := lists.Filter(lists.Map(p.differences, p.unusedQueue), func(name string) bool { return name != "" }); unused != nil {
-		notes.Add(notice.Doubt("unused-queue", "the log has no job of %s, so the runs do not show what the change does to its users",
+	var unused []string
+	for i, d := range p.differences {
+		if changes[i].Effect != gate.Unrelated && p.unusedQueue(d) != "" {
+			unused = append(unused, p.unusedQueue(d))
+		}
+	}
+	if unused != nil {
+		notes.Add(notice.Doubt(gate.UnusedQueue, "the log has no job of %s, so the runs do not show what the change does to its users",
 			text.Few(lists.Distinct(unused), maxListed)))
 	}
 	if p.nodes.arePooled {

@@ -45,8 +45,8 @@ func writeAnnotations(out *tableprint.Printer, kind string, as []annotation) (mo
 
 func (g *Report) annotations() (errors, warnings []annotation) {
 	if r := g.Review; r != nil && !r.passes() {
-		first := r.byWeight()[0]
-		return []annotation{{file: first.File, line: first.Line, title: "gangplan check", text: r.headline()}}, nil
+		file, line := r.position()
+		return []annotation{{file: file, line: line, title: "gangplan check", text: r.headline()}}, nil
 	}
 	for i := range g.Scenarios {
 		s := &g.Scenarios[i]

@@ -32,7 +32,9 @@ const (
 	Deadlocks      Harm = "deadlocks"       // there are more
 	UndoneWork     Harm = "undone-work"     // more jobs never finish, though not the same in each run
 	LongerDelay    Harm = "delay"           // of all jobs
-	NetLoss        Harm = "net-loss"        // some queues lose more than the others gain
+	QueueDelay     Harm = "queue-delay"     // see Queue.Harmed
+	PriorityDelay  Harm = "priority-delay"  // likewise
+	BlockedGangs   Harm = "blocked-gangs"   // gangs newly block each other
 	ProtectedQueue Harm = "protected-queue" // see Queue.Violated
 	Unranked       Harm = "unranked"        // the schedules differ, and the delays are unknown
 	NothingRuns    Harm = "nothing-runs"    // most jobs finish on neither side
@@ -51,6 +53,9 @@ type Outcome struct {
 	Free       Measure `json:"free_gpu_hours"`
 	Slowdown   Measure `json:"allreduce_slowdown"`
 	Requeues   Measure `json:"requeues"`
+
+	Interventions Measure    `json:"interventions"`
+	Priorities    []Priority `json:"priorities,omitempty"`
 
 	// NoSlowdown says why the input rules out a slowdown, with the remedy; "" if it does not.
 	NoSlowdown string `json:"slowdown_ruled_out,omitempty"`
@@ -77,6 +82,9 @@ type Queue struct {
 	Stuck    int     `json:"stuck_jobs"`  // they finish on neither side
 	Trend    Trend   `json:"trend"`
 	Violated bool    `json:"protection_violated,omitempty"`
+
+	WorkDelay Measure `json:"work_delay_seconds"` // Delay, weighted by GPU-hours
+	Harmed    bool    `json:"harmed,omitempty"`   // Delay rises by half and by an hour, beyond chance
 }
 
 // LostJob finished in every run before the change and does in none after it, or it started and no longer fits.
@@ -145,18 +153,23 @@ func (o *Outcome) sentences() string {
 	}
 	say(o.has(NothingRuns), "most jobs finish on neither side, so check that the log, the nodes and the queues belong together")
 	say(o.has(Unranked), "the schedule changes, but some jobs never end, so the delays are unknown")
-	say(o.has(Deadlocks), "jobs newly deadlock")
 	clauses = append(clauses, lists.Map(o.lostByCause(), lostClause)...)
-	for _, q := range o.Queues {
-		say(q.Violated && q.Lost == 0, "the protected queue %s fares worse, with a mean wait that goes %s", q.Name, q.Wait.span(tableprint.Rounded))
+	var otherLosers []string
+	for i, l := range o.losers() {
+		if i == 0 || l.fails && i < fewNames {
+			clauses = append(clauses, l.clause())
+		} else {
+			otherLosers = append(otherLosers, l.name)
+		}
 	}
+	say(otherLosers != nil, "the jobs of %s also fare worse", text.Few(otherLosers, fewNames))
+	say(o.has(Deadlocks), "jobs newly deadlock")
+	say(o.has(BlockedGangs), "the number of times that gangs block each other %s", o.Interventions.movement(tenths))
 	say(o.Lost == nil && o.UndoneJobs.moved(), "the number of jobs that never finish %s", o.UndoneJobs.movement(tenths))
 	isTold := func(m Measure) bool { return m.Trend == Worsened || m.moved() && o.Lost == nil } // lost jobs free GPUs
 	say(isTold(o.JobDelay), "the mean job delay %s", o.JobDelay.movement(tableprint.Rounded))
 	say(isTold(o.WorkDelay) && o.WorkDelay.Trend != o.JobDelay.Trend, "the delay by GPU-hours %s", o.WorkDelay.movement(tableprint.Rounded))
-	losers := o.queueNames(func(q Queue) bool { return q.Trend == Worsened && q.Lost == 0 && !q.Violated })
-	say(o.has(NetLoss) && losers != "", "the jobs of %s fare worse, and no gain of other queues makes up for it", losers)
-	say(!o.has(NetLoss) && losers != "" && len(o.Queues) > 1, "the jobs of %s fare worse", losers)
+	say(o.Held.Trend == Worsened, "the GPU-hours that incomplete gangs hold rise %s", o.Held.span(whole))
 	winners := o.queueNames(func(q Queue) bool { return q.Trend == Improved })
 	say(!o.fails() && !o.JobDelay.moved() && winners != "", "the jobs of %s fare better", winners)
 	say(clauses == nil && o.SameSchedule, "the simulated schedule of these jobs stays the same")

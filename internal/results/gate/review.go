@@ -21,12 +21,22 @@ type Review struct {
 	Changes []FieldChange `json:"changes"`
 	Outcome *Outcome      `json:"outcome"` // nil if both versions give the same scenario
 
+	Outages     []Outage `json:"outages,omitempty"`      // that the change causes
+	Repaired    []Outage `json:"repaired,omitempty"`     // that it ends
+	InvalidBase string   `json:"invalid_base,omitempty"` // the error that prevented a comparison
+	Quotas      []Quota  `json:"gpu_quotas,omitempty"`
+	// UnusedRecipients are the queues without jobs in the log to which GPU quota moves.
+	UnusedRecipients []string `json:"unused_recipients,omitempty"`
+
 	Jobs    int `json:"jobs"`
 	GPUs    int `json:"gpus"`
 	Replays int `json:"replays"` // of each side
 
 	AllowsUnmodelled bool            `json:"allows_unmodelled"`
 	Findings         notice.Findings `json:"findings"`
+	Strict           bool            `json:"strict,omitempty"` // Routine and Untested changes count as NotModelled
+
+	err error // see OfError
 }
 
 // Side is one version of the manifests.
@@ -42,7 +52,7 @@ type FieldChange struct {
 	Before *string `json:"before"` // nil if it is absent, and "" if its value is not shown
 	After  *string `json:"after"`
 	Effect Effect  `json:"effect"`
-	Reason string  `json:"reason,omitempty"` // for NotModelled
+	Reason string  `json:"reason,omitempty"` // why it is not simulated
 	File   string  `json:"file"`
 	Line   int     `json:"line"` // of the object
 }
@@ -53,8 +63,10 @@ type Effect string
 // The effects.
 const (
 	Simulated   Effect = "simulated"
-	NotModelled Effect = "not-modelled" // it could change a real schedule
-	Unrelated   Effect = "unrelated"    // such as a label, a Service or another program
+	NotModelled Effect = "not-modelled"  // it alters an existing queue, flavor or priority class, or the scheduler's configuration
+	Routine     Effect = "not-simulated" // any other unmodelled change near the scheduler, such as a patch release
+	Untested    Effect = "untested"      // a quota for a resource that no job of the log requests
+	Unrelated   Effect = "unrelated"     // such as a label, a Service or another program
 )
 
 // Decision is the verdict of a Review.
@@ -63,39 +75,70 @@ type Decision string
 // The decisions. Whether IsMixed and NotJudged pass depends on the harms, and on AllowsUnmodelled.
 const (
 	Unchanged    Decision = "unchanged"
-	NotSimulated Decision = "not-simulated" // all changes are Unrelated
+	NotSimulated Decision = "not-simulated" // all changes are Routine or Unrelated
 	IsBetter     Decision = "better"
 	IsMixed      Decision = "mixed" // some jobs gain and others lose
 	NoWorse      Decision = "no-worse"
 	IsWorse      Decision = "worse"
 	NotJudged    Decision = "not-judged"
+	IsOutage     Decision = "outage"
+	IsRepair     Decision = "repair"
+	IsUntested   Decision = "untested"
+	HoldsMore    Decision = "holds-more" // the delays are no worse, but incomplete gangs hold more GPUs
 )
 
 // UnknownNodeLabels is the code of the finding that a flavor selects labels which the real nodes may or may not have.
 const UnknownNodeLabels notice.Code = "unknown-node-labels"
 
+// UnusedQueue is the code of the finding that a changed queue has no job in the log.
+const UnusedQueue notice.Code = "unused-queue"
+
 func (r *Review) with(e Effect) []FieldChange {
 	return lists.Filter(r.Changes, func(c FieldChange) bool { return c.Effect == e })
 }
 
-func (r *Review) byWeight() []FieldChange {
-	return slices.Concat(r.with(NotModelled), r.with(Simulated), r.with(Unrelated))
+// unjudged returns the changes that fail the gate because the runs do not cover them.
+func (r *Review) unjudged() []FieldChange {
+	if r.Strict {
+		return slices.Concat(r.with(NotModelled), r.with(Untested), r.with(Routine))
+	}
+	return r.with(NotModelled)
+}
+
+// position locates the likeliest cause of a failure.
+func (r *Review) position() (file string, line int) {
+	if len(r.Outages) > 0 {
+		return r.Outages[0].File, r.Outages[0].Line
+	}
+	first := slices.Concat(r.unjudged(), r.with(Simulated), r.Changes)[0]
+	return first.File, first.Line
 }
 
 func (r *Review) decide() {
+	if r.Changes == nil {
+		r.Changes = []FieldChange{}
+	}
 	switch o := r.Outcome; {
-	case len(r.Changes) == 0:
-		r.Verdict, r.Changes = Unchanged, []FieldChange{}
+	case len(r.Outages) > 0 && (o == nil || o.Lost == nil):
+		r.Verdict = IsOutage
 	case o.fails() && o.isTradeOff():
 		r.Verdict = IsMixed
 	case o.fails() && !o.isUndecided() && !notice.List(r.Findings).Has(UnknownNodeLabels):
 		r.Verdict = IsWorse
-	case o.fails(), r.with(NotModelled) != nil:
+	case o.fails(), r.unjudged() != nil:
 		r.Verdict = NotJudged
+	case r.InvalidBase != "", r.Repaired != nil:
+		r.Verdict = IsRepair
+	case len(r.Changes) == 0:
+		r.Verdict = Unchanged
+	case o != nil && o.losers() != nil:
+		r.Verdict = IsMixed
+	case o != nil && o.Held.Trend == Worsened:
+		r.Verdict = HoldsMore
+	case r.with(Untested) != nil, notice.List(r.Findings).Has(UnusedQueue):
+		r.Verdict = IsUntested
 	case o == nil:
 		r.Verdict = NotSimulated
-	case slices.ContainsFunc(o.Queues, func(q Queue) bool { return q.Trend == Worsened }):
-		r.Verdict = IsMixed
 	case o.Improves:
 		r.Verdict = IsBetter
 	default:
@@ -104,36 +147,63 @@ func (r *Review) decide() {
 }
 
 func (r *Review) passes() bool {
-	return !r.Outcome.fails() && (r.AllowsUnmodelled || r.with(NotModelled) == nil)
+	return !r.isHarmful() && (r.AllowsUnmodelled || r.unjudged() == nil)
+}
+
+func (r *Review) isHarmful() bool {
+	return len(r.Outages) > 0 || r.Outcome.fails()
 }
 
 var titles = map[Decision]string{
 	Unchanged:    "the manifests are unchanged",
-	NotSimulated: "the changed fields are no scheduling settings",
+	NotSimulated: "no simulated setting changes",
 	IsBetter:     "the change is an improvement",
 	IsMixed:      "some jobs gain and others lose",
 	NoWorse:      "the outcome is no worse",
 	IsWorse:      "the outcome is worse",
 	NotJudged:    "the simulation cannot judge this change",
+	IsOutage:     "the change will not work on a cluster",
+	IsRepair:     "the change repairs invalid manifests",
+	IsUntested:   "the log leaves a changed setting untested",
+	HoldsMore:    "incomplete gangs hold more GPUs",
+}
+
+func (r *Review) title() string {
+	if r.Verdict == IsMixed && r.passes() && !r.Outcome.Improves {
+		return "some jobs are delayed, within the gate's limits"
+	}
+	return titles[r.Verdict]
 }
 
 // headline gives the reasons for the verdict, and the doubts that could reverse it.
 func (r *Review) headline() string {
 	var sentences []string
+	if len(r.Outages) > 0 {
+		sentences = append(sentences, r.Outages[0].sentence())
+	}
+	if r.showsOutcome() {
+		sentences = append(sentences, r.Outcome.sentences())
+	}
+	if r.InvalidBase != "" {
+		sentences = append(sentences, "The manifests before the change are invalid, so no jobs were replayed: "+r.InvalidBase)
+	}
+	if r.UnusedRecipients != nil {
+		sentences = append(sentences, fmt.Sprintf("The log has no job of %s, so it shows only the cost of moving quota there.", text.Few(r.UnusedRecipients, fewNames)))
+	}
 	if r.Before.Scheduler != r.After.Scheduler {
 		sentences = append(sentences, fmt.Sprintf("The scheduler changes from %s to %s.", r.Before.Scheduler, r.After.Scheduler))
 	}
-	if r.Outcome != nil {
-		sentences = append(sentences, r.Outcome.sentences())
+	if n := len(r.with(Untested)); n > 0 {
+		sentences = append(sentences, "The log lacks the requests to test "+text.Count(n, "change")+" of quota.")
 	}
-	if n := len(r.with(NotModelled)); n > 0 {
+	if n := len(r.unjudged()); n > 0 {
 		sentence := text.CountOf(n, "change is", "changes are") + " not modelled and could affect scheduling."
-		if r.Verdict == NotJudged {
+		if r.Verdict == NotJudged && (r.Outcome == nil || r.Outcome.losers() == nil) {
 			sentences = slices.Insert(sentences, 0, sentence)
 		} else {
 			sentences = append(sentences, sentence)
 		}
-		if !r.passes() && !r.Outcome.fails() {
+		if !r.passes() && !r.isHarmful() {
 			sentences = append(sentences, "After a review by hand, --allow-unmodelled lets the gate pass.")
 		}
 	}
@@ -143,20 +213,37 @@ func (r *Review) headline() string {
 	return strings.Join(append(sentences, notice.List(r.Findings).Where(notice.Note.InHeadline).Sentences()...), " ")
 }
 
+// showsOutcome is false for manifests that a cluster would not run as they were simulated.
+func (r *Review) showsOutcome() bool { return r.Outcome != nil && r.Verdict != IsOutage }
+
 func (r *Review) write(out medium, o Options) {
-	out.verdict(r.passes(), titles[r.Verdict])
+	if r.err != nil {
+		out.verdict(false, "the change could not be checked")
+		out.list("Error", o.few(strings.Split(r.err.Error(), "\n")))
+		return
+	}
+	out.verdict(r.passes(), r.title())
 	out.paragraph(r.headline())
+	if len(r.Outages) > 1 {
+		out.list("Further outages", o.few(lists.Map(r.Outages[1:], Outage.sentence)))
+	}
+	out.list("Repaired", o.few(lists.Map(r.Repaired, Outage.sentence)))
+	out.table(r.quotaTable())
 	describe := func(c FieldChange) string { return c.describe(o.Verbose) }
 	out.list("Changed, but not modelled", o.few(lists.Map(r.with(NotModelled), describe)))
+	out.list("Changed, but untested", o.few(lists.Map(r.with(Untested), describe)))
+	out.list("Changed, but not simulated", o.few(lists.Map(r.with(Routine), describe)))
 	out.list("Changed", o.few(lists.Map(r.with(Simulated), describe)))
-	r.Outcome.write(out, o)
+	if r.showsOutcome() {
+		r.Outcome.write(out, o)
+	}
 	unrelated := o.few(lists.Map(r.with(Unrelated), describe))
 	if r.Verdict == NotSimulated {
 		out.list("Changed, not modelled and taken to be harmless", unrelated)
 		return
 	}
 	out.details("Also changed, not modelled and taken to be harmless", unrelated)
-	if r.Outcome == nil {
+	if !r.showsOutcome() {
 		return
 	}
 	out.paragraph(fmt.Sprintf("Simulated %s on %s under %s, in %s of each side.",

@@ -12,6 +12,9 @@ func TestDecisionOfAReview(t *testing.T) {
 		want    Decision
 		passes  bool
 	}{
+		{Routine, nil, NotSimulated, true},
+		{Untested, &Outcome{}, IsUntested, true},
+		{Simulated, &Outcome{Held: Measure{Trend: Worsened}}, HoldsMore, true},
 		{Unrelated, nil, NotSimulated, true},
 		{NotModelled, &Outcome{Improves: true}, NotJudged, false},
 		{NotModelled, &Outcome{Harms: []Harm{Deadlocks}}, IsWorse, false},
@@ -40,5 +43,34 @@ func TestNamesStayTextInAComment(t *testing.T) {
 		if strings.Contains(comment, part) || !strings.Contains(comment, "example.com") {
 			t.Errorf("%q is not escaped:\n%s", part, comment)
 		}
+	}
+}
+
+func TestFlagsOfAReview(t *testing.T) {
+	for _, c := range []struct {
+		review Review
+		passes bool
+	}{
+		{Review{Strict: true, Changes: []FieldChange{{Effect: Routine}}}, false},
+		{Review{AllowsUnmodelled: true, Outages: []Outage{{}}}, false},
+		{Review{InvalidBase: "no such flavor"}, true},
+		{Review{InvalidBase: "no such flavor", Outages: []Outage{{}}}, false},
+	} {
+		g := Report{Review: &c.review}
+		g.Finish()
+		if g.Passed != c.passes || g.Review.Verdict == Unchanged {
+			t.Errorf("got %+v", g.Review)
+		}
+	}
+}
+
+func TestFirstSentenceHasTheWorstLoser(t *testing.T) {
+	losing := func(name string, hours float64) Queue {
+		m := Measure{Before: new(36000.0), After: new(hours * 3600), Trend: Worsened}
+		return Queue{Name: name, Wait: m, Delay: m, Trend: Worsened}
+	}
+	r := Review{Before: Side{Scheduler: "kueue"}, Outcome: &Outcome{Queues: []Queue{losing("a", 12), losing("b", 21)}}}
+	if got := r.headline(); !strings.HasPrefix(got, "The mean wait of b rises from 10h to 21h.") {
+		t.Error(got)
 	}
 }

@@ -3,6 +3,7 @@ package check
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -10,8 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
-
-var restartsNote = notice.Doubt("both-deadlock", "both sides deadlock, so they are compared as if someone restarted each stuck gang after an hour")
 
 // reviewFindings adds the notes of an outcome and of its scenarios to those of the manifests.
 func reviewFindings(own notice.List, o *gate.Outcome, before, after *scenario.Scenario) notice.Findings {
@@ -30,5 +29,9 @@ func reviewFindings(own notice.List, o *gate.Outcome, before, after *scenario.Sc
 		own.Add(notice.Doubt("guessed-slowdown", "the delays include the slowdown of guessed training models").
 			WithRemedy(": ", "--set workload.models=null leaves it out"))
 	}
-	return notice.Collect(own, nil, notice.Join(before.Assumptions, after.Assumptions), notice.Join(before.Warnings, after.Warnings))
+	assumed := slices.Clone(notice.Join(before.Assumptions, after.Assumptions))
+	for i := range assumed { // that flag belongs to import
+		assumed[i].Text = strings.ReplaceAll(assumed[i].Text, " (--kueue)", "")
+	}
+	return notice.Collect(own, nil, assumed, notice.Join(before.Warnings, after.Warnings))
 }

@@ -37,7 +37,7 @@ func (e *entry) judgeOutcome(g *gate.Policy, base *basePolicy, p *policy) {
 		before.Runs, after.Runs = append(before.Runs, base.run(i, r.measured)), append(after.Runs, r.measured)
 		before.Jobs, after.Jobs = append(before.Jobs, [][]compare.Job{r.baseJobs}), append(after.Jobs, [][]compare.Job{r.jobs})
 	}
-	g.Outcome = compare.Outcome(before, after, e.options.Protected)
+	g.Outcome = compare.Outcome(before, after, compare.Rules{Protected: e.options.Protected})
 }
 
 // run returns what the baseline has of its i-th seed. now is that seed's current run.

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/coverage"
@@ -29,26 +28,23 @@ func Review(ctx context.Context, r gate.Review, before, after *scenario.Scenario
 		return nil, err
 	}
 	r.AllowsUnmodelled = o.AllowUnmodelled
+	r.Strict = o.Strict
 	r.Jobs, r.GPUs = before.Config.NumJobs(), int(before.OwnedGPUs()/topology.Milli)
 	isSimulated := slices.ContainsFunc(r.Changes, func(c gate.FieldChange) bool { return c.Effect == gate.Simulated })
 	if isSimulated || len(r.Changes) > 0 && !sameRuns(before, after) {
 		r.Replays = cmp.Or(before.Replays, reviewReplays)
 		versions, err := replay(ctx, []*scenario.Scenario{before, after}, r.Replays, o)
-		if err == nil && versions[0].Deadlocks() && versions[1].Deadlocks() {
-			// The logged jobs did run, and a deadlock on both sides would hide all that comes after it.
-			r.Findings = append(r.Findings, restartsNote)
-			versions, err = replay(ctx, []*scenario.Scenario{withRestarts(before), withRestarts(after)}, r.Replays, o)
-		}
 		if err != nil {
 			return nil, err
 		}
-		r.Outcome = compare.Outcome(versions[0], versions[1], o.Protected)
+		r.Outcome = compare.Outcome(versions[0], versions[1], compare.Rules{Protected: o.Protected, GainIsUnseen: r.UnusedRecipients != nil})
+		failsAnyway := r.Outcome.Lost != nil || r.Outages != nil
 		guessedUnit := before.Warnings.OfWeight(notice.StopsAnswer).Only(notice.AssumedUnit)
-		if guessedUnit != nil && r.Outcome.Lost == nil { // delays and timeouts depend on the unit
+		if guessedUnit != nil && !failsAnyway { // delays and timeouts depend on the unit
 			return nil, fmt.Errorf("the change cannot be judged, because %s; %s", guessedUnit[0].Text, guessedUnit[0].Remedy)
 		}
 		lostLoad := before.Warnings.Only(coverage.Hole{Lacks: coverage.Load}.Note().Code)
-		if lostLoad != nil && r.Outcome.Lost == nil { // a change may be harmless only at the lower load
+		if lostLoad != nil && !failsAnyway { // a change may be harmless only at the lower load
 			return nil, fmt.Errorf("the change cannot be judged on this log: %s", lostLoad[0].Text)
 		}
 		r.Findings = reviewFindings(notice.List(r.Findings), r.Outcome, before, after)
@@ -56,14 +52,6 @@ func Review(ctx context.Context, r gate.Review, before, after *scenario.Scenario
 	g := &gate.Report{Version: o.Version, Corpus: r.After.Path, ByOutcome: true, Scenarios: []gate.Scenario{}, Review: &r}
 	g.Finish()
 	return g, nil
-}
-
-// withRestarts adds an operator who restarts a job that has held GPUs for an hour without running.
-func withRestarts(s *scenario.Scenario) *scenario.Scenario {
-	out, cfg := *s, *s.Config
-	cfg.Notice = sim.Notice{After: int64(time.Hour), Action: sim.Restart}
-	out.Config = &cfg
-	return &out
 }
 
 func sameRuns(before, after *scenario.Scenario) bool {

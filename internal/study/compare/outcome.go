@@ -21,9 +21,18 @@ type Version struct {
 
 func (v *Version) candidate() *ranking.Candidate { return &ranking.Candidate{Runs: v.Runs} }
 
-// Outcome judges a change by the ranking, as Compare does, for all jobs and for those of each queue. Other metrics
-// are shown and not judged, since any other schedule moves them. Both versions have the same jobs and seeds.
-func Outcome(before, after *Version, protected []Protection) *gate.Outcome {
+// Rules adapts the judgement of an outcome.
+type Rules struct {
+	Protected []Protection
+	// GainIsUnseen says that quota moves to a queue without jobs in the log. The delay of all jobs then shows only the
+	// cost of the change, so it does not fail the gate.
+	GainIsUnseen bool
+}
+
+// Outcome judges a change by the ranking, as Compare does, for all jobs and for those of each queue and priority.
+// Idle GPUs, slowdown and requeues fail nothing, since any other schedule moves them.
+// Both versions have the same jobs and seeds.
+func Outcome(before, after *Version, rules Rules) *gate.Outcome {
 	a, b := before.candidate(), after.candidate()
 	ranked, isRanked := ranking.Compare(a, b)
 	o := &gate.Outcome{
@@ -41,11 +50,16 @@ func Outcome(before, after *Version, protected []Protection) *gate.Outcome {
 		o.Slowdown, o.NoSlowdown = gate.Measure{}, why.Brief()
 	}
 	fates := fatesOf(before, after)
-	o.Queues, o.Lost = fates.queues(protected), fates.lost()
+	o.Queues, o.Lost = fates.queues(rules.Protected), fates.lost()
+	o.Priorities = fates.priorities()
+	o.Interventions = interventions(before, after)
+	if fates.holdsClearlyMore(o.Held) {
+		o.Held.Trend = gate.Worsened
+	}
 
 	// A mean falls when slow jobs are lost, and rises when they are gained. The jobs of both sides then decide.
 	if o.Lost != nil || o.UndoneJobs.Trend != gate.Steady {
-		common, _ := fates.rank(fates.ofJob)
+		common, _, _ := fates.rank(fates.ofJob)
 		confirm(&o.JobDelay, common.JobDelay)
 		confirm(&o.WorkDelay, common.WorkDelay)
 	}
@@ -63,29 +77,15 @@ func Outcome(before, after *Version, protected []Protection) *gate.Outcome {
 	harm(gate.LostJobs, o.Lost != nil)
 	harm(gate.Deadlocks, fewer("verdicts.deadlock", before, after) == ranking.A)
 	harm(gate.UndoneWork, o.Lost == nil && (o.UndoneJobs.Trend == gate.Worsened || ranked.Outright && ranked.Winner == ranking.A))
-	harm(gate.LongerDelay, isSlower && ranked.Winner != ranking.B)
-	harm(gate.NetLoss, len(o.Harms) == 0 && hasQueue(gate.Worsened) && ranked.Winner != ranking.B && !gainsOutweigh(o.Queues))
+	harm(gate.BlockedGangs, o.Interventions.Trend == gate.Worsened)
+	harm(gate.LongerDelay, isSlower && ranked.Winner != ranking.B && !rules.GainIsUnseen)
+	harm(gate.QueueDelay, slices.ContainsFunc(o.Queues, func(q gate.Queue) bool { return q.Harmed }))
+	harm(gate.PriorityDelay, slices.ContainsFunc(o.Priorities, func(p gate.Priority) bool { return p.Harmed }))
 	harm(gate.ProtectedQueue, slices.ContainsFunc(o.Queues, func(q gate.Queue) bool { return q.Violated }))
 	harm(gate.Unranked, !isRanked && !o.SameSchedule)
 	harm(gate.NothingRuns, 2*stuck > after.Configs[0].NumJobs() && !hasGain)
 	o.Improves = hasGain && len(o.Harms) == 0
 	return o
-}
-
-// gainsOutweigh reports whether the queues that fare better finish more jobs, or save more delay than those that
-// fare worse add. Any cut of a quota frees some GPUs for the others, which alone must not excuse it.
-func gainsOutweigh(queues []gate.Queue) bool {
-	saved, hasWinner := 0.0, false
-	for _, q := range queues {
-		if q.Gained > 0 {
-			return true
-		}
-		if q.Trend != gate.Steady && q.Delay.Before != nil && q.Delay.After != nil {
-			saved += float64(float64(q.Jobs) * (*q.Delay.Before - *q.Delay.After))
-		}
-		hasWinner = hasWinner || q.Trend == gate.Improved
-	}
-	return hasWinner && saved >= 0
 }
 
 var trends = map[ranking.Side]gate.Trend{ranking.A: gate.Worsened, ranking.Neither: gate.Steady, ranking.B: gate.Improved}
@@ -104,9 +104,6 @@ func (v *Version) digests() (all []string) {
 	}
 	return all
 }
-
-// Deadlocks reports whether some run has a deadlock.
-func (v *Version) Deadlocks() bool { return slices.Max(v.counts("verdicts.deadlock")) > 0 }
 
 // counts returns a metric of each replay of each seed.
 func (v *Version) counts(metric string) (all []float64) {

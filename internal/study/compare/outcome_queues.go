@@ -153,17 +153,17 @@ func (v *Version) meanWait(members []fate) *float64 {
 }
 
 // rank compares the delays of some jobs.
-func (f *fates) rank(members []fate) (c ranking.Comparison, jobDelay gate.Measure) {
+func (f *fates) rank(members []fate) (c ranking.Comparison, jobDelay, workDelay gate.Measure) {
 	a, b := f.before.candidateOf(members), f.after.candidateOf(members)
 	c, _ = ranking.Compare(a, b) // all these jobs have a known outcome
-	return c, measure(metrics.JobDelay, a, b, c.JobDelay)
+	return c, measure(metrics.JobDelay, a, b, c.JobDelay), measure(metrics.WorkDelay, a, b, c.WorkDelay)
 }
 
 func (f *fates) queues(protected []Protection) (queues []gate.Queue) {
 	for _, members := range lists.GroupBy(f.ofJob, func(m fate) string { return m.queue }) {
 		count := func(is func(fate) bool) int { return len(distinctJobs(lists.Filter(members, is))) }
-		ranked, delay := f.rank(members)
-		q := gate.Queue{Name: members[0].queue, Delay: delay, Trend: trends[ranked.Winner],
+		ranked, delay, workDelay := f.rank(members)
+		q := gate.Queue{Name: members[0].queue, Delay: delay, WorkDelay: workDelay, Trend: trends[ranked.Winner],
 			Wait:   gate.Measure{Before: f.before.meanWait(members), After: f.after.meanWait(members)},
 			Jobs:   len(lists.Filter(members, func(m fate) bool { return m.seed == members[0].seed })),
 			Lost:   count(func(m fate) bool { return m.isLost }),
@@ -177,6 +177,7 @@ func (f *fates) queues(protected []Protection) (queues []gate.Queue) {
 		case ranked.JobDelay == ranking.A, ranked.WorkDelay == ranking.A: // as for all jobs, either delay counts
 			q.Trend = gate.Worsened
 		}
+		q.Harmed = q.Trend == gate.Worsened && isHarmful(delay) // jobs that newly run may delay their own queue
 		q.Violated = slices.ContainsFunc(protected, func(p Protection) bool { return f.isQueueOf(p.Queue, members[0]) && p.isViolatedBy(&q) })
 		queues = append(queues, q)
 	}

@@ -2,9 +2,11 @@ package compare
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -49,16 +51,18 @@ func TestHarmsOfAnOutcome(t *testing.T) {
 		before, after replays
 		protect, want string
 	}{
-		{"slower", replays{{1, 1, 1}}, replays{{2, 2, 2}}, "", "[delay]"},
+		{"slower", replays{{1, 1, 1}}, replays{{1.9, 1.9, 1.9}}, "", "[delay]"},
 		{"slower by chance", replays{{1, 1, 1}, {3, 3, 3}}, replays{{2, 2, 2}, {4, 4, 4}}, "", "[]"},
 		{"the slowest job is lost", replays{{1, 1, 9}}, replays{{1, 1, unfit}}, "", "[lost-jobs]"},
 		{"a slow job is gained", replays{{1, 1, unfit}}, replays{{1, 1, 9}}, "", "[]"},
 		{"one job for another", replays{{1, 1, unfit}}, replays{{unfit, 1, 1}}, "", "[lost-jobs]"},
 		{"a rare deadlock", replays{{1, 1, 1}, {1, 1, 1}}, replays{{1, 1, 1}, {1, 1, deadlocked}}, "", "[deadlocks undone-work]"},
-		{"the mean hides a loss", replays{{1, 1, 99}}, replays{{3, 0.5, 99}}, "", "[net-loss]"},
-		{"a fair trade", replays{{1, 5, 99}}, replays{{3, 1, 99}}, "b a=4h", "[]"},
-		{"a protected queue pays", replays{{1, 9, 9}}, replays{{3, 1, 1}}, "a", "[protected-queue]"},
-		{"past its limit", replays{{1, 9, 9}}, replays{{3, 1, 1}}, "a=2h", "[protected-queue]"},
+		{"the mean hides a loss", replays{{1, 1, 99}}, replays{{3, 0.5, 99}}, "", "[queue-delay]"},
+		{"outvoted", replays{{1, 9, 9}}, replays{{3, 1, 1}}, "", "[queue-delay]"},
+		{"by less than half", replays{{5, 9, 9}}, replays{{7, 1, 1}}, "b a=8h", "[]"},
+		{"by less than an hour", replays{{0.1, 9, 9}}, replays{{1, 1, 1}}, "", "[]"},
+		{"a protected queue pays", replays{{5, 9, 9}}, replays{{7, 1, 1}}, "a", "[protected-queue]"},
+		{"past its limit", replays{{5, 9, 9}}, replays{{7, 1, 1}}, "a=6h", "[protected-queue]"},
 		{"towards its limit", replays{{9, 1, 1}}, replays{{3, 1, 1}}, "a=2h", "[]"},
 		{"hardly a job runs", replays{{1, unfit, unfit}}, replays{{1, unfit, unfit}}, "", "[nothing-runs]"},
 	} {
@@ -66,7 +70,7 @@ func TestHarmsOfAnOutcome(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := fmt.Sprint(Outcome(versionOf(c.before), versionOf(c.after), protected).Harms); got != c.want {
+		if got := fmt.Sprint(Outcome(versionOf(c.before), versionOf(c.after), Rules{Protected: protected}).Harms); got != c.want {
 			t.Errorf("%s: got %s, expected %s", c.name, got, c.want)
 		}
 	}
@@ -76,7 +80,57 @@ func TestOneRackHasNoSlowdownToCompare(t *testing.T) {
 	v := versionOf([][3]float64{{1, 1, 1}})
 	v.Runs[0].Metrics = v.Runs[0].Metrics.With(metrics.Values{{Name: "allreduce_slowdown.mean", Number: 1}})
 	v.Runs[0].Setup = &metrics.Setup{Excluded: []metrics.Exclusion{metrics.OneRack}}
-	if o := Outcome(v, v, nil); o.Slowdown.After != nil || !strings.Contains(o.NoSlowdown, "--nodes") {
+	if o := Outcome(v, v, Rules{}); o.Slowdown.After != nil || !strings.Contains(o.NoSlowdown, "--nodes") {
 		t.Errorf("the slowdown is %+v, because %q", o.Slowdown, o.NoSlowdown)
+	}
+}
+
+func TestUnseenGainExcusesOnlyASmallLoss(t *testing.T) {
+	for hours, want := range map[float64]string{1.9: "[]", 3: "[queue-delay]", unfit: "[lost-jobs]"} {
+		o := Outcome(versionOf([][3]float64{{1, 1, 1}}), versionOf([][3]float64{{hours, 1, 1}}), Rules{GainIsUnseen: true})
+		if got := fmt.Sprint(o.Harms); got != want {
+			t.Errorf("%v hours: got %s, expected %s", hours, got, want)
+		}
+	}
+}
+
+func TestPriorityIsNotOutvotedInItsQueue(t *testing.T) {
+	before, after := versionOf([][3]float64{{0, 9, 9}}), versionOf([][3]float64{{4, 1, 9}})
+	before.Configs[0].Jobs[0].Priority = 1000
+	before.Jobs[0][0][1].queue = 0
+	o := Outcome(before, after, Rules{})
+	if fmt.Sprint(o.Harms) != "[priority-delay]" || o.Priorities[0].Value != 1000 {
+		t.Errorf("got %+v", o)
+	}
+}
+
+func TestGangsThatNewlyBlockEachOther(t *testing.T) {
+	blocking := func(counts [3]float64) *Version {
+		v := versionOf(make([][3]float64, len(counts)))
+		for i, n := range counts {
+			v.Runs[0].Replays[i].Metrics = metrics.Values{{Name: metrics.Interventions, Number: n}}
+		}
+		return v
+	}
+	for counts, want := range map[[2][3]float64]bool{
+		{{0, 0, 0}, {1, 0, 1}}:    true,
+		{{0, 0, 0}, {0, 0, 1}}:    false,
+		{{1, 0, 2}, {5, 6, 7}}:    true,
+		{{1, 0, 5}, {5, 6, 7}}:    false,
+		{{9, 9, 9}, {10, 10, 10}}: false,
+	} {
+		harms := Outcome(blocking(counts[0]), blocking(counts[1]), Rules{}).Harms
+		if slices.Contains(harms, gate.BlockedGangs) != want {
+			t.Errorf("%v: got %v", counts, harms)
+		}
+	}
+}
+
+func TestClearRiseOfHeldGPUHours(t *testing.T) {
+	f := fates{after: versionOf(make([][3]float64, 1)), ofJob: []fate{{gpuHours: 10000}}}
+	for held, want := range map[[2]float64]bool{{20, 40}: true, {100, 140}: false, {1, 5}: false} {
+		if f.holdsClearlyMore(gate.Measure{Before: &held[0], After: &held[1]}) != want {
+			t.Errorf("%v: expected %v", held, want)
+		}
 	}
 }
