@@ -86,7 +86,7 @@ func TestChangedQuotasAndTheirRecipients(t *testing.T) {
 func TestOnlyStatedRequestsMeetAQuota(t *testing.T) {
 	for log, want := range map[string]gate.Effect{
 		oneJob: gate.Untested,
-		edited(oneJob, "tenant", "tenant,cpus", "Team", "Team,32"): gate.Simulated,
+		edited(oneJob, "tenant", "tenant,pods,cpus_per_pod", "gpus", "gpus_per_pod", "Team", "Team,1,32"): gate.Simulated,
 	} {
 		c, err := compareTexts(t, siteWith(t, log), kueue, edited(kueue, "64", "2"))
 		if err != nil {

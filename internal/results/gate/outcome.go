@@ -128,9 +128,11 @@ func (o *Outcome) isUndecided() bool {
 	return o.fails() && !slices.ContainsFunc(o.Harms, func(h Harm) bool { return h != Unranked && h != NothingRuns })
 }
 
-// isTradeOff reports whether the outcome fails only because one delay rises while the other falls.
+// isTradeOff reports whether the outcome fails while one delay falls, only because the other rises or gangs block
+// each other.
 func (o *Outcome) isTradeOff() bool {
-	return slices.Equal(o.Harms, []Harm{LongerDelay}) && (o.JobDelay.Trend == Improved || o.WorkDelay.Trend == Improved)
+	hasOneCost := len(o.Harms) == 1 && (o.has(LongerDelay) || o.has(BlockedGangs))
+	return hasOneCost && (o.JobDelay.Trend == Improved || o.WorkDelay.Trend == Improved)
 }
 
 func (o *Outcome) lostByCause() [][]LostJob {
@@ -164,7 +166,7 @@ func (o *Outcome) sentences() string {
 	}
 	say(otherLosers != nil, "the jobs of %s also fare worse", text.Few(otherLosers, fewNames))
 	say(o.has(Deadlocks), "jobs newly deadlock")
-	say(o.has(BlockedGangs), "the number of times that gangs block each other %s", o.Interventions.movement(tenths))
+	say(o.Interventions.Trend == Worsened, "the number of times that gangs block each other %s", o.Interventions.movement(tenths))
 	say(o.Lost == nil && o.UndoneJobs.moved(), "the number of jobs that never finish %s", o.UndoneJobs.movement(tenths))
 	isTold := func(m Measure) bool { return m.Trend == Worsened || m.moved() && o.Lost == nil } // lost jobs free GPUs
 	say(isTold(o.JobDelay), "the mean job delay %s", o.JobDelay.movement(tableprint.Rounded))
@@ -241,6 +243,9 @@ func (o *Outcome) write(out medium, options Options) {
 	add("idle GPU-hours, free while jobs wait", o.Free, whole)
 	add("all-reduce slowdown", o.Slowdown, factor)
 	add("requeues", o.Requeues, whole)
+	if !slices.Equal(o.Interventions.cells(tenths), []string{"0", "0"}) {
+		add("times that gangs block each other", o.Interventions, tenths)
+	}
 	out.table(totals)
 	if o.NoSlowdown != "" {
 		out.paragraph(tableprint.None + " " + o.NoSlowdown)

@@ -133,7 +133,7 @@ func (r *Review) decide() {
 		r.Verdict = Unchanged
 	case o != nil && o.losers() != nil:
 		r.Verdict = IsMixed
-	case o != nil && o.Held.Trend == Worsened:
+	case o != nil && o.Held.Trend == Worsened && !o.Improves:
 		r.Verdict = HoldsMore
 	case r.with(Untested) != nil, notice.List(r.Findings).Has(UnusedQueue):
 		r.Verdict = IsUntested

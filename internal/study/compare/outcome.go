@@ -77,7 +77,9 @@ func Outcome(before, after *Version, rules Rules) *gate.Outcome {
 	harm(gate.LostJobs, o.Lost != nil)
 	harm(gate.Deadlocks, fewer("verdicts.deadlock", before, after) == ranking.A)
 	harm(gate.UndoneWork, o.Lost == nil && (o.UndoneJobs.Trend == gate.Worsened || ranked.Outright && ranked.Winner == ranking.A))
-	harm(gate.BlockedGangs, o.Interventions.Trend == gate.Worsened)
+	// All replays share the log's coincidences, so one collision can recur in each. It does not fail a clear improvement.
+	isIsolated := o.Interventions.Rise() < 2 && ranked.Winner == ranking.B
+	harm(gate.BlockedGangs, o.Interventions.Trend == gate.Worsened && !isIsolated)
 	harm(gate.LongerDelay, isSlower && ranked.Winner != ranking.B && !rules.GainIsUnseen)
 	harm(gate.QueueDelay, slices.ContainsFunc(o.Queues, func(q gate.Queue) bool { return q.Harmed }))
 	harm(gate.PriorityDelay, slices.ContainsFunc(o.Priorities, func(p gate.Priority) bool { return p.Harmed }))

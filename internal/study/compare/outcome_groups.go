@@ -52,12 +52,13 @@ func (f *fates) holdsClearlyMore(held gate.Measure) bool {
 }
 
 // interventions compares how often gangs block each other. Random ties cause a rare collision under any settings, so
-// it is worse only if most runs newly have one, or if every run has more and the mean rises by half.
+// it is worse only if four runs in five newly have one, which chance does less than once in a hundred times,
+// or if every run has more and the mean rises by half.
 func interventions(before, after *Version) gate.Measure {
 	was, is := before.counts(metrics.Interventions), after.counts(metrics.Interventions)
 	m := gate.Measure{Before: new(stats.Mean(was)), After: new(stats.Mean(is)), Trend: gate.Steady}
 	blocked := lists.Filter(is, func(n float64) bool { return n > 0 })
-	isNew := slices.Max(was) == 0 && 2*len(blocked) > len(is)
+	isNew := slices.Max(was) == 0 && 5*len(blocked) >= 4*len(is)
 	isMoreFrequent := slices.Max(was) < slices.Min(is) && risesClearly(m, 1)
 	if isNew || isMoreFrequent {
 		m.Trend = gate.Worsened

@@ -105,23 +105,33 @@ func TestPriorityIsNotOutvotedInItsQueue(t *testing.T) {
 }
 
 func TestGangsThatNewlyBlockEachOther(t *testing.T) {
-	blocking := func(counts [3]float64) *Version {
+	blocking := func(counts [5]float64) *Version {
 		v := versionOf(make([][3]float64, len(counts)))
 		for i, n := range counts {
 			v.Runs[0].Replays[i].Metrics = metrics.Values{{Name: metrics.Interventions, Number: n}}
 		}
 		return v
 	}
-	for counts, want := range map[[2][3]float64]bool{
-		{{0, 0, 0}, {1, 0, 1}}:    true,
-		{{0, 0, 0}, {0, 0, 1}}:    false,
-		{{1, 0, 2}, {5, 6, 7}}:    true,
-		{{1, 0, 5}, {5, 6, 7}}:    false,
-		{{9, 9, 9}, {10, 10, 10}}: false,
+	for counts, want := range map[[2][5]float64]bool{
+		{{}, {1, 0, 1, 2, 1}}:                   true,
+		{{}, {1, 0, 1, 2, 0}}:                   false,
+		{{1, 2}, {5, 6, 7, 5, 5}}:               true,
+		{{1, 5}, {5, 6, 7, 5, 5}}:               false,
+		{{9, 9, 9, 9, 9}, {10, 10, 10, 10, 10}}: false,
 	} {
 		harms := Outcome(blocking(counts[0]), blocking(counts[1]), Rules{}).Harms
 		if slices.Contains(harms, gate.BlockedGangs) != want {
 			t.Errorf("%v: got %v", counts, harms)
+		}
+	}
+}
+
+func TestOneCollisionDoesNotFailAnImprovement(t *testing.T) {
+	for collisions, want := range map[float64]string{1: "[]", 2: "[blocked-gangs]"} {
+		after := versionOf([][3]float64{{1, 1, 1}})
+		after.Runs[0].Metrics = after.Runs[0].Metrics.With(metrics.Values{{Name: metrics.Interventions, Number: collisions}})
+		if got := fmt.Sprint(Outcome(versionOf([][3]float64{{9, 9, 9}}), after, Rules{}).Harms); got != want {
+			t.Errorf("%v collisions: got %s", collisions, got)
 		}
 	}
 }
