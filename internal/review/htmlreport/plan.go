@@ -37,7 +37,7 @@ func Plan(p *plan.Plan) (*Page, error) {
 	v := &planView{Plan: p, Figures: keyFigures(p), Trust: trustOf(p), Notes: notice.Join(p.Assumptions, p.Warnings).Strings()}
 	if g := p.HardwareTable(); len(g.Rows) > 0 {
 		g.Title = "What each choice costs"
-		if len(p.Sizes) > 0 {
+		if len(p.Sizes) > 0 && p.Offers == nil {
 			g.Title = "What more nodes would give"
 		}
 		v.Tables = append(v.Tables, answer.Table{Grid: g})

@@ -103,16 +103,16 @@ func (s *steps) findOptions(ctx context.Context, of *sizing) error {
 
 // listSizes fills in the sizes of a plan that shows some to choose from.
 func (s *steps) listSizes(ctx context.Context, p *Plan) error {
-	buysTodaysKinds := (p.Kind == Buy || p.Kind == ChangeAndBuy) && p.Offers == nil
-	p.ByOptions = p.hasOnlyOptions() || buysTodaysKinds && p.Kind == Buy && s.isAudited()
-	if !p.ByOptions && !(buysTodaysKinds && p.DefaultTarget) {
+	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
+	p.ByOptions = p.hasOnlyOptions() || p.Kind == Buy && p.Offers == nil && s.isAudited()
+	if !p.ByOptions && !(buys && p.DefaultTarget) {
 		return nil
 	}
 	decided := s.decided(p)
 	if err := s.findOptions(ctx, decided); err != nil || decided.options == nil {
 		return err
 	}
-	if buysTodaysKinds {
+	if buys {
 		p.Purchase = s.optionOf(p.Choice)
 	}
 	p.Sizes = withPurchase(decided.options, p.Purchase)
@@ -137,7 +137,7 @@ func (p *Plan) largestOption() Option { return p.Options[len(p.Options)-1] }
 func withPurchase(options []Option, purchase *Option) []Option {
 	all := slices.Clone(options)
 	if purchase != nil {
-		all = append(all, *purchase)
+		all = slices.Insert(all, 0, *purchase) // it replaces an option of its size
 	}
 	slices.SortStableFunc(all, func(a, b Option) int { return a.Nodes - b.Nodes })
 	return slices.CompactFunc(all, func(a, b Option) bool { return a.Nodes == b.Nodes })

@@ -78,7 +78,7 @@ func (p *Plan) Alerts() []string {
 // HardwareTable compares the options, the mixes of owned and rented nodes, or the offers. It has no rows unless the decision
 // is between those.
 func (p *Plan) HardwareTable() tableprint.Grid {
-	if len(p.Sizes) > 0 {
+	if len(p.Sizes) > 0 && p.Offers == nil {
 		return p.sizesTable()
 	}
 	if p.Mix != nil {

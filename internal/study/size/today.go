@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 )
@@ -39,9 +38,9 @@ func (s *search) over(values [][]string, build func(i int) (*scenario.Scenario, 
 	return &search{ctx: s.ctx, q: &q, label: s.label, need: s.need, runs: s.runs, record: s.record, points: make([]*Point, len(values))}
 }
 
-// aside evaluates a number of nodes, with further overrides, apart from the curve.
-func (s *search) aside(nodes int, more ...file.Override) (*Point, error) {
-	return s.single(nodes, func() (*scenario.Scenario, error) { return s.q.withNodes(nodes, more...) })
+// aside evaluates a number of nodes apart from the curve.
+func (s *search) aside(nodes int) (*Point, error) {
+	return s.single(nodes, func() (*scenario.Scenario, error) { return s.q.withNodes(nodes) })
 }
 
 // single evaluates a scenario that owns some nodes.
@@ -184,6 +183,10 @@ func (s *search) otherStart() (*OtherStart, error) {
 		return nil, nil
 	}
 
+	if triesOnlyToday := q.OnlyPurchase && len(q.Values) == 1; triesOnlyToday {
+		return nil, nil
+	}
+
 	// A warm start only adds jobs, so one run a tenth away from the answer tells whether the other start
 	// needs a search. no and yes then bound its answer.
 	nodes := q.nodesAt(answer)
@@ -196,22 +199,27 @@ func (s *search) otherStart() (*OtherStart, error) {
 	if err != nil || probe < 1 {
 		return nil, err
 	}
-	p, err := s.aside(probe, start...)
-	if differs := err == nil && p.Met == (other.Start == "empty"); !differs {
+	restarted := s.over(nil, nil) // without the curve, which has other jobs
+	restarted.q.correction = nil  // answer is as simulated
+	meets := func(nodes int) (bool, error) {
+		return restarted.probe(nodes, func() (*scenario.Scenario, error) { return q.withNodes(nodes, start...) })
+	}
+	met, err := meets(probe)
+	if differs := err == nil && met == (other.Start == "empty"); !differs {
 		return nil, err
 	}
-	if p.Met {
+	if met {
 		yes, other.Nodes = probe, &probe
 	} else {
 		no = probe
 	}
 	for yes-no > 1 {
 		middle := no + (yes-no)/2
-		p, err := s.aside(middle, start...)
+		met, err := meets(middle)
 		if err != nil {
 			return nil, err
 		}
-		if p.Met {
+		if met {
 			yes, other.Nodes = middle, &middle
 		} else {
 			no = middle
