@@ -275,3 +275,13 @@ rented: [{name: cloud, max: 10, gpus: 8, gpuModel: a100, nodeHour: 35}]`)
 	p := answerOf[plan.Plan](t, "plan -f site.yaml --price 1.5 --target p95<=2h")
 	wantHeadline(t, []string{p.Decision}, "Buy 1 node of a100 and 2 nodes of new (h100)", "rent none")
 }
+
+func TestATargetOnOneQueueGetsCreditForAChange(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	p := answerOf[plan.Plan](t, "demo plan --forbid topology,packing --target queue.llm.wait.p95_seconds<=10h")
+	if p.Kind != plan.Change || p.ChangeName() != "borrowing" {
+		t.Error(p.Decision)
+	}
+}

@@ -1,10 +1,12 @@
 package plan
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -133,7 +135,7 @@ func (s *steps) needOf(ctx context.Context, p *proposal) (need, error) {
 		return s.asIs.need(), nil
 	}
 	if p.sizing == nil {
-		advised, err := p.advice.AdvisedFile()
+		advised, err := s.advisedFile(p)
 		if err != nil {
 			return need{}, err
 		}
@@ -147,7 +149,7 @@ func (s *steps) needOf(ctx context.Context, p *proposal) (need, error) {
 
 // sizeToday tries only today's nodes with the changes of a proposal.
 func (s *steps) sizeToday(ctx context.Context, p *proposal) (*sizing, error) {
-	advised, err := p.advice.AdvisedFile()
+	advised, err := s.advisedFile(p)
 	if err == nil {
 		advised, err = record.With(advised, "offers", "null")
 	}
@@ -155,4 +157,11 @@ func (s *steps) sizeToday(ctx context.Context, p *proposal) (*sizing, error) {
 		return nil, err
 	}
 	return s.size(ctx, advised, sizingChanges, only(s.today.Nodes()))
+}
+
+// advisedFile returns the scenario with a proposal's changes. It keeps the record of today's setup for the groups that the
+// targets name, which advise does not know. Without that, what the changes gain would count as an error of the simulation.
+func (s *steps) advisedFile(p *proposal) (*file.File, error) {
+	p.advice.Record = cmp.Or(s.asIs.result.Record, p.advice.Record)
+	return p.advice.AdvisedFile()
 }

@@ -87,10 +87,13 @@ func (s *steps) try(ctx context.Context, p *Plan, cluster *size.Choice, pairs []
 
 // growFeatured finds the month in which growth takes the featured option's wait above today's. It meets no target to break.
 func (s *steps) growFeatured(ctx context.Context, p *Plan) error {
-	featured := p.Featured()
+	featured, today := p.Featured(), p.Sizes[0].Wait.Expected
+	if p.WhatIf != nil {
+		today = file.Or(p.WhatIf.Today.Wait, today)
+	}
 	lifetime, err := size.LifetimeOf(featured.Nodes, s.Growth, func(factor float64, atPeaks bool) (bool, error) {
 		check, err := s.try(ctx, p, featured.choice, s.moreDemand(factor, atPeaks))
-		return check.Wait != nil && *check.Wait <= p.Sizes[0].Wait.Expected, err
+		return check.Wait != nil && *check.Wait <= today, err
 	})
 	p.Lifetime = &lifetime
 	return err

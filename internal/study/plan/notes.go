@@ -81,7 +81,9 @@ func (s *steps) recordNotes(p *Plan) notice.List {
 	if p.Limits != "" {
 		n := notice.Doubt(notice.Code(UnknownLimits), "The limits of the log's queues are unknown.").WithRemedy(". ", "%s", remedies[UnknownLimits])
 		if p.Limits == record.LimitsGuessed {
-			n.Text = record.GuessesDropped().Text
+			guessed := record.GuessesDropped()
+			guessed.Code = n.Code
+			n = guessed
 		} else if addsNodes && s.isAudited() { // its floor has the waiting at limits
 			n.Weight = notice.MayChange
 		}

@@ -94,6 +94,9 @@ func (p *Plan) sizesTable() tableprint.Grid {
 		addPoint("today", &p.WhatIf.Today)
 	}
 	first := p.BaseLabel()
+	if today := p.AsIs.At(p.Nodes.Today); today != nil && today.CostPerHour != nil {
+		first += ", renting"
+	}
 	if today := p.AsIs.At(p.Nodes.Today); today != nil && p.MakesChanges() {
 		addPoint(first, today)
 		first = "with " + p.ChangeName()

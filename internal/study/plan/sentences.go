@@ -98,10 +98,10 @@ func (s *steps) conclude(p *Plan) {
 	} else if p.hasOnlyOptions() {
 		p.Decision = p.withWhatIf(p.optionsDecision())
 	} else if p.leadsWithSizes() {
-		p.Decision = p.sizesDecision()
+		p.Decision = p.withWhatIf(p.sizesDecision())
 		p.Reasons = append(p.Reasons, "To meet "+s.target(p)+", "+asClause(s.decision(p, notes)))
 	} else {
-		p.Decision = s.decision(p, notes)
+		p.Decision = p.withWhatIf(s.decision(p, notes))
 	}
 	p.Reasons = append(p.Reasons, s.reasons(p)...)
 
@@ -201,7 +201,7 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 	case doubts != nil:
 		sentence += "; but " + doubts[0].Text
 	}
-	return p.withWhatIf(text.Sentence(sentence))
+	return text.Sentence(sentence)
 }
 
 func (p *Plan) leadsWithSizes() bool { return p.DefaultTarget && p.Purchase != nil }
@@ -211,7 +211,11 @@ func (p *Plan) withWhatIf(sentence string) string {
 	if p.WhatIf == nil {
 		return sentence
 	}
-	return "With " + text.Few(p.WhatIf.Changes, 3) + ", " + asClause(sentence)
+	opening := "With " + text.Few(p.WhatIf.Changes, 3)
+	if rest, ok := strings.CutPrefix(sentence, "With "); ok {
+		return opening + " and " + rest
+	}
+	return opening + ", " + asClause(sentence)
 }
 
 func asClause(sentence string) string { return strings.ToLower(sentence[:1]) + sentence[1:] }

@@ -184,15 +184,15 @@ func (a jobAudit) statistic(metric string, r *sim.Result, part func(audit.Causes
 
 // adoptTerms takes over the terms of a stored match. Those of earlier releases have no floors.
 func (r *Record) adoptTerms(m *file.Match, isRecordedCluster bool) {
-	for statistic, simulated := range m.Simulated {
-		name := MetricOf(statistic)
-		recorded, isRecorded := r.OfGPUJobs(name)
-		floor, hasFloor := m.Floor[statistic]
+	for name := range r.Recorded {
+		key := storedKey(name)
+		recorded, _ := r.OfGPUJobs(name)
+		floor, hasFloor := m.Floor[key]
+		simulated, wasSimulated := m.Simulated[key]
 		switch {
-		case !isRecorded:
 		case hasFloor:
-			r.terms[name] = terms{recorded, float64(m.Today[statistic]) / 1e9, float64(floor) / 1e9, float64(m.LowFloor[statistic]) / 1e9}
-		case !isRecordedCluster:
+			r.terms[name] = terms{recorded, float64(m.Today[key]) / 1e9, float64(floor) / 1e9, float64(m.LowFloor[key]) / 1e9}
+		case wasSimulated && !isRecordedCluster:
 			r.terms[name] = withoutAudit(recorded, float64(simulated)/1e9)
 		}
 	}

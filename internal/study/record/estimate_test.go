@@ -2,6 +2,7 @@ package record
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"testing"
@@ -77,7 +78,7 @@ func TestAStoredMatchWithoutFloors(t *testing.T) {
 	mean, own := MetricOf("mean"), terms{100, 90, 5, 5}
 	stored := &file.Match{Simulated: map[string]file.Duration{"mean": 70e9}, Baseline: map[string]file.Duration{"mean": 1e9}}
 	for isRecordedCluster, want := range map[bool]terms{true: own, false: {100, 70, 30, 30}} {
-		r := &Record{terms: map[string]terms{mean: own}}
+		r := &Record{Recorded: map[string]float64{mean: 100}, terms: map[string]terms{mean: own}}
 		r.adoptTerms(stored, isRecordedCluster)
 		if r.terms[mean] != want {
 			t.Errorf("%+v, want %+v", r.terms[mean], want)
@@ -92,5 +93,16 @@ func TestASmallerClusterIsEstimatedWithFeedback(t *testing.T) {
 		if got, _ := r.EstimateSmaller(mean, 500, reacting); got.Expected != want || got.High != 500 {
 			t.Errorf("%v with feedback: %#v, want %v", reacting, got, want)
 		}
+	}
+}
+
+func TestAStoredMatchKeepsTheTermsOfAGroup(t *testing.T) {
+	const metric = "queue.a.wait.p95_seconds"
+	recorded := map[string]float64{metric: 100}
+	before := &Record{Recorded: recorded, terms: map[string]terms{metric: {100, 90, 5, 3}}}
+	advised := &Record{Recorded: recorded, terms: map[string]terms{metric: {100, 10, 80, 80}}}
+	advised.adoptTerms(before.Stored(), false)
+	if !maps.Equal(advised.terms, before.terms) {
+		t.Error(advised.terms)
 	}
 }

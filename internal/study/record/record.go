@@ -2,6 +2,7 @@ package record
 
 import (
 	"context"
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -256,11 +257,14 @@ func (r *Record) LowerBound(metric string) (bound string) {
 func (r *Record) Stored() *file.Match {
 	byStatistic := func(seconds map[string]float64) map[string]file.Duration {
 		figures := map[string]file.Duration{}
-		for _, statistic := range file.WaitStatistics {
-			if s, ok := seconds[MetricOf(statistic)]; ok {
-				figures[statistic] = file.Duration(math.Round(s*1e3)) * 1e6
-			}
+		for name, s := range seconds {
+			figures[storedKey(name)] = file.Duration(math.Round(s*1e3)) * 1e6
 		}
+		return figures
+	}
+	ofAllJobs := func(seconds map[string]float64) map[string]file.Duration {
+		figures := byStatistic(seconds)
+		maps.DeleteFunc(figures, func(key string, _ file.Duration) bool { return !slices.Contains(file.WaitStatistics, key) })
 		return figures
 	}
 	today, floor, lowFloor := map[string]float64{}, map[string]float64{}, map[string]float64{}
@@ -268,8 +272,16 @@ func (r *Record) Stored() *file.Match {
 		today[name], floor[name], lowFloor[name] = t.today, t.floor, t.lowFloor
 	}
 	return &file.Match{Policy: r.Policy, Nodes: r.Nodes, Error: math.Ceil(r.Error*1e4) / 1e4, // so that it keeps its verdict
-		Recorded: byStatistic(r.Recorded), Simulated: byStatistic(r.Simulated),
-		Baseline: byStatistic(r.baseline), Today: byStatistic(today), Floor: byStatistic(floor), LowFloor: byStatistic(lowFloor)}
+		Recorded: ofAllJobs(r.Recorded), Simulated: ofAllJobs(r.Simulated),
+		Baseline: ofAllJobs(r.baseline), Today: byStatistic(today), Floor: byStatistic(floor), LowFloor: byStatistic(lowFloor)}
+}
+
+// storedKey returns the key of a metric in a file.Match: its statistic or, for a group of jobs, its name.
+func storedKey(metric string) string {
+	if at := slices.Index(allWaits(), metric); at >= 0 {
+		return file.WaitStatistics[at]
+	}
+	return metric
 }
 
 // waitBehind returns the metric whose record corrects another. A delay is a mean of waits and slowdowns, and
