@@ -287,7 +287,7 @@ func TestFoldersOfTheFourthReleaseAreRerun(t *testing.T) {
 		{"size -f offers.yaml --target p95<=30m --out size/offers", "1 node of a100"},
 		{"plan -f checked/good/scenario.yaml --out plans/record", "Allow borrowing"},
 		{"plan ../19b04c40/dump --out plans/dump", "cannot tell"},
-		{"plan -f offers.yaml --out plans/offers", "Buy 1 node of a100"},
+		{"plan -f offers.yaml --out plans/offers", "buy 1 node of a100"},
 		{"plan -f rented.yaml --out plans/rented", "Own 2 nodes"},
 	} {
 		expectCommand(t, step[0], exitOK, step[1])

@@ -106,6 +106,9 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	after.Value, after.Note = tableprint.RoundedWait(p.After.Wait), "expected on "+all
 	if p.AfterRange != nil {
 		after.Value = p.AfterRange.String()
+		if isOfChecks := p.Record == nil && p.AfterRange.Low < p.AfterRange.High; isOfChecks {
+			after.Note = "under the assumptions below, on " + all
+		}
 	}
 	if p.Kind == plan.Keep {
 		after.Value, after.Note = today.Value, "nothing has to change"

@@ -62,7 +62,11 @@ func TestPropertiesOfAPurchase(t *testing.T) {
 	const quote = "prices: {nodeHour: {default: 20}}\noffers: [{name: quote, gpus: 8, nodeHour: 20}]"
 	toBuy := func(p *Plan) int { return file.Or(p.Nodes.ToBuy, math.MaxInt) }
 	kinds := map[Kind]int{}
-	for seed := range 6 {
+	seeds := []int{2, 3, 0, 1, 4, 5}
+	if testing.Short() {
+		seeds = seeds[:2]
+	}
+	for _, seed := range seeds {
 		dir, workNodes := madeUpSite(t, uint64(seed), []float64{0.7, 0.95, 1.3}[seed%3], seed/3*5*3600)
 		looser := 0
 		for _, target := range []string{"p95<=60h", "p95<=6h", "p95<=2h", "p95<=20m"} {
@@ -80,7 +84,7 @@ func TestPropertiesOfAPurchase(t *testing.T) {
 			kinds[p.Kind]++
 		}
 	}
-	if kinds[Buy] < 6 || kinds[OutOfReach] == 0 || kinds[CannotTell] > 0 {
+	if kinds[Buy] < len(seeds) || kinds[OutOfReach] == 0 || kinds[CannotTell] > 0 {
 		t.Errorf("the sites give %v", kinds)
 	}
 }
