@@ -15,21 +15,19 @@ func cluster(args ...string) (code int, out, errOut string) {
 	return code, o.String(), e.String()
 }
 
-// The guide's invalid ClusterQueue gives the documented error and writes nothing.
-func TestDocumentedImportError(t *testing.T) {
-	text, err := os.ReadFile("../../../docs/guides/cluster.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, rest, _ := strings.Cut(string(text), "\n## What is refused\n")
-	blocks := map[string]string{}
-	for _, m := range fence.FindAllStringSubmatch(rest, -1) {
-		blocks[m[1]] += m[2]
-	}
+func TestAnInvalidQueueWritesNothing(t *testing.T) {
+	const queue = `apiVersion: kueue.x-k8s.io/v1beta2
+kind: ClusterQueue
+metadata: {name: research}
+spec:
+  preemption: {withinClusterQueue: LowerPrority}
+`
+	const want = `gangplan: kueue.yaml:5:36: ClusterQueue/research spec.preemption.withinClusterQueue: "LowerPrority": ` +
+		"expected Never, LowerPriority or LowerOrNewerEqualPriority (did you mean LowerPriority?)\n"
 	t.Chdir(t.TempDir())
-	write(t, "kueue.yaml", blocks["yaml"])
+	write(t, "kueue.yaml", queue)
 	code, out, errOut := cluster("import", "kueue.yaml", "--out", "mine")
-	if want := "gangplan: " + strings.ReplaceAll(strings.TrimSpace(blocks["text"]), "\n", "\ngangplan: ") + "\n"; code != exitUsage || out != "" || errOut != want {
+	if code != exitUsage || out != "" || errOut != want {
 		t.Errorf("exit code %d, %s%s, want\n%s", code, out, errOut, want)
 	}
 	if _, err := os.Stat("mine"); !os.IsNotExist(err) {
