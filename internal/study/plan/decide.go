@@ -39,6 +39,7 @@ type evidence struct {
 	asIs, withChanges need
 	simulationMeets   bool // some size does, in some setup
 	curesDeadlock     bool // the changes do
+	sparesOperator    bool // they add gang admission, with which no operator has to separate gangs on today's nodes
 
 	rents, unpriced bool // the cluster has rented pools, and its owned nodes have no price
 }
@@ -105,6 +106,8 @@ func decide(e evidence) (Kind, Cause) {
 	// that saves nothing is optional, unless it rules out a deadlock.
 	changesSave := e.withChanges.isBelow(e.asIs)
 	switch {
+	case e.sparesOperator && e.withChanges.isNothing() && !e.rents:
+		return Change, ""
 	case e.asIs.isNothing() && !e.rents:
 		return Keep, ""
 	case e.withChanges.isNothing() && !e.rents:
@@ -275,7 +278,9 @@ func (s *steps) evidence(p *Plan) evidence {
 	e.asIs, e.simulationMeets = s.asIs.need(), s.asIs.simulationMeets()
 	if s.withChanges != nil {
 		e.withChanges, e.simulationMeets = s.withChanges.need(), e.simulationMeets || s.withChanges.simulationMeets()
-		e.curesDeadlock = s.asIs.blocksGangs() && !s.withChanges.blocksGangs()
+		admitsGangs := slices.Contains(advise.NamesOf(s.advice.Changes), gangAdmission)
+		e.sparesOperator = admitsGangs && result.Today.NeedsOperator() && !s.withChanges.result.Today.NeedsOperator()
+		e.curesDeadlock = e.sparesOperator || s.asIs.blocksGangs() && !s.withChanges.blocksGangs()
 	}
 	return e
 }

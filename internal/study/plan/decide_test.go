@@ -29,6 +29,7 @@ func TestDecide(t *testing.T) {
 		{"an audit without a size", evidence{audited: true, match: record.Poor, overstates: true}, Options, ""},
 		{"an audit whose low ends miss", evidence{audited: true, outOfReach: true, rents: true}, OutOfReach, ""},
 		{"an audit beside unknown limits", evidence{audited: true, tooShort: true, limits: record.LimitsGuessed, asIs: more(2)}, Buy, ""},
+		{"today suffices only with an operator", evidence{asIs: more(0), withChanges: more(0), sparesOperator: true}, Change, ""},
 		{"no change", evidence{asIs: more(4)}, Buy, ""},
 		{"today suffices, and no change can be validated", evidence{verdict: advise.TooShort, asIs: more(0)}, Keep, ""},
 		{"a record that met the target on an overloaded cluster", evidence{match: record.Good, metInLog: true, asIs: more(2)}, Buy, ""},

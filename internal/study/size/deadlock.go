@@ -20,18 +20,16 @@ type partialGangs struct {
 	// untimed is true if a gang waited under a policy without gangs, in a run where the pods of two jobs
 	// cannot interleave.
 	untimed bool
-	// interventions counts how often the operator separated gangs under a policy without gang admission.
+	// interventions counts how often the operator separated gangs.
 	interventions int
+	lacksGangs    bool // the policy has no gang admission
 }
 
 func partialGangsOf(outcome *study.Outcome) partialGangs {
 	policy := outcome.New()
 	untimed := policy.NoGangs && outcome.Setup.Excludes(metrics.InstantTiming) && gangsContend(outcome.Result)
-	g := partialGangs{Deadlock: outcome.Deadlock(), placesWhole: policy.TAS, untimed: untimed}
-	if policy.NoGangs {
-		g.interventions = outcome.Result.Interventions
-	}
-	return g
+	return partialGangs{Deadlock: outcome.Deadlock(), placesWhole: policy.TAS, untimed: untimed,
+		interventions: outcome.Result.Interventions, lacksGangs: policy.NoGangs}
 }
 
 // gangsContend reports whether there are two jobs of several pods, and one of them had to wait.
@@ -91,7 +89,7 @@ func (f *PolicyResult) operatorNotes() notice.List {
 		return nil
 	}
 	for _, p := range append([]Point{*f.Today.point}, f.Curve...) {
-		gangs := p.partialGangsWhere(func(g *partialGangs) bool { return g.interventions > 0 })
+		gangs := p.partialGangsWhere(func(g *partialGangs) bool { return g.lacksGangs && g.interventions > 0 })
 		if gangs != nil && p.Nodes() >= f.Today.Nodes {
 			n := notice.Doubt(NeedsOperator, "On %s, gangs block each other %s, so the sizes depend on how soon an operator separates them.",
 				text.Count(p.Nodes(), "node"), text.Count(gangs.interventions, "time"))
@@ -99,4 +97,9 @@ func (f *PolicyResult) operatorNotes() notice.List {
 		}
 	}
 	return nil
+}
+
+// NeedsOperator reports whether an operator has to separate gangs on today's nodes. It needs an answer of Find.
+func (t *Today) NeedsOperator() bool {
+	return t.point.partialGangsWhere(func(g *partialGangs) bool { return g.interventions > 0 }) != nil
 }

@@ -100,7 +100,7 @@ func TestTheControlPlaneAloneMissesNoTarget(t *testing.T) {
 
 func TestASizeThatRestsOnTheOperatorSaysSo(t *testing.T) {
 	for interventions := range 2 {
-		today := &Point{Values: []string{"4"}, Seeds: []Seed{{partial: partialGangs{interventions: interventions}}}}
+		today := &Point{Values: []string{"4"}, Seeds: []Seed{{partial: partialGangs{interventions: interventions, lacksGangs: true}}}}
 		f := &PolicyResult{Today: &Today{Nodes: 4, point: today}}
 		if notes := f.operatorNotes().Where(notice.Note.InHeadline); len(notes) != interventions {
 			t.Errorf("%d interventions: %v", interventions, notes)
