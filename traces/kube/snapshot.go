@@ -50,9 +50,7 @@ func (d *Dump) present() *stuck.Report {
 		s.Jobs = append(s.Jobs, j.job())
 	}
 	s.Jobs = d.withQueued(s.Jobs)
-	report := s.Find()
-	report.LacksPods = !d.pods.exists
-	return report
+	return s.Find()
 }
 
 func (d *Dump) takeCensus() *census {

@@ -212,6 +212,11 @@ func TestAJobWithoutPodsHasItsSchedulersReason(t *testing.T) {
 		"status: {phase: Pending, conditions: [{type: Unschedulable, message: queue full}]"), "says: queue full")
 }
 
+func TestAnUnreadableJobMayBeStuck(t *testing.T) {
+	job := servedObject("kubeflow.org/v1", "PyTorchJob", "pytorchReplicaSpecs: {Worker: {replicas: four}}")
+	wantReport(t, job+podsInStates("RRRB", "ownerReferences: [{kind: PyTorchJob, name: j}]", ""), "[]")
+}
+
 func TestALostGPUIsNamed(t *testing.T) {
 	wantReport(t, strings.Replace(podsInStates("R", "", ""), "allocatable:", "capacity: {nvidia.com/gpu: 9}, allocatable:", 1), "n0 offers only 8 of its 9")
 }

@@ -14,7 +14,7 @@ type Report struct {
 	Gangs     []Gang // they hold GPUs; the stuck ones come first, by those GPUs
 	Waits     []Gang // they hold none; the longest wait comes first
 	Degraded  []DegradedNode
-	LacksPods bool // the dump has none, so the lists may be incomplete
+	IsPartial bool // the dump lacks pods or readable jobs, so the lists may be incomplete
 }
 
 // A DegradedNode has GPUs that are not allocatable, as after a GPU fault.

@@ -48,7 +48,7 @@ func (r *Report) Notes() (notes notice.List) {
 // Sentences is Notes, and also says so if no job is stuck or waiting.
 func (r *Report) Sentences() []string {
 	sentences := r.Notes().Sentences()
-	if !r.LacksPods && len(r.Gangs)+len(r.Waits) == 0 {
+	if !r.IsPartial && len(r.Gangs)+len(r.Waits) == 0 {
 		return slices.Insert(sentences, 0, fmt.Sprintf("No GPU job has been stuck or waiting for over %.0f minutes.", grace.Minutes()))
 	}
 	return sentences
