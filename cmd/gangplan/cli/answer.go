@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/launch"
 )
@@ -80,14 +81,12 @@ func unusedName(base string) string {
 	}
 }
 
-// schedulerNames says which schedulers the built-in policies model.
-var schedulerNames = map[string]string{"per-pod": "kube-scheduler", "gang": "Kueue", "gang-topology": "Kueue with topology"}
-
 // policyLegend explains the names of the built-in policies among some choices.
 func policyLegend(choices []scenario.PolicyChoice) []string {
 	var parts []string
 	for _, c := range choices {
-		if name := schedulerNames[c.Name]; name != "" && c.Label == c.Name {
+		name := ranking.SchedulerOf(c.Name)
+		if c.Label == c.Name && !strings.EqualFold(name, c.Name) {
 			parts = append(parts, c.Label+" is "+name)
 		}
 	}

@@ -207,8 +207,8 @@ func TestWhatPeopleType(t *testing.T) {
 		want string
 	}{
 		{"run jobs.csv --nodes 2x8 --policy kueue,kube-scheduler --out r", exitOK, "per-pod and gang tie"},
-		{"run calm.yaml --set policies=[kueue] --set policies[gang].strategy=StrictFIFO", exitOK, "under gang."},
-		{"run calm.yaml --policy kueue --set policies[kueue].strategy=StrictFIFO", exitOK, "under gang."},
+		{"run calm.yaml --set policies=[kueue] --set policies[gang].strategy=StrictFIFO", exitOK, "under Kueue."},
+		{"run calm.yaml --policy kueue --set policies[kueue].strategy=StrictFIFO", exitOK, "under Kueue."},
 		{"trace inspect jobs.csv --nodes nodes.csv", exitOK, "load"},
 		{"size calm.yaml --policy gang --target p95<30", exitOK, "p95 wait under 30s"},
 		{"advise jobs.csv", exitUsage, "expected --nodes"},

@@ -231,7 +231,7 @@ func TestPlansOfPublicLogs(t *testing.T) {
 		t.Errorf("Venus: %s %v", venus.Decision, venus.Reasons)
 	}
 	theta := answerOf[plan.Plan](t, "plan thetagpu/jobs.csv.gz --nodes 24x1")
-	wantHeadline(t, theta.Reasons, "Poor match", "of the waiting was")
+	wantHeadline(t, theta.Reasons, "Poor match", "of the real waiting was")
 	openb := answerOf[plan.Plan](t, "plan openb-v2023/openb_pod_list_default.csv --nodes openb-v2023/openb_node_list_gpu_node.csv")
 	if theta.Kind != plan.Options || openb.Kind != plan.CannotTell || theta.Nodes.AsIs != nil || openb.Nodes.AsIs != nil {
 		t.Errorf("ThetaGPU: %s OpenB: %s", theta.Decision, openb.Decision)

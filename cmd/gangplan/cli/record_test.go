@@ -306,7 +306,7 @@ func TestAStatedFigureBoundsAHigherQuantile(t *testing.T) {
 func TestHeldJobsAreNotBlamedOnOutages(t *testing.T) {
 	inRecordedLogs(t)
 	_, headline := briefOf(t, "backtest long-holds.csv.gz --nodes 12x8")
-	wantHeadline(t, []string{headline}, "94% of the waiting was beside free GPUs")
+	wantHeadline(t, []string{headline}, "94% of the real waiting was while GPUs were free")
 
 	log := "id,submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
 	for hour := range 200 { // nothing starts from hour 150 to hour 170
@@ -318,7 +318,7 @@ func TestHeldJobsAreNotBlamedOnOutages(t *testing.T) {
 	}
 	write(t, "outage.csv", log)
 	_, headline = briefOf(t, "backtest outage.csv --nodes 10x8")
-	wantHeadline(t, []string{headline}, "100% of the waiting was for outages")
+	wantHeadline(t, []string{headline}, "100% of the real waiting was for outages")
 }
 
 func TestTheNextCommandHasOnlyTheGivenOverrides(t *testing.T) {

@@ -45,6 +45,23 @@ func (l List) IgnoredSettings() (names []string) {
 	return names
 }
 
+// WithoutIgnored returns the notes without the mention that a policy ignores a setting for which isKnown holds.
+func (l List) WithoutIgnored(isKnown func(policy string, s Setting) bool) (rest List) {
+	for _, n := range l {
+		if len(n.Settings) == 0 {
+			rest = append(rest, n)
+			continue
+		}
+		for _, policy := range n.Policies {
+			settings := lists.Filter(n.Settings, func(s Setting) bool { return s.OfSite || !isKnown(policy, s) })
+			if len(settings) > 0 {
+				rest = append(rest, Ignores([]string{policy}, settings))
+			}
+		}
+	}
+	return rest
+}
+
 // Notices returns the notices as they stand above a table: first those about the scenario, then one
 // for each set of policies, with the settings that exactly they ignore.
 func (l List) Notices() List {

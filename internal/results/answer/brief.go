@@ -35,6 +35,9 @@ type Brief struct {
 	Legend  []string // defines the terms of the table
 	Remarks []string // explain the result, and are the first to make room
 
+	// ExplainsIgnored reports whether the table already accounts for a setting that a policy ignores. It may be nil.
+	ExplainsIgnored func(policy string, s notice.Setting) bool
+
 	// No writer reads these. They stay for the programs that reach them through report.AnswerOf.
 	Caveats, LightCaveats []string
 	Covers                func(notice.Note) bool
@@ -148,6 +151,9 @@ func (a *Answer) caveats() (c caveats) {
 	notes := notice.List(a.Findings).OfWeight(notice.MayChange).NotIn(a.Brief.Headline...)
 	legend := strings.Join(a.Brief.Legend, " ")
 	notes = notes.Where(func(n notice.Note) bool { return !strings.Contains(legend, n.Brief()) })
+	if a.Brief.ExplainsIgnored != nil {
+		notes = notes.WithoutIgnored(a.Brief.ExplainsIgnored)
+	}
 
 	// Notices of one kind share a caveat, since an imported cluster can have many.
 	var notModelled, notices []string

@@ -72,7 +72,7 @@ func Subject(candidates []*Candidate) string {
 		s += " on " + gpus + unit
 	}
 	if len(candidates) == 1 {
-		s += ", under " + candidates[0].Name
+		s += ", under " + SchedulerOf(candidates[0].Name)
 	}
 	return s + "."
 }

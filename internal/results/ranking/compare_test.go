@@ -168,3 +168,12 @@ func TestASharedVerdictIsDatedByItsEarliestRun(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestABriefSaysWhatVerdictsDoToJobs(t *testing.T) {
+	c := with(with(seeds("a", measures{}), "jobs.submitted", 9), "jobs.finished", 9)
+	c.Runs[0].Verdicts = []metrics.Verdict{{Kind: starvation}, {Kind: livelock, Recovered: true}}
+	got := verdictNotes([]*Candidate{&c})[0].Brief()
+	if want := "A job starves in the queue, and some jobs are requeued repeatedly before they end."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

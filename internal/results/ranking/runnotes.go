@@ -38,7 +38,12 @@ func verdictNotes(candidates []*Candidate) (notes notice.List) {
 	where := func(kind string) string { return under(affectedBy(kind), candidates) }
 	for _, same := range lists.GroupBy(kinds, where) {
 		events := lists.Map(same, func(kind string) string { return shortVerdict(kind, affectedBy(kind)) })
-		notes.Add(notice.Doubt(notice.EngineVerdict, "%s", text.Sentence(where(same[0])+"there is "+text.List(events))))
+		effects := lists.Map(same, func(kind string) string { return effectOnJobs(kind, affectedBy(kind)) })
+		n := notice.Doubt(notice.EngineVerdict, "%s", text.Sentence(where(same[0])+"there is "+text.List(events)))
+		if slices.Contains(same, starvation) || slices.Contains(same, endedLivelock) {
+			n = n.WithShort("%s", text.Sentence(where(same[0])+strings.Join(effects, ", and ")))
+		}
+		notes.Add(n)
 	}
 	return notes
 }
@@ -104,6 +109,17 @@ func shortVerdict(kind string, affected []*Candidate) string {
 		return v.Kind + at
 	}
 	return "a verdict of " + strings.ReplaceAll(v.Kind, "_", " ") + at
+}
+
+// effectOnJobs is a clause on one kind of verdict. It leaves out the time where that tells an operator nothing.
+func effectOnJobs(kind string, affected []*Candidate) string {
+	switch kind {
+	case endedLivelock:
+		return "some jobs are requeued repeatedly before they end"
+	case starvation:
+		return "a job starves in the queue"
+	}
+	return "there is " + shortVerdict(kind, affected)
 }
 
 // overloadNotes warns of a cluster that no policy can make keep up.

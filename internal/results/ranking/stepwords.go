@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -264,10 +265,25 @@ func (s *Steps) brief(more ...Measure) *answer.Brief {
 		b.Remarks = []string{"Kueue alone loses because " + admitsMisfits + "."}
 	}
 	once := lists.Filter(s.Rows(), func(c *Candidate) bool { return c.Runs[0].Replays == nil })
-	if len(once) > 0 && len(once) < len(s.Rows()) {
-		b.Remarks = append(b.Remarks, "The rows that cannot suffice ran once, and the others have means of replays.")
+	switch {
+	case len(once) == 0:
+		b.Remarks = append(b.Remarks, "Delays are means of several replays, and the other figures are of the first.")
+	case len(once) < len(s.Rows()):
+		b.Remarks = append(b.Remarks, "The best rows have the mean delays of several replays; the others ran once.")
 	}
+	s.ExplainRows(b)
 	return b
+}
+
+// ExplainRows spares a brief the caveats on what kube-scheduler ignores, where the steps account for that.
+func (s *Steps) ExplainRows(b *answer.Brief) {
+	if s.beginsAtKueue() {
+		b.Legend = append(b.Legend, "kube-scheduler alone has no row, because it ignores the quotas.")
+	}
+	b.ExplainsIgnored = func(policy string, ignored notice.Setting) bool {
+		isKueuesTimeout := ignored.Name == "waitForPodsReady"
+		return policy == "per-pod" && (s.beginsAtKueue() || isKueuesTimeout)
+	}
 }
 
 // Table has the rows of the brief, for a page.

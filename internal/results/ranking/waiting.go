@@ -103,8 +103,8 @@ func (c *Candidate) booksFreeGPUs() bool {
 func (c *Candidate) unusedQuota() string {
 	unused := c.amount(bookedQuota)
 	if c.booksCluster() {
-		return fmt.Sprintf("The tables count booked GPUs as a lack of quota, but the quota is the whole cluster. Admitted jobs book %s GPU-hours "+
-			"for pods that have no node, so placement may be the limit.", hours(unused))
+		return fmt.Sprintf("Admitted jobs book %s GPU-hours for pods that find no node, "+
+			"so placement may be the limit. More quota cannot help, since it covers the whole cluster.", hours(unused))
 	}
 	if !c.booksFreeGPUs() {
 		return ""

@@ -259,7 +259,8 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 // warn reports input that is valid but probably unintended.
 func (c *jobChecker) warn() {
 	if len(c.unknownQueues) > 0 {
-		c.report.Warn(notice.QueuesPooled, "jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unknownQueues, stage.MaxListed), file.DefaultQueue)
+		pooled := notice.Warning(notice.QueuesPooled, "jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unknownQueues, stage.MaxListed), file.DefaultQueue)
+		c.report.Warnings.Add(pooled.WithShort("The jobs' queues have no quotas here. If yours have, give --quotas."))
 	}
 	if len(c.unusedQueues) > 0 {
 		c.report.Warnings.Add(notice.KindGuessed.Note("first-queue-by-default", "jobs without a queue go to the first, %s, although their tenant has a queue of its name (%s): "+

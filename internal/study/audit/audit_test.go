@@ -45,7 +45,7 @@ func TestCauses(t *testing.T) {
 
 func TestALimitIsAQuestion(t *testing.T) {
 	a := Of(logOf(jobOf("a", 2, 0, 2, 3), jobOf("a", 2, 0, 0, 2)))
-	if got := a.Explanation(); got != "100% of the waiting was at limits. Is user a limited to 2 GPUs or 1 running job?" {
+	if got := a.Explanation(); got != "100% of the real waiting was for quota or another limit. Is user a limited to 2 GPUs or 1 running job?" {
 		t.Error(got)
 	}
 }

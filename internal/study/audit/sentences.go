@@ -18,8 +18,8 @@ type Part struct {
 
 // Parts lists the causes in a fixed order.
 func (c Causes) Parts() []Part {
-	return []Part{{"for nodes", c.Nodes}, {"at limits", c.Limits}, {"for outages", c.Outages},
-		{"beside free GPUs", c.Held}, {"of unclear cause", c.Unclear}}
+	return []Part{{"for nodes", c.Nodes}, {"for quota or another limit", c.Limits}, {"for outages", c.Outages},
+		{"while GPUs were free", c.Held}, {"of unclear cause", c.Unclear}}
 }
 
 // HasWaiting reports whether the log has waits, and some job did wait.
@@ -35,7 +35,7 @@ func (s Summary) Shares() string {
 	}
 	parts := s.Waiting.Parts()
 	slices.SortStableFunc(parts, func(a, b Part) int { return cmp.Compare(b.Value, a.Value) })
-	sentence := fmt.Sprintf("%.0f%% of the waiting was %s", 100*parts[0].Value, parts[0].Words)
+	sentence := fmt.Sprintf("%.0f%% of the real waiting was %s", 100*parts[0].Value, parts[0].Words)
 	for _, p := range parts[1:] {
 		if p.Value >= 0.1 {
 			sentence += fmt.Sprintf(", %.0f%% %s", 100*p.Value, p.Words)

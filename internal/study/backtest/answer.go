@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -49,7 +50,7 @@ func (r *Report) Answer() *answer.Answer {
 func (r *Report) brief() *answer.Brief {
 	s := r.variant.scenario
 	b := &answer.Brief{
-		Subject:  fmt.Sprintf("Simulated a log on %s under %s, against its real waits.", text.Count(s.Nodes(), "node"), record.SchedulerOf(r.Policy)),
+		Subject:  fmt.Sprintf("Simulated a log on %s under %s, against its real waits.", text.Count(s.Nodes(), "node"), ranking.SchedulerOf(r.Policy)),
 		Headline: r.conclusion(),
 		Table:    tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -73,7 +74,7 @@ func (p *Plan) Subject() string {
 	if p.Nodes.Today == 0 {
 		cluster = "rented nodes"
 	}
-	scheduler := record.SchedulerOf(in.Policy)
+	scheduler := ranking.SchedulerOf(in.Policy)
 	if in.Jobs == 0 {
 		return fmt.Sprintf("%s: no jobs on %s, under %s.", in.Name, cluster, scheduler)
 	}

@@ -1,8 +1,6 @@
 package record
 
 import (
-	"cmp"
-
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -64,9 +62,3 @@ func (r *Record) Cause() notice.Note {
 	}
 	return notice.Doubt(notice.UnexplainedWaits, "%s", found.Explanation())
 }
-
-var schedulers = map[string]string{"per-pod": "kube-scheduler", "gang": "Kueue", "gang-topology": "Kueue with topology",
-	"volcano": "Volcano", "yunikorn": "YuniKorn", "slurm": "Slurm"}
-
-// SchedulerOf returns the name by which an operator knows the policy with a label, or else the label.
-func SchedulerOf(label string) string { return cmp.Or(schedulers[label], label) }

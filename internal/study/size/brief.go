@@ -74,7 +74,7 @@ func (a *Answer) subject() string {
 	}
 	s := "Simulated " + text.Count(a.Policies[0].Curve[0].Seeds[0].demand.Jobs, "job")
 	if len(a.Policies) == 1 {
-		s += " under " + record.SchedulerOf(a.Policies[0].Policy)
+		s += " under " + ranking.SchedulerOf(a.Policies[0].Policy)
 	}
 	return s + ". Target: " + text.List(targets) + "."
 }

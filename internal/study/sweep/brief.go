@@ -27,7 +27,7 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 	policy := s.Cells[0].Policy
 	hasOnePolicy := g.policyAxis() < 0 && !slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Policy != policy })
 	if hasOnePolicy && len(all) > 1 {
-		b.Subject = strings.TrimSuffix(b.Subject, ".") + ", under " + policy + "."
+		b.Subject = strings.TrimSuffix(b.Subject, ".") + ", under " + ranking.SchedulerOf(policy) + "."
 	}
 
 	shown, spare := g.shownPoints(f, m)
@@ -44,6 +44,7 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 	}
 	if f.steps != nil {
 		b.Headline, b.Reasons, b.OpensMarkdown = b.Headline[:1], b.Headline[1:], true
+		f.centralSteps().ExplainRows(b)
 	}
 	b.TableLeads = g.policyAxis() >= 0 || ofGroup != nil || len(g.varying) == 2 // scripts should meet no more new rows than necessary
 	if m.Better != report.Neutral {                                             // otherwise the headline has them
