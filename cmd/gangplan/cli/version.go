@@ -12,14 +12,14 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-// module is the package that `go install` builds this command from: the main package of another
-// module if that module embeds the command tree.
+// module is the main package of another module that embeds the command tree. It is "" for gangplan
+// itself, which has no published address.
 var module = func() string {
 	const own = "github.com/gangplan/gangplan"
 	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Path != "" && info.Main.Path != own {
 		return info.Path
 	}
-	return own + "/cmd/gangplan"
+	return ""
 }()
 
 // releaseVersion is set by the linker in `make dist`.

@@ -32,7 +32,7 @@ type Job struct {
 	Claim     string // Kubernetes: the volume claim that holds the study and gets the results
 	Partition string // Slurm: "" is the default
 	Workers   int    // xargs: shards at a time
-	Module    string // GitHub: the package for `go install`
+	Module    string // GitHub: the package for `go install`; "" if none is published
 	Version   string // GitHub: of gangplan
 }
 
@@ -126,6 +126,14 @@ func (j *Job) sweep() []string {
 func (j *Job) shardFlags(index string) []string {
 	shard := fmt.Sprintf("%s/%d", index, j.Shards)
 	return []string{"--shard", shard, "--parallel", fmt.Sprint(j.CPUs)}
+}
+
+// Install is the step of a workflow that installs the command.
+func (j *Job) Install() string {
+	if j.Module == "" {
+		return "go install -C tools/gangplan ./cmd/gangplan # a copy of gangplan's source"
+	}
+	return "go install " + j.Module + "@" + j.Tag()
 }
 
 // Tag is the version for `go install`; "latest" for an unversioned build.

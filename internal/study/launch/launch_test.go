@@ -179,3 +179,11 @@ func TestRefusals(t *testing.T) {
 		t.Errorf("%v", err)
 	}
 }
+
+func TestAnUnpublishedModuleIsBuiltFromSource(t *testing.T) {
+	job := six()
+	job.Module = ""
+	if got := written(t, job, "github-matrix"); strings.Count(got, "run: go install -C tools/gangplan ./cmd/gangplan") != 2 {
+		t.Errorf("both jobs must build the source:\n%s", got)
+	}
+}
