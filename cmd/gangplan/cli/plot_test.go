@@ -15,9 +15,8 @@ import (
 )
 
 var (
-	fileOfBlock = regexp.MustCompile("(?s)`([a-z]+\\.yaml)`[^`]*```yaml\n(.*?)```")
-	shBlock     = regexp.MustCompile("(?s)```sh\n(.*?)```")
-	picture     = regexp.MustCompile(`!\[[^\]]+\]\(plots/([a-z-]+\.svg)\)`)
+	shBlock = regexp.MustCompile("(?s)```sh\n(.*?)```")
+	picture = regexp.MustCompile(`!\[[^\]]+\]\(plots/([a-z-]+\.svg)\)`)
 )
 
 // The plot guide's commands reproduce its images, which serve as golden files for every kind.
@@ -25,7 +24,7 @@ func TestPlotsPage(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
-	page, err := os.ReadFile("../../../docs/guides/plot.md")
+	page, err := os.ReadFile("../../../docs/guides/report.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,9 +33,6 @@ func TestPlotsPage(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Chdir(scratchCheckout(t))
-	for _, m := range fileOfBlock.FindAllStringSubmatch(string(page), -1) {
-		write(t, m[1], m[2])
-	}
 	kinds := map[string]bool{}
 	for _, block := range shBlock.FindAllStringSubmatch(string(page), -1) {
 		for line := range strings.Lines(block[1]) {

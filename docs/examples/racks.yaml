@@ -1,0 +1,20 @@
+apiVersion: gangplan/v1alpha1
+kind: Scenario
+name: four racks
+cluster:
+  synthetic: {zones: 1, racks: 4, hosts: 8, gpus: 8, gpuModel: h100}
+fabric:
+  profile: h100-ndr
+  levels: {rack: {oversubscription: 7}}
+workload:
+  synthetic: {mix: llm, jobs: 400, load: 1.0}
+policies:
+  - {name: per-pod, ties: random}
+  - {name: gang, ties: random}
+  - {name: gang-topology, mode: preferred, level: rack}
+waitForPodsReady: {timeout: 5m, requeuingStrategy: {timestamp: Eviction, backoffBaseSeconds: 60, backoffMaxSeconds: 3600}}
+notice: {after: 1h, action: restart}
+timing: kubernetes
+until: 2d
+seed: 3
+sample: 10m

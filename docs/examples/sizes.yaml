@@ -1,0 +1,13 @@
+apiVersion: gangplan/v1alpha1
+kind: Study
+name: sizes
+scenario:
+  cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}
+  workload: {synthetic: {mix: llm, jobs: 120, load: 1.4}}
+  policies: [{name: gang, ties: random}, {name: gang-topology, mode: preferred, level: rack}]
+  waitForPodsReady: {timeout: 5m}
+  timing: kubernetes
+matrix:
+  scale.cluster: [1, 1.25, 1.5, 2, 3]
+  seed: 1..3
+keep: summary
