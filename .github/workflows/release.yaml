@@ -1,0 +1,20 @@
+# Builds the archives of a tag into a draft, which a maintainer then publishes.
+name: release
+on:
+  push: {tags: ['v[0-9]*']}
+permissions: {contents: write}
+jobs:
+  archives:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    env:
+      VERSION: ${{ github.ref_name }}
+    steps:
+    - uses: actions/checkout@v4
+      with: {persist-credentials: false}
+    - uses: actions/setup-go@v5
+      with: {go-version-file: go.mod, cache: false}
+    - run: make dist
+    - run: gh release create "$VERSION" "dist/$VERSION"/* --draft --verify-tag --notes 'docs/upgrading.md says what has changed.'
+      env:
+        GH_TOKEN: ${{ github.token }}
