@@ -2,7 +2,6 @@ package cli
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -29,57 +28,15 @@ func runnableCommands(cmd *cobra.Command) (all []*cobra.Command) {
 	return all
 }
 
-// flagItems returns one Markdown list item per flag.
-func flagItems(flags *pflag.FlagSet) (items []string) {
-	flags.VisitAll(func(f *pflag.Flag) {
-		item := "- `--" + f.Name + "`"
-		if f.Shorthand != "" {
-			item += ", `-" + f.Shorthand + "`"
-		}
-		item += ": " + escapeMarkdown(f.Usage)
-		if !slices.Contains([]string{"", "0", "false", "[]"}, f.DefValue) {
-			item += " (default `" + f.DefValue + "`)"
-		}
-		items = append(items, item+"\n")
-	})
-	return items
-}
-
-// commandSection is a command, or several that have identical flags.
-type commandSection struct {
-	commands []*cobra.Command
-	flags    []string
-}
-
-func commandSections(root *cobra.Command) (sections []commandSection) {
-	for _, cmd := range runnableCommands(root) {
-		flags := flagItems(cmd.LocalFlags())
-		i := slices.IndexFunc(sections, func(s commandSection) bool { return slices.Equal(s.flags, flags) })
-		if i < 0 || len(flags) == 0 {
-			i, sections = len(sections), append(sections, commandSection{flags: flags})
-		}
-		sections[i].commands = append(sections[i].commands, cmd)
+// commandEntry gives a command's usage and the names of its flags, which its help explains.
+func commandEntry(cmd *cobra.Command) string {
+	var flags []string
+	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) { flags = append(flags, "`--"+f.Name+"`") })
+	entry := fmt.Sprintf("\n## %s\n\n`%s %s`: %s.\n", commandName(cmd), cmd.Parent().CommandPath(), cmd.Use, cmd.Short)
+	if flags == nil {
+		return entry
 	}
-	return sections
-}
-
-func flagName(item string) string { return "`" + strings.Split(item, "`")[1] + "`" }
-
-// sharedFlags returns, by flag name, the most frequent item if it occurs more than once. --output
-// and --file stay with their commands, because their values differ widely.
-func sharedFlags(sections []commandSection) map[string]string {
-	uses, shared := map[string]int{}, map[string]string{}
-	for _, s := range sections {
-		for _, item := range s.flags {
-			uses[item]++
-			if name := flagName(item); uses[item] > max(1, uses[shared[name]]) {
-				shared[name] = item
-			}
-		}
-	}
-	delete(shared, "`--output`")
-	delete(shared, "`--file`")
-	return shared
+	return entry + "\nFlags: " + strings.Join(groupLogFlags(flags), ", ") + ".\n"
 }
 
 // logFlags say how a log is read. The reference lists them once, as a group.
@@ -93,26 +50,6 @@ func groupLogFlags(names []string) []string {
 		return names
 	}
 	return append(others, "log flags")
-}
-
-func (s commandSection) write(b *strings.Builder, shared map[string]string) {
-	var names, common []string
-	var usage, own string
-	for _, cmd := range s.commands {
-		names = append(names, commandName(cmd))
-		usage += fmt.Sprintf("\n`%s %s`: %s.\n", cmd.Parent().CommandPath(), cmd.Use, cmd.Short)
-	}
-	for _, item := range s.flags {
-		if shared[flagName(item)] == item {
-			common = append(common, flagName(item))
-		} else {
-			own += item
-		}
-	}
-	if common != nil {
-		own += "- [Shared](#shared-flags): " + strings.Join(groupLogFlags(common), ", ") + "\n"
-	}
-	fmt.Fprintf(b, "\n## %s\n\n%s\n", strings.Join(names, ", "), strings.TrimSpace(usage+"\n"+own))
 }
 
 // taskTable lists the commands in the groups of the root's help.
@@ -132,20 +69,18 @@ func taskTable(root *cobra.Command) string {
 
 func TestCommandReference(t *testing.T) {
 	root := newRoot()
-	sections := commandSections(root)
-	shared := sharedFlags(sections)
 	var b strings.Builder
 	fmt.Fprintf(&b, "# Commands\n\n%s\n"+
-		"`gangplan help COMMAND` has details and examples. `gangplan completion SHELL` prints a\n"+
+		"`gangplan help COMMAND` explains each flag, with examples. `gangplan completion SHELL` prints a\n"+
 		"completion script.\n\n"+
 		"Exit codes: %d success, %d failed gate or comparison, %d invalid usage or input,\n"+
 		"%d internal error, %d interrupted.\n",
 		generatedNote, exitOK, exitFailed, exitUsage, exitInternal, exitInterrupted)
 	b.WriteString(taskTable(root))
-	for _, s := range sections {
-		s.write(&b, shared)
+	for _, cmd := range runnableCommands(root) {
+		b.WriteString(commandEntry(cmd))
 	}
-	b.WriteString("\n## Shared flags\n\n" + strings.Join(slices.Sorted(maps.Values(shared)), ""))
+	b.WriteString("\n## Shared flags\n")
 	b.WriteString("\nThe *log flags* are " + text.List(logFlags) + ".\n")
 	b.WriteString("\nEvery command also accepts the flags of the [limits](limits.md).\n")
 	reporttest.GoldenFile(t, "../../../docs/reference/commands.md", b.String())
