@@ -1,4 +1,4 @@
-# Volcano with gang scheduling. It has no queues, so it suits any log.
+# Volcano with gang scheduling. It has no queues, so the queues of a log need no mapping.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: volcano-scheduler-configmap, namespace: volcano-system}

@@ -23,7 +23,10 @@ func TestCommandsToPaste(t *testing.T) {
 					if fails {
 						code = exitFailed
 					}
-					gangplan(t, code, words(args)...)
+					out, _ := gangplan(t, code, words(args)...)
+					if strings.Contains(out, "Poor match") {
+						t.Errorf("%s does not match its own log", args)
+					}
 					ran++
 				}
 			}
@@ -32,4 +35,10 @@ func TestCommandsToPaste(t *testing.T) {
 			}
 		})
 	}
+}
+
+
+func TestTheExampleDumpHasAStuckGang(t *testing.T) {
+	t.Chdir(scratchCheckout(t))
+	expectCommand(t, "cluster inspect docs/examples/stuck", exitOK, "7 of 8 pods running")
 }

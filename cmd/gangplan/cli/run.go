@@ -128,7 +128,7 @@ func (f *runFlags) add(cmd *cobra.Command) {
 	flags.StringVar(&f.report, "report", "", "HTML file to write the report into")
 	flags.StringVar(&f.decisions, "decisions", "auto", "with --out, keep every transition for diff: auto (up to 4 million), always or never")
 	flags.BoolVar(&f.trade, "trade", false, "compare each job's wait and runtime with the first policy")
-	flags.BoolVar(&f.strict, "strict", false, "exit with 1 if there is a verdict, or input that is not modelled")
+	flags.BoolVar(&f.strict, "strict", false, "exit with 1 for a verdict from which jobs do not recover, or input that is not modelled")
 	formatVar(cmd, &f.format, report.Formats()...)
 	chooseFormat := cmd.PreRunE
 	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
