@@ -61,7 +61,18 @@ func under(some, all []*Candidate) string {
 	if len(some) > 1 && slices.Equal(some, withPolicy) {
 		return "under " + policy + ", "
 	}
-	return "under " + few(names(some)) + ", "
+	return whichOf(some, all) + ", "
+}
+
+// whichOf names some of the candidates: by their size if they are the smallest clusters.
+func whichOf(some, all []*Candidate) string {
+	bySize := byAmount("gpus.capacity")
+	largest := slices.MaxFunc(some, bySize)
+	areTheSmallest := len(lists.Filter(all, func(c *Candidate) bool { return bySize(c, largest) <= 0 })) == len(some)
+	if areTheSmallest && len(some) > 1 {
+		return "with up to " + tableprint.GPUs(largest.amount("gpus.capacity"))
+	}
+	return "under " + few(names(some))
 }
 
 func (c *Candidate) mostUndoneJobs() float64 {
@@ -129,15 +140,8 @@ func overloadNotes(all []*Candidate) notice.List {
 		return nil
 	}
 	where := ""
-	bySize := byAmount("gpus.capacity")
-	largest := slices.MaxFunc(affected, bySize)
-	areTheSmallest := len(lists.Filter(all, func(c *Candidate) bool { return bySize(c, largest) <= 0 })) == len(affected)
-	switch {
-	case len(affected) == len(all):
-	case areTheSmallest && len(affected) > 1:
-		where = " with up to " + tableprint.GPUs(largest.amount("gpus.capacity"))
-	default:
-		where = " under " + few(names(affected))
+	if len(affected) < len(all) {
+		where = " " + whichOf(affected, all)
 	}
 	percent := func(load float64) string { return fmt.Sprintf("%.0f%%", max(101, 100*load)) } // 100% would be no overload
 	load := text.Span(lists.Map(affected, (*Candidate).steadyLoad), percent)

@@ -127,7 +127,8 @@ func StepsIn(f *Finding) *Steps { return f.steps }
 func (s *Steps) Notes() notice.List {
 	first, chosen, enough := s.All[0], s.chosen(), s.All[s.Enough]
 	notes := MinorVerdicts([]*Candidate{chosen})
-	if losses := Losses(chosen, first); s.Enough > 0 && len(losses) > 0 {
+	losses := Losses(chosen, first)
+	if s.Enough > 0 && len(losses) > 0 {
 		notes.Add(notice.Warning(notice.GroupsLose, "With that, %s.", shortLosses(losses)))
 	}
 	if len(enough.Runs) == 1 && enough.Runs[0].Replays == nil {

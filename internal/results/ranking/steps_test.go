@@ -48,7 +48,8 @@ func TestTheSimplestStepThatSufficesIsEnough(t *testing.T) {
 		{[...]stepRun{slow, blocked, fast, fast, slow}, metrics.GangStep, "Packing gives most of the gain, but then gangs block each other 3 times."},
 		{[...]stepRun{slow, slow, fast, fast, fast}, metrics.GangStep, "Admit whole gangs: work finishes"},
 		{[...]stepRun{blocked, blocked, slow, slow, slow}, metrics.GangStep, "but with it, work finishes 50m late instead of 10m"},
-		{[...]stepRun{blocked, blocked, blocked, blocked, slow}, metrics.DefaultStep, "no step helps"},
+		{[...]stepRun{blocked, blocked, blocked, blocked, slow}, metrics.DefaultStep, "No step helps, although gangs block each other 3 times."},
+		{[...]stepRun{slow, slow, {work: 12, job: 12}, fast, slow}, metrics.TopologyStep, "Packing and Kueue give nearly all of that: work finishes 12m late."},
 		{[...]stepRun{slow, slow, slow, fast, slow}, metrics.TopologyStep, "not by a faster network"},
 		{[...]stepRun{stalled, stalled, stalled, fast, slow}, metrics.TopologyStep, "instead of 50m, if the guessed training models are right."},
 	} {
@@ -71,4 +72,14 @@ func TestSinglePodsCreditNeitherGangsNorTopology(t *testing.T) {
 			t.Fatal(got)
 		}
 	})
+}
+
+func TestEvictionsThatEndAreNoLivelock(t *testing.T) {
+	ended, stuck := metrics.Verdict{Kind: livelock, Recovered: true}, metrics.Verdict{Kind: livelock}
+	for want, verdicts := range map[string][]metrics.Verdict{"repeated eviction": {ended}, livelock: {ended, stuck}} {
+		got := VerdictName(livelock, &metrics.Run{Verdicts: verdicts})
+		if got != want {
+			t.Errorf("%v: got %q, want %q", verdicts, got, want)
+		}
+	}
 }

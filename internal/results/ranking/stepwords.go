@@ -121,7 +121,8 @@ func gainOver(before, after *Candidate) (gain string) {
 // Blocking is a clause on a candidate with Interventions.
 func (c *Candidate) Blocking() string {
 	counts := observations(metrics.Interventions, c.Runs...)
-	if affected := len(lists.Filter(counts, func(n float64) bool { return n > 0 })); affected < len(counts) {
+	affected := len(lists.Filter(counts, func(n float64) bool { return n > 0 }))
+	if affected < len(counts) {
 		return fmt.Sprintf("gangs block each other in %d of %d replays", affected, len(counts))
 	}
 	if c.Interventions() == 1 {
@@ -151,6 +152,9 @@ func (s *Steps) noGain() string {
 	if rival := s.rival(); rival != "" {
 		return "No step is clearly better than " + first.Name + ". " + rival
 	}
+	if first.Interventions() > 0 {
+		return "No step helps, although " + first.Blocking() + "."
+	}
 	return fmt.Sprintf("The scheduler is not the problem: %s finishes %s late, and no step helps.", lateSubjects[metric], rounded(first, metric))
 }
 
@@ -162,7 +166,8 @@ func (s *Steps) rival() string {
 		if later.LeadsByGuess(enough) {
 			guess = GuessClause
 		}
-		if c := compared(later, enough); c.WorkDelay == A || c.JobDelay == A {
+		c := compared(later, enough)
+		if c.WorkDelay == A || c.JobDelay == A {
 			return text.Sentence(s.Noun(later) + " is a trade-off: " + gainOver(enough, later) + guess)
 		}
 		for _, metric := range []string{metrics.WorkDelay, metrics.JobDelay} {
@@ -193,9 +198,16 @@ func (s *Steps) earlierSteps() string {
 	if c.WorkDelay != A {
 		metric = metrics.JobDelay
 	}
-	share := (first.amount(metric) - packed.amount(metric)) / (first.amount(metric) - chosen.amount(metric))
+	shareOf := func(step *Candidate) float64 {
+		return (first.amount(metric) - step.amount(metric)) / (first.amount(metric) - chosen.amount(metric))
+	}
+	share, blocks := shareOf(packed), packed.Interventions() > 0
+	previous := s.All[s.Enough-1]
+	kueueComesClose := previous.Step() == metrics.GangStep && previous.Interventions() == 0 && shareOf(previous) > 1-leastShare
 	claimsDelay := !c.Outright && (c.WorkDelay == A || c.JobDelay == A)
-	switch blocks := packed.Interventions() > 0; {
+	switch {
+	case claimsDelay && kueueComesClose && (blocks || share <= 0.5):
+		return fmt.Sprintf("Packing and Kueue give nearly all of that: %s finishes %s late.", lateSubjects[metric], rounded(previous, metric))
 	case claimsDelay && share > 0.5 && blocks:
 		return "Packing gives most of the gain, but then " + packed.Blocking() + "."
 	case claimsDelay && share > 0.5:
@@ -210,7 +222,8 @@ func (s *Steps) earlierSteps() string {
 
 func (s *Steps) laterSteps() string {
 	later := lists.Map(s.All[s.Enough+1:], s.Noun)
-	switch rival := s.rival(); {
+	rival := s.rival()
+	switch {
 	case s.Enough == 0:
 		return ""
 	case rival != "":
@@ -261,7 +274,8 @@ func (s *Steps) brief(more ...Measure) *answer.Brief {
 	b := &answer.Brief{Subject: Subject(s.All), Headline: s.Headline(), Reasons: s.Reasons(), TableLeads: true, OpensMarkdown: true}
 	b.Table, b.Legend = BriefTable([]string{""}, lists.Map(s.Rows(), namedRow), more...)
 	b.Legend = append(Terms(s.All), b.Legend...)
-	if alone := s.kueueAlone(); alone != nil && beats(s.All[0], alone) && causeOfLoss(alone, s.All[0]) == admitsMisfits {
+	alone := s.kueueAlone()
+	if alone != nil && beats(s.All[0], alone) && causeOfLoss(alone, s.All[0]) == admitsMisfits {
 		b.Remarks = []string{"Kueue alone loses because " + admitsMisfits + "."}
 	}
 	once := lists.Filter(s.Rows(), func(c *Candidate) bool { return c.Runs[0].Replays == nil })

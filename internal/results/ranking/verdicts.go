@@ -38,6 +38,16 @@ func (c *Candidate) shownKind(v metrics.Verdict) string {
 	return v.Kind
 }
 
+// VerdictName returns the name of a run's verdicts of one kind. Evictions from which all jobs recover are no livelock.
+func VerdictName(kind string, run *metrics.Run) string {
+	c := &Candidate{Runs: []*metrics.Run{run}}
+	allRecover := c.shownVerdict(endedLivelock) != nil && c.shownVerdict(livelock) == nil
+	if kind == livelock && allRecover {
+		return "repeated eviction"
+	}
+	return kind
+}
+
 // shownVerdict is verdict for a result of shownKind.
 func (c *Candidate) shownVerdict(kind string) *metrics.Verdict {
 	for _, r := range c.Runs {
