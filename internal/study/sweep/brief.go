@@ -37,9 +37,15 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 	asked := slices.Concat(g.metricColumn(m), ofGroup)
 	b.Table, b.Legend = ranking.BriefTable(headings, rows, asked...)
 	crossesSettings := g.policyAxis() >= 0 && len(g.varying) > 2 && len(asked) == 0 && !g.MetricIsNamed()
-	if f.steps != nil || crossesSettings {
+	hasOneSetOfSteps := f.ranksAll() && ranking.StepsIn(f.Rankings[0].Finding) != nil && len(asked) == 0
+	switch {
+	case f.steps != nil || crossesSettings:
 		g.listSettings(b, f)
-	} else {
+	case hasOneSetOfSteps:
+		steps := ranking.Brief(f.Rankings[0].Finding)
+		b.Table, b.Legend, b.SpareRows = steps.Table, steps.Legend, nil
+		b.ExplainsIgnored = steps.ExplainsIgnored
+	default:
 		g.crossAxes(b, f, asked)
 	}
 	if f.steps != nil {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -48,6 +49,7 @@ func (g *pointGrid) rankBySize(f *Finding) *sizeRankings {
 	for i := range sizes[1:] {
 		s.inNodes = s.inNodes && sizes[i][0].cells[0].Nodes < sizes[i+1][0].cells[0].Nodes
 	}
+	s.base = max(0, slices.IndexFunc(sizes[:len(sizes)-1], carriesLoad))
 	for i, points := range sizes {
 		_, named := g.nameWithin(points)
 		named = g.withoutCopies(named)
@@ -58,6 +60,14 @@ func (g *pointGrid) rankBySize(f *Finding) *sizeRankings {
 		}
 	}
 	return s
+}
+
+// carriesLoad reports whether some choice at a size finishes all jobs and keeps up with them.
+func carriesLoad(points []*point) bool {
+	return slices.ContainsFunc(points, func(p *point) bool {
+		notes := ranking.RunNotes([]*ranking.Candidate{&p.Candidate})
+		return len(notes.Only(notice.UndoneWork, notice.Overloaded)) == 0
+	})
 }
 
 func (s *sizeRankings) sizeOf(p *point) int {
@@ -91,7 +101,7 @@ func (s *sizeRankings) matchSentence(medium answer.Medium) string {
 	best := base.pointNamed(base.Best[0])
 	losers := lists.Filter(base.Beaten, func(name string) bool { return !matches(base.pointNamed(name), best) })
 	need := func(name string) string {
-		return s.need("more "+s.unit(), func(size int) bool { return matches(s.rankings[size].pointNamed(name), best) })
+		return s.need(func(size int) bool { return matches(s.rankings[size].pointNamed(name), best) })
 	}
 	var parts []string
 	for _, same := range lists.GroupBy(losers, need) {
@@ -118,23 +128,41 @@ func (s *sizeRankings) matchSentence(medium answer.Medium) string {
 	return match + " For a purchase, repeat with --set workload.models=null."
 }
 
-// need bounds what a loser has to add: more than at the largest size at which it is still behind, and no more
-// than at the next.
-func (s *sizeRankings) need(unit string, isMatched func(size int) bool) string {
+// gap returns what was added to the base size at the largest size at which a loser is still behind, and at the next.
+// matched is 0 if the loser is behind at the largest size of all.
+func (s *sizeRankings) gap(isMatched func(size int) bool) (behind, matched int) {
 	added := func(i int) int { return s.sizeOf(s.rankings[i].points[0]) - s.sizeOf(s.rankings[s.base].points[0]) }
-	more := func(i int) string { return text.Count(added(i), unit) }
-	last := len(s.rankings) - 1
-	behind := last
-	for behind > s.base && isMatched(behind) {
-		behind--
+	size := len(s.rankings) - 1
+	for size > s.base && isMatched(size) {
+		matched = added(size)
+		size--
 	}
+	return added(size), matched
+}
+
+// need bounds the whole nodes or GPUs that a loser has to add.
+func (s *sizeRankings) need(isMatched func(size int) bool) string {
+	unit := "more " + s.unit()
+	behind, matched := s.gap(isMatched)
+	switch matched {
+	case 0:
+		return "over " + text.Count(behind, unit)
+	case behind + 1:
+		return text.Count(matched, unit)
+	}
+	return fmt.Sprintf("%d to %s", behind+1, text.Count(matched, unit))
+}
+
+// worth bounds a gain in nodes or GPUs. Unlike need, it does not round up: the gain may be a small part of a node.
+func (s *sizeRankings) worth(isMatched func(size int) bool) string {
+	behind, matched := s.gap(isMatched)
 	switch {
-	case behind == last:
-		return "over " + more(last)
-	case added(behind)+1 == added(behind+1):
-		return more(behind + 1)
+	case matched == 0:
+		return "over " + text.Count(behind, s.unit())
+	case behind == 0:
+		return "at most " + text.Count(matched, s.unit())
 	}
-	return fmt.Sprintf("%d to %s", added(behind)+1, more(behind+1))
+	return fmt.Sprintf("%d to %s", behind, text.Count(matched, s.unit()))
 }
 
 // matches reports whether p, which may be nil, is behind best in no measure of the ranking.

@@ -95,7 +95,7 @@ func (f *Finding) worthSentences() []string {
 		}
 	}
 	worth := func(k int) string {
-		return sizes.need(sizes.unit(), func(size int) bool { return size < len(lines) && !beatsAll(base.All[k], lines[size].All[:k]) })
+		return sizes.worth(func(size int) bool { return size < len(lines) && !beatsAll(base.All[k], lines[size].All[:k]) })
 	}
 	gains := lists.Map(lists.GroupBy(gaining, worth), func(same []int) string {
 		nouns := lists.Map(same, func(k int) string { return base.Noun(base.All[k]) })
@@ -111,7 +111,7 @@ func (f *Finding) worthSentences() []string {
 		sentences = append(sentences, "With packing alone, "+packed.Blocking()+".")
 	}
 	if len(gains) > 0 && others != nil {
-		sentences = append(sentences, text.Sentence(text.List(others)+text.Plural(len(others), " is", " are")+" not clearly worth a node"))
+		sentences = append(sentences, text.Sentence(text.List(others)+text.Plural(len(others), " adds", " add")+" no clear gain"))
 	}
 	return sentences
 }

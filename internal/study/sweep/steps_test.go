@@ -15,16 +15,18 @@ import (
 const spreadPods = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, waitForPodsReady: {},
   workload: {jobs: [{id: small, count: 4, gpus: 1, duration: 10h}, {id: whole, submit: 5m, gpus: 8, duration: 1h}]}}`
 
-func TestASweepSaysHowManyNodesAStepIsWorth(t *testing.T) {
+// briefOfSteps sweeps a scenario, and returns the brief of the stored sweep.
+func briefOfSteps(t *testing.T, scenario string, vary ...string) string {
+	t.Helper()
 	check := func(err error) {
 		t.Helper()
 		if err != nil {
 			t.Fatal(err)
 		}
 	}
-	base, err := file.Parse("test", []byte(spreadPods))
+	base, err := file.Parse("test", []byte(scenario))
 	check(err)
-	axes, err := matrix.StudyOf(base, ".", []string{"nodes=2,4,5", "waitForPodsReady.timeout=5m,30m"})
+	axes, err := matrix.StudyOf(base, ".", vary)
 	check(err)
 	axes.Keep = "summary"
 	p, err := NewPlan(t.Context(), axes, "test", 1)
@@ -38,9 +40,27 @@ func TestASweepSaysHowManyNodesAStepIsWorth(t *testing.T) {
 	check(err)
 	var brief strings.Builder
 	check(s.Write(&brief, "brief"))
-	for _, want := range []string{"On 2 nodes, packing is worth 3 nodes.", "Kueue alone", "\n2, 5m ", "\n2, 30m (today) ", "\n4, 5m ", "\n5, 30m "} {
-		if !strings.Contains(brief.String(), want) {
-			t.Errorf("the brief lacks %q:\n%s", want, &brief)
+	return brief.String()
+}
+
+func TestASweepSaysHowManyNodesAStepIsWorth(t *testing.T) {
+	withGang := strings.NewReplacer("hosts: 2", "hosts: 6", "gpus: 8, duration", "gpus: 16, duration").Replace(spreadPods)
+	for _, c := range []struct {
+		scenario, vary string
+		want           []string
+	}{
+		{spreadPods, "nodes=2,4,5 waitForPodsReady.timeout=5m,30m",
+			[]string{"On 2 nodes, packing is worth 2 to 3 nodes.", "Kueue alone", "\n2, 5m ", "\n2, 30m (today) ", "\n4, 5m ", "\n5, 30m "}},
+		{spreadPods, "nodes=2,8", []string{"packing is worth at most 6 nodes."}},
+		{spreadPods, "nodes=2,3", []string{"packing is worth over 1 node."}},
+		{spreadPods, "seed=1,2", []string{"> Pack pods", "\n+ packing "}},
+		{withGang, "nodes=1,3,6", []string{"On 3 nodes, packing", "With up to 8 GPUs, 1 job"}},
+	} {
+		brief := briefOfSteps(t, c.scenario, strings.Fields(c.vary)...)
+		for _, want := range c.want {
+			if !strings.Contains(brief, want) {
+				t.Errorf("%s: the brief lacks %q:\n%s", c.vary, want, brief)
+			}
 		}
 	}
 }
@@ -58,6 +78,16 @@ func TestASmallLeadInOneReplayMustRecur(t *testing.T) {
 	}{{[]stepLine{small, none, none}, false}, {[]stepLine{small, small, none}, true}, {[]stepLine{large, none, none}, true}, {[]stepLine{none, large, large}, false}} {
 		if gainsClearly(1, c.sizes[0], c.sizes) != c.want {
 			t.Errorf("%v: want %v", c.sizes, c.want)
+		}
+	}
+}
+
+func TestAPolicyWithoutARowHasNoCaveat(t *testing.T) {
+	withQuota := strings.Replace(spreadPods, "steps:", "queues: [{name: default, quota: {gpu: 16}}], steps:", 1)
+	for _, axis := range []string{"nodes=2,5", "seed=1,2"} {
+		brief := briefOfSteps(t, withQuota, axis)
+		if strings.Contains(brief, "per-pod") {
+			t.Error(brief)
 		}
 	}
 }

@@ -205,14 +205,13 @@ func (s *Sweep) Verdicts() []string {
 		if !ok {
 			continue
 		}
-		cells := 0
-		for i := range s.Cells {
-			if v, _ := s.Cells[i].Metrics.Get(m.Name); v > 0 {
-				cells++
-			}
-		}
-		if cells > 0 {
-			lines = append(lines, fmt.Sprintf("%s in %s", kind, text.Count(cells, "cell")))
+		affected := lists.Filter(s.cells(), func(c *Cell) bool {
+			count, _ := c.Metrics.Get(m.Name)
+			return count > 0
+		})
+		name := func(c *Cell) string { return ranking.VerdictName(kind, c.Run()) }
+		for _, same := range lists.GroupBy(affected, name) {
+			lines = append(lines, fmt.Sprintf("%s in %s", name(same[0]), text.Count(len(same), "cell")))
 		}
 	}
 	return lines
