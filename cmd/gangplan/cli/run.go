@@ -43,11 +43,12 @@ type runFlags struct {
 	trade     bool
 	format    string
 
-	takesReplays bool // without being asked
-	isWhatIf     bool
-	whatIf       *record.WhatIf // nil unless it is the what-if of a log
-	origin       origin
-	meter        *progress.Meter // nil shows nothing
+	takesReplays   bool // without being asked
+	isReplayedCell bool // see replaysCells
+	isWhatIf       bool
+	whatIf         *record.WhatIf // nil unless it is the what-if of a log
+	origin         origin
+	meter          *progress.Meter // nil shows nothing
 }
 
 func newRun() *cobra.Command {
@@ -112,6 +113,7 @@ func (f *runFlags) load(cmd *cobra.Command) (*scenario.Scenario, error) {
 	case err != nil:
 		return nil, err
 	case f.vary != nil:
+		f.isReplayedCell = replaysCells(in, f.vary)
 		return sweep.ResolveCell(in.Evaluator, f.vary)
 	}
 	return in.scenario()

@@ -18,6 +18,18 @@ import (
 // A comparison of up to mostReplayedJobs takes ownReplays without being asked, so that chance does not decide it.
 const ownReplays, mostReplayedJobs = 5, 50_000
 
+// A sweep has many cells, so it takes ownReplays only up to this size of log. The number of cells does not count,
+// because a further value of an axis must leave the finished cells valid.
+const mostReplayedCellJobs = 5_000
+
+var variesReplays = regexp.MustCompile(`^(seed|replays)=`)
+
+// replaysCells reports whether the cells of a log's sweep with steps take ownReplays, and so agree with run.
+func replaysCells(in *loaded, axes []string) bool {
+	isSmallLog := in.generated != nil && in.generated.Scenario.Config.NumJobs() <= mostReplayedCellJobs
+	return isSmallLog && in.Base.Replays == 0 && !slices.ContainsFunc(axes, variesReplays.MatchString)
+}
+
 func addStepsFlag(flags *pflag.FlagSet) {
 	flags.Bool("steps", false, "show what packing, gang admission and topology each add; default for the demo, and for a log without --policy or --packing")
 }
@@ -51,8 +63,10 @@ func (f *runFlags) settleSteps(cmd *cobra.Command, s *scenario.Scenario) error {
 	shows = shows && (isAsked || lacking == nil)
 	s.SetSteps(shows)
 	comparesLog := isLog && len(s.Policies) > 1 && !isAsked
-	isCell := f.vary != nil
-	f.takesReplays = (shows || comparesLog) && !isCell && s.Replays == 0 && s.Config.NumJobs() <= mostReplayedJobs
+	f.takesReplays = (shows || comparesLog) && s.Replays == 0 && s.Config.NumJobs() <= mostReplayedJobs
+	if f.vary != nil {
+		f.takesReplays = shows && f.isReplayedCell
+	}
 	if f.takesReplays && !shows { // a repetition of the stored runs has no steps to ask for them
 		s.SetReplays(ownReplays)
 	}

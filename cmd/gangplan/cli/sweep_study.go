@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // studyFile is the study that the sweep of a log writes into its folder.
@@ -67,6 +68,9 @@ func (f *sweepFlags) study(cmd *cobra.Command) (*matrix.Study, error) {
 		return nil, err
 	}
 	base, err := f.withSteps(cmd, in.Base)
+	if err == nil && base.Steps && replaysCells(in, f.vary) {
+		base, err = record.With(base, "replays", fmt.Sprint(ownReplays))
+	}
 	if err != nil {
 		return nil, err
 	}
