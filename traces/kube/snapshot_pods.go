@@ -40,14 +40,20 @@ func (c *census) podNow(o *Object, run *podRun) stuck.Pod {
 var startErrors = strings.Fields(`ErrImagePull ImagePullBackOff ErrImageNeverPull InvalidImageName
 	CreateContainerConfigError CreateContainerError RunContainerError`)
 
-const crashLoop = "CrashLoopBackOff"
+const (
+	crashLoop       = "CrashLoopBackOff"
+	exitedWithError = "Error"
+)
+
+// The kubelet's backoff reaches five minutes at the sixth restart, and begins anew after a run of ten minutes.
+const quickRestarts, maxBackoff, healthyRun = 5, 5 * time.Minute, 10 * time.Minute
 
 // setState says why a pod does not run on a ready node, and since when.
 func (c *census) setState(p *stuck.Pod, o *Object, spec *PodSpec, run *podRun) {
 	lost, isLost := c.notReady[p.Node]
 	deletion := parseTime(o.text("metadata", "deletionTimestamp"))
 	gates := decode.Items(decode.Child(o.node, "spec", "schedulingGates"))
-	reason, container := waitingContainer(o, spec)
+	reason, container := c.stoppedContainer(o, spec)
 
 	p.StateSince = p.Since
 	switch {
@@ -62,6 +68,9 @@ func (c *census) setState(p *stuck.Pod, o *Object, spec *PodSpec, run *podRun) {
 	case reason == crashLoop:
 		p.State, p.Failure = stuck.Crashing, reason
 		p.StateSince = later(p.Since, earlier(run.unready, crashingSince(container)))
+	case reason == exitedWithError:
+		p.State = stuck.Failed
+		p.StateSince = later(p.Since, failedRun(container, "state").to)
 	case slices.Contains(startErrors, reason):
 		p.State, p.Failure = stuck.CannotStart, reason
 		p.StateSince = later(p.Since, run.unready)
@@ -72,19 +81,19 @@ func (c *census) setState(p *stuck.Pod, o *Object, spec *PodSpec, run *podRun) {
 	}
 }
 
-// waitingContainer returns the first container that waits, with its reason. A running pod works without its sidecars,
+// stoppedContainer returns the first container that does no work, with its reason. A running pod works without its sidecars,
 // so if some of its containers have GPUs, only those count.
-func waitingContainer(pod *Object, spec *PodSpec) (reason string, status *yaml.Node) {
+func (c *census) stoppedContainer(pod *Object, spec *PodSpec) (reason string, status *yaml.Node) {
 	var withGPUs []string
-	for _, c := range spec.Containers {
-		if slices.ContainsFunc(sortedKeys(c.Resources.Limits), isDevice) {
-			withGPUs = append(withGPUs, c.Name)
+	for _, container := range spec.Containers {
+		if slices.ContainsFunc(sortedKeys(container.Resources.Limits), isDevice) {
+			withGPUs = append(withGPUs, container.Name)
 		}
 	}
 	countsAll := withGPUs == nil || pod.text("status", "phase") == "Pending"
 	for _, list := range []string{"initContainerStatuses", "containerStatuses"} {
 		for _, status := range decode.Items(decode.Child(pod.node, "status", list)) {
-			reason := stringField(decode.Child(status, "state", "waiting"), "reason")
+			reason := whyStopped(status, c.m.dump.latest)
 			counts := countsAll || slices.Contains(withGPUs, stringField(status, "name"))
 			if reason != "" && counts {
 				return reason, status
@@ -94,15 +103,48 @@ func waitingContainer(pod *Object, spec *PodSpec) (reason string, status *yaml.N
 	return "", nil
 }
 
-// crashingSince estimates when a crash loop began, because each restart resets the condition Ready. The kubelet's
-// backoff reaches five minutes at the sixth restart, and begins anew after a run of ten minutes.
+// whyStopped returns "" for a container that works or has succeeded. A dump can catch a crash loop in any of its
+// states: waiting, just exited, or running for no longer than the last time.
+func whyStopped(container *yaml.Node, now time.Time) string {
+	last, current := failedRun(container, "lastState"), failedRun(container, "state")
+	hasFailed := !current.to.IsZero()
+	started := parseTime(stringField(decode.Child(container, "state", "running"), "startedAt"))
+
+	wasLooping := restartsOf(container) > quickRestarts && !last.to.IsZero() && last.length() < healthyRun
+	failedAgain := hasFailed && current.length() < healthyRun
+	isUnproven := !started.IsZero() && now.Sub(started) <= last.length()
+	switch {
+	case wasLooping && (failedAgain || isUnproven):
+		return crashLoop
+	case hasFailed: // a sidecar can keep such a pod Running
+		return exitedWithError
+	}
+	return stringField(decode.Child(container, "state", "waiting"), "reason")
+}
+
+// failedRun returns the run in a container's state or lastState, or zero unless it has ended with an error.
+func failedRun(container *yaml.Node, state string) interval {
+	run := decode.Child(container, state, "terminated")
+	if cmp.Or(stringField(run, "exitCode"), "0") == "0" {
+		return interval{}
+	}
+	return timesOfRun(run)
+}
+
+func timesOfRun(run *yaml.Node) interval {
+	return interval{parseTime(stringField(run, "startedAt")), parseTime(stringField(run, "finishedAt"))}
+}
+
+func restartsOf(container *yaml.Node) int64 {
+	restarts, _ := strconv.ParseInt(stringField(container, "restartCount"), 10, 16) // 0 if it is absent
+	return restarts
+}
+
+// crashingSince estimates when a crash loop began, because each restart resets the condition Ready.
 func crashingSince(container *yaml.Node) time.Time {
-	const quickRestarts, maxBackoff, healthyRun = 5, 5 * time.Minute, 10 * time.Minute
-	last := decode.Child(container, "lastState", "terminated")
-	run := interval{parseTime(stringField(last, "startedAt")), parseTime(stringField(last, "finishedAt"))}
+	run := timesOfRun(decode.Child(container, "lastState", "terminated"))
 	if run.to.IsZero() || run.length() >= healthyRun {
 		return run.to
 	}
-	restarts, _ := strconv.ParseInt(stringField(container, "restartCount"), 10, 16) // 0 if it is absent
-	return run.to.Add(-time.Duration(max(0, restarts-quickRestarts)) * maxBackoff)
+	return run.to.Add(-time.Duration(max(0, restartsOf(container)-quickRestarts)) * maxBackoff)
 }

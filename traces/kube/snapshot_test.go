@@ -190,6 +190,25 @@ func TestTheCauseIsTheStateOfTheMissingPod(t *testing.T) {
 	}
 }
 
+func TestAFailingContainerIsSeenInEachState(t *testing.T) {
+	job := servedObject("kubeflow.org/v1", "PyTorchJob", "pytorchReplicaSpecs: {Worker: {replicas: 2, "+wholeNodePod+"}}")
+	ended := func(code, from, to int) string {
+		return fmt.Sprintf("{terminated: {exitCode: %d, startedAt: '2026-03-02T08:%d:00Z', finishedAt: '2026-03-02T08:%d:00Z'}}", code, from, to)
+	}
+	looping := "restartCount: 12, lastState: " + ended(1, 48, 50) + ", state: "
+	for status, want := range map[string]string{
+		looping + ended(1, 56, 58):                                 "p0 keeps crashing",
+		looping + "{running: {startedAt: '2026-03-02T08:59:00Z'}}": "p0 keeps crashing",
+		looping + "{running: {startedAt: '2026-03-02T08:55:00Z'}}": nothingStuck,
+		"state: " + ended(1, 10, 30):                               "p0 has failed",
+		"state: " + ended(1, 10, 59):                               nothingStuck,
+		"state: " + ended(0, 10, 30):                               nothingStuck,
+	} {
+		pods := podsInStates("RR", "ownerReferences: [{kind: PyTorchJob, name: j}]", "")
+		wantReport(t, job+strings.Replace(pods, "Running", "Running, containerStatuses: [{name: c, "+status+"}]", 1), want)
+	}
+}
+
 func TestASoftGangIsStuckOnlyWithPlaceholders(t *testing.T) {
 	const soft = "labels: {applicationId: j}, annotations: {" + policyParameters + ": gangSchedulingStyle=Soft, " + taskGroups + `: '[{"name": "w", "minMember": 4}]'`
 	wantReport(t, podsInStates("RRRW", soft+"}", ""), nothingStuck)
@@ -214,7 +233,7 @@ func TestAJobWithoutPodsHasItsSchedulersReason(t *testing.T) {
 
 func TestAnUnreadableJobMayBeStuck(t *testing.T) {
 	job := servedObject("kubeflow.org/v1", "PyTorchJob", "pytorchReplicaSpecs: {Worker: {replicas: four}}")
-	wantReport(t, job+podsInStates("RRRB", "ownerReferences: [{kind: PyTorchJob, name: j}]", ""), "[]")
+	wantReport(t, job+podsInStates("RRR", "ownerReferences: [{kind: PyTorchJob, name: j}]", ""), "[]")
 }
 
 func TestALostGPUIsNamed(t *testing.T) {

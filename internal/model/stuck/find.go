@@ -85,11 +85,9 @@ func (s *Snapshot) diagnose(j *Job) *Gang {
 	if g.Cause == Starting {
 		allowed = startingGrace
 	}
-	holdsAsGang := g.GPUs > 0 && j.Needs > 1
-	asksForGPUs := g.Cause == notAdmitted || slices.ContainsFunc(j.Waiting, func(p Pod) bool { return s.gpus(p.Requests) > 0 })
-	waitsWhole := g.GPUs == 0 && asksForGPUs
+	asksForGPUs := g.Cause == notAdmitted || slices.ContainsFunc(slices.Concat(j.Bound, j.Waiting), func(p Pod) bool { return s.gpus(p.Requests) > 0 })
 	isOverdue := g.Seconds >= allowed.Seconds()
-	if isOverdue && (holdsAsGang || waitsWhole) {
+	if isOverdue && asksForGPUs {
 		return &g
 	}
 	return nil

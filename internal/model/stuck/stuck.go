@@ -156,7 +156,10 @@ type ClosedNode struct {
 // IsStuck reports whether the gang is taken to do no work until something else ends or changes.
 func (g Gang) IsStuck() bool { return g.Evidence != Unknown && !g.MayGetNodes }
 
-// isSurelyStuck leaves out a job that is only assumed to be a gang, because its pods may be working.
-func (g Gang) isSurelyStuck() bool { return g.IsStuck() && g.Evidence == Declared }
+// isSurelyStuck leaves out a job that is only assumed to be a gang, because its pods may be working, and one that is
+// starting, because an init container may take hours to fetch its data.
+func (g Gang) isSurelyStuck() bool {
+	return g.IsStuck() && g.Evidence == Declared && g.Cause != Starting
+}
 
 func (g Gang) lacksRoom() bool { return g.Cause == noRoom || g.Cause == noNode }

@@ -148,3 +148,17 @@ func BenchmarkFind(b *testing.B) {
 		})
 	}
 }
+
+func TestAJobOfOnePodIsReported(t *testing.T) {
+	for state, want := range map[Cause]string{Crashing: "stuck now, with 0 of 1 pod", NodeNotReady: "has waited", Starting: "slow to start"} {
+		s := fragmented()
+		j := s.Jobs[0]
+		j.Needs, j.Waiting = 1, nil
+		j.Bound[0].State = state
+		got := s.Find().Sentences()[0]
+		advisesEnd := strings.Contains(got, "end this job")
+		if !strings.Contains(got, want) || advisesEnd != (state == Crashing) {
+			t.Errorf("%s: %s", state, got)
+		}
+	}
+}

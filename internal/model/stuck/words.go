@@ -65,25 +65,27 @@ func (g Gang) String() string {
 
 func (g Gang) state() string {
 	since := g.Since.Format(time.DateTime) + " UTC"
+	subject := strings.Replace("Job "+g.Name, "Job pod ", "Pod ", 1)
 	if g.GPUs == 0 {
-		subject := strings.Replace("Job "+g.Name, "Job pod ", "Pod ", 1)
 		return fmt.Sprintf("%s has waited for %s hours, since %s.", subject, text.Number(g.Seconds/time.Hour.Seconds(), 1), since)
 	}
-	pods := fmt.Sprintf("%d of %d pods running", g.Running, g.Needs)
+	pods := fmt.Sprintf("%d of %d %s running", g.Running, g.Needs, text.Plural(g.Needs, "pod", "pods"))
 	if g.Placeholders > 0 {
 		pods += " and " + text.Count(g.Placeholders, "placeholder")
 	}
 	if g.Starting > 0 {
 		pods += fmt.Sprintf(" and %d starting", g.Starting)
 	}
-	sentence := "Job " + g.Name + " is stuck now, with " + pods + "."
+	sentence := subject + " is stuck now, with " + pods + "."
 	switch {
 	case g.MayGetNodes:
-		sentence = "Job " + g.Name + " has " + pods + ", and an autoscaler may still add nodes for the rest."
+		sentence = subject + " has " + pods + ", and an autoscaler may still add nodes for the rest."
+	case g.Cause == Starting && g.IsStuck():
+		sentence = subject + " is stuck or slow to start, with " + pods + "."
 	case g.Evidence == Likely:
-		sentence = "Job " + g.Name + " is stuck now, with " + pods + ", if its pods need each other."
+		sentence = subject + " is stuck now, with " + pods + ", if its pods need each other."
 	case g.Evidence == Unknown:
-		sentence = "Job " + g.Name + " has " + pods + ", which is no fault if they work independently."
+		sentence = subject + " has " + pods + ", which is no fault if they work independently."
 	}
 	return fmt.Sprintf("%s It has held %s since %s (%s GPU-hours).", sentence, counted(g.GPUs, "GPU"), since, text.Number(g.GPUHours, 1))
 }
