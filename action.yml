@@ -83,6 +83,10 @@ runs:
       }
       before=$(render "$work/base" "$work/before.yaml")
       after=$(render . "$work/after.yaml")
+      if [ ! -e "$before" ]; then # the pull request adds the first manifests
+        before=$work/before.yaml
+        touch "$before"
+      fi
 
       read -ra flags <<< "${ARGS//$'\n'/ }"
       status=0

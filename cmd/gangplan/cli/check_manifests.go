@@ -70,7 +70,7 @@ func (f *reviewFlags) run(cmd *cobra.Command, o check.Options) (*gate.Report, er
 	return check.Review(cmd.Context(), change.Review, change.Before, change.After, o)
 }
 
-// change compares the two versions. A fault in the base is no error, because the author cannot edit the base.
+// change compares the two versions. An invalid or empty base is no error, because the author cannot edit the base.
 func (f *reviewFlags) change(cmd *cobra.Command) (change *manifests.Change, err error) {
 	after, err := manifests.Read(f.after)
 	if err != nil {
@@ -85,7 +85,8 @@ func (f *reviewFlags) change(cmd *cobra.Command) (change *manifests.Change, err 
 		change, err = site.Compare(before, after)
 	}
 	fault := manifests.FaultIn(f.before, err)
-	if fault == nil {
+	isFirstVersion := errors.Is(err, manifests.ErrEmpty) && before == nil
+	if fault == nil && !isFirstVersion {
 		return change, err
 	}
 	if site == nil {

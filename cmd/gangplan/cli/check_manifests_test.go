@@ -118,6 +118,15 @@ func TestReviewRefuses(t *testing.T) {
 	}
 }
 
+func TestFirstManifestsPassUnlessTheyAreBroken(t *testing.T) {
+	kueue := inFolderWithMonth(t)
+	write(t, "a.yaml", "")
+	write(t, "b.yaml", kueue)
+	expectCommand(t, reviewLine, exitOK, "valid, but untested")
+	write(t, "b.yaml", strings.Replace(kueue, "namespaceSelector: {}", "", 1))
+	gangplan(t, 1, words(reviewLine)...)
+}
+
 func TestErrorIsAComment(t *testing.T) {
 	write(t, "b.yaml", inFolderWithMonth(t))
 	out, _ := gangplan(t, 2, words(reviewLine+"-o markdown --summary summary.md")...)

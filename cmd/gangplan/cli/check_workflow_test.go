@@ -30,7 +30,7 @@ const standInForGH = `gh() {
 const pullRequest = `git init -qb main origin; cd origin; git config user.name test; git config user.email test@example.com
 mkdir deploy; echo 'resources: [queues.yaml]' > deploy/kustomization.yaml
 mv ../old deploy/queues.yaml; mv ../jobs.csv .; git add .; git commit -qm base
-git switch -qc change; mv ../new deploy/queues.yaml; git commit -qam change
+git switch -qc change; cp ../new first.yaml; git add .; mv ../new deploy/queues.yaml; git commit -qam change
 git switch -qc merge main; git merge -q --no-ff -m merge change
 git clone -q --depth 1 "file://$PWD" ../checkout`
 
@@ -108,6 +108,7 @@ func TestCIWorkflow(t *testing.T) {
 		{after: harmful, want: "30 jobs of llm no longer fit"},
 		{after: harmful, label: "gangplan-accept", want: "accepts this result", passes: true},
 		{after: inOneCohort(before), input: "render", value: "cat deploy/queues.yaml", want: "an improvement", passes: true},
+		{after: before, input: "manifests", value: "first.yaml", want: "no manifests before", passes: true},
 		{after: "{", want: "The log of the job has the error"},
 		{after: before + "# a comment\n", input: "manifests", value: "deploy/queues.yaml", want: "unchanged", passes: true},
 		{after: harmful, label: "gangplan-accept", input: "args", value: "--protect $HOME", want: "HOME"},

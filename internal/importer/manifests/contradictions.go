@@ -79,12 +79,19 @@ func fractions(key objectKey, name string, queue any) (all []outage) {
 }
 
 // volcanoContradictions checks that guarantee ≤ deserved ≤ capability in each Queue, and that children fit their parent.
+// Volcano's webhook does not hold them to the limits of root.
 func (s *Set) volcanoContradictions() (all []outage) {
 	keys := slices.DeleteFunc(sortedKeys(s.objects), func(k objectKey) bool { return !k.isVolcanoQueue() })
 	children := map[string][]objectKey{}
 	for _, key := range keys {
 		parent := textAt(s.objects[key].body, "spec", "parent")
+		if parent == "" || parent == "root" {
+			continue
+		}
 		children[parent] = append(children[parent], key)
+		if s.objects[objectKey{group: key.group, kind: key.kind, name: parent}] == nil && parent != "default" { // Volcano creates that
+			all = append(all, outage{key, "is rejected, because its parent " + parent + " does not exist"})
+		}
 	}
 	limits := func(key objectKey) (guarantee, deserved, capability amounts) {
 		spec := s.objects[key].body["spec"]
@@ -92,12 +99,13 @@ func (s *Set) volcanoContradictions() (all []outage) {
 	}
 	for _, key := range keys {
 		guarantee, deserved, capability := limits(key)
+		bounds := s.inheritedCapability(key)
 		guaranteedBelow, deservedBelow := amounts{}, amounts{}
 		for _, child := range children[key.name] {
 			childGuarantee, childDeserved, childCapability := limits(child)
 			guaranteedBelow.add(childGuarantee)
 			deservedBelow.add(childDeserved)
-			all = append(all, childCapability.exceeding(capability, child, "its capability exceeds its parent's")...)
+			all = append(all, childCapability.exceeding(bounds, child, "its capability exceeds its parent's")...)
 		}
 		backing := amounts{} // an absent deserved counts as zero here
 		for resource := range guarantee {
@@ -110,4 +118,19 @@ func (s *Set) volcanoContradictions() (all []outage) {
 			deservedBelow.exceeding(deserved, key, "its children deserve more than it does"))...)
 	}
 	return all
+}
+
+// inheritedCapability returns for each resource the capability of a Queue, or else that of its nearest ancestor with one.
+func (s *Set) inheritedCapability(key objectKey) amounts {
+	nearest := amounts{}
+	seen := map[string]bool{"root": true}
+	for s.objects[key] != nil && !seen[key.name] {
+		seen[key.name] = true
+		spec := s.objects[key].body["spec"]
+		farther := amountsAt(spec, "capability")
+		maps.Copy(farther, nearest)
+		nearest = farther
+		key.name = textAt(spec, "parent")
+	}
+	return nearest
 }

@@ -3,6 +3,7 @@ package manifests
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -70,6 +71,9 @@ var (
 	errTooLarge = fmt.Errorf("aliases expand to more than %d values: write the object out", decode.MaxAliased)
 )
 
+// ErrEmpty is in the error of Read for files without any object.
+var ErrEmpty = errors.New("has no objects")
+
 // Read reads a file, or the YAML and JSON files under a folder. An error in a file has its line.
 func Read(path string) (*Set, error) {
 	names, err := kubernetes.Files(path)
@@ -91,7 +95,7 @@ func Read(path string) (*Set, error) {
 		}
 	}
 	if len(s.objects) == 0 {
-		return nil, fmt.Errorf("%s has no objects: expected rendered manifests; check the step that rendered them", path)
+		return nil, fmt.Errorf("%s %w: expected rendered manifests; check the step that rendered them", path, ErrEmpty)
 	}
 	s.normalize()
 	return s, nil

@@ -9,6 +9,8 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // FaultIn returns the fault in the manifests under a path that an error reports. It returns nil for any other error,
@@ -27,7 +29,7 @@ func FaultIn(path string, err error) *decode.Error {
 }
 
 // Repair is Compare for a base with a fault, which cannot be simulated. Both scenarios are those of after. before is
-// nil if the fault kept it from being read.
+// nil if it could not be read, and fault is nil if the base is only empty.
 func (s *Site) Repair(before, after *Set, fault *decode.Error) (*Change, error) {
 	c, err := s.Compare(after, after)
 	if err != nil {
@@ -35,11 +37,45 @@ func (s *Site) Repair(before, after *Set, fault *decode.Error) (*Change, error) 
 	}
 	outages := after.outages()
 	if before != nil {
-		outages = append(after.outagesNotIn(before), rejectedUpdates(before, differences(before, after))...)
+		changes := differences(before, after)
+		outages = slices.Concat(after.outagesNotIn(before), rejectedUpdates(before, changes), newStopPolicies(changes))
+		c.Review.Changes = quotaCuts(after, changes)
 		c.Review.Quotas = changedQuotas(before, after)
 	}
 	c.Review.Outages = lists.Map(outages, after.report)
+	if fault == nil {
+		c.Review.EmptyBase = true
+		c.Review.Before.Path = ""
+		c.Review.Quotas = changedQuotas(&Set{}, after)
+		return c, nil
+	}
 	c.Review.InvalidBase, _, _ = strings.Cut(fault.Error(), "\n")
 	c.Review.Before = gate.Side{Path: fault.File, Scheduler: c.Review.After.Scheduler}
 	return c, nil
+}
+
+func newStopPolicies(changes []difference) (all []outage) {
+	holds := func(policy any) bool { return strings.HasPrefix(textAt(policy), "Hold") }
+	for _, d := range changes {
+		if d.path.String() == "spec.stopPolicy" && holds(d.after) && !holds(d.before) {
+			all = append(all, outage{d.key, "admits nothing, because it is stopped"})
+		}
+	}
+	return all
+}
+
+// quotaCuts returns the lowered GPU quotas as unmodelled changes, so that none passes unseen along with a repair.
+// Lowering a lendingLimit can be the repair itself.
+func quotaCuts(after *Set, changes []difference) (cuts []gate.FieldChange) {
+	for _, d := range changes {
+		field, resource := d.path.String(), resourceOfQuota(d)
+		isGPUQuota := kube.ResourceOf(resource) == topology.GPU && !strings.HasSuffix(field, "lendingLimit")
+		isLower := d.after != nil && amountOf(resource, d.after) < amountOf(resource, d.before)
+		if isGPUQuota && isLower {
+			o := after.objects[d.key]
+			cuts = append(cuts, gate.FieldChange{Object: d.key.String(), Field: field, File: o.file, Line: o.line,
+				Before: shown(d.before, true), After: shown(d.after, true), Effect: gate.NotModelled, Reason: "merge the repair first"})
+		}
+	}
+	return cuts
 }

@@ -37,13 +37,18 @@ func statedResources(s *scenario.Scenario) map[string]bool {
 var quotaField = regexp.MustCompile(`^spec\.resourceGroups.*[rR]esources\[([^]]+)\]|` +
 	`(?:^spec\.(?:capability|deserved|guarantee\.resource)|\]\.resources\.(?:max|guaranteed))\.(.+)`)
 
-// unstatedResource returns the resource whose quota a difference changes if no job requests it, or else "".
-func (p *pair) unstatedResource(d difference) string {
+// resourceOfQuota returns the resource whose quota a difference changes, or "".
+func resourceOfQuota(d difference) string {
 	match := quotaField.FindStringSubmatch(d.path.String())
 	if match == nil {
 		return ""
 	}
-	name := match[1] + match[2]
+	return match[1] + match[2]
+}
+
+// unstatedResource returns the resource whose quota a difference changes if no job requests it, or else "".
+func (p *pair) unstatedResource(d difference) string {
+	name := resourceOfQuota(d)
 	if p.stated[name] || kube.ResourceOf(name) == topology.GPU {
 		return ""
 	}

@@ -42,6 +42,10 @@ func TestOutages(t *testing.T) {
 		{volcano, "weight: 2", "deserved: {memory: 1024Gi, cpu: 2}, capability: {memory: 1Ti}", ""},
 		{parent, "weight: 2", "parent: org, capability: {cpu: 9}", "exceeds its parent's"},
 		{parent, "weight: 2", "parent: org, deserved: {cpu: 5}", "children deserve more"},
+		{edited(parent, "org", "root"), "weight: 2", "parent: root, deserved: {cpu: 5}", ""},
+		{parent, "weight: 2", "parent: orb", "parent orb does not exist"},
+		{parent + "\n---\n{apiVersion: scheduling.volcano.sh/v1beta1, kind: Queue, metadata: {name: lab}, spec: {parent: org}}",
+			"weight: 2", "parent: lab, capability: {cpu: 9}", "exceeds its parent's"},
 		{tree, "team", "team, resources: {max: {vcore: 32}}", "max of root.org.team exceeds"},
 		{tree, "team", "team, resources: {guaranteed: {vcore: 9}}", "children of root.org"},
 		{tree, "24", "7", "guaranteed of root.org exceeds"},
@@ -113,6 +117,33 @@ func TestFaultBelongsToOneSide(t *testing.T) {
 	_, err := compareTexts(t, siteWith(t, oneJob), edited(kueue, "{name: f}", "{name: g}"), kueue)
 	if FaultIn("before.yaml", err) == nil || FaultIn("after.yaml", err) != nil || FaultIn("before.yaml", os.ErrNotExist) != nil {
 		t.Errorf("got %v", err)
+	}
+}
+
+func TestNoHarmPassesWithARepair(t *testing.T) {
+	for text, want := range map[string]int{
+		edited(kueue, "16", "17"):                            0,
+		edited(kueue, "16", "0"):                             1,
+		edited(kueue, "cohortName: all", "stopPolicy: Hold"): 1,
+	} {
+		site := siteWith(t, oneJob)
+		_, invalid := compareTexts(t, site, edited(kueue, "{name: f}", "{name: g}"), text)
+		before, _ := Read("before.yaml") // compareTexts has read both
+		after, _ := Read("after.yaml")
+		c, err := site.Repair(before, after, FaultIn("before.yaml", invalid))
+		if err != nil || len(c.Review.Changes)+len(c.Review.Outages) != want {
+			t.Errorf("expected %d objections, got %+v, %v", want, c, err)
+		}
+	}
+}
+
+func TestAFurtherNamespaceIsRoutine(t *testing.T) {
+	for operator, want := range map[string]gate.Effect{"In": gate.Routine, "NotIn": gate.NotModelled} {
+		before := edited(kueue, "Selector: {}", "Selector: {matchExpressions: [{key: k, operator: "+operator+", values: [a]}]}")
+		changes := changeOf(t, before, edited(before, "[a]", "[a, b]")).Review.Changes
+		if changes[0].Effect != want {
+			t.Errorf("%s: %+v", operator, changes)
+		}
 	}
 }
 

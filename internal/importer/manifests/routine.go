@@ -32,7 +32,7 @@ func (p *pair) altersPolicy(d difference) bool {
 	ofScheduler := slices.Contains([]string{kueueGroup, volcanoGroup, "scheduling.k8s.io"}, d.key.group)
 	isPolicy := ofScheduler && slices.Contains(policyKinds, d.key.kind)
 	switch {
-	case strings.HasPrefix(field, "metadata.labels"), isAdded && extension.MatchString(field):
+	case strings.HasPrefix(field, "metadata.labels"), isAdded && extension.MatchString(field), selectsMoreNamespaces(d, body):
 		return false
 	case isPolicy && isAdded && field == "":
 		return body["globalDefault"] == true // it gives today's pods another priority
@@ -50,6 +50,20 @@ func (p *pair) altersPolicy(d difference) bool {
 		return isConfiguration(entry) || isConfiguration(d.before) || yunikornSetting.MatchString(field)
 	}
 	return holdsConfiguration(body)
+}
+
+var selectorValue = regexp.MustCompile(`^spec\.namespaceSelector\.matchExpressions\[(\d+)\]\.values\[`)
+
+// selectsMoreNamespaces reports whether a difference only opens a queue to a further namespace, as for a new team.
+func selectsMoreNamespaces(d difference, body fields) bool {
+	match := selectorValue.FindStringSubmatch(d.path.String())
+	for i, expression := range listAt(body, "spec", "namespaceSelector", "matchExpressions") {
+		if match != nil && match[1] == fmt.Sprint(i) {
+			operator := textAt(expression, "operator")
+			return operator == "In" && d.before == nil || operator == "NotIn" && d.after == nil
+		}
+	}
+	return false
 }
 
 func (p *pair) objectOf(d difference) *object {

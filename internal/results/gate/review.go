@@ -24,6 +24,7 @@ type Review struct {
 	Outages     []Outage `json:"outages,omitempty"`      // that the change causes
 	Repaired    []Outage `json:"repaired,omitempty"`     // that it ends
 	InvalidBase string   `json:"invalid_base,omitempty"` // the error that prevented a comparison
+	EmptyBase   bool     `json:"empty_base,omitempty"`   // the change adds the first manifests
 	Quotas      []Quota  `json:"gpu_quotas,omitempty"`
 	// UnusedRecipients are the queues without jobs in the log to which GPU quota moves.
 	UnusedRecipients []string `json:"unused_recipients,omitempty"`
@@ -127,6 +128,8 @@ func (r *Review) decide() {
 		r.Verdict = IsWorse
 	case o.fails(), r.unjudged() != nil:
 		r.Verdict = NotJudged
+	case r.EmptyBase:
+		r.Verdict = IsUntested
 	case r.InvalidBase != "", r.Repaired != nil:
 		r.Verdict = IsRepair
 	case len(r.Changes) == 0:
@@ -172,6 +175,9 @@ func (r *Review) title() string {
 	if r.Verdict == IsMixed && r.passes() && !r.Outcome.Improves {
 		return "some jobs are delayed, within the gate's limits"
 	}
+	if r.Verdict == IsUntested && r.EmptyBase {
+		return "the new manifests are valid, but untested"
+	}
 	return titles[r.Verdict]
 }
 
@@ -184,8 +190,11 @@ func (r *Review) headline() string {
 	if r.showsOutcome() {
 		sentences = append(sentences, r.Outcome.sentences())
 	}
+	if r.EmptyBase {
+		sentences = append(sentences, "There are no manifests before the change, so no jobs were replayed.")
+	}
 	if r.InvalidBase != "" {
-		sentences = append(sentences, "The manifests before the change are invalid, so no jobs were replayed: "+r.InvalidBase)
+		sentences = append(sentences, "The manifests before the change are invalid, so no jobs were replayed ("+r.InvalidBase+").")
 	}
 	if r.UnusedRecipients != nil {
 		sentences = append(sentences, fmt.Sprintf("The log has no job of %s, so it shows only the cost of moving quota there.", text.Few(r.UnusedRecipients, fewNames)))
@@ -194,7 +203,7 @@ func (r *Review) headline() string {
 		sentences = append(sentences, fmt.Sprintf("The scheduler changes from %s to %s.", r.Before.Scheduler, r.After.Scheduler))
 	}
 	if n := len(r.with(Untested)); n > 0 {
-		sentences = append(sentences, "The log lacks the requests to test "+text.Count(n, "change")+" of quota.")
+		sentences = append(sentences, text.CountOf(n, "quota change is", "quota changes are")+" untested, because the log has no requests for "+text.Plural(n, "its resource.", "their resources."))
 	}
 	if n := len(r.unjudged()); n > 0 {
 		sentence := text.CountOf(n, "change is", "changes are") + " not modelled and could affect scheduling."
