@@ -172,7 +172,7 @@ func TestTheBudgetBoundsTheSearch(t *testing.T) {
 func TestEveryCandidateApplies(t *testing.T) {
 	const cluster = `cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
 fabric: h100-ndr
-workload: {jobs: [{id: a, tenant: x, gpus: 8, duration: 1h, requestedTime: 3d}, {id: b, tenant: y, gpus: 8, duration: 1h}]}
+workload: {jobs: [{id: a, tenant: x, gpus: 8, duration: 1h, model: {gradientGB: 10, compute: 3s}, requestedTime: 3d}, {id: b, tenant: y, gpus: 8, duration: 1h}]}
 `
 	const separate = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}, strategy: StrictFIFO}]\n"
 	const limited = `queues: [{name: a, cohort: x, quota: {gpu: 8}, borrowingLimit: {gpu: 0}}, {name: b, cohort: y, quota: {gpu: 8}}]
@@ -253,5 +253,14 @@ workload: {models: llm, jobs: [{id: j, count: 40, submitEvery: 3h, gpus: 16, dur
 	why, ruledOut := ranking.Slowdown.RuledOut([]*ranking.Candidate{a.steps[0].inTable()})
 	if !ruledOut || !strings.Contains(why.Text, "one rack") {
 		t.Errorf("ruled out: %v, because %q", ruledOut, why.Text)
+	}
+}
+
+func TestLocalityNeedsJobsThatUseTheNetwork(t *testing.T) {
+	const site = "cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\nfabric: h100-ndr\n"
+	a := find(t, ask(parse(t, site+listed+"  - {id: a, count: 4, gpus: 16, duration: 1h}"), "", "gang"))
+	tried := a.names(func(*Tried) bool { return true })
+	if !slices.Contains(tried, "topology") || strings.Contains(fmt.Sprint(tried), "locality") {
+		t.Errorf("the search tried %v", tried)
 	}
 }

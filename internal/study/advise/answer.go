@@ -1,8 +1,6 @@
 package advise
 
 import (
-	"slices"
-
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -225,7 +223,7 @@ func (a *Answer) record(today *trial, choices []choice, confirmed bool) {
 func (a *Answer) IrreversibleCandidates() (names []string) {
 	ofEdits := NamesOf(a.Changes)
 	for i, e := range a.edits {
-		if slices.ContainsFunc(e.risks, func(r Risk) bool { return r.Kind == Irreversible }) {
+		if e.isIrreversible() {
 			names = append(names, ofEdits[i])
 		}
 	}

@@ -17,7 +17,8 @@ import (
 
 // brief presents the advice on one screen. It needs the trials, which a stored answer lacks.
 func (a *Answer) brief() *answer.Brief {
-	b := &answer.Brief{Subject: "Searched the settings of " + a.Policy + " for lower delays."}
+	scheduler := ranking.SchedulerOf(a.Policy)
+	b := &answer.Brief{Subject: "Searched the settings of " + scheduler + " for lower delays."}
 	switch a.Verdict {
 	case Doubtful:
 		b.Headline = a.Sentences
@@ -26,7 +27,7 @@ func (a *Answer) brief() *answer.Brief {
 		b.Headline = []string{"No advice is possible. " + a.whyUnranked}
 		return b
 	}
-	b.Subject = fmt.Sprintf("Searched the settings of %s for lower delays, on %s.", a.Policy, text.Count(a.FirstJobs+a.HeldOutJobs, "job"))
+	b.Subject = fmt.Sprintf("Searched the settings of %s for lower delays, on %s.", scheduler, text.Count(a.FirstJobs+a.HeldOutJobs, "job"))
 
 	var rows []ranking.Row
 	for i, t := range a.steps {
@@ -86,7 +87,7 @@ func (a *Answer) shortVerdict() string {
 	case a.names(func(t *Tried) bool { return t.Stage == Confirming }) != nil:
 		return "Change nothing: what helped early in the log did not help later."
 	}
-	return "Change nothing: no setting that was tried wins."
+	return "Change nothing: none of the settings tried is clearly better."
 }
 
 // baseline names the setup without the advice, which under a what-if is not today's.

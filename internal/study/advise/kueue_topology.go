@@ -236,7 +236,17 @@ func (s *setup) gainsFromLocality() bool {
 	severalDomains := slices.ContainsFunc(c.Nodes, func(n topology.Node) bool {
 		return !slices.Equal(n.Path[:c.HostLevel()], c.Nodes[0].Path[:c.HostLevel()])
 	})
-	return s.Config.Fabric != nil && severalDomains && !s.file.Cluster.Imported
+	return s.Config.Fabric != nil && severalDomains && !s.file.Cluster.Imported && s.hasModels()
+}
+
+// hasModels reports whether some job uses the network.
+func (s *setup) hasModels() bool {
+	for j := range s.Config.DistinctTemplates() {
+		if j.Model != nil {
+			return true
+		}
+	}
+	return false
 }
 
 const localityText = "Let jobs prefer the smallest network domain that holds them."

@@ -53,7 +53,7 @@ func (a *Answer) shortRisks() string {
 	for _, risk := range []struct {
 		kind  RiskKind
 		words string
-	}{{Irreversible, "cannot be fully undone"}, {Evicts, "can evict running jobs"}, {Restarts, "restarts the scheduler, as does its undo"}} {
+	}{{Irreversible, "cannot be fully undone"}, {Evicts, "can evict running jobs"}, {Restarts, "needs a restart of the scheduler, also to undo it"}} {
 		var names []string
 		for _, c := range a.Changes {
 			if slices.ContainsFunc(c.Risks, func(r Risk) bool { return r.Kind == risk.kind }) {
@@ -141,7 +141,7 @@ func (a *Answer) evidenceNotes() notice.List {
 		n = notice.Doubt(notice.ShortLog, "The jobs are too few, or too close in time, to hold some out, so the scenario is too short "+
 			"to tell whether this holds for other jobs.")
 	}
-	return notice.List{n.WithShort("So few jobs can agree by chance: check this on a longer log.")}
+	return notice.List{n.WithShort("With so few jobs, this may be chance: check it on a longer log.")}
 }
 
 const tooShort = "This log is too short to tell."
@@ -203,6 +203,7 @@ func (a *Answer) untriedNotes() (notes notice.List) {
 	}
 	if skipped != nil {
 		notes.Add(note("The budget of %d runs ended the search before its last round had tried %s.", a.Budget, strings.Join(skipped, ", ")).
+			WithShort("The search stopped at its limit of %d runs: a larger --runs may find more.", a.Budget).
 			WithRemedy("; ", "a larger --runs may find more"))
 	}
 	return notes

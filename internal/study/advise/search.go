@@ -209,6 +209,7 @@ func (s *search) choose(today *setup, on part, confirmation int) (first *trial, 
 		if len(winners) == 0 {
 			break
 		}
+		winners = reversibleFirst(winners, steps, trials, current)
 		best := winners[0]
 		c := choice{step: steps[best], before: current, after: trials[best]}
 		for _, i := range winners[1:] {
@@ -255,6 +256,26 @@ func winnersOf(trials []*trial, before *trial) (order []int) {
 		left = slices.Delete(left, best, best+1)
 	}
 	return order
+}
+
+// reversibleFirst puts a winner that can be undone before a best one that cannot, if it has at least half of that
+// one's gain. A single run cannot tell such changes apart, and the irreversible one can still win the next round.
+func reversibleFirst(winners []int, steps []*step, trials []*trial, before *trial) []int {
+	best := trials[winners[0]]
+	for rank, i := range winners {
+		isReversible := !slices.ContainsFunc(steps[i].edits, (*edit).isIrreversible)
+		if isReversible && trials[i].hasHalfTheGainOf(best, before) {
+			return slices.Concat([]int{i}, winners[:rank], winners[rank+1:])
+		}
+	}
+	return winners
+}
+
+func (t *trial) hasHalfTheGainOf(best, before *trial) bool {
+	delay := t.value(metrics.WorkDelay)
+	halfway := (before.value(metrics.WorkDelay) + best.value(metrics.WorkDelay)) / 2
+	finishesAsMuch := t.value(metrics.UndoneWork) <= best.value(metrics.UndoneWork)
+	return finishesAsMuch && delay <= max(halfway, best.value(metrics.WorkDelay))
 }
 
 // bestOf returns the winning trial with the least work delay, or -1. Among those that are as good, it

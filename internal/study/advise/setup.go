@@ -75,6 +75,10 @@ func (e *edit) risk(kind RiskKind, sentence string) {
 	e.risks = append(e.risks, Risk{kind, sentence})
 }
 
+func (e *edit) isIrreversible() bool {
+	return slices.ContainsFunc(e.risks, func(r Risk) bool { return r.Kind == Irreversible })
+}
+
 // A setting is an override of the scenario, whose value is YAML.
 type setting struct{ path, value string }
 

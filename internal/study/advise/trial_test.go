@@ -63,3 +63,13 @@ func TestChoiceAmongChanges(t *testing.T) {
 		}
 	}
 }
+
+func TestAReversibleChangeWithMostOfTheGainComesFirst(t *testing.T) {
+	steps := []*step{{edits: []*edit{{risks: []Risk{{Kind: Irreversible}}}}}, {}}
+	for other, want := range map[*trial]int{trialOf(3, 3, 0, 0): 1, trialOf(8, 8, 0, 0): 0, trialOf(3, 3, 5, 0): 0} {
+		order := reversibleFirst([]int{0, 1}, steps, []*trial{trialOf(2, 2, 0, 0), other}, trialOf(10, 10, 5, 0))
+		if len(order) != 2 || order[0] != want {
+			t.Errorf("%+v: the order is %v", measuresOf(other), order)
+		}
+	}
+}

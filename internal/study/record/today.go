@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 )
@@ -31,7 +32,7 @@ func SelectToday(s *scenario.Scenario, named string, isLogAlone bool) error {
 		return fmt.Errorf("--policy %s selects %d policies: expected the one that the cluster runs", label, len(s.Policies))
 	}
 	if isGuess {
-		s.Warnings.Add(notice.Warning(notice.UsualPolicy, "the cluster is taken to run %s: if it runs another scheduler, name that with --policy", label))
+		s.Warnings.Add(notice.Warning(notice.UsualPolicy, "the cluster is taken to run %s: if it runs another scheduler, name that with --policy", ranking.SchedulerOf(label)))
 	}
 	return nil
 }
