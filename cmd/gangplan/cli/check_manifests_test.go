@@ -120,7 +120,7 @@ func TestReviewRefuses(t *testing.T) {
 
 func TestFirstManifestsPassUnlessTheyAreBroken(t *testing.T) {
 	kueue := inFolderWithMonth(t)
-	write(t, "a.yaml", "")
+	write(t, "a.yaml", "---\n")
 	write(t, "b.yaml", kueue)
 	expectCommand(t, reviewLine, exitOK, "valid, but untested")
 	write(t, "b.yaml", strings.Replace(kueue, "namespaceSelector: {}", "", 1))
