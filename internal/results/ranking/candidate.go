@@ -14,6 +14,8 @@ import (
 type Candidate struct {
 	Name string
 	Runs []*metrics.Run // one for each seed
+	// Setting names its values on the axes of a sweep, without the policy. Outside a sweep it is "".
+	Setting string
 	Origin
 }
 

@@ -38,6 +38,6 @@ func (f *Finding) guessedModelNotes() notice.List {
 	if !setup.GuessedModels || stalls <= negligible {
 		return nil
 	}
-	n := notice.Doubt(notice.GuessedModels, "%s. That rests on guessed training models, and assumes that the log ran under %s.", fact, setup.LoggedUnder)
+	n := notice.Doubt(notice.GuessedModels, "%s. That rests on guessed training models, and assumes that the log ran under %s.", fact, SchedulerOf(setup.LoggedUnder))
 	return notice.List{n.WithShort("%s", n.Text).WithRemedy(". ", "--set workload.models=null leaves the models out")}
 }

@@ -64,13 +64,20 @@ func under(some, all []*Candidate) string {
 	return whichOf(some, all) + ", "
 }
 
-// whichOf names some of the candidates: by their size if they are the smallest clusters.
+// whichOf names some of the candidates: by their size if they are the smallest clusters, and by their settings
+// if the policy does not matter.
 func whichOf(some, all []*Candidate) string {
 	bySize := byAmount("gpus.capacity")
 	largest := slices.MaxFunc(some, bySize)
 	areTheSmallest := len(lists.Filter(all, func(c *Candidate) bool { return bySize(c, largest) <= 0 })) == len(some)
 	if areTheSmallest && len(some) > 1 {
 		return "with up to " + tableprint.GPUs(largest.amount("gpus.capacity"))
+	}
+	settings := lists.Distinct(lists.Map(some, func(c *Candidate) string { return c.Setting }))
+	alike := lists.Filter(all, func(c *Candidate) bool { return slices.Contains(settings, c.Setting) })
+	hasEveryPolicy := len(alike) == len(some) && len(settings) < len(some)
+	if hasEveryPolicy {
+		return "with " + few(settings)
 	}
 	return "under " + few(names(some))
 }

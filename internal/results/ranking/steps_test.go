@@ -44,7 +44,7 @@ func TestTheSimplestStepThatSufficesIsEnough(t *testing.T) {
 	}{
 		{[...]stepRun{fast, fast, fast, fast, slow}, metrics.DefaultStep, "The scheduler is not the problem"},
 		{[...]stepRun{fast, fast, mixed, mixed, slow}, metrics.DefaultStep, "No step is clearly better than kube-scheduler. Kueue is a trade-off"},
-		{[...]stepRun{slow, fast, fast, fast, slow}, metrics.PackingStep, "10m late instead of 50m. That avoids 40.0 idle or stalled GPU-hours, worth 80"},
+		{[...]stepRun{slow, fast, fast, fast, slow}, metrics.PackingStep, "10m late instead of 50m. That avoids 40.0 idle or stalled GPU-hours, worth 80 at your price."},
 		{[...]stepRun{slow, blocked, fast, fast, slow}, metrics.GangStep, "Packing gives most of the gain, but then gangs block each other 3 times."},
 		{[...]stepRun{slow, slow, fast, fast, fast}, metrics.GangStep, "Admit whole gangs: work finishes"},
 		{[...]stepRun{blocked, blocked, slow, slow, slow}, metrics.GangStep, "but with it, work finishes 50m late instead of 10m"},
@@ -80,6 +80,19 @@ func TestEvictionsThatEndAreNoLivelock(t *testing.T) {
 		got := VerdictName(livelock, &metrics.Run{Verdicts: verdicts})
 		if got != want {
 			t.Errorf("%v: got %q, want %q", verdicts, got, want)
+		}
+	}
+}
+
+func TestANoteOnEveryPolicyOfASettingNamesTheSetting(t *testing.T) {
+	all := []*Candidate{{Name: "a/x=1", Setting: "x=1"}, {Name: "b/x=1", Setting: "x=1"}, {Name: "a/x=2", Setting: "x=2"}, {Name: "b/x=2", Setting: "x=2"}}
+	for _, c := range all {
+		c.Runs = []*metrics.Run{{Metrics: metrics.Values{{Name: "gpus.capacity", Number: 8}}}}
+	}
+	for want, some := range map[string][]*Candidate{"with x=2": all[2:], "under b/x=1 and a/x=2": all[1:3]} {
+		got := whichOf(some, all)
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

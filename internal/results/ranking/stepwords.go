@@ -138,8 +138,12 @@ func saving(before, after *Candidate) string {
 	if saved < 1 || before.stopsEarly() || after.stopsEarly() {
 		return ""
 	}
-	return fmt.Sprintf("That avoids %s idle or stalled GPU-hours, worth %s.",
-		hours(before.amount(badputMetric)-after.amount(badputMetric)), tableprint.Money(math.Round(saved), Currency(after.Runs[0])))
+	currency := Currency(after.Runs[0])
+	worth := tableprint.Money(math.Round(saved), currency)
+	if currency == "" {
+		worth += " at your price"
+	}
+	return fmt.Sprintf("That avoids %s idle or stalled GPU-hours, worth %s.", hours(before.amount(badputMetric)-after.amount(badputMetric)), worth)
 }
 
 // noGain is the headline if the first step is enough.

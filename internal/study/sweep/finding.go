@@ -118,8 +118,8 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	if len(g.inert) > 0 && !g.nothingMatters() {
 		f.Sentences = slices.Insert(f.Sentences, 0, g.inertSentence())
 	}
-	f.sizes = g.rankBySize(f)
 	f.steps = g.findSteps()
+	f.sizes = g.rankBySize(f)
 	own := g.check(f)
 	if f.steps != nil || f.sizes != nil && !s.MetricIsNamed() {
 		word := notice.Note.Sentence

@@ -45,6 +45,7 @@ func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {
 		p := &point{Candidate: ranking.Candidate{Runs: lists.Map(row, (*Cell).Run)}, cells: row}
 		p.Name = g.name(p, g.varying)
 		p.Name = cmp.Or(p.Name, row[0].Policy)
+		p.Setting = g.name(p, g.except(g.policyAxis()))
 		g.points = append(g.points, p)
 	}
 	g.findOrigins()

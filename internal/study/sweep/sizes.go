@@ -32,15 +32,20 @@ func (p *point) gpus() int {
 // rankBySize returns nil unless one axis alone sets the size of the cluster, and each size has the same choices to rank.
 func (g *pointGrid) rankBySize(f *Finding) *sizeRankings {
 	weighsBills := ranking.DecidesBy(metrics.TotalCost, candidates(g.points))
-	if !f.ranksAll() || f.Rankings[0].Outcome == ranking.Unranked || weighsBills {
+	compared := g.points
+	switch {
+	case f.steps != nil: // another axis may change the jobs, and then only those of one setting count
+		groups, central := g.byJobs(), g.nearestToToday(f.steps).first
+		compared = groups[slices.IndexFunc(groups, func(same []*point) bool { return slices.Contains(same, central) })]
+	case !f.ranksAll() || f.Rankings[0].Outcome == ranking.Unranked || weighsBills:
 		return nil
 	}
-	sizes := lists.GroupBy(g.points, (*point).gpus)
+	sizes := lists.GroupBy(compared, (*point).gpus)
 	at := slices.IndexFunc(g.except(g.policyAxis()), func(axis int) bool {
-		return slices.EqualFunc(sizes, lists.GroupBy(g.points, func(p *point) int { return p.at(axis) }), slices.Equal)
+		return slices.EqualFunc(sizes, lists.GroupBy(compared, func(p *point) int { return p.at(axis) }), slices.Equal)
 	})
 	lacksChoices := func(points []*point) bool { return len(points) < 2 || len(points) != len(sizes[0]) }
-	if at < 0 || slices.ContainsFunc(sizes, lacksChoices) {
+	if at < 0 || len(sizes) < 2 || slices.ContainsFunc(sizes, lacksChoices) {
 		return nil
 	}
 	slices.SortFunc(sizes, func(a, b []*point) int { return cmp.Compare(a[0].gpus(), b[0].gpus()) })

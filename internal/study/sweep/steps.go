@@ -49,7 +49,20 @@ func (f *Finding) centralSteps() stepLine {
 		gpus := f.sizes.rankings[f.sizes.base].points[0].gpus()
 		lines = lists.Filter(lines, func(l stepLine) bool { return l.first.gpus() == gpus })
 	}
-	return lines[max(0, slices.IndexFunc(lines, func(l stepLine) bool { return f.grid.IsToday(l.first.cells[0]) }))]
+	return f.grid.nearestToToday(lines)
+}
+
+// isTodayOn reports whether a point is known to have today's value on an axis.
+func (g *pointGrid) isTodayOn(axis int, p *point) bool {
+	return g.Today != nil && axis < len(g.Today.At) && g.Today.At[axis] == p.at(axis)
+}
+
+// nearestToToday returns the first of the lines that have today's value on the most axes.
+func (g *pointGrid) nearestToToday(lines []stepLine) stepLine {
+	shared := func(l stepLine) int {
+		return len(lists.Filter(g.varying, func(axis int) bool { return g.isTodayOn(axis, l.first) }))
+	}
+	return slices.MaxFunc(lines, func(a, b stepLine) int { return cmp.Compare(shared(a), shared(b)) })
 }
 
 // stepsAlong returns the lines that differ from the central one on one axis at most.
@@ -102,7 +115,13 @@ func (f *Finding) worthSentences() []string {
 		return text.List(nouns) + text.Plural(len(same), " is worth ", " are each worth ") + worth(same[0])
 	})
 
-	where := "On " + sizes.rankings[sizes.base].Setting + ", "
+	where := "On " + sizes.rankings[sizes.base].Setting
+	g := f.grid
+	changed := lists.Filter(g.except(g.policyAxis()), func(axis int) bool { return axis != sizes.axis && !g.isTodayOn(axis, base.first) })
+	if len(changed) > 0 {
+		where += " with " + g.name(base.first, changed)
+	}
+	where += ", "
 	sentences := []string{where + "no step is clearly worth a node."}
 	if len(gains) > 0 {
 		sentences[0] = where + strings.Join(gains, "; ") + guess + "."

@@ -53,6 +53,8 @@ func TestASweepSaysHowManyNodesAStepIsWorth(t *testing.T) {
 			[]string{"On 2 nodes, packing is worth 2 to 3 nodes.", "Kueue alone", "\n2, 5m ", "\n2, 30m (today) ", "\n4, 5m ", "\n5, 30m "}},
 		{spreadPods, "nodes=2,8", []string{"packing is worth at most 6 nodes."}},
 		{spreadPods, "nodes=2,3", []string{"packing is worth over 1 node."}},
+		{spreadPods, "nodes=2,4,5 workload.jobs[0].count=2,4", []string{"On 2 nodes, packing is worth 2 to 3 nodes."}},
+		{spreadPods, "nodes=2,4,5 workload.jobs[0].count=2,3", []string{"On 2 nodes with count=2, packing is worth at most 2 nodes."}},
 		{spreadPods, "seed=1,2", []string{"> Pack pods", "\n+ packing "}},
 		{withGang, "nodes=1,3,6", []string{"On 3 nodes, packing", "With up to 8 GPUs, 1 job"}},
 	} {
