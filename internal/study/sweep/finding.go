@@ -100,7 +100,10 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	if s.MetricIsNamed() {
 		best = bestSentences(m, f.Rankings)
 	}
+	f.steps = g.findSteps()
 	switch {
+	case f.steps != nil: // a ranking of the policies would contradict the steps, and favour one that ignores quotas
+		f.Sentences = g.lineSentences(m, axis)
 	case g.nothingMatters():
 		f.Sentences = append([]string{g.inertSentence()}, g.lineSentences(m, axis)...)
 	case !settingsVary:
@@ -118,7 +121,6 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	if len(g.inert) > 0 && !g.nothingMatters() {
 		f.Sentences = slices.Insert(f.Sentences, 0, g.inertSentence())
 	}
-	f.steps = g.findSteps()
 	f.sizes = g.rankBySize(f)
 	own := g.check(f)
 	if f.steps != nil || f.sizes != nil && !s.MetricIsNamed() {

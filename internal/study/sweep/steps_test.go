@@ -1,10 +1,12 @@
 package sweep
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -15,8 +17,8 @@ import (
 const spreadPods = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, waitForPodsReady: {},
   workload: {jobs: [{id: small, count: 4, gpus: 1, duration: 10h}, {id: whole, submit: 5m, gpus: 8, duration: 1h}]}}`
 
-// briefOfSteps sweeps a scenario, and returns the brief of the stored sweep.
-func briefOfSteps(t *testing.T, scenario string, vary ...string) string {
+// storedSweep sweeps a scenario, and reads the result back.
+func storedSweep(t *testing.T, scenario string, vary ...string) *Sweep {
 	t.Helper()
 	check := func(err error) {
 		t.Helper()
@@ -38,8 +40,16 @@ func briefOfSteps(t *testing.T, scenario string, vary ...string) string {
 	check(err)
 	s, err := Read(dir)
 	check(err)
+	return s
+}
+
+func briefOfSteps(t *testing.T, scenario string, vary ...string) string {
+	t.Helper()
 	var brief strings.Builder
-	check(s.Write(&brief, "brief"))
+	err := storedSweep(t, scenario, vary...).Write(&brief, "brief")
+	if err != nil {
+		t.Fatal(err)
+	}
 	return brief.String()
 }
 
@@ -91,5 +101,17 @@ func TestAPolicyWithoutARowHasNoCaveat(t *testing.T) {
 		if strings.Contains(brief, "per-pod") {
 			t.Error(brief)
 		}
+	}
+}
+
+func TestStepsReplaceTheRankingOfPolicies(t *testing.T) {
+	s := storedSweep(t, spreadPods, "nodes=2,5")
+	f, err := s.Finding(s.cells(), answer.Page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := strings.Join(f.Sentences, " ")
+	if !strings.Contains(got, "packing is worth") || regexp.MustCompile(`wins|lose|trade-off`).MatchString(got) {
+		t.Error(got)
 	}
 }

@@ -60,7 +60,8 @@ func (s *Sweep) Answer(f *Finding, shown []string, medium answer.Medium) *answer
 	part := &a.Parts[0]
 	part.Conclude(f.Sentences, 1)
 	if medium == answer.Page {
-		if len(f.Rankings) == 1 && len(f.Rankings[0].Best)+len(f.Rankings[0].Beaten) <= shownSettings {
+		hasShortRanking := len(f.Rankings) == 1 && len(f.Rankings[0].Best)+len(f.Rankings[0].Beaten) <= shownSettings
+		if hasShortRanking && f.steps == nil {
 			part.Tables = ranking.Tables(f.Rankings[0].Finding, ranking.Style{Medium: medium, Heading: "setting"})
 		}
 		return a
