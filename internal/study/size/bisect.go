@@ -60,3 +60,20 @@ func (s *search) openGaps() []gap {
 	}
 	return gaps
 }
+
+// leastThat bisects between a number at which a condition fails and a larger one at which it holds. It tests neither.
+func leastThat(holds func(n int) (bool, error), no, yes int) (int, error) {
+	for yes-no > 1 {
+		middle := no + (yes-no)/2
+		ok, err := holds(middle)
+		switch {
+		case err != nil:
+			return 0, err
+		case ok:
+			yes = middle
+		default:
+			no = middle
+		}
+	}
+	return yes, nil
+}

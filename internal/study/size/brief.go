@@ -30,6 +30,9 @@ func (a *Answer) brief() *answer.Brief {
 			b.SpareRows = append(b.SpareRows, i)
 		}
 		b.Legend = []string{"The figures on the right are those of " + a.comparedAt() + ".", ranking.IdleLegend}
+		if a.eachPolicyIsTodays() {
+			b.Legend[0] = "The figures on the right are simulated on " + a.comparedAt() + "."
+		}
 		if q.buysNodes() {
 			b.Legend = append(b.Legend, "Plan for: the nodes needed, with "+PercentOf(q.Headroom)+" headroom.")
 		}
@@ -140,6 +143,7 @@ func (f *PolicyResult) shortToday(q *Question) []string {
 	if f.hasOwnRecord(q) {
 		s := fmt.Sprintf("%s %s the target: %s.", subject, meetOrMiss(t.Nodes, *t.RecordedMet), t.recordedFigure(q))
 		switch {
+		case t.suffices() == *t.RecordedMet: // the sizes that follow are corrected, and agree with the record
 		case t.Met && !*t.RecordedMet:
 			s += " The simulation meets it, so its sizes are too small."
 		case !t.Met && *t.RecordedMet:

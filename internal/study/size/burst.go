@@ -118,20 +118,8 @@ func (s *search) findBurst(c *Choice) (*Burst, error) {
 	if ok, err := suffices(enough); !ok {
 		return nil, err
 	}
-	for tooFew := -1; enough-tooFew > 1; {
-		middle := (tooFew + enough) / 2
-		ok, err := suffices(middle)
-		switch {
-		case err != nil:
-			return nil, err
-		case ok:
-			enough = middle
-		default:
-			tooFew = middle
-		}
-	}
-	b.ToBuy = enough
-	return b, nil
+	b.ToBuy, err = leastThat(suffices, -1, enough)
+	return b, err
 }
 
 func (s *search) oneNodeFewer(c *Choice) (*Point, error) {

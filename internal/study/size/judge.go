@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -61,13 +62,13 @@ func (q *Question) judgedRun(ctx context.Context, trial study.Trial, outcome *st
 // controlPlaneSeconds bounds the time for which Kubernetes lets a job wait that has room.
 const controlPlaneSeconds = 10
 
-// dropLatency counts such a wait as none for a target that is stricter still, so that "no job waits" can be met.
+// dropLatency keeps the control plane alone from making a run miss a target.
 func (q *Question) dropLatency(run *report.Run) {
 	drop := func(values report.Values) {
-		for i, v := range values {
-			isStrict := func(t Target) bool { return t.Metric == v.Name && t.Value < controlPlaneSeconds }
-			if strings.Contains("."+v.Name, ".wait.") && v.Number <= controlPlaneSeconds && slices.ContainsFunc(q.Targets, isStrict) {
-				values[i].Number = 0
+		for _, t := range q.Targets {
+			v := lists.Find(values, func(v *report.Value) bool { return v.Name == t.Metric })
+			if v != nil && strings.Contains("."+v.Name, ".wait.") {
+				v.Number = withoutLatency(v.Number, t.Value)
 			}
 		}
 	}
@@ -75,6 +76,17 @@ func (q *Question) dropLatency(run *report.Run) {
 	for _, g := range run.Groups {
 		drop(g.Metrics)
 	}
+}
+
+// withoutLatency returns the seconds that a wait counts as against a bound.
+func withoutLatency(wait, bound float64) float64 {
+	switch {
+	case bound < controlPlaneSeconds && wait <= controlPlaneSeconds: // so that "no job waits" can be met
+		return 0
+	case wait <= bound+min(controlPlaneSeconds, bound/100): // as behind a job that runs for exactly as long as the bound
+		return min(wait, bound)
+	}
+	return wait
 }
 
 // resolve adds the metrics of groups that the targets need to a run.

@@ -150,8 +150,8 @@ func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
 		notes.Add(notice.Doubt(notice.ShortLog, "A log of %s hardly shows the demand.", text.Count(jobs, "job")).WithRemedy(": ", "size a longer one"))
 	}
 	if q.spreadsGrowth {
-		notes.Add(notice.Doubt(OtherPeaks, "The added jobs are assumed to come at other times. At today's peaks they can need far more nodes; "+
-			"--set scale.samePeaks=true gives that end."))
+		notes.Add(notice.Doubt(OtherPeaks, "The added jobs are assumed to come at other times than today's peaks. At the peaks they can need far more nodes: "+
+			"try --set scale.samePeaks=true."))
 	}
 	if p.pooledLog {
 		notes.Add(notice.Doubt(onePool, "All jobs share one pool here. Quotas, limits per user and outages make real waits longer.").

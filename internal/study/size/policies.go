@@ -27,7 +27,11 @@ func (a *Answer) comparedAnswers() (sentences []string) {
 	}
 	var parts []string
 	for _, same := range lists.GroupBy(a.Policies, func(f PolicyResult) string { return f.needed() }) {
-		parts = append(parts, same[0].needed()+" under "+text.List(policiesOf(same)))
+		condition := " under " + text.List(policiesOf(same))
+		if a.eachPolicyIsTodays() {
+			condition = " if the cluster already runs " + strings.Join(policiesOf(same), " or ")
+		}
+		parts = append(parts, same[0].needed()+condition)
 	}
 	what := fmt.Sprintf("The %s %s that meets the target is ", q.Extreme, q.valueNoun())
 	if q.buysNodes() {
@@ -40,7 +44,26 @@ func (a *Answer) comparedAnswers() (sentences []string) {
 	if q.catalogue != nil && q.catalogue.offers != nil && !q.rents {
 		sentences = append(sentences, "These are more of today's nodes; --policy NAME compares the offers.")
 	}
-	return sentences
+	return append(sentences, a.comparedGrowth()...)
+}
+
+// eachPolicyIsTodays reports whether each policy's waits are corrected as if the log had been recorded under it. The sizes
+// then do not say what a change of policy would save: the worst policy can have the smallest.
+func (a *Answer) eachPolicyIsTodays() bool {
+	return !slices.ContainsFunc(a.Policies, func(f PolicyResult) bool {
+		return f.Record == nil || f.Corrected == nil || f.Corrected.Policy != f.Policy
+	})
+}
+
+// comparedGrowth says how long the recommended nodes of the first policy that has some would last.
+func (a *Answer) comparedGrowth() []string {
+	f := lists.Find(a.Policies, func(f *PolicyResult) bool { return f.Purchase != nil && f.Purchase.Lifetimes != nil })
+	if f == nil {
+		return nil
+	}
+	l := f.Purchase.Lifetimes[len(f.Purchase.Lifetimes)-1]
+	return []string{fmt.Sprintf("With %s more demand each month, %s under %s %s.", PercentOf(a.question.Growth),
+		text.Count(l.Nodes, "node"), f.Policy, l.Outcome("still meet the target", "miss the target"))}
 }
 
 func (a *Answer) comparedToday() string {
@@ -86,7 +109,6 @@ var topics = map[notice.Code]string{
 	notice.Deadlocks:        "gangs can deadlock",
 	partialGang:             "gangs can deadlock",
 	NeedsOperator:           "gangs block each other until an operator steps in",
-	oneBurst:                "one burst of jobs decides the size",
 	notice.UndoneWork:       "some jobs never finish",
 	notice.Overloaded:       "the answer is overloaded",
 	onlyOverloaded:          "only overloaded values meet the target",
@@ -143,6 +165,8 @@ func (a *Answer) ownNotes() (notes notice.List) {
 		switch {
 		case sharesLine(n):
 			n.Short = "Beware: " + strings.Join(clauses, "; ") + ". --policy NAME says more."
+		case n.Code == oneBurst && notes.Has(oneBurst): // one policy's figures are enough for a headline
+			n.Weight = notice.Background
 		case len(n.Policies) < len(a.Policies):
 			n.Short = text.List(n.Policies) + ": " + n.Brief()
 		}

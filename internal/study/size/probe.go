@@ -66,7 +66,7 @@ var percentiles = map[string]int{"wait.p50_seconds": 50, "wait.p90_seconds": 90,
 func (w *lateStarts) prepare(own *scenario.Scenario, t Target) bool {
 	c := own.Config
 	percent, isQuantile := percentiles[t.Metric]
-	if !isQuantile || !t.BoundsTime() || t.Value < controlPlaneSeconds || c.Until > 0 || c.Feedback || own.Replays > 1 {
+	if !isQuantile || !t.BoundsTime() || c.Until > 0 || c.Feedback || own.Replays > 1 {
 		return false
 	}
 	w.config, w.pending, w.allowed = c, make([]bool, c.NumJobs()), c.NumJobs()*(100-percent)/100
@@ -83,7 +83,8 @@ func (w *lateStarts) Record(x sim.Transition) {
 		return
 	}
 	w.pending[x.Job] = false
-	if w.isLate(x.Time - w.config.Job(int(x.Job)).Submit) {
+	wait := x.Time - w.config.Job(int(x.Job)).Submit
+	if w.isLate(max(0, wait-controlPlaneSeconds*1e9)) { // see dropLatency
 		w.allowed--
 	}
 }

@@ -14,13 +14,16 @@ import (
 )
 
 // sizeLog searches for the fewest nodes of a log whose rows are a submission and a duration in hours, GPUs and a queue.
-func sizeLog(t *testing.T, nodes int, rows, more, target string) (*Answer, *PolicyResult) {
+func sizeLog(t *testing.T, nodes int, rows, more, target string, edits ...func(*Question)) (*Answer, *PolicyResult) {
 	t.Helper()
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte("submit_hours,duration_hours,gpus,queue\n"+rows), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	f := parse(t, fmt.Sprintf("cluster: {synthetic: {hosts: %d, gpus: 8}}\npolicies: [backfill]\nworkload: {trace: {file: jobs.csv}}\n%s", nodes, more))
+	if !strings.Contains(more, "policies:") {
+		more += "\npolicies: [backfill]"
+	}
+	f := parse(t, fmt.Sprintf("cluster: {synthetic: {hosts: %d, gpus: 8}}\nworkload: {trace: {file: jobs.csv}}\n%s", nodes, more))
 	targets, err := ParseTargets([]string{target})
 	if err != nil {
 		t.Fatal(err)
@@ -30,7 +33,14 @@ func sizeLog(t *testing.T, nodes int, rows, more, target string) (*Answer, *Poli
 		t.Fatal(err)
 	}
 	q.Bisect, q.AcceptLoad = true, true
-	return findAnswer(t, q)
+	for _, edit := range edits {
+		edit(q)
+	}
+	a, err := Find(t.Context(), q)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return a, &a.Policies[0]
 }
 
 // daily returns the rows of some equal jobs on each of 20 days.
@@ -105,5 +115,43 @@ func TestASizeThatRestsOnTheOperatorSaysSo(t *testing.T) {
 		if notes := f.operatorNotes().Where(notice.Note.InHeadline); len(notes) != interventions {
 			t.Errorf("%d interventions: %v", interventions, notes)
 		}
+	}
+}
+
+// On two nodes, half of the jobs wait for one hour and the latency of the control plane.
+func TestTheControlPlaneDoesNotDoubleTheNodes(t *testing.T) {
+	for target, want := range map[string]string{"p95<=1h": "2", "p95<=59m": "4"} {
+		a, f := sizeLog(t, 1, daily(4, "1,8,a"), "policies: [gang]\ntiming: logged", target)
+		suffices, err := a.SufficesWith(t.Context(), 1)
+		if label(f.Answer) != want || suffices != (want == "2") || err != nil {
+			t.Errorf("%s: %v nodes; the probe of two gives %v, %v", target, f.Answer, suffices, err)
+		}
+	}
+}
+
+func TestSeveralPoliciesShowGrowthAndTheBurst(t *testing.T) {
+	rows := daily(3, "4,8,a") + strings.Repeat("252,1,8,a\n", 20)
+	a, _ := sizeLog(t, 2, rows, "policies: [gang, backfill]", "max<=1m", func(q *Question) { q.Growth = 0.5 })
+	if got := fmt.Sprint(a.brief().Headline); !strings.Contains(got, "50% more demand each month, 20 nodes under gang") {
+		t.Error(got)
+	}
+	if got := a.ownNotes().Only(oneBurst)[0].Brief(); !strings.Contains(got, "day 10") || !strings.Contains(got, "1 more node") {
+		t.Error(got)
+	}
+}
+
+func TestSizesThatAreEachFittedToTheRecordDoNotRankThePolicies(t *testing.T) {
+	for recorded, want := range map[string]string{"": "under gang and backfill", "record: {waits: {p95: 5h}}": "if the cluster already runs gang or backfill"} {
+		a, _ := sizeLog(t, 2, daily(12, "1,8,a"), "policies: [gang, backfill]\n"+recorded, "p95<=2h")
+		if got := fmt.Sprint(a.brief().Headline); !strings.Contains(got, want) {
+			t.Error(got)
+		}
+	}
+}
+
+func TestACorrectedSizeIsNotCalledTooSmall(t *testing.T) {
+	a, _ := sizeLog(t, 2, daily(12, "1,8,a"), "record: {waits: {p95: 6h}}", "p95<=5.5h")
+	if got := a.brief().Headline[0]; !strings.Contains(got, "miss the target") || strings.Contains(got, "too small") {
+		t.Error(got)
 	}
 }

@@ -134,19 +134,7 @@ func (f *PolicyResult) todaySentences(q *Question) []string {
 	if t == nil {
 		return nil
 	}
-	subject := "Today's " + text.Count(t.Nodes, "node")
-	if q.rents {
-		subject = "With the rented ones, today's " + text.Count(t.Nodes, "node")
-	}
-	if t.Nodes == 0 {
-		subject = "Today's rented nodes"
-	}
-	if len(q.changes) > 0 {
-		subject = fmt.Sprintf("With the advised changes (%s), today's %s", strings.Join(q.changes, ", then "), text.Count(t.Nodes, "node"))
-	}
-	if q.isWhatIf() {
-		subject = "With your changes, " + text.Count(t.Nodes, "node")
-	}
+	subject := strings.Replace(q.todaysSubject(t.Nodes), "the advice", "the advised changes", 1)
 	simulated := fmt.Sprintf("%s %s the target in the simulation: %s.", subject, meetOrMiss(t.Nodes, t.Met), q.at(t.point))
 	if t.RecordedMet == nil {
 		return []string{simulated}
@@ -209,23 +197,15 @@ func (s *search) otherStart() (*OtherStart, error) {
 		return nil, err
 	}
 	if met {
-		yes, other.Nodes = probe, &probe
+		yes = probe
 	} else {
 		no = probe
 	}
-	for yes-no > 1 {
-		middle := no + (yes-no)/2
-		met, err := meets(middle)
-		if err != nil {
-			return nil, err
-		}
-		if met {
-			yes, other.Nodes = middle, &middle
-		} else {
-			no = middle
-		}
+	fewest, err := leastThat(meets, no, yes)
+	if met || fewest < yes {
+		other.Nodes = &fewest
 	}
-	return other, nil
+	return other, err
 }
 
 func (f *PolicyResult) otherStartNotes() notice.List {
