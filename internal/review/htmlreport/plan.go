@@ -87,7 +87,7 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	case rentsAll && p.AsIs != nil: // the curve begins at one node
 		today.Value, today.Note = tableprint.RoundedWait(p.Today.Simulated), "as simulated on "+nodes
 	}
-	today.Note += "; the target is " + tableprint.Rounded(p.Bound)
+	today.Note += "; the target is " + plan.BoundText(p.Bound)
 	if p.Kind == plan.CannotTell {
 		if changed := p.WithChanges.At(p.Nodes.Today); changed != nil && p.HasPatches() {
 			after.Value, after.Note = tableprint.RoundedWait(changed.Wait), "expected on "+nodes
@@ -97,8 +97,12 @@ func keyFigures(p *plan.Plan) []keyFigure {
 
 	if p.Kind == plan.Options || p.Kind == plan.OutOfReach {
 		o := p.Featured()
-		return []keyFigure{today, {wait + " on " + text.Count(o.Nodes, "node"), o.Wait.String(), "for the same jobs"},
-			{"waiting for nodes", fmt.Sprintf("%.0f%%", 100*p.Waiting.Nodes), "of all recorded waiting"}}
+		larger := keyFigure{wait + " on " + text.Count(o.Nodes, "node"), o.Wait.String(), "for the same jobs"}
+		if changed := p.ChangedToday(); changed != nil {
+			after.Value, after.Note, larger.Note = changed.Range.String(), "expected on "+nodes, "without the change"
+			return []keyFigure{today, after, larger}
+		}
+		return []keyFigure{today, larger, {"waiting for nodes", fmt.Sprintf("%.0f%%", 100*p.Waiting.Nodes), "of all recorded waiting"}}
 	}
 
 	toBuy := *p.Nodes.ToBuy
@@ -132,6 +136,13 @@ func keyFigures(p *plan.Plan) []keyFigure {
 		buy.Note = all + " in all; no price was given"
 	default:
 		buy.Note = p.Cost.String() + " for 30 days; " + all + " in all"
+	}
+	if p.DefaultTarget && toBuy > 0 && p.Mix == nil { // nobody has asked for this purchase
+		buy.Label += " for the default target"
+	}
+	if p.Burst != nil {
+		buy.Value += fmt.Sprintf(" or %d", p.Burst.ToBuy)
+		buy.Note = fmt.Sprintf("with or without one burst. With it: %s", buy.Note)
 	}
 	return []keyFigure{today, after, buy}
 }

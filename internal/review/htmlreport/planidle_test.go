@@ -5,11 +5,19 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/study/plan"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 func TestIdleHoursOfAPlanLeaveOutThoseWithoutDemand(t *testing.T) {
 	p := &plan.Plan{AsIs: &plan.Sizing{Curve: []plan.Point{{Idle: new(900.0), Held: new(10.0), Free: new(40.0)}}}}
 	if row := idleTable(p).Rows[0]; !slices.Equal(row, []string{"idle GPU-hours", "50"}) {
 		t.Error(row)
+	}
+}
+
+func TestTheFigureOfAPurchaseSaysWhatItIsFor(t *testing.T) {
+	p := &plan.Plan{Kind: plan.Buy, DefaultTarget: true, Nodes: plan.Nodes{Today: 6, ToBuy: new(51)}, After: &plan.Point{Nodes: 57}, Burst: &size.Burst{ToBuy: 1}}
+	if got := keyFigures(p)[2]; got.Label != "nodes to buy for the default target" || got.Value != "51 or 1" {
+		t.Error(got)
 	}
 }

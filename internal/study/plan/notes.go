@@ -145,7 +145,7 @@ func (s *steps) doubts(p *Plan) (notes notice.List) {
 		notes.Add(notice.Doubt(notice.ShortLog, "this rests on a log of only %s", tableprint.Rounded(p.Input.Seconds)))
 	}
 	if (s.all.advice.Verdict == advise.TooShort || s.holdsNoJobsOut()) && *p.Nodes.ToBuy > 0 {
-		notes.Add(notice.Doubt(unvalidated, "The log has too few jobs to validate a change, which might spare nodes."))
+		notes.Add(notice.Doubt(unvalidated, "The log has too few jobs to validate a change of settings, which might save nodes."))
 	}
 	decided := s.decided(p)
 	for _, n := range decided.result.Notes.Only(size.UnknownSpeed) { // the decision takes it as a clause
@@ -172,7 +172,7 @@ func (s *steps) doubts(p *Plan) (notes notice.List) {
 		}
 	}
 	if *p.Nodes.ToBuy > 0 && p.Mix == nil && decided.result.Today.Met && !decided.Suffices {
-		notes.Add(notice.Doubt("rests-on-correction", "The simulation alone needs no more nodes; the purchase rests on its correction by the record."))
+		notes.Add(notice.Doubt("rests-on-correction", "Without the new nodes, the simulated waits meet the target, but the real ones may not."))
 	}
 	return slices.Concat(notes, s.untriedNotes(p, notice.MayReverse), risksOf(p.Changes), p.firmnessNotes())
 }
@@ -193,7 +193,7 @@ func (s *steps) untriedNotes(p *Plan, w notice.Weight) notice.List {
 	if *p.Nodes.ToBuy == 0 {
 		return nil
 	}
-	var parts, sentences []string
+	var ruledOut, untried, sentences []string
 	for _, u := range s.all.advice.Untried {
 		timeoutIsOff := u.Name == "timeout" && !s.today.Config.PodsReady.Enabled && s.today.Policies[0].Name != "yunikorn" // which has its own
 		liftsLimit := u.Name == "borrowing" || u.Name == "user-limits"
@@ -201,13 +201,19 @@ func (s *steps) untriedNotes(p *Plan, w notice.Weight) notice.List {
 		case liftsLimit != (w == notice.MayReverse), slices.Contains(advise.NamesOf(slices.Concat(s.all.advice.Changes, p.Changes)), u.Name):
 		case u.IsRefused():
 			sentences = append(sentences, text.Sentence("the plan does not "+action(u.Name, timeoutIsOff)+": "+u.Reason))
+		case slices.Contains(s.Forbid, u.Name):
+			ruledOut = append(ruledOut, action(u.Name, timeoutIsOff))
 		default:
-			parts = append(parts, action(u.Name, timeoutIsOff))
+			untried = append(untried, action(u.Name, timeoutIsOff))
 		}
 	}
-	if parts != nil {
-		sentences = append(sentences, "Untried changes might spare nodes: "+strings.Join(lists.Distinct(parts), "; ")+".")
+	add := func(actions []string, why string) {
+		if actions != nil {
+			sentences = append(sentences, "It might save nodes to "+strings.Join(lists.Distinct(actions), " or ")+", but "+why+".")
+		}
 	}
+	add(ruledOut, "you ruled that out")
+	add(untried, "the plan did not try that")
 	return notice.Each(notice.Untried, w, sentences...)
 }
 

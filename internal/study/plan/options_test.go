@@ -9,8 +9,8 @@ import (
 )
 
 func TestARefusedChangeGivesItsReason(t *testing.T) {
-	for reason, want := range map[string]string{"job a would stall": "topology: job a would stall.", "forbidden": "might spare nodes: schedule by network topology."} {
-		s := &steps{all: &proposal{advice: &advise.Answer{Untried: []advise.Untried{{Name: "topology", Reason: reason}}}}}
+	for reason, want := range map[string]string{"job a would stall": "topology: job a would stall.", "forbidden": "schedule by network topology, but you ruled that out."} {
+		s := &steps{Question: &Question{Forbid: []string{"topology"}}, all: &proposal{advice: &advise.Answer{Untried: []advise.Untried{{Name: "topology", Reason: reason}}}}}
 		notes := s.untriedNotes(&Plan{Nodes: Nodes{ToBuy: new(1)}}, notice.MayChange)
 		if len(notes) != 1 || !strings.HasSuffix(notes[0].Text, want) {
 			t.Errorf("%s: %v", reason, notes)

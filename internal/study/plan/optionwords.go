@@ -29,6 +29,23 @@ func (p *Plan) Featured() Option {
 	return p.Options[(len(p.Options)-1)/2]
 }
 
+// ChangedToday returns today's nodes with the changes, if a plan without a purchase leads with those. It does so if they
+// clearly shorten the wait, because they cost less than any option. Otherwise the result is nil.
+func (p *Plan) ChangedToday() *Point {
+	changed := p.WithChanges.At(p.Nodes.Today)
+	hasRange := changed != nil && changed.Range != nil
+	if !p.hasOnlyOptions() || len(p.Changes) == 0 || !hasRange || changed.Range.High > clearGain*p.Sizes[0].Wait.Expected {
+		return nil
+	}
+	return changed
+}
+
+// changesDecision leads a plan that has ChangedToday.
+func (p *Plan) changesDecision() string {
+	return fmt.Sprintf("First %s: without new nodes, the %s of %s would then be %s.",
+		actionOf(p.Changes), metrics.Title(p.Metric), p.Sizes[0].Wait, p.ChangedToday().Range)
+}
+
 func (p *Plan) optionsDecision() string {
 	wait, today, o := metrics.Title(p.Metric), p.Sizes[0].Wait, p.Featured()
 	switch {
@@ -104,6 +121,9 @@ func (p *Plan) sizesTable() tableprint.Grid {
 	add(first, p.Sizes[0].Wait.String(), p.Sizes[0])
 	for _, o := range p.Sizes[1:] {
 		add("+"+p.increase(o), o.Wait.String(), o)
+	}
+	if changed := p.ChangedToday(); changed != nil {
+		addPoint("with "+p.ChangeName(), changed)
 	}
 	return g
 }

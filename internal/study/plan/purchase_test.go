@@ -157,3 +157,36 @@ workload:
 		t.Error(p.Decision, p.Reasons)
 	}
 }
+
+// The queue a waits at its quota beside idle nodes. The record is two hours longer, so no size meets the target.
+func TestAPlanWithoutAPurchaseLeadsWithTheChangeThatHelps(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,queue,recorded_wait_hours\n"
+	for job := range 240 {
+		log += fmt.Sprintf("%d,3,8,a,%d\n", job/6*24, 2+job%6*3)
+	}
+	path := filepath.Join(t.TempDir(), "jobs.csv")
+	if err := os.WriteFile(path, []byte(log), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	site := fmt.Sprintf("cluster: {synthetic: {hosts: 6, gpus: 8}}\nworkload: {trace: {file: %q}}\n"+
+		"queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 40}}]", path)
+	p := planUnder(t, "gang", site)
+	if !p.hasOnlyOptions() || !strings.HasPrefix(p.Decision, "First allow borrowing") || !strings.Contains(fmt.Sprint(p.Table().Rows), "with borrowing") {
+		t.Error(p.Kind, p.Decision, p.Reasons)
+	}
+}
+
+func TestATargetIsQuotedExactly(t *testing.T) {
+	for seconds, want := range map[float64]string{1800: "30m", 5400: "1.5h", 37800: "10h30m"} {
+		if got := BoundText(seconds); got != want {
+			t.Errorf("%v: %s", seconds, got)
+		}
+	}
+}
+
+func TestHeadroomNeverReadsAsASmallerCluster(t *testing.T) {
+	p := Plan{Headroom: 0.2, Nodes: Nodes{Today: 6, WithHeadroom: new(5)}}
+	if got := p.HeadroomFigure()[0]; got != "6 nodes leave over 20% headroom." {
+		t.Error(got)
+	}
+}

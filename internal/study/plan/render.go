@@ -152,5 +152,8 @@ func (p *Plan) HeadroomFigure() []string {
 	if p.Nodes.WithHeadroom == nil || p.Headroom == 0 {
 		return nil
 	}
+	if *p.Nodes.WithHeadroom < p.Nodes.Today { // a smaller number would read as advice to shrink
+		return []string{text.Count(p.Nodes.Today, "node") + " leave over " + size.PercentOf(p.Headroom) + " headroom."}
+	}
 	return []string{fmt.Sprintf("With %s headroom: %s.", size.PercentOf(p.Headroom), text.Count(*p.Nodes.WithHeadroom, "node"))}
 }

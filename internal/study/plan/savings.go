@@ -120,12 +120,12 @@ func (s *steps) operatorNotes(p *Plan) notice.List {
 	if notes == nil {
 		return nil
 	}
-	alternative := "Gang admission was not tried, and might spare nodes."
+	alternative := "Gang admission was not tried, and might save nodes."
 	switch {
 	case s.withGangs != nil && s.withGangs.need().isKnown:
 		alternative = "With gang admission, the target takes " + purchaseOf(s.withGangs, p) + "."
 	case s.withGangs != nil, slices.Contains(advise.NamesOf(s.advice.Changes), gangAdmission):
-		alternative = "Gang admission spares no nodes."
+		alternative = "Gang admission saves no nodes."
 	}
 	return notice.List{notice.Doubt(size.NeedsOperator, "%s %s", notes[0].Text, alternative)}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -96,6 +97,9 @@ func (s *steps) conclude(p *Plan) {
 		}
 		p.Decision = "This log cannot tell " + what + ", because " + because + "."
 		p.Reasons = append(p.Reasons, more...)
+	} else if p.ChangedToday() != nil {
+		p.Decision = p.withWhatIf(p.changesDecision())
+		p.Reasons = append(p.Reasons, withCondition("today's settings", p.optionsDecision()))
 	} else if p.hasOnlyOptions() {
 		p.Decision = p.withWhatIf(p.optionsDecision())
 	} else if p.leadsWithSizes() {
@@ -126,7 +130,7 @@ func (s *steps) reasons(p *Plan) (list []string) {
 	}
 	list = append(list, s.todaySentence(p))
 	if p.hasOnlyOptions() && p.Nodes.AsIs != nil {
-		list = append(list, "The simulation alone meets the target on "+text.Count(*p.Nodes.AsIs, "node")+".")
+		list = append(list, "On "+text.Count(*p.Nodes.AsIs, "node")+" the simulated waits meet the target, but the real ones may not.")
 	}
 	switch {
 	case p.Kind == CannotTell && p.HasPatches():
@@ -212,7 +216,11 @@ func (p *Plan) withWhatIf(sentence string) string {
 	if p.WhatIf == nil {
 		return sentence
 	}
-	opening := "With " + text.Few(p.WhatIf.Changes, 3)
+	return withCondition(text.Few(p.WhatIf.Changes, 3), sentence)
+}
+
+func withCondition(condition, sentence string) string {
+	opening := "With " + condition
 	if rest, ok := strings.CutPrefix(sentence, "With "); ok {
 		return opening + " and " + rest
 	}
@@ -283,12 +291,22 @@ func (s *steps) unconfirmedSentences(p *Plan) []string {
 func (s *steps) target(p *Plan) string {
 	var parts []string
 	for _, t := range s.targets {
-		parts = append(parts, fmt.Sprintf("%s at most %s", metrics.Title(t.Metric), tableprint.Rounded(t.Value)))
+		parts = append(parts, fmt.Sprintf("%s at most %s", metrics.Title(t.Metric), BoundText(t.Value)))
 	}
 	if p.DefaultTarget {
 		return "the default target (" + parts[0] + ")"
 	}
 	return "the target (" + text.List(parts) + ")"
+}
+
+// BoundText writes the seconds of a target as short as a wait, unless that would change them.
+func BoundText(seconds float64) string {
+	short, exact := tableprint.Rounded(seconds), file.Duration(seconds*1e9)
+	parsed, err := file.ParseDuration(short)
+	if err == nil && parsed == exact {
+		return short
+	}
+	return exact.String()
 }
 
 // todaySentence says whether today meets the targets, and how well the simulation reproduces it.
@@ -343,7 +361,7 @@ func purchaseOf(s *sizing, p *Plan) string {
 // alternativeSentences say what the other setups would need.
 func (s *steps) alternativeSentences(p *Plan) (list []string) {
 	if !p.MakesChanges() {
-		if len(p.Changes) > 0 {
+		if len(p.Changes) > 0 && p.ChangedToday() == nil {
 			list = append(list, "You may also "+actionOf(p.Changes)+": "+s.gain()+".")
 		}
 		return list
