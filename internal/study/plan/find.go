@@ -67,6 +67,7 @@ type steps struct {
 	chosen     *proposal // those of the plan
 	reversible *proposal // the alternative to a chosen change that cannot be undone, or nil
 	declined   *proposal // has a change that cannot be undone, and saves little; or nil
+	harmful    *proposal // saves nodes, but its last change raises a mean delay; or nil
 
 	advice            *advise.Answer // of chosen
 	asIs, withChanges *sizing        // withChanges is that of chosen

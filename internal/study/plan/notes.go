@@ -225,6 +225,7 @@ func (s *steps) caveats(p *Plan) (notes notice.List) {
 		notes.Add(notice.Warning("assumes-spreading", "Today's figures assume that the scheduler spreads pods, as it does by default."))
 	}
 	notes.Add(decided.result.Notes.Only(size.CombinationsLeft)...)
+	notes.Add(s.harmfulNotes(p, decided)...)
 	if s.declined != nil && s.declined.sizing.need().isBelow(decided.need()) {
 		notes.Add(notice.Warning("declined-change", "If you %s, the target takes %s, but that change cannot be undone.",
 			text.List(lists.Map(s.declined.advice.IrreversibleCandidates(), func(name string) string { return actions[name] })), purchaseOf(s.declined.sizing, p)))

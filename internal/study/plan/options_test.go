@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 func TestARefusedChangeGivesItsReason(t *testing.T) {
@@ -21,6 +22,22 @@ func TestARefusedChangeGivesItsReason(t *testing.T) {
 func TestOnlyAssumptionsThatOverturnAreNamed(t *testing.T) {
 	p := &Plan{Metric: "wait.p95_seconds", Bound: 600, Checks: []Check{{Assumption: "this", Wait: new(60.0), Met: true}, {Assumption: someMoreDemand}, {Assumption: "that", Wait: new(1200.0)}}}
 	if notes := p.firmnessNotes(); len(notes) != 1 || notes[0].Text != "The plan misses the target with that (p95 wait 20m)." {
+		t.Error(notes)
+	}
+}
+
+func TestAHarmfulChangeIsNamedOnlyIfItSavesNodes(t *testing.T) {
+	needing := func(nodes int) *sizing {
+		result := &size.PolicyResult{Today: &size.Today{Nodes: 12}, Choice: &size.Choice{}}
+		return &sizing{Outlook: size.Outlook{Point: &size.Point{}, Needed: nodes}, result: result}
+	}
+	s := &steps{harmful: &proposal{advice: &advise.Answer{Changes: []advise.Advice{{Name: "fair-share"}}}, sizing: needing(14)}}
+	p := &Plan{Nodes: Nodes{Today: 12}}
+	notes := s.harmfulNotes(p, needing(16))
+	if len(notes) != 1 || !strings.Contains(notes[0].Text, "fair-share setting, the target takes only 2 more nodes") {
+		t.Error(notes)
+	}
+	if notes := s.harmfulNotes(p, needing(14)); notes != nil {
 		t.Error(notes)
 	}
 }

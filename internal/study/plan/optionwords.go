@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // increase words the size of an option against today's.
@@ -33,8 +34,8 @@ func (p *Plan) Featured() Option {
 // clearly shorten the wait, because they cost less than any option. Otherwise the result is nil.
 func (p *Plan) ChangedToday() *Point {
 	changed := p.WithChanges.At(p.Nodes.Today)
-	hasRange := changed != nil && changed.Range != nil
-	if !p.hasOnlyOptions() || len(p.Changes) == 0 || !hasRange || changed.Range.High > clearGain*p.Sizes[0].Wait.Expected {
+	isCredible := changed != nil && changed.Range != nil && p.Match != nil && *p.Match != record.Poor
+	if !p.hasOnlyOptions() || len(p.Changes) == 0 || !isCredible || changed.Range.High > clearGain*p.Sizes[0].Wait.Expected {
 		return nil
 	}
 	return changed

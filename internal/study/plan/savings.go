@@ -62,7 +62,11 @@ func (s *steps) addSavings(ctx context.Context, best *proposal) (*proposal, erro
 		if err != nil {
 			return nil, err
 		}
-		if extended.sizing.need().isBelow(needed) && extended.finishesAsMuchAs(best) && !extended.lastHarms() {
+		switch {
+		case !extended.sizing.need().isBelow(needed) || !extended.finishesAsMuchAs(best):
+		case extended.lastHarms():
+			s.harmful = extended
+		default:
 			best = extended
 		}
 	}
@@ -128,4 +132,13 @@ func (s *steps) operatorNotes(p *Plan) notice.List {
 		alternative = "Gang admission saves no nodes."
 	}
 	return notice.List{notice.Doubt(size.NeedsOperator, "%s %s", notes[0].Text, alternative)}
+}
+
+// harmfulNotes names the changes that would need fewer nodes than a sizing, and says why the plan does not make them.
+func (s *steps) harmfulNotes(p *Plan, decided *sizing) notice.List {
+	if s.harmful == nil || !s.harmful.sizing.need().isBelow(decided.need()) {
+		return nil
+	}
+	return notice.List{notice.Warning("declined-change", "If you %s, the target takes only %s, but a mean delay rises on today's nodes.",
+		actionOf(s.harmful.advice.Changes), purchaseOf(s.harmful.sizing, p))}
 }

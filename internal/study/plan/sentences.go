@@ -99,7 +99,11 @@ func (s *steps) conclude(p *Plan) {
 		p.Reasons = append(p.Reasons, more...)
 	} else if p.ChangedToday() != nil {
 		p.Decision = p.withWhatIf(p.changesDecision())
-		p.Reasons = append(p.Reasons, withCondition("today's settings", p.optionsDecision()))
+		instead := "today's settings"
+		if s.asIs.quotasGrow {
+			instead = "larger quotas"
+		}
+		p.Reasons = append(p.Reasons, "By comparison, "+asClause(withCondition(instead, p.optionsDecision())))
 	} else if p.hasOnlyOptions() {
 		p.Decision = p.withWhatIf(p.optionsDecision())
 	} else if p.leadsWithSizes() {
