@@ -229,6 +229,9 @@ func waitChart(p *plan.Plan) *figure.Chart {
 	if p.AsIs.Corrected {
 		caption = p.Correction() + " The rings mark today's nodes."
 	}
+	if p.Record != nil && p.After != nil && p.After.Range != nil {
+		caption += " A size must meet the target at the high end of its range, which can lie above the curve."
+	}
 	switch {
 	case p.Kind == plan.CannotTell:
 		caption += " These curves support no purchase."

@@ -107,9 +107,12 @@ func (r *Report) evidenceNotes() (notes notice.List) {
 		return notice.Each("stated-waits", notice.Background,
 			"This compares the whole log with the figures that you stated, and no later jobs were kept apart to check it.")
 	}
+	if r.variant != nil && len(r.variant.scenario.Record.Waits) > 0 {
+		notes.Add(notice.Doubt("unused-stated-waits", "The waits that you stated are not used, because the log has its own."))
+	}
 	if mean := &r.Rows[0]; mean.Recorded < record.Slack && mean.Raw < record.Slack {
-		notes.Add(notice.Doubt(noContention, "Jobs hardly wait in this log, so it does not show how well waits under contention are predicted.").
-			WithShort("But jobs hardly wait in this log, so it does not test a busy cluster."))
+		notes.Add(notice.Doubt(noContention, "The scored jobs hardly wait, so the log does not show how well waits under contention are predicted.").
+			WithShort("But the scored jobs hardly wait, so they do not test a busy cluster."))
 	}
 	switch scored := text.Count(r.Scored, "job"); {
 	case r.Scored < demand.JobsForMatch:

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
@@ -99,6 +100,9 @@ func TestTheHeadlineHasEveryDoubt(t *testing.T) {
 		}},
 		{"is guessed", func(r *Report) { r.Quotas, r.QuotasUsed, r.PooledError = []record.Quota{{Name: "a"}}, true, &Errors{} }},
 		{"hardly wait", func(r *Report) { r.Rows[0] = Row{} }},
+		{"stated are not used", func(r *Report) {
+			r.variant = &variant{scenario: &scenario.Scenario{Record: file.Record{Waits: map[string]file.Duration{"mean": 1}}}}
+		}},
 		{"99 jobs scored", func(r *Report) { r.Scored = 99 }},
 		{"99 jobs to learn from", func(r *Report) { r.Learned = 99 }},
 		{"never start", func(r *Report) { r.Unstarted = 1 }},
