@@ -37,7 +37,6 @@ func TestCommandsToPaste(t *testing.T) {
 	}
 }
 
-
 func TestTheExampleDumpHasAStuckGang(t *testing.T) {
 	t.Chdir(scratchCheckout(t))
 	expectCommand(t, "cluster inspect docs/examples/stuck", exitOK, "7 of 8 pods running")
