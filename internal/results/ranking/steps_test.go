@@ -96,3 +96,13 @@ func TestANoteOnEveryPolicyOfASettingNamesTheSetting(t *testing.T) {
 		}
 	}
 }
+
+
+func TestStepsUnderQuotasDoNotClearTheScheduler(t *testing.T) {
+	slow := stepRun{work: 50, job: 50}
+	steps := Rank(policiesWith(true, [...]stepRun{slow, slow, slow, slow, slow})).steps
+	steps.All = steps.All[1:] // quotas leave three steps
+	if got, want := steps.Headline()[0], "With these quotas, work finishes 50m late, and no step helps."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -159,6 +159,9 @@ func (s *Steps) noGain() string {
 	if first.Interventions() > 0 {
 		return "No step helps, although " + first.Blocking() + "."
 	}
+	if s.beginsAtKueue() { // the quotas are a setting of the scheduler, and no step changes them
+		return fmt.Sprintf("With these quotas, %s finishes %s late, and no step helps.", lateSubjects[metric], rounded(first, metric))
+	}
 	return fmt.Sprintf("The scheduler is not the problem: %s finishes %s late, and no step helps.", lateSubjects[metric], rounded(first, metric))
 }
 

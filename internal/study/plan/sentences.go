@@ -403,5 +403,9 @@ func (s *steps) gain() string {
 	case before.WorkDelay-after.WorkDelay > from-to:
 		name, from, to = "the delay, weighted by job size,", before.WorkDelay, after.WorkDelay
 	}
-	return fmt.Sprintf("%s falls from %s to %s", name, tableprint.Rounded(from*hour), tableprint.Rounded(to*hour))
+	gain := fmt.Sprintf("%s falls from %s to %s", name, tableprint.Rounded(from*hour), tableprint.Rounded(to*hour))
+	if s.advice.HeldOutJobs > 0 {
+		gain += " for the last " + text.Count(s.advice.HeldOutJobs, "job")
+	}
+	return gain
 }
