@@ -8,9 +8,17 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-func TestKubeScheduler(t *testing.T) { checkShipped(t, "kube-scheduler", 11) }
+func TestKubeScheduler(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	checkShipped(t, "kube-scheduler", 11)
+}
 
 func TestInstantTimingAndFirstTiesMissTheKubeScheduler(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	outcomes, err := recordedSuite(testdata.KubeScheduler, func(c *kubeSchedulerCase) (Outcome, error) {
 		c.Scenario = strings.NewReplacer("preset: kubernetes", "preset: instant", "ties: random", "ties: first").Replace(c.Scenario)
 		return c.check()

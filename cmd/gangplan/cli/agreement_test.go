@@ -94,6 +94,9 @@ b3,b,10800,10800,3600,8
 const ofChainLog = scenarioHead + "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {trace: {file: log.csv}}\npolicies: [gang]\n"
 
 func TestCompareSweepAndReportAgreeOnSeveralFields(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const noWinner = ranking.Unranked
 	for name, c := range map[string]struct {
 		scenario, both, a, b string

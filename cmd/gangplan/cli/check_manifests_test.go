@@ -40,6 +40,9 @@ func inFolderWithMonth(t *testing.T) string {
 const reviewLine = "check --before a.yaml --after b.yaml --trace jobs.csv --nodes 3x4x8 "
 
 func TestReviewOfManifests(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	kueue := inFolderWithMonth(t)
 	yunikorn := `partitions: [{name: default, queues: [{name: root, queues: [{name: llm, resources: {max: {nvidia.com/gpu: 48}}},
   {name: speech, resources: {max: {nvidia.com/gpu: 16}}}, {name: vision, resources: {max: {nvidia.com/gpu: 32}}}]}]}]`

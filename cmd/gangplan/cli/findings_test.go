@@ -273,6 +273,9 @@ func writeDoubtfulResults(t *testing.T, scenario func(name, workload, rest strin
 }
 
 func TestEveryFormatHasTheHeavyFindings(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithDoubts(t)
 	for _, c := range findingCases {
 		t.Run(c.line, func(t *testing.T) {

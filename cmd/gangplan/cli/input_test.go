@@ -65,6 +65,9 @@ func resultOf(t *testing.T, line string) string {
 }
 
 func TestCommandsAgreeOnToday(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inTeamsLog(t)
 	const site, kueue = " --nodes 3x8 --recorded mean=99h", " --policy kueue"
 	const log, quotas = "exports/teams.csv" + site, " --quotas a=16,b=8"

@@ -29,6 +29,9 @@ func pageOf(t *testing.T, folders ...string) string {
 }
 
 func TestPlanEqualsItsSteps(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	const target = " --target p95<=2h"
 	p := answerOf[plan.Plan](t, "demo plan --price 2 --forbid topology --out p"+target)

@@ -7,6 +7,9 @@ import (
 
 // The commands that a newcomer pastes run in their order, with the exit codes that their comments state.
 func TestCommandsToPaste(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	all := pages(t)
 	for _, page := range []string{"README.md", "docs/tutorial.md"} {
 		t.Run(page, func(t *testing.T) {

@@ -67,6 +67,9 @@ func besideSampleLog(t *testing.T) func(wantExit int, line string) string {
 }
 
 func TestACellHasTheDigestOfRun(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	output := besideSampleLog(t)
 	digests := func(line string) []string {
 		return regexp.MustCompile(`(?m)^ {6}"digest": "\w+"`).FindAllString(output(exitOK, line+" -o json"), -1)
