@@ -24,7 +24,7 @@ function shows(text, value) {
 const rowsOf = table => table.evaluate(t => [...t.rows].map(r => [...r.cells].map(c => c.firstChild?.textContent ?? '')));
 
 function costOf(cost, label) {
-  const key = label.replace(' in all', '').replace(', ', '_');
+  const key = label.replace('unused', 'idle').replace(' in all', '').replace(', ', '_');
   return cost[key] ?? cost.wasted_by_cause[key] ?? cost.unproductive_by_cause[key];
 }
 
