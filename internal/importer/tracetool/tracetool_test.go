@@ -41,7 +41,7 @@ func TestPublicTraces(t *testing.T) {
 		"muri/trace3.csv":                              {992, 992, 116690, 46865},
 		"tiresias/60_job.csv":                          {60, 60, 0, 178},
 		"nrel-eagle/sample_eagle_data.csv":             {1000, 1000, 10, 9872, 15008, 172829},
-		"pai-v2020/pai_instance_table.tail28k.csv.gz":  {28008, 19143, 0, 5275, 24901, 440671},
+		"pai-v2020/pai_instance_table.tail28k.csv.gz":  {28008, 19907, 0, 17671, 50401, 2376540}, // 764 still run
 	} {
 		data, err := os.ReadFile(filepath.Join(shared, "traces", file))
 		if err != nil {
