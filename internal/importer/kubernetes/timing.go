@@ -18,7 +18,7 @@ const promptExit = file.Duration(time.Second)
 func (im *importer) readTiming() {
 	im.file.Ties = "random"
 	im.file.Notice = &file.Notice{After: file.Duration(time.Hour), Action: "suspend"}
-	im.file.Timing = file.Timing{Preset: file.LoggedTiming}
+	im.file.Timing = file.Timing{Preset: file.LoggedTiming, Termination: new(promptExit)}
 
 	lags, preset := im.lags, sim.Kubernetes
 	if lags.Start == nil && lags.Release == nil && lags.Ready == nil {
