@@ -97,7 +97,6 @@ func TestANoteOnEveryPolicyOfASettingNamesTheSetting(t *testing.T) {
 	}
 }
 
-
 func TestStepsUnderQuotasDoNotClearTheScheduler(t *testing.T) {
 	slow := stepRun{work: 50, job: 50}
 	steps := Rank(policiesWith(true, [...]stepRun{slow, slow, slow, slow, slow})).steps
