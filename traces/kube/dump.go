@@ -64,7 +64,7 @@ type Dump struct {
 	recentPods   [][]PodSpec   // see sharedPods
 	podRules     []PodRule
 	nativeGangs  string                   // see Demand.NativeGangs
-	queued       []stuck.Job              // see noteQueued
+	queued       []queuedJob              // see noteQueued
 	lostGPUs     map[string]stuck.Amounts // by node
 	references
 

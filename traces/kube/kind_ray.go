@@ -91,6 +91,11 @@ func readRayService(m *Manifests, o *Object) (gang, error) {
 	return g, err
 }
 
+// hasRayJobBegun reports whether Ray has started the entrypoint. Older versions of KubeRay record no time for that.
+func hasRayJobBegun(o *Object) bool {
+	return o.text("status", "rayJobInfo", "startTime") != "" || o.text("status", "jobStatus") == "RUNNING"
+}
+
 // readRayJob adds the submitter, which KubeRay creates once the whole cluster is ready.
 func readRayJob(m *Manifests, o *Object) (gang, error) {
 	s, g, err := readSpec[rayJobSpec](m, o)
@@ -105,7 +110,7 @@ func readRayJob(m *Manifests, o *Object) (gang, error) {
 		if m.addRayCluster(specPath.To("rayClusterSpec"), s.Cluster, &g); s.Mode == "SidecarMode" {
 			g.parts[0].addContainer(raySubmitter)
 		}
-		if !s.Cluster.Autoscaling && o.text("status", "rayJobInfo", "startTime") == "" {
+		if !s.Cluster.Autoscaling && !hasRayJobBegun(o) {
 			g.worksWith = 0 // KubeRay submits the job once all workers are ready
 		}
 		if !s.Shutdown || s.TTL > 0 {

@@ -52,6 +52,14 @@ func (p *podRun) finished() bool { return p.phase == "Succeeded" || p.phase == "
 var roleLabels = []string{"volcano.sh/task-spec", "training.kubeflow.org/replica-type", "training.kubeflow.org/job-role",
 	"jobset.sigs.k8s.io/replicatedjob-name", "ray.io/group", "spark-role", kueueGroup + "/podset"}
 
+// roleOf returns the name of the PodSet in the labels of a pod or Job, or "".
+func roleOf(o *Object) (role string) {
+	for _, label := range roleLabels {
+		role = cmp.Or(role, o.text("metadata", "labels", label))
+	}
+	return strings.Clone(strings.ToLower(role))
+}
+
 // readPodRun returns nil for a pod that has no status, and for a placeholder of YuniKorn.
 func readPodRun(o *Object) *podRun {
 	status := decode.Child(o.node, "status")
@@ -68,9 +76,7 @@ func readPodStatus(o *Object) *podRun {
 	p.bound = parseTime(o.text("status", "startTime"))
 	p.evicted = slices.Contains([]string{"Evicted", "Preempting"}, o.text("status", "reason")) ||
 		o.text("metadata", "deletionTimestamp") != ""
-	for _, label := range roleLabels {
-		p.role = cmp.Or(p.role, strings.Clone(strings.ToLower(o.text("metadata", "labels", label))))
-	}
+	p.role = roleOf(o)
 	var initialized time.Time
 	for _, c := range statusConditions(o) {
 		switch c.Type {

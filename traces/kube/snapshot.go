@@ -13,6 +13,9 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
+// evaluator is the role without which a TFJob trains.
+const evaluator = "evaluator"
+
 // A census sorts the pods of the latest dump into their jobs.
 type census struct {
 	m       *Manifests
@@ -23,15 +26,6 @@ type census struct {
 
 	admitted map[string]int       // see admittedPods
 	notReady map[string]time.Time // since when, by node
-}
-
-// members are the pods of one job.
-type members struct {
-	stuck.Job
-	need         need
-	succeeded    map[string]int  // pods by role
-	unfinished   map[string]bool // the roles that have such a pod
-	placeholders []stuck.Pod
 }
 
 // present reports the jobs that are stuck or waiting. It must run before the manifests are
@@ -46,10 +40,11 @@ func (d *Dump) present() *stuck.Report {
 	for i := range d.Nodes {
 		s.Nodes = append(s.Nodes, d.nodeNow(&d.Nodes[i]))
 	}
-	for _, j := range d.takeCensus().order {
+	c := d.takeCensus()
+	for _, j := range c.order {
 		s.Jobs = append(s.Jobs, j.job())
 	}
-	s.Jobs = d.withQueued(s.Jobs)
+	s.Jobs = c.withQueued(append(s.Jobs, c.jobsWithoutPods()...))
 	return s.Find()
 }
 
@@ -88,23 +83,17 @@ func (d *Dump) takeCensus() *census {
 
 func (c *census) add(j *members, pod *Object, run *podRun) {
 	p := c.podNow(pod, run)
-	if run.role == "evaluator" && p.Node == "" { // a TFJob trains without it
+	p.IsHead = run.role == "headgroup" || pod.text("metadata", "labels", "spark-role") == "driver"
+	p.IsOptional = run.role == evaluator && pod.text("metadata", "labels", "training.kubeflow.org/replica-type") != ""
+	if p.IsOptional && p.Node == "" {
 		return
 	}
 	priority, _ := strconv.Atoi(pod.text("spec", "priority")) // 0 without one, as in Kubernetes
 	if len(j.unfinished) == 0 || priority > j.Priority {
 		j.Priority = priority
 	}
-	j.unfinished[run.role] = true
+	j.unfinished[run.role]++
 	j.addPod(p)
-}
-
-func (j *members) addPod(p stuck.Pod) {
-	if p.Node != "" {
-		j.Bound = append(j.Bound, p)
-	} else {
-		j.Waiting = append(j.Waiting, p)
-	}
 }
 
 // addPlaceholder gives a placeholder of YuniKorn to the job of the pod that owns it, or else to its application.
@@ -135,7 +124,8 @@ func (c *census) jobOf(pod *Object) *members {
 	switch {
 	case o != nil && o.Kind == "LeaderWorkerSet":
 		key = o.key() + "-" + pod.text("metadata", "labels", groupIndex)
-		name, needOf = nameInKey(key), o.need
+		name = nameInKey(key)
+		needOf = func() need { return o.needOfReplica(pod) }
 	case o != nil && (o.depth() < controllerDepth || group == "" || o.isOver()):
 		key, name, needOf = o.key(), nameInKey(o.key()), o.need
 	case o != nil:
@@ -152,7 +142,11 @@ func (c *census) jobOf(pod *Object) *members {
 	if j := c.members[key]; j != nil {
 		return j
 	}
-	j := &members{Job: stuck.Job{Name: name}, need: needOf(), succeeded: map[string]int{}, unfinished: map[string]bool{}}
+	j := &members{Job: stuck.Job{Name: name}, need: needOf(),
+		unfinished: map[string]int{}, succeeded: map[string]int{}, failed: map[string]int{}}
+	if o != nil {
+		j.minimums, j.AsksForGPUs = o.minimums(), c.asksForGPUs(o)
+	}
 	isOver := o != nil && o.isOver()
 	// A replica or a Spark executor may wait while its peers work.
 	isSpare := key == pod.key() && (isReplica(pod) || pod.text("metadata", "labels", "spark-role") == "executor")
@@ -163,14 +157,7 @@ func (c *census) jobOf(pod *Object) *members {
 	j.IsDaemon = slices.ContainsFunc(ownersOf(pod), func(key string) bool {
 		return strings.HasPrefix(key, "DaemonSet/") || strings.HasPrefix(key, "Node/")
 	})
-	for _, run := range c.m.dump.pods.of(o.created(), key) {
-		switch run.phase {
-		case "Succeeded":
-			j.succeeded[run.role]++
-		case "Failed":
-			j.Failed = append(j.Failed, stuck.Pod{Name: run.name, State: stuck.Failed, StateSince: cmp.Or(run.ended, run.unready, run.created)})
-		}
-	}
+	c.countFinished(j, key, o)
 	c.members[key] = j
 	c.order = append(c.order, j)
 	return j
@@ -180,35 +167,6 @@ func (c *census) jobOf(pod *Object) *members {
 func nameInKey(key string) string {
 	_, name, _ := strings.Cut(key, "/")
 	return name
-}
-
-// job completes the job once all its pods are known.
-func (j *members) job() *stuck.Job {
-	j.Needs, j.Evidence = j.needs(), cmp.Or(j.need.evidence, stuck.Declared)
-	// YuniKorn schedules no pod of a gang until all its placeholders have nodes. After its restart, a gang that
-	// works can have placeholders again.
-	isReserving := slices.ContainsFunc(j.placeholders, func(p stuck.Pod) bool { return p.State == stuck.Unscheduled })
-	if isReserving && len(j.Bound) == 0 {
-		j.Waiting = nil
-		j.Needs, j.Evidence = len(j.placeholders), stuck.Declared
-	}
-	for _, p := range j.placeholders {
-		j.addPod(p)
-	}
-	return &j.Job
-}
-
-// needs returns the pods without which the job does no work now.
-func (j *members) needs() int {
-	succeeded := 0
-	for _, role := range sortedKeys(j.succeeded) {
-		if j.unfinished[role] { // a pod that has succeeded did not need its peers
-			return min(1, j.need.pods)
-		}
-		succeeded += j.succeeded[role]
-	}
-	created := len(j.Bound) + len(j.Waiting) + len(j.Failed) + succeeded
-	return min(j.need.pods, max(j.need.atOnce, created)) - succeeded
 }
 
 func (d *Dump) notReadyNodes() map[string]time.Time {

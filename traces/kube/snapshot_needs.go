@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/model/stuck"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // A need is the pods without which a job does no work. It is zero for a job that is no gang.
@@ -28,15 +29,10 @@ type owner struct {
 func (c *census) ownerOf(pod *Object) (outermost *owner) {
 	keys := ownersOf(pod)
 	for i := 0; i < len(keys); i++ {
-		packed := c.objects[keys[i]]
-		if packed == nil || slices.Index(keys, keys[i]) < i {
+		if slices.Index(keys, keys[i]) < i {
 			continue
 		}
-		o, isRead := c.owners[keys[i]]
-		if !isRead {
-			o = c.readOwner(packed.unpacked())
-			c.owners[keys[i]] = o
-		}
+		o := c.owner(keys[i])
 		if o == nil {
 			continue
 		}
@@ -46,6 +42,16 @@ func (c *census) ownerOf(pod *Object) (outermost *owner) {
 		}
 	}
 	return outermost
+}
+
+// owner returns nil unless a key is that of a readable job in the latest dump.
+func (c *census) owner(key string) *owner {
+	o, isRead := c.owners[key]
+	if !isRead && c.objects[key] != nil {
+		o = c.readOwner(c.objects[key].unpacked())
+		c.owners[key] = o
+	}
+	return o
 }
 
 func (c *census) readOwner(o *Object) *owner {
@@ -78,6 +84,42 @@ func (o *owner) isOver() bool {
 // hasEnded reports whether the pods are left over from a finished job. The cluster of a RayJob may serve other jobs.
 func (o *owner) hasEnded() bool { return !o.gang.status.end.IsZero() && o.group() != "ray.io" }
 
+func (c *census) asksForGPUs(o *owner) bool {
+	return slices.ContainsFunc(o.gang.parts, func(p part) bool {
+		requests := c.m.dump.podRequests("", &p.template.Spec)
+		return p.count > 0 && slices.ContainsFunc(sortedKeys(requests), func(r string) bool { return ResourceOf(r) == topology.GPU && requests[r] > 0 })
+	})
+}
+
+func (p *part) neededPods() int64 {
+	if p.role.Optional || p.name == evaluator {
+		return 0
+	}
+	return min(p.count, cmp.Or(int64(p.role.MinReady), int64(p.minCount), p.count))
+}
+
+// minimums returns the needed pods by role. A plain Job has no roles, and Spark releases idle executors.
+func (o *owner) minimums() map[string]int {
+	if o.group() == "batch" || o.group() == sparkGroup {
+		return nil
+	}
+	pods := map[string]int{}
+	for _, p := range o.gang.parts {
+		pods[p.name] = int(p.neededPods())
+	}
+	return pods
+}
+
+// needOfReplica is for the group of a pod of a LeaderWorkerSet, which keeps its old size during a rolling update.
+func (o *owner) needOfReplica(pod *Object) need {
+	n := o.need()
+	size, err := strconv.Atoi(pod.text("metadata", "annotations", lwsPrefix+"size"))
+	if err == nil && n.pods > 0 {
+		n.pods, n.atOnce = size, min(size, n.atOnce)
+	}
+	return n
+}
+
 func (o *owner) need() need {
 	g := &o.gang
 	declaresGang := asksForGang(o.Object)
@@ -88,10 +130,7 @@ func (o *owner) need() need {
 	}
 	var pods, atOnce int64
 	for _, p := range g.parts {
-		if p.role.Optional || p.name == "evaluator" {
-			continue
-		}
-		minimum := min(p.count, cmp.Or(int64(p.role.MinReady), int64(p.minCount), p.count))
+		minimum := p.neededPods()
 		pods += minimum
 		if p.role.After == nil {
 			atOnce += minimum
@@ -101,7 +140,7 @@ func (o *owner) need() need {
 	switch {
 	case o.group() == "batch":
 		return o.needOfJob(n)
-	case o.Kind == "RayCluster", o.Kind == "RayJob" && g.status.exact: // Ray runs tasks on the workers that it has
+	case o.Kind == "RayCluster", o.Kind == "RayJob" && hasRayJobBegun(o.Object): // Ray runs tasks on the workers that it has
 		n.evidence = stuck.Unknown
 	case o.Kind == "JobSet":
 		n.evidence = stuck.Likely

@@ -8,12 +8,20 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/topology"
+	"gopkg.in/yaml.v3"
 )
 
 // A job that Kueue or Volcano has not admitted has no pods, or only gated ones. Its Workload or PodGroup shows the wait.
 
+// A queuedJob is such a wait.
+type queuedJob struct {
+	stuck.Job
+	groupOwner string // the key of the owner of its PodGroup, if any
+}
+
 func (d *Dump) noteQueuedWorkload(w *Item[Workload]) {
-	isPending := w.T.Status.Admission == nil && w.T.Since("Admitted").IsZero() && w.T.Since("Finished").IsZero() && !w.T.deactivated()
+	lacksAdmission := w.T.Status.Admission == nil || openAdmissionCheck(&w.Object) != ""
+	isPending := lacksAdmission && w.T.Since("Admitted").IsZero() && w.T.Since("Finished").IsZero() && !w.T.deactivated()
 	asksForDevices := slices.ContainsFunc(w.T.Spec.PodSets, func(set PodSet) bool {
 		spec := &set.Template.Spec
 		return len(spec.Claims) > 0 || slices.ContainsFunc(sortedKeys(d.podRequests("", spec)), isDevice)
@@ -24,13 +32,39 @@ func (d *Dump) noteQueuedWorkload(w *Item[Workload]) {
 	}
 }
 
+// openAdmissionCheck words the check for which a Workload with reserved quota waits, or returns "".
+func openAdmissionCheck(o *Object) string {
+	if decode.IsNull(decode.Child(o.node, "status", "admission")) {
+		return ""
+	}
+	for _, check := range decode.Items(decode.Child(o.node, "status", "admissionChecks")) {
+		state := stringField(check, "state")
+		if state != "Ready" {
+			return "the admission check " + stringField(check, "name") + " is " + state
+		}
+	}
+	return ""
+}
+
+// pendingSince returns the creation of a PodGroup, or the last time at which it was scheduled: a restart or a
+// preemption makes it pending again.
+func pendingSince(group *Object) time.Time {
+	since := parseTime(group.text("metadata", "creationTimestamp"))
+	for _, c := range statusConditions(group) {
+		if c.Type == "Scheduled" {
+			since = later(since, c.since())
+		}
+	}
+	return since
+}
+
 func (d *Dump) noteQueuedPodGroup(o *Object) {
 	resources := decode.Members(decode.Child(o.node, "spec", "minResources"))
 	asksForGPUs := slices.ContainsFunc(resources, func(m decode.Member) bool { return ResourceOf(m.Key.Value) == topology.GPU })
 	switch phase := o.text("status", "phase"); {
 	case o.group() != "scheduling.volcano.sh":
 	case phase == "Pending" && asksForGPUs:
-		d.noteQueued(o, "Unschedulable", parseTime(o.text("metadata", "creationTimestamp")))
+		d.noteQueued(o, "Unschedulable", pendingSince(o))
 	case phase == "Pending", phase == "Inqueue": // only its pods can show a wait for GPUs
 		d.noteQueued(o, "Unschedulable", time.Time{})
 	}
@@ -41,32 +75,96 @@ func (d *Dump) noteQueued(o *Object, condition string, since time.Time) {
 	if !o.deleted.to.IsZero() {
 		return
 	}
-	j := stuck.Job{Name: nameInKey(o.key()), Queued: since, Evidence: stuck.Declared}
+	j := queuedJob{Job: stuck.Job{Name: nameInKey(o.key()), Queued: since, Evidence: stuck.Declared}}
 	owners := decode.Items(decode.Child(o.node, "metadata", "ownerReferences"))
 	if len(owners) == 1 {
-		j.Name = nameInKey(o.keyOfRelative(stringField(owners[0], "kind"), stringField(owners[0], "name")))
+		kind := qualified(stringField(owners[0], "apiVersion"), stringField(owners[0], "kind"))
+		owner := o.keyOfRelative(kind, stringField(owners[0], "name"))
+		j.Name = nameInKey(owner)
+		if o.Kind == "PodGroup" {
+			j.groupOwner = owner
+		}
 	}
 	for _, c := range decode.Items(decode.Child(o.node, "status", "conditions")) {
 		if stringField(c, "type") == condition {
 			j.Reason = cmp.Or(stringField(c, "message"), stringField(c, "reason"))
 		}
 	}
+	j.Reason = cmp.Or(openAdmissionCheck(o), j.Reason)
 	d.queued = append(d.queued, j)
 }
 
-// withQueued adds the recorded waits to the jobs that have pods.
-func (d *Dump) withQueued(jobs []*stuck.Job) []*stuck.Job {
+// withQueued adds the recorded waits to the jobs.
+func (c *census) withQueued(jobs []*stuck.Job) []*stuck.Job {
 	byName := map[string]*stuck.Job{}
 	for _, j := range jobs {
 		byName[j.Name] = j
 	}
-	for _, queued := range d.queued {
+	for _, queued := range c.m.dump.queued {
+		o := c.owner(queued.groupOwner)
+		if o != nil && o.isOver() { // a PodGroup can stay until its owner is deleted
+			continue
+		}
 		j := cmp.Or(byName[queued.Name], byName["pod "+queued.Name])
 		if j == nil {
-			jobs = append(jobs, &queued)
+			jobs = append(jobs, &queued.Job)
 		} else {
 			j.Queued, j.Reason = queued.Queued, queued.Reason
 		}
 	}
 	return jobs
+}
+
+// jobsWithoutPods returns the GPU jobs that their controller has seen, and for which it has never created a pod.
+func (c *census) jobsWithoutPods() (jobs []*stuck.Job) {
+	d := c.m.dump
+	if !d.pods.exists {
+		return nil
+	}
+	for i := range d.manifests {
+		packed := &d.manifests[i]
+		if packed.Kind == "Pod" || !packed.deleted.to.IsZero() || d.pods.of(time.Time{}, packed.key()) != nil {
+			continue
+		}
+		if !awaitsFirstPod(packed.unpacked()) {
+			continue
+		}
+		o := c.owner(packed.key())
+		isActiveJob := o != nil && !o.gang.service && !o.isOver() && !o.created().IsZero()
+		if !isActiveJob || c.ownerOf(o.Object) != nil || !c.asksForGPUs(o) {
+			continue
+		}
+		since := later(o.created(), o.gang.status.begin)
+		for _, condition := range statusConditions(o.Object) { // such as the end of a suspension
+			since = later(since, parseTime(condition.LastTransitionTime))
+		}
+		jobs = append(jobs, &stuck.Job{Name: nameInKey(o.key()), Evidence: stuck.Declared, AsksForGPUs: true, WithoutPods: since})
+	}
+	return jobs
+}
+
+// awaitsFirstPod reports whether a job's own status shows no pod either. Otherwise the dump merely lacks its pods.
+func awaitsFirstPod(job *Object) bool {
+	status := decode.Child(job.node, "status")
+	if decode.IsNull(status) || empty(status) {
+		return false
+	}
+	runsElsewhere := cmp.Or(job.text("spec", "managedBy"), job.text("spec", "runPolicy", "managedBy")) == kueueGroup+"/multikueue"
+	hasRun := slices.ContainsFunc(statusConditions(job), func(c Condition) bool { return c.Type == "Running" || c.Status == "Running" })
+	return !runsElsewhere && !hasRun && !hasRayJobBegun(job) && !countsPods(status)
+}
+
+// countsPods reports whether a status has a count of pods above zero, in all or for a role.
+func countsPods(status *yaml.Node) bool {
+	counts := []*yaml.Node{status}
+	for _, role := range decode.Members(decode.Child(status, "replicaStatuses")) {
+		counts = append(counts, role.Value)
+	}
+	counts = slices.Concat(counts, decode.Items(decode.Child(status, "replicatedJobsStatus")), decode.Items(decode.Child(status, "jobsStatus")))
+	for _, field := range []string{"active", "ready", "pending", "running", "succeeded", "failed", "executionAttempts"} {
+		if slices.ContainsFunc(counts, func(n *yaml.Node) bool { return cmp.Or(stringField(n, field), "0") != "0" }) {
+			return true
+		}
+	}
+	return false
 }

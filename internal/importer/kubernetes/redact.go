@@ -156,7 +156,7 @@ var (
 		lastTransitionTime startTime endTime completionTime terminationTime lastSubmissionAttemptTime
 		resourceVersion deletionTimestamp phase event events action timeout cleanPodPolicy runningEstimate
 		coreLimit disruptionMode schedulingConstraints schedulingGroup minTaskMember onJobFailureReasons
-		targetReplicatedJobs workloadRef parentCompositePodGroupName`)
+		targetReplicatedJobs workloadRef parentCompositePodGroupName jobStatus managedBy`)
 	privateFields = strings.Fields(`env envVars envFrom envSecretKeyRefs secrets data stringData binaryData
 		hadoopConf rayStartParams gcsFaultToleranceOptions initializer lifecycle plugins`)
 	sparkSchedulingKey = regexp.MustCompile(`^spark\.(kubernetes\.)?(driver\.|executor\.)?(cores|request\.cores|` +

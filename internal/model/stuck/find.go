@@ -80,12 +80,15 @@ func (s *Snapshot) diagnose(j *Job) *Gang {
 	g := s.held(j, missing.StateSince)
 	g.Cause, g.Failure = missing.State, missing.Failure
 	g.Pod, g.Node = missing.Name, missing.Node
+	if g.Cause == notAdmitted { // the pods of an earlier attempt are being deleted, so it waits
+		g.GPUs, g.GPUHours = 0, 0
+	}
 
 	allowed := grace
 	if g.Cause == Starting {
 		allowed = startingGrace
 	}
-	asksForGPUs := g.Cause == notAdmitted || slices.ContainsFunc(slices.Concat(j.Bound, j.Waiting), func(p Pod) bool { return s.gpus(p.Requests) > 0 })
+	asksForGPUs := j.AsksForGPUs || g.Cause == notAdmitted || slices.ContainsFunc(slices.Concat(j.Bound, j.Waiting), func(p Pod) bool { return s.gpus(p.Requests) > 0 })
 	isOverdue := g.Seconds >= allowed.Seconds()
 	if isOverdue && asksForGPUs {
 		return &g
@@ -93,13 +96,16 @@ func (s *Snapshot) diagnose(j *Job) *Gang {
 	return nil
 }
 
-// missingPod returns the pod whose state has kept a job below its minimum for the longest time, and whether the job
+// missingPod returns the pod whose state best explains why a job is below its minimum, and whether the job
 // is below it. If no such pod exists, the result has only a state and its time.
 func (j *Job) missingPod() (Pod, bool) {
-	if !j.Queued.IsZero() && len(j.Bound) == 0 {
+	if !j.Queued.IsZero() && !slices.ContainsFunc(j.Bound, Pod.stays) {
 		return Pod{State: notAdmitted, StateSince: j.Queued}, true
 	}
-	pods := slices.Concat(j.Bound, j.Waiting)
+	if !j.WithoutPods.IsZero() {
+		return Pod{State: noPods, StateSince: j.WithoutPods}, true
+	}
+	pods := lists.Filter(slices.Concat(j.Bound, j.Waiting), func(p Pod) bool { return !p.IsOptional })
 	missing := lists.Filter(pods, func(p Pod) bool { return p.State != "" })
 	lacking := j.Needs - (len(pods) - len(missing))
 	if lacking <= 0 || len(pods) == 0 {
@@ -115,17 +121,30 @@ func (j *Job) missingPod() (Pod, bool) {
 		return Pod{State: notCreated, StateSince: slices.MinFunc(pods, latestFirst).StateSince}, true
 	}
 
-	// An elastic job could spare the pods that it lost first.
+	// An elastic job could spare the pods that it lost first, but not its head.
 	slices.SortStableFunc(missing, latestFirst)
+	head := slices.IndexFunc(missing, func(p Pod) bool { return p.IsHead })
+	hasHead := slices.ContainsFunc(pods, func(p Pod) bool { return p.IsHead && p.Runs() })
+	if head >= lacking && !hasHead {
+		return missing[head], true
+	}
 	missing = missing[:min(lacking, len(missing))]
 
-	// A starting pod often waits for a peer in an init container, so any other state is the better cause.
-	for _, p := range slices.Backward(missing) {
-		if p.State != Starting {
-			return p, true
-		}
+	slices.Reverse(missing)
+	return slices.MinFunc(missing, func(a, b Pod) int { return cmp.Compare(a.rankAsCause(), b.rankAsCause()) }), true
+}
+
+// rankAsCause is lower for a state that is less likely to be the mere effect of another missing pod.
+func (p Pod) rankAsCause() int {
+	switch {
+	case p.State == Starting && p.Failure != "ContainerCreating": // an init container often waits for a peer
+		return 3
+	case p.State == Crashing, p.State == Failed: // a launcher or worker exits if it cannot reach a peer
+		return 2
+	case p.State == Starting:
+		return 1
 	}
-	return missing[len(missing)-1], true
+	return 0
 }
 
 // held counts what a job has held since it fell below its minimum. The GPUs of a lost node serve nobody, and do not count.
@@ -137,6 +156,7 @@ func (s *Snapshot) held(j *Job, incomplete time.Time) Gang {
 			continue
 		case p.IsPlaceholder:
 			g.Placeholders++
+		case p.IsOptional:
 		case p.State == "":
 			g.Running++
 		case p.State == Starting:

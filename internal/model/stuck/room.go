@@ -6,16 +6,17 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // usage says who uses the nodes. Its lists are parallel to Snapshot.Nodes.
 type usage struct {
 	*Snapshot
-	free  []Amounts
-	users [][]user
-	cost  map[*Job]int64 // of ending a job: the pods that would have to start again
-	idle  map[*Job]bool  // the jobs that are known to do no work
+	free   []Amounts
+	vacant []Amounts // what is free once all jobs but daemons have left
+	users  [][]user
+	index  map[string]int // of a node by its name
+	cost   map[*Job]int64 // of ending a job: the pods that would have to start again
+	idle   map[*Job]bool  // the jobs that are known to do no work
 }
 
 // A user is a job with all that it requests on one node.
@@ -30,9 +31,14 @@ func (a Amounts) add(other Amounts, times int64) {
 	}
 }
 
-func (a Amounts) covers(requests Amounts) bool {
+// covers reports whether the sum of some amounts has room for requests.
+func covers(requests Amounts, amounts ...Amounts) bool {
 	for resource, n := range requests {
-		if n > 0 && n > a[resource] {
+		var sum int64
+		for _, a := range amounts {
+			sum += a[resource]
+		}
+		if n > 0 && n > sum {
 			return false
 		}
 	}
@@ -41,18 +47,19 @@ func (a Amounts) covers(requests Amounts) bool {
 
 func (s *Snapshot) usage() *usage {
 	u := &usage{Snapshot: s, users: make([][]user, len(s.Nodes)), cost: map[*Job]int64{}, idle: map[*Job]bool{}}
-	index := map[string]int{}
+	u.index = map[string]int{}
 	for n, node := range s.Nodes {
-		index[node.Name] = n
+		u.index[node.Name] = n
 		u.free = append(u.free, maps.Clone(node.Allocatable))
+		u.vacant = append(u.vacant, maps.Clone(node.Allocatable))
 	}
 	for _, j := range s.Jobs {
 		if !j.HasEnded {
 			u.cost[j] = int64(len(j.Bound))
 		}
 		for _, p := range j.Bound {
-			n, exists := index[p.Node]
-			if !exists {
+			n, exists := u.index[p.Node]
+			if !exists || p.State == NodeNotReady { // Kubernetes evicts such a pod, so the node comes back empty
 				continue
 			}
 			if last := len(u.users[n]) - 1; last < 0 || u.users[n][last].job != j {
@@ -60,6 +67,9 @@ func (s *Snapshot) usage() *usage {
 			}
 			u.users[n][len(u.users[n])-1].requests.add(p.Requests, 1)
 			u.free[n].add(p.Requests, -1)
+			if j.IsDaemon {
+				u.vacant[n].add(p.Requests, -1)
+			}
 		}
 	}
 	for _, users := range u.users {
@@ -87,8 +97,7 @@ func (u *usage) explain(j *Job, g *Gang) {
 }
 
 func (u *usage) occupants(s *Shortage) (occupants []Occupant) {
-	n := slices.IndexFunc(u.Nodes, func(n Node) bool { return n.Name == s.Node })
-	for _, user := range u.users[n] {
+	for _, user := range u.users[u.index[s.Node]] {
 		holds := user.requests[s.Resource]
 		if holds > 0 {
 			occupants = append(occupants, Occupant{Name: user.job.Name, Holds: holds})
@@ -98,12 +107,15 @@ func (u *usage) occupants(s *Shortage) (occupants []Occupant) {
 	return occupants
 }
 
-// findRoom places the pods that a job lacks four times: without other jobs, with closed nodes opened, with lost GPUs
-// repaired, and with idle jobs ended.
+// findRoom places the pods that a job lacks in several ways: without other jobs, then also with all nodes in service,
+// with closed nodes opened, with lost GPUs repaired, and with idle jobs ended.
 func (u *usage) findRoom(j *Job, g *Gang) {
-	alone := u.newTrial(j)
-	alone.release(func(other *Job) bool { return other != j && !other.IsDaemon })
-	g.FitsAlone = alone.place(makeNoRoom) == nil
+	alone := u.newTrialAlone(j)
+	fits := alone.place(alone.restoreNode) == nil
+	g.FitsAlone = u.newTrialAlone(j).place(makeNoRoom) == nil
+	if fits && !g.FitsAlone {
+		g.NeedsNodes = alone.opened
+	}
 	if t := u.newTrial(j); t.place(t.openNode) == nil {
 		g.OpenNodes = t.opened
 	}
@@ -118,154 +130,6 @@ func (u *usage) findRoom(j *Job, g *Gang) {
 	}
 }
 
-// A trial is one attempt to complete a job.
-type trial struct {
-	*usage
-	job      *Job
-	left     []Amounts // by node
-	ended    []*Job
-	opened   []ClosedNode
-	repaired []string
-}
-
-func (u *usage) newTrial(j *Job) *trial {
-	return &trial{usage: u, job: j, left: lists.Map(u.free, maps.Clone[Amounts])}
-}
-
-func (p *Pod) selects(n *Node) bool {
-	return topology.MatchAll(p.Selects.NodeSelector, n.Labels) && p.Selects.NodeAffinity.Allows(n.Labels)
-}
-
-// closedTo returns why a node does not take a pod, or "".
-func (n *Node) closedTo(p *Pod) string {
-	if taint := topology.Untolerated(n.Taints, p.Selects.Tolerations); taint != nil && n.Closed == "" {
-		return "has the taint " + taint.Key
-	}
-	return n.Closed
-}
-
-func (p *Pod) mayUse(n *Node) bool { return p.selects(n) && n.closedTo(p) == "" }
-
-// firstFit returns the first of some nodes that has room for a pod, or -1.
-func (t *trial) firstFit(p *Pod, among func(*Node) bool) int {
-	for n := range t.Nodes {
-		if t.left[n].covers(p.Requests) && among(&t.Nodes[n]) {
-			return n
-		}
-	}
-	return -1
-}
-
-// place returns nil once the job has the pods that it needs, and else a pod that has no node. makeRoom returns a
-// node for a pod that fits on none, or -1.
-func (t *trial) place(makeRoom func(*Pod) int) *Pod {
-	staying := lists.Filter(t.job.Bound, func(p Pod) bool { return p.State != Terminating && p.State != NodeNotReady })
-	lacking := min(max(1, t.job.Needs-len(staying)), len(t.job.Waiting))
-	spare := len(t.job.Waiting) - lacking
-	for i := 0; lacking > 0; i++ {
-		p := &t.job.Waiting[i]
-		n := t.firstFit(p, p.mayUse)
-		if n < 0 {
-			n = makeRoom(p)
-		}
-		switch {
-		case n >= 0:
-			t.left[n].add(p.Requests, -1)
-			lacking--
-		case spare > 0:
-			spare--
-		default:
-			return p
-		}
-	}
-	return nil
-}
-
-func makeNoRoom(*Pod) int { return -1 }
-
-// release frees what some jobs hold on all nodes.
-func (t *trial) release(leaves func(*Job) bool) {
-	for n, users := range t.users {
-		for _, other := range users {
-			if leaves(other.job) {
-				t.left[n].add(other.requests, 1)
-			}
-		}
-	}
-}
-
-func (t *trial) openNode(p *Pod) int {
-	n := t.firstFit(p, p.selects)
-	if n >= 0 {
-		t.opened = lists.AppendNew(t.opened, ClosedNode{t.Nodes[n].Name, t.Nodes[n].closedTo(p)})
-	}
-	return n
-}
-
-func (t *trial) repairNode(p *Pod) int {
-	for n := range t.Nodes {
-		node := &t.Nodes[n]
-		if len(node.LostGPUs) == 0 || !p.mayUse(node) || slices.Contains(t.repaired, node.Name) {
-			continue
-		}
-		free := maps.Clone(t.left[n])
-		free.add(node.LostGPUs, 1)
-		if free.covers(p.Requests) {
-			t.left[n] = free
-			t.repaired = append(t.repaired, node.Name)
-			return n
-		}
-	}
-	return -1
-}
-
-// endJobs makes room on the node where that costs least.
-func (t *trial) endJobs(p *Pod) int {
-	best, least := -1, int64(0)
-	var chosen []*Job
-	for n := range t.Nodes {
-		if !p.mayUse(&t.Nodes[n]) {
-			continue
-		}
-		if jobs, cost := t.victims(p, n); jobs != nil && (best < 0 || cost < least) {
-			best, least, chosen = n, cost, jobs
-		}
-	}
-	t.release(func(j *Job) bool { return slices.Contains(chosen, j) })
-	t.ended = append(t.ended, chosen...)
-	return best
-}
-
-// mayEnd reports whether a remedy may name a job. A dump does not show what work is worth, so only idle jobs qualify.
-func (t *trial) mayEnd(j *Job) bool {
-	takesPrecedence := !j.HasEnded && j.Priority > t.job.Priority
-	return t.idle[j] && j != t.job && !j.IsDaemon && !takesPrecedence
-}
-
-// victims takes the idle jobs off a node, and puts back those that leave room for the pod, the costliest first.
-// It returns nil if the pod does not fit without them either.
-func (t *trial) victims(p *Pod, n int) (jobs []*Job, cost int64) {
-	others := lists.Filter(t.users[n], func(u user) bool {
-		return t.mayEnd(u.job) && !slices.Contains(t.ended, u.job)
-	})
-	free := maps.Clone(t.left[n])
-	for _, other := range others {
-		free.add(other.requests, 1)
-	}
-	if !free.covers(p.Requests) {
-		return nil, 0
-	}
-	for _, other := range others {
-		free.add(other.requests, -1)
-		if !free.covers(p.Requests) {
-			free.add(other.requests, 1)
-			jobs = append(jobs, other.job)
-			cost += t.cost[other.job]
-		}
-	}
-	return jobs, cost
-}
-
 // shortage returns nil if the pod may use no node. A node that has the GPUs comes closer than one that lacks them.
 func (t *trial) shortage(p *Pod) *Shortage {
 	closeness := func(s Shortage) float64 {
@@ -277,37 +141,34 @@ func (t *trial) shortage(p *Pod) *Shortage {
 	}
 	byCloseness := func(a, b Shortage) int { return cmp.Compare(closeness(a), closeness(b)) }
 	resources := slices.Sorted(maps.Keys(p.Requests))
-	var ofNodes, ofLargeEnough []Shortage
-	for n := range t.Nodes {
-		var lacks []Shortage
-		for _, r := range resources {
-			if free := max(0, t.left[n][r]); free < p.Requests[r] {
-				lacks = append(lacks, Shortage{Node: t.Nodes[n].Name, Resource: r, IsGPU: t.IsGPU(r), Needs: p.Requests[r], Free: free})
-			}
-		}
-		if lacks == nil || !p.mayUse(&t.Nodes[n]) {
-			continue
-		}
-		worst := slices.MinFunc(lacks, byCloseness)
-		ofNodes = append(ofNodes, worst)
-		capacity := maps.Clone(t.Nodes[n].Allocatable)
-		capacity.add(t.Nodes[n].LostGPUs, 1)
-		if capacity.covers(p.Requests) {
-			ofLargeEnough = append(ofLargeEnough, worst)
-		}
-	}
-	if ofLargeEnough != nil { // the other nodes never get room
-		ofNodes = ofLargeEnough
-	}
-	if ofNodes == nil {
-		return nil
-	}
 	// Among equally close nodes, one that the job does not fill itself shows who is in its way.
 	ownPods := map[string]int{}
 	for _, bound := range t.job.Bound {
 		ownPods[bound.Node]++
 	}
-	return new(slices.MaxFunc(ofNodes, func(a, b Shortage) int {
-		return cmp.Or(byCloseness(a, b), cmp.Compare(ownPods[b.Node], ownPods[a.Node]))
-	}))
+	closer := func(best *Shortage, s Shortage) *Shortage {
+		if best == nil || cmp.Or(byCloseness(s, *best), cmp.Compare(ownPods[best.Node], ownPods[s.Node])) > 0 {
+			return new(s)
+		}
+		return best
+	}
+	var ofAll, ofLargeEnough *Shortage
+	var lacks []Shortage
+	for n := range t.Nodes {
+		lacks = lacks[:0]
+		for _, r := range resources {
+			if free := max(0, t.left[n][r]); free < p.Requests[r] {
+				lacks = append(lacks, Shortage{Node: t.Nodes[n].Name, Resource: r, IsGPU: t.IsGPU(r), Needs: p.Requests[r], Free: free})
+			}
+		}
+		if len(lacks) == 0 || !p.mayUse(&t.Nodes[n]) {
+			continue
+		}
+		worst := slices.MinFunc(lacks, byCloseness)
+		ofAll = closer(ofAll, worst)
+		if covers(p.Requests, t.Nodes[n].Allocatable, t.Nodes[n].LostGPUs) {
+			ofLargeEnough = closer(ofLargeEnough, worst)
+		}
+	}
+	return cmp.Or(ofLargeEnough, ofAll) // the other nodes never get room
 }

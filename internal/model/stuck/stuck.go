@@ -47,6 +47,9 @@ type Job struct {
 	IsDaemon bool // its pods cannot leave their nodes
 	HasEnded bool // it has succeeded or failed, and its operator has left these pods behind
 	Priority int  // the highest of its pods
+
+	AsksForGPUs bool      // in its templates, whether or not such a pod exists
+	WithoutPods time.Time // since when its controller has failed to create any; otherwise zero
 }
 
 // A Pod is bound to a node, or waits for one.
@@ -56,6 +59,8 @@ type Pod struct {
 	Since         time.Time // its binding, or else its creation
 	Requests      Amounts
 	IsPlaceholder bool
+	IsHead        bool // of Ray, or the driver of Spark, which no worker can replace
+	IsOptional    bool // it does not count towards the minimum
 
 	State      Cause // why it does not run on a ready node; empty if it does
 	StateSince time.Time
@@ -64,6 +69,12 @@ type Pod struct {
 	Selects  *workloads.PodSet // the node selector, node affinity and tolerations of a waiting pod
 	HasRules bool              // between pods, which this package does not check
 }
+
+// Runs reports whether the pod counts towards its job's minimum now.
+func (p Pod) Runs() bool { return p.State == "" && !p.IsOptional }
+
+// stays reports whether a bound pod will keep its node.
+func (p Pod) stays() bool { return p.State != Terminating && p.State != NodeNotReady }
 
 // Evidence says how well it is known that the pods of a job need each other.
 type Evidence string
@@ -104,6 +115,8 @@ type Gang struct {
 	HasRules    bool         `json:"unchecked_pod_rules,omitempty"`
 	// FitsAlone says that the pods that it lacks would have room once all other jobs but daemons have left.
 	FitsAlone bool `json:"fits_alone,omitempty"`
+	// NeedsNodes is for a gang that does not fit alone, but would if these nodes were open and had all their GPUs.
+	NeedsNodes []ClosedNode `json:"needs_nodes,omitempty"`
 	// MayGetNodes says that an autoscaler has not yet had the time to add nodes.
 	MayGetNodes bool `json:"may_get_nodes,omitempty"`
 }
@@ -116,6 +129,7 @@ const (
 	noRoom      Cause = "no-room"
 	noNode      Cause = "no-matching-node"
 	notCreated  Cause = "not-created"
+	noPods      Cause = "no-pods"
 	notAdmitted Cause = "not-admitted"
 	unexplained Cause = "unexplained" // the nodes have room
 )
@@ -157,9 +171,10 @@ type ClosedNode struct {
 func (g Gang) IsStuck() bool { return g.Evidence != Unknown && !g.MayGetNodes }
 
 // isSurelyStuck leaves out a job that is only assumed to be a gang, because its pods may be working, and one that is
-// starting, because an init container may take hours to fetch its data.
+// starting, because an init container may take hours to fetch its data. Nor does a dump show for how long a pod has
+// been absent: its controller may be replacing it.
 func (g Gang) isSurelyStuck() bool {
-	return g.IsStuck() && g.Evidence == Declared && g.Cause != Starting
+	return g.IsStuck() && g.Evidence == Declared && g.Cause != Starting && g.Cause != notCreated
 }
 
 func (g Gang) lacksRoom() bool { return g.Cause == noRoom || g.Cause == noNode }

@@ -2,6 +2,7 @@ package stuck
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +18,11 @@ func pod(node string, gpus int64) Pod {
 	if node == "" {
 		p.State = Unscheduled
 	}
+	return p
+}
+
+func inState(p Pod, state Cause, afterNoon time.Duration) Pod {
+	p.State, p.StateSince = state, noon.Add(afterNoon)
 	return p
 }
 
@@ -62,6 +68,24 @@ func TestCausesAndRemedies(t *testing.T) {
 		}},
 		{"the closest, b,", func(s *Snapshot, _ *Job) { s.Nodes[2].Allocatable["gpu"] = 7000 }},
 		{"Add nodes that fit its pods", func(s *Snapshot, _ *Job) { s.Nodes = s.Nodes[:1] }},
+		{"room on b (which is not ready)", func(s *Snapshot, j *Job) {
+			s.Jobs, s.Nodes, s.Nodes[1].Closed = s.Jobs[:1], s.Nodes[:2], "is not ready"
+			j.Bound = append(j.Bound, inState(pod("b", 8), NodeNotReady, -time.Hour))
+		}},
+		{"fits only with b (which is cordoned).", func(s *Snapshot, _ *Job) { s.Nodes, s.Nodes[1].Closed = s.Nodes[:2], "is cordoned" }},
+		{"fits only with b (which has lost GPUs).", func(s *Snapshot, _ *Job) {
+			s.Nodes = s.Nodes[:2]
+			s.Nodes[1].Allocatable["gpu"], s.Nodes[1].LostGPUs = 7000, Amounts{"gpu": 1000}
+		}},
+		{"The last pod needs", func(_ *Snapshot, j *Job) { j.Bound[0] = inState(j.Bound[0], Starting, -time.Hour) }},
+		{"A further pod needs", func(_ *Snapshot, j *Job) { j.Bound[0] = inState(j.Bound[0], Crashing, -time.Hour) }},
+		{"keeps crashing", func(_ *Snapshot, j *Job) {
+			j.Bound = append(j.Bound, inState(pod("b", 0), Crashing, -time.Hour))
+			j.Bound[1].IsHead = true
+		}},
+		{"with 1 of 2 pods", func(_ *Snapshot, j *Job) { j.Bound = append(j.Bound, Pod{Node: "b", IsOptional: true}) }},
+		{"waited for 2.0 hours", func(_ *Snapshot, j *Job) { j.Queued, j.Bound[0].State = noon, Terminating }},
+		{"It has no pods", func(_ *Snapshot, j *Job) { *j = Job{WithoutPods: noon, AsksForGPUs: true} }},
 		{"matches its selector", func(_ *Snapshot, j *Job) {
 			j.Waiting[0].Selects.NodeSelector = []topology.Requirement{{Key: "pool", Values: []string{"x"}}}
 		}},
@@ -74,7 +98,6 @@ func TestCausesAndRemedies(t *testing.T) {
 		{none, func(s *Snapshot, _ *Job) { s.At = noon.Add(9 * time.Minute) }},
 		{none, func(s *Snapshot, j *Job) { failToStart(j); j.Bound[1].State, s.At = Starting, noon.Add(20*time.Minute) }},
 		{"held 8 GPUs", func(_ *Snapshot, j *Job) { failToStart(j); j.Bound[1].State = NodeNotReady }},
-		{"The last pod needs", func(_ *Snapshot, j *Job) { j.Bound[0].State = Starting }},
 		{"The last pod needs", func(s *Snapshot, j *Job) { j.Failed = []Pod{{State: Failed, StateSince: s.At}} }},
 		{none, func(s *Snapshot, j *Job) { j.Waiting, j.Failed = nil, []Pod{{State: Failed, StateSince: s.At}} }},
 		{"Wait for room or add nodes.", func(_ *Snapshot, j *Job) { j.Evidence = Likely }},
@@ -105,6 +128,7 @@ func TestRemedyEndsOnlyIdleJobs(t *testing.T) {
 		"working":             {"", func(_ *Snapshot, j *Job) { j.Needs = 1 }},
 		"assumed gang":        {"", func(_ *Snapshot, j *Job) { j.Evidence = Likely }},
 		"starting":            {"", func(s *Snapshot, j *Job) { j.Waiting[0].StateSince = s.At }},
+		"absent pod":          {"", func(_ *Snapshot, j *Job) { j.Waiting = nil }},
 		"higher priority":     {"", func(_ *Snapshot, j *Job) { j.Priority = 1 }},
 		"leftover pods first": {"notebook", func(s *Snapshot, _ *Job) { s.Jobs[3].HasEnded, s.Jobs[3].Priority = true, 1 }},
 	} {
@@ -132,7 +156,7 @@ func TestWorkingJobsAreOnlyNamedAsOccupants(t *testing.T) {
 	}
 }
 
-// BenchmarkFind grows the nodes and the stuck gangs with the pods.
+// BenchmarkFind grows the nodes, the stuck gangs and one waiting gang with the pods.
 func BenchmarkFind(b *testing.B) {
 	for _, pods := range []int{2_000, 20_000} {
 		s := fragmented()
@@ -141,6 +165,7 @@ func BenchmarkFind(b *testing.B) {
 			s.Nodes = append(s.Nodes, Node{Name: name, Allocatable: Amounts{"gpu": 8000}})
 			s.Jobs = append(s.Jobs, &Job{Name: name, Needs: 2, Evidence: Declared, Bound: []Pod{pod(name, 8)}, Waiting: []Pod{pod("", 8)}})
 		}
+		s.Jobs = append(s.Jobs, &Job{Name: "large", Needs: pods / 4, Evidence: Declared, Waiting: slices.Repeat([]Pod{pod("", 8)}, pods/4)})
 		b.Run(fmt.Sprint("pods=", pods), func(b *testing.B) {
 			for b.Loop() {
 				s.Find().Notes()

@@ -108,6 +108,8 @@ func (g Gang) cause() string {
 	switch g.Cause {
 	case notAdmitted:
 		return "Its queue has not admitted it."
+	case noPods:
+		return "It has no pods, as when a ResourceQuota or a webhook refuses them: see the job's events."
 	case notCreated:
 		return "Its other pods do not exist, as when a ResourceQuota or a webhook refuses them: see the job's events."
 	case unexplained:
@@ -177,8 +179,7 @@ func (g Gang) remedy() string {
 	case g.RepairNodes != nil:
 		return "Repairing the lost GPUs of " + few(g.RepairNodes) + " would make room" + proviso
 	case g.OpenNodes != nil:
-		nodes := lists.Map(g.OpenNodes, func(n ClosedNode) string { return n.Name + " (which " + n.Reason + ")" })
-		sentence := "It would have room on " + few(nodes)
+		sentence := "It would have room on " + closedNodes(g.OpenNodes)
 		if g.EndJobs != nil {
 			sentence += ", or after ending " + idleJobs
 		}
@@ -187,6 +188,12 @@ func (g Gang) remedy() string {
 		return "Ending " + idleJobs + " would make room" + proviso
 	case g.FitsAlone:
 		return "Wait for room or add nodes" + g.orEndItself()
+	case g.NeedsNodes != nil:
+		return "Even without other jobs, it fits only with " + closedNodes(g.NeedsNodes) + "."
 	}
 	return "Add nodes that fit its pods" + g.orEndItself()
+}
+
+func closedNodes(nodes []ClosedNode) string {
+	return few(lists.Map(nodes, func(n ClosedNode) string { return n.Name + " (which " + n.Reason + ")" }))
 }

@@ -1,0 +1,210 @@
+package stuck
+
+import (
+	"cmp"
+	"maps"
+	"reflect"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// A trial is one attempt to complete a job.
+type trial struct {
+	*usage
+	job      *Job
+	left     []Amounts // by node; shared with the usage, so only adjust may change them
+	ended    []*Job
+	opened   []ClosedNode
+	repaired []string
+
+	// A search for a pod goes on where that for its equal ended. From the first node, a large gang would take the
+	// product of its pods and the nodes.
+	nextFit, nextClosed, nextDegraded int
+}
+
+func (u *usage) newTrial(j *Job) *trial {
+	return &trial{usage: u, job: j, left: slices.Clone(u.free)}
+}
+
+// newTrialAlone begins with only the daemons and the job itself on the nodes.
+func (u *usage) newTrialAlone(j *Job) *trial {
+	t := &trial{usage: u, job: j, left: slices.Clone(u.vacant)}
+	t.adjustByPods(lists.Filter(j.Bound, Pod.stays), -1)
+	return t
+}
+
+// adjust adds to what is left on a node, or takes from it.
+func (t *trial) adjust(n int, amounts Amounts, times int64) {
+	t.left[n] = maps.Clone(t.left[n])
+	t.left[n].add(amounts, times)
+	if times > 0 {
+		t.nextFit = min(t.nextFit, n)
+	}
+}
+
+func (t *trial) adjustByPods(bound []Pod, times int64) {
+	for _, p := range bound {
+		n, exists := t.index[p.Node]
+		if exists && p.State != NodeNotReady {
+			t.adjust(n, p.Requests, times)
+		}
+	}
+}
+
+func (p *Pod) asksTheSameAs(other *Pod) bool {
+	return maps.Equal(p.Requests, other.Requests) && reflect.DeepEqual(p.Selects, other.Selects)
+}
+
+func (p *Pod) selects(n *Node) bool {
+	return topology.MatchAll(p.Selects.NodeSelector, n.Labels) && p.Selects.NodeAffinity.Allows(n.Labels)
+}
+
+// closedTo returns why a node does not take a pod, or "".
+func (n *Node) closedTo(p *Pod) string {
+	if taint := topology.Untolerated(n.Taints, p.Selects.Tolerations); taint != nil && n.Closed == "" {
+		return "has the taint " + taint.Key
+	}
+	return n.Closed
+}
+
+func (p *Pod) mayUse(n *Node) bool { return p.selects(n) && n.closedTo(p) == "" }
+
+// advance moves next to the first node from there on that suits, and returns it, or -1.
+func (t *trial) advance(next *int, suits func(node *Node, left Amounts) bool) int {
+	for ; *next < len(t.Nodes); *next++ {
+		if suits(&t.Nodes[*next], t.left[*next]) {
+			return *next
+		}
+	}
+	return -1
+}
+
+// place returns nil once the job has the pods that it needs, and else a pod that has no node. makeRoom returns a
+// node for a pod that fits on none, or -1.
+func (t *trial) place(makeRoom func(*Pod) int) *Pod {
+	staying := lists.Filter(t.job.Bound, func(p Pod) bool { return p.stays() && !p.IsOptional })
+	lacking := min(max(1, t.job.Needs-len(staying)), len(t.job.Waiting))
+	spare := len(t.job.Waiting) - lacking
+	isHopeless := false // an equal pod has just found no node
+	for i := 0; lacking > 0; i++ {
+		p := &t.job.Waiting[i]
+		if i > 0 && !p.asksTheSameAs(&t.job.Waiting[i-1]) {
+			t.nextFit, t.nextClosed, t.nextDegraded, isHopeless = 0, 0, 0, false
+		}
+		n := t.advance(&t.nextFit, func(node *Node, left Amounts) bool { return covers(p.Requests, left) && p.mayUse(node) })
+		if n < 0 && !isHopeless {
+			n = makeRoom(p)
+		}
+		isHopeless = n < 0
+		switch {
+		case n >= 0:
+			t.adjust(n, p.Requests, -1)
+			lacking--
+		case spare > 0:
+			spare--
+		default:
+			return p
+		}
+	}
+	return nil
+}
+
+func makeNoRoom(*Pod) int { return -1 }
+
+func (t *trial) openNode(p *Pod) int {
+	n := t.advance(&t.nextClosed, func(node *Node, left Amounts) bool { return covers(p.Requests, left) && p.selects(node) })
+	if n >= 0 {
+		t.opened = lists.AppendNew(t.opened, ClosedNode{t.Nodes[n].Name, t.Nodes[n].closedTo(p)})
+	}
+	return n
+}
+
+func (t *trial) repairNode(p *Pod) int { return t.repairAmong(p, p.mayUse) }
+
+func (t *trial) repairAmong(p *Pod, among func(*Node) bool) int {
+	n := t.advance(&t.nextDegraded, func(node *Node, left Amounts) bool {
+		isDegraded := len(node.LostGPUs) > 0 && !slices.Contains(t.repaired, node.Name)
+		return isDegraded && among(node) && covers(p.Requests, left, node.LostGPUs)
+	})
+	if n >= 0 {
+		t.adjust(n, t.Nodes[n].LostGPUs, 1)
+		t.repaired = append(t.repaired, t.Nodes[n].Name)
+		t.nextClosed = min(t.nextClosed, n)
+	}
+	return n
+}
+
+// restoreNode opens a node or repairs it. It may do both, because operators cordon a node that has lost a GPU.
+func (t *trial) restoreNode(p *Pod) int {
+	n := t.openNode(p)
+	if n >= 0 {
+		return n
+	}
+	n = t.repairAmong(p, p.selects)
+	if n >= 0 {
+		t.opened = lists.AppendNew(t.opened, ClosedNode{t.Nodes[n].Name, cmp.Or(t.Nodes[n].closedTo(p), "has lost GPUs")})
+	}
+	return n
+}
+
+// maxEnded is the number of jobs after which endJobs gives up, because each call visits all nodes.
+const maxEnded = 32
+
+// endJobs makes room on the node where that costs least.
+func (t *trial) endJobs(p *Pod) int {
+	if len(t.ended) >= maxEnded {
+		return -1
+	}
+	best, least := -1, int64(0)
+	var chosen []*Job
+	for n := range t.Nodes {
+		users := t.users[n]
+		mayCostLess := len(users) > 0 && (best < 0 || t.cost[users[len(users)-1].job] < least) // the last is the cheapest
+		if !mayCostLess || !p.mayUse(&t.Nodes[n]) {
+			continue
+		}
+		if jobs, cost := t.victims(p, n); jobs != nil && (best < 0 || cost < least) {
+			best, least, chosen = n, cost, jobs
+		}
+	}
+	for _, j := range chosen {
+		t.adjustByPods(j.Bound, 1)
+	}
+	t.ended = append(t.ended, chosen...)
+	return best
+}
+
+// mayEnd reports whether a remedy may name a job. A dump does not show what work is worth, so only idle jobs qualify.
+func (t *trial) mayEnd(j *Job) bool {
+	takesPrecedence := !j.HasEnded && j.Priority > t.job.Priority
+	return t.idle[j] && j != t.job && !j.IsDaemon && !takesPrecedence
+}
+
+// victims takes the idle jobs off a node, and puts back those that leave room for the pod, the costliest first.
+// It returns nil if the pod does not fit without them either.
+func (t *trial) victims(p *Pod, n int) (jobs []*Job, cost int64) {
+	others := lists.Filter(t.users[n], func(u user) bool {
+		return t.mayEnd(u.job) && !slices.Contains(t.ended, u.job)
+	})
+	if len(others) == 0 {
+		return nil, 0
+	}
+	free := maps.Clone(t.left[n])
+	for _, other := range others {
+		free.add(other.requests, 1)
+	}
+	if !covers(p.Requests, free) {
+		return nil, 0
+	}
+	for _, other := range others {
+		free.add(other.requests, -1)
+		if !covers(p.Requests, free) {
+			free.add(other.requests, 1)
+			jobs = append(jobs, other.job)
+			cost += t.cost[other.job]
+		}
+	}
+	return jobs, cost
+}

@@ -1,0 +1,110 @@
+package kube
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// podsOfRole is podsInStates without the nodes, for pods that are named after their role and have it in a label.
+func podsOfRole(letters, kind, label, role string) string {
+	metadata := fmt.Sprintf("ownerReferences: [{kind: %s, name: j}], labels: {%s: %s}", kind, label, role)
+	pods := strings.TrimPrefix(podsInStates(letters, metadata, ""), podsInStates("", "", ""))
+	return strings.NewReplacer("name: p", "name: "+role, "uid: p", "uid: "+role).Replace(pods)
+}
+
+func withoutGPUs(objects string) string { return strings.ReplaceAll(objects, "nvidia.com/gpu: 8", "") }
+
+func TestTheLifeOfEachOperatorsJob(t *testing.T) {
+	const lost = "--- {apiVersion: v1, kind: Node, metadata: {name: lost}, status: {allocatable: {nvidia.com/gpu: 8}, conditions: [{type: Ready, status: Unknown}]}}\n"
+	const status, replicatedJob = "}, status: {", "jobset.sigs.k8s.io/replicatedjob-name"
+	ownedBy := func(kind, object string) string {
+		return strings.Replace(object, "uid:", "ownerReferences: [{kind: "+kind+", name: j}], uid:", 1)
+	}
+
+	stage := func(name, after string) string {
+		if after != "" {
+			after = "{name: " + after + ", status: Complete}"
+		}
+		return fmt.Sprintf("{name: %s, dependsOn: [%s], template: {spec: {parallelism: 2, completions: 2, %s}}}, ", name, after, wholeNodePod)
+	}
+	jobSet := servedObject("jobset.x-k8s.io/v1alpha2", "JobSet", "replicatedJobs: ["+stage("fetch", "")+stage("train", "fetch")+stage("export", "train")+"]")
+	inStage := func(letters, role string) string { return podsOfRole(letters, "JobSet", replicatedJob, role) }
+	job := func(rest string) string {
+		return servedObject("batch/v1", "Job", "parallelism: 2, completions: 2, completionMode: Indexed, "+wholeNodePod+rest)
+	}
+	inJob := func(letters string) string { return podsOfRole(letters, "Job", "app", "p") }
+	fetching := strings.Replace(ownedBy("JobSet", job(status+"succeeded: 1")), "uid:", "labels: {"+replicatedJob+": fetch}, uid:", 1)
+
+	rayJob := func(rest string) string {
+		return servedObject("ray.io/v1", "RayJob", "rayClusterSpec: {headGroupSpec: {"+wholeNodePod+"}, "+
+			"workerGroupSpecs: [{groupName: w, replicas: 3, minReplicas: 1, "+wholeNodePod+"}]}"+rest)
+	}
+	inRay := func(head, workers string) string {
+		return podsOfRole(head, "RayJob", "ray.io/group", "headgroup") + podsOfRole(workers, "RayJob", "ray.io/group", "w")
+	}
+	spark := servedObject(sparkGroup+"/v1beta2", "SparkApplication", "driver: {cores: 1}, dynamicAllocation: {enabled: true, minExecutors: 0}, "+
+		"executor: {instances: 2, gpu: {name: nvidia.com/gpu, quantity: 8}}")
+	inSpark := func(letters, role string) string { return podsOfRole(letters, "SparkApplication", "spark-role", role) }
+
+	const workers, role = "Worker: {replicas: 2, " + wholeNodePod + "}", "training.kubeflow.org/replica-type"
+	mpi := servedObject("kubeflow.org/v2beta1", "MPIJob", "mpiReplicaSpecs: {Launcher: {"+withoutGPUs(wholeNodePod)+"}, "+workers+"}")
+	inMPI := func(launcher, workers string) string {
+		return withoutGPUs(podsOfRole(launcher, "MPIJob", role, "launcher")) + podsOfRole(workers, "MPIJob", role, "worker")
+	}
+	tf := servedObject("kubeflow.org/v1", "TFJob", "tfReplicaSpecs: {Evaluator: {"+wholeNodePod+"}, "+workers+"}")
+
+	lws := servedObject("leaderworkerset.x-k8s.io/v1", "LeaderWorkerSet", "leaderWorkerTemplate: {size: 4, workerTemplate: {spec: {"+eightGPUs+"}}}")
+	inOldGroup := func(letters string) string {
+		return strings.ReplaceAll(podsOfRole(letters, "LeaderWorkerSet", "app", "p"), "labels:", "annotations: {"+lwsPrefix+"size: '2'}, labels:")
+	}
+
+	workload := func(state string) string {
+		return ownedBy("Job", servedObject("kueue.x-k8s.io/v1beta2", "Workload", "podSets: [{count: 2, "+wholeNodePod+"}]"+status+state))
+	}
+	podGroup := func(rest string) string {
+		return ownedBy("Job", servedObject("scheduling.volcano.sh/v1beta1", "PodGroup", "minMember: 2, minResources: {nvidia.com/gpu: 16}"+status+rest))
+	}
+	inPodGroup := strings.ReplaceAll(inJob("R"), "labels:", "annotations: {scheduling.k8s.io/group-name: j}, labels:")
+	const begun = status + "startTime: '2026-03-02T08:00:00Z'"
+	child := strings.Replace(ownedBy("JobSet", job(begun)), "name: j,", "name: child,", 1)
+	const suspended, lately = ", suspend: true", "'2026-03-02T08:55:00Z'"
+
+	for name, c := range map[string]struct{ objects, want string }{
+		"a failed pod was replaced":         {jobSet + inStage("SS", "fetch") + inStage("RRF", "train"), nothingStuck},
+		"an earlier stage had a retry":      {jobSet + inStage("SSF", "fetch") + inStage("RR", "train"), nothingStuck},
+		"a later stage lacks a pod":         {jobSet + inStage("SS", "fetch") + inStage("R", "train"), "with 1 of 2 pods running"},
+		"a later stage has a failed pod":    {jobSet + inStage("SS", "fetch") + inStage("RF", "train"), "train1 has failed"},
+		"a finished pod of a stage is gone": {jobSet + fetching + inStage("R", "fetch"), nothingStuck},
+		"a finished pod of a group is gone": {job(status+"succeeded: 1") + podGroup("phase: Running") + inPodGroup, nothingStuck},
+
+		"Ray works without a worker":     {rayJob(status+"jobStatus: RUNNING") + inRay("R", "RRW"), nothingStuck},
+		"Ray lost its head":              {rayJob(status+"jobStatus: RUNNING") + inRay("L", "RRN"), "headgroup0 is on lost"},
+		"Spark lost its driver":          {spark + inSpark("L", "driver") + inSpark("RR", "executor"), "driver0 is on lost"},
+		"Spark released its executors":   {spark + inSpark("R", "driver"), nothingStuck},
+		"an evaluator is no worker":      {tf + podsOfRole("R", "TFJob", role, "evaluator") + podsOfRole("RE", "TFJob", role, "worker"), "worker1 has its node"},
+		"an evaluator may crash":         {tf + podsOfRole("B", "TFJob", role, "evaluator") + podsOfRole("RR", "TFJob", role, "worker"), nothingStuck},
+		"the launcher awaits an image":   {mpi + inMPI("B", "RC"), "stuck or slow to start"},
+		"only the launcher was created":  {mpi + inMPI("R", ""), "Its other pods do not exist"},
+		"a rolling update changes sizes": {lws + inOldGroup("RR"), nothingStuck},
+		"an old group lacks a pod":       {lws + inOldGroup("RE"), "with 1 of 2 pods running"},
+
+		"no pod was created":          {job(begun), "has waited for 1.0 hours, since 2026-03-02 08:00:00 UTC. It has no pods"},
+		"no pod of a JobSet":          {child + strings.Replace(jobSet, "spec:", "status: {restarts: 0}, spec:", 1), "[Job default/j has waited"},
+		"no pod yet after a resume":   {job(status + "startTime: " + lately), nothingStuck},
+		"no pod, and no GPUs":         {withoutGPUs(job(begun)), nothingStuck},
+		"the dump lacks the pods":     {job(status + "active: 2"), nothingStuck},
+		"the pods run elsewhere":      {job(", managedBy: kueue.x-k8s.io/multikueue" + begun), nothingStuck},
+		"suspended by its user":       {job(suspended + begun), nothingStuck},
+		"requeued after a lost node":  {job(suspended) + workload("") + inJob("L"), "has not admitted it"},
+		"an admission check is open":  {job(suspended) + workload("admission: {clusterQueue: a}, admissionChecks: [{name: nodes, state: Pending}]"), "admission check nodes is Pending"},
+		"a PodGroup outlives its job": {job(status+"completionTime: "+lately) + podGroup("phase: Pending"), nothingStuck},
+		"a PodGroup of a paused job":  {job(suspended) + podGroup("phase: Pending"), nothingStuck},
+		"a PodGroup has just run":     {job(begun) + podGroup("phase: Pending, conditions: [{type: Scheduled, status: 'True', lastTransitionTime: "+lately+"}]"), nothingStuck},
+	} {
+		t.Run(name, func(t *testing.T) {
+			otherPod := withoutGPUs(podsOfRole("R", "DaemonSet", "app", "agent"))
+			wantReport(t, podsInStates("", "", "")+lost+otherPod+c.objects, c.want)
+		})
+	}
+}
