@@ -100,12 +100,15 @@ func (p *part) neededPods() int64 {
 
 // minimums returns the needed pods by role. A plain Job has no roles, and Spark releases idle executors.
 func (o *owner) minimums() map[string]int {
-	if o.group() == "batch" || o.group() == sparkGroup {
+	if o.group() == "batch" {
 		return nil
 	}
 	pods := map[string]int{}
 	for _, p := range o.gang.parts {
 		pods[p.name] = int(p.neededPods())
+	}
+	if o.group() == sparkGroup {
+		pods["executor"] = 0
 	}
 	return pods
 }
@@ -142,6 +145,8 @@ func (o *owner) need() need {
 		return o.needOfJob(n)
 	case o.Kind == "RayCluster", o.Kind == "RayJob" && hasRayJobBegun(o.Object): // Ray runs tasks on the workers that it has
 		n.evidence = stuck.Unknown
+	case o.Kind == "TrainJob" && len(g.parts) == 1 && g.parts[0].in.Kind == o.Kind: // its unknown runtime may begin with initializers
+		n.atOnce = 0
 	case o.Kind == "JobSet":
 		n.evidence = stuck.Likely
 	}

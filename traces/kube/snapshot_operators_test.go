@@ -36,6 +36,13 @@ func TestTheLifeOfEachOperatorsJob(t *testing.T) {
 	inJob := func(letters string) string { return podsOfRole(letters, "Job", "app", "p") }
 	fetching := strings.Replace(ownedBy("JobSet", job(status+"succeeded: 1")), "uid:", "labels: {"+replicatedJob+": fetch}, uid:", 1)
 
+	trainJob := servedObject(trainerGroup+"/v1alpha1", "TrainJob", "runtimeRef: {name: absent}, "+
+		"trainer: {numNodes: 4, resourcesPerNode: {limits: {nvidia.com/gpu: 8}}}")
+	volcano := servedObject(volcanoGroup+"/v1alpha1", "Job", "tasks: [{name: a, replicas: 1, "+wholeNodePod+"}, {name: b, replicas: 2, "+wholeNodePod+"}]")
+	inVolcano := func(letters, task string) string {
+		return podsOfRole(letters, "Job, apiVersion: "+volcanoGroup+"/v1alpha1", "volcano.sh/task-spec", task)
+	}
+
 	rayJob := func(rest string) string {
 		return servedObject("ray.io/v1", "RayJob", "rayClusterSpec: {headGroupSpec: {"+wholeNodePod+"}, "+
 			"workerGroupSpecs: [{groupName: w, replicas: 3, minReplicas: 1, "+wholeNodePod+"}]}"+rest)
@@ -73,6 +80,10 @@ func TestTheLifeOfEachOperatorsJob(t *testing.T) {
 	for name, c := range map[string]struct{ objects, want string }{
 		"a failed pod was replaced":         {jobSet + inStage("SS", "fetch") + inStage("RRF", "train"), nothingStuck},
 		"an earlier stage had a retry":      {jobSet + inStage("SSF", "fetch") + inStage("RR", "train"), nothingStuck},
+		"a first stage without GPUs":        {jobSet + withoutGPUs(inStage("RR", "fetch")), nothingStuck},
+		"a TrainJob fetches its data":       {trainJob + withoutGPUs(podsOfRole("R", "TrainJob", replicatedJob, "fetch")), nothingStuck},
+		"a Volcano task has finished":       {volcano + inVolcano("S", "a") + inVolcano("RR", "b"), nothingStuck},
+		"a Volcano task lost a node":        {volcano + inVolcano("S", "a") + inVolcano("RL", "b"), "b1 is on lost"},
 		"a later stage lacks a pod":         {jobSet + inStage("SS", "fetch") + inStage("R", "train"), "with 1 of 2 pods running"},
 		"a later stage has a failed pod":    {jobSet + inStage("SS", "fetch") + inStage("RF", "train"), "train1 has failed"},
 		"a finished pod of a stage is gone": {jobSet + fetching + inStage("R", "fetch"), nothingStuck},
@@ -82,6 +93,7 @@ func TestTheLifeOfEachOperatorsJob(t *testing.T) {
 		"Ray lost its head":              {rayJob(status+"jobStatus: RUNNING") + inRay("L", "RRN"), "headgroup0 is on lost"},
 		"Spark lost its driver":          {spark + inSpark("L", "driver") + inSpark("RR", "executor"), "driver0 is on lost"},
 		"Spark released its executors":   {spark + inSpark("R", "driver"), nothingStuck},
+		"Spark keeps a failed executor":  {spark + inSpark("R", "driver") + inSpark("F", "executor"), nothingStuck},
 		"an evaluator is no worker":      {tf + podsOfRole("R", "TFJob", role, "evaluator") + podsOfRole("RE", "TFJob", role, "worker"), "worker1 has its node"},
 		"an evaluator may crash":         {tf + podsOfRole("B", "TFJob", role, "evaluator") + podsOfRole("RR", "TFJob", role, "worker"), nothingStuck},
 		"the launcher awaits an image":   {mpi + inMPI("B", "RC"), "stuck or slow to start"},
@@ -91,6 +103,8 @@ func TestTheLifeOfEachOperatorsJob(t *testing.T) {
 
 		"no pod was created":          {job(begun), "has waited for 1.0 hours, since 2026-03-02 08:00:00 UTC. It has no pods"},
 		"no pod of a JobSet":          {child + strings.Replace(jobSet, "spec:", "status: {restarts: 0}, spec:", 1), "[Job default/j has waited"},
+		"no pod of a later stage":     {child + jobSet + inStage("SS", "fetch"), "[Job default/j has waited"},
+		"a PodGroup without replicas": {strings.Replace(podGroup("phase: Pending"), "kind: Job", "kind: ReplicaSet", 1), nothingStuck},
 		"no pod yet after a resume":   {job(status + "startTime: " + lately), nothingStuck},
 		"no pod, and no GPUs":         {withoutGPUs(job(begun)), nothingStuck},
 		"the dump lacks the pods":     {job(status + "active: 2"), nothingStuck},

@@ -3,6 +3,7 @@ package kube
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -101,8 +102,7 @@ func (c *census) withQueued(jobs []*stuck.Job) []*stuck.Job {
 		byName[j.Name] = j
 	}
 	for _, queued := range c.m.dump.queued {
-		o := c.owner(queued.groupOwner)
-		if o != nil && o.isOver() { // a PodGroup can stay until its owner is deleted
+		if c.isAbandoned(queued.groupOwner) {
 			continue
 		}
 		j := cmp.Or(byName[queued.Name], byName["pod "+queued.Name])
@@ -115,12 +115,24 @@ func (c *census) withQueued(jobs []*stuck.Job) []*stuck.Job {
 	return jobs
 }
 
+// isAbandoned reports whether the owner of a PodGroup wants no pods. The PodGroup can stay until that is deleted.
+func (c *census) isAbandoned(ownerKey string) bool {
+	kind, _, _ := strings.Cut(ownerKey, "/")
+	if kind == "ReplicaSet" || kind == "StatefulSet" { // these create their pods without admission
+		index := &c.m.dump.pods
+		return index.exists && index.runs[ownerKey] == nil
+	}
+	o := c.owner(ownerKey)
+	return o != nil && o.isOver()
+}
+
 // jobsWithoutPods returns the GPU jobs that their controller has seen, and for which it has never created a pod.
 func (c *census) jobsWithoutPods() (jobs []*stuck.Job) {
 	d := c.m.dump
 	if !d.pods.exists {
 		return nil
 	}
+	isListed := map[*owner]bool{}
 	for i := range d.manifests {
 		packed := &d.manifests[i]
 		if packed.Kind == "Pod" || !packed.deleted.to.IsZero() || d.pods.of(time.Time{}, packed.key()) != nil {
@@ -131,14 +143,19 @@ func (c *census) jobsWithoutPods() (jobs []*stuck.Job) {
 		}
 		o := c.owner(packed.key())
 		isActiveJob := o != nil && !o.gang.service && !o.isOver() && !o.created().IsZero()
-		if !isActiveJob || c.ownerOf(o.Object) != nil || !c.asksForGPUs(o) {
+		if !isActiveJob || !c.asksForGPUs(o) {
 			continue
 		}
+		whole := cmp.Or(c.ownerOf(o.Object), o) // a Job may be one stage of a JobSet
+		if isListed[whole] || c.members[whole.key()] != nil || whole.isOver() {
+			continue
+		}
+		isListed[whole] = true
 		since := later(o.created(), o.gang.status.begin)
 		for _, condition := range statusConditions(o.Object) { // such as the end of a suspension
 			since = later(since, parseTime(condition.LastTransitionTime))
 		}
-		jobs = append(jobs, &stuck.Job{Name: nameInKey(o.key()), Evidence: stuck.Declared, AsksForGPUs: true, WithoutPods: since})
+		jobs = append(jobs, &stuck.Job{Name: nameInKey(whole.key()), Evidence: stuck.Declared, AsksForGPUs: true, WithoutPods: since})
 	}
 	return jobs
 }

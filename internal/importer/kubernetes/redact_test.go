@@ -97,3 +97,11 @@ func TestRedactionKeepsRulesBetweenPods(t *testing.T) {
 		}
 	}
 }
+
+func TestRedactionKeepsWhetherAndWhereAJobRuns(t *testing.T) {
+	spec, status := object{"managedBy": "kueue.x-k8s.io/multikueue"}, object{"jobStatus": "RUNNING"}
+	redactObject(object{"apiVersion": "ray.io/v1", "kind": "RayJob", "spec": spec, "status": status})
+	if len(spec) == 0 || len(status) == 0 {
+		t.Errorf("the RayJob keeps %v and %v", spec, status)
+	}
+}
