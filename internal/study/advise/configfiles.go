@@ -1,6 +1,7 @@
 package advise
 
 import (
+	_ "embed"
 	"strconv"
 	"strings"
 
@@ -24,6 +25,13 @@ var (
 		"yunikorn/yunikorn", "yunikorn-defaults", `yunikornDefaults.queues\.yaml`}
 )
 
+const helmCheckFile = "helm-check.sh"
+
+// helmCheck guards the Helm command, because a dump shows neither the chart of a release nor edits of its other objects.
+//
+//go:embed helm-check.sh
+var helmCheck string
+
 // A replacement is the advice as a whole new configuration.
 type replacement struct {
 	configFiles
@@ -41,7 +49,11 @@ func (a *Answer) replacement() *replacement {
 		configMap, text, isEditable := a.advised.configText(files.holds)
 		if isEditable && applyRewrites(text, edits) {
 			old, _ := strconv.Unquote(configMap.Text) // configText has checked it
-			return &replacement{files, configMap, map[string]string{files.advised: text.String(), files.old: old}}
+			r := &replacement{files, configMap, map[string]string{files.advised: text.String(), files.old: old}}
+			if r.usesHelm() {
+				r.texts[helmCheckFile] = helmCheck
+			}
+			return r
 		}
 	}
 	return nil
@@ -51,9 +63,10 @@ func (a *Answer) editsOf(holds string) []*edit {
 	return lists.Filter(a.edits, func(e *edit) bool { return e.configures == holds })
 }
 
-// usesHelm reports whether the scheduler's own chart has made the ConfigMap. It accepts nil.
+// usesHelm reports whether the scheduler's own chart has made the ConfigMap. The chart's value fills only the usual
+// entry, and would remove one of another name, which the scheduler reads. It accepts nil.
 func (r *replacement) usesHelm() bool {
-	return r != nil && r.configMap.Release != "" && strings.HasSuffix(r.configMap.Name, r.suffix)
+	return r != nil && r.configMap.Release != "" && strings.HasSuffix(r.configMap.Name, r.suffix) && r.configMap.Key == r.holds
 }
 
 // inPlaceOf merges the edits of the configuration into one, which comes last. It accepts nil.
@@ -83,16 +96,24 @@ func (r *replacement) inPlaceOf(edits []*edit) (rest []*edit) {
 func (r *replacement) install(in instructions, name string) {
 	c := r.configMap
 	namespace := "--namespace=" + c.Namespace
+	// A patch keeps the other entries.
+	create := []string{"kubectl", "create", "configmap", c.Name, namespace, "--from-file=" + c.Key + "=" + name, "--dry-run=client", "-o", "json"}
+	patch := []string{"kubectl", "patch", "configmap", c.Name, namespace, "--type", "merge", "--patch-file", "/dev/stdin"}
+	withKubectl := launch.ShellLine(create) + " | " + launch.ShellLine(patch)
 	switch {
 	case c.Name == "" || c.Namespace == "":
 		in.say("Put the text of %s into the entry %q of the scheduler's ConfigMap.", name, c.Key)
 	case r.usesHelm():
-		in.say("Set CHART_VERSION to the version that helm list shows, so that Helm does not upgrade the scheduler too.")
+		check := []string{"sh", helmCheckFile, c.Release, r.chart, c.Namespace, r.value}
 		upgrade := []string{"helm", "upgrade", c.Release, r.chart, namespace, "--reuse-values", "--set-file", r.value + "=" + name}
-		in.writeWith("", `%s --version "${CHART_VERSION:?}"`, launch.ShellLine(upgrade))
-	default: // a patch keeps the other entries
-		create := []string{"kubectl", "create", "configmap", c.Name, namespace, "--from-file=" + c.Key + "=" + name, "--dry-run=client", "-o", "json"}
-		patch := []string{"kubectl", "patch", "configmap", c.Name, namespace, "--type", "merge", "--patch-file", "/dev/stdin"}
-		in.writeWith("", "%s | %s", launch.ShellLine(create), launch.ShellLine(patch))
+		in.say("%s finds the installed version of the chart, and stops if Helm would change other settings.", helmCheckFile)
+		if r.holds == volcanoConfig {
+			in.say("Take care: Any upgrade of this chart can restart Volcano's admission webhook, so a submission may fail meanwhile.")
+		}
+		in.writeWith("", `version=$(%s) && %s --version "$version"`, launch.ShellLine(check), launch.ShellLine(upgrade))
+		in.say("If it stops, put the file into the values of your own chart. Or patch the ConfigMap, which a later upgrade\n"+
+			"reverts or fails on: %s", withKubectl)
+	default:
+		in.writeWith("", "%s", withKubectl)
 	}
 }

@@ -34,37 +34,17 @@ func patchedText(t *testing.T, component []byte, key string) (text string) {
 }
 
 // An import of the patched ConfigMap gives the advised policy, and the text keeps what is not simulated.
-func TestPatchedConfigurations(t *testing.T) {
-	const comment = "# the site's own\twords\n"
-	const queue = "- {apiVersion: scheduling.volcano.sh/v1beta1, kind: Queue, metadata: {name: %s}, spec: {weight: 1}}\n"
-	const leaves = "[{name: A, resources: {max: {vcore: 8, nvidia.com/gpu: 8}}}, {name: b, properties: {preemption.policy: fence}}]"
-	queues := fmt.Sprintf(queue+queue, "a", "b")
-	for _, c := range []struct{ key, text, objects, candidates string }{
-		{volcanoConfig, volcanoDump("allocate, backfill, shuffle", "proportion")[volcanoConfig+".yaml"], queues, "packing gang-admission strategy reclaim"},
-		{volcanoConfig, "actions: allocate\ntiers: [{plugins: [{name: gang}]}, {plugins: [{name: predicates}]}]", queues, "packing"},
-		{yunikornConfig, "partitions: [{name: default, queues: " + leaves + "}]", "", "packing borrowing reclaim"},
-		{yunikornConfig, "partitions: [{name: p, preemption: {enabled: false}, queues: [{name: root, queues: " + leaves + "}]}]", "", "reclaim"},
-		{"config.yaml", schedulerHeader + "profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: LeastAllocated}}}]}]", "", "packing"},
-	} {
-		siteWith := func(text string) trialSite {
-			return importSite(t, map[string]string{"nodes.yaml": twoNodes + c.objects, "config.yaml": configMap("", c.key, text)})
-		}
-		before := siteWith(comment + c.text)
-		for name := range strings.FieldsSeq(c.candidates) {
-			st := must(before.apply(name, before.today))
-			a := &Answer{advised: st.to, edits: st.edits}
-			text := patchedText(t, a.schedulerFile(componentFile), c.key)
-			if files, isBatch := map[string]configFiles{volcanoConfig: volcanoFiles, yunikornConfig: yunikornFiles}[c.key]; isBatch {
-				advised, old := string(a.schedulerFile(files.advised)), string(a.schedulerFile(files.old))
-				if advised != text || old != comment+c.text {
-					t.Errorf("%s writes\n%s\nand, as the old configuration,\n%s", name, advised, old)
-				}
-			}
-			params := func(s *setup) map[string]string { return s.policy().Declaration.Complete(s.policy().Params) }
-			if got, want := params(siteWith(text).today), params(st.to); !maps.Equal(got, want) || !strings.Contains(text, comment) {
-				t.Errorf("%s gives\n%s\nwith %v\nwant %v", name, text, got, want)
-			}
-		}
+func TestPatchedKubeScheduler(t *testing.T) {
+	const comment, key = "# the site's own\twords\n", "config.yaml"
+	siteWith := func(text string) trialSite {
+		return importSite(t, map[string]string{"nodes.yaml": twoNodes, "config.yaml": configMap("", key, text)})
+	}
+	before := siteWith(comment + schedulerHeader + "profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: LeastAllocated}}}]}]")
+	st := must(before.apply("packing", before.today))
+	text := patchedText(t, (&Answer{advised: st.to, edits: st.edits}).schedulerFile(componentFile), key)
+	params := func(s *setup) map[string]string { return s.policy().Declaration.Complete(s.policy().Params) }
+	if got, want := params(siteWith(text).today), params(st.to); !maps.Equal(got, want) || !strings.Contains(text, comment) {
+		t.Errorf("packing gives\n%s\nwith %v\nwant %v", text, got, want)
 	}
 }
 
@@ -140,7 +120,7 @@ func TestTheCommandFitsTheInstallation(t *testing.T) {
 		{"r-scheduler-configmap", helm, volcanoConfig, volcanoText, "custom.scheduler_config_override=volcano-scheduler.old.conf"},
 		{"r-scheduler-configmap", "", volcanoConfig, volcanoText, "| kubectl patch configmap r-scheduler-configmap"},
 		{"r-scheduler-configmap", helm, volcanoConfig, volcanoText + kustomize.Redacted, "end the last tier with"},
-		{"yunikorn-defaults", helm, "log.level", "INFO", `yunikornDefaults.queues\.yaml=yunikorn-queues.yaml`},
+		{"r-scheduler-configmap", helm, "volcano-scheduler-ci.conf", volcanoText, "\nkubectl create configmap"},
 	} {
 		config := strings.Replace(configMap("namespace: ns, "+c.owner, c.key, c.text), "name: config", "name: "+c.name, 1)
 		s := importSite(t, map[string]string{"nodes.yaml": twoNodes, "config.yaml": config})

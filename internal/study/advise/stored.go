@@ -33,7 +33,7 @@ const (
 )
 
 var schedulerFiles = []string{kueueFile, kueueUndoFile, kubeSchedulerFile, secondSchedulerFile, volcanoFile, yunikornFile, slurmFile,
-	volcanoFiles.advised, volcanoFiles.old, yunikornFiles.advised, yunikornFiles.old,
+	volcanoFiles.advised, volcanoFiles.old, yunikornFiles.advised, yunikornFiles.old, helmCheckFile,
 	componentFile, newObjectsFile, secondComponentFile}
 
 // CheckOut fails before a search for a policy if Save might not be able to write into a folder after it.
@@ -43,7 +43,8 @@ func CheckOut(dir, policy string) error {
 	prefixes := map[string]string{"volcano": "volcano", "yunikorn": "yunikorn", "slurm": "slurm", "backfill": "slurm"}
 	for _, name := range schedulerFiles {
 		mayBePatched := name == componentFile && prefixes[policy] != "slurm"
-		if mayBePatched || strings.HasPrefix(name, cmp.Or(prefixes[policy], "ku")) {
+		mayUseHelm := name == helmCheckFile && (policy == "volcano" || policy == "yunikorn")
+		if mayBePatched || mayUseHelm || strings.HasPrefix(name, cmp.Or(prefixes[policy], "ku")) {
 			files = append(files, staging.File{Name: name})
 		}
 	}
