@@ -144,6 +144,14 @@ func (s *Scenario) UsualPolicy() string {
 	return s.Policies[max(0, at)].Label
 }
 
+// DumpShows reports whether an import has seen that the cluster runs the policy of a label.
+func (s *Scenario) DumpShows(label string) bool {
+	if s.file.Slurm != nil && s.file.Slurm.Seen != nil {
+		return label == "slurm"
+	}
+	return s.file.Seen != nil && s.file.Seen.Policy == label
+}
+
 // SitePolicy returns UsualPolicy if that is no guess, because the scenario is imported or names one policy.
 // Otherwise it returns "". It must be called before Select.
 func (s *Scenario) SitePolicy() string {

@@ -55,6 +55,9 @@ func TestThePodsChooseTheScheduler(t *testing.T) {
 		im, err := New(d, "")
 		check(t, err)
 		today := im.File.Policies[0]
+		if im.Scenario.DumpShows(c.policy) != (c.scheduler != "kai-scheduler") {
+			t.Errorf("%+v: the import saw %+v", c, im.File.Seen)
+		}
 		if today.Name != c.policy || today.Params["style"] != c.style || len(im.SchedulerDoubts) != c.doubts {
 			t.Errorf("%+v: got %v with the doubts %v", c, today, im.SchedulerDoubts)
 		}

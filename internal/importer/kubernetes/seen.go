@@ -21,6 +21,9 @@ import (
 func (im *importer) recordSeen(s *scenario.Scenario) error {
 	d, seen := im.dump, im.file.Seen
 	seen.ClusterUID = d.Installation().ClusterUID
+	if im.jobsUse(s.UsualPolicy()) {
+		seen.Policy = s.UsualPolicy()
+	}
 	for _, rule := range d.PodRules() {
 		seen.PodRules = append(seen.PodRules, file.SeenPodRule(rule))
 	}
@@ -62,6 +65,18 @@ func (im *importer) recordSeen(s *scenario.Scenario) error {
 		seen.Configuration = im.seenConfiguration(d.Configuration)
 	}
 	return nil
+}
+
+// jobsUse reports whether the pods and Workloads of the dump show that a policy schedules them.
+func (im *importer) jobsUse(policy string) bool {
+	hasWorkloads := len(im.dump.Workloads) > 0
+	switch policy {
+	case "gang", "gang-topology":
+		return hasWorkloads && cmp.Or(im.scheduler, "default-scheduler") == "default-scheduler"
+	case "per-pod", "native-gang":
+		return !hasWorkloads && im.scheduler == "default-scheduler"
+	}
+	return !hasWorkloads && im.scheduler == policy
 }
 
 func seenQueue(c *kube.Item[kube.ClusterQueue]) file.SeenQueue {

@@ -4,6 +4,7 @@ package file
 // `advise` checks its changes against it, and writes a script only for the objects that it lists.
 type Seen struct {
 	ClusterUID string `yaml:"clusterUID"` // of the namespace kube-system
+	Policy     string `yaml:"policy"`     // that the pods or Workloads show the cluster to run
 
 	KueueAPI      string         `yaml:"kueueAPI"` // the version of the ClusterQueues, such as `v1beta2`
 	ClusterQueues []SeenQueue    `yaml:"clusterQueues"`

@@ -31,7 +31,7 @@ func SelectToday(s *scenario.Scenario, named string, isLogAlone bool) error {
 	if len(s.Policies) > 1 {
 		return fmt.Errorf("--policy %s selects %d policies: expected the one that the cluster runs", label, len(s.Policies))
 	}
-	if isGuess {
+	if isGuess && !s.DumpShows(label) {
 		s.Warnings.Add(notice.Warning(notice.UsualPolicy, "the cluster is taken to run %s: if it runs another scheduler, name that with --policy", ranking.SchedulerOf(label)))
 	}
 	return nil
