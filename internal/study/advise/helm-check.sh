@@ -18,8 +18,9 @@ render() {
 }
 
 # Volcano's chart restarts its admission webhook at each upgrade, by an annotation with the revision.
-without_revision() {
-  printf '%s\n' "$1" | sed '/rollme\/helm-revision:/d'
+# Helm 3 and 4 differ in their blank lines.
+comparable() {
+  printf '%s\n' "$1" | sed '/rollme\/helm-revision:/d; /^ *$/d'
 }
 
 version=$(helm get metadata "$release" --namespace="$namespace" | sed -n 's/^VERSION: //p')
@@ -28,7 +29,7 @@ version=$(helm get metadata "$release" --namespace="$namespace" | sed -n 's/^VER
 installed=$(helm get manifest "$release" --namespace="$namespace")
 rendered=$(render)
 [ -n "$rendered" ] || stop "Helm cannot render it from version $version of $chart: check its chart in helm list, and helm repo list"
-[ "$(without_revision "$rendered")" = "$(without_revision "$installed")" ] ||
+[ "$(comparable "$rendered")" = "$(comparable "$installed")" ] ||
   stop "it comes from another chart than $chart, whose objects an upgrade would replace or delete"
 
 marked=$(render --set-string "$value=gangplan-check")
