@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -46,7 +45,8 @@ type runFlags struct {
 	takesReplays   bool // without being asked
 	isReplayedCell bool // see replaysCells
 	isWhatIf       bool
-	whatIf         *record.WhatIf // nil unless it is the what-if of a log
+	whatIf         *record.WhatIf   // nil unless it is the what-if of a log
+	input          *study.Evaluator // nil for a demo, stored runs and the cell of a sweep
 	origin         origin
 	meter          *progress.Meter // nil shows nothing
 }
@@ -116,6 +116,7 @@ func (f *runFlags) load(cmd *cobra.Command) (*scenario.Scenario, error) {
 		f.isReplayedCell = replaysCells(in, f.vary)
 		return sweep.ResolveCell(in.Evaluator, f.vary)
 	}
+	f.input = in.Evaluator
 	return in.scenario()
 }
 
@@ -165,7 +166,7 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 	if err := checkReport(f.report, f.out); err != nil {
 		return err
 	}
-	outcomes, err := f.simulate(cmd.Context(), s)
+	outcomes, err := f.simulate(cmd, s)
 	if err != nil {
 		return err
 	}
@@ -253,7 +254,7 @@ func (f *runFlags) adjust(cmd *cobra.Command, s *scenario.Scenario) (*scenario.S
 	return s, nil
 }
 
-func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.Outcome, error) {
+func (f *runFlags) simulate(cmd *cobra.Command, s *scenario.Scenario) ([]study.Outcome, error) {
 	options, err := study.ParseRecordMode(f.decisions)
 	if err != nil {
 		return nil, fmt.Errorf("--decisions: %w", err)
@@ -279,7 +280,12 @@ func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.
 	if f.takesReplays {
 		options.Replays, options.SkipsReplays = ownReplays, true
 	}
-	return study.RunWithSteps(ctx, s, options)
+	outcomes, err := study.RunWithSteps(cmd.Context(), s, options)
+	if err != nil {
+		return nil, err
+	}
+	unrecorded := study.Options{Replays: options.Replays, SkipsReplays: options.SkipsReplays, Progress: show}
+	return outcomes, f.checkStart(cmd, s, outcomes, unrecorded)
 }
 
 func (f *runFlags) save(s *scenario.Scenario, outcomes []study.Outcome) (warnings notice.List, err error) {

@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/run"
 )
 
 // A comparison of up to mostReplayedJobs takes ownReplays without being asked, so that chance does not decide it.
@@ -71,6 +72,26 @@ func (f *runFlags) settleSteps(cmd *cobra.Command, s *scenario.Scenario) error {
 		s.SetReplays(ownReplays)
 	}
 	return nil
+}
+
+// checkStart repeats the steps with a warm start if the empty one is in doubt.
+func (f *runFlags) checkStart(cmd *cobra.Command, s *scenario.Scenario, outcomes []study.Outcome, options study.Options) error {
+	if f.input == nil || !run.DoubtsStart(s) {
+		return nil
+	}
+	base, err := record.With(f.input.Base, "workload.start", "warm")
+	if err != nil {
+		return err
+	}
+	warm, _, invalid := f.input.ResolveFrom(base, nil)
+	if invalid != nil { // the carried jobs can exceed a limit, which leaves the answer with its warning
+		return nil
+	}
+	warm, err = f.adjust(cmd, warm)
+	if err != nil {
+		return err
+	}
+	return run.CheckStart(cmd.Context(), s, warm, outcomes, options)
 }
 
 // withSteps gives the scenario of a sweep the value of --steps or its default.

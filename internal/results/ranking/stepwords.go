@@ -73,6 +73,22 @@ func (s *Steps) chosen() *Candidate {
 	return alone
 }
 
+// Proposed returns the name of the row that the headline proposes.
+func (s *Steps) Proposed() string { return s.chosen().Name }
+
+// Lateness is a clause on the work delay of the proposed row, beside that of the first if they are different rows.
+func (s *Steps) Lateness() string {
+	first := s.All[0]
+	metric := metrics.JobDelay
+	if first.hasWorkDelay() {
+		metric = metrics.WorkDelay
+	}
+	if s.Enough > 0 {
+		return changeOf(metric, first, s.chosen())
+	}
+	return fmt.Sprintf("%s finishes %s late", lateSubjects[metric], rounded(first, metric))
+}
+
 func (s *Steps) action() string {
 	admit, place := "admit whole gangs", "Use Kueue with topology"
 	if !s.hasGangs() {
@@ -149,10 +165,6 @@ func saving(before, after *Candidate) string {
 // noGain is the headline if the first step is enough.
 func (s *Steps) noGain() string {
 	first := s.All[0]
-	metric := metrics.JobDelay
-	if first.hasWorkDelay() {
-		metric = metrics.WorkDelay
-	}
 	if rival := s.rival(); rival != "" {
 		return "No step is clearly better than " + first.Name + ". " + rival
 	}
@@ -160,9 +172,9 @@ func (s *Steps) noGain() string {
 		return "No step helps, although " + first.Blocking() + "."
 	}
 	if s.beginsAtKueue() { // the quotas are a setting of the scheduler, and no step changes them
-		return fmt.Sprintf("With these quotas, %s finishes %s late, and no step helps.", lateSubjects[metric], rounded(first, metric))
+		return "With these quotas, " + s.Lateness() + ", and no step helps."
 	}
-	return fmt.Sprintf("The scheduler is not the problem: %s finishes %s late, and no step helps.", lateSubjects[metric], rounded(first, metric))
+	return "The scheduler is not the problem: " + s.Lateness() + ", and no step helps."
 }
 
 // rival describes the first later step that is better in some respect but does not win, or returns "".
