@@ -18,12 +18,13 @@ const (
 	nobodyLoses    notice.Code = "nobody-loses"
 	discardedWork  notice.Code = "discarded-work"
 	managedObjects notice.Code = "managed-objects"
+	blockedGangs   notice.Code = "blocked-gangs"
 	tradeOff       notice.Code = "trade-off"
 )
 
 // check decides the notes of a search that has ended. limits are those of record.LimitsOf.
 func (a *Answer) check(limits notice.List) notice.List {
-	return slices.Concat(a.changeNotes(), a.remainingNotes(), limits, a.recordNotes(), a.evidenceNotes(), a.tradeOffNotes(), a.untriedNotes())
+	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), limits, a.recordNotes(), a.evidenceNotes(), a.tradeOffNotes(), a.untriedNotes())
 }
 
 // changeNotes says what the advised changes risk and cost.
@@ -101,6 +102,24 @@ func (a *Answer) remainingNotes() (notes notice.List) {
 		return notes
 	}
 	return append(notice.List{undone}, notes.Without(notice.UndoneWork)...)
+}
+
+// blockingNotes says how often gangs block each other in the last setup that has no gang admission.
+func (a *Answer) blockingNotes() notice.List {
+	for i, t := range slices.Backward(a.steps) {
+		if !t.lacksGangs {
+			continue
+		}
+		if !t.needsOperator() {
+			break
+		}
+		n := notice.Doubt(blockedGangs, "Without gang admission, %s.", t.shown(false).Blocking())
+		if i == len(a.steps)-1 {
+			n = notice.Doubt(blockedGangs, "But %s, and these delays assume that an operator separates them.", t.shown(false).Blocking())
+		}
+		return notice.List{n}
+	}
+	return nil
 }
 
 func (a *Answer) recordNotes() notice.List {

@@ -191,7 +191,7 @@ func (s *search) choose(today *setup, on part, confirmation int) (first *trial, 
 	}
 	first = trials[0]
 	at, current := today, first
-	for current.hasDelay() {
+	for current.hasDelay() || current.needsOperator() {
 		reserved := confirmation * (len(chosen) + 2) // today's setup, the changes so far, and one more
 		steps := s.nextSteps(at, chosen, s.Runs-s.answer.Runs-reserved)
 		if len(steps) == 0 {

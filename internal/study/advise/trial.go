@@ -22,6 +22,8 @@ type trial struct {
 	undone float64
 	// deadlocks is true if jobs block each other for good in the first replay.
 	deadlocks bool
+	// lacksGangs is true if the policy has no gang admission.
+	lacksGangs bool
 }
 
 // measure runs some setups on a part. Either the setups or the replays of one run in parallel.
@@ -63,6 +65,7 @@ func (s *search) simulate(ctx context.Context, on part, of *setup, t study.Trial
 	}
 	result := &trial{run: metrics.NewRun(outcome.Label, outcome.Result, nil), undone: metrics.NeverFinished(outcome.Result)}
 	result.deadlocks = outcome.Deadlock().Mutual
+	result.lacksGangs = outcome.New().NoGangs
 	result.excluded = outcome.Setup.Excluded
 	metrics.AddReplays(&result.run, outcome.Replays)
 	s.trials.Store(key, result)
@@ -145,10 +148,21 @@ func (t *trial) against(before *trial) Result {
 		return Loses
 	case c.JobDelay != ranking.Neither || c.WorkDelay != ranking.Neither:
 		return TradeOff
+	case t.endsBlocking(before):
+		return Wins
 	case c.Overlap:
 		return Uncertain
 	}
 	return Same
+}
+
+// needsOperator reports whether gangs block each other for lack of gang admission.
+func (t *trial) needsOperator() bool { return t.lacksGangs && t.shown(false).Interventions() > 0 }
+
+// endsBlocking reports whether a change adds the gang admission that replaces the operator. As in the steps of a
+// comparison, that is a gain even with equal delays, which rest on how soon the operator comes.
+func (t *trial) endsBlocking(before *trial) bool {
+	return before.needsOperator() && !t.lacksGangs && t.shown(false).Interventions() == 0
 }
 
 // losers returns the groups that fare worse than before a change.

@@ -1,6 +1,7 @@
 package advise
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -70,6 +71,33 @@ func TestAReversibleChangeWithMostOfTheGainComesFirst(t *testing.T) {
 		order := reversibleFirst([]int{0, 1}, steps, []*trial{trialOf(2, 2, 0, 0), other}, trialOf(10, 10, 5, 0))
 		if len(order) != 2 || order[0] != want {
 			t.Errorf("%+v: the order is %v", measuresOf(other), order)
+		}
+	}
+}
+
+func TestGangAdmissionWinsIfItReplacesTheOperator(t *testing.T) {
+	perPod := func(interventions float64) *trial {
+		tr := trialOf(1, 1, 0, 0)
+		tr.lacksGangs = true
+		tr.run.Metrics = append(tr.run.Metrics, metrics.Values{{Name: metrics.Interventions, Number: interventions}}...)
+		return tr
+	}
+	for _, c := range []struct {
+		name          string
+		before, after *trial
+		want          Result
+		note          string
+	}{
+		{"equal delays", perPod(3), trialOf(1, 1, 0, 0), Wins, "Without gang admission, gangs block each other 3 times."},
+		{"longer delays", perPod(3), trialOf(2, 2, 0, 0), Loses, "Without gang admission, gangs block each other 3 times."},
+		{"no gangs block", perPod(0), trialOf(1, 1, 0, 0), Same, ""},
+		{"another change ends it by chance", perPod(1), perPod(0), Same, ""},
+		{"it remains", perPod(3), perPod(1), Same, "But gangs block each other once, and these delays assume that an operator separates them."},
+	} {
+		a := Answer{steps: []*trial{c.before, c.after}}
+		got, note := c.after.against(c.before), strings.Join(a.blockingNotes().Sentences(), " ")
+		if got != c.want || note != c.note {
+			t.Errorf("%s: %s with %q, want %s with %q", c.name, got, note, c.want, c.note)
 		}
 	}
 }
