@@ -55,7 +55,7 @@ func (f *Finding) packingNotes() notice.List {
 		pack := few(names(packers)) + text.Plural(len(packers), " packs", " pack")
 		n := notice.Warning(packing, "%s pods onto few nodes and %s them, which can matter more than the scheduler.", pack, spread(spreading))
 		if f.packingMayDecide() {
-			n = n.Weighing(notice.MayReverse).WithShort("Packing pods onto few nodes may explain the lead; --packing does so under all.")
+			n = n.Weighing(notice.MayReverse).WithShort("%s", f.effectOfPacking())
 		}
 		return notice.List{n.WithRemedy("; ", "--packing packs with all")}
 	}
@@ -64,6 +64,19 @@ func (f *Finding) packingNotes() notice.List {
 		return notice.List{n.WithRemedy("; ", "try --packing")}
 	}
 	return nil
+}
+
+// effectOfPacking gives the delay of the losers with packing, if they were run with their steps.
+func (f *Finding) effectOfPacking() string {
+	var clauses []string
+	for _, c := range lists.Filter(f.beaten, (*Candidate).spreads) {
+		packed := c.withPacking()
+		if packed == nil || !packed.hasWorkDelay() {
+			return "Packing pods onto few nodes may explain the lead; --packing does so under all."
+		}
+		clauses = append(clauses, rounded(packed, metrics.WorkDelay)+" late under "+c.Name)
+	}
+	return "With pods packed onto few nodes, work finishes " + text.List(clauses) + "."
 }
 
 // isFragmented reports whether most of the candidate's wasted GPU-hours are due to shape, and
