@@ -155,11 +155,38 @@ func structsUnder(t reflect.Type, found []reflect.Type) []reflect.Type {
 	return found
 }
 
+const inSchema = "You need not edit its fields, which the [schema](scenario.schema.json) describes."
+
+// describedElsewhere has the sentence that replaces the table of a type.
+var describedElsewhere = map[reflect.Type]string{
+	reflect.TypeFor[file.Seen]():      inSchema,
+	reflect.TypeFor[file.SlurmSeen](): inSchema,
+	reflect.TypeFor[file.Match]():     inSchema,
+	reflect.TypeFor[file.Timing]():    "The page on the [control plane](../concepts/control-plane.md#latencies) has each field with its value.",
+}
+
+func TestThePageOnTheControlPlaneHasEveryLatency(t *testing.T) {
+	page := readText(t, "../../docs/concepts/control-plane.md")
+	for _, f := range file.SchemaOf(reflect.TypeFor[file.Timing]()).Fields {
+		if !regexp.MustCompile("[`{]" + f.Name + `\b`).MatchString(page) {
+			t.Errorf("the page lacks timing.%s", f.Name)
+		}
+	}
+}
+
 func (c comments) markdown(root reflect.Type) string {
 	var b strings.Builder
 	for _, t := range structsUnder(root, nil) {
+		isPartOfSeen := strings.HasPrefix(t.Name(), "Seen") && t != reflect.TypeFor[file.Seen]()
+		if isPartOfSeen {
+			continue
+		}
 		if t != root {
 			fmt.Fprintf(&b, "\n### %s\n\n%s\n", t.Name(), c[t.Name()])
+		}
+		if sentence, ok := describedElsewhere[t]; ok {
+			b.WriteString(sentence + "\n")
+			continue
 		}
 		b.WriteString("\n|Field|Type|Default|Meaning|\n|---|---|---|---|\n")
 		s := file.SchemaOf(t)

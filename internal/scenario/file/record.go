@@ -1,7 +1,7 @@
 package file
 
 // Record ties a scenario to the waits of the real cluster. It changes no run; `advise` and `size` state it, and
-// `size` [corrects its waits](../guides/backtest.md#corrected-waits) by it.
+// `size` [corrects its waits](../guides/plan.md#how-it-decides) by it.
 type Record struct {
 	// mean, p50, p90, p95, p99 or max: the wait that the site knows, for a log without the waits of its jobs
 	Waits map[string]Duration `yaml:"waits"`
