@@ -7,6 +7,7 @@ import (
 	"os"
 	slashpath "path"
 	"path/filepath"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -144,9 +145,13 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	work := workload.Resolve(workload.Spec{
 		Workload: &f.Workload, Scale: &f.Scale, Cluster: &f.Cluster, Fabric: f.Fabric,
 		Resources: f.Resources, Events: f.Events, Until: f.Until, Sample: f.Sample, HasSpeeds: speeds != nil,
+		Stated: slices.Concat(f.NotModelled, f.Assumed),
 	}, workload.Platform{
 		Cluster: cluster, Queues: queues, Fabric: c.Fabric, Reference: c.Reference, Failures: failures, Speeds: speeds,
 	}, c.Seed, traces, files, r)
+	if f.Slurm != nil && f.Slurm.MapToQueues {
+		work.Unshare()
+	}
 	queues.Queues = work.Queues
 	c.Failures, c.Source, c.Warm = failures, work.Jobs, work.Warm || work.Log.BeginsLate
 	c.Feedback = work.Feedback

@@ -127,10 +127,7 @@ func traceJobs(spec Spec, warm bool, cache *Traces, on Platform, files *stage.Fi
 	if load := cmp.Or(spec.Scale.Load, spec.Workload.Scale.Load, 1); load != 1 {
 		log.Start = time.Time{} // the submissions leave their dates
 	}
-	perGPU := workloads.PerGPU()
-	if spec.Cluster.Imported && on.Queues.Listed {
-		perGPU = RequestsWithin(on.Queues.Queues)
-	}
+	perGPU := requestsPerGPU(spec, on)
 	list.podGPUs = shapeJobs(jobs, spec.Workload.Gang, perGPU, cluster, r)
 	resolveAllocations(jobs, log.Format, cluster, r)
 	fillPods(jobs, perGPU, cluster, r)
@@ -139,6 +136,14 @@ func traceJobs(spec Spec, warm bool, cache *Traces, on Platform, files *stage.Fi
 	}
 	list.jobs = jobs
 	return list, log
+}
+
+// requestsPerGPU returns what a job of the trace requests for each GPU, unless the trace says.
+func requestsPerGPU(spec Spec, on Platform) topology.Resources {
+	if spec.Cluster.Imported && on.Queues.Listed {
+		return RequestsWithin(on.Queues.Queues)
+	}
+	return workloads.PerGPU()
 }
 
 // traceError records a trace error, keeping its own position if it has one.

@@ -20,13 +20,14 @@ import (
 )
 
 // Traces caches traces for the scenarios of one directory, so that each file is read and hashed
-// once. It is safe for concurrent use.
+// once, and the same jobs are resolved once. It is safe for concurrent use.
 type Traces struct {
 	Stdin io.Reader // if not nil, the file called -
 
 	mu   sync.Mutex
 	read map[traceKey]*sharedTrace
 
+	workloads    []*sharedWorkload // the latest first
 	calibrations map[string]*sharedCalibration
 }
 

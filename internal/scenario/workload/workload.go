@@ -34,6 +34,7 @@ type Spec struct {
 	Events        []file.Event
 	Until, Sample file.Duration
 	HasSpeeds     bool
+	Stated        []string // the notes in the file, which the stage does not repeat
 }
 
 // Platform is what the jobs run on: the results of the earlier stages.
@@ -57,15 +58,29 @@ type Workload struct {
 
 	Feedback bool // workload.feedback asks for it, and some job has a user
 
-	resamples bool
-	undrawn   *joblist.List // the jobs of the trace before workload.models drew for them, or nil
-	spec      Spec
-	on        Platform
+	podGPUs     int64 // as in jobList
+	isAssembled bool  // no source has an error
+	isShared    bool  // other scenarios may have the same lists
+	fitsFabric  bool  // some model or duration was fitted to the fabric
+	resamples   bool
+	undrawn     *joblist.List // the jobs of the trace before workload.models drew for them, or nil
+	spec        Spec
+	on          Platform
 }
 
-// Resolve reads or draws each source, completes its jobs, and assembles the run from them. traces may be
-// nil, which disables caching.
+// Resolve returns the jobs of a run. Scenarios with the same traces may share them, so they must not be edited before
+// Unshare. traces may be nil, which disables caching.
 func Resolve(spec Spec, on Platform, seed uint64, traces *Traces, files *stage.Files, r *stage.Report) *Workload {
+	w := traces.sharedJobs(spec, on, seed, files, r)
+	if w.isAssembled { // these checks depend on the number of nodes
+		checkSmallNodes(w.Jobs, w.podGPUs, on.Cluster, r)
+		limitSamples(w.Jobs, spec, on.Cluster, r)
+	}
+	return w
+}
+
+// resolveJobs reads or draws each source, completes its jobs, and assembles the run from them.
+func resolveJobs(spec Spec, on Platform, seed uint64, traces *Traces, files *stage.Files, r *stage.Report) *Workload {
 	given := spec.Workload
 	w := &Workload{Jobs: &joblist.List{}, Queues: on.Queues.Queues, spec: spec}
 	if given.Trace == nil && given.Jobs == nil && given.Synthetic == nil {
@@ -83,7 +98,6 @@ func Resolve(spec Spec, on Platform, seed uint64, traces *Traces, files *stage.F
 	// After an error the further sources are still read, for their own errors, but not completed.
 	fitter := newModelFitter(on)
 	selected := make([]int, len(given.Rules)) // jobs, by rule
-	var podGPUs int64
 	add := func(list jobList) {
 		if r.Errors.Len() > before || list.jobs == nil {
 			return
@@ -91,7 +105,7 @@ func Resolve(spec Spec, on Platform, seed uint64, traces *Traces, files *stage.F
 		isBase := len(w.Sources) == 0
 		on.Queues.Queues = complete(list, isBase, selected, spec, on, seed, fitter, r)
 		w.Sources = append(w.Sources, list.jobs)
-		podGPUs = cmp.Or(list.podGPUs, podGPUs)
+		w.podGPUs = cmp.Or(list.podGPUs, w.podGPUs)
 	}
 	if given.Trace != nil {
 		var list jobList
@@ -124,8 +138,7 @@ func Resolve(spec Spec, on Platform, seed uint64, traces *Traces, files *stage.F
 	if given.Feedback && !w.Feedback {
 		r.Warn("feedback-without-users", "no job has a user, so the jobs are simulated without feedback, which overstates what a change does to the waits")
 	}
-	checkSmallNodes(w.Jobs, podGPUs, on.Cluster, r)
-	limitSamples(w.Jobs, spec, on.Cluster, r)
+	w.isAssembled, w.fitsFabric = true, fitter.plans != nil
 	return w
 }
 
