@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -36,12 +37,13 @@ type Question struct {
 	Progress func(done float64)
 
 	evaluator *study.Evaluator
-	trials    *sync.Map // by trialKey; the copies of a question share them
+	trials    *sync.Map                     // by trialKey; the copies of a question share them
+	records   map[*file.File]*record.Record // by today's file, shared likewise
 }
 
 // Of returns the question for an evaluator's scenario.
 func Of(e *study.Evaluator) *Question {
-	return &Question{Runs: DefaultRuns, evaluator: e, trials: new(sync.Map)}
+	return &Question{Runs: DefaultRuns, evaluator: e, trials: new(sync.Map), records: map[*file.File]*record.Record{}}
 }
 
 type search struct {
@@ -116,9 +118,12 @@ func (s *search) readRecord(today *setup) error {
 	if err := s.Policy(logged); err != nil {
 		return err
 	}
-	a.Record, err = record.Of(s.ctx, logged, nil)
+	a.Record = s.records[s.evaluator.Today()]
+	if a.Record == nil {
+		a.Record, err = record.Of(s.ctx, logged, nil)
+	}
 	if a.Record != nil {
-		a.Match = a.Record.Match
+		a.Match, s.records[s.evaluator.Today()] = a.Record.Match, a.Record
 	}
 	return err
 }
