@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -41,7 +40,7 @@ const someMoreDemand = "5% more demand"
 // assumptions returns the main ones that the scenario leaves open.
 func (s *steps) assumptions(p *Plan) (list []assumption) {
 	if len(s.file.Scale.TenantDemand) == 0 {
-		list = append(list, assumption{someMoreDemand, s.moreDemand(1.05, true)})
+		list = append(list, assumption{someMoreDemand, size.MoreDemand(s.file, 1.05, true)})
 	}
 	policy := s.today.Policies[0].Name
 	hasPods := policy != "backfill" && policy != "slurm"
@@ -65,11 +64,6 @@ func (s *steps) assumptions(p *Plan) (list []assumption) {
 	return list
 }
 
-func (s *steps) moreDemand(factor float64, atPeaks bool) []string {
-	factor *= cmp.Or(s.file.Scale.Demand, 1)
-	return []string{"scale.demand", strconv.FormatFloat(factor, 'g', 6, 64), "scale.samePeaks", strconv.FormatBool(atPeaks)}
-}
-
 // try judges a cluster under the decided settings, with some changes.
 func (s *steps) try(ctx context.Context, p *Plan, cluster *size.Choice, pairs []string) (Check, error) {
 	decided := s.decided(p)
@@ -85,15 +79,14 @@ func (s *steps) try(ctx context.Context, p *Plan, cluster *size.Choice, pairs []
 	return check, nil
 }
 
-// growFeatured finds the month in which growth takes the featured option's wait above today's. It meets no target to break.
-func (s *steps) growFeatured(ctx context.Context, p *Plan) error {
-	featured, today := p.Featured(), p.Sizes[0].Wait.Expected
-	if p.WhatIf != nil {
-		today = file.Or(p.WhatIf.Today.Wait, today)
+// followGrowth finds the month in which growing demand makes a cluster fail a test.
+func (s *steps) followGrowth(ctx context.Context, p *Plan, cluster *size.Choice, passes func(Check) bool) error {
+	if s.Growth == 0 {
+		return nil
 	}
-	lifetime, err := size.LifetimeOf(featured.Nodes, s.Growth, func(factor float64, atPeaks bool) (bool, error) {
-		check, err := s.try(ctx, p, featured.choice, s.moreDemand(factor, atPeaks))
-		return check.Wait != nil && *check.Wait <= today, err
+	lifetime, err := size.LifetimeOf(cluster.Point().Nodes(), s.Growth, func(factor float64, atPeaks bool) (bool, error) {
+		check, err := s.try(ctx, p, cluster, size.MoreDemand(s.file, factor, atPeaks))
+		return passes(check), err
 	})
 	p.Lifetime = &lifetime
 	return err
@@ -116,8 +109,12 @@ func (s *steps) cheaperWith(ctx context.Context, p *Plan, pairs []string, amount
 
 // testFirmness runs the decided cluster without its worst burst and under each assumption, and follows its growth.
 func (s *steps) testFirmness(ctx context.Context, p *Plan) error {
-	if p.hasOnlyOptions() && s.Growth != 0 {
-		return s.growFeatured(ctx, p)
+	if p.hasOnlyOptions() { // the featured option meets no target, so it lasts until it is slower than today
+		today := p.Sizes[0].Wait.Expected
+		if p.WhatIf != nil {
+			today = file.Or(p.WhatIf.Today.Wait, today)
+		}
+		return s.followGrowth(ctx, p, p.Featured().choice, func(c Check) bool { return c.Wait != nil && *c.Wait <= today })
 	}
 	if p.After == nil || p.After.Wait == nil {
 		return nil
@@ -143,17 +140,7 @@ func (s *steps) testFirmness(ctx context.Context, p *Plan) error {
 		spread.Low, spread.High = min(spread.Low, file.Or(check.Wait, wait)), max(spread.High, file.Or(check.Wait, wait))
 	}
 	p.AfterRange = cmp.Or(p.AfterRange, spread)
-	if s.Growth != 0 {
-		lifetime, err := size.LifetimeOf(p.After.Nodes, s.Growth, func(factor float64, atPeaks bool) (bool, error) {
-			check, err := s.try(ctx, p, p.Choice, s.moreDemand(factor, atPeaks))
-			return check.Met, err
-		})
-		if err != nil {
-			return err
-		}
-		p.Lifetime = &lifetime
-	}
-	return nil
+	return s.followGrowth(ctx, p, p.Choice, func(c Check) bool { return c.Met })
 }
 
 // firmnessNotes names the assumptions and the growth that overturn the decision.

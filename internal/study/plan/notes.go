@@ -149,7 +149,7 @@ func (s *steps) doubts(p *Plan) (notes notice.List) {
 	}
 	decided := s.decided(p)
 	for _, n := range decided.result.Notes.Only(size.UnknownSpeed) { // the decision takes it as a clause
-		n.Text = strings.ToLower(n.Text[:1]) + strings.TrimSuffix(n.Text[1:], ".")
+		n.Text = asClause(strings.TrimSuffix(n.Text, "."))
 		notes.Add(n)
 	}
 	if len(p.Offers.Undecided()) > 0 && !notes.Has(size.UnknownSpeed) {

@@ -134,7 +134,7 @@ func (h *chooser) lotsAt(at []int) (lots Lots) {
 // positionOnCurve returns -1 for a candidate that is no value of the question.
 func (h *chooser) positionOnCurve(c *candidate) int {
 	q, nodes := h.q, c.Owned.nodes()
-	if len(c.Pools) < len(q.catalogue.pools) || !slices.Equal(c.Owned[:len(q.kinds)], q.LotsAt(nodes)) {
+	if len(c.Pools) < len(q.catalogue.pools) || !slices.Equal(c.Owned[:len(q.kinds)], q.lotsAt(nodes)) {
 		return -1
 	}
 	return q.positionOf(nodes)

@@ -227,22 +227,21 @@ func (f *PolicyResult) correctedSentences(q *Question) []string {
 	if c == nil {
 		return nil
 	}
-	remedy := "More nodes are"
+	remedy := "More nodes are not"
 	if !q.buysNodes() {
 		remedy = "No value is"
 	}
-	negation := map[bool]string{true: " not", false: ""}[q.buysNodes()]
 	if t := c.unreachable(q); t != nil && c.Answer == nil {
-		return []string{fmt.Sprintf("%s%s shown to meet the target: the simulation does not explain %s of the recorded %s, and that part alone misses it. %s",
-			remedy, negation, metricText(c.Unexplained, t.Metric), t.Metric, f.Record.Cause().Text)}
+		return []string{fmt.Sprintf("%s shown to meet the target: the simulation does not explain %s of the recorded %s, and that part alone misses it. %s",
+			remedy, metricText(c.Unexplained, t.Metric), t.Metric, f.Record.Cause().Text)}
 	}
 
 	sentences := []string{f.correctedAnswerText()}
 	for _, v := range c.Unexplained {
 		recorded := f.Record.Recorded[v.Name]
 		if v.Number > 0 && ranking.FarApart(max(recorded, v.Number), max(0, recorded-v.Number)) {
-			sentences = append(sentences, fmt.Sprintf("%s%s shown to remove %s of %s, which the simulation does not explain. %s",
-				remedy, negation, tableprint.Duration(v.Number), v.Name, f.Record.Cause().Text))
+			sentences = append(sentences, fmt.Sprintf("%s shown to remove %s of %s, which the simulation does not explain. %s",
+				remedy, tableprint.Duration(v.Number), v.Name, f.Record.Cause().Text))
 			break
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -75,10 +76,15 @@ func LifetimeOf(nodes int, growth float64, holds func(factor float64, samePeaks 
 	return ends[0], nil
 }
 
+// MoreDemand returns the pairs for record.Sets that multiply the demand of a scenario by a factor.
+func MoreDemand(f *file.File, factor float64, samePeaks bool) []string {
+	factor *= cmp.Or(f.Scale.Demand, 1)
+	return []string{"scale.demand", strconv.FormatFloat(factor, 'g', 6, 64), "scale.samePeaks", strconv.FormatBool(samePeaks)}
+}
+
 func (s *search) lifetime(nodes int) (Lifetime, error) {
-	today := cmp.Or(s.q.evaluator.Base.Scale.Demand, 1)
 	return LifetimeOf(nodes, s.q.Growth, func(factor float64, samePeaks bool) (bool, error) {
-		more, err := record.Sets("scale.demand", strconv.FormatFloat(today*factor, 'g', 6, 64), "scale.samePeaks", strconv.FormatBool(samePeaks))
+		more, err := record.Sets(MoreDemand(s.q.evaluator.Base, factor, samePeaks)...)
 		if err != nil {
 			return false, err
 		}

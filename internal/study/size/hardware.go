@@ -88,7 +88,7 @@ func (s *search) redraw(best *candidate) error {
 	}
 	s.ahead.Close()
 	s.ahead = study.Ahead[int, []*Point]{}
-	s.q = s.q.Adding(inProportion(added, lists.Sum(added)))
+	s.q = s.q.adding(inProportion(added, lists.Sum(added)))
 	for i := range s.points {
 		if s.q.nodesAt(i) > s.q.todaysNodes {
 			s.points[i] = nil

@@ -76,17 +76,17 @@ func kindsOf(s *scenario.Scenario) []clusters.Kind {
 	return kinds
 }
 
-// Adding returns the search for the fewest nodes in which further nodes are of some kinds, in an order that repeats.
+// adding returns the search for the fewest nodes in which further nodes are of some kinds, in an order that repeats.
 // Without any, and below today's size, the kinds keep their proportions. Neither depends on the order of the node list.
-func (q *Question) Adding(kinds []int) *Question {
+func (q *Question) adding(kinds []int) *Question {
 	other := *q
 	other.byKind, other.further = true, kinds
 	other.Build = func(i int) (*scenario.Scenario, error) { return other.withNodes(other.nodesAt(i)) }
 	return &other
 }
 
-// LotsAt divides a number of nodes among the kinds. It returns nil if they follow the order of the node list.
-func (q *Question) LotsAt(nodes int) Lots {
+// lotsAt divides a number of nodes among the kinds. It returns nil if they follow the order of the node list.
+func (q *Question) lotsAt(nodes int) Lots {
 	if len(q.kinds) != 1 && !q.byKind {
 		return nil
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -35,11 +34,11 @@ func (a *Answer) Options(ctx context.Context) ([]*Choice, error) {
 	}
 	options := make([]*Choice, len(sizes))
 	err := study.Each(ctx, len(sizes), s.q.Parallel, func(_ context.Context, i int) (err error) {
-		c := &Choice{Owned: s.q.LotsAt(sizes[i]), Pools: namesOf(s.q.catalogue.pools)}
+		c := &Choice{Owned: s.q.lotsAt(sizes[i]), Pools: namesOf(s.q.catalogue.pools)}
 		if at := slices.IndexFunc(known, func(p *Point) bool { return p != nil && p.Nodes() == sizes[i] }); at >= 0 {
 			c.point = known[at]
 		} else {
-			c.point, err = s.aside(sizes[i])
+			c.point, err = s.aside(s.q, sizes[i])
 		}
 		if err != nil {
 			return err
@@ -60,8 +59,7 @@ func (s *search) chooseKinds(nodes int) error {
 		means := make([]float64, len(s.q.kinds))
 		err := study.Each(s.ctx, len(kinds), s.q.Parallel, func(_ context.Context, i int) error {
 			added := with(kinds[i], more)
-			all := s.q.todaysNodes + len(added)
-			p, err := s.single(all, func() (*scenario.Scenario, error) { return s.q.Adding(added).withNodes(all) })
+			p, err := s.aside(s.q.adding(added), s.q.todaysNodes+len(added))
 			if err == nil {
 				means[kinds[i]] = p.Range(record.MetricOf("mean")).High
 			}
@@ -84,6 +82,6 @@ func (s *search) chooseKinds(nodes int) error {
 			return err
 		}
 	}
-	s.q = s.q.Adding(further)
+	s.q = s.q.adding(further)
 	return nil
 }

@@ -71,7 +71,7 @@ func (s *search) chooseFromCurve(f *PolicyResult) {
 	if o.Point == nil {
 		return
 	}
-	f.Choice = &Choice{Owned: s.q.LotsAt(o.Needed), point: o.Point}
+	f.Choice = &Choice{Owned: s.q.lotsAt(o.Needed), point: o.Point}
 	f.Choice.price(f.Today.point)
 }
 

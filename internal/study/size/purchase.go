@@ -62,7 +62,7 @@ func (q *Question) nodesAt(i int) int {
 // withNodes returns the scenario on a number of nodes, with further overrides.
 func (q *Question) withNodes(n int, more ...file.Override) (*scenario.Scenario, error) {
 	if q.byKind || q.queueOrder != nil {
-		return q.with(q.owning(q.LotsAt(n)), more...)
+		return q.with(q.owning(q.lotsAt(n)), more...)
 	}
 	if n == 0 { // today's cluster, which owns none
 		return q.scaledBy("null", more...)

@@ -95,7 +95,7 @@ func TestAProbeEndsOnlyARunThatHasMissed(t *testing.T) {
 	defer done()
 	s.q.endsEarly = true
 	for nodes, want := range map[int]error{18: errMissed, 19: nil} {
-		if _, err := s.aside(nodes); !errors.Is(err, want) {
+		if _, err := s.aside(s.q, nodes); !errors.Is(err, want) {
 			t.Errorf("%d nodes: %v, want %v", nodes, err, want)
 		}
 	}

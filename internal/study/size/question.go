@@ -91,7 +91,7 @@ type Question struct {
 	catalogue  *catalogue
 	rents      bool // some pool can have nodes
 	kinds      []clusters.Kind
-	byKind     bool     // see Adding
+	byKind     bool     // see adding
 	further    []int    // positions in kinds
 	queueOrder []string // see raising
 
@@ -183,7 +183,7 @@ func Of(v *Vary, e *study.Evaluator, targets []Target) (*Question, error) {
 	}
 	q.kinds = kindsOf(given)
 	if len(e.Base.Scale.Nodes) > 0 { // scale.cluster would not change these
-		return q.Adding(nil), nil
+		return q.adding(nil), nil
 	}
 	return q, nil
 }
@@ -208,7 +208,7 @@ func Ask(specs []string, e *study.Evaluator, targets []Target) (*Question, error
 	}
 	q, err := Of(vary, e, targets)
 	if err == nil && isDefault && len(q.kinds) > 1 {
-		q = q.Adding(nil)
+		q = q.adding(nil)
 	}
 	return q, err
 }

@@ -54,9 +54,8 @@ func (s *search) chooseQueues() error {
 			return nil
 		}
 		order = append(order, slices.Repeat([]string{queue}, step)...)
-		nodes := q.todaysNodes + len(order)
 		var err error
-		p, err = s.single(nodes, func() (*scenario.Scenario, error) { return q.raising(order).withNodes(nodes) })
+		p, err = s.aside(q.raising(order), q.todaysNodes+len(order))
 		if err != nil {
 			return err
 		}

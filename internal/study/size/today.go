@@ -38,9 +38,9 @@ func (s *search) over(values [][]string, build func(i int) (*scenario.Scenario, 
 	return &search{ctx: s.ctx, q: &q, label: s.label, need: s.need, runs: s.runs, record: s.record, points: make([]*Point, len(values))}
 }
 
-// aside evaluates a number of nodes apart from the curve.
-func (s *search) aside(nodes int) (*Point, error) {
-	return s.single(nodes, func() (*scenario.Scenario, error) { return s.q.withNodes(nodes) })
+// aside evaluates a number of nodes apart from the curve, with the kinds and quotas that a question gives them.
+func (s *search) aside(q *Question, nodes int) (*Point, error) {
+	return s.single(nodes, func() (*scenario.Scenario, error) { return q.withNodes(nodes) })
 }
 
 // single evaluates a scenario that owns some nodes.
@@ -102,7 +102,7 @@ func (s *search) today() (t *Today, err error) {
 		err = s.visit(at)
 		t.point = s.points[at]
 	} else {
-		t.point, err = s.aside(t.Nodes)
+		t.point, err = s.aside(s.q, t.Nodes)
 	}
 	if err != nil {
 		return nil, err
