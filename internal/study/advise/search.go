@@ -16,9 +16,9 @@ import (
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// DefaultRuns is the usual budget of runs. fewestRuns tries and confirms one change.
+// DefaultRuns is a budget within which a search ordinarily ends by itself. fewestRuns tries and confirms one change.
 const (
-	DefaultRuns = 40
+	DefaultRuns = 100
 	fewestRuns  = 2 + 2*replays
 )
 

@@ -28,7 +28,8 @@ func (s *steps) propose(ctx context.Context, during stage, more ...string) (*pro
 	}
 	q.Policy = func(*scenario.Scenario) error { return nil }
 	q.Forbid, q.Parallel, q.AcceptLoad = slices.Concat(s.Forbid, more), s.Parallel, s.AcceptLoad
-	q.Progress = func(done float64) { s.progress(during, done/advise.DefaultRuns) }
+	const usualRuns = 40
+	q.Progress = func(done float64) { s.progress(during, min(1, done/usualRuns)) }
 	advice, err := advise.Find(ctx, q)
 	return &proposal{advice: advice, forbid: q.Forbid, question: q}, err
 }
