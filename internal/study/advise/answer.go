@@ -86,6 +86,9 @@ type Advice struct {
 	Confirmed bool     `json:"confirmed"`
 	TurnsOn   bool     `json:"turns_on,omitempty"` // the readiness timeout, which is off today
 
+	// Action words a change that can go either way, as a part of a decision. It is empty if Name says enough.
+	Action string `json:"-"`
+
 	Before         Measures `json:"before"`
 	After          Measures `json:"after"`
 	SavedJobDelay  float64  `json:"saved_job_delay_hours"`
@@ -241,7 +244,7 @@ func adviceOf(c choice, confirmed bool) Advice {
 			advice.Text += " "
 		}
 		advice.Text += e.text
-		advice.TurnsOn = e.turnsOn
+		advice.TurnsOn, advice.Action = e.turnsOn, e.action
 		if e.caveat != "" {
 			advice.Caveats = append(advice.Caveats, e.caveat)
 		}

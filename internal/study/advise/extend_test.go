@@ -22,3 +22,13 @@ func TestARequiredChangeIsAddedToACopy(t *testing.T) {
 		}
 	}
 }
+
+func TestFairShareNamesItsDirection(t *testing.T) {
+	for isOn, want := range map[bool]string{true: "turn off fair share", false: "turn on fair share"} {
+		e, _ := fairShare(1, isOn)
+		c := choice{step: &step{edits: []*edit{e}}, before: &trial{}, after: &trial{}}
+		if got := adviceOf(c, true).Action; got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+}

@@ -69,10 +69,11 @@ func (s *setup) isStrict(q quota.Queue) bool {
 func switchQueueingStrategy(s *setup) *edit {
 	from, to := bestEffortFIFO, strictFIFO
 	e := &edit{text: "Admit jobs strictly in order (StrictFIFO), so that small ones do not pass large ones.",
+		action: "admit jobs strictly in order",
 		caveat: "One job that can never be admitted, such as one above the quota, then stops its whole queue until someone removes it."}
 	if slices.ContainsFunc(s.Config.Queues, s.isStrict) {
 		from, to = to, from
-		e = &edit{text: "Let jobs pass an older one that cannot be admitted (BestEffortFIFO)."}
+		e = &edit{text: "Let jobs pass an older one that cannot be admitted (BestEffortFIFO).", action: "let jobs pass one that cannot start"}
 	}
 
 	byParameter := s.param("strategy") != "queue" || s.file.Queues == nil

@@ -34,6 +34,7 @@ func (s *setup) param(name string) string {
 // An edit is a candidate as it applies to one setup.
 type edit struct {
 	text        string // an imperative sentence
+	action      string // as in Advice
 	caveat      string // what the simulation cannot show about it; may be empty
 	sets        []setting
 	risks       []Risk

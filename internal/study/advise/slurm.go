@@ -107,7 +107,7 @@ func useSiteBackfill(s *setup) *edit {
 	if s.site().Scheduler.Type != "builtin" {
 		return nil
 	}
-	e := &edit{text: "Let jobs start before older ones that they do not delay (backfill)."}
+	e := &edit{text: "Let jobs start before older ones that they do not delay (backfill).", action: "turn on backfill"}
 	e.set("null", "slurm.scheduler.type")
 	const off = "bf_interval=-1" // the other way to turn backfill off
 	change := confChange{key: "SchedulerType", to: "sched/backfill", seenAs: "schedulerType"}
@@ -181,9 +181,10 @@ func (s *setup) hasSeveralTenants() bool {
 func fairShare(ageWeight int64, isOn bool) (e *edit, weight int64) {
 	const least, most = 10_000, 1<<32 - 1
 	if isOn {
-		return &edit{text: "Order waiting jobs without fair share."}, 0
+		return &edit{text: "Order waiting jobs without fair share.", action: "turn off fair share"}, 0
 	}
-	return &edit{text: "Order waiting jobs by fair share, so that light users go first."}, min(most, max(least, 10*ageWeight))
+	e = &edit{text: "Order waiting jobs by fair share, so that light users go first.", action: "turn on fair share"}
+	return e, min(most, max(least, 10*ageWeight))
 }
 
 func switchSiteFairShare(s *setup) *edit {

@@ -171,7 +171,9 @@ func (s *steps) doubts(p *Plan) (notes notice.List) {
 			notes.Add(notice.Doubt(notice.OtherStart, "If the cluster %s when the log began, the target takes %s.", premise, text.Count(*other.Nodes, "node")))
 		}
 	}
-	if *p.Nodes.ToBuy > 0 && p.Mix == nil && decided.result.Today.Met && !decided.Suffices {
+	onlySimulationMeets := p.Mix == nil && decided.result.Today.Met && !decided.Suffices
+	missIsRecorded := p.ShowsRecord() && !p.MakesChanges() && *p.Today.Recorded > p.Bound
+	if *p.Nodes.ToBuy > 0 && onlySimulationMeets && !missIsRecorded {
 		notes.Add(notice.Doubt("rests-on-correction", "Without the new nodes, the simulated waits meet the target, but the real ones may not."))
 	}
 	return slices.Concat(notes, s.untriedNotes(p, notice.MayReverse), risksOf(p.Changes), p.firmnessNotes())

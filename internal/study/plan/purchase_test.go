@@ -190,3 +190,19 @@ func TestHeadroomNeverReadsAsASmallerCluster(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestAPurchaseQuotesTheTargetThatIsMissed(t *testing.T) {
+	dir, _ := madeUpSite(t, 1, 0.9, 0)
+	if p := planSite(t, dir, "", 0, "p95<=60h", "mean<=20m"); !strings.Contains(p.Decision, ": the mean wait of") {
+		t.Error(p.Decision)
+	}
+}
+
+func TestARecordedMissIsNotInDoubt(t *testing.T) {
+	dir, _ := madeUpSite(t, 1, 0.9, 1800)
+	today := planSite(t, dir, "", 0, "mean<=60h").Today
+	p := planSite(t, dir, "", 0, fmt.Sprintf("mean<=%.0fs", (*today.Simulated+*today.Recorded)/2))
+	if p.Kind != Buy || notice.List(p.Findings).Has("rests-on-correction") {
+		t.Error(p.Decision, p.Hazards)
+	}
+}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -44,8 +43,13 @@ func action(name string, timeoutIsOff bool) string {
 }
 
 func actionOf(changes []advise.Advice) string {
-	turnsOn := slices.ContainsFunc(changes, func(c advise.Advice) bool { return c.TurnsOn })
-	parts := lists.Map(advise.NamesOf(changes), func(name string) string { return action(name, turnsOn) })
+	var parts []string
+	for _, c := range changes {
+		for _, name := range c.Includes {
+			parts = append(parts, actions[name])
+		}
+		parts = append(parts, cmp.Or(c.Action, action(c.Name, c.TurnsOn)))
+	}
 	return text.List(parts)
 }
 
@@ -201,7 +205,7 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 		sentence = "change nothing and buy nothing"
 	}
 	if p.ByOptions && !p.DefaultTarget {
-		sentence += fmt.Sprintf(": the %s of %s would then be %s", metrics.Title(p.Metric), p.Sizes[0].Wait, p.Purchase.Wait)
+		sentence += ": " + s.effectOfPurchase(p)
 	}
 	restsOnSimulation := p.Kind != Keep || p.Today.Recorded == nil || p.WhatIf != nil
 	switch doubts := notes.Only(notice.ShortLog, size.UnknownSpeed); {
@@ -211,6 +215,19 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 		sentence += "; but " + doubts[0].Text
 	}
 	return text.Sentence(sentence)
+}
+
+// effectOfPurchase words the wait before and after, for the first target that today's nodes miss.
+func (s *steps) effectOfPurchase(p *Plan) string {
+	today, metric := p.Sizes[0].choice.Point(), p.Metric
+	for _, t := range s.targets {
+		wait, isFinite := today.Expected(t.Metric)
+		if isFinite && wait > t.Value {
+			metric = t.Metric
+			break
+		}
+	}
+	return fmt.Sprintf("the %s of %s would then be %s", metrics.Title(metric), today.Range(metric), p.Choice.Point().Range(metric))
 }
 
 func (p *Plan) leadsWithSizes() bool { return p.DefaultTarget && p.Purchase != nil }
