@@ -16,6 +16,9 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
+// TooShortForWarmStart is the code of the note on a log to which a warm start adds no jobs.
+const TooShortForWarmStart notice.Code = "too-short-for-warm-start"
+
 // leftAt returns what is left at a later time of a job that starts when it is submitted, as a carried
 // job at time 0.
 func leftAt(j workloads.Job, at int64) (left workloads.Job, ok bool) {
@@ -94,7 +97,7 @@ func carryEarlierCycles(jobs *joblist.List, on Platform, r *stage.Report) {
 		return
 	}
 	if work.MeanDuration() > maxCycles*float64(period) {
-		r.Assumptions.Add(notice.KindGuessed.Note("too-short-for-warm-start", "an empty cluster at the start: the log is too short against its jobs to show what ran before"))
+		r.Assumptions.Add(notice.KindGuessed.Note(TooShortForWarmStart, "an empty cluster at the start: the log is too short against its jobs to show what ran before"))
 		return
 	}
 	var ownWork, addedWork float64

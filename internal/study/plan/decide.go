@@ -168,6 +168,9 @@ func (s *steps) plan() *Plan {
 	case s.asIs != nil:
 		s.countNodes(p)
 	}
+	if p.After != nil && s.decided(p).result.TriedOtherStart {
+		p.Warnings = notice.Join(p.Warnings.Without(notice.LateWork))
+	}
 	return p
 }
 

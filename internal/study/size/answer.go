@@ -81,6 +81,8 @@ type PolicyResult struct {
 	Headline int `json:"headline_sentences"`
 
 	Notes notice.List `json:"-"` // Answer.Findings stores those of all policies
+	// TriedOtherStart says that runs have shown how much the start of the log matters, even if OtherStart is nil.
+	TriedOtherStart bool `json:"-"`
 
 	answer, steady int // positions in Curve; -1 if there is none
 	allGroups      valueRange

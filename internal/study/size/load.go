@@ -74,9 +74,14 @@ func (f *PolicyResult) overloadNotes() notice.List {
 	return notice.List{n.WithRemedy("; ", "--allow-overload accepts that").Weighing(f.weightOfRejected())}
 }
 
+// lateShare is the share of the work that lies after the last submission.
+func (p *Point) lateShare() float64 {
+	return p.median(func(s *Seed) float64 { return s.steady.lateShare })
+}
+
 func (f *PolicyResult) emptyStartNotes() notice.List {
-	late := f.decisive().median(func(s *Seed) float64 { return s.steady.lateShare })
-	if late < demand.EmptyStartMatters || f.Record != nil { // a record shows how well the start fits
+	late := f.decisive().lateShare()
+	if late < demand.EmptyStartMatters || f.Record != nil || f.TriedOtherStart { // a record shows how well the start fits
 		return nil
 	}
 	n := notice.Doubt(notice.LateWork, "The cluster starts empty, and the log is short against its jobs: %.0f%% of their work lies after "+

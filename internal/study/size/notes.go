@@ -197,7 +197,12 @@ func (f *PolicyResult) setupNotes(q *Question) (notes notice.List) {
 func (f *PolicyResult) searchNotes(q *Question) (notes notice.List) {
 	if p := f.decisive(); !p.differs() {
 		onlyDelays := !slices.ContainsFunc(q.Targets, func(t Target) bool { return !isDelay(t.Metric) })
-		notes.Add(p.Seeds[0].basis.OfTargets(onlyDelays))
+		basis := p.Seeds[0].basis.OfTargets(onlyDelays)
+		replaysLog := q.hasLog && q.given.Parsed().Workload.Resample != "days" && p.Seeds[0].basis.Replays == 1
+		if replaysLog { // that is the method of every such answer, and no doubt about this one
+			basis = basis.Weighing(notice.Background)
+		}
+		notes.Add(basis)
 	}
 	n := notice.Assumption(valuesTried, "Evaluated %s.", f.coverage(q))
 	if f.bisected && len(f.Curve) < len(q.Values) {

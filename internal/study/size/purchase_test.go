@@ -155,3 +155,43 @@ func TestACorrectedSizeIsNotCalledTooSmall(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+// Two of the 22 jobs of day 10 wait an hour on 20 nodes. On 11 nodes, half of them do.
+func TestAMarginalMissIsNoBurst(t *testing.T) {
+	rows := daily(3, "4,8,a") + strings.Repeat("252,1,8,a\n", 22)
+	for _, c := range []struct {
+		nodes   int
+		target  string
+		isBurst bool
+	}{{20, "max<=55m", false}, {20, "max<=30m", true}, {11, "max<=55m", true}} {
+		_, f := sizeLog(t, c.nodes, rows, "", c.target)
+		if (f.Burst != nil) != c.isBurst || f.Choice.point.Nodes() != 22 {
+			t.Errorf("%+v: %+v", c, f.Burst)
+		}
+	}
+}
+
+func TestOneReplayOfALogIsNoCaveat(t *testing.T) {
+	_, f := sizeLog(t, 2, daily(3, "4,8,a"), "", "p95<=1h")
+	if notes := f.Notes.Only(notice.Chance); len(notes.OfWeight(notice.Background)) != 1 {
+		t.Errorf("%+v", notes)
+	}
+}
+
+// The long job of the last day takes one more node only if it also ran before the log.
+func TestARunSettlesTheEmptyStart(t *testing.T) {
+	rows := daily(20, "1,8,a") + "460,300,8,a\n"
+	for today, matters := range map[int]bool{20: true, 21: false} {
+		a, f := sizeLog(t, today, rows, "", "max<=1m")
+		if (f.OtherStart != nil) != matters || f.Notes.Has(notice.LateWork) || a.Warnings.Has(notice.LateWork) {
+			t.Errorf("%d nodes: %q", today, f.Sentences)
+		}
+	}
+}
+
+func TestAWarmStartThatAddsNoJobsSettlesNothing(t *testing.T) {
+	_, f := sizeLog(t, 40, daily(2, "5000,8,a"), "", "max<=1m", func(q *Question) { q.AllowOverload = true })
+	if !f.Met || f.TriedOtherStart {
+		t.Error(f.Sentences)
+	}
+}

@@ -324,8 +324,8 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	for _, s := range searches {
 		a.Warnings.Add(s.warnings...)
 	}
-	inHeadline := func(f PolicyResult) bool { return f.Notes.Has(notice.LateWork) }
-	if slices.ContainsFunc(a.Policies, inHeadline) {
+	judgesStart := func(f PolicyResult) bool { return f.TriedOtherStart || f.Notes.Has(notice.LateWork) }
+	if slices.ContainsFunc(a.Policies, judgesStart) {
 		a.Warnings = append(notice.List{}, a.Warnings.Without(notice.LateWork)...)
 	}
 	a.Findings = record.Findings(a.ownNotes(), a.Assumptions, a.Warnings, true)

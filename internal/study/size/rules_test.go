@@ -102,6 +102,7 @@ func TestAWindowThatIsCutShortMeetsNoTarget(t *testing.T) {
 	}
 }
 
+// The search tries no other start for a window of a log.
 func TestAnEmptyStartIsSaidOnce(t *testing.T) {
 	log := "id,submit_seconds,duration_seconds,gpus\n"
 	for i := range 40 {
@@ -111,7 +112,7 @@ func TestAnEmptyStartIsSaidOnce(t *testing.T) {
 	if err := os.WriteFile(path, []byte(log), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	f := parse(t, fmt.Sprintf("cluster: {synthetic: {hosts: 20, gpus: 8}}\nworkload: {trace: {file: %q}}\npolicies: [gang]\n", path))
+	f := parse(t, fmt.Sprintf("cluster: {synthetic: {hosts: 20, gpus: 8}}\nworkload: {trace: {file: %q, window: {to: 1d}}}\npolicies: [gang]\n", path))
 	a, _ := findAnswer(t, askOf(t, f, []string{"nodes=19..20"}, "wait.p95_seconds<=30m"))
 	var b strings.Builder
 	if err := a.Render(&b, "markdown"); err != nil {

@@ -65,9 +65,12 @@ func (s *search) run() (result *PolicyResult, err error) {
 	if err != nil {
 		return nil, err
 	}
-	f.OtherStart, err = s.otherStart()
-	if err != nil {
-		return nil, err
+	f.TriedOtherStart = s.triesOtherStart()
+	if f.TriedOtherStart {
+		f.OtherStart, err = s.otherStart()
+		if err != nil {
+			return nil, err
+		}
 	}
 	f.Project, err = s.project(f)
 	if err != nil {

@@ -9,7 +9,9 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 )
@@ -164,16 +166,22 @@ type OtherStart struct {
 	Nodes *int   `json:"nodes"` // null if no value of the range meets the targets
 }
 
-// otherStart returns nil unless the fewest nodes differ by more than a tenth between an empty and a warm start.
+// triesOtherStart reports whether otherStart settles by runs how much the start of the log matters.
+func (s *search) triesOtherStart() bool {
+	q := s.q
+	hasSize := s.first() >= 0 && q.buysNodes() && q.doubts == nil && !q.rents
+	triesOnlyToday := q.OnlyPurchase && len(q.Values) == 1
+	if !hasSize || !q.startIsOpen || s.record != nil || triesOnlyToday {
+		return false
+	}
+	warm, err := q.with([]string{"workload.start", "warm"})
+	return err != nil || !warm.Assumptions.Has(workload.TooShortForWarmStart) // otherStart reports the error
+}
+
+// otherStart returns nil unless the fewest nodes differ by more than a tenth between an empty and a warm start. In a log
+// that is short against its jobs, any difference counts that changes the purchase.
 func (s *search) otherStart() (*OtherStart, error) {
 	q, answer := s.q, s.first()
-	if answer < 0 || !q.buysNodes() || s.record != nil || q.doubts != nil || !q.startIsOpen || q.rents {
-		return nil, nil
-	}
-
-	if triesOnlyToday := q.OnlyPurchase && len(q.Values) == 1; triesOnlyToday {
-		return nil, nil
-	}
 
 	// A warm start only adds jobs, so one run a tenth away from the answer tells whether the other start
 	// needs a search. no and yes then bound its answer.
@@ -182,6 +190,8 @@ func (s *search) otherStart() (*OtherStart, error) {
 	probe, no, yes := nodes+nodes/10, 0, q.nodesAt(len(q.Values)-1)+1
 	if q.evaluator.Base.Workload.Start == "warm" {
 		other.Start, probe = "empty", nodes-nodes/10-1
+	} else if s.points[answer].lateShare() >= demand.EmptyStartMatters {
+		probe = min(probe, max(nodes, q.todaysNodes))
 	}
 	start, err := record.Sets("workload.start", other.Start)
 	if err != nil || probe < 1 {
