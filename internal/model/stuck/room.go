@@ -11,12 +11,25 @@ import (
 // usage says who uses the nodes. Its lists are parallel to Snapshot.Nodes.
 type usage struct {
 	*Snapshot
-	free   []Amounts
-	vacant []Amounts // what is free once all jobs but daemons have left
+	free   table
+	vacant table // what is free once all jobs but daemons have left
 	users  [][]user
 	index  map[string]int // of a node by its name
 	cost   map[*Job]int64 // of ending a job: the pods that would have to start again
 	idle   map[*Job]bool  // the jobs that are known to do no work
+}
+
+// A table has the amount of each resource by node. A search reads all nodes, and a map for each would not stay in
+// the processor's cache.
+type table map[string][]int64
+
+func (u *usage) addTo(t table, n int, amounts Amounts, times int64) {
+	for resource, amount := range amounts {
+		if t[resource] == nil {
+			t[resource] = make([]int64, len(u.Nodes))
+		}
+		t[resource][n] += times * amount
+	}
 }
 
 // A user is a job with all that it requests on one node.
@@ -47,11 +60,11 @@ func covers(requests Amounts, amounts ...Amounts) bool {
 
 func (s *Snapshot) usage() *usage {
 	u := &usage{Snapshot: s, users: make([][]user, len(s.Nodes)), cost: map[*Job]int64{}, idle: map[*Job]bool{}}
-	u.index = map[string]int{}
+	u.index, u.free, u.vacant = map[string]int{}, table{}, table{}
 	for n, node := range s.Nodes {
 		u.index[node.Name] = n
-		u.free = append(u.free, maps.Clone(node.Allocatable))
-		u.vacant = append(u.vacant, maps.Clone(node.Allocatable))
+		u.addTo(u.free, n, node.Allocatable, 1)
+		u.addTo(u.vacant, n, node.Allocatable, 1)
 	}
 	for _, j := range s.Jobs {
 		if !j.HasEnded {
@@ -66,9 +79,9 @@ func (s *Snapshot) usage() *usage {
 				u.users[n] = append(u.users[n], user{j, Amounts{}})
 			}
 			u.users[n][len(u.users[n])-1].requests.add(p.Requests, 1)
-			u.free[n].add(p.Requests, -1)
+			u.addTo(u.free, n, p.Requests, -1)
 			if j.IsDaemon {
-				u.vacant[n].add(p.Requests, -1)
+				u.addTo(u.vacant, n, p.Requests, -1)
 			}
 		}
 	}
@@ -142,22 +155,22 @@ func (t *trial) shortage(p *Pod) *Shortage {
 	byCloseness := func(a, b Shortage) int { return cmp.Compare(closeness(a), closeness(b)) }
 	resources := slices.Sorted(maps.Keys(p.Requests))
 	// Among equally close nodes, one that the job does not fill itself shows who is in its way.
-	ownPods := map[string]int{}
+	ownPods := make([]int, len(t.Nodes))
 	for _, bound := range t.job.Bound {
-		ownPods[bound.Node]++
-	}
-	closer := func(best *Shortage, s Shortage) *Shortage {
-		if best == nil || cmp.Or(byCloseness(s, *best), cmp.Compare(ownPods[best.Node], ownPods[s.Node])) > 0 {
-			return new(s)
+		n, exists := t.index[bound.Node]
+		if exists {
+			ownPods[n]++
 		}
-		return best
+	}
+	isCloser := func(n int, s Shortage, best *Shortage) bool {
+		return best == nil || cmp.Or(byCloseness(s, *best), cmp.Compare(ownPods[t.index[best.Node]], ownPods[n])) > 0
 	}
 	var ofAll, ofLargeEnough *Shortage
 	var lacks []Shortage
 	for n := range t.Nodes {
 		lacks = lacks[:0]
 		for _, r := range resources {
-			if free := max(0, t.left[n][r]); free < p.Requests[r] {
+			if free := max(0, t.left[r][n]); free < p.Requests[r] {
 				lacks = append(lacks, Shortage{Node: t.Nodes[n].Name, Resource: r, IsGPU: t.IsGPU(r), Needs: p.Requests[r], Free: free})
 			}
 		}
@@ -165,9 +178,11 @@ func (t *trial) shortage(p *Pod) *Shortage {
 			continue
 		}
 		worst := slices.MinFunc(lacks, byCloseness)
-		ofAll = closer(ofAll, worst)
-		if covers(p.Requests, t.Nodes[n].Allocatable, t.Nodes[n].LostGPUs) {
-			ofLargeEnough = closer(ofLargeEnough, worst)
+		if isCloser(n, worst, ofAll) {
+			ofAll = new(worst)
+		}
+		if isCloser(n, worst, ofLargeEnough) && covers(p.Requests, t.Nodes[n].Allocatable, t.Nodes[n].LostGPUs) {
+			ofLargeEnough = new(worst)
 		}
 	}
 	return cmp.Or(ofLargeEnough, ofAll) // the other nodes never get room

@@ -14,7 +14,7 @@ import (
 type trial struct {
 	*usage
 	job      *Job
-	left     []Amounts // by node; shared with the usage, so only adjust may change them
+	left     table // of the resources that the waiting pods request
 	ended    []*Job
 	opened   []ClosedNode
 	repaired []string
@@ -24,21 +24,43 @@ type trial struct {
 	nextFit, nextClosed, nextDegraded int
 }
 
-func (u *usage) newTrial(j *Job) *trial {
-	return &trial{usage: u, job: j, left: slices.Clone(u.free)}
+func (u *usage) newTrial(j *Job) *trial { return u.newTrialFrom(u.free, j) }
+
+func (u *usage) newTrialFrom(free table, j *Job) *trial {
+	t := &trial{usage: u, job: j, left: table{}}
+	for _, p := range j.Waiting {
+		for resource := range p.Requests {
+			if t.left[resource] == nil {
+				t.left[resource] = make([]int64, len(u.Nodes))
+				copy(t.left[resource], free[resource])
+			}
+		}
+	}
+	return t
+}
+
+// fits reports whether a node has room for a waiting pod, given some extra amounts.
+func (t *trial) fits(p *Pod, n int, extra Amounts) bool {
+	for resource, amount := range p.Requests {
+		if amount > 0 && amount > t.left[resource][n]+extra[resource] {
+			return false
+		}
+	}
+	return true
 }
 
 // newTrialAlone begins with only the daemons and the job itself on the nodes.
 func (u *usage) newTrialAlone(j *Job) *trial {
-	t := &trial{usage: u, job: j, left: slices.Clone(u.vacant)}
+	t := u.newTrialFrom(u.vacant, j)
 	t.adjustByPods(lists.Filter(j.Bound, Pod.stays), -1)
 	return t
 }
 
 // adjust adds to what is left on a node, or takes from it.
 func (t *trial) adjust(n int, amounts Amounts, times int64) {
-	t.left[n] = maps.Clone(t.left[n])
-	t.left[n].add(amounts, times)
+	for resource, byNode := range t.left {
+		byNode[n] += times * amounts[resource]
+	}
 	if times > 0 {
 		t.nextFit = min(t.nextFit, n)
 	}
@@ -72,9 +94,9 @@ func (n *Node) closedTo(p *Pod) string {
 func (p *Pod) mayUse(n *Node) bool { return p.selects(n) && n.closedTo(p) == "" }
 
 // advance moves next to the first node from there on that suits, and returns it, or -1.
-func (t *trial) advance(next *int, suits func(node *Node, left Amounts) bool) int {
+func (t *trial) advance(next *int, suits func(node *Node, n int) bool) int {
 	for ; *next < len(t.Nodes); *next++ {
-		if suits(&t.Nodes[*next], t.left[*next]) {
+		if suits(&t.Nodes[*next], *next) {
 			return *next
 		}
 	}
@@ -93,7 +115,7 @@ func (t *trial) place(makeRoom func(*Pod) int) *Pod {
 		if i > 0 && !p.asksTheSameAs(&t.job.Waiting[i-1]) {
 			t.nextFit, t.nextClosed, t.nextDegraded, isHopeless = 0, 0, 0, false
 		}
-		n := t.advance(&t.nextFit, func(node *Node, left Amounts) bool { return covers(p.Requests, left) && p.mayUse(node) })
+		n := t.advance(&t.nextFit, func(node *Node, n int) bool { return t.fits(p, n, nil) && p.mayUse(node) })
 		if n < 0 && !isHopeless {
 			n = makeRoom(p)
 		}
@@ -114,7 +136,7 @@ func (t *trial) place(makeRoom func(*Pod) int) *Pod {
 func makeNoRoom(*Pod) int { return -1 }
 
 func (t *trial) openNode(p *Pod) int {
-	n := t.advance(&t.nextClosed, func(node *Node, left Amounts) bool { return covers(p.Requests, left) && p.selects(node) })
+	n := t.advance(&t.nextClosed, func(node *Node, n int) bool { return t.fits(p, n, nil) && p.selects(node) })
 	if n >= 0 {
 		t.opened = lists.AppendNew(t.opened, ClosedNode{t.Nodes[n].Name, t.Nodes[n].closedTo(p)})
 	}
@@ -124,9 +146,9 @@ func (t *trial) openNode(p *Pod) int {
 func (t *trial) repairNode(p *Pod) int { return t.repairAmong(p, p.mayUse) }
 
 func (t *trial) repairAmong(p *Pod, among func(*Node) bool) int {
-	n := t.advance(&t.nextDegraded, func(node *Node, left Amounts) bool {
+	n := t.advance(&t.nextDegraded, func(node *Node, n int) bool {
 		isDegraded := len(node.LostGPUs) > 0 && !slices.Contains(t.repaired, node.Name)
-		return isDegraded && among(node) && covers(p.Requests, left, node.LostGPUs)
+		return isDegraded && among(node) && t.fits(p, n, node.LostGPUs)
 	})
 	if n >= 0 {
 		t.adjust(n, t.Nodes[n].LostGPUs, 1)
@@ -191,17 +213,17 @@ func (t *trial) victims(p *Pod, n int) (jobs []*Job, cost int64) {
 	if len(others) == 0 {
 		return nil, 0
 	}
-	free := maps.Clone(t.left[n])
+	freed := Amounts{}
 	for _, other := range others {
-		free.add(other.requests, 1)
+		freed.add(other.requests, 1)
 	}
-	if !covers(p.Requests, free) {
+	if !t.fits(p, n, freed) {
 		return nil, 0
 	}
 	for _, other := range others {
-		free.add(other.requests, -1)
-		if !covers(p.Requests, free) {
-			free.add(other.requests, 1)
+		freed.add(other.requests, -1)
+		if !t.fits(p, n, freed) {
+			freed.add(other.requests, 1)
 			jobs = append(jobs, other.job)
 			cost += t.cost[other.job]
 		}
