@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"fmt"
-
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -124,15 +122,7 @@ The argument is a scenario, or a folder or file of kubectl output (see cluster i
 			}
 			in := kubernetes.Inspect(s)
 			in.Problems = append(in.Problems, notes...)
-			for i, grid := range in.Grids() {
-				if i > 0 {
-					fmt.Fprintln(cmd.OutOrStdout())
-				}
-				if err := grid.Write(cmd.OutOrStdout(), "table"); err != nil {
-					return err
-				}
-			}
-			return nil
+			return in.Write(cmd.OutOrStdout())
 		},
 	}
 	addLevels(cmd, &levels)

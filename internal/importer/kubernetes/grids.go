@@ -2,14 +2,16 @@ package kubernetes
 
 import (
 	"fmt"
+	"io"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Grids returns the tables of levels, GPU models and flavors, with the problems as warnings.
-func (in *Inspection) Grids() []*tableprint.Grid {
+// Write prints the notices, the tables of levels, GPU models and flavors, and the other problems as warnings.
+func (in *Inspection) Write(w io.Writer) error {
 	levels := &tableprint.Grid{Title: "levels", Words: 1, Header: []string{"level", "domains", "fewest GPUs", "most GPUs"}}
 	for _, l := range in.Levels {
 		levels.Rows = append(levels.Rows, []string{l.Name, strconv.Itoa(l.Domains), Amount(topology.GPU, l.Least), Amount(topology.GPU, l.Most)})
@@ -22,8 +24,23 @@ func (in *Inspection) Grids() []*tableprint.Grid {
 	for i := range in.Flavors {
 		flavors.Rows = append(flavors.Rows, in.rows(&in.Flavors[i])...)
 	}
-	flavors.Warnings = in.Problems
-	return []*tableprint.Grid{levels, models, flavors}
+	if !in.hasQueues {
+		flavors.Sentences = []string{"No queues were found, so the quota is the whole capacity."}
+	}
+	problems := notice.Parse(in.Problems...)
+	flavors.Warnings = problems.Ordinary().Strings()
+
+	out := &tableprint.Printer{W: w}
+	out.Notices(problems.Notices().Strings())
+	for i, grid := range []*tableprint.Grid{levels, models, flavors} {
+		if i > 0 {
+			out.Printf("\n")
+		}
+		if err := grid.Write(w, "table"); err != nil {
+			return err
+		}
+	}
+	return out.Err
 }
 
 // rows returns one row per resource with quota.

@@ -17,7 +17,8 @@ type Inspection struct {
 	Flavors  []Flavor
 	Problems []string // each is one sentence
 
-	gpu string // the name of topology.GPU
+	gpu       string // the name of topology.GPU
+	hasQueues bool   // otherwise the scenario has only its default queue
 }
 
 // Level is a level of the cluster's tree.
@@ -50,6 +51,7 @@ type Flavor struct {
 func Inspect(s *scenario.Scenario) *Inspection {
 	c := s.Config.Cluster
 	in := &Inspection{Levels: levelsOf(c), Models: modelsOf(c), gpu: s.GPUResource}
+	in.hasQueues = len(s.Parsed().Queues) > 0 || len(s.Config.Queues) > 1 || s.Parsed().Slurm != nil
 	flavors := s.Config.Flavors
 	if len(flavors) == 0 {
 		flavors = []topology.Flavor{{Name: "(all nodes)"}}

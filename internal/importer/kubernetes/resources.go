@@ -175,8 +175,12 @@ func (im *importer) subtractForeign(pods []workloads.PodSet) {
 		}
 	}
 	if count > 0 {
-		im.assume("pods outside Kueue (%d, with %s GPUs) keep their share of the nodes throughout: it is not part of the capacity",
-			count, Amount(topology.GPU, gpus))
+		unit := "GPUs"
+		if gpus == topology.Milli {
+			unit = "GPU"
+		}
+		im.assume("pods that belong to no job (%d, with %s %s) keep their share of the nodes throughout: it is not part of the capacity",
+			count, Amount(topology.GPU, gpus), unit)
 	}
 }
 
