@@ -46,6 +46,9 @@ func (a *Answer) brief() *answer.Brief {
 	for _, c := range a.Changes {
 		b.Remarks = append(b.Remarks, c.Label()+": "+c.Text)
 	}
+	if a.HeldOutJobs > 0 && slices.ContainsFunc(a.steps, func(t *trial) bool { return t.value("requeues") > 0 }) {
+		b.Remarks = append(b.Remarks, "Idle GPU-hours cover the period of those last jobs, and requeues the whole log.")
+	}
 	b.Legend = append(b.Legend, lists.Map(a.notes.Only(record.Good.Code()), notice.Note.Brief)...)
 	return b
 }

@@ -263,13 +263,15 @@ func winnersOf(trials []*trial, before *trial) (order []int) {
 	return order
 }
 
-// reversibleFirst puts a winner that can be undone before a best one that cannot, if it has at least half of that
-// one's gain. A single run cannot tell such changes apart, and the irreversible one can still win the next round.
+// reversibleFirst puts a winner that can be undone before a best one that cannot. Several such changes
+// may together do as well, and the irreversible one can still win a later round. A winner with another risk, such as
+// evictions, needs half of the best one's gain for that.
 func reversibleFirst(winners []int, steps []*step, trials []*trial, before *trial) []int {
 	best := trials[winners[0]]
 	for rank, i := range winners {
 		isReversible := !slices.ContainsFunc(steps[i].edits, (*edit).isIrreversible)
-		if isReversible && trials[i].hasHalfTheGainOf(best, before) {
+		hasRisks := slices.ContainsFunc(steps[i].edits, func(e *edit) bool { return len(e.risks) > 0 })
+		if !hasRisks || isReversible && trials[i].hasHalfTheGainOf(best, before) {
 			return slices.Concat([]int{i}, winners[:rank], winners[rank+1:])
 		}
 	}
@@ -341,5 +343,23 @@ func (s *search) confirm(today *setup, heldOut *trial, chosen []choice) (confirm
 			names = append(names, slices.DeleteFunc(slices.Clone(chosen[i].runnersUp), listed)...)
 		}
 	}
-	return confirmed, nil
+	return s.withGangAdmission(at, current, confirmed)
+}
+
+// withGangAdmission adds gang admission to the confirmed changes if gangs still block each other and it wins. The
+// choice saw one replay of the first part, in which they may not have collided.
+func (s *search) withGangAdmission(at *setup, current *trial, confirmed []choice) ([]choice, error) {
+	if !current.needsOperator() || s.answer.Runs+replays > s.Runs {
+		return confirmed, nil
+	}
+	st, _ := s.apply("gang-admission", at) // without a step, the answer says that gangs block each other
+	if st == nil {
+		return confirmed, nil
+	}
+	after, err := s.measureHeldOut(st.to)
+	if err != nil || after.against(current) != Wins {
+		return confirmed, err
+	}
+	s.answer.addTried(Confirming, st, confirmed, after, current)
+	return append(confirmed, choice{step: st, before: current, after: after}), nil
 }

@@ -66,13 +66,34 @@ func TestChoiceAmongChanges(t *testing.T) {
 }
 
 func TestAReversibleChangeWithMostOfTheGainComesFirst(t *testing.T) {
-	steps := []*step{{edits: []*edit{{risks: []Risk{{Kind: Irreversible}}}}}, {}}
+	steps := []*step{{edits: []*edit{{risks: []Risk{{Kind: Irreversible}}}}}, {edits: []*edit{{risks: []Risk{{Kind: Evicts}}}}}}
 	for other, want := range map[*trial]int{trialOf(3, 3, 0, 0): 1, trialOf(8, 8, 0, 0): 0, trialOf(3, 3, 5, 0): 0} {
 		order := reversibleFirst([]int{0, 1}, steps, []*trial{trialOf(2, 2, 0, 0), other}, trialOf(10, 10, 5, 0))
 		if len(order) != 2 || order[0] != want {
 			t.Errorf("%+v: the order is %v", measuresOf(other), order)
 		}
 	}
+}
+
+func TestAChangeWithoutRisksComesBeforeAnIrreversibleOne(t *testing.T) {
+	steps := []*step{{edits: []*edit{{risks: []Risk{{Kind: Irreversible}}}}}, {}}
+	order := reversibleFirst([]int{0, 1}, steps, []*trial{trialOf(2, 2, 0, 0), trialOf(8, 8, 0, 0)}, trialOf(10, 10, 0, 0))
+	if order[0] != 1 {
+		t.Errorf("the order is %v", order)
+	}
+}
+
+// Nothing waits until two gangs divide the cluster between them, after the cut.
+func TestGangsThatBlockEachOtherLateGetGangAdmission(t *testing.T) {
+	f := parse(t, `cluster: {synthetic: {hosts: 2, gpus: 8}}
+podCreation: interleaved
+notice: {after: 1h, action: suspend}
+workload:
+  jobs:
+  - {id: alone, count: 100, submitEvery: 10h, gpus: 8, duration: 1h}
+  - {id: gang, count: 2, submit: 902h, gpus: 16, duration: 1h}
+`)
+	want(t, find(t, ask(f, ".", "per-pod")), Change, "gang-admission")
 }
 
 func TestGangAdmissionWinsIfItReplacesTheOperator(t *testing.T) {
