@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -97,18 +98,22 @@ func (f *Finding) worthSentences() []string {
 	var gaining []int
 	var others []string
 	guess := ""
+	needsMore := false // a step that gains little by itself is needed for a later one, or to replace the operator
 	for k := 1; k < len(base.All); k++ {
-		if !gainsClearly(k, base, lines) {
+		switch {
+		case gainsClearly(k, base, lines):
+			gaining = append(gaining, k)
+			if base.All[k].LeadsByGuess(base.All[k-1]) {
+				guess = ranking.GuessClause
+			}
+		case k <= base.Enough:
+			needsMore = true
+		default:
 			others = append(others, base.Noun(base.All[k]))
-			continue
-		}
-		gaining = append(gaining, k)
-		if base.All[k].LeadsByGuess(base.All[k-1]) {
-			guess = ranking.GuessClause
 		}
 	}
 	worth := func(k int) string {
-		return sizes.worth(func(size int) bool { return size < len(lines) && !beatsAll(base.All[k], lines[size].All[:k]) })
+		return sizes.worth(func(size int) bool { return size < len(lines) && !leadsAll(base.All[k], lines[size].All[:k]) })
 	}
 	gains := lists.Map(lists.GroupBy(gaining, worth), func(same []int) string {
 		nouns := lists.Map(same, func(k int) string { return base.Noun(base.All[k]) })
@@ -126,6 +131,9 @@ func (f *Finding) worthSentences() []string {
 	if len(gains) > 0 {
 		sentences[0] = where + strings.Join(gains, "; ") + guess + "."
 	}
+	if needsMore {
+		sentences = append(sentences, base.Headline()[0])
+	}
 	if packed := base.All[1]; packed.Interventions() > 0 {
 		sentences = append(sentences, "With packing alone, "+packed.Blocking()+".")
 	}
@@ -137,6 +145,15 @@ func (f *Finding) worthSentences() []string {
 
 func beatsAll(step *ranking.Candidate, earlier []*ranking.Candidate) bool {
 	return len(lists.Filter(earlier, step.Beats)) == len(earlier)
+}
+
+// leadsAll is beatsAll that also counts a lead of over a minute in both delays, however small its share. A size
+// at which the earlier steps are still behind is no upper bound of what a step is worth.
+func leadsAll(step *ranking.Candidate, earlier []*ranking.Candidate) bool {
+	return !slices.ContainsFunc(earlier, func(c *ranking.Candidate) bool {
+		lead := min(c.Amount(metrics.WorkDelay)-step.Amount(metrics.WorkDelay), c.Amount(metrics.JobDelay)-step.Amount(metrics.JobDelay))
+		return !step.Beats(c) && lead <= time.Minute.Seconds()
+	})
 }
 
 // gainsClearly reports whether the k-th step beats the earlier ones with the base setting. In one replay a small lead may

@@ -1,11 +1,13 @@
 package sweep
 
 import (
+	"os"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -113,5 +115,41 @@ func TestStepsReplaceTheRankingOfPolicies(t *testing.T) {
 	got := strings.Join(f.Sentences, " ")
 	if !strings.Contains(got, "packing is worth") || regexp.MustCompile(`wins|lose|trade-off`).MatchString(got) {
 		t.Error(got)
+	}
+}
+
+func TestASizeThatIsStillBehindDoesNotBoundTheWorth(t *testing.T) {
+	delays := func(work, job float64) *ranking.Candidate {
+		values := metrics.Values{{Name: "work.jobs", Number: 9}, {Name: metrics.WorkDelay, Number: 60 * work}, {Name: metrics.JobDelay, Number: 60 * job}}
+		return &ranking.Candidate{Runs: []*metrics.Run{{Metrics: values}}}
+	}
+	for earlier, want := range map[*ranking.Candidate]bool{delays(105, 105): true, delays(105, 100): false, delays(200, 100): true} {
+		if leadsAll(delays(100, 100), []*ranking.Candidate{earlier}) != want {
+			t.Errorf("%v: want %v", earlier.Runs[0].Metrics, want)
+		}
+	}
+}
+
+// The operator's hour is little beside these jobs, so Kueue is worth no node. It is still the answer of a run.
+func TestASweepProposesTheStepThatReplacesTheOperator(t *testing.T) {
+	const gangs = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
+  podCreation: interleaved, notice: {after: 1h, action: suspend}, workload: {jobs: [{id: gang, count: 2, gpus: 16, duration: 100h}]}}`
+	if brief := briefOfSteps(t, gangs, "nodes=2,4"); !strings.Contains(brief, "> Admit whole gangs") {
+		t.Error(brief)
+	}
+}
+
+func TestOnlyTodaysClusterMustHoldTheRecordedStarts(t *testing.T) {
+	t.Chdir(t.TempDir())
+	log := "submit_seconds,duration_seconds,gpus,recorded_wait_seconds\n" + strings.Repeat("0,3600,8,0\n", 4)
+	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for hosts, want := range map[string]int{"4": 0, "3": 1} {
+		site := "{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: " + hosts + ", gpus: 8}}, workload: {trace: log.csv}}"
+		got := storedSweep(t, site, "cluster.synthetic.hosts=1,2").Warnings.Only(notice.LogExceedsCluster)
+		if len(got) != want {
+			t.Errorf("%s hosts today: got %q, want %d warnings", hosts, got.Strings(), want)
+		}
 	}
 }

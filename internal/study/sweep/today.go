@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -24,6 +25,11 @@ func (p *Plan) findToday() *Today {
 		return nil
 	}
 	p.log = record.ReferenceOf(s)
+	// The log comes from today's cluster, so it need not fit the other sizes.
+	p.warnings = slices.DeleteFunc(p.warnings, func(n notice.Note) bool {
+		return n.Code == notice.LogExceedsCluster && !slices.Contains(s.Warnings.Strings(), n.String())
+	})
+	p.warnings.Add(s.Warnings.Only(notice.LogExceedsCluster)...)
 	today := &Today{GPUs: float64(s.Config.Cluster.Capacity()[topology.GPU]) / topology.Milli, Policy: s.SitePolicy()}
 	asWritten := func(c scenario.PolicyChoice) map[string]string { return c.Declaration.Complete(c.Params) }
 	today.At = p.positionOf(func(t *task) bool {
