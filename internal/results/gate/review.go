@@ -32,6 +32,8 @@ type Review struct {
 	Jobs    int `json:"jobs"`
 	GPUs    int `json:"gpus"`
 	Replays int `json:"replays"` // of each side
+	// StartsEmpty says that no job runs at the start, so that waits can be shorter than in other commands.
+	StartsEmpty bool `json:"starts_empty,omitempty"`
 
 	AllowsUnmodelled bool            `json:"allows_unmodelled"`
 	Findings         notice.Findings `json:"findings"`
@@ -257,6 +259,9 @@ func (r *Review) write(out medium, o Options) {
 	}
 	out.paragraph(fmt.Sprintf("Simulated %s on %s under %s, in %s of each side.",
 		text.Count(r.Jobs, "job"), text.Count(r.GPUs, "GPU"), text.List(lists.Distinct([]string{r.Before.Scheduler, r.After.Scheduler})), text.Count(r.Replays, "replay")))
+	if r.StartsEmpty {
+		out.paragraph("Both sides start on an empty cluster, so that no guessed job decides the result.")
+	}
 	_, folds := out.(comment)
 	isShown := func(n notice.Note) bool {
 		return !n.InHeadline() && (n.Weight > notice.Background || o.Verbose || folds)

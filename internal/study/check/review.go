@@ -33,6 +33,7 @@ func Review(ctx context.Context, r gate.Review, before, after *scenario.Scenario
 	isSimulated := slices.ContainsFunc(r.Changes, func(c gate.FieldChange) bool { return c.Effect == gate.Simulated })
 	if isSimulated || len(r.Changes) > 0 && !sameRuns(before, after) {
 		r.Replays = cmp.Or(before.Replays, reviewReplays)
+		r.StartsEmpty = r.Jobs > 0 && !before.Config.Job(0).Carried
 		versions, err := replay(ctx, []*scenario.Scenario{before, after}, r.Replays, o)
 		if err != nil {
 			return nil, err
