@@ -79,6 +79,10 @@ func notePoolLimits(c *sim.Config, r *stage.Report) {
 			text.Number(float64(limit)/topology.Milli, 0), text.Number(float64(owned)/topology.Milli, 0)).
 			WithRemedy(": ", "raise the quotas"))
 	}
+	if r.Assumptions.Has(notice.QuotasFollowCluster) && !hasDefaultQuota {
+		r.Warnings.Add(notice.Warning("quotas-include-pool", "the quotas grow with the pool even while nothing is rented, which shortens waits by itself").
+			WithRemedy("; ", "--set scale.quotas=fixed keeps them"))
+	}
 	if c.Slurm != nil && c.Slurm.Topology.Plugin == slurmsite.Block {
 		r.Doubt("pool-ignores-blocks", "the pool does not see Slurm's blocks, so under slurm a job may wait for a whole block "+
 			"although nodes could be rented")
@@ -102,6 +106,8 @@ type podWithholder interface {
 	WithholdsPods(jobs iter.Seq[*workloads.Job], isAtomic bool) (remedy string)
 }
 
+const noPodsToScale notice.Code = "no-pods-to-scale"
+
 // unseenDemand warns where a pool reacts to jobs that a real autoscaler, which watches Pending pods, would not see.
 func unseenDemand(choice PolicyChoice, c *sim.Config) notice.List {
 	for _, pool := range rental.PoolsOf(c) {
@@ -110,7 +116,7 @@ func unseenDemand(choice PolicyChoice, c *sim.Config) notice.List {
 			continue
 		}
 		if remedy := admitter.WithholdsPods(c.DistinctTemplates(), pool.Atomic); remedy != "" {
-			n := notice.KindNotModelled.Note("no-pods-to-scale", "%s creates no pods for a job that lacks nodes, so a real autoscaler may rent none", choice.Label)
+			n := notice.KindNotModelled.Note(noPodsToScale, "%s creates no pods for a job that lacks nodes, so a real autoscaler may rent none", choice.Label)
 			n.Policies = []string{choice.Label}
 			return notice.List{n.Weighing(notice.MayReverse).WithRemedy("; ", "it needs %s", remedy)}
 		}

@@ -34,3 +34,24 @@ func TestHeadlineSaysWhereAnAutoscalerSeesNoPods(t *testing.T) {
 		}
 	}
 }
+
+func TestNotesOnAPoolFollowThePolicyAndTheQuotas(t *testing.T) {
+	for quotas, want := range map[string]bool{"fixed": false, "proportional": true} {
+		f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, scale: {quotas: %s},
+  cluster: {synthetic: {hosts: 2, gpus: 8}}, queues: [{name: a, quota: {gpu: 8}}],
+  rented: [{name: c, max: 2, gpus: 8, nodeHour: 1}], workload: {jobs: [{id: a, gpus: 8, duration: 1h}]}}`, quotas))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := Resolve(f, "")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := s.Select([]string{"gang"}); err != nil {
+			t.Fatal(err)
+		}
+		if s.Warnings.Has(noPodsToScale) || s.Warnings.Has("quotas-include-pool") != want {
+			t.Errorf("%s quotas: %q", quotas, s.Warnings.Strings())
+		}
+	}
+}
