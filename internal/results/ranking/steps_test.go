@@ -116,3 +116,14 @@ func TestTwoPoliciesOfStoredStepsSayWhatPackingDoes(t *testing.T) {
 		t.Errorf("got %+v, want %q", notes, want)
 	}
 }
+
+func TestASchedulerThatPreemptsMayBeTheProblem(t *testing.T) {
+	slow := stepRun{work: 50, job: 50}
+	all := policiesWith(true, [...]stepRun{slow, slow, slow, slow, slow})
+	first := all[0].Runs[0]
+	first.Metrics = append(first.Metrics, metrics.Values{{Name: "preemptions", Number: 1}}...)
+	const want = "With these priorities, work finishes 50m late, and no step helps."
+	if got := Rank(all).steps.Headline()[0]; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -174,6 +174,9 @@ func (s *Steps) noGain() string {
 	if s.beginsAtKueue() { // the quotas are a setting of the scheduler, and no step changes them
 		return "With these quotas, " + s.Lateness() + ", and no step helps."
 	}
+	if first.amount("preemptions") > 0 { // so is preemption
+		return "With these priorities, " + s.Lateness() + ", and no step helps."
+	}
 	return "The scheduler is not the problem: " + s.Lateness() + ", and no step helps."
 }
 

@@ -40,6 +40,7 @@ func SelectToday(s *scenario.Scenario, named string, isLogAlone bool) error {
 // WhatIf is today's cluster beside an answer for a changed one.
 type WhatIf struct {
 	changes []string // that today's cluster lacks
+	advised []string // the changes that the scenario has, and the recorded cluster had not
 	nodes   int
 	policy  string
 	// The p95 waits in seconds. The simulated one is nil if some jobs never start.
@@ -63,7 +64,7 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 	if err != nil {
 		return nil, err
 	}
-	w := &WhatIf{changes: e.WhatIf.Changes, nodes: s.Nodes(), policy: s.Policies[0].Label}
+	w := &WhatIf{changes: e.WhatIf.Changes, nodes: s.Nodes(), policy: s.Policies[0].Label, advised: s.Record.Changes}
 	today := metrics.NewRun(w.policy, outcome.Result, nil)
 	metrics.AddReplays(&today, outcome.Replays)
 	if p95, ok := today.Metrics.Get(MetricOf("p95")); ok {
@@ -86,11 +87,14 @@ func (w *WhatIf) Notes() notice.List {
 	if w.simulated != nil {
 		today = "the p95 wait is " + tableprint.Rounded(*w.simulated)
 	}
-	if w.recorded != nil {
+	setup := ranking.SchedulerOf(w.policy)
+	if len(w.advised) > 0 {
+		setup += " with " + text.List(w.advised)
+	} else if w.recorded != nil {
 		today += " (recorded: " + tableprint.Rounded(*w.recorded) + ")"
 	}
 	return notice.List{notice.Doubt("what-if", "This is with %s. Without that, %s on today's %s under %s.",
-		text.Few(w.changes, 3), today, text.Count(w.nodes, "node"), w.policy)}
+		text.Few(w.changes, 3), today, text.Count(w.nodes, "node"), setup)}
 }
 
 // AddTo returns some findings with Notes.

@@ -41,11 +41,11 @@ func CheckStart(ctx context.Context, s, warm *scenario.Scenario, outcomes []stud
 }
 
 func withWarmAnswer(n notice.Note, empty, warm *ranking.Steps) notice.Note {
-	answer := "the answer changes. " + warm.Headline()[0]
+	answer := `the steps give another answer: "` + strings.TrimSuffix(warm.Headline()[0], ".") + `"`
 	if empty.Proposed() == warm.Proposed() {
-		answer = "the answer is the same: " + warm.Lateness() + "."
+		answer = "the same step suffices: " + warm.Lateness()
 		n = n.Weighing(notice.MayChange)
 	}
-	return n.WithRemedy("; ", "with them (--set workload.start=warm) %s", strings.TrimSuffix(answer, ".")).
-		WithShort("The simulation starts empty. With a busy start, %s", answer)
+	return n.WithRemedy("; ", "with them (--set workload.start=warm) %s", answer).
+		WithShort("The simulation starts empty. With a busy start, %s.", answer)
 }

@@ -41,8 +41,8 @@ func TestCheckStartKeepsTheWarningInTheHeadlineOnlyIfTheAnswerChanges(t *testing
 		want       string
 		inHeadline bool
 	}{
-		{4, "the answer changes. Pack pods", true}, // spread, the carried jobs leave no node whole
-		{8, "the answer is the same: work finishes 0s late", false},
+		{4, `another answer: "Pack pods`, true}, // spread, the carried jobs leave no node whole
+		{8, "the same step suffices: work finishes 0s late", false},
 	} {
 		s := longJobsLast(t, c.hosts, "empty")
 		outcomes, err := study.RunWithSteps(t.Context(), s, study.Options{})
