@@ -71,19 +71,38 @@ runs:
       git cat-file -e "$base" 2> /dev/null || git fetch --quiet --depth 1 origin "$base"
       git worktree add --quiet --detach "$work/base" "$base"
 
-      # render CHECKOUT FILE prints the path of a checkout's rendered manifests, which it may write to FILE.
+      # render CHECKOUT FILE MANIFESTS prints the path of a checkout's rendered manifests, which it may write to FILE.
       render() {
         if [ -n "$RENDER" ]; then
           (cd "$1" && bash -eo pipefail -c "$RENDER") > "$2" && echo "$2"
-        elif [ -f "$1/$MANIFESTS/kustomization.yaml" ] || [ -f "$1/$MANIFESTS/kustomization.yml" ]; then
-          kubectl kustomize "$1/$MANIFESTS" > "$2" && echo "$2"
+        elif [ -f "$1/$3/kustomization.yaml" ] || [ -f "$1/$3/kustomization.yml" ]; then
+          kubectl kustomize "$1/$3" > "$2" && echo "$2"
         else
-          echo "$1/$MANIFESTS"
+          echo "$1/$3"
         fi
       }
-      before=$(render "$work/base" "$work/before.yaml")
-      after=$(render . "$work/after.yaml")
-      if [ ! -e "$before" ]; then # the pull request adds the first manifests
+      # former_path prints where the base has the manifests. It follows a file or folder that has moved as a whole.
+      former_path() {
+        local path=${MANIFESTS#./} from to
+        path=${path%/}
+        while IFS=$'\t' read -r _ from to; do
+          # Remove from the old name as many levels as the new one has below the path.
+          while [[ $to == "$path"/* ]]; do
+            from=$(dirname "./$from")
+            to=${to%/*}
+          done
+          if [ "$to" = "$path" ] && [ ! -e "$from" ] && [ ! -e "$work/base/$path" ]; then
+            echo "$from"
+            return
+          fi
+        done < <(git diff --name-status --find-renames --diff-filter=R "$base" "$GITHUB_SHA")
+        echo "$MANIFESTS"
+      }
+      before=$(render "$work/base" "$work/before.yaml" "$(former_path)")
+      after=$(render . "$work/after.yaml" "$MANIFESTS")
+      removed=
+      if [ ! -e "$before" ]; then # these are the first manifests, unless they replace others
+        removed=$(git diff --name-only --no-renames --diff-filter=D "$base" "$GITHUB_SHA" -- '*.yaml' '*.yml' '*.json')
         before=$work/before.yaml
         touch "$before"
       fi
@@ -92,6 +111,11 @@ runs:
       status=0
       "$RUNNER_TEMP/gangplan-bin/gangplan" check --before "$before" --after "$after" --trace "$TRACE" --nodes "$NODES" \
         "${flags[@]}" -o markdown > "$comment" || status=$?
+      if [ "$status" = 0 ] && [ -n "$removed" ]; then
+        printf '## ❌ gangplan check failed: the earlier manifests were not found\n\n%s\n' \
+          "The pull request adds $MANIFESTS and removes other YAML or JSON files. No jobs were replayed, so compare them by hand." > "$comment"
+        status=1
+      fi
 
       accepted=$(jq 'any(.pull_request.labels[]; .name == env.ACCEPT_LABEL)' "$GITHUB_EVENT_PATH")
       if [ "$status" = 1 ] && [ "$accepted" = true ]; then

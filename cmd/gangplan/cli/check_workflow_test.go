@@ -30,7 +30,7 @@ const standInForGH = `gh() {
 const pullRequest = `git init -qb main origin; cd origin; git config user.name test; git config user.email test@example.com
 mkdir deploy; echo 'resources: [queues.yaml]' > deploy/kustomization.yaml
 mv ../old deploy/queues.yaml; mv ../jobs.csv .; git add .; git commit -qm base
-git switch -qc change; cp ../new first.yaml; git add .; mv ../new deploy/queues.yaml; git commit -qam change
+git switch -qc change; mv ../new deploy/queues.yaml; eval "$MOVE"; git add .; git commit -qam change
 git switch -qc merge main; git merge -q --no-ff -m merge change
 git clone -q --depth 1 "file://$PWD" ../checkout`
 
@@ -102,13 +102,16 @@ func TestCIWorkflow(t *testing.T) {
 	}
 	before, harmful := textOf(t, root+"/docs/examples/before.yaml"), textOf(t, root+"/docs/examples/after.yaml")
 	for i, c := range []struct {
-		after, label, input, value, want string
-		passes                           bool
+		after, move, label, input, value, want string
+		passes                                 bool
 	}{
 		{after: harmful, want: "30 jobs of llm no longer fit"},
 		{after: harmful, label: "gangplan-accept", want: "accepts this result", passes: true},
 		{after: inOneCohort(before), input: "render", value: "cat deploy/queues.yaml", want: "an improvement", passes: true},
-		{after: before, input: "manifests", value: "first.yaml", want: "no manifests before", passes: true},
+		{after: before, move: "cp deploy/queues.yaml first.yaml", input: "manifests", value: "first.yaml", want: "no manifests before", passes: true},
+		{after: harmful, move: "mv deploy moved", input: "manifests", value: "./moved/", want: "30 jobs of llm no longer fit"},
+		{after: before, move: "mv deploy/queues.yaml q.yaml", input: "manifests", value: "q.yaml", want: "unchanged", passes: true},
+		{after: harmful, move: "mkdir part; mv deploy/queues.yaml part", input: "manifests", value: "part", want: "were not found"},
 		{after: "{", want: "The log of the job has the error"},
 		{after: before + "# a comment\n", input: "manifests", value: "deploy/queues.yaml", want: "unchanged", passes: true},
 		{after: harmful, label: "gangplan-accept", input: "args", value: "--protect $HOME", want: "HOME"},
@@ -117,7 +120,7 @@ func TestCIWorkflow(t *testing.T) {
 		write(t, "jobs.csv", textOf(t, root+"/docs/guides/month.csv"))
 		write(t, "old", before)
 		write(t, "new", c.after)
-		if !bashSucceeds(t, pullRequest) {
+		if !bashSucceeds(t, pullRequest, "MOVE="+c.move) {
 			t.Fatal("the repository could not be made")
 		}
 		t.Chdir("checkout")
