@@ -25,6 +25,25 @@ type itemName string
 
 func (p path) to(step any) path { return append(slices.Clip(p), step) }
 
+// last returns nil for the path of a whole object.
+func (p path) last() any {
+	if len(p) == 0 {
+		return nil
+	}
+	return p[len(p)-1]
+}
+
+// in returns the value to which a path of fields and named items leads, or nil.
+func (p path) in(v any) any {
+	for _, step := range p {
+		if listAt(v) != nil {
+			_, v = byName(listAt(v))
+		}
+		v = valueAt(v, fmt.Sprint(step))
+	}
+	return v
+}
+
 // String writes a path as spec.flavors[a100].name.
 func (p path) String() string {
 	var b strings.Builder

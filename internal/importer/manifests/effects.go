@@ -67,7 +67,13 @@ func (p *pair) effectInReview(d difference, t trials) (gate.Effect, string) {
 	resource := p.unstatedResource(d)
 	ofAdmission := admissionField.MatchString(d.path.String())
 	switch {
+	case p.deletesPolicy(d):
+		return gate.NotModelled, "the cluster would also delete the scheduler's objects that depend on it"
+	case d.path.last() == "apiVersion" && !p.after.readsConfiguration(textAt(d.after)):
+		return gate.Routine, "the scheduler does not read this version"
 	case effect == gate.Unrelated:
+	case effect == gate.Simulated && p.dropsPredicates(d):
+		return gate.NotModelled, "without predicates, Volcano ignores taints, selectors and affinity"
 	case resource != "":
 		return gate.Untested, "no job of the log states a request for " + resource
 	case ofAdmission && breaksQueue(p.before.Set, p.after.Set, d.key):
@@ -78,6 +84,13 @@ func (p *pair) effectInReview(d difference, t trials) (gate.Effect, string) {
 		return gate.Routine, reason
 	}
 	return effect, reason
+}
+
+// dropsPredicates reports whether a difference removes that plugin of Volcano from all tiers. A replay cannot show
+// the harm of a pod on the wrong node.
+func (p *pair) dropsPredicates(d difference) bool {
+	hasPlugin := func(v any) bool { return strings.Contains(fmt.Sprint(v), "name:predicates") }
+	return slices.Contains(d.path, "tiers") && hasPlugin(d.before) && !hasPlugin(p.objectOf(d).body)
 }
 
 func breaksQueue(before, after *Set, key objectKey) bool {

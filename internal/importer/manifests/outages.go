@@ -2,7 +2,6 @@ package manifests
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -40,8 +39,8 @@ func (s *Set) outages() (all []outage) {
 	}
 	for _, key := range sortedKeys(s.objects) {
 		o := s.objects[key]
-		if !s.serves(key, o) {
-			all = append(all, outage{key, "has the API version " + o.apiVersion + ", which is not served"})
+		for _, version := range s.unservedVersions(key, o) {
+			all = append(all, outage{key, "has the API version " + version + ", which is not served"})
 		}
 		onlyLends := key.kind == "ClusterQueue" && len(hasLocalQueue) > 0 && !hasLocalQueue[key.name]
 		why := s.whyAdmitsNothing(key)
@@ -53,26 +52,6 @@ func (s *Set) outages() (all []outage) {
 		}
 	}
 	return append(all, s.volcanoContradictions()...)
-}
-
-// beforeV1beta2 matches the releases of Kueue up to 0.14.
-var beforeV1beta2 = regexp.MustCompile(`^v?0\.(\d|1[0-4])\b`)
-
-func (s *Set) serves(key objectKey, o *object) bool {
-	_, version, _ := strings.Cut(o.apiVersion, "/")
-	switch {
-	case valueAt(o.body, "metadata", "uid") != nil: // an API server has printed it
-		return true
-	case key.group == kueueGroup && version == "v1beta2":
-		return !beforeV1beta2.MatchString(s.dump.KueueVersion)
-	case key.group == kueueGroup: // the reader rejects v1alpha1 for the kinds that lack it
-		return version == "v1beta1" || version == "v1alpha1"
-	case key.group == volcanoGroup:
-		return version == "v1beta1"
-	case key.group == "scheduling.k8s.io" && key.kind == "PriorityClass":
-		return version == "v1"
-	}
-	return true
 }
 
 // whyAdmitsNothing returns "" unless an object is a queue of Kueue that lacks something to admit any job.

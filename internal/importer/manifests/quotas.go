@@ -32,6 +32,12 @@ func amountOf(resource string, quantity any) float64 {
 	return float64(milli) / topology.Milli
 }
 
+// lowersGPUs reports whether a difference in the quota of a resource lowers a number of GPUs.
+func (d difference) lowersGPUs(resource string) bool {
+	isGPU := kube.ResourceOf(strings.TrimPrefix(resource, "requests.")) == topology.GPU
+	return isGPU && d.after != nil && amountOf(resource, d.after) < amountOf(resource, d.before)
+}
+
 func listAt(v any, path ...string) []any {
 	list, _ := valueAt(v, path...).([]any)
 	return list

@@ -204,7 +204,7 @@ func keyOf(body fields) objectKey {
 		k.kind = "volcano-scheduler.conf"
 	case isPolicy && slices.Contains(namespacedPolicy, k.kind):
 		k.namespace = cmp.Or(k.namespace, "default")
-	case isPolicy, strings.HasSuffix(k.kind, "WebhookConfiguration"):
+	case isPolicy, k.kind == definitionKind, strings.HasSuffix(k.kind, "WebhookConfiguration"):
 		k.namespace = ""
 	}
 	return k

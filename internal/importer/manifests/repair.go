@@ -1,6 +1,7 @@
 package manifests
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -9,8 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/results/gate"
-	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // FaultIn returns the fault in the manifests under a path that an error reports. It returns nil for any other error,
@@ -39,7 +38,7 @@ func (s *Site) Repair(before, after *Set, fault *decode.Error) (*Change, error) 
 	if before != nil {
 		changes := differences(before, after)
 		outages = slices.Concat(after.outagesNotIn(before), rejectedUpdates(before, changes), newStopPolicies(changes))
-		c.Review.Changes = quotaCuts(after, changes)
+		c.Review.Changes = cuts(before, after, changes, fault)
 		c.Review.Quotas = changedQuotas(before, after)
 	}
 	c.Review.Outages = lists.Map(outages, after.report)
@@ -64,18 +63,20 @@ func newStopPolicies(changes []difference) (all []outage) {
 	return all
 }
 
-// quotaCuts returns the lowered GPU quotas as unmodelled changes, so that none passes unseen along with a repair.
-// Lowering a lendingLimit can be the repair itself.
-func quotaCuts(after *Set, changes []difference) (cuts []gate.FieldChange) {
+// cuts returns the lowered GPU quotas and the removed queues as unmodelled changes, so that none passes unseen along
+// with a repair. Lowering a lendingLimit or removing the faulty queue can be the repair itself.
+func cuts(before, after *Set, changes []difference, fault *decode.Error) (all []gate.FieldChange) {
+	isFaulty := func(object string) bool { return strings.Contains(fault.Error(), object+" ") }
 	for _, d := range changes {
-		field, resource := d.path.String(), resourceOfQuota(d)
-		isGPUQuota := kube.ResourceOf(resource) == topology.GPU && !strings.HasSuffix(field, "lendingLimit")
-		isLower := d.after != nil && amountOf(resource, d.after) < amountOf(resource, d.before)
-		if isGPUQuota && isLower {
-			o := after.objects[d.key]
-			cuts = append(cuts, gate.FieldChange{Object: d.key.String(), Field: field, File: o.file, Line: o.line,
-				Before: shown(d.before, true), After: shown(d.after, true), Effect: gate.NotModelled, Reason: "merge the repair first"})
+		field := d.path.String()
+		lowersQuota := d.lowersGPUs(resourceOfQuota(d)) && !strings.HasSuffix(field, "lendingLimit")
+		removesQueue := field == "" && d.after == nil && d.key.isPolicy() && strings.HasSuffix(d.key.kind, "Queue")
+		isRepair := isFaulty(d.key.String()) || isFaulty("ClusterQueue/"+textAt(d.before, "spec", "clusterQueue"))
+		if lowersQuota || removesQueue && !isRepair {
+			o := cmp.Or(after.objects[d.key], before.objects[d.key])
+			all = append(all, gate.FieldChange{Object: d.key.String(), Field: field, File: o.file, Line: o.line,
+				Before: shown(d.before, lowersQuota), After: shown(d.after, lowersQuota), Effect: gate.NotModelled, Reason: "merge the repair first"})
 		}
 	}
-	return cuts
+	return all
 }

@@ -66,6 +66,8 @@ func (p *pair) liftUnstatedQuotas(key objectKey, body fields) {
 		case ampleQuota[l.resource] == "" || p.stated[l.resource] || l.amount() == 0:
 		case key.group == kueueGroup: // Kueue rejects a request for which it has no quota
 			l.holder[l.key] = ampleQuota[l.resource]
+		case l.field == "max": // YuniKorn ignores a max in which only zeros are left
+			l.holder[l.key] = ampleQuota[l.resource]
 		default:
 			delete(l.holder, l.key)
 		}

@@ -3,6 +3,8 @@ package manifests
 import (
 	"fmt"
 	"os"
+	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -21,9 +23,67 @@ func team(name string, gpus int) string {
 `, name, gpus)
 }
 
+const definition = `---
+{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: clusterqueues.kueue.x-k8s.io},
+  spec: {versions: [{name: v1beta2, served: true}]}}`
+
+func deployment(image string) string {
+	return "\n---\n{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}, spec: {replicas: 1, template: {spec: " +
+		"{containers: [{name: volcano, image: '" + image + "', args: [--config=a]}]}}}}"
+}
+
+func TestWhichUnmodelledChangesFail(t *testing.T) {
+	const namespace = "---\n{apiVersion: v1, kind: Namespace, metadata: {name: team}}"
+	const quota = kueue + "---\n{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {pods: 55, requests.nvidia.com/gpu: 77}}}"
+	const release = kueue + "---\n{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source: {helm: " +
+		`{values: '{tag: old, queues.yaml: "` + yunikorn + `"}'}}}}`
+	atFilter := edited(plugins, "multiPoint", "filter", "Coscheduling", "Custom")
+	installer := edited(deployment("vc-webhook-manager"), "Deployment", "Job", "apps", "batch", "replicas: 1, ", "")
+	scheduler := volcano + deployment("vc-scheduler")
+	for _, c := range []struct {
+		before, old, now string
+		fails            bool
+	}{
+		{scheduler, "args", "command", false},
+		{scheduler, "=a", "=a, --schedule-period=1s", false},
+		{scheduler, "=a", "=a, --schedule-period=1h", true},
+		{volcano + deployment("vc-controller-manager"), "replicas: 1", "replicas: 0", true},
+		{edited(volcano, "drf", "predicates"), ", {name: predicates}", "", true},
+		{edited(volcano, "drf", "predicates"), "gang}, ", "gang}]}, {plugins: [", false},
+		{volcano + deployment("vc-webhook-manager") + installer, "replicas: 1", "replicas: 0", true},
+		{atFilter, "filter", "multiPoint", false},
+		{atFilter, "filter", "score", true},
+		{edited(plugins, "one,", "one, pluginConfig: [{name: Coscheduling, args: {kubeMaster: x}}],"), "kubeMaster: x", "", false},
+		{kueue + definition, definition, "", true},
+		{kueue + namespace, namespace, "", true},
+		{volcano + "\n" + namespace, namespace, "", false},
+		{quota, "77", "7", true},
+		{quota, "77", "78", false},
+		{quota, "55", "5", false},
+		{release, "tag: old", "tag: new", false},
+		{release, "{name: other}", "{name: other}, {name: new}", false},
+		{release, "{name: other}", "{name: other, maxapplications: 1}", true},
+	} {
+		changes := changeOf(t, c.before, edited(c.before, c.old, c.now)).Review.Changes
+		fails := slices.ContainsFunc(changes, func(c gate.FieldChange) bool { return c.Effect == gate.NotModelled })
+		if fails != c.fails || changes == nil {
+			t.Errorf("%q to %q: got %+v", c.old, c.now, changes)
+		}
+	}
+}
+
+func TestAMaxOfNoGPUsOutlastsLiftedQuotas(t *testing.T) {
+	before := edited(yunikorn, "team", "team, resources: {max: {vcore: 90}}")
+	c := changeOf(t, before, edited(before, "90", "90, nvidia.com/gpu: 0"))
+	if reflect.DeepEqual(c.Before.Config.Queues, c.After.Config.Queues) {
+		t.Error("the simulated queue has no limit")
+	}
+}
+
 func TestOutages(t *testing.T) {
 	withTopology := edited(kueue, "nodeLabels:", "topologyName: t, nodeLabels:") +
 		"---\n{apiVersion: kueue.x-k8s.io/v1beta2, kind: Topology, metadata: {name: t}, spec: {levels: [{nodeLabel: rack}]}}"
+	oldPlugins := edited(plugins, "/v1", "/v1beta3") + deployment("kube-scheduler:v0.27.1")
 	tree := edited(yunikorn, "org,", "org, resources: {max: {vcore: 24}, guaranteed: {vcore: 8}},")
 	parent := volcano + "\n---\n{apiVersion: scheduling.volcano.sh/v1beta1, kind: Queue, metadata: {name: org}, spec: {capability: {cpu: 8}, deserved: {cpu: 4}}}"
 	for _, c := range []struct{ before, old, now, want string }{
@@ -37,6 +97,13 @@ func TestOutages(t *testing.T) {
 		{withTopology, "a100", "h100", "nodeLabels is immutable"},
 		{withTopology, "rack", "block", "levels is immutable"},
 		{kueue, "v1beta2\nkind", "v1\nkind", "not served"},
+		{kueue, "config.kueue.x-k8s.io/v1beta2", "config.kueue.x-k8s.io/v1", "not served"},
+		{kueue + definition, "served: true", "served: false", "not served"},
+		{oldPlugins, "0.27", "0.28", ""},
+		{oldPlugins, "0.27", "0.29", "v1beta3, which is not served"},
+		{kueue, "metadata: {name: config", "metadata: {name: other", "loses its configuration"},
+		{kueue, "name: config", "name: other", ""},
+		{kueue, "volumes: [", "volumes: [{name: ca, configMap: {name: elsewhere}}, ", ""},
 		{volcano, "weight: 2", "deserved: {cpu: 2}, capability: {cpu: 1}", "deserved exceeds capability"},
 		{volcano, "weight: 2", "guarantee: {resource: {cpu: 1}}", "guarantee exceeds deserved"},
 		{volcano, "weight: 2", "deserved: {memory: 1024Gi, cpu: 2}, capability: {memory: 1Ti}", ""},
@@ -123,11 +190,12 @@ func TestFaultBelongsToOneSide(t *testing.T) {
 func TestNoHarmPassesWithARepair(t *testing.T) {
 	for text, want := range map[string]int{
 		edited(kueue, "16", "17"):                            0,
+		edited(kueue, "name: main", "name: other"):           1,
 		edited(kueue, "16", "0"):                             1,
 		edited(kueue, "cohortName: all", "stopPolicy: Hold"): 1,
 	} {
 		site := siteWith(t, oneJob)
-		_, invalid := compareTexts(t, site, edited(kueue, "{name: f}", "{name: g}"), text)
+		_, invalid := compareTexts(t, site, kueue+edited(team("broken", 1), "name: f", "name: g"), text)
 		before, _ := Read("before.yaml") // compareTexts has read both
 		after, _ := Read("after.yaml")
 		c, err := site.Repair(before, after, FaultIn("before.yaml", invalid))

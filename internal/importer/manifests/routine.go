@@ -3,6 +3,7 @@ package manifests
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,11 +13,14 @@ import (
 var policyKinds = strings.Fields(`ClusterQueue LocalQueue Cohort Queue AdmissionCheck ResourceFlavor Topology
 	PriorityClass WorkloadPriorityClass`)
 
+func (k objectKey) isPolicy() bool {
+	ofScheduler := slices.Contains([]string{kueueGroup, volcanoGroup, "scheduling.k8s.io"}, k.group)
+	return ofScheduler && slices.Contains(policyKinds, k.kind)
+}
+
 var (
-	schedulerImage = regexp.MustCompile(`(?:^|/)(kueue|vc-scheduler|kube-scheduler|yunikorn:scheduler)(?:$|[:@]|-\d|-latest)`)
-	schedulingFlag = regexp.MustCompile(`\[--?(feature-gates|config|schedule.*|default-queue|priority-class|node-selector|.*-nodes.*)\]$`)
 	// processSetting matches the parts of a configuration that tune the scheduler's process and decide nothing.
-	processSetting = regexp.MustCompile(`(^|\.)(clientConnection|controller|objectRetentionPolicies|visibilityServer|enable\w*Profiling)\b`)
+	processSetting = regexp.MustCompile(`(^|\.)(clientConnection|kubeConfigPath|kubeMaster|controller|objectRetentionPolicies|visibilityServer|enable\w*Profiling)\b`)
 	// extension matches the items whose addition leaves today's jobs alone.
 	extension = regexp.MustCompile(`(queues|profiles|[fF]rameworks)\[[^]]*\]$`)
 	// yunikornSetting matches the entries of YuniKorn's ConfigMaps that say which pods it schedules, and how.
@@ -29,8 +33,7 @@ func (p *pair) altersPolicy(d difference) bool {
 	field := d.path.String()
 	body := p.objectOf(d).body
 	isAdded := d.before == nil
-	ofScheduler := slices.Contains([]string{kueueGroup, volcanoGroup, "scheduling.k8s.io"}, d.key.group)
-	isPolicy := ofScheduler && slices.Contains(policyKinds, d.key.kind)
+	isPolicy := d.key.isPolicy()
 	switch {
 	case strings.HasPrefix(field, "metadata.labels"), isAdded && extension.MatchString(field), selectsMoreNamespaces(d, body):
 		return false
@@ -38,10 +41,14 @@ func (p *pair) altersPolicy(d difference) bool {
 		return body["globalDefault"] == true // it gives today's pods another priority
 	case isPolicy:
 		return true
+	case d.key.kind == "ResourceQuota", d.key.kind == "ElasticQuota": // they limit a namespace as a queue does
+		return d.lowersGPUs(fmt.Sprint(d.path.last()))
+	case slices.Contains(releaseKinds, d.key.kind):
+		return altersChartConfiguration(d)
 	case schedulerIn(body) != "":
 		goesAway := field == "" && !isAdded || field == "spec.replicas"
-		return schedulingFlag.MatchString(field) || goesAway && !p.after.runs(schedulerIn(body))
-	case processSetting.MatchString(field), strings.HasPrefix(field, "metadata."):
+		return p.changesSchedulingFlag(d) || goesAway && !p.after.runs(schedulerIn(body))
+	case processSetting.MatchString(field), strings.HasPrefix(field, "metadata."), p.movesToMultiPoint(d):
 		return false
 	case d.key.kind == "Kueue": // the operator's form of the Configuration
 		return strings.HasPrefix(field, "spec.config.") || field == "" && !isAdded
@@ -50,6 +57,52 @@ func (p *pair) altersPolicy(d difference) bool {
 		return isConfiguration(entry) || isConfiguration(d.before) || yunikornSetting.MatchString(field)
 	}
 	return holdsConfiguration(body)
+}
+
+// deletesPolicy reports whether a difference removes the Namespace or the CustomResourceDefinition of a queue, flavor
+// or priority class that stays.
+func (p *pair) deletesPolicy(d difference) bool {
+	isRemoved := len(d.path) == 0 && d.after == nil
+	switch {
+	case isRemoved && d.key.kind == "Namespace":
+		return p.after.hasPolicy(func(k objectKey) bool { return k.namespace == d.key.name })
+	case isRemoved && d.key.kind == definitionKind:
+		return p.after.hasPolicy(func(k objectKey) bool { return k.definition() == d.key })
+	}
+	return false
+}
+
+func (s *Set) hasPolicy(matches func(objectKey) bool) bool {
+	for key := range s.objects {
+		if matches(key) && key.isPolicy() {
+			return true
+		}
+	}
+	return false
+}
+
+var enabledPlugin = regexp.MustCompile(`\]\.plugins\.(\w+)\.enabled\[([^]]+)\]$`)
+
+// movesToMultiPoint reports whether a difference is part of moving a plugin of kube-scheduler from single extension
+// points to multiPoint, which enables it at each of them.
+func (p *pair) movesToMultiPoint(d difference) bool {
+	match := enabledPlugin.FindStringSubmatch(d.path.String())
+	if match == nil || len(d.path) < 3 {
+		return false
+	}
+	point, plugin := match[1], itemName(match[2])
+	plugins := d.path[:len(d.path)-3]
+	before, after := plugins.in(p.before.objects[d.key].body), plugins.in(p.after.objects[d.key].body)
+	hasMoved := func(from string) bool {
+		entry := path{from, "enabled", plugin}
+		old, now := entry.in(before), path{"multiPoint", "enabled", plugin}.in(after)
+		isGone := old != nil && entry.in(after) == nil
+		return isGone && flow(old) == flow(now) && valueAt(after, from, "disabled") == nil
+	}
+	if point == "multiPoint" {
+		return slices.ContainsFunc(slices.Collect(maps.Keys(mappingOf(before))), hasMoved)
+	}
+	return hasMoved(point)
 }
 
 var selectorValue = regexp.MustCompile(`^spec\.namespaceSelector\.matchExpressions\[(\d+)\]\.values\[`)
@@ -83,25 +136,4 @@ func holdsConfiguration(body fields) bool {
 		}
 	}
 	return isConfiguration(body)
-}
-
-// schedulerIn returns the name of the scheduler's image that an object runs, or "".
-func schedulerIn(body fields) string {
-	pod := orDefault(valueAt(body, "spec", "template"), body)
-	for _, container := range listAt(pod, "spec", "containers") {
-		match := schedulerImage.FindStringSubmatch(textAt(container, "image"))
-		if match != nil {
-			return match[1]
-		}
-	}
-	return ""
-}
-
-func (s *Set) runs(scheduler string) bool {
-	for _, o := range s.objects {
-		if schedulerIn(o.body) == scheduler && valueAt(o.body, "spec", "replicas") != 0 {
-			return true
-		}
-	}
-	return false
 }

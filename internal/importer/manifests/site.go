@@ -78,7 +78,7 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 		return nil, err
 	}
 	c := &Change{Review: gate.Review{Before: p.before.side(), After: p.after.side(), Changes: p.changes()}}
-	outages := slices.Concat(after.outagesNotIn(before), rejectedUpdates(before, p.differences), p.stoppedQueues())
+	outages := slices.Concat(after.outagesNotIn(before), rejectedUpdates(before, p.differences), p.stoppedQueues(), p.missingConfigurations())
 	c.Review.Outages = lists.Map(outages, after.report)
 	c.Review.Repaired = lists.Map(before.outagesNotIn(after), before.report)
 	c.Review.Quotas = changedQuotas(before, after)
