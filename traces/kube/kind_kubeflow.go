@@ -85,6 +85,10 @@ func readKubeflowJob(m *Manifests, o *Object) (gang, error) {
 		m.dump.unknown.add("the workers that a finished MPIJob keeps under the cleanPodPolicy None: their GPUs are free as soon as it ends")
 	}
 	policy := s.Run.Scheduling
+	_, hasMaster := s.PyTorch["Master"]
+	if hasMaster { // torchrun counts it among its minimum of nodes
+		g.worksWith = int64(s.Elastic.MinReplicas)
+	}
 	launcherIsLate := slices.ContainsFunc(g.parts, func(p part) bool { return p.role.After != nil })
 	if launcherIsLate && policy.MinAvailable == 0 {
 		m.warn("mpi-min-available", "an MPIJob with WaitForWorkersReady must set schedulingPolicy.minAvailable to its workers under Volcano "+

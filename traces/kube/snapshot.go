@@ -23,6 +23,7 @@ type census struct {
 	owners  map[string]*owner  // those that were read
 	members map[string]*members
 	order   []*members
+	byGroup map[string]*members // by the namespace and name of a pod group
 
 	admitted map[string]int       // see admittedPods
 	notReady map[string]time.Time // since when, by node
@@ -50,7 +51,7 @@ func (d *Dump) present() *stuck.Report {
 
 func (d *Dump) takeCensus() *census {
 	c := &census{m: &Manifests{dump: d, live: true, groups: map[string]*podGroup{}}, admitted: d.admittedPods(),
-		objects: map[string]*Object{}, owners: map[string]*owner{}, members: map[string]*members{}}
+		objects: map[string]*Object{}, owners: map[string]*owner{}, members: map[string]*members{}, byGroup: map[string]*members{}}
 	var pods []*Object
 	for i := range d.manifests {
 		switch o := &d.manifests[i]; {
@@ -78,19 +79,59 @@ func (d *Dump) takeCensus() *census {
 	for _, packed := range placeholders {
 		c.addPlaceholder(packed.unpacked(), jobs)
 	}
+	c.markSpares()
 	return c
+}
+
+// peersOf returns a key that the replicas of a service share across its versions, as do the executors of a Spark
+// application. It returns "" for other pods.
+func peersOf(pod *Object) string {
+	switch {
+	case pod.text("metadata", "labels", "spark-role") == "executor":
+		return keyOf("executors", pod.Namespace, pod.text("metadata", "labels", "spark-app-selector"))
+	case !isReplica(pod):
+		return ""
+	}
+	owners := ownersOf(pod)
+	deployment := slices.IndexFunc(owners, func(key string) bool { return strings.HasPrefix(key, "Deployment/") })
+	return owners[max(0, deployment)]
+}
+
+// markSpares lets a replica or an executor wait while a peer has a node. If none has, the oldest stands for all.
+func (c *census) markSpares() {
+	hasNode, oldest := map[string]bool{}, map[string]*members{}
+	withPeers := lists.Filter(c.order, func(j *members) bool { return j.peers != "" })
+	for _, j := range withPeers {
+		other := oldest[j.peers]
+		switch {
+		case len(j.Bound) > 0:
+			hasNode[j.peers] = true
+		case len(j.Waiting) == 0:
+		case other == nil, j.Waiting[0].Since.Before(other.Waiting[0].Since):
+			oldest[j.peers] = j
+		}
+	}
+	for _, j := range withPeers {
+		j.isSpare = hasNode[j.peers] || oldest[j.peers] != j
+	}
 }
 
 func (c *census) add(j *members, pod *Object, run *podRun) {
 	p := c.podNow(pod, run)
-	p.IsHead = run.role == "headgroup" || pod.text("metadata", "labels", "spark-role") == "driver"
-	p.IsOptional = run.role == evaluator && pod.text("metadata", "labels", "training.kubeflow.org/replica-type") != ""
+	ofKubeflow := pod.text("metadata", "labels", "training.kubeflow.org/replica-type")+pod.text("metadata", "labels", "training.kubeflow.org/job-role") != ""
+	leadsWorkers := ofKubeflow && (run.role == "launcher" || run.role == "master")
+	p.IsHead = leadsWorkers || run.role == "headgroup" || pod.text("metadata", "labels", "spark-role") == "driver"
+	p.IsOptional = run.role == evaluator && ofKubeflow
 	if p.IsOptional && p.Node == "" {
 		return
 	}
 	priority, _ := strconv.Atoi(pod.text("spec", "priority")) // 0 without one, as in Kubernetes
 	if len(j.unfinished) == 0 || priority > j.Priority {
 		j.Priority = priority
+	}
+	group := groupKey(pod)
+	if group != "" {
+		c.byGroup[nameInKey(group)] = j
 	}
 	j.unfinished[run.role]++
 	j.addPod(p)
@@ -148,10 +189,12 @@ func (c *census) jobOf(pod *Object) *members {
 		j.minimums, j.AsksForGPUs = o.minimums(), c.asksForGPUs(o)
 	}
 	isOver := o != nil && o.isOver()
-	// A replica or a Spark executor may wait while its peers work.
-	isSpare := key == pod.key() && (isReplica(pod) || pod.text("metadata", "labels", "spark-role") == "executor")
-	if j.need.evidence != stuck.Declared && !isOver && !isSpare {
+	if j.need.evidence != stuck.Declared && !isOver {
 		j.need = cmp.Or(c.needUnderKAI(pod, o), j.need, need{pods: 1})
+	}
+	isIndependent := key == pod.key() || isReplica(pod) && o == nil && j.need.pods == 1
+	if isIndependent {
+		j.peers = peersOf(pod)
 	}
 	j.HasEnded = o != nil && o.hasEnded()
 	j.IsDaemon = slices.ContainsFunc(ownersOf(pod), func(key string) bool {

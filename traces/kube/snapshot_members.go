@@ -3,9 +3,11 @@ package kube
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/stuck"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // members are the pods of one job.
@@ -14,6 +16,9 @@ type members struct {
 	need         need
 	minimums     map[string]int // by role, if an owner declares them
 	placeholders []stuck.Pod
+	peers        string // see peersOf
+	isSpare      bool   // see markSpares
+	emptyJobs    int    // the Jobs that its operator has created, and that have failed to create a pod
 
 	unfinished, succeeded, failed map[string]int // pods by role
 }
@@ -49,6 +54,11 @@ func (c *census) countFinished(j *members, key string, o *owner) {
 			continue
 		}
 		status := statusReader{o: packed.unpacked()}
+		child := c.owner(jobKey)
+		wantsPods := child != nil && !child.isOver() && child.text("spec", "parallelism") != "0"
+		if wantsPods && index.runs[jobKey] == nil && awaitsFirstPod(status.o) {
+			j.emptyJobs++
+		}
 		kept := lists.Filter(index.runs[jobKey], func(run *podRun) bool { return run.phase == "Succeeded" })
 		deleted := status.count("succeeded") - len(kept)
 		if deleted > 0 {
@@ -61,22 +71,45 @@ func (c *census) countFinished(j *members, key string, o *owner) {
 func (j *members) job() *stuck.Job {
 	j.Needs, j.Evidence = j.needs(), cmp.Or(j.need.evidence, stuck.Declared)
 	j.requireHead()
-	// YuniKorn schedules no pod of a gang until all its placeholders have nodes. After its restart, a gang that
-	// works can have placeholders again.
+	j.requireGPUs()
+	j.addPlaceholders()
+	return &j.Job
+}
+
+// addPlaceholders follows YuniKorn, which first finds nodes for all placeholders of a gang, and then replaces them
+// with its pods.
+func (j *members) addPlaceholders() {
 	isReserving := slices.ContainsFunc(j.placeholders, func(p stuck.Pod) bool { return p.State == stuck.Unscheduled })
-	if isReserving && len(j.Bound) == 0 {
+	allRun := !slices.ContainsFunc(j.placeholders, func(p stuck.Pod) bool { return !p.Runs() })
+	switch {
+	case len(j.placeholders) == 0:
+	case len(j.Bound) > 0: // after a restart of YuniKorn, a gang that works can have placeholders again
+	case isReserving:
 		j.Waiting = nil
 		j.Needs, j.Evidence = len(j.placeholders), stuck.Declared
+	case allRun:
+		var reserved time.Time
+		for i, p := range j.placeholders {
+			reserved = later(reserved, p.Since)
+			j.placeholders[i].IsOptional = true
+		}
+		for i, p := range j.Waiting {
+			if p.State == stuck.Unscheduled {
+				j.Waiting[i].State, j.Waiting[i].StateSince = stuck.Unswapped, later(p.Since, reserved)
+			}
+		}
 	}
 	for _, p := range j.placeholders {
 		j.addPod(p)
 	}
-	return &j.Job
 }
 
 // needs returns the pods without which the job does no work now. A role that starts after another one counts only
 // once it has a pod.
 func (j *members) needs() int {
+	if j.isSpare {
+		return 0
+	}
 	succeeded := 0
 	for role, pods := range j.succeeded {
 		if j.unfinished[role] > 0 { // a pod that has succeeded did not need its peers
@@ -84,7 +117,7 @@ func (j *members) needs() int {
 		}
 		succeeded += pods
 	}
-	expected := len(j.Bound) + len(j.Waiting) + len(j.Failed) + succeeded
+	expected := len(j.Bound) + len(j.Waiting) + len(j.Failed) + succeeded + j.emptyJobs
 	for role, minimum := range j.minimums {
 		// The minimum replaces the count of pods, which has a failed pod as well as its replacement.
 		pods := j.unfinished[role] + j.failed[role]
@@ -105,4 +138,25 @@ func (j *members) requireHead() {
 	if lacksHead && j.Needs > 0 && running >= j.Needs {
 		j.Needs, j.Evidence = running+1, stuck.Likely
 	}
+}
+
+// requireGPUs raises the minimum of a job that has enough pods, but no node for any of those with GPUs, such as a Ray
+// cluster that scales up from its head. Its other pods may be working.
+func (j *members) requireGPUs() {
+	hasGPUs := func(p stuck.Pod) bool { return includesGPUs(p.Requests) }
+	awaitsFirstGPU := slices.ContainsFunc(j.Waiting, hasGPUs) && !slices.ContainsFunc(j.Bound, hasGPUs)
+	running := len(lists.Filter(j.Bound, stuck.Pod.Runs))
+	if awaitsFirstGPU && j.Needs > 0 && running >= j.Needs {
+		j.Waiting = lists.Filter(j.Waiting, hasGPUs)
+		j.Needs, j.Evidence = running+1, stuck.Likely
+	}
+}
+
+func includesGPUs(requests map[string]int64) bool {
+	for resource, amount := range requests {
+		if amount > 0 && ResourceOf(resource) == topology.GPU {
+			return true
+		}
+	}
+	return false
 }

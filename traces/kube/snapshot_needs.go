@@ -8,7 +8,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/model/stuck"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // A need is the pods without which a job does no work. It is zero for a job that is no gang.
@@ -86,8 +85,7 @@ func (o *owner) hasEnded() bool { return !o.gang.status.end.IsZero() && o.group(
 
 func (c *census) asksForGPUs(o *owner) bool {
 	return slices.ContainsFunc(o.gang.parts, func(p part) bool {
-		requests := c.m.dump.podRequests("", &p.template.Spec)
-		return p.count > 0 && slices.ContainsFunc(sortedKeys(requests), func(r string) bool { return ResourceOf(r) == topology.GPU && requests[r] > 0 })
+		return p.count > 0 && includesGPUs(c.m.dump.podRequests("", &p.template.Spec))
 	})
 }
 
@@ -131,15 +129,22 @@ func (o *owner) need() need {
 	if o.isOver() || worksInRounds || isElastic {
 		return need{}
 	}
-	var pods, atOnce int64
+	var pods, atOnce, laterRoles int64
 	for _, p := range g.parts {
 		minimum := p.neededPods()
 		pods += minimum
 		if p.role.After == nil {
 			atOnce += minimum
+		} else if minimum > 0 {
+			laterRoles++
 		}
 	}
-	n := need{pods: int(min(pods, cmp.Or(g.worksWith, int64(g.minMember), pods))), atOnce: int(atOnce), evidence: stuck.Declared}
+	declared := int64(g.minMember)
+	coversOnlyTheStart := declared > 0 && declared <= atOnce // a scheduler cannot count pods that do not exist yet
+	if coversOnlyTheStart {
+		declared += laterRoles
+	}
+	n := need{pods: int(min(pods, cmp.Or(g.worksWith, declared, pods))), atOnce: int(atOnce), evidence: stuck.Declared}
 	switch {
 	case o.group() == "batch":
 		return o.needOfJob(n)
@@ -147,6 +152,8 @@ func (o *owner) need() need {
 		n.evidence = stuck.Unknown
 	case o.Kind == "TrainJob" && len(g.parts) == 1 && g.parts[0].in.Kind == o.Kind: // its unknown runtime may begin with initializers
 		n.atOnce = 0
+	case o.group() == volcanoGroup && declared > int64(g.minMember): // a later task may be a launcher, or only a dashboard
+		n.evidence = stuck.Likely
 	case o.Kind == "JobSet":
 		n.evidence = stuck.Likely
 	}

@@ -77,6 +77,25 @@ func TestTheLifeOfEachOperatorsJob(t *testing.T) {
 	child := strings.Replace(ownedBy("JobSet", job(begun)), "name: j,", "name: child,", 1)
 	const suspended, lately = ", suspend: true", "'2026-03-02T08:55:00Z'"
 
+	lateLauncher := strings.Replace(mpi, "spec: {", "spec: {launcherCreationPolicy: WaitForWorkersReady, runPolicy: {schedulingPolicy: {minAvailable: 2}}, ", 1)
+	inStages := strings.NewReplacer("tasks:", "minAvailable: 1, tasks:", "name: b,", "name: b, dependsOn: {name: [a]},").Replace(volcano)
+	elastic := servedObject("kubeflow.org/v1", "PyTorchJob", "elasticPolicy: {minReplicas: 2}, pytorchReplicaSpecs: {Master: {"+wholeNodePod+"}, "+workers+"}")
+	inPyTorch := func(master, workers string) string {
+		return podsOfRole(master, "PyTorchJob", role, "master") + podsOfRole(workers, "PyTorchJob", role, "worker")
+	}
+	behind := func(container, pods string) string {
+		return strings.ReplaceAll(pods, "containers: [", "containers: [{name: "+container+"}, ")
+	}
+	fromZero := strings.Replace(rayJob(status+"jobStatus: RUNNING"), "minReplicas: 1", "minReplicas: 0", 1) +
+		withoutGPUs(inRay("R", ""))
+	replicas := func(letters, version string) string {
+		return strings.ReplaceAll(podsOfRole(letters, "ReplicaSet", "app", version), "name: j}]",
+			"name: j-"+version+"}], annotations: {scheduling.k8s.io/group-name: "+version+"}")
+	}
+	groupOfUpdate := strings.NewReplacer("kind: Job, name: j", "kind: ReplicaSet, name: j-new", "name: j,", "name: new,", "minMember: 2", "minMember: 1").
+		Replace(podGroup("phase: Pending"))
+	const ranBefore = "phase: Pending, conditions: [{type: Scheduled, status: 'True', lastTransitionTime: '2026-03-02T08:10:00Z'}]"
+
 	for name, c := range map[string]struct{ objects, want string }{
 		"a failed pod was replaced":         {jobSet + inStage("SS", "fetch") + inStage("RRF", "train"), nothingStuck},
 		"an earlier stage had a retry":      {jobSet + inStage("SSF", "fetch") + inStage("RR", "train"), nothingStuck},
@@ -100,6 +119,30 @@ func TestTheLifeOfEachOperatorsJob(t *testing.T) {
 		"only the launcher was created":  {mpi + inMPI("R", ""), "Its other pods do not exist"},
 		"a rolling update changes sizes": {lws + inOldGroup("RR"), nothingStuck},
 		"an old group lacks a pod":       {lws + inOldGroup("RE"), "with 1 of 2 pods running"},
+
+		"a launcher's sidecar crashes": {mpi + inMPI("b", "RR"), nothingStuck},
+		"a launcher behind a proxy":    {mpi + behind("istio-proxy", inMPI("B", "RR")), "launcher0 keeps crashing"},
+		"a driver behind a sidecar":    {spark + behind("sidecar}, {name: spark-kubernetes-driver", withoutGPUs(inSpark("b", "driver"))) + inSpark("R", "executor"), nothingStuck},
+		"a claim behind a sidecar":     {mpi + behind("sidecar}, {name: d, resources: {claims: [{name: g}]}", inMPI("b", "RR")), nothingStuck},
+		"a late launcher is to come":   {lateLauncher + inMPI("", "RR"), nothingStuck},
+		"a late launcher is no worker": {lateLauncher + inMPI("R", "RL"), "worker1 is on lost"},
+		"a late launcher is refused":   {lateLauncher + inMPI("", "RR") + ownedBy("MPIJob", withoutGPUs(job(begun))), "Its other pods do not exist"},
+		"a later Volcano task waits":   {inStages + inVolcano("S", "a") + inVolcano("WW", "b"), "has waited"},
+		"a later task may be needless": {inStages + inVolcano("R", "a") + inVolcano("EE", "b"), "if its pods need each other"},
+		"an elastic master counts":     {elastic + inPyTorch("R", "RW"), nothingStuck},
+		"an elastic master is lost":    {elastic + inPyTorch("L", "RR"), "master0 is on lost"},
+		"Ray gets no first GPU":        {fromZero + inRay("", "WW"), "has waited"},
+		"Ray has a first GPU":          {fromZero + inRay("", "RW"), nothingStuck},
+
+		"a rolling update under Volcano":   {groupOfUpdate + replicas("R", "old") + replicas("W", "new"), nothingStuck},
+		"a PodGroup and its pod wait once": {groupOfUpdate + replicas("W", "new"), "[Job default/new has waited for 1.0 hours, since 2026-03-02 08:00:00 UTC. Its queue has not admitted it.]"},
+		"a PodGroup outlives its pods":     {podGroup(ranBefore), nothingStuck},
+		"a PodGroup of a restarted job":    {job(begun) + podGroup(ranBefore), "has not admitted it"},
+		"a PodGroup names no GPUs":         {job(begun) + strings.Replace(podGroup("phase: Pending"), "nvidia.com/gpu", "cpu", 1), "has not admitted it"},
+		"a Workload was just reactivated":  {workload("conditions: [{type: Requeued, status: 'True', reason: Reactivated, lastTransitionTime: " + lately + "}]"), nothingStuck},
+		"a RayJob failed its validation":   {rayJob(status + "failed: 0"), nothingStuck},
+		"a RayJob gets no pods":            {rayJob(begun), "It has no pods"},
+		"Spark failed its submission":      {strings.Replace(spark, "spec:", "status: {submissionAttempts: 1}, spec:", 1), nothingStuck},
 
 		"no pod was created":          {job(begun), "has waited for 1.0 hours, since 2026-03-02 08:00:00 UTC. It has no pods"},
 		"no pod of a JobSet":          {child + strings.Replace(jobSet, "spec:", "status: {restarts: 0}, spec:", 1), "[Job default/j has waited"},

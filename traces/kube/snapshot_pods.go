@@ -23,7 +23,7 @@ func (c *census) podNow(o *Object, run *podRun) stuck.Pod {
 	}
 	r["pods"] = 1
 	now := stuck.Pod{Name: o.Name, Node: p.Spec.NodeName, Since: cmp.Or(run.bound, run.created, d.latest), Requests: stuck.Amounts(r)}
-	c.setState(&now, o, &p.Spec, run)
+	c.setState(&now, o, run)
 	if now.Node != "" {
 		return now
 	}
@@ -49,11 +49,11 @@ const (
 const quickRestarts, maxBackoff, healthyRun = 5, 5 * time.Minute, 10 * time.Minute
 
 // setState says why a pod does not run on a ready node, and since when.
-func (c *census) setState(p *stuck.Pod, o *Object, spec *PodSpec, run *podRun) {
+func (c *census) setState(p *stuck.Pod, o *Object, run *podRun) {
 	lost, isLost := c.notReady[p.Node]
 	deletion := parseTime(o.text("metadata", "deletionTimestamp"))
 	gates := decode.Items(decode.Child(o.node, "spec", "schedulingGates"))
-	reason, container := c.stoppedContainer(o, spec)
+	reason, container := c.stoppedContainer(o)
 
 	p.StateSince = p.Since
 	switch {
@@ -81,20 +81,39 @@ func (c *census) setState(p *stuck.Pod, o *Object, spec *PodSpec, run *podRun) {
 	}
 }
 
-// stoppedContainer returns the first container that does no work, with its reason. A running pod works without its sidecars,
-// so if some of its containers have GPUs, only those count.
-func (c *census) stoppedContainer(pod *Object, spec *PodSpec) (reason string, status *yaml.Node) {
-	var withGPUs []string
-	for _, container := range spec.Containers {
-		if slices.ContainsFunc(sortedKeys(container.Resources.Limits), isDevice) {
-			withGPUs = append(withGPUs, container.Name)
+// operatorContainers are the names that operators give to the main container, wherever it stands in the pod.
+var operatorContainers = []string{"spark-kubernetes-driver", "pytorch", "tensorflow"}
+
+// mainContainers returns the names of the containers that have devices or an operator's name. Without any, it returns
+// the first, as kubectl does, but not the proxy that a service mesh puts before it.
+func mainContainers(pod *Object) (names []string) {
+	first := ""
+	for _, container := range decode.Items(decode.Child(pod.node, "spec", "containers")) {
+		name := stringField(container, "name")
+		limits := decode.Members(decode.Child(container, "resources", "limits"))
+		hasDevice := slices.ContainsFunc(limits, func(m decode.Member) bool { return isDevice(m.Key.Value) })
+		hasClaim := len(decode.Items(decode.Child(container, "resources", "claims"))) > 0
+		if hasDevice || hasClaim || slices.Contains(operatorContainers, name) {
+			names = append(names, name)
+		}
+		if !strings.HasSuffix(name, "-proxy") {
+			first = cmp.Or(first, name)
 		}
 	}
-	countsAll := withGPUs == nil || pod.text("status", "phase") == "Pending"
+	if names == nil {
+		return []string{first}
+	}
+	return names
+}
+
+// stoppedContainer returns the first container that does no work, with its reason. A running pod works without its sidecars.
+func (c *census) stoppedContainer(pod *Object) (reason string, status *yaml.Node) {
+	main := mainContainers(pod)
+	countsAll := pod.text("status", "phase") == "Pending"
 	for _, list := range []string{"initContainerStatuses", "containerStatuses"} {
 		for _, status := range decode.Items(decode.Child(pod.node, "status", list)) {
 			reason := whyStopped(status, c.m.dump.latest)
-			counts := countsAll || slices.Contains(withGPUs, stringField(status, "name"))
+			counts := countsAll || slices.Contains(main, stringField(status, "name"))
 			if reason != "" && counts {
 				return reason, status
 			}

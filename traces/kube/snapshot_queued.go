@@ -17,7 +17,12 @@ import (
 // A queuedJob is such a wait.
 type queuedJob struct {
 	stuck.Job
-	groupOwner string // the key of the owner of its PodGroup, if any
+
+	// These are set for a PodGroup.
+	group        string    // its namespace and name
+	groupOwner   string    // a key, or empty
+	pending      time.Time // since when it has that phase, whether or not it names GPUs
+	wasScheduled bool
 }
 
 func (d *Dump) noteQueuedWorkload(w *Item[Workload]) {
@@ -29,6 +34,11 @@ func (d *Dump) noteQueuedWorkload(w *Item[Workload]) {
 	})
 	if isPending && asksForDevices {
 		since := later(parseTime(w.T.Metadata.CreationTimestamp), w.T.Since("Evicted"))
+		for _, c := range w.T.Status.Conditions {
+			if c.Reason == "Reactivated" { // until then its user had paused it
+				since = later(since, c.since())
+			}
+		}
 		d.noteQueued(&w.Object, "QuotaReserved", since)
 	}
 }
@@ -77,6 +87,13 @@ func (d *Dump) noteQueued(o *Object, condition string, since time.Time) {
 		return
 	}
 	j := queuedJob{Job: stuck.Job{Name: nameInKey(o.key()), Queued: since, Evidence: stuck.Declared}}
+	if o.Kind == "PodGroup" {
+		j.group = j.Name
+		j.wasScheduled = slices.ContainsFunc(statusConditions(o), func(c Condition) bool { return c.Type == "Scheduled" })
+		if o.text("status", "phase") == "Pending" {
+			j.pending = pendingSince(o)
+		}
+	}
 	owners := decode.Items(decode.Child(o.node, "metadata", "ownerReferences"))
 	if len(owners) == 1 {
 		kind := qualified(stringField(owners[0], "apiVersion"), stringField(owners[0], "kind"))
@@ -102,28 +119,39 @@ func (c *census) withQueued(jobs []*stuck.Job) []*stuck.Job {
 		byName[j.Name] = j
 	}
 	for _, queued := range c.m.dump.queued {
-		if c.isAbandoned(queued.groupOwner) {
+		if c.isAbandoned(queued) {
 			continue
 		}
 		j := cmp.Or(byName[queued.Name], byName["pod "+queued.Name])
-		if j == nil {
+		withPods := c.byGroup[queued.group]
+		if withPods != nil {
+			j = &withPods.Job
+		}
+		switch {
+		case j == nil:
 			jobs = append(jobs, &queued.Job)
-		} else {
+		case !j.WithoutPods.IsZero(): // its templates ask for GPUs
+			j.Queued, j.Reason = cmp.Or(queued.Queued, queued.pending), queued.Reason
+		default:
 			j.Queued, j.Reason = queued.Queued, queued.Reason
 		}
 	}
 	return jobs
 }
 
-// isAbandoned reports whether the owner of a PodGroup wants no pods. The PodGroup can stay until that is deleted.
-func (c *census) isAbandoned(ownerKey string) bool {
-	kind, _, _ := strings.Cut(ownerKey, "/")
-	if kind == "ReplicaSet" || kind == "StatefulSet" { // these create their pods without admission
-		index := &c.m.dump.pods
-		return index.exists && index.runs[ownerKey] == nil
+// isAbandoned reports whether no job waits for a PodGroup. Volcano makes it pending again once its pods are gone, and it
+// stays until its owner is deleted.
+func (c *census) isAbandoned(queued queuedJob) bool {
+	o, withPods := c.owner(queued.groupOwner), c.byGroup[queued.group]
+	switch {
+	case o != nil:
+		return o.isOver()
+	case withPods != nil:
+		return withPods.isSpare
 	}
-	o := c.owner(ownerKey)
-	return o != nil && o.isOver()
+	kind, _, _ := strings.Cut(queued.groupOwner, "/")
+	needsNoAdmission := kind == "ReplicaSet" || kind == "StatefulSet" // to create its pods
+	return c.m.dump.pods.exists && (needsNoAdmission || queued.wasScheduled)
 }
 
 // jobsWithoutPods returns the GPU jobs that their controller has seen, and for which it has never created a pod.
@@ -168,7 +196,9 @@ func awaitsFirstPod(job *Object) bool {
 	}
 	runsElsewhere := cmp.Or(job.text("spec", "managedBy"), job.text("spec", "runPolicy", "managedBy")) == kueueGroup+"/multikueue"
 	hasRun := slices.ContainsFunc(statusConditions(job), func(c Condition) bool { return c.Type == "Running" || c.Status == "Running" })
-	return !runsElsewhere && !hasRun && !hasRayJobBegun(job) && !countsPods(status)
+	// These operators record no end for a job that fails its submission or its validation.
+	mayHaveFailed := job.group() == sparkGroup || job.Kind == "RayJob" && job.text("status", "startTime") == ""
+	return !runsElsewhere && !mayHaveFailed && !hasRun && !hasRayJobBegun(job) && !countsPods(status)
 }
 
 // countsPods reports whether a status has a count of pods above zero, in all or for a role.
@@ -178,7 +208,7 @@ func countsPods(status *yaml.Node) bool {
 		counts = append(counts, role.Value)
 	}
 	counts = slices.Concat(counts, decode.Items(decode.Child(status, "replicatedJobsStatus")), decode.Items(decode.Child(status, "jobsStatus")))
-	for _, field := range []string{"active", "ready", "pending", "running", "succeeded", "failed", "executionAttempts"} {
+	for _, field := range []string{"active", "ready", "pending", "running", "succeeded", "failed"} {
 		if slices.ContainsFunc(counts, func(n *yaml.Node) bool { return cmp.Or(stringField(n, field), "0") != "0" }) {
 			return true
 		}

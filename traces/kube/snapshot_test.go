@@ -215,12 +215,23 @@ func TestASoftGangIsStuckOnlyWithPlaceholders(t *testing.T) {
 	wantReport(t, podsInStates("RRRW", soft+", "+yunikornPrefix+"placeholder: 'true'}", ""), "3 placeholders. It has held 24 GPUs")
 	afterRestart := strings.NewReplacer("name: p0", "name: q", "uid: p0", "uid: q").Replace(podsInStates("W", soft+", "+yunikornPrefix+"placeholder: 'true'}", ""))
 	wantReport(t, podsInStates("RRRR", soft+"}", "")+afterRestart, nothingStuck)
+	reserved := strings.NewReplacer("name: p", "name: q", "uid: p", "uid: q").Replace(podsInStates("RRRR", soft+", "+yunikornPrefix+"placeholder: 'true'}", ""))
+	wantReport(t, podsInStates("WWWW", soft+"}", "")+reserved, "has not replaced a placeholder")
+	justReserved := strings.Replace(reserved, "Running", "Running, startTime: '2026-03-02T08:59:58Z'", 1)
+	wantReport(t, podsInStates("WWWW", soft+"}", "")+justReserved, nothingStuck)
 }
 
 func TestSparePodsDoNotWait(t *testing.T) {
 	wantReport(t, podsInStates("RRRW", "", ""), "Pod default/p3 has waited")
 	wantReport(t, podsInStates("RRRW", "ownerReferences: [{kind: ReplicaSet, name: j-1}]", ""), nothingStuck)
 	wantReport(t, podsInStates("RRRW", "labels: {spark-role: executor}", ""), nothingStuck)
+	for _, metadata := range []string{"ownerReferences: [{kind: StatefulSet, name: j}]", "labels: {spark-role: executor}"} {
+		demand, _ := demandOfText(t, podsInStates("NWW", metadata, ""))
+		waits := demand.Present.Waits
+		if len(waits) != 1 || waits[0].Pod != "p1" {
+			t.Errorf("%s: %v, expected the oldest pod alone", metadata, waits)
+		}
+	}
 }
 
 func TestAJobWithoutPodsHasItsSchedulersReason(t *testing.T) {

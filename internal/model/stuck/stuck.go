@@ -59,7 +59,7 @@ type Pod struct {
 	Since         time.Time // its binding, or else its creation
 	Requests      Amounts
 	IsPlaceholder bool
-	IsHead        bool // of Ray, or the driver of Spark, which no worker can replace
+	IsHead        bool // of Ray, or a driver, launcher or master, which no worker can replace
 	IsOptional    bool // it does not count towards the minimum
 
 	State      Cause // why it does not run on a ready node; empty if it does
@@ -137,6 +137,7 @@ const (
 // The causes that are the state of one pod.
 const (
 	Unscheduled  Cause = "unscheduled"
+	Unswapped    Cause = "placeholder-not-replaced"
 	Gated        Cause = "gated"
 	Starting     Cause = "starting"
 	CannotStart  Cause = "cannot-start"

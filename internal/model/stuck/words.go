@@ -127,6 +127,7 @@ func (g Gang) cause() string {
 func (g Gang) podState() string {
 	state := map[Cause]string{
 		Unscheduled:  "has no node",
+		Unswapped:    "has not replaced a placeholder, as when it does not match its task group",
 		Gated:        "still has a scheduling gate",
 		Starting:     "is still starting on " + g.Node,
 		CannotStart:  "has its node, but cannot start",
