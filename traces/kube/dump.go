@@ -16,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"gopkg.in/yaml.v3"
 )
@@ -445,11 +446,11 @@ func (d *Dump) noteTimes(o *Object) {
 // configKey is where Kueue's configuration is in the ConfigMap that its manager mounts.
 const configKey = "controller_manager_config.yaml"
 
+// compressedQueues is the entry of a ConfigMap's binaryData that YuniKorn prefers to the queues.yaml in its data.
+const compressedQueues = yunikornConfig + ".gz"
+
 // addConfigMap reads Kueue's or a scheduler's configuration out of a ConfigMap.
 func (d *Dump) addConfigMap(o *Object) {
-	if decode.Child(o.node, "binaryData", yunikornConfig+".gz") != nil {
-		d.unknown.add("a compressed queues.yaml: add it to the files decompressed")
-	}
 	key, text := configKey, decode.Child(o.node, "data", configKey)
 	if text != nil {
 		d.KueueVersion = cmp.Or(d.KueueVersion, strings.Clone(o.text("metadata", "labels", "app.kubernetes.io/version")))
@@ -470,6 +471,17 @@ func (d *Dump) addConfigMap(o *Object) {
 			}
 		}
 	}
+	field := At("data", key)
+	compressed := decode.Child(o.node, "binaryData", compressedQueues)
+	if !decode.IsNull(compressed) {
+		key, field = compressedQueues, At("binaryData", compressedQueues)
+		plain, err := kustomize.Decompress(compressed.Value)
+		if err != nil {
+			d.report(o.Fail(field, "expected queues.yaml, compressed with gzip and encoded in base64: %v", err))
+			return
+		}
+		text = &yaml.Node{Kind: yaml.ScalarNode, Value: plain, Line: compressed.Line, Column: compressed.Column}
+	}
 	if text == nil && o.Name == yunikornDefaults {
 		key, text = yunikornConfig, &yaml.Node{Kind: yaml.ScalarNode, Value: yunikornBuiltIn, Line: o.Line, Column: o.Column}
 	}
@@ -479,7 +491,7 @@ func (d *Dump) addConfigMap(o *Object) {
 	}
 	err := read(o.File, text.Value, func(inner *Object) error {
 		if inner.served = o.served; inner.group() != configGroup && inner.Kind != schedulerKind && !isBatchConfig(inner.Kind) {
-			return o.Fail(At("data", key), "expected %s of %s, got %s", "Configuration", configGroup, decode.Quote(inner.APIVersion+" "+inner.Kind))
+			return o.Fail(field, "expected %s of %s, got %s", "Configuration", configGroup, decode.Quote(inner.APIVersion+" "+inner.Kind))
 		}
 		if o.Name == yunikornDefaults && inner.Kind == yunikornConfig {
 			inner.Name = yunikornDefaults // so that it is no duplicate of the one that overrides it
@@ -493,7 +505,7 @@ func (d *Dump) addConfigMap(o *Object) {
 		if e.Field == "" { // a syntax error in the embedded text
 			inner := &yaml.Node{Kind: yaml.ScalarNode, Line: e.Line, Column: max(1, e.Column)}
 			d.reposition(inner, text)
-			e.Line, e.Column, e.Field = inner.Line, inner.Column, o.fieldName(At("data", key))
+			e.Line, e.Column, e.Field = inner.Line, inner.Column, o.fieldName(field)
 		}
 		d.report(e)
 	}

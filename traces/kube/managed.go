@@ -23,6 +23,9 @@ type ConfigText struct {
 	Release         string // of Helm, if that owns the ConfigMap
 }
 
+// isCopyOf reports whether c is a plain file with the text of an entry. Only that entry shows where a change must go.
+func (c ConfigText) isCopyOf(entry ConfigText) bool { return c.Name == "" && c.Text == entry.Text }
+
 // Sources returns the owners of the queues, flavors and configurations, and the text of the last.
 func (d *Dump) Sources() Sources { return d.sources }
 
@@ -61,7 +64,9 @@ func (d *Dump) noteConfigText(configMap *Object, holds, key, text string) {
 	switch at := slices.IndexFunc(d.sources.ConfigMaps, func(c ConfigText) bool { return c.Holds == holds }); {
 	case at < 0:
 		d.sources.ConfigMaps = append(d.sources.ConfigMaps, entry)
-	case d.sources.ConfigMaps[at].Name == yunikornDefaults:
+	case entry.isCopyOf(d.sources.ConfigMaps[at]):
+		return
+	case d.sources.ConfigMaps[at].Name == yunikornDefaults, d.sources.ConfigMaps[at].isCopyOf(entry):
 		d.sources.ConfigMaps[at] = entry
 	default:
 		return

@@ -32,7 +32,11 @@ func (c *Component) IsEmpty() bool { return len(c.Patches)+len(c.Objects) == 0 }
 // SetText adds the patch that replaces an entry of a ConfigMap. Kustomize cannot patch a part of it.
 func (c *Component) SetText(configMap, key string, text Node) {
 	body := mustParse("{}")
-	body.At("data").SetText(key, text.String())
+	if IsCompressed(key) {
+		body.At("binaryData").SetText(key, Compress(text.String()))
+	} else {
+		body.At("data").SetText(key, text.String())
+	}
 	c.Patches = append(c.Patches, Patch{Target{Kind: "ConfigMap", Name: configMap}, body.String()})
 }
 

@@ -14,6 +14,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/traces/kube"
 )
@@ -141,6 +142,7 @@ func (s *Set) addNode(file string, n *yaml.Node) error {
 	}
 	body, err := valueOf(n)
 	if err == nil && body["kind"] == "ConfigMap" {
+		decompressQueues(body)
 		err = parseEntries(mappingOf(body["data"]))
 	}
 	if err != nil {
@@ -148,6 +150,21 @@ func (s *Set) addNode(file string, n *yaml.Node) error {
 	}
 	s.objects[keyOf(body)] = &object{file: file, line: n.Line, body: body, apiVersion: textAt(body, "apiVersion")}
 	return nil
+}
+
+// decompressQueues puts YuniKorn's queues.yaml.gz in the place of the plain entry, which it overrides. The import
+// reports a damaged one.
+func decompressQueues(configMap fields) {
+	const key = yunikornConfig + ".gz"
+	text, err := kustomize.Decompress(textAt(configMap, "binaryData", key))
+	if err != nil {
+		return
+	}
+	data := fields{}
+	maps.Copy(data, mappingOf(configMap["data"]))
+	data[yunikornConfig] = text
+	configMap["data"] = data
+	delete(mappingOf(configMap["binaryData"]), key)
 }
 
 // valueOf converts a mapping. Of a repeated key the last counts, as in kubectl, since charts repeat labels.

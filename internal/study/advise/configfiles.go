@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/launch"
 )
@@ -96,13 +97,18 @@ func (r *replacement) inPlaceOf(edits []*edit) (rest []*edit) {
 func (r *replacement) install(in instructions, name string) {
 	c := r.configMap
 	namespace := "--namespace=" + c.Namespace
+	prepare, content := "", "the text of "+name
+	if kustomize.IsCompressed(c.Key) { // kubectl puts such a file into binaryData
+		prepare, content = "gzip -c "+name+" > "+name+".gz && ", "the output of gzip -c "+name
+		name += ".gz"
+	}
 	// A patch keeps the other entries.
 	create := []string{"kubectl", "create", "configmap", c.Name, namespace, "--from-file=" + c.Key + "=" + name, "--dry-run=client", "-o", "json"}
 	patch := []string{"kubectl", "patch", "configmap", c.Name, namespace, "--type", "merge", "--patch-file", "/dev/stdin"}
-	withKubectl := launch.ShellLine(create) + " | " + launch.ShellLine(patch)
+	withKubectl := prepare + launch.ShellLine(create) + " | " + launch.ShellLine(patch)
 	switch {
 	case c.Name == "" || c.Namespace == "":
-		in.say("Put the text of %s into the entry %q of the scheduler's ConfigMap.", name, c.Key)
+		in.say("Put %s into the entry %q of the scheduler's ConfigMap.", content, c.Key)
 	case r.usesHelm():
 		check := []string{"sh", helmCheckFile, c.Release, r.chart, c.Namespace, r.value}
 		upgrade := []string{"helm", "upgrade", c.Release, r.chart, namespace, "--reuse-values", "--set-file", r.value + "=" + name}

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -207,6 +208,33 @@ esac`
 		shouldRun := strings.HasPrefix(want, "ran ")
 		if !strings.Contains(string(out), want) || strings.Count(string(out), "\n") != 1 || (err == nil) != shouldRun {
 			t.Errorf("%s: %v: %s", state, err, out)
+		}
+	}
+}
+
+// YuniKorn would ignore a plain queues.yaml, which is all that its chart can write.
+func TestCompressedQueuesStayCompressed(t *testing.T) {
+	const config = "--- {apiVersion: v1, kind: ConfigMap, metadata: {name: yunikorn-defaults, namespace: ns, " +
+		"annotations: {meta.helm.sh/release-name: r}}, binaryData: {queues.yaml.gz: %s}}"
+	packed := func(queues string) *Answer {
+		site := importSite(t, map[string]string{"nodes.yaml": twoNodes, "config.yaml": fmt.Sprintf(config, kustomize.Compress(queues))})
+		st := must(site.apply("packing", site.today))
+		return &Answer{advised: st.to, edits: st.edits}
+	}
+	const queues = "partitions: [{name: default, queues: [{name: lab}]}]\n"
+	a := packed(queues)
+	withAnchor := packed("partitions: [{name: &n default, queues: [{name: *n}]}]")
+	const command = "gzip -c %s > %[1]s.gz && kubectl create configmap yunikorn-defaults --namespace=ns --from-file=queues.yaml.gz=%[1]s.gz "
+	for want, got := range map[string][]byte{
+		queues: a.schedulerFile(yunikornFiles.old),
+		fmt.Sprintf(command, yunikornFiles.advised):                        a.schedulerFile(yunikornFile),
+		fmt.Sprintf(command, yunikornFiles.old):                            a.schedulerFile(yunikornFile),
+		"binaryData:":                                                      a.schedulerFile(componentFile),
+		kustomize.Compress(string(a.schedulerFile(yunikornFiles.advised))): a.schedulerFile(componentFile),
+		"In the compressed queues.yaml.gz":                                 withAnchor.schedulerFile(yunikornFile),
+	} {
+		if !strings.Contains(string(got), want) || strings.Contains(string(got), "helm") {
+			t.Errorf("%s\nlacks %q, or uses Helm", got, want)
 		}
 	}
 }

@@ -10,10 +10,19 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/kustomize"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-const inYuniKornConfig = "In queues.yaml of the ConfigMap yunikorn-configs, or else of yunikorn-defaults,"
+// inYuniKornConfig begins an instruction with the entry that YuniKorn reads.
+func (s *setup) inYuniKornConfig() string {
+	entry := yunikornConfig
+	isCompressed := func(c file.SeenConfigMap) bool { return c.Holds == yunikornConfig && kustomize.IsCompressed(c.Key) }
+	if s.seen() != nil && slices.ContainsFunc(s.seen().ConfigMaps, isCompressed) {
+		entry = "the compressed queues.yaml.gz (binaryData)"
+	}
+	return "In " + entry + " of the ConfigMap yunikorn-configs, or else of yunikorn-defaults,"
+}
 
 func (e *edit) forYuniKorn() (do, undo instructions) {
 	return e.instructions(yunikornFile, false)
@@ -26,7 +35,7 @@ func packWithYuniKorn(s *setup) *edit {
 	e := &edit{text: packingText}
 	e.setParam("nodeSort", "binpacking")
 	do, undo := e.forYuniKorn()
-	do.say(inYuniKornConfig + " merge this into the partition, and keep its other weights:")
+	do.say("%s merge this into the partition, and keep its other weights:", s.inYuniKornConfig())
 	do.configure("    nodesortpolicy:\n      type: binpacking")
 	undo.say("Set nodesortpolicy.type to fair.")
 	e.rewriteAt(yunikornConfig, yunikornPartition, func(p kustomize.Node) { p.At("nodesortpolicy").SetText("type", "binpacking") })
@@ -108,7 +117,7 @@ func borrowWithYuniKorn(s *setup) *edit {
 			continue
 		}
 		if len(e.lines) == 0 {
-			do.say(inYuniKornConfig + " remove these resources from resources.max, and keep all else:")
+			do.say("%s remove these resources from resources.max, and keep all else:", s.inYuniKornConfig())
 			undo.say("Add to resources.max again:")
 		}
 		present := s.quantities(c.Limits("max"), "vcore")
@@ -148,7 +157,7 @@ func reclaimWithYuniKorn(s *setup) *edit {
 	e := &edit{text: reclaimText, caveat: reclaimCaveat}
 	e.risk(Evicts, "YuniKorn can evict running jobs as soon as it has read the new configuration.")
 	do, undo := e.forYuniKorn()
-	do.say(inYuniKornConfig + " make these changes, and keep all else.")
+	do.say("%s make these changes, and keep all else.", s.inYuniKornConfig())
 	if s.param("preemption") == "off" {
 		e.setParam("preemption", "on")
 		do.say("Merge into the partition:")
