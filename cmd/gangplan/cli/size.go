@@ -48,7 +48,8 @@ FIELD may be any path, such as waitForPodsReady.timeout. Several
 must exceed --share at --confidence. A value is rejected if more work arrives than its cluster can
 do, or if jobs never fit that fit at another value. See docs/guides/size.md.
 
-Exits with 1 if a policy has no such value.`,
+Exits with 1 if a policy has no such value in the simulation.
+Corrected waits do not change the exit code.`,
 		Example: `  gangplan size --trace jobs.csv --nodes 32x8 --target 'wait.p95_seconds<=30m' --growth 5%
   gangplan size -f scenario.yaml --vary scale.demand=2..0.5:0.1 --target 'wait.p95_seconds<=30m' --seeds 1..10
   gangplan size -f scenario.yaml --vary nodes=4..8 --vary 'queues[0].quota.gpu=32..64:8' --target 'window.utilisation>=70%'`,

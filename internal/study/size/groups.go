@@ -169,12 +169,17 @@ func borrowsFreely(queues []file.Queue) bool {
 	return len(queues) > 0 && !slices.ContainsFunc(queues, isConfined)
 }
 
+// couldBorrowMore is false for a single queue, which has no other to borrow from.
+func couldBorrowMore(f *file.File) bool {
+	return (len(f.Queues) > 1 || f.Slurm != nil) && !borrowsFreely(f.Queues)
+}
+
 // quotaNotes says that no answer was found because quota does not grow with the cluster, or that
 // the last nodes of an answer are bought only for their quota.
 func (f *PolicyResult) quotaNotes(q *Question) notice.List {
 	if f.answer > 0 && q.buysNodes() {
 		below := &f.Curve[f.answer-1]
-		if below.Seeds[0].quotaLimit == "" || below.onlyOverloaded || borrowsFreely(q.evaluator.Base.Queues) {
+		if below.Seeds[0].quotaLimit == "" || below.onlyOverloaded || !couldBorrowMore(q.evaluator.Base) {
 			return nil
 		}
 		n := notice.Doubt(waitsForQuota, "At %s most waiting is for quota, while enough GPUs are free. If the queues could borrow "+

@@ -14,13 +14,14 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// Project is the jobs that a scenario adds to its log, with the simulated answers for the log alone.
+// Project is the jobs that a scenario adds to its log, with the answer for the log alone.
 type Project struct {
 	Jobs         int     `json:"jobs"`
 	Work         float64 `json:"share_of_work"` // over that of the log
 	NodesWithout int     `json:"nodes_without"` // the fewest that meet the targets
 
-	nodes int // the fewest with the project
+	nodes       int  // the fewest with the project
+	isCorrected bool // both sizes rest on corrected waits
 }
 
 // project repeats a search for the fewest nodes without the added jobs. It returns nil if there are none, or
@@ -40,7 +41,6 @@ func (s *search) project(f *PolicyResult) (*Project, error) {
 		return nil, err
 	}
 	without := s.over(q.Values, func(i int) (*scenario.Scenario, error) { return q.withNodes(q.nodesAt(i), onlyLog...) })
-	without.record = nil
 	defer without.ahead.Close()
 	if _, err := without.q.Build(answer); err != nil {
 		return nil, nil // the scenario needs the jobs, as when an event names one
@@ -49,9 +49,14 @@ func (s *search) project(f *PolicyResult) (*Project, error) {
 		return nil, err
 	}
 
-	all, logged := s.points[answer].Seeds[0].demand, without.points[without.first()].Seeds[0].demand
+	alone := without.first()
+	isCorrected := s.points[answer].Corrected != nil && s.sufficient >= 0 && without.sufficient >= 0
+	if isCorrected { // as the headline is
+		answer, alone = s.sufficient, without.sufficient
+	}
+	all, logged := s.points[answer].Seeds[0].demand, without.points[alone].Seeds[0].demand
 	p := &Project{Jobs: all.Jobs - logged.Jobs, Work: all.Work.Float64()/max(1, logged.Work.Float64()) - 1,
-		NodesWithout: q.nodesAt(without.first()), nodes: q.nodesAt(answer)}
+		NodesWithout: q.nodesAt(alone), nodes: q.nodesAt(answer), isCorrected: isCorrected}
 	return p, nil
 }
 
@@ -68,7 +73,11 @@ func (p *Project) notes() notice.List {
 	case more < 0:
 		effect = "plan for no fewer: with them, the jobs only happen to start in a better order"
 	}
-	return notice.List{notice.Doubt(projectEffect, "Without %s the simulation needs %s, so %s.", added, text.Count(p.NodesWithout, "node"), effect)}
+	needs := "the simulation needs"
+	if p.isCorrected {
+		needs = "the target takes"
+	}
+	return notice.List{notice.Doubt(projectEffect, "Without %s %s %s, so %s.", added, needs, text.Count(p.NodesWithout, "node"), effect)}
 }
 
 // logAlone repeats the first replay of a trial without the added jobs. It returns nil if the scenario needs them.

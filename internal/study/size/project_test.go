@@ -57,3 +57,17 @@ func TestAProjectSparesNoNode(t *testing.T) {
 		t.Errorf("the answer is %v, and the log alone needs 2", f.Answer)
 	}
 }
+
+// The log alone takes four nodes as simulated, and six with corrected waits.
+func TestAProjectIsSetAgainstTheCorrectedSize(t *testing.T) {
+	log := filepath.Join(t.TempDir(), "jobs.csv")
+	if err := os.WriteFile(log, []byte("submit_hours,duration_hours,gpus\n"+daily(12, "1,8")), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	const text = "cluster: {synthetic: {hosts: 2, gpus: 8}}\npolicies: [backfill]\nrecord: {waits: {p95: 5h}}\n" +
+		"workload: {trace: %q, jobs: [{id: p, count: 20, submitEvery: 24h, gpus: 8, duration: 1h}]}"
+	q := askOf(t, parse(t, fmt.Sprintf(text, log)), []string{"nodes=1..8"}, "p95<=2h")
+	q.ComparesProject, q.AcceptLoad = true, true
+	_, f := findAnswer(t, q)
+	wantSentence(t, f, "the target takes 6 nodes, so the project needs 1 more")
+}
