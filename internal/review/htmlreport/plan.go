@@ -108,11 +108,12 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	toBuy := *p.Nodes.ToBuy
 	all := text.Count(p.After.Nodes, "node")
 	after.Value, after.Note = tableprint.RoundedWait(p.After.Wait), "expected on "+all
-	if p.AfterRange != nil {
+	switch {
+	case p.AfterRange == nil:
+	case p.Record != nil:
 		after.Value = p.AfterRange.String()
-		if isOfChecks := p.Record == nil && p.AfterRange.Low < p.AfterRange.High; isOfChecks {
-			after.Note = "under the assumptions below, on " + all
-		}
+	case p.AfterRange.String() != after.Value:
+		after.Note += "; " + p.AfterRange.String() + " under the assumptions below"
 	}
 	if p.Kind == plan.Keep {
 		after.Value, after.Note = today.Value, "nothing has to change"

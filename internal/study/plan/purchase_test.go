@@ -206,3 +206,12 @@ func TestARecordedMissIsNotInDoubt(t *testing.T) {
 		t.Error(p.Decision, p.Hazards)
 	}
 }
+
+func TestTheWaitAtMoreDemandSaysIfItMisses(t *testing.T) {
+	for wait, want := range map[float64]string{1200: "at the peaks: p95 wait 20m.", 2400: "40m, above the target."} {
+		p := Plan{Metric: "wait.p95_seconds", Bound: 1800, Checks: []Check{{Assumption: someMoreDemand, Wait: &wait}}}
+		if got := p.margins()[0]; !strings.HasSuffix(got, want) {
+			t.Error(got)
+		}
+	}
+}

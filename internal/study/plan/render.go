@@ -138,7 +138,11 @@ func (p *Plan) Table() tableprint.Grid {
 func (p *Plan) margins() []string {
 	var parts []string
 	if len(p.Checks) > 0 && p.Checks[0].Assumption == someMoreDemand {
-		parts = append(parts, fmt.Sprintf("With %s: %s %s.", someMoreDemand, metrics.Title(p.Metric), tableprint.RoundedWait(p.Checks[0].Wait)))
+		wait, verdict := p.Checks[0].Wait, ""
+		if wait != nil && *wait > p.Bound {
+			verdict = ", above the target"
+		}
+		parts = append(parts, fmt.Sprintf("With %s at the peaks: %s %s%s.", someMoreDemand, metrics.Title(p.Metric), tableprint.RoundedWait(wait), verdict))
 	}
 	parts = append(parts, p.HeadroomFigure()...)
 	if parts == nil {
