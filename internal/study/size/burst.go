@@ -91,7 +91,7 @@ func (s *search) findBurst(c *Choice) (*Burst, error) {
 	}
 
 	// 1. With one node fewer, find the hour in which most of the late jobs were submitted.
-	below, err := s.buying(c, bought-1)
+	below, err := s.oneNodeFewer(c)
 	if err != nil || below.Seeds[0].late.busiestHour < 0 {
 		return nil, err
 	}
@@ -119,35 +119,15 @@ func (s *search) findBurst(c *Choice) (*Burst, error) {
 		return nil, err
 	}
 	b.ToBuy, err = leastThat(suffices, -1, enough)
-	if err != nil {
-		return nil, err
-	}
-
-	// 4. A cluster that nearly suffices with all jobs would do without almost any busy hour, so none of them is the cause.
-	// A large saving is worth naming all the same.
-	savesMuch := 4*(bought-b.ToBuy) > q.todaysNodes
-	if savesMuch {
-		return b, nil
-	}
-	withBurst, err := s.buying(c, b.ToBuy)
-	if err != nil || withBurst.nearlyMeets(q.Targets[0]) {
-		return nil, err
-	}
-	return b, nil
+	return b, err
 }
 
-// nearlyMeets reports whether the high end of a wait exceeds its target by at most a quarter.
-func (p *Point) nearlyMeets(t Target) bool {
-	return !p.Overloaded && t.allows(p.Range(t.Metric).High/1.25)
-}
-
-// buying returns the point of a choice that buys only some nodes.
-func (s *search) buying(c *Choice, toBuy int) (*Point, error) {
-	nodes := s.q.todaysNodes + toBuy
+func (s *search) oneNodeFewer(c *Choice) (*Point, error) {
+	nodes := c.point.Nodes() - 1
 	if at := s.q.positionOf(nodes); at >= 0 && s.points[at] != nil && !c.Owned.HasOffer() {
 		return s.points[at], nil
 	}
-	return s.single(nodes, func() (*scenario.Scenario, error) { return s.q.reduced(c, toBuy) })
+	return s.single(nodes, func() (*scenario.Scenario, error) { return s.q.reduced(c, nodes-s.q.todaysNodes) })
 }
 
 func isInBurst(submit, peak int64) bool { return peak-hour <= submit && submit < peak+hour }

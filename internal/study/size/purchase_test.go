@@ -156,21 +156,6 @@ func TestACorrectedSizeIsNotCalledTooSmall(t *testing.T) {
 	}
 }
 
-// Two of the 22 jobs of day 10 wait an hour on 20 nodes. On 11 nodes, half of them do.
-func TestAMarginalMissIsNoBurst(t *testing.T) {
-	rows := daily(3, "4,8,a") + strings.Repeat("252,1,8,a\n", 22)
-	for _, c := range []struct {
-		nodes   int
-		target  string
-		isBurst bool
-	}{{20, "max<=55m", false}, {20, "max<=30m", true}, {11, "max<=55m", true}} {
-		_, f := sizeLog(t, c.nodes, rows, "", c.target)
-		if (f.Burst != nil) != c.isBurst || f.Choice.point.Nodes() != 22 {
-			t.Errorf("%+v: %+v", c, f.Burst)
-		}
-	}
-}
-
 func TestOneReplayOfALogIsNoCaveat(t *testing.T) {
 	_, f := sizeLog(t, 2, daily(3, "4,8,a"), "", "p95<=1h")
 	if notes := f.Notes.Only(notice.Chance); len(notes.OfWeight(notice.Background)) != 1 {
