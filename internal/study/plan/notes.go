@@ -169,6 +169,8 @@ func (s *steps) doubts(p *Plan) (notes notice.List) {
 			notes.Add(notice.Doubt(notice.OtherStart, "If the cluster %s when the log began, no size meets the target.", premise))
 		case max(*other.Nodes, p.Nodes.Today) != decided.Needed:
 			notes.Add(notice.Doubt(notice.OtherStart, "If the cluster %s when the log began, the target takes %s.", premise, text.Count(*other.Nodes, "node")))
+		case other.Start == "warm": // the decision stands, but the cluster has less room than its fewest nodes suggest
+			notes.Add(notice.Warning(notice.OtherStart, "If the cluster %s when the log began, the fewest nodes are %d.", premise, *other.Nodes))
 		}
 	}
 	onlySimulationMeets := p.Mix == nil && decided.result.Today.Met && !decided.Suffices

@@ -215,3 +215,19 @@ func TestTheWaitAtMoreDemandSaysIfItMisses(t *testing.T) {
 		}
 	}
 }
+
+// Three nodes serve the daily jobs. The long job of the last day takes a fourth only if it also ran before the log.
+func TestAPlanWithoutAPurchaseGivesTheFewestNodesOfAWarmStart(t *testing.T) {
+	dir, log := t.TempDir(), "submit_hours,duration_hours,gpus\n460,300,8\n"
+	for day := range 20 {
+		log += strings.Repeat(fmt.Sprintf("%d,3,8\n", 24*day), 3)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	p := planSite(t, dir, "", 0, "max<=1m")
+	notes := notice.List(p.Findings).Only(notice.OtherStart).OfWeight(notice.MayChange)
+	if p.Kind != Keep || len(notes) != 1 || !strings.HasSuffix(notes[0].Text, "the fewest nodes are 4.") {
+		t.Errorf("%s: %+v", p.Decision, p.Findings)
+	}
+}
