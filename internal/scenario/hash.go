@@ -162,12 +162,22 @@ func identify(f *file.File, c *sim.Config, cluster *clusters.Cluster, reference 
 	}
 	id.Uplinks, id.Reference = uplinksOf(f.Fabric), reference
 	if id.Hardware.Calibrate != nil {
-		id.Logged, id.Hardware.Calibrate = f.Workload.Logged, nil
+		id.Logged, id.Hardware.Calibrate = loggedIdentity(f.Workload.Logged), nil
 		id.LoggedTies = f.Ties
 	}
 	id.addWorkload(&f.Workload, &f.Scale, log.SHA256)
 	if id.Trace != nil {
 		id.Trace.SortRows = log.Reordered // a sorted log has the same jobs either way
+	}
+	return id
+}
+
+// loggedIdentity leaves out how the scheduler was chosen, so that a flag which names the default one changes no hash.
+func loggedIdentity(given *file.Logged) *file.Logged {
+	id := &file.Logged{Fields: given.Fields}
+	flagNamesDefault := given.PolicyFromFlag && reflect.DeepEqual(given.Scheduler(), id.Scheduler())
+	if !flagNamesDefault {
+		id.Policy = given.Policy
 	}
 	return id
 }

@@ -71,7 +71,7 @@ func (f *adviseFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	whatIf, err := in.whatIf(cmd, f.policy)
+	whatIf, err := in.whatIf(cmd)
 	if err != nil {
 		return err
 	}

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/input"
@@ -19,7 +19,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/policies"
 )
 
 // loadOptions are the intended differences between the commands.
@@ -35,6 +34,7 @@ type loadOptions struct {
 	decides, asksAboutNetwork bool
 	growsQuotas               bool // those of --quotas follow the nodes
 
+	logged *file.Logged // of the stored runs that the new ones join, or nil
 	stores storedAssumptions
 }
 
@@ -119,7 +119,9 @@ func (f *inputFlags) open(cmd *cobra.Command, e *study.Evaluator, o loadOptions)
 		return nil, err
 	}
 	// A comparison keeps the work of a log's jobs when --set changes a setting, as the cells of a sweep do.
-	r.Changes.AreWhatIfs = !f.isLogAlone() || !o.decides && !o.noWhatIfs
+	label, _ := namedPolicy(cmd)
+	compares := label == "" && !o.decides && !o.noWhatIfs
+	r.Changes.AreWhatIfs = !f.isLogAlone() || compares
 	in, err = input.Load(r)
 	if err != nil {
 		logs, _ := f.logs() // changes has checked them
@@ -144,8 +146,11 @@ func readsStdin(f *file.File) bool { return f.Workload.Trace != nil && f.Workloa
 
 func (f *inputFlags) describeSite(cmd *cobra.Command, e *study.Evaluator, o loadOptions) (err error) {
 	e.Base, err = f.fairness.override(e.Base)
+	if err == nil {
+		e.Base, err = f.withLoggedPolicy(cmd, e.Base, o)
+	}
 	if err == nil && o.decides {
-		e.Base, err = withKnownModels(cmd, e.Base, o.asksAboutNetwork)
+		e.Base, err = withKnownModels(e.Base, o.asksAboutNetwork)
 	}
 	if err == nil && f.quotas != "" {
 		err = record.StateQuotas(e, f.quotas)
@@ -163,20 +168,43 @@ func (f *inputFlags) describeSite(cmd *cobra.Command, e *study.Evaluator, o load
 	return err
 }
 
-// withKnownModels removes guessed training models, unless the question is about them. The run times of jobs with
-// stated models are those under the policy that the user has named as today's.
-func withKnownModels(cmd *cobra.Command, base *file.File, asksAboutNetwork bool) (_ *file.File, err error) {
-	logged, policy := base.Workload.Logged, cmd.Flag("policy")
-	if logged != nil && logged.Policy == nil && policy != nil {
-		name := file.PolicyName(strings.Trim(policy.Value.String(), "[]")) // size takes a list
-		if _, isOnePolicy := policies.Lookup(name); isOnePolicy {
-			base, err = record.With(base, "workload.logged.policy", name)
-		}
+// namedPolicy returns the value of a --policy that names one policy, and otherwise "". needsOne is false for a command
+// that can compare several.
+func namedPolicy(cmd *cobra.Command) (label string, needsOne bool) {
+	flag := cmd.Flag("policy")
+	if flag == nil {
+		return "", false
 	}
+	list, isList := flag.Value.(pflag.SliceValue)
+	if !isList {
+		return flag.Value.String(), true
+	}
+	if labels := list.GetSlice(); len(labels) == 1 && labels[0] != "all" {
+		return labels[0], false
+	}
+	return "", false
+}
+
+// withLoggedPolicy says under which policy the run times of a log were measured.
+func (f *inputFlags) withLoggedPolicy(cmd *cobra.Command, base *file.File, o loadOptions) (*file.File, error) {
+	followsFlag := file.Or(base.Workload.Logged, file.Logged{}).PolicyFromFlag
+	label, needsOne := namedPolicy(cmd)
 	switch {
-	case err != nil:
-		return nil, err
-	case asksAboutNetwork && base.Workload.GuessesModels():
+	case !followsFlag && !o.decides: // the scenario keeps its digests
+		return base, nil
+	case o.logged != nil && base.Workload.Logged.Policy == nil:
+		return record.With(base, "workload.logged", file.Block(o.logged))
+	case needsOne && len(base.Policies) == 1:
+		label = cmp.Or(label, base.Policies[0].Name)
+	case needsOne && f.isLogAlone():
+		label = cmp.Or(label, record.PolicyOfLog)
+	}
+	return record.WithLoggedPolicy(base, label)
+}
+
+// withKnownModels removes guessed training models, unless the question is about them.
+func withKnownModels(base *file.File, asksAboutNetwork bool) (*file.File, error) {
+	if asksAboutNetwork && base.Workload.GuessesModels() {
 		return record.With(base, "assumed", file.Block(append(slices.Clone(base.Assumed), notice.GuessedModelsText)))
 	}
 	return quickstart.WithoutGuessedModels(base)
@@ -191,12 +219,11 @@ func (l *loaded) scenario() (*scenario.Scenario, error) {
 	return l.generated.Scenario, err
 }
 
-// whatIf runs today's cluster if the input is a what-if. policies are those of --policy, of which a single one
-// names today's scheduler.
-func (l *loaded) whatIf(cmd *cobra.Command, policies ...string) (*record.WhatIf, error) {
+// whatIf runs today's cluster if the input is a what-if.
+func (l *loaded) whatIf(cmd *cobra.Command) (*record.WhatIf, error) {
 	return record.WhatIfOf(cmd.Context(), l.Evaluator, func(s *scenario.Scenario) error {
-		if len(policies) == 1 && policies[0] != "" && policies[0] != "all" {
-			return s.Select(policies)
+		if label, _ := namedPolicy(cmd); label != "" {
+			return s.Select([]string{label})
 		}
 		return record.SelectToday(s, "", l.generated != nil)
 	})

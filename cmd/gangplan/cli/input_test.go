@@ -26,7 +26,16 @@ func inTeamsLog(t *testing.T) {
 		t.Fatal(err)
 	}
 	write(t, "exports/teams.csv", log+"long,10190,2000,16,a\n")
+
+	// These gangs stall on the network if their pods are spread.
+	gangs := "id,submit_minutes,duration_minutes,pods,gpus_per_pod\n"
+	for i := range 170 {
+		gangs += fmt.Sprintf("j%d,%d,%d,%d,%d\n", i, 60*i+i*i%47, 60+i*53%290, 1+i%3, []int{1, 2, 4, 2, 8}[i%5])
+	}
+	write(t, "gangs.csv", gangs)
 }
+
+const onRacks = "gangs.csv --nodes 2x2x8 --recorded mean=99h"
 
 // todaysCommands says where the JSON of each command has today's simulated p95 wait, and where its folder has the scenario.
 var todaysCommands = []struct{ line, p95, scenario string }{
@@ -72,6 +81,7 @@ func TestCommandsAgreeOnToday(t *testing.T) {
 	const site, kueue = " --nodes 3x8 --recorded mean=99h", " --policy kueue"
 	const log, quotas = "exports/teams.csv" + site, " --quotas a=16,b=8"
 	gangplan(t, 0, strings.Fields("init "+log+" --out written")...)
+	gangplan(t, 0, strings.Fields("init "+onRacks+" --out racks")...)
 
 	// Inputs of one cluster must give one wait, and those of different clusters different ones.
 	clusterOf := map[string]string{}
@@ -85,6 +95,12 @@ func TestCommandsAgreeOnToday(t *testing.T) {
 		{"packing", log + kueue + " --packing"},
 		{"empty start", "exports/teams.csv --nodes 3x8 --recorded mean=1s" + kueue},
 		{"more nodes", log + kueue + " --nodes 4x8"},
+		{"racks", onRacks + kueue},
+		{"racks, packing", onRacks + kueue + " --packing"},
+		{"racks, a setting", onRacks + kueue + " --set ties=first"},
+		{"racks, backfill", onRacks + " --policy backfill"},
+		{"racks, backfill", "racks --policy backfill"},
+		{"racks, per-pod", onRacks + " --policy per-pod"},
 		{"dump", "dump --policy slurm"},
 	} {
 		var digests []string
@@ -146,5 +162,44 @@ func TestAWhatIfLeavesTodayAndItsMatch(t *testing.T) {
 		for _, command := range []string{"run", "advise", "size --target p95<=60h", "sweep --vary seed=1 --plots=false --out " + unusedName("out")} {
 			expectCommand(t, command+given+change+" -o brief", exitOK, "This is with queues[b].quota.gpu=16. Without that, the p95 wait is")
 		}
+	}
+}
+
+func TestRunsOfOnePolicyEachCanBeCompared(t *testing.T) {
+	inTeamsLog(t)
+	const run = "run " + onRacks + " --set fabric=legacy-25g --policy "
+	digest := func(line string) string { return valueAt(t, resultOf(t, line), "runs/0/digest") }
+	digest(run + "kueue --out first")
+	alone := digest(run + "gang-topology --out second")
+	expectCommand(t, "compare first second -o brief", exitOK, "gang-topology wins")
+	expectCommand(t, "compare first second -o brief", exitOK, "Each side gives the jobs their logged run times")
+
+	// A run does the work of those that stay in its folder, and not of one that it replaces.
+	beside := digest(run + "gang-topology,gang")
+	if joined := digest(run + "gang-topology --out first"); joined != beside || joined == alone {
+		t.Errorf("the added run has the digest %s, want %s and not %s", joined, beside, alone)
+	}
+	if replacing := digest(run + "gang-topology,gang --out second"); replacing != beside {
+		t.Errorf("the replacing run has the digest %s, want %s", replacing, beside)
+	}
+}
+
+func TestAScenarioWithoutPolicyFromFlagKeepsItsRuns(t *testing.T) {
+	inTeamsLog(t)
+	gangplan(t, 0, strings.Fields("init "+onRacks+" --set workload.logged={} --out racks")...)
+	alone, beside := resultOf(t, "run racks --policy backfill"), resultOf(t, "run racks --policy backfill,gang")
+	if valueAt(t, alone, "runs/0/digest") != valueAt(t, beside, "runs/0/digest") {
+		t.Error("--policy has changed the jobs")
+	}
+}
+
+func TestStatedModelsLeaveTheWaitsOfTheAssumedScheduler(t *testing.T) {
+	inTeamsLog(t)
+	const advise = "advise " + onRacks + " --accept-load"
+	const wait = "record/simulated/wait.p95_seconds"
+	plain := valueAt(t, resultOf(t, advise), wait)
+	modelled := valueAt(t, resultOf(t, advise+` --set fabric=legacy-25g --set workload.rules=[{"set":{"model":"vgg-16"}}]`), wait)
+	if modelled != plain {
+		t.Errorf("the p95 wait is %s with models, and %s with the logged times", modelled, plain)
 	}
 }

@@ -102,13 +102,14 @@ func (f *runFlags) load(cmd *cobra.Command) (*scenario.Scenario, error) {
 	if f.vary != nil {
 		options = loadOptions{growsQuotas: variesNodes(f.vary)}
 	}
+	options.logged = f.loggedOfKeptRuns()
 	in, err := f.start.load(cmd, options)
 	if err != nil {
 		return nil, err
 	}
 	f.start.fairness = fairnessFlags{} // the file has them now, and an axis may override them
 	f.isWhatIf = in.WhatIf != nil || f.vary != nil
-	f.whatIf, err = in.whatIf(cmd, f.policies...)
+	f.whatIf, err = in.whatIf(cmd)
 	switch {
 	case err != nil:
 		return nil, err

@@ -154,7 +154,7 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	if err != nil {
 		return nil, err
 	}
-	f.whatIf, err = in.whatIf(cmd, f.policies...)
+	f.whatIf, err = in.whatIf(cmd)
 	if err != nil {
 		return nil, err
 	}

@@ -12,9 +12,12 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/policies"
 )
@@ -70,6 +73,32 @@ func storedScenario(cmd *cobra.Command, dir string) (s *scenario.Scenario, err e
 		return nil, err
 	}
 	return replay.Load(runs, replay.Options{})
+}
+
+// loggedOfKeptRuns returns workload.logged of the runs in --out that the command does not replace, or nil. All runs of
+// a folder must do the same work. A folder that cannot be read is left to rundir.Check.
+func (f *runFlags) loggedOfKeptRuns() *file.Logged {
+	if f.out == "" || slices.Contains(f.policies, "all") {
+		return nil
+	}
+	replaced := study.StepPolicies()
+	if f.policies != nil {
+		replaced = lists.Map(f.policies, file.PolicyName)
+	}
+	runs, _ := rundir.OpenAll(f.out)
+	kept := lists.Filter(runs, func(r *rundir.Run) bool { return !slices.Contains(replaced, r.Manifest.Label) })
+	if len(kept) == 0 {
+		return nil
+	}
+	source, err := kept[0].Source()
+	if err != nil {
+		return nil
+	}
+	stored, err := file.Parse(f.out, []byte(source.Scenario))
+	if err != nil {
+		return nil
+	}
+	return stored.Workload.Logged
 }
 
 // origin is where the inputs of a scenario came from.

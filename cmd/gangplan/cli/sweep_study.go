@@ -63,7 +63,7 @@ func (f *sweepFlags) study(cmd *cobra.Command) (*matrix.Study, error) {
 		return nil, err
 	}
 	f.changes = in.WhatIf
-	f.whatIf, err = in.whatIf(cmd, f.policies...)
+	f.whatIf, err = in.whatIf(cmd)
 	if err != nil {
 		return nil, err
 	}

@@ -20,7 +20,7 @@ func (c *Changes) defaultsOfLog() *Changes {
 		return defaults
 	}
 	if !c.sets("workload.logged") {
-		defaults.Set(generated, "workload.logged", "{}")
+		defaults.Set(generated, "workload.logged", "{policyFromFlag: true}")
 	}
 	defaults.Set(generated, "timing", file.LoggedTiming)
 	defaults.Set(generated, "ties", "random")

@@ -62,6 +62,16 @@ type GPUs struct {
 // HasSpeeds reports whether the scenario states speeds. s may be nil.
 func (s *Setup) HasSpeeds() bool { return s != nil && s.GPUs != nil && s.GPUs.Speeds }
 
+// SharesLogWith reports whether two runs found their work in the same logged run times, for the same network. Either
+// may be nil.
+func (s *Setup) SharesLogWith(other *Setup) bool {
+	if s == nil || other == nil || s.LoggedUnder == "" || other.LoggedUnder == "" {
+		return false
+	}
+	hasSameJobs := s.Arrivals == other.Arrivals && s.Sizes == other.Sizes
+	return hasSameJobs && s.Reference == other.Reference && s.GuessedModels == other.GuessedModels
+}
+
 // GPUsOf returns nil if the cluster has no GPU model with a name, and there are no speeds.
 func GPUsOf(c *sim.Config) *GPUs {
 	models, speeds := c.Cluster.Models, hardware.Of(c).Speeds

@@ -38,6 +38,27 @@ func (f *Finding) guessedModelNotes() notice.List {
 	if !setup.GuessedModels || stalls <= negligible {
 		return nil
 	}
-	n := notice.Doubt(notice.GuessedModels, "%s. That rests on guessed training models, and assumes that the log ran under %s.", fact, SchedulerOf(setup.LoggedUnder))
+	premise := ""
+	if least.setup().LoggedUnder == setup.LoggedUnder {
+		premise = ", and assumes that the log ran under " + SchedulerOf(setup.LoggedUnder)
+	}
+	n := notice.Doubt(notice.GuessedModels, "%s. That rests on guessed training models%s.", fact, premise)
 	return notice.List{n.WithShort("%s", n.Text).WithRemedy(". ", "--set workload.models=null leaves the models out")}
+}
+
+// calibrationNotes says what a ranking lacks if each candidate took its own setup for that of the log.
+func (f *Finding) calibrationNotes() notice.List {
+	byWork := func(a, b *Candidate) int { return cmp.Compare(a.amount(submittedWork), b.amount(submittedWork)) }
+	least, most := slices.MinFunc(f.all, byWork), slices.MaxFunc(f.all, byWork)
+	// Only stored runs have a Policy. The cells of a sweep share one calibration.
+	areSeparateRuns := least.Policy != "" && least.Scenario != most.Scenario
+	hasSpeeds := least.hasSpeeds() || most.hasSpeeds()
+	if !areSeparateRuns || hasSpeeds || !least.setup().SharesLogWith(most.setup()) || !differInCalibration(least, most) {
+		return nil
+	}
+	n := notice.Warning(ownRunTimes, "Each side gives the jobs their logged run times, so faster placements shorten no waits here.")
+	if least.amount(submittedWork) < (1-leastStallShare)*most.amount(submittedWork) {
+		n.Weight = notice.MayReverse
+	}
+	return notice.List{n.WithRemedy(". ", "To include that, give --policy both names, or use --vary")}
 }

@@ -26,6 +26,7 @@ const (
 	queuePays      notice.Code = "queue-pays"
 	jobsLose       notice.Code = "jobs-lose"
 	nobodyLoses    notice.Code = "nobody-loses"
+	ownRunTimes    notice.Code = "own-run-times"
 	basis          notice.Code = "basis"
 )
 
@@ -44,7 +45,7 @@ func (f *Finding) check() notice.List {
 	}
 	notes := slices.Concat(f.workNotes(), f.undoneNotes(), verdictNotes(f.all), overloadNotes(f.all), f.lossNotes(), f.indirectLossNotes())
 	notes = slices.Concat(notes, TimeLimitNotes(f.all), f.checkpointNotes(), f.untestedTieNotes(), f.guessedModelNotes(), f.packingNotes())
-	return slices.Concat(notes, notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
+	return slices.Concat(notes, f.calibrationNotes(), notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
 		notice.Each(unspentWork, notice.MayReverse, f.unspentWork()), f.chanceNotes(), f.basisNotes(), f.exclusionNotes())
 }
 

@@ -12,12 +12,13 @@ import (
 // Logged describes the cluster on which the run times of a trace were measured.
 type Logged struct {
 	Policy *Policy `yaml:"policy"` // its scheduler; default: gang, which results list as assumed
+	// without policy, a single --policy names the scheduler; set by commands on a log
+	PolicyFromFlag bool `yaml:"policyFromFlag" json:",omitzero"`
 	// the YAML of each field in which it differs from this scenario; written by what-ifs
 	Fields map[string]string `yaml:"fields"`
 }
 
-// Scheduler returns Policy or its default. That does not depend on the policies that are compared, so that a run is
-// the same beside any others.
+// Scheduler returns Policy or its default, which does not depend on the policies that are compared.
 func (l *Logged) Scheduler() Policy { return Or(l.Policy, Policy{Name: "gang"}) }
 
 // notOfLoggedCluster are the fields that AsLogged removes. They ask a what-if, or change no placement.

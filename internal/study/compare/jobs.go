@@ -106,8 +106,9 @@ func pairJobs(x, y *run, count *JobPairs) (out [2]paired, err error) {
 	if err != nil {
 		return out, err
 	}
-	// With speeds, the work of a job depends on its GPUs. The ranking compares the work as it was measured.
-	comparesWork := !x.Summary.Setup.HasSpeeds() && !y.Summary.Setup.HasSpeeds()
+	// The work of a job depends on the speed of its GPUs, and on the stalls in its logged time. The ranking judges both.
+	ofA, ofB := x.Summary.Setup, y.Summary.Setup
+	comparesWork := !ofA.HasSpeeds() && !ofB.HasSpeeds() && !ofA.SharesLogWith(ofB)
 	for _, id := range slices.Sorted(maps.Keys(a)) {
 		j := a[id]
 		other, ok := b[id]

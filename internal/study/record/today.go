@@ -5,12 +5,14 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -35,6 +37,26 @@ func SelectToday(s *scenario.Scenario, named string, isLogAlone bool) error {
 		s.Warnings.Add(notice.Warning(notice.UsualPolicy, "the cluster is taken to run %s: if it runs another scheduler, name that with --policy", ranking.SchedulerOf(label)))
 	}
 	return nil
+}
+
+// WithLoggedPolicy makes the policy of a label, with its parameters and packing, the one under which the jobs of a log
+// take their logged times. Its waits then do not depend on training models. A file that already names that policy is
+// returned as it is, and so is any file for a label of no policy.
+func WithLoggedPolicy(f *file.File, label string) (*file.File, error) {
+	if f.Workload.Logged == nil || f.Workload.Logged.Policy != nil {
+		return f, nil
+	}
+	byLabel := lists.Find(f.Policies, func(p *file.Policy) bool { return cmp.Or(p.As, file.PolicyName(p.Name)) == label })
+	byName := lists.Find(f.Policies, func(p *file.Policy) bool { return file.PolicyName(p.Name) == file.PolicyName(label) })
+	given := cmp.Or(byLabel, byName, &file.Policy{Name: label})
+	choice, invalid := scenario.StoredChoice(label, file.PolicyName(given.Name), given.Params)
+	if invalid != nil { // the selection of the policy reports that
+		return f, nil
+	}
+	if f.Packing {
+		choice.Params, _ = choice.Declaration.Packed(choice.Params)
+	}
+	return With(f, "workload.logged.policy", file.Block(file.Policy{Name: choice.Name, Params: choice.Params}))
 }
 
 // WhatIf is today's cluster beside an answer for a changed one.
