@@ -24,10 +24,12 @@ func (p *Plan) nodesFallShort() bool {
 
 // Featured returns the option that the decision names, for the kinds Options and OutOfReach.
 func (p *Plan) Featured() Option {
-	if p.nodesFallShort() {
+	fromMiddle := p.Options[(len(p.Options)-1)/2:]
+	keepsUp := lists.Find(fromMiddle, func(o *Option) bool { return !o.Overloaded })
+	if p.nodesFallShort() || keepsUp == nil {
 		return p.largestOption()
 	}
-	return p.Options[(len(p.Options)-1)/2]
+	return *keepsUp
 }
 
 // ChangedToday returns today's nodes with the changes, if a plan without a purchase leads with those. It does so if they
@@ -50,6 +52,8 @@ func (p *Plan) changesDecision() string {
 func (p *Plan) optionsDecision() string {
 	wait, today, o := metrics.Title(p.Metric), p.Sizes[0].Wait, p.Featured()
 	switch {
+	case o.Overloaded:
+		return fmt.Sprintf("Even %s more nodes would be overloaded: the %s would be %s, and grow for as long as this demand lasts.", p.increase(o), wait, o.Wait)
 	case p.Kind == OutOfReach && len(p.Targets) > 1:
 		return fmt.Sprintf("Even %s more nodes would not meet all targets.", p.increase(o))
 	case p.nodesFallShort():
@@ -65,7 +69,10 @@ func (p *Plan) optionsDecision() string {
 // sizesDecision leads a plan that would buy nodes for a target which nobody has chosen.
 func (p *Plan) sizesDecision() string {
 	named := lists.Filter(p.Sizes, func(o Option) bool { return o.Nodes <= p.Purchase.Nodes })
-	if last := len(named) - 1; last > 2 { // the table has all
+	switch last := len(named) - 1; {
+	case p.BuysOffer(): // the options count nodes of another size
+		named = []Option{named[0], named[last]}
+	case last > 2: // the table has all
 		named = []Option{named[0], named[(last+1)/2], named[last]}
 	}
 	parts := lists.Map(named, func(o Option) string {

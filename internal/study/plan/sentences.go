@@ -353,9 +353,9 @@ func (s *steps) todaySentence(p *Plan) string {
 	case point.Excluded:
 		sentence += ": " + text.Count(point.Undone.NeverFits.Jobs, "job") + " can never fit"
 	case point.Overloaded && met:
-		sentence += ", but more work arrives than it can do"
+		sentence += ", but more work arrives than " + cmp.Or(point.OverloadedPart(), "it") + " can do"
 	case point.Overloaded:
-		sentence += ": more work arrives than it can do"
+		sentence += ": more work arrives than " + cmp.Or(point.OverloadedPart(), "it") + " can do"
 	case p.leadsWithSizes() && p.WhatIf == nil: // the purchase has named the target
 		return p.matchNote().Text
 	}

@@ -81,7 +81,7 @@ func (a *Answer) FindBurst(ctx context.Context) (*Burst, error) {
 // findBurst returns nil unless one burst decides the purchase of a choice, which may be nil.
 func (s *search) findBurst(c *Choice) (*Burst, error) {
 	q := s.q
-	if c == nil || !q.hasLog || q.rents || !q.Targets[0].BoundsTime() {
+	if c == nil || !q.hasLog || !q.Targets[0].BoundsTime() {
 		return nil, nil
 	}
 	bought := c.point.Nodes() - q.todaysNodes
@@ -94,6 +94,9 @@ func (s *search) findBurst(c *Choice) (*Burst, error) {
 	below, err := s.oneNodeFewer(c)
 	if err != nil || below.Seeds[0].late.busiestHour < 0 {
 		return nil, err
+	}
+	if ownsToSaveRent := q.rents && below.suffices(); ownsToSaveRent {
+		return nil, nil
 	}
 
 	// 2. Leave out that hour and the one before, whose jobs have filled the cluster. The record stays as it is.

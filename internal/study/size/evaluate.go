@@ -170,10 +170,12 @@ func (q *Question) measure(run report.Run, outcome *study.Outcome, own *scenario
 	out.addedWait = longestWait(r, own.AddedJobs())
 	out.partial = partialGangsOf(outcome)
 	out.failures, out.failedNodes = r.Config.Failures, r.Availability.Failures
-	out.steady, out.misses, out.quotaLimit = steadyStateOf(r, &d), q.missesOf(&run, r), quotaLimit(&run)
+	out.misses, out.quotaLimit = q.missesOf(&run, r), quotaLimit(&run)
+	waitsForQuota := out.quotaLimit != ""
+	out.steady = steadyStateOf(r, &d, q.partsOf(r.Config, waitsForQuota))
 	if own.LogEnd > 0 { // a few jobs after the log must not dilute its load
 		ofLog := demandOf(r, own.LogEnd)
-		if steady := steadyStateOf(r, &ofLog); steady.load > out.steady.load {
+		if steady := steadyStateOf(r, &ofLog, q.partsOf(r.Config, waitsForQuota)); steady.load > out.steady.load {
 			out.steady = steady
 		}
 	}

@@ -17,12 +17,13 @@ import (
 type steadyState struct {
 	load      float64 // of the jobs that can run; 0 for a batch
 	lateShare float64 // 0 if jobs are carried, since the cluster then does not start empty
+	part      part    // to which load refers
 	sustained bool
 	late      demand.LateLoad
 }
 
-// steadyStateOf measures those of the offered jobs that can run, up to their time limits.
-func steadyStateOf(r *sim.Result, offered *demand.Offered) steadyState {
+// steadyStateOf measures those of the offered jobs that can run, up to their time limits. confined may be nil.
+func steadyStateOf(r *sim.Result, offered *demand.Offered, confined *parts) steadyState {
 	var jobs []demand.Job
 	warm, typical := false, scenario.TypicalTimes(r.Config)
 	for j, row := range r.Rows() {
@@ -31,9 +32,14 @@ func steadyStateOf(r *sim.Result, offered *demand.Offered) steadyState {
 			continue
 		}
 		limit := cmp.Or(typical(r.Config.Template(j), r.Config.Template(j).TimeLimit), row.Work)
-		jobs = append(jobs, demand.Job{Submit: row.Submit, Duration: min(row.Work, limit), GPUs: row.GPUs})
+		job := demand.Job{Submit: row.Submit, Duration: min(row.Work, limit), GPUs: row.GPUs}
+		jobs = append(jobs, job)
+		confined.add(job, r.Config.Template(j), row.Queue)
 	}
-	work := demand.WorkOf(slices.Values(jobs), offered.Arrivals, offered.Window(r.Config.Until))
+	workOf := func(jobs []demand.Job) demand.Work {
+		return demand.WorkOf(slices.Values(jobs), offered.Arrivals, offered.Window(r.Config.Until))
+	}
+	work := workOf(jobs)
 	gpus := usableGPUs(r)
 	if rental.PoolsOf(r.Config) != nil { // the nodes that were rented follow the load, so they say nothing on overload
 		gpus = float64(r.Config.Cluster.Capacity()[topology.GPU])
@@ -44,6 +50,10 @@ func steadyStateOf(r *sim.Result, offered *demand.Offered) steadyState {
 	}
 	between := func(from, to int64) float64 { return capacityBetween(r, from, to) }
 	s := steadyState{load: load, sustained: work.IsSustained(), late: demand.LateLoadOf(jobs, r.Config.Cluster.Capacity()[topology.GPU], between)}
+	busiest, ofPart := confined.busiest(work, workOf)
+	if ofPart > fullLoad && load <= fullLoad {
+		s.part, s.load = busiest, ofPart
+	}
 	if !warm {
 		s.lateShare = work.LateShare()
 	}
@@ -54,23 +64,26 @@ func (p *Point) steadyLoad() float64 {
 	return p.median(func(s *Seed) float64 { return s.steady.load })
 }
 
-// isOverloaded tolerates the rounding of a load of exactly 1.
-func (p *Point) isOverloaded() bool { return p.steadyLoad() > 1+1e-9 }
+// fullLoad tolerates the rounding of a load of exactly 1.
+const fullLoad = 1 + 1e-9
+
+func (p *Point) isOverloaded() bool { return p.steadyLoad() > fullLoad }
 
 // overloadNotes explains the values that meet the targets only because the log ends.
 func (f *PolicyResult) overloadNotes() notice.List {
-	const why = "more work arrives than the cluster can do (load %.2f), so the queue grows for as long as this demand lasts"
+	const why = "more work arrives than %s can do (load %.2f), so the queue grows for as long as this demand lasts"
+	limit := func(p *Point) string { return cmp.Or(p.OverloadedPart(), "the cluster") }
 	if f.answer >= 0 && f.Curve[f.answer].isOverloaded() {
 		p := &f.Curve[f.answer]
-		n := notice.Doubt(notice.Overloaded, "The answer holds only for a burst of this length: at %s "+why+".", label(p.Values), p.steadyLoad())
-		return notice.List{n.WithShort("At %s jobs ask for %.0f%% of the cluster, so this holds only for a burst.", label(p.Values), 100*p.steadyLoad())}
+		n := notice.Doubt(notice.Overloaded, "The answer holds only for a burst of this length: at %s "+why+".", label(p.Values), limit(p), p.steadyLoad())
+		return notice.List{n.WithShort("At %s jobs ask for %.0f%% of %s, so this holds only for a burst.", label(p.Values), 100*p.steadyLoad(), limit(p))}
 	}
 	i := slices.IndexFunc(f.Curve, func(p Point) bool { return p.onlyOverloaded })
 	if i < 0 {
 		return nil
 	}
 	p := &f.Curve[i]
-	n := notice.Doubt(onlyOverloaded, "At %s the targets hold only because the jobs end: "+why+".", label(p.Values), p.steadyLoad())
+	n := notice.Doubt(onlyOverloaded, "At %s the targets hold only because the jobs end: "+why+".", label(p.Values), limit(p), p.steadyLoad())
 	return notice.List{n.WithRemedy("; ", "--allow-overload accepts that").Weighing(f.weightOfRejected())}
 }
 

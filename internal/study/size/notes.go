@@ -173,6 +173,9 @@ func (f *PolicyResult) monotoneNotes(q *Question) notice.List {
 		short = "but all from " + label(f.Steady) + " on meet it"
 	}
 	n := notice.Doubt(notMonotone, "The result is not monotone: %s misses the targets (%s)%s.", label(p.Values), q.at(p), steady)
+	if f.Corrected != nil && !slices.Equal(f.Corrected.Answer, f.Answer) { // the headline has another answer
+		return notice.List{notice.Warning(notMonotone, "Without the correction, the result is not monotone: %s misses the targets (%s).", label(p.Values), q.at(p))}
+	}
 	return notice.List{n.WithShort("Some values after %s miss the target, %s.", label(f.Answer), short)}
 }
 

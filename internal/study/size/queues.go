@@ -44,12 +44,13 @@ func (s *search) chooseQueues() error {
 		most = q.nodesAt(s.sufficient) - q.todaysNodes - 1
 	}
 
-	// 1. Give a few nodes at a time to the queue with most of the longest waits, until the targets hold. The steps grow
-	// with the purchase, so that a large one takes few runs.
+	// 1. Give a few nodes at a time to an overloaded queue, or else to that with most of the longest waits, until the
+	// targets hold. The steps grow with the purchase, so that a large one takes few runs.
 	var order []string
 	tried := slices.Concat(s.points[:today+1], make([]*Point, len(s.points)-today-1))
 	for p := s.points[today]; !p.suffices() || slices.ContainsFunc(s.points, p.fitsFewerThan); {
-		queue, step := p.Seeds[0].late.queue, min(most-len(order), max(1, len(order)/4, q.todaysNodes/50))
+		queue := cmp.Or(p.Seeds[0].steady.part.queue, p.Seeds[0].late.queue)
+		step := min(most-len(order), max(1, len(order)/4, q.todaysNodes/50))
 		if step <= 0 || today+len(order)+step >= len(tried) || quotaOf(q.given, queue) == 0 {
 			return nil
 		}

@@ -1,0 +1,98 @@
+package size
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// A part is the GPUs to which some jobs are confined: those of their models, or the quota of their queue. It can be
+// overloaded while the rest of the cluster idles.
+type part struct {
+	name  string // as the subject of a sentence; "" for the whole cluster
+	queue string // "" unless it is a quota
+	gpus  int64  // milli-GPU
+}
+
+// parts collects the jobs of each part of a cluster.
+type parts struct {
+	config       *sim.Config
+	countsQuotas bool
+	ofModels     map[string]part
+	jobs         map[part][]demand.Job
+}
+
+// partsOf returns nil unless the question can cure an overloaded part. A quota counts only if it grows with the nodes,
+// and if the run shows that the policy enforces it.
+func (q *Question) partsOf(c *sim.Config, waitsForQuota bool) *parts {
+	if !q.buysNodes() {
+		return nil
+	}
+	quotasGrow := q.given != nil && q.given.Parsed().Scale.GrowsQuotas()
+	return &parts{c, quotasGrow && waitsForQuota, map[string]part{}, map[part][]demand.Job{}}
+}
+
+// add counts a job in the parts that confine it. ps may be nil.
+func (ps *parts) add(job demand.Job, template *workloads.Job, queue int32) {
+	if ps == nil || job.GPUs == 0 {
+		return
+	}
+	if q := &ps.config.Queues[queue]; ps.countsQuotas && q.Cohort == "" {
+		p := part{"the quota of " + q.Name, q.Name, quotas.GPUsOf(q)}
+		ps.jobs[p] = append(ps.jobs[p], job)
+	}
+	var models []string
+	for i := range template.PodSets {
+		set := &template.PodSets[i]
+		if acceptsAll := set.Request[topology.GPU] > 0 && len(set.Models) == 0; acceptsAll {
+			return
+		}
+		models = append(models, set.Models...)
+	}
+	slices.Sort(models)
+	p := ps.withModels(slices.Compact(models))
+	ps.jobs[p] = append(ps.jobs[p], job)
+}
+
+func (ps *parts) withModels(models []string) part {
+	name := "the nodes of " + strings.Join(models, " and ")
+	if known, ok := ps.ofModels[name]; ok {
+		return known
+	}
+	p, cluster := part{name: name}, ps.config.Cluster
+	for i := range cluster.Nodes {
+		if n := &cluster.Nodes[i]; n.Model >= 0 && slices.Contains(models, cluster.Models[n.Model]) {
+			p.gpus += n.Allocatable[topology.GPU]
+		}
+	}
+	ps.ofModels[name] = p
+	return p
+}
+
+// leastPartShare is the share of the work below which a part does not decide the size of the cluster.
+const leastPartShare = 0.1
+
+// busiest returns the part with the highest steady load. all is the work of the cluster. ps may be nil.
+func (ps *parts) busiest(all demand.Work, workOf func([]demand.Job) demand.Work) (busiest part, most float64) {
+	if ps == nil {
+		return part{}, 0
+	}
+	byName := func(a, b part) int { return strings.Compare(a.name, b.name) }
+	for _, p := range slices.SortedFunc(maps.Keys(ps.jobs), byName) {
+		work, gpus := workOf(ps.jobs[p]), float64(p.gpus)
+		load := work.SteadyLoad(gpus)
+		if load > most && work.IsSustained() && load >= leastPartShare*all.SteadyLoad(gpus) {
+			busiest, most = p, load
+		}
+	}
+	return busiest, most
+}
+
+// OverloadedPart names the GPU model or the quota that cannot keep up although the whole cluster could, or is "".
+func (p *Point) OverloadedPart() string { return p.Seeds[0].steady.part.name }

@@ -1,0 +1,58 @@
+package size
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+)
+
+// Queue a brings work for 2.5 nodes. Two would meet the target until the log ends.
+func TestNoPurchaseLeavesAQueueOverloaded(t *testing.T) {
+	const queues = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 56}}]\nscale: {quotas: proportional}\n"
+	rows := daily(5, "12,8,a") + daily(1, "4,8,b")
+	_, f := sizeLog(t, 8, rows, queues, "p95<=200h")
+	if !slices.Equal(f.Choice.Quotas, []RaisedQuota{{"a", 8, 24}}) || f.Today.point.OverloadedPart() != "the quota of a" {
+		t.Errorf("%+v: %q", f.Choice, f.Sentences)
+	}
+	if _, f := sizeLog(t, 8, rows, queues+"policies: [per-pod]", "p95<=200h"); !f.Today.Met {
+		t.Errorf("a policy that ignores the quota: %q", f.Sentences)
+	}
+}
+
+func TestASmallQueueDoesNotDecideTheSize(t *testing.T) {
+	const queues = "queues: [{name: a, quota: {gpu: 1}}, {name: b, quota: {gpu: 63}}]\nscale: {quotas: proportional}\n"
+	if _, f := sizeLog(t, 8, daily(2, "13,1,a")+daily(6, "20,8,b"), queues, "p95<=200h"); !f.Today.Met {
+		t.Error(f.Sentences)
+	}
+}
+
+func TestNoPurchaseLeavesAGPUModelOverloaded(t *testing.T) {
+	site := parse(t, `cluster: {nodes: [{name: h, gpus: 8, gpuModel: h100}, {name: v, gpus: 64, gpuModel: v100}]}
+policies: [backfill]
+workload: {jobs: [{id: j, count: 100, submitEvery: 2h, gpus: 8, duration: 5h, gpuModels: [h100]}]}`)
+	_, f := findAnswer(t, askOf(t, site, []string{"nodes=2..8"}, "p95<=100h").adding(nil))
+	if got := f.Choice.Owned.Purchase(); got != "2 nodes of h100" {
+		t.Errorf("%s: %q", got, f.Sentences)
+	}
+}
+
+func TestABurstIsNamedBesideAPool(t *testing.T) {
+	const pool = "prices: {nodeHour: {default: 10}}\nrented: [{name: cloud, gpus: 8, nodeHour: 50, max: "
+	if _, f := sizeLog(t, 2, daily(2, "4,8,a")+strings.Repeat("252,1,8,a\n", 20), pool+"2}]", "max<=30m"); f.Burst == nil || f.Burst.Jobs != 20 {
+		t.Errorf("%+v: %q", f.Burst, f.Sentences)
+	}
+	_, f := sizeLog(t, 2, daily(8, "20,8,a")+strings.Repeat("252,1,8,a\n", 5), pool+"8}]", "p95<=30m")
+	if f.Burst != nil || f.Choice.point.Nodes() != 8 {
+		t.Errorf("nodes that save rent: %q", f.Sentences)
+	}
+}
+
+func TestUncorrectedWaitsPromiseNoSize(t *testing.T) {
+	f := &PolicyResult{Answer: []string{"1"}, Steady: []string{"3"}, Corrected: &Corrected{},
+		Curve: []Point{{Met: true}, {Values: []string{"2"}, Seeds: []Seed{{}}}, {Met: true}}}
+	if notes := f.monotoneNotes(&Question{}); len(notes) != 1 || notes[0].Weight != notice.MayChange {
+		t.Error(notes)
+	}
+}
