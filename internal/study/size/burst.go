@@ -3,12 +3,15 @@ package size
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 	"strconv"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -16,7 +19,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// Burst is two hours of submissions without which a purchase would be at least a third smaller.
+// Burst is some hours of submissions without which a purchase would be at least a third smaller.
 type Burst struct {
 	From  float64 `json:"from_seconds"`
 	To    float64 `json:"to_seconds"`
@@ -99,9 +102,9 @@ func (s *search) findBurst(c *Choice) (*Burst, error) {
 		return nil, nil
 	}
 
-	// 2. Leave out that hour and the one before, whose jobs have filled the cluster. The record stays as it is.
-	peak := below.Seeds[0].late.busiestHour
-	b := burstAround(q.given, peak)
+	// 2. Leave out the burst around that hour. The record stays as it is.
+	hours := burstAround(q.given, below.Seeds[0].late.busiestHour)
+	b := describeBurst(q.given, hours)
 	if isWholeLog := b.Jobs == len(scenario.MeasuredJobs(q.given.Config)); isWholeLog {
 		return nil, nil
 	}
@@ -113,7 +116,7 @@ func (s *search) findBurst(c *Choice) (*Burst, error) {
 			if err != nil {
 				return nil, err
 			}
-			return withoutBurst(smaller, peak), nil
+			return withoutBurst(smaller, hours), nil
 		})
 	}
 
@@ -133,19 +136,43 @@ func (s *search) oneNodeFewer(c *Choice) (*Point, error) {
 	return s.single(nodes, func() (*scenario.Scenario, error) { return s.q.reduced(c, nodes-s.q.todaysNodes) })
 }
 
-func isInBurst(submit, peak int64) bool { return peak-hour <= submit && submit < peak+hour }
+// burstHours are in ns. peak starts the hour with most late jobs.
+type burstHours struct{ from, peak, to int64 }
 
-// burstAround describes the submissions within an hour of a time, in ns.
-func burstAround(s *scenario.Scenario, peak int64) *Burst {
-	b := &Burst{From: float64(max(0, peak-hour)) / 1e9, To: float64(peak+hour) / 1e9, Day: int(peak / (24 * hour))}
+func (h burstHours) has(submit int64) bool { return h.from <= submit && submit < h.to }
+
+// burstAround takes the hour from a peak and the one before, whose jobs have filled the cluster. It adds adjacent hours,
+// up to a day in all, while jobs keep arriving at an unusual rate.
+func burstAround(s *scenario.Scenario, peak int64) burstHours {
+	const timesTheMean, leastJobs = 5, 10
+	h, jobs := burstHours{peak - hour, peak, peak + hour}, scenario.MeasuredJobs(s.Config)
+	if len(jobs) == 0 {
+		return h
+	}
+	meanPerHour := float64(len(jobs)) / float64(1+(jobs[len(jobs)-1].Submit-jobs[0].Submit)/hour)
+	continues := func(from int64) bool {
+		within := lists.Filter(jobs, func(j demand.Job) bool { return from <= j.Submit && j.Submit < from+hour })
+		return h.to-h.from < 24*hour && float64(len(within)) >= max(leastJobs, timesTheMean*meanPerHour)
+	}
+	for continues(h.from) && continues(h.from-hour) {
+		h.from -= hour
+	}
+	for continues(h.to) {
+		h.to += hour
+	}
+	return h
+}
+
+func describeBurst(s *scenario.Scenario, h burstHours) *Burst {
+	b := &Burst{From: float64(max(0, h.from)) / 1e9, To: float64(h.to) / 1e9, Day: int(h.peak / (24 * hour))}
 	if !s.Start.IsZero() {
-		b.Date = s.Start.Add(time.Duration(peak)).Format(time.DateOnly)
+		b.Date = s.Start.Add(time.Duration(h.peak)).Format(time.DateOnly)
 	}
 	var all float64
 	for _, j := range scenario.MeasuredJobs(s.Config) {
 		work := float64(float64(j.GPUs) * float64(j.Duration))
 		all += work
-		if isInBurst(j.Submit, peak) {
+		if h.has(j.Submit) {
 			b.Jobs, b.Work = b.Jobs+1, b.Work+work
 		}
 	}
@@ -153,12 +180,12 @@ func burstAround(s *scenario.Scenario, peak int64) *Burst {
 	return b
 }
 
-// withoutBurst returns a copy of a scenario without the jobs of burstAround, and without the events that name them.
-func withoutBurst(s *scenario.Scenario, peak int64) *scenario.Scenario {
+// withoutBurst returns a copy of a scenario without the jobs of a burst, and without the events that name them.
+func withoutBurst(s *scenario.Scenario, h burstHours) *scenario.Scenario {
 	own, c := *s, *s.Config
 	kept, positions := &joblist.List{}, map[int32]int32{-1: -1}
 	for j := range c.NumJobs() {
-		if job := c.Job(j); job.Carried || !isInBurst(job.Submit, peak) {
+		if job := c.Job(j); job.Carried || !h.has(job.Submit) {
 			positions[int32(j)] = int32(kept.Len())
 			kept.Append(&job)
 		}
@@ -183,6 +210,10 @@ func (b *Burst) Notes() notice.List {
 	if b.ToBuy > 0 {
 		need = text.CountOf(b.ToBuy, "more node", "more nodes")
 	}
-	return notice.List{notice.Doubt(oneBurst, "One burst on %s decides the purchase: without %s submitted within two hours (%s of the work), %s would do.",
-		cmp.Or(b.Date, "day "+strconv.Itoa(b.Day)), text.Count(b.Jobs, "job"), shareText(b.Work), need)}
+	hours := "two"
+	if length := math.Ceil(math.Round(b.To-b.From) / 3600); length > 2 {
+		hours = text.Number(length, 0)
+	}
+	return notice.List{notice.Doubt(oneBurst, "One burst on %s decides the purchase: without %s submitted within %s hours (%s of the work), %s would do.",
+		cmp.Or(b.Date, "day "+strconv.Itoa(b.Day)), text.Count(b.Jobs, "job"), hours, shareText(b.Work), need)}
 }

@@ -71,6 +71,17 @@ func TestOnlyASingleBurstIsNamed(t *testing.T) {
 	}
 }
 
+func TestABurstCanLastForHours(t *testing.T) {
+	rows := daily(3, "4,8,a")
+	for at := 246; at < 252; at++ {
+		rows += strings.Repeat(fmt.Sprintf("%d,1,8,a\n", at), 12)
+	}
+	_, f := sizeLog(t, 2, rows, "", "max<=1m")
+	if b := f.Burst; b == nil || b.Jobs != 72 || b.ToBuy != 1 || !strings.Contains(b.Notes()[0].Text, "within 6 hours") {
+		t.Errorf("%+v", b)
+	}
+}
+
 func TestJobsWithoutGPUsDoNotHideTheWait(t *testing.T) {
 	_, f := sizeLog(t, 2, daily(4, "4,8,a")+strings.Repeat("12,0.001,0,a\n", 900), "", "p95<=1h")
 	if label(f.Answer) != "4" || !f.Notes.Has(GPUJobsOnly) {
