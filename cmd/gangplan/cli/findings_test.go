@@ -52,8 +52,8 @@ var findingCases = []struct{ line, codes string }{
 	{"advise -f lent.yaml --set until=149d --set workload.trace=service.yaml", "unranked"},
 	{"backtest tail.csv --nodes 2x8 --policy kueue", "poor-tail"},
 	{"backtest capped.csv --nodes 3x8 --policy kueue", "peak-quotas"},
-	{"size -f calm.yaml --target p95<=30m --set scale.demand=1.5", "other-peaks"},
-	{"plan -f calm.yaml --set scale.demand=1.5", "other-peaks"},
+	{"size peaks.csv --nodes 2x8 --policy backfill --target p90<=1s --set scale.demand=2", "other-peaks"},
+	{"plan peaks.csv --nodes 2x8 --target p90<=1s --set scale.demand=2", "other-peaks"},
 	{"plan sites.csv --nodes 2x8", "several-clusters decisive-column unknown-gpu-types"},
 	{"sweep -f poor.yaml --vary cluster.synthetic.hosts=2,3", "poor-match"},
 	{"sweep -f over.yaml --vary cluster.synthetic.hosts=2,3", "overloaded"},
@@ -127,6 +127,11 @@ func inFolderWithDoubts(t *testing.T) {
 		steady += fmt.Sprintf("%d,25000,8\n", 10_000*i)
 	}
 	write(t, "held.csv", held)
+	peaks := "submit_hours,duration_minutes,gpus\n"
+	for day := range 20 {
+		peaks += strings.Repeat(fmt.Sprintf("%d,50,8\n", 24*day+day*day%23), 4)
+	}
+	write(t, "peaks.csv", peaks)
 	write(t, "steady.csv", steady)
 	scenario := func(name, workload, rest string) {
 		write(t, name+".yaml", "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\n"+

@@ -87,6 +87,7 @@ type PolicyResult struct {
 	answer, steady int // positions in Curve; -1 if there is none
 	allGroups      valueRange
 	choiceNotes    notice.List
+	atPeaks        notice.List
 	bisected       bool
 	poolsAreNew    bool
 	sufficient     *Point // see findSufficient; may be nil

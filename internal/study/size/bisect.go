@@ -77,3 +77,20 @@ func leastThat(holds func(n int) (bool, error), no, yes int) (int, error) {
 	}
 	return yes, nil
 }
+
+// firstThat returns the least number from 0 to last at which a condition holds, or last + 1. Its steps double, because
+// the answer is mostly small, and a run far from it can be slow.
+func firstThat(holds func(n int) (bool, error), last int) (int, error) {
+	for no := -1; no < last; {
+		next := min(last, max(0, 2*no+1))
+		ok, err := holds(next)
+		if err != nil {
+			return 0, err
+		}
+		if ok {
+			return leastThat(holds, no, next)
+		}
+		no = next
+	}
+	return last + 1, nil
+}

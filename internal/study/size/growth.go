@@ -53,21 +53,12 @@ func LifetimeOf(nodes int, growth float64, holds func(factor float64, samePeaks 
 	var ends []Lifetime
 	for _, samePeaks := range []bool{false, true} {
 		last := len(factors) - 1
-		held, broken := -1, last+1
-		for broken-held > 1 {
-			month := (held + broken) / 2
-			if broken > last { // the steps double, because a run far beyond the breaking point is slow
-				month = min(last, max(0, 2*held+1))
-			}
+		broken, err := firstThat(func(month int) (bool, error) {
 			ok, err := holds(factors[month], samePeaks)
-			switch {
-			case err != nil:
-				return Lifetime{}, err
-			case ok:
-				held = month
-			default:
-				broken = month
-			}
+			return !ok, err
+		}, last)
+		if err != nil {
+			return Lifetime{}, err
 		}
 		month := min(broken, last)
 		ends = append(ends, Lifetime{Nodes: nodes, Breaks: broken <= last, Month: month, Demand: factors[month]})
@@ -139,4 +130,33 @@ func (f *PolicyResult) growthNotes(q *Question) notice.List {
 // UnfollowedGrowth is the note of an answer that was asked about growth, and has no size.
 func UnfollowedGrowth() notice.Note {
 	return notice.Doubt("growth", "These figures are for today's demand: without a size, growth is not simulated.")
+}
+
+// peakNotes runs the fewest nodes with the added demand at the peaks of the log. It returns nil if they still suffice.
+func (s *search) peakNotes() (notice.List, error) {
+	q := s.q
+	if !q.spreadsGrowth || !q.buysNodes() || q.doubts != nil || q.rents || s.sufficient < 0 {
+		return nil, nil
+	}
+	atPeaks, err := record.Sets("scale.samePeaks", "true")
+	if err != nil {
+		return nil, err
+	}
+	nodes := q.nodesAt(s.sufficient)
+	if q.OnlyPurchase { // a plan gives no nodes up
+		nodes = max(nodes, q.todaysNodes)
+	}
+	most := max(nodes, cmp.Or(s.mostNodes, q.nodesAt(len(q.Values)-1)))
+	crowded := s.over(nil, nil) // without the curve, which has other jobs
+	more, err := firstThat(func(more int) (bool, error) {
+		return crowded.probe(nodes+more, func() (*scenario.Scenario, error) { return q.withNodes(nodes+more, atPeaks...) })
+	}, most-nodes)
+	if err != nil || more == 0 {
+		return nil, err
+	}
+	outcome := fmt.Sprintf("the target takes %d nodes in place of %d", nodes+more, nodes)
+	if nodes+more > most {
+		outcome = "the target is missed even on " + text.Count(most, "node")
+	}
+	return notice.List{notice.Doubt(OtherPeaks, "If the added jobs come at today's peaks, %s.", outcome)}, nil
 }

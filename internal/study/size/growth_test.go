@@ -1,6 +1,10 @@
 package size
 
-import "testing"
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
 
 func TestALifetimeHasBothEnds(t *testing.T) {
 	l, err := LifetimeOf(8, 0.1, func(factor float64, samePeaks bool) (bool, error) {
@@ -8,5 +12,21 @@ func TestALifetimeHasBothEnds(t *testing.T) {
 	})
 	if got := l.Outcome("still meet the target", "miss the target"); err != nil || got != "miss the target from month 6, or month 2 if the new jobs come at today's peaks" {
 		t.Error(got, err)
+	}
+}
+
+func TestAddedDemandIsRunAtThePeaks(t *testing.T) {
+	var rows string
+	for day := range 20 {
+		rows += strings.Repeat(fmt.Sprintf("%d,0.01,8,a\n", 24*day+day*day%23), 4)
+	}
+	_, f := sizeLog(t, 2, rows, "scale: {demand: 2}", "p90<=1s")
+	_, atPeaks := sizeLog(t, 2, rows, "scale: {demand: 2, samePeaks: true}", "p90<=1s")
+	want := fmt.Sprintf("takes %s nodes in place of %s", label(atPeaks.Answer), label(f.Answer))
+	if notes := f.Notes.Only(OtherPeaks); len(notes) != 1 || !strings.Contains(notes[0].Text, want) {
+		t.Errorf("%v, want %q", notes, want)
+	}
+	if _, f := sizeLog(t, 2, rows, "scale: {demand: 2}", "p90<=1h"); f.Notes.Has(OtherPeaks) {
+		t.Errorf("the peaks change nothing: %q", f.Sentences)
 	}
 }

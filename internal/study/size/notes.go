@@ -23,7 +23,7 @@ const (
 	UnknownSpeed notice.Code = "unknown-speed"
 	// CombinationsLeft says that the search for hardware ran out of runs.
 	CombinationsLeft notice.Code = "combinations-left"
-	// OtherPeaks says that added demand is assumed to miss the peaks of the log.
+	// OtherPeaks says that added demand takes more nodes if it comes at the peaks of the log.
 	OtherPeaks notice.Code = "other-peaks"
 	// NeedsOperator says that the size rests on the time after which an operator separates blocked gangs.
 	NeedsOperator notice.Code = "needs-operator"
@@ -149,10 +149,7 @@ func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
 	if jobs := f.decisive().Seeds[0].demand.Jobs; q.hasLog && jobs < demand.JobsForRate {
 		notes.Add(notice.Doubt(notice.ShortLog, "A log of %s hardly shows the demand.", text.Count(jobs, "job")).WithRemedy(": ", "size a longer one"))
 	}
-	if q.spreadsGrowth {
-		notes.Add(notice.Doubt(OtherPeaks, "The added jobs are assumed to come at other times than today's peaks. At the peaks they can need far more nodes: "+
-			"try --set scale.samePeaks=true."))
-	}
+	notes.Add(f.atPeaks...)
 	if p.pooledLog {
 		notes.Add(notice.Doubt(onePool, "All jobs share one pool here. Quotas, limits per user and outages make real waits longer.").
 			WithRemedy(", so ", "check with backtest that today's cluster gives today's waits").

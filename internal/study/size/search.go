@@ -76,6 +76,10 @@ func (s *search) run() (result *PolicyResult, err error) {
 	if err != nil {
 		return nil, err
 	}
+	f.atPeaks, err = s.peakNotes()
+	if err != nil {
+		return nil, err
+	}
 	s.chooseFromCurve(f)
 	if err := s.listQuotas(f.Choice); err != nil {
 		return nil, err
