@@ -99,7 +99,7 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 		return nil
 	}
 	cluster := &Cluster{Cluster: declared, Declared: declared, DeclaredNames: NamesOf(declaredList.nodes),
-		entries: described.Nodes, likes: map[string]string{}}
+		entries: described.Nodes, likes: map[string]string{}, Bought: map[string]*file.Offer{}}
 	cluster.SizeJobsWithout(nil)
 	cluster.hasGPURacks = !ownsNone && showsRackSize(declared)
 	switch {
@@ -110,7 +110,7 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 		cluster.Cluster = buildTree(list, described, r)
 	case !ownsNone:
 		list = cluster.scale(list, growth, r)
-		isScaled := cluster.Cut || cluster.Copied || len(growth.Nodes) > 0
+		isScaled := cluster.Cut || cluster.Copied || len(growth.Nodes) > 0 || len(cluster.Bought) > 0
 		if isScaled && len(list.nodes) > 0 {
 			cluster.Cluster = buildTree(list, described, r)
 		}

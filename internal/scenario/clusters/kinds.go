@@ -58,7 +58,8 @@ func (cluster *Cluster) kindsOf(nodes []topology.Node, growth Growth) (kinds []K
 	return kinds
 }
 
-// scale applies scale.cluster and scale.nodes to the declared nodes, and sets Kinds, Cut and Copied.
+// scale applies scale.cluster, scale.nodes and the purchases of today's kinds to the declared nodes. It sets Kinds, Cut
+// and Copied.
 func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report) nodeList {
 	scaled := declared
 	if growth.Scale != 0 && growth.Scale != 1 {
@@ -78,10 +79,14 @@ func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report)
 		}
 		return kinds
 	}
-	if len(growth.Nodes) == 0 {
+	bought := boughtByKind(growth.Offers)
+	if len(growth.Nodes) == 0 && len(bought) == 0 {
 		return scaled
 	}
 	kinds := cluster.Kinds()
+	for i := range kinds {
+		kinds[i].Nodes += len(bought[kinds[i].Name])
+	}
 	if !checkCounts(growth, kinds, r) {
 		return scaled
 	}
@@ -93,6 +98,9 @@ func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report)
 		nodes, _ := topology.Multiply(own, float64(k.Nodes)/float64(len(own))) // it fails only for no nodes
 		for i := range nodes {
 			placed[int64(i/len(own))*int64(count)+int64(k.members[i%len(own)])] = nodes[i]
+		}
+		for i, offer := range bought[k.Name] {
+			cluster.Bought[nodes[len(nodes)-1-i].Name] = offer
 		}
 		cluster.Cut, cluster.Copied = cluster.Cut || k.Nodes < len(own), cluster.Copied || k.Nodes > len(own)
 	}

@@ -2,6 +2,7 @@ package clusters
 
 import (
 	"maps"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -11,14 +12,18 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// addBought checks the offers, and appends the nodes that are bought of them to the list.
+// addBought checks the offers, and appends the nodes that are bought of them to the list. Those of one
+// of today's kinds are there already; see scale.
 func (cluster *Cluster) addBought(list *nodeList, offers []file.Offer, flavors []file.Flavor, r *stage.Report) {
 	seen := map[string]bool{}
-	cluster.Bought = map[string]*file.Offer{}
 	for i := range offers {
 		offer, p := &offers[i], decode.At("offers", i)
 		before := r.Errors.Len()
 		checkOffer(offer, p, seen, r)
+		if offer.Kind != "" {
+			cluster.checkKind(offer, p.To("kind"), r)
+			continue
+		}
 		if offer.Buy == 0 || r.Errors.Len() > before {
 			continue
 		}
@@ -33,6 +38,43 @@ func (cluster *Cluster) addBought(list *nodeList, offers []file.Offer, flavors [
 		r.Assume("bought-nodes", "the cluster has %s of the offer %s, in new racks, which accept the same jobs as the node %s",
 			text.Count(bought.count, "node"), offer.Name, likeNode(cluster.Declared, offer.GPUModel).Name)
 	}
+}
+
+// KindsLike returns the names of the kinds whose nodes have the GPUs of an offer.
+func KindsLike(offer *file.Offer, kinds []Kind) (names []string) {
+	for _, k := range kinds {
+		hasModel := offer.GPUModel == "" || offer.GPUModel == k.Model
+		if hasModel && offer.GPUs == k.GPUs {
+			names = append(names, k.Name)
+		}
+	}
+	return names
+}
+
+func (cluster *Cluster) checkKind(offer *file.Offer, p decode.Path, r *stage.Report) {
+	var names []string
+	if cluster.Kinds != nil {
+		names = KindsLike(offer, cluster.Kinds())
+	}
+	if names == nil {
+		r.Fail(p, "none of today's nodes has the GPUs of this offer: remove the kind")
+	} else if !slices.Contains(names, offer.Kind) {
+		r.Fail(p, "no such kind of node has the GPUs of this offer: expected one of %s", text.ListAndHint(offer.Kind, names))
+	}
+}
+
+// boughtByKind returns the offer of each node that is bought of today's kinds. It leaves out an offer that checkOffer
+// refuses for its size.
+func boughtByKind(offers []file.Offer) map[string][]*file.Offer {
+	bought := map[string][]*file.Offer{}
+	for i := range offers {
+		o := &offers[i]
+		buysSome := o.Buy > 0 && o.Buy <= limits.Nodes.Int()/o.Unit()
+		if o.Kind != "" && buysSome {
+			bought[o.Kind] = append(bought[o.Kind], slices.Repeat([]*file.Offer{o}, o.Buy*o.Unit())...)
+		}
+	}
+	return bought
 }
 
 // labelsOfFlavors returns the labels that put a node into its flavors. Bought nodes keep them whatever their model,

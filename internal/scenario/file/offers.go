@@ -15,6 +15,8 @@ type Offer struct {
 	NodeHour float64 `yaml:"nodeHour,required"`
 	// units that the cluster gets, to run a purchase that `size` has found; default: 0
 	Buy int `yaml:"buy" json:",omitzero"`
+	// the kind of today's nodes that a purchase extends as `scale.nodes` does; default: new racks
+	Kind string `yaml:"kind" json:",omitzero"`
 }
 
 // Unit returns the number of nodes that are sold together.

@@ -45,7 +45,10 @@ func madeUpSite(t *testing.T, seed uint64, load float64, hold int) (dir string, 
 
 func planSite(t *testing.T, dir, more string, growth float64, targets ...string) *Plan {
 	t.Helper()
-	f, err := file.Parse("test", fmt.Appendf(nil, "apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [backfill]\n"+
+	if !strings.Contains(more, "policies:") {
+		more += "\npolicies: [backfill]"
+	}
+	f, err := file.Parse("test", fmt.Appendf(nil, "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+
 		"cluster: {synthetic: {hosts: %d, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n%s", siteNodes, more))
 	if err != nil {
 		t.Fatal(err)
@@ -58,8 +61,30 @@ func planSite(t *testing.T, dir, more string, growth float64, targets ...string)
 	return p
 }
 
+const quote = "prices: {nodeHour: {default: 20}}\noffers: [{name: quote, gpus: 8, nodeHour: 20}]"
+
+// Where jobs share nodes, the waits under Kueue depend on the names and racks of the new ones.
+func TestAQuoteForTodaysNodeChangesNothingUnderKueue(t *testing.T) {
+	const defaultsOfALog = "policies: [{name: gang, ties: random}]\nties: random\ntiming: logged\nwaitForPodsReady: {}\nfabric: h100-ndr\n"
+	for _, seed := range []uint64{1, 2, 3} {
+		random, dir := rand.New(rand.NewPCG(seed, 0)), t.TempDir()
+		log := "submit_seconds,duration_seconds,gpus\n"
+		for submit := 0; submit < 8*24*3600; submit += int(random.ExpFloat64() * 2400) {
+			log += fmt.Sprintf("%d,%d,%d\n", submit, 1+random.IntN(8*3600), 1<<random.IntN(5))
+		}
+		if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		for _, target := range []string{"p95<=4h", "p95<=20m"} {
+			p, quoted := planSite(t, dir, defaultsOfALog, 0, target), planSite(t, dir, defaultsOfALog+quote, 0, target)
+			if p.Kind != Buy || quoted.Kind != Buy || *quoted.Nodes.ToBuy != *p.Nodes.ToBuy {
+				t.Errorf("seed %d, %s: %s With an offer: %s", seed, target, p.Decision, quoted.Decision)
+			}
+		}
+	}
+}
+
 func TestPropertiesOfAPurchase(t *testing.T) {
-	const quote = "prices: {nodeHour: {default: 20}}\noffers: [{name: quote, gpus: 8, nodeHour: 20}]"
 	toBuy := func(p *Plan) int { return file.Or(p.Nodes.ToBuy, math.MaxInt) }
 	kinds := map[Kind]int{}
 	seeds := []int{2, 3, 0, 1, 4, 5}

@@ -84,6 +84,7 @@ func (h *chooser) try(pools []string, positions ...[]int) error {
 		case slices.Equal(at, h.todays) && len(pools) == len(h.q.catalogue.pools):
 			c.point = h.today
 		case c.Owned.nodes() == 0 && pools == nil: // there is nothing to simulate
+		case h.isRuledOut(c):
 		case position >= 0:
 			onCurve = append(onCurve, position)
 		default:
@@ -138,6 +139,21 @@ func (h *chooser) positionOnCurve(c *candidate) int {
 		return -1
 	}
 	return q.positionOf(nodes)
+}
+
+// curveDecides reports whether the curve has already found how many nodes of today's only kind to own.
+func (h *chooser) curveDecides() bool { return len(h.q.kinds) == 1 && !h.q.rents && h.sufficient >= 0 }
+
+// isRuledOut reports whether a candidate is a size of the curve below its answer, at whatever price. Waits do not fall
+// steadily with the nodes, so a second search of those sizes could end at another one by chance.
+func (h *chooser) isRuledOut(c *candidate) bool {
+	for i, l := range c.Owned {
+		if h.supplies[i].isNew && l.Nodes > 0 {
+			return false
+		}
+	}
+	position := h.q.positionOf(c.Owned.nodes())
+	return h.curveDecides() && position >= 0 && position < h.sufficient
 }
 
 // judge fills in whether a candidate counts, and what it costs.

@@ -48,9 +48,7 @@ func catalogueOf(s *scenario.Scenario, kinds []clusters.Kind) (*catalogue, error
 	c.flavorPools = poolsByFlavor(s.Config)
 	c.offers = slices.SortedFunc(slices.Values(f.Offers), func(a, b file.Offer) int { return cmp.Compare(a.Name, b.Name) })
 	for i := range c.offers {
-		if model := kinds[0].Model; c.offers[i].GPUModel == "" && model != topology.UnnamedModel {
-			c.offers[i].GPUModel = model
-		}
+		c.complete(&c.offers[i], kinds)
 	}
 	for _, p := range rental.PoolsOf(s.Config) {
 		if len(p.Nodes) > 0 {
@@ -70,6 +68,20 @@ func catalogueOf(s *scenario.Scenario, kinds []clusters.Kind) (*catalogue, error
 		}
 	}
 	return c, nil
+}
+
+// complete fills in the GPU model and the kind of an offer. Single nodes with the GPUs of one of today's kinds are more
+// of that kind. Under other names and in other racks they would get other jobs, and a quote would change the purchase.
+func (c *catalogue) complete(o *file.Offer, kinds []clusters.Kind) {
+	stated := slices.IndexFunc(kinds, func(k clusters.Kind) bool { return k.Name == o.Kind })
+	model := kinds[max(0, stated)].Model
+	if o.GPUModel == "" && model != topology.UnnamedModel {
+		o.GPUModel = model
+	}
+	like := clusters.KindsLike(&file.Offer{GPUs: o.GPUs, GPUModel: modelOf(o)}, kinds)
+	if len(like) == 1 && o.Unit() == 1 && !c.file.Cluster.ListsNoNodes() {
+		o.Kind = like[0]
+	}
 }
 
 func keepToOneModel(c *sim.Config) bool {

@@ -167,6 +167,7 @@ func (h *chooser) descend(pools []string, b box) error {
 }
 
 // known returns the positions of today's cluster and, with one kind of node and all pools, of the curve's points.
+// Each offer of that kind gets the curve's answer.
 func (h *chooser) known(pools []string) [][]int {
 	positions := [][]int{h.todays}
 	if len(h.q.kinds) > 1 || len(pools) < len(h.q.catalogue.pools) {
@@ -175,6 +176,15 @@ func (h *chooser) known(pools []string) [][]int {
 	for _, p := range lists.Filter(h.points, func(p *Point) bool { return p != nil }) {
 		if at := slices.Index(h.supplies[0].counts, p.Nodes()); at >= 0 {
 			positions = append(positions, with(h.todays, 0, at))
+		}
+	}
+	if !h.curveDecides() {
+		return positions
+	}
+	for i, s := range h.supplies {
+		at := slices.Index(s.counts, h.q.nodesAt(h.sufficient)-h.q.todaysNodes)
+		if s.IsOffer && !s.isNew && at >= 0 {
+			positions = append(positions, with(h.todays, i, at))
 		}
 	}
 	return positions

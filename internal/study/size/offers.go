@@ -43,7 +43,7 @@ type BreakEven struct {
 	Rival      string `json:"rival"`
 	RivalModel string `json:"rival_gpu_model"`
 
-	Speed     *float64   `json:"speed"`  // null if it is dearer at every speed up to fastestTried
+	Speed     *float64   `json:"speed"`  // null if it is cheaper at no speed up to fastestTried
 	Stated    *float64   `json:"stated"` // by the scenario, or null
 	Published *Published `json:"published"`
 }

@@ -81,6 +81,26 @@ func TestAnOfferIsBoughtInWholeUnits(t *testing.T) {
 func TestAnOfferThatCannotUndercutAtAnySpeedDecidesNothing(t *testing.T) {
 	f, _ := offersOf(t, evenJobs+fmt.Sprintf(twoOffers, 96))
 	wantSentence(t, f, "The cheapest purchase is 8 nodes of old")
+	wantSentence(t, f, "The offer new is no cheaper than old, even") // both cost 96
+}
+
+func TestAQuoteForTodaysNodeGetsTheAnswerOfTheCurve(t *testing.T) {
+	for seed := range 6 {
+		site := fmt.Sprintf(`seed: %d
+cluster: {synthetic: {hosts: 10, gpus: 8}}
+workload: {synthetic: {mix: llm, jobs: 150, load: 0.9}}
+policies: [gang]
+prices: {nodeHour: {default: 20}}
+`, seed)
+		for _, target := range []string{"p95<=10m", "p95<=1h"} {
+			plain, _, _ := choiceOf(t, site, target)
+			quoted, words, _ := choiceOf(t, site+"offers: [{name: quote, gpus: 8, nodeHour: 15}]", target)
+			got, want := quoted.Choice.point, plain.Choice.point
+			if got.Nodes() != want.Nodes() || number(got.Metrics, "wait.mean_seconds") != number(want.Metrics, "wait.mean_seconds") {
+				t.Errorf("seed %d, %s: %s differ from the cluster of %d", seed, target, words, want.Nodes())
+			}
+		}
+	}
 }
 
 func TestNothingIsBoughtWhileTodaySuffices(t *testing.T) {

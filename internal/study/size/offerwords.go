@@ -147,7 +147,7 @@ func (offers Offers) Conditions() (sentences []string) {
 		case b == nil:
 		case b.Speed == nil:
 			if o.Speed == nil && o.TooSmallFor == 0 {
-				sentences = append(sentences, fmt.Sprintf("The offer %s costs more than %s, even at %d times its speed.", o.Name, b.Rival, fastestTried))
+				sentences = append(sentences, fmt.Sprintf("The offer %s is no cheaper than %s, even at %d times its speed.", o.Name, b.Rival, fastestTried))
 			}
 		case i <= 1 || o.Speed == nil || b.Published != nil && *b.Speed <= b.Published.Most:
 			sentences = append(sentences, b.sentence(o))

@@ -17,6 +17,7 @@ type supply struct {
 	gpus     int   // of one node
 	counts   []int // ascending, with today's
 	nodeHour float64
+	isNew    bool // its nodes are of none of today's kinds
 }
 
 // supplies returns today's kinds and then the offers. A strict search keeps those of unknown speed or price as they are.
@@ -50,7 +51,7 @@ func (q *Question) supplies(isStrict bool) (all []supply, err error) {
 	}
 	for i := range c.offers {
 		o := &c.offers[i]
-		s := supply{Lot: Lot{Name: o.Name, IsOffer: true, GPUModel: modelOf(o)}, gpus: o.GPUs, nodeHour: o.NodeHour, counts: []int{0}}
+		s := supply{Lot: Lot{Name: o.Name, IsOffer: true, GPUModel: modelOf(o)}, gpus: o.GPUs, nodeHour: o.NodeHour, counts: []int{0}, isNew: o.Kind == ""}
 		if c.knowsSpeed(s.GPUModel) && (isStrict || isPriced) {
 			s.counts = q.ampleCounts(0, o.Unit(), o.GPUs, s.GPUModel)
 		}
