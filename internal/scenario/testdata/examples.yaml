@@ -167,7 +167,7 @@ workload:
   start: warm
   resample: days
   feedback: true
-  logged: {policy: per-pod, fields: {timing: instant}}
+  logged: {policy: per-pod, policyFromFlag: false, fields: {timing: instant}}
   completeFrom: 1d
   holes: [{lacks: jobs, detail: the jobs of March}]
   synthetic: {mix: llm, jobs: 10, load: 0.5, submit: 2d}
