@@ -22,7 +22,7 @@ func Formats() []string { return []string{"table", "json", "markdown", "brief"} 
 func (r *Report) Answer() *answer.Answer {
 	part := answer.Part{
 		Title: fmt.Sprintf("%s · learned from %s before %s · scored on %s after it", r.Policy,
-			text.Count(r.Learned, "job"), tableprint.Duration(r.Cut), text.Count(r.Scored, "job")),
+			r.countJobs(r.Learned), tableprint.Duration(r.Cut), r.countJobs(r.Scored)),
 	}
 	part.Conclude(r.Sentences, r.Headline)
 	g := tableprint.Grid{Header: []string{"size", "wait", "jobs", "recorded", "raw", "corrected", "naive"}}
@@ -35,7 +35,7 @@ func (r *Report) Answer() *answer.Answer {
 	}
 	if r.Stated {
 		const measured = 5 // columns
-		part.Title = r.Policy + tableprint.Separator + text.Count(r.Scored, "job") + " against the stated figures"
+		part.Title = r.Policy + tableprint.Separator + r.countJobs(r.Scored) + " against the stated figures"
 		g.Header, g.Rows = tableprint.Columns(&g, measured, measured, measured)
 	}
 	part.Tables = []answer.Table{{Grid: g}}
@@ -59,11 +59,18 @@ func (r *Report) brief() *answer.Brief {
 			b.Table.Rows = append(b.Table.Rows, []string{row.Statistic + " wait", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)})
 		}
 	}
-	b.Legend = []string{"These are the last " + text.Count(r.Scored, "job") + " of the log, to which nothing was fitted."}
+	b.Legend = []string{"These are the last " + r.countJobs(r.Scored) + " of the log, to which nothing was fitted."}
 	if r.Stated {
-		b.Legend = []string{"These are all " + text.Count(r.Scored, "job") + ", against the figures that you stated."}
+		b.Legend = []string{"These are all " + r.countJobs(r.Scored) + ", against the figures that you stated."}
 	}
 	return b
+}
+
+func (r *Report) countJobs(n int) string {
+	if r.GPUJobsOnly {
+		return text.Count(n, "GPU job")
+	}
+	return text.Count(n, "job")
 }
 
 // matchAdvice says what a scenario with a match is good for.

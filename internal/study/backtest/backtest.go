@@ -27,6 +27,8 @@ type Report struct {
 
 	// Unstarted counts the jobs with a recorded start that never start in the simulation. They are in no row.
 	Unstarted int `json:"unstarted_jobs"`
+	// GPUJobsOnly says that the log has jobs without GPUs, which are in no count and no row.
+	GPUJobsOnly bool `json:"gpu_jobs_only,omitempty"`
 
 	Match record.Match `json:"match"` // the verdict on Error.Raw
 	Start string       `json:"start"` // empty or warm
@@ -102,12 +104,15 @@ func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 	report := &Report{Policy: policy, Cut: float64(cut) / 1e9}
 	var learned, scored part
 	simulated := record.WaitAsRecorded(c)
+	fewestGPUs := record.FewestGPUs(c)
+	report.GPUJobsOnly = fewestGPUs > 0
 	for j := range c.NumJobs() {
 		job := c.Job(j)
 		row, _ := r.Outcome(j) // leaving out the jobs that still wait at until would shorten the waits
 		recorded := job.RecordedQueueWait()
 		switch {
 		case job.RecordedWait == 0 || job.Carried || !scenario.IsMeasured(c, job.Submit):
+		case job.TotalGPUs() < fewestGPUs:
 		case row.FirstStart < 0:
 			report.Unstarted++
 		case job.Submit > cut:

@@ -114,7 +114,7 @@ func (r *Report) evidenceNotes() (notes notice.List) {
 		notes.Add(notice.Doubt(noContention, "The scored jobs hardly wait, so the log does not show how well waits under contention are predicted.").
 			WithShort("But the scored jobs hardly wait, so they do not test a busy cluster."))
 	}
-	switch scored := text.Count(r.Scored, "job"); {
+	switch scored := r.countJobs(r.Scored); {
 	case r.Scored < demand.JobsForMatch:
 		notes.Add(notice.Doubt(notice.ShortLog, "With %s scored, these factors are mostly chance.", scored).
 			WithShort("With %s scored, that is mostly chance: use a longer log.", scored))

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -146,7 +147,8 @@ func fit(ctx context.Context, evaluator *study.Evaluator, f *file.File, selectPo
 
 // cutOf returns the time, in ns, from which jobs are held out. Each part should have a tenth of the jobs.
 func cutOf(c *sim.Config) int64 {
-	jobs := scenario.MeasuredJobs(c)
+	fewestGPUs := record.FewestGPUs(c)
+	jobs := slices.DeleteFunc(scenario.MeasuredJobs(c), func(j demand.Job) bool { return j.GPUs < fewestGPUs })
 	return demand.Cut(jobs, (len(jobs)+9)/10).Cut
 }
 
@@ -215,10 +217,11 @@ func (v *variant) compareWithStated(ctx context.Context) error {
 func errorBefore(r *sim.Result, cut int64) float64 {
 	var waited part
 	simulated := record.WaitAsRecorded(r.Config)
+	fewestGPUs := record.FewestGPUs(r.Config)
 	for j, row := range r.Rows() {
 		job := r.Config.Job(j)
 		start, ok := record.Start(&job)
-		if !ok || job.Submit >= cut || !scenario.IsMeasured(r.Config, job.Submit) {
+		if !ok || job.Submit >= cut || job.TotalGPUs() < fewestGPUs || !scenario.IsMeasured(r.Config, job.Submit) {
 			continue
 		}
 		simulatedStart, simulatedWait := row.FirstStart, simulated(row)

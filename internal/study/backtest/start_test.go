@@ -54,3 +54,29 @@ func TestARecordChoosesTheStart(t *testing.T) {
 		}
 	}
 }
+
+// The jobs without GPUs go on for three times as long, so a cut of all jobs would leave no GPU job to score.
+func TestOnlyGPUJobsAreFittedAndScored(t *testing.T) {
+	dir, log := t.TempDir(), "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for day := range 30 {
+		log += fmt.Sprintf("%d,1,0,7200\n", 24*day)
+		if day < 10 {
+			log += fmt.Sprintf("%d,1,8,0\n", 24*day+5)
+		}
+	}
+	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill],
+  cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {trace: log.csv}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := Run(t.Context(), &study.Evaluator{Base: f, Dir: dir}, func(*scenario.Scenario) error { return nil })
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Error.Raw != 1 || r.variant.firstError != 1 || r.countJobs(r.Scored) != "4 GPU jobs" {
+		t.Errorf("errors of %v and %v on %s, want 1 on 4 GPU jobs", r.variant.firstError, r.Error.Raw, r.countJobs(r.Scored))
+	}
+}

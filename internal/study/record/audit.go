@@ -62,13 +62,15 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 		}
 	}
 	queues, names := groupsOf(s)
+	fewestGPUs := FewestGPUs(c)
 	for i := range c.NumJobs() {
 		j := c.Job(i)
 		t, hasStarted := timesOf(i, &j)
 		if !hasStarted {
 			continue
 		}
-		if scenario.IsMeasured(c, j.Submit) {
+		isMeasured := scenario.IsMeasured(c, j.Submit) && j.TotalGPUs() >= fewestGPUs
+		if isMeasured {
 			a.jobs = append(a.jobs, i)
 		}
 		queue := cmp.Or(j.RecordedQueue, j.Queue)
@@ -78,7 +80,7 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 		log.Jobs = append(log.Jobs, audit.Job{
 			Submit: seconds(t.start - t.wait), Start: seconds(t.start), End: seconds(t.start + t.run),
 			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(), Model: OnlyModel(&j),
-			User: workload.UserOf(&j), Queue: queue, Unmeasured: !scenario.IsMeasured(c, j.Submit)})
+			User: workload.UserOf(&j), Queue: queue, Unmeasured: !isMeasured})
 	}
 	for _, o := range outages {
 		log.Outages = append(log.Outages, audit.Outage(o))

@@ -3,6 +3,7 @@ package record
 import (
 	"math"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -96,7 +97,7 @@ func (r *Record) Floor(metric string) (seconds float64, ok bool) {
 	return t.floor, ok
 }
 
-// OfGPUJobs returns a recorded wait in seconds. Unlike Recorded, it leaves out the jobs without GPUs where the log allows.
+// OfGPUJobs returns a recorded wait in seconds. It leaves out the jobs without GPUs even if a stored match counts them.
 func (r *Record) OfGPUJobs(metric string) (seconds float64, ok bool) {
 	if t, ok := r.terms[metric]; ok {
 		return t.recorded, true
@@ -114,14 +115,12 @@ func (r *Record) measureTerms(s *scenario.Scenario, today study.Outcome) {
 		simulated = auditRun(s, today.Result)
 	}
 	for name, onToday := range r.waitsIn(s, today) {
-		seconds := r.Recorded[name]
-		if recorded.Audit != nil {
-			seconds = recorded.statistic(name, today.Result, allCauses)
-		}
-		t := withoutAudit(seconds, onToday)
-		if simulated.Audit != nil { // waiting at a stated limit is in both audits, and cancels
+		t := withoutAudit(r.Recorded[name], onToday)
+		m, _ := parseWaitMetric(s.Config, name)
+		inLog, inRun := recorded.waitsOf(m, today.Result), simulated.waitsOf(m, today.Result)
+		if inLog != nil && inRun != nil { // waiting at a stated limit is in both audits, and cancels
 			excess := func(part func(audit.Causes) float64) float64 {
-				return toMillis(max(0, recorded.statistic(name, today.Result, part)-simulated.statistic(name, today.Result, part)))
+				return toMillis(max(0, Statistic(m.statistic, lists.Map(inLog, part))-Statistic(m.statistic, lists.Map(inRun, part))))
 			}
 			t.floor = excess(notForNodes)
 			t.lowFloor = min(t.floor, excess(clearlyNotForNodes))
@@ -157,29 +156,16 @@ func withoutAudit(recorded, today float64) terms {
 
 func clearlyNotForNodes(c audit.Causes) float64 { return c.Limits + c.Outages + c.Held }
 func notForNodes(c audit.Causes) float64        { return clearlyNotForNodes(c) + c.Unclear }
-func allCauses(c audit.Causes) float64          { return notForNodes(c) + c.Nodes }
 
-// statistic applies a metric on waits to a part of each job's wait. Jobs without GPUs count only if it has no others.
-func (a jobAudit) statistic(metric string, r *sim.Result, part func(audit.Causes) float64) float64 {
-	m, _ := parseWaitMetric(r.Config, metric)
-	var withGPUs, others []float64
-	for i, wait := range a.Waits() {
-		row := r.Row(a.jobs[i])
-		switch {
-		case !m.selects(r.Config.Template(a.jobs[i]), &row):
-		case row.GPUs > 0:
-			withGPUs = append(withGPUs, part(wait))
-		default:
-			others = append(others, part(wait))
+// waitsOf returns the waits of the audited jobs that a metric selects.
+func (a jobAudit) waitsOf(m waitMetric, r *sim.Result) (waits []audit.Causes) {
+	for i, j := range a.jobs {
+		row := r.Row(j)
+		if m.selects(r.Config.Template(j), &row) {
+			waits = append(waits, a.Waits()[i])
 		}
 	}
-	switch {
-	case withGPUs != nil:
-		return Statistic(m.statistic, withGPUs)
-	case others != nil:
-		return Statistic(m.statistic, others)
-	}
-	return 0
+	return waits
 }
 
 // adoptTerms takes over the terms of a stored match. Those of earlier releases have no floors.

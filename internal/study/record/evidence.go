@@ -39,7 +39,7 @@ func (e *groupEvidence) add(s *scenario.Scenario, j *workloads.Job, cut int64) {
 	switch {
 	case j.Submit > cut:
 		e.later = demand.Hold(e.later, j.Submit, j.Duration, gpus)
-	case recorded:
+	case recorded && gpus > 0:
 		e.waits = append(e.waits, demand.Step{Time: start - j.RecordedQueueWait(), GPUs: gpus, Waiting: 1}, demand.Step{Time: start, GPUs: gpus, Waiting: -1})
 		if start < cut {
 			e.changes = demand.Hold(e.changes, start, s.RecordedRun(j), gpus)

@@ -40,6 +40,8 @@ type Record struct {
 	baseline map[string]float64 // simulated with feedback on the recorded cluster
 	audit    *audit.Audit
 	work     float64 // see workOf
+
+	fewestGPUs int64 // of the jobs in Recorded and Simulated; see FewestGPUs
 }
 
 // AsLogged resolves today's scenario with the jobs of its log as they were, and further overrides.
@@ -93,7 +95,7 @@ func Of(ctx context.Context, s *scenario.Scenario, names []string) (*Record, err
 	if !Exists(s) {
 		return nil, nil
 	}
-	r := &Record{Policy: s.Policies[0].Label, Nodes: s.Nodes(), Stated: !HasWaits(s.Config)}
+	r := &Record{Policy: s.Policies[0].Label, Nodes: s.Nodes(), Stated: !HasWaits(s.Config), fewestGPUs: FewestGPUs(s.Config)}
 	r.Feedback = !r.Stated && namesPeople(s)
 	wanted := allWaits()
 	for _, name := range names {
@@ -125,6 +127,17 @@ func Of(ctx context.Context, s *scenario.Scenario, names []string) (*Record, err
 		r.baseline = r.waitsIn(s, reacting)
 	}
 	r.adopt(s.Record.Match)
+
+	// The matches of earlier releases count all jobs. Once the scenario has changed, only they describe the recorded cluster.
+	if s.Record.Match != nil && !r.Backtested {
+		earlier := *r
+		earlier.fewestGPUs, earlier.terms, earlier.baseline = 0, maps.Clone(r.terms), maps.Clone(r.baseline)
+		earlier.compare(s, plain.Result, wanted)
+		earlier.adopt(s.Record.Match)
+		if earlier.Changed || earlier.Nodes != r.Nodes {
+			return &earlier, nil
+		}
+	}
 	return r, nil
 }
 
@@ -157,7 +170,10 @@ func (r *Record) compare(s *scenario.Scenario, run *sim.Result, names []string) 
 		if !isWait {
 			continue
 		}
-		recorded, simulated := m.waitsOf(run, samples)
+		recorded, simulated := m.waitsOf(run, samples, r.fewestGPUs)
+		if len(recorded) == 0 && r.fewestGPUs > 0 { // a group without GPU jobs keeps its own waits
+			recorded, simulated = m.waitsOf(run, samples, 0)
+		}
 		if len(recorded) > 0 {
 			r.Recorded[name] = Statistic(m.statistic, recorded)
 		} else if stated, ok := s.Record.Waits[m.statistic]; ok && name == MetricOf(m.statistic) {
@@ -171,7 +187,7 @@ func (r *Record) compare(s *scenario.Scenario, run *sim.Result, names []string) 
 	r.Match = MatchOf(r.Error)
 }
 
-// wholeError is the Error over all jobs of the log.
+// wholeError is the Error over the whole log.
 func (r *Record) wholeError() float64 {
 	var pairs []Pair
 	for _, statistic := range r.Compared() {
@@ -322,7 +338,7 @@ func bestFit(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenari
 		if err != nil {
 			return nil, err
 		}
-		r := &Record{Stated: !HasWaits(s.Config)}
+		r := &Record{Stated: !HasWaits(s.Config), fewestGPUs: FewestGPUs(s.Config)}
 		r.compare(s, outcome.Result, allWaits())
 		if r.Error < least {
 			best, least = overrides, r.Error

@@ -45,10 +45,14 @@ func (r *Record) Note() notice.Note {
 	if r.Match != Poor && MatchOf(Error([]Pair{p})) == Poor {
 		opening = r.Match.Opening() + " overall, but"
 	}
-	return r.Match.Note(" with the record: simulated waits are off by a factor of %.2f. On %s the %s wait was %s, and is %s in the simulation.",
-		r.Error, text.Count(r.Nodes, "node"), statistic, tableprint.Duration(p.Recorded), tableprint.Duration(p.Predicted)).
-		WithShort("%s the real %s wait was %s, and the simulated one %s.",
-			opening, statistic, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
+	wait := statistic + " wait"
+	if r.fewestGPUs > 0 {
+		wait += " of GPU jobs"
+	}
+	return r.Match.Note(" with the record: simulated waits are off by a factor of %.2f. On %s the %s was %s, and is %s in the simulation.",
+		r.Error, text.Count(r.Nodes, "node"), wait, tableprint.Duration(p.Recorded), tableprint.Duration(p.Predicted)).
+		WithShort("%s the real %s was %s, and the simulated one %s.",
+			opening, wait, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
 }
 
 // MonthsDiffer qualifies a corrected wait. docs/validation.md has the evidence.

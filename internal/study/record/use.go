@@ -52,9 +52,10 @@ const (
 func UseOf(s *scenario.Scenario) Use {
 	c := s.Config
 	var changes []demand.Step
+	fewestGPUs := FewestGPUs(c)
 	for j := range c.NumJobs() {
 		job := c.Job(j)
-		if _, ok := Start(&job); ok {
+		if _, ok := Start(&job); ok && job.TotalGPUs() >= fewestGPUs {
 			changes = append(changes, changesOf(s, &job)...)
 		}
 	}

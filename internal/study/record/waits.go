@@ -22,6 +22,24 @@ func HasWaits(c *sim.Config) bool {
 	return false
 }
 
+// FewestGPUs returns the milli-GPU that a job needs to count in a match or an audit: 1 if the measured jobs with a
+// recorded wait include some with GPUs and some without, and otherwise 0. Jobs without GPUs often wait for another
+// partition, which says nothing about the need for GPUs.
+func FewestGPUs(c *sim.Config) int64 {
+	var hasGPUJobs, hasOthers bool
+	for j := range c.NumJobs() {
+		job := c.Job(j)
+		if _, ok := Start(&job); ok && scenario.IsMeasured(c, job.Submit) {
+			hasGPUJobs = hasGPUJobs || job.TotalGPUs() > 0
+			hasOthers = hasOthers || job.TotalGPUs() == 0
+		}
+	}
+	if hasGPUJobs && hasOthers {
+		return 1
+	}
+	return 0
+}
+
 // Statistic returns one of file.WaitStatistics of some waits. A quantile takes the nearest rank, as the
 // metrics of a run do.
 func Statistic(name string, waits []float64) float64 {
@@ -102,13 +120,13 @@ func samplesOf(r *sim.Result) (samples []sample) {
 	return samples
 }
 
-// waitsOf returns the waits of the jobs of a metric. If any job has a recorded wait, the simulated ones are
-// those of such jobs.
-func (m waitMetric) waitsOf(r *sim.Result, samples []sample) (recorded, simulated []float64) {
+// waitsOf returns the waits of the jobs of a metric that have at least some milli-GPU. If any job has a recorded wait,
+// the simulated ones are those of such jobs.
+func (m waitMetric) waitsOf(r *sim.Result, samples []sample, fewestGPUs int64) (recorded, simulated []float64) {
 	hasRecord := slices.ContainsFunc(samples, func(s sample) bool { return s.recorded >= 0 })
 	for _, s := range samples {
 		row := r.Row(s.job)
-		if hasRecord && s.recorded < 0 || !m.selects(r.Config.Template(s.job), &row) {
+		if hasRecord && s.recorded < 0 || row.GPUs < fewestGPUs || !m.selects(r.Config.Template(s.job), &row) {
 			continue
 		}
 		if hasRecord {
