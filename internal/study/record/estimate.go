@@ -70,7 +70,7 @@ func toMillis(seconds float64) float64 { return math.Round(1e3*seconds) / 1e3 }
 // wait, and the match over the whole log is not poor. A backtest scores only the last part, and not every command makes one.
 func (r *Record) IsExplained() bool {
 	t, ok := r.terms[MetricOf(r.Compared()[0])] // the mean, unless the site has stated only quantiles
-	return ok && t.floor <= t.recorded/10 && MatchOf(r.wholeError()) != Poor
+	return ok && t.floor <= t.recorded/10 && MatchOf(r.WholeError()) != Poor
 }
 
 // IsAudited reports whether the log has six days of waits for each job, and so shows why jobs waited. r may be nil.

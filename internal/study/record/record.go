@@ -183,12 +183,12 @@ func (r *Record) compare(s *scenario.Scenario, run *sim.Result, names []string) 
 			r.Simulated[name] = Statistic(m.statistic, simulated)
 		}
 	}
-	r.Error = r.wholeError()
+	r.Error = r.WholeError()
 	r.Match = MatchOf(r.Error)
 }
 
-// wholeError is the Error over the whole log.
-func (r *Record) wholeError() float64 {
+// WholeError is the Error over the whole log.
+func (r *Record) WholeError() float64 {
 	var pairs []Pair
 	for _, statistic := range r.Compared() {
 		if r.Stated || InError(statistic) {

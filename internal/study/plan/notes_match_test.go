@@ -1,0 +1,18 @@
+package plan
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+func TestAMatchSaysIfTheWholeLogHasAnotherGrade(t *testing.T) {
+	waits := map[string]float64{record.MetricOf("mean"): 3600, record.MetricOf("p90"): 7200}
+	for ofLastPart, want := range map[float64]string{1.1: "a factor of 1.1.", 5: "a factor of 5.0 there, and of 1.0 in all."} {
+		p := &Plan{Match: new(record.MatchOf(ofLastPart)), Record: &record.Record{Error: ofLastPart, Recorded: waits, Simulated: waits}}
+		if got := p.matchNote().Text; !strings.HasSuffix(got, want) {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+}
