@@ -29,6 +29,9 @@ func StoredFile(name string, r *rundir.Run) *file.File {
 	return stored
 }
 
+// RepeatedRun is the code of the note on a stored run that a comparison has replaced.
+const RepeatedRun notice.Code = "repeated-run"
+
 // NotesOf returns the notes that some compared runs have stored. The match with the log is that of the first,
 // which stands for today: a proposal is meant to have other waits than the recorded ones.
 func NotesOf(runs []*rundir.Run) (notes notice.List) {

@@ -82,6 +82,11 @@ func (f *compareFlags) run(cmd *cobra.Command, a, b string) error {
 	if err != nil {
 		return err
 	}
+	remove, err := replay.WithSameWork(cmd.Context(), append(left.Runs(), right.Runs()...), version(), nil)
+	defer remove()
+	if err != nil {
+		return err
+	}
 	left.RecoverNotices(policyNotices)
 	right.RecoverNotices(policyNotices)
 	c, err := compare.Compare(left, right, f.options)

@@ -172,7 +172,17 @@ func TestRunsOfOnePolicyEachCanBeCompared(t *testing.T) {
 	digest(run + "kueue --out first")
 	alone := digest(run + "gang-topology --out second")
 	expectCommand(t, "compare first second -o brief", exitOK, "gang-topology wins")
-	expectCommand(t, "compare first second -o brief", exitOK, "Each side gives the jobs their logged run times")
+
+	// A comparison repeats its second side with the work of the first.
+	digest(run + "gang,gang-topology --replays 1 --out both")
+	digest(run + "kueue --set ties=first --out set")
+	digest(run + "kueue --vary ties=first --out varied")
+	for separate, together := range map[string]string{"second": "both/gang-topology", "set": "varied"} {
+		const rows = "groups/0/rows"
+		if valueAt(t, resultOf(t, "compare --exit-zero first "+separate), rows) != valueAt(t, resultOf(t, "compare --exit-zero first "+together), rows) {
+			t.Errorf("%s compares otherwise than %s", separate, together)
+		}
+	}
 
 	// A run does the work of those that stay in its folder, and not of one that it replaces.
 	beside := digest(run + "gang-topology,gang")

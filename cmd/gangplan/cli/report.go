@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
+	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
@@ -78,6 +79,11 @@ func (f *replayFlags) page(cmd *cobra.Command, paths []string) (_ *htmlreport.Pa
 	}
 	folders, err := f.openFolders(paths)
 	if err == nil {
+		remove, err := replay.WithSameWork(cmd.Context(), slices.Concat(folders...), version(), o.Replay.Folders)
+		defer remove()
+		if err != nil {
+			return nil, err
+		}
 		return htmlreport.Runs(cmd.Context(), folders, o)
 	}
 	files := answerFiles(paths)

@@ -90,15 +90,7 @@ func (f *runFlags) loggedOfKeptRuns() *file.Logged {
 	if len(kept) == 0 {
 		return nil
 	}
-	source, err := kept[0].Source()
-	if err != nil {
-		return nil
-	}
-	stored, err := file.Parse(f.out, []byte(source.Scenario))
-	if err != nil {
-		return nil
-	}
-	return stored.Workload.Logged
+	return file.Or(study.StoredFile(f.out, kept[0]), file.File{}).Workload.Logged
 }
 
 // origin is where the inputs of a scenario came from.

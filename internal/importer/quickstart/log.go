@@ -1,9 +1,6 @@
 package quickstart
 
 import (
-	"slices"
-	"strings"
-
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -35,24 +32,18 @@ func (c *Changes) defaultsOfLog() *Changes {
 	return defaults
 }
 
-// describesSite reports whether the jobs of a log might not run at all without a change.
-func describesSite(o file.Override) bool {
-	top, _, _ := strings.Cut(o.Field(), ".")
-	return slices.Contains([]string{"cluster", "workload", "queues", "cohorts", "flavors", "localQueues", "resources", "slurm"}, top)
-}
-
 // whatIfs marks the changes of a generated file as what-ifs, but for those that describe the site. A sweep does the
 // same with its axes, so a cell equals the run with its values as changes.
 func (c *Changes) whatIfs(f, template *file.File) (*file.File, error) {
 	if f.Workload.Logged == nil {
 		return f, nil
 	}
-	site := &Changes{list: lists.Filter(c.list, describesSite)}
+	site := &Changes{list: lists.Filter(c.list, file.DescribesSite)}
 	today, err := site.defaultsOfLog().Apply(template)
 	if err != nil {
 		return nil, err
 	}
-	isWhatIf := func(o file.Override) bool { return !describesSite(o) }
+	isWhatIf := func(o file.Override) bool { return !file.DescribesSite(o) }
 	return f.AsWhatIfOf(today, lists.Filter(c.list, isWhatIf))
 }
 

@@ -53,22 +53,12 @@ func TestATallySaysWhereTheGainByGuessedModelsIs(t *testing.T) {
 	}
 }
 
-func TestTwoPoliciesAreRankedOnTheLoggedTimesOfOneLog(t *testing.T) {
-	for name, c := range map[string]struct {
-		change func(*metrics.Setup)
-		want   Outcome
-	}{
-		"one log":         {func(*metrics.Setup) {}, Winner},
-		"other durations": {func(s *metrics.Setup) { s.Sizes = "other" }, Unranked},
-		"stated models":   {func(s *metrics.Setup) { s.GuessedModels = false }, Unranked},
-		"ideal durations": {func(s *metrics.Setup) { s.LoggedUnder = "" }, Unranked},
-	} {
-		a, b := logged("a", 100, 1000, 0), logged("b", 1000, 900, 100)
+func TestARankingOfTwoCalibrationsSaysWhatItLacks(t *testing.T) {
+	for work, want := range map[float64]bool{995: true, 1000: false} {
+		a, b := logged("a", 100, 1000, 0), logged("b", 1000, work, 5)
 		a.Policy, b.Policy = "gang-topology", "gang"
-		c.change(a.Runs[0].Setup)
-		f := Rank([]Candidate{a, b})
-		if f.Outcome != c.want || f.notes.Has(ownRunTimes) != (c.want == Winner) {
-			t.Errorf("%s: %q", name, f.Sentences)
+		if f := Rank([]Candidate{a, b}); f.notes.Has(ownRunTimes) != want {
+			t.Errorf("%v GPU-hours: %q", work, f.Sentences)
 		}
 	}
 }

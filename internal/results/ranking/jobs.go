@@ -138,7 +138,7 @@ func sameJobs(a, b *Candidate) bool {
 	if a.hasSpeeds() || b.hasSpeeds() {
 		return within(0, "work.jobs") && sameMeasuredWork(xs[0], ys[0])
 	}
-	return within(0, "work.jobs") && (within(outrightShare, submittedWork) || replayOneLog(a, b))
+	return within(0, "work.jobs") && within(outrightShare, "work.submitted_gpu_hours")
 }
 
 // DifferInDemand reports whether two candidates differ in more than the ideal speed of their jobs.
@@ -215,12 +215,6 @@ func differInCalibration(a, b *Candidate) bool {
 	isCalibrated := a.setup().LoggedUnder != "" || b.setup().LoggedUnder != ""
 	hasSameJobs := a.amount("work.jobs") == b.amount("work.jobs")
 	return isCalibrated && hasSameJobs && a.amount(submittedWork) != b.amount(submittedWork)
-}
-
-// replayOneLog reports whether two policies each gave the jobs of one log their logged times. Their work differs by
-// their stalls, which their delays include, so they can be ranked.
-func replayOneLog(a, b *Candidate) bool {
-	return a.Policy != b.Policy && a.setup().SharesLogWith(b.setup()) && differInCalibration(a, b)
 }
 
 // unrecordedArrivals follows differentJobs if the difference may be one of files alone.

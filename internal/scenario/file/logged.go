@@ -86,6 +86,37 @@ func (f *File) AsWhatIfOf(today *File, overrides []Override) (*File, error) {
 	return f.With(kept)
 }
 
+// DescribesSite reports whether the jobs of a log might not run at all without a change.
+func DescribesSite(o Override) bool {
+	top, _, _ := strings.Cut(o.Field(), ".")
+	return slices.Contains([]string{"cluster", "workload", "queues", "cohorts", "flavors", "localQueues", "resources", "slurm"}, top)
+}
+
+// WithWorkOf returns f as a what-if of the scheduler and the settings under which another scenario of its log has the
+// logged run times. Both must have Workload.Logged.
+func (f *File) WithWorkOf(other *File) (*File, error) {
+	today, err := other.AsLogged()
+	if err != nil {
+		return nil, err
+	}
+	var settings []Override
+	for _, known := range SchemaOf(reflect.TypeFor[File]()).Fields {
+		o, notSettable := Set(f.name, known.Name, "null") // only its path is used
+		if notSettable == nil && !DescribesSite(o) {
+			settings = append(settings, o)
+		}
+	}
+	policy, err := Set(f.name, "workload.logged.policy", Block(other.Workload.Logged.Scheduler()))
+	if err != nil {
+		return nil, err
+	}
+	changed, err := f.With(policy)
+	if err != nil {
+		return nil, err
+	}
+	return changed.AsWhatIfOf(today, settings)
+}
+
 // isWhatIf reports whether Logged.Fields has to keep a changed field. Other jobs and models need a calibration of
 // their own, the reference tells the logged network, and a calibration covers the scenario's own period.
 func (f *File) isWhatIf(path string) bool {

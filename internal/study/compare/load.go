@@ -53,6 +53,11 @@ func (r *run) value(name string) string {
 	return ""
 }
 
+// Runs returns the stored runs.
+func (s *Side) Runs() []*rundir.Run {
+	return lists.Map(s.runs, func(r run) *rundir.Run { return r.Run })
+}
+
 // RecoverNotices supplies the notices of runs that were stored without them. It calls find once for
 // each scenario and policy, because seeds do not change them.
 func (s *Side) RecoverNotices(find func(*rundir.Run) []string) {

@@ -50,7 +50,7 @@ func (c *Comparison) warn() {
 		c.warnOfInputs(g)
 		c.warnOfJobs(g)
 		runs := lists.Map(slices.Concat(g.runs.a, g.runs.b), func(r *run) *rundir.Run { return r.Run })
-		c.notes.Add(study.NotesOf(runs).Where(func(n notice.Note) bool { return n.IsNotice() || n.InHeadline() })...)
+		c.notes.Add(study.NotesOf(runs).Where(func(n notice.Note) bool { return n.IsNotice() || n.InHeadline() || n.Code == study.RepeatedRun })...)
 	}
 	if c.A.Path == c.B.Path {
 		c.note("same-path", "A and B are the same: %s", cmp.Or(c.A.Path, "."))
