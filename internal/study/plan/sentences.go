@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -220,12 +221,14 @@ func (s *steps) decision(p *Plan, notes notice.List) string {
 // effectOfPurchase words the wait before and after, for the first target that today's nodes miss.
 func (s *steps) effectOfPurchase(p *Plan) string {
 	today, metric := p.Sizes[0].choice.Point(), p.Metric
-	for _, t := range s.targets {
+	missed := lists.Find(s.targets, func(t *size.Target) bool {
 		wait, isFinite := today.Expected(t.Metric)
-		if isFinite && wait > t.Value {
-			metric = t.Metric
-			break
-		}
+		return isFinite && wait > t.Value
+	})
+	if missed != nil {
+		metric = missed.Metric
+	} else if today.Overloaded {
+		return "the backlog would then stop growing"
 	}
 	return fmt.Sprintf("the %s of %s would then be %s", metrics.Title(metric), today.Range(metric), p.Choice.Point().Range(metric))
 }

@@ -1,6 +1,7 @@
 package size
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -144,6 +145,8 @@ func (f *PolicyResult) shortToday(q *Question) []string {
 		s := fmt.Sprintf("%s %s the target: %s.", subject, meetOrMiss(t.Nodes, *t.RecordedMet), t.recordedFigure(q))
 		switch {
 		case t.suffices() == *t.RecordedMet: // the sizes that follow are corrected, and agree with the record
+		case t.point.Overloaded:
+			s += t.overloadSentence()
 		case t.Met && !*t.RecordedMet:
 			s += " The simulation meets it, so its sizes are too small."
 		case !t.Met && *t.RecordedMet:
@@ -158,7 +161,7 @@ func (f *PolicyResult) shortToday(q *Question) []string {
 	case !t.Met && t.suffices():
 		s += " in the simulation, though not with corrected waits"
 	case t.point.onlyOverloaded:
-		s += ", because more work arrives than they can do"
+		s += ", because more work arrives than " + cmp.Or(t.point.OverloadedPart(), "they") + " can do"
 	case t.Met && f.Match == record.Poor:
 		s += " in the simulation"
 	case t.Met && q.limits == record.LimitsUnknown:

@@ -78,8 +78,9 @@ func (ps *parts) withModels(models []string) part {
 // leastPartShare is the share of the work below which a part does not decide the size of the cluster.
 const leastPartShare = 0.1
 
-// busiest returns the part with the highest steady load. all is the work of the cluster. ps may be nil.
-func (ps *parts) busiest(all demand.Work, workOf func([]demand.Job) demand.Work) (busiest part, most float64) {
+// busiest returns the part with the highest load that stays above 1 without its heaviest period.
+// all is the work of the cluster. ps may be nil.
+func (ps *parts) busiest(all demand.Work, arrivals demand.Arrivals, workOf func([]demand.Job) demand.Work) (busiest part, most float64) {
 	if ps == nil {
 		return part{}, 0
 	}
@@ -87,11 +88,30 @@ func (ps *parts) busiest(all demand.Work, workOf func([]demand.Job) demand.Work)
 	for _, p := range slices.SortedFunc(maps.Keys(ps.jobs), byName) {
 		work, gpus := workOf(ps.jobs[p]), float64(p.gpus)
 		load := work.SteadyLoad(gpus)
-		if load > most && work.IsSustained() && load >= leastPartShare*all.SteadyLoad(gpus) {
+		matters := work.IsSustained() && load >= leastPartShare*all.SteadyLoad(gpus)
+		if load > most && matters && load*usualRate(ps.jobs[p], arrivals) > fullLoad {
 			busiest, most = p, load
 		}
 	}
 	return busiest, most
+}
+
+// usualRate returns the rate at which some jobs bring work outside the heaviest tenth of the log, over their mean rate. One
+// burst can exceed all that a small part does in weeks, and is no demand that goes on.
+func usualRate(jobs []demand.Job, a demand.Arrivals) float64 {
+	const periods = 20 // a tenth is any two in a row, so that a burst at a boundary is left out whole
+	var work [periods]float64
+	var all, heaviest float64
+	for _, j := range jobs {
+		if j.Duration < workloads.MaxTime {
+			work[max(0, j.Submit-a.First)/((a.Last-a.First)/periods+1)] += float64(float64(j.GPUs) * float64(j.Duration))
+		}
+	}
+	for i := range periods {
+		all += work[i]
+		heaviest = max(heaviest, work[i]+work[(i+1)%periods])
+	}
+	return (1 - heaviest/all) * periods / (periods - 2)
 }
 
 // OverloadedPart names the GPU model or the quota that cannot keep up although the whole cluster could, or is "".

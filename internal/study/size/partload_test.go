@@ -21,6 +21,23 @@ func TestNoPurchaseLeavesAQueueOverloaded(t *testing.T) {
 	}
 }
 
+func TestOneBurstOverloadsNoQueue(t *testing.T) {
+	const queues = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 56}}]\nscale: {quotas: proportional}\n"
+	if _, f := sizeLog(t, 8, daily(6, "4,8,b")+strings.Repeat("252,60,8,a\n", 10), queues, "p90<=1h"); !f.Today.Met {
+		t.Error(f.Sentences)
+	}
+}
+
+func TestOverloadIsNoErrorOfTheSimulation(t *testing.T) {
+	const more = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 56}}]\nscale: {quotas: proportional}\nrecord: {waits: {p50: 1s}}"
+	a, f := sizeLog(t, 8, daily(2, "16,8,a")+daily(6, "4,8,b"), more, "p50<=1h")
+	for _, got := range []string{f.shortToday(a.question)[0], f.todaySentences(a.question)[0]} {
+		if !strings.HasSuffix(got, "But more work arrives than the quota of a can do.") {
+			t.Error(got)
+		}
+	}
+}
+
 func TestASmallQueueDoesNotDecideTheSize(t *testing.T) {
 	const queues = "queues: [{name: a, quota: {gpu: 1}}, {name: b, quota: {gpu: 63}}]\nscale: {quotas: proportional}\n"
 	if _, f := sizeLog(t, 8, daily(2, "13,1,a")+daily(6, "20,8,b"), queues, "p95<=200h"); !f.Today.Met {

@@ -18,6 +18,10 @@ func (a *Answer) comparedAnswers() (sentences []string) {
 	if at := slices.IndexFunc(a.Policies, hasOwnRecord); at >= 0 {
 		t := a.Policies[at].Today
 		sentences = append(sentences, fmt.Sprintf("%s %s the target: %s.", q.todaysSubject(t.Nodes), meetOrMiss(t.Nodes, *t.RecordedMet), t.recordedFigure(q)))
+		overloaded := slices.IndexFunc(a.Policies, func(f PolicyResult) bool { return f.Today.point.Overloaded })
+		if *t.RecordedMet && overloaded >= 0 {
+			sentences[0] += a.Policies[overloaded].Today.overloadSentence()
+		}
 	} else if a.Policies[0].Today != nil {
 		sentences = append(sentences, a.comparedToday())
 	}

@@ -33,6 +33,11 @@ func (t *Today) missedInRecord() bool { return t != nil && t.RecordedMet != nil 
 
 func (t *Today) suffices() bool { return t.point.suffices() }
 
+// overloadSentence follows one which says that the recorded waits meet the target.
+func (t *Today) overloadSentence() string {
+	return " But more work arrives than " + cmp.Or(t.point.OverloadedPart(), "they") + " can do."
+}
+
 // over returns a search with the same targets and record over other values. The caller closes its ahead.
 func (s *search) over(values [][]string, build func(i int) (*scenario.Scenario, error)) *search {
 	q := *s.q
@@ -154,6 +159,8 @@ func (f *PolicyResult) todaySentences(q *Question) []string {
 	switch {
 	case t.Met == *t.RecordedMet:
 		return []string{recorded + " In the simulation they " + map[bool]string{true: "meet", false: "miss"}[t.Met] + " it too: " + q.at(t.point) + "."}
+	case t.point.Overloaded:
+		return []string{recorded + t.overloadSentence()}
 	case t.Met:
 		return []string{recorded + " The simulation says that they meet it (" + q.at(t.point) + "), so its sizes are too small."}
 	}
