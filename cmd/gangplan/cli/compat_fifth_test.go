@@ -37,19 +37,11 @@ func reportedPage(t *testing.T, folder string) string {
 	return page.String()
 }
 
-func TestPagesOfTheFifthReleaseKeepAnswersAndWarnings(t *testing.T) {
-	inFifthRelease(t)
+// expectOnPages checks that the page of each folder has some phrases, in lower case, before its assumptions.
+func expectOnPages(t *testing.T, byFolder map[string][]string) {
+	t.Helper()
 	assumptions := regexp.MustCompile(`<h2>Assumptions|<summary>Appendix`)
-	for folder, phrases := range map[string][]string{
-		"runs/logged":    {"2.6h", "poor match", `id="timeline"`},
-		"sweep":          {"nodes=14", "1.5h", "poor match"},
-		"checked":        {"fair match", "1.41", "mostly chance"},
-		"advice":         {"borrowing", "59m", "by chance", "cannot be undone"},
-		"size":           {"from 5 to 41", "queue llm"},
-		"plans/log":      {"cannot tell", "94% of the waiting"},
-		"plans/stuck":    {"lab/train is stuck now", "48.0 gpu-hours", "only 1 job"},
-		"plans/purchase": {"allow borrowing", "buy 2 nodes", "28,800 usd"},
-	} {
+	for folder, phrases := range byFolder {
 		answer := strings.ToLower(assumptions.Split(reportedPage(t, folder), 2)[0])
 		for _, phrase := range phrases {
 			if !strings.Contains(answer, phrase) {
@@ -59,9 +51,28 @@ func TestPagesOfTheFifthReleaseKeepAnswersAndWarnings(t *testing.T) {
 	}
 }
 
-// The wording of a page may change, but every figure of its options and findings must stay.
+func TestPagesOfTheFifthReleaseKeepAnswersAndWarnings(t *testing.T) {
+	inFifthRelease(t)
+	expectOnPages(t, map[string][]string{
+		"runs/logged":    {"2.6h", "poor match", `id="timeline"`},
+		"sweep":          {"nodes=14", "1.5h", "poor match"},
+		"checked":        {"fair match", "1.41", "mostly chance"},
+		"advice":         {"borrowing", "59m", "by chance", "cannot be undone"},
+		"size":           {"from 5 to 41", "queue llm"},
+		"plans/log":      {"cannot tell", "94% of the waiting"},
+		"plans/stuck":    {"lab/train is stuck now", "48.0 gpu-hours", "only 1 job"},
+		"plans/purchase": {"allow borrowing", "buy 2 nodes", "28,800 usd"},
+	})
+}
+
 func TestPlansOfTheFifthReleaseKeepTheirFigures(t *testing.T) {
 	inFifthRelease(t)
+	expectFiguresOfPlans(t, "plans/log", "plans/purchase")
+}
+
+// expectFiguresOfPlans checks that report draws every figure of a stored page again. Its wording may change.
+func expectFiguresOfPlans(t *testing.T, folders ...string) {
+	t.Helper()
 	markup := regexp.MustCompile(`(?s)<style.*?</style>|<svg.*?</svg>|<[^>]*>`)
 	figure := regexp.MustCompile(`\d+([.,]\d+)*[%a-z]?`)
 	figuresOf := func(page string) map[string]bool {
@@ -71,7 +82,7 @@ func TestPlansOfTheFifthReleaseKeepTheirFigures(t *testing.T) {
 		}
 		return figures
 	}
-	for _, folder := range []string{"plans/log", "plans/purchase"} {
+	for _, folder := range folders {
 		stored := figuresOf(releasedFile(t, folder+"/plan.html"))
 		if len(stored) < 20 {
 			t.Fatalf("the stored page of %s has only %d figures", folder, len(stored))
@@ -99,6 +110,12 @@ func TestRunsOfTheFifthReleaseRepeat(t *testing.T) {
 	} {
 		expectCommand(t, step[0], exitOK, step[1])
 	}
+	expectDigestsOfSweep(t)
+}
+
+// expectDigestsOfSweep compares the cells of the stored sweep with those that were repeated in newsweep.
+func expectDigestsOfSweep(t *testing.T) {
+	t.Helper()
 	digest := regexp.MustCompile(`"digest": "\w+"`)
 	stored := digest.FindAllString(releasedFile(t, "sweep/sweep.json"), -1)
 	repeated := digest.FindAllString(releasedFile(t, "newsweep/sweep.json"), -1)
@@ -127,11 +144,9 @@ func TestFoldersOfTheFifthReleaseAreRerun(t *testing.T) {
 	}
 }
 
-func TestReviewOfTheFifthReleaseKeepsItsVerdictAndKeys(t *testing.T) {
-	inFifthRelease(t)
-	const line = "check --before inputs/before.yaml --after inputs/after.yaml --trace jobs.csv --nodes 3x4x8 " +
-		"--junit review.xml --summary review.md -o json"
-	summary := releasedFile(t, "review.md")
+// expectFailedReview runs the gate, whose JSON must have the keys of the stored review.json and some further texts.
+func expectFailedReview(t *testing.T, line string, texts ...string) {
+	t.Helper()
 	var out, messages strings.Builder
 	code := execute(t.Context(), strings.Fields(line), strings.NewReader(""), &out, &messages)
 	if code != exitFailed || !json.Valid([]byte(out.String())) {
@@ -139,11 +154,19 @@ func TestReviewOfTheFifthReleaseKeepsItsVerdictAndKeys(t *testing.T) {
 	}
 	// The indentation gives the depth of a key.
 	keys := regexp.MustCompile(`\n +"\w+":`).FindAllString(releasedFile(t, "review.json"), -1)
-	for _, want := range append(keys, `"verdict": "worse"`, `"lost-jobs"`) {
+	for _, want := range append(keys, texts...) {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("the review lacks %q", want)
 		}
 	}
+}
+
+func TestReviewOfTheFifthReleaseKeepsItsVerdictAndKeys(t *testing.T) {
+	inFifthRelease(t)
+	const line = "check --before inputs/before.yaml --after inputs/after.yaml --trace jobs.csv --nodes 3x4x8 " +
+		"--junit review.xml --summary review.md -o json"
+	summary := releasedFile(t, "review.md")
+	expectFailedReview(t, line, `"verdict": "worse"`, `"lost-jobs"`)
 	added, isKept := strings.CutPrefix(releasedFile(t, "review.md"), summary)
 	if !isKept || !strings.Contains(added, "no longer fit") {
 		t.Errorf("the review is not appended to the stored summary:\n%s", added)
