@@ -51,10 +51,10 @@ runs:
     with:
       path: ${{ runner.temp }}/gangplan-bin
       key: ${{ steps.cache.outputs.cache-primary-key }}
-  - if: github.event_name == 'pull_request'
-    name: Run the gate
+  - name: Run the gate
     shell: bash
     env:
+      GH_TOKEN: ${{ github.token }}
       MANIFESTS: ${{ inputs.manifests }}
       RENDER: ${{ inputs.render }}
       TRACE: ${{ inputs.trace }}
@@ -66,11 +66,29 @@ runs:
       comment=$RUNNER_TEMP/gangplan-comment.md
       work=$(mktemp -d "$RUNNER_TEMP/gangplan.XXXXXX")
 
-      # The base is the first parent of the merge commit. A shallow checkout has only its name.
-      base=$(git cat-file commit "$GITHUB_SHA" | sed -n '2s/^parent //p')
-      git cat-file -e "$base" 2> /dev/null || git fetch --quiet --depth 1 origin "$base"
-      git worktree add --quiet --detach "$work/base" "$base"
-
+      # fail TITLE REASON replaces the comment.
+      fail() {
+        printf '## ❌ gangplan check failed: %s\n\n%s\n' "$1" "$2" | tee "$comment" >&2
+      }
+      # first_parent COMMIT prints nothing for the first commit. A shallow checkout has only the parent's name.
+      first_parent() {
+        git cat-file commit "$1" | sed -n '2s/^parent //p'
+      }
+      # check_out COMMIT puts a commit into $work/base, without any file that a render left there.
+      check_out() {
+        git cat-file -e "$1" 2> /dev/null || git fetch --quiet --depth 1 origin "$1"
+        rm -rf "$work/base"
+        git worktree add --quiet --force --detach "$work/base" "$1"
+      }
+      # labels prints those of the pull request as JSON. The event of a merge queue has only its number, in a branch's name.
+      labels() {
+        if [ "$GITHUB_EVENT_NAME" = pull_request ]; then
+          jq .pull_request.labels "$GITHUB_EVENT_PATH"
+        else
+          number=$(jq -r '.merge_group.head_ref | capture("/pr-(?<number>[0-9]+)-[^/]*$").number' "$GITHUB_EVENT_PATH")
+          gh api "repos/$GITHUB_REPOSITORY/pulls/$number" | jq .labels
+        fi
+      }
       # render CHECKOUT FILE MANIFESTS prints the path of a checkout's rendered manifests, which it may write to FILE.
       render() {
         if [ -n "$RENDER" ]; then
@@ -98,13 +116,48 @@ runs:
         done < <(git diff --name-status --find-renames --diff-filter=R "$base" "$GITHUB_SHA")
         echo "$MANIFESTS"
       }
-      before=$(render "$work/base" "$work/before.yaml" "$(former_path)")
+
+      case $GITHUB_EVENT_NAME in
+      pull_request) base=$(first_parent "$GITHUB_SHA") ;; # of the merge commit
+      merge_group) base=$(jq -er .merge_group.base_sha "$GITHUB_EVENT_PATH") ;;
+      *)
+        fail "the change could not be checked" \
+          "The event $GITHUB_EVENT_NAME has no change to compare. Run the action only on pull_request and merge_group."
+        exit 2
+        ;;
+      esac
       after=$(render . "$work/after.yaml" "$MANIFESTS")
+      check_out "$base"
+      former=$(former_path)
+
+      remark=
+      if ! before=$(render "$work/base" "$work/before.yaml" "$former"); then
+        # If the fault lay in the workflow, no base would ever render, and every change would pass as the first one.
+        check_out "$GITHUB_SHA"
+        if ! render "$work/base" "$work/clean.yaml" "$MANIFESTS" > /dev/null; then
+          fail "the change could not be checked" \
+            "The manifests render only in the workspace, and not in a clean checkout. Let the input render prepare all that it needs, as with helm dependency build."
+          exit 2
+        fi
+
+        # A cluster still runs the last version that rendered.
+        remark="The base does not render, so it counts as empty. The log of the job has the error."
+        earlier=$base
+        for _ in {1..10}; do
+          earlier=$(first_parent "$earlier")
+          [ -n "$earlier" ] || break
+          check_out "$earlier"
+          if before=$(render "$work/base" "$work/before.yaml" "$former" 2> /dev/null) && [ -s "$before" ]; then
+            remark="The base does not render, so the change was compared with $earlier, the last commit that does."
+            break
+          fi
+        done
+      fi
       removed=
-      if [ ! -e "$before" ]; then # these are the first manifests, unless they replace others
+      if [ ! -s "$before" ]; then # these are the first manifests, unless they replace others
         removed=$(git diff --name-only --no-renames --diff-filter=D "$base" "$GITHUB_SHA" -- '*.yaml' '*.yml' '*.json')
         before=$work/before.yaml
-        touch "$before"
+        : > "$before"
       fi
 
       read -ra flags <<< "${ARGS//$'\n'/ }"
@@ -112,20 +165,26 @@ runs:
       "$RUNNER_TEMP/gangplan-bin/gangplan" check --before "$before" --after "$after" --trace "$TRACE" --nodes "$NODES" \
         "${flags[@]}" -o markdown > "$comment" || status=$?
       if [ "$status" = 0 ] && [ -n "$removed" ]; then
-        printf '## ❌ gangplan check failed: the earlier manifests were not found\n\n%s\n' \
-          "The pull request adds $MANIFESTS and removes other YAML or JSON files. No jobs were replayed, so compare them by hand." > "$comment"
+        fail "the earlier manifests were not found" \
+          "The base has no manifests there, and the pull request removes other YAML or JSON files. No jobs were replayed, so compare them by hand."
         status=1
       fi
+      if [ -n "$remark" ]; then
+        printf '\n%s\n' "$remark" >> "$comment"
+      fi
 
-      accepted=$(jq 'any(.pull_request.labels[]; .name == env.ACCEPT_LABEL)' "$GITHUB_EVENT_PATH")
-      if [ "$status" = 1 ] && [ "$accepted" = true ]; then
+      accepted=false
+      if [ "$status" = 1 ]; then
+        accepted=$(labels | jq 'any(.[]; .name == env.ACCEPT_LABEL)')
+      fi
+      if [ "$accepted" = true ]; then
         printf '\n**The label %s accepts this result, so the job passes.**\n' "$ACCEPT_LABEL" >> "$comment"
         status=0
       elif [ "$status" = 1 ]; then
         printf '\nIf this result is intended, add the label %s to the pull request.\n' "$ACCEPT_LABEL" >> "$comment"
       fi
       exit "$status"
-  - if: ${{ !cancelled() && github.event_name == 'pull_request' }}
+  - if: ${{ !cancelled() }}
     name: Update the comment
     shell: bash
     env:
@@ -137,6 +196,9 @@ runs:
         printf '## ❌ gangplan check failed: the change could not be checked\n\nThe log of the job has the error.\n' > "$comment"
       fi
       cat "$comment" >> "$GITHUB_STEP_SUMMARY"
+      if [ "$GITHUB_EVENT_NAME" != pull_request ]; then
+        exit 0 # the comment stays that of the pull request's own check
+      fi
       if [ "$(jq -r .pull_request.head.repo.full_name "$GITHUB_EVENT_PATH")" != "$GITHUB_REPOSITORY" ]; then
         exit 0 # the token of a fork cannot comment
       fi

@@ -13,7 +13,7 @@ import (
 )
 
 // standInForGH keeps the action's comment in $RUNNER_TEMP/posted, beside that of another action. It fails a second
-// POST, and any other request than the three that the action needs.
+// POST, and any other request than the four that the action needs.
 const standInForGH = `gh() {
   local posted=$RUNNER_TEMP/posted
   touch "$posted"
@@ -21,6 +21,7 @@ const standInForGH = `gh() {
   "repos/o/r/issues/7/comments ") jq -Rs '[{id: 1, body: "other"}, {id: 2, body: .}] | map(.user.login = "github-actions[bot]")' "$posted" ;;
   "repos/o/r/issues/7/comments POST") [ ! -s "$posted" ] && echo "${6#body=}" > "$posted" ;;
   "repos/o/r/issues/comments/2 PATCH") echo "${6#body=}" > "$posted" ;;
+  "repos/o/r/pulls/7 ") cat pull.json ;;
   *) return 1 ;;
   esac
 }
@@ -29,10 +30,11 @@ const standInForGH = `gh() {
 // pullRequest leaves a shallow checkout of a merge commit, as actions/checkout does.
 const pullRequest = `git init -qb main origin; cd origin; git config user.name test; git config user.email test@example.com
 mkdir deploy; echo 'resources: [queues.yaml]' > deploy/kustomization.yaml
-mv ../old deploy/queues.yaml; mv ../jobs.csv .; git add .; git commit -qm base
+mv ../old deploy/queues.yaml; mv ../jobs.csv .; git add .; git commit -qm first
+eval "$BASE"; git add .; git commit -q --allow-empty -m base
 git switch -qc change; mv ../new deploy/queues.yaml; eval "$MOVE"; git add .; git commit -qam change
 git switch -qc merge main; git merge -q --no-ff -m merge change
-git clone -q --depth 1 "file://$PWD" ../checkout`
+git clone -q --depth 1 "file://$PWD" ../checkout; git rev-parse main > ../base`
 
 type compositeAction struct {
 	Inputs map[string]struct{ Default string }
@@ -60,6 +62,9 @@ func (a *compositeAction) passes(t *testing.T, with map[string]string, isCached 
 	}
 	passed := true
 	for _, step := range a.Runs.Steps {
+		if strings.Contains(step.If, "event_name") {
+			t.Errorf("a step is skipped for some events, which then pass: %s", step.If)
+		}
 		if strings.Contains(step.Run, "${{") {
 			t.Errorf("an expression reaches the shell as code:\n%s", step.Run)
 		}
@@ -101,7 +106,14 @@ func TestCIWorkflow(t *testing.T) {
 		t.Fatal("actionlint rejects the workflow")
 	}
 	before, harmful := textOf(t, root+"/docs/examples/before.yaml"), textOf(t, root+"/docs/examples/after.yaml")
+	const (
+		breakBase    = "echo 'resources: [missing.yaml]' > deploy/kustomization.yaml"
+		repair       = "git checkout -q HEAD~ deploy/kustomization.yaml"
+		addChart     = "cp deploy/queues.yaml chart.yaml"
+		failsHalfway = "[ -f chart.yaml ] || echo '{'; cat chart.yaml"
+	)
 	for i, c := range []struct {
+		event, base                            string // base edits the main branch before the change
 		after, move, label, input, value, want string
 		passes                                 bool
 	}{
@@ -115,22 +127,55 @@ func TestCIWorkflow(t *testing.T) {
 		{after: "{", want: "The log of the job has the error"},
 		{after: before + "# a comment\n", input: "manifests", value: "deploy/queues.yaml", want: "unchanged", passes: true},
 		{after: harmful, label: "gangplan-accept", input: "args", value: "--protect $HOME", want: "HOME"},
+
+		{base: breakBase, after: before, move: repair, want: "the last commit that does", passes: true},
+		{base: breakBase, after: harmful, move: repair, want: "30 jobs of llm no longer fit"},
+		{base: breakBase, after: harmful, label: "gangplan-accept", want: "The log of the job has the error"},
+		{after: before, move: addChart, input: "render", value: failsHalfway, want: "it counts as empty", passes: true},
+		{after: strings.ReplaceAll(before, "namespaceSelector: {}", ""), move: addChart, input: "render", value: failsHalfway, want: "admits nothing"},
+		{after: harmful, move: "mv deploy/queues.yaml chart.yaml", input: "render", value: failsHalfway, want: "were not found"},
+		{after: harmful, input: "render", value: "test -f event.json; cat deploy/queues.yaml", want: "not in a clean checkout"},
+
+		{event: "merge_group", after: harmful, want: "30 jobs of llm no longer fit"},
+		{event: "merge_group", after: harmful, label: "gangplan-accept", want: "accepts this result", passes: true},
+		{event: "merge_group", after: before + "# a comment\n", want: "unchanged", passes: true},
+		{event: "push", after: before + "# a comment\n", want: "The event push has no change"},
+		{event: "pull_request_target", after: harmful, label: "gangplan-accept", want: "only on pull_request and merge_group"},
 	} {
 		t.Chdir(t.TempDir())
 		write(t, "jobs.csv", textOf(t, root+"/docs/guides/month.csv"))
 		write(t, "old", before)
 		write(t, "new", c.after)
-		if !bashSucceeds(t, pullRequest, "MOVE="+c.move) {
+		if !bashSucceeds(t, pullRequest, "BASE="+c.base, "MOVE="+c.move) {
 			t.Fatal("the repository could not be made")
 		}
 		t.Chdir("checkout")
-		write(t, "event.json", fmt.Sprintf(`{"pull_request": {"number": 7, "labels": [{"name": %q}], "head": {"repo": {"full_name": "o/r"}}}}`, c.label))
+		event := cmp.Or(c.event, "pull_request")
+		writeEvent(t, event, c.label)
 		with := map[string]string{"manifests": "deploy", "trace": "jobs.csv", "nodes": "3x4x8"}
 		with[c.input] = c.value
 		passed := action.passes(t, with, i > 0)
+		summary := textOf(t, "summary.md")
+		if passed != c.passes || !strings.Contains(summary, c.want) {
+			t.Errorf("expected %q; passed: %v, with the summary\n%s", c.want, passed, summary)
+		}
 		comment := textOf(t, temp+"/posted")
-		if passed != c.passes || !strings.Contains(comment, c.want) || !strings.HasSuffix(comment, textOf(t, "summary.md")) {
-			t.Errorf("expected %q; passed: %v, with the comment\n%s", c.want, passed, comment)
+		if strings.HasSuffix(comment, summary) != (event == "pull_request") {
+			t.Errorf("after the event %s, the comment is\n%s", event, comment)
 		}
 	}
+}
+
+// writeEvent describes an event of pull request 7, which has one label.
+func writeEvent(t *testing.T, name, label string) {
+	t.Setenv("GITHUB_EVENT_NAME", name)
+	pull := fmt.Sprintf(`{"number": 7, "labels": [{"name": %q}], "head": {"repo": {"full_name": "o/r"}}}`, label)
+	write(t, "pull.json", pull)
+
+	payload := `{"pull_request": ` + pull + "}"
+	if name == "merge_group" {
+		base := strings.TrimSpace(textOf(t, "../base"))
+		payload = fmt.Sprintf(`{"merge_group": {"base_sha": %q, "head_ref": "refs/heads/gh-readonly-queue/main/pr-7-%[1]s"}}`, base)
+	}
+	write(t, "event.json", payload)
 }
