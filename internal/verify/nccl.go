@@ -12,7 +12,7 @@ import (
 
 var nccl = Suite{
 	Name: "nccl",
-	Doc:  "published all-reduce measurements against the shipped profiles: 5 % if fitted, 15 % if independent, from 16 MiB",
+	Doc:  "published all-reduce measurements against the shipped profiles: 5 % where a constant was fitted, else 15 %, from 16 MiB",
 	Run:  runNCCL,
 }
 
@@ -39,6 +39,8 @@ type measurement struct {
 	Source  string  `json:"source"`
 	Src     string  `json:"src"`
 	Fitted  bool    `json:"fitted"` // a constant of the profile was fitted on it
+	// OnlyRule says that it chose a rule of the model and no constant, so its error was not minimised.
+	OnlyRule bool `json:"only_rule"`
 }
 
 func runNCCL(o Options) ([]Outcome, error) {
@@ -213,7 +215,7 @@ func (c *compared) outcome() Outcome {
 	o.Error = c.judged()
 	o.Reason = fmt.Sprintf("%s, %+.1f %%", c.profile, 100*o.Error)
 	tolerance := independentTolerance
-	if c.Fitted {
+	if c.Fitted && !c.OnlyRule {
 		tolerance = fittedTolerance
 	}
 	if !(math.Abs(o.Error) <= tolerance) {

@@ -2,7 +2,7 @@
 apiVersion: gangplan/v1alpha1
 kind: Baseline
 gangplan: "devel"
-scenario: "sha256:556518445b5fca1573ed87dde8022a22ed2c2390f80042df218bb52c4a972a46"
+scenario: "sha256:f7e54698e264abbebddcc0defcb3d0448892ef0f9699c685bc1d7fac63eeb098"
 demand: "sha256:55e8bfadb72f0daa664bf562e32bc6cccfee82a1398e668f5963bdbf187be7b6"
 seeds: [1]
 policies:

@@ -133,7 +133,10 @@ func (f *Fabric) termsOf(t *Traffic, sh *shape) terms {
 		line, hops = f.profile.Inter, float64(times*f.hops(op, span))
 		far = float64(times * float64(phases(op)*logSteps(span)) * sh.delay)
 		if p := &f.profile; p.SpanEfficiency > 0 && f.Joined() && !op.pointToPoint() {
-			out.private /= p.SpanEfficiency
+			keepsBandwidth := op == AllReduce && sh.domains == 2
+			if !keepsBandwidth {
+				out.private /= p.SpanEfficiency
+			}
 			hops += float64(times * float64(phases(op)*(sh.ranks-1)) * p.SpanMicros * 1000)
 		}
 		bundle, _, _ := t.parallelism(sh.ranks)

@@ -51,6 +51,7 @@ type Profile struct {
 	HopMicros float64
 	// A collective over several NVLink domains of many hosts reaches the share SpanEfficiency of
 	// DomainBusBW, and each step from rank to rank takes SpanMicros. An efficiency of 0 disables both.
+	// An all-reduce over two domains was measured to keep the whole bandwidth, so it pays only for the steps.
 	SpanEfficiency, SpanMicros float64
 
 	Algorithm Algorithm

@@ -71,8 +71,8 @@ var profiles = []Profile{
 	},
 	{
 		Name:       "gb200-nvl72",
-		Source:     "GB200 NVL72: 72 GPUs in one NVLink domain, 18 trays of 4 with 4x400G each. Bus bandwidth: B200's, which one rack reaches from 4 GiB on; at 512 MiB the model is 33% too fast. Across racks: fitted to 20 racks at 512 MiB and 4 GiB (coreweave/nccl-tests, pull requests 43 and 48; one provider, early 2025).",
-		Estimates:  "net efficiency, small-message latencies, tiers, rack counts other than 1 and 20",
+		Source:     "GB200 NVL72: 72 GPUs in one NVLink domain, 18 trays of 4 with 4x400G each. Bus bandwidth: B200's, which one rack reaches from 4 GiB on; at 512 MiB the model is 33% too fast. Across racks: fitted to 20 racks at 512 MiB and 4 GiB (coreweave/nccl-tests, pull requests 43 and 48; one provider, early 2025). Two racks: fitted to the run in its README, in which an all-reduce keeps the bus bandwidth of one.",
+		Estimates:  "net efficiency, small-message latencies, tiers, rack counts other than 1, 2 and 20",
 		DomainGPUs: 72, DomainHosts: 18, DomainBusBW: 839, RingBusBW: 722,
 		NICs: 4, NICGBps: 50, NetEfficiency: 0.93,
 		Intra: Latency{A0: 30, B0: 100, A1: 100}, Inter: Latency{A0: 102, B0: 22, A1: 310},
