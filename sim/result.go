@@ -68,6 +68,8 @@ type Result struct {
 	Availability Availability
 
 	Interventions int // how often the NoticeAction Suspend has separated gangs that blocked each other
+	// CrossZoneGangs counts the jobs whose GPUs ever ran in several AWS Availability Zones. It is 0 without a fabric.
+	CrossZoneGangs int
 
 	rentalOutput
 	quotas   [][]quotaStep // nil unless the calendar changes quota
@@ -112,6 +114,7 @@ func (e *Engine) Finish() *Result {
 	r.quotas = slices.Clone(e.quotas.steps)
 	r.Idle = e.idle.close(e)
 	r.Interventions = e.operator.interventions
+	r.CrossZoneGangs = e.network.crossZoneGangs
 	r.Usage = e.closeUsage()
 	for j := range int32(len(e.jobs)) {
 		if e.live(j) || e.jobs[j].state == Future {

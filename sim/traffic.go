@@ -1,8 +1,10 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
@@ -35,6 +37,7 @@ func (e *Engine) setRates(j int32) {
 		return
 	}
 	jb.slowdowns.allReduce, jb.slowdowns.locality, jb.slowdowns.step = ppm, ppm, ppm
+	e.countCrossZone(j)
 	if jb.template.Model == nil {
 		return
 	}
@@ -61,6 +64,26 @@ func (e *Engine) setRates(j int32) {
 	jb.slowdowns.locality = mulDiv(t.idle.Exchange, ppm, ideal.Exchange)
 	e.setRate(j, t.idleCosts, t.idle)
 	e.joinFabric(j)
+}
+
+// countCrossZone counts a job, once, if its gang spans AWS zones. No measurement gives a speed for such a gang, so
+// the fabric treats it like any other, and the result warns of it.
+func (e *Engine) countCrossZone(j int32) {
+	jb, zones := &e.jobs[j], e.network.zones
+	if zones == nil || jb.crossedZones {
+		return
+	}
+
+	first := int32(hardware.NoZone)
+	for _, pod := range e.gangOf(j) {
+		zone := zones[pod.Node]
+		first = cmp.Or(first, zone)
+		if zone != hardware.NoZone && zone != first {
+			jb.crossedZones = true
+			e.network.crossZoneGangs++
+			return
+		}
+	}
 }
 
 func (e *Engine) planOf(j int32, gang []fabric.Pod) *training.Plan {

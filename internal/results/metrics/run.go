@@ -29,6 +29,9 @@ type Run struct {
 	// window ends with the run. Other windows have the metric window.offered_load.
 	Overload float64 `json:"overload,omitempty"`
 
+	// CrossZoneGangs counts the jobs whose GPUs ran in several AWS Availability Zones.
+	CrossZoneGangs int `json:"cross_zone_gangs,omitempty"`
+
 	Setup   *Setup   `json:"setup,omitempty"`               // nil unless the run comes from a scenario
 	Undone  []string `json:"largest_undone_jobs,omitempty"` // ids of a few jobs that can never finish
 	Groups  []Group  `json:"groups,omitempty"`
@@ -48,7 +51,8 @@ func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
 	}
 	return Run{Policy: label, Seed: r.Seed, Digest: HexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
 		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: values, Verdicts: verdicts(r), Cost: newCost(r),
-		Undone: undone, Groups: groups, Overload: overloadOf(r, values), FurtherBill: furtherBill(r), WaitingTime: newWaitingTime(r)}
+		Undone: undone, Groups: groups, Overload: overloadOf(r, values), FurtherBill: furtherBill(r), WaitingTime: newWaitingTime(r),
+		CrossZoneGangs: r.CrossZoneGangs}
 }
 
 // HexDigest formats a digest as 16 hex digits.
