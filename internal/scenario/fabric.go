@@ -5,27 +5,21 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
-// withDefaults returns the uplink with non-blocking defaults for unset fields.
-func withDefaults(u file.Uplink) file.Uplink {
-	return file.Uplink{Oversubscription: cmp.Or(u.Oversubscription, 1), Efficiency: cmp.Or(u.Efficiency, 1), HostGBps: u.HostGBps, Latency: u.Latency}
-}
-
 // network is a compiled fabric. Its zero value stands for free communication.
 type network struct {
-	fabric           *fabric.Fabric
-	sharing          sim.Sharing
-	limitedUplinks   bool
-	oversubscription float64
+	fabric  *fabric.Fabric
+	sharing sim.Sharing
+	uplinks map[string]file.Uplink // the levels that the scenario names, with their defaults
 }
 
 func resolveFabric(given *file.Fabric, cluster *clusters.Cluster, r *stage.Report) network {
@@ -36,11 +30,11 @@ func resolveFabric(given *file.Fabric, cluster *clusters.Cluster, r *stage.Repor
 	if !ok {
 		return network{}
 	}
-	levels, ok := resolveUplinks(given, cluster, r)
+	uplinks, ok := resolveUplinks(given, &profile, cluster, r)
 	if !ok {
 		return network{}
 	}
-	compiled, err := fabric.New(profile, cluster.WithFullUplinks(), levels)
+	compiled, err := fabric.New(profile, cluster.WithFullUplinks(), fabricLevels(uplinks))
 	if err != nil {
 		r.Fail(decode.At("fabric"), "%v", err)
 		return network{}
@@ -51,36 +45,14 @@ func resolveFabric(given *file.Fabric, cluster *clusters.Cluster, r *stage.Repor
 		r.Fail(decode.At("fabric", "rankOrder"), "random is an expectation and has no flows: expected pods or topology beside contention: flow")
 	}
 	if hosts := profile.DomainHosts; hosts > 1 && !compiled.Joined() {
-		r.Caveat("no-nvlink-domains", "fabric %s has NVLink domains of %d hosts, and no node names one: each host is one domain", profile.Name, hosts)
+		r.Assumptions.Add(notice.Warning("no-nvlink-domains",
+			"fabric %s has NVLink domains of %d hosts, and no node names one: each host is one domain", profile.Name, hosts).
+			WithRemedy("; ", "set cluster.synthetic.nvlinkHosts, or the nvlinkDomain of each node"))
 	}
 	if profile.Estimates != "" {
 		r.Assume("fabric-estimates", "fabric %s: estimates, not measured: %s", profile.Name, profile.Estimates)
 	}
-	return network{compiled, sharing, hasLimitedUplink(given, &profile), highestRatio(levels, &profile, cluster.Cluster)}
-}
-
-// highestRatio returns the oversubscription of the narrowest uplink above the hosts.
-func highestRatio(levels map[string]fabric.Level, profile *fabric.Profile, c *topology.Cluster) float64 {
-	highest := 1.0
-	for level, name := range c.Levels[:c.HostLevel()] {
-		tier := int(c.HostLevel()) - 1 - level
-		if stated, ok := levels[name]; ok {
-			highest = max(highest, stated.Oversubscription)
-		} else if tier < len(profile.Tiers) {
-			highest = max(highest, profile.Tiers[tier].Oversubscription)
-		}
-	}
-	return highest
-}
-
-// hasLimitedUplink reports whether the profile or the scenario makes some uplink other than non-blocking.
-func hasLimitedUplink(given *file.Fabric, profile *fabric.Profile) bool {
-	for _, uplink := range given.Levels {
-		if withDefaults(uplink) != withDefaults((file.Uplink{})) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(profile.Tiers[:], func(t fabric.Tier) bool { return t.Oversubscription > 1 })
+	return network{compiled, sharing, uplinks}
 }
 
 // resolveProfile returns the built-in profile with the scenario's overrides.
@@ -147,21 +119,33 @@ func overrideProfile(p *fabric.Profile, f *file.Fabric, r *stage.Report) {
 
 func micros(d file.Duration) float64 { return float64(d) / 1000 }
 
-// resolveUplinks reads the per-level uplink overrides and reports whether they are valid.
-func resolveUplinks(given *file.Fabric, cluster *clusters.Cluster, r *stage.Report) (map[string]fabric.Level, bool) {
+// resolveUplinks completes the levels that a scenario names with the profile's values, and reports whether they are valid.
+func resolveUplinks(given *file.Fabric, profile *fabric.Profile, cluster *clusters.Cluster, r *stage.Report) (map[string]file.Uplink, bool) {
 	before := r.Errors.Len()
-	levels := map[string]fabric.Level{}
+	uplinks := map[string]file.Uplink{}
 	for _, name := range slices.Sorted(maps.Keys(given.Levels)) {
-		p, up := decode.At("fabric", "levels", name), withDefaults(given.Levels[name])
+		p, up := decode.At("fabric", "levels", name), given.Levels[name]
 		cluster.CheckLevel(p, name, r)
+
+		defaults := profile.DefaultLevel(cluster.Cluster, cluster.Level(name))
+		up.Oversubscription = cmp.Or(up.Oversubscription, defaults.Oversubscription)
+		up.Efficiency = cmp.Or(up.Efficiency, defaults.Efficiency)
 		if up.Oversubscription < 1 {
 			r.Fail(p.To("oversubscription"), "%v: expected a number of at least 1", up.Oversubscription)
 		}
 		if up.Efficiency > 1 {
 			r.Fail(p.To("efficiency"), "%v: expected a number of at most 1", up.Efficiency)
 		}
+		uplinks[name] = up
+	}
+	return uplinks, r.Errors.Len() == before
+}
+
+func fabricLevels(uplinks map[string]file.Uplink) map[string]fabric.Level {
+	levels := map[string]fabric.Level{}
+	for name, up := range uplinks {
 		levels[name] = fabric.Level{Oversubscription: up.Oversubscription, Efficiency: up.Efficiency, HostGBps: up.HostGBps,
 			LatencyMicros: micros(up.Latency)}
 	}
-	return levels, r.Errors.Len() == before
+	return levels
 }

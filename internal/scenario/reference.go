@@ -56,7 +56,7 @@ func resolveReference(f *file.File, cluster *clusters.Cluster, files *stage.File
 	}
 
 	profile := compiled.fabric.Profile()
-	id := &identity{Fabric: &profile, Uplinks: uplinksOf(source.Fabric), Sharing: compiled.sharing}
+	id := &identity{Fabric: &profile, Uplinks: compiled.uplinks, Sharing: compiled.sharing}
 	otherDomains := profile.Name != file.CustomProfile && compiled.fabric.Joined() != (profile.DomainHosts > 1)
 	if nodes != nil {
 		id.Levels, id.Nodes = cluster.Levels, cluster.Nodes

@@ -6,6 +6,7 @@ const (
 	PolicyAssumes         Code = "policy-assumes"        // a value that a policy has to assume
 	Stated                Code = "stated"                // a sentence under a scenario's "assumed"
 	SplitByNodeSize       Code = "split-by-node"         // a log's jobs were divided into pods of one node
+	ShapesFromTotals      Code = "shapes-from-totals"    // jobs with only a total of GPUs were divided into pods
 	UnixTimes             Code = "unix-times"            // a log's times were read as Unix times
 	AssumedUnit           Code = "assumed-unit"          // only the layout of a log suggests the unit of its times
 	LateWork              Code = "late-work"             // the cluster starts empty, and much work lies after the last submission

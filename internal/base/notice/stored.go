@@ -53,6 +53,21 @@ const OneQueueText = "one queue for all jobs, without quotas for tenants"
 // GuessedModelsText is stated by a search that needs the guessed training models of a log.
 const GuessedModelsText = "this answer rests on guessed training models, and supports no purchase until workload.rules states the real ones"
 
+// GuessedUplinks returns the clause by which a saved scenario shows that the ratio in one of its fields is a guess.
+func GuessedUplinks(level, ratio, field string) string {
+	return " with " + level + " uplinks at " + ratio + ":1 (" + field + ")"
+}
+
+var guessedUplinks = regexp.MustCompile(` with \S+ uplinks at [\d.]+:1 \(fabric\.levels\S+\.oversubscription\)`)
+
+// WithoutGuessedUplinks returns the notes without the clauses of GuessedUplinks.
+func (l List) WithoutGuessedUplinks() List {
+	return lists.Map(l, func(n Note) Note {
+		n.Text = guessedUplinks.ReplaceAllString(n.Text, "")
+		return n
+	})
+}
+
 // known has the beginnings of the sentences that commands store in a scenario, and that later commands act on.
 var known = []Note{
 	{Code: GuessedQuotas, Weight: MayChange, Text: "guessed: the quotas are peaks of recorded use"},

@@ -164,14 +164,6 @@ func TestALogAloneGetsTheTimeoutOfItsKueue(t *testing.T) {
 	}
 }
 
-func TestAFieldOfTheFabricLeavesTheDefaultUplinks(t *testing.T) {
-	for path, value := range map[string]string{"fabric.nicGBps": "12.5", "fabric.profile": "a3-mega", "fabric.levels.rack.latency": "1ms"} {
-		if got := onLog(t, nil, path, value).file.Fabric.Levels["rack"].Oversubscription; got != rackOversubscription {
-			t.Errorf("%s: the uplinks are at %v:1", path, got)
-		}
-	}
-}
-
 func TestDecisionsKeepOnlyStatedModels(t *testing.T) {
 	s := onLog(t, nil, "workload.rules", "[{set: {model: {communication: 0.2}}}]")
 	f, err := WithoutGuessedModels(s.file)

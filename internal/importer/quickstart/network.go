@@ -1,22 +1,17 @@
 package quickstart
 
 import (
-	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/training"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/gangplan/gangplan/workloads"
 )
-
-// rackOversubscription is assumed for a cluster of several racks.
-const rackOversubscription = 4
 
 // sets reports whether a field was given, even as null.
 func (c *Changes) sets(path string) bool { return c.find(path) != nil }
@@ -31,20 +26,38 @@ func (c *Changes) find(path string) *file.Override {
 	return nil
 }
 
-// statesUplink reports whether the changes give the capacity of a level's uplinks, which a default would contradict.
-func (c *Changes) statesUplink(level string) bool {
-	uplink := decode.At("fabric", "levels", level)
-	return slices.ContainsFunc([]decode.Path{uplink[:2], uplink, uplink.To("oversubscription")},
-		func(p decode.Path) bool { return c.sets(p.String()) })
-}
-
 // isWithinFabric reports whether a change is to a field of a fabric that is not given whole.
 func (c *Changes) isWithinFabric(o file.Override) bool {
 	return strings.HasPrefix(o.Path.String(), "fabric.") && !c.sets("fabric")
 }
 
-// chooseNetwork returns the fabric and the models that the user left open, and their descriptions.
-func (s *Start) chooseNetwork(given *Changes) (c *Changes, assumed notice.List) {
+// chooseNetwork returns the changes that make the network: the profile and the models that the user left open, the
+// user's changes within the fabric, and the racks' ratio and NVLink domains if those are still open. It also returns
+// the descriptions of its choices.
+func (s *Start) chooseNetwork(given, inFabric *Changes) (c *Changes, assumed notice.List) {
+	c, assumed = s.chooseProfile(given)
+	hasChosen := c.sets("fabric")
+	c.list = append(c.list, inFabric.list...)
+	draft, invalid := c.Apply(s.file)
+	if invalid != nil || draft.Fabric == nil { // the caller meets the error when it applies the changes
+		return c, assumed
+	}
+
+	guess := scenario.GuessNetwork(draft, s.Config.Cluster, given.list)
+	c.list = append(c.list, guess.Changes...)
+
+	note := "fabric " + draft.Fabric.Profile + guess.Uplinks
+	if hasChosen && draft.Workload.Logged == nil {
+		note += "; a job takes its duration at its best placement"
+	}
+	if hasChosen || guess.Uplinks != "" {
+		assumed = append(assumed, notice.Assumption("generated-fabric", "%s", note))
+	}
+	return c, append(assumed, notice.Each("generated-nvlink-domains", notice.Background, guess.Domains)...)
+}
+
+// chooseProfile returns the profile and the models that the user left open, and the description of the models.
+func (s *Start) chooseProfile(given *Changes) (c *Changes, assumed notice.List) {
 	c = &Changes{}
 	some := func(is func(workloads.Job) bool) bool {
 		for j := range s.Config.NumJobs() {
@@ -76,19 +89,8 @@ func (s *Start) chooseNetwork(given *Changes) (c *Changes, assumed notice.List) 
 			return &Changes{}, notice.List{simplified("no-fabric", "fabric %s does not fit the cluster: %v", profile, err)}
 		}
 	}
-	value, note := file.Inline(profile), "fabric "+profile
-	rack := cluster.HostLevel() - 1
-	hasRacks := rack >= 0 && cluster.LevelStart[rack+1]-cluster.LevelStart[rack] > 1
-	if hasRacks && !given.statesUplink(cluster.Levels[rack]) {
-		level := cluster.Levels[rack]
-		value = fmt.Sprintf("{profile: %s, levels: {%s: {oversubscription: %d}}}", value, strconv.Quote(level), rackOversubscription)
-		note += fmt.Sprintf(" with %s uplinks at %d:1 (fabric.levels.%[1]s.oversubscription)", level, rackOversubscription)
-	}
-	c.Set(generated, "fabric", value)
-	if s.file.Workload.Logged == nil {
-		note += "; a job takes its duration at its best placement"
-	}
-	return c, append(assumed, notice.Assumption("generated-fabric", "%s", note))
+	c.Set(generated, "fabric", file.Inline(profile))
+	return c, assumed
 }
 
 // commonGPU returns the model of which the cluster has most GPUs, or "".

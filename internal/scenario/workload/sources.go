@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
@@ -101,7 +102,7 @@ func syntheticJobs(w *file.Workload, seed uint64, cluster *clusters.Cluster, r *
 	if len(given.Shares) > 0 {
 		spreadLoad(p.To("shares"), jobs, given.Shares, cluster, r)
 	} else {
-		r.Assume("shapes-from-totals", "job shapes from GPU totals: pods of %d", cluster.NodeGPUs)
+		r.Assume(notice.ShapesFromTotals, "job shapes from GPU totals: pods of %d", cluster.NodeGPUs)
 		assumePods(cluster, r)
 	}
 	return jobList{jobs: jobs, report: func(i int, field, msg string) {

@@ -1,0 +1,235 @@
+package quickstart
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology/fabric"
+)
+
+// gangsOn generates the scenario of a short log of gangs. Each of sets is the value of a --set.
+func gangsOn(t *testing.T, nodes string, sets ...string) *Start {
+	t.Helper()
+	dir := t.TempDir()
+	log := "id,submit_seconds,duration_seconds,gpus\n"
+	for i := range 12 {
+		log += fmt.Sprintf("j%d,%d,%d,%d\n", i, 600*i, 3000+i%7*600, 8+i%2*8)
+	}
+	path := filepath.Join(dir, "jobs.csv")
+	check(t, os.WriteFile(path, []byte(log), 0o666))
+
+	c := &Changes{AreWhatIfs: true}
+	c.SetTrace([]string{path}, dir)
+	c.SetNodes(nodes, dir)
+	c.list = append(c.list, overrides(t, sets...)...)
+	s, err := New(c, dir, nil)
+	check(t, err)
+	return s
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func overrides(t *testing.T, sets ...string) (list []file.Override) {
+	t.Helper()
+	for _, set := range sets {
+		path, value, _ := strings.Cut(set, "=")
+		o, err := file.Set("--set", path, value)
+		check(t, err)
+		list = append(list, o)
+	}
+	return list
+}
+
+// saved returns the scenario as a later command reads it, after an edit of its text.
+func saved(t *testing.T, s *Start, edit *strings.Replacer) *file.File {
+	t.Helper()
+	f, err := s.File()
+	check(t, err)
+	text, err := f.Source()
+	check(t, err)
+	f, err = file.Parse("scenario.yaml", []byte(edit.Replace(string(text))))
+	check(t, err)
+	return f
+}
+
+var unedited = strings.NewReplacer()
+
+func nodeFile(t *testing.T, table string) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "nodes.csv")
+	check(t, os.WriteFile(path, []byte(table), 0o666))
+	return path
+}
+
+func TestTheRacksOfALogGetOneRatio(t *testing.T) {
+	onlyRacks := nodeFile(t, "name,gpus,rack\na,8,r0\nb,8,r1\n")
+	withBlocks := nodeFile(t, "name,gpus,block,rack\na,8,b0,r0\nb,8,b1,r1\n")
+	for _, c := range []struct {
+		nodes, sets    string
+		racks, highest float64
+		isGuessed      bool
+	}{
+		{"2x4x8", "", 4, 4, true},
+		{"2x4x8", "fabric=meta-24k", 7, 7, true},
+		{"2x4x8", "fabric={profile: hpn7, nics: 4}", 15, 15, true},
+		{"2x4x8", "fabric=h100-ndr", 1, 1, true},
+		{"2x4x8", "fabric.profile=meta-24k", 4, 4, true},
+		{"2x4x8", "fabric.nicGBps=12.5", 4, 4, true},
+		{"2x4x8", "fabric.levels.rack.latency=1ms", 4, 4, true},
+		{"2x4x8", "fabric.levels.rack={efficiency: 0.6}", 4, 4, true},
+		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.efficiency=0.6", 7, 7, true},
+		{"2x4x8", "fabric.levels.rack.oversubscription=4", 4, 4, false},
+		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.oversubscription=2", 2, 2, false},
+		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.oversubscription=2; scale.cluster=2", 2, 2, false},
+		{"2x4x8", "fabric.levels=null", 1, 1, false},
+		{"2x4x8", "fabric=meta-24k; cluster.synthetic.zones=2", 1, 7, false},
+		{"8x8", "fabric=meta-24k", 0, 1, false},
+		{onlyRacks, "fabric=meta-24k", 7, 7, true},
+		{withBlocks, "fabric=meta-24k", 1, 7, false},
+		{withBlocks, "fabric.profile=meta-24k", 4, 7, true},
+	} {
+		s := gangsOn(t, c.nodes, splitSets(c.sets)...)
+		if s.Racks.Oversubscription != c.racks || s.Oversubscription != c.highest || s.Racks.IsGuessed != c.isGuessed {
+			t.Errorf("%+v: %+v, and at most %v:1", c, s.Racks, s.Oversubscription)
+		}
+		if isListed := assumes(s.Scenario, fmt.Sprintf("uplinks at %v:1", c.racks)); isListed != c.isGuessed {
+			t.Errorf("%+v: %q", c, s.Assumptions.Strings())
+		}
+	}
+}
+
+func splitSets(sets string) []string {
+	if sets == "" {
+		return nil
+	}
+	return strings.Split(sets, "; ")
+}
+
+func assumes(s *scenario.Scenario, words string) bool {
+	return strings.Contains(strings.Join(s.Assumptions.Strings(), "\n"), words)
+}
+
+func TestTheRacksOfNVL72AreNVLinkDomains(t *testing.T) {
+	for _, c := range []struct {
+		nodes, sets string
+		hosts       int
+		hasCaveat   bool
+	}{
+		{"4x18x4", "fabric=gb200-nvl72", 18, false},
+		{"4x18x4", "fabric.profile=gb200-nvl72", 18, false},
+		{"4x18x4", "cluster.synthetic.gpuModel=gb200", 18, false},
+		{"2x9x4", "fabric=gb200-nvl72", 9, false},
+		{"36x4", "fabric=gb200-nvl72", 18, false},
+		{"2x20x4", "fabric=gb200-nvl72", 0, true},
+		{"4x18x4", "fabric=gb200-nvl72; cluster.synthetic.nvlinkHosts=9", 0, false},
+		{"4x18x4", "fabric=gb200-nvl72; cluster.synthetic.nvlinkHosts=null", 0, true},
+		{"4x18x4", "fabric=b200-400g", 0, false},
+	} {
+		s := gangsOn(t, c.nodes, splitSets(c.sets)...)
+		hosts := scenario.GuessedDomainHosts(s.file)
+		isListed := s.Assumptions.Has("generated-nvlink-domains")
+		if hosts != c.hosts || isListed != (hosts > 0) || s.Assumptions.Has("no-nvlink-domains") != c.hasCaveat {
+			t.Errorf("%+v: %d hosts, %q", c, hosts, s.Assumptions.Strings())
+		}
+	}
+}
+
+func TestStatingThePrintedRatioChangesNoDigest(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 1))
+	for _, profile := range fabric.Names() {
+		for _, field := range []string{"fabric", "fabric.profile"} {
+			nodes := fmt.Sprintf("%dx%dx%d", 2+random.IntN(3), 2+random.IntN(4), 4<<random.IntN(2))
+			named := field + "=" + profile
+			guessed := gangsOn(t, nodes, named)
+			digestAt := func(ratio float64) any {
+				stated := gangsOn(t, nodes, named, fmt.Sprint(guessed.Racks.Field(), "=", ratio))
+				return simulate(t, stated.Scenario, "per-pod").Digest
+			}
+
+			digest := simulate(t, guessed.Scenario, "per-pod").Digest
+			if digestAt(guessed.Oversubscription) != digest {
+				t.Errorf("%s on %s does not simulate %v:1", named, nodes, guessed.Oversubscription)
+			}
+			// The policy of the log takes the logged times on any network, and per-pod places its jobs otherwise.
+			if digestAt(1000) == digest {
+				t.Errorf("%s on %s: the ratio does not reach the digest", named, nodes)
+			}
+		}
+	}
+}
+
+func TestASavedGuessHoldsUntilTheUserReplacesIt(t *testing.T) {
+	s := gangsOn(t, "2x4x8")
+	for _, c := range []struct {
+		edit      *strings.Replacer
+		sets      []string
+		isGuessed bool
+	}{
+		{unedited, nil, true},
+		{unedited, []string{"fabric.levels.rack.efficiency=0.6"}, true},
+		{unedited, []string{"fabric.levels.rack.oversubscription=4"}, false},
+		{strings.NewReplacer("oversubscription: 4", "oversubscription: 8"), nil, false},
+	} {
+		f, err := saved(t, s, c.edit).With(overrides(t, c.sets...)...)
+		check(t, err)
+		got, err := scenario.Resolve(f, s.dir)
+		check(t, err)
+		if got.Racks.IsGuessed != c.isGuessed || assumes(got, "4:1") != c.isGuessed {
+			t.Errorf("%v: %+v, %q", c.sets, got.Racks, got.Assumptions.Strings())
+		}
+	}
+}
+
+func TestAVariedProfileFollowsTheSameRule(t *testing.T) {
+	const stated = "fabric.levels.rack.oversubscription="
+	for _, c := range []struct {
+		sets, varied string
+		ratio        float64
+		hosts        int
+	}{
+		{"", "fabric=meta-24k", 7, 0},
+		{"", "fabric=h100-ndr", 1, 0},
+		{"", "fabric.profile=meta-24k", 4, 0},
+		{"", "fabric=gb200-nvl72", 2, 18},
+		{"", "fabric.profile=gb200-nvl72", 4, 18},
+		{"", stated + "3; fabric=meta-24k", 3, 0},
+		{stated + "4", "fabric=meta-24k", 4, 0},
+		{"fabric=gb200-nvl72", "fabric=hpn7", 15, 0},
+		{"fabric=gb200-nvl72", "cluster.synthetic.hosts=9", 2, 9},
+	} {
+		s := gangsOn(t, "2x18x4", splitSets(c.sets)...)
+		for _, base := range []*file.File{s.file, saved(t, s, unedited)} {
+			f, err := base.Vary(scenario.WithGuessedNetwork(base, overrides(t, splitSets(c.varied)...), s.dir)...)
+			check(t, err)
+			got, err := scenario.Resolve(f, s.dir)
+			check(t, err)
+			if got.Oversubscription != c.ratio || f.Cluster.Synthetic.NVLinkHosts != c.hosts {
+				t.Errorf("%+v: %v:1, and domains of %d hosts", c, got.Oversubscription, f.Cluster.Synthetic.NVLinkHosts)
+			}
+			namesProfile := c.sets == "" && strings.HasPrefix(c.varied, "fabric=")
+			if namesProfile && !assumes(got, fmt.Sprintf("uplinks at %v:1", c.ratio)) {
+				t.Errorf("%+v: %q", c, got.Assumptions.Strings())
+			}
+		}
+	}
+}
+
+func TestAScenarioThatNoCommandMadeOfALogIsVariedAsWritten(t *testing.T) {
+	s := gangsOn(t, "2x4x8", "workload.logged={}")
+	given := overrides(t, "fabric=meta-24k")
+	if got := scenario.WithGuessedNetwork(s.file, given, s.dir); !slices.Equal(got, given) {
+		t.Errorf("%v", got)
+	}
+}

@@ -1,0 +1,221 @@
+package scenario
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/topology/fabric"
+)
+
+// usualRatio is assumed for racks unless the user states their ratio or names a profile.
+const usualRatio = 4
+
+var domainsField = decode.At("cluster", "synthetic", "nvlinkHosts")
+
+// NetworkGuess is what a log and its --nodes leave open about the network.
+type NetworkGuess struct {
+	Changes []file.Override
+	Uplinks string // a clause on the racks' ratio that follows the name of the profile, or ""
+	Domains string // a sentence on the NVLink domains, or ""
+}
+
+// GuessNetwork combines the shape of a log's cluster with the profile of its fabric. The shape says where the racks
+// are, the profile gives the speeds, and the network narrows between racks:
+//
+//   - The racks' ratio is the stated one, else the narrowest of a profile that replaced the whole fabric, else 4:1.
+//   - Where the profile's NVLink domains have several hosts, a rack is one domain or a whole number of them.
+//
+// f has a fabric, and the changes that the user has given. c is its cluster.
+func GuessNetwork(f *file.File, c *topology.Cluster, given []file.Override) NetworkGuess {
+	var g NetworkGuess
+	g.guessUplinks(f, c, given)
+	g.guessDomains(f, c, given)
+	return g
+}
+
+func (g *NetworkGuess) guessUplinks(f *file.File, c *topology.Cluster, given []file.Override) {
+	rack := c.HostLevel() - 1
+	hasRacks := rack >= 0 && c.LevelStart[rack+1]-c.LevelStart[rack] > 1
+	if !hasRacks || removes(given, ratioField(c.Levels[rack])) {
+		return
+	}
+	profile, _ := fabric.Lookup(f.Fabric.Profile) // a custom one has no tiers
+	isOpen := func(level string) bool { return f.Fabric.Levels[level].Oversubscription == 0 }
+
+	// A cluster with levels of its own above the racks has a place for each tier of a profile.
+	isNamed, hasOnlyRacks := slices.ContainsFunc(given, replacesFabric), hasOnlyRacks(f, c)
+	if isNamed && !hasOnlyRacks {
+		return
+	}
+
+	if level := c.Levels[rack]; isOpen(level) {
+		ratio := float64(usualRatio)
+		if isNamed {
+			ratio = narrowestRatio(&profile)
+		}
+		g.set(ratioField(level), file.Inline(ratio))
+		g.Uplinks = uplinksClause(level, ratio)
+	}
+
+	// Scaling puts further racks into a copy of the only zone, where a tier of the profile would narrow them again.
+	for level, name := range c.Levels[:rack] {
+		hasNarrowTier := profile.DefaultLevel(c, int32(level)).Oversubscription > 1
+		if hasOnlyRacks && hasNarrowTier && isOpen(name) {
+			g.set(ratioField(name), "1")
+		}
+	}
+}
+
+// hasOnlyRacks reports whether a cluster with racks describes no network above them.
+func hasOnlyRacks(f *file.File, c *topology.Cluster) bool {
+	above := c.Levels[:c.HostLevel()-1]
+	if f.Cluster.Synthetic == nil {
+		return len(above) == 0
+	}
+	return !slices.ContainsFunc(above, func(level string) bool { return f.Cluster.Synthetic.Counts[clusters.Plural(level)] > 1 })
+}
+
+func narrowestRatio(p *fabric.Profile) float64 {
+	ratio := 1.0
+	for _, tier := range p.Tiers {
+		ratio = max(ratio, tier.Oversubscription)
+	}
+	return ratio
+}
+
+func (g *NetworkGuess) guessDomains(f *file.File, c *topology.Cluster, given []file.Override) {
+	shape := f.Cluster.Synthetic
+	if shape == nil || shape.NVLinkHosts != 0 || removes(given, domainsField) {
+		return
+	}
+
+	profile, _ := fabric.Lookup(f.Fabric.Profile)
+	rackHosts := shape.Counts[clusters.Plural(c.Levels[c.HostLevel()])]
+	hosts := min(rackHosts, profile.DomainHosts)
+	if hosts > 1 && rackHosts%hosts == 0 {
+		g.set(domainsField, fmt.Sprint(hosts))
+		g.Domains = domainsSentence(hosts)
+	}
+}
+
+func (g *NetworkGuess) set(field decode.Path, value string) {
+	g.Changes = append(g.Changes, generatedOverride(field, value))
+}
+
+// generatedOverride takes a value that is valid YAML.
+func generatedOverride(field decode.Path, value string) file.Override {
+	o, _ := file.Set(file.Generated, field.String(), value)
+	return o
+}
+
+func replacesFabric(o file.Override) bool { return o.Path.String() == "fabric" }
+
+// removes reports whether an override sets a field, or a mapping that holds it, to null. That asks for no guess.
+func removes(given []file.Override, field decode.Path) bool {
+	return slices.ContainsFunc(given, func(o file.Override) bool {
+		return o.Value.Node.ShortTag() == "!!null" && strings.HasPrefix(field.String()+".", o.Path.String()+".")
+	})
+}
+
+func uplinksClause(level string, ratio float64) string {
+	return notice.GuessedUplinks(level, tableprint.Decimal(ratio), ratioField(level).String())
+}
+
+func domainsSentence(hosts int) string {
+	return fmt.Sprintf("NVLink domains have %d hosts (%s)", hosts, domainsField)
+}
+
+// guessesRatio takes a file with a fabric.
+func guessesRatio(f *file.File, level string) bool {
+	ratio := f.Fabric.Levels[level].Oversubscription
+	return ratio != 0 && f.Guesses(ratioField(level), uplinksClause(level, ratio))
+}
+
+// GuessedDomainHosts returns the hosts of an NVLink domain if GuessNetwork chose them, and otherwise 0.
+func GuessedDomainHosts(f *file.File) int {
+	hosts := file.Or(f.Cluster.Synthetic, file.Synthetic{}).NVLinkHosts
+	if hosts == 0 || !f.Guesses(domainsField, domainsSentence(hosts)) {
+		return 0
+	}
+	return hosts
+}
+
+// WithGuessedNetwork completes overrides that vary the profile or the racks of a log's scenario, so that GuessNetwork
+// holds for the variant as it does for the same changes beside the log. It returns any others as they are, and also
+// invalid ones, whose errors the caller meets when it resolves them. dir is the folder of the scenario.
+func WithGuessedNetwork(base *file.File, given []file.Override, dir string) []file.Override {
+	isOfLog := file.Or(base.Workload.Logged, file.Logged{}).PolicyFromFlag && base.Cluster.Nodes == nil
+	hasGuessedDomains := GuessedDomainHosts(base) > 0
+	outdatesGuess := func(o file.Override) bool {
+		return replacesFabric(o) || o.Path.String() == "fabric.profile" || o.Field() == "cluster" && hasGuessedDomains
+	}
+	if !isOfLog || !slices.ContainsFunc(given, outdatesGuess) {
+		return given
+	}
+
+	// 1. Drop the guessed domains, and apply a whole fabric before any change of one of its fields.
+	var changes []file.Override
+	if hasGuessedDomains {
+		changes = append(changes, generatedOverride(domainsField, "null"))
+	}
+	changes = append(changes, lists.Filter(given, replacesFabric)...)
+	others := lists.Filter(given, func(o file.Override) bool { return !replacesFabric(o) })
+	varied, invalid := base.With(slices.Concat(changes, others)...)
+	if invalid != nil || varied.Fabric == nil {
+		return given
+	}
+	c := declaredCluster(varied, dir)
+	if c == nil {
+		return given
+	}
+
+	// 2. Keep a stated ratio of the racks, which a whole fabric would remove.
+	if rack := c.HostLevel() - 1; rack >= 0 && base.Fabric != nil {
+		level := c.Levels[rack]
+		ratio := base.Fabric.Levels[level].Oversubscription
+		isLost := varied.Fabric.Levels[level].Oversubscription == 0
+		if ratio != 0 && isLost && !guessesRatio(base, level) {
+			stated, _ := file.Set(base.Origin(), ratioField(level).String(), file.Inline(ratio))
+			changes = append(changes, stated)
+		}
+	}
+	changes = append(changes, others...)
+	varied, invalid = base.With(changes...)
+	if invalid != nil {
+		return given
+	}
+
+	// 3. Guess what is open now, and list it as assumed.
+	guess := GuessNetwork(varied, c, given)
+	assumed := slices.Clone(varied.Assumed)
+	if guess.Uplinks != "" {
+		assumed = append(assumed, "as varied, fabric "+varied.Fabric.Profile+guess.Uplinks)
+	}
+	if guess.Domains != "" {
+		assumed = append(assumed, "as varied, "+guess.Domains)
+	}
+	if len(assumed) > len(varied.Assumed) {
+		guess.set(decode.At("assumed"), file.Block(assumed))
+	}
+	return append(changes, guess.Changes...)
+}
+
+// declaredCluster returns the cluster of a file before any growth, or nil if it is invalid.
+func declaredCluster(f *file.File, dir string) *topology.Cluster {
+	files := &stage.Files{Open: func(name string) (string, io.ReadCloser, error) { return openFrom(dir, name) }}
+	cluster := clusters.Resolve(&f.Cluster, clusters.Growth{}, f.Resources.GPUResource(), files, stage.NewReport(f))
+	if cluster == nil {
+		return nil
+	}
+	return cluster.Declared
+}

@@ -1,0 +1,65 @@
+package scenario
+
+import (
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/topology/fabric"
+)
+
+// Racks describes the uplinks of the level above the host, as they are simulated.
+type Racks struct {
+	Level            string // its name, such as rack
+	Oversubscription float64
+	IsGuessed        bool // a command on a log chose the ratio, and the user has not replaced it
+}
+
+// Field returns the path by which --set states the ratio.
+func (r Racks) Field() string { return ratioField(r.Level).String() }
+
+func ratioField(level string) decode.Path {
+	return decode.At("fabric", "levels", level, "oversubscription")
+}
+
+// describeNetwork reads what answers say about the network from the compiled fabric.
+func (s *Scenario) describeNetwork() {
+	compiled, c := s.Config.Fabric, s.Config.Cluster
+	if compiled == nil {
+		return
+	}
+
+	s.Oversubscription = 1
+	for level := range c.HostLevel() {
+		if !canBeCrossed(compiled, c, level) {
+			continue
+		}
+		uplink := compiled.Level(level)
+		s.Oversubscription = max(s.Oversubscription, uplink.Oversubscription)
+
+		// With NVLink between hosts, even a non-blocking uplink is the slower way.
+		isNonBlocking := uplink == fabric.Level{Oversubscription: 1, Efficiency: 1}
+		s.LimitedUplinks = s.LimitedUplinks || !isNonBlocking || compiled.Joined()
+	}
+
+	rack := c.HostLevel() - 1
+	if rack >= 0 && canBeCrossed(compiled, c, rack) {
+		name := c.Levels[rack]
+		s.Racks = Racks{Level: name, Oversubscription: compiled.Level(rack).Oversubscription, IsGuessed: guessesRatio(s.file, name)}
+	}
+
+	// A saved guess that the user has replaced describes nothing, unless it still holds for the reference.
+	if !s.Racks.IsGuessed && s.Config.Reference == nil {
+		s.Assumptions = s.Assumptions.WithoutGuessedUplinks()
+	}
+}
+
+// canBeCrossed reports whether several domains of a level have GPUs.
+func canBeCrossed(compiled *fabric.Fabric, c *topology.Cluster, level int32) bool {
+	withGPUs := 0
+	first, last := c.DomainsAt(level)
+	for domain := first; domain < last; domain++ {
+		if compiled.Uplink(domain) > 0 {
+			withGPUs++
+		}
+	}
+	return withGPUs > 1
+}
