@@ -7,8 +7,10 @@ import (
 	"fmt"
 	"hash"
 	"hash/fnv"
+	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/hardware"
@@ -17,6 +19,8 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // setupOf returns the part of a run's setup that all policies of a scenario share.
@@ -34,6 +38,9 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		w := &s.Parsed().Workload
 		setup.LoggedUnder, setup.GuessedModels = file.PolicyName(w.Logged.Scheduler().Name), w.GuessesModels()
 	}
+	if s.Parsed().Steps && s.Parsed().Workload.Trace != nil {
+		setup.Guesses = guessesOf(s)
+	}
 	setup.Arrivals, setup.Sizes, setup.Backlog = checksumsOf(c)
 	if reference := cmp.Or(c.Reference, c.Fabric); reference != nil {
 		setup.Reference = staging.Checksum([]byte(tableprint.MustMarshal(reference.Profile())))[:16]
@@ -42,6 +49,28 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		setup.Deliveries = deliveriesOf(c)
 	}
 	return setup
+}
+
+// guessesOf takes a scenario with a log.
+func guessesOf(s *scenario.Scenario) *metrics.Guesses {
+	w := &s.Parsed().Workload
+	statesPods := file.Or(w.Gang, file.Gang{}).GPUsPerPod != 0
+	splitsByNode := s.Assumptions.Has(notice.SplitByNodeSize) || s.Assumptions.Has(notice.ShapesFromTotals) && !statesPods
+	return &metrics.Guesses{
+		WholeNodePods:  splitsByNode && hasPodOfSeveralGPUs(s.Config),
+		NVLinkHosts:    scenario.GuessedDomainHosts(s.Parsed()),
+		LanguageModels: w.GuessesModels() && w.Models.Mix == "llm",
+	}
+}
+
+func hasPodOfSeveralGPUs(c *sim.Config) bool {
+	hasSeveral := func(set workloads.PodSet) bool { return set.Request[topology.GPU] > topology.Milli }
+	for job := range c.DistinctTemplates() {
+		if slices.ContainsFunc(job.PodSets, hasSeveral) {
+			return true
+		}
+	}
+	return false
 }
 
 func hasCheckpoints(c *sim.Config) bool {

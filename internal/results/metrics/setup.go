@@ -36,11 +36,20 @@ type Setup struct {
 	LoggedUnder string `json:"logged_under,omitempty"`
 	// GuessedModels says that the training models of logged jobs were drawn at random.
 	GuessedModels bool `json:"guessed_models,omitempty"`
+	// Guesses is nil unless the scenario has a log and asks for the steps, whose answer names them.
+	Guesses *Guesses `json:"guesses,omitempty"`
 	// NoCheckpoints says that the jobs come from a log, and that none is stated to write checkpoints.
 	NoCheckpoints bool `json:"no_checkpoints,omitempty"`
 	// Estimates is nil unless the policy can plan with either time limits or true run times.
 	Estimates *Estimates `json:"estimates,omitempty"`
 	Step      *Step      `json:"step,omitempty"` // nil unless the run is one of the steps
+}
+
+// Guesses holds the facts that decide whether topology pays, where a log and its user left them open.
+type Guesses struct {
+	WholeNodePods  bool `json:"whole_node_pods"` // jobs with only a total of GPUs got pods that fill their nodes
+	NVLinkHosts    int  `json:"nvlink_hosts"`    // of a domain; 0 unless they were taken from the profile
+	LanguageModels bool `json:"language_models"` // the jobs' models were drawn from the mix llm
 }
 
 // Estimates describes the times with which a policy plans.

@@ -1,0 +1,67 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+const crossZoneGangs notice.Code = "cross-zone-gangs"
+
+// guessedFacts has a clause for each guess about a log's jobs and NVLink domains that can decide the steps. It
+// takes the setup of a step.
+func guessedFacts(setup *metrics.Setup) (clauses []string) {
+	guesses := setup.Guesses
+	if guesses == nil { // a release stored only whether models were drawn
+		guesses = &metrics.Guesses{LanguageModels: true}
+	}
+
+	if guesses.NVLinkHosts > 0 {
+		clauses = append(clauses, fmt.Sprintf("NVLink joins %d nodes", guesses.NVLinkHosts))
+	}
+	if guesses.WholeNodePods {
+		clauses = append(clauses, "pods fill whole nodes")
+	}
+	networkCanSlow := setup.Step.Oversubscription > 0 || guesses.NVLinkHosts > 0
+	if setup.GuessedModels && guesses.LanguageModels && networkCanSlow {
+		clauses = append(clauses, "jobs train language models")
+	}
+	return clauses
+}
+
+// zoneNotes says how many gangs ran across AWS zones, where the simulated network does not reach.
+func zoneNotes(all []*Candidate) notice.List {
+	if !slices.ContainsFunc(all, func(c *Candidate) bool { return c.crossZoneGangs() > 0 }) {
+		return nil
+	}
+
+	groups := lists.GroupBy(all, (*Candidate).crossZoneGangs)
+	counts := lists.Map(groups, func(same []*Candidate) string {
+		return fmt.Sprint(same[0].crossZoneGangs(), " under ", few(names(same)))
+	})
+	most := slices.Max(lists.Map(all, (*Candidate).crossZoneGangs))
+	const mostListed = 5 // as many as the steps have rows
+	howMany := strings.Join(counts, "; ")
+	switch {
+	case len(all) == 1:
+		howMany = text.Count(most, "gang")
+	case len(groups) == 1:
+		howMany = fmt.Sprint(most, " in every case")
+	case len(groups) > mostListed:
+		howMany = fmt.Sprint("up to ", most)
+	}
+	return notice.List{notice.Warning(crossZoneGangs, "Gangs span AWS zones, which EFA cannot cross, so their slowdown is understated: %s.", howMany)}
+}
+
+// crossZoneGangs returns the most of any run.
+func (c *Candidate) crossZoneGangs() (most int) {
+	for _, r := range c.Runs {
+		most = max(most, r.CrossZoneGangs)
+	}
+	return most
+}

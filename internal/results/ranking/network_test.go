@@ -1,0 +1,47 @@
+package ranking
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestOnlyGuessedFactsAreNamed(t *testing.T) {
+	for _, c := range []struct {
+		guesses *metrics.Guesses
+		ratio   float64
+		want    string
+	}{
+		{nil, 4, "jobs train language models"},
+		{&metrics.Guesses{}, 4, ""},
+		{&metrics.Guesses{WholeNodePods: true, LanguageModels: true}, 4, "pods fill whole nodes; jobs train language models"},
+		{&metrics.Guesses{WholeNodePods: true, LanguageModels: true}, 0, "pods fill whole nodes"},
+		{&metrics.Guesses{NVLinkHosts: 18, LanguageModels: true}, 0, "NVLink joins 18 nodes; jobs train language models"},
+	} {
+		setup := &metrics.Setup{GuessedModels: true, Guesses: c.guesses, Step: &metrics.Step{Oversubscription: c.ratio}}
+		if got := strings.Join(guessedFacts(setup), "; "); got != c.want {
+			t.Errorf("%+v: got %q, want %q", c.guesses, got, c.want)
+		}
+	}
+}
+
+func TestGangsAcrossZonesAreCountedForEachCandidate(t *testing.T) {
+	for want, counts := range map[string][]int{
+		"":                               {0, 0},
+		"1 gang.":                        {1},
+		"3 in every case.":               {3, 3},
+		"3 under p0 and p2; 0 under p1.": {3, 0, 3},
+		"up to 6.":                       {1, 2, 3, 4, 5, 6},
+	} {
+		var all []*Candidate
+		for i, gangs := range counts {
+			all = append(all, &Candidate{Name: fmt.Sprint("p", i), Runs: []*metrics.Run{{CrossZoneGangs: gangs}}})
+		}
+		_, got, _ := strings.Cut(strings.Join(zoneNotes(all).Strings(), ""), "understated: ")
+		if got != want {
+			t.Errorf("%v: got %q, want %q", counts, got, want)
+		}
+	}
+}
