@@ -12,25 +12,29 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// Declaration describes a policy. It needs either Build or Configure. Both are called for every
-// run, possibly concurrently, so runs must not share mutable state.
+// Declaration describes a policy. It needs either Build or Configure. They are called for every
+// run, possibly concurrently, and also to find out what the policy ignores, so runs must not share mutable state.
 type Declaration struct {
 	Name   string // lower-case letters, digits and hyphens
 	Doc    string // one sentence
 	Params []Param
 
-	// Build constructs a policy with controllers of its own.
+	// Build constructs a policy with controllers of its own. To replace only one, pass s to the
+	// Configure of Base, and start from Options.Policy.
 	Build func(s Settings) sim.Policy
 	// Configure edits the options of the built-in controllers: those of Base, or zero without one.
 	Configure func(s Settings, o *Options)
-	// Base names a registered policy, such as "gang", whose parameters and options are inherited.
+	// Base names a registered policy, such as "gang", which must use Configure. Its parameters and
+	// options are inherited, and so are Unmapped, Assumes and Pack unless they are set. Pack is not
+	// inherited by a policy that scores nodes itself.
 	Base string
 
 	// Unmapped, if set, names the settings of a scenario that the policy ignores, such as
 	// "StrictFIFO". Assumes returns a sentence for each value that it has to assume. The former are
-	// shown above the results, the latter among the warnings. With Configure, Unmapped defaults to
-	// what the built-in controllers ignore. The jobs are in cfg.Source: read them with cfg.Templates
-	// or cfg.Job.
+	// shown above the results, the latter among the warnings. Unmapped defaults to what the built-in
+	// controllers ignore. An Admitter that replaces Kueue's is taken to ignore its rules for queues and
+	// topology, and the quotas if a run admits a job without quota. The jobs are in cfg.Source: read
+	// them with cfg.Templates or cfg.Job.
 	Unmapped, Assumes func(s Settings, cfg *sim.Config) []string
 
 	// SlurmRules says that the policy obeys the scenario's field slurm. For any other policy, results
@@ -40,6 +44,9 @@ type Declaration struct {
 	// Pack, if set, returns the parameters to change so that the policy packs pods onto few nodes,
 	// and none if it does so already. Results then say whether it packs, and --packing applies to it.
 	Pack func(s Settings) map[string]string
+
+	merged       string // the Base that resolve has merged in
+	inheritsPack bool   // from a built-in policy, so it holds only while the parameter profile has an effect
 }
 
 // Notes returns the results of Unmapped and Assumes as sentences about the policy with a label.
@@ -70,18 +77,28 @@ func (d *Declaration) TypedNotes(label string, given map[string]string, cfg *sim
 	return notes
 }
 
-// unmapped calls Unmapped. Without it, the options of the built-in controllers say what they ignore.
+// unmapped calls Unmapped. Without it, the parts of the policy say what they ignore.
 func (d *Declaration) unmapped(given map[string]string, cfg *sim.Config) []string {
 	if d.Unmapped != nil {
 		return d.Unmapped(Settings{d, given}, cfg)
 	}
-	resolved, err := d.resolve()
-	if err != nil || resolved.Configure == nil {
-		return nil // Register reports the error
+	p, ok := d.parts(given)
+	if !ok {
+		return nil
 	}
-	var o Options
-	resolved.Configure(Settings{resolved, given}, &o)
-	return o.unmapped(cfg)
+	names := p.unmapped(cfg)
+	if given["ties"] == "random" && !d.drawsTies(p) {
+		names = append(names, "random ties")
+	}
+	return names
+}
+
+// drawsTies takes a user's Binder to obey the parameter ties only if its policy declares that itself.
+func (d *Declaration) drawsTies(p parts) bool {
+	if p.scheduler != nil {
+		return p.scheduler.RandomTies
+	}
+	return d.Base == "" && slices.ContainsFunc(d.Params, func(p Param) bool { return p.Name == "ties" })
 }
 
 // New builds the policy for one run. It may panic if Register or Check would return an error.
@@ -107,23 +124,43 @@ func (d Declaration) resolve() (*Declaration, error) {
 	if (d.Build == nil) == (d.Configure == nil) {
 		return nil, errors.New("set exactly one of Build and Configure")
 	}
-	if d.Base == "" {
+	if d.Base == "" || d.Base == d.merged {
 		return &d, nil
 	}
 	base, ok := Lookup(d.Base)
 	if !ok {
 		return nil, fmt.Errorf("unknown base %q: expected one of %s", d.Base, strings.Join(Names(), ", "))
 	}
-	configure := d.Configure
-	if configure == nil || base.Configure == nil {
-		return nil, errors.New("a policy and its base must both use Configure, not Build")
+	if base.Configure == nil {
+		return nil, fmt.Errorf("base %q has controllers of its own: expected one that uses Configure, such as gang", d.Base)
 	}
-	d.Base, d.Params = "", slices.Concat(base.Params, d.Params)
+	d.inherit(base)
+	return &d, nil
+}
+
+func (d *Declaration) inherit(base *Declaration) {
+	d.merged = base.Name
+	d.Params = slices.Concat(base.Params, d.Params)
+	d.SlurmRules = d.SlurmRules || base.SlurmRules
+	if d.Unmapped == nil {
+		d.Unmapped = base.Unmapped
+	}
+	if d.Assumes == nil {
+		d.Assumes = base.Assumes
+	}
+	if d.Pack == nil {
+		d.Pack = base.Pack
+		d.inheritsPack = base.inheritsPack || slices.Contains(Builtin(), base)
+	}
+
+	configure := d.Configure
+	if configure == nil {
+		return
+	}
 	d.Configure = func(s Settings, o *Options) {
 		base.Configure(s, o)
 		configure(s, o)
 	}
-	return &d, nil
 }
 
 // Param declares a parameter. One named version defaults to the scenario's Kueue version, if any.

@@ -128,11 +128,13 @@ func TestRegisterRejects(t *testing.T) {
 		`"": expected a name`:    {Build: build},
 		`"a/b": expected a name`: {Name: "a/b", Build: build},
 		"exactly one":            {Name: "x"},
-		"both use Configure":     {Name: "x", Base: "gang", Build: build},
 		"unknown base":           derive("gong", nil),
 		"unknown Kueue version":  derive("gang", func(o *Options) { o.Kueue.Version = "0.1" }),
 		"unknown gate":           derive("gang", func(o *Options) { o.Kueue.Gates["x"] = true }),
 		"unknown device scorer":  derive("gang", func(o *Options) { o.Scheduler.DeviceScorer = "x" }),
+		"and Topology need a queue": derive("per-pod", func(o *Options) {
+			o.Kueue.HoldUntil = func(sim.View, int32) int64 { return 0 }
+		}),
 		"need a queue": derive("per-pod", func(o *Options) {
 			o.Kueue.QueueOrder = func(sim.View, int32) (int32, int64) { return 0, 0 }
 		}),

@@ -1,14 +1,23 @@
 package policies
 
-import "maps"
+import (
+	"cmp"
+	"maps"
+
+	"github.com/gangplan/gangplan/policies/plugins"
+)
 
 // Packed returns the parameters with which the policy packs pods onto few nodes. They equal the
-// given ones if it packs already. ok is false if the policy does not declare how to pack.
+// given ones if it packs already. ok is false if the policy neither declares nor inherits how to pack.
 func (d *Declaration) Packed(given map[string]string) (params map[string]string, ok bool) {
-	if d.Pack == nil {
+	pack := d.Pack
+	if d.inheritsPack {
+		pack = d.inheritedPack(given)
+	}
+	if pack == nil {
 		return given, false
 	}
-	changes := d.Pack(Settings{d, given})
+	changes := pack(Settings{d, given})
 	if len(changes) == 0 {
 		return given, true
 	}
@@ -19,6 +28,33 @@ func (d *Declaration) Packed(given map[string]string) (params map[string]string,
 		delete(params, name)
 	}
 	return params, true
+}
+
+// inheritedPack returns the Pack of the base, or nil if the policy scores nodes in a way that no profile changes.
+func (d *Declaration) inheritedPack(given map[string]string) func(Settings) map[string]string {
+	with := func(profile string) (parts, bool) {
+		params := d.Complete(given)
+		params["profile"] = profile
+		return d.parts(params)
+	}
+	spread, isKnown := with("spread")
+	packed, alsoKnown := with("pack")
+
+	switch {
+	case !isKnown || !alsoKnown:
+		return d.Pack
+	case packed.scheduler == nil || spread.scheduler == nil || packed.scheduler.Score != nil:
+		return nil
+	case packed.scheduler.DeviceScorer != "" || spread.fitStrategy() == packed.fitStrategy():
+		return nil
+	case packed.kueue == nil || packed.kueue.Topology == nil: // whatever the base does, kube-scheduler chooses the nodes
+		return packByProfile
+	}
+	return d.Pack
+}
+
+func (p parts) fitStrategy() plugins.Strategy {
+	return cmp.Or(p.scheduler.Profile, plugins.SpreadProfile()).Fit.Strategy
 }
 
 // packByProfile is Declaration.Pack for kube-scheduler's scoring.

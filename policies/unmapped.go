@@ -5,32 +5,51 @@ import (
 
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/policies/internal/unmapped"
+	"github.com/gangplan/gangplan/policies/kueue"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// unmapped names the settings of a scenario that the built-in controllers ignore with these options.
-func (o *Options) unmapped(cfg *sim.Config) []string {
-	var features []unmapped.Feature
-	if o.Kueue.PassThrough {
+// unmapped names the settings of a scenario that a policy of these parts ignores.
+func (p parts) unmapped(cfg *sim.Config) []string {
+	features := ofKueueAlone
+	if p.kueue != nil {
+		features = ignoredUnder(p.kueue)
+	}
+	passesThrough := p.kueue != nil && p.kueue.PassThrough
+	if !p.readiness && !passesThrough {
+		features = slices.Concat(features, []unmapped.Feature{unmapped.PodsReady, unmapped.ExecutionLimit})
+	}
+	return unmapped.Find(cfg, features...)
+}
+
+// ofKueueAlone holds what a user's Admitter is taken to ignore. Only a run shows whether it keeps the quotas.
+var ofKueueAlone = []unmapped.Feature{
+	unmapped.Flavors, unmapped.StrictFIFO, unmapped.Preemption, unmapped.Weights, unmapped.UsageBased, unmapped.Stopped,
+	unmapped.RequiredTopology, unmapped.PreferredTopology, unmapped.Slices, unmapped.MinCounts, unmapped.NotPreemptable,
+}
+
+// ignoredUnder returns the features that the built-in controllers lack with these options.
+func ignoredUnder(o *kueue.Options) (features []unmapped.Feature) {
+	if o.PassThrough {
 		features = append(slices.Clone(unmapped.Queues), unmapped.WorkloadPriorities, unmapped.WholeGroups)
 	} else {
 		features = append(features, budgetsUnderKueue)
-		if !o.Kueue.FairSharing {
+		if !o.FairSharing {
 			features = append(features, unmapped.Feature{Name: "queue weights (fairSharing is off)", Used: unmapped.Weights.Used})
 		}
 	}
-	version, _ := kueueversion.Lookup(o.Kueue.Version)
-	if o.Kueue.Topology == nil {
+	version, _ := kueueversion.Lookup(o.Version)
+	if o.Topology == nil {
 		features = append(features, unmapped.RequiredTopology, unmapped.PreferredTopology, unmapped.Slices)
 	} else if !version.Has(kueueversion.NodeAffinity) {
 		features = append(features, affinityInAssignments)
 	}
-	partialAdmission, set := o.Kueue.Gates["PartialAdmission"]
-	if o.Kueue.PassThrough || set && !partialAdmission {
+	partialAdmission, set := o.Gates["PartialAdmission"]
+	if o.PassThrough || set && !partialAdmission {
 		features = append(features, unmapped.MinCounts)
 	}
-	return unmapped.Find(cfg, append(features, unmapped.NotPreemptable)...)
+	return append(features, unmapped.NotPreemptable)
 }
 
 // Only kube-scheduler consults disruption budgets. Kueue chooses its victims without them.

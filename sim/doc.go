@@ -37,7 +37,7 @@
 //     slots.go reuses the memory of jobs that have ended.
 //   - The interface of policies: controller.go, view.go, tx.go and the tx_*.go files. simulate.go
 //     answers what-if questions, and reserve.go holds reservations of nodes. slurm.go has what only
-//     Slurm needs.
+//     Slurm needs, and ownpolicy.go watches the controllers that users write.
 //   - The life of a job: lifecycle.go, create.go, ratelimit.go, pods.go and progress.go. roles.go,
 //     waves.go, partial.go and reclaim.go handle jobs whose pods do not all start and end together.
 //     conditions.go holds a job until it is eligible, and cancel.go withdraws it for its user.

@@ -39,6 +39,7 @@ func (e *Engine) resetControllers() {
 	}
 	e.policy.Admitter.Reset(e.tx.View)
 	e.policy.Binder.Reset(e.tx.View)
+	e.watchOwnCode()
 	if !changes {
 		return
 	}

@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/extension"
 	"github.com/gangplan/gangplan/sim/devices"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -19,6 +20,8 @@ type Tx struct {
 	simulatedUsage    topology.Resources   // sum of open SimulateUsage calls
 	gain              []topology.Resources // by node: evicted minus pipelined requests; nil before the first
 	placeholders      int                  // of all PodSets
+	checksQuota       bool                 // the Admitter is a user's
+	log               extension.Log
 }
 
 // Mark is a savepoint.
@@ -46,6 +49,9 @@ const (
 	opEvictPod
 )
 
+// withoutQuota, as op.at, marks an admission for which the queue lacks quota or is not charged.
+const withoutQuota = 1
+
 // Savepoint marks the present state of the transaction.
 func (tx *Tx) Savepoint() Mark { return Mark(len(tx.ops)) }
 
@@ -67,9 +73,13 @@ func (tx *Tx) Admit(j int32) {
 // AdmitUsing reserves the given quota. usage must not change while the job holds it.
 func (tx *Tx) AdmitUsing(j int32, usage []quota.Item) {
 	tx.e.must(tx.e.jobs[j].state == Queued, "admit a job that is not queued")
+	admit := op{kind: opAdmit, a: j}
+	if tx.lacksQuota(j, usage) {
+		admit.at = withoutQuota
+	}
 	tx.e.jobs[j].holds = usage
 	tx.e.charge(j)
-	tx.do(op{kind: opAdmit, a: j})
+	tx.do(admit)
 }
 
 // Reduce limits the next Admit and the barrier to n pods of a PodSet: partial admission.
@@ -91,7 +101,7 @@ func (tx *Tx) AssignFlavors(set int32, flavors uint64) {
 // AdmitFree admits a queued job without quota, as plain Kubernetes does.
 func (tx *Tx) AdmitFree(j int32) {
 	tx.e.must(tx.e.jobs[j].state == Queued, "admit a job that is not queued")
-	tx.do(op{kind: opAdmit, a: j, b: 1})
+	tx.do(op{kind: opAdmit, a: j, b: 1, at: withoutQuota})
 }
 
 // Assign gives a pod of a queued job its node before the pod exists: the topology
@@ -185,6 +195,9 @@ func (tx *Tx) Commit() {
 	for _, o := range tx.ops {
 		switch o.kind {
 		case opAdmit:
+			if tx.checksQuota && o.at == withoutQuota {
+				tx.log.ExceedsQuota = true
+			}
 			e.admitted(o.a)
 		case opAssign:
 			e.observePod(ObservedAssignment, o.a, e.pods.At(o.a).pin)

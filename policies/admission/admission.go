@@ -28,6 +28,7 @@ type Workload struct {
 	stable     bool  // it came through Put, so its nominations can be saved
 	entry      int32 // its index among the heads of its last cycle
 	followers  int32 // see shortcut.Peers
+	position   int32 // see sortVictims
 	saved      *savedNominations
 	last       lastAssignment
 	reservedAt int64
@@ -154,6 +155,7 @@ type Scheduler struct {
 	instant     int64 // counts cycles and single nominations, between which time may pass
 
 	ranks     rankings
+	costs     victimCosts
 	search    search
 	fair      fairSearch
 	peers     peerCycle
@@ -253,9 +255,12 @@ func (k *Scheduler) listFor(w int32) *order.List {
 	return &k.live[k.Work[w].Queue]
 }
 
-// victimKey orders victims: lowest priority first, then the newest reservation.
+// victimKey orders victims: lowest priority first, then the newest reservation or the lowest cost.
 func (k *Scheduler) victimKey(w int32) order.Key {
 	wl := &k.Work[w]
+	if k.costs.of != nil {
+		return order.Key{Priority: ^wl.Priority, Time: int64(wl.position), Seq: wl.Rank}
+	}
 	return order.Key{Priority: ^wl.Priority, Time: -wl.reservedAt, Seq: wl.Rank}
 }
 

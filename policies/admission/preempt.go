@@ -126,6 +126,9 @@ func (k *Scheduler) find() bool {
 		return false
 	}
 	k.depends.complete = false
+	if k.costs.of != nil {
+		k.sortVictims()
+	}
 	if k.peers.searching && k.search.isOwnSearch() {
 		k.peers.ownSearch = true
 	}

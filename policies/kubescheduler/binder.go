@@ -2,6 +2,7 @@ package kubescheduler
 
 import (
 	"github.com/gangplan/gangplan/internal/base/slots"
+	"github.com/gangplan/gangplan/internal/model/extension"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/policies/queue"
 	"github.com/gangplan/gangplan/sim"
@@ -66,9 +67,17 @@ type binder struct {
 	separating int32     // the job whose pods separate is moving, or -1
 	fewest     []int32   // per spread constraint of the current pod: the global minimum
 	listed     []int32
+
+	options Options
+	log     *extension.Log
 }
 
 func (k *binder) Reset(v sim.View) {
+	k.log = extension.LogOf(v)
+	k.log.Scheduler = k.options
+	if k.customScore != nil {
+		k.log.Set(extension.Score, k.customScore)
+	}
 	k.resetWaiting(v)
 	k.start, k.preempts = 0, k.preemption && PrioritiesDiffer(v)
 	if k.preempts {

@@ -32,5 +32,5 @@ func New(o Options) (sim.Binder, error) {
 	}
 	return &binder{profile: cmp.Or(o.Profile, plugins.SpreadProfile()), scorer: o.DeviceScorer,
 		randomTies: o.RandomTies, sampling: !o.NoSampling, early: !o.LateBackoff,
-		preemption: o.Preemption, customScore: o.Score}, nil
+		preemption: o.Preemption, customScore: o.Score, options: o}, nil
 }

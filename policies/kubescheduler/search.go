@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/model/extension"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
@@ -226,7 +227,9 @@ func (k *binder) pickCustom(v sim.View, pod int32, a *podTerms, enough int) int3
 		}
 	}
 	for i := range k.list {
+		k.log.Enter(extension.Score, v.JobOf(pod))
 		k.list[i].Rating = k.customScore(v, pod, k.list[i].Node)
+		k.log.Leave()
 	}
 	return k.best(v, pod, a)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/extension"
 	"github.com/gangplan/gangplan/policies/admission"
 	"github.com/gangplan/gangplan/policies/internal/shortcut"
 	"github.com/gangplan/gangplan/sim"
@@ -13,7 +14,6 @@ import (
 
 // admitter implements sim.Admitter, sim.ReasonClassifier and sim.Explainer.
 type admitter struct {
-	queueOrder  func(sim.View, int32) (int32, int64)
 	passThrough bool
 	partial     bool            // jobs may be admitted with fewer pods
 	flushNow    bool            // inadmissible jobs are requeued without batching
@@ -42,10 +42,16 @@ type admitter struct {
 	block     admissionBlock
 	stale     staleReasons
 	reasons   reasonClasses
+
+	hooks hooks
+	ages  []age // sorted; only under QueueOrder
+	aside asideJobs
 }
 
 func (k *admitter) Reset(v sim.View) {
 	k.liveJobs = liveJobs{numberOf: make([]int32, v.Jobs()), pending: order.NewCompactArena(0)}
+	k.hooks.log = extension.LogOf(v)
+	k.hooks.log.Kueue = k.hooks.Options
 	k.usages.reset(v)
 	k.resetTrees(v)
 	k.reasons = reasonClasses{}
@@ -73,9 +79,13 @@ func (k *admitter) Reset(v sim.View) {
 	if k.usages.on(v) {
 		k.scheduler.Locals = &localQueues{&k.usages, &k.liveJobs, v}
 	}
+	k.resetHooks(v)
 }
 
 func (k *admitter) Signals(batch []sim.Signal) {
+	if len(k.aside.jobs) > 0 && k.aside.notice(batch) {
+		k.idleUntil = 0
+	}
 	for _, s := range batch {
 		switch s.Kind {
 		case sim.JobQueued:
@@ -117,6 +127,9 @@ func (k *admitter) Cycle(tx *sim.Tx) bool {
 		return true
 	}
 	k.flush(tx.View)
+	if len(k.aside.jobs) > 0 {
+		k.endHolds(tx.View)
+	}
 	if len(k.block.held) > 0 {
 		return k.resume(tx)
 	}
@@ -208,6 +221,8 @@ func (k *admitter) withdraw(j int32) {
 		k.arrived = slices.Delete(k.arrived, i, i+1)
 	} else if w := k.workloadOf(j); k.waits(w) { // unless its queue is stopped
 		k.dequeue(w)
+	} else if k.isAside(w) {
+		k.forgetHold(w)
 	}
 	k.left = append(k.left, j)
 }
@@ -232,6 +247,7 @@ func (k *admitter) apply(tx *sim.Tx, e *admission.Entry) {
 	w := e.Workload
 	q := k.queueOf(w)
 	switch {
+	case k.hooks.HoldUntil != nil && k.holdsNow(tx.View, e):
 	case e.Status == admission.Assumed:
 		k.admit(tx, e)
 	case e.Requeue == admission.PendingPreemption:
@@ -319,6 +335,9 @@ func (k *admitter) NextWake() int64 {
 	}
 	if k.replacer != nil {
 		at = min(at, k.replacer.nextTry())
+	}
+	if len(k.aside.jobs) > 0 {
+		at = min(at, k.aside.next)
 	}
 	return min(at, k.nextSample())
 }

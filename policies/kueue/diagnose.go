@@ -12,8 +12,11 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Diagnose says why CanEver refuses a job, for the engine's verdict. It returns "" for other jobs.
+// Diagnose says why CanEver refuses a job or that a hook holds it, for the engine's verdict. It returns "" for other jobs.
 func (k *admitter) Diagnose(v sim.View, j int32) string {
+	if !v.NeverFits(j) && k.isAside(k.workloadOf(j)) {
+		return "the policy's HoldUntil holds it"
+	}
 	if !v.NeverFits(j) || k.CanEver(v, j) {
 		return ""
 	}

@@ -7,6 +7,8 @@
 // trees that changed get a cycle, because the others would repeat their decisions. Queues
 // with equal heads are retried as a group.
 //
+// A user's hooks are called in hooks.go. queueorder.go, holds.go and confine.go apply their answers.
+//
 // In this package j is the index of a job, and w that of its workload, which exists only while the
 // job is live. Other jobs take eight bytes each, or twelve under admission fair sharing.
 package kueue

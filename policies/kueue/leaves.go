@@ -14,7 +14,7 @@ func (p *placer) aboveHosts(v sim.View) bool { return p.search.LeafLevel() < v.C
 
 // placeAbove searches leaves above the host. Like Kueue, it ignores the nodes' taints and labels
 // but honours GPU models, which are flavors.
-func (p *placer) placeAbove(v sim.View, plane sim.Plane, s, leader int32, r *tas.Request) bool {
+func (p *placer) placeAbove(v sim.View, plane sim.Plane, j, s, leader int32, r *tas.Request) bool {
 	p.leaves.Pods, p.leaves.Beside = p.leaves.Pods[:0], p.leaves.Beside[:0]
 	pod := v.PodRequest(s)
 	first, last := v.Cluster().DomainsAt(p.search.LeafLevel())
@@ -31,6 +31,7 @@ func (p *placer) placeAbove(v sim.View, plane sim.Plane, s, leader int32, r *tas
 		p.leaves.Beside = append(p.leaves.Beside, beside)
 	}
 	r.Leader = leader >= 0
+	p.confine(v, plane, j, s, r)
 	return p.search.Place(r, &p.leaves) && p.search.Pods() == r.Count && (leader < 0 || p.search.Leader >= 0)
 }
 

@@ -23,6 +23,7 @@ type workload struct {
 	demand     gpuDemand
 	unready    bool // admitted and not ready yet; only under blockAdmission
 	outsideTAS bool // some pods get no topology assignment
+	aside      bool // HoldUntil holds it
 }
 
 // workloadOf returns the number of a job, or order.None.
@@ -67,7 +68,7 @@ func (k *admitter) releaseEnded(v sim.View) {
 		return
 	}
 	for _, j := range k.left {
-		if w := k.workloadOf(j); w != order.None && !k.waits(w) && !k.holds(w) && v.State(j) != sim.Backoff {
+		if w := k.workloadOf(j); w != order.None && !k.waits(w) && !k.holds(w) && !k.work[w].aside && v.State(j) != sim.Backoff {
 			k.numberOf[j], k.unused = 0, append(k.unused, w)
 		}
 	}
@@ -85,8 +86,8 @@ func (k *admitter) enqueue(v sim.View, j int32) {
 		recount(v, j, &k.scheduler.Work[w])
 		k.scheduler.Forget(w)
 	}
-	if k.queueOrder != nil {
-		key.Priority, key.Time = k.queueOrder(v, j)
+	if k.hooks.QueueOrder != nil {
+		key = k.orderedKey(v, w)
 	}
 	q := k.queueOf(w)
 	k.leave(q)

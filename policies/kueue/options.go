@@ -26,11 +26,22 @@ type Options struct {
 	PassThrough    bool                 // admit every job at once, as a cluster without Kueue does
 
 	// QueueOrder, if set, orders the jobs within each ClusterQueue: higher priority first, then
-	// lower key, then v.Serial. The default is the job's priority and v.QueueTime(job). It is
-	// called whenever a job is queued or requeued after an eviction, and must be deterministic.
+	// lower key, then the older job by v.QueueTime and v.Serial. It is called whenever a job is
+	// queued, or requeued after an eviction or a hold. Like every hook, it must be deterministic.
 	// A sticky preemptor and admission fair sharing still take precedence. Preemption and the
 	// order between ClusterQueues use the job's real priority and timestamp.
 	QueueOrder func(v sim.View, job int32) (priority int32, key int64)
+
+	// HoldUntil, if set, is asked before each attempt to admit a job. A time later than v.Now(), in
+	// ns or sim.Never, sets the job aside until then, or until quota or a node is freed. It then
+	// waits with sim.ReasonGate, and blocks no other job. The running jobs of a warm start are not held.
+	HoldUntil func(v sim.View, job int32) int64
+
+	// VictimCost, if set, orders the candidates for preemption that have one priority, cheapest
+	// first. Equal costs keep Kueue's order, the latest admission first. It is evaluated for every
+	// job that holds quota, in each cycle that searches for victims. Kueue still decides who may
+	// be evicted, and spares a victim that the preemptor does not need.
+	VictimCost func(v sim.View, job int32) int64
 }
 
 // TopologyOptions configures topology-aware scheduling.
@@ -41,6 +52,14 @@ type TopologyOptions struct {
 	Algorithm   *tas.Algorithm         // if set, overrides the version's choice
 	Placement   tas.Placement
 	Replacement Replacement
+
+	// Domain, if set, confines a PodSet to a domain; -1 leaves the choice to Kueue. room has the pods
+	// that fit in each domain down to Leaf, by its index in v.Cluster().Domains, and is valid during the
+	// call. Kueue also asks what would fit without some victims, or without any job, so choose by room
+	// and not by the View's free resources. A job waits while its domain has too little room. Within
+	// the domain its own request and Kueue's algorithm apply, in place of Placement. The hook is not
+	// asked about a PodSet that is pinned to a node, nor about the replacement of a failed node.
+	Domain func(v sim.View, set int32, room []int32) int32
 }
 
 // Replacement is the response to a failed node in a topology assignment.
@@ -62,12 +81,12 @@ func New(o Options) (sim.Admitter, error) {
 	case !ok:
 		return nil, fmt.Errorf("unknown Kueue version %q: expected one of %s",
 			o.Version, strings.Join(kueueversion.Minors(), ", "))
-	case o.PassThrough && (o.QueueOrder != nil || o.Topology != nil):
-		return nil, errors.New("QueueOrder and Topology need a queue: turn PassThrough off, or derive from gang")
+	case o.PassThrough && (o.QueueOrder != nil || o.HoldUntil != nil || o.VictimCost != nil || o.Topology != nil):
+		return nil, errors.New("QueueOrder, HoldUntil, VictimCost and Topology need a queue: turn PassThrough off, or derive from gang")
 	case o.PassThrough:
-		return &admitter{passThrough: true}, nil
+		return &admitter{passThrough: true, hooks: hooks{Options: o}}, nil
 	}
-	k := &admitter{partial: true, strategy: o.Strategy, queueOrder: o.QueueOrder, groupsAbove: fewQueues,
+	k := &admitter{partial: true, strategy: o.Strategy, hooks: hooks{Options: o}, groupsAbove: fewQueues,
 		flushNow: !version.Has(kueueversion.BatchedFlush)}
 	k.rules, _ = admission.Version(version.Minor)
 	k.rules.FairSharing, k.rules.Strategies = o.FairSharing, o.FairStrategies
@@ -83,6 +102,9 @@ func New(o Options) (sim.Admitter, error) {
 	if t := o.Topology; t != nil {
 		k.placer = &placer{preset: preset, leaf: t.Leaf, forced: t.Algorithm, by: t.Placement,
 			partial: k.partial, fallback: workloads.TopologyRequest{Mode: t.Mode, Level: t.Level}}
+		if t.Domain != nil {
+			k.placer.hooks = &k.hooks
+		}
 		mode := t.Replacement
 		if mode > ReplaceNone || mode == ReplaceDefault && version.Has(kueueversion.NodeReplacement) {
 			k.replacer = &replacer{failFast: mode != ReplaceRetry, evictOnly: mode == ReplaceEvict}

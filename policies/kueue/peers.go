@@ -81,7 +81,7 @@ func (k *admitter) join(q *clusterQueue, head int32) bool {
 
 // groupFor returns the group that a queue's head belongs in, or nil.
 func (k *admitter) groupFor(q *clusterQueue, head int32) *peerGroup {
-	parksSingly := !q.strict && (!k.rules.Hashing || q.parkSingly) // a refusal then changes the head
+	parksSingly := !q.strict && (!k.rules.Hashing || q.checksAges) // a refusal then changes the head
 	if parksSingly || len(q.waiting.heads) > 1 || q.slots > 1 || q.sticky != order.None || k.block.on {
 		return nil
 	}

@@ -65,6 +65,9 @@ func (r *snapshot) FitsEmpty(w int32, a *admission.Assignment) int32 {
 
 // findShared is find, unless the cache has the result.
 func (r *snapshot) findShared(c *fitCache, plane sim.Plane, w int32, a *admission.Assignment) int32 {
+	if r.placer.hooks != nil { // the hook may choose another domain for an equal job, or at another time
+		return r.find(plane, w, a)
+	}
 	wl := &r.work[w]
 	for len(c.byClass) <= int(wl.class) {
 		c.byClass = append(c.byClass, nil)

@@ -1,9 +1,12 @@
 package policytest
 
 import (
+	"cmp"
 	"fmt"
 	"testing"
+	"time"
 
+	"github.com/gangplan/gangplan/internal/model/extension"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
@@ -15,7 +18,9 @@ import (
 //   - the ledger does not sum to capacity x time,
 //   - the pods of a node request more than it has,
 //   - the two runs differ in their digests or ledgers, or
-//   - the policy panics or misuses its transaction.
+//   - the policy panics, misuses its transaction or never ends its cycles.
+//
+// It also fails if the policy starts no job on any of them.
 //
 // Every instant costs a pass over all pods, so keep the configurations small.
 func Check(t testing.TB, newPolicy func() sim.Policy, configs ...*sim.Config) {
@@ -25,20 +30,35 @@ func Check(t testing.TB, newPolicy func() sim.Policy, configs ...*sim.Config) {
 			configs = append(configs, randomConfig(seed))
 		}
 	}
+	started := false
 	for i, cfg := range configs {
-		if err := check(cfg, newPolicy); err != nil {
+		first, err := run(cfg, newPolicy)
+		if err == nil {
+			err = check(cfg, newPolicy, first)
+		}
+		if err != nil {
 			t.Errorf("policytest: configuration %d: %v", i, err)
 			return
 		}
+		started = started || startsJob(first)
+	}
+	if !started {
+		t.Errorf("policytest: the policy starts no job on any of the %d configurations", len(configs))
 	}
 }
 
-func check(cfg *sim.Config, newPolicy func() sim.Policy) error {
-	first, err := run(cfg, newPolicy())
-	if err != nil {
-		return err
+// startsJob leaves out the running jobs of a warm start, which no hook can hold.
+func startsJob(r *sim.Result) bool {
+	for j := range r.NumJobs() {
+		if row := r.Row(j); row.FirstStart >= 0 && !row.Carried {
+			return true
+		}
 	}
-	second, err := run(cfg, newPolicy())
+	return false
+}
+
+func check(cfg *sim.Config, newPolicy func() sim.Policy, first *sim.Result) error {
+	second, err := run(cfg, newPolicy)
 	if err != nil {
 		return err
 	}
@@ -58,33 +78,36 @@ func check(cfg *sim.Config, newPolicy func() sim.Policy) error {
 	return nil
 }
 
-// viewer is a Binder that keeps the View of its run.
-type viewer struct {
-	sim.Binder
-	view sim.View
-}
-
-func (b *viewer) Reset(v sim.View) {
-	b.view = v
-	b.Binder.Reset(v)
-}
-
-func run(cfg *sim.Config, p sim.Policy) (_ *sim.Result, err error) {
+func run(cfg *sim.Config, newPolicy func() sim.Policy) (_ *sim.Result, err error) {
+	var view *sim.View
 	defer func() {
 		if r := recover(); r != nil {
-			err = fmt.Errorf("panic: %v", r)
+			err = describePanic(r, view)
 		}
 	}()
-	binder := &viewer{Binder: p.Binder}
-	p.Binder = binder
-	e, err := sim.New(cfg, p, nil)
-	for err == nil && e.Step() {
-		err = checkNodes(binder.view)
-	}
+	e, err := sim.New(cfg, newPolicy(), nil)
 	if err != nil {
 		return nil, err
 	}
+	v, _ := e.Inspect()
+	view = &v
+	for e.Step() {
+		if err := checkNodes(v); err != nil {
+			return nil, err
+		}
+	}
 	return e.Finish(), nil
+}
+
+// describePanic must be called during the panic. The view is nil if the run has not begun.
+func describePanic(panicked any, view *sim.View) error {
+	var running extension.Call
+	var at time.Duration
+	if view != nil {
+		running = extension.LogOf(*view).Running
+		at = time.Duration(view.Now())
+	}
+	return fmt.Errorf("%s: panic, %v into the run: %v", cmp.Or(extension.Blame(running), "gangplan"), at, panicked)
 }
 
 // checkNodes sums the pods of each node, and so does not rely on the engine's free resources.
@@ -99,8 +122,8 @@ func checkNodes(v sim.View) error {
 	}
 	for n := range nodes {
 		if !used[n].FitsIn(&nodes[n].Allocatable) {
-			return fmt.Errorf("node %s is oversubscribed at %d ns: pods request %v of %v",
-				nodes[n].Name, v.Now(), used[n], nodes[n].Allocatable)
+			return fmt.Errorf("node %s is oversubscribed at %v: pods request %v of %v",
+				nodes[n].Name, time.Duration(v.Now()), used[n], nodes[n].Allocatable)
 		}
 	}
 	return nil

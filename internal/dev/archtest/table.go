@@ -132,6 +132,7 @@ var fmtFiles = map[string]string{
 	"sim/extended.go":  "keys of distinct requests; before the clock starts, as build.go",
 	"sim/neverfits.go": "the detail of a verdict; at most once per job",
 	"sim/toolarge.go":  "the detail of a verdict; at most once per job",
+	"sim/ownpolicy.go": "the diagnosis of a user's controller; once, and then the run ends",
 	"sim/storm.go":     "the detail of a verdict; at most once per job",
 	"sim/gpus.go":      "errors about pods and nodes that cannot share GPUs; before the clock starts, as build.go",
 	"sim/flavors.go":   "errors about flavors that quota is given for; before the clock starts, as build.go",

@@ -30,7 +30,7 @@ type WaitCause struct {
 var waitCauseLabels = [sim.NumWaitCauses]string{
 	sim.WaitStarting:       "pods are starting",
 	sim.ReasonBackoff:      "they back off after an eviction",
-	sim.ReasonGate:         "other pods must be ready first",
+	sim.ReasonGate:         "other pods must be ready first, or a hook holds them",
 	sim.ReasonOrder:        "other jobs go first",
 	sim.ReasonLatency:      "the scheduler has yet to act",
 	sim.ReasonPreemption:   "victims are terminating",

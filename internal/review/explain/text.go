@@ -272,6 +272,8 @@ func (s *Stretch) meaning() string {
 		return "it would exceed that limit"
 	case s.lacksGPUs():
 		return "the GPUs are in use or booked"
+	case s.SchedulerReason == "HoldUntil":
+		return "the policy holds it"
 	case s.SchedulerReason == "ReqNodeNotAvail":
 		return "nodes that it needs are drained, or in a reservation before it would end"
 	case s.SchedulerReason == "Reservation":

@@ -4,6 +4,10 @@ package shortcut
 // none. Package admission sets the function.
 var Enable func(scheduler any, topology Topology) Peers
 
+// OrderVictims makes an *admission.Scheduler order the candidates of one priority by the cost of each workload, which
+// the shortcuts must then treat as changing. Package admission sets the function.
+var OrderVictims func(scheduler any, cost func(w int32) int64)
+
 // Topology is what the shortcuts need beyond admission.Topology.
 type Topology interface {
 	// Monotone reports whether a workload that fits is sure to fit after any further removal.
