@@ -36,7 +36,8 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 	}
 	if hardware.Of(c).Calibrate != nil {
 		w := &s.Parsed().Workload
-		setup.LoggedUnder, setup.GuessedModels = file.PolicyName(w.Logged.Scheduler().Name), w.GuessesModels()
+		setup.LoggedUnder = file.PolicyName(w.Logged.Scheduler().Name)
+		setup.GuessedModels = w.GuessesModels() && leavesChoice(w.Models)
 	}
 	if s.Parsed().Steps && s.Parsed().Workload.Trace != nil {
 		setup.Guesses = guessesOf(s)
@@ -49,6 +50,11 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		setup.Deliveries = deliveriesOf(c)
 	}
 	return setup
+}
+
+// leavesChoice reports whether a job's model is drawn. A user who gives each size of job one model has stated them.
+func leavesChoice(m *file.Models) bool {
+	return m.Mix != "" || slices.ContainsFunc(m.ByGPUs, func(sizes file.ModelChoice) bool { return len(sizes.Of) > 1 })
 }
 
 // guessesOf takes a scenario with a log.
