@@ -104,14 +104,26 @@ func (im *importer) takeGangStyle() string {
 		return ""
 	}
 	for i := range im.Jobs {
-		delete(im.Jobs[i].Labels, podsets.PlaceholdersLabel)
-		for _, set := range im.Jobs[i].PodSets {
-			if set.Terms != nil {
-				delete(set.Terms.Labels, podsets.PlaceholdersLabel)
+		j := &im.Jobs[i]
+		j.Labels = withoutPlaceholders(j.Labels)
+		for k := range j.PodSets {
+			if j.PodSets[k].Terms != nil {
+				terms := *j.PodSets[k].Terms
+				terms.Labels = withoutPlaceholders(terms.Labels)
+				j.PodSets[k].Terms = podsets.OrNil(terms)
 			}
 		}
 	}
 	return "none"
+}
+
+// withoutPlaceholders returns nil if no label is left, because a trace cannot hold an empty map.
+func withoutPlaceholders(labels map[string]string) map[string]string {
+	delete(labels, podsets.PlaceholdersLabel)
+	if len(labels) == 0 {
+		return nil
+	}
+	return labels
 }
 
 func hasTaskGroups(j workloads.Job) bool {
