@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
@@ -137,11 +138,12 @@ func (r *reading) openTable(src *tableread.Source) (err error) {
 	case lsfAccounting.Match(head):
 		return src.Errorf(1, 1, "", "the file is no table, but LSF's lsb.acct or lsb.events: export one with bjobs -a -u all "+
 			`-o "jobid submit_time start_time finish_time gpu_num delimiter=','", with LSB_DISPLAY_YEAR=Y in lsf.conf`)
-	case sacctForScreen.Match(head):
-		return src.Errorf(1, 1, "", "sacct has cut its values to fit columns: use %s", sacctCommand)
 	default:
 		if r.table, err = src.Table(r.headerScore(), r.Sheet); err != nil {
 			return err
+		}
+		if r.table.IsAligned() { // also without the columns that identify sacct
+			slurm.RestoreSacctRows(r.table)
 		}
 	}
 	return r.pick(name)

@@ -40,20 +40,24 @@ func (r *Reader) openDelimited(score Score) error {
 	if best == 0 {
 		return r.Errorf(1, 1, "", "no header: expected a row of column names")
 	}
-	titled := false
-	for line := range strings.Lines(string(head[:from])) {
+	r.setHeader(header, r.readTitles(string(head[:from])))
+	r.startCSV(bytes.Count(head[:to], []byte("\n")))
+	r.quoted = bytes.ContainsRune(head[from:to], '"')
+	r.Notation.pointMayGroup = r.comma == ';'
+	_, err := r.Discard(to)
+	return err
+}
+
+// readTitles keeps the annotations among the lines above a header, and reports whether there is other text.
+func (r *Reader) readTitles(lines string) (titled bool) {
+	for line := range strings.Lines(lines) {
 		if isAnnotation(strings.TrimPrefix(line, `"`)) {
 			r.annotate(line)
 		} else if strings.TrimSpace(line) != "" {
 			titled = true
 		}
 	}
-	r.setHeader(header, titled)
-	r.startCSV(bytes.Count(head[:to], []byte("\n")))
-	r.quoted = bytes.ContainsRune(head[from:to], '"')
-	r.Notation.pointMayGroup = r.comma == ';'
-	_, err := r.Discard(to)
-	return err
+	return titled
 }
 
 // startCSV reads the rows after a number of lines. encoding/csv reads only those that splitPlain

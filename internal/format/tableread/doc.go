@@ -1,4 +1,4 @@
-// Package tableread reads tables as people and programs save them: delimited text, JSON objects,
+// Package tableread reads tables as people and programs save them: delimited or aligned text, JSON objects,
 // workbooks and Parquet, compressed or not.
 //
 // Open removes compression and encoding, and Source.Table finds the header. Every kind of file

@@ -50,7 +50,8 @@ type Reader struct {
 	err       error // of the read that follows ahead
 	textBytes int64 // see countText
 	comma     rune
-	ragged    bool // short rows are complete
+	aligned   *aligned // nil unless the columns have fixed widths
+	ragged    bool     // short rows are complete
 	recoded   bool
 	quoted    bool // the header has quotes
 
@@ -92,6 +93,7 @@ func (s *Source) Table(score Score, sheet string) (*Reader, error) {
 		err = r.openJSON()
 	case bytes.HasPrefix(s.Head(), []byte("```")):
 		err = s.Errorf(1, 1, "", "a Markdown code fence: remove the lines of ```")
+	case r.openAligned(score):
 	default:
 		err = r.openDelimited(score)
 	}

@@ -11,11 +11,17 @@ import (
 type Shape struct {
 	Free    bool           // may hold separators and line breaks
 	Pattern *regexp.Regexp // nil accepts any cell
+
+	// Complete returns the whole value of a cell for which Reader.IsCut holds, or else the cell. It may be nil.
+	Complete func(cut string) string
 }
 
-// Unquoted declares that a pipe-separated file has no quoting. Rows that free text has broken are
+// Unquoted declares that a pipe-separated or aligned file has no quoting. Rows that free text has broken are
 // restored from the shapes, one per column. Other files are unaffected. Call it before Next.
 func (r *Reader) Unquoted(shapes []Shape) {
+	if r.aligned != nil {
+		r.aligned.shapes = shapes
+	}
 	if r.comma == '|' && !r.quoted {
 		r.comma, r.read = 0, (&unquoted{r: r, shapes: shapes, line: r.header.line}).read
 	}
@@ -59,9 +65,9 @@ func (u *unquoted) read(to *row) error {
 	}
 	aligned := len(parts) == len(u.shapes)
 	for !aligned {
-		if cells := u.align(parts); cells != nil {
+		if cells := align(u.shapes, parts); cells != nil {
 			to.cells, aligned = cells, true
-		} else if u.peek() == nil || u.align(u.next) != nil || u.line-to.line > maxRowLines {
+		} else if u.peek() == nil || align(u.shapes, u.next) != nil || u.line-to.line > maxRowLines {
 			break
 		} else {
 			more, last := u.take(), len(parts)-1
@@ -86,13 +92,13 @@ func (u *unquoted) beginsRow(parts []string) bool {
 
 // align gives the surplus parts to free columns, the earliest first, so that all patterns match.
 // It returns nil if there is no such way.
-func (u *unquoted) align(parts []string) []string {
+func align(shapes []Shape, parts []string) []string {
 	const maxSurplus = 1000
-	surplus := len(parts) - len(u.shapes)
+	surplus := len(parts) - len(shapes)
 	if surplus < 0 || surplus > maxSurplus {
 		return nil
 	}
-	cells, failed := make([]string, len(u.shapes)), map[[2]int]bool{}
+	cells, failed := make([]string, len(shapes)), map[[2]int]bool{}
 	var fill func(column, shift int) bool
 	fill = func(column, shift int) bool {
 		if column == len(cells) {
@@ -102,7 +108,7 @@ func (u *unquoted) align(parts []string) []string {
 			return false
 		}
 		failed[[2]int{column, shift}] = true
-		s, at := u.shapes[column], column+shift
+		s, at := shapes[column], column+shift
 		if !s.Free {
 			cells[column] = parts[at]
 			return !strings.Contains(parts[at], "\n") &&
