@@ -3,6 +3,7 @@ package record
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -62,5 +63,24 @@ func TestALogKeepsItsQueuesBesideAProject(t *testing.T) {
 func TestALogOfOneQueueCanHaveNoQuotas(t *testing.T) {
 	if err := StateQuotas(withProject(t, "a", ""), "none"); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestALogOfOneQueueCanHaveAQuota(t *testing.T) {
+	e := withProject(t, "a", "")
+	if err := StateQuotas(e, "a=8"); err != nil {
+		t.Fatal(err)
+	}
+	s, _, err := AsLogged(e)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if quota := e.Base.Queues[0].Quota.GPU; s.Config.Job(0).Queue != "a" || *quota != 8000 {
+		t.Errorf("the job is in %q, and the queues are %+v", s.Config.Job(0).Queue, e.Base.Queues)
+	}
+
+	err = StateQuotas(withProject(t, "a", ""), "b=8")
+	if err == nil || !strings.Contains(err.Error(), "also has the queue a") {
+		t.Errorf("a quota for another queue gives %v", err)
 	}
 }
