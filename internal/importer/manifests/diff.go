@@ -33,6 +33,23 @@ func (p path) last() any {
 	return p[len(p)-1]
 }
 
+// holder returns the field whose mapping has the last step as a key, or "".
+func (p path) holder() string {
+	_, isKey := p.last().(string)
+	if !isKey {
+		return ""
+	}
+	field, _ := p[:len(p)-1].last().(string)
+	return field
+}
+
+func (p path) withoutItems() path {
+	return lists.Filter(p, func(step any) bool {
+		_, isField := step.(string)
+		return isField
+	})
+}
+
 // in returns the value to which a path of fields and named items leads, or nil.
 func (p path) in(v any) any {
 	for _, step := range p {
@@ -74,7 +91,8 @@ func differences(before, after *Set) (all []difference) {
 }
 
 // presenceMatters matches the fields that mean something even if they are empty.
-var presenceMatters = regexp.MustCompile(`([nN]amespaceSelector|waitForPodsReady|admissionFairSharing|(^|yaml\.)fairSharing)$`)
+var presenceMatters = regexp.MustCompile(`([nN]amespaceSelector|labelSelector|podSelector|labelMatch|filtering\.bypassNamespaces|` +
+	`waitForPodsReady|admissionFairSharing|(^|yaml\.)fairSharing)$`)
 
 // split returns the smallest differences within two values, and none if they mean the same.
 func (d difference) split() []difference {
@@ -96,7 +114,7 @@ func (d difference) split() []difference {
 		return d.splitMappings(mapBefore, mapAfter)
 	case wasList && isList:
 		return d.splitLists(listBefore, listAfter)
-	case sameValue(field, d.before, d.after):
+	case sameValue(d.path, d.before, d.after):
 		return nil
 	}
 	return []difference{d}

@@ -69,7 +69,7 @@ func (p *pair) effectInReview(d difference, t trials) (gate.Effect, string) {
 	switch {
 	case p.deletesPolicy(d):
 		return gate.NotModelled, "the cluster would also delete the scheduler's objects that depend on it"
-	case d.path.last() == "apiVersion" && !p.after.readsConfiguration(textAt(d.after)):
+	case d.path.last() == "apiVersion" && p.outagesOf(p.to)[notServed(d.key, textAt(d.after))]:
 		return gate.Routine, "the scheduler does not read this version"
 	case effect == gate.Unrelated:
 	case effect == gate.Simulated && p.dropsPredicates(d):

@@ -18,8 +18,9 @@ import (
 )
 
 const (
-	kueueGroup   = "kueue.x-k8s.io"
-	volcanoGroup = "scheduling.volcano.sh"
+	kueueGroup      = "kueue.x-k8s.io"
+	volcanoGroup    = "scheduling.volcano.sh"
+	schedulingGroup = "scheduling.k8s.io"
 )
 
 // contentHash ends the name of an object that a generator of Kustomize made. It changes with the layout of the content.
@@ -40,6 +41,9 @@ func (s *Set) normalize() {
 		dropBookkeeping(key, o.body)
 		if key.group == kueueGroup {
 			toV1beta2(key.kind, o.body)
+		}
+		if key.isVolcanoQueue() && valueAt(o.body, "spec", "parent") == "" { // the webhook takes it for absent
+			delete(mappingOf(o.body["spec"]), "parent")
 		}
 		canonical("", o.body, stableNames)
 	}
@@ -96,10 +100,10 @@ func toV1beta2(kind string, body fields) {
 			delete(spec, old)
 		}
 	}
-	if checks, has := spec["admissionChecks"].([]any); has {
+	if checks := listAt(spec, "admissionChecks"); len(checks) > 0 {
 		spec["admissionChecksStrategy"] = fields{"admissionChecks": lists.Map(checks, func(name any) any { return fields{"name": name} })}
-		delete(spec, "admissionChecks")
 	}
+	delete(spec, "admissionChecks")
 	fungibility := mappingOf(spec["flavorFungibility"])
 	for when, action := range fungibility {
 		if action == "Borrow" || action == "Preempt" {
@@ -138,7 +142,11 @@ func canonical(field string, v any, stableNames map[string]string) any {
 		return value == nil || isChecksum
 	})
 	for key := range m {
-		m[key] = canonical(key, m[key], stableNames)
+		if labelMaps[field] { // a user chooses the key
+			m[key] = canonical("", m[key], stableNames)
+		} else {
+			m[key] = canonical(key, m[key], stableNames)
+		}
 	}
 	return v
 }
@@ -206,10 +214,22 @@ var (
 	durationField = regexp.MustCompile(`(?i)(time|timeout|interval|delay|duration)$`)
 )
 
-// sameValue compares two values of a field, such as 1Ti and 1024Gi, or 5m and 300s.
-func sameValue(field string, a, b any) bool {
+// labelMaps are the fields that hold labels and the like. An empty one differs from none, and each value is text.
+var labelMaps = map[string]bool{
+	"labels": true, "nodeLabels": true, "matchLabels": true, "nodeSelector": true, "selector": true, "annotations": true,
+}
+
+// sameValue compares two values of a field, such as 1Ti and 1024Gi, or 5m and 300s. An empty text is the same as none, as
+// in the structs of an API, except in maps.
+func sameValue(at path, a, b any) bool {
 	x, y := textAt(a), textAt(b)
+	field := at.withoutItems().String() // the name of an item is the user's
+	isOneSided := a == nil || b == nil
 	switch {
+	case labelMaps[at.holder()]:
+		return x == y && !isOneSided
+	case at.holder() == "properties" && isOneSided: // in YuniKorn an empty one replaces the parent's
+		return false
 	case x == y:
 		return true
 	case durationField.MatchString(field):

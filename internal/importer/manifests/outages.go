@@ -1,11 +1,12 @@
 package manifests
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/gate"
 )
 
@@ -15,118 +16,148 @@ type outage struct {
 	reason string // follows the object's name
 }
 
-func (s *Set) report(o outage) gate.Outage {
-	at := s.objects[o.key]
-	return gate.Outage{Object: o.key.String(), Reason: o.reason, File: at.file, Line: at.line}
+// An update replaces one version of the manifests with another.
+type update struct {
+	from, to    *Set
+	differences []difference
+	releases    map[string]string // as Site.Releases
+	imported    *pair             // nil if from is empty or invalid
+
+	known map[*Set]map[outage]bool // caches outagesOf
 }
 
-// outagesNotIn returns the faults that another version lacks. One that both have is not the change's doing, and may
+// releaseIn returns the release of a program that runs with a version. It is nil if none is known or assumed.
+func (u *update) releaseIn(s *Set, p *program) (r release, isAssumed bool) {
+	r = s.namedRelease(p)
+	if r == nil {
+		r = parseRelease(u.releases[p.key()])
+	}
+	if r == nil {
+		return parseRelease(p.assumed), true
+	}
+	return r, false
+}
+
+func (u *update) holds(r *rule, s *Set) bool {
+	if !r.dependsOnRelease() {
+		return true
+	}
+	installed, _ := u.releaseIn(s, r.program)
+	return r.holdsIn(installed)
+}
+
+// outagesOf returns the faults that a version has by itself, under its own releases.
+func (u *update) outagesOf(s *Set) map[outage]bool {
+	if u.known[s] != nil {
+		return u.known[s]
+	}
+	found := map[outage]bool{}
+	for i := range rules {
+		if r := &rules[i]; r.inVersion != nil && u.holds(r, s) {
+			for _, o := range r.inVersion(s) {
+				found[o] = true
+			}
+		}
+	}
+	if u.known == nil {
+		u.known = map[*Set]map[outage]bool{}
+	}
+	u.known[s] = found
+	return found
+}
+
+// causedUnder returns the outages of a rule that are the update's doing. One that both versions have is not, and may
 // only mean that an object is kept in another repository.
-func (s *Set) outagesNotIn(other *Set) []outage {
-	shared := map[outage]bool{}
-	for _, o := range other.outages() {
-		shared[o] = true
+func (u *update) causedUnder(r *rule) []outage {
+	if r.inUpdate != nil {
+		return r.inUpdate(u)
 	}
-	return lists.Filter(s.outages(), func(o outage) bool { return !shared[o] })
+	caused := lists.Filter(r.inVersion(u.to), func(o outage) bool { return !u.outagesOf(u.from)[o] })
+	if caused == nil {
+		return nil
+	}
+
+	// The rule can hold only after the update, or on neither side.
+	earlier := r.inVersion(u.from)
+	return lists.Filter(caused, func(o outage) bool {
+		isWritten := slices.ContainsFunc(u.differences, func(d difference) bool { return d.key == o.key })
+		isChecked := u.holds(r, u.to) && (isWritten || !r.onWrite)
+		return isChecked || !slices.Contains(earlier, o)
+	})
 }
 
-func (s *Set) outages() (all []outage) {
-	hasLocalQueue := map[string]bool{}
-	for key, o := range s.objects {
-		if key.kind == "LocalQueue" {
-			hasLocalQueue[textAt(o.body, "spec", "clusterQueue")] = true
-		}
-	}
-	for _, key := range sortedKeys(s.objects) {
-		o := s.objects[key]
-		for _, version := range s.unservedVersions(key, o) {
-			all = append(all, outage{key, "has the API version " + version + ", which is not served"})
-		}
-		onlyLends := key.kind == "ClusterQueue" && len(hasLocalQueue) > 0 && !hasLocalQueue[key.name]
-		why := s.whyAdmitsNothing(key)
-		if why != "" && !onlyLends {
-			all = append(all, outage{key, "admits nothing, because " + why})
-		}
-		for _, partition := range partitionsOf(o.body) {
-			all = append(all, yunikornContradictions(key, partition)...)
-		}
-	}
-	return append(all, s.volcanoContradictions()...)
-}
-
-// whyAdmitsNothing returns "" unless an object is a queue of Kueue that lacks something to admit any job.
-func (s *Set) whyAdmitsNothing(key objectKey) string {
-	if key.group != kueueGroup || s.objects[key] == nil {
-		return ""
-	}
-	lacks := func(kind, name string) bool {
-		return s.objects[objectKey{group: kueueGroup, kind: kind, name: name}] == nil
-	}
-	spec := s.objects[key].body["spec"]
-	target := textAt(spec, "clusterQueue")
-	if key.kind == "LocalQueue" && len(s.dump.Queues) > 0 && lacks("ClusterQueue", target) {
-		return fmt.Sprintf("its ClusterQueue %s does not exist", target)
-	}
-	if key.kind == "ClusterQueue" && valueAt(spec, "namespaceSelector") == nil {
-		return "it has no namespaceSelector"
-	}
-	for _, check := range listAt(spec, "admissionChecksStrategy", "admissionChecks") {
-		if lacks("AdmissionCheck", nameOfItem(check)) {
-			return fmt.Sprintf("its AdmissionCheck %s does not exist", nameOfItem(check))
-		}
-	}
-	return ""
-}
-
-// immutableFields are the fields of a spec that Kueue 0.19 does not let an update change. Those of a ResourceFlavor
-// are immutable once it has a topology.
-var immutableFields = map[string][]string{
-	"LocalQueue":     {"clusterQueue"},
-	"Topology":       {"levels"},
-	"AdmissionCheck": {"controllerName"},
-	"ResourceFlavor": {"nodeLabels", "tolerations", "topologyName"},
-}
-
-// rejectedUpdates returns the changes of immutable fields.
-func rejectedUpdates(before *Set, changes []difference) (all []outage) {
-	for _, d := range changes {
-		if d.key.group != kueueGroup || len(d.path) < 2 || d.path[0] != "spec" {
+// outages returns those that the update causes, in the order of the rules.
+func (u *update) outages() (all []gate.Outage) {
+	isListed := map[outage]bool{}
+	for i := range rules {
+		r := &rules[i]
+		if !u.holds(r, u.to) {
 			continue
 		}
-		field := fmt.Sprint(d.path[1])
-		isPlainFlavor := d.key.kind == "ResourceFlavor" && textAt(before.objects[d.key].body, "spec", "topologyName") == ""
-		if slices.Contains(immutableFields[d.key.kind], field) && !isPlainFlavor {
-			all = append(all, outage{d.key, fmt.Sprintf("cannot be updated, because %s.spec.%s is immutable", d.key.kind, field)})
+		for _, o := range u.causedUnder(r) {
+			if !isListed[o] {
+				all = append(all, u.report(o, r, u.to))
+			}
+			isListed[o] = true
 		}
-	}
-	return slices.Compact(all)
-}
-
-// stoppedQueues returns today's queues that the change stops, whether or not the log has jobs in them.
-func (p *pair) stoppedQueues() (all []outage) {
-	was, is := p.before.stopped(), p.after.stopped()
-	for _, key := range sortedKeys(p.after.objects) {
-		name := strings.TrimPrefix(key.namespace+"/"+key.name, "/")
-		isExistingQueue := strings.HasSuffix(key.kind, "Queue") && p.before.objects[key] != nil
-		if !isExistingQueue || !is[name] || was[name] {
-			continue
-		}
-		why := "it is stopped"
-		if key.kind == "LocalQueue" && !strings.HasPrefix(textAt(p.after.objects[key].body, "spec", "stopPolicy"), "Hold") {
-			why = "its ClusterQueue does not select its namespace"
-		}
-		all = append(all, outage{key, "admits nothing, because " + why})
 	}
 	return all
 }
 
-func (v *version) stopped() map[string]bool {
-	byName := map[string]bool{}
-	for _, q := range v.sampled.File.Queues {
-		byName[q.Name] = q.StopPolicy != ""
+// repaired returns the outages that the update ends.
+func (u *update) repaired() []gate.Outage {
+	undo := &update{from: u.to, to: u.from, differences: u.differences, releases: u.releases, known: u.known}
+	var all []gate.Outage
+	for i := range rules {
+		if r := &rules[i]; r.inVersion != nil && u.holds(r, u.from) {
+			all = append(all, lists.Map(undo.causedUnder(r), func(o outage) gate.Outage { return u.report(o, r, u.from) })...)
+		}
 	}
-	for _, l := range v.sampled.File.LocalQueues {
-		byName[l.Name] = l.StopPolicy != ""
+	return lists.Distinct(all)
+}
+
+func (u *update) report(o outage, r *rule, in *Set) gate.Outage {
+	at := in.objects[o.key]
+	report := gate.Outage{Object: o.key.String(), Reason: o.reason, File: at.file, Line: at.line, Source: r.source}
+	if r.dependsOnRelease() {
+		report.Releases = r.releases()
 	}
-	return byName
+	return report
+}
+
+// releaseNotes says which release was assumed for the scheduler. That is a doubt if another release would
+// judge the update otherwise.
+func (u *update) releaseNotes(scheduler string) (notes notice.List) {
+	for _, p := range schedulers {
+		assumed, isAssumed := u.releaseIn(u.to, p)
+		if !isAssumed {
+			continue
+		}
+		rejecting, accepts := u.releasesThatReject(p, assumed)
+		sentence := "the manifests name no release of " + p.name + ", so " + cmp.Or(p.assumed, "one that reads them") + " is assumed"
+		if accepts && rejecting != nil {
+			sentence += ", but the change is rejected by " + text.List(rejecting)
+		}
+		switch {
+		case rejecting != nil:
+			notes.Add(notice.Doubt(gate.AssumedRelease, "%s", sentence).WithRemedy(". ", "State yours with --release "+p.key()+"=X.Y.Z"))
+		case p.key() == scheduler && p.assumed != "" && len(u.differences) > 0:
+			notes.Add(notice.Assumption(gate.AssumedRelease, "%s", sentence))
+		}
+	}
+	return notes
+}
+
+// releasesThatReject names the releases of a program that have a rule of their own against the update. accepts says that
+// the assumed one is not among them.
+func (u *update) releasesThatReject(p *program, assumed release) (names []string, accepts bool) {
+	accepts = true
+	for i := range rules {
+		r := &rules[i]
+		if r.program == p && r.dependsOnRelease() && u.causedUnder(r) != nil {
+			names = lists.AppendNew(names, r.releases())
+			accepts = accepts && !r.holdsIn(assumed)
+		}
+	}
+	return names, accepts
 }

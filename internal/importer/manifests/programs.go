@@ -69,9 +69,9 @@ func (p *pair) changesSchedulingFlag(d difference) bool {
 
 // missingConfigurations returns the schedulers in which the volume of today's configuration no longer has a ConfigMap.
 // Other volumes may have theirs in another repository.
-func (p *pair) missingConfigurations() (all []outage) {
-	for _, key := range sortedKeys(p.after.objects) {
-		was, is := p.before.objects[key], p.after.objects[key]
+func (u *update) missingConfigurations() (all []outage) {
+	for _, key := range u.to.keys() {
+		was, is := u.from.objects[key], u.to.objects[key]
 		if was == nil || schedulerIn(is.body) == "" {
 			continue
 		}
@@ -80,9 +80,9 @@ func (p *pair) missingConfigurations() (all []outage) {
 		}
 		_, oldVolumes := byName(listAt(podSpecOf(was.body), "volumes"))
 		for _, volume := range listAt(podSpecOf(is.body), "volumes") {
-			old := p.before.objects[sourceOf(oldVolumes[nameOfItem(volume)])]
+			old := u.from.objects[sourceOf(oldVolumes[nameOfItem(volume)])]
 			source := sourceOf(volume)
-			isMissing := source.name != "" && p.after.objects[source] == nil
+			isMissing := source.name != "" && u.to.objects[source] == nil
 			if isMissing && old != nil && holdsConfiguration(old.body) {
 				all = append(all, outage{key, "loses its configuration, because its ConfigMap " + source.name + " does not exist"})
 			}

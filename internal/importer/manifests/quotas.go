@@ -32,12 +32,6 @@ func amountOf(resource string, quantity any) float64 {
 	return float64(milli) / topology.Milli
 }
 
-// lowersGPUs reports whether a difference in the quota of a resource lowers a number of GPUs.
-func (d difference) lowersGPUs(resource string) bool {
-	isGPU := kube.ResourceOf(strings.TrimPrefix(resource, "requests.")) == topology.GPU
-	return isGPU && d.after != nil && amountOf(resource, d.after) < amountOf(resource, d.before)
-}
-
 func listAt(v any, path ...string) []any {
 	list, _ := valueAt(v, path...).([]any)
 	return list
@@ -98,10 +92,10 @@ func kueueLimits(key objectKey, body fields) (limits []limit) {
 }
 
 func (s *Set) gpuLimits() (limits []limit) {
-	for _, key := range sortedKeys(s.objects) {
+	for _, key := range s.keys() {
 		limits = append(limits, limitsOf(key, s.objects[key].body)...)
 	}
-	return slices.DeleteFunc(limits, func(l limit) bool { return kube.ResourceOf(l.resource) != topology.GPU })
+	return slices.DeleteFunc(limits, func(l limit) bool { return !isGPU(l.resource) })
 }
 
 // changedQuotas lists the GPU quotas that differ. It tells flavors apart only where a queue has several, so that a
@@ -147,8 +141,11 @@ func orZero(amount *float64) float64 { return *cmp.Or(amount, new(float64)) }
 func (p *pair) unusedRecipients(changed []gate.Quota) (names []string) {
 	var given, taken float64
 	for _, q := range changed {
-		isQueue := p.after.clusterQueueOf(q.Queue) != "" || p.before.clusterQueueOf(q.Queue) != ""
-		if !isQueue || strings.HasSuffix(q.Field, "Limit") {
+		wasQueue := p.before.clusterQueueOf(q.Queue) != ""
+		isQueue := p.after.clusterQueueOf(q.Queue) != ""
+		lacksAmount := wasQueue && q.GPUs.Before == nil || isQueue && q.GPUs.After == nil
+		isUnlimited := lacksAmount && (q.Field == "capability" || q.Field == "max") // so no amount moves
+		if !wasQueue && !isQueue || isUnlimited || strings.HasSuffix(q.Field, "Limit") {
 			continue
 		}
 		gain := orZero(q.GPUs.After) - orZero(q.GPUs.Before)

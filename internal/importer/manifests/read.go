@@ -25,6 +25,15 @@ type Set struct {
 
 	dump    *kube.Dump // of the files as they are, for the positions of errors
 	objects map[objectKey]*object
+	sorted  []objectKey // caches keys
+}
+
+// keys returns those of the objects, in the order of sortedKeys.
+func (s *Set) keys() []objectKey {
+	if s.sorted == nil {
+		s.sorted = sortedKeys(s.objects)
+	}
+	return s.sorted
 }
 
 // objectKey identifies an object across API versions.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // FaultIn returns the fault in the manifests under a path that an error reports. It returns nil for any other error,
@@ -34,14 +34,15 @@ func (s *Site) Repair(before, after *Set, fault *decode.Error) (*Change, error) 
 	if err != nil {
 		return nil, err
 	}
-	outages := after.outages()
+	u := &update{from: &Set{dump: &kube.Dump{}}, to: after, releases: s.Releases}
 	if before != nil {
-		changes := differences(before, after)
-		outages = slices.Concat(after.outagesNotIn(before), rejectedUpdates(before, changes), newStopPolicies(changes))
-		c.Review.Changes = cuts(before, after, changes, fault)
+		u.from = before
+		u.differences = differences(before, after)
+		c.Review.Changes = u.cuts(fault)
 		c.Review.Quotas = changedQuotas(before, after)
 	}
-	c.Review.Outages = lists.Map(outages, after.report)
+	c.Review.Outages = u.outages()
+	c.Review.Findings = append(c.Review.Findings, u.releaseNotes(c.Review.After.Scheduler)...)
 	if fault == nil {
 		c.Review.EmptyBase = true
 		c.Review.Before.Path = ""
@@ -53,29 +54,20 @@ func (s *Site) Repair(before, after *Set, fault *decode.Error) (*Change, error) 
 	return c, nil
 }
 
-func newStopPolicies(changes []difference) (all []outage) {
-	holds := func(policy any) bool { return strings.HasPrefix(textAt(policy), "Hold") }
-	for _, d := range changes {
-		if d.path.String() == "spec.stopPolicy" && holds(d.after) && !holds(d.before) {
-			all = append(all, outage{d.key, "admits nothing, because it is stopped"})
-		}
-	}
-	return all
-}
-
 // cuts returns the lowered GPU quotas and the removed queues as unmodelled changes, so that none passes unseen along
 // with a repair. Lowering a lendingLimit or removing the faulty queue can be the repair itself.
-func cuts(before, after *Set, changes []difference, fault *decode.Error) (all []gate.FieldChange) {
+func (u *update) cuts(fault *decode.Error) (all []gate.FieldChange) {
 	isFaulty := func(object string) bool { return strings.Contains(fault.Error(), object+" ") }
-	for _, d := range changes {
+	for _, d := range u.differences {
 		field := d.path.String()
-		lowersQuota := d.lowersGPUs(resourceOfQuota(d)) && !strings.HasSuffix(field, "lendingLimit")
+		lowersQuota := d.lowersGPUs(resourceOfQuota(d)) && !strings.HasSuffix(field, "lendingLimit") || u.cutsNamespace(d)
+		showsValues := lowersQuota && field != ""
 		removesQueue := field == "" && d.after == nil && d.key.isPolicy() && strings.HasSuffix(d.key.kind, "Queue")
 		isRepair := isFaulty(d.key.String()) || isFaulty("ClusterQueue/"+textAt(d.before, "spec", "clusterQueue"))
 		if lowersQuota || removesQueue && !isRepair {
-			o := cmp.Or(after.objects[d.key], before.objects[d.key])
+			o := cmp.Or(u.to.objects[d.key], u.from.objects[d.key])
 			all = append(all, gate.FieldChange{Object: d.key.String(), Field: field, File: o.file, Line: o.line,
-				Before: shown(d.before, lowersQuota), After: shown(d.after, lowersQuota), Effect: gate.NotModelled, Reason: "merge the repair first"})
+				Before: shown(d.before, showsValues), After: shown(d.after, showsValues), Effect: gate.NotModelled, Reason: "merge the repair first"})
 		}
 	}
 	return all

@@ -28,6 +28,7 @@ func (p *pair) routeJobs() error {
 		jobs[workload.SubmittedTo(p.pooled.Config.Template(j))]++
 	}
 	names := slices.Sorted(maps.Keys(jobs))
+	p.logged = names
 	if err := p.checkStated(names); err != nil {
 		return err
 	}

@@ -1,9 +1,7 @@
 package manifests
 
 import (
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 )
 
@@ -17,75 +15,83 @@ func (k objectKey) definition() objectKey {
 	return objectKey{group: "apiextensions.k8s.io", kind: definitionKind, name: plural + "." + k.group}
 }
 
-// unservedVersions returns the API versions that the cluster would refuse in an object or in the configurations it holds.
-func (s *Set) unservedVersions(key objectKey, o *object) (versions []string) {
-	if !s.serves(key, o) || !s.readsConfiguration(o.apiVersion) {
-		versions = append(versions, o.apiVersion)
-	}
-	for _, entry := range mappingOf(o.body["data"]) {
-		version := textAt(entry, "apiVersion")
-		if !s.readsConfiguration(version) {
-			versions = append(versions, version)
+func notServed(key objectKey, apiVersion string) outage {
+	return outage{key, "has the API version " + apiVersion + ", which is not served"}
+}
+
+// refusedVersions returns an outage for each API version of an object, or of a configuration that it holds, that isRefused.
+func (s *Set) refusedVersions(isRefused func(key objectKey, group, version string) bool) (all []outage) {
+	for _, key := range s.keys() {
+		o := s.objects[key]
+		var written []string
+		if valueAt(o.body, "metadata", "uid") == nil { // else an API server has printed it
+			written = append(written, o.apiVersion)
+		}
+		for _, entry := range mappingOf(o.body["data"]) {
+			if isConfiguration(entry) {
+				written = append(written, textAt(entry, "apiVersion"))
+			}
+		}
+		slices.Sort(written)
+
+		for _, apiVersion := range written {
+			group, version, _ := strings.Cut(apiVersion, "/")
+			if isRefused(key, group, version) {
+				all = append(all, notServed(key, apiVersion))
+			}
 		}
 	}
-	slices.Sort(versions)
+	return all
+}
+
+const (
+	kueueConfigGroup         = "config." + kueueGroup
+	kubeSchedulerConfigGroup = "kubescheduler.config.k8s.io"
+)
+
+// versionsByGroup has those that some release serves. The reader rejects v1alpha1 for the kinds of Kueue that lack it.
+var versionsByGroup = map[string][]string{
+	kueueGroup:               {"v1alpha1", "v1beta1", "v1beta2"},
+	kueueConfigGroup:         {"v1beta1", "v1beta2"},
+	volcanoGroup:             {"v1beta1"},
+	kubeSchedulerConfigGroup: {"v1beta1", "v1beta2", "v1beta3", "v1"},
+}
+
+// definedVersions returns by name the versions in the CustomResourceDefinition of an object, if the manifests have it.
+func (s *Set) definedVersions(key objectKey) fields {
+	definition := s.objects[key.definition()]
+	if definition == nil || !key.isPolicy() {
+		return nil
+	}
+	_, versions := byName(listAt(definition.body, "spec", "versions"))
 	return versions
 }
 
-// beforeV1beta2 matches the releases of Kueue up to 0.14.
-var beforeV1beta2 = regexp.MustCompile(`^v?0\.(\d|1[0-4])\b`)
-
-func (s *Set) serves(key objectKey, o *object) bool {
-	_, version, _ := strings.Cut(o.apiVersion, "/")
-	definition := s.objects[key.definition()]
-	switch {
-	case valueAt(o.body, "metadata", "uid") != nil: // an API server has printed it
-		return true
-	case key.isPolicy() && definition != nil && listAt(definition.body, "spec", "versions") != nil:
-		_, versions := byName(listAt(definition.body, "spec", "versions"))
-		return valueAt(versions, version, "served") == true
-	case key.group == kueueGroup && version == "v1beta2":
-		return !beforeV1beta2.MatchString(s.dump.KueueVersion)
-	case key.group == kueueGroup: // the reader rejects v1alpha1 for the kinds that lack it
-		return version == "v1beta1" || version == "v1alpha1"
-	case key.group == volcanoGroup:
-		return version == "v1beta1"
-	case key.group == "scheduling.k8s.io" && key.kind == "PriorityClass":
-		return version == "v1"
-	}
-	return true
-}
-
-// removedIn has the first minor release of kube-scheduler that no longer reads a version of its configuration.
-var removedIn = map[string]int{"v1beta1": 23, "v1beta2": 28, "v1beta3": 29}
-
-// readsConfiguration is false for an API version of a scheduler's configuration with which that scheduler does not start.
-func (s *Set) readsConfiguration(apiVersion string) bool {
-	group, version, _ := strings.Cut(apiVersion, "/")
-	switch group {
-	case "config." + kueueGroup:
-		return version == "v1beta1" || version == "v1beta2" && !beforeV1beta2.MatchString(s.dump.KueueVersion)
-	case "kubescheduler.config.k8s.io":
-		return version == "v1" || s.kubeSchedulerMinor() < removedIn[version]
-	}
-	return true
-}
-
-// kubeSchedulerTag also matches scheduler-plugins, whose release 0.29 is built on Kubernetes 1.29.
-var kubeSchedulerTag = regexp.MustCompile(`(?:^|/)kube-scheduler:v?[01]\.(\d+)\.`)
-
-// kubeSchedulerMinor returns the oldest minor release among the images, or 0 if none is known.
-func (s *Set) kubeSchedulerMinor() int {
-	var minors []int
-	for _, o := range s.objects {
-		match := kubeSchedulerTag.FindStringSubmatch(textAt(schedulerContainer(o.body), "image"))
-		if match != nil {
-			minor, _ := strconv.Atoi(match[1]) // the pattern matches only digits
-			minors = append(minors, minor)
+func unservedVersions(s *Set) []outage {
+	return s.refusedVersions(func(key objectKey, group, version string) bool {
+		defined := s.definedVersions(key)
+		switch {
+		case len(defined) > 0:
+			return valueAt(defined, version, "served") != true
+		case group == schedulingGroup && key.kind == "PriorityClass":
+			return version != "v1"
 		}
+		return versionsByGroup[group] != nil && !slices.Contains(versionsByGroup[group], version)
+	})
+}
+
+func kueueV1beta2(s *Set) []outage {
+	return s.refusedVersions(func(key objectKey, group, version string) bool {
+		ofKueue := group == kueueGroup || group == kueueConfigGroup
+		return ofKueue && version == "v1beta2" && len(s.definedVersions(key)) == 0
+	})
+}
+
+// removedConfiguration returns a rule against a version of kube-scheduler's configuration.
+func removedConfiguration(removed string) func(*Set) []outage {
+	return func(s *Set) []outage {
+		return s.refusedVersions(func(_ objectKey, group, version string) bool {
+			return group == kubeSchedulerConfigGroup && version == removed
+		})
 	}
-	if minors == nil {
-		return 0
-	}
-	return slices.Min(minors)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
+	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // Site is what manifests do not say.
@@ -23,6 +24,8 @@ type Site struct {
 	Nodes     *Nodes     // those of Base as objects; nil if they come from no dump
 	Scheduler string     // the one to simulate if the manifests configure several; may be ""
 	Traces    *workload.Traces
+
+	Releases map[string]string // of the schedulers for which the manifests name none; see CheckReleases
 }
 
 // Change is two versions of the manifests of a site.
@@ -46,8 +49,8 @@ type version struct {
 // pair holds what both versions share. It follows from today's version, under which the logged jobs did run.
 type pair struct {
 	*Site
+	*update
 	before, after *version
-	differences   []difference
 
 	pooled  *scenario.Scenario // of Base
 	nodes   *Nodes
@@ -56,6 +59,7 @@ type pair struct {
 	stated        map[string]bool // see statedResources
 	tolerated     []file.Taint    // by every job
 	uncounted     []string        // the resources for which jobs need no quota
+	logged        []string        // the names to which the log's jobs are submitted
 	unmatched     []string        // the names in the log that lead to no queue in either version
 	unmatchedJobs int
 }
@@ -78,9 +82,8 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 		return nil, err
 	}
 	c := &Change{Review: gate.Review{Before: p.before.side(), After: p.after.side(), Changes: p.changes()}}
-	outages := slices.Concat(after.outagesNotIn(before), rejectedUpdates(before, p.differences), p.stoppedQueues(), p.missingConfigurations())
-	c.Review.Outages = lists.Map(outages, after.report)
-	c.Review.Repaired = lists.Map(before.outagesNotIn(after), before.report)
+	c.Review.Outages = p.outages()
+	c.Review.Repaired = p.repaired()
 	c.Review.Quotas = changedQuotas(before, after)
 	c.Review.UnusedRecipients = p.unusedRecipients(c.Review.Quotas)
 	today, next, err := p.files()
@@ -93,7 +96,7 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 	if c.After, err = s.resolve(next); err != nil {
 		return nil, err
 	}
-	c.Review.Findings = notice.Findings(p.notes(c.Review.Changes))
+	c.Review.Findings = notice.Findings(slices.Concat(p.notes(c.Review.Changes), p.releaseNotes(p.after.Scheduler)))
 	return c, nil
 }
 
@@ -124,7 +127,8 @@ func (v *version) side() gate.Side {
 }
 
 func (s *Site) newPair(before, after *Set) (p *pair, err error) {
-	p = &pair{Site: s, nodes: s.Nodes, differences: differences(before, after)}
+	p = &pair{Site: s, nodes: s.Nodes}
+	p.update = &update{from: before, to: after, differences: differences(before, after), releases: s.Releases, imported: p}
 	unrouted := *s.Base
 	unrouted.Workload.Queues, unrouted.Manifests = nil, ""
 	if p.pooled, err = s.resolve(&unrouted); err != nil {
@@ -161,7 +165,7 @@ func (s *Site) newPair(before, after *Set) (p *pair, err error) {
 
 func (p *pair) newVersion(s *Set) (*version, error) {
 	own := *s.dump
-	written, err := p.nodes.importWith(&own, p.Scheduler)
+	written, err := p.importOf(&own, p.nodes)
 	if err != nil {
 		return nil, err
 	}
@@ -180,6 +184,13 @@ func (p *pair) settingsOf(objects map[objectKey]*object, nodes *Nodes) (*kuberne
 	d, err := dumpOf(objects)
 	if err != nil {
 		return nil, err
+	}
+	return p.importOf(d, nodes)
+}
+
+func (p *pair) importOf(d *kube.Dump, nodes *Nodes) (*kubernetes.Settings, error) {
+	if len(d.Queues) > 0 { // a version alone would make Kueue the scheduler
+		d.KueueVersion = cmp.Or(d.KueueVersion, p.Releases[kueueProgram.key()])
 	}
 	return nodes.importWith(d, p.Scheduler)
 }
@@ -226,7 +237,8 @@ func (p *pair) flavorsWithoutNodes() (names []string) {
 	for _, f := range p.after.File.Flavors {
 		hasLabels := func(labels map[string]string) bool {
 			for key, value := range f.NodeLabels {
-				if labels[key] != value {
+				actual, has := labels[key]
+				if !has || actual != value {
 					return false
 				}
 			}

@@ -3,6 +3,7 @@ package gate
 import (
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
@@ -13,9 +14,24 @@ type Outage struct {
 	Reason string `json:"reason"` // completes a sentence that begins with Object
 	File   string `json:"file"`
 	Line   int    `json:"line"`
+
+	Releases string `json:"releases,omitempty"` // that have the rule, unless all do
+	Source   string `json:"source,omitempty"`   // of the rule, as a path in the upstream repository
 }
 
-func (o Outage) sentence() string { return text.OneLine(o.Object + " " + o.Reason + ".") }
+func (o Outage) sentence() string {
+	sentence := o.Object + " " + o.Reason
+	if o.Releases != "" {
+		sentence += " (in " + o.Releases + ")"
+	}
+	return text.OneLine(sentence + ".")
+}
+
+// AssumedRelease is the code of the finding that the manifests name no release of their scheduler.
+const AssumedRelease notice.Code = "assumed-release"
+
+// EmptyLabels names the checksum of the unmodelled labels without a value. The baselines of release 0.6 lack it.
+const EmptyLabels = "the labels that are empty"
 
 // Quota is a changed GPU quota.
 type Quota struct {

@@ -1,0 +1,157 @@
+package manifests
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
+)
+
+// A program has releases that differ in what they reject.
+type program struct {
+	name    string
+	assumed string // if nothing names a release; "" leaves out the rules that depend on one
+
+	// images capture the release in a tag. The first that some container matches decides.
+	images []*regexp.Regexp
+	prefix string // precedes what they capture
+}
+
+var (
+	kubernetesProgram = &program{name: "Kubernetes"}
+	kueueProgram      = &program{name: "Kueue", assumed: kueueversion.Default().Minor} // package kube reads its image
+	volcanoProgram    = &program{name: "Volcano", assumed: "1.15", images: []*regexp.Regexp{
+		regexp.MustCompile(`(?:^|/)vc-webhook-manager:(.+)`),
+		regexp.MustCompile(`(?:^|/)vc-(?:scheduler|controller-manager):(.+)`),
+	}}
+	yunikornProgram = &program{name: "YuniKorn", assumed: "1.8", images: []*regexp.Regexp{
+		regexp.MustCompile(`(?:^|/)yunikorn:(?:scheduler|admission)-(?:plugin-|amd64-|arm64-)*(.+)`),
+	}}
+	// Release 0.29 of scheduler-plugins is built on Kubernetes 1.29.
+	kubeSchedulerProgram = &program{name: "kube-scheduler", prefix: "1.", images: []*regexp.Regexp{
+		regexp.MustCompile(`(?:^|/)kube-scheduler:v?[01]\.(\d+\..+)`),
+	}}
+
+	schedulers = []*program{kueueProgram, volcanoProgram, yunikornProgram, kubeSchedulerProgram}
+)
+
+// key names a program as flags, charts and package kubernetes do.
+func (p *program) key() string { return strings.ToLower(p.name) }
+
+// A release has a major, a minor and perhaps a patch number.
+type release []int
+
+var releaseNumber = regexp.MustCompile(`^v?(\d{1,4}(?:\.\d{1,4}){1,2})\b`)
+
+// parseRelease returns nil for a text such as latest.
+func parseRelease(tag string) release {
+	match := releaseNumber.FindStringSubmatch(tag)
+	if match == nil {
+		return nil
+	}
+	return lists.Map(strings.Split(match[1], "."), func(digits string) int {
+		n, _ := strconv.Atoi(digits) // the pattern matches only digits
+		return n
+	})
+}
+
+func (r release) String() string { return strings.Join(lists.Map(r, strconv.Itoa), ".") }
+
+// CheckReleases returns an error unless each key is a scheduler, and its value a release.
+func CheckReleases(releases map[string]string) error {
+	known := lists.Map(schedulers, (*program).key)
+	for _, name := range slices.Sorted(maps.Keys(releases)) {
+		if !slices.Contains(known, name) {
+			return fmt.Errorf("%s=%s: expected %s before the equals sign", name, releases[name], text.Alternatives(known))
+		}
+		if parseRelease(releases[name]) == nil {
+			return fmt.Errorf("%s=%s: expected a release, as in volcano=1.13.2", name, releases[name])
+		}
+	}
+	return nil
+}
+
+func (r *rule) dependsOnRelease() bool { return r.since != "" || r.until != "" }
+
+// holdsIn takes a release without a patch number for its newest patch.
+func (r *rule) holdsIn(installed release) bool {
+	if !r.dependsOnRelease() {
+		return true
+	}
+	if installed == nil {
+		return false
+	}
+	numbers := slices.Concat(installed, release{math.MaxInt})
+	until := parseRelease(r.until)
+	return slices.Compare(numbers, parseRelease(r.since)) >= 0 && slices.Compare(numbers[:len(until)], until) <= 0
+}
+
+// releases says in words where a rule holds.
+func (r *rule) releases() string {
+	switch {
+	case r.program == nil:
+		return "all"
+	case !r.dependsOnRelease():
+		return r.program.name
+	case r.since == "":
+		return r.program.name + " " + r.until + " and earlier"
+	case r.until == "":
+		return r.program.name + " " + r.since + " and later"
+	}
+	return r.program.name + " " + r.since + " to " + r.until
+}
+
+// namedRelease returns the release of a program that an image or a chart names, or nil.
+func (s *Set) namedRelease(p *program) release {
+	for _, image := range p.images {
+		oldest := s.oldestRelease(func(body fields) string {
+			match := image.FindStringSubmatch(textAt(schedulerContainer(body), "image"))
+			if match == nil {
+				return ""
+			}
+			return p.prefix + match[1]
+		})
+		if oldest != nil {
+			return oldest
+		}
+	}
+	if p == kueueProgram && parseRelease(s.dump.KueueVersion) != nil {
+		return parseRelease(s.dump.KueueVersion)
+	}
+	return s.oldestRelease(func(body fields) string { return chartVersion(body, p.key()) })
+}
+
+func (s *Set) oldestRelease(tagIn func(body fields) string) (oldest release) {
+	for _, o := range s.objects {
+		r := parseRelease(tagIn(o.body))
+		if r != nil && (oldest == nil || slices.Compare(r, oldest) < 0) {
+			oldest = r
+		}
+	}
+	return oldest
+}
+
+// chartVersion returns the version of a chart that an object of releaseKinds installs, or "". The charts of the schedulers
+// have the numbers of their releases.
+func chartVersion(body fields, chart string) string {
+	if !slices.Contains(releaseKinds, textAt(body, "kind")) {
+		return ""
+	}
+	spec := body["spec"]
+	ofK3s, ofFlux, ofArgo := spec, valueAt(spec, "chart", "spec"), valueAt(spec, "source")
+	for _, source := range append([]any{ofK3s, ofFlux, ofArgo}, listAt(spec, "sources")...) {
+		name, _ := valueAt(source, "chart").(string)
+		if name[strings.LastIndexByte(name, '/')+1:] == chart {
+			return cmp.Or(textAt(source, "version"), textAt(source, "targetRevision"))
+		}
+	}
+	return ""
+}

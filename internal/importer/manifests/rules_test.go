@@ -1,0 +1,242 @@
+package manifests
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/gate"
+)
+
+const (
+	podClass     = "\n---\n{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: p}, value: 1000000}"
+	racksAndHost = "---\n{apiVersion: kueue.x-k8s.io/v1beta2, kind: Topology, metadata: {name: t}, " +
+		"spec: {levels: [{nodeLabel: rack}, {nodeLabel: kubernetes.io/hostname}]}}"
+	admissionCheck = "---\n{apiVersion: kueue.x-k8s.io/v1beta2, kind: AdmissionCheck, metadata: {name: c}, spec: {controllerName: one}}"
+)
+
+func volcanoParent(spec string) string {
+	return "\n---\n{apiVersion: scheduling.volcano.sh/v1beta1, kind: Queue, metadata: {name: org}, spec: {" + spec + "}}"
+}
+
+// updateOf reads two versions, without an import.
+func updateOf(t *testing.T, before, after string) *update {
+	t.Helper()
+	read := func(text string) *Set {
+		name := t.TempDir() + "/manifests.yaml"
+		if err := os.WriteFile(name, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		s, err := Read(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return s
+	}
+	u := &update{from: read(before), to: read(after)}
+	u.differences = differences(u.from, u.to)
+	return u
+}
+
+// Each case names the releases on both sides of every bound of its rules. RELEASE stands for one in the manifests.
+func TestOutagesDependOnTheRelease(t *testing.T) {
+	tas := edited(kueue, "v0.19.2", "vRELEASE", "nodeLabels:", "topologyName: t, nodeLabels:") + racksAndHost
+	oldTAS := edited(tas, "v1beta2", "v1beta1", "cohortName", "cohort")
+	flat := volcano + deployment("volcanosh/vc-webhook-manager:vRELEASE")
+	tree := yunikorn + deployment("apache/yunikorn:scheduler-RELEASE")
+	limitsApplications := edited(tree, "org,", "org, maxapplications: 5,", "team", "team, maxapplications: 5", "other", "other, maxapplications: 1")
+	scheduler := plugins + deployment("kube-scheduler:vRELEASE")
+	for _, c := range []struct{ before, old, now, reason, rejects, accepts string }{
+		{edited(kueue, "v0.19.2", "vRELEASE", "v1beta2", "v1beta1", "cohortName: all", ""), "v1beta1", "v1beta2", "not served", "0.14.9", "0.15.0"},
+		{scheduler, "io/v1", "io/v1beta1", "not served", "1.23.0", "1.22.9"},
+		{scheduler, "io/v1", "io/v1beta2", "not served", "1.28.0", "1.27.9"},
+		{scheduler, "io/v1", "io/v1beta3", "not served", "1.29.0 0.29.7", "1.28.9 0.28.9"},
+
+		{oldTAS, "a100", "h100", "nodeLabels is immutable", "0.10.0 0.19.2", "0.9.5 0.20.0"},
+		{oldTAS, "nodeLabels:", "tolerations: [{operator: Exists}], nodeLabels:", "tolerations is immutable", "0.19.2", "0.20.0"},
+		{oldTAS, "key: t", "key: u", "nodeTaints is immutable", "0.10.0 0.16.4", "0.9.5 0.17.0"},
+		{oldTAS, "topologyName: t, ", "", "topologyName is immutable", "0.10.0 0.20.0", "0.9.5"},
+		{tas, "rack", "block", "levels is immutable", "0.19.2", "0.20.0"},
+		{oldTAS, "rack", "block", "levels is immutable", "0.10.0 0.20.0", "0.9.5"},
+		{tas, ", {nodeLabel: kubernetes.io/hostname}", "", "levels is immutable", "0.20.0", ""},
+		{edited(tas, ", {nodeLabel: kubernetes.io/hostname}", ""), "rack}", "rack}, {nodeLabel: kubernetes.io/hostname}", "levels is immutable", "0.20.0", ""},
+		{tas + "\n" + admissionCheck, "one}", "two}", "controllerName is immutable", "0.20.0", ""},
+
+		{flat, "weight: 2", "parent: orb", "parent orb does not exist", "1.11.0", "1.10.2"},
+		{flat, "weight: 2", "deserved: {cpu: 2}, capability: {cpu: 1}", "deserved exceeds capability", "1.13.0 1.15.1", "1.12.4"},
+		{flat, "weight: 2", "deserved: {cpu: 2}, capability: {memory: 1}", "deserved exceeds capability", "1.13.0 1.14.1", "1.12.4 1.14.2"},
+		{flat, "weight: 2", "guarantee: {resource: {cpu: 2}}, capability: {cpu: 1}", "guarantee exceeds capability", "1.13.3", "1.12.4"},
+		{flat, "weight: 2", "guarantee: {resource: {cpu: 1}}, deserved: {memory: 1}", "guarantee exceeds deserved", "1.13.0 1.15.1", "1.12.4"},
+		{flat, "weight: 2", "guarantee: {resource: {cpu: 1}}", "guarantee exceeds deserved", "1.14.0 1.15.1", "1.13.3"},
+		{flat + volcanoParent("capability: {cpu: 8}"), "weight: 2", "parent: org, capability: {cpu: 9}", "its parent's", "1.14.0 1.14.2", "1.13.3"},
+		{flat + volcanoParent("capability: {cpu: 0}"), "weight: 2", "parent: org, capability: {cpu: 9}", "its parent's", "1.14.1", "1.14.2"},
+		{flat + volcanoParent("capability: {cpu: 8}"), "weight: 2", "parent: org, deserved: {cpu: 4}", "children deserve", "1.14.2 1.14 1.15.1", "1.14.1 1.13.3"},
+		{flat + volcanoParent("capability: {cpu: 8}"), "weight: 2", "parent: org, deserved: {cpu: 9}", "exceed its capability", "1.14.0", "1.13.3"},
+		{flat + volcanoParent("deserved: {memory: 8}"), "weight: 2", "parent: org, deserved: {cpu: 1}", "children deserve", "1.14.0 1.14.2", "1.13.3"},
+		{flat + volcanoParent("deserved: {cpu: 8}"), "weight: 2", "parent: org, deserved: {cpu: 1}, guarantee: {resource: {cpu: 1}}",
+			"children are guaranteed", "1.14.2", "1.14.1"},
+
+		{limitsApplications, "other, maxapplications: 1", "other", "root.org.other has no maxapplications", "1.2.0 1.8.0", "1.1.0"},
+		{limitsApplications, "maxapplications: 1", "maxapplications: 0", "has no maxapplications", "1.8.0", ""},
+		{limitsApplications, "maxapplications: 1", "maxapplications: 6", "exceeds its parent's", "1.8.0", ""},
+		{limitsApplications, "maxapplications: 1", "maxapplications: 5", "", "", "1.8.0"},
+		{edited(tree, "org,", "org, resources: {guaranteed: {vcore: 0}},"), "team", "team, resources: {guaranteed: {vcore: 1}}", "more than it is", "1.4.0", "1.3.0"},
+		{edited(tree, "org,", "org, resources: {guaranteed: {memory: 1}},"), "team", "team, resources: {guaranteed: {vcore: 1}}", "more than it is", "1.3.0", "1.4.0"},
+	} {
+		outagesIn := func(release string) []gate.Outage {
+			before := edited(c.before, "RELEASE", release)
+			return updateOf(t, before, edited(before, c.old, c.now)).outages()
+		}
+		for release := range strings.FieldsSeq(c.rejects) {
+			if got := outagesIn(release); !strings.Contains(fmt.Sprint(got), c.reason) {
+				t.Errorf("%q to %q in %s: expected %q, got %v", c.old, c.now, release, c.reason, got)
+			}
+		}
+		for release := range strings.FieldsSeq(c.accepts) {
+			if got := outagesIn(release); got != nil {
+				t.Errorf("%q to %q in %s: expected no outage, got %v", c.old, c.now, release, got)
+			}
+		}
+	}
+}
+
+func TestAPriorityClassIsImmutable(t *testing.T) {
+	annotated := func(annotation string) string { return "name: p, annotations: {" + annotation + "}}, value: 5" }
+	for now, want := range map[string]string{
+		"name: p}, value: 5": "value is immutable",
+		"name: p}, value: 1000000, preemptionPolicy: Never":                "preemptionPolicy is immutable",
+		"name: p}, value: 1000000, preemptionPolicy: PreemptLowerPriority": "",
+		"name: p}, value: 1000000, globalDefault: true, description: more": "",
+		"name: q}, value: 5": "",
+		annotated("kustomize.toolkit.fluxcd.io/force: enabled"):                 "",
+		annotated("argocd.argoproj.io/sync-options: 'Force=true,Replace=true'"): "",
+		annotated("helm.sh/hook: 'pre-install,pre-upgrade'"):                    "",
+	} {
+		got := updateOf(t, volcano+podClass, volcano+edited(podClass, "name: p}, value: 1000000", now)).outages()
+		if !strings.Contains(fmt.Sprint(got), want) || want == "" && got != nil {
+			t.Errorf("%s: expected %q, got %v", now, want, got)
+		}
+	}
+}
+
+func TestAnUpgradeMeetsOnlyTheRulesThatItsObjectsPass(t *testing.T) {
+	guaranteed := edited(volcano, "weight: 2", "weight: 2, guarantee: {resource: {cpu: 1}}") + deployment("vc-webhook-manager:v1.13.3")
+	unlimitedChild := edited(yunikorn, "org,", "org, maxapplications: 5,") + deployment("yunikorn:scheduler-1.1.0")
+	for _, c := range []struct {
+		before string
+		edits  []string
+		fails  bool
+	}{
+		{guaranteed, []string{"1.13.3", "1.15.1"}, false},
+		{guaranteed, []string{"1.13.3", "1.15.1", "weight: 2", "weight: 3"}, true},
+		{unlimitedChild, []string{"1.1.0", "1.2.0"}, true}, // the scheduler reads its configuration when it starts
+	} {
+		if got := updateOf(t, c.before, edited(c.before, c.edits...)).outages(); (got != nil) != c.fails {
+			t.Errorf("%q: got %v", c.edits, got)
+		}
+	}
+}
+
+func TestWhatNamesARelease(t *testing.T) {
+	chart := func(kind, spec string) string {
+		return "\n---\n{apiVersion: example.com/v1, kind: " + kind + ", metadata: {name: r}, spec: " + spec + "}"
+	}
+	other := edited(deployment("vc-scheduler:v1.12.0"), "name: d", "name: e")
+	for text, want := range map[string]string{
+		deployment("vc-webhook-manager:v1.14.1@sha256:00") + other:                        "1.14.1",
+		deployment("vc-webhook-manager:latest") + other:                                   "1.12.0",
+		deployment("vc-scheduler:v1.13.0-alpha.1") + other:                                "1.12.0",
+		deployment("vc-scheduler:latest"):                                                 "",
+		chart("HelmRelease", "{chart: {spec: {chart: volcano, version: 1.13.x}}}"):        "1.13",
+		chart("Application", "{sources: [{chart: sh/volcano, targetRevision: v1.12.2}]}"): "1.12.2",
+		chart("Application", "{source: {chart: grafana, targetRevision: 1.12.2}}"):        "",
+		chart("HelmChart", "{chart: volcano, version: 1.11.0}"):                           "1.11.0",
+	} {
+		if got := updateOf(t, volcano, volcano+text).to.namedRelease(volcanoProgram); got.String() != want {
+			t.Errorf("%s: got %v, expected %s", text, got, want)
+		}
+	}
+}
+
+func TestTheVerdictNamesAnAssumedRelease(t *testing.T) {
+	const guarantee, otherResource = "guarantee: {resource: {cpu: 1}}", "deserved: {cpu: 2}, capability: {memory: 1}"
+	for _, c := range []struct {
+		installed, stated, spec string
+		fails, isDoubt          bool
+		want                    string
+	}{
+		{spec: guarantee, fails: true, isDoubt: true, want: "so 1.15 is assumed"},
+		{spec: otherResource, isDoubt: true, want: "so 1.15 is assumed, but the change is rejected by Volcano 1.13 to 1.14.1"},
+		{spec: "weight: 3", want: "so 1.15 is assumed"},
+		{spec: guarantee, stated: "1.13"},
+		{spec: guarantee, stated: "1.13", installed: deployment("vc-scheduler:v1.15.1"), fails: true},
+	} {
+		site := siteWith(t, oneJob)
+		site.Releases = map[string]string{"volcano": c.stated}
+		change, err := compareTexts(t, site, volcano+c.installed, edited(volcano, "weight: 2", c.spec)+c.installed)
+		if err != nil {
+			t.Fatal(err)
+		}
+		notes := notice.List(change.Review.Findings).Only(gate.AssumedRelease)
+		isDoubt := len(notes.Where(notice.Note.InHeadline)) > 0
+		isNamed := strings.HasSuffix(strings.Join(lists.Map(notes, func(n notice.Note) string { return n.Text }), ""), c.want)
+		if (change.Review.Outages != nil) != c.fails || isDoubt != c.isDoubt || !isNamed || c.want == "" && len(notes) > 0 {
+			t.Errorf("%+v: got %v and %v", c, change.Review.Outages, notes)
+		}
+	}
+}
+
+func TestAStatedReleaseOfKueueIsSimulated(t *testing.T) {
+	site := siteWith(t, oneJob)
+	site.Releases = map[string]string{"kueue": "0.20"}
+	unnamed := edited(kueue, "v0.19.2", "latest")
+	change, err := compareTexts(t, site, unnamed, unnamed)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := change.After.Parsed().Kueue; got != "0.20" {
+		t.Errorf("the scenario has %+v", got)
+	}
+}
+
+func TestCheckReleases(t *testing.T) {
+	for _, c := range []struct{ name, release, want string }{
+		{"volcano", "v1.13.2", "<nil>"},
+		{"vulcano", "1.13", "expected kueue, volcano, yunikorn or kube-scheduler"},
+		{"kueue", "latest", "expected a release"},
+	} {
+		if err := CheckReleases(map[string]string{c.name: c.release}); !strings.Contains(fmt.Sprint(err), c.want) {
+			t.Errorf("%s=%s: got %v", c.name, c.release, err)
+		}
+	}
+}
+
+// GANGPLAN_UPDATE=1 rewrites the table.
+func TestTheGuideHasExactlyTheRules(t *testing.T) {
+	const path, header = "../../../docs/reference/outages.md", "| Releases | Outage | Upstream source |\n|---|---|---|\n"
+	rows := lists.Map(rules, func(r rule) string {
+		source := cmp.Or(r.source, "–")
+		if r.source != "" {
+			source = "`" + source + "`"
+		}
+		return fmt.Sprintf("| %s | %s. | %s |\n", r.releases(), r.summary, source)
+	})
+	page, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	above, _, _ := strings.Cut(string(page), header)
+	want := above + header + strings.Join(rows, "")
+	if os.Getenv("GANGPLAN_UPDATE") != "" {
+		err = os.WriteFile(path, []byte(want), 0o644)
+	} else if string(page) != want {
+		t.Errorf("%s does not end in the table of the rules: run make golden", path)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}

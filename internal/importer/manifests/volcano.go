@@ -1,0 +1,121 @@
+package manifests
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+)
+
+// A volcanoQueue is a Queue as Volcano's webhook sees it. Each method is a rule. No rule holds the children of root to
+// the limits of root.
+type volcanoQueue struct {
+	key                             objectKey
+	guarantee, deserved, capability amounts
+
+	parentName                    string        // "" for a child of root
+	parent                        *volcanoQueue // nil also if the manifests lack it
+	guaranteeBelow, deservedBelow amounts       // of the children together
+}
+
+// eachVolcanoQueue returns a rule that checks every Queue.
+func eachVolcanoQueue(check func(*volcanoQueue) []outage) func(*Set) []outage {
+	return func(s *Set) []outage { return slices.Concat(lists.Map(s.volcanoQueues(), check)...) }
+}
+
+func (s *Set) volcanoQueues() (queues []*volcanoQueue) {
+	byName := map[string]*volcanoQueue{}
+	for _, key := range lists.Filter(s.keys(), objectKey.isVolcanoQueue) {
+		spec := s.objects[key].body["spec"]
+		q := &volcanoQueue{
+			key:            key,
+			guarantee:      amountsAt(spec, "guarantee", "resource"),
+			deserved:       amountsAt(spec, "deserved"),
+			capability:     amountsAt(spec, "capability"),
+			guaranteeBelow: amounts{},
+			deservedBelow:  amounts{},
+		}
+		if textAt(spec, "parent") != "root" {
+			q.parentName = textAt(spec, "parent")
+		}
+		byName[key.name] = q
+		queues = append(queues, q)
+	}
+
+	for _, q := range queues {
+		q.parent = byName[q.parentName]
+		if q.parent != nil {
+			q.parent.guaranteeBelow.add(q.guarantee)
+			q.parent.deservedBelow.add(q.deserved)
+		}
+	}
+	return queues
+}
+
+func (q *volcanoQueue) lacksParent() []outage {
+	if q.parent != nil || q.parentName == "" || q.parentName == "default" { // Volcano creates that
+		return nil
+	}
+	return []outage{{q.key, "is rejected, because its parent " + q.parentName + " does not exist"}}
+}
+
+const (
+	deservesTooMuch         = "deserved exceeds capability"
+	guaranteesTooMuch       = "guarantee exceeds deserved"
+	childrenGuaranteedMore  = "its children are guaranteed more than it is"
+	childrenDeserveMore     = "its children deserve more than it does"
+	exceedsParentCapability = "its capability exceeds its parent's"
+)
+
+func (q *volcanoQueue) ownLimits() []outage {
+	return slices.Concat(
+		q.deserved.exceeding(q.capability, q.key, deservesTooMuch),
+		q.guarantee.exceedingStated(q.deserved, q.key, guaranteesTooMuch))
+}
+
+func (q *volcanoQueue) withinWholeCapability() []outage {
+	return slices.Concat(
+		q.deserved.exceedingStated(q.capability, q.key, deservesTooMuch),
+		q.guarantee.exceedingStated(q.capability, q.key, "guarantee exceeds capability"))
+}
+
+func (q *volcanoQueue) guaranteeAlone() []outage {
+	if len(q.deserved) > 0 {
+		return nil
+	}
+	return q.guarantee.exceedingWhole(nil, q.key, guaranteesTooMuch)
+}
+
+func (q *volcanoQueue) capabilityOfParent() []outage {
+	if q.parent == nil {
+		return nil
+	}
+	return q.capability.exceedingWhole(q.parent.capability, q.key, exceedsParentCapability)
+}
+
+func (q *volcanoQueue) capabilityOfAncestors() []outage {
+	bounds := amounts{}
+	isSeen := map[*volcanoQueue]bool{} // parents can form a cycle
+	for ancestor := q.parent; ancestor != nil && !isSeen[ancestor]; ancestor = ancestor.parent {
+		isSeen[ancestor] = true
+		bounds = bounds.over(ancestor.capability.nonZero())
+	}
+	return q.capability.exceeding(bounds, q.key, exceedsParentCapability)
+}
+
+func (q *volcanoQueue) childrenOrCapability() []outage {
+	check := func(ofChildren, own amounts, what string) []outage {
+		if len(own) > 0 {
+			return ofChildren.exceedingWhole(own, q.key, what)
+		}
+		return ofChildren.exceedingStated(q.capability, q.key, "its children together exceed its capability")
+	}
+	return slices.Concat(
+		check(q.guaranteeBelow, q.guarantee, childrenGuaranteedMore),
+		check(q.deservedBelow, q.deserved, childrenDeserveMore))
+}
+
+func (q *volcanoQueue) childrenWithinParent() []outage {
+	return slices.Concat(
+		q.guaranteeBelow.exceedingWhole(q.guarantee, q.key, childrenGuaranteedMore),
+		q.deservedBelow.exceedingWhole(q.deserved, q.key, childrenDeserveMore))
+}

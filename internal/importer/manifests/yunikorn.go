@@ -1,0 +1,106 @@
+package manifests
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+)
+
+// A yunikornQueue is a queue as YuniKorn's validator sees it. Each method is a rule, and a queue that breaks one makes
+// YuniKorn reject the whole configuration.
+type yunikornQueue struct {
+	key  objectKey // of the configuration
+	name string    // with those of its ancestors
+	spec any
+
+	max, guaranteed amounts
+	maxAbove        amounts // of the nearest ancestor that has one
+	guaranteedBelow amounts // of the children together
+}
+
+// eachYuniKornQueue returns a rule that checks every queue of every partition.
+func eachYuniKornQueue(check func(*yunikornQueue) []outage) func(*Set) []outage {
+	return func(s *Set) []outage { return slices.Concat(lists.Map(s.yunikornQueues(), check)...) }
+}
+
+func (s *Set) yunikornQueues() (queues []*yunikornQueue) {
+	// addChildren returns what the children of a queue are guaranteed together.
+	var addChildren func(key objectKey, prefix string, parent any, maxAbove amounts) amounts
+	addChildren = func(key objectKey, prefix string, parent any, maxAbove amounts) amounts {
+		sum := amounts{}
+		for _, spec := range listAt(parent, "queues") {
+			q := &yunikornQueue{
+				key:        key,
+				name:       prefix + textAt(spec, "name"),
+				spec:       spec,
+				max:        amountsAt(spec, "resources", "max"),
+				guaranteed: amountsAt(spec, "resources", "guaranteed"),
+				maxAbove:   maxAbove,
+			}
+			q.guaranteedBelow = addChildren(key, q.name+".", spec, q.max.over(maxAbove))
+			queues = append(queues, q)
+
+			if len(q.guaranteed.nonZero()) > 0 {
+				sum.add(q.guaranteed)
+			} else {
+				sum.add(q.guaranteedBelow)
+			}
+		}
+		return sum
+	}
+	for _, key := range s.keys() {
+		for _, partition := range partitionsOf(s.objects[key].body) {
+			addChildren(key, "", partition, nil)
+		}
+	}
+	return queues
+}
+
+// fractions finds the limits that YuniKorn cannot parse: it takes 1500m, but not 1.5.
+func (q *yunikornQueue) fractions() (all []outage) {
+	for _, field := range []string{"max", "guaranteed"} {
+		quantities := mappingOf(valueAt(q.spec, "resources", field))
+		for _, resource := range slices.Sorted(maps.Keys(quantities)) {
+			if strings.Contains(textAt(quantities, resource), ".") {
+				all = append(all, outage{q.key, fmt.Sprintf("is rejected, because %s.%s of %s is no whole number", field, resource, q.name)})
+			}
+		}
+	}
+	return all
+}
+
+func (q *yunikornQueue) withinMax() []outage {
+	return slices.Concat(
+		q.max.exceeding(q.maxAbove, q.key, "the max of "+q.name+" exceeds its parent's"),
+		q.guaranteed.exceeding(q.max, q.key, "guaranteed of "+q.name+" exceeds its max"),
+		q.guaranteedBelow.exceeding(q.max.over(q.maxAbove), q.key, "the children of "+q.name+" are guaranteed more than its max"))
+}
+
+func (q *yunikornQueue) childrenWithinGuarantee() []outage {
+	return q.guaranteedBelow.exceeding(q.guaranteed, q.key, "the children of "+q.name+" are guaranteed more than it is")
+}
+
+func (q *yunikornQueue) childrenWithinWholeGuarantee() []outage {
+	return q.guaranteedBelow.exceedingStated(q.guaranteed.nonZero(), q.key, "the children of "+q.name+" are guaranteed more than it is")
+}
+
+// applicationsOfChildren takes a limit of zero for none, as YuniKorn does.
+func (q *yunikornQueue) applicationsOfChildren() (all []outage) {
+	limitOf := func(spec any) float64 { return amountOf("", valueAt(spec, "maxapplications")) }
+	if limitOf(q.spec) == 0 {
+		return nil
+	}
+	for _, child := range listAt(q.spec, "queues") {
+		name := q.name + "." + textAt(child, "name")
+		switch {
+		case limitOf(child) == 0:
+			all = append(all, outage{q.key, "is rejected, because " + name + " has no maxapplications, although its parent has"})
+		case limitOf(child) > limitOf(q.spec):
+			all = append(all, outage{q.key, "is rejected, because maxapplications of " + name + " exceeds its parent's"})
+		}
+	}
+	return all
+}
