@@ -179,3 +179,48 @@ func TestStrictPassesEvictionsOfJobsThatFinish(t *testing.T) {
 	expectCommand(t, "run corpus/requeues.csv --nodes 12x8 --policy kueue --strict", exitOK, "requeues")
 	expectCommand(t, "run -f corpus/requeues.yaml --strict", exitOK, "repeated eviction")
 }
+
+func TestTheRecipeOfTheUpgradePageGivesTheDigestsOfTheFifthRelease(t *testing.T) {
+	t.Chdir("../../..")
+	_, section, _ := strings.Cut(releasedFile(t, "docs/upgrading.md"), "### Repeat a run of 0.5")
+	_, recipe, _ := strings.Cut(section, "```sh\ngangplan ")
+	recipe, _, _ = strings.Cut(recipe, "```")
+	var arguments []string
+	for _, word := range regexp.MustCompile(`"[^"]*"|[^\s\\]+`).FindAllString(recipe, -1) {
+		arguments = append(arguments, strings.Trim(word, `"`))
+	}
+
+	for flag, want := range map[string][]string{
+		"":               {"ebc8949faac7641a", "8235ac19a1db6029", "d21380ef15ed6fc2"},
+		"--policy=kueue": {"8235ac19a1db6029"},
+	} {
+		var out, messages strings.Builder
+		code := execute(t.Context(), slices.Concat(arguments, strings.Fields(flag)), strings.NewReader(""), &out, &messages)
+		var got []string
+		for _, match := range regexp.MustCompile(`"digest": "(\w+)"`).FindAllStringSubmatch(out.String(), -1) {
+			got = append(got, match[1])
+		}
+		if code != exitOK || !slices.Equal(got, want) {
+			t.Errorf("%s: exit code %d with the digests %q, want %q\n%s", flag, code, got, want, &messages)
+		}
+	}
+}
+
+// Release 0.5 printed these keys whenever it recommended a size, and never otherwise.
+func TestSizeHasItsChoiceAndPurchaseWithEveryRecommendation(t *testing.T) {
+	inFourthRelease(t)
+	for scenario, recommends := range map[string]bool{"checked/good": true, "checked/poor": false} {
+		var out, messages strings.Builder
+		line := "size -f " + scenario + "/scenario.yaml --target p95<=6h -o json"
+		execute(t.Context(), strings.Fields(line), strings.NewReader(""), &out, &messages)
+		var answer struct{ Policies []map[string]any }
+		if err := json.Unmarshal([]byte(out.String()), &answer); err != nil {
+			t.Fatalf("%v\n%s", err, &messages)
+		}
+		for _, key := range []string{"recommended", "choice", "purchase"} {
+			if got := answer.Policies[0][key]; (got != nil) != recommends {
+				t.Errorf("%s has the %s %v", scenario, key, got)
+			}
+		}
+	}
+}
