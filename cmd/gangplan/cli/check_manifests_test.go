@@ -113,6 +113,7 @@ func TestReviewRefuses(t *testing.T) {
 		{kueue, "--queue speech=audio", `no queue "audio"`},
 		{kueue, "--set kueue=0.17", "the manifests give kueue"},
 		{kueue, "--update", "for a corpus"},
+		{kueue, "--release kueue=newest", "expected a release"},
 	} {
 		write(t, "b.yaml", c.after)
 		if _, stderr := gangplan(t, 2, words(reviewLine+c.flags)...); !strings.Contains(stderr, c.want) {
@@ -155,6 +156,7 @@ func TestCorpusWithManifests(t *testing.T) {
 		{inOneCohort(kueue), "metrics", exitFailed, "must be equal"},
 		{strings.Replace(kueue, ": 48}", ": 24}", 1), "outcome", exitFailed, "30 jobs of llm no longer fit"},
 		{strings.Replace(kueue, "{name: gpu}", "{name: gpu}\nspec: {nodeLabels: {a: b}}", 1), "outcome", exitFailed, "not modelled: ResourceFlavor/gpu"},
+		{strings.Replace(kueue, "{name: gpu}", "{name: gpu}\nspec: {nodeLabels: {a: ''}}", 1), "outcome", exitFailed, "the labels that are empty"},
 	} {
 		write(t, "deploy.yml", c.manifests)
 		if out, _ := gangplan(t, c.exit, "check", ".", "--by", c.by, "-o", "markdown"); !strings.Contains(out, c.want) {

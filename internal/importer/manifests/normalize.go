@@ -142,11 +142,11 @@ func canonical(field string, v any, stableNames map[string]string) any {
 		return value == nil || isChecksum
 	})
 	for key := range m {
-		if labelMaps[field] { // a user chooses the key
-			m[key] = canonical("", m[key], stableNames)
-		} else {
-			m[key] = canonical(key, m[key], stableNames)
+		name := key
+		if labelMaps[field] { // a label's key names no field
+			name = ""
 		}
+		m[key] = canonical(name, m[key], stableNames)
 	}
 	return v
 }

@@ -77,11 +77,12 @@ func (u *update) causedUnder(r *rule) []outage {
 		return nil
 	}
 
-	// The rule can hold only after the update, or on neither side.
+	// The earlier version can break a rule that its release lacks. That counts only if the update makes a cluster check it.
 	earlier := r.inVersion(u.from)
+	holds := u.holds(r, u.to)
 	return lists.Filter(caused, func(o outage) bool {
 		isWritten := slices.ContainsFunc(u.differences, func(d difference) bool { return d.key == o.key })
-		isChecked := u.holds(r, u.to) && (isWritten || !r.onWrite)
+		isChecked := holds && (isWritten || !r.onWrite)
 		return isChecked || !slices.Contains(earlier, o)
 	})
 }
@@ -154,10 +155,16 @@ func (u *update) releasesThatReject(p *program, assumed release) (names []string
 	accepts = true
 	for i := range rules {
 		r := &rules[i]
-		if r.program == p && r.dependsOnRelease() && u.causedUnder(r) != nil {
-			names = lists.AppendNew(names, r.releases())
-			accepts = accepts && !r.holdsIn(assumed)
+		if r.program != p || !r.dependsOnRelease() || u.causedUnder(r) == nil {
+			continue
 		}
+		switch {
+		case r.holdsIn(assumed):
+			accepts = false
+		case r.inVersion != nil && (len(u.from.objects) == 0 || r.inVersion(u.from) != nil):
+			continue // the manifests were written for a release without this rule
+		}
+		names = lists.AppendNew(names, r.releases())
 	}
 	return names, accepts
 }

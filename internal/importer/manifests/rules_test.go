@@ -190,6 +190,19 @@ func TestTheVerdictNamesAnAssumedRelease(t *testing.T) {
 	}
 }
 
+func TestAReleaseThatRejectsTheBaseIsNoDoubt(t *testing.T) {
+	unnamed := edited(kueue, "v0.19.2", "latest")
+	for before, isDoubt := range map[string]bool{
+		unnamed: false,
+		edited(unnamed, "v1beta2", "v1beta1", "cohortName", "cohort"): true,
+	} {
+		notes := updateOf(t, before, unnamed+team("new", 1)).releaseNotes("kueue")
+		if len(notes) != 1 || notes[0].InHeadline() != isDoubt {
+			t.Errorf("got %v", notes)
+		}
+	}
+}
+
 func TestAStatedReleaseOfKueueIsSimulated(t *testing.T) {
 	site := siteWith(t, oneJob)
 	site.Releases = map[string]string{"kueue": "0.20"}
