@@ -141,7 +141,7 @@ func (u *update) releaseNotes(scheduler string) (notes notice.List) {
 		}
 		switch {
 		case rejecting != nil:
-			notes.Add(notice.Doubt(gate.AssumedRelease, "%s", sentence).WithRemedy(". ", "State yours with --release "+p.key()+"=X.Y.Z"))
+			notes.Add(notice.Doubt(gate.AssumedRelease, "%s", sentence).WithRemedy(". ", "State yours with --release %s=X.Y.Z", p.key()))
 		case p.key() == scheduler && p.assumed != "" && len(u.differences) > 0:
 			notes.Add(notice.Assumption(gate.AssumedRelease, "%s", sentence))
 		}
