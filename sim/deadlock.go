@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/base/uint128"
 )
 
 // deadlockDetector tracks the jobs that have GPUs and do not run.
@@ -11,6 +12,9 @@ type deadlockDetector struct {
 	holding    int
 	holdingSet uint64   // XOR of the hashes of these jobs
 	reported   []uint64 // sets that have their verdict
+
+	largest    Hold
+	largestSum uint128.Uint128 // its milli-GPU x ns
 }
 
 // detectDeadlock reports jobs that hold GPUs while nothing runs, starts, terminates or is due.

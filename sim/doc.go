@@ -43,7 +43,7 @@
 //     conditions.go holds a job until it is eligible, and cancel.go withdraws it for its user.
 //     restore.go places the jobs that are running at a warm start.
 //   - Disruptions: actions.go, faults.go, restart.go and evict.go. interruptions.go books their cost.
-//     operator.go separates gangs that block each other.
+//     operator.go separates gangs that block each other, and hold.go finds one that holds GPUs for days.
 //   - Capacity over time: capacitysource.go has the interface of actions, of the outages that the
 //     failures*.go files draw, and of the changes that calendar.go plans.
 //     nodestatus.go combines them for each node, spares.go replaces nodes, owners.go reserves them

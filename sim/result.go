@@ -68,6 +68,9 @@ type Result struct {
 	Availability Availability
 
 	Interventions int // how often the NoticeAction Suspend has separated gangs that blocked each other
+
+	// LongHold is the hold with the most GPU-time among those of over a day, or the zero value if there is none.
+	LongHold Hold
 	// CrossZoneGangs counts the jobs whose GPUs ever ran in several AWS Availability Zones. It is 0 without a fabric.
 	CrossZoneGangs int
 
@@ -114,6 +117,7 @@ func (e *Engine) Finish() *Result {
 	r.quotas = slices.Clone(e.quotas.steps)
 	r.Idle = e.idle.close(e)
 	r.Interventions = e.operator.interventions
+	r.LongHold = e.largestHold()
 	r.CrossZoneGangs = e.network.crossZoneGangs
 	r.Usage = e.closeUsage()
 	for j := range int32(len(e.jobs)) {
