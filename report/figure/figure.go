@@ -40,7 +40,7 @@ type Panel struct {
 }
 
 // Axis is one axis of a panel. If Min equals Max the range follows the data, and includes 0 if that
-// is near. Label should name the unit.
+// is near. Label should name the unit. A logarithmic axis adds "log scale" to it.
 type Axis struct {
 	Label    string
 	Min, Max float64

@@ -122,7 +122,8 @@ const barWidth = vg.Length(14)
 func (s *shade) drawScale(c draw.Canvas) {
 	const steps = 48
 	style := textStyle(9, false, ink)
-	b := newBlock(s.heat.Label, style, c.Size().X)
+	scale := Axis{Label: s.heat.Label, Scale: s.heat.Scale}
+	b := newBlock(scale.fullLabel(), style, c.Size().X)
 	b.draw(c)
 	c.Max.Y -= b.height() + 10
 	each := c.Size().Y / steps

@@ -105,13 +105,25 @@ func (p *Panel) drawTexts(c, data draw.Canvas, size vg.Point) {
 
 const labelStep = vg.Length(11.5)
 
+// fullLabel says that an axis is logarithmic, unless its label does.
+func (a *Axis) fullLabel() string {
+	const mark = "log scale"
+	switch {
+	case !a.Scale.log() || strings.Contains(a.Label, mark):
+		return a.Label
+	case a.Label == "":
+		return mark
+	}
+	return a.Label + ", " + mark
+}
+
 // xLabel wraps the axis label to fit.
 func (p *Panel) xLabel(size vg.Point) []string {
-	return wrapped(p.X.Label, labelStyle, max(size.X, minPanel))
+	return wrapped(p.X.fullLabel(), labelStyle, max(size.X, minPanel))
 }
 
 func (p *Panel) yLabel(size vg.Point) []string {
-	return wrapped(p.Y.Label, labelStyle, max(size.Y, minPanel))
+	return wrapped(p.Y.fullLabel(), labelStyle, max(size.Y, minPanel))
 }
 
 // plot builds the plot of a panel with axes of roughly the given size.

@@ -123,7 +123,7 @@ func longest(all []waits) float64 {
 
 func waitPanel(all []waits, end float64) figure.Panel {
 	p := figure.Panel{
-		X:      figure.Axis{Label: "wait from submit to start (log scale)", Scale: figure.LogSeconds, Format: span},
+		X:      figure.Axis{Label: "wait from submit to start", Scale: figure.LogSeconds, Format: span},
 		Y:      figure.Axis{Label: "jobs started (%)", Max: 100},
 		Guides: []figure.Guide{{Y: 95, Text: "95%"}},
 	}

@@ -31,9 +31,6 @@ func axisOf(label, unit string, least, most float64) figure.Axis {
 	case log:
 		a.Scale = figure.Log
 	}
-	if log {
-		a.Label += ", log scale"
-	}
 	return a
 }
 

@@ -26,11 +26,11 @@ func TestAxisOf(t *testing.T) {
 		label       string
 	}{
 		{"", 1, 29.9, figure.Linear, "x"},
-		{"", 1, 30, figure.Log, "x, log scale"},
+		{"", 1, 30, figure.Log, "x"},
 		{"", 0, 1e6, figure.Linear, "x"},
 		{"", math.Inf(1), 0, figure.Linear, "x"}, // no positive values
 		{"s", 60, 600, figure.Seconds, "x"},
-		{"s", 1, 3600, figure.LogSeconds, "x, log scale"},
+		{"s", 1, 3600, figure.LogSeconds, "x"},
 		{"s", 0, 3600, figure.Seconds, "x"},
 	} {
 		a := axisOf("x", c.unit, c.least, c.most)
@@ -55,7 +55,7 @@ func TestMetricAxis(t *testing.T) {
 		want   string
 	}{
 		{wait, []float64{60, 120, math.Inf(1), math.NaN()}, "p95 wait true false"},
-		{wait, []float64{0, 1, 7200}, "p95 wait, log scale false true"},
+		{wait, []float64{0, 1, 7200}, "p95 wait false true"},
 		{idle, []float64{10, 20}, "unused GPU-hours false false"},
 		{idle, nil, "unused GPU-hours false false"},
 	} {
@@ -124,7 +124,7 @@ func TestAxesOfSweeps(t *testing.T) {
 	in := sweepOf("requeues", func([]int) float64 { return 0 }, numbers("racks", "", 2, 4), numbers("memory", "B", 1, 100), numbers("timeout", "s", 60, 120),
 		words("mode", "a", "b"), numbers("many", "", many...), numbers("from zero", "", 0, 5))
 	tb := &table{Sweep: in.Sweep}
-	for i, want := range []string{"racks [2 4] 1.92 4.08", "memory (B), log scale [1 100] 0 0", "timeout [60 120] 0 0", "mode [] 0 0", "many [] 0.52 13.48", "from zero [0 5] 0 0"} {
+	for i, want := range []string{"racks [2 4] 1.92 4.08", "memory (B) [1 100] 0 0", "timeout [60 120] 0 0", "mode [] 0 0", "many [] 0.52 13.48", "from zero [0 5] 0 0"} {
 		a := tb.xAxis(i)
 		wantText(t, "the axis", sprint(a.Label, a.Ticks, a.Min, a.Max), want)
 	}

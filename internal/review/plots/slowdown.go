@@ -43,7 +43,7 @@ func slowdownCDF(in *Input, _ *Options) (*figure.Chart, error) {
 	c := &figure.Chart{Title: slowdownTitle(in), Caption: "Over jobs that ran and have an all-reduce, weighted by their GPU-time: all-reduce time over that of the job's best placement on an idle fabric."}
 	most := 1.0
 	for i, f := range factors {
-		p := figure.Panel{Title: f.title, X: figure.Axis{Label: "times slower (log scale)", Scale: figure.Log, Format: times}, Y: figure.Axis{Label: "GPU-time (%)", Max: 100}}
+		p := figure.Panel{Title: f.title, X: figure.Axis{Label: "times slower", Scale: figure.Log, Format: times}, Y: figure.Axis{Label: "GPU-time (%)", Max: 100}}
 		far := 1.0
 		for k := range jobs {
 			p.Lines = append(p.Lines, weightedLine(in.Runs[k].Label, jobs[k], f.of))

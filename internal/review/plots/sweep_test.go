@@ -98,7 +98,7 @@ func TestSweepCurveOverWords(t *testing.T) {
 func TestWideRangeIsLogarithmic(t *testing.T) {
 	in := sweepOf("wait.p95_seconds", func(at []int) float64 { return math.Pow(60, float64(at[0])) }, numbers("timeout", "s", 30, 300, 3600))
 	p := drawn(t, "sweep-curve", in, Options{}).Panels[0]
-	wantText(t, "axes", sprint(p.X.Label+"; "+p.Y.Label, p.X.Scale == figure.LogSeconds && p.Y.Scale == figure.LogSeconds), "timeout, log scale; p95 wait, log scale true")
+	wantText(t, "axes", sprint(p.X.Label+"; "+p.Y.Label, p.X.Scale == figure.LogSeconds && p.Y.Scale == figure.LogSeconds), "timeout; p95 wait true")
 }
 
 func TestSweepHeat(t *testing.T) {

@@ -214,7 +214,7 @@ func utilisation(in *Input, _ *Options) (*figure.Chart, error) {
 	}
 	for k := range panels[1:] {
 		if p := &panels[1+k]; hasBurst(p.Lines) {
-			p.Y.Scale, p.Y.Label = figure.Log, p.Y.Label+", log scale"
+			p.Y.Scale = figure.Log
 			roundToWhole(p.Lines)
 		}
 	}
