@@ -69,10 +69,24 @@ func readKubernetes(r *reading, src *tableread.Source) error {
 		return src.Errorf(1, 1, "", "no jobs in the trace: %s", strings.Join(why, "; "))
 	}
 	t.Format, t.Rows = kubernetesFormat, int64(len(jobs))
+	t.Scheduler = schedulerOf(d, jobs)
 	for i := range jobs {
 		r.emit(&jobs[i], openRun{})
 	}
 	return nil
+}
+
+// schedulerOf returns Trace.Scheduler. Under kube-scheduler, only Kueue gives a job a queue.
+func schedulerOf(d *kube.Dump, jobs []job) string {
+	switch name := d.SchedulerName(); {
+	case name == "volcano", name == "yunikorn":
+		return name
+	case name != "" && name != "default-scheduler":
+		return ""
+	case len(d.Workloads) > 0, slices.ContainsFunc(jobs, func(j job) bool { return j.Queue != "" }):
+		return "gang"
+	}
+	return "per-pod"
 }
 
 // ignoredWarnings returns warnings for unmodelled fields and ignored kinds.

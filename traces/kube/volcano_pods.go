@@ -142,9 +142,9 @@ func (d *Dump) noteScheduler(name string, pods *workloads.PodSet) {
 	d.noteOtherScheduler(name)
 }
 
-// mainScheduler returns the scheduler of most pods with devices. A webhook may set it, so pod templates count only in
-// a dump without such pods, and only if they name another than the default.
-func (d *Dump) mainScheduler() (name string) {
+// SchedulerName returns the scheduler of most pods with devices, or "". A webhook may set it, so pod templates count
+// only in a dump without such pods, and only if they name another than the default. Call it after Jobs or Manifests.
+func (d *Dump) SchedulerName() (name string) {
 	for _, other := range sortedKeys(d.pods.schedulers) {
 		if d.pods.schedulers[other] > d.pods.schedulers[name] {
 			name = other
