@@ -35,6 +35,7 @@ type keyFigure struct{ Label, Value, Note string }
 // Plan makes the page of a plan.
 func Plan(p *plan.Plan) (*Page, error) {
 	v := &planView{Plan: p, Figures: keyFigures(p), Trust: trustOf(p), Notes: notice.Join(p.Assumptions, p.Warnings).Strings()}
+	v.Notes = append(p.MoreDemandFigure(), v.Notes...)
 	if g := p.HardwareTable(); len(g.Rows) > 0 {
 		g.Title = "What each choice costs"
 		if len(p.Sizes) > 0 && p.Offers == nil {
@@ -333,7 +334,7 @@ func trustOf(p *plan.Plan) (list []string) {
 		list = append(list, fmt.Sprintf("On today's cluster the %s was %s, and is %s in the simulation.",
 			metrics.Title(p.Metric), tableprint.RoundedWait(p.Today.Recorded), tableprint.RoundedWait(p.Today.Simulated)))
 	}
-	for _, c := range p.Checks {
+	for _, c := range p.OtherChecks() {
 		sentence := fmt.Sprintf("With %s, the plan's %s is %s", c.Assumption, metrics.Title(p.Metric), tableprint.RoundedWait(c.Wait))
 		if c.Cost != nil {
 			sentence += ", for " + c.Cost.String() + " a month"

@@ -131,9 +131,12 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 	if p.Kind != Buy || !strings.Contains(p.Decision, "% busy") || len(p.Sizes) < 4 {
 		t.Errorf("%s: %s", p.Kind, p.Decision)
 	}
-	for _, figure := range []string{"5% more demand", "20% headroom"} {
-		if !strings.Contains(p.margins()[0], figure) || strings.Contains(fmt.Sprint(p.Hazards, p.Caveats), figure) {
-			t.Errorf("%q is no figure of %q, or a warning", figure, p.margins())
+	a := p.Answer()
+	onScreen, inTable := fmt.Sprint(a.Brief.Legend), fmt.Sprint(a.Parts[0].Lists)
+	for figure, isOnScreen := range map[string]bool{"5% more demand": false, "20% headroom": true} {
+		isWarning := strings.Contains(fmt.Sprint(p.Hazards, p.Caveats), figure)
+		if strings.Contains(onScreen, figure) != isOnScreen || !strings.Contains(inTable, figure) || isWarning {
+			t.Errorf("%q: the brief has %s, and the table %s", figure, onScreen, inTable)
 		}
 	}
 }
@@ -235,7 +238,7 @@ func TestARecordedMissIsNotInDoubt(t *testing.T) {
 func TestTheWaitAtMoreDemandSaysIfItMisses(t *testing.T) {
 	for wait, want := range map[float64]string{1200: "at the peaks: p95 wait 20m.", 2400: "40m, above the target."} {
 		p := Plan{Metric: "wait.p95_seconds", Bound: 1800, Checks: []Check{{Assumption: someMoreDemand, Wait: &wait}}}
-		if got := p.margins()[0]; !strings.HasSuffix(got, want) {
+		if got := p.MoreDemandFigure()[0]; !strings.HasSuffix(got, want) {
 			t.Error(got)
 		}
 	}
