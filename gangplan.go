@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/run"
+	"github.com/gangplan/gangplan/internal/study/steps"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -50,7 +51,11 @@ func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document
 			return nil, err
 		}
 	}
-	outcomes, err := study.RunWithSteps(ctx, &selected, study.Options{Replays: selected.Replays})
+	options := study.Options{Replays: selected.Replays}
+	outcomes, err := steps.Run(ctx, &selected, options)
+	if err == nil {
+		err = steps.AddProbes(ctx, &selected, outcomes, options)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -32,7 +32,11 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 	}
 	row := make([]string, len(b.Table.Header))
 	row[0], row[slices.Index(b.Table.Header, waits.Heading)] = "recorded", tableprint.RoundedWait(logged.Recorded.P95)
-	b.Table.Rows = append(b.Table.Rows, row)
+	at := slices.IndexFunc(b.Table.Rows, func(row []string) bool { return row[0] == ranking.WhatIfHeading })
+	if at < 0 {
+		at = len(b.Table.Rows)
+	}
+	b.Table.Rows = slices.Insert(b.Table.Rows, at, row)
 	return b
 }
 

@@ -129,39 +129,6 @@ func checkLevels(levelLabels map[string]string, choices []PolicyChoice, cluster 
 	}
 }
 
-// UsualPolicy returns the label of the policy that the cluster most likely runs. That is the first,
-// except where an import lists plain kube-scheduler before the Kueue that it has found.
-func (s *Scenario) UsualPolicy() string {
-	first := s.Policies[0]
-	if !s.file.Cluster.Imported || first.Name != "per-pod" || s.file.LocalQueues == nil {
-		return first.Label
-	}
-	name := "gang"
-	if slices.ContainsFunc(s.file.Flavors, func(f file.Flavor) bool { return f.TopologyName != "" }) {
-		name = "gang-topology"
-	}
-	at := slices.IndexFunc(s.Policies, func(c PolicyChoice) bool { return c.Name == name })
-	return s.Policies[max(0, at)].Label
-}
-
-// DumpShows reports whether an import has seen that the cluster runs the policy of a label.
-func (s *Scenario) DumpShows(label string) bool {
-	if s.file.Slurm != nil && s.file.Slurm.Seen != nil {
-		return label == "slurm"
-	}
-	return s.file.Seen != nil && s.file.Seen.Policy == label
-}
-
-// SitePolicy returns UsualPolicy if that is no guess, because the scenario is imported or names one policy.
-// Otherwise it returns "". It must be called before Select.
-func (s *Scenario) SitePolicy() string {
-	isKnown := s.file.Cluster.Imported || s.file.Slurm != nil || len(s.Policies) == 1
-	if !isKnown {
-		return ""
-	}
-	return s.UsualPolicy()
-}
-
 // checkPolicyQuotas warns of the quotas in the parameters of policies, which scale.quotas leaves as they are.
 func checkPolicyQuotas(choices []PolicyChoice, queues quotas.Queues, r *stage.Report) {
 	if !queues.Listed || queues.Factor == 1 {
@@ -240,7 +207,7 @@ func (c *PolicyChoice) Placement() string {
 // variantOf returns the policy that stands for a scheduler in this scenario. Kueue is gang, unless
 // the cluster runs it with topology.
 func (s *Scenario) variantOf(name string) string {
-	usual := s.UsualPolicy()
+	usual := s.Today().Policy
 	hasTopology := slices.ContainsFunc(s.Policies, func(c PolicyChoice) bool { return c.Label == usual && c.Name == "gang-topology" })
 	if name == "gang" && hasTopology {
 		return usual

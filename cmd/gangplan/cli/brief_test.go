@@ -213,7 +213,7 @@ func TestWhatPeopleType(t *testing.T) {
 		{"size calm.yaml --policy gang --target p95<30", exitOK, "p95 wait under 30s"},
 		{"advise jobs.csv", exitUsage, "expected --nodes"},
 		{"advise -f jobs.csv", exitUsage, "gangplan advise --trace jobs.csv --nodes"},
-		{"run jobs.csv --trace jobs.csv --nodes 2x8", exitOK, "Simulated 2 jobs"},
+		{"run jobs.csv --trace jobs.csv --nodes 2x8", exitOK, "jobs.csv: 2 jobs"},
 		{"sweep jobs.csv", exitUsage, "expected --vary"},
 		{"init jobs.csv --nodes 2x8 --out started", exitOK, "wrote"},
 		{"report r -o page.pdf", exitUsage, "page.html"},

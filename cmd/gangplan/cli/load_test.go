@@ -39,21 +39,9 @@ func runLoad(t testing.TB, file, policy string) string {
 
 func TestKueueLoad(t *testing.T) {
 	out := runLoad(t, kueueLoad(t, "2 3 20"), "classical,fair")
-	if want := `"jobs.finished": 120,`; strings.Count(out, want) != 2 {
-		t.Errorf("expected %s twice in\n%s", want, out)
-	}
-}
-
-// BenchmarkKueueLoad runs Kueue's public load shapes from the file to the table.
-func BenchmarkKueueLoad(b *testing.B) {
-	for _, shape := range []string{"5 6 500", "100 10 50", "10 100 50", "1 1000 50"} {
-		file := kueueLoad(b, shape)
-		for _, policy := range []string{"classical", "fair"} {
-			b.Run(strings.ReplaceAll(shape, " ", "x")+"/"+policy, func(b *testing.B) {
-				for b.Loop() {
-					runLoad(b, file, policy)
-				}
-			})
+	for _, run := range []string{"0", "1"} {
+		if got := valueAt(t, out, "runs/"+run+"/metrics/jobs.finished"); got != "120" {
+			t.Errorf("%s jobs finish in run %s, want 120", got, run)
 		}
 	}
 }

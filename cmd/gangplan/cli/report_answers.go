@@ -54,7 +54,7 @@ func answersPage(paths, files []string) (*htmlreport.Page, error) {
 			return nil, err
 		}
 		if report != nil {
-			steps = append(steps, htmlreport.Step{Title: "Backtest: " + paths[i], Command: report.Command, Answer: report.Answer()})
+			steps = append(steps, htmlreport.Step{Title: "Backtest: " + paths[i], Command: report.Command, Log: report.Log, Answer: report.Answer()})
 			continue
 		}
 
@@ -65,7 +65,7 @@ func answersPage(paths, files []string) (*htmlreport.Page, error) {
 		case advice != nil && alone:
 			return htmlreport.Advice(advice)
 		case advice != nil:
-			steps = append(steps, htmlreport.Step{Title: "Advice: " + paths[i], Command: advice.Command, Answer: advice.Answer(answer.Page)})
+			steps = append(steps, htmlreport.Step{Title: "Advice: " + paths[i], Command: advice.Command, Log: advice.Log, Answer: advice.Answer(answer.Page)})
 			continue
 		}
 
@@ -76,7 +76,7 @@ func answersPage(paths, files []string) (*htmlreport.Page, error) {
 		case alone:
 			return htmlreport.Size(sizing)
 		}
-		steps = append(steps, htmlreport.Step{Title: "Size: " + paths[i], Command: sizing.Command, Answer: sizing.Answer(answer.Page)})
+		steps = append(steps, htmlreport.Step{Title: "Size: " + paths[i], Command: sizing.Command, Log: sizing.Log, Answer: sizing.Answer(answer.Page)})
 	}
 	return htmlreport.Steps(steps)
 }

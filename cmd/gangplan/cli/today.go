@@ -23,14 +23,14 @@ type todayFlags struct {
 func (f *todayFlags) addInput(cmd *cobra.Command) {
 	const policyUsage = "the scheduler that the cluster runs today; default the scenario's first, or the imported cluster's own"
 	cmd.Flags().StringVarP(&f.start.file, "file", "f", "", "the scenario; - reads standard input")
-	cmd.Flags().StringVar(&f.policy, "policy", "", policyUsage+", or "+record.PolicyOfLog+" for a log alone")
+	cmd.Flags().StringVar(&f.policy, "policy", "", policyUsage+", or "+scenario.Batch+" for a log alone")
 	f.start.add(cmd.Flags())
 	f.start.fairness.addPacking(cmd.Flags())
 }
 
 // selectToday leaves a scenario the one policy that the cluster runs.
 func (f *todayFlags) selectToday(s *scenario.Scenario) error {
-	return record.SelectToday(s, f.policy, f.start.isLogAlone())
+	return record.SelectToday(s, f.policy)
 }
 
 // checkScenarios makes sure that the scenarios which --out writes can name their inputs, and do not replace that of -f.

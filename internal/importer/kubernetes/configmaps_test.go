@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -55,7 +56,7 @@ func TestThePodsChooseTheScheduler(t *testing.T) {
 		im, err := New(d, "")
 		check(t, err)
 		today := im.File.Policies[0]
-		if im.Scenario.DumpShows(c.policy) != (c.scheduler != "kai-scheduler") {
+		if (im.Scenario.Today() == scenario.Today{Policy: c.policy, Source: scenario.FromDump}) != (c.scheduler != "kai-scheduler") {
 			t.Errorf("%+v: the import saw %+v", c, im.File.Seen)
 		}
 		if today.Name != c.policy || today.Params["style"] != c.style || len(im.SchedulerDoubts) != c.doubts {

@@ -21,8 +21,8 @@ import (
 func (im *importer) recordSeen(s *scenario.Scenario) error {
 	d, seen := im.dump, im.file.Seen
 	seen.ClusterUID = d.Installation().ClusterUID
-	if im.jobsUse(s.UsualPolicy()) {
-		seen.Policy = s.UsualPolicy()
+	if im.jobsUse(s.Today().Policy) {
+		seen.Policy = s.Today().Policy
 	}
 	for _, rule := range d.PodRules() {
 		seen.PodRules = append(seen.PodRules, file.SeenPodRule(rule))
@@ -146,7 +146,7 @@ func (im *importer) neverFit(s *scenario.Scenario) (map[string][]string, error) 
 	if len(cfg.Jobs) == 0 {
 		return nil, nil
 	}
-	usual := s.UsualPolicy()
+	usual := s.Today().Policy
 	policy := s.Policies[slices.IndexFunc(s.Policies, func(c scenario.PolicyChoice) bool { return c.Label == usual })]
 	engine, err := sim.New(&cfg, policy.Declaration.New(policy.Params), nil)
 	if err != nil {

@@ -12,6 +12,7 @@ type Replay struct {
 	Metrics Values `json:"metrics"`
 
 	groups []Group
+	hold   *Hold
 }
 
 // replayed lists the metrics that become means over the replays.
@@ -20,11 +21,11 @@ var replayed = []string{JobDelay, WorkDelay, LongestDelay, UndoneWork, UndoneJob
 // NewReplay measures a replay, so that its result need not be kept.
 func NewReplay(r *sim.Result) Replay {
 	values, groups := measureWithGroups(r, nil)
-	return replayOf(&Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups})
+	return replayOf(&Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups, Hold: holdOf(r)})
 }
 
 func replayOf(r *Run) Replay {
-	replay := Replay{Digest: r.Digest, groups: r.Groups}
+	replay := Replay{Digest: r.Digest, groups: r.Groups, hold: r.Hold}
 	for _, name := range slices.Concat(replayed, []string{"work.unknown_jobs", "verdicts.deadlock", Interventions}) {
 		number, ok := r.Metrics.Get(name)
 		replay.Metrics = append(replay.Metrics, newValue(name, number, ok))
@@ -33,7 +34,7 @@ func replayOf(r *Run) Replay {
 }
 
 // AddReplays makes the run the first of several replays. Its delays and its undone work, also those
-// of its groups, become means over all of them. Every other value stays that of the run itself.
+// of its groups, become means over all of them, and Hold the largest. Every other value stays that of the run itself.
 func AddReplays(r *Run, later []Replay) {
 	if len(later) == 0 {
 		return
@@ -48,7 +49,10 @@ func AddReplays(r *Run, later []Replay) {
 			key := GroupKey{g.Kind, g.Name}
 			ofGroup[key] = append(ofGroup[key], g.Metrics)
 		}
-		replay.groups = nil
+		if replay.hold.GPUHours() > r.Hold.GPUHours() {
+			r.Hold = replay.hold
+		}
+		replay.groups, replay.hold = nil, nil
 	}
 	if !slices.ContainsFunc(ofRun, hasUnknownJobs) {
 		setMeans(r.Metrics, ofRun)

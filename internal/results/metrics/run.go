@@ -40,6 +40,11 @@ type Run struct {
 	WaitingTime *WaitingTime `json:"waiting_time,omitempty"` // nil without sim.Result.Usage
 
 	Packed *Run `json:"packed,omitempty"` // the same policy with packing, if that is one of the steps
+	// Further has the rows of a comparison in steps that are stored with this run, and are no policy of the scenario.
+	Further []Run `json:"further_rows,omitempty"`
+
+	Log  *Log  `json:"log,omitempty"`       // nil unless the jobs come from one
+	Hold *Hold `json:"long_hold,omitempty"` // the largest of over a day, in any replay
 }
 
 // NewRun measures a run and labels it. See Measure for b.
@@ -52,7 +57,7 @@ func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
 	return Run{Policy: label, Seed: r.Seed, Digest: HexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
 		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: values, Verdicts: verdicts(r), Cost: newCost(r),
 		Undone: undone, Groups: groups, Overload: overloadOf(r, values), FurtherBill: furtherBill(r), WaitingTime: newWaitingTime(r),
-		CrossZoneGangs: r.CrossZoneGangs}
+		CrossZoneGangs: r.CrossZoneGangs, Hold: holdOf(r)}
 }
 
 // HexDigest formats a digest as 16 hex digits.

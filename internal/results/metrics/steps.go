@@ -3,13 +3,15 @@ package metrics
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/sim"
 )
 
-// StepName names a step of the default comparison, each of which adds one thing to the step before.
+// StepName names a row of the comparison in steps.
 type StepName string
 
-// The steps, in their order. kube-scheduler has no queues, so with quotas DefaultStep is Kueue, and GangStep is absent.
+// The steps, in their order. Each adds one thing to the step before, and is absent if it does not apply to the
+// scheduler of DefaultStep.
 const (
 	DefaultStep  StepName = "default"
 	PackingStep  StepName = "packing"
@@ -17,14 +19,46 @@ const (
 	TopologyStep StepName = "topology"
 )
 
+// The rows that stand beside the steps.
+const (
+	BorrowingRow StepName = "borrowing" // DefaultStep with queues that borrow
+	AssumedRow   StepName = "assumed"   // the scheduler that a log is assumed to come from
+)
+
+// Start says how the scheduler of DefaultStep was chosen.
+type Start string
+
+// The starts. Both are "" in the runs of a release, and for jobs that come from no log.
+const (
+	AtToday      Start = "today"      // the cluster is known to run it
+	AtKubernetes Start = "kubernetes" // nobody knows what the cluster runs
+)
+
 // Step is the place of a run among the steps, with the facts of the scenario that their answer states.
 type Step struct {
-	Name     StepName `json:"name"`
-	HasGangs bool     `json:"has_gangs"` // some job has several pods
+	Name      StepName `json:"name"`
+	Start     Start    `json:"start,omitempty"`
+	HasGangs  bool     `json:"has_gangs"` // some job has several pods
+	HasQuotas bool     `json:"has_quotas,omitempty"`
 	// Oversubscription is the highest ratio of an uplink, or 0 if no uplink can slow a job.
 	Oversubscription float64 `json:"oversubscription,omitempty"`
 	// OperatorSeconds is notice.after, or 0 without an operator.
 	OperatorSeconds float64 `json:"operator_seconds,omitempty"`
+
+	GuessedUplinks *Uplinks `json:"guessed_uplinks,omitempty"` // nil if the user has stated them, or there is one rack
+	Probes         []Probe  `json:"probes,omitempty"`          // only in the first step
+}
+
+// Uplinks are those of the racks.
+type Uplinks struct {
+	Oversubscription float64 `json:"oversubscription"`
+	Field            string  `json:"field"` // of the scenario, which states that ratio
+}
+
+// Probe is the step that is enough with another ratio of the racks' uplinks than the guessed one.
+type Probe struct {
+	Oversubscription float64  `json:"oversubscription"`
+	Enough           StepName `json:"enough"`
 }
 
 // AsStep returns a copy of the setup of a configuration, for one of the steps.
@@ -35,3 +69,23 @@ func (s Setup) AsStep(name StepName, c *sim.Config, oversubscription float64) *S
 	}
 	return &s
 }
+
+// FurtherRow returns the row of a name among Further, or nil.
+func (r *Run) FurtherRow(name StepName) *Run {
+	return lists.Find(r.Further, func(row *Run) bool { return row.Setup != nil && row.Setup.Step != nil && row.Setup.Step.Name == name })
+}
+
+// RunOf returns the unchanged run of a policy, which is one of some runs or stored with one. It is nil if there is none.
+func RunOf(label string, runs ...Run) *Run {
+	for i := range runs {
+		for _, r := range []*Run{&runs[i], runs[i].FurtherRow(DefaultStep), runs[i].FurtherRow(AssumedRow)} {
+			if r != nil && r.Policy == label {
+				return r
+			}
+		}
+	}
+	return nil
+}
+
+// IgnoresQuotas reports whether the policy ignores quotas that limit some queue. s may be nil.
+func (s *Setup) IgnoresQuotas() bool { return s != nil && slices.Contains(s.Ignores, "queue quotas") }

@@ -34,7 +34,7 @@ func (f *Finding) headline() string {
 	heavy := f.notes.OfWeight(notice.MayReverse)
 	parts = slices.Concat(parts, heavy.Only(indirectLoss, queuePays).Sentences(), about(f.best, f.notes).Sentences(),
 		heavy.Only(packing).Sentences(), []string{Bill(f.all)},
-		heavy.Only(lostFromStart, notice.GuessedModels, unequalRules, unspentWork, notice.Overloaded, notice.Chance).Sentences())
+		heavy.Only(ignoredQuotas, longHold, lostFromStart, notice.GuessedModels, unequalRules, unspentWork, notice.Overloaded, notice.Chance).Sentences())
 	return strings.Join(slices.DeleteFunc(parts, isEmpty), " ")
 }
 

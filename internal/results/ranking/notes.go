@@ -18,6 +18,7 @@ const (
 	untestedTie    notice.Code = "untested-tie"
 	packing        notice.Code = "packing"
 	unequalRules   notice.Code = "unequal-rules"
+	ignoredQuotas  notice.Code = "ignored-quotas"
 	otherReference notice.Code = "other-reference"
 	unspentWork    notice.Code = "unspent-work"
 	unequalWork    notice.Code = "unequal-work"
@@ -44,9 +45,25 @@ func (f *Finding) check() notice.List {
 		return append(f.speedNotes(), RunNotes(f.all)...)
 	}
 	notes := slices.Concat(f.workNotes(), f.undoneNotes(), verdictNotes(f.all), overloadNotes(f.all), f.lossNotes(), f.indirectLossNotes())
+	notes = slices.Concat(notes, f.ineligibleNotes(), f.holdNotes(), zoneNotes(f.all))
 	notes = slices.Concat(notes, TimeLimitNotes(f.all), f.checkpointNotes(), f.untestedTieNotes(), f.guessedModelNotes(), f.packingNotes())
 	return slices.Concat(notes, f.calibrationNotes(), notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
 		notice.Each(unspentWork, notice.MayReverse, f.unspentWork()), f.chanceNotes(), f.basisNotes(), f.exclusionNotes())
+}
+
+func (f *Finding) ineligibleNotes() notice.List {
+	if f.ineligible == nil {
+		return nil
+	}
+	verbs := text.Plural(len(f.ineligible), "ignores the quotas, and so does", "ignore the quotas, and so do")
+	return notice.List{notice.Doubt(ignoredQuotas, "%s %s not win.", few(names(f.ineligible)), verbs)}
+}
+
+func (f *Finding) holdNotes() notice.List {
+	if len(f.all) == 1 {
+		return HoldNotes(f.all, f.all[0])
+	}
+	return HoldNotes(f.all, nil)
 }
 
 // speedNotes names the unknown speed, of GPU models or else of networks, that rules out a ranking.

@@ -13,14 +13,18 @@ import (
 // Steps is a comparison in which each candidate adds one thing to the one before: packing, gang admission, topology.
 // The three policies differ in all of these at once, so their ranking does not say which one matters.
 type Steps struct {
-	All    []*Candidate
-	Others []*Candidate // the policies that are no step
+	All    []*Candidate // beginning with today's scheduler, if that is known
 	Enough int          // the position of the simplest step that suffices
+
+	Borrowing *Candidate // the first step with queues that borrow, or nil
+
+	kueueAlone *Candidate   // gang without packing, if the first step is per-pod
+	others     []*Candidate // further schedulers, which the headline never proposes
 }
 
 var stepOrder = []metrics.StepName{metrics.DefaultStep, metrics.PackingStep, metrics.GangStep, metrics.TopologyStep}
 
-// Step returns "" for a candidate that is no step.
+// Step returns "" for a candidate that is only a policy of the scenario.
 func (c *Candidate) Step() metrics.StepName {
 	if step := c.setup().Step; step != nil {
 		return step.Name
@@ -28,48 +32,87 @@ func (c *Candidate) Step() metrics.StepName {
 	return ""
 }
 
-// withPacking returns the candidate's runs with packing, or nil.
-func (c *Candidate) withPacking() *Candidate {
-	runs := lists.Map(c.Runs, func(r *metrics.Run) *metrics.Run { return r.Packed })
+// Label returns the label of the candidate's policy.
+func (c *Candidate) Label() string { return c.Runs[0].Policy }
+
+func (c *Candidate) isKueue() bool { return c.Label() == "gang" || c.Label() == "gang-topology" }
+
+// derived returns the candidate with the run that pick finds in each of its own, or nil if one has none.
+func (c *Candidate) derived(pick func(*metrics.Run) *metrics.Run) *Candidate {
+	runs := lists.Map(c.Runs, pick)
 	if slices.Contains(runs, nil) {
 		return nil
 	}
 	return &Candidate{Name: c.Name, Runs: runs, Origin: c.Origin}
 }
 
+// withPacking returns the candidate's runs with packing, or nil.
+func (c *Candidate) withPacking() *Candidate {
+	return c.derived(func(r *metrics.Run) *metrics.Run { return r.Packed })
+}
+
+// storedRows returns the rows that are stored with a policy.
+func (c *Candidate) storedRows() []*Candidate {
+	rows := []*Candidate{c.withPacking()}
+	for _, name := range append([]metrics.StepName{metrics.BorrowingRow, metrics.AssumedRow}, stepOrder...) {
+		rows = append(rows, c.derived(func(r *metrics.Run) *metrics.Run { return r.FurtherRow(name) }))
+	}
+	return lists.Filter(rows, func(row *Candidate) bool { return row != nil })
+}
+
 // StepsOf returns nil unless the candidates are the policies of one scenario, were run with their steps, and can be ranked.
 func StepsOf(policies []*Candidate) *Steps {
 	const fewestPolicies = 3
-	s := &Steps{}
-	byStep := map[metrics.StepName]*Candidate{}
+	if len(policies) < fewestPolicies {
+		return nil
+	}
+
+	// 1. Sort the runs into the named rows and the other policies.
+	rows := map[metrics.StepName]*Candidate{}
+	var others []*Candidate
 	for _, policy := range policies {
-		for _, c := range []*Candidate{new(*policy), policy.withPacking()} {
+		for i, c := range append([]*Candidate{new(*policy)}, policy.storedRows()...) {
 			switch {
-			case c == nil:
 			case c.Scenario != policies[0].Scenario, !c.rankable(), c.amount("work.jobs") == 0:
 				return nil
-			case c.Step() != "" && byStep[c.Step()] == nil:
-				byStep[c.Step()] = c
-			case c.Runs[0] == policy.Runs[0]:
-				s.Others = append(s.Others, c)
+			case c.Step() != "" && rows[c.Step()] == nil:
+				rows[c.Step()] = c
+			case i == 0:
+				others = append(others, c)
 			}
 		}
 	}
+
+	// 2. Put the steps in order. Today's scheduler may lack some, but those of Kubernetes lack at most Kueue.
+	s := &Steps{Borrowing: rows[metrics.BorrowingRow]}
 	for _, name := range stepOrder {
-		if c := byStep[name]; c != nil {
+		mayLack := len(s.All) > 0 && (s.BeginsAtToday() || name == metrics.GangStep)
+		if c := rows[name]; c != nil {
 			s.All = append(s.All, c)
-		} else if name != metrics.GangStep {
+		} else if !mayLack {
 			return nil
 		}
 	}
-	if len(policies) < fewestPolicies || !slices.ContainsFunc(s.All, (*Candidate).finishesAJob) {
+	if !slices.ContainsFunc(s.All, (*Candidate).finishesAJob) {
 		return nil
 	}
-	for slices.ContainsFunc(s.All[s.Enough+1:], s.All[s.Enough].yieldsTo) {
-		s.Enough++
+	s.Enough = FirstEnough(s.All)
+
+	// 3. Choose the rows beside them.
+	if assumed := rows[metrics.AssumedRow]; assumed != nil {
+		others = append(others, assumed)
 	}
+	s.chooseOthers(others)
 	s.nameRows()
 	return s
+}
+
+// FirstEnough returns the position of the first of some steps that no later one beats.
+func FirstEnough(steps []*Candidate) (enough int) {
+	for slices.ContainsFunc(steps[enough+1:], steps[enough].yieldsTo) {
+		enough++
+	}
+	return enough
 }
 
 // yieldsTo reports whether a step is not enough beside a later one. The delays of a step with interventions rest
@@ -87,51 +130,157 @@ func (c *Candidate) Interventions() int {
 	return int(math.Ceil(stats.Mean(counts)))
 }
 
-func (s *Steps) beginsAtKueue() bool { return len(s.All) < len(stepOrder) }
-func (s *Steps) hasGangs() bool      { return s.All[0].setup().Step.HasGangs }
+func (s *Steps) facts() *metrics.Step { return s.All[0].setup().Step }
 
-// kueueAlone returns gang without packing, unless that is a step.
-func (s *Steps) kueueAlone() *Candidate {
-	at := slices.IndexFunc(s.Others, func(c *Candidate) bool { return c.withPacking() != nil && c.Step() == "" })
-	if at < 0 {
-		return nil
+// BeginsAtToday reports whether the cluster is known to run the scheduler of the first step.
+func (s *Steps) BeginsAtToday() bool { return s.facts().Start == metrics.AtToday }
+
+// IsConditional reports whether the jobs come from a cluster that may run another scheduler than that of the first step.
+func (s *Steps) IsConditional() bool { return s.facts().Start == metrics.AtKubernetes }
+
+// hidesPerPod reports whether kube-scheduler has no row. It ignores the quotas, so its short waits are no choice
+// that the site has.
+func (s *Steps) hidesPerPod() bool {
+	if s.BeginsAtToday() {
+		return s.facts().HasQuotas && s.All[0].Label() != "per-pod"
 	}
-	return s.Others[at]
+	return len(s.All) < len(stepOrder)
 }
 
-var stepRows = map[metrics.StepName]string{
-	metrics.DefaultStep: "kube-scheduler", metrics.PackingStep: "+ packing", metrics.GangStep: "+ Kueue", metrics.TopologyStep: "+ topology",
+// chooseOthers leaves out the policies that a step stands for, and those that the site cannot choose.
+func (s *Steps) chooseOthers(policies []*Candidate) {
+	first := s.All[0]
+	stepsCoverKubernetes := first.Label() == "per-pod" || first.isKueue()
+	for _, c := range policies {
+		isKueueAlone := c.withPacking() != nil && c.Step() == "" || first.Label() == "per-pod" && c.Label() == "gang"
+		switch {
+		case isKueueAlone && s.kueueAlone == nil && !s.hidesPerPod():
+			s.kueueAlone = c
+		case c.Label() == "per-pod" && s.hidesPerPod():
+		case s.BeginsAtToday() && stepsCoverKubernetes && (c.Label() == "per-pod" || c.isKueue()):
+		default:
+			s.others = append(s.others, c)
+		}
+	}
 }
 
 func (s *Steps) nameRows() {
-	for _, c := range s.All {
-		c.Name = stepRows[c.Step()]
+	first := s.All[0]
+	switch {
+	case s.BeginsAtToday():
+		first.Name = SchedulerOf(first.Label())
+	case s.hidesPerPod():
+		first.Name = "Kueue"
+	default:
+		first.Name = "kube-scheduler"
 	}
-	if alone := s.kueueAlone(); alone != nil {
-		alone.Name = "Kueue alone"
+	for _, c := range s.All[1:] {
+		c.Name = "+ " + s.addition(c)
 	}
-	if s.beginsAtKueue() {
-		s.All[0].Name = "Kueue"
-		// It ignores the quotas, so its short waits are no choice that the site has.
-		s.Others = lists.Filter(s.Others, func(c *Candidate) bool { return c.Runs[0].Policy != "per-pod" })
+
+	if s.kueueAlone != nil {
+		s.kueueAlone.Name = "Kueue alone"
+	}
+	if s.Borrowing != nil {
+		s.Borrowing.Name = "borrowing alone"
+	}
+	for _, c := range s.others {
+		if s.BeginsAtToday() || c.Step() == metrics.AssumedRow {
+			c.Name = SchedulerOf(c.Label())
+		}
 	}
 }
 
-// Rows returns the steps, and then the other policies.
-func (s *Steps) Rows() []*Candidate { return slices.Concat(s.All, s.Others) }
+// addition names what a step after the first adds.
+func (s *Steps) addition(step *Candidate) string {
+	switch {
+	case step.Step() != metrics.GangStep:
+		return string(step.Step())
+	case s.addsKueue(step):
+		return "Kueue"
+	}
+	return "gang admission"
+}
+
+// addsKueue reports whether a step runs Kueue, which the first one does not.
+func (s *Steps) addsKueue(step *Candidate) bool {
+	if s.BeginsAtToday() {
+		return step.isKueue() && s.All[0].Label() == "per-pod"
+	}
+	return !s.hidesPerPod() && step.Step() != metrics.PackingStep
+}
+
+// Rows returns the steps, and then the rows beside them.
+func (s *Steps) Rows() []*Candidate {
+	beside := lists.Filter([]*Candidate{s.kueueAlone, s.Borrowing}, func(c *Candidate) bool { return c != nil })
+	return slices.Concat(s.All, beside, s.others)
+}
+
+// IsOtherScheduler reports whether a row has a scheduler that is not the first step's with some changes.
+func (s *Steps) IsOtherScheduler(row *Candidate) bool { return slices.Contains(s.others, row) }
+
+// KeepRows leaves out the later rows whose names are not among some.
+func (s *Steps) KeepRows(kept []string) {
+	isKept := func(c *Candidate) bool { return c != nil && slices.Contains(kept, c.Name) }
+	s.All = append(s.All[:1:1], lists.Filter(s.All[1:], isKept)...)
+	s.Enough = FirstEnough(s.All)
+	s.others = lists.Filter(s.others, isKept)
+
+	if !isKept(s.Borrowing) {
+		s.Borrowing = nil
+	}
+	if !isKept(s.kueueAlone) {
+		s.kueueAlone = nil
+	}
+}
+
+// Proposed returns the row that the headline proposes, which is the first step if nothing helps. The largest gain leads.
+func (s *Steps) Proposed() *Candidate {
+	chosen := s.chosen()
+	if !s.BorrowingHelps() {
+		return chosen
+	}
+	c := compared(s.Borrowing, chosen)
+	hasLessDelay := s.Borrowing.amount(metrics.WorkDelay) < chosen.amount(metrics.WorkDelay)
+	if c.Winner == A || c.Winner == Neither && hasLessDelay {
+		return s.Borrowing
+	}
+	return chosen
+}
+
+// BorrowingHelps reports whether the row of borrowing beats the first step.
+func (s *Steps) BorrowingHelps() bool { return s.Borrowing != nil && beats(s.Borrowing, s.All[0]) }
+
+// chosen returns the step that is enough, or Kueue alone if that does as well without packing.
+func (s *Steps) chosen() *Candidate {
+	enough, alone := s.All[s.Enough], s.kueueAlone
+	if enough.Step() != metrics.GangStep || alone == nil || alone.Interventions() > 0 {
+		return enough
+	}
+	mayBeBetter := func(step *Candidate) bool {
+		c := compared(step, alone)
+		return c.Overlap || slices.Contains([]Side{c.JobDelay, c.WorkDelay, c.Undone}, A)
+	}
+	if slices.ContainsFunc(s.All[s.Enough:], mayBeBetter) {
+		return enough
+	}
+	return alone
+}
 
 // StepsIn returns the steps of a finding, or nil.
 func StepsIn(f *Finding) *Steps { return f.steps }
 
 // Notes returns what qualifies the setup of the headline.
 func (s *Steps) Notes() notice.List {
-	first, chosen, enough := s.All[0], s.chosen(), s.All[s.Enough]
-	notes := MinorVerdicts([]*Candidate{chosen})
-	losses := Losses(chosen, first)
-	if s.Enough > 0 && len(losses) > 0 {
+	first, proposed := s.All[0], s.Proposed()
+	notes := MinorVerdicts([]*Candidate{proposed})
+	notes.Add(HoldNotes(lists.Distinct([]*Candidate{first, proposed}), first)...)
+
+	losses := Losses(proposed, first)
+	if proposed != first && len(losses) > 0 {
 		notes.Add(notice.Warning(notice.GroupsLose, "With that, %s.", shortLosses(losses)))
 	}
-	if len(enough.Runs) == 1 && enough.Runs[0].Replays == nil {
+	if enough := s.All[s.Enough]; len(enough.Runs) == 1 && enough.Runs[0].Replays == nil {
 		notes.Add(notice.Warning(notice.Chance, OneReplay))
 	}
 	return notes

@@ -101,6 +101,7 @@ func TestStepsUnderQuotasDoNotClearTheScheduler(t *testing.T) {
 	slow := stepRun{work: 50, job: 50}
 	steps := Rank(policiesWith(true, [...]stepRun{slow, slow, slow, slow, slow})).steps
 	steps.All = steps.All[1:] // quotas leave three steps
+	steps.All[0].Runs[0].WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: quotaWait, Number: 1}, {Name: metrics.WaitingTotal, Number: 4}}}
 	if got, want := steps.Headline()[0], "With these quotas, work finishes 50m late, and no step helps."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

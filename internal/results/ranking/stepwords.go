@@ -4,49 +4,59 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // GuessClause ends a sentence that claims a gain from guessed training models.
 const GuessClause = ", if the guessed training models are right"
 
-// Noun returns what a step adds. Without gangs, Kueue and its topology mode can only order and place single pods.
-func (s *Steps) Noun(step *Candidate) string {
+// Noun returns what a row adds. Without gangs, Kueue's topology mode can only place single pods.
+func (s *Steps) Noun(row *Candidate) string {
 	switch {
-	case step.Step() == metrics.PackingStep:
-		return "packing"
-	case step.Step() == metrics.GangStep:
-		return "Kueue"
-	case step.Step() == metrics.TopologyStep && s.hasGangs():
-		return "topology"
-	case step.Step() == metrics.TopologyStep:
+	case row == s.Borrowing:
+		return "borrowing"
+	case !slices.Contains(s.All[1:], row):
+		return row.Name
+	case row.Step() == metrics.TopologyStep && !s.facts().HasGangs:
 		return "Kueue's choice of nodes"
 	}
-	return step.Name
+	return s.addition(row)
 }
 
-// Headline names the simplest setup that suffices, and what it saves.
+// Headline names the change with the largest gain, and what it saves.
 func (s *Steps) Headline() []string {
-	if s.Enough == 0 {
+	first, proposed := s.All[0], s.Proposed()
+	if proposed == first {
 		return []string{s.noGain()}
 	}
-	first, chosen := s.All[0], s.chosen()
-	sentence := s.action() + ": " + gainOver(first, chosen)
+
+	clause := s.action(proposed) + ": " + Gain(first, proposed)
 	if s.RestsOnGuess() {
-		sentence += GuessClause
+		clause += GuessClause
 	}
-	return slices.DeleteFunc([]string{sentence + ".", saving(first, chosen)}, isEmpty)
+	if s.IsConditional() { // no money is saved on a scheduler that the site may not run
+		return []string{s.sentence(clause)}
+	}
+	return slices.DeleteFunc([]string{s.sentence(clause), saving(first, proposed)}, isEmpty)
 }
 
-// RestsOnGuess reports whether the step that is enough beats an earlier one with the help of guessed models.
+// sentence completes a clause that holds for the scheduler of the first step.
+func (s *Steps) sentence(clause string) string {
+	if s.IsConditional() {
+		clause = "if you run " + s.All[0].Name + ", " + clause
+	}
+	return text.Sentence(clause)
+}
+
+// RestsOnGuess reports whether the headline proposes a step that beats an earlier one with the help of guessed models.
 func (s *Steps) RestsOnGuess() bool {
+	if s.Proposed() == s.Borrowing {
+		return false
+	}
 	enough := s.All[s.Enough]
 	return slices.ContainsFunc(s.All[:s.Enough], func(c *Candidate) bool { return beats(enough, c) && enough.LeadsByGuess(c) })
 }
@@ -57,25 +67,6 @@ func (c *Candidate) LeadsByGuess(other *Candidate) bool {
 	return c.GainsByGuessedModels(other) && other.stalledHours()-c.stalledHours() > leastShare*avoided
 }
 
-// chosen returns the step that is enough, or Kueue alone if that does as well without packing.
-func (s *Steps) chosen() *Candidate {
-	enough, alone := s.All[s.Enough], s.kueueAlone()
-	if enough.Step() != metrics.GangStep || alone == nil || alone.Interventions() > 0 {
-		return enough
-	}
-	mayBeBetter := func(step *Candidate) bool {
-		c := compared(step, alone)
-		return c.Overlap || slices.Contains([]Side{c.JobDelay, c.WorkDelay, c.Undone}, A)
-	}
-	if slices.ContainsFunc(s.All[s.Enough:], mayBeBetter) {
-		return enough
-	}
-	return alone
-}
-
-// Proposed returns the name of the row that the headline proposes.
-func (s *Steps) Proposed() string { return s.chosen().Name }
-
 // Lateness is a clause on the work delay of the proposed row, beside that of the first if they are different rows.
 func (s *Steps) Lateness() string {
 	first := s.All[0]
@@ -83,35 +74,44 @@ func (s *Steps) Lateness() string {
 	if first.hasWorkDelay() {
 		metric = metrics.WorkDelay
 	}
-	if s.Enough > 0 {
-		return changeOf(metric, first, s.chosen())
+	if proposed := s.Proposed(); proposed != first {
+		return changeOf(metric, first, proposed)
 	}
-	return fmt.Sprintf("%s finishes %s late", lateSubjects[metric], rounded(first, metric))
+	return lateBy(metric, first)
 }
 
-func (s *Steps) action() string {
-	admit, place := "admit whole gangs", "Use Kueue with topology"
-	if !s.hasGangs() {
-		admit, place = "queue jobs in Kueue", "Let Kueue choose the nodes"
+func lateBy(metric string, c *Candidate) string {
+	return fmt.Sprintf("%s finishes %s late", lateSubjects[metric], rounded(c, metric))
+}
+
+// action is an imperative clause with all that a row adds to the first step.
+func (s *Steps) action(row *Candidate) string {
+	admit, useTAS := "admit whole gangs", "use Kueue with topology"
+	if !s.facts().HasGangs {
+		admit, useTAS = "queue jobs in Kueue", "let Kueue choose the nodes"
 	}
-	switch s.chosen().Step() {
-	case metrics.PackingStep:
-		return "Pack pods onto few nodes"
-	case metrics.GangStep:
-		return "Pack pods and " + admit
-	case metrics.TopologyStep:
-		return place
+	turnsOnTAS := row.Step() == metrics.TopologyStep && (!s.BeginsAtToday() || row.isKueue() && row.Label() != s.All[0].Label())
+	switch {
+	case row == s.Borrowing:
+		return "let the queues borrow"
+	case row == s.kueueAlone:
+		return admit
+	case row.Step() == metrics.PackingStep:
+		return "pack pods onto few nodes"
+	case turnsOnTAS:
+		return useTAS
 	}
-	return strings.TrimSuffix(text.Sentence(admit), ".")
+	actions := map[metrics.StepName]string{metrics.PackingStep: "pack pods", metrics.GangStep: admit, metrics.TopologyStep: "place jobs by topology"}
+	return text.List(lists.Map(s.All[1:s.Enough+1], func(step *Candidate) string { return actions[step.Step()] }))
 }
 
 // changeOf words one delay before and after a step.
 func changeOf(metric string, before, after *Candidate) string {
-	return fmt.Sprintf("%s finishes %s late instead of %s", lateSubjects[metric], rounded(after, metric), rounded(before, metric))
+	return lateBy(metric, after) + " instead of " + rounded(before, metric)
 }
 
-// gainOver gives the measure in which a step gains most clearly, and any delay that it lengthens.
-func gainOver(before, after *Candidate) (gain string) {
+// Gain is a clause on the measure in which a change gains most clearly, and on any delay that it lengthens.
+func Gain(before, after *Candidate) (gain string) {
 	c := compared(after, before)
 	switch {
 	case c.Outright && c.Undone == A:
@@ -151,7 +151,7 @@ func (c *Candidate) Blocking() string {
 func saving(before, after *Candidate) string {
 	const cost = "cost.badput"
 	saved := before.amount(cost) - after.amount(cost)
-	if saved < 1 || before.stopsEarly() || after.stopsEarly() {
+	if saved < 1 || before.stopsEarly() || after.stopsEarly() || before.RestsOnHold() {
 		return ""
 	}
 	currency := Currency(after.Runs[0])
@@ -166,31 +166,62 @@ func saving(before, after *Candidate) string {
 func (s *Steps) noGain() string {
 	first := s.All[0]
 	if rival := s.rival(); rival != "" {
+		if s.IsConditional() {
+			return s.sentence("no step is clearly better") + " " + rival
+		}
 		return "No step is clearly better than " + first.Name + ". " + rival
 	}
-	if first.Interventions() > 0 {
-		return "No step helps, although " + first.Blocking() + "."
+
+	finding := s.Lateness() + ", and no step helps"
+	hasQuotas := s.facts().HasQuotas || s.hidesPerPod()
+	switch {
+	case first.Interventions() > 0:
+		return s.sentence("no step helps, although " + first.Blocking())
+	case hasQuotas && s.Borrowing == nil && first.WaitsForQuota(): // they are a setting too, which no row changes
+		return s.sentence("with these quotas, " + finding)
+	case first.amount("preemptions") > 0: // so is preemption
+		return s.sentence("with these priorities, " + finding)
+	case s.IsConditional():
+		return s.sentence("keep it: " + finding)
+	case !s.BeginsAtToday():
+		return "The scheduler is not the problem: " + finding + "."
+	case slices.ContainsFunc(s.others, func(c *Candidate) bool { return halvesDelays(c, first) }):
+		return text.Sentence(finding)
+	case len(s.stepsWithoutGain()) == 0:
+		return "Keep the scheduler: " + s.Lateness() + "."
 	}
-	if s.beginsAtKueue() { // the quotas are a setting of the scheduler, and no step changes them
-		return "With these quotas, " + s.Lateness() + ", and no step helps."
-	}
-	if first.amount("preemptions") > 0 { // so is preemption
-		return "With these priorities, " + s.Lateness() + ", and no step helps."
-	}
-	return "The scheduler is not the problem: " + s.Lateness() + ", and no step helps."
+	return "Keep the scheduler: " + s.Lateness() + ", and " + s.NoGainOf(s.stepsWithoutGain()) + "."
+}
+
+// stepsWithoutGain returns the steps after the one that is enough, but for topology if the probes say more about that.
+func (s *Steps) stepsWithoutGain() []*Candidate {
+	return lists.Filter(s.All[s.Enough+1:], func(c *Candidate) bool { return c.Step() != metrics.TopologyStep || len(s.Probes()) == 0 })
+}
+
+// halvesDelays reports whether a row is so far ahead of another that one replay shows it.
+func halvesDelays(c, other *Candidate) bool {
+	return beats(c, other) && 2*c.amount(metrics.WorkDelay) < other.amount(metrics.WorkDelay)
+}
+
+// NoGainOf is a clause on steps that the headline does not need.
+func (s *Steps) NoGainOf(steps []*Candidate) string {
+	return text.List(lists.Map(steps, s.Noun)) + text.Plural(len(steps), " adds", " add") + " no clear gain"
 }
 
 // rival describes the first later step that is better in some respect but does not win, or returns "".
 func (s *Steps) rival() string {
-	enough := s.All[s.Enough]
-	for _, later := range s.All[s.Enough+1:] {
+	enough, rivals := s.All[s.Enough], s.All[s.Enough+1:]
+	if s.Enough == 0 && s.Borrowing != nil && !s.BorrowingHelps() {
+		rivals = append([]*Candidate{s.Borrowing}, rivals...)
+	}
+	for _, later := range rivals {
 		guess := ""
 		if later.LeadsByGuess(enough) {
 			guess = GuessClause
 		}
 		c := compared(later, enough)
 		if c.WorkDelay == A || c.JobDelay == A {
-			return text.Sentence(s.Noun(later) + " is a trade-off: " + gainOver(enough, later) + guess)
+			return text.Sentence(s.Noun(later) + " is a trade-off: " + Gain(enough, later) + guess)
 		}
 		for _, metric := range []string{metrics.WorkDelay, metrics.JobDelay} {
 			_, overlaps := lowerDelay(metric, later, enough)
@@ -205,16 +236,46 @@ func (s *Steps) rival() string {
 // clearShare is the share of a delay below which a gain is worth naming although it may be chance.
 const clearShare = 0.75
 
-// Reasons say what the steps before and after the one that is enough would do, and why jobs still wait.
+// Reasons say what the other rows would do, and why jobs still wait.
 func (s *Steps) Reasons() []string {
-	return slices.DeleteFunc([]string{s.earlierSteps(), s.laterSteps(), s.remainingWait()}, isEmpty)
+	return slices.DeleteFunc([]string{s.smallerLever(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait(), s.fasterScheduler()}, isEmpty)
+}
+
+// smallerLever gives the gain of borrowing or of the steps, whichever the headline does not propose.
+func (s *Steps) smallerLever() string {
+	first, chosen := s.All[0], s.chosen()
+	switch {
+	case !s.BorrowingHelps() || chosen == first:
+		return ""
+	case s.Proposed() != s.Borrowing:
+		return text.Sentence("with borrowing alone, " + Gain(first, s.Borrowing))
+	}
+
+	changes := text.List(lists.Map(s.All[1:s.Enough+1], s.Noun))
+	if chosen == s.kueueAlone {
+		changes = "Kueue"
+	}
+	if compared(chosen, first).WorkDelay == A && compared(s.Borrowing, first).WorkDelay == A {
+		return text.Sentence(changes + text.Plural(s.Enough, " alone gives ", " alone give ") + rounded(chosen, metrics.WorkDelay))
+	}
+	return text.Sentence("with " + changes + " alone, " + Gain(first, chosen))
+}
+
+// fasterScheduler names a what-if that is far ahead of the proposed row. One replay of it supports no advice.
+func (s *Steps) fasterScheduler() string {
+	ahead := lists.Filter(s.others, func(c *Candidate) bool { return halvesDelays(c, s.Proposed()) })
+	if !s.BeginsAtToday() || len(ahead) == 0 {
+		return ""
+	}
+	best := slices.MinFunc(ahead, byAmount(metrics.WorkDelay))
+	return "Under " + best.Name + ", " + lateBy(metrics.WorkDelay, best) + "; advise tries further settings of yours."
 }
 
 func (s *Steps) earlierSteps() string {
-	first, packed, chosen := s.All[0], s.All[1], s.chosen()
-	if s.Enough < 2 {
+	if s.Enough < 2 || s.All[1].Step() != metrics.PackingStep || s.Proposed() == s.Borrowing {
 		return ""
 	}
+	first, packed, chosen := s.All[0], s.All[1], s.chosen()
 	c := compared(chosen, first)
 	metric := metrics.WorkDelay
 	if c.WorkDelay != A {
@@ -229,7 +290,7 @@ func (s *Steps) earlierSteps() string {
 	claimsDelay := !c.Outright && (c.WorkDelay == A || c.JobDelay == A)
 	switch {
 	case claimsDelay && kueueComesClose && (blocks || share <= 0.5):
-		return fmt.Sprintf("Packing and Kueue give nearly all of that: %s finishes %s late.", lateSubjects[metric], rounded(previous, metric))
+		return "Packing and " + s.Noun(previous) + " give nearly all of that: " + lateBy(metric, previous) + "."
 	case claimsDelay && share > 0.5 && blocks:
 		return "Packing gives most of the gain, but then " + packed.Blocking() + "."
 	case claimsDelay && share > 0.5:
@@ -237,23 +298,24 @@ func (s *Steps) earlierSteps() string {
 	case blocks:
 		return "With packing alone, " + packed.Blocking() + "."
 	case claimsDelay:
-		return fmt.Sprintf("With packing alone, %s finishes %s late.", lateSubjects[metric], rounded(packed, metric))
+		return "With packing alone, " + lateBy(metric, packed) + "."
 	}
 	return ""
 }
 
 func (s *Steps) laterSteps() string {
-	later := lists.Map(s.All[s.Enough+1:], s.Noun)
-	rival := s.rival()
+	later, rival := s.stepsWithoutGain(), s.rival()
 	switch {
-	case s.Enough == 0:
+	case s.Proposed() == s.All[0], len(s.All) == 1:
 		return ""
 	case rival != "":
 		return rival
-	case len(later) > 0 && !s.hasGangs():
+	case len(later) > 0 && !s.facts().HasGangs:
 		return "Every job is one pod, and the later steps add no clear gain."
 	case len(later) > 0:
-		return text.Sentence(text.List(later) + text.Plural(len(later), " adds", " add") + " no clear gain")
+		return text.Sentence(s.NoGainOf(later))
+	case s.All[s.Enough].Step() != metrics.TopologyStep:
+		return ""
 	}
 	before, last := s.All[s.Enough-1], s.All[s.Enough]
 	if before.stalledHours()-last.stalledHours() <= leastStallShare*before.amount(submittedWork) {
@@ -264,67 +326,10 @@ func (s *Steps) laterSteps() string {
 
 // remainingWait names the main cause of waiting if the steps leave most of the delay.
 func (s *Steps) remainingWait() string {
-	enough := s.All[s.Enough : s.Enough+1]
-	if enough[0].amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)/2 {
+	proposed := []*Candidate{s.Proposed()}
+	if proposed[0].amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)/2 {
 		return ""
 	}
-	cause, _ := (&Finding{all: enough, best: enough}).causeOfWaits()
+	cause, _ := (&Finding{all: proposed, best: proposed}).causeOfWaits()
 	return cause
-}
-
-// Terms states the assumptions on which some steps differ. It returns nil if there are none.
-func Terms(steps []*Candidate) []string {
-	var terms []string
-	setup := steps[0].setup()
-	if slices.ContainsFunc(steps, func(c *Candidate) bool { return c.Interventions() > 0 || c.amount("evictions.notice") > 0 }) {
-		terms = append(terms, "an operator clears blocked gangs after "+tableprint.Duration(setup.Step.OperatorSeconds))
-	}
-	if ratio := setup.Step.Oversubscription; ratio > 1 {
-		terms = append(terms, "uplinks are "+tableprint.Decimal(ratio)+":1")
-	}
-	if setup.GuessedModels && setup.Step.Oversubscription > 0 {
-		terms = append(terms, "jobs train language models")
-	}
-	if terms == nil {
-		return nil
-	}
-	return []string{"Assumed: " + strings.Join(terms, "; ") + "."}
-}
-
-// brief is Brief for the steps.
-func (s *Steps) brief(more ...Measure) *answer.Brief {
-	b := &answer.Brief{Subject: Subject(s.All), Headline: s.Headline(), Reasons: s.Reasons(), TableLeads: true, OpensMarkdown: true}
-	b.Table, b.Legend = BriefTable([]string{""}, lists.Map(s.Rows(), namedRow), more...)
-	b.Legend = append(Terms(s.All), b.Legend...)
-	alone := s.kueueAlone()
-	if alone != nil && beats(s.All[0], alone) && causeOfLoss(alone, s.All[0]) == admitsMisfits {
-		b.Remarks = []string{"Kueue alone loses because " + admitsMisfits + "."}
-	}
-	once := lists.Filter(s.Rows(), func(c *Candidate) bool { return c.Runs[0].Replays == nil })
-	switch {
-	case len(once) == 0:
-		b.Remarks = append(b.Remarks, "Delays are means of several replays, and the other figures are of the first.")
-	case len(once) < len(s.Rows()):
-		b.Remarks = append(b.Remarks, "The best rows have the mean delays of several replays; the others ran once.")
-	}
-	s.ExplainRows(b)
-	return b
-}
-
-// ExplainRows spares a brief the caveats on what kube-scheduler ignores, where the steps account for that.
-func (s *Steps) ExplainRows(b *answer.Brief) {
-	if s.beginsAtKueue() {
-		b.Legend = append(b.Legend, "kube-scheduler alone has no row, because it ignores the quotas.")
-	}
-	b.ExplainsIgnored = func(policy string, ignored notice.Setting) bool {
-		isKueuesTimeout := ignored.Name == "waitForPodsReady"
-		return policy == "per-pod" && (s.beginsAtKueue() || isKueuesTimeout)
-	}
-}
-
-// Table has the rows of the brief, for a page.
-func (s *Steps) Table() tableprint.Grid {
-	rows := lists.Map(s.Rows(), namedRow)
-	columns, _ := BriefMeasures(rows)
-	return gridOf([]string{"step"}, rows, columns)
 }

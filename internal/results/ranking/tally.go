@@ -85,5 +85,8 @@ func Summary(f *Finding) string {
 	case TradeOff:
 		return best + " are a trade-off"
 	}
+	if f.ineligible != nil {
+		return "only " + best + " obeys the quotas"
+	}
 	return NoRanking
 }

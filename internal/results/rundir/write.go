@@ -23,7 +23,9 @@ type Record struct {
 	Source      *Source          // nil: no replay.json
 	Replays     []metrics.Replay // those after the first, which is Result
 	Setup       *metrics.Setup
+	Log         *metrics.Log
 	Packed      *metrics.Run
+	Further     []metrics.Run
 	Slim        bool // no tables at all
 
 	named map[int32]string // verdicts by job; see verdictsOn
@@ -75,6 +77,8 @@ func (s *stage) write(name string, r *Record) (warning string, err error) {
 	}
 	summary := metrics.NewSummary(r.Label, r.Result)
 	summary.Setup, summary.Packed = r.Setup, r.Packed
+	summary.Further = r.Further
+	summary.Log = r.Log
 	metrics.AddReplays(&summary.Run, r.Replays)
 	if err := writeJSON(filepath.Join(to, summaryFile), summary); err != nil {
 		return "", err

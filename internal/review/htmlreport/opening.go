@@ -38,12 +38,15 @@ func (p *Page) open(conclusion []string, notes notice.Findings, r sweep.Ranking,
 	}
 	headline := answer.Headline(conclusion, notice.List(notes), withoutFlags)
 	all := ranking.Ordered(r.Finding)
+	rows := all
 	o := &opening{Sentence: headline[0], Whose: "Under " + all[0].Name}
 	if steps := ranking.StepsIn(r.Finding); steps != nil {
-		all = lists.Distinct([]*ranking.Candidate{steps.All[steps.Enough], steps.All[0]})
-		o.Whose, o.Steps = "At the step "+strconv.Quote(all[0].Name), &answer.Table{Grid: steps.Table()}
+		all = lists.Distinct([]*ranking.Candidate{steps.Proposed(), steps.All[0]})
+		p.explainsIgnored = steps.ExplainsIgnored
+		rows = steps.Rows()
+		o.Whose, o.Steps = "In the row "+strconv.Quote(all[0].Name), &answer.Table{Grid: steps.Table()}
 	}
-	o.Figures = figuresOf(all)
+	o.Figures = figuresOf(all, ranking.SlowdownMatters(rows))
 	if r.Setting != "" {
 		o.Whose += ", with " + r.Setting
 	}
@@ -70,7 +73,7 @@ func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings) error {
 }
 
 // figuresOf sets the figures of the first candidate against those of the next two.
-func figuresOf(all []*ranking.Candidate) []keyFigure {
+func figuresOf(all []*ranking.Candidate, withSlowdown bool) []keyFigure {
 	compare := func(label string, value func(*ranking.Candidate) string) keyFigure {
 		others := lists.Map(all[1:min(3, len(all))], func(c *ranking.Candidate) string { return c.Name + ": " + value(c) })
 		return keyFigure{Label: label, Value: value(all[0]), Note: strings.Join(others, "\n")}
@@ -79,6 +82,9 @@ func figuresOf(all []*ranking.Candidate) []keyFigure {
 	idle.Note = strings.TrimSpace(ranking.Held.Text(all[0]) + " held by gangs, " + ranking.Free.Text(all[0]) + " free while jobs wait\n" + idle.Note)
 	figures := []keyFigure{idle}
 	for _, f := range []*ranking.Figure{ranking.Slowdown, ranking.Requeues} {
+		if f == ranking.Slowdown && !withSlowdown {
+			continue
+		}
 		shown := compare(f.Title, f.Text)
 		if why, ruledOut := f.RuledOut(all); ruledOut {
 			shown.Value, shown.Note = tableprint.None, why.Fact()

@@ -2,6 +2,7 @@ package htmlreport
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	_ "embed"
 	"encoding/base64"
@@ -16,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -39,7 +41,9 @@ type Page struct {
 	Title, About string
 	notes        notice.List
 	Opening      *opening // nil leaves the sections unfolded
-	Sections     []*section
+	// explainsIgnored is as in answer.Brief.
+	explainsIgnored func(policy string, s notice.Setting) bool
+	Sections        []*section
 
 	timeline *timeline
 	host     *section // of the timeline
@@ -59,6 +63,23 @@ type section struct {
 	Tables    []answer.Table
 	Items     []string
 	Command   string
+}
+
+// name opens a page with what was simulated, after the name of its scenario or study if that has one.
+func (p *Page) name(own, subject string) {
+	p.Title = cmp.Or(own, strings.TrimSuffix(subject, "."))
+	p.About = subject
+	if own != "" {
+		p.About = own + tableprint.Separator + subject
+	}
+}
+
+// ofLog puts the name and the period of a log, which may be nil, before some words.
+func ofLog(log *metrics.Log, words string) string {
+	if log == nil {
+		return words
+	}
+	return log.String() + tableprint.Separator + words
 }
 
 // section returns the section with a title, after adding it if need be.
@@ -97,7 +118,11 @@ func (p *Page) assume(notes notice.List) {
 
 // Notices returns the texts that stand at the top of the page.
 func (p *Page) Notices() []string {
-	return p.notes.Where(func(n notice.Note) bool { return !n.InHeadline() }).Notices().Strings()
+	notes := p.notes.Where(func(n notice.Note) bool { return !n.InHeadline() })
+	if p.explainsIgnored != nil {
+		notes = notes.WithoutIgnored(p.explainsIgnored)
+	}
+	return notes.Notices().Strings()
 }
 
 // Write writes the page. Equal results give equal bytes.

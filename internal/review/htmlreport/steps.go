@@ -4,12 +4,14 @@ import (
 	"cmp"
 
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // A Step is the stored answer of backtest, advise or size.
 type Step struct {
 	Title   string // tells it from the other steps
 	Command string
+	Log     *metrics.Log // may be nil
 	Answer  *answer.Answer
 }
 
@@ -20,6 +22,10 @@ func Steps(steps []Step) (*Page, error) {
 	for _, step := range steps {
 		s := p.section(answer.Topic(step.Title))
 		s.Command = step.Command
+		if step.Log != nil {
+			s.Facts = new(newTable("", 2))
+			s.Facts.Rows = [][]string{{"Log", step.Log.String()}}
+		}
 		for _, part := range step.Answer.Parts {
 			part = withoutRemedies(part, step.Answer)
 			s.Headline = cmp.Or(s.Headline, part.Headline[0])

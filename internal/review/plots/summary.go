@@ -18,7 +18,13 @@ import (
 // DefaultKind is the kind of a plot for which none is named. It draws both runs and sweeps.
 const DefaultKind = "summary"
 
-const summaryTitle = "Idle GPU-hours, all-reduce slowdown and requeues"
+// summaryTitle names the panels of some candidates.
+func summaryTitle(all []*ranking.Candidate) string {
+	if ranking.SlowdownMatters(all) {
+		return "Idle GPU-hours, all-reduce slowdown and requeues"
+	}
+	return "Idle GPU-hours and requeues"
+}
 
 // drawSummary draws the figures of a brief by run, or over an axis of a sweep.
 func drawSummary(in *Input, o *Options) (*figure.Chart, error) {
@@ -58,7 +64,7 @@ func candidateOf(seeds []*sweep.Cell) *ranking.Candidate {
 // Summary draws the figures of a brief as bars, for as many of some candidates as fit.
 func Summary(all []*ranking.Candidate) *figure.Chart {
 	shown := all[:min(len(all), maxRuns)]
-	c := &figure.Chart{Title: summaryTitle, Caption: summaryCaption(all), Columns: 3, Width: 11, Height: 2 + float64(0.45*float64(max(3, len(shown))))}
+	c := &figure.Chart{Title: summaryTitle(all), Caption: summaryCaption(all), Width: 11, Height: 2 + float64(0.45*float64(max(3, len(shown))))}
 	if len(shown) < len(all) {
 		c.Caption += fmt.Sprintf(" These are the first %d of %d.", len(shown), len(all))
 	}
@@ -77,8 +83,11 @@ func Summary(all []*ranking.Candidate) *figure.Chart {
 		c.Panels = append(c.Panels, p)
 	}
 	add("idle GPU-hours", ranking.Held, layer(ranking.Held, "held, gang incomplete", heldColor), layer(ranking.Free, "free, jobs wait", purple))
-	add(ranking.Slowdown.Title, ranking.Slowdown, layer(ranking.Slowdown, "", sky))
+	if ranking.SlowdownMatters(all) {
+		add(ranking.Slowdown.Title, ranking.Slowdown, layer(ranking.Slowdown, "", sky))
+	}
 	add(ranking.Requeues.Title, ranking.Requeues, layer(ranking.Requeues, "", dark))
+	c.Columns = len(c.Panels)
 	return c
 }
 
@@ -105,8 +114,11 @@ func endOfBars(layers []figure.Layer) (end float64) {
 func (d *drawing) summaryCurves() *figure.Chart {
 	x := d.axes[0]
 	all := lists.Map(sweep.RowsOf(d.cells, d.Axis("seed")), candidateOf)
-	c := &figure.Chart{Title: summaryTitle + " by " + d.Axes[x].Name, Caption: summaryCaption(all), Columns: 2}
+	c := &figure.Chart{Title: summaryTitle(all) + " by " + d.Axes[x].Name, Caption: summaryCaption(all), Columns: 2}
 	for _, f := range ranking.Figures() {
+		if f == ranking.Slowdown && !ranking.SlowdownMatters(all) {
+			continue
+		}
 		p := newPanel(f.Title, f, all)
 		if p.Empty == "" {
 			p.X, p.Y, p.Uprights = d.xAxis(x), figure.Axis{Format: number, Whole: f == ranking.Requeues}, d.todayOn(x)

@@ -9,12 +9,20 @@ func TestSummaryOfRuns(t *testing.T) {
 	r.Summary.Metrics = metricValues("window.gpu_hours.held", 7.0, "window.gpu_hours.blocked_shape", 5.0, "requeues", 3.0)
 	panels := drawn(t, DefaultKind, &Input{Runs: []Run{r}}, Options{}).Panels
 	idle := panels[0].Bars.Layers
-	wantText(t, "figures", sprint(idle[0].Values, idle[1].Values, panels[1].Empty, panels[2].Bars.Layers[0].Values), "[7] [5] not measured [3]")
+	wantText(t, "figures", sprint(idle[0].Values, idle[1].Values, panels[1].Bars.Layers[0].Values), "[7] [5] [3]")
+}
+
+func TestOnlyASlowdownThatMattersHasAPanel(t *testing.T) {
+	for slowdown, want := range map[float64]string{1.04: "2", 1.05: "3"} {
+		r := runOf("gang")
+		r.Summary.Metrics = metricValues("allreduce_slowdown.mean", slowdown)
+		wantText(t, "panels", sprint(len(drawn(t, DefaultKind, &Input{Runs: []Run{r}}, Options{}).Panels)), want)
+	}
 }
 
 func TestSummaryFollowsTheSweptAxis(t *testing.T) {
 	in := sweepOf("requeues", func(at []int) float64 { return float64(10*at[0] + at[1]) }, words("policy", "a", "b"), numbers("nodes", "", 8, 4))
-	wantText(t, "requeues of b", sprint(drawn(t, DefaultKind, in, Options{}).Panels[3].Lines[1].Points), "[{4 11} {8 10}]")
+	wantText(t, "requeues of b", sprint(drawn(t, DefaultKind, in, Options{}).Panels[2].Lines[1].Points), "[{4 11} {8 10}]")
 }
 
 func TestTimeAxesEndWithTheWindow(t *testing.T) {

@@ -166,6 +166,9 @@ func (f *File) With(overrides ...Override) (*File, error) {
 func (f *File) Fingerprint() string {
 	content := *f
 	content.Name, content.Policies, content.Seed = "", nil, nil
+	if !content.Steps { // no run depends on it
+		content.Today = ""
+	}
 	jobs := content.Workload.Jobs
 	content.Workload.Jobs = jobs[:0] // their JSON is many times the file, so it is hashed job by job
 	const list = `"Jobs":[`

@@ -286,6 +286,7 @@ workload:
     gpuJobsOnly: true
     skipBadRows: true
     sortRows: true
+    priorities: order
 ---
 workload:
   jobs:
@@ -436,4 +437,5 @@ offers: [{name: rack, gpus: 8, gpuModel: h100, nodes: 2, nodeHour: 19, buy: 1}]
 timing: logged
 ties: random
 steps: true
+today: gang
 notice: {after: 1h, action: suspend}

@@ -144,12 +144,6 @@ func TestAnUncontendedClusterChangesNothing(t *testing.T) {
 	}
 }
 
-func TestDelayInOnePartAloneCannotTell(t *testing.T) {
-	for _, jobs := range []string{pairs("p", 60, 0) + singles("s", 40, 180), singles("s", 60, 0) + pairs("p", 40, 180)} {
-		want(t, find(t, ask(parse(t, twoQueues+listed+jobs), "", "gang-topology")), TooShort)
-	}
-}
-
 func TestAShortLogSupportsNoAdvice(t *testing.T) {
 	dir := t.TempDir()
 	const log = "id,submit_seconds,duration_seconds,gpus,queue\n1,0,36000,8,a\n2,60,36000,8,a\n"
@@ -194,7 +188,7 @@ waitForPodsReady: {timeout: 10m}
 			t.Fatal(err)
 		}
 		for i, p := range given.Policies {
-			today, err := startingSetup(q.evaluator, &given.Policies[i])
+			today, err := new(setup).with(q.resolve, onlyPolicy(&given.Policies[i]))
 			if err != nil {
 				t.Fatal(err)
 			}

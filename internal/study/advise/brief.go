@@ -28,6 +28,9 @@ func (a *Answer) brief() *answer.Brief {
 		return b
 	}
 	b.Subject = fmt.Sprintf("Searched the settings of %s for lower delays, on %s.", scheduler, text.Count(a.FirstJobs+a.HeldOutJobs, "job"))
+	if a.Log != nil {
+		b.Subject = a.Log.String() + ", under " + scheduler + "."
+	}
 
 	var rows []ranking.Row
 	for i, t := range a.steps {
@@ -38,7 +41,7 @@ func (a *Answer) brief() *answer.Brief {
 		rows = append(rows, ranking.Row{Labels: []string{name}, Candidate: t.inTable()})
 	}
 	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows)
-	if a.HeldOutJobs > 0 {
+	if a.MeasuresLastJobs() {
 		b.Legend = append(b.Legend, "Delays are those of the last "+text.Count(a.HeldOutJobs, "job")+", which did not guide the search.")
 	}
 
@@ -46,7 +49,7 @@ func (a *Answer) brief() *answer.Brief {
 	for _, c := range a.Changes {
 		b.Remarks = append(b.Remarks, c.Label()+": "+c.Text)
 	}
-	if a.HeldOutJobs > 0 && slices.ContainsFunc(a.steps, func(t *trial) bool { return t.value("requeues") > 0 }) {
+	if a.MeasuresLastJobs() && slices.ContainsFunc(a.steps, func(t *trial) bool { return t.value("requeues") > 0 }) {
 		b.Remarks = append(b.Remarks, "Idle GPU-hours cover the period of those last jobs, and requeues the whole log.")
 	}
 	b.Legend = append(b.Legend, lists.Map(a.notes.Only(record.Good.Code()), notice.Note.Brief)...)
@@ -109,8 +112,6 @@ func (a *Answer) shortEffect() string {
 		return "That ends today's deadlock."
 	case after.Undone < before.Undone:
 		return fmt.Sprintf("Undone work falls from %s to %s.", text.Number(before.Undone, 0), gpuHours(after.Undone))
-	case after.WorkDelay < before.WorkDelay && ranking.FarApart(before.WorkDelay*secondsPerHour, after.WorkDelay*secondsPerHour):
-		return fmt.Sprintf("Work then finishes %s late, against %s %s.", rounded(after.WorkDelay), rounded(before.WorkDelay), a.baseline())
 	}
-	return fmt.Sprintf("The average job then finishes %s late, against %s %s.", rounded(after.JobDelay), rounded(before.JobDelay), a.baseline())
+	return text.Sentence(ranking.Gain(a.steps[0].shown(false), a.steps[len(a.steps)-1].shown(false)))
 }

@@ -63,6 +63,9 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 	if parts, canSplit := splitOf(a.advised.Config); canSplit {
 		on = parts.heldOutPart
 	}
+	if a.Quiet != "" {
+		on = wholeReplayed
+	}
 	b := *a
 	b.Changes, b.Tried, b.edits, b.Warnings = slices.Clone(a.Changes), slices.Clone(a.Tried), slices.Clone(a.edits), slices.Clone(a.Warnings)
 	s := &search{Question: q, ctx: ctx, answer: &b}
@@ -73,7 +76,7 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 	earlier := lists.Map(a.Changes, func(c Advice) choice { return choice{step: &step{name: c.Name}} })
 	c := choice{step: st, before: a.steps[len(a.steps)-1], after: trials[0]}
 	wins := b.addTried(Confirming, st, earlier, c.after, c.before) == Wins
-	b.record(a.steps[0], []choice{c}, wins && a.HeldOutJobs > 0)
+	b.record(a.steps[0], []choice{c}, wins && a.MeasuresLastJobs())
 	b.Verdict, b.steps = Change, slices.Concat(a.steps, trials)
 	b.Budget += b.Runs - a.Runs
 	b.notes = a.notes.Only(notice.GuessedQuotas, notice.QueuesPooled)

@@ -79,7 +79,7 @@ func (s site) answerWith(t *testing.T, names ...string) (*Answer, error) {
 	}
 	q := Of(&study.Evaluator{Base: f, Dir: dir})
 	gang := &imported.Scenario.Policies[1]
-	today, err := startingSetup(q.evaluator, gang)
+	today, err := new(setup).with(q.resolve, onlyPolicy(gang))
 	if err != nil {
 		t.Fatal(err)
 	}

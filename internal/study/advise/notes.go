@@ -24,7 +24,7 @@ const (
 
 // check decides the notes of a search that has ended. limits are those of record.LimitsOf.
 func (a *Answer) check(limits notice.List) notice.List {
-	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), limits, a.recordNotes(), a.evidenceNotes(), a.tradeOffNotes(), a.untriedNotes())
+	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), limits, a.recordNotes(), a.evidenceNotes(), a.tradeOffNotes(), a.untriedNotes())
 }
 
 // changeNotes says what the advised changes risk and cost.
@@ -122,6 +122,16 @@ func (a *Answer) blockingNotes() notice.List {
 	return nil
 }
 
+// holdNotes names a gang that holds GPUs for days in today's setup, whose delays the advice is measured against.
+func (a *Answer) holdNotes() notice.List {
+	if len(a.steps) == 0 {
+		return nil
+	}
+	today := a.steps[0].shown(true)
+	today.Name = ranking.SchedulerOf(a.Policy)
+	return ranking.HoldNotes([]*ranking.Candidate{today}, today)
+}
+
 func (a *Answer) recordNotes() notice.List {
 	if a.Record == nil {
 		return nil
@@ -154,6 +164,8 @@ func (a *Answer) evidenceNotes() notice.List {
 		return notice.Each(notice.ShortLog, notice.StopsAnswer, tooShort)
 	case a.Verdict == Unranked:
 		return notice.Each("unranked", notice.StopsAnswer, a.whyUnranked)
+	case a.Quiet != "":
+		return notice.List{notice.Doubt(notice.ShortLog, "The log's %s days are too quiet to confirm this.", a.Quiet)}
 	case a.HeldOutJobs >= demand.JobsToValidate:
 		return nil
 	case a.HeldOutJobs == 0:
@@ -180,8 +192,7 @@ func (a *Answer) tradeOffNotes() (notes notice.List) {
 func (a *Answer) tradeOffs() (trials []Tried) {
 	heldOut := slices.DeleteFunc(slices.Clone(a.Tried), func(t Tried) bool { return t.Stage != Confirming })
 	for _, t := range append(a.lastRound(), heldOut...) {
-		isAdvised := slices.ContainsFunc(a.Changes, func(c Advice) bool { return c.Name == t.Name || slices.Contains(c.Includes, t.Name) })
-		if t.Result == TradeOff && !isAdvised {
+		if t.Result == TradeOff && !a.advises(t.Name) {
 			trials = append(trials, t)
 		}
 	}

@@ -40,6 +40,13 @@ func whole(s *scenario.Scenario) *scenario.Scenario {
 	return &own
 }
 
+// wholeReplayed is the whole workload, with the replays of a confirmation.
+func wholeReplayed(s *scenario.Scenario) *scenario.Scenario {
+	own := *s
+	own.Replays = replays
+	return &own
+}
+
 // firstPart leaves out the held-out jobs, so that they cannot affect the choice.
 func (p split) firstPart(s *scenario.Scenario) *scenario.Scenario {
 	own, c := whole(s), *s.Config

@@ -35,7 +35,7 @@ func siteOf(f *file.File, dir string) trialSite {
 	if err != nil {
 		panic(err)
 	}
-	return trialSite{q, must(startingSetup(q.evaluator, &given.Policies[0]))}
+	return trialSite{q, must(new(setup).with(q.resolve, onlyPolicy(&given.Policies[0])))}
 }
 
 // importSite imports a dump of Slurm if it has nodes.txt, and otherwise one of Kubernetes.

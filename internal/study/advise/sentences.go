@@ -81,8 +81,8 @@ func label(name string, includes []string) string {
 }
 
 func (a *Answer) measuredJobs() string {
-	if a.HeldOutJobs == 0 {
-		return "these " + text.Count(a.FirstJobs, "job")
+	if !a.MeasuresLastJobs() {
+		return "these " + text.Count(a.FirstJobs+a.HeldOutJobs, "job")
 	}
 	return "the " + text.Count(a.HeldOutJobs, "later job")
 }
@@ -201,17 +201,23 @@ func (a *Answer) names(selects func(t *Tried) bool) (names []string) {
 
 // details returns the sentences that follow the headline.
 func (a *Answer) details() (sentences []string) {
-	unconfirmed := a.names(func(t *Tried) bool { return t.Stage == Confirming && t.Result != Wins })
-	if a.Verdict == Change && unconfirmed != nil {
+	unconfirmed := a.names(func(t *Tried) bool { return t.Stage == Confirming && t.Result != Wins && !a.advises(t.Name) })
+	if a.Verdict == Change && a.Quiet == "" && unconfirmed != nil {
 		sentences = append(sentences, strings.Join(unconfirmed, " and ")+" won on the first part too, but not on the later jobs.")
 	}
 	method := fmt.Sprintf("The search took %d of %d runs.", a.Runs, a.Budget)
-	if a.HeldOutJobs > 0 && a.Verdict != Unranked {
+	switch {
+	case a.Quiet != "":
+		method += fmt.Sprintf(" It measured the changes with %d replays of the whole log.", replays)
+	case a.HeldOutJobs > 0 && a.Verdict != Unranked:
 		method += fmt.Sprintf(" It chose on the %s before %s, and confirmed with %d replays of the whole log.",
 			text.Count(a.FirstJobs, "job"), tableprint.Duration(a.Cut), replays)
 	}
 	return append(sentences, method)
 }
+
+// advises reports whether some change makes a candidate.
+func (a *Answer) advises(name string) bool { return slices.Contains(NamesOf(a.Changes), name) }
 
 func (a *Answer) advisedSentence() string {
 	return "Advised: " + strings.Join(lists.Map(a.Changes, Advice.Label), ", then ") + "."

@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
 )
 
@@ -119,29 +118,40 @@ func (e *edit) writeUndo(file, format string, args ...any) {
 	e.undoLines = append(e.undoLines, lines{file, fmt.Sprintf(format, args...) + "\n"})
 }
 
-// with returns the setup after some overrides.
-func (s *setup) with(evaluator *study.Evaluator, sets []setting) (*setup, error) {
-	overrides := slices.Clone(s.overrides)
-	key := s.key
+// A resolver applies overrides to the user's file, and returns the scenario and the changed file.
+type resolver func([]file.Override) (*scenario.Scenario, *file.File, error)
+
+// add returns the overrides and the key of the setup after some settings.
+func (s *setup) add(sets []setting) (overrides []file.Override, key string, err error) {
+	overrides, key = slices.Clone(s.overrides), s.key
 	for _, set := range sets {
 		key += fmt.Sprintf("%q=%q ", set.path, set.value)
 		o, err := file.Set("advise", set.path, set.value)
 		if err != nil {
-			return nil, err
+			return nil, "", err
 		}
 		overrides = append(overrides, o)
 	}
-	resolved, f, err := evaluator.Resolve(overrides)
+	return overrides, key, nil
+}
+
+// with returns the setup after some settings.
+func (s *setup) with(resolve resolver, sets []setting) (*setup, error) {
+	overrides, key, err := s.add(sets)
+	if err != nil {
+		return nil, err
+	}
+	resolved, f, err := resolve(overrides)
 	return &setup{resolved, f, overrides, key}, err
 }
 
-// startingSetup returns the scenario with nothing but a policy, which is then policies[0].
-func startingSetup(evaluator *study.Evaluator, c *scenario.PolicyChoice) (*setup, error) {
+// onlyPolicy leaves a scenario nothing but a policy, which is then policies[0] and today's.
+func onlyPolicy(c *scenario.PolicyChoice) []setting {
 	fields := []string{"name: " + c.Name}
 	for _, name := range slices.Sorted(maps.Keys(c.Params)) {
 		fields = append(fields, name+": "+strconv.Quote(c.Params[name]))
 	}
-	return new(setup).with(evaluator, []setting{{"policies", "[{" + strings.Join(fields, ", ") + "}]"}})
+	return []setting{{"policies", "[{" + strings.Join(fields, ", ") + "}]"}, {"today", "null"}}
 }
 
 // A step is a candidate, with those that it needs, applied to a setup.
@@ -182,7 +192,7 @@ func (q *Question) apply(name string, from *setup) (*step, error) {
 			st.includes = append(st.includes, part)
 		}
 		var err error
-		st.to, err = st.to.with(q.evaluator, e.sets)
+		st.to, err = st.to.with(q.resolve, e.sets)
 		if err != nil {
 			return nil, err
 		}

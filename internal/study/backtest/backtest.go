@@ -20,6 +20,8 @@ type Report struct {
 	Command string `json:"command,omitempty"` // only in a stored report
 	Version string `json:"version,omitempty"`
 
+	Log *metrics.Log `json:"log,omitempty"`
+
 	Policy  string  `json:"policy"`
 	Cut     float64 `json:"cut_seconds"`
 	Learned int     `json:"learned_jobs"` // that started before the cut

@@ -43,6 +43,7 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 
 	// Describe the chosen variant, which is the one that Scenario writes.
 	report, s := chosen.report, chosen.scenario
+	report.Log = study.LogOf(s)
 	report.Match, report.Start = record.MatchOf(report.Error.Raw), chosen.file.Workload.Start
 	report.Quotas, report.QuotasUsed = append([]record.Quota{}, proposed.Quotas...), chosen != unlimited
 	if report.QuotasUsed {

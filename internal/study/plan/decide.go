@@ -4,16 +4,14 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"path/filepath"
 	"slices"
-	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -176,30 +174,10 @@ func (s *steps) plan() *Plan {
 
 func (s *steps) input() Input {
 	c := s.today.Config
-	in := Input{Name: cmp.Or(s.today.Name, "the scenario"), Policy: s.today.Policies[0].Label, PolicyAssumed: len(s.notes) > 0,
+	log := study.Submissions(s.today)
+	return Input{Name: cmp.Or(log.Name, s.today.Name, "the scenario"), Jobs: log.Jobs, Seconds: log.Seconds, From: log.From,
+		Policy: s.today.Policies[0].Label, PolicyAssumed: len(s.notes) > 0,
 		GPUs: float64(scenario.InService(c).Total()[topology.GPU]) / topology.Milli}
-	if log := s.file.Workload.Trace; log != nil {
-		in.Name = filepath.Base(log.File)
-		if len(log.More) > 0 {
-			in.Name += " and " + text.Count(len(log.More), "more file")
-		}
-	}
-	var first, last int64
-	for j := range c.NumJobs() {
-		job := c.Job(j)
-		if job.Carried {
-			continue
-		}
-		if in.Jobs == 0 {
-			first = job.Submit
-		}
-		in.Jobs, last = in.Jobs+1, job.Submit
-	}
-	in.Seconds = float64(last-first) / 1e9
-	if !s.today.Start.IsZero() {
-		in.From = s.today.Start.Add(time.Duration(first)).Format(time.DateOnly)
-	}
-	return in
 }
 
 // describeToday fills in the record, today's waits and both curves.

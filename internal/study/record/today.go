@@ -16,24 +16,17 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 )
 
-// PolicyOfLog is the scheduler that a log alone is taken to come from. It starts jobs whole and obeys quotas.
-const PolicyOfLog = "backfill"
-
-// SelectToday leaves a scenario the one policy that its cluster runs: the named one or, if that is "", the
-// scenario's usual one or PolicyOfLog. It fails unless the name stands for one policy.
-func SelectToday(s *scenario.Scenario, named string, isLogAlone bool) error {
-	isGuess := named == "" && len(s.Policies) > 1
-	label := cmp.Or(named, s.UsualPolicy())
-	if isGuess && isLogAlone {
-		label = PolicyOfLog
-	}
+// SelectToday leaves a scenario the one policy that its cluster runs, which is the named one unless that is "".
+// It fails unless the name stands for one policy.
+func SelectToday(s *scenario.Scenario, named string) error {
+	label := cmp.Or(named, s.Today().Policy)
 	if err := s.Select([]string{label}); err != nil {
 		return err
 	}
 	if len(s.Policies) > 1 {
 		return fmt.Errorf("--policy %s selects %d policies: expected the one that the cluster runs", label, len(s.Policies))
 	}
-	if isGuess && !s.DumpShows(label) {
+	if named == "" && !s.Today().IsKnown() {
 		s.Warnings.Add(notice.Warning(notice.UsualPolicy, "the cluster is taken to run %s: if it runs another scheduler, name that with --policy", ranking.SchedulerOf(label)))
 	}
 	return nil

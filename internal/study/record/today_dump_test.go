@@ -28,7 +28,7 @@ workload: {jobs: [{id: a, gpus: 8, duration: 1h}]}
 		if err != nil {
 			t.Fatal(err)
 		}
-		err = SelectToday(s, "", false)
+		err = SelectToday(s, "")
 		if err != nil || s.Warnings.Has(notice.UsualPolicy) != isGuess {
 			t.Errorf("%s: %v, with the warnings %v", fields, err, s.Warnings)
 		}

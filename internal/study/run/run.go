@@ -1,12 +1,14 @@
 package run
 
 import (
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/sim"
 )
 
 // Complete returns the document of a scenario's outcomes with all its notes. It adds a poor match with the log
@@ -14,7 +16,7 @@ import (
 // whatIf is nil if the scenario is today's cluster.
 func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.WhatIf) *report.Document {
 	d := study.Compare(s, outcomes)
-	mismatch := record.Mismatch(s, d)
+	mismatch := mismatchOf(s, outcomes, d)
 	if whatIf != nil {
 		mismatch = record.ReferenceOf(s).Mismatch(nil) // other waits than the recorded ones are its point
 	}
@@ -23,6 +25,33 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	}
 	Warn(d, notice.Join(mismatch, whatIf.Notes()))
 	return d
+}
+
+// mismatchOf compares the recorded waits with those of today's scheduler, if the steps begin at that. Otherwise any
+// scheduler of the comparison may be the site's.
+func mismatchOf(s *scenario.Scenario, outcomes []study.Outcome, d *report.Document) notice.List {
+	ofAny := record.Mismatch(s, d)
+	today := todayAmong(outcomes, s.Today().Policy)
+	if !s.Parsed().Steps || today == nil || ofAny == nil && !s.Today().IsKnown() {
+		return ofAny
+	}
+
+	alone := &report.Document{Runs: []report.Run{*today.Measure()}}
+	alone.AddGroups([]*sim.Result{today.Result})
+	ofToday := record.Mismatch(s, alone)
+	if s.Today().IsKnown() || ofToday == nil {
+		return ofToday
+	}
+	return ofAny
+}
+
+func todayAmong(outcomes []study.Outcome, label string) *study.Outcome {
+	for i := range outcomes {
+		if outcomes[i].Today != nil {
+			return outcomes[i].Today
+		}
+	}
+	return lists.Find(outcomes, func(o *study.Outcome) bool { return o.Label == label })
 }
 
 // Warn adds warnings to a document.

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
 // DoubtsStart reports whether the steps of a scenario begin on an empty cluster although its jobs are long.
@@ -22,17 +23,17 @@ func CheckStart(ctx context.Context, s, warm *scenario.Scenario, outcomes []stud
 	if !DoubtsStart(s) || !addsJobs {
 		return nil
 	}
-	warmOutcomes, err := study.RunWithSteps(ctx, warm, opts)
+	warmOutcomes, err := steps.Run(ctx, warm, opts)
 	if err != nil {
 		return err
 	}
-	steps := ranking.StepsIn(study.Compare(s, outcomes).Finding)
+	emptySteps := ranking.StepsIn(study.Compare(s, outcomes).Finding)
 	warmSteps := ranking.StepsIn(study.Compare(warm, warmOutcomes).Finding)
-	if steps == nil || warmSteps == nil {
+	if emptySteps == nil || warmSteps == nil {
 		return nil
 	}
 
-	note := withWarmAnswer(s.Warnings.Only(notice.LateWork)[0], steps, warmSteps)
+	note := withWarmAnswer(s.Warnings.Only(notice.LateWork)[0], emptySteps, warmSteps)
 	s.Warnings = append(s.Warnings.Without(notice.LateWork), note)
 	for i, c := range study.Choices(s) {
 		outcomes[i].Doubts, outcomes[i].Caveats = c.Doubts, c.Caveats
@@ -42,7 +43,7 @@ func CheckStart(ctx context.Context, s, warm *scenario.Scenario, outcomes []stud
 
 func withWarmAnswer(n notice.Note, empty, warm *ranking.Steps) notice.Note {
 	answer := `the steps give another answer: "` + strings.TrimSuffix(warm.Headline()[0], ".") + `"`
-	if empty.Proposed() == warm.Proposed() {
+	if empty.Proposed().Name == warm.Proposed().Name {
 		answer = "the same step suffices: " + warm.Lateness()
 		n = n.Weighing(notice.MayChange)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
 // longJobsLast has a whole-node job every hour of a day, and at its end four jobs of one GPU that last most of the next.
@@ -41,11 +42,11 @@ func TestCheckStartKeepsTheWarningInTheHeadlineOnlyIfTheAnswerChanges(t *testing
 		want       string
 		inHeadline bool
 	}{
-		{4, `another answer: "Pack pods`, true}, // spread, the carried jobs leave no node whole
+		{4, `another answer: "If you run kube-scheduler, pack pods`, true}, // spread, the carried jobs leave no node whole
 		{8, "the same step suffices: work finishes 0s late", false},
 	} {
 		s := longJobsLast(t, c.hosts, "empty")
-		outcomes, err := study.RunWithSteps(t.Context(), s, study.Options{})
+		outcomes, err := steps.Run(t.Context(), s, study.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -65,7 +65,11 @@ func (s *search) readRecord() error {
 	}
 	// The record is that of the site's own scheduler, whose waits are no credit to another one.
 	selectPolicy := func(logged *scenario.Scenario) error {
-		return logged.Select([]string{cmp.Or(logged.SitePolicy(), s.label)})
+		today, f := logged.Today(), logged.Parsed()
+		if describesSite := today.Source == scenario.Stated || f.Cluster.Imported || f.Slurm != nil; describesSite {
+			return logged.Select([]string{today.Policy})
+		}
+		return logged.Select([]string{s.label})
 	}
 	withoutPools, err := record.WithoutNewPools(s.ctx, s.q.evaluator, selectPolicy)
 	if err != nil {

@@ -59,12 +59,16 @@ func (g *pointGrid) listSettings(b *answer.Brief, f *Finding) {
 		spare = slices.Insert(spare, 0, len(grid.Rows))
 		add(strings.TrimPrefix(m.Heading, "all-reduce "), central, m.Cell)
 	}
+	if f.steps != nil {
+		f.centralSteps().NarrowColumns(&grid)
+	}
 	if !answer.Fits(grid) {
 		return
 	}
 	b.Table, b.SpareRows, b.OmittedRows = grid, spare, omitted
 	b.Legend = []string{"The times are work/job delays. The other figures are for " + g.name(lines[central][0], axes) + "."}
 	if f.steps != nil {
+		b.Legend = append(b.Legend, f.centralSteps().WhatIfLegend(grid.Header)...)
 		b.Legend = append(b.Legend, ranking.Terms(all)...)
 	}
 	b.Legend = append(b.Legend, legend...)

@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -42,8 +43,10 @@ type Sweep struct {
 
 // Today describes the scenario as it is, without the values of the axes.
 type Today struct {
-	GPUs   float64 `json:"gpus"`
-	Policy string  `json:"policy,omitempty"` // the label, unless it would be a guess
+	GPUs    float64           `json:"gpus"`
+	Policy  string            `json:"policy,omitempty"`  // the label
+	Source  scenario.Evidence `json:"source,omitempty"`  // "" in the sweep of a release, which has no assumed policy
+	Metrics report.Values     `json:"metrics,omitempty"` // nil unless some cell has that policy on this scenario
 
 	// At has the position of the scenario's own value on each axis, and -1 for the policy and the seed. It is nil
 	// if no cell has the scenario as it is.

@@ -6,6 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -16,7 +17,7 @@ const unrankedSettings notice.Code = "unranked-settings"
 func (g *pointGrid) check(f *Finding) (notes notice.List) {
 	switch {
 	case f.steps != nil:
-		notes = ranking.MinorVerdicts(g.all())
+		notes = f.stepNotes()
 		if ranking.BasisOf(candidates(g.points)).Replays == 1 {
 			notes = slices.Insert(notes, 0, notice.Warning(notice.Chance, ranking.OneReplay))
 		}
@@ -43,6 +44,31 @@ func (g *pointGrid) check(f *Finding) (notes notice.List) {
 	return append(notes, ranking.TallyNotes(g.cases(f.Rankings), g.all())...)
 }
 
+// stepNotes covers the rows that the headline is about. Another scheduler's faults are no doubt about today's.
+func (f *Finding) stepNotes() notice.List {
+	g := f.grid
+	all, firsts := g.all(), []*ranking.Candidate{}
+	if f.steps[0].BeginsAtToday() {
+		all = nil
+	}
+	for _, l := range f.steps {
+		setting := g.name(l.first, g.except(g.policyAxis()))
+		named := lists.Map(l.All, func(step *ranking.Candidate) *ranking.Candidate {
+			return &ranking.Candidate{Name: step.Name + "/" + setting, Setting: setting, Runs: step.Runs}
+		})
+		firsts = append(firsts, named[0])
+		if l.BeginsAtToday() {
+			all = append(all, named...)
+		}
+	}
+	if f.sizes != nil { // no worth is measured against the others
+		firsts = lists.Filter(firsts, func(c *ranking.Candidate) bool {
+			return c.Amount("gpus.capacity") >= f.centralSteps().All[0].Amount("gpus.capacity")
+		})
+	}
+	return append(ranking.MinorVerdicts(all), ranking.HoldNotes(firsts, nil)...)
+}
+
 func (g *pointGrid) cases(rankings []Ranking) []ranking.Case {
 	return lists.Map(rankings, func(r Ranking) ranking.Case {
 		return ranking.Case{Setting: r.Setting, Finding: r.Finding, BestSet: g.tiedSet(&r)}
@@ -52,8 +78,15 @@ func (g *pointGrid) cases(rankings []Ranking) []ranking.Case {
 // mismatch compares the log with the cells that are the scenario as written. The others are meant to differ from it.
 func (s *Sweep) mismatch(log record.Reference) notice.List {
 	var means []float64
-	for _, c := range lists.Filter(s.cells(), s.IsToday) {
-		if mean, ok := c.Metrics.Get("wait.mean_seconds"); ok {
+	runs := lists.Map(lists.Filter(s.cells(), s.IsToday), (*Cell).Run)
+	if today := s.runOfToday(); today != nil && today.Setup != nil && today.Setup.Step != nil {
+		if today.Setup.Step.Start == metrics.AtToday {
+			runs = nil
+		}
+		runs = append(runs, today)
+	}
+	for _, r := range runs {
+		if mean, ok := r.Metrics.Get("wait.mean_seconds"); ok {
 			means = append(means, mean)
 		}
 	}

@@ -210,14 +210,24 @@ type identity struct {
 	Manifest rundir.Manifest `json:"manifest"`
 	Scenario string          `json:"scenario"` // its fingerprint, in addition to the manifest's hash
 	Keep     string          `json:"keep"`
+	// Today is the scheduler whose row the cell has beside its own policy.
+	Today string `json:"today,omitempty"`
 }
 
 // folderFormat must change whenever the same run would write different files.
 const folderFormat = 1
 
 func (p *Plan) identify(t *task) {
-	key := []byte(tableprint.MustMarshal(identity{folderFormat, p.manifest(t), t.variant.fingerprint, p.study.Keep}))
+	key := []byte(tableprint.MustMarshal(identity{folderFormat, p.manifest(t), t.variant.fingerprint, p.study.Keep, t.todayInCell()}))
 	t.id, t.key = idOf(key), key
+}
+
+// todayInCell returns "" for a cell that has no row of another policy.
+func (t *task) todayInCell() string {
+	if t.variant.policies[t.choice].Label != t.variant.stepsOwner {
+		return ""
+	}
+	return t.variant.today
 }
 
 func idOf(key []byte) string {

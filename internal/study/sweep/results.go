@@ -39,6 +39,10 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if err != nil {
 		return nil, err
 	}
+	if today := s.runOfToday(); today != nil {
+		s.Today = new(*s.Today) // the plan keeps its own
+		s.Today.Metrics = today.Metrics
+	}
 	s.Warnings.Add(s.mismatch(p.log)...)
 	finding, err := s.Finding(s.cells(), answer.Text)
 	if err != nil {
@@ -92,7 +96,11 @@ func (p *Plan) produces(s *Sweep) bool {
 		own.Cells[i] = s.Cells[i] // compare only the cell's identity
 		own.Cells[i].ID, own.Cells[i].At, own.Cells[i].Values = p.cells[i].task.id, p.cells[i].at, p.cells[i].values
 	}
-	// The match with the log is known only after the runs.
+	// Today's metrics and the match with the log are known only after the runs.
+	if own.Today != nil && s.Today != nil {
+		own.Today = new(*own.Today)
+		own.Today.Metrics = s.Today.Metrics
+	}
 	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(own.Warnings.Strings(), s.Warnings.Without(notice.PoorMatch).Strings())
 	own.Assumptions, own.Warnings = s.Assumptions, s.Warnings
 	return sameNotes && reflect.DeepEqual(own, s)

@@ -54,17 +54,30 @@ func (g *pointGrid) rankBySize(f *Finding) *sizeRankings {
 	for i := range sizes[1:] {
 		s.inNodes = s.inNodes && sizes[i][0].cells[0].Nodes < sizes[i+1][0].cells[0].Nodes
 	}
-	s.base = max(0, slices.IndexFunc(sizes[:len(sizes)-1], carriesLoad))
-	for i, points := range sizes {
+	s.base = g.baseSize(sizes)
+	for _, points := range sizes {
 		_, named := g.nameWithin(points)
 		named = g.withoutCopies(named)
 		s.rankings = append(s.rankings, Ranking{Setting: text.Count(s.sizeOf(points[0]), s.unit()), Finding: g.rank(named), points: named})
-		isToday := g.Today != nil && points[0].gpus() == int(math.Round(g.Today.GPUs))
-		if isToday && i < len(sizes)-1 { // a match needs a larger size
-			s.base = i
-		}
 	}
 	return s
+}
+
+// baseSize returns the position of today's size. If the sweep lacks it, the nearest that carries the load takes its
+// place, and without a today the smallest.
+func (g *pointGrid) baseSize(sizes [][]*point) int {
+	smallest := max(0, slices.IndexFunc(sizes[:len(sizes)-1], carriesLoad))
+	if g.Today == nil {
+		return smallest
+	}
+	distance := func(size int) float64 { return math.Abs(float64(sizes[size][0].gpus()) - math.Round(g.Today.GPUs)) }
+	base := smallest
+	for size, points := range sizes {
+		if distance(size) == 0 || distance(size) < distance(base) && carriesLoad(points) {
+			base = size
+		}
+	}
+	return base
 }
 
 // carriesLoad reports whether some choice at a size finishes all jobs and keeps up with them.
@@ -105,21 +118,32 @@ func (s *sizeRankings) matchSentence(medium answer.Medium) string {
 	base := s.rankings[s.base]
 	best := base.pointNamed(base.Best[0])
 	losers := lists.Filter(base.Beaten, func(name string) bool { return !matches(base.pointNamed(name), best) })
-	need := func(name string) string {
-		return s.need(func(size int) bool { return matches(s.rankings[size].pointNamed(name), best) })
+	losers = lists.Filter(losers, func(name string) bool { return !base.pointNamed(name).RestsOnHold() })
+	amount := func(name string) string {
+		if s.looksDown() {
+			return s.gapBelow(func(size int) bool { return matches(s.rankings[size].pointNamed(best.Name), base.pointNamed(name)) }).spared()
+		}
+		return s.gapAbove(func(size int) bool { return matches(s.rankings[size].pointNamed(name), best) }).need()
 	}
 	var parts []string
-	for _, same := range lists.GroupBy(losers, need) {
+	for _, same := range lists.GroupBy(losers, amount) {
 		who := text.List(same)
 		if len(same) > shownGroups {
 			who = text.Few(same, 2)
 		}
-		parts = append(parts, who+text.Plural(len(same), " needs ", " need ")+need(same[0]))
+		part := who + text.Plural(len(same), " needs ", " need ") + amount(same[0])
+		if s.looksDown() {
+			part = amount(same[0]) + " at the delays of " + who
+		}
+		parts = append(parts, part)
 	}
 	if parts == nil {
 		return ""
 	}
 	match := fmt.Sprintf("To match %s on %s, %s", best.Name, base.Setting, strings.Join(parts, "; "))
+	if s.looksDown() {
+		match = fmt.Sprintf("On %s, %s spares %s", base.Setting, best.Name, strings.Join(parts, "; "))
+	}
 
 	// More nodes do not remove stalls, so a guess of them can make the count arbitrarily large.
 	stallsMore := func(name string) bool { return best.GainsByGuessedModels(&base.pointNamed(name).Candidate) }
@@ -131,43 +155,6 @@ func (s *sizeRankings) matchSentence(medium answer.Medium) string {
 		return match
 	}
 	return match + " For a purchase, repeat with --set workload.models=null."
-}
-
-// gap returns what was added to the base size at the largest size at which a loser is still behind, and at the next.
-// matched is 0 if the loser is behind at the largest size of all.
-func (s *sizeRankings) gap(isMatched func(size int) bool) (behind, matched int) {
-	added := func(i int) int { return s.sizeOf(s.rankings[i].points[0]) - s.sizeOf(s.rankings[s.base].points[0]) }
-	size := len(s.rankings) - 1
-	for size > s.base && isMatched(size) {
-		matched = added(size)
-		size--
-	}
-	return added(size), matched
-}
-
-// need bounds the whole nodes or GPUs that a loser has to add.
-func (s *sizeRankings) need(isMatched func(size int) bool) string {
-	unit := "more " + s.unit()
-	behind, matched := s.gap(isMatched)
-	switch matched {
-	case 0:
-		return "over " + text.Count(behind, unit)
-	case behind + 1:
-		return text.Count(matched, unit)
-	}
-	return fmt.Sprintf("%d to %s", behind+1, text.Count(matched, unit))
-}
-
-// worth bounds a gain in nodes or GPUs. Unlike need, it does not round up: the gain may be a small part of a node.
-func (s *sizeRankings) worth(isMatched func(size int) bool) string {
-	behind, matched := s.gap(isMatched)
-	switch {
-	case matched == 0:
-		return "over " + text.Count(behind, s.unit())
-	case behind == 0:
-		return "at most " + text.Count(matched, s.unit())
-	}
-	return fmt.Sprintf("%d to %s", behind, text.Count(matched, s.unit()))
 }
 
 // matches reports whether p, which may be nil, is behind best in no measure of the ranking.

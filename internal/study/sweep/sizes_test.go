@@ -22,7 +22,7 @@ matrix:
 func TestASweepOfSizesSaysWhatTheLosersNeed(t *testing.T) {
 	for nodes, want := range map[string]string{
 		"[2, 3, 4]": "gang-topology wins at every size. To match gang-topology on 3 nodes, gang needs over 1 more node.",
-		"[2, 3]":    "To match gang-topology on 2 nodes",
+		"[2, 3]":    "On 3 nodes, gang-topology spares at least 1 node at the delays of gang.",
 		"3..5":      "With 5 nodes, gang and gang-topology tie. To match gang-topology on 3 nodes, gang needs 2 more nodes.",
 		"[7, 4, 3]": "gang needs 2 to 4 more nodes.",
 		"[3, 5]":    "nodes gang gang-topology work / job delay 3 (today) 2.7h / 48m 0s / 0s 5 0s / 0s 0s / 0s held GPU-h",

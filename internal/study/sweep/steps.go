@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -29,10 +28,14 @@ func (g *pointGrid) findSteps() (lines []stepLine) {
 	}
 	for _, points := range g.along(g.policyAxis()) {
 		steps := ranking.StepsOf(lists.Map(points, func(p *point) *ranking.Candidate { return &p.Candidate }))
-		if steps == nil || len(lines) > 0 && len(steps.Rows()) != len(lines[0].Rows()) {
+		if steps == nil {
 			return nil
 		}
 		lines = append(lines, stepLine{steps, points[0]})
+	}
+	kept := commonRows(lines)
+	for _, l := range lines {
+		l.KeepRows(kept)
 	}
 	for _, l := range lines { // a step is not needed for a lead that may be chance
 		for l.Enough > 0 && l.All[l.Enough-1].Interventions() == 0 && !gainsClearly(l.Enough, l, lines) {
@@ -42,8 +45,19 @@ func (g *pointGrid) findSteps() (lines []stepLine) {
 	return lines
 }
 
-// centralSteps returns the line that the answer starts from: today's as far as the sweep has it, and one that has a
-// larger size beside it.
+// commonRows returns the names of the rows that every setting has. Borrowing counts only if some setting waits for quota.
+func commonRows(lines []stepLine) []string {
+	waitsForQuota := slices.ContainsFunc(lines, func(l stepLine) bool { return l.All[0].WaitsForQuota() })
+	rows := lists.Filter(lines[0].Rows(), func(row *ranking.Candidate) bool {
+		lacksRow := func(l stepLine) bool {
+			return !slices.ContainsFunc(l.Rows(), func(c *ranking.Candidate) bool { return c.Name == row.Name })
+		}
+		return !slices.ContainsFunc(lines, lacksRow) && (row != lines[0].Borrowing || waitsForQuota)
+	})
+	return lists.Map(rows, func(c *ranking.Candidate) string { return c.Name })
+}
+
+// centralSteps returns the line that the answer starts from, which is today's as far as the sweep has it.
 func (f *Finding) centralSteps() stepLine {
 	lines := f.steps
 	if f.sizes != nil {
@@ -90,70 +104,8 @@ func (f *Finding) stepSentences() (sentences []string) {
 	return sentences
 }
 
-// worthSentences gives for each step the nodes that the steps before it would need to do as well.
-func (f *Finding) worthSentences() []string {
-	base, sizes := f.centralSteps(), f.sizes
-	lines := f.stepsAlong(sizes.axis)
-	slices.SortFunc(lines, func(a, b stepLine) int { return cmp.Compare(a.first.gpus(), b.first.gpus()) })
-	var gaining []int
-	var others []string
-	guess := ""
-	needsMore := false // a step that gains little by itself is needed for a later one, or to replace the operator
-	for k := 1; k < len(base.All); k++ {
-		switch {
-		case gainsClearly(k, base, lines):
-			gaining = append(gaining, k)
-			if base.All[k].LeadsByGuess(base.All[k-1]) {
-				guess = ranking.GuessClause
-			}
-		case k <= base.Enough:
-			needsMore = true
-		default:
-			others = append(others, base.Noun(base.All[k]))
-		}
-	}
-	worth := func(k int) string {
-		return sizes.worth(func(size int) bool { return size < len(lines) && !leadsAll(base.All[k], lines[size].All[:k]) })
-	}
-	gains := lists.Map(lists.GroupBy(gaining, worth), func(same []int) string {
-		nouns := lists.Map(same, func(k int) string { return base.Noun(base.All[k]) })
-		return text.List(nouns) + text.Plural(len(same), " is worth ", " are each worth ") + worth(same[0])
-	})
-
-	where := "On " + sizes.rankings[sizes.base].Setting
-	g := f.grid
-	changed := lists.Filter(g.except(g.policyAxis()), func(axis int) bool { return axis != sizes.axis && !g.isTodayOn(axis, base.first) })
-	if len(changed) > 0 {
-		where += " with " + g.name(base.first, changed)
-	}
-	where += ", "
-	sentences := []string{where + "no step is clearly worth a node."}
-	if len(gains) > 0 {
-		sentences[0] = where + strings.Join(gains, "; ") + guess + "."
-	}
-	if needsMore {
-		sentences = append(sentences, base.Headline()[0])
-	}
-	if packed := base.All[1]; packed.Interventions() > 0 {
-		sentences = append(sentences, "With packing alone, "+packed.Blocking()+".")
-	}
-	if len(gains) > 0 && others != nil {
-		sentences = append(sentences, text.Sentence(text.List(others)+text.Plural(len(others), " adds", " add")+" no clear gain"))
-	}
-	return sentences
-}
-
 func beatsAll(step *ranking.Candidate, earlier []*ranking.Candidate) bool {
 	return len(lists.Filter(earlier, step.Beats)) == len(earlier)
-}
-
-// leadsAll is beatsAll that also counts a lead of over a minute in both delays, however small its share. A size
-// at which the earlier steps are still behind is no upper bound of what a step is worth.
-func leadsAll(step *ranking.Candidate, earlier []*ranking.Candidate) bool {
-	return !slices.ContainsFunc(earlier, func(c *ranking.Candidate) bool {
-		lead := min(c.Amount(metrics.WorkDelay)-step.Amount(metrics.WorkDelay), c.Amount(metrics.JobDelay)-step.Amount(metrics.JobDelay))
-		return !step.Beats(c) && lead <= time.Minute.Seconds()
-	})
 }
 
 // gainsClearly reports whether the k-th step beats the earlier ones with the base setting. In one replay a small lead may
@@ -172,6 +124,9 @@ func (f *Finding) axisSentence(axis int) string {
 	g, lines := f.grid, f.stepsAlong(axis)
 	sentence, widest := "The value of "+g.Axes[axis].Name+" makes no clear difference to the delays.", 0.0
 	for k, row := range lines[0].Rows() {
+		if lines[0].IsOtherScheduler(row) {
+			continue
+		}
 		for _, metric := range []string{metrics.WorkDelay, metrics.JobDelay} {
 			delay := func(l stepLine) float64 { return l.Rows()[k].Amount(metric) }
 			byDelay := func(a, b stepLine) int { return cmp.Compare(delay(a), delay(b)) }
@@ -190,7 +145,12 @@ func (f *Finding) axisSentence(axis int) string {
 // enoughSentence names the simplest step that suffices with each setting.
 func (f *Finding) enoughSentence() string {
 	g := f.grid
-	enough := func(l stepLine) string { return l.Noun(l.All[l.Enough]) }
+	enough := func(l stepLine) string {
+		if l.Proposed() == l.Borrowing {
+			return l.Noun(l.Borrowing)
+		}
+		return l.Noun(l.All[l.Enough])
+	}
 	var parts []string
 	for _, same := range lists.GroupBy(f.steps, enough) {
 		settings := text.Few(lists.Map(same, func(l stepLine) string { return g.name(l.first, g.except(g.policyAxis())) }), 2)
@@ -199,11 +159,14 @@ func (f *Finding) enoughSentence() string {
 		}
 		parts = append(parts, enough(same[0])+" with "+settings)
 	}
-	sentence := "The simplest step that suffices is " + strings.Join(parts, "; ")
+	sentence := "the simplest step that suffices is " + strings.Join(parts, "; ")
+	if first := f.steps[0]; first.IsConditional() {
+		sentence = "If you run " + first.All[0].Name + ", " + sentence
+	}
 	if slices.ContainsFunc(f.steps, stepLine.RestsOnGuess) {
 		sentence += ranking.GuessClause
 	}
-	return sentence + "."
+	return text.Sentence(sentence)
 }
 
 // AsSteps returns the sweep with its steps in the place of its policies, for charts, or else the sweep itself.

@@ -68,7 +68,7 @@ func TestASweepSaysHowManyNodesAStepIsWorth(t *testing.T) {
 		{spreadPods, "nodes=2,4,5 workload.jobs[0].count=2,4", []string{"On 2 nodes, packing is worth 2 to 3 nodes."}},
 		{spreadPods, "nodes=2,4,5 workload.jobs[0].count=2,3", []string{"On 2 nodes with count=2, packing is worth at most 2 nodes."}},
 		{spreadPods, "seed=1,2", []string{"> Pack pods", "\n+ packing "}},
-		{withGang, "nodes=1,3,6", []string{"On 3 nodes, packing", "With up to 8 GPUs, 1 job"}},
+		{withGang, "nodes=1,3,6", []string{"On 6 nodes, packing spares 3 to 4 nodes", "With up to 8 GPUs, 1 job"}},
 	} {
 		brief := briefOfSteps(t, c.scenario, strings.Fields(c.vary)...)
 		for _, want := range c.want {
@@ -123,8 +123,8 @@ func TestASizeThatIsStillBehindDoesNotBoundTheWorth(t *testing.T) {
 		values := metrics.Values{{Name: "work.jobs", Number: 9}, {Name: metrics.WorkDelay, Number: 60 * work}, {Name: metrics.JobDelay, Number: 60 * job}}
 		return &ranking.Candidate{Runs: []*metrics.Run{{Metrics: values}}}
 	}
-	for earlier, want := range map[*ranking.Candidate]bool{delays(105, 105): true, delays(105, 100): false, delays(200, 100): true} {
-		if leadsAll(delays(100, 100), []*ranking.Candidate{earlier}) != want {
+	for earlier, want := range map[*ranking.Candidate]bool{delays(105, 105): true, delays(105, 100): true, delays(100.5, 90): false, delays(200, 100): true} {
+		if isBehind(earlier, delays(100, 100)) != want {
 			t.Errorf("%v: want %v", earlier.Runs[0].Metrics, want)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/steps"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -25,6 +26,8 @@ type variant struct {
 	// Set by describe.
 	manifest    rundir.Manifest // the fields common to all runs
 	policies    []scenario.PolicyChoice
+	today       string // its label
+	stepsOwner  string // as steps.Owner returns it
 	seed        uint64
 	fingerprint string
 	standalone  string // the fingerprint of the scenario that its cells store
@@ -48,6 +51,8 @@ func (s *variant) describe(e *study.Evaluator) error {
 	s.manifest = *study.Manifest("", r)
 	s.policies, s.seed, s.fingerprint = r.Policies, r.Config.Seed, f.Fingerprint()
 	s.standalone = f.Standalone().Fingerprint()
+	s.today = r.Today().Policy
+	s.stepsOwner = steps.Owner(r, r.Policies)
 	s.ownHash = r.OwnHash()
 	s.assumptions, s.warnings = study.StoredNotes(r), r.Warnings
 	s.nodes, s.cost = r.Nodes(), cost(r.Config)

@@ -1,0 +1,84 @@
+package ranking
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+)
+
+// SubjectOf says what the candidates of a finding simulated.
+func SubjectOf(f *Finding, medium answer.Medium) string {
+	if f.steps != nil {
+		return f.steps.Subject(f.steps.All, medium)
+	}
+	all, scheduler := Candidates(f), ""
+	if len(all) == 1 {
+		scheduler = SchedulerOf(all[0].Name)
+	}
+	return Subject(all, scheduler, medium)
+}
+
+// Subject says what some candidates simulated: the log, its jobs and its period, the cluster, and a scheduler unless
+// that is "". On a screen, the first date of the log gives way before the sentence takes a second line.
+func Subject(candidates []*Candidate, scheduler string, medium answer.Medium) string {
+	if len(candidates) == 0 {
+		return "Simulated nothing."
+	}
+	jobs := cmp.Or(amounts(candidates, "work.jobs", whole), amounts(candidates, "jobs.submitted", whole), "the") + " jobs"
+	if jobs == "1 jobs" {
+		jobs = "1 job"
+	}
+	period := amounts(candidates, "window.seconds", tableprint.Rounded)
+	if candidates[0].Runs[0].Window == "own" {
+		period = ""
+	}
+	end := onCluster(candidates) + phrase(", under ", scheduler) + "."
+
+	log := candidates[0].Runs[0].Log
+	if log == nil {
+		return "Simulated " + jobs + phrase(" over ", period) + end
+	}
+	start := log.Name + ": " + jobs + " in " + cmp.Or(period, tableprint.Rounded(log.Seconds))
+	dated := start + phrase(" from ", log.From) + end
+	if medium == answer.Page || len(tableprint.Hang("", "", dated, answer.ScreenWidth)) == 1 {
+		return dated
+	}
+	return start + end
+}
+
+// phrase returns "" for an empty value.
+func phrase(preposition, value string) string {
+	if value == "" {
+		return ""
+	}
+	return preposition + value
+}
+
+// amounts writes a metric of all runs of some candidates, as a range if they differ.
+func amounts(candidates []*Candidate, metric string, format func(float64) string) string {
+	var values []float64
+	for _, c := range candidates {
+		values = append(values, valuesOf(metric, c.Runs)...)
+	}
+	return text.Span(values, format)
+}
+
+func onCluster(candidates []*Candidate) string {
+	gpus := amounts(candidates, "gpus.capacity", tableprint.Decimal)
+	unit := " GPUs"
+	if gpus == "1" {
+		unit = " GPU"
+	}
+	switch rents := slices.ContainsFunc(candidates, (*Candidate).rents); {
+	case rents && gpus == "0":
+		return " on rented nodes"
+	case rents:
+		return " on " + gpus + " owned" + unit + " and rented nodes"
+	case gpus != "":
+		return " on " + gpus + unit
+	}
+	return ""
+}

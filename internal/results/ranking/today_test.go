@@ -1,0 +1,145 @@
+package ranking
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// rowOf is a run on 64 GPUs with both delays in minutes. Its badput is as many GPU-hours, at 2 each.
+func rowOf(policy string, step metrics.StepName, start metrics.Start, minutes float64) metrics.Run {
+	r := metrics.Run{Policy: policy, Digest: policy + string(step), Setup: &metrics.Setup{}, Metrics: metrics.Values{
+		{Name: "work.jobs", Number: 100}, {Name: metrics.UndoneJobs}, {Name: metrics.UndoneWork}, {Name: "gpus.capacity", Number: 64},
+		{Name: metrics.WorkDelay, Number: 60 * minutes}, {Name: metrics.JobDelay, Number: 60 * minutes},
+		{Name: badputMetric, Number: minutes}, {Name: "cost.badput", Number: 2 * minutes},
+	}}
+	if step != "" {
+		r.Setup.Step = &metrics.Step{Name: step, Start: start, HasGangs: true}
+	}
+	return r
+}
+
+func fromToday(policy string, step metrics.StepName, minutes float64) metrics.Run {
+	return rowOf(policy, step, metrics.AtToday, minutes)
+}
+
+// besideKubernetes ranks the three policies, with 50, 20 and 20 minutes, and some further rows.
+func besideKubernetes(rows ...metrics.Run) *Finding {
+	runs := []metrics.Run{rowOf("per-pod", "", "", 50), rowOf("gang", "", "", 20), rowOf("gang-topology", "", "", 20)}
+	runs[2].Further = rows
+	return Rank(ByPolicy(runs))
+}
+
+func wantConclusion(t *testing.T, f *Finding, want string) {
+	t.Helper()
+	if got := strings.Join(Conclusion(f), " "); got != want {
+		t.Errorf("got  %q\nwant %q", got, want)
+	}
+}
+
+func TestAWhatIfNeverLeads(t *testing.T) {
+	f := besideKubernetes(fromToday("backfill", metrics.DefaultStep, 30), fromToday("backfill", metrics.TopologyStep, 30))
+	wantConclusion(t, f, "Keep the scheduler: work finishes 30m late, and topology adds no clear gain.")
+	var labels []string
+	for _, row := range Brief(f).Table.Rows {
+		labels = append(labels, row[0])
+	}
+	if want := []string{"backfill", "+ topology", WhatIfHeading, "kube-scheduler", "Kueue", "Kueue with topology"}; !slices.Equal(labels, want) {
+		t.Errorf("got the rows %q, want %q", labels, want)
+	}
+
+	wantConclusion(t, besideKubernetes(fromToday("backfill", metrics.DefaultStep, 55)),
+		"Work finishes 55m late, and no step helps. Under Kueue, work finishes 20m late; advise tries further settings of yours.")
+}
+
+func TestTheStepsOfAnotherSchedulerDoNotNameKueue(t *testing.T) {
+	f := besideKubernetes(fromToday("volcano", metrics.DefaultStep, 50), fromToday("volcano", metrics.PackingStep, 50), fromToday("volcano", metrics.GangStep, 10))
+	wantConclusion(t, f, "Pack pods and admit whole gangs: work finishes 10m late instead of 50m. "+
+		"That avoids 40.0 idle or stalled GPU-hours, worth 80 at your price. With packing alone, work finishes 50m late.")
+	if got := f.steps.All[2].Name; got != "+ gang admission" {
+		t.Errorf("the row is %q", got)
+	}
+}
+
+func TestTheLargerGainLeads(t *testing.T) {
+	for borrowing, want := range map[float64]string{
+		10: "Let the queues borrow: work finishes 10m late instead of 50m. That avoids 40.0 idle or stalled GPU-hours, worth 80 at your price. " +
+			"Packing alone gives 20m.",
+		40: "Pack pods onto few nodes: work finishes 20m late instead of 50m. That avoids 30.0 idle or stalled GPU-hours, worth 60 at your price. " +
+			"With borrowing alone, work finishes 40m late instead of 50m.",
+	} {
+		wantConclusion(t, besideKubernetes(fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 20),
+			fromToday("gang", metrics.BorrowingRow, borrowing)), want)
+	}
+}
+
+func TestAnAssumedSchedulerGetsAConditionAndNoPrice(t *testing.T) {
+	slow, fast := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}
+	all := policiesWith(true, [...]stepRun{slow, fast, fast, fast, slow})
+	all[0].Runs[0].Setup.Step.Start = metrics.AtKubernetes
+	wantConclusion(t, Rank(all), "If you run kube-scheduler, pack pods onto few nodes: work finishes 10m late instead of 50m. "+
+		"Kueue and topology add no clear gain.")
+}
+
+func TestALongHoldIsNamedAndGetsNoPrice(t *testing.T) {
+	for gpus, isDecisive := range map[float64]bool{56: true, 4: false} {
+		today := fromToday("per-pod", metrics.DefaultStep, 50)
+		today.Hold = &metrics.Hold{Job: "113", GPUs: gpus, Seconds: 3 * 86400}
+		f := besideKubernetes(today, fromToday("gang", metrics.GangStep, 10))
+		notes := Notes(f).Only(longHold)
+		if len(notes) != 1 || !strings.Contains(notes[0].Brief(), "job 113 holds") || notes[0].InHeadline() != isDecisive {
+			t.Errorf("%v GPUs: the notes are %+v", gpus, notes)
+		}
+		if isPriced := strings.Contains(f.Sentences[0], "worth"); isPriced == isDecisive {
+			t.Errorf("%v GPUs: %s", gpus, f.Sentences[0])
+		}
+	}
+}
+
+func TestIgnoringQuotasDoesNotWin(t *testing.T) {
+	perPod := rowOf("per-pod", "", "", 5)
+	perPod.Setup.Ignores = []string{"queue quotas"}
+	gang, topology := rowOf("gang", "", "", 50), rowOf("gang-topology", "", "", 20)
+	for want, runs := range map[string][]metrics.Run{"gang": {perPod, gang}, "gang-topology": {perPod, gang, topology}} {
+		f := Rank(ByPolicy(runs))
+		if !slices.Equal(f.Best, []string{want}) || !slices.Contains(f.Beaten, "per-pod") || len(f.Grid().Rows) != len(runs) {
+			t.Errorf("the best are %v, and the beaten %v", f.Best, f.Beaten)
+		}
+		if !strings.Contains(f.Sentences[0], "per-pod ignores the quotas, and so does not win.") {
+			t.Error(f.Sentences[0])
+		}
+	}
+}
+
+func TestStepsHaveNoSecondWinnerAndNoWarningWithoutARow(t *testing.T) {
+	f := besideKubernetes(fromToday("gang", metrics.DefaultStep, 50))
+	if got := strings.Join(f.Sentences, " "); strings.Contains(got, " tie") || strings.Contains(got, " wins") {
+		t.Error(got)
+	}
+	quotas := notice.Setting{Name: "queue quotas"}
+	if !f.steps.ExplainsIgnored("per-pod", quotas) || f.steps.ExplainsIgnored("gang", quotas) {
+		t.Error("expected a warning for exactly the policies that have a row")
+	}
+}
+
+func TestTheSubjectNamesTheLogAndItsPeriod(t *testing.T) {
+	for _, c := range []struct {
+		name   string
+		medium answer.Medium
+		want   string
+	}{
+		{"a.csv", answer.Text, "a.csv: 100 jobs in 2.0d from 2026-03-02 on 64 GPUs, under Kueue."},
+		{"a-name-that-fills-the-line.csv", answer.Text, "a-name-that-fills-the-line.csv: 100 jobs in 2.0d on 64 GPUs, under Kueue."},
+		{"a-name-that-fills-the-line.csv", answer.Page, "a-name-that-fills-the-line.csv: 100 jobs in 2.0d from 2026-03-02 on 64 GPUs, under Kueue."},
+	} {
+		r := rowOf("gang", "", "", 1)
+		r.Log = &metrics.Log{Name: c.name, From: "2026-03-02", Seconds: 2 * 86400}
+		if got := SubjectOf(Rank(ByPolicy([]metrics.Run{r})), c.medium); got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}

@@ -1,0 +1,64 @@
+package ranking
+
+import (
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// HasTopologyForGangs reports whether the last step adds topology, and some job has several pods for it to place.
+func (s *Steps) HasTopologyForGangs() bool {
+	return s.All[len(s.All)-1].Step() == metrics.TopologyStep && s.facts().HasGangs
+}
+
+// Probes returns the runs with other uplinks than the guessed ones, in the order in which they were made.
+func (s *Steps) Probes() []metrics.Probe { return s.facts().Probes }
+
+// turningPoint returns the lowest ratio with which topology is needed, or 0 if there is none. The steps must have probes.
+func (s *Steps) turningPoint() (ratio float64) {
+	if s.All[s.Enough].Step() == metrics.TopologyStep {
+		ratio = s.facts().GuessedUplinks.Oversubscription
+	}
+	for _, p := range s.Probes() {
+		if p.Enough == metrics.TopologyStep {
+			ratio = p.Oversubscription
+		}
+	}
+	return ratio
+}
+
+// whenTopologyPays words the turning point. It returns "" without probes.
+func (s *Steps) whenTopologyPays() string {
+	probes := s.Probes()
+	if len(probes) == 0 {
+		return ""
+	}
+	guess, turn := s.facts().GuessedUplinks.Oversubscription, s.turningPoint()
+	switch {
+	case turn == 0:
+		return "Topology adds no clear gain, even with " + ratioText(probes[len(probes)-1].Oversubscription) + " uplinks."
+	case turn == 1:
+		return "Topology pays even with 1:1 uplinks."
+	case turn == guess:
+		return "Topology starts to pay at about " + ratioText(turn) + " uplinks, which yours are assumed to be."
+	}
+	return "Topology starts to pay at about " + ratioText(turn) + " uplinks; yours are assumed to be " + ratioText(guess) + "."
+}
+
+// uplinkRemedy asks for the ratio if the answer turns on it.
+func (s *Steps) uplinkRemedy() []string {
+	if len(s.Probes()) == 0 || s.turningPoint() <= 1 {
+		return nil
+	}
+	return []string{"State your uplinks with --set " + s.facts().GuessedUplinks.Field + "=N."}
+}
+
+// WithGuessedUplinks completes a clause that denies a gain of topology, where no probe has tested the guess.
+func (s *Steps) WithGuessedUplinks() string {
+	guess := s.facts().GuessedUplinks
+	if guess == nil || !s.HasTopologyForGangs() {
+		return ""
+	}
+	return ", if uplinks are " + ratioText(guess.Oversubscription)
+}
+
+func ratioText(ratio float64) string { return tableprint.Decimal(ratio) + ":1" }

@@ -1,0 +1,36 @@
+package ranking
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestProbesReplaceTheSentenceOnTopology(t *testing.T) {
+	loses := func(ratio float64) metrics.Probe {
+		return metrics.Probe{Oversubscription: ratio, Enough: metrics.DefaultStep}
+	}
+	pays := func(ratio float64) metrics.Probe {
+		return metrics.Probe{Oversubscription: ratio, Enough: metrics.TopologyStep}
+	}
+	for _, c := range []struct {
+		withTopology float64 // minutes, against 30 without
+		probes       []metrics.Probe
+		want         string
+	}{
+		{30, []metrics.Probe{pays(8)}, "30m late. Topology starts to pay at about 8:1 uplinks; yours are assumed to be 4:1."},
+		{30, []metrics.Probe{loses(8), loses(16)}, "30m late. Topology adds no clear gain, even with 16:1 uplinks."},
+		{10, []metrics.Probe{loses(2)}, "Topology starts to pay at about 4:1 uplinks, which yours are assumed to be."},
+		{10, []metrics.Probe{pays(2), loses(1)}, "Topology starts to pay at about 2:1 uplinks; yours are assumed to be 4:1."},
+		{10, []metrics.Probe{pays(2), pays(1)}, "Topology pays even with 1:1 uplinks."},
+	} {
+		today := fromToday("backfill", metrics.DefaultStep, 30)
+		today.Setup.Step.GuessedUplinks = &metrics.Uplinks{Oversubscription: 4}
+		today.Setup.Step.Probes = c.probes
+		f := besideKubernetes(today, fromToday("backfill", metrics.TopologyStep, c.withTopology))
+		if got := strings.Join(Conclusion(f), " "); !strings.Contains(got, c.want) {
+			t.Errorf("got %q, want %q in it", got, c.want)
+		}
+	}
+}

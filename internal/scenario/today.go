@@ -1,0 +1,123 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/policies"
+)
+
+// Today is the scheduler that the cluster runs. Every command starts from it.
+type Today struct {
+	Policy string // a label of the scenario, or the name of a registered policy
+	Source Evidence
+}
+
+// Evidence says what shows today's scheduler.
+type Evidence string
+
+// The kinds of evidence, the strongest first.
+const (
+	Stated     Evidence = "stated"  // a single --policy, the field today, or the scenario's only policy
+	FromDump   Evidence = "dump"    // a dump, manifests or Kubernetes objects
+	FromFormat Evidence = "format"  // only batch schedulers write such a log
+	Assumed    Evidence = "assumed" // nothing
+)
+
+// IsKnown is false if the scheduler is only assumed.
+func (t Today) IsKnown() bool { return t.Source != Assumed }
+
+// Batch is the policy that stands for a batch scheduler whose own rules are unknown. It starts jobs whole and
+// obeys quotas, so it is also the safest assumption for any other log.
+const Batch = "backfill"
+
+var batchFormats = []string{"sacct", "swf", "helios", "eagle"}
+
+// Today decides which scheduler the cluster runs. Select does not change the answer. Recorded waits have no part in
+// it, because a wrong scheduler can match them better than the right one.
+func (s *Scenario) Today() Today {
+	f, listed, log := s.file, s.listed, &s.log
+	if listed == nil { // it was not resolved from a file
+		return Today{Source: Assumed}
+	}
+
+	usual := usualPolicy(f, listed)
+	today := Today{usual, Assumed}
+	switch {
+	case dumpShows(f, usual):
+		today.Source = FromDump
+	case len(listed) == 1:
+		today.Source = Stated
+	case !isLogAlone(f, listed):
+	case log.Scheduler != "":
+		today = Today{log.Scheduler, FromDump}
+	case slices.Contains(batchFormats, log.Format):
+		today = Today{Batch, FromFormat}
+	default:
+		today.Policy = Batch
+	}
+
+	// The user's word wins. Other evidence for the same scheduler stays its source.
+	named := labelAmong(listed, f.Today)
+	if named == "" || today.IsKnown() && today.Policy == named {
+		return today
+	}
+	return Today{named, Stated}
+}
+
+func labelAmong(listed []PolicyChoice, name string) string {
+	if hasLabel(listed, name) {
+		return name
+	}
+	return file.PolicyName(name)
+}
+
+func hasLabel(listed []PolicyChoice, label string) bool {
+	return slices.ContainsFunc(listed, func(c PolicyChoice) bool { return c.Label == label })
+}
+
+// isLogAlone reports whether a command has made the scenario from a log, so that its policies say nothing about the site.
+func isLogAlone(f *file.File, listed []PolicyChoice) bool {
+	isGenerated := file.Or(f.Workload.Logged, file.Logged{}).PolicyFromFlag && !f.Cluster.Imported && f.Slurm == nil
+	lacksDefault := func(d *policies.Declaration) bool { return !hasLabel(listed, d.Name) }
+	return isGenerated && !slices.ContainsFunc(policies.Builtin(), lacksDefault)
+}
+
+// usualPolicy returns the label of the first policy, except where an import lists plain kube-scheduler before the
+// Kueue that it has found.
+func usualPolicy(f *file.File, listed []PolicyChoice) string {
+	first := listed[0]
+	if !f.Cluster.Imported || first.Name != "per-pod" || f.LocalQueues == nil {
+		return first.Label
+	}
+	name := "gang"
+	if slices.ContainsFunc(f.Flavors, func(flavor file.Flavor) bool { return flavor.TopologyName != "" }) {
+		name = "gang-topology"
+	}
+	return file.Or(lists.Find(listed, func(c *PolicyChoice) bool { return c.Name == name }), first).Label
+}
+
+// dumpShows reports whether an import has seen that the cluster runs the policy of a label.
+func dumpShows(f *file.File, label string) bool {
+	if f.Slurm != nil {
+		return label == "slurm"
+	}
+	return f.Seen != nil && f.Seen.Policy == label
+}
+
+// checkToday only warns, because a sweep or a stored run replaces the list that the field refers to.
+func checkToday(f *file.File, listed []PolicyChoice, r *stage.Report) {
+	_, isRegistered := policies.Lookup(file.PolicyName(f.Today))
+	if f.Today != "" && f.Policies != nil && !isRegistered && !hasLabel(listed, f.Today) {
+		r.Warn("unknown-today", "today names %q, which is no policy of the scenario", f.Today)
+	}
+}
+
+// NameToday makes the policy of a label today's, as the field today does.
+func (s *Scenario) NameToday(label string) {
+	f := *s.file
+	f.Today = label
+	s.file = &f
+}

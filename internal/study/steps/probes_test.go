@@ -1,0 +1,83 @@
+package steps
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/report"
+)
+
+// probed compares a log of gangs of two to four nodes in steps, with some changes as pairs of a path and a value.
+func probed(t *testing.T, nodes string, pairs ...string) *report.Document {
+	t.Helper()
+	check := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	var log strings.Builder
+	log.WriteString("submit_seconds,duration_seconds,gpus\n")
+	for i := range 150 {
+		fmt.Fprintf(&log, "%d,%d,%d\n", 1500*i, 3600+i*2713%9000, []int{8, 16, 32, 8, 16, 24}[i*7%6])
+	}
+	dir := t.TempDir()
+	check(os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log.String()), 0o666))
+
+	var c quickstart.Changes
+	c.SetTrace([]string{filepath.Join(dir, "log.csv")}, dir)
+	c.SetNodes(nodes, dir)
+	c.Set("test", "steps", "true")
+	for i := 0; i < len(pairs); i += 2 {
+		c.Set("test", pairs[i], pairs[i+1])
+	}
+	start, err := quickstart.New(&c, dir, nil)
+	check(err)
+
+	outcomes, err := Run(t.Context(), start.Scenario, study.Options{})
+	check(err)
+	check(AddProbes(t.Context(), start.Scenario, outcomes, study.Options{}))
+	return study.Compare(start.Scenario, outcomes)
+}
+
+const ratio = "fabric.levels.rack.oversubscription"
+
+func TestAProbeAgreesWithTheRunThatStatesItsRatio(t *testing.T) {
+	for _, today := range []string{"null", "gang", "backfill"} {
+		d := probed(t, "4x4x8", "today", today)
+		if len(d.Probes) == 0 {
+			t.Fatalf("today %s: there is no probe", today)
+		}
+		paysNow := d.Enough == string(metrics.TopologyStep)
+		for i, p := range d.Probes {
+			pays := p.Enough == metrics.TopologyStep
+			stated := probed(t, "4x4x8", "today", today, ratio, fmt.Sprint(p.Oversubscription))
+			if pays != (stated.Enough == string(metrics.TopologyStep)) || stated.Probes != nil {
+				t.Errorf("today %s: the probe is %+v, but stating it gives %q and the probes %v", today, p, stated.Enough, stated.Probes)
+			}
+
+			isAtTheEnd := p.Oversubscription == 1 || p.Oversubscription == 16
+			if isLast := i == len(d.Probes)-1; isLast != (pays != paysNow || isAtTheEnd) || paysNow != (p.Oversubscription < 4) {
+				t.Errorf("today %s: %q is enough, and the probes are %v", today, d.Enough, d.Probes)
+			}
+		}
+	}
+}
+
+func TestNoProbeIsMadeWhereUplinksCannotMatter(t *testing.T) {
+	for name, d := range map[string]*report.Document{
+		"one rack":      probed(t, "16x8"),
+		"one pod a job": probed(t, "2x2x32"),
+		"no models":     probed(t, "4x4x8", "workload.models", "null"),
+	} {
+		if d.Probes != nil {
+			t.Errorf("%s: the probes are %v", name, d.Probes)
+		}
+	}
+}

@@ -1,0 +1,198 @@
+package steps
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
+)
+
+// A row is a run of the comparison that is no policy of the scenario.
+type row struct {
+	study.Choice
+	of *scenario.Scenario // with the row's policy alone
+
+	owner    int  // the position of the policy with which it is stored
+	isPacked bool // it is that policy with packing
+}
+
+func choicesOf(rows []row) []study.Choice {
+	return lists.Map(rows, func(r row) study.Choice { return r.Choice })
+}
+
+func (r *row) storeWith(owner, result *study.Outcome) {
+	if r.isPacked {
+		owner.Packed = result.Measure()
+		return
+	}
+	owner.Further = append(owner.Further, *result.Measure())
+	if name := stepOf(result); name == metrics.DefaultStep || name == metrics.AssumedRow {
+		owner.Today = new(*result)
+	}
+}
+
+// allChoices returns the choices of a scenario's policies with their steps, and then those of the further rows.
+func allChoices(s *scenario.Scenario) (choices []study.Choice, rows []row, err error) {
+	choices = study.Choices(s)
+	for i := range s.Policies {
+		own, err := rowsOf(s, s.Policies, i, &choices[i])
+		if err != nil {
+			return nil, nil, err
+		}
+		rows = append(rows, own...)
+	}
+	return append(choices, choicesOf(rows)...), rows, nil
+}
+
+// rowsOf gives the choice of the scenario's i-th policy its step, and returns the rows that are stored with it.
+// listed has all policies of the comparison.
+func rowsOf(s *scenario.Scenario, listed []scenario.PolicyChoice, i int, own *study.Choice) (rows []row, err error) {
+	if s.Today().IsKnown() {
+		rows, err = rowsFromToday(s, listed, own)
+	} else {
+		rows, err = rowsOfKubernetes(s, listed, &s.Policies[i], own)
+	}
+	for k := range rows {
+		rows[k].owner = i
+	}
+	return rows, err
+}
+
+// Owner returns the label of the policy, among those of a comparison, whose run has the row of today's scheduler.
+// It is "" if that is one of them itself, or has no row.
+func Owner(s *scenario.Scenario, listed []scenario.PolicyChoice) string {
+	today := s.Today()
+	hasRow := today.IsKnown() || s.TraceFormat != ""
+	if !s.Parsed().Steps || !hasRow || isListed(today.Policy, listed) {
+		return ""
+	}
+	return listed[len(listed)-1].Label
+}
+
+func isListed(label string, listed []scenario.PolicyChoice) bool {
+	return slices.ContainsFunc(listed, func(c scenario.PolicyChoice) bool { return c.Label == label })
+}
+
+// rowsFromToday returns today's scheduler, unless that is the owner itself, and then each change that applies to it.
+func rowsFromToday(s *scenario.Scenario, listed []scenario.PolicyChoice, own *study.Choice) (rows []row, err error) {
+	today := s.Today()
+	if own.Label != cmp.Or(Owner(s, listed), today.Policy) {
+		return nil, nil
+	}
+	at, err := only(s, today.Policy)
+	if err != nil {
+		return nil, err
+	}
+	isToday := own.Label == today.Policy
+	if isToday {
+		own.Setup = asStep(own.Setup, s, metrics.DefaultStep, metrics.AtToday)
+	} else {
+		rows = append(rows, newRow(at, metrics.DefaultStep, metrics.AtToday))
+	}
+
+	for _, name := range []metrics.StepName{metrics.PackingStep, metrics.GangStep, metrics.TopologyStep} {
+		r, applies := changedRow(at, name, metrics.AtToday)
+		if applies {
+			r.isPacked = isToday && name == metrics.PackingStep
+			rows = append(rows, r)
+			at = r.of
+		}
+	}
+	return rows, nil
+}
+
+// candidates has the names under which package advise knows the changes of each row. Kueue places a job in one
+// rack only if the job asks for that, so topology includes locality.
+var candidates = map[metrics.StepName][]string{
+	metrics.PackingStep:  {"packing"},
+	metrics.GangStep:     {"gang-admission"},
+	metrics.TopologyStep: {"topology", "locality"},
+	metrics.BorrowingRow: {"borrowing"},
+}
+
+func changedRow(from *scenario.Scenario, name metrics.StepName, start metrics.Start) (r row, applies bool) {
+	changed := advise.Changed(from, candidates[name]...)
+	if changed == nil {
+		return row{}, false
+	}
+	return newRow(changed, name, start), true
+}
+
+// rowsOfKubernetes returns a policy with packing if that is a step, and for the Owner the row of the scheduler
+// that a log is assumed to come from.
+func rowsOfKubernetes(s *scenario.Scenario, listed []scenario.PolicyChoice, p *scenario.PolicyChoice, own *study.Choice) (rows []row, err error) {
+	var start metrics.Start
+	if s.TraceFormat != "" {
+		start = metrics.AtKubernetes
+	}
+	plain, packed := stepsOf(p.Name, hasQuotas(s.Parsed()))
+	if plain != "" {
+		own.Setup = asStep(own.Setup, s, plain, start)
+	}
+
+	if packed != "" {
+		withPacking := *s
+		withPacking.Policies = []scenario.PolicyChoice{*p}
+		withPacking.SetPacking()
+		r := newRow(&withPacking, packed, start)
+		r.isPacked = true
+		rows = append(rows, r)
+	}
+
+	if own.Label == Owner(s, listed) {
+		assumed, err := only(s, s.Today().Policy)
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, newRow(assumed, metrics.AssumedRow, start))
+	}
+	return rows, nil
+}
+
+// stepsOf returns the steps of Kubernetes that a policy makes as it is and with packing; "" is none.
+func stepsOf(policy string, hasQuotas bool) (plain, packed metrics.StepName) {
+	switch {
+	case policy == "gang-topology":
+		return metrics.TopologyStep, ""
+	case policy == "per-pod" && !hasQuotas, policy == "gang" && hasQuotas:
+		return metrics.DefaultStep, metrics.PackingStep
+	case policy == "gang":
+		return "", metrics.GangStep
+	}
+	return "", ""
+}
+
+// hasQuotas reports whether the site has limits, which kube-scheduler alone could not keep.
+func hasQuotas(f *file.File) bool {
+	return f.Slurm != nil || slices.ContainsFunc(f.Queues, func(q file.Queue) bool { return q.Quota != nil || q.ResourceGroups != nil })
+}
+
+// only returns a copy of a scenario with one policy.
+func only(s *scenario.Scenario, label string) (*scenario.Scenario, error) {
+	own := *s
+	own.Warnings = slices.Clone(s.Warnings)
+	return &own, own.Select([]string{label})
+}
+
+func newRow(of *scenario.Scenario, name metrics.StepName, start metrics.Start) row {
+	c := study.Choices(of)[0]
+	c.Setup = asStep(c.Setup, of, name, start)
+	c.Config = of.Config
+	c.IsUnstored = true
+	return row{Choice: c, of: of}
+}
+
+func asStep(setup *metrics.Setup, s *scenario.Scenario, name metrics.StepName, start metrics.Start) *metrics.Setup {
+	setup = setup.AsStep(name, s.Config, s.Oversubscription)
+	setup.Step.Start = start
+	setup.Step.HasQuotas = hasQuotas(s.Parsed())
+	if s.Racks.IsGuessed {
+		setup.Step.GuessedUplinks = &metrics.Uplinks{Oversubscription: s.Racks.Oversubscription, Field: s.Racks.Field()}
+	}
+	return setup
+}

@@ -1,0 +1,133 @@
+package steps
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Two small pods are spread over both nodes, so that a whole-node job waits for ten hours unless they are packed.
+const fragmented = `apiVersion: gangplan/v1alpha1
+kind: Scenario
+cluster: {synthetic: {hosts: 2, gpus: 8}}
+steps: true
+workload:
+  jobs:
+  - {id: small, count: 2, gpus: 1, duration: 10h}
+  - {id: whole, submit: 5m, gpus: 8, duration: 1h}
+`
+
+func TestStepsBeginAtKueueIfThereAreQuotas(t *testing.T) {
+	for queues, want := range map[string]string{"": "default packing gang topology", "queues: [{name: q, quota: {gpu: 16}}]": "default packing topology"} {
+		f, err := file.Parse("test", []byte(fragmented+queues))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := scenario.Resolve(f, ".")
+		if err != nil {
+			t.Fatal(err)
+		}
+		outcomes, err := Run(t.Context(), s, study.Options{Replays: 2})
+		if err != nil {
+			t.Fatal(err)
+		}
+		d := study.Compare(s, outcomes)
+		got := strings.Join(lists.Map(d.Steps, func(step report.StepResult) string { return step.Name }), " ")
+		if got != want || d.Enough != "packing" || len(d.Runs) != 3 {
+			t.Errorf("%q: %d runs, the steps %q, and %q is enough", queues, len(d.Runs), got, d.Enough)
+		}
+	}
+}
+
+func TestOnlyStepsThatMayBeEnoughNeedReplays(t *testing.T) {
+	first := func(step *metrics.Step, interventions int) study.Outcome {
+		return study.Outcome{Choice: study.Choice{Setup: &metrics.Setup{Step: step}}, Result: &sim.Result{Interventions: interventions}}
+	}
+	for ofLast, want := range [][]bool{{true, true, false, false}, {true, false, false, false}} {
+		outcomes := []study.Outcome{first(nil, 0), first(&metrics.Step{Name: metrics.DefaultStep}, 2),
+			first(&metrics.Step{Name: metrics.PackingStep}, 0), first(&metrics.Step{Name: metrics.TopologyStep}, ofLast)}
+		for i := range outcomes {
+			if cannotBeEnough(outcomes, i) != want[i] {
+				t.Errorf("with %d interventions in the last step, run %d: want %v", ofLast, i, want[i])
+			}
+		}
+	}
+}
+
+// compared runs a scenario, which may read the file log.
+func compared(t *testing.T, text, log string) *report.Document {
+	t.Helper()
+	f, err := file.Parse("test", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := scenario.ResolveFS(f, fstest.MapFS{"log": {Data: []byte(log)}}, ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	outcomes, err := Run(t.Context(), s, study.Options{Replays: 2, SkipsReplays: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return study.Compare(s, outcomes)
+}
+
+// rowsIn names the rows of a document, and marks those that ran once.
+func rowsIn(d *report.Document) string {
+	return strings.Join(lists.Map(ranking.StepsIn(d.Finding).Rows(), func(c *ranking.Candidate) string {
+		if c.Runs[0].Replays == nil {
+			return c.Name + " (once)"
+		}
+		return c.Name
+	}), ", ")
+}
+
+func TestStepsAreTheCandidatesThatApplyToToday(t *testing.T) {
+	const whatIfs = "kube-scheduler (once), Kueue (once), Kueue with topology (once)"
+	for today, want := range map[string]string{
+		"per-pod":       "kube-scheduler, + packing, + Kueue, + topology, Kueue alone",
+		"gang":          "Kueue, + packing, + topology",
+		"gang-topology": "Kueue with topology",
+		"backfill":      "backfill, " + whatIfs,
+		"yunikorn":      "YuniKorn, + packing, " + whatIfs,
+	} {
+		d := compared(t, fragmented+"today: "+today, "")
+		if got := rowsIn(d); got != want || len(d.Runs) != 3 {
+			t.Errorf("%s: %d runs and the rows %q, want %q", today, len(d.Runs), got, want)
+		}
+		if d.Today.Policy != today || d.Today.Source != "stated" || !slices.Equal(d.Today.Metrics, d.Steps[0].Metrics) {
+			t.Errorf("%s: today is %+v", today, d.Today)
+		}
+	}
+}
+
+func TestALogOfAnUnknownSchedulerGetsARowOfBackfill(t *testing.T) {
+	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
+  workload: {trace: log, logged: {policyFromFlag: true}}}`, "id,submit_seconds,duration_seconds,gpus\n1,0,60,8\n")
+	const want = "kube-scheduler, + packing, + Kueue, + topology, Kueue alone, backfill (once)"
+	if got := rowsIn(d); got != want || d.Today.Policy != "backfill" || d.Today.Source != "assumed" || d.Today.Metrics == nil {
+		t.Errorf("the rows are %q, and today is %+v", got, d.Today)
+	}
+}
+
+// The second job of queue a waits for quota, unless a job of b has the other node.
+func TestBorrowingIsRunOnlyIfJobsWaitForQuota(t *testing.T) {
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
+  queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], workload: {jobs: [{id: j, queue: a, count: 2, gpus: 8, duration: 1h}`
+	for more, borrows := range map[string]bool{"]}}": true, ", {id: k, queue: b, gpus: 8, duration: 1h}]}}": false} {
+		d := compared(t, site+more, "")
+		if got := rowsIn(d); strings.Contains(got, "borrowing") != borrows {
+			t.Errorf("%q: the rows are %q", more, got)
+		}
+	}
+}

@@ -1,0 +1,231 @@
+package sweep
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// This file measures the rows of a comparison in steps in nodes. With a larger size beside today's, a row is worth the
+// nodes that the rows before it would need to do as well. Otherwise it spares those that it can do without.
+
+// A gain is a row that clearly beats the rows before it.
+type gain struct {
+	row     func(stepLine) *ranking.Candidate
+	earlier func(stepLine) []*ranking.Candidate
+	noun    string // of what it adds to the row before
+	whole   string // of all that it adds to the first row
+}
+
+// gains returns the steps that gain and borrowing, the proposed row first.
+func (f *Finding) gains() (all []gain) {
+	base, lines := f.centralSteps(), f.linesBySize()
+	for k := 1; k < len(base.All); k++ {
+		step := gain{
+			row:     func(l stepLine) *ranking.Candidate { return l.All[k] },
+			earlier: func(l stepLine) []*ranking.Candidate { return l.All[:k] },
+			noun:    base.Noun(base.All[k]),
+			whole:   strings.Join(lists.Map(base.All[1:k+1], base.Noun), " + "),
+		}
+		if gainsClearly(k, base, lines) || f.sparesMore(step) {
+			all = append(all, step)
+		}
+	}
+
+	borrowing := gain{
+		row:     func(l stepLine) *ranking.Candidate { return l.Borrowing },
+		earlier: func(l stepLine) []*ranking.Candidate { return l.All[:1] },
+		noun:    "borrowing",
+		whole:   "borrowing",
+	}
+	switch {
+	case base.Borrowing == nil, !base.BorrowingHelps() && !f.sparesMore(borrowing):
+		return all
+	case base.Proposed() == base.Borrowing:
+		return slices.Insert(all, 0, borrowing)
+	}
+	return append(all, borrowing)
+}
+
+// sparesMore reports whether a row keeps today's delays down to a size at which it beats all rows before it. On a
+// cluster with room to spare, that is the only gain that it can show.
+func (f *Finding) sparesMore(g gain) bool {
+	lines, sizes := f.linesBySize(), f.sizes
+	if !sizes.looksDown() || len(lines) != len(sizes.rankings) {
+		return false
+	}
+	today := f.centralSteps().All[0]
+	for size := sizes.base - 1; size >= 0 && !isBehind(g.row(lines[size]), today); size-- {
+		if beatsAll(g.row(lines[size]), g.earlier(lines[size])) {
+			return true
+		}
+	}
+	return false
+}
+
+// linesBySize returns the steps at each size, the smallest first, with the other settings of the central line.
+func (f *Finding) linesBySize() []stepLine {
+	lines := f.stepsAlong(f.sizes.axis)
+	slices.SortFunc(lines, func(a, b stepLine) int { return cmp.Compare(a.first.gpus(), b.first.gpus()) })
+	return lines
+}
+
+// gapOf measures a gain in nodes. It returns false if the delays that it is measured against rest on a gang that holds
+// GPUs for days.
+func (f *Finding) gapOf(g gain) (gap, bool) {
+	base, lines, sizes := f.centralSteps(), f.linesBySize(), f.sizes
+	if len(lines) != len(sizes.rankings) { // the study excludes cells
+		return gap{}, false
+	}
+	if sizes.looksDown() {
+		today := base.All[0]
+		return sizes.gapBelow(func(size int) bool { return !isBehind(g.row(lines[size]), today) }), !today.RestsOnHold()
+	}
+
+	restsOnHold := func(l stepLine) bool {
+		earlier := g.earlier(l)
+		return earlier[len(earlier)-1].RestsOnHold()
+	}
+	catchesUp := func(size int) bool {
+		return slices.ContainsFunc(g.earlier(lines[size]), func(c *ranking.Candidate) bool { return !isBehind(c, g.row(base)) })
+	}
+	return sizes.gapAbove(catchesUp), !slices.ContainsFunc(lines[sizes.base:], restsOnHold)
+}
+
+// isBehind reports whether a candidate loses to another, or has either delay longer by over a minute, however small
+// that share is. A size at which it is still behind is no upper bound of a worth.
+func isBehind(c, other *ranking.Candidate) bool {
+	lag := func(metric string) float64 { return c.Amount(metric) - other.Amount(metric) }
+	return other.Beats(c) || max(lag(metrics.WorkDelay), lag(metrics.JobDelay)) > time.Minute.Seconds()
+}
+
+// worthSentences says in nodes what borrowing and each step give at the base size.
+func (f *Finding) worthSentences() (sentences []string) {
+	base := f.centralSteps()
+	all := f.gains()
+	measured := lists.Filter(all, func(g gain) bool {
+		_, isMeasured := f.gapOf(g)
+		return isMeasured
+	})
+	gainsAt := func(among []gain, row *ranking.Candidate) bool {
+		return slices.ContainsFunc(among, func(g gain) bool { return g.row(base) == row })
+	}
+
+	// A step that has no worth of its own may be needed for a later one, or to replace the operator.
+	needsMore := slices.ContainsFunc(base.All[1:base.Enough+1], func(step *ranking.Candidate) bool { return !gainsAt(measured, step) })
+	needsMore = needsMore || len(measured) < len(all)
+	switch {
+	case len(measured) > 0:
+		sentences = append(sentences, f.where()+f.worthClauses(measured)+".")
+	case len(all) == 0:
+		sentences = append(sentences, f.noWorth()...)
+	}
+	if needsMore {
+		sentences = append(sentences, base.Headline()[0])
+	}
+
+	if len(base.All) > 1 && base.All[1].Step() == metrics.PackingStep && base.All[1].Interventions() > 0 {
+		sentences = append(sentences, "With packing alone, "+base.All[1].Blocking()+".")
+	}
+	needless := lists.Filter(base.All[base.Enough+1:], func(step *ranking.Candidate) bool { return !gainsAt(all, step) })
+	if len(all) > 0 && len(needless) > 0 {
+		sentences = append(sentences, text.Sentence(base.NoGainOf(needless)+base.WithGuessedUplinks()))
+	}
+	return sentences
+}
+
+// noWorth is the headline if no row gains. What the sizes do to today's scheduler is then all that the sweep shows.
+func (f *Finding) noWorth() []string {
+	base, lines := f.centralSteps(), f.linesBySize()
+	if !base.BeginsAtToday() {
+		return []string{f.where() + "no step is clearly worth a node" + base.WithGuessedUplinks() + "."}
+	}
+
+	other := lines[len(lines)-1]
+	if f.sizes.looksDown() {
+		other = lines[0]
+	}
+	sentences := []string{fmt.Sprintf("%swork finishes %s late, and on %s %s.", f.where(), ranking.WorkDelayOf(base.All[0]),
+		text.Count(f.sizes.sizeOf(other.first), f.sizes.unit()), ranking.WorkDelayOf(other.All[0]))}
+	if len(base.All) > 1 {
+		sentences = append(sentences, "No step is clearly worth a node"+base.WithGuessedUplinks()+".")
+	}
+	return sentences
+}
+
+// where begins a sentence on the base size, and names what else differs from today's cluster.
+func (f *Finding) where() string {
+	base, g := f.centralSteps(), f.grid
+	where := "On " + f.sizes.rankings[f.sizes.base].Setting
+	if base.IsConditional() {
+		where = "If you run " + base.All[0].Name + " on " + f.sizes.rankings[f.sizes.base].Setting
+	}
+	changed := lists.Filter(g.except(g.policyAxis()), func(axis int) bool { return axis != f.sizes.axis && !g.isTodayOn(axis, base.first) })
+	if len(changed) > 0 {
+		where += " with " + g.name(base.first, changed)
+	}
+	return where + ", "
+}
+
+func (f *Finding) worthClauses(measured []gain) string {
+	base, sizes := f.centralSteps(), f.sizes
+	amount := func(g gain) string {
+		gap, _ := f.gapOf(g)
+		if sizes.looksDown() {
+			return gap.spared()
+		}
+		return gap.worth()
+	}
+	clauses := lists.Map(lists.GroupBy(measured, amount), func(same []gain) string {
+		if sizes.looksDown() {
+			return text.List(lists.Map(same, func(g gain) string { return g.whole })) + text.Plural(len(same), " spares ", " each spare ") + amount(same[0])
+		}
+		return text.List(lists.Map(same, func(g gain) string { return g.noun })) + text.Plural(len(same), " is worth ", " are each worth ") + amount(same[0])
+	})
+	if sizes.looksDown() {
+		clauses[0] += " at the same delays"
+		first, lines := base.All[0], f.linesBySize()
+		if asIs := sizes.gapBelow(func(size int) bool { return !isBehind(lines[size].All[0], first) }); asIs.near > 0 {
+			clauses = append(clauses, first.Name+" as it is spares "+asIs.spared())
+		}
+	}
+
+	leadsByGuess := func(g gain) bool {
+		earlier := g.earlier(base)
+		return g.row(base) != base.Borrowing && g.row(base).LeadsByGuess(earlier[len(earlier)-1])
+	}
+	if slices.ContainsFunc(measured, leadsByGuess) {
+		return strings.Join(clauses, "; ") + ranking.GuessClause
+	}
+	return strings.Join(clauses, "; ")
+}
+
+// finerSizes returns the nodes of a sweep that narrows the first wide or open range of the headline, or nil. They
+// include the sizes that have been run.
+func (f *Finding) finerSizes() []int {
+	if f.steps == nil || f.sizes == nil || !f.sizes.inNodes {
+		return nil
+	}
+	known := lists.Map(f.sizes.rankings, func(r Ranking) int { return f.sizes.sizeOf(r.points[0]) })
+	base, direction := known[f.sizes.base], 1
+	if f.sizes.looksDown() {
+		direction = -1
+	}
+
+	for _, g := range f.gains() {
+		gap, isMeasured := f.gapOf(g)
+		more := lists.Map(gap.narrowing(), func(distance int) int { return base + direction*distance })
+		more = lists.Filter(more, func(nodes int) bool { return nodes > 0 && !slices.Contains(known, nodes) })
+		if isMeasured && len(more) > 0 {
+			return slices.Sorted(slices.Values(append(known, more...)))
+		}
+	}
+	return nil
+}

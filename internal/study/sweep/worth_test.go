@@ -1,0 +1,90 @@
+package sweep
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/answer"
+)
+
+func wantInBrief(t *testing.T, brief string, texts ...string) {
+	t.Helper()
+	joined := strings.ReplaceAll(brief, "\n> ", " ")
+	for _, text := range texts {
+		if !strings.Contains(joined, text) {
+			t.Errorf("expected %q in\n%s", text, brief)
+		}
+	}
+}
+
+// With packing, the small pods share one node, so two nodes start every job at once.
+func TestWithoutALargerSizeTheAnswerLooksDown(t *testing.T) {
+	onFour := strings.Replace(spreadPods, "hosts: 2", "hosts: 4", 1)
+	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4"), "On 4 nodes, packing spares at least 2 nodes at the same delays; kube-scheduler as it is spares at least 2 nodes.")
+	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4", "policy=per-pod,backfill", "steps=false"),
+		"On 4 nodes, backfill spares at least 2 nodes at the delays of per-pod.")
+}
+
+func TestTheSizeNearestToTodayIsTheBase(t *testing.T) {
+	onFour := strings.Replace(spreadPods, "hosts: 2", "hosts: 4", 1)
+	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,8"), "On 3 nodes, packing is worth")
+}
+
+// Queue a has one node of quota, and twice the work for it. Two more nodes add no quota.
+const idleQuota = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
+  queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], workload: {jobs: [{id: j, queue: a, count: 2, gpus: 8, duration: 10h}]}}`
+
+func TestBorrowingHasAWorth(t *testing.T) {
+	wantInBrief(t, briefOfSteps(t, idleQuota, "nodes=2,4"), "under Kueue.", "On 2 nodes, borrowing is worth over 2 nodes.")
+}
+
+func TestASweepBeginsAtToday(t *testing.T) {
+	s := storedSweep(t, strings.Replace(spreadPods, "steps: true", "steps: true, today: backfill", 1), "nodes=2,4")
+	finished, _ := s.Today.Metrics.Get("jobs.finished")
+	if s.Today.Policy != "backfill" || s.Today.Source != "stated" || finished != 5 || len(s.Cells) != 6 {
+		t.Errorf("%d cells, and today is %+v", len(s.Cells), s.Today)
+	}
+	f, err := s.Finding(s.cells(), answer.Text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, want := f.Conclusion()[0], "On 2 nodes, work finishes 0s late, and on 4 nodes 0s."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+// The gang holds one node for three days, while later jobs wait that could have used it.
+func TestADelayBehindALongHoldHasNoWorth(t *testing.T) {
+	const held = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, workload: {jobs: [
+  {id: long, gpus: 8, duration: 3d}, {id: gang, submit: 1m, gpus: 16, duration: 1h}, {id: j, submit: 1h, submitEvery: 2h, count: 20, gpus: 8, duration: 1h}]}}`
+	brief := briefOfSteps(t, held, "nodes=2,3")
+	wantInBrief(t, brief, "Admit whole gangs", "job gang holds 8 GPUs idle for 3.0d")
+	if strings.Contains(brief, "worth") {
+		t.Error(brief)
+	}
+}
+
+func TestAWideOrOpenRangeAsksForMoreSizes(t *testing.T) {
+	for axis, want := range map[string][]int{"nodes=2,10": {2, 4, 6, 8, 10}, "nodes=2,4": {2, 4, 5, 6, 8}, "nodes=2,4,5": nil} {
+		s := storedSweep(t, spreadPods, axis)
+		f, err := s.Finding(s.cells(), answer.Text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := f.finerSizes(); !slices.Equal(got, want) {
+			t.Errorf("%s: got %v, want %v", axis, got, want)
+		}
+	}
+}
+
+func TestSparedNodesAreWhole(t *testing.T) {
+	for g, want := range map[gap]string{
+		{0, 1, "node"}: "no whole node", {0, 3, "node"}: "fewer than 3 nodes", {2, 3, "node"}: "2 nodes",
+		{2, 6, "node"}: "2 to 5 nodes", {4, 0, "node"}: "at least 4 nodes",
+	} {
+		if got := g.spared(); got != want {
+			t.Errorf("%v: got %q, want %q", g, got, want)
+		}
+	}
+}
