@@ -19,12 +19,16 @@ func TestStepsOfPublicLogs(t *testing.T) {
 	if len(commands) != 2 {
 		t.Fatalf("the page has %d commands on public logs", len(commands))
 	}
-	row := regexp.MustCompile(`(?m)^(?:kube-scheduler|\+ \w+|Kueue alone)  +(\S+)`)
-	for _, command := range commands {
+	row := regexp.MustCompile(`(?m)^(?:kube-scheduler|\+ \w+|Kueue alone|backfill)  +(\S+)`)
+	turningPoints := []string{"8:1", "16:1"}
+	for i, command := range commands {
 		brief, _ := gangplan(t, exitOK, lists.Map(words(command[1]+" -o brief"), os.ExpandEnv)...)
 		delays := lists.Map(row.FindAllStringSubmatch(brief, -1), func(m []string) string { return m[1] })
 		if want := "| " + strings.Join(delays, " | ") + " |\n"; !strings.Contains(page, want) {
 			t.Errorf("the page lacks %q", want)
+		}
+		if !strings.Contains(brief, "Topology starts to pay at about "+turningPoints[i]) || !strings.Contains(page, "at about 8:1 uplinks on Venus, and at 16:1") {
+			t.Errorf("the page or the brief has another turning point than %s:\n%s", turningPoints[i], brief)
 		}
 		if strings.Count(brief, "\n> ") > 3 || strings.Contains(headlineOf(brief), "--") {
 			t.Errorf("the headline is long, or names a flag:\n%s", brief)

@@ -1,0 +1,237 @@
+package cli
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/results/answer"
+)
+
+// Each of these logs once got a wrong headline.
+func TestHeadlinesOfLogs(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	logs, err := filepath.Abs("testdata/headlines")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+	for _, c := range []struct{ line, want, never string }{
+		{"run sacct.txt.gz --nodes 12x8 --price 2.50", "Keep the scheduler: work finishes 17m late.", "worth"},
+		{"sweep sacct.txt.gz --nodes 12x8 --vary nodes=12,14 --plots=false --out a", "On 12 nodes, work finishes 17m late", "gangs"},
+		{"run lone-gang.csv.gz --nodes 8x8 --policy per-pod --steps --price 2.50", "job 113 holds 56 GPUs idle for 35d", "worth"},
+		{"run priorities.csv.gz --nodes 8x8", "work finishes 3.0h late instead of 7.1h", "22h"},
+		{"advise quiet-end.csv.gz --nodes 8x8 --policy per-pod", "packing, then gang-admission. Work finishes 1.4h late instead of 32h.", "23m"},
+		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8 --plots=false --out b", "packing is worth over 2 nodes", "at most"},
+		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8,12,13,14 --plots=false --out b", "packing is worth 6 to 7 nodes", "at most"},
+	} {
+		args := strings.Fields(c.line + " -o brief")
+		args[1] = filepath.Join(logs, args[1])
+		brief, _ := gangplan(t, exitOK, args...)
+		if headline := headlineOf(brief); !strings.Contains(headline, c.want) || strings.Contains(headline, c.never) {
+			t.Errorf("%s: expected %q, and no %q, in\n%s", c.line, c.want, c.never, brief)
+		}
+	}
+}
+
+// A drawnJob has its times in seconds.
+type drawnJob struct {
+	submit, start, duration, gpus int
+	team                          string
+}
+
+// drawJobs returns ten days of two teams, which load six nodes of eight GPUs to about two thirds. Each job starts
+// once enough GPUs are free of earlier jobs.
+func drawJobs(r *rand.Rand) (jobs []drawnJob) {
+	freeFrom := make([]int, 48)
+	for now := 0; now < 10*86400; now += 1 + r.IntN(4000) {
+		j := drawnJob{submit: now, duration: 600 + r.IntN(17000), gpus: []int{1, 1, 2, 4, 8, 8, 16, 16}[r.IntN(8)], team: []string{"a", "a", "b"}[r.IntN(3)]}
+		slices.Sort(freeFrom)
+		j.start = max(now, freeFrom[j.gpus-1])
+		copy(freeFrom, slices.Repeat([]int{j.start + j.duration}, j.gpus))
+		jobs = append(jobs, j)
+	}
+	return jobs
+}
+
+type logFormat struct {
+	file, source, header string
+	row                  func(id int, j drawnJob) string
+}
+
+func dateOf(seconds int, layout string) string {
+	return time.Date(2026, 1, 5, 0, 0, seconds, 0, time.UTC).Format(layout)
+}
+
+func logFormats() []logFormat {
+	const slurm = "2006-01-02T15:04:05"
+	nodes := func(j drawnJob) int { return max(1, j.gpus/8) }
+	times := func(j drawnJob, layout, separator string) string {
+		return strings.Join([]string{dateOf(j.submit, layout), dateOf(j.start, layout), dateOf(j.start+j.duration, layout)}, separator)
+	}
+	return []logFormat{
+		{"table.csv", "assumed", "id,submit_seconds,duration_seconds,gpus,queue", func(id int, j drawnJob) string {
+			return fmt.Sprintf("%d,%d,%d,%d,%s", id, j.submit, j.duration, j.gpus, j.team)
+		}},
+		{"sacct.txt", "format", "JobID|Submit|Start|End|AllocTRES|Partition|State", func(id int, j drawnJob) string {
+			return fmt.Sprintf("%d|%s|gres/gpu=%d,node=%d|%s|COMPLETED", id, times(j, slurm, "|"), j.gpus, nodes(j), j.team)
+		}},
+		{"helios.csv", "format", "job_id,vc,gpu_num,node_num,submit_time,start_time,end_time", func(id int, j drawnJob) string {
+			return fmt.Sprintf("%d,%s,%d,%d,%s", id, j.team, j.gpus, nodes(j), times(j, time.DateTime, ","))
+		}},
+		{"eagle.csv", "format", "job_id,partition,wallclock_req,nodes_req,gpus_req,run_time,submit_time,start_time,end_time", func(id int, j drawnJob) string {
+			return fmt.Sprintf("%d,%s,86400,%d,%d,%d,%s", id, j.team, nodes(j), j.gpus, j.duration, times(j, time.DateTime, ","))
+		}},
+		{"log.swf", "format", "; Version: 2.2", func(id int, j drawnJob) string {
+			return fmt.Sprintf("%d %d %d %d %d -1 -1 %[5]d -1 -1 1 1 1 -1 1 %d -1 -1", id, j.submit, j.start-j.submit, j.duration, j.gpus, j.team[0]-'a'+1)
+		}},
+	}
+}
+
+// input writes a log, and returns the arguments for it.
+func (f logFormat) input(t *testing.T, jobs []drawnJob, hasQuotas bool) string {
+	rows := []string{f.header}
+	for i, j := range jobs {
+		rows = append(rows, f.row(i+1, j))
+	}
+	write(t, f.file, strings.Join(rows, "\n")+"\n")
+
+	quotas := " --quotas a=24,b=24"
+	if strings.HasSuffix(f.file, ".swf") {
+		quotas = " --quotas 1=24,2=24"
+	}
+	if !hasQuotas {
+		quotas = " --quotas none"
+	}
+	return f.file + " --nodes 6x8" + quotas
+}
+
+// forDrawnLogs tries some seeds in each format, with and without quotas.
+func forDrawnLogs(t *testing.T, formats []logFormat, seeds int, check func(t *testing.T, input string, f logFormat)) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	for i, f := range formats {
+		for seed := range 2 * seeds {
+			t.Run(fmt.Sprint(f.file, "/", seed), func(t *testing.T) {
+				t.Chdir(t.TempDir())
+				jobs := drawJobs(rand.New(rand.NewPCG(uint64(seed), uint64(i))))
+				check(t, f.input(t, jobs, seed%2 == 1), f)
+			})
+		}
+	}
+}
+
+func TestEveryCommandNamesTheSameToday(t *testing.T) {
+	forDrawnLogs(t, logFormats(), 1, func(t *testing.T, input string, f logFormat) {
+		for flags, want := range map[string][2]string{"": {"backfill", f.source}, " --policy kueue": {"gang", "stated"}} {
+			run := resultOf(t, "run "+input+flags+" --steps --replays 1")
+			sweep := resultOf(t, "sweep "+input+flags+" --steps --replays 1 --vary nodes=6,7 --plots=false --out sweep"+want[0])
+			plan, _ := gangplan(t, exitOK, strings.Fields("plan "+input+flags+" --target p95<=30d -o json")...)
+			advice := resultOf(t, "advise "+input+flags+" --runs 12")
+
+			named := []string{valueAt(t, run, "today/policy"), valueAt(t, sweep, "today/policy"), valueAt(t, advice, "policy"), valueAt(t, plan, "input/policy")}
+			if got := strings.Join(named, ""); got != strings.Repeat(strconv.Quote(want[0]), len(named)) {
+				t.Errorf("%q: run, sweep, advise and plan name %s, want %s", flags, named, want[0])
+			}
+			for _, key := range []string{"today/source", "today/metrics/delay.work_seconds"} {
+				if a, b := valueAt(t, run, key), valueAt(t, sweep, key); a != b {
+					t.Errorf("%q: %s is %s in run, and %s in sweep", flags, key, a, b)
+				}
+			}
+			if got := valueAt(t, run, "today/source"); got != strconv.Quote(want[1]) {
+				t.Errorf("%q: the source is %s, want %s", flags, got, want[1])
+			}
+		}
+	})
+}
+
+// nextOf returns the arguments of the command under Next, or nil.
+func nextOf(brief string) []string {
+	m := regexp.MustCompile(`(?s)Next:  gangplan (.*?)\nMore:`).FindStringSubmatch(brief)
+	if m == nil {
+		return nil
+	}
+	return words(strings.ReplaceAll(m[1], "\\\n", " "))
+}
+
+func TestFollowingNextKeepsTheHeadline(t *testing.T) {
+	candidates := map[string]string{"pack pods": "packing", "admit whole gangs": "gang-admission", "queues borrow": "borrowing", "with topology": "topology"}
+	forDrawnLogs(t, logFormats()[:2], 3, func(t *testing.T, input string, _ logFormat) {
+		brief, _ := gangplan(t, exitOK, strings.Fields("run "+input+" -o brief")...)
+		if lines := strings.Count(brief, "\n"); lines > answer.ScreenLines || strings.Count(brief, "\n> ") > 3 {
+			t.Errorf("the brief is too long:\n%s", brief)
+		}
+		scheduler := strings.Join(nextOf(brief)[len(nextOf(brief))-2:], " ")
+
+		// A backtest leads to advise, once it has written its scenario.
+		later := brief
+		for range 3 {
+			if args := nextOf(later); !strings.Contains(later, "Advised") && !strings.Contains(later, "Change nothing") && args != nil {
+				later, _ = gangplan(t, exitOK, append(args, "-o", "brief")...)
+			}
+		}
+		proposal, _, _ := strings.Cut(strings.ToLower(headlineOf(brief)), ":")
+		advice, _, _ := strings.Cut(headlineOf(later), ". ")
+		for words, candidate := range candidates {
+			if strings.Contains(proposal, words) && !strings.Contains(advice, candidate) {
+				t.Errorf("after\n%s\nthe commands with %s end in\n%s", brief, scheduler, later)
+			}
+		}
+	})
+}
+
+var worthOfAChange = regexp.MustCompile(`(\w+) is worth (?:(over|at most) (\d+)|(\d+) to (\d+))`)
+
+// worthsIn returns the bounds in nodes of each change in a sweep's headline.
+func worthsIn(brief string) map[string][2]float64 {
+	worths := map[string][2]float64{}
+	for _, m := range worthOfAChange.FindAllStringSubmatch(headlineOf(brief), -1) {
+		number := func(i int) float64 {
+			n, _ := strconv.ParseFloat(m[i], 64) // the pattern has matched digits
+			return n
+		}
+		switch m[2] {
+		case "over":
+			worths[m[1]] = [2]float64{number(3), math.Inf(1)}
+		case "at most":
+			worths[m[1]] = [2]float64{0, number(3)}
+		default:
+			worths[m[1]] = [2]float64{number(4), number(5)}
+		}
+	}
+	return worths
+}
+
+func TestASweepsBoundHoldsOverEverySize(t *testing.T) {
+	compared := 0
+	forDrawnLogs(t, logFormats()[:1], 2, func(t *testing.T, input string, _ logFormat) {
+		sweep := func(nodes string) string {
+			brief, _ := gangplan(t, exitOK, strings.Fields("sweep "+input+" --plots=false --out sizes -o brief --vary nodes="+nodes)...)
+			return brief
+		}
+		coarse, fine := sweep("6,8,10"), sweep("6..10")
+		for change, bound := range worthsIn(coarse) {
+			exact, isNamed := worthsIn(fine)[change]
+			if !isNamed {
+				continue // it shares its clause with another
+			}
+			compared++
+			if exact[0] < bound[0] || exact[1] > bound[1] {
+				t.Errorf("the worth of %s in\n%s\ndoes not hold in\n%s", change, coarse, fine)
+			}
+		}
+	})
+	if compared == 0 {
+		t.Error("no sweep gives a worth")
+	}
+}
