@@ -45,8 +45,8 @@ type Declaration struct {
 	// and none if it does so already. Results then say whether it packs, and --packing applies to it.
 	Pack func(s Settings) map[string]string
 
-	merged       string // the Base that resolve has merged in
-	inheritsPack bool   // from a built-in policy, so it holds only while the parameter profile has an effect
+	declared     *Declaration // as it was before resolve merged its Base in; nil until then
+	inheritsPack bool         // from a built-in policy, so it holds only while the parameter profile has an effect
 }
 
 // Notes returns the results of Unmapped and Assumes as sentences about the policy with a label.
@@ -124,7 +124,7 @@ func (d Declaration) resolve() (*Declaration, error) {
 	if (d.Build == nil) == (d.Configure == nil) {
 		return nil, errors.New("set exactly one of Build and Configure")
 	}
-	if d.Base == "" || d.Base == d.merged {
+	if d.Base == "" || d.declared != nil {
 		return &d, nil
 	}
 	base, ok := Lookup(d.Base)
@@ -139,7 +139,7 @@ func (d Declaration) resolve() (*Declaration, error) {
 }
 
 func (d *Declaration) inherit(base *Declaration) {
-	d.merged = base.Name
+	d.declared = new(*d)
 	d.Params = slices.Concat(base.Params, d.Params)
 	d.SlurmRules = d.SlurmRules || base.SlurmRules
 	if d.Unmapped == nil {

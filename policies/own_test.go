@@ -297,3 +297,29 @@ func TestDomainConfinesAGang(t *testing.T) {
 		}
 	}
 }
+
+func TestDerivedPolicyOnAnotherBase(t *testing.T) {
+	t.Cleanup(func() { registry = Builtin() })
+	holds := derive("gang", keepTwoNodes)
+	child := Declaration{Name: "child", Base: "derived", Configure: func(Settings, *Options) {}}
+	needsTopology := Declaration{Name: "tas", Base: "gang-topology", Configure: func(_ Settings, o *Options) { o.Kueue.Topology.Leaf = "" }}
+	for _, d := range []Declaration{*holds, child, needsTopology, *rebuilt(&gang, func(*sim.Policy) {})} {
+		if err := Register(d); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, name := range []string{"derived@per-pod", "derived@child", "tas@gang", "rebuilt@gang-topology", "gang@per-pod", "none@gang"} {
+		if _, ok := Lookup(name); ok {
+			t.Errorf("%s exists", name)
+		}
+	}
+
+	cfg := steady(t, 64, 100, 150, nil)
+	want := engine(t, derive("gang-topology", keepTwoNodes), cfg, nil).Run().Digest
+	for _, name := range []string{"derived@gang-topology", "child@gang-topology"} {
+		d, ok := Lookup(name)
+		if !ok || d.Name != name || engine(t, d, cfg, nil).Run().Digest != want {
+			t.Errorf("%s is missing, or has another digest", name)
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 )
 
 var (
@@ -68,14 +69,48 @@ func All() []*Declaration {
 	return slices.Clone(registry)
 }
 
-// Lookup returns the policy with a name.
+// Lookup returns the policy with a name. NAME@BASE stands for a derived policy with another built-in policy at
+// its root, such as mine@gang-topology. It exists if the policy uses Configure, and is valid on that base.
 func Lookup(name string) (*Declaration, bool) {
 	for _, d := range All() {
 		if d.Name == name {
 			return d, true
 		}
 	}
-	return nil, false
+	own, root, isRebased := strings.Cut(name, "@")
+	if !isRebased {
+		return nil, false
+	}
+	return rebased(own, root)
+}
+
+func rebased(name, root string) (*Declaration, bool) {
+	isBuiltin := func(name string) bool {
+		return slices.ContainsFunc(Builtin(), func(d *Declaration) bool { return d.Name == name })
+	}
+	d, ok := Lookup(name)
+	if !ok || d.declared == nil || d.Configure == nil || !isBuiltin(root) {
+		return nil, false
+	}
+
+	moved := *d.declared
+	if isBuiltin(moved.Base) {
+		moved.Base = root
+	} else {
+		moved.Base += "@" + root
+	}
+	resolved, err := moved.resolve()
+	if err != nil || !resolved.isValid() {
+		return nil, false
+	}
+	resolved.Name = name + "@" + root
+	return resolved, true
+}
+
+// isValid is false too if Configure panics, as it does if it edits the Topology of a base without one.
+func (d *Declaration) isValid() bool {
+	_, isBuilt := d.parts(nil)
+	return isBuilt && d.validate() == nil
 }
 
 // Names returns the names of All.

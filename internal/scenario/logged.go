@@ -66,6 +66,15 @@ func hasLoggedJobs(c *sim.Config) bool {
 	return false
 }
 
+// CalibrationPanic passes on a panic in the run of a logged cluster, which the run of any policy can start.
+type CalibrationPanic struct {
+	Value  any
+	Policy string
+	View   sim.View
+}
+
+func (p *CalibrationPanic) Error() string { return fmt.Sprint(p.Value) }
+
 // calibrate runs the cluster once, with every logged job taking its logged time.
 func (l loggedCluster) calibrate(seed uint64, stop func() error) (*hardware.Calibration, error) {
 	seeded := *l.file
@@ -80,6 +89,13 @@ func (l loggedCluster) calibrate(seed uint64, stop func() error) (*hardware.Cali
 	if err != nil {
 		return nil, fmt.Errorf("workload.logged.policy: %w", err)
 	}
+	view, _ := e.Inspect()
+	defer func() {
+		if p := recover(); p != nil {
+			panic(&CalibrationPanic{Value: p, Policy: l.policy.Name, View: view})
+		}
+	}()
+
 	const stepsPerPoll = 4096
 	for steps := 0; e.Step(); steps++ {
 		if stop != nil && steps%stepsPerPoll == 0 && stop() != nil {

@@ -64,7 +64,7 @@ func (s *Scenario) everyPolicy() []PolicyChoice {
 	all := slices.Clone(s.Policies)
 	for _, d := range policies.All() {
 		if !slices.ContainsFunc(s.Policies, func(c PolicyChoice) bool { return c.Name == d.Name }) {
-			all = append(all, s.defaults.choice(d))
+			all = append(all, s.unlisted(d))
 		}
 	}
 	return all
@@ -216,13 +216,14 @@ func (s *Scenario) variantOf(name string) string {
 }
 
 // NotesOn says what a policy ignores or assumes. A timeout that nobody has asked for belongs to Kueue alone, so no
-// other scheduler is said to ignore it.
+// other scheduler is said to ignore it. A user's policy is, since its author may have lost the timeout by mistake.
 func (s *Scenario) NotesOn(c PolicyChoice) notice.List {
 	config := *s.Config
-	if s.file != nil && assumesTimeout(s.file) {
+	if s.file != nil && assumesTimeout(s.file) && !c.isUndeclared() {
 		config.PodsReady.Enabled = false
 	}
-	return append(c.Declaration.TypedNotes(c.Label, c.Params, &config), unseenDemand(c, &config)...)
+	declared := c.Declaration.TypedNotes(c.Label, s.defaults.withTies(c), &config)
+	return append(s.defaults.withOwnLosses(c, declared), unseenDemand(c, &config)...)
 }
 
 // assumesTimeout reports whether a log without a dump runs with Kueue's default waitForPodsReady.

@@ -25,7 +25,7 @@ func (s *Scenario) SpelledOut(c PolicyChoice) map[string]string {
 	spell("backoff", "version", "early", true)
 	spell("balance", "version", "change", params["kubernetes"] == "1.36")
 	spell("balance", "version", "outcome", true)
-	if c.Name != "gang-topology" {
+	if c.Root() != "gang-topology" {
 		return params
 	}
 

@@ -33,7 +33,7 @@ func TestBrokenInvariant(t *testing.T) {
 	if fault.Digest == 0 || fault.Digest == sim.NewDigest {
 		t.Errorf("digest %x", fault.Digest)
 	}
-	for _, part := range []string{"rogue/x", "seed 7", "60000000000 ns", "admit a job"} {
+	for _, part := range []string{"rogue/x", "seed 7", "panic_test.go:", "1m into the run", "admit a job"} {
 		if !strings.Contains(fault.Error(), part) {
 			t.Errorf("%q output lacks %q", fault.Error(), part)
 		}
@@ -54,6 +54,14 @@ func TestAnyPanic(t *testing.T) {
 		if known := fault.Digest != 0; known != record {
 			t.Errorf("digest %x with recording %v", fault.Digest, record)
 		}
+	}
+}
+
+// No line of a user's is on the stack, so the bug is gangplan's.
+func TestOwnBugNamesNoSource(t *testing.T) {
+	fault := runFaulty(t, Options{}, Choice{Label: "none", New: func() sim.Policy { return sim.Policy{} }})
+	if fault.Source != "" || !strings.Contains(fault.Error(), "seed 7, at 0 ns") {
+		t.Errorf("%+v", fault)
 	}
 }
 

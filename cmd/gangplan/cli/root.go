@@ -7,11 +7,13 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"strings"
 	"syscall"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/model/extension"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -23,7 +25,7 @@ const (
 	exitOK          = 0
 	exitFailed      = 1 // a gate, a verification or a --strict run failed
 	exitUsage       = 2 // usage or bad input
-	exitInternal    = 3 // an internal invariant broke
+	exitInternal    = 3 // an internal invariant broke, or a user's policy has a bug
 	exitInterrupted = 130
 )
 
@@ -76,7 +78,12 @@ func exitCode(err error, args []string, errOut io.Writer) int {
 		fmt.Fprintf(errOut, "gangplan: %s\n", interruption(err))
 		return exitInterrupted
 	case errors.As(err, &broken):
-		fmt.Fprintf(errOut, "gangplan: internal error, please report it: %v\nreproduce: gangplan %s\n%s", err, launch.ShellLine(args), broken.Stack)
+		preface := "internal error, please report it: "
+		if broken.Source != "" {
+			preface = ""
+		}
+		reproduce := launch.ShellLine(append([]string{program()}, args...))
+		fmt.Fprintf(errOut, "%s: %s%v\nreproduce: %s\n%s", filepath.Base(program()), preface, err, reproduce, broken.Stack)
 		return exitInternal
 	}
 	for line := range strings.SplitSeq(err.Error(), "\n") {
@@ -85,6 +92,14 @@ func exitCode(err error, args []string, errOut io.Writer) int {
 		}
 	}
 	return exitUsage
+}
+
+// program returns the command by which the user runs this program. One with policies of its own has another name.
+func program() string {
+	if extension.IsOwnProgram() {
+		return os.Args[0]
+	}
+	return "gangplan"
 }
 
 func interruption(err error) string {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/policies"
 )
 
@@ -17,4 +18,15 @@ func PolicyName(word string) string {
 		return word
 	}
 	return cmp.Or(schedulerPolicies[strings.ToLower(word)], word)
+}
+
+// ListedBase returns the first entry of a list that has the nearest base of a derived policy, or nil. If the list
+// lacks that policy, it runs with the parameters of this entry, so that only its own code differs.
+func ListedBase[T any](policy string, list []T, nameOf func(*T) string) *T {
+	for d, ok := policies.Lookup(policy); ok && d.Base != ""; d, ok = policies.Lookup(d.Base) {
+		if entry := lists.Find(list, func(entry *T) bool { return PolicyName(nameOf(entry)) == d.Base }); entry != nil {
+			return entry
+		}
+	}
+	return nil
 }

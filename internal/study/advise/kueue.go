@@ -41,11 +41,15 @@ func (s *setup) seenQueue(name string) file.SeenQueue {
 
 // admitWithKueue has no patch: the objects of a Kueue that is yet to be installed are the site's to design.
 func admitWithKueue(s *setup) *edit {
-	if s.policy().Name != "per-pod" {
+	if s.policy().Root() != "per-pod" {
 		return nil
 	}
+	policy, canMove := s.policy().On("gang")
+	if !canMove {
+		return s.cannotMove("gang")
+	}
 	e := &edit{text: "Admit each job whole, against the quota of its queue, with Kueue.", installsKueue: true}
-	e.set("gang", "policies[0].name")
+	e.set(policy, "policies[0].name")
 	if _, given := s.policy().Params["preemption"]; given {
 		e.set("null", "policies[0].preemption")
 	}

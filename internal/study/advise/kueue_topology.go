@@ -56,8 +56,12 @@ func (s *setup) listedFlavors() (positions []int) {
 // enableTAS gives every flavor of the queues a Topology. Kueue then places jobs by topology without any
 // annotation, which it does only in a queue whose flavors all have one.
 func enableTAS(s *setup) *edit {
-	if s.policy().Name != "gang" {
+	if s.policy().Root() != "gang" {
 		return nil
+	}
+	policy, canMove := s.policy().On("gang-topology")
+	if !canMove {
+		return s.cannotMove("gang-topology")
 	}
 	labels, known := s.levelLabels()
 	levels := append(slices.Clone(labels), hostnameLabel)
@@ -72,7 +76,7 @@ func enableTAS(s *setup) *edit {
 	if len(labels) == 0 && s.seen() != nil {
 		e.caveat = "The Topology has no level above the host, and can get none later: if the nodes have racks, import them with --levels first."
 	}
-	e.set("gang-topology", "policies[0].name")
+	e.set(policy, "policies[0].name")
 	e.setParam("mode", "unconstrained") // Kueue's request for a job that has none
 	name, exists := s.topologyName(levels)
 	if s.seen() != nil {

@@ -70,6 +70,11 @@ func refuse(format string, args ...any) *edit {
 	return &edit{refusal: refusal(fmt.Sprintf(format, args...))}
 }
 
+// cannotMove refuses a change that needs another built-in policy at the root of a user's.
+func (s *setup) cannotMove(root string) *edit {
+	return refuse("the code of policy %s cannot run on %s", s.policy().Name, root)
+}
+
 // risk adds a sentence that the answer names, and that an administrator must accept.
 func (e *edit) risk(kind RiskKind, sentence string) {
 	e.risks = append(e.risks, Risk{kind, sentence})
@@ -168,13 +173,13 @@ var errForbidden = errors.New("forbidden")
 // apply returns nil if a candidate does not apply to a setup. The error is errForbidden, a refusal, or
 // that of the changed scenario.
 func (q *Question) apply(name string, from *setup) (*step, error) {
-	c := lookUp(name, from.policy().Name)
+	c := lookUp(name, from.policy().Root())
 	if c == nil {
 		return nil, nil
 	}
 	st := &step{name: name, to: from}
 	for _, part := range append(slices.Clone(c.needs), name) {
-		e := lookUp(part, st.to.policy().Name).edit(st.to)
+		e := lookUp(part, st.to.policy().Root()).edit(st.to)
 		switch {
 		case e == nil && part == name:
 			return nil, nil

@@ -41,7 +41,11 @@ func WithLoggedPolicy(f *file.File, label string) (*file.File, error) {
 	}
 	byLabel := lists.Find(f.Policies, func(p *file.Policy) bool { return cmp.Or(p.As, file.PolicyName(p.Name)) == label })
 	byName := lists.Find(f.Policies, func(p *file.Policy) bool { return file.PolicyName(p.Name) == file.PolicyName(label) })
-	given := cmp.Or(byLabel, byName, &file.Policy{Name: label})
+	unlisted := &file.Policy{Name: label}
+	if base := file.ListedBase(label, f.Policies, func(p *file.Policy) string { return p.Name }); base != nil {
+		unlisted.Params = base.Params
+	}
+	given := cmp.Or(byLabel, byName, unlisted)
 	choice, invalid := scenario.StoredChoice(label, file.PolicyName(given.Name), given.Params)
 	if invalid != nil { // the selection of the policy reports that
 		return f, nil
