@@ -12,6 +12,16 @@ policies:
     profile: "pack"
   digests: ["996bbedc878d5980"]
   transitions: [45519]
+  replayDigests: ["996bbedc878d5980", "6b566c9a7213051f", "af1ae33bc6693acf", "2f225ef78636fa1a", "191039a5d89ef5c8"]
+  replays:
+    delay.job_seconds: [64160.02152567976, 69331.31419939577, 73552.5, 74542.26548338369, 71099.03738670694]
+    delay.max_seconds: [688869, 667345, 775790, 830047, 767070]
+    delay.work_seconds: [100011.62883493277, 110150.47905074763, 117133.80392430659, 121900.7202368975, 113745.67990512832]
+    interventions: [0, 0, 0, 0, 0]
+    verdicts.deadlock: [0, 0, 0, 0, 0]
+    work.undone_gpu_hours: [3847.1955555555555, 3847.1955555555555, 3847.1955555555555, 3847.1955555555555, 3847.1955555555555]
+    work.undone_jobs: [48, 48, 48, 48, 48]
+    work.unknown_jobs: [0, 0, 0, 0, 0]
   metrics:
     jobs.submitted: [2696]
     jobs.finished: [2648]
@@ -238,6 +248,16 @@ policies:
   policy: "gang"
   digests: ["acc33cf1c2ee0776"]
   transitions: [33103]
+  replayDigests: ["acc33cf1c2ee0776", "33c4ef1815f5b6dd", "a2268c216dc8247c", "893f0855973ee037", "f762b6b2e870b1c8"]
+  replays:
+    delay.job_seconds: [2730.0479607250754, 2529.9924471299096, 2808.1036308623297, 2390.1530612244896, 2611.1098942598187]
+    delay.max_seconds: [281668, 310683, 397909, 332805, 318192]
+    delay.work_seconds: [24463.801186799217, 26332.037738393214, 26596.734401498066, 24242.56055737588, 24911.512127529037]
+    interventions: [0, 0, 0, 0, 0]
+    verdicts.deadlock: [0, 0, 0, 0, 0]
+    work.undone_gpu_hours: [3847.1955555555555, 3847.1955555555555, 4828.728888888889, 4022.2, 3847.1955555555555]
+    work.undone_jobs: [48, 48, 52, 50, 48]
+    work.unknown_jobs: [0, 0, 0, 0, 0]
   metrics:
     jobs.submitted: [2696]
     jobs.finished: [2648]
@@ -464,6 +484,16 @@ policies:
   policy: "gang-topology"
   digests: ["0e8a0000077bdfba"]
   transitions: [30652]
+  replayDigests: ["0e8a0000077bdfba", "a8a89f3c4ad68d5e", "dd592becde10c7c1", "ef77b73a09af70e0", "7b11d05b9be03235"]
+  replays:
+    delay.job_seconds: [1912.8644259818732, 1983.2775679758308, 2153.0898791540785, 1995.4932024169184, 1981.857250755287]
+    delay.max_seconds: [220056, 218882, 231641, 223423, 217047]
+    delay.work_seconds: [17400.859098649005, 18814.785185510937, 20763.807852654983, 18779.11084087199, 16785.661199778944]
+    interventions: [0, 0, 0, 0, 0]
+    verdicts.deadlock: [0, 0, 0, 0, 0]
+    work.undone_gpu_hours: [3847.1955555555555, 3847.1955555555555, 3847.1955555555555, 3847.1955555555555, 3847.1955555555555]
+    work.undone_jobs: [48, 48, 48, 48, 48]
+    work.unknown_jobs: [0, 0, 0, 0, 0]
   metrics:
     jobs.submitted: [2696]
     jobs.finished: [2648]

@@ -20,7 +20,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){"gangplan": func() { os.Exit(Main()) }})
+	testscript.Main(m, map[string]func(){"gangplan": func() { os.Exit(Main()) }, "myplan": ownMain})
 }
 
 // TestScript tells the stories of testdata/script. Beside testscript's own commands:

@@ -23,6 +23,13 @@ type Report struct {
 	ByOutcome bool       `json:"by_outcome,omitempty"`
 	Scenarios []Scenario `json:"scenarios"`
 	Review    *Review    `json:"review,omitempty"` // of two versions of manifests, in place of a corpus
+
+	Program string `json:"-"` // the command that runs gangplan; "" means that name
+}
+
+// UpdateCommand returns the command that rewrites the baselines.
+func (g *Report) UpdateCommand() string {
+	return cmp.Or(g.Program, "gangplan") + " check " + g.Corpus + " --update"
 }
 
 // Scenario is one scenario of the corpus. A Problem prevented the comparison and fails the gate.
@@ -34,6 +41,7 @@ type Scenario struct {
 	Baseline string   `json:"baseline,omitempty"` // after an update: new, rewritten, unchanged or removed
 	Policies []Policy `json:"policies,omitempty"`
 	Fresh    bool     `json:"-"` // an update found no comparable baseline
+	HasLog   bool     `json:"-"`
 
 	Notices []notice.Notice `json:"notices,omitempty"` // they never fail the gate
 }

@@ -17,14 +17,26 @@ type Priority struct {
 	Harmed bool    `json:"harmed,omitempty"`
 }
 
-// A loser is a queue or priority that fares worse without losing a job.
+// Size covers the jobs of one size class. Its fields are those of Queue.
+type Size struct {
+	Name   string  `json:"name"` // as in the names of metrics
+	Label  string  `json:"label"`
+	Delay  Measure `json:"job_delay_seconds"`
+	Harmed bool    `json:"harmed,omitempty"`
+}
+
+// A loser is a queue, priority or size class that fares worse without losing a job.
 type loser struct {
 	name                   string
 	wait, delay, workDelay Measure
-	fails                  bool
+	fails, isSize          bool
 }
 
-// losers returns the worst first.
+func (p *Priority) loser() loser {
+	return loser{name: fmt.Sprint("priority ", p.Value), wait: p.Wait, delay: p.Delay, fails: p.Harmed}
+}
+
+// losers returns the worst first, but a queue or priority, which has an owner, before a size class.
 func (o *Outcome) losers() (all []loser) {
 	for _, q := range o.Queues {
 		name := q.Name
@@ -32,22 +44,31 @@ func (o *Outcome) losers() (all []loser) {
 			name = "the protected queue " + name
 		}
 		if q.Lost == 0 && (q.Trend == Worsened || q.Violated) {
-			all = append(all, loser{name, q.Wait, q.Delay, q.WorkDelay, q.Harmed || q.Violated})
+			all = append(all, loser{name: name, wait: q.Wait, delay: q.Delay, workDelay: q.WorkDelay, fails: q.Harmed || q.Violated})
 		}
 	}
 	for _, p := range o.Priorities {
 		if p.Delay.Trend == Worsened {
-			all = append(all, loser{name: fmt.Sprint("priority ", p.Value), wait: p.Wait, delay: p.Delay, fails: p.Harmed})
+			all = append(all, p.loser())
+		}
+	}
+	for _, size := range o.Sizes {
+		// If the gate fails for another reason, most sizes share that loss, and would only repeat it.
+		if size.Harmed || size.Delay.Trend == Worsened && !o.fails() {
+			all = append(all, loser{name: size.Label, isSize: true, delay: size.Delay, fails: size.Harmed})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b loser) int {
-		return cmp.Or(stats.OneIf(b.fails)-stats.OneIf(a.fails), cmp.Compare(b.delay.Rise(), a.delay.Rise()))
+		return cmp.Or(stats.OneIf(b.fails)-stats.OneIf(a.fails), stats.OneIf(a.isSize)-stats.OneIf(b.isSize), cmp.Compare(b.delay.Rise(), a.delay.Rise()))
 	})
 	return all
 }
 
 // clause gives the wait, as the table does, unless the loss lies elsewhere: in large jobs, evictions or slower runs.
 func (l loser) clause() string {
+	if l.isSize {
+		return fmt.Sprintf("the mean delay of jobs of %s rises %s", l.name, l.delay.span(tableprint.Rounded))
+	}
 	label, m := "mean wait", l.wait
 	switch {
 	case l.delay.Trend != Worsened && l.workDelay.Trend == Worsened:

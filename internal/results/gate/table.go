@@ -47,6 +47,10 @@ func (g *Report) writeTable(out *tableprint.Printer, o Options) {
 		return
 	}
 	out.Heading(g.title())
+	if overview := g.overview(); overview.Rows != nil {
+		out.Fitted(overview)
+		out.Printf("\n")
+	}
 	out.Notices(g.notices())
 	quiet := 0
 	for i := range g.Scenarios {
@@ -85,13 +89,13 @@ func (g *Report) conclusion() string {
 	case g.Updated:
 		return "the baselines are up to date"
 	case !g.Passed && g.ByOutcome:
-		return fmt.Sprintf("failed: %d of %s; to accept intended changes, run gangplan check %s --update",
-			scenarios.failed, text.Count(scenarios.all, "scenario"), g.Corpus)
+		return fmt.Sprintf("failed: %d of %s; to accept intended changes, run %s",
+			scenarios.failed, text.Count(scenarios.all, "scenario"), g.UpdateCommand())
 	case !g.Passed:
-		return fmt.Sprintf("failed: %d of %s, %d of %s, %d of %s; to accept intended changes, run gangplan check %s --update",
-			scenarios.failed, text.Count(scenarios.all, "scenario"), runs.failed, text.Count(runs.all, "run"), metrics.failed, text.Count(metrics.all, "metric"), g.Corpus)
+		return fmt.Sprintf("failed: %d of %s, %d of %s, %d of %s; to accept intended changes, run %s",
+			scenarios.failed, text.Count(scenarios.all, "scenario"), runs.failed, text.Count(runs.all, "run"), metrics.failed, text.Count(metrics.all, "metric"), g.UpdateCommand())
 	case g.hasChanges():
-		return fmt.Sprintf("passed; to refresh the baselines, run gangplan check %s --update", g.Corpus)
+		return "passed; to refresh the baselines, run " + g.UpdateCommand()
 	}
 	return "passed"
 }
@@ -208,10 +212,15 @@ func (g *Report) writePolicy(out *tableprint.Printer, scenario string, p *Policy
 	if more > 0 {
 		out.Printf("  and %s more: --verbose\n", text.Number(float64(more), 0))
 	}
-	if p.Parting != nil {
+	if p.showsParting(o) {
 		p.Parting.write(out)
 	}
 	out.Printf("\n")
+}
+
+// showsParting leaves the first difference out where the outcome decides, since any edit has one.
+func (p *Policy) showsParting(o Options) bool {
+	return p.Parting != nil && (p.Outcome == nil || o.Verbose)
 }
 
 // shown selects the metrics to list: failures, improvements and, after an update, other changes.

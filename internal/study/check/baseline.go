@@ -26,6 +26,7 @@ const (
 	scenarioSuffix = ".yaml"
 	baselineSuffix = ".baseline.yaml"
 	recordSuffix   = ".transitions.gz"
+	folderScenario = "scenario.yaml" // in a folder NAME, as init writes it
 )
 
 // baseline holds the last accepted results of a scenario.
@@ -50,7 +51,13 @@ type basePolicy struct {
 	Transitions []int               `yaml:"transitions,required"` // count per run
 	Metrics     map[string][]string `yaml:"metrics,required"`
 
-	values map[string][]value
+	// These have an entry for each replay of each seed, or none; see replays.go.
+	ReplayDigests []string            `yaml:"replayDigests"`
+	Replays       map[string][]string `yaml:"replays"`
+
+	Ignores []string `yaml:"ignores"` // the settings that the runs have shown a user's policy to ignore
+
+	values, replayValues map[string][]value
 }
 
 type value struct {
@@ -95,18 +102,27 @@ func (b *baseline) check(d *file.Document) {
 				d.Fail(at("digests", k), "%q: expected 16 hexadecimal digits", text)
 			}
 		}
-		p.values = map[string][]value{}
 		for _, name := range slices.Sorted(maps.Keys(p.Metrics)) {
 			b.checkLength(d, at("metrics", name), len(p.Metrics[name]))
-			for k, text := range p.Metrics[name] {
-				v, err := parseValue(text)
-				if err != nil {
-					d.Fail(at("metrics", name, k), "%v", err)
-				}
-				p.values[name] = append(p.values[name], v)
+		}
+		p.values = parseValues(d, p.Metrics, func(steps ...any) []any { return append(at("metrics"), steps...) })
+		p.checkReplays(d, len(b.Seeds), at)
+	}
+}
+
+// parseValues takes at, which makes a path within the mapping.
+func parseValues(d *file.Document, texts map[string][]string, at func(...any) []any) map[string][]value {
+	values := map[string][]value{}
+	for _, name := range slices.Sorted(maps.Keys(texts)) {
+		for k, text := range texts[name] {
+			v, err := parseValue(text)
+			if err != nil {
+				d.Fail(at(name, k), "%v", err)
 			}
+			values[name] = append(values[name], v)
 		}
 	}
+	return values
 }
 
 func (b *baseline) checkLength(d *file.Document, at []any, n int) {
@@ -143,7 +159,11 @@ func newBaseline(e *entry, version string) *baseline {
 		for _, r := range p.runs {
 			out.Digests = append(out.Digests, r.measured.Digest)
 			out.Transitions = append(out.Transitions, r.transitions)
+			if r.replayed != nil {
+				out.addReplays(r.replayed)
+			}
 		}
+		out.Ignores = p.notes().IgnoredSettings()
 		b.Policies = append(b.Policies, out)
 	}
 	return b
@@ -193,6 +213,10 @@ func (b *baseline) write(name string) []byte {
 		}
 		fmt.Fprintf(&w, "  digests: %s\n", flow(p.Digests, quoted))
 		fmt.Fprintf(&w, "  transitions: %s\n", flow(p.Transitions, strconv.Itoa))
+		if len(p.Ignores) > 0 {
+			fmt.Fprintf(&w, "  ignores: %s\n", flow(p.Ignores, quoted))
+		}
+		p.writeReplays(&w)
 		fmt.Fprintf(&w, "  metrics:\n")
 		for _, name := range p.names() {
 			key := name

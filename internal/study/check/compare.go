@@ -22,13 +22,13 @@ const (
 	bootstrapSeed = 1
 )
 
-func (e *entry) compare(dir, version string) gate.Scenario {
-	g := gate.Scenario{Name: e.name, File: filepath.ToSlash(e.file), Notices: e.notices()}
+func (e *entry) compare(update, version string) gate.Scenario {
+	g := gate.Scenario{Name: e.name, File: filepath.ToSlash(e.file), Notices: e.notices(), HasLog: e.hasLog()}
 	if problem := e.problem(); problem != "" {
-		g.Problem = problem + "; gangplan check " + dir + " --update accepts the current results"
+		g.Problem = problem + "; " + update + " accepts the current results"
 		return g
 	}
-	g.Notes = e.notes(dir, version)
+	g.Notes = e.notes(update, version)
 	g.Policies = e.comparePolicies()
 	e.compareUntested(&g)
 	return g
@@ -74,8 +74,8 @@ func seedsText(seeds []uint64) string {
 	return fmt.Sprintf("seeds %d to %d", seeds[0], seeds[len(seeds)-1])
 }
 
-// notes give context for differences. They never fail the gate.
-func (e *entry) notes(dir, version string) []string {
+// notes give context for differences. They never fail the gate. update is the command that rewrites the baselines.
+func (e *entry) notes(update, version string) []string {
 	var notes []string
 	b := e.baseline
 	if b.Hash != "sha256:"+e.scenario.Hash() {
@@ -85,8 +85,8 @@ func (e *entry) notes(dir, version string) []string {
 		notes = append(notes, fmt.Sprintf("the baseline is from gangplan %s, this is %s", b.Version, now))
 	}
 	if problem := e.recordProblem(); problem != "" {
-		notes = append(notes, fmt.Sprintf("%s: the file is %s, so divergences cannot be located; gangplan check %s --update rewrites it",
-			filepath.ToSlash(e.sibling(recordSuffix)), problem, dir))
+		notes = append(notes, fmt.Sprintf("%s: the file is %s, so divergences cannot be located; %s rewrites it",
+			filepath.ToSlash(e.sibling(recordSuffix)), problem, update))
 	}
 	return notes
 }
@@ -99,8 +99,12 @@ func (e *entry) recordProblem() string {
 	for i := range e.baseline.Policies {
 		p := &e.baseline.Policies[i]
 		for k, seed := range e.baseline.Seeds {
-			if _, err := findLog(e.record, p.Label, seed, p.Digests[k]); err != nil {
+			log, err := findLog(e.record, p.Label, seed, p.Digests[k])
+			if err != nil {
 				return err.Error()
+			}
+			if !log.has(p.digestsOf(k)) {
+				return errOutdated.Error()
 			}
 		}
 	}

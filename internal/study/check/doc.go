@@ -1,7 +1,8 @@
 // Package check implements the CI gate: it compares scenarios with their committed baselines.
 //
-// A corpus is a directory of scenarios NAME.yaml. NAME.baseline.yaml stores every metric of every
-// run, and NAME.transitions.gz stores the transitions from which the first divergence is found. An
+// A corpus is a directory of scenarios NAME.yaml or NAME/scenario.yaml. NAME.baseline.yaml stores every
+// metric of every run, and NAME.transitions.gz stores the transitions from which the first divergence
+// is found. For a log, both also keep five replays, by which the outcome of a change is judged. An
 // optional corpus.yaml sets seeds and tolerances. Review compares two scenarios instead, and needs no
 // baseline. Package gate renders the result.
 package check

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"math"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
@@ -16,6 +17,9 @@ import (
 // recordMagic begins every transitions file. The number is the format version.
 const recordMagic = "gangplan transitions 1\n"
 
+// replaysMagic replaces it if some run has replays, which then follow the transitions of each run.
+const replaysMagic = "gangplan transitions 2\n"
+
 // maxRecord bounds the uncompressed size of a transitions file, in bytes.
 const maxRecord = 1 << 28
 
@@ -23,18 +27,26 @@ var errForeign = errors.New("written by another version of gangplan")
 
 var errDamaged = errors.New("damaged")
 
+var errOutdated = errors.New("out of date with the baseline")
+
 // runLog is the transitions of one run.
 type runLog struct {
 	label       string
 	seed        uint64
 	transitions sim.Transitions
+	replays     []replayLog
 }
 
 // packLogs encodes runs as one gzip file with a column per field. Each value is a delta from a
 // prediction based on earlier transitions and runs, which takes one to two bytes per transition.
 func packLogs(logs []runLog) []byte {
 	w := &packer{unit: timeUnit(logs)}
-	w.raw(recordMagic)
+	hasReplays := slices.ContainsFunc(logs, func(l runLog) bool { return l.replays != nil })
+	if hasReplays {
+		w.raw(replaysMagic)
+	} else {
+		w.raw(recordMagic)
+	}
 	w.number(uint64(w.unit))
 	w.number(uint64(len(logs)))
 	known := map[int32]jobTiming{}
@@ -42,6 +54,9 @@ func packLogs(logs []runLog) []byte {
 		w.text(logs[i].label)
 		w.number(logs[i].seed)
 		w.transitions(logs[i].transitions, newPredictor(known))
+		if hasReplays {
+			w.replays(logs[i].replays)
+		}
 	}
 	var out bytes.Buffer
 	z, err := gzip.NewWriterLevel(&out, gzip.BestCompression)
@@ -65,7 +80,9 @@ func unpackLogs(file []byte) ([]runLog, error) {
 		return nil, errDamaged
 	}
 	r := &unpacker{b: b}
-	if magic := r.raw(len(recordMagic)); string(magic) != recordMagic {
+	magic := r.raw(len(recordMagic))
+	hasReplays := string(magic) == replaysMagic
+	if string(magic) != recordMagic && !hasReplays {
 		if bytes.HasPrefix(magic, []byte(recordMagic[:len(recordMagic)-2])) {
 			return nil, errForeign
 		}
@@ -75,7 +92,10 @@ func unpackLogs(file []byte) ([]runLog, error) {
 	logs := make([]runLog, r.count())
 	known := map[int32]jobTiming{}
 	for i := range logs {
-		logs[i] = runLog{r.text(), r.number(), r.transitions(newPredictor(known))}
+		logs[i] = runLog{r.text(), r.number(), r.transitions(newPredictor(known)), nil}
+		if hasReplays {
+			logs[i].replays = r.replays()
+		}
 	}
 	if r.bad || len(r.b) > 0 {
 		return nil, errDamaged
@@ -120,6 +140,14 @@ func (w *packer) transitions(ts sim.Transitions, m *predictor) {
 	w.number(uint64(len(ts)))
 	for i := range columns {
 		w.text(string(columns[i]))
+	}
+}
+
+func (w *packer) replays(logs []replayLog) {
+	w.number(uint64(len(logs)))
+	for _, l := range logs {
+		w.text(l.digest)
+		w.text(string(l.jobs))
 	}
 }
 
@@ -224,6 +252,13 @@ func (r *unpacker) transitions(m *predictor) sim.Transitions {
 	return ts
 }
 
+func (r *unpacker) replays() (logs []replayLog) {
+	for n := r.count(); n > 0 && !r.bad; n-- {
+		logs = append(logs, replayLog{r.text(), r.raw(r.count())})
+	}
+	return logs
+}
+
 func (m *predictor) read(columns *[numColumns]unpacker, unit int64) (t sim.Transition) {
 	t.Kind = sim.TransitionKind(columns[colKind].raw(1)[0])
 	t.Why = sim.Why(columns[colWhy].raw(1)[0])
@@ -326,7 +361,7 @@ func findLog(logs []runLog, label string, seed uint64, digest string) (*runLog, 
 	for i := range logs {
 		if t := &logs[i]; t.label == label && t.seed == seed {
 			if metrics.HexDigest(study.DigestOf(t.transitions)) != digest {
-				return nil, errors.New("out of date with the baseline")
+				return nil, errOutdated
 			}
 			return t, nil
 		}

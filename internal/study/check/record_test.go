@@ -29,7 +29,7 @@ func drawTransitions(t *rapid.T) sim.Transitions {
 func TestLogsRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		logs := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) runLog {
-			return runLog{rapid.String().Draw(t, "label"), rapid.Uint64().Draw(t, "seed"), drawTransitions(t)}
+			return runLog{rapid.String().Draw(t, "label"), rapid.Uint64().Draw(t, "seed"), drawTransitions(t), nil}
 		}), 0, 3).Draw(t, "logs")
 		file := packLogs(logs)
 		got, err := unpackLogs(file)
@@ -56,7 +56,7 @@ func TestExtremeTransitions(t *testing.T) {
 		{Time: 0, Kind: 255, Job: math.MinInt32, Rank: math.MaxInt32, Place: math.MinInt32, Count: math.MaxInt32, Why: 255},
 		{Time: math.MaxInt64, Kind: sim.Bind, Job: math.MaxInt32, Rank: math.MinInt32, Place: math.MaxInt32, Count: math.MinInt32},
 	}
-	got, err := unpackLogs(packLogs([]runLog{{"x", math.MaxUint64, ts}}))
+	got, err := unpackLogs(packLogs([]runLog{{"x", math.MaxUint64, ts, nil}}))
 	if err != nil || !reflect.DeepEqual(got[0].transitions, ts) || got[0].seed != math.MaxUint64 {
 		t.Errorf("%+v, %v", got, err)
 	}
@@ -64,7 +64,7 @@ func TestExtremeTransitions(t *testing.T) {
 
 // Damage gives an error, never a panic. The payload is damaged too, to get past gzip's checksum.
 func TestDamagedLogs(t *testing.T) {
-	file := packLogs([]runLog{{"gang", 1, drawTransitionsOnce(t)}})
+	file := packLogs([]runLog{{"gang", 1, drawTransitionsOnce(t), []replayLog{{"digest", []byte{0, 1, 2}}}}})
 	for n := range file {
 		if _, err := unpackLogs(file[:n]); err == nil {
 			t.Errorf("%d of %d bytes are enough", n, len(file))
@@ -87,7 +87,7 @@ func TestDamagedLogs(t *testing.T) {
 		}
 	}
 	foreign := bytes.Clone(inside)
-	foreign[len(recordMagic)-2] = '2'
+	foreign[len(recordMagic)-2] = '3'
 	if _, err := unpackLogs(zip(foreign)); err != errForeign {
 		t.Errorf("the next format: %v", err)
 	}

@@ -62,9 +62,8 @@ func sameRuns(before, after *scenario.Scenario) bool {
 
 func replay(ctx context.Context, sides []*scenario.Scenario, replays int, o Options) (versions []*compare.Version, err error) {
 	for i, s := range sides {
-		jobsOf, jobs := compare.JobsOfReplays(s.Config), make([][]compare.Job, replays)
-		options := study.Options{Parallel: o.Parallel, Replays: replays}
-		options.EachReplay = func(replay int, r *sim.Result) { jobs[replay] = jobsOf(r) }
+		each, jobs := collectJobs(s.Config, replays)
+		options := study.Options{Parallel: o.Parallel, Replays: replays, EachReplay: each}
 		if o.Progress != nil {
 			options.Progress = func(share float64) { o.Progress(int((float64(i)+share)*float64(replays)), len(sides)*replays) }
 		}

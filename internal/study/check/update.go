@@ -88,7 +88,7 @@ func (e *entry) pack() []byte {
 	var logs []runLog
 	for i := range e.policies {
 		for k, r := range e.policies[i].runs {
-			logs = append(logs, runLog{e.policies[i].Label, e.seeds[k], r.log})
+			logs = append(logs, runLog{e.policies[i].Label, e.seeds[k], r.log, r.replayLogs()})
 		}
 	}
 	return packLogs(logs)

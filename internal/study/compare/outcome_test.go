@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -142,5 +143,72 @@ func TestClearRiseOfHeldGPUHours(t *testing.T) {
 		if f.holdsClearlyMore(gate.Measure{Before: &held[0], After: &held[1]}) != want {
 			t.Errorf("%v: expected %v", held, want)
 		}
+	}
+}
+
+// sized gives the three jobs one queue, and 1, 1 and 64 GPUs.
+func sized(replays ...[3]float64) *Version {
+	v := versionOf(replays)
+	for j, gpus := range []int64{1, 1, 64} {
+		v.Configs[0].Jobs[j].PodSets = []workloads.PodSet{{Count: 1, Request: topology.Resources{topology.GPU: gpus * topology.Milli}}}
+		for _, jobs := range v.Jobs[0] {
+			jobs[j].queue = 0
+		}
+	}
+	return v
+}
+
+func TestSizeClassesFailAsQueuesDo(t *testing.T) {
+	type hours = [3]float64
+	for name, c := range map[string]struct {
+		before, after *Version
+		want          string
+	}{
+		"starved":              {sized(hours{9, 9, 2}), sized(hours{1, 1, 9}), "[size-delay]"},
+		"by less than half":    {sized(hours{9, 9, 5}), sized(hours{1, 1, 7}), "[]"},
+		"by less than an hour": {sized(hours{9, 9, 0.1}), sized(hours{1, 1, 1}), "[]"},
+		"by chance":            {sized(hours{9, 9, 1}, hours{9, 9, 4}), sized(hours{1, 1, 3}, hours{1, 1, 9}), "[]"},
+		"a job is gained":      {sized(hours{9, unfit, 2}), sized(hours{1, 1, 9}), "[]"},
+	} {
+		if got := fmt.Sprint(Outcome(c.before, c.after, Rules{}).Harms); got != c.want {
+			t.Errorf("%s: got %s, expected %s", name, got, c.want)
+		}
+	}
+}
+
+func TestSmallRiseBeyondChanceIsMarked(t *testing.T) {
+	replays := func(n int, hours, spread float64) *Version {
+		var all [][3]float64
+		for i := range n {
+			h := hours + spread*float64(i)
+			all = append(all, [3]float64{h, h, h})
+		}
+		return versionOf(all)
+	}
+	for i, c := range []struct {
+		replays int
+		spread  float64
+		want    bool
+	}{{5, 0.01, true}, {5, 0.2, false}, {4, 0.01, false}} {
+		o := Outcome(replays(c.replays, 10, c.spread), replays(c.replays, 10.5, c.spread), Rules{})
+		if o.JobDelay.SmallRise != c.want || len(o.Harms) > 0 {
+			t.Errorf("case %d: %+v with harms %v", i, o.JobDelay, o.Harms)
+		}
+	}
+}
+
+func TestPackedJobs(t *testing.T) {
+	jobs := []Job{{wait: 1.5, delay: -2.5, queue: 2, started: true, finished: true}, {undone: true, neverFits: true}, {wait: 9e6, started: true}}
+	packed := PackJobs(jobs)
+	if got, ok := UnpackJobs(packed, jobs); !ok || !slices.Equal(got, jobs) {
+		t.Errorf("got %+v", got)
+	}
+	for n := range len(packed) {
+		if _, ok := UnpackJobs(packed[:n], jobs); ok {
+			t.Errorf("%d of %d bytes are accepted", n, len(packed))
+		}
+	}
+	if _, ok := UnpackJobs(packed, jobs[:2]); ok {
+		t.Error("another number of jobs is accepted")
 	}
 }

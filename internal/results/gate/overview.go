@@ -1,0 +1,105 @@
+package gate
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// overview has a row for each policy of a log, and of any other scenario that differs from its baseline.
+// It is empty unless a corpus is judged by its outcome.
+func (g *Report) overview() *tableprint.Grid {
+	table := &tableprint.Grid{Header: []string{"scenario", "policy", "result", "job delay", "by GPU-hours", "worst group"}, Words: 3}
+	if !g.ByOutcome {
+		return table
+	}
+	const none = tableprint.None
+	for i := range g.Scenarios {
+		s := &g.Scenarios[i]
+		if s.Policies == nil {
+			table.Rows = append(table.Rows, []string{s.Name, none, "failed", none, none, none})
+		}
+		for k := range s.Policies {
+			p := &s.Policies[k]
+			row := []string{s.Name, p.Label, p.result(s), none, none, none}
+			if o := p.Outcome; o != nil {
+				copy(row[3:], []string{o.JobDelay.change(), o.WorkDelay.change(), o.worstGroup()})
+			}
+			if s.HasLog || row[2] != equalResult {
+				table.Rows = append(table.Rows, row)
+			}
+		}
+	}
+	return table
+}
+
+const equalResult = "equal"
+
+func (p *Policy) result(s *Scenario) string {
+	switch {
+	case p.Fails() || s.Problem != "":
+		return "failed"
+	case p.Outcome != nil && p.Outcome.Improves:
+		return "better"
+	case p.Outcome != nil:
+		return "passed"
+	case slices.ContainsFunc(p.Digests, func(d Digest) bool { return d.Verdict == New }):
+		return "new"
+	}
+	return equalResult
+}
+
+// change gives that of a delay as a share. A large one that fails nothing would look like an error without its reason.
+func (m Measure) change() string {
+	const largeShare, largeSeconds = 0.12, 60 // beyond the least difference of the ranking
+	switch {
+	case m.Before == nil || m.After == nil:
+		return tableprint.None
+	case m.Rise() == 0:
+		return "0%"
+	case *m.Before <= 0 || m.Rise() > *m.Before:
+		return tableprint.Rounded(*m.Before) + " → " + tableprint.Rounded(*m.After) + m.doubt(m.Rise() > largeSeconds)
+	}
+	share := m.Rise() / *m.Before
+	return signedPercent(share) + m.doubt(share > largeShare && m.Rise() > largeSeconds)
+}
+
+func (m Measure) doubt(isLarge bool) string {
+	if isLarge && m.Trend == Steady {
+		return " (unclear)"
+	}
+	return ""
+}
+
+// worstGroup names the queue, priority or size class that loses most: by lost jobs, then by the weight of the
+// evidence, then by the rise of its job delay.
+func (o *Outcome) worstGroup() string {
+	if len(o.Queues) > 0 && o.Queues[0].Lost > 0 {
+		return "queue " + o.Queues[0].Name + " loses jobs"
+	}
+
+	var groups []loser
+	for _, q := range o.Queues {
+		if len(o.Queues) > 1 { // one queue has all jobs
+			groups = append(groups, loser{name: "queue " + q.Name, delay: q.Delay, fails: q.Harmed || q.Violated})
+		}
+	}
+	for _, p := range o.Priorities {
+		groups = append(groups, p.loser())
+	}
+	for _, size := range o.Sizes {
+		groups = append(groups, loser{name: size.Label, delay: size.Delay, fails: size.Harmed})
+	}
+	groups = slices.DeleteFunc(groups, func(l loser) bool { return l.delay.Rise() < 1 && !l.fails })
+	if len(groups) == 0 {
+		return tableprint.None
+	}
+
+	weight := func(l loser) int { return stats.OneIf(l.fails) + stats.OneIf(l.delay.Trend == Worsened) }
+	worst := slices.MaxFunc(groups, func(a, b loser) int {
+		return cmp.Or(weight(a)-weight(b), cmp.Compare(a.delay.Rise(), b.delay.Rise()))
+	})
+	return worst.name + ": " + worst.delay.change()
+}
