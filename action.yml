@@ -1,16 +1,18 @@
 name: gangplan check
-description: Replay a job log under the manifests before and after a pull request, and keep one comment up to date.
+description: Replay a job log under the manifests or the policy code before and after a pull request, and keep one comment up to date.
 inputs:
   manifests:
     description: The file or folder of the manifests. A folder with a kustomization is rendered with kubectl.
   render:
     description: In place of manifests, a shell command that prints them, such as helm template. It runs in each version's checkout.
   trace:
-    description: The job log.
-    required: true
+    description: The job log, for manifests.
   nodes:
-    description: The nodes, such as 32x8, or a dump of them.
-    required: true
+    description: The nodes, such as 32x8, or a dump of them, for manifests.
+  package:
+    description: In place of manifests, the folder of a main package with policies of your own, such as ./cmd/myplan.
+  corpus:
+    description: With package, the folder of the scenarios and their logs. It needs no baselines.
   args:
     description: Further flags of gangplan check, separated by white space.
   accept-label:
@@ -32,6 +34,7 @@ runs:
       checksum=$(find . -name .git -prune -o -type f -print | LC_ALL=C sort | tr '\n' '\0' | xargs -0 git hash-object | git hash-object --stdin)
       echo "checksum=$checksum" >> "$GITHUB_OUTPUT"
   - id: cache
+    if: inputs.package == ''
     uses: actions/cache/restore@v4
     with:
       path: ${{ runner.temp }}/gangplan-bin
@@ -41,12 +44,12 @@ runs:
     with:
       go-version-file: ${{ github.action_path }}/go.mod
       cache: false
-  - if: steps.cache.outputs.cache-hit != 'true'
+  - if: inputs.package == '' && steps.cache.outputs.cache-hit != 'true'
     name: Build gangplan
     shell: bash
     run: go build -C "$GITHUB_ACTION_PATH" -buildvcs=false -o "$RUNNER_TEMP/gangplan-bin/gangplan" ./cmd/gangplan
   # The binary is saved now, because a job that the gate fails would save no cache at its end.
-  - if: steps.cache.outputs.cache-hit != 'true'
+  - if: inputs.package == '' && steps.cache.outputs.cache-hit != 'true'
     uses: actions/cache/save@v4
     with:
       path: ${{ runner.temp }}/gangplan-bin
@@ -59,10 +62,17 @@ runs:
       RENDER: ${{ inputs.render }}
       TRACE: ${{ inputs.trace }}
       NODES: ${{ inputs.nodes }}
+      PACKAGE: ${{ inputs.package }}
+      CORPUS: ${{ inputs.corpus }}
       ARGS: ${{ inputs.args }}
       ACCEPT_LABEL: ${{ inputs.accept-label }}
     run: |
-      : "${RENDER:-${MANIFESTS:?give the input manifests or render}}"
+      if [ -z "$PACKAGE$CORPUS" ]; then
+        : "${RENDER:-${MANIFESTS:?give the input manifests, render or package}}"
+      else
+        : "${PACKAGE:?give the input package with corpus}" "${CORPUS:?give the input corpus with package}"
+      fi
+      read -ra flags <<< "${ARGS//$'\n'/ }"
       comment=$RUNNER_TEMP/gangplan-comment.md
       work=$(mktemp -d "$RUNNER_TEMP/gangplan.XXXXXX")
 
@@ -88,6 +98,48 @@ runs:
           number=$(jq -r '.merge_group.head_ref | capture("/pr-(?<number>[0-9]+)-[^/]*$").number' "$GITHUB_EVENT_PATH")
           gh api "repos/$GITHUB_REPOSITORY/pulls/$number" | jq .labels
         fi
+      }
+      # conclude STATUS ends the step. The label accepts a failed gate, but no error.
+      conclude() {
+        local accepted=false
+        if [ "$1" = 1 ]; then
+          accepted=$(labels | jq 'any(.[]; .name == env.ACCEPT_LABEL)')
+        fi
+        if [ "$accepted" = true ]; then
+          printf '\n**The label %s accepts this result, so the job passes.**\n' "$ACCEPT_LABEL" >> "$comment"
+          exit 0
+        elif [ "$1" = 1 ]; then
+          printf '\nIf this result is intended, add the label %s to the pull request.\n' "$ACCEPT_LABEL" >> "$comment"
+        fi
+        exit "$1"
+      }
+      # gate_policies records baselines with the base's program, checks the other against them, and concludes.
+      gate_policies() {
+        # The copy lies beside the corpus, so that its scenarios find their logs.
+        copy=${CORPUS%/}GangplanCopy
+        mkdir "$copy"
+        trap 'rm -rf "$copy"' EXIT
+        cp -R "$CORPUS/." "$copy"
+        go build -C "$PACKAGE" -buildvcs=false -o "$work/after" .
+        check_out "$base"
+
+        local check=(check "$copy" --by outcome "${flags[@]}" -o markdown) status=0
+        if go build -C "$work/base/$PACKAGE" -buildvcs=false -o "$work/before" . && "$work/before" "${check[@]}" --update > /dev/null; then
+          "$work/after" "${check[@]}" > "$work/result" || status=$?
+        elif "$work/after" "${check[@]}" --update > "$work/result"; then
+          removed=$(git diff --name-only --no-renames --diff-filter=D "$base" "$GITHUB_SHA" -- '*.go')
+          if [ ! -e "$work/base/$PACKAGE" ] && [ -z "$removed" ]; then
+            printf '## ✅ gangplan check passed: these are the first policies\n\nThey run the corpus, and the base has none to compare.\n' > "$comment"
+            conclude 0
+          fi
+          fail "the base cannot run the corpus" \
+            "The change runs it, but the base does not build or lacks a policy, so nothing was compared. The log of the job has the error."
+          conclude 1
+        else
+          status=$?
+        fi
+        sed -e 's/GangplanCopy//g' -e '1s/; to .*//' "$work/result" > "$comment" # no baseline is kept, so none is to be updated
+        conclude "$status"
       }
       # render CHECKOUT FILE MANIFESTS prints the path of a checkout's rendered manifests, which it may write to FILE.
       render() {
@@ -126,6 +178,13 @@ runs:
         exit 2
         ;;
       esac
+      if [ -n "$PACKAGE" ] && [ -n "$MANIFESTS$RENDER" ]; then
+        fail "the change could not be checked" "Give either package or manifests. Two gates need two steps, each with its own comment-id."
+        exit 2
+      elif [ -n "$PACKAGE" ]; then
+        gate_policies
+      fi
+
       after=$(render . "$work/after.yaml" "$MANIFESTS")
       check_out "$base"
       former=$(former_path)
@@ -160,7 +219,6 @@ runs:
         : > "$before"
       fi
 
-      read -ra flags <<< "${ARGS//$'\n'/ }"
       status=0
       "$RUNNER_TEMP/gangplan-bin/gangplan" check --before "$before" --after "$after" --trace "$TRACE" --nodes "$NODES" \
         "${flags[@]}" -o markdown > "$comment" || status=$?
@@ -172,18 +230,7 @@ runs:
       if [ -n "$remark" ]; then
         printf '\n%s\n' "$remark" >> "$comment"
       fi
-
-      accepted=false
-      if [ "$status" = 1 ]; then
-        accepted=$(labels | jq 'any(.[]; .name == env.ACCEPT_LABEL)')
-      fi
-      if [ "$accepted" = true ]; then
-        printf '\n**The label %s accepts this result, so the job passes.**\n' "$ACCEPT_LABEL" >> "$comment"
-        status=0
-      elif [ "$status" = 1 ]; then
-        printf '\nIf this result is intended, add the label %s to the pull request.\n' "$ACCEPT_LABEL" >> "$comment"
-      fi
-      exit "$status"
+      conclude "$status"
   - if: ${{ !cancelled() }}
     name: Update the comment
     shell: bash

@@ -81,8 +81,8 @@ func (a *compositeAction) passes(t *testing.T, with map[string]string, isCached 
 	return passed
 }
 
-// TestCIWorkflow lints the guide's workflow, and runs the action on successive versions of one pull request.
-func TestCIWorkflow(t *testing.T) {
+// lintedAction lints a workflow, and prepares the environment of a runner. root is the checkout, and temp $RUNNER_TEMP.
+func lintedAction(t *testing.T, workflow string) (action compositeAction, root, temp string) {
 	if os.Getenv("GANGPLAN_WORKFLOW") == "" {
 		t.Skip("make e2e-workflow runs this with actionlint, git, jq and kubectl")
 	}
@@ -90,11 +90,10 @@ func TestCIWorkflow(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var action compositeAction
 	if err := yaml.Unmarshal([]byte(textOf(t, root+"/action.yml")), &action); err != nil {
 		t.Fatal(err)
 	}
-	workflow, temp := blockWith(t, "yaml", "runs-on"), t.TempDir()
+	temp = t.TempDir()
 	for name, value := range map[string]string{"GITHUB_ACTION_PATH": root, "RUNNER_TEMP": temp, "GITHUB_SHA": "HEAD", "GITHUB_REPOSITORY": "o/r",
 		"GITHUB_OUTPUT": temp + "/output", "GITHUB_STEP_SUMMARY": "summary.md", "GITHUB_EVENT_PATH": "event.json", "GIT_CONFIG_GLOBAL": os.DevNull} {
 		t.Setenv(name, value)
@@ -105,6 +104,12 @@ func TestCIWorkflow(t *testing.T) {
 		cp "$GITHUB_ACTION_PATH/action.yml" tools/gangplan; actionlint`) {
 		t.Fatal("actionlint rejects the workflow")
 	}
+	return action, root, temp
+}
+
+// TestCIWorkflow lints the guide's workflow, and runs the action on successive versions of one pull request.
+func TestCIWorkflow(t *testing.T) {
+	action, root, temp := lintedAction(t, blockWith(t, "yaml", "runs-on"))
 	before, harmful := textOf(t, root+"/docs/examples/before.yaml"), textOf(t, root+"/docs/examples/after.yaml")
 	const (
 		breakBase    = "echo 'resources: [missing.yaml]' > deploy/kustomization.yaml"
@@ -162,6 +167,60 @@ func TestCIWorkflow(t *testing.T) {
 		comment := textOf(t, temp+"/posted")
 		if strings.HasSuffix(comment, summary) != (event == "pull_request") {
 			t.Errorf("after the event %s, the comment is\n%s", event, comment)
+		}
+	}
+}
+
+// policyRequest is pullRequest for the program of the policy guide, in a workspace with this checkout.
+const policyRequest = `git init -qb main origin; cd origin; git config user.name test; git config user.email test@example.com
+mkdir -p cmd/myplan corpus/month; mv ../main.go cmd/myplan; mv ../scenario.yaml corpus/month; mv ../jobs.csv .
+GOWORK=off go mod init example.com/myplan; go work init . "$GITHUB_ACTION_PATH"; git add .; git commit -qm first
+eval "$BASE"; git add .; git commit -q --allow-empty -m base
+git switch -qc change; eval "$EDIT"; git add .; git commit -q --allow-empty -m change
+git switch -qc merge main; git merge -q --no-ff -m merge change
+git clone -q --depth 1 "file://$PWD" ../checkout`
+
+// TestCIWorkflowForPolicies runs the action on pull requests that edit a policy.
+func TestCIWorkflowForPolicies(t *testing.T) {
+	step := blockWith(t, "yaml", "package: ")
+	workflow, _, _ := strings.Cut(blockWith(t, "yaml", "runs-on"), "    - uses: ./tools")
+	program := fence.FindStringSubmatch(textOf(t, "../../../docs/guides/write-a-policy.md"))[2]
+	action, root, temp := lintedAction(t, workflow+"    "+strings.ReplaceAll(step, "\n", "\n    "))
+
+	const (
+		scenario = "{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 10, gpus: 8}},\n" +
+			"workload: {trace: {file: ../../jobs.csv}}, policies: [shortest-first]}\n"
+		longestFirst = "sed -i 's/+ min(runTime/- min(runTime/' cmd/myplan/main.go"
+		restore      = "git checkout -q HEAD~ cmd"
+	)
+	for _, c := range []struct {
+		base, edit, label, want string
+		passes                  bool
+	}{
+		{want: "| month | shortest-first | equal |", passes: true},
+		{edit: longestFirst, want: "| month | shortest-first | failed |"},
+		{edit: longestFirst, label: "gangplan-accept", want: "accepts this result", passes: true},
+		{edit: "sed -i 's/v.Job(job)/v.Job(-job)/' cmd/myplan/main.go", label: "gangplan-accept", want: "policy shortest-first failed"},
+		{base: "git rm -qr cmd", edit: restore, want: "these are the first policies", passes: true},
+		{base: "git mv cmd old", edit: "git mv old cmd", want: "the base cannot run the corpus"},
+	} {
+		t.Chdir(t.TempDir())
+		write(t, "jobs.csv", textOf(t, root+"/docs/guides/month.csv"))
+		write(t, "main.go", program)
+		write(t, "scenario.yaml", scenario)
+		if !bashSucceeds(t, policyRequest, "BASE="+c.base, "EDIT="+c.edit) {
+			t.Fatal("the repository could not be made")
+		}
+		t.Chdir("checkout")
+		writeEvent(t, "pull_request", c.label)
+
+		passed := action.passes(t, map[string]string{"package": "./cmd/myplan", "corpus": "corpus/"}, true)
+		comment := textOf(t, temp+"/posted")
+		if passed != c.passes || !strings.Contains(comment, c.want) || strings.Contains(comment, "--update") {
+			t.Errorf("expected %q; passed: %v, with the comment\n%s", c.want, passed, comment)
+		}
+		if !bashSucceeds(t, `[ "$(echo corpus* corpus/*)" = "corpus corpus/month" ]`) {
+			t.Error("the action has left files in the workspace")
 		}
 	}
 }
