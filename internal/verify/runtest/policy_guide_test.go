@@ -10,35 +10,96 @@ import (
 	"testing"
 )
 
-// TestPolicyGuide follows docs/guides/write-a-policy.md in a module of its own. It then reverses
-// the queue order, which the gate must catch.
+// TestPolicyGuide follows docs/guides/write-a-policy.md in a module of its own, and compares the output that it shows.
 func TestPolicyGuide(t *testing.T) {
+	blocks := enterGuide(t)
+	writeFile(t, "main.go", blocks["go"][0])
+	wantText(t, commands(t, blocks["sh"][0]), blocks["text"][0])
+	wantMatch(t, commands(t, blocks["sh"][1]), `month +shortest-first +equal`)
+
+	writeFile(t, "main.go", strings.Replace(blocks["go"][0], "+ min(runTime", "- min(runTime", 1))
+	command(t, 0, "go build -o myplan .")
+	wantText(t, command(t, 1, "./myplan check corpus --by outcome"), blocks["text"][1])
+	wantMatch(t, command(t, 1, "./myplan check corpus"), `✗ month · shortest-first(?s:.*)run ./myplan check corpus --update`)
+
+	writeFile(t, "main.go", strings.Replace(blocks["go"][0], "v.Job(job)", "v.Job(job - 1)", 1))
+	command(t, 0, "go build -o myplan .")
+	wantMatch(t, command(t, 3, "./myplan check corpus"), `^myplan: .*main.go:18: policy shortest-first failed in QueueOrder for job \w+, .*\nreproduce: ./myplan check`)
+}
+
+// TestPoliciesOfTheGuide gives each further policy a case that its base gets wrong.
+func TestPoliciesOfTheGuide(t *testing.T) {
+	blocks := enterGuide(t)
+	program := strings.Replace(blocks["go"][0], "{shortestFirst}", "{shortestFirst, oneRack, keepTwo, leastLost, ownAdmitter}", 1)
+	writeFile(t, "main.go", program+strings.Join(blocks["go"][2:], ""))
+	writeFile(t, "main_test.go", blocks["go"][1])
+	command(t, 0, "go build -o myplan .")
+	wantMatch(t, command(t, 0, "go test -vet=off -v ."), `PASS: TestProperties/own-admitter`)
+
+	const header = "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"
+	for _, c := range []struct{ policies, scenario, want string }{
+		// Two racks have one free node each until 10m.
+		{"gang-topology,one-rack", `cluster: {synthetic: {racks: 2, hosts: 3, gpus: 8}}
+workload: {jobs: [{id: early, gpus: 16, duration: 10m, count: 2}, {id: gang, submit: 1m, gpus: 16, duration: 1h}]}`,
+			`wait, mean of started +↓ +0s +3m`},
+		// The second gang waits four hours in place of the small job.
+		{"gang-topology,keep-two", `cluster: {synthetic: {hosts: 4, gpus: 8}}
+workload: {jobs: [{id: gang, gpus: 16, duration: 4h, count: 2}, {id: small, submit: 1m, gpus: 1, duration: 10m}]}`,
+			`up to 1 GPU +job-hours of waiting +4\.0 +0\.0`},
+		// Eight GPUs lose 8h10m, or 10m.
+		{"gang,least-lost", `cluster: {synthetic: {hosts: 2, gpus: 8}}
+queues: [{name: q, preemption: {withinClusterQueue: LowerPriority}}]
+workload:
+  jobs:
+  - {id: saved, gpus: 8, duration: 20h, checkpoint: {interval: 30m}}
+  - {id: unsaved, submit: 1h, gpus: 8, duration: 20h}
+  - {id: urgent, submit: 9h10m, gpus: 8, duration: 1h, priority: 10}`,
+			`lost.* 65\.3 .* 1\.3 `},
+	} {
+		writeFile(t, "case.yaml", header+c.scenario)
+		wantMatch(t, command(t, 0, "./myplan run -f case.yaml -o table --policy "+c.policies), c.want)
+	}
+
+	compared := "./myplan run month.csv --nodes 3x4x8 --packing -o table --policy "
+	digests := regexp.MustCompile(`digest +(\w+) +(\w+)`).FindStringSubmatch(command(t, 0, compared+"gang,own-admitter"))
+	if digests == nil || digests[1] != digests[2] {
+		t.Errorf("an Admitter that only wraps Kueue's changes the run: %v", digests)
+	}
+	wantMatch(t, command(t, 0, compared+"gang,least-lost"), `least-lost: its hook VictimCost was never called`)
+}
+
+// enterGuide returns the guide's blocks by language, and changes to a new module with its log.
+func enterGuide(t *testing.T) (blocks map[string][]string) {
 	if testing.Short() {
 		t.Skip("it builds another module: `make long` runs it")
 	}
-	blocks := map[string][]string{}
+	blocks = map[string][]string{}
 	fence := regexp.MustCompile("(?ms)^```([a-z]+)\n(.*?)^```$")
 	for _, m := range fence.FindAllStringSubmatch(readFile(t, "../../../docs/guides/write-a-policy.md"), -1) {
 		blocks[m[1]] = append(blocks[m[1]], m[2])
 	}
+	log := readFile(t, "../../../docs/guides/month.csv")
 	enterNewModule(t)
-	writeFile(t, "main.go", blocks["go"][0])
-	writeFile(t, "main_test.go", blocks["go"][1])
-	writeFile(t, "corpus/order.yaml", blocks["yaml"][0])
-	writeFile(t, "study.yaml", "{apiVersion: gangplan/v1alpha1, kind: Study, scenario: corpus/order.yaml, "+
-		"matrix: {seed: 1..2}, metrics: [wait.mean_seconds], keep: summary}")
+	writeFile(t, "month.csv", log)
+	return blocks
+}
 
+// commands runs the lines of a block, whose quotes enclose no spaces.
+func commands(t *testing.T, block string) string {
+	t.Helper()
 	var out strings.Builder
-	for line := range strings.Lines(blocks["sh"][0]) {
-		out.WriteString(command(t, 0, line))
+	for line := range strings.Lines(block) {
+		out.WriteString(command(t, 0, strings.ReplaceAll(line, "'", "")))
 	}
-	wantMatch(t, out.String(), `wait, mean of started +↓ +3h +15m`)
-	wantMatch(t, command(t, 0, "./myplan sweep -f study.yaml --out results"), `smallest-first +15m`)
-	wantMatch(t, command(t, 0, "go test -vet=off -v ."), `PASS: TestProperties`)
+	return out.String()
+}
 
-	writeFile(t, "main.go", strings.Replace(blocks["go"][0], "v.Job(job).TotalGPUs()", "-v.Job(job).TotalGPUs()", 1))
-	command(t, 0, "go build -o myplan .")
-	wantMatch(t, command(t, 1, "./myplan check corpus"), `✗ order · smallest-first`)
+// wantText ignores how the words are spaced.
+func wantText(t *testing.T, out, text string) {
+	t.Helper()
+	if !strings.Contains(strings.Join(strings.Fields(out), " "), strings.Join(strings.Fields(text), " ")) {
+		t.Errorf("the guide shows\n%s\nbut the output is\n%s", text, out)
+	}
 }
 
 // enterNewModule changes to a new module in a workspace with this checkout. A workspace needs no

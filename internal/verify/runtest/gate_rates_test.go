@@ -1,0 +1,156 @@
+package runtest
+
+import (
+	"compress/gzip"
+	"encoding/json"
+	"fmt"
+	"io"
+	"math"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/gate"
+)
+
+// excerpts are 2,000 consecutive rows of public logs, on clusters that make their jobs wait.
+var excerpts = []struct {
+	name, file, flags string
+	firstRow          int
+}{
+	{"philly", "philly-derived/philly_jobs_pollux_sia.csv.gz", "--nodes 5x6x8 --format philly", 20_000},
+	{"thetagpu", "thetagpu/jobs.csv.gz", "--nodes 2x2x8", 1},
+	{"venus", "helios-venus/jobs.csv.gz", "--nodes 10x6x8 --set workload.start=empty", 1},
+}
+
+// TestRatesOfTheGate measures the figures of docs/validation.md: how often `check --by outcome` fails an edit of a policy.
+func TestRatesOfTheGate(t *testing.T) {
+	if testing.Short() || os.Getenv("GANGPLAN_SHARED") == "" {
+		t.Skip("it takes minutes, and needs the logs under GANGPLAN_SHARED")
+	}
+	enterCorpus(t)
+	ties := func(i int) []string {
+		return []string{fmt.Sprintf("%s=%d", []string{"JOB_TIES", "POD_TIES", "NODE_TIES"}[i%3], i+1)}
+	}
+
+	delays := map[string]float64{} // of the baseline, in seconds
+	harmless := newTally("only ties change")
+	for i := range 30 {
+		scenarios := checkEdit(t, "", ties(i)...)
+		harmless.add(scenarios)
+		for _, s := range scenarios {
+			if o := s.Policies[0].Outcome; o != nil {
+				delays[s.Name] = *o.JobDelay.Before
+			}
+		}
+	}
+
+	// A hold of every job adds its length to the mean delay. The ties change too, or the schedule would only move.
+	worse := newTally("15 % worse")
+	for i := range 10 {
+		var scenarios []gate.Scenario
+		for _, log := range excerpts {
+			hold := fmt.Sprint("HOLD_SECONDS=", int(math.Round(0.15*delays[log.name])))
+			scenarios = append(scenarios, checkEdit(t, log.name, append(ties(i), hold)...)...)
+		}
+		worse.add(scenarios)
+	}
+
+	starving := newTally("large gangs starve")
+	for i := range 5 {
+		starving.add(checkEdit(t, "", append(ties(i), "STARVES=1")...))
+	}
+
+	t.Logf("\n%s%s%s", harmless, worse, starving)
+	if harmless.failed > 1 || worse.failed < worse.edits || starving.failed < starving.edits {
+		t.Error("expected at most one harmless edit to fail, and all others")
+	}
+}
+
+// enterCorpus changes to a new module with the program of testdata/edits.go.txt, and a corpus with its baselines.
+func enterCorpus(t *testing.T) {
+	program := readFile(t, "testdata/edits.go.txt")
+	logs := map[string]string{}
+	for _, log := range excerpts {
+		rows := rowsOf(t, filepath.Join(os.Getenv("GANGPLAN_SHARED"), "traces", log.file))
+		logs[log.name] = rows[0] + strings.Join(rows[log.firstRow:][:2000], "")
+	}
+
+	enterNewModule(t)
+	writeFile(t, "main.go", program)
+	command(t, 0, "go build -o myplan .")
+	for _, log := range excerpts {
+		writeFile(t, log.name+".csv", logs[log.name])
+		command(t, 0, fmt.Sprintf("./myplan init --trace %[1]s.csv %s --set policies=[edited] --out corpus/%[1]s", log.name, log.flags))
+	}
+	command(t, 0, "./myplan check corpus --update")
+}
+
+func rowsOf(t *testing.T, path string) []string {
+	z, err := gzip.NewReader(strings.NewReader(readFile(t, path)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	text, err := io.ReadAll(z)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return slices.Collect(strings.Lines(string(text)))
+}
+
+// checkEdit checks one log of the corpus, or all for "".
+func checkEdit(t *testing.T, log string, env ...string) []gate.Scenario {
+	cmd := exec.CommandContext(t.Context(), "./myplan", "check", "corpus", "--by=outcome", "--scenario="+log, "--exit-zero", "-o", "json")
+	cmd.Env = append(os.Environ(), env...)
+	cmd.Stderr = t.Output()
+	out, err := cmd.Output()
+	var report gate.Report
+	if err == nil {
+		err = json.Unmarshal(out, &report)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return report.Scenarios
+}
+
+// tally counts the edits of one kind that fail.
+type tally struct {
+	kind          string
+	edits, failed int
+	harms         map[string][]string  // by log, of each edit that fails on it
+	changes       map[string][]float64 // by log, of the mean job delay in percent
+}
+
+func newTally(kind string) *tally {
+	return &tally{kind: kind, harms: map[string][]string{}, changes: map[string][]float64{}}
+}
+
+func (y *tally) add(scenarios []gate.Scenario) {
+	y.edits++
+	if slices.ContainsFunc(scenarios, func(s gate.Scenario) bool { return s.Fails() }) {
+		y.failed++
+	}
+	for _, s := range scenarios {
+		change := 0.0
+		if o := s.Policies[0].Outcome; o != nil {
+			change = 100 * o.JobDelay.Rise() / *o.JobDelay.Before
+			if s.Fails() {
+				y.harms[s.Name] = append(y.harms[s.Name], fmt.Sprint(o.Harms))
+			}
+		}
+		y.changes[s.Name] = append(y.changes[s.Name], change)
+	}
+}
+
+func (y *tally) String() string {
+	text := fmt.Sprintf("%s: %d of %d edits fail\n", y.kind, y.failed, y.edits)
+	for _, log := range excerpts {
+		changes, harms := y.changes[log.name], y.harms[log.name]
+		text += fmt.Sprintf("  %s: job delay %+.0f%% to %+.0f%%; %d fail %v\n", log.name, slices.Min(changes), slices.Max(changes), len(harms), harms)
+	}
+	return text
+}
