@@ -33,6 +33,10 @@ func TestEmptyZeroAndAbsent(t *testing.T) {
 		{edited(kueue, labels, "example.com/resources: 1k"), "1k", "'1000'", true},
 		{edited(kueue, "labels: {chart: one}", "annotations: {actions: 'a,b'}"), "a,b", "a b", true},
 		{edited(kueue, "name: A, value: hidden", "name: weight, value: 1k"), "1k", "'1000'", true},
+		{edited(kueue, labels, "present: 'true'"), "'true'", "true", true},
+		{edited(kueue, labels, "present: true"), "true", "'true'", false},
+		{kueue, "nominalQuota: 16", "nominalQuota: 16, borrowingLimit: ''", true},
+		{edited(volcano, "drf", "binpack, arguments: {a: b}"), "a: b", "a: b, binpack.resources: ''", false},
 		{kueue, "key: t,", "key: t, value: '',", false},
 		{edited(kueue, "cohortName: all", "#"), "  #", "  cohortName: ''", false},
 		{v1beta1, "  #", "  admissionChecks: []", false},
@@ -55,6 +59,13 @@ func TestEmptyZeroAndAbsent(t *testing.T) {
 	}
 }
 
+func TestALabelThatLosesItsQuotesFails(t *testing.T) {
+	changes := changeOf(t, edited(kueue, "a100", "'100'"), edited(kueue, "a100", "100")).Review.Changes
+	if len(changes) != 1 || changes[0].Effect != gate.NotModelled || !strings.Contains(changes[0].Reason, "quotes") {
+		t.Errorf("got %+v", changes)
+	}
+}
+
 func TestNoGeneratedNodeHasANewEmptyLabel(t *testing.T) {
 	review := changeOf(t, kueue, edited(kueue, "gpu: a100", "gpu: a100, role: ''")).Review
 	if !notice.List(review.Findings).Has(gate.UnknownNodeLabels) {
@@ -71,6 +82,12 @@ func TestWhichQuotasCutANamespace(t *testing.T) {
 	ofTeam := func(spec string) string { return resourceQuota("q", "team", spec) }
 	elastic := func(spec string) string {
 		return edited(ofTeam(spec), "v1, kind: ResourceQuota", "scheduling.x-k8s.io/v1alpha1, kind: ElasticQuota")
+	}
+	limitRange := func(limits string) string {
+		return edited(ofTeam("limits: [{type: Container, "+limits+"}]"), "ResourceQuota", "LimitRange")
+	}
+	annotated := func(quota string) string {
+		return "\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: team, annotations: {yunikorn.apache.org/namespace.quota: '{" + quota + "}'}}}"
 	}
 	const newNamespace = "\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: org}}"
 	for name, c := range map[string]struct {
@@ -92,6 +109,16 @@ func TestWhichQuotasCutANamespace(t *testing.T) {
 		"a removed limit":                 {kueue, ofTeam(eight), ofTeam("hard: {}"), false},
 		"a removed scope":                 {kueue, ofTeam(eight + scope), ofTeam(eight), true},
 		"a new scope":                     {kueue, ofTeam(eight), ofTeam(eight + scope), false},
+		"no pods":                         {kueue, ofTeam("hard: {pods: 5}"), ofTeam("hard: {pods: 0}"), true},
+		"no CPUs":                         {kueue, "", ofTeam("hard: {requests.cpu: 0}"), true},
+		"no pods of one scope":            {kueue, "", ofTeam("hard: {pods: 0}" + scope), false},
+		"no load balancers":               {kueue, "", ofTeam("hard: {services.loadbalancers: 0}"), false},
+		"a first LimitRange":              {kueue, "", limitRange("max: {nvidia.com/gpu: 1}"), true},
+		"a higher LimitRange":             {kueue, limitRange("max: {nvidia.com/gpu: 1}"), limitRange("max: {nvidia.com/gpu: 2}"), false},
+		"a LimitRange without GPUs":       {kueue, "", limitRange("max: {cpu: 64}"), false},
+		"a first annotation":              {yunikorn, annotated(""), annotated(`"nvidia.com/gpu": "0"`), true},
+		"a higher annotation":             {yunikorn, annotated(`"nvidia.com/gpu": "4"`), annotated(`"nvidia.com/gpu": "8"`), false},
+		"a null max":                      {kueue, elastic(""), elastic("max: {cpu: 1, nvidia.com/gpu: null}"), false},
 		"a first max":                     {kueue, elastic(""), elastic("max: {nvidia.com/gpu: 8}"), true},
 		"a first min":                     {kueue, elastic(""), elastic("min: {nvidia.com/gpu: 8}"), false},
 		"a removed min":                   {kueue, elastic("min: {nvidia.com/gpu: 8}"), elastic(""), true},

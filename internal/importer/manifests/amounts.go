@@ -12,7 +12,9 @@ type amounts map[string]float64
 func amountsAt(v any, path ...string) amounts {
 	all := amounts{}
 	for resource, quantity := range mappingOf(valueAt(v, path...)) {
-		all[resource] = amountOf(resource, quantity)
+		if quantity != nil {
+			all[resource] = amountOf(resource, quantity)
+		}
 	}
 	return all
 }
@@ -43,7 +45,7 @@ func (a amounts) exceeding(bounds amounts, key objectKey, what string) (all []ou
 	const rounding = 1e-6
 	for _, resource := range slices.Sorted(maps.Keys(bounds)) {
 		if a[resource] > bounds[resource]+rounding {
-			all = append(all, outage{key, fmt.Sprintf("is rejected, because %s for %s", what, resource)})
+			all = append(all, outage{key: key, reason: fmt.Sprintf("is rejected, because %s for %s", what, resource)})
 		}
 	}
 	return all

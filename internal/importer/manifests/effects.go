@@ -66,6 +66,9 @@ func (p *pair) effectInReview(d difference, t trials) (gate.Effect, string) {
 	effect, reason := p.effectOf(d, t)
 	resource := p.unstatedResource(d)
 	ofAdmission := admissionField.MatchString(d.path.String())
+	if losesQuotes(d.path, d.before, d.after) {
+		reason = "without its quotes the value is no text, so the API server rejects it"
+	}
 	switch {
 	case p.deletesPolicy(d):
 		return gate.NotModelled, "the cluster would also delete the scheduler's objects that depend on it"

@@ -17,7 +17,7 @@ func immutable(group, kind string, names ...string) func(*update) []outage {
 			}
 			for _, name := range names {
 				if d.path.isWithin(name) {
-					all = append(all, outage{d.key, fmt.Sprintf("cannot be updated, because %s.%s is immutable", kind, name)})
+					all = append(all, outage{key: d.key, reason: fmt.Sprintf("cannot be updated, because %s.%s is immutable", kind, name)})
 				}
 			}
 		}

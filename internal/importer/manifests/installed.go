@@ -17,8 +17,11 @@ import (
 
 // A program has releases that differ in what they reject.
 type program struct {
-	name    string
-	assumed string // if nothing names a release; "" leaves out the rules that depend on one
+	name string
+
+	// assumed are the candidates if nothing names a release, the newest first. Without any, the rules that depend
+	// on a release are left out.
+	assumed []string
 
 	// images capture the release in a tag. The first that some container matches decides.
 	images []*regexp.Regexp
@@ -27,12 +30,12 @@ type program struct {
 
 var (
 	kubernetesProgram = &program{name: "Kubernetes"}
-	kueueProgram      = &program{name: "Kueue", assumed: kueueversion.Default().Minor} // package kube reads its image
-	volcanoProgram    = &program{name: "Volcano", assumed: "1.15", images: []*regexp.Regexp{
+	kueueProgram      = &program{name: "Kueue", assumed: []string{kueueversion.Default().Minor}} // package kube reads its image
+	volcanoProgram    = &program{name: "Volcano", assumed: []string{"1.15", "1.13"}, images: []*regexp.Regexp{
 		regexp.MustCompile(`(?:^|/)vc-webhook-manager:(.+)`),
 		regexp.MustCompile(`(?:^|/)vc-(?:scheduler|controller-manager):(.+)`),
 	}}
-	yunikornProgram = &program{name: "YuniKorn", assumed: "1.8", images: []*regexp.Regexp{
+	yunikornProgram = &program{name: "YuniKorn", assumed: []string{"1.8"}, images: []*regexp.Regexp{
 		regexp.MustCompile(`(?:^|/)yunikorn:(?:scheduler|admission)-(?:plugin-|amd64-|arm64-)*(.+)`),
 	}}
 	// Release 0.29 of scheduler-plugins is built on Kubernetes 1.29.
@@ -127,6 +130,27 @@ func (s *Set) namedRelease(p *program) release {
 		return parseRelease(s.dump.KueueVersion)
 	}
 	return s.oldestRelease(func(body fields) string { return chartVersion(body, p.key()) })
+}
+
+// likeliestRelease returns the candidate under which the manifests have the fewest outages, or nil. A cluster has
+// accepted them, so a form that newer releases reject points to an older one.
+func (s *Set) likeliestRelease(p *program) (likeliest release) {
+	fewest := math.MaxInt
+	for _, candidate := range lists.Map(p.assumed, parseRelease) {
+		var found []outage
+		for i := range rules {
+			r := &rules[i]
+			if r.program == p && r.inVersion != nil && r.holdsIn(candidate) {
+				found = append(found, r.inVersion(s)...)
+			}
+		}
+		count := len(lists.Distinct(found))
+		if count < fewest {
+			fewest = count
+			likeliest = candidate
+		}
+	}
+	return likeliest
 }
 
 func (s *Set) oldestRelease(tagIn func(body fields) string) (oldest release) {

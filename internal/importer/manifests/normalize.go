@@ -139,7 +139,8 @@ func canonical(field string, v any, stableNames map[string]string) any {
 	m := mappingOf(v)
 	maps.DeleteFunc(m, func(key string, value any) bool {
 		isChecksum := field == "annotations" && strings.Contains(key, "checksum") // it restarts pods when a ConfigMap changes
-		return value == nil || isChecksum
+		isPruned := value == nil && !slices.Contains(yunikornLimits, field)
+		return isPruned || isChecksum
 	})
 	for key := range m {
 		name := key
@@ -219,16 +220,26 @@ var labelMaps = map[string]bool{
 	"labels": true, "nodeLabels": true, "matchLabels": true, "nodeSelector": true, "selector": true, "annotations": true,
 }
 
+// losesQuotes reports whether the text of a label becomes a number or a boolean, which an API server rejects.
+func losesQuotes(at path, before, after any) bool {
+	_, wasText := before.(string)
+	_, isText := after.(string)
+	return labelMaps[at.holder()] && wasText && !isText && before == textAt(after) && after != nil
+}
+
 // sameValue compares two values of a field, such as 1Ti and 1024Gi, or 5m and 300s. An empty text is the same as none, as
-// in the structs of an API, except in maps.
+// in the structs of an API, except in maps and quantities.
 func sameValue(at path, a, b any) bool {
 	x, y := textAt(a), textAt(b)
 	field := at.withoutItems().String() // the name of an item is the user's
 	isOneSided := a == nil || b == nil
+	isQuantity := quantityField.MatchString(field)
 	switch {
 	case labelMaps[at.holder()]:
-		return x == y && !isOneSided
+		return x == y && !isOneSided && !losesQuotes(at, a, b)
 	case at.holder() == "properties" && isOneSided: // in YuniKorn an empty one replaces the parent's
+		return false
+	case isQuantity && isOneSided && at.holder() != "arguments": // an empty quantity is invalid
 		return false
 	case x == y:
 		return true
@@ -236,7 +247,7 @@ func sameValue(at path, a, b any) bool {
 		first, errFirst := time.ParseDuration(x)
 		second, errSecond := time.ParseDuration(y)
 		return errFirst == nil && errSecond == nil && first == second
-	case quantityField.MatchString(field):
+	case isQuantity:
 		first, isFirst := kube.Quantity(topology.CPU, x)
 		second, isSecond := kube.Quantity(topology.CPU, y)
 		return isFirst && isSecond && first == second

@@ -12,8 +12,9 @@ import (
 
 // An outage is a fault of an object that needs no simulation.
 type outage struct {
-	key    objectKey
-	reason string // follows the object's name
+	key     objectKey
+	reason  string // follows the object's name
+	missing string // the parent or ClusterQueue that the manifests lack, if that is the fault
 }
 
 // An update replaces one version of the manifests with another.
@@ -23,7 +24,8 @@ type update struct {
 	releases    map[string]string // as Site.Releases
 	imported    *pair             // nil if from is empty or invalid
 
-	known map[*Set]map[outage]bool // caches outagesOf
+	known   map[*Set]map[outage]bool // caches outagesOf
+	assumed map[*program]release     // caches likeliestRelease of from
 }
 
 // releaseIn returns the release of a program that runs with a version. It is nil if none is known or assumed.
@@ -32,10 +34,17 @@ func (u *update) releaseIn(s *Set, p *program) (r release, isAssumed bool) {
 	if r == nil {
 		r = parseRelease(u.releases[p.key()])
 	}
-	if r == nil {
-		return parseRelease(p.assumed), true
+	if r != nil {
+		return r, false
 	}
-	return r, false
+
+	if u.assumed == nil {
+		u.assumed = map[*program]release{}
+	}
+	if u.assumed[p] == nil {
+		u.assumed[p] = u.from.likeliestRelease(p)
+	}
+	return u.assumed[p], true
 }
 
 func (u *update) holds(r *rule, s *Set) bool {
@@ -66,24 +75,34 @@ func (u *update) outagesOf(s *Set) map[outage]bool {
 	return found
 }
 
-// causedUnder returns the outages of a rule that are the update's doing. One that both versions have is not, and may
-// only mean that an object is kept in another repository.
+// causedUnder returns the outages of a rule that are the update's doing.
 func (u *update) causedUnder(r *rule) []outage {
 	if r.inUpdate != nil {
 		return r.inUpdate(u)
 	}
-	caused := lists.Filter(r.inVersion(u.to), func(o outage) bool { return !u.outagesOf(u.from)[o] })
-	if caused == nil {
+	found := r.inVersion(u.to)
+	if found == nil {
 		return nil
 	}
 
-	// The earlier version can break a rule that its release lacks. That counts only if the update makes a cluster check it.
 	earlier := r.inVersion(u.from)
-	holds := u.holds(r, u.to)
-	return lists.Filter(caused, func(o outage) bool {
-		isWritten := slices.ContainsFunc(u.differences, func(d difference) bool { return d.key == o.key })
-		isChecked := holds && (isWritten || !r.onWrite)
-		return isChecked || !slices.Contains(earlier, o)
+	return lists.Filter(found, func(o outage) bool {
+		isKeptElsewhere := o.missing != "" && slices.ContainsFunc(earlier, func(e outage) bool { return e.missing == o.missing })
+		isOld := slices.Contains(earlier, o) || u.outagesOf(u.from)[o]
+		switch {
+		case isKeptElsewhere: // today's queues already rely on an object of another repository
+			return false
+		case !isOld:
+			return true
+		case !u.holds(r, u.to):
+			return false
+		case r.checkedBy == nil: // only an upgrade brings the rule
+			return !u.outagesOf(u.from)[o]
+		}
+
+		// An object from before an upgrade is rejected once it is written. An assumed release is too weak a reason for that.
+		_, isAssumed := u.releaseIn(u.to, r.program)
+		return !isAssumed && r.checkedBy(u, o.key)
 	})
 }
 
@@ -106,12 +125,17 @@ func (u *update) outages() (all []gate.Outage) {
 }
 
 // repaired returns the outages that the update ends.
-func (u *update) repaired() []gate.Outage {
-	undo := &update{from: u.to, to: u.from, differences: u.differences, releases: u.releases, known: u.known}
-	var all []gate.Outage
+func (u *update) repaired() (all []gate.Outage) {
 	for i := range rules {
-		if r := &rules[i]; r.inVersion != nil && u.holds(r, u.from) {
-			all = append(all, lists.Map(undo.causedUnder(r), func(o outage) gate.Outage { return u.report(o, r, u.from) })...)
+		r := &rules[i]
+		if r.inVersion == nil || !u.holds(r, u.from) {
+			continue
+		}
+		for _, o := range r.inVersion(u.from) {
+			wasHarmless := r.checkedBy != nil && slices.Contains(r.inVersion(u.to), o) // only the release has changed
+			if !wasHarmless && !u.outagesOf(u.to)[o] {
+				all = append(all, u.report(o, r, u.from))
+			}
 		}
 	}
 	return lists.Distinct(all)
@@ -135,14 +159,14 @@ func (u *update) releaseNotes(scheduler string) (notes notice.List) {
 			continue
 		}
 		rejecting, accepts := u.releasesThatReject(p, assumed)
-		sentence := "the manifests name no release of " + p.name + ", so " + cmp.Or(p.assumed, "one that reads them") + " is assumed"
+		sentence := "the manifests name no release of " + p.name + ", so " + cmp.Or(assumed.String(), "one that reads them") + " is assumed"
 		if accepts && rejecting != nil {
 			sentence += ", but the change is rejected by " + text.List(rejecting)
 		}
 		switch {
 		case rejecting != nil:
 			notes.Add(notice.Doubt(gate.AssumedRelease, "%s", sentence).WithRemedy(". ", "State yours with --release %s=X.Y.Z", p.key()))
-		case p.key() == scheduler && p.assumed != "" && len(u.differences) > 0:
+		case p.key() == scheduler && assumed != nil && len(u.differences) > 0:
 			notes.Add(notice.Assumption(gate.AssumedRelease, "%s", sentence))
 		}
 	}
@@ -161,6 +185,8 @@ func (u *update) releasesThatReject(p *program, assumed release) (names []string
 		switch {
 		case r.holdsIn(assumed):
 			accepts = false
+		case assumed != nil && r.holdsIn(parseRelease(p.assumed[0])):
+			// The cluster may have been upgraded since today's objects were written.
 		case r.inVersion != nil && (len(u.from.objects) == 0 || r.inVersion(u.from) != nil):
 			continue // the manifests were written for a release without this rule
 		}

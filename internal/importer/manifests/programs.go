@@ -84,7 +84,7 @@ func (u *update) missingConfigurations() (all []outage) {
 			source := sourceOf(volume)
 			isMissing := source.name != "" && u.to.objects[source] == nil
 			if isMissing && old != nil && holdsConfiguration(old.body) {
-				all = append(all, outage{key, "loses its configuration, because its ConfigMap " + source.name + " does not exist"})
+				all = append(all, outage{key: key, reason: "loses its configuration, because its ConfigMap " + source.name + " does not exist"})
 			}
 		}
 	}

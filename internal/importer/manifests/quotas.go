@@ -50,7 +50,7 @@ func limitsOf(key objectKey, body fields) (limits []limit) {
 		return kueueLimits(key, body)
 	}
 	add := func(queue, field string, amounts any) {
-		for resource := range mappingOf(amounts) {
+		for resource := range amountsAt(amounts) {
 			limits = append(limits, limit{queue: queue, field: field, resource: resource, holder: mappingOf(amounts), key: resource})
 		}
 	}

@@ -10,8 +10,9 @@ type rule struct {
 	inVersion func(*Set) []outage
 	inUpdate  func(*update) []outage
 
-	// onWrite marks a webhook, which does not see the objects that an upgrade leaves as they are.
-	onWrite bool
+	// checkedBy is set for the rules of a webhook, which sees only what is written. It reports whether an update
+	// makes the webhook check an object.
+	checkedBy func(*update, objectKey) bool
 }
 
 const (
@@ -68,34 +69,34 @@ var rules = []rule{
 		summary:  "A PriorityClass changes its `value` or `preemptionPolicy`",
 		inUpdate: immutable(schedulingGroup, "PriorityClass", "value", "preemptionPolicy")},
 
-	{program: volcanoProgram, since: "1.11", source: volcanoWebhook, onWrite: true,
+	{program: volcanoProgram, since: "1.11", source: volcanoWebhook,
 		summary:   "The `parent` of a Queue does not exist",
-		inVersion: eachVolcanoQueue((*volcanoQueue).lacksParent)},
-	{program: volcanoProgram, since: "1.13", source: volcanoWebhook, onWrite: true,
+		inVersion: eachVolcanoQueue((*volcanoQueue).lacksParent), checkedBy: (*update).writesParent},
+	{program: volcanoProgram, since: "1.13", source: volcanoWebhook,
 		summary:   "`deserved` exceeds `capability`, or `guarantee` exceeds a stated `deserved`",
-		inVersion: eachVolcanoQueue((*volcanoQueue).ownLimits)},
-	{program: volcanoProgram, since: "1.13", until: "1.14.1", source: volcanoWebhook, onWrite: true,
+		inVersion: eachVolcanoQueue((*volcanoQueue).ownLimits), checkedBy: (*update).writes},
+	{program: volcanoProgram, since: "1.13", until: "1.14.1", source: volcanoWebhook,
 		summary:   "`deserved` or `guarantee` exceeds a stated `capability`, in which an absent resource is zero",
-		inVersion: eachVolcanoQueue((*volcanoQueue).withinWholeCapability)},
-	{program: volcanoProgram, since: "1.14", source: volcanoWebhook, onWrite: true,
+		inVersion: eachVolcanoQueue((*volcanoQueue).withinWholeCapability), checkedBy: (*update).writes},
+	{program: volcanoProgram, since: "1.14", source: volcanoWebhook,
 		summary:   "A Queue has `guarantee` without `deserved`",
-		inVersion: eachVolcanoQueue((*volcanoQueue).guaranteeAlone)},
-	{program: volcanoProgram, since: "1.14", until: "1.14.1", source: volcanoWebhook, onWrite: true,
+		inVersion: eachVolcanoQueue((*volcanoQueue).guaranteeAlone), checkedBy: (*update).writes},
+	{program: volcanoProgram, since: "1.14", until: "1.14.1", source: volcanoWebhook,
 		summary:   "A child's `capability` exceeds its parent's, in which an absent resource is zero",
-		inVersion: eachVolcanoQueue((*volcanoQueue).capabilityOfParent)},
-	{program: volcanoProgram, since: "1.14", until: "1.14.1", source: volcanoWebhook, onWrite: true,
+		inVersion: eachVolcanoQueue((*volcanoQueue).capabilityOfParent), checkedBy: (*update).writesLimits},
+	{program: volcanoProgram, since: "1.14", until: "1.14.1", source: volcanoWebhook,
 		summary:   "The children's `deserved` or `guarantee` exceeds their parent's, or else its stated `capability`",
-		inVersion: eachVolcanoQueue((*volcanoQueue).childrenOrCapability)},
-	{program: volcanoProgram, since: "1.14.2", source: volcanoWebhook, onWrite: true,
+		inVersion: eachVolcanoQueue((*volcanoQueue).childrenOrCapability), checkedBy: (*update).writesLimitsOfFamily},
+	{program: volcanoProgram, since: "1.14.2", source: volcanoWebhook,
 		summary:   "A child's `capability` exceeds that of the nearest ancestor with one above zero",
-		inVersion: eachVolcanoQueue((*volcanoQueue).capabilityOfAncestors)},
-	{program: volcanoProgram, since: "1.14.2", source: volcanoWebhook, onWrite: true,
+		inVersion: eachVolcanoQueue((*volcanoQueue).capabilityOfAncestors), checkedBy: (*update).writesLimits},
+	{program: volcanoProgram, since: "1.14.2", source: volcanoWebhook,
 		summary:   "The children's `deserved` or `guarantee` exceeds their parent's, which is zero if it is absent",
-		inVersion: eachVolcanoQueue((*volcanoQueue).childrenWithinParent)},
+		inVersion: eachVolcanoQueue((*volcanoQueue).childrenWithinParent), checkedBy: (*update).writesLimitsOfFamily},
 
 	{program: yunikornProgram, source: "pkg/common/resources/quantity.go",
-		summary:   "A `max` or `guaranteed` is no whole number",
-		inVersion: eachYuniKornQueue((*yunikornQueue).fractions)},
+		summary:   "A `max` or `guaranteed` is blank or no whole number",
+		inVersion: eachYuniKornQueue((*yunikornQueue).wholeNumbers)},
 	{program: yunikornProgram, source: yunikornValidator,
 		summary:   "A `max` exceeds an ancestor's, or `guaranteed` exceeds `max`, for one queue or for its children together",
 		inVersion: eachYuniKornQueue((*yunikornQueue).withinMax)},

@@ -80,6 +80,8 @@ func TestOutagesDependOnTheRelease(t *testing.T) {
 		{flat + volcanoParent("deserved: {cpu: 8}"), "weight: 2", "parent: org, deserved: {cpu: 1}, guarantee: {resource: {cpu: 1}}",
 			"children are guaranteed", "1.14.2", "1.14.1"},
 
+		{tree, "team", "team, resources: {max: {vcore: 8.0}}", "no whole number", "1.8.0", ""},
+		{tree, "team", "team, resources: {guaranteed: {vcore: null}}", "no whole number", "1.8.0", ""},
 		{limitsApplications, "other, maxapplications: 1", "other", "root.org.other has no maxapplications", "1.2.0 1.8.0", "1.1.0"},
 		{limitsApplications, "maxapplications: 1", "maxapplications: 0", "has no maxapplications", "1.8.0", ""},
 		{limitsApplications, "maxapplications: 1", "maxapplications: 6", "exceeds its parent's", "1.8.0", ""},
@@ -138,6 +140,53 @@ func TestAnUpgradeMeetsOnlyTheRulesThatItsObjectsPass(t *testing.T) {
 		if got := updateOf(t, c.before, edited(c.before, c.edits...)).outages(); (got != nil) != c.fails {
 			t.Errorf("%q: got %v", c.edits, got)
 		}
+	}
+}
+
+func volcanoChild(name, spec string) string {
+	return edited(volcanoParent(spec), "name: org", "name: "+name)
+}
+
+// The queues of the base are in forms that Volcano rejects from 1.14 on, or rely on objects of another repository.
+func TestWhenAnOldFaultCounts(t *testing.T) {
+	const guarantee, share = "guarantee: {resource: {cpu: 1}}", "parent: org, deserved: {cpu: 1}"
+	installed := deployment("vc-webhook-manager:v1.15.1")
+	guaranteed := volcano + volcanoChild("old", guarantee)
+	family := volcano + volcanoParent("weight: 7") + volcanoChild("old", share)
+	orphan := volcano + volcanoChild("old", "parent: outside")
+	localQueue := func(name, target string) string {
+		return "---\n{apiVersion: kueue.x-k8s.io/v1beta2, kind: LocalQueue, metadata: {name: " + name + "}, spec: {clusterQueue: " + target + "}}\n"
+	}
+	remote := kueue + localQueue("old", "outside")
+	for name, c := range map[string]struct {
+		before, after string
+		fails         bool
+	}{
+		"a further guarantee":             {guaranteed, guaranteed + volcanoChild("new", guarantee), false},
+		"a further guarantee in 1.15":     {guaranteed + installed, guaranteed + volcanoChild("new", guarantee) + installed, true},
+		"a fault that 1.13 rejects too":   {guaranteed, guaranteed + volcanoChild("new", "deserved: {cpu: 2}, capability: {cpu: 1}"), true},
+		"a higher guarantee":              {guaranteed, edited(guaranteed, "cpu: 1", "cpu: 2"), false},
+		"a higher guarantee in 1.15":      {guaranteed + installed, edited(guaranteed, "cpu: 1", "cpu: 2") + installed, true},
+		"another queue's weight in 1.15":  {guaranteed + installed, edited(guaranteed, "weight: 2", "weight: 3") + installed, false},
+		"a sibling with another resource": {family, family + volcanoChild("new", edited(share, "cpu", "memory")), false},
+		"a sibling in 1.15":               {family + installed, family + volcanoChild("new", share) + installed, true},
+		"the parent's weight in 1.15":     {family + installed, edited(family, "weight: 7", "weight: 8") + installed, false},
+		"an old excess of deserved": {volcano + volcanoChild("old", "weight: 7, deserved: {cpu: 2}, capability: {cpu: 1}"),
+			volcano + volcanoChild("old", "weight: 8, deserved: {cpu: 2}, capability: {cpu: 1}"), false},
+		"a parent elsewhere":           {orphan + installed, orphan + volcanoChild("new", "parent: outside") + installed, false},
+		"another missing parent":       {orphan, orphan + volcanoChild("new", "parent: typo"), true},
+		"a ClusterQueue elsewhere":     {remote, remote + localQueue("new", "outside"), false},
+		"another missing ClusterQueue": {remote, remote + localQueue("new", "typo"), true},
+	} {
+		if got := updateOf(t, c.before, c.after).outages(); (got != nil) != c.fails {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+
+	notes := updateOf(t, guaranteed, guaranteed+volcanoChild("new", guarantee)).releaseNotes("volcano")
+	const want = "so 1.13 is assumed, but the change is rejected by Volcano 1.14 and later"
+	if len(notes) != 1 || !notes[0].InHeadline() || !strings.HasSuffix(notes[0].Text, want) {
+		t.Errorf("got %v", notes)
 	}
 }
 

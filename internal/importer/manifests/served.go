@@ -16,7 +16,7 @@ func (k objectKey) definition() objectKey {
 }
 
 func notServed(key objectKey, apiVersion string) outage {
-	return outage{key, "has the API version " + apiVersion + ", which is not served"}
+	return outage{key: key, reason: "has the API version " + apiVersion + ", which is not served"}
 }
 
 // refusedVersions returns an outage for each API version of an object, or of a configuration that it holds, that isRefused.

@@ -16,7 +16,8 @@ func queuesThatAdmitNothing(s *Set) (all []outage) {
 		onlyLends := key.kind == "ClusterQueue" && len(hasLocalQueue) > 0 && !hasLocalQueue[key.name]
 		why := s.whyAdmitsNothing(key)
 		if why != "" && !onlyLends {
-			all = append(all, outage{key, "admits nothing, because " + why})
+			missing := textAt(s.objects[key].body, "spec", "clusterQueue")
+			all = append(all, outage{key: key, reason: "admits nothing, because " + why, missing: missing})
 		}
 	}
 	return all
@@ -63,7 +64,7 @@ func (u *update) stoppedQueues() (all []outage) {
 		if key.kind == "LocalQueue" && !strings.HasPrefix(textAt(p.after.objects[key].body, "spec", "stopPolicy"), "Hold") {
 			why = "its ClusterQueue does not select its namespace"
 		}
-		all = append(all, outage{key, "admits nothing, because " + why})
+		all = append(all, outage{key: key, reason: "admits nothing, because " + why})
 	}
 	return all
 }
@@ -84,7 +85,7 @@ func newStopPolicies(changes []difference) (all []outage) {
 	holds := func(policy any) bool { return strings.HasPrefix(textAt(policy), "Hold") }
 	for _, d := range changes {
 		if d.path.String() == "spec.stopPolicy" && holds(d.after) && !holds(d.before) {
-			all = append(all, outage{d.key, "admits nothing, because it is stopped"})
+			all = append(all, outage{key: d.key, reason: "admits nothing, because it is stopped"})
 		}
 	}
 	return all

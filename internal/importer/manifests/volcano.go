@@ -51,11 +51,34 @@ func (s *Set) volcanoQueues() (queues []*volcanoQueue) {
 	return queues
 }
 
+// writesAny reports whether an update creates an object, or changes one of some of its fields.
+func (u *update) writesAny(key objectKey, fields ...string) bool {
+	return slices.ContainsFunc(u.differences, func(d difference) bool {
+		return d.key == key && (len(d.path) == 0 || slices.ContainsFunc(fields, d.path.isWithin))
+	})
+}
+
+func (u *update) writes(key objectKey) bool { return u.writesAny(key, "metadata", "spec") }
+
+func (u *update) writesParent(key objectKey) bool { return u.writesAny(key, "spec.parent") }
+
+// writesLimits reports whether the webhook compares a Queue with its relatives.
+func (u *update) writesLimits(key objectKey) bool {
+	return u.writesAny(key, "spec.parent", "spec.capability", "spec.deserved", "spec.guarantee")
+}
+
+// writesLimitsOfFamily is writesLimits for a Queue or any of its children.
+func (u *update) writesLimitsOfFamily(key objectKey) bool {
+	return slices.ContainsFunc(u.to.volcanoQueues(), func(q *volcanoQueue) bool {
+		return (q.key == key || q.parentName == key.name) && u.writesLimits(q.key)
+	})
+}
+
 func (q *volcanoQueue) lacksParent() []outage {
 	if q.parent != nil || q.parentName == "" || q.parentName == "default" { // Volcano creates that
 		return nil
 	}
-	return []outage{{q.key, "is rejected, because its parent " + q.parentName + " does not exist"}}
+	return []outage{{key: q.key, reason: "is rejected, because its parent " + q.parentName + " does not exist", missing: q.parentName}}
 }
 
 const (

@@ -21,6 +21,8 @@ type yunikornQueue struct {
 	guaranteedBelow amounts // of the children together
 }
 
+var yunikornLimits = []string{"max", "guaranteed"}
+
 // eachYuniKornQueue returns a rule that checks every queue of every partition.
 func eachYuniKornQueue(check func(*yunikornQueue) []outage) func(*Set) []outage {
 	return func(s *Set) []outage { return slices.Concat(lists.Map(s.yunikornQueues(), check)...) }
@@ -59,13 +61,17 @@ func (s *Set) yunikornQueues() (queues []*yunikornQueue) {
 	return queues
 }
 
-// fractions finds the limits that YuniKorn cannot parse: it takes 1500m, but not 1.5.
-func (q *yunikornQueue) fractions() (all []outage) {
-	for _, field := range []string{"max", "guaranteed"} {
+// wholeNumbers finds the limits that YuniKorn cannot parse. It takes 1500m, but neither 1.5 nor 8.0, nor the null that
+// a template leaves for an unset value.
+func (q *yunikornQueue) wholeNumbers() (all []outage) {
+	for _, field := range yunikornLimits {
 		quantities := mappingOf(valueAt(q.spec, "resources", field))
 		for _, resource := range slices.Sorted(maps.Keys(quantities)) {
-			if strings.Contains(textAt(quantities, resource), ".") {
-				all = append(all, outage{q.key, fmt.Sprintf("is rejected, because %s.%s of %s is no whole number", field, resource, q.name)})
+			_, isDecimal := quantities[resource].(float64)
+			written := textAt(quantities, resource)
+			if isDecimal || written == "" || strings.Contains(written, ".") {
+				reason := fmt.Sprintf("is rejected, because %s.%s of %s is no whole number", field, resource, q.name)
+				all = append(all, outage{key: q.key, reason: reason})
 			}
 		}
 	}
@@ -97,9 +103,9 @@ func (q *yunikornQueue) applicationsOfChildren() (all []outage) {
 		name := q.name + "." + textAt(child, "name")
 		switch {
 		case limitOf(child) == 0:
-			all = append(all, outage{q.key, "is rejected, because " + name + " has no maxapplications, although its parent has"})
+			all = append(all, outage{key: q.key, reason: "is rejected, because " + name + " has no maxapplications, although its parent has"})
 		case limitOf(child) > limitOf(q.spec):
-			all = append(all, outage{q.key, "is rejected, because maxapplications of " + name + " exceeds its parent's"})
+			all = append(all, outage{key: q.key, reason: "is rejected, because maxapplications of " + name + " exceeds its parent's"})
 		}
 	}
 	return all
