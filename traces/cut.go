@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
@@ -46,7 +47,15 @@ func (r *reading) checkCutCells() error {
 		}
 		isJobName := holds("id") && !r.hasSlurmID()
 		isOptional := holds("requested_time") || holds("duration") && r.has(roleStart) && r.has(roleEnd)
+		isTRES := holds("gpus") && strings.HasSuffix(tableread.Key(title), "tres")
+		whole, hasGPUs := slurm.WholeTRES(cell)
 		switch {
+		case isTRES && hasGPUs && r.has(roleNodes):
+			r.warn("cut-tres", "sacct has cut lists in the column %s behind their GPUs, so those jobs may lack their memory", quoteName(title))
+			r.cells[column] = whole
+		case isTRES:
+			return r.table.CellError(column, title, "sacct has cut the value %s to fit its column: use %s, "+
+				"or state the GPUs of each node as in --format csv --columns gpus_per_pod=4", decode.Quote(cell), sacctCommand)
 		case slices.ContainsFunc(nameFields, holds):
 			r.warn("cut-names", "sacct has cut names in the column %s, so different ones may have become one", quoteName(title))
 		case isOptional, !r.uses(column) && tableread.Column(optionColumns, title) >= 0:
