@@ -43,7 +43,7 @@ func madeUpSite(t *testing.T, seed uint64, load float64, hold int) (dir string, 
 	return dir, workNodes
 }
 
-func planSite(t *testing.T, dir, more string, growth float64, targets ...string) *Plan {
+func siteFile(t *testing.T, more string) *file.File {
 	t.Helper()
 	if !strings.Contains(more, "policies:") {
 		more += "\npolicies: [backfill]"
@@ -53,7 +53,12 @@ func planSite(t *testing.T, dir, more string, growth float64, targets ...string)
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: f, Dir: dir}, Policy: func(*scenario.Scenario) error { return nil },
+	return f
+}
+
+func planSite(t *testing.T, dir, more string, growth float64, targets ...string) *Plan {
+	t.Helper()
+	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: siteFile(t, more), Dir: dir}, Policy: func(*scenario.Scenario) error { return nil },
 		Targets: targets, Growth: growth, Headroom: 0.2, Forbid: advise.Names()})
 	if err != nil {
 		t.Fatal(err)
@@ -257,5 +262,21 @@ func TestAPlanWithoutAPurchaseGivesTheFewestNodesOfAWarmStart(t *testing.T) {
 	notes := notice.List(p.Findings).Only(notice.OtherStart).OfWeight(notice.MayChange)
 	if p.Kind != Keep || len(notes) != 1 || !strings.HasSuffix(notes[0].Text, "the fewest nodes are 4.") {
 		t.Errorf("%s: %+v", p.Decision, p.Findings)
+	}
+}
+
+func TestAPlanLeavesItsEvaluatorAsItIs(t *testing.T) {
+	dir, _ := madeUpSite(t, 1, 0.9, 0)
+	today, base := siteFile(t, ""), siteFile(t, "scale: {demand: 1.2}")
+	e := &study.Evaluator{Base: base, Dir: dir}
+	e.SetToday(today, []string{"scale.demand=1.2"})
+	before := base.Fingerprint() + today.Fingerprint()
+
+	p, err := Find(t.Context(), &Question{Evaluator: e, Policy: func(*scenario.Scenario) error { return nil }, Forbid: advise.Names()})
+	if err != nil || p.WhatIf == nil {
+		t.Fatal(p, err)
+	}
+	if e.Base != base || e.Today() != today || base.Fingerprint()+today.Fingerprint() != before {
+		t.Error("the plan has changed the files of its evaluator")
 	}
 }
