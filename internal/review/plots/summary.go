@@ -94,7 +94,7 @@ func Summary(all []*ranking.Candidate) *figure.Chart {
 // Steps is Summary for the steps, with their terms.
 func Steps(steps *ranking.Steps) *figure.Chart {
 	c := Summary(steps.Rows())
-	c.Caption = strings.Join(append([]string{c.Caption}, ranking.Terms(steps.All)...), " ")
+	c.Caption = strings.Join(slices.Concat([]string{c.Caption}, steps.WhatIfLegend("rows", nil), ranking.Terms(steps.All)), " ")
 	return c
 }
 

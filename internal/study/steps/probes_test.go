@@ -33,12 +33,13 @@ func probed(t *testing.T, nodes string, pairs ...string) *report.Document {
 	var c quickstart.Changes
 	c.SetTrace([]string{filepath.Join(dir, "log.csv")}, dir)
 	c.SetNodes(nodes, dir)
-	c.Set("test", "steps", "true")
 	for i := 0; i < len(pairs); i += 2 {
 		c.Set("test", pairs[i], pairs[i+1])
 	}
 	start, err := quickstart.New(&c, dir, nil)
 	check(err)
+
+	start.SetSteps(true) // as a flag does
 
 	outcomes, err := Run(t.Context(), start.Scenario, study.Options{})
 	check(err)

@@ -68,7 +68,7 @@ func (g *pointGrid) listSettings(b *answer.Brief, f *Finding) {
 	b.Table, b.SpareRows, b.OmittedRows = grid, spare, omitted
 	b.Legend = []string{"The times are work/job delays. The other figures are for " + g.name(lines[central][0], axes) + "."}
 	if f.steps != nil {
-		b.Legend = append(b.Legend, f.centralSteps().WhatIfLegend(grid.Header)...)
+		b.Legend = append(b.Legend, f.centralSteps().WhatIfLegend("columns", grid.Header)...)
 		b.Legend = append(b.Legend, ranking.Terms(all)...)
 	}
 	b.Legend = append(b.Legend, legend...)
