@@ -25,7 +25,7 @@ var findingCases = []struct{ line, codes string }{
 	{"run -f clocks.yaml", "mixed-clocks"},
 	{"run -f twelve.yaml", "chance"},
 	{"run -f gangs.yaml", "untested-tie"},
-	{"run -f quotas.yaml", "unequal-rules"},
+	{"run -f quotas.yaml", "ignored-quotas"},
 	{"run -f spread.yaml", "packing"},
 	{"run -f rented.yaml", "quotas-exclude-pool"},
 	{"run -f rushed.yaml", "log-exceeds-cluster"},
