@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/model/extension"
 	"github.com/gangplan/gangplan/policies/internal/unmapped"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -101,11 +102,16 @@ func (d *Declaration) drawsTies(p parts) bool {
 	return d.Base == "" && slices.ContainsFunc(d.Params, func(p Param) bool { return p.Name == "ties" })
 }
 
-// New builds the policy for one run. It may panic if Register or Check would return an error.
+// New builds the policy for one run. It may panic if Register or Check would return an error, and it
+// panics if Build leaves out a controller.
 func (d *Declaration) New(given map[string]string) (p sim.Policy) {
 	d = must(d.resolve())
 	if d.Build != nil {
 		p = d.Build(Settings{d, given})
+		if p.Admitter == nil || p.Binder == nil {
+			build := extension.Call{Name: "Build", Code: d.Build, Job: -1}
+			panic(&extension.BadResult{Call: build, What: "Build returned a policy without an Admitter or a Binder"})
+		}
 	} else {
 		p = must(d.assemble(given))
 	}

@@ -5,8 +5,6 @@ import (
 	"github.com/gangplan/gangplan/internal/model/extension"
 )
 
-const uncalledHook notice.Code = "uncalled-hook"
-
 // whyUncalled gives the usual reason for which a run never calls a hook.
 var whyUncalled = map[extension.Hook]string{
 	extension.QueueOrder: "no job entered a queue",
@@ -26,7 +24,7 @@ func (o *Outcome) noteOwnCode(log *extension.Log) {
 		o.Setup.Ignores = o.Notices.IgnoredSettings()
 	}
 	for _, hook := range log.Uncalled() {
-		n := notice.Doubt(uncalledHook, "%s: its hook %s was never called, because %s", o.Label, hook, whyUncalled[hook])
+		n := notice.Doubt(notice.UncalledHook, "%s: its hook %s was never called, because %s", o.Label, hook, whyUncalled[hook])
 		n.Policies = []string{o.Label}
 		o.ofRun = notice.Join(o.ofRun, notice.List{n})
 		o.Doubts = notice.Join(o.Doubts, notice.List{n})

@@ -47,7 +47,7 @@ func newInternalError(label string, seed uint64, t *recorder, panicked any) *Int
 		b.Time = t.view.Now()
 		running = extension.LogOf(*t.view).Running
 	}
-	b.Source = extension.Blame(running)
+	b.Source = extension.Blame(panicked, running)
 	if running.Code != nil && running.Job >= 0 {
 		b.Call = fmt.Sprintf(" in %s for job %s", running.Name, t.view.Job(running.Job).ID)
 	}

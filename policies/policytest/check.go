@@ -107,7 +107,7 @@ func describePanic(panicked any, view *sim.View) error {
 		running = extension.LogOf(*view).Running
 		at = time.Duration(view.Now())
 	}
-	return fmt.Errorf("%s: panic, %v into the run: %v", cmp.Or(extension.Blame(running), "gangplan"), at, panicked)
+	return fmt.Errorf("%s: panic, %v into the run: %v", cmp.Or(extension.Blame(panicked, running), "gangplan"), at, panicked)
 }
 
 // checkNodes sums the pods of each node, and so does not rely on the engine's free resources.

@@ -48,6 +48,7 @@ func ownMain() {
 		}),
 		rebuilt("rebuilt", func(*sim.Policy) {}),
 		rebuilt("no-timeout", func(p *sim.Policy) { p.Readiness = false }),
+		rebuilt("no-binder", func(p *sim.Policy) { p.Binder = nil }),
 		rebuilt("spins", func(p *sim.Policy) { p.Admitter = spinning{p.Admitter} }),
 		rebuilt("greedy", func(p *sim.Policy) {
 			if os.Getenv("KEEPS_QUOTAS") == "" {

@@ -53,5 +53,6 @@ const (
 	ChangeRisk       Code = "change-risk"       // an advised change can harm the cluster
 	IncompleteGang   Code = "incomplete-gang"   // in the real cluster, at the time of its dump
 	ChangeCaveat     Code = "change-caveat"     // what the simulation cannot show about a change
+	UncalledHook     Code = "uncalled-hook"     // a run never called a hook of a user's policy
 	Untried          Code = "untried"           // the search left a change out
 )

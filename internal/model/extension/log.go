@@ -42,6 +42,14 @@ type Call struct {
 	Job  int32  // that a hook is asked about, or -1
 }
 
+// BadResult is the value of a panic over what a user's function has returned outside a run.
+type BadResult struct {
+	Call Call
+	What string
+}
+
+func (b *BadResult) Error() string { return b.What }
+
 // LogOf returns the Log of a sim.View. Package sim sets the function.
 var LogOf func(view any) *Log
 

@@ -28,7 +28,10 @@ func IsOwn(controller any) bool {
 //
 // The line is on the stack if the user's code panicked, or misused the engine. Otherwise the engine has found fault with
 // what the code returned or left behind, and the line is the first of that code.
-func Blame(running Call) string {
+func Blame(panicked any, running Call) string {
+	if bad, ok := panicked.(*BadResult); ok {
+		running = bad.Call
+	}
 	if frame, found := ownFrame(); found {
 		return fmt.Sprintf("%s:%d", frame.File, frame.Line)
 	}

@@ -96,12 +96,12 @@ func (p *Plan) produces(s *Sweep) bool {
 		own.Cells[i] = s.Cells[i] // compare only the cell's identity
 		own.Cells[i].ID, own.Cells[i].At, own.Cells[i].Values = p.cells[i].task.id, p.cells[i].at, p.cells[i].values
 	}
-	// Today's metrics and the match with the log are known only after the runs.
+	// Today's metrics, the match with the log and the calls of hooks are known only after the runs.
 	if own.Today != nil && s.Today != nil {
 		own.Today = new(*own.Today)
 		own.Today.Metrics = s.Today.Metrics
 	}
-	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(own.Warnings.Strings(), s.Warnings.Without(notice.PoorMatch).Strings())
+	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(own.Warnings.Strings(), s.Warnings.Without(notice.PoorMatch, notice.UncalledHook).Strings())
 	own.Assumptions, own.Warnings = s.Assumptions, s.Warnings
 	return sameNotes && reflect.DeepEqual(own, s)
 }
@@ -117,6 +117,7 @@ func (p *Plan) gather(ctx context.Context, dir string, parallel int) (*Sweep, er
 	s := p.index()
 	summaries := make([]*metrics.Summary, len(p.cells))
 	untils := make([]int64, len(p.cells))
+	uncalled := make([]notice.List, len(p.cells))
 	err := study.Each(ctx, len(p.cells), parallel, func(_ context.Context, i int) error {
 		c := &p.cells[i]
 		run, err := rundir.Open(filepath.Join(dir, cellsDir, c.task.id))
@@ -131,11 +132,14 @@ func (p *Plan) gather(ctx context.Context, dir string, parallel int) (*Sweep, er
 		summary.Run = metrics.Run{Metrics: summary.Metrics, Window: summary.Window}
 		summary.Fragmentation, summary.Waiting = nil, nil
 		summaries[i], untils[i] = &summary, run.Manifest.UntilNanos
+		uncalled[i] = notice.List(run.Manifest.Findings).Only(notice.UncalledHook)
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
+	s.Warnings.Add(uncalledInAll(s.Cells, uncalled)...)
+
 	ends := map[int64]int64{} // the latest, by `until`
 	for i, summary := range summaries {
 		ends[untils[i]] = max(ends[untils[i]], summary.EndNanos)
