@@ -2,7 +2,6 @@ package size
 
 import (
 	"math"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
@@ -170,19 +169,4 @@ func (p *Point) IdleHours() (held, free float64) {
 	held, _ = ranking.Held.Of(runs)
 	free, _ = ranking.Free.Of(runs)
 	return held, free
-}
-
-// fitsFewerThan reports whether, under some seed, jobs never fit at p that fit at another point.
-// A job that the other run ends too early to submit is not known to fit there.
-func (p *Point) fitsFewerThan(other *Point) bool {
-	if other == nil {
-		return false
-	}
-	for k := range p.Seeds {
-		inBoth, _ := slices.BinarySearch(p.Seeds[k].Undone.NeverFit, other.Seeds[k].Undone.Arrived)
-		if inBoth > len(other.Seeds[k].Undone.NeverFit) {
-			return true
-		}
-	}
-	return false
 }

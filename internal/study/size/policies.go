@@ -116,6 +116,7 @@ var topics = map[notice.Code]string{
 	notice.UndoneWork:       "some jobs never finish",
 	notice.Overloaded:       "the answer is overloaded",
 	onlyOverloaded:          "only overloaded values meet the target",
+	OversizedJobs:           "jobs that never fit today take some of the nodes",
 	onlyUnfit:               "the target holds only where jobs never fit",
 	notice.PoorMatch:        "the simulation matches the record poorly",
 	notice.UnexplainedWaits: "the recorded waits have a cause that is not simulated",

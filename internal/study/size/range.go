@@ -52,6 +52,9 @@ func DefaultVary(s *scenario.Scenario) (string, error) {
 		}
 	}
 	high := max(nodes, math.Ceil(ampleGPUs(s)*topology.Milli/perNode), low+1)
+	if growsSeparateQuotas(s.Parsed()) { // today's nodes may idle in other queues, so the peak has to fit beside them
+		high = max(high, min(nodes+math.Ceil(ampleGPUs(s)/2*topology.Milli/perNode), float64(limits.Nodes.Int())))
+	}
 	if len(s.Kinds()) > 1 { // today's nodes may be of no use to the jobs that wait
 		high = min(nodes+math.Ceil(ampleGPUs(s)*topology.Milli/perNode), float64(limits.Nodes.Int()))
 	}

@@ -210,6 +210,9 @@ func (s *search) otherStart() (*OtherStart, error) {
 	}
 	restarted := s.over(nil, nil) // without the curve, which has other jobs
 	restarted.q.correction = nil  // answer is as simulated
+	if other.Start == "empty" {   // it has fewer jobs, so no more of them may be left out
+		restarted.bestFit = s.bestFit
+	}
 	meets := func(nodes int) (bool, error) {
 		return restarted.probe(nodes, func() (*scenario.Scenario, error) { return q.withNodes(nodes, start...) })
 	}

@@ -1,0 +1,153 @@
+package size
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// An unfitJob does not fit the idle cluster or the whole quota of its queue.
+type unfitJob struct{ id, queue string }
+
+// unfitJobsOf returns the jobs at some positions of a run.
+func unfitJobsOf(r *sim.Result, positions []int) []unfitJob {
+	return lists.Map(positions, func(j int) unfitJob {
+		return unfitJob{r.Config.Job(j).ID, r.Config.Queues[r.Row(j).Queue].Name}
+	})
+}
+
+// settleFit sets bestFit in a search that chooses its own range. It takes further runs only if some job never fits today.
+func (s *search) settleFit() error {
+	q, at := s.q, s.q.todaysPosition()
+	if !q.Bisect || at < 0 || q.AllowNeverFits {
+		return nil
+	}
+	if err := s.visit(at); err != nil {
+		return err
+	}
+
+	today, largest := s.points[at], s.largestPurchase()
+	best := &Point{Seeds: slices.Clone(today.Seeds)}
+	for _, way := range q.waysToGrow(today, largest-q.todaysNodes) {
+		if best.count(func(seed *Seed) bool { return len(seed.Undone.NeverFit) > 0 }) == 0 {
+			break
+		}
+		p, err := s.aside(way, largest)
+		if err != nil {
+			return err
+		}
+		best.dropJobsThatFit(p)
+	}
+
+	s.bestFit = best
+	s.markEligible()
+	return nil
+}
+
+// largestPurchase returns the most nodes that the range has and the record supports.
+func (s *search) largestPurchase() int {
+	last := s.q.nodesAt(len(s.points) - 1)
+	return min(last, cmp.Or(s.mostNodes, last))
+}
+
+// waysToGrow returns the searches in which some further nodes make most room for a large job: they are added in
+// proportion, or all for one queue whose jobs never fit today, or all of one kind.
+func (q *Question) waysToGrow(today *Point, nodes int) []*Question {
+	if nodes <= 0 {
+		return nil
+	}
+	ways := []*Question{q}
+
+	if q.hasSeparateQueues() {
+		for _, queue := range queuesOf(today.unfitJobs(nil)) {
+			if quotaOf(q.given, queue) > 0 {
+				ways = append(ways, q.raising(slices.Repeat([]string{queue}, nodes)))
+			}
+		}
+	}
+
+	if q.byKind && len(q.kinds) > 1 {
+		for kind := range q.kinds {
+			ways = append(ways, q.adding([]int{kind}))
+		}
+	}
+	return ways
+}
+
+func queuesOf(jobs []unfitJob) []string {
+	return lists.Distinct(lists.Map(jobs, func(j unfitJob) string { return j.queue }))
+}
+
+// fits reports whether the job at a position is known to fit. One that the run ends too early to submit is not.
+func (seed *Seed) fits(job int) bool {
+	_, neverFits := slices.BinarySearch(seed.Undone.NeverFit, job)
+	return !neverFits && job < seed.Undone.Arrived
+}
+
+// dropJobsThatFit takes the jobs that fit at another point off those that never fit at p.
+func (p *Point) dropJobsThatFit(other *Point) {
+	for k := range p.Seeds {
+		undone := &p.Seeds[k].Undone
+		undone.NeverFit = slices.DeleteFunc(slices.Clone(undone.NeverFit), other.Seeds[k].fits)
+	}
+}
+
+// unfitJobs returns the jobs that never fit at p under some seed, and that fit at another point unless that is nil.
+func (p *Point) unfitJobs(butFitAt *Point) (jobs []unfitJob) {
+	for k, seed := range p.Seeds {
+		for i, j := range seed.Undone.NeverFit {
+			if butFitAt == nil || butFitAt.Seeds[k].fits(j) {
+				jobs = append(jobs, seed.unfit[i])
+			}
+		}
+	}
+	return lists.Distinct(jobs)
+}
+
+// fitsFewerThan reports whether, under some seed, jobs never fit at p that fit at another point.
+// A job that the other run ends too early to submit is not known to fit there.
+func (p *Point) fitsFewerThan(other *Point) bool {
+	if other == nil {
+		return false
+	}
+	for k := range p.Seeds {
+		inBoth, _ := slices.BinarySearch(p.Seeds[k].Undone.NeverFit, other.Seeds[k].Undone.Arrived)
+		if inBoth > len(other.Seeds[k].Undone.NeverFit) {
+			return true
+		}
+	}
+	return false
+}
+
+// oversized is the jobs that never fit today, if fewer nodes would do without them.
+type oversized struct {
+	ids          []string
+	toBuyWithout int
+}
+
+// findOversized repeats the purchase of a question as if jobs that never fit did not count. It returns nil unless that
+// takes fewer nodes.
+func (s *search) findOversized(asked *Question, f *PolicyResult) (*oversized, error) {
+	if s.bestFit == nil || !f.Today.point.Excluded || asked.rents {
+		return nil, nil
+	}
+	lenient := *asked
+	lenient.AllowNeverFits = true
+	lenient.OnlyPurchase = true
+	lenient.Headroom, lenient.Growth = 0, 0
+
+	var without PolicyResult
+	_, err := newSearch(s.ctx, &lenient, s.runs, s.label, s.need).buy(&without)
+	if err != nil || without.Choice == nil {
+		return nil, err
+	}
+
+	nodes := without.Choice.point.Nodes()
+	if f.Choice != nil && f.Choice.point.Nodes() <= nodes {
+		return nil, nil
+	}
+	ids := lists.Map(f.Today.point.unfitJobs(s.bestFit), func(j unfitJob) string { return j.id })
+	return &oversized{ids, nodes - asked.todaysNodes}, nil
+}

@@ -1,0 +1,74 @@
+package size
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// Each day a has two jobs at once and b three, so a lacks one node.
+func TestJobsThatNeverFitToday(t *testing.T) {
+	const queues = "policies: [gang]\nqueues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 56}}]\nscale: {quotas: proportional}\n"
+	for _, c := range []struct {
+		name, job string
+		isAllowed bool
+		nodes     int
+		quotas    []RaisedQuota
+		isNamed   bool
+	}{
+		{"in the queue that waits", "12,1,24,a", false, 10, []RaisedQuota{{"a", 8, 24}}, true},
+		{"in another queue", "12,1,64,b", false, 10, []RaisedQuota{{"a", 8, 16}, {"b", 56, 64}}, true},
+		{"in both", "12,1,24,a\n14,1,72,b", false, 12, []RaisedQuota{{"a", 8, 24}, {"b", 56, 72}}, true},
+		{"on the nodes that the waits need", "12,1,16,a", false, 9, []RaisedQuota{{"a", 8, 16}}, false},
+		{"allowed", "12,1,64,b", true, 9, []RaisedQuota{{"a", 8, 16}}, false},
+	} {
+		for _, onlyPurchase := range []bool{false, true} {
+			_, f := sizeLog(t, 8, daily(2, "4,8,a")+daily(3, "4,8,b")+c.job+"\n", queues, "p95<=1m", func(q *Question) {
+				q.AllowNeverFits = c.isAllowed
+				q.OnlyPurchase = onlyPurchase
+			})
+			if f.Choice == nil || f.Choice.point.Nodes() != c.nodes || label(f.Answer) != fmt.Sprint(c.nodes) || !slices.Equal(f.Choice.Quotas, c.quotas) {
+				t.Errorf("%s: %+v: %q", c.name, f.Choice, f.Sentences)
+			}
+			if isNamed := strings.Contains(fmt.Sprint(f.Notes.Only(OversizedJobs)), "only 1 more node"); isNamed != c.isNamed || f.Burst != nil {
+				t.Errorf("%s: %q", c.name, f.Sentences)
+			}
+		}
+	}
+}
+
+// No node has the model of the job x, and the job y needs eight more of the rare kind than today.
+func TestOnlyJobsThatAPurchaseCanFitCount(t *testing.T) {
+	site := parse(t, `cluster: {nodes: [{name: a, count: 40, gpus: 8, gpuModel: a100}, {name: h, gpus: 8, gpuModel: h100}]}
+policies: [backfill]
+workload:
+  jobs:
+  - {id: j, count: 100, submitEvery: 1h, gpus: 8, duration: 30m}
+  - {id: x, submit: 10h, gpus: 8, duration: 1h, gpuModels: [b200]}
+  - {id: y, submit: 20h, gpus: 72, duration: 1h, gpuModels: [h100]}`)
+	q, err := Ask(nil, &study.Evaluator{Base: site}, []Target{{Metric: "wait.p90_seconds", Op: "<=", Value: 60}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	q.Bisect = true
+	_, f := findAnswer(t, q)
+	if f.Choice == nil || f.Choice.Owned.Purchase() != "8 nodes of h100" {
+		t.Fatalf("%+v: %q", f.Choice, f.Sentences)
+	}
+	const want = "Job y can never fit today's cluster. Without it, today's nodes would do."
+	if got := f.Notes.Only(OversizedJobs).Sentences(); !slices.Equal(got, []string{want}) {
+		t.Error(got)
+	}
+}
+
+// The peak of the log is far below today's nodes, most of which belong to an idle queue.
+func TestTheRangeHasRoomForAQueueBesideIdleOnes(t *testing.T) {
+	const queues = "policies: [gang]\nqueues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 152}}]\nscale: {quotas: proportional}\n"
+	_, f := sizeLog(t, 20, daily(3, "4,8,a"), queues, "p95<=1m")
+	if label(f.Answer) != "22" {
+		t.Error(f.Sentences)
+	}
+}
