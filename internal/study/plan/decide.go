@@ -344,12 +344,31 @@ func (s *steps) reachableTarget(p *Plan) string {
 	default:
 		return ""
 	}
-	for _, hours := range []float64{1, 2, 3, 4, 6, 8, 12, 18, 24, 48, 96} {
-		if hours*hour >= lowest && hours*hour < today {
-			return fmt.Sprintf("%s<=%.0fh", p.Metric, hours)
-		}
+
+	rounds := []float64{1, 2, 3, 4, 6, 8, 12, 18, 24, 48, 96}
+	hours := lists.Find(rounds, func(hours *float64) bool { return *hours*hour >= lowest && *hours*hour > p.Bound })
+	if hours == nil || *hours*hour >= today {
+		return ""
 	}
-	return ""
+
+	// With more demand, today's nodes wait far longer than they really do. Nobody plans for a longer wait than the real one.
+	usual := math.Floor(p.usualWait()/60) * 60
+	if lowest <= usual && p.Bound < usual && usual < *hours*hour {
+		return fmt.Sprintf("%s<=%s", p.Metric, BoundText(usual))
+	}
+	return fmt.Sprintf("%s<=%.0fh", p.Metric, *hours)
+}
+
+// usualWait returns the wait of today's cluster with today's demand, or 0 if that is unknown.
+func (p *Plan) usualWait() float64 {
+	if p.WhatIf != nil {
+		return file.Or(p.WhatIf.Today.Wait, 0)
+	}
+	if p.Record == nil {
+		return 0
+	}
+	seconds, _ := p.Record.OfGPUJobs(p.Metric)
+	return seconds
 }
 
 // decided returns the search of the setup that the decision leaves the cluster with.

@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -278,5 +279,29 @@ func TestAPlanLeavesItsEvaluatorAsItIs(t *testing.T) {
 	}
 	if e.Base != base || e.Today() != today || base.Fingerprint()+today.Fingerprint() != before {
 		t.Error("the plan has changed the files of its evaluator")
+	}
+}
+
+func TestOptionsFollowTheDemand(t *testing.T) {
+	dir, _ := madeUpSite(t, 3, 0.8, 5*3600)
+	for _, scale := range []string{"scale: {demand: 2}", "scale: {load: 2}"} {
+		p := planSite(t, dir, scale, 0)
+		if p.Kind != Options || p.Options[0].Nodes < 2*siteNodes || p.Featured().Overloaded {
+			t.Fatalf("%s: %s", scale, p.Decision)
+		}
+		if next := planSite(t, dir, scale, 0, p.ReachableTarget); next.Kind != Buy || next.Bound > p.usualWait() {
+			t.Errorf("%s: today's wait is %.0fs, and %s gives: %s", scale, p.usualWait(), p.ReachableTarget, next.Decision)
+		}
+	}
+}
+
+func TestASuggestedTargetIsNoLooserThanTodaysWait(t *testing.T) {
+	const hour = 3600
+	for lowest, want := range map[float64]string{2.5 * hour: "3h", 3.1 * hour: "3.5h", 3.6 * hour: "4h"} {
+		p := &Plan{Kind: Options, Metric: "p95", Bound: 1800, WhatIf: &WhatIf{Today: Point{Wait: new(3.5 * hour)}},
+			Sizes: []Option{{Wait: audit.Range{Expected: 100 * hour}}}, Options: []Option{{Wait: audit.Range{High: lowest}}}}
+		if got := new(steps).reachableTarget(p); got != "p95<="+want {
+			t.Errorf("a size reaches %.0fs: %s, want %s", lowest, got, want)
+		}
 	}
 }

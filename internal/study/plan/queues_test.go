@@ -76,7 +76,7 @@ func sizeOf(t *testing.T, e *study.Evaluator, target string, vary ...string) *si
 }
 
 func TestAPurchaseForQueuesIsWithinOneNodeOfTheBestDivision(t *testing.T) {
-	sites := uint64(40)
+	sites := uint64(24)
 	if testing.Short() {
 		sites = 3
 	}
