@@ -169,6 +169,9 @@ func (f *File) Fingerprint() string {
 	if !content.Steps { // no run depends on it
 		content.Today = ""
 	}
+	if !Or(content.Workload.Feedback, false) { // a run treats false as absent
+		content.Workload.Feedback = nil
+	}
 	jobs := content.Workload.Jobs
 	content.Workload.Jobs = jobs[:0] // their JSON is many times the file, so it is hashed job by job
 	const list = `"Jobs":[`

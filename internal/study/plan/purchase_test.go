@@ -16,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -302,6 +303,52 @@ func TestASuggestedTargetIsNoLooserThanTodaysWait(t *testing.T) {
 			Sizes: []Option{{Wait: audit.Range{Expected: 100 * hour}}}, Options: []Option{{Wait: audit.Range{High: lowest}}}}
 		if got := new(steps).reachableTarget(p); got != "p95<="+want {
 			t.Errorf("a size reaches %.0fs: %s, want %s", lowest, got, want)
+		}
+	}
+}
+
+// Each of twelve users submits a job of one node soon after the last has ended, so they would fill about twelve nodes.
+// The log's own times fill six.
+func TestUsersWhoWaitForTheirResultsTakeMoreNodes(t *testing.T) {
+	random, dir := rand.New(rand.NewPCG(1, 0)), t.TempDir()
+	log := "submit_seconds,duration_seconds,gpus,recorded_wait_seconds,user\n"
+	next, free := make([]int, 12), make([]int, siteNodes)
+	for submit := 0; submit < 8*24*3600; submit = slices.Min(next) {
+		slices.Sort(free)
+		user, start, run := slices.Index(next, submit), max(submit, free[0]), 3600+random.IntN(6*3600)
+		free[0], next[user] = start+run, start+run+random.IntN(1800)
+		log += fmt.Sprintf("%d,%d,8,%d,u%d\n", submit, run, start-submit, user)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o644); err != nil {
+		t.Fatal(err)
+	}
+
+	const target = "p95<=30m"
+	e := &study.Evaluator{Base: siteFile(t, ""), Dir: dir}
+	p, sized := planSite(t, dir, "", 0, target), sizeOf(t, e, target)
+	if p.Kind != Buy || p.After.Nodes < 11 || !notice.List(p.Findings).Has(size.UsersWait) {
+		t.Fatalf("%s %q", p.Decision, p.Hazards)
+	}
+	if sized.Choice.Point().Nodes() != p.After.Nodes || !sized.Notes.Has(size.UsersWait) {
+		t.Errorf("%s But size says: %q", p.Decision, sized.Sentences)
+	}
+
+	logged, err := record.With(e.Base, "workload.feedback", "false")
+	if err != nil {
+		t.Fatal(err)
+	}
+	sized = sizeOf(t, e.On(logged), target)
+	if sized.Choice.Point().Nodes() >= p.After.Nodes || !strings.Contains(fmt.Sprint(sized.Sentences), "That is not simulated here") {
+		t.Errorf("without feedback: %q", sized.Sentences)
+	}
+}
+
+func TestSizeWarnsThatUsersSubmitMore(t *testing.T) {
+	dir, _ := madeUpSite(t, 1, 0.9, 0)
+	for target, warns := range map[string]bool{"p95<=30m": true, "p95<=60h": false} {
+		sized := sizeOf(t, &study.Evaluator{Base: siteFile(t, ""), Dir: dir}, target)
+		if sized.Notes.Has(size.NoForecast().Code) != warns {
+			t.Errorf("%s: %v", target, sized.Notes)
 		}
 	}
 }

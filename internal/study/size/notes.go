@@ -29,6 +29,8 @@ const (
 	NeedsOperator notice.Code = "needs-operator"
 	// GPUJobsOnly says that the jobs of a log without GPUs are in none of the waits.
 	GPUJobsOnly notice.Code = "gpu-jobs-only"
+	// UsersWait says that the users of the log wait for their results, and whether the runs have that.
+	UsersWait notice.Code = "users-wait"
 	// OversizedJobs names the jobs that never fit today, if fewer nodes would do without them.
 	OversizedJobs notice.Code = "oversized-jobs"
 
@@ -57,7 +59,7 @@ func (f *PolicyResult) check(q *Question) notice.List {
 		return append(notes, f.searchNotes(q)...)
 	}
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
-		f.operatorNotes(), f.raisedQuotaNotes(q), f.oversized.notes(), f.Burst.Notes(),
+		f.operatorNotes(), f.raisedQuotaNotes(q), f.feedbackNotes(q), f.oversized.notes(), f.Burst.Notes(),
 		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
 		f.projectNotes(q), f.missNotes(q), f.setupNotes(q), q.gpuJobNotes(), f.growthNotes(q), f.failureNotes(), f.searchNotes(q))
 }
