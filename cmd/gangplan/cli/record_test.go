@@ -106,7 +106,7 @@ func TestLimitsOfUsersAreNoQuotas(t *testing.T) {
 	if f.Recommended != nil {
 		t.Errorf("recommended %v", f.Recommended)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "missed the target as recorded", "More nodes are not shown", "limited to 16 GPUs?")
+	wantHeadline(t, f.Sentences[:f.Headline], "missed the target as recorded", "more nodes may not shorten it", "limited to 16 GPUs?")
 }
 
 // A quarter of the jobs is held for 4 hours on 16 half-used nodes. With the holds, the p95 on 10 nodes is 4h45m.
@@ -119,7 +119,7 @@ func TestAnUnexplainedWaitIsAddedAndNotMultiplied(t *testing.T) {
 	if !slices.Equal(f.Corrected.Answer, []string{"10"}) || math.Abs(onTen/3600-5.7) > 0.1 || today != 4*3600 {
 		t.Errorf("the corrected answer is %v, with %v s on 10 nodes and %v s today", f.Corrected.Answer, onTen, today)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "More nodes are not shown to remove 4h")
+	wantHeadline(t, f.Sentences[:f.Headline], "The simulation does not explain 4h")
 }
 
 func TestNoClusterShrinksWhileItsRecordMissesTheTarget(t *testing.T) {

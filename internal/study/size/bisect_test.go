@@ -36,7 +36,7 @@ func TestACorrectionGivesARangeAndKeepsTheRawAnswer(t *testing.T) {
 	for _, c := range []struct {
 		p90, want, sentence string
 	}{
-		{"2", "40", "the range from raw to corrected is 20 to 40"}, // 2 x 70m - 10m
+		{"2", "40", "the answer is 40 in place of 20"}, // 2 x 70m - 10m
 		{"1", "20", "the answer is the same"},
 		{"8", "", "no evaluated value meets the targets"}, // 70m even without a wait
 	} {

@@ -40,6 +40,7 @@ func (a *Answer) brief() *answer.Brief {
 		return b
 	}
 	b.Headline, b.Table = slices.Concat(first.shortToday(q), first.shortAnswer(q)), first.hardwareTable(q)
+	b.Reasons = first.shortMargins(q)
 	isCorrected := first.Curve[0].Corrected != nil
 	switch {
 	case len(b.Table.Rows) > 0:
@@ -190,19 +191,30 @@ func (f *PolicyResult) shortAnswer(q *Question) []string {
 	}
 	sentences := []string{f.firstValueSentence(q)}
 	switch {
-	case f.Purchase != nil:
+	case f.Purchase != nil && f.Purchase.Basis == ByRecord: // it overrules the fewest nodes
 		sentences = append(sentences, f.Purchase.shortSentence(f.headroomBase(q), q.isWhatIf()))
+	case f.Purchase != nil:
 	case f.answer >= 0 && q.buysNodes() && (c == nil || c.Answer != nil):
 		sentences = append(sentences, "No size is recommended, because larger clusters miss a target.")
 	case f.answer >= 0 && q.buysNodes():
 		sentences = append(sentences, "No size is recommended.")
 	}
-	if f.Purchase != nil {
-		for _, l := range f.Purchase.Lifetimes {
-			sentences = append(sentences, l.sentence(q.Growth))
-		}
-	}
 	return append(offers, sentences...)
+}
+
+// shortMargins gives the headroom beside the fewest nodes, and how long they last.
+func (f *PolicyResult) shortMargins(q *Question) (sentences []string) {
+	p := f.Purchase
+	if p == nil || f.buysOffer() {
+		return nil
+	}
+	if p.Basis != ByRecord {
+		sentences = append(sentences, p.shortSentence(f.headroomBase(q), q.isWhatIf()))
+	}
+	for _, l := range p.Lifetimes {
+		sentences = append(sentences, l.sentence(q.Growth))
+	}
+	return sentences
 }
 
 // hardwareTable compares the mixes of a cluster with pools, or else the offers. It may have no rows.
@@ -275,7 +287,7 @@ func (p *Purchase) shortSentence(base string, isWhatIf bool) string {
 	}
 	nodes := fmt.Sprintf("%s (%s)", text.Count(p.Today+p.Difference, "node"), change)
 	if p.Basis == ByRecord {
-		return "Plan for " + nodes + ": the record supports no larger change."
+		return "Plan for " + nodes + ": " + noFewerByRecord + "."
 	}
 	if p.Headroom == 0 {
 		return "Without headroom, plan for " + nodes + "."

@@ -33,7 +33,7 @@ func TestJobsThatNeverFitToday(t *testing.T) {
 			if f.Choice == nil || f.Choice.point.Nodes() != c.nodes || label(f.Answer) != fmt.Sprint(c.nodes) || !slices.Equal(f.Choice.Quotas, c.quotas) {
 				t.Errorf("%s: %+v: %q", c.name, f.Choice, f.Sentences)
 			}
-			if isNamed := strings.Contains(fmt.Sprint(f.Notes.Only(OversizedJobs)), "only 1 more node"); isNamed != c.isNamed || f.Burst != nil {
+			if isNamed := strings.Contains(fmt.Sprint(f.Notes.Only(OversizedJobs)), "buying 1 node would"); isNamed != c.isNamed || f.Burst != nil {
 				t.Errorf("%s: %q", c.name, f.Sentences)
 			}
 		}
@@ -58,7 +58,7 @@ workload:
 	if f.Choice == nil || f.Choice.Owned.Purchase() != "8 nodes of h100" {
 		t.Fatalf("%+v: %q", f.Choice, f.Sentences)
 	}
-	const want = "Job y can never fit today's cluster. Without it, today's nodes would do."
+	const want = "Job y can never fit today's cluster. Without it, today's nodes would be enough."
 	if got := f.Notes.Only(OversizedJobs).Sentences(); !slices.Equal(got, []string{want}) {
 		t.Error(got)
 	}
