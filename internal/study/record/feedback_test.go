@@ -30,8 +30,13 @@ func usersLog(t *testing.T, batches, jobs int, more string, next func(submit, en
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o644); err != nil {
 		t.Fatal(err)
 	}
+	return logIn(t, dir, "jobs.csv", more)
+}
+
+// logIn returns the evaluator of a log. more continues the YAML of its workload.
+func logIn(t *testing.T, dir, log, more string) *study.Evaluator {
 	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 40, gpus: 8}}\n"+
-		"workload:\n  trace: {file: jobs.csv}\n"+more))
+		"workload:\n  trace: {file: "+log+"}\n"+more))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,5 +72,25 @@ func TestFeedbackIsUsedWhereALogShowsIt(t *testing.T) {
 		if usersWait != c.usersWait || isUsed != c.isUsed || keepsOldMatch || file.Or(c.log.Base.Workload.Feedback, false) {
 			t.Errorf("%s: users wait: %v; feedback: %v; old match: %v", name, usersWait, isUsed, keepsOldMatch)
 		}
+	}
+}
+
+func TestPublicLogsKeepTheirTimes(t *testing.T) {
+	shared := os.Getenv("GANGPLAN_SHARED")
+	if shared == "" || testing.Short() {
+		t.Skip("the public logs need GANGPLAN_SHARED, and a run without -short")
+	}
+	for _, log := range []string{"thetagpu/jobs.csv.gz", "theta/jobs.csv.gz", "ctc-sp2/jobs.swf.gz", "helios-venus/jobs.csv.gz", "swf/RICC-2010-2.swf.gz"} {
+		_, usersWait, err := WithFeedbackOfLog(logIn(t, filepath.Join(shared, "traces"), log, ""))
+		if usersWait || err != nil {
+			t.Errorf("%s: users wait: %v, %v", log, usersWait, err)
+		}
+	}
+}
+
+func TestNoFeedbackKeepsAFilesFingerprint(t *testing.T) {
+	unstated, stated := logIn(t, ".", "jobs.csv", ""), logIn(t, ".", "jobs.csv", "  feedback: false")
+	if unstated.Base.Fingerprint() != stated.Base.Fingerprint() {
+		t.Error("the stored cells of a sweep over workload.feedback would lose their keys")
 	}
 }
