@@ -1,9 +1,12 @@
 package record
 
 import (
+	"maps"
 	"math"
+	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
@@ -12,7 +15,7 @@ import (
 
 // WithFeedbackOfLog reports whether the log shows that its users wait for their results before they submit again. Such
 // users submit more on a larger cluster, so the log's own times would buy too few nodes. The evaluator that it returns
-// then has workload.feedback, unless the scenario decides on that, or the recorded cluster cannot be simulated again.
+// then has workload.feedback, unless the scenario decides on that, or has a stored match without a run with feedback.
 func WithFeedbackOfLog(e *study.Evaluator) (_ *study.Evaluator, usersWait bool, err error) {
 	today := e.Today()
 	if today.Workload.Trace == nil {
@@ -24,17 +27,32 @@ func WithFeedbackOfLog(e *study.Evaluator) (_ *study.Evaluator, usersWait bool, 
 	}
 
 	isStated := e.Base.Workload.Feedback != nil || today.Workload.Feedback != nil
-	hasMatch := today.Record != nil && today.Record.Match != nil
-	if isStated || hasMatch && DifferenceOf(today)&(advised|scaled) != 0 {
+	match := file.Or(today.Record, file.Record{}).Match
+	if isStated || match != nil && len(match.Baseline) == 0 {
 		return e, true, nil
 	}
 
 	pairs := []string{"workload.feedback", "true"}
-	if hasMatch { // it was measured without feedback
-		pairs = append(pairs, "record.match", "null", "correction", "null")
+	if match != nil {
+		pairs = append(pairs, "record.match", file.Block(withFeedback(*match)))
 	}
 	e, err = e.Edited(func(f *file.File) (*file.File, error) { return With(f, pairs...) })
 	return e, true, err
+}
+
+// withFeedback returns a stored match as its run with feedback gives it. The scenario may have changed since, so the
+// recorded cluster cannot be simulated again. That run has no figures for groups of jobs.
+func withFeedback(m file.Match) file.Match {
+	m.Simulated, m.Today = m.Baseline, m.Baseline
+	m.Floor = maps.Clone(m.Floor)
+	maps.DeleteFunc(m.Floor, func(key string, _ file.Duration) bool { return !slices.Contains(file.WaitStatistics, key) })
+
+	var pairs []Pair
+	for _, statistic := range lists.Filter(Statistics, InError) {
+		pairs = append(pairs, Pair{float64(m.Recorded[statistic]) / 1e9, float64(m.Baseline[statistic]) / 1e9})
+	}
+	m.Error = Error(pairs)
+	return m
 }
 
 const (

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -44,7 +45,7 @@ func logIn(t *testing.T, dir, log, more string) *study.Evaluator {
 }
 
 func TestFeedbackIsUsedWhereALogShowsIt(t *testing.T) {
-	const match = "match: {policy: gang, nodes: 40, error: 1.5, recorded: {mean: 4h}, simulated: {mean: 3h}}"
+	const match = "record: {changes: [packing], match: {policy: gang, nodes: 40, error: 1.5, recorded: {mean: 4h}, simulated: {mean: 3h}"
 	afterResult := func(_, end int, random *rand.Rand) int { return end + random.IntN(7200) }
 	atRandom := func(submit, _ int, random *rand.Rand) int { return submit + int(6*3600*random.ExpFloat64()) }
 	nightly := func(submit, _ int, _ *rand.Rand) int { return submit + 24*3600 }
@@ -60,15 +61,15 @@ func TestFeedbackIsUsedWhereALogShowsIt(t *testing.T) {
 		"each night":         {usersLog(t, 40, 1, "", nightly), false, false},
 		"on some nights":     {usersLog(t, 150, 1, "", onSomeNights), false, false},
 		"the user says no":   {usersLog(t, 40, 1, "  feedback: false", afterResult), true, false},
-		"after a backtest":   {usersLog(t, 40, 1, "record: {"+match+"}", afterResult), true, true},
-		"an advised cluster": {usersLog(t, 40, 1, "record: {changes: [packing], "+match+"}", afterResult), true, false},
+		"after advise":       {usersLog(t, 40, 1, match+", baseline: {mean: 4h}}}", afterResult), true, true},
+		"without a baseline": {usersLog(t, 40, 1, match+"}}", afterResult), true, false},
 	} {
 		e, usersWait, err := WithFeedbackOfLog(c.log)
 		if err != nil {
 			t.Fatal(name, err)
 		}
 		isUsed := file.Or(e.Base.Workload.Feedback, false)
-		keepsOldMatch := isUsed && e.Base.Record != nil && e.Base.Record.Match != nil
+		keepsOldMatch := isUsed && e.Base.Record != nil && (e.Base.Record.Match.Error != 1 || e.Base.Record.Match.Today["mean"] != file.Duration(4*time.Hour))
 		if usersWait != c.usersWait || isUsed != c.isUsed || keepsOldMatch || file.Or(c.log.Base.Workload.Feedback, false) {
 			t.Errorf("%s: users wait: %v; feedback: %v; old match: %v", name, usersWait, isUsed, keepsOldMatch)
 		}
