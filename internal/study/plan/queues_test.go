@@ -8,6 +8,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -108,6 +109,25 @@ func TestAPurchaseForQueuesIsWithinOneNodeOfTheBestDivision(t *testing.T) {
 			if point.Met && point.Undone.NeverFits.Jobs == 0 {
 				t.Errorf("seed %d, %s: %s But %v would do.", seed, target, p.Decision, shares)
 			}
+		}
+	}
+}
+
+// The queue a has one node. Its job of three has a recorded start in one log, and none in the other.
+func TestNoNodeIsBoughtForAJobThatReallyRan(t *testing.T) {
+	const queues = "scale: {quotas: proportional}\nqueues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 40}}]"
+	for wait, toBuy := range map[string]int{"0": 0, "": 2} {
+		dir, log := t.TempDir(), "submit_hours,duration_hours,gpus,queue,recorded_wait_hours\n100.5,1,24,a,"+wait+"\n"
+		for hour := range 200 {
+			log += fmt.Sprintf("%d,0.4,8,a,0\n%[1]d,2,8,b,0\n", hour)
+		}
+		if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		p := planSite(t, dir, queues, 0, "p95<=30m")
+		notes := notice.List(p.Findings)
+		if file.Or(p.Nodes.ToBuy, -1) != toBuy || notes.Has(size.RanInLog) != (toBuy == 0) || notes.Has(size.OversizedJobs) != (toBuy > 0) {
+			t.Errorf("a recorded wait of %q: %s %q", wait, p.Decision, p.Hazards)
 		}
 	}
 }

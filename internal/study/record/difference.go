@@ -31,6 +31,8 @@ const (
 	ForToday = ForBacktest | otherNodes
 	// ForSimulation is for setting the recorded waits against the simulated ones of the same scenario.
 	ForSimulation = ForToday | otherRules
+	// ForFit is for taking a job's recorded start as proof that it fits the scenario's nodes and quotas.
+	ForFit = scaled | otherNodes | otherRules
 )
 
 // DifferenceOf returns what a scenario's file shows.

@@ -5,16 +5,23 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
 )
 
 // An unfitJob does not fit the idle cluster or the whole quota of its queue.
-type unfitJob struct{ id, queue string }
+type unfitJob struct {
+	position  int
+	id, queue string
+	ranInLog  bool
+}
 
 // unfitJobsOf returns the jobs at some positions of a run.
 func unfitJobsOf(r *sim.Result, positions []int) []unfitJob {
 	return lists.Map(positions, func(j int) unfitJob {
-		return unfitJob{r.Config.Job(j).ID, r.Config.Queues[r.Row(j).Queue].Name}
+		job := r.Config.Job(j)
+		_, ranInLog := record.Start(&job)
+		return unfitJob{j, job.ID, r.Config.Queues[r.Row(j).Queue].Name, ranInLog}
 	})
 }
 
@@ -38,12 +45,18 @@ func (s *search) settleFit() error {
 		if err != nil {
 			return err
 		}
-		best.dropJobsThatFit(p)
+		best.dropUnfit(func(seed int, j unfitJob) bool { return p.Seeds[seed].fits(j.position) && !q.reallyFits(j) })
 	}
 
 	s.bestFit = best
 	s.markEligible()
 	return nil
+}
+
+// reallyFits reports whether the log shows a job running on today's cluster. If it never fits in the simulation, the
+// stated quotas or nodes are wrong, and that is no reason to buy.
+func (q *Question) reallyFits(j unfitJob) bool {
+	return j.ranInLog && q.difference.Allows(record.ForFit)
 }
 
 // largestPurchase returns the most nodes that the range has and the record supports.
@@ -80,30 +93,35 @@ func queuesOf(jobs []unfitJob) []string {
 	return lists.Distinct(lists.Map(jobs, func(j unfitJob) string { return j.queue }))
 }
 
+func idsOf(jobs []unfitJob) []string {
+	return lists.Distinct(lists.Map(jobs, func(j unfitJob) string { return j.id }))
+}
+
 // fits reports whether the job at a position is known to fit. One that the run ends too early to submit is not.
 func (seed *Seed) fits(job int) bool {
 	_, neverFits := slices.BinarySearch(seed.Undone.NeverFit, job)
 	return !neverFits && job < seed.Undone.Arrived
 }
 
-// dropJobsThatFit takes the jobs that fit at another point off those that never fit at p.
-func (p *Point) dropJobsThatFit(other *Point) {
+// dropUnfit takes some jobs off those that never fit at p. It changes no list that p shares with another point.
+func (p *Point) dropUnfit(drops func(seed int, j unfitJob) bool) {
 	for k := range p.Seeds {
-		undone := &p.Seeds[k].Undone
-		undone.NeverFit = slices.DeleteFunc(slices.Clone(undone.NeverFit), other.Seeds[k].fits)
+		seed := &p.Seeds[k]
+		seed.unfit = lists.Filter(seed.unfit, func(j unfitJob) bool { return !drops(k, j) })
+		seed.Undone.NeverFit = lists.Map(seed.unfit, func(j unfitJob) int { return j.position })
 	}
 }
 
 // unfitJobs returns the jobs that never fit at p under some seed, and that fit at another point unless that is nil.
 func (p *Point) unfitJobs(butFitAt *Point) (jobs []unfitJob) {
 	for k, seed := range p.Seeds {
-		for i, j := range seed.Undone.NeverFit {
-			if butFitAt == nil || butFitAt.Seeds[k].fits(j) {
-				jobs = append(jobs, seed.unfit[i])
+		for _, j := range seed.unfit {
+			if butFitAt == nil || butFitAt.Seeds[k].fits(j.position) {
+				jobs = append(jobs, j)
 			}
 		}
 	}
-	return lists.Distinct(jobs)
+	return jobs
 }
 
 // fitsFewerThan reports whether, under some seed, jobs never fit at p that fit at another point.
@@ -148,6 +166,5 @@ func (s *search) findOversized(asked *Question, f *PolicyResult) (*oversized, er
 	if f.Choice != nil && f.Choice.point.Nodes() <= nodes {
 		return nil, nil
 	}
-	ids := lists.Map(f.Today.point.unfitJobs(s.bestFit), func(j unfitJob) string { return j.id })
-	return &oversized{ids, nodes - asked.todaysNodes}, nil
+	return &oversized{idsOf(f.Today.point.unfitJobs(s.bestFit)), nodes - asked.todaysNodes}, nil
 }

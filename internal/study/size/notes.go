@@ -33,6 +33,8 @@ const (
 	UsersWait notice.Code = "users-wait"
 	// OversizedJobs names the jobs that never fit today, if fewer nodes would do without them.
 	OversizedJobs notice.Code = "oversized-jobs"
+	// RanInLog names the jobs that never fit in the simulation, although they really ran.
+	RanInLog notice.Code = "ran-in-log"
 
 	oneBurst       notice.Code = "one-burst"
 	partialGang    notice.Code = "partial-gang"
@@ -59,7 +61,7 @@ func (f *PolicyResult) check(q *Question) notice.List {
 		return append(notes, f.searchNotes(q)...)
 	}
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
-		f.operatorNotes(), f.raisedQuotaNotes(q), f.feedbackNotes(q), f.oversized.notes(), f.Burst.Notes(),
+		f.operatorNotes(), f.raisedQuotaNotes(q), f.feedbackNotes(q), f.oversized.notes(), f.misfitNotes(q), f.Burst.Notes(),
 		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
 		f.projectNotes(q), f.missNotes(q), f.setupNotes(q), q.gpuJobNotes(), f.growthNotes(q), f.failureNotes(), f.searchNotes(q))
 }
