@@ -74,7 +74,7 @@ func (m Measure) doubt(isLarge bool) string {
 }
 
 // worstGroup names the queue, priority or size class that loses most: by lost jobs, then by the weight of the
-// evidence, then by the rise of its job delay.
+// evidence, then by the rise of its delay.
 func (o *Outcome) worstGroup() string {
 	if len(o.Queues) > 0 && o.Queues[0].Lost > 0 {
 		return "queue " + o.Queues[0].Name + " loses jobs"
@@ -82,8 +82,13 @@ func (o *Outcome) worstGroup() string {
 
 	var groups []loser
 	for _, q := range o.Queues {
+		l := loser{name: "queue " + q.Name, delay: q.Delay, fails: q.Harmed || q.Violated}
+		if q.Delay.Trend != Worsened && q.WorkDelay.Trend == Worsened {
+			l.name += " by GPU-hours"
+			l.delay = q.WorkDelay
+		}
 		if len(o.Queues) > 1 { // one queue has all jobs
-			groups = append(groups, loser{name: "queue " + q.Name, delay: q.Delay, fails: q.Harmed || q.Violated})
+			groups = append(groups, l)
 		}
 	}
 	for _, p := range o.Priorities {
