@@ -1,6 +1,8 @@
 package study
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/extension"
 )
@@ -33,6 +35,17 @@ func (o *Outcome) noteOwnCode(log *extension.Log) {
 
 // OwnNotes returns the notes that only the run could give: the quotas that it has ignored, and the hooks that it has not called.
 func (o *Outcome) OwnNotes() notice.List { return o.ofRun }
+
+// UncalledInAll takes the OwnNotes of some runs of one policy, and returns those on the hooks that none has called.
+func UncalledInAll(ofRuns []notice.List) notice.List {
+	if len(ofRuns) == 0 {
+		return nil
+	}
+	return ofRuns[0].Only(notice.UncalledHook).Where(func(n notice.Note) bool {
+		hasCalled := func(notes notice.List) bool { return !slices.Contains(notes.Strings(), n.String()) }
+		return !slices.ContainsFunc(ofRuns, hasCalled)
+	})
+}
 
 // warningsOf adds the notes of the runs to the warnings of their scenario.
 func warningsOf(ofScenario notice.List, outcomes []Outcome) notice.List {

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -26,9 +27,20 @@ func (a *Answer) refuseLoad(doubts notice.List) {
 // quote returns the sentences of the notes with some codes.
 func (a *Answer) quote(codes ...notice.Code) []string { return a.notes.Only(codes...).Sentences() }
 
+// noteOwnCode warns of the quotas that a user's policy ignores in today's run, and of the hooks that no step has called.
+func (a *Answer) noteOwnCode() {
+	if len(a.steps) == 0 {
+		return
+	}
+	ofRuns := lists.Map(a.steps, func(t *trial) notice.List { return t.ownNotes })
+	others := notice.Join(a.Warnings, ofRuns[0]).Without(notice.UncalledHook)
+	a.Warnings = append(notice.List{}, notice.Join(others, study.UncalledInAll(ofRuns))...)
+}
+
 // conclude decides the notes, and writes the sentences.
 func (a *Answer) conclude() {
 	a.notes = a.check(a.notes)
+	a.noteOwnCode()
 	a.Findings = record.Findings(a.notes, a.Assumptions, a.Warnings, a.Record != nil)
 	switch a.Verdict {
 	case Change:
