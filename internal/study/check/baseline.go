@@ -55,7 +55,7 @@ type basePolicy struct {
 	ReplayDigests []string            `yaml:"replayDigests"`
 	Replays       map[string][]string `yaml:"replays"`
 
-	Ignores []string `yaml:"ignores"` // the settings that the runs have shown a user's policy to ignore
+	KeepsQuotas bool `yaml:"keepsQuotas"` // set only for a user's policy, whose next edit may ignore them
 
 	values, replayValues map[string][]value
 }
@@ -163,7 +163,7 @@ func newBaseline(e *entry, version string) *baseline {
 				out.addReplays(r.replayed)
 			}
 		}
-		out.Ignores = p.notes().IgnoredSettings()
+		out.KeepsQuotas = p.isOwn() && !p.ignoresQuotas()
 		b.Policies = append(b.Policies, out)
 	}
 	return b
@@ -213,8 +213,8 @@ func (b *baseline) write(name string) []byte {
 		}
 		fmt.Fprintf(&w, "  digests: %s\n", flow(p.Digests, quoted))
 		fmt.Fprintf(&w, "  transitions: %s\n", flow(p.Transitions, strconv.Itoa))
-		if len(p.Ignores) > 0 {
-			fmt.Fprintf(&w, "  ignores: %s\n", flow(p.Ignores, quoted))
+		if p.KeepsQuotas {
+			fmt.Fprintf(&w, "  keepsQuotas: true\n")
 		}
 		p.writeReplays(&w)
 		fmt.Fprintf(&w, "  metrics:\n")

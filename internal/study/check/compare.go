@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -34,8 +35,18 @@ func (e *entry) compare(update, version string) gate.Scenario {
 	return g
 }
 
+// notices names an uncalled hook even if the runs equal the baseline's, since every edit of that hook would pass.
 func (e *entry) notices() []notice.Notice {
-	return notice.Join(e.scenario.Assumptions, e.scenario.Warnings).Public()
+	notes := notice.Join(e.scenario.Assumptions, e.scenario.Warnings)
+	var uncalled []notice.Notice
+	for i := range e.policies {
+		ofRuns := lists.Map(e.policies[i].runs, func(r runResult) notice.List { return r.notes })
+		notes = notice.Join(notes, notice.Join(ofRuns...))
+		for _, n := range study.UncalledInAll(ofRuns) {
+			uncalled = append(uncalled, notice.Notice{Kind: notice.KindIgnored, Text: n.String(), Policies: n.Policies})
+		}
+	}
+	return append(notes.Public(), uncalled...)
 }
 
 // comparePolicies marks every metric as new if there is no baseline.

@@ -137,7 +137,7 @@ func (c *cell) replay(ctx context.Context, judged, parallel int) (*study.Outcome
 	}
 	out.transitions = len(first.Transitions)
 	out.measured = measure(own)
-	out.notes = first.OwnNotes()
+	out.notes, out.setup = first.OwnNotes(), first.Setup
 	if e.options.Update {
 		out.log = first.Transitions
 	}
