@@ -134,3 +134,16 @@ func TestARefusalIsNotPrecededByItsOwnReason(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 }
+
+func TestAReasonStandsOnceWithOrWithoutATable(t *testing.T) {
+	for _, hasTable := range []bool{true, false} {
+		a := withBrief(notice.Warning("a", "the log is unchecked"))
+		a.Brief.Reasons = []string{"One.", "Two.", "Three. The log is unchecked."}
+		if !hasTable {
+			a.Brief.Table.Rows = nil
+		}
+		if got := written(t, a, "brief"); strings.Count(got, "Three.") != 1 || strings.Count(got, "unchecked") != 1 {
+			t.Error(got)
+		}
+	}
+}
