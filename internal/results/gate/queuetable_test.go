@@ -22,3 +22,11 @@ func TestQueueThatLosesOnlyByGPUHoursSaysSo(t *testing.T) {
 		t.Errorf("the worst group is %q", got)
 	}
 }
+
+func TestUnclearRiseIsNotCalledSmall(t *testing.T) {
+	o := Outcome{JobDelay: Measure{Before: new(1800.0), After: new(2520.0), Trend: Steady, UnclearRise: true}}
+	const want = "The mean job delay rises from 30m to 42m, but the replays vary too much to tell that from chance."
+	if got := o.sentences(); got != want {
+		t.Errorf("got %q", got)
+	}
+}

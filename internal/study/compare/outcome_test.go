@@ -197,6 +197,16 @@ func TestSmallRiseBeyondChanceIsMarked(t *testing.T) {
 	}
 }
 
+func TestLargeRiseWithinChanceIsMarked(t *testing.T) {
+	replays := func(a, b float64) *Version { return versionOf([][3]float64{{a, a, a}, {b, b, b}}) }
+	for after, want := range map[[2]float64]bool{{14, 28}: true, {11, 21}: false, {5, 15}: false, {21, 22}: false} {
+		o := Outcome(replays(10, 20), replays(after[0], after[1]), Rules{})
+		if o.JobDelay.UnclearRise != want {
+			t.Errorf("%v hours: expected %v", after, want)
+		}
+	}
+}
+
 func TestPackedJobs(t *testing.T) {
 	jobs := []Job{{wait: 1.5, delay: -2.5, queue: 2, started: true, finished: true}, {undone: true, neverFits: true}, {wait: 9e6, started: true}}
 	packed := PackJobs(jobs)
