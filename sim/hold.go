@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"time"
-
 	"github.com/gangplan/gangplan/internal/base/uint128"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -22,7 +20,7 @@ type holdMeter struct {
 }
 
 // longHold is the time from which a hold counts. Any real operator would have stepped in by then.
-const longHold = int64(24 * time.Hour)
+const longHold = 24 * 3600 * int64(1e9)
 
 // meterHold follows a change of a job that holds GPUs, or has until now.
 func (e *Engine) meterHold(j int32) {
@@ -37,7 +35,8 @@ func (e *Engine) meterHold(j int32) {
 func (e *Engine) rankHold(j int32) {
 	jb, d := &e.jobs[j], &e.deadlock
 	nanos := e.now - jb.holdingSince
-	if jb.slots > 1 && nanos > longHold && d.largestSum.Less(jb.holdMeter.sum) {
+	isMeasured := jb.holdingSince <= e.window.To
+	if jb.slots > 1 && nanos > longHold && isMeasured && d.largestSum.Less(jb.holdMeter.sum) {
 		gpus, _ := jb.holdMeter.sum.CeilDiv(uint64(nanos))
 		d.largest = Hold{Job: j, Nanos: nanos, GPUs: gpus}
 		d.largestSum = jb.holdMeter.sum

@@ -51,12 +51,12 @@ func HoldNotes(all []*Candidate, implied *Candidate) notice.List {
 
 	h := worst.hold()
 	fact := fmt.Sprintf("job %s holds %s idle for %s", text.OneLine(h.Job), text.Count(int(h.GPUs), "GPU"), tableprint.Rounded(h.Seconds))
-	if !worst.RestsOnHold() {
+	if isOverloaded := worst.steadyLoad() > 1; isOverloaded || !worst.RestsOnHold() { // an overload explains the delays first
 		return notice.List{notice.Warning(longHold, "Under %s, %s.", worst.Name, fact)}
 	}
 	n := notice.Doubt(longHold, "Under %s, %s. Those delays assume that nobody steps in.", worst.Name, fact)
 	if worst == implied {
-		n = n.WithShort("%s", text.Sentence("that assumes that nobody steps in while "+fact))
+		n = n.WithShort("%s", text.Sentence("the delays assume that nobody steps in while "+fact))
 	}
 	return notice.List{n}
 }
