@@ -237,6 +237,7 @@ func (f *File) Vary(overrides ...Override) (*File, error) {
 			return strings.HasPrefix(o.Path.String()+".", field+".")
 		})
 	}
+	out.base, out.ownCluster = f.base, f.ownCluster // f may be such a point itself
 	if sets("fabric") || out.Fabric != nil && out.Cluster.nvlinkHosts() != f.Cluster.nvlinkHosts() {
 		out.base, out.ownCluster = f, sets("cluster")
 	}
