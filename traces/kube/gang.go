@@ -197,6 +197,8 @@ func (m *Manifests) addPart(j *workloads.Job, p *part) (err error) {
 	m.dump.notePod(&t.Spec)
 	if p.in.group() != volcanoGroup || t.Spec.SchedulerName != "" {
 		m.dump.noteScheduler(t.Spec.SchedulerName, &set)
+	} else {
+		m.dump.hasVolcanoJobs = true
 	}
 	m.dump.noteKueueKeys(&t.Metadata)
 	if set.Topology, err = annotatedTopology(p.in, p.at.To("metadata", "annotations"), &t.Metadata); err != nil {

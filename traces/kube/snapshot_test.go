@@ -306,3 +306,10 @@ func BenchmarkPresent(b *testing.B) {
 		})
 	}
 }
+
+func TestVolcanoJobsShowTheirScheduler(t *testing.T) {
+	_, d := demandOfText(t, servedObject("batch.volcano.sh/v1alpha1", "Job", "queue: q, schedulerName: volcano, tasks: [{replicas: 2, "+wholeNodePod+"}]"))
+	if got := d.SchedulerName(); got != volcanoScheduler {
+		t.Errorf("the scheduler is %q", got)
+	}
+}

@@ -155,6 +155,9 @@ func (d *Dump) SchedulerName() (name string) {
 			name = other
 		}
 	}
+	if name == "" && d.hasVolcanoJobs {
+		return volcanoScheduler
+	}
 	return name
 }
 
