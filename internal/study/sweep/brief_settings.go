@@ -16,6 +16,9 @@ import (
 func (g *pointGrid) listSettings(b *answer.Brief, f *Finding) {
 	lines := g.along(g.policyAxis())
 	central := max(0, slices.IndexFunc(lines, func(line []*point) bool { return g.IsToday(line[0].cells[0]) }))
+	if f.steps != nil { // the headline speaks of that line
+		central = slices.IndexFunc(f.steps, func(l stepLine) bool { return l.first == f.centralSteps().first })
+	}
 	columns := make([][]*ranking.Candidate, len(lines))
 	for i, line := range lines {
 		_, named := g.nameWithin(line)

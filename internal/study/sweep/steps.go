@@ -99,7 +99,26 @@ func (f *Finding) stepSentences() (sentences []string) {
 		}
 	}
 	if f.sizes == nil {
-		sentences = append(sentences, f.enoughSentence())
+		return slices.Insert(sentences, 0, f.enoughSentence())
+	}
+	return slices.Insert(sentences, 1, f.otherProposals()...)
+}
+
+// otherProposals names the settings beside the size with which another row is proposed than with the central one.
+func (f *Finding) otherProposals() (sentences []string) {
+	g, central := f.grid, f.centralSteps()
+	others := lists.Filter(g.except(g.policyAxis()), func(axis int) bool { return axis != f.sizes.axis })
+	differing := lists.Filter(f.steps, func(l stepLine) bool {
+		gains := l.Proposed() != l.All[0] && l.Proposed().Name != central.Proposed().Name
+		return gains && l.first.at(f.sizes.axis) == central.first.at(f.sizes.axis)
+	})
+	for _, same := range lists.GroupBy(differing, func(l stepLine) string { return l.Proposed().Name }) {
+		l := same[0]
+		sentence := "With " + g.name(l.first, others) + ", " + l.Noun(l.Proposed()) + " pays: " + ranking.Gain(l.All[0], l.Proposed())
+		if l.RestsOnGuess() {
+			sentence += ranking.GuessClause
+		}
+		sentences = append(sentences, sentence+".")
 	}
 	return sentences
 }

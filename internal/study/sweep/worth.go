@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -131,6 +132,9 @@ func (f *Finding) worthSentences() (sentences []string) {
 		sentences = append(sentences, base.Headline()[0])
 	}
 
+	if today := f.absentToday(); today > 0 {
+		sentences = append(sentences, "Today's "+text.Count(today, "node")+" are not among the sizes.")
+	}
 	if len(base.All) > 1 && base.All[1].Step() == metrics.PackingStep && base.All[1].Interventions() > 0 {
 		sentences = append(sentences, "With packing alone, "+base.All[1].Blocking()+".")
 	}
@@ -139,6 +143,15 @@ func (f *Finding) worthSentences() (sentences []string) {
 		sentences = append(sentences, text.Sentence(base.NoGainOf(needless)+base.WithGuessedUplinks()))
 	}
 	return sentences
+}
+
+// absentToday returns the nodes of today's cluster if the sweep counts nodes and lacks that size, and otherwise 0.
+func (f *Finding) absentToday() int {
+	base := f.sizes.rankings[f.sizes.base].points[0]
+	if f.grid.Today == nil || !f.sizes.inNodes || float64(base.gpus()) == math.Round(f.grid.Today.GPUs) {
+		return 0
+	}
+	return int(math.Round(f.grid.Today.GPUs * float64(f.sizes.sizeOf(base)) / float64(base.gpus())))
 }
 
 // noWorth is the headline if no row gains. What the sizes do to today's scheduler is then all that the sweep shows.
@@ -184,8 +197,8 @@ func (f *Finding) worthClauses(measured []gain) string {
 		return gap.worth()
 	}
 	clauses := lists.Map(lists.GroupBy(measured, amount), func(same []gain) string {
-		if sizes.looksDown() {
-			return text.List(lists.Map(same, func(g gain) string { return g.whole })) + text.Plural(len(same), " spares ", " each spare ") + amount(same[0])
+		if sizes.looksDown() { // a step has the earlier ones in it, so the first says enough
+			return same[0].whole + " spares " + amount(same[0])
 		}
 		return text.List(lists.Map(same, func(g gain) string { return g.noun })) + text.Plural(len(same), " is worth ", " are each worth ") + amount(same[0])
 	})
@@ -207,13 +220,16 @@ func (f *Finding) worthClauses(measured []gain) string {
 	return strings.Join(clauses, "; ")
 }
 
-// finerSizes returns the nodes of a sweep that narrows the first wide or open range of the headline, or nil. They
-// include the sizes that have been run.
+// finerSizes returns the nodes of a sweep that adds today's size, or narrows the first wide or open range of the headline,
+// or nil. They include the sizes that have been run.
 func (f *Finding) finerSizes() []int {
 	if f.steps == nil || f.sizes == nil || !f.sizes.inNodes {
 		return nil
 	}
 	known := lists.Map(f.sizes.rankings, func(r Ranking) int { return f.sizes.sizeOf(r.points[0]) })
+	if today := f.absentToday(); today > 0 && !slices.Contains(known, today) {
+		return slices.Sorted(slices.Values(append(known, today)))
+	}
 	base, direction := known[f.sizes.base], 1
 	if f.sizes.looksDown() {
 		direction = -1
