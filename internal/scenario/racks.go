@@ -1,6 +1,10 @@
 package scenario
 
 import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
@@ -50,6 +54,14 @@ func (s *Scenario) describeNetwork() {
 	if !s.Racks.IsGuessed && s.Config.Reference == nil {
 		s.Assumptions = s.Assumptions.WithoutGuessedUplinks()
 	}
+}
+
+// RecallGuesses is for the scenario of stored runs. Their text no longer shows that the ratio of the racks was a guess,
+// but their Assumptions do.
+func (s *Scenario) RecallGuesses() {
+	clause := uplinksClause(s.Racks.Level, s.Racks.Oversubscription)
+	isStated := func(n notice.Note) bool { return strings.Contains(n.Text, clause) }
+	s.Racks.IsGuessed = s.Racks.IsGuessed || s.Racks.Level != "" && slices.ContainsFunc(s.Assumptions, isStated)
 }
 
 // canBeCrossed reports whether several domains of a level have GPUs.

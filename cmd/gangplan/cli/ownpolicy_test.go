@@ -150,7 +150,9 @@ func digestsUnder(t *testing.T, args []string, chosen string) map[string]string 
 	cmd := exec.CommandContext(t.Context(), "myplan", append(slices.Clone(args), "--policy", chosen)...)
 	cmd.Stderr = t.Output()
 	out, err := cmd.Output()
-	var result struct{ Runs []struct{ Policy, Digest string } }
+	var result struct {
+		Runs []struct{ Policy, Digest string }
+	}
 	if err == nil {
 		err = json.Unmarshal(out, &result)
 	}

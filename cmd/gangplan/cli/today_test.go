@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -40,6 +41,59 @@ func TestHeadlinesOfLogs(t *testing.T) {
 		brief, _ := gangplan(t, exitOK, args...)
 		if headline := headlineOf(brief); !strings.Contains(headline, c.want) || strings.Contains(headline, c.never) {
 			t.Errorf("%s: expected %q, and no %q, in\n%s", c.line, c.want, c.never, brief)
+		}
+	}
+}
+
+// writeGangs writes a log of gangs of one to four nodes, whose speed depends on the racks.
+func writeGangs(t *testing.T) {
+	t.Helper()
+	log := "submit_seconds,duration_seconds,gpus,team\n"
+	for i := range 150 {
+		log += fmt.Sprintf("%d,%d,%d,%c\n", 1500*i, 3600+i*2713%9000, []int{8, 16, 32, 8, 16, 24}[i*7%6], "aab"[i%3])
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("log.csv", []byte(log), 0o666); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func oneLineBrief(t *testing.T, line string) string {
+	t.Helper()
+	brief, _ := gangplan(t, exitOK, strings.Fields(line+" -o brief")...)
+	return strings.Join(strings.Fields(brief), " ")
+}
+
+func TestStoredStepsRepeatTheirAnswer(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	writeGangs(t)
+	for _, policy := range []string{"kueue", "volcano", "per-pod"} {
+		first, _ := gangplan(t, exitOK, strings.Fields("run log.csv --nodes 4x4x8 --steps -o brief --policy "+policy+" --out "+policy)...)
+		again, _ := gangplan(t, exitOK, "run", "-f", policy, "-o", "brief")
+		if headlineOf(first) != headlineOf(again) || strings.Count(first, "\n+ ") != strings.Count(again, "\n+ ") {
+			t.Errorf("%s:\n%s\nis repeated as\n%s", policy, first, again)
+		}
+	}
+}
+
+func TestAnswersOnAStatedNetwork(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	writeGangs(t)
+	const log, ratio = " log.csv --nodes 4x4x8 ", "fabric.levels.rack.oversubscription"
+	for _, c := range []struct{ line, want string }{
+		{"run" + log + "--policy backfill --steps --set " + ratio + "=16", "Next: gangplan advise"},
+		{"advise" + log + "--policy backfill --set " + ratio + "=16", "Advised: topology"},
+		{"advise" + log + "--policy backfill", "No job stalls on the network here"},
+		{"sweep" + log + "--vary nodes=14,18 --plots=false --out a", "Today's 16 nodes are not among the sizes"},
+		{"sweep" + log + "--vary nodes=14,18 --plots=false --out a", "--vary nodes=14,16,18"},
+		{"sweep" + log + "--policy kueue --steps --vary nodes=16,18 --vary " + ratio + "=1,16 --plots=false --out b", "oversubscription=16, topology pays"},
+	} {
+		if brief := oneLineBrief(t, c.line); !strings.Contains(brief, c.want) {
+			t.Errorf("%s: expected %q in %s", c.line, c.want, brief)
 		}
 	}
 }

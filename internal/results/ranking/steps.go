@@ -107,12 +107,14 @@ func StepsOf(policies []*Candidate) *Steps {
 	return s
 }
 
-// FirstEnough returns the position of the first of some steps that no later one beats.
-func FirstEnough(steps []*Candidate) (enough int) {
-	for slices.ContainsFunc(steps[enough+1:], steps[enough].yieldsTo) {
-		enough++
+// FirstEnough returns the position of the first of some steps that no later one beats. Only the steps that beat the
+// very first take part: a step may be too noisy to lose, and still gain nothing.
+func FirstEnough(steps []*Candidate) int {
+	rivals := append(steps[:1:1], lists.Filter(steps[1:], steps[0].yieldsTo)...)
+	for slices.ContainsFunc(rivals[1:], rivals[0].yieldsTo) {
+		rivals = rivals[1:]
 	}
-	return enough
+	return slices.Index(steps, rivals[0])
 }
 
 // yieldsTo reports whether a step is not enough beside a later one. The delays of a step with interventions rest
@@ -154,7 +156,7 @@ func (s *Steps) chooseOthers(policies []*Candidate) {
 	for _, c := range policies {
 		isKueueAlone := c.withPacking() != nil && c.Step() == "" || first.Label() == "per-pod" && c.Label() == "gang"
 		switch {
-		case isKueueAlone && s.kueueAlone == nil && !s.hidesPerPod():
+		case isKueueAlone && s.kueueAlone == nil && !s.hidesPerPod() && !s.lendsQuotas():
 			s.kueueAlone = c
 		case c.Label() == "per-pod" && s.hidesPerPod():
 		case s.BeginsAtToday() && stepsCoverKubernetes && (c.Label() == "per-pod" || c.isKueue()):
@@ -208,6 +210,11 @@ func (s *Steps) addsKueue(step *Candidate) bool {
 		return step.isKueue() && s.All[0].Label() == "per-pod"
 	}
 	return !s.hidesPerPod() && step.Step() != metrics.PackingStep
+}
+
+// lendsQuotas reports whether the steps with Kueue also let the queues borrow.
+func (s *Steps) lendsQuotas() bool {
+	return s.BeginsAtToday() && s.facts().HasQuotas && s.All[0].Label() == "per-pod"
 }
 
 // Rows returns the steps, and then the rows beside them.

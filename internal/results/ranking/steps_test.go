@@ -47,7 +47,9 @@ func TestTheSimplestStepThatSufficesIsEnough(t *testing.T) {
 		{[...]stepRun{slow, fast, fast, fast, slow}, metrics.PackingStep, "10m late instead of 50m. That avoids 40.0 idle or stalled GPU-hours, worth 80 at your price."},
 		{[...]stepRun{slow, blocked, fast, fast, slow}, metrics.GangStep, "Packing gives most of the gain, but then gangs block each other 3 times."},
 		{[...]stepRun{slow, slow, fast, fast, fast}, metrics.GangStep, "Admit whole gangs: work finishes"},
-		{[...]stepRun{blocked, blocked, slow, slow, slow}, metrics.GangStep, "but with it, work finishes 50m late instead of 10m"},
+		{[...]stepRun{blocked, blocked, slow, slow, slow}, metrics.GangStep, "It is a trade-off: gangs block each other 3 times, but if you admit whole gangs, work finishes 50m late instead of 10m."},
+		// Packing is too close to both neighbours to beat or to lose.
+		{[...]stepRun{slow, {work: 46, job: 46}, {work: 43, job: 43}, {work: 43, job: 43}, slow}, metrics.GangStep, "43m late instead of 50m"},
 		{[...]stepRun{blocked, blocked, blocked, blocked, slow}, metrics.DefaultStep, "No step helps, although gangs block each other 3 times."},
 		{[...]stepRun{slow, slow, {work: 12, job: 12}, fast, slow}, metrics.TopologyStep, "Packing and Kueue give nearly all of that: work finishes 12m late."},
 		{[...]stepRun{slow, slow, slow, fast, slow}, metrics.TopologyStep, "not by a faster network"},
@@ -102,7 +104,7 @@ func TestStepsUnderQuotasDoNotClearTheScheduler(t *testing.T) {
 	steps := Rank(policiesWith(true, [...]stepRun{slow, slow, slow, slow, slow})).steps
 	steps.All = steps.All[1:] // quotas leave three steps
 	steps.All[0].Runs[0].WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: quotaWait, Number: 1}, {Name: metrics.WaitingTotal, Number: 4}}}
-	if got, want := steps.Headline()[0], "With these quotas, work finishes 50m late, and no step helps."; got != want {
+	if got, want := steps.Headline()[0], "With these quotas, work finishes 50m late, and no step helps; advise tries other limits."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -34,6 +34,10 @@ func (s *Steps) Headline() []string {
 		return []string{s.noGain()}
 	}
 
+	if cost := s.costOfProposed(); cost != "" {
+		return []string{s.sentence("it is a trade-off: " + first.Blocking() + ", but if you " + s.action(proposed) + ", " + cost)}
+	}
+
 	clause := s.action(proposed) + ": " + Gain(first, proposed)
 	if s.RestsOnGuess() {
 		clause += GuessClause
@@ -42,6 +46,20 @@ func (s *Steps) Headline() []string {
 		return []string{s.sentence(clause)}
 	}
 	return slices.DeleteFunc([]string{s.sentence(clause), saving(first, proposed)}, isEmpty)
+}
+
+// costOfProposed words the delay that the proposed row lengthens, if it only ends the blockings of the first. Otherwise it is "".
+func (s *Steps) costOfProposed() string {
+	first, proposed := s.All[0], s.Proposed()
+	switch c := compared(proposed, first); {
+	case c.Winner == A || first.Interventions() == 0:
+		return ""
+	case c.WorkDelay == B:
+		return changeOf(metrics.WorkDelay, first, proposed)
+	case c.JobDelay == B:
+		return changeOf(metrics.JobDelay, first, proposed)
+	}
+	return ""
 }
 
 // sentence completes a clause that holds for the scheduler of the first step.
@@ -96,6 +114,8 @@ func (s *Steps) action(row *Candidate) string {
 		return "let the queues borrow"
 	case row == s.kueueAlone:
 		return admit
+	case s.lendsQuotas() && row.Step() == metrics.GangStep:
+		return "pack pods, " + admit + " and let the queues borrow"
 	case row.Step() == metrics.PackingStep:
 		return "pack pods onto few nodes"
 	case turnsOnTAS:
@@ -178,7 +198,7 @@ func (s *Steps) noGain() string {
 	case first.Interventions() > 0:
 		return s.sentence("no step helps, although " + first.Blocking())
 	case hasQuotas && s.Borrowing == nil && first.WaitsForQuota(): // they are a setting too, which no row changes
-		return s.sentence("with these quotas, " + finding)
+		return s.sentence("with these quotas, " + finding + "; advise tries other limits")
 	case first.amount("preemptions") > 0: // so is preemption
 		return s.sentence("with these priorities, " + finding)
 	case s.IsConditional():
@@ -317,8 +337,7 @@ func (s *Steps) laterSteps() string {
 	case s.All[s.Enough].Step() != metrics.TopologyStep:
 		return ""
 	}
-	before, last := s.All[s.Enough-1], s.All[s.Enough]
-	if before.stalledHours()-last.stalledHours() <= leastStallShare*before.amount(submittedWork) {
+	if s.TopologyOnlyFits() {
 		return "The last step helps by fitting jobs to nodes, not by a faster network."
 	}
 	return ""

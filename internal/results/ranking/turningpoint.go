@@ -10,6 +10,15 @@ func (s *Steps) HasTopologyForGangs() bool {
 	return s.All[len(s.All)-1].Step() == metrics.TopologyStep && s.facts().HasGangs
 }
 
+// TopologyOnlyFits reports whether topology is needed, although it avoids hardly any stall. The uplinks then decide nothing.
+func (s *Steps) TopologyOnlyFits() bool {
+	if s.All[s.Enough].Step() != metrics.TopologyStep {
+		return false
+	}
+	before, last := s.All[s.Enough-1], s.All[s.Enough]
+	return before.stalledHours()-last.stalledHours() <= leastStallShare*before.amount(submittedWork)
+}
+
 // Probes returns the runs with other uplinks than the guessed ones, in the order in which they were made.
 func (s *Steps) Probes() []metrics.Probe { return s.facts().Probes }
 

@@ -3,6 +3,7 @@ package advise
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -46,6 +47,9 @@ func (a *Answer) brief() *answer.Brief {
 	}
 
 	b.Headline = append(a.notes.Only(notice.Deadlocks).Sentences(), a.shortVerdict()) // a deadlock matters more than any delay
+	if a.leavesOutModels() {
+		b.Reasons = append(b.Reasons, "No job stalls on the network here, as its model is unknown; run shows what topology may gain.")
+	}
 	for _, c := range a.Changes {
 		b.Remarks = append(b.Remarks, c.Label()+": "+c.Text)
 	}
@@ -54,6 +58,13 @@ func (a *Answer) brief() *answer.Brief {
 	}
 	b.Legend = append(b.Legend, lists.Map(a.notes.Only(record.Good.Code()), notice.Note.Brief)...)
 	return b
+}
+
+// leavesOutModels reports whether an answer without a change rests on jobs that cannot stall.
+func (a *Answer) leavesOutModels() bool {
+	excluded := a.steps[0].excluded
+	isLeftOut := func(n notice.Note) bool { return strings.HasPrefix(n.Text, "guessed training models are left out") }
+	return a.Verdict != Change && !slices.Contains(excluded, metrics.OneRack) && slices.ContainsFunc(a.Assumptions, isLeftOut)
 }
 
 // inTable lets a table explain the figures that the scenario rules out. Without training models it stays silent,

@@ -114,6 +114,9 @@ func (a *Answer) blockingNotes() notice.List {
 			break
 		}
 		n := notice.Doubt(blockedGangs, "Without gang admission, %s.", t.shown(false).Blocking())
+		if saidAlready := i == 0 && a.Verdict == Change && strings.Contains(a.shortEffect(), t.shown(false).Blocking()); saidAlready {
+			n = n.Weighing(notice.Background)
+		}
 		if i == len(a.steps)-1 {
 			n = notice.Doubt(blockedGangs, "But %s, and these delays assume that an operator separates them.", t.shown(false).Blocking())
 		}

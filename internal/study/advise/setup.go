@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
 )
 
@@ -154,7 +155,13 @@ func (s *setup) with(resolve resolver, sets []setting) (*setup, error) {
 func onlyPolicy(c *scenario.PolicyChoice) []setting {
 	fields := []string{"name: " + c.Name}
 	for _, name := range slices.Sorted(maps.Keys(c.Params)) {
-		fields = append(fields, name+": "+strconv.Quote(c.Params[name]))
+		// A stored run lists all its defaults, also those that a scenario may not state.
+		isUnstatable := func(p policies.Param) bool {
+			return p.Name == name && p.Default == c.Params[name] && (p.Default == "" || p.Only != "")
+		}
+		if !slices.ContainsFunc(c.Declaration.Params, isUnstatable) {
+			fields = append(fields, name+": "+strconv.Quote(c.Params[name]))
+		}
 	}
 	return []setting{{"policies", "[{" + strings.Join(fields, ", ") + "}]"}, {"today", "null"}}
 }

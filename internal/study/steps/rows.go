@@ -96,10 +96,13 @@ func rowsFromToday(s *scenario.Scenario, listed []scenario.PolicyChoice, own *st
 	}
 
 	for _, name := range []metrics.StepName{metrics.PackingStep, metrics.GangStep, metrics.TopologyStep} {
-		r, applies := changedRow(at, name, metrics.AtToday)
-		if applies {
+		r, err := changedRow(at, name, metrics.AtToday)
+		if err != nil {
+			return nil, err
+		}
+		if r != nil {
 			r.isPacked = isToday && name == metrics.PackingStep
-			rows = append(rows, r)
+			rows = append(rows, *r)
 			at = r.of
 		}
 	}
@@ -115,12 +118,17 @@ var candidates = map[metrics.StepName][]string{
 	metrics.BorrowingRow: {"borrowing"},
 }
 
-func changedRow(from *scenario.Scenario, name metrics.StepName, start metrics.Start) (r row, applies bool) {
-	changed := advise.Changed(from, candidates[name]...)
-	if changed == nil {
-		return row{}, false
+// changedRow returns nil if the change does not apply.
+func changedRow(from *scenario.Scenario, name metrics.StepName, start metrics.Start) (*row, error) {
+	names := candidates[name]
+	if name == metrics.GangStep && from.Policies[0].Name == "per-pod" && hasQuotas(from.Parsed()) {
+		names = append(slices.Clone(names), "borrowing") // kube-scheduler keeps no quota, so fixed ones would be a second change
 	}
-	return newRow(changed, name, start), true
+	changed, err := advise.Changed(from, names...)
+	if changed == nil {
+		return nil, err
+	}
+	return new(newRow(changed, name, start)), nil
 }
 
 // rowsOfKubernetes returns a policy with packing if that is a step, and for the Owner the row of the scheduler

@@ -131,3 +131,49 @@ func TestBorrowingIsRunOnlyIfJobsWaitForQuota(t *testing.T) {
 		}
 	}
 }
+
+func resolved(t *testing.T, f *file.File) *scenario.Scenario {
+	t.Helper()
+	s, err := scenario.Resolve(f, ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// Otherwise a changed row would find its jobs' work on the cell's own network, where worse uplinks make them shorter.
+func TestTheRowsOfACellKeepItsReferenceNetwork(t *testing.T) {
+	f, err := file.Parse("test", []byte(strings.Replace(fragmented, "hosts: 2,", "racks: 2, hosts: 2,", 1)+"today: gang\nfabric: h100-ndr\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	narrow, err := file.Set("test", "fabric.levels.rack.oversubscription", "16")
+	if err == nil {
+		f, err = f.Vary(narrow)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, rows, err := allChoices(resolved(t, f))
+	if err != nil || len(rows) == 0 {
+		t.Fatalf("%d rows, %v", len(rows), err)
+	}
+	for _, r := range rows {
+		if r.Config.Reference == nil {
+			t.Errorf("the row %s has no reference", r.Setup.Step.Name)
+		}
+	}
+}
+
+func TestKueueAfterKubeSchedulerLetsTheQueuesBorrow(t *testing.T) {
+	queues := "today: per-pod\nqueues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]\n"
+	f, err := file.Parse("test", []byte(strings.ReplaceAll(fragmented, "gpus: 1,", "gpus: 1, queue: b,")+queues))
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, rows, err := allChoices(resolved(t, f))
+	at := slices.IndexFunc(rows, func(r row) bool { return r.Setup.Step.Name == metrics.GangStep })
+	if err != nil || at < 0 || rows[at].Config.Queues[0].Cohort == "" {
+		t.Errorf("no row with Kueue has a cohort: %v", err)
+	}
+}
