@@ -154,7 +154,7 @@ func (k *Scheduler) process(e *Entry) {
 	switch {
 	case e.Mode == NoFit:
 	case e.Blocked():
-		if k.Tree.Queue(q).Preemption.Reclaim != quota.Any {
+		if k.reservesIfBlocked(q) {
 			k.reserve(e, q)
 		}
 	case k.overlaps(e):
@@ -190,6 +190,11 @@ func (k *Scheduler) endSimulation() {
 		k.showSimulation()
 		k.shown = false
 	}
+}
+
+// reservesIfBlocked is false if a queue could take its quota back from any borrower.
+func (k *Scheduler) reservesIfBlocked(q int32) bool {
+	return k.Tree.Queue(q).Preemption.Reclaim != quota.Any
 }
 
 // reserve withholds a blocked head's usage from later entries, up to the nominal quota or, if it

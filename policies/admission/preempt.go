@@ -252,15 +252,15 @@ func (s *search) has(class relation) bool {
 
 // exceeds reports whether node is the preemptor's queue, or borrows at every level below ceiling.
 func (s *search) exceeds(node, ceiling int32) bool {
-	if node == s.queue {
-		return true
+	return node == s.queue || s.firstWithinQuota(node, ceiling) == ceiling
+}
+
+// firstWithinQuota returns the lowest node from a queue upwards that does not borrow, or else ceiling.
+func (s *search) firstWithinQuota(node, ceiling int32) int32 {
+	for node != ceiling && s.k.Tree.Exceeds(node, s.contested) {
+		node = s.k.Tree.Parent(node)
 	}
-	for ; node != ceiling; node = s.k.Tree.Parent(node) {
-		if !s.k.Tree.Exceeds(node, s.contested) {
-			return false
-		}
-	}
-	return true
+	return node
 }
 
 // attempt searches with or without borrowing.

@@ -114,7 +114,7 @@ func (t *tree) find(name string, specs []queueSpec) (leaf *queue) {
 func (c *config) derive(quotas *quota.Tree, n int32, derived map[int32]*queue) *queue {
 	if derived[n] == nil {
 		q := batch.QuotaOf(quotas, n)
-		spec := queueSpec{guaranteed: q.Nominal}
+		spec := queueSpec{path: "root." + quotas.Name(n), guaranteed: q.Nominal}
 		if c.quotaLimits {
 			spec.max = q.Max
 		}

@@ -13,6 +13,8 @@ var allowedImports = map[string][]string{
 	"internal/format": {"internal/base", "topology", "sim/quota"},
 	"internal/model":  {"topology", "workloads"},
 
+	"internal/model/obstacle": {"topology", "workloads", "sim/quota"},
+
 	// The deterministic core names single packages, because others in their folders read files.
 	"topology":     {"internal/base/limits"},
 	"workloads":    {"topology", "internal/base/rng"},

@@ -1,0 +1,150 @@
+package obstacle
+
+import (
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// An Obstacle is one test of a scheduler that a waiting job fails.
+type Obstacle struct {
+	Rule   Rule   `json:"rule"`
+	Object string `json:"object,omitempty"` // that has the field, such as "ClusterQueue team"
+	Field  string `json:"field,omitempty"`  // as the scheduler spells it
+	Value  string `json:"value,omitempty"`  // of a field that is no Limit
+	Limit  *Limit `json:"limit,omitempty"`
+	Holder string `json:"holder,omitempty"` // the job that is spared, or that goes first
+	// LowerPriority says that the holder's priority is below that of the waiting job.
+	LowerPriority bool `json:"holder_has_lower_priority,omitempty"`
+	// NodesHaveRoom says that the job would fit without the limit.
+	NodesHaveRoom bool `json:"nodes_have_room,omitempty"`
+
+	// IsNext says that the job meets it only after the change of the obstacle before.
+	IsNext bool `json:"is_next,omitempty"`
+
+	// Change may remove the obstacle, but is untried. It is nil if no single field would, or none may be advised.
+	Change *Change `json:"-"`
+}
+
+// Rule is a kind of obstacle. The guide to explain lists the upstream function of each.
+type Rule string
+
+// The rules that keep a job out, whatever runs.
+const (
+	AtLimit         Rule = "limit"
+	Withheld        Rule = "withheld" // the object keeps unused quota from the job's queue
+	Closed          Rule = "closed"
+	NoFlavor        Rule = "no-flavor"
+	HeadBlocks      Rule = "head-blocks"
+	HeadReserves    Rule = "head-reserves"
+	AdmissionBlocks Rule = "admission-blocked"
+	NodeReserved    Rule = "node-reserved"
+	QuotedLimit     Rule = "quoted-limit" // KAI's own report, which no model confirms
+)
+
+// The rules that spare a holder.
+const (
+	NeverPreempts   Rule = "never-preempts"
+	Forbidden       Rule = "forbidden" // by the value of the field
+	NoAction        Rule = "no-action"
+	NotEnqueued     Rule = "not-enqueued"
+	WouldBorrow     Rule = "would-borrow"
+	NoGuarantee     Rule = "no-guarantee"
+	BeyondShare     Rule = "beyond-share"
+	HolderWithin    Rule = "holder-within-quota"
+	FairShare       Rule = "fair-share"
+	Veto            Rule = "veto"
+	AtMinimum       Rule = "at-minimum"
+	Fenced          Rule = "fenced"
+	SameQueue       Rule = "same-queue"
+	HolderPriority  Rule = "holder-priority"
+	NoLowerPriority Rule = "no-lower-priority"
+	TooFewVictims   Rule = "too-few-victims"
+	WrongSize       Rule = "wrong-size"
+)
+
+// A Limit is an amount that a field allows. GPUs and CPUs are in whole units, and memory is in bytes.
+type Limit struct {
+	Resource string  `json:"resource"` // gpu, cpu, memory, pods, or the name of an extended resource
+	Flavor   string  `json:"flavor,omitempty"`
+	Most     float64 `json:"most"`
+	Used     float64 `json:"used"`
+	Request  float64 `json:"request"`
+
+	// FlavorIndex is -1 unless the limit is Kueue's. The engine sets Flavor from it, if there are several.
+	FlavorIndex int32 `json:"-"`
+}
+
+// NewLimit takes amounts in the units of topology.Resources. Resources beyond those index extended.
+func NewLimit(resource int, extended []string, most, used, request int64) *Limit {
+	name, unit := "", 1.0
+	switch r := topology.Resource(resource); {
+	case resource >= int(topology.NumResources):
+		name = extended[resource-int(topology.NumResources)]
+	case r == topology.GPU:
+		name, unit = gpu, topology.Milli
+	case r == topology.CPU:
+		name, unit = cpu, topology.Milli
+	default:
+		name = r.String()
+	}
+	return &Limit{Resource: name, Most: float64(most) / unit, Used: float64(used) / unit, Request: float64(request) / unit, FlavorIndex: -1}
+}
+
+const gpu, cpu, memory, pods = "gpu", "cpu", "memory", "pods"
+
+// OwnPriorityClass is the Object of the waiting job's PriorityClass, whose name a trace does not keep.
+const OwnPriorityClass = "its PriorityClass"
+
+// A Change sets one field.
+type Change struct {
+	Object string `json:"object,omitempty"`
+	Field  string `json:"field"`
+	Value  string `json:"value"`
+
+	Apply func(s *Setup) `json:"-"`
+}
+
+// Setup is the copy of a cluster's settings that a Change edits. The Groups of its queues are resolved.
+type Setup struct {
+	Queues  []quota.Queue
+	Cohorts []quota.Cohort
+	Params  map[string]string // of the policy, with its defaults
+	Job     *workloads.Job    // that waits
+}
+
+// A Remedy holds changes under which a run has started the job.
+type Remedy struct {
+	Changes []*Change `json:"changes"`
+	Victims []Victim  `json:"victims"`
+}
+
+// A Victim is a job that loses pods.
+type Victim struct {
+	Job  string `json:"job"`
+	Pods int    `json:"pods"`
+}
+
+// Answer says why a job waits.
+type Answer struct {
+	Obstacles []Obstacle `json:"obstacles,omitempty"`
+	Remedy    *Remedy    `json:"remedy,omitempty"`
+}
+
+// SameAs reports whether two obstacles are one rule at one field with one limit, whatever the use and the holders.
+func (o *Obstacle) SameAs(other *Obstacle) bool {
+	sameLimit := o.Limit == nil || other.Limit == nil || o.Limit.Most == other.Limit.Most
+	return o.Rule == other.Rule && o.Object == other.Object && o.Field == other.Field && sameLimit
+}
+
+// Rename replaces the name of every job.
+func (a *Answer) Rename(name func(id string) string) {
+	for i := range a.Obstacles {
+		if o := &a.Obstacles[i]; o.Holder != "" {
+			o.Holder = name(o.Holder)
+		}
+	}
+	for i := 0; a.Remedy != nil && i < len(a.Remedy.Victims); i++ {
+		a.Remedy.Victims[i].Job = name(a.Remedy.Victims[i].Job)
+	}
+}

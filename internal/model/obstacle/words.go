@@ -1,0 +1,140 @@
+package obstacle
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// sentences word the rules that keep a job out.
+var sentences = map[Rule]string{
+	AtLimit:         "{object} is at its limit: {field} is {most}, {in use}, and the job needs {request}",
+	Withheld:        "{object} has {field}: {value}, which leaves the job's queue {most}: {in use}, and the job needs {request}",
+	Closed:          "{object} takes no such job: its {field} is {value}",
+	NoFlavor:        "{object} has no flavor in its {field} for the job: {value}",
+	HeadBlocks:      "{holder} is ahead of it and cannot be admitted, and the {field} of {object} is {value}",
+	HeadReserves:    "{holder}, the head of the StrictFIFO {object}, reserves what is unused, since its {field} is {value}, not Any",
+	AdmissionBlocks: "{holder} is admitted and not ready, and Kueue's {field} is {value}",
+	NodeReserved:    "{holder} has reserved the nodes that have room",
+	QuotedLimit:     "KAI reports {field}: {object} may have {most}, {in use}, and the job needs {request}",
+	NoLowerPriority: "The nodes have no room, and it preempts nothing: no pod on them has a priority below {value}",
+}
+
+// clauses word the rules that spare a holder.
+var clauses = map[Rule]string{
+	NeverPreempts:  "{object} has {field}: {value}",
+	Forbidden:      "{field} of {object} is {value}",
+	NoAction:       "Volcano's {field} lack {value}",
+	NotEnqueued:    "{object} does not enqueue the job",
+	WouldBorrow:    "the job would borrow, and {field} of {object} is {value}",
+	NoGuarantee:    "{object} has no {field}, so its pods never preempt",
+	BeyondShare:    "{object} would exceed its {field} of {most}: {in use}, and the job needs {request}",
+	HolderWithin:   "{object} is within its {field} of {most}",
+	FairShare:      "under Kueue's {field}, {object} with the weight {value} would then have too large a share",
+	Veto:           "{object} refuses it ({field} is {value})",
+	AtMinimum:      "{object} spares a job at its minAvailable ({used} of {most})",
+	Fenced:         "{field}: {value} on {object} hides it",
+	SameQueue:      "YuniKorn never preempts within one queue",
+	HolderPriority: "its priority is not low enough ({field} of {object} is {value})",
+	TooFewVictims:  "the pods that may be evicted free too little",
+	WrongSize:      "YuniKorn takes only victims that fit the unused guarantee, and at most two for a pod",
+}
+
+// Sentences says why the job waits, and what a run has shown to start it.
+func (a *Answer) Sentences() (all []string) {
+	var spared string
+	for i := range a.Obstacles {
+		o := &a.Obstacles[i]
+		clause, sparesHolder := clauses[o.Rule]
+		if o.Rule == NotEnqueued && o.Limit != nil {
+			clause += " ({used} + {request} > {most} with {field} {value})"
+		}
+		switch {
+		case !sparesHolder:
+			clause = sentences[o.Rule]
+		case o.Holder == spared && o.IsNext:
+		case o.LowerPriority:
+			clause = "{holder} has a lower priority, but is not preempted: " + clause
+		default:
+			clause = "{holder} is not preempted: " + clause
+		}
+		if o.IsNext {
+			clause = "With that changed, " + clause
+		}
+		all, spared = append(all, o.fill(clause)+"."), o.Holder
+		if o.NodesHaveRoom {
+			all = append(all, "The nodes have room.")
+		}
+	}
+	if a.Remedy != nil {
+		all = append(all, a.Remedy.sentence())
+	}
+	return all
+}
+
+func (o *Obstacle) fill(template string) string {
+	limit := cmp.Or(o.Limit, &Limit{})
+	used := limit.number(limit.Used)
+	inUse := used + " are in use"
+	if used == "1" {
+		inUse = "1 is in use"
+	}
+	return strings.NewReplacer("{object}", o.Object, "{field}", o.Field, "{value}", o.Value, "{holder}", o.Holder,
+		"{most}", limit.most(), "{used}", used, "{in use}", inUse, "{request}", limit.number(limit.Request)).Replace(template)
+}
+
+// Amount words an amount in the units of the limit, such as 8 GPUs.
+func (l *Limit) Amount(n float64) string {
+	number := l.number(n)
+	noun, isCounted := map[string]string{gpu: "GPU", cpu: "CPU", pods: "pod"}[l.Resource]
+	switch {
+	case l.Resource == memory:
+		return number + " of memory"
+	case !isCounted:
+		return number + " " + l.Resource
+	case number == "1":
+		return number + " " + noun
+	}
+	return number + " " + noun + "s"
+}
+
+func (l *Limit) most() string {
+	if l.Flavor == "" {
+		return l.Amount(l.Most)
+	}
+	return l.Amount(l.Most) + " of " + l.Flavor
+}
+
+func (l *Limit) number(n float64) string {
+	if l.Resource == memory {
+		return text.Trimmed(n/float64(topology.GiB), 1) + " GiB"
+	}
+	return text.Trimmed(n, 2)
+}
+
+func (r *Remedy) sentence() string {
+	changes := lists.Map(r.Changes, func(c *Change) string {
+		if c.Object == "" {
+			return c.Field + ": " + c.Value
+		}
+		return c.Field + ": " + c.Value + " for " + c.Object
+	})
+	sentence := "With " + strings.Join(changes, " and ") + ", it would start"
+
+	const named = 2
+	var lost int
+	for _, v := range r.Victims {
+		lost += v.Pods
+	}
+	if lost == 0 {
+		return sentence + " and evict nothing."
+	}
+	jobs := lists.Map(r.Victims, func(v Victim) string { return v.Job })
+	if more := len(jobs) - named; more > 0 {
+		jobs = append(jobs[:named], text.Count(more, "other job"))
+	}
+	return sentence + ", and " + text.List(jobs) + " would lose " + text.Count(lost, "pod") + "."
+}

@@ -1,0 +1,73 @@
+package sim
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/model/obstacle"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// obstacleReporter is a controller that can name the tests that a waiting job fails. Asking must not change the run.
+type obstacleReporter interface {
+	Obstacles(v View, job int32) []obstacle.Obstacle
+}
+
+// Obstacles asks the policy for the limit that holds a job, and for the rule that spares the jobs that it might preempt.
+// It returns nil if the job only lacks nodes, or if the policy has yet to decide. It is for gangplan's own commands, and
+// like Status for the View of Engine.Inspect.
+func (v View) Obstacles(j int32) []obstacle.Obstacle {
+	var controller Controller
+	switch jb := &v.e.jobs[j]; {
+	case jb.state == Queued && !v.e.admit.unfinished():
+		controller = v.e.policy.Admitter
+	case jb.state == Admitted && !jb.running && !v.e.bind.unfinished():
+		controller = v.e.policy.Binder
+	}
+	reporter, canReport := controller.(obstacleReporter)
+	if !canReport {
+		return nil
+	}
+
+	hasRoom := v.hasRoomFor(j)
+	found := slices.DeleteFunc(reporter.Obstacles(v, j), func(o obstacle.Obstacle) bool {
+		return o.Rule == obstacle.AtLimit && !hasRoom && v.coversCluster(o.Limit) // it only repeats that the nodes are full
+	})
+	if len(found) == 0 {
+		return nil
+	}
+	for i, o := range found {
+		found[i].NodesHaveRoom = hasRoom && (o.Rule == obstacle.AtLimit || o.Rule == obstacle.Withheld)
+		if o.Limit != nil && o.Limit.FlavorIndex >= 0 && v.Flavors() > 1 {
+			o.Limit.Flavor = v.e.cfg.Flavors[o.Limit.FlavorIndex].Name
+		}
+	}
+	return found
+}
+
+// hasRoomFor reports whether the nodes have room for the pods that a job still needs, whatever their topology.
+func (v View) hasRoomFor(j int32) bool {
+	var gpus int64
+	for set, last := v.SetsOf(j); set < last; set++ {
+		pods := int64(max(0, v.BarrierPods(set)-v.e.sets[set].bound-v.Placeholders(set)))
+		if v.Total(Physical, v.Shape(set)) < pods {
+			return false
+		}
+		gpus += pods * v.PodRequest(set)[topology.GPU]
+	}
+	return gpus <= v.FreeGPUs(0)
+}
+
+func (v View) coversCluster(l *obstacle.Limit) bool {
+	var total topology.Resources
+	for n := range int32(len(v.Cluster().Nodes)) {
+		if !v.Unschedulable(n) {
+			total = total.Plus(v.Cluster().Nodes[n].Allocatable)
+		}
+	}
+	for r, amount := range total {
+		if all := obstacle.NewLimit(r, nil, amount, 0, 0); all.Resource == l.Resource {
+			return l.Most >= all.Most
+		}
+	}
+	return false
+}
