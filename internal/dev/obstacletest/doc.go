@@ -1,0 +1,2 @@
+// Package obstacletest has the checks that the tests of every scheduler's obstacles share.
+package obstacletest

@@ -1,0 +1,79 @@
+package volcano_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/dev/obstacletest"
+)
+
+func withQueues(actions, tiers, queues string) string {
+	return fmt.Sprintf("{name: volcano, actions: %q, tiers: %q, queues: %q}", actions, tiers, queues)
+}
+
+func TestObstacles(t *testing.T) {
+	const plain, evicting = "enqueue, allocate", "allocate, preempt, reclaim"
+	const proportion, capacity = "priority, gang; overcommit, predicates, proportion", "priority, gang(enableReclaimable=false); predicates, capacity"
+	const second, urgent = "{id: old, queue: a, gpus: 8}, {id: x, submit: 1m, queue: a, gpus: 8}", ", {id: x, submit: 1m, queue: a, gpus: 8, priority: 9}"
+	const borrower, owner = "{id: old, queue: b, pods: 2, gpusPerPod: 8}", ", {id: x, submit: 1m, queue: a, gpus: 8}"
+	cases := []obstacletest.Case{
+		{Upstream: "jobEnqueueableFn with a capability", Nodes: 3, Policy: withQueues(plain, proportion, "a(capability.gpu=12), b, c"), Jobs: second,
+			Want: "Queue a is at its limit: capability is 12 GPUs, 8 are in use, and the job needs 8. The nodes have room. " +
+				"With capability: 16 GPUs for Queue a, it would start and evict nothing."},
+		{Upstream: "checkJobEnqueueableHierarchically", Nodes: 3, Jobs: "{id: old, queue: b, gpus: 8}" + owner,
+			Policy: withQueues(plain, "gang; predicates, capacity(enableHierarchy=true)", "team(capability.gpu=12), a(parent=team), b(parent=team), c"),
+			Want: "Queue team is at its limit: capability is 12 GPUs, 8 are in use, and the job needs 8. The nodes have room. " +
+				"With capability: 16 GPUs for Queue team, it would start and evict nothing."},
+		{Upstream: "realCapability with another's guarantee", Nodes: 2, Policy: withQueues(plain, proportion, "a, b(guarantee.gpu=4), c"), Jobs: second,
+			Want: "Queue b has guarantee: 4 GPUs, which leaves the job's queue 12 GPUs: 8 are in use, and the job needs 8. The nodes have room. " +
+				"With guarantee: 0 GPUs for Queue b, it would start and evict nothing."},
+		{Upstream: "queueAllocatable of proportion", Nodes: 4, Policy: withQueues("allocate", proportion, "a, b, c"),
+			Jobs: "{id: old, queue: a, gpus: 16}, {id: big, submit: 1m, queue: b, gpus: 24}, {id: x, submit: 2m, queue: a, gpus: 8}",
+			Want: "Queue a is at its limit: its share by weight (1) is 16 GPUs, 16 are in use, and the job needs 8. The nodes have room. " +
+				"With weight: 3 for Queue a, it would start and evict nothing."},
+		{Upstream: "runOnce, then IsPending in preempt", Nodes: 1, Policy: withQueues(plain, "priority, gang(enablePreemptable=false); predicates, proportion", "a, b, c"),
+			Jobs: "{id: old, queue: a, gpus: 8}" + urgent,
+			Want: "old has a lower priority, but is not preempted: Volcano's actions lack preempt. " +
+				"With that changed, the plugin proportion does not enqueue the job. " +
+				`With actions: "allocate, preempt", it would start, and old would lose 1 pod.`},
+		{Upstream: "jobEnqueueableFn of overcommit", Nodes: 2, Jobs: borrower + owner,
+			Policy: withQueues("enqueue, allocate, reclaim", "gang(enableReclaimable=false); overcommit, predicates, capacity", "a(deserved.gpu=8), b(deserved.gpu=8), c"),
+			Want: "old is not preempted: the plugin overcommit does not enqueue the job (16 + 8 > 19.2 GPUs with overcommit-factor 1.2). " +
+				"With enableJobEnqueued: false for overcommit, it would start, and old would lose 1 pod."},
+		{Upstream: "PreemptiveFn", Nodes: 2, Policy: withQueues(evicting, capacity, "a(deserved.gpu=4), b(deserved.gpu=8), c"), Jobs: borrower + owner,
+			Want: "old is not preempted: Queue a would exceed its deserved of 4 GPUs: 0 are in use, and the job needs 8. " +
+				"With deserved: 8 GPUs for Queue a, it would start, and old would lose 1 pod."},
+		{Upstream: "Reclaimable of a queue", Nodes: 2, Policy: withQueues(evicting, capacity, "a(deserved.gpu=8), b(deserved.gpu=8 reclaimable=false), c"), Jobs: borrower + owner,
+			Want: "old is not preempted: reclaimable of Queue b is false. " +
+				"With reclaimable: true for Queue b, it would start, and old would lose 1 pod."},
+		{Upstream: "ReclaimableFn of capacity", Nodes: 2, Policy: withQueues(evicting, capacity, "a(deserved.gpu=8), b(deserved.gpu=16), c"), Jobs: borrower + urgent,
+			Want: "old has a lower priority, but is not preempted: Queue b is within its deserved of 16 GPUs."},
+		{Upstream: "Preemptable of a task", Nodes: 1, Policy: withQueues(evicting, "priority; gang(enablePreemptable=false), predicates", "a, b, c"),
+			Jobs: "{id: old, queue: a, podSets: [{name: w, gpusPerPod: 8, preemptable: false}]}" + urgent,
+			Want: "old has a lower priority, but is not preempted: volcano.sh/preemptable of its pods is false."},
+		{Upstream: "preemptableFn of gang", Nodes: 1, Policy: withQueues(evicting, proportion, "a, b, c"), Jobs: "{id: old, queue: a, gpus: 8}" + urgent,
+			Want: "old has a lower priority, but is not preempted: the plugin gang spares a job at its minAvailable (1 of 1 pod). " +
+				"With enablePreemptable: false for gang, it would start, and old would lose 1 pod."},
+		{Upstream: "taskEligibleToPreempt", Nodes: 1, Policy: withQueues(evicting, "priority; gang(enablePreemptable=false), predicates", "a, b, c"),
+			Jobs: "{id: old, queue: a, gpus: 8}, {id: x, submit: 1m, queue: a, gpus: 8, priority: 9, preemptionPolicy: Never}",
+			Want: "old has a lower priority, but is not preempted: its PriorityClass has preemptionPolicy: Never. " +
+				"With preemptionPolicy: PreemptLowerPriority for its PriorityClass, it would start, and old would lose 1 pod."},
+	}
+	for i := range cases {
+		cases[i].Settings = obstacletest.ThreeQueues
+	}
+	obstacletest.Check(t, cases)
+}
+
+func TestPropertiesOfObstacles(t *testing.T) {
+	obstacletest.CheckProperties(t, func(r *rand.Rand) (policy, settings string) {
+		pick := func(words ...string) string { return obstacletest.Pick(r, words...) }
+		queue := func() string {
+			return pick("weight=2", "capability.gpu=12", "guarantee.gpu=4", "deserved.gpu=8", "deserved.gpu=8 reclaimable=false")
+		}
+		actions := pick("enqueue, ", "") + "allocate" + pick("", ", preempt") + pick("", ", reclaim")
+		tiers := "priority, " + pick("gang", "gang(enablePreemptable=false)") + "; " + pick("overcommit, ", "") + "predicates, " + pick("proportion", "capacity")
+		return withQueues(actions, tiers, fmt.Sprintf("a(%s), b(%s), c(%s)", queue(), queue(), queue())), obstacletest.ThreeQueues
+	})
+}
