@@ -31,8 +31,9 @@ func newExplain() *cobra.Command {
 		Use:   "explain RUN [JOB]",
 		Short: "Tell why a job waited",
 		Long: `Tell a job's life in order: each stretch of waiting with its reason and the jobs that held what it
-needed, and each eviction with its backoff. RUN is a run directory, a folder of them, or a sweep
-with --where. The run is repeated, and must have its stored digest.`,
+needed, the limit or rule of the scheduler behind it, and each eviction with its backoff. RUN is a
+run directory, a folder of them, or a sweep with --where.
+The run is repeated, and must have its stored digest.`,
 		Example: `  gangplan explain results/gang job-17
   gangplan explain results --worst wait
   gangplan explain results/gang --at 1d2h -o json`,
@@ -121,6 +122,7 @@ func (f *explainFlags) answer(cmd *cobra.Command, path string) (*explain.Documen
 	}
 	d := &explain.Document{Notices: notice.Join(s.Assumptions, s.Warnings).Where(notice.Note.IsNotice)}
 	for i, r := range runs {
+		f.question.Policy = &s.Policies[i]
 		answer, err := f.question.Answer(r.Manifest.Label, s.Config, func(w study.Watcher) (*sim.Result, error) {
 			return replay.Run(cmd.Context(), s, i, r, w)
 		})

@@ -43,7 +43,7 @@ func TestReasonsAndHolders(t *testing.T) {
 				"{id: x, gpus: 16, duration: 4h, model: {communication: 0.4}}", "GPU-hours) by contention with other jobs"},
 		{"quota for pods without nodes", "gang", twoHosts,
 			"{id: a, gpus: 1, duration: 10h}, {id: b, gpus: 1, duration: 10h}, {id: c, submit: 1m, gpus: 8, duration: 1h}, {id: x, submit: 2m, gpus: 7, duration: 1h}",
-			"the quota is the whole cluster; in use by c (8 GPUs, booked for pods that fit on no node)"},
+			"quota: the GPUs are in use or booked; in use by c (8 GPUs, booked for pods that fit on no node)"},
 		{"a cohort with the whole cluster", "gang", twoHosts + cohort, booking, "quota 9h58m. That wait for quota was a wait for GPUs"},
 		{"a stretch in that cohort", "gang", twoHosts + cohort, booking, "quota: the GPUs are in use or booked"},
 		{"all GPUs but little CPU", "gang", host + "queues: [{name: p, quota: {gpu: 8, cpu: 12}}]\n",
@@ -62,7 +62,12 @@ func TestReasonsAndHolders(t *testing.T) {
 			"in use by a (8 GPUs) 1h00m00s"},
 		{"another queue is no holder", "gang", host + "queues: [{name: p, quota: {gpu: 2}}, {name: q, quota: {gpu: 6}}]\n",
 			"{id: a, queue: p, gpus: 2, duration: 1h}, {id: b, queue: q, gpus: 2, duration: 1h}, {id: x, queue: p, gpus: 1, duration: 1h}",
-			"1h quota: its queue lacks quota; in use by a (2 GPUs) 1h00m00s"},
+			"1h quota: its queue lacks quota; in use by a (2 GPUs). ClusterQueue p"},
+		{"the limit and a tried remedy", "gang", host + "queues: [{name: p, quota: {gpu: 2}}]\n", "{id: a, gpus: 2, duration: 1h}, {id: x, gpus: 1, duration: 1h}",
+			"ClusterQueue p is at its limit: nominalQuota is 2 GPUs, 2 are in use, and the job needs 1. The nodes have room. " +
+				"With nominalQuota: 3 GPUs for ClusterQueue p, it would start and evict nothing. 1h00m00s"},
+		{"no remedy from a moment with another quota", "gang", host + "queues: [{name: p, quota: {gpu: 8}}]\nevents: [{at: 1m, do: setQuota, queue: p, quota: {gpu: 2}}]\n",
+			"{id: a, gpus: 2, duration: 1h}, {id: x, submit: 2m, gpus: 1, duration: 1h}", "the job needs 1. The nodes have room. 1h00m00s"},
 		{"a borrower is a holder", "gang", host + "queues: [{name: p, cohort: c, quota: {gpu: 2}}, {name: q, cohort: c, quota: {gpu: 2}}]\n",
 			"{id: b, queue: q, gpus: 4, duration: 1h}, {id: x, submit: 1m, queue: p, gpus: 1, duration: 1h}",
 			"59m quota: its queue lacks quota; in use by b (4 GPUs)"},
@@ -85,7 +90,7 @@ func TestReasonsAndHolders(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			text := "apiVersion: gangplan/v1alpha1\nkind: Scenario\n" + c.settings + "policies: [" + c.policy + "]\nworkload: {jobs: [" + c.jobs + "]}"
 			s := must(scenario.Resolve(must(file.Parse("s.yaml", []byte(text))), ""))
-			r := must((&Question{ID: "x"}).Answer("", s.Config, func(w study.Watcher) (*sim.Result, error) {
+			r := must((&Question{ID: "x", Policy: &s.Policies[0]}).Answer("", s.Config, func(w study.Watcher) (*sim.Result, error) {
 				return must(study.Run(t.Context(), s.Config, study.Choices(s), study.Options{Watcher: w}))[0].Result, nil
 			}))
 			var b strings.Builder

@@ -177,7 +177,7 @@ func (j *Job) bookedText() string {
 	if booked < j.WaitByReason["quota"] {
 		part = "Of the wait for quota, " + span(booked)
 	}
-	return ". " + part + " was a wait for GPUs: the quota is the whole cluster, and jobs admitted earlier had booked the free ones"
+	return ". " + part + " was a wait for GPUs: jobs admitted earlier had booked the free ones"
 }
 
 // lacksGPUs reports whether a wait for quota is one for GPUs for most of a stretch, or at its instant.
@@ -290,9 +290,6 @@ func (p *printer) describe(j *Job, s *Stretch) string {
 	if p.wide {
 		limit = keptHolders
 	}
-	if s.QuotaIsCluster {
-		parts = append(parts, "the quota is the whole cluster")
-	}
 	if s.Held > 0 && s.Reason != "starting" {
 		held := fmt.Sprintf("%s of its %s", tableprint.Decimal(s.Held), tableprint.GPUs(j.GPUs))
 		parts = append(parts, "it holds "+s.qualify(held, s.Held, s.HeldFor, s.HeldGPUHours))
@@ -319,5 +316,8 @@ func (p *printer) describe(j *Job, s *Stretch) string {
 	if s.Unrented > 0 {
 		parts = append(parts, "up to "+tableprint.GPUs(s.Unrented)+" of rented pools not launched or still booting")
 	}
-	return strings.Join(parts, "; ")
+	if s.Obstacles == nil {
+		return strings.Join(parts, "; ")
+	}
+	return strings.Join(parts, "; ") + ". " + name(strings.Join(s.Sentences(), " "))
 }
