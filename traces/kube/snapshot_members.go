@@ -16,9 +16,11 @@ type members struct {
 	need         need
 	minimums     map[string]int // by role, if an owner declares them
 	placeholders []stuck.Pod
-	peers        string // see peersOf
-	isSpare      bool   // see markSpares
-	emptyJobs    int    // the Jobs that its operator has created, and that have failed to create a pod
+	peers        string    // see peersOf
+	isSpare      bool      // see markSpares
+	revision     string    // of a replica of a Deployment
+	created      time.Time // of a replica
+	emptyJobs    int       // the Jobs that its operator has created, and that have failed to create a pod
 
 	unfinished, succeeded, failed map[string]int // pods by role
 }

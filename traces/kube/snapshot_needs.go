@@ -76,8 +76,11 @@ func (o *owner) created() time.Time {
 
 // isOver reports whether the controller has ended the pods, or is about to.
 func (o *owner) isOver() bool {
-	isSuspended := o.text("spec", "suspend") == "true" || o.text("spec", "runPolicy", "suspend") == "true"
-	return isSuspended || !o.gang.status.end.IsZero() || o.gang.meta.DeletionTimestamp != ""
+	return isSuspended(o.Object) || !o.gang.status.end.IsZero() || o.gang.meta.DeletionTimestamp != ""
+}
+
+func isSuspended(o *Object) bool {
+	return o.text("spec", "suspend") == "true" || o.text("spec", "runPolicy", "suspend") == "true"
 }
 
 // hasEnded reports whether the pods are left over from a finished job. The cluster of a RayJob may serve other jobs.
@@ -220,7 +223,7 @@ func needOfTaskGroups(group *podGroup, pod *Object) need {
 
 // needUnderKAI returns the minimum of the PodGroup that the KAI scheduler has made for a pod's owner, if there is one.
 func (c *census) needUnderKAI(pod *Object, o *owner) need {
-	group := c.m.dump.auxiliaryObject("PodGroup", pod.Namespace, pod.text("metadata", "annotations", "pod-group-name"))
+	group := c.groupUnderKAI(pod)
 	if group == nil || o == nil {
 		return need{}
 	}

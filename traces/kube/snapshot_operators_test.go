@@ -108,7 +108,7 @@ func TestTheLifeOfEachOperatorsJob(t *testing.T) {
 		"a finished pod of a stage is gone": {jobSet + fetching + inStage("R", "fetch"), nothingStuck},
 		"a finished pod of a group is gone": {job(status+"succeeded: 1") + podGroup("phase: Running") + inPodGroup, nothingStuck},
 
-		"Ray works without a worker":     {rayJob(status+"jobStatus: RUNNING") + inRay("R", "RRW"), nothingStuck},
+		"Ray works without a worker":     {rayJob(status+"jobStatus: RUNNING") + inRay("R", "RRW"), "runs, but 1 of its"},
 		"Ray lost its head":              {rayJob(status+"jobStatus: RUNNING") + inRay("L", "RRN"), "headgroup0 is on lost"},
 		"Spark lost its driver":          {spark + inSpark("L", "driver") + inSpark("RR", "executor"), "driver0 is on lost"},
 		"Spark released its executors":   {spark + inSpark("R", "driver"), nothingStuck},
@@ -132,7 +132,7 @@ func TestTheLifeOfEachOperatorsJob(t *testing.T) {
 		"an elastic master counts":     {elastic + inPyTorch("R", "RW"), nothingStuck},
 		"an elastic master is lost":    {elastic + inPyTorch("L", "RR"), "master0 is on lost"},
 		"Ray gets no first GPU":        {fromZero + inRay("", "WW"), "has waited"},
-		"Ray has a first GPU":          {fromZero + inRay("", "RW"), nothingStuck},
+		"Ray has a first GPU":          {fromZero + inRay("", "RW"), "runs, but 1 of its"},
 
 		"a rolling update under Volcano":   {groupOfUpdate + replicas("R", "old") + replicas("W", "new"), nothingStuck},
 		"a PodGroup and its pod wait once": {groupOfUpdate + replicas("W", "new"), "[Job default/new has waited for 1.0 hours, since 2026-03-02 08:00:00 UTC. Its queue has not admitted it.]"},

@@ -21,12 +21,18 @@ var schedulingDomains = []string{"kueue.x-k8s.io", "gangplan.io", "volcano.sh", 
 func redactObject(o object) bool {
 	refusal := schedulerRefusal(o)
 	words := keepOnly(maps.Clone(refusal), "reason", "message")
+	status, _ := o["status"].(object)
+	ofKAI, hasReasonsOfKAI := status["schedulingConditions"]
+	delete(status, "schedulingConditions")
 	redact(o)
 	group, _, _ := strings.Cut(fmt.Sprint(o["apiVersion"]), "/")
 	if slices.Contains(operatorResources, strings.ToLower(fmt.Sprint(o["kind"]))+"s."+group) {
 		redactText(o)
 	}
 	maps.Copy(refusal, words)
+	if hasReasonsOfKAI && group == "scheduling.run.ai" {
+		status["schedulingConditions"] = ofKAI
+	}
 	switch o["kind"] {
 	case "Pod":
 		redactPodStatus(o["status"])

@@ -1,0 +1,71 @@
+package stuck
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+)
+
+// A job that has its minimum is not stuck. Its pending pods still show a shortage, and may stall a rollout for good.
+
+// overduePods returns the pods with GPUs that have had no node for longer than the grace.
+func (s *Snapshot) overduePods(j *Job) []Pod {
+	return lists.Filter(j.Waiting, func(p Pod) bool {
+		return !j.HasEnded && p.State == Unscheduled && s.gpus(p.Requests) > 0 && s.At.Sub(p.StateSince) >= grace
+	})
+}
+
+// spareWait returns the wait of those pods, if there are any, as that of a job which needs them all.
+func (u *usage) spareWait(j *Job) []finding {
+	pods := u.overduePods(j)
+	if pods == nil {
+		return nil
+	}
+	first := slices.MinFunc(pods, func(a, b Pod) int { return a.StateSince.Compare(b.StateSince) })
+	pending := &Job{Name: j.Name, Waiting: pods, Needs: len(pods), Evidence: Unknown, Priority: j.Priority}
+
+	g := u.held(pending, first.StateSince)
+	g.Cause, g.Pod, g.Spare = Unscheduled, first.Name, j.Spare
+	g.Running = len(lists.Filter(j.Bound, func(p Pod) bool { return p.Runs() && u.gpus(p.Requests) > 0 }))
+	for _, p := range pods {
+		g.PendingGPUs += u.gpus(p.Requests)
+	}
+	for _, old := range j.Replaces {
+		if p := old.Bound[0]; u.fitsInPlaceOf(&first, p) {
+			g.OldPod = cmp.Or(g.OldPod, p.Name)
+		}
+	}
+	return []finding{{pending, g}}
+}
+
+func (u *usage) fitsInPlaceOf(p *Pod, old Pod) bool {
+	n, exists := u.index[old.Node]
+	if !exists || !p.mayUse(&u.Nodes[n]) {
+		return false
+	}
+	free := Amounts{}
+	for resource, byNode := range u.free {
+		free[resource] = byNode[n]
+	}
+	return covers(p.Requests, free, old.Requests)
+}
+
+func (g Gang) spareState() string {
+	hours := text.Number(g.Seconds/time.Hour.Seconds(), 1)
+	if g.Spare == Rollout {
+		return fmt.Sprintf("The rollout of %s has stalled: a new pod has had no node for %s hours.", g.Name, hours)
+	}
+	return fmt.Sprintf("Job %s runs, but %d of its %d pods with GPUs (%s) %s had no node for up to %s hours.",
+		g.Name, g.Needs, g.Needs+g.Running, counted(g.PendingGPUs, "GPU"), text.Plural(g.Needs, "has", "have"), hours)
+}
+
+// rolloutCause is for a rollout that waits for the GPUs of its own old pod.
+func (g Gang) rolloutCause() string {
+	return fmt.Sprintf("It needs the %s of the old pod %s, which leaves only once the new one is ready. "+
+		"With maxUnavailable: 1 or the strategy Recreate, the old pod would leave first, and serve nothing meanwhile.",
+		counted(g.PendingGPUs, "GPU"), g.OldPod)
+}

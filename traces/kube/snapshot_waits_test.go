@@ -1,0 +1,54 @@
+package kube
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func TestAnAdmittedJobThatStaysSuspendedIsNamed(t *testing.T) {
+	dump := func(jobSpec, workloadSpec, admitted string) string {
+		workload := servedObject("kueue.x-k8s.io/v1beta2", "Workload", workloadSpec+"podSets: [{name: main, count: 2, "+wholeNodePod+"}]}, "+
+			"status: {admission: {clusterQueue: q}, conditions: [{type: Admitted, status: 'True', lastTransitionTime: '2026-03-02T"+admitted+":00Z'}]")
+		return podsInStates("R", "", "") + servedObject("batch/v1", "Job", jobSpec+"parallelism: 2, "+wholeNodePod) +
+			strings.Replace(workload, "name: j,", "name: job-j, ownerReferences: [{kind: Job, name: j}],", 1)
+	}
+	const suspended = "suspend: true, "
+	wantReport(t, dump(suspended, "", "08:00"), "Kueue has admitted it and books 16 GPUs")
+	wantReport(t, dump(suspended, "", "08:55"), nothingStuck)
+	wantReport(t, dump(suspended, "active: false, ", "08:00"), nothingStuck)
+	wantReport(t, dump(suspended+"managedBy: kueue.x-k8s.io/multikueue, ", "", "08:00"), nothingStuck)
+}
+
+func TestAStalledRolloutIsNamed(t *testing.T) {
+	replicas := func(states, hash string) string {
+		pods := podsInStates(states, fmt.Sprintf("labels: {pod-template-hash: %s}, ownerReferences: [{kind: ReplicaSet, name: serve-%[1]s}]", hash), "")
+		return strings.NewReplacer("name: p", "name: "+hash, "uid: p", "uid: "+hash).Replace(pods[strings.Index(pods, "--- {apiVersion: v1, kind: Pod"):])
+	}
+	const old, next = "5d7f9c8b6", "7b64c5d9f"
+	nodes := podsInStates("", "", "")
+	wantReport(t, nodes+replicas("RRR", old)+replicas("W", next), "The rollout of default/serve has stalled")
+	wantReport(t, nodes+replicas("RRR", old)+replicas("W", next), "With maxUnavailable: 1")
+	wantReport(t, nodes+replicas("RRR", old)+replicas("N", next), nothingStuck)
+	wantReport(t, nodes+replicas("RRRW", old), nothingStuck+" or waiting for over 10 minutes. 1 pod with GPUs has no node")
+}
+
+func TestPendingWorkersOfRayAreNamed(t *testing.T) {
+	cluster := servedObject("ray.io/v1", "RayCluster", "enableInTreeAutoscaling: true, headGroupSpec: {"+wholeNodePod+"}, "+
+		"workerGroupSpecs: [{groupName: w, replicas: 4, minReplicas: 1, "+wholeNodePod+"}]")
+	const owned = "ownerReferences: [{kind: RayCluster, name: j}]"
+	wantReport(t, cluster+podsInStates("RRRWW", owned, ""), "runs, but 2 of its 5 pods with GPUs (16 GPUs) have had no node")
+	wantReport(t, cluster+podsInStates("RRRN", owned, ""), nothingStuck)
+}
+
+func TestTheReasonOfKAIIsQuoted(t *testing.T) {
+	dump := func(reason string) string {
+		return servedObject("batch/v1", "Job", wholeNodePod) +
+			servedObject("scheduling.run.ai/v2alpha2", "PodGroup", "minMember: 1}, status: {schedulingConditions: [{reasons: [{"+reason+"}]}]") +
+			podsInStates("W", "annotations: {pod-group-name: j}, ownerReferences: [{kind: Job, name: j}]", "")
+	}
+	wantReport(t, dump("reason: OverLimit, details: {queueDetails: {name: team, queueResourceLimits: {nvidia.com/gpu: '12'}, "+
+		"queueAllocatedResources: {nvidia.com/gpu: '8'}, podGroupRequestedResources: {nvidia.com/gpu: '8'}}}"),
+		"KAI reports OverLimit: Queue team may have 12 GPUs, 8 are in use, and the job needs 8.")
+	wantReport(t, dump("reason: QueueDoesNotExist, message: no queue team"), "says: QueueDoesNotExist: no queue team")
+}
