@@ -107,7 +107,8 @@ func newClusterInspect() *cobra.Command {
 		Short: "Show stuck gangs, capacity, quota, topology levels and inconsistencies",
 		Long: `Show a cluster's levels, GPU models, flavors, capacity and quota. Report quota above capacity,
 flavors without nodes, nodes without a level's label and GPUs that no queue can reach.
-For a dump of Kubernetes, begin with each gang that holds GPUs and lacks pods, and the longest waits.
+For a dump of Kubernetes, begin with each gang that holds GPUs and lacks pods, and the longest waits:
+the limit that holds each, the rule that forbids preemption, and a change under which it would start.
 The argument is a scenario, or a folder or file of kubectl output (see cluster import).`,
 		Args: exactly(1, "a scenario, or a folder of kubectl output"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -116,6 +117,7 @@ The argument is a scenario, or a folder or file of kubectl output (see cluster i
 				return err
 			}
 			if im != nil {
+				im.ExplainWaits()
 				if err := answer.WriteOpening(cmd.OutOrStdout(), im.Present.Sentences(), historyLines(im, args[0])); err != nil {
 					return err
 				}

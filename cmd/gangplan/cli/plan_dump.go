@@ -21,6 +21,7 @@ func (f *decisionFlags) addDump(found *plan.Plan) {
 			found.MoreHistory = moreHistory(f.start.dump)
 		}
 	}
+	im.ExplainWaits()
 	found.AddPresent(im.Present, im.SchedulerDoubts)
 }
 
