@@ -72,3 +72,14 @@ func TestTheRangeHasRoomForAQueueBesideIdleOnes(t *testing.T) {
 		t.Error(f.Sentences)
 	}
 }
+
+// The queues a and b lack one node each, and the job of c needs sixteen.
+func TestALargeJobDoesNotCoarsenTheOtherQuotas(t *testing.T) {
+	const queues = "policies: [gang]\nscale: {quotas: proportional}\n" +
+		"queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}, {name: c, quota: {gpu: 8}}]\n"
+	_, f := sizeLog(t, 3, daily(2, "4,8,a")+daily(2, "4,8,b")+"12,1,136,c\n", queues, "p95<=1m")
+	want := []RaisedQuota{{"a", 8, 16}, {"b", 8, 16}, {"c", 8, 136}}
+	if f.Choice == nil || !slices.Equal(f.Choice.Quotas, want) {
+		t.Errorf("%+v: %q", f.Choice, f.Sentences)
+	}
+}
