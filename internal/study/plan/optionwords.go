@@ -22,14 +22,20 @@ func (p *Plan) nodesFallShort() bool {
 	return p.Kind == OutOfReach || p.largestOption().Wait.Low > clearGain*p.Sizes[0].Wait.Expected
 }
 
-// Featured returns the option that the decision names, for the kinds Options and OutOfReach.
+// Featured returns the option that the decision names, for the kinds Options and OutOfReach. That is the middle one, unless
+// it is overloaded or a smaller one does as well.
 func (p *Plan) Featured() Option {
 	fromMiddle := p.Options[(len(p.Options)-1)/2:]
 	keepsUp := lists.Find(fromMiddle, func(o *Option) bool { return !o.Overloaded })
 	if p.nodesFallShort() || keepsUp == nil {
 		return p.largestOption()
 	}
-	return *keepsUp
+
+	// Once the waits are down to the part that nodes do not remove, further nodes buy nothing.
+	doesAsWell := func(o *Option) bool {
+		return o == keepsUp || !o.Overloaded && clearGain*o.Wait.High <= keepsUp.Wait.High
+	}
+	return *lists.Find(p.Options, doesAsWell)
 }
 
 // ChangedToday returns today's nodes with the changes, if a plan without a purchase leads with those. It does so if they

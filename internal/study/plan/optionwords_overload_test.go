@@ -20,3 +20,14 @@ func TestTheHeadlineFeaturesNoOverloadedOption(t *testing.T) {
 		}
 	}
 }
+
+func TestTheHeadlineFeaturesNoNodesThatBuyNothing(t *testing.T) {
+	p := &Plan{Kind: Options, Metric: "wait.p95_seconds", Nodes: Nodes{Today: 20}}
+	for i, wait := range []float64{36000, 3700, 3600, 3600} {
+		p.Sizes = append(p.Sizes, Option{Nodes: 20 + 2*i, Wait: audit.Range{Low: wait, Expected: wait, High: wait}})
+	}
+	p.Options = p.Sizes[1:]
+	if got := p.Featured().Nodes; got != 22 {
+		t.Errorf("%d nodes, want 22", got)
+	}
+}
