@@ -212,7 +212,10 @@ func (f *PolicyResult) shortMargins(q *Question) (sentences []string) {
 		sentences = append(sentences, p.shortSentence(f.headroomBase(q), q.isWhatIf()))
 	}
 	for _, l := range p.Lifetimes {
-		sentences = append(sentences, l.sentence(q.Growth))
+		repeatsHeadline := l.Nodes == p.Today && !f.Today.suffices()
+		if !repeatsHeadline { // a full screen would keep that line, and drop the one on the purchase
+			sentences = append(sentences, l.sentence(q.Growth))
+		}
 	}
 	return sentences
 }

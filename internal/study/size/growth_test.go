@@ -30,3 +30,10 @@ func TestAddedDemandIsRunAtThePeaks(t *testing.T) {
 		t.Errorf("the peaks change nothing: %q", f.Sentences)
 	}
 }
+
+func TestABriefFollowsTheGrowthOfThePurchase(t *testing.T) {
+	a, _ := sizeLog(t, 2, daily(4, "4,8,a"), "", "p95<=1m", func(q *Question) { q.Growth = 0.5 })
+	if got := fmt.Sprint(a.brief().Reasons); strings.Contains(got, "missed already") || !strings.Contains(got, "grows by 50% a month") {
+		t.Error(got)
+	}
+}
