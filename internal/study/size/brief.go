@@ -27,8 +27,11 @@ func (a *Answer) brief() *answer.Brief {
 	}
 	if len(a.Policies) > 1 {
 		b.Headline, b.Table = a.comparedAnswers(), a.policyTable()
-		for i := len(a.Policies) - 1; i > 0; i-- { // the headline has the answer of each
-			b.SpareRows = append(b.SpareRows, i)
+		kept := cmp.Or(a.underTodaysPolicy(), first)
+		for i := len(a.Policies) - 1; i >= 0; i-- { // the headline has the answer of each
+			if a.Policies[i].Policy != kept.Policy {
+				b.SpareRows = append(b.SpareRows, i)
+			}
 		}
 		b.Legend = []string{"The figures on the right are those of " + a.comparedAt() + ".", ranking.IdleLegend}
 		if a.eachPolicyIsTodays() {

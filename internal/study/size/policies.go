@@ -9,7 +9,49 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
 )
+
+// labelsIn returns the policies to search, or nil for those of a scenario. A comparison for a log includes the scheduler that
+// plan takes the cluster to run, because the sizes of the others may be far from that of the plan.
+func (q *Question) labelsIn(s *scenario.Scenario) []string {
+	comparesPolicies := q.Labels == nil && len(s.Policies) > 1
+	if !comparesPolicies || !q.hasLog || !q.buysNodes() {
+		return q.Labels
+	}
+	labels := lists.Map(s.Policies, func(c scenario.PolicyChoice) string { return c.Label })
+	return lists.AppendNew(labels, s.Today().Policy)
+}
+
+// underTodaysPolicy returns the result that leads a comparison for a log, or nil. If nothing shows the scheduler of a
+// scenario that lists its own policies, none of them leads.
+func (a *Answer) underTodaysPolicy() *PolicyResult {
+	q := a.question
+	if !q.hasLog || !q.buysNodes() || q.rents || q.Labels != nil {
+		return nil
+	}
+	today := q.given.Today()
+	isListed := slices.ContainsFunc(q.given.Policies, func(c scenario.PolicyChoice) bool { return c.Label == today.Policy })
+	if isListed && !today.IsKnown() {
+		return nil
+	}
+	return lists.Find(a.Policies, func(f *PolicyResult) bool { return f.Policy == today.Policy })
+}
+
+// leadingSentence gives the nodes needed under today's scheduler.
+func (f *PolicyResult) leadingSentence(q *Question) string {
+	under := "Under " + ranking.SchedulerOf(f.Policy) + ", which the cluster runs, "
+	if !q.given.Today().IsKnown() {
+		under = "Under " + ranking.SchedulerOf(f.Policy) + ", which plan assumes without --policy, "
+	}
+	if !f.hasSize() {
+		return under + "no number of nodes is shown to meet the target."
+	}
+	return under + "the nodes needed are " + f.needed() + ", before headroom."
+}
+
+func (f *PolicyResult) hasSize() bool { return f.needed() != unknown && f.needed() != noneInRange }
 
 // comparedAnswers is the conclusion for several policies.
 func (a *Answer) comparedAnswers() (sentences []string) {
@@ -25,12 +67,17 @@ func (a *Answer) comparedAnswers() (sentences []string) {
 	} else if a.Policies[0].Today != nil {
 		sentences = append(sentences, a.comparedToday())
 	}
-	hasAnswer := func(f PolicyResult) bool { return f.needed() != unknown && f.needed() != noneInRange }
-	if !slices.ContainsFunc(a.Policies, hasAnswer) {
+	if !slices.ContainsFunc(a.Policies, func(f PolicyResult) bool { return f.hasSize() }) {
 		return append(sentences, "No "+q.valueNoun()+" is shown to meet the target under any policy.")
 	}
+
+	others, leader := a.Policies, a.underTodaysPolicy()
+	if leader != nil {
+		sentences = append(sentences, leader.leadingSentence(q))
+		others = lists.Filter(others, func(f PolicyResult) bool { return f.Policy != leader.Policy })
+	}
 	var parts []string
-	for _, same := range lists.GroupBy(a.Policies, func(f PolicyResult) string { return f.needed() }) {
+	for _, same := range lists.GroupBy(others, func(f PolicyResult) string { return f.needed() }) {
 		condition := " under " + text.List(policiesOf(same))
 		if a.eachPolicyIsTodays() {
 			condition = " if the cluster already runs " + strings.Join(policiesOf(same), " or ")
@@ -40,6 +87,9 @@ func (a *Answer) comparedAnswers() (sentences []string) {
 	what := fmt.Sprintf("The %s %s that meets the target is ", q.Extreme, q.valueNoun())
 	if q.buysNodes() {
 		what = "Before headroom, the nodes needed are "
+	}
+	if leader != nil {
+		what = "The nodes needed are "
 	}
 	if q.rents {
 		what = "The owned nodes with the least total cost are "
@@ -59,10 +109,11 @@ func (a *Answer) eachPolicyIsTodays() bool {
 	})
 }
 
-// comparedGrowth says how long the recommended nodes of the first policy that has some would last.
+// comparedGrowth says how long the recommended nodes would last under today's policy, or else the first that has some.
 func (a *Answer) comparedGrowth() []string {
-	f := lists.Find(a.Policies, func(f *PolicyResult) bool { return f.Purchase != nil && f.Purchase.Lifetimes != nil })
-	if f == nil {
+	hasLifetimes := func(f *PolicyResult) bool { return f != nil && f.Purchase != nil && f.Purchase.Lifetimes != nil }
+	f := cmp.Or(a.underTodaysPolicy(), lists.Find(a.Policies, hasLifetimes))
+	if !hasLifetimes(f) {
 		return nil
 	}
 	l := f.Purchase.Lifetimes[len(f.Purchase.Lifetimes)-1]
