@@ -208,6 +208,36 @@ func TestHoldEndsAtItsTimeOrWithAVerdict(t *testing.T) {
 	}
 }
 
+// A job is asked about every ten seconds. It waits while another runs for eight days, so that no timer of starvation is
+// left to keep the run going.
+func TestPollingHoldEndsAtItsTimeOrWithAVerdict(t *testing.T) {
+	const day = 24 * 3600
+	cfg := &sim.Config{Cluster: cluster(t, 8), Queues: []quota.Queue{queueOf("default", 8)},
+		Jobs: []workloads.Job{job("long", 0, 1, 1, 8*day), job("held", 1, 1, 1, 10)}}
+	pollUntil := func(release int64) *sim.Result {
+		d := derive("gang", func(o *Options) {
+			o.Kueue.HoldUntil = func(v sim.View, j int32) int64 {
+				if j == 0 || v.Now() >= release {
+					return 0
+				}
+				return v.Now() + 10*sec
+			}
+		})
+		return engine(t, d, cfg, nil).Run()
+	}
+
+	const release = 14 * day * sec
+	if r := pollUntil(release); r.Jobs[1].FirstStart < release || len(r.Findings) > 0 {
+		t.Errorf("after six idle days: start %d, findings %+v", r.Jobs[1].FirstStart, r.Findings)
+	}
+
+	const want = "cannot start although no GPU is in use: the policy's HoldUntil holds it"
+	r := pollUntil(sim.Never)
+	if len(r.Findings) != 1 || r.Findings[0].Detail != want {
+		t.Errorf("without a release: findings %+v", r.Findings)
+	}
+}
+
 // At the release, the older job is inadmissible until the flush. The held one must not take its GPUs meanwhile.
 func TestHeldJobOvertakesNoInadmissibleOne(t *testing.T) {
 	cfg := &sim.Config{Cluster: cluster(t, 8), Timing: sim.Timing{Flush: sec}, Queues: []quota.Queue{queueOf("default", 8)},

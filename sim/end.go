@@ -28,6 +28,10 @@ type endSnapshot struct {
 // can still change. Usage sampling would otherwise keep a deadlocked run alive.
 const wakeLimit = 10_000
 
+// longestPolling is the time, in ns, for which a HoldUntil hook may renew its holds while no job runs or arrives. It
+// covers a rule by the day of the week. The number of wake-ups alone says little: a hold of a second makes wakeLimit in three hours.
+const longestPolling = 7 * 24 * 3600 * int64(1e9)
+
 // A run in which nothing runs ends after minIdleOutages outages, and idleOutagesPerNode more for each
 // node. A job that has not found enough nodes up together by then hardly ever will.
 const minIdleOutages, idleOutagesPerNode = 1000, 4
@@ -54,10 +58,11 @@ func (e *Engine) endsBefore(next int64) bool {
 		return false
 	}
 
-	// 2. Only the Admitter wakes up, as it does for ever to sample usage, and nothing else can change.
+	// 2. Only the Admitter wakes up, as it does for ever to sample usage or to renew holds, and nothing else can change.
 	if a.idleWakes >= wakeLimit {
 		a.idleWakes = 0
-		if e.starvation.timers == 0 && !e.changePending() && !e.waiterAwaitsCapacity() {
+		holdMayEnd := e.tx.log.HasHeld && e.now-w.workedAt <= longestPolling
+		if !holdMayEnd && e.starvation.timers == 0 && !e.changePending() && !e.waiterAwaitsCapacity() {
 			return true
 		}
 	}

@@ -49,6 +49,7 @@ func (k *admitter) setAside(v sim.View, w int32) bool {
 		return false
 	}
 
+	k.hooks.log.HasHeld = true
 	k.dequeue(w)
 	k.work[w].aside = true
 	k.reasons.moved = append(k.reasons.moved, j)

@@ -25,6 +25,8 @@ type Log struct {
 	Kueue, Scheduler any
 	// ExceedsQuota says that a user's Admitter has admitted a job without quota.
 	ExceedsQuota bool
+	// HasHeld says that HoldUntil has set a job aside.
+	HasHeld bool
 	// Running is the call of the user's code that has not returned, or the zero value.
 	Running Call
 
