@@ -2,7 +2,7 @@
 //
 // A corpus is a directory of scenarios NAME.yaml or NAME/scenario.yaml. NAME.baseline.yaml stores every
 // metric of every run, and NAME.transitions.gz stores the transitions from which the first divergence
-// is found. For a log, both also keep five replays, by which the outcome of a change is judged. An
+// is found. For a log, both also keep 5 or 20 replays, by which the outcome of a change is judged. An
 // optional corpus.yaml sets seeds and tolerances. Review compares two scenarios instead, and needs no
 // baseline. Package gate renders the result.
 package check

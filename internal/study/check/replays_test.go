@@ -61,6 +61,28 @@ func TestLogIsJudgedByFiveReplays(t *testing.T) {
 	}
 }
 
+// The jitter decides which of two jobs waits for the other, so the ranges of five replays hide a slower start.
+func TestNoisyLogIsJudgedByTwentyReplays(t *testing.T) {
+	const race = "id,submit_seconds,duration_seconds,gpus\nwide,0,12000,8\nnarrow,0,6000,1\n"
+	for setting, replays := range map[string]int{"": 20, "replays: 5\n": 5} {
+		dir := corpusOfLog(t, logged+setting)
+		put(t, dir, "jobs.csv", race)
+		run(t, dir, Options{Update: true})
+		digests := regexp.MustCompile(`replayDigests: .*`).FindString(get(t, dir, "month.baseline.yaml"))
+		if got := strings.Count(digests, ",") + 1; got != replays {
+			t.Errorf("with %q the baseline has %d replays, want %d", setting, got, replays)
+		}
+		wantReport(t, run(t, dir, byOutcome), dir, true, "month gang equal")
+
+		edit(t, dir, scenarioOfLog, "policies:", "timing: {start: {median: 15m, p99: 15m}}\npolicies:")
+		if replays == 5 {
+			wantReport(t, run(t, dir, byOutcome), dir, true, "(unclear)", "`replays: 20`")
+		} else {
+			wantReport(t, run(t, dir, byOutcome), dir, false, "month gang failed")
+		}
+	}
+}
+
 // A slower start delays every job by five minutes.
 func TestSmallRiseIsStated(t *testing.T) {
 	dir := corpusOfLog(t, logged)

@@ -5,10 +5,13 @@ import (
 	"context"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/compare"
 	"github.com/gangplan/gangplan/report"
@@ -60,7 +63,7 @@ func (c *corpus) simulate(ctx context.Context, o Options) error {
 	return c.resolveNamed(len(o.Scenarios) == 0)
 }
 
-// judgedReplays returns the number of replays that the outcome rests on: those that an update records, or those
+// judgedReplays returns the number of replays that the outcome rests on: those that an update begins with, or those
 // that the baseline has. It is 1 if none are kept. base may be nil.
 func (e *entry) judgedReplays(base *basePolicy) int {
 	switch {
@@ -76,16 +79,39 @@ func (e *entry) judgedReplays(base *basePolicy) int {
 
 func (e *entry) hasLog() bool { return e.scenario.Parsed().Workload.Trace != nil }
 
+// wideSpread is the ratio of the longest to the shortest delay of some replays, above which their range hides a harmful change.
+const wideSpread = 1.25
+
+// needsMoreReplays reports whether an update must record decidingReplays of a run, because the first few spread widely.
+// The ranking pairs the replays only of a single seed, so more would not help a scenario with several.
+func (e *entry) needsMoreReplays(r *runResult) bool {
+	isOurChoice := e.options.Update && e.hasLog() && e.scenario.Replays == 0
+	if !isOurChoice || len(e.seeds) > 1 {
+		return false
+	}
+	return slices.ContainsFunc([]string{metrics.JobDelay, metrics.WorkDelay}, func(metric string) bool {
+		delays := lists.Map(r.replayed.Replays, func(replay metrics.Replay) float64 {
+			seconds, _ := replay.Metrics.Get(metric)
+			return seconds
+		})
+		shortest, longest := slices.Min(delays), slices.Max(delays)
+		return longest > wideSpread*shortest && ranking.FarApart(shortest, longest)
+	})
+}
+
 // simulate locates any divergence immediately, so that only an update retains transitions.
 func (c *cell) simulate(ctx context.Context, parallel int) error {
 	e, p := c.e, &c.e.policies[c.policy]
 	base := e.baseline.base(p.Label)
+	out := &p.runs[c.seed]
 	first, err := c.replay(ctx, e.judgedReplays(base), parallel)
+	if err == nil && e.needsMoreReplays(out) {
+		first, err = c.replay(ctx, decidingReplays, parallel)
+	}
 	if err != nil {
 		return err
 	}
 
-	out := &p.runs[c.seed]
 	isComparable := base != nil && e.problem() == ""
 	differs := isComparable && base.Digests[c.seed] != out.measured.Digest
 	if e.options.Update || e.options.ByOutcome && differs {
