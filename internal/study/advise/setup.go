@@ -12,8 +12,8 @@ import (
 	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
+	"github.com/gangplan/gangplan/policies"
 )
 
 // A setup is the scenario with one policy, after some changes.
