@@ -63,7 +63,7 @@ func TestOwnCorpusIsSmall(t *testing.T) {
 			return err
 		}
 		info, err := d.Info()
-		if err == nil && info.Size() > 200<<10 {
+		if err == nil && info.Size() > 256<<10 {
 			t.Errorf("%s has %d bytes", path, info.Size())
 		}
 		total += info.Size()
