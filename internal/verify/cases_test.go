@@ -39,7 +39,7 @@ func TestUnreadableCaseFailsAlone(t *testing.T) {
 }
 
 func TestFittedCasesAreCounted(t *testing.T) {
-	for suite, want := range map[string][2]int{"nccl": {10, 3}, "effects": {13, 19}, "collectives": {0, 199}} {
+	for suite, want := range map[string][2]int{"nccl": {11, 3}, "effects": {13, 19}, "collectives": {0, 199}} {
 		if r := checkShipped(t, suite, 1); [2]int{r.Fitted, r.Independent} != want {
 			t.Errorf("%s: %d fitted, %d independent, want %v", suite, r.Fitted, r.Independent, want)
 		}
