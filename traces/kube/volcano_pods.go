@@ -144,7 +144,16 @@ func (d *Dump) noteScheduler(name string, pods *workloads.PodSet) {
 
 // SchedulerName returns the scheduler of most pods with devices, or "". A webhook may set it, so pod templates count
 // only in a dump without such pods, and only if they name another than the default. Call it after Jobs or Manifests.
-func (d *Dump) SchedulerName() (name string) {
+func (d *Dump) SchedulerName() string {
+	name := d.namedScheduler()
+	if name == "" && d.hasVolcanoJobs {
+		return volcanoScheduler
+	}
+	return name
+}
+
+// namedScheduler is SchedulerName without the default of Volcano Jobs, which may be manifests that no cluster runs.
+func (d *Dump) namedScheduler() (name string) {
 	for _, other := range sortedKeys(d.pods.schedulers) {
 		if d.pods.schedulers[other] > d.pods.schedulers[name] {
 			name = other
@@ -154,9 +163,6 @@ func (d *Dump) SchedulerName() (name string) {
 		if name == "" && other != defaultScheduler {
 			name = other
 		}
-	}
-	if name == "" && d.hasVolcanoJobs {
-		return volcanoScheduler
 	}
 	return name
 }

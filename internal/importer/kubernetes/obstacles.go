@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/moment"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/traces/kube"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -27,7 +28,7 @@ func (im *Import) ExplainWaits() {
 		}
 	}
 	today := lists.Find(im.Scenario.Policies, func(c *scenario.PolicyChoice) bool { return c.Label == im.Scenario.Today().Policy })
-	jobs := im.Present.Snapshot.Jobs
+	jobs := im.Present.Jobs
 	prioritiesDiffer := slices.ContainsFunc(jobs, func(j *stuck.Job) bool { return !j.IsDaemon && j.Priority != jobs[0].Priority })
 	hasRules := today.Name != "per-pod" || prioritiesDiffer
 	if asked == nil || !hasRules || im.SchedulerDoubts != nil || im.Present.IsPartial {
@@ -108,7 +109,7 @@ func (im *Import) restore(today *scenario.PolicyChoice) (*restoredDump, error) {
 		d.names[j.traced.ID] = first.Name
 		hasNodes := slices.ContainsFunc(j.parts, func(part *stuck.Job) bool { return len(boundPods(part)) > 0 && !isNamedWait[part.Name] })
 		if hasNodes || first.BooksQuota {
-			m.Holders = append(m.Holders, im.holderOf(j, nodes))
+			m.Holders = append(m.Holders, holderOf(j, nodes))
 			continue
 		}
 		for _, part := range j.parts {
@@ -127,19 +128,19 @@ func boundPods(j *stuck.Job) []stuck.Pod {
 
 // liveJobs returns the jobs that have pods or wait, the oldest first. It fails if the model would lack GPUs that are in use.
 func (im *Import) liveJobs() (live []*liveJob, err error) {
-	config, snapshot := im.Scenario.Config, im.Present.Snapshot
+	config := im.Scenario.Config
 	latest := map[string]int{} // a name may have been used before
 	for j := 0; j < config.NumJobs() && len(im.Jobs) > 0; j++ {
 		latest[config.Job(j).ID] = j
 	}
 
 	byPosition := map[int]*liveJob{}
-	for _, j := range snapshot.Jobs {
+	for _, j := range im.Present.Jobs {
 		name := strings.TrimPrefix(j.Name, "pod ")
 		position, isTraced := latest[cmp.Or(j.Workload, strings.TrimPrefix(name, "default/"))]
 		namespace, _, _ := strings.Cut(name, "/")
 		bound := boundPods(j)
-		isMissing := func(p stuck.Pod) bool { return snapshot.MilliGPUs(p.Requests) > 0 && !im.foreign[namespace+"/"+p.Name] }
+		isMissing := func(p stuck.Pod) bool { return milliGPUs(p) > 0 && !im.foreign[namespace+"/"+p.Name] }
 		isForeign := len(bound) > 0 && im.foreign[namespace+"/"+bound[0].Name]
 		switch {
 		case !isTraced && slices.ContainsFunc(bound, isMissing):
@@ -156,6 +157,15 @@ func (im *Import) liveJobs() (live []*liveJob, err error) {
 	return live, nil
 }
 
+func milliGPUs(p stuck.Pod) (milli int64) {
+	for resource, amount := range p.Requests {
+		if kube.ResourceOf(resource) == topology.GPU {
+			milli += amount
+		}
+	}
+	return milli
+}
+
 func sinceOf(j *stuck.Job) time.Time {
 	first := func(pods []stuck.Pod) time.Time {
 		return slices.MinFunc(pods, func(a, b stuck.Pod) int { return a.Since.Compare(b.Since) }).Since
@@ -170,8 +180,8 @@ func sinceOf(j *stuck.Job) time.Time {
 }
 
 // setOf returns the PodSet whose requests come closest to those of a pod. A webhook may have added containers to it.
-func (im *Import) setOf(j *workloads.Job, p stuck.Pod) int {
-	gpus := im.Present.Snapshot.MilliGPUs(p.Requests)
+func setOf(j *workloads.Job, p stuck.Pod) int {
+	gpus := milliGPUs(p)
 	distance := func(s int) []int64 {
 		request := j.PodSets[s].Request
 		gap := func(a, b int64) int64 { return max(a-b, b-a) }
@@ -186,17 +196,17 @@ func (im *Import) setOf(j *workloads.Job, p stuck.Pod) int {
 	return closest
 }
 
-func (im *Import) holderOf(j *liveJob, nodes map[string]int32) moment.Holder {
+func holderOf(j *liveJob, nodes map[string]int32) moment.Holder {
 	sets := j.traced.PodSets
 	h := moment.Holder{Job: j.traced, Nodes: make([][]int32, len(sets)), Pending: make([]int32, len(sets))}
 	for _, part := range j.parts {
 		for _, p := range boundPods(part) {
-			s := im.setOf(j.traced, p)
+			s := setOf(j.traced, p)
 			h.Nodes[s] = append(h.Nodes[s], nodes[p.Node])
 		}
 		for _, p := range part.Waiting {
 			if !p.IsPlaceholder {
-				h.Pending[im.setOf(j.traced, p)]++
+				h.Pending[setOf(j.traced, p)]++
 			}
 		}
 	}
@@ -215,7 +225,7 @@ func (im *Import) addClosedNodes(m *moment.Moment, live []*liveJob) (map[string]
 		return nil, errors.New("no node is schedulable")
 	}
 	labels := map[string]map[string]string{}
-	for _, n := range im.Present.Snapshot.Nodes {
+	for _, n := range im.Present.Nodes {
 		labels[n.Name] = n.Labels
 	}
 
@@ -226,7 +236,7 @@ func (im *Import) addClosedNodes(m *moment.Moment, live []*liveJob) (map[string]
 				nodes = append(nodes, topology.Node{Name: p.Node, Path: nodes[0].Path, GPUModel: cmp.Or(cluster.Models...), Labels: labels[p.Node]})
 			}
 			if n := index[p.Node]; int(n) >= len(cluster.Nodes) {
-				set := &j.traced.PodSets[im.setOf(j.traced, p)]
+				set := &j.traced.PodSets[setOf(j.traced, p)]
 				request := set.Request
 				request[topology.Pods] = 1
 				nodes[n].Allocatable = nodes[n].Allocatable.Plus(request)
