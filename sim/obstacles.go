@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"slices"
-
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -29,16 +27,21 @@ func (v View) Obstacles(j int32) []obstacle.Obstacle {
 	}
 
 	hasRoom := v.hasRoomFor(j)
-	found := slices.DeleteFunc(reporter.Obstacles(v, j), func(o obstacle.Obstacle) bool {
-		return o.Rule == obstacle.AtLimit && !hasRoom && v.coversCluster(o.Limit) // it only repeats that the nodes are full
-	})
+	found := reporter.Obstacles(v, j)
+	if len(found) > 0 && !hasRoom && v.repeatsFullNodes(found) {
+		found = found[1:]
+	}
 	if len(found) == 0 {
 		return nil
 	}
 	for i, o := range found {
-		found[i].NodesHaveRoom = hasRoom && (o.Rule == obstacle.AtLimit || o.Rule == obstacle.Withheld)
-		if o.Limit != nil && o.Limit.FlavorIndex >= 0 && v.Flavors() > 1 {
-			o.Limit.Flavor = v.e.cfg.Flavors[o.Limit.FlavorIndex].Name
+		found[i].NodesHaveRoom = hasRoom && o.IsLimit() && !o.Limit.FlavorIsFull
+		if o.Limit == nil || o.Limit.FlavorIndex < 0 || v.Flavors() < 2 {
+			continue
+		}
+		o.Limit.Flavor = v.e.cfg.Flavors[o.Limit.FlavorIndex].Name
+		if o.Change != nil {
+			o.Change.Value += " of " + o.Limit.Flavor
 		}
 	}
 	return found
@@ -55,6 +58,15 @@ func (v View) hasRoomFor(j int32) bool {
 		gpus += pods * v.PodRequest(set)[topology.GPU]
 	}
 	return gpus <= v.FreeGPUs(0)
+}
+
+// repeatsFullNodes reports whether the first of some obstacles is a limit that covers the whole cluster, and either nobody
+// has set it, or a rule follows that says more.
+func (v View) repeatsFullNodes(found []obstacle.Obstacle) bool {
+	first, queues := found[0], v.e.cfg.Queues
+	hasOnlyDefaultQueue := len(queues) == 1 && queues[0].Name == "default" && queues[0].Groups == nil && queues[0].Cohort == ""
+	isImplied := first.Change == nil || hasOnlyDefaultQueue
+	return first.Rule == obstacle.AtLimit && (isImplied || len(found) > 1) && v.coversCluster(first.Limit)
 }
 
 func (v View) coversCluster(l *obstacle.Limit) bool {

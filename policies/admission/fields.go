@@ -50,40 +50,62 @@ func (k *Scheduler) bindingLimit(q int32, it quota.Item) (obstacle.Obstacle, int
 			raised := used + rest - t.Subtree(node, fr)
 			change := k.setQuota(node, fr, "borrowingLimit", k.amount(fr, raised), func(own *quota.Quota) { own.Borrowing = quota.Max(raised) })
 			return obstacle.Obstacle{Rule: obstacle.AtLimit, Object: k.object(node), Field: "nominalQuota plus borrowingLimit",
-				Limit: k.limit(fr, most, used, rest), Change: change}, node
+				Limit: k.limit(fr, most+it.Amount-rest, used, it.Amount), Change: change}, node
 		}
 		rest -= t.LocalAvailable(node, fr)
 	}
 
-	if lender := k.largestWithholder(q, fr); lender != quota.None && t.LocalAvailable(lender, fr) >= lacks {
+	used := t.Usage(q, fr)
+	leftToQueue := k.limit(fr, used+t.Available(q, fr), used, it.Amount)
+	if lender, withheld := k.largestWithholder(q, fr); withheld >= lacks {
 		lends := t.Subtree(lender, fr) - t.Usage(lender, fr) - t.LocalAvailable(lender, fr)
-		used := t.Usage(q, fr)
-		change := k.setQuota(lender, fr, "lendingLimit", k.amount(fr, lends+lacks), func(own *quota.Quota) { own.Lending = quota.Max(lends + lacks) })
+		raised := lends + min(lacks, t.LocalAvailable(lender, fr))
+		change := k.setQuota(lender, fr, "lendingLimit", k.amount(fr, raised), func(own *quota.Quota) { own.Lending = quota.Max(raised) })
 		return obstacle.Obstacle{Rule: obstacle.Withheld, Object: k.object(lender), Field: "lendingLimit", Value: k.amount(fr, lends),
-			Limit: k.limit(fr, used+t.Available(q, fr), used, it.Amount), Change: change}, node
+			Limit: leftToQueue, Change: change}, node
 	}
 
-	field := nominalField
-	if node != q {
-		field = "the nominalQuota that its members lend"
+	raised := t.Nominal(q, fr) + t.Usage(node, fr) + rest - t.Subtree(node, fr)
+	o := obstacle.Obstacle{Rule: obstacle.AtLimit, Object: k.object(node), Field: nominalField,
+		Limit:  k.limit(fr, t.Subtree(node, fr), t.Usage(node, fr), rest),
+		Change: k.setQuota(q, fr, nominalField, k.amount(fr, raised), func(own *quota.Quota) { own.Nominal = raised })}
+	switch {
+	case node == q:
+	case k.lendsAll(node, fr):
+		o.Field = "its total nominalQuota"
+	default: // the amounts of the cohort leave out what its members keep, and match nothing that a user sees
+		o.Object, o.Field, o.Limit = k.object(q), "nominalQuota plus what is lent to it", leftToQueue
 	}
-	used := t.Usage(node, fr)
-	raised := t.Nominal(q, fr) + used + rest - t.Subtree(node, fr)
-	change := k.setQuota(q, fr, nominalField, k.amount(fr, raised), func(own *quota.Quota) { own.Nominal = raised })
-	return obstacle.Obstacle{Rule: obstacle.AtLimit, Object: k.object(node), Field: field,
-		Limit: k.limit(fr, t.Subtree(node, fr), used, rest), Change: change}, node
+	return o, node
 }
 
-// largestWithholder returns the node of a queue's tree, off its own path, with the most unused quota that it does not lend.
-func (k *Scheduler) largestWithholder(q int32, fr quota.FR) int32 {
-	t := k.Tree
-	largest, most := int32(quota.None), int64(0)
-	for node := range int32(t.Nodes()) {
-		if t.Root(node) == t.Root(q) && !k.isBelow(q, node) && t.LocalAvailable(node, fr) > most {
-			largest, most = node, t.LocalAvailable(node, fr)
+// lendsAll reports whether no lendingLimit keeps quota from a root.
+func (k *Scheduler) lendsAll(root int32, fr quota.FR) bool {
+	var total int64
+	for node := range int32(k.Tree.Nodes()) {
+		if k.Tree.Root(node) == root {
+			total += k.Tree.Nominal(node, fr)
 		}
 	}
-	return largest
+	return total == k.Tree.Subtree(root, fr)
+}
+
+// largestWithholder returns the node of a queue's tree, off its own path, with the most unused quota that it does not
+// lend, and the sum of such quota.
+func (k *Scheduler) largestWithholder(q int32, fr quota.FR) (largest int32, withheld int64) {
+	t := k.Tree
+	var most int64
+	for node := range int32(t.Nodes()) {
+		if t.Root(node) != t.Root(q) || k.isBelow(q, node) {
+			continue
+		}
+		unused := t.LocalAvailable(node, fr)
+		withheld += unused
+		if unused > most {
+			largest, most = node, unused
+		}
+	}
+	return largest, withheld
 }
 
 // holderWithin suggests to move the quota that the preemptor lacks from a node that does not borrow.
@@ -94,7 +116,7 @@ func (s *search) holderWithin(node int32) obstacle.Obstacle {
 
 	moved := t.Usage(s.queue, it.FR) + it.Amount - t.Nominal(s.queue, it.FR)
 	theirs, mine := t.Nominal(node, it.FR)-moved, t.Nominal(s.queue, it.FR)+moved
-	if moved <= 0 || theirs < 0 {
+	if moved <= 0 || theirs < 0 || k.limitsLending(node) { // Kueue refuses a lendingLimit above the nominalQuota
 		return o
 	}
 	take := k.setQuota(node, it.FR, nominalField, "", func(own *quota.Quota) { own.Nominal = theirs })
@@ -106,6 +128,14 @@ func (s *search) holderWithin(node int32) obstacle.Obstacle {
 			give.Apply(setup)
 		}}
 	return o
+}
+
+// limitsLending is also true for a cohort, whose limits the tree does not show.
+func (k *Scheduler) limitsLending(node int32) bool {
+	hasLimit := func(f quota.FlavorQuota) bool {
+		return slices.ContainsFunc(f.Quota[:], func(q quota.Quota) bool { return q.Lending.Set })
+	}
+	return int(node) >= k.Tree.Len() || slices.ContainsFunc(k.Tree.Groups(node), func(g quota.Group) bool { return slices.ContainsFunc(g.Flavors, hasLimit) })
 }
 
 func (s *search) wouldBorrow() obstacle.Obstacle {

@@ -2,6 +2,7 @@ package admission
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strconv"
 
@@ -13,15 +14,15 @@ import (
 
 // Obstacles nominates a pending workload in all flavors, without effect. If it cannot be admitted, the result has the
 // quota that it lacks, and the rule that spares a workload with a lower priority or with borrowed quota. Otherwise it has
-// the first of some heads that reserves what the workload needs. name returns that of a workload.
-// The method is for gangplan's own commands.
-func (k *Scheduler) Obstacles(w int32, heads []int32, name func(int32) string) (found []obstacle.Obstacle) {
+// the first of some heads that reserves what the workload needs. name returns that of a workload,
+// and hasRoom says whether the nodes of a flavor have room for this one. The method is for gangplan's own commands.
+func (k *Scheduler) Obstacles(w int32, heads []int32, name func(int32) string, hasRoom func(flavor int32) bool) (found []obstacle.Obstacle) {
 	e := k.nominateAnew(w)
 	if e.Mode != NoFit && !e.Blocked() {
 		return k.reservingHead(e, heads, name)
 	}
 
-	short := k.shortages(e)
+	short := k.shortages(e, hasRoom)
 	if len(short) == 0 && !e.LacksPlace() {
 		return []obstacle.Obstacle{k.noFlavor(e)}
 	}
@@ -29,12 +30,19 @@ func (k *Scheduler) Obstacles(w int32, heads []int32, name func(int32) string) (
 	if len(short) > 0 {
 		var limit obstacle.Obstacle
 		limit, binds = k.bindingLimit(k.Work[w].Queue, short[0])
+		limit.Limit.FlavorIsFull = !hasRoom(k.Tree.Flavor(short[0].FR))
 		found = append(found, limit)
 	}
 
-	if holder, rule := k.sparedHolder(e, short, binds); holder != order.None {
-		rule.Holder, rule.LowerPriority = name(holder), k.Work[holder].Priority < k.Work[w].Priority
-		found = append(found, rule)
+	lacking := lists.Filter(short, func(it quota.Item) bool { return it.Amount <= k.Tree.Potential(k.Work[w].Queue, it.FR) })
+	if len(short) == 0 && e.Mode != NoFit { // it lacks only a topology assignment
+		lacking = e.Usage
+	}
+	for _, it := range lacking {
+		if holder, rule := k.sparedHolder(e, it, binds); holder != order.None {
+			rule.Holder, rule.LowerPriority = name(holder), k.Work[holder].Priority < k.Work[w].Priority
+			return append(found, rule)
+		}
 	}
 	return found
 }
@@ -67,9 +75,9 @@ func (k *Scheduler) reservingHead(e *Entry, heads []int32, name func(int32) stri
 	return nil
 }
 
-// shortages returns the amounts for which a nomination has found too little quota: GPUs first, and then the flavor
-// that lacks least.
-func (k *Scheduler) shortages(e *Entry) (short []quota.Item) {
+// shortages returns the amounts for which a nomination has found too little quota: GPUs first, and then a flavor
+// whose nodes have room, or else the one that lacks least.
+func (k *Scheduler) shortages(e *Entry, hasRoom func(flavor int32) bool) (short []quota.Item) {
 	q := k.Work[e.Workload].Queue
 	for _, r := range e.Reasons {
 		switch r.Kind {
@@ -79,7 +87,12 @@ func (k *Scheduler) shortages(e *Entry) (short []quota.Item) {
 			short = append(short, quota.Item{FR: r.FR, Amount: r.Amount + k.Tree.Available(q, r.FR)})
 		}
 	}
-	lacks := func(it quota.Item) int64 { return it.Amount - k.Tree.Available(q, it.FR) }
+	lacks := func(it quota.Item) int64 {
+		if !hasRoom(k.Tree.Flavor(it.FR)) {
+			return math.MaxInt64
+		}
+		return it.Amount - k.Tree.Available(q, it.FR)
+	}
 	slices.SortStableFunc(short, func(a, b quota.Item) int {
 		return cmp.Or(cmp.Compare(k.Tree.Resource(a.FR), k.Tree.Resource(b.FR)), cmp.Compare(lacks(a), lacks(b)))
 	})
@@ -98,19 +111,12 @@ func (k *Scheduler) noFlavor(e *Entry) obstacle.Obstacle {
 
 // sparedHolder returns a workload below a node of the tree that holds what an entry lacks, and has a lower priority or
 // borrows, with the first rule that spares it. It prefers one that borrows or is in the entry's queue.
-func (k *Scheduler) sparedHolder(e *Entry, short []quota.Item, below int32) (int32, obstacle.Obstacle) {
+func (k *Scheduler) sparedHolder(e *Entry, lacking quota.Item, below int32) (int32, obstacle.Obstacle) {
 	s, me := &k.search, &k.Work[e.Workload]
-	lacking := lists.Filter(short, func(it quota.Item) bool { return it.Amount <= k.Tree.Potential(me.Queue, it.FR) })
-	if len(short) == 0 && e.Mode != NoFit { // it lacks only a topology assignment
-		lacking = e.Usage
-	}
-	if len(lacking) == 0 {
-		return order.None, obstacle.Obstacle{}
-	}
 	if !k.listed { // classifyAncestors ranks the queues by these lists
 		k.listAll()
 	}
-	s.begin(e.Workload, lacking[:1], []quota.FR{lacking[0].FR}, false)
+	s.begin(e.Workload, []quota.Item{lacking}, []quota.FR{lacking.FR}, false)
 	s.classifyAncestors()
 	defer s.clearAncestors()
 

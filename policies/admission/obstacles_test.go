@@ -36,6 +36,11 @@ func TestObstacles(t *testing.T) {
 			Jobs:     fullA + ", {id: x, submit: 1m, queue: a, gpus: 8}",
 			Want: "ClusterQueue b has lendingLimit: 4 GPUs, which leaves the job's queue 12 GPUs: 8 are in use, and the job needs 8. " +
 				"The nodes have room. With lendingLimit: 8 GPUs for ClusterQueue b, it would start and evict nothing."},
+		{Upstream: "localQuota with its own lendingLimit", Nodes: 4, Policy: "gang",
+			Settings: flavor + "queues: [{name: a, cohort: c, " + gpuQuota("quota: {gpu: 16}, lendingLimit: {gpu: 0}") + "}, {name: b, cohort: c, " + gpuQuota("quota: {gpu: 0}") + "}]",
+			Jobs:     fullA + ", {id: x, submit: 1m, queue: a, gpus: 16}",
+			Want: "ClusterQueue a is at its limit: nominalQuota plus what is lent to it is 16 GPUs, 8 are in use, and the job needs 16. The nodes have room. " +
+				"With nominalQuota: 24 GPUs for ClusterQueue a, it would start and evict nothing."},
 		{Upstream: "RequeueIfNotPresent under StrictFIFO", Nodes: 2, Policy: "gang", Settings: "queues: [{name: a, strategy: StrictFIFO, quota: {gpu: 16}}]",
 			Jobs: fullA + ", {id: head, submit: 1m, queue: a, gpus: 16}, {id: x, submit: 2m, queue: a, gpus: 8}",
 			Want: "head is ahead of it and cannot be admitted, and the queueingStrategy of ClusterQueue a is StrictFIFO. " +

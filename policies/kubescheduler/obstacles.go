@@ -25,6 +25,8 @@ func (k *binder) Obstacles(v sim.View, j int32) []obstacle.Obstacle {
 	}
 
 	switch lowest := inTheWay[0]; {
+	case !holders.IsLower(v, lowest, j) && v.Template(j).NoPreempt:
+		return nil
 	case !holders.IsLower(v, lowest, j):
 		priority := strconv.Itoa(int(v.Template(j).PriorityOfPods()))
 		return []obstacle.Obstacle{{Rule: obstacle.NoLowerPriority, Object: obstacle.OwnPriorityClass, Field: "value", Value: priority}}

@@ -37,7 +37,7 @@ func (k *admitter) Obstacles(v sim.View, j int32) (found []obstacle.Obstacle) {
 	}
 	v.DryRun(func(tx *sim.Tx) {
 		k.snapshot.begin(tx, false)
-		found = k.scheduler.Obstacles(w, otherHeads, name)
+		found = k.scheduler.Obstacles(w, otherHeads, name, func(flavor int32) bool { return hasRoomIn(v, j, flavor) })
 	})
 
 	if why != sim.ReasonOrder {
@@ -46,6 +46,20 @@ func (k *admitter) Obstacles(v sim.View, j int32) (found []obstacle.Obstacle) {
 	// Behind a head, the job never reaches the search for victims.
 	found = slices.DeleteFunc(found, func(o obstacle.Obstacle) bool { return o.Holder != "" })
 	return append(found, headBlocks(v, j, name(k.head(v, own))))
+}
+
+// hasRoomIn reports whether the nodes of a flavor have room for each PodSet of a job that may take it.
+func hasRoomIn(v sim.View, j, flavor int32) bool {
+	for set, last := v.SetsOf(j); set < last; set++ {
+		takesIt := func(flavors uint64) bool { return flavors == 0 || flavors>>flavor&1 == 1 }
+		fits := func(flavors uint64) bool {
+			return takesIt(flavors) && v.Total(sim.Physical, v.Shape(set)) >= int64(v.BarrierPods(set))
+		}
+		if v.AnyChoice(set, takesIt) && !v.AnyChoice(set, fits) {
+			return false
+		}
+	}
+	return true
 }
 
 func headBlocks(v sim.View, j int32, head string) obstacle.Obstacle {

@@ -148,7 +148,8 @@ func (s *scheduler) shareField() string {
 func (s *scheduler) beyondShare(q *queue, need topology.Resources) obstacle.Obstacle {
 	r, _ := holders.Lacking(need, func(alone *topology.Resources) bool { return *alone == topology.Resources{} || s.mayReclaim(q, alone) })
 	o := obstacle.Obstacle{Rule: obstacle.BeyondShare, Object: q.object(), Field: s.shareField(), Limit: limitOf(r, q.deserved[r], q.allocated[r], need[r])}
-	if s.sharing == "capacity" {
+	parentMayRefuse := q.parent != nil && q.parent.spec.deserved[r].Set // its children may not deserve more than it does
+	if s.sharing == "capacity" && !parentMayRefuse {
 		o.Change = holders.SetAmount(&o, q.name, "deserved", r, q.allocated[r]+need[r])
 	}
 	return o

@@ -58,7 +58,7 @@ func TestObstacles(t *testing.T) {
 		{Upstream: "taskEligibleToPreempt", Nodes: 1, Policy: withQueues(evicting, "priority; gang(enablePreemptable=false), predicates", "a, b, c"),
 			Jobs: "{id: old, queue: a, gpus: 8}, {id: x, submit: 1m, queue: a, gpus: 8, priority: 9, preemptionPolicy: Never}",
 			Want: "old has a lower priority, but is not preempted: its PriorityClass has preemptionPolicy: Never. " +
-				"With preemptionPolicy: PreemptLowerPriority for its PriorityClass, it would start, and old would lose 1 pod."},
+				"With preemptionPolicy: PreemptLowerPriority in a new PriorityClass, a resubmitted job would start, and old would lose 1 pod."},
 	}
 	for i := range cases {
 		cases[i].Settings = obstacletest.ThreeQueues

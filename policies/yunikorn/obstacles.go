@@ -125,6 +125,8 @@ func (b *binder) spares(ask *group, holder *application) (rule obstacle.Obstacle
 		return holder.queue.firstDisabled().withPolicy(obstacle.Forbidden), true
 	case !holder.queue.canYield(ask):
 		return holder.queue.withinOwnGuarantee(ask), true
+	case holder.priority > holder.queue.victimPriority && holder.priority > ask.app.priority:
+		return obstacle.Obstacle{Rule: obstacle.HigherPriority, Value: strconv.FormatInt(holder.priority, 10)}, true
 	case holder.priority > holder.queue.victimPriority:
 		offset := strconv.FormatInt(holder.queue.priorityOffset, 10)
 		return obstacle.Obstacle{Rule: obstacle.HolderPriority, Object: holder.queue.object(), Field: "priority.offset", Value: offset}, true
@@ -156,8 +158,38 @@ func (q *queue) lacksGuarantee(ask *group, rule obstacle.Rule) obstacle.Obstacle
 	if rule == obstacle.BeyondShare {
 		o.Limit = obstacle.NewLimit(int(r), nil, at.guaranteed[r].N, at.usage[r], need)
 	}
-	o.Change = holders.SetAmount(&o, at.path, "guaranteed", r, at.usage[r]+need)
+	if enough := at.usage[r] + need; at.mayGuarantee(r, enough) {
+		o.Change = holders.SetAmount(&o, at.path, "guaranteed", r, enough)
+	}
 	return o
+}
+
+// mayGuarantee reports whether YuniKorn would accept a larger guarantee: it must fit every max on the path, and together
+// with those of the siblings the guarantee of an ancestor.
+func (q *queue) mayGuarantee(r topology.Resource, amount int64) bool {
+	more := amount - q.guaranteedInAll(r)
+	for at := q; at != nil; at = at.parent {
+		var promised int64
+		for _, child := range at.children {
+			promised += child.guaranteedInAll(r)
+		}
+		if at == q {
+			promised = amount - more
+		}
+		exceedsGuarantee := at != q && at.guaranteed[r].Set && promised+more > at.guaranteed[r].N
+		if exceedsGuarantee || at.max[r].Set && promised+more > at.max[r].N {
+			return false
+		}
+	}
+	return true
+}
+
+// guaranteedInAll returns a queue's own guarantee, or else the sum of those below it.
+func (q *queue) guaranteedInAll(r topology.Resource) int64 {
+	if q.guaranteed[r].Set {
+		return q.guaranteed[r].N
+	}
+	return lists.Sum(lists.Map(q.children, func(child *queue) int64 { return child.guaranteedInAll(r) }))
 }
 
 func (q *queue) withinOwnGuarantee(ask *group) obstacle.Obstacle {

@@ -26,6 +26,8 @@ func TestObstacles(t *testing.T) {
 		{Upstream: "checkPreemptionQueueGuarantees", Policy: withTree("", "guaranteed.gpu=4", "", ""), Jobs: holder + x,
 			Want: "old is not preempted: Queue root.t.a would exceed its resources.guaranteed of 4 GPUs: 0 are in use, and the job needs 8. " +
 				"With resources.guaranteed: 8 GPUs for Queue root.t.a, it would start, and old would lose 1 pod."},
+		{Upstream: "checkQueueResource", Policy: withTree("guaranteed.gpu=8", "guaranteed.gpu=4", "guaranteed.gpu=4", ""), Jobs: holder + x,
+			Want: "old is not preempted: Queue root.t.a would exceed its resources.guaranteed of 4 GPUs: 0 are in use, and the job needs 8."},
 		{Upstream: "findPreemptionFenceRoot", Policy: withTree("preemption.policy=fence", guaranteed, "", ""), Jobs: holder + x,
 			Want: "old is not preempted: preemption.policy: fence on Queue root.t hides it. " +
 				"With preemption.policy: default for Queue root.t, it would start, and old would lose 1 pod."},
@@ -42,7 +44,7 @@ func TestObstacles(t *testing.T) {
 			Want: "old has a lower priority, but is not preempted: YuniKorn never preempts within one queue."},
 		{Upstream: "IsAllowPreemptOther", Policy: withTree("", guaranteed, "", ""), Jobs: holder + ", {id: x, submit: 1m, queue: a, gpus: 8, preemptionPolicy: Never}",
 			Want: "old is not preempted: its PriorityClass has preemptionPolicy: Never. " +
-				"With preemptionPolicy: PreemptLowerPriority for its PriorityClass, it would start, and old would lose 1 pod."},
+				"With preemptionPolicy: PreemptLowerPriority in a new PriorityClass, a resubmitted job would start, and old would lose 1 pod."},
 	}
 	for i := range cases {
 		cases[i].Nodes, cases[i].Settings = 2, obstacletest.ThreeQueues

@@ -1,6 +1,8 @@
 package obstacle
 
 import (
+	"cmp"
+
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -32,7 +34,8 @@ type Rule string
 // The rules that keep a job out, whatever runs.
 const (
 	AtLimit         Rule = "limit"
-	Withheld        Rule = "withheld" // the object keeps unused quota from the job's queue
+	OverLimit       Rule = "over-limit" // as after the limit was lowered under running jobs
+	Withheld        Rule = "withheld"   // the object keeps unused quota from the job's queue
 	Closed          Rule = "closed"
 	NoFlavor        Rule = "no-flavor"
 	HeadBlocks      Rule = "head-blocks"
@@ -57,7 +60,8 @@ const (
 	AtMinimum       Rule = "at-minimum"
 	Fenced          Rule = "fenced"
 	SameQueue       Rule = "same-queue"
-	HolderPriority  Rule = "holder-priority"
+	HolderPriority  Rule = "holder-priority" // under the value of the field
+	HigherPriority  Rule = "higher-priority"
 	NoLowerPriority Rule = "no-lower-priority"
 	TooFewVictims   Rule = "too-few-victims"
 	WrongSize       Rule = "wrong-size"
@@ -73,6 +77,8 @@ type Limit struct {
 
 	// FlavorIndex is -1 unless the limit is Kueue's. The engine sets Flavor from it, if there are several.
 	FlavorIndex int32 `json:"-"`
+	// FlavorIsFull says that the nodes of that flavor have no room for the job, whatever others have.
+	FlavorIsFull bool `json:"-"`
 }
 
 // NewLimit takes amounts in the units of topology.Resources. Resources beyond those index extended.
@@ -101,6 +107,8 @@ type Change struct {
 	Object string `json:"object,omitempty"`
 	Field  string `json:"field"`
 	Value  string `json:"value"`
+	// Resubmits says that the field cannot be edited, so that the job must be submitted again with a new object.
+	Resubmits bool `json:"resubmits,omitempty"`
 
 	Apply func(s *Setup) `json:"-"`
 }
@@ -131,10 +139,18 @@ type Answer struct {
 	Remedy    *Remedy    `json:"remedy,omitempty"`
 }
 
-// SameAs reports whether two obstacles are one rule at one field with one limit, whatever the use and the holders.
+// IsLimit reports whether the job would exceed an amount, whatever may be preempted.
+func (o *Obstacle) IsLimit() bool { return o.Rule == AtLimit || o.Rule == Withheld }
+
+// SameField reports whether two obstacles are one rule at one field for one resource, whatever the amounts and the holders.
+func (o *Obstacle) SameField(other *Obstacle) bool {
+	a, b := cmp.Or(o.Limit, &Limit{}), cmp.Or(other.Limit, &Limit{})
+	return o.Rule == other.Rule && o.Object == other.Object && o.Field == other.Field && a.Resource == b.Resource && a.Flavor == b.Flavor
+}
+
+// SameAs is SameField with the same limit.
 func (o *Obstacle) SameAs(other *Obstacle) bool {
-	sameLimit := o.Limit == nil || other.Limit == nil || o.Limit.Most == other.Limit.Most
-	return o.Rule == other.Rule && o.Object == other.Object && o.Field == other.Field && sameLimit
+	return o.SameField(other) && (o.Limit == nil || o.Limit.Most == other.Limit.Most)
 }
 
 // Rename replaces the name of every job.

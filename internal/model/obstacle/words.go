@@ -12,6 +12,7 @@ import (
 // sentences word the rules that keep a job out.
 var sentences = map[Rule]string{
 	AtLimit:         "{object} is at its limit: {field} is {most}, {in use}, and the job needs {request}",
+	OverLimit:       "{object} is beyond its limit: {field} is {most}, {in use}, and the job needs {request}",
 	Withheld:        "{object} has {field}: {value}, which leaves the job's queue {most}: {in use}, and the job needs {request}",
 	Closed:          "{object} takes no such job: its {field} is {value}",
 	NoFlavor:        "{object} has no flavor in its {field} for the job: {value}",
@@ -20,7 +21,7 @@ var sentences = map[Rule]string{
 	AdmissionBlocks: "{holder} is admitted and not ready, and Kueue's {field} is {value}",
 	NodeReserved:    "{holder} has reserved the nodes that have room",
 	QuotedLimit:     "KAI reports {field}: {object} may have {most}, {in use}, and the job needs {request}",
-	NoLowerPriority: "The nodes have no room, and it preempts nothing: no pod on them has a priority below {value}",
+	NoLowerPriority: "The nodes have no room, and it preempts nothing: no job on them has a priority below {value}",
 }
 
 // clauses word the rules that spare a holder.
@@ -39,6 +40,7 @@ var clauses = map[Rule]string{
 	Fenced:         "{field}: {value} on {object} hides it",
 	SameQueue:      "YuniKorn never preempts within one queue",
 	HolderPriority: "its priority is not low enough ({field} of {object} is {value})",
+	HigherPriority: "its priority, {value}, is above the job's",
 	TooFewVictims:  "the pods that may be evicted free too little",
 	WrongSize:      "YuniKorn takes only victims that fit the unused guarantee, and at most two for a pod",
 }
@@ -49,6 +51,10 @@ func (a *Answer) Sentences() (all []string) {
 	for i := range a.Obstacles {
 		o := &a.Obstacles[i]
 		clause, sparesHolder := clauses[o.Rule]
+		// A remedy that evicts nothing shows the second limit, and makes the holder irrelevant.
+		if i > 0 && a.Remedy != nil && len(a.Remedy.Victims) == 0 && a.Obstacles[0].IsLimit() {
+			break
+		}
 		if o.Rule == NotEnqueued && o.Limit != nil {
 			clause += " ({used} + {request} > {most} with {field} {value})"
 		}
@@ -65,8 +71,11 @@ func (a *Answer) Sentences() (all []string) {
 			clause = "With that changed, " + clause
 		}
 		all, spared = append(all, o.fill(clause)+"."), o.Holder
-		if o.NodesHaveRoom {
+		switch {
+		case o.NodesHaveRoom:
 			all = append(all, "The nodes have room.")
+		case o.IsLimit() && len(a.Obstacles) == 1 && a.Remedy == nil:
+			all = append(all, "The nodes have no room either.")
 		}
 	}
 	if a.Remedy != nil {
@@ -116,13 +125,20 @@ func (l *Limit) number(n float64) string {
 }
 
 func (r *Remedy) sentence() string {
-	changes := lists.Map(r.Changes, func(c *Change) string {
-		if c.Object == "" {
-			return c.Field + ": " + c.Value
+	var changes []string
+	subject := "it"
+	for _, same := range lists.GroupBy(r.Changes, func(c *Change) [2]string { return [2]string{c.Object, c.Field} }) {
+		c := same[0]
+		change := c.Field + ": " + text.List(lists.Map(same, func(c *Change) string { return c.Value }))
+		switch {
+		case c.Resubmits:
+			change, subject = change+" in a new "+c.Object, "a resubmitted job"
+		case c.Object != "":
+			change += " for " + c.Object
 		}
-		return c.Field + ": " + c.Value + " for " + c.Object
-	})
-	sentence := "With " + strings.Join(changes, " and ") + ", it would start"
+		changes = append(changes, change)
+	}
+	sentence := "With " + strings.Join(changes, " and ") + ", " + subject + " would start"
 
 	const named = 2
 	var lost int

@@ -24,7 +24,7 @@ type Inquiry struct {
 }
 
 // Restore runs a moment. A waiting job that starts would falsify what the others find in use, so it is left out of a
-// further run. The error says why the moment cannot be restored.
+// further run. The error, which may be a *Refusal, says why the moment cannot be restored.
 func (m *Moment) Restore() (*Inquiry, error) {
 	const maxRuns = 3
 	q := &Inquiry{moment: m, holders: m.restored(), tried: map[string]*trial{}}
@@ -59,43 +59,61 @@ func (q *Inquiry) Ask(waiter int) (obstacle.Answer, error) {
 	answer := obstacle.Answer{Obstacles: q.today.obstacles(waiter)}
 
 	var last *trial
-	var lastChange *obstacle.Change
+	var first obstacle.Obstacle // whose change that has tried
 	for _, o := range answer.Obstacles {
 		if o.Change == nil {
 			continue
 		}
-		last, lastChange = q.try(waiter, o.Change), o.Change
-		if answer.Remedy = last.remedy(waiter, o.Change); answer.Remedy != nil {
-			return answer, nil
+		last, first = q.try(waiter, o.Change), o
+		answer.Remedy = last.remedy(waiter, o.Change)
+		if answer.Remedy != nil {
+			return q.namingAVictim(answer), nil
 		}
-	}
-	if last == nil {
-		return answer, nil
 	}
 
 	isKnown := func(o obstacle.Obstacle) bool {
-		return slices.ContainsFunc(answer.Obstacles, func(known obstacle.Obstacle) bool { return known.SameAs(&o) })
+		return o.Rule == obstacle.NoLowerPriority || slices.ContainsFunc(answer.Obstacles, func(known obstacle.Obstacle) bool { return known.SameAs(&o) })
 	}
 	further := slices.DeleteFunc(last.obstacles(waiter), isKnown)
 	if len(further) == 0 {
 		return answer, nil
 	}
-	next := further[len(further)-1]
-	answer.Obstacles = withNext(answer.Obstacles, next)
-	if next.Change != nil {
-		answer.Remedy = q.try(waiter, lastChange, next.Change).remedy(waiter, lastChange, next.Change)
+	next := further[0]
+	isSameLimit := next.SameField(&first) // earlier jobs have taken what the change has added
+	const most = 2
+	if len(answer.Obstacles) < most && !isSameLimit {
+		next.IsNext, next.NodesHaveRoom = true, false
+		answer.Obstacles = append(answer.Obstacles, next)
 	}
-	return answer, nil
+	if next.Change == nil {
+		return answer, nil
+	}
+
+	named := []*obstacle.Change{first.Change, next.Change}
+	if hasTheFirstInIt := isSameLimit || first.Change.Object == "" && next.Change.Object == ""; hasTheFirstInIt {
+		named = named[1:]
+	}
+	answer.Remedy = q.try(waiter, first.Change, next.Change).remedy(waiter, named...)
+	return q.namingAVictim(answer), nil
 }
 
-// withNext adds an obstacle if there is room for it.
-func withNext(obstacles []obstacle.Obstacle, next obstacle.Obstacle) []obstacle.Obstacle {
-	const most = 2
-	if len(obstacles) >= most {
-		return obstacles
+// namingAVictim replaces a spared holder by an equal one that the remedy evicts, so that an answer speaks of one job.
+func (q *Inquiry) namingAVictim(a obstacle.Answer) obstacle.Answer {
+	if a.Remedy == nil || len(a.Remedy.Victims) == 0 {
+		return a
 	}
-	next.IsNext, next.NodesHaveRoom = true, false
-	return append(obstacles, next)
+	jobOf := func(id string) *workloads.Job {
+		return lists.Find(q.holders, func(j *workloads.Job) bool { return j.ID == id })
+	}
+	victim := jobOf(a.Remedy.Victims[0].Job)
+	for i, o := range a.Obstacles {
+		holder := jobOf(o.Holder)
+		isEqual := holder != nil && holder.Queue == victim.Queue && holder.Priority == victim.Priority
+		if isEqual && o.Rule != obstacle.AtMinimum { // its amounts are the holder's own
+			a.Obstacles[i].Holder = victim.ID
+		}
+	}
+	return a
 }
 
 // try returns nil if the changes keep a holder from being restored, which shows nothing about the waiting job.
@@ -143,7 +161,7 @@ func (q *Inquiry) run(setup *obstacle.Setup, changed int) (*trial, error) {
 	}
 	for i, h := range m.Holders {
 		if bound := int(t.view.Status(int32(i)).Bound); t.view.State(int32(i)) != sim.Admitted || bound != h.boundPods() {
-			return nil, fmt.Errorf("the model would not run %s as it runs now", h.Job.ID)
+			return nil, q.refusalOf(t, i)
 		}
 	}
 	for engine.Step() {
@@ -177,13 +195,10 @@ func (t *trial) obstacles(waiter int) []obstacle.Obstacle {
 	return t.view.Obstacles(t.positions[waiter])
 }
 
-// remedy returns nil unless the job has started and still runs. Of two changes of one field, the later has the earlier in it.
+// remedy returns nil unless the job has started and still runs.
 func (t *trial) remedy(waiter int, changes ...*obstacle.Change) *obstacle.Remedy {
 	if t == nil || !t.view.Status(t.positions[waiter]).Running {
 		return nil
-	}
-	if last := changes[len(changes)-1]; changes[0].Object == last.Object && changes[0].Field == last.Field {
-		changes = changes[len(changes)-1:]
 	}
 
 	r := &obstacle.Remedy{Changes: changes, Victims: []obstacle.Victim{}}

@@ -11,14 +11,22 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Of returns the other jobs that use nodes on which a PodSet could run, and GPUs there if it needs any. Those with the
-// lowest priority come first.
+// Of returns the other jobs that use nodes on which a PodSet could run, and there either GPUs that it needs too, or a
+// resource of which the node has too little left. Those with the lowest priority come first.
 func Of(v sim.View, set int32) []int32 {
-	own, needsGPUs := v.JobOf(v.FirstPod(set)), v.PodRequest(set)[topology.GPU] > 0
+	own, request := v.JobOf(v.FirstPod(set)), v.PodRequest(set)
 	isInTheWay := func(pod int32) bool {
 		node := v.NodeOf(pod)
-		competes := !needsGPUs || v.PodRequest(v.SetOf(pod))[topology.GPU] > 0
-		return node >= 0 && competes && v.Fitting(sim.Empty, set, node) > 0
+		if node < 0 || v.Fitting(sim.Empty, set, node) == 0 {
+			return false
+		}
+		for r, held := range v.PodRequest(v.SetOf(pod)) {
+			isContested := request[r] > v.Free(sim.Physical)[node][r] || request[r] > 0 && topology.Resource(r) == topology.GPU
+			if held > 0 && isContested {
+				return true
+			}
+		}
+		return false
 	}
 	jobs := lists.Filter(v.Active(), func(j int32) bool {
 		for pod, last := v.PodsOf(j); pod < last && j != own; pod++ {
@@ -48,7 +56,8 @@ func Spared(v sim.View, holder, job int32, rule obstacle.Obstacle) obstacle.Obst
 // NeverPreempts is the obstacle of a job with NoPreempt.
 func NeverPreempts() obstacle.Obstacle {
 	const object, field = obstacle.OwnPriorityClass, "preemptionPolicy"
-	change := &obstacle.Change{Object: object, Field: field, Value: "PreemptLowerPriority", Apply: func(s *obstacle.Setup) { s.Job.NoPreempt = false }}
+	change := &obstacle.Change{Object: "PriorityClass", Field: field, Value: "PreemptLowerPriority", Resubmits: true,
+		Apply: func(s *obstacle.Setup) { s.Job.NoPreempt = false }}
 	return obstacle.Obstacle{Rule: obstacle.NeverPreempts, Object: object, Field: field, Value: "Never", Change: change}
 }
 
