@@ -71,13 +71,29 @@ func TestADumpsMomentIsRestored(t *testing.T) {
 		"a cordoned node has pods": {liveCluster{nodes: 2, cordoned: 1, max: 12, running: []livePod{{0, 8}}}, atLimit + " The nodes have room.", "No rule"},
 		"only nodes are lacking":   {liveCluster{nodes: 1, max: 16, running: []livePod{{0, 8}}}, "Wait for room or add nodes.", "No rule"},
 		"the model starts the job": {liveCluster{nodes: 2, max: 16, running: []livePod{{0, 8}}}, "No rule is named, as the model would start the job.", "limit"},
-		"a job exceeds its limit":  {liveCluster{nodes: 3, max: 12, running: []livePod{{0, 8}, {1, 8}}}, "the model would not run lab/old1 as it runs now", "limit"},
+		"a job exceeds its limit":  {liveCluster{nodes: 3, max: 12, running: []livePod{{0, 8}, {1, 8}}}, "is beyond its limit: resources.max is 12 GPUs, 16 are in use, and the job needs 8.", "add nodes"},
 	} {
 		c.waiting = 1
 		im := importedText(t, c.dump())
 		im.ExplainWaits()
 		if got := strings.Join(im.Present.Sentences(), " "); !strings.Contains(got, c.want) || strings.Contains(got, c.never) {
 			t.Errorf("%s: expected %q, and no %q, in %s", name, c.want, c.never, got)
+		}
+	}
+}
+
+func TestPodsOutsideTheTraceCountInTheirQueue(t *testing.T) {
+	dump := liveCluster{nodes: 3, max: 16, running: []livePod{{0, 8}, {1, 8}}, waiting: 1}.dump()
+	for name, c := range map[string]struct{ text, want string }{
+		"a replica holds GPUs": {strings.Replace(dump, "{kind: Job, name: old0}", "{kind: ReplicaSet, name: serve}", 1), "Job lab/new0 has waited"},
+		"a gang has some pods": {strings.NewReplacer("{kind: Job, name: new0}", "{kind: Job, name: old1}",
+			"spec: {completions: 1,", "spec: {completions: 2, parallelism: 2, completionMode: Indexed,").Replace(dump), "Job lab/old1 is stuck"},
+	} {
+		im := importedText(t, c.text)
+		im.ExplainWaits()
+		got := strings.Join(im.Present.Sentences(), " ")
+		if !strings.Contains(got, c.want) || !strings.Contains(got, "resources.max is 16 GPUs, 16 are in use, and the job needs 8. The nodes have room.") {
+			t.Errorf("%s: %s", name, got)
 		}
 	}
 }

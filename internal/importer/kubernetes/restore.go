@@ -1,0 +1,272 @@
+package kubernetes
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/stuck"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/moment"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/traces/kube"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// A restoredDump relates the jobs of a snapshot to those of a moment.
+type restoredDump struct {
+	moment  *moment.Moment
+	inquiry *moment.Inquiry
+	waiters map[string]waiter // by the name in the snapshot
+	names   map[string]string // in the snapshot, by the ID in the moment
+}
+
+type waiter struct {
+	position      int // in Moment.Waiting
+	priorityClass string
+}
+
+// A liveJob is a job of the model with its pods in the snapshot. The trace may join what the snapshot keeps apart.
+type liveJob struct {
+	job       *workloads.Job
+	parts     []*stuck.Job
+	since     time.Time // of its first binding, or else of its wait
+	isForeign bool      // the scenario's nodes are smaller by its pods
+}
+
+// restore builds the moment of the dump. Of an asked job that has some GPUs, the pending pods wait as a job of their own.
+// The result is never nil.
+func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*restoredDump, error) {
+	m := &moment.Moment{Config: new(*im.Scenario.Config), Policy: today.Declaration, Params: today.Params}
+	d := &restoredDump{moment: m, waiters: map[string]waiter{}, names: map[string]string{}}
+	live, err := im.liveJobs(today.Name)
+	if err != nil {
+		return d, err
+	}
+	nodes, err := im.completeNodes(m, live)
+	if err != nil {
+		return d, err
+	}
+
+	isAsked, waitsWhole := map[string]bool{}, map[string]bool{}
+	for _, g := range asked {
+		isAsked[g.Name] = true
+	}
+	for _, g := range im.Present.Waits {
+		waitsWhole[g.Name] = g.AwaitsScheduler() && !hasSomeGPUs(&g)
+	}
+	for _, j := range live {
+		first := j.parts[0]
+		d.names[j.job.ID] = first.Name
+		hasNodes := slices.ContainsFunc(j.parts, func(part *stuck.Job) bool { return len(boundPods(part)) > 0 && !waitsWhole[part.Name] })
+		if !hasNodes && !first.BooksQuota {
+			d.addWaiter(j.job, j.parts...)
+			continue
+		}
+		h := holderOf(j, nodes)
+		if isAsked[first.Name] && len(first.Waiting) > 0 {
+			d.addWaiter(jobOfPods(j.job.ID, first, j.job.Queue, first.Waiting), first)
+			h.Pending = nil
+		}
+		m.Holders = append(m.Holders, h)
+	}
+	d.inquiry, err = m.Restore()
+	return d, err
+}
+
+func (d *restoredDump) addWaiter(job *workloads.Job, parts ...*stuck.Job) {
+	for _, part := range parts {
+		d.waiters[part.Name] = waiter{len(d.moment.Waiting), part.PriorityClass}
+	}
+	d.moment.Waiting = append(d.moment.Waiting, moment.Waiter{Job: job, IsAdmitted: parts[0].Queued.IsZero()})
+}
+
+// boundPods leaves out placeholders, which the model of YuniKorn makes itself.
+func boundPods(j *stuck.Job) []stuck.Pod {
+	return lists.Filter(j.Bound, func(p stuck.Pod) bool { return !p.IsPlaceholder })
+}
+
+// liveJobs returns the jobs that have pods or wait, the oldest first. A job with GPUs that the trace lacks, such as a
+// Deployment, is made of its pods if the policy schedules those. It fails if the model would lack GPUs that are in use.
+func (im *Import) liveJobs(policy string) (live []*liveJob, err error) {
+	config := im.Scenario.Config
+	latest := map[string]int{} // a name may have been used before
+	for j := 0; j < config.NumJobs() && len(im.Jobs) > 0; j++ {
+		latest[config.Job(j).ID] = j
+	}
+
+	byPosition := map[int]*liveJob{}
+	for _, j := range im.Present.Jobs {
+		name := strings.TrimPrefix(j.Name, "pod ")
+		position, isTraced := latest[cmp.Or(j.Workload, strings.TrimPrefix(name, "default/"))]
+		namespace, _, _ := strings.Cut(name, "/")
+		bound := boundPods(j)
+		pods := slices.Concat(bound, j.Waiting)
+		hasGPUs := func(p stuck.Pod) bool { return milliGPUs(p) > 0 }
+		isForeign := len(bound) > 0 && im.foreign[namespace+"/"+bound[0].Name]
+
+		if !isTraced || isForeign {
+			queue, isScheduled := im.queueUnder(policy, j)
+			switch {
+			case isScheduled && slices.ContainsFunc(pods, hasGPUs):
+				live = append(live, &liveJob{jobOfPods(j.Name, j, queue, pods), []*stuck.Job{j}, sinceOf(j), isForeign})
+			case !isForeign && slices.ContainsFunc(bound, hasGPUs):
+				return nil, fmt.Errorf("gangplan cannot tell which queue has %s, which holds GPUs", j.Name)
+			}
+			continue
+		}
+		if isLive := len(j.Bound)+len(j.Waiting) > 0 || !j.Queued.IsZero() || j.BooksQuota; !isLive {
+			continue
+		}
+		if byPosition[position] == nil {
+			byPosition[position] = &liveJob{job: new(config.Job(position)), since: sinceOf(j)}
+			live = append(live, byPosition[position])
+		}
+		byPosition[position].parts = append(byPosition[position].parts, j)
+	}
+	slices.SortStableFunc(live, func(a, b *liveJob) int { return a.since.Compare(b.since) })
+	return live, nil
+}
+
+// queueUnder returns the scenario's queue of a job without a Workload, and whether a policy schedules its pods there.
+func (im *Import) queueUnder(policy string, j *stuck.Job) (string, bool) {
+	if policy == "per-pod" {
+		return "", j.Scheduler == "default-scheduler"
+	}
+	name := strings.TrimPrefix(j.Queue, "root.")
+	return name, j.Scheduler == policy && slices.ContainsFunc(im.Scenario.Config.Queues, func(q quota.Queue) bool { return q.Name == name })
+}
+
+// jobOfPods returns a job that needs some pods of a job in the snapshot.
+func jobOfPods(id string, of *stuck.Job, queue string, pods []stuck.Pod) *workloads.Job {
+	j := workloads.NewJob(id, 0)
+	j.Queue, j.Priority, j.NoPreempt, j.PodsAtOnce = queue, int32(of.Priority), of.NeverPreempts, true
+	requestOf := func(p stuck.Pod) topology.Resources {
+		return topology.Resources{topology.GPU: milliGPUs(p), topology.CPU: p.Requests["cpu"], topology.Memory: p.Requests["memory"]}
+	}
+	for i, equal := range lists.GroupBy(pods, requestOf) {
+		var set workloads.PodSet
+		if selects := equal[len(equal)-1].Selects; selects != nil {
+			set = *selects
+		}
+		set.Name, set.Count, set.Request = fmt.Sprint("pods-", i), int32(len(equal)), requestOf(equal[0])
+		j.PodSets = append(j.PodSets, set)
+	}
+	return &j
+}
+
+func milliGPUs(p stuck.Pod) (milli int64) {
+	for resource, amount := range p.Requests {
+		if kube.ResourceOf(resource) == topology.GPU {
+			milli += amount
+		}
+	}
+	return milli
+}
+
+func sinceOf(j *stuck.Job) time.Time {
+	first := func(pods []stuck.Pod) time.Time {
+		return slices.MinFunc(pods, func(a, b stuck.Pod) int { return a.Since.Compare(b.Since) }).Since
+	}
+	switch {
+	case len(j.Bound) > 0:
+		return first(j.Bound)
+	case j.Queued.IsZero() && len(j.Waiting) > 0:
+		return first(j.Waiting)
+	}
+	return cmp.Or(j.Queued, j.Suspended)
+}
+
+// setOf returns the PodSet whose requests come closest to those of a pod. A webhook may have added containers to it.
+func setOf(j *workloads.Job, p stuck.Pod) int {
+	gpus := milliGPUs(p)
+	distance := func(s int) []int64 {
+		request := j.PodSets[s].Request
+		gap := func(a, b int64) int64 { return max(a-b, b-a) }
+		return []int64{gap(request[topology.GPU], gpus), gap(request[topology.CPU], p.Requests["cpu"]), gap(request[topology.Memory], p.Requests["memory"])}
+	}
+	closest := 0
+	for s := 1; s < len(j.PodSets); s++ {
+		if slices.Compare(distance(s), distance(closest)) < 0 {
+			closest = s
+		}
+	}
+	return closest
+}
+
+func holderOf(j *liveJob, nodes map[string]int32) moment.Holder {
+	sets := j.job.PodSets
+	h := moment.Holder{Job: j.job, Nodes: make([][]int32, len(sets)), Pending: make([]int32, len(sets))}
+	for _, part := range j.parts {
+		for _, p := range boundPods(part) {
+			s := setOf(j.job, p)
+			h.Nodes[s] = append(h.Nodes[s], nodes[p.Node])
+		}
+		for _, p := range part.Waiting {
+			if !p.IsPlaceholder {
+				h.Pending[setOf(j.job, p)]++
+			}
+		}
+	}
+	for s := 0; s < len(sets) && j.parts[0].BooksQuota; s++ {
+		h.Pending[s] = sets[s].Count
+	}
+	return h
+}
+
+// completeNodes gives a moment the room that a scenario leaves out, if live jobs use it: that of foreign pods, and of the
+// nodes that are cordoned or not ready, each just large enough. The result has the index of every node by its name.
+func (im *Import) completeNodes(m *moment.Moment, live []*liveJob) (map[string]int32, error) {
+	cluster := m.Config.Cluster
+	nodes, index := slices.Clone(cluster.Nodes), nodeIndex(cluster)
+	if len(nodes) == 0 {
+		return nil, errors.New("no node is schedulable")
+	}
+	labels := map[string]map[string]string{}
+	for _, n := range im.Present.Nodes {
+		labels[n.Name] = n.Labels
+	}
+
+	for _, j := range live {
+		for _, p := range slices.Concat(lists.Map(j.parts, boundPods)...) {
+			if _, exists := index[p.Node]; !exists {
+				index[p.Node] = int32(len(nodes))
+				nodes = append(nodes, topology.Node{Name: p.Node, Path: nodes[0].Path, GPUModel: cmp.Or(cluster.Models...), Labels: labels[p.Node]})
+			}
+			if n := index[p.Node]; int(n) >= len(cluster.Nodes) || j.isForeign {
+				set := &j.job.PodSets[setOf(j.job, p)]
+				request := set.Request
+				request[topology.Pods] = 1
+				nodes[n].Allocatable = nodes[n].Allocatable.Plus(request)
+				for name, amount := range set.Extended {
+					put(&nodes[n].Extended, name, nodes[n].Extended[name]+amount)
+				}
+			}
+		}
+	}
+	closed := lists.Map(nodes[len(cluster.Nodes):], func(n topology.Node) string { return n.Name })
+	if len(closed) == 0 && !slices.ContainsFunc(live, func(j *liveJob) bool { return j.isForeign }) {
+		return index, nil
+	}
+
+	whole, err := topology.Build(cluster.Levels, nodes)
+	if err != nil {
+		return nil, fmt.Errorf("the nodes with their running pods are not valid: %w", err)
+	}
+	m.Config.Cluster, index = whole, nodeIndex(whole)
+	m.Unschedulable = lists.Map(closed, func(name string) int32 { return index[name] })
+	return index, nil
+}
+
+func nodeIndex(c *topology.Cluster) map[string]int32 {
+	index := make(map[string]int32, len(c.Nodes))
+	for n := range c.Nodes {
+		index[c.Nodes[n].Name] = int32(n)
+	}
+	return index
+}
