@@ -14,6 +14,7 @@ var allowedImports = map[string][]string{
 	"internal/model":  {"topology", "workloads"},
 
 	"internal/model/obstacle": {"topology", "workloads", "sim/quota"},
+	"internal/model/stuck":    {"topology", "workloads", "internal/model/obstacle"},
 
 	// The deterministic core names single packages, because others in their folders read files.
 	"topology":     {"internal/base/limits"},
