@@ -28,8 +28,8 @@ var excerpts = []struct {
 
 // TestRatesOfTheGate measures the figures of docs/validation.md: how often `check --by outcome` fails an edit of a policy.
 func TestRatesOfTheGate(t *testing.T) {
-	if testing.Short() || os.Getenv("GANGPLAN_SHARED") == "" {
-		t.Skip("it takes minutes, and needs the logs under GANGPLAN_SHARED")
+	if os.Getenv("GANGPLAN_RATES") == "" || os.Getenv("GANGPLAN_SHARED") == "" {
+		t.Skip("this measurement takes minutes: set GANGPLAN_RATES=1, and GANGPLAN_SHARED for its logs")
 	}
 	enterCorpus(t)
 	ties := func(i int) []string {
