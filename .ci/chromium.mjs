@@ -112,10 +112,11 @@ async function checkSelectors(page, {axes, cells}) {
   }
 }
 
-// checkOpening requires a sentence, three figures and a chart on the first screen, and then unfolds the rest.
+// checkOpening requires a sentence, its figures and a chart on the first screen, and then unfolds the rest.
 async function checkOpening(page, name) {
   await page.setViewportSize({width: 1280, height: 900});
-  assert.equal(await page.locator('.opening .figures div').count(), 3);
+  const figures = await page.locator('.opening .figures div').count(); // a slowdown near 1 has none
+  assert.ok(figures === 2 || figures === 3, `${name} has ${figures} figures`);
   const chart = await page.locator('.opening svg').boundingBox();
   assert.ok(chart.y + Math.min(chart.height, 340) <= 900, `the chart of ${name} begins at ${chart.y}`);
   assert.doesNotMatch(await page.innerText('.opening'), /--\w/);
