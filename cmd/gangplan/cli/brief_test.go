@@ -60,10 +60,19 @@ func inBothFormats(t *testing.T, line string) (brief, headline string) {
 	t.Helper()
 	brief, headline = briefOf(t, line)
 	subject, _, _ := strings.Cut(brief, "\n")
-	lead := strings.Join(headlineLines.FindAllString(brief, -1), "")
+	lead := headlineLines.FindAllString(brief, -1)
 	table := either(t, words(line)...)
-	if at := strings.Index(table, lead); !strings.HasPrefix(table, subject) || at < 0 || strings.Count(table[:at], "\n") > 3 {
-		t.Errorf("%s: the table does not begin with\n%s\n%s", line, lead, table)
+	if at := strings.Index(table, lead[0]); !strings.HasPrefix(table, subject) || at < 0 || strings.Count(table[:at], "\n") > 3 {
+		t.Errorf("%s: the table does not begin with\n%s\n%s", line, lead[0], table)
+	}
+
+	// A long brief leaves out the sentences that cannot reverse the decision, which the table keeps.
+	rest := strings.Join(headlineLines.FindAllString(table, -1), "")
+	for _, want := range lead {
+		var found bool
+		if _, rest, found = strings.Cut(rest, want); !found {
+			t.Fatalf("%s: the headline of the table lacks\n%s\n%s", line, want, table)
+		}
 	}
 	return brief, headline
 }

@@ -32,10 +32,11 @@ offers: [{name: old, gpus: 8, gpuModel: a100, nodeHour: 12}, {name: new, gpus: 8
 	const target = " --target p95<=1h"
 	p := answerOf[plan.Plan](t, "plan -f site.yaml --forbid packing,backfill-window,strategy --out p"+target)
 	best := p.Offers.Cheapest()
-	if p.Offer != "new" || *p.Nodes.ToBuy != *best.Nodes || p.Cost.Amount != float64(*best.Nodes*13*720) || *p.After.Wait > 3600 {
+	oneOffer := float64(*best.Nodes * 13 * 720)
+	if best.Name != "new" || p.Cost.Amount != (5*13+2*12)*720 || p.Cost.Amount >= oneOffer || *p.After.Wait > 3600 {
 		t.Fatalf("%s %+v", p.Decision, p.Offers)
 	}
-	wantHeadline(t, []string{pageOf(t, "p")}, best.Purchase(), "published ratios are 1.5 to 2.8", "llm-foundry")
+	wantHeadline(t, []string{pageOf(t, "p")}, "5 nodes of new (h100) and 2 nodes of old (a100)", "published ratios are 1.5 to 2.8", "llm-foundry")
 
 	// The purchase is the one of size, and a run of it has the same wait.
 	if a := answerOf[size.Answer](t, "size -f p/today/scenario.yaml"+target); *a.Offers[0].Nodes != *best.Nodes {

@@ -188,7 +188,6 @@ func TestPlanCannotTell(t *testing.T) {
 	}
 	inRecordedLogs(t)
 	for flags, want := range map[string]plan.Cause{
-		"reacting.csv.gz --nodes 6x8 --accept-load":                                    plan.UnexplainedWaits, // the log is that of 8 nodes
 		"late-jobs.csv.gz --nodes 400x8":                                               plan.DoubtfulLoad,
 		"late-jobs.csv.gz --nodes 4x8 --set workload.trace.window.to=6h --accept-load": plan.TooShort,
 	} {
@@ -196,6 +195,12 @@ func TestPlanCannotTell(t *testing.T) {
 		if p.Obstacle != want || p.Nodes.ToBuy != nil || !strings.HasPrefix(p.Decision, "This log cannot tell") {
 			t.Errorf("%s: %s, want %s: %s", flags, p.Obstacle, want, p.Decision)
 		}
+	}
+
+	// The log is that of 8 nodes. With its load accepted, the headline gives the waits of several sizes.
+	p := answerOf[plan.Plan](t, "plan reacting.csv.gz --nodes 6x8 --accept-load")
+	if !strings.HasPrefix(p.Decision, "The p95 wait would be 3.4h on 6 nodes") || !strings.Contains(p.Decision, "2.1h on 8") {
+		t.Errorf("%s: %s", p.Kind, p.Decision)
 	}
 }
 
