@@ -274,7 +274,8 @@ func (k *binder) scan(v sim.View, pod int32, a *podTerms, first, last int32) {
 func (k *binder) sampleBest(v sim.View, pod int32, enough int) int32 {
 	var tieBreak func(int32) uint64
 	if k.randomTies {
-		tieBreak = func(node int32) uint64 { return k.tieBreak(v, pod, node) }
+		ties := tiesOf(v, pod)
+		tieBreak = func(node int32) uint64 { return ties.Hash(k.nodeIDs[node]) }
 	}
 	node, next := k.fleet.SampleWith(k.request(v, pod), int32(k.start), enough, tieBreak)
 	k.start = int(next)
@@ -299,8 +300,10 @@ func (k *binder) best(v sim.View, pod int32, a *podTerms) int32 {
 		k.scratch = k.profile.Compare(k.list, k.scratch)
 	}
 	best, tieBreak := &k.list[0], uint64(0)
+	var ties rng.Pairs
 	if k.randomTies {
-		tieBreak = k.tieBreak(v, pod, best.Node)
+		ties = tiesOf(v, pod)
+		tieBreak = ties.Hash(k.nodeIDs[best.Node])
 	}
 	for i := 1; i < len(k.list); i++ {
 		c := &k.list[i]
@@ -309,7 +312,7 @@ func (k *binder) best(v sim.View, pod int32, a *podTerms) int32 {
 		}
 		drawn := uint64(0)
 		if k.randomTies {
-			drawn = k.tieBreak(v, pod, c.Node)
+			drawn = ties.Hash(k.nodeIDs[c.Node])
 		}
 		if c.Rating > best.Rating || drawn < tieBreak || drawn == tieBreak && c.Node < best.Node {
 			best, tieBreak = c, drawn
@@ -318,11 +321,11 @@ func (k *binder) best(v sim.View, pod int32, a *podTerms) int32 {
 	return best.Node
 }
 
-// tieBreak returns a node's random number for this pod and attempt. The smallest wins.
-func (k *binder) tieBreak(v sim.View, pod, node int32) uint64 {
+// tiesOf returns the random numbers of the nodes for this pod and attempt. The smallest wins.
+func tiesOf(v sim.View, pod int32) rng.Pairs {
 	first, _ := v.PodsOf(v.JobOf(pod))
 	id := rng.ID2(v.Stable(v.JobOf(pod)), uint64(pod-first))
-	return rng.Hash(v.Seed(), rng.Tie, rng.ID2(id, k.nodeIDs[node]), uint64(v.Attempt(pod)))
+	return rng.PairsOf(v.Seed(), rng.Tie, id, uint64(v.Attempt(pod)))
 }
 
 // Scores is for the conformance suite. It returns every feasible node of a pod with the total that the Binder chooses by. A

@@ -56,6 +56,17 @@ func Hash(seed uint64, purpose Purpose, id, attempt uint64) uint64 {
 // ID2(pod, node) that of a pod on a node. It is two rounds of Hash's loop.
 func ID2(a, b uint64) uint64 { return fold(fold(0, a), b) }
 
+// Pairs holds the rounds that Hash(seed, purpose, ID2(a, b), attempt) shares for every b.
+type Pairs struct{ stream, first, attempt uint64 }
+
+// PairsOf prepares the draws for one id with many others, such as a pod with each node.
+func PairsOf(seed uint64, purpose Purpose, a, attempt uint64) Pairs {
+	return Pairs{stream: fold(fold(0, seed), uint64(purpose)), first: fold(0, a), attempt: attempt}
+}
+
+// Hash returns Hash(seed, purpose, ID2(a, b), attempt).
+func (p *Pairs) Hash(b uint64) uint64 { return fold(fold(p.stream, fold(p.first, b)), p.attempt) }
+
 // fold is a bijection of w for each h, so different words never collide in one place.
 func fold(h, w uint64) uint64 { return mix((h ^ w) + golden) }
 

@@ -179,3 +179,12 @@ func BenchmarkHash(b *testing.B) {
 		h = Hash(1, Tie, h, 0)
 	}
 }
+
+func TestPairsEqualHash(t *testing.T) {
+	for i := range uint64(100) {
+		pairs := PairsOf(i, Tie, i<<40, i%3)
+		if got, want := pairs.Hash(^i), Hash(i, Tie, ID2(i<<40, ^i), i%3); got != want {
+			t.Fatalf("the draw for %d is %#x, want %#x", i, got, want)
+		}
+	}
+}
