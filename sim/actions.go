@@ -163,6 +163,7 @@ func (e *Engine) deactivateByUser(j int32) {
 	case Queued, Backoff:
 		e.emitFor(CauseDeactivated.why(), Deactivate, j, -1, -1, jb.pods)
 		e.withdraw(j, Deactivated)
+		e.operator.watch(j)
 		jb.paused = true
 	}
 }

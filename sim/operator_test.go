@@ -49,6 +49,16 @@ func TestOperatorSuspendsTheYoungerGangAfterAnHour(t *testing.T) {
 	}
 }
 
+// The review at the return of a node finds c deactivated and forgets it. So c returns to its queue when it is
+// activated, although b still lacks a node.
+func TestOperatorForgetsADeactivatedGang(t *testing.T) {
+	const events = "events: [{at: 1s, do: down, node: cpu}, {at: 3610s, do: deactivate, job: c}, {at: 3615s, do: up, node: cpu}, {at: 3620s, do: activate, job: c}]\n"
+	body := strings.Replace(collidingGangs, "synthetic: {hosts: 4, gpus: 8}", "nodes: [{name: n, count: 4, gpus: 8}, {name: cpu, gpus: 0}]", 1)
+	if c := withOperator(t, "per-pod", body+events+"until: 3630s\n").Row(2); c.Requeues != 1 {
+		t.Errorf("c is not back in its queue: %+v", c)
+	}
+}
+
 func TestOperatorLeavesALoneGangWaiting(t *testing.T) {
 	body, _, _ := strings.Cut(strings.Replace(collidingGangs, "6m", "5h", 1), "  - {id: c")
 	if r := withOperator(t, "per-pod", body); r.Interventions != 0 || r.Row(1).Requeues != 0 {
