@@ -30,8 +30,8 @@
 //   - Input: config.go and source.go describe a run. build.go, flavors.go and flavors_tas.go turn
 //     that into state, and feasible.go finds the jobs that can never run; neverfits.go and
 //     toolarge.go say why.
-//   - The event loop: engine.go, event.go, eventqueue.go and dispatch.go. end.go decides when a run
-//     is over.
+//   - The event loop: engine.go, event.go, eventqueue.go and dispatch.go. refusals.go passes the
+//     instants in which Kueue only refuses jobs, and end.go decides when a run is over.
 //   - State: state.go counts free resources in planes, which planecopy.go helps policies to follow.
 //     gpus.go, extended.go and budgets.go add single GPUs, extended resources and disruption budgets.
 //     slots.go reuses the memory of jobs that have ended.

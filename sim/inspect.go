@@ -8,6 +8,7 @@ import (
 // Inspect returns the state between two calls of Step, and the time of the next event in ns, or
 // Never. The state lasts until then, or for good if Step returns false.
 func (e *Engine) Inspect() (v View, until int64) {
+	e.isInspected = true
 	e.dropStaleEvents()
 	return e.tx.View, e.events.peek()
 }

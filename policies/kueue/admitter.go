@@ -20,6 +20,7 @@ type admitter struct {
 	wakeAll     bool            // a release requeues every cohort that shares the topology
 	strategy    *quota.Strategy // overrides every queue's when not nil
 	groupsAbove int             // the number of active queues in a tree above which peers form groups
+	nominates   bool            // also the heads of a cycle in which all lack quota
 	rules       admission.Rules
 	placer      *placer // nil: no topology assignment
 
@@ -37,6 +38,7 @@ type admitter struct {
 	entries   []*admission.Entry // of the last cycle
 	idleUntil int64              // before this time only a signal makes work; 0 if unknown
 	epoch     int64              // counts all changes except those of the heads' last tried flavors
+	isQuiet   bool               // see OnlyRefused
 	usages    usages             // of LocalQueues
 	replacer  *replacer          // nil: failed nodes are not replaced
 	block     admissionBlock
@@ -116,17 +118,19 @@ func (k *admitter) Signals(batch []sim.Signal) {
 
 // Cycle implements sim.Controller. It schedules the heads of the cohort trees that changed.
 func (k *admitter) Cycle(tx *sim.Tx) bool {
+	k.isQuiet = false
 	if tx.Now() < k.idleUntil {
 		return false
 	}
 	defer k.reasons.report(tx)
+	hasNews := k.stale.idle || len(k.changes)+len(k.arrived) > 0
 	k.stale.idle, k.idleUntil = false, 0
 	k.handleSignals(tx.View)
 	if k.replacer != nil && k.replacer.cycle(tx, k.placer, &k.liveJobs) {
 		k.epoch++
 		return true
 	}
-	k.flush(tx.View)
+	hasNews = k.flush(tx.View) || hasNews
 	if len(k.aside.jobs) > 0 {
 		k.endHolds(tx.View)
 	}
@@ -146,10 +150,37 @@ func (k *admitter) Cycle(tx *sim.Tx) bool {
 		k.passAll(tx)
 		return true
 	}
+
+	k.isQuiet = !hasNews && len(k.groups.awake) == 0 && k.hooks.HoldUntil == nil // until an outcome says otherwise
+	if k.refuseForQuota(tx.View) {
+		return true
+	}
 	k.snapshot.begin(tx, len(k.heads) > 1 || len(k.groups.awake) > 0)
 	k.entries = k.scheduler.Cycle(k.heads)
 	k.applyAll(tx, k.entries)
 	k.refuseGroups()
+	return true
+}
+
+// OnlyRefused tells the engine that the last cycle changed neither the cluster nor a reason that Why has returned.
+func (k *admitter) OnlyRefused() bool { return k.isQuiet }
+
+// refuseForQuota makes a cycle without nominations if all its heads lack quota, as those of a backlog do once a
+// release is used up.
+func (k *admitter) refuseForQuota(v sim.View) bool {
+	if k.nominates || len(k.groups.awake) > 0 || !shortcut.RefuseAll(k.scheduler, k.heads) {
+		return false
+	}
+	for _, w := range k.heads {
+		r := refusal{why: sim.ReasonQuota, parks: !k.queueOf(w).strict}
+		if k.work[w].demand.insufficient(v) {
+			r.why = sim.ReasonInsufficient
+		}
+		if r.parks {
+			k.epoch++
+		}
+		k.refuseAlone(w, r)
+	}
 	return true
 }
 
@@ -321,8 +352,12 @@ func (k *admitter) preempt(tx *sim.Tx, q *clusterQueue, e *admission.Entry) {
 
 // keepAtHead records a refusal without marking the workload inadmissible.
 func (k *admitter) keepAtHead(q *clusterQueue, w int32, why sim.Reason) {
+	class := &q.waiting.classes[k.work[w].list]
+	if q.triedJob != k.work[w].job || class.reason != why {
+		k.isQuiet = false
+	}
 	q.triedJob = k.work[w].job
-	q.waiting.classes[k.work[w].list].reason = why
+	class.reason = why
 }
 
 func (k *admitter) NextWake() int64 {

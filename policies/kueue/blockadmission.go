@@ -42,6 +42,9 @@ func (g *admissionBlock) opens(wl *workload) bool {
 func (k *admitter) applyAll(tx *sim.Tx, entries []*admission.Entry) {
 	k.noteProgress(entries)
 	for i, e := range entries {
+		if e.Status == admission.Assumed || e.Requeue == admission.PendingPreemption {
+			k.isQuiet = false
+		}
 		if e.Status == admission.Assumed && k.block.closed() {
 			k.block.held = entries[i:]
 			return

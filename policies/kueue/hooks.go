@@ -39,6 +39,7 @@ func (k *admitter) resetHooks(v sim.View) {
 	if h.HoldUntil != nil || h.VictimCost != nil || h.hasDomain() {
 		k.groupsAbove = math.MaxInt
 	}
+	k.nominates = k.nominates || h.hasDomain() // a nomination calls the hook even if the head lacks quota
 	k.ages = nil
 	k.aside = asideJobs{next: sim.Never}
 }

@@ -33,6 +33,7 @@ func runGrouped(t *testing.T, cfg *sim.Config, p sim.Policy, above int) (r *sim.
 	t.Helper()
 	counter := &entryCounter{admitter: p.Admitter.(*admitter)}
 	counter.groupsAbove, p.Admitter = above, counter
+	counter.nominates = true
 	e, err := sim.New(cfg, p, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -26,6 +26,7 @@ type waitingClass struct {
 	checkedAt int64      // the epoch in which reason was last checked
 	reason    sim.Reason // of its last refusal
 	number    int32      // its ReasonClass, or 0 until the engine asks
+	isAsked   bool       // Why was asked about one of its jobs since it was last parked
 	order.List
 }
 

@@ -8,6 +8,11 @@ var Enable func(scheduler any, topology Topology) Peers
 // the shortcuts must then treat as changing. Package admission sets the function.
 var OrderVictims func(scheduler any, cost func(w int32) int64)
 
+// RefuseAll takes the place of a cycle of an *admission.Scheduler without peers, if it can tell at little cost that
+// every head lacks quota, gets no victims and has no flavor left to try. Otherwise it returns false and does nothing.
+// Package admission sets the function.
+var RefuseAll func(scheduler any, heads []int32) bool
+
 // Topology is what the shortcuts need beyond admission.Topology.
 type Topology interface {
 	// Monotone reports whether a workload that fits is sure to fit after any further removal.
