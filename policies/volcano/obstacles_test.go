@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/dev/obstacletest"
+	"github.com/gangplan/gangplan/internal/scenario/moment"
 )
 
 func withQueues(actions, tiers, queues string) string {
@@ -25,6 +26,14 @@ func TestObstacles(t *testing.T) {
 			Policy: withQueues(plain, "gang; predicates, capacity(enableHierarchy=true)", "team(capability.gpu=12), a(parent=team), b(parent=team), c"),
 			Want: "Queue team is at its limit: capability is 12 GPUs, 8 are in use, and the job needs 8. The nodes have room. " +
 				"With capability: 16 GPUs for Queue team, it would start and evict nothing."},
+		{Upstream: "jobEnqueueableFn after another queue was closed and a capability lowered", Nodes: 4,
+			Policy: withQueues(plain, proportion, "a(capability.gpu=12), b, c"), Jobs: "{id: other, queue: b, gpus: 8}, " + second,
+			Later: func(m *moment.Moment) {
+				m.Params["queues"] = "a(capability.gpu=4), b, c"
+				m.Config.Queues[1].Stopped = true
+			},
+			Want: "Queue a is beyond its limit: capability is 4 GPUs, 8 are in use, and the job needs 8. The nodes have room. " +
+				"With capability: 16 GPUs for Queue a, it would start and evict nothing."},
 		{Upstream: "realCapability with another's guarantee", Nodes: 2, Policy: withQueues(plain, proportion, "a, b(guarantee.gpu=4), c"), Jobs: second,
 			Want: "Queue b has guarantee: 4 GPUs, which leaves the job's queue 12 GPUs: 8 are in use, and the job needs 8. The nodes have room. " +
 				"With guarantee: 0 GPUs for Queue b, it would start and evict nothing."},

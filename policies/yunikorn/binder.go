@@ -43,6 +43,7 @@ func (b *binder) Reset(v sim.View) {
 		tree: b.buildTree(v.Quota()), classes: []*class{nil},
 		apps: slots.New[*application](v.Jobs())}
 	b.resetNodes()
+	b.dropSuspendedLimits()
 }
 
 func (b *binder) Signals(signals []sim.Signal) { b.signals = append(b.signals, signals...) }

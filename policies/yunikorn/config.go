@@ -26,6 +26,10 @@ type config struct {
 	weights                                    [topology.NumResources]float64
 	queueSpecs                                 []queueSpec
 	adjustments                                []queueSpec // entries with fromQuota, which take no place in the tree
+
+	// Only a restored moment sets these.
+	limitsFrom int64                 // no queue has a max before then
+	waited     func(job int32) int64 // before the run
 }
 
 func newConfig(s policies.Settings) config {

@@ -3,6 +3,8 @@ package yunikorn
 import (
 	"slices"
 	"strconv"
+	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/clauses"
@@ -14,6 +16,9 @@ import (
 )
 
 const policyField, guaranteeField = "preemption.policy", "resources.guaranteed"
+
+// usualDelay is YuniKorn's default preemption.delay, which is too short to count as an obstacle.
+const usualDelay = 30 * time.Second
 
 // Obstacles names the setting for which an application is rejected.
 func (a *admitter) Obstacles(v sim.View, job int32) []obstacle.Obstacle {
@@ -128,11 +133,43 @@ func (b *binder) spares(ask *group, holder *application) (rule obstacle.Obstacle
 	case holder.priority > holder.queue.victimPriority && holder.priority > ask.app.priority:
 		return obstacle.Obstacle{Rule: obstacle.HigherPriority, Value: strconv.FormatInt(holder.priority, 10)}, true
 	case holder.priority > holder.queue.victimPriority:
-		offset := strconv.FormatInt(holder.queue.priorityOffset, 10)
-		return obstacle.Obstacle{Rule: obstacle.HolderPriority, Object: holder.queue.object(), Field: "priority.offset", Value: offset}, true
+		return outranks(holder.queue, leaf), true
+	case ask.firstAttempt > b.v.Now() && b.preemptionDelayOf(ask.app) > int64(usualDelay):
+		return leaf.delayed(), true
 	}
 	hasTried := max(ask.firstAttempt, ask.nextAttempt) <= b.v.Now()
 	return obstacle.Obstacle{Rule: obstacle.WrongSize}, hasTried
+}
+
+// outranks names the property that puts the priorities in a holder's queue above those in the queue of an ask. Only the
+// queues below their common ancestor count.
+func outranks(holder, asker *queue) obstacle.Obstacle {
+	for _, side := range []struct {
+		own, other *queue
+		sign       int64
+	}{{holder, asker, 1}, {asker, holder, -1}} {
+		for q := side.own; !q.contains(side.other); q = q.parent {
+			switch {
+			case side.sign*q.priorityOffset > 0:
+				return q.withOffset()
+			case q.priorityFence:
+				return obstacle.Obstacle{Rule: obstacle.HolderPriority, Object: q.object(), Field: "priority.policy", Value: "fence"}
+			}
+		}
+	}
+	return holder.withOffset()
+}
+
+func (q *queue) withOffset() obstacle.Obstacle {
+	return obstacle.Obstacle{Rule: obstacle.HolderPriority, Object: q.object(), Field: "priority.offset", Value: strconv.FormatInt(q.priorityOffset, 10)}
+}
+
+func (q *queue) delayed() obstacle.Obstacle {
+	const field = "preemption.delay"
+	change := &obstacle.Change{Object: q.object(), Field: field, Value: usualDelay.String(),
+		Apply: holders.EditQueue(q.path, func(entry *clauses.Clause) { entry.Set(field, usualDelay.String()) })}
+	value := strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(time.Duration(q.preemptionDelay).String())
+	return obstacle.Obstacle{Rule: obstacle.Delayed, Object: q.object(), Field: field, Value: value, Change: change}
 }
 
 // guaranteeing returns the lowest queue from q upwards that guarantees a resource of an ask, and that resource. Without

@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"testing"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/dev/obstacletest"
+	"github.com/gangplan/gangplan/internal/scenario/moment"
 )
 
 // withTree has the leaves a and b below root.t, and c below root.
@@ -38,6 +40,19 @@ func TestObstacles(t *testing.T) {
 			Want: "old has a lower priority, but is not preempted: Queue root.c is within its resources.guaranteed of 16 GPUs."},
 		{Upstream: "findEligiblePreemptionVictims by priority", Policy: withTree("", guaranteed, "", "priority.offset=100"), Jobs: holder + urgent,
 			Want: "old has a lower priority, but is not preempted: its priority is not low enough (priority.offset of Queue root.c is 100)."},
+		{Upstream: "findPreemptionFenceRoot with the ask's offset", Policy: withTree("", guaranteed+" priority.offset=-100", "", ""), Jobs: holder + urgent,
+			Want: "old has a lower priority, but is not preempted: its priority is not low enough (priority.offset of Queue root.t.a is -100)."},
+		{Upstream: "CheckPreconditions", Policy: withTree("", guaranteed+" preemption.delay=4h", "", ""), Jobs: holder + x,
+			Want: "old is not preempted: the job has not yet waited for the preemption.delay of Queue root.t.a, which is 4h. " +
+				"With preemption.delay: 30s for Queue root.t.a, it would start, and old would lose 1 pod."},
+		{Upstream: "CheckPreconditions after the delay", Policy: withTree("", guaranteed+" preemption.delay=4h", "", "preemption.policy=disabled"), Jobs: holder + x,
+			Later: func(m *moment.Moment) { m.Waiting[0].Waited = int64(5 * time.Hour) },
+			Want: "old is not preempted: preemption.policy of Queue root.c is disabled. " +
+				"With preemption.policy: default for Queue root.c, it would start, and old would lose 1 pod."},
+		{Upstream: "getHeadRoom after a max was lowered", Policy: withTree("max.gpu=12", "", "", ""), Jobs: "{id: old, queue: b, gpus: 8}" + x,
+			Later: func(m *moment.Moment) { m.Params["queues"] = "root.t(max.gpu=4), root.t.a, root.t.b, root.c" },
+			Want: "Queue root.t is beyond its limit: resources.max is 4 GPUs, 8 are in use, and the job needs 8. The nodes have room. " +
+				"With resources.max: 16 GPUs for Queue root.t, it would start and evict nothing."},
 		{Upstream: "calculateVictimsByNode", Policy: withTree("", "guaranteed.gpu=4", "", ""), Jobs: holder + ", {id: x, submit: 1m, queue: a, gpus: 4}",
 			Want: "old is not preempted: YuniKorn takes only victims that fit the unused guarantee, and at most two for a pod."},
 		{Upstream: "FindEligiblePreemptionVictims in one queue", Policy: withTree("", guaranteed, "", ""), Jobs: "{id: old, queue: a, pods: 2, gpusPerPod: 8}" + urgent,

@@ -86,7 +86,22 @@ func (b *binder) syncQuota() {
 			}
 		}
 	}
+	b.dropSuspendedLimits()
 	b.settled = false
+}
+
+// SuspendLimits lets a restored moment place the jobs that already run beyond the max of their queues.
+func (b *binder) SuspendLimits(until int64) { b.limitsFrom = until }
+
+func (b *binder) dropSuspendedLimits() {
+	if b.v.Now() >= b.limitsFrom {
+		return
+	}
+	for _, leaf := range b.leaves {
+		for q := leaf; q != nil; q = q.parent {
+			q.max, q.ceiling = clauses.Limits{}, clauses.Limits{}
+		}
+	}
 }
 
 // at returns the queue of a path, and creates it and its parents if necessary.

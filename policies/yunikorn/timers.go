@@ -47,10 +47,22 @@ func (b *binder) startDelays(g *group) {
 	if at := a.submitted + b.reservationDelay; b.reservations && at > b.v.Now() {
 		b.addTimer(timer{at: at, app: a})
 	}
-	g.firstAttempt = max(b.v.Now(), b.createdAt(g)+a.queue.preemptionDelay)
+	g.firstAttempt = max(b.v.Now(), b.createdAt(g)+b.preemptionDelayOf(a))
 	if b.preemption && a.queue.canPreempt() && g.firstAttempt > b.v.Now() {
 		b.addTimer(timer{at: g.firstAttempt, app: a})
 	}
+}
+
+// CountEarlierWaits tells how long each job of a restored moment had waited before the run, in ns.
+func (b *binder) CountEarlierWaits(waited func(job int32) int64) { b.waited = waited }
+
+// preemptionDelayOf shortens a delay that has passed before a restored moment, so that it also passes within its run.
+func (b *binder) preemptionDelayOf(a *application) int64 {
+	delay := a.queue.preemptionDelay
+	if b.waited != nil && b.waited(a.job) >= delay {
+		return min(delay, int64(usualDelay))
+	}
+	return delay
 }
 
 // fireTimers handles the timers that are due, and drops disarmed ones so that they wake nothing.

@@ -71,6 +71,7 @@ func (d *Dump) Demand(levels map[string]string) (*Demand, error) {
 	if !covers.From.IsZero() {
 		out.Covers.CompleteFrom = max(0, covers.From.Sub(origin))
 	}
+	out.Present.LacksPods = !d.pods.exists
 	out.Present.IsPartial = !d.pods.exists || d.leftOut > 0
 	out.Scheduler = d.namedScheduler()
 	out.Jobs, out.Budgets, out.Lags = m.Jobs, m.Budgets, d.lags.summary()

@@ -26,6 +26,9 @@ type Case struct {
 	Settings string // further fields of the scenario
 	Jobs     string // those without a submit are there from the start; each lasts for ten hours
 	Want     string // all sentences
+
+	// Later edits the moment, as an operator edits a cluster under its running jobs. It may be nil.
+	Later func(*moment.Moment)
 }
 
 func start(t *testing.T, c Case) (*scenario.Scenario, *sim.Engine) {
@@ -63,6 +66,9 @@ func Check(t *testing.T, cases []Case) {
 			}
 
 			m, waiter := moment.Of(v, s.Config, s.Policies[0].Declaration, s.Policies[0].Params, x)
+			if c.Later != nil {
+				c.Later(m)
+			}
 			inquiry, err := m.Restore()
 			if err != nil {
 				t.Fatal(err)
@@ -72,7 +78,7 @@ func Check(t *testing.T, cases []Case) {
 				t.Fatalf("got  %s %v\nwant %s", got, err, c.Want)
 			}
 			for i, o := range v.Obstacles(x) {
-				if !o.SameAs(&answer.Obstacles[i]) {
+				if c.Later == nil && !o.SameAs(&answer.Obstacles[i]) {
 					t.Errorf("the run names %+v", o)
 				}
 			}

@@ -44,6 +44,7 @@ var (
 
 // noteDefaultsOf reports a scheduler that the pods use, and whose configuration the dump lacks.
 func (im *importer) noteDefaultsOf(scheduler, configMaps string) {
+	im.lackedConfigMaps = configMaps
 	im.notModelled("%s's configuration, so its defaults apply: dump again with the right to get %s", scheduler, configMaps)
 	im.SchedulerDoubts.Add(notice.Doubt(otherScheduler,
 		"This assumes %s's default settings, because the latest dump lacks its ConfigMap: dump again before you act.", scheduler))
@@ -62,6 +63,7 @@ func (im *importer) readBatchScheduler(read func() (*file.Policy, []batchQueue))
 		return
 	}
 	im.file.Policies = slices.Insert(im.file.Policies, 0, *policy)
+	im.hasTwoQueueSets = len(im.file.Queues) > 0
 	if len(queues) > 0 && len(im.file.Queues) > 0 {
 		im.notModelled("two sets of queues: those of %s apply only where a name is in both", policy.Name)
 	} else if len(queues) > 0 {
@@ -126,6 +128,9 @@ func (im *importer) assignBatchQueues() {
 			im.file.Queues[0].Name}
 		k := slices.IndexFunc(choices, func(name string) bool { return exists[name] })
 		j.Queue = choices[k]
+		if k > 0 && name != "" || k == len(choices)-1 && len(exists) > 1 {
+			put(&im.guessedQueue, j.ID, true)
+		}
 		// With a single queue, only a job that asks for another one can be in the wrong place.
 		namesQueue := name != "" && choices[0] != "default"
 		if k > 0 && (len(exists) > 1 || namesQueue) {

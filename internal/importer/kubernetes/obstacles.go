@@ -1,14 +1,17 @@
 package kubernetes
 
 import (
+	"cmp"
 	"errors"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/moment"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/sim/quota"
 )
 
 // ExplainWaits adds obstacles and a tried remedy to the waits that Present names. It restores the moment of the dump
@@ -16,27 +19,25 @@ import (
 //
 // A job that has some of its GPUs gets only a limit. Kueue has admitted such a job whole, so under Kueue it has none.
 func (im *Import) ExplainWaits() {
-	today := lists.Find(im.Scenario.Policies, func(c *scenario.PolicyChoice) bool { return c.Label == im.Scenario.Today().Policy })
-	jobs := im.Present.Jobs
+	policy, jobs := im.decidingPolicy(), im.Present.Jobs
 	prioritiesDiffer := slices.ContainsFunc(jobs, func(j *stuck.Job) bool { return !j.IsDaemon && j.Priority != jobs[0].Priority })
-	hasQueues := today.Name == "volcano" || today.Name == "yunikorn"
-
-	var asked []*stuck.Gang
-	for _, named := range [][]stuck.Gang{im.Present.NamedWaits(), im.Present.Gangs[:min(askedGangs, len(im.Present.Gangs))]} {
-		for i, g := range named {
-			if g.AwaitsScheduler() && g.Obstacles == nil && (hasQueues || !hasSomeGPUs(&g)) {
-				asked = append(asked, &named[i])
-			}
-		}
-	}
-	hasRules := today.Name != "per-pod" || prioritiesDiffer
-	if asked == nil || !hasRules || im.SchedulerDoubts != nil || im.Present.IsPartial {
+	hasRules := policy.Name != "per-pod" || prioritiesDiffer
+	isModelled := im.SchedulerDoubts == nil || im.lackedConfigMaps != ""
+	asked := im.askedWaits(policy.Name)
+	if asked == nil || !hasRules || !isModelled {
 		return
 	}
 
-	present, err := im.restore(today, asked)
+	var present *restoredDump
+	notRestored := errors.New(im.gap(policy))
+	if im.showsUsage(policy.Name) {
+		present, notRestored = im.restore(policy, asked)
+	}
 	for _, g := range asked {
-		answer, err := present.explain(g, err)
+		answer, err := obstacle.Answer{}, notRestored
+		if err == nil {
+			answer, err = present.explain(g, policy.Name)
+		}
 		switch {
 		case hasSomeGPUs(g) && (len(answer.Obstacles) == 0 || answer.Obstacles[0].Limit == nil || answer.Obstacles[0].Holder != ""):
 		case err != nil:
@@ -47,32 +48,135 @@ func (im *Import) ExplainWaits() {
 	}
 }
 
-// askedGangs is the number of stuck gangs whose causes a screen shows.
-const askedGangs = 2
+// decidingPolicy returns today's policy, or Kueue's if that admits the jobs before Volcano or YuniKorn sees them.
+func (im *Import) decidingPolicy() *scenario.PolicyChoice {
+	labelled := func(label string) *scenario.PolicyChoice {
+		return lists.Find(im.Scenario.Policies, func(c *scenario.PolicyChoice) bool { return c.Label == label })
+	}
+	hasTopology := slices.ContainsFunc(im.File.Flavors, func(f file.Flavor) bool { return f.TopologyName != "" })
+	switch {
+	case !im.hasTwoQueueSets:
+		return labelled(im.Scenario.Today().Policy)
+	case hasTopology:
+		return cmp.Or(labelled("gang-topology"), labelled("gang"))
+	}
+	return labelled("gang")
+}
+
+// askedWaits returns the named waits and gangs that a rule of a policy may hold.
+func (im *Import) askedWaits(policy string) (asked []*stuck.Gang) {
+	const askedGangs = 2 // whose causes a screen shows
+	for _, named := range [][]stuck.Gang{im.Present.NamedWaits(), im.Present.Gangs[:min(askedGangs, len(im.Present.Gangs))]} {
+		for i, g := range named {
+			j := *lists.Find(im.Present.Jobs, func(j **stuck.Job) bool { return (*j).Name == g.Name })
+			awaitsPolicy := g.AwaitsScheduler() && isUnder(policy, j) && !j.BooksQuota && !isRefusedBeforeQuota(j)
+			if awaitsPolicy && g.Obstacles == nil && (hasQueues(policy) || !hasSomeGPUs(&g)) {
+				asked = append(asked, &named[i])
+			}
+		}
+	}
+	return asked
+}
 
 func hasSomeGPUs(g *stuck.Gang) bool { return g.GPUs > 0 || g.Spare != "" }
 
-// explain takes the error of restore.
-func (d *restoredDump) explain(g *stuck.Gang, notRestored error) (answer obstacle.Answer, err error) {
-	w, isKnown := d.waiters[g.Name]
-	if refusal, isRefusal := errors.AsType[*moment.Refusal](notRestored); isRefusal && isKnown {
-		answer.Obstacles = refusal.For(d.moment.Waiting[w.position].Job)
-	}
+// hasQueues reports whether a policy applies the limits of its queues to single pods.
+func hasQueues(policy string) bool { return policy == "volcano" || policy == "yunikorn" }
+
+// isUnder reports whether a policy decides on a job next, as far as the dump shows.
+func isUnder(policy string, j *stuck.Job) bool {
+	awaitsAdmission := !j.Queued.IsZero()
 	switch {
-	case answer.Obstacles != nil:
-		return answer, nil
-	case notRestored != nil:
-		return answer, notRestored
+	case hasQueues(policy):
+		return j.Scheduler == policy || !slices.Contains(modelledSchedulers, j.Scheduler)
+	case awaitsAdmission:
+		return j.Workload != ""
+	}
+	return !hasQueues(j.Scheduler)
+}
+
+// isRefusedBeforeQuota reports whether Kueue's own message names a cause that no quota would remove: the namespaceSelector,
+// invalid resources, a LimitRange, blockAdmission, or a missing queue.
+func isRefusedBeforeQuota(j *stuck.Job) bool {
+	causes := []string{"namespace doesn't match", "validation failed", "satisfy LimitRange", "be in PodsReady", "doesn't exist"}
+	return j.Workload != "" && !j.Queued.IsZero() && slices.ContainsFunc(causes, func(cause string) bool { return strings.Contains(j.Reason, cause) })
+}
+
+// gap says why the model cannot show the room on the nodes or the effect of a change, and what to add to the dump.
+// It returns "" if it can.
+func (im *Import) gap(policy *scenario.PolicyChoice) string {
+	actions := strings.Fields(strings.ReplaceAll(file.Or(im.File.Seen, file.Seen{}).VolcanoActions, ",", " "))
+	modelled := strings.Split(policy.Params["actions"], ", ")
+	unmodelled := lists.Filter(actions, func(action string) bool { return policy.Name == "volcano" && !slices.Contains(modelled, action) })
+
+	switch {
+	case im.Present.LacksPods:
+		return "the dump has no pods: add those of all namespaces"
+	case im.hasTwoQueueSets:
+		return "gangplan does not model Kueue and a second scheduler together"
+	case im.lackedConfigMaps != "":
+		return "the dump lacks the scheduler's ConfigMap: add " + im.lackedConfigMaps
+	case im.Present.IsPartial:
+		return "gangplan cannot read some objects of the dump"
+	case len(unmodelled) > 0:
+		return "gangplan does not model Volcano's action " + unmodelled[0]
+	}
+	return ""
+}
+
+// showsUsage reports whether the dump has the queues of a policy, and what they use. Without pods, Kueue's Workloads
+// show that, but the model books them on the right flavor only if there is no choice.
+func (im *Import) showsUsage(policy string) bool {
+	if !im.Present.LacksPods {
+		return policy != "yunikorn" || im.lackedConfigMaps == ""
+	}
+	hasChoice := func(q quota.Queue) bool {
+		return slices.ContainsFunc(q.Groups, func(g quota.Group) bool { return len(g.Flavors) > 1 })
+	}
+	isIdle := !slices.ContainsFunc(im.Present.Jobs, func(j *stuck.Job) bool { return j.BooksQuota })
+	hasNoChoice := policy == "gang" && !slices.ContainsFunc(im.Scenario.Config.Queues, hasChoice)
+	return strings.HasPrefix(policy, "gang") && (isIdle || hasNoChoice)
+}
+
+func (d *restoredDump) explain(g *stuck.Gang, policy string) (answer obstacle.Answer, err error) {
+	w, isKnown := d.waiters[g.Name]
+	switch {
 	case !isKnown:
 		return answer, errors.New("gangplan cannot tell which queue has the job")
+	case d.gap != "":
+		answer, err = d.certainPart(w, policy)
+	default:
+		answer, err = d.inquiry.Ask(w.position)
+	}
+	if err != nil {
+		return answer, err
+	}
+	if lack := d.inquiry.LackOfNodes(w.position); answer.Obstacles == nil && g.AwaitsAdmission() && lack != "" {
+		return answer, errors.New(lack)
 	}
 
-	answer, err = d.inquiry.Ask(w.position)
 	answer.Rename(func(id string) string { return d.names[id] })
 	for i, o := range answer.Obstacles {
 		if o.Object == obstacle.OwnPriorityClass && w.priorityClass != "" {
 			answer.Obstacles[i].Object = "PriorityClass " + w.priorityClass
 		}
 	}
-	return answer, err
+	return answer, nil
+}
+
+// certainPart returns the obstacles that hold whatever the moment lacks: those of Kueue's admission, which depend on its
+// Workloads alone, and otherwise a limit that a queue states itself.
+func (d *restoredDump) certainPart(w waiter, policy string) (obstacle.Answer, error) {
+	found, _ := d.inquiry.Obstacles(w.position) // that the model would start the job shows nothing
+	isOfKueue := !hasQueues(policy) && !d.moment.Waiting[w.position].IsAdmitted
+	found = lists.Filter(found, func(o obstacle.Obstacle) bool {
+		return isOfKueue || o.Rule == obstacle.Closed || o.Rule == obstacle.AtLimit && (o.Field == "capability" || o.Field == "resources.max")
+	})
+	if len(found) == 0 {
+		return obstacle.Answer{}, errors.New(d.gap)
+	}
+	for i := range found {
+		found[i].NodesHaveRoom = false
+	}
+	return obstacle.Answer{Obstacles: found, Untried: d.gap}, nil
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -92,8 +93,74 @@ func TestPodsOutsideTheTraceCountInTheirQueue(t *testing.T) {
 		im := importedText(t, c.text)
 		im.ExplainWaits()
 		got := strings.Join(im.Present.Sentences(), " ")
-		if !strings.Contains(got, c.want) || !strings.Contains(got, "resources.max is 16 GPUs, 16 are in use, and the job needs 8. The nodes have room.") {
+		if !strings.Contains(got, c.want) || !strings.Contains(got, "resources.max is 16 GPUs, 16 are in use, and the job needs 8.") || !strings.Contains(got, "With resources.max: 24") {
 			t.Errorf("%s: %s", name, got)
+		}
+	}
+}
+
+// answerTo returns what cluster inspect says first about a dump.
+func answerTo(t *testing.T, dump string) string {
+	im := importedText(t, dump)
+	im.ExplainWaits()
+	return strings.Join(im.Present.Sentences(), " ")
+}
+
+// without drops the objects of a dump that contain a text.
+func without(dump, text string) string {
+	return strings.Join(lists.Filter(strings.Split(dump, "\n"), func(line string) bool { return !strings.Contains(line, text) }), "\n")
+}
+
+func TestOnlyTheJobsOfAQueueCountInIt(t *testing.T) {
+	dump := liveCluster{nodes: 4, max: 16, running: []livePod{{0, 8}, {1, 8}, {2, 8}}, waiting: 1}.dump()
+	edit := func(job, from, to string) string {
+		return strings.Join(lists.Map(strings.Split(dump, "\n"), func(line string) string {
+			if strings.Contains(line, job) {
+				return strings.ReplaceAll(line, from, to)
+			}
+			return line
+		}), "\n")
+	}
+	const atLimit = "resources.max is 16 GPUs, 16 are in use, and the job needs 8. "
+	for name, c := range map[string]struct{ dump, want, never string }{
+		"kube-scheduler has a holder":  {edit("old2", "schedulerName: yunikorn, ", ""), atLimit + "The nodes have room. With", "24 are"},
+		"kube-scheduler has the job":   {edit("new0", "schedulerName: yunikorn, ", ""), "Job lab/new0 has waited", "root.team"},
+		"a holder has a dynamic queue": {edit("old2", "root.team", "root.ann"), atLimit + "No change is tried, as gangplan cannot tell which queue has lab/old2.", "room"},
+		"the job has a dynamic queue":  {edit("new0", "root.team", "root.ann"), "gangplan cannot tell which queue has the job.", "root.team"},
+		"the queues are unknown":       {without(dump, "ConfigMap"), "the dump lacks the scheduler's ConfigMap: add yunikorn-defaults and yunikorn-configs.", "limit"},
+	} {
+		if got := answerTo(t, c.dump); !strings.Contains(got, c.want) || strings.Contains(got, c.never) {
+			t.Errorf("%s: expected %q, and no %q, in %s", name, c.want, c.never, got)
+		}
+	}
+}
+
+func TestKueuesWorkloadsShowALimitWithoutPods(t *testing.T) {
+	const api = "--- {apiVersion: kueue.x-k8s.io/v1beta2, "
+	workload := func(name, status string) string {
+		return api + "kind: Workload, metadata: {name: " + name + ", namespace: lab, creationTimestamp: '2026-03-02T06:00:00Z'}, spec: {queueName: a, " +
+			"podSets: [{name: main, count: 1, template: {spec: {containers: [{name: c, resources: {requests: {nvidia.com/gpu: 8}}}]}}}]}, status: {" + status + "}}\n"
+	}
+	const condition = "{lastTransitionTime: '2026-03-02T06:00:00Z', type: "
+	dump := without(liveCluster{nodes: 2}.dump(), "ConfigMap") +
+		api + "kind: ResourceFlavor, metadata: {name: any}}\n" +
+		api + "kind: LocalQueue, metadata: {name: a, namespace: lab}, spec: {clusterQueue: a}}\n" +
+		api + "kind: ClusterQueue, metadata: {name: a}, spec: {namespaceSelector: {}, resourceGroups: [{coveredResources: [nvidia.com/gpu], " +
+		"flavors: [{name: any, resources: [{name: nvidia.com/gpu, nominalQuota: 12}]}]}]}}\n" +
+		workload("old", "admission: {clusterQueue: a}, conditions: ["+condition+"QuotaReserved, status: 'True'}, "+condition+"Admitted, status: 'True'}]") +
+		workload("new", "conditions: ["+condition+"QuotaReserved, status: 'False', message: too little}]")
+	const volcano = "--- {apiVersion: scheduling.volcano.sh/v1beta1, kind: Queue, metadata: {name: default}, spec: {weight: 1}}\n"
+
+	const addPods = "as the dump has no pods: add those of all namespaces."
+	const atLimit = "ClusterQueue a is at its limit: nominalQuota is 12 GPUs, 8 are in use, and the job needs 8. No change is tried, " + addPods
+	for name, c := range map[string]struct{ dump, end string }{
+		"the quota binds":         {dump, atLimit},
+		"Volcano places the pods": {dump + volcano, atLimit},
+		"the quota suffices":      {strings.Replace(dump, "nominalQuota: 12", "nominalQuota: 16", 1), "No rule is named, " + addPods},
+		"Kueue has another cause": {strings.Replace(dump, "too little", "resources validation failed", 1), "The scheduler says: resources validation failed."},
+	} {
+		if got := answerTo(t, c.dump); !strings.HasSuffix(got, c.end) {
+			t.Errorf("%s: expected %q at the end of %s", name, c.end, got)
 		}
 	}
 }

@@ -24,6 +24,7 @@ type restoredDump struct {
 	inquiry *moment.Inquiry
 	waiters map[string]waiter // by the name in the snapshot
 	names   map[string]string // in the snapshot, by the ID in the moment
+	gap     string            // what the moment lacks to show the room on the nodes and the effect of a change, or ""
 }
 
 type waiter struct {
@@ -37,13 +38,14 @@ type liveJob struct {
 	parts     []*stuck.Job
 	since     time.Time // of its first binding, or else of its wait
 	isForeign bool      // the scenario's nodes are smaller by its pods
+	isOutside bool      // it only takes room, since another scheduler has it or its queue is unknown
 }
 
 // restore builds the moment of the dump. Of an asked job that has some GPUs, the pending pods wait as a job of their own.
 // The result is never nil.
 func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*restoredDump, error) {
 	m := &moment.Moment{Config: new(*im.Scenario.Config), Policy: today.Declaration, Params: today.Params}
-	d := &restoredDump{moment: m, waiters: map[string]waiter{}, names: map[string]string{}}
+	d := &restoredDump{moment: m, waiters: map[string]waiter{}, names: map[string]string{}, gap: im.gap(today)}
 	live, err := im.liveJobs(today.Name)
 	if err != nil {
 		return d, err
@@ -63,14 +65,20 @@ func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*r
 	for _, j := range live {
 		first := j.parts[0]
 		d.names[j.job.ID] = first.Name
+		if j.isOutside {
+			if isUnder(today.Name, first) && len(boundPods(first)) > 0 {
+				d.gap = cmp.Or(d.gap, "gangplan cannot tell which queue has "+first.Name)
+			}
+			continue
+		}
 		hasNodes := slices.ContainsFunc(j.parts, func(part *stuck.Job) bool { return len(boundPods(part)) > 0 && !waitsWhole[part.Name] })
 		if !hasNodes && !first.BooksQuota {
-			d.addWaiter(j.job, j.parts...)
+			d.addWaiter(j.job, im.Present.At.Sub(j.since), j.parts...)
 			continue
 		}
 		h := holderOf(j, nodes)
 		if isAsked[first.Name] && len(first.Waiting) > 0 {
-			d.addWaiter(jobOfPods(j.job.ID, first, j.job.Queue, first.Waiting), first)
+			d.addWaiter(jobOfPods(j.job.ID, first, j.job.Queue, first.Waiting), im.Present.At.Sub(first.Waiting[0].Since), first)
 			h.Pending = nil
 		}
 		m.Holders = append(m.Holders, h)
@@ -79,11 +87,11 @@ func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*r
 	return d, err
 }
 
-func (d *restoredDump) addWaiter(job *workloads.Job, parts ...*stuck.Job) {
+func (d *restoredDump) addWaiter(job *workloads.Job, waited time.Duration, parts ...*stuck.Job) {
 	for _, part := range parts {
 		d.waiters[part.Name] = waiter{len(d.moment.Waiting), part.PriorityClass}
 	}
-	d.moment.Waiting = append(d.moment.Waiting, moment.Waiter{Job: job, IsAdmitted: parts[0].Queued.IsZero()})
+	d.moment.Waiting = append(d.moment.Waiting, moment.Waiter{Job: job, IsAdmitted: parts[0].Queued.IsZero(), Waited: int64(waited)})
 }
 
 // boundPods leaves out placeholders, which the model of YuniKorn makes itself.
@@ -114,17 +122,20 @@ func (im *Import) liveJobs(policy string) (live []*liveJob, err error) {
 			queue, isScheduled := im.queueUnder(policy, j)
 			switch {
 			case isScheduled && slices.ContainsFunc(pods, hasGPUs):
-				live = append(live, &liveJob{jobOfPods(j.Name, j, queue, pods), []*stuck.Job{j}, sinceOf(j), isForeign})
+				live = append(live, &liveJob{job: jobOfPods(j.Name, j, queue, pods), parts: []*stuck.Job{j}, since: sinceOf(j), isForeign: isForeign})
 			case !isForeign && slices.ContainsFunc(bound, hasGPUs):
 				return nil, fmt.Errorf("gangplan cannot tell which queue has %s, which holds GPUs", j.Name)
 			}
 			continue
 		}
-		if isLive := len(j.Bound)+len(j.Waiting) > 0 || !j.Queued.IsZero() || j.BooksQuota; !isLive {
+		isLive := len(j.Bound)+len(j.Waiting) > 0 || !j.Queued.IsZero() || j.BooksQuota
+		if !isLive || isRefusedBeforeQuota(j) {
 			continue
 		}
 		if byPosition[position] == nil {
-			byPosition[position] = &liveJob{job: new(config.Job(position)), since: sinceOf(j)}
+			job := new(config.Job(position))
+			isOutside := hasQueues(policy) && (!isUnder(policy, j) || im.guessedQueue[job.ID])
+			byPosition[position] = &liveJob{job: job, since: sinceOf(j), isOutside: isOutside}
 			live = append(live, byPosition[position])
 		}
 		byPosition[position].parts = append(byPosition[position].parts, j)
@@ -220,7 +231,8 @@ func holderOf(j *liveJob, nodes map[string]int32) moment.Holder {
 }
 
 // completeNodes gives a moment the room that a scenario leaves out, if live jobs use it: that of foreign pods, and of the
-// nodes that are cordoned or not ready, each just large enough. The result has the index of every node by its name.
+// nodes that are cordoned or not ready, each just large enough. It takes away the room of the jobs outside the policy.
+// The result has the index of every node by its name.
 func (im *Import) completeNodes(m *moment.Moment, live []*liveJob) (map[string]int32, error) {
 	cluster := m.Config.Cluster
 	nodes, index := slices.Clone(cluster.Nodes), nodeIndex(cluster)
@@ -234,7 +246,14 @@ func (im *Import) completeNodes(m *moment.Moment, live []*liveJob) (map[string]i
 
 	for _, j := range live {
 		for _, p := range slices.Concat(lists.Map(j.parts, boundPods)...) {
-			if _, exists := index[p.Node]; !exists {
+			_, exists := index[p.Node]
+			if j.isOutside {
+				if exists && int(index[p.Node]) < len(cluster.Nodes) {
+					takeRoom(&nodes[index[p.Node]], j.job.PodSets[setOf(j.job, p)].Request)
+				}
+				continue
+			}
+			if !exists {
 				index[p.Node] = int32(len(nodes))
 				nodes = append(nodes, topology.Node{Name: p.Node, Path: nodes[0].Path, GPUModel: cmp.Or(cluster.Models...), Labels: labels[p.Node]})
 			}
@@ -250,7 +269,7 @@ func (im *Import) completeNodes(m *moment.Moment, live []*liveJob) (map[string]i
 		}
 	}
 	closed := lists.Map(nodes[len(cluster.Nodes):], func(n topology.Node) string { return n.Name })
-	if len(closed) == 0 && !slices.ContainsFunc(live, func(j *liveJob) bool { return j.isForeign }) {
+	if len(closed) == 0 && !slices.ContainsFunc(live, func(j *liveJob) bool { return j.isForeign || j.isOutside }) {
 		return index, nil
 	}
 
@@ -261,6 +280,13 @@ func (im *Import) completeNodes(m *moment.Moment, live []*liveJob) (map[string]i
 	m.Config.Cluster, index = whole, nodeIndex(whole)
 	m.Unschedulable = lists.Map(closed, func(name string) int32 { return index[name] })
 	return index, nil
+}
+
+func takeRoom(n *topology.Node, request topology.Resources) {
+	request[topology.Pods] = 1
+	for r := range request {
+		n.Allocatable[r] = max(0, n.Allocatable[r]-request[r])
+	}
 }
 
 func nodeIndex(c *topology.Cluster) map[string]int32 {

@@ -34,8 +34,7 @@ type Rule string
 // The rules that keep a job out, whatever runs.
 const (
 	AtLimit         Rule = "limit"
-	OverLimit       Rule = "over-limit" // as after the limit was lowered under running jobs
-	Withheld        Rule = "withheld"   // the object keeps unused quota from the job's queue
+	Withheld        Rule = "withheld" // the object keeps unused quota from the job's queue
 	Closed          Rule = "closed"
 	NoFlavor        Rule = "no-flavor"
 	HeadBlocks      Rule = "head-blocks"
@@ -63,6 +62,7 @@ const (
 	HolderPriority  Rule = "holder-priority" // under the value of the field
 	HigherPriority  Rule = "higher-priority"
 	NoLowerPriority Rule = "no-lower-priority"
+	Delayed         Rule = "delayed" // the job has not yet waited for the value of the field
 	TooFewVictims   Rule = "too-few-victims"
 	WrongSize       Rule = "wrong-size"
 )
@@ -125,6 +125,17 @@ type Setup struct {
 type Remedy struct {
 	Changes []*Change `json:"changes"`
 	Victims []Victim  `json:"victims"`
+	// ExcessQuota is the GPUs by which raised quotas would together exceed the nodes. Kueue may then admit jobs that
+	// find no room.
+	ExcessQuota float64 `json:"gpu_quota_beyond_nodes,omitempty"`
+}
+
+// LostPods counts those of all victims.
+func (r *Remedy) LostPods() (pods int) {
+	for _, v := range r.Victims {
+		pods += v.Pods
+	}
+	return pods
 }
 
 // A Victim is a job that loses pods.
@@ -137,6 +148,8 @@ type Victim struct {
 type Answer struct {
 	Obstacles []Obstacle `json:"obstacles,omitempty"`
 	Remedy    *Remedy    `json:"remedy,omitempty"`
+	// Untried says why the room on the nodes is unknown, and why no change was tried.
+	Untried string `json:"no_remedy_because,omitempty"`
 }
 
 // IsLimit reports whether the job would exceed an amount, whatever may be preempted.

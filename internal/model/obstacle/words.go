@@ -11,8 +11,7 @@ import (
 
 // sentences word the rules that keep a job out.
 var sentences = map[Rule]string{
-	AtLimit:         "{object} is at its limit: {field} is {most}, {in use}, and the job needs {request}",
-	OverLimit:       "{object} is beyond its limit: {field} is {most}, {in use}, and the job needs {request}",
+	AtLimit:         "{object} is {at} its limit: {field} is {most}, {in use}, and the job needs {request}",
 	Withheld:        "{object} has {field}: {value}, which leaves the job's queue {most}: {in use}, and the job needs {request}",
 	Closed:          "{object} takes no such job: its {field} is {value}",
 	NoFlavor:        "{object} has no flavor in its {field} for the job: {value}",
@@ -41,47 +40,91 @@ var clauses = map[Rule]string{
 	SameQueue:      "YuniKorn never preempts within one queue",
 	HolderPriority: "its priority is not low enough ({field} of {object} is {value})",
 	HigherPriority: "its priority, {value}, is above the job's",
+	Delayed:        "the job has not yet waited for the {field} of {object}, which is {value}",
 	TooFewVictims:  "the pods that may be evicted free too little",
 	WrongSize:      "YuniKorn takes only victims that fit the unused guarantee, and at most two for a pod",
 }
 
+// Brevity says what a passage leaves out to save room. Each value includes those before it.
+type Brevity int
+
+// The values.
+const (
+	Whole       Brevity = iota
+	NoAsides            // that the nodes have room, where a remedy shows it
+	Terse               // a limit is a sum, and a holder has no remark on its priority
+	NoRepeats           // a change omits the object that was just named
+	FewVictims          // several victims are only counted
+	OneObstacle         // the one that the remedy changes, or else the first
+)
+
 // Sentences says why the job waits, and what a run has shown to start it.
-func (a *Answer) Sentences() (all []string) {
-	var spared string
-	for i := range a.Obstacles {
-		o := &a.Obstacles[i]
-		clause, sparesHolder := clauses[o.Rule]
-		// A remedy that evicts nothing shows the second limit, and makes the holder irrelevant.
-		if i > 0 && a.Remedy != nil && len(a.Remedy.Victims) == 0 && a.Obstacles[0].IsLimit() {
-			break
-		}
-		if o.Rule == NotEnqueued && o.Limit != nil {
-			clause += " ({used} + {request} > {most} with {field} {value})"
-		}
+func (a *Answer) Sentences() []string { return a.Shortened(Whole) }
+
+// Shortened is Sentences with fewer words. It never leaves out that a remedy has victims, or exceeds the nodes.
+func (a *Answer) Shortened(b Brevity) (all []string) {
+	var last Obstacle
+	for _, o := range a.shown(b) {
+		all = append(all, o.sentence(last.Holder, b))
+		last = o
 		switch {
-		case !sparesHolder:
-			clause = sentences[o.Rule]
-		case o.Holder == spared && o.IsNext:
-		case o.LowerPriority:
-			clause = "{holder} has a lower priority, but is not preempted: " + clause
-		default:
-			clause = "{holder} is not preempted: " + clause
-		}
-		if o.IsNext {
-			clause = "With that changed, " + clause
-		}
-		all, spared = append(all, o.fill(clause)+"."), o.Holder
-		switch {
+		case a.Untried != "", a.Remedy != nil && b >= NoAsides:
 		case o.NodesHaveRoom:
 			all = append(all, "The nodes have room.")
 		case o.IsLimit() && len(a.Obstacles) == 1 && a.Remedy == nil:
 			all = append(all, "The nodes have no room either.")
 		}
 	}
-	if a.Remedy != nil {
-		all = append(all, a.Remedy.sentence())
+
+	switch {
+	case a.Remedy != nil:
+		return append(all, a.Remedy.sentence(last.Object, b))
+	case a.Untried != "":
+		return append(all, "No change is tried, as "+a.Untried+".")
 	}
 	return all
+}
+
+// shown returns the obstacles that a passage names.
+func (a *Answer) shown(b Brevity) []Obstacle {
+	if len(a.Obstacles) < 2 {
+		return a.Obstacles
+	}
+	first, second := a.Obstacles[:1], a.Obstacles[1:2]
+
+	// A remedy that evicts nothing shows the second limit itself.
+	onlyRaisesLimits := a.Remedy != nil && len(a.Remedy.Victims) == 0 && first[0].IsLimit() && second[0].IsNext
+	changesSecond := a.Remedy != nil && !second[0].IsNext && a.Remedy.Changes[0] == second[0].Change
+	switch {
+	case b >= OneObstacle && changesSecond:
+		return second
+	case b >= OneObstacle, onlyRaisesLimits:
+		return first
+	}
+	return a.Obstacles
+}
+
+// sentence takes the holder that the sentence before has named.
+func (o *Obstacle) sentence(spared string, b Brevity) string {
+	clause, sparesHolder := clauses[o.Rule]
+	if o.Rule == NotEnqueued && o.Limit != nil {
+		clause += " ({used} + {request} > {most} with {field} {value})"
+	}
+	switch {
+	case o.Rule == AtLimit && b >= Terse:
+		clause = "{object} is {at} its limit ({field}: {used} + {request} > {most})"
+	case !sparesHolder:
+		clause = sentences[o.Rule]
+	case o.Holder == spared && o.IsNext:
+	case o.LowerPriority && b < Terse:
+		clause = "{holder} has a lower priority, but is not preempted: " + clause
+	default:
+		clause = "{holder} is not preempted: " + clause
+	}
+	if o.IsNext {
+		clause = "With that changed, " + clause
+	}
+	return o.fill(clause) + "."
 }
 
 func (o *Obstacle) fill(template string) string {
@@ -91,7 +134,11 @@ func (o *Obstacle) fill(template string) string {
 	if used == "1" {
 		inUse = "1 is in use"
 	}
-	return strings.NewReplacer("{object}", o.Object, "{field}", o.Field, "{value}", o.Value, "{holder}", o.Holder,
+	at := "at"
+	if limit.Used > limit.Most {
+		at = "beyond"
+	}
+	return strings.NewReplacer("{at}", at, "{object}", o.Object, "{field}", o.Field, "{value}", o.Value, "{holder}", o.Holder,
 		"{most}", limit.most(), "{used}", used, "{in use}", inUse, "{request}", limit.number(limit.Request)).Replace(template)
 }
 
@@ -124,7 +171,8 @@ func (l *Limit) number(n float64) string {
 	return text.Trimmed(n, 2)
 }
 
-func (r *Remedy) sentence() string {
+// sentence takes the object that the sentence before has named.
+func (r *Remedy) sentence(object string, b Brevity) string {
 	var changes []string
 	subject := "it"
 	for _, same := range lists.GroupBy(r.Changes, func(c *Change) [2]string { return [2]string{c.Object, c.Field} }) {
@@ -133,24 +181,30 @@ func (r *Remedy) sentence() string {
 		switch {
 		case c.Resubmits:
 			change, subject = change+" in a new "+c.Object, "a resubmitted job"
+		case c.Object == object && b >= NoRepeats && len(r.Changes) == len(same):
 		case c.Object != "":
 			change += " for " + c.Object
 		}
 		changes = append(changes, change)
 	}
-	sentence := "With " + strings.Join(changes, " and ") + ", " + subject + " would start"
 
+	sentence := "With " + strings.Join(changes, " and ") + ", " + subject + " would start" + r.losses(b)
+	if r.ExcessQuota > 0 {
+		sentence += ", but the quotas would exceed the nodes by " + (&Limit{Resource: gpu}).Amount(r.ExcessQuota)
+	}
+	return sentence + "."
+}
+
+func (r *Remedy) losses(b Brevity) string {
 	const named = 2
-	var lost int
-	for _, v := range r.Victims {
-		lost += v.Pods
-	}
-	if lost == 0 {
-		return sentence + " and evict nothing."
-	}
 	jobs := lists.Map(r.Victims, func(v Victim) string { return v.Job })
-	if more := len(jobs) - named; more > 0 {
-		jobs = append(jobs[:named], text.Count(more, "other job"))
+	switch {
+	case len(jobs) == 0:
+		return " and evict nothing"
+	case len(jobs) > 1 && b >= FewVictims:
+		jobs = []string{text.Count(len(jobs), "job")}
+	case len(jobs) > named:
+		jobs = append(jobs[:named], text.Count(len(jobs)-named, "other job"))
 	}
-	return sentence + ", and " + text.List(jobs) + " would lose " + text.Count(lost, "pod") + "."
+	return ", and " + text.List(jobs) + " would lose " + text.Count(r.LostPods(), "pod")
 }

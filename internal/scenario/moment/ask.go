@@ -8,23 +8,27 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // ErrWouldStart says that the model does not keep a job waiting, so that something else does.
 var ErrWouldStart = errors.New("the model would start the job")
 
+var errNotRestored = errors.New("the model would not place the running pods as they are")
+
 // An Inquiry is a restored moment in which no waiting job starts.
 type Inquiry struct {
 	moment  *Moment
 	holders []workloads.Job
-	waiters []int // positions in Moment.Waiting, without the jobs that the model would start
+	waiters []int    // positions in Moment.Waiting, without the jobs that the model would start
+	overrun *overrun // nil if the limits admit all holders
 	today   *trial
 	tried   map[string]*trial // by their changes, which the jobs of one queue often share
 }
 
 // Restore runs a moment. A waiting job that starts would falsify what the others find in use, so it is left out of a
-// further run. The error, which may be a *Refusal, says why the moment cannot be restored.
+// further run. The error says why the moment cannot be restored.
 func (m *Moment) Restore() (*Inquiry, error) {
 	const maxRuns = 3
 	q := &Inquiry{moment: m, holders: m.restored(), tried: map[string]*trial{}}
@@ -33,6 +37,10 @@ func (m *Moment) Restore() (*Inquiry, error) {
 	}
 	for range maxRuns {
 		t, err := q.run(m.setup(-1), -1)
+		if errors.Is(err, errNotRestored) && q.overrun == nil {
+			q.allowFor(t)
+			t, err = q.run(m.setup(-1), -1)
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -46,29 +54,59 @@ func (m *Moment) Restore() (*Inquiry, error) {
 	return nil, errors.New("the model would start many of the waiting jobs")
 }
 
-// Ask returns the obstacles of a job by its position in Moment.Waiting, and the first remedy that a run confirms:
+// Obstacles returns those of a job by its position in Moment.Waiting, and tries no change. The error is ErrWouldStart.
+func (q *Inquiry) Obstacles(waiter int) ([]obstacle.Obstacle, error) {
+	if !slices.Contains(q.waiters, waiter) {
+		return nil, ErrWouldStart
+	}
+	return q.today.obstacles(waiter), nil
+}
+
+// LackOfNodes says how the nodes keep a job waiting, or returns "" if they have room.
+func (q *Inquiry) LackOfNodes(waiter int) string {
+	v, job := q.today.view, q.today.positions[waiter]
+	for set, last := v.SetsOf(job); set < last; set++ {
+		if v.Total(sim.Physical, v.Shape(set)) < int64(v.BarrierPods(set)) {
+			return "the nodes have no room for it"
+		}
+	}
+	if q.today.lacksDomain(waiter) {
+		return "no domain of its topology has room for it"
+	}
+	return ""
+}
+
+// Ask returns the obstacles of a job, and the least harmful remedy that a run confirms:
 //
-//  1. Each obstacle's change is tried alone, the limit first, since raising it evicts nobody.
+//  1. Each obstacle's change is tried alone, and the one that evicts the fewest pods wins. If both evict as many, that is
+//     the change of the rule that spares the holder, since it says openly what it does.
 //  2. If a change only leads to another obstacle, that one is added, and both changes are tried together.
 //
 // An answer has at most two obstacles. The error is ErrWouldStart.
-func (q *Inquiry) Ask(waiter int) (obstacle.Answer, error) {
-	if !slices.Contains(q.waiters, waiter) {
-		return obstacle.Answer{}, ErrWouldStart
+func (q *Inquiry) Ask(waiter int) (answer obstacle.Answer, err error) {
+	answer.Obstacles, err = q.Obstacles(waiter)
+	if err != nil {
+		return answer, err
 	}
-	answer := obstacle.Answer{Obstacles: q.today.obstacles(waiter)}
 
 	var last *trial
 	var first obstacle.Obstacle // whose change that has tried
-	for _, o := range answer.Obstacles {
-		if o.Change == nil {
+	for i, o := range answer.Obstacles {
+		isHarmless := answer.Remedy != nil && answer.Remedy.LostPods() == 0
+		if o.Change == nil || isHarmless {
 			continue
 		}
 		last, first = q.try(waiter, o.Change), o
-		answer.Remedy = last.remedy(waiter, o.Change)
-		if answer.Remedy != nil {
-			return q.namingAVictim(answer), nil
+		if last.lacksDomain(waiter) && !slices.ContainsFunc(q.waiters, last.hasStarted) {
+			answer.Obstacles[i].NodesHaveRoom = false
 		}
+		remedy := q.remedy(last, waiter, o.Change)
+		if remedy != nil && (answer.Remedy == nil || remedy.LostPods() <= answer.Remedy.LostPods()) {
+			answer.Remedy = remedy
+		}
+	}
+	if answer.Remedy != nil {
+		return q.namingAVictim(answer), nil
 	}
 
 	isKnown := func(o obstacle.Obstacle) bool {
@@ -93,7 +131,7 @@ func (q *Inquiry) Ask(waiter int) (obstacle.Answer, error) {
 	if hasTheFirstInIt := isSameLimit || first.Change.Object == "" && next.Change.Object == ""; hasTheFirstInIt {
 		named = named[1:]
 	}
-	answer.Remedy = q.try(waiter, first.Change, next.Change).remedy(waiter, named...)
+	answer.Remedy = q.remedy(q.try(waiter, first.Change, next.Change), waiter, named...)
 	return q.namingAVictim(answer), nil
 }
 
@@ -130,84 +168,40 @@ func (q *Inquiry) try(waiter int, changes ...*obstacle.Change) *trial {
 
 	t, isTried := q.tried[key]
 	if !isTried {
-		t, _ = q.run(setup, waiter)
+		if finished, err := q.run(setup, waiter); err == nil {
+			t = finished
+		}
 		q.tried[key] = t
 	}
 	return t
 }
 
-// A trial is a finished run of a moment.
-type trial struct {
-	view      sim.View
-	positions map[int]int32 // of the waiting jobs in the run
-	started   map[int32]bool
-	lost      map[int32]map[int32]bool // by job: the ranks of its pods that were evicted, or -1 for all
-	victims   []int32
-	holders   []Holder
-}
-
-func (q *Inquiry) run(setup *obstacle.Setup, changed int) (*trial, error) {
-	m := q.moment
-	config, positions := m.config(setup, q.holders, q.waiters, changed)
-	t := &trial{positions: positions, started: map[int32]bool{}, lost: map[int32]map[int32]bool{}, holders: m.Holders}
-	engine, err := sim.New(config, m.Policy.New(setup.Params), t)
-	if err != nil {
-		return nil, err
-	}
-
-	var next int64
-	for more := true; more && next < admittedAt; t.view, next = engine.Inspect() {
-		more = engine.Step()
-	}
-	for i, h := range m.Holders {
-		if bound := int(t.view.Status(int32(i)).Bound); t.view.State(int32(i)) != sim.Admitted || bound != h.boundPods() {
-			return nil, q.refusalOf(t, i)
-		}
-	}
-	for engine.Step() {
-	}
-	return t, nil
-}
-
-func (h Holder) boundPods() int {
-	return lists.Sum(lists.Map(h.Nodes, func(nodes []int32) int { return len(nodes) }))
-}
-
-// Record implements sim.Recorder.
-func (t *trial) Record(x sim.Transition) {
-	switch isHolder := int(x.Job) < len(t.holders); {
-	case x.Kind == sim.Barrier:
-		t.started[x.Job] = true
-	case x.Kind == sim.Evict && isHolder && t.lost[x.Job] == nil:
-		t.victims, t.lost[x.Job] = append(t.victims, x.Job), map[int32]bool{x.Rank: true}
-	case x.Kind == sim.Evict && isHolder:
-		t.lost[x.Job][x.Rank] = true
-	}
-}
-
-func (t *trial) hasStarted(waiter int) bool { return t.started[t.positions[waiter]] }
-
-// obstacles accepts nil, as does remedy.
-func (t *trial) obstacles(waiter int) []obstacle.Obstacle {
-	if t == nil {
-		return nil
-	}
-	return t.view.Obstacles(t.positions[waiter])
-}
-
-// remedy returns nil unless the job has started and still runs.
-func (t *trial) remedy(waiter int, changes ...*obstacle.Change) *obstacle.Remedy {
+// remedy returns nil unless the job has started in a trial, and still runs. t may be nil.
+//
+// It is also nil if Kueue admits the job without room, so that kube-scheduler preempts. That ignores the queues, and
+// leaves its victims admitted and incomplete.
+func (q *Inquiry) remedy(t *trial, waiter int, changes ...*obstacle.Change) *obstacle.Remedy {
 	if t == nil || !t.view.Status(t.positions[waiter]).Running {
 		return nil
 	}
+	m := q.moment
+	isAdmittedByKueue := !m.Waiting[waiter].IsAdmitted && t.view.Charged(t.positions[waiter])
 
 	r := &obstacle.Remedy{Changes: changes, Victims: []obstacle.Victim{}}
 	for _, j := range t.victims {
-		victim := obstacle.Victim{Job: t.holders[j].Job.ID, Pods: len(t.lost[j])}
-		if t.lost[j][-1] {
-			victim.Pods = t.holders[j].boundPods()
+		victim := obstacle.Victim{Job: m.Holders[j].Job.ID, Pods: len(t.lost[j])}
+		losesSinglePods := len(t.lost[j]) > 1 || !t.lost[j][wholeJob]
+		if isAdmittedByKueue && losesSinglePods {
+			return nil
+		}
+		if t.lost[j][wholeJob] {
+			victim.Pods = m.Holders[j].boundPods()
 		}
 		r.Victims = append(r.Victims, victim)
+	}
+
+	if raised := t.gpuQuota(); raised > q.today.gpuQuota() {
+		r.ExcessQuota = float64(max(0, raised-m.Config.Cluster.Capacity()[topology.GPU])) / topology.Milli
 	}
 	return r
 }

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/dev/obstacletest"
+	"github.com/gangplan/gangplan/internal/scenario/moment"
+	"github.com/gangplan/gangplan/topology"
 )
 
 func TestAMomentKeepsWhatDecidesItsAnswer(t *testing.T) {
@@ -28,5 +30,41 @@ func TestAMomentKeepsWhatDecidesItsAnswer(t *testing.T) {
 			Jobs: "{id: old, pods: 3, gpusPerPod: 5}, {id: x, submit: 9m, gpus: 1}",
 			Want: "ClusterQueue a is at its limit: nominalQuota is 15 GPUs, 15 are in use, and the job needs 1. The nodes have room. " +
 				"With nominalQuota: 16 GPUs for ClusterQueue a, it would start and evict nothing."},
+	})
+}
+
+func TestTheLeastHarmfulRemedyIsNamed(t *testing.T) {
+	const separate = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]"
+	const others = ", {id: other, submit: 1m, queue: b, gpus: 8}, {id: x, submit: 9m, queue: a, gpus: 8, priority: 9}"
+	const atLimit = "ClusterQueue a is at its limit: nominalQuota is 8 GPUs, 8 are in use, and the job needs 8. "
+	const never = "old has a lower priority, but is not preempted: withinClusterQueue of ClusterQueue a is Never. "
+	const preempting = "{name: gang, podPreemption: 'on'}"
+	obstacletest.Check(t, []obstacletest.Case{
+		{Upstream: "more quota would make kube-scheduler preempt in another queue", Nodes: 2, Policy: preempting, Settings: separate,
+			Jobs: "{id: old, queue: a, gpus: 8, priority: 9}" + others, Want: atLimit + "The nodes have no room either."},
+		{Upstream: "Kueue's own preemption is named instead", Nodes: 2, Policy: preempting, Settings: separate, Jobs: "{id: old, queue: a, gpus: 8}" + others,
+			Want: atLimit + never + "With withinClusterQueue: LowerPriority for ClusterQueue a, it would start, and old would lose 1 pod."},
+		{Upstream: "a change that evicts nothing wins", Nodes: 3, Policy: preempting, Settings: separate, Jobs: "{id: old, queue: a, gpus: 8}" + others,
+			Want: atLimit + "The nodes have room. " + never + "With nominalQuota: 16 GPUs for ClusterQueue a, it would start and evict nothing."},
+		{Upstream: "the room is promised to an idle queue", Nodes: 2, Policy: "gang", Settings: separate,
+			Jobs: "{id: old, queue: a, gpus: 8}, {id: x, submit: 9m, queue: a, gpus: 8}",
+			Want: atLimit + "The nodes have room. With nominalQuota: 16 GPUs for ClusterQueue a, it would start and evict nothing, " +
+				"but the quotas would exceed the nodes by 8 GPUs."},
+	})
+}
+
+func TestHoldersBeyondTheirLimitsAreRestored(t *testing.T) {
+	const jobs = "{id: old, queue: a, gpus: 8}, {id: other, queue: b, gpus: 16}, {id: x, submit: 9m, queue: a, gpus: 8}"
+	const cohort = "queues: [{name: a, cohort: c, quota: {gpu: 8}}, {name: b, cohort: c, quota: {gpu: 16}}]"
+	obstacletest.Check(t, []obstacletest.Case{
+		{Upstream: "a stopped queue leaves its cohort", Nodes: 4, Policy: "gang", Settings: cohort, Jobs: jobs,
+			Later: func(m *moment.Moment) { m.Config.Queues[1].Stopped = true },
+			Want: "Cohort c is at its limit: its total nominalQuota is 8 GPUs, 8 are in use, and the job needs 8. The nodes have room. " +
+				"With nominalQuota: 16 GPUs for ClusterQueue a, it would start and evict nothing."},
+		{Upstream: "a lowered quota leaves its use in the cohort", Nodes: 4, Policy: "gang", Settings: cohort, Jobs: jobs,
+			Later: func(m *moment.Moment) { m.Config.Queues[1].Nominal[topology.GPU] = 4 * topology.Milli },
+			Want: "Cohort c is beyond its limit: its total nominalQuota is 12 GPUs, 24 are in use, and the job needs 8. The nodes have room. " +
+				"other is not preempted: reclaimWithinCohort of ClusterQueue a is Never. " +
+				"With nominalQuota: 28 GPUs for ClusterQueue a, it would start and evict nothing."},
 	})
 }

@@ -1,0 +1,91 @@
+package stuck
+
+import (
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/obstacle"
+)
+
+// drawnWait has names of up to some characters after their namespace.
+func drawnWait(r *rand.Rand, longest int) Gang {
+	name := func() string { return strings.Repeat(string(rune('a'+r.IntN(26))), 1+r.IntN(longest)) }
+	namespaces := []string{name(), name()}
+	job := func() string { return namespaces[r.IntN(2)] + "/" + name() }
+
+	g := Gang{Name: job(), Seconds: 1e4, Needs: 2, Cause: notAdmitted, Reason: strings.Repeat("no quota ", r.IntN(60)), NoAnswer: "the model would start the job"}
+	if r.IntN(4) == 0 {
+		g.Cause, g.Shortage = noRoom, &Shortage{Node: name(), IsGPU: true, Needs: 8000}
+		g.Occupants = []Occupant{{job(), 4000}, {job(), 4000}}
+	}
+
+	rules := []obstacle.Rule{obstacle.AtLimit, obstacle.Withheld, obstacle.HeadReserves, obstacle.Forbidden, obstacle.NotEnqueued,
+		obstacle.BeyondShare, obstacle.FairShare, obstacle.Delayed, obstacle.WrongSize}
+	var changes []*obstacle.Change
+	for i := range r.IntN(3) {
+		change := &obstacle.Change{Object: "ClusterQueue " + name(), Field: "reclaimWithinCohort", Value: "LowerPriority"}
+		changes = append(changes, change)
+		g.Obstacles = append(g.Obstacles, obstacle.Obstacle{Rule: rules[r.IntN(len(rules))], Object: change.Object, Field: change.Field, Value: "Never",
+			Limit: &obstacle.Limit{Resource: "gpu", Most: 1024, Used: 1000, Request: 128}, Holder: job(), LowerPriority: true,
+			NodesHaveRoom: r.IntN(2) == 0, IsNext: i > 0 && r.IntN(2) == 0, Change: change})
+	}
+	if changes == nil {
+		return g
+	}
+
+	if r.IntN(5) == 0 {
+		g.GPUs, g.Evidence = 16, Likely
+	}
+	if r.IntN(4) > 0 {
+		g.Remedy = &obstacle.Remedy{Changes: changes[r.IntN(len(changes)):], ExcessQuota: float64(8 * r.IntN(2))}
+		for range r.IntN(4) {
+			g.Remedy.Victims = append(g.Remedy.Victims, obstacle.Victim{Job: job(), Pods: 2})
+		}
+	}
+	return g
+}
+
+func TestAWaitTakesAtMostFourLines(t *testing.T) {
+	lines := func(s string) int { return len(tableprint.Hang("> ", "> ", s, 80)) }
+	r := rand.New(rand.NewPCG(4, 78))
+	for i := range 600 {
+		longest := []int{8, 30, 63, 253}[i%4]
+		g := drawnWait(r, longest)
+		whole, passage := g.String(), g.passage()
+
+		namesRemedy := g.Remedy != nil && strings.Contains(passage, "With reclaimWithinCohort")
+		hidesVictims := namesRemedy && g.Remedy.Victims != nil && !strings.Contains(passage, "would lose")
+		hidesExcess := namesRemedy && g.Remedy.ExcessQuota > 0 && !strings.Contains(passage, "exceed the nodes")
+		switch {
+		case lines(passage) > 4:
+			t.Fatalf("%d lines: %s", lines(passage), passage)
+		case longest < 63 && lines(whole) <= 4 && passage != whole:
+			t.Fatalf("%q fits, and became %q", whole, passage)
+		case hidesVictims || hidesExcess:
+			t.Fatalf("a remedy hides its harm: %s", passage)
+		case g.String() != whole:
+			t.Fatalf("shortening has changed the answer to %s", g)
+		}
+	}
+}
+
+func TestAShortPassageKeepsTheRuleThatItsRemedyChanges(t *testing.T) {
+	const namespace, queue = "computer-vision/", "ClusterQueue computer-vision-h100"
+	change := &obstacle.Change{Object: queue, Field: "withinClusterQueue", Value: "LowerPriority"}
+	g := Gang{Name: namespace + "resnet-sweep-0302", Seconds: 3600, Cause: notAdmitted}
+	g.Obstacles = []obstacle.Obstacle{
+		{Rule: obstacle.AtLimit, Object: queue, Field: "nominalQuota", Limit: &obstacle.Limit{Resource: "gpu", Most: 16, Used: 16, Request: 8}},
+		{Rule: obstacle.Forbidden, Object: queue, Field: change.Field, Value: "Never", Holder: namespace + "llama-finetune-0301", Change: change}}
+	g.Remedy = &obstacle.Remedy{Changes: []*obstacle.Change{change}, Victims: []obstacle.Victim{{Job: g.Obstacles[1].Holder, Pods: 2}}}
+
+	const want = "is not preempted: withinClusterQueue of " + queue + " is Never. With withinClusterQueue: LowerPriority, it would start, and "
+	note := (&Report{Waits: []Gang{g}}).Notes()[0]
+	if !strings.Contains(note.Short, want) || !strings.HasSuffix(note.Short, "llama-finetune-0301 would lose 2 pods.") {
+		t.Errorf("the screen has %s", note.Short)
+	}
+	if !strings.Contains(note.Text, "nominalQuota is 16 GPUs, 16 are in use") {
+		t.Errorf("the JSON has %s", note.Text)
+	}
+}
