@@ -25,6 +25,7 @@ func (c *confirmation) add(st *step, after *trial) {
 func (s *search) confirm(today *setup, heldOut *trial, chosen []choice) ([]choice, error) {
 	names := namesOf(chosen)
 	c := &confirmation{at: today, current: heldOut}
+	var failed []string // chosen changes that have not been tried on top of a later one
 	for i := 0; i < len(names); i++ {
 		st, err := s.apply(names[i], c.at)
 		if reason, isRefused := errors.AsType[refusal](err); isRefused {
@@ -46,23 +47,50 @@ func (s *search) confirm(today *setup, heldOut *trial, chosen []choice) ([]choic
 			continue
 		}
 
-		if !s.canAfford(1, st.name) {
-			continue
-		}
-		after, err := s.measureHeldOut(st.to)
-		if err != nil {
-			return nil, err
-		}
+		wins, err := s.confirmStep(c, st)
 		switch {
-		case s.answer.addTried(Confirming, st, c.changes, after, c.current) == Wins:
-			c.add(st, after)
+		case wins:
+			err = s.confirmAgain(c, failed)
+			failed = nil
 		case i < len(chosen):
 			listed := func(name string) bool { return slices.Contains(names, name) }
 			names = append(names, slices.DeleteFunc(slices.Clone(chosen[i].runnersUp), listed)...)
+			failed = append(failed, st.name)
+		}
+		if err != nil {
+			return nil, err
 		}
 	}
 	err := s.addGangAdmission(c)
 	return c.changes, err
+}
+
+// confirmStep adds a step to a confirmation if the budget has its replays and it wins. It reports whether it did.
+func (s *search) confirmStep(c *confirmation, st *step) (bool, error) {
+	if !s.canAfford(1, st.name) {
+		return false, nil
+	}
+	after, err := s.measureHeldOut(st.to)
+	if err != nil || s.answer.addTried(Confirming, st, c.changes, after, c.current) != Wins {
+		return false, err
+	}
+	c.add(st, after)
+	return true, nil
+}
+
+// confirmAgain tries changes that failed before the last confirmed one on top of it. Partial gangs can hide the gain
+// of packing until gangs are admitted whole, and topology, which cannot be undone, would then be credited with it.
+func (s *search) confirmAgain(c *confirmation, names []string) error {
+	for _, name := range names {
+		st, _ := s.apply(name, c.at) // the answer has the first trial, which needs no second reason
+		if st == nil || s.answer.hasLost(name, c.changes) {
+			continue
+		}
+		if _, err := s.confirmStep(c, st); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func namesOf(choices []choice) []string {

@@ -1,6 +1,9 @@
 package advise
 
 import (
+	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -47,6 +50,49 @@ func TestAChangeThatLostAloneIsNotConfirmedAlone(t *testing.T) {
 		if got := strings.Join(namesOf(confirmed), " "); got != wanted {
 			t.Errorf("if borrowing alone gave %q: confirmed %q, want %q", lost, got, wanted)
 		}
+	}
+}
+
+// The large job waits for the quota of two small ones. Once it may borrow, it waits for their nodes, unless they are packed.
+func TestAChangeThatFailedAloneIsTriedOnTopOfTheNext(t *testing.T) {
+	const fragmenting = `  - {id: s, queue: a, count: 50, submit: 2h, submitEvery: 3h, gpus: 4, duration: 50m}
+  - {id: t, queue: a, count: 50, submit: 2h, submitEvery: 3h, gpus: 4, duration: 50m}
+  - {id: large, queue: a, count: 50, submit: 121m, submitEvery: 3h, gpus: 8, duration: 5m}
+`
+	q := ask(parse(t, twoQueues+listed+pairs("p", 50, 0)+fragmenting), "", "gang")
+	given, _, err := q.evaluator.Resolve(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	kueue := must(new(setup).with(q.resolve, onlyPolicy(&given.Policies[1])))
+	packing := choice{step: must(q.apply("packing", kueue))}
+	chosen := []choice{packing, {step: must(q.apply("borrowing", packing.to))}}
+	parts, _ := splitOf(kueue.Config)
+
+	s := &search{Question: q, ctx: t.Context(), answer: newAnswer(q, given, kueue), heldOut: parts.heldOutPart}
+	confirmed := must(s.confirm(kueue, must(s.measureHeldOut(kueue)), chosen))
+	if got := strings.Join(namesOf(confirmed), " "); got != "borrowing packing" {
+		t.Errorf("confirmed %q", got)
+	}
+}
+
+// Each job waited nine hours for no reason. With feedback, all are then submitted before the cut.
+func TestALogWithoutLaterJobsIsTooShortAndNotUnranked(t *testing.T) {
+	dir := t.TempDir()
+	log := "id,tenant,submit_seconds,recorded_wait_seconds,duration_seconds,gpus\n"
+	for i := range 100 {
+		log += fmt.Sprintf("%d,u,%d,32400,3500,8\n", i, 36000*i)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	q := ask(parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {trace: log.csv, feedback: true}\n"), dir, "gang")
+	q.AcceptLoad = true
+	a := find(t, q)
+	want(t, a, TooShort)
+	if a.FirstJobs != 100 || a.HeldOutJobs != 0 {
+		t.Errorf("the parts have %d and %d jobs", a.FirstJobs, a.HeldOutJobs)
 	}
 }
 
