@@ -118,7 +118,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		line string
 		want []string
 	}{
-		{"run busy.yaml", []string{"overloaded", "grow without bound"}},
+		{"run busy.yaml", []string{"overloaded", "delays keep growing"}},
 		{"run calm.yaml --set workload.jobs[0].duration=3h", []string{"overloaded: jobs ask for 150%"}},
 		{"advise calm.yaml --set workload.jobs[0].duration=3h", []string{"overloaded"}},
 		{"run huge.yaml", []string{"No job finishes", "can never finish", "never fits"}},

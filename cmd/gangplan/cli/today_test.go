@@ -223,7 +223,8 @@ func TestFollowingNextKeepsTheHeadline(t *testing.T) {
 	candidates := map[string]string{"pack pods": "packing", "admit whole gangs": "gang-admission", "queues borrow": "borrowing", "with topology": "topology"}
 	forDrawnLogs(t, logFormats()[:2], 3, func(t *testing.T, input string, _ logFormat) {
 		brief, _ := gangplan(t, exitOK, strings.Fields("run "+input+" -o brief")...)
-		if lines := strings.Count(brief, "\n"); lines > answer.ScreenLines || strings.Count(brief, "\n> ") > 3 {
+		aboveTable, _, _ := strings.Cut(brief, "\n\n ")
+		if strings.Count(brief, "\n") > answer.ScreenLines || strings.Count(aboveTable, "\n> ") > 3 {
 			t.Errorf("the brief is too long:\n%s", brief)
 		}
 		scheduler := strings.Join(nextOf(brief)[len(nextOf(brief))-2:], " ")

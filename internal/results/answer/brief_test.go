@@ -54,6 +54,29 @@ More:  -o table (all figures, 1 more caveat, 1 assumption)
 	}
 }
 
+func TestAShortLeadContinuesUnderTheTable(t *testing.T) {
+	a := withBrief(notice.Doubt("a", "one"), notice.Doubt("b", "two"), notice.Doubt("c", "three"))
+	a.Brief.KeepsLeadShort = true
+	const want = `Simulated two.
+
+> first wins.
+> One.
+> Two.
+
+nodes  wait
+4        1m
+> Three.
+`
+	if got := written(t, a, "brief"); !strings.HasPrefix(got, want) {
+		t.Errorf("the brief is\n%s", got)
+	}
+
+	a.Brief.Headline = []string{"A.", "B.", "C.", "D."}
+	if got := written(t, a, "brief"); !strings.Contains(got, "> D.\n\nnodes  wait\n4        1m\n> One.") {
+		t.Errorf("the conclusion does not stay above the table:\n%s", got)
+	}
+}
+
 func TestAFullScreenKeepsTheHeadlineAndWhatFailsStrict(t *testing.T) {
 	for facts := range 2 * ScreenLines {
 		a := withBrief(notice.KindNotModelled.Note("a", "volumes"), notice.Warning("b", "one"), notice.Warning("c", "two"))

@@ -29,7 +29,12 @@ type Measure struct {
 // measures follow the delays.
 func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Grid, legend []string) {
 	columns, legend := BriefMeasures(rows, more...)
-	// A table that is too wide gives up the figures that have no values, and then the free GPU-hours.
+	return fittedGrid(headings, rows, columns), legend
+}
+
+// fittedGrid is gridOf for a screen. A table that is too wide gives up the figures that have no values, and then the
+// free GPU-hours.
+func fittedGrid(headings []string, rows []Row, columns []Measure) tableprint.Grid {
 	isBlank := func(m Measure) bool {
 		return !slices.ContainsFunc(rows, func(r Row) bool { return m.Cell(r.Candidate) != tableprint.None })
 	}
@@ -40,7 +45,7 @@ func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Gr
 		}
 		columns = slices.DeleteFunc(columns, func(m Measure) bool { return m.Heading == dropped.Heading })
 	}
-	return gridOf(headings, rows, columns), legend
+	return gridOf(headings, rows, columns)
 }
 
 // BriefMeasures returns the columns of BriefTable, of which SideEffects are the last.

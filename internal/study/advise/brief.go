@@ -19,7 +19,7 @@ import (
 // brief presents the advice on one screen. It needs the trials, which a stored answer lacks.
 func (a *Answer) brief() *answer.Brief {
 	scheduler := ranking.SchedulerOf(a.Policy)
-	b := &answer.Brief{Subject: "Searched the settings of " + scheduler + " for lower delays."}
+	b := &answer.Brief{Subject: "Searched the settings of " + scheduler + " for lower delays.", KeepsLeadShort: true}
 	switch a.Verdict {
 	case Doubtful:
 		b.Headline = a.Sentences
