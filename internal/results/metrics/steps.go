@@ -45,6 +45,9 @@ type Step struct {
 	// OperatorSeconds is notice.after, or 0 without an operator.
 	OperatorSeconds float64 `json:"operator_seconds,omitempty"`
 
+	// MissedWaitSeconds is the recorded mean wait, if the first step matches it poorly. Other steps have 0.
+	MissedWaitSeconds float64 `json:"missed_wait_seconds,omitempty"`
+
 	GuessedUplinks *Uplinks `json:"guessed_uplinks,omitempty"` // nil if the user has stated them, or there is one rack
 	Probes         []Probe  `json:"probes,omitempty"`          // only in the first step
 }

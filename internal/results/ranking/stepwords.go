@@ -35,7 +35,7 @@ func (s *Steps) Headline() []string {
 	}
 
 	if cost := s.costOfProposed(); cost != "" {
-		return []string{s.sentence("it is a trade-off: " + first.Blocking() + ", but if you " + s.action(proposed) + ", " + cost)}
+		return []string{s.sentence("it is a trade-off: " + s.tradeOff(cost))}
 	}
 
 	clause := s.action(proposed) + ": " + Gain(first, proposed)
@@ -46,6 +46,19 @@ func (s *Steps) Headline() []string {
 		return []string{s.sentence(clause)}
 	}
 	return slices.DeleteFunc([]string{s.sentence(clause), saving(first, proposed)}, isEmpty)
+}
+
+// tradeOff sets the cost of the proposed row against the delay that it shortens, or else the blockings that it ends.
+func (s *Steps) tradeOff(cost string) string {
+	first, proposed := s.All[0], s.Proposed()
+	change := "if you " + s.action(proposed) + ", "
+	switch c := compared(proposed, first); {
+	case c.WorkDelay == A:
+		return change + changeOf(metrics.WorkDelay, first, proposed) + ", but " + cost
+	case c.JobDelay == A:
+		return change + changeOf(metrics.JobDelay, first, proposed) + ", but " + cost
+	}
+	return first.Blocking() + ", but " + change + cost
 }
 
 // costOfProposed words the delay that the proposed row lengthens, if it only ends the blockings of the first. Otherwise it is "".
@@ -185,6 +198,9 @@ func saving(before, after *Candidate) string {
 // noGain is the headline if the first step is enough.
 func (s *Steps) noGain() string {
 	first := s.All[0]
+	if s.lacksRecordedWaits() {
+		return "The real waits have a cause that this replay lacks, such as limits or reservations: here, " + s.Lateness() + "."
+	}
 	if rival := s.rival(); rival != "" {
 		if s.IsConditional() {
 			return s.sentence("no step is clearly better") + " " + rival
@@ -211,6 +227,13 @@ func (s *Steps) noGain() string {
 		return "Keep the scheduler: " + s.Lateness() + "."
 	}
 	return "Keep the scheduler: " + s.Lateness() + ", and " + s.NoGainOf(s.stepsWithoutGain()) + "."
+}
+
+// lacksRecordedWaits reports whether the first step has under a fifth of the real mean wait. That no step helps then
+// says little about the real scheduler.
+func (s *Steps) lacksRecordedWaits() bool {
+	const share = 0.2
+	return s.All[0].amount("wait.mean_seconds") < share*s.facts().MissedWaitSeconds
 }
 
 // stepsWithoutGain returns the steps after the one that is enough, but for topology if the probes say more about that.

@@ -56,6 +56,31 @@ func TestAWhatIfNeverLeads(t *testing.T) {
 		"Work finishes 55m late, and no step helps. Under Kueue, work finishes 20m late; advise tries further settings of yours.")
 }
 
+func TestAReplayWithoutTheRealWaitsKeepsNoScheduler(t *testing.T) {
+	for recordedMinutes, want := range map[float64]string{
+		60:  "Keep the scheduler: work finishes 30m late.",
+		200: "The real waits have a cause that this replay lacks, such as limits or reservations: here, work finishes 30m late.",
+	} {
+		today := fromToday("backfill", metrics.DefaultStep, 30)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 30 * 60})
+		today.Setup.Step.MissedWaitSeconds = 60 * recordedMinutes
+		if got := besideKubernetes(today).steps.Headline()[0]; got != want {
+			t.Errorf("after a real wait of %v minutes: %s", recordedMinutes, got)
+		}
+	}
+}
+
+func TestAJobThatNeverFitsDoesNotAlsoStarve(t *testing.T) {
+	for starving, want := range map[string]bool{"huge": false, "small": true} {
+		r := rowOf("gang", "", "", 30)
+		r.Verdicts = []metrics.Verdict{{Kind: neverFits, Jobs: []string{"huge"}}, {Kind: starvation, Jobs: []string{starving}}}
+		got := verdictNotes([]*Candidate{{Runs: []*metrics.Run{&r}}})[0].Brief()
+		if strings.Contains(got, "starves") != want {
+			t.Errorf("if %s starves: %s", starving, got)
+		}
+	}
+}
+
 func TestTheStepsOfAnotherSchedulerDoNotNameKueue(t *testing.T) {
 	f := besideKubernetes(fromToday("volcano", metrics.DefaultStep, 50), fromToday("volcano", metrics.PackingStep, 50), fromToday("volcano", metrics.GangStep, 10))
 	wantConclusion(t, f, "Pack pods and admit whole gangs: work finishes 10m late instead of 50m. "+

@@ -64,9 +64,13 @@ func Mismatch(s *scenario.Scenario, d *report.Document) notice.List {
 		return newReference(s, nil).Mismatch(means)
 	}
 	all := &d.Backtest[len(d.Backtest)-1]
-	for _, r := range all.Runs {
-		if r.Mean != nil {
+	for i, r := range all.Runs {
+		ofStarted, someStart := d.Runs[i].Metrics.Get(MetricOf("mean"))
+		switch {
+		case r.Mean != nil:
 			means = append(means, *r.Mean)
+		case someStart: // a job that never fits must not hide how far off the others are
+			means = append(means, ofStarted)
 		}
 	}
 	return newReference(s, all.Recorded.Mean).Mismatch(means)

@@ -4,6 +4,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -20,11 +21,26 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	if whatIf != nil {
 		mismatch = record.ReferenceOf(s).Mismatch(nil) // other waits than the recorded ones are its point
 	}
+	if mismatch != nil && s.Record.Match == nil { // a tested scenario may since have been changed on purpose
+		setMissedWait(d)
+	}
 	for i := range outcomes {
 		outcomes[i].Doubts.Add(mismatch...)
 	}
 	Warn(d, notice.Join(mismatch, whatIf.Notes()))
 	return d
+}
+
+// setMissedWait stores the recorded mean wait with the first step, if a document has both.
+func setMissedWait(d *report.Document) {
+	steps := ranking.StepsIn(d.Finding)
+	if steps == nil || len(d.Backtest) == 0 {
+		return
+	}
+	recorded := d.Backtest[len(d.Backtest)-1].Recorded
+	if recorded != nil && recorded.Mean != nil {
+		steps.All[0].Runs[0].Setup.Step.MissedWaitSeconds = *recorded.Mean
+	}
 }
 
 // mismatchOf compares the recorded waits with those of today's scheduler, if the steps begin at that. Otherwise any

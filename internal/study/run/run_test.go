@@ -4,11 +4,14 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
 func TestCompleteReportsAndStoresAPoorMatch(t *testing.T) {
@@ -38,5 +41,32 @@ func TestCompleteReportsAndStoresAPoorMatch(t *testing.T) {
 		if isReported != want || isStored != want {
 			t.Errorf("recorded wait of %ds: reported %v, stored %v, want %v", wait, isReported, isStored, want)
 		}
+	}
+}
+
+func TestAJobThatNeverFitsHidesNoMissedWaits(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for name, text := range map[string]string{
+		"jobs.csv": "id,submit_seconds,duration_seconds,pods,gpus_per_pod,recorded_wait_seconds\na,0,3600,1,8,36000\nhuge,60,60,1,9,60\n",
+		"s.yaml": "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\n" +
+			"workload: {trace: jobs.csv}\nsteps: true\ntoday: backfill\n",
+	} {
+		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s, err := scenario.Load("s.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	outcomes, err := steps.Run(t.Context(), s, study.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	d := Complete(s, outcomes, nil)
+	headline := Answer(d, answer.Text).Brief.Headline[0]
+	if !notice.List(d.Findings).Has(notice.PoorMatch) || !strings.HasPrefix(headline, "The real waits have a cause") {
+		t.Errorf("%s\n%v", headline, d.Findings)
 	}
 }
