@@ -197,10 +197,11 @@ func TestPlanCannotTell(t *testing.T) {
 		}
 	}
 
-	// The log is that of 8 nodes. With its load accepted, the headline gives the waits of several sizes.
+	// The log is that of 8 nodes, on which the p95 wait was 3.4h and the target takes 18. With its load accepted on 6,
+	// those waits must not pass for today's, and shrink from there.
 	p := answerOf[plan.Plan](t, "plan reacting.csv.gz --nodes 6x8 --accept-load")
-	if !strings.HasPrefix(p.Decision, "The p95 wait would be 3.4h on 6 nodes") || !strings.Contains(p.Decision, "2.1h on 8") {
-		t.Errorf("%s: %s", p.Kind, p.Decision)
+	if p.Kind != plan.Buy || p.After.Nodes != 18 || !strings.Contains(p.Decision, "3.4h on 8") {
+		t.Errorf("%s: %s %q", p.Kind, p.Decision, p.Reasons)
 	}
 }
 

@@ -29,7 +29,7 @@ func TestEstimate(t *testing.T) {
 		{"unclear waiting", 4096, 0, 0, true, [3]float64{Slack + 1, 4096 + 31*Slack, 4096 + 63*Slack}},
 	} {
 		recorded := above + c.floor
-		r := &Record{Recorded: map[string]float64{mean: recorded}, terms: map[string]terms{mean: {recorded, today, c.floor, c.lowFloor}}}
+		r := &Record{Recorded: map[string]float64{mean: recorded}, terms: map[string]terms{mean: {recorded, today, c.floor, c.lowFloor, false}}}
 		if c.matches {
 			r.Simulated = r.Recorded
 		}
@@ -75,9 +75,9 @@ func TestTheFloorIsTheWaitingThatNoStatedLimitExplains(t *testing.T) {
 }
 
 func TestAStoredMatchWithoutFloors(t *testing.T) {
-	mean, own := MetricOf("mean"), terms{100, 90, 5, 5}
+	mean, own := MetricOf("mean"), terms{100, 90, 5, 5, false}
 	stored := &file.Match{Simulated: map[string]file.Duration{"mean": 70e9}, Baseline: map[string]file.Duration{"mean": 1e9}}
-	for isRecordedCluster, want := range map[bool]terms{true: own, false: {100, 70, 30, 30}} {
+	for isRecordedCluster, want := range map[bool]terms{true: own, false: {100, 70, 30, 30, false}} {
 		r := &Record{Recorded: map[string]float64{mean: 100}, terms: map[string]terms{mean: own}}
 		r.adoptTerms(stored, isRecordedCluster)
 		if r.terms[mean] != want {
@@ -99,10 +99,20 @@ func TestASmallerClusterIsEstimatedWithFeedback(t *testing.T) {
 func TestAStoredMatchKeepsTheTermsOfAGroup(t *testing.T) {
 	const metric = "queue.a.wait.p95_seconds"
 	recorded := map[string]float64{metric: 100}
-	before := &Record{Recorded: recorded, terms: map[string]terms{metric: {100, 90, 5, 3}}}
-	advised := &Record{Recorded: recorded, terms: map[string]terms{metric: {100, 10, 80, 80}}}
+	before := &Record{Recorded: recorded, terms: map[string]terms{metric: {100, 90, 5, 3, false}}}
+	advised := &Record{Recorded: recorded, terms: map[string]terms{metric: {100, 10, 80, 80, false}}}
 	advised.adoptTerms(before.Stored(), false)
 	if !maps.Equal(advised.terms, before.terms) {
 		t.Error(advised.terms)
+	}
+}
+
+func TestTheWaitsOfALargerClusterLowerNoSimulatedWait(t *testing.T) {
+	mean := MetricOf("mean")
+	r := &Record{terms: map[string]terms{mean: {recorded: 3600, today: 7200, ofLargerCluster: true}}}
+	for _, simulated := range []float64{1800, 7200, 9000} {
+		if wait, _ := r.Estimate(mean, simulated); wait.Low != simulated || wait.High != simulated {
+			t.Errorf("%+v for a simulated wait of %v", wait, simulated)
+		}
 	}
 }
