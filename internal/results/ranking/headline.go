@@ -44,16 +44,11 @@ func (f *Finding) whyUnranked() string {
 	if len(f.all) == 0 {
 		return "There is no run to rank."
 	}
-	var old, unfollowed []string
-	endless := 0.0
+	var old []string
 	for _, c := range f.all {
 		if !c.measured() {
 			old = append(old, c.Name)
 		}
-		if c.hasUnknownJobs() {
-			unfollowed = append(unfollowed, c.Name)
-		}
-		endless = max(endless, c.amount("work.endless_jobs"))
 	}
 	switch {
 	case f.unknownSpeeds != "":
@@ -65,14 +60,28 @@ func (f *Finding) whyUnranked() string {
 	case old != nil:
 		return fmt.Sprintf("There is no ranking, because %s %s stored without delays. Run the scenario again to get one; "+
 			"idle and wasted GPU-hours do not show which is better.", few(old), text.Plural(len(old), "was", "were"))
-	case f.windowIsEmpty():
-		return "There is no ranking, because no job is submitted in the measurement window. Move or widen the window."
-	case endless > 0:
-		return fmt.Sprintf("There is no ranking, because the delay of a job that never ends is undefined, and the window has %s. "+
-			"Leave such jobs out, or give them a duration.", jobs(endless))
 	}
-	return fmt.Sprintf("There is no ranking, because under %s some jobs could not be followed from until to their end. "+
-		"Raise until, or remove it.", few(unfollowed))
+	because, remedy := f.UnknownDelays()
+	return "There is no ranking, because " + because + ". " + remedy
+}
+
+// UnknownDelays says why runs that could be compared are Unranked: the cause as a clause, and its remedy as a sentence.
+func (f *Finding) UnknownDelays() (because, remedy string) {
+	var unfollowed []string
+	endless := 0.0
+	for _, c := range f.all {
+		if c.hasUnknownJobs() {
+			unfollowed = append(unfollowed, c.Name)
+		}
+		endless = max(endless, c.amount("work.endless_jobs"))
+	}
+	switch {
+	case f.windowIsEmpty():
+		return "no job is submitted in the measurement window", "Move or widen the window."
+	case endless > 0:
+		return "the delay of a job that never ends is undefined, and the window has " + jobs(endless), "Leave such jobs out, or give them a duration."
+	}
+	return "under " + few(unfollowed) + " some jobs could not be followed from until to their end", "Raise until, or remove it."
 }
 
 func (f *Finding) singleSentence() string {

@@ -307,9 +307,9 @@ func TestASuggestedTargetIsNoLooserThanTodaysWait(t *testing.T) {
 	}
 }
 
-// Each of twelve users submits a job of one node soon after the last has ended, so they would fill about twelve nodes.
-// The log's own times fill six.
-func TestUsersWhoWaitForTheirResultsTakeMoreNodes(t *testing.T) {
+// waitingUsersSite writes a log in which each of twelve users submits a job of one node soon after the last has ended,
+// so they would fill about twelve nodes. The log's own times fill six.
+func waitingUsersSite(t *testing.T) (dir string) {
 	random, dir := rand.New(rand.NewPCG(1, 0)), t.TempDir()
 	log := "submit_seconds,duration_seconds,gpus,recorded_wait_seconds,user\n"
 	next, free := make([]int, 12), make([]int, siteNodes)
@@ -322,8 +322,12 @@ func TestUsersWhoWaitForTheirResultsTakeMoreNodes(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o644); err != nil {
 		t.Fatal(err)
 	}
+	return dir
+}
 
+func TestUsersWhoWaitForTheirResultsTakeMoreNodes(t *testing.T) {
 	const target = "p95<=30m"
+	dir := waitingUsersSite(t)
 	e := &study.Evaluator{Base: siteFile(t, ""), Dir: dir}
 	p, sized := planSite(t, dir, "", 0, target), sizeOf(t, e, target)
 	if p.Kind != Buy || p.After.Nodes < 11 || !notice.List(p.Findings).Has(size.UsersWait) {
@@ -340,6 +344,23 @@ func TestUsersWhoWaitForTheirResultsTakeMoreNodes(t *testing.T) {
 	sized = sizeOf(t, e.On(logged), target)
 	if sized.Choice.Point().Nodes() >= p.After.Nodes || !strings.Contains(fmt.Sprint(sized.Sentences), "That is not simulated here") {
 		t.Errorf("without feedback: %q", sized.Sentences)
+	}
+}
+
+// Such users keep every size up to ten nodes full, at a load of just above 1, but no more than twelve jobs ever wait.
+func TestUsersWhoWaitForTheirResultsOverloadNoCluster(t *testing.T) {
+	p := planSite(t, waitingUsersSite(t), "", 0, "p95<=4h")
+	isOverloaded := func(o Option) bool { return o.Overloaded }
+	if p.Kind != Buy || *p.Nodes.ToBuy > 2 || slices.ContainsFunc(p.Sizes, isOverloaded) {
+		t.Errorf("%s %+v", p.Decision, p.Sizes)
+	}
+}
+
+func TestAPlanSaysWhyOutcomesAreUnknown(t *testing.T) {
+	dir, _, _ := queuedSite(t, 1)
+	p := planSite(t, dir, "window: {from: 90d, to: 91d}", 0)
+	if p.Obstacle != UnknownOutcomes || !strings.Contains(p.Decision, "no job is submitted") || p.Reasons[0] != "Move or widen the window." {
+		t.Errorf("%s %q", p.Decision, p.Reasons)
 	}
 }
 

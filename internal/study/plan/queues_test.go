@@ -131,3 +131,21 @@ func TestNoNodeIsBoughtForAJobThatReallyRan(t *testing.T) {
 		}
 	}
 }
+
+// The log has 3,200 GPU-hours, and a job for eight of the six nodes.
+func TestNoNodeIsBoughtForAnOutlier(t *testing.T) {
+	for hours, toBuy := range map[string]int{"0.1": 0, "1": 2} {
+		dir, log := t.TempDir(), "submit_hours,duration_hours,gpus\n100.5,"+hours+",64\n"
+		for hour := range 200 {
+			log += fmt.Sprintf("%d,2,8\n", hour)
+		}
+		if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		p := planSite(t, dir, "", 0, "p95<=30m")
+		notes := notice.List(p.Findings)
+		if file.Or(p.Nodes.ToBuy, -1) != toBuy || notes.Has(size.OutlierJobs) != (toBuy == 0) || notes.Has(size.OversizedJobs) != (toBuy > 0) {
+			t.Errorf("a job of %s hours: %s %q", hours, p.Decision, p.Hazards)
+		}
+	}
+}

@@ -5,8 +5,10 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // An unfitJob does not fit the idle cluster or the whole quota of its queue.
@@ -14,15 +16,48 @@ type unfitJob struct {
 	position  int
 	id, queue string
 	ranInLog  bool
+	isOutlier bool // see outliersAmong
 }
 
-// unfitJobsOf returns the jobs at some positions of a run.
-func unfitJobsOf(r *sim.Result, positions []int) []unfitJob {
+// unfitJobsOf returns the jobs at some positions of a run of a scenario.
+func unfitJobsOf(r *sim.Result, own *scenario.Scenario, positions []int) []unfitJob {
+	outliers := outliersAmong(r, own, positions)
 	return lists.Map(positions, func(j int) unfitJob {
 		job := r.Config.Job(j)
 		_, ranInLog := record.Start(&job)
-		return unfitJob{j, job.ID, r.Config.Queues[r.Row(j).Queue].Name, ranInLog}
+		_, isOutlier := slices.BinarySearch(outliers, j)
+		return unfitJob{j, job.ID, r.Config.Queues[r.Row(j).Queue].Name, ranInLog, isOutlier}
 	})
+}
+
+// outlierShare is the share of the work from which the jobs of a log that exceed the whole cluster count as demand.
+const outlierShare = 0.01
+
+// outliersAmong returns the jobs of a log that ask for more GPUs than the whole cluster has, if they have hardly any of the
+// work. Such a row is usually a mistyped request, and one of them could otherwise double the cluster. A job that the user
+// adds to the log is meant as it is.
+func outliersAmong(r *sim.Result, own *scenario.Scenario, positions []int) []int {
+	if own.TraceFormat == "" || len(positions) == 0 {
+		return nil
+	}
+	added, capacity := own.AddedJobs(), r.Config.Cluster.Capacity()[topology.GPU]
+	tooLarge := lists.Filter(positions, func(j int) bool { return r.Row(j).GPUs > capacity && (added == nil || !added[j]) })
+
+	var theirs, all float64
+	for j, row := range r.Rows() {
+		if row.Abandoned { // its duration is a guess
+			continue
+		}
+		work := float64(float64(row.GPUs) * float64(row.Work))
+		all += work
+		if _, isTooLarge := slices.BinarySearch(tooLarge, j); isTooLarge {
+			theirs += work
+		}
+	}
+	if theirs >= outlierShare*all {
+		return nil
+	}
+	return tooLarge
 }
 
 // settleFit sets bestFit in a search that chooses its own range. It takes further runs only if some job never fits today.
@@ -45,7 +80,10 @@ func (s *search) settleFit() error {
 		if err != nil {
 			return err
 		}
-		best.dropUnfit(func(seed int, j unfitJob) bool { return p.Seeds[seed].fits(j.position) && !q.reallyFits(j) })
+		best.dropUnfit(func(seed int, j unfitJob) bool {
+			isDemand := !q.reallyFits(j) && !j.isOutlier
+			return isDemand && p.Seeds[seed].fits(j.position)
+		})
 	}
 
 	s.bestFit = best

@@ -58,7 +58,7 @@ workload:
 	if f.Choice == nil || f.Choice.Owned.Purchase() != "8 nodes of h100" {
 		t.Fatalf("%+v: %q", f.Choice, f.Sentences)
 	}
-	const want = "Job y can never fit today's cluster. Without it, today's nodes would be enough."
+	const want = "Job y can never fit today's nodes or quotas. Without it, today's nodes would be enough."
 	if got := f.Notes.Only(OversizedJobs).Sentences(); !slices.Equal(got, []string{want}) {
 		t.Error(got)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -20,6 +21,10 @@ type steadyState struct {
 	part      part    // to which load refers
 	sustained bool
 	late      demand.LateLoad
+
+	// ofWaitingUsers is the share of the load whose users wait for their results, in the log and in the run. They fill
+	// any cluster that is too small for them, but their backlog cannot grow.
+	ofWaitingUsers float64
 }
 
 // steadyStateOf measures those of the offered jobs that can run, up to their time limits. confined may be nil.
@@ -67,7 +72,22 @@ func (p *Point) steadyLoad() float64 {
 // fullLoad tolerates the rounding of a load of exactly 1.
 const fullLoad = 1 + 1e-9
 
-func (p *Point) isOverloaded() bool { return p.steadyLoad() > fullLoad }
+func (p *Point) isOverloaded() bool {
+	return p.median(func(s *Seed) float64 { return s.steady.load * (1 - s.steady.ofWaitingUsers) }) > fullLoad
+}
+
+// shareOfUsers returns the share of a run's work whose jobs have a user, which feedback needs.
+func shareOfUsers(r *sim.Result) float64 {
+	var ofUsers, all float64
+	for j, row := range r.Rows() {
+		work := float64(float64(row.GPUs) * float64(row.Work))
+		all += work
+		if workload.UserOf(r.Config.Template(j)) != "" {
+			ofUsers += work
+		}
+	}
+	return ofUsers / max(1, all)
+}
 
 // overloadNotes explains the values that meet the targets only because the log ends.
 func (f *PolicyResult) overloadNotes() notice.List {
