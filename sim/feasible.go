@@ -34,10 +34,16 @@ func (e *Engine) mayFit(j int32) bool {
 // capacityFor sums the nodes that are eligible for some pod of the job.
 func (e *Engine) capacityFor(j int32) topology.Resources {
 	jb := &e.jobs[j]
+	first, last := int32(len(e.cfg.Cluster.Nodes)), int32(0)
+	for s := jb.setBase; s < jb.setBase+jb.sets; s++ {
+		from, to := e.eligibleRange(s)
+		first, last = min(first, from), max(last, to)
+	}
+
 	var sum topology.Resources
-	for n := range e.cfg.Cluster.Nodes {
+	for n := first; n < last; n++ {
 		for s := jb.setBase; s < jb.setBase+jb.sets; s++ {
-			if e.eligible(s, int32(n)) {
+			if e.eligible(s, n) {
 				sum = sum.Plus(e.cfg.Cluster.Nodes[n].Allocatable)
 				break
 			}
@@ -73,12 +79,21 @@ func (e *Engine) fewestAtOnce(s int32) int64 {
 // emptyRoom counts the pods of a PodSet that fit the empty cluster, until it has found enough.
 func (e *Engine) emptyRoom(s int32, enough int64) (room int64) {
 	st := &e.sets[s]
-	for n := 0; n < len(e.cfg.Cluster.Nodes) && room < enough; n++ {
-		if e.eligible(s, int32(n)) {
-			room += min(enough, st.mostPerNode(), st.request.CountIn(&e.cfg.Cluster.Nodes[n].Allocatable), e.extendedRoom(Empty, int32(n), st.extended))
+	for n, last := e.eligibleRange(s); n < last && room < enough; n++ {
+		if e.eligible(s, n) {
+			room += min(enough, st.mostPerNode(), st.request.CountIn(&e.cfg.Cluster.Nodes[n].Allocatable), e.extendedRoom(Empty, n, st.extended))
 		}
 	}
 	return room
+}
+
+// eligibleRange bounds the nodes that are eligible for a PodSet; last is excluded. A restored moment pins every running
+// pod, so a search of all nodes for each would take quadratic time.
+func (e *Engine) eligibleRange(s int32) (first, last int32) {
+	if pinned := e.sets[s].pinned; pinned >= 0 {
+		return pinned, pinned + 1
+	}
+	return 0, int32(len(e.cfg.Cluster.Nodes))
 }
 
 // jobShape hashes what decides whether a job fits: shapes, counts and pins of its
