@@ -15,6 +15,16 @@ var accountOf = [...]ledger.Account{
 	ReasonShape: ledger.BlockedShape, ReasonTopology: ledger.BlockedTopology,
 }
 
+// SkipClaims spares a run the attribution of free GPUs to reasons. The digest and the times of all jobs stay the same,
+// but the blocked accounts, JobRow.Refusal and Transition.Why mean nothing, and Result.Idle is nil.
+func (e *Engine) SkipClaims() {
+	e.skipsClaims = true
+	e.idle = nil
+	for m := range e.unalloc { // no later instant takes the present claims back
+		e.ledger.Clear(int32(m))
+	}
+}
+
 // claim attributes the free GPUs to reasons, once per instant. Reservations claim first, then
 // unbound pods, then queued jobs; the rest is no_demand. The walk visits only jobs that accept a
 // GPU model that is left.
@@ -22,6 +32,9 @@ func (e *Engine) claim() {
 	e.buf.modelsLeft, e.claimsUntil = 0, Never
 	copy(e.buf.perModel, e.reserved)
 	e.currentReservations(e.buf.perModel)
+	if e.skipsClaims {
+		return
+	}
 	for m := range e.unalloc {
 		left := e.ledger.Clear(int32(m))
 		if r := min(left, e.buf.perModel[m]); r > 0 {

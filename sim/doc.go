@@ -58,5 +58,5 @@
 //     tenant. sample.go and fragment.go measure fragmentation.
 //   - Verdicts: deadlock.go, livelock.go, storm.go, starvation.go and stalled.go.
 //   - Output: transition.go, observer.go, result.go and rows.go. inspect.go shows the state between
-//     two instants.
+//     two instants, and allocationlog.go keeps its allocations for later.
 package sim

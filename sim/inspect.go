@@ -94,13 +94,7 @@ func (v View) AppendAllocations(list []Allocation) []Allocation {
 	for _, j := range e.active {
 		list = e.appendPods(list, j)
 	}
-	for n, down := range e.nodes.down {
-		if down && !e.nodes.status[n].absent {
-			gpus := e.cfg.Cluster.Nodes[n].Allocatable[topology.GPU]
-			list = append(list, Allocation{-1, int32(n), gpus, ledger.Down})
-		}
-	}
-	return e.appendReserved(e.appendTerminating(list))
+	return e.appendReserved(e.appendTerminating(e.appendDown(list)))
 }
 
 // AppendWithheld appends the idle GPUs in Absent and in the accounts of ledger.Withheld, with the
@@ -138,6 +132,16 @@ func (e *Engine) appendPods(list []Allocation, j int32) []Allocation {
 			account = jb.runAccount()
 		}
 		list = append(list, Allocation{j, pd.node, e.sets[pd.set].request[topology.GPU], account})
+	}
+	return list
+}
+
+func (e *Engine) appendDown(list []Allocation) []Allocation {
+	for n, down := range e.nodes.down {
+		if down && !e.nodes.status[n].absent {
+			gpus := e.cfg.Cluster.Nodes[n].Allocatable[topology.GPU]
+			list = append(list, Allocation{-1, int32(n), gpus, ledger.Down})
+		}
 	}
 	return list
 }

@@ -157,6 +157,7 @@ func (e *Engine) applyStatus(node int32) {
 		e.ledger.Move(m, s.idleIn, account, idle)
 		e.countIdle(s, m, -idle)
 		s.idleIn, s.bookedFor = account, owners
+		e.allocations.touchNodes()
 		e.countIdle(s, m, idle)
 	}
 }

@@ -126,6 +126,7 @@ func (e *Engine) Finish() *Result {
 		}
 	}
 	e.explain()
+	e.finishRecording()
 	if r.rows = e.slots.rows; e.cfg.Source == nil {
 		r.expand()
 	}

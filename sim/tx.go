@@ -268,6 +268,7 @@ func (e *Engine) assumeGPUs(p, node int32, gpus devices.Mask) {
 // occupy takes a node's resources for a pod or a placeholder, and vacate gives them back.
 func (e *Engine) occupy(pd *pod, node int32, gpus devices.Mask) {
 	pd.node = node
+	e.allocations.touch(pd.job)
 	e.allocateGPUs(pd, node, gpus)
 	e.takePod(Physical, node, pd.set, 1)
 	e.must(!e.oversubscribed(node) && !e.nodes.cordoned[node], "a node was given more than it has")
@@ -275,6 +276,7 @@ func (e *Engine) occupy(pd *pod, node int32, gpus devices.Mask) {
 
 func (e *Engine) vacate(pd *pod) {
 	st := &e.sets[pd.set]
+	e.allocations.touch(pd.job)
 	e.takePod(Physical, pd.node, pd.set, -1)
 	e.releaseGPUs(pd.node, pd.gpus, st.ask.Milli)
 	pd.node = -1

@@ -3,6 +3,7 @@ package scenario
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"sync"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -14,12 +15,34 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// loggedCluster is the cluster on which the run times of a scenario's trace were measured.
-type loggedCluster struct {
+// LoggedCluster is the cluster on which the run times of a scenario's trace were measured.
+type LoggedCluster struct {
 	file   *file.File
 	policy PolicyChoice
 	open   stage.Opener
 	traces *workload.Traces // may be nil
+
+	cache *workload.Traces // all what-ifs of one cluster share its calibration
+	key   func() string    // in the cache, without the seed
+	hash  func() string    // Scenario.Hash of the scenario that names this cluster
+}
+
+// LoggedClusterOf returns nil if all durations of a configuration are ideal ones.
+func LoggedClusterOf(c *sim.Config) *LoggedCluster {
+	logged, _ := hardware.Of(c).Logged.(*LoggedCluster)
+	return logged
+}
+
+// SameLoggedCluster reports whether the jobs of two configurations with one seed are known to have the same calibration.
+func SameLoggedCluster(first, second *sim.Config) bool {
+	a, b := LoggedClusterOf(first), LoggedClusterOf(second)
+	switch {
+	case a == nil || b == nil || a == b:
+		return a == b
+	case a.cache == b.cache && a.key() == b.key():
+		return true
+	}
+	return a.policy.Name == b.policy.Name && maps.Equal(a.policy.Params, b.policy.Params) && a.hash() == b.hash()
 }
 
 // resolveLogged gives a Config its calibration, if a logged job can stall on the network.
@@ -49,11 +72,9 @@ func resolveLogged(f *file.File, c *sim.Config, open stage.Opener, traces *workl
 		r.Assume(notice.LoggedPolicy, "the log's run times are those under %s, with their network stalls", policy.Name)
 	}
 
-	// All what-ifs of one cluster share its calibration.
-	logged, cache := loggedCluster{today, policy, open, traces}, cmp.Or(traces, &workload.Traces{})
 	key := sync.OnceValue(func() string { return fmt.Sprint(today.Fingerprint(), policy.Name, policy.Params) })
-	hardware.Of(c).Calibrate = func(seed uint64, stop func() error) (*hardware.Calibration, error) {
-		return cache.Calibration(fmt.Sprint(key(), seed), func() (*hardware.Calibration, error) { return logged.calibrate(seed, stop) })
+	hardware.Of(c).Logged = &LoggedCluster{
+		file: today, policy: policy, open: open, traces: traces, cache: cmp.Or(traces, &workload.Traces{}), key: key,
 	}
 }
 
@@ -66,42 +87,35 @@ func hasLoggedJobs(c *sim.Config) bool {
 	return false
 }
 
-// CalibrationPanic passes on a panic in the run of a logged cluster, which the run of any policy can start.
-type CalibrationPanic struct {
-	Value  any
-	Policy string
-	View   sim.View
+// A LoggedRun runs a configuration once, with every logged job taking its logged time, and returns what it has recorded.
+type LoggedRun func(*sim.Config, PolicyChoice) (*hardware.Calibration, error)
+
+// Calibrate returns the calibration for a seed. It calls run unless an earlier call has succeeded.
+func (l *LoggedCluster) Calibrate(seed uint64, run LoggedRun) (*hardware.Calibration, error) {
+	return l.cache.Calibration(fmt.Sprint(l.key(), seed), func() (*hardware.Calibration, error) {
+		seeded := *l.file
+		seeded.Seed = &seed
+		s, err := resolve(&seeded, l.open, l.traces)
+		if err != nil {
+			return nil, fmt.Errorf("the cluster of workload.logged is invalid; correct or remove that field: %w", err)
+		}
+
+		hardware.Of(s.Config).Logged = l // a run of the logged cluster has the calibration that it records
+		return run(s.Config, l.policy)
+	})
 }
 
-func (p *CalibrationPanic) Error() string { return fmt.Sprint(p.Value) }
-
-// calibrate runs the cluster once, with every logged job taking its logged time.
-func (l loggedCluster) calibrate(seed uint64, stop func() error) (*hardware.Calibration, error) {
-	seeded := *l.file
-	seeded.Seed = &seed
-	s, err := resolve(&seeded, l.open, l.traces)
-	if err != nil {
-		return nil, fmt.Errorf("the cluster of workload.logged is invalid; correct or remove that field: %w", err)
-	}
-	recorded := &hardware.Calibration{}
-	hardware.Of(s.Config).Recording = recorded
-	e, err := sim.New(s.Config, l.policy.Declaration.New(l.policy.Params), nil)
-	if err != nil {
-		return nil, fmt.Errorf("workload.logged.policy: %w", err)
-	}
-	view, _ := e.Inspect()
-	defer func() {
-		if p := recover(); p != nil {
-			panic(&CalibrationPanic{Value: p, Policy: l.policy.Name, View: view})
+// Calibration implements hardware.Calibrator, for a program that runs the engine itself.
+func (l *LoggedCluster) Calibration(seed uint64) (*hardware.Calibration, error) {
+	return l.Calibrate(seed, func(cfg *sim.Config, policy PolicyChoice) (*hardware.Calibration, error) {
+		recorded := &hardware.Calibration{}
+		hardware.Of(cfg).Recording = recorded
+		e, err := sim.New(cfg, policy.Declaration.New(policy.Params), nil)
+		if err != nil {
+			return nil, fmt.Errorf("workload.logged.policy: %w", err)
 		}
-	}()
-
-	const stepsPerPoll = 4096
-	for steps := 0; e.Step(); steps++ {
-		if stop != nil && steps%stepsPerPoll == 0 && stop() != nil {
-			return nil, stop()
-		}
-	}
-	e.Finish() // it records the jobs that still run
-	return recorded, nil
+		e.SkipClaims()
+		e.Run()
+		return recorded, nil
+	})
 }

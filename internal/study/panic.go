@@ -8,7 +8,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/extension"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -38,9 +37,6 @@ func (b *InternalError) Error() string {
 
 // newInternalError must be called during the panic, so that it captures the faulting stack.
 func newInternalError(label string, seed uint64, t *recorder, panicked any) *InternalError {
-	if inner, ok := panicked.(*scenario.CalibrationPanic); ok {
-		return newInternalError(inner.Policy, seed, &recorder{view: &inner.View}, inner.Value)
-	}
 	b := &InternalError{Label: label, Seed: seed, Time: t.last.Time, What: fmt.Sprint(panicked), Stack: debug.Stack()}
 	var running extension.Call
 	if t.view != nil {

@@ -34,7 +34,7 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		Feedback:       c.Feedback,
 		NoCheckpoints:  s.Parsed().Workload.Trace != nil && !hasCheckpoints(c),
 	}
-	if hardware.Of(c).Calibrate != nil {
+	if hardware.Of(c).Logged != nil {
 		w := &s.Parsed().Workload
 		setup.LoggedUnder = file.PolicyName(w.Logged.Scheduler().Name)
 		setup.GuessedModels = w.GuessesModels() && leavesChoice(w.Models)

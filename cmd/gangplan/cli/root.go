@@ -62,7 +62,7 @@ func execute(ctx context.Context, args []string, in io.Reader, out, errOut io.Wr
 	root.SetErr(errOut)
 	err := checkCommand(root, args)
 	if err == nil {
-		err = root.ExecuteContext(ctx)
+		err = root.ExecuteContext(study.Sharing(ctx, nil))
 	}
 	return exitCode(err, args, errOut)
 }

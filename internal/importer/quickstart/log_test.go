@@ -108,7 +108,7 @@ func TestWhatIfsShareOneCalibration(t *testing.T) {
 	}
 	cache := &workload.Traces{}
 	today := onLog(t, cache)
-	want, err := hardware.Of(today.Config).Calibrate(1, nil)
+	want, err := hardware.Of(today.Config).Logged.Calibration(1)
 	must(err)
 	for _, c := range []struct {
 		path, value string
@@ -123,7 +123,7 @@ func TestWhatIfsShareOneCalibration(t *testing.T) {
 		must(err)
 		cell, err := scenario.ResolveSharing(varied, today.dir, cache)
 		must(err)
-		if got, _ := hardware.Of(cell.Config).Calibrate(1, nil); got != want {
+		if got, _ := hardware.Of(cell.Config).Logged.Calibration(1); got != want {
 			t.Errorf("%s takes a calibration of its own", c.path)
 		}
 

@@ -12,8 +12,16 @@ import (
 //
 // The zero value has no records. Only IdealWork is safe for concurrent use.
 type Calibration struct {
+	// DiffersFromRun says that the run which has recorded it cannot stand for the one that applies it to the same cluster.
+	DiffersFromRun bool
+
 	byJob   map[uint64]Progress
 	byShape map[shape]mean
+}
+
+// A Calibrator returns the calibration for a seed, which it simulates at the first call.
+type Calibrator interface {
+	Calibration(seed uint64) (*Calibration, error)
 }
 
 // Progress is the work, in 2^-32 ns of ideal time, that a job did in some ns.

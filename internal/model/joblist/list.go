@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"iter"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -242,4 +243,26 @@ func (l *List) Clone() *List {
 		own.add(l.id(i), *l.entry(i), l.Conditions(i))
 	}
 	return own
+}
+
+// Equal reports whether two lists have the same jobs in the same order, and the same Additions. It may be false for
+// such lists if they were built in different ways.
+func (l *List) Equal(other *List) bool {
+	if l == other {
+		return true
+	}
+	if l.size != other.size || len(l.all) != len(other.all) {
+		return false
+	}
+
+	samePage := func(a, b page) bool {
+		return slices.Equal(a.entries, b.entries) && a.ids.String() == b.ids.String() && reflect.DeepEqual(a.conditions, b.conditions)
+	}
+	equalTemplate := func(a, b *workloads.Job) bool {
+		withModel := *a
+		withModel.Model = b.Model
+		return sameTemplate(&withModel, b) && reflect.DeepEqual(a.Model, b.Model)
+	}
+	return slices.EqualFunc(l.pages, other.pages, samePage) && slices.EqualFunc(l.all, other.all, equalTemplate) &&
+		slices.EqualFunc(l.Additions, other.Additions, (*List).Equal)
 }

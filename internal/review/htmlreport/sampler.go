@@ -108,8 +108,22 @@ const mostSegments = 1 << 20
 // Record ignores transitions: placeholders, holds and terminations have none.
 func (p *panel) Record(sim.Transition) {}
 
-// Between takes the samples that fall into a period.
+// Between implements study.Watcher.
 func (p *panel) Between(v sim.View, from, to int64) {
+	p.sample(from, to, func(list []sim.Allocation) []sim.Allocation { return v.AppendWithheld(v.AppendAllocations(list)) })
+}
+
+// During implements study.AllocationWatcher. A log has no period that begins with the run's end unless that changes something.
+func (p *panel) During(from, to int64, appendAll func([]sim.Allocation) []sim.Allocation) {
+	if from < p.end && p.end < to {
+		p.sample(from, p.end, appendAll)
+		from = p.end
+	}
+	p.sample(from, to, appendAll)
+}
+
+// sample takes the samples that fall into a period.
+func (p *panel) sample(from, to int64, appendAll func([]sim.Allocation) []sim.Allocation) {
 	listed := false
 	for _, s := range []*sampler{p.byHost, p.byRack} {
 		if s == nil {
@@ -120,7 +134,7 @@ func (p *panel) Between(v sim.View, from, to int64) {
 			continue
 		}
 		if !listed {
-			p.list, listed = v.AppendWithheld(v.AppendAllocations(p.list[:0])), true
+			p.list, listed = appendAll(p.list[:0]), true
 		}
 		if from >= p.end { // as in the ledger of an extended run
 			p.list = slices.DeleteFunc(p.list, func(a sim.Allocation) bool { return a.Account == ledger.Terminating })

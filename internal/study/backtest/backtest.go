@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Report is the result of a backtest. Times are in seconds.
@@ -113,13 +114,12 @@ func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 		row, _ := r.Outcome(j) // leaving out the jobs that still wait at until would shorten the waits
 		recorded := job.RecordedQueueWait()
 		switch {
-		case job.RecordedWait == 0 || job.Carried || !scenario.IsMeasured(c, job.Submit):
-		case job.TotalGPUs() < fewestGPUs:
+		case !isCompared(c, &job, fewestGPUs):
 		case row.FirstStart < 0:
 			report.Unstarted++
 		case job.Submit > cut:
 			scored.add(row.GPUs, recorded, simulated(&row))
-		case job.Submit+job.RecordedWait.Or(0) < cut:
+		case startsBefore(&job, cut):
 			learned.add(row.GPUs, recorded, simulated(&row))
 		}
 	}
@@ -135,6 +135,26 @@ func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 		Naive:     report.errorOf(func(row *Row) float64 { return row.Naive }),
 	}
 	return report, nil
+}
+
+func isCompared(c *sim.Config, job *workloads.Job, fewestGPUs int64) bool {
+	return job.RecordedWait != 0 && !job.Carried && scenario.IsMeasured(c, job.Submit) && job.TotalGPUs() >= fewestGPUs
+}
+
+func startsBefore(job *workloads.Job, cut int64) bool { return job.Submit+job.RecordedWait.Or(0) < cut }
+
+// hasWaitsAround reports whether both parts of a log have a job that score compares if it starts.
+func hasWaitsAround(c *sim.Config, cut int64) bool {
+	fewestGPUs := record.FewestGPUs(c)
+	var before, after bool
+	for j := range c.NumJobs() {
+		job := c.Job(j)
+		if isCompared(c, &job, fewestGPUs) {
+			before = before || startsBefore(&job, cut)
+			after = after || job.Submit > cut
+		}
+	}
+	return before && after
 }
 
 func (r *Report) addAllRows(learned, scored *part) {

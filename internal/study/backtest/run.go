@@ -35,7 +35,10 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 		return nil, fmt.Errorf("backtest: the scenario has advised changes (%s), which the recorded cluster had not: expected the scenario "+
 			"that advise began with", strings.Join(f.Record.Changes, ", "))
 	}
-	best, err := fit(ctx, evaluator, f, selectPolicy)
+	best, err := variantsOf(evaluator, f, selectPolicy)
+	if err == nil {
+		err = best.choose(ctx)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -54,6 +57,7 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 			return nil, err
 		}
 	}
+	best.dropOutcomes()
 	report.pooled = unlimited
 	report.Use = record.UseOf(given.scenario)
 	audited := record.Audit(given.scenario)
@@ -69,14 +73,19 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 	return report, nil
 }
 
-// fitted is the variant of a scenario that fits the first part of its log best.
-type fitted struct {
-	given, chosen *variant
-	unlimited     *variant // chosen, without the proposed quotas
-	proposed      record.Proposal
+// A fit has the variants of a scenario, and the one that fits the first part of its log best.
+type fit struct {
+	given    *variant
+	pooled   []*variant // one for each start, without the proposed quotas
+	cut      int64      // see cutOf
+	proposed record.Proposal
+
+	chosen    *variant
+	unlimited *variant // chosen, without the proposed quotas
 }
 
-func fit(ctx context.Context, evaluator *study.Evaluator, f *file.File, selectPolicy func(s *scenario.Scenario) error) (*fitted, error) {
+// variantsOf lists each start that a scenario leaves open, without and with guessed quotas.
+func variantsOf(evaluator *study.Evaluator, f *file.File, selectPolicy func(s *scenario.Scenario) error) (*fit, error) {
 	load := func(overrides ...file.Override) (*variant, error) {
 		s, parsed, err := evaluator.ResolveFrom(f, overrides)
 		if err != nil {
@@ -95,15 +104,14 @@ func fit(ctx context.Context, evaluator *study.Evaluator, f *file.File, selectPo
 			"Without either, go on with advise or size, and give them the limits of your queues with --quotas")
 	}
 
-	// 1. List the variants: each start that the scenario leaves open, without and with guessed quotas. An
-	// import has the jobs that were running, so it needs no warm start.
+	// An import has the jobs that were running, so it needs no warm start.
 	cut := cutOf(given.scenario.Config)
 	proposed := record.Propose(given.scenario, cut)
 	starts := []string{cmp.Or(f.Workload.Start, "empty")}
 	if f.Workload.Start == "" && f.Workload.Trace != nil && !f.Cluster.Imported {
 		starts = append(starts, "warm")
 	}
-	var variants, pooled []*variant
+	var pooled []*variant
 	for _, start := range starts {
 		overrides, err := record.Sets("workload.start", start)
 		if err != nil {
@@ -113,7 +121,10 @@ func fit(ctx context.Context, evaluator *study.Evaluator, f *file.File, selectPo
 		if err != nil {
 			return nil, err
 		}
-		variants, pooled = append(variants, v), append(pooled, v)
+		if len(pooled) > 0 && study.SameInput(pooled[0].scenario.Config, v.scenario.Config) { // a warm start that adds no job
+			continue
+		}
+		pooled = append(pooled, v)
 		if proposed.Quotas == nil {
 			continue
 		}
@@ -125,25 +136,44 @@ func fit(ctx context.Context, evaluator *study.Evaluator, f *file.File, selectPo
 		if err != nil {
 			return nil, err
 		}
-		variants = append(variants, v.limited)
 	}
-	err = study.Each(ctx, len(variants), 0, func(ctx context.Context, i int) error { return variants[i].run(ctx, cut) })
+	return &fit{given: given, pooled: pooled, cut: cut, proposed: proposed}, nil
+}
+
+// choose runs the variants. It decides by the first part alone: for each start whether to use the quotas, and then the start.
+func (f *fit) choose(ctx context.Context) error {
+	var variants []*variant
+	for _, v := range f.pooled {
+		variants = append(variants, v)
+		if v.limited != nil {
+			variants = append(variants, v.limited)
+		}
+	}
+	err := study.Each(ctx, len(variants), 0, func(ctx context.Context, i int) error { return variants[i].run(ctx, f.cut) })
 	if err != nil {
-		return nil, err
+		return err
 	}
 
-	// 2. Choose by the first part alone: for each start whether to use the quotas, and then the start.
-	var chosen, unlimited *variant
-	for _, v := range pooled {
+	for _, v := range f.pooled {
 		best := v
 		if v.limited != nil && v.limited.fitsBetterThan(v) {
 			best = v.limited
 		}
-		if chosen == nil || best.firstError < chosen.firstError {
-			chosen, unlimited = best, v
+		if f.chosen == nil || best.firstError < f.chosen.firstError {
+			f.chosen, f.unlimited = best, v
 		}
 	}
-	return &fitted{given, chosen, unlimited, proposed}, nil
+	return nil
+}
+
+// dropOutcomes frees the results, to which the report would otherwise lead.
+func (f *fit) dropOutcomes() {
+	for _, v := range f.pooled {
+		v.outcome = study.Outcome{}
+		if v.limited != nil {
+			v.limited.outcome = study.Outcome{}
+		}
+	}
 }
 
 // cutOf returns the time, in ns, from which jobs are held out. Each part should have a tenth of the jobs.
@@ -160,6 +190,7 @@ type variant struct {
 	overrides []file.Override // the start, and then any quotas
 	limited   *variant        // this one with the proposed quotas, or nil
 
+	outcome    study.Outcome // from its run until its record is read
 	report     *Report
 	firstError float64
 }
@@ -177,6 +208,7 @@ func (v *variant) run(ctx context.Context, cut int64) error {
 	if err != nil {
 		return err
 	}
+	v.outcome = outcomes[0]
 	v.report, err = score(outcomes[0].Label, outcomes[0].Result, cut)
 	if err != nil {
 		return fmt.Errorf("backtest: %w", err)
@@ -189,6 +221,7 @@ func (v *variant) run(ctx context.Context, cut int64) error {
 func (v *variant) readRecord(ctx context.Context) (err error) {
 	r := v.report
 	if r.record == nil {
+		study.Keep(ctx, v.outcome)
 		r.record, err = record.Of(ctx, v.scenario, nil)
 		if err != nil {
 			return err

@@ -1,0 +1,91 @@
+package cli
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"maps"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// runsOf returns the runs of the engine that a command finishes.
+func runsOf(t *testing.T, line string) (runs []study.Finished) {
+	t.Helper()
+	var mu sync.Mutex
+	ctx := study.Sharing(t.Context(), func(f study.Finished) {
+		mu.Lock()
+		defer mu.Unlock()
+		runs = append(runs, f)
+	})
+	var errOut bytes.Buffer
+	if code := execute(ctx, strings.Fields(line), strings.NewReader(""), io.Discard, &errOut); code != 0 {
+		t.Fatalf("gangplan %s: exit code %d: %s", line, code, errOut.String())
+	}
+	return runs
+}
+
+func isSameRun(a, b study.Finished) bool {
+	samePolicy := a.Result.Policy == b.Result.Policy && maps.Equal(a.Params, b.Params)
+	if !samePolicy || a.Calibrates != b.Calibrates || a.Result.Digest != b.Result.Digest {
+		return false
+	}
+	first, second := a.Result.Config, b.Result.Config
+	if isLaterReplay := first.PolicySeed != 0; isLaterReplay { // SameInput does not look into its postponed jobs
+		return first.Window == second.Window && len(first.Cluster.Nodes) == len(second.Cluster.Nodes) &&
+			a.Result.Stalls == b.Result.Stalls
+	}
+	return study.SameInput(first, second)
+}
+
+// writeTenDays writes a log with recorded waits. A warm start adds a job if the longest one outlasts the log.
+func writeTenDays(t *testing.T, name string, longestHours int) {
+	log := "id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds,tenant,user\n"
+	const jobs = 80
+	for i := range jobs {
+		seconds := 1800 + 900*(i*i%23)
+		if i == jobs-20 {
+			seconds = 3600 * longestHours
+		}
+		burst := i / 8 * 86_000
+		log += fmt.Sprintf("j%d,%d,%d,%d,%d,team%d,user%d\n", i, burst+61*(i%8), seconds, []int{16, 8, 24, 1, 8}[i%5], 900*(i%8/5), i%2, i%7)
+	}
+	write(t, name, log+"last,900000,1,1,0,team0,user0\n")
+}
+
+func TestNoCommandFinishesTwoRunsOfOneConfigurationAndPolicy(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeTenDays(t, "short.csv", 8)
+	writeTenDays(t, "long.csv", 200)
+
+	for _, c := range []struct {
+		line string
+		runs int // 0: any number
+	}{
+		{"run short.csv --nodes 10x8 --policy backfill", 1},
+		{"run short.csv --nodes 10x8 --policy kueue --out one --report first.html", 1},
+		{"run long.csv --nodes 10x8 --policy backfill --set workload.models=null", 0},
+		{"run long.csv --nodes 3x4x8", 0},
+		{"sweep short.csv --nodes 10x8 --vary nodes=8,10 --out sizes", 0},
+		{"report one -o one.html", 1},
+		{"backtest long.csv --nodes 10x8 --policy backfill", 0},
+		{"size short.csv --nodes 10x8 --policy backfill --target p95<=10m", 0},
+		{"plan long.csv --nodes 10x8 --policy backfill --accept-load", 0},
+		{"plan short.csv --nodes 10x8 --policy kueue --accept-load", 0},
+	} {
+		runs := runsOf(t, c.line)
+		if len(runs) == 0 || c.runs > 0 && len(runs) != c.runs {
+			t.Errorf("%s: %d runs, want %d", c.line, len(runs), c.runs)
+		}
+		for i, run := range runs {
+			for k, earlier := range runs[:i] {
+				if isSameRun(earlier, run) {
+					t.Errorf("%s: run %d of %d, under %s, repeats run %d", c.line, i+1, len(runs), run.Label, k+1)
+				}
+			}
+		}
+	}
+}
