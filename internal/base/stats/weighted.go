@@ -88,7 +88,7 @@ func (w *Weighted) Mean() (float64, bool) {
 func (w *Weighted) ascending() iter.Seq[point] {
 	if !w.sorted {
 		slices.Sort(w.ones)
-		slices.SortStableFunc(w.points, comparePoints)
+		slices.SortFunc(w.points, comparePoints) // points that compare equal are equal
 		w.sorted = true
 	}
 	return func(yield func(point) bool) {

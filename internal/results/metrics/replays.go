@@ -18,15 +18,27 @@ type Replay struct {
 // replayed lists the metrics that become means over the replays.
 var replayed = []string{JobDelay, WorkDelay, LongestDelay, UndoneWork, UndoneJobs}
 
+// ofReplay lists the metrics that a Replay keeps.
+var ofReplay = slices.Concat(replayed, []string{"work.unknown_jobs", "verdicts.deadlock", Interventions})
+
 // NewReplay measures a replay, so that its result need not be kept.
 func NewReplay(r *sim.Result) Replay {
-	values, groups := measureWithGroups(r, nil)
-	return replayOf(&Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups, Hold: holdOf(r)})
+	groups := newGroupings(r)
+	f := aggregate(r, nil, groups)
+
+	var values Values
+	for i := range registry {
+		if m := &registry[i]; slices.Contains(ofReplay, m.Name) { // the quantiles of the others would sort all jobs
+			number, ok := m.value(f)
+			values = append(values, newValue(m.Name, number, ok))
+		}
+	}
+	return replayOf(&Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups.measure(), Hold: holdOf(r)})
 }
 
 func replayOf(r *Run) Replay {
 	replay := Replay{Digest: r.Digest, groups: r.Groups, hold: r.Hold}
-	for _, name := range slices.Concat(replayed, []string{"work.unknown_jobs", "verdicts.deadlock", Interventions}) {
+	for _, name := range ofReplay {
 		number, ok := r.Metrics.Get(name)
 		replay.Metrics = append(replay.Metrics, newValue(name, number, ok))
 	}
