@@ -36,8 +36,8 @@ type row struct {
 // arguments writes the scenario of a work into a folder, and returns the command that runs it.
 func (w work) arguments(dir string) ([]string, error) {
 	if w.log != nil {
-		_, err := os.Stat(w.log[0])
-		return append([]string{"run", "-o", "json"}, w.log...), err
+		path, err := w.log(dir)
+		return append(slices.Clone(w.command), path, "-o", "json"), err
 	}
 	file := filepath.Join(dir, "scenario.yaml")
 	text, err := w.scenario(dir)
@@ -60,7 +60,7 @@ func (o *options) measure(w work, dir string, binaries []string) (row, error) {
 	for round := range max(1, o.count) {
 		for i, binary := range binaries {
 			if round == 0 || !samples[i][0].timedOut && samples[i][0].err == nil {
-				samples[i] = append(samples[i], o.once(binary, args))
+				samples[i] = append(samples[i], o.once(binary, args, dir))
 			}
 		}
 	}
@@ -81,10 +81,18 @@ func median(list []*sample) *sample {
 	return list[len(list)/2]
 }
 
-func (o *options) once(binary string, args []string) *sample {
+// once runs a command in a new folder below dir, since a sweep would take the cells of an earlier one.
+func (o *options) once(binary string, args []string, dir string) *sample {
+	folder, err := os.MkdirTemp(dir, "run")
+	if err != nil {
+		return &sample{err: err}
+	}
+	defer os.RemoveAll(folder)
+
 	ctx, cancel := context.WithTimeout(context.Background(), o.timeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, binary, args...)
+	cmd.Dir = folder
 	var stderr strings.Builder // a terminal would get a progress bar
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()
@@ -94,7 +102,7 @@ func (o *options) once(binary string, args []string) *sample {
 	}
 	p := cmd.ProcessState
 	s := &sample{seconds: (p.UserTime() + p.SystemTime()).Seconds(), mebibytes: peakMebibytes(p), timedOut: err != nil}
-	if !s.timedOut {
+	if !s.timedOut && args[0] == "run" {
 		s.err = json.Unmarshal(out, s)
 	}
 	return s
@@ -128,6 +136,8 @@ func (r row) String() string {
 		switch {
 		case r.base.timedOut:
 			rest = fmt.Sprintf("%v | > %.1f× | |", r.base, r.faster)
+		case r.now.Runs == nil: // a sweep or a plan
+			rest = fmt.Sprintf("%v | %.2f× | |", r.base, r.faster)
 		case r.now.agrees(r.base):
 			rest = fmt.Sprintf("%v | %.2f× | equal |", r.base, r.faster)
 		default:

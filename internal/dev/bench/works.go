@@ -16,7 +16,8 @@ type work struct {
 	name     string
 	scenario source
 	policy   string   // "" for the scenario's own
-	log      []string // the arguments of a log alone, in place of the scenario
+	command  []string // with its flags, on a log alone in place of the scenario
+	log      source   // returns the path of that log
 	axis     string
 	size     int
 }
@@ -68,10 +69,10 @@ func works(shared string) []work {
 	for _, policy := range others[1:] {
 		list = append(list, work{name: "philly-" + policy, scenario: replay(philly, 10, 12, 1), policy: policy})
 	}
+	list = append(list, commandsOnLogs(shared)...)
 	return append(list,
 		work{name: "philly-preempt", scenario: preempting(replay(philly, 10, 12, 1), "")},
 		work{name: "philly-preempt-drf", scenario: preempting(replay(philly, 10, 12, 1), allVotes)},
-		work{name: "venus-steps", log: []string{filepath.Join(shared, "traces/helios-venus/jobs.csv.gz"), "--nodes", "15x9x8"}},
 		work{name: "philly-x4", scenario: replay(philly, 20, 16, 4)},
 		work{name: "ricc", scenario: ricc, policy: "backfill"},
 		work{name: "ricc-slurm", scenario: ricc, policy: "slurm"},

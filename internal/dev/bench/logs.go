@@ -1,0 +1,82 @@
+package main
+
+import (
+	"compress/gzip"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+)
+
+// commandsOnLogs returns the commands that a user waits for, on real logs and on ten times the jobs and nodes of one.
+func commandsOnLogs(shared string) []work {
+	ctc := inPlace(filepath.Join(shared, "traces/ctc-sp2/jobs.swf.gz"))
+	list := []work{{name: "ctc-log", log: ctc, command: strings.Fields("run --nodes 338x1 --policy backfill")}}
+
+	venus := filepath.Join(shared, "traces/helios-venus/jobs.csv.gz")
+	for _, size := range []struct {
+		prefix string
+		log    source
+		times  int
+	}{{"venus-", inPlace(venus), 1}, {"venus-x10/", multiplied(venus, 10), 10}} {
+		add := func(name, command string) {
+			command += fmt.Sprintf(" --nodes %dx9x8", 15*size.times)
+			list = append(list, work{name: size.prefix + name, log: size.log, command: strings.Fields(command)})
+		}
+		add("kueue", "run --policy kueue")
+		add("steps", "run")
+		add("sweep", fmt.Sprintf("sweep --vary nodes=%d,%d,%d --out results", 126*size.times, 135*size.times, 144*size.times))
+		add("plan", "plan --policy kueue --quotas none")
+	}
+	return list
+}
+
+func inPlace(log string) source {
+	return func(string) (string, error) {
+		_, err := os.Stat(log)
+		return log, err
+	}
+}
+
+// multiplied writes a gzipped CSV log, whose first columns are the id and the submission in whole seconds, with several
+// copies of each job. The copies are submitted a second apart.
+func multiplied(log string, times int) source {
+	return func(dir string) (string, error) {
+		text, err := readGzip(log)
+		if err != nil {
+			return "", err
+		}
+		header, rows, _ := strings.Cut(text, "\n")
+
+		var out strings.Builder
+		out.WriteString(header + "\n")
+		for row := range strings.Lines(rows) {
+			fields := strings.SplitN(row, ",", 3)
+			submit, err := strconv.Atoi(fields[min(1, len(fields)-1)])
+			if err != nil || len(fields) < 3 {
+				return "", fmt.Errorf("%s: %q: expected an id, a submission in whole seconds, and further columns", log, row)
+			}
+			for k := range times {
+				fmt.Fprintf(&out, "%s-%d,%d,%s", fields[0], k, submit+k, fields[2])
+			}
+		}
+		path := filepath.Join(dir, "jobs.csv")
+		return path, os.WriteFile(path, []byte(out.String()), 0o666)
+	}
+}
+
+func readGzip(path string) (string, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return "", err
+	}
+	defer f.Close()
+	r, err := gzip.NewReader(f)
+	if err != nil {
+		return "", fmt.Errorf("%s: %w", path, err)
+	}
+	text, err := io.ReadAll(r)
+	return string(text), err
+}
