@@ -139,6 +139,20 @@ func TestAKeptSimulationServesEqualScenariosUntilTheNextKeep(t *testing.T) {
 	}
 }
 
+func TestARunOfWhichOnlyTheDelaysAreReadServesNoOther(t *testing.T) {
+	s := onLog(t, "workload.logged", "null")
+	ctx, run := counting(t)
+	hasty, _ := run(s, Options{OnlyDelays: true})
+	Keep(ctx, hasty)
+	whole, runs := run(s, Options{})
+	if runs != 1 || hasty.Result.Usage != nil || whole.Result.Usage == nil {
+		t.Errorf("%d runs, with the usages %v and %v", runs, hasty.Result.Usage, whole.Result.Usage)
+	}
+	if !reflect.DeepEqual(metrics.NewReplay(hasty.Result).Metrics, metrics.NewReplay(whole.Result).Metrics) {
+		t.Error("other delays")
+	}
+}
+
 // periodCounter is an AllocationWatcher.
 type periodCounter struct{ watched, logged int }
 
