@@ -1,3 +1,5 @@
+//go:build unix
+
 package cli
 
 import (
@@ -8,6 +10,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 )
@@ -57,7 +60,16 @@ func mustExecute(b *testing.B, args []string) {
 	}
 }
 
-// benchmarkOverload runs two commands in turn on one processor. It fails if the best time of the second exceeds five
+// cpuTime returns the user and system time of the process so far, which other work on the machine hardly changes.
+func cpuTime(b *testing.B) time.Duration {
+	var usage syscall.Rusage
+	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage); err != nil {
+		b.Fatal(err)
+	}
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+}
+
+// benchmarkOverload runs two commands in turn on one processor. It fails if the least CPU time of the second exceeds five
 // times that of the first.
 func benchmarkOverload(b *testing.B, commands ...[]string) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
@@ -65,9 +77,9 @@ func benchmarkOverload(b *testing.B, commands ...[]string) {
 	for b.Loop() {
 		for turn := range 3 * len(best) {
 			i := turn % len(best)
-			start := time.Now()
+			start := cpuTime(b)
 			mustExecute(b, commands[i])
-			best[i] = min(best[i], time.Since(start))
+			best[i] = min(best[i], cpuTime(b)-start)
 		}
 	}
 
