@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -93,6 +94,15 @@ func TestALogWithoutLaterJobsIsTooShortAndNotUnranked(t *testing.T) {
 	want(t, a, TooShort)
 	if a.FirstJobs != 100 || a.HeldOutJobs != 0 {
 		t.Errorf("the parts have %d and %d jobs", a.FirstJobs, a.HeldOutJobs)
+	}
+}
+
+func TestAnOverloadOfTheLaterJobsIsSaidToBeTheirs(t *testing.T) {
+	const surge = "  - {id: late, queue: a, count: 200, submit: 300h, submitEvery: 1h, gpus: 8, duration: 3h}\n"
+	a := find(t, ask(parse(t, twoQueues+listed+singles("s", 100, 0)+surge), "", "gang-topology", "borrowing"))
+	got := a.remainingNotes().Only(notice.Overloaded)
+	if want := fmt.Sprintf("by the last %d jobs, which ask for 15", a.HeldOutJobs); len(got) != 1 || !strings.Contains(got[0].Brief(), want) {
+		t.Errorf("expected %q in %+v", want, got)
 	}
 }
 

@@ -85,6 +85,13 @@ func (a *Answer) remainingNotes() (notes notice.List) {
 	if len(a.steps) > 0 && a.Verdict != Unranked {
 		notes = ranking.RunNotes([]*ranking.Candidate{a.steps[len(a.steps)-1].shown(false)})
 	}
+	for i, n := range notes {
+		if n.Code == notice.Overloaded && a.HeldOutJobs > 0 && a.Quiet == "" { // the log as a whole may ask for less
+			load := max(101, 100*a.steps[0].value("window.offered_load"))
+			notes[i] = n.WithShort("The cluster is overloaded by the last %s, which ask for %.0f%% of it.", text.Count(a.HeldOutJobs, "job"), load)
+		}
+	}
+
 	const leftOut = "can never finish, and delays leave them out."
 	var undone notice.Note
 	switch hours := gpuHours(a.After.Undone); {
