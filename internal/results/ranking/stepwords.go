@@ -38,6 +38,10 @@ func (s *Steps) Headline() []string {
 		return []string{s.sentence("it is a trade-off: " + s.tradeOff(cost))}
 	}
 
+	if s.littleIsAtStake() {
+		return []string{s.sentence("there is little to gain: " + s.Lateness() + " if you " + s.action(proposed))}
+	}
+
 	clause := s.action(proposed) + ": " + Gain(first, proposed)
 	if s.RestsOnGuess() {
 		clause += GuessClause
@@ -46,6 +50,16 @@ func (s *Steps) Headline() []string {
 		return []string{s.sentence(clause)}
 	}
 	return slices.DeleteFunc([]string{s.sentence(clause), saving(first, proposed)}, isEmpty)
+}
+
+// littleIsAtStake reports whether the first step finishes all jobs unaided, and within minutes of their ideal. No
+// site changes its scheduler for that, however large a share of the delay would go.
+func (s *Steps) littleIsAtStake() bool {
+	const mostSeconds, mostShare = 300, 0.05
+	first := s.All[0]
+	delay := max(first.amount(metrics.WorkDelay), first.amount(metrics.JobDelay))
+	isSmall := delay < mostSeconds && delay < mostShare*first.amount(completion)
+	return isSmall && first.Interventions() == 0 && first.mostUndoneJobs() == 0
 }
 
 // tradeOff sets the cost of the proposed row against the delay that it shortens, or else the blockings that it ends.
@@ -143,7 +157,7 @@ func changeOf(metric string, before, after *Candidate) string {
 	return lateBy(metric, after) + " instead of " + rounded(before, metric)
 }
 
-// Gain is a clause on the measure in which a change gains most clearly, and on any delay that it lengthens.
+// Gain is a clause on the measure in which a change gains most clearly, and on any in which it loses.
 func Gain(before, after *Candidate) (gain string) {
 	c := compared(after, before)
 	switch {
@@ -159,6 +173,8 @@ func Gain(before, after *Candidate) (gain string) {
 		return lateness([]*Candidate{after})
 	}
 	switch {
+	case c.Undone == B: // the delays leave those jobs out, and so look better than they are
+		gain += "; but with it, " + jobs(after.mostUndoneJobs()) + " can never finish"
 	case c.WorkDelay == B:
 		gain += "; but with it, " + changeOf(metrics.WorkDelay, before, after)
 	case c.JobDelay == B:
@@ -221,7 +237,7 @@ func (s *Steps) noGain() string {
 		return s.sentence("keep it: " + finding)
 	case !s.BeginsAtToday():
 		return "The scheduler is not the problem: " + finding + "."
-	case slices.ContainsFunc(s.others, func(c *Candidate) bool { return halvesDelays(c, first) }):
+	case slices.ContainsFunc(s.others, func(c *Candidate) bool { return isFarAhead(c, first) }):
 		return text.Sentence(finding)
 	case len(s.stepsWithoutGain()) == 0:
 		return "Keep the scheduler: " + s.Lateness() + "."
@@ -241,9 +257,9 @@ func (s *Steps) stepsWithoutGain() []*Candidate {
 	return lists.Filter(s.All[s.Enough+1:], func(c *Candidate) bool { return c.Step() != metrics.TopologyStep || len(s.Probes()) == 0 })
 }
 
-// halvesDelays reports whether a row is so far ahead of another that one replay shows it.
-func halvesDelays(c, other *Candidate) bool {
-	return beats(c, other) && 2*c.amount(metrics.WorkDelay) < other.amount(metrics.WorkDelay)
+// isFarAhead reports whether a row is so far ahead of another that one replay shows it.
+func isFarAhead(c, other *Candidate) bool {
+	return beats(c, other) && c.amount(metrics.WorkDelay) < clearShare*other.amount(metrics.WorkDelay)
 }
 
 // NoGainOf is a clause on steps that the headline does not need.
@@ -306,12 +322,16 @@ func (s *Steps) smallerLever() string {
 
 // fasterScheduler names a what-if that is far ahead of the proposed row. One replay of it supports no advice.
 func (s *Steps) fasterScheduler() string {
-	ahead := lists.Filter(s.others, func(c *Candidate) bool { return halvesDelays(c, s.Proposed()) })
+	ahead := lists.Filter(s.others, func(c *Candidate) bool { return isFarAhead(c, s.Proposed()) })
 	if !s.BeginsAtToday() || len(ahead) == 0 {
 		return ""
 	}
 	best := slices.MinFunc(ahead, byAmount(metrics.WorkDelay))
-	return "Under " + best.Name + ", " + lateBy(metrics.WorkDelay, best) + "; advise tries further settings of yours."
+	guess := ""
+	if best.LeadsByGuess(s.Proposed()) {
+		guess = GuessClause
+	}
+	return "Under " + best.Name + ", " + lateBy(metrics.WorkDelay, best) + guess + "; advise tries further settings of yours."
 }
 
 func (s *Steps) earlierSteps() string {
@@ -368,10 +388,14 @@ func (s *Steps) laterSteps() string {
 
 // remainingWait names the main cause of waiting if the steps leave most of the delay.
 func (s *Steps) remainingWait() string {
-	proposed := []*Candidate{s.Proposed()}
-	if proposed[0].amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)/2 {
+	proposed := s.Proposed()
+	if proposed.amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)/2 {
 		return ""
 	}
-	cause, _ := (&Finding{all: proposed, best: proposed}).causeOfWaits()
+	subject := "Jobs"
+	if proposed != s.All[0] { // today's cause may be another one
+		subject = "With the change, jobs"
+	}
+	cause, _ := proposed.causeOfWaits(subject)
 	return cause
 }

@@ -42,8 +42,8 @@ func wantConclusion(t *testing.T, f *Finding, want string) {
 }
 
 func TestAWhatIfNeverLeads(t *testing.T) {
-	f := besideKubernetes(fromToday("backfill", metrics.DefaultStep, 30), fromToday("backfill", metrics.TopologyStep, 30))
-	wantConclusion(t, f, "Keep the scheduler: work finishes 30m late, and topology adds no clear gain.")
+	f := besideKubernetes(fromToday("backfill", metrics.DefaultStep, 25), fromToday("backfill", metrics.TopologyStep, 25))
+	wantConclusion(t, f, "Keep the scheduler: work finishes 25m late, and topology adds no clear gain.")
 	var labels []string
 	for _, row := range Brief(f).Table.Rows {
 		labels = append(labels, row[0])
@@ -52,20 +52,53 @@ func TestAWhatIfNeverLeads(t *testing.T) {
 		t.Errorf("got the rows %q, want %q", labels, want)
 	}
 
-	wantConclusion(t, besideKubernetes(fromToday("backfill", metrics.DefaultStep, 55)),
-		"Work finishes 55m late, and no step helps. Under Kueue, work finishes 20m late; advise tries further settings of yours.")
+	wantConclusion(t, besideKubernetes(fromToday("backfill", metrics.DefaultStep, 30)),
+		"Work finishes 30m late, and no step helps. Under Kueue, work finishes 20m late; advise tries further settings of yours.")
 }
 
 func TestAReplayWithoutTheRealWaitsKeepsNoScheduler(t *testing.T) {
 	for recordedMinutes, want := range map[float64]string{
-		60:  "Keep the scheduler: work finishes 30m late.",
-		200: "The real waits have a cause that this replay lacks, such as limits or reservations: here, work finishes 30m late.",
+		60:  "Keep the scheduler: work finishes 25m late.",
+		200: "The real waits have a cause that this replay lacks, such as limits or reservations: here, work finishes 25m late.",
 	} {
-		today := fromToday("backfill", metrics.DefaultStep, 30)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 30 * 60})
+		today := fromToday("backfill", metrics.DefaultStep, 25)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 25 * 60})
 		today.Setup.Step.MissedWaitSeconds = 60 * recordedMinutes
 		if got := besideKubernetes(today).steps.Headline()[0]; got != want {
 			t.Errorf("after a real wait of %v minutes: %s", recordedMinutes, got)
+		}
+	}
+}
+
+func TestAFewMinutesOfLongJobsAreLittleToGain(t *testing.T) {
+	for jobMinutes, want := range map[float64]string{
+		10:  "Pack pods onto few nodes: work finishes 0s late instead of 4.0m.",
+		600: "There is little to gain: work finishes 0s late instead of 4.0m if you pack pods onto few nodes.",
+	} {
+		today := fromToday("volcano", metrics.DefaultStep, 4)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: completion, Number: 60 * jobMinutes})
+		if got := besideKubernetes(today, fromToday("volcano", metrics.PackingStep, 0)).steps.Headline()[0]; got != want {
+			t.Errorf("with jobs of %v minutes: %s", jobMinutes, got)
+		}
+	}
+}
+
+func TestAShorterDelayNamesTheJobsThatItLeavesOut(t *testing.T) {
+	today, packed := fromToday("volcano", metrics.DefaultStep, 20), fromToday("volcano", metrics.PackingStep, 10)
+	packed.Metrics[1].Number, packed.Metrics[2].Number = 20, 500
+	const want = "Packing is a trade-off: work finishes 10m late instead of 20m; but with it, 20 jobs can never finish."
+	if got := besideKubernetes(today, packed).steps.Headline()[0]; !strings.HasSuffix(got, want) {
+		t.Error(got)
+	}
+}
+
+func TestTheCauseOfWaitsSaysIfItFollowsTheChange(t *testing.T) {
+	for minutes, want := range map[float64]string{20: "Jobs wait mainly because", 15: "With the change, jobs wait mainly because"} {
+		today, packed := fromToday("volcano", metrics.DefaultStep, 20), fromToday("volcano", metrics.PackingStep, minutes)
+		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: shapeWait, Number: 1e6}}}
+		packed.WaitingTime = today.WaitingTime
+		if got := besideKubernetes(today, packed).steps.remainingWait(); !strings.HasPrefix(got, want) {
+			t.Errorf("with a delay of %v minutes after packing: %s", minutes, got)
 		}
 	}
 }

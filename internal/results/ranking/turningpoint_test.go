@@ -15,17 +15,17 @@ func TestProbesReplaceTheSentenceOnTopology(t *testing.T) {
 		return metrics.Probe{Oversubscription: ratio, Enough: metrics.TopologyStep}
 	}
 	for _, c := range []struct {
-		withTopology float64 // minutes, against 30 without
+		withTopology float64 // minutes, against 25 without
 		probes       []metrics.Probe
 		want         string
 	}{
-		{30, []metrics.Probe{pays(8)}, "30m late. Topology starts to pay at about 8:1 uplinks; yours are assumed to be 4:1."},
-		{30, []metrics.Probe{loses(8), loses(16)}, "30m late. Topology adds no clear gain, even with 16:1 uplinks."},
+		{25, []metrics.Probe{pays(8)}, "25m late. Topology starts to pay at about 8:1 uplinks; yours are assumed to be 4:1."},
+		{25, []metrics.Probe{loses(8), loses(16)}, "25m late. Topology adds no clear gain, even with 16:1 uplinks."},
 		{10, []metrics.Probe{loses(2)}, "Topology starts to pay at about 4:1 uplinks, which yours are assumed to be."},
 		{10, []metrics.Probe{pays(2), loses(1)}, "Topology starts to pay at about 2:1 uplinks; yours are assumed to be 4:1."},
 		{10, []metrics.Probe{pays(2), pays(1)}, "Topology pays even with 1:1 uplinks."},
 	} {
-		today := fromToday("backfill", metrics.DefaultStep, 30)
+		today := fromToday("backfill", metrics.DefaultStep, 25)
 		today.Setup.Step.GuessedUplinks = &metrics.Uplinks{Oversubscription: 4}
 		today.Setup.Step.Probes = c.probes
 		f := besideKubernetes(today, fromToday("backfill", metrics.TopologyStep, c.withTopology))
