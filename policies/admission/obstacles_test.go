@@ -52,22 +52,22 @@ func TestObstacles(t *testing.T) {
 				"With reclaimWithinCohort: Any for ClusterQueue a, it would start and evict nothing."},
 		{Upstream: "collectSameQueueCandidates", Nodes: 1, Policy: "gang", Settings: "queues: [{name: a, quota: {gpu: 8}}]", Jobs: fullA + urgent,
 			Want: "old has a lower priority, but is not preempted: withinClusterQueue of ClusterQueue a is Never. " +
-				"With withinClusterQueue: LowerPriority for ClusterQueue a, it would start, and old would lose 1 pod."},
+				"With withinClusterQueue: LowerPriority for ClusterQueue a, it would start, and old (8 GPUs) would stop."},
 		{Upstream: "SatisfiesPreemptionPolicy", Nodes: 2, Policy: "gang",
 			Settings: "queues: [{name: a, cohort: c, quota: {gpu: 8}, preemption: {reclaimWithinCohort: LowerPriority}}, {name: b, cohort: c, quota: {gpu: 8}}]",
 			Jobs:     borrower + ", {id: x, submit: 1m, queue: a, gpus: 8}",
 			Want: "old is not preempted: its priority is not low enough (reclaimWithinCohort of ClusterQueue a is LowerPriority). " +
-				"With reclaimWithinCohort: Any for ClusterQueue a, it would start, and old would lose 2 pods."},
+				"With reclaimWithinCohort: Any for ClusterQueue a, it would start, and old (16 GPUs) would stop."},
 		{Upstream: "IsBorrowingWithinCohortForbidden", Nodes: 2, Policy: "gang",
 			Settings: "queues: [{name: a, cohort: c, quota: {gpu: 4}, preemption: {reclaimWithinCohort: Any}}, {name: b, cohort: c, quota: {gpu: 12}}]",
 			Jobs:     borrower + urgent,
 			Want: "old has a lower priority, but is not preempted: the job would borrow, and borrowWithinCohort of ClusterQueue a is Never. " +
-				"With borrowWithinCohort: LowerPriority for ClusterQueue a, it would start, and old would lose 2 pods."},
+				"With borrowWithinCohort: LowerPriority for ClusterQueue a, it would start, and old (16 GPUs) would stop."},
 		{Upstream: "IsWithinNominalInResources", Nodes: 2, Policy: "gang",
 			Settings: "queues: [{name: a, cohort: c, quota: {gpu: 0}, preemption: {reclaimWithinCohort: Any, borrowWithinCohort: {policy: LowerPriority}}}, " +
 				"{name: b, cohort: c, quota: {gpu: 16}}]", Jobs: borrower + urgent,
 			Want: "old has a lower priority, but is not preempted: ClusterQueue b is within its nominalQuota of 16 GPUs. " +
-				"With nominalQuota: 8 GPUs for ClusterQueue b and 8 GPUs for ClusterQueue a, it would start, and old would lose 2 pods."},
+				"With nominalQuota: 8 GPUs for ClusterQueue b and 8 GPUs for ClusterQueue a, it would start, and old (16 GPUs) would stop."},
 		{Upstream: "LessThanInitialShare", Nodes: 2, Policy: "{name: gang, fairSharing: 'on'}",
 			Settings: "queues: [{name: a, cohort: c, quota: {gpu: 0}, preemption: {reclaimWithinCohort: Any}}, {name: b, cohort: c, quota: {gpu: 12}}, {name: d, cohort: c, quota: {gpu: 4}}]",
 			Jobs:     borrower + urgent,

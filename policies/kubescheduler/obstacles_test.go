@@ -12,7 +12,7 @@ func TestObstacles(t *testing.T) {
 	obstacletest.Check(t, []obstacletest.Case{
 		{Upstream: "PodEligibleToPreemptOthers", Nodes: 1, Policy: "per-pod", Jobs: "{id: old, gpus: 8}" + x + ", preemptionPolicy: Never}",
 			Want: "old has a lower priority, but is not preempted: its PriorityClass has preemptionPolicy: Never. " +
-				"With preemptionPolicy: PreemptLowerPriority in a new PriorityClass, a resubmitted job would start, and old would lose 1 pod."},
+				"With preemptionPolicy: PreemptLowerPriority in a new PriorityClass, a resubmitted job would start, and old (8 GPUs) would stop."},
 		{Upstream: "SelectVictimsOnNode without a lower priority", Nodes: 1, Policy: "per-pod", Jobs: "{id: old, gpus: 8, priority: 9}" + x + "}",
 			Want: "The nodes have no room, and it preempts nothing: no job on them has a priority below 5."},
 		{Upstream: "SelectVictimsOnNode", Nodes: 1, Policy: "per-pod", Jobs: "{id: old, gpus: 4}, {id: high, gpus: 4, priority: 9}" + x + "}",

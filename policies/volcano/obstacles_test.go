@@ -45,17 +45,17 @@ func TestObstacles(t *testing.T) {
 			Jobs: "{id: old, queue: a, gpus: 8}" + urgent,
 			Want: "old has a lower priority, but is not preempted: Volcano's actions lack preempt. " +
 				"With that changed, the plugin proportion does not enqueue the job. " +
-				`With actions: "allocate, preempt", it would start, and old would lose 1 pod.`},
+				`With actions: "allocate, preempt", it would start, and old (8 GPUs) would stop.`},
 		{Upstream: "jobEnqueueableFn of overcommit", Nodes: 2, Jobs: borrower + owner,
 			Policy: withQueues("enqueue, allocate, reclaim", "gang(enableReclaimable=false); overcommit, predicates, capacity", "a(deserved.gpu=8), b(deserved.gpu=8), c"),
 			Want: "old is not preempted: the plugin overcommit does not enqueue the job (16 + 8 > 19.2 GPUs with overcommit-factor 1.2). " +
-				"With enableJobEnqueued: false for overcommit, it would start, and old would lose 1 pod."},
+				"With enableJobEnqueued: false for overcommit, it would start, and old (16 GPUs) would stop, but may keep holding 8."},
 		{Upstream: "PreemptiveFn", Nodes: 2, Policy: withQueues(evicting, capacity, "a(deserved.gpu=4), b(deserved.gpu=8), c"), Jobs: borrower + owner,
 			Want: "old is not preempted: Queue a would exceed its deserved of 4 GPUs: 0 are in use, and the job needs 8. " +
-				"With deserved: 8 GPUs for Queue a, it would start, and old would lose 1 pod."},
+				"With deserved: 8 GPUs for Queue a, it would start, and old (16 GPUs) would stop, but may keep holding 8."},
 		{Upstream: "Reclaimable of a queue", Nodes: 2, Policy: withQueues(evicting, capacity, "a(deserved.gpu=8), b(deserved.gpu=8 reclaimable=false), c"), Jobs: borrower + owner,
 			Want: "old is not preempted: reclaimable of Queue b is false. " +
-				"With reclaimable: true for Queue b, it would start, and old would lose 1 pod."},
+				"With reclaimable: true for Queue b, it would start, and old (16 GPUs) would stop, but may keep holding 8."},
 		{Upstream: "ReclaimableFn of capacity", Nodes: 2, Policy: withQueues(evicting, capacity, "a(deserved.gpu=8), b(deserved.gpu=16), c"), Jobs: borrower + urgent,
 			Want: "old has a lower priority, but is not preempted: Queue b is within its deserved of 16 GPUs."},
 		{Upstream: "Preemptable of a task", Nodes: 1, Policy: withQueues(evicting, "priority; gang(enablePreemptable=false), predicates", "a, b, c"),
@@ -63,11 +63,11 @@ func TestObstacles(t *testing.T) {
 			Want: "old has a lower priority, but is not preempted: volcano.sh/preemptable of its pods is false."},
 		{Upstream: "preemptableFn of gang", Nodes: 1, Policy: withQueues(evicting, proportion, "a, b, c"), Jobs: "{id: old, queue: a, gpus: 8}" + urgent,
 			Want: "old has a lower priority, but is not preempted: the plugin gang spares a job at its minAvailable (1 of 1 pod). " +
-				"With enablePreemptable: false for gang, it would start, and old would lose 1 pod."},
+				"With enablePreemptable: false for gang, it would start, and old (8 GPUs) would stop."},
 		{Upstream: "taskEligibleToPreempt", Nodes: 1, Policy: withQueues(evicting, "priority; gang(enablePreemptable=false), predicates", "a, b, c"),
 			Jobs: "{id: old, queue: a, gpus: 8}, {id: x, submit: 1m, queue: a, gpus: 8, priority: 9, preemptionPolicy: Never}",
 			Want: "old has a lower priority, but is not preempted: its PriorityClass has preemptionPolicy: Never. " +
-				"With preemptionPolicy: PreemptLowerPriority in a new PriorityClass, a resubmitted job would start, and old would lose 1 pod."},
+				"With preemptionPolicy: PreemptLowerPriority in a new PriorityClass, a resubmitted job would start, and old (8 GPUs) would stop."},
 	}
 	for i := range cases {
 		cases[i].Settings = obstacletest.ThreeQueues

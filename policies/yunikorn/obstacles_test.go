@@ -24,18 +24,18 @@ func TestObstacles(t *testing.T) {
 				"With resources.max: 16 GPUs for Queue root.t, it would start and evict nothing."},
 		{Upstream: "checkPreemptionQueueGuarantees without any", Policy: withTree("", "", "", ""), Jobs: holder + urgent,
 			Want: "old has a lower priority, but is not preempted: Queue root.t.a has no resources.guaranteed, so its pods never preempt. " +
-				"With resources.guaranteed: 8 GPUs for Queue root.t.a, it would start, and old would lose 1 pod."},
+				"With resources.guaranteed: 8 GPUs for Queue root.t.a, it would start, and old (16 GPUs) would stop, but may keep holding 8."},
 		{Upstream: "checkPreemptionQueueGuarantees", Policy: withTree("", "guaranteed.gpu=4", "", ""), Jobs: holder + x,
 			Want: "old is not preempted: Queue root.t.a would exceed its resources.guaranteed of 4 GPUs: 0 are in use, and the job needs 8. " +
-				"With resources.guaranteed: 8 GPUs for Queue root.t.a, it would start, and old would lose 1 pod."},
+				"With resources.guaranteed: 8 GPUs for Queue root.t.a, it would start, and old (16 GPUs) would stop, but may keep holding 8."},
 		{Upstream: "checkQueueResource", Policy: withTree("guaranteed.gpu=8", "guaranteed.gpu=4", "guaranteed.gpu=4", ""), Jobs: holder + x,
 			Want: "old is not preempted: Queue root.t.a would exceed its resources.guaranteed of 4 GPUs: 0 are in use, and the job needs 8."},
 		{Upstream: "findPreemptionFenceRoot", Policy: withTree("preemption.policy=fence", guaranteed, "", ""), Jobs: holder + x,
 			Want: "old is not preempted: preemption.policy: fence on Queue root.t hides it. " +
-				"With preemption.policy: default for Queue root.t, it would start, and old would lose 1 pod."},
+				"With preemption.policy: default for Queue root.t, it would start, and old (16 GPUs) would stop, but may keep holding 8."},
 		{Upstream: "findEligiblePreemptionVictims if disabled", Policy: withTree("", guaranteed, "", "preemption.policy=disabled"), Jobs: holder + x,
 			Want: "old is not preempted: preemption.policy of Queue root.c is disabled. " +
-				"With preemption.policy: default for Queue root.c, it would start, and old would lose 1 pod."},
+				"With preemption.policy: default for Queue root.c, it would start, and old (16 GPUs) would stop, but may keep holding 8."},
 		{Upstream: "GetRemainingGuaranteedResource", Policy: withTree("", guaranteed, "", "guaranteed.gpu=16"), Jobs: holder + urgent,
 			Want: "old has a lower priority, but is not preempted: Queue root.c is within its resources.guaranteed of 16 GPUs."},
 		{Upstream: "findEligiblePreemptionVictims by priority", Policy: withTree("", guaranteed, "", "priority.offset=100"), Jobs: holder + urgent,
@@ -44,11 +44,11 @@ func TestObstacles(t *testing.T) {
 			Want: "old has a lower priority, but is not preempted: its priority is not low enough (priority.offset of Queue root.t.a is -100)."},
 		{Upstream: "CheckPreconditions", Policy: withTree("", guaranteed+" preemption.delay=4h", "", ""), Jobs: holder + x,
 			Want: "old is not preempted: the job has not yet waited for the preemption.delay of Queue root.t.a, which is 4h. " +
-				"With preemption.delay: 30s for Queue root.t.a, it would start, and old would lose 1 pod."},
+				"With preemption.delay: 30s for Queue root.t.a, it would start, and old (16 GPUs) would stop, but may keep holding 8."},
 		{Upstream: "CheckPreconditions after the delay", Policy: withTree("", guaranteed+" preemption.delay=4h", "", "preemption.policy=disabled"), Jobs: holder + x,
 			Later: func(m *moment.Moment) { m.Waiting[0].Waited = int64(5 * time.Hour) },
 			Want: "old is not preempted: preemption.policy of Queue root.c is disabled. " +
-				"With preemption.policy: default for Queue root.c, it would start, and old would lose 1 pod."},
+				"With preemption.policy: default for Queue root.c, it would start, and old (16 GPUs) would stop, but may keep holding 8."},
 		{Upstream: "getHeadRoom after a max was lowered", Policy: withTree("max.gpu=12", "", "", ""), Jobs: "{id: old, queue: b, gpus: 8}" + x,
 			Later: func(m *moment.Moment) { m.Params["queues"] = "root.t(max.gpu=4), root.t.a, root.t.b, root.c" },
 			Want: "Queue root.t is beyond its limit: resources.max is 4 GPUs, 8 are in use, and the job needs 8. The nodes have room. " +
@@ -59,7 +59,7 @@ func TestObstacles(t *testing.T) {
 			Want: "old has a lower priority, but is not preempted: YuniKorn never preempts within one queue."},
 		{Upstream: "IsAllowPreemptOther", Policy: withTree("", guaranteed, "", ""), Jobs: holder + ", {id: x, submit: 1m, queue: a, gpus: 8, preemptionPolicy: Never}",
 			Want: "old is not preempted: its PriorityClass has preemptionPolicy: Never. " +
-				"With preemptionPolicy: PreemptLowerPriority in a new PriorityClass, a resubmitted job would start, and old would lose 1 pod."},
+				"With preemptionPolicy: PreemptLowerPriority in a new PriorityClass, a resubmitted job would start, and old (16 GPUs) would stop, but may keep holding 8."},
 	}
 	for i := range cases {
 		cases[i].Nodes, cases[i].Settings = 2, obstacletest.ThreeQueues

@@ -134,7 +134,7 @@ func TestTheLifeOfEachOperatorsJob(t *testing.T) {
 		"Ray gets no first GPU":        {fromZero + inRay("", "WW"), "has waited"},
 		"Ray has a first GPU":          {fromZero + inRay("", "RW"), "runs, but 1 of its"},
 
-		"a rolling update under Volcano":   {groupOfUpdate + replicas("R", "old") + replicas("W", "new"), nothingStuck},
+		"a rolling update under Volcano":   {groupOfUpdate + replicas("R", "old") + replicas("W", "new"), "1 of its 2 replicas"},
 		"a PodGroup and its pod wait once": {groupOfUpdate + replicas("W", "new"), "[Job default/new has waited for 1.0 hours, since 2026-03-02 08:00:00 UTC. Its queue has not admitted it.]"},
 		"a PodGroup outlives its pods":     {podGroup(ranBefore), nothingStuck},
 		"a PodGroup of a restarted job":    {job(begun) + podGroup(ranBefore), "has not admitted it"},

@@ -223,8 +223,10 @@ func TestASoftGangIsStuckOnlyWithPlaceholders(t *testing.T) {
 
 func TestSparePodsDoNotWait(t *testing.T) {
 	wantReport(t, podsInStates("RRRW", "", ""), "Pod default/p3 has waited")
-	wantReport(t, podsInStates("RRRW", "ownerReferences: [{kind: ReplicaSet, name: j-1}]", ""), nothingStuck)
-	wantReport(t, podsInStates("RRRW", "labels: {spark-role: executor}", ""), nothingStuck)
+	wantReport(t, podsInStates("RRRW", "ownerReferences: [{kind: ReplicaSet, name: j-1}]", ""), "1 of its 4 replicas (8 GPUs) has had no node")
+	wantReport(t, podsInStates("RRRN", "ownerReferences: [{kind: StatefulSet, name: j}]", ""), nothingStuck)
+	wantReport(t, podsInStates("RWW", "ownerReferences: [{kind: StatefulSet, name: j}]", ""), "The service default/j runs, but 2 of its 3 replicas")
+	wantReport(t, podsInStates("RRRW", "labels: {spark-role: executor}", ""), nothingStuck+" or waiting for over 10 minutes. 1 pod with GPUs has no node")
 	for _, metadata := range []string{"ownerReferences: [{kind: StatefulSet, name: j}]", "labels: {spark-role: executor}"} {
 		demand, _ := demandOfText(t, podsInStates("NWW", metadata, ""))
 		waits := demand.Present.Waits

@@ -30,7 +30,7 @@ func TestAStalledRolloutIsNamed(t *testing.T) {
 	wantReport(t, nodes+replicas("RRR", old)+replicas("W", next), "The rollout of default/serve has stalled")
 	wantReport(t, nodes+replicas("RRR", old)+replicas("W", next), "With maxUnavailable: 1")
 	wantReport(t, nodes+replicas("RRR", old)+replicas("N", next), nothingStuck)
-	wantReport(t, nodes+replicas("RRRW", old), nothingStuck+" or waiting for over 10 minutes. 1 pod with GPUs has no node")
+	wantReport(t, nodes+replicas("RRRW", old), "The service default/serve runs, but 1 of its 4 replicas")
 }
 
 func TestPendingWorkersOfRayAreNamed(t *testing.T) {
@@ -51,4 +51,14 @@ func TestTheReasonOfKAIIsQuoted(t *testing.T) {
 		"queueAllocatedResources: {nvidia.com/gpu: '8'}, podGroupRequestedResources: {nvidia.com/gpu: '8'}}}"),
 		"KAI reports OverLimit: Queue team may have 12 GPUs, 8 are in use, and the job needs 8.")
 	wantReport(t, dump("reason: QueueDoesNotExist, message: no queue team"), "says: QueueDoesNotExist: no queue team")
+}
+
+func TestAPodGroupKeepsThePhaseInqueue(t *testing.T) {
+	for phase, want := range map[string]bool{"Inqueue": true, "Pending": false} {
+		group := servedObject("scheduling.volcano.sh/v1beta1", "PodGroup", "minMember: 1}, status: {phase: "+phase)
+		demand, _ := demandOfText(t, group+podsInStates("W", "annotations: {scheduling.k8s.io/group-name: j}", ""))
+		if got := demand.Present.Jobs[0].IsEnqueued; got != want {
+			t.Errorf("%s: IsEnqueued is %t", phase, got)
+		}
+	}
 }

@@ -37,8 +37,11 @@ func (im *Import) ExplainWaits() {
 		answer, err := obstacle.Answer{}, notRestored
 		if err == nil {
 			answer, err = present.explain(g, policy.Name)
+			answer, err = withUnmodelled(im.unmodelledLimit(present, g), g, answer, err)
 		}
 		switch {
+		case len(answer.Obstacles) > 0 && answer.Obstacles[0].Rule == obstacle.UnmodelledLimit:
+			g.Answer = answer
 		case hasSomeGPUs(g) && (len(answer.Obstacles) == 0 || answer.Obstacles[0].Limit == nil || answer.Obstacles[0].Holder != ""):
 		case err != nil:
 			g.NoAnswer = err.Error()

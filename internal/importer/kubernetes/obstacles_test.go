@@ -200,3 +200,23 @@ func TestADumpKeepsTheReasonsOfKAI(t *testing.T) {
 		t.Errorf("the dump has %v", group)
 	}
 }
+
+func TestALimitThatTheModelLacksIsNamed(t *testing.T) {
+	const applications, users = "maxapplications: 1, ", "limits: [{users: ['*'], maxresources: {nvidia.com/gpu: 8}}], "
+	for _, c := range []struct {
+		nodes, max         int
+		queue, limit, want string
+	}{
+		{2, 16, "root", applications, "The likely cause is the maxapplications of Queue root, which gangplan does not model. The nodes have room."},
+		{2, 16, "team", users, "The likely cause is the user or group limits of Queue root.team"},
+		{2, 16, "team", "maxapplications: 2, ", "the model would start the job"},
+		{2, 12, "team", applications, "evict nothing, unless it is held by the maxapplications of Queue root.team."},
+		{1, 16, "team", users, "Wait for room. No rule is named, as gangplan does not model the user or group limits"},
+	} {
+		dump := liveCluster{nodes: c.nodes, max: c.max, running: []livePod{{0, 8}}, waiting: 1}.dump()
+		queue := "{name: " + c.queue + ", "
+		if got := answerTo(t, strings.Replace(dump, queue, queue+c.limit, 1)); !strings.Contains(got, c.want) {
+			t.Errorf("expected %q in %s", c.want, got)
+		}
+	}
+}

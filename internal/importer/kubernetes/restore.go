@@ -91,7 +91,9 @@ func (d *restoredDump) addWaiter(job *workloads.Job, waited time.Duration, parts
 	for _, part := range parts {
 		d.waiters[part.Name] = waiter{len(d.moment.Waiting), part.PriorityClass}
 	}
-	d.moment.Waiting = append(d.moment.Waiting, moment.Waiter{Job: job, IsAdmitted: parts[0].Queued.IsZero(), Waited: int64(waited)})
+	isAdmitted := parts[0].Queued.IsZero()
+	isEnqueued := isAdmitted && (parts[0].IsEnqueued || len(parts[0].Bound) > 0)
+	d.moment.Waiting = append(d.moment.Waiting, moment.Waiter{Job: job, IsAdmitted: isAdmitted, IsEnqueued: isEnqueued, Waited: int64(waited)})
 }
 
 // boundPods leaves out placeholders, which the model of YuniKorn makes itself.

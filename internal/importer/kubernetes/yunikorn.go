@@ -71,6 +71,7 @@ func (im *importer) readYuniKorn() (*file.Policy, []batchQueue) {
 	if len(c.Partitions) > 1 {
 		im.notModelled("YuniKorn's partitions other than %s", p.Name)
 	}
+	im.yunikornLimits = readQueueLimits(configs[0], i)
 	var weights []string
 	for _, name := range sorted(p.NodeSort.Weights) {
 		if r, ok := im.batchResource(name); ok {

@@ -41,7 +41,8 @@ const (
 	HeadReserves    Rule = "head-reserves"
 	AdmissionBlocks Rule = "admission-blocked"
 	NodeReserved    Rule = "node-reserved"
-	QuotedLimit     Rule = "quoted-limit" // KAI's own report, which no model confirms
+	QuotedLimit     Rule = "quoted-limit"     // KAI's own report, which no model confirms
+	UnmodelledLimit Rule = "unmodelled-limit" // it applies to the job, and the model lacks it
 )
 
 // The rules that spare a holder.
@@ -128,20 +129,35 @@ type Remedy struct {
 	// ExcessQuota is the GPUs by which raised quotas would together exceed the nodes. Kueue may then admit jobs that
 	// find no room.
 	ExcessQuota float64 `json:"gpu_quota_beyond_nodes,omitempty"`
+	// Unless is an UnmodelledLimit that may hold the job all the same, or nil.
+	Unless *Obstacle `json:"unless,omitempty"`
 }
 
-// LostPods counts those of all victims.
-func (r *Remedy) LostPods() (pods int) {
-	for _, v := range r.Victims {
-		pods += v.Pods
+// HarmsMoreThan compares the GPUs that would stop working, and then the evicted pods.
+func (r *Remedy) HarmsMoreThan(other *Remedy) bool {
+	a, b := total(r.Victims), total(other.Victims)
+	return cmp.Or(cmp.Compare(a.StoppedGPUs, b.StoppedGPUs), cmp.Compare(a.Pods, b.Pods)) > 0
+}
+
+func total(victims []Victim) (sum Victim) {
+	for _, v := range victims {
+		sum.Pods += v.Pods
+		sum.StoppedGPUs += v.StoppedGPUs
+		sum.IdleGPUs += v.IdleGPUs
 	}
-	return pods
+	return sum
 }
 
 // A Victim is a job that loses pods.
 type Victim struct {
 	Job  string `json:"job"`
-	Pods int    `json:"pods"`
+	Pods int    `json:"pods"` // that are evicted
+	// Stops says that it falls below its minimum, and so does no more work.
+	Stops bool `json:"stops,omitempty"`
+	// StoppedGPUs are all of its GPUs if it stops, and otherwise those of the evicted pods.
+	StoppedGPUs float64 `json:"stopped_gpus"`
+	// IdleGPUs are those of the pods that a stopped job keeps, unless its operator ends them.
+	IdleGPUs float64 `json:"idle_gpus,omitempty"`
 }
 
 // Answer says why a job waits.
@@ -154,6 +170,12 @@ type Answer struct {
 
 // IsLimit reports whether the job would exceed an amount, whatever may be preempted.
 func (o *Obstacle) IsLimit() bool { return o.Rule == AtLimit || o.Rule == Withheld }
+
+// lacksNodes reports whether a limit holds a job for which the nodes have no room either, and no change is known to make any.
+func (a *Answer) lacksNodes() bool {
+	isUnresolved := len(a.Obstacles) > 0 && a.Remedy == nil && a.Untried == ""
+	return isUnresolved && a.Obstacles[0].IsLimit() && !a.Obstacles[0].NodesHaveRoom
+}
 
 // SameField reports whether two obstacles are one rule at one field for one resource, whatever the amounts and the holders.
 func (o *Obstacle) SameField(other *Obstacle) bool {

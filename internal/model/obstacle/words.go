@@ -20,6 +20,7 @@ var sentences = map[Rule]string{
 	AdmissionBlocks: "{holder} is admitted and not ready, and Kueue's {field} is {value}",
 	NodeReserved:    "{holder} has reserved the nodes that have room",
 	QuotedLimit:     "KAI reports {field}: {object} may have {most}, {in use}, and the job needs {request}",
+	UnmodelledLimit: "The likely cause is the {field} of {object}, which gangplan does not model",
 	NoLowerPriority: "The nodes have no room, and it preempts nothing: no job on them has a priority below {value}",
 }
 
@@ -63,16 +64,17 @@ func (a *Answer) Sentences() []string { return a.Shortened(Whole) }
 
 // Shortened is Sentences with fewer words. It never leaves out that a remedy has victims, or exceeds the nodes.
 func (a *Answer) Shortened(b Brevity) (all []string) {
+	if a.lacksNodes() {
+		all = append(all, "The nodes have no room for it, whatever the limits.")
+	}
+
 	var last Obstacle
 	for _, o := range a.shown(b) {
 		all = append(all, o.sentence(last.Holder, b))
 		last = o
-		switch {
-		case a.Untried != "", a.Remedy != nil && b >= NoAsides:
-		case o.NodesHaveRoom:
+		omitsRoom := a.Untried != "" || a.Remedy != nil && b >= NoAsides
+		if o.NodesHaveRoom && !omitsRoom {
 			all = append(all, "The nodes have room.")
-		case o.IsLimit() && len(a.Obstacles) == 1 && a.Remedy == nil:
-			all = append(all, "The nodes have no room either.")
 		}
 	}
 
@@ -94,11 +96,13 @@ func (a *Answer) shown(b Brevity) []Obstacle {
 
 	// A remedy that evicts nothing shows the second limit itself.
 	onlyRaisesLimits := a.Remedy != nil && len(a.Remedy.Victims) == 0 && first[0].IsLimit() && second[0].IsNext
+	// On full nodes, a further limit would only suggest that raising both helps.
+	isFutile := a.lacksNodes() && second[0].IsNext && second[0].IsLimit()
 	changesSecond := a.Remedy != nil && !second[0].IsNext && a.Remedy.Changes[0] == second[0].Change
 	switch {
 	case b >= OneObstacle && changesSecond:
 		return second
-	case b >= OneObstacle, onlyRaisesLimits:
+	case b >= OneObstacle, onlyRaisesLimits, isFutile:
 		return first
 	}
 	return a.Obstacles
@@ -190,21 +194,53 @@ func (r *Remedy) sentence(object string, b Brevity) string {
 
 	sentence := "With " + strings.Join(changes, " and ") + ", " + subject + " would start" + r.losses(b)
 	if r.ExcessQuota > 0 {
-		sentence += ", but the quotas would exceed the nodes by " + (&Limit{Resource: gpu}).Amount(r.ExcessQuota)
+		sentence += ", but the quotas would exceed the nodes by " + gpus(r.ExcessQuota)
+	}
+	if r.Unless != nil {
+		sentence += r.Unless.fill(", unless it is held by the {field} of {object}")
 	}
 	return sentence + "."
 }
 
+func gpus(n float64) string { return (&Limit{Resource: gpu}).Amount(n) }
+
+// losses tells the victims that stop, with their whole size, from those that go on with fewer pods.
 func (r *Remedy) losses(b Brevity) string {
-	const named = 2
-	jobs := lists.Map(r.Victims, func(v Victim) string { return v.Job })
-	switch {
-	case len(jobs) == 0:
+	if len(r.Victims) == 0 {
 		return " and evict nothing"
+	}
+	stopped := lists.Filter(r.Victims, func(v Victim) bool { return v.Stops })
+	shrunk := lists.Filter(r.Victims, func(v Victim) bool { return !v.Stops })
+
+	var losses []string
+	if len(stopped) > 0 {
+		losses = append(losses, stops(stopped, b))
+	}
+	if len(shrunk) > 0 {
+		losses = append(losses, jobsOf(shrunk, b)+" would lose "+text.Count(total(shrunk).Pods, "pod"))
+	}
+	return ", and " + strings.Join(losses, ", and ")
+}
+
+func stops(victims []Victim, b Brevity) string {
+	sum, jobs := total(victims), jobsOf(victims, b)
+	if sum.StoppedGPUs > 0 {
+		jobs += " (" + gpus(sum.StoppedGPUs) + ")"
+	}
+	if sum.IdleGPUs > 0 {
+		return jobs + " would stop, but may keep holding " + text.Trimmed(sum.IdleGPUs, 2)
+	}
+	return jobs + " would stop"
+}
+
+func jobsOf(victims []Victim, b Brevity) string {
+	const named = 2
+	jobs := lists.Map(victims, func(v Victim) string { return v.Job })
+	switch {
 	case len(jobs) > 1 && b >= FewVictims:
-		jobs = []string{text.Count(len(jobs), "job")}
+		return text.Count(len(jobs), "job")
 	case len(jobs) > named:
 		jobs = append(jobs[:named], text.Count(len(jobs)-named, "other job"))
 	}
-	return ", and " + text.List(jobs) + " would lose " + text.Count(r.LostPods(), "pod")
+	return text.List(jobs)
 }

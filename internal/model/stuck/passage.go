@@ -94,7 +94,7 @@ func (g Gang) withoutOwnNamespace() obstacle.Answer {
 
 // nameShortener cuts the middle out of each name with more than some characters. Similar names differ at their ends.
 func (g Gang) nameShortener(most int) *strings.Replacer {
-	phrases := slices.Concat([]string{g.Name, g.Pod, g.Node, g.OldPod}, g.EndJobs, g.RepairNodes)
+	phrases := slices.Concat([]string{g.Name, g.Service, g.Pod, g.Node, g.OldPod}, g.EndJobs, g.RepairNodes)
 	for _, n := range slices.Concat(g.OpenNodes, g.NeedsNodes) {
 		phrases = append(phrases, n.Name)
 	}
@@ -105,6 +105,7 @@ func (g Gang) nameShortener(most int) *strings.Replacer {
 		phrases = append(phrases, o.Object, o.Holder, cmp.Or(o.Limit, &obstacle.Limit{}).Flavor)
 	}
 	if g.Remedy != nil {
+		phrases = append(phrases, cmp.Or(g.Remedy.Unless, &obstacle.Obstacle{}).Object)
 		phrases = append(phrases, lists.Map(g.Remedy.Changes, func(c *obstacle.Change) string { return c.Object })...)
 		phrases = append(phrases, lists.Map(g.Remedy.Victims, func(v obstacle.Victim) string { return v.Job })...)
 	}

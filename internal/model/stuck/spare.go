@@ -21,7 +21,14 @@ func (s *Snapshot) overduePods(j *Job) []Pod {
 
 // spareWait returns the wait of those pods, if there are any, as that of a job which needs them all.
 func (u *usage) spareWait(j *Job) []finding {
-	pods := u.overduePods(j)
+	parts := []*Job{j}
+	if j.Spare == Replicas {
+		parts = j.Peers
+	}
+	var pods, bound []Pod
+	for _, part := range parts {
+		pods, bound = append(pods, u.overduePods(part)...), append(bound, part.Bound...)
+	}
 	if pods == nil {
 		return nil
 	}
@@ -29,8 +36,8 @@ func (u *usage) spareWait(j *Job) []finding {
 	pending := &Job{Name: j.Name, Waiting: pods, Needs: len(pods), Evidence: Unknown, Priority: j.Priority}
 
 	g := u.held(pending, first.StateSince)
-	g.Cause, g.Pod, g.Spare = Unscheduled, first.Name, j.Spare
-	g.Running = len(lists.Filter(j.Bound, func(p Pod) bool { return p.Runs() && u.gpus(p.Requests) > 0 }))
+	g.Cause, g.Pod, g.Spare, g.Service = Unscheduled, first.Name, j.Spare, j.Service
+	g.Running = len(lists.Filter(bound, func(p Pod) bool { return p.Runs() && u.gpus(p.Requests) > 0 }))
 	for _, p := range pods {
 		g.PendingGPUs += u.gpus(p.Requests)
 	}
@@ -59,8 +66,12 @@ func (g Gang) spareState() string {
 	if g.Spare == Rollout {
 		return fmt.Sprintf("The rollout of %s has stalled: a new pod has had no node for %s hours.", g.Name, hours)
 	}
-	return fmt.Sprintf("Job %s runs, but %d of its %d pods with GPUs (%s) %s had no node for up to %s hours.",
-		g.Name, g.Needs, g.Needs+g.Running, counted(g.PendingGPUs, "GPU"), text.Plural(g.Needs, "has", "have"), hours)
+	subject, pods := "Job "+g.Name, "pods with GPUs"
+	if g.Spare == Replicas {
+		subject, pods = "The service "+g.Service, "replicas"
+	}
+	return fmt.Sprintf("%s runs, but %d of its %d %s (%s) %s had no node for up to %s hours.",
+		subject, g.Needs, g.Needs+g.Running, pods, counted(g.PendingGPUs, "GPU"), text.Plural(g.Needs, "has", "have"), hours)
 }
 
 // rolloutCause is for a rollout that waits for the GPUs of its own old pod.

@@ -78,7 +78,7 @@ func (q *Inquiry) LackOfNodes(waiter int) string {
 
 // Ask returns the obstacles of a job, and the least harmful remedy that a run confirms:
 //
-//  1. Each obstacle's change is tried alone, and the one that evicts the fewest pods wins. If both evict as many, that is
+//  1. Each obstacle's change is tried alone, and the one that stops the fewest GPUs wins. If both do equal harm, that is
 //     the change of the rule that spares the holder, since it says openly what it does.
 //  2. If a change only leads to another obstacle, that one is added, and both changes are tried together.
 //
@@ -92,7 +92,7 @@ func (q *Inquiry) Ask(waiter int) (answer obstacle.Answer, err error) {
 	var last *trial
 	var first obstacle.Obstacle // whose change that has tried
 	for i, o := range answer.Obstacles {
-		isHarmless := answer.Remedy != nil && answer.Remedy.LostPods() == 0
+		isHarmless := answer.Remedy != nil && len(answer.Remedy.Victims) == 0
 		if o.Change == nil || isHarmless {
 			continue
 		}
@@ -101,7 +101,7 @@ func (q *Inquiry) Ask(waiter int) (answer obstacle.Answer, err error) {
 			answer.Obstacles[i].NodesHaveRoom = false
 		}
 		remedy := q.remedy(last, waiter, o.Change)
-		if remedy != nil && (answer.Remedy == nil || remedy.LostPods() <= answer.Remedy.LostPods()) {
+		if remedy != nil && (answer.Remedy == nil || !remedy.HarmsMoreThan(answer.Remedy)) {
 			answer.Remedy = remedy
 		}
 	}
@@ -189,19 +189,41 @@ func (q *Inquiry) remedy(t *trial, waiter int, changes ...*obstacle.Change) *obs
 
 	r := &obstacle.Remedy{Changes: changes, Victims: []obstacle.Victim{}}
 	for _, j := range t.victims {
-		victim := obstacle.Victim{Job: m.Holders[j].Job.ID, Pods: len(t.lost[j])}
 		losesSinglePods := len(t.lost[j]) > 1 || !t.lost[j][wholeJob]
 		if isAdmittedByKueue && losesSinglePods {
 			return nil
 		}
-		if t.lost[j][wholeJob] {
-			victim.Pods = m.Holders[j].boundPods()
-		}
-		r.Victims = append(r.Victims, victim)
+		r.Victims = append(r.Victims, victimOf(&q.holders[j], m.Holders[j].boundPods(), t.lost[j]))
 	}
 
 	if raised := t.gpuQuota(); raised > q.today.gpuQuota() {
 		r.ExcessQuota = float64(max(0, raised-m.Config.Cluster.Capacity()[topology.GPU])) / topology.Milli
 	}
 	return r
+}
+
+// victimOf takes a restored holder, whose bound pods have the first ranks, and the ranks that it has lost.
+func victimOf(holder *workloads.Job, bound int, lost map[int32]bool) obstacle.Victim {
+	v := obstacle.Victim{Job: holder.ID}
+	var rank int32
+	var evicted, kept int64
+	for s := 0; int(rank) < bound; s++ {
+		set := &holder.PodSets[s]
+		for range set.Count {
+			if lost[wholeJob] || lost[rank] {
+				v.Pods++
+				evicted += set.Request[topology.GPU]
+			} else {
+				kept += set.Request[topology.GPU]
+			}
+			rank++
+		}
+	}
+
+	v.Stops = bound-v.Pods < max(1, int(holder.MinMember))
+	if v.Stops {
+		v.IdleGPUs = float64(kept) / topology.Milli
+	}
+	v.StoppedGPUs = float64(evicted)/topology.Milli + v.IdleGPUs
+	return v
 }

@@ -26,6 +26,11 @@ type waitCounter interface {
 	CountEarlierWaits(waited func(job int32) int64)
 }
 
+// An enqueuer is a Binder with a gate that a job passes only once. The function says which jobs have passed it before the run.
+type enqueuer interface {
+	KeepEnqueued(isEnqueued func(job int32) bool)
+}
+
 // run takes the position of the waiting job that the setup replaces, or -1. With errNotRestored it returns the trial as
 // it was before the waiting jobs came.
 func (q *Inquiry) run(setup *obstacle.Setup, changed int) (*trial, error) {
@@ -33,12 +38,16 @@ func (q *Inquiry) run(setup *obstacle.Setup, changed int) (*trial, error) {
 	config, positions := m.config(setup, q.holders, q.waiters, changed)
 	policy := m.Policy.New(setup.Params)
 	q.overrun.apply(config, policy)
+
+	before := make([]Waiter, len(config.Jobs))
+	for _, waiter := range q.waiters {
+		before[positions[waiter]] = m.Waiting[waiter]
+	}
 	if binder, countsWaits := policy.Binder.(waitCounter); countsWaits {
-		waited := make([]int64, len(config.Jobs))
-		for _, waiter := range q.waiters {
-			waited[positions[waiter]] = m.Waiting[waiter].Waited
-		}
-		binder.CountEarlierWaits(func(job int32) int64 { return waited[job] })
+		binder.CountEarlierWaits(func(job int32) int64 { return before[job].Waited })
+	}
+	if binder, hasGate := policy.Binder.(enqueuer); hasGate {
+		binder.KeepEnqueued(func(job int32) bool { return before[job].IsEnqueued })
 	}
 
 	t := &trial{holders: len(m.Holders), positions: positions, started: map[int32]bool{}, lost: map[int32]map[int32]bool{}}
