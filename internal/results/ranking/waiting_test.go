@@ -19,6 +19,15 @@ func TestAQuotaOfTheWholeClusterIsNotBlamed(t *testing.T) {
 	}
 }
 
+func TestALimitOfTheSchedulerIsNoQuota(t *testing.T) {
+	c := seeds("a", delays(1000)...)
+	c.Runs[0].WaitingTime = &metrics.WaitingTime{QuotaIsCluster: true, Metrics: metrics.Values{{Name: quotaWait, Number: 1e6}}}
+	const want = "Jobs wait mainly because the scheduler's own limits hold them (100% of the waiting time)."
+	if got := Rank([]Candidate{c}).mainWait(); got != want {
+		t.Error(got)
+	}
+}
+
 func TestPreemptionsAreToldFromTimeouts(t *testing.T) {
 	c := seeds("a", delays(1000)...)
 	c.Runs[0].Metrics = c.Runs[0].Metrics.With(metrics.Values{{Name: "evictions.preempted", Number: 2},
