@@ -121,7 +121,7 @@ func TestALogOfAnUnknownSchedulerGetsARowOfBackfill(t *testing.T) {
 }
 
 // The second job of queue a waits for quota, unless a job of b has the other node.
-func TestBorrowingIsRunOnlyIfJobsWaitForQuota(t *testing.T) {
+func TestBorrowingHasARowOnlyIfItMayBeALever(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], workload: {jobs: [{id: j, queue: a, count: 2, gpus: 8, duration: 1h}`
 	for more, borrows := range map[string]bool{"]}}": true, ", {id: k, queue: b, gpus: 8, duration: 1h}]}}": false} {
@@ -129,6 +129,19 @@ func TestBorrowingIsRunOnlyIfJobsWaitForQuota(t *testing.T) {
 		if got := rowsIn(d); strings.Contains(got, "borrowing") != borrows {
 			t.Errorf("%q: the rows are %q", more, got)
 		}
+	}
+}
+
+// One large job waits 100 hours for quota, and a hundred small ones ten hours each for GPUs.
+func TestBorrowingHasARowIfItHelpsAlthoughFewJobsWaitForQuota(t *testing.T) {
+	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
+  queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}],
+  workload: {jobs: [{id: large, queue: a, count: 2, gpus: 8, duration: 100h},
+    {id: x, queue: a, submit: 300h, gpus: 8, duration: 20h}, {id: z, queue: b, submit: 300h, gpus: 8, duration: 10h},
+    {id: small, queue: b, count: 100, submit: 301h, gpus: 1, duration: 1s}]}}`, "")
+	steps := ranking.StepsIn(d.Finding)
+	if steps.All[0].WaitsForQuota() || steps.Proposed() != steps.Borrowing {
+		t.Errorf("waits for quota: %v; %q", steps.All[0].WaitsForQuota(), steps.Headline())
 	}
 }
 

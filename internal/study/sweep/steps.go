@@ -45,14 +45,15 @@ func (g *pointGrid) findSteps() (lines []stepLine) {
 	return lines
 }
 
-// commonRows returns the names of the rows that every setting has. Borrowing counts only if some setting waits for quota.
+// commonRows returns the names of the rows that every setting has. Borrowing counts only if some setting waits for quota
+// or gains by it.
 func commonRows(lines []stepLine) []string {
-	waitsForQuota := slices.ContainsFunc(lines, func(l stepLine) bool { return l.All[0].WaitsForQuota() })
+	quotaMatters := slices.ContainsFunc(lines, func(l stepLine) bool { return l.All[0].WaitsForQuota() || l.BorrowingHelps() })
 	rows := lists.Filter(lines[0].Rows(), func(row *ranking.Candidate) bool {
 		lacksRow := func(l stepLine) bool {
 			return !slices.ContainsFunc(l.Rows(), func(c *ranking.Candidate) bool { return c.Name == row.Name })
 		}
-		return !slices.ContainsFunc(lines, lacksRow) && (row != lines[0].Borrowing || waitsForQuota)
+		return !slices.ContainsFunc(lines, lacksRow) && (row != lines[0].Borrowing || quotaMatters)
 	})
 	return lists.Map(rows, func(c *ranking.Candidate) string { return c.Name })
 }
