@@ -297,7 +297,7 @@ const clearShare = 0.75
 
 // Reasons say what the other rows would do, and why jobs still wait.
 func (s *Steps) Reasons() []string {
-	return slices.DeleteFunc([]string{s.smallerLever(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait(), s.fasterScheduler()}, isEmpty)
+	return slices.DeleteFunc([]string{s.smallerLever(), s.topologyNeedsCohort(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait(), s.fasterScheduler()}, isEmpty)
 }
 
 // smallerLever gives the gain of borrowing or of the steps, whichever the headline does not propose.
@@ -318,6 +318,17 @@ func (s *Steps) smallerLever() string {
 		return text.Sentence(changes + text.Plural(s.Enough, " alone gives ", " alone give ") + rounded(chosen, metrics.WorkDelay))
 	}
 	return text.Sentence("with " + changes + " alone, " + Gain(first, chosen))
+}
+
+// topologyNeedsCohort keeps a reader from ruling out Kueue's topology for the jobs that it leaves waiting. Kueue retries
+// a job only after a release in its own cohort, so queues that share nodes need one.
+func (s *Steps) topologyNeedsCohort() string {
+	first, last := s.All[0], s.All[len(s.All)-1]
+	isKueuesTopology := last.Step() == metrics.TopologyStep && last.isKueue()
+	if !isKueuesTopology || !s.facts().HasQuotas || s.lendsQuotas() || last.mostUndoneJobs() <= first.mostUndoneJobs() {
+		return ""
+	}
+	return "With topology, some jobs never start; advise also tries it with borrowing."
 }
 
 // fasterScheduler names a what-if that is far ahead of the proposed row. One replay of it supports no advice.

@@ -92,6 +92,18 @@ func TestAShorterDelayNamesTheJobsThatItLeavesOut(t *testing.T) {
 	}
 }
 
+func TestTopologyThatLeavesJobsOfSeparateQueuesPointsToBorrowing(t *testing.T) {
+	for _, hasQuotas := range []bool{false, true} {
+		today, topology := fromToday("gang", metrics.DefaultStep, 20), fromToday("gang-topology", metrics.TopologyStep, 10)
+		today.Setup.Step.HasQuotas = hasQuotas
+		topology.Metrics[1].Number, topology.Metrics[2].Number = 20, 500
+		got := strings.Join(Conclusion(besideKubernetes(today, topology)), " ")
+		if strings.Contains(got, "tries it with borrowing") != hasQuotas {
+			t.Errorf("with quotas %v: %s", hasQuotas, got)
+		}
+	}
+}
+
 func TestTheCauseOfWaitsSaysIfItFollowsTheChange(t *testing.T) {
 	for minutes, want := range map[float64]string{20: "Jobs wait mainly because", 15: "With the change, jobs wait mainly because"} {
 		today, packed := fromToday("volcano", metrics.DefaultStep, 20), fromToday("volcano", metrics.PackingStep, minutes)

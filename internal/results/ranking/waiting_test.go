@@ -28,6 +28,16 @@ func TestALimitOfTheSchedulerIsNoQuota(t *testing.T) {
 	}
 }
 
+func TestSuspendedGangsAreNoSlowScheduler(t *testing.T) {
+	c := seeds("a", delays(1000)...)
+	r := c.Runs[0]
+	r.Metrics = r.Metrics.With(metrics.Values{{Name: "evictions.notice", Number: 40}})
+	r.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: "waiting.latency_seconds", Number: 1e6}}}
+	if got := Rank([]Candidate{c}).mainWait(); !strings.Contains(got, "because the operator has suspended them") {
+		t.Error(got)
+	}
+}
+
 func TestPreemptionsAreToldFromTimeouts(t *testing.T) {
 	c := seeds("a", delays(1000)...)
 	c.Runs[0].Metrics = c.Runs[0].Metrics.With(metrics.Values{{Name: "evictions.preempted", Number: 2},
