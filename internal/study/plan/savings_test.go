@@ -1,0 +1,37 @@
+package plan
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/report"
+)
+
+func TestANodeIsSavedOnlyByAClearlyShorterWait(t *testing.T) {
+	const metric = "wait.p95_seconds"
+	on12 := func(wait float64) size.Point {
+		return size.Point{Values: []string{"12"}, Metrics: report.Values{{Name: metric, Number: wait}}}
+	}
+	needing := func(nodes int, p size.Point) *sizing {
+		result := &size.PolicyResult{Today: &size.Today{Nodes: 6}, Choice: &size.Choice{}, Curve: []size.Point{p}}
+		return &sizing{Outlook: size.Outlook{Point: &p, Needed: nodes}, result: result}
+	}
+	overloaded := on12(6200)
+	overloaded.Overloaded = true
+
+	s := &steps{targets: []size.Target{{Metric: metric, Op: "<=", Value: 6100}}}
+	for name, c := range map[string]struct {
+		without  *sizing
+		byChance bool
+	}{
+		"nearly the same wait": {needing(13, on12(6200)), true},
+		"a much longer wait":   {needing(13, on12(9000)), false},
+		"an overload":          {needing(13, overloaded), false},
+		"no node saved":        {needing(12, on12(6050)), false},
+	} {
+		got, err := s.savesByChance(t.Context(), needing(12, on12(6000)), c.without)
+		if err != nil || got != c.byChance {
+			t.Errorf("%s: %v, %v", name, got, err)
+		}
+	}
+}
