@@ -2,6 +2,7 @@ package size
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -15,6 +16,7 @@ import (
 type unfitJob struct {
 	position  int
 	id, queue string
+	gpus      float64
 	ranInLog  bool
 	isOutlier bool // see outliersAmong
 }
@@ -26,16 +28,17 @@ func unfitJobsOf(r *sim.Result, own *scenario.Scenario, positions []int) []unfit
 		job := r.Config.Job(j)
 		_, ranInLog := record.Start(&job)
 		_, isOutlier := slices.BinarySearch(outliers, j)
-		return unfitJob{j, job.ID, r.Config.Queues[r.Row(j).Queue].Name, ranInLog, isOutlier}
+		return unfitJob{j, job.ID, r.Config.Queues[r.Row(j).Queue].Name, float64(r.Row(j).GPUs) / topology.Milli, ranInLog, isOutlier}
 	})
 }
 
-// outlierShare is the share of the work from which the jobs of a log that exceed the whole cluster count as demand.
-const outlierShare = 0.01
+// Jobs of a log that exceed the whole cluster count as demand from outlierShare of the work. If they ask for more than
+// farLarger times its GPUs, they must also keep the further ones leastUse as busy as the other jobs keep today's.
+const outlierShare, farLarger, leastUse = 0.01, 1.5, 0.1
 
-// outliersAmong returns the jobs of a log that ask for more GPUs than the whole cluster has, if they have hardly any of the
-// work. Such a row is usually a mistyped request, and one of them could otherwise double the cluster. A job that the user
-// adds to the log is meant as it is.
+// outliersAmong returns the jobs of a log that ask for more GPUs than the whole cluster has, and have too little work for
+// the further GPUs. Such a row is usually a mistyped request, and one of them could otherwise triple the cluster. A job
+// that the user adds to the log is meant as it is.
 func outliersAmong(r *sim.Result, own *scenario.Scenario, positions []int) []int {
 	if own.TraceFormat == "" || len(positions) == 0 {
 		return nil
@@ -43,7 +46,8 @@ func outliersAmong(r *sim.Result, own *scenario.Scenario, positions []int) []int
 	added, capacity := own.AddedJobs(), r.Config.Cluster.Capacity()[topology.GPU]
 	tooLarge := lists.Filter(positions, func(j int) bool { return r.Row(j).GPUs > capacity && (added == nil || !added[j]) })
 
-	var theirs, all float64
+	var all float64
+	workOfSize := map[int64]float64{}
 	for j, row := range r.Rows() {
 		if row.Abandoned { // its duration is a guess
 			continue
@@ -51,13 +55,24 @@ func outliersAmong(r *sim.Result, own *scenario.Scenario, positions []int) []int
 		work := float64(float64(row.GPUs) * float64(row.Work))
 		all += work
 		if _, isTooLarge := slices.BinarySearch(tooLarge, j); isTooLarge {
-			theirs += work
+			workOfSize[row.GPUs] += work
 		}
 	}
-	if theirs >= outlierShare*all {
-		return nil
+
+	// Go up through the sizes, so that a mistyped request neither rides on real jobs nor counts against them.
+	justified, theirs := capacity, 0.0
+	for _, gpus := range slices.Sorted(maps.Keys(workOfSize)) {
+		theirs += workOfSize[gpus]
+		enough := outlierShare * all
+		if float64(gpus) > farLarger*float64(capacity) {
+			growth := float64(gpus-justified) / float64(max(1, capacity))
+			enough = max(enough, leastUse*growth*(all-theirs))
+		}
+		if theirs >= enough {
+			justified, theirs = gpus, 0
+		}
 	}
-	return tooLarge
+	return lists.Filter(tooLarge, func(j int) bool { return r.Row(j).GPUs > justified })
 }
 
 // settleFit sets bestFit in a search that chooses its own range. It takes further runs only if some job never fits today.

@@ -77,9 +77,45 @@ func TestTheRangeHasRoomForAQueueBesideIdleOnes(t *testing.T) {
 func TestALargeJobDoesNotCoarsenTheOtherQuotas(t *testing.T) {
 	const queues = "policies: [gang]\nscale: {quotas: proportional}\n" +
 		"queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}, {name: c, quota: {gpu: 8}}]\n"
-	_, f := sizeLog(t, 3, daily(2, "4,8,a")+daily(2, "4,8,b")+"12,1,136,c\n", queues, "p95<=1m")
+	_, f := sizeLog(t, 3, daily(2, "4,8,a")+daily(2, "4,8,b")+"12,12,136,c\n", queues, "p95<=1m")
 	want := []RaisedQuota{{"a", 8, 16}, {"b", 8, 16}, {"c", 8, 136}}
 	if f.Choice == nil || !slices.Equal(f.Choice.Quotas, want) {
 		t.Errorf("%+v: %q", f.Choice, f.Sentences)
+	}
+}
+
+// Today's two nodes do 1,920 GPU-hours, and the waits take a third node.
+func TestAJobBeyondTheClusterGetsNodesOnlyForEnoughWork(t *testing.T) {
+	for jobs, want := range map[string]struct {
+		nodes   int
+		outlier string
+	}{
+		"12,1,64,a":            {3, "asks for 64 GPUs (8 nodes)"},
+		"12,10,64,a":           {8, ""},
+		"12,8,32,a\n36,1,64,a": {4, "asks for 64 GPUs (8 nodes)"},
+	} {
+		_, f := sizeLog(t, 2, daily(3, "4,8,a")+jobs+"\n", "", "p95<=1m")
+		said := strings.Join(f.Notes.Only(OutlierJobs).Sentences(), "")
+		if f.Choice == nil || f.Choice.point.Nodes() != want.nodes || !strings.Contains(said, want.outlier) || (said == "") != (want.outlier == "") {
+			t.Errorf("%q: %q", jobs, f.Sentences)
+		}
+	}
+}
+
+// The large job makes those of two days wait, unless they have nodes beside its eight.
+func TestAnOversizedJobIsNoBurst(t *testing.T) {
+	_, f := sizeLog(t, 2, daily(3, "4,8,a")+"23.5,30,64,a\n", "", "p95<=1m")
+	if label(f.Answer) != "10" || !f.Notes.Has(OversizedJobs) || f.Burst != nil {
+		t.Error(f.Sentences)
+	}
+}
+
+// Each of two queues needs 24 GPUs, and has a quarter of the cluster.
+func TestQuotasThatCoverTheClusterSaveNodes(t *testing.T) {
+	const queues = "policies: [gang]\nqueues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]\nscale: {quotas: proportional}\n"
+	const want = "The quotas cover only 16 of today's 32 GPUs. If you first raise them to a=16, b=16, buying 2 nodes would be enough."
+	_, f := sizeLog(t, 4, daily(3, "4,8,a")+daily(3, "4,8,b"), queues, "p95<=1m")
+	if !slices.Equal(f.Notes.Only(ShortQuotas).Sentences(), []string{want}) || strings.Contains(fmt.Sprint(f.Notes), "must grow too") {
+		t.Error(f.Notes)
 	}
 }

@@ -37,6 +37,8 @@ const (
 	RanInLog notice.Code = "ran-in-log"
 	// OutlierJobs names the jobs of a log that exceed the whole cluster, and are too little of its work to buy nodes for.
 	OutlierJobs notice.Code = "outlier-jobs"
+	// ShortQuotas says that a purchase rests on quotas which add up to less than the cluster.
+	ShortQuotas notice.Code = "short-quotas"
 
 	oneBurst       notice.Code = "one-burst"
 	partialGang    notice.Code = "partial-gang"
@@ -63,7 +65,7 @@ func (f *PolicyResult) check(q *Question) notice.List {
 		return append(notes, f.searchNotes(q)...)
 	}
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
-		f.operatorNotes(), f.raisedQuotaNotes(q), f.feedbackNotes(q), f.oversized.notes(), f.misfitNotes(q), f.outlierNotes(q), f.Burst.Notes(),
+		f.operatorNotes(), f.raisedQuotaNotes(q), f.shortQuotas.notes(), f.feedbackNotes(q), f.oversized.notes(), f.misfitNotes(q), f.outlierNotes(q), f.Burst.Notes(),
 		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
 		f.projectNotes(q), f.missNotes(q), f.setupNotes(q), q.gpuJobNotes(), f.growthNotes(q), f.failureNotes(), f.searchNotes(q))
 }

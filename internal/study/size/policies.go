@@ -172,6 +172,7 @@ var topics = map[notice.Code]string{
 	notice.PoorMatch:        "the simulation matches the record poorly",
 	notice.UnexplainedWaits: "the recorded waits have a cause that is not simulated",
 	quotasMustGrow:          "the quotas must grow too",
+	ShortQuotas:             "the quotas cover only a part of the cluster",
 	waitsForQuota:           "jobs wait mostly for quota",
 	notice.RisingLoad:       "the load at the end of the log is too high",
 	notice.OtherStart:       "the start of the log decides",
