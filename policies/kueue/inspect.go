@@ -43,8 +43,13 @@ func (k *admitter) CycleAll(tx *sim.Tx) (entries []*admission.Entry, unchanged [
 		}
 	}
 	k.markAllDirty()
-	k.entries, k.idleUntil = nil, 0
+	k.entries, k.heads, k.idleUntil = nil, k.heads[:0], 0
 	k.Cycle(tx)
+
+	// refuseForQuota has decided without entries. The suites still check its effect on the queues.
+	if k.entries == nil && len(k.heads) > 0 && !k.passThrough {
+		k.entries = k.scheduler.Cycle(k.heads)
+	}
 	return k.entries, unchanged
 }
 
