@@ -146,6 +146,11 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 			t.Errorf("%q: the brief has %s, and the table %s", figure, onScreen, inTable)
 		}
 	}
+
+	p.Burst = &size.Burst{}
+	if headline := p.Answer().Brief.Headline; len(headline) != 2 || !strings.HasPrefix(headline[1], "To meet the default target") {
+		t.Errorf("the note on a burst would follow %q", headline)
+	}
 }
 
 func TestGrowthAppliesToOptions(t *testing.T) {
