@@ -69,10 +69,11 @@ func inBothFormats(t *testing.T, line string) (brief, headline string) {
 	// A long brief leaves out the sentences that cannot reverse the decision, which the table keeps.
 	rest := strings.Join(headlineLines.FindAllString(table, -1), "")
 	for _, want := range lead {
-		var found bool
-		if _, rest, found = strings.Cut(rest, want); !found {
+		_, after, found := strings.Cut(rest, want)
+		if !found {
 			t.Fatalf("%s: the headline of the table lacks\n%s\n%s", line, want, table)
 		}
+		rest = after
 	}
 	return brief, headline
 }
