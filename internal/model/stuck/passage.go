@@ -10,53 +10,47 @@ import (
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 )
 
-// The room for a wait on a screen, whose headline has a mark of two columns.
+// The room for a job on a screen, whose headline has a mark of two columns.
 const (
 	passageLines = 4
 	passageWidth = 78
 )
 
-// passage is the longest form of the paragraph that fits its room:
+// passage is the longest form of some sentences about a job that fits its room:
 //
 //  1. It leaves out words, in the order of obstacle.Brevity, and the job's own namespace in the names of others.
-//  2. It shortens long names, and the scheduler's message.
-//  3. It leaves out the remedy, which must not appear without its victims, and at last cuts what is left.
-//
-// A stuck gang without an obstacle stays whole, since each of its sentences names something to act on.
-func (g Gang) passage() string {
-	if g.GPUs > 0 && g.Obstacles == nil {
-		return g.String()
-	}
-
-	local := g
-	local.Answer = g.withoutOwnNamespace()
+//  2. It shortens long names and the scheduler's message, and then leaves out who occupies the closest node.
+//  3. It leaves out whole sentences from the end, so that no advice appears without its victims or its proviso.
+//  4. It cuts what is left.
+func (g Gang) passage(words func(Gang, obstacle.Brevity) []string) string {
+	local := g.withoutOwnNamespace()
 	for b := obstacle.Whole; b <= obstacle.OneObstacle; b++ {
 		switch {
-		case fits(g.paragraph(b)):
-			return g.paragraph(b)
-		case b >= obstacle.NoRepeats && fits(local.paragraph(b)):
-			return local.paragraph(b)
+		case fits(words(g, b)...):
+			return paragraph(words(g, b))
+		case b >= obstacle.NoRepeats && fits(words(local, b)...):
+			return paragraph(words(local, b))
 		}
 	}
-	return local.withShortNames()
-}
 
-func (g Gang) withShortNames() (passage string) {
 	const shortestName, reasonPerName = 16, 5
-	var names *strings.Replacer
-	for most := 64; most >= shortestName; most -= 4 {
-		g.Reason = cutEnd(g.Reason, most*reasonPerName)
-		names = g.nameShortener(most)
-		passage = names.Replace(g.paragraph(obstacle.OneObstacle))
-		if fits(passage) {
-			return passage
+	var sentences []string
+	for _, occupants := range [][]Occupant{local.Occupants, nil} {
+		local.Occupants = occupants
+		for most := 64; most >= shortestName; most -= 4 {
+			local.Reason = cutEnd(g.Reason, most*reasonPerName)
+			sentences = lists.Map(words(local, obstacle.OneObstacle), local.nameShortener(most).Replace)
+			if fits(sentences...) {
+				return paragraph(sentences)
+			}
 		}
 	}
 
-	if g.Remedy != nil {
-		sentences := g.Shortened(obstacle.OneObstacle)
-		passage = names.Replace(g.state(obstacle.OneObstacle) + " " + strings.Join(sentences[:len(sentences)-1], " "))
+	const stateAndCause = 2
+	for len(sentences) > stateAndCause && !fits(sentences...) {
+		sentences = sentences[:len(sentences)-1]
 	}
+	passage := paragraph(sentences)
 	for most := passageLines * passageWidth; !fits(passage); most-- {
 		passage = cutEnd(passage, most)
 	}
@@ -64,9 +58,9 @@ func (g Gang) withShortNames() (passage string) {
 }
 
 // fits breaks lines at spaces, as a screen does.
-func fits(passage string) bool {
+func fits(sentences ...string) bool {
 	lines, width := 0, passageWidth
-	for word := range strings.FieldsSeq(passage) {
+	for word := range strings.FieldsSeq(paragraph(sentences)) {
 		n := utf8.RuneCountInString(word)
 		width += 1 + n
 		if width > passageWidth {
@@ -79,24 +73,34 @@ func fits(passage string) bool {
 	return true
 }
 
-// withoutOwnNamespace returns a copy of the answer.
-func (g Gang) withoutOwnNamespace() obstacle.Answer {
-	a := g.Answer
-	a.Obstacles = slices.Clone(a.Obstacles)
-	if a.Remedy != nil {
-		a.Remedy = new(*a.Remedy)
-		a.Remedy.Victims = slices.Clone(a.Remedy.Victims)
-	}
+// withoutOwnNamespace returns a copy. The jobs that it advises to end keep their namespace.
+func (g Gang) withoutOwnNamespace() Gang {
 	namespace, _, _ := strings.Cut(strings.TrimPrefix(g.Name, "pod "), "/")
-	a.Rename(func(name string) string { return strings.TrimPrefix(name, namespace+"/") })
-	return a
+	local := func(name string) string {
+		if pod, isOwn := strings.CutPrefix(name, "pod "+namespace+"/"); isOwn {
+			return "pod " + pod
+		}
+		return strings.TrimPrefix(name, namespace+"/")
+	}
+
+	g.Occupants = lists.Map(g.Occupants, func(o Occupant) Occupant { return Occupant{local(o.Name), o.Holds} })
+	g.Obstacles = slices.Clone(g.Obstacles)
+	if g.Remedy != nil {
+		g.Remedy = new(*g.Remedy)
+		g.Remedy.Victims = slices.Clone(g.Remedy.Victims)
+	}
+	g.Rename(local)
+	return g
 }
 
 // nameShortener cuts the middle out of each name with more than some characters. Similar names differ at their ends.
 func (g Gang) nameShortener(most int) *strings.Replacer {
-	phrases := slices.Concat([]string{g.Name, g.Service, g.Pod, g.Node, g.OldPod}, g.EndJobs, g.RepairNodes)
+	phrases := slices.Concat([]string{g.Name, g.Service, g.Pod, g.Node, g.OldPod, g.Failure}, g.EndJobs, g.RepairNodes)
 	for _, n := range slices.Concat(g.OpenNodes, g.NeedsNodes) {
 		phrases = append(phrases, n.Name)
+	}
+	for _, o := range g.Occupants {
+		phrases = append(phrases, o.Name)
 	}
 	if g.Shortage != nil {
 		phrases = append(phrases, g.Shortage.Node)

@@ -47,13 +47,14 @@ func drawnWait(r *rand.Rand, longest int) Gang {
 	return g
 }
 
+func lines(s string) int { return len(tableprint.Hang("> ", "> ", s, 80)) }
+
 func TestAWaitTakesAtMostFourLines(t *testing.T) {
-	lines := func(s string) int { return len(tableprint.Hang("> ", "> ", s, 80)) }
 	r := rand.New(rand.NewPCG(4, 78))
 	for i := range 600 {
 		longest := []int{8, 30, 63, 253}[i%4]
 		g := drawnWait(r, longest)
-		whole, passage := g.String(), g.passage()
+		whole, passage := g.String(), g.passage(Gang.sentences)
 
 		namesRemedy := g.Remedy != nil && strings.Contains(passage, "With reclaimWithinCohort")
 		hidesVictims := namesRemedy && g.Remedy.Victims != nil && !strings.Contains(passage, "would lose")
@@ -68,6 +69,66 @@ func TestAWaitTakesAtMostFourLines(t *testing.T) {
 		case g.String() != whole:
 			t.Fatalf("shortening has changed the answer to %s", g)
 		}
+	}
+}
+
+// drawnGang has no obstacle, and names of up to some characters.
+func drawnGang(r *rand.Rand, longest int) Gang {
+	name := func() string { return strings.Repeat(string(rune('a'+r.IntN(26))), 1+r.IntN(longest)) }
+	causes := []Cause{noRoom, noRoom, noRoom, noNode, notCreated, suspended, unexplained, Unswapped, Gated, Starting, NodeNotReady}
+	g := Gang{Name: name() + "/" + name(), Seconds: 1e6, GPUs: 1016, Running: 127, Needs: 160, Pod: name(), Node: name(), Failure: name(),
+		Cause: causes[r.IntN(len(causes))], Evidence: []Evidence{Declared, Likely, Unknown}[r.IntN(3)], Starting: r.IntN(2), Placeholders: r.IntN(2),
+		Shortage: &Shortage{Node: name(), Resource: "memory", Needs: 900 << 30}, HasRules: r.IntN(2) == 0, FitsAlone: r.IntN(2) == 0}
+	for range r.IntN(7) {
+		g.Occupants = append(g.Occupants, Occupant{name() + "/" + name(), 100 << 30})
+	}
+	for range r.IntN(2) * r.IntN(7) {
+		g.EndJobs = append(g.EndJobs, name()+"/"+name())
+	}
+	for range r.IntN(2) * r.IntN(7) {
+		g.OpenNodes = append(g.OpenNodes, ClosedNode{name(), "is cordoned"})
+	}
+	if r.IntN(4) == 0 {
+		g.GPUs, g.Service = 0, name()
+		g.Spare = []Spare{Rollout, Replicas, Workers}[r.IntN(3)]
+	}
+	if g.Spare == Rollout {
+		g.OldPod = name()
+	}
+	return g
+}
+
+func TestAGangTakesAtMostFourLines(t *testing.T) {
+	r := rand.New(rand.NewPCG(4, 78))
+	for i := range 400 {
+		g := drawnGang(r, []int{8, 30, 63, 253}[i%4])
+		for explained := range 2 {
+			passage := (&Report{Gangs: []Gang{g}}).notes(explained)[0].Brief()
+			promisesRoom := strings.Contains(passage, "Ending") || strings.Contains(passage, "It would have room")
+			if lines(passage) > 4 {
+				t.Fatalf("%d lines: %s", lines(passage), passage)
+			}
+			if promisesRoom && g.HasRules && !strings.HasSuffix(passage, "allow it.") {
+				t.Fatalf("advice lacks its proviso: %s", passage)
+			}
+		}
+	}
+}
+
+func TestAShortPassageKeepsTheFactsOfAStuckGang(t *testing.T) {
+	g := Gang{Name: "computer-vision/llama-finetune-0301", Evidence: Declared, Running: 15, Needs: 16, GPUs: 120, Seconds: 6 * 3600,
+		Cause: noRoom, Shortage: &Shortage{Node: "ip-10-0-12-7.ec2.internal", IsGPU: true, Needs: 8000}, FitsAlone: true,
+		Occupants: []Occupant{{"pod computer-vision/notebook", 6000}, {"speech/eval", 2000}}}
+
+	const want = "Job computer-vision/llama-finetune-0301 is stuck now, with 15 of 16 pods running. It has held 120 GPUs for 6.0 hours. " +
+		"The last pod needs 8 GPUs. The closest node, ip-10-0-12-7.ec2.internal, has 0 GPUs free beside pod notebook (6 GPUs) and 1 more. " +
+		"Wait for room or add nodes, or end this job."
+	note := (&Report{Gangs: []Gang{g}}).Notes()[0]
+	if note.Short != want {
+		t.Errorf("the screen has %s", note.Short)
+	}
+	if !strings.Contains(note.Text, "pod computer-vision/notebook (6 GPUs) and speech/eval (2 GPUs)") {
+		t.Errorf("the JSON has %s", note.Text)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/obstacle"
 )
 
 // A job that has its minimum is not stuck. Its pending pods still show a shortage, and may stall a rollout for good.
@@ -75,8 +76,11 @@ func (g Gang) spareState() string {
 }
 
 // rolloutCause is for a rollout that waits for the GPUs of its own old pod.
-func (g Gang) rolloutCause() string {
-	return fmt.Sprintf("It needs the %s of the old pod %s, which leaves only once the new one is ready. "+
-		"With maxUnavailable: 1 or the strategy Recreate, the old pod would leave first, and serve nothing meanwhile.",
-		counted(g.PendingGPUs, "GPU"), g.OldPod)
+func (g Gang) rolloutCause(b obstacle.Brevity) []string {
+	needs := fmt.Sprintf("It needs the %s of the old pod %s", counted(g.PendingGPUs, "GPU"), g.OldPod)
+	if b >= obstacle.Terse {
+		return []string{needs + ".", "With maxUnavailable: 1 or Recreate, that would leave first, and serve nothing meanwhile."}
+	}
+	return []string{needs + ", which leaves only once the new one is ready.",
+		"With maxUnavailable: 1 or the strategy Recreate, the old pod would leave first, and serve nothing meanwhile."}
 }
