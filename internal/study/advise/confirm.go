@@ -173,18 +173,18 @@ func (t *trial) isQuietBeside(other *trial) bool {
 }
 
 // adviseUnconfirmed makes some changes the advice if they win in replays of the whole log, as in a comparison.
-// It reports whether they do.
-func (s *search) adviseUnconfirmed(today *setup, changes []choice) (bool, error) {
+// It returns those that it advises.
+func (s *search) adviseUnconfirmed(today *setup, changes []choice) ([]choice, error) {
 	if len(changes) == 0 || !s.canAfford(len(changes)+1, changes[len(changes)-1].name) {
-		return false, nil
+		return nil, nil
 	}
 	before, err := s.measure(wholeReplayed, today)
 	if err != nil {
-		return false, err
+		return nil, err
 	}
 	chain, err := s.measureChain(wholeReplayed, before[0], changes)
 	if err != nil {
-		return false, err
+		return nil, err
 	}
 
 	// One replay chose the changes, so the last ones may have won by chance.
@@ -193,8 +193,8 @@ func (s *search) adviseUnconfirmed(today *setup, changes []choice) (bool, error)
 		kept = kept[:len(kept)-1]
 	}
 	if len(kept) == 0 || kept[len(kept)-1].after.against(before[0]).Harms() {
-		return false, nil
+		return nil, nil
 	}
 	s.answer.record(before[0], kept, false)
-	return true, nil
+	return kept, nil
 }

@@ -63,7 +63,7 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 	if parts, canSplit := splitOf(a.advised.Config); canSplit {
 		on = parts.heldOutPart
 	}
-	if a.Quiet != "" {
+	if a.replaysWholeLog() {
 		on = wholeReplayed
 	}
 	b := *a

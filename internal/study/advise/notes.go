@@ -24,7 +24,7 @@ const (
 
 // check decides the notes of a search that has ended. limits are those of record.LimitsOf.
 func (a *Answer) check(limits notice.List) notice.List {
-	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), limits, a.recordNotes(), a.evidenceNotes(), a.tradeOffNotes(), a.untriedNotes())
+	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), limits, a.recordNotes(), a.evidenceNotes(), a.stepNotes(), a.tradeOffNotes(), a.untriedNotes())
 }
 
 // changeNotes says what the advised changes risk and cost.
@@ -86,7 +86,7 @@ func (a *Answer) remainingNotes() (notes notice.List) {
 		notes = ranking.RunNotes([]*ranking.Candidate{a.steps[len(a.steps)-1].shown(false)})
 	}
 	for i, n := range notes {
-		if n.Code == notice.Overloaded && a.HeldOutJobs > 0 && a.Quiet == "" { // the log as a whole may ask for less
+		if n.Code == notice.Overloaded && a.MeasuresLastJobs() { // the log as a whole may ask for less
 			load := max(101, 100*a.steps[0].value("window.offered_load"))
 			notes[i] = n.WithShort("The cluster is overloaded by the last %s, which ask for %.0f%% of it.", text.Count(a.HeldOutJobs, "job"), load)
 		}

@@ -214,12 +214,12 @@ func (a *Answer) names(selects func(t *Tried) bool) (names []string) {
 // details returns the sentences that follow the headline.
 func (a *Answer) details() (sentences []string) {
 	unconfirmed := a.names(func(t *Tried) bool { return t.Stage == Confirming && t.Result != Wins && !a.advises(t.Name) })
-	if a.Verdict == Change && a.Quiet == "" && unconfirmed != nil {
+	if a.Verdict == Change && !a.replaysWholeLog() && unconfirmed != nil {
 		sentences = append(sentences, strings.Join(unconfirmed, " and ")+" won on the first part too, but not on the later jobs.")
 	}
 	method := fmt.Sprintf("The search took %d of %d runs.", a.Runs, a.Budget)
 	switch {
-	case a.Quiet != "":
+	case a.replaysWholeLog():
 		method += fmt.Sprintf(" It measured the changes with %d replays of the whole log.", replays)
 	case a.HeldOutJobs > 0 && a.Verdict != Unranked:
 		method += fmt.Sprintf(" It chose on the %s before %s, and confirmed with %d replays of the whole log.",

@@ -1,0 +1,36 @@
+package advise
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+)
+
+// longWaits returns n times two jobs of an hour, from an hour on. The second waits for the first whatever the settings,
+// because each takes most CPUs of both nodes.
+func longWaits(id string, n, from int) string {
+	job := "  - {id: %s%s, queue: b, count: %d, submit: %dh, submitEvery: 3h, pods: 2, gpusPerPod: 4, cpuPerPod: 100, duration: 1h}\n"
+	return fmt.Sprintf(job, id, "x", n, from) + fmt.Sprintf(job, id, "y", n, from)
+}
+
+func TestTheAdviceTakesBackNoStepOfAComparison(t *testing.T) {
+	for _, c := range []struct {
+		name, jobs         string
+		fromSteps, refuted []string
+	}{
+		{"only the later jobs gain", longWaits("w", 60, 0) + pairs("p", 40, 180), []string{"borrowing"}, nil},
+		{"only the first jobs gain", pairs("p", 60, 0) + longWaits("w", 40, 180), nil, []string{"borrowing"}},
+		{"no jobs gain", longWaits("w", 100, 0), nil, nil},
+	} {
+		a := find(t, ask(parse(t, twoQueues+listed+c.jobs), "", "gang-topology"))
+		if !slices.Equal(NamesOf(a.Changes), c.fromSteps) || !slices.Equal(a.FromSteps, c.fromSteps) || !slices.Equal(a.refuted, c.refuted) {
+			t.Errorf("%s: advised %q, from the steps %q, refuted %q", c.name, NamesOf(a.Changes), a.FromSteps, a.refuted)
+		}
+		if c.fromSteps != nil && (a.Verdict != Change || a.Changes[0].Confirmed || a.MeasuresLastJobs()) {
+			t.Errorf("%s: the verdict is %s, confirmed: %v", c.name, a.Verdict, a.Changes[0].Confirmed)
+		}
+		if a.notes.Has(refutedStep) != (c.refuted != nil) {
+			t.Errorf("%s: the notes are %q", c.name, a.notes.Sentences())
+		}
+	}
+}
