@@ -54,7 +54,7 @@ func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document
 	options := study.Options{Replays: selected.Replays}
 	outcomes, err := steps.Run(ctx, &selected, options)
 	if err == nil {
-		err = steps.AddProbes(ctx, &selected, outcomes, options)
+		err = steps.SettleDoubts(ctx, &selected, outcomes, options)
 	}
 	if err != nil {
 		return nil, err

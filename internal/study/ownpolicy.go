@@ -33,6 +33,9 @@ func (o *Outcome) noteOwnCode(log *extension.Log) {
 	}
 }
 
+// AddWarnings gives an outcome those of a row that is stored with it. The scenario lacks them if the row is none of its policies.
+func (o *Outcome) AddWarnings(warnings notice.List) { o.ofRun = notice.Join(o.ofRun, warnings) }
+
 // OwnNotes returns the notes that only the run could give: the quotas that it has ignored, and the hooks that it has not called.
 func (o *Outcome) OwnNotes() notice.List { return o.ofRun }
 

@@ -21,8 +21,10 @@ const (
 
 // The rows that stand beside the steps.
 const (
-	BorrowingRow StepName = "borrowing" // DefaultStep with queues that borrow
-	AssumedRow   StepName = "assumed"   // the scheduler that a log is assumed to come from
+	BorrowingRow  StepName = "borrowing"   // DefaultStep with queues that borrow
+	AssumedRow    StepName = "assumed"     // the scheduler that a log is assumed to come from
+	CombinedRow   StepName = "combined"    // a later step with queues that borrow
+	ExactTimesRow StepName = "exact-times" // DefaultStep with the true run times as time limits
 )
 
 // Start says how the scheduler of DefaultStep was chosen.
@@ -48,8 +50,17 @@ type Step struct {
 	// MissedWaitSeconds is the recorded mean wait, if the first step matches it poorly. Other steps have 0.
 	MissedWaitSeconds float64 `json:"missed_wait_seconds,omitempty"`
 
+	// OtherStart is in the first step, if a guess about the start of the log changes the answer.
+	OtherStart *OtherStart `json:"other_start,omitempty"`
+
 	GuessedUplinks *Uplinks `json:"guessed_uplinks,omitempty"` // nil if the user has stated them, or there is one rack
 	Probes         []Probe  `json:"probes,omitempty"`          // only in the first step
+}
+
+// OtherStart is the answer of the steps with a warm start in place of an empty one, or the reverse.
+type OtherStart struct {
+	WorkDelaySeconds float64 `json:"work_delay_seconds"` // of the first step
+	NeedsChange      bool    `json:"needs_change"`
 }
 
 // Uplinks are those of the racks.

@@ -18,6 +18,9 @@ type Steps struct {
 
 	Borrowing *Candidate // the first step with queues that borrow, or nil
 
+	combined   *Candidate // Borrowing with the steps of ToCombine, or nil
+	exactTimes *Candidate // the first step with exact time limits, or nil
+
 	kueueAlone *Candidate   // gang without packing, if the first step is per-pod
 	others     []*Candidate // further schedulers, which the headline never proposes
 }
@@ -54,7 +57,8 @@ func (c *Candidate) withPacking() *Candidate {
 // storedRows returns the rows that are stored with a policy.
 func (c *Candidate) storedRows() []*Candidate {
 	rows := []*Candidate{c.withPacking()}
-	for _, name := range append([]metrics.StepName{metrics.BorrowingRow, metrics.AssumedRow}, stepOrder...) {
+	beside := []metrics.StepName{metrics.BorrowingRow, metrics.AssumedRow, metrics.CombinedRow, metrics.ExactTimesRow}
+	for _, name := range slices.Concat(beside, stepOrder) {
 		rows = append(rows, c.derived(func(r *metrics.Run) *metrics.Run { return r.FurtherRow(name) }))
 	}
 	return lists.Filter(rows, func(row *Candidate) bool { return row != nil })
@@ -84,7 +88,7 @@ func StepsOf(policies []*Candidate) *Steps {
 	}
 
 	// 2. Put the steps in order. Today's scheduler may lack some, but those of Kubernetes lack at most Kueue.
-	s := &Steps{Borrowing: rows[metrics.BorrowingRow]}
+	s := &Steps{Borrowing: rows[metrics.BorrowingRow], combined: rows[metrics.CombinedRow], exactTimes: rows[metrics.ExactTimesRow]}
 	for _, name := range stepOrder {
 		mayLack := len(s.All) > 0 && (s.BeginsAtToday() || name == metrics.GangStep)
 		if c := rows[name]; c != nil {
@@ -108,13 +112,31 @@ func StepsOf(policies []*Candidate) *Steps {
 }
 
 // FirstEnough returns the position of the first of some steps that no later one beats. Only the steps that beat the
-// very first take part: a step may be too noisy to lose, and still gain nothing.
+// very first take part: a step may be too noisy to lose, and still gain nothing. An earlier step with most of the
+// winner's gain takes its place, even if its own replays overlap those of the first.
 func FirstEnough(steps []*Candidate) int {
 	rivals := append(steps[:1:1], lists.Filter(steps[1:], steps[0].yieldsTo)...)
 	for slices.ContainsFunc(rivals[1:], rivals[0].yieldsTo) {
 		rivals = rivals[1:]
 	}
-	return slices.Index(steps, rivals[0])
+
+	winner := rivals[0]
+	return slices.IndexFunc(steps, func(step *Candidate) bool { return step == winner || step.comesCloseTo(winner, steps[0]) })
+}
+
+// comesCloseTo reports whether a step has most of the gain in work delay that a later one has over the first, and no drawback.
+func (c *Candidate) comesCloseTo(later, first *Candidate) bool {
+	gainOf := func(step *Candidate) float64 { return first.amount(metrics.WorkDelay) - step.amount(metrics.WorkDelay) }
+	hasMostOfTheGain := c.hasLessMeanDelay(first) && gainOf(c) > clearShare*gainOf(later)
+	againstFirst := compared(c, first)
+	hasDrawback := c.yieldsTo(later) || againstFirst.JobDelay == B || againstFirst.Undone == B
+	return hasMostOfTheGain && !hasDrawback
+}
+
+// hasLessMeanDelay reports whether the mean work delay is lower by enough, whether or not the replays overlap.
+func (c *Candidate) hasLessMeanDelay(other *Candidate) bool {
+	own, others := c.amount(metrics.WorkDelay), other.amount(metrics.WorkDelay)
+	return own < others && FarApart(own, others)
 }
 
 // yieldsTo reports whether a step is not enough beside a later one. The delays of a step with interventions rest
@@ -186,6 +208,12 @@ func (s *Steps) nameRows() {
 	if s.Borrowing != nil {
 		s.Borrowing.Name = "borrowing alone"
 	}
+	if s.combined != nil {
+		s.combined.Name = "with " + s.Noun(s.lastToCombine()) + " too"
+	}
+	if s.exactTimes != nil {
+		s.exactTimes.Name = "exact time limits"
+	}
 	for _, c := range s.others {
 		if s.BeginsAtToday() || c.Step() == metrics.AssumedRow {
 			c.Name = SchedulerOf(c.Label())
@@ -219,7 +247,7 @@ func (s *Steps) lendsQuotas() bool {
 
 // Rows returns the steps, and then the rows beside them.
 func (s *Steps) Rows() []*Candidate {
-	beside := lists.Filter([]*Candidate{s.kueueAlone, s.Borrowing}, func(c *Candidate) bool { return c != nil })
+	beside := lists.Filter([]*Candidate{s.kueueAlone, s.Borrowing, s.combined, s.exactTimes}, func(c *Candidate) bool { return c != nil })
 	return slices.Concat(s.All, beside, s.others)
 }
 
@@ -258,6 +286,22 @@ func (s *Steps) Proposed() *Candidate {
 // BorrowingHelps reports whether the row of borrowing beats the first step.
 func (s *Steps) BorrowingHelps() bool { return s.Borrowing != nil && beats(s.Borrowing, s.All[0]) }
 
+// ToCombine returns the steps that may add to the gain of borrowing: those up to the one that is enough, and at least
+// one, since a lack of quota can hide its gain. It returns none unless borrowing helps.
+func (s *Steps) ToCombine() []*Candidate {
+	if !s.BorrowingHelps() || len(s.All) == 1 {
+		return nil
+	}
+	return s.All[1 : max(1, s.Enough)+1]
+}
+
+func (s *Steps) lastToCombine() *Candidate { return s.All[min(max(1, s.Enough), len(s.All)-1)] }
+
+// GainsByCombining reports whether borrowing with the steps of ToCombine is far better than either alone.
+func (s *Steps) GainsByCombining(combined *Candidate) bool {
+	return isFarAhead(combined, s.Borrowing) && isFarAhead(combined, s.chosen())
+}
+
 // chosen returns the step that is enough, or Kueue alone if that does as well without packing.
 func (s *Steps) chosen() *Candidate {
 	enough, alone := s.All[s.Enough], s.kueueAlone
@@ -281,6 +325,11 @@ func StepsIn(f *Finding) *Steps { return f.steps }
 func (s *Steps) Notes() notice.List {
 	first, proposed := s.All[0], s.Proposed()
 	notes := MinorVerdicts([]*Candidate{proposed})
+	for i, n := range notes {
+		if n.Code == notice.Overloaded && s.facts().OtherStart != nil { // the headline's range covers it
+			notes[i] = n.Weighing(notice.MayChange)
+		}
+	}
 	notes.Add(HoldNotes(lists.Distinct([]*Candidate{first, proposed}), first)...)
 
 	losses := Losses(proposed, first)

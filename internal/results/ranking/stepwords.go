@@ -14,6 +14,13 @@ import (
 // GuessClause ends a sentence that claims a gain from guessed training models.
 const GuessClause = ", if the guessed training models are right"
 
+func guessClauseIf(restsOnGuess bool) string {
+	if restsOnGuess {
+		return GuessClause
+	}
+	return ""
+}
+
 // Noun returns what a row adds. Without gangs, Kueue's topology mode can only place single pods.
 func (s *Steps) Noun(row *Candidate) string {
 	switch {
@@ -42,14 +49,18 @@ func (s *Steps) Headline() []string {
 		return []string{s.sentence("there is little to gain: " + s.Lateness() + " if you " + s.action(proposed))}
 	}
 
-	clause := s.action(proposed) + ": " + Gain(first, proposed)
-	if s.RestsOnGuess() {
-		clause += GuessClause
+	proposal := s.sentence(s.Proposal())
+	isUncertain := s.IsConditional() || s.facts().OtherStart != nil
+	if isUncertain { // no money is saved on a scheduler that the site may not run, or on jobs that may not have run
+		return []string{proposal}
 	}
-	if s.IsConditional() { // no money is saved on a scheduler that the site may not run
-		return []string{s.sentence(clause)}
-	}
-	return slices.DeleteFunc([]string{s.sentence(clause), saving(first, proposed)}, isEmpty)
+	return slices.DeleteFunc([]string{proposal, saving(first, proposed)}, isEmpty)
+}
+
+// Proposal is an imperative clause with the change and its gain. The steps must propose a change.
+func (s *Steps) Proposal() string {
+	proposed := s.Proposed()
+	return s.action(proposed) + ": " + Gain(s.All[0], proposed) + guessClauseIf(s.RestsOnGuess())
 }
 
 // littleIsAtStake reports whether the first step finishes all jobs unaided, and within minutes of their ideal. No
@@ -59,7 +70,14 @@ func (s *Steps) littleIsAtStake() bool {
 	first := s.All[0]
 	delay := max(first.amount(metrics.WorkDelay), first.amount(metrics.JobDelay))
 	isSmall := delay < mostSeconds && delay < mostShare*first.amount(completion)
-	return isSmall && first.Interventions() == 0 && first.mostUndoneJobs() == 0
+	return isSmall && first.Interventions() == 0 && first.mostUndoneJobs() == 0 && !s.otherStartNeedsChange()
+}
+
+// NeedsChange reports whether the headline proposes a change with more than a little to gain.
+func (s *Steps) NeedsChange() bool { return s.Proposed() != s.All[0] && !s.littleIsAtStake() }
+
+func (s *Steps) otherStartNeedsChange() bool {
+	return s.facts().OtherStart != nil && s.facts().OtherStart.NeedsChange
 }
 
 // tradeOff sets the cost of the proposed row against the delay that it shortens, or else the blockings that it ends.
@@ -113,6 +131,7 @@ func (c *Candidate) LeadsByGuess(other *Candidate) bool {
 }
 
 // Lateness is a clause on the work delay of the proposed row, beside that of the first if they are different rows.
+// The delay of the first alone is a range if the start of the log decides it.
 func (s *Steps) Lateness() string {
 	first := s.All[0]
 	metric := metrics.JobDelay
@@ -121,6 +140,9 @@ func (s *Steps) Lateness() string {
 	}
 	if proposed := s.Proposed(); proposed != first {
 		return changeOf(metric, first, proposed)
+	}
+	if other := s.facts().OtherStart; other != nil && metric == metrics.WorkDelay {
+		return "work finishes " + text.Span([]float64{first.amount(metric), other.WorkDelaySeconds}, tableprint.Rounded) + " late"
 	}
 	return lateBy(metric, first)
 }
@@ -169,18 +191,26 @@ func Gain(before, after *Candidate) (gain string) {
 		gain = changeOf(metrics.JobDelay, before, after)
 	case before.Interventions() > after.Interventions():
 		gain = "without that, " + before.Blocking()
+	case after.hasLessMeanDelay(before):
+		gain = changeOf(metrics.WorkDelay, before, after)
 	default:
 		return lateness([]*Candidate{after})
 	}
-	switch {
+	return gain + drawbackOf(before, after)
+}
+
+// drawbackOf continues a clause on a gain with the measure in which the change loses. It returns "" if there is none.
+func drawbackOf(before, after *Candidate) string {
+	const but = "; but with it, "
+	switch c := compared(after, before); {
 	case c.Undone == B: // the delays leave those jobs out, and so look better than they are
-		gain += "; but with it, " + jobs(after.mostUndoneJobs()) + " can never finish"
+		return but + jobs(after.mostUndoneJobs()) + " can never finish"
 	case c.WorkDelay == B:
-		gain += "; but with it, " + changeOf(metrics.WorkDelay, before, after)
+		return but + changeOf(metrics.WorkDelay, before, after)
 	case c.JobDelay == B:
-		gain += "; but with it, " + changeOf(metrics.JobDelay, before, after)
+		return but + changeOf(metrics.JobDelay, before, after)
 	}
-	return gain
+	return ""
 }
 
 // Blocking is a clause on a candidate with Interventions.
@@ -217,6 +247,9 @@ func (s *Steps) noGain() string {
 	if s.lacksRecordedWaits() {
 		return "The real waits have a cause that this replay lacks, such as limits or reservations: here, " + s.Lateness() + "."
 	}
+	if s.otherStartNeedsChange() {
+		return s.sentence(s.Lateness() + ", depending on what ran before the log")
+	}
 	if rival := s.rival(); rival != "" {
 		if s.IsConditional() {
 			return s.sentence("no step is clearly better") + " " + rival
@@ -237,10 +270,12 @@ func (s *Steps) noGain() string {
 		return s.sentence("keep it: " + finding)
 	case !s.BeginsAtToday():
 		return "The scheduler is not the problem: " + finding + "."
-	case slices.ContainsFunc(s.others, func(c *Candidate) bool { return isFarAhead(c, first) }):
+	case slices.ContainsFunc(s.fasterWhatIfs(), s.beatsToday):
 		return text.Sentence(finding)
 	case len(s.stepsWithoutGain()) == 0:
 		return "Keep the scheduler: " + s.Lateness() + "."
+	case len(s.stepsWithoutGain()) > 1:
+		return "Keep the scheduler: " + finding + "."
 	}
 	return "Keep the scheduler: " + s.Lateness() + ", and " + s.NoGainOf(s.stepsWithoutGain()) + "."
 }
@@ -258,8 +293,19 @@ func (s *Steps) stepsWithoutGain() []*Candidate {
 }
 
 // isFarAhead reports whether a row is so far ahead of another that one replay shows it.
-func isFarAhead(c, other *Candidate) bool {
-	return beats(c, other) && c.amount(metrics.WorkDelay) < clearShare*other.amount(metrics.WorkDelay)
+func isFarAhead(c, other *Candidate) bool { return beats(c, other) && farLowerDelay(c, other) != "" }
+
+// farLowerDelay returns the metric of a delay that is far lower than another row's, or "". The job delay must halve,
+// because a few starved jobs can move it.
+func farLowerDelay(c, other *Candidate) string {
+	const jobShare = 0.5
+	switch sides := compared(c, other); {
+	case sides.WorkDelay == A && c.amount(metrics.WorkDelay) < clearShare*other.amount(metrics.WorkDelay):
+		return metrics.WorkDelay
+	case sides.JobDelay == A && c.amount(metrics.JobDelay) < jobShare*other.amount(metrics.JobDelay):
+		return metrics.JobDelay
+	}
+	return ""
 }
 
 // NoGainOf is a clause on steps that the headline does not need.
@@ -274,10 +320,7 @@ func (s *Steps) rival() string {
 		rivals = append([]*Candidate{s.Borrowing}, rivals...)
 	}
 	for _, later := range rivals {
-		guess := ""
-		if later.LeadsByGuess(enough) {
-			guess = GuessClause
-		}
+		guess := guessClauseIf(later.LeadsByGuess(enough))
 		c := compared(later, enough)
 		if c.WorkDelay == A || c.JobDelay == A {
 			return text.Sentence(s.Noun(later) + " is a trade-off: " + Gain(enough, later) + guess)
@@ -294,119 +337,3 @@ func (s *Steps) rival() string {
 
 // clearShare is the share of a delay below which a gain is worth naming although it may be chance.
 const clearShare = 0.75
-
-// Reasons say what the other rows would do, and why jobs still wait.
-func (s *Steps) Reasons() []string {
-	return slices.DeleteFunc([]string{s.smallerLever(), s.topologyNeedsCohort(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait(), s.fasterScheduler()}, isEmpty)
-}
-
-// smallerLever gives the gain of borrowing or of the steps, whichever the headline does not propose.
-func (s *Steps) smallerLever() string {
-	first, chosen := s.All[0], s.chosen()
-	switch {
-	case !s.BorrowingHelps() || chosen == first:
-		return ""
-	case s.Proposed() != s.Borrowing:
-		return text.Sentence("with borrowing alone, " + Gain(first, s.Borrowing))
-	}
-
-	changes := text.List(lists.Map(s.All[1:s.Enough+1], s.Noun))
-	if chosen == s.kueueAlone {
-		changes = "Kueue"
-	}
-	if compared(chosen, first).WorkDelay == A && compared(s.Borrowing, first).WorkDelay == A {
-		return text.Sentence(changes + text.Plural(s.Enough, " alone gives ", " alone give ") + rounded(chosen, metrics.WorkDelay))
-	}
-	return text.Sentence("with " + changes + " alone, " + Gain(first, chosen))
-}
-
-// topologyNeedsCohort keeps a reader from ruling out Kueue's topology for the jobs that it leaves waiting. Kueue retries
-// a job only after a release in its own cohort, so queues that share nodes need one.
-func (s *Steps) topologyNeedsCohort() string {
-	first, last := s.All[0], s.All[len(s.All)-1]
-	isKueuesTopology := last.Step() == metrics.TopologyStep && last.isKueue()
-	if !isKueuesTopology || !s.facts().HasQuotas || s.lendsQuotas() || last.mostUndoneJobs() <= first.mostUndoneJobs() {
-		return ""
-	}
-	return "With topology, some jobs never start; advise also tries it with borrowing."
-}
-
-// fasterScheduler names a what-if that is far ahead of the proposed row. One replay of it supports no advice.
-func (s *Steps) fasterScheduler() string {
-	ahead := lists.Filter(s.others, func(c *Candidate) bool { return isFarAhead(c, s.Proposed()) })
-	if !s.BeginsAtToday() || len(ahead) == 0 {
-		return ""
-	}
-	best := slices.MinFunc(ahead, byAmount(metrics.WorkDelay))
-	guess := ""
-	if best.LeadsByGuess(s.Proposed()) {
-		guess = GuessClause
-	}
-	return "Under " + best.Name + ", " + lateBy(metrics.WorkDelay, best) + guess + "; advise tries further settings of yours."
-}
-
-func (s *Steps) earlierSteps() string {
-	if s.Enough < 2 || s.All[1].Step() != metrics.PackingStep || s.Proposed() == s.Borrowing {
-		return ""
-	}
-	first, packed, chosen := s.All[0], s.All[1], s.chosen()
-	c := compared(chosen, first)
-	metric := metrics.WorkDelay
-	if c.WorkDelay != A {
-		metric = metrics.JobDelay
-	}
-	shareOf := func(step *Candidate) float64 {
-		return (first.amount(metric) - step.amount(metric)) / (first.amount(metric) - chosen.amount(metric))
-	}
-	share, blocks := shareOf(packed), packed.Interventions() > 0
-	previous := s.All[s.Enough-1]
-	kueueComesClose := previous.Step() == metrics.GangStep && previous.Interventions() == 0 && shareOf(previous) > 1-leastShare
-	claimsDelay := !c.Outright && (c.WorkDelay == A || c.JobDelay == A)
-	switch {
-	case claimsDelay && kueueComesClose && (blocks || share <= 0.5):
-		return "Packing and " + s.Noun(previous) + " give nearly all of that: " + lateBy(metric, previous) + "."
-	case claimsDelay && share > 0.5 && blocks:
-		return "Packing gives most of the gain, but then " + packed.Blocking() + "."
-	case claimsDelay && share > 0.5:
-		return "Packing alone gives most of the gain."
-	case blocks:
-		return "With packing alone, " + packed.Blocking() + "."
-	case claimsDelay:
-		return "With packing alone, " + lateBy(metric, packed) + "."
-	}
-	return ""
-}
-
-func (s *Steps) laterSteps() string {
-	later, rival := s.stepsWithoutGain(), s.rival()
-	switch {
-	case s.Proposed() == s.All[0], len(s.All) == 1:
-		return ""
-	case rival != "":
-		return rival
-	case len(later) > 0 && !s.facts().HasGangs:
-		return "Every job is one pod, and the later steps add no clear gain."
-	case len(later) > 0:
-		return text.Sentence(s.NoGainOf(later))
-	case s.All[s.Enough].Step() != metrics.TopologyStep:
-		return ""
-	}
-	if s.TopologyOnlyFits() {
-		return "The last step helps by fitting jobs to nodes, not by a faster network."
-	}
-	return ""
-}
-
-// remainingWait names the main cause of waiting if the steps leave most of the delay.
-func (s *Steps) remainingWait() string {
-	proposed := s.Proposed()
-	if proposed.amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)/2 {
-		return ""
-	}
-	subject := "Jobs"
-	if proposed != s.All[0] { // today's cause may be another one
-		subject = "With the change, jobs"
-	}
-	cause, _ := proposed.causeOfWaits(subject)
-	return cause
-}

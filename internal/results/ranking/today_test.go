@@ -53,7 +53,84 @@ func TestAWhatIfNeverLeads(t *testing.T) {
 	}
 
 	wantConclusion(t, besideKubernetes(fromToday("backfill", metrics.DefaultStep, 30)),
-		"Work finishes 30m late, and no step helps. Under Kueue, work finishes 20m late; advise tries further settings of yours.")
+		"Work finishes 30m late, and no step helps. Under Kueue, work finishes 20m late instead of 30m.")
+}
+
+func TestAWhatIfThatHalvesOnlyTheJobDelayIsNamedWithItsCost(t *testing.T) {
+	today := fromToday("backfill", metrics.DefaultStep, 15)
+	today.Metrics[5].Number = 45 * 60
+	wantConclusion(t, besideKubernetes(today), "Keep the scheduler: work finishes 15m late. "+
+		"Under Kueue, the average job finishes 20m late instead of 45m; but with it, work finishes 20m late instead of 15m.")
+}
+
+func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
+	today := fromToday("backfill", metrics.DefaultStep, 40)
+	today.Setup.Estimates = &metrics.Estimates{WithoutLimit: 1}
+	if !besideKubernetes(today).steps.DoubtsTimeLimits() {
+		t.Error("a log without time limits raises no doubt")
+	}
+
+	for minutes, want := range map[float64]string{
+		35: "Work finishes 40m late, and no step helps. Under Kueue, work finishes 20m late instead of 40m.",
+		22: "Keep the scheduler: work finishes 40m late. The lead of Kueue may only come from the time limits, which the log lacks.",
+	} {
+		wantConclusion(t, besideKubernetes(today, fromToday("backfill", metrics.ExactTimesRow, minutes)), want)
+	}
+
+	today.Setup.Estimates.WithoutLimit = 0.1
+	if besideKubernetes(today).steps.DoubtsTimeLimits() {
+		t.Error("a log with time limits raises a doubt")
+	}
+}
+
+func TestANoisyStepWithMostOfTheGainIsEnough(t *testing.T) {
+	replayed := func(step metrics.StepName, minutes ...float64) metrics.Run {
+		r := fromToday("gang", step, minutes[0])
+		var later []metrics.Replay
+		for _, m := range minutes[1:] {
+			later = append(later, metrics.Replay{Metrics: fromToday("gang", step, m).Metrics})
+		}
+		metrics.AddReplays(&r, later)
+		return r
+	}
+	today, topology := replayed(metrics.DefaultStep, 98, 102), replayed(metrics.TopologyStep, 78, 82)
+	for want, packed := range map[string]metrics.Run{
+		"Pack pods onto few nodes: work finishes 1.4h late instead of 1.7h.": replayed(metrics.PackingStep, 66, 100),
+		"Pack pods and place jobs by topology":                               replayed(metrics.PackingStep, 76, 100),
+	} {
+		if got := besideKubernetes(today, packed, topology).steps.Headline()[0]; !strings.HasPrefix(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestOnlyALackOfGPUsNeedsNodes(t *testing.T) {
+	for cause, want := range map[string]bool{capacityWait: true, quotaWait: false} {
+		today := fromToday("gang", metrics.DefaultStep, 20)
+		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: cause, Number: 9}, {Name: metrics.WaitingTotal, Number: 10}}}
+		if got := besideKubernetes(today).steps.NeedsNodes(); got != want {
+			t.Errorf("%s: got %v", cause, got)
+		}
+		if besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)).steps.NeedsNodes() {
+			t.Errorf("%s: nodes are needed although packing helps", cause)
+		}
+	}
+}
+
+func TestTheOtherStartGivesARangeAndNoPrice(t *testing.T) {
+	for _, c := range []struct {
+		needsChange   bool
+		packedMinutes float64
+		want          string
+	}{
+		{false, 20, "Keep the scheduler: work finishes 20m to 5.0h late, and packing adds no clear gain."},
+		{true, 20, "Work finishes 20m to 5.0h late, depending on what ran before the log."},
+		{true, 10, "Pack pods onto few nodes: work finishes 10m late instead of 20m."},
+	} {
+		today := fromToday("gang", metrics.DefaultStep, 20)
+		today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 5 * 3600, NeedsChange: c.needsChange}
+		wantConclusion(t, besideKubernetes(today, fromToday("gang", metrics.PackingStep, c.packedMinutes)), c.want)
+	}
 }
 
 func TestAReplayWithoutTheRealWaitsKeepsNoScheduler(t *testing.T) {

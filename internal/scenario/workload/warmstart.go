@@ -19,6 +19,10 @@ import (
 // TooShortForWarmStart is the code of the note on a log to which a warm start adds no jobs.
 const TooShortForWarmStart notice.Code = "too-short-for-warm-start"
 
+// WarmStartFromCycles is the code of the note on the jobs that a repetition of the log adds. It is a guess if they
+// have much of the work.
+const WarmStartFromCycles notice.Code = "warm-start-from-cycles"
+
 // leftAt returns what is left at a later time of a job that starts when it is submitted, as a carried
 // job at time 0.
 func leftAt(j workloads.Job, at int64) (left workloads.Job, ok bool) {
@@ -125,7 +129,7 @@ func carryEarlierCycles(jobs *joblist.List, on Platform, r *stage.Report) {
 	}
 	limitPods(jobs, r)
 	jobs.Sort()
-	note := notice.Assumption("warm-start-from-cycles", "warm start: %s from earlier cycles, as if the jobs repeated every %s",
+	note := notice.Assumption(WarmStartFromCycles, "warm start: %s from earlier cycles, as if the jobs repeated every %s",
 		text.Count(jobs.Len()-own, "job"), file.Duration(period/1e9*1e9))
 	if addedWork > ownWork/4 { // the result then rests on the repetition as much as on the log
 		note = notice.KindGuessed.Note(note.Code, "%s; they add %.0f %% to the work of so short a log", note.Text, 100*addedWork/ownWork)

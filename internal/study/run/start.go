@@ -2,38 +2,60 @@ package run
 
 import (
 	"context"
-	"strings"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
-// DoubtsStart reports whether the steps of a scenario begin on an empty cluster although its jobs are long.
-func DoubtsStart(s *scenario.Scenario) bool {
-	return s.Parsed().Steps && s.Warnings.Has(notice.LateWork)
+// A log that is short against its jobs does not show what ran before it. An empty start then gives too short waits,
+// and a warm one rests on guessed jobs. So the steps run with both, and the answer gives their range.
+
+// OtherStart returns the value of workload.start with which to repeat the steps of a scenario, or "". A warm start
+// needs no check if the user has stated it, or recorded waits have chosen it.
+func OtherStart(s *scenario.Scenario, isStated bool) string {
+	restsOnGuess := slices.ContainsFunc(s.Assumptions.Only(workload.WarmStartFromCycles), notice.Note.IsNotice)
+	switch {
+	case !s.Parsed().Steps:
+		return ""
+	case s.Warnings.Has(notice.LateWork):
+		return "warm"
+	case restsOnGuess && !isStated && !record.Exists(s):
+		return "empty"
+	}
+	return ""
 }
 
-// CheckStart runs warm, which is s with a warm start, and puts its answer into the warning about the empty start, in
-// s and in its outcomes. The warning leaves the headline if both starts propose the same setup.
-func CheckStart(ctx context.Context, s, warm *scenario.Scenario, outcomes []study.Outcome, opts study.Options) error {
-	addsJobs := warm.Config.NumJobs() > s.Config.NumJobs()
-	if !DoubtsStart(s) || !addsJobs {
+// CheckStart runs other, which is s with its OtherStart, and adds a warning with that answer to s and its outcomes.
+// If the two answers differ, the warning is part of the headline, and the first step gets the other delay.
+func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []study.Outcome, opts study.Options) error {
+	if other.Config.NumJobs() == s.Config.NumJobs() {
 		return nil
 	}
-	warmOutcomes, err := steps.Run(ctx, warm, opts)
+	otherOutcomes, err := steps.Run(ctx, other, opts)
 	if err != nil {
 		return err
 	}
-	emptySteps := ranking.StepsIn(study.Compare(s, outcomes).Finding)
-	warmSteps := ranking.StepsIn(study.Compare(warm, warmOutcomes).Finding)
-	if emptySteps == nil || warmSteps == nil {
+	ownSteps := ranking.StepsIn(study.Compare(s, outcomes).Finding)
+	otherSteps := ranking.StepsIn(study.Compare(other, otherOutcomes).Finding)
+	if ownSteps == nil || otherSteps == nil {
 		return nil
 	}
 
-	note := withWarmAnswer(s.Warnings.Only(notice.LateWork)[0], emptySteps, warmSteps)
+	sameStep := adviceOf(ownSteps) == adviceOf(otherSteps)
+	note := startNote(s, otherAnswer(otherSteps, sameStep))
+	if sameStep && !differTwofold(todaysDelay(ownSteps), todaysDelay(otherSteps)) {
+		note = note.Weighing(notice.MayChange)
+	} else {
+		ownSteps.All[0].Runs[0].Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: todaysDelay(otherSteps), NeedsChange: otherSteps.NeedsChange()}
+	}
+
 	s.Warnings = append(s.Warnings.Without(notice.LateWork), note)
 	for i, c := range study.Choices(s) {
 		outcomes[i].Doubts, outcomes[i].Caveats = c.Doubts, c.Caveats
@@ -41,12 +63,35 @@ func CheckStart(ctx context.Context, s, warm *scenario.Scenario, outcomes []stud
 	return nil
 }
 
-func withWarmAnswer(n notice.Note, empty, warm *ranking.Steps) notice.Note {
-	answer := `the steps give another answer: "` + strings.TrimSuffix(warm.Headline()[0], ".") + `"`
-	if empty.Proposed().Name == warm.Proposed().Name {
-		answer = "the same step suffices: " + warm.Lateness()
-		n = n.Weighing(notice.MayChange)
+// adviceOf returns the name of the row that some steps propose, or "" if they need no change.
+func adviceOf(compared *ranking.Steps) string {
+	if !compared.NeedsChange() {
+		return ""
 	}
-	return n.WithRemedy("; ", "with them (--set workload.start=warm) %s", answer).
-		WithShort("The simulation starts empty. With a busy start, %s.", answer)
+	return compared.Proposed().Name
+}
+
+func todaysDelay(compared *ranking.Steps) float64 { return compared.All[0].Amount(metrics.WorkDelay) }
+
+func differTwofold(a, b float64) bool { return ranking.FarApart(a, b) && max(a, b) > 2*min(a, b) }
+
+// otherAnswer is a clause on the steps with the other start.
+func otherAnswer(other *ranking.Steps, sameStep bool) string {
+	switch {
+	case !other.NeedsChange():
+		return "no change is needed: " + other.Lateness()
+	case sameStep:
+		return "the same step helps: " + other.Lateness()
+	}
+	return other.Proposal()
+}
+
+func startNote(s *scenario.Scenario, answer string) notice.Note {
+	if empty := s.Warnings.Only(notice.LateWork); len(empty) > 0 {
+		return empty[0].WithRemedy("; ", "with them (--set workload.start=warm) %s", answer).
+			WithShort("The table assumes an empty start. With a busy one, %s.", answer)
+	}
+	return notice.Doubt(notice.OtherStart, "the cluster starts with guessed jobs, which may not have run").
+		WithRemedy("; ", "without them (--set workload.start=empty) %s", answer).
+		WithShort("The table assumes a busy start. With an empty one, %s.", answer)
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/steps"
@@ -38,27 +39,45 @@ func longJobsLast(t *testing.T, hosts int, start string) *scenario.Scenario {
 func TestCheckStartKeepsTheWarningInTheHeadlineOnlyIfTheAnswerChanges(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range []struct {
-		hosts      int
-		want       string
-		inHeadline bool
+		hosts          int
+		start, other   string
+		headline, note string
+		inHeadline     bool
 	}{
-		{4, `another answer: "If you run kube-scheduler, pack pods`, true}, // spread, the carried jobs leave no node whole
-		{8, "the same step suffices: work finishes 0s late", false},
+		// Spread, the carried jobs leave no node whole.
+		{4, "empty", "warm", "late, depending on what ran before the log", "With a busy one, pack pods", true},
+		{4, "warm", "empty", "pack pods", "With an empty one, no change is needed", true},
+		{8, "empty", "warm", "keep it: work finishes 0s late", "no change is needed: work finishes 0s late", false},
 	} {
-		s := longJobsLast(t, c.hosts, "empty")
+		s := longJobsLast(t, c.hosts, c.start)
+		if got := OtherStart(s, false); got != c.other {
+			t.Fatalf("%d hosts: the other start of %s is %q", c.hosts, c.start, got)
+		}
 		outcomes, err := steps.Run(t.Context(), s, study.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := CheckStart(t.Context(), s, longJobsLast(t, c.hosts, "warm"), outcomes, study.Options{}); err != nil {
+		if err := CheckStart(t.Context(), s, longJobsLast(t, c.hosts, c.other), outcomes, study.Options{}); err != nil {
 			t.Fatal(err)
 		}
-		notes := notice.List(Complete(s, outcomes, nil).Findings).Only(notice.LateWork)
-		if len(notes) != 1 || !strings.Contains(notes[0].Brief(), c.want) || notes[0].InHeadline() != c.inHeadline {
-			t.Errorf("%d hosts: got %+v, want one note with %q, in the headline: %v", c.hosts, notes, c.want, c.inHeadline)
+
+		d := Complete(s, outcomes, nil)
+		if headline := ranking.Conclusion(d.Finding)[0]; !strings.Contains(headline, c.headline) {
+			t.Errorf("%d hosts, %s: the headline %q lacks %q", c.hosts, c.start, headline, c.headline)
 		}
-		if isStored := outcomes[0].Doubts.Has(notice.LateWork); isStored != c.inHeadline {
-			t.Errorf("%d hosts: the stored headline has the note: %v, want %v", c.hosts, isStored, c.inHeadline)
+		notes := notice.List(d.Findings).Only(notice.LateWork, notice.OtherStart)
+		if len(notes) != 1 || !strings.Contains(notes[0].Brief(), c.note) || notes[0].InHeadline() != c.inHeadline {
+			t.Fatalf("%d hosts, %s: got %+v, want one note with %q, in the headline: %v", c.hosts, c.start, notes, c.note, c.inHeadline)
 		}
+		if isStored := outcomes[0].Doubts.Has(notes[0].Code); isStored != c.inHeadline {
+			t.Errorf("%d hosts, %s: the stored headline has the note: %v, want %v", c.hosts, c.start, isStored, c.inHeadline)
+		}
+	}
+}
+
+func TestAStatedWarmStartIsNotChecked(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if got := OtherStart(longJobsLast(t, 4, "warm"), true); got != "" {
+		t.Errorf("the other start is %q", got)
 	}
 }

@@ -43,7 +43,7 @@ func probed(t *testing.T, nodes string, pairs ...string) *report.Document {
 
 	outcomes, err := Run(t.Context(), start.Scenario, study.Options{})
 	check(err)
-	check(AddProbes(t.Context(), start.Scenario, outcomes, study.Options{}))
+	check(SettleDoubts(t.Context(), start.Scenario, outcomes, study.Options{}))
 	return study.Compare(start.Scenario, outcomes)
 }
 

@@ -34,6 +34,9 @@ func (r *row) storeWith(owner, result *study.Outcome) {
 	if name := stepOf(result); name == metrics.DefaultStep || name == metrics.AssumedRow {
 		owner.Today = new(*result)
 	}
+	if stepOf(result) == metrics.DefaultStep {
+		owner.AddWarnings(r.of.NotesOn(r.of.Policies[0]))
+	}
 }
 
 // allChoices returns the choices of a scenario's policies with their steps, and then those of the further rows.

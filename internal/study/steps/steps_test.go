@@ -75,8 +75,12 @@ func compared(t *testing.T, text, log string) *report.Document {
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcomes, err := Run(t.Context(), s, study.Options{Replays: 2, SkipsReplays: true})
+	opts := study.Options{Replays: 2, SkipsReplays: true}
+	outcomes, err := Run(t.Context(), s, opts)
 	if err != nil {
+		t.Fatal(err)
+	}
+	if err := SettleDoubts(t.Context(), s, outcomes, opts); err != nil {
 		t.Fatal(err)
 	}
 	return study.Compare(s, outcomes)

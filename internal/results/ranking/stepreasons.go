@@ -1,0 +1,127 @@
+package ranking
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// Reasons say what the other rows would do, and why jobs still wait. The larger levers come first.
+func (s *Steps) Reasons() []string {
+	levers := []string{s.smallerLever(), s.combinedLevers(), s.fasterScheduler()}
+	details := []string{s.topologyNeedsCohort(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait()}
+	return slices.DeleteFunc(slices.Concat(levers, details), isEmpty)
+}
+
+// combinedLevers gives the delay with borrowing and the steps together.
+func (s *Steps) combinedLevers() string {
+	if s.combined == nil {
+		return ""
+	}
+	changes := slices.Concat([]string{s.Noun(s.Borrowing)}, lists.Map(s.ToCombine(), s.Noun))
+	metric := cmp.Or(farLowerDelay(s.combined, s.Proposed()), metrics.WorkDelay)
+	return "With " + text.List(changes) + " together, " + lateBy(metric, s.combined) + guessClauseIf(s.combined.LeadsByGuess(s.Borrowing)) + "."
+}
+
+// smallerLever gives the gain of borrowing or of the steps, whichever the headline does not propose.
+func (s *Steps) smallerLever() string {
+	first, chosen := s.All[0], s.chosen()
+	switch {
+	case !s.BorrowingHelps() || chosen == first || s.combined != nil: // the table has each lever alone
+		return ""
+	case s.Proposed() != s.Borrowing:
+		return text.Sentence("with borrowing alone, " + Gain(first, s.Borrowing))
+	}
+
+	changes := text.List(lists.Map(s.All[1:s.Enough+1], s.Noun))
+	if chosen == s.kueueAlone {
+		changes = "Kueue"
+	}
+	if compared(chosen, first).WorkDelay == A && compared(s.Borrowing, first).WorkDelay == A {
+		return text.Sentence(changes + text.Plural(s.Enough, " alone gives ", " alone give ") + rounded(chosen, metrics.WorkDelay))
+	}
+	return text.Sentence("with " + changes + " alone, " + Gain(first, chosen))
+}
+
+// topologyNeedsCohort keeps a reader from ruling out Kueue's topology for the jobs that it leaves waiting. Kueue retries
+// a job only after a release in its own cohort, so queues that share nodes need one.
+func (s *Steps) topologyNeedsCohort() string {
+	first, last := s.All[0], s.All[len(s.All)-1]
+	isKueuesTopology := last.Step() == metrics.TopologyStep && last.isKueue()
+	if !isKueuesTopology || !s.facts().HasQuotas || s.lendsQuotas() || last.mostUndoneJobs() <= first.mostUndoneJobs() {
+		return ""
+	}
+	return "With topology, some jobs never start; advise also tries it with borrowing."
+}
+
+func (s *Steps) earlierSteps() string {
+	if s.Enough < 2 || s.All[1].Step() != metrics.PackingStep || s.Proposed() == s.Borrowing {
+		return ""
+	}
+	first, packed, chosen := s.All[0], s.All[1], s.chosen()
+	c := compared(chosen, first)
+	metric := metrics.WorkDelay
+	if c.WorkDelay != A {
+		metric = metrics.JobDelay
+	}
+	shareOf := func(step *Candidate) float64 {
+		return (first.amount(metric) - step.amount(metric)) / (first.amount(metric) - chosen.amount(metric))
+	}
+	share, blocks := shareOf(packed), packed.Interventions() > 0
+	previous := s.All[s.Enough-1]
+	kueueComesClose := previous.Step() == metrics.GangStep && previous.Interventions() == 0 && shareOf(previous) > 1-leastShare
+	claimsDelay := !c.Outright && (c.WorkDelay == A || c.JobDelay == A)
+	switch {
+	case claimsDelay && kueueComesClose && (blocks || share <= 0.5):
+		return "Packing and " + s.Noun(previous) + " give nearly all of that: " + lateBy(metric, previous) + "."
+	case claimsDelay && share > 0.5 && blocks:
+		return "Packing gives most of the gain, but then " + packed.Blocking() + "."
+	case claimsDelay && share > 0.5:
+		return "Packing alone gives most of the gain."
+	case blocks:
+		return "With packing alone, " + packed.Blocking() + "."
+	case claimsDelay:
+		return "With packing alone, " + lateBy(metric, packed) + "."
+	}
+	return ""
+}
+
+func (s *Steps) laterSteps() string {
+	later, rival := s.stepsWithoutGain(), s.rival()
+	if s.combined != nil {
+		later = slices.DeleteFunc(later, func(step *Candidate) bool { return slices.Contains(s.ToCombine(), step) })
+	}
+	switch {
+	case s.Proposed() == s.All[0], len(s.All) == 1:
+		return ""
+	case rival != "":
+		return rival
+	case len(later) > 0 && !s.facts().HasGangs:
+		return "Every job is one pod, and the later steps add no clear gain."
+	case len(later) > 0:
+		return text.Sentence(s.NoGainOf(later))
+	case s.All[s.Enough].Step() != metrics.TopologyStep:
+		return ""
+	}
+	if s.TopologyOnlyFits() {
+		return "The last step helps by fitting jobs to nodes, not by a faster network."
+	}
+	return ""
+}
+
+// remainingWait names the main cause of waiting if the steps leave most of the delay.
+func (s *Steps) remainingWait() string {
+	proposed := s.Proposed()
+	if proposed.amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)/2 {
+		return ""
+	}
+	subject := "Jobs"
+	if proposed != s.All[0] { // today's cause may be another one
+		subject = "With the change, jobs"
+	}
+	cause, _ := proposed.causeOfWaits(subject)
+	return cause
+}

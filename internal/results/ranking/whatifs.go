@@ -1,0 +1,57 @@
+package ranking
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// A what-if is a scheduler that the site is known not to run. It has one replay, which supports no advice, so it never
+// leads. But an answer must not pass over one that is far faster.
+
+// whatIfs returns the last of Rows.
+func (s *Steps) whatIfs() []*Candidate {
+	if !s.BeginsAtToday() {
+		return nil
+	}
+	return s.others
+}
+
+// fasterWhatIfs returns those that finish as many jobs as the proposed row, and have far less of one delay.
+func (s *Steps) fasterWhatIfs() []*Candidate {
+	proposed := s.Proposed()
+	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
+		return farLowerDelay(c, proposed) != "" && compared(c, proposed).Undone != B
+	})
+}
+
+// beatsToday reports whether a what-if is far ahead of the first step, whatever time limits the jobs really have.
+func (s *Steps) beatsToday(whatIf *Candidate) bool {
+	return isFarAhead(whatIf, s.All[0]) && (s.exactTimes == nil || isFarAhead(whatIf, s.exactTimes))
+}
+
+// DoubtsTimeLimits reports whether a what-if may be faster only because today's scheduler lacks the time limits of most jobs.
+func (s *Steps) DoubtsTimeLimits() bool {
+	const most = 0.5
+	estimates := s.All[0].setup().Estimates
+	lacksLimits := estimates != nil && !estimates.Actual && estimates.WithoutLimit > most
+	return lacksLimits && s.Proposed() == s.All[0] && len(s.fasterWhatIfs()) > 0
+}
+
+// fasterScheduler names the best of the fasterWhatIfs, or says why its lead may not be real.
+func (s *Steps) fasterScheduler() string {
+	faster, proposed := s.fasterWhatIfs(), s.Proposed()
+	if len(faster) == 0 {
+		return ""
+	}
+
+	best := slices.MinFunc(faster, byAmount(metrics.WorkDelay))
+	metric := farLowerDelay(best, cmp.Or(s.exactTimes, proposed))
+	if metric == "" {
+		return "The lead of " + best.Name + " may only come from the time limits, which the log lacks."
+	}
+	gain := changeOf(metric, proposed, best) + guessClauseIf(best.LeadsByGuess(proposed))
+	return "Under " + best.Name + ", " + gain + drawbackOf(proposed, best) + "."
+}

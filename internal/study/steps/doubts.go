@@ -1,0 +1,81 @@
+package steps
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
+)
+
+// SettleDoubts makes the runs that only the comparison of some outcomes of Run calls for, and stores what they show
+// with the first step. The cells of a sweep have none of them.
+func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, opts study.Options) error {
+	if !s.Parsed().Steps {
+		return nil
+	}
+	compared := ranking.StepsOf(lists.Map(outcomes, candidateOf))
+	if compared == nil {
+		return nil
+	}
+	owner := &outcomes[slices.IndexFunc(outcomes, hasFirstStep)]
+
+	if err := addCombined(ctx, s, compared, owner, opts); err != nil {
+		return err
+	}
+	if err := addExactTimes(ctx, s, compared, owner, opts); err != nil {
+		return err
+	}
+	return addProbes(ctx, s, compared, opts)
+}
+
+// addCombined runs borrowing together with the steps, and keeps the row if that is far better than either.
+func addCombined(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, owner *study.Outcome, opts study.Options) error {
+	var names []string
+	for _, step := range compared.ToCombine() {
+		names = append(names, candidates[step.Step()]...)
+	}
+	if names == nil {
+		return nil
+	}
+
+	first := firstStepOf(owner)
+	start, err := only(s, first.Label)
+	if err != nil {
+		return err
+	}
+	changed, err := advise.Changed(start, slices.Concat(names, candidates[metrics.BorrowingRow])...)
+	if changed == nil {
+		return err
+	}
+
+	gains := func(o *study.Outcome) bool { return compared.GainsByCombining(candidateOf(*o)) }
+	return addRow(ctx, newRow(changed, metrics.CombinedRow, first.Setup.Step.Start), owner, opts, gains)
+}
+
+// addExactTimes runs today's scheduler with the best time limits that the jobs can have had. Like the what-ifs that it
+// is compared with, it runs once.
+func addExactTimes(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, owner *study.Outcome, opts study.Options) error {
+	if !compared.DoubtsTimeLimits() {
+		return nil
+	}
+	exact, err := only(s, firstStepOf(owner).Label)
+	if err != nil {
+		return err
+	}
+
+	policy := exact.Policies[0]
+	params := map[string]string{}
+	maps.Copy(params, policy.Params)
+	params["estimates"] = "actual"
+	policy.Params = params
+	exact.SetPolicies([]scenario.PolicyChoice{policy})
+
+	opts.Replays = 1
+	return addRow(ctx, newRow(exact, metrics.ExactTimesRow, metrics.AtToday), owner, opts, always)
+}

@@ -1,0 +1,40 @@
+package steps
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+const twoNodes = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, `
+
+// The second job of a pair waits for quota. A large job waits for the quota of two small ones, and once it may borrow,
+// for their nodes, unless they are packed.
+func TestBorrowingIsCombinedWithAStepThatHelpsOnlyThen(t *testing.T) {
+	const pair = twoNodes + `today: gang, queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}],
+  workload: {jobs: [{id: pair, queue: a, count: 2, gpus: 8, duration: 3h}`
+	const fragmenting = `, {id: small, queue: a, count: 2, submit: 10h, gpus: 4, duration: 1h}, {id: large, queue: a, submit: 601m, gpus: 8, duration: 1h}`
+	for more, isCombined := range map[string]bool{"": false, fragmenting: true} {
+		d := compared(t, pair+more+"]}}", "")
+		conclusion := strings.Join(ranking.Conclusion(d.Finding), " ")
+		hasRow := strings.Contains(rowsIn(d), "borrowing alone, with packing too")
+		if hasRow != isCombined || strings.Contains(conclusion, "With borrowing and packing together, work finishes 0s late") != isCombined {
+			t.Errorf("the rows are %q, and the conclusion is %q", rowsIn(d), conclusion)
+		}
+	}
+}
+
+// The short job fits before the reservation of the large one, which backfill knows only from a time limit.
+func TestBackfillGetsExactTimeLimitsBeforeAWhatIfBeatsIt(t *testing.T) {
+	d := compared(t, twoNodes+`today: backfill, workload: {jobs: [{id: first, gpus: 8, duration: 10h},
+  {id: large, submit: 1m, pods: 2, gpusPerPod: 8, duration: 1h}, {id: short, submit: 2m, gpus: 8, duration: 9h}]}}`, "")
+	conclusion := strings.Join(ranking.Conclusion(d.Finding), " ")
+	if !strings.Contains(rowsIn(d), "exact time limits (once)") || !strings.HasPrefix(conclusion, "Keep the scheduler") {
+		t.Errorf("the rows are %q, and the conclusion is %q", rowsIn(d), conclusion)
+	}
+	if !notice.List(d.Findings).Has(notice.PolicyAssumes) {
+		t.Errorf("no warning says what today's scheduler assumes: %q", d.Warnings)
+	}
+}
