@@ -11,26 +11,37 @@ import (
 
 // Reasons say what the other rows would do, and why jobs still wait. The larger levers come first.
 func (s *Steps) Reasons() []string {
-	levers := []string{s.smallerLever(), s.combinedLevers(), s.fasterScheduler()}
+	levers := []string{s.otherLevers(), s.fasterScheduler()}
 	details := []string{s.topologyNeedsCohort(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait()}
 	return slices.DeleteFunc(slices.Concat(levers, details), isEmpty)
 }
 
-// combinedLevers gives the delay with borrowing and the steps together.
-func (s *Steps) combinedLevers() string {
+// otherLevers is smallerLever, and the delay with borrowing and the steps together.
+func (s *Steps) otherLevers() string {
+	smaller := s.smallerLever()
 	if s.combined == nil {
-		return ""
+		return smaller
+	}
+
+	metric := cmp.Or(farLowerDelay(s.combined, s.Proposed()), metrics.WorkDelay)
+	guess := guessClauseIf(s.combined.LeadsByGuess(s.Borrowing))
+	hasWorkDelays := metric == metrics.WorkDelay && s.bothLowerWorkDelay()
+	if hasWorkDelays {
+		return smaller + " Both together give " + rounded(s.combined, metric) + guess + "."
 	}
 	changes := slices.Concat([]string{s.Noun(s.Borrowing)}, lists.Map(s.ToCombine(), s.Noun))
-	metric := cmp.Or(farLowerDelay(s.combined, s.Proposed()), metrics.WorkDelay)
-	return "With " + text.List(changes) + " together, " + lateBy(metric, s.combined) + guessClauseIf(s.combined.LeadsByGuess(s.Borrowing)) + "."
+	return "With " + text.List(changes) + " together, " + lateBy(metric, s.combined) + guess + "."
+}
+
+func (s *Steps) bothLowerWorkDelay() bool {
+	return compared(s.chosen(), s.All[0]).WorkDelay == A && compared(s.Borrowing, s.All[0]).WorkDelay == A
 }
 
 // smallerLever gives the gain of borrowing or of the steps, whichever the headline does not propose.
 func (s *Steps) smallerLever() string {
 	first, chosen := s.All[0], s.chosen()
 	switch {
-	case !s.BorrowingHelps() || chosen == first || s.combined != nil: // the table has each lever alone
+	case !s.BorrowingHelps() || chosen == first:
 		return ""
 	case s.Proposed() != s.Borrowing:
 		return text.Sentence("with borrowing alone, " + Gain(first, s.Borrowing))
@@ -40,7 +51,7 @@ func (s *Steps) smallerLever() string {
 	if chosen == s.kueueAlone {
 		changes = "Kueue"
 	}
-	if compared(chosen, first).WorkDelay == A && compared(s.Borrowing, first).WorkDelay == A {
+	if s.bothLowerWorkDelay() {
 		return text.Sentence(changes + text.Plural(s.Enough, " alone gives ", " alone give ") + rounded(chosen, metrics.WorkDelay))
 	}
 	return text.Sentence("with " + changes + " alone, " + Gain(first, chosen))

@@ -224,6 +224,19 @@ func TestTheLargerGainLeads(t *testing.T) {
 	}
 }
 
+func TestTwoLeversAreCombined(t *testing.T) {
+	today, borrowing, both := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.BorrowingRow, 20), fromToday("gang", metrics.CombinedRow, 10)
+	for packedMinutes, want := range map[float64]string{
+		40: "Packing alone gives 40m. Both together give 10m.",
+		50: "With borrowing and packing together, work finishes 10m late.",
+	} {
+		steps := besideKubernetes(today, fromToday("gang", metrics.PackingStep, packedMinutes), borrowing, both).steps
+		if got := steps.Reasons(); !slices.Equal(got, []string{want}) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestAnAssumedSchedulerGetsAConditionAndNoPrice(t *testing.T) {
 	slow, fast := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}
 	all := policiesWith(true, [...]stepRun{slow, fast, fast, fast, slow})
