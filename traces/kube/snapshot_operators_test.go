@@ -129,7 +129,7 @@ func TestTheLifeOfEachOperatorsJob(t *testing.T) {
 		"a late launcher is refused":   {lateLauncher + inMPI("", "RR") + ownedBy("MPIJob", withoutGPUs(job(begun))), "Its other pods do not exist"},
 		"a later Volcano task waits":   {inStages + inVolcano("S", "a") + inVolcano("WW", "b"), "has waited"},
 		"a later task may be needless": {inStages + inVolcano("R", "a") + inVolcano("EE", "b"), "if its pods need each other"},
-		"an elastic master counts":     {elastic + inPyTorch("R", "RW"), nothingStuck},
+		"an elastic master counts":     {elastic + inPyTorch("R", "RW"), "runs, but 1 of its"},
 		"an elastic master is lost":    {elastic + inPyTorch("L", "RR"), "master0 is on lost"},
 		"Ray gets no first GPU":        {fromZero + inRay("", "WW"), "has waited"},
 		"Ray has a first GPU":          {fromZero + inRay("", "RW"), "runs, but 1 of its"},

@@ -211,7 +211,7 @@ func TestAFailingContainerIsSeenInEachState(t *testing.T) {
 
 func TestASoftGangIsStuckOnlyWithPlaceholders(t *testing.T) {
 	const soft = "labels: {applicationId: j}, annotations: {" + policyParameters + ": gangSchedulingStyle=Soft, " + taskGroups + `: '[{"name": "w", "minMember": 4}]'`
-	wantReport(t, podsInStates("RRRW", soft+"}", ""), nothingStuck)
+	wantReport(t, podsInStates("RRRW", soft+"}", ""), "Job default/j runs, but 1 of its 4 pods")
 	wantReport(t, podsInStates("RRRW", soft+", "+yunikornPrefix+"placeholder: 'true'}", ""), "3 placeholders. It has held 24 GPUs")
 	afterRestart := strings.NewReplacer("name: p0", "name: q", "uid: p0", "uid: q").Replace(podsInStates("W", soft+", "+yunikornPrefix+"placeholder: 'true'}", ""))
 	wantReport(t, podsInStates("RRRR", soft+"}", "")+afterRestart, nothingStuck)
@@ -226,7 +226,7 @@ func TestSparePodsDoNotWait(t *testing.T) {
 	wantReport(t, podsInStates("RRRW", "ownerReferences: [{kind: ReplicaSet, name: j-1}]", ""), "1 of its 4 replicas (8 GPUs) has had no node")
 	wantReport(t, podsInStates("RRRN", "ownerReferences: [{kind: StatefulSet, name: j}]", ""), nothingStuck)
 	wantReport(t, podsInStates("RWW", "ownerReferences: [{kind: StatefulSet, name: j}]", ""), "The service default/j runs, but 2 of its 3 replicas")
-	wantReport(t, podsInStates("RRRW", "labels: {spark-role: executor}", ""), nothingStuck+" or waiting for over 10 minutes. 1 pod with GPUs has no node")
+	wantReport(t, podsInStates("RRRW", "labels: {spark-role: executor, spark-app-selector: etl}", ""), "application default/etl runs, but 1 of its 4 executors")
 	for _, metadata := range []string{"ownerReferences: [{kind: StatefulSet, name: j}]", "labels: {spark-role: executor}"} {
 		demand, _ := demandOfText(t, podsInStates("NWW", metadata, ""))
 		waits := demand.Present.Waits

@@ -30,6 +30,7 @@ func TestAStalledRolloutIsNamed(t *testing.T) {
 	wantReport(t, nodes+replicas("RRR", old)+replicas("W", next), "The rollout of default/serve has stalled")
 	wantReport(t, nodes+replicas("RRR", old)+replicas("W", next), "With maxUnavailable: 1")
 	wantReport(t, nodes+replicas("RRR", old)+replicas("N", next), nothingStuck)
+	wantReport(t, nodes+replicas("RRRW", old)+replicas("N", next), "1 pod with GPUs has no node")
 	wantReport(t, nodes+replicas("RRRW", old), "The service default/serve runs, but 1 of its 4 replicas")
 }
 
@@ -39,6 +40,17 @@ func TestPendingWorkersOfRayAreNamed(t *testing.T) {
 	const owned = "ownerReferences: [{kind: RayCluster, name: j}]"
 	wantReport(t, cluster+podsInStates("RRRWW", owned, ""), "runs, but 2 of its 5 pods with GPUs (16 GPUs) have had no node")
 	wantReport(t, cluster+podsInStates("RRRN", owned, ""), nothingStuck)
+}
+
+func TestPendingPodsOfAnElasticJobAreNamedAfterWaitingJobs(t *testing.T) {
+	job := servedObject("kubeflow.org/v1", "PyTorchJob", "elasticPolicy: {minReplicas: 2}, pytorchReplicaSpecs: {Worker: {replicas: 5, "+wholeNodePod+"}}")
+	const owned = "ownerReferences: [{kind: PyTorchJob, name: j}]"
+	wantReport(t, job+podsInStates("RRRWW", owned, ""), "Job default/j runs, but 2 of its 5 pods with GPUs (16 GPUs) have had no node")
+	wantReport(t, job+podsInStates("RRRNN", owned, ""), nothingStuck)
+	wantReport(t, job+podsInStates("RNWWW", owned, ""), nothingStuck) // it is below its minimum, but only just now
+
+	later := strings.NewReplacer("name: p0", "name: q", "uid: p0", "uid: q", "T08:00", "T08:30").Replace(podsInStates("W", "", ""))
+	wantReport(t, job+podsInStates("RRRWW", owned, "")+later, "[Pod default/q has waited")
 }
 
 func TestTheReasonOfKAIIsQuoted(t *testing.T) {

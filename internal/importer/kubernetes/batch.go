@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/model/podsets"
@@ -66,6 +67,7 @@ func (im *importer) readBatchScheduler(read func() (*file.Policy, []batchQueue))
 	im.hasTwoQueueSets = len(im.file.Queues) > 0
 	if len(queues) > 0 && len(im.file.Queues) > 0 {
 		im.notModelled("two sets of queues: those of %s apply only where a name is in both", policy.Name)
+		im.queuesBehindKueue = lists.Map(queues, func(q batchQueue) string { return q.name })
 	} else if len(queues) > 0 {
 		im.addBatchQueues(queues)
 		im.assignBatchQueues()

@@ -19,7 +19,13 @@ import (
 //
 // A job that has some of its GPUs gets only a limit. Kueue has admitted such a job whole, so under Kueue it has none.
 func (im *Import) ExplainWaits() {
-	policy, jobs := im.decidingPolicy(), im.Present.Jobs
+	for _, policy := range im.decidingPolicies() {
+		im.explainUnder(policy)
+	}
+}
+
+func (im *Import) explainUnder(policy *scenario.PolicyChoice) {
+	jobs := im.Present.Jobs
 	prioritiesDiffer := slices.ContainsFunc(jobs, func(j *stuck.Job) bool { return !j.IsDaemon && j.Priority != jobs[0].Priority })
 	hasRules := policy.Name != "per-pod" || prioritiesDiffer
 	isModelled := im.SchedulerDoubts == nil || im.lackedConfigMaps != ""
@@ -51,19 +57,20 @@ func (im *Import) ExplainWaits() {
 	}
 }
 
-// decidingPolicy returns today's policy, or Kueue's if that admits the jobs before Volcano or YuniKorn sees them.
-func (im *Import) decidingPolicy() *scenario.PolicyChoice {
+// decidingPolicies returns today's policy, after Kueue's if that admits the jobs before Volcano or YuniKorn sees them.
+func (im *Import) decidingPolicies() []*scenario.PolicyChoice {
 	labelled := func(label string) *scenario.PolicyChoice {
 		return lists.Find(im.Scenario.Policies, func(c *scenario.PolicyChoice) bool { return c.Label == label })
 	}
-	hasTopology := slices.ContainsFunc(im.File.Flavors, func(f file.Flavor) bool { return f.TopologyName != "" })
-	switch {
-	case !im.hasTwoQueueSets:
-		return labelled(im.Scenario.Today().Policy)
-	case hasTopology:
-		return cmp.Or(labelled("gang-topology"), labelled("gang"))
+	today, kueue := labelled(im.Scenario.Today().Policy), labelled("gang")
+	if !im.isBehindKueue(today.Name) {
+		return []*scenario.PolicyChoice{today}
 	}
-	return labelled("gang")
+
+	if slices.ContainsFunc(im.File.Flavors, func(f file.Flavor) bool { return f.TopologyName != "" }) {
+		kueue = cmp.Or(labelled("gang-topology"), kueue)
+	}
+	return []*scenario.PolicyChoice{kueue, today}
 }
 
 // askedWaits returns the named waits and gangs that a rule of a policy may hold.
@@ -72,7 +79,7 @@ func (im *Import) askedWaits(policy string) (asked []*stuck.Gang) {
 	for _, named := range [][]stuck.Gang{im.Present.NamedWaits(), im.Present.Gangs[:min(askedGangs, len(im.Present.Gangs))]} {
 		for i, g := range named {
 			j := *lists.Find(im.Present.Jobs, func(j **stuck.Job) bool { return (*j).Name == g.Name })
-			awaitsPolicy := g.AwaitsScheduler() && isUnder(policy, j) && !j.BooksQuota && !isRefusedBeforeQuota(j)
+			awaitsPolicy := g.AwaitsScheduler() && isUnder(policy, j) && !holdsQuotaUnder(policy, j) && !isRefusedBeforeQuota(j)
 			if awaitsPolicy && g.Obstacles == nil && (hasQueues(policy) || !hasSomeGPUs(&g)) {
 				asked = append(asked, &named[i])
 			}
@@ -88,21 +95,26 @@ func hasQueues(policy string) bool { return policy == "volcano" || policy == "yu
 
 // isUnder reports whether a policy decides on a job next, as far as the dump shows.
 func isUnder(policy string, j *stuck.Job) bool {
-	awaitsAdmission := !j.Queued.IsZero()
 	switch {
+	case j.AwaitsKueue():
+		return !hasQueues(policy)
 	case hasQueues(policy):
 		return j.Scheduler == policy || !slices.Contains(modelledSchedulers, j.Scheduler)
-	case awaitsAdmission:
-		return j.Workload != ""
 	}
-	return !hasQueues(j.Scheduler)
+	return j.Queued.IsZero() && !hasQueues(j.Scheduler)
+}
+
+// holdsQuotaUnder reports whether a job counts in Kueue's quota even without a node, since its pods are yet to come or
+// wait for another scheduler.
+func holdsQuotaUnder(policy string, j *stuck.Job) bool {
+	return !hasQueues(policy) && (j.BooksQuota || j.IsAdmitted && hasQueues(j.Scheduler))
 }
 
 // isRefusedBeforeQuota reports whether Kueue's own message names a cause that no quota would remove: the namespaceSelector,
 // invalid resources, a LimitRange, blockAdmission, or a missing queue.
 func isRefusedBeforeQuota(j *stuck.Job) bool {
 	causes := []string{"namespace doesn't match", "validation failed", "satisfy LimitRange", "be in PodsReady", "doesn't exist"}
-	return j.Workload != "" && !j.Queued.IsZero() && slices.ContainsFunc(causes, func(cause string) bool { return strings.Contains(j.Reason, cause) })
+	return j.AwaitsKueue() && slices.ContainsFunc(causes, func(cause string) bool { return strings.Contains(j.Reason, cause) })
 }
 
 // gap says why the model cannot show the room on the nodes or the effect of a change, and what to add to the dump.
@@ -115,10 +127,12 @@ func (im *Import) gap(policy *scenario.PolicyChoice) string {
 	switch {
 	case im.Present.LacksPods:
 		return "the dump has no pods: add those of all namespaces"
-	case im.hasTwoQueueSets:
+	case im.hasTwoQueueSets && !hasQueues(policy.Name):
 		return "gangplan does not model Kueue and a second scheduler together"
 	case im.lackedConfigMaps != "":
 		return "the dump lacks the scheduler's ConfigMap: add " + im.lackedConfigMaps
+	case im.isBehindKueue(policy.Name) && im.queuesBehindKueue == nil:
+		return "the dump lacks the scheduler's queues"
 	case im.Present.IsPartial:
 		return "gangplan cannot read some objects of the dump"
 	case len(unmodelled) > 0:
@@ -130,6 +144,9 @@ func (im *Import) gap(policy *scenario.PolicyChoice) string {
 // showsUsage reports whether the dump has the queues of a policy, and what they use. Without pods, Kueue's Workloads
 // show that, but the model books them on the right flavor only if there is no choice.
 func (im *Import) showsUsage(policy string) bool {
+	if im.isBehindKueue(policy) && im.queuesBehindKueue == nil {
+		return false
+	}
 	if !im.Present.LacksPods {
 		return policy != "yunikorn" || im.lackedConfigMaps == ""
 	}
@@ -144,6 +161,8 @@ func (im *Import) showsUsage(policy string) bool {
 func (d *restoredDump) explain(g *stuck.Gang, policy string) (answer obstacle.Answer, err error) {
 	w, isKnown := d.waiters[g.Name]
 	switch {
+	case !isKnown && d.unknownQueues[g.Name] != "":
+		return answer, errors.New("it names the queue " + d.unknownQueues[g.Name] + ", which is no leaf queue in the dump")
 	case !isKnown:
 		return answer, errors.New("gangplan cannot tell which queue has the job")
 	case d.gap != "":
@@ -158,6 +177,7 @@ func (d *restoredDump) explain(g *stuck.Gang, policy string) (answer obstacle.An
 		return answer, errors.New(lack)
 	}
 
+	answer.IsOfOnePod = g.Spare != ""
 	answer.Rename(func(id string) string { return d.names[id] })
 	for i, o := range answer.Obstacles {
 		if o.Object == obstacle.OwnPriorityClass && w.priorityClass != "" {

@@ -2,6 +2,7 @@ package kubernetes
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -126,12 +127,40 @@ func TestOnlyTheJobsOfAQueueCountInIt(t *testing.T) {
 		"kube-scheduler has a holder":  {edit("old2", "schedulerName: yunikorn, ", ""), atLimit + "The nodes have room. With", "24 are"},
 		"kube-scheduler has the job":   {edit("new0", "schedulerName: yunikorn, ", ""), "Job lab/new0 has waited", "root.team"},
 		"a holder has a dynamic queue": {edit("old2", "root.team", "root.ann"), atLimit + "No change is tried, as gangplan cannot tell which queue has lab/old2.", "room"},
-		"the job has a dynamic queue":  {edit("new0", "root.team", "root.ann"), "gangplan cannot tell which queue has the job.", "root.team"},
+		"the job has a dynamic queue":  {edit("new0", "root.team", "root.ann"), "it names the queue root.ann, which is no leaf queue in the dump.", "root.team"},
 		"the queues are unknown":       {without(dump, "ConfigMap"), "the dump lacks the scheduler's ConfigMap: add yunikorn-defaults and yunikorn-configs.", "limit"},
 	} {
 		if got := answerTo(t, c.dump); !strings.Contains(got, c.want) || strings.Contains(got, c.never) {
 			t.Errorf("%s: expected %q, and no %q, in %s", name, c.want, c.never, got)
 		}
+	}
+}
+
+func TestALimitIsNamedForOneSparePod(t *testing.T) {
+	dump := liveCluster{nodes: 2, max: 8, running: []livePod{{0, 8}}, waiting: 3}.dump()
+	ofOneJob := regexp.MustCompile(`kind: Job, name: new\d`).ReplaceAllString(dump, "kind: Job, name: old0")
+	ofOneJob = strings.ReplaceAll(without(ofOneJob, "kind: Job, metadata: {name: new"), "completions: 1,", "completions: 40, parallelism: 4,")
+	executors := regexp.MustCompile(`applicationId: \w+`).ReplaceAllString(without(dump, "batch/v1"), "spark-role: executor, spark-app-selector: etl")
+
+	const want = "a further pod would start and evict nothing."
+	for subject, dump := range map[string]string{"Job lab/old0": ofOneJob, "The Spark application lab/etl": executors} {
+		got := answerTo(t, dump)
+		if !strings.HasPrefix(got, subject+" runs, but 3 of its 4") || !strings.Contains(got, "resources.max: 16 GPUs") || !strings.HasSuffix(got, want) {
+			t.Errorf("%s: %s", subject, got)
+		}
+	}
+}
+
+func TestReplicasShareThePodGroupThatVolcanoGenerates(t *testing.T) {
+	replicas := kueueJob{name: "serve", nodes: []string{"n0", "n1", ""}, phase: "Running"}.objects("volcano")
+	replicas = without(without(replicas, "kind: Workload"), "kind: Job, metadata")
+	replicas = strings.NewReplacer("batch/v1, kind: Job", "apps/v1, kind: ReplicaSet", "minMember: 3", "minMember: 1").Replace(replicas)
+
+	if got := answerTo(t, volcanoCluster(3, 16, "enqueue, allocate")+replicas); !strings.Contains(got, "With capability: 24 GPUs") {
+		t.Errorf("at the queue's limit: %s", got)
+	}
+	if got := answerTo(t, volcanoCluster(2, 64, "enqueue, allocate")+replicas); !strings.HasSuffix(got, "Wait for room or add nodes.") {
+		t.Errorf("on full nodes, where overcommit would not enqueue a new group: %s", got)
 	}
 }
 

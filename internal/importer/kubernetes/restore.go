@@ -24,7 +24,9 @@ type restoredDump struct {
 	inquiry *moment.Inquiry
 	waiters map[string]waiter // by the name in the snapshot
 	names   map[string]string // in the snapshot, by the ID in the moment
-	gap     string            // what the moment lacks to show the room on the nodes and the effect of a change, or ""
+
+	unknownQueues map[string]string // that the jobs outside the moment name, by their names in the snapshot
+	gap           string            // what the moment lacks to show the room on the nodes and the effect of a change, or ""
 }
 
 type waiter struct {
@@ -44,9 +46,9 @@ type liveJob struct {
 // restore builds the moment of the dump. Of an asked job that has some GPUs, the pending pods wait as a job of their own.
 // The result is never nil.
 func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*restoredDump, error) {
-	m := &moment.Moment{Config: new(*im.Scenario.Config), Policy: today.Declaration, Params: today.Params}
-	d := &restoredDump{moment: m, waiters: map[string]waiter{}, names: map[string]string{}, gap: im.gap(today)}
-	live, err := im.liveJobs(today.Name)
+	m := &moment.Moment{Config: im.configUnder(today.Name), Policy: today.Declaration, Params: today.Params}
+	d := &restoredDump{moment: m, waiters: map[string]waiter{}, names: map[string]string{}, unknownQueues: map[string]string{}, gap: im.gap(today)}
+	live, err := im.liveJobs(today.Name, m.Config.Queues)
 	if err != nil {
 		return d, err
 	}
@@ -55,9 +57,9 @@ func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*r
 		return d, err
 	}
 
-	isAsked, waitsWhole := map[string]bool{}, map[string]bool{}
+	askedAs, waitsWhole := map[string]*stuck.Gang{}, map[string]bool{}
 	for _, g := range asked {
-		isAsked[g.Name] = true
+		askedAs[g.Name] = g
 	}
 	for _, g := range im.Present.Waits {
 		waitsWhole[g.Name] = g.AwaitsScheduler() && !hasSomeGPUs(&g)
@@ -66,19 +68,20 @@ func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*r
 		first := j.parts[0]
 		d.names[j.job.ID] = first.Name
 		if j.isOutside {
+			d.unknownQueues[first.Name] = first.Queue
 			if isUnder(today.Name, first) && len(boundPods(first)) > 0 {
 				d.gap = cmp.Or(d.gap, "gangplan cannot tell which queue has "+first.Name)
 			}
 			continue
 		}
 		hasNodes := slices.ContainsFunc(j.parts, func(part *stuck.Job) bool { return len(boundPods(part)) > 0 && !waitsWhole[part.Name] })
-		if !hasNodes && !first.BooksQuota {
+		if !hasNodes && !holdsQuotaUnder(today.Name, first) {
 			d.addWaiter(j.job, im.Present.At.Sub(j.since), j.parts...)
 			continue
 		}
 		h := holderOf(j, nodes)
-		if isAsked[first.Name] && len(first.Waiting) > 0 {
-			d.addWaiter(jobOfPods(j.job.ID, first, j.job.Queue, first.Waiting), im.Present.At.Sub(first.Waiting[0].Since), first)
+		if pods := askedPods(askedAs[first.Name], first); pods != nil {
+			d.addWaiter(jobOfPods(j.job.ID, first, j.job.Queue, pods), im.Present.At.Sub(pods[0].Since), first)
 			h.Pending = nil
 		}
 		m.Holders = append(m.Holders, h)
@@ -87,12 +90,22 @@ func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*r
 	return d, err
 }
 
+// askedPods returns the pending pods of a gang, which may be nil. Spare pods start one by one, so the longest wait
+// stands for them: a limit may hold it although the nodes have no room for all.
+func askedPods(g *stuck.Gang, j *stuck.Job) []stuck.Pod {
+	if g == nil {
+		return nil
+	}
+	return lists.Filter(j.Waiting, func(p stuck.Pod) bool { return g.Spare == "" || p.Name == g.Pod })
+}
+
 func (d *restoredDump) addWaiter(job *workloads.Job, waited time.Duration, parts ...*stuck.Job) {
 	for _, part := range parts {
 		d.waiters[part.Name] = waiter{len(d.moment.Waiting), part.PriorityClass}
 	}
 	isAdmitted := parts[0].Queued.IsZero()
-	isEnqueued := isAdmitted && (parts[0].IsEnqueued || len(parts[0].Bound) > 0)
+	groupRuns := len(parts[0].Bound) > 0 || parts[0].Peers != nil // replicas share a PodGroup
+	isEnqueued := isAdmitted && (parts[0].IsEnqueued || groupRuns)
 	d.moment.Waiting = append(d.moment.Waiting, moment.Waiter{Job: job, IsAdmitted: isAdmitted, IsEnqueued: isEnqueued, Waited: int64(waited)})
 }
 
@@ -103,7 +116,7 @@ func boundPods(j *stuck.Job) []stuck.Pod {
 
 // liveJobs returns the jobs that have pods or wait, the oldest first. A job with GPUs that the trace lacks, such as a
 // Deployment, is made of its pods if the policy schedules those. It fails if the model would lack GPUs that are in use.
-func (im *Import) liveJobs(policy string) (live []*liveJob, err error) {
+func (im *Import) liveJobs(policy string, queues []quota.Queue) (live []*liveJob, err error) {
 	config := im.Scenario.Config
 	latest := map[string]int{} // a name may have been used before
 	for j := 0; j < config.NumJobs() && len(im.Jobs) > 0; j++ {
@@ -119,25 +132,30 @@ func (im *Import) liveJobs(policy string) (live []*liveJob, err error) {
 		pods := slices.Concat(bound, j.Waiting)
 		hasGPUs := func(p stuck.Pod) bool { return milliGPUs(p) > 0 }
 		isForeign := len(bound) > 0 && im.foreign[namespace+"/"+bound[0].Name]
+		queue, isKnown := queueUnder(policy, queues, j)
 
 		if !isTraced || isForeign {
-			queue, isScheduled := im.queueUnder(policy, j)
 			switch {
-			case isScheduled && slices.ContainsFunc(pods, hasGPUs):
+			case isKnown && j.Scheduler == schedulerOfPods(policy) && slices.ContainsFunc(pods, hasGPUs):
 				live = append(live, &liveJob{job: jobOfPods(j.Name, j, queue, pods), parts: []*stuck.Job{j}, since: sinceOf(j), isForeign: isForeign})
 			case !isForeign && slices.ContainsFunc(bound, hasGPUs):
 				return nil, fmt.Errorf("gangplan cannot tell which queue has %s, which holds GPUs", j.Name)
 			}
 			continue
 		}
-		isLive := len(j.Bound)+len(j.Waiting) > 0 || !j.Queued.IsZero() || j.BooksQuota
+		isLive := len(j.Bound)+len(j.Waiting) > 0 || !j.Queued.IsZero() || holdsQuotaUnder(policy, j)
 		if !isLive || isRefusedBeforeQuota(j) {
 			continue
 		}
 		if byPosition[position] == nil {
-			job := new(config.Job(position))
-			isOutside := hasQueues(policy) && (!isUnder(policy, j) || im.guessedQueue[job.ID])
-			byPosition[position] = &liveJob{job: job, since: sinceOf(j), isOutside: isOutside}
+			job := config.Job(position)
+			lacksQueue := im.guessedQueue[job.ID]
+			if im.isBehindKueue(policy) {
+				job = asPlaced(job, j, queue)
+				lacksQueue = !isKnown
+			}
+			isOutside := hasQueues(policy) && (!isUnder(policy, j) || lacksQueue)
+			byPosition[position] = &liveJob{job: &job, since: sinceOf(j), isOutside: isOutside}
 			live = append(live, byPosition[position])
 		}
 		byPosition[position].parts = append(byPosition[position].parts, j)
@@ -146,13 +164,21 @@ func (im *Import) liveJobs(policy string) (live []*liveJob, err error) {
 	return live, nil
 }
 
-// queueUnder returns the scenario's queue of a job without a Workload, and whether a policy schedules its pods there.
-func (im *Import) queueUnder(policy string, j *stuck.Job) (string, bool) {
+// queueUnder returns the queue that a job's pods or its PodGroup name, and whether that is one of a policy's.
+func queueUnder(policy string, queues []quota.Queue, j *stuck.Job) (string, bool) {
 	if policy == "per-pod" {
-		return "", j.Scheduler == "default-scheduler"
+		return "", true
 	}
-	name := strings.TrimPrefix(j.Queue, "root.")
-	return name, j.Scheduler == policy && slices.ContainsFunc(im.Scenario.Config.Queues, func(q quota.Queue) bool { return q.Name == name })
+	name := strings.TrimPrefix(strings.ToLower(j.Queue), "root.")
+	return name, slices.ContainsFunc(queues, func(q quota.Queue) bool { return q.Name == name })
+}
+
+// schedulerOfPods returns the schedulerName under which a policy gets pods without a Workload.
+func schedulerOfPods(policy string) string {
+	if policy == "per-pod" {
+		return "default-scheduler"
+	}
+	return policy
 }
 
 // jobOfPods returns a job that needs some pods of a job in the snapshot.
@@ -168,6 +194,7 @@ func jobOfPods(id string, of *stuck.Job, queue string, pods []stuck.Pod) *worklo
 			set = *selects
 		}
 		set.Name, set.Count, set.Request = fmt.Sprint("pods-", i), int32(len(equal)), requestOf(equal[0])
+		set.NotPreemptable = of.IsProtected
 		j.PodSets = append(j.PodSets, set)
 	}
 	return &j

@@ -166,6 +166,8 @@ type Answer struct {
 	Remedy    *Remedy    `json:"remedy,omitempty"`
 	// Untried says why the room on the nodes is unknown, and why no change was tried.
 	Untried string `json:"no_remedy_because,omitempty"`
+	// IsOfOnePod says that the job works already, and that the answer is about one of its pending pods.
+	IsOfOnePod bool `json:"is_of_one_pod,omitempty"`
 }
 
 // IsLimit reports whether the job would exceed an amount, whatever may be preempted.

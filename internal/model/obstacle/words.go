@@ -11,15 +11,15 @@ import (
 
 // sentences word the rules that keep a job out.
 var sentences = map[Rule]string{
-	AtLimit:         "{object} is {at} its limit: {field} is {most}, {in use}, and the job needs {request}",
-	Withheld:        "{object} has {field}: {value}, which leaves the job's queue {most}: {in use}, and the job needs {request}",
+	AtLimit:         "{object} is {at} its limit: {field} is {most}, {in use}, and {job} needs {request}",
+	Withheld:        "{object} has {field}: {value}, which leaves the job's queue {most}: {in use}, and {job} needs {request}",
 	Closed:          "{object} takes no such job: its {field} is {value}",
 	NoFlavor:        "{object} has no flavor in its {field} for the job: {value}",
 	HeadBlocks:      "{holder} is ahead of it and cannot be admitted, and the {field} of {object} is {value}",
 	HeadReserves:    "{holder}, the head of the StrictFIFO {object}, reserves what is unused, since its {field} is {value}, not Any",
 	AdmissionBlocks: "{holder} is admitted and not ready, and Kueue's {field} is {value}",
 	NodeReserved:    "{holder} has reserved the nodes that have room",
-	QuotedLimit:     "KAI reports {field}: {object} may have {most}, {in use}, and the job needs {request}",
+	QuotedLimit:     "KAI reports {field}: {object} may have {most}, {in use}, and {job} needs {request}",
 	UnmodelledLimit: "The likely cause is the {field} of {object}, which gangplan does not model",
 	NoLowerPriority: "The nodes have no room, and it preempts nothing: no job on them has a priority below {value}",
 }
@@ -32,7 +32,7 @@ var clauses = map[Rule]string{
 	NotEnqueued:    "{object} does not enqueue the job",
 	WouldBorrow:    "the job would borrow, and {field} of {object} is {value}",
 	NoGuarantee:    "{object} has no {field}, so its pods never preempt",
-	BeyondShare:    "{object} would exceed its {field} of {most}: {in use}, and the job needs {request}",
+	BeyondShare:    "{object} would exceed its {field} of {most}: {in use}, and {job} needs {request}",
 	HolderWithin:   "{object} is within its {field} of {most}",
 	FairShare:      "under Kueue's {field}, {object} with the weight {value} would then have too large a share",
 	Veto:           "{object} refuses it ({field} is {value})",
@@ -64,13 +64,17 @@ func (a *Answer) Sentences() []string { return a.Shortened(Whole) }
 
 // Shortened is Sentences with fewer words. It never leaves out that a remedy has victims, or exceeds the nodes.
 func (a *Answer) Shortened(b Brevity) (all []string) {
+	job, it := "the job", "it"
+	if a.IsOfOnePod {
+		job, it = "a further pod", "a further pod"
+	}
 	if a.lacksNodes() {
-		all = append(all, "The nodes have no room for it, whatever the limits.")
+		all = append(all, "The nodes have no room for "+it+", whatever the limits.")
 	}
 
 	var last Obstacle
 	for _, o := range a.shown(b) {
-		all = append(all, o.sentence(last.Holder, b))
+		all = append(all, strings.ReplaceAll(o.sentence(last.Holder, b), "{job}", job))
 		last = o
 		omitsRoom := a.Untried != "" || a.Remedy != nil && b >= NoAsides
 		if o.NodesHaveRoom && !omitsRoom {
@@ -80,7 +84,7 @@ func (a *Answer) Shortened(b Brevity) (all []string) {
 
 	switch {
 	case a.Remedy != nil:
-		return append(all, a.Remedy.sentence(last.Object, b))
+		return append(all, a.Remedy.sentence(it, last.Object, b))
 	case a.Untried != "":
 		return append(all, "No change is tried, as "+a.Untried+".")
 	}
@@ -108,7 +112,7 @@ func (a *Answer) shown(b Brevity) []Obstacle {
 	return a.Obstacles
 }
 
-// sentence takes the holder that the sentence before has named.
+// sentence takes the holder that the sentence before has named. It leaves {job} to the caller.
 func (o *Obstacle) sentence(spared string, b Brevity) string {
 	clause, sparesHolder := clauses[o.Rule]
 	if o.Rule == NotEnqueued && o.Limit != nil {
@@ -175,10 +179,9 @@ func (l *Limit) number(n float64) string {
 	return text.Trimmed(n, 2)
 }
 
-// sentence takes the object that the sentence before has named.
-func (r *Remedy) sentence(object string, b Brevity) string {
+// sentence takes what would start, and the object that the sentence before has named.
+func (r *Remedy) sentence(subject, object string, b Brevity) string {
 	var changes []string
-	subject := "it"
 	for _, same := range lists.GroupBy(r.Changes, func(c *Change) [2]string { return [2]string{c.Object, c.Field} }) {
 		c := same[0]
 		change := c.Field + ": " + text.List(lists.Map(same, func(c *Change) string { return c.Value }))

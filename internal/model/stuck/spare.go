@@ -16,21 +16,23 @@ import (
 // overduePods returns the pods with GPUs that have had no node for longer than the grace.
 func (s *Snapshot) overduePods(j *Job) []Pod {
 	return lists.Filter(j.Waiting, func(p Pod) bool {
-		return !j.HasEnded && p.State == Unscheduled && s.gpus(p.Requests) > 0 && s.At.Sub(p.StateSince) >= grace
+		isPending := p.State == Unscheduled && !p.IsPlaceholder && !j.HasEnded
+		return isPending && s.gpus(p.Requests) > 0 && s.At.Sub(p.StateSince) >= grace
 	})
 }
 
 // spareWait returns the wait of those pods, if there are any, as that of a job which needs them all.
 func (u *usage) spareWait(j *Job) []finding {
 	parts := []*Job{j}
-	if j.Spare == Replicas {
+	if j.Peers != nil {
 		parts = j.Peers
 	}
 	var pods, bound []Pod
 	for _, part := range parts {
 		pods, bound = append(pods, u.overduePods(part)...), append(bound, part.Bound...)
 	}
-	if pods == nil {
+	_, lacksMinimum := j.missingPod() // for less than the grace
+	if pods == nil || lacksMinimum {
 		return nil
 	}
 	first := slices.MinFunc(pods, func(a, b Pod) int { return a.StateSince.Compare(b.StateSince) })
@@ -68,8 +70,11 @@ func (g Gang) spareState() string {
 		return fmt.Sprintf("The rollout of %s has stalled: a new pod has had no node for %s hours.", g.Name, hours)
 	}
 	subject, pods := "Job "+g.Name, "pods with GPUs"
-	if g.Spare == Replicas {
+	switch g.Spare {
+	case Replicas:
 		subject, pods = "The service "+g.Service, "replicas"
+	case Executors:
+		subject, pods = "The Spark application "+g.Service, "executors"
 	}
 	return fmt.Sprintf("%s runs, but %d of its %d %s (%s) %s had no node for up to %s hours.",
 		subject, g.Needs, g.Needs+g.Running, pods, counted(g.PendingGPUs, "GPU"), text.Plural(g.Needs, "has", "have"), hours)
