@@ -12,7 +12,7 @@ import (
 // Reasons say what the other rows would do, and why jobs still wait. The larger levers come first.
 func (s *Steps) Reasons() []string {
 	levers := []string{s.otherLevers(), s.fasterScheduler()}
-	details := []string{s.topologyNeedsCohort(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait()}
+	details := []string{s.topologyNeedsCohort(), s.blockingStays(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait()}
 	return slices.DeleteFunc(slices.Concat(levers, details), isEmpty)
 }
 
@@ -24,13 +24,17 @@ func (s *Steps) otherLevers() string {
 	}
 
 	metric := cmp.Or(farLowerDelay(s.combined, s.Proposed()), metrics.WorkDelay)
-	guess := guessClauseIf(s.combined.LeadsByGuess(s.Borrowing))
+	doubt := guessClauseIf(s.combined.LeadsByGuess(s.Borrowing))
+	if farLowerDelay(s.combined, s.Proposed()) == "" {
+		doubt += ", but the replays overlap"
+	}
+	doubt += drawbackOf(s.Proposed(), s.combined)
 	hasWorkDelays := metric == metrics.WorkDelay && s.bothLowerWorkDelay()
 	if hasWorkDelays {
-		return smaller + " Both together give " + rounded(s.combined, metric) + guess + "."
+		return smaller + " Both together give " + rounded(s.combined, metric) + doubt + "."
 	}
 	changes := slices.Concat([]string{s.Noun(s.Borrowing)}, lists.Map(s.ToCombine(), s.Noun))
-	return "With " + text.List(changes) + " together, " + lateBy(metric, s.combined) + guess + "."
+	return "With " + text.List(changes) + " together, " + lateBy(metric, s.combined) + doubt + "."
 }
 
 func (s *Steps) bothLowerWorkDelay() bool {
@@ -66,6 +70,15 @@ func (s *Steps) topologyNeedsCohort() string {
 		return ""
 	}
 	return "With topology, some jobs never start; advise also tries it with borrowing."
+}
+
+// blockingStays keeps a reader from taking packing for a cure of the gangs that block each other today.
+func (s *Steps) blockingStays() string {
+	lacksGangAdmission := slices.ContainsFunc(s.All, func(c *Candidate) bool { return c.Step() == metrics.GangStep })
+	if !lacksGangAdmission || s.All[0].Interventions() == 0 || s.Proposed().Step() != metrics.PackingStep {
+		return ""
+	}
+	return "Packing makes blocked gangs rare; only gang admission rules them out."
 }
 
 func (s *Steps) earlierSteps() string {

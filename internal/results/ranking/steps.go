@@ -297,9 +297,14 @@ func (s *Steps) ToCombine() []*Candidate {
 
 func (s *Steps) lastToCombine() *Candidate { return s.All[min(max(1, s.Enough), len(s.All)-1)] }
 
-// GainsByCombining reports whether borrowing with the steps of ToCombine is far better than either alone.
+// GainsByCombining reports whether borrowing with the steps of ToCombine beats the first step, and has far less
+// delay than either alone, at least in the mean.
 func (s *Steps) GainsByCombining(combined *Candidate) bool {
-	return isFarAhead(combined, s.Borrowing) && isFarAhead(combined, s.chosen())
+	gainsOver := func(alone *Candidate) bool {
+		isFarLower := combined.hasLessMeanDelay(alone) && combined.amount(metrics.WorkDelay) < clearShare*alone.amount(metrics.WorkDelay)
+		return isFarLower || isFarAhead(combined, alone)
+	}
+	return beats(combined, s.All[0]) && gainsOver(s.Borrowing) && gainsOver(s.chosen())
 }
 
 // chosen returns the step that is enough, or Kueue alone if that does as well without packing.
@@ -332,14 +337,32 @@ func (s *Steps) Notes() notice.List {
 	}
 	notes.Add(HoldNotes(lists.Distinct([]*Candidate{first, proposed}), first)...)
 
-	losses := Losses(proposed, first)
-	if proposed != first && len(losses) > 0 {
-		notes.Add(notice.Warning(notice.GroupsLose, "With that, %s.", shortLosses(losses)))
-	}
+	notes.Add(s.lossNotes()...)
 	if enough := s.All[s.Enough]; len(enough.Runs) == 1 && enough.Runs[0].Replays == nil {
 		notes.Add(notice.Warning(notice.Chance, OneReplay))
 	}
 	return notes
+}
+
+// lossNotes names the groups that lose by the proposed row. A queue or size class belongs in the headline if its delay
+// more than doubles, and rises by more than today's work delay.
+func (s *Steps) lossNotes() notice.List {
+	first, proposed := s.All[0], s.Proposed()
+	losses := Losses(proposed, first)
+	if proposed == first || len(losses) == 0 {
+		return nil
+	}
+
+	isSevere := func(l Loss) bool {
+		rise := l.Value - l.AgainstValue
+		return l.Kind != metrics.ByTenant && l.Metric == metrics.JobDelay && rise > max(l.AgainstValue, first.amount(metrics.WorkDelay))
+	}
+	at := slices.IndexFunc(losses, isSevere)
+	if at < 0 {
+		return notice.List{notice.Warning(notice.GroupsLose, "With that, %s.", shortLosses(losses))}
+	}
+	severeFirst := slices.Concat(losses[at:at+1], losses[:at], losses[at+1:])
+	return notice.List{notice.Doubt(notice.GroupsLose, "But %s.", shortLosses(severeFirst))}
 }
 
 // MinorVerdicts is RunNotes that keeps the verdicts out of the headline if every job ends, since the delays then show their cost.

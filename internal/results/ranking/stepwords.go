@@ -270,7 +270,7 @@ func (s *Steps) noGain() string {
 		return s.sentence("keep it: " + finding)
 	case !s.BeginsAtToday():
 		return "The scheduler is not the problem: " + finding + "."
-	case slices.ContainsFunc(s.fasterWhatIfs(), s.beatsToday):
+	case slices.ContainsFunc(s.FasterWhatIfs(), s.beatsToday):
 		return text.Sentence(finding)
 	case len(s.stepsWithoutGain()) == 0:
 		return "Keep the scheduler: " + s.Lateness() + "."

@@ -235,6 +235,35 @@ func TestTwoLeversAreCombined(t *testing.T) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
+
+	both.Metrics[5].Number = 30 * 60
+	steps := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 40), borrowing, both).steps
+	const cost = "Both together give 10m; but with it, the average job finishes 30m late instead of 20m."
+	if !steps.GainsByCombining(steps.combined) || !strings.HasSuffix(steps.Reasons()[0], cost) {
+		t.Errorf("a pair that costs some job delay: %q", steps.Reasons())
+	}
+}
+
+func TestOnlyASevereLossOfAQueueIsInTheHeadline(t *testing.T) {
+	withQueues := func(r metrics.Run, minutesOfB float64) metrics.Run {
+		r.Groups = []metrics.Group{{Kind: metrics.ByQueue, Name: "a"},
+			{Kind: metrics.ByQueue, Name: "b", Metrics: metrics.Values{{Name: metrics.JobDelay, Number: 60 * minutesOfB}}}}
+		return r
+	}
+	for minutes, want := range map[float64]bool{40: false, 100: true} {
+		f := besideKubernetes(withQueues(fromToday("gang", metrics.DefaultStep, 50), 5), withQueues(fromToday("gang", metrics.BorrowingRow, 20), minutes))
+		if notes := f.steps.lossNotes(); len(notes) != 1 || notes[0].InHeadline() != want {
+			t.Errorf("with a delay of %v minutes: %+v", minutes, notes)
+		}
+	}
+}
+
+func TestPackingIsNoCureForBlockedGangs(t *testing.T) {
+	blocked, fast := stepRun{work: 50, job: 50, interventions: 1}, stepRun{work: 10, job: 10}
+	got := Conclusion(Rank(policiesWith(true, [...]stepRun{blocked, fast, fast, fast, fast})))
+	if !slices.Contains(got, "Packing makes blocked gangs rare; only gang admission rules them out.") {
+		t.Errorf("got %q", got)
+	}
 }
 
 func TestAnAssumedSchedulerGetsAConditionAndNoPrice(t *testing.T) {

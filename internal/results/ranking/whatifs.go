@@ -8,8 +8,8 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// A what-if is a scheduler that the site is known not to run. It has one replay, which supports no advice, so it never
-// leads. But an answer must not pass over one that is far faster.
+// A what-if is a scheduler that the site is known not to run. It never leads, and so has one replay at first. But an
+// answer must not pass over one that is far faster.
 
 // whatIfs returns the last of Rows.
 func (s *Steps) whatIfs() []*Candidate {
@@ -19,8 +19,8 @@ func (s *Steps) whatIfs() []*Candidate {
 	return s.others
 }
 
-// fasterWhatIfs returns those that finish as many jobs as the proposed row, and have far less of one delay.
-func (s *Steps) fasterWhatIfs() []*Candidate {
+// FasterWhatIfs returns those that finish as many jobs as the proposed row, and have far less of one delay.
+func (s *Steps) FasterWhatIfs() []*Candidate {
 	proposed := s.Proposed()
 	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
 		return farLowerDelay(c, proposed) != "" && compared(c, proposed).Undone != B
@@ -37,12 +37,12 @@ func (s *Steps) DoubtsTimeLimits() bool {
 	const most = 0.5
 	estimates := s.All[0].setup().Estimates
 	lacksLimits := estimates != nil && !estimates.Actual && estimates.WithoutLimit > most
-	return lacksLimits && s.Proposed() == s.All[0] && len(s.fasterWhatIfs()) > 0
+	return lacksLimits && s.Proposed() == s.All[0] && len(s.FasterWhatIfs()) > 0
 }
 
-// fasterScheduler names the best of the fasterWhatIfs, or says why its lead may not be real.
+// fasterScheduler names the best of the FasterWhatIfs, or says why its lead may not be real.
 func (s *Steps) fasterScheduler() string {
-	faster, proposed := s.fasterWhatIfs(), s.Proposed()
+	faster, proposed := s.FasterWhatIfs(), s.Proposed()
 	if len(faster) == 0 {
 		return ""
 	}

@@ -23,8 +23,17 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	if compared == nil {
 		return nil
 	}
-	owner := &outcomes[slices.IndexFunc(outcomes, hasFirstStep)]
+	if s.Config.NumJobs() <= quickJobs && len(compared.FasterWhatIfs()) > 0 {
+		if err := replayWhatIfs(ctx, s, compared.FasterWhatIfs(), outcomes, opts); err != nil {
+			return err
+		}
+		compared = ranking.StepsOf(lists.Map(outcomes, candidateOf))
+	}
+	if compared == nil { // a later replay has jobs whose outcome is unknown
+		return nil
+	}
 
+	owner := &outcomes[slices.IndexFunc(outcomes, hasFirstStep)]
 	if err := addCombined(ctx, s, compared, owner, opts); err != nil {
 		return err
 	}
@@ -32,6 +41,26 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 		return err
 	}
 	return addProbes(ctx, s, compared, opts)
+}
+
+// replayWhatIfs gives some policies the later replays that they have skipped, since one alone can lead by chance.
+func replayWhatIfs(ctx context.Context, s *scenario.Scenario, whatIfs []*ranking.Candidate, outcomes []study.Outcome, opts study.Options) error {
+	opts.Progress = nil
+	for i := range outcomes {
+		o := &outcomes[i]
+		isWhatIf := slices.ContainsFunc(whatIfs, func(c *ranking.Candidate) bool { return c.Label() == o.Label })
+		if !isWhatIf || len(o.Replays) > 0 {
+			continue
+		}
+
+		study.Keep(ctx, *o) // for its first replay
+		replayed, err := study.Run(ctx, s.Config, []study.Choice{o.Choice}, opts)
+		if err != nil {
+			return err
+		}
+		o.Replays = replayed[0].Replays
+	}
+	return nil
 }
 
 // addCombined runs borrowing together with the steps, and keeps the row if that is far better than either.
@@ -58,8 +87,8 @@ func addCombined(ctx context.Context, s *scenario.Scenario, compared *ranking.St
 	return addRow(ctx, newRow(changed, metrics.CombinedRow, first.Setup.Step.Start), owner, opts, gains)
 }
 
-// addExactTimes runs today's scheduler with the best time limits that the jobs can have had. Like the what-ifs that it
-// is compared with, it runs once.
+// addExactTimes runs today's scheduler with the best time limits that the jobs can have had. It has the replays of the
+// what-ifs that it is compared with.
 func addExactTimes(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, owner *study.Outcome, opts study.Options) error {
 	if !compared.DoubtsTimeLimits() {
 		return nil
@@ -76,6 +105,8 @@ func addExactTimes(ctx context.Context, s *scenario.Scenario, compared *ranking.
 	policy.Params = params
 	exact.SetPolicies([]scenario.PolicyChoice{policy})
 
-	opts.Replays = 1
+	if s.Config.NumJobs() > quickJobs {
+		opts.Replays = 1
+	}
 	return addRow(ctx, newRow(exact, metrics.ExactTimesRow, metrics.AtToday), owner, opts, always)
 }

@@ -31,8 +31,11 @@ func TestBackfillGetsExactTimeLimitsBeforeAWhatIfBeatsIt(t *testing.T) {
 	d := compared(t, twoNodes+`today: backfill, workload: {jobs: [{id: first, gpus: 8, duration: 10h},
   {id: large, submit: 1m, pods: 2, gpusPerPod: 8, duration: 1h}, {id: short, submit: 2m, gpus: 8, duration: 9h}]}}`, "")
 	conclusion := strings.Join(ranking.Conclusion(d.Finding), " ")
-	if !strings.Contains(rowsIn(d), "exact time limits (once)") || !strings.HasPrefix(conclusion, "Keep the scheduler") {
+	if !strings.Contains(rowsIn(d), "exact time limits, ") || !strings.HasPrefix(conclusion, "Keep the scheduler") {
 		t.Errorf("the rows are %q, and the conclusion is %q", rowsIn(d), conclusion)
+	}
+	if strings.Contains(rowsIn(d), "Kueue (once)") {
+		t.Errorf("a what-if that is far ahead has one replay: %s", rowsIn(d))
 	}
 	if !notice.List(d.Findings).Has(notice.PolicyAssumes) {
 		t.Errorf("no warning says what today's scheduler assumes: %q", d.Warnings)
