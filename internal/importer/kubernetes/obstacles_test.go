@@ -136,6 +136,17 @@ func TestOnlyTheJobsOfAQueueCountInIt(t *testing.T) {
 	}
 }
 
+func TestALimitIsRaisedEnoughForTheJobsAhead(t *testing.T) {
+	im := importedText(t, liveCluster{nodes: 4, max: 8, running: []livePod{{0, 8}}, waiting: 3}.dump())
+	im.ExplainWaits()
+	for i, gpus := range []int{16, 24, 32} {
+		want := fmt.Sprintf("With resources.max: %d GPUs for Queue root.team, it would start and evict nothing.", gpus)
+		if got := im.Present.Waits[i].String(); !strings.HasSuffix(got, want) {
+			t.Errorf("expected %q at the end of %s", want, got)
+		}
+	}
+}
+
 func TestALimitIsNamedForOneSparePod(t *testing.T) {
 	dump := liveCluster{nodes: 2, max: 8, running: []livePod{{0, 8}}, waiting: 3}.dump()
 	ofOneJob := regexp.MustCompile(`kind: Job, name: new\d`).ReplaceAllString(dump, "kind: Job, name: old0")

@@ -90,17 +90,19 @@ func (q *Inquiry) Ask(waiter int) (answer obstacle.Answer, err error) {
 	}
 
 	var last *trial
-	var first obstacle.Obstacle // whose change that has tried
+	var steps []*obstacle.Change // that it has tried
 	for i, o := range answer.Obstacles {
 		isHarmless := answer.Remedy != nil && len(answer.Remedy.Victims) == 0
 		if o.Change == nil || isHarmless {
 			continue
 		}
-		last, first = q.try(waiter, o.Change), o
+		last, steps = q.tryEnough(waiter, o)
+		change := steps[len(steps)-1]
+		answer.Obstacles[i].Change = change
 		if last.lacksDomain(waiter) && !slices.ContainsFunc(q.waiters, last.hasStarted) {
 			answer.Obstacles[i].NodesHaveRoom = false
 		}
-		remedy := q.remedy(last, waiter, o.Change)
+		remedy := q.remedy(last, waiter, change)
 		if remedy != nil && (answer.Remedy == nil || !remedy.HarmsMoreThan(answer.Remedy)) {
 			answer.Remedy = remedy
 		}
@@ -110,16 +112,15 @@ func (q *Inquiry) Ask(waiter int) (answer obstacle.Answer, err error) {
 	}
 
 	isKnown := func(o obstacle.Obstacle) bool {
-		return o.Rule == obstacle.NoLowerPriority || slices.ContainsFunc(answer.Obstacles, func(known obstacle.Obstacle) bool { return known.SameAs(&o) })
+		return o.Rule == obstacle.NoLowerPriority || slices.ContainsFunc(answer.Obstacles, func(known obstacle.Obstacle) bool { return known.SameField(&o) })
 	}
 	further := slices.DeleteFunc(last.obstacles(waiter), isKnown)
 	if len(further) == 0 {
 		return answer, nil
 	}
 	next := further[0]
-	isSameLimit := next.SameField(&first) // earlier jobs have taken what the change has added
 	const most = 2
-	if len(answer.Obstacles) < most && !isSameLimit {
+	if len(answer.Obstacles) < most {
 		next.IsNext, next.NodesHaveRoom = true, false
 		answer.Obstacles = append(answer.Obstacles, next)
 	}
@@ -127,12 +128,31 @@ func (q *Inquiry) Ask(waiter int) (answer obstacle.Answer, err error) {
 		return answer, nil
 	}
 
-	named := []*obstacle.Change{first.Change, next.Change}
-	if hasTheFirstInIt := isSameLimit || first.Change.Object == "" && next.Change.Object == ""; hasTheFirstInIt {
+	named := []*obstacle.Change{steps[len(steps)-1], next.Change}
+	hasTheFirstInIt := named[0].Object == "" && next.Change.Object == ""
+	if hasTheFirstInIt {
 		named = named[1:]
 	}
-	answer.Remedy = q.remedy(q.try(waiter, first.Change, next.Change), waiter, named...)
+	answer.Remedy = q.remedy(q.try(waiter, append(steps, next.Change)...), waiter, named...)
 	return q.namingAVictim(answer), nil
+}
+
+// tryEnough tries the change of an obstacle. If earlier jobs take what that adds to a limit, it raises the limit further.
+// It returns the last trial with its changes, of which the last has the value that results.
+func (q *Inquiry) tryEnough(waiter int, o obstacle.Obstacle) (t *trial, steps []*obstacle.Change) {
+	const maxSteps = 3 // cluster inspect asks about three waits, which may share a queue
+	for {
+		steps = append(steps, o.Change)
+		t = q.try(waiter, steps...)
+
+		raised := lists.Find(t.obstacles(waiter), func(again *obstacle.Obstacle) bool {
+			return again.SameField(&o) && !again.SameAs(&o) && again.Change != nil
+		})
+		if raised == nil || len(steps) == maxSteps {
+			return t, steps
+		}
+		o = *raised
+	}
 }
 
 // namingAVictim replaces a spared holder by an equal one that the remedy evicts, so that an answer speaks of one job.
