@@ -13,6 +13,7 @@ type controlPlane struct {
 	createNow   []turn // jobs whose pods are created before the next Binder cycle
 	waveNow     []creation
 	limits      limiters
+	latencies   []latencies
 	reconciled  int64 // when Kueue's Job reconciler has emptied its work queue
 	nodeFailing bool  // the pods being removed go down with their node
 	preempting  bool  // the pod being removed is a victim
@@ -147,9 +148,27 @@ func (e *Engine) jitter(j int32, median int64, step uint64) int64 {
 	if e.cfg.Timing.Jitter <= 1000 || median == 0 {
 		return median
 	}
-	m := float64(median) / 1e9
-	long := m * float64(e.cfg.Timing.Jitter) / 1e3
-	return rng.QuantiseMicros(rng.LogNormal(e.draw(j, step, 0), m, long))
+	return rng.QuantiseMicros(e.latenciesOf(median).At(e.draw(j, step, 0)))
+}
+
+// latencies is the distribution, in seconds, of the steps with a median in ns.
+type latencies struct {
+	median int64
+	rng.LogNormals
+}
+
+// latenciesOf takes one of the few medians of the Timing.
+func (e *Engine) latenciesOf(median int64) rng.LogNormals {
+	for _, known := range e.control.latencies {
+		if known.median == median {
+			return known.LogNormals
+		}
+	}
+
+	seconds := float64(median) / 1e9
+	drawn := rng.LogNormalsOf(seconds, seconds*float64(e.cfg.Timing.Jitter)/1e3)
+	e.control.latencies = append(e.control.latencies, latencies{median, drawn})
+	return drawn
 }
 
 // draw returns the hash for a step of a job or pod in its current admission.

@@ -43,6 +43,21 @@ func (c *Config) Template(j int) *workloads.Job {
 	return &c.Jobs[j]
 }
 
+// StableID returns the id of job j in random draws: that in Stable, or else its own.
+func (c *Config) StableID(j int) uint64 {
+	if c.Stable != nil {
+		return c.Stable[j]
+	}
+	if source, ok := c.Source.(stableSource); ok {
+		return source.StableID(j)
+	}
+	job := c.Job(j)
+	return job.StableID()
+}
+
+// stableSource is a JobSource that has the id of a job without a copy of all its fields.
+type stableSource interface{ StableID(i int) uint64 }
+
 // Templates yields the template of every job, in order.
 func (c *Config) Templates() iter.Seq[*workloads.Job] {
 	return func(yield func(*workloads.Job) bool) {

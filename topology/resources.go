@@ -68,8 +68,10 @@ func (r *Resources) CountIn(free *Resources) int64 {
 		if free[i] < amount {
 			return 0
 		}
-		// Division is slow, and only a resource that lowers the count needs one.
-		if hi, lo := bits.Mul64(uint64(n), uint64(amount)); hi != 0 || lo > uint64(free[i]) {
+		// Division is slow, and only a resource that lowers the count to more than 1 needs one.
+		if free[i]-amount < amount {
+			n = 1
+		} else if hi, lo := bits.Mul64(uint64(n), uint64(amount)); hi != 0 || lo > uint64(free[i]) {
 			n = free[i] / amount
 		}
 	}

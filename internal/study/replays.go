@@ -21,13 +21,9 @@ func jittered(cfg *sim.Config, replay int) *sim.Config {
 	var latest int64 // of the postponed submissions so far
 	for j := range source.order {
 		job := cfg.Job(j)
-		id := job.StableID()
-		if cfg.Stable != nil {
-			id = cfg.Stable[j]
-		}
 		source.order[j] = postponedJob{index: int32(j), submit: job.Submit, duration: job.Duration}
 		if !job.Carried { // a carried job is running already
-			seconds := rng.Below(rng.Hash(cfg.Seed, rng.Jitter, id, uint64(replay)), jitterSeconds)
+			seconds := rng.Below(rng.Hash(cfg.Seed, rng.Jitter, cfg.StableID(j), uint64(replay)), jitterSeconds)
 			source.order[j].submit = min(job.Submit+int64(seconds)*1e9, latestSubmit(cfg, job.Submit))
 		}
 		if job.Conditions != nil && len(job.Conditions.After) > 0 { // it must stay behind the jobs that it waits for
@@ -109,6 +105,9 @@ func (p *postponedJobs) Template(i int) *workloads.Job { return p.of.Template(in
 func (p *postponedJobs) Conditions(i int) *workloads.Conditions {
 	return p.of.Conditions(int(p.order[i].index))
 }
+
+// StableID likewise.
+func (p *postponedJobs) StableID(i int) uint64 { return p.of.StableID(int(p.order[i].index)) }
 
 // Times implements sim.JobSource.
 func (p *postponedJobs) Times(i int) (submit, duration int64) {

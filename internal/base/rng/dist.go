@@ -51,15 +51,28 @@ const z99 = 2.3263478740408411
 
 // LogNormal maps a hash to a log-normal variate with the given median and 99th percentile. It
 // returns 0 if median <= 0, and median if p99 <= median. Callers quantise the result.
-func LogNormal(h uint64, median, p99 float64) float64 {
+func LogNormal(h uint64, median, p99 float64) float64 { return LogNormalsOf(median, p99).At(h) }
+
+// LogNormals has what the calls of LogNormal share for one distribution.
+type LogNormals struct{ median, sigma float64 }
+
+// LogNormalsOf takes the arguments of LogNormal.
+func LogNormalsOf(median, p99 float64) LogNormals {
 	if !(median > 0) {
-		return 0
+		return LogNormals{}
 	}
 	if !(p99 > median) {
-		return median
+		return LogNormals{median: median}
 	}
-	sigma := ln(p99/median) / z99
-	return median * exp(float64(sigma*Normal(h)))
+	return LogNormals{median, ln(p99/median) / z99}
+}
+
+// At returns the variate of a hash.
+func (d LogNormals) At(h uint64) float64 {
+	if d.sigma == 0 {
+		return d.median
+	}
+	return d.median * exp(float64(d.sigma*Normal(h)))
 }
 
 // maxTime is 2^62 ns, about 146 years, in whole milliseconds.

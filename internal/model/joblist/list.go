@@ -117,6 +117,12 @@ func (l *List) Times(i int) (submit, duration int64) {
 	return e.submit, e.duration
 }
 
+// StableID returns that of job i.
+func (l *List) StableID(i int) uint64 {
+	job := workloads.Job{ID: l.id(i), Row: l.entry(i).row}
+	return job.StableID()
+}
+
 // Job returns job i, whose slices and maps are shared.
 func (l *List) Job(i int) (j workloads.Job) {
 	l.read(i, &j)

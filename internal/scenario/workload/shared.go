@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"maps"
@@ -129,6 +130,7 @@ func keyOf(spec Spec, on Platform, seed uint64) (key workloadKey, ok bool) {
 	if work.Logged != nil { // only the calibration reads its fields
 		work.Logged = &file.Logged{}
 	}
+	work.Start = cmp.Or(work.Start, "empty")
 	scale.Cluster, scale.Nodes, scale.Quotas, scale.QuotaShares = 0, nil, "", nil
 	spec.Workload, spec.Scale = &work, &scale
 	parts := []any{spec, seed, on.Fabric != nil, on.Reference != nil}
