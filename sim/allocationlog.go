@@ -1,37 +1,38 @@
 package sim
 
 import (
+	"iter"
 	"slices"
 
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
-// An AllocationLog has the allocations of a run at all times, for a reader that learns only after the run which times
-// it needs. It stores what each instant has changed.
+// An AllocationLog writes the allocations of a run at all times, for a reader that learns only after the run which times
+// it needs. Each instant that changes some gives a record of numbers: its delay, its number of parts, and its edits.
 //
 // The allocations are kept in parts. The first has those that belong to no admitted job, and each further one those of
 // the job at a position of View.Active.
 type AllocationLog struct {
-	changes []byte // numbers: for each instant its delay and its number of parts, then its edits, and a 0
-
-	// The rest serves the writing. engine is nil once the log is closed.
-	engine       *Engine
+	engine       *Engine // nil once the log is closed
+	write        func(record []byte)
+	written      int // bytes
 	parts        [][]Allocation
 	at           int64   // the last instant that was written
 	touched      []int32 // jobs whose part may have changed since
 	hasIdleNodes bool    // some node may be down or withheld
 	compared     uint64  // allocations and nodes so far
-	edits        []byte
+	record       []byte
 	buffer       []Allocation
 }
 
 // A log gives up beyond logBytes, or once it has compared comparisonsPerEvent allocations for each event and
 // freeComparisons more. A second run is then cheaper.
-const logBytes, comparisonsPerEvent, freeComparisons = 16 << 20, 64, 1 << 22
+const logBytes, comparisonsPerEvent, freeComparisons = 256 << 20, 64, 1 << 22
 
-// LogAllocations begins a log. Call it before the first Step, and Update after each. It changes nothing in the run.
-func (e *Engine) LogAllocations() *AllocationLog {
-	e.allocations = &AllocationLog{engine: e, parts: make([][]Allocation, 1), hasIdleNodes: true}
+// LogAllocations begins a log, whose records are valid during the call of write. Call it before the first Step, and
+// Update after each. It changes nothing in the run.
+func (e *Engine) LogAllocations(write func(record []byte)) *AllocationLog {
+	e.allocations = &AllocationLog{engine: e, write: write, parts: make([][]Allocation, 1), hasIdleNodes: true}
 	e.allocations.Update()
 	return e.allocations
 }
@@ -59,7 +60,8 @@ func (l *AllocationLog) Update() {
 
 	before := len(l.parts)
 	l.parts = resized(l.parts, 1+len(e.active))
-	l.edits = l.edits[:0]
+	l.record = appendNumbers(l.record[:0], e.now-l.at, int64(len(l.parts)))
+	head := len(l.record)
 	l.edit(0, l.listOthers())
 	for _, j := range l.touched {
 		if e.jobs[j].state == Admitted {
@@ -68,14 +70,13 @@ func (l *AllocationLog) Update() {
 	}
 	l.touched = l.touched[:0]
 
-	if len(l.edits) > 0 || len(l.parts) != before {
-		l.changes = appendNumbers(l.changes, e.now-l.at, int64(len(l.parts)))
-		l.changes = append(append(l.changes, l.edits...), 0)
+	if len(l.record) > head || len(l.parts) != before {
+		l.write(l.record)
+		l.written += len(l.record)
 		l.at = e.now
 	}
-	if len(l.changes) > logBytes || l.compared > freeComparisons+comparisonsPerEvent*e.events.seq {
-		e.allocations = nil
-		*l = AllocationLog{}
+	if l.written > logBytes || l.compared > freeComparisons+comparisonsPerEvent*e.events.seq {
+		l.Close()
 	}
 }
 
@@ -116,9 +117,9 @@ func (l *AllocationLog) edit(part int, now []Allocation) {
 		return
 	}
 
-	l.edits = appendNumbers(l.edits, int64(part)+1, int64(head), int64(removed), int64(len(added)))
+	l.record = appendNumbers(l.record, int64(part), int64(head), int64(removed), int64(len(added)))
 	for _, a := range added {
-		l.edits = appendNumbers(l.edits, int64(a.Job)+1, int64(a.Node), a.GPUs, int64(a.Account))
+		l.record = appendNumbers(l.record, int64(a.Job)+1, int64(a.Node), a.GPUs, int64(a.Account))
 	}
 	l.parts[part] = slices.Replace(old, head, head+removed, added...)
 }
@@ -129,13 +130,13 @@ func (l *AllocationLog) Close() (isWhole bool) {
 		return false
 	}
 	l.engine.allocations = nil
-	*l = AllocationLog{changes: slices.Clone(l.changes)}
+	*l = AllocationLog{}
 	return true
 }
 
-// Periods calls visit for consecutive periods [from, to), in ns, from 0 to Never. During the call, appendAll
-// appends what AppendAllocations and then AppendWithheld did in the period. The log must be closed and whole.
-func (l *AllocationLog) Periods(visit func(from, to int64, appendAll func([]Allocation) []Allocation)) {
+// AllocationPeriods reads the records of a whole log, and calls visit for consecutive periods [from, to), in ns, from 0
+// to Never. During the call, appendAll appends what AppendAllocations and then AppendWithheld did in the period.
+func AllocationPeriods(records iter.Seq[string], visit func(from, to int64, appendAll func([]Allocation) []Allocation)) {
 	parts := make([][]Allocation, 1)
 	appendAll := func(list []Allocation) []Allocation {
 		for _, part := range parts[1:] {
@@ -143,7 +144,7 @@ func (l *AllocationLog) Periods(visit func(from, to int64, appendAll func([]Allo
 		}
 		return append(list, parts[0]...)
 	}
-	rest := l.changes
+	var rest string
 	next := func() (n int64) {
 		n, rest = cutNumber(rest)
 		return n
@@ -151,14 +152,14 @@ func (l *AllocationLog) Periods(visit func(from, to int64, appendAll func([]Allo
 
 	var from int64
 	var added []Allocation
-	for len(rest) > 0 {
+	for rest = range records {
 		to := from + next()
 		visit(from, to, appendAll)
 		from = to
 
 		parts = resized(parts, int(next()))
-		for part := next() - 1; part >= 0; part = next() - 1 {
-			head, removed := int(next()), int(next())
+		for rest != "" {
+			part, head, removed := next(), int(next()), int(next())
 			added = added[:0]
 			for range next() {
 				added = append(added, Allocation{int32(next() - 1), int32(next()), next(), ledger.Account(next())})
@@ -190,7 +191,7 @@ func appendNumbers(b []byte, numbers ...int64) []byte {
 	return b
 }
 
-func cutNumber(b []byte) (n int64, rest []byte) {
+func cutNumber(b string) (n int64, rest string) {
 	for i := 0; ; i++ {
 		n |= int64(b[i]&0x7f) << (7 * i)
 		if b[i] < 0x80 {

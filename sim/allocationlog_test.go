@@ -67,14 +67,15 @@ func TestTheAllocationLogHasWhatInspectShows(t *testing.T) {
 		}
 
 		e = start()
-		log := e.LogAllocations()
+		var records []string
+		log := e.LogAllocations(func(record []byte) { records = append(records, string(record)) })
 		for e.Step() {
 			log.Update()
 		}
 		if !log.Close() {
 			t.Fatalf("%s: the log has given up", name)
 		}
-		log.Periods(func(from, to int64, appendAll func([]sim.Allocation) []sim.Allocation) {
+		sim.AllocationPeriods(slices.Values(records), func(from, to int64, appendAll func([]sim.Allocation) []sim.Allocation) {
 			logged = withPeriod(logged, from, to, appendAll(nil))
 		})
 

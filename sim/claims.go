@@ -15,11 +15,13 @@ var accountOf = [...]ledger.Account{
 	ReasonShape: ledger.BlockedShape, ReasonTopology: ledger.BlockedTopology,
 }
 
-// SkipClaims spares a run the attribution of free GPUs to reasons. The digest and the times of all jobs stay the same,
-// but the blocked accounts, JobRow.Refusal and Transition.Why mean nothing, and Result.Idle is nil.
+// SkipClaims spares a run the attribution of free GPUs to reasons, and of all GPUs to periods. The digest and the times of all
+// jobs stay the same, but the blocked accounts, JobRow.Refusal, Transition.Why and Result.Usage mean nothing. Result.Idle
+// is nil, and Result.Timeline has no buckets.
 func (e *Engine) SkipClaims() {
 	e.skipsClaims = true
 	e.idle = nil
+	e.series.timeline = &ledger.Timeline{}
 	for m := range e.unalloc { // no later instant takes the present claims back
 		e.ledger.Clear(int32(m))
 	}

@@ -118,6 +118,22 @@ func (q *eventQueue) peek() int64 {
 // dueAt reports whether an event is left at a time that peek has returned.
 func (q *eventQueue) dueAt(t int64) bool { return len(q.due) > 0 && q.due[0].time == t }
 
+// firstAt yields the events at a time that peek has returned, in no particular order.
+func (q *eventQueue) firstAt(t int64) iter.Seq[*event] {
+	return func(yield func(*event) bool) {
+		last := 0 // the last position in the heap that has a parent at t
+		for i := 0; i <= last && i < len(q.due); i++ {
+			if q.due[i].time != t {
+				continue
+			}
+			if !yield(&q.due[i]) {
+				return
+			}
+			last = 4*i + 4
+		}
+	}
+}
+
 // drop removes due[0].
 func (q *eventQueue) drop() {
 	q.due.pop()

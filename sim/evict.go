@@ -23,6 +23,7 @@ func (e *Engine) evict(j int32, c Cause) {
 
 // releaseOrRequeue returns an evicted job to its queue, after the release of any quota.
 func (e *Engine) releaseOrRequeue(j int32) {
+	e.recordBackoff(j)
 	if e.jobs[j].charged {
 		e.releaseLater(j, e.releaseDelay(j))
 	} else {

@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"cmp"
-
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/workloads"
@@ -10,19 +8,11 @@ import (
 
 // A logged run time already contains the job's network stalls. This file keeps them from counting twice; see
 // hardware.Calibration.
-//
-// If each logged job has one rate throughout, a run that applies the calibration to the logged cluster schedules the
-// very events of the run that has recorded it, and the latter can stand for it. Otherwise it has further instants, at which
-// a job would have finished at an earlier rate. They can change the order of ties, and they move the samples of the waits.
 
-// calibration is the part of an engine that applies a calibration, or records one. At most one field is set.
-type calibration struct{ applied, recording *hardware.Calibration }
-
-// recordedProgress is that of a logged job in the run that records a calibration.
-type recordedProgress struct {
-	hardware.Progress
-	rate   uint64 // at which its first finish was scheduled; 0 until then
-	varies bool   // it has had another rate since
+// calibration is the part of an engine that applies a calibration, or records one. At most one of the two is set.
+type calibration struct {
+	applied, recording *hardware.Calibration
+	further            furtherInstants
 }
 
 func calibrationOf(cfg *Config) (c calibration, err error) {
@@ -64,18 +54,6 @@ func (jb *job) workRate() uint64 {
 	return jb.rate
 }
 
-// checkRecordedRate sees the rate with which the finish of a recorded job is scheduled.
-func (e *Engine) checkRecordedRate(j int32) {
-	jb := &e.jobs[j]
-	jb.recorded.rate = cmp.Or(jb.recorded.rate, jb.rate)
-
-	whole, part := e.shareOf(j)
-	isRounded := e.pace != nil || jb.template.Completions > 0 || part < whole
-	if jb.rate != jb.recorded.rate || isRounded || jb.duration >= workloads.MaxTime {
-		e.recordingDiffers()
-	}
-}
-
 // recordProgress hands over what a job did, when it ends or the run does.
 func (e *Engine) recordProgress(j int32) {
 	jb := &e.jobs[j]
@@ -84,17 +62,13 @@ func (e *Engine) recordProgress(j int32) {
 	}
 	e.calibration.recording.Record(jb.stableID, jb.template, jb.recorded.Progress)
 
-	hasLostRate := jb.recorded.rate != 0 && jb.recorded.Nanos == 0 && jb.duration > 0 // it gets the mean of its shape
-	if jb.recorded.varies || hasLostRate {
+	hasLostRate := jb.recorded.rates != nil && jb.recorded.Nanos == 0 && jb.duration > 0 // it gets the mean of its shape
+	if hasLostRate {
 		e.recordingDiffers()
 	}
-}
-
-// recordingDiffers notes that the run can stand for no other. Nobody then reads its accounts.
-func (e *Engine) recordingDiffers() {
-	e.calibration.recording.DiffersFromRun = true
-	e.SkipClaims()
-	e.usage = nil
+	if jb.recorded.varies && !e.calibration.recording.DiffersFromRun {
+		e.addFurtherInstants(j)
+	}
 }
 
 // finishRecording gives the rows of the logged jobs the work that the calibration has found for them.
@@ -104,7 +78,7 @@ func (e *Engine) finishRecording() {
 		return
 	}
 	// The jobs that are followed past Until need the calibration, and speeds convert the work of those that have not run.
-	if e.cfg.Until > 0 || e.pace != nil {
+	if e.cfg.Until > 0 || e.pace != nil || e.furtherInstantsMatter() {
 		e.recordingDiffers()
 	}
 	if recording.DiffersFromRun {

@@ -34,6 +34,11 @@ func (e *Engine) watchOwnCode() {
 	}
 }
 
+// hasOwnCode reports whether a controller or a hook is the user's.
+func (e *Engine) hasOwnCode() bool {
+	return extension.IsOwn(e.policy.Admitter) || extension.IsOwn(e.policy.Binder) || e.tx.log.HasHooks()
+}
+
 // watchedController ends a run whose cycles go on without a transition. That happens if Cycle always reports
 // progress, or if the controller wakes up every few nanoseconds because a time was taken for seconds.
 type watchedController struct {

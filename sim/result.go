@@ -107,7 +107,9 @@ func (e *Engine) Finish() *Result {
 		r.AtRisk.Add(jb.settled.Kept())
 		r.AtRisk.Sub(before.Kept())
 	}
-	e.closeTimeline()
+	if !e.skipsClaims {
+		e.closeTimeline()
+	}
 	r.Timeline = e.series.timeline
 	e.must(e.ledger.Balanced(), "the accounts do not sum to capacity x time")
 	e.must(e.stallsBalanced(), "the stalls by bottleneck do not add up to the accounts")

@@ -90,18 +90,30 @@ func hasLoggedJobs(c *sim.Config) bool {
 // A LoggedRun runs a configuration once, with every logged job taking its logged time, and returns what it has recorded.
 type LoggedRun func(*sim.Config, PolicyChoice) (*hardware.Calibration, error)
 
+// Policy returns the one under which the run times were measured.
+func (l *LoggedCluster) Policy() PolicyChoice { return l.policy }
+
+// Config resolves the cluster and its jobs for a seed.
+func (l *LoggedCluster) Config(seed uint64) (*sim.Config, error) {
+	seeded := *l.file
+	seeded.Seed = &seed
+	s, err := resolve(&seeded, l.open, l.traces)
+	if err != nil {
+		return nil, fmt.Errorf("the cluster of workload.logged is invalid; correct or remove that field: %w", err)
+	}
+
+	hardware.Of(s.Config).Logged = l // a run of the logged cluster has the calibration that it records
+	return s.Config, nil
+}
+
 // Calibrate returns the calibration for a seed. It calls run unless an earlier call has succeeded.
 func (l *LoggedCluster) Calibrate(seed uint64, run LoggedRun) (*hardware.Calibration, error) {
 	return l.cache.Calibration(fmt.Sprint(l.key(), seed), func() (*hardware.Calibration, error) {
-		seeded := *l.file
-		seeded.Seed = &seed
-		s, err := resolve(&seeded, l.open, l.traces)
+		cfg, err := l.Config(seed)
 		if err != nil {
-			return nil, fmt.Errorf("the cluster of workload.logged is invalid; correct or remove that field: %w", err)
+			return nil, err
 		}
-
-		hardware.Of(s.Config).Logged = l // a run of the logged cluster has the calibration that it records
-		return run(s.Config, l.policy)
+		return run(cfg, l.policy)
 	})
 }
 

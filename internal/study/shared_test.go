@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -60,6 +61,15 @@ func counting(t *testing.T) (context.Context, func(*scenario.Scenario, Options) 
 	}
 }
 
+// applying returns a scenario whose runs apply the calibration that s has, also on the logged cluster.
+func applying(t *testing.T, s *scenario.Scenario) *scenario.Scenario {
+	t.Helper()
+	other := new(*s)
+	other.Config = new(*s.Config)
+	hardware.Of(other.Config).Logged = struct{ hardware.Calibrator }{scenario.LoggedClusterOf(s.Config)}
+	return other
+}
+
 func TestTheLoggedRunStandsForTheRequestedOneOnlyIfTheyAreEqual(t *testing.T) {
 	const alone = "fabric.contention"
 	for _, c := range []struct {
@@ -72,7 +82,7 @@ func TestTheLoggedRunStandsForTheRequestedOneOnlyIfTheyAreEqual(t *testing.T) {
 		{[]string{alone, "none", "policies", "[per-pod]"}, 2},
 		{[]string{alone, "none", "until", "1h"}, 2},
 		{[]string{alone, "none", "scale.cluster", "2"}, 2},
-		{[]string{alone, "fluid"}, 2}, // the rates of jobs change
+		{[]string{alone, "fluid"}, 1},
 	} {
 		s := onLog(t, c.pairs...)
 		_, run := counting(t)
@@ -82,7 +92,7 @@ func TestTheLoggedRunStandsForTheRequestedOneOnlyIfTheyAreEqual(t *testing.T) {
 		}
 
 		// The calibration is known now, so this run applies it.
-		want, runs := run(s, Options{Record: true})
+		want, runs := run(applying(t, s), Options{Record: true})
 		if runs != len(s.Policies) || want.Result.Stalls == (sim.Stalls{}) {
 			t.Fatalf("%q: %d runs again, with stalls of %v", c.pairs, runs, want.Result.Stalls)
 		}
@@ -129,8 +139,8 @@ func TestAKeptSimulationServesEqualScenariosUntilTheNextKeep(t *testing.T) {
 			t.Errorf("%q, %+v: %d runs, want %d; %d transitions", c.pairs, c.opts, runs, c.runs, len(got.Transitions))
 		}
 	}
-	if _, runs := run(onLog(t), Options{}); runs != 2 {
-		t.Errorf("logged durations take %d runs, want a calibration and the run", runs)
+	if _, runs := run(onLog(t), Options{}); runs != 1 {
+		t.Errorf("logged durations take %d runs, want that of the calibration", runs)
 	}
 
 	Keep(ctx)
@@ -178,5 +188,69 @@ func TestAnExpectedSimulationServesAWatcherOfItsAllocations(t *testing.T) {
 	}
 	if !reflect.DeepEqual(metrics.NewRun("", got.Result, nil), metrics.NewRun("", want.Result, nil)) {
 		t.Error("the watcher has got another result, such as one that was followed past until")
+	}
+}
+
+// restarter is a RestartableWatcher.
+type restarter struct {
+	periodCounter
+	transitions sim.Transitions
+	restarts    int
+}
+
+func (r *restarter) Record(x sim.Transition) { r.transitions.Record(x) }
+func (r *restarter) Restart()                { *r = restarter{restarts: r.restarts + 1} }
+
+func TestARestartableWatcherFollowsTheLoggedRun(t *testing.T) {
+	for _, c := range []struct {
+		pairs          []string
+		runs, restarts int
+	}{
+		{nil, 1, 0},
+		{[]string{"until", "1h"}, 2, 1},
+		{[]string{"policies", "[per-pod]"}, 2, 0},
+	} {
+		_, run := counting(t)
+		var w restarter
+		got, runs := run(onLog(t, c.pairs...), Options{Watcher: &w})
+		if runs != c.runs || w.restarts != c.restarts || DigestOf(w.transitions) != got.Result.Digest {
+			t.Errorf("%q: %d runs and %d restarts, want %d and %d, and the transitions of one run", c.pairs, runs, w.restarts, c.runs, c.restarts)
+		}
+	}
+}
+
+func TestTheLoggedRunHasTheSameInstantsWhoeverHasCalibrated(t *testing.T) {
+	s := onLog(t)
+	_, run := counting(t)
+	var first restarter
+	var again, applied periodCounter
+	run(s, Options{Watcher: &first})
+	run(s, Options{Watcher: &again})
+	run(applying(t, s), Options{Watcher: &applied})
+	if again.watched != first.watched || applied.watched <= first.watched {
+		t.Errorf("%d instants, then %d, and %d with the calibration applied", first.watched, again.watched, applied.watched)
+	}
+}
+
+func TestATentativeRunLeavesWhatWasForeseen(t *testing.T) {
+	s := onLog(t, "workload.logged", "null")
+	ctx, run := counting(t)
+	defer EndSharing(ctx)
+	want, _ := run(s, Options{Record: true})
+
+	for _, limit := range []int{len(want.Transitions), len(want.Transitions) - 1} {
+		recording := Options{Record: true, RecordLimit: limit}
+		Keep(ctx)
+		Foresee(ctx, recording, true)
+		tentative, _ := run(s, Options{Tentative: true})
+		Keep(ctx, tentative)
+
+		var w periodCounter
+		recording.Watcher = &w
+		got, runs := run(s, recording)
+		isTooLong := limit < len(want.Transitions)
+		if runs != 0 || w.logged == 0 || got.Dropped != isTooLong || !isTooLong && !slices.Equal(got.Transitions, want.Transitions) {
+			t.Errorf("limit %d: %d runs, %+v, %d transitions", limit, runs, w, len(got.Transitions))
+		}
 	}
 }

@@ -30,7 +30,7 @@ func runsOf(t *testing.T, line string) (runs []study.Finished) {
 
 func isSameRun(a, b study.Finished) bool {
 	samePolicy := a.Result.Policy == b.Result.Policy && maps.Equal(a.Params, b.Params)
-	if !samePolicy || a.Calibrates != b.Calibrates || a.Result.Digest != b.Result.Digest {
+	if !samePolicy || a.Result.Digest != b.Result.Digest {
 		return false
 	}
 	first, second := a.Result.Config, b.Result.Config
@@ -68,9 +68,14 @@ func TestNoCommandFinishesTwoRunsOfOneConfigurationAndPolicy(t *testing.T) {
 		{"run short.csv --nodes 10x8 --policy backfill", 1},
 		{"run short.csv --nodes 10x8 --policy kueue --out one --report first.html", 1},
 		{"run long.csv --nodes 10x8 --policy backfill --set workload.models=null", 0},
+		{"run long.csv --nodes 10x8 --policy backfill --set workload.models=null --out warm --report warm.html", 0},
 		{"run long.csv --nodes 3x4x8", 0},
+		{"run short.csv --nodes 5x3x8 --policy kueue --set fabric.levels.rack.oversubscription=8 --out shared", 1},
 		{"sweep short.csv --nodes 10x8 --vary nodes=8,10 --out sizes", 0},
+		{"sweep short.csv --nodes 10x8 --policy kueue --vary nodes=8,10 --vary seed=1,2,3 --out seeds", 0},
+		{"sweep long.csv --nodes 10x8 --policy backfill --set workload.models=null --vary nodes=8,10 --out started", 0},
 		{"report one -o one.html", 1},
+		{"explain shared j3", 1},
 		{"backtest long.csv --nodes 10x8 --policy backfill", 0},
 		{"size short.csv --nodes 10x8 --policy backfill --target p95<=10m", 0},
 		{"plan long.csv --nodes 10x8 --policy backfill --accept-load", 0},

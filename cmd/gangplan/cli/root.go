@@ -62,7 +62,9 @@ func execute(ctx context.Context, args []string, in io.Reader, out, errOut io.Wr
 	root.SetErr(errOut)
 	err := checkCommand(root, args)
 	if err == nil {
-		err = root.ExecuteContext(study.Sharing(ctx, nil))
+		ctx = study.Sharing(ctx, nil)
+		defer study.EndSharing(ctx)
+		err = root.ExecuteContext(ctx)
 	}
 	return exitCode(err, args, errOut)
 }

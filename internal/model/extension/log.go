@@ -61,6 +61,16 @@ func (l *Log) Set(h Hook, code any) { l.hooks[h].code = code }
 // Code returns the function of a hook, or nil if the policy has none.
 func (l *Log) Code(h Hook) any { return l.hooks[h].code }
 
+// HasHooks reports whether any hook is set.
+func (l *Log) HasHooks() bool {
+	for h := range numHooks {
+		if l.hooks[h].code != nil {
+			return true
+		}
+	}
+	return false
+}
+
 // Enter precedes the call of a hook. Leave follows it, unless the hook panics.
 func (l *Log) Enter(h Hook, job int32) {
 	l.hooks[h].isCalled = true

@@ -37,7 +37,7 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 	}
 	best, err := variantsOf(evaluator, f, selectPolicy)
 	if err == nil {
-		err = best.choose(ctx)
+		err = best.choose(ctx, study.Options{})
 	}
 	if err != nil {
 		return nil, err
@@ -141,7 +141,7 @@ func variantsOf(evaluator *study.Evaluator, f *file.File, selectPolicy func(s *s
 }
 
 // choose runs the variants. It decides by the first part alone: for each start whether to use the quotas, and then the start.
-func (f *fit) choose(ctx context.Context) error {
+func (f *fit) choose(ctx context.Context, opts study.Options) error {
 	var variants []*variant
 	for _, v := range f.pooled {
 		variants = append(variants, v)
@@ -149,7 +149,7 @@ func (f *fit) choose(ctx context.Context) error {
 			variants = append(variants, v.limited)
 		}
 	}
-	err := study.Each(ctx, len(variants), 0, func(ctx context.Context, i int) error { return variants[i].run(ctx, f.cut) })
+	err := study.Each(ctx, len(variants), 0, func(ctx context.Context, i int) error { return variants[i].run(ctx, f.cut, opts) })
 	if err != nil {
 		return err
 	}
@@ -200,11 +200,11 @@ func (v *variant) fitsBetterThan(other *variant) bool {
 	return v.firstError*leastGain < other.firstError
 }
 
-func (v *variant) run(ctx context.Context, cut int64) error {
+func (v *variant) run(ctx context.Context, cut int64, opts study.Options) error {
 	if !record.HasWaits(v.scenario.Config) {
 		return v.compareWithStated(ctx)
 	}
-	outcomes, err := study.Run(ctx, v.scenario.Config, study.Choices(v.scenario), study.Options{})
+	outcomes, err := study.Run(ctx, v.scenario.Config, study.Choices(v.scenario), opts)
 	if err != nil {
 		return err
 	}

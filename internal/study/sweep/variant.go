@@ -27,6 +27,7 @@ type variant struct {
 	manifest    rundir.Manifest // the fields common to all runs
 	policies    []scenario.PolicyChoice
 	today       string // its label
+	logged      string // the name of the policy under which its run times were measured, or ""
 	stepsOwner  string // as steps.Owner returns it
 	seed        uint64
 	fingerprint string
@@ -52,6 +53,9 @@ func (s *variant) describe(e *study.Evaluator) error {
 	s.policies, s.seed, s.fingerprint = r.Policies, r.Config.Seed, f.Fingerprint()
 	s.standalone = f.Standalone().Fingerprint()
 	s.today = r.Today().Policy
+	if logged := scenario.LoggedClusterOf(r.Config); logged != nil {
+		s.logged = logged.Policy().Name
+	}
 	s.stepsOwner = steps.Owner(r, r.Policies)
 	s.ownHash = r.OwnHash()
 	s.assumptions, s.warnings = study.StoredNotes(r), r.Warnings

@@ -1,0 +1,205 @@
+package sim
+
+import (
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// This file decides whether the run that records a calibration can stand for the one that applies it to the same cluster.
+//
+// A job that runs once gets exactly the work that it did, and so ends at the same time in both. But the applying run
+// expects each finish from the present rate. If that rate changes, the run has a further event, at which the job goes
+// on or has ended already. The instant of such an event moves the samples of the waits. It changes nothing else, unless
+//
+//   - the job has lost work, writes checkpoints, or does not finish, so that the events are not known;
+//   - the job finishes together with another completion, which it might then follow instead of precede;
+//   - a further rounding of its floating-point weights can move a nanosecond of a stall to another kind of traffic;
+//   - the instant lies between the end of a backoff and its event, and so changes a claim earlier;
+//   - something acts in any instant: a user's code, rented pools, or controllers that a livelock has paused;
+//   - some job never ends, so that the run goes on for as long as it has events.
+
+// recordedProgress is that of a logged job in the run that records a calibration.
+type recordedProgress struct {
+	hardware.Progress
+	rates         []recordedRate
+	varies        bool // not all rates are equal
+	isInterrupted bool
+}
+
+// A recordedRate holds from a time until the next one.
+type recordedRate struct {
+	from        int64
+	rate        uint64
+	reschedules bool // the finish is scheduled anew
+}
+
+// furtherInstants are those that only the applying run has.
+type furtherInstants struct {
+	times      []int64
+	lateClaims [][2]int64 // the periods [from, to) in which a claim has changed without an instant
+	hasPaused  bool
+}
+
+// recordRate sees each rate that a job gets.
+func (e *Engine) recordRate(j int32, reschedules bool) {
+	jb := &e.jobs[j]
+	p := jb.recorded
+	if p == nil || e.calibration.recording.DiffersFromRun {
+		return
+	}
+
+	p.rates = append(p.rates, recordedRate{e.now, jb.rate, reschedules})
+	p.varies = p.varies || jb.rate != p.rates[0].rate
+
+	whole, part := e.shareOf(j)
+	isRounded := e.pace != nil || jb.template.Completions > 0 || part < whole
+	if isRounded || jb.duration >= workloads.MaxTime {
+		e.recordingDiffers()
+	}
+}
+
+// recordStall sees each part of a job's running time that is settled.
+func (e *Engine) recordStall(j int32, of *part) {
+	p := e.jobs[j].recorded
+	if p == nil || !p.varies {
+		return
+	}
+
+	// In both runs a weight is the sum of a few terms for each rate, and a share is the ratio of two such sums.
+	relativeError := float64(3*len(p.rates)+16) * 0x1p-51
+	if of.weights.contention.isSensitive(of.Unshared-of.Useful, relativeError) {
+		e.recordingDiffers()
+	}
+}
+
+// isSensitive reports whether divide could give other parts of some ns if the shares had a relative error.
+func (w *kindWeights) isSensitive(ns int64, relativeError float64) bool {
+	total, heaviest := 0.0, slices.Index(w[:], slices.Max(w[:]))
+	for _, weight := range w {
+		total += weight
+	}
+
+	for k, weight := range w {
+		if k == heaviest || weight == 0 {
+			continue
+		}
+		part := float64(ns) * (weight / total)
+		mayBeHeaviest := weight*(1+relativeError) >= w[heaviest]
+		if mayBeHeaviest || math.Trunc(part*(1-relativeError)) != math.Trunc(part*(1+relativeError)) {
+			return true
+		}
+	}
+	return false
+}
+
+// recordBackoff notes the time from the end of an evicted job's backoff until the next instant that it causes.
+func (e *Engine) recordBackoff(j int32) {
+	jb := &e.jobs[j]
+	if e.calibration.recording == nil || jb.requeueAt <= e.now {
+		return
+	}
+
+	next := jb.requeueAt + e.cfg.Timing.Requeue
+	if e.operator.keepsSuspended(j) {
+		next = Never
+	} else if jb.charged {
+		next = max(next, e.now+e.releaseDelay(j))
+	}
+	further := &e.calibration.further
+	further.lateClaims = append(further.lateClaims, [2]int64{jb.requeueAt, next})
+}
+
+// recordInstant precedes the instant at t.
+func (e *Engine) recordInstant(t int64) {
+	further := &e.calibration.further
+	further.hasPaused = further.hasPaused || e.livelock.paused
+
+	completions, hasVariedFinish := 0, false
+	for ev := range e.events.firstAt(t) {
+		if rankOf[ev.kind] != rankOf[evJobFinish] || ev.kind != evPodGone && !e.alive(ev) {
+			continue
+		}
+		completions++
+		if ev.kind == evJobFinish && e.jobs[ev.id].recorded != nil {
+			hasVariedFinish = hasVariedFinish || e.jobs[ev.id].recorded.varies
+		}
+	}
+	if hasVariedFinish && completions > 1 {
+		e.recordingDiffers()
+	}
+}
+
+// addFurtherInstants takes a job whose rate has varied, when it ends or the run does.
+func (e *Engine) addFurtherInstants(j int32) {
+	jb := &e.jobs[j]
+	p := jb.recorded
+	ranOnce := jb.state == Finished && !p.isInterrupted && jb.template.CheckpointInterval == 0
+	if !ranOnce {
+		e.recordingDiffers()
+		return
+	}
+
+	further := &e.calibration.further
+	further.times = append(further.times, p.expectedFinishes()...)
+}
+
+// expectedFinishes returns the times other than its end for which the applying run schedules the finish of a job.
+func (p *recordedProgress) expectedFinishes() (times []int64) {
+	end, left := p.rates[0].from+p.Nanos, p.Work
+	due := int64(Never)
+	schedule := func(now int64, rate uint64) {
+		due = Never
+		if d, ok := left.CeilDiv(rate); ok && d < Never-now {
+			due = now + d
+		}
+		if due != end {
+			times = append(times, due)
+		}
+	}
+
+	for i, r := range p.rates {
+		from, to := r.from, end
+		if i+1 < len(p.rates) {
+			to = p.rates[i+1].from
+		}
+		if r.reschedules {
+			schedule(from, r.rate)
+		}
+		if due <= to && due < end { // as in finishDue
+			left.SubProduct(uint64(due-from), r.rate)
+			from = due
+			schedule(from, r.rate)
+		}
+		left.SubProduct(uint64(to-from), r.rate)
+	}
+	return times
+}
+
+// furtherInstantsMatter is for the end of the run.
+func (e *Engine) furtherInstantsMatter() bool {
+	further := &e.calibration.further
+	if len(further.times) == 0 {
+		return false
+	}
+
+	actsInAnyInstant := e.hasOwnCode() || e.rented.nodes != nil || further.hasPaused || e.livelock.paused
+	if actsInAnyInstant || e.activity.ended < len(e.jobs) {
+		return true
+	}
+
+	slices.Sort(further.times)
+	return slices.ContainsFunc(further.lateClaims, func(period [2]int64) bool {
+		at, _ := slices.BinarySearch(further.times, period[0])
+		return at < len(further.times) && further.times[at] < period[1]
+	})
+}
+
+// recordingDiffers notes that the run can stand for no other. Nobody then reads its accounts.
+func (e *Engine) recordingDiffers() {
+	e.calibration.recording.DiffersFromRun = true
+	e.SkipClaims()
+	e.usage = nil
+}

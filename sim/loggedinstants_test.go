@@ -1,0 +1,115 @@
+package sim_test
+
+import (
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	_ "github.com/gangplan/gangplan/policies/all"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// contendedLog resolves a log of 30 gangs that share narrow uplinks. Fields and workload add to its scenario.
+func contendedLog(t *testing.T, seed uint64, policy, fields, workload string) *scenario.Scenario {
+	t.Helper()
+	random := rand.New(rand.NewPCG(seed, 0))
+	log := "id,submit_seconds,duration_seconds,gpus\n"
+	for i := range 30 {
+		log += fmt.Sprintf("j%d,%d,%d,%d\n", i, 300*(i/2), 300*(1+random.IntN(6)), []int{16, 16, 24, 3, 8}[random.IntN(5)])
+	}
+	f, err := file.Parse("s.yaml", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, seed: %d, ties: random, policies: [%s],
+cluster: {synthetic: {racks: 3, hosts: 3, gpus: 8}}, fabric: {profile: legacy-25g, levels: {rack: {oversubscription: 8}}},
+workload: {trace: log.csv, logged: {policy: %[2]s}, %[4]s}, %[3]s}`, seed, policy, fields, workload))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := scenario.ResolveWith(f, func(string) (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(log)), nil })
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// A measuredRun has all that a run reports. It is so small that no wait is sampled.
+type measuredRun struct {
+	metrics     metrics.Run
+	rows        []sim.JobRow
+	stalls      sim.Stalls
+	transitions sim.Transitions
+}
+
+func measureRun(t *testing.T, cfg *sim.Config, policy sim.Policy) (m measuredRun, instants int) {
+	t.Helper()
+	e, err := sim.New(cfg, policy, &m.transitions)
+	if err != nil {
+		t.Fatal(err)
+	}
+	e.MeasureUsage()
+	for e.Step() {
+		instants++
+	}
+	r := e.Finish()
+	m.metrics, m.stalls = metrics.NewRun("", r, nil), r.Stalls
+	for _, row := range r.Rows() {
+		m.rows = append(m.rows, *row)
+	}
+	return m, instants
+}
+
+// ownBinder stands for the controller of a user.
+type ownBinder struct{ sim.Binder }
+
+func TestARecordingRunStandsForTheApplyingOneOnlyIfTheyAreEqual(t *testing.T) {
+	const logged, llm = "timing: logged", "models: llm"
+	for _, c := range []struct {
+		name, policy, fields, workload string
+		stands                         bool // for every seed, or else not for some
+	}{
+		{"prices and samples", "gang", "timing: kubernetes, prices: {gpuHour: {default: 2}}, sample: 10m", llm, true},
+		{"short backoffs", "gang", logged + ", waitForPodsReady: {timeout: 20s}", llm, true},
+		{"an operator", "per-pod", logged + ", notice: {after: 5m, action: suspend}", llm, true},
+		{"another scheduler", "yunikorn", logged, llm, true},
+		{"jobs that finish together", "gang", "timing: instant", llm, false},
+		{"late claims", "gang", "timing: {preset: logged, requeue: 20m}, waitForPodsReady: {timeout: 20s}", llm, false},
+		{"lost work", "gang", logged + ", failures: {meanUptime: 4h, meanRepair: 10m}", llm, false},
+		{"checkpoints", "gang", logged, llm + ", rules: [{set: {checkpoint: {interval: 4m, cost: 5s}}}]", false},
+		{"a job that never ends", "gang", logged, llm + ", jobs: [{id: huge, gpus: 800, duration: 1h}]", false},
+		{"own code", "gang", logged, llm, false},
+	} {
+		stands, furtherInstants := true, 0
+		for seed := range uint64(3) {
+			s := contendedLog(t, seed, c.policy, c.fields, c.workload)
+			newPolicy := func() sim.Policy {
+				policy := s.Policies[0].Declaration.New(s.Policies[0].Params)
+				if c.name == "own code" {
+					policy.Binder = ownBinder{policy.Binder}
+				}
+				return policy
+			}
+			calibration := &hardware.Calibration{}
+			recording := new(*s.Config)
+			hardware.Of(recording).Recording = calibration
+			got, fewer := measureRun(t, recording, newPolicy())
+			if calibration.DiffersFromRun {
+				stands = false
+				continue
+			}
+
+			want, more := measureRun(t, s.Config, newPolicy())
+			furtherInstants += more - fewer
+			if !reflect.DeepEqual(got, want) {
+				t.Errorf("%s, seed %d: the runs differ", c.name, seed)
+			}
+		}
+		if stands != c.stands || stands && furtherInstants == 0 {
+			t.Errorf("%s: stands is %t, with %d further instants", c.name, stands, furtherInstants)
+		}
+	}
+}
