@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // replays is the number of replays that confirm a change.
@@ -51,7 +52,7 @@ func wholeReplayed(s *scenario.Scenario) *scenario.Scenario {
 func (p split) firstPart(s *scenario.Scenario) *scenario.Scenario {
 	own, c := whole(s), *s.Config
 	n := sort.Search(c.NumJobs(), func(j int) bool { return c.Job(j).Submit >= p.cut })
-	c.Source = firstJobs{c.Source, n}
+	c.Source = firstJobs{c.Source, s.Config, n}
 	c.Actions = slices.DeleteFunc(slices.Clone(c.Actions), func(a sim.Action) bool { return int(a.Job) >= n })
 	c.Window = sim.Window{Kind: sim.WindowFixed, From: p.from, To: p.cut}
 	own.Config = &c
@@ -69,8 +70,21 @@ func (p split) heldOutPart(s *scenario.Scenario) *scenario.Scenario {
 // firstJobs is a sim.JobSource with the first n jobs of another.
 type firstJobs struct {
 	sim.JobSource
-	n int
+	of *sim.Config
+	n  int
 }
 
 // Len implements sim.JobSource.
 func (f firstJobs) Len() int { return f.n }
+
+// Conditions spares the engine a copy of every job.
+func (f firstJobs) Conditions(i int) *workloads.Conditions { return f.of.Conditions(i) }
+
+// StableID likewise.
+func (f firstJobs) StableID(i int) uint64 { return f.of.StableID(i) }
+
+// isFirstPart reports whether firstPart has made a scenario.
+func isFirstPart(s *scenario.Scenario) bool {
+	_, is := s.Config.Source.(firstJobs)
+	return is
+}
