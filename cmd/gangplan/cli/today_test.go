@@ -98,6 +98,21 @@ func TestAnswersOnAStatedNetwork(t *testing.T) {
 	}
 }
 
+// Spread over the nodes, the four small jobs keep the large ones waiting. After a warm start, packing would not help.
+func TestNextKeepsTheStartOfTheHeadline(t *testing.T) {
+	log := "submit_seconds,duration_seconds,gpus\n" + strings.Repeat("0,40000,1\n", 4)
+	for hour := range 23 {
+		log += fmt.Sprintf("%d,1800,8\n", 3600*(hour+1))
+	}
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", log+strings.Repeat("86000,72000,8\n", 4))
+
+	brief := oneLineBrief(t, "run log.csv --nodes 4x8 --policy kueue --steps")
+	if !strings.Contains(brief, "Pack pods") || !strings.Contains(brief, "--set workload.start=empty") {
+		t.Error(brief)
+	}
+}
+
 // A drawnJob has its times in seconds.
 type drawnJob struct {
 	submit, start, duration, gpus int

@@ -61,6 +61,7 @@ type Step struct {
 type OtherStart struct {
 	WorkDelaySeconds float64 `json:"work_delay_seconds"` // of the first step
 	NeedsChange      bool    `json:"needs_change"`
+	IsOverloaded     bool    `json:"overloaded"`
 }
 
 // Uplinks are those of the racks.

@@ -51,7 +51,7 @@ func HoldNotes(all []*Candidate, implied *Candidate) notice.List {
 
 	h := worst.hold()
 	fact := fmt.Sprintf("job %s holds %s idle for %s", text.OneLine(h.Job), text.Count(int(h.GPUs), "GPU"), tableprint.Rounded(h.Seconds))
-	if isOverloaded := worst.steadyLoad() > 1; isOverloaded || !worst.RestsOnHold() { // an overload explains the delays first
+	if !worst.RestsOnHold() {
 		return notice.List{notice.Warning(longHold, "Under %s, %s.", worst.Name, fact)}
 	}
 	n := notice.Doubt(longHold, "Under %s, %s. Those delays assume that nobody steps in.", worst.Name, fact)

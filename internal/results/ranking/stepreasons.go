@@ -24,7 +24,7 @@ func (s *Steps) otherLevers() string {
 	}
 
 	metric := cmp.Or(farLowerDelay(s.combined, s.Proposed()), metrics.WorkDelay)
-	doubt := guessClauseIf(s.combined.LeadsByGuess(s.Borrowing))
+	doubt := s.guessClauseIf(s.combined.LeadsByGuess(s.Borrowing))
 	if farLowerDelay(s.combined, s.Proposed()) == "" {
 		doubt += ", but the replays overlap"
 	}
@@ -123,6 +123,8 @@ func (s *Steps) laterSteps() string {
 		return ""
 	case rival != "":
 		return rival
+	case len(later) > 0 && s.Proposed() == s.Borrowing && later[0] == s.All[1]: // a lack of quota can hide their gain
+		return "Without borrowing, " + s.NoGainOf(later) + "."
 	case len(later) > 0 && !s.facts().HasGangs:
 		return "Every job is one pod, and the later steps add no clear gain."
 	case len(later) > 0:

@@ -115,7 +115,14 @@ func StepsOf(policies []*Candidate) *Steps {
 // very first take part: a step may be too noisy to lose, and still gain nothing. An earlier step with most of the
 // winner's gain takes its place, even if its own replays overlap those of the first.
 func FirstEnough(steps []*Candidate) int {
-	rivals := append(steps[:1:1], lists.Filter(steps[1:], steps[0].yieldsTo)...)
+	offersGangs := slices.ContainsFunc(steps, func(c *Candidate) bool { return c.Step() == metrics.GangStep })
+	isRival := func(later *Candidate) bool {
+		c := compared(later, steps[0])
+		costsDelay := c.Winner != A && (c.WorkDelay == B || c.JobDelay == B)
+		isPoorCure := offersGangs && later.Step() == metrics.PackingStep && costsDelay // gangs can still block each other
+		return steps[0].yieldsTo(later) && !isPoorCure
+	}
+	rivals := append(steps[:1:1], lists.Filter(steps[1:], isRival)...)
 	for slices.ContainsFunc(rivals[1:], rivals[0].yieldsTo) {
 		rivals = rivals[1:]
 	}
@@ -155,6 +162,9 @@ func (c *Candidate) Interventions() int {
 }
 
 func (s *Steps) facts() *metrics.Step { return s.All[0].setup().Step }
+
+// OtherStart returns nil unless a guess about the start of the log changes the answer.
+func (s *Steps) OtherStart() *metrics.OtherStart { return s.facts().OtherStart }
 
 // BeginsAtToday reports whether the cluster is known to run the scheduler of the first step.
 func (s *Steps) BeginsAtToday() bool { return s.facts().Start == metrics.AtToday }
@@ -330,8 +340,9 @@ func StepsIn(f *Finding) *Steps { return f.steps }
 func (s *Steps) Notes() notice.List {
 	first, proposed := s.All[0], s.Proposed()
 	notes := MinorVerdicts([]*Candidate{proposed})
+	other := s.OtherStart()
 	for i, n := range notes {
-		if n.Code == notice.Overloaded && s.facts().OtherStart != nil { // the headline's range covers it
+		if n.Code == notice.Overloaded && other != nil && !other.IsOverloaded { // only the guessed jobs cause it
 			notes[i] = n.Weighing(notice.MayChange)
 		}
 	}

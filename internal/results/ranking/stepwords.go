@@ -14,11 +14,16 @@ import (
 // GuessClause ends a sentence that claims a gain from guessed training models.
 const GuessClause = ", if the guessed training models are right"
 
-func guessClauseIf(restsOnGuess bool) string {
-	if restsOnGuess {
+// guessClauseIf also names the guessed uplinks, unless a probe has shown that the gain needs none.
+func (s *Steps) guessClauseIf(restsOnGuess bool) string {
+	uplinks := s.facts().GuessedUplinks
+	switch {
+	case !restsOnGuess:
+		return ""
+	case uplinks == nil, uplinks.Oversubscription <= 1, len(s.Probes()) > 0 && s.turningPoint() == 1:
 		return GuessClause
 	}
-	return ""
+	return ", if the guessed models and " + ratioText(uplinks.Oversubscription) + " uplinks are right"
 }
 
 // Noun returns what a row adds. Without gangs, Kueue's topology mode can only place single pods.
@@ -50,7 +55,7 @@ func (s *Steps) Headline() []string {
 	}
 
 	proposal := s.sentence(s.Proposal())
-	isUncertain := s.IsConditional() || s.facts().OtherStart != nil
+	isUncertain := s.IsConditional() || s.OtherStart() != nil
 	if isUncertain { // no money is saved on a scheduler that the site may not run, or on jobs that may not have run
 		return []string{proposal}
 	}
@@ -60,7 +65,7 @@ func (s *Steps) Headline() []string {
 // Proposal is an imperative clause with the change and its gain. The steps must propose a change.
 func (s *Steps) Proposal() string {
 	proposed := s.Proposed()
-	return s.action(proposed) + ": " + Gain(s.All[0], proposed) + guessClauseIf(s.RestsOnGuess())
+	return s.action(proposed) + ": " + Gain(s.All[0], proposed) + s.guessClauseIf(s.RestsOnGuess())
 }
 
 // littleIsAtStake reports whether the first step finishes all jobs unaided, and within minutes of their ideal. No
@@ -77,7 +82,7 @@ func (s *Steps) littleIsAtStake() bool {
 func (s *Steps) NeedsChange() bool { return s.Proposed() != s.All[0] && !s.littleIsAtStake() }
 
 func (s *Steps) otherStartNeedsChange() bool {
-	return s.facts().OtherStart != nil && s.facts().OtherStart.NeedsChange
+	return s.OtherStart() != nil && s.OtherStart().NeedsChange
 }
 
 // tradeOff sets the cost of the proposed row against the delay that it shortens, or else the blockings that it ends.
@@ -141,7 +146,7 @@ func (s *Steps) Lateness() string {
 	if proposed := s.Proposed(); proposed != first {
 		return changeOf(metric, first, proposed)
 	}
-	if other := s.facts().OtherStart; other != nil && metric == metrics.WorkDelay {
+	if other := s.OtherStart(); other != nil && metric == metrics.WorkDelay {
 		return "work finishes " + text.Span([]float64{first.amount(metric), other.WorkDelaySeconds}, tableprint.Rounded) + " late"
 	}
 	return lateBy(metric, first)
@@ -320,7 +325,7 @@ func (s *Steps) rival() string {
 		rivals = append([]*Candidate{s.Borrowing}, rivals...)
 	}
 	for _, later := range rivals {
-		guess := guessClauseIf(later.LeadsByGuess(enough))
+		guess := s.guessClauseIf(later.LeadsByGuess(enough))
 		c := compared(later, enough)
 		if c.WorkDelay == A || c.JobDelay == A {
 			return text.Sentence(s.Noun(later) + " is a trade-off: " + Gain(enough, later) + guess)

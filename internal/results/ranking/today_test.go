@@ -71,7 +71,7 @@ func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
 	}
 
 	for minutes, want := range map[float64]string{
-		35: "Work finishes 40m late, and no step helps. Under Kueue, work finishes 20m late instead of 40m.",
+		35: "Work finishes 40m late, and no step helps. Under Kueue, work finishes 20m late instead of 35m to 40m (the log lacks time limits).",
 		22: "Keep the scheduler: work finishes 40m late. The lead of Kueue may only come from the time limits, which the log lacks.",
 	} {
 		wantConclusion(t, besideKubernetes(today, fromToday("backfill", metrics.ExactTimesRow, minutes)), want)
@@ -263,6 +263,42 @@ func TestPackingIsNoCureForBlockedGangs(t *testing.T) {
 	got := Conclusion(Rank(policiesWith(true, [...]stepRun{blocked, fast, fast, fast, fast})))
 	if !slices.Contains(got, "Packing makes blocked gangs rare; only gang admission rules them out.") {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestOnlyGangAdmissionIsWorthALongerDelayToEndBlocking(t *testing.T) {
+	blocked, mixed := stepRun{work: 50, job: 50, interventions: 1}, stepRun{work: 10, job: 90}
+	steps := Rank(policiesWith(true, [...]stepRun{blocked, mixed, mixed, mixed, mixed})).steps
+	if got := steps.All[steps.Enough].Step(); got != metrics.GangStep {
+		t.Errorf("%s is enough", got)
+	}
+}
+
+func TestAGainFromGuessedModelsNamesTheUplinksThatItNeeds(t *testing.T) {
+	stalled, fast := stepRun{work: 50, job: 50, stalls: 30}, stepRun{work: 10, job: 10}
+	for enoughAtOne, want := range map[metrics.StepName]string{
+		metrics.DefaultStep:  "if the guessed models and 4:1 uplinks are right.",
+		metrics.TopologyStep: "if the guessed training models are right.",
+	} {
+		steps := Rank(policiesWith(true, [...]stepRun{stalled, stalled, stalled, fast, stalled})).steps
+		steps.facts().GuessedUplinks = &metrics.Uplinks{Oversubscription: 4}
+		steps.facts().Probes = []metrics.Probe{{Oversubscription: 1, Enough: enoughAtOne}}
+		if got := steps.Headline()[0]; !strings.HasSuffix(got, want) {
+			t.Errorf("got %q, want the end %q", got, want)
+		}
+	}
+}
+
+func TestAnOverloadLeavesTheHeadlineIfOnlyGuessedJobsCauseIt(t *testing.T) {
+	for _, isOverloaded := range []bool{false, true} {
+		today := fromToday("gang", metrics.DefaultStep, 20)
+		today.Metrics[0].Number = 1000
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "window.seconds", Number: 1e6}, metrics.Value{Name: "window.offered_load", Number: 1.2})
+		today.Setup.Step.OtherStart = &metrics.OtherStart{IsOverloaded: isOverloaded}
+		notes := besideKubernetes(today).steps.Notes().Only(notice.Overloaded)
+		if len(notes) != 1 || notes[0].InHeadline() != isOverloaded {
+			t.Errorf("with an overload under the other start (%v): %+v", isOverloaded, notes)
+		}
 	}
 }
 

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -52,6 +54,11 @@ func (s *Steps) fasterScheduler() string {
 	if metric == "" {
 		return "The lead of " + best.Name + " may only come from the time limits, which the log lacks."
 	}
-	gain := changeOf(metric, proposed, best) + guessClauseIf(best.LeadsByGuess(proposed))
+	gain := changeOf(metric, proposed, best)
+	if s.exactTimes != nil {
+		today := text.Span([]float64{proposed.amount(metric), s.exactTimes.amount(metric)}, tableprint.Rounded)
+		gain = lateBy(metric, best) + " instead of " + today + " (the log lacks time limits)"
+	}
+	gain += s.guessClauseIf(best.LeadsByGuess(proposed))
 	return "Under " + best.Name + ", " + gain + drawbackOf(proposed, best) + "."
 }

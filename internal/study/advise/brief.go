@@ -124,5 +124,11 @@ func (a *Answer) shortEffect() string {
 	case after.Undone < before.Undone:
 		return fmt.Sprintf("Undone work falls from %s to %s.", text.Number(before.Undone, 0), gpuHours(after.Undone))
 	}
-	return text.Sentence(ranking.Gain(a.steps[0].shown(false), a.steps[len(a.steps)-1].shown(false)))
+
+	gain := ranking.Gain(a.steps[0].shown(false), a.steps[len(a.steps)-1].shown(false))
+	earlierJobsFareWorse := a.MeasuresLastJobs() && a.first.WorkDelay > 2*before.WorkDelay
+	if earlierJobsFareWorse {
+		gain = "for the last " + text.Count(a.HeldOutJobs, "job") + ", " + gain
+	}
+	return text.Sentence(gain)
 }

@@ -115,4 +115,9 @@ func TestTheHeadlineCitesTheMeasureThatImproved(t *testing.T) {
 	if got, want := a.shortEffect(), "Without that, gangs block each other 18 times."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
+
+	a.HeldOutJobs, a.first.WorkDelay = 40, 9
+	if got := a.shortEffect(); !strings.HasPrefix(got, "For the last 40 jobs, ") {
+		t.Errorf("after a busier first part: %q", got)
+	}
 }

@@ -86,7 +86,11 @@ func (s *search) enoughOf(names []string, today *setup, changes []choice) ([]cho
 		return nil, err
 	}
 	trials := append(before, lists.Map(chain.changes, func(c choice) *trial { return c.after })...)
-	enough := ranking.FirstEnough(lists.Map(trials, func(t *trial) *ranking.Candidate { return t.shown(false) }))
+	rows := []*ranking.Candidate{before[0].shown(false)}
+	for _, c := range chain.changes {
+		rows = append(rows, c.asStep())
+	}
+	enough := ranking.FirstEnough(rows)
 	if enough == 0 || trials[enough].against(trials[0]) == LeavesUndone {
 		return nil, nil
 	}
@@ -107,6 +111,14 @@ func (s *search) enoughOf(names []string, today *setup, changes []choice) ([]cho
 		return nil, nil
 	}
 	return steps[:enough], nil
+}
+
+// asStep returns the trial of a change under its name in a comparison, if the rule for the steps asks for that.
+func (c choice) asStep() *ranking.Candidate {
+	names := map[string]metrics.StepName{"packing": metrics.PackingStep, "gang-admission": metrics.GangStep}
+	row := c.after.shown(false)
+	row.Runs[0].Setup = &metrics.Setup{Step: &metrics.Step{Name: names[c.name]}}
+	return row
 }
 
 // stepsFrom applies each of some candidates that can be made. The search has said why the others cannot.

@@ -53,7 +53,11 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 	if sameStep && !differTwofold(todaysDelay(ownSteps), todaysDelay(otherSteps)) {
 		note = note.Weighing(notice.MayChange)
 	} else {
-		ownSteps.All[0].Runs[0].Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: todaysDelay(otherSteps), NeedsChange: otherSteps.NeedsChange()}
+		ownSteps.All[0].Runs[0].Setup.Step.OtherStart = &metrics.OtherStart{
+			WorkDelaySeconds: todaysDelay(otherSteps),
+			NeedsChange:      otherSteps.NeedsChange(),
+			IsOverloaded:     otherSteps.Notes().Has(notice.Overloaded),
+		}
 	}
 
 	s.Warnings = append(s.Warnings.Without(notice.LateWork), note)
@@ -79,7 +83,7 @@ func differTwofold(a, b float64) bool { return ranking.FarApart(a, b) && max(a, 
 func otherAnswer(other *ranking.Steps, sameStep bool) string {
 	switch {
 	case !other.NeedsChange():
-		return "no change is needed: " + other.Lateness()
+		return "no step gains much: " + other.Lateness()
 	case sameStep:
 		return "the same step helps: " + other.Lateness()
 	}

@@ -46,8 +46,8 @@ func TestCheckStartKeepsTheWarningInTheHeadlineOnlyIfTheAnswerChanges(t *testing
 	}{
 		// Spread, the carried jobs leave no node whole.
 		{4, "empty", "warm", "late, depending on what ran before the log", "With a busy one, pack pods", true},
-		{4, "warm", "empty", "pack pods", "With an empty one, no change is needed", true},
-		{8, "empty", "warm", "keep it: work finishes 0s late", "no change is needed: work finishes 0s late", false},
+		{4, "warm", "empty", "pack pods", "With an empty one, no step gains much", true},
+		{8, "empty", "warm", "keep it: work finishes 0s late", "no step gains much: work finishes 0s late", false},
 	} {
 		s := longJobsLast(t, c.hosts, c.start)
 		if got := OtherStart(s, false); got != c.other {
