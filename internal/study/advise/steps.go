@@ -16,6 +16,8 @@ import (
 //
 //  1. The rule of the comparison picks the step that is enough, in replays of the whole log.
 //  2. The later jobs must gain by it too, by any amount. They cannot confirm it, as they have helped to pick it.
+//
+// Changes that cannot be undone give way if those steps alone beat them.
 
 // fewJobs is the size of a log up to which the search ends with the steps. The parts of a larger one are evidence enough.
 const fewJobs = 10_000
@@ -30,13 +32,18 @@ func (s *search) addSteps(today *setup, advised []choice) error {
 	if today.Config.NumJobs() > fewJobs {
 		return nil
 	}
-	changes := advised
-	for _, names := range levers {
-		steps, err := s.enoughOf(names, today, changes)
+	changes, err := s.withSteps(today, advised)
+	if err != nil {
+		return err
+	}
+	if slices.ContainsFunc(advised, choice.isIrreversible) {
+		alone, err := s.stepsThatBeat(today, changes)
 		if err != nil {
 			return err
 		}
-		changes = slices.Concat(changes, steps)
+		if alone != nil {
+			advised, changes = nil, alone
+		}
 	}
 	if len(changes) == len(advised) {
 		return nil
@@ -55,11 +62,43 @@ func (s *search) addSteps(today *setup, advised []choice) error {
 	earlier := a.Changes
 	a.Changes, a.edits = []Advice{}, nil
 	a.record(before[0], chain.changes, false)
-	for i := range earlier {
+	for i := range advised {
 		a.Changes[i].Confirmed = earlier[i].Confirmed
 	}
 	a.Verdict, a.FromSteps = Change, namesOf(changes[len(advised):])
 	return nil
+}
+
+func (c choice) isIrreversible() bool { return slices.ContainsFunc(c.edits, (*edit).isIrreversible) }
+
+// withSteps returns some changes, and then the steps that they lack.
+func (s *search) withSteps(today *setup, changes []choice) ([]choice, error) {
+	for _, names := range levers {
+		steps, err := s.enoughOf(names, today, changes)
+		if err != nil {
+			return nil, err
+		}
+		changes = slices.Concat(changes, steps)
+	}
+	return changes, nil
+}
+
+// stepsThatBeat returns the steps that today's setup needs if they beat some changes on the whole log, and otherwise nil.
+func (s *search) stepsThatBeat(today *setup, changes []choice) ([]choice, error) {
+	refuted := s.answer.refuted
+	steps, err := s.withSteps(today, nil)
+	s.answer.refuted = refuted // those on top of other changes than the advised ones would mislead
+	setups := 3 + len(steps)   // these two, and those of the answer
+	if err != nil || len(steps) == 0 || s.answer.Runs+setups*replays > s.Runs {
+		return nil, err
+	}
+
+	trials, err := s.measure(wholeReplayed, steps[len(steps)-1].to, changes[len(changes)-1].to)
+	if err != nil || trials[0].against(trials[1]) != Wins {
+		return nil, err
+	}
+	s.answer.refuted = nil
+	return steps, nil
 }
 
 // enoughOf returns the steps of a lever that pass both tests on top of some changes, or nil.

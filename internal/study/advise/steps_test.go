@@ -34,3 +34,31 @@ func TestTheAdviceTakesBackNoStepOfAComparison(t *testing.T) {
 		}
 	}
 }
+
+func TestAnIrreversibleChangeGivesWayOnlyToStepsThatBeatIt(t *testing.T) {
+	q := ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "gang")
+	given, _, err := q.evaluator.Resolve(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	kueue := must(new(setup).with(q.resolve, onlyPolicy(&given.Policies[1])))
+	parts, _ := splitOf(kueue.Config)
+	topology := choice{step: must(q.apply("topology", kueue))}
+	borrowing := choice{step: must(q.apply("borrowing", topology.to))}
+	if !topology.isIrreversible() || borrowing.isIrreversible() {
+		t.Error("expected that only topology cannot be undone")
+	}
+
+	for _, c := range []struct {
+		changes []choice
+		want    []string
+	}{
+		{[]choice{topology}, []string{"borrowing"}},
+		{[]choice{topology, borrowing}, nil},
+	} {
+		s := &search{Question: q, ctx: t.Context(), answer: newAnswer(q, given, kueue), heldOut: parts.heldOutPart}
+		if got := namesOf(must(s.stepsThatBeat(kueue, c.changes))); !slices.Equal(got, c.want) {
+			t.Errorf("against %q: got %q, want %q", namesOf(c.changes), got, c.want)
+		}
+	}
+}
