@@ -62,6 +62,8 @@ type OtherStart struct {
 	WorkDelaySeconds float64 `json:"work_delay_seconds"` // of the first step
 	NeedsChange      bool    `json:"needs_change"`
 	IsOverloaded     bool    `json:"overloaded"`
+	// IsHarmed says that the change which the table proposes lengthens the work delay.
+	IsHarmed bool `json:"harmed"`
 }
 
 // Uplinks are those of the racks.

@@ -297,9 +297,9 @@ func (s *Steps) Proposed() *Candidate {
 func (s *Steps) BorrowingHelps() bool { return s.Borrowing != nil && beats(s.Borrowing, s.All[0]) }
 
 // ToCombine returns the steps that may add to the gain of borrowing: those up to the one that is enough, and at least
-// one, since a lack of quota can hide its gain. It returns none unless borrowing helps.
+// one, since a lack of quota can hide its gain. It returns none unless borrowing has a row.
 func (s *Steps) ToCombine() []*Candidate {
-	if !s.BorrowingHelps() || len(s.All) == 1 {
+	if s.Borrowing == nil || len(s.All) == 1 {
 		return nil
 	}
 	return s.All[1 : max(1, s.Enough)+1]

@@ -54,6 +54,10 @@ func (s *Steps) Headline() []string {
 		return []string{s.sentence("there is little to gain: " + s.Lateness() + " if you " + s.action(proposed))}
 	}
 
+	if other := s.OtherStart(); other != nil && other.IsHarmed {
+		return []string{s.sentence("it depends on what ran before the log whether to " + s.Proposal())}
+	}
+
 	proposal := s.sentence(s.Proposal())
 	isUncertain := s.IsConditional() || s.OtherStart() != nil
 	if isUncertain { // no money is saved on a scheduler that the site may not run, or on jobs that may not have run

@@ -133,6 +133,13 @@ func TestTheOtherStartGivesARangeAndNoPrice(t *testing.T) {
 	}
 }
 
+func TestAChangeThatHarmsWithTheOtherStartIsNoOrder(t *testing.T) {
+	today := fromToday("gang", metrics.DefaultStep, 20)
+	today.Setup.Step.OtherStart = &metrics.OtherStart{IsHarmed: true}
+	wantConclusion(t, besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)),
+		"It depends on what ran before the log whether to pack pods onto few nodes: work finishes 10m late instead of 20m.")
+}
+
 func TestAReplayWithoutTheRealWaitsKeepsNoScheduler(t *testing.T) {
 	for recordedMinutes, want := range map[float64]string{
 		60:  "Keep the scheduler: work finishes 25m late.",

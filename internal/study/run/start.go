@@ -49,13 +49,15 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 	}
 
 	sameStep := adviceOf(ownSteps) == adviceOf(otherSteps)
-	note := startNote(s, otherAnswer(otherSteps, sameStep))
+	tried := rowNamed(adviceOf(ownSteps), otherSteps)
+	note := startNote(s, otherAnswer(otherSteps, tried))
 	if sameStep && !differTwofold(todaysDelay(ownSteps), todaysDelay(otherSteps)) {
 		note = note.Weighing(notice.MayChange)
 	} else {
 		ownSteps.All[0].Runs[0].Setup.Step.OtherStart = &metrics.OtherStart{
 			WorkDelaySeconds: todaysDelay(otherSteps),
 			NeedsChange:      otherSteps.NeedsChange(),
+			IsHarmed:         tried != nil && isHarmedBy(tried, otherSteps.All[0]),
 			IsOverloaded:     otherSteps.Notes().Has(notice.Overloaded),
 		}
 	}
@@ -79,12 +81,31 @@ func todaysDelay(compared *ranking.Steps) float64 { return compared.All[0].Amoun
 
 func differTwofold(a, b float64) bool { return ranking.FarApart(a, b) && max(a, b) > 2*min(a, b) }
 
-// otherAnswer is a clause on the steps with the other start.
-func otherAnswer(other *ranking.Steps, sameStep bool) string {
+// rowNamed returns nil if some steps lack the row.
+func rowNamed(name string, compared *ranking.Steps) *ranking.Candidate {
+	rows := compared.Rows()
+	at := slices.IndexFunc(rows, func(c *ranking.Candidate) bool { return c.Name == name })
+	if at < 0 {
+		return nil
+	}
+	return rows[at]
+}
+
+func isHarmedBy(change, today *ranking.Candidate) bool {
+	c, _ := ranking.Compare(change, today) // steps can be ranked
+	return c.WorkDelay == ranking.B
+}
+
+// otherAnswer is a clause on the steps with the other start. tried is their row with the change that the table
+// proposes, or nil.
+func otherAnswer(other *ranking.Steps, tried *ranking.Candidate) string {
+	today := other.All[0]
 	switch {
+	case tried != nil && isHarmedBy(tried, today):
+		return "that change harms: work finishes " + ranking.WorkDelayOf(tried) + " late instead of " + ranking.WorkDelayOf(today)
 	case !other.NeedsChange():
 		return "no step gains much: " + other.Lateness()
-	case sameStep:
+	case tried == other.Proposed():
 		return "the same step helps: " + other.Lateness()
 	}
 	return other.Proposal()

@@ -75,6 +75,26 @@ func TestCheckStartKeepsTheWarningInTheHeadlineOnlyIfTheAnswerChanges(t *testing
 	}
 }
 
+func TestTheOtherStartSaysIfTheProposedChangeHarms(t *testing.T) {
+	t.Chdir(t.TempDir())
+	s := longJobsLast(t, 4, "warm")
+	outcomes, err := steps.Run(t.Context(), s, study.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	// With packing as the first step, spreading is a change that harms.
+	compared := ranking.StepsIn(study.Compare(s, outcomes).Finding)
+	spread, packed := compared.All[0], compared.All[1]
+	if got := otherAnswer(compared, packed); !strings.HasPrefix(got, "the same step helps") {
+		t.Errorf("after packing: %s", got)
+	}
+	compared.All[0], compared.All[1] = packed, spread
+	if got := otherAnswer(compared, spread); !strings.HasPrefix(got, "that change harms: work finishes") {
+		t.Errorf("after spreading: %s", got)
+	}
+}
+
 func TestAStatedWarmStartIsNotChecked(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if got := OtherStart(longJobsLast(t, 4, "warm"), true); got != "" {
