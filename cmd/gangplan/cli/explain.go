@@ -123,6 +123,7 @@ func (f *explainFlags) answer(cmd *cobra.Command, path string) (*explain.Documen
 	d := &explain.Document{Notices: notice.Join(s.Assumptions, s.Warnings).Where(notice.Note.IsNotice)}
 	for i, r := range runs {
 		f.question.Policy = &s.Policies[i]
+		f.question.Stored = r
 		answer, err := f.question.Answer(r.Manifest.Label, s.Config, func(w study.Watcher) (*sim.Result, error) {
 			return replay.Run(cmd.Context(), s, i, r, w)
 		})

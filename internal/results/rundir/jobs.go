@@ -162,6 +162,11 @@ var logFields = []field[*jobView]{
 	number("cancel_ns", "ns", "when it was cancelled; null if it was not", func(j *jobView) (int64, bool) { return j.CancelledAt, j.State == sim.Cancelled }),
 }
 
+// StateNamed returns the state that a value of the column state stands for, or sim.Future for an unknown one.
+func StateNamed(name string) sim.JobState {
+	return sim.JobState(max(slices.Index(stateNames[:], name), int(sim.Future)))
+}
+
 // bottleneck names the link class that limited the job longest; "" if it does not communicate.
 func (j *jobView) bottleneck() string {
 	if j.bounds == nil {
