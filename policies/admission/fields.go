@@ -57,9 +57,10 @@ func (k *Scheduler) bindingLimit(q int32, it quota.Item) (obstacle.Obstacle, int
 
 	used := t.Usage(q, fr)
 	leftToQueue := k.limit(fr, used+t.Available(q, fr), used, it.Amount)
-	if lender, withheld := k.largestWithholder(q, fr); withheld >= lacks {
+	if lender, kept, withheld := k.largestWithholder(q, fr); withheld >= lacks {
 		lends := t.Subtree(lender, fr) - t.Usage(lender, fr) - t.LocalAvailable(lender, fr)
-		raised := lends + min(lacks, t.LocalAvailable(lender, fr))
+		raised := lends + min(lacks, kept)
+		leftToQueue.WithheldByOthers = k.limit(fr, withheld-kept, 0, 0).Most
 		change := k.setQuota(lender, fr, "lendingLimit", k.amount(fr, raised), func(own *quota.Quota) { own.Lending = quota.Max(raised) })
 		return obstacle.Obstacle{Rule: obstacle.Withheld, Object: k.object(lender), Field: "lendingLimit", Value: k.amount(fr, lends),
 			Limit: leftToQueue, Change: change}, node
@@ -90,22 +91,31 @@ func (k *Scheduler) lendsAll(root int32, fr quota.FR) bool {
 	return total == k.Tree.Subtree(root, fr)
 }
 
-// largestWithholder returns the node of a queue's tree, off its own path, with the most unused quota that it does not
-// lend, and the sum of such quota.
-func (k *Scheduler) largestWithholder(q int32, fr quota.FR) (largest int32, withheld int64) {
+// largestWithholder returns the node of a queue's tree, off its own path, that keeps the most unused quota from it, with
+// that amount and the sum over all such nodes. What is kept below a cohort that withholds quota itself counts as that
+// cohort's, since no more would get past its lendingLimit.
+func (k *Scheduler) largestWithholder(q int32, fr quota.FR) (largest int32, most, withheld int64) {
 	t := k.Tree
-	var most int64
+	kept := make([]int64, t.Nodes())
 	for node := range int32(t.Nodes()) {
 		if t.Root(node) != t.Root(q) || k.isBelow(q, node) {
 			continue
 		}
+		outermost := node
+		for above := t.Parent(node); !k.isBelow(q, above); above = t.Parent(above) {
+			if t.LocalAvailable(above, fr) > 0 {
+				outermost = above
+			}
+		}
+
 		unused := t.LocalAvailable(node, fr)
 		withheld += unused
-		if unused > most {
-			largest, most = node, unused
+		kept[outermost] += unused
+		if kept[outermost] > most {
+			largest, most = outermost, kept[outermost]
 		}
 	}
-	return largest, withheld
+	return largest, most, withheld
 }
 
 // holderWithin suggests to move the quota that the preemptor lacks from a node that does not borrow.

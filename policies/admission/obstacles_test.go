@@ -15,6 +15,10 @@ func gpuQuota(fields string) string {
 func TestObstacles(t *testing.T) {
 	const flavor, urgent = "flavors: [{name: any}]\n", ", {id: x, submit: 1m, queue: a, gpus: 8, priority: 9}"
 	const fullA, borrower = "{id: old, queue: a, gpus: 8}", "{id: old, queue: b, gpus: 16}"
+	nestedLenders := func(ofCohort string) string {
+		return flavor + "cohorts: [{name: c, parent: top, " + gpuQuota("quota: {gpu: 0}, lendingLimit: {gpu: "+ofCohort+"}") + "}, {name: top}]\n" +
+			"queues: [{name: a, cohort: top, " + gpuQuota("quota: {gpu: 8}") + "}, {name: b, cohort: c, " + gpuQuota("quota: {gpu: 32}, lendingLimit: {gpu: 4}") + "}]"
+	}
 	obstacletest.Check(t, []obstacletest.Case{
 		{Upstream: "fitsResourceQuota without a cohort", Nodes: 2, Policy: "gang", Settings: "queues: [{name: a, quota: {gpu: 12}}]",
 			Jobs: fullA + ", {id: x, submit: 1m, queue: a, gpus: 8}",
@@ -35,6 +39,20 @@ func TestObstacles(t *testing.T) {
 			Settings: flavor + "queues: [{name: a, cohort: c, " + gpuQuota("quota: {gpu: 8}") + "}, {name: b, cohort: c, " + gpuQuota("quota: {gpu: 16}, lendingLimit: {gpu: 4}") + "}]",
 			Jobs:     fullA + ", {id: x, submit: 1m, queue: a, gpus: 8}",
 			Want: "ClusterQueue b has lendingLimit: 4 GPUs, which leaves the job's queue 12 GPUs: 8 are in use, and the job needs 8. " +
+				"The nodes have room. With lendingLimit: 8 GPUs for ClusterQueue b, it would start and evict nothing."},
+		{Upstream: "localQuota with the lendingLimits of a queue and its cohort", Nodes: 5, Policy: "gang", Settings: nestedLenders("4"),
+			Jobs: fullA + ", {id: x, submit: 1m, queue: a, gpus: 8}",
+			Want: "ClusterQueue b has lendingLimit: 4 GPUs, which leaves the job's queue 12 GPUs: 8 are in use, and the job needs 8. The nodes have room. " +
+				"With lendingLimit: 8 GPUs for ClusterQueue b and lendingLimit: 8 GPUs for Cohort c, it would start and evict nothing."},
+		{Upstream: "localQuota with a cohort that lends less than its queue", Nodes: 5, Policy: "gang", Settings: nestedLenders("2"),
+			Jobs: fullA + ", {id: x, submit: 1m, queue: a, gpus: 8}",
+			Want: "Cohort c has lendingLimit: 2 GPUs, which leaves the job's queue 10 GPUs: 8 are in use, and the job needs 8. The nodes have room. " +
+				"With lendingLimit: 8 GPUs for Cohort c and lendingLimit: 8 GPUs for ClusterQueue b, it would start and evict nothing."},
+		{Upstream: "localQuota with several lendingLimits", Nodes: 4, Policy: "gang",
+			Settings: flavor + "queues: [{name: a, cohort: c, " + gpuQuota("quota: {gpu: 8}") + "}, {name: b, cohort: c, " + gpuQuota("quota: {gpu: 16}, lendingLimit: {gpu: 4}") +
+				"}, {name: d, cohort: c, " + gpuQuota("quota: {gpu: 8}, lendingLimit: {gpu: 0}") + "}]",
+			Jobs: fullA + ", {id: x, submit: 1m, queue: a, gpus: 8}",
+			Want: "ClusterQueue b has lendingLimit: 4 GPUs, and other queues withhold 8, which leaves the job's queue 12 GPUs: 8 are in use, and the job needs 8. " +
 				"The nodes have room. With lendingLimit: 8 GPUs for ClusterQueue b, it would start and evict nothing."},
 		{Upstream: "localQuota with its own lendingLimit", Nodes: 4, Policy: "gang",
 			Settings: flavor + "queues: [{name: a, cohort: c, " + gpuQuota("quota: {gpu: 16}, lendingLimit: {gpu: 0}") + "}, {name: b, cohort: c, " + gpuQuota("quota: {gpu: 0}") + "}]",

@@ -46,9 +46,7 @@ func (s *scheduler) atCeiling(q *queue, need topology.Resources, usage func(*que
 		return o, true
 	}
 
-	guaranteed := lists.Filter(s.allQueues, func(other *queue) bool {
-		return other != q && other.parent == q.parent && other.spec.guarantee[r].N > 0
-	})
+	guaranteed := s.guaranteedSiblings(q, r)
 	if guaranteed == nil {
 		o.Field = "its capability, the whole cluster by default,"
 		return o, true
@@ -56,10 +54,31 @@ func (s *scheduler) atCeiling(q *queue, need topology.Resources, usage func(*que
 	largest := slices.MaxFunc(guaranteed, func(a, b *queue) int { return cmp.Compare(a.spec.guarantee[r].N, b.spec.guarantee[r].N) })
 	kept := limitOf(r, float64(largest.spec.guarantee[r].N), 0, 0)
 	o.Rule, o.Object, o.Field, o.Value = obstacle.Withheld, largest.object(), "guarantee", kept.Amount(kept.Most)
+	o.Limit.WithheldByOthers = limitOf(r, float64(s.withheldFrom(q, r)-largest.spec.guarantee[r].N), 0, 0).Most
 	if lowered := largest.spec.guarantee[r].N - (used + need[r] - int64(q.ceiling[r])); lowered >= 0 {
 		o.Change = holders.SetAmount(&o, largest.name, "guarantee", r, lowered)
 	}
 	return o, true
+}
+
+func (s *scheduler) guaranteedSiblings(q *queue, r topology.Resource) []*queue {
+	return lists.Filter(s.allQueues, func(other *queue) bool {
+		return other != q && other.parent == q.parent && other.spec.guarantee[r].N > 0
+	})
+}
+
+// withheldFrom sums the guarantees that lower a queue's ceiling: those beside it and beside its ancestors, up to the
+// first whose capability binds.
+func (s *scheduler) withheldFrom(q *queue, r topology.Resource) (sum int64) {
+	for ; q != nil; q = q.parent {
+		if capability := q.spec.capability[r]; capability.Set && capability.N == int64(q.ceiling[r]) {
+			break
+		}
+		for _, other := range s.guaranteedSiblings(q, r) {
+			sum += other.spec.guarantee[r].N
+		}
+	}
+	return sum
 }
 
 // atShare is the limit of proportion, which divides the cluster by weight.

@@ -37,6 +37,15 @@ func TestObstacles(t *testing.T) {
 		{Upstream: "realCapability with another's guarantee", Nodes: 2, Policy: withQueues(plain, proportion, "a, b(guarantee.gpu=4), c"), Jobs: second,
 			Want: "Queue b has guarantee: 4 GPUs, which leaves the job's queue 12 GPUs: 8 are in use, and the job needs 8. The nodes have room. " +
 				"With guarantee: 0 GPUs for Queue b, it would start and evict nothing."},
+		{Upstream: "realCapability with several guarantees", Nodes: 3, Jobs: second,
+			Policy: withQueues(plain, proportion, "a, b(guarantee.gpu=8), c(guarantee.gpu=4)"),
+			Want: "Queue b has guarantee: 8 GPUs, and other queues withhold 4, which leaves the job's queue 12 GPUs: 8 are in use, and the job needs 8. " +
+				"The nodes have room. With guarantee: 4 GPUs for Queue b, it would start and evict nothing."},
+		{Upstream: "realCapability with guarantees on two levels", Nodes: 3, Jobs: second,
+			Policy: withQueues(plain, "gang; predicates, capacity(enableHierarchy=true)",
+				"org(capability.gpu=24), team(parent=org guarantee.gpu=8), a(parent=team), b(parent=team guarantee.gpu=8), c(parent=org guarantee.gpu=4)"),
+			Want: "Queue b has guarantee: 8 GPUs, and other queues withhold 4, which leaves the job's queue 12 GPUs: 8 are in use, and the job needs 8. " +
+				"The nodes have room. With guarantee: 4 GPUs for Queue b, it would start and evict nothing."},
 		{Upstream: "queueAllocatable of proportion", Nodes: 4, Policy: withQueues("allocate", proportion, "a, b, c"),
 			Jobs: "{id: old, queue: a, gpus: 16}, {id: big, submit: 1m, queue: b, gpus: 24}, {id: x, submit: 2m, queue: a, gpus: 8}",
 			Want: "Queue a is at its limit: its share by weight (1) is 16 GPUs, 16 are in use, and the job needs 8. The nodes have room. " +
@@ -48,7 +57,7 @@ func TestObstacles(t *testing.T) {
 				`With actions: "allocate, preempt", it would start, and old (8 GPUs) would stop.`},
 		{Upstream: "jobEnqueueableFn of overcommit", Nodes: 2, Jobs: borrower + owner,
 			Policy: withQueues("enqueue, allocate, reclaim", "gang(enableReclaimable=false); overcommit, predicates, capacity", "a(deserved.gpu=8), b(deserved.gpu=8), c"),
-			Want: "old is not preempted: the plugin overcommit does not enqueue the job (16 + 8 > 19.2 GPUs with overcommit-factor 1.2). " +
+			Want: "old is not preempted: the plugin overcommit does not enqueue the job (16 used + 8 needed > 19.2 GPUs with overcommit-factor 1.2). " +
 				"With enableJobEnqueued: false for overcommit, it would start, and old (16 GPUs) would stop, but may keep holding 8."},
 		{Upstream: "PreemptiveFn", Nodes: 2, Policy: withQueues(evicting, capacity, "a(deserved.gpu=4), b(deserved.gpu=8), c"), Jobs: borrower + owner,
 			Want: "old is not preempted: Queue a would exceed its deserved of 4 GPUs: 0 are in use, and the job needs 8. " +

@@ -75,6 +75,8 @@ type Limit struct {
 	Most     float64 `json:"most"`
 	Used     float64 `json:"used"`
 	Request  float64 `json:"request"`
+	// WithheldByOthers is, for the rule Withheld, what further queues keep from the job's queue.
+	WithheldByOthers float64 `json:"withheld_by_others,omitempty"`
 
 	// FlavorIndex is -1 unless the limit is Kueue's. The engine sets Flavor from it, if there are several.
 	FlavorIndex int32 `json:"-"`
@@ -168,6 +170,8 @@ type Answer struct {
 	Untried string `json:"no_remedy_because,omitempty"`
 	// IsOfOnePod says that the job works already, and that the answer is about one of its pending pods.
 	IsOfOnePod bool `json:"is_of_one_pod,omitempty"`
+	// IsOfFirstPod says that several independent pods wait, and that the answer is about the first of them.
+	IsOfFirstPod bool `json:"-"`
 }
 
 // IsLimit reports whether the job would exceed an amount, whatever may be preempted.

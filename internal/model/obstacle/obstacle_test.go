@@ -12,3 +12,20 @@ func TestAStoppedGangIsTheLargerHarm(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestEveryAmountSaysWhatItIs(t *testing.T) {
+	full := &Limit{Resource: gpu, Most: 24, Used: 16, Request: 12}
+	gang := func(running float64) Obstacle {
+		return Obstacle{Rule: AtMinimum, Object: "gang", Holder: "old", Limit: &Limit{Resource: pods, Most: 3, Used: running}}
+	}
+	for want, o := range map[string]Obstacle{
+		"q is at its limit (max: 16 used + 12 needed > 24 GPUs).":                           {Rule: AtLimit, Object: "q", Field: "max", Limit: full},
+		"old is not preempted: gang lets it lose only 1 of its 4 pods (minAvailable is 3).": gang(4),
+		"old is not preempted: gang spares a job at its minAvailable (3 of 3 pods).":        gang(3),
+		"old is not preempted: gang spares a job below its minAvailable (2 of 3 pods).":     gang(2),
+	} {
+		if got := o.sentence("", Terse); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -12,7 +12,7 @@ import (
 // sentences word the rules that keep a job out.
 var sentences = map[Rule]string{
 	AtLimit:         "{object} is {at} its limit: {field} is {most}, {in use}, and {job} needs {request}",
-	Withheld:        "{object} has {field}: {value}, which leaves the job's queue {most}: {in use}, and {job} needs {request}",
+	Withheld:        "{object} has {field}: {value}{and others}, which leaves the job's queue {most}: {in use}, and {job} needs {request}",
 	Closed:          "{object} takes no such job: its {field} is {value}",
 	NoFlavor:        "{object} has no flavor in its {field} for the job: {value}",
 	HeadBlocks:      "{holder} is ahead of it and cannot be admitted, and the {field} of {object} is {value}",
@@ -65,8 +65,11 @@ func (a *Answer) Sentences() []string { return a.Shortened(Whole) }
 // Shortened is Sentences with fewer words. It never leaves out that a remedy has victims, or exceeds the nodes.
 func (a *Answer) Shortened(b Brevity) (all []string) {
 	job, it := "the job", "it"
-	if a.IsOfOnePod {
+	switch {
+	case a.IsOfOnePod:
 		job, it = "a further pod", "a further pod"
+	case a.IsOfFirstPod:
+		job, it = "the first pod", "the first pod"
 	}
 	if a.lacksNodes() {
 		all = append(all, "The nodes have no room for "+it+", whatever the limits.")
@@ -114,13 +117,21 @@ func (a *Answer) shown(b Brevity) []Obstacle {
 
 // sentence takes the holder that the sentence before has named. It leaves {job} to the caller.
 func (o *Obstacle) sentence(spared string, b Brevity) string {
+	const sum = "{used} used + {request} needed > {most}"
 	clause, sparesHolder := clauses[o.Rule]
-	if o.Rule == NotEnqueued && o.Limit != nil {
-		clause += " ({used} + {request} > {most} with {field} {value})"
+	switch {
+	case o.Limit == nil:
+	case o.Rule == NotEnqueued:
+		clause += " (" + sum + " with {field} {value})"
+	case o.Rule == AtMinimum && o.Limit.Used > o.Limit.Most:
+		clause = "{object} lets it lose only {excess} of its {used} pods (minAvailable is " + o.Limit.number(o.Limit.Most) + ")"
+	case o.Rule == AtMinimum && o.Limit.Used < o.Limit.Most:
+		clause = "{object} spares a job below its minAvailable ({used} of {most})"
 	}
+
 	switch {
 	case o.Rule == AtLimit && b >= Terse:
-		clause = "{object} is {at} its limit ({field}: {used} + {request} > {most})"
+		clause = "{object} is {at} its limit ({field}: " + sum + ")"
 	case !sparesHolder:
 		clause = sentences[o.Rule]
 	case o.Holder == spared && o.IsNext:
@@ -146,7 +157,12 @@ func (o *Obstacle) fill(template string) string {
 	if limit.Used > limit.Most {
 		at = "beyond"
 	}
+	andOthers := ""
+	if limit.WithheldByOthers > 0 {
+		andOthers = ", and other queues withhold " + limit.number(limit.WithheldByOthers)
+	}
 	return strings.NewReplacer("{at}", at, "{object}", o.Object, "{field}", o.Field, "{value}", o.Value, "{holder}", o.Holder,
+		"{and others}", andOthers, "{excess}", limit.number(limit.Used-limit.Most),
 		"{most}", limit.most(), "{used}", used, "{in use}", inUse, "{request}", limit.number(limit.Request)).Replace(template)
 }
 
