@@ -235,14 +235,14 @@ func (c *census) needUnderKAI(pod *Object, o *owner) need {
 }
 
 // admittedPods returns the minimum of each admitted Workload, by the key of its owner. It serves the jobs whose own
-// objects are not read.
+// objects are not read. The Workload of a pod does not cover the pods which that one owns, as a Spark driver does.
 func (d *Dump) admittedPods() map[string]int {
 	pods := map[string]int{}
 	for i := range d.Workloads {
 		w := &d.Workloads[i]
 		owners := w.T.Metadata.OwnerReferences
 		isActive := w.T.Status.Admission != nil && w.T.Since("Finished").IsZero() && w.deleted.to.IsZero()
-		if !isActive || len(owners) != 1 {
+		if !isActive || len(owners) != 1 || owners[0].Kind == "Pod" {
 			continue
 		}
 		for _, set := range w.T.trace.job.PodSets {

@@ -230,8 +230,8 @@ func TestSparePodsDoNotWait(t *testing.T) {
 	for _, metadata := range []string{"ownerReferences: [{kind: StatefulSet, name: j}]", "labels: {spark-role: executor}"} {
 		demand, _ := demandOfText(t, podsInStates("NWW", metadata, ""))
 		waits := demand.Present.Waits
-		if len(waits) != 1 || waits[0].Pod != "p1" {
-			t.Errorf("%s: %v, expected the oldest pod alone", metadata, waits)
+		if len(waits) != 1 || waits[0].Pod != "p1" || waits[0].OtherPods != 1 {
+			t.Errorf("%s: %v, expected the oldest pod, and one more that is not young", metadata, waits)
 		}
 	}
 }

@@ -260,3 +260,73 @@ func TestALimitThatTheModelLacksIsNamed(t *testing.T) {
 		}
 	}
 }
+
+// lonePod has 8 GPUs, and runs on a node unless that is "". A pending pod is the younger.
+func lonePod(name, node, metadata, spec string) string {
+	hour, phase := "06", "Running"
+	if node == "" {
+		hour, phase = "09", "Pending"
+	}
+	return fmt.Sprintf("--- {apiVersion: v1, kind: Pod, metadata: {name: %s, namespace: lab, uid: %[1]s, creationTimestamp: '2026-03-02T%s:00:00Z', %s}, "+
+		"spec: {nodeName: '%s', %s containers: [{name: c, resources: {limits: {nvidia.com/gpu: 8}}}]}, status: {phase: %s}}\n", name, hour, metadata, node, spec, phase)
+}
+
+func ofRevision(hash string) string {
+	return fmt.Sprintf("labels: {queue: root.team, pod-template-hash: %s}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: serve-%[1]s}]", hash)
+}
+
+const oldRevision, newRevision = "5d7f9c8b6", "7b64c5d9f"
+
+func TestALimitIsNamedForARollout(t *testing.T) {
+	const yunikorn = "schedulerName: yunikorn,"
+	pods := lonePod("old", "n0", ofRevision(oldRevision), yunikorn) + lonePod("new", "", ofRevision(newRevision), yunikorn)
+	for nodes, want := range map[int]string{2: "With resources.max: 16 GPUs", 1: "With maxUnavailable: 1"} {
+		got := answerTo(t, liveCluster{nodes: nodes, max: 8}.dump()+pods)
+		if !strings.HasPrefix(got, "The rollout of lab/serve has stalled") || !strings.Contains(got, want) {
+			t.Errorf("on %d nodes, expected %q in %s", nodes, want, got)
+		}
+	}
+}
+
+func TestARemedyForTheFirstOfSeveralPodsSaysSo(t *testing.T) {
+	dump := liveCluster{nodes: 3, max: 8, running: []livePod{{0, 8}}}.dump()
+	for owner, metadata := range map[string]string{"serve": ofRevision(newRevision), "etl": "labels: {queue: root.team, spark-role: executor, spark-app-selector: etl}"} {
+		got := answerTo(t, dump+lonePod("a", "", metadata, "schedulerName: yunikorn,")+lonePod("b", "", metadata, "schedulerName: yunikorn,"))
+		if !strings.HasPrefix(got, "Pod a and 1 more pod of lab/"+owner) || !strings.Contains(got, "16 GPUs for Queue root.team, the first pod would start") {
+			t.Errorf("%s: %s", owner, got)
+		}
+	}
+}
+
+func TestKueuesLimitIsNamedForAGatedPod(t *testing.T) {
+	const api, since = "--- {apiVersion: kueue.x-k8s.io/v1beta2, ", "lastTransitionTime: '2026-03-02T06:00:00Z'"
+	cluster := without(liveCluster{nodes: 3}.dump(), "ConfigMap") +
+		api + "kind: ResourceFlavor, metadata: {name: any}}\n" +
+		api + "kind: LocalQueue, metadata: {name: a, namespace: lab}, spec: {clusterQueue: a}}\n" +
+		api + "kind: ClusterQueue, metadata: {name: a}, spec: {namespaceSelector: {}, resourceGroups: [{coveredResources: [nvidia.com/gpu], " +
+		"flavors: [{name: any, resources: [{name: nvidia.com/gpu, nominalQuota: 16}]}]}]}}\n"
+	pod := func(name, node, metadata string) string {
+		gate, status := "schedulingGates: [{name: kueue.x-k8s.io/admission}],", "conditions: [{type: QuotaReserved, status: 'False', "+since+"}]"
+		if node != "" {
+			gate, status = "", "admission: {clusterQueue: a}, conditions: [{type: QuotaReserved, status: 'True', "+since+"}, {type: Admitted, status: 'True', "+since+"}]"
+		}
+		return lonePod(name, node, metadata, gate) + api + "kind: Workload, metadata: {name: pod-" + name + ", namespace: lab, " +
+			"creationTimestamp: '2026-03-02T06:00:00Z', ownerReferences: [{apiVersion: v1, kind: Pod, name: " + name + "}]}, spec: {queueName: a, " +
+			"podSets: [{name: main, count: 1, template: {spec: {containers: [{name: c, resources: {requests: {nvidia.com/gpu: 8}}}]}}}]}, status: {" + status + "}}\n"
+	}
+
+	const executor = "labels: {spark-role: executor, spark-app-selector: etl}, ownerReferences: [{apiVersion: v1, kind: Pod, name: p0}]"
+	const inJob = "ownerReferences: [{apiVersion: batch/v1, kind: Job, name: sweep}]"
+	const job = "--- {apiVersion: batch/v1, kind: Job, metadata: {name: sweep, namespace: lab, creationTimestamp: '2026-03-02T06:00:00Z'}, " +
+		"spec: {parallelism: 3, template: {spec: {containers: [{name: c, resources: {limits: {nvidia.com/gpu: 8}}}]}}}}\n"
+	for name, pods := range map[string]string{
+		"a rollout": pod("p0", "n0", ofRevision(oldRevision)) + pod("p1", "n1", ofRevision(oldRevision)) + pod("p2", "", ofRevision(newRevision)),
+		"executors": pod("p0", "n0", "labels: {spark-role: driver}") + pod("p1", "n1", executor) + pod("p2", "", executor),
+		"a Job":     job + pod("p0", "n0", inJob) + pod("p1", "n1", inJob) + pod("p2", "", inJob),
+	} {
+		got := answerTo(t, cluster+pods)
+		if !strings.Contains(got, "lab/p2 has waited") || !strings.Contains(got, "nominalQuota is 16 GPUs, 16 are in use") || !strings.Contains(got, "With nominalQuota: 24 GPUs") {
+			t.Errorf("%s: %s", name, got)
+		}
+	}
+}

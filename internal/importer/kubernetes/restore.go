@@ -75,12 +75,16 @@ func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*r
 			continue
 		}
 		hasNodes := slices.ContainsFunc(j.parts, func(part *stuck.Job) bool { return len(boundPods(part)) > 0 && !waitsWhole[part.Name] })
+		pods := askedPods(askedAs[first.Name], first)
 		if !hasNodes && !holdsQuotaUnder(today.Name, first) {
+			if asksForPart := pods != nil && len(pods) < len(first.Waiting); asksForPart {
+				j.job = jobOfPods(j.job.ID, first, j.job.Queue, pods)
+			}
 			d.addWaiter(j.job, im.Present.At.Sub(j.since), j.parts...)
 			continue
 		}
 		h := holderOf(j, nodes)
-		if pods := askedPods(askedAs[first.Name], first); pods != nil {
+		if pods != nil {
 			d.addWaiter(jobOfPods(j.job.ID, first, j.job.Queue, pods), im.Present.At.Sub(pods[0].Since), first)
 			h.Pending = nil
 		}
@@ -90,13 +94,14 @@ func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*r
 	return d, err
 }
 
-// askedPods returns the pending pods of a gang, which may be nil. Spare pods start one by one, so the longest wait
+// askedPods returns the pending pods of a gang, which may be nil. Spare pods and replicas start one by one, so one wait
 // stands for them: a limit may hold it although the nodes have no room for all.
 func askedPods(g *stuck.Gang, j *stuck.Job) []stuck.Pod {
 	if g == nil {
 		return nil
 	}
-	return lists.Filter(j.Waiting, func(p stuck.Pod) bool { return g.Spare == "" || p.Name == g.Pod })
+	needsAll := g.Spare == "" && g.OtherPods == 0
+	return lists.Filter(j.Waiting, func(p stuck.Pod) bool { return needsAll || p.Name == g.Pod })
 }
 
 func (d *restoredDump) addWaiter(job *workloads.Job, waited time.Duration, parts ...*stuck.Job) {
@@ -104,7 +109,7 @@ func (d *restoredDump) addWaiter(job *workloads.Job, waited time.Duration, parts
 		d.waiters[part.Name] = waiter{len(d.moment.Waiting), part.PriorityClass}
 	}
 	isAdmitted := parts[0].Queued.IsZero()
-	groupRuns := len(parts[0].Bound) > 0 || parts[0].Peers != nil // replicas share a PodGroup
+	groupRuns := len(parts[0].Bound) > 0 || parts[0].Peers != nil && parts[0].Spare != "" // replicas share a PodGroup
 	isEnqueued := isAdmitted && (parts[0].IsEnqueued || groupRuns)
 	d.moment.Waiting = append(d.moment.Waiting, moment.Waiter{Job: job, IsAdmitted: isAdmitted, IsEnqueued: isEnqueued, Waited: int64(waited)})
 }
@@ -124,7 +129,7 @@ func (im *Import) liveJobs(policy string, queues []quota.Queue) (live []*liveJob
 	}
 
 	byPosition := map[int]*liveJob{}
-	for _, j := range im.Present.Jobs {
+	for _, j := range unitsOf(policy, im.Present.Jobs) {
 		name := strings.TrimPrefix(j.Name, "pod ")
 		position, isTraced := latest[cmp.Or(j.Workload, strings.TrimPrefix(name, "default/"))]
 		namespace, _, _ := strings.Cut(name, "/")
@@ -162,6 +167,36 @@ func (im *Import) liveJobs(policy string, queues []quota.Queue) (live []*liveJob
 	}
 	slices.SortStableFunc(live, func(a, b *liveJob) int { return a.since.Compare(b.since) })
 	return live, nil
+}
+
+// unitsOf returns the jobs as a policy sees them. To Kueue, each pod that has a Workload of its own is a job. A gated
+// one is left out, since the snapshot has its wait as a job already.
+func unitsOf(policy string, jobs []*stuck.Job) (units []*stuck.Job) {
+	for _, j := range jobs {
+		pods := slices.Concat(j.Bound, j.Waiting)
+		isAdmittedByPod := slices.ContainsFunc(pods, func(p stuck.Pod) bool { return p.Workload != "" })
+		isUnit := len(pods) == 1 && (pods[0].State != stuck.Gated || !j.Queued.IsZero())
+		if !isAdmittedByPod || isUnit || hasQueues(policy) {
+			units = append(units, j)
+			continue
+		}
+
+		namespace, _, _ := strings.Cut(strings.TrimPrefix(j.Name, "pod "), "/")
+		for _, p := range pods {
+			unit := &stuck.Job{Name: "pod " + namespace + "/" + p.Name, Workload: p.Workload, IsAdmitted: p.Workload != "",
+				Scheduler: j.Scheduler, Priority: j.Priority}
+			switch {
+			case p.Node != "":
+				unit.Bound = []stuck.Pod{p}
+			case p.State == stuck.Gated:
+				continue
+			default:
+				unit.Waiting = []stuck.Pod{p}
+			}
+			units = append(units, unit)
+		}
+	}
+	return units
 }
 
 // queueUnder returns the queue that a job's pods or its PodGroup name, and whether that is one of a policy's.

@@ -90,7 +90,10 @@ func drawnGang(r *rand.Rand, longest int) Gang {
 	}
 	if r.IntN(4) == 0 {
 		g.GPUs, g.Service = 0, name()
-		g.Spare = []Spare{Rollout, Replicas, Workers}[r.IntN(3)]
+		g.Spare = []Spare{Rollout, Replicas, Workers, ""}[r.IntN(4)]
+		if g.Spare == "" {
+			g.OtherPods = 100
+		}
 	}
 	if g.Spare == Rollout {
 		g.OldPod = name()
@@ -148,5 +151,13 @@ func TestAShortPassageKeepsTheRuleThatItsRemedyChanges(t *testing.T) {
 	}
 	if !strings.Contains(note.Text, "nominalQuota is 16 GPUs, 16 are in use") {
 		t.Errorf("the JSON has %s", note.Text)
+	}
+}
+
+func TestARolloutAwaitsItsSchedulerIfTheNodesHaveRoom(t *testing.T) {
+	for cause, want := range map[Cause]bool{unexplained: true, noRoom: false} {
+		if got := (Gang{Spare: Rollout, OldPod: "old", Cause: cause}).AwaitsScheduler(); got != want {
+			t.Errorf("%s: got %t", cause, got)
+		}
 	}
 }

@@ -21,6 +21,19 @@ func (s *Snapshot) overduePods(j *Job) []Pod {
 	})
 }
 
+// countOtherPods adds to the wait of a replica or executor the peers for which it stands.
+func (s *Snapshot) countOtherPods(j *Job, g *Gang) {
+	if g.Cause != Unscheduled {
+		return
+	}
+	for _, peer := range j.Peers {
+		g.OtherPods += len(lists.Filter(s.overduePods(peer), func(p Pod) bool { return p.Name != g.Pod }))
+	}
+	if g.OtherPods > 0 {
+		g.Service = j.Service
+	}
+}
+
 // spareWait returns the wait of those pods, if there are any, as that of a job which needs them all.
 func (u *usage) spareWait(j *Job) []finding {
 	parts := []*Job{j}
