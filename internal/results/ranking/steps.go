@@ -340,10 +340,9 @@ func StepsIn(f *Finding) *Steps { return f.steps }
 func (s *Steps) Notes() notice.List {
 	first, proposed := s.All[0], s.Proposed()
 	notes := MinorVerdicts([]*Candidate{proposed})
-	other := s.OtherStart()
 	for i, n := range notes {
-		if n.Code == notice.Overloaded && other != nil && !other.IsOverloaded { // only the guessed jobs cause it
-			notes[i] = n.Weighing(notice.MayChange)
+		if n.Code == notice.Overloaded {
+			notes[i] = s.qualifiedOverload(n)
 		}
 	}
 	notes.Add(HoldNotes(lists.Distinct([]*Candidate{first, proposed}), first)...)
@@ -353,6 +352,24 @@ func (s *Steps) Notes() notice.List {
 		notes.Add(notice.Warning(notice.Chance, OneReplay))
 	}
 	return notes
+}
+
+// qualifiedOverload weakens the note on an overload that a short log cannot show.
+func (s *Steps) qualifiedOverload(n notice.Note) notice.Note {
+	const mostUnwanted = 0.25 // of the window's GPU-hours
+	first := s.All[0]
+	hasNoBacklog := first.amount("window.gpu_hours.no_demand") > mostUnwanted*first.amount("window.gpu_hours.capacity")
+	if hasNoBacklog {
+		n = notice.Doubt(notice.Overloaded, "Jobs ask for %.0f%% of the cluster, but much of that runs after the log. Only a longer log can show an overload.",
+			max(101, 100*first.steadyLoad()))
+	}
+
+	other := s.OtherStart()
+	needsGuessedJobs := other != nil && !other.IsOverloaded
+	if needsGuessedJobs {
+		n = n.Weighing(notice.MayChange)
+	}
+	return n
 }
 
 // lossNotes names the groups that lose by the proposed row. A queue or size class belongs in the headline if its delay

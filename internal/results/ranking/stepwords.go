@@ -102,10 +102,13 @@ func (s *Steps) tradeOff(cost string) string {
 	return first.Blocking() + ", but " + change + cost
 }
 
-// costOfProposed words the delay that the proposed row lengthens, if it only ends the blockings of the first. Otherwise it is "".
+// costOfProposed words the delay that the proposed row lengthens, if it only ends the blockings of the first, or
+// pays for its gain with the job delay. Otherwise it is "".
 func (s *Steps) costOfProposed() string {
 	first, proposed := s.All[0], s.Proposed()
 	switch c := compared(proposed, first); {
+	case c.Winner == A && !c.Outright && proposed.tradesJobDelay(first):
+		return changeOf(metrics.JobDelay, first, proposed)
 	case c.Winner == A || first.Interventions() == 0:
 		return ""
 	case c.WorkDelay == B:
@@ -114,6 +117,14 @@ func (s *Steps) costOfProposed() string {
 		return changeOf(metrics.JobDelay, first, proposed)
 	}
 	return ""
+}
+
+// tradesJobDelay reports whether the mean job delay rises by over a tenth of what the work delay falls. Replays that
+// overlap do not show such a rise to be chance.
+func (c *Candidate) tradesJobDelay(before *Candidate) bool {
+	own, earlier := c.amount(metrics.JobDelay), before.amount(metrics.JobDelay)
+	gain := before.amount(metrics.WorkDelay) - c.amount(metrics.WorkDelay)
+	return own > earlier && FarApart(own, earlier) && own-earlier > leastShare*gain
 }
 
 // sentence completes a clause that holds for the scheduler of the first step.

@@ -309,6 +309,34 @@ func TestAnOverloadLeavesTheHeadlineIfOnlyGuessedJobsCauseIt(t *testing.T) {
 	}
 }
 
+func TestAnOverloadNeedsABusyWindow(t *testing.T) {
+	for unwanted, want := range map[float64]string{5: "The cluster is overloaded", 40: "Only a longer log can show an overload"} {
+		today := fromToday("gang", metrics.DefaultStep, 20)
+		today.Metrics[0].Number = 1000
+		today.Metrics = append(today.Metrics, metrics.Values{{Name: "window.seconds", Number: 1e6}, {Name: "window.offered_load", Number: 2},
+			{Name: "window.gpu_hours.capacity", Number: 100}, {Name: "window.gpu_hours.no_demand", Number: unwanted}}...)
+		if got := besideKubernetes(today).steps.Notes().Only(notice.Overloaded)[0].Brief(); !strings.Contains(got, want) {
+			t.Errorf("with %v%% of the GPU-hours without demand: %s", unwanted, got)
+		}
+	}
+}
+
+func TestANoisyRiseOfTheJobDelayIsATradeOff(t *testing.T) {
+	replayed := func(step metrics.StepName, workMinutes, firstJob, secondJob float64) metrics.Run {
+		first, second := fromToday("gang", step, workMinutes), fromToday("gang", step, workMinutes)
+		first.Metrics[5].Number = 60 * firstJob
+		second.Metrics[5].Number = 60 * secondJob
+		metrics.AddReplays(&first, []metrics.Replay{{Metrics: second.Metrics}})
+		return first
+	}
+	for todaysMinutes, want := range map[float64]string{60: "It is a trade-off", 600: "Pack pods"} {
+		f := besideKubernetes(replayed(metrics.DefaultStep, todaysMinutes, 10, 20), replayed(metrics.PackingStep, 30, 15, 35))
+		if got := f.steps.Headline()[0]; !strings.HasPrefix(got, want) {
+			t.Errorf("after a work delay of %v minutes: %s", todaysMinutes, got)
+		}
+	}
+}
+
 func TestAnAssumedSchedulerGetsAConditionAndNoPrice(t *testing.T) {
 	slow, fast := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}
 	all := policiesWith(true, [...]stepRun{slow, fast, fast, fast, slow})
