@@ -96,13 +96,21 @@ func isHarmedBy(change, today *ranking.Candidate) bool {
 	return c.WorkDelay == ranking.B
 }
 
+func isTradeOff(change, today *ranking.Candidate) bool {
+	c, _ := ranking.Compare(change, today) // steps can be ranked
+	return c.Winner == ranking.Neither && (c.WorkDelay == ranking.A || c.JobDelay == ranking.A)
+}
+
 // otherAnswer is a clause on the steps with the other start. tried is their row with the change that the table
 // proposes, or nil.
 func otherAnswer(other *ranking.Steps, tried *ranking.Candidate) string {
 	today := other.All[0]
+	tradeOff := slices.IndexFunc(other.All, func(step *ranking.Candidate) bool { return isTradeOff(step, today) })
 	switch {
 	case tried != nil && isHarmedBy(tried, today):
 		return "that change harms: work finishes " + ranking.WorkDelayOf(tried) + " late instead of " + ranking.WorkDelayOf(today)
+	case !other.NeedsChange() && tradeOff >= 0:
+		return other.Noun(other.All[tradeOff]) + " is a trade-off: " + ranking.Gain(today, other.All[tradeOff])
 	case !other.NeedsChange():
 		return "no step gains much: " + other.Lateness()
 	case tried == other.Proposed():

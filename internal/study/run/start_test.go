@@ -3,10 +3,12 @@ package run
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -92,6 +94,15 @@ func TestTheOtherStartSaysIfTheProposedChangeHarms(t *testing.T) {
 	compared.All[0], compared.All[1] = packed, spread
 	if got := otherAnswer(compared, spread); !strings.HasPrefix(got, "that change harms: work finishes") {
 		t.Errorf("after spreading: %s", got)
+	}
+
+	// A step that lengthens the job delay is not enough, and must not pass for one without an effect.
+	compared.All[0], compared.All[1] = spread, packed
+	compared.Enough = 0
+	values := packed.Runs[0].Metrics
+	values[slices.IndexFunc(values, func(v metrics.Value) bool { return v.Name == metrics.JobDelay })].Number = 1e6
+	if got := otherAnswer(compared, nil); !strings.HasPrefix(got, "packing is a trade-off: work finishes") {
+		t.Errorf("with a longer job delay: %s", got)
 	}
 }
 
