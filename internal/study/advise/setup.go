@@ -174,6 +174,8 @@ type step struct {
 	to       *setup
 }
 
+func (st *step) isIrreversible() bool { return slices.ContainsFunc(st.edits, (*edit).isIrreversible) }
+
 // errForbidden says that a step needs a candidate that the user has forbidden.
 var errForbidden = errors.New("forbidden")
 

@@ -69,8 +69,6 @@ func (s *search) addSteps(today *setup, advised []choice) error {
 	return nil
 }
 
-func (c choice) isIrreversible() bool { return slices.ContainsFunc(c.edits, (*edit).isIrreversible) }
-
 // withSteps returns some changes, and then the steps that they lack.
 func (s *search) withSteps(today *setup, changes []choice) ([]choice, error) {
 	for _, names := range levers {
