@@ -78,10 +78,9 @@ func (e *Engine) finishRecording() {
 		return
 	}
 	// The jobs that are followed past Until need the calibration, and speeds convert the work of those that have not run.
-	if e.cfg.Until > 0 || e.pace != nil || e.furtherInstantsMatter() {
+	differs := recording.DiffersFromRun || e.cfg.Until > 0 || e.pace != nil
+	if differs || !e.applyFurtherInstants() {
 		e.recordingDiffers()
-	}
-	if recording.DiffersFromRun {
 		return
 	}
 

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -12,10 +13,11 @@ import (
 //
 // A job that runs once gets exactly the work that it did, and so ends at the same time in both. But the applying run
 // expects each finish from the present rate. If that rate changes, the run has a further event, at which the job goes
-// on or has ended already. The instant of such an event moves the samples of the waits. It changes nothing else, unless
+// on or has ended already. The instant of such an event moves the samples of the waits, which loggedwaits.go
+// repeats. It changes nothing else, unless
 //
 //   - the job has lost work, writes checkpoints, or does not finish, so that the events are not known;
-//   - the job finishes together with another completion, which it might then follow instead of precede;
+//   - the job finishes together with another completion, which it then follows instead of precedes;
 //   - a further rounding of its floating-point weights can move a nanosecond of a stall to another kind of traffic;
 //   - the instant lies between the end of a backoff and its event, and so changes a claim earlier;
 //   - something acts in any instant: a user's code, rented pools, or controllers that a livelock has paused;
@@ -38,9 +40,16 @@ type recordedRate struct {
 
 // furtherInstants are those that only the applying run has.
 type furtherInstants struct {
-	times      []int64
+	finishes   []furtherFinish
 	lateClaims [][2]int64 // the periods [from, to) in which a claim has changed without an instant
 	hasPaused  bool
+	waits      *waitLog // nil until a rate varies, and in a run that measures no waits
+}
+
+// A furtherFinish is an event that the applying run has scheduled for another time than the job's end.
+type furtherFinish struct {
+	at      int64
+	isStale bool // the job has been rescheduled before it is due
 }
 
 // recordRate sees each rate that a job gets.
@@ -53,6 +62,9 @@ func (e *Engine) recordRate(j int32, reschedules bool) {
 
 	p.rates = append(p.rates, recordedRate{e.now, jb.rate, reschedules})
 	p.varies = p.varies || jb.rate != p.rates[0].rate
+	if p.varies {
+		e.startWaitLog()
+	}
 
 	whole, part := e.shareOf(j)
 	isRounded := e.pace != nil || jb.template.Completions > 0 || part < whole
@@ -117,46 +129,91 @@ func (e *Engine) recordInstant(t int64) {
 	further := &e.calibration.further
 	further.hasPaused = further.hasPaused || e.livelock.paused
 
-	completions, hasVariedFinish := 0, false
-	for ev := range e.events.firstAt(t) {
-		if rankOf[ev.kind] != rankOf[evJobFinish] || ev.kind != evPodGone && !e.alive(ev) {
-			continue
-		}
-		completions++
-		if ev.kind == evJobFinish && e.jobs[ev.id].recorded != nil {
-			hasVariedFinish = hasVariedFinish || e.jobs[ev.id].recorded.varies
-		}
-	}
-	if hasVariedFinish && completions > 1 {
+	if !e.calibration.recording.DiffersFromRun && e.mayReorderCompletions(t) {
 		e.recordingDiffers()
 	}
+}
+
+// mayReorderCompletions reports whether the applying run may handle the completions at t in another order. That is the
+// order in which they were scheduled, and a job that has gone on after a further finish was scheduled anew then.
+func (e *Engine) mayReorderCompletions(t int64) bool {
+	completions := make([]*event, 0, 8)
+	hasVariedFinish := false
+	for ev := range e.events.firstAt(t) {
+		if rankOf[ev.kind] == rankOf[evJobFinish] && (ev.kind == evPodGone || e.alive(ev)) {
+			completions = append(completions, ev)
+			hasVariedFinish = hasVariedFinish || e.isVariedFinish(ev)
+		}
+	}
+	if !hasVariedFinish || len(completions) == 1 {
+		return false
+	}
+	slices.SortStableFunc(completions, func(a, b *event) int { return cmp.Compare(a.seq, b.seq) })
+
+	lastMove := int64(-1) // when an earlier completion was scheduled anew
+	for _, ev := range completions {
+		scheduled := int64(0) // at the earliest
+		if ev.kind == evJobFinish {
+			scheduled = e.jobs[ev.id].runningSince
+		}
+		moved := int64(-1)
+		if e.isVariedFinish(ev) {
+			jb := &e.jobs[ev.id]
+			if !jb.runsWithoutBreak() {
+				return true
+			}
+			_, moved = jb.recordedUntil(t).furtherFinishes()
+		}
+
+		if max(scheduled, moved) <= lastMove {
+			return true
+		}
+		lastMove = max(lastMove, moved)
+	}
+	return false
+}
+
+func (e *Engine) isVariedFinish(ev *event) bool {
+	return ev.kind == evJobFinish && e.jobs[ev.id].recorded != nil && e.jobs[ev.id].recorded.varies
+}
+
+func (jb *job) runsWithoutBreak() bool {
+	return !jb.recorded.isInterrupted && jb.template.CheckpointInterval == 0
+}
+
+// recordedUntil returns the progress that a running job will have at t.
+func (jb *job) recordedUntil(t int64) *recordedProgress {
+	p := *jb.recorded
+	p.Work.AddProduct(uint64(t-jb.settledAt), jb.rate)
+	p.Nanos += t - jb.settledAt
+	return &p
 }
 
 // addFurtherInstants takes a job whose rate has varied, when it ends or the run does.
 func (e *Engine) addFurtherInstants(j int32) {
 	jb := &e.jobs[j]
-	p := jb.recorded
-	ranOnce := jb.state == Finished && !p.isInterrupted && jb.template.CheckpointInterval == 0
-	if !ranOnce {
+	if jb.state != Finished || !jb.runsWithoutBreak() {
 		e.recordingDiffers()
 		return
 	}
 
 	further := &e.calibration.further
-	further.times = append(further.times, p.expectedFinishes()...)
+	finishes, _ := jb.recorded.furtherFinishes()
+	further.finishes = append(further.finishes, finishes...)
 }
 
-// expectedFinishes returns the times other than its end for which the applying run schedules the finish of a job.
-func (p *recordedProgress) expectedFinishes() (times []int64) {
+// furtherFinishes returns those of a job that has ended. moved is the time of the one that has scheduled its end, or -1.
+func (p *recordedProgress) furtherFinishes() (finishes []furtherFinish, moved int64) {
 	end, left := p.rates[0].from+p.Nanos, p.Work
 	due := int64(Never)
-	schedule := func(now int64, rate uint64) {
-		due = Never
-		if d, ok := left.CeilDiv(rate); ok && d < Never-now {
-			due = now + d
+	schedule := func(now int64, rate uint64, isStale bool) {
+		if due != end && due != Never {
+			finishes = append(finishes, furtherFinish{due, isStale})
 		}
-		if due != end {
-			times = append(times, due)
+		due = Never
+		d, ok := left.CeilDiv(rate)
+		if ok && d < Never-now {
+			due = now + d
 		}
 	}
 
@@ -166,35 +223,39 @@ func (p *recordedProgress) expectedFinishes() (times []int64) {
 			to = p.rates[i+1].from
 		}
 		if r.reschedules {
-			schedule(from, r.rate)
+			schedule(from, r.rate, true)
+			moved = -1
 		}
 		if due <= to && due < end { // as in finishDue
 			left.SubProduct(uint64(due-from), r.rate)
-			from = due
-			schedule(from, r.rate)
+			from, moved = due, due
+			schedule(from, r.rate, false)
 		}
 		left.SubProduct(uint64(to-from), r.rate)
 	}
-	return times
+	return finishes, moved
 }
 
-// furtherInstantsMatter is for the end of the run.
-func (e *Engine) furtherInstantsMatter() bool {
+// applyFurtherInstants ends the run as if it had had them. It returns false if they change more than the samples.
+func (e *Engine) applyFurtherInstants() bool {
 	further := &e.calibration.further
-	if len(further.times) == 0 {
-		return false
-	}
+	slices.SortStableFunc(further.finishes, func(a, b furtherFinish) int { return cmp.Compare(a.at, b.at) })
 
 	actsInAnyInstant := e.hasOwnCode() || e.rented.nodes != nil || further.hasPaused || e.livelock.paused
-	if actsInAnyInstant || e.activity.ended < len(e.jobs) {
-		return true
+	if len(further.finishes) > 0 && actsInAnyInstant {
+		return false
 	}
+	mayRunLonger := e.activity.ended < len(e.jobs) && (len(further.finishes) > 0 || further.waits != nil)
+	if mayRunLonger || slices.ContainsFunc(further.lateClaims, further.hasFinishIn) {
+		return false
+	}
+	return further.waits == nil || further.waits.resample(further.finishes)
+}
 
-	slices.Sort(further.times)
-	return slices.ContainsFunc(further.lateClaims, func(period [2]int64) bool {
-		at, _ := slices.BinarySearch(further.times, period[0])
-		return at < len(further.times) && further.times[at] < period[1]
-	})
+// hasFinishIn needs sorted finishes.
+func (f *furtherInstants) hasFinishIn(period [2]int64) bool {
+	at, _ := slices.BinarySearchFunc(f.finishes, period[0], func(finish furtherFinish, t int64) int { return cmp.Compare(finish.at, t) })
+	return at < len(f.finishes) && f.finishes[at].at < period[1]
 }
 
 // recordingDiffers notes that the run can stand for no other. Nobody then reads its accounts.
@@ -202,4 +263,5 @@ func (e *Engine) recordingDiffers() {
 	e.calibration.recording.DiffersFromRun = true
 	e.SkipClaims()
 	e.usage = nil
+	e.calibration.further = furtherInstants{}
 }

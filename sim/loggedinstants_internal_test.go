@@ -9,17 +9,19 @@ func TestTheApplyingRunExpectsEachFinishFromThePresentRate(t *testing.T) {
 	const half = fullSpeed / 2
 	for _, c := range []struct {
 		rates []recordedRate
-		want  []int64
+		want  []furtherFinish
+		moved int64
 	}{
-		{[]recordedRate{{0, fullSpeed, true}, {40, half, false}}, []int64{70}},
-		{[]recordedRate{{0, half, true}, {60, fullSpeed, true}}, []int64{140}},
-		{[]recordedRate{{0, fullSpeed, true}, {20, half, false}, {80, fullSpeed, true}}, []int64{70, 120}},
+		{[]recordedRate{{0, fullSpeed, true}, {40, half, false}}, []furtherFinish{{70, false}}, 70},
+		{[]recordedRate{{0, half, true}, {60, fullSpeed, true}}, []furtherFinish{{140, true}}, -1},
+		{[]recordedRate{{0, fullSpeed, true}, {20, half, false}, {80, fullSpeed, true}}, []furtherFinish{{70, false}, {120, true}}, -1},
 	} {
 		p := recordedProgress{rates: c.rates}
 		p.Nanos = 100
 		p.Work.AddProduct(70, fullSpeed)
-		if got := p.expectedFinishes(); !slices.Equal(got, c.want) {
-			t.Errorf("%v: finishes at %v, want %v", c.rates, got, c.want)
+		got, moved := p.furtherFinishes()
+		if !slices.Equal(got, c.want) || moved != c.moved {
+			t.Errorf("%v: finishes at %v, moved at %d; want %v and %d", c.rates, got, moved, c.want, c.moved)
 		}
 	}
 }

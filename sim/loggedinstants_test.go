@@ -20,10 +20,28 @@ import (
 func contendedLog(t *testing.T, seed uint64, policy, fields, workload string) *scenario.Scenario {
 	t.Helper()
 	random := rand.New(rand.NewPCG(seed, 0))
-	log := "id,submit_seconds,duration_seconds,gpus\n"
+	log := ""
 	for i := range 30 {
 		log += fmt.Sprintf("j%d,%d,%d,%d\n", i, 300*(i/2), 300*(1+random.IntN(6)), []int{16, 16, 24, 3, 8}[random.IntN(5)])
 	}
+	return onNarrowUplinks(t, log, seed, policy, fields, workload)
+}
+
+// backloggedLog has so many waits that they are sampled. Its gangs of several nodes come after the counted waits.
+func backloggedLog(t *testing.T, seed uint64, policy string) *scenario.Scenario {
+	t.Helper()
+	random := rand.New(rand.NewPCG(seed, 0))
+	log := ""
+	for i := range 700 {
+		gpus := []int{8, 8, 3, 16, 24}[random.IntN(3+2*(i/500))]
+		log += fmt.Sprintf("j%d,%d,%d,%d\n", i, 60*i+random.IntN(60), 300+random.IntN(1200), gpus)
+	}
+	return onNarrowUplinks(t, log, seed, policy, "timing: logged, notice: {after: 5m, action: suspend}", "models: llm")
+}
+
+func onNarrowUplinks(t *testing.T, rows string, seed uint64, policy, fields, workload string) *scenario.Scenario {
+	t.Helper()
+	log := "id,submit_seconds,duration_seconds,gpus\n" + rows
 	f, err := file.Parse("s.yaml", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, seed: %d, ties: random, policies: [%s],
 cluster: {synthetic: {racks: 3, hosts: 3, gpus: 8}}, fabric: {profile: legacy-25g, levels: {rack: {oversubscription: 8}}},
 workload: {trace: log.csv, logged: {policy: %[2]s}, %[4]s}, %[3]s}`, seed, policy, fields, workload))
@@ -37,7 +55,7 @@ workload: {trace: log.csv, logged: {policy: %[2]s}, %[4]s}, %[3]s}`, seed, polic
 	return s
 }
 
-// A measuredRun has all that a run reports. It is so small that no wait is sampled.
+// A measuredRun has all that a run reports.
 type measuredRun struct {
 	metrics     metrics.Run
 	rows        []sim.JobRow
@@ -111,5 +129,45 @@ func TestARecordingRunStandsForTheApplyingOneOnlyIfTheyAreEqual(t *testing.T) {
 		if stands != c.stands || stands && furtherInstants == 0 {
 			t.Errorf("%s: stands is %t, with %d further instants", c.name, stands, furtherInstants)
 		}
+	}
+}
+
+// compareWithApplying reports whether the recording run of a scenario stands for the applying one. They must then be equal.
+func compareWithApplying(t *testing.T, s *scenario.Scenario) (stands bool) {
+	t.Helper()
+	p := &s.Policies[0]
+	calibration := &hardware.Calibration{}
+	recording := new(*s.Config)
+	hardware.Of(recording).Recording = calibration
+	got, _ := measureRun(t, recording, p.Declaration.New(p.Params))
+	if calibration.DiffersFromRun {
+		return false
+	}
+
+	want, _ := measureRun(t, s.Config, p.Declaration.New(p.Params))
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("%s, seed %d: the runs differ", p.Name, s.Config.Seed)
+	}
+	return true
+}
+
+func TestARecordingRunHasTheSamplesOfTheApplyingOne(t *testing.T) {
+	for seed, policy := range []string{"gang", "per-pod", "backfill"} {
+		if !compareWithApplying(t, backloggedLog(t, uint64(seed), policy)) {
+			t.Errorf("%s: the recording run does not stand", policy)
+		}
+	}
+}
+
+func TestJobsThatFinishTogetherKeepTheRecordingRunIfTheirOrderStays(t *testing.T) {
+	const seeds = 40
+	stands := 0
+	for seed := range uint64(seeds) {
+		if compareWithApplying(t, contendedLog(t, seed, "backfill", "timing: instant", "models: llm")) {
+			stands++
+		}
+	}
+	if stands < seeds/4 || stands == seeds {
+		t.Errorf("%d of %d runs stand", stands, seeds)
 	}
 }

@@ -35,15 +35,38 @@ func (c WaitCause) String() string {
 // total so far over samplesPerTotal, so the questions grow with the logarithm of the total.
 const exactQuestions, samplesPerTotal = 50_000, 4096
 
+// A waitSampler decides which waits are asked about.
+type waitSampler struct {
+	questions int
+	samples   uint64
+	total     float64 // job-ns so far
+	unsampled float64 // job-ns since the last sample
+}
+
+// pass covers a period of some ns in which some jobs wait. Either all their time is counted, or it takes the samples
+// that are due, each of which stands for a step of job-ns.
+func (s *waitSampler) pass(length int64, jobs int) (step float64, isCounted bool) {
+	waited := float64(float64(length) * float64(jobs))
+	s.total += waited
+	step = s.total / samplesPerTotal
+	if s.questions < exactQuestions || float64(length) >= step {
+		s.questions += jobs
+		return 0, true
+	}
+
+	step = min(step, 1<<62)
+	for s.unsampled += waited; s.unsampled >= step; s.unsampled -= step {
+		s.samples++
+	}
+	return step, false
+}
+
 // waitMeter attributes the waiting time of the window's jobs to causes.
 type waitMeter struct {
 	jobs    []int32 // that wait
 	changed []int32 // jobs that may have begun or ceased to wait in this instant
 
-	questions int
-	samples   uint64
-	total     float64 // job-ns so far
-	unsampled float64 // job-ns since the last sample
+	waitSampler
 
 	// tentative is the time since the last transition. It is taken back if the run ends there.
 	tentative []waitCharge
@@ -127,25 +150,30 @@ func (e *Engine) attributeWaits(to int64) {
 	if len(m.jobs) == 0 {
 		return
 	}
-	length := to - e.now
-	waited := float64(float64(length) * float64(len(m.jobs)))
-	m.total += waited
-	step := m.total / samplesPerTotal
-	if m.questions < exactQuestions || float64(length) >= step {
-		m.questions += len(m.jobs)
+
+	samplesBefore := m.samples
+	step, isCounted := m.pass(to-e.now, len(m.jobs))
+	if isCounted {
 		for _, j := range m.jobs {
 			e.countWait(j, to)
 		}
+	}
+	if e.calibration.further.waits != nil {
+		e.logWaits(to, samplesBefore, step, isCounted)
 		return
 	}
-	step = min(step, 1<<62)
-	for m.unsampled += waited; m.unsampled >= step; m.unsampled -= step {
-		// Multiples of the golden ratio spread the samples evenly over the list.
-		m.samples++
-		position, _ := bits.Mul64(m.samples*0x9e3779b97f4a7c15, uint64(len(m.jobs)))
-		j := m.jobs[position]
-		e.chargeWait(&e.usageOf(j).Sampled[e.waitCause(j)], int64(step))
+	for sample := samplesBefore + 1; sample <= m.samples; sample++ {
+		e.chargeWait(e.sumOfSample(sample), int64(step))
 	}
+}
+
+// sumOfSample returns the sum for the present cause of the waiting job that a sample asks about.
+func (e *Engine) sumOfSample(sample uint64) *ledger.Uint128 {
+	// Multiples of the golden ratio spread the samples evenly over the list.
+	jobs := e.usage.waits.jobs
+	position, _ := bits.Mul64(sample*0x9e3779b97f4a7c15, uint64(len(jobs)))
+	j := jobs[position]
+	return &e.usageOf(j).Sampled[e.waitCause(j)]
 }
 
 // countWait attributes all of one job's time from now to the next instant.

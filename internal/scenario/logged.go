@@ -93,27 +93,18 @@ type LoggedRun func(*sim.Config, PolicyChoice) (*hardware.Calibration, error)
 // Policy returns the one under which the run times were measured.
 func (l *LoggedCluster) Policy() PolicyChoice { return l.policy }
 
-// Config resolves the cluster and its jobs for a seed.
-func (l *LoggedCluster) Config(seed uint64) (*sim.Config, error) {
-	seeded := *l.file
-	seeded.Seed = &seed
-	s, err := resolve(&seeded, l.open, l.traces)
-	if err != nil {
-		return nil, fmt.Errorf("the cluster of workload.logged is invalid; correct or remove that field: %w", err)
-	}
-
-	hardware.Of(s.Config).Logged = l // a run of the logged cluster has the calibration that it records
-	return s.Config, nil
-}
-
 // Calibrate returns the calibration for a seed. It calls run unless an earlier call has succeeded.
 func (l *LoggedCluster) Calibrate(seed uint64, run LoggedRun) (*hardware.Calibration, error) {
 	return l.cache.Calibration(fmt.Sprint(l.key(), seed), func() (*hardware.Calibration, error) {
-		cfg, err := l.Config(seed)
+		seeded := *l.file
+		seeded.Seed = &seed
+		s, err := resolve(&seeded, l.open, l.traces)
 		if err != nil {
-			return nil, err
+			return nil, fmt.Errorf("the cluster of workload.logged is invalid; correct or remove that field: %w", err)
 		}
-		return run(cfg, l.policy)
+
+		hardware.Of(s.Config).Logged = l // a run of the logged cluster has the calibration that it records
+		return run(s.Config, l.policy)
 	})
 }
 

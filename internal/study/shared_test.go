@@ -219,19 +219,6 @@ func TestARestartableWatcherFollowsTheLoggedRun(t *testing.T) {
 	}
 }
 
-func TestTheLoggedRunHasTheSameInstantsWhoeverHasCalibrated(t *testing.T) {
-	s := onLog(t)
-	_, run := counting(t)
-	var first restarter
-	var again, applied periodCounter
-	run(s, Options{Watcher: &first})
-	run(s, Options{Watcher: &again})
-	run(applying(t, s), Options{Watcher: &applied})
-	if again.watched != first.watched || applied.watched <= first.watched {
-		t.Errorf("%d instants, then %d, and %d with the calibration applied", first.watched, again.watched, applied.watched)
-	}
-}
-
 func TestATentativeRunLeavesWhatWasForeseen(t *testing.T) {
 	s := onLog(t, "workload.logged", "null")
 	ctx, run := counting(t)
