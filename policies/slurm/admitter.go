@@ -19,6 +19,7 @@ type admitter struct {
 	serviceVersion int64 // of the nodes in service, when followService last ran
 
 	defaultTime int64
+	unlimited   bool // quotas limit no queue
 	plansAll    bool // backfill takes every earlier job for a rival; tests compare with this
 	view        sim.View
 	site        *slurmsite.Site
@@ -74,7 +75,7 @@ func (a *admitter) Reset(v sim.View) {
 		site = slurmsite.Default()
 	}
 	*a = admitter{
-		defaultTime: a.defaultTime, plansAll: a.plansAll, view: v, site: site, epoch: 1,
+		defaultTime: a.defaultTime, unlimited: a.unlimited, plansAll: a.plansAll, view: v, site: site, epoch: 1,
 		partitions:     newPartitions(v, site),
 		accounts:       newAccounts(site),
 		counters:       map[counterKey]*slurmsite.Amounts{},
@@ -94,6 +95,9 @@ func (a *admitter) Reset(v sim.View) {
 	}
 	if obeysQueues(site) {
 		a.quotas = slurmcore.NewQuotas(v)
+	}
+	if a.unlimited {
+		a.quotas.Lift()
 	}
 	a.limitsRunMinutes = site.LimitsRunMinutes()
 	a.largest = a.findLargestFactors()

@@ -21,9 +21,10 @@ func Declaration() policies.Declaration {
 	return policies.Declaration{
 		Name:   "slurm",
 		Doc:    "Slurm with the partitions, limits, priorities, preemption and reservations in the scenario's field slurm",
-		Params: []policies.Param{defaultTime.Param},
+		Params: []policies.Param{defaultTime.Param, param.QuotaLimits("GrpTRES")},
 		Build: func(s policies.Settings) sim.Policy {
-			return sim.Policy{Admitter: &admitter{defaultTime: defaultTime.Get(s)}, Binder: slurmcore.NewBinder(), Batch: true}
+			a := &admitter{defaultTime: defaultTime.Get(s), unlimited: !param.HasQuotaLimits(s)}
+			return sim.Policy{Admitter: a, Binder: slurmcore.NewBinder(), Batch: true}
 		},
 		SlurmRules: true,
 		Assumes:    assumptions,

@@ -33,7 +33,12 @@ func (o *outcome) Record(t sim.Transition) {
 
 func simulate(t *testing.T, text string) *outcome {
 	t.Helper()
-	f, err := file.Parse("case.yaml", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [slurm]\n"+text))
+	return simulateUnder(t, "slurm", text)
+}
+
+func simulateUnder(t *testing.T, policy, text string) *outcome {
+	t.Helper()
+	f, err := file.Parse("case.yaml", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: ["+policy+"]\n"+text))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +47,7 @@ func simulate(t *testing.T, text string) *outcome {
 		t.Fatal(err)
 	}
 	o := &outcome{s.Config, map[string][]string{}, map[string][]string{}, map[string][]string{}}
-	e, err := sim.New(s.Config, s.Policies[0].Declaration.New(nil), o)
+	e, err := sim.New(s.Config, s.Policies[0].Declaration.New(s.Policies[0].Params), o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -234,5 +239,15 @@ func TestRules(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestQuotasLimitAQueueUnlessTheyAreLifted(t *testing.T) {
+	const pair = "queues: [{name: a, quota: {gpu: 8}}]\nworkload: {jobs: [{id: x, queue: a, gpus: 8, duration: 1h}, {id: y, queue: a, gpus: 8, duration: 1h}]}"
+	for limits, startTogether := range map[string]bool{"on": false, "off": true} {
+		o := simulateUnder(t, `{name: slurm, quotaLimits: "`+limits+`"}`, hosts(2)+pair)
+		if slices.Equal(o.starts["x"], o.starts["y"]) != startTogether {
+			t.Errorf("with quotaLimits %s, the starts are %v", limits, o.starts)
+		}
 	}
 }

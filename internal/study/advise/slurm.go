@@ -245,6 +245,15 @@ func (e *edit) riskSlurmPreemption(site *file.Slurm) {
 }
 
 func removeGroupLimits(s *setup) *edit {
+	e := removeSiteLimits(s)
+	queuesRepeatRules := s.Config.Slurm != nil && s.Config.Slurm.Mapping != nil
+	if e != nil || queuesRepeatRules {
+		return e
+	}
+	return shareQueueLimits(s)
+}
+
+func removeSiteLimits(s *setup) *edit {
 	e := &edit{text: "Remove the GPU limits of accounts and QOS (GrpTRES), so that each can use what the others do not."}
 	site := s.site()
 	do, undo := e.instructions(slurmFile, site.Seen != nil)
