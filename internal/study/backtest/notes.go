@@ -53,7 +53,22 @@ func (r *Report) matchNotes() (notes notice.List) {
 		notes.Add(notice.Doubt("poor-tail", opening+"in the simulation.", tableprint.Duration(row.Recorded), tableprint.Duration(row.Raw)).
 			WithShort(opening+"here.", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)))
 	}
-	return notes
+	return append(notes, r.firstPartNotes()...)
+}
+
+// firstPartNotes keeps a match of the scored jobs from hiding that the earlier ones are off twofold, which run reports
+// for the whole log.
+func (r *Report) firstPartNotes() notice.List {
+	if r.Stated || r.Match == record.Poor {
+		return nil
+	}
+	mean := &r.Rows[0]
+	if max(mean.Factor, 1/mean.Factor) < 2 {
+		return nil
+	}
+	simulated := corrected(1/mean.Factor, mean.Naive)
+	return notice.List{notice.Doubt("poor-first-part", "The earlier jobs match poorly: their mean wait was %s, and is %s here.",
+		tableprint.Rounded(mean.Naive), tableprint.Rounded(simulated))}
 }
 
 // overall sums the rows of all jobs, which tells in which direction the simulation errs.

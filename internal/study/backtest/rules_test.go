@@ -158,3 +158,14 @@ func TestAGoodMatchOnADoubtfulLoadIsNoReasonToSize(t *testing.T) {
 		}
 	}
 }
+
+func TestAGoodMatchNamesAFirstPartThatIsFarOff(t *testing.T) {
+	for recorded, want := range map[int64]string{900: "", 3000: "The earlier jobs match poorly: their mean wait was 50m, and is 10m here."} {
+		r := Report{Match: record.Good}
+		r.addAllRows(jobs(1, recorded, 600), jobs(1, 1200, 1200))
+		got := strings.Join(r.firstPartNotes().Sentences(), " ")
+		if got != want {
+			t.Errorf("after a recorded wait of %d s: got %q, want %q", recorded, got, want)
+		}
+	}
+}
