@@ -23,6 +23,7 @@ const (
 const (
 	BorrowingRow  StepName = "borrowing"   // DefaultStep with queues that borrow
 	AssumedRow    StepName = "assumed"     // the scheduler that a log is assumed to come from
+	SettingRow    StepName = "setting"     // DefaultStep with another setting of its scheduler
 	CombinedRow   StepName = "combined"    // a later step with queues that borrow
 	ExactTimesRow StepName = "exact-times" // DefaultStep with the true run times as time limits
 )
@@ -46,6 +47,10 @@ type Step struct {
 	Oversubscription float64 `json:"oversubscription,omitempty"`
 	// OperatorSeconds is notice.after, or 0 without an operator.
 	OperatorSeconds float64 `json:"operator_seconds,omitempty"`
+
+	// Setting is the candidate of advise that SettingRow applies, and Action words it as an imperative clause.
+	Setting string `json:"setting,omitempty"`
+	Action  string `json:"action,omitempty"`
 
 	// MissedWaitSeconds is the recorded mean wait, if the first step matches it poorly. Other steps have 0.
 	MissedWaitSeconds float64 `json:"missed_wait_seconds,omitempty"`
@@ -76,6 +81,8 @@ type Uplinks struct {
 type Probe struct {
 	Oversubscription float64  `json:"oversubscription"`
 	Enough           StepName `json:"enough"`
+	// MayPay says that topology is not needed, but has a quarter less work delay in the mean than the step that is enough.
+	MayPay bool `json:"may_pay,omitempty"`
 }
 
 // AsStep returns a copy of the setup of a configuration, for one of the steps.

@@ -2,6 +2,7 @@ package ranking
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -52,11 +53,24 @@ func HoldNotes(all []*Candidate, implied *Candidate) notice.List {
 	h := worst.hold()
 	fact := fmt.Sprintf("job %s holds %s idle for %s", text.OneLine(h.Job), text.Count(int(h.GPUs), "GPU"), tableprint.Rounded(h.Seconds))
 	if !worst.RestsOnHold() {
-		return notice.List{notice.Warning(longHold, "Under %s, %s.", worst.Name, fact)}
+		return notice.List{notice.Warning(longHold, "%s, %s.", worst.under(), fact)}
 	}
-	n := notice.Doubt(longHold, "Under %s, %s. Those delays assume that nobody steps in.", worst.Name, fact)
+	n := notice.Doubt(longHold, "%s, %s. Those delays assume that nobody steps in.", worst.under(), fact)
 	if worst == implied {
 		n = n.WithShort("%s", text.Sentence("the delays assume that nobody steps in while "+fact))
 	}
 	return notice.List{n}
+}
+
+// under begins a sentence on a policy, a step or a cell of a sweep.
+func (c *Candidate) under() string {
+	step, isStep := strings.CutPrefix(c.Name, "+ ")
+	policy, isCell := strings.CutSuffix(c.Name, "/"+c.Setting)
+	switch {
+	case isStep, c.Step() == metrics.BorrowingRow, c.Step() == metrics.SettingRow:
+		return "With " + step
+	case isCell:
+		return "Under " + policy + " with " + c.Setting
+	}
+	return "Under " + c.Name
 }

@@ -11,15 +11,28 @@ import (
 
 // Reasons say what the other rows would do, and why jobs still wait. The larger levers come first.
 func (s *Steps) Reasons() []string {
-	levers := []string{s.otherLevers(), s.fasterScheduler()}
+	if s.Proposed() == s.setting || s.Proposed() == s.combined {
+		return slices.DeleteFunc([]string{s.alternative(), s.FasterScheduler(), s.remainingWait()}, isEmpty)
+	}
+	levers := []string{s.otherLevers(), s.FasterScheduler()}
 	details := []string{s.topologyNeedsCohort(), s.blockingStays(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait()}
 	return slices.DeleteFunc(slices.Concat(levers, details), isEmpty)
+}
+
+// alternative gives the gain of the row that would be proposed without the setting and the combined row.
+func (s *Steps) alternative() string {
+	others := *s
+	others.setting, others.combined = nil, nil
+	if !others.NeedsChange() {
+		return ""
+	}
+	return "Or only " + others.Proposal() + "."
 }
 
 // otherLevers is smallerLever, and the delay with borrowing and the steps together.
 func (s *Steps) otherLevers() string {
 	smaller := s.smallerLever()
-	if s.combined == nil {
+	if s.combined == nil || s.combinedClause() != "" {
 		return smaller
 	}
 
@@ -78,7 +91,7 @@ func (s *Steps) blockingStays() string {
 	if !lacksGangAdmission || s.All[0].Interventions() == 0 || s.Proposed().Step() != metrics.PackingStep {
 		return ""
 	}
-	return "Packing makes blocked gangs rare; only gang admission rules them out."
+	return "Packing makes blocked gangs rarer; only gang admission rules them out."
 }
 
 func (s *Steps) earlierSteps() string {
@@ -119,6 +132,8 @@ func (s *Steps) laterSteps() string {
 		later = slices.DeleteFunc(later, func(step *Candidate) bool { return slices.Contains(s.ToCombine(), step) })
 	}
 	switch {
+	case s.Proposed() == s.All[0] && (s.hasFasterScheduler() || s.otherStartNeedsChange()): // the headline has no room for it
+		return rival
 	case s.Proposed() == s.All[0], len(s.All) == 1:
 		return ""
 	case rival != "":
@@ -145,8 +160,11 @@ func (s *Steps) remainingWait() string {
 		return ""
 	}
 	subject := "Jobs"
-	if proposed != s.All[0] { // today's cause may be another one
+	switch {
+	case proposed != s.All[0]: // today's cause may be another one
 		subject = "With the change, jobs"
+	case s.facts().MissedWaitSeconds > 0: // so may the real one
+		subject = "In the replay, jobs"
 	}
 	cause, _ := proposed.causeOfWaits(subject)
 	return cause

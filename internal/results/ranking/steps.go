@@ -18,6 +18,7 @@ type Steps struct {
 
 	Borrowing *Candidate // the first step with queues that borrow, or nil
 
+	setting    *Candidate // the first step with a setting that is far ahead of the other levers, or nil
 	combined   *Candidate // Borrowing with the steps of ToCombine, or nil
 	exactTimes *Candidate // the first step with exact time limits, or nil
 
@@ -57,7 +58,7 @@ func (c *Candidate) withPacking() *Candidate {
 // storedRows returns the rows that are stored with a policy.
 func (c *Candidate) storedRows() []*Candidate {
 	rows := []*Candidate{c.withPacking()}
-	beside := []metrics.StepName{metrics.BorrowingRow, metrics.AssumedRow, metrics.CombinedRow, metrics.ExactTimesRow}
+	beside := []metrics.StepName{metrics.BorrowingRow, metrics.SettingRow, metrics.AssumedRow, metrics.CombinedRow, metrics.ExactTimesRow}
 	for _, name := range slices.Concat(beside, stepOrder) {
 		rows = append(rows, c.derived(func(r *metrics.Run) *metrics.Run { return r.FurtherRow(name) }))
 	}
@@ -88,7 +89,8 @@ func StepsOf(policies []*Candidate) *Steps {
 	}
 
 	// 2. Put the steps in order. Today's scheduler may lack some, but those of Kubernetes lack at most Kueue.
-	s := &Steps{Borrowing: rows[metrics.BorrowingRow], combined: rows[metrics.CombinedRow], exactTimes: rows[metrics.ExactTimesRow]}
+	s := &Steps{Borrowing: rows[metrics.BorrowingRow], setting: rows[metrics.SettingRow], combined: rows[metrics.CombinedRow],
+		exactTimes: rows[metrics.ExactTimesRow]}
 	for _, name := range stepOrder {
 		mayLack := len(s.All) > 0 && (s.BeginsAtToday() || name == metrics.GangStep)
 		if c := rows[name]; c != nil {
@@ -119,7 +121,8 @@ func FirstEnough(steps []*Candidate) int {
 	isRival := func(later *Candidate) bool {
 		c := compared(later, steps[0])
 		costsDelay := c.Winner != A && (c.WorkDelay == B || c.JobDelay == B)
-		isPoorCure := offersGangs && later.Step() == metrics.PackingStep && costsDelay // gangs can still block each other
+		gainsNothing := c.Winner != A && !later.hasLessMeanDelay(steps[0])
+		isPoorCure := later.Step() == metrics.PackingStep && (offersGangs && costsDelay || gainsNothing) // gangs can still block each other
 		return steps[0].yieldsTo(later) && !isPoorCure
 	}
 	rivals := append(steps[:1:1], lists.Filter(steps[1:], isRival)...)
@@ -136,8 +139,18 @@ func (c *Candidate) comesCloseTo(later, first *Candidate) bool {
 	gainOf := func(step *Candidate) float64 { return first.amount(metrics.WorkDelay) - step.amount(metrics.WorkDelay) }
 	hasMostOfTheGain := c.hasLessMeanDelay(first) && gainOf(c) > clearShare*gainOf(later)
 	againstFirst := compared(c, first)
-	hasDrawback := c.yieldsTo(later) || againstFirst.JobDelay == B || againstFirst.Undone == B
+	isFarBehind := c.yieldsTo(later) && !c.lacksOnlySomeJobDelay(later, first)
+	hasDrawback := isFarBehind || againstFirst.JobDelay == B || againstFirst.Undone == B
 	return hasMostOfTheGain && !hasDrawback
+}
+
+// lacksOnlySomeJobDelay reports whether a later step is better in nothing but the job delay, and this one has most of
+// that gain over the first too.
+func (c *Candidate) lacksOnlySomeJobDelay(later, first *Candidate) bool {
+	gainOf := func(step *Candidate) float64 { return first.amount(metrics.JobDelay) - step.amount(metrics.JobDelay) }
+	sides := compared(later, c)
+	isLateInMore := slices.Contains([]Side{sides.WorkDelay, sides.Undone, sides.Speed}, A)
+	return !isLateInMore && c.Interventions() == 0 && gainOf(later) > 0 && gainOf(c) > clearShare*gainOf(later)
 }
 
 // hasLessMeanDelay reports whether the mean work delay is lower by enough, whether or not the replays overlap.
@@ -218,6 +231,9 @@ func (s *Steps) nameRows() {
 	if s.Borrowing != nil {
 		s.Borrowing.Name = "borrowing alone"
 	}
+	if s.setting != nil {
+		s.setting.Name = s.setting.setup().Step.Setting + " alone"
+	}
 	if s.combined != nil {
 		s.combined.Name = "with " + s.Noun(s.lastToCombine()) + " too"
 	}
@@ -257,7 +273,7 @@ func (s *Steps) lendsQuotas() bool {
 
 // Rows returns the steps, and then the rows beside them.
 func (s *Steps) Rows() []*Candidate {
-	beside := lists.Filter([]*Candidate{s.kueueAlone, s.Borrowing, s.combined, s.exactTimes}, func(c *Candidate) bool { return c != nil })
+	beside := lists.Filter([]*Candidate{s.kueueAlone, s.Borrowing, s.combined, s.setting, s.exactTimes}, func(c *Candidate) bool { return c != nil })
 	return slices.Concat(s.All, beside, s.others)
 }
 
@@ -281,6 +297,25 @@ func (s *Steps) KeepRows(kept []string) {
 
 // Proposed returns the row that the headline proposes, which is the first step if nothing helps. The largest gain leads.
 func (s *Steps) Proposed() *Candidate {
+	lever := s.largerLever()
+	switch {
+	case s.combined != nil && NeedsBoth(s.combined, lever, s.All[0]):
+		return s.combined
+	case s.combined == nil && s.setting != nil:
+		return s.setting
+	}
+	return lever
+}
+
+// NeedsBoth reports whether two changes together beat today's work delay, and one alone has under half of that gain.
+func NeedsBoth(both, one, today *Candidate) bool {
+	gainOf := func(c *Candidate) float64 { return today.amount(metrics.WorkDelay) - c.amount(metrics.WorkDelay) }
+	c := compared(both, today)
+	return c.Winner == A && c.WorkDelay == A && !both.trades(metrics.JobDelay, today) && gainOf(both) > 2*gainOf(one)
+}
+
+// largerLever returns the chosen step or borrowing.
+func (s *Steps) largerLever() *Candidate {
 	chosen := s.chosen()
 	if !s.BorrowingHelps() {
 		return chosen
@@ -311,10 +346,19 @@ func (s *Steps) lastToCombine() *Candidate { return s.All[min(max(1, s.Enough), 
 // delay than either alone, at least in the mean.
 func (s *Steps) GainsByCombining(combined *Candidate) bool {
 	gainsOver := func(alone *Candidate) bool {
-		isFarLower := combined.hasLessMeanDelay(alone) && combined.amount(metrics.WorkDelay) < clearShare*alone.amount(metrics.WorkDelay)
-		return isFarLower || isFarAhead(combined, alone)
+		return combined.HasFarLowerMean(alone) || isFarAhead(combined, alone)
 	}
-	return beats(combined, s.All[0]) && gainsOver(s.Borrowing) && gainsOver(s.chosen())
+	beatsSetting := s.setting == nil || gainsOver(s.setting)
+	return beats(combined, s.All[0]) && gainsOver(s.Borrowing) && gainsOver(s.chosen()) && beatsSetting
+}
+
+// FarthestAhead returns the position of the row with the least work delay among those that are far ahead of a rival, or -1.
+func FarthestAhead(rows []*Candidate, rival *Candidate) int {
+	ahead := lists.Filter(rows, func(c *Candidate) bool { return isFarAhead(c, rival) })
+	if len(ahead) == 0 {
+		return -1
+	}
+	return slices.Index(rows, slices.MinFunc(ahead, byAmount(metrics.WorkDelay)))
 }
 
 // chosen returns the step that is enough, or Kueue alone if that does as well without packing.
@@ -338,11 +382,12 @@ func StepsIn(f *Finding) *Steps { return f.steps }
 
 // Notes returns what qualifies the setup of the headline.
 func (s *Steps) Notes() notice.List {
-	first, proposed := s.All[0], s.Proposed()
+	first, proposed, other := s.All[0], s.Proposed(), s.OtherStart()
 	notes := MinorVerdicts([]*Candidate{proposed})
 	for i, n := range notes {
-		if n.Code == notice.Overloaded {
-			notes[i] = s.qualifiedOverload(n)
+		needsGuessedJobs := n.Code == notice.Overloaded && other != nil && !other.IsOverloaded
+		if needsGuessedJobs {
+			notes[i] = n.Weighing(notice.MayChange)
 		}
 	}
 	notes.Add(HoldNotes(lists.Distinct([]*Candidate{first, proposed}), first)...)
@@ -352,24 +397,6 @@ func (s *Steps) Notes() notice.List {
 		notes.Add(notice.Warning(notice.Chance, OneReplay))
 	}
 	return notes
-}
-
-// qualifiedOverload weakens the note on an overload that a short log cannot show.
-func (s *Steps) qualifiedOverload(n notice.Note) notice.Note {
-	const mostUnwanted = 0.25 // of the window's GPU-hours
-	first := s.All[0]
-	hasNoBacklog := first.amount("window.gpu_hours.no_demand") > mostUnwanted*first.amount("window.gpu_hours.capacity")
-	if hasNoBacklog {
-		n = notice.Doubt(notice.Overloaded, "Jobs ask for %.0f%% of the cluster, but much of that runs after the log. Only a longer log can show an overload.",
-			max(101, 100*first.steadyLoad()))
-	}
-
-	other := s.OtherStart()
-	needsGuessedJobs := other != nil && !other.IsOverloaded
-	if needsGuessedJobs {
-		n = n.Weighing(notice.MayChange)
-	}
-	return n
 }
 
 // lossNotes names the groups that lose by the proposed row. A queue or size class belongs in the headline if its delay

@@ -54,6 +54,9 @@ func TestTheSimplestStepThatSufficesIsEnough(t *testing.T) {
 		{[...]stepRun{slow, {work: 46, job: 46}, {work: 43, job: 43}, {work: 43, job: 43}, slow}, metrics.GangStep, "43m late instead of 50m"},
 		{[...]stepRun{blocked, blocked, blocked, blocked, slow}, metrics.DefaultStep, "No step helps, although gangs block each other 3 times."},
 		{[...]stepRun{slow, slow, {work: 12, job: 12}, fast, slow}, metrics.TopologyStep, "Packing and Kueue give nearly all of that: work finishes 12m late."},
+		{[...]stepRun{slow, {work: 10, job: 14}, {work: 10, job: 14}, fast, slow}, metrics.PackingStep,
+			"With topology too, the average job finishes 10m late instead of 14m."},
+		{[...]stepRun{slow, {work: 10, job: 30}, {work: 10, job: 30}, fast, slow}, metrics.TopologyStep, "Use Kueue with topology"},
 		{[...]stepRun{slow, slow, slow, fast, slow}, metrics.TopologyStep, "not by a faster network"},
 		{[...]stepRun{stalled, stalled, stalled, fast, slow}, metrics.TopologyStep, "instead of 50m, if the guessed training models are right."},
 	} {

@@ -42,34 +42,61 @@ func (s *Steps) Noun(row *Candidate) string {
 // Headline names the change with the largest gain, and what it saves.
 func (s *Steps) Headline() []string {
 	first, proposed := s.All[0], s.Proposed()
-	if proposed == first {
-		return []string{s.noGain()}
+	if hedged := s.hedgedHeadline(); hedged != "" {
+		return []string{hedged}
 	}
 
-	if cost := s.costOfProposed(); cost != "" {
-		return []string{s.sentence("it is a trade-off: " + s.tradeOff(cost))}
-	}
-
-	if s.littleIsAtStake() {
-		return []string{s.sentence("there is little to gain: " + s.Lateness() + " if you " + s.action(proposed))}
-	}
-
-	if other := s.OtherStart(); other != nil && other.IsHarmed {
-		return []string{s.sentence("it depends on what ran before the log whether to " + s.Proposal())}
-	}
-
-	proposal := s.sentence(s.Proposal())
-	isUncertain := s.IsConditional() || s.OtherStart() != nil
-	if isUncertain { // no money is saved on a scheduler that the site may not run, or on jobs that may not have run
+	proposal := s.sentence(s.Proposal() + s.combinedClause())
+	isUncertain := s.IsConditional() || s.OtherStart() != nil || s.facts().MissedWaitSeconds > 0
+	if isUncertain { // no money is saved on a scheduler that the site may not run, or on jobs and waits that it may not have
 		return []string{proposal}
 	}
 	return slices.DeleteFunc([]string{proposal, saving(first, proposed)}, isEmpty)
 }
 
-// Proposal is an imperative clause with the change and its gain. The steps must propose a change.
+// hedgedHeadline is "" if the steps propose a change without reserve.
+func (s *Steps) hedgedHeadline() string {
+	proposed, other := s.Proposed(), s.OtherStart()
+	switch {
+	case proposed == s.All[0]:
+		return s.noGain()
+	case s.costOfProposed() != "":
+		return s.sentence("it is a trade-off: " + s.tradeOff(s.costOfProposed()))
+	case s.littleIsAtStake():
+		return s.sentence("there is little to gain: " + s.Lateness() + " if you " + s.action(proposed))
+	case other != nil && other.IsHarmed:
+		return s.sentence("it depends on what ran before the log whether to " + s.Proposal())
+	}
+	return ""
+}
+
+// combinedClause continues the Proposal with the far lower work delay of borrowing and the steps together. It is "" if
+// either gain needs more words than a figure.
+func (s *Steps) combinedClause() string {
+	first, proposed := s.All[0], s.Proposed()
+	if s.combined == nil || farLowerDelay(s.combined, proposed) != metrics.WorkDelay || s.combined.LeadsByGuess(s.Borrowing) {
+		return ""
+	}
+	isPlainGain := Gain(first, proposed) == changeOf(metrics.WorkDelay, first, proposed) && !s.RestsOnGuess()
+	if !isPlainGain || s.hedgedHeadline() != "" || drawbackOf(proposed, s.combined) != "" {
+		return ""
+	}
+
+	others := []string{s.Noun(s.Borrowing)}
+	if proposed == s.Borrowing {
+		others = lists.Map(s.ToCombine(), s.Noun)
+	}
+	return ", and " + rounded(s.combined, metrics.WorkDelay) + " with " + text.List(others) + " too"
+}
+
+// Proposal is an imperative clause with the change, its gain and any cost. The steps must propose a change.
 func (s *Steps) Proposal() string {
-	proposed := s.Proposed()
-	return s.action(proposed) + ": " + Gain(s.All[0], proposed) + s.guessClauseIf(s.RestsOnGuess())
+	first, proposed := s.All[0], s.Proposed()
+	gain, cost := Gain(first, proposed), s.costOfProposed()
+	if cost != "" && drawbackOf(first, proposed) == "" {
+		gain += "; but with it, " + cost
+	}
+	return s.action(proposed) + ": " + gain + s.guessClauseIf(s.RestsOnGuess())
 }
 
 // littleIsAtStake reports whether the first step finishes all jobs unaided, and within minutes of their ideal. No
@@ -103,12 +130,14 @@ func (s *Steps) tradeOff(cost string) string {
 }
 
 // costOfProposed words the delay that the proposed row lengthens, if it only ends the blockings of the first, or
-// pays for its gain with the job delay. Otherwise it is "".
+// pays for its gain with the other delay. Otherwise it is "".
 func (s *Steps) costOfProposed() string {
 	first, proposed := s.All[0], s.Proposed()
 	switch c := compared(proposed, first); {
-	case c.Winner == A && !c.Outright && proposed.tradesJobDelay(first):
+	case c.Winner == A && !c.Outright && proposed.trades(metrics.JobDelay, first):
 		return changeOf(metrics.JobDelay, first, proposed)
+	case c.Winner == A && !c.Outright && proposed.trades(metrics.WorkDelay, first):
+		return changeOf(metrics.WorkDelay, first, proposed)
 	case c.Winner == A || first.Interventions() == 0:
 		return ""
 	case c.WorkDelay == B:
@@ -119,11 +148,15 @@ func (s *Steps) costOfProposed() string {
 	return ""
 }
 
-// tradesJobDelay reports whether the mean job delay rises by over a tenth of what the work delay falls. Replays that
-// overlap do not show such a rise to be chance.
-func (c *Candidate) tradesJobDelay(before *Candidate) bool {
-	own, earlier := c.amount(metrics.JobDelay), before.amount(metrics.JobDelay)
-	gain := before.amount(metrics.WorkDelay) - c.amount(metrics.WorkDelay)
+// trades reports whether the mean of one delay rises by over a tenth of what the other falls. Replays that overlap do not
+// show such a rise to be chance.
+func (c *Candidate) trades(metric string, before *Candidate) bool {
+	other := metrics.WorkDelay
+	if metric == metrics.WorkDelay {
+		other = metrics.JobDelay
+	}
+	own, earlier := c.amount(metric), before.amount(metric)
+	gain := before.amount(other) - c.amount(other)
 	return own > earlier && FarApart(own, earlier) && own-earlier > leastShare*gain
 }
 
@@ -137,8 +170,11 @@ func (s *Steps) sentence(clause string) string {
 
 // RestsOnGuess reports whether the headline proposes a step that beats an earlier one with the help of guessed models.
 func (s *Steps) RestsOnGuess() bool {
-	if s.Proposed() == s.Borrowing {
+	switch s.Proposed() {
+	case s.Borrowing, s.setting:
 		return false
+	case s.combined:
+		return s.combined.LeadsByGuess(s.Borrowing)
 	}
 	enough := s.All[s.Enough]
 	return slices.ContainsFunc(s.All[:s.Enough], func(c *Candidate) bool { return beats(enough, c) && enough.LeadsByGuess(c) })
@@ -181,6 +217,10 @@ func (s *Steps) action(row *Candidate) string {
 	switch {
 	case row == s.Borrowing:
 		return "let the queues borrow"
+	case row == s.combined:
+		return "let the queues borrow, with " + text.List(lists.Map(s.ToCombine(), s.Noun))
+	case row == s.setting:
+		return row.setup().Step.Action
 	case row == s.kueueAlone:
 		return admit
 	case s.lendsQuotas() && row.Step() == metrics.GangStep:
@@ -265,12 +305,12 @@ func saving(before, after *Candidate) string {
 func (s *Steps) noGain() string {
 	first := s.All[0]
 	if s.lacksRecordedWaits() {
-		return "The real waits have a cause that this replay lacks, such as limits or reservations: here, " + s.Lateness() + "."
+		return "The real waits have a cause that this replay lacks, such as limits or fewer nodes: here, " + s.Lateness() + "."
 	}
 	if s.otherStartNeedsChange() {
 		return s.sentence(s.Lateness() + ", depending on what ran before the log")
 	}
-	if rival := s.rival(); rival != "" {
+	if rival := s.rival(); rival != "" && !s.hasFasterScheduler() {
 		if s.IsConditional() {
 			return s.sentence("no step is clearly better") + " " + rival
 		}
@@ -290,7 +330,9 @@ func (s *Steps) noGain() string {
 		return s.sentence("keep it: " + finding)
 	case !s.BeginsAtToday():
 		return "The scheduler is not the problem: " + finding + "."
-	case slices.ContainsFunc(s.FasterWhatIfs(), s.beatsToday):
+	case s.hasFasterScheduler() && s.rival() != "":
+		return text.Sentence(s.Lateness() + ", and no step is clearly better")
+	case s.hasFasterScheduler():
 		return text.Sentence(finding)
 	case len(s.stepsWithoutGain()) == 0:
 		return "Keep the scheduler: " + s.Lateness() + "."
@@ -342,12 +384,16 @@ func (s *Steps) rival() string {
 	for _, later := range rivals {
 		guess := s.guessClauseIf(later.LeadsByGuess(enough))
 		c := compared(later, enough)
+		if c.Winner == A && s.Enough > 0 {
+			return text.Sentence("with " + s.Noun(later) + " too, " + Gain(enough, later) + guess)
+		}
 		if c.WorkDelay == A || c.JobDelay == A {
 			return text.Sentence(s.Noun(later) + " is a trade-off: " + Gain(enough, later) + guess)
 		}
 		for _, metric := range []string{metrics.WorkDelay, metrics.JobDelay} {
 			_, overlaps := lowerDelay(metric, later, enough)
-			if overlaps && later.amount(metric) < clearShare*enough.amount(metric) {
+			isWorthNaming := later.amount(metric) < clearShare*enough.amount(metric) || metric == metrics.WorkDelay && later.hasLessMeanDelay(enough)
+			if overlaps && isWorthNaming {
 				return fmt.Sprintf("With %s, %s%s, but the replays overlap.", s.Noun(later), changeOf(metric, enough, later), guess)
 			}
 		}

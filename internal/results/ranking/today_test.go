@@ -143,7 +143,7 @@ func TestAChangeThatHarmsWithTheOtherStartIsNoOrder(t *testing.T) {
 func TestAReplayWithoutTheRealWaitsKeepsNoScheduler(t *testing.T) {
 	for recordedMinutes, want := range map[float64]string{
 		60:  "Keep the scheduler: work finishes 25m late.",
-		200: "The real waits have a cause that this replay lacks, such as limits or reservations: here, work finishes 25m late.",
+		200: "The real waits have a cause that this replay lacks, such as limits or fewer nodes: here, work finishes 25m late.",
 	} {
 		today := fromToday("backfill", metrics.DefaultStep, 25)
 		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 25 * 60})
@@ -234,11 +234,12 @@ func TestTheLargerGainLeads(t *testing.T) {
 func TestTwoLeversAreCombined(t *testing.T) {
 	today, borrowing, both := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.BorrowingRow, 20), fromToday("gang", metrics.CombinedRow, 10)
 	for packedMinutes, want := range map[float64]string{
-		40: "Packing alone gives 40m. Both together give 10m.",
-		50: "With borrowing and packing together, work finishes 10m late.",
+		40: "instead of 50m, and 10m with packing too. Packing alone gives 40m.",
+		50: "instead of 50m, and 10m with packing too.",
 	} {
 		steps := besideKubernetes(today, fromToday("gang", metrics.PackingStep, packedMinutes), borrowing, both).steps
-		if got := steps.Reasons(); !slices.Equal(got, []string{want}) {
+		got := strings.Join(append(steps.Headline()[:1], steps.Reasons()...), " ")
+		if !strings.HasSuffix(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
@@ -248,6 +249,83 @@ func TestTwoLeversAreCombined(t *testing.T) {
 	const cost = "Both together give 10m; but with it, the average job finishes 30m late instead of 20m."
 	if !steps.GainsByCombining(steps.combined) || !strings.HasSuffix(steps.Reasons()[0], cost) {
 		t.Errorf("a pair that costs some job delay: %q", steps.Reasons())
+	}
+}
+
+func TestAPairIsProposedIfOneLeverHasUnderHalfItsGain(t *testing.T) {
+	today, packed := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 50)
+	steps := besideKubernetes(today, packed, fromToday("gang", metrics.BorrowingRow, 40), fromToday("gang", metrics.CombinedRow, 10)).steps
+	const headline = "Let the queues borrow, with packing: work finishes 10m late instead of 50m."
+	const reason = "Or only let the queues borrow: work finishes 40m late instead of 50m."
+	if steps.Headline()[0] != headline || !slices.Equal(steps.Reasons(), []string{reason}) {
+		t.Errorf("got %q and %q", steps.Headline(), steps.Reasons())
+	}
+}
+
+func TestARiseOfEitherDelayIsATrade(t *testing.T) {
+	row := func(work, job float64) *Candidate {
+		values := metrics.Values{{Name: metrics.WorkDelay, Number: 60 * work}, {Name: metrics.JobDelay, Number: 60 * job}}
+		return &Candidate{Runs: []*metrics.Run{{Metrics: values}}}
+	}
+	today := row(200, 40)
+	if !row(260, 10).trades(metrics.WorkDelay, today) || row(205, 10).trades(metrics.WorkDelay, today) || row(10, 50).trades(metrics.JobDelay, today) {
+		t.Error("only a clear rise of over a tenth of the other delay's gain is a trade")
+	}
+}
+
+func TestPackingThatShortensNoDelayIsNoCure(t *testing.T) {
+	blocked, same := stepRun{work: 50, job: 50, interventions: 1}, stepRun{work: 49, job: 50}
+	steps := Rank(policiesWith(true, [...]stepRun{blocked, same, same, same, same})).steps
+	if got := steps.All[steps.Enough].Step(); got != metrics.GangStep {
+		t.Errorf("%s is enough", got)
+	}
+}
+
+func TestASettingThatIsFarAheadLeads(t *testing.T) {
+	setting := fromToday("gang", metrics.SettingRow, 10)
+	setting.Setup.Step.Setting, setting.Setup.Step.Action = "strategy", "admit jobs strictly in order"
+	today, packed := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 30)
+	steps := besideKubernetes(today, packed, setting).steps
+
+	const headline = "Admit jobs strictly in order: work finishes 10m late instead of 50m."
+	const reason = "Or only pack pods onto few nodes: work finishes 30m late instead of 50m."
+	if steps.Headline()[0] != headline || !slices.Equal(steps.Reasons(), []string{reason}) || steps.Proposed().Name != "strategy alone" {
+		t.Errorf("got %q and %q for the row %q", steps.Headline(), steps.Reasons(), steps.Proposed().Name)
+	}
+
+	nearlyAsGood := &Candidate{Runs: []*metrics.Run{new(fromToday("gang", metrics.SettingRow, 25))}}
+	rows := []*Candidate{nearlyAsGood, steps.setting}
+	if FarthestAhead(rows, steps.All[1]) != 1 || FarthestAhead(rows[:1], steps.All[1]) != -1 {
+		t.Error("only the row with a third of the delay is far ahead of packing")
+	}
+}
+
+func TestAPoorMatchGivesNoPriceAndNoRealCause(t *testing.T) {
+	slow, fast := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}
+	steps := Rank(policiesWith(true, [...]stepRun{slow, fast, fast, fast, slow})).steps
+	steps.facts().MissedWaitSeconds = 60
+	if got := steps.Headline(); len(got) != 1 {
+		t.Errorf("the headline is %q", got)
+	}
+
+	steps.Enough = 0
+	steps.All[0].Runs[0].WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}}}
+	if got := steps.remainingWait(); !strings.HasPrefix(got, "In the replay, jobs wait") {
+		t.Errorf("the cause is %q", got)
+	}
+}
+
+func TestAHoldNamesItsRowInWords(t *testing.T) {
+	for want, c := range map[string]*Candidate{
+		"With packing":                       {Name: "+ packing"},
+		"Under kube-scheduler with nodes=44": {Name: "kube-scheduler/nodes=44", Setting: "nodes=44"},
+		"Under Kueue":                        {Name: "Kueue"},
+	} {
+		c.Runs = []*metrics.Run{{}}
+		got := c.under()
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
 	}
 }
 
@@ -268,7 +346,7 @@ func TestOnlyASevereLossOfAQueueIsInTheHeadline(t *testing.T) {
 func TestPackingIsNoCureForBlockedGangs(t *testing.T) {
 	blocked, fast := stepRun{work: 50, job: 50, interventions: 1}, stepRun{work: 10, job: 10}
 	got := Conclusion(Rank(policiesWith(true, [...]stepRun{blocked, fast, fast, fast, fast})))
-	if !slices.Contains(got, "Packing makes blocked gangs rare; only gang admission rules them out.") {
+	if !slices.Contains(got, "Packing makes blocked gangs rarer; only gang admission rules them out.") {
 		t.Errorf("got %q", got)
 	}
 }
@@ -317,6 +395,19 @@ func TestAnOverloadNeedsABusyWindow(t *testing.T) {
 			{Name: "window.gpu_hours.capacity", Number: 100}, {Name: "window.gpu_hours.no_demand", Number: unwanted}}...)
 		if got := besideKubernetes(today).steps.Notes().Only(notice.Overloaded)[0].Brief(); !strings.Contains(got, want) {
 			t.Errorf("with %v%% of the GPU-hours without demand: %s", unwanted, got)
+		}
+	}
+}
+
+func TestAFewDaysOfALogShowOnlyALargeOverload(t *testing.T) {
+	for load, want := range map[float64]string{2: "The cluster is overloaded", 1.04: "For 28h, jobs ask for 104% of the cluster. If that lasts"} {
+		today := fromToday("gang", metrics.DefaultStep, 20)
+		today.Log = &metrics.Log{}
+		today.Metrics[0].Number = 1000
+		today.Metrics = append(today.Metrics, metrics.Values{{Name: "window.seconds", Number: 1e5}, {Name: "window.offered_load", Number: load}}...)
+		got := besideKubernetes(today).steps.Notes().Only(notice.Overloaded)[0].Brief()
+		if !strings.HasPrefix(got, want) {
+			t.Errorf("at a load of %v: %s", load, got)
 		}
 	}
 }

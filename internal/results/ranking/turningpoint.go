@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -16,7 +17,13 @@ func (s *Steps) TopologyOnlyFits() bool {
 		return false
 	}
 	before, last := s.All[s.Enough-1], s.All[s.Enough]
-	return before.stalledHours()-last.stalledHours() <= leastStallShare*before.amount(submittedWork)
+	avoidsFewStalls := before.stalledHours()-last.stalledHours() <= leastStallShare*before.amount(submittedWork)
+	return avoidsFewStalls && before.amount("allreduce_slowdown.mean") < 1+leastShare
+}
+
+// HasFarLowerMean reports whether the mean work delay is a quarter below another's, whether or not the replays overlap.
+func (c *Candidate) HasFarLowerMean(other *Candidate) bool {
+	return c.hasLessMeanDelay(other) && c.amount(metrics.WorkDelay) < clearShare*other.amount(metrics.WorkDelay)
 }
 
 // Probes returns the runs with other uplinks than the guessed ones, in the order in which they were made.
@@ -42,7 +49,10 @@ func (s *Steps) whenTopologyPays() string {
 		return ""
 	}
 	guess, turn := s.facts().GuessedUplinks.Oversubscription, s.turningPoint()
+	doubtful := lists.Find(probes, func(p *metrics.Probe) bool { return p.MayPay })
 	switch {
+	case turn == 0 && doubtful != nil:
+		return "Topology may pay at " + ratioText(doubtful.Oversubscription) + " uplinks; yours are assumed to be " + ratioText(guess) + "."
 	case turn == 0:
 		return "Topology adds no clear gain, even with " + ratioText(probes[len(probes)-1].Oversubscription) + " uplinks."
 	case turn == 1:

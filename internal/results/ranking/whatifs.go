@@ -22,16 +22,22 @@ func (s *Steps) whatIfs() []*Candidate {
 }
 
 // FasterWhatIfs returns those that finish as many jobs as the proposed row, and have far less of one delay.
+// Nobody moves to another scheduler for a few minutes.
 func (s *Steps) FasterWhatIfs() []*Candidate {
+	if s.littleIsAtStake() {
+		return nil
+	}
 	proposed := s.Proposed()
 	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
 		return farLowerDelay(c, proposed) != "" && compared(c, proposed).Undone != B
 	})
 }
 
-// beatsToday reports whether a what-if is far ahead of the first step, whatever time limits the jobs really have.
-func (s *Steps) beatsToday(whatIf *Candidate) bool {
-	return isFarAhead(whatIf, s.All[0]) && (s.exactTimes == nil || isFarAhead(whatIf, s.exactTimes))
+// hasFasterScheduler reports whether a what-if is far ahead of the first step, whatever time limits the jobs really have.
+func (s *Steps) hasFasterScheduler() bool {
+	return slices.ContainsFunc(s.FasterWhatIfs(), func(whatIf *Candidate) bool {
+		return isFarAhead(whatIf, s.All[0]) && (s.exactTimes == nil || isFarAhead(whatIf, s.exactTimes))
+	})
 }
 
 // DoubtsTimeLimits reports whether a what-if may be faster only because today's scheduler lacks the time limits of most jobs.
@@ -42,8 +48,8 @@ func (s *Steps) DoubtsTimeLimits() bool {
 	return lacksLimits && s.Proposed() == s.All[0] && len(s.FasterWhatIfs()) > 0
 }
 
-// fasterScheduler names the best of the FasterWhatIfs, or says why its lead may not be real.
-func (s *Steps) fasterScheduler() string {
+// FasterScheduler names the best of the FasterWhatIfs, or says why its lead may not be real. It is "" if there is none.
+func (s *Steps) FasterScheduler() string {
 	faster, proposed := s.FasterWhatIfs(), s.Proposed()
 	if len(faster) == 0 {
 		return ""

@@ -99,6 +99,8 @@ func (a *Answer) shortVerdict() string {
 		return "gangplan cannot judge this cluster without the limits of its queues."
 	case !a.Before.hasDelay():
 		return "Change nothing: jobs are hardly delayed."
+	case a.refuted != nil:
+		return "Try a longer log first: the two parts of this one disagree."
 	case len(a.Tried) == 0:
 		return "Change nothing: there is no setting to try."
 	case a.names(func(t *Tried) bool { return t.Stage == Confirming }) != nil:

@@ -15,9 +15,10 @@ import (
 // search ends by trying those steps on top of its changes:
 //
 //  1. The rule of the comparison picks the step that is enough, in replays of the whole log.
-//  2. The later jobs must gain by it too, by any amount. They cannot confirm it, as they have helped to pick it.
+//  2. It must not lose on the later jobs, and they must gain by one that cannot be undone. They cannot confirm it, as they
+//     have helped to pick it.
 //
-// Changes that cannot be undone give way if those steps alone beat them.
+// The changes give way if those steps alone do better on the whole log, or if one setting does far better.
 
 // fewJobs is the size of a log up to which the search ends with the steps. The parts of a larger one are evidence enough.
 const fewJobs = 10_000
@@ -36,7 +37,7 @@ func (s *search) addSteps(today *setup, advised []choice) error {
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(advised, choice.isIrreversible) {
+	if len(advised) > 0 {
 		alone, err := s.stepsThatBeat(today, changes)
 		if err != nil {
 			return err
@@ -44,6 +45,13 @@ func (s *search) addSteps(today *setup, advised []choice) error {
 		if alone != nil {
 			advised, changes = nil, alone
 		}
+	}
+	setting, err := s.settingThatLeads(today, changes)
+	if err != nil {
+		return err
+	}
+	if setting != nil {
+		advised, changes = nil, setting
 	}
 	if len(changes) == len(advised) {
 		return nil
@@ -81,7 +89,49 @@ func (s *search) withSteps(today *setup, changes []choice) ([]choice, error) {
 	return changes, nil
 }
 
-// stepsThatBeat returns the steps that today's setup needs if they beat some changes on the whole log, and otherwise nil.
+// settingThatLeads returns the setting of today's scheduler that is far ahead of some changes, as in a comparison, or nil.
+// One replay of each picks it. If it stays far ahead in all replays, the later jobs are asked as for a step.
+func (s *search) settingThatLeads(today *setup, changes []choice) ([]choice, error) {
+	var steps []choice
+	for _, name := range settings {
+		if !slices.Contains(namesOf(changes), name) {
+			steps = append(steps, s.stepsFrom(today, []string{name})...)
+		}
+	}
+	const finalists = 5 // today's setup and the setting on both parts, and the changes
+	if len(steps) == 0 || s.answer.Runs+len(steps)+finalists*replays > s.Runs {
+		return nil, nil
+	}
+
+	rival, err := s.measure(wholeReplayed, setupAfter(today, changes))
+	if err != nil || !rival[0].hasDelay() {
+		return nil, err
+	}
+	trials, err := s.measure(whole, lists.Map(steps, func(c choice) *setup { return c.to })...)
+	if err != nil {
+		return nil, err
+	}
+	best := ranking.FarthestAhead(lists.Map(trials, func(t *trial) *ranking.Candidate { return t.shown(false) }), rival[0].shown(false))
+	if best < 0 {
+		return nil, nil
+	}
+
+	trials, err = s.measure(wholeReplayed, steps[best].to)
+	if err != nil || ranking.FarthestAhead([]*ranking.Candidate{trials[0].shown(false)}, rival[0].shown(false)) < 0 {
+		return nil, err
+	}
+	return s.enoughOf([]string{steps[best].name}, today, nil)
+}
+
+func setupAfter(today *setup, changes []choice) *setup {
+	if len(changes) == 0 {
+		return today
+	}
+	return changes[len(changes)-1].to
+}
+
+// stepsThatBeat returns the steps that today's setup needs if they do better than some changes on the whole log, and
+// otherwise nil. A clearly lower mean is enough for steps that can be undone, since the comparison has proposed them.
 func (s *search) stepsThatBeat(today *setup, changes []choice) ([]choice, error) {
 	refuted := s.answer.refuted
 	steps, err := s.withSteps(today, nil)
@@ -92,8 +142,14 @@ func (s *search) stepsThatBeat(today *setup, changes []choice) ([]choice, error)
 	}
 
 	trials, err := s.measure(wholeReplayed, steps[len(steps)-1].to, changes[len(changes)-1].to)
-	if err != nil || trials[0].against(trials[1]) != Wins {
+	if err != nil {
 		return nil, err
+	}
+	result := trials[0].against(trials[1])
+	own, others := trials[0].value(metrics.WorkDelay), trials[1].value(metrics.WorkDelay)
+	hasLowerMean := result == Uncertain && own < others && ranking.FarApart(own, others)
+	if result != Wins && (!hasLowerMean || slices.ContainsFunc(steps, choice.isIrreversible)) {
+		return nil, nil
 	}
 	s.answer.refuted = nil
 	return steps, nil
@@ -101,10 +157,7 @@ func (s *search) stepsThatBeat(today *setup, changes []choice) ([]choice, error)
 
 // enoughOf returns the steps of a lever that pass both tests on top of some changes, or nil.
 func (s *search) enoughOf(names []string, today *setup, changes []choice) ([]choice, error) {
-	at := today
-	if len(changes) > 0 {
-		at = changes[len(changes)-1].to
-	}
+	at := setupAfter(today, changes)
 	steps := s.stepsFrom(at, names)
 	const laterTrials = 2
 	setups := 1 + len(steps) + laterTrials + len(changes) // the answer measures each change again
@@ -128,21 +181,33 @@ func (s *search) enoughOf(names []string, today *setup, changes []choice) ([]cho
 		rows = append(rows, c.asStep())
 	}
 	enough := ranking.FirstEnough(rows)
+	completesChanges := false
+	if enough == 0 && len(changes) > 0 { // the first step may trade some of their gain for a far larger one
+		first, err := s.measure(wholeReplayed, today)
+		if err != nil {
+			return nil, err
+		}
+		completesChanges = ranking.NeedsBoth(rows[1], rows[0], first[0].shown(false))
+	}
+	if completesChanges {
+		enough = 1
+	}
 	if enough == 0 || trials[enough].against(trials[0]) == LeavesUndone {
 		return nil, nil
 	}
 
 	// 2. Ask the later jobs. Delays with blocked gangs rest on the operator, so a step that ends those need only beat today.
 	last := steps[enough-1]
-	if trials[enough].endsBlocking(trials[0]) {
+	if completesChanges || trials[enough].endsBlocking(trials[0]) {
 		at = today
 	}
 	later, err := s.measure(s.heldOut, at, last.to)
 	if err != nil {
 		return nil, err
 	}
-	hasLost := s.answer.hasLost(last.name, slices.Concat(changes, steps[:enough-1]))
-	laterJobsObject := !later[1].gainsOver(later[0]) && !later[0].isQuietBeside(trials[0])
+	hasLost := !completesChanges && s.answer.hasLost(last.name, slices.Concat(changes, steps[:enough-1]))
+	isIrreversible := slices.ContainsFunc(steps[:enough], choice.isIrreversible)
+	laterJobsObject := !later[1].allowsStepFrom(later[0], isIrreversible) && !later[0].isQuietBeside(trials[0])
 	if hasLost || laterJobsObject {
 		s.answer.refuted = append(s.answer.refuted, namesOf(steps[:enough])...)
 		return nil, nil
@@ -170,11 +235,17 @@ func (s *search) stepsFrom(at *setup, names []string) (steps []choice) {
 	return steps
 }
 
-// gainsOver reports whether a change harms nothing, and lowers a delay or ends the blocking of gangs.
-func (t *trial) gainsOver(before *trial) bool {
+// allowsStepFrom reports whether a step does not lose. One that cannot be undone must harm nothing, and lower a delay or
+// end the blocking of gangs.
+func (t *trial) allowsStepFrom(before *trial, isIrreversible bool) bool {
+	result := t.against(before)
+	if !isIrreversible {
+		return !result.Harms() || result == TradeOff
+	}
+
 	isLower := func(metric string) bool { return ranking.FarApart(max(0, before.value(metric)-t.value(metric)), 0) }
 	gains := isLower(metrics.WorkDelay) || isLower(metrics.JobDelay) || t.endsBlocking(before)
-	return gains && !t.against(before).Harms()
+	return gains && !result.Harms()
 }
 
 // stepNotes says which changes rest on the whole log alone, and why the advice lacks a step that helps the whole log.

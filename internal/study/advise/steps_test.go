@@ -19,7 +19,7 @@ func TestTheAdviceTakesBackNoStepOfAComparison(t *testing.T) {
 		fromSteps, refuted []string
 	}{
 		{"only the later jobs gain", longWaits("w", 60, 0) + pairs("p", 40, 180), []string{"borrowing"}, nil},
-		{"only the first jobs gain", pairs("p", 60, 0) + longWaits("w", 40, 180), nil, []string{"borrowing"}},
+		{"only the first jobs gain", pairs("p", 60, 0) + longWaits("w", 40, 180), []string{"borrowing"}, nil},
 		{"no jobs gain", longWaits("w", 100, 0), nil, nil},
 	} {
 		a := find(t, ask(parse(t, twoQueues+listed+c.jobs), "", "gang-topology"))
@@ -35,7 +35,7 @@ func TestTheAdviceTakesBackNoStepOfAComparison(t *testing.T) {
 	}
 }
 
-func TestAnIrreversibleChangeGivesWayOnlyToStepsThatBeatIt(t *testing.T) {
+func TestChangesGiveWayOnlyToStepsThatBeatThem(t *testing.T) {
 	q := ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "gang")
 	given, _, err := q.evaluator.Resolve(nil)
 	if err != nil {
@@ -61,4 +61,38 @@ func TestAnIrreversibleChangeGivesWayOnlyToStepsThatBeatIt(t *testing.T) {
 			t.Errorf("against %q: got %q, want %q", namesOf(c.changes), got, c.want)
 		}
 	}
+}
+
+func TestASettingThatIsFarAheadReplacesTheChanges(t *testing.T) {
+	const blocked = `  - {id: long, count: 40, submitEvery: 20h, gpus: 8, duration: 10h}
+  - {id: large, count: 40, submit: 1m, submitEvery: 20h, gpus: 16, duration: 10m}
+  - {id: small, count: 40, submit: 5m, submitEvery: 20h, gpus: 8, duration: 4h}
+`
+	for strategy, want := range map[string][]string{"StrictFIFO": {"strategy"}, "BestEffortFIFO": nil} {
+		cluster := "cluster: {synthetic: {hosts: 2, gpus: 8}}\nqueues: [{name: q, quota: {gpu: 16}, strategy: " + strategy + "}]\n"
+		q := ask(parse(t, cluster+listed+blocked), "", "gang")
+		given, _, err := q.evaluator.Resolve(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		kueue := must(new(setup).with(q.resolve, onlyPolicy(&given.Policies[1])))
+		parts, _ := splitOf(kueue.Config)
+		s := &search{Question: q, ctx: t.Context(), answer: newAnswer(q, given, kueue), heldOut: parts.heldOutPart}
+
+		packing := []choice{{step: must(q.apply("packing", kueue))}}
+		got := namesOf(must(s.settingThatLeads(kueue, packing)))
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", strategy, got, want)
+		}
+
+		runs := s.answer.Runs
+		must(s.settingThatLeads(kueue, packing))
+		if s.answer.Runs != runs {
+			t.Errorf("%s: the same trials count again: %d runs after %d", strategy, s.answer.Runs, runs)
+		}
+	}
+}
+
+func TestSlurmWithoutRulesOfItsOwnLiftsTheQuotas(t *testing.T) {
+	want(t, find(t, ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "slurm")), Change, "borrowing")
 }

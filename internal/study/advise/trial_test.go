@@ -47,6 +47,26 @@ func TestResultOfAChange(t *testing.T) {
 	}
 }
 
+func TestTheLaterJobsAskMoreOfAStepThatCannotBeUndone(t *testing.T) {
+	before := trialOf(5, 5, 0, 0)
+	for _, c := range []struct {
+		name                     string
+		after                    *trial
+		reversible, irreversible bool
+	}{
+		{"a gain", trialOf(1, 1, 0, 0), true, true},
+		{"no gain", trialOf(5, 5, 0, 0), true, false},
+		{"a trade-off", trialOf(1, 10, 0, 0), true, false},
+		{"a loss", trialOf(10, 10, 0, 0), false, false},
+		{"undone work", trialOf(1, 1, 1, 0), false, false},
+	} {
+		reversible, irreversible := c.after.allowsStepFrom(before, false), c.after.allowsStepFrom(before, true)
+		if reversible != c.reversible || irreversible != c.irreversible {
+			t.Errorf("%s allows a reversible step: %t, and an irreversible one: %t", c.name, reversible, irreversible)
+		}
+	}
+}
+
 func TestChoiceAmongChanges(t *testing.T) {
 	before := trialOf(10, 10, 100, 0)
 	for _, c := range []struct {

@@ -172,7 +172,7 @@ func useCapacityPlugin(s *setup) *edit {
 	if queues := s.queuesWithoutDeserved(); reclaims && queues != nil {
 		return refuse("the plugin capacity ignores weights, so the queue %q could no longer reclaim its share: give it spec.deserved first", queues[0])
 	}
-	e := &edit{text: "Replace the plugin proportion by capacity, which does not cap a queue at its share."}
+	e := &edit{text: "Replace the plugin proportion by capacity, which does not cap a queue at its share.", action: "use the plugin capacity"}
 	proportion.Name = "capacity"
 	e.setTiers(t)
 	do, undo := e.forVolcano()

@@ -91,7 +91,9 @@ func addTaskGroups(s *setup) *edit {
 // switchReservations has no command, because no import sees the scheduler's Deployment.
 func switchReservations(s *setup) *edit {
 	e, value := &edit{text: "Stop pods from reserving nodes, so that gangs do not divide the nodes among them."}, "off"
+	e.action = "stop pods from reserving nodes"
 	if s.param("reservations") == "off" {
+		e.action = "let pods reserve nodes"
 		e.text, value = "Let a pod that fits on no node reserve one, so that small pods do not pass it for ever.", "on"
 	}
 	e.caveat = "No import shows whether reservations are on, so check that first."

@@ -83,7 +83,7 @@ func TestAnIrreversibleChangeMustSaveMuch(t *testing.T) {
 
 func TestEachCandidateHasAnAction(t *testing.T) {
 	for _, name := range advise.Names() {
-		if actions[name] == "" {
+		if advise.Action(name, false) == "" {
 			t.Errorf("a decision has no words for %s", name)
 		}
 	}

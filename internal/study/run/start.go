@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -18,9 +19,11 @@ import (
 // and a warm one rests on guessed jobs. So the steps run with both, and the answer gives their range.
 
 // OtherStart returns the value of workload.start with which to repeat the steps of a scenario, or "". A warm start
-// needs no check if the user has stated it, or recorded waits have chosen it.
+// needs no check if the user has stated it, or recorded waits have chosen it. In a small log, even a few guessed jobs
+// can decide which gangs block each other.
 func OtherStart(s *scenario.Scenario, isStated bool) string {
-	restsOnGuess := slices.ContainsFunc(s.Assumptions.Only(workload.WarmStartFromCycles), notice.Note.IsNotice)
+	const fewJobs = 10_000
+	restsOnGuess := hasMuchGuessedWork(s) || s.Assumptions.Has(workload.WarmStartFromCycles) && s.Config.NumJobs() <= fewJobs
 	switch {
 	case !s.Parsed().Steps:
 		return ""
@@ -30,6 +33,10 @@ func OtherStart(s *scenario.Scenario, isStated bool) string {
 		return "empty"
 	}
 	return ""
+}
+
+func hasMuchGuessedWork(s *scenario.Scenario) bool {
+	return slices.ContainsFunc(s.Assumptions.Only(workload.WarmStartFromCycles), notice.Note.IsNotice)
 }
 
 // CheckStart runs other, which is s with its OtherStart, and adds a warning with that answer to s and its outcomes.
@@ -50,14 +57,26 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 
 	sameStep := adviceOf(ownSteps) == adviceOf(otherSteps)
 	tried := rowNamed(adviceOf(ownSteps), otherSteps)
-	note := startNote(s, otherAnswer(otherSteps, tried))
-	if sameStep && !differTwofold(todaysDelay(ownSteps), todaysDelay(otherSteps)) {
+	isHarmed := tried != nil && isHarmedBy(tried, otherSteps.All[0])
+	hasLikeDelay := !differTwofold(todaysDelay(ownSteps), todaysDelay(otherSteps))
+	agrees := sameStep && hasLikeDelay
+	isMinorGuess := s.Config.Warm && !s.Warnings.Has(notice.LateWork) && !hasMuchGuessedWork(s)
+	if isMinorGuess && hasLikeDelay && !isHarmed {
+		return nil
+	}
+
+	answer := otherAnswer(otherSteps, tried)
+	if isHarmed {
+		answer += saferChange(ownSteps, otherSteps)
+	}
+	note := startNote(s, answer)
+	if agrees {
 		note = note.Weighing(notice.MayChange)
 	} else {
 		ownSteps.All[0].Runs[0].Setup.Step.OtherStart = &metrics.OtherStart{
 			WorkDelaySeconds: todaysDelay(otherSteps),
 			NeedsChange:      otherSteps.NeedsChange(),
-			IsHarmed:         tried != nil && isHarmedBy(tried, otherSteps.All[0]),
+			IsHarmed:         isHarmed,
 			IsOverloaded:     otherSteps.Notes().Has(notice.Overloaded),
 		}
 	}
@@ -91,9 +110,11 @@ func rowNamed(name string, compared *ranking.Steps) *ranking.Candidate {
 	return rows[at]
 }
 
+// isHarmedBy also counts a work delay that is a third longer in the mean, since replays that overlap do not show a change to be safe.
 func isHarmedBy(change, today *ranking.Candidate) bool {
 	c, _ := ranking.Compare(change, today) // steps can be ranked
-	return c.WorkDelay == ranking.B
+	after, before := change.Amount(metrics.WorkDelay), today.Amount(metrics.WorkDelay)
+	return c.WorkDelay == ranking.B || ranking.FarApart(after, before) && 3*after > 4*before
 }
 
 func isTradeOff(change, today *ranking.Candidate) bool {
@@ -105,18 +126,28 @@ func isTradeOff(change, today *ranking.Candidate) bool {
 // proposes, or nil.
 func otherAnswer(other *ranking.Steps, tried *ranking.Candidate) string {
 	today := other.All[0]
-	tradeOff := slices.IndexFunc(other.All, func(step *ranking.Candidate) bool { return isTradeOff(step, today) })
+	changes := lists.Filter(other.Rows(), func(row *ranking.Candidate) bool { return row == other.Borrowing || slices.Contains(other.All, row) })
+	tradeOff := slices.IndexFunc(changes, func(row *ranking.Candidate) bool { return isTradeOff(row, today) })
 	switch {
 	case tried != nil && isHarmedBy(tried, today):
 		return "that change harms: work finishes " + ranking.WorkDelayOf(tried) + " late instead of " + ranking.WorkDelayOf(today)
 	case !other.NeedsChange() && tradeOff >= 0:
-		return other.Noun(other.All[tradeOff]) + " is a trade-off: " + ranking.Gain(today, other.All[tradeOff])
+		return other.Noun(changes[tradeOff]) + " is a trade-off: " + ranking.Gain(today, changes[tradeOff])
 	case !other.NeedsChange():
 		return "no step gains much: " + other.Lateness()
 	case tried == other.Proposed():
 		return "the same step helps: " + other.Lateness()
 	}
 	return other.Proposal()
+}
+
+// saferChange continues the answer with the row that the other start proposes, if that helps in the table too.
+func saferChange(own, other *ranking.Steps) string {
+	row := rowNamed(adviceOf(other), own)
+	if row == nil || !row.Beats(own.All[0]) {
+		return ""
+	}
+	return "; " + own.Noun(row) + " helps with both starts"
 }
 
 func startNote(s *scenario.Scenario, answer string) notice.Note {

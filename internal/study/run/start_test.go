@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/steps"
 )
@@ -96,8 +97,12 @@ func TestTheOtherStartSaysIfTheProposedChangeHarms(t *testing.T) {
 		t.Errorf("after spreading: %s", got)
 	}
 
-	// A step that lengthens the job delay is not enough, and must not pass for one without an effect.
 	compared.All[0], compared.All[1] = spread, packed
+	if got := saferChange(compared, compared); got != "; packing helps with both starts" {
+		t.Errorf("the safer change is %q", got)
+	}
+
+	// A step that lengthens the job delay is not enough, and must not pass for one without an effect.
 	compared.Enough = 0
 	values := packed.Runs[0].Metrics
 	values[slices.IndexFunc(values, func(v metrics.Value) bool { return v.Name == metrics.JobDelay })].Number = 1e6
@@ -110,5 +115,26 @@ func TestAStatedWarmStartIsNotChecked(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if got := OtherStart(longJobsLast(t, 4, "warm"), true); got != "" {
 		t.Errorf("the other start is %q", got)
+	}
+}
+
+func TestAFewGuessedJobsAreNamedOnlyIfTheyDecideTheDelay(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for hosts, isNamed := range map[int]bool{4: true, 8: false} {
+		s := longJobsLast(t, hosts, "warm")
+		s.Assumptions = append(s.Assumptions.Without(workload.WarmStartFromCycles), notice.Assumption(workload.WarmStartFromCycles, "a few jobs"))
+		if got := OtherStart(s, false); got != "empty" {
+			t.Fatalf("%d hosts: the other start is %q", hosts, got)
+		}
+		outcomes, err := steps.Run(t.Context(), s, study.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := CheckStart(t.Context(), s, longJobsLast(t, hosts, "empty"), outcomes, study.Options{}); err != nil {
+			t.Fatal(err)
+		}
+		if s.Warnings.Has(notice.OtherStart) != isNamed {
+			t.Errorf("%d hosts: the warnings are %q", hosts, s.Warnings.Sentences())
+		}
 	}
 }

@@ -20,7 +20,7 @@ func TestBorrowingIsCombinedWithAStepThatHelpsOnlyThen(t *testing.T) {
 		d := compared(t, pair+more+"]}}", "")
 		conclusion := strings.Join(ranking.Conclusion(d.Finding), " ")
 		hasRow := strings.Contains(rowsIn(d), "borrowing alone, with packing too")
-		if hasRow != isCombined || strings.Contains(conclusion, "With borrowing and packing together, work finishes 0s late") != isCombined {
+		if hasRow != isCombined || strings.Contains(conclusion, "and 0s with packing too") != isCombined {
 			t.Errorf("the rows are %q, and the conclusion is %q", rowsIn(d), conclusion)
 		}
 	}

@@ -140,9 +140,23 @@ func (f *Finding) worthSentences() (sentences []string) {
 	}
 	needless := lists.Filter(base.All[base.Enough+1:], func(step *ranking.Candidate) bool { return !gainsAt(all, step) })
 	if len(all) > 0 && len(needless) > 0 {
-		sentences = append(sentences, text.Sentence(base.NoGainOf(needless)+base.WithGuessedUplinks()))
+		sentences = append(sentences, text.Sentence(base.NoGainOf(needless)+f.onlyAtBase(needless)+base.WithGuessedUplinks()))
 	}
 	return sentences
+}
+
+// onlyAtBase limits a sentence on some steps of the base size to that size, if one of them gains at another.
+func (f *Finding) onlyAtBase(steps []*ranking.Candidate) string {
+	gains := func(l stepLine) bool {
+		return slices.ContainsFunc(steps, func(step *ranking.Candidate) bool {
+			k := slices.Index(f.centralSteps().All, step)
+			return beatsAll(l.All[k], l.All[:k])
+		})
+	}
+	if !slices.ContainsFunc(f.linesBySize(), gains) {
+		return ""
+	}
+	return " on " + f.sizes.rankings[f.sizes.base].Setting
 }
 
 // absentToday returns the nodes of today's cluster if the sweep counts nodes and lacks that size, and otherwise 0.
@@ -169,6 +183,14 @@ func (f *Finding) noWorth() []string {
 		text.Count(f.sizes.sizeOf(other.first), f.sizes.unit()), ranking.WorkDelayOf(other.All[0]))}
 	if len(base.All) > 1 {
 		sentences = append(sentences, "No step is clearly worth a node"+base.WithGuessedUplinks()+".")
+	}
+	larger := lines[slices.Index(lines, base)+1:]
+	if l := lists.Find(larger, func(l *stepLine) bool { return l.NeedsChange() }); l != nil {
+		sentences = append(sentences, "On "+text.Count(f.sizes.sizeOf(l.first), f.sizes.unit())+", "+l.Proposal()+".")
+	}
+	faster := base.FasterScheduler()
+	if faster != "" && !base.DoubtsTimeLimits() {
+		sentences = append(sentences, faster)
 	}
 	return sentences
 }
