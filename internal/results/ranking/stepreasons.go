@@ -47,7 +47,7 @@ func (s *Steps) otherLevers() string {
 		return smaller + " Both together give " + rounded(s.combined, metric) + doubt + "."
 	}
 	changes := slices.Concat([]string{s.Noun(s.Borrowing)}, lists.Map(s.ToCombine(), s.Noun))
-	return "With " + text.List(changes) + " together, " + lateBy(metric, s.combined) + doubt + "."
+	return "With " + text.List(changes) + " together, " + changeOf(metric, s.All[0], s.combined) + doubt + "."
 }
 
 func (s *Steps) bothLowerWorkDelay() bool {

@@ -321,11 +321,21 @@ func (s *Steps) largerLever() *Candidate {
 		return chosen
 	}
 	c := compared(s.Borrowing, chosen)
-	hasLessDelay := s.Borrowing.amount(metrics.WorkDelay) < chosen.amount(metrics.WorkDelay)
-	if c.Winner == A || c.Winner == Neither && hasLessDelay {
+	if c.Winner == A || c.Winner == Neither && s.Borrowing.hasLessOfBothDelays(chosen) {
 		return s.Borrowing
 	}
 	return chosen
+}
+
+// hasLessOfBothDelays compares the sums of the two delays. If those are close, their products tell which has lost the
+// larger share.
+func (c *Candidate) hasLessOfBothDelays(other *Candidate) bool {
+	work, job := c.amount(metrics.WorkDelay), c.amount(metrics.JobDelay)
+	otherWork, otherJob := other.amount(metrics.WorkDelay), other.amount(metrics.JobDelay)
+	if FarApart(work+job, otherWork+otherJob) {
+		return work+job < otherWork+otherJob
+	}
+	return work*job < otherWork*otherJob
 }
 
 // BorrowingHelps reports whether the row of borrowing beats the first step.

@@ -51,6 +51,9 @@ func (s *Steps) Headline() []string {
 	if isUncertain { // no money is saved on a scheduler that the site may not run, or on jobs and waits that it may not have
 		return []string{proposal}
 	}
+	if s.combinedClause() != "" { // the price follows the last figure
+		proposed = s.combined
+	}
 	return slices.DeleteFunc([]string{proposal, saving(first, proposed)}, isEmpty)
 }
 

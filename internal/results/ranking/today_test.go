@@ -262,6 +262,39 @@ func TestAPairIsProposedIfOneLeverHasUnderHalfItsGain(t *testing.T) {
 	}
 }
 
+func TestBothDelaysDecideBetweenTwoLevers(t *testing.T) {
+	for _, c := range []struct {
+		packed, borrowing [2]float64 // minutes of work and job delay
+		want              string
+	}{
+		{[2]float64{310, 160}, [2]float64{360, 110}, "borrowing alone"},
+		{[2]float64{200, 160}, [2]float64{360, 70}, "+ packing"},
+	} {
+		row := func(step metrics.StepName, minutes [2]float64) metrics.Run {
+			r := fromToday("gang", step, minutes[0])
+			r.Metrics[5].Number = 60 * minutes[1]
+			return r
+		}
+		today := row(metrics.DefaultStep, [2]float64{350, 160})
+		got := besideKubernetes(today, row(metrics.PackingStep, c.packed), row(metrics.BorrowingRow, c.borrowing)).steps.Proposed().Name
+		if got != c.want {
+			t.Errorf("%v against %v: %s is proposed", c.packed, c.borrowing, got)
+		}
+	}
+}
+
+func TestAWhatIfThatEndsBlockingNeedsOnlyAClearLead(t *testing.T) {
+	for interventions, want := range map[float64]string{0: "", 3: metrics.WorkDelay} {
+		today := fromToday("yunikorn", metrics.DefaultStep, 60)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: metrics.Interventions, Number: interventions})
+		whatIf := rowOf("gang", "", "", 50)
+		got := leadOf(&Candidate{Runs: []*metrics.Run{&whatIf}}, &Candidate{Runs: []*metrics.Run{&today}})
+		if got != want {
+			t.Errorf("with %v interventions, the lead is in %q", interventions, got)
+		}
+	}
+}
+
 func TestARiseOfEitherDelayIsATrade(t *testing.T) {
 	row := func(work, job float64) *Candidate {
 		values := metrics.Values{{Name: metrics.WorkDelay, Number: 60 * work}, {Name: metrics.JobDelay, Number: 60 * job}}

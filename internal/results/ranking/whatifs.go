@@ -21,7 +21,7 @@ func (s *Steps) whatIfs() []*Candidate {
 	return s.others
 }
 
-// FasterWhatIfs returns those that finish as many jobs as the proposed row, and have far less of one delay.
+// FasterWhatIfs returns those that finish as many jobs as the proposed row, and lead it in one delay.
 // Nobody moves to another scheduler for a few minutes.
 func (s *Steps) FasterWhatIfs() []*Candidate {
 	if s.littleIsAtStake() {
@@ -29,14 +29,30 @@ func (s *Steps) FasterWhatIfs() []*Candidate {
 	}
 	proposed := s.Proposed()
 	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
-		return farLowerDelay(c, proposed) != "" && compared(c, proposed).Undone != B
+		return leadOf(c, proposed) != "" && compared(c, proposed).Undone != B
 	})
 }
 
-// hasFasterScheduler reports whether a what-if is far ahead of the first step, whatever time limits the jobs really have.
+// leadOf returns the delay for which a what-if is worth naming beside a row, or "". It must be far lower, unless the
+// what-if also keeps gangs from blocking each other.
+func leadOf(whatIf, row *Candidate) string {
+	far, c := farLowerDelay(whatIf, row), compared(whatIf, row)
+	endsBlocking := c.Winner == A && row.Interventions() > 0 && whatIf.Interventions() == 0
+	switch {
+	case far != "" || !endsBlocking:
+		return far
+	case c.WorkDelay == A:
+		return metrics.WorkDelay
+	case c.JobDelay == A:
+		return metrics.JobDelay
+	}
+	return ""
+}
+
+// hasFasterScheduler reports whether a what-if beats the first step, whatever time limits the jobs really have.
 func (s *Steps) hasFasterScheduler() bool {
 	return slices.ContainsFunc(s.FasterWhatIfs(), func(whatIf *Candidate) bool {
-		return isFarAhead(whatIf, s.All[0]) && (s.exactTimes == nil || isFarAhead(whatIf, s.exactTimes))
+		return beats(whatIf, s.All[0]) && leadOf(whatIf, s.All[0]) != "" && (s.exactTimes == nil || isFarAhead(whatIf, s.exactTimes))
 	})
 }
 
@@ -56,7 +72,7 @@ func (s *Steps) FasterScheduler() string {
 	}
 
 	best := slices.MinFunc(faster, byAmount(metrics.WorkDelay))
-	metric := farLowerDelay(best, cmp.Or(s.exactTimes, proposed))
+	metric := leadOf(best, cmp.Or(s.exactTimes, proposed))
 	if metric == "" {
 		return "The lead of " + best.Name + " may only come from the time limits, which the log lacks."
 	}
