@@ -67,6 +67,9 @@ type OtherStart struct {
 	WorkDelaySeconds float64 `json:"work_delay_seconds"` // of the first step
 	NeedsChange      bool    `json:"needs_change"`
 	IsOverloaded     bool    `json:"overloaded"`
+	IsWarm           bool    `json:"warm,omitempty"`
+	// AdvisesOtherwise says that it proposes another row than the table, or none.
+	AdvisesOtherwise bool `json:"advises_otherwise,omitempty"`
 	// IsHarmed says that the change which the table proposes lengthens the work delay.
 	IsHarmed bool `json:"harmed"`
 }

@@ -46,7 +46,7 @@ func (s *Steps) Headline() []string {
 		return []string{hedged}
 	}
 
-	proposal := s.sentence(s.Proposal() + s.combinedClause())
+	proposal := s.sentence(s.Proposal() + s.combinedClause() + s.startClause())
 	isUncertain := s.IsConditional() || s.OtherStart() != nil || s.facts().MissedWaitSeconds > 0
 	if isUncertain { // no money is saved on a scheduler that the site may not run, or on jobs and waits that it may not have
 		return []string{proposal}
@@ -71,6 +71,18 @@ func (s *Steps) hedgedHeadline() string {
 		return s.sentence("it depends on what ran before the log whether to " + s.Proposal())
 	}
 	return ""
+}
+
+// startClause makes the Proposal conditional if the other start of the log calls for something else.
+func (s *Steps) startClause() string {
+	other := s.OtherStart()
+	switch {
+	case other == nil || !other.AdvisesOtherwise:
+		return ""
+	case other.IsWarm:
+		return ", if the cluster started empty"
+	}
+	return ", if the cluster started busy"
 }
 
 // combinedClause continues the Proposal with the far lower work delay of borrowing and the steps together. It is "" if
@@ -151,8 +163,8 @@ func (s *Steps) costOfProposed() string {
 	return ""
 }
 
-// trades reports whether the mean of one delay rises by over a tenth of what the other falls. Replays that overlap do not
-// show such a rise to be chance.
+// trades reports whether the mean of one delay rises by a twentieth, and by over a tenth of what the other falls. Replays
+// that overlap do not show such a rise to be chance.
 func (c *Candidate) trades(metric string, before *Candidate) bool {
 	other := metrics.WorkDelay
 	if metric == metrics.WorkDelay {
@@ -160,7 +172,8 @@ func (c *Candidate) trades(metric string, before *Candidate) bool {
 	}
 	own, earlier := c.amount(metric), before.amount(metric)
 	gain := before.amount(other) - c.amount(other)
-	return own > earlier && FarApart(own, earlier) && own-earlier > leastShare*gain
+	rise := own - earlier
+	return rise > leastSeconds && rise > leastShare/2*own && rise > leastShare*gain
 }
 
 // sentence completes a clause that holds for the scheduler of the first step.

@@ -133,6 +133,21 @@ func TestTheOtherStartGivesARangeAndNoPrice(t *testing.T) {
 	}
 }
 
+func TestAChangeThatOnlyOneStartNeedsIsConditional(t *testing.T) {
+	for other, want := range map[metrics.OtherStart]string{
+		{}:                                     "instead of 50m.",
+		{AdvisesOtherwise: true}:               "instead of 50m, if the cluster started busy.",
+		{AdvisesOtherwise: true, IsWarm: true}: "instead of 50m, if the cluster started empty.",
+	} {
+		today := fromToday("gang", metrics.DefaultStep, 50)
+		today.Setup.Step.OtherStart = &other
+		got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)).steps.Headline()[0]
+		if !strings.HasSuffix(got, want) {
+			t.Errorf("%+v: %s", other, got)
+		}
+	}
+}
+
 func TestAChangeThatHarmsWithTheOtherStartIsNoOrder(t *testing.T) {
 	today := fromToday("gang", metrics.DefaultStep, 20)
 	today.Setup.Step.OtherStart = &metrics.OtherStart{IsHarmed: true}

@@ -19,12 +19,13 @@ const (
 	noContention  notice.Code = "no-contention"
 	unstartedJobs notice.Code = "unstarted-jobs"
 	unusedQuotas  notice.Code = "unused-quotas"
+	poorFirstPart notice.Code = "poor-first-part"
 )
 
 // provesNothing reports whether a good match would be no reason to use the scenario.
 func provesNothing(notes notice.List) bool {
 	isStopped := notes.OfWeight(notice.StopsAnswer) != nil
-	return isStopped || notes.Only(noContention, unstartedJobs, notice.ShortLog, notice.DoubtfulLoad) != nil
+	return isStopped || notes.Only(noContention, unstartedJobs, poorFirstPart, notice.ShortLog, notice.DoubtfulLoad) != nil
 }
 
 // check decides the notes of the report. limits and load are those that package record has on its scenario.
@@ -67,7 +68,7 @@ func (r *Report) firstPartNotes() notice.List {
 		return nil
 	}
 	simulated := corrected(1/mean.Factor, mean.Naive)
-	return notice.List{notice.Doubt("poor-first-part", "The earlier jobs match poorly: their mean wait was %s, and is %s here.",
+	return notice.List{notice.Doubt(poorFirstPart, "But the earlier jobs match poorly: their mean wait was %s, and is %s here.",
 		tableprint.Rounded(mean.Naive), tableprint.Rounded(simulated))}
 }
 

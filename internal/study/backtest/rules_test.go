@@ -160,7 +160,7 @@ func TestAGoodMatchOnADoubtfulLoadIsNoReasonToSize(t *testing.T) {
 }
 
 func TestAGoodMatchNamesAFirstPartThatIsFarOff(t *testing.T) {
-	for recorded, want := range map[int64]string{900: "", 3000: "The earlier jobs match poorly: their mean wait was 50m, and is 10m here."} {
+	for recorded, want := range map[int64]string{900: "", 3000: "But the earlier jobs match poorly: their mean wait was 50m, and is 10m here."} {
 		r := Report{Match: record.Good}
 		r.addAllRows(jobs(1, recorded, 600), jobs(1, 1200, 1200))
 		got := strings.Join(r.firstPartNotes().Sentences(), " ")

@@ -76,6 +76,8 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 		ownSteps.All[0].Runs[0].Setup.Step.OtherStart = &metrics.OtherStart{
 			WorkDelaySeconds: todaysDelay(otherSteps),
 			NeedsChange:      otherSteps.NeedsChange(),
+			IsWarm:           other.Config.Warm,
+			AdvisesOtherwise: !sameStep,
 			IsHarmed:         isHarmed,
 			IsOverloaded:     otherSteps.Notes().Has(notice.Overloaded),
 		}
