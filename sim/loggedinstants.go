@@ -19,7 +19,8 @@ import (
 //   - the job has lost work, writes checkpoints, or does not finish, so that the events are not known;
 //   - the job finishes together with another completion, which it then follows instead of precedes;
 //   - a further rounding of its floating-point weights can move a nanosecond of a stall to another kind of traffic;
-//   - the instant lies between the end of a backoff and its event, and so changes a claim earlier;
+//   - the instant lies between the end of a backoff and its event, and so changes a claim earlier, or lets the policy
+//     do something that it leaves to the next instant, as Slurm does with a job that is past its requested time;
 //   - something acts in any instant: a user's code, rented pools, or controllers that a livelock has paused;
 //   - some job never ends, so that the run goes on for as long as it has events.
 
@@ -40,11 +41,14 @@ type recordedRate struct {
 
 // furtherInstants are those that only the applying run has.
 type furtherInstants struct {
-	finishes   []furtherFinish
-	lateClaims [][2]int64 // the periods [from, to) in which a claim has changed without an instant
-	hasPaused  bool
-	waits      *waitLog // nil until a rate varies, and in a run that measures no waits
+	finishes    []furtherFinish
+	latePeriods [][2]int64 // the periods [from, to) in which an instant would have changed a claim or the policy
+	hasPaused   bool
+	waits       *waitLog // nil until a rate varies, and in a run that measures no waits
 }
+
+// A lazyAdmitter leaves some work to whichever instant comes first after a time, which is Never if there is none.
+type lazyAdmitter interface{ ActsFrom() int64 }
 
 // A furtherFinish is an event that the applying run has scheduled for another time than the job's end.
 type furtherFinish struct {
@@ -121,7 +125,7 @@ func (e *Engine) recordBackoff(j int32) {
 		next = max(next, e.now+e.releaseDelay(j))
 	}
 	further := &e.calibration.further
-	further.lateClaims = append(further.lateClaims, [2]int64{jb.requeueAt, next})
+	further.latePeriods = append(further.latePeriods, [2]int64{jb.requeueAt, next})
 }
 
 // recordInstant precedes the instant at t.
@@ -129,7 +133,17 @@ func (e *Engine) recordInstant(t int64) {
 	further := &e.calibration.further
 	further.hasPaused = further.hasPaused || e.livelock.paused
 
-	if !e.calibration.recording.DiffersFromRun && e.mayReorderCompletions(t) {
+	if e.calibration.recording.DiffersFromRun {
+		return
+	}
+
+	if lazy, isLazy := e.policy.Admitter.(lazyAdmitter); isLazy {
+		from := max(lazy.ActsFrom(), e.now)
+		if from < t {
+			further.latePeriods = append(further.latePeriods, [2]int64{from, t})
+		}
+	}
+	if e.mayReorderCompletions(t) {
 		e.recordingDiffers()
 	}
 }
@@ -246,7 +260,7 @@ func (e *Engine) applyFurtherInstants() bool {
 		return false
 	}
 	mayRunLonger := e.activity.ended < len(e.jobs) && (len(further.finishes) > 0 || further.waits != nil)
-	if mayRunLonger || slices.ContainsFunc(further.lateClaims, further.hasFinishIn) {
+	if mayRunLonger || slices.ContainsFunc(further.latePeriods, further.hasFinishIn) {
 		return false
 	}
 	return further.waits == nil || further.waits.resample(further.finishes)

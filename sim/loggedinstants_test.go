@@ -152,7 +152,7 @@ func compareWithApplying(t *testing.T, s *scenario.Scenario) (stands bool) {
 }
 
 func TestARecordingRunHasTheSamplesOfTheApplyingOne(t *testing.T) {
-	for seed, policy := range []string{"gang", "per-pod", "backfill"} {
+	for seed, policy := range []string{"gang", "per-pod", "backfill", "slurm"} {
 		if !compareWithApplying(t, backloggedLog(t, uint64(seed), policy)) {
 			t.Errorf("%s: the recording run does not stand", policy)
 		}
@@ -169,5 +169,26 @@ func TestJobsThatFinishTogetherKeepTheRecordingRunIfTheirOrderStays(t *testing.T
 	}
 	if stands < seeds/4 || stands == seeds {
 		t.Errorf("%d of %d runs stand", stands, seeds)
+	}
+}
+
+// longJobs has gangs that run past the day that a batch scheduler plans for them.
+func longJobs(t *testing.T, policy string) *scenario.Scenario {
+	t.Helper()
+	random := rand.New(rand.NewPCG(0, 0))
+	log := ""
+	for i := range 40 {
+		log += fmt.Sprintf("j%d,%d,%d,%d\n", i, 3000*i+random.IntN(3000), 3600+random.IntN(300_000), []int{16, 16, 24, 3, 8, 40}[random.IntN(6)])
+	}
+	return onNarrowUplinks(t, log, 0, policy, "timing: logged", "models: llm")
+}
+
+func TestARecordingRunDiffersIfAFurtherInstantExtendsAnOverrun(t *testing.T) {
+	// backfill plans only in the instants that concern it.
+	for policy, want := range map[string]bool{"slurm": false, "backfill": true} {
+		stands := compareWithApplying(t, longJobs(t, policy))
+		if stands != want {
+			t.Errorf("%s: stands is %t", policy, stands)
+		}
 	}
 }

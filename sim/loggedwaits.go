@@ -44,7 +44,7 @@ func (e *Engine) logWaits(to int64, samplesBefore uint64, step float64, isCounte
 	period := log.periods.count
 	log.periods.add(waitPeriod{from: e.now, to: to, jobs: len(after.jobs), isCounted: isCounted, keepsStale: !e.arrivalIsDue()})
 	if e.claimsUntil < to { // from then on, stale events make instants too
-		further.lateClaims = append(further.lateClaims, [2]int64{e.claimsUntil, to})
+		further.latePeriods = append(further.latePeriods, [2]int64{e.claimsUntil, to})
 	}
 	if isCounted {
 		return

@@ -353,6 +353,19 @@ func (a *admitter) extendOverruns(now int64) {
 	}
 }
 
+// ActsFrom tells the engine from which time any cycle changes the admitter's state, although it asks for no wake-up then.
+func (a *admitter) ActsFrom() int64 {
+	from := a.reservations.nextChange
+	if a.queue.jobs > 0 && len(a.nodes.running) > 0 {
+		from = min(from, a.nodes.running[0].end)
+	}
+	calculationMatters := a.limitsRunMinutes || a.site.Priority.FairShare > 0 || a.prioritiesChange() && a.queue.jobs > 1
+	if calculationMatters {
+		from = min(from, a.calculated+a.site.Priority.Period)
+	}
+	return from
+}
+
 // NextWake implements sim.Controller.
 func (a *admitter) NextWake() int64 {
 	if a.queue.jobs == 0 {

@@ -251,3 +251,28 @@ func TestQuotasLimitAQueueUnlessTheyAreLifted(t *testing.T) {
 		}
 	}
 }
+
+func TestTheAdmitterSaysFromWhenAJobIsPastItsRequestedTime(t *testing.T) {
+	f, err := file.Parse("case.yaml", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [{name: slurm, defaultTime: 1h}]\n"+
+		hosts(1)+"workload: {jobs: [{id: long, gpus: 8, duration: 3h}, {id: waiting, submit: 10m, gpus: 8, duration: 1h}]}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := scenario.Resolve(f, ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	policy := s.Policies[0].Declaration.New(s.Policies[0].Params)
+	e, err := sim.New(s.Config, policy, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	earliest := int64(sim.Never)
+	for e.Step() {
+		earliest = min(earliest, policy.Admitter.(interface{ ActsFrom() int64 }).ActsFrom())
+	}
+	if got := time.Duration(earliest).Truncate(time.Minute); got != time.Hour {
+		t.Errorf("it acts from %v", got)
+	}
+}
