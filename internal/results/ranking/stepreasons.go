@@ -36,9 +36,9 @@ func (s *Steps) otherLevers() string {
 		return smaller
 	}
 
-	metric := cmp.Or(farLowerDelay(s.combined, s.Proposed()), metrics.WorkDelay)
+	metric := cmp.Or(clearlyLowerDelay(s.combined, s.Proposed()), metrics.WorkDelay)
 	doubt := s.guessClauseIf(s.combined.LeadsByGuess(s.Borrowing))
-	if farLowerDelay(s.combined, s.Proposed()) == "" {
+	if clearlyLowerDelay(s.combined, s.Proposed()) == "" {
 		doubt += ", but the replays overlap"
 	}
 	doubt += drawbackOf(s.Proposed(), s.combined)

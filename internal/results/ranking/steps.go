@@ -18,7 +18,7 @@ type Steps struct {
 
 	Borrowing *Candidate // the first step with queues that borrow, or nil
 
-	setting    *Candidate // the first step with a setting that is far ahead of the other levers, or nil
+	setting    *Candidate // the first step with a setting that is clearly ahead in one delay, or nil
 	combined   *Candidate // Borrowing with the steps of ToCombine, or nil
 	exactTimes *Candidate // the first step with exact time limits, or nil
 
@@ -301,7 +301,7 @@ func (s *Steps) Proposed() *Candidate {
 	switch {
 	case s.combined != nil && NeedsBoth(s.combined, lever, s.All[0]):
 		return s.combined
-	case s.combined == nil && s.setting != nil:
+	case s.combined == nil && s.setting != nil && beats(s.setting, lever):
 		return s.setting
 	}
 	return lever
@@ -356,15 +356,16 @@ func (s *Steps) lastToCombine() *Candidate { return s.All[min(max(1, s.Enough), 
 // delay than either alone, at least in the mean.
 func (s *Steps) GainsByCombining(combined *Candidate) bool {
 	gainsOver := func(alone *Candidate) bool {
-		return combined.HasFarLowerMean(alone) || isFarAhead(combined, alone)
+		return combined.HasFarLowerMean(alone) || beats(combined, alone) && clearlyLowerDelay(combined, alone) != ""
 	}
 	beatsSetting := s.setting == nil || gainsOver(s.setting)
 	return beats(combined, s.All[0]) && gainsOver(s.Borrowing) && gainsOver(s.chosen()) && beatsSetting
 }
 
-// FarthestAhead returns the position of the row with the least work delay among those that are far ahead of a rival, or -1.
+// FarthestAhead returns the position of the row with the least work delay among those that have a quarter less of
+// one delay than a rival, or -1. It may have more of the other.
 func FarthestAhead(rows []*Candidate, rival *Candidate) int {
-	ahead := lists.Filter(rows, func(c *Candidate) bool { return isFarAhead(c, rival) })
+	ahead := lists.Filter(rows, func(c *Candidate) bool { return clearlyLowerDelay(c, rival) != "" && compared(c, rival).Undone != B })
 	if len(ahead) == 0 {
 		return -1
 	}
@@ -424,7 +425,7 @@ func (s *Steps) lossNotes() notice.List {
 	}
 	at := slices.IndexFunc(losses, isSevere)
 	if at < 0 {
-		return notice.List{notice.Warning(notice.GroupsLose, "With that, %s.", shortLosses(losses))}
+		return notice.List{notice.Warning(notice.GroupsLose, "With the change, %s.", shortLosses(losses))}
 	}
 	severeFirst := slices.Concat(losses[at:at+1], losses[:at], losses[at+1:])
 	return notice.List{notice.Doubt(notice.GroupsLose, "But %s.", shortLosses(severeFirst))}

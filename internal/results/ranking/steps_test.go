@@ -43,7 +43,7 @@ func TestTheSimplestStepThatSufficesIsEnough(t *testing.T) {
 		want   string
 	}{
 		{[...]stepRun{fast, fast, fast, fast, slow}, metrics.DefaultStep, "The scheduler is not the problem"},
-		{[...]stepRun{fast, fast, mixed, mixed, slow}, metrics.DefaultStep, "No step is clearly better than kube-scheduler. Kueue is a trade-off"},
+		{[...]stepRun{fast, fast, mixed, mixed, slow}, metrics.DefaultStep, "Kueue is a trade-off: the average job"},
 		{[...]stepRun{slow, fast, fast, fast, slow}, metrics.PackingStep, "10m late instead of 50m. That avoids 40.0 idle or stalled GPU-hours, worth 80 at your price."},
 		{[...]stepRun{slow, blocked, fast, fast, slow}, metrics.GangStep, "Packing gives most of the gain, but then gangs block each other 3 times."},
 		{[...]stepRun{slow, slow, fast, fast, fast}, metrics.GangStep, "Admit whole gangs: work finishes"},

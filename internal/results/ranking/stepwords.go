@@ -31,6 +31,8 @@ func (s *Steps) Noun(row *Candidate) string {
 	switch {
 	case row == s.Borrowing:
 		return "borrowing"
+	case row == s.setting:
+		return "to " + s.action(row)
 	case !slices.Contains(s.All[1:], row):
 		return row.Name
 	case row.Step() == metrics.TopologyStep && !s.facts().HasGangs:
@@ -327,6 +329,9 @@ func (s *Steps) noGain() string {
 		return s.sentence(s.Lateness() + ", depending on what ran before the log")
 	}
 	if rival := s.rival(); rival != "" && !s.hasFasterScheduler() {
+		if s.hasTradeOff() && !s.IsConditional() {
+			return rival
+		}
 		if s.IsConditional() {
 			return s.sentence("no step is clearly better") + " " + rival
 		}
@@ -386,18 +391,47 @@ func farLowerDelay(c, other *Candidate) string {
 	return ""
 }
 
+// clearlyLowerDelay returns the metric of a delay that is a quarter lower than another row's, or "".
+func clearlyLowerDelay(c, other *Candidate) string {
+	sides := compared(c, other)
+	switch {
+	case sides.WorkDelay == A && c.amount(metrics.WorkDelay) < clearShare*other.amount(metrics.WorkDelay):
+		return metrics.WorkDelay
+	case sides.JobDelay == A && c.amount(metrics.JobDelay) < clearShare*other.amount(metrics.JobDelay):
+		return metrics.JobDelay
+	}
+	return ""
+}
+
 // NoGainOf is a clause on steps that the headline does not need.
 func (s *Steps) NoGainOf(steps []*Candidate) string {
 	return text.List(lists.Map(steps, s.Noun)) + text.Plural(len(steps), " adds", " add") + " no clear gain"
 }
 
-// rival describes the first later step that is better in some respect but does not win, or returns "".
-func (s *Steps) rival() string {
-	enough, rivals := s.All[s.Enough], s.All[s.Enough+1:]
+// rivals returns the rows that might be proposed in place of the step that is enough.
+func (s *Steps) rivals() []*Candidate {
+	rivals := s.All[s.Enough+1:]
 	if s.Enough == 0 && s.Borrowing != nil && !s.BorrowingHelps() {
 		rivals = append([]*Candidate{s.Borrowing}, rivals...)
 	}
-	for _, later := range rivals {
+	if s.Proposed() == s.All[0] && s.setting != nil {
+		rivals = append(slices.Clone(rivals), s.setting)
+	}
+	return rivals
+}
+
+// hasTradeOff reports whether a rival shortens one delay, although it does not win.
+func (s *Steps) hasTradeOff() bool {
+	return slices.ContainsFunc(s.rivals(), func(row *Candidate) bool {
+		c := compared(row, s.All[s.Enough])
+		return c.WorkDelay == A || c.JobDelay == A
+	})
+}
+
+// rival describes the first of the rivals that is better in some respect but does not win, or returns "".
+func (s *Steps) rival() string {
+	enough := s.All[s.Enough]
+	for _, later := range s.rivals() {
 		guess := s.guessClauseIf(later.LeadsByGuess(enough))
 		c := compared(later, enough)
 		if c.Winner == A && s.Enough > 0 {

@@ -348,6 +348,19 @@ func TestASettingThatIsFarAheadLeads(t *testing.T) {
 	}
 }
 
+func TestASettingThatTradesOneDelayIsNamedButNotProposed(t *testing.T) {
+	today, setting := fromToday("backfill", metrics.DefaultStep, 50), fromToday("backfill", metrics.SettingRow, 70)
+	setting.Metrics[5].Number = 30 * 60
+	setting.Setup.Step.Setting, setting.Setup.Step.Action = "fair-share", "turn on fair share"
+	steps := besideKubernetes(today, setting).steps
+
+	const want = "To turn on fair share is a trade-off: the average job finishes 30m late instead of 50m; but with it, work finishes 1.2h"
+	got := steps.rival()
+	if steps.NeedsChange() || !strings.HasPrefix(got, want) {
+		t.Errorf("the rival is %q", got)
+	}
+}
+
 func TestAPoorMatchGivesNoPriceAndNoRealCause(t *testing.T) {
 	slow, fast := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}
 	steps := Rank(policiesWith(true, [...]stepRun{slow, fast, fast, fast, slow})).steps

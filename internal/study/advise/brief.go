@@ -90,6 +90,7 @@ func (t *trial) shown(withDeadlock bool) *ranking.Candidate {
 func rounded(h float64) string { return tableprint.Rounded(h * secondsPerHour) }
 
 func (a *Answer) shortVerdict() string {
+	tradeOffs := a.names(func(t *Tried) bool { return t.Result == TradeOff })
 	switch {
 	case a.Verdict == Change:
 		return a.advisedSentence() + " " + a.shortEffect()
@@ -103,8 +104,8 @@ func (a *Answer) shortVerdict() string {
 		return "Try a longer log first: the two parts of this one disagree."
 	case len(a.Tried) == 0:
 		return "Change nothing: there is no setting to try."
-	case slices.ContainsFunc(a.Tried, func(t Tried) bool { return t.Result == TradeOff }):
-		return "No setting is clearly better. What remains is a trade-off, which is yours to decide."
+	case tradeOffs != nil:
+		return "No setting is clearly better: " + tradeOffs[0] + " is a trade-off, which is yours to decide."
 	case a.names(func(t *Tried) bool { return t.Stage == Confirming }) != nil:
 		return "Change nothing: what helped early in the log did not help later."
 	}

@@ -89,8 +89,8 @@ func (s *search) withSteps(today *setup, changes []choice) ([]choice, error) {
 	return changes, nil
 }
 
-// settingThatLeads returns the setting of today's scheduler that is far ahead of some changes, as in a comparison, or nil.
-// One replay of each picks it. If it stays far ahead in all replays, the later jobs are asked as for a step.
+// settingThatLeads returns the setting of today's scheduler that clearly beats some changes, as in a comparison, or nil.
+// One replay of each picks it. If it stays ahead in all replays, the later jobs are asked as for a step.
 func (s *search) settingThatLeads(today *setup, changes []choice) ([]choice, error) {
 	var steps []choice
 	for _, name := range settings {
@@ -117,8 +117,12 @@ func (s *search) settingThatLeads(today *setup, changes []choice) ([]choice, err
 	}
 
 	trials, err = s.measure(wholeReplayed, steps[best].to)
-	if err != nil || ranking.FarthestAhead([]*ranking.Candidate{trials[0].shown(false)}, rival[0].shown(false)) < 0 {
+	if err != nil {
 		return nil, err
+	}
+	staysAhead := ranking.FarthestAhead([]*ranking.Candidate{trials[0].shown(false)}, rival[0].shown(false)) == 0
+	if !staysAhead || trials[0].against(rival[0]) != Wins {
+		return nil, nil
 	}
 	return s.enoughOf([]string{steps[best].name}, today, nil)
 }

@@ -11,9 +11,11 @@ import (
 	"github.com/gangplan/gangplan/internal/study/advise"
 )
 
-// trySettings looks for a setting of today's scheduler, such as fair share, that is far ahead of the proposed row.
-// Each runs once, and the best gets a row if it stays far ahead in all replays. A large log is worth those runs only if
-// the answer would otherwise point to another scheduler.
+// trySettings looks for a setting of today's scheduler, such as fair share, with a quarter less of one delay than
+// the proposed row. Each runs once, and the best gets a row if it keeps that lead in all replays and wins. Where nothing is
+// proposed, a trade-off is enough.
+//
+// A large log is worth those runs only if the answer would otherwise point to another scheduler.
 func trySettings(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, owner *study.Outcome, opts study.Options) error {
 	if !s.Today().IsKnown() {
 		return nil
@@ -40,7 +42,8 @@ func trySettings(ctx context.Context, s *scenario.Scenario, outcomes []study.Out
 	study.Keep(ctx, once[best]) // for its first replay
 	leads := func(o *study.Outcome) bool {
 		replayed := candidateOf(*o)
-		return ranking.FarthestAhead([]*ranking.Candidate{replayed}, rival) == 0 && replayed.Beats(compared.All[0])
+		isAhead := ranking.FarthestAhead([]*ranking.Candidate{replayed}, rival) == 0
+		return isAhead && (rival == compared.All[0] || replayed.Beats(rival) && replayed.Beats(compared.All[0]))
 	}
 	return addRow(ctx, rows[best], owner, opts, leads)
 }
