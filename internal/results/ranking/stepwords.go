@@ -67,7 +67,7 @@ func (s *Steps) hedgedHeadline() string {
 		return s.noGain()
 	case s.costOfProposed() != "":
 		return s.sentence("it is a trade-off: " + s.tradeOff(s.costOfProposed()))
-	case s.littleIsAtStake():
+	case s.LittleIsAtStake():
 		return s.sentence("there is little to gain: " + s.Lateness() + " if you " + s.action(proposed))
 	case other != nil && other.IsHarmed:
 		return s.sentence("it depends on what ran before the log whether to " + s.Proposal())
@@ -116,9 +116,9 @@ func (s *Steps) Proposal() string {
 	return s.action(proposed) + ": " + gain + s.guessClauseIf(s.RestsOnGuess())
 }
 
-// littleIsAtStake reports whether the first step finishes all jobs unaided, and within minutes of their ideal. No
+// LittleIsAtStake reports whether the first step finishes all jobs unaided, and within minutes of their ideal. No
 // site changes its scheduler for that, however large a share of the delay would go.
-func (s *Steps) littleIsAtStake() bool {
+func (s *Steps) LittleIsAtStake() bool {
 	const mostSeconds, mostShare = 300, 0.05
 	first := s.All[0]
 	delay := max(first.amount(metrics.WorkDelay), first.amount(metrics.JobDelay))
@@ -127,7 +127,7 @@ func (s *Steps) littleIsAtStake() bool {
 }
 
 // NeedsChange reports whether the headline proposes a change with more than a little to gain.
-func (s *Steps) NeedsChange() bool { return s.Proposed() != s.All[0] && !s.littleIsAtStake() }
+func (s *Steps) NeedsChange() bool { return s.Proposed() != s.All[0] && !s.LittleIsAtStake() }
 
 func (s *Steps) otherStartNeedsChange() bool {
 	return s.OtherStart() != nil && s.OtherStart().NeedsChange

@@ -24,7 +24,7 @@ func (s *Steps) whatIfs() []*Candidate {
 // FasterWhatIfs returns those that finish as many jobs as the proposed row, and lead it in one delay.
 // Nobody moves to another scheduler for a few minutes.
 func (s *Steps) FasterWhatIfs() []*Candidate {
-	if s.littleIsAtStake() {
+	if s.LittleIsAtStake() {
 		return nil
 	}
 	proposed := s.Proposed()

@@ -56,6 +56,7 @@ func TestAProbeAgreesWithTheRunThatStatesItsRatio(t *testing.T) {
 			t.Fatalf("today %s: there is no probe", today)
 		}
 		paysNow := d.Enough == string(metrics.TopologyStep)
+		isIdle := d.Probes[0].Oversubscription == 16
 		for i, p := range d.Probes {
 			pays := p.Enough == metrics.TopologyStep
 			stated := probed(t, "4x4x8", "today", today, ratio, fmt.Sprint(p.Oversubscription))
@@ -63,8 +64,8 @@ func TestAProbeAgreesWithTheRunThatStatesItsRatio(t *testing.T) {
 				t.Errorf("today %s: the probe is %+v, but stating it gives %q and the probes %v", today, p, stated.Enough, stated.Probes)
 			}
 
-			isAtTheEnd := p.Oversubscription == 1 || p.Oversubscription == 16
-			if isLast := i == len(d.Probes)-1; isLast != (pays != paysNow || isAtTheEnd) || paysNow != (p.Oversubscription < 4) {
+			isAtTheEnd := p.Oversubscription == 1 || p.Oversubscription == 16 && !isIdle || p.Oversubscription == 8 && isIdle
+			if isLast := i == len(d.Probes)-1; isLast != (pays != (paysNow || isIdle) || isAtTheEnd) || paysNow != (p.Oversubscription < 4) {
 				t.Errorf("today %s: %q is enough, and the probes are %v", today, d.Enough, d.Probes)
 			}
 		}
@@ -80,5 +81,12 @@ func TestNoProbeIsMadeWhereUplinksCannotMatter(t *testing.T) {
 		if d.Probes != nil {
 			t.Errorf("%s: the probes are %v", name, d.Probes)
 		}
+	}
+}
+
+func TestAnIdleClusterIsProbedFromTheHighestRatio(t *testing.T) {
+	d := probed(t, "4x16x8", "today", "backfill")
+	if len(d.Probes) != 1 || d.Probes[0].Oversubscription != 16 {
+		t.Errorf("the probes are %v", d.Probes)
 	}
 }
