@@ -28,6 +28,7 @@ import (
 type recordedProgress struct {
 	hardware.Progress
 	rates         []recordedRate
+	highestRate   uint64
 	varies        bool // not all rates are equal
 	isInterrupted bool
 }
@@ -43,6 +44,7 @@ type recordedRate struct {
 type furtherInstants struct {
 	finishes    []furtherFinish
 	latePeriods [][2]int64 // the periods [from, to) in which an instant would have changed a claim or the policy
+	varied      []int32    // the jobs whose rate has varied, until their finishes are known
 	hasPaused   bool
 	waits       *waitLog // nil until a rate varies, and in a run that measures no waits
 }
@@ -65,8 +67,10 @@ func (e *Engine) recordRate(j int32, reschedules bool) {
 	}
 
 	p.rates = append(p.rates, recordedRate{e.now, jb.rate, reschedules})
-	p.varies = p.varies || jb.rate != p.rates[0].rate
-	if p.varies {
+	p.highestRate = max(p.highestRate, jb.rate)
+	if !p.varies && jb.rate != p.rates[0].rate {
+		p.varies = true
+		e.calibration.further.varied = append(e.calibration.further.varied, j)
 		e.startWaitLog()
 	}
 
@@ -143,7 +147,7 @@ func (e *Engine) recordInstant(t int64) {
 			further.latePeriods = append(further.latePeriods, [2]int64{from, t})
 		}
 	}
-	if e.mayReorderCompletions(t) {
+	if e.mayReorderCompletions(t) || !e.resampleKnownPeriods() {
 		e.recordingDiffers()
 	}
 }
@@ -214,6 +218,11 @@ func (e *Engine) addFurtherInstants(j int32) {
 	further := &e.calibration.further
 	finishes, _ := jb.recorded.furtherFinishes()
 	further.finishes = append(further.finishes, finishes...)
+	further.varied = slices.DeleteFunc(further.varied, func(other int32) bool { return other == j })
+}
+
+func (f *furtherInstants) sortFinishes() {
+	slices.SortStableFunc(f.finishes, func(a, b furtherFinish) int { return cmp.Compare(a.at, b.at) })
 }
 
 // furtherFinishes returns those of a job that has ended. moved is the time of the one that has scheduled its end, or -1.
@@ -253,7 +262,7 @@ func (p *recordedProgress) furtherFinishes() (finishes []furtherFinish, moved in
 // applyFurtherInstants ends the run as if it had had them. It returns false if they change more than the samples.
 func (e *Engine) applyFurtherInstants() bool {
 	further := &e.calibration.further
-	slices.SortStableFunc(further.finishes, func(a, b furtherFinish) int { return cmp.Compare(a.at, b.at) })
+	further.sortFinishes()
 
 	actsInAnyInstant := e.hasOwnCode() || e.rented.nodes != nil || further.hasPaused || e.livelock.paused
 	if len(further.finishes) > 0 && actsInAnyInstant {
@@ -263,7 +272,7 @@ func (e *Engine) applyFurtherInstants() bool {
 	if mayRunLonger || slices.ContainsFunc(further.latePeriods, further.hasFinishIn) {
 		return false
 	}
-	return further.waits == nil || further.waits.resample(further.finishes)
+	return further.waits == nil || further.waits.resample(further.finishes, Never)
 }
 
 // hasFinishIn needs sorted finishes.

@@ -12,15 +12,18 @@ import (
 //  1. Once the rate of a job has changed, it logs the periods between its instants, and charges no more samples.
 //  2. For each period it logs the causes of its own samples. A further instant shortens one step, which makes all later
 //     samples a little earlier, so it also logs the causes of those that follow the period closely.
-//  3. At the end it splits the periods at the further instants, samples them again, and charges the logged causes.
+//  3. Once no unknown further instant can lie in some periods, it splits them at the known ones, samples them again,
+//     charges the logged causes, and forgets them.
 //
 // The runs differ if step 3 needs a cause that the log lacks, or samples a period that was counted.
 
 type waitLog struct {
-	start waitSampler // as it was before the first period
+	sampler waitSampler // of the applying run, before the first period that is left
 
 	periods periodList
 	causes  []loggedCause // in the order of their periods
+
+	resampledAt uint32 // the count of the periods then
 }
 
 // A loggedCause is the sum that a sample is charged to if it falls in a period.
@@ -33,7 +36,7 @@ type loggedCause struct {
 func (e *Engine) startWaitLog() {
 	further := &e.calibration.further
 	if e.usage != nil && further.waits == nil {
-		further.waits = &waitLog{start: e.usage.waits.waitSampler}
+		further.waits = &waitLog{sampler: e.usage.waits.waitSampler}
 	}
 }
 
@@ -56,6 +59,33 @@ func (e *Engine) logWaits(to int64, samplesBefore uint64, step float64, isCounte
 	}
 }
 
+// periodsPerResampling spreads the cost of finding the periods that are ready for step 3.
+const periodsPerResampling = 1024
+
+// resampleKnownPeriods keeps the log short. It returns false if the runs differ.
+func (e *Engine) resampleKnownPeriods() bool {
+	further := &e.calibration.further
+	log := further.waits
+	if log == nil || log.periods.count < log.resampledAt+periodsPerResampling {
+		return true
+	}
+	log.resampledAt = log.periods.count
+
+	// The applying run expects no finish before a job could have done its work so far at its highest rate.
+	known := e.now
+	for _, j := range further.varied {
+		jb := &e.jobs[j]
+		p := jb.recorded
+		if jb.running {
+			p = jb.recordedUntil(e.now)
+		}
+		least, _ := p.Work.CeilDiv(p.highestRate) // it is less than the time that the job has run
+		known = min(known, p.rates[0].from+least-1)
+	}
+	further.sortFinishes()
+	return log.resample(further.finishes, known)
+}
+
 // sampleLead returns by how many steps the samples of a period may come earlier. The more periods a run has, the fewer
 // samples each takes, and the less one further instant moves them.
 func sampleLead(period uint32) float64 {
@@ -63,16 +93,15 @@ func sampleLead(period uint32) float64 {
 	return min(max(least, samplesPerTotal/float64(period+1)), most)
 }
 
-// resample is step 3. The finishes are sorted by time. It returns false if the runs differ.
-func (l *waitLog) resample(finishes []furtherFinish) bool {
-	sampler, causes := l.start, l.causes
-	for i, p := range l.periods.all {
+// resample is step 3 for periods that end by a time. The finishes are sorted by time. It returns false if the runs differ.
+func (l *waitLog) resample(finishes []furtherFinish, until int64) bool {
+	return l.periods.take(until, func(i uint32, p waitPeriod) bool {
 		n := 0
-		for n < len(causes) && causes[n].period == i {
+		for n < len(l.causes) && l.causes[n].period == i {
 			n++
 		}
-		own := causes[:n]
-		causes = causes[n:]
+		own := l.causes[:n]
+		l.causes = l.causes[n:]
 
 		for ; len(finishes) > 0 && finishes[0].at < p.to; finishes = finishes[1:] {
 			f := finishes[0]
@@ -82,15 +111,12 @@ func (l *waitLog) resample(finishes []furtherFinish) bool {
 			}
 			head := p
 			head.to, p.from = f.at, f.at
-			if !sampler.chargeLogged(head, own) {
+			if !l.sampler.chargeLogged(head, own) {
 				return false
 			}
 		}
-		if !sampler.chargeLogged(p, own) {
-			return false
-		}
-	}
-	return true
+		return l.sampler.chargeLogged(p, own)
+	})
 }
 
 // chargeLogged passes a period or a part of it. It returns false if the period's causes do not suffice for that.

@@ -21,11 +21,19 @@ func TestAPeriodListReturnsItsPeriods(t *testing.T) {
 	}
 
 	var got []waitPeriod
-	for position, p := range list.all {
+	collect := func(position uint32, p waitPeriod) bool {
 		got = append(got[:position], p)
+		return true
 	}
-	if !slices.Equal(got, want) || len(list.chunks) < 2 {
-		t.Errorf("got %d periods from %d chunks, want the %d that were added", len(got), len(list.chunks), len(want))
+	middle := want[len(want)/2].to
+	list.take(middle, collect)
+	if len(got) == 0 || got[len(got)-1].to > middle {
+		t.Fatalf("got %d of %d periods up to the middle", len(got), len(want))
+	}
+
+	list.take(Never, collect)
+	if !slices.Equal(got, want) || len(list.chunks) > 0 {
+		t.Errorf("got %d periods, want the %d that were added; %d chunks are left", len(got), len(want), len(list.chunks))
 	}
 }
 
@@ -46,9 +54,9 @@ func TestResamplingSplitsAPeriodOnlyAtAnInstant(t *testing.T) {
 		{"a cause that is not logged", furtherFinish{at: 90}, false, 2, 0},
 	} {
 		var sum ledger.Uint128
-		log := waitLog{start: start, causes: []loggedCause{{sample: c.sample, sum: &sum}}}
+		log := waitLog{sampler: start, causes: []loggedCause{{sample: c.sample, sum: &sum}}}
 		log.periods.add(waitPeriod{to: 100, jobs: 12, keepsStale: c.keepsStale})
-		isEqual := log.resample([]furtherFinish{c.finish})
+		isEqual := log.resample([]furtherFinish{c.finish}, Never)
 		if isEqual != (c.want > 0) || sum.Lo != c.want {
 			t.Errorf("%s: charged %d, want %d; the runs are equal: %t", c.name, sum.Lo, c.want, isEqual)
 		}
@@ -57,9 +65,9 @@ func TestResamplingSplitsAPeriodOnlyAtAnInstant(t *testing.T) {
 
 func TestTheRunsDifferIfAFurtherInstantEndsTheCountingEarlier(t *testing.T) {
 	for at, want := range map[int64]bool{5: false, 10: true} {
-		log := waitLog{start: waitSampler{questions: exactQuestions - 1, total: 1e9}}
+		log := waitLog{sampler: waitSampler{questions: exactQuestions - 1, total: 1e9}}
 		log.periods.add(waitPeriod{to: 10, jobs: 1, isCounted: true})
-		got := log.resample([]furtherFinish{{at: at}})
+		got := log.resample([]furtherFinish{{at: at}}, Never)
 		if got != want {
 			t.Errorf("with a finish at %d, the runs are equal: %t", at, got)
 		}

@@ -18,14 +18,20 @@ func (p waitPeriod) next() waitPeriod {
 // are alike. Each series of those takes four numbers: the gap before it, a period's length, its jobs with the flags,
 // and the number of periods.
 type periodList struct {
-	count uint32
+	count, taken uint32 // periods
 
-	chunks [][]byte
-	end    int64 // of the last series in chunks
+	chunks   []periodChunk
+	end      int64 // of the last series in chunks
+	takenEnd int64 // of the last period that was taken
 
 	// The series that is still open.
 	first, last waitPeriod
 	length      int64
+}
+
+type periodChunk struct {
+	series []byte
+	end    int64 // of its last period
 }
 
 const countedFlag, staleFlag, flagBits = 1, 2, 2
@@ -54,28 +60,30 @@ func (l *periodList) closeSeries() {
 		jobsAndFlags |= staleFlag
 	}
 
-	const chunkBytes, seriesBytes = 16 << 10, 40
-	if len(l.chunks) == 0 || len(l.chunks[len(l.chunks)-1]) > chunkBytes-seriesBytes {
-		l.chunks = append(l.chunks, make([]byte, 0, chunkBytes))
+	const chunkBytes, seriesBytes = 4 << 10, 40
+	if len(l.chunks) == 0 || len(l.chunks[len(l.chunks)-1].series) > chunkBytes-seriesBytes {
+		l.chunks = append(l.chunks, periodChunk{series: make([]byte, 0, chunkBytes)})
 	}
 	chunk := &l.chunks[len(l.chunks)-1]
-	*chunk = appendNumbers(*chunk, p.from-l.end, p.to-p.from, jobsAndFlags, l.length)
-	l.end, l.length = l.last.to, 0
+	chunk.series = appendNumbers(chunk.series, p.from-l.end, p.to-p.from, jobsAndFlags, l.length)
+	chunk.end, l.end, l.length = l.last.to, l.last.to, 0
 }
 
-// all yields the periods with their positions.
-func (l *periodList) all(yield func(uint32, waitPeriod) bool) {
+// take removes the chunks that end by a time, and visits their periods with their positions. It stops and returns
+// false as soon as visit does.
+func (l *periodList) take(until int64, visit func(uint32, waitPeriod) bool) bool {
 	l.closeSeries()
-	position, end := uint32(0), int64(0)
-	for _, chunk := range l.chunks {
-		rest := string(chunk)
+	for len(l.chunks) > 0 && l.chunks[0].end <= until {
+		rest := string(l.chunks[0].series)
+		l.chunks[0] = periodChunk{}
+		l.chunks = l.chunks[1:]
 		read := func() (number int64) {
 			number, rest = cutNumber(rest)
 			return number
 		}
 
 		for len(rest) > 0 {
-			p := waitPeriod{from: end + read()}
+			p := waitPeriod{from: l.takenEnd + read()}
 			p.to = p.from + read()
 			jobsAndFlags := read()
 			p.jobs = int(jobsAndFlags >> flagBits)
@@ -83,11 +91,13 @@ func (l *periodList) all(yield func(uint32, waitPeriod) bool) {
 			p.keepsStale = jobsAndFlags&staleFlag != 0
 
 			for range read() {
-				if !yield(position, p) {
-					return
+				if !visit(l.taken, p) {
+					return false
 				}
-				position, end, p = position+1, p.to, p.next()
+				l.taken++
+				l.takenEnd, p = p.to, p.next()
 			}
 		}
 	}
+	return true
 }
