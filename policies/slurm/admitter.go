@@ -18,12 +18,13 @@ import (
 type admitter struct {
 	serviceVersion int64 // of the nodes in service, when followService last ran
 
-	defaultTime int64
-	unlimited   bool // quotas limit no queue
-	plansAll    bool // backfill takes every earlier job for a rival; tests compare with this
-	view        sim.View
-	site        *slurmsite.Site
-	quotas      slurmcore.Quotas // nil if the queues only repeat the site's rules
+	defaultTime   int64
+	knowsRunTimes bool
+	unlimited     bool // quotas limit no queue
+	plansAll      bool // backfill takes every earlier job for a rival; tests compare with this
+	view          sim.View
+	site          *slurmsite.Site
+	quotas        slurmcore.Quotas // nil if the queues only repeat the site's rules
 
 	partitions   []*partition
 	accounts     accounts
@@ -75,7 +76,7 @@ func (a *admitter) Reset(v sim.View) {
 		site = slurmsite.Default()
 	}
 	*a = admitter{
-		defaultTime: a.defaultTime, unlimited: a.unlimited, plansAll: a.plansAll, view: v, site: site, epoch: 1,
+		defaultTime: a.defaultTime, knowsRunTimes: a.knowsRunTimes, unlimited: a.unlimited, plansAll: a.plansAll, view: v, site: site, epoch: 1,
 		partitions:     newPartitions(v, site),
 		accounts:       newAccounts(site),
 		counters:       map[counterKey]*slurmsite.Amounts{},

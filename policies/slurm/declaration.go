@@ -14,6 +14,11 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
+var estimates = policies.Param{Name: "estimates", Values: []string{"requested", "actual"}, Default: "requested",
+	Doc: "times to plan with; actual reads true run times, which no real scheduler knows, unless the site limits run minutes"}
+
+func knowsRunTimes(s policies.Settings) bool { return s.Get(estimates.Name) == "actual" }
+
 var defaultTime = param.Duration("defaultTime", "1d", "requested time of a job if neither it nor its partition has one")
 
 // Declaration returns the policy slurm, for policies.Register.
@@ -21,9 +26,9 @@ func Declaration() policies.Declaration {
 	return policies.Declaration{
 		Name:   "slurm",
 		Doc:    "Slurm with the partitions, limits, priorities, preemption and reservations in the scenario's field slurm",
-		Params: []policies.Param{defaultTime.Param, param.QuotaLimits("GrpTRES")},
+		Params: []policies.Param{estimates, defaultTime.Param, param.QuotaLimits("GrpTRES")},
 		Build: func(s policies.Settings) sim.Policy {
-			a := &admitter{defaultTime: defaultTime.Get(s), unlimited: !param.HasQuotaLimits(s)}
+			a := &admitter{defaultTime: defaultTime.Get(s), unlimited: !param.HasQuotaLimits(s), knowsRunTimes: knowsRunTimes(s)}
 			return sim.Policy{Admitter: a, Binder: slurmcore.NewBinder(), Batch: true}
 		},
 		SlurmRules: true,
@@ -54,6 +59,9 @@ func assumptions(s policies.Settings, cfg *sim.Config) []string {
 		return len(site.Partitions) > 0 && site.Partitions[partitionsOf(site, j)[0]].DefaultTime > 0
 	}
 	sentences := slurmcore.AssumedTimes(cfg, s.Get(defaultTime.Name), partitionHasTime)
+	if knowsRunTimes(s) && !site.LimitsRunMinutes() {
+		sentences = []string{"plans with true run times, which no real scheduler knows"}
+	}
 
 	partitions, qos, reservations := map[string]bool{}, map[string]bool{}, map[string]bool{}
 	for j := range cfg.DistinctTemplates() {

@@ -276,3 +276,15 @@ func TestTheAdmitterSaysFromWhenAJobIsPastItsRequestedTime(t *testing.T) {
 		t.Errorf("it acts from %v", got)
 	}
 }
+
+func TestTrueRunTimesLetAJobWithoutALimitBackfill(t *testing.T) {
+	const jobs = `workload: {jobs: [{id: first, gpus: 8, duration: 10h}, {id: large, submit: 1m, pods: 2, gpusPerPod: 8, duration: 1h},
+  {id: short, submit: 2m, gpus: 8, duration: 9h}]}`
+	for estimates, backfills := range map[string]bool{"requested": false, "actual": true} {
+		o := simulateUnder(t, "{name: slurm, estimates: "+estimates+"}", hosts(2)+jobs)
+		waitsForHours := strings.Contains(o.starts["short"][0], "h")
+		if waitsForHours == backfills {
+			t.Errorf("with %s times, the starts are %v", estimates, o.starts)
+		}
+	}
+}

@@ -10,13 +10,21 @@ import (
 
 // requestedIn returns the time that a pending job requests on the slowest GPUs that it may get in a partition.
 func (a *admitter) requestedIn(p *partition, job *pendingJob) int64 {
-	return hardware.PaceOf(a.view).Longest(a.view.Template(job.id), p.gpus, job.requested)
+	return hardware.PaceOf(a.view).Longest(a.view.Template(job.id), p.gpus, a.estimateOf(job))
+}
+
+// estimateOf returns the time to plan with, or 0 for the default. Limits on run minutes count the requested time.
+func (a *admitter) estimateOf(job *pendingJob) int64 {
+	if a.knowsRunTimes && !a.limitsRunMinutes {
+		return max(1, a.view.Job(job.id).Work())
+	}
+	return job.requested
 }
 
 // lengthOn returns the time limit of a job on the nodes that it gets.
 func (a *admitter) lengthOn(e *entry, parts []part) int64 {
 	pace, spec := hardware.PaceOf(a.view), a.view.Template(e.job.id)
-	if pace == nil || e.job.requested == 0 {
+	if pace == nil || a.estimateOf(e.job) == 0 {
 		return e.length
 	}
 	slowest := int32(hardware.NoModel)
@@ -25,5 +33,5 @@ func (a *admitter) lengthOn(e *entry, parts []part) int64 {
 			slowest = pace.Slower(spec, slowest, a.view.Cluster().Nodes[pt.node].Model)
 		}
 	}
-	return pace.On(spec, slowest, e.job.requested)
+	return pace.On(spec, slowest, a.estimateOf(e.job))
 }

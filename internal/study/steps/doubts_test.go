@@ -26,6 +26,15 @@ func TestBorrowingIsCombinedWithAStepThatHelpsOnlyThen(t *testing.T) {
 	}
 }
 
+func TestSlurmGetsExactTimeLimitsToo(t *testing.T) {
+	d := compared(t, twoNodes+`today: slurm, workload: {jobs: [{id: first, gpus: 8, duration: 10h},
+  {id: large, submit: 1m, pods: 2, gpusPerPod: 8, duration: 1h}, {id: short, submit: 2m, gpus: 8, duration: 9h}]}}`, "")
+	headline := ranking.Conclusion(d.Finding)[0]
+	if !strings.Contains(rowsIn(d), "exact time limits, ") || !strings.HasPrefix(headline, "Keep the scheduler") {
+		t.Errorf("the rows are %q, and the headline is %q", rowsIn(d), headline)
+	}
+}
+
 // The short job fits before the reservation of the large one, which backfill knows only from a time limit.
 func TestBackfillGetsExactTimeLimitsBeforeAWhatIfBeatsIt(t *testing.T) {
 	d := compared(t, twoNodes+`today: backfill, workload: {jobs: [{id: first, gpus: 8, duration: 10h},
