@@ -363,9 +363,11 @@ func (s *Steps) GainsByCombining(combined *Candidate) bool {
 }
 
 // FarthestAhead returns the position of the row with the least work delay among those that have a quarter less of
-// one delay than a rival, or -1. It may have more of the other.
+// one delay than a rival, or -1. It may have more of the other, if that costs less than it gains.
 func FarthestAhead(rows []*Candidate, rival *Candidate) int {
-	ahead := lists.Filter(rows, func(c *Candidate) bool { return clearlyLowerDelay(c, rival) != "" && compared(c, rival).Undone != B })
+	ahead := lists.Filter(rows, func(c *Candidate) bool {
+		return clearlyLowerDelay(c, rival) != "" && compared(c, rival).Undone != B && c.hasLessOfBothDelays(rival)
+	})
 	if len(ahead) == 0 {
 		return -1
 	}

@@ -328,7 +328,7 @@ func (s *Steps) noGain() string {
 	if s.otherStartNeedsChange() {
 		return s.sentence(s.Lateness() + ", depending on what ran before the log")
 	}
-	if rival := s.rival(); rival != "" && !s.hasFasterScheduler() {
+	if rival := s.rival(); rival != "" && !s.hasFasterScheduler() && !s.LittleIsAtStake() {
 		if s.hasTradeOff() && !s.IsConditional() {
 			return rival
 		}

@@ -354,6 +354,12 @@ func TestASettingThatTradesOneDelayIsNamedButNotProposed(t *testing.T) {
 	setting.Setup.Step.Setting, setting.Setup.Step.Action = "fair-share", "turn on fair share"
 	steps := besideKubernetes(today, setting).steps
 
+	costly := fromToday("backfill", metrics.SettingRow, 200)
+	costly.Metrics[5].Number = 30 * 60
+	if FarthestAhead([]*Candidate{{Runs: []*metrics.Run{&costly}}}, steps.All[0]) == 0 {
+		t.Error("a setting that costs more than it gains is ahead")
+	}
+
 	const want = "To turn on fair share is a trade-off: the average job finishes 30m late instead of 50m; but with it, work finishes 1.2h"
 	got := steps.rival()
 	if steps.NeedsChange() || !strings.HasPrefix(got, want) {

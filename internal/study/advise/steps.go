@@ -136,6 +136,7 @@ func setupAfter(today *setup, changes []choice) *setup {
 
 // stepsThatBeat returns the steps that today's setup needs if they do better than some changes on the whole log, and
 // otherwise nil. A clearly lower mean is enough for steps that can be undone, since the comparison has proposed them.
+// Against changes that cannot be undone, such steps need only be as good.
 func (s *search) stepsThatBeat(today *setup, changes []choice) ([]choice, error) {
 	refuted := s.answer.refuted
 	steps, err := s.withSteps(today, nil)
@@ -152,7 +153,10 @@ func (s *search) stepsThatBeat(today *setup, changes []choice) ([]choice, error)
 	result := trials[0].against(trials[1])
 	own, others := trials[0].value(metrics.WorkDelay), trials[1].value(metrics.WorkDelay)
 	hasLowerMean := result == Uncertain && own < others && ranking.FarApart(own, others)
-	if result != Wins && (!hasLowerMean || slices.ContainsFunc(steps, choice.isIrreversible)) {
+	isAsGood := result == Same || result == Uncertain && (own < others || !ranking.FarApart(own, others))
+	avoidsIrreversible := isAsGood && slices.ContainsFunc(changes, choice.isIrreversible)
+	isPreferred := (hasLowerMean || avoidsIrreversible) && !slices.ContainsFunc(steps, choice.isIrreversible)
+	if result != Wins && !isPreferred {
 		return nil, nil
 	}
 	s.answer.refuted = nil

@@ -35,7 +35,7 @@ func TestTheAdviceTakesBackNoStepOfAComparison(t *testing.T) {
 	}
 }
 
-func TestChangesGiveWayOnlyToStepsThatBeatThem(t *testing.T) {
+func TestChangesGiveWayToStepsThatAreBetterOrSafer(t *testing.T) {
 	q := ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "gang")
 	given, _, err := q.evaluator.Resolve(nil)
 	if err != nil {
@@ -54,7 +54,8 @@ func TestChangesGiveWayOnlyToStepsThatBeatThem(t *testing.T) {
 		want    []string
 	}{
 		{[]choice{topology}, []string{"borrowing"}},
-		{[]choice{topology, borrowing}, nil},
+		{[]choice{topology, borrowing}, []string{"borrowing"}},
+		{[]choice{{step: must(q.apply("borrowing", kueue))}}, nil},
 	} {
 		s := &search{Question: q, ctx: t.Context(), answer: newAnswer(q, given, kueue), heldOut: parts.heldOutPart}
 		if got := namesOf(must(s.stepsThatBeat(kueue, c.changes))); !slices.Equal(got, c.want) {

@@ -166,20 +166,31 @@ func (f *Finding) axisSentence(axis int) string {
 func (f *Finding) enoughSentence() string {
 	g := f.grid
 	enough := func(l stepLine) string {
+		if l.Proposed() == l.All[0] {
+			return ""
+		}
 		if l.Proposed() == l.Borrowing {
 			return l.Noun(l.Borrowing)
 		}
 		return l.Noun(l.All[l.Enough])
 	}
-	var parts []string
+	var parts, clauses []string
 	for _, same := range lists.GroupBy(f.steps, enough) {
 		settings := text.Few(lists.Map(same, func(l stepLine) string { return g.name(l.first, g.except(g.policyAxis())) }), 2)
 		if len(same) == len(f.steps) {
 			settings = "every setting"
 		}
-		parts = append(parts, enough(same[0])+" with "+settings)
+		if enough(same[0]) == "" {
+			clauses = append(clauses, "no step clearly helps with "+settings)
+		} else {
+			parts = append(parts, enough(same[0])+" with "+settings)
+		}
 	}
-	sentence := "the simplest step that suffices is " + strings.Join(parts, "; ")
+	if parts != nil {
+		clauses = slices.Insert(clauses, 0, "the simplest step that suffices is "+strings.Join(parts, "; "))
+	}
+
+	sentence := strings.Join(clauses, "; ")
 	if first := f.steps[0]; first.IsConditional() {
 		sentence = "If you run " + first.All[0].Name + ", " + sentence
 	}

@@ -153,3 +153,8 @@ func TestOnlyTodaysClusterMustHoldTheRecordedStarts(t *testing.T) {
 		}
 	}
 }
+
+func TestASchedulerThatNoStepHelpsIsNotSaidToSuffice(t *testing.T) {
+	const want = "The simplest step that suffices is packing with submit=5m; no step clearly helps with submit=20h."
+	wantInBrief(t, briefOfSteps(t, spreadPods, "workload.jobs[1].submit=5m,20h"), want)
+}
