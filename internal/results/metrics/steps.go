@@ -24,7 +24,7 @@ const (
 	BorrowingRow  StepName = "borrowing"   // DefaultStep with queues that borrow
 	AssumedRow    StepName = "assumed"     // the scheduler that a log is assumed to come from
 	SettingRow    StepName = "setting"     // DefaultStep with another setting of its scheduler
-	CombinedRow   StepName = "combined"    // a later step with queues that borrow
+	CombinedRow   StepName = "combined"    // DefaultStep with several of steps, borrowing and a setting
 	ExactTimesRow StepName = "exact-times" // DefaultStep with the true run times as time limits
 )
 
@@ -48,7 +48,9 @@ type Step struct {
 	// OperatorSeconds is notice.after, or 0 without an operator.
 	OperatorSeconds float64 `json:"operator_seconds,omitempty"`
 
-	// Setting is the candidate of advise that SettingRow applies, and Action words it as an imperative clause.
+	// Includes has the steps of CombinedRow, and BorrowingRow if its queues borrow.
+	Includes []StepName `json:"includes,omitempty"`
+	// Setting is the candidate of advise that SettingRow or CombinedRow applies. Action words it as an imperative clause.
 	Setting string `json:"setting,omitempty"`
 	Action  string `json:"action,omitempty"`
 

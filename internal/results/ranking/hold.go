@@ -69,6 +69,8 @@ func (c *Candidate) under() string {
 	switch {
 	case isStep, c.Step() == metrics.BorrowingRow, c.Step() == metrics.SettingRow:
 		return "With " + step
+	case c.Step() == metrics.CombinedRow:
+		return "With the changes together"
 	case isCell:
 		return "Under " + policy + " with " + c.Setting
 	}

@@ -1,8 +1,8 @@
 package ranking
 
 import (
-	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -12,42 +12,24 @@ import (
 // Reasons say what the other rows would do, and why jobs still wait. The larger levers come first.
 func (s *Steps) Reasons() []string {
 	if s.Proposed() == s.setting || s.Proposed() == s.combined {
-		return slices.DeleteFunc([]string{s.alternative(), s.FasterScheduler(), s.remainingWait()}, isEmpty)
+		return slices.DeleteFunc([]string{s.together(), s.alternative(), s.FasterScheduler(), s.remainingWait()}, isEmpty)
 	}
-	levers := []string{s.otherLevers(), s.FasterScheduler()}
+	levers := []string{strings.TrimSpace(s.smallerLever() + " " + s.together()), s.FasterScheduler()}
 	details := []string{s.topologyNeedsCohort(), s.blockingStays(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait()}
 	return slices.DeleteFunc(slices.Concat(levers, details), isEmpty)
 }
 
-// alternative gives the gain of the row that would be proposed without the setting and the combined row.
+// alternative gives the gain of the best single lever beside the proposed row.
 func (s *Steps) alternative() string {
 	others := *s
-	others.setting, others.combined = nil, nil
+	others.combined = nil
+	if s.Proposed() == s.setting {
+		others.setting = nil
+	}
 	if !others.NeedsChange() {
 		return ""
 	}
 	return "Or only " + others.Proposal() + "."
-}
-
-// otherLevers is smallerLever, and the delay with borrowing and the steps together.
-func (s *Steps) otherLevers() string {
-	smaller := s.smallerLever()
-	if s.combined == nil || s.combinedClause() != "" {
-		return smaller
-	}
-
-	metric := cmp.Or(clearlyLowerDelay(s.combined, s.Proposed()), metrics.WorkDelay)
-	doubt := s.guessClauseIf(s.combined.LeadsByGuess(s.Borrowing))
-	if clearlyLowerDelay(s.combined, s.Proposed()) == "" {
-		doubt += ", but the replays overlap"
-	}
-	doubt += drawbackOf(s.Proposed(), s.combined)
-	hasWorkDelays := metric == metrics.WorkDelay && s.bothLowerWorkDelay()
-	if hasWorkDelays {
-		return smaller + " Both together give " + rounded(s.combined, metric) + doubt + "."
-	}
-	changes := slices.Concat([]string{s.Noun(s.Borrowing)}, lists.Map(s.ToCombine(), s.Noun))
-	return "With " + text.List(changes) + " together, " + changeOf(metric, s.All[0], s.combined) + doubt + "."
 }
 
 func (s *Steps) bothLowerWorkDelay() bool {
@@ -129,7 +111,7 @@ func (s *Steps) earlierSteps() string {
 func (s *Steps) laterSteps() string {
 	later, rival := s.stepsWithoutGain(), s.rival()
 	if s.combined != nil {
-		later = slices.DeleteFunc(later, func(step *Candidate) bool { return slices.Contains(s.ToCombine(), step) })
+		later = slices.DeleteFunc(later, func(step *Candidate) bool { return slices.Contains(s.StepsOfRow(s.combined), step.Step()) })
 	}
 	switch {
 	case s.Proposed() == s.All[0] && (s.hasFasterScheduler() || s.otherStartNeedsChange()): // the headline has no room for it
@@ -155,7 +137,7 @@ func (s *Steps) laterSteps() string {
 
 // remainingWait names the main cause of waiting if the steps leave most of the delay.
 func (s *Steps) remainingWait() string {
-	proposed := s.Proposed()
+	proposed := s.Reached()
 	if proposed.amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)/2 {
 		return ""
 	}

@@ -19,7 +19,7 @@ type Steps struct {
 	Borrowing *Candidate // the first step with queues that borrow, or nil
 
 	setting    *Candidate // the first step with a setting that is clearly ahead in one delay, or nil
-	combined   *Candidate // Borrowing with the steps of ToCombine, or nil
+	combined   *Candidate // several levers, which gain far more than each alone, or nil
 	exactTimes *Candidate // the first step with exact time limits, or nil
 
 	kueueAlone *Candidate   // gang without packing, if the first step is per-pod
@@ -71,7 +71,11 @@ func StepsOf(policies []*Candidate) *Steps {
 	if len(policies) < fewestPolicies {
 		return nil
 	}
+	return StepsAmong(policies)
+}
 
+// StepsAmong is StepsOf for any number of candidates, such as the steps themselves or the one that stores them.
+func StepsAmong(policies []*Candidate) *Steps {
 	// 1. Sort the runs into the named rows and the other policies.
 	rows := map[metrics.StepName]*Candidate{}
 	var others []*Candidate
@@ -174,7 +178,9 @@ func (c *Candidate) Interventions() int {
 	return int(math.Ceil(stats.Mean(counts)))
 }
 
-func (s *Steps) facts() *metrics.Step { return s.All[0].setup().Step }
+func (c *Candidate) step() *metrics.Step { return c.setup().Step }
+
+func (s *Steps) facts() *metrics.Step { return s.All[0].step() }
 
 // OtherStart returns nil unless a guess about the start of the log changes the answer.
 func (s *Steps) OtherStart() *metrics.OtherStart { return s.facts().OtherStart }
@@ -232,10 +238,10 @@ func (s *Steps) nameRows() {
 		s.Borrowing.Name = "borrowing alone"
 	}
 	if s.setting != nil {
-		s.setting.Name = s.setting.setup().Step.Setting + " alone"
+		s.setting.Name = s.setting.step().Setting + " alone"
 	}
 	if s.combined != nil {
-		s.combined.Name = "with " + s.Noun(s.lastToCombine()) + " too"
+		s.combined.Name = s.nameOfCombined()
 	}
 	if s.exactTimes != nil {
 		s.exactTimes.Name = "exact time limits"
@@ -280,12 +286,14 @@ func (s *Steps) Rows() []*Candidate {
 // IsOtherScheduler reports whether a row has a scheduler that is not the first step's with some changes.
 func (s *Steps) IsOtherScheduler(row *Candidate) bool { return slices.Contains(s.others, row) }
 
-// KeepRows leaves out the later rows whose names are not among some.
+// KeepRows leaves out the later rows whose names are not among some. It always leaves out a setting and a combination,
+// since each comparison picks its own.
 func (s *Steps) KeepRows(kept []string) {
 	isKept := func(c *Candidate) bool { return c != nil && slices.Contains(kept, c.Name) }
 	s.All = append(s.All[:1:1], lists.Filter(s.All[1:], isKept)...)
 	s.Enough = FirstEnough(s.All)
 	s.others = lists.Filter(s.others, isKept)
+	s.setting, s.combined = nil, nil
 
 	if !isKept(s.Borrowing) {
 		s.Borrowing = nil
@@ -295,107 +303,12 @@ func (s *Steps) KeepRows(kept []string) {
 	}
 }
 
-// Proposed returns the row that the headline proposes, which is the first step if nothing helps. The largest gain leads.
-func (s *Steps) Proposed() *Candidate {
-	lever := s.largerLever()
-	switch {
-	case s.combined != nil && NeedsBoth(s.combined, lever, s.All[0]):
-		return s.combined
-	case s.combined == nil && s.setting != nil && beats(s.setting, lever):
-		return s.setting
-	}
-	return lever
-}
-
-// NeedsBoth reports whether two changes together beat today's work delay, and one alone has under half of that gain.
-func NeedsBoth(both, one, today *Candidate) bool {
-	gainOf := func(c *Candidate) float64 { return today.amount(metrics.WorkDelay) - c.amount(metrics.WorkDelay) }
-	c := compared(both, today)
-	return c.Winner == A && c.WorkDelay == A && !both.trades(metrics.JobDelay, today) && gainOf(both) > 2*gainOf(one)
-}
-
-// largerLever returns the chosen step or borrowing.
-func (s *Steps) largerLever() *Candidate {
-	chosen := s.chosen()
-	if !s.BorrowingHelps() {
-		return chosen
-	}
-	c := compared(s.Borrowing, chosen)
-	if c.Winner == A || c.Winner == Neither && s.Borrowing.hasLessOfBothDelays(chosen) {
-		return s.Borrowing
-	}
-	return chosen
-}
-
-// hasLessOfBothDelays compares the sums of the two delays. If those are close, their products tell which has lost the
-// larger share.
-func (c *Candidate) hasLessOfBothDelays(other *Candidate) bool {
-	work, job := c.amount(metrics.WorkDelay), c.amount(metrics.JobDelay)
-	otherWork, otherJob := other.amount(metrics.WorkDelay), other.amount(metrics.JobDelay)
-	if FarApart(work+job, otherWork+otherJob) {
-		return work+job < otherWork+otherJob
-	}
-	return work*job < otherWork*otherJob
-}
-
-// BorrowingHelps reports whether the row of borrowing beats the first step.
-func (s *Steps) BorrowingHelps() bool { return s.Borrowing != nil && beats(s.Borrowing, s.All[0]) }
-
-// ToCombine returns the steps that may add to the gain of borrowing: those up to the one that is enough, and at least
-// one, since a lack of quota can hide its gain. It returns none unless borrowing has a row.
-func (s *Steps) ToCombine() []*Candidate {
-	if s.Borrowing == nil || len(s.All) == 1 {
-		return nil
-	}
-	return s.All[1 : max(1, s.Enough)+1]
-}
-
-func (s *Steps) lastToCombine() *Candidate { return s.All[min(max(1, s.Enough), len(s.All)-1)] }
-
-// GainsByCombining reports whether borrowing with the steps of ToCombine beats the first step, and has far less
-// delay than either alone, at least in the mean.
-func (s *Steps) GainsByCombining(combined *Candidate) bool {
-	gainsOver := func(alone *Candidate) bool {
-		return combined.HasFarLowerMean(alone) || beats(combined, alone) && clearlyLowerDelay(combined, alone) != ""
-	}
-	beatsSetting := s.setting == nil || gainsOver(s.setting)
-	return beats(combined, s.All[0]) && gainsOver(s.Borrowing) && gainsOver(s.chosen()) && beatsSetting
-}
-
-// FarthestAhead returns the position of the row with the least work delay among those that have a quarter less of
-// one delay than a rival, or -1. It may have more of the other, if that costs less than it gains.
-func FarthestAhead(rows []*Candidate, rival *Candidate) int {
-	ahead := lists.Filter(rows, func(c *Candidate) bool {
-		return clearlyLowerDelay(c, rival) != "" && compared(c, rival).Undone != B && c.hasLessOfBothDelays(rival)
-	})
-	if len(ahead) == 0 {
-		return -1
-	}
-	return slices.Index(rows, slices.MinFunc(ahead, byAmount(metrics.WorkDelay)))
-}
-
-// chosen returns the step that is enough, or Kueue alone if that does as well without packing.
-func (s *Steps) chosen() *Candidate {
-	enough, alone := s.All[s.Enough], s.kueueAlone
-	if enough.Step() != metrics.GangStep || alone == nil || alone.Interventions() > 0 {
-		return enough
-	}
-	mayBeBetter := func(step *Candidate) bool {
-		c := compared(step, alone)
-		return c.Overlap || slices.Contains([]Side{c.JobDelay, c.WorkDelay, c.Undone}, A)
-	}
-	if slices.ContainsFunc(s.All[s.Enough:], mayBeBetter) {
-		return enough
-	}
-	return alone
-}
-
 // StepsIn returns the steps of a finding, or nil.
 func StepsIn(f *Finding) *Steps { return f.steps }
 
 // Notes returns what qualifies the setup of the headline.
 func (s *Steps) Notes() notice.List {
-	first, proposed, other := s.All[0], s.Proposed(), s.OtherStart()
+	first, proposed, other := s.All[0], s.Reached(), s.OtherStart()
 	notes := MinorVerdicts([]*Candidate{proposed})
 	for i, n := range notes {
 		needsGuessedJobs := n.Code == notice.Overloaded && other != nil && !other.IsOverloaded
@@ -415,7 +328,7 @@ func (s *Steps) Notes() notice.List {
 // lossNotes names the groups that lose by the proposed row. A queue or size class belongs in the headline if its delay
 // more than doubles, and rises by more than today's work delay.
 func (s *Steps) lossNotes() notice.List {
-	first, proposed := s.All[0], s.Proposed()
+	first, proposed := s.All[0], s.Reached()
 	losses := Losses(proposed, first)
 	if proposed == first || len(losses) == 0 {
 		return nil

@@ -31,7 +31,7 @@ func (s *Steps) Noun(row *Candidate) string {
 	switch {
 	case row == s.Borrowing:
 		return "borrowing"
-	case row == s.setting:
+	case row == s.setting, row == s.combined:
 		return "to " + s.action(row)
 	case !slices.Contains(s.All[1:], row):
 		return row.Name
@@ -43,7 +43,6 @@ func (s *Steps) Noun(row *Candidate) string {
 
 // Headline names the change with the largest gain, and what it saves.
 func (s *Steps) Headline() []string {
-	first, proposed := s.All[0], s.Proposed()
 	if hedged := s.hedgedHeadline(); hedged != "" {
 		return []string{hedged}
 	}
@@ -53,10 +52,7 @@ func (s *Steps) Headline() []string {
 	if isUncertain { // no money is saved on a scheduler that the site may not run, or on jobs and waits that it may not have
 		return []string{proposal}
 	}
-	if s.combinedClause() != "" { // the price follows the last figure
-		proposed = s.combined
-	}
-	return slices.DeleteFunc([]string{proposal, saving(first, proposed)}, isEmpty)
+	return slices.DeleteFunc([]string{proposal, saving(s.All[0], s.Reached())}, isEmpty)
 }
 
 // hedgedHeadline is "" if the steps propose a change without reserve.
@@ -85,25 +81,6 @@ func (s *Steps) startClause() string {
 		return ", if the cluster started empty"
 	}
 	return ", if the cluster started busy"
-}
-
-// combinedClause continues the Proposal with the far lower work delay of borrowing and the steps together. It is "" if
-// either gain needs more words than a figure.
-func (s *Steps) combinedClause() string {
-	first, proposed := s.All[0], s.Proposed()
-	if s.combined == nil || farLowerDelay(s.combined, proposed) != metrics.WorkDelay || s.combined.LeadsByGuess(s.Borrowing) {
-		return ""
-	}
-	isPlainGain := Gain(first, proposed) == changeOf(metrics.WorkDelay, first, proposed) && !s.RestsOnGuess()
-	if !isPlainGain || s.hedgedHeadline() != "" || drawbackOf(proposed, s.combined) != "" {
-		return ""
-	}
-
-	others := []string{s.Noun(s.Borrowing)}
-	if proposed == s.Borrowing {
-		others = lists.Map(s.ToCombine(), s.Noun)
-	}
-	return ", and " + rounded(s.combined, metrics.WorkDelay) + " with " + text.List(others) + " too"
 }
 
 // Proposal is an imperative clause with the change, its gain and any cost. The steps must propose a change.
@@ -192,7 +169,7 @@ func (s *Steps) RestsOnGuess() bool {
 	case s.Borrowing, s.setting:
 		return false
 	case s.combined:
-		return s.combined.LeadsByGuess(s.Borrowing)
+		return s.combinedRestsOnGuess()
 	}
 	enough := s.All[s.Enough]
 	return slices.ContainsFunc(s.All[:s.Enough], func(c *Candidate) bool { return beats(enough, c) && enough.LeadsByGuess(c) })
@@ -236,9 +213,9 @@ func (s *Steps) action(row *Candidate) string {
 	case row == s.Borrowing:
 		return "let the queues borrow"
 	case row == s.combined:
-		return "let the queues borrow, with " + text.List(lists.Map(s.ToCombine(), s.Noun))
+		return s.combinedAction()
 	case row == s.setting:
-		return row.setup().Step.Action
+		return row.step().Action
 	case row == s.kueueAlone:
 		return admit
 	case s.lendsQuotas() && row.Step() == metrics.GangStep:
@@ -249,7 +226,7 @@ func (s *Steps) action(row *Candidate) string {
 		return useTAS
 	}
 	actions := map[metrics.StepName]string{metrics.PackingStep: "pack pods", metrics.GangStep: admit, metrics.TopologyStep: "place jobs by topology"}
-	return text.List(lists.Map(s.All[1:s.Enough+1], func(step *Candidate) string { return actions[step.Step()] }))
+	return text.List(lists.Map(s.StepsOfRow(row), func(step metrics.StepName) string { return actions[step] }))
 }
 
 // changeOf words one delay before and after a step.
@@ -304,11 +281,13 @@ func (c *Candidate) Blocking() string {
 	return "gangs block each other " + text.Count(c.Interventions(), "time")
 }
 
-// saving prices the badput that a step avoids. It returns "" without prices or without a saving.
+// saving prices the badput that a step avoids. It returns "" without prices or without a saving. Only the first replay
+// measures badput, so beside a small gain the difference is mostly chance, and gets no price either.
 func saving(before, after *Candidate) string {
 	const cost = "cost.badput"
 	saved := before.amount(cost) - after.amount(cost)
-	if saved < 1 || before.stopsEarly() || after.stopsEarly() || before.RestsOnHold() {
+	isClearGain := clearlyLowerDelay(after, before) != "" || compared(after, before).Outright
+	if saved < 1 || !isClearGain || before.stopsEarly() || after.stopsEarly() || before.RestsOnHold() {
 		return ""
 	}
 	currency := Currency(after.Runs[0])

@@ -27,6 +27,12 @@ func fromToday(policy string, step metrics.StepName, minutes float64) metrics.Ru
 	return rowOf(policy, step, metrics.AtToday, minutes)
 }
 
+func borrowingWithPacking(minutes float64) metrics.Run {
+	r := fromToday("gang", metrics.CombinedRow, minutes)
+	r.Setup.Step.Includes = []metrics.StepName{metrics.PackingStep, metrics.BorrowingRow}
+	return r
+}
+
 // besideKubernetes ranks the three policies, with 50, 20 and 20 minutes, and some further rows.
 func besideKubernetes(rows ...metrics.Run) *Finding {
 	runs := []metrics.Run{rowOf("per-pod", "", "", 50), rowOf("gang", "", "", 20), rowOf("gang-topology", "", "", 20)}
@@ -247,7 +253,7 @@ func TestTheLargerGainLeads(t *testing.T) {
 }
 
 func TestTwoLeversAreCombined(t *testing.T) {
-	today, borrowing, both := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.BorrowingRow, 20), fromToday("gang", metrics.CombinedRow, 10)
+	today, borrowing, both := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.BorrowingRow, 20), borrowingWithPacking(10)
 	for packedMinutes, want := range map[float64]string{
 		40: "instead of 50m, and 10m with packing too. Packing alone gives 40m.",
 		50: "instead of 50m, and 10m with packing too.",
@@ -262,14 +268,14 @@ func TestTwoLeversAreCombined(t *testing.T) {
 	both.Metrics[5].Number = 30 * 60
 	steps := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 40), borrowing, both).steps
 	const cost = "Both together give 10m; but with it, the average job finishes 30m late instead of 20m."
-	if !steps.GainsByCombining(steps.combined) || !strings.HasSuffix(steps.Reasons()[0], cost) {
+	if !steps.gainsByCombining(steps.combined) || !strings.HasSuffix(steps.Reasons()[0], cost) {
 		t.Errorf("a pair that costs some job delay: %q", steps.Reasons())
 	}
 }
 
 func TestAPairIsProposedIfOneLeverHasUnderHalfItsGain(t *testing.T) {
 	today, packed := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 50)
-	steps := besideKubernetes(today, packed, fromToday("gang", metrics.BorrowingRow, 40), fromToday("gang", metrics.CombinedRow, 10)).steps
+	steps := besideKubernetes(today, packed, fromToday("gang", metrics.BorrowingRow, 40), borrowingWithPacking(10)).steps
 	const headline = "Let the queues borrow, with packing: work finishes 10m late instead of 50m."
 	const reason = "Or only let the queues borrow: work finishes 40m late instead of 50m."
 	if steps.Headline()[0] != headline || !slices.Equal(steps.Reasons(), []string{reason}) {
@@ -340,12 +346,6 @@ func TestASettingThatIsFarAheadLeads(t *testing.T) {
 	if steps.Headline()[0] != headline || !slices.Equal(steps.Reasons(), []string{reason}) || steps.Proposed().Name != "strategy alone" {
 		t.Errorf("got %q and %q for the row %q", steps.Headline(), steps.Reasons(), steps.Proposed().Name)
 	}
-
-	nearlyAsGood := &Candidate{Runs: []*metrics.Run{new(fromToday("gang", metrics.SettingRow, 25))}}
-	rows := []*Candidate{nearlyAsGood, steps.setting}
-	if FarthestAhead(rows, steps.All[1]) != 1 || FarthestAhead(rows[:1], steps.All[1]) != -1 {
-		t.Error("only the row with a third of the delay is far ahead of packing")
-	}
 }
 
 func TestASettingThatTradesOneDelayIsNamedButNotProposed(t *testing.T) {
@@ -356,7 +356,7 @@ func TestASettingThatTradesOneDelayIsNamedButNotProposed(t *testing.T) {
 
 	costly := fromToday("backfill", metrics.SettingRow, 200)
 	costly.Metrics[5].Number = 30 * 60
-	if FarthestAhead([]*Candidate{{Runs: []*metrics.Run{&costly}}}, steps.All[0]) == 0 {
+	if (&Candidate{Runs: []*metrics.Run{&costly}}).isClearlyAhead(steps.All[0]) {
 		t.Error("a setting that costs more than it gains is ahead")
 	}
 

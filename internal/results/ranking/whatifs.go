@@ -27,7 +27,7 @@ func (s *Steps) FasterWhatIfs() []*Candidate {
 	if s.LittleIsAtStake() {
 		return nil
 	}
-	proposed := s.Proposed()
+	proposed := s.Reached()
 	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
 		return leadOf(c, proposed) != "" && compared(c, proposed).Undone != B
 	})
@@ -66,7 +66,7 @@ func (s *Steps) DoubtsTimeLimits() bool {
 
 // FasterScheduler names the best of the FasterWhatIfs, or says why its lead may not be real. It is "" if there is none.
 func (s *Steps) FasterScheduler() string {
-	faster, proposed := s.FasterWhatIfs(), s.Proposed()
+	faster, proposed := s.FasterWhatIfs(), s.Reached()
 	if len(faster) == 0 {
 		return ""
 	}

@@ -62,7 +62,7 @@ func (a *Answer) brief() *answer.Brief {
 
 // leavesOutModels reports whether an answer without a change rests on jobs that cannot stall.
 func (a *Answer) leavesOutModels() bool {
-	excluded := a.steps[0].excluded
+	excluded := a.steps[0].setup.Excluded
 	isLeftOut := func(n notice.Note) bool { return strings.HasPrefix(n.Text, "guessed training models are left out") }
 	return a.Verdict != Change && !slices.Contains(excluded, metrics.OneRack) && slices.ContainsFunc(a.Assumptions, isLeftOut)
 }
@@ -72,7 +72,7 @@ func (a *Answer) leavesOutModels() bool {
 func (t *trial) inTable() *ranking.Candidate {
 	c := t.shown(t.deadlocks)
 	if _, hasModels := ranking.Slowdown.Of(c); hasModels {
-		c.Runs[0].Setup = &metrics.Setup{Excluded: t.excluded}
+		c.Runs[0].Setup = &metrics.Setup{Excluded: t.setup.Excluded}
 	}
 	return c
 }
@@ -96,6 +96,8 @@ func (a *Answer) shortVerdict() string {
 		return a.advisedSentence() + " " + a.shortEffect()
 	case a.Verdict == TooShort:
 		return tooShort + " Use one with several busy periods."
+	case a.Limits == record.LimitsUnknown:
+		return "If the queues share one pool, no setting is clearly better. But gangplan cannot judge this cluster without the limits of its queues."
 	case a.Limits != "":
 		return "gangplan cannot judge this cluster without the limits of its queues."
 	case !a.Before.hasDelay():

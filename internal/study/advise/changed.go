@@ -3,17 +3,45 @@ package advise
 import (
 	"cmp"
 	"errors"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-// Changed returns a scenario of one policy after those of some candidates that apply to it. It returns nil if none
+// stepCandidates has the candidates that make each row of a comparison in steps. Kueue places a job in one rack only if
+// the job asks for that, so topology includes locality.
+var stepCandidates = map[metrics.StepName][]string{
+	metrics.PackingStep:  {"packing"},
+	metrics.GangStep:     {"gang-admission"},
+	metrics.TopologyStep: {"topology", "locality"},
+	metrics.BorrowingRow: {"borrowing"},
+}
+
+// candidatesOf returns the candidates that make some steps from a scenario of one policy.
+func candidatesOf(from *scenario.Scenario, steps ...metrics.StepName) (names []string) {
+	for _, step := range steps {
+		names = append(names, stepCandidates[step]...)
+		if step == metrics.GangStep && from.Policies[0].Name == "per-pod" && HasQuotas(from) {
+			names = append(names, "borrowing") // kube-scheduler keeps no quota, so fixed ones would be a second change
+		}
+	}
+	return names
+}
+
+// HasQuotas reports whether the site has limits, which kube-scheduler alone could not keep.
+func HasQuotas(s *scenario.Scenario) bool {
+	f := s.Parsed()
+	return f.Slurm != nil || slices.ContainsFunc(f.Queues, func(q file.Queue) bool { return q.Quota != nil || q.ResourceGroups != nil })
+}
+
+// Changed returns a scenario of one policy after those of some steps that apply to it. It returns nil if none
 // does. A candidate that the search would leave out does not apply, and the search says why. The error says that
 // the scenario cannot even be written with its own policy.
-func Changed(s *scenario.Scenario, names ...string) (*scenario.Scenario, error) {
-	steps, err := applyEach(s, names)
+func Changed(s *scenario.Scenario, names ...metrics.StepName) (*scenario.Scenario, error) {
+	steps, err := applyEach(s, candidatesOf(s, names...))
 	if len(steps) == 0 {
 		return nil, err
 	}

@@ -10,53 +10,46 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
-// A comparison in steps judges a few fixed changes on the whole log. The search sees a part of it in one replay, and so
-// can miss the same changes in a small log. An advice must not take back what the comparison has proposed, so the
-// search ends by trying those steps on top of its changes:
-//
-//  1. The rule of the comparison picks the step that is enough, in replays of the whole log.
-//  2. It must not lose on the later jobs, and they must gain by one that cannot be undone. They cannot confirm it, as they
-//     have helped to pick it.
-//
-// The changes give way if those steps alone do better on the whole log, or if one setting does far better.
-
 // fewJobs is the size of a log up to which the search ends with the steps. The parts of a larger one are evidence enough.
 const fewJobs = 10_000
 
-// levers are the rows of a comparison in steps. Each candidate of a lever is made on top of the one before.
-var levers = [][]string{{"borrowing"}, {"packing", "gang-admission", "topology", "locality"}}
-
 const refutedStep notice.Code = "refuted-step"
 
-// addSteps adds the steps that the advised changes lack. It then gives the answer the figures of the whole log.
+// addSteps keeps an advice from taking back what run has proposed. That command judges the whole log in several replays.
+// The search sees a part of it in one, and so can miss the same changes in a small log. So the search ends thus:
+//
+//  1. It makes the comparison of run, and adds the proposed changes to its own if they gain there too.
+//  2. The proposal alone takes their place, unless they have it or do better.
+//  3. The later jobs may object. They cannot confirm a change, as they have helped to pick it.
+//
+// If the advice changes, it gets the figures of the whole log.
 func (s *search) addSteps(today *setup, advised []choice) error {
 	if today.Config.NumJobs() > fewJobs {
 		return nil
 	}
-	changes, err := s.withSteps(today, advised)
+	proposed, err := s.proposal(today)
+	if err != nil || len(proposed) == 0 {
+		return err
+	}
+
+	changes, err := s.withProposal(today, advised, proposed)
 	if err != nil {
 		return err
 	}
-	if len(advised) > 0 {
-		alone, err := s.stepsThatBeat(today, changes)
-		if err != nil {
-			return err
-		}
-		if alone != nil {
-			advised, changes = nil, alone
-		}
-	}
-	setting, err := s.settingThatLeads(today, changes)
+	changes, err = s.betterOf(changes, proposed)
 	if err != nil {
 		return err
 	}
-	if setting != nil {
-		advised, changes = nil, setting
-	}
-	if len(changes) == len(advised) {
+	kept := sharedStart(advised, changes)
+	if kept == len(changes) { // they keep their figures
+		s.answer.replaceChanges(advised[0].before, advised[:kept], kept)
 		return nil
 	}
 
+	laterSetups := []*setup{setupAfter(today, changes[:kept]), setupAfter(today, changes)}
+	if !s.hasRunsFor(wholeReplayed, lists.Map(changes, choice.setup)...) || !s.hasRunsFor(s.heldOut, laterSetups...) {
+		return nil
+	}
 	before, err := s.measure(wholeReplayed, today)
 	if err != nil {
 		return err
@@ -66,66 +59,16 @@ func (s *search) addSteps(today *setup, advised []choice) error {
 		return err
 	}
 
-	a := s.answer
-	earlier := a.Changes
-	a.Changes, a.edits = []Advice{}, nil
-	a.record(before[0], chain.changes, false)
-	for i := range advised {
-		a.Changes[i].Confirmed = earlier[i].Confirmed
+	isRefuted, err := s.isRefuted(today, chain.changes, kept)
+	if isRefuted {
+		s.answer.refuted = namesOf(changes[kept:])
+	} else if err == nil {
+		s.answer.replaceChanges(before[0], chain.changes, kept)
 	}
-	a.Verdict, a.FromSteps = Change, namesOf(changes[len(advised):])
-	return nil
+	return err
 }
 
-// withSteps returns some changes, and then the steps that they lack.
-func (s *search) withSteps(today *setup, changes []choice) ([]choice, error) {
-	for _, names := range levers {
-		steps, err := s.enoughOf(names, today, changes)
-		if err != nil {
-			return nil, err
-		}
-		changes = slices.Concat(changes, steps)
-	}
-	return changes, nil
-}
-
-// settingThatLeads returns the setting of today's scheduler that clearly beats some changes, as in a comparison, or nil.
-// One replay of each picks it. If it stays ahead in all replays, the later jobs are asked as for a step.
-func (s *search) settingThatLeads(today *setup, changes []choice) ([]choice, error) {
-	var steps []choice
-	for _, name := range settings {
-		if !slices.Contains(namesOf(changes), name) {
-			steps = append(steps, s.stepsFrom(today, []string{name})...)
-		}
-	}
-	const finalists = 5 // today's setup and the setting on both parts, and the changes
-	if len(steps) == 0 || s.answer.Runs+len(steps)+finalists*replays > s.Runs {
-		return nil, nil
-	}
-
-	rival, err := s.measure(wholeReplayed, setupAfter(today, changes))
-	if err != nil || !rival[0].hasDelay() {
-		return nil, err
-	}
-	trials, err := s.measure(whole, lists.Map(steps, func(c choice) *setup { return c.to })...)
-	if err != nil {
-		return nil, err
-	}
-	best := ranking.FarthestAhead(lists.Map(trials, func(t *trial) *ranking.Candidate { return t.shown(false) }), rival[0].shown(false))
-	if best < 0 {
-		return nil, nil
-	}
-
-	trials, err = s.measure(wholeReplayed, steps[best].to)
-	if err != nil {
-		return nil, err
-	}
-	staysAhead := ranking.FarthestAhead([]*ranking.Candidate{trials[0].shown(false)}, rival[0].shown(false)) == 0
-	if !staysAhead || trials[0].against(rival[0]) != Wins {
-		return nil, nil
-	}
-	return s.enoughOf([]string{steps[best].name}, today, nil)
-}
+func (c choice) setup() *setup { return c.to }
 
 func setupAfter(today *setup, changes []choice) *setup {
 	if len(changes) == 0 {
@@ -134,101 +77,116 @@ func setupAfter(today *setup, changes []choice) *setup {
 	return changes[len(changes)-1].to
 }
 
-// stepsThatBeat returns the steps that today's setup needs if they do better than some changes on the whole log, and
-// otherwise nil. A clearly lower mean is enough for steps that can be undone, since the comparison has proposed them.
-// Against changes that cannot be undone, such steps need only be as good.
-func (s *search) stepsThatBeat(today *setup, changes []choice) ([]choice, error) {
-	refuted := s.answer.refuted
-	steps, err := s.withSteps(today, nil)
-	s.answer.refuted = refuted // those on top of other changes than the advised ones would mislead
-	setups := 3 + len(steps)   // these two, and those of the answer
-	if err != nil || len(steps) == 0 || s.answer.Runs+setups*replays > s.Runs {
-		return nil, err
-	}
-
-	trials, err := s.measure(wholeReplayed, steps[len(steps)-1].to, changes[len(changes)-1].to)
-	if err != nil {
-		return nil, err
-	}
-	result := trials[0].against(trials[1])
-	own, others := trials[0].value(metrics.WorkDelay), trials[1].value(metrics.WorkDelay)
-	hasLowerMean := result == Uncertain && own < others && ranking.FarApart(own, others)
-	isAsGood := result == Same || result == Uncertain && (own < others || !ranking.FarApart(own, others))
-	avoidsIrreversible := isAsGood && slices.ContainsFunc(changes, choice.isIrreversible)
-	isPreferred := (hasLowerMean || avoidsIrreversible) && !slices.ContainsFunc(steps, choice.isIrreversible)
-	if result != Wins && !isPreferred {
-		return nil, nil
-	}
-	s.answer.refuted = nil
-	return steps, nil
-}
-
-// enoughOf returns the steps of a lever that pass both tests on top of some changes, or nil.
-func (s *search) enoughOf(names []string, today *setup, changes []choice) ([]choice, error) {
-	at := setupAfter(today, changes)
-	steps := s.stepsFrom(at, names)
-	const laterTrials = 2
-	setups := 1 + len(steps) + laterTrials + len(changes) // the answer measures each change again
-	if len(steps) == 0 || s.answer.Runs+setups*replays > s.Runs {
-		return nil, nil
-	}
-
-	// 1. Pick the step that is enough.
-	before, err := s.measure(wholeReplayed, at)
-	hasNothingToGain := err == nil && !before[0].hasDelay() && !before[0].needsOperator()
-	if err != nil || hasNothingToGain {
-		return nil, err
-	}
-	chain, err := s.measureChain(wholeReplayed, before[0], steps)
-	if err != nil {
-		return nil, err
-	}
-	trials := append(before, lists.Map(chain.changes, func(c choice) *trial { return c.after })...)
-	rows := []*ranking.Candidate{before[0].shown(false)}
-	for _, c := range chain.changes {
-		rows = append(rows, c.asStep())
-	}
-	enough := ranking.FirstEnough(rows)
-	completesChanges := false
-	if enough == 0 && len(changes) > 0 { // the first step may trade some of their gain for a far larger one
-		first, err := s.measure(wholeReplayed, today)
-		if err != nil {
-			return nil, err
+// hasRunsFor reports whether the budget has the runs that some trials still need.
+func (s *search) hasRunsFor(on part, setups ...*setup) bool {
+	runs := s.answer.Runs
+	for _, of := range setups {
+		if key := s.keyOf(on, of); !slices.Contains(s.counted, key) {
+			runs += max(1, key.replays)
 		}
-		completesChanges = ranking.NeedsBoth(rows[1], rows[0], first[0].shown(false))
 	}
-	if completesChanges {
-		enough = 1
-	}
-	if enough == 0 || trials[enough].against(trials[0]) == LeavesUndone {
-		return nil, nil
-	}
-
-	// 2. Ask the later jobs. Delays with blocked gangs rest on the operator, so a step that ends those need only beat today.
-	last := steps[enough-1]
-	if completesChanges || trials[enough].endsBlocking(trials[0]) {
-		at = today
-	}
-	later, err := s.measure(s.heldOut, at, last.to)
-	if err != nil {
-		return nil, err
-	}
-	hasLost := !completesChanges && s.answer.hasLost(last.name, slices.Concat(changes, steps[:enough-1]))
-	isIrreversible := slices.ContainsFunc(steps[:enough], choice.isIrreversible)
-	laterJobsObject := !later[1].allowsStepFrom(later[0], isIrreversible) && !later[0].isQuietBeside(trials[0])
-	if hasLost || laterJobsObject {
-		s.answer.refuted = append(s.answer.refuted, namesOf(steps[:enough])...)
-		return nil, nil
-	}
-	return steps[:enough], nil
+	return runs <= s.Runs
 }
 
-// asStep returns the trial of a change under its name in a comparison, if the rule for the steps asks for that.
-func (c choice) asStep() *ranking.Candidate {
-	names := map[string]metrics.StepName{"packing": metrics.PackingStep, "gang-admission": metrics.GangStep}
-	row := c.after.shown(false)
-	row.Runs[0].Setup = &metrics.Setup{Step: &metrics.Step{Name: names[c.name]}}
-	return row
+// withProposal returns the advised changes, and then the proposed ones that they lack, if those gain on top of them.
+func (s *search) withProposal(today *setup, advised, proposed []choice) ([]choice, error) {
+	at := setupAfter(today, advised)
+	lacking := lists.Filter(namesOf(proposed), func(name string) bool { return !slices.Contains(namesOf(advised), name) })
+	all := slices.Concat(advised, s.stepsFrom(at, lacking))
+	if len(advised) == 0 || len(all) == len(advised) {
+		return all, nil
+	}
+
+	gains, err := s.doesBetter(all, advised)
+	if !gains {
+		return advised, err
+	}
+	return all, nil
+}
+
+// betterOf returns the proposed changes or some others. Of two that do as well, that which can be undone wins, then
+// the others if they have all of the proposal, and else the proposal.
+func (s *search) betterOf(others, proposed []choice) ([]choice, error) {
+	lacks := func(name string) bool { return !slices.Contains(namesOf(others), name) }
+	prefersOthers := !slices.ContainsFunc(namesOf(proposed), lacks)
+	if isIrreversible(others) != isIrreversible(proposed) {
+		prefersOthers = isIrreversible(proposed)
+	}
+
+	preferred, rival := proposed, others
+	if prefersOthers {
+		preferred, rival = others, proposed
+	}
+	isOutdone, err := s.doesBetter(rival, preferred)
+	if isOutdone {
+		return rival, nil
+	}
+	return preferred, err
+}
+
+// doesBetter reports whether some changes win against others on the whole log. A clearly lower mean of the work delay is
+// enough, unless it takes a change that cannot be undone. Without the budget to tell, it reports false.
+func (s *search) doesBetter(changes, others []choice) (bool, error) {
+	setups := []*setup{changes[len(changes)-1].to, others[len(others)-1].to}
+	if !s.hasRunsFor(wholeReplayed, setups...) {
+		return false, nil
+	}
+	trials, err := s.measure(wholeReplayed, setups...)
+	if err != nil {
+		return false, err
+	}
+
+	result := trials[0].against(trials[1])
+	own, rivals := trials[0].value(metrics.WorkDelay), trials[1].value(metrics.WorkDelay)
+	hasLowerMean := result == Uncertain && own < rivals && ranking.FarApart(own, rivals)
+	addsRisk := isIrreversible(changes) && !isIrreversible(others)
+	return result == Wins || hasLowerMean && !addsRisk, nil
+}
+
+func isIrreversible(changes []choice) bool {
+	return slices.ContainsFunc(changes, choice.isIrreversible)
+}
+
+// sharedStart returns the number of changes with which two lists begin alike.
+func sharedStart(a, b []choice) (n int) {
+	for n < min(len(a), len(b)) && a[n].name == b[n].name {
+		n++
+	}
+	return n
+}
+
+// isRefuted reports whether a part of the log speaks against the measured changes after the kept ones.
+func (s *search) isRefuted(today *setup, changes []choice, kept int) (bool, error) {
+	added := changes[kept:]
+	if len(added) == 1 && s.answer.hasLost(added[0].name, changes[:kept]) {
+		return true, nil
+	}
+
+	// Delays with blocked gangs rest on the operator, so changes that end those need only beat today.
+	before, after := added[0].before, added[len(added)-1].after
+	from := setupAfter(today, changes[:kept])
+	if after.endsBlocking(before) {
+		from = today
+	}
+	later, err := s.measure(s.heldOut, from, setupAfter(today, changes))
+	if err != nil {
+		return false, err
+	}
+	return !later[1].allowsStepFrom(later[0], isIrreversible(added)) && !later[0].isQuietBeside(before), nil
+}
+
+// replaceChanges makes some changes the advice. The first kept ones were advised already.
+func (a *Answer) replaceChanges(today *trial, changes []choice, kept int) {
+	earlier := a.Changes
+	a.Changes, a.edits = []Advice{}, nil
+	a.record(today, changes, false)
+	for i := range kept {
+		a.Changes[i].Confirmed = earlier[i].Confirmed
+	}
+	a.Verdict = Change
+	if kept < len(changes) {
+		a.FromSteps = namesOf(changes[kept:])
+	}
 }
 
 // stepsFrom applies each of some candidates that can be made. The search has said why the others cannot.

@@ -49,22 +49,24 @@ func TestChangesGiveWayToStepsThatAreBetterOrSafer(t *testing.T) {
 		t.Error("expected that only topology cannot be undone")
 	}
 
+	proposed := []choice{{step: must(q.apply("borrowing", kueue))}}
 	for _, c := range []struct {
 		changes []choice
 		want    []string
 	}{
 		{[]choice{topology}, []string{"borrowing"}},
 		{[]choice{topology, borrowing}, []string{"borrowing"}},
-		{[]choice{{step: must(q.apply("borrowing", kueue))}}, nil},
+		{[]choice{{step: must(q.apply("packing", kueue))}}, []string{"borrowing"}},
+		{append(proposed[:1:1], choice{step: must(q.apply("packing", proposed[0].to))}), []string{"borrowing", "packing"}},
 	} {
 		s := &search{Question: q, ctx: t.Context(), answer: newAnswer(q, given, kueue), heldOut: parts.heldOutPart}
-		if got := namesOf(must(s.stepsThatBeat(kueue, c.changes))); !slices.Equal(got, c.want) {
+		if got := namesOf(must(s.betterOf(c.changes, proposed))); !slices.Equal(got, c.want) {
 			t.Errorf("against %q: got %q, want %q", namesOf(c.changes), got, c.want)
 		}
 	}
 }
 
-func TestASettingThatIsFarAheadReplacesTheChanges(t *testing.T) {
+func TestTheProposalHasASettingThatIsFarAhead(t *testing.T) {
 	const blocked = `  - {id: long, count: 40, submitEvery: 20h, gpus: 8, duration: 10h}
   - {id: large, count: 40, submit: 1m, submitEvery: 20h, gpus: 16, duration: 10m}
   - {id: small, count: 40, submit: 5m, submitEvery: 20h, gpus: 8, duration: 4h}
@@ -80,14 +82,13 @@ func TestASettingThatIsFarAheadReplacesTheChanges(t *testing.T) {
 		parts, _ := splitOf(kueue.Config)
 		s := &search{Question: q, ctx: t.Context(), answer: newAnswer(q, given, kueue), heldOut: parts.heldOutPart}
 
-		packing := []choice{{step: must(q.apply("packing", kueue))}}
-		got := namesOf(must(s.settingThatLeads(kueue, packing)))
+		got := namesOf(must(s.proposal(kueue)))
 		if !slices.Equal(got, want) {
 			t.Errorf("%s: got %q, want %q", strategy, got, want)
 		}
 
 		runs := s.answer.Runs
-		must(s.settingThatLeads(kueue, packing))
+		must(s.proposal(kueue))
 		if s.answer.Runs != runs {
 			t.Errorf("%s: the same trials count again: %d runs after %d", strategy, s.answer.Runs, runs)
 		}

@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/advise"
 )
 
 // SettleDoubts makes the runs that only the comparison of some outcomes of Run calls for, and stores what they show
@@ -34,9 +33,6 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	}
 
 	owner := &outcomes[slices.IndexFunc(outcomes, hasFirstStep)]
-	if err := addCombined(ctx, s, compared, owner, opts); err != nil {
-		return err
-	}
 	if err := addExactTimes(ctx, s, compared, owner, opts); err != nil {
 		return err
 	}
@@ -63,30 +59,6 @@ func replayWhatIfs(ctx context.Context, s *scenario.Scenario, whatIfs []*ranking
 	return nil
 }
 
-// addCombined runs borrowing together with the steps, and keeps the row if that is far better than either.
-func addCombined(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, owner *study.Outcome, opts study.Options) error {
-	var names []string
-	for _, step := range compared.ToCombine() {
-		names = append(names, candidates[step.Step()]...)
-	}
-	if names == nil {
-		return nil
-	}
-
-	first := firstStepOf(owner)
-	start, err := only(s, first.Label)
-	if err != nil {
-		return err
-	}
-	changed, err := advise.Changed(start, slices.Concat(names, candidates[metrics.BorrowingRow])...)
-	if changed == nil {
-		return err
-	}
-
-	gains := func(o *study.Outcome) bool { return compared.GainsByCombining(candidateOf(*o)) }
-	return addRow(ctx, newRow(changed, metrics.CombinedRow, first.Setup.Step.Start), owner, opts, gains)
-}
-
 // addExactTimes runs today's scheduler with the best time limits that the jobs can have had. It has the replays of the
 // what-ifs that it is compared with.
 func addExactTimes(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, owner *study.Outcome, opts study.Options) error {
@@ -108,5 +80,5 @@ func addExactTimes(ctx context.Context, s *scenario.Scenario, compared *ranking.
 	if s.Config.NumJobs() > quickJobs {
 		opts.Replays = 1
 	}
-	return addRow(ctx, newRow(exact, metrics.ExactTimesRow, metrics.AtToday), owner, opts, always)
+	return addRow(ctx, newRow(exact, metrics.ExactTimesRow, metrics.AtToday), owner, opts)
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
 )
@@ -112,22 +111,9 @@ func rowsFromToday(s *scenario.Scenario, listed []scenario.PolicyChoice, own *st
 	return rows, nil
 }
 
-// candidates has the names under which package advise knows the changes of each row. Kueue places a job in one
-// rack only if the job asks for that, so topology includes locality.
-var candidates = map[metrics.StepName][]string{
-	metrics.PackingStep:  {"packing"},
-	metrics.GangStep:     {"gang-admission"},
-	metrics.TopologyStep: {"topology", "locality"},
-	metrics.BorrowingRow: {"borrowing"},
-}
-
 // changedRow returns nil if the change does not apply.
 func changedRow(from *scenario.Scenario, name metrics.StepName, start metrics.Start) (*row, error) {
-	names := candidates[name]
-	if name == metrics.GangStep && from.Policies[0].Name == "per-pod" && hasQuotas(from.Parsed()) {
-		names = append(slices.Clone(names), "borrowing") // kube-scheduler keeps no quota, so fixed ones would be a second change
-	}
-	changed, err := advise.Changed(from, names...)
+	changed, err := advise.Changed(from, name)
 	if changed == nil {
 		return nil, err
 	}
@@ -141,7 +127,7 @@ func rowsOfKubernetes(s *scenario.Scenario, listed []scenario.PolicyChoice, p *s
 	if s.TraceFormat != "" {
 		start = metrics.AtKubernetes
 	}
-	plain, packed := stepsOf(p.Name, hasQuotas(s.Parsed()))
+	plain, packed := stepsOf(p.Name, advise.HasQuotas(s))
 	if plain != "" {
 		own.Setup = asStep(own.Setup, s, plain, start)
 	}
@@ -178,11 +164,6 @@ func stepsOf(policy string, hasQuotas bool) (plain, packed metrics.StepName) {
 	return "", ""
 }
 
-// hasQuotas reports whether the site has limits, which kube-scheduler alone could not keep.
-func hasQuotas(f *file.File) bool {
-	return f.Slurm != nil || slices.ContainsFunc(f.Queues, func(q file.Queue) bool { return q.Quota != nil || q.ResourceGroups != nil })
-}
-
 // only returns a copy of a scenario with one policy.
 func only(s *scenario.Scenario, label string) (*scenario.Scenario, error) {
 	own := *s
@@ -201,7 +182,7 @@ func newRow(of *scenario.Scenario, name metrics.StepName, start metrics.Start) r
 func asStep(setup *metrics.Setup, s *scenario.Scenario, name metrics.StepName, start metrics.Start) *metrics.Setup {
 	setup = setup.AsStep(name, s.Config, s.Oversubscription)
 	setup.Step.Start = start
-	setup.Step.HasQuotas = hasQuotas(s.Parsed())
+	setup.Step.HasQuotas = advise.HasQuotas(s)
 	if s.Racks.IsGuessed {
 		setup.Step.GuessedUplinks = &metrics.Uplinks{Oversubscription: s.Racks.Oversubscription, Field: s.Racks.Field()}
 	}

@@ -16,7 +16,16 @@ import (
 // A stepLine is the steps with one setting of the other axes.
 type stepLine struct {
 	*ranking.Steps
-	first *point // of its policies
+	first *point         // of its policies
+	whole *ranking.Steps // also with the rows that other lines lack
+}
+
+// ownLever returns the row that run would propose, if the sweep's table lacks it. Otherwise it is nil.
+func (l stepLine) ownLever() *ranking.Candidate {
+	if !l.whole.NeedsChange() || slices.Contains(l.Rows(), l.whole.Proposed()) {
+		return nil
+	}
+	return l.whole.Proposed()
 }
 
 // findSteps returns nil unless every setting has its steps, and the delays are the question.
@@ -31,7 +40,7 @@ func (g *pointGrid) findSteps() (lines []stepLine) {
 		if steps == nil {
 			return nil
 		}
-		lines = append(lines, stepLine{steps, points[0]})
+		lines = append(lines, stepLine{steps, points[0], new(*steps)})
 	}
 	kept := commonRows(lines)
 	for _, l := range lines {
@@ -99,10 +108,15 @@ func (f *Finding) stepSentences() (sentences []string) {
 			sentences = append(sentences, f.axisSentence(axis))
 		}
 	}
-	if f.sizes == nil {
-		return slices.Insert(sentences, 0, f.enoughSentence())
+	if f.sizes != nil {
+		return slices.Insert(sentences, 1, f.otherProposals()...)
 	}
-	return slices.Insert(sentences, 1, f.otherProposals()...)
+
+	sentences = slices.Insert(sentences, 0, f.enoughSentence())
+	if central := f.centralSteps(); central.ownLever() != nil {
+		return slices.Insert(sentences, 0, "With "+f.settingsOf([]stepLine{central})+", "+central.whole.Proposal()+".")
+	}
+	return sentences
 }
 
 // otherProposals names the settings beside the size with which another row is proposed than with the central one.
@@ -164,7 +178,6 @@ func (f *Finding) axisSentence(axis int) string {
 
 // enoughSentence names the simplest step that suffices with each setting.
 func (f *Finding) enoughSentence() string {
-	g := f.grid
 	enough := func(l stepLine) string {
 		if l.Proposed() == l.All[0] {
 			return ""
@@ -176,7 +189,7 @@ func (f *Finding) enoughSentence() string {
 	}
 	var parts, clauses []string
 	for _, same := range lists.GroupBy(f.steps, enough) {
-		settings := text.Few(lists.Map(same, func(l stepLine) string { return g.name(l.first, g.except(g.policyAxis())) }), 2)
+		settings := f.settingsOf(same)
 		if len(same) == len(f.steps) {
 			settings = "every setting"
 		}
@@ -198,6 +211,22 @@ func (f *Finding) enoughSentence() string {
 		sentence += ranking.GuessClause
 	}
 	return text.Sentence(sentence)
+}
+
+// settingsOf names the settings of some lines. A few values of the only axis share its name.
+func (f *Finding) settingsOf(lines []stepLine) string {
+	const mostValues = 4
+	g := f.grid
+	axes := g.except(g.policyAxis())
+	names := lists.Map(lines, func(l stepLine) string { return g.name(l.first, axes) })
+	if len(axes) > 1 || len(lines) > mostValues {
+		return text.Few(names, 2)
+	}
+
+	for i := 1; i < len(names); i++ {
+		names[i] = lines[i].first.cells[0].Values[axes[0]]
+	}
+	return text.List(names)
 }
 
 // AsSteps returns the sweep with its steps in the place of its policies, for charts, or else the sweep itself.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -80,7 +81,9 @@ func (f *Finding) linesBySize() []stepLine {
 
 // gapOf measures a gain in nodes. It returns false if the delays that it is measured against rest on a gang that holds
 // GPUs for days.
-func (f *Finding) gapOf(g gain) (gap, bool) {
+func (f *Finding) gapOf(g gain) (gap, bool) { return f.gapBy(isBehind, g) }
+
+func (f *Finding) gapBy(isBehind func(c, other *ranking.Candidate) bool, g gain) (gap, bool) {
 	base, lines, sizes := f.centralSteps(), f.linesBySize(), f.sizes
 	if len(lines) != len(sizes.rankings) { // the study excludes cells
 		return gap{}, false
@@ -107,6 +110,47 @@ func isBehind(c, other *ranking.Candidate) bool {
 	return other.Beats(c) || max(lag(metrics.WorkDelay), lag(metrics.JobDelay)) > time.Minute.Seconds()
 }
 
+func isBehindInWorkDelay(c, other *ranking.Candidate) bool {
+	return c.Amount(metrics.WorkDelay)-other.Amount(metrics.WorkDelay) > time.Minute.Seconds()
+}
+
+// ownLeverSentence proposes the row that only the base size has, and says what it is worth.
+func (f *Finding) ownLeverSentence() string {
+	base := f.centralSteps()
+	sentence := f.where() + base.whole.Proposal() + "."
+	if f.sizes.looksDown() {
+		return sentence
+	}
+
+	lever := gain{
+		row:     func(stepLine) *ranking.Candidate { return base.ownLever() },
+		earlier: func(l stepLine) []*ranking.Candidate { return l.All[:1] },
+	}
+	if gap, isMeasured := f.gapOf(lever); isMeasured {
+		sentence += " That is worth " + gap.worth() + f.withQuotas() + "."
+	}
+	return sentence
+}
+
+// withQuotas says how the added nodes are divided, if today's jobs wait for quota. Fewer may do if one queue gets them all.
+func (f *Finding) withQuotas() string {
+	if f.sizes.looksDown() || !f.centralSteps().BorrowingHelps() || !f.grid.Assumptions.Has(notice.QuotasFollowCluster) {
+		return ""
+	}
+	return ", if all quotas grow alike"
+}
+
+// byWorkDelay keeps a buyer from taking the worth of a gain for that in work delay, if the job delay accounts for it.
+// Otherwise it is "".
+func (f *Finding) byWorkDelay(g gain) string {
+	both, _ := f.gapOf(g)
+	work, _ := f.gapBy(isBehindInWorkDelay, g)
+	if f.sizes.looksDown() || work.near == both.near {
+		return ""
+	}
+	return "By the work delay alone, " + g.noun + " is worth " + work.worth() + "."
+}
+
 // worthSentences says in nodes what borrowing and each step give at the base size.
 func (f *Finding) worthSentences() (sentences []string) {
 	base := f.centralSteps()
@@ -123,13 +167,20 @@ func (f *Finding) worthSentences() (sentences []string) {
 	needsMore := slices.ContainsFunc(base.All[1:base.Enough+1], func(step *ranking.Candidate) bool { return !gainsAt(measured, step) })
 	needsMore = needsMore || len(measured) < len(all)
 	switch {
+	case base.ownLever() != nil && len(measured) > 0:
+		sentences = []string{f.ownLeverSentence(), "Without that, " + f.worthClauses(measured) + "."}
+	case base.ownLever() != nil:
+		sentences = []string{f.ownLeverSentence()}
 	case len(measured) > 0:
-		sentences = append(sentences, f.where()+f.worthClauses(measured)+".")
+		sentences = slices.DeleteFunc([]string{f.where() + f.worthClauses(measured) + ".", f.byWorkDelay(measured[0])}, isEmpty)
 	case len(all) == 0:
-		sentences = append(sentences, f.noWorth()...)
+		sentences = f.noWorth()
 	}
-	if needsMore {
+	if needsMore && base.ownLever() == nil {
 		sentences = append(sentences, base.Headline()[0])
+	}
+	if len(measured) > 0 && f.withQuotas() != "" {
+		sentences = append(sentences, "Fewer nodes may do if all go to the queue that lacks quota; plan tries that.")
 	}
 
 	if today := f.absentToday(); today > 0 {
@@ -144,6 +195,8 @@ func (f *Finding) worthSentences() (sentences []string) {
 	}
 	return sentences
 }
+
+func isEmpty(sentence string) bool { return sentence == "" }
 
 // onlyAtBase limits a sentence on some steps of the base size to that size, if one of them gains at another.
 func (f *Finding) onlyAtBase(steps []*ranking.Candidate) string {
@@ -222,7 +275,12 @@ func (f *Finding) worthClauses(measured []gain) string {
 		if sizes.looksDown() { // a step has the earlier ones in it, so the first says enough
 			return same[0].whole + " spares " + amount(same[0])
 		}
-		return text.List(lists.Map(same, func(g gain) string { return g.noun })) + text.Plural(len(same), " is worth ", " are each worth ") + amount(same[0])
+		nouns := lists.Map(same, func(g gain) string { return g.noun })
+		clause := text.List(nouns) + text.Plural(len(same), " is worth ", " are each worth ") + amount(same[0])
+		if slices.Contains(nouns, "borrowing") {
+			clause += f.withQuotas()
+		}
+		return clause
 	})
 	if sizes.looksDown() {
 		clauses[0] += " at the same delays"

@@ -39,6 +39,29 @@ func TestBorrowingHasAWorth(t *testing.T) {
 	wantInBrief(t, briefOfSteps(t, idleQuota, "nodes=2,4"), "under Kueue.", "On 2 nodes, borrowing is worth over 2 nodes.")
 }
 
+func TestAWorthSaysHowTheQuotasGrow(t *testing.T) {
+	growing := strings.Replace(idleQuota, "steps: true", "steps: true, scale: {quotas: proportional}", 1)
+	wantInBrief(t, briefOfSteps(t, growing, "nodes=2,4"), "borrowing is worth at most 2 nodes, if all quotas grow alike.", "Fewer nodes may do")
+}
+
+// The small jobs could use the free node, but a strict queue keeps them behind the large one.
+func TestASettingLeadsASweepAsItDoesARun(t *testing.T) {
+	const strict = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
+  scale: {quotas: proportional}, queues: [{name: q, quota: {gpu: 16}, strategy: StrictFIFO}], workload: {jobs: [{id: long, gpus: 8, duration: 10h},
+  {id: large, submit: 1m, gpus: 16, duration: 10m}, {id: small, submit: 5m, count: 4, gpus: 8, duration: 1h}]}}`
+	wantInBrief(t, briefOfSteps(t, strict, "nodes=2,3"), "On 2 nodes, let jobs pass one that cannot start: work finishes", "That is worth at most 1 node.")
+	wantInBrief(t, briefOfSteps(t, strict, "waitForPodsReady.timeout=5m,10m,15m"),
+		"let jobs pass one that cannot start: work finishes")
+}
+
+// Borrowing helps only the small jobs. Four more nodes help the large ones far more, but give the small ones too little quota.
+func TestAWorthThatRestsOnTheJobDelayAlsoGivesThatOfTheWorkDelay(t *testing.T) {
+	const queues = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, steps: true, today: gang,
+  scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 56}}, {name: b, quota: {gpu: 8}}], workload: {jobs: [
+  {id: large, queue: a, count: 2, gpus: 40, duration: 10h}, {id: small, queue: b, count: 7, submit: 30h, gpus: 8, duration: 1h}]}}`
+	wantInBrief(t, briefOfSteps(t, queues, "nodes=8,12,56"), "borrowing is worth 4 to 48 nodes", "By the work delay alone, borrowing is worth at most 4 nodes.")
+}
+
 func TestASweepBeginsAtToday(t *testing.T) {
 	s := storedSweep(t, strings.Replace(spreadPods, "steps: true", "steps: true, today: backfill", 1), "nodes=2,4")
 	finished, _ := s.Today.Metrics.Get("jobs.finished")

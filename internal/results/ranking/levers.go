@@ -1,0 +1,170 @@
+package ranking
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// Trials runs the scheduler of the first step with some changes: steps, metrics.BorrowingRow among them, and a setting.
+// Each row must have a metrics.Step of its own, with the Setting and its Action.
+type Trials interface {
+	// Settings runs each setting once, on top of some steps. It returns none if they are not worth the runs.
+	Settings(steps []metrics.StepName) ([]*Candidate, error)
+
+	// Replayed runs all replays. setting is "" or one of Settings. The row is nil if the change cannot be tried.
+	Replayed(steps []metrics.StepName, setting string) (*Candidate, error)
+}
+
+// TryLevers adds the rows beside the steps, and returns those that it has added. Every command that proposes a change
+// calls it, so that all propose the same. One lever can hide the gain of another, so it tries:
+//
+//  1. Borrowing alone.
+//  2. Each setting alone.
+//  3. Borrowing with the steps up to the one that is enough.
+//  4. Each setting on top of the best row so far.
+//
+// The last two compete for one row.
+func (s *Steps) TryLevers(t Trials) (added []*Candidate, err error) {
+	before := s.Rows()
+	for _, try := range []func(Trials) error{s.tryBorrowing, s.trySettings, s.tryBorrowingWithSteps, s.trySettingsOnTop} {
+		if err := try(t); err != nil {
+			return nil, err
+		}
+	}
+
+	s.nameRows()
+	return lists.Filter(s.Rows(), func(row *Candidate) bool { return !slices.Contains(before, row) }), nil
+}
+
+// MayBorrow reports whether a run keeps quotas, which borrowing could lift.
+func MayBorrow(first *metrics.Setup) bool { return first.Step.HasQuotas && !first.IgnoresQuotas() }
+
+// tryBorrowing does not ask the causes of waiting first. They can hide that borrowing helps, as when an operator
+// suspends the gangs that a quota has left incomplete.
+func (s *Steps) tryBorrowing(t Trials) error {
+	first := s.All[0]
+	if s.Borrowing != nil || !MayBorrow(first.setup()) {
+		return nil
+	}
+
+	row, err := replayed(t, []metrics.StepName{metrics.BorrowingRow}, "")
+	if row != nil && (first.WaitsForQuota() || beats(row, first)) {
+		s.Borrowing = row
+	}
+	return err
+}
+
+// trySettings keeps a setting that wins against the proposed row. Where nothing is proposed, a trade-off is enough.
+func (s *Steps) trySettings(t Trials) error {
+	first, rival := s.All[0], s.Proposed()
+	row, err := s.bestSetting(t, nil, rival)
+	if row != nil && (rival == first || beats(row, rival) && beats(row, first)) {
+		s.setting = row
+	}
+	return err
+}
+
+func (s *Steps) tryBorrowingWithSteps(t Trials) error {
+	if s.Borrowing == nil || len(s.All) == 1 {
+		return nil
+	}
+
+	row, err := replayed(t, append(s.stepsToCombine(), metrics.BorrowingRow), "")
+	if row != nil && s.gainsByCombining(row) {
+		s.combined = row
+	}
+	return err
+}
+
+func (s *Steps) trySettingsOnTop(t Trials) error {
+	steps := s.stepsToCombine()
+	if base := cmp.Or(s.combined, s.largerLever()); base == s.combined || base == s.Borrowing {
+		steps = s.StepsOfRow(base)
+	}
+	if len(steps) == 0 {
+		return nil
+	}
+
+	row, err := s.bestSetting(t, steps, cmp.Or(s.combined, s.Proposed()))
+	if row != nil && s.gainsByCombining(row) {
+		s.combined = row
+	}
+	return err
+}
+
+// stepsToCombine returns the steps up to the one that is enough. That is at least one, whose gain another lever may hide.
+func (s *Steps) stepsToCombine() []metrics.StepName {
+	last := min(max(1, s.Enough), len(s.All)-1)
+	return s.StepsOfRow(s.All[last])
+}
+
+// StepsOfRow returns what a row adds to the first step beside any setting, as Trials takes it.
+func (s *Steps) StepsOfRow(row *Candidate) []metrics.StepName {
+	switch row {
+	case s.Borrowing:
+		return []metrics.StepName{metrics.BorrowingRow}
+	case s.kueueAlone:
+		return []metrics.StepName{metrics.GangStep}
+	case s.setting, s.combined:
+		return slices.Clone(row.step().Includes)
+	}
+	return lists.Map(s.All[1:slices.Index(s.All, row)+1], (*Candidate).Step)
+}
+
+// bestSetting returns the setting on top of some steps that is farthest ahead of a rival in one replay, if it stays
+// ahead in all. Otherwise it returns nil.
+func (s *Steps) bestSetting(t Trials, steps []metrics.StepName, rival *Candidate) (*Candidate, error) {
+	if !s.BeginsAtToday() { // the settings of a supposed scheduler are anyone's guess
+		return nil, nil
+	}
+	once, err := t.Settings(steps)
+	ahead := lists.Filter(once, func(c *Candidate) bool { return c.isClearlyAhead(rival) })
+	if err != nil || len(ahead) == 0 {
+		return nil, err
+	}
+
+	best := slices.MinFunc(ahead, byAmount(metrics.WorkDelay))
+	row, err := replayed(t, steps, best.step().Setting)
+	if row == nil || !row.isClearlyAhead(rival) {
+		return nil, err
+	}
+	return row, nil
+}
+
+// isClearlyAhead reports whether a row has a quarter less of one delay than a rival. It may have more of the other, if
+// that costs less than it gains.
+func (c *Candidate) isClearlyAhead(rival *Candidate) bool {
+	return clearlyLowerDelay(c, rival) != "" && compared(c, rival).Undone != B && c.hasLessOfBothDelays(rival)
+}
+
+// gainsByCombining reports whether a combination beats the first step, and has far less delay than every lever alone,
+// at least in the mean.
+func (s *Steps) gainsByCombining(combined *Candidate) bool {
+	isAsGood := func(alone *Candidate) bool {
+		isClearlyBeaten := alone != nil && beats(combined, alone) && clearlyLowerDelay(combined, alone) != ""
+		return alone != nil && !isClearlyBeaten && !combined.HasFarLowerMean(alone)
+	}
+	return beats(combined, s.All[0]) && !slices.ContainsFunc([]*Candidate{s.chosen(), s.Borrowing, s.setting}, isAsGood)
+}
+
+// replayed is Trials.Replayed that names the row. It also returns nil for a row that cannot be ranked.
+func replayed(t Trials, steps []metrics.StepName, setting string) (*Candidate, error) {
+	row, err := t.Replayed(steps, setting)
+	if row == nil || !row.rankable() {
+		return nil, err
+	}
+
+	step := row.step()
+	switch {
+	case len(steps) == 0:
+		step.Name = metrics.SettingRow
+	case len(steps) == 1 && setting == "":
+		step.Name = steps[0]
+	default:
+		step.Name, step.Includes = metrics.CombinedRow, steps
+	}
+	return row, nil
+}

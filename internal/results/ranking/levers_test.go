@@ -1,0 +1,119 @@
+package ranking
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// tabledTrials has the minutes of delay after each change, such as "packing strategy". Other changes do not apply.
+type tabledTrials struct{ once, replayed map[string]float64 }
+
+func tabledRow(minutes map[string]float64, steps []metrics.StepName, setting string) *Candidate {
+	var words []string
+	for _, step := range steps {
+		words = append(words, string(step))
+	}
+	delay, applies := minutes[strings.TrimSpace(strings.Join(append(words, setting), " "))]
+	if !applies {
+		return nil
+	}
+
+	r := fromToday("gang", "", delay)
+	r.Setup.Step = &metrics.Step{Setting: setting}
+	if setting != "" {
+		r.Setup.Step.Action = "change the " + setting
+	}
+	return &Candidate{Runs: []*metrics.Run{&r}}
+}
+
+func (t tabledTrials) Settings(steps []metrics.StepName) (rows []*Candidate, err error) {
+	for _, setting := range []string{"timeout", "strategy"} {
+		if row := tabledRow(t.once, steps, setting); row != nil {
+			rows = append(rows, row)
+		}
+	}
+	return rows, nil
+}
+
+func (t tabledTrials) Replayed(steps []metrics.StepName, setting string) (*Candidate, error) {
+	return tabledRow(t.replayed, steps, setting), nil
+}
+
+// withLevers begins at a delay of 50 minutes.
+func withLevers(t *testing.T, packedMinutes float64, trials tabledTrials) (steps *Steps, added []string) {
+	t.Helper()
+	today := fromToday("gang", metrics.DefaultStep, 50)
+	today.Setup.Step.HasQuotas = true
+	steps = besideKubernetes(today, fromToday("gang", metrics.PackingStep, packedMinutes)).steps
+	rows, err := steps.TryLevers(trials)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return steps, names(rows)
+}
+
+func TestLeversAreTriedAloneAndTogether(t *testing.T) {
+	type minutes = map[string]float64
+	for _, c := range []struct {
+		packed   float64
+		changes  minutes
+		headline string
+		added    []string
+	}{
+		{30, minutes{"borrowing": 50, "strategy": 25, "packing strategy": 25}, "Pack pods onto few nodes: work finishes 30m late instead of 50m.", nil},
+		{30, minutes{"timeout": 20, "strategy": 10}, "Change the strategy: work finishes 10m late instead of 50m.", []string{"strategy alone"}},
+		{
+			50, minutes{"strategy": 50, "packing strategy": 10},
+			"Pack pods onto few nodes, and change the strategy: work finishes 10m late instead of 50m.", []string{"with strategy too"},
+		},
+		{
+			25, minutes{"packing strategy": 10},
+			"Pack pods onto few nodes: work finishes 25m late instead of 50m, and 10m if you also change the strategy.", []string{"with strategy too"},
+		},
+		{
+			50, minutes{"strategy": 25, "packing strategy": 10},
+			"Change the strategy: work finishes 25m late instead of 50m, and 10m with packing too.", []string{"all together", "strategy alone"},
+		},
+		{
+			50, minutes{"borrowing": 40, "borrowing strategy": 10},
+			"Let the queues borrow, and change the strategy: work finishes 10m late instead of 50m.", []string{"borrowing alone", "with strategy too"},
+		},
+		{
+			40, minutes{"borrowing": 20, "packing borrowing": 12, "packing borrowing strategy": 5},
+			"Let the queues borrow: work finishes 20m late instead of 50m, and 5.0m if you also add packing, and change the strategy.",
+			[]string{"borrowing alone", "all together"},
+		},
+	} {
+		steps, added := withLevers(t, c.packed, tabledTrials{c.changes, c.changes})
+		if got := steps.Headline()[0]; got != c.headline || !slices.Equal(added, c.added) {
+			t.Errorf("%v: got %q and the rows %q", c.changes, got, added)
+		}
+	}
+}
+
+func TestASettingMustKeepItsLeadInAllReplays(t *testing.T) {
+	_, added := withLevers(t, 50, tabledTrials{once: map[string]float64{"strategy": 10}, replayed: map[string]float64{"strategy": 45}})
+	if len(added) > 0 {
+		t.Errorf("got the rows %q", added)
+	}
+}
+
+func TestThePriceIsThatOfTheLastFigure(t *testing.T) {
+	changes := map[string]float64{"packing strategy": 10}
+	steps, _ := withLevers(t, 25, tabledTrials{changes, changes})
+	if got := steps.Headline()[1]; !strings.Contains(got, "worth 80 ") {
+		t.Error(got)
+	}
+}
+
+func TestASmallGainHasNoPrice(t *testing.T) {
+	for packed, sentences := range map[float64]int{40: 1, 30: 2} {
+		steps, _ := withLevers(t, packed, tabledTrials{})
+		if got := steps.Headline(); len(got) != sentences || !strings.HasPrefix(got[0], "Pack pods") {
+			t.Errorf("got %q", got)
+		}
+	}
+}
