@@ -3,6 +3,7 @@ package ranking
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -73,7 +74,7 @@ func (s *Steps) combinedClause() string {
 		return ""
 	}
 
-	isNew := func(row *Candidate) bool { return !slices.Contains(s.StepsOfRow(proposed), row.Step()) }
+	isNew := func(row *Candidate) bool { return !slices.Contains(s.stepsOfRow(proposed), row.Step()) }
 	nouns := lists.Map(lists.Filter(s.combinedRows(), isNew), s.Noun)
 	clause := ", and " + rounded(s.combined, metrics.WorkDelay)
 	switch setting := s.combined.step().Action; {
@@ -84,6 +85,26 @@ func (s *Steps) combinedClause() string {
 	default:
 		return clause + " if you also " + setting
 	}
+}
+
+// partsAlone gives the delay with each part of the combined row that has a row of its own.
+func (s *Steps) partsAlone() string {
+	metric := metrics.JobDelay
+	if compared(s.combined, s.All[0]).WorkDelay == A {
+		metric = metrics.WorkDelay
+	}
+
+	var parts []string
+	if s.combinedBorrows() {
+		parts = append(parts, rounded(s.Borrowing, metric)+" with borrowing")
+	}
+	if steps := s.combinedSteps(); len(steps) > 0 {
+		parts = append(parts, rounded(steps[len(steps)-1], metric)+" with "+text.List(lists.Map(steps, s.Noun)))
+	}
+	if s.setting != nil && s.setting.step().Setting == s.combined.step().Setting {
+		parts = append(parts, rounded(s.setting, metric)+" with the setting")
+	}
+	return "One part alone leaves " + strings.Join(parts, ", or ") + "."
 }
 
 // together gives the delay of the combined row. It is "" if the headline has that.

@@ -23,7 +23,7 @@ type Trials interface {
 //
 //  1. Borrowing alone.
 //  2. Each setting alone.
-//  3. Borrowing with the steps up to the one that is enough.
+//  3. Borrowing with the steps up to the one that is enough, and with each later one.
 //  4. Each setting on top of the best row so far.
 //
 // The last two compete for one row.
@@ -68,21 +68,26 @@ func (s *Steps) trySettings(t Trials) error {
 }
 
 func (s *Steps) tryBorrowingWithSteps(t Trials) error {
-	if s.Borrowing == nil || len(s.All) == 1 {
+	if s.Borrowing == nil {
 		return nil
 	}
 
-	row, err := replayed(t, append(s.stepsToCombine(), metrics.BorrowingRow), "")
-	if row != nil && s.gainsByCombining(row) {
-		s.combined = row
+	for _, last := range s.All[max(1, s.Enough):] {
+		row, err := replayed(t, append(s.stepsOfRow(last), metrics.BorrowingRow), "")
+		if err != nil {
+			return err
+		}
+		if row != nil && s.gainsByCombining(row) && (s.combined == nil || row.isClearlyAhead(s.combined)) {
+			s.combined = row
+		}
 	}
-	return err
+	return nil
 }
 
 func (s *Steps) trySettingsOnTop(t Trials) error {
 	steps := s.stepsToCombine()
 	if base := cmp.Or(s.combined, s.largerLever()); base == s.combined || base == s.Borrowing {
-		steps = s.StepsOfRow(base)
+		steps = s.stepsOfRow(base)
 	}
 	if len(steps) == 0 {
 		return nil
@@ -98,11 +103,11 @@ func (s *Steps) trySettingsOnTop(t Trials) error {
 // stepsToCombine returns the steps up to the one that is enough. That is at least one, whose gain another lever may hide.
 func (s *Steps) stepsToCombine() []metrics.StepName {
 	last := min(max(1, s.Enough), len(s.All)-1)
-	return s.StepsOfRow(s.All[last])
+	return s.stepsOfRow(s.All[last])
 }
 
-// StepsOfRow returns what a row adds to the first step beside any setting, as Trials takes it.
-func (s *Steps) StepsOfRow(row *Candidate) []metrics.StepName {
+// stepsOfRow returns what a row adds to the first step beside any setting, as Trials takes it.
+func (s *Steps) stepsOfRow(row *Candidate) []metrics.StepName {
 	switch row {
 	case s.Borrowing:
 		return []metrics.StepName{metrics.BorrowingRow}
@@ -111,7 +116,17 @@ func (s *Steps) StepsOfRow(row *Candidate) []metrics.StepName {
 	case s.setting, s.combined:
 		return slices.Clone(row.step().Includes)
 	}
-	return lists.Map(s.All[1:slices.Index(s.All, row)+1], (*Candidate).Step)
+	last := max(0, slices.Index(s.All, row))
+	return lists.Map(s.All[1:last+1], (*Candidate).Step)
+}
+
+// Changes names all that a row adds to the first step, so that the rows of two comparisons can be matched.
+func (s *Steps) Changes(row *Candidate) []string {
+	changes := lists.Map(s.stepsOfRow(row), func(step metrics.StepName) string { return string(step) })
+	if row == s.setting || row == s.combined && row.step().Setting != "" {
+		changes = append(changes, row.step().Setting)
+	}
+	return changes
 }
 
 // bestSetting returns the setting on top of some steps that is farthest ahead of a rival in one replay, if it stays

@@ -75,7 +75,7 @@ func TestLeversAreTriedAloneAndTogether(t *testing.T) {
 		},
 		{
 			50, minutes{"strategy": 25, "packing strategy": 10},
-			"Change the strategy: work finishes 25m late instead of 50m, and 10m with packing too.", []string{"all together", "strategy alone"},
+			"Change the strategy: work finishes 25m late instead of 50m, and 10m with packing too.", []string{"strategy alone", "all together"},
 		},
 		{
 			50, minutes{"borrowing": 40, "borrowing strategy": 10},
@@ -90,6 +90,21 @@ func TestLeversAreTriedAloneAndTogether(t *testing.T) {
 		steps, added := withLevers(t, c.packed, tabledTrials{c.changes, c.changes})
 		if got := steps.Headline()[0]; got != c.headline || !slices.Equal(added, c.added) {
 			t.Errorf("%v: got %q and the rows %q", c.changes, got, added)
+		}
+	}
+}
+
+func TestBorrowingIsTriedWithEachLaterStep(t *testing.T) {
+	today := fromToday("gang", metrics.DefaultStep, 50)
+	today.Setup.Step.HasQuotas = true
+	for withTopology, want := range map[float64][]string{10: {"packing", "borrowing"}, 5: {"packing", "topology", "borrowing"}} {
+		steps := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 50), fromToday("gang-topology", metrics.TopologyStep, 50)).steps
+		changes := map[string]float64{"borrowing": 20, "packing borrowing": 12, "packing topology borrowing": withTopology}
+		if _, err := steps.TryLevers(tabledTrials{replayed: changes}); err != nil {
+			t.Fatal(err)
+		}
+		if got := steps.Changes(steps.Reached()); !slices.Equal(got, want) {
+			t.Errorf("with %v minutes under topology: got %q", withTopology, got)
 		}
 	}
 }

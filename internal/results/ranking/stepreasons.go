@@ -11,6 +11,16 @@ import (
 
 // Reasons say what the other rows would do, and why jobs still wait. The larger levers come first.
 func (s *Steps) Reasons() []string {
+	if !s.lacksGPUs() {
+		return s.stepReasons()
+	}
+
+	later := *s
+	later.hasSaidCondition = true
+	return slices.Concat(later.StepsHeadline()[:1], s.stepReasons())
+}
+
+func (s *Steps) stepReasons() []string {
 	if s.Proposed() == s.setting || s.Proposed() == s.combined {
 		return slices.DeleteFunc([]string{s.together(), s.alternative(), s.FasterScheduler(), s.remainingWait()}, isEmpty)
 	}
@@ -19,13 +29,14 @@ func (s *Steps) Reasons() []string {
 	return slices.DeleteFunc(slices.Concat(levers, details), isEmpty)
 }
 
-// alternative gives the gain of the best single lever beside the proposed row.
+// alternative says what the levers do without the proposed setting or combination.
 func (s *Steps) alternative() string {
-	others := *s
-	others.combined = nil
-	if s.Proposed() == s.setting {
-		others.setting = nil
+	if s.Proposed() == s.combined {
+		return s.partsAlone()
 	}
+
+	others := *s
+	others.setting, others.combined = nil, nil
 	if !others.NeedsChange() {
 		return ""
 	}
@@ -111,7 +122,7 @@ func (s *Steps) earlierSteps() string {
 func (s *Steps) laterSteps() string {
 	later, rival := s.stepsWithoutGain(), s.rival()
 	if s.combined != nil {
-		later = slices.DeleteFunc(later, func(step *Candidate) bool { return slices.Contains(s.StepsOfRow(s.combined), step.Step()) })
+		later = slices.DeleteFunc(later, func(step *Candidate) bool { return slices.Contains(s.stepsOfRow(s.combined), step.Step()) })
 	}
 	switch {
 	case s.Proposed() == s.All[0] && (s.hasFasterScheduler() || s.otherStartNeedsChange()): // the headline has no room for it
@@ -138,7 +149,7 @@ func (s *Steps) laterSteps() string {
 // remainingWait names the main cause of waiting if the steps leave most of the delay.
 func (s *Steps) remainingWait() string {
 	proposed := s.Reached()
-	if proposed.amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)/2 {
+	if proposed.amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)/2 || s.lacksGPUs() {
 		return ""
 	}
 	subject := "Jobs"

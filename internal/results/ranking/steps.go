@@ -24,6 +24,8 @@ type Steps struct {
 
 	kueueAlone *Candidate   // gang without packing, if the first step is per-pod
 	others     []*Candidate // further schedulers, which the headline never proposes
+
+	hasSaidCondition bool // an earlier sentence has supposed the scheduler
 }
 
 var stepOrder = []metrics.StepName{metrics.DefaultStep, metrics.PackingStep, metrics.GangStep, metrics.TopologyStep}
@@ -279,7 +281,7 @@ func (s *Steps) lendsQuotas() bool {
 
 // Rows returns the steps, and then the rows beside them.
 func (s *Steps) Rows() []*Candidate {
-	beside := lists.Filter([]*Candidate{s.kueueAlone, s.Borrowing, s.combined, s.setting, s.exactTimes}, func(c *Candidate) bool { return c != nil })
+	beside := lists.Filter([]*Candidate{s.kueueAlone, s.setting, s.Borrowing, s.combined, s.exactTimes}, func(c *Candidate) bool { return c != nil })
 	return slices.Concat(s.All, beside, s.others)
 }
 

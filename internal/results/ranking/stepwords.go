@@ -35,19 +35,29 @@ func (s *Steps) Noun(row *Candidate) string {
 		return "to " + s.action(row)
 	case !slices.Contains(s.All[1:], row):
 		return row.Name
-	case row.Step() == metrics.TopologyStep && !s.facts().HasGangs:
+	case row.Step() == metrics.TopologyStep && row.isKueue() && !s.facts().HasGangs:
 		return "Kueue's choice of nodes"
+	case row.Step() == metrics.GangStep && s.lendsQuotas():
+		return "Kueue with borrowing"
 	}
 	return s.addition(row)
 }
 
 // Headline names the change with the largest gain, and what it saves.
 func (s *Steps) Headline() []string {
+	if s.lacksGPUs() {
+		return []string{s.sentence("more GPUs are the largest lever: " + lateBy(metrics.WorkDelay, s.All[0]) + ", mostly for lack of them")}
+	}
+	return s.StepsHeadline()
+}
+
+// StepsHeadline is Headline among the rows alone, without the choice of adding GPUs.
+func (s *Steps) StepsHeadline() []string {
 	if hedged := s.hedgedHeadline(); hedged != "" {
 		return []string{hedged}
 	}
 
-	proposal := s.sentence(s.Proposal() + s.combinedClause() + s.startClause())
+	proposal := s.sentence(s.Proposal() + s.startClause())
 	isUncertain := s.IsConditional() || s.OtherStart() != nil || s.facts().MissedWaitSeconds > 0
 	if isUncertain { // no money is saved on a scheduler that the site may not run, or on jobs and waits that it may not have
 		return []string{proposal}
@@ -63,10 +73,10 @@ func (s *Steps) hedgedHeadline() string {
 		return s.noGain()
 	case s.costOfProposed() != "":
 		return s.sentence("it is a trade-off: " + s.tradeOff(s.costOfProposed()))
-	case s.LittleIsAtStake():
+	case !s.NeedsChange():
 		return s.sentence("there is little to gain: " + s.Lateness() + " if you " + s.action(proposed))
 	case other != nil && other.IsHarmed:
-		return s.sentence("it depends on what ran before the log whether to " + s.Proposal())
+		return s.sentence("it depends on what ran before the log whether to " + s.singleProposal())
 	}
 	return ""
 }
@@ -84,7 +94,9 @@ func (s *Steps) startClause() string {
 }
 
 // Proposal is an imperative clause with the change, its gain and any cost. The steps must propose a change.
-func (s *Steps) Proposal() string {
+func (s *Steps) Proposal() string { return s.singleProposal() + s.combinedClause() }
+
+func (s *Steps) singleProposal() string {
 	first, proposed := s.All[0], s.Proposed()
 	gain, cost := Gain(first, proposed), s.costOfProposed()
 	if cost != "" && drawbackOf(first, proposed) == "" {
@@ -93,18 +105,33 @@ func (s *Steps) Proposal() string {
 	return s.action(proposed) + ": " + gain + s.guessClauseIf(s.RestsOnGuess())
 }
 
+const fewMinutes = 300 // seconds
+
 // LittleIsAtStake reports whether the first step finishes all jobs unaided, and within minutes of their ideal. No
 // site changes its scheduler for that, however large a share of the delay would go.
 func (s *Steps) LittleIsAtStake() bool {
-	const mostSeconds, mostShare = 300, 0.05
+	const mostShare = 0.05
 	first := s.All[0]
 	delay := max(first.amount(metrics.WorkDelay), first.amount(metrics.JobDelay))
-	isSmall := delay < mostSeconds && delay < mostShare*first.amount(completion)
+	isSmall := delay < fewMinutes && delay < mostShare*first.amount(completion)
 	return isSmall && first.Interventions() == 0 && first.mostUndoneJobs() == 0 && !s.otherStartNeedsChange()
 }
 
 // NeedsChange reports whether the headline proposes a change with more than a little to gain.
-func (s *Steps) NeedsChange() bool { return s.Proposed() != s.All[0] && !s.LittleIsAtStake() }
+func (s *Steps) NeedsChange() bool {
+	return s.Proposed() != s.All[0] && !s.LittleIsAtStake() && !s.gainsOnlyMinutes()
+}
+
+// gainsOnlyMinutes reports whether the proposed row takes under a quarter and under five minutes off each delay, and cures nothing else.
+func (s *Steps) gainsOnlyMinutes() bool {
+	first, proposed := s.All[0], s.Proposed()
+	gainsLittle := func(metric string) bool {
+		before, after := first.amount(metric), proposed.amount(metric)
+		return before-after < fewMinutes && after > clearShare*before
+	}
+	hasOtherFaults := first.Interventions() > 0 || first.mostUndoneJobs() > 0
+	return gainsLittle(metrics.WorkDelay) && gainsLittle(metrics.JobDelay) && !hasOtherFaults && s.combined == nil
+}
 
 func (s *Steps) otherStartNeedsChange() bool {
 	return s.OtherStart() != nil && s.OtherStart().NeedsChange
@@ -157,7 +184,7 @@ func (c *Candidate) trades(metric string, before *Candidate) bool {
 
 // sentence completes a clause that holds for the scheduler of the first step.
 func (s *Steps) sentence(clause string) string {
-	if s.IsConditional() {
+	if s.IsConditional() && !s.hasSaidCondition {
 		clause = "if you run " + s.All[0].Name + ", " + clause
 	}
 	return text.Sentence(clause)
@@ -226,7 +253,7 @@ func (s *Steps) action(row *Candidate) string {
 		return useTAS
 	}
 	actions := map[metrics.StepName]string{metrics.PackingStep: "pack pods", metrics.GangStep: admit, metrics.TopologyStep: "place jobs by topology"}
-	return text.List(lists.Map(s.StepsOfRow(row), func(step metrics.StepName) string { return actions[step] }))
+	return text.List(lists.Map(s.stepsOfRow(row), func(step metrics.StepName) string { return actions[step] }))
 }
 
 // changeOf words one delay before and after a step.
@@ -318,6 +345,9 @@ func (s *Steps) noGain() string {
 	}
 
 	finding := s.Lateness() + ", and no step helps"
+	if len(s.All) == 1 && s.hasFasterScheduler() { // the settings have been tried then
+		finding = s.Lateness() + ", and no setting of " + first.Name + " is clearly better"
+	}
 	hasQuotas := s.facts().HasQuotas || s.hidesPerPod()
 	switch {
 	case first.Interventions() > 0:
@@ -334,7 +364,7 @@ func (s *Steps) noGain() string {
 		return text.Sentence(s.Lateness() + ", and no step is clearly better")
 	case s.hasFasterScheduler():
 		return text.Sentence(finding)
-	case len(s.stepsWithoutGain()) == 0:
+	case len(s.stepsWithoutGain()) == 0, s.LittleIsAtStake():
 		return "Keep the scheduler: " + s.Lateness() + "."
 	case len(s.stepsWithoutGain()) > 1:
 		return "Keep the scheduler: " + finding + "."

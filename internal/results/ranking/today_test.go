@@ -59,7 +59,7 @@ func TestAWhatIfNeverLeads(t *testing.T) {
 	}
 
 	wantConclusion(t, besideKubernetes(fromToday("backfill", metrics.DefaultStep, 30)),
-		"Work finishes 30m late, and no step helps. Under Kueue, work finishes 20m late instead of 30m.")
+		"Work finishes 30m late, and no setting of backfill is clearly better. Under Kueue, work finishes 20m late instead of 30m.")
 }
 
 func TestAWhatIfThatHalvesOnlyTheJobDelayIsNamedWithItsCost(t *testing.T) {
@@ -77,7 +77,7 @@ func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
 	}
 
 	for minutes, want := range map[float64]string{
-		35: "Work finishes 40m late, and no step helps. Under Kueue, work finishes 20m late instead of 35m to 40m (the log lacks time limits).",
+		35: "Work finishes 40m late, and no setting of backfill is clearly better. Under Kueue, work finishes 20m late instead of 35m to 40m (the log lacks time limits).",
 		22: "Keep the scheduler: work finishes 40m late. The lead of Kueue may only come from the time limits, which the log lacks.",
 	} {
 		wantConclusion(t, besideKubernetes(today, fromToday("backfill", metrics.ExactTimesRow, minutes)), want)
@@ -220,6 +220,56 @@ func TestTheCauseOfWaitsSaysIfItFollowsTheChange(t *testing.T) {
 	}
 }
 
+func TestALackOfGPUsLeadsIfTheStepsGainLittle(t *testing.T) {
+	const lack = "More GPUs are the largest lever: work finishes 10h late, mostly for lack of them. Pack pods onto few nodes: work finishes 8.5h"
+	for _, c := range []struct {
+		today, packed float64
+		cause, want   string
+	}{
+		{600, 510, capacityWait, lack},
+		{600, 300, capacityWait, "Pack pods"},
+		{600, 510, shapeWait, "Pack pods"},
+		{60, 51, capacityWait, "Pack pods"},
+		{600, 600, capacityWait, "Keep the scheduler"},
+	} {
+		today, packed := fromToday("gang", metrics.DefaultStep, c.today), fromToday("gang", metrics.PackingStep, c.packed)
+		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: c.cause, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
+		f := besideKubernetes(today, packed)
+		got := strings.Join(Conclusion(f), " ")
+		if !strings.HasPrefix(got, c.want) || f.steps.NeedsNodes() != (c.want != "Pack pods") {
+			t.Errorf("%v: %s (needs nodes: %v)", c, got, f.steps.NeedsNodes())
+		}
+	}
+}
+
+func TestAGainOfAFewMinutesIsNoReasonToChange(t *testing.T) {
+	for minutes, want := range map[[2]float64]string{{34, 30}: "There is little to gain", {68, 60}: "Pack pods", {8, 4}: "Pack pods"} {
+		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, minutes[0]), fromToday("gang", metrics.PackingStep, minutes[1])).steps
+		if got := steps.Headline()[0]; !strings.HasPrefix(got, want) {
+			t.Errorf("%v: %s", minutes, got)
+		}
+	}
+}
+
+func TestAWhatIfWithMoreBlockedGangsIsNotNamed(t *testing.T) {
+	for interventions, want := range map[float64]int{0: 1, 2: 0} {
+		today, whatIf := fromToday("yunikorn", metrics.DefaultStep, 60), rowOf("per-pod", "", "", 20)
+		whatIf.Metrics = append(whatIf.Metrics, metrics.Value{Name: metrics.Interventions, Number: interventions})
+		if got := StepsAmong([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&whatIf}}}).FasterWhatIfs(); len(got) != want {
+			t.Errorf("with %v interventions, %d are named", interventions, len(got))
+		}
+	}
+}
+
+func TestKueueAfterKubeSchedulerIsNamedWithItsBorrowing(t *testing.T) {
+	today := fromToday("per-pod", metrics.DefaultStep, 50)
+	today.Setup.Step.HasQuotas = true
+	steps := besideKubernetes(today, fromToday("gang", metrics.GangStep, 10)).steps
+	if got := steps.Noun(steps.All[1]); got != "Kueue with borrowing" {
+		t.Error(got)
+	}
+}
+
 func TestAJobThatNeverFitsDoesNotAlsoStarve(t *testing.T) {
 	for starving, want := range map[string]bool{"huge": false, "small": true} {
 		r := rowOf("gang", "", "", 30)
@@ -277,7 +327,7 @@ func TestAPairIsProposedIfOneLeverHasUnderHalfItsGain(t *testing.T) {
 	today, packed := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 50)
 	steps := besideKubernetes(today, packed, fromToday("gang", metrics.BorrowingRow, 40), borrowingWithPacking(10)).steps
 	const headline = "Let the queues borrow, with packing: work finishes 10m late instead of 50m."
-	const reason = "Or only let the queues borrow: work finishes 40m late instead of 50m."
+	const reason = "One part alone leaves 40m with borrowing, or 50m with packing."
 	if steps.Headline()[0] != headline || !slices.Equal(steps.Reasons(), []string{reason}) {
 		t.Errorf("got %q and %q", steps.Headline(), steps.Reasons())
 	}

@@ -1,6 +1,8 @@
 package ranking
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -45,7 +47,8 @@ func (s *Steps) turningPoint() (ratio float64) {
 // whenTopologyPays words the turning point. It returns "" without probes.
 func (s *Steps) whenTopologyPays() string {
 	probes := s.Probes()
-	if len(probes) == 0 {
+	isCombined := s.combined != nil && slices.Contains(s.combined.step().Includes, metrics.TopologyStep)
+	if len(probes) == 0 || isCombined { // the probes have the steps alone
 		return ""
 	}
 	guess, turn := s.facts().GuessedUplinks.Oversubscription, s.turningPoint()

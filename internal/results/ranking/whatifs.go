@@ -22,14 +22,14 @@ func (s *Steps) whatIfs() []*Candidate {
 }
 
 // FasterWhatIfs returns those that finish as many jobs as the proposed row, and lead it in one delay.
-// Nobody moves to another scheduler for a few minutes.
+// Nobody moves to another scheduler for a few minutes, or to one under which gangs block each other more often.
 func (s *Steps) FasterWhatIfs() []*Candidate {
 	if s.LittleIsAtStake() {
 		return nil
 	}
 	proposed := s.Reached()
 	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
-		return leadOf(c, proposed) != "" && compared(c, proposed).Undone != B
+		return leadOf(c, proposed) != "" && compared(c, proposed).Undone != B && c.Interventions() <= proposed.Interventions()
 	})
 }
 
@@ -82,5 +82,9 @@ func (s *Steps) FasterScheduler() string {
 		gain = lateBy(metric, best) + " instead of " + today + " (the log lacks time limits)"
 	}
 	gain += s.guessClauseIf(best.LeadsByGuess(proposed))
-	return "Under " + best.Name + ", " + gain + drawbackOf(proposed, best) + "."
+	drawback := drawbackOf(proposed, best)
+	if drawback == "" && best.trades(metrics.WorkDelay, proposed) {
+		drawback = "; but with it, " + changeOf(metrics.WorkDelay, proposed, best)
+	}
+	return "Under " + best.Name + ", " + gain + drawback + "."
 }

@@ -34,8 +34,10 @@ func (s *search) proposal(today *setup) ([]choice, error) {
 	if steps == nil {
 		return nil, nil
 	}
-	_, err = steps.TryLevers(c)
-	return c.changes[steps.Reached().Runs[0]], err
+	if _, err := steps.TryLevers(c); err != nil || !steps.NeedsChange() {
+		return nil, err
+	}
+	return c.changes[steps.Reached().Runs[0]], nil
 }
 
 // laterRows returns the steps that apply, and after kube-scheduler also Kueue alone.

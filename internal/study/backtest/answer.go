@@ -52,7 +52,9 @@ func (r *Report) brief() *answer.Brief {
 	b := &answer.Brief{
 		Subject:  fmt.Sprintf("Simulated a log on %s under %s, against its real waits.", text.Count(s.Nodes(), "node"), ranking.SchedulerOf(r.Policy)),
 		Headline: r.conclusion(),
-		Table:    tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
+
+		KeepsLeadShort: true,
+		Table:          tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
 	}
 	for _, row := range r.Rows {
 		if row.Size == file.AllSizes {

@@ -39,7 +39,7 @@ func (r *Report) check(limits, load notice.List) notice.List {
 
 // matchNotes gives the match, the direction and cause of an error, and a p95 that is further off.
 func (r *Report) matchNotes() (notes notice.List) {
-	const factor = ": simulated waits are off by a factor of %.2f"
+	factor := r.scopeOfMatch() + ": simulated waits are off by a factor of %.2f"
 	overall, isGood := r.overall(), r.Match == record.Good
 	switch {
 	case !isGood && overall.TooShort():
@@ -55,6 +55,17 @@ func (r *Report) matchNotes() (notes notice.List) {
 			WithShort(opening+"here.", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)))
 	}
 	return append(notes, r.firstPartNotes()...)
+}
+
+// scopeOfMatch continues the grade if the other commands, which pool all jobs of the log, give another.
+func (r *Report) scopeOfMatch() string {
+	if r.Stated || r.record == nil {
+		return ""
+	}
+	if pooled := record.MatchOf(r.record.WholeError()); pooled != r.Match {
+		return " for the last jobs by size (" + string(pooled) + " for all jobs together)"
+	}
+	return ""
 }
 
 // firstPartNotes keeps a match of the scored jobs from hiding that the earlier ones are off twofold, which run reports

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -16,15 +17,29 @@ import (
 // Reference is what the runs of a scenario are checked against, where no backtest is made.
 type Reference struct {
 	tested *file.Match
-	mean   *float64 // of the recorded waits, in seconds; nil if the runs are not meant to have them
+	waits  Waits // as recorded, unless the runs are not meant to have them
 }
 
-// ReferenceOf returns the reference for the mean waits of all jobs. It has no mean unless nine jobs in ten have a
+// Waits are in seconds, and nil where they are unknown.
+type Waits struct{ mean, p95 *float64 }
+
+// WaitsOf returns those of all jobs that start in a run.
+func WaitsOf(r *report.Run) Waits {
+	get := func(statistic string) *float64 {
+		if seconds, ok := r.Metrics.Get(MetricOf(statistic)); ok {
+			return &seconds
+		}
+		return nil
+	}
+	return Waits{get("mean"), get("p95")}
+}
+
+// ReferenceOf returns the reference for the waits of all jobs. It has none unless nine jobs in ten have a
 // recorded wait.
 func ReferenceOf(s *scenario.Scenario) Reference {
 	c := s.Config
-	var jobs, recorded int
-	var seconds float64
+	var jobs int
+	var recorded []float64
 	for j := range c.NumJobs() {
 		job := c.Job(j)
 		if job.Carried || c.Until > 0 && job.Submit > c.Until {
@@ -32,69 +47,76 @@ func ReferenceOf(s *scenario.Scenario) Reference {
 		}
 		jobs++
 		if job.RecordedWait != 0 {
-			recorded++
-			seconds += float64(job.RecordedQueueWait()) / 1e9
+			recorded = append(recorded, float64(job.RecordedQueueWait())/1e9)
 		}
 	}
-	if recorded == 0 || 10*recorded < 9*jobs {
-		return newReference(s, nil)
+	if len(recorded) == 0 || 10*len(recorded) < 9*jobs {
+		return newReference(s, Waits{})
 	}
-	return newReference(s, new(seconds/float64(recorded)))
+	return newReference(s, Waits{new(Statistic("mean", recorded)), new(Statistic("p95", recorded))})
 }
 
-func newReference(s *scenario.Scenario, mean *float64) Reference {
-	if stated, isStated := s.Record.Waits["mean"]; isStated && mean == nil {
-		mean = new(float64(stated) / 1e9)
+func newReference(s *scenario.Scenario, waits Waits) Reference {
+	if stated, isStated := s.Record.Waits["mean"]; isStated && waits.mean == nil {
+		waits.mean = new(float64(stated) / 1e9)
 	}
-	if mean != nil && !DifferenceOf(s.Parsed()).Allows(forMismatch) {
-		mean = nil
+	if waits.mean != nil && !DifferenceOf(s.Parsed()).Allows(forMismatch) {
+		waits = Waits{}
 	}
-	return Reference{s.Record.Match, mean}
+	return Reference{s.Record.Match, waits}
 }
 
 // Mismatch is Reference.Mismatch for a document, which has the waits of exactly the jobs with a recorded one.
 func Mismatch(s *scenario.Scenario, d *report.Document) notice.List {
-	var means []float64
-	if len(d.Backtest) == 0 || d.Backtest[len(d.Backtest)-1].Recorded == nil {
-		for _, r := range d.Runs {
-			if mean, ok := r.Metrics.Get(MetricOf("mean")); ok {
-				means = append(means, mean)
-			}
-		}
-		return newReference(s, nil).Mismatch(means)
+	var runs []Waits
+	for i := range d.Runs {
+		runs = append(runs, WaitsOf(&d.Runs[i]))
 	}
+	if len(d.Backtest) == 0 || d.Backtest[len(d.Backtest)-1].Recorded == nil {
+		return newReference(s, Waits{}).Mismatch(runs)
+	}
+
 	all := &d.Backtest[len(d.Backtest)-1]
 	for i, r := range all.Runs {
-		ofStarted, someStart := d.Runs[i].Metrics.Get(MetricOf("mean"))
-		switch {
-		case r.Mean != nil:
-			means = append(means, *r.Mean)
-		case someStart: // a job that never fits must not hide how far off the others are
-			means = append(means, ofStarted)
+		if r.Mean != nil { // otherwise a job never fits, which must not hide how far off the others are
+			runs[i] = Waits{r.Mean, r.P95}
 		}
 	}
-	return newReference(s, all.Recorded.Mean).Mismatch(means)
+	return newReference(s, Waits{all.Recorded.Mean, all.Recorded.P95}).Mismatch(runs)
 }
 
-// Mismatch returns a note if none of some mean waits, in seconds, comes within a factor of two of the recorded one.
+// Mismatch returns a note if the mean wait of no run comes within a factor of two of the recorded one, or else its p95.
 // A scenario that has been tested may since have been changed on purpose, and then other waits than the
 // recorded ones are its point. Its match is that of the test.
-func (r Reference) Mismatch(means []float64) notice.List {
+func (r Reference) Mismatch(runs []Waits) notice.List {
 	if r.tested != nil && MatchOf(r.tested.Error) == Poor {
 		return poorMatch("in its backtest, simulated waits were off by a factor of %.1f", r.tested.Error)
 	}
-	if r.tested != nil || r.mean == nil || len(means) == 0 {
+	if r.tested != nil {
 		return nil
 	}
-	recorded := *r.mean
-	isClose := func(mean float64) bool {
-		return max(recorded, mean) < 2*min(recorded, mean) || !ranking.FarApart(recorded, mean)
+
+	if nearest, isFar := nearestTo(r.waits.mean, lists.Map(runs, func(w Waits) *float64 { return w.mean }), 0); isFar {
+		return poorMatch("its mean wait was %s, and here it is %s", tableprint.Rounded(*r.waits.mean), tableprint.Rounded(nearest))
 	}
-	if slices.ContainsFunc(means, isClose) {
-		return nil
+	if nearest, isFar := nearestTo(r.waits.p95, lists.Map(runs, func(w Waits) *float64 { return w.p95 }), Slack); isFar {
+		return poorMatch("its p95 wait was %s, and here it is %s", tableprint.Rounded(*r.waits.p95), tableprint.Rounded(nearest))
 	}
-	nearest := slices.MinFunc(means, func(a, b float64) int { return cmp.Compare(math.Abs(a-recorded), math.Abs(b-recorded)) })
-	return poorMatch("its mean wait was %s, and here it is %s", tableprint.Rounded(recorded), tableprint.Rounded(nearest))
+	return nil
+}
+
+// nearestTo returns the nearest of the known simulated waits, and whether all are off twofold once a slack is added.
+func nearestTo(recorded *float64, simulated []*float64, slack float64) (nearest float64, isFar bool) {
+	simulated = lists.Filter(simulated, func(wait *float64) bool { return wait != nil })
+	if recorded == nil || len(simulated) == 0 {
+		return 0, false
+	}
+
+	isClose := func(wait *float64) bool {
+		return max(*recorded, *wait)+slack < 2*(min(*recorded, *wait)+slack) || !ranking.FarApart(*recorded, *wait)
+	}
+	byDistance := func(a, b *float64) int { return cmp.Compare(math.Abs(*a-*recorded), math.Abs(*b-*recorded)) }
+	return *slices.MinFunc(simulated, byDistance), !slices.ContainsFunc(simulated, isClose)
 }
 
 func poorMatch(format string, args ...any) notice.List {

@@ -87,7 +87,7 @@ func TestARunAdmitsMissingTheMeanWaitByAFactorOfTwo(t *testing.T) {
 		recorded, simulated float64
 		admits              bool
 	}{{1000, 1999, false}, {1000, 2000, true}, {1000, 500, true}, {5, 50, false}} {
-		if got := (Reference{mean: &c.recorded}).Mismatch([]float64{c.simulated}); (got != nil) != c.admits {
+		if got := (Reference{waits: Waits{mean: &c.recorded}}).Mismatch([]Waits{{mean: new(c.simulated)}}); (got != nil) != c.admits {
 			t.Errorf("%+v: %q", c, got)
 		}
 	}

@@ -55,8 +55,12 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 		return nil
 	}
 
-	sameStep := adviceOf(ownSteps) == adviceOf(otherSteps)
-	tried := rowNamed(adviceOf(ownSteps), otherSteps)
+	advice, otherAdvice := adviceOf(ownSteps), adviceOf(otherSteps)
+	if otherAdvice != nil { // more than a little is at stake then
+		advice = ownSteps.Changes(ownSteps.Reached())
+	}
+	sameStep := areCompatible(advice, otherAdvice)
+	tried := proposedAmong(ownSteps, otherSteps)
 	isHarmed := tried != nil && isHarmedBy(tried, otherSteps.All[0])
 	hasLikeDelay := !differTwofold(todaysDelay(ownSteps), todaysDelay(otherSteps))
 	agrees := sameStep && hasLikeDelay
@@ -90,23 +94,34 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 	return nil
 }
 
-// adviceOf returns the name of the row that some steps propose, or "" if they need no change.
-func adviceOf(compared *ranking.Steps) string {
+// adviceOf returns all changes of a headline, or nil if it needs none.
+func adviceOf(compared *ranking.Steps) []string {
 	if !compared.NeedsChange() {
-		return ""
+		return nil
 	}
-	return compared.Proposed().Name
+	return compared.Changes(compared.Reached())
+}
+
+// areCompatible reports whether two headlines need no change, or one has all changes of the other.
+func areCompatible(a, b []string) bool {
+	if len(a) > len(b) {
+		a, b = b, a
+	}
+	lacksOne := slices.ContainsFunc(a, func(change string) bool { return !slices.Contains(b, change) })
+	return len(b) == 0 || len(a) > 0 && !lacksOne
 }
 
 func todaysDelay(compared *ranking.Steps) float64 { return compared.All[0].Amount(metrics.WorkDelay) }
 
 func differTwofold(a, b float64) bool { return ranking.FarApart(a, b) && max(a, b) > 2*min(a, b) }
 
-// rowNamed returns nil if some steps lack the row.
-func rowNamed(name string, compared *ranking.Steps) *ranking.Candidate {
-	rows := compared.Rows()
-	at := slices.IndexFunc(rows, func(c *ranking.Candidate) bool { return c.Name == name })
-	if at < 0 {
+// proposedAmong returns the row of some other steps with the changes that some steps propose, or nil.
+func proposedAmong(proposing, other *ranking.Steps) *ranking.Candidate {
+	rows := other.Rows()
+	at := slices.IndexFunc(rows, func(row *ranking.Candidate) bool {
+		return !other.IsOtherScheduler(row) && slices.Equal(other.Changes(row), proposing.Changes(proposing.Proposed()))
+	})
+	if at < 0 || !proposing.NeedsChange() {
 		return nil
 	}
 	return rows[at]
@@ -137,7 +152,7 @@ func otherAnswer(other *ranking.Steps, tried *ranking.Candidate) string {
 		return other.Noun(changes[tradeOff]) + " is a trade-off: " + ranking.Gain(today, changes[tradeOff])
 	case !other.NeedsChange():
 		return "no step gains much: " + other.Lateness()
-	case tried == other.Proposed():
+	case tried == other.Reached():
 		return "the same step helps: " + other.Lateness()
 	}
 	return other.Proposal()
@@ -145,7 +160,7 @@ func otherAnswer(other *ranking.Steps, tried *ranking.Candidate) string {
 
 // saferChange continues the answer with the row that the other start proposes, if that helps in the table too.
 func saferChange(own, other *ranking.Steps) string {
-	row := rowNamed(adviceOf(other), own)
+	row := proposedAmong(other, own)
 	if row == nil || !row.Beats(own.All[0]) {
 		return ""
 	}

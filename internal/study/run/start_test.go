@@ -138,3 +138,21 @@ func TestAFewGuessedJobsAreNamedOnlyIfTheyDecideTheDelay(t *testing.T) {
 		}
 	}
 }
+
+func TestTwoStartsAgreeIfOneAdviceHasTheOther(t *testing.T) {
+	for _, c := range []struct {
+		a, b string
+		want bool
+	}{
+		{"", "", true},
+		{"", "packing", false},
+		{"borrowing", "packing", false},
+		{"borrowing", "packing borrowing", true},
+		{"packing strategy", "packing", true},
+		{"packing strategy", "packing borrowing", false},
+	} {
+		if got := areCompatible(strings.Fields(c.a), strings.Fields(c.b)); got != c.want {
+			t.Errorf("%q and %q: got %v", c.a, c.b, got)
+		}
+	}
+}

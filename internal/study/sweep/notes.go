@@ -77,7 +77,6 @@ func (g *pointGrid) cases(rankings []Ranking) []ranking.Case {
 
 // mismatch compares the log with the cells that are the scenario as written. The others are meant to differ from it.
 func (s *Sweep) mismatch(log record.Reference) notice.List {
-	var means []float64
 	runs := lists.Map(lists.Filter(s.cells(), s.IsToday), (*Cell).Run)
 	if today := s.runOfToday(); today != nil && today.Setup != nil && today.Setup.Step != nil {
 		if today.Setup.Step.Start == metrics.AtToday {
@@ -85,10 +84,5 @@ func (s *Sweep) mismatch(log record.Reference) notice.List {
 		}
 		runs = append(runs, today)
 	}
-	for _, r := range runs {
-		if mean, ok := r.Metrics.Get("wait.mean_seconds"); ok {
-			means = append(means, mean)
-		}
-	}
-	return log.Mismatch(means)
+	return log.Mismatch(lists.Map(runs, record.WaitsOf))
 }

@@ -177,7 +177,7 @@ func (f *Finding) worthSentences() (sentences []string) {
 		sentences = f.noWorth()
 	}
 	if needsMore && base.ownLever() == nil {
-		sentences = append(sentences, base.Headline()[0])
+		sentences = append(sentences, base.StepsHeadline()[0])
 	}
 	if len(measured) > 0 && f.withQuotas() != "" {
 		sentences = append(sentences, "Fewer nodes may do if all go to the queue that lacks quota; plan tries that.")
@@ -191,7 +191,11 @@ func (f *Finding) worthSentences() (sentences []string) {
 	}
 	needless := lists.Filter(base.All[base.Enough+1:], func(step *ranking.Candidate) bool { return !gainsAt(all, step) })
 	if len(all) > 0 && len(needless) > 0 {
-		sentences = append(sentences, text.Sentence(base.NoGainOf(needless)+f.onlyAtBase(needless)+base.WithGuessedUplinks()))
+		clause := base.NoGainOf(needless) + f.onlyAtBase(needless) + base.WithGuessedUplinks()
+		if base.BorrowingHelps() || base.whole.Reached() != base.whole.Proposed() || base.ownLever() != nil { // one lever can hide another
+			clause = "without other changes, " + clause
+		}
+		sentences = append(sentences, text.Sentence(clause))
 	}
 	return sentences
 }
@@ -294,8 +298,11 @@ func (f *Finding) worthClauses(measured []gain) string {
 		earlier := g.earlier(base)
 		return g.row(base) != base.Borrowing && g.row(base).LeadsByGuess(earlier[len(earlier)-1])
 	}
-	if slices.ContainsFunc(measured, leadsByGuess) {
+	switch {
+	case slices.ContainsFunc(measured, leadsByGuess):
 		return strings.Join(clauses, "; ") + ranking.GuessClause
+	case sizes.looksDown() && f.grid.Warnings.Has(notice.LateWork): // a busy start spares fewer
+		return strings.Join(clauses, "; ") + ", if the cluster started empty"
 	}
 	return strings.Join(clauses, "; ")
 }

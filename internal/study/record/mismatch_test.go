@@ -1,0 +1,26 @@
+package record
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestAMismatchIsInTheMeanOrElseInTheP95(t *testing.T) {
+	hours := func(mean, p95 float64) Waits { return Waits{new(3600 * mean), new(3600 * p95)} }
+	for _, c := range []struct {
+		recorded Waits
+		runs     []Waits
+		want     string
+	}{
+		{hours(2, 10), []Waits{hours(1.5, 8)}, ""},
+		{hours(2, 10), []Waits{hours(0.5, 4)}, "its mean wait was 2.0h, and here it is 30m"},
+		{hours(2, 10), []Waits{hours(1.5, 4)}, "its p95 wait was 10h, and here it is 4.0h"},
+		{hours(2, 10), []Waits{hours(1.5, 4), hours(1.5, 8)}, ""},
+		{hours(2, 0.1), []Waits{hours(2, 0)}, ""},
+	} {
+		got := strings.Join(Reference{waits: c.recorded}.Mismatch(c.runs).Strings(), "")
+		if !strings.HasSuffix(got, c.want) || c.want == "" && got != "" {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}
