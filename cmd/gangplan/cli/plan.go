@@ -183,7 +183,7 @@ func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) []string {
 	case found.ReachableTarget != "":
 		stays := func(flag string) bool { return flag != "output" && flag != "target" }
 		return withGivenFlags(cmd, commandName(cmd), stays, "--target", found.ReachableTarget)
-	case f.out == "" && found.Obstacle == plan.UnknownLimits: // the same plan would decline again
+	case f.out == "" && (found.Obstacle == plan.UnknownLimits || found.Obstacle == plan.DoubtfulLoad): // the same plan would decline again
 		return nil
 	case f.out == "":
 		return again(cmd, "--out", unusedName("plan"))

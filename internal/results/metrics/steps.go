@@ -43,6 +43,8 @@ type Step struct {
 	Start     Start    `json:"start,omitempty"`
 	HasGangs  bool     `json:"has_gangs"` // some job has several pods
 	HasQuotas bool     `json:"has_quotas,omitempty"`
+	// PoolsQueues says that the log names several queues, whose limits nobody has stated.
+	PoolsQueues bool `json:"pools_queues,omitempty"`
 	// Oversubscription is the highest ratio of an uplink, or 0 if no uplink can slow a job.
 	Oversubscription float64 `json:"oversubscription,omitempty"`
 	// OperatorSeconds is notice.after, or 0 without an operator.

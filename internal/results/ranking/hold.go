@@ -57,7 +57,7 @@ func HoldNotes(all []*Candidate, implied *Candidate) notice.List {
 	}
 	n := notice.Doubt(longHold, "%s, %s. Those delays assume that nobody steps in.", worst.under(), fact)
 	if worst == implied {
-		n = n.WithShort("%s", text.Sentence("the delays assume that nobody steps in while "+fact))
+		n = n.WithShort("%s", text.Sentence("the delays assume that nobody steps in for a lone gang: "+fact))
 	}
 	return notice.List{n}
 }

@@ -9,7 +9,7 @@ import (
 // Proposed returns the row that the headline proposes, which is the first step if nothing helps. The largest gain leads.
 func (s *Steps) Proposed() *Candidate {
 	single := s.singleLever()
-	if s.combined != nil && (single == s.All[0] || needsBoth(s.combined, single, s.All[0])) {
+	if s.combined != nil && (single == s.All[0] || s.leversDisagree() || needsBoth(s.combined, single, s.All[0])) {
 		return s.combined
 	}
 	return single
@@ -35,6 +35,15 @@ func (s *Steps) singleLever() *Candidate {
 		return lever
 	}
 	return s.setting
+}
+
+// leversDisagree reports whether borrowing and the steps both help, and each is the better in one delay.
+func (s *Steps) leversDisagree() bool {
+	if !s.BorrowingHelps() || s.chosen() == s.All[0] {
+		return false
+	}
+	c := compared(s.Borrowing, s.chosen())
+	return c.WorkDelay != Neither && c.JobDelay == -c.WorkDelay
 }
 
 // needsBoth reports whether two changes together beat today's work delay, and one alone has under half of that gain.

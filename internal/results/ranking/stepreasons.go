@@ -11,7 +11,7 @@ import (
 
 // Reasons say what the other rows would do, and why jobs still wait. The larger levers come first.
 func (s *Steps) Reasons() []string {
-	if !s.lacksGPUs() {
+	if s.largerConcern() == "" {
 		return s.stepReasons()
 	}
 
@@ -61,6 +61,9 @@ func (s *Steps) smallerLever() string {
 	if chosen == s.kueueAlone {
 		changes = "Kueue"
 	}
+	if s.leversDisagree() && compared(chosen, s.Borrowing).WorkDelay == A {
+		return text.Sentence("with " + changes + " instead, " + Gain(s.Borrowing, chosen))
+	}
 	if s.bothLowerWorkDelay() {
 		return text.Sentence(changes + text.Plural(s.Enough, " alone gives ", " alone give ") + rounded(chosen, metrics.WorkDelay))
 	}
@@ -75,7 +78,7 @@ func (s *Steps) topologyNeedsCohort() string {
 	if !isKueuesTopology || !s.facts().HasQuotas || s.lendsQuotas() || last.mostUndoneJobs() <= first.mostUndoneJobs() {
 		return ""
 	}
-	return "With topology, some jobs never start; advise also tries it with borrowing."
+	return "With topology, some jobs never start unless the queues also borrow."
 }
 
 // blockingStays keeps a reader from taking packing for a cure of the gangs that block each other today.
@@ -125,6 +128,8 @@ func (s *Steps) laterSteps() string {
 		later = slices.DeleteFunc(later, func(step *Candidate) bool { return slices.Contains(s.stepsOfRow(s.combined), step.Step()) })
 	}
 	switch {
+	case s.leadsWithTradeOff() && !s.lacksRecordedWaits():
+		return ""
 	case s.Proposed() == s.All[0] && (s.hasFasterScheduler() || s.otherStartNeedsChange()): // the headline has no room for it
 		return rival
 	case s.Proposed() == s.All[0], len(s.All) == 1:
@@ -133,14 +138,16 @@ func (s *Steps) laterSteps() string {
 		return rival
 	case len(later) > 0 && s.Proposed() == s.Borrowing && later[0] == s.All[1]: // a lack of quota can hide their gain
 		return "Without borrowing, " + s.NoGainOf(later) + "."
-	case len(later) > 0 && !s.facts().HasGangs:
+	case len(later) > 0 && !s.facts().HasGangs && s.combined == nil:
 		return "Every job is one pod, and the later steps add no clear gain."
 	case len(later) > 0:
 		return text.Sentence(s.NoGainOf(later))
 	case s.All[s.Enough].Step() != metrics.TopologyStep:
 		return ""
 	}
-	if s.TopologyOnlyFits() {
+	before, last := s.All[s.Enough-1], s.All[s.Enough]
+	avoided := before.amount(badputMetric) - last.amount(badputMetric)
+	if s.topologyOnlyFits() && before.stalledHours()-last.stalledHours() <= avoided/2 {
 		return "The last step helps by fitting jobs to nodes, not by a faster network."
 	}
 	return ""

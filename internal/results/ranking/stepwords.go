@@ -45,13 +45,30 @@ func (s *Steps) Noun(row *Candidate) string {
 
 // Headline names the change with the largest gain, and what it saves.
 func (s *Steps) Headline() []string {
-	if s.lacksGPUs() {
-		return []string{s.sentence("more GPUs are the largest lever: " + lateBy(metrics.WorkDelay, s.All[0]) + ", mostly for lack of them")}
+	if larger := s.largerConcern(); larger != "" {
+		return []string{s.sentence(larger)}
 	}
 	return s.StepsHeadline()
 }
 
-// StepsHeadline is Headline among the rows alone, without the choice of adding GPUs.
+// largerConcern is a clause on what matters more than the choice among the rows, or "".
+func (s *Steps) largerConcern() string {
+	late := lateBy(metrics.WorkDelay, s.All[0])
+	halvesDelay := 2*s.Proposed().amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)
+	switch {
+	case s.lacksRecordedWaits() && s.Proposed() != s.All[0] && !halvesDelay:
+		return unknownCause + late
+	case s.lacksGPUs() && s.facts().PoolsQueues:
+		return "more GPUs are the largest lever, if the queues share one pool: " + late
+	case s.lacksGPUs():
+		return "more GPUs are the largest lever: " + late + ", mostly for lack of them"
+	}
+	return ""
+}
+
+const unknownCause = "the real waits have a cause that this replay lacks, such as limits or fewer nodes: here, "
+
+// StepsHeadline is Headline among the rows alone, whatever else matters more.
 func (s *Steps) StepsHeadline() []string {
 	if hedged := s.hedgedHeadline(); hedged != "" {
 		return []string{hedged}
@@ -62,7 +79,11 @@ func (s *Steps) StepsHeadline() []string {
 	if isUncertain { // no money is saved on a scheduler that the site may not run, or on jobs and waits that it may not have
 		return []string{proposal}
 	}
-	return slices.DeleteFunc([]string{proposal, saving(s.All[0], s.Reached())}, isEmpty)
+	subject := "That"
+	if s.Reached() != s.Proposed() {
+		subject = "Together that"
+	}
+	return slices.DeleteFunc([]string{proposal, saving(subject, s.All[0], s.Reached())}, isEmpty)
 }
 
 // hedgedHeadline is "" if the steps propose a change without reserve.
@@ -109,28 +130,30 @@ const fewMinutes = 300 // seconds
 
 // LittleIsAtStake reports whether the first step finishes all jobs unaided, and within minutes of their ideal. No
 // site changes its scheduler for that, however large a share of the delay would go.
-func (s *Steps) LittleIsAtStake() bool {
+func (s *Steps) LittleIsAtStake() bool { return s.hasLittleDelay() && !s.otherStartNeedsChange() }
+
+func (s *Steps) hasLittleDelay() bool {
 	const mostShare = 0.05
 	first := s.All[0]
 	delay := max(first.amount(metrics.WorkDelay), first.amount(metrics.JobDelay))
 	isSmall := delay < fewMinutes && delay < mostShare*first.amount(completion)
-	return isSmall && first.Interventions() == 0 && first.mostUndoneJobs() == 0 && !s.otherStartNeedsChange()
+	return isSmall && first.Interventions() == 0 && first.mostUndoneJobs() == 0
 }
 
 // NeedsChange reports whether the headline proposes a change with more than a little to gain.
 func (s *Steps) NeedsChange() bool {
-	return s.Proposed() != s.All[0] && !s.LittleIsAtStake() && !s.gainsOnlyMinutes()
+	return s.Proposed() != s.All[0] && !s.LittleIsAtStake() && (s.combined != nil || !s.Proposed().GainsOnlyMinutes(s.All[0]))
 }
 
-// gainsOnlyMinutes reports whether the proposed row takes under a quarter and under five minutes off each delay, and cures nothing else.
-func (s *Steps) gainsOnlyMinutes() bool {
-	first, proposed := s.All[0], s.Proposed()
+// GainsOnlyMinutes reports whether a candidate takes under a quarter and under five minutes off each delay of another, and
+// has nothing else to cure.
+func (c *Candidate) GainsOnlyMinutes(other *Candidate) bool {
 	gainsLittle := func(metric string) bool {
-		before, after := first.amount(metric), proposed.amount(metric)
+		before, after := other.amount(metric), c.amount(metric)
 		return before-after < fewMinutes && after > clearShare*before
 	}
-	hasOtherFaults := first.Interventions() > 0 || first.mostUndoneJobs() > 0
-	return gainsLittle(metrics.WorkDelay) && gainsLittle(metrics.JobDelay) && !hasOtherFaults && s.combined == nil
+	hasOtherFaults := other.Interventions() > 0 || other.mostUndoneJobs() > 0
+	return gainsLittle(metrics.WorkDelay) && gainsLittle(metrics.JobDelay) && !hasOtherFaults
 }
 
 func (s *Steps) otherStartNeedsChange() bool {
@@ -309,11 +332,11 @@ func (c *Candidate) Blocking() string {
 }
 
 // saving prices the badput that a step avoids. It returns "" without prices or without a saving. Only the first replay
-// measures badput, so beside a small gain the difference is mostly chance, and gets no price either.
-func saving(before, after *Candidate) string {
+// measures badput, so beside a small gain in work delay the difference is mostly chance, and gets no price either.
+func saving(subject string, before, after *Candidate) string {
 	const cost = "cost.badput"
 	saved := before.amount(cost) - after.amount(cost)
-	isClearGain := clearlyLowerDelay(after, before) != "" || compared(after, before).Outright
+	isClearGain := clearlyLowerDelay(after, before) == metrics.WorkDelay || compared(after, before).Outright
 	if saved < 1 || !isClearGain || before.stopsEarly() || after.stopsEarly() || before.RestsOnHold() {
 		return ""
 	}
@@ -322,22 +345,22 @@ func saving(before, after *Candidate) string {
 	if currency == "" {
 		worth += " at your price"
 	}
-	return fmt.Sprintf("That avoids %s idle or stalled GPU-hours, worth %s.", hours(before.amount(badputMetric)-after.amount(badputMetric)), worth)
+	return fmt.Sprintf("%s avoids %s idle or stalled GPU-hours, worth %s.", subject, hours(before.amount(badputMetric)-after.amount(badputMetric)), worth)
 }
 
 // noGain is the headline if the first step is enough.
 func (s *Steps) noGain() string {
 	first := s.All[0]
 	if s.lacksRecordedWaits() {
-		return "The real waits have a cause that this replay lacks, such as limits or fewer nodes: here, " + s.Lateness() + "."
+		return text.Sentence(unknownCause + s.Lateness())
+	}
+	if s.leadsWithTradeOff() {
+		return s.sentence(s.rivalTradeOff())
 	}
 	if s.otherStartNeedsChange() {
 		return s.sentence(s.Lateness() + ", depending on what ran before the log")
 	}
 	if rival := s.rival(); rival != "" && !s.hasFasterScheduler() && !s.LittleIsAtStake() {
-		if s.hasTradeOff() && !s.IsConditional() {
-			return rival
-		}
 		if s.IsConditional() {
 			return s.sentence("no step is clearly better") + " " + rival
 		}
@@ -345,9 +368,6 @@ func (s *Steps) noGain() string {
 	}
 
 	finding := s.Lateness() + ", and no step helps"
-	if len(s.All) == 1 && s.hasFasterScheduler() { // the settings have been tried then
-		finding = s.Lateness() + ", and no setting of " + first.Name + " is clearly better"
-	}
 	hasQuotas := s.facts().HasQuotas || s.hidesPerPod()
 	switch {
 	case first.Interventions() > 0:
@@ -363,7 +383,7 @@ func (s *Steps) noGain() string {
 	case s.hasFasterScheduler() && s.rival() != "":
 		return text.Sentence(s.Lateness() + ", and no step is clearly better")
 	case s.hasFasterScheduler():
-		return text.Sentence(finding)
+		return text.Sentence(s.Lateness() + ", and no setting of " + first.Name + " is clearly better") // they have been tried then
 	case len(s.stepsWithoutGain()) == 0, s.LittleIsAtStake():
 		return "Keep the scheduler: " + s.Lateness() + "."
 	case len(s.stepsWithoutGain()) > 1:
@@ -429,12 +449,29 @@ func (s *Steps) rivals() []*Candidate {
 	return rivals
 }
 
-// hasTradeOff reports whether a rival shortens one delay, although it does not win.
-func (s *Steps) hasTradeOff() bool {
-	return slices.ContainsFunc(s.rivals(), func(row *Candidate) bool {
-		c := compared(row, s.All[s.Enough])
-		return c.WorkDelay == A || c.JobDelay == A
-	})
+// rivalTradeOff is a clause on the first rival that shortens one delay although it does not win, or "".
+func (s *Steps) rivalTradeOff() string {
+	enough := s.All[s.Enough]
+	for _, row := range s.rivals() {
+		if c := compared(row, enough); c.WorkDelay == A || c.JobDelay == A {
+			return s.tradeOffOf(row)
+		}
+	}
+	return ""
+}
+
+func (s *Steps) tradeOffOf(rival *Candidate) string {
+	enough := s.All[s.Enough]
+	subject := s.Noun(rival) + " is a trade-off"
+	if rival == s.setting {
+		subject = "it is a trade-off " + s.Noun(rival)
+	}
+	return subject + ": " + Gain(enough, rival) + s.guessClauseIf(rival.LeadsByGuess(enough))
+}
+
+// leadsWithTradeOff reports whether a trade-off is all that the steps offer, and nothing else gains more.
+func (s *Steps) leadsWithTradeOff() bool {
+	return s.Proposed() == s.All[0] && s.rivalTradeOff() != "" && !s.hasFasterScheduler() && !s.hasLittleDelay()
 }
 
 // rival describes the first of the rivals that is better in some respect but does not win, or returns "".
@@ -447,7 +484,7 @@ func (s *Steps) rival() string {
 			return text.Sentence("with " + s.Noun(later) + " too, " + Gain(enough, later) + guess)
 		}
 		if c.WorkDelay == A || c.JobDelay == A {
-			return text.Sentence(s.Noun(later) + " is a trade-off: " + Gain(enough, later) + guess)
+			return text.Sentence(s.tradeOffOf(later))
 		}
 		for _, metric := range []string{metrics.WorkDelay, metrics.JobDelay} {
 			_, overlaps := lowerDelay(metric, later, enough)

@@ -203,7 +203,7 @@ func TestTopologyThatLeavesJobsOfSeparateQueuesPointsToBorrowing(t *testing.T) {
 		today.Setup.Step.HasQuotas = hasQuotas
 		topology.Metrics[1].Number, topology.Metrics[2].Number = 20, 500
 		got := strings.Join(Conclusion(besideKubernetes(today, topology)), " ")
-		if strings.Contains(got, "tries it with borrowing") != hasQuotas {
+		if strings.Contains(got, "unless the queues also borrow") != hasQuotas {
 			t.Errorf("with quotas %v: %s", hasQuotas, got)
 		}
 	}
@@ -238,6 +238,55 @@ func TestALackOfGPUsLeadsIfTheStepsGainLittle(t *testing.T) {
 		got := strings.Join(Conclusion(f), " ")
 		if !strings.HasPrefix(got, c.want) || f.steps.NeedsNodes() != (c.want != "Pack pods") {
 			t.Errorf("%v: %s (needs nodes: %v)", c, got, f.steps.NeedsNodes())
+		}
+	}
+}
+
+func TestAReplayWithoutTheRealWaitsDoesNotLeadWithAStep(t *testing.T) {
+	for missed, want := range map[float64]string{0: "Pack pods", 3600: "The real waits have a cause that this replay lacks"} {
+		today := fromToday("gang", metrics.DefaultStep, 50)
+		today.Setup.Step.MissedWaitSeconds = missed
+		got := strings.Join(Conclusion(besideKubernetes(today, fromToday("gang", metrics.PackingStep, 30))), " ")
+		if !strings.HasPrefix(got, want) || !strings.Contains(got, "Pack pods onto few nodes: work finishes 30m") {
+			t.Error(got)
+		}
+	}
+}
+
+func TestATradeOffLeadsAlthoughTheStartIsInDoubt(t *testing.T) {
+	today, packed := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 5)
+	today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 9000, NeedsChange: true}
+	packed.Metrics[5].Number = 60 * 60
+	wantConclusion(t, besideKubernetes(today, packed),
+		"Packing is a trade-off: work finishes 5.0m late instead of 50m; but with it, the average job finishes 60m late instead of 50m.")
+}
+
+func TestTwoLeversThatEachWinOneDelayAreProposedTogether(t *testing.T) {
+	today, packed, borrowing := fromToday("gang", metrics.DefaultStep, 100), fromToday("gang", metrics.PackingStep, 40), fromToday("gang", metrics.BorrowingRow, 50)
+	packed.Metrics[5].Number, borrowing.Metrics[5].Number = 90*60, 10*60
+	both := borrowingWithPacking(30)
+	both.Metrics[5].Number = 10 * 60
+	if got := besideKubernetes(today, packed, borrowing, both).steps.Headline()[0]; !strings.HasPrefix(got, "Let the queues borrow, with packing: ") {
+		t.Error(got)
+	}
+
+	const other = "With packing instead, work finishes 40m late instead of 50m; but with it, the average job finishes 1.5h late instead of 10m."
+	if got := besideKubernetes(today, packed, borrowing).steps.Reasons()[0]; got != other {
+		t.Error(got)
+	}
+}
+
+func TestTopologyIsNotNeededForTheLastTenthOfAGain(t *testing.T) {
+	for minutes, want := range map[[3]float64]metrics.StepName{
+		{1600, 430, 380}: metrics.PackingStep,
+		{700, 430, 380}:  metrics.TopologyStep,
+		{10, 2, 0}:       metrics.PackingStep,
+	} {
+		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, minutes[0]), fromToday("gang", metrics.PackingStep, minutes[1]),
+			fromToday("gang-topology", metrics.TopologyStep, minutes[2])).steps
+		isNamed := strings.HasPrefix(steps.Reasons()[0], "With topology too, ")
+		if got := steps.All[steps.Enough].Step(); got != want || isNamed != (want == metrics.PackingStep) {
+			t.Errorf("%v: %s is enough: %q", minutes, got, steps.Reasons())
 		}
 	}
 }
@@ -410,7 +459,7 @@ func TestASettingThatTradesOneDelayIsNamedButNotProposed(t *testing.T) {
 		t.Error("a setting that costs more than it gains is ahead")
 	}
 
-	const want = "To turn on fair share is a trade-off: the average job finishes 30m late instead of 50m; but with it, work finishes 1.2h"
+	const want = "It is a trade-off to turn on fair share: the average job finishes 30m late instead of 50m; but with it, work finishes 1.2h"
 	got := steps.rival()
 	if steps.NeedsChange() || !strings.HasPrefix(got, want) {
 		t.Errorf("the rival is %q", got)

@@ -8,13 +8,19 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// HasTopologyForGangs reports whether the last step adds topology, and some job has several pods for it to place.
-func (s *Steps) HasTopologyForGangs() bool {
+// hasTopologyForGangs reports whether the last step adds topology, and some job has several pods for it to place.
+func (s *Steps) hasTopologyForGangs() bool {
 	return s.All[len(s.All)-1].Step() == metrics.TopologyStep && s.facts().HasGangs
 }
 
-// TopologyOnlyFits reports whether topology is needed, although it avoids hardly any stall. The uplinks then decide nothing.
-func (s *Steps) TopologyOnlyFits() bool {
+// NeedsProbes reports whether the uplinks decide on topology. They do not if it wins already, but adds too little to be needed.
+func (s *Steps) NeedsProbes() bool {
+	winsAlready := s.Enough < len(s.All)-1 && beats(s.All[len(s.All)-1], s.All[s.Enough])
+	return s.hasTopologyForGangs() && !s.topologyOnlyFits() && !winsAlready
+}
+
+// topologyOnlyFits reports whether topology is needed, although it avoids hardly any stall. The uplinks then decide nothing.
+func (s *Steps) topologyOnlyFits() bool {
 	if s.All[s.Enough].Step() != metrics.TopologyStep {
 		return false
 	}
@@ -53,7 +59,12 @@ func (s *Steps) whenTopologyPays() string {
 	}
 	guess, turn := s.facts().GuessedUplinks.Oversubscription, s.turningPoint()
 	doubtful := lists.Find(probes, func(p *metrics.Probe) bool { return p.MayPay })
+	mayPayNow := s.All[len(s.All)-1].hasLessMeanDelay(s.All[s.Enough])
 	switch {
+	case mayPayNow && turn > guess:
+		return "Topology may already pay at the assumed " + ratioText(guess) + " uplinks, and clearly does at " + ratioText(turn) + "."
+	case mayPayNow:
+		return "Topology may pay at the assumed " + ratioText(guess) + " uplinks, but the replays overlap."
 	case turn == 0 && doubtful != nil:
 		return "Topology may pay at " + ratioText(doubtful.Oversubscription) + " uplinks; yours are assumed to be " + ratioText(guess) + "."
 	case turn == 0:
@@ -77,7 +88,7 @@ func (s *Steps) uplinkRemedy() []string {
 // WithGuessedUplinks completes a clause that denies a gain of topology, where no probe has tested the guess.
 func (s *Steps) WithGuessedUplinks() string {
 	guess := s.facts().GuessedUplinks
-	if guess == nil || !s.HasTopologyForGangs() {
+	if guess == nil || !s.hasTopologyForGangs() {
 		return ""
 	}
 	return ", if uplinks are " + ratioText(guess.Oversubscription)

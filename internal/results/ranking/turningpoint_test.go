@@ -35,3 +35,21 @@ func TestProbesReplaceTheSentenceOnTopology(t *testing.T) {
 		}
 	}
 }
+
+func TestALowerMeanWithOverlappingReplaysIsNoTurningPoint(t *testing.T) {
+	replayed := func(step metrics.StepName, minutes ...float64) metrics.Run {
+		r := fromToday("backfill", step, (minutes[0]+minutes[1])/2)
+		for _, m := range minutes {
+			r.Replays = append(r.Replays, metrics.Replay{Metrics: metrics.Values{{Name: metrics.WorkDelay, Number: 60 * m}, {Name: metrics.JobDelay, Number: 60 * m}}})
+		}
+		return r
+	}
+	today := replayed(metrics.DefaultStep, 90, 130)
+	today.Setup.Step.GuessedUplinks = &metrics.Uplinks{Oversubscription: 4}
+	today.Setup.Step.Probes = []metrics.Probe{{Oversubscription: 8, Enough: metrics.TopologyStep}}
+
+	const want = "Topology may already pay at the assumed 4:1 uplinks, and clearly does at 8:1."
+	if got := besideKubernetes(today, replayed(metrics.TopologyStep, 80, 100)).steps.whenTopologyPays(); got != want {
+		t.Error(got)
+	}
+}

@@ -47,11 +47,21 @@ func (a *Answer) brief() *answer.Brief {
 	}
 
 	b.Headline = append(a.notes.Only(notice.Deadlocks).Sentences(), a.shortVerdict()) // a deadlock matters more than any delay
+	if a.Verdict != Change && a.wholeLogDiffers() {
+		b.Reasons = append(b.Reasons, "In the whole log, work finishes "+ranking.WorkDelayOf(a.ofWholeLog[0].shown(false))+" late.")
+	}
+	if dropped := a.droppedSteps(); dropped != "" {
+		b.Reasons = append(b.Reasons, dropped)
+	}
 	if a.leavesOutModels() {
 		b.Reasons = append(b.Reasons, "No job stalls on the network here, as its model is unknown; run shows what topology may gain.")
 	}
 	for _, c := range a.Changes {
-		b.Remarks = append(b.Remarks, c.Label()+": "+c.Text)
+		at := len(b.Remarks)
+		if slices.Contains(settings, c.Name) { // its name says least, and a full screen drops the last remarks
+			at = 0
+		}
+		b.Remarks = slices.Insert(b.Remarks, at, c.Label()+": "+c.Text)
 	}
 	if a.MeasuresLastJobs() && slices.ContainsFunc(a.steps, func(t *trial) bool { return t.value("requeues") > 0 }) {
 		b.Remarks = append(b.Remarks, "Idle GPU-hours cover the period of those last jobs, and requeues the whole log.")
@@ -100,6 +110,8 @@ func (a *Answer) shortVerdict() string {
 		return "If the queues share one pool, no setting is clearly better. But gangplan cannot judge this cluster without the limits of its queues."
 	case a.Limits != "":
 		return "gangplan cannot judge this cluster without the limits of its queues."
+	case !a.Before.hasDelay() && a.earlierJobsFareWorse() && a.first.hasDelay():
+		return "Change nothing: the last jobs are hardly delayed, and no setting clearly helps the earlier ones."
 	case !a.Before.hasDelay():
 		return "Change nothing: jobs are hardly delayed."
 	case a.refuted != nil:
@@ -133,9 +145,42 @@ func (a *Answer) shortEffect() string {
 	}
 
 	gain := ranking.Gain(a.steps[0].shown(false), a.steps[len(a.steps)-1].shown(false))
-	earlierJobsFareWorse := a.MeasuresLastJobs() && a.first.WorkDelay > 2*before.WorkDelay
-	if earlierJobsFareWorse {
-		gain = "for the last " + text.Count(a.HeldOutJobs, "job") + ", " + gain
+	lastJobs := "for the last " + text.Count(a.HeldOutJobs, "job") + ", "
+	switch {
+	case a.wholeLogDiffers() && a.ofWholeLog[1].against(a.ofWholeLog[0]) == Wins:
+		return text.Sentence("in the whole log, " + ranking.Gain(a.ofWholeLog[0].shown(false), a.ofWholeLog[1].shown(false)))
+	case a.earlierJobsFareWorse():
+		return text.Sentence(lastJobs + gain)
 	}
 	return text.Sentence(gain)
+}
+
+func (a *Answer) earlierJobsFareWorse() bool {
+	return a.MeasuresLastJobs() && a.first.WorkDelay > 2*a.Before.WorkDelay
+}
+
+// wholeLogDiffers reports whether a work delay of the whole log is far from that of the last jobs.
+func (a *Answer) wholeLogDiffers() bool {
+	if a.ofWholeLog == nil {
+		return false
+	}
+	differs := func(whole, last *trial) bool {
+		const factor = 1.5
+		x, y := whole.value(metrics.WorkDelay), last.value(metrics.WorkDelay)
+		return ranking.FarApart(x, y) && max(x, y) > factor*min(x, y)
+	}
+	return differs(a.ofWholeLog[0], a.steps[0]) || differs(a.ofWholeLog[1], a.steps[len(a.steps)-1])
+}
+
+// droppedSteps says why the advice lacks changes that run proposes, or is "".
+func (a *Answer) droppedSteps() string {
+	made := slices.Concat(NamesOf(a.Changes), a.refuted)
+	for _, c := range a.Changes {
+		made = append(made, c.Includes...)
+	}
+	dropped := lists.Filter(a.proposed, func(name string) bool { return !slices.Contains(made, name) })
+	if a.Verdict != Change || len(dropped) == 0 {
+		return ""
+	}
+	return "On top of that, " + text.List(dropped) + text.Plural(len(dropped), " adds", " add") + " no clear gain."
 }

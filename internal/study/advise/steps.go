@@ -28,10 +28,33 @@ func (s *search) addSteps(today *setup, advised []choice) error {
 		return nil
 	}
 	proposed, err := s.proposal(today)
-	if err != nil || len(proposed) == 0 {
+	if err != nil {
 		return err
 	}
+	if len(proposed) > 0 {
+		err = s.reconcile(today, advised, proposed)
+	}
+	if err != nil {
+		return err
+	}
+	return s.measureWholeLog(today)
+}
 
+// measureWholeLog lets an answer with the figures of the last jobs give those of run too.
+func (s *search) measureWholeLog(today *setup) (err error) {
+	a, last := s.answer, today
+	if a.Verdict == Change {
+		last = a.advised
+	}
+	if a.MeasuresLastJobs() && s.hasRunsFor(wholeReplayed, today, last) {
+		a.ofWholeLog, err = s.measure(wholeReplayed, today, last)
+	}
+	return err
+}
+
+// reconcile makes the steps of addSteps with the changes that run proposes.
+func (s *search) reconcile(today *setup, advised, proposed []choice) error {
+	s.answer.proposed = namesOf(proposed)
 	changes, err := s.withProposal(today, advised, proposed)
 	if err != nil {
 		return err
@@ -125,7 +148,7 @@ func (s *search) betterOf(others, proposed []choice) ([]choice, error) {
 }
 
 // doesBetter reports whether some changes win against others on the whole log. A clearly lower mean of the work delay is
-// enough, unless it takes a change that cannot be undone. Without the budget to tell, it reports false.
+// enough, but a change that cannot be undone must win, and by more than minutes. Without the budget to tell, it reports false.
 func (s *search) doesBetter(changes, others []choice) (bool, error) {
 	setups := []*setup{changes[len(changes)-1].to, others[len(others)-1].to}
 	if !s.hasRunsFor(wholeReplayed, setups...) {
@@ -139,8 +162,10 @@ func (s *search) doesBetter(changes, others []choice) (bool, error) {
 	result := trials[0].against(trials[1])
 	own, rivals := trials[0].value(metrics.WorkDelay), trials[1].value(metrics.WorkDelay)
 	hasLowerMean := result == Uncertain && own < rivals && ranking.FarApart(own, rivals)
-	addsRisk := isIrreversible(changes) && !isIrreversible(others)
-	return result == Wins || hasLowerMean && !addsRisk, nil
+	if isIrreversible(changes) && !isIrreversible(others) {
+		return result == Wins && !trials[0].shown(false).GainsOnlyMinutes(trials[1].shown(false)), nil
+	}
+	return result == Wins || hasLowerMean, nil
 }
 
 func isIrreversible(changes []choice) bool {

@@ -3,6 +3,7 @@ package advise
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -97,4 +98,20 @@ func TestTheProposalHasASettingThatIsFarAhead(t *testing.T) {
 
 func TestSlurmWithoutRulesOfItsOwnLiftsTheQuotas(t *testing.T) {
 	want(t, find(t, ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "slurm")), Change, "borrowing")
+}
+
+func TestTheHeadlineGivesTheWholeLogIfItsLastJobsAreUnlikeIt(t *testing.T) {
+	for jobs, isUnlike := range map[string]bool{pairs("p", 50, 0): false, pairs("p", 15, 0) + longWaits("w", 45, 50) + pairs("q", 40, 190): true} {
+		a := find(t, ask(parse(t, twoQueues+listed+jobs), "", "gang-topology"))
+		if got := a.shortVerdict(); !a.MeasuresLastJobs() || strings.Contains(got, "In the whole log, ") != isUnlike {
+			t.Errorf("%s\n%s", jobs, got)
+		}
+	}
+}
+
+func TestTheAnswerNamesAProposedStepThatItLacks(t *testing.T) {
+	a := Answer{Verdict: Change, Changes: []Advice{{Name: "reclaim", Includes: []string{"borrowing"}}}, proposed: []string{"packing", "borrowing"}}
+	if got := a.droppedSteps(); got != "On top of that, packing adds no clear gain." {
+		t.Error(got)
+	}
 }

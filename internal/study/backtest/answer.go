@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -49,10 +50,12 @@ func (r *Report) Answer() *answer.Answer {
 // brief presents the report on one screen.
 func (r *Report) brief() *answer.Brief {
 	s := r.variant.scenario
+	conclusion := r.conclusion()
+	isCause := func(sentence string) bool { return r.HasWaiting() && sentence == r.Explanation() }
 	b := &answer.Brief{
-		Subject:  fmt.Sprintf("Simulated a log on %s under %s, against its real waits.", text.Count(s.Nodes(), "node"), ranking.SchedulerOf(r.Policy)),
-		Headline: r.conclusion(),
-
+		Subject:        fmt.Sprintf("Simulated a log on %s under %s, against its real waits.", text.Count(s.Nodes(), "node"), ranking.SchedulerOf(r.Policy)),
+		Headline:       slices.DeleteFunc(slices.Clone(conclusion), isCause),
+		Reasons:        lists.Filter(conclusion, isCause),
 		KeepsLeadShort: true,
 		Table:          tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
 	}

@@ -25,7 +25,7 @@ const (
 // provesNothing reports whether a good match would be no reason to use the scenario.
 func provesNothing(notes notice.List) bool {
 	isStopped := notes.OfWeight(notice.StopsAnswer) != nil
-	return isStopped || notes.Only(noContention, unstartedJobs, poorFirstPart, notice.ShortLog, notice.DoubtfulLoad) != nil
+	return isStopped || notes.Only(noContention, unstartedJobs, poorFirstPart, notice.ShortLog, notice.DoubtfulLoad, notice.LogExceedsCluster) != nil
 }
 
 // check decides the notes of the report. limits and load are those that package record has on its scenario.
@@ -39,7 +39,7 @@ func (r *Report) check(limits, load notice.List) notice.List {
 
 // matchNotes gives the match, the direction and cause of an error, and a p95 that is further off.
 func (r *Report) matchNotes() (notes notice.List) {
-	factor := r.scopeOfMatch() + ": simulated waits are off by a factor of %.2f"
+	const factor = ": simulated waits are off by a factor of %.2f"
 	overall, isGood := r.overall(), r.Match == record.Good
 	switch {
 	case !isGood && overall.TooShort():
@@ -49,6 +49,7 @@ func (r *Report) matchNotes() (notes notice.List) {
 	default:
 		notes.Add(r.Match.Note(factor+".", r.Error.Raw))
 	}
+	notes[0].Text = strings.Replace(notes[0].Text, r.Match.Opening(), r.grades(), 1)
 	if row := r.poorTail(); row != nil {
 		const opening = "The p95 wait matches poorly all the same: it was %s, and is %s "
 		notes.Add(notice.Doubt("poor-tail", opening+"in the simulation.", tableprint.Duration(row.Recorded), tableprint.Duration(row.Raw)).
@@ -57,15 +58,20 @@ func (r *Report) matchNotes() (notes notice.List) {
 	return append(notes, r.firstPartNotes()...)
 }
 
-// scopeOfMatch continues the grade if the other commands, which pool all jobs of the log, give another.
-func (r *Report) scopeOfMatch() string {
+// grades words the match. The other commands pool all jobs of the log. If only one of the two views is poor, and the reader
+// would take that for a contradiction, it gives both, the poor one first.
+func (r *Report) grades() string {
 	if r.Stated || r.record == nil {
-		return ""
+		return r.Match.Opening()
 	}
-	if pooled := record.MatchOf(r.record.WholeError()); pooled != r.Match {
-		return " for the last jobs by size (" + string(pooled) + " for all jobs together)"
+
+	switch pooled := record.MatchOf(r.record.WholeError()); {
+	case pooled == record.Poor && r.Match != record.Poor:
+		return "Poor match for all jobs, but " + string(r.Match) + " for the last ones"
+	case pooled == record.Good && r.Match == record.Poor:
+		return "Poor match for the last jobs by size, but good for all together"
 	}
-	return ""
+	return r.Match.Opening()
 }
 
 // firstPartNotes keeps a match of the scored jobs from hiding that the earlier ones are off twofold, which run reports

@@ -169,3 +169,31 @@ func TestAGoodMatchNamesAFirstPartThatIsFarOff(t *testing.T) {
 		}
 	}
 }
+
+func TestTwoGradesBeginWithThePoorOne(t *testing.T) {
+	for _, c := range []struct {
+		last     record.Match
+		recorded float64 // against 3000 simulated seconds in the whole log
+		want     string
+	}{
+		{record.Fair, 3000, "Fair match"},
+		{record.Poor, 3000, "Poor match for the last jobs by size, but good for all together"},
+		{record.Fair, 9000, "Poor match for all jobs, but fair for the last ones"},
+		{record.Poor, 9000, "Poor match"},
+	} {
+		whole := &record.Record{Recorded: map[string]float64{}, Simulated: map[string]float64{}}
+		for _, statistic := range []string{"mean", "p90"} {
+			whole.Recorded[record.MetricOf(statistic)], whole.Simulated[record.MetricOf(statistic)] = c.recorded, 3000
+		}
+		r := Report{Match: c.last, record: whole}
+		if got := r.grades(); got != c.want {
+			t.Errorf("%v: got %q", c, got)
+		}
+	}
+}
+
+func TestALogThatExceedsTheClusterProvesNothing(t *testing.T) {
+	if provesNothing(nil) || !provesNothing(notice.List{notice.Doubt(notice.LogExceedsCluster, "more GPUs")}) {
+		t.Error("only the note should keep the backtest from recommending its scenario")
+	}
+}

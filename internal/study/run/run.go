@@ -24,6 +24,10 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	if mismatch != nil && s.Record.Match == nil { // a tested scenario may since have been changed on purpose
 		setMissedWait(d)
 	}
+	if steps := ranking.StepsIn(d.Finding); steps != nil && steps.NeedsNodes() {
+		limits, _ := record.LimitsOf(s)
+		steps.All[0].Runs[0].Setup.Step.PoolsQueues = limits == record.LimitsUnknown
+	}
 	for i := range outcomes {
 		outcomes[i].Doubts.Add(mismatch...)
 	}
@@ -43,28 +47,35 @@ func setMissedWait(d *report.Document) {
 	}
 }
 
-// mismatchOf compares the recorded waits with those of today's scheduler, if the steps begin at that. Otherwise any
+// mismatchOf compares the recorded waits with those of the first step, of which the headline speaks. Without steps, any
 // scheduler of the comparison may be the site's.
 func mismatchOf(s *scenario.Scenario, outcomes []study.Outcome, d *report.Document) notice.List {
-	ofAny := record.Mismatch(s, d)
-	today := todayAmong(outcomes, s.Today().Policy)
-	if !s.Parsed().Steps || today == nil || ofAny == nil && !s.Today().IsKnown() {
-		return ofAny
+	steps := ranking.StepsIn(d.Finding)
+	if steps == nil {
+		return record.Mismatch(s, d)
+	}
+	ofPolicy := func(label string) notice.List {
+		o := outcomeOf(outcomes, label)
+		if o == nil {
+			return record.Mismatch(s, d)
+		}
+		alone := &report.Document{Runs: []report.Run{*o.Measure()}}
+		alone.AddGroups([]*sim.Result{o.Result})
+		return record.Mismatch(s, alone)
 	}
 
-	alone := &report.Document{Runs: []report.Run{*today.Measure()}}
-	alone.AddGroups([]*sim.Result{today.Result})
-	ofToday := record.Mismatch(s, alone)
-	if s.Today().IsKnown() || ofToday == nil {
-		return ofToday
+	mismatch := ofPolicy(steps.All[0].Label())
+	if mismatch != nil && steps.IsConditional() && ofPolicy(s.Today().Policy) == nil {
+		mismatch[0].Text += "; " + ranking.SchedulerOf(s.Today().Policy) + " matches it"
 	}
-	return ofAny
+	return mismatch
 }
 
-func todayAmong(outcomes []study.Outcome, label string) *study.Outcome {
+// outcomeOf returns that of a policy, or of today's scheduler if that is stored with one. It is nil if there is none.
+func outcomeOf(outcomes []study.Outcome, label string) *study.Outcome {
 	for i := range outcomes {
-		if outcomes[i].Today != nil {
-			return outcomes[i].Today
+		if today := outcomes[i].Today; today != nil && today.Label == label {
+			return today
 		}
 	}
 	return lists.Find(outcomes, func(o *study.Outcome) bool { return o.Label == label })

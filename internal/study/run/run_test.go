@@ -70,3 +70,30 @@ func TestAJobThatNeverFitsHidesNoMissedWaits(t *testing.T) {
 		t.Errorf("%s\n%v", headline, d.Findings)
 	}
 }
+
+// Under kube-scheduler, the small jobs spread over both nodes and keep the large one waiting. The log says that it did not wait.
+func TestASupposedSchedulerIsCheckedAgainstTheRecordedWaits(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for name, text := range map[string]string{
+		"jobs.csv": "id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds\na,0,36000,4,1\nb,1,36000,4,1\nlarge,60,3600,8,1\n",
+		"s.yaml": "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {trace: jobs.csv}\nsteps: true\n" +
+			"policies: [backfill, per-pod, gang, gang-topology]\n",
+	} {
+		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s, err := scenario.Load("s.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	outcomes, err := steps.Run(t.Context(), s, study.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	notes := notice.List(Complete(s, outcomes, nil).Findings).Only(notice.PoorMatch)
+	if len(notes) != 1 || !strings.HasSuffix(notes[0].Text, "; backfill matches it") {
+		t.Errorf("got %q", notes.Strings())
+	}
+}

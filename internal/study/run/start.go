@@ -55,6 +55,12 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 		return nil
 	}
 
+	if recordRulesOut(s, otherSteps, ownSteps) {
+		s.Warnings = s.Warnings.Without(notice.LateWork)
+		renewNotes(s, outcomes)
+		return nil
+	}
+
 	advice, otherAdvice := adviceOf(ownSteps), adviceOf(otherSteps)
 	if otherAdvice != nil { // more than a little is at stake then
 		advice = ownSteps.Changes(ownSteps.Reached())
@@ -88,10 +94,23 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 	}
 
 	s.Warnings = append(s.Warnings.Without(notice.LateWork), note)
+	renewNotes(s, outcomes)
+	return nil
+}
+
+func renewNotes(s *scenario.Scenario, outcomes []study.Outcome) {
 	for i, c := range study.Choices(s) {
 		outcomes[i].Doubts, outcomes[i].Caveats = c.Doubts, c.Caveats
 	}
-	return nil
+}
+
+// recordRulesOut reports whether the recorded waits match today's scheduler with the start of the table, and not with the other.
+func recordRulesOut(s *scenario.Scenario, other, own *ranking.Steps) bool {
+	log := record.ReferenceOf(s)
+	matches := func(steps *ranking.Steps) bool {
+		return log.Mismatch([]record.Waits{record.WaitsOf(steps.All[0].Runs[0])}) == nil
+	}
+	return own.BeginsAtToday() && matches(own) && !matches(other)
 }
 
 // adviceOf returns all changes of a headline, or nil if it needs none.

@@ -126,10 +126,16 @@ func (f *Finding) ownLeverSentence() string {
 		row:     func(stepLine) *ranking.Candidate { return base.ownLever() },
 		earlier: func(l stepLine) []*ranking.Candidate { return l.All[:1] },
 	}
-	if gap, isMeasured := f.gapOf(lever); isMeasured {
-		sentence += " That is worth " + gap.worth() + f.withQuotas() + "."
+	both, isMeasured := f.gapOf(lever)
+	if !isMeasured {
+		return sentence
 	}
-	return sentence
+
+	worth := both.worth()
+	if work, _ := f.gapBy(isBehindInWorkDelay, lever); work.near != both.near {
+		worth += " by the job delay, and " + work.worth() + " by the work delay"
+	}
+	return sentence + " That is worth " + worth + f.withQuotas() + "."
 }
 
 // withQuotas says how the added nodes are divided, if today's jobs wait for quota. Fewer may do if one queue gets them all.
@@ -239,7 +245,7 @@ func (f *Finding) noWorth() []string {
 	sentences := []string{fmt.Sprintf("%swork finishes %s late, and on %s %s.", f.where(), ranking.WorkDelayOf(base.All[0]),
 		text.Count(f.sizes.sizeOf(other.first), f.sizes.unit()), ranking.WorkDelayOf(other.All[0]))}
 	if len(base.All) > 1 {
-		sentences = append(sentences, "No step is clearly worth a node"+base.WithGuessedUplinks()+".")
+		sentences = append(sentences, "No step is clearly worth a node"+f.onlyAtBase(base.All[1:])+base.WithGuessedUplinks()+".")
 	}
 	larger := lines[slices.Index(lines, base)+1:]
 	if l := lists.Find(larger, func(l *stepLine) bool { return l.NeedsChange() }); l != nil {
