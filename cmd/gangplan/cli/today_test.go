@@ -113,6 +113,16 @@ func TestNextKeepsTheStartOfTheHeadline(t *testing.T) {
 	}
 }
 
+func TestARunSaysWhatItsNextCommandWillAskFor(t *testing.T) {
+	writeGangs(t)
+	for flags, asks := range map[string]bool{"": true, " --quotas none": false} {
+		brief := oneLineBrief(t, "run log.csv --nodes 8x8 --policy backfill --steps --replays 1"+flags)
+		if strings.Contains(brief, "Add --quotas NAME=GPUS or --quotas none to the next command") != asks {
+			t.Error(brief)
+		}
+	}
+}
+
 // A drawnJob has its times in seconds.
 type drawnJob struct {
 	submit, start, duration, gpus int

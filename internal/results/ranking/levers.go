@@ -34,6 +34,9 @@ func (s *Steps) TryLevers(t Trials) (added []*Candidate, err error) {
 			return nil, err
 		}
 	}
+	if !s.borrowingMatters() && !slices.Contains(before, s.Borrowing) {
+		s.Borrowing = nil
+	}
 
 	s.nameRows()
 	return lists.Filter(s.Rows(), func(row *Candidate) bool { return !slices.Contains(before, row) }), nil
@@ -44,17 +47,16 @@ func MayBorrow(first *metrics.Setup) bool { return first.Step.HasQuotas && !firs
 
 // tryBorrowing does not ask the causes of waiting first. They can hide that borrowing helps, as when an operator
 // suspends the gangs that a quota has left incomplete.
-func (s *Steps) tryBorrowing(t Trials) error {
-	first := s.All[0]
-	if s.Borrowing != nil || !MayBorrow(first.setup()) {
-		return nil
-	}
-
-	row, err := replayed(t, []metrics.StepName{metrics.BorrowingRow}, "")
-	if row != nil && (first.WaitsForQuota() || beats(row, first)) {
-		s.Borrowing = row
+func (s *Steps) tryBorrowing(t Trials) (err error) {
+	if s.Borrowing == nil && MayBorrow(s.All[0].setup()) {
+		s.Borrowing, err = replayed(t, []metrics.StepName{metrics.BorrowingRow}, "")
 	}
 	return err
+}
+
+// borrowingMatters reports whether the row of borrowing tells the reader something.
+func (s *Steps) borrowingMatters() bool {
+	return s.BorrowingHelps() || s.All[0].WaitsForQuota() || s.combined != nil && s.combinedBorrows()
 }
 
 // trySettings keeps a setting that wins against the proposed row. Where nothing is proposed, a trade-off is enough.
@@ -68,7 +70,7 @@ func (s *Steps) trySettings(t Trials) error {
 }
 
 func (s *Steps) tryBorrowingWithSteps(t Trials) error {
-	if s.Borrowing == nil {
+	if s.Borrowing == nil || !s.borrowingMatters() && s.Enough == 0 {
 		return nil
 	}
 

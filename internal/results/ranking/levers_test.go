@@ -64,6 +64,10 @@ func TestLeversAreTriedAloneAndTogether(t *testing.T) {
 		added    []string
 	}{
 		{30, minutes{"borrowing": 50, "strategy": 25, "packing strategy": 25}, "Pack pods onto few nodes: work finishes 30m late instead of 50m.", nil},
+		{
+			25, minutes{"borrowing": 50, "packing borrowing": 5},
+			"Pack pods onto few nodes: work finishes 25m late instead of 50m, and 5.0m with borrowing too.", []string{"borrowing alone", "with packing too"},
+		},
 		{30, minutes{"timeout": 20, "strategy": 10}, "Change the strategy: work finishes 10m late instead of 50m.", []string{"strategy alone"}},
 		{
 			50, minutes{"strategy": 50, "packing strategy": 10},

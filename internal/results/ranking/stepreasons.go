@@ -78,7 +78,7 @@ func (s *Steps) topologyNeedsCohort() string {
 	if !isKueuesTopology || !s.facts().HasQuotas || s.lendsQuotas() || last.mostUndoneJobs() <= first.mostUndoneJobs() {
 		return ""
 	}
-	return "With topology, some jobs never start unless the queues also borrow."
+	return "With topology alone, some jobs never start; the queues must also borrow."
 }
 
 // blockingStays keeps a reader from taking packing for a cure of the gangs that block each other today.

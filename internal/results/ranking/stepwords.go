@@ -58,6 +58,8 @@ func (s *Steps) largerConcern() string {
 	switch {
 	case s.lacksRecordedWaits() && s.Proposed() != s.All[0] && !halvesDelay:
 		return unknownCause + late
+	case s.settingNeedsUnknownLimits():
+		return lateBetween(s.All[0], s.exactTimes.amount(metrics.WorkDelay)) + ", depending on the time limits, which the log lacks"
 	case s.lacksGPUs() && s.facts().PoolsQueues:
 		return "more GPUs are the largest lever, if the queues share one pool: " + late
 	case s.lacksGPUs():
@@ -137,13 +139,25 @@ func (s *Steps) hasLittleDelay() bool {
 	first := s.All[0]
 	delay := max(first.amount(metrics.WorkDelay), first.amount(metrics.JobDelay))
 	isSmall := delay < fewMinutes && delay < mostShare*first.amount(completion)
-	return isSmall && first.Interventions() == 0 && first.mostUndoneJobs() == 0
+	return isSmall && !first.hasOtherFaults()
 }
 
 // NeedsChange reports whether the headline proposes a change with more than a little to gain.
 func (s *Steps) NeedsChange() bool {
-	return s.Proposed() != s.All[0] && !s.LittleIsAtStake() && (s.combined != nil || !s.Proposed().GainsOnlyMinutes(s.All[0]))
+	return s.Proposed() != s.All[0] && !s.LittleIsAtStake() && (s.combined != nil || !s.gainsLittle())
 }
+
+// gainsLittle reports whether the proposed row is not worth its trouble. Five replays can part by chance, so a gain of under a
+// quarter must show in the work delay, and is too little for topology, which is hard to undo.
+func (s *Steps) gainsLittle() bool {
+	first, proposed := s.All[0], s.Proposed()
+	isSlight := s.BeginsAtToday() && clearlyLowerDelay(proposed, first) == "" && !first.hasOtherFaults()
+	needsClearGain := proposed.Step() == metrics.TopologyStep || compared(proposed, first).WorkDelay != A
+	return proposed.GainsOnlyMinutes(first) || isSlight && needsClearGain
+}
+
+// hasOtherFaults reports whether a change could cure more than the delays.
+func (c *Candidate) hasOtherFaults() bool { return c.Interventions() > 0 || c.mostUndoneJobs() > 0 }
 
 // GainsOnlyMinutes reports whether a candidate takes under a quarter and under five minutes off each delay of another, and
 // has nothing else to cure.
@@ -152,8 +166,7 @@ func (c *Candidate) GainsOnlyMinutes(other *Candidate) bool {
 		before, after := other.amount(metric), c.amount(metric)
 		return before-after < fewMinutes && after > clearShare*before
 	}
-	hasOtherFaults := other.Interventions() > 0 || other.mostUndoneJobs() > 0
-	return gainsLittle(metrics.WorkDelay) && gainsLittle(metrics.JobDelay) && !hasOtherFaults
+	return gainsLittle(metrics.WorkDelay) && gainsLittle(metrics.JobDelay) && !other.hasOtherFaults()
 }
 
 func (s *Steps) otherStartNeedsChange() bool {
@@ -234,18 +247,24 @@ func (c *Candidate) LeadsByGuess(other *Candidate) bool {
 // Lateness is a clause on the work delay of the proposed row, beside that of the first if they are different rows.
 // The delay of the first alone is a range if the start of the log decides it.
 func (s *Steps) Lateness() string {
+	const dwarfs = 5
 	first := s.All[0]
-	metric := metrics.JobDelay
-	if first.hasWorkDelay() {
-		metric = metrics.WorkDelay
+	metric := metrics.WorkDelay
+	if jobDelay := first.amount(metrics.JobDelay); !first.hasWorkDelay() || jobDelay > max(fewMinutes, dwarfs*first.amount(metric)) {
+		metric = metrics.JobDelay
 	}
 	if proposed := s.Proposed(); proposed != first {
 		return changeOf(metric, first, proposed)
 	}
-	if other := s.OtherStart(); other != nil && metric == metrics.WorkDelay {
-		return "work finishes " + text.Span([]float64{first.amount(metric), other.WorkDelaySeconds}, tableprint.Rounded) + " late"
+	if other := s.OtherStart(); other != nil && first.hasWorkDelay() {
+		return lateBetween(first, other.WorkDelaySeconds)
 	}
 	return lateBy(metric, first)
+}
+
+// lateBetween gives the range of a candidate's work delay and another.
+func lateBetween(c *Candidate, otherSeconds float64) string {
+	return "work finishes " + text.Span([]float64{c.amount(metrics.WorkDelay), otherSeconds}, tableprint.Rounded) + " late"
 }
 
 func lateBy(metric string, c *Candidate) string {
@@ -383,7 +402,7 @@ func (s *Steps) noGain() string {
 	case s.hasFasterScheduler() && s.rival() != "":
 		return text.Sentence(s.Lateness() + ", and no step is clearly better")
 	case s.hasFasterScheduler():
-		return text.Sentence(s.Lateness() + ", and no setting of " + first.Name + " is clearly better") // they have been tried then
+		return text.Sentence(s.Lateness() + ", and no setting of " + first.Name + " gains much") // they have been tried then
 	case len(s.stepsWithoutGain()) == 0, s.LittleIsAtStake():
 		return "Keep the scheduler: " + s.Lateness() + "."
 	case len(s.stepsWithoutGain()) > 1:

@@ -59,7 +59,7 @@ func TestAWhatIfNeverLeads(t *testing.T) {
 	}
 
 	wantConclusion(t, besideKubernetes(fromToday("backfill", metrics.DefaultStep, 30)),
-		"Work finishes 30m late, and no setting of backfill is clearly better. Under Kueue, work finishes 20m late instead of 30m.")
+		"Work finishes 30m late, and no setting of backfill gains much. Under Kueue, work finishes 20m late instead of 30m.")
 }
 
 func TestAWhatIfThatHalvesOnlyTheJobDelayIsNamedWithItsCost(t *testing.T) {
@@ -77,7 +77,7 @@ func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
 	}
 
 	for minutes, want := range map[float64]string{
-		35: "Work finishes 40m late, and no setting of backfill is clearly better. Under Kueue, work finishes 20m late instead of 35m to 40m (the log lacks time limits).",
+		35: "Work finishes 40m late, and no setting of backfill gains much. Under Kueue, work finishes 20m late instead of 35m to 40m (the log lacks time limits).",
 		22: "Keep the scheduler: work finishes 40m late. The lead of Kueue may only come from the time limits, which the log lacks.",
 	} {
 		wantConclusion(t, besideKubernetes(today, fromToday("backfill", metrics.ExactTimesRow, minutes)), want)
@@ -101,10 +101,10 @@ func TestANoisyStepWithMostOfTheGainIsEnough(t *testing.T) {
 	}
 	today, topology := replayed(metrics.DefaultStep, 98, 102), replayed(metrics.TopologyStep, 78, 82)
 	for want, packed := range map[string]metrics.Run{
-		"Pack pods onto few nodes: work finishes 1.4h late instead of 1.7h.": replayed(metrics.PackingStep, 66, 100),
-		"Pack pods and place jobs by topology":                               replayed(metrics.PackingStep, 76, 100),
+		"work finishes 1.4h late instead of 1.7h if you pack pods onto few nodes.": replayed(metrics.PackingStep, 66, 100),
+		"if you pack pods and place jobs by topology.":                             replayed(metrics.PackingStep, 76, 100),
 	} {
-		if got := besideKubernetes(today, packed, topology).steps.Headline()[0]; !strings.HasPrefix(got, want) {
+		if got := besideKubernetes(today, packed, topology).steps.Headline()[0]; !strings.HasSuffix(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
@@ -203,7 +203,7 @@ func TestTopologyThatLeavesJobsOfSeparateQueuesPointsToBorrowing(t *testing.T) {
 		today.Setup.Step.HasQuotas = hasQuotas
 		topology.Metrics[1].Number, topology.Metrics[2].Number = 20, 500
 		got := strings.Join(Conclusion(besideKubernetes(today, topology)), " ")
-		if strings.Contains(got, "unless the queues also borrow") != hasQuotas {
+		if strings.Contains(got, "the queues must also borrow") != hasQuotas {
 			t.Errorf("with quotas %v: %s", hasQuotas, got)
 		}
 	}
@@ -224,16 +224,19 @@ func TestALackOfGPUsLeadsIfTheStepsGainLittle(t *testing.T) {
 	const lack = "More GPUs are the largest lever: work finishes 10h late, mostly for lack of them. Pack pods onto few nodes: work finishes 8.5h"
 	for _, c := range []struct {
 		today, packed float64
+		p95           float64 // seconds
 		cause, want   string
 	}{
-		{600, 510, capacityWait, lack},
-		{600, 300, capacityWait, "Pack pods"},
-		{600, 510, shapeWait, "Pack pods"},
-		{60, 51, capacityWait, "Pack pods"},
-		{600, 600, capacityWait, "Keep the scheduler"},
+		{600, 510, 9000, capacityWait, lack},
+		{600, 510, 1, capacityWait, "Pack pods"},
+		{600, 300, 9000, capacityWait, "Pack pods"},
+		{600, 510, 9000, shapeWait, "Pack pods"},
+		{60, 51, 9000, capacityWait, "Pack pods"},
+		{600, 600, 9000, capacityWait, "Keep the scheduler"},
 	} {
 		today, packed := fromToday("gang", metrics.DefaultStep, c.today), fromToday("gang", metrics.PackingStep, c.packed)
 		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: c.cause, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: c.p95})
 		f := besideKubernetes(today, packed)
 		got := strings.Join(Conclusion(f), " ")
 		if !strings.HasPrefix(got, c.want) || f.steps.NeedsNodes() != (c.want != "Pack pods") {
@@ -287,6 +290,54 @@ func TestTopologyIsNotNeededForTheLastTenthOfAGain(t *testing.T) {
 		isNamed := strings.HasPrefix(steps.Reasons()[0], "With topology too, ")
 		if got := steps.All[steps.Enough].Step(); got != want || isNamed != (want == metrics.PackingStep) {
 			t.Errorf("%v: %s is enough: %q", minutes, got, steps.Reasons())
+		}
+	}
+}
+
+func TestAGainThatMayBeChanceIsCalledSmall(t *testing.T) {
+	for _, c := range []struct {
+		step      metrics.StepName
+		work, job float64 // minutes, against 100 today
+		isSmall   bool
+	}{
+		{metrics.PackingStep, 85, 85, false},
+		{metrics.PackingStep, 100, 85, true},
+		{metrics.PackingStep, 100, 70, false},
+		{metrics.TopologyStep, 85, 85, true},
+		{metrics.TopologyStep, 70, 85, false},
+	} {
+		row := fromToday("volcano", c.step, c.work)
+		row.Metrics[5].Number = 60 * c.job
+		steps := besideKubernetes(fromToday("volcano", metrics.DefaultStep, 100), row).steps
+		if got := steps.Headline()[0]; strings.HasPrefix(got, "There is little to gain") != c.isSmall {
+			t.Errorf("%v: %s", c, got)
+		}
+	}
+}
+
+func TestASettingMustAlsoBeatExactTimeLimits(t *testing.T) {
+	for exact, want := range map[float64]string{
+		90: "Turn on fair share",
+		20: "Work finishes 20m to 1.7h late, depending on the time limits, which the log lacks.",
+	} {
+		today, setting := fromToday("backfill", metrics.DefaultStep, 100), fromToday("backfill", metrics.SettingRow, 19)
+		today.Setup.Estimates = &metrics.Estimates{WithoutLimit: 1}
+		setting.Setup.Step.Setting, setting.Setup.Step.Action = "fair-share", "turn on fair share"
+		if !besideKubernetes(today, setting).steps.DoubtsTimeLimits() {
+			t.Error("the time limits are not in doubt")
+		}
+		if got := besideKubernetes(today, setting, fromToday("backfill", metrics.ExactTimesRow, exact)).steps.Headline()[0]; !strings.HasPrefix(got, want) {
+			t.Error(got)
+		}
+	}
+}
+
+func TestAJobDelayThatDwarfsTheWorkDelayIsTheOneNamed(t *testing.T) {
+	for job, want := range map[float64]string{8: "work finishes 2.0m late", 70: "the average job finishes 1.2h late"} {
+		today := fromToday("backfill", metrics.DefaultStep, 2)
+		today.Metrics[5].Number = 60 * job
+		if got := StepsAmong([]*Candidate{{Runs: []*metrics.Run{&today}}}).Lateness(); got != want {
+			t.Error(got)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -61,6 +62,8 @@ func (s *Steps) whenTopologyPays() string {
 	doubtful := lists.Find(probes, func(p *metrics.Probe) bool { return p.MayPay })
 	mayPayNow := s.All[len(s.All)-1].hasLessMeanDelay(s.All[s.Enough])
 	switch {
+	case turn == 0 && compared(s.All[len(s.All)-1], s.All[s.Enough]).WorkDelay == B:
+		return text.Sentence("topology harms: " + changeOf(metrics.WorkDelay, s.All[s.Enough], s.All[len(s.All)-1]))
 	case mayPayNow && turn > guess:
 		return "Topology may already pay at the assumed " + ratioText(guess) + " uplinks, and clearly does at " + ratioText(turn) + "."
 	case mayPayNow:

@@ -22,6 +22,7 @@ func TestProbesReplaceTheSentenceOnTopology(t *testing.T) {
 		{25, []metrics.Probe{pays(8)}, "25m late. Topology starts to pay at about 8:1 uplinks; yours are assumed to be 4:1."},
 		{25, []metrics.Probe{loses(8), loses(16)}, "25m late. Topology adds no clear gain, even with 16:1 uplinks."},
 		{25, []metrics.Probe{loses(8), {Oversubscription: 16, MayPay: true}}, "25m late. Topology may pay at 16:1 uplinks; yours are assumed to be 4:1."},
+		{50, []metrics.Probe{loses(8), loses(16)}, "Topology harms: work finishes 50m late instead of 25m."},
 		{10, []metrics.Probe{loses(2)}, "Topology starts to pay at about 4:1 uplinks, which yours are assumed to be."},
 		{10, []metrics.Probe{pays(2), loses(1)}, "Topology starts to pay at about 2:1 uplinks; yours are assumed to be 4:1."},
 		{10, []metrics.Probe{pays(2), pays(1)}, "Topology pays even with 1:1 uplinks."},

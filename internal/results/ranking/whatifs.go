@@ -56,12 +56,20 @@ func (s *Steps) hasFasterScheduler() bool {
 	})
 }
 
-// DoubtsTimeLimits reports whether a what-if may be faster only because today's scheduler lacks the time limits of most jobs.
+// DoubtsTimeLimits reports whether a what-if or a setting may be faster only because today's scheduler lacks the time limits of most jobs.
 func (s *Steps) DoubtsTimeLimits() bool {
 	const most = 0.5
 	estimates := s.All[0].setup().Estimates
 	lacksLimits := estimates != nil && !estimates.Actual && estimates.WithoutLimit > most
-	return lacksLimits && s.Proposed() == s.All[0] && len(s.FasterWhatIfs()) > 0
+	return lacksLimits && (s.Proposed() == s.setting || s.Proposed() == s.All[0] && len(s.FasterWhatIfs()) > 0)
+}
+
+// settingNeedsUnknownLimits reports whether exact time limits would take away the lead of the proposed setting.
+func (s *Steps) settingNeedsUnknownLimits() bool {
+	if s.exactTimes == nil || s.Proposed() != s.setting {
+		return false
+	}
+	return beats(s.exactTimes, s.All[0]) && !s.setting.isClearlyAhead(s.exactTimes)
 }
 
 // FasterScheduler names the best of the FasterWhatIfs, or says why its lead may not be real. It is "" if there is none.

@@ -48,10 +48,10 @@ func (a *Answer) brief() *answer.Brief {
 
 	b.Headline = append(a.notes.Only(notice.Deadlocks).Sentences(), a.shortVerdict()) // a deadlock matters more than any delay
 	if a.Verdict != Change && a.wholeLogDiffers() {
-		b.Reasons = append(b.Reasons, "In the whole log, work finishes "+ranking.WorkDelayOf(a.ofWholeLog[0].shown(false))+" late.")
+		b.Reasons = append(b.Reasons, "In the whole log, work finishes "+ranking.WorkDelayOf(a.whole.today.shown(false))+" late.")
 	}
-	if dropped := a.droppedSteps(); dropped != "" {
-		b.Reasons = append(b.Reasons, dropped)
+	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
+		b.Headline = append(b.Headline, dropped)
 	}
 	if a.leavesOutModels() {
 		b.Reasons = append(b.Reasons, "No job stalls on the network here, as its model is unknown; run shows what topology may gain.")
@@ -147,8 +147,8 @@ func (a *Answer) shortEffect() string {
 	gain := ranking.Gain(a.steps[0].shown(false), a.steps[len(a.steps)-1].shown(false))
 	lastJobs := "for the last " + text.Count(a.HeldOutJobs, "job") + ", "
 	switch {
-	case a.wholeLogDiffers() && a.ofWholeLog[1].against(a.ofWholeLog[0]) == Wins:
-		return text.Sentence("in the whole log, " + ranking.Gain(a.ofWholeLog[0].shown(false), a.ofWholeLog[1].shown(false)))
+	case a.wholeLogDiffers() && a.whole.advised.against(a.whole.today) == Wins:
+		return text.Sentence("in the whole log, " + ranking.Gain(a.whole.today.shown(false), a.whole.advised.shown(false)))
 	case a.earlierJobsFareWorse():
 		return text.Sentence(lastJobs + gain)
 	}
@@ -161,7 +161,7 @@ func (a *Answer) earlierJobsFareWorse() bool {
 
 // wholeLogDiffers reports whether a work delay of the whole log is far from that of the last jobs.
 func (a *Answer) wholeLogDiffers() bool {
-	if a.ofWholeLog == nil {
+	if a.whole == nil || !a.MeasuresLastJobs() {
 		return false
 	}
 	differs := func(whole, last *trial) bool {
@@ -169,18 +169,22 @@ func (a *Answer) wholeLogDiffers() bool {
 		x, y := whole.value(metrics.WorkDelay), last.value(metrics.WorkDelay)
 		return ranking.FarApart(x, y) && max(x, y) > factor*min(x, y)
 	}
-	return differs(a.ofWholeLog[0], a.steps[0]) || differs(a.ofWholeLog[1], a.steps[len(a.steps)-1])
+	return differs(a.whole.today, a.steps[0]) || differs(a.whole.advised, a.steps[len(a.steps)-1])
 }
 
-// droppedSteps says why the advice lacks changes that run proposes, or is "".
+// droppedSteps says what the changes do that run proposes and the advice lacks, or is "".
 func (a *Answer) droppedSteps() string {
 	made := slices.Concat(NamesOf(a.Changes), a.refuted)
 	for _, c := range a.Changes {
 		made = append(made, c.Includes...)
 	}
 	dropped := lists.Filter(a.proposed, func(name string) bool { return !slices.Contains(made, name) })
-	if a.Verdict != Change || len(dropped) == 0 {
+	if a.Verdict != Change || a.whole == nil || len(dropped) == 0 {
 		return ""
+	}
+
+	if result := a.whole.proposed.against(a.whole.advised); result == TradeOff || result == Wins {
+		return "With " + text.List(dropped) + ", " + ranking.Gain(a.whole.advised.shown(false), a.whole.proposed.shown(false)) + "."
 	}
 	return "On top of that, " + text.List(dropped) + text.Plural(len(dropped), " adds", " add") + " no clear gain."
 }

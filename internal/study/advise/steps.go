@@ -32,29 +32,41 @@ func (s *search) addSteps(today *setup, advised []choice) error {
 		return err
 	}
 	if len(proposed) > 0 {
-		err = s.reconcile(today, advised, proposed)
+		if err := s.reconcile(today, advised, proposed); err != nil {
+			return err
+		}
+		s.answer.proposed = namesOf(proposed)
 	}
-	if err != nil {
-		return err
-	}
-	return s.measureWholeLog(today)
+	return s.measureWholeLog(today, setupAfter(today, proposed))
 }
 
-// measureWholeLog lets an answer with the figures of the last jobs give those of run too.
-func (s *search) measureWholeLog(today *setup) (err error) {
-	a, last := s.answer, today
+// measureWholeLog lets an answer give the figures of run too.
+func (s *search) measureWholeLog(today, proposed *setup) error {
+	a, advised := s.answer, today
 	if a.Verdict == Change {
-		last = a.advised
+		advised = a.advised
 	}
-	if a.MeasuresLastJobs() && s.hasRunsFor(wholeReplayed, today, last) {
-		a.ofWholeLog, err = s.measure(wholeReplayed, today, last)
+	if !s.hasRunsFor(wholeReplayed, lists.Distinct([]*setup{today, advised, proposed})...) {
+		return nil
 	}
-	return err
+
+	var trials []*trial
+	for _, of := range []*setup{today, advised, proposed} { // one by one, since they can be the same
+		measured, err := s.measure(wholeReplayed, of)
+		if err != nil {
+			return err
+		}
+		trials = append(trials, measured[0])
+	}
+	a.whole = &wholeLog{trials[0], trials[1], trials[2]}
+	return nil
 }
+
+// wholeLog has the trials of today's setup, of the advised one, and of that which run proposes.
+type wholeLog struct{ today, advised, proposed *trial }
 
 // reconcile makes the steps of addSteps with the changes that run proposes.
 func (s *search) reconcile(today *setup, advised, proposed []choice) error {
-	s.answer.proposed = namesOf(proposed)
 	changes, err := s.withProposal(today, advised, proposed)
 	if err != nil {
 		return err

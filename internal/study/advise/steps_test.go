@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // longWaits returns n times two jobs of an hour, from an hour on. The second waits for the first whatever the settings,
@@ -110,8 +112,18 @@ func TestTheHeadlineGivesTheWholeLogIfItsLastJobsAreUnlikeIt(t *testing.T) {
 }
 
 func TestTheAnswerNamesAProposedStepThatItLacks(t *testing.T) {
-	a := Answer{Verdict: Change, Changes: []Advice{{Name: "reclaim", Includes: []string{"borrowing"}}}, proposed: []string{"packing", "borrowing"}}
-	if got := a.droppedSteps(); got != "On top of that, packing adds no clear gain." {
-		t.Error(got)
+	withMinutes := func(work, job float64) *trial {
+		values := metrics.Values{{Name: "work.jobs", Number: 9}, {Name: metrics.WorkDelay, Number: 60 * work}, {Name: metrics.JobDelay, Number: 60 * job}}
+		return &trial{run: metrics.Run{Metrics: values}}
+	}
+	for proposed, want := range map[*trial]string{
+		withMinutes(50, 20): "On top of that, packing adds no clear gain.",
+		withMinutes(30, 25): "With packing, work finishes 30m late instead of 50m; but with it, the average job finishes 25m late instead of 20m.",
+	} {
+		a := Answer{Verdict: Change, Changes: []Advice{{Name: "reclaim", Includes: []string{"borrowing"}}}, proposed: []string{"packing", "borrowing"}}
+		a.whole = &wholeLog{advised: withMinutes(50, 20), proposed: proposed}
+		if got := a.droppedSteps(); got != want {
+			t.Error(got)
+		}
 	}
 }

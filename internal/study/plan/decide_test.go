@@ -70,6 +70,7 @@ func TestAnIrreversibleChangeMustSaveMuch(t *testing.T) {
 		{need{}, need{}, false, false},
 		{need{true, 0, 0}, need{true, 2, 0}, false, false},
 		{need{true, 1, 0}, need{true, 4, 0}, false, true},
+		{need{true, 57, 0}, need{true, 60, 0}, false, false},
 		{need{true, 1, 20}, need{true, 4, 24}, false, false},
 		{need{true, 4, 12}, need{true, 4, 48}, false, true},
 		{need{true, -5, 95}, need{true, 0, 100}, true, false},

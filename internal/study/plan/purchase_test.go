@@ -148,8 +148,8 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 	}
 
 	p.Burst = &size.Burst{}
-	if headline := p.Answer().Brief.Headline; len(headline) != 1 || !strings.HasPrefix(headline[0], "To meet the default target") {
-		t.Errorf("the note on a burst would follow %q", headline)
+	if headline := p.Answer().Brief.Headline; len(headline) != 2 || !strings.HasPrefix(headline[0], "One burst") || !strings.HasPrefix(headline[1], "To meet the default target") {
+		t.Errorf("expected the burst and then the purchase in %q", headline)
 	}
 }
 

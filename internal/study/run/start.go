@@ -171,8 +171,8 @@ func otherAnswer(other *ranking.Steps, tried *ranking.Candidate) string {
 		return other.Noun(changes[tradeOff]) + " is a trade-off: " + ranking.Gain(today, changes[tradeOff])
 	case !other.NeedsChange():
 		return "no step gains much: " + other.Lateness()
-	case tried == other.Reached():
-		return "the same step helps: " + other.Lateness()
+	case tried == other.Reached() && tried.HasFarLowerMean(today):
+		return "the same step helps: work finishes " + ranking.WorkDelayOf(tried) + " late instead of " + ranking.WorkDelayOf(today)
 	}
 	return other.Proposal()
 }
