@@ -114,9 +114,15 @@ func TestNextKeepsTheStartOfTheHeadline(t *testing.T) {
 }
 
 func TestARunSaysWhatItsNextCommandWillAskFor(t *testing.T) {
-	writeGangs(t)
+	log := "submit_seconds,duration_seconds,gpus,queue\n"
+	for i := range 100 {
+		log += fmt.Sprintf("%d,3600,8,%c\n", 7200*i, "ab"[i%2])
+	}
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", log)
+
 	for flags, asks := range map[string]bool{"": true, " --quotas none": false} {
-		brief := oneLineBrief(t, "run log.csv --nodes 8x8 --policy backfill --steps --replays 1"+flags)
+		brief := oneLineBrief(t, "run log.csv --nodes 1x8 --policy backfill --steps --replays 1"+flags)
 		if strings.Contains(brief, "Add --quotas NAME=GPUS or --quotas none to the next command") != asks {
 			t.Error(brief)
 		}

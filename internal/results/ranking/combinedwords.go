@@ -33,6 +33,9 @@ func (s *Steps) combinedRestsOnGuess() bool {
 	return s.combined.LeadsByGuess(s.All[0])
 }
 
+// severalLevers names a combination that does not just add one thing to another row.
+const severalLevers = "together"
+
 func (s *Steps) nameOfCombined() string {
 	steps, setting := s.combinedSteps(), s.combined.step().Setting
 	switch {
@@ -41,7 +44,7 @@ func (s *Steps) nameOfCombined() string {
 	case len(s.combinedRows()) == 1 && s.setting == nil:
 		return "with " + setting + " too"
 	}
-	return "all together"
+	return severalLevers
 }
 
 // combinedAction is an imperative clause with all changes of the combined row.
@@ -125,7 +128,7 @@ func (s *Steps) together() string {
 	switch {
 	case s.combined.step().Setting != "":
 		return "If you " + s.combinedAction() + ", " + changeOf(metric, first, s.combined) + doubt + "."
-	case metric == metrics.WorkDelay && s.bothLowerWorkDelay():
+	case metric == metrics.WorkDelay && s.bothLowerWorkDelay() && len(s.combinedSteps()) == s.Enough:
 		return "Both together give " + rounded(s.combined, metric) + doubt + "."
 	}
 	changes := slices.Concat([]string{s.Noun(s.Borrowing)}, lists.Map(s.combinedSteps(), s.Noun))

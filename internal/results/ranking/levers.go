@@ -9,7 +9,7 @@ import (
 )
 
 // Trials runs the scheduler of the first step with some changes: steps, metrics.BorrowingRow among them, and a setting.
-// Each row must have a metrics.Step of its own, with the Setting and its Action.
+// Each row must have a metrics.Step of its own, with the Setting. Only a row that is printed needs its Action.
 type Trials interface {
 	// Settings runs each setting once, on top of some steps. It returns none if they are not worth the runs.
 	Settings(steps []metrics.StepName) ([]*Candidate, error)
@@ -79,11 +79,20 @@ func (s *Steps) tryBorrowingWithSteps(t Trials) error {
 		if err != nil {
 			return err
 		}
-		if row != nil && s.gainsByCombining(row) && (s.combined == nil || row.isClearlyAhead(s.combined)) {
+		if row != nil && s.gainsByCombining(row) && s.isWorthTheStep(row, last) {
 			s.combined = row
 		}
 	}
 	return nil
+}
+
+// isWorthTheStep reports whether a combination up to a step gains enough over the best one without that step. A few minutes
+// are too little for topology, which is hard to undo.
+func (s *Steps) isWorthTheStep(row, last *Candidate) bool {
+	if last.Step() == metrics.TopologyStep && s.BeginsAtToday() && row.GainsOnlyMinutes(cmp.Or(s.combined, s.Borrowing)) {
+		return false
+	}
+	return s.combined == nil || row.isClearlyAhead(s.combined)
 }
 
 func (s *Steps) trySettingsOnTop(t Trials) error {

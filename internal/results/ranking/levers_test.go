@@ -79,7 +79,7 @@ func TestLeversAreTriedAloneAndTogether(t *testing.T) {
 		},
 		{
 			50, minutes{"strategy": 25, "packing strategy": 10},
-			"Change the strategy: work finishes 25m late instead of 50m, and 10m with packing too.", []string{"strategy alone", "all together"},
+			"Change the strategy: work finishes 25m late instead of 50m, and 10m with packing too.", []string{"strategy alone", "together"},
 		},
 		{
 			50, minutes{"borrowing": 40, "borrowing strategy": 10},
@@ -88,7 +88,7 @@ func TestLeversAreTriedAloneAndTogether(t *testing.T) {
 		{
 			40, minutes{"borrowing": 20, "packing borrowing": 12, "packing borrowing strategy": 5},
 			"Let the queues borrow: work finishes 20m late instead of 50m, and 5.0m if you also add packing, and change the strategy.",
-			[]string{"borrowing alone", "all together"},
+			[]string{"borrowing alone", "together"},
 		},
 	} {
 		steps, added := withLevers(t, c.packed, tabledTrials{c.changes, c.changes})
@@ -101,7 +101,7 @@ func TestLeversAreTriedAloneAndTogether(t *testing.T) {
 func TestBorrowingIsTriedWithEachLaterStep(t *testing.T) {
 	today := fromToday("gang", metrics.DefaultStep, 50)
 	today.Setup.Step.HasQuotas = true
-	for withTopology, want := range map[float64][]string{10: {"packing", "borrowing"}, 5: {"packing", "topology", "borrowing"}} {
+	for withTopology, want := range map[float64][]string{8: {"packing", "borrowing"}, 5: {"packing", "topology", "borrowing"}} {
 		steps := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 50), fromToday("gang-topology", metrics.TopologyStep, 50)).steps
 		changes := map[string]float64{"borrowing": 20, "packing borrowing": 12, "packing topology borrowing": withTopology}
 		if _, err := steps.TryLevers(tabledTrials{replayed: changes}); err != nil {
@@ -120,10 +120,23 @@ func TestASettingMustKeepItsLeadInAllReplays(t *testing.T) {
 	}
 }
 
+func TestTheLegendSaysWhatARowHas(t *testing.T) {
+	changes := map[string]float64{"strategy": 25, "packing strategy": 10}
+	steps, _ := withLevers(t, 50, tabledTrials{changes, changes})
+	if got := steps.leverLegend(); !slices.Equal(got, []string{`"together" has packing and strategy.`}) {
+		t.Errorf("got %q", got)
+	}
+
+	steps.setting.step().Action = "admit jobs in order"
+	if got := steps.leverLegend()[0]; got != "Here strategy means to admit jobs in order." {
+		t.Error(got)
+	}
+}
+
 func TestThePriceIsThatOfTheLastFigure(t *testing.T) {
 	changes := map[string]float64{"packing strategy": 10}
 	steps, _ := withLevers(t, 25, tabledTrials{changes, changes})
-	if got := steps.Headline()[1]; !strings.Contains(got, "worth 80 ") {
+	if got := steps.Headline()[1]; !strings.HasPrefix(got, "Together that") || !strings.Contains(got, "worth 80 ") {
 		t.Error(got)
 	}
 }

@@ -25,6 +25,9 @@ func (s *Steps) stepReasons() []string {
 		return slices.DeleteFunc([]string{s.together(), s.alternative(), s.FasterScheduler(), s.remainingWait()}, isEmpty)
 	}
 	levers := []string{strings.TrimSpace(s.smallerLever() + " " + s.together()), s.FasterScheduler()}
+	if s.leadsToOtherScheduler() { // the headline has that
+		levers = levers[:1]
+	}
 	details := []string{s.topologyNeedsCohort(), s.blockingStays(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait()}
 	return slices.DeleteFunc(slices.Concat(levers, details), isEmpty)
 }
@@ -37,7 +40,10 @@ func (s *Steps) alternative() string {
 
 	others := *s
 	others.setting, others.combined = nil, nil
-	if !others.NeedsChange() {
+	switch {
+	case others.leadsWithTradeOff():
+		return text.Sentence(others.rivalTradeOff())
+	case !others.NeedsChange():
 		return ""
 	}
 	return "Or only " + others.Proposal() + "."

@@ -300,14 +300,14 @@ func (s *Steps) Rows() []*Candidate {
 // IsOtherScheduler reports whether a row has a scheduler that is not the first step's with some changes.
 func (s *Steps) IsOtherScheduler(row *Candidate) bool { return slices.Contains(s.others, row) }
 
-// KeepRows leaves out the later rows whose names are not among some. It always leaves out a setting and a combination,
-// since each comparison picks its own.
+// KeepRows leaves out the later rows whose names are not among some. It always leaves out the rows for which each
+// comparison has its own reason: a setting, a combination and exact time limits.
 func (s *Steps) KeepRows(kept []string) {
 	isKept := func(c *Candidate) bool { return c != nil && slices.Contains(kept, c.Name) }
 	s.All = append(s.All[:1:1], lists.Filter(s.All[1:], isKept)...)
 	s.Enough = FirstEnough(s.All)
 	s.others = lists.Filter(s.others, isKept)
-	s.setting, s.combined = nil, nil
+	s.setting, s.combined, s.exactTimes = nil, nil, nil
 
 	if !isKept(s.Borrowing) {
 		s.Borrowing = nil

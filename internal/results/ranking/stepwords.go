@@ -48,7 +48,15 @@ func (s *Steps) Headline() []string {
 	if larger := s.largerConcern(); larger != "" {
 		return []string{s.sentence(larger)}
 	}
+	if s.leadsToOtherScheduler() {
+		return append(s.StepsHeadline(), s.FasterScheduler())
+	}
 	return s.StepsHeadline()
+}
+
+// leadsToOtherScheduler reports whether a move is the only large lever. No doubt may then push it under the table.
+func (s *Steps) leadsToOtherScheduler() bool {
+	return s.Proposed() == s.All[0] && s.hasFasterScheduler() && s.largerConcern() == "" && !s.lacksRecordedWaits()
 }
 
 // largerConcern is a clause on what matters more than the choice among the rows, or "".
@@ -58,7 +66,7 @@ func (s *Steps) largerConcern() string {
 	switch {
 	case s.lacksRecordedWaits() && s.Proposed() != s.All[0] && !halvesDelay:
 		return unknownCause + late
-	case s.settingNeedsUnknownLimits():
+	case s.RestsOnTimeLimits():
 		return lateBetween(s.All[0], s.exactTimes.amount(metrics.WorkDelay)) + ", depending on the time limits, which the log lacks"
 	case s.lacksGPUs() && s.facts().PoolsQueues:
 		return "more GPUs are the largest lever, if the queues share one pool: " + late
@@ -151,22 +159,20 @@ func (s *Steps) NeedsChange() bool {
 // quarter must show in the work delay, and is too little for topology, which is hard to undo.
 func (s *Steps) gainsLittle() bool {
 	first, proposed := s.All[0], s.Proposed()
-	isSlight := s.BeginsAtToday() && clearlyLowerDelay(proposed, first) == "" && !first.hasOtherFaults()
+	if clearlyLowerDelay(proposed, first) != "" || first.hasOtherFaults() {
+		return false
+	}
 	needsClearGain := proposed.Step() == metrics.TopologyStep || compared(proposed, first).WorkDelay != A
-	return proposed.GainsOnlyMinutes(first) || isSlight && needsClearGain
+	return proposed.GainsOnlyMinutes(first) || s.BeginsAtToday() && needsClearGain
 }
 
 // hasOtherFaults reports whether a change could cure more than the delays.
 func (c *Candidate) hasOtherFaults() bool { return c.Interventions() > 0 || c.mostUndoneJobs() > 0 }
 
-// GainsOnlyMinutes reports whether a candidate takes under a quarter and under five minutes off each delay of another, and
-// has nothing else to cure.
+// GainsOnlyMinutes reports whether a candidate takes under five minutes off each delay of another, and has nothing else to cure.
 func (c *Candidate) GainsOnlyMinutes(other *Candidate) bool {
-	gainsLittle := func(metric string) bool {
-		before, after := other.amount(metric), c.amount(metric)
-		return before-after < fewMinutes && after > clearShare*before
-	}
-	return gainsLittle(metrics.WorkDelay) && gainsLittle(metrics.JobDelay) && !other.hasOtherFaults()
+	gain := func(metric string) float64 { return other.amount(metric) - c.amount(metric) }
+	return max(gain(metrics.WorkDelay), gain(metrics.JobDelay)) < fewMinutes && !other.hasOtherFaults()
 }
 
 func (s *Steps) otherStartNeedsChange() bool {
@@ -293,9 +299,16 @@ func (s *Steps) action(row *Candidate) string {
 		return "pack pods onto few nodes"
 	case turnsOnTAS:
 		return useTAS
+	case row.Step() == metrics.TopologyStep && s.onlyLastStepGains():
+		return "place jobs by topology, with " + text.List(lists.Map(s.All[1:len(s.All)-1], s.Noun))
 	}
 	actions := map[metrics.StepName]string{metrics.PackingStep: "pack pods", metrics.GangStep: admit, metrics.TopologyStep: "place jobs by topology"}
 	return text.List(lists.Map(s.stepsOfRow(row), func(step metrics.StepName) string { return actions[step] }))
+}
+
+func (s *Steps) onlyLastStepGains() bool {
+	before := s.All[len(s.All)-2]
+	return before != s.All[0] && !before.hasLessMeanDelay(s.All[0]) && !s.All[0].yieldsTo(before)
 }
 
 // changeOf words one delay before and after a step.
@@ -331,10 +344,16 @@ func drawbackOf(before, after *Candidate) string {
 		return but + jobs(after.mostUndoneJobs()) + " can never finish"
 	case c.WorkDelay == B:
 		return but + changeOf(metrics.WorkDelay, before, after)
-	case c.JobDelay == B:
+	case c.JobDelay == B, after.hasFarLongerJobDelay(before):
 		return but + changeOf(metrics.JobDelay, before, after)
 	}
 	return ""
+}
+
+// hasFarLongerJobDelay reports whether the mean rises by a third and by minutes. Replays that overlap do not show that to be safe.
+func (c *Candidate) hasFarLongerJobDelay(before *Candidate) bool {
+	own, earlier := c.amount(metrics.JobDelay), before.amount(metrics.JobDelay)
+	return own-earlier > fewMinutes && clearShare*own > earlier
 }
 
 // Blocking is a clause on a candidate with Interventions.

@@ -342,6 +342,26 @@ func TestAJobDelayThatDwarfsTheWorkDelayIsTheOneNamed(t *testing.T) {
 	}
 }
 
+func TestALackOfGPUsIsConditionalIfTheQueuesArePooled(t *testing.T) {
+	today := fromToday("gang", metrics.DefaultStep, 600)
+	today.Setup.Step.PoolsQueues = true
+	today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 9000})
+	today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
+	got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 510)).steps.Headline()[0]
+	if !strings.HasPrefix(got, "More GPUs are the largest lever, if the queues share one pool") {
+		t.Error(got)
+	}
+}
+
+func TestTopologyLeadsIfPackingGainsNothing(t *testing.T) {
+	for packed, want := range map[float64]string{50: "Place jobs by topology, with packing: ", 40: "Pack pods and place jobs by topology: "} {
+		f := besideKubernetes(fromToday("volcano", metrics.DefaultStep, 50), fromToday("volcano", metrics.PackingStep, packed), fromToday("volcano", metrics.TopologyStep, 10))
+		if got := f.steps.Headline()[0]; !strings.HasPrefix(got, want) {
+			t.Error(got)
+		}
+	}
+}
+
 func TestAGainOfAFewMinutesIsNoReasonToChange(t *testing.T) {
 	for minutes, want := range map[[2]float64]string{{34, 30}: "There is little to gain", {68, 60}: "Pack pods", {8, 4}: "Pack pods"} {
 		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, minutes[0]), fromToday("gang", metrics.PackingStep, minutes[1])).steps

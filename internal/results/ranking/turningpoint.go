@@ -60,10 +60,12 @@ func (s *Steps) whenTopologyPays() string {
 	}
 	guess, turn := s.facts().GuessedUplinks.Oversubscription, s.turningPoint()
 	doubtful := lists.Find(probes, func(p *metrics.Probe) bool { return p.MayPay })
-	mayPayNow := s.All[len(s.All)-1].hasLessMeanDelay(s.All[s.Enough])
+	last, enough := s.All[len(s.All)-1], s.All[s.Enough]
+	now := compared(last, enough).WorkDelay
+	mayPayNow := now == Neither && last.hasLessMeanDelay(enough)
 	switch {
-	case turn == 0 && compared(s.All[len(s.All)-1], s.All[s.Enough]).WorkDelay == B:
-		return text.Sentence("topology harms: " + changeOf(metrics.WorkDelay, s.All[s.Enough], s.All[len(s.All)-1]))
+	case turn == 0 && now == B:
+		return text.Sentence("topology harms: " + changeOf(metrics.WorkDelay, enough, last))
 	case mayPayNow && turn > guess:
 		return "Topology may already pay at the assumed " + ratioText(guess) + " uplinks, and clearly does at " + ratioText(turn) + "."
 	case mayPayNow:

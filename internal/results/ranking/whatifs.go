@@ -64,8 +64,8 @@ func (s *Steps) DoubtsTimeLimits() bool {
 	return lacksLimits && (s.Proposed() == s.setting || s.Proposed() == s.All[0] && len(s.FasterWhatIfs()) > 0)
 }
 
-// settingNeedsUnknownLimits reports whether exact time limits would take away the lead of the proposed setting.
-func (s *Steps) settingNeedsUnknownLimits() bool {
+// RestsOnTimeLimits reports whether exact time limits would take away the lead of the proposed setting.
+func (s *Steps) RestsOnTimeLimits() bool {
 	if s.exactTimes == nil || s.Proposed() != s.setting {
 		return false
 	}

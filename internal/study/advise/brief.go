@@ -1,6 +1,7 @@
 package advise
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -57,11 +58,10 @@ func (a *Answer) brief() *answer.Brief {
 		b.Reasons = append(b.Reasons, "No job stalls on the network here, as its model is unknown; run shows what topology may gain.")
 	}
 	for _, c := range a.Changes {
-		at := len(b.Remarks)
-		if slices.Contains(settings, c.Name) { // its name says least, and a full screen drops the last remarks
-			at = 0
+		b.Remarks = append(b.Remarks, c.Label()+": "+c.Text)
+		if slices.Contains(settings, c.Name) { // a full screen drops the remarks
+			b.Legend = slices.Concat(ranking.ExplainSetting(c.Name, cmp.Or(c.Action, Action(c.Name, c.TurnsOn))), b.Legend)
 		}
-		b.Remarks = slices.Insert(b.Remarks, at, c.Label()+": "+c.Text)
 	}
 	if a.MeasuresLastJobs() && slices.ContainsFunc(a.steps, func(t *trial) bool { return t.value("requeues") > 0 }) {
 		b.Remarks = append(b.Remarks, "Idle GPU-hours cover the period of those last jobs, and requeues the whole log.")
@@ -183,8 +183,12 @@ func (a *Answer) droppedSteps() string {
 		return ""
 	}
 
-	if result := a.whole.proposed.against(a.whole.advised); result == TradeOff || result == Wins {
-		return "With " + text.List(dropped) + ", " + ranking.Gain(a.whole.advised.shown(false), a.whole.proposed.shown(false)) + "."
+	advised, proposed, names := a.whole.advised, a.whole.proposed, text.List(dropped)
+	switch result := proposed.against(advised); {
+	case proposed.endsBlocking(advised):
+		return "Without " + names + ", " + advised.shown(false).Blocking() + "."
+	case result == TradeOff || result == Wins:
+		return "With " + names + ", " + ranking.Gain(advised.shown(false), proposed.shown(false)) + "."
 	}
-	return "On top of that, " + text.List(dropped) + text.Plural(len(dropped), " adds", " add") + " no clear gain."
+	return "The steps of run, with " + names + ", do no better."
 }

@@ -46,7 +46,7 @@ func (s *search) measureWholeLog(today, proposed *setup) error {
 	if a.Verdict == Change {
 		advised = a.advised
 	}
-	if !s.hasRunsFor(wholeReplayed, lists.Distinct([]*setup{today, advised, proposed})...) {
+	if !s.hasRunsFor(wholeReplayed, today, advised, proposed) {
 		return nil
 	}
 
@@ -81,8 +81,8 @@ func (s *search) reconcile(today *setup, advised, proposed []choice) error {
 		return nil
 	}
 
-	laterSetups := []*setup{setupAfter(today, changes[:kept]), setupAfter(today, changes)}
-	if !s.hasRunsFor(wholeReplayed, lists.Map(changes, choice.setup)...) || !s.hasRunsFor(s.heldOut, laterSetups...) {
+	laterSetups := []*setup{today, setupAfter(today, changes[:kept]), setupAfter(today, changes)}
+	if s.answer.Runs+s.runsFor(wholeReplayed, lists.Map(changes, choice.setup)...)+s.runsFor(s.heldOut, laterSetups...) > s.Runs {
 		return nil
 	}
 	before, err := s.measure(wholeReplayed, today)
@@ -112,15 +112,18 @@ func setupAfter(today *setup, changes []choice) *setup {
 	return changes[len(changes)-1].to
 }
 
-// hasRunsFor reports whether the budget has the runs that some trials still need.
-func (s *search) hasRunsFor(on part, setups ...*setup) bool {
-	runs := s.answer.Runs
-	for _, of := range setups {
-		if key := s.keyOf(on, of); !slices.Contains(s.counted, key) {
+// runsFor returns the runs that some trials still need.
+func (s *search) runsFor(on part, setups ...*setup) (runs int) {
+	for _, key := range lists.Distinct(lists.Map(setups, func(of *setup) trialKey { return s.keyOf(on, of) })) {
+		if !slices.Contains(s.counted, key) {
 			runs += max(1, key.replays)
 		}
 	}
-	return runs <= s.Runs
+	return runs
+}
+
+func (s *search) hasRunsFor(on part, setups ...*setup) bool {
+	return s.answer.Runs+s.runsFor(on, setups...) <= s.Runs
 }
 
 // withProposal returns the advised changes, and then the proposed ones that they lack, if those gain on top of them.

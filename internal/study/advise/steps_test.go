@@ -102,6 +102,16 @@ func TestSlurmWithoutRulesOfItsOwnLiftsTheQuotas(t *testing.T) {
 	want(t, find(t, ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "slurm")), Change, "borrowing")
 }
 
+func TestTheStepsKeepToTheBudget(t *testing.T) {
+	for budget := fewestRuns; budget < 70; budget += 4 {
+		q := ask(parse(t, twoQueues+listed+longWaits("w", 30, 0)+pairs("p", 20, 90)), "", "gang-topology")
+		q.Runs = budget
+		if a := find(t, q); a.Runs > budget {
+			t.Errorf("%d runs of %d", a.Runs, budget)
+		}
+	}
+}
+
 func TestTheHeadlineGivesTheWholeLogIfItsLastJobsAreUnlikeIt(t *testing.T) {
 	for jobs, isUnlike := range map[string]bool{pairs("p", 50, 0): false, pairs("p", 15, 0) + longWaits("w", 45, 50) + pairs("q", 40, 190): true} {
 		a := find(t, ask(parse(t, twoQueues+listed+jobs), "", "gang-topology"))
@@ -117,7 +127,7 @@ func TestTheAnswerNamesAProposedStepThatItLacks(t *testing.T) {
 		return &trial{run: metrics.Run{Metrics: values}}
 	}
 	for proposed, want := range map[*trial]string{
-		withMinutes(50, 20): "On top of that, packing adds no clear gain.",
+		withMinutes(50, 20): "The steps of run, with packing, do no better.",
 		withMinutes(30, 25): "With packing, work finishes 30m late instead of 50m; but with it, the average job finishes 25m late instead of 20m.",
 	} {
 		a := Answer{Verdict: Change, Changes: []Advice{{Name: "reclaim", Includes: []string{"borrowing"}}}, proposed: []string{"packing", "borrowing"}}

@@ -28,6 +28,9 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 		limits, _ := record.LimitsOf(s)
 		steps.All[0].Runs[0].Setup.Step.PoolsQueues = limits == record.LimitsUnknown
 	}
+	if d.Steps != nil { // the sentences of the finding depend on those facts
+		d.Finding = ranking.Rank(ranking.ByPolicy(d.Runs))
+	}
 	for i := range outcomes {
 		outcomes[i].Doubts.Add(mismatch...)
 	}

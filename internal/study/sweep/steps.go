@@ -22,10 +22,10 @@ type stepLine struct {
 
 // ownLever returns the row that run would propose, if the sweep's table lacks it. Otherwise it is nil.
 func (l stepLine) ownLever() *ranking.Candidate {
-	if !l.whole.NeedsChange() || slices.Contains(l.Rows(), l.whole.Proposed()) {
+	if !l.whole.NeedsChange() || l.whole.RestsOnTimeLimits() || slices.Contains(l.Rows(), l.whole.Proposed()) {
 		return nil
 	}
-	return l.whole.Proposed()
+	return l.whole.Reached()
 }
 
 // findSteps returns nil unless every setting has its steps, and the delays are the question.

@@ -185,6 +185,9 @@ func (f *Finding) worthSentences() (sentences []string) {
 	if needsMore && base.ownLever() == nil {
 		sentences = append(sentences, base.StepsHeadline()[0])
 	}
+	if len(all) > 0 && len(measured) == 0 && base.ownLever() == nil { // no other sentence is about the sizes
+		sentences = append(sentences, f.effectOfSize())
+	}
 	if len(measured) > 0 && f.withQuotas() != "" {
 		sentences = append(sentences, "Fewer nodes may do if all go to the queue that lacks quota; plan tries that.")
 	}
@@ -238,12 +241,7 @@ func (f *Finding) noWorth() []string {
 		return []string{f.where() + "no step is clearly worth a node" + base.WithGuessedUplinks() + "."}
 	}
 
-	other := lines[len(lines)-1]
-	if f.sizes.looksDown() {
-		other = lines[0]
-	}
-	sentences := []string{fmt.Sprintf("%swork finishes %s late, and on %s %s.", f.where(), ranking.WorkDelayOf(base.All[0]),
-		text.Count(f.sizes.sizeOf(other.first), f.sizes.unit()), ranking.WorkDelayOf(other.All[0]))}
+	sentences := []string{f.effectOfSize()}
 	if len(base.All) > 1 {
 		sentences = append(sentences, "No step is clearly worth a node"+f.onlyAtBase(base.All[1:])+base.WithGuessedUplinks()+".")
 	}
@@ -256,6 +254,17 @@ func (f *Finding) noWorth() []string {
 		sentences = append(sentences, faster)
 	}
 	return sentences
+}
+
+// effectOfSize gives the work delay of the first step at the base size, and at the one farthest from it.
+func (f *Finding) effectOfSize() string {
+	base, lines := f.centralSteps(), f.linesBySize()
+	other := lines[len(lines)-1]
+	if f.sizes.looksDown() {
+		other = lines[0]
+	}
+	return fmt.Sprintf("%swork finishes %s late, and on %s %s.", f.where(), ranking.WorkDelayOf(base.All[0]),
+		text.Count(f.sizes.sizeOf(other.first), f.sizes.unit()), ranking.WorkDelayOf(other.All[0]))
 }
 
 // where begins a sentence on the base size, and names what else differs from today's cluster.
