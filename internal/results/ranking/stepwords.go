@@ -159,6 +159,10 @@ func (s *Steps) NeedsChange() bool {
 // quarter must show in the work delay, and is too little for topology, which is hard to undo.
 func (s *Steps) gainsLittle() bool {
 	first, proposed := s.All[0], s.Proposed()
+	isLogsTopology := proposed.Step() == metrics.TopologyStep && (s.BeginsAtToday() || s.IsConditional())
+	if isLogsTopology && proposed.GainsOnlyMinutes(first) {
+		return true
+	}
 	if clearlyLowerDelay(proposed, first) != "" || first.hasOtherFaults() {
 		return false
 	}
@@ -260,6 +264,9 @@ func (s *Steps) Lateness() string {
 		metric = metrics.JobDelay
 	}
 	if proposed := s.Proposed(); proposed != first {
+		if c := compared(proposed, first); c.JobDelay == A && c.WorkDelay != A {
+			metric = metrics.JobDelay
+		}
 		return changeOf(metric, first, proposed)
 	}
 	if other := s.OtherStart(); other != nil && first.hasWorkDelay() {
@@ -342,7 +349,7 @@ func drawbackOf(before, after *Candidate) string {
 	switch c := compared(after, before); {
 	case c.Undone == B: // the delays leave those jobs out, and so look better than they are
 		return but + jobs(after.mostUndoneJobs()) + " can never finish"
-	case c.WorkDelay == B:
+	case c.WorkDelay == B, c.JobDelay == A && before.hasLessMeanDelay(after) && after.trades(metrics.WorkDelay, before):
 		return but + changeOf(metrics.WorkDelay, before, after)
 	case c.JobDelay == B, after.hasFarLongerJobDelay(before):
 		return but + changeOf(metrics.JobDelay, before, after)
@@ -528,11 +535,20 @@ func (s *Steps) rival() string {
 			_, overlaps := lowerDelay(metric, later, enough)
 			isWorthNaming := later.amount(metric) < clearShare*enough.amount(metric) || metric == metrics.WorkDelay && later.hasLessMeanDelay(enough)
 			if overlaps && isWorthNaming {
-				return fmt.Sprintf("With %s, %s%s, but the replays overlap.", s.Noun(later), changeOf(metric, enough, later), guess)
+				return fmt.Sprintf("With %s, %s%s, but the replays overlap%s.", s.Noun(later), changeOf(metric, enough, later), guess, moreReplays(later, enough))
 			}
 		}
 	}
 	return ""
+}
+
+// moreReplays continues a sentence on overlapping replays, if they are few and the gain in the mean is too large to pass over.
+func moreReplays(row, rival *Candidate) string {
+	const many = 20
+	if !row.HasFarLowerMean(rival) || len(row.Runs[0].Replays) >= many {
+		return ""
+	}
+	return fmt.Sprintf("; try --replays %d", many)
 }
 
 // clearShare is the share of a delay below which a gain is worth naming although it may be chance.

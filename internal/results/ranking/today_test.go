@@ -309,7 +309,9 @@ func TestAGainThatMayBeChanceIsCalledSmall(t *testing.T) {
 		row := fromToday("volcano", c.step, c.work)
 		row.Metrics[5].Number = 60 * c.job
 		steps := besideKubernetes(fromToday("volcano", metrics.DefaultStep, 100), row).steps
-		if got := steps.Headline()[0]; strings.HasPrefix(got, "There is little to gain") != c.isSmall {
+		got := steps.Headline()[0]
+		citesNoGain := strings.Contains(got, "1.7h late instead of 1.7h")
+		if strings.HasPrefix(got, "There is little to gain") != c.isSmall || citesNoGain {
 			t.Errorf("%v: %s", c, got)
 		}
 	}

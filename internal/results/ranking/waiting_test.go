@@ -28,6 +28,18 @@ func TestALimitOfTheSchedulerIsNoQuota(t *testing.T) {
 	}
 }
 
+func TestALimitThatLeavesNoGPUFreeIsALackOfGPUs(t *testing.T) {
+	for free, want := range map[float64]string{5: "too few GPUs are free", 50: "the scheduler's own limits"} {
+		c := seeds("a", delays(1000)...)
+		r := c.Runs[0]
+		r.Metrics = r.Metrics.With(metrics.Values{{Name: "window.gpu_hours.blocked_quota", Number: free}, {Name: "window.gpu_hours.capacity", Number: 1000}})
+		r.WaitingTime = &metrics.WaitingTime{QuotaIsCluster: true, Metrics: metrics.Values{{Name: quotaWait, Number: 1e6}}}
+		if got := Rank([]Candidate{c}).mainWait(); !strings.Contains(got, want) {
+			t.Errorf("want %q in %q", want, got)
+		}
+	}
+}
+
 func TestSuspendedGangsAreNoSlowScheduler(t *testing.T) {
 	c := seeds("a", delays(1000)...)
 	r := c.Runs[0]

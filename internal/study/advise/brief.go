@@ -147,7 +147,7 @@ func (a *Answer) shortEffect() string {
 	gain := ranking.Gain(a.steps[0].shown(false), a.steps[len(a.steps)-1].shown(false))
 	lastJobs := "for the last " + text.Count(a.HeldOutJobs, "job") + ", "
 	switch {
-	case a.wholeLogDiffers() && a.whole.advised.against(a.whole.today) == Wins:
+	case a.citesWholeLog():
 		return text.Sentence("in the whole log, " + ranking.Gain(a.whole.today.shown(false), a.whole.advised.shown(false)))
 	case a.earlierJobsFareWorse():
 		return text.Sentence(lastJobs + gain)
@@ -157,6 +157,11 @@ func (a *Answer) shortEffect() string {
 
 func (a *Answer) earlierJobsFareWorse() bool {
 	return a.MeasuresLastJobs() && a.first.WorkDelay > 2*a.Before.WorkDelay
+}
+
+// citesWholeLog reports whether the headline gives the gain in the whole log, in place of that of the last jobs.
+func (a *Answer) citesWholeLog() bool {
+	return a.wholeLogDiffers() && a.whole.advised.against(a.whole.today) == Wins
 }
 
 // wholeLogDiffers reports whether a work delay of the whole log is far from that of the last jobs.

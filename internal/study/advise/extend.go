@@ -67,6 +67,7 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 		on = wholeReplayed
 	}
 	b := *a
+	b.whole = nil // its trials lack the change
 	b.Changes, b.Tried, b.edits, b.Warnings = slices.Clone(a.Changes), slices.Clone(a.Tried), slices.Clone(a.edits), slices.Clone(a.Warnings)
 	s := &search{Question: q, ctx: ctx, answer: &b}
 	trials, err := s.measure(on, st.to)

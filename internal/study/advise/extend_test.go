@@ -13,7 +13,7 @@ func TestARequiredChangeIsAddedToACopy(t *testing.T) {
 	}
 	want(t, a, Change, "borrowing")
 	want(t, packed, Change, "borrowing", "packing")
-	if packed.Changes[1].Confirmed || packed.Before != a.Before || a.Extension(q, "packing") == nil {
+	if packed.Changes[1].Confirmed || packed.Before != a.Before || a.whole == nil || packed.whole != nil || a.Extension(q, "packing") == nil {
 		t.Errorf("%+v", packed.Changes)
 	}
 	for _, name := range []string{"topology", "fair-share", "nothing"} {

@@ -68,16 +68,24 @@ func (a *Answer) shortRisks() string {
 	return "Take care: " + strings.Join(parts, ", and ") + ". Read -o table first."
 }
 
+// lossNote names the losers among the jobs whose gain the headline gives.
 func (a *Answer) lossNote() notice.Note {
-	if len(a.Losers) == 0 {
-		return notice.Assumption(nobodyLoses, "Against %s, no queue, size class or tenant loses.", a.baseline())
+	losers, opening := a.Losers, "Against "+a.baseline()
+	if a.citesWholeLog() {
+		if inWholeLog := losersOf(a.whole.advised.losers(a.whole.today)); len(inWholeLog) > 0 {
+			losers, opening = inWholeLog, "In the whole log"
+		}
 	}
-	l := slices.MaxFunc(a.Losers, func(x, y Loser) int { return cmp.Compare(x.After-x.Before, y.After-y.Before) })
+	if len(losers) == 0 {
+		return notice.Assumption(nobodyLoses, "%s, no queue, size class or tenant loses.", opening)
+	}
+
+	l := slices.MaxFunc(losers, func(x, y Loser) int { return cmp.Compare(x.After-x.Before, y.After-y.Before) })
 	short := fmt.Sprintf("But %s finish %s late, against %s %s", l.Label(), rounded(l.After), rounded(l.Before), a.baseline())
-	if more := len(a.Losers) - 1; more > 0 {
+	if more := len(losers) - 1; more > 0 {
 		short += "; " + text.CountOf(more, "more group loses", "more groups lose")
 	}
-	return notice.Doubt(notice.GroupsLose, "Against %s, the job delay rises for %s.", a.baseline(), losersText(a.Losers)).WithShort("%s.", short)
+	return notice.Doubt(notice.GroupsLose, "%s, the job delay rises for %s.", opening, losersText(losers)).WithShort("%s.", short)
 }
 
 // remainingNotes says what stays wrong in the last setup, which matters more than its delays.

@@ -65,10 +65,25 @@ func (r *Report) brief() *answer.Brief {
 		}
 	}
 	b.Legend = []string{"These are the last " + r.countJobs(r.Scored) + " of the log, to which nothing was fitted."}
+	if r.sizesDecide() {
+		b.Legend = append(b.Legend, "The factor is that of each size of job, which -o table shows.")
+	}
 	if r.Stated {
 		b.Legend = []string{"These are all " + r.countJobs(r.Scored) + ", against the figures that you stated."}
 	}
 	return b
+}
+
+// sizesDecide reports whether the rows of all jobs, which are all that a brief has, are clearly closer than the error says.
+func (r *Report) sizesDecide() bool {
+	var pairs []record.Pair
+	for _, row := range r.Rows {
+		if row.Size == file.AllSizes && record.InError(row.Statistic) {
+			pairs = append(pairs, record.Pair{Recorded: row.Recorded, Predicted: row.Raw})
+		}
+	}
+	const clearly = 1.25
+	return pairs != nil && r.Error.Raw > clearly*record.Error(pairs)
 }
 
 func (r *Report) countJobs(n int) string {

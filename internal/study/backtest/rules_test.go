@@ -192,6 +192,15 @@ func TestTwoGradesBeginWithThePoorOne(t *testing.T) {
 	}
 }
 
+func TestABriefSaysIfTheSizesSetTheFactor(t *testing.T) {
+	for factor, want := range map[float64]bool{1.1: false, 1.8: true} {
+		r := Report{Error: Errors{Raw: factor}, Rows: []Row{{Size: file.AllSizes, Statistic: "mean", Recorded: 3600, Raw: 3600}}}
+		if r.sizesDecide() != want {
+			t.Errorf("a factor of %v beside equal means", factor)
+		}
+	}
+}
+
 func TestALogThatExceedsTheClusterProvesNothing(t *testing.T) {
 	if provesNothing(nil) || !provesNothing(notice.List{notice.Doubt(notice.LogExceedsCluster, "more GPUs")}) {
 		t.Error("only the note should keep the backtest from recommending its scenario")

@@ -69,7 +69,9 @@ func mismatchOf(s *scenario.Scenario, outcomes []study.Outcome, d *report.Docume
 
 	mismatch := ofPolicy(steps.All[0].Label())
 	if mismatch != nil && steps.IsConditional() && ofPolicy(s.Today().Policy) == nil {
-		mismatch[0].Text += "; " + ranking.SchedulerOf(s.Today().Policy) + " matches it"
+		better := ranking.SchedulerOf(s.Today().Policy)
+		mismatch[0].Text += "; " + better + " matches it"
+		mismatch[0] = mismatch[0].WithShort("Poor match with the log, whose waits resemble those under %s.", better) // fits above the table
 	}
 	return mismatch
 }

@@ -22,7 +22,7 @@ type stepLine struct {
 
 // ownLever returns the row that run would propose, if the sweep's table lacks it. Otherwise it is nil.
 func (l stepLine) ownLever() *ranking.Candidate {
-	if !l.whole.NeedsChange() || l.whole.RestsOnTimeLimits() || slices.Contains(l.Rows(), l.whole.Proposed()) {
+	if !l.whole.NeedsChange() || l.whole.RestsOnTimeLimits() || slices.Contains(l.Rows(), l.whole.Reached()) {
 		return nil
 	}
 	return l.whole.Reached()
@@ -179,6 +179,9 @@ func (f *Finding) axisSentence(axis int) string {
 // enoughSentence names the simplest step that suffices with each setting.
 func (f *Finding) enoughSentence() string {
 	enough := func(l stepLine) string {
+		if lever := l.ownLever(); lever != nil {
+			return strings.Join(l.whole.Changes(lever), " + ")
+		}
 		if l.Proposed() == l.All[0] {
 			return ""
 		}

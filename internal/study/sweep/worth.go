@@ -201,7 +201,7 @@ func (f *Finding) worthSentences() (sentences []string) {
 	needless := lists.Filter(base.All[base.Enough+1:], func(step *ranking.Candidate) bool { return !gainsAt(all, step) })
 	if len(all) > 0 && len(needless) > 0 {
 		clause := base.NoGainOf(needless) + f.onlyAtBase(needless) + base.WithGuessedUplinks()
-		if base.BorrowingHelps() || base.whole.Reached() != base.whole.Proposed() || base.ownLever() != nil { // one lever can hide another
+		if base.BorrowingHelps() || base.ownLever() != nil { // one lever can hide another
 			clause = "without other changes, " + clause
 		}
 		sentences = append(sentences, text.Sentence(clause))

@@ -51,7 +51,7 @@ func TestASettingLeadsASweepAsItDoesARun(t *testing.T) {
   {id: large, submit: 1m, gpus: 16, duration: 10m}, {id: small, submit: 5m, count: 4, gpus: 8, duration: 1h}]}}`
 	wantInBrief(t, briefOfSteps(t, strict, "nodes=2,3"), "On 2 nodes, let jobs pass one that cannot start: work finishes", "That is worth at most 1 node.")
 	wantInBrief(t, briefOfSteps(t, strict, "waitForPodsReady.timeout=5m,10m,15m"),
-		"let jobs pass one that cannot start: work finishes")
+		"let jobs pass one that cannot start: work finishes", "suffices is strategy with every setting")
 }
 
 // Borrowing helps only the small jobs. Four more nodes help the large ones far more, but give the small ones too little quota.
