@@ -20,12 +20,17 @@ type stepLine struct {
 	whole *ranking.Steps // also with the rows that other lines lack
 }
 
-// ownLever returns the row that run would propose, if the sweep's table lacks it. Otherwise it is nil.
+// ownLever returns the row of run's last figure, if the sweep's table lacks the row that run proposes. Otherwise it is nil.
 func (l stepLine) ownLever() *ranking.Candidate {
-	if !l.whole.NeedsChange() || l.whole.RestsOnTimeLimits() || slices.Contains(l.Rows(), l.whole.Reached()) {
+	if !l.lacks(l.whole.Proposed()) {
 		return nil
 	}
 	return l.whole.Reached()
+}
+
+// lacks reports whether run would advise a row that the sweep's table lacks.
+func (l stepLine) lacks(row *ranking.Candidate) bool {
+	return l.whole.NeedsChange() && !l.whole.RestsOnTimeLimits() && !slices.Contains(l.Rows(), row)
 }
 
 // findSteps returns nil unless every setting has its steps, and the delays are the question.
@@ -179,8 +184,8 @@ func (f *Finding) axisSentence(axis int) string {
 // enoughSentence names the simplest step that suffices with each setting.
 func (f *Finding) enoughSentence() string {
 	enough := func(l stepLine) string {
-		if lever := l.ownLever(); lever != nil {
-			return strings.Join(l.whole.Changes(lever), " + ")
+		if reached := l.whole.Reached(); l.lacks(reached) {
+			return strings.Join(l.whole.Changes(reached), " + ")
 		}
 		if l.Proposed() == l.All[0] {
 			return ""
