@@ -100,7 +100,9 @@ func (s *Steps) trySettingsOnTop(t Trials) error {
 	if base := cmp.Or(s.combined, s.largerLever()); base == s.combined || base == s.Borrowing {
 		steps = s.stepsOfRow(base)
 	}
-	if len(steps) == 0 {
+	// Topology that gains nothing by itself would only take the credit of a setting.
+	addsIdleTopology := s.Enough == 0 && slices.Equal(steps, []metrics.StepName{metrics.TopologyStep})
+	if len(steps) == 0 || addsIdleTopology {
 		return nil
 	}
 

@@ -113,6 +113,14 @@ func TestBorrowingIsTriedWithEachLaterStep(t *testing.T) {
 	}
 }
 
+func TestNoSettingIsTriedOnTopologyThatGainsNothing(t *testing.T) {
+	steps := besideKubernetes(fromToday("backfill", metrics.DefaultStep, 50), fromToday("backfill", metrics.TopologyStep, 50)).steps
+	changes := map[string]float64{"strategy": 40, "topology strategy": 35}
+	if added, err := steps.TryLevers(tabledTrials{changes, changes}); err != nil || len(added) > 0 {
+		t.Errorf("got the rows %q and the error %v", names(added), err)
+	}
+}
+
 func TestASettingMustKeepItsLeadInAllReplays(t *testing.T) {
 	_, added := withLevers(t, 50, tabledTrials{once: map[string]float64{"strategy": 10}, replayed: map[string]float64{"strategy": 45}})
 	if len(added) > 0 {

@@ -415,6 +415,8 @@ func (s *Steps) noGain() string {
 	finding := s.Lateness() + ", and no step helps"
 	hasQuotas := s.facts().HasQuotas || s.hidesPerPod()
 	switch {
+	case first.Interventions() > 0 && s.rival() != "":
+		return s.sentence("no step is clearly better, although " + first.Blocking())
 	case first.Interventions() > 0:
 		return s.sentence("no step helps, although " + first.Blocking())
 	case hasQuotas && s.Borrowing == nil && first.WaitsForQuota(): // they are a setting too, which no row changes

@@ -364,6 +364,20 @@ func TestTopologyLeadsIfPackingGainsNothing(t *testing.T) {
 	}
 }
 
+func TestAStepWithALowerMeanIsNotSaidNotToHelp(t *testing.T) {
+	replayed := func(step metrics.StepName, minutes ...float64) metrics.Run {
+		r := fromToday("yunikorn", step, minutes[0])
+		r.Metrics = append(r.Metrics, metrics.Value{Name: metrics.Interventions, Number: 3})
+		later := fromToday("yunikorn", step, minutes[1]).Metrics
+		metrics.AddReplays(&r, []metrics.Replay{{Metrics: append(later, r.Metrics[len(r.Metrics)-1])}})
+		return r
+	}
+	got := besideKubernetes(replayed(metrics.DefaultStep, 70, 130), replayed(metrics.PackingStep, 40, 80)).steps.Headline()[0]
+	if !strings.HasPrefix(got, "No step is clearly better, although gangs block each other") {
+		t.Error(got)
+	}
+}
+
 func TestAGainOfAFewMinutesIsNoReasonToChange(t *testing.T) {
 	for minutes, want := range map[[2]float64]string{{34, 30}: "There is little to gain", {68, 60}: "Pack pods", {8, 4}: "Pack pods"} {
 		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, minutes[0]), fromToday("gang", metrics.PackingStep, minutes[1])).steps
