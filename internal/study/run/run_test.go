@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/steps"
+	"github.com/gangplan/gangplan/report"
 )
 
 func TestCompleteReportsAndStoresAPoorMatch(t *testing.T) {
@@ -44,17 +45,17 @@ func TestCompleteReportsAndStoresAPoorMatch(t *testing.T) {
 	}
 }
 
-func TestAJobThatNeverFitsHidesNoMissedWaits(t *testing.T) {
+// completed compares a log in steps on two nodes. more has further lines of the scenario.
+func completed(t *testing.T, log, more string) *report.Document {
+	t.Helper()
 	t.Chdir(t.TempDir())
-	for name, text := range map[string]string{
-		"jobs.csv": "id,submit_seconds,duration_seconds,pods,gpus_per_pod,recorded_wait_seconds\na,0,3600,1,8,36000\nhuge,60,60,1,9,60\n",
-		"s.yaml": "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\n" +
-			"workload: {trace: jobs.csv}\nsteps: true\ntoday: backfill\n",
-	} {
+	const opening = "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {trace: jobs.csv}\nsteps: true\n"
+	for name, text := range map[string]string{"jobs.csv": log, "s.yaml": opening + more} {
 		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	s, err := scenario.Load("s.yaml")
 	if err != nil {
 		t.Fatal(err)
@@ -63,8 +64,12 @@ func TestAJobThatNeverFitsHidesNoMissedWaits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return Complete(s, outcomes, nil)
+}
 
-	d := Complete(s, outcomes, nil)
+func TestAJobThatNeverFitsHidesNoMissedWaits(t *testing.T) {
+	const log = "id,submit_seconds,duration_seconds,pods,gpus_per_pod,recorded_wait_seconds\na,0,3600,1,8,36000\nhuge,60,60,1,9,60\n"
+	d := completed(t, log, "today: backfill\n")
 	headline := Answer(d, answer.Text).Brief.Headline[0]
 	if !notice.List(d.Findings).Has(notice.PoorMatch) || !strings.HasPrefix(headline, "The real waits have a cause") {
 		t.Errorf("%s\n%v", headline, d.Findings)
@@ -73,26 +78,9 @@ func TestAJobThatNeverFitsHidesNoMissedWaits(t *testing.T) {
 
 // Under kube-scheduler, the small jobs spread over both nodes and keep the large one waiting. The log says that it did not wait.
 func TestASupposedSchedulerIsCheckedAgainstTheRecordedWaits(t *testing.T) {
-	t.Chdir(t.TempDir())
-	for name, text := range map[string]string{
-		"jobs.csv": "id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds\na,0,36000,4,1\nb,1,36000,4,1\nlarge,60,3600,8,1\n",
-		"s.yaml": "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {trace: jobs.csv}\nsteps: true\n" +
-			"policies: [backfill, per-pod, gang, gang-topology]\n",
-	} {
-		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
-	s, err := scenario.Load("s.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	outcomes, err := steps.Run(t.Context(), s, study.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	notes := notice.List(Complete(s, outcomes, nil).Findings).Only(notice.PoorMatch)
+	const log = "id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds\na,0,36000,4,1\nb,1,36000,4,1\nlarge,60,3600,8,1\n"
+	d := completed(t, log, "policies: [backfill, per-pod, gang, gang-topology]\n")
+	notes := notice.List(d.Findings).Only(notice.PoorMatch)
 	if len(notes) != 1 || !strings.HasSuffix(notes[0].Text, "; backfill matches it") {
 		t.Errorf("got %q", notes.Strings())
 	}
