@@ -141,6 +141,13 @@ func TestBackfillPriority(t *testing.T) {
 	run(t, cfg, "backfill", params{"fairShareWeight": "1000", "maxAge": "10m", "ageWeight": "752"}).wantStarts(t, 0, 1000, 1010)
 }
 
+func TestBackfillCanShareAmongTheUsersOfOneTenant(t *testing.T) {
+	cfg := cluster(t, 1, 1, job(0, 1000, 1), job(0, 10, 1), job(990, 10, 1))
+	cfg.Jobs[0].User, cfg.Jobs[1].User, cfg.Jobs[2].User = "old", "old", "new"
+	run(t, cfg, "backfill", params{"fairShareWeight": "1000"}).wantStarts(t, 0, 1000, 1010)
+	run(t, cfg, "backfill", params{"fairShareWeight": "1000", "fairShareBy": "user"}).wantStarts(t, 0, 1010, 1000)
+}
+
 func TestBackfillSkipsJobsAboveTheirQuota(t *testing.T) {
 	cfg := cluster(t, 1, 4, job(0, 100, 2), job(1, 10, 1), job(2, 500, 2), job(3, 10, 3))
 	cfg.Queues = []quota.Queue{{Name: "q", Covers: [quota.Resources]bool{true}, Nominal: quota.Amounts{2000}}, {Name: "other"}}

@@ -36,6 +36,7 @@ func Declaration() policies.Declaration {
 			{Name: "topology", Values: []string{"off", "on"}, Default: "off",
 				Doc: "on places every job in the smallest domain that holds it, as topology/tree does; off only those that ask"},
 			ageWeight.Param, maxAge.Param, fairShareParam.Param, halfLife.Param,
+			{Name: "fairShareBy", Values: []string{"tenant", "user"}, Default: "tenant", Doc: "who has an equal share"},
 			param.QuotaLimits("GrpTRES"),
 		},
 		Build:   build,
@@ -61,7 +62,8 @@ type options struct {
 func build(s policies.Settings) sim.Policy {
 	o := options{depth: 1, actual: s.Get("estimates") == "actual", topology: s.Get("topology") == "on",
 		defaultTime: defaultTime.Get(s), unlimited: !param.HasQuotaLimits(s),
-		weights: weights{age: ageWeight.Get(s), maxAge: maxAge.Get(s), fairShare: fairShareParam.Get(s), halfLife: halfLife.Get(s)}}
+		weights: weights{age: ageWeight.Get(s), maxAge: maxAge.Get(s), fairShare: fairShareParam.Get(s), halfLife: halfLife.Get(s),
+			isByUser: s.Get("fairShareBy") == "user"}}
 	if s.Get("reservations") == "conservative" {
 		o.depth = int(depthParam.Get(s))
 	}

@@ -1,6 +1,8 @@
 package backfill
 
 import (
+	"cmp"
+
 	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -10,7 +12,10 @@ import (
 const calcPeriod = 5 * 60e9
 
 // weights configures the multifactor priority. Times are ns.
-type weights struct{ age, maxAge, fairShare, halfLife int64 }
+type weights struct {
+	age, maxAge, fairShare, halfLife int64
+	isByUser                         bool // each user counts as a tenant
+}
 
 // priorities orders jobs by their own priority, then by weighted age and fair share, then by
 // submission. The order changes only in update. Floating-point products are converted explicitly,
@@ -51,7 +56,11 @@ func newPriorities(v sim.View, w weights) priorities {
 func (p *priorities) tenant(v sim.View, j int32) int32 {
 	var key tenantKey
 	if p.fairShare > 0 {
-		if key.name = v.Template(j).Tenant; key.name == "" {
+		key.name = v.Template(j).Tenant
+		if p.isByUser {
+			key.name = cmp.Or(v.Template(j).User, key.name)
+		}
+		if key.name == "" {
 			key.queue = v.Queue(j)
 		}
 	}
