@@ -1,0 +1,30 @@
+package record
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+func TestQuotasForAccountsAreNotTakenForAListThatLacksAPartition(t *testing.T) {
+	dir := t.TempDir()
+	const log = "submit_seconds,duration_seconds,gpus,queue,tenant\n0,60,8,gpu,vision\n0,60,8,debug,speech\n"
+	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: log.csv}}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for quotas, want := range map[string]string{"vision=8,speech=8": "vision is a tenant or account", "gpu=8,vision=8": "also has the queue debug"} {
+		err := StateQuotas(&study.Evaluator{Base: f, Dir: dir}, quotas)
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v", quotas, err)
+		}
+	}
+}
