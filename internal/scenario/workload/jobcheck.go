@@ -260,11 +260,11 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 func (c *jobChecker) warn() {
 	if len(c.unknownQueues) > 0 {
 		pooled := notice.Warning(notice.QueuesPooled, "jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unknownQueues, stage.MaxListed), file.DefaultQueue)
-		short := "The jobs' queues have no quotas here. If yours have, give --quotas."
+		pooled = pooled.WithShort("The jobs' queues have no quotas here. If yours have, give --quotas.")
 		if len(c.unknownQueues) == 1 { // --quotas none leaves such a scenario as it is
-			short = "The jobs' one queue may use the whole cluster here."
+			pooled = pooled.WithShort("The jobs' one queue may use the whole cluster here.").Weighing(notice.Background)
 		}
-		c.report.Warnings.Add(pooled.WithShort("%s", short))
+		c.report.Warnings.Add(pooled)
 	}
 	if len(c.unusedQueues) > 0 {
 		c.report.Warnings.Add(notice.KindGuessed.Note("first-queue-by-default", "jobs without a queue go to the first, %s, although their tenant has a queue of its name (%s): "+
