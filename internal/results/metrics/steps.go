@@ -58,6 +58,8 @@ type Step struct {
 
 	// MissedWaitSeconds is the recorded mean wait, if the first step matches it poorly. Other steps have 0.
 	MissedWaitSeconds float64 `json:"missed_wait_seconds,omitempty"`
+	// MissedCause is set with it, if most of the recorded waiting had a cause that no replay has.
+	MissedCause RecordedCause `json:"missed_cause,omitempty"`
 
 	// OtherStart is in the first step, if a guess about the start of the log changes the answer.
 	OtherStart *OtherStart `json:"other_start,omitempty"`

@@ -73,7 +73,7 @@ func (s *Steps) combinedClause() string {
 		return ""
 	}
 	isPlainGain := Gain(first, proposed) == changeOf(metrics.WorkDelay, first, proposed) && !s.RestsOnGuess()
-	if !isPlainGain || s.hedgedHeadline() != "" || drawbackOf(proposed, s.combined) != "" {
+	if !isPlainGain || s.verdict() != clearChange || drawbackOf(proposed, s.combined) != "" {
 		return ""
 	}
 

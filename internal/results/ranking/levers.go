@@ -24,7 +24,7 @@ type Trials interface {
 //  1. Borrowing alone.
 //  2. Each setting alone.
 //  3. Borrowing with the steps up to the one that is enough, and with each later one.
-//  4. Each setting on top of the best row so far.
+//  4. Each setting on top of the best row so far, and then on top of packing and borrowing too.
 //
 // The last two compete for one row.
 func (s *Steps) TryLevers(t Trials) (added []*Candidate, err error) {
@@ -49,7 +49,7 @@ func MayBorrow(first *metrics.Setup) bool { return first.Step.HasQuotas && !firs
 // suspends the gangs that a quota has left incomplete.
 func (s *Steps) tryBorrowing(t Trials) (err error) {
 	if s.Borrowing == nil && MayBorrow(s.All[0].setup()) {
-		s.Borrowing, err = replayed(t, []metrics.StepName{metrics.BorrowingRow}, "")
+		s.Borrowing, err = s.replayed(t, []metrics.StepName{metrics.BorrowingRow}, "")
 	}
 	return err
 }
@@ -74,43 +74,61 @@ func (s *Steps) tryBorrowingWithSteps(t Trials) error {
 		return nil
 	}
 
+	before := s.Borrowing
 	for _, last := range s.All[max(1, s.Enough):] {
-		row, err := replayed(t, append(s.stepsOfRow(last), metrics.BorrowingRow), "")
+		row, err := s.replayed(t, append(s.stepsOfRow(last), metrics.BorrowingRow), "")
 		if err != nil {
 			return err
 		}
-		if row != nil && s.gainsByCombining(row) && s.isWorthTheStep(row, last) {
+		if row == nil {
+			continue
+		}
+
+		// Topology is hard to undo, so it must not take the credit of the steps before it.
+		isRisky := last.Step() == metrics.TopologyStep && s.BeginsAtToday() && !row.OutweighsRisk(before)
+		isBest := s.combined == nil || row.isClearlyAhead(s.combined)
+		if isBest && !isRisky && s.gainsByCombining(row) {
+			s.combined = row
+		}
+		before = row
+	}
+	return nil
+}
+
+func (s *Steps) trySettingsOnTop(t Trials) error {
+	best := s.stepsToCombine()
+	if base := cmp.Or(s.combined, s.largerLever()); base == s.combined || base == s.Borrowing {
+		best = s.stepsOfRow(base)
+	}
+	// Topology that gains nothing by itself would only take the credit of a setting.
+	if addsIdleTopology := s.Enough == 0 && slices.Equal(best, []metrics.StepName{metrics.TopologyStep}); addsIdleTopology {
+		best = nil
+	}
+
+	for _, steps := range slices.CompactFunc([][]metrics.StepName{best, s.withPackingAndBorrowing(best)}, slices.Equal) {
+		if len(steps) == 0 {
+			continue
+		}
+		row, err := s.bestSetting(t, steps, cmp.Or(s.combined, s.Proposed()))
+		if err != nil {
+			return err
+		}
+		if row != nil && s.gainsByCombining(row) {
 			s.combined = row
 		}
 	}
 	return nil
 }
 
-// isWorthTheStep reports whether a combination up to a step gains enough over the best one without that step. A few minutes
-// are too little for topology, which is hard to undo.
-func (s *Steps) isWorthTheStep(row, last *Candidate) bool {
-	if last.Step() == metrics.TopologyStep && s.BeginsAtToday() && row.GainsOnlyMinutes(cmp.Or(s.combined, s.Borrowing)) {
-		return false
+// withPackingAndBorrowing adds both to some steps, if today's scheduler lacks both and its jobs wait for quota. Otherwise it
+// returns the steps as they are.
+func (s *Steps) withPackingAndBorrowing(steps []metrics.StepName) []metrics.StepName {
+	canPack := len(s.All) > 1 && s.All[1].Step() == metrics.PackingStep
+	if !canPack || s.Borrowing == nil || !s.borrowingMatters() {
+		return steps
 	}
-	return s.combined == nil || row.isClearlyAhead(s.combined)
-}
-
-func (s *Steps) trySettingsOnTop(t Trials) error {
-	steps := s.stepsToCombine()
-	if base := cmp.Or(s.combined, s.largerLever()); base == s.combined || base == s.Borrowing {
-		steps = s.stepsOfRow(base)
-	}
-	// Topology that gains nothing by itself would only take the credit of a setting.
-	addsIdleTopology := s.Enough == 0 && slices.Equal(steps, []metrics.StepName{metrics.TopologyStep})
-	if len(steps) == 0 || addsIdleTopology {
-		return nil
-	}
-
-	row, err := s.bestSetting(t, steps, cmp.Or(s.combined, s.Proposed()))
-	if row != nil && s.gainsByCombining(row) {
-		s.combined = row
-	}
-	return err
+	others := lists.Filter(steps, func(step metrics.StepName) bool { return step != metrics.PackingStep && step != metrics.BorrowingRow })
+	return slices.Concat([]metrics.StepName{metrics.PackingStep}, others, []metrics.StepName{metrics.BorrowingRow})
 }
 
 // stepsToCombine returns the steps up to the one that is enough. That is at least one, whose gain another lever may hide.
@@ -142,30 +160,43 @@ func (s *Steps) Changes(row *Candidate) []string {
 	return changes
 }
 
-// bestSetting returns the setting on top of some steps that is farthest ahead of a rival in one replay, if it stays
-// ahead in all. Otherwise it returns nil.
+// bestSetting runs each setting once on top of some steps. It replays those that may be ahead of a rival, the best first, and
+// returns the first that stays ahead, or nil.
 func (s *Steps) bestSetting(t Trials, steps []metrics.StepName, rival *Candidate) (*Candidate, error) {
 	if !s.BeginsAtToday() { // the settings of a supposed scheduler are anyone's guess
 		return nil, nil
 	}
 	once, err := t.Settings(steps)
-	ahead := lists.Filter(once, func(c *Candidate) bool { return c.isClearlyAhead(rival) })
-	if err != nil || len(ahead) == 0 {
+	if err != nil {
 		return nil, err
 	}
 
-	best := slices.MinFunc(ahead, byAmount(metrics.WorkDelay))
-	row, err := replayed(t, steps, best.step().Setting)
-	if row == nil || !row.isClearlyAhead(rival) {
-		return nil, err
+	ahead := lists.Filter(once, func(c *Candidate) bool { return c.mayBeAhead(rival) })
+	slices.SortStableFunc(ahead, byAmount(metrics.WorkDelay))
+	for _, c := range ahead {
+		row, err := s.replayed(t, steps, c.step().Setting)
+		if err != nil || row != nil && row.isClearlyAhead(rival) {
+			return row, err
+		}
 	}
-	return row, nil
+	return nil, nil
 }
 
 // isClearlyAhead reports whether a row has a quarter less of one delay than a rival. It may have more of the other, if
 // that costs less than it gains.
 func (c *Candidate) isClearlyAhead(rival *Candidate) bool {
 	return clearlyLowerDelay(c, rival) != "" && compared(c, rival).Undone != B && c.hasLessOfBothDelays(rival)
+}
+
+// mayBeAhead reports whether the one replay of a row has a quarter less of one delay than a rival's worst. Where replays
+// vary much, one of a far better row can be no better than the rival's mean.
+func (c *Candidate) mayBeAhead(rival *Candidate) bool {
+	isLower := func(metric string) bool {
+		own, worst := c.amount(metric), slices.Max(append(observations(metric, rival.Runs...), 0))
+		return FarApart(own, worst) && own < clearShare*worst
+	}
+	losesMore := compared(c, rival).WorkDelay == B && !c.hasLessOfBothDelays(rival)
+	return (isLower(metrics.WorkDelay) || isLower(metrics.JobDelay)) && compared(c, rival).Undone != B && !losesMore
 }
 
 // gainsByCombining reports whether a combination beats the first step, and has far less delay than every lever alone,
@@ -179,7 +210,7 @@ func (s *Steps) gainsByCombining(combined *Candidate) bool {
 }
 
 // replayed is Trials.Replayed that names the row. It also returns nil for a row that cannot be ranked.
-func replayed(t Trials, steps []metrics.StepName, setting string) (*Candidate, error) {
+func (s *Steps) replayed(t Trials, steps []metrics.StepName, setting string) (*Candidate, error) {
 	row, err := t.Replayed(steps, setting)
 	if row == nil || !row.rankable() {
 		return nil, err
@@ -194,5 +225,6 @@ func replayed(t Trials, steps []metrics.StepName, setting string) (*Candidate, e
 	default:
 		step.Name, step.Includes = metrics.CombinedRow, steps
 	}
+	s.tried = append(s.tried, row)
 	return row, nil
 }

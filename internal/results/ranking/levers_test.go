@@ -90,6 +90,11 @@ func TestLeversAreTriedAloneAndTogether(t *testing.T) {
 			"Let the queues borrow: work finishes 20m late instead of 50m, and 5.0m if you also add packing, and change the strategy.",
 			[]string{"borrowing alone", "together"},
 		},
+		{
+			20, minutes{"borrowing": 40, "packing borrowing": 20, "packing strategy": 20, "packing borrowing strategy": 5},
+			"Pack pods onto few nodes: work finishes 20m late instead of 50m, and 5.0m if you also add borrowing, and change the strategy.",
+			[]string{"borrowing alone", "together"},
+		},
 	} {
 		steps, added := withLevers(t, c.packed, tabledTrials{c.changes, c.changes})
 		if got := steps.Headline()[0]; got != c.headline || !slices.Equal(added, c.added) {
@@ -113,6 +118,19 @@ func TestBorrowingIsTriedWithEachLaterStep(t *testing.T) {
 	}
 }
 
+func TestTopologyDoesNotTakeTheCreditOfPacking(t *testing.T) {
+	today := fromToday("gang", metrics.DefaultStep, 200)
+	today.Setup.Step.HasQuotas = true
+	steps := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 200), fromToday("gang-topology", metrics.TopologyStep, 200)).steps
+	changes := map[string]float64{"borrowing": 80, "packing borrowing": 66, "packing topology borrowing": 58}
+	if _, err := steps.TryLevers(tabledTrials{replayed: changes}); err != nil {
+		t.Fatal(err)
+	}
+	if got := steps.Changes(steps.Reached()); !slices.Equal(got, []string{"borrowing"}) {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestNoSettingIsTriedOnTopologyThatGainsNothing(t *testing.T) {
 	steps := besideKubernetes(fromToday("backfill", metrics.DefaultStep, 50), fromToday("backfill", metrics.TopologyStep, 50)).steps
 	changes := map[string]float64{"strategy": 40, "topology strategy": 35}
@@ -125,6 +143,21 @@ func TestASettingMustKeepItsLeadInAllReplays(t *testing.T) {
 	_, added := withLevers(t, 50, tabledTrials{once: map[string]float64{"strategy": 10}, replayed: map[string]float64{"strategy": 45}})
 	if len(added) > 0 {
 		t.Errorf("got the rows %q", added)
+	}
+}
+
+func TestASettingThatLedByChanceGivesWayToTheNext(t *testing.T) {
+	trials := tabledTrials{once: map[string]float64{"timeout": 10, "strategy": 20}, replayed: map[string]float64{"timeout": 50, "strategy": 20}}
+	if _, added := withLevers(t, 50, trials); !slices.Equal(added, []string{"strategy alone"}) {
+		t.Errorf("got the rows %q", added)
+	}
+}
+
+func TestASettingIsReplayedIfItsOneReplayIsWithinTheRivalsRange(t *testing.T) {
+	steps := besideKubernetes(withReplays("gang", metrics.DefaultStep, 20, 80)).steps
+	added, err := steps.TryLevers(tabledTrials{once: map[string]float64{"strategy": 55}, replayed: map[string]float64{"strategy": 10}})
+	if err != nil || !slices.Equal(names(added), []string{"strategy alone"}) {
+		t.Errorf("got the rows %q and the error %v", names(added), err)
 	}
 }
 

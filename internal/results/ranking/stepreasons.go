@@ -11,13 +11,11 @@ import (
 
 // Reasons say what the other rows would do, and why jobs still wait. The larger levers come first.
 func (s *Steps) Reasons() []string {
-	if s.largerConcern() == "" {
+	c, v := s.concern(), s.verdict()
+	if c == noConcern || v == nothingHelps || v == fasterScheduler { // beside a concern, those two would only repeat the delay
 		return s.stepReasons()
 	}
-
-	later := *s
-	later.hasSaidCondition = true
-	return slices.Concat(later.StepsHeadline()[:1], s.stepReasons())
+	return slices.Insert(s.stepReasons(), 0, text.Sentence(s.verdictClause()))
 }
 
 func (s *Steps) stepReasons() []string {
@@ -25,7 +23,7 @@ func (s *Steps) stepReasons() []string {
 		return slices.DeleteFunc([]string{s.together(), s.alternative(), s.FasterScheduler(), s.remainingWait()}, isEmpty)
 	}
 	levers := []string{strings.TrimSpace(s.smallerLever() + " " + s.together()), s.FasterScheduler()}
-	if s.leadsToOtherScheduler() { // the headline has that
+	if s.pointsToOtherScheduler() { // the headline has that
 		levers = levers[:1]
 	}
 	details := []string{s.topologyNeedsCohort(), s.blockingStays(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait()}
@@ -41,7 +39,7 @@ func (s *Steps) alternative() string {
 	others := *s
 	others.setting, others.combined = nil, nil
 	switch {
-	case others.leadsWithTradeOff():
+	case others.verdict() == onlyTradeOff:
 		return text.Sentence(others.rivalTradeOff())
 	case !others.NeedsChange():
 		return ""
@@ -133,10 +131,8 @@ func (s *Steps) laterSteps() string {
 	if s.combined != nil {
 		later = slices.DeleteFunc(later, func(step *Candidate) bool { return slices.Contains(s.stepsOfRow(s.combined), step.Step()) })
 	}
-	switch {
-	case s.leadsWithTradeOff() && !s.lacksRecordedWaits():
-		return ""
-	case s.Proposed() == s.All[0] && (s.hasFasterScheduler() || s.otherStartNeedsChange()): // the headline has no room for it
+	switch v := s.verdict(); {
+	case v == startDecides, v == fasterScheduler, v == gangsStayBlocked: // the headline has no room for it
 		return rival
 	case s.Proposed() == s.All[0], len(s.All) == 1:
 		return ""
@@ -148,7 +144,7 @@ func (s *Steps) laterSteps() string {
 		return "Every job is one pod, and the later steps add no clear gain."
 	case len(later) > 0:
 		return text.Sentence(s.NoGainOf(later))
-	case s.All[s.Enough].Step() != metrics.TopologyStep:
+	case s.All[s.Enough].Step() != metrics.TopologyStep, v == littleGain:
 		return ""
 	}
 	before, last := s.All[s.Enough-1], s.All[s.Enough]
@@ -162,7 +158,7 @@ func (s *Steps) laterSteps() string {
 // remainingWait names the main cause of waiting if the steps leave most of the delay.
 func (s *Steps) remainingWait() string {
 	proposed := s.Reached()
-	if proposed.amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)/2 || s.lacksGPUs() {
+	if proposed.amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)/2 || s.concern() == tooFewGPUs || s.concern() == missedWaits {
 		return ""
 	}
 	subject := "Jobs"

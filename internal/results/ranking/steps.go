@@ -25,7 +25,7 @@ type Steps struct {
 	kueueAlone *Candidate   // gang without packing, if the first step is per-pod
 	others     []*Candidate // further schedulers, which the headline never proposes
 
-	hasSaidCondition bool // an earlier sentence has supposed the scheduler
+	tried []*Candidate // all that TryLevers has replayed
 }
 
 var stepOrder = []metrics.StepName{metrics.DefaultStep, metrics.PackingStep, metrics.GangStep, metrics.TopologyStep}
@@ -169,12 +169,6 @@ func (c *Candidate) lacksOnlySomeJobDelay(later, first *Candidate) bool {
 	sides := compared(later, c)
 	isLateInMore := slices.Contains([]Side{sides.WorkDelay, sides.Undone, sides.Speed}, A)
 	return !isLateInMore && c.Interventions() == 0 && gainOf(later) > 0 && gainOf(c) > clearShare*gainOf(later)
-}
-
-// hasLessMeanDelay reports whether the mean work delay is lower by enough, whether or not the replays overlap.
-func (c *Candidate) hasLessMeanDelay(other *Candidate) bool {
-	own, others := c.amount(metrics.WorkDelay), other.amount(metrics.WorkDelay)
-	return own < others && FarApart(own, others)
 }
 
 // yieldsTo reports whether a step is not enough beside a later one. The delays of a step with interventions rest

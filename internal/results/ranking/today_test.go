@@ -78,7 +78,7 @@ func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
 
 	for minutes, want := range map[float64]string{
 		35: "Work finishes 40m late, and no setting of backfill gains much. Under Kueue, work finishes 20m late instead of 35m to 40m (the log lacks time limits).",
-		22: "Keep the scheduler: work finishes 40m late. The lead of Kueue may only come from the time limits, which the log lacks.",
+		22: "Keep the scheduler: work finishes 40m late. Give the jobs' time limits, which the log lacks: with exact ones, work finishes 22m late, and under Kueue 20m.",
 	} {
 		wantConclusion(t, besideKubernetes(today, fromToday("backfill", metrics.ExactTimesRow, minutes)), want)
 	}
@@ -91,13 +91,7 @@ func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
 
 func TestANoisyStepWithMostOfTheGainIsEnough(t *testing.T) {
 	replayed := func(step metrics.StepName, minutes ...float64) metrics.Run {
-		r := fromToday("gang", step, minutes[0])
-		var later []metrics.Replay
-		for _, m := range minutes[1:] {
-			later = append(later, metrics.Replay{Metrics: fromToday("gang", step, m).Metrics})
-		}
-		metrics.AddReplays(&r, later)
-		return r
+		return withReplays("gang", step, minutes...)
 	}
 	today, topology := replayed(metrics.DefaultStep, 98, 102), replayed(metrics.TopologyStep, 78, 82)
 	for want, packed := range map[string]metrics.Run{
@@ -130,7 +124,7 @@ func TestTheOtherStartGivesARangeAndNoPrice(t *testing.T) {
 		want          string
 	}{
 		{false, 20, "Keep the scheduler: work finishes 20m to 5.0h late, and packing adds no clear gain."},
-		{true, 20, "Work finishes 20m to 5.0h late, depending on what ran before the log."},
+		{true, 20, "Work finishes 20m to 5.0h late, and a change helps only if the cluster started empty."},
 		{true, 10, "Pack pods onto few nodes: work finishes 10m late instead of 20m."},
 	} {
 		today := fromToday("gang", metrics.DefaultStep, 20)
@@ -562,6 +556,7 @@ func TestAPoorMatchGivesNoPriceAndNoRealCause(t *testing.T) {
 	}
 
 	steps.Enough = 0
+	steps.All[0].Runs[0].Metrics = append(steps.All[0].Runs[0].Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 20})
 	steps.All[0].Runs[0].WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}}}
 	if got := steps.remainingWait(); !strings.HasPrefix(got, "In the replay, jobs wait") {
 		t.Errorf("the cause is %q", got)
@@ -621,8 +616,8 @@ func TestAGainFromGuessedModelsNamesTheUplinksThatItNeeds(t *testing.T) {
 		steps := Rank(policiesWith(true, [...]stepRun{stalled, stalled, stalled, fast, stalled})).steps
 		steps.facts().GuessedUplinks = &metrics.Uplinks{Oversubscription: 4}
 		steps.facts().Probes = []metrics.Probe{{Oversubscription: 1, Enough: enoughAtOne}}
-		if got := steps.Headline()[0]; !strings.HasSuffix(got, want) {
-			t.Errorf("got %q, want the end %q", got, want)
+		if got := steps.Headline(); len(got) > 1 || !strings.HasSuffix(got[0], want) {
+			t.Errorf("got %q, want no price and the end %q", got, want)
 		}
 	}
 }

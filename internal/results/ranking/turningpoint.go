@@ -30,11 +30,6 @@ func (s *Steps) topologyOnlyFits() bool {
 	return avoidsFewStalls && before.amount("allreduce_slowdown.mean") < 1+leastShare
 }
 
-// HasFarLowerMean reports whether the mean work delay is a quarter below another's, whether or not the replays overlap.
-func (c *Candidate) HasFarLowerMean(other *Candidate) bool {
-	return c.hasLessMeanDelay(other) && c.amount(metrics.WorkDelay) < clearShare*other.amount(metrics.WorkDelay)
-}
-
 // Probes returns the runs with other uplinks than the guessed ones, in the order in which they were made.
 func (s *Steps) Probes() []metrics.Probe { return s.facts().Probes }
 
@@ -55,7 +50,8 @@ func (s *Steps) turningPoint() (ratio float64) {
 func (s *Steps) whenTopologyPays() string {
 	probes := s.Probes()
 	isCombined := s.combined != nil && slices.Contains(s.combined.step().Includes, metrics.TopologyStep)
-	if len(probes) == 0 || isCombined { // the probes have the steps alone
+	gainsLittle := s.Proposed().Step() == metrics.TopologyStep && s.verdict() == littleGain
+	if len(probes) == 0 || isCombined || gainsLittle { // the probes have the steps alone, and count any win
 		return ""
 	}
 	guess, turn := s.facts().GuessedUplinks.Oversubscription, s.turningPoint()
@@ -68,6 +64,8 @@ func (s *Steps) whenTopologyPays() string {
 		return text.Sentence("topology harms: " + changeOf(metrics.WorkDelay, enough, last))
 	case mayPayNow && turn > guess:
 		return "Topology may already pay at the assumed " + ratioText(guess) + " uplinks, and clearly does at " + ratioText(turn) + "."
+	case mayPayNow && s.rival() != "": // which has the figures
+		return ""
 	case mayPayNow:
 		return "Topology may pay at the assumed " + ratioText(guess) + " uplinks, but the replays overlap."
 	case turn == 0 && doubtful != nil:

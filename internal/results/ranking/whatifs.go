@@ -33,6 +33,14 @@ func (s *Steps) FasterWhatIfs() []*Candidate {
 	})
 }
 
+// WhatIfsToReplay returns those that seem faster than the proposed row, which one replay can show by chance.
+func (s *Steps) WhatIfsToReplay() []*Candidate {
+	faster, proposed := s.FasterWhatIfs(), s.Reached()
+	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
+		return c.Runs[0].Replays == nil && (slices.Contains(faster, c) || c.mayBeFarAhead(proposed))
+	})
+}
+
 // leadOf returns the delay for which a what-if is worth naming beside a row, or "". It must be far lower, unless the
 // what-if also keeps gangs from blocking each other.
 func leadOf(whatIf, row *Candidate) string {
@@ -41,6 +49,8 @@ func leadOf(whatIf, row *Candidate) string {
 	switch {
 	case far != "" || !endsBlocking:
 		return far
+	case clearlyLowerDelay(whatIf, row) != "":
+		return clearlyLowerDelay(whatIf, row)
 	case c.WorkDelay == A:
 		return metrics.WorkDelay
 	case c.JobDelay == A:
@@ -82,12 +92,16 @@ func (s *Steps) FasterScheduler() string {
 	best := slices.MinFunc(faster, byAmount(metrics.WorkDelay))
 	metric := leadOf(best, cmp.Or(s.exactTimes, proposed))
 	if metric == "" {
-		return "The lead of " + best.Name + " may only come from the time limits, which the log lacks."
+		lead := leadOf(best, proposed)
+		return "Give the jobs' time limits, which the log lacks: with exact ones, " + lateBy(lead, s.exactTimes) + ", and under " + best.Name + " " + rounded(best, lead) + "."
 	}
 	gain := changeOf(metric, proposed, best)
 	if s.exactTimes != nil {
 		today := text.Span([]float64{proposed.amount(metric), s.exactTimes.amount(metric)}, tableprint.Rounded)
 		gain = lateBy(metric, best) + " instead of " + today + " (the log lacks time limits)"
+	}
+	if farLowerDelay(best, proposed) == "" { // the small lead alone would be no reason
+		gain = "gangs never block each other, and " + gain
 	}
 	gain += s.guessClauseIf(best.LeadsByGuess(proposed))
 	drawback := drawbackOf(proposed, best)

@@ -14,7 +14,7 @@ func useTopologyTree(s *setup) *edit {
 }
 
 func switchFairShare(s *setup) *edit {
-	if !s.hasSeveralTenants() {
+	if !s.hasSeveralTenants() && !s.hasSeveralUsers() {
 		return nil
 	}
 	age, _ := strconv.ParseInt(s.param("ageWeight"), 10, 64) // the scenario has validated it
@@ -24,7 +24,12 @@ func switchFairShare(s *setup) *edit {
 		e.changeSlurmConf(nil, confChange{key: "PriorityWeightFairshare", to: "0"})
 		return e
 	}
-	e.caveat = "The tenants have equal shares here, of GPU time; Slurm counts CPU time unless TRESBillingWeights says otherwise."
+	sharers := "tenants"
+	if !s.hasSeveralTenants() { // Slurm ranks the users within an account too
+		sharers = "users"
+		e.setParam("fairShareBy", "user")
+	}
+	e.caveat = "The " + sharers + " have equal shares here, of GPU time; Slurm counts CPU time unless TRESBillingWeights says otherwise."
 	e.changeSlurmConf(nil, confChange{key: "PriorityType", to: multifactor},
 		confChange{key: "PriorityWeightAge", to: strconv.FormatInt(age, 10)},
 		confChange{key: "PriorityWeightFairshare", to: strconv.FormatInt(weight, 10)})

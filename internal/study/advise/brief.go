@@ -34,8 +34,13 @@ func (a *Answer) brief() *answer.Brief {
 		b.Subject = a.Log.String() + ", under " + scheduler + "."
 	}
 
+	shown := a.steps
+	showsWholeLog := a.citesWholeLog() || a.Verdict != Change && a.wholeLogDiffers()
+	if showsWholeLog {
+		shown = a.whole.steps
+	}
 	var rows []ranking.Row
-	for i, t := range a.steps {
+	for i, t := range shown {
 		name := answer.BaseLabel(a.isWhatIf)
 		if i > 0 {
 			name = "+ " + a.Changes[i-1].Label()
@@ -43,15 +48,18 @@ func (a *Answer) brief() *answer.Brief {
 		rows = append(rows, ranking.Row{Labels: []string{name}, Candidate: t.inTable()})
 	}
 	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows)
-	if a.MeasuresLastJobs() {
-		b.Legend = append(b.Legend, "Delays are those of the last "+text.Count(a.HeldOutJobs, "job")+", which did not guide the search.")
+	lastJobs := "the last " + text.Count(a.HeldOutJobs, "job") + ", which did not guide the search"
+	switch {
+	case a.citesWholeLog():
+		b.Reasons = append(b.Reasons, "For "+lastJobs+", "+a.gain()+".")
+	case showsWholeLog:
+		b.Reasons = append(b.Reasons, "For "+lastJobs+", work finishes "+rounded(a.Before.WorkDelay)+" late.")
+	case a.MeasuresLastJobs():
+		b.Legend = append(b.Legend, "Delays are those of "+lastJobs+".")
 	}
 
 	b.Headline = append(a.notes.Only(notice.Deadlocks).Sentences(), a.shortVerdict()) // a deadlock matters more than any delay
-	if a.Verdict != Change && a.wholeLogDiffers() {
-		b.Reasons = append(b.Reasons, "In the whole log, work finishes "+ranking.WorkDelayOf(a.whole.today.shown(false))+" late.")
-	}
-	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
+	if dropped := a.droppedSteps(); dropped != "" {                                   // before the notes, which could push it under the table
 		b.Headline = append(b.Headline, dropped)
 	}
 	if a.leavesOutModels() {
@@ -59,11 +67,11 @@ func (a *Answer) brief() *answer.Brief {
 	}
 	for _, c := range a.Changes {
 		b.Remarks = append(b.Remarks, c.Label()+": "+c.Text)
-		if slices.Contains(settings, c.Name) { // a full screen drops the remarks
+		if slices.Contains(settings, c.Name) || c.Name == "locality" { // a full screen drops the remarks
 			b.Legend = slices.Concat(ranking.ExplainSetting(c.Name, cmp.Or(c.Action, Action(c.Name, c.TurnsOn))), b.Legend)
 		}
 	}
-	if a.MeasuresLastJobs() && slices.ContainsFunc(a.steps, func(t *trial) bool { return t.value("requeues") > 0 }) {
+	if a.MeasuresLastJobs() && !showsWholeLog && slices.ContainsFunc(a.steps, func(t *trial) bool { return t.value("requeues") > 0 }) {
 		b.Remarks = append(b.Remarks, "Idle GPU-hours cover the period of those last jobs, and requeues the whole log.")
 	}
 	b.Legend = append(b.Legend, lists.Map(a.notes.Only(record.Good.Code()), notice.Note.Brief)...)
@@ -144,24 +152,31 @@ func (a *Answer) shortEffect() string {
 		return fmt.Sprintf("Undone work falls from %s to %s.", text.Number(before.Undone, 0), gpuHours(after.Undone))
 	}
 
-	gain := ranking.Gain(a.steps[0].shown(false), a.steps[len(a.steps)-1].shown(false))
-	lastJobs := "for the last " + text.Count(a.HeldOutJobs, "job") + ", "
 	switch {
 	case a.citesWholeLog():
-		return text.Sentence("in the whole log, " + ranking.Gain(a.whole.today.shown(false), a.whole.advised.shown(false)))
+		return text.Sentence("in the whole log, " + ranking.Gain(a.whole.today().shown(false), a.whole.advised().shown(false)))
 	case a.earlierJobsFareWorse():
-		return text.Sentence(lastJobs + gain)
+		return text.Sentence("for the last " + text.Count(a.HeldOutJobs, "job") + ", " + a.gain())
 	}
-	return text.Sentence(gain)
+	return text.Sentence(a.gain())
+}
+
+// gain is a clause on the jobs that the answer measures.
+func (a *Answer) gain() string {
+	return ranking.Gain(a.steps[0].shown(false), a.steps[len(a.steps)-1].shown(false))
 }
 
 func (a *Answer) earlierJobsFareWorse() bool {
 	return a.MeasuresLastJobs() && a.first.WorkDelay > 2*a.Before.WorkDelay
 }
 
-// citesWholeLog reports whether the headline gives the gain in the whole log, in place of that of the last jobs.
+// citesWholeLog reports whether the brief gives the gain in the whole log, in place of that of the last jobs.
 func (a *Answer) citesWholeLog() bool {
-	return a.wholeLogDiffers() && a.whole.advised.against(a.whole.today) == Wins
+	if !a.wholeLogDiffers() {
+		return false
+	}
+	today, advised := a.whole.today(), a.whole.advised()
+	return advised.against(today) == Wins && advised.shown(false).Beats(today.shown(false)) // the end of blocking has no such figure
 }
 
 // wholeLogDiffers reports whether a work delay of the whole log is far from that of the last jobs.
@@ -174,7 +189,7 @@ func (a *Answer) wholeLogDiffers() bool {
 		x, y := whole.value(metrics.WorkDelay), last.value(metrics.WorkDelay)
 		return ranking.FarApart(x, y) && max(x, y) > factor*min(x, y)
 	}
-	return differs(a.whole.today, a.steps[0]) || differs(a.whole.advised, a.steps[len(a.steps)-1])
+	return differs(a.whole.today(), a.steps[0]) || differs(a.whole.advised(), a.steps[len(a.steps)-1])
 }
 
 // droppedSteps says what the changes do that run proposes and the advice lacks, or is "".
@@ -188,12 +203,12 @@ func (a *Answer) droppedSteps() string {
 		return ""
 	}
 
-	advised, proposed, names := a.whole.advised, a.whole.proposed, text.List(dropped)
+	advised, proposed, names := a.whole.advised(), a.whole.proposed, text.List(dropped)
 	switch result := proposed.against(advised); {
 	case proposed.endsBlocking(advised):
 		return "Without " + names + ", " + advised.shown(false).Blocking() + "."
 	case result == TradeOff || result == Wins:
 		return "With " + names + ", " + ranking.Gain(advised.shown(false), proposed.shown(false)) + "."
 	}
-	return "The steps of run, with " + names + ", do no better."
+	return "What run proposes, with " + names + ", does no better."
 }

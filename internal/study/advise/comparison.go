@@ -1,8 +1,10 @@
 package advise
 
 import (
+	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -18,7 +20,26 @@ type comparison struct {
 // proposal returns the changes that run would propose, as far as they are allowed and the budget lasts.
 func (s *search) proposal(today *setup) ([]choice, error) {
 	c := &comparison{s, today, map[*metrics.Run][]choice{}}
-	first, err := c.row(wholeReplayed, nil, metrics.DefaultStep)
+	steps, err := c.compare()
+	if steps == nil {
+		return nil, err
+	}
+
+	replayed := lists.Filter(slices.Collect(maps.Keys(c.changes)), func(row *metrics.Run) bool { return row.Replays != nil })
+	cost := len(replayed) * ranking.ManyReplays
+	if steps.UnsettledRow() != nil && s.answer.Runs+cost <= s.Runs {
+		s.answer.neededReplays = ranking.ManyReplays
+		steps, err = c.compare()
+	}
+	if steps == nil || !steps.NeedsChange() {
+		return nil, err
+	}
+	return c.changes[steps.Reached().Runs[0]], nil
+}
+
+// compare returns nil if little is at stake, or the rows cannot be ranked.
+func (c *comparison) compare() (*ranking.Steps, error) {
+	first, err := c.row(c.answer.wholeReplayed, nil, metrics.DefaultStep)
 	if first == nil {
 		return nil, err
 	}
@@ -34,10 +55,10 @@ func (s *search) proposal(today *setup) ([]choice, error) {
 	if steps == nil {
 		return nil, nil
 	}
-	if _, err := steps.TryLevers(c); err != nil || !steps.NeedsChange() {
+	if _, err := steps.TryLevers(c); err != nil {
 		return nil, err
 	}
-	return c.changes[steps.Reached().Runs[0]], nil
+	return steps, nil
 }
 
 // laterRows returns the steps that apply, and after kube-scheduler also Kueue alone.
@@ -50,7 +71,7 @@ func (c *comparison) laterRows() (rows []*ranking.Candidate, err error) {
 		}
 
 		var row *ranking.Candidate
-		row, err = c.row(wholeReplayed, changes, name)
+		row, err = c.row(c.answer.wholeReplayed, changes, name)
 		if row != nil {
 			rows = append(rows, row)
 		}
@@ -99,7 +120,7 @@ func (c *comparison) Settings(steps []metrics.StepName) (rows []*ranking.Candida
 }
 
 func (c *comparison) Replayed(steps []metrics.StepName, setting string) (*ranking.Candidate, error) {
-	return c.lever(wholeReplayed, steps, setting)
+	return c.lever(c.answer.wholeReplayed, steps, setting)
 }
 
 // lever returns nil unless the last of the changes applies, since the row would repeat another.

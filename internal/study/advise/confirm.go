@@ -178,18 +178,19 @@ func (s *search) adviseUnconfirmed(today *setup, changes []choice) ([]choice, er
 	if len(changes) == 0 || !s.canAfford(len(changes)+1, changes[len(changes)-1].name) {
 		return nil, nil
 	}
-	before, err := s.measure(wholeReplayed, today)
+	before, err := s.measure(s.answer.wholeReplayed, today)
 	if err != nil {
 		return nil, err
 	}
-	chain, err := s.measureChain(wholeReplayed, before[0], changes)
+	chain, err := s.measureChain(s.answer.wholeReplayed, before[0], changes)
 	if err != nil {
 		return nil, err
 	}
 
 	// One replay chose the changes, so the last ones may have won by chance.
+	wins := func(c choice) bool { return s.answer.resultOf(c.step, c.after, c.before) == Wins }
 	kept := chain.changes
-	for len(kept) > 0 && kept[len(kept)-1].after.against(kept[len(kept)-1].before) != Wins {
+	for len(kept) > 0 && !wins(kept[len(kept)-1]) {
 		kept = kept[:len(kept)-1]
 	}
 	if len(kept) == 0 || kept[len(kept)-1].after.against(before[0]).Harms() {

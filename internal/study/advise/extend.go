@@ -23,7 +23,7 @@ type Extension struct {
 }
 
 // Harms reports whether a change has raised a delay, or may have left work undone.
-func (r Result) Harms() bool { return r != Wins && r != Same && r != Uncertain }
+func (r Result) Harms() bool { return r != Wins && r != TooSmall && r != Same && r != Uncertain }
 
 // Extension returns nil if a candidate is part of an answer of Find, or does not apply, or is forbidden or refused.
 func (a *Answer) Extension(q *Question, name string) *Extension {
@@ -64,10 +64,10 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 		on = parts.heldOutPart
 	}
 	if a.replaysWholeLog() {
-		on = wholeReplayed
+		on = a.wholeReplayed
 	}
 	b := *a
-	b.whole = nil // its trials lack the change
+	b.whole, b.otherStart = nil, nil // their trials lack the change
 	b.Changes, b.Tried, b.edits, b.Warnings = slices.Clone(a.Changes), slices.Clone(a.Tried), slices.Clone(a.edits), slices.Clone(a.Warnings)
 	s := &search{Question: q, ctx: ctx, answer: &b}
 	trials, err := s.measure(on, st.to)
@@ -76,8 +76,8 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 	}
 	earlier := lists.Map(a.Changes, func(c Advice) choice { return choice{step: &step{name: c.Name}} })
 	c := choice{step: st, before: a.steps[len(a.steps)-1], after: trials[0]}
-	wins := b.addTried(Confirming, st, earlier, c.after, c.before) == Wins
-	b.record(a.steps[0], []choice{c}, wins && a.MeasuresLastJobs())
+	b.addTried(Confirming, st, earlier, c.after, c.before)
+	b.record(a.steps[0], []choice{c}, c.after.against(c.before) == Wins && a.MeasuresLastJobs())
 	b.Verdict, b.steps = Change, slices.Concat(a.steps, trials)
 	b.Budget += b.Runs - a.Runs
 	b.notes = a.notes.Only(notice.GuessedQuotas, notice.QueuesPooled)

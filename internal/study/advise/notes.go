@@ -20,11 +20,13 @@ const (
 	managedObjects notice.Code = "managed-objects"
 	blockedGangs   notice.Code = "blocked-gangs"
 	tradeOff       notice.Code = "trade-off"
+	smallGain      notice.Code = "small-gain"
 )
 
 // check decides the notes of a search that has ended. limits are those of record.LimitsOf.
 func (a *Answer) check(limits notice.List) notice.List {
-	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), limits, a.recordNotes(), a.evidenceNotes(), a.stepNotes(), a.tradeOffNotes(), a.untriedNotes())
+	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), limits, a.recordNotes(), a.evidenceNotes(), a.stepNotes(),
+		a.startNotes(), a.tradeOffNotes(), a.smallGainNotes(), a.untriedNotes())
 }
 
 // changeNotes says what the advised changes risk and cost.
@@ -72,7 +74,7 @@ func (a *Answer) shortRisks() string {
 func (a *Answer) lossNote() notice.Note {
 	losers, opening := a.Losers, "Against "+a.baseline()
 	if a.citesWholeLog() {
-		if inWholeLog := losersOf(a.whole.advised.losers(a.whole.today)); len(inWholeLog) > 0 {
+		if inWholeLog := losersOf(a.whole.advised().losers(a.whole.today())); len(inWholeLog) > 0 {
 			losers, opening = inWholeLog, "In the whole log"
 		}
 	}
@@ -196,7 +198,7 @@ func (a *Answer) evidenceNotes() notice.List {
 const tooShort = "This log is too short to tell."
 
 func (a *Answer) tradeOffNotes() (notes notice.List) {
-	for _, t := range a.tradeOffs() {
+	for _, t := range a.lastTrials(TradeOff) {
 		name, before, after := label(t.Name, t.Includes), t.Before, t.After
 		notes.Add(notice.Warning(tradeOff, "Adding %s is a trade-off, which is yours to decide: where it was tried, the work delay %s, "+
 			"and the job delay %s.", name, movement(before.WorkDelay, after.WorkDelay), movement(before.JobDelay, after.JobDelay)).
@@ -206,11 +208,19 @@ func (a *Answer) tradeOffNotes() (notes notice.List) {
 	return notes
 }
 
-// tradeOffs returns the last trials of the candidates that are better in one delay and worse in the other.
-func (a *Answer) tradeOffs() (trials []Tried) {
+// smallGainNotes says why a candidate that wins is not advised.
+func (a *Answer) smallGainNotes() (notes notice.List) {
+	for _, t := range a.lastTrials(TooSmall) {
+		notes.Add(notice.Warning(smallGain, "Adding %s gains too little for a change that cannot be undone.", label(t.Name, t.Includes)))
+	}
+	return notes
+}
+
+// lastTrials returns those with some result, of the candidates that are not advised.
+func (a *Answer) lastTrials(result Result) (trials []Tried) {
 	heldOut := slices.DeleteFunc(slices.Clone(a.Tried), func(t Tried) bool { return t.Stage != Confirming })
 	for _, t := range append(a.lastRound(), heldOut...) {
-		if t.Result == TradeOff && !a.advises(t.Name) {
+		if t.Result == result && !a.advises(t.Name) {
 			trials = append(trials, t)
 		}
 	}

@@ -41,10 +41,10 @@ func whole(s *scenario.Scenario) *scenario.Scenario {
 	return &own
 }
 
-// wholeReplayed is the whole workload, with the replays of a confirmation.
-func wholeReplayed(s *scenario.Scenario) *scenario.Scenario {
+// wholeReplayed is the whole workload, with the replays of a confirmation or as many as its comparison has needed.
+func (a *Answer) wholeReplayed(s *scenario.Scenario) *scenario.Scenario {
 	own := *s
-	own.Replays = replays
+	own.Replays = max(replays, a.neededReplays)
 	return &own
 }
 

@@ -41,7 +41,7 @@ func (a *Answer) noteOwnCode() {
 func (a *Answer) conclude() {
 	a.notes = a.check(a.notes)
 	a.noteOwnCode()
-	a.Findings = record.Findings(a.notes, a.Assumptions, a.Warnings, a.Record != nil)
+	a.Findings = record.Findings(a.notes, a.Assumptions, a.Warnings, a.Record != nil || a.otherStart != nil)
 	switch a.Verdict {
 	case Change:
 		a.Sentences = a.changeSentences()
@@ -52,7 +52,7 @@ func (a *Answer) conclude() {
 	case Unranked:
 		a.Sentences = []string{"No advice is possible. " + a.whyUnranked}
 	}
-	a.Sentences = slices.Concat(a.quote(notice.Deadlocks), a.withRecord(a.Sentences), a.quote(tradeOff, notice.Untried))
+	a.Sentences = slices.Concat(a.quote(notice.Deadlocks), a.withRecord(a.Sentences), a.quote(tradeOff, smallGain, notice.Untried))
 	a.Sentences = append(a.Sentences, a.notes.Where(notice.Note.InHeadline).NotIn(a.Sentences...).Sentences()...)
 	a.Headline = len(a.Sentences)
 	a.Sentences = append(a.Sentences, a.scriptSentences()...)
@@ -220,7 +220,7 @@ func (a *Answer) details() (sentences []string) {
 	method := fmt.Sprintf("The search took %d of %d runs.", a.Runs, a.Budget)
 	switch {
 	case a.replaysWholeLog():
-		method += fmt.Sprintf(" It measured the changes with %d replays of the whole log.", replays)
+		method += fmt.Sprintf(" It measured the changes with %d replays of the whole log.", len(a.steps[0].run.Replays))
 	case a.HeldOutJobs > 0 && a.Verdict != Unranked:
 		method += fmt.Sprintf(" It chose on the %s before %s, and confirmed with %d replays of the whole log.",
 			text.Count(a.FirstJobs, "job"), tableprint.Duration(a.Cut), replays)

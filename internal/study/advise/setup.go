@@ -176,6 +176,10 @@ type step struct {
 
 func (st *step) isIrreversible() bool { return slices.ContainsFunc(st.edits, (*edit).isIrreversible) }
 
+func (st *step) hasRisks() bool {
+	return slices.ContainsFunc(st.edits, func(e *edit) bool { return len(e.risks) > 0 })
+}
+
 // errForbidden says that a step needs a candidate that the user has forbidden.
 var errForbidden = errors.New("forbidden")
 

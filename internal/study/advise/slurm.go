@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // The candidates of this file change the rules of a site, under the policy slurm.
@@ -169,8 +170,16 @@ func widenBackfill(s *setup) *edit {
 }
 
 func (s *setup) hasSeveralTenants() bool {
+	return s.jobsDiffer(func(j *workloads.Job) string { return j.Tenant }) || s.jobsDiffer(func(j *workloads.Job) string { return j.Queue })
+}
+
+func (s *setup) hasSeveralUsers() bool {
+	return s.jobsDiffer(func(j *workloads.Job) string { return j.User })
+}
+
+func (s *setup) jobsDiffer(in func(*workloads.Job) string) bool {
 	for j := range s.Config.Templates() {
-		if first := s.Config.Template(0); j.Tenant != first.Tenant || j.Queue != first.Queue {
+		if in(j) != in(s.Config.Template(0)) {
 			return true
 		}
 	}
@@ -188,7 +197,7 @@ func fairShare(ageWeight int64, isOn bool) (e *edit, weight int64) {
 }
 
 func switchSiteFairShare(s *setup) *edit {
-	if !s.hasSeveralTenants() {
+	if !s.hasSeveralTenants() && !s.hasSeveralUsers() {
 		return nil
 	}
 	site := s.site()

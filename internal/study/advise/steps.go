@@ -42,28 +42,31 @@ func (s *search) addSteps(today *setup, advised []choice) error {
 
 // measureWholeLog lets an answer give the figures of run too.
 func (s *search) measureWholeLog(today, proposed *setup) error {
-	a, advised := s.answer, today
-	if a.Verdict == Change {
-		advised = a.advised
-	}
-	if !s.hasRunsFor(wholeReplayed, today, advised, proposed) {
+	setups := slices.Concat([]*setup{proposed, today}, s.answer.interim)
+	if !s.hasRunsFor(s.answer.wholeReplayed, setups...) {
 		return nil
 	}
 
 	var trials []*trial
-	for _, of := range []*setup{today, advised, proposed} { // one by one, since they can be the same
-		measured, err := s.measure(wholeReplayed, of)
+	for _, of := range setups { // one by one, since they can be the same
+		measured, err := s.measure(s.answer.wholeReplayed, of)
 		if err != nil {
 			return err
 		}
 		trials = append(trials, measured[0])
 	}
-	a.whole = &wholeLog{trials[0], trials[1], trials[2]}
+	s.answer.whole = &wholeLog{proposed: trials[0], steps: trials[1:]}
 	return nil
 }
 
-// wholeLog has the trials of today's setup, of the advised one, and of that which run proposes.
-type wholeLog struct{ today, advised, proposed *trial }
+// wholeLog has trials of all jobs.
+type wholeLog struct {
+	steps    []*trial // as in Answer
+	proposed *trial   // by run
+}
+
+func (w *wholeLog) today() *trial   { return w.steps[0] }
+func (w *wholeLog) advised() *trial { return w.steps[len(w.steps)-1] }
 
 // reconcile makes the steps of addSteps with the changes that run proposes.
 func (s *search) reconcile(today *setup, advised, proposed []choice) error {
@@ -82,14 +85,14 @@ func (s *search) reconcile(today *setup, advised, proposed []choice) error {
 	}
 
 	laterSetups := []*setup{today, setupAfter(today, changes[:kept]), setupAfter(today, changes)}
-	if s.answer.Runs+s.runsFor(wholeReplayed, lists.Map(changes, choice.setup)...)+s.runsFor(s.heldOut, laterSetups...) > s.Runs {
+	if s.answer.Runs+s.runsFor(s.answer.wholeReplayed, lists.Map(changes, choice.setup)...)+s.runsFor(s.heldOut, laterSetups...) > s.Runs {
 		return nil
 	}
-	before, err := s.measure(wholeReplayed, today)
+	before, err := s.measure(s.answer.wholeReplayed, today)
 	if err != nil {
 		return err
 	}
-	chain, err := s.measureChain(wholeReplayed, before[0], changes)
+	chain, err := s.measureChain(s.answer.wholeReplayed, before[0], changes)
 	if err != nil || chain.current.against(before[0]).Harms() {
 		return err
 	}
@@ -143,10 +146,11 @@ func (s *search) withProposal(today *setup, advised, proposed []choice) ([]choic
 }
 
 // betterOf returns the proposed changes or some others. Of two that do as well, that which can be undone wins, then
-// the others if they have all of the proposal, and else the proposal.
+// the others if they have all of the proposal and add no risk, and else the proposal.
 func (s *search) betterOf(others, proposed []choice) ([]choice, error) {
 	lacks := func(name string) bool { return !slices.Contains(namesOf(others), name) }
-	prefersOthers := !slices.ContainsFunc(namesOf(proposed), lacks)
+	addsRisk := func(c choice) bool { return c.hasRisks() && !slices.Contains(namesOf(proposed), c.name) }
+	prefersOthers := !slices.ContainsFunc(namesOf(proposed), lacks) && !slices.ContainsFunc(others, addsRisk)
 	if isIrreversible(others) != isIrreversible(proposed) {
 		prefersOthers = isIrreversible(proposed)
 	}
@@ -166,10 +170,10 @@ func (s *search) betterOf(others, proposed []choice) ([]choice, error) {
 // enough, but a change that cannot be undone must win, and by more than minutes. Without the budget to tell, it reports false.
 func (s *search) doesBetter(changes, others []choice) (bool, error) {
 	setups := []*setup{changes[len(changes)-1].to, others[len(others)-1].to}
-	if !s.hasRunsFor(wholeReplayed, setups...) {
+	if !s.hasRunsFor(s.answer.wholeReplayed, setups...) {
 		return false, nil
 	}
-	trials, err := s.measure(wholeReplayed, setups...)
+	trials, err := s.measure(s.answer.wholeReplayed, setups...)
 	if err != nil {
 		return false, err
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
 )
 
 // longWaits returns n times two jobs of an hour, from an hour on. The second waits for the first whatever the settings,
@@ -60,6 +61,7 @@ func TestChangesGiveWayToStepsThatAreBetterOrSafer(t *testing.T) {
 		{[]choice{topology}, []string{"borrowing"}},
 		{[]choice{topology, borrowing}, []string{"borrowing"}},
 		{[]choice{{step: must(q.apply("packing", kueue))}}, []string{"borrowing"}},
+		{append(proposed[:1:1], choice{step: must(q.apply("reclaim", proposed[0].to))}), []string{"borrowing"}},
 		{append(proposed[:1:1], choice{step: must(q.apply("packing", proposed[0].to))}), []string{"borrowing", "packing"}},
 	} {
 		s := &search{Question: q, ctx: t.Context(), answer: newAnswer(q, given, kueue), heldOut: parts.heldOutPart}
@@ -98,6 +100,41 @@ func TestTheProposalHasASettingThatIsFarAhead(t *testing.T) {
 	}
 }
 
+// Submitted within the jitter of the small jobs, the large one comes first in some replays, and then does not wait.
+func TestTheProposalTakesMoreReplaysIfItsBudgetAllows(t *testing.T) {
+	const fragmented = "cluster: {synthetic: {hosts: 2, gpus: 8}}\n" + listed +
+		"  - {id: small, count: 2, gpus: 1, duration: 10h}\n  - {id: whole, submit: 10s, gpus: 8, duration: 1h}\n"
+	for budget, want := range map[int][]string{DefaultRuns: {"packing"}, 50: nil} {
+		q := ask(parse(t, fragmented), "", "gang")
+		q.Runs = budget
+		given, _, err := q.evaluator.Resolve(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		kueue := must(new(setup).with(q.resolve, onlyPolicy(&given.Policies[1])))
+		s := &search{Question: q, ctx: t.Context(), answer: newAnswer(q, given, kueue)}
+
+		if got := namesOf(must(s.proposal(kueue))); !slices.Equal(got, want) || s.answer.Runs > budget {
+			t.Errorf("with %d of %d runs: got %q", s.answer.Runs, budget, got)
+		}
+	}
+}
+
+func TestFairShareIsTriedAmongTheUsersOfOneAccount(t *testing.T) {
+	const jobs = `  - {id: many, tenant: lab, user: heavy, count: 20, gpus: 8, duration: 1h}
+  - {id: one, tenant: lab, user: %s, count: 4, submit: 90m, submitEvery: 3h, gpus: 8, duration: 10m}
+`
+	for _, policy := range []string{"backfill", "slurm"} {
+		f := parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\n"+listed+fmt.Sprintf(jobs, "light"))
+		want(t, find(t, ask(f, "", policy)), Change, "fair-share")
+
+		f = parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\n"+listed+fmt.Sprintf(jobs, "heavy"))
+		if a := find(t, ask(f, "", policy)); slices.ContainsFunc(a.Tried, func(t Tried) bool { return t.Name == "fair-share" }) {
+			t.Errorf("%s tries fair share for one user", policy)
+		}
+	}
+}
+
 func TestSlurmWithoutRulesOfItsOwnLiftsTheQuotas(t *testing.T) {
 	want(t, find(t, ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "slurm")), Change, "borrowing")
 }
@@ -118,20 +155,46 @@ func TestTheHeadlineGivesTheWholeLogIfItsLastJobsAreUnlikeIt(t *testing.T) {
 		if got := a.shortVerdict(); !a.MeasuresLastJobs() || strings.Contains(got, "In the whole log, ") != isUnlike {
 			t.Errorf("%s\n%s", jobs, got)
 		}
+		if today := a.brief().Table.Rows[0][1]; !strings.HasSuffix(a.shortVerdict(), "instead of "+today+".") {
+			t.Errorf("the table has %s for today: %s", today, a.shortVerdict())
+		}
+	}
+}
+
+// withMinutes is a trial with two delays.
+func withMinutes(work, job float64) *trial {
+	values := metrics.Values{{Name: "work.jobs", Number: 9}, {Name: metrics.WorkDelay, Number: 60 * work}, {Name: metrics.JobDelay, Number: 60 * job}}
+	return &trial{run: metrics.Run{Metrics: values}}
+}
+
+func TestAChangeThatCannotBeUndoneNeedsALargeGainOnALog(t *testing.T) {
+	for _, c := range []struct {
+		risk    RiskKind
+		format  string
+		minutes float64 // against 100
+		want    Result
+	}{
+		{Irreversible, "csv", 85, TooSmall},
+		{Irreversible, "csv", 70, Wins},
+		{Irreversible, "", 85, Wins},
+		{Evicts, "csv", 85, Wins},
+	} {
+		st := &step{name: "topology", edits: []*edit{{risks: []Risk{{Kind: c.risk}}}}, to: &setup{Scenario: &scenario.Scenario{TraceFormat: c.format}}}
+		var a Answer
+		got := a.addTried(Confirming, st, nil, withMinutes(c.minutes, c.minutes), withMinutes(100, 100))
+		if got != c.want || got.Harms() || a.smallGainNotes().Has(smallGain) != (got == TooSmall) {
+			t.Errorf("%+v: got %q and the notes %q", c, got, a.smallGainNotes().Sentences())
+		}
 	}
 }
 
 func TestTheAnswerNamesAProposedStepThatItLacks(t *testing.T) {
-	withMinutes := func(work, job float64) *trial {
-		values := metrics.Values{{Name: "work.jobs", Number: 9}, {Name: metrics.WorkDelay, Number: 60 * work}, {Name: metrics.JobDelay, Number: 60 * job}}
-		return &trial{run: metrics.Run{Metrics: values}}
-	}
 	for proposed, want := range map[*trial]string{
-		withMinutes(50, 20): "The steps of run, with packing, do no better.",
+		withMinutes(50, 20): "What run proposes, with packing, does no better.",
 		withMinutes(30, 25): "With packing, work finishes 30m late instead of 50m; but with it, the average job finishes 25m late instead of 20m.",
 	} {
 		a := Answer{Verdict: Change, Changes: []Advice{{Name: "reclaim", Includes: []string{"borrowing"}}}, proposed: []string{"packing", "borrowing"}}
-		a.whole = &wholeLog{advised: withMinutes(50, 20), proposed: proposed}
+		a.whole = &wholeLog{steps: []*trial{withMinutes(50, 20)}, proposed: proposed}
 		if got := a.droppedSteps(); got != want {
 			t.Error(got)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // Part is one of the Causes, with the words that follow "waiting".
@@ -18,12 +19,28 @@ type Part struct {
 
 // Parts lists the causes in a fixed order.
 func (c Causes) Parts() []Part {
-	return []Part{{"for nodes", c.Nodes}, {"for quota or another limit", c.Limits}, {"for outages", c.Outages},
-		{"while GPUs were free", c.Held}, {"of unclear cause", c.Unclear}}
+	return []Part{{"for nodes", c.Nodes}, {metrics.WaitedForLimits.Words(), c.Limits}, {metrics.WaitedForOutages.Words(), c.Outages},
+		{metrics.WaitedWithRoom.Words(), c.Held}, {"of unclear cause", c.Unclear}}
 }
 
 // HasWaiting reports whether the log has waits, and some job did wait.
 func (s Summary) HasWaiting() bool { return s.Waiting != nil && s.Waiting.sum() > 0 }
+
+// MainCause returns the cause of over half of the waiting. It is "" if there is none, or if that is a lack of nodes.
+func (s Summary) MainCause() metrics.RecordedCause {
+	const most = 0.5
+	switch {
+	case !s.HasWaiting():
+		return ""
+	case s.Waiting.Limits > most:
+		return metrics.WaitedForLimits
+	case s.Waiting.Outages > most:
+		return metrics.WaitedForOutages
+	case s.Waiting.Held > most:
+		return metrics.WaitedWithRoom
+	}
+	return ""
+}
 
 // Shares names the causes with a tenth of the waiting or more.
 func (s Summary) Shares() string {

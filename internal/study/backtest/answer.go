@@ -104,7 +104,10 @@ var matchAdvice = map[record.Match]string{
 func (r *Report) conclusion() []string {
 	notes := notice.List(r.Findings)
 	sentences := notes.Only(r.Match.Code()).Sentences()
-	if r.Match == record.Poor || !provesNothing(notes) {
+	switch cause := r.MainCause(); {
+	case r.Match == record.Poor && notes.Has(notice.UnexplainedWaits) && cause != "":
+		sentences = append(sentences, "Before you buy nodes, "+cause.Remedy()+".")
+	case r.Match == record.Poor || !provesNothing(notes):
 		sentences = append(sentences, matchAdvice[r.Match])
 	}
 	if r.HasWaiting() && !notes.Has(notice.UnexplainedWaits) { // that note has the same words

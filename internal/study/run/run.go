@@ -22,7 +22,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 		mismatch = record.ReferenceOf(s).Mismatch(nil) // other waits than the recorded ones are its point
 	}
 	if mismatch != nil && s.Record.Match == nil { // a tested scenario may since have been changed on purpose
-		setMissedWait(d)
+		mismatch.Add(explainMissedWait(s, d)...)
 	}
 	if steps := ranking.StepsIn(d.Finding); steps != nil && steps.NeedsNodes() {
 		limits, _ := record.LimitsOf(s)
@@ -38,16 +38,35 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	return d
 }
 
-// setMissedWait stores the recorded mean wait with the first step, if a document has both.
-func setMissedWait(d *report.Document) {
+// explainMissedWait stores the recorded mean wait with the first step, if a document has both. If the replay has too
+// little of it, the log itself must say why jobs waited, and the note that it returns has that.
+func explainMissedWait(s *scenario.Scenario, d *report.Document) notice.List {
 	steps := ranking.StepsIn(d.Finding)
 	if steps == nil || len(d.Backtest) == 0 {
-		return
+		return nil
 	}
 	recorded := d.Backtest[len(d.Backtest)-1].Recorded
-	if recorded != nil && recorded.Mean != nil {
-		steps.All[0].Runs[0].Setup.Step.MissedWaitSeconds = *recorded.Mean
+	if recorded == nil || recorded.Mean == nil {
+		return nil
 	}
+
+	first := steps.All[0]
+	facts := first.Runs[0].Setup.Step
+	facts.MissedWaitSeconds = *recorded.Mean
+	if *recorded.Mean < 2*first.Amount(record.MetricOf("mean")) {
+		return nil
+	}
+
+	audit := record.Audit(s)
+	if audit == nil || !audit.HasWaiting() {
+		return nil
+	}
+	facts.MissedCause = audit.MainCause()
+	smaller, _ := record.SmallerCluster(s, audit)
+	if smaller != nil { // the free GPUs may not exist
+		facts.MissedCause = ""
+	}
+	return append(smaller, notice.Warning(notice.UnexplainedWaits, "%s", audit.Explanation()))
 }
 
 // mismatchOf compares the recorded waits with those of the first step, of which the headline speaks. Without steps, any

@@ -71,8 +71,22 @@ func TestAJobThatNeverFitsHidesNoMissedWaits(t *testing.T) {
 	const log = "id,submit_seconds,duration_seconds,pods,gpus_per_pod,recorded_wait_seconds\na,0,3600,1,8,36000\nhuge,60,60,1,9,60\n"
 	d := completed(t, log, "today: backfill\n")
 	headline := Answer(d, answer.Text).Brief.Headline[0]
-	if !notice.List(d.Findings).Has(notice.PoorMatch) || !strings.HasPrefix(headline, "The real waits have a cause") {
+	if !notice.List(d.Findings).Has(notice.PoorMatch) || !strings.HasPrefix(headline, "Look for limits") {
 		t.Errorf("%s\n%v", headline, d.Findings)
+	}
+}
+
+func TestTheLogSaysWhyItsJobsWaitedLonger(t *testing.T) {
+	const opening = "id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds\nfull,0,3600,16,0\n"
+	for job, want := range map[string]string{
+		"held,7200,600,8,36000": "100% of the real waiting was while GPUs were free.",
+		"early,60,600,8,1":      "",
+		"queued,60,600,8,3540":  "",
+	} {
+		d := completed(t, opening+job+"\nlast,90000,60,1,0\n", "today: backfill\n")
+		if got := strings.Join(notice.List(d.Findings).Only(notice.UnexplainedWaits).Sentences(), " "); got != want {
+			t.Errorf("%s: got %q", job, got)
+		}
 	}
 }
 

@@ -68,7 +68,7 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 	sameStep := areCompatible(advice, otherAdvice)
 	tried := proposedAmong(ownSteps, otherSteps)
 	isHarmed := tried != nil && isHarmedBy(tried, otherSteps.All[0])
-	hasLikeDelay := !differTwofold(todaysDelay(ownSteps), todaysDelay(otherSteps))
+	hasLikeDelay := !ranking.DifferTwofold(todaysDelay(ownSteps), todaysDelay(otherSteps))
 	agrees := sameStep && hasLikeDelay
 	isMinorGuess := s.Config.Warm && !s.Warnings.Has(notice.LateWork) && !hasMuchGuessedWork(s)
 	if isMinorGuess && hasLikeDelay && !isHarmed {
@@ -131,8 +131,6 @@ func areCompatible(a, b []string) bool {
 }
 
 func todaysDelay(compared *ranking.Steps) float64 { return compared.All[0].Amount(metrics.WorkDelay) }
-
-func differTwofold(a, b float64) bool { return ranking.FarApart(a, b) && max(a, b) > 2*min(a, b) }
 
 // proposedAmong returns the row of some other steps with the changes that some steps propose, or nil.
 func proposedAmong(proposing, other *ranking.Steps) *ranking.Candidate {

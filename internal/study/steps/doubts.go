@@ -22,8 +22,11 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	if compared == nil {
 		return nil
 	}
-	if s.Config.NumJobs() <= quickJobs && len(compared.FasterWhatIfs()) > 0 {
-		if err := replayWhatIfs(ctx, s, compared.FasterWhatIfs(), outcomes, opts); err != nil {
+
+	likeSteps := opts // Run may have added replays
+	likeSteps.Replays = max(opts.Replays, len(compared.All[0].Runs[0].Replays))
+	if whatIfs := compared.WhatIfsToReplay(); s.Config.NumJobs() <= quickJobs && len(whatIfs) > 0 {
+		if err := replayWhatIfs(ctx, s, whatIfs, outcomes, likeSteps); err != nil {
 			return err
 		}
 		compared = ranking.StepsOf(lists.Map(outcomes, candidateOf))
@@ -33,7 +36,7 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	}
 
 	owner := &outcomes[slices.IndexFunc(outcomes, hasFirstStep)]
-	if err := addExactTimes(ctx, s, compared, owner, opts); err != nil {
+	if err := addExactTimes(ctx, s, compared, owner, likeSteps); err != nil {
 		return err
 	}
 	return addProbes(ctx, s, compared, opts)
@@ -45,7 +48,7 @@ func replayWhatIfs(ctx context.Context, s *scenario.Scenario, whatIfs []*ranking
 	for i := range outcomes {
 		o := &outcomes[i]
 		isWhatIf := slices.ContainsFunc(whatIfs, func(c *ranking.Candidate) bool { return c.Label() == o.Label })
-		if !isWhatIf || len(o.Replays) > 0 {
+		if !isWhatIf {
 			continue
 		}
 

@@ -49,6 +49,35 @@ func TestStepsBeginAtKueueIfThereAreQuotas(t *testing.T) {
 	}
 }
 
+// Submitted within the jitter of the small jobs, the large one comes first in some replays, and then does not wait.
+func TestReplaysAreAddedWhereChanceHidesALargeGain(t *testing.T) {
+	for _, c := range []struct {
+		submit      string
+		addsReplays bool
+		replays     int
+		enough      string
+	}{{"10s", false, 5, "default"}, {"10s", true, ranking.ManyReplays, "packing"}, {"5m", true, 5, "packing"}} {
+		f, err := file.Parse("test", []byte(strings.Replace(fragmented, "5m", c.submit, 1)+"today: gang\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := scenario.Resolve(f, ".")
+		if err != nil {
+			t.Fatal(err)
+		}
+		outcomes, err := Run(t.Context(), s, study.Options{Replays: 5, AddsReplays: c.addsReplays})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		d := study.Compare(s, outcomes)
+		replays := len(ranking.StepsIn(d.Finding).All[0].Runs[0].Replays)
+		if replays != c.replays || d.Enough != c.enough {
+			t.Errorf("%+v: after %d replays, %q is enough", c, replays, d.Enough)
+		}
+	}
+}
+
 func TestOnlyStepsThatMayBeEnoughNeedReplays(t *testing.T) {
 	first := func(step *metrics.Step, interventions int) study.Outcome {
 		return study.Outcome{Choice: study.Choice{Setup: &metrics.Setup{Step: step}}, Result: &sim.Result{Interventions: interventions}}

@@ -20,12 +20,23 @@ type stepLine struct {
 	whole *ranking.Steps // also with the rows that other lines lack
 }
 
-// ownLever returns the row of run's last figure, if the sweep's table lacks the row that run proposes. Otherwise it is nil.
+// ownLever returns the row of run's last figure, if the sweep's table lacks it. Otherwise it is nil.
 func (l stepLine) ownLever() *ranking.Candidate {
-	if !l.lacks(l.whole.Proposed()) {
+	if !l.lacks(l.whole.Reached()) {
 		return nil
 	}
 	return l.whole.Reached()
+}
+
+// proposing returns the steps whose proposal opens the answer. It is nil if that is one step or borrowing, whose worth says enough.
+func (l stepLine) proposing() *ranking.Steps {
+	switch {
+	case l.ownLever() != nil:
+		return l.whole
+	case l.NeedsChange() && len(l.Changes(l.Proposed())) > 1:
+		return l.Steps
+	}
+	return nil
 }
 
 // lacks reports whether run would advise a row that the sweep's table lacks.

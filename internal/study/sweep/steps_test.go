@@ -79,6 +79,16 @@ func TestASweepSaysHowManyNodesAStepIsWorth(t *testing.T) {
 	}
 }
 
+func TestTheTableHasTheSettingThatLeadsTheHeadline(t *testing.T) {
+	const blocked = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
+  queues: [{name: q, strategy: StrictFIFO}], workload: {jobs: [{id: long, gpus: 8, duration: 10h},
+  {id: large, submit: 1m, gpus: 16, duration: 10m}, {id: small, submit: 5m, gpus: 8, duration: 4h}]}}`
+	brief := briefOfSteps(t, blocked, "nodes=2,4")
+	if !regexp.MustCompile(`(?s)Kueue +proposal.*\n2 \(today\) +\S+ +14m/3.3h.*\n4 +\S+ +0s/0s `).MatchString(brief) {
+		t.Error(brief)
+	}
+}
+
 func TestASmallLeadInOneReplayMustRecur(t *testing.T) {
 	line := func(minutes ...float64) stepLine {
 		return stepLine{Steps: &ranking.Steps{All: lists.Map(minutes, func(m float64) *ranking.Candidate {
@@ -137,6 +147,14 @@ func TestASweepProposesTheStepThatReplacesTheOperator(t *testing.T) {
 	if brief := briefOfSteps(t, gangs, "nodes=2,4"); !strings.Contains(brief, "> Admit whole gangs") {
 		t.Error(brief)
 	}
+}
+
+// The two gangs block each other, and later the small pods keep a whole-node job waiting.
+func TestSeveralStepsGetTheirWorthTogether(t *testing.T) {
+	const both = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
+  podCreation: interleaved, notice: {after: 5h, action: suspend}, workload: {jobs: [{id: gang, count: 2, gpus: 16, duration: 1h},
+  {id: small, submit: 20h, count: 2, gpus: 1, duration: 10h}, {id: whole, submit: 21h, gpus: 8, duration: 1h}]}}`
+	wantInBrief(t, briefOfSteps(t, both, "nodes=2,4"), "On 2 nodes, pack pods and admit whole gangs: ", "That is worth at most 2 nodes.", "Of that, ")
 }
 
 func TestOnlyTodaysClusterMustHoldTheRecordedStarts(t *testing.T) {

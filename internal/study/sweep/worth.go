@@ -114,16 +114,15 @@ func isBehindInWorkDelay(c, other *ranking.Candidate) bool {
 	return c.Amount(metrics.WorkDelay)-other.Amount(metrics.WorkDelay) > time.Minute.Seconds()
 }
 
-// ownLeverSentence proposes the row that only the base size has, and says what it is worth.
-func (f *Finding) ownLeverSentence() string {
-	base := f.centralSteps()
-	sentence := f.where() + base.whole.Proposal() + "."
+// proposalSentence gives the proposal of some steps of the base size, and says what all of it is worth.
+func (f *Finding) proposalSentence(proposing *ranking.Steps) string {
+	sentence := f.where() + proposing.Proposal() + "."
 	if f.sizes.looksDown() {
 		return sentence
 	}
 
 	lever := gain{
-		row:     func(stepLine) *ranking.Candidate { return base.ownLever() },
+		row:     func(stepLine) *ranking.Candidate { return proposing.Reached() },
 		earlier: func(l stepLine) []*ranking.Candidate { return l.All[:1] },
 	}
 	both, isMeasured := f.gapOf(lever)
@@ -172,18 +171,24 @@ func (f *Finding) worthSentences() (sentences []string) {
 	// A step that has no worth of its own may be needed for a later one, or to replace the operator.
 	needsMore := slices.ContainsFunc(base.All[1:base.Enough+1], func(step *ranking.Candidate) bool { return !gainsAt(measured, step) })
 	needsMore = needsMore || len(measured) < len(all)
+	proposing := base.proposing()
+	if proposing == base.Steps && f.sizes.looksDown() { // what a step spares includes the earlier ones
+		proposing = nil
+	}
 	switch {
-	case base.ownLever() != nil && len(measured) > 0:
-		sentences = []string{f.ownLeverSentence(), "Without that, " + f.worthClauses(measured) + "."}
-	case base.ownLever() != nil:
-		sentences = []string{f.ownLeverSentence()}
+	case proposing != nil && len(measured) == 0:
+		sentences = []string{f.proposalSentence(proposing)}
+	case proposing == base.whole:
+		sentences = []string{f.proposalSentence(proposing), "Without that, " + f.worthClauses(measured) + "."}
+	case proposing != nil:
+		sentences = []string{f.proposalSentence(proposing), "Of that, " + f.worthClauses(measured) + "."}
 	case len(measured) > 0:
 		sentences = slices.DeleteFunc([]string{f.where() + f.worthClauses(measured) + ".", f.byWorkDelay(measured[0])}, isEmpty)
 	case len(all) == 0:
 		sentences = f.noWorth()
 	}
-	if needsMore && base.ownLever() == nil {
-		sentences = append(sentences, base.StepsHeadline()[0])
+	if needsMore && proposing == nil {
+		sentences = append(sentences, base.Verdict())
 	}
 	if len(all) > 0 && len(measured) == 0 && base.ownLever() == nil { // no other sentence is about the sizes
 		sentences = append(sentences, f.effectOfSize())
@@ -242,7 +247,10 @@ func (f *Finding) noWorth() []string {
 	}
 
 	sentences := []string{f.effectOfSize()}
-	if len(base.All) > 1 {
+	switch {
+	case base.Unsettled() != "": // which run adds by itself, and a study must state
+		sentences = append(sentences, base.Unsettled())
+	case len(base.All) > 1:
 		sentences = append(sentences, "No step is clearly worth a node"+f.onlyAtBase(base.All[1:])+base.WithGuessedUplinks()+".")
 	}
 	larger := lines[slices.Index(lines, base)+1:]

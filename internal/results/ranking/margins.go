@@ -1,0 +1,105 @@
+package ranking
+
+import (
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// Compare says whether two delays differ. This file says whether they differ by enough to act on.
+
+const (
+	clearShare = 0.75 // of a delay, below which a gain is worth naming although it may be chance
+	fewMinutes = 300  // seconds
+)
+
+// hasLessMeanDelay reports whether the mean work delay is lower by enough, whether or not the replays overlap.
+func (c *Candidate) hasLessMeanDelay(other *Candidate) bool {
+	own, others := c.amount(metrics.WorkDelay), other.amount(metrics.WorkDelay)
+	return own < others && FarApart(own, others)
+}
+
+// HasFarLowerMean reports whether the mean work delay is a quarter below another's, whether or not the replays overlap.
+func (c *Candidate) HasFarLowerMean(other *Candidate) bool {
+	return c.hasLessMeanDelay(other) && c.amount(metrics.WorkDelay) < clearShare*other.amount(metrics.WorkDelay)
+}
+
+// clearlyLowerDelay returns the metric of a delay that is a quarter lower than another row's, or "".
+func clearlyLowerDelay(c, other *Candidate) string {
+	sides := compared(c, other)
+	switch {
+	case sides.WorkDelay == A && c.amount(metrics.WorkDelay) < clearShare*other.amount(metrics.WorkDelay):
+		return metrics.WorkDelay
+	case sides.JobDelay == A && c.amount(metrics.JobDelay) < clearShare*other.amount(metrics.JobDelay):
+		return metrics.JobDelay
+	}
+	return ""
+}
+
+// isFarAhead reports whether a row is so far ahead of another that one replay shows it.
+func isFarAhead(c, other *Candidate) bool { return beats(c, other) && farLowerDelay(c, other) != "" }
+
+// farLowerDelay returns the metric of a delay that is far lower than another row's, or "". The job delay must halve,
+// because a few starved jobs can move it.
+func farLowerDelay(c, other *Candidate) string {
+	const jobShare = 0.5
+	switch sides := compared(c, other); {
+	case sides.WorkDelay == A && c.amount(metrics.WorkDelay) < clearShare*other.amount(metrics.WorkDelay):
+		return metrics.WorkDelay
+	case sides.JobDelay == A && c.amount(metrics.JobDelay) < jobShare*other.amount(metrics.JobDelay):
+		return metrics.JobDelay
+	}
+	return ""
+}
+
+// DifferTwofold reports whether one of two delays, in seconds, is over twice the other, and they are FarApart.
+func DifferTwofold(a, b float64) bool { return FarApart(a, b) && max(a, b) > 2*min(a, b) }
+
+// hasOtherFaults reports whether a change could cure more than the delays.
+func (c *Candidate) hasOtherFaults() bool { return c.Interventions() > 0 || c.mostUndoneJobs() > 0 }
+
+// GainsOnlyMinutes reports whether a candidate takes under five minutes off each delay of another, and has nothing else to cure.
+func (c *Candidate) GainsOnlyMinutes(other *Candidate) bool {
+	return c.largerGain(other) < fewMinutes && !other.hasOtherFaults()
+}
+
+// OutweighsRisk reports whether a change that cannot be undone is worth making. It must cure more than the delays, or take
+// a quarter off one of them and more than a few minutes.
+func (c *Candidate) OutweighsRisk(before *Candidate) bool {
+	return before.hasOtherFaults() || clearlyLowerDelay(c, before) != "" && !c.GainsOnlyMinutes(before)
+}
+
+// isNegligible reports whether some seconds of delay are a few minutes at most, and little against the candidate's completion time.
+func (c *Candidate) isNegligible(seconds float64) bool {
+	const mostShare = 0.05
+	return seconds < fewMinutes && seconds < mostShare*c.amount(completion)
+}
+
+// largerGain returns the most seconds that a candidate takes off either delay of another.
+func (c *Candidate) largerGain(other *Candidate) float64 {
+	gain := func(metric string) float64 { return other.amount(metric) - c.amount(metric) }
+	return max(gain(metrics.WorkDelay), gain(metrics.JobDelay))
+}
+
+// trades reports whether the mean of one delay rises by a twentieth, and by over a tenth of what the other falls. Replays
+// that overlap do not show such a rise to be chance.
+func (c *Candidate) trades(metric string, before *Candidate) bool {
+	other := metrics.WorkDelay
+	if metric == metrics.WorkDelay {
+		other = metrics.JobDelay
+	}
+	own, earlier := c.amount(metric), before.amount(metric)
+	gain := before.amount(other) - c.amount(other)
+	rise := own - earlier
+	return rise > leastSeconds && rise > leastShare/2*own && rise > leastShare*gain
+}
+
+// hasFarLongerJobDelay reports whether the mean rises by a third and by minutes. Replays that overlap do not show that to be safe.
+func (c *Candidate) hasFarLongerJobDelay(before *Candidate) bool {
+	own, earlier := c.amount(metrics.JobDelay), before.amount(metrics.JobDelay)
+	return own-earlier > fewMinutes && clearShare*own > earlier
+}
+
+// LeadsByGuess is GainsByGuessedModels, unless the stalls are a small part of all the badput that c avoids.
+func (c *Candidate) LeadsByGuess(other *Candidate) bool {
+	avoided := other.amount(badputMetric) - c.amount(badputMetric)
+	return c.GainsByGuessedModels(other) && other.stalledHours()-c.stalledHours() > leastShare*avoided
+}

@@ -1,0 +1,22 @@
+package backtest
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+func TestWaitsThatTheSimulationLacksGetTheRemedyOfTheirCause(t *testing.T) {
+	for shares, want := range map[audit.Causes]string{
+		{Held: 0.9, Nodes: 0.1}: "Before you buy nodes, look for limits, reservations or drained nodes.",
+		{Held: 0.1, Nodes: 0.9}: matchAdvice[record.Poor],
+	} {
+		r := Report{Match: record.Poor, Findings: notice.Findings{notice.Doubt(notice.UnexplainedWaits, "why")}}
+		r.Waiting = &shares
+		if got := r.conclusion(); len(got) != 1 || got[0] != want {
+			t.Errorf("%+v: got %q", shares, got)
+		}
+	}
+}
