@@ -113,6 +113,33 @@ func TestNextKeepsTheStartOfTheHeadline(t *testing.T) {
 	}
 }
 
+func TestNextFollowsTheStartAndTheRecord(t *testing.T) {
+	// pairs returns two jobs every three hours. The second is recorded to wait for the first.
+	pairs := func(days, wait int) (rows string) {
+		for i := range 8 * days {
+			rows += fmt.Sprintf("%d,3600,8,0\n%[1]d,3600,8,%d\n", i*3*3600, wait)
+		}
+		return rows
+	}
+	const withWaits, without = "submit_seconds,duration_seconds,gpus,recorded_wait_seconds\n", "submit_seconds,duration_seconds,gpus,note\n"
+	t.Chdir(t.TempDir())
+	for _, c := range []struct{ name, log, flags, want string }{
+		{"a good match needs no backtest", withWaits + pairs(8, 3600), "--nodes 1x8", "plan"},
+		{"a poor one does", withWaits + pairs(8, 36000), "--nodes 1x8", "backtest"},
+		{"no start needs a change", without + pairs(5, 0) + "432000,360000,8,0\n", "--nodes 2x8", ""},
+	} {
+		write(t, "log.csv", c.log)
+		brief, _ := gangplan(t, exitOK, strings.Fields("run log.csv --policy backfill --steps -o brief "+c.flags)...)
+		got := ""
+		if next := nextOf(brief); next != nil {
+			got = next[0]
+		}
+		if got != c.want {
+			t.Errorf("%s:\n%s", c.name, brief)
+		}
+	}
+}
+
 func TestARunSaysWhatItsNextCommandWillAskFor(t *testing.T) {
 	log := "submit_seconds,duration_seconds,gpus,queue\n"
 	for i := range 100 {

@@ -71,9 +71,12 @@ type Step struct {
 // OtherStart is the answer of the steps with a warm start in place of an empty one, or the reverse.
 type OtherStart struct {
 	WorkDelaySeconds float64 `json:"work_delay_seconds"` // of the first step
-	NeedsChange      bool    `json:"needs_change"`
-	IsOverloaded     bool    `json:"overloaded"`
-	IsWarm           bool    `json:"warm,omitempty"`
+	// ChangedWorkDelaySeconds is that of the row which the table proposes, or nil if the other steps lack it.
+	ChangedWorkDelaySeconds *float64 `json:"changed_work_delay_seconds,omitempty"`
+
+	NeedsChange  bool `json:"needs_change"`
+	IsOverloaded bool `json:"overloaded"`
+	IsWarm       bool `json:"warm,omitempty"`
 	// AdvisesOtherwise says that it proposes another row than the table, or none.
 	AdvisesOtherwise bool `json:"advises_otherwise,omitempty"`
 	// IsHarmed says that the change which the table proposes lengthens the work delay.

@@ -52,6 +52,7 @@ func (s *Steps) verdict() verdict {
 	return nothingHelps
 }
 
+// verdictOnChange must not ask for Reached, which asks for the verdict if there is a combined row. Such a row is always a change.
 func (s *Steps) verdictOnChange() verdict {
 	switch other := s.OtherStart(); {
 	case s.lengthenedDelay() != "":
@@ -117,7 +118,10 @@ func (s *Steps) lacksGPUs() bool {
 	const hoursLate, longWait = 2 * 3600, 1800 // with a shorter p95 wait, a plan would buy nothing
 	first := s.All[0]
 	isLate := first.amount(metrics.WorkDelay) > hoursLate && first.amount("wait.p95_seconds") > longWait && first.mostUndoneJobs() == 0
-	staysLate := !slices.ContainsFunc(s.Rows(), func(row *Candidate) bool { return row.HasFarLowerMean(first) })
+	helpsMuch := func(row *Candidate) bool {
+		return row.HasFarLowerMean(first) || !s.IsOtherScheduler(row) && farLowerDelay(row, first) != ""
+	}
+	staysLate := !slices.ContainsFunc(s.Rows(), helpsMuch)
 	if !isLate || !staysLate || !s.waitsForGPUs() || s.facts().MissedWaitSeconds > 0 {
 		return false
 	}
@@ -131,9 +135,13 @@ func (s *Steps) lacksGPUs() bool {
 	return true
 }
 
-// pointsToOtherScheduler reports whether a move is the only large lever. No doubt may then push it under the table.
+// pointsToOtherScheduler reports whether a move is the only large lever, or gains more than the proposal does. No doubt may
+// then push it under the table.
 func (s *Steps) pointsToOtherScheduler() bool {
-	return s.Proposed() == s.All[0] && s.hasFasterScheduler() && s.concern() == noConcern
+	first, reached := s.All[0].amount(metrics.WorkDelay), s.Reached().amount(metrics.WorkDelay)
+	gainsMore := func(whatIf *Candidate) bool { return reached-whatIf.amount(metrics.WorkDelay) > first-reached }
+	isLargest := s.Proposed() == s.All[0] || slices.ContainsFunc(s.FasterWhatIfs(), gainsMore)
+	return isLargest && s.hasFasterScheduler() && s.concern() == noConcern
 }
 
 // LittleIsAtStake reports whether the first step finishes all jobs unaided, and within minutes of their ideal. No
@@ -159,10 +167,10 @@ func (s *Steps) gainsLittle() bool {
 	first, proposed := s.All[0], s.Proposed()
 	isTopology := proposed.Step() == metrics.TopologyStep // which is hard to undo
 	switch {
-	case first.hasOtherFaults():
-		return false
 	case isTopology && s.BeginsAtToday():
 		return !proposed.OutweighsRisk(first)
+	case first.hasOtherFaults():
+		return false
 	case isTopology && s.IsConditional():
 		return proposed.GainsOnlyMinutes(first)
 	case clearlyLowerDelay(proposed, first) != "":

@@ -74,6 +74,50 @@ func TestAFasterSchedulerStaysAboveTheTable(t *testing.T) {
 	}
 }
 
+func TestASchedulerThatGainsMoreThanTheProposalStaysAboveTheTable(t *testing.T) {
+	for packed, sentences := range map[float64]int{70: 2, 40: 1} {
+		f := besideKubernetes(fromToday("volcano", metrics.DefaultStep, 100), fromToday("volcano", metrics.PackingStep, packed))
+		if got := Brief(f).Headline; len(got) != sentences || strings.Count(strings.Join(Conclusion(f), " "), "Under Kueue, ") != 1 {
+			t.Errorf("with %v minutes after packing: %q", packed, Conclusion(f))
+		}
+	}
+}
+
+func TestAChangeThatBothStartsNeedHasTheRangesOfBoth(t *testing.T) {
+	today := fromToday("gang", metrics.DefaultStep, 50)
+	today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 600, ChangedWorkDelaySeconds: new(120.0), NeedsChange: true}
+	const want = "Pack pods onto few nodes: work finishes 2.0m to 10m late instead of 10m to 50m."
+	if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)).steps.Headline()[0]; got != want {
+		t.Error(got)
+	}
+}
+
+func TestAHalvedJobDelayIsCitedBeforeASmallGainInWorkDelay(t *testing.T) {
+	today, packed, borrowing := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 40), fromToday("gang", metrics.BorrowingRow, 43)
+	borrowing.Metrics[5].Number = 20 * 60
+	wantConclusion(t, besideKubernetes(today, packed, borrowing),
+		"Let the queues borrow: the average job finishes 20m late instead of 50m. With packing alone, work finishes 40m late instead of 50m.")
+}
+
+func TestALackOfGPUsDoesNotLeadOverAHalvedJobDelay(t *testing.T) {
+	for jobMinutes, want := range map[float64]concern{400: tooFewGPUs, 200: noConcern} {
+		today, packed := fromToday("gang", metrics.DefaultStep, 600), fromToday("gang", metrics.PackingStep, 700)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 9000})
+		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
+		packed.Metrics[5].Number = 60 * jobMinutes
+		if got := besideKubernetes(today, packed).steps.concern(); got != want {
+			t.Errorf("with a job delay of %v minutes, the concern is %v", jobMinutes, got)
+		}
+	}
+}
+
+func TestSeveralChangesAreNotListedForMinutes(t *testing.T) {
+	today := fromToday("gang", metrics.DefaultStep, 4)
+	today.Metrics = append(today.Metrics, metrics.Value{Name: completion, Number: 36000})
+	wantConclusion(t, besideKubernetes(today, fromToday("gang", metrics.PackingStep, 4), fromToday("gang", metrics.BorrowingRow, 4), borrowingWithPacking(0)),
+		"There is little to gain: work finishes 4.0m late, and the average job 4.0m late.")
+}
+
 func TestAWhatIfWithASmallLeadSaysThatItEndsBlocking(t *testing.T) {
 	today := fromToday("yunikorn", metrics.DefaultStep, 24)
 	today.Metrics = append(today.Metrics, metrics.Value{Name: metrics.Interventions, Number: 3})
@@ -133,5 +177,26 @@ func TestARiskyChangeMustTakeOffAQuarterAndMinutes(t *testing.T) {
 		if got := (&Candidate{Runs: []*metrics.Run{&after}}).OutweighsRisk(&Candidate{Runs: []*metrics.Run{&before}}); got != want {
 			t.Errorf("%v: got %v", minutes, got)
 		}
+	}
+}
+
+func TestARiskyChangeMayInsteadFinishMoreJobs(t *testing.T) {
+	for undone, want := range map[float64]bool{0: true, 1: false} {
+		before, after := fromToday("gang", "", 100), fromToday("gang", "", 85)
+		before.Metrics[1].Number, after.Metrics[1].Number = 1, undone
+		if got := (&Candidate{Runs: []*metrics.Run{&after}}).OutweighsRisk(&Candidate{Runs: []*metrics.Run{&before}}); got != want {
+			t.Errorf("with %v jobs undone after it: got %v", undone, got)
+		}
+	}
+}
+
+func TestAnAlternativeDoesNotTakeTheRangeOfTheProposal(t *testing.T) {
+	today, setting := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.SettingRow, 10)
+	today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 600, ChangedWorkDelaySeconds: new(120.0), NeedsChange: true}
+	setting.Setup.Step.Setting, setting.Setup.Step.Action = "strategy", "admit jobs strictly in order"
+
+	const want = "Or only pack pods onto few nodes: work finishes 30m late instead of 50m."
+	if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 30), setting).steps.alternative(); got != want {
+		t.Error(got)
 	}
 }

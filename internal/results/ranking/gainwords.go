@@ -16,7 +16,11 @@ func lateBy(metric string, c *Candidate) string {
 
 // lateBetween gives the range of a candidate's work delay and another.
 func lateBetween(c *Candidate, otherSeconds float64) string {
-	return "work finishes " + text.Span([]float64{c.amount(metrics.WorkDelay), otherSeconds}, tableprint.Rounded) + " late"
+	return "work finishes " + spanWith(c, otherSeconds) + " late"
+}
+
+func spanWith(c *Candidate, otherSeconds float64) string {
+	return text.Span([]float64{c.amount(metrics.WorkDelay), otherSeconds}, tableprint.Rounded)
 }
 
 // changeOf words one delay before and after a step.
@@ -30,7 +34,7 @@ func Gain(before, after *Candidate) (gain string) {
 	switch {
 	case c.Outright && c.Undone == A:
 		return fmt.Sprintf("%s GPU-hours stay undone instead of %s", hours(after.amount(metrics.UndoneWork)), hours(before.amount(metrics.UndoneWork)))
-	case c.WorkDelay == A:
+	case c.WorkDelay == A && farLowerDelay(after, before) != metrics.JobDelay:
 		gain = changeOf(metrics.WorkDelay, before, after)
 	case c.JobDelay == A:
 		gain = changeOf(metrics.JobDelay, before, after)

@@ -64,7 +64,8 @@ func (c *Candidate) GainsOnlyMinutes(other *Candidate) bool {
 // OutweighsRisk reports whether a change that cannot be undone is worth making. It must cure more than the delays, or take
 // a quarter off one of them and more than a few minutes.
 func (c *Candidate) OutweighsRisk(before *Candidate) bool {
-	return before.hasOtherFaults() || clearlyLowerDelay(c, before) != "" && !c.GainsOnlyMinutes(before)
+	curesMore := c.Interventions() < before.Interventions() || c.mostUndoneJobs() < before.mostUndoneJobs()
+	return curesMore || clearlyLowerDelay(c, before) != "" && !c.GainsOnlyMinutes(before)
 }
 
 // isNegligible reports whether some seconds of delay are a few minutes at most, and little against the candidate's completion time.

@@ -19,20 +19,25 @@ func (s *Steps) Reasons() []string {
 }
 
 func (s *Steps) stepReasons() []string {
-	if s.Proposed() == s.setting || s.Proposed() == s.combined {
-		return slices.DeleteFunc([]string{s.together(), s.alternative(), s.FasterScheduler(), s.remainingWait()}, isEmpty)
-	}
-	levers := []string{strings.TrimSpace(s.smallerLever() + " " + s.together()), s.FasterScheduler()}
+	faster := s.FasterScheduler()
 	if s.pointsToOtherScheduler() { // the headline has that
-		levers = levers[:1]
+		faster = ""
 	}
+
+	if s.Proposed() == s.setting || s.Proposed() == s.combined {
+		return slices.DeleteFunc([]string{s.together(), s.alternative(), faster, s.remainingWait()}, isEmpty)
+	}
+	levers := []string{strings.TrimSpace(s.smallerLever() + " " + s.together()), faster}
 	details := []string{s.topologyNeedsCohort(), s.blockingStays(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait()}
 	return slices.DeleteFunc(slices.Concat(levers, details), isEmpty)
 }
 
 // alternative says what the levers do without the proposed setting or combination.
 func (s *Steps) alternative() string {
-	if s.Proposed() == s.combined {
+	switch {
+	case s.verdict() == littleGain:
+		return ""
+	case s.Proposed() == s.combined:
 		return s.partsAlone()
 	}
 
@@ -44,7 +49,7 @@ func (s *Steps) alternative() string {
 	case !others.NeedsChange():
 		return ""
 	}
-	return "Or only " + others.Proposal() + "."
+	return "Or only " + others.proposalWith(Gain(others.All[0], others.Proposed())) + "."
 }
 
 func (s *Steps) bothLowerWorkDelay() bool {
@@ -68,7 +73,7 @@ func (s *Steps) smallerLever() string {
 	if s.leversDisagree() && compared(chosen, s.Borrowing).WorkDelay == A {
 		return text.Sentence("with " + changes + " instead, " + Gain(s.Borrowing, chosen))
 	}
-	if s.bothLowerWorkDelay() {
+	if s.bothLowerWorkDelay() && farLowerDelay(s.Borrowing, first) != metrics.JobDelay { // the headline has named that delay
 		return text.Sentence(changes + text.Plural(s.Enough, " alone gives ", " alone give ") + rounded(chosen, metrics.WorkDelay))
 	}
 	return text.Sentence("with " + changes + " alone, " + Gain(first, chosen))
@@ -167,6 +172,8 @@ func (s *Steps) remainingWait() string {
 		subject = "With the change, jobs"
 	case s.facts().MissedWaitSeconds > 0: // so may the real one
 		subject = "In the replay, jobs"
+	case s.OtherStart() != nil:
+		subject = "With the table's start, jobs"
 	}
 	cause, _ := proposed.causeOfWaits(subject)
 	return cause

@@ -47,7 +47,7 @@ func TestTheSimplestStepThatSufficesIsEnough(t *testing.T) {
 		{[...]stepRun{slow, fast, fast, fast, slow}, metrics.PackingStep, "10m late instead of 50m. That avoids 40.0 idle or stalled GPU-hours, worth 80 at your price."},
 		{[...]stepRun{slow, blocked, fast, fast, slow}, metrics.GangStep, "Packing gives most of the gain, but then gangs block each other 3 times."},
 		{[...]stepRun{slow, slow, fast, fast, fast}, metrics.GangStep, "Admit whole gangs: work finishes"},
-		{[...]stepRun{blocked, blocked, slow, slow, slow}, metrics.GangStep, "It is a trade-off: gangs block each other 3 times, but if you admit whole gangs, work finishes 50m late instead of 10m."},
+		{[...]stepRun{blocked, blocked, slow, slow, slow}, metrics.GangStep, "It is a trade-off: gangs block each other 3 times; if you admit whole gangs, they never do, but work finishes 50m late instead of 10m."},
 		{[...]stepRun{{work: 50, job: 10, interventions: 3}, blocked, {work: 10, job: 50}, {work: 10, job: 50}, {work: 10, job: 50}}, metrics.GangStep,
 			"if you admit whole gangs, work finishes 10m late instead of 50m, but the average job finishes 50m late instead of 10m."},
 		// Packing is too close to both neighbours to beat or to lose.

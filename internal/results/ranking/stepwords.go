@@ -13,7 +13,7 @@ func (s *Steps) Headline() []string {
 	switch {
 	case s.concern() != noConcern:
 		return []string{s.sentence(s.concernClause())}
-	case s.pointsToOtherScheduler():
+	case s.pointsToOtherScheduler(): // a price would seem to be that of the move
 		return []string{s.Verdict(), s.FasterScheduler()}
 	}
 	return slices.DeleteFunc([]string{s.Verdict(), s.price()}, isEmpty)
@@ -53,6 +53,9 @@ func (s *Steps) verdictClause() string {
 	case costlyChange:
 		return "it is a trade-off: " + s.tradeOff()
 	case littleGain:
+		if s.Proposed() == s.combined { // nobody makes several changes for that
+			return "there is little to gain: " + lateness([]*Candidate{first})
+		}
 		return "there is little to gain: " + s.Lateness() + " if you " + s.action(s.Proposed())
 	case harmsWithOtherStart:
 		return "it depends on what ran before the log whether to " + s.singleProposal()
@@ -117,12 +120,26 @@ func (s *Steps) price() string {
 func (s *Steps) Proposal() string { return s.singleProposal() + s.combinedClause() }
 
 func (s *Steps) singleProposal() string {
+	first, proposed, other := s.All[0], s.Proposed(), s.OtherStart()
+	if s.hasRanges() {
+		return s.proposalWith(lateBetween(proposed, *other.ChangedWorkDelaySeconds) + " instead of " + spanWith(first, other.WorkDelaySeconds))
+	}
+	return s.proposalWith(Gain(first, proposed))
+}
+
+func (s *Steps) proposalWith(gain string) string {
 	first, proposed := s.All[0], s.Proposed()
-	gain := Gain(first, proposed)
 	if cost := s.lengthenedDelay(); cost != "" && drawbackOf(first, proposed) == "" {
 		gain += "; but with it, " + changeOf(cost, first, proposed)
 	}
 	return s.action(proposed) + ": " + gain + s.guessClauseIf(s.RestsOnGuess())
+}
+
+// hasRanges reports whether the Proposal gives its delays for both starts of the log, which agree on the change.
+func (s *Steps) hasRanges() bool {
+	first, proposed, other := s.All[0], s.Proposed(), s.OtherStart()
+	agrees := other != nil && other.ChangedWorkDelaySeconds != nil && !other.AdvisesOtherwise && !other.IsHarmed
+	return agrees && s.combinedClause() == "" && Gain(first, proposed) == changeOf(metrics.WorkDelay, first, proposed)
 }
 
 // startClause makes the Proposal conditional if the other start of the log calls for something else.
@@ -152,7 +169,7 @@ func (s *Steps) tradeOff() string {
 	case c.JobDelay == A:
 		return change + changeOf(metrics.JobDelay, first, proposed) + ", but " + cost
 	}
-	return first.Blocking() + ", but " + change + cost
+	return first.Blocking() + "; " + change + "they never do, but " + cost
 }
 
 // GuessClause ends a sentence that claims a gain from guessed training models.

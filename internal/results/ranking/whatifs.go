@@ -89,7 +89,12 @@ func (s *Steps) FasterScheduler() string {
 		return ""
 	}
 
-	best := slices.MinFunc(faster, byAmount(metrics.WorkDelay))
+	fastest := slices.MinFunc(faster, byAmount(metrics.WorkDelay))
+	doesAsWell := func(whatIf *Candidate) bool {
+		c := compared(whatIf, fastest)
+		return whatIf == fastest || whatIf.isKueue() && c.WorkDelay == Neither && c.JobDelay == Neither && !c.Overlap
+	}
+	best := faster[slices.IndexFunc(faster, doesAsWell)] // Kueue needs no topology then
 	metric := leadOf(best, cmp.Or(s.exactTimes, proposed))
 	if metric == "" {
 		lead := leadOf(best, proposed)

@@ -27,7 +27,12 @@ func (s *search) proposal(today *setup) ([]choice, error) {
 
 	replayed := lists.Filter(slices.Collect(maps.Keys(c.changes)), func(row *metrics.Run) bool { return row.Replays != nil })
 	cost := len(replayed) * ranking.ManyReplays
-	if steps.UnsettledRow() != nil && s.answer.Runs+cost <= s.Runs {
+	switch unsettled := steps.UnsettledRow(); {
+	case unsettled == nil:
+	case s.answer.Runs+cost > s.Runs:
+		changes := c.changes[unsettled.Runs[0]]
+		s.answer.addUntried(changes[len(changes)-1].name, overBudget)
+	default:
 		s.answer.neededReplays = ranking.ManyReplays
 		steps, err = c.compare()
 	}

@@ -169,8 +169,9 @@ func widenBackfill(s *setup) *edit {
 	return e
 }
 
+// hasSeveralTenants counts the queue of a job that has no tenant, as fair share does.
 func (s *setup) hasSeveralTenants() bool {
-	return s.jobsDiffer(func(j *workloads.Job) string { return j.Tenant }) || s.jobsDiffer(func(j *workloads.Job) string { return j.Queue })
+	return s.jobsDiffer(func(j *workloads.Job) string { return cmp.Or(j.Tenant, j.Queue) })
 }
 
 func (s *setup) hasSeveralUsers() bool {

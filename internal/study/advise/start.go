@@ -52,9 +52,9 @@ func (a *Answer) startNotes() notice.List {
 	if other == nil {
 		return nil
 	}
-	opening := "This assumes a busy start. With an empty one, "
+	opening := "This assumes a busy start. In the whole log with an empty one, "
 	if other.isWarm {
-		opening = "This assumes an empty start. With a busy one, "
+		opening = "This assumes an empty start. In the whole log with a busy one, "
 	}
 
 	today, advised := other.today.shown(false), other.advised.shown(false)

@@ -19,10 +19,10 @@ func TestAnAdviceIsTriedWithTheOtherStart(t *testing.T) {
 		isInDoubt bool
 	}{
 		{"empty", 1, "", false},
-		{"empty", 100, "With a busy one, it helps too: ", false},
-		{"empty", 1000, "With a busy one, the work delay goes from ", true},
+		{"empty", 100, "with a busy one, it helps too: ", false},
+		{"empty", 1000, "with a busy one, the work delay goes from ", true},
 		{"warm", 1, "", false},
-		{"warm", 300, "This assumes a busy start. With an empty one, ", false},
+		{"warm", 300, "This assumes a busy start. In the whole log with an empty one, ", false},
 	} {
 		log := "submit_seconds,duration_seconds,gpus,queue\n"
 		for i := range 60 {

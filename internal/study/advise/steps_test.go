@@ -117,18 +117,22 @@ func TestTheProposalTakesMoreReplaysIfItsBudgetAllows(t *testing.T) {
 		if got := namesOf(must(s.proposal(kueue))); !slices.Equal(got, want) || s.answer.Runs > budget {
 			t.Errorf("with %d of %d runs: got %q", s.answer.Runs, budget, got)
 		}
+		if isNamed := slices.Contains(s.answer.Untried, Untried{"packing", overBudget}); isNamed != (want == nil) {
+			t.Errorf("with %d runs, the untried are %q", budget, s.answer.Untried)
+		}
 	}
 }
 
 func TestFairShareIsTriedAmongTheUsersOfOneAccount(t *testing.T) {
 	const jobs = `  - {id: many, tenant: lab, user: heavy, count: 20, gpus: 8, duration: 1h}
-  - {id: one, tenant: lab, user: %s, count: 4, submit: 90m, submitEvery: 3h, gpus: 8, duration: 10m}
+  - {id: one, tenant: lab, user: %s, queue: debug, count: 4, submit: 90m, submitEvery: 3h, gpus: 8, duration: 10m}
 `
+	const site = "cluster: {synthetic: {hosts: 1, gpus: 8}}\nqueues: [{name: gpu, quota: {gpu: 8}}, {name: debug, quota: {gpu: 8}}]\n"
 	for _, policy := range []string{"backfill", "slurm"} {
-		f := parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\n"+listed+fmt.Sprintf(jobs, "light"))
+		f := parse(t, site+listed+fmt.Sprintf(jobs, "light"))
 		want(t, find(t, ask(f, "", policy)), Change, "fair-share")
 
-		f = parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\n"+listed+fmt.Sprintf(jobs, "heavy"))
+		f = parse(t, site+listed+fmt.Sprintf(jobs, "heavy"))
 		if a := find(t, ask(f, "", policy)); slices.ContainsFunc(a.Tried, func(t Tried) bool { return t.Name == "fair-share" }) {
 			t.Errorf("%s tries fair share for one user", policy)
 		}

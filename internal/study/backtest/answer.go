@@ -65,6 +65,10 @@ func (r *Report) brief() *answer.Brief {
 		}
 	}
 	b.Legend = []string{"These are the last " + r.countJobs(r.Scored) + " of the log, to which nothing was fitted."}
+	if r.grades() != r.Match.Opening() {
+		mean := r.record.Pair("mean")
+		b.Legend = append(b.Legend, "In the whole log, the mean wait was "+tableprint.Rounded(mean.Recorded)+", and is "+tableprint.Rounded(mean.Predicted)+" here.")
+	}
 	if r.sizesDecide() {
 		b.Legend = append(b.Legend, "The factor is that of each size of job, which -o table shows.")
 	}

@@ -69,7 +69,7 @@ func (r *Report) grades() string {
 	case pooled == record.Poor && r.Match != record.Poor:
 		return "Poor match for all jobs, but " + string(r.Match) + " for the last ones"
 	case pooled == record.Good && r.Match == record.Poor:
-		return "Poor match for the last jobs by size, but good for all together"
+		return "Poor match for the last jobs by size, but good for the whole log"
 	}
 	return r.Match.Opening()
 }

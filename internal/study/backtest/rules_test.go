@@ -177,7 +177,7 @@ func TestTwoGradesBeginWithThePoorOne(t *testing.T) {
 		want     string
 	}{
 		{record.Fair, 3000, "Fair match"},
-		{record.Poor, 3000, "Poor match for the last jobs by size, but good for all together"},
+		{record.Poor, 3000, "Poor match for the last jobs by size, but good for the whole log"},
 		{record.Fair, 9000, "Poor match for all jobs, but fair for the last ones"},
 		{record.Poor, 9000, "Poor match"},
 	} {

@@ -9,37 +9,12 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
-// A log that is short against its jobs does not show what ran before it. An empty start then gives too short waits,
-// and a warm one rests on guessed jobs. So the steps run with both, and the answer gives their range.
-
-// OtherStart returns the value of workload.start with which to repeat the steps of a scenario, or "". A warm start
-// needs no check if the user has stated it, or recorded waits have chosen it. In a small log, even a few guessed jobs
-// can decide which gangs block each other.
-func OtherStart(s *scenario.Scenario, isStated bool) string {
-	const fewJobs = 10_000
-	restsOnGuess := hasMuchGuessedWork(s) || s.Assumptions.Has(workload.WarmStartFromCycles) && s.Config.NumJobs() <= fewJobs
-	switch {
-	case !s.Parsed().Steps:
-		return ""
-	case s.Warnings.Has(notice.LateWork):
-		return "warm"
-	case restsOnGuess && !isStated && !record.Exists(s):
-		return "empty"
-	}
-	return ""
-}
-
-func hasMuchGuessedWork(s *scenario.Scenario) bool {
-	return slices.ContainsFunc(s.Assumptions.Only(workload.WarmStartFromCycles), notice.Note.IsNotice)
-}
-
-// CheckStart runs other, which is s with its OtherStart, and adds a warning with that answer to s and its outcomes.
+// CheckStart runs other, which is s with its steps.OtherStart, and adds a warning with that answer to s and its outcomes.
 // If the two answers differ, the warning is part of the headline, and the first step gets the other delay.
 func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []study.Outcome, opts study.Options) error {
 	if other.Config.NumJobs() == s.Config.NumJobs() {
@@ -70,7 +45,7 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 	isHarmed := tried != nil && isHarmedBy(tried, otherSteps.All[0])
 	hasLikeDelay := !ranking.DifferTwofold(todaysDelay(ownSteps), todaysDelay(otherSteps))
 	agrees := sameStep && hasLikeDelay
-	isMinorGuess := s.Config.Warm && !s.Warnings.Has(notice.LateWork) && !hasMuchGuessedWork(s)
+	isMinorGuess := s.Config.Warm && !s.Warnings.Has(notice.LateWork) && !steps.HasMuchGuessedWork(s)
 	if isMinorGuess && hasLikeDelay && !isHarmed {
 		return nil
 	}
@@ -80,17 +55,21 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 		answer += saferChange(ownSteps, otherSteps)
 	}
 	note := startNote(s, answer)
+	facts := &metrics.OtherStart{
+		WorkDelaySeconds: todaysDelay(otherSteps),
+		NeedsChange:      otherSteps.NeedsChange(),
+		IsWarm:           other.Config.Warm,
+		AdvisesOtherwise: !sameStep,
+		IsHarmed:         isHarmed,
+		IsOverloaded:     otherSteps.Notes().Has(notice.Overloaded),
+	}
+	if tried != nil {
+		facts.ChangedWorkDelaySeconds = new(tried.Amount(metrics.WorkDelay))
+	}
 	if agrees {
 		note = note.Weighing(notice.MayChange)
 	} else {
-		ownSteps.All[0].Runs[0].Setup.Step.OtherStart = &metrics.OtherStart{
-			WorkDelaySeconds: todaysDelay(otherSteps),
-			NeedsChange:      otherSteps.NeedsChange(),
-			IsWarm:           other.Config.Warm,
-			AdvisesOtherwise: !sameStep,
-			IsHarmed:         isHarmed,
-			IsOverloaded:     otherSteps.Notes().Has(notice.Overloaded),
-		}
+		ownSteps.All[0].Runs[0].Setup.Step.OtherStart = facts
 	}
 
 	s.Warnings = append(s.Warnings.Without(notice.LateWork), note)

@@ -53,7 +53,7 @@ func TestCheckStartKeepsTheWarningInTheHeadlineOnlyIfTheAnswerChanges(t *testing
 		{8, "empty", "warm", "keep it: work finishes 0s late", "no step gains much: work finishes 0s late", false},
 	} {
 		s := longJobsLast(t, c.hosts, c.start)
-		if got := OtherStart(s, false); got != c.other {
+		if got := steps.OtherStart(s, false); got != c.other {
 			t.Fatalf("%d hosts: the other start of %s is %q", c.hosts, c.start, got)
 		}
 		outcomes, err := steps.Run(t.Context(), s, study.Options{})
@@ -113,7 +113,7 @@ func TestTheOtherStartSaysIfTheProposedChangeHarms(t *testing.T) {
 
 func TestAStatedWarmStartIsNotChecked(t *testing.T) {
 	t.Chdir(t.TempDir())
-	if got := OtherStart(longJobsLast(t, 4, "warm"), true); got != "" {
+	if got := steps.OtherStart(longJobsLast(t, 4, "warm"), true); got != "" {
 		t.Errorf("the other start is %q", got)
 	}
 }
@@ -123,7 +123,7 @@ func TestAFewGuessedJobsAreNamedOnlyIfTheyDecideTheDelay(t *testing.T) {
 	for hosts, isNamed := range map[int]bool{4: true, 8: false} {
 		s := longJobsLast(t, hosts, "warm")
 		s.Assumptions = append(s.Assumptions.Without(workload.WarmStartFromCycles), notice.Assumption(workload.WarmStartFromCycles, "a few jobs"))
-		if got := OtherStart(s, false); got != "empty" {
+		if got := steps.OtherStart(s, false); got != "empty" {
 			t.Fatalf("%d hosts: the other start is %q", hosts, got)
 		}
 		outcomes, err := steps.Run(t.Context(), s, study.Options{})

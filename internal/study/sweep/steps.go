@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -114,8 +115,35 @@ func (f *Finding) stepsAlong(axis int) []stepLine {
 	})
 }
 
-// stepSentences says what each step is worth, and what each axis does.
-func (f *Finding) stepSentences() (sentences []string) {
+// stepSentences is the conclusion of a sweep in steps. If the start of the log decides the delays, its first sentence says so,
+// because no purchase may rest on that guess.
+func (f *Finding) stepSentences() []string {
+	central, sentences := f.centralSteps(), f.tableSentences()
+	other := central.OtherStart()
+	variesStart := slices.ContainsFunc(f.grid.varying, func(axis int) bool { return f.grid.Axes[axis].Sets("workload.start") })
+	if other == nil || variesStart {
+		return sentences
+	}
+
+	own, others := "a busy", "an empty"
+	if other.IsWarm {
+		own, others = others, own
+	}
+	qualified := fmt.Sprintf("%s That assumes %s start; with %s one, work is %s late as it is.", sentences[0], own, others, tableprint.Rounded(other.WorkDelaySeconds))
+	if central.whole.NeedsChange() && answer.FitsLead([]string{qualified}) {
+		return slices.Replace(sentences, 0, 1, qualified)
+	}
+
+	where := "With " + f.settingsOf([]stepLine{central}) + ", "
+	if f.sizes != nil {
+		where = f.where()
+	}
+	delays := text.Span([]float64{central.All[0].Amount(metrics.WorkDelay), other.WorkDelaySeconds}, tableprint.Rounded)
+	return slices.Insert(sentences, 0, where+"work finishes "+delays+" late, depending on what ran before the log. The rest assumes "+own+" start.")
+}
+
+// tableSentences says what each step is worth, and what each axis does.
+func (f *Finding) tableSentences() (sentences []string) {
 	g := f.grid
 	for _, axis := range g.except(g.policyAxis()) {
 		if f.sizes != nil && axis == f.sizes.axis {

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"fmt"
 	"os"
 	"regexp"
 	"strings"
@@ -154,7 +155,49 @@ func TestSeveralStepsGetTheirWorthTogether(t *testing.T) {
 	const both = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   podCreation: interleaved, notice: {after: 5h, action: suspend}, workload: {jobs: [{id: gang, count: 2, gpus: 16, duration: 1h},
   {id: small, submit: 20h, count: 2, gpus: 1, duration: 10h}, {id: whole, submit: 21h, gpus: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, both, "nodes=2,4"), "On 2 nodes, pack pods and admit whole gangs: ", "That is worth at most 2 nodes.", "Of that, ")
+	wantInBrief(t, briefOfSteps(t, both, "nodes=2,4"), "On 2 nodes, pack pods and admit whole gangs: ", "That is worth at most 2 nodes.", "Taken one by one, ")
+}
+
+// The last job of the log would, repeated, hold one of the two nodes from the start.
+func TestASweepSaysIfTheStartOfItsLogDecides(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for hours, want := range map[int]string{1: "", 100: "On 2 nodes, work finishes 0s to "} {
+		log := "submit_seconds,duration_seconds,gpus\n"
+		for i := range 40 {
+			log += strings.Repeat(fmt.Sprintf("%d,3600,8\n", i*3*3600), 2)
+		}
+		log += fmt.Sprintf("%d,%d,8\n", 120*3600, hours*3600)
+		if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
+			t.Fatal(err)
+		}
+
+		const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
+  workload: {trace: log.csv, start: warm}}`
+		brief := briefOfSteps(t, site, "nodes=2,3")
+		if !strings.Contains(brief, want) || strings.Contains(brief, "depending on what ran before") != (want != "") {
+			t.Errorf("after a job of %d hours:\n%s", hours, brief)
+		}
+		if brief := briefOfSteps(t, site, "workload.start=empty,warm"); strings.Contains(brief, "assumes") {
+			t.Errorf("with the start as an axis:\n%s", brief)
+		}
+	}
+}
+
+// Repeated, the two small jobs at the end are spread over both nodes, and keep the large ones waiting unless they are packed.
+func TestAChangeThatOnlyGuessedJobsNeedSaysSoAtOnce(t *testing.T) {
+	t.Chdir(t.TempDir())
+	log := "submit_seconds,duration_seconds,gpus\n"
+	for i := range 40 {
+		log += fmt.Sprintf("%d,3600,8\n", i*3*3600)
+	}
+	log += strings.Repeat("432000,360000,1\n", 2)
+	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
+  workload: {trace: log.csv, start: warm}}`
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "On 2 nodes, packing is worth at most 1 node. That assumes a busy start; with an empty one, work is 0s late")
 }
 
 func TestOnlyTodaysClusterMustHoldTheRecordedStarts(t *testing.T) {

@@ -2,7 +2,6 @@ package sweep
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -134,7 +133,11 @@ func (f *Finding) proposalSentence(proposing *ranking.Steps) string {
 	if work, _ := f.gapBy(isBehindInWorkDelay, lever); work.near != both.near {
 		worth += " by the job delay, and " + work.worth() + " by the work delay"
 	}
-	return sentence + " That is worth " + worth + f.withQuotas() + "."
+	subject := " That"
+	if proposing.Reached() != proposing.Proposed() {
+		subject = " Together that"
+	}
+	return sentence + subject + " is worth " + worth + f.withQuotas() + "."
 }
 
 // withQuotas says how the added nodes are divided, if today's jobs wait for quota. Fewer may do if one queue gets them all.
@@ -178,14 +181,15 @@ func (f *Finding) worthSentences() (sentences []string) {
 	switch {
 	case proposing != nil && len(measured) == 0:
 		sentences = []string{f.proposalSentence(proposing)}
-	case proposing == base.whole:
-		sentences = []string{f.proposalSentence(proposing), "Without that, " + f.worthClauses(measured) + "."}
 	case proposing != nil:
-		sentences = []string{f.proposalSentence(proposing), "Of that, " + f.worthClauses(measured) + "."}
+		sentences = []string{f.proposalSentence(proposing), "Taken one by one, " + f.worthClauses(measured) + "."}
 	case len(measured) > 0:
-		sentences = slices.DeleteFunc([]string{f.where() + f.worthClauses(measured) + ".", f.byWorkDelay(measured[0])}, isEmpty)
+		sentences = []string{f.where() + f.worthClauses(measured) + "."}
 	case len(all) == 0:
 		sentences = f.noWorth()
+	}
+	if len(measured) > 0 && f.byWorkDelay(measured[0]) != "" {
+		sentences = append(sentences, f.byWorkDelay(measured[0]))
 	}
 	if needsMore && proposing == nil {
 		sentences = append(sentences, base.Verdict())
@@ -213,8 +217,6 @@ func (f *Finding) worthSentences() (sentences []string) {
 	}
 	return sentences
 }
-
-func isEmpty(sentence string) bool { return sentence == "" }
 
 // onlyAtBase limits a sentence on some steps of the base size to that size, if one of them gains at another.
 func (f *Finding) onlyAtBase(steps []*ranking.Candidate) string {
@@ -264,15 +266,17 @@ func (f *Finding) noWorth() []string {
 	return sentences
 }
 
-// effectOfSize gives the work delay of the first step at the base size, and at the one farthest from it.
+// effectOfSize gives the work delay of the first step at the base size, and at the smallest and the largest.
 func (f *Finding) effectOfSize() string {
 	base, lines := f.centralSteps(), f.linesBySize()
-	other := lines[len(lines)-1]
-	if f.sizes.looksDown() {
-		other = lines[0]
+	clauses := []string{"work finishes " + ranking.WorkDelayOf(base.All[0]) + " late"}
+	for _, end := range []stepLine{lines[0], lines[len(lines)-1]} {
+		if end != base {
+			clauses = append(clauses, "on "+text.Count(f.sizes.sizeOf(end.first), f.sizes.unit())+" "+ranking.WorkDelayOf(end.All[0]))
+		}
 	}
-	return fmt.Sprintf("%swork finishes %s late, and on %s %s.", f.where(), ranking.WorkDelayOf(base.All[0]),
-		text.Count(f.sizes.sizeOf(other.first), f.sizes.unit()), ranking.WorkDelayOf(other.All[0]))
+	last := len(clauses) - 1
+	return f.where() + strings.Join(clauses[:last], ", ") + ", and " + clauses[last] + "."
 }
 
 // where begins a sentence on the base size, and names what else differs from today's cluster.
