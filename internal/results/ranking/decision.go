@@ -37,8 +37,9 @@ func (s *Steps) verdict() verdict {
 	}
 
 	hasFaster := s.hasFasterScheduler()
+	moveGainsMore := hasFaster && slices.ContainsFunc(s.FasterWhatIfs(), func(whatIf *Candidate) bool { return whatIf.HasFarLowerMean(first) })
 	switch {
-	case s.rivalTradeOff() != "" && !hasFaster && !s.hasLittleDelay():
+	case s.rivalTradeOff() != "" && !moveGainsMore && !s.hasLittleDelay():
 		return onlyTradeOff
 	case s.otherStartNeedsChange():
 		return startDecides
@@ -63,6 +64,11 @@ func (s *Steps) verdictOnChange() verdict {
 		return harmsWithOtherStart
 	}
 	return clearChange
+}
+
+// OffersOnlyATradeOff reports whether the Verdict names a change that shortens one delay and lengthens the other.
+func (s *Steps) OffersOnlyATradeOff() bool {
+	return s.verdict() == onlyTradeOff || s.verdict() == costlyChange
 }
 
 type concern int
@@ -119,7 +125,8 @@ func (s *Steps) lacksGPUs() bool {
 	first := s.All[0]
 	isLate := first.amount(metrics.WorkDelay) > hoursLate && first.amount("wait.p95_seconds") > longWait && first.mostUndoneJobs() == 0
 	helpsMuch := func(row *Candidate) bool {
-		return row.HasFarLowerMean(first) || !s.IsOtherScheduler(row) && farLowerDelay(row, first) != ""
+		canBeChosen := !s.IsOtherScheduler(row) || slices.Contains(s.FasterWhatIfs(), row)
+		return row.HasFarLowerMean(first) || canBeChosen && farLowerDelay(row, first) != ""
 	}
 	staysLate := !slices.ContainsFunc(s.Rows(), helpsMuch)
 	if !isLate || !staysLate || !s.waitsForGPUs() || s.facts().MissedWaitSeconds > 0 {

@@ -111,6 +111,36 @@ func TestALackOfGPUsDoesNotLeadOverAHalvedJobDelay(t *testing.T) {
 	}
 }
 
+func TestALackOfGPUsDoesNotLeadOverAMoveThatHalvesTheJobDelay(t *testing.T) {
+	for jobMinutes, want := range map[float64]concern{400: tooFewGPUs, 200: noConcern} {
+		today, whatIf := fromToday("yunikorn", metrics.DefaultStep, 600), rowOf("gang", "", "", 600)
+		today.Metrics = append(today.Metrics, metrics.Values{{Name: "wait.p95_seconds", Number: 9000}, {Name: metrics.Interventions, Number: 3}}...)
+		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
+		whatIf.Metrics[5].Number = 60 * jobMinutes
+		if got := StepsAmong([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&whatIf}}}).concern(); got != want {
+			t.Errorf("with a job delay of %v minutes, the concern is %v", jobMinutes, got)
+		}
+	}
+}
+
+func TestASettingThatHalvesTheJobDelayLeadsOverAMoveThatOnlyDoesSo(t *testing.T) {
+	today, setting := fromToday("backfill", metrics.DefaultStep, 20), fromToday("backfill", metrics.SettingRow, 28)
+	today.Metrics[5].Number, setting.Metrics[5].Number = 50*60, 20*60
+	setting.Setup.Step.Setting, setting.Setup.Step.Action = "fair-share", "turn on fair share"
+	if got := besideKubernetes(today, setting).steps.Headline()[0]; !strings.HasPrefix(got, "It is a trade-off to turn on fair share") {
+		t.Error(got)
+	}
+}
+
+func TestOneRangeCoversTheTimeLimitsAndTheStart(t *testing.T) {
+	today, setting := fromToday("backfill", metrics.DefaultStep, 100), fromToday("backfill", metrics.SettingRow, 19)
+	today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 120}
+	got := besideKubernetes(today, setting, fromToday("backfill", metrics.ExactTimesRow, 20)).steps.Headline()[0]
+	if !strings.HasPrefix(got, "Work finishes 2.0m to 1.7h late, depending on what ran before the log, and on the time limits") {
+		t.Error(got)
+	}
+}
+
 func TestSeveralChangesAreNotListedForMinutes(t *testing.T) {
 	today := fromToday("gang", metrics.DefaultStep, 4)
 	today.Metrics = append(today.Metrics, metrics.Value{Name: completion, Number: 36000})

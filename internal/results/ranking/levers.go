@@ -175,8 +175,11 @@ func (s *Steps) bestSetting(t Trials, steps []metrics.StepName, rival *Candidate
 	slices.SortStableFunc(ahead, byAmount(metrics.WorkDelay))
 	for _, c := range ahead {
 		row, err := s.replayed(t, steps, c.step().Setting)
-		if err != nil || row != nil && row.isClearlyAhead(rival) {
-			return row, err
+		if err != nil {
+			return nil, err
+		}
+		if row != nil && (row.isClearlyAhead(rival) || rival == s.All[0] && row.tradesForHalfTheJobDelay(rival)) {
+			return row, nil
 		}
 	}
 	return nil, nil
@@ -188,6 +191,13 @@ func (c *Candidate) isClearlyAhead(rival *Candidate) bool {
 	return clearlyLowerDelay(c, rival) != "" && compared(c, rival).Undone != B && c.hasLessOfBothDelays(rival)
 }
 
+// tradesForHalfTheJobDelay reports whether a row halves a rival's job delay, and adds less than half to its work delay. A site
+// that cares for its small jobs would take that, although it may cost more hours than it gains.
+func (c *Candidate) tradesForHalfTheJobDelay(rival *Candidate) bool {
+	const mostRise = 1.5
+	return farLowerDelay(c, rival) == metrics.JobDelay && c.amount(metrics.WorkDelay) < mostRise*rival.amount(metrics.WorkDelay)
+}
+
 // mayBeAhead reports whether the one replay of a row has a quarter less of one delay than a rival's worst. Where replays
 // vary much, one of a far better row can be no better than the rival's mean.
 func (c *Candidate) mayBeAhead(rival *Candidate) bool {
@@ -195,7 +205,7 @@ func (c *Candidate) mayBeAhead(rival *Candidate) bool {
 		own, worst := c.amount(metric), slices.Max(append(observations(metric, rival.Runs...), 0))
 		return FarApart(own, worst) && own < clearShare*worst
 	}
-	losesMore := compared(c, rival).WorkDelay == B && !c.hasLessOfBothDelays(rival)
+	losesMore := compared(c, rival).WorkDelay == B && !c.hasLessOfBothDelays(rival) && !c.tradesForHalfTheJobDelay(rival)
 	return (isLower(metrics.WorkDelay) || isLower(metrics.JobDelay)) && compared(c, rival).Undone != B && !losesMore
 }
 

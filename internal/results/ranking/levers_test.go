@@ -146,6 +146,31 @@ func TestASettingMustKeepItsLeadInAllReplays(t *testing.T) {
 	}
 }
 
+// costlyTrials has one setting, which takes the job delay from 100 minutes to 40.
+type costlyTrials struct{ workMinutes float64 }
+
+func (t costlyTrials) Settings([]metrics.StepName) ([]*Candidate, error) {
+	row, err := t.Replayed(nil, "strategy")
+	return []*Candidate{row}, err
+}
+
+func (t costlyTrials) Replayed(steps []metrics.StepName, setting string) (*Candidate, error) {
+	row := tabledRow(map[string]float64{"strategy": t.workMinutes}, steps, setting)
+	row.Runs[0].Metrics[5].Number = 40 * 60
+	return row, nil
+}
+
+func TestASettingThatHalvesTheJobDelayMayCostMoreHoursThanItGains(t *testing.T) {
+	for workMinutes, rows := range map[float64]int{1400: 1, 1600: 0} {
+		today := fromToday("backfill", metrics.DefaultStep, 1000)
+		today.Metrics[5].Number = 100 * 60
+		added, err := besideKubernetes(today).steps.TryLevers(costlyTrials{workMinutes})
+		if err != nil || len(added) != rows {
+			t.Errorf("with a work delay of %v minutes: the rows %q and the error %v", workMinutes, names(added), err)
+		}
+	}
+}
+
 func TestASettingThatLedByChanceGivesWayToTheNext(t *testing.T) {
 	trials := tabledTrials{once: map[string]float64{"timeout": 10, "strategy": 20}, replayed: map[string]float64{"timeout": 50, "strategy": 20}}
 	if _, added := withLevers(t, 50, trials); !slices.Equal(added, []string{"strategy alone"}) {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -37,6 +38,9 @@ func (s *Steps) concernClause() string {
 		return facts.MissedCause.Remedy() + ": most of the real waiting was " + facts.MissedCause.Words()
 	case c == missedWaits:
 		return "the real waits have a cause that this replay lacks, such as limits or fewer nodes: here, " + lateBy(metrics.WorkDelay, first)
+	case c == unknownTimeLimits && s.OtherStart() != nil:
+		delays := []float64{first.amount(metrics.WorkDelay), s.exactTimes.amount(metrics.WorkDelay), s.OtherStart().WorkDelaySeconds}
+		return "work finishes " + text.Span(delays, tableprint.Rounded) + " late, depending on what ran before the log, and on the time limits, which it lacks"
 	case c == unknownTimeLimits:
 		return lateBetween(first, s.exactTimes.amount(metrics.WorkDelay)) + ", depending on the time limits, which the log lacks"
 	case facts.PoolsQueues:

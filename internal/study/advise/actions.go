@@ -1,5 +1,7 @@
 package advise
 
+import "cmp"
+
 // actions words each candidate as a part of a decision.
 var actions = map[string]string{
 	"packing":         "pack jobs onto fewer nodes",
@@ -14,6 +16,12 @@ var actions = map[string]string{
 	"reclaim":         "let queues reclaim what they lend",
 	"timeout":         "shorten the timeout for incomplete jobs",
 	"longer-timeout":  "lengthen the timeout for incomplete jobs",
+}
+
+// action words the candidate of a step as precisely as its edit can.
+func (st *step) action() string {
+	e := st.edits[len(st.edits)-1]
+	return cmp.Or(e.action, Action(st.name, e.turnsOn))
 }
 
 // Action is an imperative clause on a candidate, for which Advice.Action is more precise unless it is empty.

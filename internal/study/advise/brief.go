@@ -35,7 +35,7 @@ func (a *Answer) brief() *answer.Brief {
 	}
 
 	shown := a.steps
-	showsWholeLog := a.citesWholeLog() || a.Verdict != Change && a.wholeLogDiffers()
+	showsWholeLog := a.citesWholeLog() || a.Verdict != Change && (a.wholeLogDiffers() || a.citesTradeOff() && a.MeasuresLastJobs())
 	if showsWholeLog {
 		shown = a.whole.steps
 	}
@@ -112,6 +112,8 @@ func (a *Answer) shortVerdict() string {
 	switch {
 	case a.Verdict == Change:
 		return a.advisedSentence() + " " + a.shortEffect()
+	case a.citesTradeOff():
+		return "No setting is clearly better in the whole log. " + a.compared.Verdict()
 	case a.Verdict == TooShort:
 		return tooShort + " Use one with several busy periods."
 	case a.Limits == record.LimitsUnknown:
@@ -120,7 +122,7 @@ func (a *Answer) shortVerdict() string {
 		return "gangplan cannot judge this cluster without the limits of its queues."
 	case !a.Before.hasDelay() && a.earlierJobsFareWorse() && a.first.hasDelay():
 		return "Change nothing: the last jobs are hardly delayed, and no setting clearly helps the earlier ones."
-	case !a.Before.hasDelay():
+	case !a.Before.hasDelay(), a.hasLittleAtStake():
 		return "Change nothing: jobs are hardly delayed."
 	case a.refuted != nil:
 		return "Try a longer log first: the two parts of this one disagree."
@@ -132,6 +134,12 @@ func (a *Answer) shortVerdict() string {
 		return "Change nothing: what helped early in the log did not help later."
 	}
 	return "Change nothing: none of the settings tried is clearly better."
+}
+
+// citesTradeOff reports whether an answer without a change gives the trade-off that run has found. A part of the log may
+// show only one side of it.
+func (a *Answer) citesTradeOff() bool {
+	return a.Limits == "" && a.whole != nil && a.compared != nil && a.compared.OffersOnlyATradeOff()
 }
 
 // baseline names the setup without the advice, which under a what-if is not today's.

@@ -1,7 +1,6 @@
 package advise
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 
@@ -66,8 +65,7 @@ func Settings(s *scenario.Scenario) (all []Setting, err error) {
 			return nil, err
 		}
 		for _, st := range steps {
-			e := st.edits[len(st.edits)-1]
-			all = append(all, Setting{st.to.Scenario, name, cmp.Or(e.action, Action(name, e.turnsOn))})
+			all = append(all, Setting{st.to.Scenario, name, st.action()})
 		}
 	}
 	return all, nil

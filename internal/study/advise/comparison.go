@@ -36,20 +36,21 @@ func (s *search) proposal(today *setup) ([]choice, error) {
 		s.answer.neededReplays = ranking.ManyReplays
 		steps, err = c.compare()
 	}
+	s.answer.compared = steps
 	if steps == nil || !steps.NeedsChange() {
 		return nil, err
 	}
 	return c.changes[steps.Reached().Runs[0]], nil
 }
 
-// compare returns nil if little is at stake, or the rows cannot be ranked.
+// compare returns only the first step if little is at stake, and nil if the rows cannot be ranked.
 func (c *comparison) compare() (*ranking.Steps, error) {
 	first, err := c.row(c.answer.wholeReplayed, nil, metrics.DefaultStep)
 	if first == nil {
 		return nil, err
 	}
 	if alone := ranking.StepsAmong([]*ranking.Candidate{first}); alone == nil || alone.LittleIsAtStake() {
-		return nil, nil
+		return alone, nil
 	}
 
 	later, err := c.laterRows()
@@ -141,7 +142,11 @@ func (c *comparison) lever(on part, steps []metrics.StepName, setting string) (*
 
 	row, err := c.row(on, changes, metrics.CombinedRow)
 	if row != nil {
-		row.Runs[0].Setup.Step.Setting = setting
+		step := row.Runs[0].Setup.Step
+		step.Setting = setting
+		if setting != "" {
+			step.Action = changes[len(changes)-1].action()
+		}
 	}
 	return row, err
 }

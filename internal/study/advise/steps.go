@@ -31,6 +31,9 @@ func (s *search) addSteps(today *setup, advised []choice) error {
 	if err != nil {
 		return err
 	}
+	if s.answer.Verdict == TooShort && s.answer.hasLittleAtStake() { // a longer log would show no more
+		s.answer.Verdict = Nothing
+	}
 	if len(proposed) > 0 {
 		if err := s.reconcile(today, advised, proposed); err != nil {
 			return err
@@ -39,6 +42,8 @@ func (s *search) addSteps(today *setup, advised []choice) error {
 	}
 	return s.measureWholeLog(today, setupAfter(today, proposed))
 }
+
+func (a *Answer) hasLittleAtStake() bool { return a.compared != nil && a.compared.LittleIsAtStake() }
 
 // measureWholeLog lets an answer give the figures of run too.
 func (s *search) measureWholeLog(today, proposed *setup) error {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
@@ -136,6 +137,30 @@ func TestFairShareIsTriedAmongTheUsersOfOneAccount(t *testing.T) {
 		if a := find(t, ask(f, "", policy)); slices.ContainsFunc(a.Tried, func(t Tried) bool { return t.Name == "fair-share" }) {
 			t.Errorf("%s tries fair share for one user", policy)
 		}
+	}
+}
+
+func TestAnAnswerWithoutAChangeAgreesWithTheWholeLog(t *testing.T) {
+	asStep := func(name metrics.StepName, of *trial) *ranking.Candidate {
+		row := of.shown(false)
+		row.Runs[0].Setup = &metrics.Setup{Step: &metrics.Step{Name: name, Start: metrics.AtToday}}
+		return row
+	}
+	today := withMinutes(60, 20)
+	a := Answer{Verdict: Nothing, Before: measuresOf(today), whole: &wholeLog{steps: []*trial{today}}}
+	a.compared = ranking.StepsAmong([]*ranking.Candidate{asStep(metrics.DefaultStep, today), asStep(metrics.PackingStep, withMinutes(20, 40))})
+	if got := a.shortVerdict(); !strings.HasPrefix(got, "No setting is clearly better in the whole log. Packing is a trade-off: work finishes 20m") {
+		t.Error(got)
+	}
+}
+
+// Only every second of the later jobs waits, for eight minutes.
+func TestALogWithLittleAtStakeIsNotTooShort(t *testing.T) {
+	const brief = "  - {id: w%s, queue: a, count: 40, submit: %s, submitEvery: 3h, gpus: 8, duration: 1h}\n"
+	jobs := singles("s", 60, 0) + fmt.Sprintf(brief, "x", "180h") + fmt.Sprintf(brief, "y", "180h52m")
+	a := find(t, ask(parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\nqueues: [{name: a}]\n"+listed+jobs), "", "gang-topology"))
+	if want(t, a, Nothing); a.first.hasDelay() || !a.Before.hasDelay() || a.shortVerdict() != "Change nothing: jobs are hardly delayed." {
+		t.Errorf("%+v, %+v: %s", a.first, a.Before, a.shortVerdict())
 	}
 }
 

@@ -65,7 +65,7 @@ func (r *Report) brief() *answer.Brief {
 		}
 	}
 	b.Legend = []string{"These are the last " + r.countJobs(r.Scored) + " of the log, to which nothing was fitted."}
-	if r.grades() != r.Match.Opening() {
+	if r.record != nil && !r.Stated { // run grades by this figure
 		mean := r.record.Pair("mean")
 		b.Legend = append(b.Legend, "In the whole log, the mean wait was "+tableprint.Rounded(mean.Recorded)+", and is "+tableprint.Rounded(mean.Predicted)+" here.")
 	}

@@ -90,6 +90,12 @@ func TestTheTableHasTheSettingThatLeadsTheHeadline(t *testing.T) {
 	}
 }
 
+func TestASweepWithoutAGainNamesTheSizesAtWhichTheDelayBeginsAndEnds(t *testing.T) {
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
+  workload: {jobs: [{id: job, count: 4, gpus: 8, duration: 2h}]}}`
+	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2,3,4,8"), "On 2 nodes, work finishes 60m late, on 1 node 3.0h, and on 4 nodes 0s.")
+}
+
 func TestASmallLeadInOneReplayMustRecur(t *testing.T) {
 	line := func(minutes ...float64) stepLine {
 		return stepLine{Steps: &ranking.Steps{All: lists.Map(minutes, func(m float64) *ranking.Candidate {

@@ -124,20 +124,15 @@ func (f *Finding) proposalSentence(proposing *ranking.Steps) string {
 		row:     func(stepLine) *ranking.Candidate { return proposing.Reached() },
 		earlier: func(l stepLine) []*ranking.Candidate { return l.All[:1] },
 	}
-	both, isMeasured := f.gapOf(lever)
-	if !isMeasured {
+	if _, isMeasured := f.gapOf(lever); !isMeasured {
 		return sentence
 	}
 
-	worth := both.worth()
-	if work, _ := f.gapBy(isBehindInWorkDelay, lever); work.near != both.near {
-		worth += " by the job delay, and " + work.worth() + " by the work delay"
-	}
 	subject := " That"
 	if proposing.Reached() != proposing.Proposed() {
 		subject = " Together that"
 	}
-	return sentence + subject + " is worth " + worth + f.withQuotas() + "."
+	return sentence + subject + " is worth " + f.worthOf(lever) + f.withQuotas() + "."
 }
 
 // withQuotas says how the added nodes are divided, if today's jobs wait for quota. Fewer may do if one queue gets them all.
@@ -148,15 +143,15 @@ func (f *Finding) withQuotas() string {
 	return ", if all quotas grow alike"
 }
 
-// byWorkDelay keeps a buyer from taking the worth of a gain for that in work delay, if the job delay accounts for it.
-// Otherwise it is "".
-func (f *Finding) byWorkDelay(g gain) string {
+// worthOf words the nodes that a gain is worth. It adds those by the work delay if the job delay accounts for more, so that
+// a buyer does not take one for the other.
+func (f *Finding) worthOf(g gain) string {
 	both, _ := f.gapOf(g)
 	work, _ := f.gapBy(isBehindInWorkDelay, g)
-	if f.sizes.looksDown() || work.near == both.near {
-		return ""
+	if work.near == both.near {
+		return both.worth()
 	}
-	return "By the work delay alone, " + g.noun + " is worth " + work.worth() + "."
+	return both.worth() + " (" + work.worth() + " by the work delay)"
 }
 
 // worthSentences says in nodes what borrowing and each step give at the base size.
@@ -187,9 +182,6 @@ func (f *Finding) worthSentences() (sentences []string) {
 		sentences = []string{f.where() + f.worthClauses(measured) + "."}
 	case len(all) == 0:
 		sentences = f.noWorth()
-	}
-	if len(measured) > 0 && f.byWorkDelay(measured[0]) != "" {
-		sentences = append(sentences, f.byWorkDelay(measured[0]))
 	}
 	if needsMore && proposing == nil {
 		sentences = append(sentences, base.Verdict())
@@ -266,11 +258,21 @@ func (f *Finding) noWorth() []string {
 	return sentences
 }
 
-// effectOfSize gives the work delay of the first step at the base size, and at the smallest and the largest.
+// effectOfSize gives the work delay of the first step at the base size, at the smallest, and at the first that all but
+// ends it or else the largest.
 func (f *Finding) effectOfSize() string {
 	base, lines := f.centralSteps(), f.linesBySize()
 	clauses := []string{"work finishes " + ranking.WorkDelayOf(base.All[0]) + " late"}
-	for _, end := range []stepLine{lines[0], lines[len(lines)-1]} {
+	const leftOver = 0.1
+	larger := lines[slices.Index(lines, base):]
+	enough := slices.IndexFunc(larger, func(l stepLine) bool {
+		return l.All[0].Amount(metrics.WorkDelay) < leftOver*base.All[0].Amount(metrics.WorkDelay)
+	})
+	if enough < 0 {
+		enough = len(larger) - 1
+	}
+
+	for _, end := range []stepLine{lines[0], larger[enough]} {
 		if end != base {
 			clauses = append(clauses, "on "+text.Count(f.sizes.sizeOf(end.first), f.sizes.unit())+" "+ranking.WorkDelayOf(end.All[0]))
 		}
@@ -297,8 +299,11 @@ func (f *Finding) worthClauses(measured []gain) string {
 	base, sizes := f.centralSteps(), f.sizes
 	amount := func(g gain) string {
 		gap, _ := f.gapOf(g)
-		if sizes.looksDown() {
+		switch {
+		case sizes.looksDown():
 			return gap.spared()
+		case g.noun == measured[0].noun:
+			return f.worthOf(g)
 		}
 		return gap.worth()
 	}
