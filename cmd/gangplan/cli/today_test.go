@@ -30,7 +30,7 @@ func TestHeadlinesOfLogs(t *testing.T) {
 		{"run sacct.txt.gz --nodes 12x8 --price 2.50", "Keep the scheduler: work finishes 17m late.", "worth"},
 		{"run sacct.txt.gz --nodes 3x4x8", "17m late. Topology starts to pay at about 8:1 uplinks", "gangs"},
 		{"sweep sacct.txt.gz --nodes 12x8 --vary nodes=12,14 --plots=false --out a", "On 12 nodes, work finishes 17m late", "gangs"},
-		{"run lone-gang.csv.gz --nodes 8x8 --policy per-pod --steps --price 2.50", "job 113 holds 56 GPUs idle for 35d", "worth"},
+		{"run lone-gang.csv.gz --nodes 8x8 --policy per-pod --steps --price 2.50", "job 113 holds 56 GPUs idle for up to 35d", "worth"},
 		{"run priorities.csv.gz --nodes 8x8", "work finishes 3.0h late instead of 7.1h", "22h"},
 		{"advise quiet-end.csv.gz --nodes 8x8 --policy per-pod", "packing, then gang-admission. Work finishes 1.4h late instead of 32h.", "23m"},
 		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8 --plots=false --out b", "packing is worth over 2 nodes", "at most"},
