@@ -140,6 +140,20 @@ func TestNextFollowsTheStartAndTheRecord(t *testing.T) {
 	}
 }
 
+func TestABacktestOfQuietJobsDoesNotOpenWithAGoodMatch(t *testing.T) {
+	log := "submit_seconds,duration_seconds,gpus,recorded_wait_seconds\n"
+	for i := range 200 {
+		log += fmt.Sprintf("%d,3600,8,1\n", 7200*i)
+	}
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", log)
+
+	brief := oneLineBrief(t, "backtest log.csv --nodes 1x8")
+	if !strings.Contains(brief, "real waits. The scored jobs hardly wait") || strings.Count(brief, "hardly wait") != 1 {
+		t.Error(brief)
+	}
+}
+
 func TestARunSaysWhatItsNextCommandWillAskFor(t *testing.T) {
 	log := "submit_seconds,duration_seconds,gpus,queue\n"
 	for i := range 100 {

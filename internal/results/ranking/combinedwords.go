@@ -93,7 +93,7 @@ func (s *Steps) combinedClause() string {
 // partsAlone gives the delay with each part of the combined row that has a row of its own.
 func (s *Steps) partsAlone() string {
 	metric := metrics.JobDelay
-	if compared(s.combined, s.All[0]).WorkDelay == A {
+	if compared(s.combined, s.All[0]).WorkDelay == A && !s.citesJobDelay() {
 		metric = metrics.WorkDelay
 	}
 

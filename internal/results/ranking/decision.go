@@ -37,7 +37,10 @@ func (s *Steps) verdict() verdict {
 	}
 
 	hasFaster := s.hasFasterScheduler()
-	moveGainsMore := hasFaster && slices.ContainsFunc(s.FasterWhatIfs(), func(whatIf *Candidate) bool { return whatIf.HasFarLowerMean(first) })
+	gainsMore := func(whatIf *Candidate) bool {
+		return whatIf.HasFarLowerMean(first) || s.setting != nil && whatIf.Beats(s.setting) && compared(whatIf, s.setting).JobDelay == A
+	}
+	moveGainsMore := hasFaster && slices.ContainsFunc(s.FasterWhatIfs(), gainsMore)
 	switch {
 	case s.rivalTradeOff() != "" && !moveGainsMore && !s.hasLittleDelay():
 		return onlyTradeOff
@@ -75,7 +78,7 @@ type concern int
 
 const (
 	noConcern   concern = iota
-	missedWaits         // the replay lacks most of the recorded waiting
+	missedWaits         // the replay lacks most of the recorded waiting, or its main cause
 	unknownTimeLimits
 	tooFewGPUs
 )
@@ -84,7 +87,7 @@ const (
 func (s *Steps) concern() concern {
 	halvesDelay := 2*s.Proposed().amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)
 	switch {
-	case s.lacksRecordedWaits() && !halvesDelay:
+	case (s.lacksRecordedWaits() || s.facts().MissedCause != "") && !halvesDelay:
 		return missedWaits
 	case s.RestsOnTimeLimits():
 		return unknownTimeLimits
@@ -111,7 +114,7 @@ func (s *Steps) NeedsNodes() bool {
 func (s *Steps) waitsForGPUs() bool {
 	first := s.All[0]
 	forGPUs := first.waitingSeconds(capacityWait)
-	if first.limitLeavesNoGPUFree() {
+	if first.limitLeavesNoGPUFree() || first.Runs[0].WaitingTime != nil && first.booksCluster() {
 		forGPUs += first.waitingSeconds(quotaWait)
 	}
 	isMainCause := forGPUs > first.waitingSeconds(metrics.WaitingTotal)/2

@@ -29,6 +29,9 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}}}
 		today.Setup.Step.MissedWaitSeconds, today.Setup.Step.MissedCause = 9000, cause
 		wantConclusion(t, besideKubernetes(today), want)
+
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 4000})
+		wantConclusion(t, besideKubernetes(today), want)
 	}
 }
 
@@ -99,6 +102,14 @@ func TestAHalvedJobDelayIsCitedBeforeASmallGainInWorkDelay(t *testing.T) {
 		"Let the queues borrow: the average job finishes 20m late instead of 50m. With packing alone, work finishes 40m late instead of 50m.")
 }
 
+func TestThePartsOfACombinationHaveTheDelayOfItsHeadline(t *testing.T) {
+	today, packed, borrowing, both := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 50),
+		fromToday("gang", metrics.BorrowingRow, 50), borrowingWithPacking(43)
+	borrowing.Metrics[5].Number, both.Metrics[5].Number = 40*60, 20*60
+	wantConclusion(t, besideKubernetes(today, packed, borrowing, both), "Let the queues borrow, with packing: "+
+		"the average job finishes 20m late instead of 50m. One part alone leaves 40m with borrowing, or 50m with packing.")
+}
+
 func TestALackOfGPUsDoesNotLeadOverAHalvedJobDelay(t *testing.T) {
 	for jobMinutes, want := range map[float64]concern{400: tooFewGPUs, 200: noConcern} {
 		today, packed := fromToday("gang", metrics.DefaultStep, 600), fromToday("gang", metrics.PackingStep, 700)
@@ -129,6 +140,24 @@ func TestASettingThatHalvesTheJobDelayLeadsOverAMoveThatOnlyDoesSo(t *testing.T)
 	setting.Setup.Step.Setting, setting.Setup.Step.Action = "fair-share", "turn on fair share"
 	if got := besideKubernetes(today, setting).steps.Headline()[0]; !strings.HasPrefix(got, "It is a trade-off to turn on fair share") {
 		t.Error(got)
+	}
+
+	setting.Metrics[5].Number = 24 * 60
+	if got := besideKubernetes(today, setting).steps.verdict(); got != fasterScheduler {
+		t.Errorf("where the move is better in both delays, the verdict is %v", got)
+	}
+}
+
+func TestAClusterThatIsBookedNeedsNodes(t *testing.T) {
+	for isCluster, want := range map[bool]bool{true: true, false: false} {
+		today := fromToday("gang", metrics.DefaultStep, 20)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: bookedQuota, Number: 100})
+		today.WaitingTime = &metrics.WaitingTime{QuotaIsCluster: isCluster, Metrics: metrics.Values{
+			{Name: capacityWait, Number: 4}, {Name: quotaWait, Number: 4}, {Name: metrics.WaitingTotal, Number: 10},
+		}}
+		if got := besideKubernetes(today).steps.NeedsNodes(); got != want {
+			t.Errorf("if the quota is the cluster (%v): got %v", isCluster, got)
+		}
 	}
 }
 

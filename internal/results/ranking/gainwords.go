@@ -34,7 +34,7 @@ func Gain(before, after *Candidate) (gain string) {
 	switch {
 	case c.Outright && c.Undone == A:
 		return fmt.Sprintf("%s GPU-hours stay undone instead of %s", hours(after.amount(metrics.UndoneWork)), hours(before.amount(metrics.UndoneWork)))
-	case c.WorkDelay == A && farLowerDelay(after, before) != metrics.JobDelay:
+	case c.WorkDelay == A:
 		gain = changeOf(metrics.WorkDelay, before, after)
 	case c.JobDelay == A:
 		gain = changeOf(metrics.JobDelay, before, after)

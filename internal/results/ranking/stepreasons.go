@@ -28,7 +28,11 @@ func (s *Steps) stepReasons() []string {
 		return slices.DeleteFunc([]string{s.together(), s.alternative(), faster, s.remainingWait()}, isEmpty)
 	}
 	levers := []string{strings.TrimSpace(s.smallerLever() + " " + s.together()), faster}
-	details := []string{s.topologyNeedsCohort(), s.blockingStays(), s.earlierSteps(), s.whenTopologyPays(), s.laterSteps(), s.remainingWait()}
+	topology := s.whenTopologyPays()
+	if rest, isOnTopology := strings.CutPrefix(topology, "Topology "); isOnTopology && s.FasterScheduler() != "" { // which may have topology too
+		topology = "Under " + s.All[0].Name + ", topology " + rest
+	}
+	details := []string{s.topologyNeedsCohort(), s.blockingStays(), s.earlierSteps(), topology, s.laterSteps(), s.remainingWait()}
 	return slices.DeleteFunc(slices.Concat(levers, details), isEmpty)
 }
 
@@ -73,7 +77,7 @@ func (s *Steps) smallerLever() string {
 	if s.leversDisagree() && compared(chosen, s.Borrowing).WorkDelay == A {
 		return text.Sentence("with " + changes + " instead, " + Gain(s.Borrowing, chosen))
 	}
-	if s.bothLowerWorkDelay() && farLowerDelay(s.Borrowing, first) != metrics.JobDelay { // the headline has named that delay
+	if s.bothLowerWorkDelay() && !s.citesJobDelay() { // the headline has named that delay
 		return text.Sentence(changes + text.Plural(s.Enough, " alone gives ", " alone give ") + rounded(chosen, metrics.WorkDelay))
 	}
 	return text.Sentence("with " + changes + " alone, " + Gain(first, chosen))

@@ -128,7 +128,18 @@ func (s *Steps) singleProposal() string {
 	if s.hasRanges() {
 		return s.proposalWith(lateBetween(proposed, *other.ChangedWorkDelaySeconds) + " instead of " + spanWith(first, other.WorkDelaySeconds))
 	}
+	if s.citesJobDelay() {
+		return s.proposalWith(changeOf(metrics.JobDelay, first, proposed) + drawbackOf(first, proposed))
+	}
 	return s.proposalWith(Gain(first, proposed))
+}
+
+// citesJobDelay reports whether borrowing or a combination is proposed for a halved job delay, and takes little off the work
+// delay. By that figure a step could seem the better choice.
+func (s *Steps) citesJobDelay() bool {
+	first, proposed := s.All[0], s.Proposed()
+	standsBesideSteps := proposed == s.combined || proposed == s.Borrowing && s.combined == nil
+	return standsBesideSteps && farLowerDelay(proposed, first) == metrics.JobDelay && !compared(proposed, first).Outright
 }
 
 func (s *Steps) proposalWith(gain string) string {

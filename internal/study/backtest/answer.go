@@ -59,6 +59,9 @@ func (r *Report) brief() *answer.Brief {
 		KeepsLeadShort: true,
 		Table:          tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
 	}
+	if quiet := notice.List(r.Findings).Only(noContention); quiet != nil && r.Match != record.Poor { // any simulation matches those
+		b.Headline = slices.Insert(b.Headline, 0, quiet[0].Brief())
+	}
 	for _, row := range r.Rows {
 		if row.Size == file.AllSizes {
 			b.Table.Rows = append(b.Table.Rows, []string{row.Statistic + " wait", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)})

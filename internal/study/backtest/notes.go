@@ -144,8 +144,7 @@ func (r *Report) evidenceNotes() (notes notice.List) {
 		notes.Add(notice.Doubt("unused-stated-waits", "The waits that you stated are not used, because the log has its own."))
 	}
 	if mean := &r.Rows[0]; mean.Recorded < record.Slack && mean.Raw < record.Slack {
-		notes.Add(notice.Doubt(noContention, "The scored jobs hardly wait, so the log does not show how well waits under contention are predicted.").
-			WithShort("But the scored jobs hardly wait, so they do not test a busy cluster."))
+		notes.Add(notice.Doubt(noContention, "The scored jobs hardly wait, so they do not test a busy cluster."))
 	}
 	switch scored := r.countJobs(r.Scored); {
 	case r.Scored < demand.JobsForMatch:

@@ -21,7 +21,7 @@ type Reference struct {
 }
 
 // Waits are in seconds, and nil where they are unknown.
-type Waits struct{ mean, p95 *float64 }
+type Waits struct{ mean, p90, p95 *float64 }
 
 // WaitsOf returns those of all jobs that start in a run.
 func WaitsOf(r *report.Run) Waits {
@@ -31,7 +31,7 @@ func WaitsOf(r *report.Run) Waits {
 		}
 		return nil
 	}
-	return Waits{get("mean"), get("p95")}
+	return Waits{get("mean"), get("p90"), get("p95")}
 }
 
 // ReferenceOf returns the reference for the waits of all jobs. It has none unless nine jobs in ten have a
@@ -53,7 +53,7 @@ func ReferenceOf(s *scenario.Scenario) Reference {
 	if len(recorded) == 0 || 10*len(recorded) < 9*jobs {
 		return newReference(s, Waits{})
 	}
-	return newReference(s, Waits{new(Statistic("mean", recorded)), new(Statistic("p95", recorded))})
+	return newReference(s, Waits{new(Statistic("mean", recorded)), new(Statistic("p90", recorded)), new(Statistic("p95", recorded))})
 }
 
 func newReference(s *scenario.Scenario, waits Waits) Reference {
@@ -79,13 +79,14 @@ func Mismatch(s *scenario.Scenario, d *report.Document) notice.List {
 	all := &d.Backtest[len(d.Backtest)-1]
 	for i, r := range all.Runs {
 		if r.Mean != nil { // otherwise a job never fits, which must not hide how far off the others are
-			runs[i] = Waits{r.Mean, r.P95}
+			runs[i].mean, runs[i].p95 = r.Mean, r.P95
 		}
 	}
-	return newReference(s, Waits{all.Recorded.Mean, all.Recorded.P95}).Mismatch(runs)
+	return newReference(s, Waits{all.Recorded.Mean, ReferenceOf(s).waits.p90, all.Recorded.P95}).Mismatch(runs)
 }
 
-// Mismatch returns a note if the mean wait of no run comes within a factor of two of the recorded one, or else its p95.
+// Mismatch returns a note if the mean wait of no run comes within a factor of two of the recorded one, or else its p95, or
+// if all runs have the error that makes a match poor for the other commands.
 // A scenario that has been tested may since have been changed on purpose, and then other waits than the
 // recorded ones are its point. Its match is that of the test.
 func (r Reference) Mismatch(runs []Waits) notice.List {
@@ -102,7 +103,27 @@ func (r Reference) Mismatch(runs []Waits) notice.List {
 	if nearest, isFar := nearestTo(r.waits.p95, lists.Map(runs, func(w Waits) *float64 { return w.p95 }), Slack); isFar {
 		return poorMatch("its p95 wait was %s, and here it is %s", tableprint.Rounded(*r.waits.p95), tableprint.Rounded(nearest))
 	}
-	return nil
+	return r.waits.pooledMismatch(runs)
+}
+
+// pooledMismatch grades as Record.WholeError does, and names the mean of the best run, unless only its p90 is that far off.
+func (recorded Waits) pooledMismatch(runs []Waits) notice.List {
+	isUnknown := func(w Waits) bool { return w.mean == nil || w.p90 == nil }
+	if isUnknown(recorded) || len(runs) == 0 || slices.ContainsFunc(runs, isUnknown) {
+		return nil
+	}
+
+	pairsOf := func(run Waits) []Pair { return []Pair{{*recorded.mean, *run.mean}, {*recorded.p90, *run.p90}} }
+	best := pairsOf(slices.MinFunc(runs, func(a, b Waits) int { return cmp.Compare(Error(pairsOf(a)), Error(pairsOf(b))) }))
+	if MatchOf(Error(best)) != Poor {
+		return nil
+	}
+
+	statistic, p := "mean", best[0]
+	if MatchOf(Error(best[:1])) != Poor {
+		statistic, p = "p90", best[1]
+	}
+	return poorMatch("its %s wait was %s, and here it is %s", statistic, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
 }
 
 // nearestTo returns the nearest of the known simulated waits, and whether all are off twofold once a slack is added.

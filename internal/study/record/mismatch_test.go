@@ -6,7 +6,7 @@ import (
 )
 
 func TestAMismatchIsInTheMeanOrElseInTheP95(t *testing.T) {
-	hours := func(mean, p95 float64) Waits { return Waits{new(3600 * mean), new(3600 * p95)} }
+	hours := func(mean, p95 float64) Waits { return Waits{mean: new(3600 * mean), p95: new(3600 * p95)} }
 	for _, c := range []struct {
 		recorded Waits
 		runs     []Waits
@@ -21,6 +21,20 @@ func TestAMismatchIsInTheMeanOrElseInTheP95(t *testing.T) {
 		got := strings.Join(Reference{waits: c.recorded}.Mismatch(c.runs).Strings(), "")
 		if !strings.HasSuffix(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}
+
+func TestAMatchThatIsPoorForTheOtherCommandsIsPoorForARun(t *testing.T) {
+	hours := func(mean, p90 float64) Waits { return Waits{mean: new(3600 * mean), p90: new(3600 * p90)} }
+	for want, runs := range map[string][]Waits{
+		"":          {hours(5.5, 20), hours(8, 30)},
+		"mean wait": {hours(5.5, 24)},
+		"p90 wait":  {hours(7, 15)},
+	} {
+		got := strings.Join(Reference{waits: hours(10, 40)}.Mismatch(runs).Strings(), "")
+		if !strings.Contains(got, want) || (got == "") != (want == "") {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

@@ -53,7 +53,7 @@ func explainMissedWait(s *scenario.Scenario, d *report.Document) notice.List {
 	first := steps.All[0]
 	facts := first.Runs[0].Setup.Step
 	facts.MissedWaitSeconds = *recorded.Mean
-	if *recorded.Mean < 2*first.Amount(record.MetricOf("mean")) {
+	if mean := (record.Pair{Recorded: *recorded.Mean, Predicted: first.Amount(record.MetricOf("mean"))}); !mean.TooShort() {
 		return nil
 	}
 

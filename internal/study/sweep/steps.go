@@ -29,17 +29,6 @@ func (l stepLine) ownLever() *ranking.Candidate {
 	return l.whole.Reached()
 }
 
-// proposing returns the steps whose proposal opens the answer. It is nil if that is one step or borrowing, whose worth says enough.
-func (l stepLine) proposing() *ranking.Steps {
-	switch {
-	case l.ownLever() != nil:
-		return l.whole
-	case l.NeedsChange() && len(l.Changes(l.Proposed())) > 1:
-		return l.Steps
-	}
-	return nil
-}
-
 // lacks reports whether run would advise a row that the sweep's table lacks.
 func (l stepLine) lacks(row *ranking.Candidate) bool {
 	return l.whole.NeedsChange() && !l.whole.RestsOnTimeLimits() && !slices.Contains(l.Rows(), row)

@@ -113,6 +113,14 @@ func isBehindInWorkDelay(c, other *ranking.Candidate) bool {
 	return c.Amount(metrics.WorkDelay)-other.Amount(metrics.WorkDelay) > time.Minute.Seconds()
 }
 
+// gainOf is all that some steps of the base size propose.
+func gainOf(proposing *ranking.Steps) gain {
+	return gain{
+		row:     func(stepLine) *ranking.Candidate { return proposing.Reached() },
+		earlier: func(l stepLine) []*ranking.Candidate { return l.All[:1] },
+	}
+}
+
 // proposalSentence gives the proposal of some steps of the base size, and says what all of it is worth.
 func (f *Finding) proposalSentence(proposing *ranking.Steps) string {
 	sentence := f.where() + proposing.Proposal() + "."
@@ -120,10 +128,7 @@ func (f *Finding) proposalSentence(proposing *ranking.Steps) string {
 		return sentence
 	}
 
-	lever := gain{
-		row:     func(stepLine) *ranking.Candidate { return proposing.Reached() },
-		earlier: func(l stepLine) []*ranking.Candidate { return l.All[:1] },
-	}
+	lever := gainOf(proposing)
 	if _, isMeasured := f.gapOf(lever); !isMeasured {
 		return sentence
 	}
@@ -151,7 +156,26 @@ func (f *Finding) worthOf(g gain) string {
 	if work.near == both.near {
 		return both.worth()
 	}
-	return both.worth() + " (" + work.worth() + " by the work delay)"
+	return both.worth() + " by the job delay (" + work.worth() + " by the work delay)"
+}
+
+// proposing returns the steps whose proposal opens the answer. It is nil where worths say enough: those of one gain, or of
+// gains that the sizes tell apart, and the nodes that a step spares with all before it.
+func (f *Finding) proposing() *ranking.Steps {
+	base := f.centralSteps()
+	switch {
+	case base.ownLever() != nil:
+		return base.whole
+	case !base.NeedsChange() || f.sizes.looksDown():
+		return nil
+	}
+
+	proposed, _ := f.gapOf(gainOf(base.Steps))
+	seemsLikeOthers := proposed.near == 0 && len(f.gains()) > 1
+	if len(base.Changes(base.Proposed())) > 1 || seemsLikeOthers {
+		return base.Steps
+	}
+	return nil
 }
 
 // worthSentences says in nodes what borrowing and each step give at the base size.
@@ -169,10 +193,7 @@ func (f *Finding) worthSentences() (sentences []string) {
 	// A step that has no worth of its own may be needed for a later one, or to replace the operator.
 	needsMore := slices.ContainsFunc(base.All[1:base.Enough+1], func(step *ranking.Candidate) bool { return !gainsAt(measured, step) })
 	needsMore = needsMore || len(measured) < len(all)
-	proposing := base.proposing()
-	if proposing == base.Steps && f.sizes.looksDown() { // what a step spares includes the earlier ones
-		proposing = nil
-	}
+	proposing := f.proposing()
 	switch {
 	case proposing != nil && len(measured) == 0:
 		sentences = []string{f.proposalSentence(proposing)}
@@ -354,7 +375,11 @@ func (f *Finding) finerSizes() []int {
 		direction = -1
 	}
 
-	for _, g := range f.gains() {
+	all := f.gains()
+	if proposing := f.proposing(); proposing != nil && !f.sizes.looksDown() {
+		all = slices.Insert(all, 0, gainOf(proposing))
+	}
+	for _, g := range all {
 		gap, isMeasured := f.gapOf(g)
 		more := lists.Map(gap.narrowing(), func(distance int) int { return base + direction*distance })
 		more = lists.Filter(more, func(nodes int) bool { return nodes > 0 && !slices.Contains(known, nodes) })

@@ -59,7 +59,7 @@ func TestAWorthThatRestsOnTheJobDelayAlsoGivesThatOfTheWorkDelay(t *testing.T) {
 	const queues = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, steps: true, today: gang,
   scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 56}}, {name: b, quota: {gpu: 8}}], workload: {jobs: [
   {id: large, queue: a, count: 2, gpus: 40, duration: 10h}, {id: small, queue: b, count: 7, submit: 30h, gpus: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, queues, "nodes=8,12,56"), "borrowing is worth 4 to 48 nodes", "borrowing is worth 4 to 48 nodes (at most 4 nodes by the work delay)")
+	wantInBrief(t, briefOfSteps(t, queues, "nodes=8,12,56"), "borrowing is worth 4 to 48 nodes", "borrowing is worth 4 to 48 nodes by the job delay (at most 4 nodes by the work delay)")
 }
 
 func TestASweepBeginsAtToday(t *testing.T) {
