@@ -149,7 +149,7 @@ func TestABacktestOfQuietJobsDoesNotOpenWithAGoodMatch(t *testing.T) {
 	write(t, "log.csv", log)
 
 	brief := oneLineBrief(t, "backtest log.csv --nodes 1x8")
-	if !strings.Contains(brief, "real waits. The scored jobs hardly wait") || strings.Count(brief, "hardly wait") != 1 {
+	if !strings.Contains(brief, "real waits. > The scored jobs hardly wait") || strings.Count(brief, "hardly wait") != 1 {
 		t.Error(brief)
 	}
 }
