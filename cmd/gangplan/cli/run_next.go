@@ -65,6 +65,8 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	switch other := compared.OtherStart(); {
 	case record.CanBacktest(s) && !f.isWhatIf && !(isTrusted && hasDecision):
 		return nextOnSameInput(cmd, "backtest", policy...)
+	case compared.WaitsForTimeLimits(): // any other command would decide without them
+		return nil
 	case asksForSize: // a plan includes the search of advise
 		return nextOnSameInput(cmd, "plan", policy...)
 	case compared.NeedsChange() && compared.RestsOnGuess() && !statesNetwork: // advise leaves guessed models out, and so would not find the gain

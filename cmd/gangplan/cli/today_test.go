@@ -168,6 +168,11 @@ func TestARunSaysWhatItsNextCommandWillAskFor(t *testing.T) {
 			t.Error(brief)
 		}
 	}
+
+	const want = "If the queues share one pool, today's cluster meets the target."
+	if brief := oneLineBrief(t, "plan log.csv --nodes 4x8"); !strings.Contains(brief, want) {
+		t.Error(brief)
+	}
 }
 
 // A drawnJob has its times in seconds.

@@ -61,6 +61,10 @@ type Step struct {
 	// MissedCause is set with it, if most of the recorded waiting had a cause that no replay has.
 	MissedCause RecordedCause `json:"missed_cause,omitempty"`
 
+	// WithExactLimits is in the first step, if the log lacks time limits and only exact ones call for a change. It words that
+	// change and its gain as an imperative clause.
+	WithExactLimits string `json:"with_exact_limits,omitempty"`
+
 	// OtherStart is in the first step, if a guess about the start of the log changes the answer.
 	OtherStart *OtherStart `json:"other_start,omitempty"`
 

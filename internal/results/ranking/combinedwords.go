@@ -120,7 +120,7 @@ func (s *Steps) together() string {
 	clearGain := clearlyLowerDelay(s.combined, proposed)
 	metric := cmp.Or(clearGain, metrics.WorkDelay)
 	doubt := s.guessClauseIf(s.combinedRestsOnGuess())
-	if clearGain == "" {
+	if clearGain == "" && compared(s.combined, proposed).WorkDelay != A {
 		doubt += ", but the replays overlap"
 	}
 	doubt += drawbackOf(proposed, s.combined)

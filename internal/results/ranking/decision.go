@@ -77,9 +77,10 @@ func (s *Steps) OffersOnlyATradeOff() bool {
 type concern int
 
 const (
-	noConcern   concern = iota
-	missedWaits         // the replay lacks most of the recorded waiting, or its main cause
-	unknownTimeLimits
+	noConcern             concern = iota
+	missedWaits                   // the replay lacks most of the recorded waiting, or its main cause
+	unknownTimeLimits             // exact ones would gain as much as the proposed setting
+	changeNeedsTimeLimits         // a row would win with exact ones
 	tooFewGPUs
 )
 
@@ -91,6 +92,8 @@ func (s *Steps) concern() concern {
 		return missedWaits
 	case s.RestsOnTimeLimits():
 		return unknownTimeLimits
+	case s.facts().WithExactLimits != "":
+		return changeNeedsTimeLimits
 	case s.lacksGPUs():
 		return tooFewGPUs
 	}

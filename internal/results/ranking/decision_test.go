@@ -161,6 +161,16 @@ func TestAClusterThatIsBookedNeedsNodes(t *testing.T) {
 	}
 }
 
+func TestAChangeThatOnlyExactTimeLimitsShowLeads(t *testing.T) {
+	today := fromToday("slurm", metrics.DefaultStep, 20)
+	today.Setup.Step.WithExactLimits = "let the queues borrow"
+	f := besideKubernetes(today)
+	wantConclusion(t, f, "The log lacks time limits. With exact ones, let the queues borrow.")
+	if !f.steps.WaitsForTimeLimits() {
+		t.Error("the next command would not wait for the time limits")
+	}
+}
+
 func TestOneRangeCoversTheTimeLimitsAndTheStart(t *testing.T) {
 	today, setting := fromToday("backfill", metrics.DefaultStep, 100), fromToday("backfill", metrics.SettingRow, 19)
 	today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 120}

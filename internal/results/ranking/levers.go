@@ -209,14 +209,24 @@ func (c *Candidate) mayBeAhead(rival *Candidate) bool {
 	return (isLower(metrics.WorkDelay) || isLower(metrics.JobDelay)) && compared(c, rival).Undone != B && !losesMore
 }
 
-// gainsByCombining reports whether a combination beats the first step, and has far less delay than every lever alone,
-// at least in the mean.
+// gainsByCombining reports whether a combination beats the first step, and is far better than every lever alone, at least in
+// the mean.
 func (s *Steps) gainsByCombining(combined *Candidate) bool {
+	first := s.All[0]
 	isAsGood := func(alone *Candidate) bool {
-		isClearlyBeaten := alone != nil && beats(combined, alone) && clearlyLowerDelay(combined, alone) != ""
-		return alone != nil && !isClearlyBeaten && !combined.HasFarLowerMean(alone)
+		if alone == nil || combined.HasFarLowerMean(alone) {
+			return false
+		}
+		isFarBetter := clearlyLowerDelay(combined, alone) != "" || combined.hasFarMoreGain(alone, first)
+		return !beats(combined, alone) || !isFarBetter
 	}
-	return beats(combined, s.All[0]) && !slices.ContainsFunc([]*Candidate{s.chosen(), s.Borrowing, s.setting}, isAsGood)
+	return beats(combined, first) && !slices.ContainsFunc([]*Candidate{s.chosen(), s.Borrowing, s.setting}, isAsGood)
+}
+
+// hasFarMoreGain reports whether a row takes a quarter off the first row's work delay, and another has under three quarters of that gain.
+func (c *Candidate) hasFarMoreGain(other, first *Candidate) bool {
+	gainOf := func(row *Candidate) float64 { return first.amount(metrics.WorkDelay) - row.amount(metrics.WorkDelay) }
+	return c.HasFarLowerMean(first) && gainOf(other) < clearShare*gainOf(c)
 }
 
 // replayed is Trials.Replayed that names the row. It also returns nil for a row that cannot be ranked.

@@ -68,6 +68,10 @@ func TestLeversAreTriedAloneAndTogether(t *testing.T) {
 			25, minutes{"borrowing": 50, "packing borrowing": 5},
 			"Pack pods onto few nodes: work finishes 25m late instead of 50m, and 5.0m with borrowing too.", []string{"borrowing alone", "with packing too"},
 		},
+		{
+			40, minutes{"borrowing": 43, "packing borrowing": 33},
+			"Pack pods onto few nodes: work finishes 40m late instead of 50m.", []string{"borrowing alone", "with packing too"},
+		},
 		{30, minutes{"timeout": 20, "strategy": 10}, "Change the strategy: work finishes 10m late instead of 50m.", []string{"strategy alone"}},
 		{
 			50, minutes{"strategy": 50, "packing strategy": 10},

@@ -25,7 +25,7 @@ func (s *Steps) stepReasons() []string {
 	}
 
 	if s.Proposed() == s.setting || s.Proposed() == s.combined {
-		return slices.DeleteFunc([]string{s.together(), s.alternative(), faster, s.remainingWait()}, isEmpty)
+		return slices.DeleteFunc([]string{s.together(), s.alternative(), s.topologyNeedsCohort(), faster, s.remainingWait()}, isEmpty)
 	}
 	levers := []string{strings.TrimSpace(s.smallerLever() + " " + s.together()), faster}
 	topology := s.whenTopologyPays()

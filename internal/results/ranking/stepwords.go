@@ -43,6 +43,8 @@ func (s *Steps) concernClause() string {
 		return "work finishes " + text.Span(delays, tableprint.Rounded) + " late, depending on what ran before the log, and on the time limits, which it lacks"
 	case c == unknownTimeLimits:
 		return lateBetween(first, s.exactTimes.amount(metrics.WorkDelay)) + ", depending on the time limits, which the log lacks"
+	case c == changeNeedsTimeLimits:
+		return "the log lacks time limits. With exact ones, " + facts.WithExactLimits
 	case facts.PoolsQueues:
 		return "more GPUs are the largest lever, if the queues share one pool: " + lateBy(metrics.WorkDelay, first)
 	}
@@ -66,7 +68,7 @@ func (s *Steps) verdictClause() string {
 	case onlyTradeOff:
 		return s.rivalTradeOff()
 	case startDecides:
-		return s.Lateness() + ", and a change helps only if the cluster started " + startWord(s.OtherStart().IsWarm)
+		return s.Lateness() + ", and a change clearly helps only if the cluster started " + startWord(s.OtherStart().IsWarm)
 	case unclearGain:
 		than := " than " + first.Name
 		if s.IsConditional() { // the condition has named it
@@ -98,6 +100,8 @@ func (s *Steps) noGain() string {
 		return "the scheduler is not the problem: " + noStepHelps
 	case s.verdict() == fasterScheduler && s.rival() != "":
 		return late + ", and no step is clearly better"
+	case s.verdict() == fasterScheduler && s.LacksTimeLimits():
+		return late + ", and without time limits no setting gains much"
 	case s.verdict() == fasterScheduler:
 		return late + ", and no setting of " + first.Name + " gains much" // they have been tried then
 	case len(s.stepsWithoutGain()) == 0, s.LittleIsAtStake():

@@ -77,8 +77,8 @@ func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
 	}
 
 	for minutes, want := range map[float64]string{
-		35: "Work finishes 40m late, and no setting of backfill gains much. Under Kueue, work finishes 20m late instead of 35m to 40m (the log lacks time limits).",
-		22: "Keep the scheduler: work finishes 40m late. Give the jobs' time limits, which the log lacks: with exact ones, work finishes 22m late, and under Kueue 20m.",
+		35: "Work finishes 40m late, and without time limits no setting gains much. Under Kueue, work finishes 20m late instead of 35m to 40m (the log lacks time limits).",
+		22: "Keep the scheduler: work finishes 40m late. Add the jobs' time limits to the log: with exact ones, work finishes 22m late, and under Kueue 20m.",
 	} {
 		wantConclusion(t, besideKubernetes(today, fromToday("backfill", metrics.ExactTimesRow, minutes)), want)
 	}
@@ -124,7 +124,7 @@ func TestTheOtherStartGivesARangeAndNoPrice(t *testing.T) {
 		want          string
 	}{
 		{false, 20, "Keep the scheduler: work finishes 20m to 5.0h late, and packing adds no clear gain."},
-		{true, 20, "Work finishes 20m to 5.0h late, and a change helps only if the cluster started empty."},
+		{true, 20, "Work finishes 20m to 5.0h late, and a change clearly helps only if the cluster started empty."},
 		{true, 10, "Pack pods onto few nodes: work finishes 10m late instead of 20m."},
 	} {
 		today := fromToday("gang", metrics.DefaultStep, 20)

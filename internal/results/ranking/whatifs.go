@@ -68,11 +68,18 @@ func (s *Steps) hasFasterScheduler() bool {
 
 // DoubtsTimeLimits reports whether a what-if or a setting may be faster only because today's scheduler lacks the time limits of most jobs.
 func (s *Steps) DoubtsTimeLimits() bool {
+	return s.LacksTimeLimits() && (s.Proposed() == s.setting || s.Proposed() == s.All[0] && len(s.FasterWhatIfs()) > 0)
+}
+
+// LacksTimeLimits reports whether today's scheduler plans with time limits, and has to assume those of most jobs.
+func (s *Steps) LacksTimeLimits() bool {
 	const most = 0.5
 	estimates := s.All[0].setup().Estimates
-	lacksLimits := estimates != nil && !estimates.Actual && estimates.WithoutLimit > most
-	return lacksLimits && (s.Proposed() == s.setting || s.Proposed() == s.All[0] && len(s.FasterWhatIfs()) > 0)
+	return estimates != nil && !estimates.Actual && estimates.WithoutLimit > most
 }
+
+// WaitsForTimeLimits reports whether the headline names a change that only exact time limits call for.
+func (s *Steps) WaitsForTimeLimits() bool { return s.concern() == changeNeedsTimeLimits }
 
 // RestsOnTimeLimits reports whether exact time limits would take away the lead of the proposed setting.
 func (s *Steps) RestsOnTimeLimits() bool {
@@ -98,7 +105,7 @@ func (s *Steps) FasterScheduler() string {
 	metric := leadOf(best, cmp.Or(s.exactTimes, proposed))
 	if metric == "" {
 		lead := leadOf(best, proposed)
-		return "Give the jobs' time limits, which the log lacks: with exact ones, " + lateBy(lead, s.exactTimes) + ", and under " + best.Name + " " + rounded(best, lead) + "."
+		return "Add the jobs' time limits to the log: with exact ones, " + lateBy(lead, s.exactTimes) + ", and under " + best.Name + " " + rounded(best, lead) + "."
 	}
 	gain := changeOf(metric, proposed, best)
 	if s.exactTimes != nil {

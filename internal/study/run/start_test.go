@@ -48,7 +48,7 @@ func TestCheckStartKeepsTheWarningInTheHeadlineOnlyIfTheAnswerChanges(t *testing
 		inHeadline     bool
 	}{
 		// Spread, the carried jobs leave no node whole.
-		{4, "empty", "warm", "late, and a change helps only if the cluster started busy", "With a busy one, pack pods", true},
+		{4, "empty", "warm", "late, and a change clearly helps only if the cluster started busy", "With a busy one, pack pods", true},
 		{4, "warm", "empty", "pack pods", "With an empty one, no step gains much", true},
 		{8, "empty", "warm", "keep it: work finishes 0s late", "no step gains much: work finishes 0s late", false},
 	} {

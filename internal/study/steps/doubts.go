@@ -39,6 +39,9 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	if err := addExactTimes(ctx, s, compared, owner, likeSteps); err != nil {
 		return err
 	}
+	if err := tryChangesWithExactTimes(ctx, s, compared, opts); err != nil {
+		return err
+	}
 	return addProbes(ctx, s, compared, opts)
 }
 
@@ -68,9 +71,22 @@ func addExactTimes(ctx context.Context, s *scenario.Scenario, compared *ranking.
 	if !compared.DoubtsTimeLimits() {
 		return nil
 	}
-	exact, err := only(s, firstStepOf(owner).Label)
+	exact, err := withExactTimes(s, firstStepOf(owner).Label)
 	if err != nil {
 		return err
+	}
+
+	if s.Config.NumJobs() > quickJobs {
+		opts.Replays = 1
+	}
+	return addRow(ctx, newRow(exact, metrics.ExactTimesRow, metrics.AtToday), owner, opts)
+}
+
+// withExactTimes returns a scenario with one policy, which plans with the true run times.
+func withExactTimes(s *scenario.Scenario, label string) (*scenario.Scenario, error) {
+	exact, err := only(s, label)
+	if err != nil {
+		return nil, err
 	}
 
 	policy := exact.Policies[0]
@@ -79,9 +95,37 @@ func addExactTimes(ctx context.Context, s *scenario.Scenario, compared *ranking.
 	params["estimates"] = "actual"
 	policy.Params = params
 	exact.SetPolicies([]scenario.PolicyChoice{policy})
+	return exact, nil
+}
 
-	if s.Config.NumJobs() > quickJobs {
-		opts.Replays = 1
+// tryChangesWithExactTimes repeats the steps and levers of a small log with exact time limits, if none helps without them.
+// One assumed limit for all jobs defeats backfill, and can hide a large gain. The first step gets such a change.
+func tryChangesWithExactTimes(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, opts study.Options) error {
+	hasNoChange := !compared.NeedsChange() || compared.OffersOnlyATradeOff()
+	if !compared.BeginsAtToday() || !compared.LacksTimeLimits() || !hasNoChange || compared.LittleIsAtStake() || s.Config.NumJobs() > quickJobs {
+		return nil
 	}
-	return addRow(ctx, newRow(exact, metrics.ExactTimesRow, metrics.AtToday), owner, opts)
+	exact, err := withExactTimes(s, compared.All[0].Label())
+	if err != nil {
+		return err
+	}
+
+	opts.Progress = nil
+	outcomes, err := Run(ctx, exact, opts)
+	if err != nil {
+		return err
+	}
+	other := ranking.StepsAmong(lists.Map(outcomes, candidateOf))
+	if other == nil {
+		return nil
+	}
+	if err := addLevers(ctx, exact, other, &outcomes[0], opts); err != nil {
+		return err
+	}
+
+	isClearGain := other.NeedsChange() && !other.OffersOnlyATradeOff() && other.Reached().OutweighsRisk(other.All[0])
+	if isClearGain && !other.RestsOnGuess() {
+		compared.All[0].Runs[0].Setup.Step.WithExactLimits = other.Proposal()
+	}
+	return nil
 }

@@ -50,3 +50,16 @@ func TestBackfillGetsExactTimeLimitsBeforeAWhatIfBeatsIt(t *testing.T) {
 		t.Errorf("no warning says what today's scheduler assumes: %q", d.Warnings)
 	}
 }
+
+// The short job waits for quota. If it may borrow, it still needs a time limit to pass the large one.
+func TestAChangeIsFoundThatOnlyExactTimeLimitsShow(t *testing.T) {
+	for duration, isFound := range map[string]bool{"9h": true, "12h": false} {
+		d := compared(t, twoNodes+`today: backfill, queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 16}}], workload: {jobs: [
+  {id: first, queue: a, gpus: 8, duration: 10h}, {id: large, queue: b, submit: 1m, pods: 2, gpusPerPod: 8, duration: 1h},
+  {id: short, queue: a, submit: 5m, gpus: 8, duration: `+duration+`}]}}`, "")
+		headline := ranking.Conclusion(d.Finding)[0]
+		if strings.HasPrefix(headline, "The log lacks time limits. With exact ones, let the queues borrow") != isFound {
+			t.Errorf("with a job of %s: %s", duration, headline)
+		}
+	}
+}

@@ -204,7 +204,7 @@ func (f *Finding) worthSentences() (sentences []string) {
 	case len(all) == 0:
 		sentences = f.noWorth()
 	}
-	if needsMore && proposing == nil {
+	if proposing == nil && (needsMore || len(measured) > 0 && base.NeedsChange()) { // a worth alone names no action or delay
 		sentences = append(sentences, base.Verdict())
 	}
 	if len(all) > 0 && len(measured) == 0 && base.ownLever() == nil { // no other sentence is about the sizes
