@@ -96,6 +96,24 @@ func TestASweepWithoutAGainNamesTheSizesAtWhichTheDelayBeginsAndEnds(t *testing.
 	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2,3,4,8"), "On 2 nodes, work finishes 60m late, on 1 node 3.0h, and on 4 nodes 0s.")
 }
 
+// Packed, the small pods let the whole-node job start at once, and the short ones then wait behind it.
+func TestASweepDoesNotCallATradeOffWorthless(t *testing.T) {
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: per-pod,
+  workload: {jobs: [{id: small, count: 2, gpus: 3, duration: 10h}, {id: whole, submit: 5m, gpus: 8, duration: 20h},
+  {id: short, count: 6, submit: 10m, submitEvery: 10m, gpus: 4, duration: 5m}]}}`
+	if brief := briefOfSteps(t, site, "nodes=2,3"); !strings.Contains(brief, "> Packing is a trade-off: work finishes") {
+		t.Error(brief)
+	}
+}
+
+// The whole-node job waits until there are five nodes. Most of the job delay is that of the short ones, which any further node helps.
+func TestAWorthThatRestsOnTheWorkDelayAlsoGivesThatOfTheJobDelay(t *testing.T) {
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
+  workload: {jobs: [{id: small, count: 4, gpus: 1, duration: 10h}, {id: whole, submit: 5m, gpus: 8, duration: 20h},
+  {id: short, count: 40, submit: 40h, gpus: 8, duration: 10m}]}}`
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3,4,5"), "packing is worth 2 to 3 nodes by the work delay (at most 1 node by the job delay)")
+}
+
 func TestASmallLeadInOneReplayMustRecur(t *testing.T) {
 	line := func(minutes ...float64) stepLine {
 		return stepLine{Steps: &ranking.Steps{All: lists.Map(minutes, func(m float64) *ranking.Candidate {

@@ -109,8 +109,11 @@ func isBehind(c, other *ranking.Candidate) bool {
 	return other.Beats(c) || max(lag(metrics.WorkDelay), lag(metrics.JobDelay)) > time.Minute.Seconds()
 }
 
-func isBehindInWorkDelay(c, other *ranking.Candidate) bool {
-	return c.Amount(metrics.WorkDelay)-other.Amount(metrics.WorkDelay) > time.Minute.Seconds()
+// isBehindIn is isBehind for one delay.
+func isBehindIn(metric string) func(c, other *ranking.Candidate) bool {
+	return func(c, other *ranking.Candidate) bool {
+		return c.Amount(metric)-other.Amount(metric) > time.Minute.Seconds()
+	}
 }
 
 // gainOf is all that some steps of the base size propose.
@@ -148,15 +151,19 @@ func (f *Finding) withQuotas() string {
 	return ", if all quotas grow alike"
 }
 
-// worthOf words the nodes that a gain is worth. It adds those by the work delay if the job delay accounts for more, so that
-// a buyer does not take one for the other.
+// worthOf words the nodes that a gain is worth. If one delay catches up sooner, it gives the worth by each, so that a buyer
+// does not take one for the other.
 func (f *Finding) worthOf(g gain) string {
 	both, _ := f.gapOf(g)
-	work, _ := f.gapBy(isBehindInWorkDelay, g)
-	if work.near == both.near {
-		return both.worth()
+	work, _ := f.gapBy(isBehindIn(metrics.WorkDelay), g)
+	job, _ := f.gapBy(isBehindIn(metrics.JobDelay), g)
+	switch {
+	case work.near != both.near:
+		return both.worth() + " by the job delay (" + work.worth() + " by the work delay)"
+	case job.near != both.near:
+		return both.worth() + " by the work delay (" + job.worth() + " by the job delay)"
 	}
-	return both.worth() + " by the job delay (" + work.worth() + " by the work delay)"
+	return both.worth()
 }
 
 // proposing returns the steps whose proposal opens the answer. It is nil where worths say enough: those of one gain, or of
@@ -204,7 +211,7 @@ func (f *Finding) worthSentences() (sentences []string) {
 	case len(all) == 0:
 		sentences = f.noWorth()
 	}
-	if proposing == nil && (needsMore || len(measured) > 0 && base.NeedsChange()) { // a worth alone names no action or delay
+	if proposing == nil && (needsMore || len(measured) > 0 && base.Proposed() != base.All[0]) { // a worth alone names no action or delay
 		sentences = append(sentences, base.Verdict())
 	}
 	if len(all) > 0 && len(measured) == 0 && base.ownLever() == nil { // no other sentence is about the sizes
@@ -257,6 +264,9 @@ func (f *Finding) absentToday() int {
 // noWorth is the headline if no row gains. What the sizes do to today's scheduler is then all that the sweep shows.
 func (f *Finding) noWorth() []string {
 	base, lines := f.centralSteps(), f.linesBySize()
+	if base.whole.OffersOnlyATradeOff() { // it is worth nodes by one delay
+		return []string{base.whole.Verdict(), f.effectOfSize()}
+	}
 	if !base.BeginsAtToday() {
 		return []string{f.where() + "no step is clearly worth a node" + base.WithGuessedUplinks() + "."}
 	}
