@@ -12,7 +12,7 @@ const (
 
 var recordedCauses = map[RecordedCause]struct{ words, remedy string }{
 	WaitedForLimits:  {"for quota or another limit", "check the limits of users and queues"},
-	WaitedForOutages: {"for outages", "look at maintenance and outages first"},
+	WaitedForOutages: {"for outages", "look at maintenance and outages"},
 	WaitedWithRoom:   {"while GPUs were free", "look for limits, reservations or drained nodes"},
 }
 

@@ -23,7 +23,7 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 	for cause, want := range map[metrics.RecordedCause]string{
 		metrics.WaitedWithRoom:   "Look for limits, reservations or drained nodes: most of the real waiting was while GPUs were free.",
 		metrics.WaitedForLimits:  "Check the limits of users and queues: most of the real waiting was for quota or another limit.",
-		metrics.WaitedForOutages: "Look at maintenance and outages first: most of the real waiting was for outages.",
+		metrics.WaitedForOutages: "Look at maintenance and outages: most of the real waiting was for outages.",
 	} {
 		today := fromToday("backfill", metrics.DefaultStep, 25)
 		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}}}

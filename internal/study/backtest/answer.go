@@ -113,7 +113,7 @@ func (r *Report) conclusion() []string {
 	sentences := notes.Only(r.Match.Code()).Sentences()
 	switch cause := r.MainCause(); {
 	case r.Match == record.Poor && notes.Has(notice.UnexplainedWaits) && cause != "":
-		sentences = append(sentences, "Before you buy nodes, "+cause.Remedy()+".")
+		sentences = append(sentences, "First "+cause.Remedy()+", and do not buy or give up nodes on these waits.")
 	case r.Match == record.Poor || !provesNothing(notes):
 		sentences = append(sentences, matchAdvice[r.Match])
 	}

@@ -10,7 +10,7 @@ import (
 
 func TestWaitsThatTheSimulationLacksGetTheRemedyOfTheirCause(t *testing.T) {
 	for shares, want := range map[audit.Causes]string{
-		{Held: 0.9, Nodes: 0.1}: "Before you buy nodes, look for limits, reservations or drained nodes.",
+		{Held: 0.9, Nodes: 0.1}: "First look for limits, reservations or drained nodes, and do not buy or give up nodes on these waits.",
 		{Held: 0.1, Nodes: 0.9}: matchAdvice[record.Poor],
 	} {
 		r := Report{Match: record.Poor, Findings: notice.Findings{notice.Doubt(notice.UnexplainedWaits, "why")}}
