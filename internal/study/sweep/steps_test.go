@@ -107,11 +107,11 @@ func TestASweepDoesNotCallATradeOffWorthless(t *testing.T) {
 }
 
 // The whole-node job waits until there are five nodes. Most of the job delay is that of the short ones, which any further node helps.
-func TestAWorthThatRestsOnTheWorkDelayAlsoGivesThatOfTheJobDelay(t *testing.T) {
+func TestAWorthThatRestsOnTheWorkDelaySaysSo(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   workload: {jobs: [{id: small, count: 4, gpus: 1, duration: 10h}, {id: whole, submit: 5m, gpus: 8, duration: 20h},
   {id: short, count: 40, submit: 40h, gpus: 8, duration: 10m}]}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3,4,5"), "packing is worth 2 to 3 nodes by the work delay (at most 1 node by the job delay)")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3,4,5"), "packing is worth 2 to 3 nodes by the work delay, and fewer by the job delay")
 }
 
 func TestASmallLeadInOneReplayMustRecur(t *testing.T) {

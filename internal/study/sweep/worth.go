@@ -151,7 +151,7 @@ func (f *Finding) withQuotas() string {
 	return ", if all quotas grow alike"
 }
 
-// worthOf words the nodes that a gain is worth. If one delay catches up sooner, it gives the worth by each, so that a buyer
+// worthOf words the nodes that a gain is worth. If one delay catches up sooner, it says which, so that a buyer
 // does not take one for the other.
 func (f *Finding) worthOf(g gain) string {
 	both, _ := f.gapOf(g)
@@ -161,7 +161,7 @@ func (f *Finding) worthOf(g gain) string {
 	case work.near != both.near:
 		return both.worth() + " by the job delay (" + work.worth() + " by the work delay)"
 	case job.near != both.near:
-		return both.worth() + " by the work delay (" + job.worth() + " by the job delay)"
+		return both.worth() + " by the work delay, and fewer by the job delay"
 	}
 	return both.worth()
 }
