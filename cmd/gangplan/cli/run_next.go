@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 )
@@ -73,7 +72,7 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 		return sweepOfUplinks(cmd, s, policy)
 	case hasOpenStart && other != nil && (other.IsHarmed || !other.NeedsChange && !compared.NeedsChange()): // only a longer log can tell more
 		return nil
-	case hasOpenStart && (other != nil || !s.Config.Warm && !backtest.CoversSixDays(s)):
+	case hasOpenStart && (other != nil || s.Warnings.Has(notice.LateWork)): // without a doubt about it, a later size would trust that start
 		return nextOnSameInput(cmd, "advise", slices.Concat(startWithChange(s, compared), policy)...)
 	}
 	return nextOnSameInput(cmd, "advise", policy...)

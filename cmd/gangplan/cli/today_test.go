@@ -113,6 +113,21 @@ func TestNextKeepsTheStartOfTheHeadline(t *testing.T) {
 	}
 }
 
+// An empty start that nobody has chosen would reach size through the advised scenario, and give too few nodes.
+func TestNextStatesNoStartThatIsNotInDoubt(t *testing.T) {
+	log := "submit_seconds,duration_seconds,gpus\n" + strings.Repeat("0,40000,1\n", 4)
+	for hour := range 23 {
+		log += fmt.Sprintf("%d,1800,8\n", 3600*(hour+1))
+	}
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", log)
+
+	brief := oneLineBrief(t, "run log.csv --nodes 4x8 --policy kueue --steps")
+	if !strings.Contains(brief, "gangplan advise") || strings.Contains(brief, "workload.start") {
+		t.Error(brief)
+	}
+}
+
 func TestNextFollowsTheStartAndTheRecord(t *testing.T) {
 	// pairs returns two jobs every three hours. The second is recorded to wait for the first.
 	pairs := func(days, wait int) (rows string) {
