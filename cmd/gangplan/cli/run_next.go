@@ -7,22 +7,23 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/run"
 	"github.com/gangplan/gangplan/report"
 )
 
-// needsOfDecision says what a command will ask for before it decides on a scenario, although run has answered.
-func needsOfDecision(command string, s *scenario.Scenario) []string {
-	if doubts := record.LoadNotes(s); doubts != nil && (command == "advise" || command == "plan") {
-		return []string{"The next command needs --accept-load, because " + doubts[0].Text + "."}
+// withoutRefusal replaces a next command that would refuse the scenario's load, although run has answered, with the reason.
+func withoutRefusal(b *answer.Brief, s *scenario.Scenario) {
+	doubts := record.LoadNotes(s)
+	if doubts == nil || len(b.Next) < 2 || b.Next[1] != "advise" && b.Next[1] != "plan" {
+		return
 	}
-	if limits, _ := record.LimitsOf(s); limits == record.LimitsUnknown && command == "plan" {
-		return []string{"All queues share one pool here. Add --quotas NAME=GPUS or --quotas none to the next command."}
-	}
-	return nil
+	b.Legend = slices.Insert(b.Legend, 0, "Check the log next: "+doubts[0].Text+". If it is right, give "+b.Next[1]+" --accept-load.")
+	b.Next = nil
 }
 
 // next returns the command that a planner needs after this one.
@@ -56,21 +57,21 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 		return nextOnSameInput(cmd, "advise", policy...)
 	}
 
-	// advise and plan check the recorded waits too, so they need no backtest unless they would distrust the scenario.
-	asksForSize := s.TraceFormat != "" && (compared.NeedsNodes() || compared.LittleIsAtStake() && compared.OtherStart() == nil)
-	isTrusted := !notice.List(d.Findings).Has(notice.PoorMatch) && record.Doubts(s) == nil
-	hasDecision := compared.Proposed() != compared.All[0] || asksForSize
+	// advise and plan check the recorded waits too. After a poor match, a plan still gives ranges if it can audit the log.
+	isPoorMatch := notice.List(d.Findings).Has(notice.PoorMatch)
+	isDistrusted := record.Doubts(s) != nil && record.LoadNotes(s) == nil || isPoorMatch && !compared.LeadsWithChange() && !record.CanAudit(s)
+	asksForSize := s.TraceFormat != "" && !compared.LeadsWithChange()
 	hasOpenStart := f.start.isLogAlone() && !slices.ContainsFunc(f.start.set, statesStart.MatchString)
 	switch other := compared.OtherStart(); {
-	case record.CanBacktest(s) && !f.isWhatIf && !(isTrusted && hasDecision):
+	case record.CanBacktest(s) && !f.isWhatIf && isDistrusted:
 		return nextOnSameInput(cmd, "backtest", policy...)
+	case s.Warnings.Has(run.FittingScheduler) && f.start.isLogAlone():
+		return nextOnSameInput(cmd, "run", "--policy", s.Today().Policy, "--steps")
 	case compared.WaitsForTimeLimits(): // any other command would decide without them
 		return nil
-	case asksForSize: // a plan includes the search of advise
+	case asksForSize && (other == nil || !other.NeedsChange): // a plan includes the search of advise
 		return nextOnSameInput(cmd, "plan", policy...)
-	case compared.NeedsChange() && compared.RestsOnGuess() && !statesNetwork: // advise leaves guessed models out, and so would not find the gain
-		return sweepOfUplinks(cmd, s, policy)
-	case hasOpenStart && other != nil && (other.IsHarmed || !other.NeedsChange && !compared.NeedsChange()): // only a longer log can tell more
+	case compared.GainsOnlyByGuess() && !statesNetwork: // advise leaves guessed models out, and so would not find the gain
 		return nil
 	case hasOpenStart && (other != nil || s.Warnings.Has(notice.LateWork)): // without a doubt about it, a later size would trust that start
 		return nextOnSameInput(cmd, "advise", slices.Concat(startWithChange(s, compared), policy)...)
@@ -78,27 +79,15 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	return nextOnSameInput(cmd, "advise", policy...)
 }
 
-// startWithChange returns the flags for the start with which the headline needs a change, the table's first. Left to
-// itself, advise would give a short log a warm start.
+// startWithChange returns the flags for the start with which the headline needs a change, the table's first, or for the one
+// with which that harms. Left to itself, advise would give a short log a warm start.
 func startWithChange(s *scenario.Scenario, compared *ranking.Steps) []string {
 	isWarm := s.Config.Warm
-	if other := compared.OtherStart(); other != nil && other.NeedsChange && !compared.NeedsChange() {
+	if other := compared.OtherStart(); other != nil && (other.IsHarmed || other.NeedsChange && !compared.NeedsChange()) {
 		isWarm = !isWarm
 	}
 	if isWarm {
 		return []string{"--set", "workload.start=warm"}
 	}
 	return []string{"--set", "workload.start=empty"}
-}
-
-// sweepOfUplinks returns the command that shows the steps for each usual ratio of guessed uplinks, or nil.
-func sweepOfUplinks(cmd *cobra.Command, s *scenario.Scenario, policy []string) []string {
-	if !s.Racks.IsGuessed {
-		return nil
-	}
-	axis := []string{"--steps", "--vary", s.Racks.Field() + "=1,2,4,8", "--out", unusedName("uplinks")}
-	if !s.Today().IsKnown() { // the sweep must not state a scheduler that the headline has only supposed
-		policy = nil
-	}
-	return nextOnSameInput(cmd, "sweep", slices.Concat(policy, axis)...)
 }

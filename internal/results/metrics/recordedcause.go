@@ -21,3 +21,29 @@ func (c RecordedCause) Words() string { return recordedCauses[c].words }
 
 // Remedy is an imperative clause.
 func (c RecordedCause) Remedy() string { return recordedCauses[c].remedy }
+
+// RecordedWaiting sums up the audit of a log. Shares are of all waiting, and the rest is of unclear cause.
+type RecordedWaiting struct {
+	NodesShare float64       `json:"nodes_share"`
+	OtherShare float64       `json:"other_share"` // at limits, in outages or while GPUs were free, which no replay has
+	OtherCause RecordedCause `json:"other_cause"` // the largest of those
+
+	InOrder bool `json:"in_order,omitempty"` // hardly any job started before an earlier one
+}
+
+// IsMostlyForNodes reports whether over half of the waiting was. w may be nil.
+func (w *RecordedWaiting) IsMostlyForNodes() bool { return w != nil && w.NodesShare > 0.5 }
+
+// Remedy is an imperative clause on what to do before any purchase, for a log whose waits a replay lacks. It is "" unless its jobs
+// started in strict order, or over half of their waiting had a cause that more nodes do not remove. w may be nil.
+func (w *RecordedWaiting) Remedy() string {
+	switch {
+	case w == nil:
+		return ""
+	case w.InOrder:
+		return "let jobs pass a blocked one, as backfill does"
+	case w.OtherShare > 0.5:
+		return w.OtherCause.Remedy()
+	}
+	return ""
+}

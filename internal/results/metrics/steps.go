@@ -58,8 +58,17 @@ type Step struct {
 
 	// MissedWaitSeconds is the recorded mean wait, if the first step matches it poorly. Other steps have 0.
 	MissedWaitSeconds float64 `json:"missed_wait_seconds,omitempty"`
-	// MissedCause is set with it, if most of the recorded waiting had a cause that no replay has.
-	MissedCause RecordedCause `json:"missed_cause,omitempty"`
+	// RecordedWaiting is set with it, if the log shows why its jobs waited.
+	RecordedWaiting *RecordedWaiting `json:"recorded_waiting,omitempty"`
+
+	// HasFairShare is in the first step, if the recorded waits resemble those with fair share. No row then turns it on.
+	HasFairShare bool `json:"has_fair_share,omitempty"`
+
+	// GainsAtOneSize is in the first step, if topology beats it, but not with one node fewer or more.
+	GainsAtOneSize bool `json:"gains_at_one_size,omitempty"`
+
+	// MoreNodes is in the first step, if its jobs mainly lack GPUs and no change cures that.
+	MoreNodes *MoreNodes `json:"more_nodes,omitempty"`
 
 	// WithExactLimits is in the first step, if the log lacks time limits and only exact ones call for a change. It words that
 	// change and its gain as an imperative clause.
@@ -67,16 +76,26 @@ type Step struct {
 
 	// OtherStart is in the first step, if a guess about the start of the log changes the answer.
 	OtherStart *OtherStart `json:"other_start,omitempty"`
+	// TriedOtherStart says that the first step of a sweep's cell has run with that start, whatever came of it.
+	TriedOtherStart bool `json:"tried_other_start,omitempty"`
 
 	GuessedUplinks *Uplinks `json:"guessed_uplinks,omitempty"` // nil if the user has stated them, or there is one rack
 	Probes         []Probe  `json:"probes,omitempty"`          // only in the first step
 }
 
+// MoreNodes is the first step on a larger cluster, whose quotas have grown with it.
+type MoreNodes struct {
+	Added            int     `json:"added"`
+	WorkDelaySeconds float64 `json:"work_delay_seconds"`
+	JobDelaySeconds  float64 `json:"job_delay_seconds"`
+}
+
 // OtherStart is the answer of the steps with a warm start in place of an empty one, or the reverse.
 type OtherStart struct {
 	WorkDelaySeconds float64 `json:"work_delay_seconds"` // of the first step
-	// ChangedWorkDelaySeconds is that of the row which the table proposes, or nil if the other steps lack it.
-	ChangedWorkDelaySeconds *float64 `json:"changed_work_delay_seconds,omitempty"`
+	JobDelaySeconds  float64 `json:"job_delay_seconds"`  // likewise
+	// Changed has the delays with all that the table proposes. It is nil if that has not run, or has a drawback.
+	Changed *ChangedDelays `json:"changed,omitempty"`
 
 	NeedsChange  bool `json:"needs_change"`
 	IsOverloaded bool `json:"overloaded"`
@@ -85,6 +104,13 @@ type OtherStart struct {
 	AdvisesOtherwise bool `json:"advises_otherwise,omitempty"`
 	// IsHarmed says that the change which the table proposes lengthens the work delay.
 	IsHarmed bool `json:"harmed"`
+}
+
+// ChangedDelays are those of the first step after some changes.
+type ChangedDelays struct {
+	Changes          []string `json:"changes"`
+	WorkDelaySeconds float64  `json:"work_delay_seconds"`
+	JobDelaySeconds  float64  `json:"job_delay_seconds"`
 }
 
 // Uplinks are those of the racks.

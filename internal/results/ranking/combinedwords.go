@@ -69,7 +69,7 @@ func (s *Steps) combinedAction() (action string) {
 // either gain needs more words than a figure.
 func (s *Steps) combinedClause() string {
 	first, proposed := s.All[0], s.Proposed()
-	if s.combined == nil || farLowerDelay(s.combined, proposed) != metrics.WorkDelay || s.combinedRestsOnGuess() {
+	if s.combined == nil || farLowerDelay(s.combined, proposed) != metrics.WorkDelay || s.combinedRestsOnGuess() || s.combinedAddsSeveral(proposed) {
 		return ""
 	}
 	isPlainGain := Gain(first, proposed) == changeOf(metrics.WorkDelay, first, proposed) && !s.RestsOnGuess()
@@ -80,14 +80,10 @@ func (s *Steps) combinedClause() string {
 	isNew := func(row *Candidate) bool { return !slices.Contains(s.stepsOfRow(proposed), row.Step()) }
 	nouns := lists.Map(lists.Filter(s.combinedRows(), isNew), s.Noun)
 	clause := ", and " + rounded(s.combined, metrics.WorkDelay)
-	switch setting := s.combined.step().Action; {
-	case setting == "" || proposed == s.setting:
-		return clause + " with " + text.List(nouns) + " too"
-	case len(nouns) > 0:
-		return clause + " if you also add " + text.List(nouns) + ", and " + setting
-	default:
+	if setting := s.combined.step().Action; setting != "" && proposed != s.setting {
 		return clause + " if you also " + setting
 	}
+	return clause + " with " + text.List(nouns) + " too"
 }
 
 // partsAlone gives the delay with each part of the combined row that has a row of its own.

@@ -4,12 +4,11 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file decides what the headline of the steps says, and stepwords.go words it. A headline has a verdict on the
-// rows. A concern takes its place if something else matters more, and the verdict then comes second.
+// rows, unless a concern (concerns.go) comes first.
 
 type verdict int
 
@@ -18,6 +17,7 @@ const (
 	clearChange         verdict = iota
 	costlyChange                // it lengthens the other delay
 	littleGain                  // it is not worth its trouble
+	luckyGain                   // only on today's number of nodes
 	harmsWithOtherStart         // of the log
 
 	// No row does.
@@ -59,6 +59,8 @@ func (s *Steps) verdict() verdict {
 // verdictOnChange must not ask for Reached, which asks for the verdict if there is a combined row. Such a row is always a change.
 func (s *Steps) verdictOnChange() verdict {
 	switch other := s.OtherStart(); {
+	case s.facts().GainsAtOneSize:
+		return luckyGain
 	case s.lengthenedDelay() != "":
 		return costlyChange
 	case !s.NeedsChange():
@@ -72,80 +74,6 @@ func (s *Steps) verdictOnChange() verdict {
 // OffersOnlyATradeOff reports whether the Verdict names a change that shortens one delay and lengthens the other.
 func (s *Steps) OffersOnlyATradeOff() bool {
 	return s.verdict() == onlyTradeOff || s.verdict() == costlyChange
-}
-
-type concern int
-
-const (
-	noConcern             concern = iota
-	missedWaits                   // the replay lacks most of the recorded waiting, or its main cause
-	unknownTimeLimits             // exact ones would gain as much as the proposed setting
-	changeNeedsTimeLimits         // a row would win with exact ones
-	tooFewGPUs
-)
-
-// concern returns the first that applies.
-func (s *Steps) concern() concern {
-	halvesDelay := 2*s.Proposed().amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)
-	switch {
-	case (s.lacksRecordedWaits() || s.facts().MissedCause != "") && !halvesDelay:
-		return missedWaits
-	case s.RestsOnTimeLimits():
-		return unknownTimeLimits
-	case s.facts().WithExactLimits != "":
-		return changeNeedsTimeLimits
-	case s.lacksGPUs():
-		return tooFewGPUs
-	}
-	return noConcern
-}
-
-// lacksRecordedWaits reports whether the first step has under a fifth of the real mean wait. That no step helps then
-// says little about the real scheduler.
-func (s *Steps) lacksRecordedWaits() bool {
-	const share = 0.2
-	return s.All[0].amount("wait.mean_seconds") < share*s.facts().MissedWaitSeconds
-}
-
-// NeedsNodes reports whether the steps help little or not at all, although jobs are late, and a lack of GPUs causes most of
-// their waiting.
-func (s *Steps) NeedsNodes() bool {
-	noStepHelps := s.Proposed() == s.All[0] && !s.LittleIsAtStake()
-	return noStepHelps && s.waitsForGPUs() || s.lacksGPUs()
-}
-
-func (s *Steps) waitsForGPUs() bool {
-	first := s.All[0]
-	forGPUs := first.waitingSeconds(capacityWait)
-	if first.limitLeavesNoGPUFree() || first.Runs[0].WaitingTime != nil && first.booksCluster() {
-		forGPUs += first.waitingSeconds(quotaWait)
-	}
-	isMainCause := forGPUs > first.waitingSeconds(metrics.WaitingTotal)/2
-	return isMainCause && s.OtherStart() == nil // no purchase rests on a guess
-}
-
-// lacksGPUs reports whether work is hours late for lack of GPUs under every row, and the verdict would lead away from that.
-// One that keeps the scheduler does not, since the cause of waiting follows it, unless the cluster is overloaded.
-func (s *Steps) lacksGPUs() bool {
-	const hoursLate, longWait = 2 * 3600, 1800 // with a shorter p95 wait, a plan would buy nothing
-	first := s.All[0]
-	isLate := first.amount(metrics.WorkDelay) > hoursLate && first.amount("wait.p95_seconds") > longWait && first.mostUndoneJobs() == 0
-	helpsMuch := func(row *Candidate) bool {
-		canBeChosen := !s.IsOtherScheduler(row) || slices.Contains(s.FasterWhatIfs(), row)
-		return row.HasFarLowerMean(first) || canBeChosen && farLowerDelay(row, first) != ""
-	}
-	staysLate := !slices.ContainsFunc(s.Rows(), helpsMuch)
-	if !isLate || !staysLate || !s.waitsForGPUs() || s.facts().MissedWaitSeconds > 0 {
-		return false
-	}
-
-	switch s.verdict() {
-	case nothingHelps, fasterScheduler:
-		return RunNotes([]*Candidate{first}).Only(notice.Overloaded).OfWeight(notice.MayReverse) != nil
-	case clearChange:
-		return clearlyLowerDelay(s.Proposed(), first) == ""
-	}
-	return true
 }
 
 // pointsToOtherScheduler reports whether a move is the only large lever, or gains more than the proposal does. No doubt may
@@ -166,13 +94,33 @@ func (s *Steps) hasLittleDelay() bool {
 	return first.isNegligible(max(first.amount(metrics.WorkDelay), first.amount(metrics.JobDelay))) && !first.hasOtherFaults()
 }
 
-func (s *Steps) otherStartNeedsChange() bool {
-	return s.OtherStart() != nil && s.OtherStart().NeedsChange
-}
-
 // NeedsChange reports whether the headline proposes a change with more than a little to gain.
 func (s *Steps) NeedsChange() bool {
-	return s.Proposed() != s.All[0] && !s.LittleIsAtStake() && (s.combined != nil || !s.gainsLittle())
+	isWorthIt := !s.LittleIsAtStake() && !s.facts().GainsAtOneSize
+	return s.Proposed() != s.All[0] && isWorthIt && (s.combined != nil || !s.gainsLittle())
+}
+
+// ProposesTopologyAlone reports whether a known scheduler needs topology for its delays, although that avoids hardly any stall, and no
+// lever that can be undone gains.
+func (s *Steps) ProposesTopologyAlone() bool {
+	first := s.All[0]
+	isTopology := s.Proposed().Step() == metrics.TopologyStep && s.combined == nil && s.topologyOnlyFits()
+	return isTopology && s.BeginsAtToday() && s.NeedsChange() && !first.hasOtherFaults() && !s.gainsWithoutTopology()
+}
+
+func (s *Steps) gainsWithoutTopology() bool {
+	helps := func(row *Candidate) bool { return row.Step() != metrics.TopologyStep && s.All[0].yieldsTo(row) }
+	return s.BorrowingHelps() || slices.ContainsFunc(s.All[1:], helps)
+}
+
+// HasLever reports whether the Headline offers a change, a trade-off or a move, and no concern comes before it.
+func (s *Steps) HasLever() bool {
+	return s.concern() == noConcern && (s.NeedsChange() || s.OffersOnlyATradeOff() || s.pointsToOtherScheduler())
+}
+
+// LeadsWithChange reports whether the headline needs a change, and no concern about the GPUs or the recorded waits comes before it.
+func (s *Steps) LeadsWithChange() bool {
+	return s.NeedsChange() && s.concern() != tooFewGPUs && s.concern() != missedWaits
 }
 
 // gainsLittle reports whether the proposed row is not worth its trouble.
@@ -221,6 +169,11 @@ func (s *Steps) RestsOnGuess() bool {
 	}
 	enough := s.All[s.Enough]
 	return slices.ContainsFunc(s.All[:s.Enough], func(c *Candidate) bool { return beats(enough, c) && enough.LeadsByGuess(c) })
+}
+
+// GainsOnlyByGuess reports whether the headline RestsOnGuess, and no row before topology beats the first step.
+func (s *Steps) GainsOnlyByGuess() bool {
+	return s.NeedsChange() && s.RestsOnGuess() && !s.gainsWithoutTopology()
 }
 
 // stepsWithoutGain returns the steps after the one that is enough, but for topology if the probes say more about that.

@@ -20,18 +20,32 @@ func withReplays(policy string, step metrics.StepName, minutes ...float64) metri
 }
 
 func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
-	for cause, want := range map[metrics.RecordedCause]string{
-		metrics.WaitedWithRoom:   "Look for limits, reservations or drained nodes: most of the real waiting was while GPUs were free.",
-		metrics.WaitedForLimits:  "Check the limits of users and queues: most of the real waiting was for quota or another limit.",
-		metrics.WaitedForOutages: "Look at maintenance and outages: most of the real waiting was for outages.",
-	} {
-		today := fromToday("backfill", metrics.DefaultStep, 25)
-		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}}}
-		today.Setup.Step.MissedWaitSeconds, today.Setup.Step.MissedCause = 9000, cause
-		wantConclusion(t, besideKubernetes(today), want)
+	const fewForNodes = ": only 20% of the real waiting was clearly for lack of nodes."
+	mostly := func(cause metrics.RecordedCause) metrics.RecordedWaiting {
+		return metrics.RecordedWaiting{NodesShare: 0.2, OtherShare: 0.7, OtherCause: cause}
+	}
+	unclear := metrics.RecordedWaiting{NodesShare: 0.2, OtherShare: 0.3, OtherCause: metrics.WaitedForLimits}
+	forNodes := metrics.RecordedWaiting{NodesShare: 0.7, OtherShare: 0.3, OtherCause: metrics.WaitedForLimits}
 
-		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 4000})
-		wantConclusion(t, besideKubernetes(today), want)
+	for _, c := range []struct {
+		waiting   metrics.RecordedWaiting
+		simulated float64 // of a recorded mean wait of 9,000 s
+		want      string
+	}{
+		{mostly(metrics.WaitedWithRoom), 4000, "Look for limits, reservations or drained nodes" + fewForNodes},
+		{mostly(metrics.WaitedForOutages), 4000, "Look at maintenance and outages" + fewForNodes},
+		{unclear, 1000, "Check the limits of users and queues" + fewForNodes},
+		{unclear, 4000, "Keep the scheduler: work finishes 10m late."},
+		{metrics.RecordedWaiting{NodesShare: 1, InOrder: true}, 3000, "Let jobs pass a blocked one, as backfill does: none in the log did, and the mean wait falls from 2.5h to 50m."},
+		{forNodes, 1000, "Look at the size of the cluster first: 70% of the real waiting was for lack of nodes."},
+		{forNodes, 4000, "Keep the scheduler: work finishes 10m late, and 70% of the real waiting was for lack of nodes."},
+	} {
+		today := fromToday("gang-topology", metrics.DefaultStep, 10)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.mean_seconds", Number: c.simulated})
+		today.Setup.Step.MissedWaitSeconds, today.Setup.Step.RecordedWaiting = 9000, &c.waiting
+		if got := besideKubernetes(today).steps.Headline()[0]; got != c.want {
+			t.Errorf("%+v with a mean wait of %v s: %s", c.waiting, c.simulated, got)
+		}
 	}
 }
 
@@ -83,15 +97,6 @@ func TestASchedulerThatGainsMoreThanTheProposalStaysAboveTheTable(t *testing.T) 
 		if got := Brief(f).Headline; len(got) != sentences || strings.Count(strings.Join(Conclusion(f), " "), "Under Kueue, ") != 1 {
 			t.Errorf("with %v minutes after packing: %q", packed, Conclusion(f))
 		}
-	}
-}
-
-func TestAChangeThatBothStartsNeedHasTheRangesOfBoth(t *testing.T) {
-	today := fromToday("gang", metrics.DefaultStep, 50)
-	today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 600, ChangedWorkDelaySeconds: new(120.0), NeedsChange: true}
-	const want = "Pack pods onto few nodes: work finishes 2.0m to 10m late instead of 10m to 50m."
-	if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)).steps.Headline()[0]; got != want {
-		t.Error(got)
 	}
 }
 
@@ -155,7 +160,7 @@ func TestAClusterThatIsBookedNeedsNodes(t *testing.T) {
 		today.WaitingTime = &metrics.WaitingTime{QuotaIsCluster: isCluster, Metrics: metrics.Values{
 			{Name: capacityWait, Number: 4}, {Name: quotaWait, Number: 4}, {Name: metrics.WaitingTotal, Number: 10},
 		}}
-		if got := besideKubernetes(today).steps.NeedsNodes(); got != want {
+		if got := besideKubernetes(today).steps.waitsForGPUs(); got != want {
 			t.Errorf("if the quota is the cluster (%v): got %v", isCluster, got)
 		}
 	}
@@ -261,11 +266,149 @@ func TestARiskyChangeMayInsteadFinishMoreJobs(t *testing.T) {
 
 func TestAnAlternativeDoesNotTakeTheRangeOfTheProposal(t *testing.T) {
 	today, setting := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.SettingRow, 10)
-	today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 600, ChangedWorkDelaySeconds: new(120.0), NeedsChange: true}
+	today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 600, Changed: &metrics.ChangedDelays{Changes: []string{"packing"}, WorkDelaySeconds: 120.0}, NeedsChange: true}
 	setting.Setup.Step.Setting, setting.Setup.Step.Action = "strategy", "admit jobs strictly in order"
 
 	const want = "Or only pack pods onto few nodes: work finishes 30m late instead of 50m."
 	if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 30), setting).steps.alternative(); got != want {
 		t.Error(got)
+	}
+}
+
+// withDelays is fromToday with a work delay and a job delay that differ, in minutes.
+func withDelays(policy string, step metrics.StepName, work, job float64) metrics.Run {
+	r := fromToday(policy, step, work)
+	at := slices.IndexFunc(r.Metrics, func(v metrics.Value) bool { return v.Name == metrics.JobDelay })
+	r.Metrics[at].Number = 60 * job
+	return r
+}
+
+func TestASmallCostIsNoTradeOffBesideAHalvedWorkDelay(t *testing.T) {
+	for _, c := range []struct {
+		work, job float64 // with packing, against 160 and 30 minutes
+		want      verdict
+	}{{35, 36, clearChange}, {100, 36, onlyTradeOff}, {35, 50, onlyTradeOff}} {
+		steps := besideKubernetes(withDelays("gang", metrics.DefaultStep, 160, 30), withDelays("gang", metrics.PackingStep, c.work, c.job)).steps
+		if got := steps.Verdict(); steps.verdict() != c.want || !strings.Contains(got, "but with it, the average job") {
+			t.Errorf("%+v: %s", c, got)
+		}
+	}
+}
+
+func TestMoreNodesAreNamedOnlyIfTheyCureLongWaits(t *testing.T) {
+	for _, c := range []struct {
+		p95, workDelay float64 // today and on more nodes, in seconds
+		facts          metrics.Step
+		want           string
+	}{
+		{9000, 600, metrics.Step{}, "60m late, or 10m with 3 more nodes."},
+		{9000, 600, metrics.Step{PoolsQueues: true}, "60m late, or 10m with 3 more nodes, if the queues share one pool."},
+		{9000, 600, metrics.Step{HasQuotas: true}, "60m late, or 10m with 3 more nodes and quotas to match."},
+		{9000, 3000, metrics.Step{}, "60m late."},
+		{600, 600, metrics.Step{}, "60m late."},
+		{9000, 600, metrics.Step{MissedWaitSeconds: 1}, "60m late."},
+	} {
+		today := fromToday("gang", metrics.DefaultStep, 60)
+		today.Metrics = append(today.Metrics, metrics.Values{{Name: "wait.p95_seconds", Number: c.p95}, {Name: "wait.mean_seconds", Number: 600}}...)
+		facts := today.Setup.Step
+		facts.MoreNodes = &metrics.MoreNodes{Added: 3, WorkDelaySeconds: c.workDelay}
+		facts.PoolsQueues, facts.HasQuotas, facts.MissedWaitSeconds = c.facts.PoolsQueues, c.facts.HasQuotas, c.facts.MissedWaitSeconds
+		if got := besideKubernetes(today).steps.Headline()[0]; got != "Keep the scheduler: work finishes "+c.want {
+			t.Errorf("%+v: %s", c, got)
+		}
+	}
+}
+
+func TestTheOtherStartVouchesOnlyForTheChangesThatRanWithIt(t *testing.T) {
+	for changes, want := range map[string]string{
+		"packing":   "work finishes 10m late instead of 50m after a busy start, or 1.0m instead of 5.0m after an empty one.",
+		"borrowing": "work finishes 10m late instead of 50m, after a busy start.",
+	} {
+		today := fromToday("gang", metrics.DefaultStep, 50)
+		today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 300, Changed: &metrics.ChangedDelays{Changes: []string{changes}, WorkDelaySeconds: 60}}
+		wantConclusion(t, besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)), "Pack pods onto few nodes: "+want)
+	}
+}
+
+func TestMoreNodesFollowAChangeThatGainsFarLess(t *testing.T) {
+	for minutes, want := range map[float64]string{10: "With 3 more nodes instead, work finishes 10m late.", 35: ""} {
+		today := fromToday("gang", metrics.DefaultStep, 60)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 9000})
+		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, WorkDelaySeconds: 60 * minutes}
+		if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 40)).steps.nodesInstead(); got != want {
+			t.Errorf("with %v minutes on more nodes: %q", minutes, got)
+		}
+	}
+}
+
+func TestAChangeHarmsIfTheJobDelayPaysMoreThanTheWorkDelayGains(t *testing.T) {
+	today := withDelays("gang", metrics.DefaultStep, 100, 30)
+	for _, c := range []struct {
+		work, job float64
+		want      string
+	}{{140, 30, metrics.WorkDelay}, {60, 90, metrics.JobDelay}, {10, 90, ""}, {95, 50, ""}} {
+		changed := withDelays("gang", metrics.PackingStep, c.work, c.job)
+		steps := besideKubernetes(today, changed).steps
+		if got := steps.All[1].harmedDelay(steps.All[0]); got != c.want {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}
+
+func TestReplaysAreAddedIfChanceMayDecide(t *testing.T) {
+	for _, c := range []struct {
+		name   string
+		packed []float64 // against 90 to 110 minutes
+		want   bool
+	}{
+		{"a steady gain", []float64{30, 40, 50}, false},
+		{"a gain that varies twofold", []float64{20, 40, 60}, true},
+		{"a lower mean that overlaps", []float64{75, 80, 95}, true},
+		{"no lower mean", []float64{90, 98, 105}, false},
+	} {
+		steps := besideKubernetes(withReplays("gang", metrics.DefaultStep, 90, 100, 110), withReplays("gang", metrics.PackingStep, c.packed...)).steps
+		if got := steps.NeedsMoreReplays(); got != c.want {
+			t.Errorf("%s: got %v", c.name, got)
+		}
+	}
+}
+
+func TestJobsThatNeverFinishAreNoCureForBlockedGangs(t *testing.T) {
+	for undone, want := range map[float64]int{0: 1, 500: 0} {
+		today, topology := fromToday("gang", metrics.DefaultStep, 100), fromToday("gang-topology", metrics.TopologyStep, 100)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: metrics.Interventions, Number: 2})
+		at := slices.IndexFunc(topology.Metrics, func(v metrics.Value) bool { return v.Name == metrics.UndoneWork })
+		topology.Metrics[at].Number = undone
+		if got := besideKubernetes(today, topology).steps.Enough; got != want {
+			t.Errorf("with %v GPU-hours undone, step %d is enough", undone, got)
+		}
+	}
+}
+
+func TestAGainOfTopologyAtOneSizeIsNoChange(t *testing.T) {
+	for isLucky, want := range map[bool]string{false: "Place jobs by topology", true: "The gain of topology is chance"} {
+		today := fromToday("backfill", metrics.DefaultStep, 30)
+		today.Setup.Step.GainsAtOneSize = isLucky
+		steps := besideKubernetes(today, fromToday("backfill", metrics.TopologyStep, 15)).steps
+		if got := steps.Headline()[0]; !strings.HasPrefix(got, want) || steps.ProposesTopologyAlone() == isLucky {
+			t.Error(got)
+		}
+	}
+}
+
+func TestASmallGainAtAHighCostIsNoTradeOff(t *testing.T) {
+	for job, want := range map[float64]verdict{36: onlyTradeOff, 90: nothingHelps} {
+		steps := besideKubernetes(withDelays("gang", metrics.DefaultStep, 100, 30), withDelays("gang", metrics.PackingStep, 85, job)).steps
+		if got := steps.verdict(); got != want {
+			t.Errorf("with a job delay of %v minutes: %s", job, steps.Verdict())
+		}
+	}
+}
+
+func TestAMoveThatDoublesTheWorkDelayIsNotNamed(t *testing.T) {
+	for work, isNamed := range map[float64]bool{15: true, 6: false} { // against 20 minutes under Kueue
+		if got := besideKubernetes(withDelays("backfill", metrics.DefaultStep, work, 60)).steps.FasterScheduler(); (got != "") != isNamed {
+			t.Errorf("with %v minutes today: %q", work, got)
+		}
 	}
 }

@@ -16,11 +16,7 @@ func lateBy(metric string, c *Candidate) string {
 
 // lateBetween gives the range of a candidate's work delay and another.
 func lateBetween(c *Candidate, otherSeconds float64) string {
-	return "work finishes " + spanWith(c, otherSeconds) + " late"
-}
-
-func spanWith(c *Candidate, otherSeconds float64) string {
-	return text.Span([]float64{c.amount(metrics.WorkDelay), otherSeconds}, tableprint.Rounded)
+	return "work finishes " + text.Span([]float64{c.amount(metrics.WorkDelay), otherSeconds}, tableprint.Rounded) + " late"
 }
 
 // changeOf words one delay before and after a step.
@@ -40,6 +36,9 @@ func Gain(before, after *Candidate) (gain string) {
 		gain = changeOf(metrics.JobDelay, before, after)
 	case before.Interventions() > after.Interventions():
 		gain = "without that, " + before.Blocking()
+		if after.HasFarLowerMean(before) {
+			gain += ", and " + changeOf(metrics.WorkDelay, after, before)
+		}
 	case after.hasLessMeanDelay(before):
 		gain = changeOf(metrics.WorkDelay, before, after)
 	default:
@@ -47,6 +46,12 @@ func Gain(before, after *Candidate) (gain string) {
 	}
 	return gain + drawbackOf(before, after)
 }
+
+// Harm is a clause on the delay by which a change Harms today's row.
+func Harm(today, change *Candidate) string { return changeOf(change.harmedDelay(today), today, change) }
+
+// HasDrawback reports whether the Gain of a change names a measure in which it loses.
+func HasDrawback(before, after *Candidate) bool { return drawbackOf(before, after) != "" }
 
 // drawbackOf continues a clause on a gain with the measure in which the change loses. It returns "" if there is none.
 func drawbackOf(before, after *Candidate) string {

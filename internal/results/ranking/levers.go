@@ -42,6 +42,23 @@ func (s *Steps) TryLevers(t Trials) (added []*Candidate, err error) {
 	return lists.Filter(s.Rows(), func(row *Candidate) bool { return !slices.Contains(before, row) }), nil
 }
 
+// RepeatProposal runs all changes of the headline in the trials of another scenario. It returns nil if they do not apply there.
+func (s *Steps) RepeatProposal(t Trials) (*Candidate, error) {
+	proposed := s.Reached()
+	steps, setting := s.stepsOfRow(proposed), ""
+	if proposed != s.kueueAlone {
+		setting = proposed.step().Setting
+	}
+
+	if setting != "" {
+		once, err := t.Settings(steps)
+		if !slices.ContainsFunc(once, func(c *Candidate) bool { return c.step().Setting == setting }) {
+			return nil, err
+		}
+	}
+	return t.Replayed(steps, setting)
+}
+
 // MayBorrow reports whether a run keeps quotas, which borrowing could lift.
 func MayBorrow(first *metrics.Setup) bool { return first.Step.HasQuotas && !first.IgnoresQuotas() }
 
@@ -56,7 +73,7 @@ func (s *Steps) tryBorrowing(t Trials) (err error) {
 
 // borrowingMatters reports whether the row of borrowing tells the reader something.
 func (s *Steps) borrowingMatters() bool {
-	return s.BorrowingHelps() || s.All[0].WaitsForQuota() || s.combined != nil && s.combinedBorrows()
+	return s.BorrowingHelps() || s.All[0].WaitsForQuota() || s.Proposed().WaitsForQuota() || s.combined != nil && s.combinedBorrows()
 }
 
 // trySettings keeps a setting that wins against the proposed row. Where nothing is proposed, a trade-off is enough.
@@ -194,8 +211,7 @@ func (c *Candidate) isClearlyAhead(rival *Candidate) bool {
 // tradesForHalfTheJobDelay reports whether a row halves a rival's job delay, and adds less than half to its work delay. A site
 // that cares for its small jobs would take that, although it may cost more hours than it gains.
 func (c *Candidate) tradesForHalfTheJobDelay(rival *Candidate) bool {
-	const mostRise = 1.5
-	return farLowerDelay(c, rival) == metrics.JobDelay && c.amount(metrics.WorkDelay) < mostRise*rival.amount(metrics.WorkDelay)
+	return farLowerDelay(c, rival) == metrics.JobDelay && c.amount(metrics.WorkDelay) < mostWorkDelayRise*rival.amount(metrics.WorkDelay)
 }
 
 // mayBeAhead reports whether the one replay of a row has a quarter less of one delay than a rival's worst. Where replays

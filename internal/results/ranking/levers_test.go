@@ -91,13 +91,17 @@ func TestLeversAreTriedAloneAndTogether(t *testing.T) {
 		},
 		{
 			40, minutes{"borrowing": 20, "packing borrowing": 12, "packing borrowing strategy": 5},
-			"Let the queues borrow: work finishes 20m late instead of 50m, and 5.0m if you also add packing, and change the strategy.",
+			"Let the queues borrow, with packing, and change the strategy: work finishes 5.0m late instead of 50m.",
 			[]string{"borrowing alone", "together"},
 		},
 		{
 			20, minutes{"borrowing": 40, "packing borrowing": 20, "packing strategy": 20, "packing borrowing strategy": 5},
-			"Pack pods onto few nodes: work finishes 20m late instead of 50m, and 5.0m if you also add borrowing, and change the strategy.",
+			"Let the queues borrow, with packing, and change the strategy: work finishes 5.0m late instead of 50m.",
 			[]string{"borrowing alone", "together"},
+		},
+		{
+			6, minutes{"borrowing": 40, "packing borrowing": 6, "packing strategy": 6, "packing borrowing strategy": 3},
+			"Pack pods onto few nodes: work finishes 6.0m late instead of 50m.", []string{"borrowing alone", "together"},
 		},
 	} {
 		steps, added := withLevers(t, c.packed, tabledTrials{c.changes, c.changes})

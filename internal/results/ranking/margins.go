@@ -9,12 +9,20 @@ import (
 const (
 	clearShare = 0.75 // of a delay, below which a gain is worth naming although it may be chance
 	fewMinutes = 300  // seconds
+
+	mostWorkDelayRise = 1.5 // factor that a site may pay for half the job delay
 )
 
 // hasLessMeanDelay reports whether the mean work delay is lower by enough, whether or not the replays overlap.
 func (c *Candidate) hasLessMeanDelay(other *Candidate) bool {
 	own, others := c.amount(metrics.WorkDelay), other.amount(metrics.WorkDelay)
 	return own < others && FarApart(own, others)
+}
+
+// HasLowerMean reports whether the mean of either delay is lower by enough, whether or not the replays overlap.
+func (c *Candidate) HasLowerMean(other *Candidate) bool {
+	own, others := c.amount(metrics.JobDelay), other.amount(metrics.JobDelay)
+	return c.hasLessMeanDelay(other) || own < others && FarApart(own, others)
 }
 
 // HasFarLowerMean reports whether the mean work delay is a quarter below another's, whether or not the replays overlap.
@@ -50,8 +58,43 @@ func farLowerDelay(c, other *Candidate) string {
 	return ""
 }
 
+// prevails reports whether a change beats a row, or outweighs its cost.
+func prevails(change, row *Candidate) bool { return beats(change, row) || change.OutweighsCost(row) }
+
+// OutweighsCost reports whether a change halves the work delay, and lengthens the job delay by so little that nobody would
+// call it a trade-off.
+func (c *Candidate) OutweighsCost(before *Candidate) bool {
+	sides := compared(c, before)
+	halves := sides.WorkDelay == A && 2*c.amount(metrics.WorkDelay) < before.amount(metrics.WorkDelay)
+	costsLittle := !c.trades(metrics.JobDelay, before) && !c.hasFarLongerJobDelay(before)
+	return halves && sides.JobDelay == B && costsLittle && sides.Undone != B
+}
+
+// waitsLong reports whether the p95 wait exceeds the default target of a plan, which would otherwise buy nothing.
+func (c *Candidate) waitsLong() bool {
+	const target = 1800
+	return c.amount("wait.p95_seconds") > target
+}
+
 // DifferTwofold reports whether one of two delays, in seconds, is over twice the other, and they are FarApart.
 func DifferTwofold(a, b float64) bool { return FarApart(a, b) && max(a, b) > 2*min(a, b) }
+
+// Harms reports whether a change lengthens today's work delay, or doubles the job delay at a higher cost than it gains. A mean that is a third
+// longer counts too, since replays that overlap do not show a change to be safe.
+func (c *Candidate) Harms(today *Candidate) bool { return c.harmedDelay(today) != "" }
+
+// harmedDelay returns the metric by which a change Harms, or "".
+func (c *Candidate) harmedDelay(today *Candidate) string {
+	after, before := c.amount(metrics.WorkDelay), today.amount(metrics.WorkDelay)
+	doublesJobDelay := c.hasFarLongerJobDelay(today) && c.amount(metrics.JobDelay) > 2*today.amount(metrics.JobDelay)
+	switch {
+	case compared(c, today).WorkDelay == B, FarApart(after, before) && clearShare*after > before:
+		return metrics.WorkDelay
+	case doublesJobDelay && c.amount(metrics.JobDelay)-today.amount(metrics.JobDelay) > before-after:
+		return metrics.JobDelay
+	}
+	return ""
+}
 
 // hasOtherFaults reports whether a change could cure more than the delays.
 func (c *Candidate) hasOtherFaults() bool { return c.Interventions() > 0 || c.mostUndoneJobs() > 0 }

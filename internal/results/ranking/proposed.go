@@ -9,10 +9,23 @@ import (
 // Proposed returns the row that the headline proposes, which is the first step if nothing helps. The largest gain leads.
 func (s *Steps) Proposed() *Candidate {
 	single := s.singleLever()
-	if s.combined != nil && (single == s.All[0] || s.leversDisagree() || needsBoth(s.combined, single, s.All[0])) {
+	if s.combined == nil {
+		return single
+	}
+
+	first := s.All[0]
+	gainOf := func(c *Candidate) float64 { return first.amount(metrics.WorkDelay) - c.amount(metrics.WorkDelay) }
+	addsMuch := s.combined.HasFarLowerMean(single) && gainOf(single) < (1-leastShare)*gainOf(s.combined)
+	if single == first || s.leversDisagree() || needsBoth(s.combined, single, first) || addsMuch && s.combinedAddsSeveral(single) {
 		return s.combined
 	}
 	return single
+}
+
+// combinedAddsSeveral reports whether the combined row adds a setting and a further change to a row. A headline has no room
+// for those after that row's gain.
+func (s *Steps) combinedAddsSeveral(row *Candidate) bool {
+	return row != s.setting && s.combined.step().Setting != "" && len(s.Changes(s.combined)) > len(s.Changes(row))+1
 }
 
 // Reached returns the row of the headline's last figure. That is the combined row if the headline continues with it, and
@@ -78,7 +91,7 @@ func (c *Candidate) hasLessOfBothDelays(other *Candidate) bool {
 }
 
 // BorrowingHelps reports whether the row of borrowing beats the first step.
-func (s *Steps) BorrowingHelps() bool { return s.Borrowing != nil && beats(s.Borrowing, s.All[0]) }
+func (s *Steps) BorrowingHelps() bool { return s.Borrowing != nil && prevails(s.Borrowing, s.All[0]) }
 
 // chosen returns the step that is enough, or Kueue alone if that does as well without packing.
 func (s *Steps) chosen() *Candidate {
@@ -88,7 +101,8 @@ func (s *Steps) chosen() *Candidate {
 	}
 	mayBeBetter := func(step *Candidate) bool {
 		c := compared(step, alone)
-		return c.Overlap || slices.Contains([]Side{c.JobDelay, c.WorkDelay, c.Undone}, A)
+		mayLead := c.Overlap && step.hasLessOfBothDelays(alone)
+		return mayLead || slices.Contains([]Side{c.JobDelay, c.WorkDelay, c.Undone}, A)
 	}
 	if slices.ContainsFunc(s.All[s.Enough:], mayBeBetter) {
 		return enough

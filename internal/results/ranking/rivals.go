@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -19,7 +20,12 @@ func (s *Steps) rivals() []*Candidate {
 	if s.Proposed() == s.All[0] && s.setting != nil {
 		rivals = append(slices.Clone(rivals), s.setting)
 	}
-	return rivals
+
+	// A small gain at a far higher cost is nothing to weigh.
+	enough := s.All[s.Enough]
+	return lists.Filter(rivals, func(row *Candidate) bool {
+		return clearlyLowerDelay(row, enough) != "" || row.hasLessOfBothDelays(enough) || !row.hasFarLongerJobDelay(enough)
+	})
 }
 
 // rivalTradeOff is a clause on the first rival that shortens one delay although it does not win, or "".
@@ -83,7 +89,7 @@ func (s *Steps) Unsettled() string {
 	return s.overlapOf(row, s.Reached(), metrics.WorkDelay)
 }
 
-// ManyReplays is the number of replays with which a comparison is repeated if it has an UnsettledRow.
+// ManyReplays is the number of replays with which a comparison is repeated if it NeedsMoreReplays.
 const ManyReplays = 20
 
 // UnsettledRow returns a row that the answer cannot propose because its few replays overlap, although it is far better than
@@ -105,8 +111,34 @@ func (s *Steps) UnsettledRow() *Candidate {
 	return nil
 }
 
+// NeedsMoreReplays reports whether chance may decide the answer: there is an UnsettledRow, the figures of a proposal may be a
+// lucky draw, or there is none although a row has a lower mean.
+func (s *Steps) NeedsMoreReplays() bool {
+	first := s.All[0]
+	switch {
+	case s.UnsettledRow() != nil:
+		return true
+	case s.NeedsChange():
+		return s.Reached().variesWidely() || first.variesWidely() && !first.RestsOnHold() // no replay settles when somebody steps in
+	}
+	return !s.LittleIsAtStake() && slices.ContainsFunc(slices.Concat(s.rivals(), s.tried), func(row *Candidate) bool { return row.mayBeLower(first) })
+}
+
+// variesWidely reports whether the work delay of one of a few replays is over twice that of another, and minutes longer.
+func (c *Candidate) variesWidely() bool {
+	delays := observations(metrics.WorkDelay, c.Runs...)
+	if len(delays) < 2 || len(delays) >= ManyReplays {
+		return false
+	}
+	return slices.Max(delays) > max(2*slices.Min(delays), slices.Min(delays)+fewMinutes)
+}
+
 // mayBeFarAhead reports whether a row has a far lower mean work delay than another, in a few replays that overlap.
 func (c *Candidate) mayBeFarAhead(other *Candidate) bool {
+	return c.mayBeLower(other) && c.HasFarLowerMean(other)
+}
+
+func (c *Candidate) mayBeLower(other *Candidate) bool {
 	_, overlaps := lowerDelay(metrics.WorkDelay, c, other)
-	return overlaps && c.HasFarLowerMean(other) && !c.GainsOnlyMinutes(other) && len(c.Runs[0].Replays) < ManyReplays
+	return overlaps && c.hasLessMeanDelay(other) && !c.GainsOnlyMinutes(other) && len(c.Runs[0].Replays) < ManyReplays
 }

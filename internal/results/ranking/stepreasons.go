@@ -15,7 +15,7 @@ func (s *Steps) Reasons() []string {
 	if c == noConcern || v == nothingHelps || v == fasterScheduler { // beside a concern, those two would only repeat the delay
 		return s.stepReasons()
 	}
-	return slices.Insert(s.stepReasons(), 0, text.Sentence(s.verdictClause()))
+	return slices.Insert(s.stepReasons(), 0, text.Sentence(s.VerdictClause()))
 }
 
 func (s *Steps) stepReasons() []string {
@@ -25,15 +25,22 @@ func (s *Steps) stepReasons() []string {
 	}
 
 	if s.Proposed() == s.setting || s.Proposed() == s.combined {
-		return slices.DeleteFunc([]string{s.together(), s.alternative(), s.topologyNeedsCohort(), faster, s.remainingWait()}, isEmpty)
+		return slices.DeleteFunc([]string{s.together(), s.alternative(), s.topologyNeedsCohort(), faster, s.nodesInstead(), s.remainingWait()}, isEmpty)
 	}
-	levers := []string{strings.TrimSpace(s.smallerLever() + " " + s.together()), faster}
+	levers := []string{s.fairShareInPlace(), strings.TrimSpace(s.smallerLever() + " " + s.together()), faster, s.nodesInstead()}
 	topology := s.whenTopologyPays()
 	if rest, isOnTopology := strings.CutPrefix(topology, "Topology "); isOnTopology && s.FasterScheduler() != "" { // which may have topology too
 		topology = "Under " + s.All[0].Name + ", topology " + rest
 	}
 	details := []string{s.topologyNeedsCohort(), s.blockingStays(), s.earlierSteps(), topology, s.laterSteps(), s.remainingWait()}
 	return slices.DeleteFunc(slices.Concat(levers, details), isEmpty)
+}
+
+func (s *Steps) fairShareInPlace() string {
+	if !s.facts().HasFairShare {
+		return ""
+	}
+	return "Fair share seems to be on: the recorded waits resemble those with it."
 }
 
 // alternative says what the levers do without the proposed setting or combination.
@@ -86,12 +93,14 @@ func (s *Steps) smallerLever() string {
 // topologyNeedsCohort keeps a reader from ruling out Kueue's topology for the jobs that it leaves waiting. Kueue retries
 // a job only after a release in its own cohort, so queues that share nodes need one.
 func (s *Steps) topologyNeedsCohort() string {
-	first, last := s.All[0], s.All[len(s.All)-1]
-	isKueuesTopology := last.Step() == metrics.TopologyStep && last.isKueue()
-	if !isKueuesTopology || !s.facts().HasQuotas || s.lendsQuotas() || last.mostUndoneJobs() <= first.mostUndoneJobs() {
+	leavesMore := func(row *Candidate) bool {
+		isKueuesTopology := row.Step() == metrics.TopologyStep && row.isKueue() || s.IsOtherScheduler(row) && row.Label() == "gang-topology"
+		return isKueuesTopology && row.mostUndoneJobs() > s.All[0].mostUndoneJobs()
+	}
+	if !s.facts().HasQuotas || s.lendsQuotas() || !slices.ContainsFunc(s.Rows(), leavesMore) {
 		return ""
 	}
-	return "With topology alone, some jobs never start; the queues must also borrow."
+	return "With Kueue's topology alone, some jobs never start; the queues must also borrow."
 }
 
 // blockingStays keeps a reader from taking packing for a cure of the gangs that block each other today.
@@ -149,11 +158,11 @@ func (s *Steps) laterSteps() string {
 		return rival
 	case len(later) > 0 && s.Proposed() == s.Borrowing && later[0] == s.All[1]: // a lack of quota can hide their gain
 		return "Without borrowing, " + s.NoGainOf(later) + "."
-	case len(later) > 0 && !s.facts().HasGangs && s.combined == nil:
+	case len(later) > 1 && !s.facts().HasGangs && s.combined == nil:
 		return "Every job is one pod, and the later steps add no clear gain."
 	case len(later) > 0:
 		return text.Sentence(s.NoGainOf(later))
-	case s.All[s.Enough].Step() != metrics.TopologyStep, v == littleGain:
+	case s.All[s.Enough].Step() != metrics.TopologyStep, v == littleGain, v == luckyGain:
 		return ""
 	}
 	before, last := s.All[s.Enough-1], s.All[s.Enough]
@@ -167,7 +176,7 @@ func (s *Steps) laterSteps() string {
 // remainingWait names the main cause of waiting if the steps leave most of the delay.
 func (s *Steps) remainingWait() string {
 	proposed := s.Reached()
-	if proposed.amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)/2 || s.concern() == tooFewGPUs || s.concern() == missedWaits {
+	if s.halvesWorkDelay() || s.concern() == tooFewGPUs || s.concern() == missedWaits {
 		return ""
 	}
 	subject := "Jobs"

@@ -126,7 +126,7 @@ func FirstEnough(steps []*Candidate) int {
 	offersGangs := slices.ContainsFunc(steps, func(c *Candidate) bool { return c.Step() == metrics.GangStep })
 	isRival := func(later *Candidate) bool {
 		c := compared(later, steps[0])
-		costsDelay := c.Winner != A && (c.WorkDelay == B || c.JobDelay == B)
+		costsDelay := !prevails(later, steps[0]) && (c.WorkDelay == B || c.JobDelay == B)
 		gainsNothing := c.Winner != A && !later.hasLessMeanDelay(steps[0])
 		isPoorCure := later.Step() == metrics.PackingStep && (offersGangs && costsDelay || gainsNothing) // gangs can still block each other
 		return steps[0].yieldsTo(later) && !isPoorCure
@@ -172,9 +172,10 @@ func (c *Candidate) lacksOnlySomeJobDelay(later, first *Candidate) bool {
 }
 
 // yieldsTo reports whether a step is not enough beside a later one. The delays of a step with interventions rest
-// on how soon the operator comes, which is an assumption.
+// on how soon the operator comes, which is an assumption. Jobs that never finish are no cure for that.
 func (c *Candidate) yieldsTo(later *Candidate) bool {
-	return beats(later, c) || c.Interventions() > 0 && later.Interventions() == 0
+	endsBlocking := c.Interventions() > 0 && later.Interventions() == 0
+	return prevails(later, c) || endsBlocking && compared(later, c).Undone != B
 }
 
 // Interventions returns how often an operator separated gangs: the mean of the replays, rounded up.
@@ -334,8 +335,9 @@ func (s *Steps) Notes() notice.List {
 }
 
 // lossNotes names the groups that lose by the proposed row. A queue or size class belongs in the headline if its delay
-// more than doubles, and rises by more than today's work delay.
+// more than doubles, and rises by more than an hour or today's work delay.
 func (s *Steps) lossNotes() notice.List {
+	const hour = 3600
 	first, proposed := s.All[0], s.Reached()
 	losses := Losses(proposed, first)
 	if proposed == first || len(losses) == 0 {
@@ -344,10 +346,13 @@ func (s *Steps) lossNotes() notice.List {
 
 	isSevere := func(l Loss) bool {
 		rise := l.Value - l.AgainstValue
-		return l.Kind != metrics.ByTenant && l.Metric == metrics.JobDelay && rise > max(l.AgainstValue, first.amount(metrics.WorkDelay))
+		return l.Kind != metrics.ByTenant && l.Metric == metrics.JobDelay && rise > max(l.AgainstValue, min(hour, first.amount(metrics.WorkDelay)))
 	}
 	at := slices.IndexFunc(losses, isSevere)
-	if at < 0 {
+	switch {
+	case s.concern() != noConcern: // the headline is about something else
+		return notice.List{notice.Warning(notice.GroupsLose, "If you %s, %s.", s.action(proposed), shortLosses(losses))}
+	case at < 0:
 		return notice.List{notice.Warning(notice.GroupsLose, "With the change, %s.", shortLosses(losses))}
 	}
 	severeFirst := slices.Concat(losses[at:at+1], losses[:at], losses[at+1:])

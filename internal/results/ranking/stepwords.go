@@ -21,7 +21,7 @@ func (s *Steps) Headline() []string {
 }
 
 // Verdict is the first sentence of the Headline among the rows alone, whatever else matters more.
-func (s *Steps) Verdict() string { return s.sentence(s.verdictClause()) }
+func (s *Steps) Verdict() string { return s.sentence(s.VerdictClause()) }
 
 // sentence completes a clause that holds for the scheduler of the first step.
 func (s *Steps) sentence(clause string) string {
@@ -31,27 +31,8 @@ func (s *Steps) sentence(clause string) string {
 	return text.Sentence(clause)
 }
 
-func (s *Steps) concernClause() string {
-	first, facts := s.All[0], s.facts()
-	switch c := s.concern(); {
-	case c == missedWaits && facts.MissedCause != "":
-		return facts.MissedCause.Remedy() + ": most of the real waiting was " + facts.MissedCause.Words()
-	case c == missedWaits:
-		return "the real waits have a cause that this replay lacks, such as limits or fewer nodes: here, " + lateBy(metrics.WorkDelay, first)
-	case c == unknownTimeLimits && s.OtherStart() != nil:
-		delays := []float64{first.amount(metrics.WorkDelay), s.exactTimes.amount(metrics.WorkDelay), s.OtherStart().WorkDelaySeconds}
-		return "work finishes " + text.Span(delays, tableprint.Rounded) + " late, depending on what ran before the log, and on the time limits, which it lacks"
-	case c == unknownTimeLimits:
-		return lateBetween(first, s.exactTimes.amount(metrics.WorkDelay)) + ", depending on the time limits, which the log lacks"
-	case c == changeNeedsTimeLimits:
-		return "the log lacks time limits. With exact ones, " + facts.WithExactLimits
-	case facts.PoolsQueues:
-		return "more GPUs are the largest lever, if the queues share one pool: " + lateBy(metrics.WorkDelay, first)
-	}
-	return "more GPUs are the largest lever: " + lateBy(metrics.WorkDelay, first) + ", mostly for lack of them"
-}
-
-func (s *Steps) verdictClause() string {
+// VerdictClause is the Verdict as a clause, without any supposed scheduler.
+func (s *Steps) VerdictClause() string {
 	first := s.All[0]
 	switch s.verdict() {
 	case clearChange:
@@ -63,8 +44,10 @@ func (s *Steps) verdictClause() string {
 			return "there is little to gain: " + lateness([]*Candidate{first})
 		}
 		return "there is little to gain: " + s.Lateness() + " if you " + s.action(s.Proposed())
+	case luckyGain:
+		return "the gain of topology is chance: " + s.Lateness() + ", but no sooner with one node fewer or more"
 	case harmsWithOtherStart:
-		return "it depends on what ran before the log whether to " + s.singleProposal()
+		return "it depends on what ran before the log whether to " + s.ownProposal()
 	case onlyTradeOff:
 		return s.rivalTradeOff()
 	case startDecides:
@@ -94,8 +77,14 @@ func (s *Steps) noGain() string {
 		return "with these quotas, " + noStepHelps + "; advise tries other limits"
 	case first.amount("preemptions") > 0:
 		return "with these priorities, " + noStepHelps
-	case s.IsConditional():
-		return "keep it: " + noStepHelps
+	case s.verdict() == nothingHelps && s.facts().RecordedWaiting.IsMostlyForNodes():
+		return s.keepClause() + ": " + late + ", and " + s.realShareOfNodes() + " for lack of nodes"
+	case s.verdict() == nothingHelps && s.exactTimes != nil && s.exactTimes.HasFarLowerMean(first) && s.OtherStart() == nil:
+		return s.keepClause() + ": " + lateBetween(first, s.exactTimes.amount(metrics.WorkDelay)) + onTimeLimits
+	case s.verdict() == nothingHelps && s.moreNodesHelp(s.lateMetric()):
+		return s.keepClause() + ": " + late + s.moreNodesClause(s.lateMetric()) + s.poolClause()
+	case s.IsConditional(), s.BeginsAtToday() && s.verdict() == nothingHelps && s.OtherStart() != nil:
+		return s.keepClause() + ": " + noStepHelps
 	case !s.BeginsAtToday():
 		return "the scheduler is not the problem: " + noStepHelps
 	case s.verdict() == fasterScheduler && s.rival() != "":
@@ -112,6 +101,13 @@ func (s *Steps) noGain() string {
 	return "keep the scheduler: " + late + ", and " + s.NoGainOf(s.stepsWithoutGain())
 }
 
+func (s *Steps) keepClause() string {
+	if s.IsConditional() { // the condition has named it
+		return "keep it"
+	}
+	return "keep the scheduler"
+}
+
 // price returns "" for a scheduler that the site may not run, and for jobs, waits or training models that it may not have.
 func (s *Steps) price() string {
 	isUncertain := s.IsConditional() || s.OtherStart() != nil || s.facts().MissedWaitSeconds > 0 || s.RestsOnGuess()
@@ -125,25 +121,43 @@ func (s *Steps) price() string {
 }
 
 // Proposal is an imperative clause with the change, its gain and any cost. The steps must propose a change.
-func (s *Steps) Proposal() string { return s.singleProposal() + s.combinedClause() }
+func (s *Steps) Proposal() string {
+	metric := s.delayOfBothStarts()
+	if metric == "" {
+		return s.ownProposal()
+	}
 
-func (s *Steps) singleProposal() string {
-	first, proposed, other := s.All[0], s.Proposed(), s.OtherStart()
-	if s.hasRanges() {
-		return s.proposalWith(lateBetween(proposed, *other.ChangedWorkDelaySeconds) + " instead of " + spanWith(first, other.WorkDelaySeconds))
+	other, reached := s.OtherStart(), s.Reached()
+	before, after := other.WorkDelaySeconds, other.Changed.WorkDelaySeconds
+	if metric == metrics.JobDelay {
+		before, after = other.JobDelaySeconds, other.Changed.JobDelaySeconds
 	}
-	if s.citesJobDelay() {
-		return s.proposalWith(changeOf(metrics.JobDelay, first, proposed) + drawbackOf(first, proposed))
-	}
-	return s.proposalWith(Gain(first, proposed))
+	own := changeOf(metric, s.All[0], reached) + " after " + startNoun(!other.IsWarm) + " start"
+	others := tableprint.Rounded(after) + " instead of " + tableprint.Rounded(before) + " after " + startNoun(other.IsWarm) + " one"
+	return s.action(reached) + ": " + own + ", or " + others + s.guessClauseIf(s.RestsOnGuess())
 }
 
-// citesJobDelay reports whether borrowing or a combination is proposed for a halved job delay, and takes little off the work
+// ownProposal is the Proposal with the start of the table alone.
+func (s *Steps) ownProposal() string {
+	return s.proposalWith(s.Gain(s.All[0], s.Proposed())) + s.combinedClause()
+}
+
+// Gain is the function of that name, but prefers the job delay if the headline of the steps does.
+func (s *Steps) Gain(before, after *Candidate) string {
+	if s.citesJobDelay() && compared(after, before).JobDelay == A {
+		return changeOf(metrics.JobDelay, before, after) + drawbackOf(before, after)
+	}
+	return Gain(before, after)
+}
+
+// citesJobDelay reports whether borrowing or a combination is proposed for its job delay, and takes less off the work
 // delay. By that figure a step could seem the better choice.
 func (s *Steps) citesJobDelay() bool {
 	first, proposed := s.All[0], s.Proposed()
 	standsBesideSteps := proposed == s.combined || proposed == s.Borrowing && s.combined == nil
-	return standsBesideSteps && farLowerDelay(proposed, first) == metrics.JobDelay && !compared(proposed, first).Outright
+	stepDoesAsWell := s.chosen().amount(metrics.WorkDelay) < proposed.amount(metrics.WorkDelay)
+	gainsInJobDelay := farLowerDelay(proposed, first) == metrics.JobDelay || stepDoesAsWell && compared(proposed, first).JobDelay == A
+	return standsBesideSteps && gainsInJobDelay && !compared(proposed, first).Outright
 }
 
 func (s *Steps) proposalWith(gain string) string {
@@ -152,29 +166,6 @@ func (s *Steps) proposalWith(gain string) string {
 		gain += "; but with it, " + changeOf(cost, first, proposed)
 	}
 	return s.action(proposed) + ": " + gain + s.guessClauseIf(s.RestsOnGuess())
-}
-
-// hasRanges reports whether the Proposal gives its delays for both starts of the log, which agree on the change.
-func (s *Steps) hasRanges() bool {
-	first, proposed, other := s.All[0], s.Proposed(), s.OtherStart()
-	agrees := other != nil && other.ChangedWorkDelaySeconds != nil && !other.AdvisesOtherwise && !other.IsHarmed
-	return agrees && s.combinedClause() == "" && Gain(first, proposed) == changeOf(metrics.WorkDelay, first, proposed)
-}
-
-// startClause makes the Proposal conditional if the other start of the log calls for something else.
-func (s *Steps) startClause() string {
-	other := s.OtherStart()
-	if other == nil || !other.AdvisesOtherwise {
-		return ""
-	}
-	return ", if the cluster started " + startWord(!other.IsWarm)
-}
-
-func startWord(isWarm bool) string {
-	if isWarm {
-		return "busy"
-	}
-	return "empty"
 }
 
 // tradeOff sets the cost of the proposed row against the delay that it shortens, or else the blockings that it ends.
@@ -206,25 +197,36 @@ func (s *Steps) guessClauseIf(restsOnGuess bool) string {
 	return ", if the guessed models and " + ratioText(uplinks.Oversubscription) + " uplinks are right"
 }
 
-// Lateness is a clause on the work delay of the proposed row, beside that of the first if they are different rows.
+// Lateness is a clause on one delay of the proposed row, beside that of the first if they are different rows.
 // The delay of the first alone is a range if the start of the log decides it.
 func (s *Steps) Lateness() string {
-	const dwarfs = 5
-	first := s.All[0]
-	metric := metrics.WorkDelay
-	if jobDelay := first.amount(metrics.JobDelay); !first.hasWorkDelay() || jobDelay > max(fewMinutes, dwarfs*first.amount(metric)) {
-		metric = metrics.JobDelay
-	}
+	first, metric := s.All[0], s.lateMetric()
 	if proposed := s.Proposed(); proposed != first {
 		if c := compared(proposed, first); c.JobDelay == A && c.WorkDelay != A {
 			metric = metrics.JobDelay
 		}
 		return changeOf(metric, first, proposed)
 	}
-	if other := s.OtherStart(); other != nil && first.hasWorkDelay() {
-		return lateBetween(first, other.WorkDelaySeconds)
+
+	other := s.OtherStart()
+	if other == nil {
+		return lateBy(metric, first)
 	}
-	return lateBy(metric, first)
+	delays := []float64{first.amount(metric), other.WorkDelaySeconds}
+	if metric == metrics.JobDelay {
+		delays[1] = other.JobDelaySeconds
+	}
+	return lateSubjects[metric] + " finishes " + text.Span(delays, tableprint.Rounded) + " late"
+}
+
+// lateMetric is the delay by which the headline describes the first step. That is the work delay, unless it would hide the other.
+func (s *Steps) lateMetric() string {
+	const dwarfs = 2
+	first := s.All[0]
+	if !first.hasWorkDelay() || first.amount(metrics.JobDelay) > max(fewMinutes, dwarfs*first.amount(metrics.WorkDelay)) {
+		return metrics.JobDelay
+	}
+	return metrics.WorkDelay
 }
 
 // Noun returns what a row adds. Without gangs, Kueue's topology mode can only place single pods.
@@ -246,6 +248,9 @@ func (s *Steps) Noun(row *Candidate) string {
 
 // NoGainOf is a clause on steps that the headline does not need.
 func (s *Steps) NoGainOf(steps []*Candidate) string {
+	if len(steps) > 1 && !s.facts().HasGangs && steps[0].Step() == metrics.GangStep { // both are Kueue's
+		return "Kueue adds no clear gain"
+	}
 	return text.List(lists.Map(steps, s.Noun)) + text.Plural(len(steps), " adds", " add") + " no clear gain"
 }
 

@@ -65,7 +65,7 @@ func TestAWhatIfNeverLeads(t *testing.T) {
 func TestAWhatIfThatHalvesOnlyTheJobDelayIsNamedWithItsCost(t *testing.T) {
 	today := fromToday("backfill", metrics.DefaultStep, 15)
 	today.Metrics[5].Number = 45 * 60
-	wantConclusion(t, besideKubernetes(today), "Keep the scheduler: work finishes 15m late. "+
+	wantConclusion(t, besideKubernetes(today), "Keep the scheduler: the average job finishes 45m late. "+
 		"Under Kueue, the average job finishes 20m late instead of 45m; but with it, work finishes 20m late instead of 15m.")
 }
 
@@ -78,7 +78,7 @@ func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
 
 	for minutes, want := range map[float64]string{
 		35: "Work finishes 40m late, and without time limits no setting gains much. Under Kueue, work finishes 20m late instead of 35m to 40m (the log lacks time limits).",
-		22: "Keep the scheduler: work finishes 40m late. Add the jobs' time limits to the log: with exact ones, work finishes 22m late, and under Kueue 20m.",
+		22: "Keep the scheduler: work finishes 22m to 40m late, depending on the time limits, which the log lacks. Add the jobs' time limits to the log: with exact ones, work finishes 22m late, and under Kueue 20m.",
 	} {
 		wantConclusion(t, besideKubernetes(today, fromToday("backfill", metrics.ExactTimesRow, minutes)), want)
 	}
@@ -108,10 +108,11 @@ func TestOnlyALackOfGPUsNeedsNodes(t *testing.T) {
 	for cause, want := range map[string]bool{capacityWait: true, quotaWait: false} {
 		today := fromToday("gang", metrics.DefaultStep, 20)
 		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: cause, Number: 9}, {Name: metrics.WaitingTotal, Number: 10}}}
-		if got := besideKubernetes(today).steps.NeedsNodes(); got != want {
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 9000})
+		if got := besideKubernetes(today).steps.LeavesLackOfGPUs(); got != want {
 			t.Errorf("%s: got %v", cause, got)
 		}
-		if besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)).steps.NeedsNodes() {
+		if besideKubernetes(today, fromToday("gang", metrics.PackingStep, 5)).steps.LeavesLackOfGPUs() {
 			t.Errorf("%s: nodes are needed although packing helps", cause)
 		}
 	}
@@ -123,9 +124,9 @@ func TestTheOtherStartGivesARangeAndNoPrice(t *testing.T) {
 		packedMinutes float64
 		want          string
 	}{
-		{false, 20, "Keep the scheduler: work finishes 20m to 5.0h late, and packing adds no clear gain."},
+		{false, 20, "Keep the scheduler: work finishes 20m to 5.0h late, and no step helps."},
 		{true, 20, "Work finishes 20m to 5.0h late, and a change clearly helps only if the cluster started empty."},
-		{true, 10, "Pack pods onto few nodes: work finishes 10m late instead of 20m."},
+		{true, 10, "Pack pods onto few nodes: work finishes 10m late instead of 20m, after a busy start."},
 	} {
 		today := fromToday("gang", metrics.DefaultStep, 20)
 		today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 5 * 3600, NeedsChange: c.needsChange}
@@ -134,13 +135,13 @@ func TestTheOtherStartGivesARangeAndNoPrice(t *testing.T) {
 }
 
 func TestAChangeThatOnlyOneStartNeedsIsConditional(t *testing.T) {
-	for other, want := range map[metrics.OtherStart]string{
-		{}:                                     "instead of 50m.",
+	for other, want := range map[*metrics.OtherStart]string{
+		{}:                                     "instead of 50m, after a busy start.",
 		{AdvisesOtherwise: true}:               "instead of 50m, if the cluster started busy.",
 		{AdvisesOtherwise: true, IsWarm: true}: "instead of 50m, if the cluster started empty.",
 	} {
 		today := fromToday("gang", metrics.DefaultStep, 50)
-		today.Setup.Step.OtherStart = &other
+		today.Setup.Step.OtherStart = other
 		got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)).steps.Headline()[0]
 		if !strings.HasSuffix(got, want) {
 			t.Errorf("%+v: %s", other, got)
@@ -233,8 +234,8 @@ func TestALackOfGPUsLeadsIfTheStepsGainLittle(t *testing.T) {
 		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: c.p95})
 		f := besideKubernetes(today, packed)
 		got := strings.Join(Conclusion(f), " ")
-		if !strings.HasPrefix(got, c.want) || f.steps.NeedsNodes() != (c.want != "Pack pods") {
-			t.Errorf("%v: %s (needs nodes: %v)", c, got, f.steps.NeedsNodes())
+		if !strings.HasPrefix(got, c.want) || f.steps.LeadsWithChange() != (c.want == "Pack pods") {
+			t.Errorf("%v: %s", c, got)
 		}
 	}
 }
@@ -329,7 +330,7 @@ func TestASettingMustAlsoBeatExactTimeLimits(t *testing.T) {
 }
 
 func TestAJobDelayThatDwarfsTheWorkDelayIsTheOneNamed(t *testing.T) {
-	for job, want := range map[float64]string{8: "work finishes 2.0m late", 70: "the average job finishes 1.2h late"} {
+	for job, want := range map[float64]string{4.5: "work finishes 2.0m late", 8: "the average job finishes 8.0m late", 70: "the average job finishes 1.2h late"} {
 		today := fromToday("backfill", metrics.DefaultStep, 2)
 		today.Metrics[5].Number = 60 * job
 		if got := StepsAmong([]*Candidate{{Runs: []*metrics.Run{&today}}}).Lateness(); got != want {
@@ -636,7 +637,7 @@ func TestAnOverloadLeavesTheHeadlineIfOnlyGuessedJobsCauseIt(t *testing.T) {
 }
 
 func TestAnOverloadNeedsABusyWindow(t *testing.T) {
-	for unwanted, want := range map[float64]string{5: "The cluster is overloaded", 40: "Only a longer log can show an overload"} {
+	for unwanted, want := range map[float64]string{5: "The cluster is overloaded", 20: "Only a longer log can show an overload", 40: "Only a longer log can show an overload"} {
 		today := fromToday("gang", metrics.DefaultStep, 20)
 		today.Metrics[0].Number = 1000
 		today.Metrics = append(today.Metrics, metrics.Values{{Name: "window.seconds", Number: 1e6}, {Name: "window.offered_load", Number: 2},

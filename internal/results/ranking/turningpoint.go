@@ -50,7 +50,7 @@ func (s *Steps) turningPoint() (ratio float64) {
 func (s *Steps) whenTopologyPays() string {
 	probes := s.Probes()
 	isCombined := s.combined != nil && slices.Contains(s.combined.step().Includes, metrics.TopologyStep)
-	gainsLittle := s.Proposed().Step() == metrics.TopologyStep && s.verdict() == littleGain
+	gainsLittle := s.Proposed().Step() == metrics.TopologyStep && !s.NeedsChange()
 	if len(probes) == 0 || isCombined || gainsLittle { // the probes have the steps alone, and count any win
 		return ""
 	}

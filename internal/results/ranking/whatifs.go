@@ -22,14 +22,15 @@ func (s *Steps) whatIfs() []*Candidate {
 }
 
 // FasterWhatIfs returns those that finish as many jobs as the proposed row, and lead it in one delay.
-// Nobody moves to another scheduler for a few minutes, or to one under which gangs block each other more often.
+// Nobody moves to another scheduler for a few minutes, for half as much work delay again, or to one under which gangs block each other more often.
 func (s *Steps) FasterWhatIfs() []*Candidate {
 	if s.LittleIsAtStake() {
 		return nil
 	}
 	proposed := s.Reached()
 	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
-		return leadOf(c, proposed) != "" && compared(c, proposed).Undone != B && c.Interventions() <= proposed.Interventions()
+		costsMuch := c.amount(metrics.WorkDelay) > float64(mostWorkDelayRise*proposed.amount(metrics.WorkDelay))+fewMinutes
+		return leadOf(c, proposed) != "" && !costsMuch && compared(c, proposed).Undone != B && c.Interventions() <= proposed.Interventions()
 	})
 }
 
@@ -62,7 +63,8 @@ func leadOf(whatIf, row *Candidate) string {
 // hasFasterScheduler reports whether a what-if beats the first step, whatever time limits the jobs really have.
 func (s *Steps) hasFasterScheduler() bool {
 	return slices.ContainsFunc(s.FasterWhatIfs(), func(whatIf *Candidate) bool {
-		return beats(whatIf, s.All[0]) && leadOf(whatIf, s.All[0]) != "" && (s.exactTimes == nil || isFarAhead(whatIf, s.exactTimes))
+		wins := beats(whatIf, s.All[0]) && !whatIf.trades(metrics.WorkDelay, s.All[0])
+		return wins && leadOf(whatIf, s.All[0]) != "" && (s.exactTimes == nil || isFarAhead(whatIf, s.exactTimes))
 	})
 }
 
@@ -70,6 +72,9 @@ func (s *Steps) hasFasterScheduler() bool {
 func (s *Steps) DoubtsTimeLimits() bool {
 	return s.LacksTimeLimits() && (s.Proposed() == s.setting || s.Proposed() == s.All[0] && len(s.FasterWhatIfs()) > 0)
 }
+
+// HasUntriedTimeLimits is DoubtsTimeLimits, unless a row with exact ones has settled that.
+func (s *Steps) HasUntriedTimeLimits() bool { return s.DoubtsTimeLimits() && s.exactTimes == nil }
 
 // LacksTimeLimits reports whether today's scheduler plans with time limits, and has to assume those of most jobs.
 func (s *Steps) LacksTimeLimits() bool {
@@ -108,6 +113,9 @@ func (s *Steps) FasterScheduler() string {
 		return "Add the jobs' time limits to the log: with exact ones, " + lateBy(lead, s.exactTimes) + ", and under " + best.Name + " " + rounded(best, lead) + "."
 	}
 	gain := changeOf(metric, proposed, best)
+	if proposed != s.All[0] && s.exactTimes == nil {
+		gain += " with the change"
+	}
 	if s.exactTimes != nil {
 		today := text.Span([]float64{proposed.amount(metric), s.exactTimes.amount(metric)}, tableprint.Rounded)
 		gain = lateBy(metric, best) + " instead of " + today + " (the log lacks time limits)"

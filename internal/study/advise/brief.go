@@ -35,7 +35,7 @@ func (a *Answer) brief() *answer.Brief {
 	}
 
 	shown := a.steps
-	showsWholeLog := a.citesWholeLog() || a.Verdict != Change && (a.wholeLogDiffers() || a.citesTradeOff() && a.MeasuresLastJobs())
+	showsWholeLog := a.citesWholeLog() || a.Verdict != Change && a.hasBothViews()
 	if showsWholeLog {
 		shown = a.whole.steps
 	}
@@ -61,6 +61,9 @@ func (a *Answer) brief() *answer.Brief {
 	b.Headline = append(a.notes.Only(notice.Deadlocks).Sentences(), a.shortVerdict()) // a deadlock matters more than any delay
 	if dropped := a.droppedSteps(); dropped != "" {                                   // before the notes, which could push it under the table
 		b.Headline = append(b.Headline, dropped)
+	}
+	if a.Verdict == Change && a.refuted != nil && a.refuted.after.shown(false).HasFarLowerMean(a.refuted.before.shown(false)) { // it may be the larger lever
+		b.Headline = append(b.Headline, a.refuted.sentence())
 	}
 	if a.leavesOutModels() {
 		b.Reasons = append(b.Reasons, "No job stalls on the network here, as its model is unknown; run shows what topology may gain.")
@@ -125,7 +128,7 @@ func (a *Answer) shortVerdict() string {
 	case !a.Before.hasDelay(), a.hasLittleAtStake():
 		return "Change nothing: jobs are hardly delayed."
 	case a.refuted != nil:
-		return "Try a longer log first: the two parts of this one disagree."
+		return a.refuted.sentence()
 	case len(a.Tried) == 0:
 		return "Change nothing: there is no setting to try."
 	case tradeOffs != nil:
@@ -162,7 +165,11 @@ func (a *Answer) shortEffect() string {
 
 	switch {
 	case a.citesWholeLog():
-		return text.Sentence("in the whole log, " + ranking.Gain(a.whole.today().shown(false), a.whole.advised().shown(false)))
+		gain := ranking.Gain
+		if a.compared != nil { // it cites the same delay as run
+			gain = a.compared.Gain
+		}
+		return text.Sentence("in the whole log, " + gain(a.whole.today().shown(false), a.whole.advised().shown(false)))
 	case a.earlierJobsFareWorse():
 		return text.Sentence("for the last " + text.Count(a.HeldOutJobs, "job") + ", " + a.gain())
 	}
@@ -180,29 +187,22 @@ func (a *Answer) earlierJobsFareWorse() bool {
 
 // citesWholeLog reports whether the brief gives the gain in the whole log, in place of that of the last jobs.
 func (a *Answer) citesWholeLog() bool {
-	if !a.wholeLogDiffers() {
+	if !a.hasBothViews() {
 		return false
 	}
 	today, advised := a.whole.today(), a.whole.advised()
 	return advised.against(today) == Wins && advised.shown(false).Beats(today.shown(false)) // the end of blocking has no such figure
 }
 
-// wholeLogDiffers reports whether a work delay of the whole log is far from that of the last jobs.
-func (a *Answer) wholeLogDiffers() bool {
-	if a.whole == nil || !a.MeasuresLastJobs() {
-		return false
-	}
-	differs := func(whole, last *trial) bool {
-		const factor = 1.5
-		x, y := whole.value(metrics.WorkDelay), last.value(metrics.WorkDelay)
-		return ranking.FarApart(x, y) && max(x, y) > factor*min(x, y)
-	}
-	return differs(a.whole.today(), a.steps[0]) || differs(a.whole.advised(), a.steps[len(a.steps)-1])
-}
+// hasBothViews reports whether the answer measures the last jobs, and has the figures of the whole log too, as run does.
+func (a *Answer) hasBothViews() bool { return a.whole != nil && a.MeasuresLastJobs() }
 
 // droppedSteps says what the changes do that run proposes and the advice lacks, or is "".
 func (a *Answer) droppedSteps() string {
-	made := slices.Concat(NamesOf(a.Changes), a.refuted)
+	made := NamesOf(a.Changes)
+	if a.refuted != nil {
+		made = append(made, a.refuted.names...)
+	}
 	for _, c := range a.Changes {
 		made = append(made, c.Includes...)
 	}

@@ -28,13 +28,12 @@ func (s *search) proposal(today *setup) ([]choice, error) {
 	replayed := lists.Filter(slices.Collect(maps.Keys(c.changes)), func(row *metrics.Run) bool { return row.Replays != nil })
 	cost := len(replayed) * ranking.ManyReplays
 	switch unsettled := steps.UnsettledRow(); {
-	case unsettled == nil:
-	case s.answer.Runs+cost > s.Runs:
-		changes := c.changes[unsettled.Runs[0]]
-		s.answer.addUntried(changes[len(changes)-1].name, overBudget)
-	default:
+	case steps.NeedsMoreReplays() && s.answer.Runs+cost <= s.Runs:
 		s.answer.neededReplays = ranking.ManyReplays
 		steps, err = c.compare()
+	case unsettled != nil:
+		changes := c.changes[unsettled.Runs[0]]
+		s.answer.addUntried(changes[len(changes)-1].name, overBudget)
 	}
 	s.answer.compared = steps
 	if steps == nil || !steps.NeedsChange() {

@@ -106,13 +106,7 @@ func (s *search) canAfford(setups int, name string) bool {
 	return true
 }
 
-// hasLost reports whether a candidate lost on top of exactly some changes while the search chose.
-func (a *Answer) hasLost(name string, earlier []choice) bool {
-	return slices.ContainsFunc(a.Tried, func(t Tried) bool {
-		isSameSetup := t.Stage == Choosing && t.Name == name && slices.Equal(t.OnTopOf, namesOf(earlier))
-		return isSameSetup && (t.Result == Loses || t.Result == LeavesUndone)
-	})
-}
+func (a *Answer) hasLost(name string, earlier []choice) bool { return a.lossOf(name, earlier) != nil }
 
 // confirmTogether serves a change that won only on top of one that was not confirmed by itself. It returns the
 // confirmation of all chosen changes if they win as one, and otherwise c.

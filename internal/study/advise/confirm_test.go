@@ -101,7 +101,7 @@ func TestAnOverloadOfTheLaterJobsIsSaidToBeTheirs(t *testing.T) {
 	const surge = "  - {id: late, queue: a, count: 200, submit: 300h, submitEvery: 1h, gpus: 8, duration: 3h}\n"
 	a := find(t, ask(parse(t, twoQueues+listed+singles("s", 100, 0)+surge), "", "gang-topology", "borrowing"))
 	got := a.remainingNotes().Only(notice.Overloaded)
-	if want := fmt.Sprintf("by the last %d jobs, which ask for 15", a.HeldOutJobs); len(got) != 1 || !strings.Contains(got[0].Brief(), want) {
+	if want := fmt.Sprintf("the last %d jobs lasts, the cluster is overloaded: they ask for 15", a.HeldOutJobs); len(got) != 1 || !strings.Contains(got[0].Brief(), want) {
 		t.Errorf("expected %q in %+v", want, got)
 	}
 }

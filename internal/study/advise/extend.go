@@ -52,6 +52,8 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 	if a.steps == nil || slices.Contains(NamesOf(a.Changes), name) { // the first has refused to advise
 		return a, nil
 	}
+	q = new(*q)
+	q.hasFairShare = false // whoever requires it knows better
 	st, err := q.apply(name, a.advised)
 	if err != nil {
 		return nil, fmt.Errorf("--require %s: %w", name, err)

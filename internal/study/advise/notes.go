@@ -20,6 +20,7 @@ const (
 	managedObjects notice.Code = "managed-objects"
 	blockedGangs   notice.Code = "blocked-gangs"
 	tradeOff       notice.Code = "trade-off"
+	makeTogether   notice.Code = "make-together"
 	smallGain      notice.Code = "small-gain"
 )
 
@@ -42,12 +43,26 @@ func (a *Answer) changeNotes() (notes notice.List) {
 			notes.Add(notice.Warning(notice.ChangeCaveat, "%s", caveat).WithShort("%s: %s", c.Name, caveat))
 		}
 	}
+	if a.harmsOnTheWay() {
+		notes.Add(notice.Doubt(makeTogether, "Make these changes together, as the first ones alone lengthen a delay."))
+	}
 	notes.Add(a.OwnerNotes()...)
 	notes.Add(a.lossNote())
 	if more := a.After.Discarded - a.Before.Discarded; more >= 0.5 {
 		notes.Add(notice.Doubt(discardedWork, "Evictions discard %s more of work.", gpuHours(more)))
 	}
 	return notes
+}
+
+// harmsOnTheWay reports whether a setup before the advised one has a drawback against today's that the advised one lacks.
+func (a *Answer) harmsOnTheWay() bool {
+	steps := a.steps
+	if a.citesWholeLog() {
+		steps = a.whole.steps
+	}
+	hasDrawback := func(t *trial) bool { return ranking.HasDrawback(steps[0].shown(false), t.shown(false)) }
+	last := len(steps) - 1
+	return last > 1 && slices.ContainsFunc(steps[1:last], hasDrawback) && !hasDrawback(steps[last])
 }
 
 // shortRisks names the changes with each kind of risk.
@@ -98,7 +113,7 @@ func (a *Answer) remainingNotes() (notes notice.List) {
 	for i, n := range notes {
 		if n.Code == notice.Overloaded && a.MeasuresLastJobs() { // the log as a whole may ask for less
 			load := max(101, 100*a.steps[0].value("window.offered_load"))
-			notes[i] = n.WithShort("The cluster is overloaded by the last %s, which ask for %.0f%% of it.", text.Count(a.HeldOutJobs, "job"), load)
+			notes[i] = n.WithShort("If the demand of the last %s lasts, the cluster is overloaded: they ask for %.0f%% of it.", text.Count(a.HeldOutJobs, "job"), load)
 		}
 	}
 
@@ -202,10 +217,21 @@ func (a *Answer) tradeOffNotes() (notes notice.List) {
 		name, before, after := label(t.Name, t.Includes), t.Before, t.After
 		notes.Add(notice.Warning(tradeOff, "Adding %s is a trade-off, which is yours to decide: where it was tried, the work delay %s, "+
 			"and the job delay %s.", name, movement(before.WorkDelay, after.WorkDelay), movement(before.JobDelay, after.JobDelay)).
-			WithShort("Adding %s is a trade-off: the work delay goes from %s to %s, and the job delay from %s to %s.",
+			WithShort("%s %s is a trade-off: the work delay goes from %s to %s, and the job delay from %s to %s.", a.addingIn(t.Stage),
 				name, rounded(before.WorkDelay), rounded(after.WorkDelay), rounded(before.JobDelay), rounded(after.JobDelay)))
 	}
 	return notes
+}
+
+// addingIn begins a sentence on a trial with the part of the log that its figures are of.
+func (a *Answer) addingIn(stage Stage) string {
+	switch {
+	case a.HeldOutJobs == 0:
+		return "Adding"
+	case stage == Confirming:
+		return "For the last jobs, adding"
+	}
+	return "For the first jobs, adding"
 }
 
 // smallGainNotes says why a candidate that wins is not advised.

@@ -206,6 +206,8 @@ func (q *Question) apply(name string, from *setup) (*step, error) {
 			return nil, errForbidden
 		case e.refusal != "":
 			return nil, e.refusal
+		case part == FairShare && q.hasFairShare && !slices.Contains(q.Forbid, name):
+			return nil, fairShareSeemsOn
 		case part != name:
 			st.includes = append(st.includes, part)
 		}

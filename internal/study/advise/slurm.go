@@ -137,6 +137,12 @@ func widenBackfill(s *setup) *edit {
 	for j := range s.Config.Templates() {
 		longest = max(longest, time.Duration(j.RequestedTime), time.Duration(j.TimeLimit))
 	}
+	if s.param("estimates") == "actual" { // the run times then stand for the limits
+		for j := range s.Config.NumJobs() {
+			longest = max(longest, min(longestWindow, time.Duration(s.Config.Job(j).Duration)))
+		}
+	}
+
 	window := min(longestWindow, longest+day-1).Truncate(day)
 	e := &edit{text: "Let the backfill scheduler plan further ahead, and try more jobs.",
 		caveat: "A real backfill cycle then takes longer, which is not simulated: watch it with sdiag."}
@@ -193,7 +199,7 @@ func fairShare(ageWeight int64, isOn bool) (e *edit, weight int64) {
 	if isOn {
 		return &edit{text: "Order waiting jobs without fair share.", action: "turn off fair share"}, 0
 	}
-	e = &edit{text: "Order waiting jobs by fair share, so that light users go first.", action: "turn on fair share"}
+	e = &edit{text: "Order waiting jobs by fair share, so that light users go first.", action: turnOnFairShare}
 	return e, min(most, max(least, 10*ageWeight))
 }
 

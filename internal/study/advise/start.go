@@ -63,6 +63,8 @@ func (a *Answer) startNotes() notice.List {
 	switch {
 	case isAlike && !other.isWarm && !result.Harms():
 		return nil
+	case a.Verdict != Change && !isAlike: // a change may be called for there
+		return notice.List{notice.Doubt(notice.OtherStart, "%swork finishes %s late.", opening, ranking.WorkDelayOf(today))}
 	case a.Verdict != Change:
 		return notice.List{notice.Warning(notice.OtherStart, "%swork finishes %s late.", opening, ranking.WorkDelayOf(today))}
 	case result == Wins:

@@ -22,7 +22,7 @@ func TestAnAdviceIsTriedWithTheOtherStart(t *testing.T) {
 		{"empty", 100, "with a busy one, it helps too: ", false},
 		{"empty", 1000, "with a busy one, the work delay goes from ", true},
 		{"warm", 1, "", false},
-		{"warm", 300, "This assumes a busy start. In the whole log with an empty one, ", false},
+		{"warm", 300, "This assumes a busy start. In the whole log with an empty one, ", true},
 	} {
 		log := "submit_seconds,duration_seconds,gpus,queue\n"
 		for i := range 60 {

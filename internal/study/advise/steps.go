@@ -13,8 +13,6 @@ import (
 // fewJobs is the size of a log up to which the search ends with the steps. The parts of a larger one are evidence enough.
 const fewJobs = 10_000
 
-const refutedStep notice.Code = "refuted-step"
-
 // addSteps keeps an advice from taking back what run has proposed. That command judges the whole log in several replays.
 // The search sees a part of it in one, and so can miss the same changes in a small log. So the search ends thus:
 //
@@ -38,9 +36,33 @@ func (s *search) addSteps(today *setup, advised []choice) error {
 		if err := s.reconcile(today, advised, proposed); err != nil {
 			return err
 		}
+		if err := s.adviseReversiblePart(today, advised, proposed); err != nil {
+			return err
+		}
 		s.answer.proposed = namesOf(proposed)
 	}
 	return s.measureWholeLog(today, setupAfter(today, proposed))
+}
+
+// adviseReversiblePart serves a refuted proposal with a change that cannot be undone, which has to meet a stricter rule. The
+// other changes may have most of the gain.
+func (s *search) adviseReversiblePart(today *setup, advised, proposed []choice) error {
+	refuted := s.answer.refuted
+	reversible := s.stepsFrom(today, namesOf(slices.DeleteFunc(slices.Clone(proposed), choice.isIrreversible)))
+	if refuted == nil || !isIrreversible(proposed) || len(reversible) == 0 || isIrreversible(reversible) {
+		return nil
+	}
+	setups := []*setup{setupAfter(today, reversible), setupAfter(today, advised)}
+	if !s.hasRunsFor(s.answer.wholeReplayed, setups...) {
+		return nil
+	}
+	trials, err := s.measure(s.answer.wholeReplayed, setups...)
+	if err != nil || trials[0].against(trials[1]) != Wins {
+		return err
+	}
+
+	s.answer.refuted = nil
+	return s.reconcile(today, advised, reversible)
 }
 
 func (a *Answer) hasLittleAtStake() bool { return a.compared != nil && a.compared.LittleIsAtStake() }
@@ -98,14 +120,16 @@ func (s *search) reconcile(today *setup, advised, proposed []choice) error {
 		return err
 	}
 	chain, err := s.measureChain(s.answer.wholeReplayed, before[0], changes)
-	if err != nil || chain.current.against(before[0]).Harms() {
+	if err != nil {
 		return err
 	}
+	outweighsCost := chain.current.against(before[0]) == TradeOff && chain.current.shown(false).OutweighsCost(before[0].shown(false))
+	if chain.current.against(before[0]).Harms() && !outweighsCost {
+		return nil
+	}
 
-	isRefuted, err := s.isRefuted(today, chain.changes, kept)
-	if isRefuted {
-		s.answer.refuted = namesOf(changes[kept:])
-	} else if err == nil {
+	s.answer.refuted, err = s.refute(today, chain.changes, kept)
+	if s.answer.refuted == nil && err == nil {
 		s.answer.replaceChanges(before[0], chain.changes, kept)
 	}
 	return err
@@ -172,7 +196,7 @@ func (s *search) betterOf(others, proposed []choice) ([]choice, error) {
 }
 
 // doesBetter reports whether some changes win against others on the whole log. A clearly lower mean of the work delay is
-// enough, but a change that cannot be undone must win, and by more than minutes. Without the budget to tell, it reports false.
+// enough, but a change that cannot be undone must outweigh that risk. Without the budget to tell, it reports false.
 func (s *search) doesBetter(changes, others []choice) (bool, error) {
 	setups := []*setup{changes[len(changes)-1].to, others[len(others)-1].to}
 	if !s.hasRunsFor(s.answer.wholeReplayed, setups...) {
@@ -187,7 +211,7 @@ func (s *search) doesBetter(changes, others []choice) (bool, error) {
 	own, rivals := trials[0].value(metrics.WorkDelay), trials[1].value(metrics.WorkDelay)
 	hasLowerMean := result == Uncertain && own < rivals && ranking.FarApart(own, rivals)
 	if isIrreversible(changes) && !isIrreversible(others) {
-		return result == Wins && !trials[0].shown(false).GainsOnlyMinutes(trials[1].shown(false)), nil
+		return result == Wins && trials[0].shown(false).OutweighsRisk(trials[1].shown(false)), nil
 	}
 	return result == Wins || hasLowerMean, nil
 }
@@ -202,26 +226,6 @@ func sharedStart(a, b []choice) (n int) {
 		n++
 	}
 	return n
-}
-
-// isRefuted reports whether a part of the log speaks against the measured changes after the kept ones.
-func (s *search) isRefuted(today *setup, changes []choice, kept int) (bool, error) {
-	added := changes[kept:]
-	if len(added) == 1 && s.answer.hasLost(added[0].name, changes[:kept]) {
-		return true, nil
-	}
-
-	// Delays with blocked gangs rest on the operator, so changes that end those need only beat today.
-	before, after := added[0].before, added[len(added)-1].after
-	from := setupAfter(today, changes[:kept])
-	if after.endsBlocking(before) {
-		from = today
-	}
-	later, err := s.measure(s.heldOut, from, setupAfter(today, changes))
-	if err != nil {
-		return false, err
-	}
-	return !later[1].allowsStepFrom(later[0], isIrreversible(added)) && !later[0].isQuietBeside(before), nil
 }
 
 // replaceChanges makes some changes the advice. The first kept ones were advised already.
@@ -250,26 +254,13 @@ func (s *search) stepsFrom(at *setup, names []string) (steps []choice) {
 	return steps
 }
 
-// allowsStepFrom reports whether a step does not lose. One that cannot be undone must harm nothing, and lower a delay or
-// end the blocking of gangs.
-func (t *trial) allowsStepFrom(before *trial, isIrreversible bool) bool {
-	result := t.against(before)
-	if !isIrreversible {
-		return !result.Harms() || result == TradeOff
-	}
-
-	isLower := func(metric string) bool { return ranking.FarApart(max(0, before.value(metric)-t.value(metric)), 0) }
-	gains := isLower(metrics.WorkDelay) || isLower(metrics.JobDelay) || t.endsBlocking(before)
-	return gains && !result.Harms()
-}
-
 // stepNotes says which changes rest on the whole log alone, and why the advice lacks a step that helps the whole log.
 func (a *Answer) stepNotes() (notes notice.List) {
 	if a.FromSteps != nil && a.Quiet == "" {
 		notes.Add(notice.Warning(notice.ShortLog, "Only the whole log shows the gain of %s, so no later jobs have confirmed it.", text.List(a.FromSteps)))
 	}
 	if a.refuted != nil {
-		notes.Add(notice.Doubt(refutedStep, "Adding %s helps the log as a whole, but not both of its parts.", text.List(a.refuted)))
+		notes.Add(notice.Doubt(refutedStep, "%s", a.refuted.sentence()))
 	}
 	return notes
 }

@@ -28,8 +28,12 @@ func TestTheAdviceTakesBackNoStepOfAComparison(t *testing.T) {
 		{"no jobs gain", longWaits("w", 100, 0), nil, nil},
 	} {
 		a := find(t, ask(parse(t, twoQueues+listed+c.jobs), "", "gang-topology"))
-		if !slices.Equal(NamesOf(a.Changes), c.fromSteps) || !slices.Equal(a.FromSteps, c.fromSteps) || !slices.Equal(a.refuted, c.refuted) {
-			t.Errorf("%s: advised %q, from the steps %q, refuted %q", c.name, NamesOf(a.Changes), a.FromSteps, a.refuted)
+		var refuted []string
+		if a.refuted != nil {
+			refuted = a.refuted.names
+		}
+		if !slices.Equal(NamesOf(a.Changes), c.fromSteps) || !slices.Equal(a.FromSteps, c.fromSteps) || !slices.Equal(refuted, c.refuted) {
+			t.Errorf("%s: advised %q, from the steps %q, refuted %q", c.name, NamesOf(a.Changes), a.FromSteps, refuted)
 		}
 		if c.fromSteps != nil && (a.Verdict != Change || a.Changes[0].Confirmed || a.MeasuresLastJobs()) {
 			t.Errorf("%s: the verdict is %s, confirmed: %v", c.name, a.Verdict, a.Changes[0].Confirmed)
@@ -178,10 +182,10 @@ func TestTheStepsKeepToTheBudget(t *testing.T) {
 	}
 }
 
-func TestTheHeadlineGivesTheWholeLogIfItsLastJobsAreUnlikeIt(t *testing.T) {
-	for jobs, isUnlike := range map[string]bool{pairs("p", 50, 0): false, pairs("p", 15, 0) + longWaits("w", 45, 50) + pairs("q", 40, 190): true} {
+func TestTheHeadlineGivesTheWholeLogAsRunDoes(t *testing.T) {
+	for _, jobs := range []string{pairs("p", 50, 0), pairs("p", 15, 0) + longWaits("w", 45, 50) + pairs("q", 40, 190)} {
 		a := find(t, ask(parse(t, twoQueues+listed+jobs), "", "gang-topology"))
-		if got := a.shortVerdict(); !a.MeasuresLastJobs() || strings.Contains(got, "In the whole log, ") != isUnlike {
+		if got := a.shortVerdict(); !a.MeasuresLastJobs() || !strings.Contains(got, "In the whole log, ") {
 			t.Errorf("%s\n%s", jobs, got)
 		}
 		if today := a.brief().Table.Rows[0][1]; !strings.HasSuffix(a.shortVerdict(), "instead of "+today+".") {

@@ -53,6 +53,7 @@ type Summary struct {
 	Waiting       *Causes  `json:"waiting,omitempty"` // shares; all 0 if no job waited
 	EvidentLimits []Limit  `json:"evident_limits,omitzero"`
 	Periods       []Period `json:"waiting_over_time,omitempty"`
+	InOrder       bool     `json:"in_order,omitempty"` // jobs waited, and hardly any started before an earlier one
 }
 
 // Period has the mean number of waiting jobs in a part of the log, whose times count from the first submission.
@@ -107,6 +108,7 @@ func Of(log Log) *Audit {
 	a.Waiting = &Causes{}
 	a.Waiting.add(all, 1/cmp.Or(all.sum(), 1))
 	a.EvidentLimits, a.Periods = s.limits(a.Waiting.Limits/cmp.Or(seen.Limits, 1)), s.periods()
+	a.InOrder = startsInOrder(log.Jobs)
 	return a
 }
 

@@ -26,20 +26,23 @@ func (c Causes) Parts() []Part {
 // HasWaiting reports whether the log has waits, and some job did wait.
 func (s Summary) HasWaiting() bool { return s.Waiting != nil && s.Waiting.sum() > 0 }
 
-// MainCause returns the cause of over half of the waiting. It is "" if there is none, or if that is a lack of nodes.
-func (s Summary) MainCause() metrics.RecordedCause {
-	const most = 0.5
-	switch {
-	case !s.HasWaiting():
-		return ""
-	case s.Waiting.Limits > most:
-		return metrics.WaitedForLimits
-	case s.Waiting.Outages > most:
-		return metrics.WaitedForOutages
-	case s.Waiting.Held > most:
-		return metrics.WaitedWithRoom
+// Recorded returns nil unless some job of the log waited.
+func (s Summary) Recorded() *metrics.RecordedWaiting {
+	if !s.HasWaiting() {
+		return nil
 	}
-	return ""
+
+	w := s.Waiting
+	recorded := &metrics.RecordedWaiting{NodesShare: w.Nodes, OtherShare: w.Limits + w.Outages + w.Held, InOrder: s.InOrder}
+	switch max(w.Limits, w.Outages, w.Held) {
+	case w.Held:
+		recorded.OtherCause = metrics.WaitedWithRoom
+	case w.Limits:
+		recorded.OtherCause = metrics.WaitedForLimits
+	default:
+		recorded.OtherCause = metrics.WaitedForOutages
+	}
+	return recorded
 }
 
 // Shares names the causes with a tenth of the waiting or more.

@@ -111,11 +111,15 @@ var matchAdvice = map[record.Match]string{
 func (r *Report) conclusion() []string {
 	notes := notice.List(r.Findings)
 	sentences := notes.Only(r.Match.Code()).Sentences()
-	switch cause := r.MainCause(); {
-	case r.Match == record.Poor && notes.Has(notice.UnexplainedWaits) && cause != "":
-		sentences = append(sentences, "First "+cause.Remedy()+", and do not buy or give up nodes on these waits.")
-	case r.Match == record.Poor || !provesNothing(notes):
-		sentences = append(sentences, matchAdvice[r.Match])
+	match := r.Match
+	if r.record != nil && !r.Stated && record.MatchOf(r.record.WholeError()) == record.Poor { // the headline opens with that grade
+		match = record.Poor
+	}
+	switch remedy := r.Recorded().Remedy(); {
+	case r.Match == record.Poor && notes.Has(notice.UnexplainedWaits) && remedy != "":
+		sentences = append(sentences, "First "+remedy+", and do not buy or give up nodes on these waits.")
+	case match == record.Poor || !provesNothing(notes):
+		sentences = append(sentences, matchAdvice[match])
 	}
 	if r.HasWaiting() && !notes.Has(notice.UnexplainedWaits) { // that note has the same words
 		sentences = append(sentences, r.Explanation())

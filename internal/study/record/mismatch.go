@@ -56,6 +56,14 @@ func ReferenceOf(s *scenario.Scenario) Reference {
 	return newReference(s, Waits{new(Statistic("mean", recorded)), new(Statistic("p90", recorded)), new(Statistic("p95", recorded))})
 }
 
+// MeanWait returns the recorded one in seconds, or 0 if there is none or a backtest has taken its place.
+func (r Reference) MeanWait() float64 {
+	if r.tested != nil {
+		return 0
+	}
+	return file.Or(r.waits.mean, 0)
+}
+
 func newReference(s *scenario.Scenario, waits Waits) Reference {
 	if stated, isStated := s.Record.Waits["mean"]; isStated && waits.mean == nil {
 		waits.mean = new(float64(stated) / 1e9)
@@ -124,6 +132,17 @@ func (recorded Waits) pooledMismatch(runs []Waits) notice.List {
 		statistic, p = "p90", best[1]
 	}
 	return poorMatch("its %s wait was %s, and here it is %s", statistic, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
+}
+
+// FitsBetter reports whether a run with some change is clearly closer to the recorded waits than today's run.
+func (r Reference) FitsBetter(changed, today Waits) bool {
+	const clearly = 1.15
+	isUnknown := func(w Waits) bool { return w.mean == nil || w.p95 == nil }
+	if slices.ContainsFunc([]Waits{r.waits, changed, today}, isUnknown) {
+		return false
+	}
+	errorOf := func(run Waits) float64 { return Error([]Pair{{*r.waits.mean, *run.mean}, {*r.waits.p95, *run.p95}}) }
+	return errorOf(today) > clearly*errorOf(changed)
 }
 
 // nearestTo returns the nearest of the known simulated waits, and whether all are off twofold once a slack is added.

@@ -1,9 +1,12 @@
 package run
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -24,7 +27,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	if mismatch != nil && s.Record.Match == nil { // a tested scenario may since have been changed on purpose
 		mismatch.Add(explainMissedWait(s, d)...)
 	}
-	if steps := ranking.StepsIn(d.Finding); steps != nil && steps.NeedsNodes() {
+	if steps := ranking.StepsIn(d.Finding); steps != nil && steps.LeavesLackOfGPUs() {
 		limits, _ := record.LimitsOf(s)
 		steps.All[0].Runs[0].Setup.Step.PoolsQueues = limits == record.LimitsUnknown
 	}
@@ -40,7 +43,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 
 // explainMissedWait stores the recorded mean wait with the first step, if a document has both. If the replay has too
 // little of it, the log itself must say why jobs waited, and the note that it returns has that.
-func explainMissedWait(s *scenario.Scenario, d *report.Document) notice.List {
+func explainMissedWait(s *scenario.Scenario, d *report.Document) (notes notice.List) {
 	steps := ranking.StepsIn(d.Finding)
 	if steps == nil || len(d.Backtest) == 0 {
 		return nil
@@ -53,20 +56,8 @@ func explainMissedWait(s *scenario.Scenario, d *report.Document) notice.List {
 	first := steps.All[0]
 	facts := first.Runs[0].Setup.Step
 	facts.MissedWaitSeconds = *recorded.Mean
-	if mean := (record.Pair{Recorded: *recorded.Mean, Predicted: first.Amount(record.MetricOf("mean"))}); !mean.TooShort() {
-		return nil
-	}
-
-	audit := record.Audit(s)
-	if audit == nil || !audit.HasWaiting() {
-		return nil
-	}
-	facts.MissedCause = audit.MainCause()
-	smaller, _ := record.SmallerCluster(s, audit)
-	if smaller != nil { // the free GPUs may not exist
-		facts.MissedCause = ""
-	}
-	return append(smaller, notice.Warning(notice.UnexplainedWaits, "%s", audit.Explanation()))
+	facts.RecordedWaiting, notes = record.MissedWaiting(s, record.Pair{Recorded: *recorded.Mean, Predicted: first.Amount(record.MetricOf("mean"))})
+	return notes
 }
 
 // mismatchOf compares the recorded waits with those of the first step, of which the headline speaks. Without steps, any
@@ -87,10 +78,21 @@ func mismatchOf(s *scenario.Scenario, outcomes []study.Outcome, d *report.Docume
 	}
 
 	mismatch := ofPolicy(steps.All[0].Label())
-	if mismatch != nil && steps.IsConditional() && ofPolicy(s.Today().Policy) == nil {
+	if mismatch == nil {
+		return nil
+	}
+
+	// The site may run another scheduler than the supposed one, or have made the change already.
+	const resembles = "Poor match with the log, whose waits resemble those "
+	proposed, log := steps.Proposed(), record.ReferenceOf(s)
+	switch {
+	case steps.IsConditional() && ofPolicy(s.Today().Policy) == nil:
 		better := ranking.SchedulerOf(s.Today().Policy)
 		mismatch[0].Text += "; " + better + " matches it"
-		mismatch[0] = mismatch[0].WithShort("Poor match with the log, whose waits resemble those under %s.", better) // fits above the table
+		mismatch[0] = mismatch[0].WithShort(resembles+"under %s.", better) // fits above the table
+	case proposed.Step() == metrics.PackingStep && log.MeanWait() > 0 && log.Mismatch([]record.Waits{record.WaitsOf(proposed.Runs[0])}) == nil:
+		mismatch[0].Text += "; with packing it matches, so check first whether that is on"
+		mismatch[0] = mismatch[0].WithShort(resembles + "with packing: check first whether it is on.")
 	}
 	return mismatch
 }
@@ -114,5 +116,9 @@ func Warn(d *report.Document, warnings notice.List) {
 // Answer presents a document.
 func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	//lint:ignore SA1019 it is deprecated for other modules, which cannot name its types
-	return report.AnswerOf(d, medium) //nolint:staticcheck // as above
+	a := report.AnswerOf(d, medium)       //nolint:staticcheck // as above
+	if a.Brief != nil && d.Steps == nil { // the range comes before the figure of one start
+		a.Brief.Headline = slices.Concat(notice.List(d.Findings).Only(notice.OtherStart).Sentences(), a.Brief.Headline)
+	}
+	return a
 }

@@ -41,10 +41,13 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 		advice = ownSteps.Changes(ownSteps.Reached())
 	}
 	sameStep := areCompatible(advice, otherAdvice)
-	tried := proposedAmong(ownSteps, otherSteps)
-	isHarmed := tried != nil && isHarmedBy(tried, otherSteps.All[0])
+	tried, err := repeated(ctx, ownSteps, other, otherSteps, opts)
+	if err != nil {
+		return err
+	}
+	isHarmed := tried != nil && tried.Harms(otherSteps.All[0])
 	hasLikeDelay := !ranking.DifferTwofold(todaysDelay(ownSteps), todaysDelay(otherSteps))
-	agrees := sameStep && hasLikeDelay
+	agrees := sameStep && hasLikeDelay && !isHarmed
 	isMinorGuess := s.Config.Warm && !s.Warnings.Has(notice.LateWork) && !steps.HasMuchGuessedWork(s)
 	if isMinorGuess && hasLikeDelay && !isHarmed {
 		return nil
@@ -52,24 +55,33 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 
 	answer := otherAnswer(otherSteps, tried)
 	if isHarmed {
-		answer += saferChange(ownSteps, otherSteps)
+		safer, err := repeated(ctx, otherSteps, s, ownSteps, opts)
+		if err != nil {
+			return err
+		}
+		if today := ownSteps.All[0]; safer != nil && safer.HasFarLowerMean(today) && !safer.Harms(today) {
+			answer += "; " + otherSteps.Noun(otherSteps.Reached()) + " helps with both starts"
+		}
 	}
 	note := startNote(s, answer)
 	facts := &metrics.OtherStart{
 		WorkDelaySeconds: todaysDelay(otherSteps),
-		NeedsChange:      otherSteps.NeedsChange(),
+		JobDelaySeconds:  otherSteps.All[0].Amount(metrics.JobDelay),
+		NeedsChange:      otherSteps.NeedsChange() && !otherSteps.RestsOnGuess(), // one guess on top of another decides nothing
+		Changed:          ownSteps.DelaysAfter(otherSteps.All[0], tried),
 		IsWarm:           other.Config.Warm,
 		AdvisesOtherwise: !sameStep,
 		IsHarmed:         isHarmed,
 		IsOverloaded:     otherSteps.Notes().Has(notice.Overloaded),
 	}
-	if tried != nil {
-		facts.ChangedWorkDelaySeconds = new(tried.Amount(metrics.WorkDelay))
-	}
-	if agrees {
-		note = note.Weighing(notice.MayChange)
-	} else {
+	if !agrees {
 		ownSteps.All[0].Runs[0].Setup.Step.OtherStart = facts
+	}
+	switch {
+	case agrees:
+		note = note.Weighing(notice.MayChange)
+	case ownSteps.GivesBothStarts():
+		note = note.Weighing(notice.Background)
 	}
 
 	s.Warnings = append(s.Warnings.Without(notice.LateWork), note)
@@ -77,9 +89,23 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 	return nil
 }
 
+// CheckStartOfOne is CheckStart for a scenario without steps. It does nothing unless that has one policy.
+func CheckStartOfOne(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, isStated bool) error {
+	if len(outcomes) != 1 {
+		return nil
+	}
+	doubt, hasRun, err := steps.StartRange(ctx, s, outcomes[0].Measure(), isStated)
+	if hasRun {
+		s.Warnings = append(s.Warnings.Without(notice.LateWork), doubt...)
+		renewNotes(s, outcomes)
+	}
+	return err
+}
+
 func renewNotes(s *scenario.Scenario, outcomes []study.Outcome) {
 	for i, c := range study.Choices(s) {
-		outcomes[i].Doubts, outcomes[i].Caveats = c.Doubts, c.Caveats
+		o := &outcomes[i]
+		o.Doubts, o.Caveats = notice.Join(c.Doubts, o.OwnNotes().Only(notice.UncalledHook)), c.Caveats
 	}
 }
 
@@ -111,23 +137,21 @@ func areCompatible(a, b []string) bool {
 
 func todaysDelay(compared *ranking.Steps) float64 { return compared.All[0].Amount(metrics.WorkDelay) }
 
-// proposedAmong returns the row of some other steps with the changes that some steps propose, or nil.
-func proposedAmong(proposing, other *ranking.Steps) *ranking.Candidate {
-	rows := other.Rows()
-	at := slices.IndexFunc(rows, func(row *ranking.Candidate) bool {
-		return !other.IsOtherScheduler(row) && slices.Equal(other.Changes(row), proposing.Changes(proposing.Proposed()))
-	})
-	if at < 0 || !proposing.NeedsChange() {
-		return nil
+// repeated returns the row that has the changes which some steps propose, on another scenario. It takes that from the
+// scenario's own steps if it can. The row is nil if no change is needed, or it does not apply.
+func repeated(ctx context.Context, proposing *ranking.Steps, on *scenario.Scenario, its *ranking.Steps, opts study.Options) (*ranking.Candidate, error) {
+	if !proposing.NeedsChange() {
+		return nil, nil
 	}
-	return rows[at]
-}
+	changes := proposing.Changes(proposing.Reached())
+	for _, row := range its.Rows() {
+		if !its.IsOtherScheduler(row) && slices.Equal(its.Changes(row), changes) {
+			return row, nil
+		}
+	}
 
-// isHarmedBy also counts a work delay that is a third longer in the mean, since replays that overlap do not show a change to be safe.
-func isHarmedBy(change, today *ranking.Candidate) bool {
-	c, _ := ranking.Compare(change, today) // steps can be ranked
-	after, before := change.Amount(metrics.WorkDelay), today.Amount(metrics.WorkDelay)
-	return c.WorkDelay == ranking.B || ranking.FarApart(after, before) && 3*after > 4*before
+	opts.Replays = max(opts.Replays, len(its.All[0].Runs[0].Replays))
+	return steps.RepeatProposal(ctx, on, proposing, opts)
 }
 
 func isTradeOff(change, today *ranking.Candidate) bool {
@@ -142,33 +166,26 @@ func otherAnswer(other *ranking.Steps, tried *ranking.Candidate) string {
 	changes := lists.Filter(other.Rows(), func(row *ranking.Candidate) bool { return row == other.Borrowing || slices.Contains(other.All, row) })
 	tradeOff := slices.IndexFunc(changes, func(row *ranking.Candidate) bool { return isTradeOff(row, today) })
 	switch {
-	case tried != nil && isHarmedBy(tried, today):
-		return "that change harms: work finishes " + ranking.WorkDelayOf(tried) + " late instead of " + ranking.WorkDelayOf(today)
+	case tried != nil && tried.Harms(today):
+		return "that change harms: " + ranking.Harm(today, tried)
+	case tried != nil && ranking.HasDrawback(today, tried):
+		return "that change is a trade-off: " + ranking.Gain(today, tried)
 	case !other.NeedsChange() && tradeOff >= 0:
 		return other.Noun(changes[tradeOff]) + " is a trade-off: " + ranking.Gain(today, changes[tradeOff])
 	case !other.NeedsChange():
 		return "no step gains much: " + other.Lateness()
-	case tried == other.Reached() && tried.HasFarLowerMean(today):
+	case tried != nil && tried.HasFarLowerMean(today) && !other.Reached().HasFarLowerMean(tried):
 		return "the same step helps: work finishes " + ranking.WorkDelayOf(tried) + " late instead of " + ranking.WorkDelayOf(today)
 	}
 	return other.Proposal()
 }
 
-// saferChange continues the answer with the row that the other start proposes, if that helps in the table too.
-func saferChange(own, other *ranking.Steps) string {
-	row := proposedAmong(other, own)
-	if row == nil || !row.Beats(own.All[0]) {
-		return ""
-	}
-	return "; " + own.Noun(row) + " helps with both starts"
-}
-
 func startNote(s *scenario.Scenario, answer string) notice.Note {
 	if empty := s.Warnings.Only(notice.LateWork); len(empty) > 0 {
 		return empty[0].WithRemedy("; ", "with them (--set workload.start=warm) %s", answer).
-			WithShort("The table assumes an empty start. With a busy one, %s.", answer)
+			WithShort("If the cluster was busy when the log began, %s.", answer)
 	}
 	return notice.Doubt(notice.OtherStart, "the cluster starts with guessed jobs, which may not have run").
 		WithRemedy("; ", "without them (--set workload.start=empty) %s", answer).
-		WithShort("The table assumes a busy start. With an empty one, %s.", answer)
+		WithShort("If the cluster was empty when the log began, %s.", answer)
 }

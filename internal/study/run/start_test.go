@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -48,8 +49,8 @@ func TestCheckStartKeepsTheWarningInTheHeadlineOnlyIfTheAnswerChanges(t *testing
 		inHeadline     bool
 	}{
 		// Spread, the carried jobs leave no node whole.
-		{4, "empty", "warm", "late, and a change clearly helps only if the cluster started busy", "With a busy one, pack pods", true},
-		{4, "warm", "empty", "pack pods", "With an empty one, no step gains much", true},
+		{4, "empty", "warm", "late, and a change clearly helps only if the cluster started busy", "If the cluster was busy when the log began, pack pods", true},
+		{4, "warm", "empty", "pack pods", "If the cluster was empty when the log began, no step gains much", true},
 		{8, "empty", "warm", "keep it: work finishes 0s late", "no step gains much: work finishes 0s late", false},
 	} {
 		s := longJobsLast(t, c.hosts, c.start)
@@ -98,9 +99,6 @@ func TestTheOtherStartSaysIfTheProposedChangeHarms(t *testing.T) {
 	}
 
 	compared.All[0], compared.All[1] = spread, packed
-	if got := saferChange(compared, compared); got != "; packing helps with both starts" {
-		t.Errorf("the safer change is %q", got)
-	}
 
 	// A step that lengthens the job delay is not enough, and must not pass for one without an effect.
 	compared.Enough = 0
@@ -153,6 +151,28 @@ func TestTwoStartsAgreeIfOneAdviceHasTheOther(t *testing.T) {
 	} {
 		if got := areCompatible(strings.Fields(c.a), strings.Fields(c.b)); got != c.want {
 			t.Errorf("%q and %q: got %v", c.a, c.b, got)
+		}
+	}
+}
+
+func TestOnePolicyOpensWithTheRangeOfBothStarts(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for hosts, want := range map[int]string{4: "Work finishes 0s to 4.8h late, depending on what ran before the log.", 8: "Work finishes 0s late"} {
+		s := longJobsLast(t, hosts, "warm")
+		s.SetSteps(false)
+		if err := s.Select([]string{"per-pod"}); err != nil {
+			t.Fatal(err)
+		}
+		outcomes, err := steps.Run(t.Context(), s, study.Options{})
+		if err == nil {
+			err = CheckStartOfOne(t.Context(), s, outcomes, false)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		if got := Answer(Complete(s, outcomes, nil), answer.Text).Brief.Headline[0]; !strings.HasPrefix(got, want) {
+			t.Errorf("%d hosts: %s", hosts, got)
 		}
 	}
 }

@@ -42,6 +42,12 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	if err := tryChangesWithExactTimes(ctx, s, compared, opts); err != nil {
 		return err
 	}
+	if err := checkNearbySizes(ctx, s, compared, opts); err != nil {
+		return err
+	}
+	if err := addMoreNodes(ctx, s, compared, opts); err != nil {
+		return err
+	}
 	return addProbes(ctx, s, compared, opts)
 }
 
@@ -110,16 +116,8 @@ func tryChangesWithExactTimes(ctx context.Context, s *scenario.Scenario, compare
 		return err
 	}
 
-	opts.Progress = nil
-	outcomes, err := Run(ctx, exact, opts)
-	if err != nil {
-		return err
-	}
-	other := ranking.StepsAmong(lists.Map(outcomes, candidateOf))
+	other, err := From(ctx, exact, compared.All[0].Label(), opts)
 	if other == nil {
-		return nil
-	}
-	if err := addLevers(ctx, exact, other, &outcomes[0], opts); err != nil {
 		return err
 	}
 

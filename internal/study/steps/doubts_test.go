@@ -1,11 +1,15 @@
 package steps
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/advise"
 )
 
 const twoNodes = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, `
@@ -60,6 +64,59 @@ func TestAChangeIsFoundThatOnlyExactTimeLimitsShow(t *testing.T) {
 		headline := ranking.Conclusion(d.Finding)[0]
 		if strings.HasPrefix(headline, "The log lacks time limits. With exact ones, let the queues borrow") != isFound {
 			t.Errorf("with a job of %s: %s", duration, headline)
+		}
+	}
+}
+
+// Every three hours, five jobs of an hour arrive for four nodes.
+func TestALackOfGPUsGetsARunOnMoreNodes(t *testing.T) {
+	log := "submit_seconds,duration_seconds,gpus\n"
+	for i := range 100 {
+		log += fmt.Sprintf("%d,3600,8\n", i/5*3*3600)
+	}
+	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, steps: true, today: backfill,
+  workload: {trace: log, start: empty}}`, log)
+	if got := ranking.Conclusion(d.Finding)[0]; got != "Keep the scheduler: work finishes 12m late, or 0s with 1 more node." {
+		t.Error(got)
+	}
+}
+
+// The job outlasts the default window of a day, which only its exact time shows.
+func TestExactTimeLimitsWidenTheBackfillWindow(t *testing.T) {
+	for estimates, want := range map[string]bool{"requested": false, "actual": true} {
+		f, err := file.Parse("test", []byte(twoNodes+`policies: [{name: slurm, estimates: `+estimates+`}], workload: {jobs: [{id: long, gpus: 8, duration: 100h}]}}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		settings, err := advise.Settings(resolved(t, f))
+		if got := slices.ContainsFunc(settings, func(s advise.Setting) bool { return s.Name == "backfill-window" }); err != nil || got != want {
+			t.Errorf("with %s times: %v, %v", estimates, got, err)
+		}
+	}
+}
+
+// Each day a heavy user takes the node for three times four hours. By fair share, the light user's jobs wait for only one of those.
+func TestFairShareGetsNoRowIfTheRecordedWaitsShowIt(t *testing.T) {
+	for lightWait, want := range map[int]string{13400: "Fair share seems to be on", 42200: "turn on fair share"} {
+		log := "submit_seconds,duration_seconds,gpus,tenant,user,recorded_wait_seconds\n"
+		for day := range 20 {
+			for k := range 3 {
+				log += fmt.Sprintf("%d,14400,8,heavy,heavy,%d\n", day*86400+100*k, 14400*k)
+			}
+			for k := range 6 {
+				log += fmt.Sprintf("%d,60,8,light,light,%d\n", day*86400+1000+100*k, lightWait)
+			}
+		}
+		const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
+  workload: {trace: log, start: empty, logged: {policy: backfill}}`
+		if whatIf := compared(t, site+", scale: {load: 1.1}}", log); strings.Contains(rowsIn(whatIf), "fair-share") != (lightWait > 20000) {
+			t.Errorf("after waits of %d s, a what-if has the rows %q", lightWait, rowsIn(whatIf))
+		}
+
+		d := compared(t, site+"}", log)
+		conclusion := strings.Join(ranking.Conclusion(d.Finding), " ")
+		if !strings.Contains(strings.ToLower(conclusion), strings.ToLower(want)) || strings.Contains(rowsIn(d), "fair-share") != (lightWait > 20000) {
+			t.Errorf("after waits of %d s, the rows are %q, and the conclusion is %q", lightWait, rowsIn(d), conclusion)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package steps
 
 import (
 	"context"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -27,6 +28,18 @@ func addLevers(ctx context.Context, s *scenario.Scenario, compared *ranking.Step
 	return err
 }
 
+// RepeatProposal runs what some steps propose on another scenario with their policies. The row is nil if that does not apply there.
+func RepeatProposal(ctx context.Context, other *scenario.Scenario, compared *ranking.Steps, opts study.Options) (*ranking.Candidate, error) {
+	first := compared.All[0]
+	start, err := only(other, first.Label())
+	if err != nil {
+		return nil, err
+	}
+
+	opts.RunsOnce, opts.Progress = nil, nil
+	return compared.RepeatProposal(&trials{ctx: ctx, opts: opts, first: start, start: first.Runs[0].Setup.Step.Start, compared: compared, knowsFairShare: true})
+}
+
 // trials implements ranking.Trials.
 type trials struct {
 	ctx      context.Context
@@ -36,6 +49,8 @@ type trials struct {
 	compared *ranking.Steps
 
 	settings []study.Outcome // of the last call of Settings
+
+	knowsFairShare bool
 }
 
 // Settings spends these runs on a large log only if the answer would otherwise point to another scheduler.
@@ -52,14 +67,29 @@ func (t *trials) Settings(steps []metrics.StepName) ([]*ranking.Candidate, error
 	if err != nil {
 		return nil, err
 	}
+	hasFairShare, err := t.hasFairShare()
+	if err != nil {
+		return nil, err
+	}
+	settings = slices.DeleteFunc(settings, func(s advise.Setting) bool { return hasFairShare && s.Name == advise.FairShare })
 
 	choices := lists.Map(settings, func(setting advise.Setting) study.Choice {
 		c := newRow(setting.Scenario, metrics.SettingRow, t.start).Choice
 		c.Setup.Step.Setting, c.Setup.Step.Action = setting.Name, setting.Action
 		return c
 	})
-	t.settings, err = study.Run(t.ctx, base.Config, choices, study.Options{Replays: 1, Parallel: t.opts.Parallel})
+	t.settings, err = study.Run(t.ctx, base.Config, choices, study.Options{Replays: 1, Parallel: t.opts.Parallel, IsKept: t.opts.IsKept})
 	return lists.Map(t.settings, candidateOf), err
+}
+
+// hasFairShare asks advise.SeemsToHaveFairShare once, and keeps the answer with the first step.
+func (t *trials) hasFairShare() (has bool, err error) {
+	facts := t.compared.All[0].Runs[0].Setup.Step
+	if !t.knowsFairShare {
+		facts.HasFairShare, err = advise.SeemsToHaveFairShare(t.ctx, t.first, t.compared.All[0].Runs[0])
+		t.knowsFairShare = true
+	}
+	return facts.HasFairShare, err
 }
 
 func (t *trials) Replayed(steps []metrics.StepName, setting string) (*ranking.Candidate, error) {

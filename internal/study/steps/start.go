@@ -16,14 +16,12 @@ import (
 // A log that is short against its jobs does not show what ran before it. An empty start then gives too short waits,
 // and a warm one rests on guessed jobs. So the steps run with both, and the answer gives their range.
 
-// OtherStart returns the value of workload.start with which to repeat the steps of a scenario, or "". A warm start
+// OtherStart returns the value of workload.start with which to repeat a scenario, or "". A warm start
 // needs no check if the user has stated it, or recorded waits have chosen it. In a small log, even a few guessed jobs
 // can decide which gangs block each other.
 func OtherStart(s *scenario.Scenario, isStated bool) string {
 	restsOnGuess := HasMuchGuessedWork(s) || s.Assumptions.Has(workload.WarmStartFromCycles) && s.Config.NumJobs() <= quickJobs
 	switch {
-	case !s.Parsed().Steps:
-		return ""
 	case s.Warnings.Has(notice.LateWork):
 		return "warm"
 	case restsOnGuess && !isStated && !record.Exists(s):
@@ -37,37 +35,84 @@ func HasMuchGuessedWork(s *scenario.Scenario) bool {
 	return slices.ContainsFunc(s.Assumptions.Only(workload.WarmStartFromCycles), notice.Note.IsNotice)
 }
 
-// addOtherStart runs the first step of a sweep's cell with the OtherStart, and stores its delay if that differs twofold.
+// StartRange runs the one policy of a small log without steps or recorded waits with its OtherStart. It returns a doubt if the work
+// delay then differs twofold from that of own, and says whether the other start has run.
+func StartRange(ctx context.Context, s *scenario.Scenario, own *metrics.Run, isStated bool) (doubt notice.List, hasRun bool, err error) {
+	start := OtherStart(s, isStated)
+	if start == "" || s.TraceFormat == "" || s.Config.NumJobs() > quickJobs || record.Exists(s) {
+		return nil, false, nil
+	}
+	_, other, err := runWith(ctx, s, own.Policy, study.Options{Replays: len(own.Replays), OnlyDelays: true}, "workload.start", start)
+	if other == nil {
+		return nil, false, err
+	}
+
+	delay, _ := own.Metrics.Get(metrics.WorkDelay)
+	delays := []float64{delay, other.Amount(metrics.WorkDelay)}
+	if !ranking.DifferTwofold(delays[0], delays[1]) {
+		return nil, true, nil
+	}
+	return notice.List{notice.Doubt(notice.OtherStart, "%s", "work finishes "+ranking.StartSpan(delays, start == "warm"))}, true, nil
+}
+
+// runWith runs one policy of a scenario after some changes, which are pairs of a path and a value. The row is nil if they make
+// it invalid, as when carried jobs exceed a limit.
+func runWith(ctx context.Context, s *scenario.Scenario, label string, opts study.Options, pairs ...string) (*scenario.Scenario, *ranking.Candidate, error) {
+	f, err := record.With(s.Parsed(), pairs...)
+	if err != nil {
+		return nil, nil, err
+	}
+	changed, invalid := s.WithFile(f)
+	if invalid != nil {
+		return nil, nil, nil
+	}
+	changed.SetPolicies(s.Policies)
+	changed, err = only(changed, label)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	outcomes, err := study.Run(ctx, changed.Config, study.Choices(changed), opts)
+	if err != nil {
+		return nil, nil, err
+	}
+	return changed, candidateOf(outcomes[0]), nil
+}
+
+// addOtherStart runs the first step of a sweep's cell with the OtherStart, and stores its delays if they differ twofold.
+// It then also runs what the cell's steps propose. Those are nil unless one cell has them all.
 // A cell cannot tell whether the user has stated its start, since a sweep writes that into its study.
-func addOtherStart(ctx context.Context, s *scenario.Scenario, first *study.Outcome, opts study.Options) error {
+func addOtherStart(ctx context.Context, s *scenario.Scenario, first *study.Outcome, compared *ranking.Steps, opts study.Options) error {
 	start := OtherStart(s, false)
 	if start == "" || s.TraceFormat == "" || record.Exists(s) {
 		return nil
 	}
-	f, err := record.With(s.Parsed(), "workload.start", start)
-	if err != nil {
+	opts.RunsOnce = nil
+	other, others, err := runWith(ctx, s, first.Label, opts, "workload.start", start)
+	if others == nil {
 		return err
 	}
-	other, invalid := s.WithFile(f)
-	if invalid != nil { // the carried jobs can exceed a limit, which leaves the answer with its warning
+
+	own := candidateOf(*first)
+	first.Setup.Step.TriedOtherStart = true
+	if !ranking.DifferTwofold(own.Amount(metrics.WorkDelay), others.Amount(metrics.WorkDelay)) {
 		return nil
 	}
-	other.SetPolicies(s.Policies)
-	other, err = only(other, first.Label)
-	if err != nil {
-		return err
+	facts := &metrics.OtherStart{
+		WorkDelaySeconds: others.Amount(metrics.WorkDelay),
+		JobDelaySeconds:  others.Amount(metrics.JobDelay),
+		IsWarm:           other.Config.Warm,
+		IsOverloaded:     ranking.RunNotes([]*ranking.Candidate{others}).Has(notice.Overloaded),
+	}
+	first.Setup.Step.OtherStart = facts
+	if compared == nil || !compared.NeedsChange() {
+		return nil
 	}
 
-	opts.RunsOnce = nil
-	outcomes, err := study.Run(ctx, other.Config, study.Choices(other), opts)
-	if err != nil {
-		return err
+	changed, err := RepeatProposal(ctx, other, compared, opts)
+	if changed != nil {
+		facts.Changed = compared.DelaysAfter(others, changed)
+		facts.IsHarmed, facts.AdvisesOtherwise = changed.Harms(others), !changed.Beats(others)
 	}
-
-	own, others := candidateOf(*first), candidateOf(outcomes[0])
-	if delay := others.Amount(metrics.WorkDelay); ranking.DifferTwofold(own.Amount(metrics.WorkDelay), delay) {
-		isOverloaded := ranking.RunNotes([]*ranking.Candidate{others}).Has(notice.Overloaded)
-		first.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: delay, IsWarm: other.Config.Warm, IsOverloaded: isOverloaded}
-	}
-	return nil
+	return err
 }

@@ -1,0 +1,90 @@
+package ranking
+
+import (
+	"cmp"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// A concern is something that matters more than the verdict on the rows, and so takes its place in the headline.
+
+type concern int
+
+const (
+	noConcern             concern = iota
+	missedWaits                   // the replay lacks most of the recorded waiting, or its main cause
+	unknownTimeLimits             // exact ones would gain as much as the proposed setting
+	changeNeedsTimeLimits         // a row would win with exact ones
+	tooFewGPUs
+)
+
+// concern returns the first that applies.
+func (s *Steps) concern() concern {
+	halvesDelay := 2*s.Proposed().amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)
+	switch {
+	case (s.lacksRecordedWaits() || s.facts().RecordedWaiting.Remedy() != "") && !halvesDelay:
+		return missedWaits
+	case s.RestsOnTimeLimits():
+		return unknownTimeLimits
+	case s.facts().WithExactLimits != "":
+		return changeNeedsTimeLimits
+	case s.lacksGPUs():
+		return tooFewGPUs
+	}
+	return noConcern
+}
+
+// lacksRecordedWaits reports whether the first step has under a fifth of the real mean wait. That no step helps then
+// says little about the real scheduler.
+func (s *Steps) lacksRecordedWaits() bool {
+	const share = 0.2
+	return s.All[0].amount("wait.mean_seconds") < share*s.facts().MissedWaitSeconds
+}
+
+// MissesRecordedWaits reports whether the Headline is about real waiting that the replay lacks.
+func (s *Steps) MissesRecordedWaits() bool { return s.concern() == missedWaits }
+
+const onTimeLimits = ", depending on the time limits, which the log lacks"
+
+func (s *Steps) concernClause() string {
+	first, facts := s.All[0], s.facts()
+	switch c := s.concern(); {
+	case c == missedWaits:
+		return s.missedWaitsClause()
+	case c == unknownTimeLimits && s.OtherStart() != nil:
+		delays := []float64{first.amount(metrics.WorkDelay), s.exactTimes.amount(metrics.WorkDelay), s.OtherStart().WorkDelaySeconds}
+		return "work finishes " + text.Span(delays, tableprint.Rounded) + " late, depending on what ran before the log, and on the time limits, which it lacks"
+	case c == unknownTimeLimits:
+		return lateBetween(first, s.exactTimes.amount(metrics.WorkDelay)) + onTimeLimits
+	case c == changeNeedsTimeLimits:
+		return "the log lacks time limits. With exact ones, " + facts.WithExactLimits
+	}
+
+	return "more GPUs are the largest lever" + s.poolClause() + ": " + lateBy(metrics.WorkDelay, first) + cmp.Or(s.moreNodesClause(metrics.WorkDelay), ", mostly for lack of them")
+}
+
+// missedWaitsClause says what the log itself shows, since the replay lacks most of its waiting.
+func (s *Steps) missedWaitsClause() string {
+	waiting := s.facts().RecordedWaiting
+	if waiting == nil {
+		return "the real waits have a cause that this replay lacks, such as limits or fewer nodes: here, " + lateBy(metrics.WorkDelay, s.All[0])
+	}
+
+	ofWaiting := s.realShareOfNodes()
+	switch {
+	case waiting.InOrder:
+		return waiting.Remedy() + ": none in the log did, and the mean wait falls from " +
+			tableprint.Rounded(s.facts().MissedWaitSeconds) + " to " + rounded(s.All[0], "wait.mean_seconds")
+	case waiting.IsMostlyForNodes():
+		return "look at the size of the cluster first: " + ofWaiting + " for lack of nodes"
+	case waiting.NodesShare < 0.005:
+		return waiting.OtherCause.Remedy() + ": none of the real waiting was clearly for lack of nodes"
+	}
+	return waiting.OtherCause.Remedy() + ": only " + ofWaiting + " clearly for lack of nodes"
+}
+
+func (s *Steps) realShareOfNodes() string {
+	return text.Number(100*s.facts().RecordedWaiting.NodesShare, 0) + "% of the real waiting was"
+}

@@ -1,0 +1,115 @@
+package ranking
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file sets more nodes against the changes of the scheduler.
+
+// LeavesLackOfGPUs reports whether jobs wait long, mainly for GPUs, and the headline's changes leave over half of the work delay.
+func (s *Steps) LeavesLackOfGPUs() bool {
+	return s.All[0].waitsLong() && s.waitsForGPUs() && !s.halvesWorkDelay()
+}
+
+func (s *Steps) halvesWorkDelay() bool {
+	return 2*s.Reached().amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)
+}
+
+func (s *Steps) waitsForGPUs() bool {
+	first := s.All[0]
+	forGPUs := first.waitingSeconds(capacityWait)
+	if first.limitLeavesNoGPUFree() || first.Runs[0].WaitingTime != nil && first.booksCluster() {
+		forGPUs += first.waitingSeconds(quotaWait)
+	}
+	isMainCause := forGPUs > first.waitingSeconds(metrics.WaitingTotal)/2
+	return isMainCause && s.OtherStart() == nil // no purchase rests on a guess
+}
+
+// lacksGPUs reports whether work is hours late for lack of GPUs under every row, and the verdict would lead away from that.
+// One that keeps the scheduler does not, since the cause of waiting follows it, unless the cluster is overloaded.
+func (s *Steps) lacksGPUs() bool {
+	const hoursLate = 2 * 3600
+	first := s.All[0]
+	isLate := first.amount(metrics.WorkDelay) > hoursLate && first.waitsLong() && first.mostUndoneJobs() == 0
+	helpsMuch := func(row *Candidate) bool {
+		canBeChosen := !s.IsOtherScheduler(row) || slices.Contains(s.FasterWhatIfs(), row)
+		isLucky := row == s.Proposed() && s.facts().GainsAtOneSize
+		return !isLucky && (row.HasFarLowerMean(first) || canBeChosen && farLowerDelay(row, first) != "")
+	}
+	staysLate := !slices.ContainsFunc(s.Rows(), helpsMuch)
+	if !isLate || !staysLate || !s.waitsForGPUs() || s.facts().MissedWaitSeconds > 0 {
+		return false
+	}
+	if s.facts().MoreNodes != nil && !s.moreNodesHelp(metrics.WorkDelay) {
+		return false
+	}
+
+	switch s.verdict() {
+	case nothingHelps, fasterScheduler:
+		return RunNotes([]*Candidate{first}).Only(notice.Overloaded).OfWeight(notice.MayReverse) != nil
+	case clearChange:
+		return clearlyLowerDelay(s.Proposed(), first) == ""
+	}
+	return true
+}
+
+// moreNodesHelp reports whether the run on more nodes has a quarter less of a delay than the first step. It counts for
+// nothing if that delay rests on a guessed start, or is not the recorded one.
+func (s *Steps) moreNodesHelp(metric string) bool {
+	isInDoubt := s.OtherStart() != nil || s.facts().MissedWaitSeconds > 0
+	if s.facts().MoreNodes == nil || isInDoubt || !s.All[0].waitsLong() {
+		return false
+	}
+	own, today := s.delayOnMoreNodes(metric), s.All[0].amount(metric)
+	return FarApart(own, today) && own < clearShare*today
+}
+
+func (s *Steps) delayOnMoreNodes(metric string) (seconds float64) {
+	if metric == metrics.JobDelay {
+		return s.facts().MoreNodes.JobDelaySeconds
+	}
+	return s.facts().MoreNodes.WorkDelaySeconds
+}
+
+// moreNodesClause continues a clause on a delay of the first step with that on more nodes. It is "" unless they help.
+func (s *Steps) moreNodesClause(metric string) string {
+	if !s.moreNodesHelp(metric) {
+		return ""
+	}
+	return ", or " + tableprint.Rounded(s.delayOnMoreNodes(metric)) + " with " + s.moreNodes()
+}
+
+// moreNodes names the nodes that the run on a larger cluster has added.
+func (s *Steps) moreNodes() string {
+	nodes := text.CountOf(s.facts().MoreNodes.Added, "more node", "more nodes")
+	if s.facts().HasQuotas {
+		return nodes + " and quotas to match"
+	}
+	return nodes
+}
+
+// poolClause ends a sentence on more nodes, which do not help jobs that wait at a limit.
+func (s *Steps) poolClause() string {
+	if !s.facts().PoolsQueues {
+		return ""
+	}
+	return ", if the queues share one pool"
+}
+
+// nodesInstead gives the work delay on more nodes, if they gain far more than the row of the headline, which has not named them.
+func (s *Steps) nodesInstead() string {
+	isNamed := s.concern() == tooFewGPUs || s.verdict() == nothingHelps
+	if isNamed || !s.moreNodesHelp(metrics.WorkDelay) {
+		return ""
+	}
+	delay := s.delayOnMoreNodes(metrics.WorkDelay)
+	if delay > clearShare*s.Reached().amount(metrics.WorkDelay) {
+		return ""
+	}
+	return "With " + s.moreNodes() + " instead, work finishes " + tableprint.Rounded(delay) + " late" + s.poolClause() + "."
+}

@@ -1,0 +1,41 @@
+package advise
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+)
+
+// Each day a heavy user takes the node for three times four hours. By fair share, the light user's jobs wait for only one of those.
+func TestFairShareIsNotAdvisedIfTheRecordedWaitsShowIt(t *testing.T) {
+	for lightWait, isOn := range map[int]bool{13400: true, 42200: false} {
+		log := "submit_seconds,duration_seconds,gpus,tenant,user,recorded_wait_seconds\n"
+		for day := range 20 {
+			for k := range 3 {
+				log += fmt.Sprintf("%d,14400,8,heavy,heavy,%d\n", day*86400+100*k, 14400*k)
+			}
+			for k := range 6 {
+				log += fmt.Sprintf("%d,60,8,light,light,%d\n", day*86400+1000+100*k, lightWait)
+			}
+		}
+		dir := t.TempDir()
+		if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+			t.Fatal(err)
+		}
+
+		q := ask(parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {trace: jobs.csv, start: empty}\n"), dir, "backfill")
+		q.AcceptLoad = true
+		a := find(t, q)
+		isRefused := slices.Contains(a.Untried, Untried{FairShare, string(fairShareSeemsOn)})
+		if isRefused != isOn || a.advises(FairShare) == isOn {
+			t.Errorf("after waits of %d s, the advice is %q, without %v", lightWait, NamesOf(a.Changes), a.Untried)
+		}
+
+		required, err := a.With(t.Context(), q, FairShare)
+		if err != nil || !required.advises(FairShare) {
+			t.Errorf("after waits of %d s, fair share cannot be required: %v", lightWait, err)
+		}
+	}
+}

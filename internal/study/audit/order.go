@@ -1,0 +1,53 @@
+package audit
+
+import (
+	"cmp"
+	"slices"
+)
+
+// This file reads the order in which a scheduler served its jobs from their starts.
+
+// slack is the seconds by which the times of a log may be off.
+const slack = 60
+
+func bySubmission(jobs []Job) []Job {
+	return slices.SortedStableFunc(slices.Values(jobs), func(a, b Job) int { return cmp.Compare(a.Submit, b.Submit) })
+}
+
+// startsInOrder reports whether under a hundredth of the jobs that arrived behind a waiting one passed it. Backfill lets
+// far more pass.
+func startsInOrder(jobs []Job) bool {
+	const fewest = 100 // jobs, which rule out chance
+	jobs = bySubmission(jobs)
+
+	var behind, passed int
+	lastStart := jobs[0].Start
+	for _, j := range jobs {
+		if j.Submit+slack < lastStart {
+			behind++
+		}
+		if j.Start+slack < lastStart {
+			passed++
+		}
+		lastStart = max(lastStart, j.Start)
+	}
+	return behind >= fewest && 100*passed < behind
+}
+
+// ShowsPriorities reports whether a hundredth of the jobs passed another user's that was no larger and asked for no more time.
+// Backfill alone never lets them.
+func (a *Audit) ShowsPriorities() bool {
+	var waiting []Job
+	passed := 0
+	for _, j := range bySubmission(a.log.Jobs) {
+		waiting = slices.DeleteFunc(waiting, func(earlier Job) bool { return earlier.Start <= j.Submit })
+		isPassed := func(earlier Job) bool {
+			return earlier.Start > j.Start+slack && earlier.GPUs <= j.GPUs && earlier.Requested <= j.Requested && earlier.User != j.User
+		}
+		if slices.ContainsFunc(waiting, isPassed) {
+			passed++
+		}
+		waiting = append(waiting, j)
+	}
+	return 100*passed >= len(a.log.Jobs)
+}

@@ -1,0 +1,69 @@
+package steps
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
+)
+
+// This file settles the doubts that take a run on another number of nodes.
+
+// addMoreNodes runs the first step on a quarter more nodes, if its jobs mainly lack GPUs and no change cures that.
+// The answer can then say what that lever gives. How many to buy is for a plan to decide.
+func addMoreNodes(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, opts study.Options) error {
+	if !compared.LeavesLackOfGPUs() {
+		return nil
+	}
+	larger, row, err := runResized(ctx, s, compared, (s.Nodes()+3)/4, opts)
+	if row == nil {
+		return err
+	}
+
+	compared.All[0].Runs[0].Setup.Step.MoreNodes = &metrics.MoreNodes{
+		Added:            larger.Nodes() - s.Nodes(),
+		WorkDelaySeconds: row.Amount(metrics.WorkDelay),
+		JobDelaySeconds:  row.Amount(metrics.JobDelay),
+	}
+	return nil
+}
+
+// checkNearbySizes repeats a proposal of topology, which is hard to undo, with one node fewer and one more. Replays hardly
+// change which large job fits where, so all of them can agree on a gain that is the luck of one size.
+func checkNearbySizes(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, opts study.Options) error {
+	if !compared.ProposesTopologyAlone() {
+		return nil
+	}
+	for _, added := range []int{-1, 1} {
+		resized, first, err := runResized(ctx, s, compared, added, opts)
+		if first == nil {
+			return err
+		}
+		changed, err := RepeatProposal(ctx, resized, compared, opts)
+		if changed == nil || changed.HasLowerMean(first) {
+			return err
+		}
+	}
+	compared.All[0].Runs[0].Setup.Step.GainsAtOneSize = true
+	return nil
+}
+
+// runResized runs the first step of a small log with some more nodes, and with quotas that follow them. The row is nil if
+// the cluster cannot be scaled so.
+func runResized(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, added int, opts study.Options) (*scenario.Scenario, *ranking.Candidate, error) {
+	scale := s.Parsed().Scale
+	today := cmp.Or(scale.Cluster, 1)
+	keepsQuotas := advise.HasQuotas(s) && !scale.GrowsQuotas() && (scale.Quotas != "" || today != 1)
+	if s.TraceFormat == "" || s.Config.NumJobs() > quickJobs || min(s.Nodes(), s.Nodes()+added) < 1 || scale.Nodes != nil || keepsQuotas {
+		return nil, nil, nil
+	}
+
+	factor := today * float64(s.Nodes()+added) / float64(s.Nodes())
+	opts = study.Options{Replays: opts.Replays, Parallel: opts.Parallel, OnlyDelays: true}
+	return runWith(ctx, s, compared.All[0].Label(), opts, "scale.cluster", fmt.Sprint(factor), "scale.quotas", "proportional")
+}
