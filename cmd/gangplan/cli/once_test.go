@@ -60,6 +60,14 @@ func TestNoCommandFinishesTwoRunsOfOneConfigurationAndPolicy(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeTenDays(t, "short.csv", 8)
 	writeTenDays(t, "long.csv", 200)
+	shared := "submit_seconds,duration_seconds,gpus,tenant,user,recorded_wait_seconds\n" // the light user's jobs pass the heavy one's
+	for day := range 20 {
+		for k := range 3 {
+			shared += fmt.Sprintf("%d,14400,8,heavy,heavy,%d\n", day*86400+100*k, 14400*k+600*min(k, 1))
+		}
+		shared += fmt.Sprintf("%d,600,8,light,light,13400\n", day*86400+1000)
+	}
+	write(t, "shared.csv", shared)
 
 	for _, c := range []struct {
 		line string
@@ -80,6 +88,8 @@ func TestNoCommandFinishesTwoRunsOfOneConfigurationAndPolicy(t *testing.T) {
 		{"size short.csv --nodes 10x8 --policy kueue --target p95<=10m --seeds 3", 0},
 		{"advise short.csv --nodes 10x8 --policy kueue --accept-load", 0},
 		{"run long.csv --nodes 10x8 --policy backfill --steps", 0},
+		{"run shared.csv --nodes 1x8 --policy backfill --steps", 0},
+		{"plan shared.csv --nodes 1x8 --policy backfill", 0},
 		{"backtest long.csv --nodes 10x8 --policy backfill", 0},
 		{"size short.csv --nodes 10x8 --policy backfill --target p95<=10m", 0},
 		{"plan long.csv --nodes 10x8 --policy backfill --accept-load", 0},

@@ -27,8 +27,8 @@ func TestHeadlinesOfLogs(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ line, want, never string }{
-		{"run sacct.txt.gz --nodes 12x8 --price 2.50", "Keep the scheduler: work finishes 17m late.", "worth"},
-		{"run sacct.txt.gz --nodes 3x4x8", "17m late. Topology starts to pay at about 8:1 uplinks", "gangs"},
+		{"run sacct.txt.gz --nodes 12x8 --price 2.50", "Keep the scheduler: work finishes 17m late, or 6.3m with 3 more nodes.", "worth"},
+		{"run sacct.txt.gz --nodes 3x4x8", "more nodes. Topology starts to pay at about 8:1 uplinks", "gangs"},
 		{"sweep sacct.txt.gz --nodes 12x8 --vary nodes=12,14 --plots=false --out a", "On 12 nodes, work finishes 17m late", "gangs"},
 		{"run lone-gang.csv.gz --nodes 8x8 --policy per-pod --steps --price 2.50", "job 113 holds 56 GPUs idle for up to 35d", "worth"},
 		{"run priorities.csv.gz --nodes 8x8", "work finishes 3.0h late instead of 7.1h", "22h"},
@@ -140,8 +140,9 @@ func TestNextFollowsTheStartAndTheRecord(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ name, log, flags, want string }{
 		{"a good match needs no backtest", withWaits + pairs(8, 3600), "--nodes 1x8", "plan"},
-		{"a poor one does", withWaits + pairs(8, 36000), "--nodes 1x8", "backtest"},
-		{"no start needs a change", without + pairs(5, 0) + "432000,360000,8,0\n", "--nodes 2x8", ""},
+		{"a plan audits a poor one", withWaits + pairs(8, 36000), "--nodes 1x8", "plan"},
+		{"unless the log is too short", withWaits + pairs(5, 36000), "--nodes 1x8", "backtest"},
+		{"no start needs a change", without + pairs(5, 0) + "432000,360000,8,0\n", "--nodes 2x8", "plan"},
 	} {
 		write(t, "log.csv", c.log)
 		brief, _ := gangplan(t, exitOK, strings.Fields("run log.csv --policy backfill --steps -o brief "+c.flags)...)
@@ -165,27 +166,6 @@ func TestABacktestOfQuietJobsDoesNotOpenWithAGoodMatch(t *testing.T) {
 
 	brief := oneLineBrief(t, "backtest log.csv --nodes 1x8")
 	if !strings.Contains(brief, "real waits. > The scored jobs hardly wait") || strings.Count(brief, "hardly wait") != 1 {
-		t.Error(brief)
-	}
-}
-
-func TestARunSaysWhatItsNextCommandWillAskFor(t *testing.T) {
-	log := "submit_seconds,duration_seconds,gpus,queue\n"
-	for i := range 100 {
-		log += fmt.Sprintf("%d,3600,8,%c\n", 7200*i, "ab"[i%2])
-	}
-	t.Chdir(t.TempDir())
-	write(t, "log.csv", log)
-
-	for flags, asks := range map[string]bool{"": true, " --quotas none": false} {
-		brief := oneLineBrief(t, "run log.csv --nodes 1x8 --policy backfill --steps --replays 1"+flags)
-		if strings.Contains(brief, "Add --quotas NAME=GPUS or --quotas none to the next command") != asks {
-			t.Error(brief)
-		}
-	}
-
-	const want = "If the queues share one pool, today's cluster meets the target."
-	if brief := oneLineBrief(t, "plan log.csv --nodes 4x8"); !strings.Contains(brief, want) {
 		t.Error(brief)
 	}
 }
@@ -381,5 +361,33 @@ func TestASweepsBoundHoldsOverEverySize(t *testing.T) {
 	})
 	if compared == 0 {
 		t.Error("no sweep gives a worth")
+	}
+}
+
+func TestAShardKeepsTheResultsOfASweepThatMatchesPoorly(t *testing.T) {
+	t.Chdir(t.TempDir())
+	log := "submit_seconds,duration_seconds,gpus,recorded_wait_seconds\n0,3600,16,0\n"
+	for i := range 40 {
+		log += fmt.Sprintf("%d,3600,1,18000\n", (i+1)*3*3600)
+	}
+	write(t, "log.csv", log)
+
+	brief := oneLineBrief(t, "sweep log.csv --nodes 2x8 --policy backfill --steps --vary nodes=2,3 --out sizes")
+	gangplan(t, exitOK, strings.Fields("sweep -f sizes/study.yaml --out sizes --shard 0/2")...)
+	if _, err := os.Stat("sizes/sweep.json"); err != nil || !strings.Contains(brief, "of the real waiting") {
+		t.Errorf("%v\n%s", err, brief)
+	}
+}
+
+// Submitted within the jitter of the small jobs, the large one comes first in some replays, and then does not wait.
+func TestASweepAddsReplaysWhereChanceHidesALargeGain(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", "submit_seconds,duration_seconds,gpus\n0,36000,1\n0,36000,1\n10,3600,8\n500000,60,1\n")
+	for flags, want := range map[string]string{"--out own": "replays: 20", "--out stated --set replays=5": "replays: 5"} {
+		brief := oneLineBrief(t, "sweep log.csv --nodes 2x8 --policy volcano --steps --vary nodes=2,3 "+flags)
+		stored, err := os.ReadFile(filepath.Join(strings.Fields(flags)[1], "scenario.yaml"))
+		if err != nil || !strings.Contains(string(stored), want) {
+			t.Errorf("%s: %v\n%s\n%s", flags, err, stored, brief)
+		}
 	}
 }

@@ -130,7 +130,11 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 		}
 		f.Sentences = slices.Insert(f.Sentences, 0, strings.Join(answer.Headline(f.leadingSentences(), own, word), " "))
 	}
-	f.notes = ranking.Findings(own, s.Assumptions, s.Warnings.AsWarnings())
+	warnings := s.Warnings.AsWarnings()
+	if f.hasJudgedStart() {
+		warnings = warnings.Without(notice.LateWork)
+	}
+	f.notes = ranking.Findings(own, s.Assumptions, warnings)
 	f.addUndone(g)
 	f.addSeeds(g)
 	f.Sentences = lists.Distinct(f.Sentences) // the policies of a setting may be all that has its jobs

@@ -48,6 +48,11 @@ type Today struct {
 	Source  scenario.Evidence `json:"source,omitempty"`  // "" in the sweep of a release, which has no assumed policy
 	Metrics report.Values     `json:"metrics,omitempty"` // nil unless some cell has that policy on this scenario
 
+	// MatchesRecord says that Metrics have been checked against recorded waits, and are close. The other two are as in metrics.Step.
+	MatchesRecord     bool                     `json:"matches_record,omitempty"`
+	MissedWaitSeconds float64                  `json:"missed_wait_seconds,omitempty"`
+	RecordedWaiting   *metrics.RecordedWaiting `json:"recorded_waiting,omitempty"`
+
 	// At has the position of the scenario's own value on each axis, and -1 for the policy and the seed. It is nil
 	// if no cell has the scenario as it is.
 	At []int `json:"at,omitempty"`

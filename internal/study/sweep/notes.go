@@ -22,6 +22,13 @@ func (g *pointGrid) check(f *Finding) (notes notice.List) {
 			notes = slices.Insert(notes, 0, notice.Warning(notice.Chance, ranking.OneReplay))
 		}
 		return notes
+	case g.onlySizes() != nil: // no size wins, so none has losers
+		today := &g.points[slices.IndexFunc(g.points, g.isTodaysSize)].Candidate
+		notes = append(verdictsFrom(today, g.all()), ranking.HoldNotes(notSmaller(today, g.all()), nil)...)
+		if ranking.BasisOf(candidates(g.points)).Replays == 1 {
+			notes.Add(notice.Warning(notice.Chance, ranking.OneReplay))
+		}
+		return notes
 	case g.nothingMatters():
 		return append(ranking.TimeLimitNotes(g.all()), ranking.RunNotes(g.all())...)
 	case len(f.Rankings) == 0:
@@ -61,12 +68,33 @@ func (f *Finding) stepNotes() notice.List {
 			all = append(all, named...)
 		}
 	}
-	if f.sizes != nil { // no worth is measured against the others
-		firsts = lists.Filter(firsts, func(c *ranking.Candidate) bool {
-			return c.Amount("gpus.capacity") >= f.centralSteps().All[0].Amount("gpus.capacity")
-		})
+	if f.sizes == nil {
+		return append(ranking.MinorVerdicts(all), ranking.HoldNotes(firsts, nil)...)
 	}
-	return append(ranking.MinorVerdicts(all), ranking.HoldNotes(firsts, nil)...)
+
+	base := f.centralSteps().All[0]
+	return append(verdictsFrom(base, all), ranking.HoldNotes(notSmaller(base, firsts), nil)...)
+}
+
+// verdictsFrom is ranking.MinorVerdicts that keeps the faults of sizes below a base out of the headline, unless the sweep has only such others.
+func verdictsFrom(base *ranking.Candidate, all []*ranking.Candidate) notice.List {
+	notes, measured := ranking.MinorVerdicts(all), notSmaller(base, all)
+	isLarger := func(c *ranking.Candidate) bool { return c.Amount("gpus.capacity") > base.Amount("gpus.capacity") }
+	if !slices.ContainsFunc(measured, isLarger) {
+		return notes
+	}
+
+	ofMeasured := ranking.MinorVerdicts(measured).OfWeight(notice.MayReverse)
+	for i, n := range notes {
+		if n.Weight == notice.MayReverse && !ofMeasured.Has(n.Code) {
+			notes[i] = n.Weighing(notice.MayChange)
+		}
+	}
+	return notes
+}
+
+func notSmaller(base *ranking.Candidate, all []*ranking.Candidate) []*ranking.Candidate {
+	return lists.Filter(all, func(c *ranking.Candidate) bool { return c.Amount("gpus.capacity") >= base.Amount("gpus.capacity") })
 }
 
 func (g *pointGrid) cases(rankings []Ranking) []ranking.Case {

@@ -42,8 +42,17 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if today := s.runOfToday(); today != nil {
 		s.Today = new(*s.Today) // the plan keeps its own
 		s.Today.Metrics = today.Metrics
+		s.Today.MatchesRecord = p.log.MeanWait() > 0 && s.mismatch(p.log) == nil
 	}
-	s.Warnings.Add(s.mismatch(p.log)...)
+	if mismatch := s.mismatch(p.log); mismatch != nil {
+		s.Warnings.Add(append(mismatch, p.explainMissedWait(s)...)...)
+	}
+	doubt, err := p.checkStart(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	s.Warnings.Add(doubt...)
+
 	finding, err := s.Finding(s.cells(), answer.Text)
 	if err != nil {
 		return nil, err
@@ -99,9 +108,13 @@ func (p *Plan) produces(s *Sweep) bool {
 	// Today's metrics, the match with the log and the calls of hooks are known only after the runs.
 	if own.Today != nil && s.Today != nil {
 		own.Today = new(*own.Today)
-		own.Today.Metrics = s.Today.Metrics
+		own.Today.Metrics, own.Today.MissedWaitSeconds, own.Today.RecordedWaiting = s.Today.Metrics, s.Today.MissedWaitSeconds, s.Today.RecordedWaiting
+		own.Today.MatchesRecord = s.Today.MatchesRecord
 	}
-	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(own.Warnings.Strings(), s.Warnings.Without(notice.PoorMatch, notice.UncalledHook).Strings())
+	beforeRuns := func(warnings notice.List) []string {
+		return warnings.Without(notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook).Strings()
+	}
+	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(beforeRuns(own.Warnings), beforeRuns(s.Warnings))
 	own.Assumptions, own.Warnings = s.Assumptions, s.Warnings
 	return sameNotes && reflect.DeepEqual(own, s)
 }

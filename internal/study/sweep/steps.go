@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -45,6 +45,10 @@ func (g *pointGrid) findSteps() (lines []stepLine) {
 		steps := ranking.StepsOf(lists.Map(points, func(p *point) *ranking.Candidate { return &p.Candidate }))
 		if steps == nil {
 			return nil
+		}
+		if g.IsToday(points[0].cells[0]) {
+			facts := steps.All[0].Runs[0].Setup.Step
+			facts.MissedWaitSeconds, facts.RecordedWaiting = g.Today.MissedWaitSeconds, g.Today.RecordedWaiting
 		}
 		lines = append(lines, stepLine{steps, points[0], new(*steps)})
 	}
@@ -104,31 +108,41 @@ func (f *Finding) stepsAlong(axis int) []stepLine {
 	})
 }
 
-// stepSentences is the conclusion of a sweep in steps. If the start of the log decides the delays, its first sentence says so,
-// because no purchase may rest on that guess.
+// stepSentences is the conclusion of a sweep in steps. No purchase may rest on waits that the log contradicts, or on a guess
+// about its start, so such a doubt comes first.
 func (f *Finding) stepSentences() []string {
 	central, sentences := f.centralSteps(), f.tableSentences()
-	other := central.OtherStart()
-	variesStart := slices.ContainsFunc(f.grid.varying, func(axis int) bool { return f.grid.Axes[axis].Sets("workload.start") })
-	if other == nil || variesStart {
+	if central.whole.MissesRecordedWaits() {
+		return slices.Concat(central.whole.Headline(), sentences)
+	}
+	other := f.otherStart()
+	if other == nil || f.sizes != nil && central.whole.HelpsWithOtherStart() { // the worth then has the condition
 		return sentences
-	}
-
-	own, others := "a busy", "an empty"
-	if other.IsWarm {
-		own, others = others, own
-	}
-	qualified := fmt.Sprintf("%s That assumes %s start; with %s one, work is %s late as it is.", sentences[0], own, others, tableprint.Rounded(other.WorkDelaySeconds))
-	if central.whole.NeedsChange() && answer.FitsLead([]string{qualified}) {
-		return slices.Replace(sentences, 0, 1, qualified)
 	}
 
 	where := "With " + f.settingsOf([]stepLine{central}) + ", "
 	if f.sizes != nil {
 		where = f.where()
 	}
-	delays := text.Span([]float64{central.All[0].Amount(metrics.WorkDelay), other.WorkDelaySeconds}, tableprint.Rounded)
-	return slices.Insert(sentences, 0, where+"work finishes "+delays+" late, depending on what ran before the log. The rest assumes "+own+" start.")
+	delays := []float64{central.All[0].Amount(metrics.WorkDelay), other.WorkDelaySeconds}
+	return slices.Insert(sentences, 0, where+"work finishes "+ranking.StartSpan(delays, other.IsWarm)+".")
+}
+
+// otherStart returns nil unless a guess about the start of the log decides the central delays.
+func (f *Finding) otherStart() *metrics.OtherStart {
+	if slices.ContainsFunc(f.grid.varying, func(axis int) bool { return f.grid.Axes[axis].Sets("workload.start") }) {
+		return nil
+	}
+	return f.centralSteps().OtherStart()
+}
+
+// hasJudgedStart reports whether a run or the recorded waits have told what an empty start costs the central steps.
+func (f *Finding) hasJudgedStart() bool {
+	if f.steps == nil {
+		return f.grid.Warnings.Has(notice.OtherStart)
+	}
+	matchesRecord := f.grid.Today != nil && f.grid.Today.MatchesRecord
+	return matchesRecord || f.centralSteps().All[0].Runs[0].Setup.Step.TriedOtherStart
 }
 
 // tableSentences says what each step is worth, and what each axis does.

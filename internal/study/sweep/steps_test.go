@@ -93,7 +93,72 @@ func TestTheTableHasTheSettingThatLeadsTheHeadline(t *testing.T) {
 func TestASweepWithoutAGainNamesTheSizesAtWhichTheDelayBeginsAndEnds(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {jobs: [{id: job, count: 4, gpus: 8, duration: 2h}]}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2,3,4,8"), "On 2 nodes, work finishes 60m late, on 1 node 3.0h, and on 4 nodes 0s.")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2,3,4,8"), "On 2 nodes, work finishes 60m late, against 3.0h on 1 node and 0s on 4 nodes.")
+
+	roomy := strings.Replace(site, "hosts: 2", "hosts: 6", 1)
+	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,4,5,6,8"), "On 6 nodes, work finishes 0s late, and hardly later on 4 nodes, against 60m on 2 nodes.")
+	wantInBrief(t, briefOfSteps(t, roomy, "nodes=4,6,8"), "On 6 nodes, work finishes 0s late, and hardly later on 4 nodes.")
+}
+
+func TestAJobThatDoesNotFitASmallerClusterStaysOutOfTheHeadline(t *testing.T) {
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
+  workload: {jobs: [{id: job, count: 4, gpus: 8, duration: 2h}, {id: large, submit: 9h, pods: 2, gpusPerPod: 8, duration: 1h}]}}`
+	inHeadline := regexp.MustCompile(`(?m)^> .*can never finish`)
+	for axis, want := range map[string]bool{"nodes=1,2,3": false, "nodes=1,2": true} {
+		if brief := briefOfSteps(t, site, axis); inHeadline.MatchString(brief) != want || !strings.Contains(brief, "never finish") {
+			t.Errorf("%s:\n%s", axis, brief)
+		}
+	}
+}
+
+func TestSizesUnderOnePolicyBeginAtToday(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill],
+  workload: {trace: log.csv, start: warm}}`
+	for hours, want := range map[int]string{
+		1:   "On 2 nodes, work finishes 0s late, so more nodes gain nothing.",
+		100: "Work finishes 0s to ", // repeated, the last job holds one of the two nodes from the start
+	} {
+		log := "submit_seconds,duration_seconds,gpus\n"
+		for i := range 80 {
+			log += fmt.Sprintf("%d,3600,8\n", i/2*3*3600)
+		}
+		if err := os.WriteFile("log.csv", fmt.Appendf(nil, "%s432000,%d,8\n", log, hours*3600), 0o600); err != nil {
+			t.Fatal(err)
+		}
+
+		s := storedSweep(t, site, "nodes=2,3")
+		f, err := s.Finding(s.cells(), answer.Text)
+		if err != nil || !strings.HasPrefix(f.Conclusion()[0], want) {
+			t.Errorf("after a job of %d hours: %q, %v", hours, f.Conclusion(), err)
+		}
+	}
+}
+
+func TestJobsThatNeverFitAreNoSignOfRoom(t *testing.T) {
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
+  workload: {jobs: [{id: job, gpus: 8, duration: 2h}, {id: large, submit: 9h, pods: 3, gpusPerPod: 8, duration: 1h}]}}`
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3,4"), "on 4 nodes (where more jobs finish).")
+
+	roomy := strings.Replace(site, "hosts: 2", "hosts: 4", 1)
+	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,3,4,5"), "hardly later on 3 nodes, against 0s on 2 nodes (where some jobs never finish).")
+}
+
+// Each job really waited for five hours on an idle cluster.
+func TestASweepLeadsWithTheRealWaitingThatItLacks(t *testing.T) {
+	t.Chdir(t.TempDir())
+	log := "submit_seconds,duration_seconds,gpus,recorded_wait_seconds\n0,900000,8,0\n"
+	for i := range 80 {
+		log += fmt.Sprintf("%d,3600,1,18000\n", i*3*3600)
+	}
+	log += "950000,3600,16,0\n"
+	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
+  workload: {trace: log.csv}}`
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "of the real waiting was clearly for lack of nodes.", "Poor match")
 }
 
 // Packed, the small pods let the whole-node job start at once, and the short ones then wait behind it.
@@ -179,7 +244,7 @@ func TestSeveralStepsGetTheirWorthTogether(t *testing.T) {
 	const both = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   podCreation: interleaved, notice: {after: 5h, action: suspend}, workload: {jobs: [{id: gang, count: 2, gpus: 16, duration: 1h},
   {id: small, submit: 20h, count: 2, gpus: 1, duration: 10h}, {id: whole, submit: 21h, gpus: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, both, "nodes=2,4"), "On 2 nodes, pack pods and admit whole gangs: ", "That is worth at most 2 nodes.", "Taken one by one, ")
+	wantInBrief(t, briefOfSteps(t, both, "nodes=2,4"), "On 2 nodes, pack pods and admit whole gangs: ", "That is worth at most 2 nodes.")
 }
 
 // The last job of the log would, repeated, hold one of the two nodes from the start.
@@ -221,7 +286,15 @@ func TestAChangeThatOnlyGuessedJobsNeedSaysSoAtOnce(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   workload: {trace: log.csv, start: warm}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "On 2 nodes, packing is worth at most 1 node. That assumes a busy start; with an empty one, work is 0s late")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "On 2 nodes, work finishes 0s to 30h late, depending on what ran before the log.",
+		"On 2 nodes, packing is worth at most 1 node, if the cluster started busy.")
+
+	// Two more such jobs within the log make packing pay after an empty start too.
+	log += strings.Repeat("36001,36000,1\n", 2)
+	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "after a busy start, or ", " after an empty one.")
 }
 
 func TestOnlyTodaysClusterMustHoldTheRecordedStarts(t *testing.T) {

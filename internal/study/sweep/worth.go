@@ -140,15 +140,34 @@ func (f *Finding) proposalSentence(proposing *ranking.Steps) string {
 	if proposing.Reached() != proposing.Proposed() {
 		subject = " Together that"
 	}
-	return sentence + subject + " is worth " + f.worthOf(lever) + f.withQuotas() + "."
+	return sentence + subject + " is worth " + f.worthOf(lever) + f.conditions(true, false) + "."
 }
 
-// withQuotas says how the added nodes are divided, if today's jobs wait for quota. Fewer may do if one queue gets them all.
-func (f *Finding) withQuotas() string {
-	if f.sizes.looksDown() || !f.centralSteps().BorrowingHelps() || !f.grid.Assumptions.Has(notice.QuotasFollowCluster) {
+// conditions ends a clause on a worth with what it rests on. If today's jobs wait for quota, fewer nodes may do if one queue
+// gets them all.
+func (f *Finding) conditions(withQuotas, withModels bool) string {
+	var conditions []string
+	if withQuotas && f.quotasMatter() {
+		conditions = append(conditions, "all quotas grow alike")
+	}
+	if withModels {
+		conditions = append(conditions, strings.TrimPrefix(ranking.GuessClause, ", if "))
+	}
+	switch other := f.otherStart(); {
+	case other != nil && !other.IsWarm:
+		conditions = append(conditions, "the cluster started busy")
+	case other != nil, f.sizes.looksDown() && f.grid.Warnings.Has(notice.LateWork): // a busy start spares fewer
+		conditions = append(conditions, "the cluster started empty")
+	}
+
+	if conditions == nil {
 		return ""
 	}
-	return ", if all quotas grow alike"
+	return ", if " + text.List(conditions)
+}
+
+func (f *Finding) quotasMatter() bool {
+	return !f.sizes.looksDown() && f.centralSteps().BorrowingHelps() && f.grid.Assumptions.Has(notice.QuotasFollowCluster)
 }
 
 // worthOf words the nodes that a gain is worth. If one delay catches up sooner, it says which, so that a buyer
@@ -157,7 +176,11 @@ func (f *Finding) worthOf(g gain) string {
 	both, _ := f.gapOf(g)
 	work, _ := f.gapBy(isBehindIn(metrics.WorkDelay), g)
 	job, _ := f.gapBy(isBehindIn(metrics.JobDelay), g)
+	base := f.centralSteps()
+	earlier := g.earlier(base)
 	switch {
+	case !isBehindIn(metrics.WorkDelay)(earlier[len(earlier)-1], g.row(base)):
+		return both.worth() + " by the job delay, and none by the work delay"
 	case work.near != both.near:
 		return both.worth() + " by the job delay (" + work.worth() + " by the work delay)"
 	case job.near != both.near:
@@ -189,6 +212,9 @@ func (f *Finding) proposing() *ranking.Steps {
 func (f *Finding) worthSentences() (sentences []string) {
 	base := f.centralSteps()
 	all := f.gains()
+	if !f.isWorthMeasuring() {
+		return append(f.noWorth(), f.absentTodaySentences()...)
+	}
 	measured := lists.Filter(all, func(g gain) bool {
 		_, isMeasured := f.gapOf(g)
 		return isMeasured
@@ -202,7 +228,7 @@ func (f *Finding) worthSentences() (sentences []string) {
 	needsMore = needsMore || len(measured) < len(all)
 	proposing := f.proposing()
 	switch {
-	case proposing != nil && len(measured) == 0:
+	case proposing != nil && (len(measured) == 0 || f.partsSayLittle(measured)):
 		sentences = []string{f.proposalSentence(proposing)}
 	case proposing != nil:
 		sentences = []string{f.proposalSentence(proposing), "Taken one by one, " + f.worthClauses(measured) + "."}
@@ -212,18 +238,20 @@ func (f *Finding) worthSentences() (sentences []string) {
 		sentences = f.noWorth()
 	}
 	if proposing == nil && (needsMore || len(measured) > 0 && base.Proposed() != base.All[0]) { // a worth alone names no action or delay
-		sentences = append(sentences, base.Verdict())
+		verdict := base.Verdict()
+		if len(sentences) > 0 {
+			verdict = text.Sentence(base.VerdictClause())
+		}
+		sentences = append(sentences, verdict)
 	}
-	if len(all) > 0 && len(measured) == 0 && base.ownLever() == nil { // no other sentence is about the sizes
+	if len(all) > 0 && (len(measured) == 0 || f.partsSayLittle(measured)) { // no other sentence says what the sizes do
 		sentences = append(sentences, f.effectOfSize())
 	}
-	if len(measured) > 0 && f.withQuotas() != "" {
+	if len(measured) > 0 && f.quotasMatter() {
 		sentences = append(sentences, "Fewer nodes may do if all go to the queue that lacks quota; plan tries that.")
 	}
 
-	if today := f.absentToday(); today > 0 {
-		sentences = append(sentences, "Today's "+text.Count(today, "node")+" are not among the sizes.")
-	}
+	sentences = append(sentences, f.absentTodaySentences()...)
 	if len(base.All) > 1 && base.All[1].Step() == metrics.PackingStep && base.All[1].Interventions() > 0 {
 		sentences = append(sentences, "With packing alone, "+base.All[1].Blocking()+".")
 	}
@@ -236,6 +264,29 @@ func (f *Finding) worthSentences() (sentences []string) {
 		sentences = append(sentences, text.Sentence(clause))
 	}
 	return sentences
+}
+
+// isWorthMeasuring reports whether a row gains more than a little at the base size, and at no cost that more nodes would lack.
+// A smaller cluster can show a gain that it lacks.
+func (f *Finding) isWorthMeasuring() bool {
+	base := f.centralSteps()
+	gains := base.NeedsChange() || base.ownLever() != nil
+	return gains && !base.whole.OffersOnlyATradeOff() || f.sizes.looksDown()
+}
+
+// partsSayLittle reports whether the sizes are too far apart to give any of some gains a lower bound.
+func (f *Finding) partsSayLittle(measured []gain) bool {
+	return !f.sizes.looksDown() && !slices.ContainsFunc(measured, func(g gain) bool {
+		gap, _ := f.gapOf(g)
+		return gap.near > 0
+	})
+}
+
+func (f *Finding) absentTodaySentences() []string {
+	if f.absentToday() == 0 {
+		return nil
+	}
+	return []string{"Today's " + text.Count(f.absentToday(), "node") + " are not among the sizes."}
 }
 
 // onlyAtBase limits a sentence on some steps of the base size to that size, if one of them gains at another.
@@ -259,57 +310,6 @@ func (f *Finding) absentToday() int {
 		return 0
 	}
 	return int(math.Round(f.grid.Today.GPUs * float64(f.sizes.sizeOf(base)) / float64(base.gpus())))
-}
-
-// noWorth is the headline if no row gains. What the sizes do to today's scheduler is then all that the sweep shows.
-func (f *Finding) noWorth() []string {
-	base, lines := f.centralSteps(), f.linesBySize()
-	if base.whole.OffersOnlyATradeOff() { // it is worth nodes by one delay
-		return []string{base.whole.Verdict(), f.effectOfSize()}
-	}
-	if !base.BeginsAtToday() {
-		return []string{f.where() + "no step is clearly worth a node" + base.WithGuessedUplinks() + "."}
-	}
-
-	sentences := []string{f.effectOfSize()}
-	switch {
-	case base.Unsettled() != "": // which run adds by itself, and a study must state
-		sentences = append(sentences, base.Unsettled())
-	case len(base.All) > 1:
-		sentences = append(sentences, "No step is clearly worth a node"+f.onlyAtBase(base.All[1:])+base.WithGuessedUplinks()+".")
-	}
-	larger := lines[slices.Index(lines, base)+1:]
-	if l := lists.Find(larger, func(l *stepLine) bool { return l.NeedsChange() }); l != nil {
-		sentences = append(sentences, "On "+text.Count(f.sizes.sizeOf(l.first), f.sizes.unit())+", "+l.Proposal()+".")
-	}
-	faster := base.FasterScheduler()
-	if faster != "" && !base.DoubtsTimeLimits() {
-		sentences = append(sentences, faster)
-	}
-	return sentences
-}
-
-// effectOfSize gives the work delay of the first step at the base size, at the smallest, and at the first that all but
-// ends it or else the largest.
-func (f *Finding) effectOfSize() string {
-	base, lines := f.centralSteps(), f.linesBySize()
-	clauses := []string{"work finishes " + ranking.WorkDelayOf(base.All[0]) + " late"}
-	const leftOver = 0.1
-	larger := lines[slices.Index(lines, base):]
-	enough := slices.IndexFunc(larger, func(l stepLine) bool {
-		return l.All[0].Amount(metrics.WorkDelay) < leftOver*base.All[0].Amount(metrics.WorkDelay)
-	})
-	if enough < 0 {
-		enough = len(larger) - 1
-	}
-
-	for _, end := range []stepLine{lines[0], larger[enough]} {
-		if end != base {
-			clauses = append(clauses, "on "+text.Count(f.sizes.sizeOf(end.first), f.sizes.unit())+" "+ranking.WorkDelayOf(end.All[0]))
-		}
-	}
-	last := len(clauses) - 1
-	return f.where() + strings.Join(clauses[:last], ", ") + ", and " + clauses[last] + "."
 }
 
 // where begins a sentence on the base size, and names what else differs from today's cluster.
@@ -343,11 +343,7 @@ func (f *Finding) worthClauses(measured []gain) string {
 			return same[0].whole + " spares " + amount(same[0])
 		}
 		nouns := lists.Map(same, func(g gain) string { return g.noun })
-		clause := text.List(nouns) + text.Plural(len(same), " is worth ", " are each worth ") + amount(same[0])
-		if slices.Contains(nouns, "borrowing") {
-			clause += f.withQuotas()
-		}
-		return clause
+		return text.List(nouns) + text.Plural(len(same), " is worth ", " are each worth ") + amount(same[0])
 	})
 	if sizes.looksDown() {
 		clauses[0] += " at the same delays"
@@ -361,13 +357,8 @@ func (f *Finding) worthClauses(measured []gain) string {
 		earlier := g.earlier(base)
 		return g.row(base) != base.Borrowing && g.row(base).LeadsByGuess(earlier[len(earlier)-1])
 	}
-	switch {
-	case slices.ContainsFunc(measured, leadsByGuess):
-		return strings.Join(clauses, "; ") + ranking.GuessClause
-	case sizes.looksDown() && f.grid.Warnings.Has(notice.LateWork): // a busy start spares fewer
-		return strings.Join(clauses, "; ") + ", if the cluster started empty"
-	}
-	return strings.Join(clauses, "; ")
+	borrows := slices.ContainsFunc(measured, func(g gain) bool { return g.row(base) == base.Borrowing })
+	return strings.Join(clauses, "; ") + f.conditions(borrows, slices.ContainsFunc(measured, leadsByGuess))
 }
 
 // finerSizes returns the nodes of a sweep that adds today's size, or narrows the first wide or open range of the headline,
@@ -385,6 +376,9 @@ func (f *Finding) finerSizes() []int {
 		direction = -1
 	}
 
+	if !f.isWorthMeasuring() || f.centralSteps().whole.MissesRecordedWaits() {
+		return nil
+	}
 	all := f.gains()
 	if proposing := f.proposing(); proposing != nil && !f.sizes.looksDown() {
 		all = slices.Insert(all, 0, gainOf(proposing))

@@ -72,7 +72,7 @@ func TestASweepBeginsAtToday(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := f.Conclusion()[0], "On 2 nodes, work finishes 0s late, and on 4 nodes 0s."; got != want {
+	if got, want := f.Conclusion()[0], "On 2 nodes, work finishes 0s late, so more nodes gain nothing."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

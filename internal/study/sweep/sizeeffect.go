@@ -1,0 +1,137 @@
+package sweep
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
+)
+
+// This file says what the sizes do to today's scheduler, which is all that a sweep shows if no row gains much.
+
+// noWorth is the headline if no row gains much. It gives what the sizes do to today's scheduler, and then the next best lever.
+func (f *Finding) noWorth() []string {
+	base, lines := f.centralSteps(), f.linesBySize()
+	sentences := []string{f.effectOfSize()}
+	if faster := base.whole.FasterScheduler(); faster != "" && !base.whole.HasUntriedTimeLimits() {
+		sentences = append(sentences, faster)
+	}
+
+	switch {
+	case base.whole.RestsOnTimeLimits():
+		sentences = append(sentences, base.whole.Headline()...)
+	case base.whole.OffersOnlyATradeOff(), base.whole.Proposed() != base.whole.All[0]:
+		sentences = append(sentences, text.Sentence(base.whole.VerdictClause()))
+	case base.Unsettled() != "": // which run adds by itself, and a study must state
+		sentences = append(sentences, base.Unsettled())
+	case len(base.All) > 1:
+		sentences = append(sentences, "No step is clearly worth a node"+f.onlyAtBase(base.All[1:])+base.WithGuessedUplinks()+".")
+	}
+
+	larger := lines[slices.Index(lines, base)+1:]
+	if l := lists.Find(larger, func(l *stepLine) bool { return l.whole.NeedsChange() }); l != nil {
+		sentences = append(sentences, "On "+text.Count(f.sizes.sizeOf(l.first), f.sizes.unit())+", "+l.whole.Proposal()+".")
+	}
+	return sentences
+}
+
+// effectOfSize is a sentence with the delayBySize of the first step.
+func (f *Finding) effectOfSize() string {
+	lines := f.linesBySize()
+	sizes := lists.Map(lines, func(l stepLine) sized {
+		return sized{text.Count(f.sizes.sizeOf(l.first), f.sizes.unit()), l.All[0]}
+	})
+	return f.where() + delayBySize(sizes, slices.Index(lines, f.centralSteps())) + f.grid.quotaClause() + "."
+}
+
+// onlySizes returns the points by size, if they differ in nothing but their nodes, and today's is among them. A ranking would
+// only find that a larger cluster is faster and dearer.
+func (g *pointGrid) onlySizes() []*point {
+	hasOneAxis := len(g.varying) == 1 && g.Axes[g.varying[0]].Sets(matrix.NodesPath)
+	if !hasOneAxis || !slices.ContainsFunc(g.points, g.isTodaysSize) || g.MetricIsNamed() || ranking.DecidesBy(metrics.TotalCost, candidates(g.points)) {
+		return nil
+	}
+	if slices.ContainsFunc(g.points, func(p *point) bool { return !p.cells[0].Metrics.Has(metrics.WorkDelay) }) {
+		return nil
+	}
+	return slices.SortedFunc(slices.Values(g.points), func(a, b *point) int { return cmp.Compare(a.gpus(), b.gpus()) })
+}
+
+func (g *pointGrid) isTodaysSize(p *point) bool { return g.IsToday(p.cells[0]) }
+
+// onlySizesSentences is the conclusion for the points of onlySizes.
+func (g *pointGrid) onlySizesSentences(points []*point) []string {
+	sizes := lists.Map(points, func(p *point) sized { return sized{text.Count(p.cells[0].Nodes, "node"), &p.Candidate} })
+	today := slices.IndexFunc(points, g.isTodaysSize)
+	effect := "On " + sizes[today].name + ", " + delayBySize(sizes, today) + g.quotaClause() + "."
+	sentences := append(g.Warnings.Only(notice.OtherStart).Sentences(), effect)
+	if g.quotaClause() != "" && sizes[today].row.WaitsForQuota() {
+		sentences = append(sentences, "Jobs wait for quota today, so borrowing may spare those nodes.")
+	}
+	return sentences
+}
+
+// quotaClause ends a sentence on other sizes than today's.
+func (g *pointGrid) quotaClause() string {
+	if !g.Assumptions.Has(notice.QuotasFollowCluster) {
+		return ""
+	}
+	return ", with quotas to match"
+}
+
+// sized is one setup on a size of the cluster.
+type sized struct {
+	name string // with its unit
+	row  *ranking.Candidate
+}
+
+// delayBySize is a clause on the work delay at one of some ascending sizes, beside those of two telling others.
+func delayBySize(sizes []sized, at int) string {
+	delay := func(size int) float64 { return sizes[size].row.Amount(metrics.WorkDelay) }
+	undone := func(size int) float64 { return sizes[size].row.Amount(metrics.UndoneJobs) }
+
+	// 1. Downwards, the first size with a clearly longer delay tells most, and upwards the first that all but ends it.
+	const leftOver = 0.1
+	doesAsWell := func(size int) bool { return !ranking.FarApart(delay(size), delay(at)) && undone(size) <= undone(at) }
+	smaller, larger := at, at
+	for smaller > 0 && doesAsWell(smaller) {
+		smaller--
+	}
+	for larger < len(sizes)-1 && (delay(larger) >= leftOver*delay(at) || undone(larger) > undone(len(sizes)-1)) {
+		larger++
+	}
+
+	// 2. The delay of a size leaves out the jobs that never finish there.
+	on := func(size int) string { return " on " + sizes[size].name }
+	delayOn := func(size int) string {
+		clause := ranking.WorkDelayOf(sizes[size].row) + on(size)
+		switch {
+		case undone(size) > undone(at):
+			return clause + " (where some jobs never finish)"
+		case undone(size) < undone(at):
+			return clause + " (where more jobs finish)"
+		}
+		return clause
+	}
+
+	// 3. A cluster without delay can only ask how far it could shrink.
+	clause := "work finishes " + ranking.WorkDelayOf(sizes[at].row) + " late"
+	hasRoom := !ranking.FarApart(delay(at), 0) && undone(at) == 0
+	switch {
+	case hasRoom && at == 0:
+		return clause + ", so more nodes gain nothing"
+	case hasRoom && doesAsWell(smaller):
+		return clause + ", and hardly later" + on(smaller)
+	case hasRoom && smaller+1 < at:
+		return clause + ", and hardly later" + on(smaller+1) + ", against " + delayOn(smaller)
+	case hasRoom:
+		larger = at
+	}
+	told := slices.DeleteFunc([]int{smaller, larger}, func(size int) bool { return size == at })
+	return clause + ", against " + text.List(lists.Map(told, delayOn))
+}
