@@ -145,6 +145,9 @@ func (s *steps) plan() *Plan {
 	if s.backtest != nil && s.backtest.QuotasUsed && p.Limits != "" {
 		p.Limits = record.LimitsGuessed
 	}
+	if s.assumesOnePool {
+		p.Limits = ""
+	}
 	e := s.evidence(p)
 	p.Kind, p.Obstacle = decide(e)
 	if s.audit != nil {

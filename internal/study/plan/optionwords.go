@@ -22,18 +22,21 @@ func (p *Plan) nodesFallShort() bool {
 	return p.Kind == OutOfReach || p.largestOption().Wait.Low > clearGain*p.Sizes[0].Wait.Expected
 }
 
+// surelyHelps reports whether even the high end of an option is clearly below today's wait.
+func (p *Plan) surelyHelps(o Option) bool { return o.Wait.High <= clearGain*p.Sizes[0].Wait.Expected }
+
 // Featured returns the option that the decision names, for the kinds Options and OutOfReach. That is the middle one, unless
-// it is overloaded or a smaller one does as well.
+// it is overloaded, may not help, or a smaller one does as well.
 func (p *Plan) Featured() Option {
 	fromMiddle := p.Options[(len(p.Options)-1)/2:]
 	keepsUp := lists.Find(fromMiddle, func(o *Option) bool { return !o.Overloaded })
-	if p.nodesFallShort() || keepsUp == nil {
+	if p.nodesFallShort() || keepsUp == nil || !p.surelyHelps(*keepsUp) {
 		return p.largestOption()
 	}
 
 	// Once the waits are down to the part that nodes do not remove, further nodes buy nothing.
 	doesAsWell := func(o *Option) bool {
-		return o == keepsUp || !o.Overloaded && clearGain*o.Wait.High <= keepsUp.Wait.High
+		return o == keepsUp || !o.Overloaded && p.surelyHelps(*o) && clearGain*o.Wait.High <= keepsUp.Wait.High
 	}
 	return *lists.Find(p.Options, doesAsWell)
 }
@@ -64,6 +67,8 @@ func (p *Plan) optionsDecision() string {
 		return fmt.Sprintf("Even %s more nodes would not meet all targets.", p.increase(o))
 	case p.nodesFallShort():
 		return fmt.Sprintf("Even %s more nodes would leave the %s at %s.", p.increase(o), wait, o.Wait)
+	case !p.surelyHelps(o):
+		return fmt.Sprintf("Even %s more nodes may not help: the %s of %s would be %s.", p.increase(o), wait, today, o.Wait)
 	}
 	more := p.increase(o) + " more nodes"
 	if len(o.Owned) > 1 {
@@ -86,10 +91,19 @@ func (p *Plan) sizesDecision() string {
 	})
 	parts[0] = strings.Replace(parts[0], " (", " nodes (", 1)
 	sentence := "the " + metrics.Title(p.Metric) + " would be " + text.List(parts)
-	if p.MakesChanges() {
-		sentence = "with " + p.ChangeName() + ", " + sentence
+	if !p.MakesChanges() {
+		return text.Sentence(sentence)
 	}
-	return text.Sentence(sentence)
+
+	condition := "with " + p.ChangeName()
+	if p.ChangeName() == oneChange {
+		condition = "if you " + actionOf(p.Changes)
+	}
+	if today := p.AsIs.waitAt(p.Nodes.Today); named[0].Wait.Expected > clearGain*today && len(parts) > 1 { // the changes pay only with more nodes
+		parts[0] = strings.Replace(parts[0], tableprint.Rounded(named[0].Wait.Expected), tableprint.Rounded(today), 1)
+		return "The " + metrics.Title(p.Metric) + " is " + parts[0] + "; " + condition + ", it would be " + text.List(parts[1:]) + "."
+	}
+	return text.Sentence(condition + ", " + sentence)
 }
 
 func (p *Plan) sizesTable() tableprint.Grid {

@@ -31,3 +31,21 @@ func TestTheHeadlineFeaturesNoNodesThatBuyNothing(t *testing.T) {
 		t.Errorf("%d nodes, want 22", got)
 	}
 }
+
+func TestTheHeadlineFeaturesNoOptionThatMayNotHelp(t *testing.T) {
+	for want, highs := range map[string][]float64{
+		"With 25% more nodes":              {9.5, 8.8, 8.5},
+		"With 50% more nodes":              {9.9, 9.5, 8},
+		"Even 50% more nodes may not help": {9.9, 9.8, 9.5},
+	} {
+		p := &Plan{Kind: Options, Metric: "wait.p95_seconds", Nodes: Nodes{Today: 20}}
+		p.Sizes = []Option{{Nodes: 20, Wait: audit.Range{Low: 36000, Expected: 36000, High: 36000}}}
+		for i, nodes := range []int{22, 25, 30} {
+			p.Sizes = append(p.Sizes, Option{Nodes: nodes, Wait: audit.Range{Low: 3600, Expected: 7200, High: 3600 * highs[i]}})
+		}
+		p.Options = p.Sizes[1:]
+		if got := p.optionsDecision(); !strings.HasPrefix(got, want) {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+}

@@ -1,0 +1,109 @@
+package plan
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
+)
+
+// brief presents the plan on one screen.
+func (p *Plan) brief() *answer.Brief {
+	brief := &answer.Brief{Subject: p.Subject(), Headline: []string{p.Decision}, Reasons: p.Reasons,
+		Table: p.Table(), TableLeads: true, Instructions: p.MoreHistory}
+
+	// Nobody must read any other purchase without the doubts about it.
+	brief.KeepsLeadShort = p.leadsWithSizes() || p.hasOnlyOptions() || p.Obstacle == UnknownLimits
+	if p.leadsWithSizes() && p.Burst != nil && len(p.Reasons) > 0 { // the burst may spare the purchase, which the first reason names
+		brief.Headline = append(p.Burst.Notes().Sentences(), p.Reasons[0])
+		brief.Reasons = slices.Concat([]string{p.Decision}, p.Reasons[1:])
+	}
+	if first := p.beforeBuying(); first != "" {
+		brief.Headline, brief.KeepsLeadShort = []string{first, p.Decision}, true
+		brief.Reasons = p.Reasons
+	}
+	if match := notice.List(p.Findings).Only(notice.PoorMatch); match != nil { // the headline has it
+		withoutMatch := func(reason string) string { return strings.TrimSpace(strings.TrimSuffix(reason, match[0].Text)) }
+		brief.Reasons = lists.Filter(lists.Map(brief.Reasons, withoutMatch), func(reason string) bool { return reason != "" })
+	}
+
+	obstacles := notice.List(p.Findings).Only(notice.Code(p.Obstacle))
+	if p.Obstacle == DoubtfulLoad && obstacles == nil {
+		obstacles = notice.List(p.Findings).Only(notice.AssumedUnit)
+	}
+	for _, n := range obstacles {
+		if n.Remedy != "" { // the decision quotes the obstacle without it
+			brief.Headline = slices.Insert(brief.Headline, 1, n.Remedy+".")
+		}
+	}
+	brief.Headline = append(notice.List(p.Findings).Only(conditionalSize).Sentences(), brief.Headline...) // what the log does show
+	for row := len(p.Offers) - 1; p.Mix == nil && row >= 2 && row < len(brief.Table.Rows); row-- {        // the dearest offers
+		brief.SpareRows = append(brief.SpareRows, row)
+	}
+	brief.Legend = p.HeadroomFigure()
+	if len(p.Sizes) > 0 && slices.ContainsFunc(p.Sizes, func(o Option) bool { return clearGain*o.Wait.Low > p.Sizes[0].Wait.Expected }) {
+		brief.Legend = append(brief.Legend, "A larger cluster can wait longer by chance, as other jobs then start first.")
+	}
+	if p.Mix == nil {
+		brief.Legend = append(brief.Legend, p.Offers.Sources()...)
+	}
+	if len(brief.Table.Rows) > 0 && p.AsIs.Corrected && !p.ByOptions {
+		brief.Legend = append(brief.Legend, p.Correction())
+	}
+	isExplained := strings.Contains(strings.Join(slices.Concat(p.Reasons, p.Caveats), " "), p.Explanation())
+	if p.HasWaiting() && p.AsIs != nil && !isExplained {
+		brief.Legend = append(brief.Legend, p.Shares())
+	}
+	return brief
+}
+
+// beforeBuying is a sentence on what matters more than the sizes of a plan, or "".
+func (p *Plan) beforeBuying() string {
+	const day = 24 * 3600
+	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
+	waiting := p.Recorded()
+	if waiting != nil && (p.Record == nil || !p.Record.Pair("mean").TooShort()) { // the simulation has that order too
+		waiting.InOrder = false
+	}
+
+	switch {
+	case buys && p.steps != nil && p.steps.today.TraceFormat != "" && p.Input.Seconds < day:
+		return "Before you buy, get a log of some weeks: this one lacks even a whole day."
+	case (buys || p.hasOnlyOptions()) && waiting.Remedy() != "":
+		return "Before you buy, " + waiting.Remedy() + "."
+	}
+	return ""
+}
+
+// conditionalBrief gives the sizes and waits that hold if the queues have no limits. It advises no purchase, because more
+// nodes do not help the jobs that wait at a limit.
+func (p *Plan) conditionalBrief() *answer.Brief {
+	pooled := p.withOnePool
+	brief := pooled.brief()
+	brief.KeepsLeadShort = true
+
+	outcome := pooled.Decision
+	if pooled.Kind == Keep {
+		outcome = "Today's cluster meets " + p.steps.target(p) + "."
+	} else if *pooled.Nodes.ToBuy > 0 && !pooled.leadsWithSizes() {
+		outcome = "The target takes " + text.Count(pooled.After.Nodes, "node") + " in all."
+	}
+	brief.Headline = []string{"If the queues share one pool, " + asClause(outcome)}
+	if rest, hasCondition := strings.CutPrefix(outcome, "If "); hasCondition {
+		brief.Headline[0] = "If the queues share one pool and " + rest
+	}
+
+	brief.Reasons = []string{
+		"Confirm that with --quotas none, or state their limits with --quotas NAME=GPUS.",
+		p.Decision,
+	}
+	if pooled.MakesChanges() && !strings.Contains(outcome, actionOf(pooled.Changes)) {
+		brief.Reasons = append(brief.Reasons, "These sizes need you to "+actionOf(pooled.Changes)+".")
+	}
+	s := pooled.steps
+	brief.Reasons = slices.Concat(brief.Reasons, s.alternativeSentences(pooled), s.moveSentences(pooled), []string{pooled.matchNote().Text})
+	return brief
+}

@@ -1,0 +1,97 @@
+package plan
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// briefOf returns the screen of a plan with its lines joined.
+func briefOf(t *testing.T, p *Plan) string {
+	t.Helper()
+	var screen strings.Builder
+	if err := p.Answer().Write(&screen, "brief"); err != nil {
+		t.Fatal(err)
+	}
+	return strings.Join(strings.Fields(strings.ReplaceAll(screen.String(), "\n>", " ")), " ")
+}
+
+// planOfLog plans for two nodes, on which every three hours some queues each submit a job of one node and one hour.
+func planOfLog(t *testing.T, queues int, lastJobs, start string) *Plan {
+	t.Helper()
+	log := "submit_seconds,duration_seconds,gpus,queue\n"
+	for i := range 80 * queues {
+		log += fmt.Sprintf("%d,3600,8,q%d\n", i/queues*3*3600, i%queues)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log+lastJobs), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return planOf(t, "cluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {start: "+start+", trace: {file: jobs.csv}}\n")
+}
+
+func TestUnknownLimitsGetTheSizesOfOnePoolAndNoPurchase(t *testing.T) {
+	for queues, want := range map[int]string{
+		2: "If the queues share one pool, today's cluster meets the default target",
+		4: "If the queues share one pool, the p95 wait would be 60m on 2 nodes",
+	} {
+		p := planOfLog(t, queues, "", "empty")
+		brief := briefOf(t, p)
+		if !strings.Contains(brief, want) || !strings.Contains(brief, "--quotas none") || strings.Contains(brief, "buy 2") {
+			t.Errorf("%d queues: %s", queues, brief)
+		}
+		if p.Obstacle != UnknownLimits || p.Nodes.ToBuy != nil {
+			t.Errorf("%d queues: the plan is %s, because %s", queues, p.Kind, p.Obstacle)
+		}
+	}
+}
+
+// Repeated, the last jobs would hold four nodes for most of the log.
+func TestAPurchaseThatGuessedJobsDecideIsARange(t *testing.T) {
+	p := planOfLog(t, 1, strings.Repeat("860000,700000,8,q0\n", 4), "warm")
+	if brief := briefOf(t, p); !strings.Contains(brief, "nodes, depending on what ran before the log") {
+		t.Error(brief)
+	}
+}
+
+// Without time limits, backfill keeps the small jobs behind the large one, and Kueue lets them pass it.
+func TestAPurchaseNamesASchedulerThatWouldSpareIt(t *testing.T) {
+	const site = `cluster: {synthetic: {hosts: 2, gpus: 8}}
+workload: {start: empty, jobs: [{id: first, count: 4, submitEvery: 48h, gpus: 8, duration: 20h},
+  {id: large, count: 4, submit: 1m, submitEvery: 48h, pods: 2, gpusPerPod: 8, duration: 1h},
+  {id: short, count: 190, submit: 2m, submitEvery: 1h, gpus: 8, duration: 5m}]}`
+	for _, c := range []struct {
+		policy, forbidden string
+		isNamed           bool
+	}{{"backfill", "strategy", true}, {"backfill", "topology", false}, {"gang-topology", "strategy", false}} {
+		brief := briefOf(t, planUnder(t, c.policy, site, c.forbidden))
+		if strings.Contains(brief, "Under Kueue with topology, the target would take no more nodes.") != c.isNamed {
+			t.Error(brief)
+		}
+	}
+}
+
+func TestWhatTheLogShowsComesBeforeAPurchase(t *testing.T) {
+	recordOf := func(recorded, simulated float64) *record.Record {
+		const mean = "wait.mean_seconds"
+		return &record.Record{Recorded: map[string]float64{mean: recorded}, Simulated: map[string]float64{mean: simulated}}
+	}
+	held, inOrder := audit.Summary{Waiting: &audit.Causes{Held: 0.6, Nodes: 0.4}}, audit.Summary{Waiting: &audit.Causes{Nodes: 1}, InOrder: true}
+	for _, c := range []struct {
+		plan Plan
+		want string
+	}{
+		{Plan{Kind: Buy, Summary: held}, "Before you buy, look for limits, reservations or drained nodes."},
+		{Plan{Kind: Keep, Summary: held}, ""},
+		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 900)}, "Before you buy, let jobs pass a blocked one, as backfill does."},
+		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 9000)}, ""},
+	} {
+		if got := c.plan.beforeBuying(); got != c.want {
+			t.Errorf("%s with %+v: %q", c.plan.Kind, c.plan.Waiting, got)
+		}
+	}
+}
