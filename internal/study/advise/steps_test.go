@@ -233,3 +233,22 @@ func TestTheAnswerNamesAProposedStepThatItLacks(t *testing.T) {
 		}
 	}
 }
+
+func TestChangesBelongTogetherIfOnlyTheFirstAloneHarms(t *testing.T) {
+	today, better, worse := withMinutes(100, 100), withMinutes(10, 10), withMinutes(10, 300)
+	for name, c := range map[string]struct {
+		steps []*trial
+		want  bool
+	}{
+		"the second cures the harm": {[]*trial{today, worse, better}, true},
+		"the harm stays":            {[]*trial{today, worse, worse}, false},
+		"no step harms":             {[]*trial{today, better, better}, false},
+		"there is one change":       {[]*trial{today, better}, false},
+	} {
+		var a Answer
+		a.steps = c.steps
+		if got := a.harmsOnTheWay(); got != c.want {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}

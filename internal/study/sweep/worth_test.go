@@ -62,6 +62,14 @@ func TestAWorthThatRestsOnTheJobDelayAlsoGivesThatOfTheWorkDelay(t *testing.T) {
 	wantInBrief(t, briefOfSteps(t, queues, "nodes=8,12,56"), "borrowing is worth 4 to 48 nodes", "borrowing is worth 4 to 48 nodes by the job delay (at most 4 nodes by the work delay)")
 }
 
+// The small jobs, which borrowing helps, have next to none of the work.
+func TestAGainInTheJobDelayAloneIsWorthNoNodeByTheWorkDelay(t *testing.T) {
+	const queues = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, steps: true, today: gang,
+  scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 63}}, {name: b, quota: {gpu: 1}}], workload: {jobs: [
+  {id: large, queue: a, count: 2, gpus: 40, duration: 10h}, {id: small, queue: b, count: 30, submit: 30h, gpus: 1, duration: 10m}]}}`
+	wantInBrief(t, briefOfSteps(t, queues, "nodes=8,12,56"), "by the job delay, and none by the work delay")
+}
+
 func TestASweepBeginsAtToday(t *testing.T) {
 	s := storedSweep(t, strings.Replace(spreadPods, "steps: true", "steps: true, today: backfill", 1), "nodes=2,4")
 	finished, _ := s.Today.Metrics.Get("jobs.finished")
