@@ -28,7 +28,7 @@ type opening struct {
 	Chart    []template.HTML
 }
 
-// open gives the page its first screen. The figures are those of the ranking's first candidate.
+// open gives the page its first screen. The figures are those of the first of the ranking's Rows.
 func (p *Page) open(conclusion []string, notes notice.Findings, r sweep.Ranking, chart *figure.Chart) error {
 	withoutFlags := func(n notice.Note) string {
 		if n.Fact() != n.Sentence() {
@@ -37,7 +37,7 @@ func (p *Page) open(conclusion []string, notes notice.Findings, r sweep.Ranking,
 		return n.Brief()
 	}
 	headline := answer.Headline(conclusion, notice.List(notes), withoutFlags)
-	all := ranking.Ordered(r.Finding)
+	all := r.Rows()
 	rows := all
 	o := &opening{Sentence: headline[0], Whose: "Under " + all[0].Name}
 	if steps := ranking.StepsIn(r.Finding); steps != nil {
@@ -65,11 +65,13 @@ func (p *Page) open(conclusion []string, notes notice.Findings, r sweep.Ranking,
 
 // openRuns is open for one ranking.
 func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings) error {
-	chart := plots.Summary(ranking.Ordered(f))
+	ranked := sweep.Ranking{Finding: f}
 	if steps := ranking.StepsIn(f); steps != nil {
-		chart = plots.Steps(steps)
+		return p.open(ranking.Conclusion(f), notes, ranked, plots.Steps(steps))
 	}
-	return p.open(ranking.Conclusion(f), notes, sweep.Ranking{Finding: f}, chart)
+
+	startRange := notice.List(notes).Only(notice.OtherStart).Sentences() // it comes before the figure of one start
+	return p.open(append(startRange, ranking.Conclusion(f)...), notes, ranked, plots.Summary(ranking.Ordered(f)))
 }
 
 // figuresOf sets the figures of the first candidate against those of the next two.

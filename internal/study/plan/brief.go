@@ -21,8 +21,8 @@ func (p *Plan) brief() *answer.Brief {
 		brief.Headline = append(p.Burst.Notes().Sentences(), p.Reasons[0])
 		brief.Reasons = slices.Concat([]string{p.Decision}, p.Reasons[1:])
 	}
-	if first := p.beforeBuying(); first != "" {
-		brief.Headline, brief.KeepsLeadShort = []string{first, p.Decision}, true
+	if p.BeforeBuying != "" {
+		brief.Headline, brief.KeepsLeadShort = []string{p.BeforeBuying, p.Decision}, true
 		brief.Reasons = p.Reasons
 	}
 	if match := notice.List(p.Findings).Only(notice.PoorMatch); match != nil { // the headline has it

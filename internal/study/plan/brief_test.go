@@ -95,3 +95,19 @@ func TestWhatTheLogShowsComesBeforeAPurchase(t *testing.T) {
 		}
 	}
 }
+
+func TestAPurchaseFromSomeHoursOfLogAsksForMoreFirst(t *testing.T) {
+	log := "submit_seconds,duration_seconds,gpus\n"
+	for i := range 120 {
+		log += fmt.Sprintf("%d,1800,8\n", i*600)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p := planOf(t, "cluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
+	if brief := briefOf(t, p); !strings.HasPrefix(p.BeforeBuying, "Before you buy, get a log") || !strings.Contains(brief, p.BeforeBuying) {
+		t.Errorf("%q in %s", p.BeforeBuying, brief)
+	}
+}

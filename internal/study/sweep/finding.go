@@ -37,7 +37,15 @@ type Ranking struct {
 	*ranking.Finding
 
 	points []*point
-	short  bool // values are rounded for a brief
+	short  bool   // values are rounded for a brief
+	first  string // names the candidate of which the conclusion speaks, unless that is the best
+}
+
+// Rows returns the candidates from the best to the worst, after the one of which the conclusion speaks.
+func (r Ranking) Rows() []*ranking.Candidate {
+	all := ranking.Ordered(r.Finding)
+	first := lists.Filter(all, func(c *ranking.Candidate) bool { return c.Name == r.first })
+	return lists.Distinct(append(first, all...))
 }
 
 // Bounds on the length of a finding, and on the time of a ranking, which compares all pairs.

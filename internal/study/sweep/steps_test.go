@@ -130,7 +130,10 @@ func TestSizesUnderOnePolicyBeginAtToday(t *testing.T) {
 		s := storedSweep(t, site, "nodes=2,3")
 		f, err := s.Finding(s.cells(), answer.Text)
 		if err != nil || !strings.HasPrefix(f.Conclusion()[0], want) {
-			t.Errorf("after a job of %d hours: %q, %v", hours, f.Conclusion(), err)
+			t.Fatalf("after a job of %d hours: %q, %v", hours, f.Conclusion(), err)
+		}
+		if first := f.Central().Rows()[0].Name; first != "nodes=2" {
+			t.Errorf("after a job of %d hours, a page shows the figures of %s", hours, first)
 		}
 	}
 }

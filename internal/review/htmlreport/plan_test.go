@@ -2,6 +2,7 @@ package htmlreport
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/study/plan"
@@ -19,5 +20,16 @@ func TestTheFigureOfAPurchaseSaysWhatItIsFor(t *testing.T) {
 	p := &plan.Plan{Kind: plan.Buy, DefaultTarget: true, Nodes: plan.Nodes{Today: 6, ToBuy: new(51)}, After: &plan.Point{Nodes: 57}, Burst: &size.Burst{ToBuy: 1}}
 	if got := keyFigures(p)[2]; got.Label != "nodes to buy for the default target" || got.Value != "51 or 1" {
 		t.Error(got)
+	}
+}
+
+func TestThePageOfAPlanOpensWithWhatPrecedesAPurchase(t *testing.T) {
+	p := &plan.Plan{Kind: plan.Buy, Decision: "Buy 2 nodes.", BeforeBuying: "Before you buy, look for drained nodes."}
+	var page strings.Builder
+	if err := (&Page{plan: &planView{Plan: p}}).Write(&page); err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(page.String(), "<h1>Before you buy, ") || !strings.Contains(page.String(), "<p>Buy 2 nodes.</p>") {
+		t.Error(page.String())
 	}
 }
