@@ -59,3 +59,25 @@ func TestPreemptionsAreToldFromTimeouts(t *testing.T) {
 		t.Errorf("want %q in %q", want, got)
 	}
 }
+
+func TestAFragmentedClusterIsNotToldThatPackingCannotHelp(t *testing.T) {
+	const placement = "But 100 GPU-hours are free on nodes that do not suit the waiting pods, so placement may be the limit."
+	for _, c := range []struct {
+		cause        string
+		freeGPUHours float64 // of 1,000
+		want         string
+	}{
+		{capacityWait, 10, "no packing of the free GPUs would start them."},
+		{capacityWait, 100, placement},
+		{quotaWait, 100, "the scheduler's own limits hold them (100% of the waiting time). " + placement},
+	} {
+		row := seeds("a", delays(1000)...)
+		r := row.Runs[0]
+		r.Metrics = r.Metrics.With(metrics.Values{{Name: unsuitable, Number: c.freeGPUHours}, {Name: "window.gpu_hours.capacity", Number: 1000}})
+		r.WaitingTime = &metrics.WaitingTime{QuotaIsCluster: true, Metrics: metrics.Values{{Name: c.cause, Number: 1e6}}}
+
+		if got := Rank([]Candidate{row}).mainWait(); !strings.HasSuffix(got, c.want) {
+			t.Errorf("%+v: %s", c, got)
+		}
+	}
+}
