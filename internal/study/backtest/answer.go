@@ -112,7 +112,7 @@ func (r *Report) conclusion() []string {
 	notes := notice.List(r.Findings)
 	sentences := notes.Only(r.Match.Code()).Sentences()
 	match := r.Match
-	if r.record != nil && !r.Stated && record.MatchOf(r.record.WholeError()) == record.Poor { // the headline opens with that grade
+	if r.record != nil && !r.Stated && r.record.WholeMatch() == record.Poor { // the headline opens with that grade
 		match = record.Poor
 	}
 	switch remedy := r.Recorded().Remedy(); {

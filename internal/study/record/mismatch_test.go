@@ -38,3 +38,15 @@ func TestAMatchThatIsPoorForTheOtherCommandsIsPoorForARun(t *testing.T) {
 		}
 	}
 }
+
+func TestTheWholeLogHasThePoorMatchOfARun(t *testing.T) {
+	for recordedMean, want := range map[float64]Match{900: Good, 2000: Poor} {
+		r := Record{
+			Recorded:  map[string]float64{MetricOf("mean"): recordedMean, MetricOf("p90"): 3000, MetricOf("p95"): 6000},
+			Simulated: map[string]float64{MetricOf("mean"): 900, MetricOf("p90"): 3000, MetricOf("p95"): 6000},
+		}
+		if got := r.WholeMatch(); got != want || MatchOf(r.WholeError()) == Poor {
+			t.Errorf("a mean wait of %vs has a %s match, with an error of %v", recordedMean, got, r.WholeError())
+		}
+	}
+}
