@@ -412,3 +412,24 @@ func TestAMoveThatDoublesTheWorkDelayIsNotNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestMoreNodesLeadOverATradeOffThatGainsFarLess(t *testing.T) {
+	for _, c := range []struct {
+		packedJobMinutes, nodesWorkMinutes, nodesJobMinutes float64
+		want                                                concern
+	}{
+		{300, 100, 100, tooFewGPUs},
+		{300, 200, 100, noConcern}, // packing comes close
+		{300, 100, 250, noConcern}, // the nodes are a trade-off too
+		{100, 100, 100, noConcern}, // packing is none
+	} {
+		today, packed := withDelays("gang", metrics.DefaultStep, 900, 200), withDelays("gang", metrics.PackingStep, 300, c.packedJobMinutes)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 9000})
+		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
+		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 2, WorkDelaySeconds: 60 * c.nodesWorkMinutes, JobDelaySeconds: 60 * c.nodesJobMinutes}
+
+		if got := besideKubernetes(today, packed).steps.concern(); got != c.want {
+			t.Errorf("%+v: the concern is %v", c, got)
+		}
+	}
+}

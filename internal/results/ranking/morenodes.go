@@ -30,7 +30,7 @@ func (s *Steps) waitsForGPUs() bool {
 	return isMainCause && s.OtherStart() == nil // no purchase rests on a guess
 }
 
-// lacksGPUs reports whether work is hours late for lack of GPUs under every row, and the verdict would lead away from that.
+// lacksGPUs reports whether work is hours late for lack of GPUs, no row is a remedy, and the verdict would lead away from that.
 // One that keeps the scheduler does not, since the cause of waiting follows it, unless the cluster is overloaded.
 func (s *Steps) lacksGPUs() bool {
 	const hoursLate = 2 * 3600
@@ -41,7 +41,7 @@ func (s *Steps) lacksGPUs() bool {
 		isLucky := row == s.Proposed() && s.facts().GainsAtOneSize
 		return !isLucky && (row.HasFarLowerMean(first) || canBeChosen && farLowerDelay(row, first) != "")
 	}
-	staysLate := !slices.ContainsFunc(s.Rows(), helpsMuch)
+	staysLate := !slices.ContainsFunc(s.Rows(), helpsMuch) || s.nodesSpareATradeOff()
 	if !isLate || !staysLate || !s.waitsForGPUs() || s.facts().MissedWaitSeconds > 0 {
 		return false
 	}
@@ -56,6 +56,17 @@ func (s *Steps) lacksGPUs() bool {
 		return clearlyLowerDelay(s.Proposed(), first) == ""
 	}
 	return true
+}
+
+// nodesSpareATradeOff reports whether the verdict is a trade-off, while more nodes lengthen no delay and halve the work delay of any row.
+func (s *Steps) nodesSpareATradeOff() bool {
+	if !s.OffersOnlyATradeOff() || !s.moreNodesHelp(metrics.WorkDelay) {
+		return false
+	}
+	comesClose := func(row *Candidate) bool {
+		return row.amount(metrics.WorkDelay) < 2*s.delayOnMoreNodes(metrics.WorkDelay)
+	}
+	return !slices.ContainsFunc(s.Rows(), comesClose) && s.delayOnMoreNodes(metrics.JobDelay) <= s.All[0].amount(metrics.JobDelay)
 }
 
 // moreNodesHelp reports whether the run on more nodes has a quarter less of a delay than the first step. It counts for

@@ -60,20 +60,21 @@ func TestPreemptionsAreToldFromTimeouts(t *testing.T) {
 	}
 }
 
-func TestAFragmentedClusterIsNotToldThatPackingCannotHelp(t *testing.T) {
+func TestIdleGPUsQualifyALackOfGPUs(t *testing.T) {
 	const placement = "But 100 GPU-hours are free on nodes that do not suit the waiting pods, so placement may be the limit."
 	for _, c := range []struct {
-		cause        string
-		freeGPUHours float64 // of 1,000
-		want         string
+		cause, idle string
+		gpuHours    float64 // of 1,000
+		want        string
 	}{
-		{capacityWait, 10, "no packing of the free GPUs would start them."},
-		{capacityWait, 100, placement},
-		{quotaWait, 100, "the scheduler's own limits hold them (100% of the waiting time). " + placement},
+		{capacityWait, unsuitable, 10, "no packing of the free GPUs would start them."},
+		{capacityWait, unsuitable, 100, placement},
+		{capacityWait, "window.gpu_hours.held", 30, "But incomplete gangs hold 30.0 GPU-hours, so admission may be the limit."},
+		{quotaWait, unsuitable, 100, "the scheduler's own limits hold them (100% of the waiting time). " + placement},
 	} {
 		row := seeds("a", delays(1000)...)
 		r := row.Runs[0]
-		r.Metrics = r.Metrics.With(metrics.Values{{Name: unsuitable, Number: c.freeGPUHours}, {Name: "window.gpu_hours.capacity", Number: 1000}})
+		r.Metrics = r.Metrics.With(metrics.Values{{Name: c.idle, Number: c.gpuHours}, {Name: "window.gpu_hours.capacity", Number: 1000}})
 		r.WaitingTime = &metrics.WaitingTime{QuotaIsCluster: true, Metrics: metrics.Values{{Name: c.cause, Number: 1e6}}}
 
 		if got := Rank([]Candidate{row}).mainWait(); !strings.HasSuffix(got, c.want) {
