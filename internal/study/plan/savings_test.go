@@ -3,6 +3,7 @@ package plan
 import (
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report"
 )
@@ -32,6 +33,21 @@ func TestANodeIsSavedOnlyByAClearlyShorterWait(t *testing.T) {
 		got, err := s.savesByChance(t.Context(), needing(12, on12(6000)), c.without)
 		if err != nil || got != c.byChance {
 			t.Errorf("%s: %v, %v", name, got, err)
+		}
+	}
+}
+
+func TestBuyingAloneNamesFewerNodesThatAreExpectedToDo(t *testing.T) {
+	at := func(nodes int, expected float64) Point {
+		return Point{Nodes: nodes, Range: &audit.Range{Expected: expected}}
+	}
+	for want, curve := range map[string][]Point{
+		", although 60 in all may do": {at(55, 1700), at(59, 2600), at(60, 1400), at(64, 1200), at(65, 0)},
+		"":                            {at(60, 1400), at(64, 1900), at(65, 0)},
+	} {
+		p := Plan{Bound: 1800, Nodes: Nodes{AsIs: new(65)}, AsIs: &Sizing{Curve: curve}}
+		if got := p.fewerAsIs(); got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }
