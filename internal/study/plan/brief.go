@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // brief presents the plan on one screen.
@@ -65,8 +66,11 @@ func (p *Plan) beforeBuying() string {
 	const day = 24 * 3600
 	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
 	waiting := p.Recorded()
-	if waiting != nil && (p.Record == nil || !p.Record.Pair("mean").TooShort()) { // the simulation has that order too
-		waiting.InOrder = false
+	if simulationHasWaits := p.Record == nil || !p.Record.Pair("mean").TooShort(); waiting != nil && simulationHasWaits {
+		waiting.InOrder = false // then it has that order too, and those limits
+		if waiting.OtherCause == metrics.WaitedForLimits {
+			waiting.OtherShare = 0
+		}
 	}
 
 	switch {
@@ -95,11 +99,9 @@ func (p *Plan) conditionalBrief() *answer.Brief {
 	if rest, hasCondition := strings.CutPrefix(outcome, "If "); hasCondition {
 		brief.Headline[0] = "If the queues share one pool and " + rest
 	}
+	brief.Headline = append(brief.Headline, p.Decision)
 
-	brief.Reasons = []string{
-		"Confirm that with --quotas none, or state their limits with --quotas NAME=GPUS.",
-		p.Decision,
-	}
+	brief.Reasons = []string{"Confirm one pool with --quotas none, or state the limits with --quotas NAME=GPUS."}
 	if pooled.MakesChanges() && !strings.Contains(outcome, actionOf(pooled.Changes)) {
 		brief.Reasons = append(brief.Reasons, "These sizes need you to "+actionOf(pooled.Changes)+".")
 	}

@@ -81,12 +81,15 @@ func TestWhatTheLogShowsComesBeforeAPurchase(t *testing.T) {
 		return &record.Record{Recorded: map[string]float64{mean: recorded}, Simulated: map[string]float64{mean: simulated}}
 	}
 	held, inOrder := audit.Summary{Waiting: &audit.Causes{Held: 0.6, Nodes: 0.4}}, audit.Summary{Waiting: &audit.Causes{Nodes: 1}, InOrder: true}
+	atLimits := audit.Summary{Waiting: &audit.Causes{Limits: 0.9, Nodes: 0.1}}
 	for _, c := range []struct {
 		plan Plan
 		want string
 	}{
 		{Plan{Kind: Buy, Summary: held}, "Before you buy, look for limits, reservations or drained nodes."},
 		{Plan{Kind: Keep, Summary: held}, ""},
+		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 900)}, "Before you buy, check the limits of users and queues."},
+		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 9000)}, ""},
 		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 900)}, "Before you buy, let jobs pass a blocked one, as backfill does."},
 		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 9000)}, ""},
 	} {
