@@ -45,31 +45,24 @@ func TestTheAdviceTakesBackNoStepOfAComparison(t *testing.T) {
 }
 
 func TestChangesGiveWayToStepsThatAreBetterOrSafer(t *testing.T) {
-	q := ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "gang")
-	given, _, err := q.evaluator.Resolve(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	kueue := must(new(setup).with(q.resolve, onlyPolicy(&given.Policies[1])))
-	parts, _ := splitOf(kueue.Config)
-	topology := choice{step: must(q.apply("topology", kueue))}
-	borrowing := choice{step: must(q.apply("borrowing", topology.to))}
+	s, kueue := searchWhereBorrowingHelps(t)
+	topology := choice{step: must(s.apply("topology", kueue))}
+	borrowing := choice{step: must(s.apply("borrowing", topology.to))}
 	if !topology.isIrreversible() || borrowing.isIrreversible() {
 		t.Error("expected that only topology cannot be undone")
 	}
 
-	proposed := []choice{{step: must(q.apply("borrowing", kueue))}}
+	proposed := []choice{{step: must(s.apply("borrowing", kueue))}}
 	for _, c := range []struct {
 		changes []choice
 		want    []string
 	}{
 		{[]choice{topology}, []string{"borrowing"}},
 		{[]choice{topology, borrowing}, []string{"borrowing"}},
-		{[]choice{{step: must(q.apply("packing", kueue))}}, []string{"borrowing"}},
-		{append(proposed[:1:1], choice{step: must(q.apply("reclaim", proposed[0].to))}), []string{"borrowing"}},
-		{append(proposed[:1:1], choice{step: must(q.apply("packing", proposed[0].to))}), []string{"borrowing", "packing"}},
+		{[]choice{{step: must(s.apply("packing", kueue))}}, []string{"borrowing"}},
+		{append(proposed[:1:1], choice{step: must(s.apply("reclaim", proposed[0].to))}), []string{"borrowing"}},
+		{append(proposed[:1:1], choice{step: must(s.apply("packing", proposed[0].to))}), []string{"borrowing", "packing"}},
 	} {
-		s := &search{Question: q, ctx: t.Context(), answer: newAnswer(q, given, kueue), heldOut: parts.heldOutPart}
 		if got := namesOf(must(s.betterOf(c.changes, proposed))); !slices.Equal(got, c.want) {
 			t.Errorf("against %q: got %q, want %q", namesOf(c.changes), got, c.want)
 		}
