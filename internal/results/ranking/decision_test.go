@@ -433,3 +433,21 @@ func TestMoreNodesLeadOverATradeOffThatGainsFarLess(t *testing.T) {
 		}
 	}
 }
+
+func TestMoreNodesLeadOverAChangeThatLeavesAnOverload(t *testing.T) {
+	for load, want := range map[float64]concern{0.9: noConcern, 1.2: tooFewGPUs} {
+		today, packed := withDelays("gang", metrics.DefaultStep, 900, 200), withDelays("gang", metrics.PackingStep, 600, 150)
+		today.Metrics = append(today.Metrics, metrics.Values{
+			{Name: "wait.p95_seconds", Number: 9000},
+			{Name: "window.seconds", Number: 1e6},
+			{Name: "window.offered_load", Number: load},
+		}...)
+		today.Metrics = slices.Insert(today.Metrics, 0, metrics.Value{Name: "work.jobs", Number: 1000})
+		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
+		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 2, WorkDelaySeconds: 6000, JobDelaySeconds: 600}
+
+		if got := besideKubernetes(today, packed).steps.concern(); got != want {
+			t.Errorf("at a load of %v, the concern is %v", load, got)
+		}
+	}
+}

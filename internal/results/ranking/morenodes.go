@@ -41,7 +41,7 @@ func (s *Steps) lacksGPUs() bool {
 		isLucky := row == s.Proposed() && s.facts().GainsAtOneSize
 		return !isLucky && (row.HasFarLowerMean(first) || canBeChosen && farLowerDelay(row, first) != "")
 	}
-	staysLate := !slices.ContainsFunc(s.Rows(), helpsMuch) || s.nodesSpareATradeOff()
+	staysLate := !slices.ContainsFunc(s.Rows(), helpsMuch) || s.nodesOutdoTheVerdict()
 	if !isLate || !staysLate || !s.waitsForGPUs() || s.facts().MissedWaitSeconds > 0 {
 		return false
 	}
@@ -51,16 +51,22 @@ func (s *Steps) lacksGPUs() bool {
 
 	switch s.verdict() {
 	case nothingHelps, fasterScheduler:
-		return RunNotes([]*Candidate{first}).Only(notice.Overloaded).OfWeight(notice.MayReverse) != nil
+		return s.isOverloaded()
 	case clearChange:
-		return clearlyLowerDelay(s.Proposed(), first) == ""
+		return clearlyLowerDelay(s.Proposed(), first) == "" || s.nodesOutdoTheVerdict()
 	}
 	return true
 }
 
-// nodesSpareATradeOff reports whether the verdict is a trade-off, while more nodes lengthen no delay and halve the work delay of any row.
-func (s *Steps) nodesSpareATradeOff() bool {
-	if !s.OffersOnlyATradeOff() || !s.moreNodesHelp(metrics.WorkDelay) {
+func (s *Steps) isOverloaded() bool {
+	return RunNotes(s.All[:1]).Only(notice.Overloaded).OfWeight(notice.MayReverse) != nil
+}
+
+// nodesOutdoTheVerdict reports whether more nodes lengthen no delay and halve the work delay of any row, while the verdict is
+// a trade-off or leaves an overload. They beat most changes on any busy cluster, so a change that is a cure still leads.
+func (s *Steps) nodesOutdoTheVerdict() bool {
+	isNoCure := s.OffersOnlyATradeOff() || s.isOverloaded()
+	if !isNoCure || !s.moreNodesHelp(metrics.WorkDelay) {
 		return false
 	}
 	comesClose := func(row *Candidate) bool {
