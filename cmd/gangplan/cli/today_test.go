@@ -78,6 +78,45 @@ func TestStoredStepsRepeatTheirAnswer(t *testing.T) {
 	}
 }
 
+// writeSpreadJobs writes a log in which four small jobs, one on each of four nodes, keep the whole-node jobs waiting.
+func writeSpreadJobs(t *testing.T) {
+	t.Helper()
+	log := "submit_seconds,duration_seconds,gpus\n" + strings.Repeat("0,40000,1\n", 4)
+	for hour := range 23 {
+		log += fmt.Sprintf("%d,1800,8\n", 3600*(hour+1))
+	}
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", log)
+}
+
+func TestTheBriefOfOnePolicyNamesItsLever(t *testing.T) {
+	writeSpreadJobs(t)
+	const line = "run log.csv --nodes 4x8 --policy kueue"
+
+	implied, asked := oneLineBrief(t, line), oneLineBrief(t, line+" --steps")
+	if !strings.Contains(implied, "> Pack pods") || implied != strings.Replace(asked, "More: -o", "More: --steps -o", 1) {
+		t.Errorf("without --steps:\n%s\nwith it:\n%s", implied, asked)
+	}
+
+	for _, flags := range []string{"--steps=false", "--set steps=false", "--strict", "--out runs", "--report run.html", "--set scale.load=2"} {
+		if brief := oneLineBrief(t, line+" "+flags); strings.Contains(brief, "+ packing") {
+			t.Errorf("%s has steps: %s", flags, brief)
+		}
+	}
+	for _, format := range []string{"table", "json", "csv"} {
+		if out, _ := gangplan(t, exitOK, strings.Fields(line+" -o "+format)...); strings.Contains(out, "per-pod") {
+			t.Errorf("-o %s has a further policy:\n%s", format, out)
+		}
+	}
+}
+
+func TestNextKeepsThePackingOfToday(t *testing.T) {
+	writeSpreadJobs(t)
+	if brief := oneLineBrief(t, "run log.csv --nodes 4x8 --policy kueue --packing"); !strings.Contains(brief, "--packing=true") {
+		t.Error(brief)
+	}
+}
+
 func TestAnswersOnAStatedNetwork(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
@@ -115,12 +154,7 @@ func TestNextKeepsTheStartOfTheHeadline(t *testing.T) {
 
 // An empty start that nobody has chosen would reach size through the advised scenario, and give too few nodes.
 func TestNextStatesNoStartThatIsNotInDoubt(t *testing.T) {
-	log := "submit_seconds,duration_seconds,gpus\n" + strings.Repeat("0,40000,1\n", 4)
-	for hour := range 23 {
-		log += fmt.Sprintf("%d,1800,8\n", 3600*(hour+1))
-	}
-	t.Chdir(t.TempDir())
-	write(t, "log.csv", log)
+	writeSpreadJobs(t)
 
 	brief := oneLineBrief(t, "run log.csv --nodes 4x8 --policy kueue --steps")
 	if !strings.Contains(brief, "gangplan advise") || strings.Contains(brief, "workload.start") {
