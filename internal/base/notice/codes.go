@@ -44,6 +44,8 @@ const (
 	Overloaded       Code = "overloaded"        // more work arrives than the cluster can do
 	RisingLoad       Code = "rising-load"       // the last quarter of the log overloads the answer
 	OtherStart       Code = "other-start"       // an empty and a warm start need different sizes
+	ChangeInPlace    Code = "change-in-place"   // the log shows a setting that the flags lack
+	LeverToday       Code = "lever-today"       // what a change of the scheduler gives without more nodes
 	IgnoredSettings  Code = "ignored-settings"  // the answer holds only without what its policy ignores
 	MixedNodes       Code = "mixed-nodes"       // sizes repeat a list of unlike nodes
 	RandomFailures   Code = "random-failures"   // one draw of failures decides

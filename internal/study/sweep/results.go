@@ -47,11 +47,11 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if mismatch := s.mismatch(p.log); mismatch != nil {
 		s.Warnings.Add(append(mismatch, p.explainMissedWait(s)...)...)
 	}
-	doubt, err := p.checkStart(ctx, s)
+	notes, err := p.checkToday(ctx, s)
 	if err != nil {
 		return nil, err
 	}
-	s.Warnings.Add(doubt...)
+	s.Warnings.Add(notes...)
 
 	finding, err := s.Finding(s.cells(), answer.Text)
 	if err != nil {

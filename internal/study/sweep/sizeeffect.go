@@ -70,10 +70,12 @@ func (g *pointGrid) onlySizesSentences(points []*point) []string {
 	today := slices.IndexFunc(points, g.isTodaysSize)
 	effect := "On " + sizes[today].name + ", " + delayBySize(sizes, today) + g.quotaClause() + "."
 	sentences := append(g.Warnings.Only(notice.OtherStart).Sentences(), effect)
-	if g.quotaClause() != "" && sizes[today].row.WaitsForQuota() {
-		sentences = append(sentences, "Jobs wait for quota today, so borrowing may spare those nodes.")
+
+	lever := g.Warnings.Only(notice.LeverToday)
+	if lever == nil && g.quotaClause() != "" && sizes[today].row.WaitsForQuota() {
+		return append(sentences, "Jobs wait for quota today, so borrowing may spare those nodes.")
 	}
-	return sentences
+	return append(sentences, lever.OfWeight(notice.MayReverse).Sentences()...)
 }
 
 // quotaClause ends a sentence on other sizes than today's.

@@ -85,3 +85,33 @@ func TestOtherPodsDoTheWorkOfTheLoggedOnes(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestASweepOfSizesNamesTheChangeThatNeedsNoNodes(t *testing.T) {
+	rows := "submit_seconds,duration_seconds,gpus\n" + strings.Repeat("0,40000,1\n", 4)
+	for hour := range 23 {
+		rows += fmt.Sprintf("%d,1800,8\n", 3600*(hour+1))
+	}
+	log := filepath.Join(t.TempDir(), "jobs.csv")
+	if err := os.WriteFile(log, []byte(rows), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	for policy, spreads := range map[string]bool{"gang": true, "backfill": false} {
+		p, err := tryPlan(fmt.Sprintf(`apiVersion: gangplan/v1alpha1
+kind: Study
+keep: summary
+scenario:
+  cluster: {synthetic: {hosts: 4, gpus: 8}}
+  workload: {trace: %q}
+  policies: [%s]
+matrix: {nodes: [4, 5]}`, log, policy), "v1.0.0")
+		if err != nil {
+			t.Fatal(err)
+		}
+		dir := t.TempDir()
+		run(t, p, Options{Dir: dir})
+		if brief := written(t, finish(t, p, dir), "brief"); strings.Contains(brief, "> On today's nodes, pack pods") != spreads {
+			t.Error(brief)
+		}
+	}
+}

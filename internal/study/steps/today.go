@@ -1,0 +1,36 @@
+package steps
+
+import (
+	"context"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// Replays is the number that a comparison takes without being asked, so that chance does not decide it.
+const Replays = 5
+
+// LeverNote compares the steps from one policy of a small log, for an answer that is about more nodes and has no steps itself.
+// Nobody should buy what a setting gives. The note names that setting, or says that there is none. It is nil for a large log.
+func LeverNote(ctx context.Context, s *scenario.Scenario, label string) (notice.List, error) {
+	if s.TraceFormat == "" {
+		return nil, nil
+	}
+	compared, err := From(ctx, s, label, study.Options{Replays: max(Replays, s.Replays)})
+	if compared == nil {
+		return nil, err
+	}
+
+	if !isClearChange(compared) {
+		return notice.List{notice.Warning(notice.LeverToday, "on today's nodes, no change of the scheduler is a clear gain").Weighing(notice.Background)}, nil
+	}
+	return notice.List{notice.Doubt(notice.LeverToday, "on today's nodes, %s", compared.Proposal())}, nil
+}
+
+// isClearChange reports whether some steps propose a change that needs no further run, and is worth its risk.
+func isClearChange(compared *ranking.Steps) bool {
+	isUnchecked := compared.RestsOnGuess() || compared.ProposesTopologyAlone() || compared.HasUntriedTimeLimits()
+	return compared.NeedsChange() && !compared.OffersOnlyATradeOff() && !isUnchecked
+}
