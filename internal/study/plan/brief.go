@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -76,10 +77,13 @@ func (p *Plan) beforeBuying() string {
 	switch {
 	case buys && p.steps != nil && p.steps.today.TraceFormat != "" && p.Input.Seconds < day:
 		return "Before you buy, get a log of some weeks: this one lacks even a whole day."
-	case (buys || p.hasOnlyOptions()) && waiting.Remedy() != "":
-		return "Before you buy, " + waiting.Remedy() + "."
+	case !buys && !p.hasOnlyOptions(), waiting.Remedy() == "":
+		return ""
+	case waiting.InOrder: // the simulation has that remedy
+		p95 := p.Record.Pair("p95")
+		return "Before you buy, " + waiting.Remedy() + ": the p95 wait falls from " + tableprint.Rounded(p95.Recorded) + " to " + tableprint.Rounded(p95.Predicted) + "."
 	}
-	return ""
+	return "Before you buy, " + waiting.Remedy() + "."
 }
 
 // conditionalBrief gives the sizes and waits that hold if the queues have no limits. It advises no purchase, because more

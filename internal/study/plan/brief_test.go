@@ -77,8 +77,10 @@ workload: {start: empty, jobs: [{id: first, count: 4, submitEvery: 48h, gpus: 8,
 
 func TestWhatTheLogShowsComesBeforeAPurchase(t *testing.T) {
 	recordOf := func(recorded, simulated float64) *record.Record {
-		const mean = "wait.mean_seconds"
-		return &record.Record{Recorded: map[string]float64{mean: recorded}, Simulated: map[string]float64{mean: simulated}}
+		waits := func(mean float64) map[string]float64 {
+			return map[string]float64{"wait.mean_seconds": mean, "wait.p95_seconds": 2 * mean}
+		}
+		return &record.Record{Recorded: waits(recorded), Simulated: waits(simulated)}
 	}
 	held, inOrder := audit.Summary{Waiting: &audit.Causes{Held: 0.6, Nodes: 0.4}}, audit.Summary{Waiting: &audit.Causes{Nodes: 1}, InOrder: true}
 	atLimits := audit.Summary{Waiting: &audit.Causes{Limits: 0.9, Nodes: 0.1}}
@@ -90,7 +92,7 @@ func TestWhatTheLogShowsComesBeforeAPurchase(t *testing.T) {
 		{Plan{Kind: Keep, Summary: held}, ""},
 		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 900)}, "Before you buy, check the limits of users and queues."},
 		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 9000)}, ""},
-		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 900)}, "Before you buy, let jobs pass a blocked one, as backfill does."},
+		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 900)}, "Before you buy, let jobs pass a blocked one, as backfill does: the p95 wait falls from 5.0h to 30m."},
 		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 9000)}, ""},
 	} {
 		if got := c.plan.beforeBuying(); got != c.want {
