@@ -24,7 +24,7 @@ const (
 func (s *Steps) concern() concern {
 	halvesDelay := 2*s.Proposed().amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)
 	switch {
-	case (s.lacksRecordedWaits() || s.facts().RecordedWaiting.Remedy() != "") && !halvesDelay:
+	case LacksRealCause(s.facts().RecordedWaiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds")) && !halvesDelay:
 		return missedWaits
 	case s.RestsOnTimeLimits():
 		return unknownTimeLimits
@@ -36,11 +36,11 @@ func (s *Steps) concern() concern {
 	return noConcern
 }
 
-// lacksRecordedWaits reports whether the first step has under a fifth of the real mean wait. That no step helps then
-// says little about the real scheduler.
-func (s *Steps) lacksRecordedWaits() bool {
+// LacksRealCause reports whether a replay that matches poorly has under a fifth of the recorded mean wait, both in seconds, or lacks
+// the main cause of that waiting. That no change helps then says little about the real scheduler. waiting may be nil.
+func LacksRealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) bool {
 	const share = 0.2
-	return s.All[0].amount("wait.mean_seconds") < share*s.facts().MissedWaitSeconds
+	return simulated < share*recorded || waiting.Remedy() != ""
 }
 
 // MissesRecordedWaits reports whether the Headline is about real waiting that the replay lacks.
@@ -72,11 +72,15 @@ func (s *Steps) missedWaitsClause() string {
 		return "the real waits have a cause that this replay lacks, such as limits or fewer nodes: here, " + lateBy(metrics.WorkDelay, s.All[0])
 	}
 
-	ofWaiting := s.realShareOfNodes()
+	return RealCause(waiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds"))
+}
+
+// RealCause is an imperative clause on the waiting of a log that a replay lacks. The two mean waits are in seconds.
+func RealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) string {
+	ofWaiting := realShareOfNodes(waiting)
 	switch {
 	case waiting.InOrder:
-		return waiting.Remedy() + ": none in the log did, and the mean wait falls from " +
-			tableprint.Rounded(s.facts().MissedWaitSeconds) + " to " + rounded(s.All[0], "wait.mean_seconds")
+		return waiting.Remedy() + ": none in the log did, and the mean wait falls from " + tableprint.Rounded(recorded) + " to " + tableprint.Rounded(simulated)
 	case waiting.IsMostlyForNodes():
 		return "look at the size of the cluster first: " + ofWaiting + " for lack of nodes"
 	case waiting.NodesShare < 0.005:
@@ -85,6 +89,6 @@ func (s *Steps) missedWaitsClause() string {
 	return waiting.OtherCause.Remedy() + ": only " + ofWaiting + " clearly for lack of nodes"
 }
 
-func (s *Steps) realShareOfNodes() string {
-	return text.Number(100*s.facts().RecordedWaiting.NodesShare, 0) + "% of the real waiting was"
+func realShareOfNodes(waiting *metrics.RecordedWaiting) string {
+	return text.Number(100*waiting.NodesShare, 0) + "% of the real waiting was"
 }

@@ -35,7 +35,7 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 		{mostly(metrics.WaitedWithRoom), 4000, "Look for limits, reservations or drained nodes" + fewForNodes},
 		{mostly(metrics.WaitedForOutages), 4000, "Look at maintenance and outages" + fewForNodes},
 		{unclear, 1000, "Check the limits of users and queues" + fewForNodes},
-		{unclear, 4000, "Keep the scheduler: work finishes 10m late."},
+		{unclear, 4000, "Keep the scheduler, but check the limits of users and queues" + fewForNodes},
 		{metrics.RecordedWaiting{NodesShare: 1, InOrder: true}, 3000, "Let jobs pass a blocked one, as backfill does: none in the log did, and the mean wait falls from 2.5h to 50m."},
 		{forNodes, 1000, "Look at the size of the cluster first: 70% of the real waiting was for lack of nodes."},
 		{forNodes, 4000, "Keep the scheduler: work finishes 10m late, and 70% of the real waiting was for lack of nodes."},

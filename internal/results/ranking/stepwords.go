@@ -69,7 +69,7 @@ func (s *Steps) VerdictClause() string {
 
 // noGain is the clause if no row helps. It keeps the scheduler unless a setting that no row changes, or a move, may help.
 func (s *Steps) noGain() string {
-	first, late := s.All[0], s.Lateness()
+	first, late, recorded := s.All[0], s.Lateness(), s.facts().RecordedWaiting
 	noStepHelps := late + ", and no step helps"
 	hasUntriedQuotas := (s.facts().HasQuotas || s.hidesPerPod()) && s.Borrowing == nil && first.WaitsForQuota()
 	switch {
@@ -77,8 +77,10 @@ func (s *Steps) noGain() string {
 		return "with these quotas, " + noStepHelps + "; advise tries other limits"
 	case first.amount("preemptions") > 0:
 		return "with these priorities, " + noStepHelps
-	case s.verdict() == nothingHelps && s.facts().RecordedWaiting.IsMostlyForNodes():
-		return s.keepClause() + ": " + late + ", and " + s.realShareOfNodes() + " for lack of nodes"
+	case s.verdict() == nothingHelps && recorded != nil && recorded.NodesShare >= recorded.OtherShare:
+		return s.keepClause() + ": " + late + ", and " + realShareOfNodes(recorded) + " for lack of nodes"
+	case s.verdict() == nothingHelps && recorded != nil:
+		return s.keepClause() + ", but " + s.missedWaitsClause()
 	case s.verdict() == nothingHelps && s.exactTimes != nil && s.exactTimes.HasFarLowerMean(first) && s.OtherStart() == nil:
 		return s.keepClause() + ": " + lateBetween(first, s.exactTimes.amount(metrics.WorkDelay)) + onTimeLimits
 	case s.verdict() == nothingHelps && s.moreNodesHelp(s.lateMetric()):

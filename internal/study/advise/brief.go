@@ -59,7 +59,13 @@ func (a *Answer) brief() *answer.Brief {
 	}
 
 	b.Headline = append(a.notes.Only(notice.Deadlocks).Sentences(), a.shortVerdict()) // a deadlock matters more than any delay
-	if dropped := a.droppedSteps(); dropped != "" {                                   // before the notes, which could push it under the table
+	if a.LeadsWithRealCause() {
+		b.Headline = a.realCauseFirst()
+	}
+	if a.leavesOnlyNodes() {
+		b.Headline = append(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
+	}
+	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
 		b.Headline = append(b.Headline, dropped)
 	}
 	if a.Verdict == Change && a.refuted != nil && a.refuted.after.shown(false).HasFarLowerMean(a.refuted.before.shown(false)) { // it may be the larger lever
@@ -79,6 +85,21 @@ func (a *Answer) brief() *answer.Brief {
 	}
 	b.Legend = append(b.Legend, lists.Map(a.notes.Only(record.Good.Code()), notice.Note.Brief)...)
 	return b
+}
+
+// realCauseFirst is the headline of an answer that LeadsWithRealCause. "Change nothing" would contradict that.
+func (a *Answer) realCauseFirst() []string {
+	sentences := slices.Concat(a.notes.Only(notice.Deadlocks).Sentences(), a.notes.Only(realCause).Sentences())
+	if a.Verdict == Change {
+		return append(sentences, a.shortVerdict())
+	}
+	return sentences
+}
+
+// leavesOnlyNodes reports whether no setting helps jobs that wait long for GPUs, and no doubt about the log stands against that.
+func (a *Answer) leavesOnlyNodes() bool {
+	isInDoubt := a.Match == record.Poor || a.Limits != "" || a.otherStart != nil || a.LeadsWithRealCause()
+	return a.Verdict == Nothing && !isInDoubt && a.compared != nil && !a.compared.HasLever() && a.compared.LeavesLackOfGPUs()
 }
 
 // leavesOutModels reports whether an answer without a change rests on jobs that cannot stall.

@@ -39,3 +39,37 @@ func TestFairShareIsNotAdvisedIfTheRecordedWaitsShowIt(t *testing.T) {
 		}
 	}
 }
+
+// adviceOnPairs is that for some nodes and two jobs a day, of one node and two hours each. The second is recorded to wait for the first.
+func adviceOnPairs(t *testing.T, hosts int) *Answer {
+	t.Helper()
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for day := range 60 {
+		log += fmt.Sprintf("%d,2,8,0\n%[1]d,2,8,7200\n", 24*day)
+		log += fmt.Sprintf("%d,1,%d,0\n", 24*day+12, 8*hosts) // shows that all nodes are in service
+	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	cluster := fmt.Sprintf("cluster: {synthetic: {hosts: %d, gpus: 8}}\n", hosts)
+	q := ask(parse(t, cluster+"workload: {trace: jobs.csv, start: empty}\n"), dir, "backfill")
+	q.AcceptLoad = true
+	return find(t, q)
+}
+
+func TestTheCauseOfWaitsThatNoTrialHasLeads(t *testing.T) {
+	a := adviceOnPairs(t, 4)
+	const want = "Look for limits, reservations or drained nodes: none of the real waiting was clearly for lack of nodes."
+	if headline := a.brief().Headline; !slices.Equal(headline, []string{want}) || a.Sentences[0] != want {
+		t.Errorf("the headline is %q, and the answer %q", headline, a.Sentences)
+	}
+}
+
+func TestNodesAreNamedIfNoSettingHelpsJobsThatLackThem(t *testing.T) {
+	headline := adviceOnPairs(t, 1).brief().Headline
+	if !slices.Contains(headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.") {
+		t.Error(headline)
+	}
+}

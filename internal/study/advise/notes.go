@@ -22,12 +22,13 @@ const (
 	tradeOff       notice.Code = "trade-off"
 	makeTogether   notice.Code = "make-together"
 	smallGain      notice.Code = "small-gain"
+	realCause      notice.Code = "real-cause"
 )
 
 // check decides the notes of a search that has ended. limits are those of record.LimitsOf.
 func (a *Answer) check(limits notice.List) notice.List {
-	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), limits, a.recordNotes(), a.evidenceNotes(), a.stepNotes(),
-		a.startNotes(), a.tradeOffNotes(), a.smallGainNotes(), a.untriedNotes())
+	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), limits, a.realCauseNotes(), a.recordNotes(), a.evidenceNotes(),
+		a.stepNotes(), a.startNotes(), a.tradeOffNotes(), a.smallGainNotes(), a.untriedNotes())
 }
 
 // changeNotes says what the advised changes risk and cost.
@@ -166,6 +167,23 @@ func (a *Answer) holdNotes() notice.List {
 	today.Name = ranking.SchedulerOf(a.Policy)
 	return ranking.HoldNotes([]*ranking.Candidate{today}, today)
 }
+
+// realCauseNotes names the cause of real waiting that no trial has, as run does. It is the larger lever, unless the advice halves
+// the work delay.
+func (a *Answer) realCauseNotes() notice.List {
+	halvesDelay := a.Verdict == Change && 2*a.After.WorkDelay < a.Before.WorkDelay
+	if a.missedWaiting == nil || halvesDelay {
+		return nil
+	}
+	mean := a.Record.Pair("mean")
+	if !ranking.LacksRealCause(a.missedWaiting, mean.Recorded, mean.Predicted) {
+		return nil
+	}
+	return notice.List{notice.Doubt(realCause, "%s", ranking.RealCause(a.missedWaiting, mean.Recorded, mean.Predicted))}
+}
+
+// LeadsWithRealCause reports whether the headline is about real waiting that the search cannot simulate.
+func (a *Answer) LeadsWithRealCause() bool { return a.notes.Has(realCause) }
 
 func (a *Answer) recordNotes() notice.List {
 	if a.Record == nil {
