@@ -38,7 +38,7 @@ func ParseStated(sentence string) Note {
 	n.Code = Stated
 	for _, k := range known {
 		if strings.HasPrefix(sentence, k.Text) {
-			n.Code, n.Weight = k.Code, k.Weight
+			n.Code, n.Weight, n.Remedy = k.Code, k.Weight, k.Remedy
 		}
 	}
 	return n
@@ -52,6 +52,12 @@ const OneQueueText = "one queue for all jobs, without quotas for tenants"
 
 // GuessedModelsText is stated by a search that needs the guessed training models of a log.
 const GuessedModelsText = "this answer rests on guessed training models, and supports no purchase until workload.rules states the real ones"
+
+// These are stated by a scenario that has a change which only its log shows.
+const (
+	QueuesBorrowText = "the queues share one pool here, since the log's jobs ran above their quotas"
+	PacksPodsText    = "the scheduler packs pods here, since only that matches the recorded waits"
+)
 
 // GuessedUplinks returns the clause by which a saved scenario shows that the ratio in one of its fields is a guess.
 func GuessedUplinks(level, ratio, field string) string {
@@ -75,6 +81,8 @@ var known = []Note{
 	{Code: SyntheticWorkload, Weight: StopsAnswer, Text: "guessed: there is no output of sacct"},
 	{Code: GuessedModels, Weight: MayReverse, Text: GuessedModelsText},
 	{Code: OneQueue, Text: OneQueueText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText, Remedy: "the scenario of init keeps them"},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText, Remedy: "--packing=false says that it spreads them"},
 }
 
 func parse(sentence string) Note {

@@ -1,0 +1,58 @@
+package cli
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// writeDays writes ten days, in each of which four small jobs of queue a run for eleven hours. Eight whole-node jobs of queue b follow them hour by hour.
+// Those are recorded to start at once, or else one after the other once the small ones have ended.
+func writeDays(t *testing.T, startAtOnce bool) {
+	t.Helper()
+	log := "submit_seconds,duration_seconds,gpus,queue,recorded_wait_seconds\n"
+	for day := range 10 {
+		log += strings.Repeat(fmt.Sprintf("%d,39600,1,a,0\n", 86400*day), 4)
+		for hour := 1; hour <= 8; hour++ {
+			wait := 39600 + 1800*(hour/5) - 3600*hour
+			if startAtOnce {
+				wait = 0
+			}
+			log += fmt.Sprintf("%d,1800,8,b,%d\n", 86400*day+3600*hour, wait)
+		}
+	}
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", log)
+}
+
+func TestNoCommandAdvisesAChangeThatTheLogShowsToBeInPlace(t *testing.T) {
+	writeDays(t, true)
+	commands := []string{"run", "run --steps", "advise --accept-load", "plan --accept-load", "sweep --vary nodes=4,5 --plots=false --out sizes"}
+	for _, c := range []struct{ flags, note, change string }{
+		{"--policy kueue --quotas none", "The scheduler packs pods here", "ack pods onto|ack jobs|Advised"},
+		{"--policy backfill --quotas a=2,b=8", "The queues share one pool here", "borrow"},
+	} {
+		for _, command := range commands {
+			brief := oneLineBrief(t, command+" log.csv --nodes 4x8 "+c.flags)
+			if !strings.Contains(brief, c.note) || regexp.MustCompile(c.change).MatchString(brief) {
+				t.Errorf("%s %s: %s", command, c.flags, brief)
+			}
+		}
+	}
+}
+
+func TestTheFlagsStandUnlessTheLogRefutesThem(t *testing.T) {
+	const line = "run log.csv --nodes 4x8 --policy kueue --quotas a=4,b=32 "
+	writeDays(t, false)
+	if brief := oneLineBrief(t, line); !strings.Contains(brief, "> Pack pods") || strings.Contains(brief, " here, since") {
+		t.Errorf("after waits for whole nodes: %s", brief)
+	}
+
+	writeDays(t, true)
+	for _, flags := range []string{"--packing=false", "--steps=false", "--out runs"} {
+		if brief := oneLineBrief(t, line+flags); strings.Contains(brief, " here, since") {
+			t.Errorf("%s: %s", flags, brief)
+		}
+	}
+}

@@ -1,0 +1,64 @@
+package record
+
+import (
+	"context"
+
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// This file finds the changes that a site has made already, although its scenario lacks them. Advice would
+// otherwise promise their gain a second time.
+
+// ExceedsQuotas reports whether a fiftieth of the logged GPU time was above the quotas of its queues. Less can come from
+// jobs that were suspended, or from rounded times.
+func ExceedsQuotas(s *scenario.Scenario) bool {
+	const share = 0.02
+	c := s.Config
+	changes := map[string][]demand.Step{}
+	for i := range c.NumJobs() {
+		job := c.Job(i)
+		if _, hasStarted := Start(&job); hasStarted {
+			changes[job.Queue] = append(changes[job.Queue], changesOf(s, &job)...)
+		}
+	}
+
+	var all, above float64
+	for _, q := range c.Queues {
+		quota := q.Nominal[topology.GPU]
+		demand.EachStretch(changes[q.Name], func(from, to, gpus int64, _ int) {
+			all += float64(float64(to-from) * float64(gpus))
+			above += float64(float64(to-from) * float64(max(0, gpus-quota)))
+		})
+	}
+	return above > share*all
+}
+
+// A Fit is a run of a scenario's first policy beside the recorded waits.
+type Fit struct {
+	log   Reference
+	waits Waits
+}
+
+// FitOf makes one run. Its error is that of the run.
+func FitOf(ctx context.Context, s *scenario.Scenario) (Fit, error) {
+	const fewJobs = 10_000 // whose run is small enough to keep for the rest of the command
+	outcomes, err := study.Run(ctx, s.Config, study.Choices(s)[:1], study.Options{Tentative: true, IsKept: s.Config.NumJobs() <= fewJobs})
+	if err != nil {
+		return Fit{}, err
+	}
+	return Fit{ReferenceOf(s), WaitsOf(outcomes[0].Measure())}, nil
+}
+
+// Matches reports whether run would report no poor match.
+func (f Fit) Matches() bool { return f.log.Mismatch([]Waits{f.waits}) == nil }
+
+// OverstatesWaits reports whether the match is poor, and the real jobs waited less.
+func (f Fit) OverstatesWaits() bool {
+	return !f.Matches() && f.log.waits.mean != nil && f.waits.mean != nil && *f.waits.mean > *f.log.waits.mean
+}
+
+// IsCloserThan reports whether the run is clearly closer to the recorded waits than another.
+func (f Fit) IsCloserThan(other Fit) bool { return f.log.FitsBetter(f.waits, other.waits) }

@@ -1,0 +1,72 @@
+package record
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+)
+
+// daily returns a log on 40 nodes whose rows repeat for 120 days. They have %[1]d for the hour at which the day begins.
+func daily(t *testing.T, rows, more string) *scenario.Scenario {
+	t.Helper()
+	dir, log := t.TempDir(), "submit_hours,duration_hours,gpus,recorded_wait_seconds,queue\n"
+	for day := range 120 {
+		log += fmt.Sprintf(rows, 24*day)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	s, _, err := logIn(t, dir, "jobs.csv", "policies: [backfill]\n"+more).Resolve(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+const oneNodeOfQuota = "queues: [{name: a, quota: {gpu: 8}}]"
+
+// twoJobs are two jobs of one node and two hours, of which the second is recorded to wait.
+func twoJobs(waitSeconds int) string {
+	return fmt.Sprintf("%%[1]d,2,8,0,a\n%%[1]d,2,8,%d,a\n", waitSeconds)
+}
+
+func TestQuotasAreExceededOnlyByMoreThanRounding(t *testing.T) {
+	for wait, want := range map[int]bool{0: true, 6600: true, 7140: false, 7200: false} {
+		if got := ExceedsQuotas(daily(t, twoJobs(wait), oneNodeOfQuota)); got != want {
+			t.Errorf("after a wait of %d s: %v", wait, got)
+		}
+	}
+}
+
+func TestAFitSetsOneRunAgainstTheRecord(t *testing.T) {
+	fitOf := func(wait int, queues string) Fit {
+		fit, err := FitOf(t.Context(), daily(t, twoJobs(wait), queues))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return fit
+	}
+
+	limited, pooled := fitOf(0, oneNodeOfQuota), fitOf(0, "")
+	if !limited.OverstatesWaits() || !pooled.Matches() || !pooled.IsCloserThan(limited) || limited.IsCloserThan(pooled) {
+		t.Error("jobs that never waited do not fit one pool")
+	}
+	if tooShort := fitOf(7200, ""); tooShort.Matches() || tooShort.OverstatesWaits() {
+		t.Error("a run without the real waits matches or overstates them")
+	}
+}
+
+// The job of the whole cluster waits for the first, and the last has room but does not pass it.
+func TestWaitingInStrictOrderIsNoFloor(t *testing.T) {
+	r, err := Of(t.Context(), daily(t, "%[1]d,4,8,0,a\n%[1]d,1,320,14400,a\n%[1]d,1,8,18000,a\n", ""), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if floor, _ := r.Floor(MetricOf("mean")); floor != 0 || !r.audit.InOrder {
+		t.Errorf("more nodes leave %v s of %+v", floor, r.audit.Waiting)
+	}
+}
