@@ -28,3 +28,29 @@ func TestQuotasForAccountsAreNotTakenForAListThatLacksAPartition(t *testing.T) {
 		}
 	}
 }
+
+func TestQuotasMayNameTheAccountsOfSacct(t *testing.T) {
+	dir := t.TempDir()
+	const log = `JobID|Account|Partition|Submit|Start|End|State|NNodes|AllocTRES
+1|vision|gpu|2026-10-05T00:00:00|2026-10-05T00:00:00|2026-10-05T01:00:00|COMPLETED|1|gres/gpu=8,node=1
+2|speech|gpu|2026-10-05T00:00:00|2026-10-05T00:00:00|2026-10-05T01:00:00|COMPLETED|1|gres/gpu=8,node=1
+`
+	if err := os.WriteFile(filepath.Join(dir, "sacct.txt"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	e := logIn(t, dir, "sacct.txt", "")
+	if err := StateQuotas(e, "vision=8,speech=16"); err != nil {
+		t.Fatal(err)
+	}
+
+	s, _, err := e.Resolve(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if first, second := s.Config.Job(0), s.Config.Job(1); first.Queue != "vision" || second.Queue != "speech" {
+		t.Errorf("the jobs are in %s and %s", first.Queue, second.Queue)
+	}
+	if err := StateQuotas(logIn(t, dir, "sacct.txt", ""), "vision=8"); err == nil || !strings.Contains(err.Error(), "also has the queue speech") {
+		t.Errorf("without one account: %v", err)
+	}
+}
