@@ -62,7 +62,7 @@ func (s *Steps) concernClause() string {
 		return "the log lacks time limits. With exact ones, " + facts.WithExactLimits
 	}
 
-	return "more GPUs are the largest lever" + s.poolClause() + ": " + lateBy(metrics.WorkDelay, first) + cmp.Or(s.moreNodesClause(metrics.WorkDelay), ", mostly for lack of them")
+	return "more GPUs are the largest lever: " + lateBy(metrics.WorkDelay, first) + cmp.Or(s.moreNodesClause(metrics.WorkDelay), ", mostly for lack of them")
 }
 
 // missedWaitsClause says what the log itself shows, since the replay lacks most of its waiting.
@@ -87,6 +87,20 @@ func RealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) st
 		return waiting.OtherCause.Remedy() + ": none of the real waiting was clearly for lack of nodes"
 	}
 	return waiting.OtherCause.Remedy() + ": only " + ofWaiting + " clearly for lack of nodes"
+}
+
+// BeforeBuying is a sentence for an answer on sizes, if the log matches poorly and its jobs did not mainly wait for nodes. Otherwise it is "".
+func (s *Steps) BeforeBuying() string {
+	waiting := s.facts().RecordedWaiting
+	if waiting == nil || waiting.IsMostlyForNodes() || s.MissesRecordedWaits() {
+		return ""
+	}
+	return "Before you buy, " + UnclearCause(waiting) + "."
+}
+
+// UnclearCause is an imperative clause on real waiting that has no main cause.
+func UnclearCause(waiting *metrics.RecordedWaiting) string {
+	return "find out why jobs waited: only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
 }
 
 func realShareOfNodes(waiting *metrics.RecordedWaiting) string {

@@ -35,7 +35,7 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 		{mostly(metrics.WaitedWithRoom), 4000, "Look for limits, reservations or drained nodes" + fewForNodes},
 		{mostly(metrics.WaitedForOutages), 4000, "Look at maintenance and outages" + fewForNodes},
 		{unclear, 1000, "Check the limits of users and queues" + fewForNodes},
-		{unclear, 4000, "Keep the scheduler, but check the limits of users and queues" + fewForNodes},
+		{unclear, 4000, "Keep the scheduler, but find out why jobs waited" + fewForNodes},
 		{metrics.RecordedWaiting{NodesShare: 1, InOrder: true}, 3000, "Let jobs pass a blocked one, as backfill does: none in the log did, and the mean wait falls from 2.5h to 50m."},
 		{forNodes, 1000, "Look at the size of the cluster first: 70% of the real waiting was for lack of nodes."},
 		{forNodes, 4000, "Keep the scheduler: work finishes 10m late, and 70% of the real waiting was for lack of nodes."},
@@ -302,8 +302,9 @@ func TestMoreNodesAreNamedOnlyIfTheyCureLongWaits(t *testing.T) {
 		want           string
 	}{
 		{9000, 600, metrics.Step{}, "60m late, or 10m with 3 more nodes."},
-		{9000, 600, metrics.Step{PoolsQueues: true}, "60m late, or 10m with 3 more nodes, if the queues share one pool."},
 		{9000, 600, metrics.Step{HasQuotas: true}, "60m late, or 10m with 3 more nodes and quotas to match."},
+		{9000, 600, metrics.Step{OtherStart: &metrics.OtherStart{WorkDelaySeconds: 1500}}, "25m to 60m late, or at most 10m with 3 more nodes."},
+		{9000, 600, metrics.Step{OtherStart: &metrics.OtherStart{WorkDelaySeconds: 300}}, "5.0m to 60m late, and no step helps."},
 		{9000, 3000, metrics.Step{}, "60m late."},
 		{600, 600, metrics.Step{}, "60m late."},
 		{9000, 600, metrics.Step{MissedWaitSeconds: 1}, "60m late."},
@@ -312,7 +313,7 @@ func TestMoreNodesAreNamedOnlyIfTheyCureLongWaits(t *testing.T) {
 		today.Metrics = append(today.Metrics, metrics.Values{{Name: "wait.p95_seconds", Number: c.p95}, {Name: "wait.mean_seconds", Number: 600}}...)
 		facts := today.Setup.Step
 		facts.MoreNodes = &metrics.MoreNodes{Added: 3, WorkDelaySeconds: c.workDelay}
-		facts.PoolsQueues, facts.HasQuotas, facts.MissedWaitSeconds = c.facts.PoolsQueues, c.facts.HasQuotas, c.facts.MissedWaitSeconds
+		facts.HasQuotas, facts.MissedWaitSeconds, facts.OtherStart = c.facts.HasQuotas, c.facts.MissedWaitSeconds, c.facts.OtherStart
 		if got := besideKubernetes(today).steps.Headline()[0]; got != "Keep the scheduler: work finishes "+c.want {
 			t.Errorf("%+v: %s", c, got)
 		}
@@ -448,6 +449,41 @@ func TestMoreNodesLeadOverAChangeThatLeavesAnOverload(t *testing.T) {
 
 		if got := besideKubernetes(today, packed).steps.concern(); got != want {
 			t.Errorf("at a load of %v, the concern is %v", load, got)
+		}
+	}
+}
+
+func TestKeepingTheSchedulerIsConditionalIfTheQuotasAreUnknown(t *testing.T) {
+	today := fromToday("gang", metrics.DefaultStep, 60)
+	today.Setup.Step.PoolsQueues = true
+	wantConclusion(t, besideKubernetes(today), "If the queues share one pool, keep the scheduler: work finishes 60m late.")
+}
+
+func TestAPoorMatchStillGivesTheRangeOfMoreNodes(t *testing.T) {
+	for high, want := range map[float64]string{
+		7200:  "Keep the scheduler; with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h.",
+		10500: "Keep the scheduler: work finishes 60m late.",
+	} {
+		today := fromToday("gang", metrics.DefaultStep, 60)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 600})
+		today.Setup.Step.MissedWaitSeconds = 1500
+		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: high}}
+		if got := besideKubernetes(today).steps.Headline()[0]; got != want {
+			t.Error(got)
+		}
+	}
+}
+
+func TestSizesComeAfterWaitingThatWasNotMainlyForNodes(t *testing.T) {
+	for share, want := range map[float64]string{
+		0.3: "Before you buy, find out why jobs waited: only 30% of the real waiting was clearly for lack of nodes.",
+		0.7: "",
+	} {
+		today := fromToday("gang", metrics.DefaultStep, 60)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 600})
+		today.Setup.Step.MissedWaitSeconds, today.Setup.Step.RecordedWaiting = 1500, &metrics.RecordedWaiting{NodesShare: share}
+		if got := besideKubernetes(today).steps.BeforeBuying(); got != want {
+			t.Errorf("with a share of %v: %q", share, got)
 		}
 	}
 }

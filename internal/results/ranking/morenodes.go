@@ -86,6 +86,16 @@ func (s *Steps) moreNodesHelp(metric string) bool {
 	return FarApart(own, today) && own < clearShare*today
 }
 
+// moreNodesHelpWithBothStarts reports whether more nodes, after the table's busy start, beat even today's work delay after an empty one.
+func (s *Steps) moreNodesHelpWithBothStarts() bool {
+	other := s.OtherStart()
+	if s.facts().MoreNodes == nil || other == nil || other.IsWarm || s.lateMetric() != metrics.WorkDelay {
+		return false
+	}
+	own, today := s.delayOnMoreNodes(metrics.WorkDelay), min(other.WorkDelaySeconds, s.All[0].amount(metrics.WorkDelay))
+	return FarApart(own, today) && own < clearShare*today
+}
+
 func (s *Steps) delayOnMoreNodes(metric string) (seconds float64) {
 	if metric == metrics.JobDelay {
 		return s.facts().MoreNodes.JobDelaySeconds
@@ -99,6 +109,18 @@ func (s *Steps) moreNodesClause(metric string) string {
 		return ""
 	}
 	return ", or " + tableprint.Rounded(s.delayOnMoreNodes(metric)) + " with " + s.moreNodes()
+}
+
+// shortensRealWait reports whether more nodes surely do, although the first step matches that wait poorly.
+func (s *Steps) shortensRealWait() bool {
+	more := s.facts().MoreNodes
+	return more != nil && more.RealP95 != nil && more.RealP95.HighSeconds < (1-leastShare)*more.RealP95.RecordedSeconds
+}
+
+func (s *Steps) realWaitClause() string {
+	p95 := s.facts().MoreNodes.RealP95
+	return "with " + s.moreNodes() + ", the real p95 wait of " + tableprint.Rounded(p95.RecordedSeconds) + " would be " +
+		text.Span([]float64{p95.LowSeconds, p95.HighSeconds}, tableprint.Rounded)
 }
 
 // moreNodes names the nodes that the run on a larger cluster has added.

@@ -37,6 +37,11 @@ func (s *Steps) DelaysAfter(today, repeated *Candidate) *metrics.ChangedDelays {
 // GivesBothStarts reports whether the Proposal has its delays for both starts of the log, which agree on the change.
 func (s *Steps) GivesBothStarts() bool { return s.delayOfBothStarts() != "" }
 
+// GivesOnlyRange reports whether no row helps with either start, so that the headline has the delays of both.
+func (s *Steps) GivesOnlyRange() bool {
+	return s.OtherStart() != nil && !s.OtherStart().AdvisesOtherwise && s.concern() == noConcern && s.verdict() == nothingHelps
+}
+
 // delayOfBothStarts returns the metric that the Proposal gives for both starts. It is "" if they disagree, or the gain needs
 // more words than a figure.
 func (s *Steps) delayOfBothStarts() string {

@@ -23,10 +23,17 @@ func (s *Steps) Headline() []string {
 // Verdict is the first sentence of the Headline among the rows alone, whatever else matters more.
 func (s *Steps) Verdict() string { return s.sentence(s.VerdictClause()) }
 
-// sentence completes a clause that holds for the scheduler of the first step.
+// sentence completes a clause that holds for the scheduler and the queues of the first step.
 func (s *Steps) sentence(clause string) string {
+	var conditions []string
 	if s.IsConditional() {
-		clause = "if you run " + s.All[0].Name + ", " + clause
+		conditions = append(conditions, "you run "+s.All[0].Name)
+	}
+	if s.facts().PoolsQueues && (s.concern() == tooFewGPUs || s.concern() == noConcern && s.verdict() == nothingHelps) { // quotas would be the lever
+		conditions = append(conditions, "the queues share one pool")
+	}
+	if conditions != nil {
+		clause = "if " + text.List(conditions) + ", " + clause
 	}
 	return text.Sentence(clause)
 }
@@ -77,14 +84,18 @@ func (s *Steps) noGain() string {
 		return "with these quotas, " + noStepHelps + "; advise tries other limits"
 	case first.amount("preemptions") > 0:
 		return "with these priorities, " + noStepHelps
-	case s.verdict() == nothingHelps && recorded != nil && recorded.NodesShare >= recorded.OtherShare:
+	case s.verdict() == nothingHelps && s.shortensRealWait():
+		return s.keepClause() + "; " + s.realWaitClause()
+	case s.verdict() == nothingHelps && recorded.IsMostlyForNodes():
 		return s.keepClause() + ": " + late + ", and " + realShareOfNodes(recorded) + " for lack of nodes"
 	case s.verdict() == nothingHelps && recorded != nil:
-		return s.keepClause() + ", but " + s.missedWaitsClause()
+		return s.keepClause() + ", but " + UnclearCause(recorded)
 	case s.verdict() == nothingHelps && s.exactTimes != nil && s.exactTimes.HasFarLowerMean(first) && s.OtherStart() == nil:
 		return s.keepClause() + ": " + lateBetween(first, s.exactTimes.amount(metrics.WorkDelay)) + onTimeLimits
 	case s.verdict() == nothingHelps && s.moreNodesHelp(s.lateMetric()):
-		return s.keepClause() + ": " + late + s.moreNodesClause(s.lateMetric()) + s.poolClause()
+		return s.keepClause() + ": " + late + s.moreNodesClause(s.lateMetric())
+	case s.verdict() == nothingHelps && s.moreNodesHelpWithBothStarts():
+		return s.keepClause() + ": " + late + ", or at most " + tableprint.Rounded(s.delayOnMoreNodes(s.lateMetric())) + " with " + s.moreNodes()
 	case s.IsConditional(), s.BeginsAtToday() && s.verdict() == nothingHelps && s.OtherStart() != nil:
 		return s.keepClause() + ": " + noStepHelps
 	case !s.BeginsAtToday():

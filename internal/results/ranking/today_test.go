@@ -345,7 +345,7 @@ func TestALackOfGPUsIsConditionalIfTheQueuesArePooled(t *testing.T) {
 	today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 9000})
 	today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
 	got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 510)).steps.Headline()[0]
-	if !strings.HasPrefix(got, "More GPUs are the largest lever, if the queues share one pool") {
+	if !strings.HasPrefix(got, "If the queues share one pool, more GPUs are the largest lever") {
 		t.Error(got)
 	}
 }

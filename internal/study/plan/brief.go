@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // brief presents the plan on one screen.
@@ -26,6 +27,10 @@ func (p *Plan) brief() *answer.Brief {
 	if p.BeforeBuying != "" {
 		brief.Headline, brief.KeepsLeadShort = []string{p.BeforeBuying, p.Decision}, true
 		brief.Reasons = p.Reasons
+	}
+	if p.nodesAreTheLever() { // no doubt about the figures may displace that
+		brief.Headline = append(brief.Headline, "Nodes are the lever: "+p.Explanation())
+		brief.Reasons = slices.DeleteFunc(slices.Clone(brief.Reasons), func(reason string) bool { return reason == p.Explanation() })
 	}
 	if match := notice.List(p.Findings).Only(notice.PoorMatch); match != nil { // the headline has it
 		withoutMatch := func(reason string) string { return strings.TrimSpace(strings.TrimSuffix(reason, match[0].Text)) }
@@ -55,11 +60,17 @@ func (p *Plan) brief() *answer.Brief {
 	if len(brief.Table.Rows) > 0 && p.AsIs.Corrected && !p.ByOptions {
 		brief.Legend = append(brief.Legend, p.Correction())
 	}
-	isExplained := strings.Contains(strings.Join(slices.Concat(p.Reasons, p.Caveats), " "), p.Explanation())
+	isExplained := strings.Contains(strings.Join(slices.Concat(brief.Headline, p.Reasons, p.Caveats), " "), p.Explanation())
 	if p.HasWaiting() && p.AsIs != nil && !isExplained {
 		brief.Legend = append(brief.Legend, p.Shares())
 	}
 	return brief
+}
+
+// nodesAreTheLever reports whether a plan without a purchase has an option that surely helps jobs which really lacked nodes, and no change does.
+func (p *Plan) nodesAreTheLever() bool {
+	hasOtherLever := p.BeforeBuying != "" || len(p.Changes) > 0
+	return p.hasOnlyOptions() && !hasOtherLever && p.Recorded().IsMostlyForNodes() && p.surelyHelps(p.Featured())
 }
 
 // beforeBuying is a sentence on what matters more than the sizes of a plan, or "".
@@ -67,16 +78,20 @@ func (p *Plan) beforeBuying() string {
 	const day = 24 * 3600
 	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
 	waiting := p.Recorded()
-	if simulationHasWaits := p.Record == nil || !p.Record.Pair("mean").TooShort(); waiting != nil && simulationHasWaits {
+	simulationHasWaits := p.Record == nil || !p.Record.Pair("mean").TooShort()
+	if waiting != nil && simulationHasWaits {
 		waiting.InOrder = false // then it has that order too, and those limits
 		if waiting.OtherCause == metrics.WaitedForLimits {
 			waiting.OtherShare = 0
 		}
 	}
 
+	hasNoMainCause := waiting != nil && waiting.Remedy() == "" && !waiting.IsMostlyForNodes()
 	switch {
 	case buys && p.steps != nil && p.steps.today.TraceFormat != "" && p.Input.Seconds < day:
 		return "Before you buy, get a log of some weeks: this one lacks even a whole day."
+	case p.hasOnlyOptions() && hasNoMainCause && !simulationHasWaits:
+		return "Before you buy, " + ranking.UnclearCause(waiting) + "."
 	case !buys && !p.hasOnlyOptions(), waiting.Remedy() == "":
 		return ""
 	case waiting.InOrder: // the simulation has that remedy

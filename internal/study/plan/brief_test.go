@@ -6,8 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // briefOf returns the screen of a plan with its lines joined.
@@ -83,6 +86,7 @@ func TestWhatTheLogShowsComesBeforeAPurchase(t *testing.T) {
 		return &record.Record{Recorded: waits(recorded), Simulated: waits(simulated)}
 	}
 	held, inOrder := audit.Summary{Waiting: &audit.Causes{Held: 0.6, Nodes: 0.4}}, audit.Summary{Waiting: &audit.Causes{Nodes: 1}, InOrder: true}
+	unclear := audit.Summary{Waiting: &audit.Causes{Nodes: 0.3, Unclear: 0.7}}
 	atLimits := audit.Summary{Waiting: &audit.Causes{Limits: 0.9, Nodes: 0.1}}
 	for _, c := range []struct {
 		plan Plan
@@ -90,6 +94,8 @@ func TestWhatTheLogShowsComesBeforeAPurchase(t *testing.T) {
 	}{
 		{Plan{Kind: Buy, Summary: held}, "Before you buy, look for limits, reservations or drained nodes."},
 		{Plan{Kind: Keep, Summary: held}, ""},
+		{Plan{Kind: Options, Summary: unclear, Record: recordOf(9000, 900)}, "Before you buy, find out why jobs waited: only 30% of the real waiting was clearly for lack of nodes."},
+		{Plan{Kind: Options, Summary: unclear, Record: recordOf(9000, 9000)}, ""},
 		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 900)}, "Before you buy, check the limits of users and queues."},
 		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 9000)}, ""},
 		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 900)}, "Before you buy, let jobs pass a blocked one, as backfill does: the p95 wait falls from 5.0h to 30m."},
@@ -114,5 +120,43 @@ func TestAPurchaseFromSomeHoursOfLogAsksForMoreFirst(t *testing.T) {
 	p := planOf(t, "cluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
 	if brief := briefOf(t, p); !strings.HasPrefix(p.BeforeBuying, "Before you buy, get a log") || !strings.Contains(brief, p.BeforeBuying) {
 		t.Errorf("%q in %s", p.BeforeBuying, brief)
+	}
+}
+
+func TestChangesThatMayBeEnoughComeBeforeThePurchase(t *testing.T) {
+	p := &Plan{Kind: ChangeAndBuy, Changes: []advise.Advice{{Name: "packing", Action: "pack pods"}}}
+	p.Nodes.ToBuy = new(3)
+	p.Choice = &size.Choice{}
+	s := &steps{asIs: &sizing{result: &size.PolicyResult{}}}
+	s.withChanges = s.asIs
+
+	if got := s.decision(p, nil); got != "Pack pods, and buy 3 nodes." {
+		t.Error(got)
+	}
+	if got := s.decision(p, notice.List{{Code: restsOnCorrection}}); got != "Pack pods; only if the real waits then still miss the target, buy 3 nodes." {
+		t.Error(got)
+	}
+}
+
+func TestTheHeadlineSkipsASizeThatDoesNotHelp(t *testing.T) {
+	p := &Plan{Kind: Buy, Metric: "wait.p95_seconds"}
+	for i, hours := range []float64{20, 20, 20, 3, 0.5} {
+		seconds := 3600 * hours
+		p.Sizes = append(p.Sizes, Option{Nodes: 16 + 2*i, Wait: audit.Range{Low: seconds, Expected: seconds, High: seconds}})
+	}
+	p.Purchase, p.Choice = &p.Sizes[4], &size.Choice{}
+	if got := p.sizesDecision(); !strings.Contains(got, "3.0h on 22") {
+		t.Error(got)
+	}
+}
+
+func TestNodesAreTheLeverOnlyIfJobsReallyLackedThem(t *testing.T) {
+	helps := Option{Wait: audit.Range{High: 3600}}
+	for share, want := range map[float64]bool{0.8: true, 0.4: false} {
+		p := &Plan{Kind: Options, Summary: audit.Summary{Waiting: &audit.Causes{Nodes: share, Unclear: 1 - share}},
+			Sizes: []Option{{Wait: audit.Range{Expected: 36000}}, helps}, Options: []Option{helps}}
+		if p.nodesAreTheLever() != want {
+			t.Errorf("with a share of %v: %v", share, !want)
+		}
 	}
 }

@@ -84,7 +84,11 @@ func (p *Plan) sizesDecision() string {
 	case p.BuysOffer(): // the options count nodes of another size
 		named = []Option{named[0], named[last]}
 	case last > 2: // the table has all
-		named = []Option{named[0], named[(last+1)/2], named[last]}
+		middle := (last + 1) / 2
+		for middle < last-1 && !p.surelyHelps(named[middle]) { // it would seem that only the last size helps
+			middle++
+		}
+		named = []Option{named[0], named[middle], named[last]}
 	}
 	parts := lists.Map(named, func(o Option) string {
 		return fmt.Sprintf("%s on %d (%.0f%% busy)", tableprint.Rounded(o.Wait.Expected), o.Nodes, 100*o.Busy)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -68,5 +69,15 @@ func TestWaitingInStrictOrderIsNoFloor(t *testing.T) {
 	}
 	if floor, _ := r.Floor(MetricOf("mean")); floor != 0 || !r.audit.InOrder {
 		t.Errorf("more nodes leave %v s of %+v", floor, r.audit.Waiting)
+	}
+}
+
+func TestTheQuotasAtWhichJobsWaitedAreAskedFor(t *testing.T) {
+	const other = "%[1]d,1,16,0,b\n"
+	if notes := QuotasInLog(daily(t, twoJobs(7200)+other, "")); len(notes) != 1 || !strings.Contains(notes[0].Text, "waited at a=8 GPUs") {
+		t.Errorf("after waits at a peak: %v", notes)
+	}
+	if notes := QuotasInLog(daily(t, twoJobs(600)+other, "")); notes != nil {
+		t.Errorf("after waits below the peak: %v", notes)
 	}
 }

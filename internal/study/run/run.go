@@ -27,7 +27,8 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	if mismatch != nil && s.Record.Match == nil { // a tested scenario may since have been changed on purpose
 		mismatch.Add(explainMissedWait(s, d)...)
 	}
-	if steps := ranking.StepsIn(d.Finding); steps != nil && steps.LeavesLackOfGPUs() {
+	isConfirmed := mismatch == nil && record.ReferenceOf(s).MeanWait() > 0
+	if steps := ranking.StepsIn(d.Finding); steps != nil && (steps.LeavesLackOfGPUs() || !isConfirmed) {
 		limits, _ := record.LimitsOf(s)
 		steps.All[0].Runs[0].Setup.Step.PoolsQueues = limits == record.LimitsUnknown
 	}
@@ -57,6 +58,9 @@ func explainMissedWait(s *scenario.Scenario, d *report.Document) (notes notice.L
 	facts := first.Runs[0].Setup.Step
 	facts.MissedWaitSeconds = *recorded.Mean
 	facts.RecordedWaiting, notes = record.MissedWaiting(s, record.Pair{Recorded: *recorded.Mean, Predicted: first.Amount(record.MetricOf("mean"))})
+	if steps.MissesRecordedWaits() {
+		notes.Add(record.QuotasInLog(s)...)
+	}
 	return notes
 }
 
@@ -116,9 +120,17 @@ func Warn(d *report.Document, warnings notice.List) {
 // Answer presents a document.
 func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	//lint:ignore SA1019 it is deprecated for other modules, which cannot name its types
-	a := report.AnswerOf(d, medium)       //nolint:staticcheck // as above
-	if a.Brief != nil && d.Steps == nil { // the range comes before the figure of one start
-		a.Brief.Headline = slices.Concat(notice.List(d.Findings).Only(notice.OtherStart).Sentences(), a.Brief.Headline)
+	a := report.AnswerOf(d, medium) //nolint:staticcheck // as above
+	if a.Brief == nil {
+		return a
+	}
+
+	findings := notice.List(d.Findings)
+	if d.Steps == nil { // the range comes before the figure of one start
+		a.Brief.Headline = slices.Concat(findings.Only(notice.OtherStart).Sentences(), a.Brief.Headline)
+	}
+	if quotas := findings.Only(record.EvidentQuotas); quotas != nil { // they are the cause that the headline can only ask for
+		a.Brief.Headline, a.Brief.Reasons = quotas.Sentences(), slices.Concat(a.Brief.Headline, a.Brief.Reasons)
 	}
 	return a
 }

@@ -80,7 +80,7 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 	switch {
 	case agrees:
 		note = note.Weighing(notice.MayChange)
-	case ownSteps.GivesBothStarts():
+	case ownSteps.GivesBothStarts(), ownSteps.GivesOnlyRange():
 		note = note.Weighing(notice.Background)
 	}
 

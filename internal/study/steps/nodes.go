@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // This file settles the doubts that take a run on another number of nodes.
@@ -25,12 +26,36 @@ func addMoreNodes(ctx context.Context, s *scenario.Scenario, compared *ranking.S
 		return err
 	}
 
-	compared.All[0].Runs[0].Setup.Step.MoreNodes = &metrics.MoreNodes{
+	more := &metrics.MoreNodes{
 		Added:            larger.Nodes() - s.Nodes(),
 		WorkDelaySeconds: row.Amount(metrics.WorkDelay),
 		JobDelaySeconds:  row.Amount(metrics.JobDelay),
 	}
-	return nil
+	compared.All[0].Runs[0].Setup.Step.MoreNodes = more
+	more.RealP95, err = realP95(ctx, s, compared.All[0], row)
+	return err
+}
+
+// realP95 corrects the p95 wait of a row by the record, as a plan does. It is nil unless today's row matches the record poorly, and
+// that shows why jobs waited.
+func realP95(ctx context.Context, s *scenario.Scenario, today, row *ranking.Candidate) (*metrics.RealWait, error) {
+	log := record.ReferenceOf(s)
+	if log.MeanWait() == 0 || log.Mismatch([]record.Waits{record.WaitsOf(today.Runs[0])}) == nil {
+		return nil, nil
+	}
+	own, err := only(s, today.Label())
+	if err != nil {
+		return nil, err
+	}
+	r, err := record.Of(ctx, own, nil)
+	if !r.IsAudited() {
+		return nil, err
+	}
+
+	p95 := record.MetricOf("p95")
+	wait, _ := r.Estimate(p95, row.Amount(p95))
+	recorded, _ := r.OfGPUJobs(p95)
+	return &metrics.RealWait{RecordedSeconds: recorded, LowSeconds: wait.Low, HighSeconds: wait.High}, nil
 }
 
 // checkNearbySizes repeats a proposal of topology, which is hard to undo, with one node fewer and one more. Replays hardly

@@ -18,6 +18,9 @@ import (
 func (f *Finding) noWorth() []string {
 	base, lines := f.centralSteps(), f.linesBySize()
 	sentences := []string{f.effectOfSize()}
+	if first := base.whole.BeforeBuying(); first != "" {
+		sentences = slices.Insert(sentences, 0, first)
+	}
 	if faster := base.whole.FasterScheduler(); faster != "" && !base.whole.HasUntriedTimeLimits() {
 		sentences = append(sentences, faster)
 	}
