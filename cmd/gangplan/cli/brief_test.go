@@ -61,6 +61,9 @@ func inBothFormats(t *testing.T, line string) (brief, headline string) {
 	brief, headline = briefOf(t, line)
 	subject, _, _ := strings.Cut(brief, "\n")
 	lead := headlineLines.FindAllString(brief, -1)
+	if strings.Contains(brief, "More:  --steps") {
+		line += " --steps"
+	}
 	table := either(t, words(line)...)
 	if at := strings.Index(table, lead[0]); !strings.HasPrefix(table, subject) || at < 0 || strings.Count(table[:at], "\n") > 3 {
 		t.Errorf("%s: the table does not begin with\n%s\n%s", line, lead[0], table)
@@ -143,7 +146,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"size advice/scenario.yaml" + target, []string{"With the advice", "the p95 wait was 18h", "is not explained by the simulation"}},
 		{"size calm.yaml --policy gang --set 'queues=[{name: default, quota: {gpu: 16}}]' --headroom 200%" + target, []string{"quotas must grow"}},
 		{"size few.csv --nodes 2x8 --policy gang" + target, []string{"A log of 2 jobs hardly shows the demand"}},
-		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Change nothing", "limited to 16 GPUs?"}},
+		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Check the limits", "limited to 16 GPUs?"}},
 		{"size calm.yaml --policy gang" + target, []string{"Today's 2 nodes meet the target", "Headroom is your choice"}},
 		{"size " + gridlock + " --vary nodes=4..8" + target, []string{"under per-pod gangs can deadlock"}},
 		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"With your changes, 1 node misses"}},

@@ -65,6 +65,8 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	switch other := compared.OtherStart(); {
 	case record.CanBacktest(s) && !f.isWhatIf && isDistrusted:
 		return nextOnSameInput(cmd, "backtest", policy...)
+	case f.evidentQuotas != "": // the user can correct them there, and sees their match before any advice
+		return nextOnSameInput(cmd, "run", slices.Concat([]string{"--quotas", f.evidentQuotas}, policy, []string{"--steps"})...)
 	case s.Warnings.Has(run.FittingScheduler) && f.start.isLogAlone():
 		return nextOnSameInput(cmd, "run", "--policy", s.Today().Policy, "--steps")
 	case compared.WaitsForTimeLimits(): // any other command would decide without them

@@ -45,6 +45,7 @@ const (
 	RisingLoad       Code = "rising-load"       // the last quarter of the log overloads the answer
 	OtherStart       Code = "other-start"       // an empty and a warm start need different sizes
 	ChangeInPlace    Code = "change-in-place"   // the log shows a setting that the flags lack
+	RealWait         Code = "real-wait"         // the log refutes the wait that a sweep has on more nodes
 	LeverToday       Code = "lever-today"       // what a change of the scheduler gives without more nodes
 	IgnoredSettings  Code = "ignored-settings"  // the answer holds only without what its policy ignores
 	MixedNodes       Code = "mixed-nodes"       // sizes repeat a list of unlike nodes

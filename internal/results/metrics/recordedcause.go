@@ -25,8 +25,9 @@ func (c RecordedCause) Remedy() string { return recordedCauses[c].remedy }
 // RecordedWaiting sums up the audit of a log. Shares are of all waiting, and the rest is of unclear cause.
 type RecordedWaiting struct {
 	NodesShare float64       `json:"nodes_share"`
-	OtherShare float64       `json:"other_share"` // at limits, in outages or while GPUs were free, which no replay has
-	OtherCause RecordedCause `json:"other_cause"` // the largest of those
+	OtherShare float64       `json:"other_share"`           // at limits, in outages or while GPUs were free, which no replay has
+	OtherCause RecordedCause `json:"other_cause"`           // the largest of those
+	CauseShare float64       `json:"cause_share,omitempty"` // of OtherCause
 
 	InOrder bool `json:"in_order,omitempty"` // hardly any job started before an earlier one
 }

@@ -89,7 +89,7 @@ type MoreNodes struct {
 	WorkDelaySeconds float64 `json:"work_delay_seconds"`
 	JobDelaySeconds  float64 `json:"job_delay_seconds"`
 
-	RealP95 *RealWait `json:"real_p95,omitempty"` // nil unless the first step matches the recorded waits poorly
+	RealP95 *RealWait `json:"real_p95,omitempty"` // nil unless the log refutes these delays
 }
 
 // RealWait is a recorded wait, and the range that a plan would give it after a change.
@@ -97,6 +97,7 @@ type RealWait struct {
 	RecordedSeconds float64 `json:"recorded_seconds"`
 	LowSeconds      float64 `json:"low_seconds"`
 	HighSeconds     float64 `json:"high_seconds"`
+	NodesShare      float64 `json:"nodes_share"` // of all recorded waiting
 }
 
 // OtherStart is the answer of the steps with a warm start in place of an empty one, or the reverse.

@@ -23,14 +23,15 @@ const (
 // concern returns the first that applies.
 func (s *Steps) concern() concern {
 	halvesDelay := 2*s.Proposed().amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)
+	mayBeTheCause := halvesDelay && (s.facts().HasQuotas || s.All[0].hasOtherFaults()) // other waiting is added to that of the replay
 	switch {
-	case LacksRealCause(s.facts().RecordedWaiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds")) && !halvesDelay:
+	case LacksRealCause(s.facts().RecordedWaiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds")) && !mayBeTheCause:
 		return missedWaits
 	case s.RestsOnTimeLimits():
 		return unknownTimeLimits
 	case s.facts().WithExactLimits != "":
 		return changeNeedsTimeLimits
-	case s.lacksGPUs():
+	case s.lacksGPUs(), s.reallyLacksGPUs():
 		return tooFewGPUs
 	}
 	return noConcern
@@ -58,6 +59,8 @@ func (s *Steps) concernClause() string {
 		return "work finishes " + text.Span(delays, tableprint.Rounded) + " late, depending on what ran before the log, and on the time limits, which it lacks"
 	case c == unknownTimeLimits:
 		return lateBetween(first, s.exactTimes.amount(metrics.WorkDelay)) + onTimeLimits
+	case c == tooFewGPUs && s.shortensRealWait():
+		return "more GPUs are the largest lever: " + s.realWaitClause()
 	case c == changeNeedsTimeLimits:
 		return "the log lacks time limits. With exact ones, " + facts.WithExactLimits
 	}
@@ -100,7 +103,11 @@ func (s *Steps) BeforeBuying() string {
 
 // UnclearCause is an imperative clause on real waiting that has no main cause.
 func UnclearCause(waiting *metrics.RecordedWaiting) string {
-	return "find out why jobs waited: only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
+	remedy := "find out why jobs waited"
+	if waiting.CauseShare > waiting.NodesShare {
+		remedy = waiting.OtherCause.Remedy()
+	}
+	return remedy + ": only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
 }
 
 func realShareOfNodes(waiting *metrics.RecordedWaiting) string {

@@ -35,7 +35,7 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 		{mostly(metrics.WaitedWithRoom), 4000, "Look for limits, reservations or drained nodes" + fewForNodes},
 		{mostly(metrics.WaitedForOutages), 4000, "Look at maintenance and outages" + fewForNodes},
 		{unclear, 1000, "Check the limits of users and queues" + fewForNodes},
-		{unclear, 4000, "Keep the scheduler, but find out why jobs waited" + fewForNodes},
+		{unclear, 4000, "Keep the scheduler: work finishes 10m late."},
 		{metrics.RecordedWaiting{NodesShare: 1, InOrder: true}, 3000, "Let jobs pass a blocked one, as backfill does: none in the log did, and the mean wait falls from 2.5h to 50m."},
 		{forNodes, 1000, "Look at the size of the cluster first: 70% of the real waiting was for lack of nodes."},
 		{forNodes, 4000, "Keep the scheduler: work finishes 10m late, and 70% of the real waiting was for lack of nodes."},
@@ -484,6 +484,48 @@ func TestSizesComeAfterWaitingThatWasNotMainlyForNodes(t *testing.T) {
 		today.Setup.Step.MissedWaitSeconds, today.Setup.Step.RecordedWaiting = 1500, &metrics.RecordedWaiting{NodesShare: share}
 		if got := besideKubernetes(today).steps.BeforeBuying(); got != want {
 			t.Errorf("with a share of %v: %q", share, got)
+		}
+	}
+}
+
+func TestAHalvedDelayOfTheReplayDoesNotLeadOverWaitingThatItLacks(t *testing.T) {
+	for hasQuotas, want := range map[bool]concern{false: missedWaits, true: noConcern} {
+		today := fromToday("gang", metrics.DefaultStep, 60)
+		facts := today.Setup.Step
+		facts.HasQuotas, facts.MissedWaitSeconds = hasQuotas, 9000
+		facts.RecordedWaiting = &metrics.RecordedWaiting{OtherShare: 0.9, OtherCause: metrics.WaitedForLimits}
+		if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 20)).steps.concern(); got != want {
+			t.Errorf("with quotas %v, the concern is %v", hasQuotas, got)
+		}
+	}
+}
+
+func TestRealWaitingForNodesLeadsOverATradeOff(t *testing.T) {
+	const onMoreNodes = "ith 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h."
+	for share, want := range map[float64]string{0.7: "More GPUs are the largest lever: w" + onMoreNodes, 0.3: "instead of 30m. W" + onMoreNodes} {
+		today := withDelays("gang", metrics.DefaultStep, 100, 30)
+		p95 := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, NodesShare: share}
+		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
+		if got := strings.Join(Conclusion(besideKubernetes(today, withDelays("gang", metrics.PackingStep, 85, 36))), " "); !strings.Contains(got, want) {
+			t.Error(got)
+		}
+	}
+}
+
+func TestAnUnclearCauseNamesTheLargestOne(t *testing.T) {
+	for share, want := range map[float64]string{0.4: "look at maintenance and outages", 0.2: "find out why jobs waited"} {
+		got := UnclearCause(&metrics.RecordedWaiting{NodesShare: 0.3, OtherCause: metrics.WaitedForOutages, CauseShare: share})
+		if !strings.HasPrefix(got, want) {
+			t.Error(got)
+		}
+	}
+}
+
+func TestASmallRiseOfTheOtherDelayIsNamed(t *testing.T) {
+	for work, want := range map[float64]string{108: "; but with it, work finishes 1.8h late instead of 1.7h", 101: ""} {
+		rows := besideKubernetes(withDelays("gang", metrics.DefaultStep, 100, 30), withDelays("gang", metrics.PackingStep, work, 20)).steps.All
+		if got := UnnamedCost(rows[0], rows[1]); got != want {
+			t.Errorf("with a work delay of %v minutes: %q", work, got)
 		}
 	}
 }

@@ -67,6 +67,16 @@ func drawbackOf(before, after *Candidate) string {
 	return ""
 }
 
+// UnnamedCost continues the Gain of a change with a mean delay that rises, although too little to lose. It returns "" if there is none.
+func UnnamedCost(before, after *Candidate) string {
+	for _, metric := range []string{metrics.JobDelay, metrics.WorkDelay} {
+		if after.trades(metric, before) && drawbackOf(before, after) == "" {
+			return "; but with it, " + changeOf(metric, before, after)
+		}
+	}
+	return ""
+}
+
 // Blocking is a clause on a candidate with Interventions.
 func (c *Candidate) Blocking() string {
 	counts := observations(metrics.Interventions, c.Runs...)

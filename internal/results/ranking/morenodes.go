@@ -42,7 +42,7 @@ func (s *Steps) lacksGPUs() bool {
 		return !isLucky && (row.HasFarLowerMean(first) || canBeChosen && farLowerDelay(row, first) != "")
 	}
 	staysLate := !slices.ContainsFunc(s.Rows(), helpsMuch) || s.nodesOutdoTheVerdict()
-	if !isLate || !staysLate || !s.waitsForGPUs() || s.facts().MissedWaitSeconds > 0 {
+	if !isLate || !staysLate || !s.waitsForGPUs() || s.missesRealWaits() {
 		return false
 	}
 	if s.facts().MoreNodes != nil && !s.moreNodesHelp(metrics.WorkDelay) {
@@ -78,7 +78,7 @@ func (s *Steps) nodesOutdoTheVerdict() bool {
 // moreNodesHelp reports whether the run on more nodes has a quarter less of a delay than the first step. It counts for
 // nothing if that delay rests on a guessed start, or is not the recorded one.
 func (s *Steps) moreNodesHelp(metric string) bool {
-	isInDoubt := s.OtherStart() != nil || s.facts().MissedWaitSeconds > 0
+	isInDoubt := s.OtherStart() != nil || s.missesRealWaits()
 	if s.facts().MoreNodes == nil || isInDoubt || !s.All[0].waitsLong() {
 		return false
 	}
@@ -111,16 +111,30 @@ func (s *Steps) moreNodesClause(metric string) string {
 	return ", or " + tableprint.Rounded(s.delayOnMoreNodes(metric)) + " with " + s.moreNodes()
 }
 
-// shortensRealWait reports whether more nodes surely do, although the first step matches that wait poorly.
+// missesRealWaits reports whether the log refutes the waits of the first step, or those that it has on more nodes.
+func (s *Steps) missesRealWaits() bool {
+	more := s.facts().MoreNodes
+	return s.facts().MissedWaitSeconds > 0 || more != nil && more.RealP95 != nil
+}
+
+// reallyLacksGPUs is lacksGPUs for steps that missesRealWaits. The log itself must then show the lack, and the rows offer no more than a trade-off.
+func (s *Steps) reallyLacksGPUs() bool {
+	return s.shortensRealWait() && s.facts().MoreNodes.RealP95.NodesShare > 0.5 && s.OffersOnlyATradeOff()
+}
+
+// shortensRealWait reports whether more nodes surely do, although the steps missesRealWaits.
 func (s *Steps) shortensRealWait() bool {
 	more := s.facts().MoreNodes
 	return more != nil && more.RealP95 != nil && more.RealP95.HighSeconds < (1-leastShare)*more.RealP95.RecordedSeconds
 }
 
 func (s *Steps) realWaitClause() string {
-	p95 := s.facts().MoreNodes.RealP95
-	return "with " + s.moreNodes() + ", the real p95 wait of " + tableprint.Rounded(p95.RecordedSeconds) + " would be " +
-		text.Span([]float64{p95.LowSeconds, p95.HighSeconds}, tableprint.Rounded)
+	return "with " + s.moreNodes() + ", " + RealWait(s.facts().MoreNodes.RealP95)
+}
+
+// RealWait is a clause on the range of a recorded p95 wait after a change.
+func RealWait(p95 *metrics.RealWait) string {
+	return "the real p95 wait of " + tableprint.Rounded(p95.RecordedSeconds) + " would be " + text.Span([]float64{p95.LowSeconds, p95.HighSeconds}, tableprint.Rounded)
 }
 
 // moreNodes names the nodes that the run on a larger cluster has added.
@@ -143,6 +157,9 @@ func (s *Steps) poolClause() string {
 // nodesInstead gives the work delay on more nodes, if they gain far more than the row of the headline, which has not named them.
 func (s *Steps) nodesInstead() string {
 	isNamed := s.concern() == tooFewGPUs || s.verdict() == nothingHelps
+	if !isNamed && s.shortensRealWait() {
+		return text.Sentence(s.realWaitClause())
+	}
 	if isNamed || !s.moreNodesHelp(metrics.WorkDelay) {
 		return ""
 	}

@@ -88,7 +88,7 @@ func (s *Steps) noGain() string {
 		return s.keepClause() + "; " + s.realWaitClause()
 	case s.verdict() == nothingHelps && recorded.IsMostlyForNodes():
 		return s.keepClause() + ": " + late + ", and " + realShareOfNodes(recorded) + " for lack of nodes"
-	case s.verdict() == nothingHelps && recorded != nil:
+	case s.verdict() == nothingHelps && recorded != nil && s.facts().MoreNodes != nil: // nor do they
 		return s.keepClause() + ", but " + UnclearCause(recorded)
 	case s.verdict() == nothingHelps && s.exactTimes != nil && s.exactTimes.HasFarLowerMean(first) && s.OtherStart() == nil:
 		return s.keepClause() + ": " + lateBetween(first, s.exactTimes.amount(metrics.WorkDelay)) + onTimeLimits
@@ -175,8 +175,8 @@ func (s *Steps) citesJobDelay() bool {
 
 func (s *Steps) proposalWith(gain string) string {
 	first, proposed := s.All[0], s.Proposed()
-	if cost := s.lengthenedDelay(); cost != "" && drawbackOf(first, proposed) == "" {
-		gain += "; but with it, " + changeOf(cost, first, proposed)
+	if s.lengthenedDelay() != "" {
+		gain += UnnamedCost(first, proposed)
 	}
 	return s.action(proposed) + ": " + gain + s.guessClauseIf(s.RestsOnGuess())
 }

@@ -190,7 +190,8 @@ func (a *Answer) shortEffect() string {
 		if a.compared != nil { // it cites the same delay as run
 			gain = a.compared.Gain
 		}
-		return text.Sentence("in the whole log, " + gain(a.whole.today().shown(false), a.whole.advised().shown(false)))
+		today, advised := a.whole.today().shown(false), a.whole.advised().shown(false)
+		return text.Sentence("in the whole log, " + gain(today, advised) + ranking.UnnamedCost(today, advised))
 	case a.earlierJobsFareWorse():
 		return text.Sentence("for the last " + text.Count(a.HeldOutJobs, "job") + ", " + a.gain())
 	}

@@ -169,10 +169,10 @@ func (a *Answer) holdNotes() notice.List {
 }
 
 // realCauseNotes names the cause of real waiting that no trial has, as run does. It is the larger lever, unless the advice halves
-// the work delay.
+// the work delay of a cluster whose quotas or blocked gangs may be that cause.
 func (a *Answer) realCauseNotes() notice.List {
 	halvesDelay := a.Verdict == Change && 2*a.After.WorkDelay < a.Before.WorkDelay
-	if a.missedWaiting == nil || halvesDelay {
+	if a.missedWaiting == nil || halvesDelay && (a.hasQuotas || a.steps[0].needsOperator()) {
 		return nil
 	}
 	mean := a.Record.Pair("mean")

@@ -34,7 +34,8 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 
 	w := s.Waiting
 	recorded := &metrics.RecordedWaiting{NodesShare: w.Nodes, OtherShare: w.Limits + w.Outages + w.Held, InOrder: s.InOrder}
-	switch max(w.Limits, w.Outages, w.Held) {
+	recorded.CauseShare = max(w.Limits, w.Outages, w.Held)
+	switch recorded.CauseShare {
 	case w.Held:
 		recorded.OtherCause = metrics.WaitedWithRoom
 	case w.Limits:

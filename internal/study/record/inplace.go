@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/topology"
@@ -49,15 +50,27 @@ func FitOf(ctx context.Context, s *scenario.Scenario) (Fit, error) {
 	if err != nil {
 		return Fit{}, err
 	}
-	return Fit{ReferenceOf(s), WaitsOf(outcomes[0].Measure())}, nil
+	return FitOfRun(s, outcomes[0].Measure()), nil
 }
+
+// FitOfRun is FitOf for a run of the scenario that has been made.
+func FitOfRun(s *scenario.Scenario, run *metrics.Run) Fit { return Fit{ReferenceOf(s), WaitsOf(run)} }
 
 // Matches reports whether run would report no poor match.
 func (f Fit) Matches() bool { return f.log.Mismatch([]Waits{f.waits}) == nil }
 
 // OverstatesWaits reports whether the match is poor, and the real jobs waited less.
-func (f Fit) OverstatesWaits() bool {
-	return !f.Matches() && f.log.waits.mean != nil && f.waits.mean != nil && *f.waits.mean > *f.log.waits.mean
+func (f Fit) OverstatesWaits() bool { return !f.Matches() && f.excessSeconds() > 0 }
+
+// UnderstatesWaits reports whether the match is poor, and the real jobs waited longer.
+func (f Fit) UnderstatesWaits() bool { return !f.Matches() && f.excessSeconds() < 0 }
+
+// excessSeconds is the simulated mean wait less the recorded one, or 0 if either is unknown.
+func (f Fit) excessSeconds() float64 {
+	if f.waits.mean == nil || f.log.waits.mean == nil {
+		return 0
+	}
+	return *f.waits.mean - *f.log.waits.mean
 }
 
 // IsCloserThan reports whether the run is clearly closer to the recorded waits than another.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -72,12 +72,32 @@ func TestWaitingInStrictOrderIsNoFloor(t *testing.T) {
 	}
 }
 
-func TestTheQuotasAtWhichJobsWaitedAreAskedFor(t *testing.T) {
+func TestAPeakCountsOnlyIfJobsWaitedAtIt(t *testing.T) {
 	const other = "%[1]d,1,16,0,b\n"
-	if notes := QuotasInLog(daily(t, twoJobs(7200)+other, "")); len(notes) != 1 || !strings.Contains(notes[0].Text, "waited at a=8 GPUs") {
-		t.Errorf("after waits at a peak: %v", notes)
+	if peaks := PeaksOf(daily(t, twoJobs(7200)+other, "")); peaks == nil || !slices.Equal(peaks.Pairs, []string{"a=8", "b=16"}) {
+		t.Errorf("after waits at a peak: %v", peaks)
 	}
-	if notes := QuotasInLog(daily(t, twoJobs(600)+other, "")); notes != nil {
-		t.Errorf("after waits below the peak: %v", notes)
+	if peaks := PeaksOf(daily(t, twoJobs(600)+other, "")); peaks != nil {
+		t.Errorf("after waits below the peak: %v", peaks)
+	}
+}
+
+// The replay has the second job's wait in both logs. In one, that job really lacked nodes, and in the other it had room.
+func TestTheLogRefutesAShortWaitOnMoreNodes(t *testing.T) {
+	for _, c := range []struct {
+		rows      string
+		isRefuted bool
+	}{
+		{"%[1]d,2,320,0,a\n%[1]d,2,8,7200,a\n", false},
+		{"%[1]d,2,320,14400,a\n%[1]d,2,8,0,a\n", true},
+	} {
+		s := daily(t, c.rows, "")
+		today, err := replay(t.Context(), s, false, 1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if wait := RealP95(s, today, 0); (wait != nil) != c.isRefuted {
+			t.Errorf("%q: %+v", c.rows, wait)
+		}
 	}
 }

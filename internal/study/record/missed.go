@@ -4,6 +4,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // MissedWaiting says why the jobs of a scenario's log waited, for a run that matches it poorly. The notes have the same in words.
@@ -27,4 +28,24 @@ func MissedWaiting(s *scenario.Scenario, mean Pair) (*metrics.RecordedWaiting, n
 		return nil, append(smaller, shares)
 	}
 	return a.Recorded(), notice.List{shares}
+}
+
+// RealP95 corrects a p95 wait in seconds, simulated on more nodes, as a plan does. today is the run of the scenario. The result is nil
+// unless the log shows why its jobs waited, and refutes either today's run or that wait.
+func RealP95(s *scenario.Scenario, today study.Outcome, simulated float64) *metrics.RealWait {
+	fit := FitOfRun(s, today.Measure())
+	if fit.log.MeanWait() == 0 || !CanAudit(s) {
+		return nil
+	}
+	r := &Record{Policy: today.Label, fewestGPUs: FewestGPUs(s.Config)}
+	r.compare(s, today.Result, allWaits())
+	r.measureTerms(s, today)
+
+	p95 := MetricOf("p95")
+	wait, isKnown := r.Estimate(p95, simulated)
+	if !isKnown || fit.Matches() && !(Pair{wait.Low, simulated}).TooShort() {
+		return nil
+	}
+	recorded, _ := r.OfGPUJobs(p95)
+	return &metrics.RealWait{RecordedSeconds: recorded, LowSeconds: wait.Low, HighSeconds: wait.High, NodesShare: r.audit.Waiting.Nodes}
 }

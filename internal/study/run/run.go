@@ -58,9 +58,6 @@ func explainMissedWait(s *scenario.Scenario, d *report.Document) (notes notice.L
 	facts := first.Runs[0].Setup.Step
 	facts.MissedWaitSeconds = *recorded.Mean
 	facts.RecordedWaiting, notes = record.MissedWaiting(s, record.Pair{Recorded: *recorded.Mean, Predicted: first.Amount(record.MetricOf("mean"))})
-	if steps.MissesRecordedWaits() {
-		notes.Add(record.QuotasInLog(s)...)
-	}
 	return notes
 }
 
@@ -129,7 +126,7 @@ func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	if d.Steps == nil { // the range comes before the figure of one start
 		a.Brief.Headline = slices.Concat(findings.Only(notice.OtherStart).Sentences(), a.Brief.Headline)
 	}
-	if quotas := findings.Only(record.EvidentQuotas); quotas != nil { // they are the cause that the headline can only ask for
+	if quotas := findings.Only(evidentQuotas); quotas != nil { // the table lacks them, and so is not today's cluster
 		a.Brief.Headline, a.Brief.Reasons = quotas.Sentences(), slices.Concat(a.Brief.Headline, a.Brief.Reasons)
 	}
 	return a

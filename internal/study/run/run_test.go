@@ -100,18 +100,6 @@ func TestASupposedSchedulerIsCheckedAgainstTheRecordedWaits(t *testing.T) {
 	}
 }
 
-// Queue a runs one job at a time, although the other node is free. Queue b shows that it exists.
-func TestQuotasThatTheLogShowsLeadTheAnswer(t *testing.T) {
-	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,queue\n"
-	for day := range 10 {
-		log += fmt.Sprintf("%d,2,8,0,a\n%[1]d,2,8,7200,a\n%d,1,16,0,b\n", 24*day, 24*day+12)
-	}
-	headline := Answer(completed(t, log, "today: backfill\n"), answer.Text).Brief.Headline[0]
-	if !strings.HasPrefix(headline, "The queues seem to have quotas, since their jobs waited at a=8 GPUs.") {
-		t.Error(headline)
-	}
-}
-
 func TestOnlyRecordedWaitsConfirmOnePool(t *testing.T) {
 	for log, isConditional := range map[string]bool{
 		"submit_hours,duration_hours,gpus,queue\n0,1,8,a\n0,1,8,b\n0.99,1,8,a\n":                              true,

@@ -45,7 +45,7 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	if err := checkNearbySizes(ctx, s, compared, opts); err != nil {
 		return err
 	}
-	if err := addMoreNodes(ctx, s, compared, opts); err != nil {
+	if err := addMoreNodes(ctx, s, compared, firstStepOf(owner), opts); err != nil {
 		return err
 	}
 	return addProbes(ctx, s, compared, opts)

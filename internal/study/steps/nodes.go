@@ -17,7 +17,7 @@ import (
 
 // addMoreNodes runs the first step on a quarter more nodes, if its jobs mainly lack GPUs and no change cures that.
 // The answer can then say what that lever gives. How many to buy is for a plan to decide.
-func addMoreNodes(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, opts study.Options) error {
+func addMoreNodes(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, today *study.Outcome, opts study.Options) error {
 	if !compared.LeavesLackOfGPUs() {
 		return nil
 	}
@@ -31,31 +31,11 @@ func addMoreNodes(ctx context.Context, s *scenario.Scenario, compared *ranking.S
 		WorkDelaySeconds: row.Amount(metrics.WorkDelay),
 		JobDelaySeconds:  row.Amount(metrics.JobDelay),
 	}
+	if s.Today().IsKnown() {
+		more.RealP95 = record.RealP95(s, *today, row.Amount(record.MetricOf("p95")))
+	}
 	compared.All[0].Runs[0].Setup.Step.MoreNodes = more
-	more.RealP95, err = realP95(ctx, s, compared.All[0], row)
-	return err
-}
-
-// realP95 corrects the p95 wait of a row by the record, as a plan does. It is nil unless today's row matches the record poorly, and
-// that shows why jobs waited.
-func realP95(ctx context.Context, s *scenario.Scenario, today, row *ranking.Candidate) (*metrics.RealWait, error) {
-	log := record.ReferenceOf(s)
-	if log.MeanWait() == 0 || log.Mismatch([]record.Waits{record.WaitsOf(today.Runs[0])}) == nil {
-		return nil, nil
-	}
-	own, err := only(s, today.Label())
-	if err != nil {
-		return nil, err
-	}
-	r, err := record.Of(ctx, own, nil)
-	if !r.IsAudited() {
-		return nil, err
-	}
-
-	p95 := record.MetricOf("p95")
-	wait, _ := r.Estimate(p95, row.Amount(p95))
-	recorded, _ := r.OfGPUJobs(p95)
-	return &metrics.RealWait{RecordedSeconds: recorded, LowSeconds: wait.Low, HighSeconds: wait.High}, nil
+	return nil
 }
 
 // checkNearbySizes repeats a proposal of topology, which is hard to undo, with one node fewer and one more. Replays hardly

@@ -7,7 +7,10 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
+
+// This file makes the runs on today's cluster that a sweep of sizes needs beside its cells.
 
 // Replays is the number that a comparison takes without being asked, so that chance does not decide it.
 const Replays = 5
@@ -27,6 +30,28 @@ func LeverNote(ctx context.Context, s *scenario.Scenario, label string) (notice.
 		return notice.List{notice.Warning(notice.LeverToday, "on today's nodes, no change of the scheduler is a clear gain").Weighing(notice.Background)}, nil
 	}
 	return notice.List{notice.Doubt(notice.LeverToday, "on today's nodes, %s", compared.Proposal())}, nil
+}
+
+// RealWaitNote corrects the p95 wait in seconds that a policy of a small log has on more nodes, if the log refutes it. Otherwise it is nil.
+func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes int, p95 float64) (notice.List, error) {
+	if s.Config.NumJobs() > quickJobs || !record.CanAudit(s) {
+		return nil, nil
+	}
+	own, err := only(s, label)
+	if err != nil {
+		return nil, err
+	}
+	today, err := study.Run(ctx, own.Config, study.Choices(own), study.Options{})
+	if err != nil {
+		return nil, err
+	}
+
+	wait := record.RealP95(own, today[0], p95)
+	if wait == nil {
+		return nil, nil
+	}
+	return notice.List{notice.Doubt(notice.RealWait, "on %d nodes, %s; %.0f%% of the real waiting was clearly for lack of nodes",
+		nodes, ranking.RealWait(wait), 100*wait.NodesShare)}, nil
 }
 
 // isClearChange reports whether some steps propose a change that needs no further run, and is worth its risk.

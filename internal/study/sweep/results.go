@@ -47,11 +47,13 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if mismatch := s.mismatch(p.log); mismatch != nil {
 		s.Warnings.Add(append(mismatch, p.explainMissedWait(s)...)...)
 	}
-	notes, err := p.checkToday(ctx, s)
-	if err != nil {
-		return nil, err
+	for _, check := range []func(context.Context, *Sweep) (notice.List, error){p.checkToday, p.checkLargest} {
+		notes, err := check(ctx, s)
+		if err != nil {
+			return nil, err
+		}
+		s.Warnings.Add(notes...)
 	}
-	s.Warnings.Add(notes...)
 
 	finding, err := s.Finding(s.cells(), answer.Text)
 	if err != nil {
@@ -112,7 +114,8 @@ func (p *Plan) produces(s *Sweep) bool {
 		own.Today.MatchesRecord = s.Today.MatchesRecord
 	}
 	beforeRuns := func(warnings notice.List) []string {
-		return warnings.Without(notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook).Strings()
+		return warnings.Without(notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
+			notice.LeverToday, notice.RealWait).Strings()
 	}
 	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(beforeRuns(own.Warnings), beforeRuns(s.Warnings))
 	own.Assumptions, own.Warnings = s.Assumptions, s.Warnings

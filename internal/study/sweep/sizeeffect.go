@@ -18,7 +18,9 @@ import (
 func (f *Finding) noWorth() []string {
 	base, lines := f.centralSteps(), f.linesBySize()
 	sentences := []string{f.effectOfSize()}
-	if first := base.whole.BeforeBuying(); first != "" {
+	if real := f.grid.Warnings.Only(notice.RealWait); real != nil && !base.whole.MissesRecordedWaits() {
+		sentences = append(real.Sentences(), sentences...)
+	} else if first := base.whole.BeforeBuying(); first != "" {
 		sentences = slices.Insert(sentences, 0, first)
 	}
 	if faster := base.whole.FasterScheduler(); faster != "" && !base.whole.HasUntriedTimeLimits() {
@@ -72,7 +74,7 @@ func (g *pointGrid) onlySizesSentences(points []*point) []string {
 	sizes := lists.Map(points, func(p *point) sized { return sized{text.Count(p.cells[0].Nodes, "node"), &p.Candidate} })
 	today := slices.IndexFunc(points, g.isTodaysSize)
 	effect := "On " + sizes[today].name + ", " + delayBySize(sizes, today) + g.quotaClause() + "."
-	sentences := append(g.Warnings.Only(notice.OtherStart).Sentences(), effect)
+	sentences := append(g.Warnings.Only(notice.OtherStart, notice.RealWait).Sentences(), effect)
 
 	lever := g.Warnings.Only(notice.LeverToday)
 	if lever == nil && g.quotaClause() != "" && sizes[today].row.WaitsForQuota() {

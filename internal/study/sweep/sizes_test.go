@@ -110,8 +110,12 @@ matrix: {nodes: [4, 5]}`, log, policy), "v1.0.0")
 		}
 		dir := t.TempDir()
 		run(t, p, Options{Dir: dir})
-		if brief := written(t, finish(t, p, dir), "brief"); strings.Contains(brief, "> On today's nodes, pack pods") != spreads {
+		results := finish(t, p, dir)
+		if brief := written(t, results, "brief"); strings.Contains(brief, "> On today's nodes, pack pods") != spreads {
 			t.Error(brief)
+		}
+		if !p.produces(results) {
+			t.Error("the note makes the results seem to be those of another study")
 		}
 	}
 }

@@ -69,7 +69,7 @@ func TestASweepSaysHowManyNodesAStepIsWorth(t *testing.T) {
 		{spreadPods, "nodes=2,4,5 workload.jobs[0].count=2,4", []string{"On 2 nodes, packing is worth 2 to 3 nodes."}},
 		{spreadPods, "nodes=2,4,5 workload.jobs[0].count=2,3", []string{"On 2 nodes with count=2, packing is worth at most 2 nodes."}},
 		{spreadPods, "seed=1,2", []string{"> Pack pods", "\n+ packing "}},
-		{withGang, "nodes=1,3,6", []string{"On 6 nodes, packing spares 3 to 4 nodes", "With up to 8 GPUs, 1 job"}},
+		{withGang, "nodes=1,3,6", []string{"> On 6 nodes, work finishes 0s late", "On 6 nodes, packing spares 3 to 4 nodes", "With up to 8 GPUs, 1 job"}},
 	} {
 		brief := briefOfSteps(t, c.scenario, strings.Fields(c.vary)...)
 		for _, want := range c.want {
@@ -162,6 +162,22 @@ func TestASweepLeadsWithTheRealWaitingThatItLacks(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "of the real waiting was clearly for lack of nodes.", "Poor match")
+}
+
+// Each day, one job lacks a node for two hours, and another really waited for one hour on an idle cluster.
+func TestASweepOfSizesLeadsWithTheWaitThatTheLogLeaves(t *testing.T) {
+	t.Chdir(t.TempDir())
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for day := range 20 {
+		log += fmt.Sprintf("%d,2,16,0\n%[1]d,2,8,7200\n%d,1,8,3600\n", 24*day, 24*day+12)
+	}
+	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
+  workload: {trace: log.csv}}`
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "On 3 nodes, the real p95 wait of 2.0h would be 60m to 1.2h;")
 }
 
 // Packed, the small pods let the whole-node job start at once, and the short ones then wait behind it.

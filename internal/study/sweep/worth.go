@@ -244,7 +244,9 @@ func (f *Finding) worthSentences() (sentences []string) {
 		}
 		sentences = append(sentences, verdict)
 	}
-	if len(all) > 0 && (len(measured) == 0 || f.partsSayLittle(measured)) { // no other sentence says what the sizes do
+	if len(measured) > 0 && base.whole.LittleIsAtStake() { // the room comes from the low load, and not from the step
+		sentences = slices.Insert(sentences, 0, f.effectOfSize())
+	} else if len(all) > 0 && (len(measured) == 0 || f.partsSayLittle(measured)) { // no other sentence says what the sizes do
 		sentences = append(sentences, f.effectOfSize())
 	}
 	if len(measured) > 0 && f.quotasMatter() {
