@@ -66,7 +66,7 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 	meter := progress.Start(cmd.ErrOrStderr(), "simulating the log")
 	defer meter.Stop()
 	options := forDecisions
-	options.noWhatIfs, options.proposesChanges = true, false // a backtest asks whether the cluster had these settings
+	options.noWhatIfs, options.proposesChanges = true, nil // a backtest asks whether the cluster had these settings
 	in, err := f.start.load(cmd, options)
 	if err != nil {
 		return err

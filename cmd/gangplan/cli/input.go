@@ -33,7 +33,7 @@ type inputFlags struct {
 	recorded      []string
 	fairness      fairnessFlags
 	acceptLoad    bool
-	assumed       []string // why these flags are not those of the command
+	inPlace       []string // the sentences of the changes that load has found
 
 	draft    *staging.Draft     // nil unless the command makes its own input for --out
 	imported *kubernetes.Import // nil unless the input is a dump of Kubernetes

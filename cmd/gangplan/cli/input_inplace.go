@@ -1,11 +1,13 @@
 package cli
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 
 	"github.com/spf13/cobra"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -17,17 +19,19 @@ import (
 
 // load is loadAsGiven, with the changes that the log shows to be in place if the command asks for that.
 func (f *inputFlags) load(cmd *cobra.Command, o loadOptions) (*loaded, error) {
-	in, err := f.loadAsGiven(cmd, o)
-	isLeftOpen := o.proposesChanges && !slices.ContainsFunc(f.set, statesSetup.MatchString)
-	if err != nil || !isLeftOpen || in.generated == nil || f.checkLasting(cmd) != nil || f.trace == "-" {
-		return in, err
+	if o.kept != nil && f.isLogAlone() { // all runs of a folder must have one cluster
+		flags := *f
+		flags.inPlace = lists.Filter(o.kept.Assumed, isChangeInPlace)
+		return flags.loadAsGiven(cmd, o)
 	}
-	if !record.HasWaits(in.generated.Scenario.Config) {
-		return in, nil
+
+	in, err := f.loadAsGiven(cmd, o)
+	if err != nil || !f.mayLackChanges(cmd, in) || o.proposesChanges == nil || !o.proposesChanges(in) {
+		return in, err
 	}
 
 	today := &setup{flags: *f, loaded: in}
-	today, err = today.withSharedQuotas(cmd, o)
+	today, err = today.withBorrowing(cmd, o)
 	if err == nil {
 		today, err = today.withPacking(cmd, o)
 	}
@@ -37,7 +41,21 @@ func (f *inputFlags) load(cmd *cobra.Command, o loadOptions) (*loaded, error) {
 	return today.loaded, nil
 }
 
-var statesSetup = regexp.MustCompile(`^(packing|polic|queues|slurm|today)`)
+func isChangeInPlace(sentence string) bool {
+	return notice.ParseStated(sentence).Code == notice.ChangeInPlace
+}
+
+// mayLackChanges reports whether the input is a log with start times that can be read again, and no --set describes its scheduler.
+func (f *inputFlags) mayLackChanges(cmd *cobra.Command, in *loaded) bool {
+	canReadAgain := f.trace != "-" && f.checkLasting(cmd) == nil
+	hasStarts := in.generated != nil && record.HasWaits(in.generated.Scenario.Config)
+	return canReadAgain && hasStarts && !slices.ContainsFunc(f.set, statesSetup.MatchString)
+}
+
+var statesSetup = regexp.MustCompile(`^(packing|polic|queues|cohorts|flavors|localQueues|scale\.quota|slurm|today)`)
+
+// always is the loadOptions.proposesChanges of a command whose flags decide that.
+func always(proposes bool) func(*loaded) bool { return func(*loaded) bool { return proposes } }
 
 // A setup is one reading of the flags.
 type setup struct {
@@ -45,8 +63,9 @@ type setup struct {
 	*loaded
 }
 
-// withSharedQuotas drops the quotas if the logged jobs ran above them, and one pool fits their waits better.
-func (given *setup) withSharedQuotas(cmd *cobra.Command, o loadOptions) (*setup, error) {
+// withBorrowing lets the queues borrow if the logged jobs ran above their quotas, and that fits their waits better. If it leaves
+// out much of the real waiting, some quota is more likely to be wrong.
+func (given *setup) withBorrowing(cmd *cobra.Command, o loadOptions) (*setup, error) {
 	if given.flags.quotas == "" || given.flags.quotas == "none" {
 		return given, nil
 	}
@@ -59,13 +78,9 @@ func (given *setup) withSharedQuotas(cmd *cobra.Command, o loadOptions) (*setup,
 		return nil, err
 	}
 
-	flags := given.flags
-	flags.quotas = "none"
-	pooled, pooledFit, err := flags.tryAssuming(cmd, o, notice.QueuesBorrowText)
-	if err != nil || !pooledFit.IsCloserThan(fit) {
-		return given, err
-	}
-	return pooled, nil
+	return given.try(cmd, o, notice.QueuesBorrowText, func(borrowing record.Fit) bool {
+		return borrowing.IsCloserThan(fit) && !borrowing.UnderstatesWaits()
+	})
 }
 
 // withPacking turns packing on if the simulated waits are far too long without it, and match with it.
@@ -82,30 +97,39 @@ func (given *setup) withPacking(cmd *cobra.Command, o loadOptions) (*setup, erro
 		return given, err
 	}
 
-	flags := given.flags
-	flags.fairness.packing = true
-	packed, packedFit, err := flags.tryAssuming(cmd, o, notice.PacksPodsText)
-	if err != nil || !packedFit.Matches() || !packedFit.IsCloserThan(fit) {
-		return given, err
-	}
-	return packed, nil
+	return given.try(cmd, o, notice.PacksPodsText, func(packed record.Fit) bool { return packed.Matches() && packed.IsCloserThan(fit) })
 }
 
-// tryAssuming loads and runs a copy of the flags, whose scenario then states why it differs from the command.
-func (f inputFlags) tryAssuming(cmd *cobra.Command, o loadOptions, sentence string) (*setup, record.Fit, error) {
-	f.assumed = append(slices.Clone(f.assumed), sentence)
-	in, err := f.loadAsGiven(cmd, o)
+// try returns the setup with the change of a sentence if its run is accepted, and otherwise the given one.
+func (given *setup) try(cmd *cobra.Command, o loadOptions, change string, accepts func(record.Fit) bool) (*setup, error) {
+	changed := &setup{flags: given.flags}
+	changed.flags.inPlace = append(slices.Clone(given.flags.inPlace), change)
+	in, err := changed.flags.loadAsGiven(cmd, o)
 	if err != nil {
-		return nil, record.Fit{}, err
+		return nil, err
 	}
+	changed.loaded = in
 
-	tried := &setup{flags: f, loaded: in}
-	s := tried.asLogged(cmd)
+	s := changed.asLogged(cmd)
 	if s == nil {
-		return tried, record.Fit{}, nil
+		return given, nil
 	}
 	fit, err := record.FitOf(cmd.Context(), s)
-	return tried, fit, err
+	if err != nil || !accepts(fit) {
+		return given, err
+	}
+	return changed, nil
+}
+
+// withChangesInPlace makes those of some sentences in a file that has its queues, and states the sentences there.
+func withChangesInPlace(base *file.File, sentences []string) (*file.File, error) {
+	pairs := []string{"assumed", file.Block(slices.Concat(base.Assumed, sentences))}
+	if slices.Contains(sentences, notice.QueuesBorrowText) {
+		for i := range base.Queues {
+			pairs = append(pairs, fmt.Sprintf("queues[%d].cohort", i), "shared")
+		}
+	}
+	return record.With(base, pairs...)
 }
 
 // asLogged returns today's cluster with its own scheduler alone. It is nil if the command has yet to complete or refuse that.
@@ -116,9 +140,4 @@ func (given *setup) asLogged(cmd *cobra.Command) *scenario.Scenario {
 		return nil
 	}
 	return s
-}
-
-// withAssumed returns a file that also states some sentences.
-func withAssumed(base *file.File, sentences ...string) (*file.File, error) {
-	return record.With(base, "assumed", file.Block(slices.Concat(base.Assumed, sentences)))
 }

@@ -31,7 +31,7 @@ func TestNoCommandAdvisesAChangeThatTheLogShowsToBeInPlace(t *testing.T) {
 	commands := []string{"run", "run --steps", "advise --accept-load", "plan --accept-load", "sweep --vary nodes=4,5 --plots=false --out sizes"}
 	for _, c := range []struct{ flags, note, change string }{
 		{"--policy kueue --quotas none", "The scheduler packs pods here", "ack pods onto|ack jobs|Advised"},
-		{"--policy backfill --quotas a=2,b=8", "The queues share one pool here", "borrow"},
+		{"--policy backfill --quotas a=2,b=30", "The queues borrow here", "Let the queues|borrowing|Advised"},
 	} {
 		for _, command := range commands {
 			brief := oneLineBrief(t, command+" log.csv --nodes 4x8 "+c.flags)
@@ -50,9 +50,40 @@ func TestTheFlagsStandUnlessTheLogRefutesThem(t *testing.T) {
 	}
 
 	writeDays(t, true)
-	for _, flags := range []string{"--packing=false", "--steps=false", "--out runs"} {
+	for _, flags := range []string{"--packing=false", "--steps=false", "--out runs", "--set scale.load=1.1"} {
 		if brief := oneLineBrief(t, line+flags); strings.Contains(brief, " here, since") {
 			t.Errorf("%s: %s", flags, brief)
 		}
+	}
+}
+
+func TestQueuesThatBorrowKeepTheirNames(t *testing.T) {
+	writeDays(t, true)
+	brief := oneLineBrief(t, "size log.csv --nodes 4x8 --policy backfill --quotas a=2,b=30 --accept-load --target queue.b.wait.p95_seconds<=30m")
+	if !strings.Contains(brief, "The queues borrow here") {
+		t.Error(brief)
+	}
+}
+
+func TestStoredRunsKeepTheChangesInPlace(t *testing.T) {
+	writeDays(t, true)
+	const line = "run log.csv --nodes 4x8 --quotas a=2,b=30 --out runs "
+	for _, command := range []string{line + "--policy backfill --steps", line + "--policy volcano", "run -f runs"} {
+		if brief := oneLineBrief(t, command); !strings.Contains(brief, "> The queues borrow here") {
+			t.Errorf("%s: %s", command, brief)
+		}
+	}
+}
+
+// Queue a really has eight GPUs, and waits at them.
+func TestOneWrongQuotaDoesNotPassForBorrowing(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,queue,recorded_wait_seconds\n"
+	for day := range 10 {
+		log += fmt.Sprintf("%d,1,4,a,0\n%[1]d,1,4,a,0\n%[1]d,1,4,a,3600\n%[1]d,1,4,a,3600\n%[1]d,1,8,b,0\n", 24*day)
+	}
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", log)
+	if brief := oneLineBrief(t, "run log.csv --nodes 4x8 --policy backfill --quotas a=4,b=24"); !strings.Contains(brief, "Let the queues borrow") {
+		t.Error(brief)
 	}
 }

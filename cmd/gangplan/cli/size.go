@@ -150,7 +150,7 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	options := forDecisions
 	options.growsQuotas = f.vary == nil // as in a plan
 	options.asksAboutNetwork = slices.ContainsFunc(slices.Concat(f.vary, f.targets), ofNetwork.MatchString)
-	options.proposesChanges = !slices.ContainsFunc(f.vary, statesSetup.MatchString)
+	options.proposesChanges = always(!slices.ContainsFunc(f.vary, statesSetup.MatchString))
 	in, err := f.start.load(cmd, options)
 	if err != nil {
 		return nil, err

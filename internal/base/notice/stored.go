@@ -38,7 +38,7 @@ func ParseStated(sentence string) Note {
 	n.Code = Stated
 	for _, k := range known {
 		if strings.HasPrefix(sentence, k.Text) {
-			n.Code, n.Weight, n.Remedy = k.Code, k.Weight, k.Remedy
+			n.Code, n.Weight, n.Short = k.Code, k.Weight, k.Short
 		}
 	}
 	return n
@@ -55,7 +55,7 @@ const GuessedModelsText = "this answer rests on guessed training models, and sup
 
 // These are stated by a scenario that has a change which only its log shows.
 const (
-	QueuesBorrowText = "the queues share one pool here, since the log's jobs ran above their quotas"
+	QueuesBorrowText = "the queues borrow here, since the log's jobs ran above their quotas"
 	PacksPodsText    = "the scheduler packs pods here, since only that matches the recorded waits"
 )
 
@@ -81,8 +81,8 @@ var known = []Note{
 	{Code: SyntheticWorkload, Weight: StopsAnswer, Text: "guessed: there is no output of sacct"},
 	{Code: GuessedModels, Weight: MayReverse, Text: GuessedModelsText},
 	{Code: OneQueue, Text: OneQueueText},
-	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText, Remedy: "the scenario of init keeps them"},
-	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText, Remedy: "--packing=false says that it spreads them"},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText, Short: "The scheduler packs pods here, since only that matches the recorded waits; if yours spreads them, give --packing=false."},
 }
 
 func parse(sentence string) Note {
@@ -127,7 +127,7 @@ func weightOfNotice(sentence string) Weight {
 	return max(weighed(sentence).Weight, MayChange)
 }
 
-// heavy has a phrase of each note that a release put into the headline. A new note needs none.
+// heavy has a phrase of each note that a release put into the headline, and of each such assumption of a stored run. Any other new note needs none.
 var heavy = []Note{
 	{Weight: StopsAnswer, Text: "of the GPU-hours: the jobs are synthetic"},
 	{Weight: StopsAnswer, Text: "no job has a GPU, since PAI's instance table"},
@@ -143,6 +143,8 @@ var heavy = []Note{
 	{Code: "pool-ignores-terms", Weight: MayReverse, Text: "the pool does not see these constraints"},
 	{Code: "many-guessed-durations", Weight: MayReverse, Text: "of the work rests on guessed run times"},
 	{Code: "short-warm-start", Weight: MayReverse, Text: "the warm start has only the "},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText},
 	{Code: PoorMatch, Weight: MayReverse, Text: "poor match with the log: "},
 	{Code: LateWork, Weight: MayReverse, Text: "of the log's work lies after its last submission"},
 	{Code: LogExceedsCluster, Weight: MayReverse, Text: "the log's recorded starts need more than the cluster's"},
