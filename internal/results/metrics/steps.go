@@ -97,7 +97,8 @@ type RealWait struct {
 	RecordedSeconds float64 `json:"recorded_seconds"`
 	LowSeconds      float64 `json:"low_seconds"`
 	HighSeconds     float64 `json:"high_seconds"`
-	NodesShare      float64 `json:"nodes_share"` // of all recorded waiting
+
+	Waiting RecordedWaiting `json:"waiting"`
 }
 
 // OtherStart is the answer of the steps with a warm start in place of an empty one, or the reverse.
@@ -112,7 +113,7 @@ type OtherStart struct {
 	IsWarm       bool `json:"warm,omitempty"`
 	// AdvisesOtherwise says that it proposes another row than the table, or none.
 	AdvisesOtherwise bool `json:"advises_otherwise,omitempty"`
-	// IsHarmed says that the change which the table proposes lengthens the work delay.
+	// IsHarmed says that the change which the table proposes lengthens a delay.
 	IsHarmed bool `json:"harmed"`
 }
 

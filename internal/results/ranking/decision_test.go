@@ -467,7 +467,8 @@ func TestAPoorMatchStillGivesTheRangeOfMoreNodes(t *testing.T) {
 		today := fromToday("gang", metrics.DefaultStep, 60)
 		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 600})
 		today.Setup.Step.MissedWaitSeconds = 1500
-		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: high}}
+		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: high,
+			Waiting: metrics.RecordedWaiting{NodesShare: 0.7}}}
 		if got := besideKubernetes(today).steps.Headline()[0]; got != want {
 			t.Error(got)
 		}
@@ -504,7 +505,7 @@ func TestRealWaitingForNodesLeadsOverATradeOff(t *testing.T) {
 	const onMoreNodes = "ith 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h."
 	for share, want := range map[float64]string{0.7: "More GPUs are the largest lever: w" + onMoreNodes, 0.3: "instead of 30m. W" + onMoreNodes} {
 		today := withDelays("gang", metrics.DefaultStep, 100, 30)
-		p95 := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, NodesShare: share}
+		p95 := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: metrics.RecordedWaiting{NodesShare: share}}
 		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
 		if got := strings.Join(Conclusion(besideKubernetes(today, withDelays("gang", metrics.PackingStep, 85, 36))), " "); !strings.Contains(got, want) {
 			t.Error(got)
@@ -526,6 +527,24 @@ func TestASmallRiseOfTheOtherDelayIsNamed(t *testing.T) {
 		rows := besideKubernetes(withDelays("gang", metrics.DefaultStep, 100, 30), withDelays("gang", metrics.PackingStep, work, 20)).steps.All
 		if got := UnnamedCost(rows[0], rows[1]); got != want {
 			t.Errorf("with a work delay of %v minutes: %q", work, got)
+		}
+	}
+}
+
+func TestWaitingWithoutAMainCauseComesBeforeMoreNodes(t *testing.T) {
+	today := fromToday("gang", metrics.DefaultStep, 60)
+	p95 := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: metrics.RecordedWaiting{NodesShare: 0.4}}
+	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
+	wantConclusion(t, besideKubernetes(today),
+		"Keep the scheduler, but before you buy, find out why jobs waited: only 40% of the real waiting was clearly for lack of nodes. "+
+			"With 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h.")
+}
+
+func TestADrawbackOfAFewMinutesIsNotLarge(t *testing.T) {
+	for job, want := range map[float64]bool{6: false, 20: true} {
+		rows := besideKubernetes(withDelays("gang", metrics.DefaultStep, 100, 3), withDelays("gang", metrics.PackingStep, 60, job)).steps.All
+		if !HasDrawback(rows[0], rows[1]) || HasLargeDrawback(rows[0], rows[1]) != want {
+			t.Errorf("with a job delay of %v minutes: %v", job, !want)
 		}
 	}
 }

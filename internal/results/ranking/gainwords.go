@@ -28,6 +28,8 @@ func changeOf(metric string, before, after *Candidate) string {
 func Gain(before, after *Candidate) (gain string) {
 	c := compared(after, before)
 	switch {
+	case c.Outright && c.Undone == A && after.mostUndoneJobs() == 0 && before.mostUndoneJobs() > 0:
+		return fmt.Sprintf("all jobs then finish, while %s (%s GPU-hours) never can now", jobs(before.mostUndoneJobs()), hours(before.amount(metrics.UndoneWork)))
 	case c.Outright && c.Undone == A:
 		return fmt.Sprintf("%s GPU-hours stay undone instead of %s", hours(after.amount(metrics.UndoneWork)), hours(before.amount(metrics.UndoneWork)))
 	case c.WorkDelay == A:
@@ -52,6 +54,11 @@ func Harm(today, change *Candidate) string { return changeOf(change.harmedDelay(
 
 // HasDrawback reports whether the Gain of a change names a measure in which it loses.
 func HasDrawback(before, after *Candidate) bool { return drawbackOf(before, after) != "" }
+
+// HasLargeDrawback reports whether a change HasDrawback, and that is more than a few minutes of delay.
+func HasLargeDrawback(before, after *Candidate) bool {
+	return HasDrawback(before, after) && (before.largerGain(after) > fewMinutes || compared(after, before).Undone == B)
+}
 
 // drawbackOf continues a clause on a gain with the measure in which the change loses. It returns "" if there is none.
 func drawbackOf(before, after *Candidate) string {

@@ -119,13 +119,22 @@ func (s *Steps) missesRealWaits() bool {
 
 // reallyLacksGPUs is lacksGPUs for steps that missesRealWaits. The log itself must then show the lack, and the rows offer no more than a trade-off.
 func (s *Steps) reallyLacksGPUs() bool {
-	return s.shortensRealWait() && s.facts().MoreNodes.RealP95.NodesShare > 0.5 && s.OffersOnlyATradeOff()
+	return s.shortensRealWait() && s.facts().MoreNodes.RealP95.Waiting.IsMostlyForNodes() && s.OffersOnlyATradeOff()
 }
 
 // shortensRealWait reports whether more nodes surely do, although the steps missesRealWaits.
 func (s *Steps) shortensRealWait() bool {
 	more := s.facts().MoreNodes
 	return more != nil && more.RealP95 != nil && more.RealP95.HighSeconds < (1-leastShare)*more.RealP95.RecordedSeconds
+}
+
+// unclearWaiting returns the recorded waiting if it refutes the run on more nodes, and was not mainly for nodes. Otherwise it is nil.
+func (s *Steps) unclearWaiting() *metrics.RecordedWaiting {
+	more := s.facts().MoreNodes
+	if more == nil || more.RealP95 == nil || more.RealP95.Waiting.IsMostlyForNodes() {
+		return nil
+	}
+	return &more.RealP95.Waiting
 }
 
 func (s *Steps) realWaitClause() string {
@@ -157,7 +166,7 @@ func (s *Steps) poolClause() string {
 // nodesInstead gives the work delay on more nodes, if they gain far more than the row of the headline, which has not named them.
 func (s *Steps) nodesInstead() string {
 	isNamed := s.concern() == tooFewGPUs || s.verdict() == nothingHelps
-	if !isNamed && s.shortensRealWait() {
+	if s.shortensRealWait() && (!isNamed || s.unclearWaiting() != nil) {
 		return text.Sentence(s.realWaitClause())
 	}
 	if isNamed || !s.moreNodesHelp(metrics.WorkDelay) {

@@ -66,14 +66,15 @@ func (s *Steps) startClause() string {
 	case !other.AdvisesOtherwise:
 		return ", after " + startNoun(!other.IsWarm) + " start"
 	}
-	return ", if the cluster started " + startWord(!other.IsWarm)
+	return ", if " + StartPremise(!other.IsWarm)
 }
 
-func startWord(isWarm bool) string {
+// StartPremise is a clause on what a start assumes. Every real cluster was busy, so that word alone would pass for a fact.
+func StartPremise(isWarm bool) string {
 	if isWarm {
-		return "busy"
+		return "earlier weeks were as busy"
 	}
-	return "empty"
+	return "the cluster started empty"
 }
 
 func startNoun(isWarm bool) string {

@@ -183,7 +183,7 @@ func (s *Steps) remainingWait() string {
 	switch {
 	case proposed != s.All[0]: // today's cause may be another one
 		subject = "With the change, jobs"
-	case s.facts().MissedWaitSeconds > 0: // so may the real one
+	case s.missesRealWaits(): // so may the real one
 		subject = "In the replay, jobs"
 	case s.OtherStart() != nil:
 		subject = "With the table's start, jobs"

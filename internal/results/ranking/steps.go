@@ -145,21 +145,21 @@ func (c *Candidate) comesCloseTo(later, first *Candidate) bool {
 	gainOf := func(step *Candidate) float64 { return first.amount(metrics.WorkDelay) - step.amount(metrics.WorkDelay) }
 	hasMostOfTheGain := c.hasLessMeanDelay(first) && gainOf(c) > clearShare*gainOf(later)
 	againstFirst := compared(c, first)
-	isFarBehind := c.yieldsTo(later) && !c.lacksOnlySomeJobDelay(later, first) && !c.leavesLittleTo(later, first)
-	hasDrawback := isFarBehind || againstFirst.JobDelay == B || againstFirst.Undone == B
-	return hasMostOfTheGain && !hasDrawback
+	if againstFirst.JobDelay == B || againstFirst.Undone == B {
+		return false
+	}
+	if c.leavesLittleTo(later) {
+		return hasMostOfTheGain || prevails(c, first)
+	}
+	return hasMostOfTheGain && (!c.yieldsTo(later) || c.lacksOnlySomeJobDelay(later, first))
 }
 
-// leavesLittleTo reports whether a later step is topology, which is hard to undo, and adds under five minutes or a tenth of
-// its gain to either delay of this one. Without a known scheduler nobody acts on the answer yet, and the best step stands.
-func (c *Candidate) leavesLittleTo(later, first *Candidate) bool {
-	addsLittle := func(metric string) bool {
-		added := c.amount(metric) - later.amount(metric)
-		return added < max(fewMinutes, leastShare*(first.amount(metric)-later.amount(metric)))
-	}
+// leavesLittleTo reports whether a later step is topology, and adds too little to this one for a change that is hard to undo.
+// Without a known scheduler nobody acts on the answer yet, and the best step stands.
+func (c *Candidate) leavesLittleTo(later *Candidate) bool {
 	hasOtherFaults := c.Interventions() > 0 || compared(later, c).Undone == A
 	isTopology := later.Step() == metrics.TopologyStep && later.step().Start == metrics.AtToday
-	return isTopology && addsLittle(metrics.WorkDelay) && addsLittle(metrics.JobDelay) && !hasOtherFaults
+	return isTopology && !later.OutweighsRisk(c) && !hasOtherFaults
 }
 
 // lacksOnlySomeJobDelay reports whether a later step is better in nothing but the job delay, and this one has most of

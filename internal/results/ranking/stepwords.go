@@ -58,7 +58,7 @@ func (s *Steps) VerdictClause() string {
 	case onlyTradeOff:
 		return s.rivalTradeOff()
 	case startDecides:
-		return s.Lateness() + ", and a change clearly helps only if the cluster started " + startWord(s.OtherStart().IsWarm)
+		return s.Lateness() + ", and a change clearly helps only if " + StartPremise(s.OtherStart().IsWarm)
 	case unclearGain:
 		than := " than " + first.Name
 		if s.IsConditional() { // the condition has named it
@@ -84,12 +84,12 @@ func (s *Steps) noGain() string {
 		return "with these quotas, " + noStepHelps + "; advise tries other limits"
 	case first.amount("preemptions") > 0:
 		return "with these priorities, " + noStepHelps
+	case s.verdict() == nothingHelps && s.unclearWaiting() != nil:
+		return s.keepClause() + ", but before you buy, " + UnclearCause(s.unclearWaiting())
 	case s.verdict() == nothingHelps && s.shortensRealWait():
 		return s.keepClause() + "; " + s.realWaitClause()
 	case s.verdict() == nothingHelps && recorded.IsMostlyForNodes():
 		return s.keepClause() + ": " + late + ", and " + realShareOfNodes(recorded) + " for lack of nodes"
-	case s.verdict() == nothingHelps && recorded != nil && s.facts().MoreNodes != nil: // nor do they
-		return s.keepClause() + ", but " + UnclearCause(recorded)
 	case s.verdict() == nothingHelps && s.exactTimes != nil && s.exactTimes.HasFarLowerMean(first) && s.OtherStart() == nil:
 		return s.keepClause() + ": " + lateBetween(first, s.exactTimes.amount(metrics.WorkDelay)) + onTimeLimits
 	case s.verdict() == nothingHelps && s.moreNodesHelp(s.lateMetric()):

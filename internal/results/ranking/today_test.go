@@ -137,7 +137,7 @@ func TestTheOtherStartGivesARangeAndNoPrice(t *testing.T) {
 func TestAChangeThatOnlyOneStartNeedsIsConditional(t *testing.T) {
 	for other, want := range map[*metrics.OtherStart]string{
 		{}:                                     "instead of 50m, after a busy start.",
-		{AdvisesOtherwise: true}:               "instead of 50m, if the cluster started busy.",
+		{AdvisesOtherwise: true}:               "instead of 50m, if earlier weeks were as busy.",
 		{AdvisesOtherwise: true, IsWarm: true}: "instead of 50m, if the cluster started empty.",
 	} {
 		today := fromToday("gang", metrics.DefaultStep, 50)
@@ -274,10 +274,11 @@ func TestTwoLeversThatEachWinOneDelayAreProposedTogether(t *testing.T) {
 	}
 }
 
-func TestTopologyIsNotNeededForTheLastTenthOfAGain(t *testing.T) {
+func TestTopologyMustTakeAQuarterOffAStepThatCanBeUndone(t *testing.T) {
 	for minutes, want := range map[[3]float64]metrics.StepName{
 		{1600, 430, 380}: metrics.PackingStep,
-		{700, 430, 380}:  metrics.TopologyStep,
+		{450, 350, 305}:  metrics.PackingStep,
+		{700, 430, 300}:  metrics.TopologyStep,
 		{10, 2, 0}:       metrics.PackingStep,
 	} {
 		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, minutes[0]), fromToday("gang", metrics.PackingStep, minutes[1]),

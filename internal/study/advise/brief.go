@@ -62,6 +62,9 @@ func (a *Answer) brief() *answer.Brief {
 	if a.LeadsWithRealCause() {
 		b.Headline = a.realCauseFirst()
 	}
+	if a.startDecides() {
+		b.Headline = slices.Insert(b.Headline, 0, "Do not act yet: this depends on what ran before the log.")
+	}
 	if a.leavesOnlyNodes() {
 		b.Headline = append(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
 	}
@@ -98,8 +101,14 @@ func (a *Answer) realCauseFirst() []string {
 
 // leavesOnlyNodes reports whether no setting helps jobs that wait long for GPUs, and no doubt about the log stands against that.
 func (a *Answer) leavesOnlyNodes() bool {
-	isInDoubt := a.Match == record.Poor || a.Limits != "" || a.otherStart != nil || a.LeadsWithRealCause()
-	return a.Verdict == Nothing && !isInDoubt && a.compared != nil && !a.compared.HasLever() && a.compared.LeavesLackOfGPUs()
+	isInDoubt := a.Limits != "" || a.otherStart != nil || a.LeadsWithRealCause()
+	switch {
+	case a.Verdict != Nothing || isInDoubt:
+		return false
+	case a.Match == record.Poor:
+		return a.missedWaiting.IsMostlyForNodes()
+	}
+	return a.compared != nil && !a.compared.HasLever() && a.compared.LeavesLackOfGPUs()
 }
 
 // leavesOutModels reports whether an answer without a change rests on jobs that cannot stall.

@@ -160,6 +160,9 @@ func losersText(losers []Loser) string {
 
 func (a *Answer) nothingSentences() []string {
 	today := a.todaysDelays()
+	if a.LeadsWithRealCause() {
+		return []string{"No setting helps in the simulation, which lacks that cause. " + today}
+	}
 	if !a.Before.hasDelay() && len(a.Tried) == 0 {
 		return []string{"Change nothing: jobs are hardly delayed under " + a.Policy + ". " + today}
 	}

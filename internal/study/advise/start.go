@@ -74,3 +74,11 @@ func (a *Answer) startNotes() notice.List {
 	return notice.List{notice.Doubt(notice.OtherStart, "%sthe work delay goes from %s to %s, and the job delay from %s to %s.",
 		opening, rounded(before.WorkDelay), rounded(after.WorkDelay), rounded(before.JobDelay), rounded(after.JobDelay))}
 }
+
+// startDecides reports whether the advised change lengthens a delay by over five minutes with the other start.
+func (a *Answer) startDecides() bool {
+	if a.otherStart == nil || a.Verdict != Change {
+		return false
+	}
+	return ranking.HasLargeDrawback(a.otherStart.today.shown(false), a.otherStart.advised.shown(false))
+}

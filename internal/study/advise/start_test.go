@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // Queue a has pairs of jobs, of which one waits for quota. Queue b ends the log with a job of some hours.
@@ -40,6 +41,19 @@ func TestAnAdviceIsTriedWithTheOtherStart(t *testing.T) {
 		isInDoubt := len(notes.Where(notice.Note.InHeadline)) > 0
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") || isInDoubt != c.isInDoubt {
 			t.Errorf("%+v: got %q, in the headline: %v", c, got, isInDoubt)
+		}
+	}
+}
+
+func TestAdviceThatIsATradeOffWithTheOtherStartIsNotToBeActedOn(t *testing.T) {
+	withDelays := func(workMinutes, jobMinutes float64) *trial {
+		values := metrics.Values{{Name: metrics.WorkDelay, Number: 60 * workMinutes}, {Name: metrics.JobDelay, Number: 60 * jobMinutes}}
+		return &trial{run: metrics.Run{Metrics: values}}
+	}
+	for jobMinutes, want := range map[float64]bool{60: false, 150: true} {
+		a := &Answer{Verdict: Change, otherStart: &otherStart{today: withDelays(240, 80), advised: withDelays(160, jobMinutes)}}
+		if a.startDecides() != want {
+			t.Errorf("with a job delay of %v minutes: %v", jobMinutes, !want)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -90,6 +91,10 @@ func (p *Plan) beforeBuying() string {
 	switch {
 	case buys && p.steps != nil && p.steps.today.TraceFormat != "" && p.Input.Seconds < day:
 		return "Before you buy, get a log of some weeks: this one lacks even a whole day."
+	case p.Kind == ChangeAndBuy && p.steps != nil && p.steps.needsLittleAsIs(p):
+		other := p.steps.asIs.result.OtherStart
+		return fmt.Sprintf("Before you change or buy anything, get a log that begins weeks earlier: after %s start, %s would do as they are.",
+			map[string]string{"warm": "a busy", "empty": "an empty"}[other.Start], text.Count(*other.Nodes, "node"))
 	case p.hasOnlyOptions() && hasNoMainCause && !simulationHasWaits:
 		return "Before you buy, " + ranking.UnclearCause(waiting) + "."
 	case !buys && !p.hasOnlyOptions(), waiting.Remedy() == "":
@@ -99,6 +104,12 @@ func (p *Plan) beforeBuying() string {
 		return "Before you buy, " + waiting.Remedy() + ": the p95 wait falls from " + tableprint.Rounded(p95.Recorded) + " to " + tableprint.Rounded(p95.Predicted) + "."
 	}
 	return "Before you buy, " + waiting.Remedy() + "."
+}
+
+// needsLittleAsIs reports whether the other start of the log spares the changes and a third of the purchase.
+func (s *steps) needsLittleAsIs(p *Plan) bool {
+	other := s.asIs.result.OtherStart
+	return other != nil && other.Nodes != nil && !p.BuysOffer() && 3*(*other.Nodes-p.Nodes.Today) <= 2**p.Nodes.ToBuy
 }
 
 // conditionalBrief gives the sizes and waits that hold if the queues have no limits. It advises no purchase, because more

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -157,6 +158,18 @@ func TestNodesAreTheLeverOnlyIfJobsReallyLackedThem(t *testing.T) {
 			Sizes: []Option{{Wait: audit.Range{Expected: 36000}}, helps}, Options: []Option{helps}}
 		if p.nodesAreTheLever() != want {
 			t.Errorf("with a share of %v: %v", share, !want)
+		}
+	}
+}
+
+func TestAPurchaseThatTheOtherStartSparesAsksForALongerLog(t *testing.T) {
+	for nodes, isSpared := range map[int]bool{55: true, 62: false} {
+		p := &Plan{Kind: ChangeAndBuy, Nodes: Nodes{Today: 54, ToBuy: new(9)}, Choice: &size.Choice{}}
+		p.Input.Seconds = 1e6
+		result := &size.PolicyResult{OtherStart: &size.OtherStart{Start: "empty", Nodes: &nodes}}
+		p.steps = &steps{today: &scenario.Scenario{}, asIs: &sizing{result: result}}
+		if got := p.beforeBuying(); strings.Contains(got, "after an empty start, 55 nodes would do") != isSpared || (got != "") != isSpared {
+			t.Errorf("with %d nodes: %q", nodes, got)
 		}
 	}
 }

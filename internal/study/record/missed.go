@@ -43,9 +43,11 @@ func RealP95(s *scenario.Scenario, today study.Outcome, simulated float64) *metr
 
 	p95 := MetricOf("p95")
 	wait, isKnown := r.Estimate(p95, simulated)
-	if !isKnown || fit.Matches() && !(Pair{wait.Low, simulated}).TooShort() {
+	if !isKnown || !r.audit.HasWaiting() || fit.Matches() && !(Pair{wait.Low, simulated}).TooShort() {
 		return nil
 	}
 	recorded, _ := r.OfGPUJobs(p95)
-	return &metrics.RealWait{RecordedSeconds: recorded, LowSeconds: wait.Low, HighSeconds: wait.High, NodesShare: r.audit.Waiting.Nodes}
+	waiting := *r.audit.Recorded()
+	waiting.InOrder = waiting.InOrder && fit.UnderstatesWaits() // otherwise the run has that order too
+	return &metrics.RealWait{RecordedSeconds: recorded, LowSeconds: wait.Low, HighSeconds: wait.High, Waiting: waiting}
 }

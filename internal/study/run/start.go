@@ -45,7 +45,7 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 	if err != nil {
 		return err
 	}
-	isHarmed := tried != nil && tried.Harms(otherSteps.All[0])
+	isHarmed := tried != nil && (tried.Harms(otherSteps.All[0]) || becomesTradeOff(ownSteps.All[0], ownSteps.Reached(), otherSteps.All[0], tried))
 	hasLikeDelay := !ranking.DifferTwofold(todaysDelay(ownSteps), todaysDelay(otherSteps))
 	agrees := sameStep && hasLikeDelay && !isHarmed
 	isMinorGuess := s.Config.Warm && !s.Warnings.Has(notice.LateWork) && !steps.HasMuchGuessedWork(s)
@@ -87,6 +87,11 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 	s.Warnings = append(s.Warnings.Without(notice.LateWork), note)
 	renewNotes(s, outcomes)
 	return nil
+}
+
+// becomesTradeOff reports whether a change has a drawback only with the other start.
+func becomesTradeOff(today, changed, otherToday, otherChanged *ranking.Candidate) bool {
+	return ranking.HasLargeDrawback(otherToday, otherChanged) && !ranking.HasDrawback(today, changed)
 }
 
 // CheckStartOfOne is CheckStart for a scenario without steps. It does nothing unless that has one policy.

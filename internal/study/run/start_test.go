@@ -49,7 +49,7 @@ func TestCheckStartKeepsTheWarningInTheHeadlineOnlyIfTheAnswerChanges(t *testing
 		inHeadline     bool
 	}{
 		// Spread, the carried jobs leave no node whole.
-		{4, "empty", "warm", "late, and a change clearly helps only if the cluster started busy", "If the cluster was busy when the log began, pack pods", true},
+		{4, "empty", "warm", "late, and a change clearly helps only if earlier weeks were as busy", "If the cluster was busy when the log began, pack pods", true},
 		{4, "warm", "empty", "pack pods", "If the cluster was empty when the log began, no step gains much", true},
 		{8, "empty", "warm", "keep it: work finishes 0s late", "no step gains much: work finishes 0s late", false},
 	} {
@@ -174,5 +174,20 @@ func TestOnePolicyOpensWithTheRangeOfBothStarts(t *testing.T) {
 		if got := Answer(Complete(s, outcomes, nil), answer.Text).Brief.Headline[0]; !strings.HasPrefix(got, want) {
 			t.Errorf("%d hosts: %s", hosts, got)
 		}
+	}
+}
+
+func TestAChangeThatIsATradeOffWithBothStartsDoesNotDependOnThem(t *testing.T) {
+	row := func(workMinutes, jobMinutes float64) *ranking.Candidate {
+		values := metrics.Values{{Name: metrics.WorkDelay, Number: 60 * workMinutes}, {Name: metrics.JobDelay, Number: 60 * jobMinutes}}
+		return &ranking.Candidate{Runs: []*metrics.Run{{Metrics: values}}}
+	}
+	today, gain, tradeOff := row(240, 80), row(160, 60), row(160, 150)
+
+	if !becomesTradeOff(today, gain, today, tradeOff) {
+		t.Error("a drawback with the other start alone is ignored")
+	}
+	if becomesTradeOff(today, tradeOff, today, tradeOff) || becomesTradeOff(today, gain, today, gain) {
+		t.Error("the start decides although both agree")
 	}
 }

@@ -2,6 +2,7 @@ package steps
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -50,8 +51,14 @@ func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes
 	if wait == nil {
 		return nil, nil
 	}
-	return notice.List{notice.Doubt(notice.RealWait, "on %d nodes, %s; %.0f%% of the real waiting was clearly for lack of nodes",
-		nodes, ranking.RealWait(wait), 100*wait.NodesShare)}, nil
+	outcome := fmt.Sprintf("on %d nodes, %s", nodes, ranking.RealWait(wait))
+	switch waiting := &wait.Waiting; {
+	case waiting.InOrder:
+		outcome = "before you buy, " + waiting.Remedy() + "; " + outcome
+	case !waiting.IsMostlyForNodes():
+		outcome = "before you buy, " + ranking.UnclearCause(waiting) + "; " + outcome
+	}
+	return notice.List{notice.Doubt(notice.RealWait, "%s", outcome)}, nil
 }
 
 // isClearChange reports whether some steps propose a change that needs no further run, and is worth its risk.

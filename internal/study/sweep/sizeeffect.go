@@ -18,8 +18,8 @@ import (
 func (f *Finding) noWorth() []string {
 	base, lines := f.centralSteps(), f.linesBySize()
 	sentences := []string{f.effectOfSize()}
-	if real := f.grid.Warnings.Only(notice.RealWait); real != nil && !base.whole.MissesRecordedWaits() {
-		sentences = append(real.Sentences(), sentences...)
+	if corrected := f.grid.Warnings.Only(notice.RealWait); corrected != nil {
+		sentences = append(corrected.Sentences(), sentences...)
 	} else if first := base.whole.BeforeBuying(); first != "" {
 		sentences = slices.Insert(sentences, 0, first)
 	}

@@ -177,7 +177,7 @@ func TestASweepOfSizesLeadsWithTheWaitThatTheLogLeaves(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "On 3 nodes, the real p95 wait of 2.0h would be 60m to 1.2h;")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "On 3 nodes, the real p95 wait of 2.0h would be 60m to 1.2h.")
 }
 
 // Packed, the small pods let the whole-node job start at once, and the short ones then wait behind it.
@@ -306,7 +306,7 @@ func TestAChangeThatOnlyGuessedJobsNeedSaysSoAtOnce(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   workload: {trace: log.csv, start: warm}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "On 2 nodes, work finishes 0s to 30h late, depending on what ran before the log.",
-		"On 2 nodes, packing is worth at most 1 node, if the cluster started busy.")
+		"On 2 nodes, packing is worth at most 1 node, if earlier weeks were as busy.")
 
 	// Two more such jobs within the log make packing pay after an empty start too.
 	log += strings.Repeat("36001,36000,1\n", 2)

@@ -155,9 +155,9 @@ func (f *Finding) conditions(withQuotas, withModels bool) string {
 	}
 	switch other := f.otherStart(); {
 	case other != nil && !other.IsWarm:
-		conditions = append(conditions, "the cluster started busy")
+		conditions = append(conditions, ranking.StartPremise(true))
 	case other != nil, f.sizes.looksDown() && f.grid.Warnings.Has(notice.LateWork): // a busy start spares fewer
-		conditions = append(conditions, "the cluster started empty")
+		conditions = append(conditions, ranking.StartPremise(false))
 	}
 
 	if conditions == nil {
