@@ -89,7 +89,7 @@ func StartLegend(other *metrics.OtherStart) []string {
 	if other == nil {
 		return nil
 	}
-	return []string{"The table has " + startNoun(!other.IsWarm) + " start; a log that begins weeks earlier would settle it."}
+	return []string{"The table has " + startNoun(!other.IsWarm) + " start; the real mean wait (--recorded mean=TIME) or a longer log can settle it."}
 }
 
 // StartSpan ends a clause on the delays of both starts, in seconds, and names the start that the rest of an answer has.

@@ -54,7 +54,7 @@ func (s *Steps) VerdictClause() string {
 	case luckyGain:
 		return "the gain of topology is chance: " + s.Lateness() + ", but no sooner with one node fewer or more"
 	case harmsWithOtherStart:
-		return "it depends on what ran before the log whether to " + s.ownProposal()
+		return "it depends on what ran before the log whether to " + s.action(s.Proposed()) + ": today, " + s.todaysLateness()
 	case onlyTradeOff:
 		return s.rivalTradeOff()
 	case startDecides:
@@ -220,8 +220,11 @@ func (s *Steps) Lateness() string {
 		}
 		return changeOf(metric, first, proposed)
 	}
+	return s.todaysLateness()
+}
 
-	other := s.OtherStart()
+func (s *Steps) todaysLateness() string {
+	first, metric, other := s.All[0], s.lateMetric(), s.OtherStart()
 	if other == nil {
 		return lateBy(metric, first)
 	}

@@ -153,7 +153,7 @@ func TestAChangeThatHarmsWithTheOtherStartIsNoOrder(t *testing.T) {
 	today := fromToday("gang", metrics.DefaultStep, 20)
 	today.Setup.Step.OtherStart = &metrics.OtherStart{IsHarmed: true}
 	wantConclusion(t, besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)),
-		"It depends on what ran before the log whether to pack pods onto few nodes: work finishes 10m late instead of 20m.")
+		"It depends on what ran before the log whether to pack pods onto few nodes: today, work finishes 0s to 20m late.")
 }
 
 func TestAReplayWithoutTheRealWaitsKeepsNoScheduler(t *testing.T) {

@@ -19,11 +19,13 @@ const (
 	discardedWork  notice.Code = "discarded-work"
 	managedObjects notice.Code = "managed-objects"
 	blockedGangs   notice.Code = "blocked-gangs"
-	tradeOff       notice.Code = "trade-off"
 	makeTogether   notice.Code = "make-together"
 	smallGain      notice.Code = "small-gain"
 	realCause      notice.Code = "real-cause"
 )
+
+// TradeOffNote is the code of the note on a candidate that shortens one delay and lengthens the other.
+const TradeOffNote notice.Code = "trade-off"
 
 // check decides the notes of a search that has ended. limits are those of record.LimitsOf.
 func (a *Answer) check(limits notice.List) notice.List {
@@ -233,7 +235,7 @@ const tooShort = "This log is too short to tell."
 func (a *Answer) tradeOffNotes() (notes notice.List) {
 	for _, t := range a.lastTrials(TradeOff) {
 		name, before, after := label(t.Name, t.Includes), t.Before, t.After
-		notes.Add(notice.Warning(tradeOff, "Adding %s is a trade-off, which is yours to decide: where it was tried, the work delay %s, "+
+		notes.Add(notice.Warning(TradeOffNote, "Adding %s is a trade-off, which is yours to decide: where it was tried, the work delay %s, "+
 			"and the job delay %s.", name, movement(before.WorkDelay, after.WorkDelay), movement(before.JobDelay, after.JobDelay)).
 			WithShort("%s %s is a trade-off: the work delay goes from %s to %s, and the job delay from %s to %s.", a.addingIn(t.Stage),
 				name, rounded(before.WorkDelay), rounded(after.WorkDelay), rounded(before.JobDelay), rounded(after.JobDelay)))

@@ -52,7 +52,7 @@ func (a *Answer) conclude() {
 	case Unranked:
 		a.Sentences = []string{"No advice is possible. " + a.whyUnranked}
 	}
-	a.Sentences = slices.Concat(a.quote(notice.Deadlocks, realCause), a.withRecord(a.Sentences), a.quote(tradeOff, smallGain, notice.Untried))
+	a.Sentences = slices.Concat(a.quote(notice.Deadlocks, realCause), a.withRecord(a.Sentences), a.quote(TradeOffNote, smallGain, notice.Untried))
 	a.Sentences = append(a.Sentences, a.notes.Where(notice.Note.InHeadline).NotIn(a.Sentences...).Sentences()...)
 	a.Headline = len(a.Sentences)
 	a.Sentences = append(a.Sentences, a.scriptSentences()...)

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // brief presents the plan on one screen.
@@ -28,6 +29,9 @@ func (p *Plan) brief() *answer.Brief {
 	if p.BeforeBuying != "" {
 		brief.Headline, brief.KeepsLeadShort = []string{p.BeforeBuying, p.Decision}, true
 		brief.Reasons = p.Reasons
+	}
+	if p.restsOnStart() {
+		brief.Headline[1] = "If " + ranking.StartPremise(p.steps.today.Config.Warm) + ", " + asClause(p.Decision)
 	}
 	if p.nodesAreTheLever() { // no doubt about the figures may displace that
 		brief.Headline = append(brief.Headline, "Nodes are the lever: "+p.Explanation())
@@ -87,29 +91,48 @@ func (p *Plan) beforeBuying() string {
 		}
 	}
 
-	hasNoMainCause := waiting != nil && waiting.Remedy() == "" && !waiting.IsMostlyForNodes()
+	offersNodes := buys || p.hasOnlyOptions()
 	switch {
 	case buys && p.steps != nil && p.steps.today.TraceFormat != "" && p.Input.Seconds < day:
 		return "Before you buy, get a log of some weeks: this one lacks even a whole day."
-	case p.Kind == ChangeAndBuy && p.steps != nil && p.steps.needsLittleAsIs(p):
+	case p.restsOnStart():
 		other := p.steps.asIs.result.OtherStart
 		return fmt.Sprintf("Before you change or buy anything, get a log that begins weeks earlier: after %s start, %s would do as they are.",
 			map[string]string{"warm": "a busy", "empty": "an empty"}[other.Start], text.Count(*other.Nodes, "node"))
-	case p.hasOnlyOptions() && hasNoMainCause && !simulationHasWaits:
-		return "Before you buy, " + ranking.UnclearCause(waiting) + "."
-	case !buys && !p.hasOnlyOptions(), waiting.Remedy() == "":
+	case !offersNodes || waiting == nil:
 		return ""
 	case waiting.InOrder: // the simulation has that remedy
 		p95 := p.Record.Pair("p95")
 		return "Before you buy, " + waiting.Remedy() + ": the p95 wait falls from " + tableprint.Rounded(p95.Recorded) + " to " + tableprint.Rounded(p95.Predicted) + "."
 	}
-	return "Before you buy, " + waiting.Remedy() + "."
+
+	if peaks := p.peaks(); peaks != nil && !simulationHasWaits {
+		return fmt.Sprintf("Before you buy, check whether the %ss are limited to %s GPUs: nodes alone do not help then.", peaks.Kind, text.Few(peaks.Pairs, 4))
+	}
+	switch {
+	case waiting.Remedy() != "":
+		return "Before you buy, " + waiting.Remedy() + "."
+	case !waiting.IsMostlyForNodes() && !simulationHasWaits:
+		return "Before you buy, " + ranking.UnclearCause(waiting) + "."
+	}
+	return ""
 }
 
-// needsLittleAsIs reports whether the other start of the log spares the changes and a third of the purchase.
-func (s *steps) needsLittleAsIs(p *Plan) bool {
-	other := s.asIs.result.OtherStart
-	return other != nil && other.Nodes != nil && !p.BuysOffer() && 3*(*other.Nodes-p.Nodes.Today) <= 2**p.Nodes.ToBuy
+// peaks is record.PeaksOf for today's cluster.
+func (p *Plan) peaks() *record.Peaks {
+	if p.steps == nil {
+		return nil
+	}
+	return record.PeaksOf(p.steps.today)
+}
+
+// restsOnStart reports whether the other start of the log spares the changes and a third of the purchase.
+func (p *Plan) restsOnStart() bool {
+	if p.Kind != ChangeAndBuy || p.steps == nil || p.BuysOffer() {
+		return false
+	}
+	other := p.steps.asIs.result.OtherStart
+	return other != nil && other.Nodes != nil && 3*(*other.Nodes-p.Nodes.Today) <= 2**p.Nodes.ToBuy
 }
 
 // conditionalBrief gives the sizes and waits that hold if the queues have no limits. It advises no purchase, because more

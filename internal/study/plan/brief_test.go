@@ -95,7 +95,7 @@ func TestWhatTheLogShowsComesBeforeAPurchase(t *testing.T) {
 	}{
 		{Plan{Kind: Buy, Summary: held}, "Before you buy, look for limits, reservations or drained nodes."},
 		{Plan{Kind: Keep, Summary: held}, ""},
-		{Plan{Kind: Options, Summary: unclear, Record: recordOf(9000, 900)}, "Before you buy, find out why jobs waited: only 30% of the real waiting was clearly for lack of nodes."},
+		{Plan{Kind: Buy, Summary: unclear, Record: recordOf(9000, 900)}, "Before you buy, find out why jobs waited: only 30% of the real waiting was clearly for lack of nodes."},
 		{Plan{Kind: Options, Summary: unclear, Record: recordOf(9000, 9000)}, ""},
 		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 900)}, "Before you buy, check the limits of users and queues."},
 		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 9000)}, ""},
@@ -171,5 +171,22 @@ func TestAPurchaseThatTheOtherStartSparesAsksForALongerLog(t *testing.T) {
 		if got := p.beforeBuying(); strings.Contains(got, "after an empty start, 55 nodes would do") != isSpared || (got != "") != isSpared {
 			t.Errorf("with %d nodes: %q", nodes, got)
 		}
+	}
+}
+
+// Queue a runs one job at a time, although a second node is free.
+func TestThePeaksAtWhichQueuesWaitedComeBeforeMoreNodes(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,queue\n"
+	for day := range 40 {
+		log += fmt.Sprintf("%d,2,8,0,a\n%[1]d,2,8,7200,a\n%d,1,32,0,b\n", 24*day, 24*day+12)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
+	if !strings.HasPrefix(p.BeforeBuying, "Before you buy, check whether the queues are limited to a=8, b=32 GPUs") {
+		t.Error(briefOf(t, p))
 	}
 }

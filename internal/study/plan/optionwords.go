@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -100,7 +101,7 @@ func (p *Plan) sizesDecision() string {
 	}
 
 	condition := "with " + p.ChangeName()
-	if p.ChangeName() == oneChange {
+	if p.ChangeName() == oneChange || len(advise.NamesOf(p.Changes)) > 1 {
 		condition = "if you " + actionOf(p.Changes)
 	}
 	if today := p.AsIs.waitAt(p.Nodes.Today); named[0].Wait.Expected > clearGain*today && len(parts) > 1 { // the changes pay only with more nodes

@@ -65,6 +65,11 @@ func (f Fit) OverstatesWaits() bool { return !f.Matches() && f.excessSeconds() >
 // UnderstatesWaits reports whether the match is poor, and the real jobs waited longer.
 func (f Fit) UnderstatesWaits() bool { return !f.Matches() && f.excessSeconds() < 0 }
 
+// LacksWaiting reports whether the mean wait is too short for a good match.
+func (f Fit) LacksWaiting() bool {
+	return f.excessSeconds() < 0 && Pair{*f.log.waits.mean, *f.waits.mean}.TooShort()
+}
+
 // excessSeconds is the simulated mean wait less the recorded one, or 0 if either is unknown.
 func (f Fit) excessSeconds() float64 {
 	if f.waits.mean == nil || f.log.waits.mean == nil {

@@ -16,14 +16,14 @@ import (
 // evidentQuotas is the code of the note of CheckQuotas.
 const evidentQuotas notice.Code = "evident-quotas"
 
-// CheckQuotas serves the steps of a log without quotas whose real waits were far longer. If its queues waited at their peaks, and
+// CheckQuotas serves the steps of a log without quotas whose real waits were longer. If its queues waited at their peaks, and
 // a replay with those as quotas matches, it adds the verdict of the steps from there to s and its outcomes. It then returns
 // the value of --quotas, and otherwise "". e is the evaluator of s.
 func CheckQuotas(ctx context.Context, e *study.Evaluator, s *scenario.Scenario, outcomes []study.Outcome, opts study.Options) (string, error) {
 	// 1. The replay must lack waiting that the log shows to be at peaks.
 	label := s.Today().Policy
 	today := outcomeOf(outcomes, label)
-	if !s.Parsed().Steps || today == nil || !record.FitOfRun(s, today.Measure()).UnderstatesWaits() {
+	if !s.Parsed().Steps || today == nil || !record.FitOfRun(s, today.Measure()).LacksWaiting() {
 		return "", nil
 	}
 	peaks := record.PeaksOf(s)
