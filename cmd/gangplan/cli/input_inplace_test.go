@@ -87,3 +87,20 @@ func TestOneWrongQuotaDoesNotPassForBorrowing(t *testing.T) {
 		t.Error(brief)
 	}
 }
+
+// Queue a runs one job at a time, although further nodes are free.
+func TestEveryCommandLeadsToTheQuotasThatTheLogShows(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,queue\n"
+	for day := range 40 {
+		log += fmt.Sprintf("%d,2,8,0,a\n%[1]d,2,8,7200,a\n%d,1,32,0,b\n", 24*day, 24*day+12)
+	}
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", log)
+
+	const next = "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 --policy backfill"
+	for _, command := range []string{"run", "advise", "plan", "sweep --steps --vary nodes=4,5 --plots=false --out sizes"} {
+		if brief := oneLineBrief(t, command+" log.csv --nodes 4x8 --policy backfill"); !strings.Contains(brief, next) {
+			t.Errorf("%s: %s", command, brief)
+		}
+	}
+}

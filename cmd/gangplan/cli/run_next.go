@@ -65,8 +65,8 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	switch other := compared.OtherStart(); {
 	case record.CanBacktest(s) && !f.isWhatIf && isDistrusted:
 		return nextOnSameInput(cmd, "backtest", policy...)
-	case f.evidentQuotas != "": // the user can correct them there, and sees their match before any advice
-		return nextOnSameInput(cmd, "run", slices.Concat([]string{"--quotas", f.evidentQuotas}, policy, []string{"--steps"})...)
+	case f.evidentQuotas != "":
+		return stepsWithQuotas(cmd, f.evidentQuotas, cmp.Or(named, s.Today().Policy))
 	case s.Warnings.Has(run.FittingScheduler) && f.start.isLogAlone():
 		return nextOnSameInput(cmd, "run", "--policy", s.Today().Policy, "--steps")
 	case compared.WaitsForTimeLimits(): // any other command would decide without them
@@ -79,6 +79,12 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 		return nextOnSameInput(cmd, "advise", slices.Concat(startWithChange(s, compared), policy)...)
 	}
 	return nextOnSameInput(cmd, "advise", policy...)
+}
+
+// stepsWithQuotas returns the command that follows an answer whose log shows quotas. The user can correct them there, and
+// sees their match with the log before any advice.
+func stepsWithQuotas(cmd *cobra.Command, quotas, policy string) []string {
+	return nextOnSameInput(cmd, "run", "--quotas", quotas, "--policy", policy, "--steps")
 }
 
 // startWithChange returns the flags for the start with which the headline needs a change, the table's first, or for the one

@@ -1,5 +1,11 @@
 package metrics
 
+import (
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+)
+
 // A RecordedCause is one for which the jobs of a log waited although the cluster had GPUs for them.
 type RecordedCause string
 
@@ -29,20 +35,40 @@ type RecordedWaiting struct {
 	OtherCause RecordedCause `json:"other_cause"`           // the largest of those
 	CauseShare float64       `json:"cause_share,omitempty"` // of OtherCause
 
-	InOrder bool `json:"in_order,omitempty"` // hardly any job started before an earlier one
+	InOrder bool   `json:"in_order,omitempty"` // hardly any job started before an earlier one
+	Peaks   *Peaks `json:"peaks,omitempty"`    // nil unless the jobs waited at them, and the replay lacks that
+}
+
+// Peaks are the most GPUs that each group of a log has used.
+type Peaks struct {
+	Kind  string   `json:"kind"`  // "partition", "queue" or "account"
+	Pairs []string `json:"pairs"` // as NAME=GPUS
+}
+
+// String lists the first few.
+func (p *Peaks) String() string { return text.Few(p.Pairs, 4) }
+
+// Flag returns them as the value of --quotas.
+func (p *Peaks) Flag() string { return strings.Join(p.Pairs, ",") }
+
+// Remedy is an imperative clause.
+func (p *Peaks) Remedy() string {
+	return "check whether the " + p.Kind + "s are limited to " + p.String() + " GPUs"
 }
 
 // IsMostlyForNodes reports whether over half of the waiting was. w may be nil.
 func (w *RecordedWaiting) IsMostlyForNodes() bool { return w != nil && w.NodesShare > 0.5 }
 
 // Remedy is an imperative clause on what to do before any purchase, for a log whose waits a replay lacks. It is "" unless its jobs
-// started in strict order, or over half of their waiting had a cause that more nodes do not remove. w may be nil.
+// started in strict order or waited at Peaks, or over half of their waiting had a cause that more nodes do not remove. w may be nil.
 func (w *RecordedWaiting) Remedy() string {
 	switch {
 	case w == nil:
 		return ""
 	case w.InOrder:
 		return "let jobs pass a blocked one, as backfill does"
+	case w.Peaks != nil:
+		return w.Peaks.Remedy()
 	case w.OtherShare > 0.5:
 		return w.OtherCause.Remedy()
 	}

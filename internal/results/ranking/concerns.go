@@ -84,6 +84,8 @@ func RealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) st
 	switch {
 	case waiting.InOrder:
 		return waiting.Remedy() + ": none in the log did, and the mean wait falls from " + tableprint.Rounded(recorded) + " to " + tableprint.Rounded(simulated)
+	case waiting.Peaks != nil:
+		return waiting.Remedy() + ": jobs waited at those peaks, so borrowing may be the largest lever"
 	case waiting.IsMostlyForNodes():
 		return "look at the size of the cluster first: " + ofWaiting + " for lack of nodes"
 	case waiting.NodesShare < 0.005:
@@ -103,11 +105,15 @@ func (s *Steps) BeforeBuying() string {
 
 // UnclearCause is an imperative clause on real waiting that has no main cause.
 func UnclearCause(waiting *metrics.RecordedWaiting) string {
-	remedy := "find out why jobs waited"
-	if waiting.CauseShare > waiting.NodesShare {
-		remedy = waiting.OtherCause.Remedy()
+	const worthNaming = 0.1
+	fewForNodes := ": only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
+	switch {
+	case waiting.CauseShare > waiting.NodesShare:
+		return waiting.OtherCause.Remedy() + fewForNodes
+	case waiting.CauseShare >= worthNaming:
+		return "find out why jobs waited" + fewForNodes + ", and " + text.Number(100*waiting.CauseShare, 0) + "% " + waiting.OtherCause.Words()
 	}
-	return remedy + ": only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
+	return "find out why jobs waited" + fewForNodes
 }
 
 func realShareOfNodes(waiting *metrics.RecordedWaiting) string {

@@ -37,6 +37,8 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 		{unclear, 1000, "Check the limits of users and queues" + fewForNodes},
 		{unclear, 4000, "Keep the scheduler: work finishes 10m late."},
 		{metrics.RecordedWaiting{NodesShare: 1, InOrder: true}, 3000, "Let jobs pass a blocked one, as backfill does: none in the log did, and the mean wait falls from 2.5h to 50m."},
+		{metrics.RecordedWaiting{Peaks: &metrics.Peaks{Kind: "account", Pairs: []string{"a=8"}}}, 4000,
+			"Check whether the accounts are limited to a=8 GPUs: jobs waited at those peaks, so borrowing may be the largest lever."},
 		{forNodes, 1000, "Look at the size of the cluster first: 70% of the real waiting was for lack of nodes."},
 		{forNodes, 4000, "Keep the scheduler: work finishes 10m late, and 70% of the real waiting was for lack of nodes."},
 	} {
@@ -514,7 +516,7 @@ func TestRealWaitingForNodesLeadsOverATradeOff(t *testing.T) {
 }
 
 func TestAnUnclearCauseNamesTheLargestOne(t *testing.T) {
-	for share, want := range map[float64]string{0.4: "look at maintenance and outages", 0.2: "find out why jobs waited"} {
+	for share, want := range map[float64]string{0.4: "look at maintenance and outages", 0.2: "find out why jobs waited: only 30% of the real waiting was clearly for lack of nodes, and 20% for outages"} {
 		got := UnclearCause(&metrics.RecordedWaiting{NodesShare: 0.3, OtherCause: metrics.WaitedForOutages, CauseShare: share})
 		if !strings.HasPrefix(got, want) {
 			t.Error(got)
@@ -546,5 +548,18 @@ func TestADrawbackOfAFewMinutesIsNotLarge(t *testing.T) {
 		if !HasDrawback(rows[0], rows[1]) || HasLargeDrawback(rows[0], rows[1]) != want {
 			t.Errorf("with a job delay of %v minutes: %v", job, !want)
 		}
+	}
+}
+
+func TestRealWaitingForNodesLeadsOverAnotherScheduler(t *testing.T) {
+	today := withDelays("backfill", metrics.DefaultStep, 20, 60)
+	if steps := besideKubernetes(today).steps; !steps.pointsToOtherScheduler() {
+		t.Fatal(steps.Headline())
+	}
+
+	p95 := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: metrics.RecordedWaiting{NodesShare: 0.7}}
+	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
+	if got := besideKubernetes(today).steps.Headline()[0]; !strings.HasPrefix(got, "More GPUs are the largest lever") {
+		t.Error(got)
 	}
 }

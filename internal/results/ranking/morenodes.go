@@ -117,9 +117,13 @@ func (s *Steps) missesRealWaits() bool {
 	return s.facts().MissedWaitSeconds > 0 || more != nil && more.RealP95 != nil
 }
 
-// reallyLacksGPUs is lacksGPUs for steps that missesRealWaits. The log itself must then show the lack, and the rows offer no more than a trade-off.
+// reallyLacksGPUs is lacksGPUs for steps that missesRealWaits. The log itself must then show the lack, and the verdict would lead
+// away from that with no more than a trade-off, a small gain or another scheduler.
 func (s *Steps) reallyLacksGPUs() bool {
-	return s.shortensRealWait() && s.facts().MoreNodes.RealP95.Waiting.IsMostlyForNodes() && s.OffersOnlyATradeOff()
+	if !s.shortensRealWait() || !s.facts().MoreNodes.RealP95.Waiting.IsMostlyForNodes() {
+		return false
+	}
+	return slices.Contains([]verdict{costlyChange, onlyTradeOff, littleGain, unclearGain, fasterScheduler}, s.verdict())
 }
 
 // shortensRealWait reports whether more nodes surely do, although the steps missesRealWaits.

@@ -60,7 +60,7 @@ func (a *Answer) brief() *answer.Brief {
 
 	b.Headline = append(a.notes.Only(notice.Deadlocks).Sentences(), a.shortVerdict()) // a deadlock matters more than any delay
 	if a.LeadsWithRealCause() {
-		b.Headline = a.realCauseFirst()
+		a.putRealCauseFirst(b)
 	}
 	if a.startDecides() {
 		b.Headline = slices.Insert(b.Headline, 0, "Do not act yet: this depends on what ran before the log.")
@@ -90,13 +90,13 @@ func (a *Answer) brief() *answer.Brief {
 	return b
 }
 
-// realCauseFirst is the headline of an answer that LeadsWithRealCause. "Change nothing" would contradict that.
-func (a *Answer) realCauseFirst() []string {
-	sentences := slices.Concat(a.notes.Only(notice.Deadlocks).Sentences(), a.notes.Only(realCause).Sentences())
+// putRealCauseFirst rewrites the headline of an answer that LeadsWithRealCause. "Change nothing" would contradict that cause, and a change
+// is known to help only once it is gone, as it is in the replay.
+func (a *Answer) putRealCauseFirst(b *answer.Brief) {
+	b.Headline = slices.Concat(a.notes.Only(notice.Deadlocks).Sentences(), a.notes.Only(realCause).Sentences())
 	if a.Verdict == Change {
-		return append(sentences, a.shortVerdict())
+		b.Reasons = slices.Insert(b.Reasons, 0, "The replay lacks that cause, so this holds only once it is gone. "+a.shortVerdict())
 	}
-	return sentences
 }
 
 // leavesOnlyNodes reports whether no setting helps jobs that wait long for GPUs, and no doubt about the log stands against that.

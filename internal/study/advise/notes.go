@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -50,7 +51,11 @@ func (a *Answer) changeNotes() (notes notice.List) {
 		notes.Add(notice.Doubt(makeTogether, "Make these changes together, as the first ones alone lengthen a delay."))
 	}
 	notes.Add(a.OwnerNotes()...)
-	notes.Add(a.lossNote())
+	loss := a.lossNote()
+	if a.realCauseNotes() != nil { // the headline then lacks the change
+		loss.Weight = min(loss.Weight, notice.MayChange)
+	}
+	notes.Add(loss)
 	if more := a.After.Discarded - a.Before.Discarded; more >= 0.5 {
 		notes.Add(notice.Doubt(discardedWork, "Evictions discard %s more of work.", gpuHours(more)))
 	}
@@ -186,6 +191,14 @@ func (a *Answer) realCauseNotes() notice.List {
 
 // LeadsWithRealCause reports whether the headline is about real waiting that the search cannot simulate.
 func (a *Answer) LeadsWithRealCause() bool { return a.notes.Has(realCause) }
+
+// Peaks returns those at which the queues or accounts of the log waited, if the search lacks that waiting. Otherwise it is nil.
+func (a *Answer) Peaks() *metrics.Peaks {
+	if a.missedWaiting == nil {
+		return nil
+	}
+	return a.missedWaiting.Peaks
+}
 
 func (a *Answer) recordNotes() notice.List {
 	if a.Record == nil {

@@ -106,8 +106,8 @@ func (p *Plan) beforeBuying() string {
 		return "Before you buy, " + waiting.Remedy() + ": the p95 wait falls from " + tableprint.Rounded(p95.Recorded) + " to " + tableprint.Rounded(p95.Predicted) + "."
 	}
 
-	if peaks := p.peaks(); peaks != nil && !simulationHasWaits {
-		return fmt.Sprintf("Before you buy, check whether the %ss are limited to %s GPUs: nodes alone do not help then.", peaks.Kind, text.Few(peaks.Pairs, 4))
+	if peaks := p.Peaks(); peaks != nil {
+		return "Before you buy, " + peaks.Remedy() + ": borrowing may help then, and nodes alone do not."
 	}
 	switch {
 	case waiting.Remedy() != "":
@@ -118,9 +118,9 @@ func (p *Plan) beforeBuying() string {
 	return ""
 }
 
-// peaks is record.PeaksOf for today's cluster.
-func (p *Plan) peaks() *record.Peaks {
-	if p.steps == nil {
+// Peaks returns those at which the queues or accounts of the log waited, if the simulation lacks that waiting. Otherwise it is nil.
+func (p *Plan) Peaks() *metrics.Peaks {
+	if p.steps == nil || p.Record == nil || !p.Record.Pair("mean").TooShort() {
 		return nil
 	}
 	return record.PeaksOf(p.steps.today)

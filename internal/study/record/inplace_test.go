@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
@@ -98,6 +99,16 @@ func TestTheLogRefutesAShortWaitOnMoreNodes(t *testing.T) {
 		}
 		if wait := RealP95(s, today, 0); (wait != nil) != c.isRefuted {
 			t.Errorf("%q: %+v", c.rows, wait)
+		}
+	}
+}
+
+func TestLongWaitsOfLargeJobsRefuteAWorkDelay(t *testing.T) {
+	s := daily(t, "%[1]d,10,160,36000,a\n%[1]d,1,1,0,a\n", "")
+	for hours, want := range map[float64]bool{5: true, 8: false, 20: false} {
+		run := &metrics.Run{Metrics: metrics.Values{{Name: metrics.WorkDelay, Number: 3600 * hours}}}
+		if understatesWorkDelay(s, run) != want {
+			t.Errorf("with a work delay of %v hours: %v", hours, !want)
 		}
 	}
 }

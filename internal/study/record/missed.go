@@ -27,7 +27,9 @@ func MissedWaiting(s *scenario.Scenario, mean Pair) (*metrics.RecordedWaiting, n
 	if smaller, _ := SmallerCluster(s, a); smaller != nil {
 		return nil, append(smaller, shares)
 	}
-	return a.Recorded(), notice.List{shares}
+	waiting := a.Recorded()
+	waiting.Peaks = PeaksOf(s)
+	return waiting, notice.List{shares}
 }
 
 // RealP95 corrects a p95 wait in seconds, simulated on more nodes, as a plan does. today is the run of the scenario. The result is nil
@@ -43,11 +45,30 @@ func RealP95(s *scenario.Scenario, today study.Outcome, simulated float64) *metr
 
 	p95 := MetricOf("p95")
 	wait, isKnown := r.Estimate(p95, simulated)
-	if !isKnown || !r.audit.HasWaiting() || fit.Matches() && !(Pair{wait.Low, simulated}).TooShort() {
+	isRefuted := !fit.Matches() || Pair{wait.Low, simulated}.TooShort() || understatesWorkDelay(s, today.Measure())
+	if !isKnown || !r.audit.HasWaiting() || !isRefuted {
 		return nil
 	}
 	recorded, _ := r.OfGPUJobs(p95)
 	waiting := *r.audit.Recorded()
 	waiting.InOrder = waiting.InOrder && fit.UnderstatesWaits() // otherwise the run has that order too
 	return &metrics.RealWait{RecordedSeconds: recorded, LowSeconds: wait.Low, HighSeconds: wait.High, Waiting: waiting}
+}
+
+// understatesWorkDelay reports whether the recorded waits, weighted by GPU time, are too long for a fair match with the work delay of a run.
+// The mean and the percentiles count jobs, and so can match although the large ones waited far longer.
+func understatesWorkDelay(s *scenario.Scenario, run *metrics.Run) bool {
+	var work, waited float64
+	for i := range s.Config.NumJobs() {
+		job := s.Config.Job(i)
+		if _, hasStarted := Start(&job); hasStarted {
+			weight := float64(float64(job.TotalGPUs()) * float64(s.RecordedRun(&job)))
+			work += weight
+			waited += float64(weight * float64(job.RecordedQueueWait()) / 1e9)
+		}
+	}
+
+	delay, isKnown := run.Metrics.Get(metrics.WorkDelay)
+	p := Pair{waited / max(1, work), delay}
+	return isKnown && p.TooShort() && MatchOf(Error([]Pair{p})) == Poor
 }

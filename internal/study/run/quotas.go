@@ -2,10 +2,8 @@ package run
 
 import (
 	"context"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -32,19 +30,18 @@ func CheckQuotas(ctx context.Context, e *study.Evaluator, s *scenario.Scenario, 
 	}
 
 	// 2. One run shows whether those peaks explain it.
-	flag, shown := strings.Join(peaks.Pairs, ","), text.Few(peaks.Pairs, 4)
-	compared, err := stepsWithQuotas(ctx, e, flag, label, opts)
+	compared, err := stepsWithQuotas(ctx, e, peaks.Flag(), label, opts)
 	if err != nil {
 		return "", err
 	}
 	defer renewNotes(s, outcomes)
 	if compared == nil || !s.Today().IsKnown() {
-		note := notice.Doubt(evidentQuotas, "the %ss seem to have quotas, since their jobs waited at %s GPUs", peaks.Kind, shown)
+		note := notice.Doubt(evidentQuotas, "the %ss seem to have quotas, since their jobs waited at %s GPUs", peaks.Kind, peaks)
 		s.Warnings.Add(note.WithRemedy(". ", "Give the real ones with --quotas to see what borrowing gains"))
 		return "", nil
 	}
-	s.Warnings.Add(notice.Doubt(evidentQuotas, "if the %ss have the quotas that the log shows (%s), %s", peaks.Kind, shown, compared.VerdictClause()))
-	return flag, nil
+	s.Warnings.Add(notice.Doubt(evidentQuotas, "if the %ss have the quotas that the log shows (%s), %s", peaks.Kind, peaks, compared.VerdictClause()))
+	return peaks.Flag(), nil
 }
 
 // stepsWithQuotas returns nil if the log is large, or its waits do not match with the quotas either.

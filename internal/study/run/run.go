@@ -126,8 +126,11 @@ func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	if d.Steps == nil { // the range comes before the figure of one start
 		a.Brief.Headline = slices.Concat(findings.Only(notice.OtherStart).Sentences(), a.Brief.Headline)
 	}
-	if quotas := findings.Only(evidentQuotas); quotas != nil { // the table lacks them, and so is not today's cluster
-		a.Brief.Headline, a.Brief.Reasons = quotas.Sentences(), slices.Concat(a.Brief.Headline, a.Brief.Reasons)
+	if quotas := findings.Only(evidentQuotas); quotas != nil && d.Steps != nil { // the table lacks them, and so is not today's cluster
+		if !ranking.StepsIn(d.Finding).MissesRecordedWaits() { // otherwise it only asks for them
+			a.Brief.Reasons = slices.Concat(a.Brief.Headline, a.Brief.Reasons)
+		}
+		a.Brief.Headline = quotas.Sentences()
 	}
 	return a
 }
