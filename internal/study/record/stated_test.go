@@ -54,3 +54,26 @@ func TestQuotasMayNameTheAccountsOfSacct(t *testing.T) {
 		t.Errorf("without one account: %v", err)
 	}
 }
+
+func TestQuotasMayNameTheTenantsOfALogWithoutQueues(t *testing.T) {
+	dir := t.TempDir()
+	const log = "submit_seconds,duration_seconds,gpus,team\n0,60,8,vision\n1,60,8,speech\n"
+	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	e := logIn(t, dir, "log.csv", "")
+	if err := StateQuotas(e, "vision=8,speech=16"); err != nil {
+		t.Fatal(err)
+	}
+
+	s, _, err := e.Resolve(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if first, second := s.Config.Job(0), s.Config.Job(1); first.Queue != "vision" || second.Queue != "speech" {
+		t.Errorf("the jobs are in %s and %s", first.Queue, second.Queue)
+	}
+	if err := StateQuotas(logIn(t, dir, "log.csv", ""), "other=8"); err == nil || !strings.Contains(err.Error(), "names no queue") {
+		t.Errorf("with another name: %v", err)
+	}
+}
