@@ -563,3 +563,15 @@ func TestRealWaitingForNodesLeadsOverAnotherScheduler(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestAHeadlineNamesAP95WaitThatDoubles(t *testing.T) {
+	for hours, isNamed := range map[float64]bool{3.6: true, 2.5: false} {
+		today, packed := withDelays("gang", metrics.DefaultStep, 180, 24), withDelays("gang", metrics.PackingStep, 48, 24)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 1.4 * 3600})
+		packed.Metrics = append(packed.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: hours * 3600})
+		got := besideKubernetes(today, packed).steps.Headline()[0]
+		if strings.HasSuffix(got, "; but the p95 wait rises from 1.4h to 3.6h.") != isNamed || strings.Contains(got, "p95") != isNamed {
+			t.Error(got)
+		}
+	}
+}

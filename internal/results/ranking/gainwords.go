@@ -84,6 +84,17 @@ func UnnamedCost(before, after *Candidate) string {
 	return ""
 }
 
+// LongerTail continues the Gain of a change with the p95 wait, if that doubles and rises by over an hour. Both mean delays can hide
+// that. It returns "" otherwise, and if the gain has a cost already.
+func LongerTail(before, after *Candidate) string {
+	const p95, hour = "wait.p95_seconds", 3600
+	isFarLonger := after.amount(p95) > max(2*before.amount(p95), before.amount(p95)+hour)
+	if !isFarLonger || !before.has(p95) || drawbackOf(before, after)+UnnamedCost(before, after) != "" {
+		return ""
+	}
+	return "; but the p95 wait rises from " + rounded(before, p95) + " to " + rounded(after, p95)
+}
+
 // Blocking is a clause on a candidate with Interventions.
 func (c *Candidate) Blocking() string {
 	counts := observations(metrics.Interventions, c.Runs...)

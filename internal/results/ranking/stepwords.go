@@ -178,6 +178,9 @@ func (s *Steps) proposalWith(gain string) string {
 	if s.lengthenedDelay() != "" {
 		gain += UnnamedCost(first, proposed)
 	}
+	if s.Reached() == proposed { // a later change of the headline may cure that
+		gain += LongerTail(first, proposed)
+	}
 	return s.action(proposed) + ": " + gain + s.guessClauseIf(s.RestsOnGuess())
 }
 

@@ -200,11 +200,11 @@ func (a *Answer) shortEffect() string {
 			gain = a.compared.Gain
 		}
 		today, advised := a.whole.today().shown(false), a.whole.advised().shown(false)
-		return text.Sentence("in the whole log, " + gain(today, advised) + ranking.UnnamedCost(today, advised))
+		return text.Sentence("in the whole log, " + gain(today, advised) + ranking.UnnamedCost(today, advised) + ranking.LongerTail(today, advised))
 	case a.earlierJobsFareWorse():
 		return text.Sentence("for the last " + text.Count(a.HeldOutJobs, "job") + ", " + a.gain())
 	}
-	return text.Sentence(a.gain())
+	return text.Sentence(a.gain() + ranking.LongerTail(a.steps[0].shown(false), a.steps[len(a.steps)-1].shown(false)))
 }
 
 // gain is a clause on the jobs that the answer measures.

@@ -46,7 +46,7 @@ func (s *search) checkOtherStart(today *setup) error {
 }
 
 // startNotes says what the other start gives, unless it only lacks guessed jobs that change little. That belongs in the
-// headline if the advice does not win there.
+// headline if the advice does not win there, or the delays differ twofold.
 func (a *Answer) startNotes() notice.List {
 	other := a.otherStart
 	if other == nil {
@@ -68,7 +68,11 @@ func (a *Answer) startNotes() notice.List {
 	case a.Verdict != Change:
 		return notice.List{notice.Warning(notice.OtherStart, "%swork finishes %s late.", opening, ranking.WorkDelayOf(today))}
 	case result == Wins:
-		return notice.List{notice.Warning(notice.OtherStart, "%sit helps too: %s.", opening, ranking.Gain(today, advised))}
+		note := notice.Warning(notice.OtherStart, "%sit helps too: %s.", opening, ranking.Gain(today, advised)+ranking.LongerTail(today, advised))
+		if !isAlike { // the headline's figures rest on a guess
+			note = note.Weighing(notice.MayReverse)
+		}
+		return notice.List{note}
 	}
 	before, after := measuresOf(other.today), measuresOf(other.advised)
 	return notice.List{notice.Doubt(notice.OtherStart, "%sthe work delay goes from %s to %s, and the job delay from %s to %s.",
