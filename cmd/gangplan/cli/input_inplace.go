@@ -21,7 +21,10 @@ import (
 func (f *inputFlags) load(cmd *cobra.Command, o loadOptions) (*loaded, error) {
 	if o.kept != nil && f.isLogAlone() { // all runs of a folder must have one cluster
 		flags := *f
-		flags.inPlace = lists.Filter(o.kept.Assumed, isChangeInPlace)
+		flags.inPlace = lists.Filter(o.kept.Assumed, func(sentence string) bool {
+			isOverruled := sentence == notice.PacksPodsText && cmd.Flags().Changed("packing")
+			return notice.ParseStated(sentence).Code == notice.ChangeInPlace && !isOverruled
+		})
 		return flags.loadAsGiven(cmd, o)
 	}
 
@@ -39,10 +42,6 @@ func (f *inputFlags) load(cmd *cobra.Command, o loadOptions) (*loaded, error) {
 		return nil, err
 	}
 	return today.loaded, nil
-}
-
-func isChangeInPlace(sentence string) bool {
-	return notice.ParseStated(sentence).Code == notice.ChangeInPlace
 }
 
 // mayLackChanges reports whether the input is a log with start times that can be read again, and no --set describes its scheduler.

@@ -75,6 +75,17 @@ func TestStoredRunsKeepTheChangesInPlace(t *testing.T) {
 	}
 }
 
+func TestTheFlagOverrulesThePackingOfStoredRuns(t *testing.T) {
+	writeDays(t, true)
+	const line = "run log.csv --nodes 4x8 --quotas none --policy kueue --steps --out runs"
+	if brief := oneLineBrief(t, line); !strings.Contains(brief, "give --packing=false") {
+		t.Fatal(brief)
+	}
+	if brief := oneLineBrief(t, line+" --packing=false"); !strings.Contains(brief, "> Pack pods") || strings.Contains(brief, " here, since") {
+		t.Error(brief)
+	}
+}
+
 // Queue a really has eight GPUs, and waits at them.
 func TestOneWrongQuotaDoesNotPassForBorrowing(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,queue,recorded_wait_seconds\n"
