@@ -9,6 +9,7 @@ const (
 	ShapesFromTotals      Code = "shapes-from-totals"    // jobs with only a total of GPUs were divided into pods
 	UnixTimes             Code = "unix-times"            // a log's times were read as Unix times
 	AssumedUnit           Code = "assumed-unit"          // only the layout of a log suggests the unit of its times
+	OverfilledQuotas      Code = "overfilled-quotas"     // a log starts empty, since a warm start would cause most of its waiting
 	LateWork              Code = "late-work"             // the cluster starts empty, and much work lies after the last submission
 	DefaultRequests       Code = "default-requests"      // pods got the default requests of CPU and memory
 	WholeClusterQuota     Code = "whole-cluster-quota"   // a queue without a quota has all of the cluster

@@ -57,7 +57,15 @@ const GuessedModelsText = "this answer rests on guessed training models, and sup
 const (
 	QueuesBorrowText = "the queues borrow here, since the log's jobs ran above their quotas"
 	PacksPodsText    = "the scheduler packs pods here, since only that matches the recorded waits"
+
+	// EvidentQuotasText is followed by the value of --quotas.
+	EvidentQuotasText = "the queues have quotas here, since their jobs waited at these peaks of GPUs: "
 )
+
+const evidentQuotasShort = "The quotas are the peaks at which jobs waited; if yours differ, give --quotas."
+
+// OverfilledQuotasText is followed by the two mean waits, as in "37m to 5.0h".
+const OverfilledQuotasText = "an empty start, since guessed earlier jobs would overfill the quotas and take the mean wait from "
 
 // GuessedUplinks returns the clause by which a saved scenario shows that the ratio in one of its fields is a guess.
 func GuessedUplinks(level, ratio, field string) string {
@@ -80,9 +88,11 @@ var known = []Note{
 	{Code: NodesOfOneMoment, Weight: MayReverse, Text: NodesOfOneMomentText},
 	{Code: SyntheticWorkload, Weight: StopsAnswer, Text: "guessed: there is no output of sacct"},
 	{Code: GuessedModels, Weight: MayReverse, Text: GuessedModelsText},
+	{Code: OverfilledQuotas, Weight: MayChange, Text: OverfilledQuotasText},
 	{Code: OneQueue, Text: OneQueueText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText, Short: "The scheduler packs pods here, since only that matches the recorded waits; if yours spreads them, give --packing=false."},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText, Short: evidentQuotasShort},
 }
 
 func parse(sentence string) Note {
@@ -145,6 +155,7 @@ var heavy = []Note{
 	{Code: "short-warm-start", Weight: MayReverse, Text: "the warm start has only the "},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
 	{Code: PoorMatch, Weight: MayReverse, Text: "poor match with the log: "},
 	{Code: LateWork, Weight: MayReverse, Text: "of the log's work lies after its last submission"},
 	{Code: LogExceedsCluster, Weight: MayReverse, Text: "the log's recorded starts need more than the cluster's"},

@@ -80,3 +80,35 @@ func TestOnlyGPUJobsAreFittedAndScored(t *testing.T) {
 		t.Errorf("errors of %v and %v on %s, want 1 on 4 GPU jobs", r.variant.firstError, r.Error.Raw, r.countJobs(r.Scored))
 	}
 }
+
+// Queue a has one node, and a job of an hour each day. A warm start repeats its last job before the first ones.
+func TestGuessedJobsMustNotOverfillQuotas(t *testing.T) {
+	for _, c := range []struct {
+		lastHours int
+		start     string
+		isAssumed bool
+	}{{2, "warm", false}, {60, "", true}, {300, "", false}} {
+		dir, log := t.TempDir(), "submit_hours,duration_hours,gpus,queue\n"
+		for day := range 30 {
+			log += fmt.Sprintf("%d,1,8,a\n%[1]d,23,16,b\n%[1]d,0.5,16,b\n", 24*day)
+		}
+		if err := os.WriteFile(filepath.Join(dir, "log.csv"), fmt.Appendf(nil, "%s698,%d,8,a\n", log, c.lastHours), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}},
+  workload: {trace: log.csv}, queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 32}}]}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		e := &study.Evaluator{Base: f, Dir: dir}
+		s, _, err := e.Resolve(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		// With much work after the log, the warning on an empty start takes the place of the assumption.
+		if err := SettleStart(t.Context(), e, s); err != nil || e.Base.Workload.Start != c.start || (len(e.Base.Assumed) > 0) != c.isAssumed {
+			t.Errorf("%+v: start %q, assumed %q, error %v", c, e.Base.Workload.Start, e.Base.Assumed, err)
+		}
+	}
+}
