@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -14,15 +15,16 @@ import (
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// The flags of a log do not say whether its queues borrow, and seldom whether its scheduler packs. The recorded starts can
-// show both. An answer that proposes changes then begins with them in place, and says so.
+// The flags of a log do not say whether its queues borrow, and seldom whether they have quotas or its scheduler packs. The recorded starts can
+// show all that. An answer that proposes changes then begins with them in place, and says so.
 
 // load is loadAsGiven, with the changes that the log shows to be in place if the command asks for that.
 func (f *inputFlags) load(cmd *cobra.Command, o loadOptions) (*loaded, error) {
 	if o.kept != nil && f.isLogAlone() { // all runs of a folder must have one cluster
 		flags := *f
 		flags.inPlace = lists.Filter(o.kept.Assumed, func(sentence string) bool {
-			isOverruled := sentence == notice.PacksPodsText && cmd.Flags().Changed("packing")
+			isOverruled := sentence == notice.PacksPodsText && cmd.Flags().Changed("packing") ||
+				strings.HasPrefix(sentence, notice.EvidentQuotasText) && f.quotas != ""
 			return notice.ParseStated(sentence).Code == notice.ChangeInPlace && !isOverruled
 		})
 		return flags.loadAsGiven(cmd, o)
@@ -34,12 +36,11 @@ func (f *inputFlags) load(cmd *cobra.Command, o loadOptions) (*loaded, error) {
 	}
 
 	today := &setup{flags: *f, loaded: in}
-	today, err = today.withBorrowing(cmd, o)
-	if err == nil {
-		today, err = today.withPacking(cmd, o)
-	}
-	if err != nil {
-		return nil, err
+	for _, with := range []func(*setup, *cobra.Command, loadOptions) (*setup, error){(*setup).withQuotas, (*setup).withBorrowing, (*setup).withPacking} {
+		today, err = with(today, cmd, o)
+		if err != nil {
+			return nil, err
+		}
 	}
 	return today.loaded, nil
 }
@@ -60,6 +61,48 @@ func always(proposes bool) func(*loaded) bool { return func(*loaded) bool { retu
 type setup struct {
 	flags inputFlags
 	*loaded
+}
+
+// withQuotas gives the queues the peaks at which their jobs waited, if the replay lacks that waiting and has it with them. A command
+// that decides on changes or purchases only names those peaks.
+func (given *setup) withQuotas(cmd *cobra.Command, o loadOptions) (*setup, error) {
+	if given.flags.quotas != "" || o.decides {
+		return given, nil
+	}
+	s := given.asLogged(cmd)
+	if s == nil {
+		return given, nil
+	}
+	peaks := record.PeaksOf(s)
+	if peaks == nil || record.StateQuotas(given.On(given.Base), peaks.Flag()) != nil { // the flag has no room for some names
+		return given, nil
+	}
+	fit, err := record.FitOf(cmd.Context(), s)
+	if err != nil || !fit.LacksWaiting() {
+		return given, err
+	}
+
+	return given.try(cmd, o, notice.EvidentQuotasText+peaks.Flag(), func(limited record.Fit) bool {
+		return limited.IsCloserThan(fit) && !limited.UnderstatesWaits()
+	})
+}
+
+// evidentQuotas returns the value of --quotas that withQuotas has put into one of some sentences, or "".
+func evidentQuotas(sentences []string) string {
+	for _, sentence := range sentences {
+		if _, quotas, isFound := strings.Cut(sentence, notice.EvidentQuotasText); isFound {
+			return quotas
+		}
+	}
+	return ""
+}
+
+// evidentQuotaFlags lets the next command begin with the quotas of withQuotas, and the user correct them there.
+func evidentQuotaFlags(assumptions notice.List) []string {
+	if quotas := evidentQuotas(assumptions.Strings()); quotas != "" {
+		return []string{"--quotas", quotas}
+	}
+	return nil
 }
 
 // withBorrowing lets the queues borrow if the logged jobs ran above their quotas, and that fits their waits better. If it leaves

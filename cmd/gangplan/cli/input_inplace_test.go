@@ -99,17 +99,41 @@ func TestOneWrongQuotaDoesNotPassForBorrowing(t *testing.T) {
 	}
 }
 
-// Queue a runs one job at a time, although further nodes are free.
-func TestEveryCommandLeadsToTheQuotasThatTheLogShows(t *testing.T) {
-	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,queue\n"
+// writeLimited writes a log in which group a runs one job at a time, although further nodes are free.
+func writeLimited(t *testing.T, column string) {
+	t.Helper()
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds," + column + "\n"
 	for day := range 40 {
 		log += fmt.Sprintf("%d,2,8,0,a\n%[1]d,2,8,7200,a\n%d,1,32,0,b\n", 24*day, 24*day+12)
 	}
 	t.Chdir(t.TempDir())
 	write(t, "log.csv", log)
+}
 
+func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
+	for _, column := range []string{"queue", "team"} {
+		writeLimited(t, column)
+		const site = " log.csv --nodes 4x8 --policy backfill"
+		for _, command := range []string{"run" + site, "run --steps --out runs" + site, "run -f runs", "sweep --steps --vary nodes=4,5 --plots=false --out sizes" + site} {
+			brief := oneLineBrief(t, command)
+			if !strings.Contains(brief, "Let the queues borrow") || !strings.Contains(brief, "quotas") || strings.Contains(brief, "Poor match") {
+				t.Errorf("%s by %s: %s", command, column, brief)
+			}
+		}
+
+		if brief := oneLineBrief(t, "run"+site); !strings.Contains(brief, "Next: gangplan advise log.csv --nodes 4x8 --quotas a=8,b=32 --policy backfill") {
+			t.Error(brief)
+		}
+		if brief := oneLineBrief(t, "run --quotas none"+site); strings.Contains(brief, "The quotas are the peaks") {
+			t.Error(brief)
+		}
+	}
+}
+
+func TestDecisionsOnlyNameTheQuotasThatTheLogShows(t *testing.T) {
+	writeLimited(t, "queue")
 	const next = "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 --policy backfill"
-	for _, command := range []string{"run", "advise", "plan", "sweep --steps --vary nodes=4,5 --plots=false --out sizes"} {
+	for _, command := range []string{"advise", "plan"} {
 		if brief := oneLineBrief(t, command+" log.csv --nodes 4x8 --policy backfill"); !strings.Contains(brief, next) {
 			t.Errorf("%s: %s", command, brief)
 		}

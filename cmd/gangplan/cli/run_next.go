@@ -49,12 +49,14 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	case len(s.Policies) == 1 && cmd.Flags().Changed("policy"):
 		policy = []string{"--policy", s.Policies[0].Label}
 	}
+	site := append(evidentQuotaFlags(s.Assumptions), policy...)
+
 	statesNetwork := slices.ContainsFunc(f.start.set, ofNetwork.MatchString)
 	if compared == nil {
 		if record.CanBacktest(s) && !f.isWhatIf {
-			return nextOnSameInput(cmd, "backtest", policy...)
+			return nextOnSameInput(cmd, "backtest", site...)
 		}
-		return nextOnSameInput(cmd, "advise", policy...)
+		return nextOnSameInput(cmd, "advise", site...)
 	}
 
 	// advise and plan check the recorded waits too. After a poor match, a plan still gives ranges if it can audit the log.
@@ -64,21 +66,19 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	hasOpenStart := f.start.isLogAlone() && !slices.ContainsFunc(f.start.set, statesStart.MatchString)
 	switch other := compared.OtherStart(); {
 	case record.CanBacktest(s) && !f.isWhatIf && isDistrusted:
-		return nextOnSameInput(cmd, "backtest", policy...)
-	case f.evidentQuotas != "":
-		return stepsWithQuotas(cmd, f.evidentQuotas, cmp.Or(named, s.Today().Policy))
+		return nextOnSameInput(cmd, "backtest", site...)
 	case s.Warnings.Has(run.FittingScheduler) && f.start.isLogAlone():
 		return nextOnSameInput(cmd, "run", "--policy", s.Today().Policy, "--steps")
 	case compared.WaitsForTimeLimits(): // any other command would decide without them
 		return nil
 	case asksForSize && (other == nil || !other.NeedsChange): // a plan includes the search of advise
-		return nextOnSameInput(cmd, "plan", policy...)
+		return nextOnSameInput(cmd, "plan", site...)
 	case compared.GainsOnlyByGuess() && !statesNetwork: // advise leaves guessed models out, and so would not find the gain
 		return nil
 	case hasOpenStart && (other != nil || s.Warnings.Has(notice.LateWork)): // without a doubt about it, a later size would trust that start
-		return nextOnSameInput(cmd, "advise", slices.Concat(startWithChange(s, compared), policy)...)
+		return nextOnSameInput(cmd, "advise", slices.Concat(startWithChange(s, compared), site)...)
 	}
-	return nextOnSameInput(cmd, "advise", policy...)
+	return nextOnSameInput(cmd, "advise", site...)
 }
 
 // stepsWithQuotas returns the command that follows an answer whose log shows quotas. The user can correct them there, and

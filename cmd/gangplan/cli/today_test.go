@@ -408,7 +408,7 @@ func TestAShardKeepsTheResultsOfASweepThatMatchesPoorly(t *testing.T) {
 
 	brief := oneLineBrief(t, "sweep log.csv --nodes 2x8 --policy backfill --steps --vary nodes=2,3 --out sizes")
 	gangplan(t, exitOK, strings.Fields("sweep -f sizes/study.yaml --out sizes --shard 0/2")...)
-	if _, err := os.Stat("sizes/sweep.json"); err != nil || !strings.Contains(brief, "of the real waiting") {
+	if _, err := os.Stat("sizes/sweep.json"); err != nil || !strings.Contains(brief, "while GPUs were free") {
 		t.Errorf("%v\n%s", err, brief)
 	}
 }

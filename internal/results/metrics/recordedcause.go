@@ -25,15 +25,17 @@ var recordedCauses = map[RecordedCause]struct{ words, remedy string }{
 // Words follow "waiting".
 func (c RecordedCause) Words() string { return recordedCauses[c].words }
 
-// Remedy is an imperative clause.
-func (c RecordedCause) Remedy() string { return recordedCauses[c].remedy }
-
 // RecordedWaiting sums up the audit of a log. Shares are of all waiting, and the rest is of unclear cause.
 type RecordedWaiting struct {
 	NodesShare float64       `json:"nodes_share"`
+	QuotaShare float64       `json:"quota_share,omitempty"` // at the quotas that the replay has
 	OtherShare float64       `json:"other_share"`           // at limits, in outages or while GPUs were free, which no replay has
 	OtherCause RecordedCause `json:"other_cause"`           // the largest of those
 	CauseShare float64       `json:"cause_share,omitempty"` // of OtherCause
+
+	Detail *CauseDetail `json:"detail,omitempty"` // of OtherCause
+	// ReplayP95Seconds is the wait without any such cause. It is nil if unknown.
+	ReplayP95Seconds *float64 `json:"replay_p95_seconds,omitempty"`
 
 	InOrder bool   `json:"in_order,omitempty"` // hardly any job started before an earlier one
 	Peaks   *Peaks `json:"peaks,omitempty"`    // nil unless the jobs waited at them, and the replay lacks that
@@ -53,11 +55,14 @@ func (p *Peaks) Flag() string { return strings.Join(p.Pairs, ",") }
 
 // Remedy is an imperative clause.
 func (p *Peaks) Remedy() string {
-	return "check whether the " + p.Kind + "s are limited to " + p.String() + " GPUs"
+	return "let the " + p.Kind + "s borrow, which seem limited to " + p.String() + " GPUs"
 }
 
 // IsMostlyForNodes reports whether over half of the waiting was. w may be nil.
 func (w *RecordedWaiting) IsMostlyForNodes() bool { return w != nil && w.NodesShare > 0.5 }
+
+// IsUnclear reports whether nodes and stated quotas explain at most half of the waiting. w may be nil.
+func (w *RecordedWaiting) IsUnclear() bool { return w != nil && w.NodesShare+w.QuotaShare <= 0.5 }
 
 // Remedy is an imperative clause on what to do before any purchase, for a log whose waits a replay lacks. It is "" unless its jobs
 // started in strict order or waited at Peaks, or over half of their waiting had a cause that more nodes do not remove. w may be nil.
@@ -70,7 +75,15 @@ func (w *RecordedWaiting) Remedy() string {
 	case w.Peaks != nil:
 		return w.Peaks.Remedy()
 	case w.OtherShare > 0.5:
-		return w.OtherCause.Remedy()
+		return w.OtherRemedy()
 	}
 	return ""
+}
+
+// OtherRemedy is an imperative clause on OtherCause.
+func (w *RecordedWaiting) OtherRemedy() string {
+	if w.Detail == nil { // earlier releases stored none
+		return recordedCauses[w.OtherCause].remedy
+	}
+	return w.Detail.remedy()
 }

@@ -80,24 +80,38 @@ func (s *Steps) missedWaitsClause() string {
 
 // RealCause is an imperative clause on the waiting of a log that a replay lacks. The two mean waits are in seconds.
 func RealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) string {
-	ofWaiting := realShareOfNodes(waiting)
+	fall := "from " + tableprint.Rounded(recorded) + " to " + tableprint.Rounded(simulated)
 	switch {
 	case waiting.InOrder:
-		return waiting.Remedy() + ": none in the log did, and the mean wait falls from " + tableprint.Rounded(recorded) + " to " + tableprint.Rounded(simulated)
+		return waiting.Remedy() + ": none in the log did, and the mean wait falls " + fall
 	case waiting.Peaks != nil:
-		return waiting.Remedy() + ": jobs waited at those peaks, so borrowing may be the largest lever"
+		return waiting.Remedy() + ": the mean wait then falls " + fall + " at best"
+	case waiting.QuotaShare > 0.5:
+		return "check the quotas, which may be smaller than stated: " + text.Number(100*waiting.QuotaShare, 0) + "% of the real waiting was at them"
 	case waiting.IsMostlyForNodes():
-		return "look at the size of the cluster first: " + ofWaiting + " for lack of nodes"
-	case waiting.NodesShare < 0.005:
-		return waiting.OtherCause.Remedy() + ": none of the real waiting was clearly for lack of nodes"
+		return "look at the size of the cluster first: " + realShareOfNodes(waiting) + " for lack of nodes"
 	}
-	return waiting.OtherCause.Remedy() + ": only " + ofWaiting + " clearly for lack of nodes"
+	return OtherCause(waiting)
+}
+
+// OtherCause is an imperative clause on the largest cause of real waiting that more nodes do not remove, with what is at stake.
+func OtherCause(waiting *metrics.RecordedWaiting) string {
+	stake := "only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
+	switch d := waiting.Detail; {
+	case d != nil && waiting.ReplayP95Seconds != nil && *waiting.ReplayP95Seconds < clearShare*d.P95Seconds:
+		stake = "without such causes, the p95 wait of " + tableprint.Rounded(d.P95Seconds) + " would be about " + tableprint.Rounded(*waiting.ReplayP95Seconds)
+	case d != nil:
+		stake = text.Number(100*waiting.CauseShare, 0) + "% of the real waiting was " + waiting.OtherCause.Words() + ", and " + text.Number(100*waiting.NodesShare, 0) + "% for nodes"
+	case waiting.NodesShare < 0.005:
+		stake = "none of the real waiting was clearly for lack of nodes"
+	}
+	return waiting.OtherRemedy() + ": " + stake
 }
 
 // BeforeBuying is a sentence for an answer on sizes, if the log matches poorly and its jobs did not mainly wait for nodes. Otherwise it is "".
 func (s *Steps) BeforeBuying() string {
 	waiting := s.facts().RecordedWaiting
-	if waiting == nil || waiting.IsMostlyForNodes() || s.MissesRecordedWaits() {
+	if !waiting.IsUnclear() || s.MissesRecordedWaits() {
 		return ""
 	}
 	return "Before you buy, " + UnclearCause(waiting) + "."
@@ -105,15 +119,10 @@ func (s *Steps) BeforeBuying() string {
 
 // UnclearCause is an imperative clause on real waiting that has no main cause.
 func UnclearCause(waiting *metrics.RecordedWaiting) string {
-	const worthNaming = 0.1
-	fewForNodes := ": only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
-	switch {
-	case waiting.CauseShare > waiting.NodesShare:
-		return waiting.OtherCause.Remedy() + fewForNodes
-	case waiting.CauseShare >= worthNaming:
-		return "find out why jobs waited" + fewForNodes + ", and " + text.Number(100*waiting.CauseShare, 0) + "% " + waiting.OtherCause.Words()
+	if waiting.Detail != nil || waiting.CauseShare > waiting.NodesShare {
+		return OtherCause(waiting)
 	}
-	return "find out why jobs waited" + fewForNodes
+	return "find out why jobs waited: only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
 }
 
 func realShareOfNodes(waiting *metrics.RecordedWaiting) string {

@@ -38,7 +38,7 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 		{unclear, 4000, "Keep the scheduler: work finishes 10m late."},
 		{metrics.RecordedWaiting{NodesShare: 1, InOrder: true}, 3000, "Let jobs pass a blocked one, as backfill does: none in the log did, and the mean wait falls from 2.5h to 50m."},
 		{metrics.RecordedWaiting{Peaks: &metrics.Peaks{Kind: "account", Pairs: []string{"a=8"}}}, 4000,
-			"Check whether the accounts are limited to a=8 GPUs: jobs waited at those peaks, so borrowing may be the largest lever."},
+			"Let the accounts borrow, which seem limited to a=8 GPUs: the mean wait then falls from 2.5h to 1.1h at best."},
 		{forNodes, 1000, "Look at the size of the cluster first: 70% of the real waiting was for lack of nodes."},
 		{forNodes, 4000, "Keep the scheduler: work finishes 10m late, and 70% of the real waiting was for lack of nodes."},
 	} {
@@ -461,6 +461,17 @@ func TestKeepingTheSchedulerIsConditionalIfTheQuotasAreUnknown(t *testing.T) {
 	wantConclusion(t, besideKubernetes(today), "If the queues share one pool, keep the scheduler: work finishes 60m late.")
 }
 
+func TestUnknownQuotasAreNamedBesideAChange(t *testing.T) {
+	for _, isPooled := range []bool{false, true} {
+		today := fromToday("gang", metrics.DefaultStep, 60)
+		today.Setup.Step.PoolsQueues = isPooled
+		reasons := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)).steps.Reasons()
+		if slices.Contains(reasons, "If the log's queues have quotas, give --quotas: borrowing may gain more.") != isPooled {
+			t.Errorf("pooled is %v: %q", isPooled, reasons)
+		}
+	}
+}
+
 func TestAPoorMatchStillGivesTheRangeOfMoreNodes(t *testing.T) {
 	for high, want := range map[float64]string{
 		7200:  "Keep the scheduler; with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h.",
@@ -515,10 +526,14 @@ func TestRealWaitingForNodesLeadsOverATradeOff(t *testing.T) {
 	}
 }
 
-func TestAnUnclearCauseNamesTheLargestOne(t *testing.T) {
-	for share, want := range map[float64]string{0.4: "look at maintenance and outages", 0.2: "find out why jobs waited: only 30% of the real waiting was clearly for lack of nodes, and 20% for outages"} {
-		got := UnclearCause(&metrics.RecordedWaiting{NodesShare: 0.3, OtherCause: metrics.WaitedForOutages, CauseShare: share})
-		if !strings.HasPrefix(got, want) {
+func TestAnUnclearCauseNamesTheLargestOneWithWhatIsAtStake(t *testing.T) {
+	const remedy = "avoid outages like that of day 3, which took 2.0h with its drain: "
+	for replayed, want := range map[float64]string{
+		1800: remedy + "without such causes, the p95 wait of 2.0h would be about 30m",
+		7000: remedy + "20% of the real waiting was for outages, and 30% for nodes",
+	} {
+		detail := &metrics.CauseDetail{P95Seconds: 7200, Outages: &metrics.RecordedOutages{Count: 1, Seconds: 7200, LongestDay: 3}}
+		if got := UnclearCause(&metrics.RecordedWaiting{NodesShare: 0.3, OtherCause: metrics.WaitedForOutages, CauseShare: 0.2, Detail: detail, ReplayP95Seconds: &replayed}); got != want {
 			t.Error(got)
 		}
 	}

@@ -135,7 +135,7 @@ func (s *Steps) shortensRealWait() bool {
 // unclearWaiting returns the recorded waiting if it refutes the run on more nodes, and was not mainly for nodes. Otherwise it is nil.
 func (s *Steps) unclearWaiting() *metrics.RecordedWaiting {
 	more := s.facts().MoreNodes
-	if more == nil || more.RealP95 == nil || more.RealP95.Waiting.IsMostlyForNodes() {
+	if more == nil || more.RealP95 == nil || !more.RealP95.Waiting.IsUnclear() {
 		return nil
 	}
 	return &more.RealP95.Waiting
@@ -170,7 +170,7 @@ func (s *Steps) poolClause() string {
 // nodesInstead gives the work delay on more nodes, if they gain far more than the row of the headline, which has not named them.
 func (s *Steps) nodesInstead() string {
 	isNamed := s.concern() == tooFewGPUs || s.verdict() == nothingHelps
-	if s.shortensRealWait() && (!isNamed || s.unclearWaiting() != nil) {
+	if s.shortensRealWait() && !isNamed || s.unclearWaiting() != nil {
 		return text.Sentence(s.realWaitClause())
 	}
 	if isNamed || !s.moreNodesHelp(metrics.WorkDelay) {

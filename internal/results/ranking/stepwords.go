@@ -29,13 +29,18 @@ func (s *Steps) sentence(clause string) string {
 	if s.IsConditional() {
 		conditions = append(conditions, "you run "+s.All[0].Name)
 	}
-	if s.facts().PoolsQueues && (s.concern() == tooFewGPUs || s.concern() == noConcern && s.verdict() == nothingHelps) { // quotas would be the lever
+	if s.needsOnePool() {
 		conditions = append(conditions, "the queues share one pool")
 	}
 	if conditions != nil {
 		clause = "if " + text.List(conditions) + ", " + clause
 	}
 	return text.Sentence(clause)
+}
+
+// needsOnePool reports whether the headline would be wrong if the queues of the log have quotas.
+func (s *Steps) needsOnePool() bool {
+	return s.facts().PoolsQueues && (s.concern() == tooFewGPUs || s.concern() == noConcern && s.verdict() == nothingHelps)
 }
 
 // VerdictClause is the Verdict as a clause, without any supposed scheduler.

@@ -68,6 +68,9 @@ func (a *Answer) brief() *answer.Brief {
 	if a.leavesOnlyNodes() {
 		b.Headline = append(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
 	}
+	if a.Verdict == Nothing && a.missedWaiting.IsUnclear() && !a.LeadsWithRealCause() {
+		b.Headline = append(b.Headline, "Before you buy, "+ranking.UnclearCause(a.missedWaiting)+".")
+	}
 	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
 		b.Headline = append(b.Headline, dropped)
 	}
@@ -105,7 +108,7 @@ func (a *Answer) leavesOnlyNodes() bool {
 	switch {
 	case a.Verdict != Nothing || isInDoubt:
 		return false
-	case a.Match == record.Poor:
+	case a.MatchesPoorly():
 		return a.missedWaiting.IsMostlyForNodes()
 	}
 	return a.compared != nil && !a.compared.HasLever() && a.compared.LeavesLackOfGPUs()

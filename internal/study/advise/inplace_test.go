@@ -5,7 +5,10 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // Each day a heavy user takes the node for three times four hours. By fair share, the light user's jobs wait for only one of those.
@@ -61,7 +64,7 @@ func adviceOnPairs(t *testing.T, hosts int) *Answer {
 
 func TestTheCauseOfWaitsThatNoTrialHasLeads(t *testing.T) {
 	a := adviceOnPairs(t, 4)
-	const want = "Look for limits, reservations or drained nodes: none of the real waiting was clearly for lack of nodes."
+	const want = "Look up why jobs waited while GPUs were free, as job job-23 did for 2.0h: without such causes, the p95 wait of 2.0h would be about 0s."
 	if headline := a.brief().Headline; !slices.Equal(headline, []string{want}) || a.Sentences[0] != want {
 		t.Errorf("the headline is %q, and the answer %q", headline, a.Sentences)
 	}
@@ -70,6 +73,14 @@ func TestTheCauseOfWaitsThatNoTrialHasLeads(t *testing.T) {
 func TestNodesAreNamedIfNoSettingHelpsJobsThatLackThem(t *testing.T) {
 	headline := adviceOnPairs(t, 1).brief().Headline
 	if !slices.Contains(headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.") {
+		t.Error(headline)
+	}
+}
+
+func TestNodesAreNoLeverIfTheRealWaitingIsUnclear(t *testing.T) {
+	a := adviceOnPairs(t, 1)
+	a.missedWaiting = &metrics.RecordedWaiting{NodesShare: 0.45, OtherShare: 0.4, CauseShare: 0.4}
+	if headline := strings.Join(a.brief().Headline, " "); strings.Contains(headline, "more nodes") || !strings.Contains(headline, "Before you buy") {
 		t.Error(headline)
 	}
 }

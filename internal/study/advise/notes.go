@@ -192,6 +192,9 @@ func (a *Answer) realCauseNotes() notice.List {
 // LeadsWithRealCause reports whether the headline is about real waiting that the search cannot simulate.
 func (a *Answer) LeadsWithRealCause() bool { return a.notes.Has(realCause) }
 
+// MatchesPoorly reports whether today's setup does so in the last part of the log, or lacks waiting that the whole log shows.
+func (a *Answer) MatchesPoorly() bool { return a.Match == record.Poor || a.missedWaiting != nil }
+
 // Peaks returns those at which the queues or accounts of the log waited, if the search lacks that waiting. Otherwise it is nil.
 func (a *Answer) Peaks() *metrics.Peaks {
 	if a.missedWaiting == nil {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // Log is the record of a cluster. Times are in seconds, and GPUs in milli-GPU.
@@ -18,10 +19,12 @@ type Log struct {
 
 // Job is a job with a recorded start.
 type Job struct {
+	ID                 string
 	Submit, Start, End float64
 	Requested          float64 // running time
 	GPUs               int64
 	User, Queue        string
+	Quota              int64  // of its queue in the simulation, or 0
 	Model              string // the only one that it accepts, or ""
 	Unmeasured         bool   // it uses GPUs, but its wait is in no figure
 }
@@ -36,7 +39,12 @@ type Causes struct {
 	Outages float64 `json:"outages"`
 	Held    float64 `json:"held"`    // the job had room
 	Unclear float64 `json:"unclear"` // the cluster was full, but the job was held later
+
+	atQuota float64 // the part of Limits that is at a Job.Quota
 }
+
+// UnstatedLimits is the part of Limits that the simulation lacks.
+func (c Causes) UnstatedLimits() float64 { return max(0, c.Limits-c.atQuota) }
 
 func (c Causes) sum() float64 { return c.Nodes + c.Limits + c.Outages + c.Held + c.Unclear }
 
@@ -46,6 +54,7 @@ func (c *Causes) add(other Causes, factor float64) {
 	c.Outages += float64(other.Outages * factor)
 	c.Held += float64(other.Held * factor)
 	c.Unclear += float64(other.Unclear * factor)
+	c.atQuota += float64(other.atQuota * factor)
 }
 
 // Summary is what an answer stores of an audit.
@@ -54,6 +63,8 @@ type Summary struct {
 	EvidentLimits []Limit  `json:"evident_limits,omitzero"`
 	Periods       []Period `json:"waiting_over_time,omitempty"`
 	InOrder       bool     `json:"in_order,omitempty"` // jobs waited, and hardly any started before an earlier one
+
+	Detail *metrics.CauseDetail `json:"other_cause,omitempty"` // of the largest one but nodes
 }
 
 // Period has the mean number of waiting jobs in a part of the log, whose times count from the first submission.
@@ -75,8 +86,19 @@ type Audit struct {
 
 // Of audits a log. It returns nil if no job is measured.
 func Of(log Log) *Audit {
-	if !slices.ContainsFunc(log.Jobs, func(j Job) bool { return !j.Unmeasured }) {
+	a, s := divide(log)
+	if a == nil {
 		return nil
+	}
+	a.InOrder = startsInOrder(log.Jobs)
+	a.Detail = a.detail(s)
+	return a
+}
+
+// divide gives all waiting its causes. The results are nil if no job is measured.
+func divide(log Log) (*Audit, *sweep) {
+	if !slices.ContainsFunc(log.Jobs, func(j Job) bool { return !j.Unmeasured }) {
+		return nil, nil
 	}
 
 	// 1. A pass without limits shows which groups were held at their peak. If some were, a second pass has those limits.
@@ -108,8 +130,7 @@ func Of(log Log) *Audit {
 	a.Waiting = &Causes{}
 	a.Waiting.add(all, 1/cmp.Or(all.sum(), 1))
 	a.EvidentLimits, a.Periods = s.limits(a.Waiting.Limits/cmp.Or(seen.Limits, 1)), s.periods()
-	a.InOrder = startsInOrder(log.Jobs)
-	return a
+	return a, s
 }
 
 // Range is a wait in seconds. It is no confidence interval.
@@ -134,6 +155,6 @@ func (a *Audit) SuggestsFewerGPUs() bool {
 	if hasFullModel := len(a.log.ByModel) > 1 && a.Waiting.Nodes+a.Waiting.Unclear >= 0.5; hasFullModel {
 		return false
 	}
-	smaller := Of(Log{Jobs: a.log.Jobs, GPUs: a.Peak}).Waiting
-	return smaller.Nodes+smaller.Unclear >= 0.5
+	smaller, _ := divide(Log{Jobs: a.log.Jobs, GPUs: a.Peak})
+	return smaller.Waiting.Nodes+smaller.Waiting.Unclear >= 0.5
 }

@@ -27,7 +27,7 @@ type group struct {
 
 	held, heldAtGPUs, heldAtJobs float64 // seconds: all, and those at each peak
 	limitsGPUs, limitsJobs       bool
-	limited                      float64 // seconds
+	limited, atQuota             float64 // seconds, as in Causes
 }
 
 // groupBy adds the groups of a column, unless that has only one value.
@@ -65,6 +65,15 @@ func (g *group) hold(j *job, seconds float64) {
 	if g.exceedsJobs() {
 		g.heldAtJobs += seconds
 	}
+}
+
+// hasPeakAt reports whether a quota explains the limit of the group. The jobs of a queue need not add up to it, while a
+// user has it only by filling the queue alone.
+func (g *group) hasPeakAt(quota int64) bool {
+	if quota == 0 || !g.limitsGPUs {
+		return false
+	}
+	return g.peak.gpus == quota || g.user == "" && 10*g.peak.gpus >= 9*quota
 }
 
 // limitedBy returns the first group whose limit the job would exceed, or nil.

@@ -33,16 +33,9 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 	}
 
 	w := s.Waiting
-	recorded := &metrics.RecordedWaiting{NodesShare: w.Nodes, OtherShare: w.Limits + w.Outages + w.Held, InOrder: s.InOrder}
-	recorded.CauseShare = max(w.Limits, w.Outages, w.Held)
-	switch recorded.CauseShare {
-	case w.Held:
-		recorded.OtherCause = metrics.WaitedWithRoom
-	case w.Limits:
-		recorded.OtherCause = metrics.WaitedForLimits
-	default:
-		recorded.OtherCause = metrics.WaitedForOutages
-	}
+	recorded := &metrics.RecordedWaiting{NodesShare: w.Nodes, QuotaShare: w.atQuota, OtherShare: w.UnstatedLimits() + w.Outages + w.Held, InOrder: s.InOrder}
+	recorded.OtherCause, recorded.CauseShare = w.largestOther()
+	recorded.Detail = s.Detail
 	return recorded
 }
 

@@ -16,7 +16,7 @@ func TestCausesOtherThanNodesCountTogether(t *testing.T) {
 		{Nodes: 1}:                            "",
 		{}:                                    "",
 	} {
-		if got := (Summary{Waiting: &shares}).Recorded().Remedy(); got != want.Remedy() {
+		if got := (Summary{Waiting: &shares}).Recorded().Remedy(); got != (&metrics.RecordedWaiting{OtherCause: want}).OtherRemedy() {
 			t.Errorf("%+v: got %q", shares, got)
 		}
 	}

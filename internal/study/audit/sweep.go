@@ -53,6 +53,7 @@ type sweep struct {
 
 	waiting  []*job // by their start
 	byPeriod [numPeriods]Causes
+	peaks    [numPeriods]int64 // milli-GPU in use
 }
 
 func newSweep(log Log) *sweep {
@@ -108,6 +109,7 @@ func (s *sweep) run() {
 				outages = outages[1:]
 			}
 			to := min(e.time, s.edge(period+1))
+			s.peaks[period] = max(s.peaks[period], s.cluster.used.gpus)
 			s.explain(now, to, period, outages)
 			now = to
 		}
@@ -139,8 +141,13 @@ func (s *sweep) explain(from, to float64, period int, outages []Outage) {
 			continue
 		}
 		if g := j.limitedBy(); g != nil {
-			g.limited += to - from
-			s.charge(j, period, Causes{Limits: to - from})
+			limited := Causes{Limits: to - from}
+			if g.hasPeakAt(j.Quota) {
+				limited.atQuota = limited.Limits
+			}
+			g.limited += limited.Limits
+			g.atQuota += limited.atQuota
+			s.charge(j, period, limited)
 			continue
 		}
 

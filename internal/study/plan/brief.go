@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/report"
 )
 
 // brief presents the plan on one screen.
@@ -29,6 +30,10 @@ func (p *Plan) brief() *answer.Brief {
 	if p.BeforeBuying != "" {
 		brief.Headline, brief.KeepsLeadShort = []string{p.BeforeBuying, p.Decision}, true
 		brief.Reasons = p.Reasons
+	}
+	if outcome, condition := p.afterRemedy(); outcome != "" {
+		brief.Headline[1] = outcome
+		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, condition+", "+asClause(p.Decision))
 	}
 	if p.restsOnStart() {
 		brief.Headline[1] = "If " + ranking.StartPremise(p.steps.today.Config.Warm) + ", " + asClause(p.Decision)
@@ -91,6 +96,10 @@ func (p *Plan) beforeBuying() string {
 		}
 	}
 
+	if waiting != nil && p.Record != nil {
+		waiting.ReplayP95Seconds = new(p.Record.Pair("p95").Predicted)
+	}
+
 	offersNodes := buys || p.hasOnlyOptions()
 	switch {
 	case buys && p.steps != nil && p.steps.today.TraceFormat != "" && p.Input.Seconds < day:
@@ -99,6 +108,8 @@ func (p *Plan) beforeBuying() string {
 		other := p.steps.asIs.result.OtherStart
 		return fmt.Sprintf("Before you change or buy anything, get a log that begins weeks earlier: after %s start, %s would do as they are.",
 			map[string]string{"warm": "a busy", "empty": "an empty"}[other.Start], text.Count(*other.Nodes, "node"))
+	case p.Kind == Change && !simulationHasWaits && waiting != nil && waiting.OtherShare > 0.5:
+		return "Before you change the scheduler, " + ranking.OtherCause(waiting) + "."
 	case !offersNodes || waiting == nil:
 		return ""
 	case waiting.InOrder: // the simulation has that remedy
@@ -107,15 +118,38 @@ func (p *Plan) beforeBuying() string {
 	}
 
 	if peaks := p.Peaks(); peaks != nil {
-		return "Before you buy, " + peaks.Remedy() + ": borrowing may help then, and nodes alone do not."
+		waiting.Peaks = peaks
+		mean := p.Record.Pair("mean")
+		return "Before you buy, " + ranking.RealCause(waiting, mean.Recorded, mean.Predicted) + "."
 	}
 	switch {
 	case waiting.Remedy() != "":
-		return "Before you buy, " + waiting.Remedy() + "."
-	case !waiting.IsMostlyForNodes() && !simulationHasWaits:
+		return "Before you buy, " + ranking.OtherCause(waiting) + "."
+	case waiting.IsUnclear() && !simulationHasWaits:
 		return "Before you buy, " + ranking.UnclearCause(waiting) + "."
 	}
 	return ""
+}
+
+// afterRemedy is a sentence for a plan whose BeforeBuying takes the place of its decision, and the condition on which that decision
+// still holds. Both are "" for any other plan.
+func (p *Plan) afterRemedy() (outcome, condition string) {
+	lacksWaiting := p.Record != nil && p.Record.Pair("mean").TooShort()
+	if p.BeforeBuying == "" || !lacksWaiting || p.steps == nil {
+		return "", ""
+	}
+	switch today := p.AsIs.At(p.Nodes.Today); {
+	case p.Peaks() != nil:
+		return "More nodes help only if those limits grow too.", "If there are no such limits"
+	case p.Recorded().Remedy() != "" && today != nil && today.Simulated != nil && p.steps.isMetBy(*today.Simulated):
+		return "Today's " + text.Count(p.Nodes.Today, "node") + " would then meet " + p.steps.target(p) + ".", "If that cause stays"
+	}
+	return "", ""
+}
+
+// isMetBy reports whether a wait in seconds meets the only target.
+func (s *steps) isMetBy(seconds float64) bool {
+	return len(s.targets) == 1 && s.targets[0].Meets(report.Values{{Name: s.targets[0].Metric, Number: seconds}})
 }
 
 // Peaks returns those at which the queues or accounts of the log waited, if the simulation lacks that waiting. Otherwise it is nil.

@@ -93,11 +93,12 @@ func TestWhatTheLogShowsComesBeforeAPurchase(t *testing.T) {
 		plan Plan
 		want string
 	}{
-		{Plan{Kind: Buy, Summary: held}, "Before you buy, look for limits, reservations or drained nodes."},
+		{Plan{Kind: Buy, Summary: held}, "Before you buy, look for limits, reservations or drained nodes: only 40% of the real waiting was clearly for lack of nodes."},
 		{Plan{Kind: Keep, Summary: held}, ""},
+		{Plan{Kind: Change, Summary: held, Record: recordOf(9000, 900)}, "Before you change the scheduler, look for limits, reservations or drained nodes: only 40% of the real waiting was clearly for lack of nodes."},
 		{Plan{Kind: Buy, Summary: unclear, Record: recordOf(9000, 900)}, "Before you buy, find out why jobs waited: only 30% of the real waiting was clearly for lack of nodes."},
 		{Plan{Kind: Options, Summary: unclear, Record: recordOf(9000, 9000)}, ""},
-		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 900)}, "Before you buy, check the limits of users and queues."},
+		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 900)}, "Before you buy, check the limits of users and queues: only 10% of the real waiting was clearly for lack of nodes."},
 		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 9000)}, ""},
 		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 900)}, "Before you buy, let jobs pass a blocked one, as backfill does: the p95 wait falls from 5.0h to 30m."},
 		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 9000)}, ""},
@@ -186,7 +187,27 @@ func TestThePeaksAtWhichQueuesWaitedComeBeforeMoreNodes(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if !strings.HasPrefix(p.BeforeBuying, "Before you buy, check whether the queues are limited to a=8, b=32 GPUs") {
+	if !strings.HasPrefix(p.BeforeBuying, "Before you buy, let the queues borrow, which seem limited to a=8, b=32 GPUs: the mean wait then falls from 40m to 0s at best") {
 		t.Error(briefOf(t, p))
+	}
+	if second := p.brief().Headline[1]; second != "More nodes help only if those limits grow too." {
+		t.Error(second)
+	}
+}
+
+// The first job of each day is held for two hours on an empty cluster.
+func TestARemedyThatMeetsTheTargetTakesThePlaceOfTheDecision(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for day := range 40 {
+		log += fmt.Sprintf("%d,2,8,7200\n%d,1,32,0\n", 24*day, 24*day+12)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	b := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n").brief()
+	if !strings.HasPrefix(b.Headline[1], "Today's 4 nodes would then meet ") || !strings.HasPrefix(b.Reasons[0], "If that cause stays, ") {
+		t.Error(b.Headline, b.Reasons)
 	}
 }

@@ -68,7 +68,7 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 		}
 	}
 	queues, names := groupsOf(s)
-	fewestGPUs := FewestGPUs(c)
+	fewestGPUs, quotas := FewestGPUs(c), hardQuotas(s)
 	for i := range c.NumJobs() {
 		j := c.Job(i)
 		t, hasStarted := timesOf(i, &j)
@@ -84,15 +84,29 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 			queue = queues.of(&j)
 		}
 		log.Jobs = append(log.Jobs, audit.Job{
-			Submit: seconds(t.start - t.wait), Start: seconds(t.start), End: seconds(t.start + t.run),
+			ID: j.ID, Submit: seconds(t.start - t.wait), Start: seconds(t.start), End: seconds(t.start + t.run),
 			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(), Model: OnlyModel(&j),
-			User: workload.UserOf(&j), Queue: queue, Unmeasured: !isMeasured})
+			User: workload.UserOf(&j), Queue: queue, Quota: quotas[j.Queue], Unmeasured: !isMeasured})
 	}
 	for _, o := range outages {
 		log.Outages = append(log.Outages, audit.Outage(o))
 	}
 	a.Audit = audit.Of(log)
 	return a
+}
+
+// hardQuotas returns the milli-GPU of each queue that the site has stated, and that cannot borrow.
+func hardQuotas(s *scenario.Scenario) map[string]int64 {
+	if !HasRealLimits(s) {
+		return nil
+	}
+	quotas := map[string]int64{}
+	for _, q := range s.Config.Queues {
+		if q.Cohort == "" {
+			quotas[q.Name] = q.Nominal[topology.GPU]
+		}
+	}
+	return quotas
 }
 
 // OnlyModel returns the GPU model to which all of a job's pods with GPUs are bound, or "".

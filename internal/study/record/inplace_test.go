@@ -112,3 +112,62 @@ func TestLongWaitsOfLargeJobsRefuteAWorkDelay(t *testing.T) {
 		}
 	}
 }
+
+func TestTeamsHavePeaksAndUsersDoNot(t *testing.T) {
+	for others, wantPeaks := range map[int]bool{1: true, 30: false} {
+		dir, log := t.TempDir(), "submit_hours,duration_hours,gpus,recorded_wait_seconds,tenant\n"
+		for day := range 120 {
+			log += fmt.Sprintf(twoJobs(7200), 24*day) + fmt.Sprintf("%d,1,16,0,b%d\n", 24*day, day%others)
+		}
+		if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+			t.Fatal(err)
+		}
+
+		s, _, err := logIn(t, dir, "jobs.csv", "").Resolve(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if peaks := PeaksOf(s); (peaks != nil) != wantPeaks {
+			t.Errorf("with %d further tenants: %v", others, peaks)
+		}
+	}
+}
+
+// The real scheduler took the long job of queue a first, so the other waited longer than in the replay.
+func TestWaitingAtAStatedQuotaIsNoFloor(t *testing.T) {
+	const rows = "%[1]d,2,8,14400,a\n%[1]d,4,8,0,a\n%[1]d,1,8,0,b\n"
+	r, err := Of(t.Context(), daily(t, rows, "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]"), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if floor, _ := r.Floor(MetricOf("p95")); floor != 0 || !r.Pair("p95").TooShort() {
+		t.Errorf("larger quotas leave %v s of %+v", floor, r.Pair("p95"))
+	}
+}
+
+// For a month, only 30 of the 40 nodes run, and the second job waits for the first.
+func TestWaitingInADrainIsNoFloor(t *testing.T) {
+	dir, log := t.TempDir(), "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for day := range 120 {
+		wait := 0
+		if day/30 == 2 {
+			wait = 7200
+		}
+		log += fmt.Sprintf("%d,2,240,0\n%[1]d,2,48,%d\n", 24*day, wait)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s, _, err := logIn(t, dir, "jobs.csv", "policies: [backfill]").Resolve(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	r, err := Of(t.Context(), s, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if floor, _ := r.Floor(MetricOf("mean")); floor != 0 || r.audit.Waiting.Held < 0.9 {
+		t.Errorf("more nodes leave %v s of %+v", floor, r.audit.Waiting)
+	}
+}

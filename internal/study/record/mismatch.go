@@ -56,6 +56,9 @@ func ReferenceOf(s *scenario.Scenario) Reference {
 	return newReference(s, Waits{new(Statistic("mean", recorded)), new(Statistic("p90", recorded)), new(Statistic("p95", recorded))})
 }
 
+// P95 is in seconds, and nil if unknown.
+func (w Waits) P95() *float64 { return w.p95 }
+
 // MeanWait returns the recorded one in seconds, or 0 if there is none or a backtest has taken its place.
 func (r Reference) MeanWait() float64 {
 	if r.tested != nil {

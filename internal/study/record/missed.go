@@ -9,8 +9,8 @@ import (
 
 // MissedWaiting says why the jobs of a scenario's log waited, for a run that matches it poorly. The notes have the same in words.
 // There is no summary if the cluster may be smaller, since the free GPUs may then not exist. Unless the run's mean wait is too
-// short, it lacks no cause, and only a lack of nodes is worth a summary.
-func MissedWaiting(s *scenario.Scenario, mean Pair) (*metrics.RecordedWaiting, notice.List) {
+// short, it lacks no cause, and only a lack of nodes is worth a summary. The p95 wait is in seconds, and may be nil.
+func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*metrics.RecordedWaiting, notice.List) {
 	a := Audit(s)
 	if a == nil || !a.HasWaiting() {
 		return nil, nil
@@ -28,7 +28,7 @@ func MissedWaiting(s *scenario.Scenario, mean Pair) (*metrics.RecordedWaiting, n
 		return nil, append(smaller, shares)
 	}
 	waiting := a.Recorded()
-	waiting.Peaks = PeaksOf(s)
+	waiting.Peaks, waiting.ReplayP95Seconds = PeaksOf(s), simulatedP95
 	return waiting, notice.List{shares}
 }
 
@@ -51,6 +51,7 @@ func RealP95(s *scenario.Scenario, today study.Outcome, simulated float64) *metr
 	}
 	recorded, _ := r.OfGPUJobs(p95)
 	waiting := *r.audit.Recorded()
+	waiting.ReplayP95Seconds = fit.waits.p95
 	waiting.InOrder = waiting.InOrder && fit.UnderstatesWaits() // otherwise the run has that order too
 	return &metrics.RealWait{RecordedSeconds: recorded, LowSeconds: wait.Low, HighSeconds: wait.High, Waiting: waiting}
 }

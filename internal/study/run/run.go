@@ -57,7 +57,7 @@ func explainMissedWait(s *scenario.Scenario, d *report.Document) (notes notice.L
 	first := steps.All[0]
 	facts := first.Runs[0].Setup.Step
 	facts.MissedWaitSeconds = *recorded.Mean
-	facts.RecordedWaiting, notes = record.MissedWaiting(s, record.Pair{Recorded: *recorded.Mean, Predicted: first.Amount(record.MetricOf("mean"))})
+	facts.RecordedWaiting, notes = record.MissedWaiting(s, record.Pair{Recorded: *recorded.Mean, Predicted: first.Amount(record.MetricOf("mean"))}, record.WaitsOf(first.Runs[0]).P95())
 	return notes
 }
 
@@ -125,12 +125,6 @@ func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	findings := notice.List(d.Findings)
 	if d.Steps == nil { // the range comes before the figure of one start
 		a.Brief.Headline = slices.Concat(findings.Only(notice.OtherStart).Sentences(), a.Brief.Headline)
-	}
-	if quotas := findings.Only(evidentQuotas); quotas != nil && d.Steps != nil { // the table lacks them, and so is not today's cluster
-		if !ranking.StepsIn(d.Finding).MissesRecordedWaits() { // otherwise it only asks for them
-			a.Brief.Reasons = slices.Concat(a.Brief.Headline, a.Brief.Reasons)
-		}
-		a.Brief.Headline = quotas.Sentences()
 	}
 	return a
 }

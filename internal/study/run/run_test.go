@@ -71,7 +71,7 @@ func TestAJobThatNeverFitsHidesNoMissedWaits(t *testing.T) {
 	const log = "id,submit_seconds,duration_seconds,pods,gpus_per_pod,recorded_wait_seconds\na,0,3600,1,8,36000\nhuge,60,60,1,9,60\n"
 	d := completed(t, log, "today: backfill\n")
 	headline := Answer(d, answer.Text).Brief.Headline[0]
-	if !notice.List(d.Findings).Has(notice.PoorMatch) || !strings.HasPrefix(headline, "Look for limits") {
+	if !notice.List(d.Findings).Has(notice.PoorMatch) || !strings.HasPrefix(headline, "Look up why jobs waited while GPUs were free") {
 		t.Errorf("%s\n%v", headline, d.Findings)
 	}
 }

@@ -34,7 +34,8 @@ func LeverNote(ctx context.Context, s *scenario.Scenario, label string) (notice.
 }
 
 // RealWaitNote corrects the p95 wait in seconds that a policy of a small log has on more nodes, if the log refutes it. Otherwise it is nil.
-func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes int, p95 float64) (notice.List, error) {
+// It opens with any other cause of the real waiting, unless the answer has named that.
+func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes int, p95 float64, isCauseNamed bool) (notice.List, error) {
 	if s.Config.NumJobs() > quickJobs || !record.CanAudit(s) {
 		return nil, nil
 	}
@@ -53,9 +54,10 @@ func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes
 	}
 	outcome := fmt.Sprintf("on %d nodes, %s", nodes, ranking.RealWait(wait))
 	switch waiting := &wait.Waiting; {
+	case isCauseNamed:
 	case waiting.InOrder:
 		outcome = "before you buy, " + waiting.Remedy() + "; " + outcome
-	case !waiting.IsMostlyForNodes():
+	case waiting.IsUnclear():
 		outcome = "before you buy, " + ranking.UnclearCause(waiting) + "; " + outcome
 	}
 	return notice.List{notice.Doubt(notice.RealWait, "%s", outcome)}, nil

@@ -161,7 +161,7 @@ func TestASweepLeadsWithTheRealWaitingThatItLacks(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "of the real waiting was clearly for lack of nodes.", "Poor match")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "the p95 wait of 5.0h would be about 0s.", "On 3 nodes, the real p95 wait of 5.0h would be 5.0h.", "Poor match")
 }
 
 // Each day, one job lacks a node for two hours, and another really waited for one hour on an idle cluster.

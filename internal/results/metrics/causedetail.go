@@ -1,0 +1,94 @@
+package metrics
+
+import (
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// A CauseDetail says where a log shows a RecordedCause, so that an operator can look that up. It has the field of its cause.
+type CauseDetail struct {
+	P95Seconds float64 `json:"p95_seconds"` // the recorded wait
+
+	Outages *RecordedOutages `json:"outages,omitempty"`
+	Limit   *RecordedLimit   `json:"limit,omitempty"`
+	Held    *HeldJobs        `json:"held,omitempty"`
+}
+
+// RecordedOutages are the times in which jobs waited on a nearly idle cluster. The day of the first submission is day 1.
+type RecordedOutages struct {
+	Count      int     `json:"count"`
+	Seconds    float64 `json:"seconds"` // in all
+	LongestDay int     `json:"longest_day"`
+}
+
+// A RecordedLimit is a peak of GPUs, or else of running jobs, at which some users or queues waited.
+type RecordedLimit struct {
+	Kind  string   `json:"kind"`  // "user" or "queue"
+	Names []string `json:"names"` // the one with most waiting first
+	GPUs  float64  `json:"gpus,omitempty"`
+	Jobs  int64    `json:"jobs,omitempty"`
+}
+
+// HeldJobs describes those that waited while GPUs were free.
+type HeldJobs struct {
+	Job     string  `json:"job"` // the ID of the one that waited longest so
+	Seconds float64 `json:"seconds"`
+
+	User     string   `json:"user,omitempty"`      // who has over a third of that waiting
+	InChains bool     `json:"in_chains,omitempty"` // the user's jobs then started as earlier ones of theirs ended
+	Ceiling  *Ceiling `json:"ceiling,omitempty"`
+}
+
+// A Ceiling is the most GPUs in use on some days, on which jobs waited as if the cluster had no more. Days count as in RecordedOutages.
+type Ceiling struct {
+	GPUs     float64 `json:"gpus"`
+	FirstDay int     `json:"first_day"`
+	LastDay  int     `json:"last_day"`
+
+	IsTemporary bool `json:"temporary,omitempty"` // the cluster was full on another day
+}
+
+func (d *CauseDetail) remedy() string {
+	switch {
+	case d.Outages != nil:
+		return d.Outages.remedy()
+	case d.Limit != nil:
+		return d.Limit.remedy()
+	}
+	return d.Held.remedy()
+}
+
+func (o *RecordedOutages) remedy() string {
+	length := tableprint.Rounded(o.Seconds)
+	if o.Count == 1 {
+		return fmt.Sprintf("avoid outages like that of day %d, which took %s with its drain", o.LongestDay, length)
+	}
+	return fmt.Sprintf("shorten outages and drains, which took %s (the longest of %d began on day %d)", length, o.Count, o.LongestDay)
+}
+
+func (l *RecordedLimit) remedy() string {
+	bound := text.Count(int(l.Jobs), "running job")
+	if l.GPUs > 0 {
+		bound = text.Trimmed(l.GPUs, 3) + text.Plural(int(max(l.GPUs, 1)), " GPU", " GPUs")
+	}
+	who := text.Count(len(l.Names), l.Kind)
+	if len(l.Names) == 1 {
+		who = l.Kind + " " + l.Names[0]
+	}
+	return "review the limit of " + bound + " at which " + who + " waited"
+}
+
+// remedy names the most telling fact, since a headline has no room for all.
+func (h *HeldJobs) remedy() string {
+	switch c := h.Ceiling; {
+	case c != nil:
+		return fmt.Sprintf("look for drained or reserved nodes on days %d to %d, when jobs waited and at most %s GPUs ran", c.FirstDay, c.LastDay, text.Number(c.GPUs, 0))
+	case h.InChains:
+		return "see if dependencies or a limit make the jobs of user " + h.User + " run in turn"
+	case h.User != "":
+		return "look up why the jobs of user " + h.User + " waited while GPUs were free"
+	}
+	return fmt.Sprintf("look up why jobs waited while GPUs were free, as job %s did for %s", h.Job, tableprint.Rounded(h.Seconds))
+}

@@ -1,0 +1,217 @@
+package audit
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// This file finds the users, jobs and days of the largest cause other than nodes.
+
+// largestOther returns that cause with its part.
+func (c Causes) largestOther() (metrics.RecordedCause, float64) {
+	switch part := max(c.UnstatedLimits(), c.Outages, c.Held); part {
+	case c.Held:
+		return metrics.WaitedWithRoom, part
+	case c.UnstatedLimits():
+		return metrics.WaitedForLimits, part
+	default:
+		return metrics.WaitedForOutages, part
+	}
+}
+
+// detail returns nil if the cause has under a tenth of the waiting.
+func (a *Audit) detail(s *sweep) *metrics.CauseDetail {
+	cause, share := a.Waiting.largestOther()
+	if share < 0.1 {
+		return nil
+	}
+
+	d := &metrics.CauseDetail{P95Seconds: a.p95()}
+	switch cause {
+	case metrics.WaitedForOutages:
+		d.Outages = s.describeOutages()
+	case metrics.WaitedForLimits:
+		d.Limit = s.heaviestLimit()
+	default:
+		d.Held = a.describeHeld(s)
+	}
+	return d
+}
+
+// p95 is the wait of the measured jobs, in seconds.
+func (a *Audit) p95() float64 {
+	var sample stats.Sample
+	for _, wait := range a.waits {
+		sample.Add(int64(math.Round(wait.sum())))
+	}
+	seconds, _ := sample.Quantile(95) // no value is missing
+	return float64(seconds)
+}
+
+// dayOf counts from 1.
+func dayOf(seconds float64) int { return 1 + int(seconds/(24*3600)) }
+
+func (s *sweep) describeOutages() *metrics.RecordedOutages {
+	byLength := func(a, b Outage) int { return cmp.Compare(a.To-a.From, b.To-b.From) }
+	seen := lists.Filter(s.outages, func(o Outage) bool { return o.From < s.last }) // later ones lack the jobs that came then
+	if len(seen) == 0 {
+		seen = s.outages
+	}
+
+	described := &metrics.RecordedOutages{Count: len(seen), LongestDay: dayOf(slices.MaxFunc(seen, byLength).From - s.first)}
+	for _, o := range seen {
+		described.Seconds += o.To - o.From
+	}
+	return described
+}
+
+// heaviestLimit joins the groups with the same peak, since one rule of a site often limits every user.
+func (s *sweep) heaviestLimit() *metrics.RecordedLimit {
+	type bound struct {
+		kind string
+		usage
+	}
+	var bounds []bound
+	seconds, names := map[bound]float64{}, map[bound][]string{}
+	add := func(b bound, g *group) {
+		if names[b] == nil {
+			bounds = append(bounds, b)
+		}
+		seconds[b] += g.limited - g.atQuota
+		names[b] = append(names[b], cmp.Or(g.user, g.queue))
+	}
+
+	heaviestFirst := func(a, b *group) int { return cmp.Compare(b.limited, a.limited) }
+	for _, g := range slices.SortedStableFunc(slices.Values(s.groups), heaviestFirst) {
+		kind := "user"
+		if g.user == "" {
+			kind = "queue"
+		}
+		if g.limitsGPUs {
+			add(bound{kind, usage{gpus: g.peak.gpus}}, g)
+		}
+		if g.limitsJobs {
+			add(bound{kind, usage{jobs: g.peak.jobs}}, g)
+		}
+	}
+
+	b := slices.MaxFunc(bounds, func(a, b bound) int { return cmp.Compare(seconds[a], seconds[b]) })
+	return &metrics.RecordedLimit{Kind: b.kind, Names: names[b], GPUs: float64(b.gpus) / topology.Milli, Jobs: b.jobs}
+}
+
+func (a *Audit) describeHeld(s *sweep) *metrics.HeldJobs {
+	// The log lacks the jobs from before it, so GPUs only seem free in its first days.
+	const week = 7 * 24 * 3600
+	settled := s.first + min(week, (s.last-s.first)/4)
+	heldLater := func(j job) float64 {
+		if j.Submit < settled {
+			return 0
+		}
+		return j.waited.Held
+	}
+	longest := slices.MaxFunc(s.jobs, func(a, b job) int {
+		return cmp.Or(cmp.Compare(heldLater(a), heldLater(b)), cmp.Compare(a.waited.Held, b.waited.Held))
+	})
+
+	held := &metrics.HeldJobs{Job: longest.ID, Seconds: longest.waited.Held, Ceiling: a.ceiling(s)}
+	held.User, held.InChains = s.mostHeldUser()
+	return held
+}
+
+// mostHeldUser returns the one with over a third of the held time, or "". A user who has that much of the jobs is no clue,
+// unless most of the time ended with another job of theirs.
+func (s *sweep) mostHeldUser() (user string, inChains bool) {
+	var all float64
+	byUser := map[string]float64{}
+	for _, j := range s.jobs {
+		all += j.waited.Held
+		byUser[j.User] += j.waited.Held
+	}
+	byUser[""] = 0
+	user = slices.MaxFunc(slices.Sorted(maps.Keys(byUser)), func(a, b string) int { return cmp.Compare(byUser[a], byUser[b]) })
+	if 3*byUser[user] <= all {
+		return "", false
+	}
+
+	own := lists.Filter(s.jobs, func(j job) bool { return j.User == user })
+	ends := slices.Sorted(slices.Values(lists.Map(own, func(j job) float64 { return j.End })))
+	var chained float64
+	for _, j := range own {
+		const schedulerLag = 3 * 60 // seconds
+		if at, _ := slices.BinarySearch(ends, j.Start-schedulerLag); at < len(ends) && ends[at] <= j.Start && ends[at] != j.End {
+			chained += j.waited.Held
+		}
+	}
+
+	inChains = 2*chained > byUser[user]
+	standsOut := byUser[user]/all > 1.5*float64(len(own))/float64(len(s.jobs))
+	if !inChains && !standsOut {
+		return "", false
+	}
+	return user, inChains
+}
+
+// ceiling finds two days or more that have most of the held time, and in which a part of the cluster seems to have been out of service.
+// It returns nil if there are none.
+func (a *Audit) ceiling(s *sweep) *metrics.Ceiling {
+	if len(a.Periods) == 0 || len(a.log.ByModel) > 1 { // a job may have waited for its model
+		return nil
+	}
+
+	// 1. Find the lowest level of use below which a run of periods has most of the held time. A higher one would
+	// come from the jobs that were still running when a drain began.
+	_, _, all := s.mostHeldBelow(math.MaxInt64)
+	levels := slices.Sorted(slices.Values(s.peaks[:]))
+	at := slices.IndexFunc(levels, func(level int64) bool {
+		first, last, held := s.mostHeldBelow(level)
+		const twoDays = 2 * 24 * 3600
+		return 2*held > all && s.edge(last+1)-s.edge(first) >= twoDays
+	})
+	if at < 0 || levels[at] == 0 || levels[at] >= s.full {
+		return nil
+	}
+	level := levels[at]
+	first, last, _ := s.mostHeldBelow(level)
+	begin, end := s.edge(first), s.edge(last+1)
+
+	// 2. Its jobs must have waited for nodes, had the cluster been that small. Quotas keep the use low too, but at no one level.
+	jobs := lists.Map(a.log.Jobs, func(j Job) Job {
+		j.Unmeasured = j.Unmeasured || j.Submit < begin || j.Submit >= end
+		return j
+	})
+	if smaller, _ := divide(Log{Jobs: jobs, GPUs: level}); smaller == nil || smaller.Waiting.Nodes < 0.75 {
+		return nil
+	}
+	return &metrics.Ceiling{GPUs: float64(level) / topology.Milli, FirstDay: dayOf(begin - s.first), LastDay: dayOf(end - s.first - 1), IsTemporary: a.Peak >= s.full}
+}
+
+// mostHeldBelow returns the run of periods with most held seconds in which at most some milli-GPU were in use. It begins and ends with held time.
+func (s *sweep) mostHeldBelow(level int64) (first, last int, seconds float64) {
+	from, held := 0, 0.0
+	for i, waited := range s.byPeriod {
+		if s.peaks[i] > level {
+			held = 0
+			continue
+		}
+		if held == 0 {
+			from = i
+		}
+		held += waited.Held
+		if held > seconds {
+			first, last, seconds = from, i, held
+		}
+	}
+	return first, last, seconds
+}
+
+// HadDrainedNodes reports whether jobs with room mainly waited on days when a part of the cluster seems to have been out of service.
+func (s Summary) HadDrainedNodes() bool {
+	return s.Detail != nil && s.Detail.Held != nil && s.Detail.Held.Ceiling != nil && s.Detail.Held.Ceiling.IsTemporary
+}

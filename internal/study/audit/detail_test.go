@@ -1,0 +1,123 @@
+package audit
+
+import (
+	"reflect"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// days repeats some jobs on each of twelve days, on ten GPUs.
+func days(jobsOf func(day int, start float64) []Job) Log {
+	log := Log{GPUs: 10_000}
+	for day := range 12 {
+		log.Jobs = append(log.Jobs, jobsOf(day, 24*float64(day))...)
+	}
+	return log
+}
+
+func named(id string, j Job) Job {
+	j.ID = id
+	return j
+}
+
+func TestTheRemedyNamesWhereTheLogShowsItsCause(t *testing.T) {
+	outages := days(func(_ int, at float64) []Job { return []Job{jobOf("", 1, at, at+2, at+3)} })
+	for day := range 12 {
+		outages.Outages = append(outages.Outages, Outage{24 * hour * float64(day), 24*hour*float64(day) + 2*hour})
+	}
+	outages.Outages[4].To += hour
+
+	for want, log := range map[string]Log{
+		"shorten outages and drains, which took 23h (the longest of 11 began on day 5)": outages,
+
+		"review the limit of 2 GPUs at which 2 users waited": days(func(_ int, at float64) []Job {
+			return []Job{jobOf("a", 2, at, at, at+2), jobOf("a", 2, at, at+2, at+3), jobOf("b", 2, at, at, at+2), jobOf("b", 2, at, at+2, at+3)}
+		}),
+		"review the limit of 1 running job at which user a waited": days(func(day int, at float64) []Job {
+			return []Job{jobOf("a", 1, at, at, at+2), jobOf("a", 1, at, at+2, at+3), jobOf("a", 3, at+5, at+5, at+6), jobOf("b", 10, at+8, at+8, at+9)}
+		}),
+
+		"look for drained or reserved nodes on days 5 to 9, when jobs waited and at most 6 GPUs ran": days(func(day int, at float64) []Job {
+			if day >= 4 && day < 9 {
+				return []Job{jobOf("", 6, at+6, at+6, at+8), jobOf("", 2, at+6, at+8, at+9)}
+			}
+			return []Job{jobOf("", 10, at, at, at+2)}
+		}),
+
+		// The later jobs of user a show that it has no limit.
+		"see if dependencies or a limit make the jobs of user a run in turn": days(func(_ int, at float64) []Job {
+			return []Job{jobOf("a", 1, at, at, at+2), jobOf("a", 1, at, at+2, at+3), jobOf("a", 5, at+4, at+4, at+5), jobOf("a", 5, at+4, at+4, at+5), jobOf("b", 1, at, at, at+1)}
+		}),
+		"look up why the jobs of user a waited while GPUs were free": days(func(_ int, at float64) []Job {
+			return []Job{jobOf("a", 1, at, at+2, at+3), jobOf("b", 10, at+4, at+4, at+5)}
+		}),
+
+		// Jobs from before the log may have filled the cluster on its first day.
+		"look up why jobs waited while GPUs were free, as job later did for 3.0h": days(func(day int, at float64) []Job {
+			first := map[int]Job{0: named("first", jobOf("", 1, at, at+9, at+10)), 7: named("later", jobOf("", 1, at, at+3, at+4))}
+			jobs := []Job{jobOf("", 1, at, at+2, at+3), jobOf("", 10, at+12, at+12, at+13)}
+			if j, ok := first[day]; ok {
+				jobs = append(jobs, j)
+			}
+			return jobs
+		}),
+	} {
+		if got := Of(log).Recorded().OtherRemedy(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestAUserWithMostJobsIsNoClue(t *testing.T) {
+	log := days(func(_ int, at float64) []Job {
+		return []Job{jobOf("a", 1, at, at+2, at+3), jobOf("a", 1, at, at+2, at+3), jobOf("a", 1, at, at+2, at+3), jobOf("b", 10, at+4, at+4, at+5)}
+	})
+	if held := Of(log).Detail.Held; held.User != "" {
+		t.Errorf("%+v", held)
+	}
+}
+
+func TestASmallCauseHasNoDetail(t *testing.T) {
+	if d := Of(logOf(jobOf("", 2, 0, 2.1, 4), jobOf("", 8, 0, 0, 2))).Detail; d != nil {
+		t.Errorf("a twentieth of the waiting has the detail %+v", d)
+	}
+}
+
+// From day 5 to day 9, a job waits while six GPUs run. A long job keeps the use higher when that begins.
+func TestADrainIsTheLevelAtWhichJobsWaited(t *testing.T) {
+	for _, c := range []struct {
+		usualGPUs, usedWhileWaiting int64
+		want                        *metrics.Ceiling
+	}{
+		{10, 6, &metrics.Ceiling{GPUs: 6, FirstDay: 5, LastDay: 9, IsTemporary: true}},
+		{6, 6, &metrics.Ceiling{GPUs: 6, FirstDay: 5, LastDay: 9}},
+		{10, 1, nil}, // the job had room below six too
+	} {
+		a := Of(days(func(day int, at float64) []Job {
+			switch {
+			case day == 3:
+				return []Job{jobOf("", min(8, c.usualGPUs), at, at, at+20)}
+			case day >= 4 && day < 9:
+				return []Job{jobOf("", c.usedWhileWaiting, at+6, at+6, at+8), jobOf("", 2, at+6, at+8, at+9), jobOf("", 6, at+12, at+12, at+13)}
+			}
+			return []Job{jobOf("", c.usualGPUs, at, at, at+2)}
+		}))
+		if got := a.Detail.Held.Ceiling; !reflect.DeepEqual(got, c.want) || a.HadDrainedNodes() != (got != nil && got.IsTemporary) {
+			t.Errorf("%+v: got %+v", c, got)
+		}
+	}
+}
+
+// Queue a waits at a peak of two GPUs.
+func TestWaitingAtAStatedQuotaIsNoOtherCause(t *testing.T) {
+	for quota, isStated := range map[int64]bool{0: false, 2000: true, 2200: true, 4000: false} {
+		log := logOf(jobOf("", 2, 0, 2, 3), jobOf("", 2, 0, 0, 2))
+		for i := range 2 {
+			log.Jobs[i].Queue, log.Jobs[i].Quota = "a", quota
+		}
+		if w := Of(log).Recorded(); (w.QuotaShare == 1) != isStated || (w.Remedy() == "") != isStated || w.IsUnclear() == isStated {
+			t.Errorf("with a quota of %d: %+v", quota, w)
+		}
+	}
+}
