@@ -70,7 +70,7 @@ func (given *setup) withQuotas(cmd *cobra.Command, o loadOptions) (*setup, error
 		return given, nil
 	}
 	s := given.asLogged(cmd)
-	if s == nil {
+	if named, _ := namedPolicy(cmd); s == nil || named == "" && !s.Today().IsKnown() { // the fit of a guessed scheduler shows little
 		return given, nil
 	}
 	peaks := record.PeaksOf(s)

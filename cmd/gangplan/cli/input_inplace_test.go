@@ -130,6 +130,14 @@ func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
 	}
 }
 
+func TestASupposedSchedulerKeepsOnePool(t *testing.T) {
+	writeLimited(t, "queue")
+	brief := oneLineBrief(t, "run log.csv --nodes 4x8")
+	if !strings.Contains(brief, "which seem limited to a=8, b=32 GPUs") || !strings.Contains(brief, "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 ") {
+		t.Error(brief)
+	}
+}
+
 func TestDecisionsOnlyNameTheQuotasThatTheLogShows(t *testing.T) {
 	writeLimited(t, "queue")
 	const next = "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 --policy backfill"

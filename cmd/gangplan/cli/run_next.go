@@ -67,6 +67,8 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	switch other := compared.OtherStart(); {
 	case record.CanBacktest(s) && !f.isWhatIf && isDistrusted:
 		return nextOnSameInput(cmd, "backtest", site...)
+	case compared.RecordedPeaks() != nil && f.start.isLogAlone(): // with quotas, a supposed scheduler is another one
+		return nextOnSameInput(cmd, "run", slices.Concat([]string{"--quotas", compared.RecordedPeaks().Flag()}, namedPolicyFlags(named))...)
 	case s.Warnings.Has(run.FittingScheduler) && f.start.isLogAlone():
 		return nextOnSameInput(cmd, "run", "--policy", s.Today().Policy, "--steps")
 	case compared.WaitsForTimeLimits(): // any other command would decide without them
@@ -79,6 +81,13 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 		return nextOnSameInput(cmd, "advise", slices.Concat(startWithChange(s, compared), site)...)
 	}
 	return nextOnSameInput(cmd, "advise", site...)
+}
+
+func namedPolicyFlags(named string) []string {
+	if named == "" {
+		return nil
+	}
+	return []string{"--policy", named, "--steps"}
 }
 
 // stepsWithQuotas returns the command that follows an answer whose log shows quotas. The user can correct them there, and

@@ -50,6 +50,9 @@ const NodesOfOneMomentText = "the nodes are those of one moment"
 // OneQueueText is the assumption that a generated scenario states while it has no queues.
 const OneQueueText = "one queue for all jobs, without quotas for tenants"
 
+// QueuesPooledText is the short text of QueuesPooled for several queues.
+const QueuesPooledText = "The jobs' queues have no quotas here. If yours have, give --quotas."
+
 // GuessedModelsText is stated by a search that needs the guessed training models of a log.
 const GuessedModelsText = "this answer rests on guessed training models, and supports no purchase until workload.rules states the real ones"
 

@@ -29,6 +29,9 @@ type RecordedLimit struct {
 	Names []string `json:"names"` // the one with most waiting first
 	GPUs  float64  `json:"gpus,omitempty"`
 	Jobs  int64    `json:"jobs,omitempty"`
+
+	// OthersP95Seconds is the recorded wait without the jobs of the first name. It is nil unless that is a user with most of the waiting at the limit.
+	OthersP95Seconds *float64 `json:"others_p95_seconds,omitempty"`
 }
 
 // HeldJobs describes those that waited while GPUs were free.
@@ -68,16 +71,20 @@ func (o *RecordedOutages) remedy() string {
 	return fmt.Sprintf("shorten outages and drains, which took %s (the longest of %d began on day %d)", length, o.Count, o.LongestDay)
 }
 
-func (l *RecordedLimit) remedy() string {
-	bound := text.Count(int(l.Jobs), "running job")
+// Bound is a number with its unit.
+func (l *RecordedLimit) Bound() string {
 	if l.GPUs > 0 {
-		bound = text.Trimmed(l.GPUs, 3) + text.Plural(int(max(l.GPUs, 1)), " GPU", " GPUs")
+		return text.Trimmed(l.GPUs, 3) + text.Plural(int(max(l.GPUs, 1)), " GPU", " GPUs")
 	}
+	return text.Count(int(l.Jobs), "running job")
+}
+
+func (l *RecordedLimit) remedy() string {
 	who := text.Count(len(l.Names), l.Kind)
 	if len(l.Names) == 1 {
 		who = l.Kind + " " + l.Names[0]
 	}
-	return "review the limit of " + bound + " at which " + who + " waited"
+	return "review the limit of " + l.Bound() + " at which " + who + " waited"
 }
 
 // remedy names the most telling fact, since a headline has no room for all.

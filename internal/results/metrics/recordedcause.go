@@ -80,6 +80,19 @@ func (w *RecordedWaiting) Remedy() string {
 	return ""
 }
 
+// ProtectingLimit returns the limit of Detail if one user mainly waits at it, and the replay without it has a clearly
+// longer p95 wait than the others had. Otherwise it is nil.
+func (w *RecordedWaiting) ProtectingLimit() *RecordedLimit {
+	if w.Detail == nil || w.Detail.Limit == nil || w.Detail.Limit.OthersP95Seconds == nil || w.ReplayP95Seconds == nil {
+		return nil
+	}
+	const clearly, halfHour = 1.5, 1800
+	if *w.ReplayP95Seconds < float64(clearly**w.Detail.Limit.OthersP95Seconds)+halfHour {
+		return nil
+	}
+	return w.Detail.Limit
+}
+
 // OtherRemedy is an imperative clause on OtherCause.
 func (w *RecordedWaiting) OtherRemedy() string {
 	if w.Detail == nil { // earlier releases stored none

@@ -2,6 +2,7 @@ package ranking
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -18,6 +19,7 @@ const (
 	unknownTimeLimits             // exact ones would gain as much as the proposed setting
 	changeNeedsTimeLimits         // a row would win with exact ones
 	tooFewGPUs
+	unclearWaits // no row is a clear gain, and the real waiting has no main cause
 )
 
 // concern returns the first that applies.
@@ -31,8 +33,10 @@ func (s *Steps) concern() concern {
 		return unknownTimeLimits
 	case s.facts().WithExactLimits != "":
 		return changeNeedsTimeLimits
-	case s.lacksGPUs(), s.reallyLacksGPUs():
+	case s.lacksGPUs(), s.reallyLacksGPUs(), s.isReallyOverloaded():
 		return tooFewGPUs
+	case s.unclearWaiting() != nil && slices.Contains([]verdict{nothingHelps, costlyChange, onlyTradeOff, littleGain, unclearGain}, s.verdict()):
+		return unclearWaits
 	}
 	return noConcern
 }
@@ -47,6 +51,14 @@ func LacksRealCause(waiting *metrics.RecordedWaiting, recorded, simulated float6
 // MissesRecordedWaits reports whether the Headline is about real waiting that the replay lacks.
 func (s *Steps) MissesRecordedWaits() bool { return s.concern() == missedWaits }
 
+// RecordedPeaks returns those at which the groups of the log waited, if the Headline is about them. Otherwise it is nil.
+func (s *Steps) RecordedPeaks() *metrics.Peaks {
+	if waiting := s.facts().RecordedWaiting; waiting != nil && s.MissesRecordedWaits() {
+		return waiting.Peaks
+	}
+	return nil
+}
+
 const onTimeLimits = ", depending on the time limits, which the log lacks"
 
 func (s *Steps) concernClause() string {
@@ -54,6 +66,8 @@ func (s *Steps) concernClause() string {
 	switch c := s.concern(); {
 	case c == missedWaits:
 		return s.missedWaitsClause()
+	case c == unclearWaits:
+		return s.keepClause() + "; " + s.realWaitClause() + FewForNodes(s.unclearWaiting())
 	case c == unknownTimeLimits && s.OtherStart() != nil:
 		delays := []float64{first.amount(metrics.WorkDelay), s.exactTimes.amount(metrics.WorkDelay), s.OtherStart().WorkDelaySeconds}
 		return "work finishes " + text.Span(delays, tableprint.Rounded) + " late, depending on what ran before the log, and on the time limits, which it lacks"
@@ -61,6 +75,8 @@ func (s *Steps) concernClause() string {
 		return lateBetween(first, s.exactTimes.amount(metrics.WorkDelay)) + onTimeLimits
 	case c == tooFewGPUs && s.shortensRealWait():
 		return "more GPUs are the largest lever: " + s.realWaitClause()
+	case c == tooFewGPUs && s.isReallyOverloaded():
+		return "more GPUs are the largest lever: " + realShareOfNodes(facts.RecordedWaiting) + " for lack of nodes"
 	case c == changeNeedsTimeLimits:
 		return "the log lacks time limits. With exact ones, " + facts.WithExactLimits
 	}
@@ -96,9 +112,14 @@ func RealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) st
 
 // OtherCause is an imperative clause on the largest cause of real waiting that more nodes do not remove, with what is at stake.
 func OtherCause(waiting *metrics.RecordedWaiting) string {
+	if l := waiting.ProtectingLimit(); l != nil {
+		return "keep the limit of " + l.Bound() + ", which mainly holds back user " + l.Names[0] + ": without it, the others' p95 wait of " +
+			tableprint.Rounded(*l.OthersP95Seconds) + " could rise towards " + tableprint.Rounded(*waiting.ReplayP95Seconds)
+	}
+
 	stake := "only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
 	switch d := waiting.Detail; {
-	case d != nil && waiting.ReplayP95Seconds != nil && *waiting.ReplayP95Seconds < clearShare*d.P95Seconds:
+	case d != nil && waiting.OtherShare > 0.5 && waiting.ReplayP95Seconds != nil && *waiting.ReplayP95Seconds < clearShare*d.P95Seconds:
 		stake = "without such causes, the p95 wait of " + tableprint.Rounded(d.P95Seconds) + " would be about " + tableprint.Rounded(*waiting.ReplayP95Seconds)
 	case d != nil:
 		stake = text.Number(100*waiting.CauseShare, 0) + "% of the real waiting was " + waiting.OtherCause.Words() + ", and " + text.Number(100*waiting.NodesShare, 0) + "% for nodes"
@@ -123,6 +144,11 @@ func UnclearCause(waiting *metrics.RecordedWaiting) string {
 		return OtherCause(waiting)
 	}
 	return "find out why jobs waited: only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
+}
+
+// FewForNodes continues a clause on the range of more nodes with the reason why that is wide or high.
+func FewForNodes(waiting *metrics.RecordedWaiting) string {
+	return ", as only " + text.Number(100*waiting.NodesShare, 0) + "% of the waiting was clearly for them"
 }
 
 func realShareOfNodes(waiting *metrics.RecordedWaiting) string {

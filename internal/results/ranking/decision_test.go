@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -455,6 +456,21 @@ func TestMoreNodesLeadOverAChangeThatLeavesAnOverload(t *testing.T) {
 	}
 }
 
+func TestARealOverloadLeadsIfTheWaitsRefuteASupposedScheduler(t *testing.T) {
+	for start, want := range map[metrics.Start]concern{metrics.AtKubernetes: tooFewGPUs, metrics.AtToday: noConcern} {
+		today, packed := withDelays("gang", metrics.DefaultStep, 900, 200), withDelays("gang", metrics.PackingStep, 300, 100)
+		today.Metrics = append(today.Metrics, metrics.Values{{Name: "window.seconds", Number: 1e6}, {Name: "window.offered_load", Number: 1.2}}...)
+		today.Metrics = slices.Insert(today.Metrics, 0, metrics.Value{Name: "work.jobs", Number: 1000})
+		today.Setup.Step.RecordedWaiting = &metrics.RecordedWaiting{NodesShare: 0.9}
+
+		steps := besideKubernetes(today, packed).steps
+		steps.facts().Start = start
+		if got := steps.concern(); got != want {
+			t.Errorf("from %s, the concern is %v", start, got)
+		}
+	}
+}
+
 func TestKeepingTheSchedulerIsConditionalIfTheQuotasAreUnknown(t *testing.T) {
 	today := fromToday("gang", metrics.DefaultStep, 60)
 	today.Setup.Step.PoolsQueues = true
@@ -465,8 +481,8 @@ func TestUnknownQuotasAreNamedBesideAChange(t *testing.T) {
 	for _, isPooled := range []bool{false, true} {
 		today := fromToday("gang", metrics.DefaultStep, 60)
 		today.Setup.Step.PoolsQueues = isPooled
-		reasons := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)).steps.Reasons()
-		if slices.Contains(reasons, "If the log's queues have quotas, give --quotas: borrowing may gain more.") != isPooled {
+		reasons := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)).steps.brief().Legend
+		if slices.Contains(reasons, notice.QueuesPooledText) != isPooled {
 			t.Errorf("pooled is %v: %q", isPooled, reasons)
 		}
 	}
@@ -515,8 +531,8 @@ func TestAHalvedDelayOfTheReplayDoesNotLeadOverWaitingThatItLacks(t *testing.T) 
 }
 
 func TestRealWaitingForNodesLeadsOverATradeOff(t *testing.T) {
-	const onMoreNodes = "ith 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h."
-	for share, want := range map[float64]string{0.7: "More GPUs are the largest lever: w" + onMoreNodes, 0.3: "instead of 30m. W" + onMoreNodes} {
+	const onMoreNodes = "with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h"
+	for share, want := range map[float64]string{0.7: "More GPUs are the largest lever: " + onMoreNodes, 0.3: "Keep the scheduler; " + onMoreNodes} {
 		today := withDelays("gang", metrics.DefaultStep, 100, 30)
 		p95 := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: metrics.RecordedWaiting{NodesShare: share}}
 		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
@@ -533,7 +549,7 @@ func TestAnUnclearCauseNamesTheLargestOneWithWhatIsAtStake(t *testing.T) {
 		7000: remedy + "20% of the real waiting was for outages, and 30% for nodes",
 	} {
 		detail := &metrics.CauseDetail{P95Seconds: 7200, Outages: &metrics.RecordedOutages{Count: 1, Seconds: 7200, LongestDay: 3}}
-		if got := UnclearCause(&metrics.RecordedWaiting{NodesShare: 0.3, OtherCause: metrics.WaitedForOutages, CauseShare: 0.2, Detail: detail, ReplayP95Seconds: &replayed}); got != want {
+		if got := UnclearCause(&metrics.RecordedWaiting{NodesShare: 0.3, OtherCause: metrics.WaitedForOutages, OtherShare: 0.6, CauseShare: 0.2, Detail: detail, ReplayP95Seconds: &replayed}); got != want {
 			t.Error(got)
 		}
 	}
@@ -553,8 +569,8 @@ func TestWaitingWithoutAMainCauseComesBeforeMoreNodes(t *testing.T) {
 	p95 := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: metrics.RecordedWaiting{NodesShare: 0.4}}
 	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
 	wantConclusion(t, besideKubernetes(today),
-		"Keep the scheduler, but before you buy, find out why jobs waited: only 40% of the real waiting was clearly for lack of nodes. "+
-			"With 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h.")
+		"Keep the scheduler; with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h, as only 40% of the waiting was clearly for them. "+
+			"Before you buy, find out why jobs waited: only 40% of the real waiting was clearly for lack of nodes.")
 }
 
 func TestADrawbackOfAFewMinutesIsNotLarge(t *testing.T) {
@@ -586,6 +602,19 @@ func TestAHeadlineNamesAP95WaitThatDoubles(t *testing.T) {
 		packed.Metrics = append(packed.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: hours * 3600})
 		got := besideKubernetes(today, packed).steps.Headline()[0]
 		if strings.HasSuffix(got, "; but the p95 wait rises from 1.4h to 3.6h.") != isNamed || strings.Contains(got, "p95") != isNamed {
+			t.Error(got)
+		}
+	}
+}
+
+func TestALimitThatProtectsTheOthersIsKept(t *testing.T) {
+	for replayed, want := range map[float64]string{
+		90000: "keep the limit of 32 GPUs, which mainly holds back user a: without it, the others' p95 wait of 2.0h could rise towards 25h",
+		9000:  "review the limit of 32 GPUs at which 2 users waited: without such causes, the p95 wait of 3.5d would be about 2.5h",
+	} {
+		limit := &metrics.RecordedLimit{Kind: "user", Names: []string{"a", "b"}, GPUs: 32, OthersP95Seconds: new(7200.0)}
+		waiting := &metrics.RecordedWaiting{OtherShare: 1, Detail: &metrics.CauseDetail{P95Seconds: 300000, Limit: limit}, ReplayP95Seconds: &replayed}
+		if got := OtherCause(waiting); got != want {
 			t.Error(got)
 		}
 	}

@@ -126,6 +126,12 @@ func (s *Steps) reallyLacksGPUs() bool {
 	return slices.Contains([]verdict{costlyChange, onlyTradeOff, littleGain, unclearGain, fasterScheduler}, s.verdict())
 }
 
+// isReallyOverloaded reports whether jobs ask for more than the cluster has and really lacked nodes, while their waits refute the
+// supposed scheduler. The site may then have the changes already.
+func (s *Steps) isReallyOverloaded() bool {
+	return s.IsConditional() && s.isOverloaded() && s.facts().RecordedWaiting.IsMostlyForNodes()
+}
+
 // shortensRealWait reports whether more nodes surely do, although the steps missesRealWaits.
 func (s *Steps) shortensRealWait() bool {
 	more := s.facts().MoreNodes
@@ -170,6 +176,9 @@ func (s *Steps) poolClause() string {
 // nodesInstead gives the work delay on more nodes, if they gain far more than the row of the headline, which has not named them.
 func (s *Steps) nodesInstead() string {
 	isNamed := s.concern() == tooFewGPUs || s.verdict() == nothingHelps
+	if s.concern() == unclearWaits { // the headline has the range
+		return "Before you buy, " + UnclearCause(s.unclearWaiting()) + "."
+	}
 	if s.shortensRealWait() && !isNamed || s.unclearWaiting() != nil {
 		return text.Sentence(s.realWaitClause())
 	}

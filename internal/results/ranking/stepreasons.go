@@ -25,9 +25,9 @@ func (s *Steps) stepReasons() []string {
 	}
 
 	if s.Proposed() == s.setting || s.Proposed() == s.combined {
-		return slices.DeleteFunc([]string{s.together(), s.alternative(), s.unknownQuotas(), s.topologyNeedsCohort(), faster, s.nodesInstead(), s.remainingWait()}, isEmpty)
+		return slices.DeleteFunc([]string{s.together(), s.alternative(), s.topologyNeedsCohort(), faster, s.nodesInstead(), s.remainingWait()}, isEmpty)
 	}
-	levers := []string{s.fairShareInPlace(), strings.TrimSpace(s.smallerLever() + " " + s.together()), s.unknownQuotas(), faster, s.nodesInstead()}
+	levers := []string{s.fairShareInPlace(), strings.TrimSpace(s.smallerLever() + " " + s.together()), faster, s.nodesInstead()}
 	topology := s.whenTopologyPays()
 	if rest, isOnTopology := strings.CutPrefix(topology, "Topology "); isOnTopology && s.FasterScheduler() != "" { // which may have topology too
 		topology = "Under " + s.All[0].Name + ", topology " + rest
@@ -41,14 +41,6 @@ func (s *Steps) fairShareInPlace() string {
 		return ""
 	}
 	return "Fair share seems to be on: the recorded waits resemble those with it."
-}
-
-// unknownQuotas names a lever that no row can have, unless the headline has its condition.
-func (s *Steps) unknownQuotas() string {
-	if !s.facts().PoolsQueues || s.needsOnePool() || s.concern() == missedWaits {
-		return ""
-	}
-	return "If the log's queues have quotas, give --quotas: borrowing may gain more."
 }
 
 // alternative says what the levers do without the proposed setting or combination.

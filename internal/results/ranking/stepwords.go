@@ -40,7 +40,7 @@ func (s *Steps) sentence(clause string) string {
 
 // needsOnePool reports whether the headline would be wrong if the queues of the log have quotas.
 func (s *Steps) needsOnePool() bool {
-	return s.facts().PoolsQueues && (s.concern() == tooFewGPUs || s.concern() == noConcern && s.verdict() == nothingHelps)
+	return s.facts().PoolsQueues && (s.concern() == tooFewGPUs || s.concern() == unclearWaits || s.concern() == noConcern && s.verdict() == nothingHelps)
 }
 
 // VerdictClause is the Verdict as a clause, without any supposed scheduler.
@@ -89,8 +89,6 @@ func (s *Steps) noGain() string {
 		return "with these quotas, " + noStepHelps + "; advise tries other limits"
 	case first.amount("preemptions") > 0:
 		return "with these priorities, " + noStepHelps
-	case s.verdict() == nothingHelps && s.unclearWaiting() != nil:
-		return s.keepClause() + ", but before you buy, " + UnclearCause(s.unclearWaiting())
 	case s.verdict() == nothingHelps && s.shortensRealWait():
 		return s.keepClause() + "; " + s.realWaitClause()
 	case s.verdict() == nothingHelps && recorded.IsMostlyForNodes():

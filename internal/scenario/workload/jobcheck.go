@@ -260,7 +260,7 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 func (c *jobChecker) warn() {
 	if len(c.unknownQueues) > 0 {
 		pooled := notice.Warning(notice.QueuesPooled, "jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unknownQueues, stage.MaxListed), file.DefaultQueue)
-		pooled = pooled.WithShort("The jobs' queues have no quotas here. If yours have, give --quotas.")
+		pooled = pooled.WithShort(notice.QueuesPooledText)
 		if len(c.unknownQueues) == 1 { // --quotas none leaves such a scenario as it is
 			pooled = pooled.WithShort("The jobs' one queue may use the whole cluster here.").Weighing(notice.Background)
 		}

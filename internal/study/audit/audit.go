@@ -41,7 +41,11 @@ type Causes struct {
 	Unclear float64 `json:"unclear"` // the cluster was full, but the job was held later
 
 	atQuota float64 // the part of Limits that is at a Job.Quota
+	backlog float64 // the part of Nodes that is in the queue which an outage has left
 }
+
+// Backlog is the part of Nodes that follows from an outage. More nodes work it off sooner, but do not end it.
+func (c Causes) Backlog() float64 { return c.backlog }
 
 // UnstatedLimits is the part of Limits that the simulation lacks.
 func (c Causes) UnstatedLimits() float64 { return max(0, c.Limits-c.atQuota) }
@@ -55,6 +59,7 @@ func (c *Causes) add(other Causes, factor float64) {
 	c.Held += float64(other.Held * factor)
 	c.Unclear += float64(other.Unclear * factor)
 	c.atQuota += float64(other.atQuota * factor)
+	c.backlog += float64(other.backlog * factor)
 }
 
 // Summary is what an answer stores of an audit.

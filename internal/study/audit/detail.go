@@ -16,7 +16,7 @@ import (
 
 // largestOther returns that cause with its part.
 func (c Causes) largestOther() (metrics.RecordedCause, float64) {
-	switch part := max(c.UnstatedLimits(), c.Outages, c.Held); part {
+	switch part := max(c.UnstatedLimits(), c.Outages+c.backlog, c.Held); part {
 	case c.Held:
 		return metrics.WaitedWithRoom, part
 	case c.UnstatedLimits():
@@ -33,25 +33,27 @@ func (a *Audit) detail(s *sweep) *metrics.CauseDetail {
 		return nil
 	}
 
-	d := &metrics.CauseDetail{P95Seconds: a.p95()}
+	d := &metrics.CauseDetail{P95Seconds: a.p95(func(*Job) bool { return true })}
 	switch cause {
 	case metrics.WaitedForOutages:
 		d.Outages = s.describeOutages()
 	case metrics.WaitedForLimits:
-		d.Limit = s.heaviestLimit()
+		d.Limit = a.heaviestLimit(s)
 	default:
 		d.Held = a.describeHeld(s)
 	}
 	return d
 }
 
-// p95 is the wait of the measured jobs, in seconds.
-func (a *Audit) p95() float64 {
+// p95 is the wait of some measured jobs in seconds, or 0 if there are none.
+func (a *Audit) p95(selects func(*Job) bool) float64 {
 	var sample stats.Sample
-	for _, wait := range a.waits {
-		sample.Add(int64(math.Round(wait.sum())))
+	for i := range a.log.Jobs {
+		if j := &a.log.Jobs[i]; !j.Unmeasured && selects(j) {
+			sample.Add(int64(math.Round(j.Start - j.Submit)))
+		}
 	}
-	seconds, _ := sample.Quantile(95) // no value is missing
+	seconds, _ := sample.Quantile(95)
 	return float64(seconds)
 }
 
@@ -73,19 +75,19 @@ func (s *sweep) describeOutages() *metrics.RecordedOutages {
 }
 
 // heaviestLimit joins the groups with the same peak, since one rule of a site often limits every user.
-func (s *sweep) heaviestLimit() *metrics.RecordedLimit {
+func (a *Audit) heaviestLimit(s *sweep) *metrics.RecordedLimit {
 	type bound struct {
 		kind string
 		usage
 	}
 	var bounds []bound
-	seconds, names := map[bound]float64{}, map[bound][]string{}
+	seconds, groups := map[bound]float64{}, map[bound][]*group{}
 	add := func(b bound, g *group) {
-		if names[b] == nil {
+		if groups[b] == nil {
 			bounds = append(bounds, b)
 		}
 		seconds[b] += g.limited - g.atQuota
-		names[b] = append(names[b], cmp.Or(g.user, g.queue))
+		groups[b] = append(groups[b], g)
 	}
 
 	heaviestFirst := func(a, b *group) int { return cmp.Compare(b.limited, a.limited) }
@@ -103,7 +105,14 @@ func (s *sweep) heaviestLimit() *metrics.RecordedLimit {
 	}
 
 	b := slices.MaxFunc(bounds, func(a, b bound) int { return cmp.Compare(seconds[a], seconds[b]) })
-	return &metrics.RecordedLimit{Kind: b.kind, Names: names[b], GPUs: float64(b.gpus) / topology.Milli, Jobs: b.jobs}
+	names := lists.Map(groups[b], func(g *group) string { return cmp.Or(g.user, g.queue) })
+	limit := &metrics.RecordedLimit{Kind: b.kind, Names: names, GPUs: float64(b.gpus) / topology.Milli, Jobs: b.jobs}
+
+	if first := groups[b][0]; first.user != "" && 2*first.limited > seconds[b] {
+		isOther := func(j *Job) bool { return j.User != first.user }
+		limit.OthersP95Seconds = new(a.p95(isOther))
+	}
+	return limit
 }
 
 func (a *Audit) describeHeld(s *sweep) *metrics.HeldJobs {

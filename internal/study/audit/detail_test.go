@@ -121,3 +121,39 @@ func TestWaitingAtAStatedQuotaIsNoOtherCause(t *testing.T) {
 		}
 	}
 }
+
+// Eight jobs of the whole cluster arrive in an outage of two hours, and then run one after the other.
+func TestTheBacklogCountsWithItsOutage(t *testing.T) {
+	var jobs []Job
+	for i := range 8 {
+		jobs = append(jobs, jobOf("", 10, 0, float64(2+i), float64(3+i)))
+	}
+	log := logOf(append(jobs, jobOf("", 10, 20, 20, 22), jobOf("", 10, 20, 22, 23))...)
+	log.Outages = []Outage{{0, 2 * hour}}
+
+	a := Of(log)
+	if got := a.Shares(); got != "61% of the real waiting was for the backlog after outages, 35% for outages." {
+		t.Error(got)
+	}
+	if w := a.Recorded(); w.OtherCause != metrics.WaitedForOutages || w.IsMostlyForNodes() || w.NodesShare == 0 || a.Waiting.Nodes < 0.6 {
+		t.Errorf("%+v of %+v", w, a.Waiting)
+	}
+}
+
+func TestALimitWithOneMainUserHasTheWaitOfTheOthers(t *testing.T) {
+	for hoursOfB, want := range map[float64]*float64{1: new(1.0 * hour), 4: nil} {
+		limit := Of(days(func(_ int, at float64) []Job {
+			return []Job{jobOf("a", 2, at, at, at+4), jobOf("a", 2, at, at+4, at+5), jobOf("b", 2, at, at, at+hoursOfB), jobOf("b", 2, at, at+hoursOfB, at+5)}
+		})).Detail.Limit
+		if !reflect.DeepEqual(limit.OthersP95Seconds, want) {
+			t.Errorf("if b waits for %v hours: %+v", hoursOfB, limit)
+		}
+	}
+}
+
+// The job of user b passes one of user a, which waits at its limit.
+func TestALimitIsNoPriority(t *testing.T) {
+	if Of(logOf(jobOf("a", 2, 0, 0, 2), jobOf("a", 2, 0, 2, 3), jobOf("b", 2, 1, 1, 2))).ShowsPriorities() {
+		t.Error("it shows priorities")
+	}
+}

@@ -35,8 +35,12 @@ func startsInOrder(jobs []Job) bool {
 }
 
 // ShowsPriorities reports whether a hundredth of the jobs passed another user's that was no larger and asked for no more time.
-// Backfill alone never lets them.
+// Backfill alone never lets them, but a limit does, so it is false if most of the waiting was at unstated ones.
 func (a *Audit) ShowsPriorities() bool {
+	if a.Waiting.UnstatedLimits() > 0.5 {
+		return false
+	}
+
 	var waiting []Job
 	passed := 0
 	for _, j := range bySubmission(a.log.Jobs) {

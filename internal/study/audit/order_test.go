@@ -32,7 +32,7 @@ func TestOnlyAJobThatBackfillWouldNotPreferShowsPriorities(t *testing.T) {
 		"a shorter one":   {Job{Submit: 1, Start: 600, GPUs: 8000, Requested: 600, User: "second"}, false},
 		"the same user's": {Job{Submit: 1, Start: 600, GPUs: 8000, Requested: 3600, User: "first"}, false},
 	} {
-		if got := (&Audit{log: Log{Jobs: []Job{waiting, c.later}}}).ShowsPriorities(); got != c.want {
+		if got := (&Audit{Summary: Summary{Waiting: &Causes{}}, log: Log{Jobs: []Job{waiting, c.later}}}).ShowsPriorities(); got != c.want {
 			t.Errorf("passed by %s: got %v", name, got)
 		}
 	}

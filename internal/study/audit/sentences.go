@@ -33,7 +33,7 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 	}
 
 	w := s.Waiting
-	recorded := &metrics.RecordedWaiting{NodesShare: w.Nodes, QuotaShare: w.atQuota, OtherShare: w.UnstatedLimits() + w.Outages + w.Held, InOrder: s.InOrder}
+	recorded := &metrics.RecordedWaiting{NodesShare: w.Nodes - w.backlog, QuotaShare: w.atQuota, OtherShare: w.UnstatedLimits() + w.Outages + w.backlog + w.Held, InOrder: s.InOrder}
 	recorded.OtherCause, recorded.CauseShare = w.largestOther()
 	recorded.Detail = s.Detail
 	return recorded
@@ -47,7 +47,9 @@ func (s Summary) Shares() string {
 	case !s.HasWaiting():
 		return "No job of the log waited."
 	}
-	parts := s.Waiting.Parts()
+	shares := *s.Waiting
+	shares.Nodes -= shares.backlog
+	parts := append(shares.Parts(), Part{"for the backlog after outages", shares.backlog})
 	slices.SortStableFunc(parts, func(a, b Part) int { return cmp.Compare(b.Value, a.Value) })
 	sentence := fmt.Sprintf("%.0f%% of the real waiting was %s", 100*parts[0].Value, parts[0].Words)
 	for _, p := range parts[1:] {

@@ -51,9 +51,12 @@ type sweep struct {
 	full        int64   // milli-GPU beyond which a job is blocked
 	first, last float64 // submission
 
-	waiting  []*job // by their start
-	byPeriod [numPeriods]Causes
-	peaks    [numPeriods]int64 // milli-GPU in use
+	usualQueue float64 // the mean number of waiting jobs
+
+	waiting    []*job // by their start
+	hasBacklog bool   // the queue has been longer than usual since an outage
+	byPeriod   [numPeriods]Causes
+	peaks      [numPeriods]int64 // milli-GPU in use
 }
 
 func newSweep(log Log) *sweep {
@@ -63,12 +66,15 @@ func newSweep(log Log) *sweep {
 	for name, gpus := range log.ByModel {
 		models[name] = &model{full: fullAt(gpus)}
 	}
+	var waited float64
 	for i := range s.jobs {
 		j := &s.jobs[i]
 		j.Job, j.model = &log.Jobs[i], models[log.Jobs[i].Model]
 		s.first, s.last = min(s.first, j.Submit), max(s.last, j.Submit)
 		s.events = append(s.events, event{j.Submit, j, 0}, event{j.Start, j, 1}, event{j.End, j, -1})
+		waited += j.Start - j.Submit
 	}
+	s.usualQueue = waited / max(1, s.last-s.first)
 	slices.SortFunc(s.events, func(a, b event) int { return cmp.Or(cmp.Compare(a.time, b.time), cmp.Compare(a.running, b.running)) })
 	s.groupBy(func(j *Job) owner { return owner{user: j.User} })
 	s.groupBy(func(j *Job) owner { return owner{queue: j.Queue} })
@@ -98,7 +104,7 @@ func (s *sweep) run() {
 	for i := range s.jobs {
 		s.jobs[i] = job{Job: s.jobs[i].Job, groups: s.jobs[i].groups, model: s.jobs[i].model}
 	}
-	s.byPeriod = [numPeriods]Causes{}
+	s.byPeriod, s.hasBacklog = [numPeriods]Causes{}, false
 	now, period, outages := s.first, 0, s.outages
 	for _, e := range s.events {
 		for now < min(e.time, s.last) {
@@ -106,8 +112,9 @@ func (s *sweep) run() {
 				period++
 			}
 			for len(outages) > 0 && outages[0].To <= now {
-				outages = outages[1:]
+				outages, s.hasBacklog = outages[1:], true
 			}
+			s.hasBacklog = s.hasBacklog && float64(len(s.waiting)) > s.usualQueue
 			to := min(e.time, s.edge(period+1))
 			s.peaks[period] = max(s.peaks[period], s.cluster.used.gpus)
 			s.explain(now, to, period, outages)
@@ -179,10 +186,13 @@ func (s *sweep) charge(j *job, period int, seconds Causes) {
 			s.byPeriod[c.period].add(Causes{Nodes: -1, Unclear: 1}, c.seconds)
 		}
 		j.waited.Unclear += j.waited.Nodes
-		j.waited.Nodes, j.forNodes = 0, j.forNodes[:0]
+		j.waited.Nodes, j.waited.backlog, j.forNodes = 0, 0, j.forNodes[:0]
 	}
 	if seconds.sum() > seconds.Held {
 		j.heldFor = 0
+	}
+	if s.hasBacklog {
+		seconds.backlog = seconds.Nodes
 	}
 	j.waited.add(seconds, 1)
 	s.byPeriod[period].add(seconds, 1)

@@ -33,7 +33,9 @@ func (p *Plan) brief() *answer.Brief {
 	}
 	if outcome, condition := p.afterRemedy(); outcome != "" {
 		brief.Headline[1] = outcome
-		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, condition+", "+asClause(p.Decision))
+		if condition != "" {
+			brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, condition+", "+asClause(p.Decision))
+		}
 	}
 	if p.restsOnStart() {
 		brief.Headline[1] = "If " + ranking.StartPremise(p.steps.today.Config.Warm) + ", " + asClause(p.Decision)
@@ -109,7 +111,7 @@ func (p *Plan) beforeBuying() string {
 		return fmt.Sprintf("Before you change or buy anything, get a log that begins weeks earlier: after %s start, %s would do as they are.",
 			map[string]string{"warm": "a busy", "empty": "an empty"}[other.Start], text.Count(*other.Nodes, "node"))
 	case p.Kind == Change && !simulationHasWaits && waiting != nil && waiting.OtherShare > 0.5:
-		return "Before you change the scheduler, " + ranking.OtherCause(waiting) + "."
+		return beforeOrAlone("Before you change the scheduler, ", waiting)
 	case !offersNodes || waiting == nil:
 		return ""
 	case waiting.InOrder: // the simulation has that remedy
@@ -124,15 +126,23 @@ func (p *Plan) beforeBuying() string {
 	}
 	switch {
 	case waiting.Remedy() != "":
-		return "Before you buy, " + ranking.OtherCause(waiting) + "."
+		return beforeOrAlone("Before you buy, ", waiting)
 	case waiting.IsUnclear() && !simulationHasWaits:
 		return "Before you buy, " + ranking.UnclearCause(waiting) + "."
 	}
 	return ""
 }
 
-// afterRemedy is a sentence for a plan whose BeforeBuying takes the place of its decision, and the condition on which that decision
-// still holds. Both are "" for any other plan.
+// beforeOrAlone is a sentence on the other cause of some waiting, with an opening unless there is nothing to do about it.
+func beforeOrAlone(opening string, waiting *metrics.RecordedWaiting) string {
+	if waiting.ProtectingLimit() != nil {
+		return text.Sentence(ranking.OtherCause(waiting))
+	}
+	return opening + ranking.OtherCause(waiting) + "."
+}
+
+// afterRemedy is the sentence that follows a BeforeBuying on waiting which the simulation lacks, or "". If it displaces the decision,
+// that still holds on the condition.
 func (p *Plan) afterRemedy() (outcome, condition string) {
 	lacksWaiting := p.Record != nil && p.Record.Pair("mean").TooShort()
 	if p.BeforeBuying == "" || !lacksWaiting || p.steps == nil {
@@ -143,6 +153,8 @@ func (p *Plan) afterRemedy() (outcome, condition string) {
 		return "More nodes help only if those limits grow too.", "If there are no such limits"
 	case p.Recorded().Remedy() != "" && today != nil && today.Simulated != nil && p.steps.isMetBy(*today.Simulated):
 		return "Today's " + text.Count(p.Nodes.Today, "node") + " would then meet " + p.steps.target(p) + ".", "If that cause stays"
+	case p.Recorded().Remedy() != "":
+		return "If that cause stays, " + asClause(p.Decision), ""
 	}
 	return "", ""
 }

@@ -14,10 +14,16 @@ import (
 // daily returns a log on 40 nodes whose rows repeat for 120 days. They have %[1]d for the hour at which the day begins.
 func daily(t *testing.T, rows, more string) *scenario.Scenario {
 	t.Helper()
-	dir, log := t.TempDir(), "submit_hours,duration_hours,gpus,recorded_wait_seconds,queue\n"
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,queue\n"
 	for day := range 120 {
 		log += fmt.Sprintf(rows, 24*day)
 	}
+	return onFortyNodes(t, log, more)
+}
+
+func onFortyNodes(t *testing.T, log, more string) *scenario.Scenario {
+	t.Helper()
+	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -115,19 +121,11 @@ func TestLongWaitsOfLargeJobsRefuteAWorkDelay(t *testing.T) {
 
 func TestTeamsHavePeaksAndUsersDoNot(t *testing.T) {
 	for others, wantPeaks := range map[int]bool{1: true, 30: false} {
-		dir, log := t.TempDir(), "submit_hours,duration_hours,gpus,recorded_wait_seconds,tenant\n"
+		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,tenant\n"
 		for day := range 120 {
 			log += fmt.Sprintf(twoJobs(7200), 24*day) + fmt.Sprintf("%d,1,16,0,b%d\n", 24*day, day%others)
 		}
-		if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
-			t.Fatal(err)
-		}
-
-		s, _, err := logIn(t, dir, "jobs.csv", "").Resolve(nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if peaks := PeaksOf(s); (peaks != nil) != wantPeaks {
+		if peaks := PeaksOf(onFortyNodes(t, log, "")); (peaks != nil) != wantPeaks {
 			t.Errorf("with %d further tenants: %v", others, peaks)
 		}
 	}
@@ -147,7 +145,7 @@ func TestWaitingAtAStatedQuotaIsNoFloor(t *testing.T) {
 
 // For a month, only 30 of the 40 nodes run, and the second job waits for the first.
 func TestWaitingInADrainIsNoFloor(t *testing.T) {
-	dir, log := t.TempDir(), "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
 	for day := range 120 {
 		wait := 0
 		if day/30 == 2 {
@@ -155,19 +153,31 @@ func TestWaitingInADrainIsNoFloor(t *testing.T) {
 		}
 		log += fmt.Sprintf("%d,2,240,0\n%[1]d,2,48,%d\n", 24*day, wait)
 	}
-	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	s, _, err := logIn(t, dir, "jobs.csv", "policies: [backfill]").Resolve(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
 
-	r, err := Of(t.Context(), s, nil)
+	r, err := Of(t.Context(), onFortyNodes(t, log, ""), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if floor, _ := r.Floor(MetricOf("mean")); floor != 0 || r.audit.Waiting.Held < 0.9 {
 		t.Errorf("more nodes leave %v s of %+v", floor, r.audit.Waiting)
+	}
+}
+
+// Once a month, four jobs of the whole cluster wait through an outage of four hours, and then for each other.
+func TestMoreNodesMayNotEndTheBacklogOfAnOutage(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for day := range 120 {
+		log += fmt.Sprintf("%d,1,320,0\n", 24*day+20)
+		for job := 0; day%30 == 10 && job < 4; job++ {
+			log += fmt.Sprintf("%d,1,320,%d\n", 24*day+job, 4*3600)
+		}
+	}
+
+	r, err := Of(t.Context(), onFortyNodes(t, log, ""), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if mean := r.terms[MetricOf("mean")]; mean.floor != mean.recorded || mean.lowFloor >= mean.floor {
+		t.Errorf("%+v", mean)
 	}
 }

@@ -57,8 +57,10 @@ func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes
 	case isCauseNamed:
 	case waiting.InOrder:
 		outcome = "before you buy, " + waiting.Remedy() + "; " + outcome
+	case waiting.Remedy() != "":
+		outcome = "before you buy, " + ranking.OtherCause(waiting) + "; " + outcome
 	case waiting.IsUnclear():
-		outcome = "before you buy, " + ranking.UnclearCause(waiting) + "; " + outcome
+		outcome += ranking.FewForNodes(waiting)
 	}
 	return notice.List{notice.Doubt(notice.RealWait, "%s", outcome)}, nil
 }

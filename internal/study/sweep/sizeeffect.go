@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -19,7 +20,7 @@ func (f *Finding) noWorth() []string {
 	base, lines := f.centralSteps(), f.linesBySize()
 	sentences := []string{f.effectOfSize()}
 	if corrected := f.grid.Warnings.Only(notice.RealWait); corrected != nil {
-		sentences = append(corrected.Sentences(), sentences...)
+		sentences = append(corrected.Sentences(), inReplay(sentences[0]))
 	} else if first := base.whole.BeforeBuying(); first != "" {
 		sentences = slices.Insert(sentences, 0, first)
 	}
@@ -43,6 +44,11 @@ func (f *Finding) noWorth() []string {
 		sentences = append(sentences, "On "+text.Count(f.sizes.sizeOf(l.first), f.sizes.unit())+", "+l.whole.Proposal()+".")
 	}
 	return sentences
+}
+
+// inReplay marks a sentence on delays that follows one on the real waits.
+func inReplay(sentence string) string {
+	return "In the replay, " + strings.ToLower(sentence[:1]) + sentence[1:]
 }
 
 // effectOfSize is a sentence with the delayBySize of the first step.
@@ -74,6 +80,9 @@ func (g *pointGrid) onlySizesSentences(points []*point) []string {
 	sizes := lists.Map(points, func(p *point) sized { return sized{text.Count(p.cells[0].Nodes, "node"), &p.Candidate} })
 	today := slices.IndexFunc(points, g.isTodaysSize)
 	effect := "On " + sizes[today].name + ", " + delayBySize(sizes, today) + g.quotaClause() + "."
+	if g.Warnings.Has(notice.RealWait) {
+		effect = inReplay(effect)
+	}
 	sentences := append(g.Warnings.Only(notice.OtherStart, notice.RealWait).Sentences(), effect)
 
 	lever := g.Warnings.Only(notice.LeverToday)
