@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
@@ -156,6 +157,15 @@ func TestResampledDaysKeepWeekdayAndTimeOfDay(t *testing.T) {
 		}
 		if target != day || source%7 != day%7 || j.Submit != int64(day)*demand.Day+9*3600e9 {
 			t.Errorf("day %d has %s at %s", day, j.ID, file.Duration(j.Submit))
+		}
+	}
+}
+
+func TestAWarmStartEndsTheAssumptionOfAnEmptyOne(t *testing.T) {
+	for start, want := range map[string]bool{"empty": true, "warm": false} {
+		s := resolveWorkload(t, "assumed: ['"+notice.OverfilledQuotasText+"1m to 1h']\nworkload: {start: "+start+", jobs: [{id: a, duration: 1m, gpus: 8}]}")
+		if s.Assumptions.Has(notice.OverfilledQuotas) != want {
+			t.Errorf("%s: %v", start, s.Assumptions)
 		}
 	}
 }

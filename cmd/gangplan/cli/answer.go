@@ -60,6 +60,9 @@ func nextCommand(words ...string) []string {
 func nextOnSameInput(cmd *cobra.Command, command string, more ...string) []string {
 	takesLoad := command == "advise" || command == "size"
 	isInput := func(name string) bool {
+		if name == "quotas" && slices.Contains(more, "--quotas") {
+			return false
+		}
 		return name == "file" || name == "packing" || isInputFlag(name) || name == "accept-load" && takesLoad
 	}
 	return withGivenFlags(cmd, command, isInput, more...)

@@ -74,7 +74,7 @@ func (given *setup) withQuotas(cmd *cobra.Command, o loadOptions) (*setup, error
 		return given, nil
 	}
 	peaks := record.PeaksOf(s)
-	if peaks == nil || record.StateQuotas(given.On(given.Base), peaks.Flag()) != nil { // the flag has no room for some names
+	if peaks == nil || record.StateQuotas(given.On(given.Base), peaks.Flag()) != nil {
 		return given, nil
 	}
 	fit, err := record.FitOf(cmd.Context(), s)
@@ -135,11 +135,14 @@ func (given *setup) withPacking(cmd *cobra.Command, o loadOptions) (*setup, erro
 		return given, nil
 	}
 	fit, err := record.FitOf(cmd.Context(), s)
-	if err != nil || !fit.OverstatesWaits() {
+	if err != nil || !fit.OverstatesWaits() && !fit.OverstatesLargeJobs() {
 		return given, err
 	}
 
-	return given.try(cmd, o, notice.PacksPodsText, func(packed record.Fit) bool { return packed.Matches() && packed.IsCloserThan(fit) })
+	return given.try(cmd, o, notice.PacksPodsText, func(packed record.Fit) bool {
+		fitsLargeJobs := fit.OverstatesLargeJobs() && !packed.OverstatesLargeJobs()
+		return packed.Matches() && (fitsLargeJobs || fit.OverstatesWaits() && packed.IsCloserThan(fit))
+	})
 }
 
 // try returns the setup with the change of a sentence if its run is accepted, and otherwise the given one.

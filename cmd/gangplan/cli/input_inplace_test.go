@@ -116,7 +116,7 @@ func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
 		const site = " log.csv --nodes 4x8 --policy backfill"
 		for _, command := range []string{"run" + site, "run --steps --out runs" + site, "run -f runs", "sweep --steps --vary nodes=4,5 --plots=false --out sizes" + site} {
 			brief := oneLineBrief(t, command)
-			if !strings.Contains(brief, "Let the queues borrow") || !strings.Contains(brief, "quotas") || strings.Contains(brief, "Poor match") {
+			if !strings.Contains(brief, "Let the queues borrow") || !strings.Contains(brief, "as with --quotas a=8,b=32") || strings.Contains(brief, "Poor match") {
 				t.Errorf("%s by %s: %s", command, column, brief)
 			}
 		}
@@ -134,6 +134,13 @@ func TestASupposedSchedulerKeepsOnePool(t *testing.T) {
 	writeLimited(t, "queue")
 	brief := oneLineBrief(t, "run log.csv --nodes 4x8")
 	if !strings.Contains(brief, "which seem limited to a=8, b=32 GPUs") || !strings.Contains(brief, "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 ") {
+		t.Error(brief)
+	}
+}
+
+func TestTheNextCommandHasOneValueOfQuotas(t *testing.T) {
+	writeLimited(t, "team")
+	if brief := oneLineBrief(t, "run log.csv --nodes 4x8 --policy backfill --quotas none"); !strings.Contains(brief, "--nodes 4x8 --quotas a=8,b=32 --policy") {
 		t.Error(brief)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/run"
 	"github.com/gangplan/gangplan/report"
@@ -67,8 +68,8 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	switch other := compared.OtherStart(); {
 	case record.CanBacktest(s) && !f.isWhatIf && isDistrusted:
 		return nextOnSameInput(cmd, "backtest", site...)
-	case compared.RecordedPeaks() != nil && f.start.isLogAlone(): // with quotas, a supposed scheduler is another one
-		return nextOnSameInput(cmd, "run", slices.Concat([]string{"--quotas", compared.RecordedPeaks().Flag()}, namedPolicyFlags(named))...)
+	case compared.RecordedPeaks() != nil && f.start.isLogAlone():
+		return stepsWithQuotas(cmd, compared.RecordedPeaks().Flag(), cmp.Or(named, compared.All[0].Label()))
 	case s.Warnings.Has(run.FittingScheduler) && f.start.isLogAlone():
 		return nextOnSameInput(cmd, "run", "--policy", s.Today().Policy, "--steps")
 	case compared.WaitsForTimeLimits(): // any other command would decide without them
@@ -83,16 +84,12 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	return nextOnSameInput(cmd, "advise", site...)
 }
 
-func namedPolicyFlags(named string) []string {
-	if named == "" {
-		return nil
-	}
-	return []string{"--policy", named, "--steps"}
-}
-
 // stepsWithQuotas returns the command that follows an answer whose log shows quotas. The user can correct them there, and
 // sees their match with the log before any advice.
 func stepsWithQuotas(cmd *cobra.Command, quotas, policy string) []string {
+	if file.PolicyName(policy) == "per-pod" { // which would ignore them
+		return nextOnSameInput(cmd, "run", "--quotas", quotas)
+	}
 	return nextOnSameInput(cmd, "run", "--quotas", quotas, "--policy", policy, "--steps")
 }
 

@@ -62,10 +62,8 @@ const (
 	PacksPodsText    = "the scheduler packs pods here, since only that matches the recorded waits"
 
 	// EvidentQuotasText is followed by the value of --quotas.
-	EvidentQuotasText = "the queues have quotas here, since their jobs waited at these peaks of GPUs: "
+	EvidentQuotasText = "the quotas are the peaks at which jobs waited, as with --quotas "
 )
-
-const evidentQuotasShort = "The quotas are the peaks at which jobs waited; if yours differ, give --quotas."
 
 // OverfilledQuotasText is followed by the two mean waits, as in "37m to 5.0h".
 const OverfilledQuotasText = "an empty start, since guessed earlier jobs would overfill the quotas and take the mean wait from "
@@ -95,7 +93,7 @@ var known = []Note{
 	{Code: OneQueue, Text: OneQueueText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText, Short: "The scheduler packs pods here, since only that matches the recorded waits; if yours spreads them, give --packing=false."},
-	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText, Short: evidentQuotasShort},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
 }
 
 func parse(sentence string) Note {

@@ -2,6 +2,8 @@ package metrics
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -23,7 +25,7 @@ type RecordedOutages struct {
 	LongestDay int     `json:"longest_day"`
 }
 
-// A RecordedLimit is a peak of GPUs, or else of running jobs, at which some users or queues waited.
+// A RecordedLimit is a peak of GPUs or of running jobs at which some users or queues waited.
 type RecordedLimit struct {
 	Kind  string   `json:"kind"`  // "user" or "queue"
 	Names []string `json:"names"` // the one with most waiting first
@@ -36,8 +38,9 @@ type RecordedLimit struct {
 
 // HeldJobs describes those that waited while GPUs were free.
 type HeldJobs struct {
-	Job     string  `json:"job"` // the ID of the one that waited longest so
-	Seconds float64 `json:"seconds"`
+	Job         string  `json:"job"` // the ID of the one that waited longest so
+	Seconds     float64 `json:"seconds"`
+	WaitSeconds float64 `json:"wait_seconds"` // for any cause
 
 	User     string   `json:"user,omitempty"`      // who has over a third of that waiting
 	InChains bool     `json:"in_chains,omitempty"` // the user's jobs then started as earlier ones of theirs ended
@@ -71,12 +74,16 @@ func (o *RecordedOutages) remedy() string {
 	return fmt.Sprintf("shorten outages and drains, which took %s (the longest of %d began on day %d)", length, o.Count, o.LongestDay)
 }
 
-// Bound is a number with its unit.
+// Bound is a number with its unit, or two if the log does not tell them apart.
 func (l *RecordedLimit) Bound() string {
+	var bounds []string
 	if l.GPUs > 0 {
-		return text.Trimmed(l.GPUs, 3) + text.Plural(int(max(l.GPUs, 1)), " GPU", " GPUs")
+		bounds = append(bounds, text.Trimmed(l.GPUs, 3)+text.Plural(int(max(l.GPUs, 1)), " GPU", " GPUs"))
 	}
-	return text.Count(int(l.Jobs), "running job")
+	if l.Jobs > 0 {
+		bounds = append(bounds, text.Count(int(l.Jobs), "running job"))
+	}
+	return text.Alternatives(bounds)
 }
 
 func (l *RecordedLimit) remedy() string {
@@ -97,5 +104,6 @@ func (h *HeldJobs) remedy() string {
 	case h.User != "":
 		return "look up why the jobs of user " + h.User + " waited while GPUs were free"
 	}
-	return fmt.Sprintf("look up why jobs waited while GPUs were free, as job %s did for %s", h.Job, tableprint.Rounded(h.Seconds))
+	spans := []string{tableprint.Rounded(h.Seconds), tableprint.Rounded(h.WaitSeconds)}
+	return fmt.Sprintf("look up why jobs waited while GPUs were free, as job %s did for %s", h.Job, strings.Join(slices.Compact(spans), " of its "))
 }

@@ -61,6 +61,11 @@ func (p *Peaks) Remedy() string {
 // IsMostlyForNodes reports whether over half of the waiting was. w may be nil.
 func (w *RecordedWaiting) IsMostlyForNodes() bool { return w != nil && w.NodesShare > 0.5 }
 
+// IsAtLimits reports whether the jobs mainly waited at limits that the replay lacks. w may be nil.
+func (w *RecordedWaiting) IsAtLimits() bool {
+	return w != nil && (w.Peaks != nil || w.OtherCause == WaitedForLimits && w.CauseShare > 0.5)
+}
+
 // IsUnclear reports whether nodes and stated quotas explain at most half of the waiting. w may be nil.
 func (w *RecordedWaiting) IsUnclear() bool { return w != nil && w.NodesShare+w.QuotaShare <= 0.5 }
 

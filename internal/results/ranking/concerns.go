@@ -26,6 +26,7 @@ const (
 func (s *Steps) concern() concern {
 	halvesDelay := 2*s.Proposed().amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)
 	mayBeTheCause := halvesDelay && (s.facts().HasQuotas || s.All[0].hasOtherFaults()) // other waiting is added to that of the replay
+	mayBeTheCause = mayBeTheCause && !s.facts().RecordedWaiting.IsAtLimits()
 	switch {
 	case LacksRealCause(s.facts().RecordedWaiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds")) && !mayBeTheCause:
 		return missedWaits
@@ -91,6 +92,9 @@ func (s *Steps) missedWaitsClause() string {
 		return "the real waits have a cause that this replay lacks, such as limits or fewer nodes: here, " + lateBy(metrics.WorkDelay, s.All[0])
 	}
 
+	if s.leadsWithRealSize() {
+		return "look at the size of the cluster first: " + s.realWaitClause()
+	}
 	return RealCause(waiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds"))
 }
 
@@ -135,12 +139,20 @@ func (s *Steps) BeforeBuying() string {
 	if !waiting.IsUnclear() || s.MissesRecordedWaits() {
 		return ""
 	}
-	return "Before you buy, " + UnclearCause(waiting) + "."
+	return text.Sentence(BeforeYou("buy", waiting))
+}
+
+// BeforeYou is UnclearCause as what to do before an action. It has no such opening if it says to keep a limit.
+func BeforeYou(action string, waiting *metrics.RecordedWaiting) string {
+	if waiting.ProtectingLimit() != nil {
+		return OtherCause(waiting)
+	}
+	return "before you " + action + ", " + UnclearCause(waiting)
 }
 
 // UnclearCause is an imperative clause on real waiting that has no main cause.
 func UnclearCause(waiting *metrics.RecordedWaiting) string {
-	if waiting.Detail != nil || waiting.CauseShare > waiting.NodesShare {
+	if waiting.Detail != nil || waiting.Remedy() != "" || waiting.CauseShare > waiting.NodesShare {
 		return OtherCause(waiting)
 	}
 	return "find out why jobs waited: only " + realShareOfNodes(waiting) + " clearly for lack of nodes"

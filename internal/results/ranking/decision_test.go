@@ -40,6 +40,7 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 		{metrics.RecordedWaiting{NodesShare: 1, InOrder: true}, 3000, "Let jobs pass a blocked one, as backfill does: none in the log did, and the mean wait falls from 2.5h to 50m."},
 		{metrics.RecordedWaiting{Peaks: &metrics.Peaks{Kind: "account", Pairs: []string{"a=8"}}}, 4000,
 			"Let the accounts borrow, which seem limited to a=8 GPUs: the mean wait then falls from 2.5h to 1.1h at best."},
+		{metrics.RecordedWaiting{QuotaShare: 0.9}, 1000, "Check the quotas, which may be smaller than stated: 90% of the real waiting was at them."},
 		{forNodes, 1000, "Look at the size of the cluster first: 70% of the real waiting was for lack of nodes."},
 		{forNodes, 4000, "Keep the scheduler: work finishes 10m late, and 70% of the real waiting was for lack of nodes."},
 	} {
@@ -527,6 +528,11 @@ func TestAHalvedDelayOfTheReplayDoesNotLeadOverWaitingThatItLacks(t *testing.T) 
 		if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 20)).steps.concern(); got != want {
 			t.Errorf("with quotas %v, the concern is %v", hasQuotas, got)
 		}
+
+		facts.RecordedWaiting.CauseShare = 0.9
+		if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 20)).steps.concern(); got != missedWaits {
+			t.Errorf("with quotas %v and most waiting at other limits, the concern is %v", hasQuotas, got)
+		}
 	}
 }
 
@@ -617,5 +623,21 @@ func TestALimitThatProtectsTheOthersIsKept(t *testing.T) {
 		if got := OtherCause(waiting); got != want {
 			t.Error(got)
 		}
+	}
+}
+
+func TestAReplayThatLacksWaitingForNodesGivesTheirRange(t *testing.T) {
+	today, waiting := fromToday("gang", metrics.DefaultStep, 60), metrics.RecordedWaiting{NodesShare: 0.7}
+	facts := today.Setup.Step
+	facts.MissedWaitSeconds, facts.RecordedWaiting = 9000, &waiting
+	facts.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: waiting}}
+	wantConclusion(t, besideKubernetes(today), "Look at the size of the cluster first: with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h.")
+}
+
+func TestNobodyIsToldToKeepALimitBeforeBuying(t *testing.T) {
+	limit := &metrics.RecordedLimit{Kind: "user", Names: []string{"a"}, Jobs: 3, OthersP95Seconds: new(0.0)}
+	waiting := &metrics.RecordedWaiting{OtherShare: 1, Detail: &metrics.CauseDetail{Limit: limit}, ReplayP95Seconds: new(9000.0)}
+	if got := BeforeYou("buy", waiting); !strings.HasPrefix(got, "keep the limit of 3 running jobs") {
+		t.Error(got)
 	}
 }

@@ -132,6 +132,12 @@ func (s *Steps) isReallyOverloaded() bool {
 	return s.IsConditional() && s.isOverloaded() && s.facts().RecordedWaiting.IsMostlyForNodes()
 }
 
+// leadsWithRealSize reports whether the headline gives the real wait on more nodes, for a replay that lacks most waiting for them.
+func (s *Steps) leadsWithRealSize() bool {
+	waiting, more := s.facts().RecordedWaiting, s.facts().MoreNodes
+	return s.concern() == missedWaits && waiting.IsMostlyForNodes() && waiting.Remedy() == "" && more != nil && more.RealP95 != nil
+}
+
 // shortensRealWait reports whether more nodes surely do, although the steps missesRealWaits.
 func (s *Steps) shortensRealWait() bool {
 	more := s.facts().MoreNodes
@@ -175,9 +181,12 @@ func (s *Steps) poolClause() string {
 
 // nodesInstead gives the work delay on more nodes, if they gain far more than the row of the headline, which has not named them.
 func (s *Steps) nodesInstead() string {
+	if s.leadsWithRealSize() {
+		return ""
+	}
 	isNamed := s.concern() == tooFewGPUs || s.verdict() == nothingHelps
 	if s.concern() == unclearWaits { // the headline has the range
-		return "Before you buy, " + UnclearCause(s.unclearWaiting()) + "."
+		return text.Sentence(BeforeYou("buy", s.unclearWaiting()))
 	}
 	if s.shortensRealWait() && !isNamed || s.unclearWaiting() != nil {
 		return text.Sentence(s.realWaitClause())

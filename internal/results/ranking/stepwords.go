@@ -26,7 +26,10 @@ func (s *Steps) Verdict() string { return s.sentence(s.VerdictClause()) }
 // sentence completes a clause that holds for the scheduler and the queues of the first step.
 func (s *Steps) sentence(clause string) string {
 	var conditions []string
-	if s.IsConditional() {
+	switch {
+	case s.IsConditional() && s.RecordedPeaks() != nil: // kube-scheduler has no quotas
+		conditions = append(conditions, "you run Kueue or the like")
+	case s.IsConditional():
 		conditions = append(conditions, "you run "+s.All[0].Name)
 	}
 	if s.needsOnePool() {

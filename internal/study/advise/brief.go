@@ -69,7 +69,7 @@ func (a *Answer) brief() *answer.Brief {
 		b.Headline = append(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
 	}
 	if a.Verdict == Nothing && a.missedWaiting.IsUnclear() && !a.LeadsWithRealCause() {
-		b.Headline = append(b.Headline, "Before you buy, "+ranking.UnclearCause(a.missedWaiting)+".")
+		b.Headline = append(b.Headline, text.Sentence(ranking.BeforeYou("buy", a.missedWaiting)))
 	}
 	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
 		b.Headline = append(b.Headline, dropped)
@@ -104,12 +104,14 @@ func (a *Answer) putRealCauseFirst(b *answer.Brief) {
 
 // leavesOnlyNodes reports whether no setting helps jobs that wait long for GPUs, and no doubt about the log stands against that.
 func (a *Answer) leavesOnlyNodes() bool {
-	isInDoubt := a.Limits != "" || a.otherStart != nil || a.LeadsWithRealCause()
+	isInDoubt := a.LacksLimits() || a.otherStart != nil || a.LeadsWithRealCause()
 	switch {
 	case a.Verdict != Nothing || isInDoubt:
 		return false
 	case a.MatchesPoorly():
 		return a.missedWaiting.IsMostlyForNodes()
+	case a.Record.LacksOtherWaiting():
+		return false
 	}
 	return a.compared != nil && !a.compared.HasLever() && a.compared.LeavesLackOfGPUs()
 }
@@ -152,6 +154,8 @@ func (a *Answer) shortVerdict() string {
 		return "No setting is clearly better in the whole log. " + a.compared.Verdict()
 	case a.Verdict == TooShort:
 		return tooShort + " Use one with several busy periods."
+	case a.Limits == record.LimitsUnknown && !a.LacksLimits():
+		return "If the queues share one pool, as the recorded waits suggest, no setting is clearly better."
 	case a.Limits == record.LimitsUnknown:
 		return "If the queues share one pool, no setting is clearly better. But gangplan cannot judge this cluster without the limits of its queues."
 	case a.Limits != "":

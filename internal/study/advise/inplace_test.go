@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // Each day a heavy user takes the node for three times four hours. By fair share, the light user's jobs wait for only one of those.
@@ -82,5 +83,16 @@ func TestNodesAreNoLeverIfTheRealWaitingIsUnclear(t *testing.T) {
 	a.missedWaiting = &metrics.RecordedWaiting{NodesShare: 0.45, OtherShare: 0.4, CauseShare: 0.4}
 	if headline := strings.Join(a.brief().Headline, " "); strings.Contains(headline, "more nodes") || !strings.Contains(headline, "Before you buy") {
 		t.Error(headline)
+	}
+}
+
+func TestAGoodMatchShowsThatUnknownLimitsHardlyMatter(t *testing.T) {
+	a := adviceOnPairs(t, 1)
+	a.Limits = record.LimitsUnknown
+	for match, wantRefusal := range map[record.Match]bool{record.Good: false, record.Fair: true} {
+		a.Match = match
+		if verdict := a.shortVerdict(); strings.Contains(verdict, "cannot judge") != wantRefusal {
+			t.Errorf("after a %s match: %s", match, verdict)
+		}
 	}
 }

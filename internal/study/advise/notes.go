@@ -179,7 +179,8 @@ func (a *Answer) holdNotes() notice.List {
 // the work delay of a cluster whose quotas or blocked gangs may be that cause.
 func (a *Answer) realCauseNotes() notice.List {
 	halvesDelay := a.Verdict == Change && 2*a.After.WorkDelay < a.Before.WorkDelay
-	if a.missedWaiting == nil || halvesDelay && (a.hasQuotas || a.steps[0].needsOperator()) {
+	mayBeTheCause := halvesDelay && (a.hasQuotas || a.steps[0].needsOperator()) && !a.missedWaiting.IsAtLimits()
+	if a.missedWaiting == nil || mayBeTheCause {
 		return nil
 	}
 	mean := a.Record.Pair("mean")
@@ -191,6 +192,12 @@ func (a *Answer) realCauseNotes() notice.List {
 
 // LeadsWithRealCause reports whether the headline is about real waiting that the search cannot simulate.
 func (a *Answer) LeadsWithRealCause() bool { return a.notes.Has(realCause) }
+
+// LacksLimits reports whether those of the queues are guessed, or are unknown and no good match shows that they hardly matter.
+func (a *Answer) LacksLimits() bool {
+	fitsOnePool := a.Limits == record.LimitsUnknown && a.Record != nil && a.Match == record.Good && !a.MatchesPoorly()
+	return a.Limits != "" && !fitsOnePool
+}
 
 // MatchesPoorly reports whether today's setup does so in the last part of the log, or lacks waiting that the whole log shows.
 func (a *Answer) MatchesPoorly() bool { return a.Match == record.Poor || a.missedWaiting != nil }

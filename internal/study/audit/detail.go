@@ -108,7 +108,13 @@ func (a *Audit) heaviestLimit(s *sweep) *metrics.RecordedLimit {
 	names := lists.Map(groups[b], func(g *group) string { return cmp.Or(g.user, g.queue) })
 	limit := &metrics.RecordedLimit{Kind: b.kind, Names: names, GPUs: float64(b.gpus) / topology.Milli, Jobs: b.jobs}
 
-	if first := groups[b][0]; first.user != "" && 2*first.limited > seconds[b] {
+	// Jobs of one size reach both peaks at once.
+	first := groups[b][0]
+	if ofJobs := (bound{b.kind, usage{jobs: first.peak.jobs}}); seconds[ofJobs] == seconds[b] {
+		limit.Jobs = first.peak.jobs
+	}
+
+	if first.user != "" && 2*first.limited > seconds[b] {
 		isOther := func(j *Job) bool { return j.User != first.user }
 		limit.OthersP95Seconds = new(a.p95(isOther))
 	}
@@ -129,7 +135,7 @@ func (a *Audit) describeHeld(s *sweep) *metrics.HeldJobs {
 		return cmp.Or(cmp.Compare(heldLater(a), heldLater(b)), cmp.Compare(a.waited.Held, b.waited.Held))
 	})
 
-	held := &metrics.HeldJobs{Job: longest.ID, Seconds: longest.waited.Held, Ceiling: a.ceiling(s)}
+	held := &metrics.HeldJobs{Job: longest.ID, Seconds: longest.waited.Held, WaitSeconds: longest.Start - longest.Submit, Ceiling: a.ceiling(s)}
 	held.User, held.InChains = s.mostHeldUser()
 	return held
 }

@@ -31,7 +31,7 @@ func TestTheRemedyNamesWhereTheLogShowsItsCause(t *testing.T) {
 	for want, log := range map[string]Log{
 		"shorten outages and drains, which took 23h (the longest of 11 began on day 5)": outages,
 
-		"review the limit of 2 GPUs at which 2 users waited": days(func(_ int, at float64) []Job {
+		"review the limit of 2 GPUs or 1 running job at which 2 users waited": days(func(_ int, at float64) []Job {
 			return []Job{jobOf("a", 2, at, at, at+2), jobOf("a", 2, at, at+2, at+3), jobOf("b", 2, at, at, at+2), jobOf("b", 2, at, at+2, at+3)}
 		}),
 		"review the limit of 1 running job at which user a waited": days(func(day int, at float64) []Job {

@@ -41,7 +41,11 @@ func (p *Plan) brief() *answer.Brief {
 		brief.Headline[1] = "If " + ranking.StartPremise(p.steps.today.Config.Warm) + ", " + asClause(p.Decision)
 	}
 	if p.nodesAreTheLever() { // no doubt about the figures may displace that
-		brief.Headline = append(brief.Headline, "Nodes are the lever: "+p.Explanation())
+		opening := "Nodes are the lever: "
+		if p.nodesFallShort() {
+			opening = "Nodes help, but not enough: "
+		}
+		brief.Headline = append(brief.Headline, opening+p.Explanation())
 		brief.Reasons = slices.DeleteFunc(slices.Clone(brief.Reasons), func(reason string) bool { return reason == p.Explanation() })
 	}
 	if match := notice.List(p.Findings).Only(notice.PoorMatch); match != nil { // the headline has it
@@ -89,17 +93,13 @@ func (p *Plan) nodesAreTheLever() bool {
 func (p *Plan) beforeBuying() string {
 	const day = 24 * 3600
 	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
-	waiting := p.Recorded()
+	waiting := p.recordedWaiting()
 	simulationHasWaits := p.Record == nil || !p.Record.Pair("mean").TooShort()
 	if waiting != nil && simulationHasWaits {
 		waiting.InOrder = false // then it has that order too, and those limits
 		if waiting.OtherCause == metrics.WaitedForLimits {
 			waiting.OtherShare = 0
 		}
-	}
-
-	if waiting != nil && p.Record != nil {
-		waiting.ReplayP95Seconds = new(p.Record.Pair("p95").Predicted)
 	}
 
 	offersNodes := buys || p.hasOnlyOptions()
@@ -111,7 +111,7 @@ func (p *Plan) beforeBuying() string {
 		return fmt.Sprintf("Before you change or buy anything, get a log that begins weeks earlier: after %s start, %s would do as they are.",
 			map[string]string{"warm": "a busy", "empty": "an empty"}[other.Start], text.Count(*other.Nodes, "node"))
 	case p.Kind == Change && !simulationHasWaits && waiting != nil && waiting.OtherShare > 0.5:
-		return beforeOrAlone("Before you change the scheduler, ", waiting)
+		return text.Sentence(ranking.BeforeYou("change the scheduler", waiting))
 	case !offersNodes || waiting == nil:
 		return ""
 	case waiting.InOrder: // the simulation has that remedy
@@ -124,39 +124,38 @@ func (p *Plan) beforeBuying() string {
 		mean := p.Record.Pair("mean")
 		return "Before you buy, " + ranking.RealCause(waiting, mean.Recorded, mean.Predicted) + "."
 	}
-	switch {
-	case waiting.Remedy() != "":
-		return beforeOrAlone("Before you buy, ", waiting)
-	case waiting.IsUnclear() && !simulationHasWaits:
-		return "Before you buy, " + ranking.UnclearCause(waiting) + "."
+	if waiting.Remedy() != "" || waiting.IsUnclear() && !simulationHasWaits {
+		return text.Sentence(ranking.BeforeYou("buy", waiting))
 	}
 	return ""
 }
 
-// beforeOrAlone is a sentence on the other cause of some waiting, with an opening unless there is nothing to do about it.
-func beforeOrAlone(opening string, waiting *metrics.RecordedWaiting) string {
-	if waiting.ProtectingLimit() != nil {
-		return text.Sentence(ranking.OtherCause(waiting))
+// recordedWaiting is Recorded with the p95 wait of the simulation.
+func (p *Plan) recordedWaiting() *metrics.RecordedWaiting {
+	waiting := p.Recorded()
+	if waiting != nil && p.Record != nil {
+		waiting.ReplayP95Seconds = new(p.Record.Pair("p95").Predicted)
 	}
-	return opening + ranking.OtherCause(waiting) + "."
+	return waiting
 }
 
 // afterRemedy is the sentence that follows a BeforeBuying on waiting which the simulation lacks, or "". If it displaces the decision,
 // that still holds on the condition.
 func (p *Plan) afterRemedy() (outcome, condition string) {
-	lacksWaiting := p.Record != nil && p.Record.Pair("mean").TooShort()
+	lacksWaiting := p.Record.IsAudited() && p.Record.Pair("mean").TooShort()
 	if p.BeforeBuying == "" || !lacksWaiting || p.steps == nil {
 		return "", ""
 	}
+	waiting := p.recordedWaiting()
 	switch today := p.AsIs.At(p.Nodes.Today); {
 	case p.Peaks() != nil:
 		return "More nodes help only if those limits grow too.", "If there are no such limits"
-	case p.Recorded().Remedy() != "" && today != nil && today.Simulated != nil && p.steps.isMetBy(*today.Simulated):
+	case waiting.Remedy() == "" || waiting.ProtectingLimit() != nil:
+		return "", ""
+	case today != nil && today.Simulated != nil && p.steps.isMetBy(*today.Simulated):
 		return "Today's " + text.Count(p.Nodes.Today, "node") + " would then meet " + p.steps.target(p) + ".", "If that cause stays"
-	case p.Recorded().Remedy() != "":
-		return "If that cause stays, " + asClause(p.Decision), ""
 	}
-	return "", ""
+	return "If that cause stays, " + asClause(p.Decision), ""
 }
 
 // isMetBy reports whether a wait in seconds meets the only target.

@@ -211,3 +211,23 @@ func TestARemedyThatMeetsTheTargetTakesThePlaceOfTheDecision(t *testing.T) {
 		t.Error(b.Headline, b.Reasons)
 	}
 }
+
+// User a sends a burst each day, which runs two jobs at a time. Without that limit it would fill the cluster for hours.
+func TestAKeptLimitPromisesNothing(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
+	for day := range 40 {
+		for job := range 12 {
+			log += fmt.Sprintf("%d,2,8,%d,a\n", 24*day, 7200*(job/2))
+		}
+		log += fmt.Sprintf("%d,1,32,0,b\n", 24*day+14)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
+	if headline := p.brief().Headline; !strings.HasPrefix(headline[0], "Keep the limit") || headline[1] != p.Decision {
+		t.Error(headline)
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // This file finds the changes that a site has made already, although its scenario lacks them. Advice would
@@ -41,6 +42,8 @@ func ExceedsQuotas(s *scenario.Scenario) bool {
 type Fit struct {
 	log   Reference
 	waits Waits
+
+	byWork Pair // the mean waits, weighted by GPU time; only FitOf has them
 }
 
 // FitOf makes one run. Its error is that of the run.
@@ -50,11 +53,41 @@ func FitOf(ctx context.Context, s *scenario.Scenario) (Fit, error) {
 	if err != nil {
 		return Fit{}, err
 	}
-	return FitOfRun(s, outcomes[0].Measure()), nil
+
+	fit := FitOfRun(s, outcomes[0].Measure())
+	fit.byWork.Recorded = waitByWork(s, func(_ int, j *workloads.Job) int64 { return j.RecordedQueueWait() })
+	fit.byWork.Predicted = waitByWork(s, func(i int, _ *workloads.Job) int64 {
+		row, _ := outcomes[0].Result.Outcome(i)
+		return max(0, row.Wait())
+	})
+	return fit, nil
+}
+
+// waitByWork is the mean in seconds of some ns of each job with a recorded start, weighted by its GPU time.
+func waitByWork(s *scenario.Scenario, waitOf func(i int, j *workloads.Job) int64) float64 {
+	var work, waited float64
+	for i := range s.Config.NumJobs() {
+		job := s.Config.Job(i)
+		if _, hasStarted := Start(&job); hasStarted {
+			weight := float64(float64(job.TotalGPUs()) * float64(s.RecordedRun(&job)))
+			work += weight
+			waited += float64(weight * float64(waitOf(i, &job)) / 1e9)
+		}
+	}
+	return waited / max(1, work)
+}
+
+// OverstatesLargeJobs reports whether the waits, weighted by GPU time, are twice the recorded ones and five minutes more. On a
+// cluster with room only the large jobs wait, so the match of the mean and the percentiles does not show that.
+func (f Fit) OverstatesLargeJobs() bool {
+	const fewMinutes = 300
+	return f.byWork.Predicted > f.byWork.Recorded+max(f.byWork.Recorded, fewMinutes)
 }
 
 // FitOfRun is FitOf for a run of the scenario that has been made.
-func FitOfRun(s *scenario.Scenario, run *metrics.Run) Fit { return Fit{ReferenceOf(s), WaitsOf(run)} }
+func FitOfRun(s *scenario.Scenario, run *metrics.Run) Fit {
+	return Fit{log: ReferenceOf(s), waits: WaitsOf(run)}
+}
 
 // Matches reports whether run would report no poor match.
 func (f Fit) Matches() bool { return f.log.Mismatch([]Waits{f.waits}) == nil }

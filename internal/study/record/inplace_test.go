@@ -5,8 +5,10 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
@@ -119,15 +121,41 @@ func TestLongWaitsOfLargeJobsRefuteAWorkDelay(t *testing.T) {
 	}
 }
 
-func TestTeamsHavePeaksAndUsersDoNot(t *testing.T) {
-	for others, wantPeaks := range map[int]bool{1: true, 30: false} {
-		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,tenant\n"
+func TestOnlyAFewTeamsThatAFlagCanNameHavePeaks(t *testing.T) {
+	for _, c := range []struct {
+		column, other string
+		others        int
+		wantPeaks     bool
+	}{{"team", "b", 1, true}, {"team", "b", 30, false}, {"user", "b", 1, false}, {"team", "b=", 1, false}} {
+		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds," + c.column + "\n"
 		for day := range 120 {
-			log += fmt.Sprintf(twoJobs(7200), 24*day) + fmt.Sprintf("%d,1,16,0,b%d\n", 24*day, day%others)
+			log += fmt.Sprintf(twoJobs(7200), 24*day) + fmt.Sprintf("%d,1,16,0,%s%d\n", 24*day, c.other, day%c.others)
 		}
-		if peaks := PeaksOf(onFortyNodes(t, log, "")); (peaks != nil) != wantPeaks {
-			t.Errorf("with %d further tenants: %v", others, peaks)
+		if peaks := PeaksOf(onFortyNodes(t, log, "")); (peaks != nil) != c.wantPeaks {
+			t.Errorf("%+v: %v", c, peaks)
 		}
+	}
+}
+
+// Only one job in thirty would wait for the quota, but it has most of the work.
+func TestTheWaitsOfLargeJobsCountByTheirWork(t *testing.T) {
+	rows := strings.Repeat("%[1]d,0.01,0.1,0,a\n", 28) + "%[1]d,1,4,0,a\n%[1]d,8,8,0,a\n"
+	for more, want := range map[string]bool{oneNodeOfQuota: true, "": false} {
+		fit, err := FitOf(t.Context(), daily(t, rows, more))
+		if err != nil || !fit.Matches() || fit.OverstatesLargeJobs() != want {
+			t.Errorf("with %q: %+v, %v", more, fit.byWork, err)
+		}
+	}
+}
+
+func TestNoPurchaseRestsOnTheQuotasOfTheSteps(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte("submit_hours,duration_hours,gpus,queue\n0,1,8,a\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	e, err := WithoutGuessedQuotas(logIn(t, dir, "jobs.csv", oneNodeOfQuota+"\nassumed: ['"+notice.EvidentQuotasText+"a=8']"))
+	if err != nil || e.Base.Queues != nil || e.Base.Assumed != nil {
+		t.Errorf("%+v, %v", e.Base, err)
 	}
 }
 

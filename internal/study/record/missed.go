@@ -5,6 +5,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // MissedWaiting says why the jobs of a scenario's log waited, for a run that matches it poorly. The notes have the same in words.
@@ -59,17 +60,13 @@ func RealP95(s *scenario.Scenario, today study.Outcome, simulated float64) *metr
 // understatesWorkDelay reports whether the recorded waits, weighted by GPU time, are too long for a fair match with the work delay of a run.
 // The mean and the percentiles count jobs, and so can match although the large ones waited far longer.
 func understatesWorkDelay(s *scenario.Scenario, run *metrics.Run) bool {
-	var work, waited float64
-	for i := range s.Config.NumJobs() {
-		job := s.Config.Job(i)
-		if _, hasStarted := Start(&job); hasStarted {
-			weight := float64(float64(job.TotalGPUs()) * float64(s.RecordedRun(&job)))
-			work += weight
-			waited += float64(weight * float64(job.RecordedQueueWait()) / 1e9)
-		}
-	}
-
+	recorded := waitByWork(s, func(_ int, j *workloads.Job) int64 { return j.RecordedQueueWait() })
 	delay, isKnown := run.Metrics.Get(metrics.WorkDelay)
-	p := Pair{waited / max(1, work), delay}
+	p := Pair{recorded, delay}
 	return isKnown && p.TooShort() && MatchOf(Error([]Pair{p})) == Poor
+}
+
+// LacksOtherWaiting reports whether the simulated mean wait is too short, and nodes explain at most half of the real waiting. r may be nil.
+func (r *Record) LacksOtherWaiting() bool {
+	return r != nil && r.audit != nil && r.Pair("mean").TooShort() && r.audit.Recorded().IsUnclear()
 }

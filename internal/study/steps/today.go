@@ -58,9 +58,10 @@ func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes
 	case waiting.InOrder:
 		outcome = "before you buy, " + waiting.Remedy() + "; " + outcome
 	case waiting.Remedy() != "":
-		outcome = "before you buy, " + ranking.OtherCause(waiting) + "; " + outcome
+		outcome = ranking.BeforeYou("buy", waiting) + "; " + outcome
 	case waiting.IsUnclear():
-		outcome += ranking.FewForNodes(waiting)
+		return notice.List{notice.Doubt(notice.RealWait, "%s", outcome+ranking.FewForNodes(waiting)),
+			notice.Doubt(notice.RealWait, "before you buy, %s", waiting.OtherRemedy())}, nil
 	}
 	return notice.List{notice.Doubt(notice.RealWait, "%s", outcome)}, nil
 }
