@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -181,6 +182,8 @@ func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) []string {
 	case found.NodesOfLog != "" && f.start.isLogAlone():
 		stays := func(flag string) bool { return flag != "output" && flag != "nodes" }
 		return withGivenFlags(cmd, commandName(cmd), stays, "--nodes", found.NodesOfLog)
+	case found.LeadsWithKubeScheduler() && f.out == "":
+		return again(cmd, "--policy", advise.KubeScheduler)
 	case found.BeforeBuying != "" && found.Peaks() != nil && f.start.isLogAlone():
 		return stepsWithQuotas(cmd, found.Peaks().Flag(), found.Input.Policy)
 	case found.ReachableTarget != "":

@@ -13,7 +13,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/internal/study/run"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -70,7 +69,7 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 		return nextOnSameInput(cmd, "backtest", site...)
 	case compared.RecordedPeaks() != nil && f.start.isLogAlone():
 		return stepsWithQuotas(cmd, compared.RecordedPeaks().Flag(), cmp.Or(named, compared.All[0].Label()))
-	case s.Warnings.Has(run.FittingScheduler) && f.start.isLogAlone():
+	case s.Warnings.Has(notice.FittingScheduler) && f.start.isLogAlone():
 		return nextOnSameInput(cmd, "run", "--policy", s.Today().Policy, "--steps")
 	case compared.WaitsForTimeLimits(): // any other command would decide without them
 		return nil

@@ -23,6 +23,7 @@ const (
 	UncorrectedWaits      Code = "uncorrected-waits"     // a backtest has found the waits to be off
 	LogExceedsCluster     Code = "log-exceeds-cluster"   // the recorded starts need more GPUs than the cluster has
 	PoorMatch             Code = "poor-match"            // the waits of a run are far from the recorded ones
+	FittingScheduler      Code = "fitting-scheduler"     // another one than the supposed matches the log
 	UsualPolicy           Code = "usual-policy"          // nobody has named today's scheduler
 	QuotasFollowCluster   Code = "quotas-follow-cluster" // scale.quotas has changed a quota
 	LoggedPolicy          Code = "logged-policy"         // the scheduler under which a log's run times were measured

@@ -70,7 +70,8 @@ func (w *RecordedWaiting) IsAtLimits() bool {
 func (w *RecordedWaiting) IsUnclear() bool { return w != nil && w.NodesShare+w.QuotaShare <= 0.5 }
 
 // Remedy is an imperative clause on what to do before any purchase, for a log whose waits a replay lacks. It is "" unless its jobs
-// started in strict order or waited at Peaks, or over half of their waiting had a cause that more nodes do not remove. w may be nil.
+// started in strict order or waited at Peaks, or over half of their waiting had a cause that more nodes do not remove, and that
+// reaches the p95 wait. w may be nil.
 func (w *RecordedWaiting) Remedy() string {
 	switch {
 	case w == nil:
@@ -79,10 +80,18 @@ func (w *RecordedWaiting) Remedy() string {
 		return "let jobs pass a blocked one, as backfill does"
 	case w.Peaks != nil:
 		return w.Peaks.Remedy()
-	case w.OtherShare > 0.5:
+	case w.OtherShare > 0.5 && !w.holdsFewJobs():
 		return w.OtherRemedy()
 	}
 	return ""
+}
+
+// holdsFewJobs reports whether jobs waited with room, but the replay has two thirds of the p95 wait. Those were few then.
+func (w *RecordedWaiting) holdsFewJobs() bool {
+	if w.Detail == nil || w.Detail.Held == nil || w.Detail.Held.Ceiling != nil || w.ReplayP95Seconds == nil {
+		return false
+	}
+	return 3**w.ReplayP95Seconds > 2*w.Detail.P95Seconds
 }
 
 // ProtectingLimit returns the limit of Detail if one user mainly waits at it, and the replay without it has a clearly

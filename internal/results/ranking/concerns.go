@@ -158,9 +158,9 @@ func UnclearCause(waiting *metrics.RecordedWaiting) string {
 	return "find out why jobs waited: only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
 }
 
-// FewForNodes continues a clause on the range of more nodes with the reason why that is wide or high.
+// FewForNodes continues a clause on the range of more nodes with the share of the waiting on which that rests.
 func FewForNodes(waiting *metrics.RecordedWaiting) string {
-	return ", as only " + text.Number(100*waiting.NodesShare, 0) + "% of the waiting was clearly for them"
+	return " (" + text.Number(100*waiting.NodesShare, 0) + "% of the waiting was clearly for nodes)"
 }
 
 func realShareOfNodes(waiting *metrics.RecordedWaiting) string {

@@ -25,6 +25,10 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 	mostly := func(cause metrics.RecordedCause) metrics.RecordedWaiting {
 		return metrics.RecordedWaiting{NodesShare: 0.2, OtherShare: 0.7, OtherCause: cause}
 	}
+	held := func(replayP95 float64) metrics.RecordedWaiting {
+		detail := &metrics.CauseDetail{P95Seconds: 9000, Held: &metrics.HeldJobs{User: "a"}}
+		return metrics.RecordedWaiting{OtherShare: 0.7, Detail: detail, ReplayP95Seconds: &replayP95}
+	}
 	unclear := metrics.RecordedWaiting{NodesShare: 0.2, OtherShare: 0.3, OtherCause: metrics.WaitedForLimits}
 	forNodes := metrics.RecordedWaiting{NodesShare: 0.7, OtherShare: 0.3, OtherCause: metrics.WaitedForLimits}
 
@@ -41,6 +45,8 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 		{metrics.RecordedWaiting{Peaks: &metrics.Peaks{Kind: "account", Pairs: []string{"a=8"}}}, 4000,
 			"Let the accounts borrow, which seem limited to a=8 GPUs: the mean wait then falls from 2.5h to 1.1h at best."},
 		{metrics.RecordedWaiting{QuotaShare: 0.9}, 1000, "Check the quotas, which may be smaller than stated: 90% of the real waiting was at them."},
+		{held(3000), 4000, "Look up why the jobs of user a waited while GPUs were free: without such causes, the p95 wait of 2.5h would be about 50m."},
+		{held(8000), 4000, "Keep the scheduler: work finishes 10m late."},
 		{forNodes, 1000, "Look at the size of the cluster first: 70% of the real waiting was for lack of nodes."},
 		{forNodes, 4000, "Keep the scheduler: work finishes 10m late, and 70% of the real waiting was for lack of nodes."},
 	} {
@@ -575,7 +581,7 @@ func TestWaitingWithoutAMainCauseComesBeforeMoreNodes(t *testing.T) {
 	p95 := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: metrics.RecordedWaiting{NodesShare: 0.4}}
 	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
 	wantConclusion(t, besideKubernetes(today),
-		"Keep the scheduler; with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h, as only 40% of the waiting was clearly for them. "+
+		"Keep the scheduler; with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h (40% of the waiting was clearly for nodes). "+
 			"Before you buy, find out why jobs waited: only 40% of the real waiting was clearly for lack of nodes.")
 }
 

@@ -36,8 +36,11 @@ func (s *Steps) stepReasons() []string {
 	return slices.DeleteFunc(slices.Concat(levers, details), isEmpty)
 }
 
+// HasFairShare reports whether the recorded waits show it, although the first step lacks it.
+func (s *Steps) HasFairShare() bool { return s.facts().HasFairShare }
+
 func (s *Steps) fairShareInPlace() string {
-	if !s.facts().HasFairShare {
+	if !s.HasFairShare() {
 		return ""
 	}
 	return "Fair share seems to be on: the recorded waits resemble those with it."

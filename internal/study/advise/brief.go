@@ -74,6 +74,9 @@ func (a *Answer) brief() *answer.Brief {
 	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
 		b.Headline = append(b.Headline, dropped)
 	}
+	if other := a.OfKubeScheduler(); other != "" {
+		b.Headline = slices.Insert(b.Headline, 0, other, "The rest is for backfill, since no --policy names the scheduler.")
+	}
 	if a.Verdict == Change && a.refuted != nil && a.refuted.after.shown(false).HasFarLowerMean(a.refuted.before.shown(false)) { // it may be the larger lever
 		b.Headline = append(b.Headline, a.refuted.sentence())
 	}

@@ -95,7 +95,7 @@ func Of(log Log) *Audit {
 	if a == nil {
 		return nil
 	}
-	a.InOrder = startsInOrder(log.Jobs)
+	a.InOrder = startsInOrder(log.Jobs) && a.Waiting.UnstatedLimits() <= 0.5 // the jobs of one user wait in order at any limit
 	a.Detail = a.detail(s)
 	return a
 }

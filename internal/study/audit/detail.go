@@ -61,15 +61,23 @@ func (a *Audit) p95(selects func(*Job) bool) float64 {
 func dayOf(seconds float64) int { return 1 + int(seconds/(24*3600)) }
 
 func (s *sweep) describeOutages() *metrics.RecordedOutages {
-	byLength := func(a, b Outage) int { return cmp.Compare(a.To-a.From, b.To-b.From) }
-	seen := lists.Filter(s.outages, func(o Outage) bool { return o.From < s.last }) // later ones lack the jobs that came then
-	if len(seen) == 0 {
-		seen = s.outages
-	}
-
-	described := &metrics.RecordedOutages{Count: len(seen), LongestDay: dayOf(slices.MaxFunc(seen, byLength).From - s.first)}
-	for _, o := range seen {
+	// Short jobs that run in a drain divide it, so outages with less between them are one.
+	const apart = 12 * 3600
+	described := &metrics.RecordedOutages{}
+	var begin, length, longest float64
+	for i, o := range s.outages {
+		if i > 0 && o.From >= s.last { // the log lacks the jobs that came then
+			break
+		}
+		if i == 0 || o.From-s.outages[i-1].To >= apart {
+			described.Count++
+			begin, length = o.From, 0
+		}
+		length += o.To - o.From
 		described.Seconds += o.To - o.From
+		if length > longest {
+			longest, described.LongestDay = length, dayOf(begin-s.first)
+		}
 	}
 	return described
 }

@@ -157,3 +157,11 @@ func TestALimitIsNoPriority(t *testing.T) {
 		t.Error("it shows priorities")
 	}
 }
+
+func TestAShortBreakDoesNotDivideAnOutage(t *testing.T) {
+	log := logOf(jobOf("", 1, 0, 5, 6))
+	log.Outages = []Outage{{0, 2 * hour}, {3 * hour, 5 * hour}}
+	if got := Of(log).Recorded().OtherRemedy(); got != "avoid outages like that of day 1, which took 4.0h with its drain" {
+		t.Error(got)
+	}
+}

@@ -31,6 +31,9 @@ func (p *Plan) brief() *answer.Brief {
 		brief.Headline, brief.KeepsLeadShort = []string{p.BeforeBuying, p.Decision}, true
 		brief.Reasons = p.Reasons
 	}
+	if p.BeforeBuying != "" && p.hasOnlyOptions() && p.hasNoMainCause() { // the range is the answer then, and buys nothing
+		slices.Reverse(brief.Headline)
+	}
 	if outcome, condition := p.afterRemedy(); outcome != "" {
 		brief.Headline[1] = outcome
 		if condition != "" {
@@ -106,6 +109,8 @@ func (p *Plan) beforeBuying() string {
 	switch {
 	case buys && p.steps != nil && p.steps.today.TraceFormat != "" && p.Input.Seconds < day:
 		return "Before you buy, get a log of some weeks: this one lacks even a whole day."
+	case p.LeadsWithKubeScheduler():
+		return p.steps.fitting.Sentences()[0]
 	case p.restsOnStart():
 		other := p.steps.asIs.result.OtherStart
 		return fmt.Sprintf("Before you change or buy anything, get a log that begins weeks earlier: after %s start, %s would do as they are.",
@@ -130,6 +135,16 @@ func (p *Plan) beforeBuying() string {
 	return ""
 }
 
+// LeadsWithKubeScheduler reports whether that fits the log better than the assumed scheduler, under which today misses the target.
+func (p *Plan) LeadsWithKubeScheduler() bool {
+	return p.steps != nil && p.Kind != Keep && p.steps.fitting != nil
+}
+
+// hasNoMainCause reports whether BeforeBuying only names the largest of several causes.
+func (p *Plan) hasNoMainCause() bool {
+	return p.recordedWaiting().Remedy() == "" && p.Peaks() == nil && !p.LeadsWithKubeScheduler()
+}
+
 // recordedWaiting is Recorded with the p95 wait of the simulation.
 func (p *Plan) recordedWaiting() *metrics.RecordedWaiting {
 	waiting := p.Recorded()
@@ -142,6 +157,9 @@ func (p *Plan) recordedWaiting() *metrics.RecordedWaiting {
 // afterRemedy is the sentence that follows a BeforeBuying on waiting which the simulation lacks, or "". If it displaces the decision,
 // that still holds on the condition.
 func (p *Plan) afterRemedy() (outcome, condition string) {
+	if p.LeadsWithKubeScheduler() {
+		return "The rest is for backfill, since no --policy names the scheduler.", "Under backfill"
+	}
 	lacksWaiting := p.Record.IsAudited() && p.Record.Pair("mean").TooShort()
 	if p.BeforeBuying == "" || !lacksWaiting || p.steps == nil {
 		return "", ""

@@ -139,7 +139,7 @@ func TestOnlyAFewTeamsThatAFlagCanNameHavePeaks(t *testing.T) {
 
 // Only one job in thirty would wait for the quota, but it has most of the work.
 func TestTheWaitsOfLargeJobsCountByTheirWork(t *testing.T) {
-	rows := strings.Repeat("%[1]d,0.01,0.1,0,a\n", 28) + "%[1]d,1,4,0,a\n%[1]d,8,8,0,a\n"
+	rows := strings.Repeat("%[1]d,0.01,0.1,0,a\n", 28) + "%[1]d,0.3,4,0,a\n%[1]d,8,8,0,a\n"
 	for more, want := range map[string]bool{oneNodeOfQuota: true, "": false} {
 		fit, err := FitOf(t.Context(), daily(t, rows, more))
 		if err != nil || !fit.Matches() || fit.OverstatesLargeJobs() != want {

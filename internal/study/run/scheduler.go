@@ -11,9 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
-// FittingScheduler is the code of the note of CheckScheduler.
-const FittingScheduler notice.Code = "fitting-scheduler"
-
 // CheckScheduler serves a conditional headline whose scheduler does not match the recorded waits, although the one that the log
 // is assumed to come from does. It makes the steps from that one too, and adds their verdict to s and its outcomes. The waits
 // do not choose between the two, because a wrong scheduler can match them.
@@ -33,7 +30,7 @@ func CheckScheduler(ctx context.Context, s *scenario.Scenario, outcomes []study.
 		return err
 	}
 	name := ranking.SchedulerOf(assumed.Label)
-	s.Warnings.Add(notice.Doubt(FittingScheduler, "if you run %s instead, which fits the log, %s", name, other.VerdictClause()))
+	s.Warnings.Add(notice.Doubt(notice.FittingScheduler, "if you run %s instead, which fits the log, %s", name, other.VerdictClause()))
 	renewNotes(s, outcomes)
 	return nil
 }

@@ -28,7 +28,7 @@ func TestTheSchedulerThatFitsTheLogGetsAVerdictToo(t *testing.T) {
 		if err := CheckScheduler(t.Context(), s, outcomes, study.Options{}); err != nil {
 			t.Fatal(err)
 		}
-		got := strings.Join(s.Warnings.Only(FittingScheduler).Strings(), "")
+		got := strings.Join(s.Warnings.Only(notice.FittingScheduler).Strings(), "")
 		if !strings.HasPrefix(got, want) || (got == "") != (want == "") {
 			t.Errorf("after a wait of %s s: %q", wait, got)
 		}

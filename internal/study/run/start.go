@@ -2,6 +2,7 @@ package run
 
 import (
 	"context"
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -47,6 +48,10 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 	}
 	isHarmed := tried != nil && (tried.Harms(otherSteps.All[0]) || becomesTradeOff(ownSteps.All[0], ownSteps.Reached(), otherSteps.All[0], tried))
 	hasLikeDelay := !ranking.DifferTwofold(todaysDelay(ownSteps), todaysDelay(otherSteps))
+	if tried != nil { // the gain can differ although today's delay does not
+		own, others := ownSteps.Reached().Amount(metrics.WorkDelay), tried.Amount(metrics.WorkDelay)
+		hasLikeDelay = hasLikeDelay && !(ranking.DifferTwofold(own, others) && 4*math.Abs(own-others) > todaysDelay(ownSteps))
+	}
 	agrees := sameStep && hasLikeDelay && !isHarmed
 	isMinorGuess := s.Config.Warm && !s.Warnings.Has(notice.LateWork) && !steps.HasMuchGuessedWork(s)
 	if isMinorGuess && hasLikeDelay && !isHarmed {

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
+	"github.com/gangplan/gangplan/internal/study/advise"
 )
 
 // This file says what the sizes do to today's scheduler, which is all that a sweep shows if no row gains much.
@@ -40,7 +41,10 @@ func (f *Finding) noWorth() []string {
 	}
 
 	larger := lines[slices.Index(lines, base)+1:]
-	if l := lists.Find(larger, func(l *stepLine) bool { return l.whole.NeedsChange() }); l != nil {
+	needsNewChange := func(l *stepLine) bool { // only today's size can show that fair share is on
+		return l.whole.NeedsChange() && !(base.whole.HasFairShare() && slices.Contains(l.whole.Changes(l.whole.Proposed()), advise.FairShare))
+	}
+	if l := lists.Find(larger, needsNewChange); l != nil {
 		sentences = append(sentences, "On "+text.Count(f.sizes.sizeOf(l.first), f.sizes.unit())+", "+l.whole.Proposal()+".")
 	}
 	return sentences

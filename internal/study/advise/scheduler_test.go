@@ -1,0 +1,37 @@
+package advise
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// Unless they are packed, the small jobs spread over both nodes and keep the large one waiting.
+func TestKubeSchedulerIsNamedIfOnlyItHasTheRecordedWaits(t *testing.T) {
+	const log = "submit_seconds,duration_seconds,gpus,recorded_wait_seconds\n0,36000,4,1\n1,36000,4,1\n60,3600,8,"
+	for _, c := range []struct {
+		wait, named string
+		want        bool
+	}{{"36000", "", true}, {"36000", "backfill", false}, {"1", "", false}, {"360000", "", false}} {
+		dir := t.TempDir()
+		if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log+c.wait+"\n"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		s, err := scenario.Resolve(parse(t, "cluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {trace: jobs.csv}\n"), dir)
+		if err == nil {
+			err = record.SelectToday(s, c.named)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		notes, err := SchedulerNotes(t.Context(), s)
+		if got := strings.Join(notes.Strings(), ""); err != nil || strings.Contains(got, "first pack pods: work finishes 0s late") != c.want {
+			t.Errorf("%+v: %q, %v", c, got, err)
+		}
+	}
+}
