@@ -133,7 +133,7 @@ func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
 func TestASupposedSchedulerKeepsOnePool(t *testing.T) {
 	writeLimited(t, "queue")
 	brief := oneLineBrief(t, "run log.csv --nodes 4x8")
-	if !strings.Contains(brief, "which seem limited to a=8, b=32 GPUs") || !strings.Contains(brief, "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 ") {
+	if !strings.Contains(brief, "> If you run Kueue or the like, let the queues borrow") || !strings.Contains(brief, "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 ") {
 		t.Error(brief)
 	}
 }

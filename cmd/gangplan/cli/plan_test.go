@@ -33,7 +33,7 @@ func TestPlanEqualsItsSteps(t *testing.T) {
 		t.Skip("takes some seconds")
 	}
 	t.Chdir(t.TempDir())
-	const target = " --target p95<=2h"
+	const target = " --target p95<=1h"
 	p := answerOf[plan.Plan](t, "demo plan --price 2 --forbid topology --out p"+target)
 	if p.Kind != plan.ChangeAndBuy || !p.QuotasGrow || *p.Today.Met {
 		t.Fatalf("%s: %s", p.Kind, p.Decision)

@@ -70,8 +70,8 @@ func (w *RecordedWaiting) IsAtLimits() bool {
 func (w *RecordedWaiting) IsUnclear() bool { return w != nil && w.NodesShare+w.QuotaShare <= 0.5 }
 
 // Remedy is an imperative clause on what to do before any purchase, for a log whose waits a replay lacks. It is "" unless its jobs
-// started in strict order or waited at Peaks, or over half of their waiting had a cause that more nodes do not remove, and that
-// reaches the p95 wait. w may be nil.
+// started in strict order or waited at Peaks, or over half of their waiting had a cause that more nodes do not remove, and the
+// largest of those outweighs nodes and reaches the p95 wait. w may be nil.
 func (w *RecordedWaiting) Remedy() string {
 	switch {
 	case w == nil:
@@ -80,7 +80,7 @@ func (w *RecordedWaiting) Remedy() string {
 		return "let jobs pass a blocked one, as backfill does"
 	case w.Peaks != nil:
 		return w.Peaks.Remedy()
-	case w.OtherShare > 0.5 && !w.holdsFewJobs():
+	case w.OtherShare > 0.5 && (w.Detail == nil || w.CauseShare > w.NodesShare) && !w.holdsFewJobs():
 		return w.OtherRemedy()
 	}
 	return ""

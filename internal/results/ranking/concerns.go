@@ -68,7 +68,7 @@ func (s *Steps) concernClause() string {
 	case c == missedWaits:
 		return s.missedWaitsClause()
 	case c == unclearWaits:
-		return s.keepClause() + "; " + s.realWaitClause() + FewForNodes(s.unclearWaiting())
+		return s.keepClause() + "; " + s.realWaitClause() + ShareForNodes(s.unclearWaiting())
 	case c == unknownTimeLimits && s.OtherStart() != nil:
 		delays := []float64{first.amount(metrics.WorkDelay), s.exactTimes.amount(metrics.WorkDelay), s.OtherStart().WorkDelaySeconds}
 		return "work finishes " + text.Span(delays, tableprint.Rounded) + " late, depending on what ran before the log, and on the time limits, which it lacks"
@@ -93,9 +93,28 @@ func (s *Steps) missedWaitsClause() string {
 	}
 
 	if s.leadsWithRealSize() {
-		return "look at the size of the cluster first: " + s.realWaitClause()
+		return "look at the size of the cluster first: " + s.realWaitClause() + ShareForNodes(waiting)
 	}
-	return RealCause(waiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds"))
+	return RealCause(waiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds")) + s.ifPacked()
+}
+
+// ifPacked continues a clause on the p95 wait of the replay, if packing halves that. The cause hides whether the site packs already.
+func (s *Steps) ifPacked() string {
+	const p95 = "wait.p95_seconds"
+	waiting := s.facts().RecordedWaiting
+	hasPacking := len(s.All) > 1 && s.All[1].Step() == metrics.PackingStep
+	if !hasPacking || !citesReplay(waiting) || waiting.InOrder || waiting.Peaks != nil || waiting.ProtectingLimit() != nil {
+		return ""
+	}
+	if spread, packed := s.All[0].amount(p95), s.All[1].amount(p95); packed > spread || !DifferTwofold(packed, spread) {
+		return ""
+	}
+	return ", or " + rounded(s.All[1], p95) + " if pods are packed"
+}
+
+// citesReplay reports whether other causes than nodes have most of some waiting, and the replay has a clearly shorter p95 wait.
+func citesReplay(w *metrics.RecordedWaiting) bool {
+	return w.Detail != nil && w.OtherShare > 0.5 && w.ReplayP95Seconds != nil && *w.ReplayP95Seconds < clearShare*w.Detail.P95Seconds
 }
 
 // RealCause is an imperative clause on the waiting of a log that a replay lacks. The two mean waits are in seconds.
@@ -123,7 +142,7 @@ func OtherCause(waiting *metrics.RecordedWaiting) string {
 
 	stake := "only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
 	switch d := waiting.Detail; {
-	case d != nil && waiting.OtherShare > 0.5 && waiting.ReplayP95Seconds != nil && *waiting.ReplayP95Seconds < clearShare*d.P95Seconds:
+	case citesReplay(waiting):
 		stake = "without such causes, the p95 wait of " + tableprint.Rounded(d.P95Seconds) + " would be about " + tableprint.Rounded(*waiting.ReplayP95Seconds)
 	case d != nil:
 		stake = text.Number(100*waiting.CauseShare, 0) + "% of the real waiting was " + waiting.OtherCause.Words() + ", and " + text.Number(100*waiting.NodesShare, 0) + "% for nodes"
@@ -158,8 +177,8 @@ func UnclearCause(waiting *metrics.RecordedWaiting) string {
 	return "find out why jobs waited: only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
 }
 
-// FewForNodes continues a clause on the range of more nodes with the share of the waiting on which that rests.
-func FewForNodes(waiting *metrics.RecordedWaiting) string {
+// ShareForNodes continues a clause on the range of more nodes with the share of the waiting on which that rests.
+func ShareForNodes(waiting *metrics.RecordedWaiting) string {
 	return " (" + text.Number(100*waiting.NodesShare, 0) + "% of the waiting was clearly for nodes)"
 }
 

@@ -25,9 +25,9 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 	mostly := func(cause metrics.RecordedCause) metrics.RecordedWaiting {
 		return metrics.RecordedWaiting{NodesShare: 0.2, OtherShare: 0.7, OtherCause: cause}
 	}
-	held := func(replayP95 float64) metrics.RecordedWaiting {
+	held := func(replayP95, nodesShare float64) metrics.RecordedWaiting {
 		detail := &metrics.CauseDetail{P95Seconds: 9000, Held: &metrics.HeldJobs{User: "a"}}
-		return metrics.RecordedWaiting{OtherShare: 0.7, Detail: detail, ReplayP95Seconds: &replayP95}
+		return metrics.RecordedWaiting{NodesShare: nodesShare, OtherShare: 0.6, CauseShare: 0.3, Detail: detail, ReplayP95Seconds: &replayP95}
 	}
 	unclear := metrics.RecordedWaiting{NodesShare: 0.2, OtherShare: 0.3, OtherCause: metrics.WaitedForLimits}
 	forNodes := metrics.RecordedWaiting{NodesShare: 0.7, OtherShare: 0.3, OtherCause: metrics.WaitedForLimits}
@@ -45,8 +45,9 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 		{metrics.RecordedWaiting{Peaks: &metrics.Peaks{Kind: "account", Pairs: []string{"a=8"}}}, 4000,
 			"Let the accounts borrow, which seem limited to a=8 GPUs: the mean wait then falls from 2.5h to 1.1h at best."},
 		{metrics.RecordedWaiting{QuotaShare: 0.9}, 1000, "Check the quotas, which may be smaller than stated: 90% of the real waiting was at them."},
-		{held(3000), 4000, "Look up why the jobs of user a waited while GPUs were free: without such causes, the p95 wait of 2.5h would be about 50m."},
-		{held(8000), 4000, "Keep the scheduler: work finishes 10m late."},
+		{held(3000, 0.1), 4000, "Look up why the jobs of user a waited while GPUs were free: without such causes, the p95 wait of 2.5h would be about 50m."},
+		{held(8000, 0.1), 4000, "Keep the scheduler: work finishes 10m late."},
+		{held(3000, 0.4), 4000, "Keep the scheduler: work finishes 10m late."},
 		{forNodes, 1000, "Look at the size of the cluster first: 70% of the real waiting was for lack of nodes."},
 		{forNodes, 4000, "Keep the scheduler: work finishes 10m late, and 70% of the real waiting was for lack of nodes."},
 	} {
@@ -633,11 +634,11 @@ func TestALimitThatProtectsTheOthersIsKept(t *testing.T) {
 }
 
 func TestAReplayThatLacksWaitingForNodesGivesTheirRange(t *testing.T) {
-	today, waiting := fromToday("gang", metrics.DefaultStep, 60), metrics.RecordedWaiting{NodesShare: 0.7}
+	today, waiting := fromToday("gang", metrics.DefaultStep, 60), metrics.RecordedWaiting{NodesShare: 0.4, CauseShare: 0.3}
 	facts := today.Setup.Step
 	facts.MissedWaitSeconds, facts.RecordedWaiting = 9000, &waiting
 	facts.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: waiting}}
-	wantConclusion(t, besideKubernetes(today), "Look at the size of the cluster first: with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h.")
+	wantConclusion(t, besideKubernetes(today), "Look at the size of the cluster first: with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h (40% of the waiting was clearly for nodes).")
 }
 
 func TestNobodyIsToldToKeepALimitBeforeBuying(t *testing.T) {
@@ -645,5 +646,19 @@ func TestNobodyIsToldToKeepALimitBeforeBuying(t *testing.T) {
 	waiting := &metrics.RecordedWaiting{OtherShare: 1, Detail: &metrics.CauseDetail{Limit: limit}, ReplayP95Seconds: new(9000.0)}
 	if got := BeforeYou("buy", waiting); !strings.HasPrefix(got, "keep the limit of 3 running jobs") {
 		t.Error(got)
+	}
+}
+
+func TestTheWaitWithoutACauseIsGivenWithPackingToo(t *testing.T) {
+	for packedP95, want := range map[float64]string{600: "about 60m, or 10m if pods are packed.", 3000: "about 60m."} {
+		today, packed := fromToday("gang", metrics.DefaultStep, 60), fromToday("gang", metrics.PackingStep, 50)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 3600})
+		packed.Metrics = append(packed.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: packedP95})
+		detail := &metrics.CauseDetail{P95Seconds: 9000, Outages: &metrics.RecordedOutages{Count: 1}}
+		today.Setup.Step.RecordedWaiting = &metrics.RecordedWaiting{OtherShare: 1, CauseShare: 1, Detail: detail, ReplayP95Seconds: new(3600.0)}
+
+		if got := besideKubernetes(today, packed).steps.Headline()[0]; !strings.HasSuffix(got, want) {
+			t.Error(got)
+		}
 	}
 }

@@ -132,10 +132,14 @@ func (s *Steps) isReallyOverloaded() bool {
 	return s.IsConditional() && s.isOverloaded() && s.facts().RecordedWaiting.IsMostlyForNodes()
 }
 
-// leadsWithRealSize reports whether the headline gives the real wait on more nodes, for a replay that lacks most waiting for them.
+// leadsWithRealSize reports whether the headline gives the real wait on more nodes, for a replay that lacks the real waiting,
+// whose largest cause they were.
 func (s *Steps) leadsWithRealSize() bool {
 	waiting, more := s.facts().RecordedWaiting, s.facts().MoreNodes
-	return s.concern() == missedWaits && waiting.IsMostlyForNodes() && waiting.Remedy() == "" && more != nil && more.RealP95 != nil
+	if s.concern() != missedWaits || waiting == nil || more == nil || more.RealP95 == nil {
+		return false
+	}
+	return waiting.NodesShare > waiting.CauseShare && waiting.Remedy() == ""
 }
 
 // shortensRealWait reports whether more nodes surely do, although the steps missesRealWaits.

@@ -68,8 +68,8 @@ func (a *Answer) brief() *answer.Brief {
 	if a.leavesOnlyNodes() {
 		b.Headline = append(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
 	}
-	if a.Verdict == Nothing && a.missedWaiting.IsUnclear() && !a.LeadsWithRealCause() {
-		b.Headline = append(b.Headline, text.Sentence(ranking.BeforeYou("buy", a.missedWaiting)))
+	if waiting := cmp.Or(a.missedWaiting, a.Record.Waiting()); a.Verdict == Nothing && waiting.IsUnclear() && !a.LeadsWithRealCause() {
+		b.Headline = append(b.Headline, text.Sentence(ranking.BeforeYou("buy", waiting)))
 	}
 	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
 		b.Headline = append(b.Headline, dropped)
@@ -113,7 +113,7 @@ func (a *Answer) leavesOnlyNodes() bool {
 		return false
 	case a.MatchesPoorly():
 		return a.missedWaiting.IsMostlyForNodes()
-	case a.Record.LacksOtherWaiting():
+	case a.Record.Waiting().IsUnclear():
 		return false
 	}
 	return a.compared != nil && !a.compared.HasLever() && a.compared.LeavesLackOfGPUs()

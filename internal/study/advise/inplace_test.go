@@ -86,13 +86,16 @@ func TestNodesAreNoLeverIfTheRealWaitingIsUnclear(t *testing.T) {
 	}
 }
 
-func TestAGoodMatchShowsThatUnknownLimitsHardlyMatter(t *testing.T) {
-	a := adviceOnPairs(t, 1)
-	a.Limits = record.LimitsUnknown
-	for match, wantRefusal := range map[record.Match]bool{record.Good: false, record.Fair: true} {
-		a.Match = match
-		if verdict := a.shortVerdict(); strings.Contains(verdict, "cannot judge") != wantRefusal {
-			t.Errorf("after a %s match: %s", match, verdict)
+func TestTheLogCanShowThatUnknownLimitsHardlyMatter(t *testing.T) {
+	for _, c := range []struct {
+		hosts       int // one is full while jobs wait
+		match       record.Match
+		wantRefusal bool
+	}{{4, record.Good, false}, {4, record.Fair, true}, {1, record.Fair, false}} {
+		a := adviceOnPairs(t, c.hosts)
+		a.Limits, a.Match, a.missedWaiting = record.LimitsUnknown, c.match, nil
+		if verdict := a.shortVerdict(); strings.Contains(verdict, "cannot judge") != c.wantRefusal {
+			t.Errorf("%+v: %s", c, verdict)
 		}
 	}
 }

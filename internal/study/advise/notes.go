@@ -193,10 +193,15 @@ func (a *Answer) realCauseNotes() notice.List {
 // LeadsWithRealCause reports whether the headline is about real waiting that the search cannot simulate.
 func (a *Answer) LeadsWithRealCause() bool { return a.notes.Has(realCause) }
 
-// LacksLimits reports whether those of the queues are guessed, or are unknown and no good match shows that they hardly matter.
+// LacksLimits reports whether those of the queues are guessed, or are unknown and may matter. They hardly do if one pool matches the
+// log well, or if nearly all its waiting was on a full cluster.
 func (a *Answer) LacksLimits() bool {
-	fitsOnePool := a.Limits == record.LimitsUnknown && a.Record != nil && a.Match == record.Good && !a.MatchesPoorly()
-	return a.Limits != "" && !fitsOnePool
+	if a.Limits != record.LimitsUnknown || a.Record == nil {
+		return a.Limits != ""
+	}
+	waiting := a.Record.Waiting()
+	wasFull := waiting != nil && waiting.NodesShare > 0.9
+	return !wasFull && (a.Match != record.Good || a.MatchesPoorly())
 }
 
 // MatchesPoorly reports whether today's setup does so in the last part of the log, or lacks waiting that the whole log shows.

@@ -21,7 +21,7 @@ func TestKubeSchedulerIsNamedIfOnlyItHasTheRecordedWaits(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log+c.wait+"\n"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		s, err := scenario.Resolve(parse(t, "cluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {trace: jobs.csv}\n"), dir)
+		s, err := scenario.Resolve(parse(t, "cluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {trace: jobs.csv}\npolicies: [backfill, per-pod]\n"), dir)
 		if err == nil {
 			err = record.SelectToday(s, c.named)
 		}

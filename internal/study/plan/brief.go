@@ -164,10 +164,13 @@ func (p *Plan) afterRemedy() (outcome, condition string) {
 	if p.BeforeBuying == "" || !lacksWaiting || p.steps == nil {
 		return "", ""
 	}
+	const needsLargerLimits = "More nodes help only if those limits grow too."
 	waiting := p.recordedWaiting()
 	switch today := p.AsIs.At(p.Nodes.Today); {
+	case p.Peaks() != nil && p.hasOnlyOptions(): // whose floor has the waiting at them
+		return needsLargerLimits, "With today's limits"
 	case p.Peaks() != nil:
-		return "More nodes help only if those limits grow too.", "If there are no such limits"
+		return needsLargerLimits, "If there are no such limits"
 	case waiting.Remedy() == "" || waiting.ProtectingLimit() != nil:
 		return "", ""
 	case today != nil && today.Simulated != nil && p.steps.isMetBy(*today.Simulated):

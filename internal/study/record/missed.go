@@ -66,7 +66,13 @@ func understatesWorkDelay(s *scenario.Scenario, run *metrics.Run) bool {
 	return isKnown && p.TooShort() && MatchOf(Error([]Pair{p})) == Poor
 }
 
-// LacksOtherWaiting reports whether the simulated mean wait is too short, and nodes explain at most half of the real waiting. r may be nil.
-func (r *Record) LacksOtherWaiting() bool {
-	return r != nil && r.audit != nil && r.Pair("mean").TooShort() && r.audit.Recorded().IsUnclear()
+// Waiting returns the causes of the recorded waits. It is nil unless the log shows those, and its mean wait exceeds Slack. r may be nil.
+func (r *Record) Waiting() *metrics.RecordedWaiting {
+	if r == nil || r.audit == nil || !r.audit.HasWaiting() || r.Pair("mean").Recorded <= Slack {
+		return nil
+	}
+	waiting := r.audit.Recorded()
+	waiting.InOrder = waiting.InOrder && r.UnderstatesWaits() // otherwise the run has that order too
+	waiting.ReplayP95Seconds = new(r.Pair("p95").Predicted)
+	return waiting
 }

@@ -60,7 +60,7 @@ func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes
 	case waiting.Remedy() != "":
 		outcome = ranking.BeforeYou("buy", waiting) + "; " + outcome
 	case waiting.IsUnclear():
-		return notice.List{notice.Doubt(notice.RealWait, "%s", outcome+ranking.FewForNodes(waiting)),
+		return notice.List{notice.Doubt(notice.RealWait, "%s", outcome+ranking.ShareForNodes(waiting)),
 			notice.Doubt(notice.RealWait, "before you buy, %s", waiting.OtherRemedy())}, nil
 	}
 	return notice.List{notice.Doubt(notice.RealWait, "%s", outcome)}, nil
