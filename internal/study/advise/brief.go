@@ -75,7 +75,10 @@ func (a *Answer) brief() *answer.Brief {
 		b.Headline = append(b.Headline, dropped)
 	}
 	if other := a.OfKubeScheduler(); other != "" {
-		b.Headline = slices.Insert(b.Headline, 0, other, "The rest is for backfill, since no --policy names the scheduler.")
+		b.Reasons = slices.Insert(b.Reasons, 0, "Under backfill: "+a.shortVerdict())
+		b.Headline = []string{other, "The rest is for backfill, since no --policy names the scheduler."}
+	} else if a.leavesOverload() {
+		b.Headline = slices.Insert(b.Headline, 0, "The cluster is overloaded, so more nodes are the largest lever.")
 	}
 	if a.Verdict == Change && a.refuted != nil && a.refuted.after.shown(false).HasFarLowerMean(a.refuted.before.shown(false)) { // it may be the larger lever
 		b.Headline = append(b.Headline, a.refuted.sentence())
@@ -103,6 +106,15 @@ func (a *Answer) putRealCauseFirst(b *answer.Brief) {
 	if a.Verdict == Change {
 		b.Reasons = slices.Insert(b.Reasons, 0, "The replay lacks that cause, so this holds only once it is gone. "+a.shortVerdict())
 	}
+}
+
+// leavesOverload reports whether jobs ask for more than the cluster has, and the advice only changes who waits.
+func (a *Answer) leavesOverload() bool {
+	if a.Verdict != Change || a.LeadsWithRealCause() || a.LacksLimits() || a.otherStart != nil || a.whole == nil {
+		return false
+	}
+	isOverloaded := ranking.RunNotes([]*ranking.Candidate{a.whole.today().shown(false)}).Only(notice.Overloaded).OfWeight(notice.MayReverse) != nil
+	return isOverloaded && a.After.WorkDelay > 0.9*a.Before.WorkDelay
 }
 
 // leavesOnlyNodes reports whether no setting helps jobs that wait long for GPUs, and no doubt about the log stands against that.

@@ -99,3 +99,25 @@ func TestTheLogCanShowThatUnknownLimitsHardlyMatter(t *testing.T) {
 		}
 	}
 }
+
+// A heavy user asks for more than the node has. Fair share lets the light user's jobs pass, and the work waits as long.
+func TestAnOverloadLeadsOverAdviceThatOnlyChangesWhoWaits(t *testing.T) {
+	for jobsADay, want := range map[int]bool{3: false, 7: true} {
+		log := "submit_seconds,duration_seconds,gpus,tenant\n"
+		for day := range 20 {
+			log += strings.Repeat(fmt.Sprintf("%d,14400,8,heavy\n", day*86400), jobsADay)
+			log += strings.Repeat(fmt.Sprintf("%d,60,8,light\n", day*86400+1000), 6)
+		}
+		dir := t.TempDir()
+		if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+			t.Fatal(err)
+		}
+
+		q := ask(parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {trace: jobs.csv, start: empty}\n"), dir, "backfill")
+		q.AcceptLoad = true
+		a := find(t, q)
+		if headline := a.brief().Headline; !a.advises(FairShare) || strings.HasPrefix(headline[0], "The cluster is overloaded") != want {
+			t.Errorf("%d jobs a day: %q", jobsADay, headline)
+		}
+	}
+}

@@ -65,11 +65,9 @@ func (s *sweep) describeOutages() *metrics.RecordedOutages {
 	const apart = 12 * 3600
 	described := &metrics.RecordedOutages{}
 	var begin, length, longest float64
-	for i, o := range s.outages {
-		if i > 0 && o.From >= s.last { // the log lacks the jobs that came then
-			break
-		}
-		if i == 0 || o.From-s.outages[i-1].To >= apart {
+	outages := s.sureOutages()
+	for i, o := range outages {
+		if i == 0 || o.From-outages[i-1].To >= apart {
 			described.Count++
 			begin, length = o.From, 0
 		}
@@ -80,6 +78,16 @@ func (s *sweep) describeOutages() *metrics.RecordedOutages {
 		}
 	}
 	return described
+}
+
+// sureOutages leaves out those at the ends of the log, unless it has no other. The log lacks the jobs that ran on its first day
+// and were submitted earlier, and those that came after its last submission, so the cluster can seem idle there.
+func (s *sweep) sureOutages() []Outage {
+	sure := lists.Filter(s.outages, func(o Outage) bool { return dayOf(o.From-s.first) > 1 && o.From < s.last })
+	if len(sure) == 0 {
+		return s.outages
+	}
+	return sure
 }
 
 // heaviestLimit joins the groups with the same peak, since one rule of a site often limits every user.

@@ -29,7 +29,7 @@ func TestTheRemedyNamesWhereTheLogShowsItsCause(t *testing.T) {
 	outages.Outages[4].To += hour
 
 	for want, log := range map[string]Log{
-		"shorten outages and drains, which took 23h (the longest of 11 began on day 5)": outages,
+		"shorten outages and drains, which took 21h (the longest of 10 began on day 5)": outages,
 
 		"review the limit of 2 GPUs or 1 running job at which 2 users waited": days(func(_ int, at float64) []Job {
 			return []Job{jobOf("a", 2, at, at, at+2), jobOf("a", 2, at, at+2, at+3), jobOf("b", 2, at, at, at+2), jobOf("b", 2, at, at+2, at+3)}

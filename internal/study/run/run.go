@@ -126,5 +126,8 @@ func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	if d.Steps == nil { // the range comes before the figure of one start
 		a.Brief.Headline = slices.Concat(findings.Only(notice.OtherStart).Sentences(), a.Brief.Headline)
 	}
+	if fitting := findings.Only(notice.FittingScheduler); fitting != nil && d.Steps != nil { // no doubt about the supposed scheduler may displace it
+		a.Brief.Headline = append(a.Brief.Headline, fitting.Sentences()...)
+	}
 	return a
 }

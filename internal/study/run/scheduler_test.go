@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/steps"
@@ -31,6 +32,9 @@ func TestTheSchedulerThatFitsTheLogGetsAVerdictToo(t *testing.T) {
 		got := strings.Join(s.Warnings.Only(notice.FittingScheduler).Strings(), "")
 		if !strings.HasPrefix(got, want) || (got == "") != (want == "") {
 			t.Errorf("after a wait of %s s: %q", wait, got)
+		}
+		if headline := Answer(Complete(s, outcomes, nil), answer.Text).Brief.Headline; strings.Contains(strings.Join(headline, " "), "instead, which fits") != (want != "") {
+			t.Errorf("after a wait of %s s, the headline is %q", wait, headline)
 		}
 	}
 }
