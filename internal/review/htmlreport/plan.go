@@ -103,7 +103,7 @@ func keyFigures(p *plan.Plan) []keyFigure {
 			after.Value, after.Note, larger.Note = changed.Range.String(), "expected on "+nodes, "without the change"
 			return []keyFigure{today, after, larger}
 		}
-		return []keyFigure{today, larger, {"waiting for nodes", fmt.Sprintf("%.0f%%", 100*p.Waiting.Nodes), "of all recorded waiting"}}
+		return []keyFigure{today, larger, {"waiting for nodes", fmt.Sprintf("%.0f%%", 100*(p.Waiting.Nodes-p.BacklogShare)), "of all recorded waiting"}}
 	}
 
 	toBuy := *p.Nodes.ToBuy

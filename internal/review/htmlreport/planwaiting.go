@@ -44,7 +44,7 @@ func waitingChart(p *plan.Plan) *figure.Chart {
 	}
 	panel := figure.Panel{Stack: stack, X: figure.Axis{Label: "days of the log"}, Y: figure.Axis{Label: "waiting jobs"}}
 	caption := "From the recorded starts alone. " + p.Shares()
-	if p.Waiting.Backlog() > 0 {
+	if p.BacklogShare > 0 {
 		caption += " The chart counts the backlog after outages as waiting for nodes."
 	}
 	return &figure.Chart{Title: "Why jobs waited", Panels: []figure.Panel{panel}, Width: 6.5, Height: 2.6, Caption: caption}

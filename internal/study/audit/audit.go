@@ -69,7 +69,8 @@ type Summary struct {
 	Periods       []Period `json:"waiting_over_time,omitempty"`
 	InOrder       bool     `json:"in_order,omitempty"` // jobs waited, and hardly any started before an earlier one
 
-	Detail *metrics.CauseDetail `json:"other_cause,omitempty"` // of the largest one but nodes
+	BacklogShare float64              `json:"backlog_share,omitempty"` // of all waiting; the share of nodes includes it
+	Detail       *metrics.CauseDetail `json:"other_cause,omitempty"`   // of the largest one but nodes
 }
 
 // Period has the mean number of waiting jobs in a part of the log, whose times count from the first submission.
@@ -96,7 +97,7 @@ func Of(log Log) *Audit {
 		return nil
 	}
 	a.InOrder = startsInOrder(log.Jobs) && a.Waiting.UnstatedLimits() <= 0.5 // the jobs of one user wait in order at any limit
-	a.Detail = a.detail(s)
+	a.BacklogShare, a.Detail = a.Waiting.backlog, a.detail(s)
 	return a
 }
 

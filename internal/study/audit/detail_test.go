@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"encoding/json"
 	"reflect"
 	"testing"
 
@@ -137,6 +138,15 @@ func TestTheBacklogCountsWithItsOutage(t *testing.T) {
 	}
 	if w := a.Recorded(); w.OtherCause != metrics.WaitedForOutages || w.IsMostlyForNodes() || w.NodesShare == 0 || a.Waiting.Nodes < 0.6 {
 		t.Errorf("%+v of %+v", w, a.Waiting)
+	}
+
+	var stored Summary
+	data, err := json.Marshal(a.Summary)
+	if err == nil {
+		err = json.Unmarshal(data, &stored)
+	}
+	if err != nil || stored.Shares() != a.Shares() || !reflect.DeepEqual(stored.Recorded(), a.Recorded()) {
+		t.Errorf("read back: %s, %v", stored.Shares(), err)
 	}
 }
 

@@ -32,7 +32,8 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 		return nil
 	}
 
-	w := s.Waiting
+	w := *s.Waiting
+	w.backlog = s.BacklogShare // a stored summary has only that
 	recorded := &metrics.RecordedWaiting{NodesShare: w.Nodes - w.backlog, QuotaShare: w.atQuota, OtherShare: w.UnstatedLimits() + w.Outages + w.backlog + w.Held, InOrder: s.InOrder}
 	recorded.OtherCause, recorded.CauseShare = w.largestOther()
 	recorded.Detail = s.Detail
@@ -48,8 +49,8 @@ func (s Summary) Shares() string {
 		return "No job of the log waited."
 	}
 	shares := *s.Waiting
-	shares.Nodes -= shares.backlog
-	parts := append(shares.Parts(), Part{"for the backlog after outages", shares.backlog})
+	shares.Nodes -= s.BacklogShare
+	parts := append(shares.Parts(), Part{"for the backlog after outages", s.BacklogShare})
 	slices.SortStableFunc(parts, func(a, b Part) int { return cmp.Compare(b.Value, a.Value) })
 	sentence := fmt.Sprintf("%.0f%% of the real waiting was %s", 100*parts[0].Value, parts[0].Words)
 	for _, p := range parts[1:] {
