@@ -139,7 +139,7 @@ func (s *Steps) leadsWithRealSize() bool {
 	if s.concern() != missedWaits || waiting == nil || more == nil || more.RealP95 == nil {
 		return false
 	}
-	return waiting.NodesShare > waiting.CauseShare && waiting.Remedy() == ""
+	return waiting.NodesShare > max(waiting.CauseShare, waiting.QuotaShare) && waiting.Remedy() == ""
 }
 
 // shortensRealWait reports whether more nodes surely do, although the steps missesRealWaits.
