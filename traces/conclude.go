@@ -31,6 +31,7 @@ func (r *reading) conclude(src *tableread.Source) error {
 		return src.Errorf(1, 1, "", "no jobs in the trace: %s", cmp.Or(r.leftOut(), "expected rows after the header"))
 	}
 	r.noteBadRows()
+	r.notePending()
 	if s := r.leftOut(badRow, jobStep, furtherAttempt, furtherPart, "empty row", "repeated header"); s != "" {
 		r.warn(notice.JobsLeftOut, "%s", s)
 	}

@@ -13,6 +13,7 @@ const (
 	LateWork              Code = "late-work"             // the cluster starts empty, and much work lies after the last submission
 	DefaultRequests       Code = "default-requests"      // pods got the default requests of CPU and memory
 	WholeClusterQuota     Code = "whole-cluster-quota"   // a queue without a quota has all of the cluster
+	PendingJobs           Code = "pending-jobs"          // many were waiting when the log was taken, and have no run time
 	JobsLeftOut           Code = "jobs-left-out"         // some rows or objects of a log did not become jobs
 	SyntheticArrivals     Code = "synthetic-arrivals"    // the submissions of a log were replaced
 	SyntheticWorkload     Code = "synthetic-workload"    // an import had no jobs, and made some up
@@ -23,6 +24,7 @@ const (
 	UncorrectedWaits      Code = "uncorrected-waits"     // a backtest has found the waits to be off
 	LogExceedsCluster     Code = "log-exceeds-cluster"   // the recorded starts need more GPUs than the cluster has
 	PoorMatch             Code = "poor-match"            // the waits of a run are far from the recorded ones
+	BatchAnswer           Code = "batch-answer"          // the headline if the log is from Slurm
 	FittingScheduler      Code = "fitting-scheduler"     // another one than the supposed matches the log
 	UsualPolicy           Code = "usual-policy"          // nobody has named today's scheduler
 	QuotasFollowCluster   Code = "quotas-follow-cluster" // scale.quotas has changed a quota
