@@ -78,26 +78,5 @@ func (l *logStart) addEnd(end int64) {
 	l.firstEnd, l.lastEnd = min(l.firstEnd, end), max(l.lastEnd, end)
 }
 
-// isCut reports whether jobs are missing before the earliest end. The log of a new cluster has an earliest
-// end too, but its jobs arrive as often before that as after it.
-func (l *logStart) isCut() bool {
-	const (
-		shortestStretch = 6 * hour // a shorter lull is common in a complete log
-		fewestLater     = 20       // jobs that show a rate
-	)
-	var earlier, later float64
-	first, last := l.firstEnd, l.firstEnd
-	for _, submit := range l.submits {
-		first, last = min(first, submit), max(last, submit)
-		if submit < l.firstEnd {
-			earlier++
-		} else {
-			later++
-		}
-	}
-	before, after := l.firstEnd-first, last-l.firstEnd
-	if before < shortestStretch || later < fewestLater || after < shortestStretch {
-		return false
-	}
-	return earlier/float64(before) < later/float64(after)/2
-}
+// isCut reports whether jobs are missing before the earliest end. A lull of under six hours is common in a complete log.
+func (l *logStart) isCut() bool { return coverage.IsCut(l.submits, l.firstEnd, 6*time.Hour) }

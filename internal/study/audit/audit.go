@@ -15,6 +15,8 @@ type Log struct {
 	GPUs    int64
 	ByModel map[string]int64 // the GPUs of each model
 	Outages []Outage         // in order; each begins and ends with a submission, start or end
+
+	LacksEarlierJobs bool // those that were running or waiting at the first submission
 }
 
 // Job is a job with a recorded start.
@@ -120,7 +122,8 @@ func divide(log Log) (*Audit, *sweep) {
 		}
 	}
 
-	// 2. The log lacks the jobs that came after its last submission, so later waiting is split like the earlier.
+	// 2. The log lacks the jobs that came after its last submission, and may lack those before its first. The waiting
+	// at those ends is split like the rest.
 	a := &Audit{Seconds: s.last - s.first, Peak: s.cluster.peak.gpus, log: log}
 	for i := range s.jobs {
 		j := &s.jobs[i]

@@ -116,3 +116,29 @@ func TestAJobWaitsForNodesOfItsModel(t *testing.T) {
 		t.Errorf("%+v", a.Waiting)
 	}
 }
+
+// The first job seems to wait on an idle cluster. Later ones wait for each other, and the last keeps the cluster busy for some days.
+func TestTheFirstDaysShowNoCauseIfJobsOutlastTheLog(t *testing.T) {
+	for _, c := range []struct {
+		lastHours    float64
+		lacksEarlier bool
+		wantHeld     bool
+	}{{72, true, false}, {24, true, true}, {72, false, true}} {
+		log := logOf(jobOf("", 10, 0, 48, 49), jobOf("", 10, 200, 200, 210), jobOf("", 10, 200, 210, 211), jobOf("", 10, 300, 300, 300+c.lastHours))
+		log.LacksEarlierJobs = c.lacksEarlier
+
+		a := Of(log)
+		if (a.Waiting.Held > 0.8) != c.wantHeld || (a.Waiting.Nodes > 0.99) == c.wantHeld || (a.Periods[0].Jobs.Unclear > 0) == c.wantHeld {
+			t.Errorf("%+v: %+v, and at first %+v", c, a.Waiting, a.Periods[0].Jobs)
+		}
+	}
+}
+
+// Each job of user a is recorded to start five seconds before the one that it has waited for ends.
+func TestAnOverlapOfSecondsDoesNotHideALimit(t *testing.T) {
+	const overlap = 5.0 / hour
+	a := Of(logOf(jobOf("a", 4, 0, 0, 2+overlap), jobOf("a", 4, 0, 2, 4+overlap), jobOf("a", 4, 0, 4, 6)))
+	if a.Waiting.Limits < 0.99 || a.UserGPUs() != 4 {
+		t.Errorf("%+v, with the limits %+v", a.Waiting, a.EvidentLimits)
+	}
+}

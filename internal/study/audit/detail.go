@@ -83,7 +83,7 @@ func (s *sweep) describeOutages() *metrics.RecordedOutages {
 // sureOutages leaves out those at the ends of the log, unless it has no other. The log lacks the jobs that ran on its first day
 // and were submitted earlier, and those that came after its last submission, so the cluster can seem idle there.
 func (s *sweep) sureOutages() []Outage {
-	sure := lists.Filter(s.outages, func(o Outage) bool { return dayOf(o.From-s.first) > 1 && o.From < s.last })
+	sure := lists.Filter(s.outages, func(o Outage) bool { return dayOf(o.From-s.first) > 1 && s.seenFrom <= o.From && o.From < s.last })
 	if len(sure) == 0 {
 		return s.outages
 	}

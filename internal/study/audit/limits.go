@@ -49,9 +49,42 @@ func (s *sweep) groupBy(ownerOf func(*Job) owner) {
 	}
 }
 
-func (g *group) use(e event) {
-	g.used = usage{g.used.gpus + e.running*e.job.GPUs, g.used.jobs + e.running}
-	g.peak = usage{max(g.peak.gpus, g.used.gpus), max(g.peak.jobs, g.used.jobs)}
+func (u *usage) add(e event) {
+	u.gpus += e.running * e.job.GPUs
+	u.jobs += e.running
+}
+
+func (u *usage) raiseTo(other usage) {
+	u.gpus, u.jobs = max(u.gpus, other.gpus), max(u.jobs, other.jobs)
+}
+
+// findPeaks gives each group the most that it used, without the jobs that were about to end. A log often records an end some
+// seconds after the start that took its place, and that overlap would hide the limit.
+func (s *sweep) findPeaks() {
+	lasting, ahead := map[*group]*usage{}, s.events
+	for _, g := range s.groups {
+		lasting[g] = &usage{}
+	}
+	apply := func(e event) {
+		for _, g := range e.job.groups {
+			lasting[g].add(e)
+		}
+	}
+
+	for _, e := range s.events {
+		if e.running != 1 {
+			continue
+		}
+		for ; len(ahead) > 0 && ahead[0].time <= e.time+slack; ahead = ahead[1:] {
+			if ahead[0].running == -1 {
+				apply(ahead[0])
+			}
+		}
+		apply(e)
+		for _, g := range e.job.groups {
+			g.peak.raiseTo(*lasting[g])
+		}
+	}
 }
 
 func (g *group) exceedsGPUs(j *job) bool { return g.used.gpus > 0 && g.used.gpus+j.GPUs > g.peak.gpus }

@@ -50,7 +50,12 @@ func (s Summary) Shares() string {
 	}
 	shares := *s.Waiting
 	shares.Nodes -= s.BacklogShare
-	parts := append(shares.Parts(), Part{"for the backlog after outages", s.BacklogShare})
+	backlog := Part{"for the backlog after outages", s.BacklogShare}
+	if min(backlog.Value, shares.Outages) < 0.1 { // a headline gives their sum, which no named part must contradict
+		shares.Outages += backlog.Value
+		backlog.Value = 0
+	}
+	parts := append(shares.Parts(), backlog)
 	slices.SortStableFunc(parts, func(a, b Part) int { return cmp.Compare(b.Value, a.Value) })
 	sentence := fmt.Sprintf("%.0f%% of the real waiting was %s", 100*parts[0].Value, parts[0].Words)
 	for _, p := range parts[1:] {

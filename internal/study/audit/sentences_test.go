@@ -21,3 +21,10 @@ func TestCausesOtherThanNodesCountTogether(t *testing.T) {
 		}
 	}
 }
+
+func TestASmallBacklogIsNamedWithTheOutages(t *testing.T) {
+	s := Summary{Waiting: &Causes{Nodes: 0.84, Outages: 0.16}, BacklogShare: 0.02}
+	if got := s.Shares(); got != "82% of the real waiting was for nodes, 18% for outages." {
+		t.Error(got)
+	}
+}

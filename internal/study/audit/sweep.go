@@ -50,6 +50,7 @@ type sweep struct {
 	outages     []Outage
 	full        int64   // milli-GPU beyond which a job is blocked
 	first, last float64 // submission
+	seenFrom    float64 // before this time, jobs that the log lacks may have had the GPUs
 
 	usualQueue float64 // the mean number of waiting jobs
 
@@ -78,19 +79,40 @@ func newSweep(log Log) *sweep {
 	slices.SortFunc(s.events, func(a, b event) int { return cmp.Or(cmp.Compare(a.time, b.time), cmp.Compare(a.running, b.running)) })
 	s.groupBy(func(j *Job) owner { return owner{user: j.User} })
 	s.groupBy(func(j *Job) owner { return owner{queue: j.Queue} })
-	for _, e := range s.events { // finds the peaks, and leaves nothing in use
+	s.findPeaks()
+
+	busyUntil := s.last
+	for _, e := range s.events { // finds the peak of the cluster, and leaves nothing in use
+		if 10*s.cluster.used.gpus > log.GPUs {
+			busyUntil = max(busyUntil, e.time)
+		}
 		s.use(e)
+	}
+	s.seenFrom = s.first
+	if log.LacksEarlierJobs {
+		s.seenFrom += unseenStart(s.last-s.first, busyUntil-s.last)
 	}
 	return s
 }
 
+// unseenStart returns the seconds at the start of a log that show no cause, given those from its first submission to its last, and
+// those for which its jobs then still use a tenth of the cluster. The jobs from before the log stayed about as long.
+func unseenStart(period, overhang float64) float64 {
+	const day = 24 * 3600
+	if period < 6*day || overhang <= 2*day {
+		return 0
+	}
+	return min(overhang, period/3)
+}
+
 func (s *sweep) use(e event) {
-	s.cluster.use(e)
+	s.cluster.used.add(e)
+	s.cluster.peak.raiseTo(s.cluster.used)
 	if m := e.job.model; m != nil {
 		m.used += e.running * e.job.GPUs
 	}
 	for _, g := range e.job.groups {
-		g.use(e)
+		g.used.add(e)
 	}
 }
 
@@ -99,7 +121,7 @@ func (s *sweep) edge(period int) float64 {
 	return s.last - (s.last-s.first)*float64(numPeriods-period)/numPeriods
 }
 
-// run gives a cause to all waiting up to the last submission.
+// run gives a cause to all waiting from seenFrom to the last submission.
 func (s *sweep) run() {
 	for i := range s.jobs {
 		s.jobs[i] = job{Job: s.jobs[i].Job, groups: s.jobs[i].groups, model: s.jobs[i].model}
@@ -114,7 +136,7 @@ func (s *sweep) run() {
 			for len(outages) > 0 && outages[0].To <= now {
 				outages, s.hasBacklog = outages[1:], true
 			}
-			s.hasBacklog = s.hasBacklog && float64(len(s.waiting)) > s.usualQueue
+			s.hasBacklog = s.hasBacklog && now >= s.seenFrom && float64(len(s.waiting)) > s.usualQueue
 			to := min(e.time, s.edge(period+1))
 			s.peaks[period] = max(s.peaks[period], s.cluster.used.gpus)
 			s.explain(now, to, period, outages)
@@ -145,6 +167,10 @@ func (s *sweep) explain(from, to float64, period int, outages []Outage) {
 	}
 	for _, j := range s.waiting {
 		if j.Unmeasured {
+			continue
+		}
+		if from < s.seenFrom {
+			s.byPeriod[period].Unclear += to - from
 			continue
 		}
 		if g := j.limitedBy(); g != nil {

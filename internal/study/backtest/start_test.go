@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -110,5 +111,33 @@ func TestGuessedJobsMustNotOverfillQuotas(t *testing.T) {
 		if err := SettleStart(t.Context(), e, s); err != nil || e.Base.Workload.Start != c.start || (len(e.Base.Assumed) > 0) != c.isAssumed {
 			t.Errorf("%+v: start %q, assumed %q, error %v", c, e.Base.Workload.Start, e.Base.Assumed, err)
 		}
+	}
+}
+
+// Three jobs have waited since day 0 when the export begins on day 10. Until day 12, one that ran then holds half the cluster.
+func TestAnExportOfActiveJobsIsCompleteFromItsFirstEnd(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n200,88,8,0\n0,1,8,240\n1,1,8,240\n2,1,8,240\n"
+	for hour := 244; hour < 600; hour += 4 {
+		log += fmt.Sprintf("%d,2,8,0\n%[1]d,1,8,%d\n", hour, map[bool]int{true: 2}[hour < 286])
+	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: log.csv}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := &study.Evaluator{Base: f, Dir: dir}
+	s, _, err := e.Resolve(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if err := SettleStart(t.Context(), e, s); err != nil {
+		t.Fatal(err)
+	}
+	if got := time.Duration(e.Base.Workload.CompleteFrom); got != 241*time.Hour {
+		t.Errorf("the log is complete from %v", got)
 	}
 }

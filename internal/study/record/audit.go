@@ -32,35 +32,30 @@ type jobAudit struct {
 	jobs []int
 }
 
-// jobTimes are in ns.
-type jobTimes struct{ wait, start, run int64 }
-
 func auditRecord(s *scenario.Scenario) jobAudit {
 	if !HasWaits(s.Config) {
 		return jobAudit{}
 	}
-	a := auditJobs(s, UseOf(s).Outages, func(_ int, j *workloads.Job) (jobTimes, bool) {
-		start, ok := Start(j)
-		return jobTimes{j.RecordedQueueWait(), start, s.RecordedRun(j)}, ok
-	})
+	a := auditJobs(s, UseOf(s).Outages, func(_ int, j *workloads.Job) (jobTimes, bool) { return recordedTimes(s, j) })
 	if a.Audit != nil && HasRealLimits(s) {
 		a.EvidentLimits = slices.DeleteFunc(a.EvidentLimits, func(l audit.Limit) bool { return isStated(s, l) })
 	}
 	return a
 }
 
-// auditRun audits a simulation as if it were a log. It leaves out the carried jobs, which the real log lacks too.
+// auditRun audits a simulation as if it were a log. It leaves out the carried jobs that the real log lacks too.
 func auditRun(s *scenario.Scenario, r *sim.Result) jobAudit {
 	return auditJobs(s, nil, func(i int, j *workloads.Job) (jobTimes, bool) {
 		row, _ := r.Outcome(i)
-		return jobTimes{row.Wait(), row.FirstStart, row.RunNanos}, row.FirstStart >= 0 && !j.Carried
+		_, isLogged := s.EarlierRun(j)
+		return jobTimes{row.Wait(), row.FirstStart, row.RunNanos}, row.FirstStart >= 0 && (isLogged || !j.Carried)
 	})
 }
 
 func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *workloads.Job) (jobTimes, bool)) (a jobAudit) {
 	c := s.Config
 	seconds := func(ns int64) float64 { return float64(ns) / 1e9 }
-	log := audit.Log{GPUs: scenario.InService(c).Total()[topology.GPU], Jobs: make([]audit.Job, 0, c.NumJobs())}
+	log := audit.Log{GPUs: scenario.InService(c).Total()[topology.GPU], Jobs: make([]audit.Job, 0, c.NumJobs()), LacksEarlierJobs: true}
 	log.ByModel = map[string]int64{}
 	for model, gpus := range scenario.InService(c).GPUs() {
 		if gpus > 0 {
@@ -75,7 +70,8 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 		if !hasStarted {
 			continue
 		}
-		isMeasured := scenario.IsMeasured(c, j.Submit) && j.TotalGPUs() >= fewestGPUs
+		log.LacksEarlierJobs = log.LacksEarlierJobs && !j.Carried
+		isMeasured := !j.Carried && scenario.IsMeasured(c, j.Submit) && j.TotalGPUs() >= fewestGPUs
 		if isMeasured {
 			a.jobs = append(a.jobs, i)
 		}

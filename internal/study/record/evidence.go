@@ -3,6 +3,7 @@ package record
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -14,6 +15,7 @@ import (
 // groupEvidence is what a log shows of the limit of one group. It has no recorded start that lies after the cut.
 type groupEvidence struct {
 	changes []demand.Step // of the GPUs in use
+	lasting []demand.Step // the same without the last minute of each job, in which a log may have started the next one
 	waits   []demand.Step // of the waiting jobs, each with the GPUs that it asks for
 	largest int64         // milli-GPU of a job, in either part
 	later   []demand.Step // of the jobs after the cut, as if none waited
@@ -43,6 +45,7 @@ func (e *groupEvidence) add(s *scenario.Scenario, j *workloads.Job, cut int64) {
 		e.waits = append(e.waits, demand.Step{Time: start - j.RecordedQueueWait(), GPUs: gpus, Waiting: 1}, demand.Step{Time: start, GPUs: gpus, Waiting: -1})
 		if start < cut {
 			e.changes = demand.Hold(e.changes, start, s.RecordedRun(j), gpus)
+			e.lasting = demand.Hold(e.lasting, start, max(s.RecordedRun(j)/2, s.RecordedRun(j)-int64(time.Minute)), gpus)
 		}
 	}
 }
@@ -50,7 +53,7 @@ func (e *groupEvidence) add(s *scenario.Scenario, j *workloads.Job, cut int64) {
 // quota returns the group's peak use, raised to its largest job. It returns false if that is no limit, or
 // if the later jobs ask for more on average, since the limit cannot have stayed then.
 func (e *groupEvidence) quota(c *sim.Config, cut int64) (milli int64, ok bool) {
-	milli = max(e.largest, demand.Peak(e.changes))
+	milli = max(e.largest, demand.Peak(e.lasting))
 	end := c.Job(c.NumJobs() - 1).Submit
 	var work float64
 	demand.EachStretch(e.later, func(from, to, gpus int64, _ int) {

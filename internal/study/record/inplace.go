@@ -6,7 +6,9 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -22,8 +24,8 @@ func ExceedsQuotas(s *scenario.Scenario) bool {
 	changes := map[string][]demand.Step{}
 	for i := range c.NumJobs() {
 		job := c.Job(i)
-		if _, hasStarted := Start(&job); hasStarted {
-			changes[job.Queue] = append(changes[job.Queue], changesOf(s, &job)...)
+		if times, hasStarted := recordedTimes(s, &job); hasStarted {
+			changes[job.Queue] = append(changes[job.Queue], times.changes(job.TotalGPUs())...)
 		}
 	}
 
@@ -92,6 +94,12 @@ func FitOfRun(s *scenario.Scenario, run *metrics.Run) Fit {
 // Matches reports whether run would report no poor match.
 func (f Fit) Matches() bool { return f.log.Mismatch([]Waits{f.waits}) == nil }
 
+// IsNear reports whether the mean and the p95 wait together are at least a fair match. If only large jobs wait, the p90 can be far off by chance.
+func (f Fit) IsNear() bool {
+	pooled, isKnown := f.log.errorOf(f.waits)
+	return isKnown && MatchOf(pooled) != Poor
+}
+
 // OverstatesWaits reports whether the match is poor, and the real jobs waited less.
 func (f Fit) OverstatesWaits() bool { return !f.Matches() && f.excessSeconds() > 0 }
 
@@ -113,3 +121,33 @@ func (f Fit) excessSeconds() float64 {
 
 // IsCloserThan reports whether the run is clearly closer to the recorded waits than another.
 func (f Fit) IsCloserThan(other Fit) bool { return f.log.FitsBetter(f.waits, other.waits) }
+
+// RealShareOfGain returns the part of the waiting that a change spares some users which they really had beyond their waiting after it.
+// The runs have the jobs of the scenario. It is 1 if nobody gains.
+func RealShareOfGain(s *scenario.Scenario, before, after *sim.Result) float64 {
+	type waiting struct{ recorded, before, after int64 } // seconds
+	byUser := map[string]waiting{}
+	for i := range s.Config.NumJobs() {
+		job := s.Config.Job(i)
+		if _, hasStarted := Start(&job); !hasStarted {
+			continue
+		}
+		waitIn := func(r *sim.Result) int64 {
+			row, _ := r.Outcome(i)
+			return max(0, row.Wait()) / 1e9
+		}
+		user := workload.UserOf(&job)
+		w := byUser[user]
+		byUser[user] = waiting{w.recorded + job.RecordedQueueWait()/1e9, w.before + waitIn(before), w.after + waitIn(after)}
+	}
+
+	var gain, realGain int64
+	for _, w := range byUser {
+		gain += max(0, w.before-w.after)
+		realGain += max(0, min(w.before, w.recorded)-w.after)
+	}
+	if gain == 0 {
+		return 1
+	}
+	return float64(realGain) / float64(gain)
+}

@@ -151,12 +151,17 @@ func (recorded Waits) pooledMismatch(runs []Waits) notice.List {
 // FitsBetter reports whether a run with some change is clearly closer to the recorded waits than today's run.
 func (r Reference) FitsBetter(changed, today Waits) bool {
 	const clearly = 1.15
-	isUnknown := func(w Waits) bool { return w.mean == nil || w.p95 == nil }
-	if slices.ContainsFunc([]Waits{r.waits, changed, today}, isUnknown) {
-		return false
+	errorToday, knowsToday := r.errorOf(today)
+	errorChanged, knowsChanged := r.errorOf(changed)
+	return knowsToday && knowsChanged && errorToday > clearly*errorChanged
+}
+
+// errorOf is the Error of a run in the mean and the p95 wait.
+func (r Reference) errorOf(run Waits) (pooled float64, isKnown bool) {
+	if slices.Contains([]*float64{r.waits.mean, r.waits.p95, run.mean, run.p95}, nil) {
+		return 0, false
 	}
-	errorOf := func(run Waits) float64 { return Error([]Pair{{*r.waits.mean, *run.mean}, {*r.waits.p95, *run.p95}}) }
-	return errorOf(today) > clearly*errorOf(changed)
+	return Error([]Pair{{*r.waits.mean, *run.mean}, {*r.waits.p95, *run.p95}}), true
 }
 
 // nearestTo returns the nearest of the known simulated waits, and whether all are off twofold once a slack is added.

@@ -98,7 +98,7 @@ func TestAPeakIsNoQuotaIfLaterJobsAskForMore(t *testing.T) {
 	const end = 200 * reporttest.Second
 	r, _ := reporttest.Simulate(t, "gang", nil, reporttest.Gang("last", 200, 1, 1))
 	for laterGPUs, want := range map[int64]bool{2000: true, 3000: false} {
-		e := &groupEvidence{changes: demand.Hold(nil, 0, end/2, 2000), later: demand.Hold(nil, end/2, end/2, laterGPUs)}
+		e := &groupEvidence{lasting: demand.Hold(nil, 0, end/2, 2000), later: demand.Hold(nil, end/2, end/2, laterGPUs)}
 		if milli, ok := e.quota(r.Config, end/2); milli != 2000 || ok != want {
 			t.Errorf("later jobs of %d milli-GPU: a quota of %d, %v", laterGPUs, milli, ok)
 		}

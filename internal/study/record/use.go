@@ -14,11 +14,22 @@ func Start(j *workloads.Job) (int64, bool) {
 	return j.Submit + j.RecordedWait.Or(0), j.RecordedWait != 0 && !j.Carried
 }
 
-// changesOf returns the steps that a job with a recorded start makes.
-func changesOf(s *scenario.Scenario, j *workloads.Job) []demand.Step {
-	start, _ := Start(j)
-	waits := []demand.Step{{Time: start - j.RecordedQueueWait(), Waiting: 1}, {Time: start, Waiting: -1}}
-	return demand.Hold(waits, start, s.RecordedRun(j), j.TotalGPUs())
+// jobTimes are in ns.
+type jobTimes struct{ wait, start, run int64 }
+
+// recordedTimes returns false for a job whose start the log lacks. Unlike Start, it knows the jobs from before the log's period.
+func recordedTimes(s *scenario.Scenario, j *workloads.Job) (jobTimes, bool) {
+	if earlier, isEarlier := s.EarlierRun(j); isEarlier {
+		return jobTimes{earlier.Wait, j.Submit + earlier.Wait, earlier.Length}, true
+	}
+	start, ok := Start(j)
+	return jobTimes{j.RecordedQueueWait(), start, s.RecordedRun(j)}, ok
+}
+
+// changes returns the steps that a job of some milli-GPU makes.
+func (t jobTimes) changes(gpus int64) []demand.Step {
+	waits := []demand.Step{{Time: t.start - t.wait, Waiting: 1}, {Time: t.start, Waiting: -1}}
+	return demand.Hold(waits, t.start, t.run, gpus)
 }
 
 // Use is what a log's recorded starts show of its cluster. No prediction reads it.
@@ -55,8 +66,8 @@ func UseOf(s *scenario.Scenario) Use {
 	fewestGPUs := FewestGPUs(c)
 	for j := range c.NumJobs() {
 		job := c.Job(j)
-		if _, ok := Start(&job); ok && job.TotalGPUs() >= fewestGPUs {
-			changes = append(changes, changesOf(s, &job)...)
+		if times, ok := recordedTimes(s, &job); ok && job.TotalGPUs() >= fewestGPUs {
+			changes = append(changes, times.changes(job.TotalGPUs())...)
 		}
 	}
 	capacity := scenario.InService(c).Total()[topology.GPU]
