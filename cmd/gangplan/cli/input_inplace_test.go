@@ -28,7 +28,8 @@ func writeDays(t *testing.T, startAtOnce bool) {
 
 func TestNoCommandAdvisesAChangeThatTheLogShowsToBeInPlace(t *testing.T) {
 	writeDays(t, true)
-	commands := []string{"run", "run --steps", "advise --accept-load", "plan --accept-load", "sweep --vary nodes=4,5 --plots=false --out sizes"}
+	commands := []string{"run", "run --steps", "advise --accept-load", "plan --accept-load", "sweep --vary nodes=4,5 --plots=false --out sizes",
+		"run --set scale.load=1.1", "sweep --vary scale.load=1,1.1 --plots=false --out loads"}
 	for _, c := range []struct{ flags, note, change string }{
 		{"--policy kueue --quotas none", "The scheduler packs pods here", "ack pods onto|ack jobs|Advised"},
 		{"--policy backfill --quotas a=2,b=30", "The queues borrow here", "Let the queues|borrowing|Advised"},
@@ -50,7 +51,7 @@ func TestTheFlagsStandUnlessTheLogRefutesThem(t *testing.T) {
 	}
 
 	writeDays(t, true)
-	for _, flags := range []string{"--packing=false", "--steps=false", "--out runs", "--set scale.load=1.1"} {
+	for _, flags := range []string{"--packing=false", "--steps=false", "--out runs", "--set scale.load=1.1 --out more"} {
 		if brief := oneLineBrief(t, line+flags); strings.Contains(brief, " here, since") {
 			t.Errorf("%s: %s", flags, brief)
 		}

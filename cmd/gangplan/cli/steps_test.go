@@ -30,7 +30,8 @@ func TestStepsOfPublicLogs(t *testing.T) {
 		if !strings.Contains(brief, "Topology starts to pay at about "+turningPoints[i]) || !strings.Contains(page, "at about 8:1 uplinks on Venus, and at 16:1") {
 			t.Errorf("the page or the brief has another turning point than %s:\n%s", turningPoints[i], brief)
 		}
-		if strings.Count(brief, "\n> ") > 3 || strings.Contains(headlineOf(brief), "--") {
+		lead, _, _ := strings.Cut(brief, "all-reduce") // in the table's header
+		if strings.Count(lead, "\n> ") > 3 || strings.Contains(headlineOf(brief), "--") {
 			t.Errorf("the headline is long, or names a flag:\n%s", brief)
 		}
 	}

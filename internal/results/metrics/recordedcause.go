@@ -61,6 +61,9 @@ func (p *Peaks) Remedy() string {
 // IsMostlyForNodes reports whether over half of the waiting was. w may be nil.
 func (w *RecordedWaiting) IsMostlyForNodes() bool { return w != nil && w.NodesShare > 0.5 }
 
+// DwarfsNodes reports whether OtherCause has over twice their share.
+func (w *RecordedWaiting) DwarfsNodes() bool { return w.CauseShare > 2*w.NodesShare }
+
 // IsAtLimits reports whether the jobs mainly waited at limits that the replay lacks. w may be nil.
 func (w *RecordedWaiting) IsAtLimits() bool {
 	return w != nil && (w.Peaks != nil || w.OtherCause == WaitedForLimits && w.CauseShare > 0.5)

@@ -67,6 +67,8 @@ func (s *Steps) concernClause() string {
 	switch c := s.concern(); {
 	case c == missedWaits:
 		return s.missedWaitsClause()
+	case c == unclearWaits && s.unclearWaiting().DwarfsNodes():
+		return s.keepClause() + "; " + BeforeYou("buy", s.unclearWaiting())
 	case c == unclearWaits:
 		return s.keepClause() + "; " + s.realWaitClause() + ShareForNodes(s.unclearWaiting())
 	case c == unknownTimeLimits && s.OtherStart() != nil:
@@ -119,12 +121,11 @@ func citesReplay(w *metrics.RecordedWaiting) bool {
 
 // RealCause is an imperative clause on the waiting of a log that a replay lacks. The two mean waits are in seconds.
 func RealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) string {
-	fall := "from " + tableprint.Rounded(recorded) + " to " + tableprint.Rounded(simulated)
 	switch {
 	case waiting.InOrder:
-		return waiting.Remedy() + ": none in the log did, and the mean wait falls " + fall
+		return waiting.Remedy() + ": none in the log did, and the mean wait falls from " + tableprint.Rounded(recorded) + " to " + tableprint.Rounded(simulated)
 	case waiting.Peaks != nil:
-		return waiting.Remedy() + ": the mean wait then falls " + fall + " at best"
+		return waiting.Remedy() + ": without those limits, the mean wait of " + tableprint.Rounded(recorded) + " would be about " + tableprint.Rounded(simulated)
 	case waiting.QuotaShare > 0.5:
 		return "check the quotas, which may be smaller than stated: " + text.Number(100*waiting.QuotaShare, 0) + "% of the real waiting was at them"
 	case waiting.IsMostlyForNodes():

@@ -43,7 +43,7 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 		{unclear, 4000, "Keep the scheduler: work finishes 10m late."},
 		{metrics.RecordedWaiting{NodesShare: 1, InOrder: true}, 3000, "Let jobs pass a blocked one, as backfill does: none in the log did, and the mean wait falls from 2.5h to 50m."},
 		{metrics.RecordedWaiting{Peaks: &metrics.Peaks{Kind: "account", Pairs: []string{"a=8"}}}, 4000,
-			"Let the accounts borrow, which seem limited to a=8 GPUs: the mean wait then falls from 2.5h to 1.1h at best."},
+			"Let the accounts borrow, which seem limited to a=8 GPUs: without those limits, the mean wait of 2.5h would be about 1.1h."},
 		{metrics.RecordedWaiting{QuotaShare: 0.9}, 1000, "Check the quotas, which may be smaller than stated: 90% of the real waiting was at them."},
 		{held(3000, 0.1), 4000, "Look up why the jobs of user a waited while GPUs were free: without such causes, the p95 wait of 2.5h would be about 50m."},
 		{held(8000, 0.1), 4000, "Keep the scheduler: work finishes 10m late."},
@@ -665,5 +665,38 @@ func TestTheWaitWithoutACauseIsGivenWithPackingToo(t *testing.T) {
 		if got := besideKubernetes(today, packed).steps.Headline()[0]; !strings.HasSuffix(got, want) {
 			t.Error(got)
 		}
+	}
+}
+
+func TestALargeCauseBesideNodesIsNamedBeforeAPurchase(t *testing.T) {
+	const remedy = "efore you buy, look at maintenance and outages"
+	for _, c := range []struct {
+		nodes, outages float64
+		leads, follows bool
+	}{{0.1, 0.45, true, false}, {0.3, 0.45, false, true}, {0.6, 0.3, false, true}, {0.6, 0.1, false, false}} {
+		waiting := metrics.RecordedWaiting{NodesShare: c.nodes, CauseShare: c.outages, OtherShare: c.outages, OtherCause: metrics.WaitedForOutages}
+		today := fromToday("gang", metrics.DefaultStep, 60)
+		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: waiting}}
+
+		steps := besideKubernetes(today).steps
+		headline, reasons := steps.Headline()[0], strings.Join(steps.Reasons(), " ")
+		if strings.Contains(headline, remedy) != c.leads || strings.Contains(reasons, "Before you buy") != c.follows || !strings.Contains(headline+reasons, "30m to 2.0h") {
+			t.Errorf("%+v: %s %s", c, headline, reasons)
+		}
+	}
+}
+
+func TestDelaysThatRoundAlikeGetAFurtherUnit(t *testing.T) {
+	rows := besideKubernetes(fromToday("gang", metrics.DefaultStep, 636), fromToday("gang", metrics.PackingStep, 683)).steps.All
+	if got := changeOf(metrics.WorkDelay, rows[0], rows[1]); got != "work finishes 11h23m late instead of 10h36m" {
+		t.Error(got)
+	}
+}
+
+func TestAnyHeadlineWithoutAChangeNeedsOnePool(t *testing.T) {
+	today := fromToday("backfill", metrics.DefaultStep, 30)
+	today.Setup.Step.PoolsQueues = true
+	if got := besideKubernetes(today).steps.Headline()[0]; !strings.HasPrefix(got, "If the queues share one pool, work finishes 30m late") {
+		t.Error(got)
 	}
 }

@@ -19,9 +19,13 @@ func lateBetween(c *Candidate, otherSeconds float64) string {
 	return "work finishes " + text.Span([]float64{c.amount(metrics.WorkDelay), otherSeconds}, tableprint.Rounded) + " late"
 }
 
-// changeOf words one delay before and after a step.
+// changeOf words one delay before and after a step, with a further unit if they would round alike.
 func changeOf(metric string, before, after *Candidate) string {
-	return lateBy(metric, after) + " instead of " + rounded(before, metric)
+	format := tableprint.Rounded
+	if rounded(before, metric) == rounded(after, metric) {
+		format = tableprint.Duration
+	}
+	return fmt.Sprintf("%s finishes %s late instead of %s", lateSubjects[metric], after.meanText(metric, format), before.meanText(metric, format))
 }
 
 // Gain is a clause on the measure in which a change gains most clearly, and on any in which it loses.

@@ -163,7 +163,11 @@ func (s *Steps) realWaitClause() string {
 
 // RealWait is a clause on the range of a recorded p95 wait after a change.
 func RealWait(p95 *metrics.RealWait) string {
-	return "the real p95 wait of " + tableprint.Rounded(p95.RecordedSeconds) + " would be " + text.Span([]float64{p95.LowSeconds, p95.HighSeconds}, tableprint.Rounded)
+	recorded, span := tableprint.Rounded(p95.RecordedSeconds), text.Span([]float64{p95.LowSeconds, p95.HighSeconds}, tableprint.Rounded)
+	if span == recorded {
+		return "the real p95 wait would stay at " + recorded
+	}
+	return "the real p95 wait of " + recorded + " would be " + span
 }
 
 // moreNodes names the nodes that the run on a larger cluster has added.
@@ -189,8 +193,8 @@ func (s *Steps) nodesInstead() string {
 		return ""
 	}
 	isNamed := s.concern() == tooFewGPUs || s.verdict() == nothingHelps
-	if s.concern() == unclearWaits { // the headline has the range
-		return text.Sentence(BeforeYou("buy", s.unclearWaiting()))
+	if waiting := s.secondCause(); waiting != nil {
+		return text.Sentence(BeforeYou("buy", waiting))
 	}
 	if s.shortensRealWait() && !isNamed || s.unclearWaiting() != nil {
 		return text.Sentence(s.realWaitClause())
@@ -203,4 +207,19 @@ func (s *Steps) nodesInstead() string {
 		return ""
 	}
 	return "With " + s.moreNodes() + " instead, work finishes " + tableprint.Rounded(delay) + " late" + s.poolClause() + "."
+}
+
+// secondCause returns the recorded waiting if the headline has its range on more nodes, and another cause has much of it. Otherwise it is nil.
+func (s *Steps) secondCause() *metrics.RecordedWaiting {
+	if s.concern() == unclearWaits && !s.unclearWaiting().DwarfsNodes() {
+		return s.unclearWaiting()
+	}
+	namesRange := s.concern() == tooFewGPUs || s.concern() == noConcern && s.verdict() == nothingHelps
+	if !namesRange || !s.shortensRealWait() {
+		return nil
+	}
+	if waiting := &s.facts().MoreNodes.RealP95.Waiting; waiting.CauseShare >= secondCauseShare {
+		return waiting
+	}
+	return nil
 }

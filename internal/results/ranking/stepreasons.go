@@ -15,7 +15,11 @@ func (s *Steps) Reasons() []string {
 	if c == noConcern || v == nothingHelps || v == fasterScheduler { // beside a concern, those two would only repeat the delay
 		return s.stepReasons()
 	}
-	return slices.Insert(s.stepReasons(), 0, text.Sentence(s.VerdictClause()))
+	clause := s.VerdictClause()
+	if c == missedWaits && v == clearChange { // it must not compete with the headline
+		clause = "once that cause is gone, " + clause
+	}
+	return slices.Insert(s.stepReasons(), 0, text.Sentence(clause))
 }
 
 func (s *Steps) stepReasons() []string {
@@ -33,7 +37,7 @@ func (s *Steps) stepReasons() []string {
 		topology = "Under " + s.All[0].Name + ", topology " + rest
 	}
 	details := []string{s.topologyNeedsCohort(), s.blockingStays(), s.earlierSteps(), topology, s.laterSteps(), s.remainingWait()}
-	return slices.DeleteFunc(slices.Concat(levers, details), isEmpty)
+	return slices.DeleteFunc(slices.Concat([]string{s.lightLoad()}, levers, details), isEmpty)
 }
 
 // HasFairShare reports whether the recorded waits show it, although the first step lacks it.
@@ -43,7 +47,7 @@ func (s *Steps) fairShareInPlace() string {
 	if !s.HasFairShare() {
 		return ""
 	}
-	return "Fair share seems to be on: the recorded waits resemble those with it."
+	return "Fair share seems to be on: those whom it would help did not wait that long."
 }
 
 // alternative says what the levers do without the proposed setting or combination.
@@ -193,4 +197,16 @@ func (s *Steps) remainingWait() string {
 	}
 	cause, _ := proposed.causeOfWaits(subject)
 	return cause
+}
+
+// lightLoad says why no scheduler matters on a logged cluster that is mostly idle.
+func (s *Steps) lightLoad() string {
+	first := s.All[0]
+	capacity := first.amount("window.gpu_hours.capacity")
+	isLogged := s.BeginsAtToday() || s.IsConditional()
+	isLight := isLogged && s.LittleIsAtStake() && s.concern() == noConcern && !s.missesRealWaits()
+	if useful := first.amount("window.gpu_hours.useful"); isLight && 2*useful < capacity {
+		return "The jobs use only " + text.Number(100*useful/capacity, 0) + "% of the GPU time."
+	}
+	return ""
 }

@@ -155,10 +155,10 @@ func (c *Candidate) comesCloseTo(later, first *Candidate) bool {
 }
 
 // leavesLittleTo reports whether a later step is topology, and adds too little to this one for a change that is hard to undo.
-// Without a known scheduler nobody acts on the answer yet, and the best step stands.
+// Jobs that come from no cluster have nothing to undo, and the best step stands.
 func (c *Candidate) leavesLittleTo(later *Candidate) bool {
 	hasOtherFaults := c.Interventions() > 0 || compared(later, c).Undone == A
-	isTopology := later.Step() == metrics.TopologyStep && later.step().Start == metrics.AtToday
+	isTopology := later.Step() == metrics.TopologyStep && later.step().Start != ""
 	return isTopology && !later.OutweighsRisk(c) && !hasOtherFaults
 }
 
@@ -199,6 +199,24 @@ func (s *Steps) BeginsAtToday() bool { return s.facts().Start == metrics.AtToday
 
 // IsConditional reports whether the jobs come from a cluster that may run another scheduler than that of the first step.
 func (s *Steps) IsConditional() bool { return s.facts().Start == metrics.AtKubernetes }
+
+// BatchScheduler is what a headline calls the assumed one, since most batch sites run that.
+const BatchScheduler = "Slurm"
+
+// DependsOnScheduler reports whether a conditional headline needs a second answer, for BatchScheduler. It does not if it is about
+// real waiting that no replay has, or if hardly a job is late.
+func (s *Steps) DependsOnScheduler() bool {
+	return s.IsConditional() && !s.MissesRecordedWaits() && !s.LittleIsAtStake()
+}
+
+// AssumedRow returns that of the scheduler which a log is assumed to come from, or nil.
+func (s *Steps) AssumedRow() *Candidate {
+	at := slices.IndexFunc(s.others, func(c *Candidate) bool { return c.Step() == metrics.AssumedRow })
+	if at < 0 {
+		return nil
+	}
+	return s.others[at]
+}
 
 // hidesPerPod reports whether kube-scheduler has no row. It ignores the quotas, so its short waits are no choice
 // that the site has.

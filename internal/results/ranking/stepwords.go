@@ -23,9 +23,26 @@ func (s *Steps) Headline() []string {
 // Verdict is the first sentence of the Headline among the rows alone, whatever else matters more.
 func (s *Steps) Verdict() string { return s.sentence(s.VerdictClause()) }
 
-// sentence completes a clause that holds for the scheduler and the queues of the first step.
-func (s *Steps) sentence(clause string) string {
-	var conditions []string
+// HeadlineIf is the first sentence of the Headline as a clause, for a site of which a condition is true.
+func (s *Steps) HeadlineIf(condition string) string {
+	if s.concern() != noConcern {
+		return s.withConditions(s.concernClause(), condition)
+	}
+	return s.withConditions(s.VerdictClause(), condition)
+}
+
+// BareHeadline is the first sentence of the Headline, without the figures of a change that it proposes.
+func (s *Steps) BareHeadline() string {
+	if s.concern() != noConcern || s.verdict() != clearChange || s.RestsOnGuess() || HasDrawback(s.All[0], s.Proposed()) {
+		return s.Headline()[0]
+	}
+	return s.sentence(s.action(s.Proposed()))
+}
+
+func (s *Steps) sentence(clause string) string { return text.Sentence(s.withConditions(clause)) }
+
+// withConditions completes a clause that holds for the scheduler and the queues of the first step.
+func (s *Steps) withConditions(clause string, conditions ...string) string {
 	switch {
 	case s.IsConditional() && s.RecordedPeaks() != nil: // kube-scheduler has no quotas
 		conditions = append(conditions, "you run Kueue or the like")
@@ -35,15 +52,15 @@ func (s *Steps) sentence(clause string) string {
 	if s.needsOnePool() {
 		conditions = append(conditions, "the queues share one pool")
 	}
-	if conditions != nil {
-		clause = "if " + text.List(conditions) + ", " + clause
+	if conditions == nil {
+		return clause
 	}
-	return text.Sentence(clause)
+	return "if " + text.List(conditions) + ", " + clause
 }
 
 // needsOnePool reports whether the headline would be wrong if the queues of the log have quotas.
 func (s *Steps) needsOnePool() bool {
-	return s.facts().PoolsQueues && (s.concern() == tooFewGPUs || s.concern() == unclearWaits || s.concern() == noConcern && s.verdict() == nothingHelps)
+	return s.facts().PoolsQueues && s.concern() != missedWaits && (s.concern() != noConcern || !s.NeedsChange())
 }
 
 // VerdictClause is the Verdict as a clause, without any supposed scheduler.

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -241,11 +242,14 @@ func TestALackOfGPUsLeadsIfTheStepsGainLittle(t *testing.T) {
 }
 
 func TestAReplayWithoutTheRealWaitsDoesNotLeadWithAStep(t *testing.T) {
-	for missed, want := range map[float64]string{0: "Pack pods", 3600: "The real waits have a cause that this replay lacks"} {
+	for missed, want := range map[float64]string{
+		0:    "Pack pods",
+		3600: "The real waits have a cause that this replay lacks, such as limits or fewer nodes: here, work finishes 50m late. Once that cause is gone, pack pods",
+	} {
 		today := fromToday("gang", metrics.DefaultStep, 50)
 		today.Setup.Step.MissedWaitSeconds = missed
 		got := strings.Join(Conclusion(besideKubernetes(today, fromToday("gang", metrics.PackingStep, 30))), " ")
-		if !strings.HasPrefix(got, want) || !strings.Contains(got, "Pack pods onto few nodes: work finishes 30m") {
+		if !strings.HasPrefix(got, want+" onto few nodes: work finishes 30m") {
 			t.Error(got)
 		}
 	}
@@ -741,6 +745,62 @@ func TestTheSubjectNamesTheLogAndItsPeriod(t *testing.T) {
 		r.Log = &metrics.Log{Name: c.name, From: "2026-03-02", Seconds: 2 * 86400}
 		if got := SubjectOf(Rank(ByPolicy([]metrics.Run{r})), c.medium); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}
+
+func TestAWhatIfThatStarvesAJobSaysSo(t *testing.T) {
+	const day = 24 * 3600
+	for longest, want := range map[float64]string{2.5 * day: ".", 11 * day: "; but the longest wait rises from 2.0d to 11d."} {
+		runs := []metrics.Run{rowOf("per-pod", "", "", 50), rowOf("gang", "", "", 20), rowOf("gang-topology", "", "", 20)}
+		runs[1].Metrics = append(runs[1].Metrics, metrics.Value{Name: "wait.max_seconds", Number: longest})
+		today := fromToday("backfill", metrics.DefaultStep, 30)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.max_seconds", Number: 2 * day})
+		runs[2].Further = []metrics.Run{today}
+
+		runs[2].Metrics = runs[1].Metrics
+		steps := Rank(ByPolicy(runs)).steps
+		if got := steps.FasterScheduler(); got != "Under Kueue, work finishes 20m late instead of 30m"+want {
+			t.Errorf("with a longest wait of %v s: %q", longest, got)
+		}
+		if keeps := strings.HasPrefix(steps.Verdict(), "Keep the scheduler"); keeps != (want != ".") {
+			t.Errorf("with a longest wait of %v s: %q", longest, steps.Verdict())
+		}
+	}
+}
+
+func TestAMostlyIdleClusterHasItsLoadAsAReason(t *testing.T) {
+	for _, c := range []struct {
+		minutes, useful float64
+		want            string
+	}{{0, 110, "The jobs use only 11% of the GPU time."}, {0, 600, ""}, {25, 110, ""}} {
+		today := fromToday("backfill", metrics.DefaultStep, c.minutes)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "window.gpu_hours.capacity", Number: 1000}, metrics.Value{Name: "window.gpu_hours.useful", Number: c.useful},
+			metrics.Value{Name: completion, Number: 3600})
+
+		if got := strings.Join(besideKubernetes(today).steps.Reasons(), " "); got != c.want {
+			t.Errorf("%+v: %q", c, got)
+		}
+	}
+}
+
+func TestFairShareInPlaceMayGiveTheJobDelayOfAWhatIf(t *testing.T) {
+	for _, hasFairShare := range []bool{false, true} {
+		today := withDelays("backfill", metrics.DefaultStep, 20, 45)
+		today.Setup.Step.HasFairShare = hasFairShare
+		if got := besideKubernetes(today).steps.FasterScheduler(); (got == "") != hasFairShare {
+			t.Errorf("with fair share %v: %q", hasFairShare, got)
+		}
+	}
+}
+
+func TestTopologyMustOutweighItsRiskForASupposedSchedulerToo(t *testing.T) {
+	for start, want := range map[metrics.Start]metrics.StepName{metrics.AtKubernetes: metrics.PackingStep, "": metrics.TopologyStep} {
+		rows := []metrics.Run{rowOf("per-pod", metrics.DefaultStep, start, 130), rowOf("per-pod", metrics.PackingStep, start, 51),
+			rowOf("gang", metrics.GangStep, start, 51), rowOf("gang-topology", metrics.TopologyStep, start, 42)}
+		steps := lists.Map(rows, func(r metrics.Run) *Candidate { return &Candidate{Runs: []*metrics.Run{&r}} })
+		if got := steps[FirstEnough(steps)].Step(); got != want {
+			t.Errorf("from %q: %s is enough", start, got)
 		}
 	}
 }

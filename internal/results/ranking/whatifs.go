@@ -30,7 +30,9 @@ func (s *Steps) FasterWhatIfs() []*Candidate {
 	proposed := s.Reached()
 	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
 		costsMuch := c.amount(metrics.WorkDelay) > float64(mostWorkDelayRise*proposed.amount(metrics.WorkDelay))+fewMinutes
-		return leadOf(c, proposed) != "" && !costsMuch && compared(c, proposed).Undone != B && c.Interventions() <= proposed.Interventions()
+		lead := leadOf(c, proposed)
+		siteMayHaveIt := lead == metrics.JobDelay && s.HasFairShare() // which shortens that delay, and which today's row lacks
+		return lead != "" && !siteMayHaveIt && !costsMuch && compared(c, proposed).Undone != B && c.Interventions() <= proposed.Interventions()
 	})
 }
 
@@ -63,7 +65,7 @@ func leadOf(whatIf, row *Candidate) string {
 // hasFasterScheduler reports whether a what-if beats the first step, whatever time limits the jobs really have.
 func (s *Steps) hasFasterScheduler() bool {
 	return slices.ContainsFunc(s.FasterWhatIfs(), func(whatIf *Candidate) bool {
-		wins := beats(whatIf, s.All[0]) && !whatIf.trades(metrics.WorkDelay, s.All[0])
+		wins := beats(whatIf, s.All[0]) && !whatIf.trades(metrics.WorkDelay, s.All[0]) && starvationUnder(whatIf, s.All[0]) == ""
 		return wins && leadOf(whatIf, s.All[0]) != "" && (s.exactTimes == nil || isFarAhead(whatIf, s.exactTimes))
 	})
 }
@@ -128,5 +130,16 @@ func (s *Steps) FasterScheduler() string {
 	if drawback == "" && best.trades(metrics.WorkDelay, proposed) {
 		drawback = "; but with it, " + changeOf(metrics.WorkDelay, proposed, best)
 	}
-	return "Under " + best.Name + ", " + gain + drawback + "."
+	return "Under " + best.Name + ", " + gain + cmp.Or(drawback, starvationUnder(best, proposed)) + "."
+}
+
+// starvationUnder continues the gain of a what-if with the longest wait, if that doubles and rises by over a day. A scheduler
+// without reservations gains on average by passing over the largest jobs. It returns "" otherwise.
+func starvationUnder(whatIf, today *Candidate) string {
+	const longest, day = "wait.max_seconds", 24 * 3600
+	before, after := today.amount(longest), whatIf.amount(longest)
+	if !today.has(longest) || after <= max(2*before, before+day) {
+		return ""
+	}
+	return "; but the longest wait rises from " + rounded(today, longest) + " to " + rounded(whatIf, longest)
 }

@@ -182,7 +182,7 @@ func (a *Answer) shortVerdict() string {
 	case a.refuted != nil:
 		return a.refuted.sentence()
 	case len(a.Tried) == 0:
-		return "Change nothing: there is no setting to try."
+		return "Nothing is advised: gangplan has no setting left to try for this scheduler."
 	case tradeOffs != nil:
 		return "No setting is clearly better: " + tradeOffs[0] + " is a trade-off, which is yours to decide."
 	case a.names(func(t *Tried) bool { return t.Stage == Confirming }) != nil:

@@ -34,7 +34,7 @@ func SchedulerNotes(ctx context.Context, logged *scenario.Scenario) (notice.List
 		return outcomes[0].Measure(), nil
 	}
 
-	// 1. kube-scheduler must match the log, and clearly better.
+	// 1. kube-scheduler must be near the recorded waits, and clearly nearer.
 	kube := *logged
 	if err := kube.Select([]string{KubeScheduler}); err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func SchedulerNotes(ctx context.Context, logged *scenario.Scenario) (notice.List
 	if err != nil {
 		return nil, err
 	}
-	if fit := record.FitOfRun(logged, spread); !fit.Matches() || !fit.IsCloserThan(assumed) {
+	if fit := record.FitOfRun(logged, spread); !fit.Matches() && !fit.IsNear() || !fit.IsCloserThan(assumed) {
 		return nil, nil
 	}
 

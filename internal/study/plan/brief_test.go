@@ -187,7 +187,7 @@ func TestThePeaksAtWhichQueuesWaitedComeBeforeMoreNodes(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if !strings.HasPrefix(p.BeforeBuying, "Before you buy, let the queues borrow, which seem limited to a=8, b=32 GPUs: the mean wait then falls from 40m to 0s at best") {
+	if !strings.HasPrefix(p.BeforeBuying, "Before you buy, let the queues borrow, which seem limited to a=8, b=32 GPUs: without those limits, the mean wait of 40m would be about 0s") {
 		t.Error(briefOf(t, p))
 	}
 	if second := p.brief().Headline[1]; second != "More nodes help only if those limits grow too." {

@@ -86,14 +86,18 @@ func mismatchOf(s *scenario.Scenario, outcomes []study.Outcome, d *report.Docume
 	// The site may run another scheduler than the supposed one, or have made the change already.
 	const resembles = "Poor match with the log, whose waits resemble those "
 	proposed, log := steps.Proposed(), record.ReferenceOf(s)
+	matchesWithChange := log.MeanWait() > 0 && log.Mismatch([]record.Waits{record.WaitsOf(proposed.Runs[0])}) == nil
 	switch {
 	case steps.IsConditional() && ofPolicy(s.Today().Policy) == nil:
 		better := ranking.SchedulerOf(s.Today().Policy)
 		mismatch[0].Text += "; " + better + " matches it"
 		mismatch[0] = mismatch[0].WithShort(resembles+"under %s.", better) // fits above the table
-	case proposed.Step() == metrics.PackingStep && log.MeanWait() > 0 && log.Mismatch([]record.Waits{record.WaitsOf(proposed.Runs[0])}) == nil:
+	case matchesWithChange && proposed.Step() == metrics.PackingStep:
 		mismatch[0].Text += "; with packing it matches, so check first whether that is on"
 		mismatch[0] = mismatch[0].WithShort(resembles + "with packing: check first whether it is on.")
+	case matchesWithChange && steps.NeedsChange():
+		mismatch[0].Text += "; with the proposed change it matches, so check first whether you have that"
+		mismatch[0] = mismatch[0].WithShort(resembles + "with the change: check first whether you have it.")
 	}
 	return mismatch
 }
@@ -126,8 +130,8 @@ func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	if d.Steps == nil { // the range comes before the figure of one start
 		a.Brief.Headline = slices.Concat(findings.Only(notice.OtherStart).Sentences(), a.Brief.Headline)
 	}
-	if fitting := findings.Only(notice.FittingScheduler); fitting != nil && d.Steps != nil { // no doubt about the supposed scheduler may displace it
-		a.Brief.Headline = append(a.Brief.Headline, fitting.Sentences()...)
+	if d.Steps != nil && d.Finding != nil { // a sweep's page has runs without a finding
+		leadWithBatchAnswer(a.Brief, ranking.StepsIn(d.Finding), findings)
 	}
 	return a
 }

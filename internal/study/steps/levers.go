@@ -21,7 +21,7 @@ func addLevers(ctx context.Context, s *scenario.Scenario, compared *ranking.Step
 	}
 
 	opts.RunsOnce, opts.Progress = nil, nil
-	rows, err := compared.TryLevers(&trials{ctx: ctx, opts: opts, first: start, start: first.Setup.Step.Start, compared: compared})
+	rows, err := compared.TryLevers(&trials{ctx: ctx, opts: opts, first: start, today: first, start: first.Setup.Step.Start, compared: compared})
 	for _, row := range rows {
 		owner.Further = append(owner.Further, *row.Runs[0])
 	}
@@ -45,6 +45,7 @@ type trials struct {
 	ctx      context.Context
 	opts     study.Options
 	first    *scenario.Scenario // with the policy of the first step alone
+	today    *study.Outcome     // of first; nil if knowsFairShare
 	start    metrics.Start
 	compared *ranking.Steps
 
@@ -86,7 +87,7 @@ func (t *trials) Settings(steps []metrics.StepName) ([]*ranking.Candidate, error
 func (t *trials) hasFairShare() (has bool, err error) {
 	facts := t.compared.All[0].Runs[0].Setup.Step
 	if !t.knowsFairShare {
-		facts.HasFairShare, err = advise.SeemsToHaveFairShare(t.ctx, t.first, t.compared.All[0].Runs[0])
+		facts.HasFairShare, err = advise.SeemsToHaveFairShare(t.ctx, t.first, t.today)
 		t.knowsFairShare = true
 	}
 	return facts.HasFairShare, err

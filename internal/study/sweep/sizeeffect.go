@@ -57,11 +57,34 @@ func inReplay(sentence string) string {
 
 // effectOfSize is a sentence with the delayBySize of the first step.
 func (f *Finding) effectOfSize() string {
+	return f.where() + f.delayOfRow(func(l stepLine) *ranking.Candidate { return l.All[0] })
+}
+
+// effectUnderBatch is that sentence for the assumed scheduler, if the headline supposes another one and the scheduler matters.
+func (f *Finding) effectUnderBatch() []string {
+	base := f.centralSteps()
+	if base.AssumedRow() == nil || !f.dependsOnScheduler() {
+		return nil
+	}
+	if corrected := f.grid.Warnings.Only(notice.BatchAnswer); corrected != nil { // the log refutes its row
+		return corrected.Sentences()
+	}
+	return []string{f.whereUnder(ranking.BatchScheduler) + f.delayOfRow(func(l stepLine) *ranking.Candidate { return l.AssumedRow() })}
+}
+
+// dependsOnScheduler also asks the other sizes, since a cluster with room has no delay under any scheduler.
+func (f *Finding) dependsOnScheduler() bool {
+	depends := func(l stepLine) bool { return l.whole.DependsOnScheduler() }
+	return !f.centralSteps().whole.MissesRecordedWaits() && slices.ContainsFunc(f.steps, depends)
+}
+
+// delayOfRow ends a sentence with the delayBySize of a row that all lines have.
+func (f *Finding) delayOfRow(rowOf func(stepLine) *ranking.Candidate) string {
 	lines := f.linesBySize()
 	sizes := lists.Map(lines, func(l stepLine) sized {
-		return sized{text.Count(f.sizes.sizeOf(l.first), f.sizes.unit()), l.All[0]}
+		return sized{text.Count(f.sizes.sizeOf(l.first), f.sizes.unit()), rowOf(l)}
 	})
-	return f.where() + delayBySize(sizes, slices.Index(lines, f.centralSteps())) + f.grid.quotaClause() + "."
+	return delayBySize(sizes, slices.Index(lines, f.centralSteps())) + f.grid.quotaClause() + "."
 }
 
 // onlySizes returns the points by size, if they differ in nothing but their nodes, and today's is among them. A ranking would
@@ -116,8 +139,12 @@ func delayBySize(sizes []sized, at int) string {
 	undone := func(size int) float64 { return sizes[size].row.Amount(metrics.UndoneJobs) }
 
 	// 1. Downwards, the first size with a clearly longer delay tells most, and upwards the first that all but ends it.
-	const leftOver = 0.1
-	doesAsWell := func(size int) bool { return !ranking.FarApart(delay(size), delay(at)) && undone(size) <= undone(at) }
+	const leftOver, fewMinutes = 0.1, 300
+	hasRoom := !ranking.FarApart(delay(at), 0) && undone(at) == 0
+	doesAsWell := func(size int) bool {
+		isHardlyLater := !ranking.FarApart(delay(size), delay(at)) || hasRoom && delay(size) < fewMinutes
+		return isHardlyLater && undone(size) <= undone(at)
+	}
 	smaller, larger := at, at
 	for smaller > 0 && doesAsWell(smaller) {
 		smaller--
@@ -141,7 +168,6 @@ func delayBySize(sizes []sized, at int) string {
 
 	// 3. A cluster without delay can only ask how far it could shrink.
 	clause := "work finishes " + ranking.WorkDelayOf(sizes[at].row) + " late"
-	hasRoom := !ranking.FarApart(delay(at), 0) && undone(at) == 0
 	switch {
 	case hasRoom && at == 0:
 		return clause + ", so more nodes gain nothing"

@@ -156,14 +156,44 @@ func (f *Finding) tableSentences() (sentences []string) {
 		}
 	}
 	if f.sizes != nil {
-		return slices.Insert(sentences, 1, f.otherProposals()...)
+		return slices.Insert(sentences, 1, slices.Concat(f.effectUnderBatch(), f.otherProposals())...)
 	}
 
+	if growth := f.effectOfDemand(); growth != nil {
+		return append(growth, f.enoughSentence())
+	}
 	sentences = slices.Insert(sentences, 0, f.enoughSentence())
 	if central := f.centralSteps(); central.ownLever() != nil {
 		return slices.Insert(sentences, 0, "With "+f.settingsOf([]stepLine{central})+", "+central.whole.Proposal()+".")
 	}
 	return sentences
+}
+
+// effectOfDemand gives the delay of each scheduler that the site may run, if the sweep varies nothing else but the demand. Otherwise it is nil.
+func (f *Finding) effectOfDemand() []string {
+	g := f.grid
+	axes := g.except(g.policyAxis())
+	if len(axes) != 1 || !slices.ContainsFunc(g.Axes[axes[0]].Paths, ranking.ChangesLoad) {
+		return nil
+	}
+
+	const mostValues = 4
+	lines := evenlySpaced(f.steps, mostValues)
+	delaysOf := func(rowOf func(stepLine) *ranking.Candidate) string {
+		delays := lists.Map(lines, func(l stepLine) string { return ranking.WorkDelayOf(rowOf(l)) })
+		return "work finishes " + text.List(delays) + " late"
+	}
+	ofFirstStep := delaysOf(func(l stepLine) *ranking.Candidate { return l.All[0] }) + " with " + f.settingsOf(lines)
+	first := lines[0]
+	if !first.IsConditional() {
+		return []string{text.Sentence(ofFirstStep)}
+	}
+
+	sentence := "If you run " + first.All[0].Name + ", " + ofFirstStep + "."
+	if first.AssumedRow() != nil {
+		sentence += " If you run " + ranking.BatchScheduler + ", " + delaysOf(func(l stepLine) *ranking.Candidate { return l.AssumedRow() }) + "."
+	}
+	return []string{sentence}
 }
 
 // otherProposals names the settings beside the size with which another row is proposed than with the central one.

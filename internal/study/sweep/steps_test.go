@@ -161,7 +161,7 @@ func TestASweepLeadsWithTheRealWaitingThatItLacks(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "the p95 wait of 5.0h would be about 0s.", "On 3 nodes, the real p95 wait of 5.0h would be 5.0h.", "Poor match")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "the p95 wait of 5.0h would be about 0s.", "On 3 nodes, the real p95 wait would stay at 5.0h.", "Poor match")
 }
 
 // Each day, one job lacks a node for two hours, and another really waited for one hour on an idle cluster.
@@ -334,4 +334,49 @@ func TestOnlyTodaysClusterMustHoldTheRecordedStarts(t *testing.T) {
 func TestASchedulerThatNoStepHelpsIsNotSaidToSuffice(t *testing.T) {
 	const want = "The simplest step that suffices is packing with submit=5m; no step clearly helps with submit=20h."
 	wantInBrief(t, briefOfSteps(t, spreadPods, "workload.jobs[1].submit=5m,20h"), want)
+}
+
+// The first two jobs are spread over both nodes, unless they are packed.
+func TestASweepOfASupposedSchedulerAlsoAnswersForSlurm(t *testing.T) {
+	t.Chdir(t.TempDir())
+	log := "submit_hours,duration_hours,gpus\n0,10,4\n0.01,10,4\n0.1,5,8\n0.2,5,8\n"
+	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
+  workload: {trace: log.csv, start: empty, logged: {policyFromFlag: true}}}`
+	brief := briefOfSteps(t, site, "nodes=2,3")
+	wantInBrief(t, brief, "If you run kube-scheduler on 2 nodes, ", "If you run Slurm on 2 nodes, work finishes 1.2h late, against 0s on 3 nodes.", "+ topology   backfill")
+
+	roomy := strings.Replace(site, "hosts: 2", "hosts: 4", 1)
+	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,3,4"), "If you run Slurm on 4 nodes, work finishes 0s late, and hardly later on 3 nodes")
+}
+
+func TestAFewMinutesAreHardlyLaterThanNoDelay(t *testing.T) {
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, steps: true, today: backfill,
+  workload: {jobs: [{id: job, count: 4, gpus: 8, duration: 12m}]}}`
+	wantInBrief(t, briefOfSteps(t, site, "nodes=1,3,4"), "On 4 nodes, work finishes 0s late, and hardly later on 3 nodes, against 18m on 1 node.")
+}
+
+func TestASweepOfDemandLeadsWithItsDelays(t *testing.T) {
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
+  workload: {jobs: [{id: job, count: 4, submitEvery: 1h, gpus: 8, duration: 2h}]}}`
+	wantInBrief(t, briefOfSteps(t, site, "scale.load=1,2"), "Work finishes 0s and 30m late with load=1 and 2.")
+}
+
+// As in TestASweepOfSizesLeadsWithTheWaitThatTheLogLeaves, but nobody has named the scheduler.
+func TestTheAnswerForSlurmHasTheWaitThatTheLogLeaves(t *testing.T) {
+	t.Chdir(t.TempDir())
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for day := range 20 {
+		log += fmt.Sprintf("%d,2,16,0\n%[1]d,2,8,7200\n%d,1,8,3600\n", 24*day, 24*day+12)
+	}
+	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
+  workload: {trace: log.csv, logged: {policyFromFlag: true}}}`
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If you run Slurm, on 3 nodes, the real p95 wait of 2.0h would be 60m to 1.2h.")
 }

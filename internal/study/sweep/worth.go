@@ -315,11 +315,14 @@ func (f *Finding) absentToday() int {
 }
 
 // where begins a sentence on the base size, and names what else differs from today's cluster.
-func (f *Finding) where() string {
+func (f *Finding) where() string { return f.whereUnder(f.centralSteps().All[0].Name) }
+
+// whereUnder is where, with the scheduler that a conditional headline supposes.
+func (f *Finding) whereUnder(scheduler string) string {
 	base, g := f.centralSteps(), f.grid
 	where := "On " + f.sizes.rankings[f.sizes.base].Setting
 	if base.IsConditional() {
-		where = "If you run " + base.All[0].Name + " on " + f.sizes.rankings[f.sizes.base].Setting
+		where = "If you run " + scheduler + " on " + f.sizes.rankings[f.sizes.base].Setting
 	}
 	changed := lists.Filter(g.except(g.policyAxis()), func(axis int) bool { return axis != f.sizes.axis && !g.isTodayOn(axis, base.first) })
 	if len(changed) > 0 {
