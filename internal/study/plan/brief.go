@@ -80,7 +80,8 @@ func (p *Plan) brief() *answer.Brief {
 		brief.Legend = append(brief.Legend, p.Correction())
 	}
 	isExplained := strings.Contains(strings.Join(slices.Concat(brief.Headline, p.Reasons, p.Caveats), " "), p.Explanation())
-	if p.HasWaiting() && p.AsIs != nil && !isExplained {
+	onlyStartsUp := p.Record != nil && p.Record.Pair("mean").Recorded < 60 // seconds
+	if p.HasWaiting() && p.AsIs != nil && !isExplained && !onlyStartsUp {
 		brief.Legend = append(brief.Legend, p.Shares())
 	}
 	return brief

@@ -133,6 +133,9 @@ func (s *steps) plan() *Plan {
 		Limits: s.advice.Limits, Changes: s.advice.Changes, Losers: s.advice.Losers, Nodes: Nodes{Today: s.today.Nodes()},
 		Currency: file.Or(s.file.Prices, file.Prices{}).Currency,
 		Steps:    s.listed(), steps: s, Assumptions: s.advice.Assumptions, Warnings: notice.Join(s.notes, s.advice.Warnings)}
+	if backlog := size.BacklogNotes(s.today); backlog != nil {
+		p.Assumptions = notice.Join(p.Assumptions, backlog)
+	}
 	for _, t := range s.targets {
 		p.Targets = append(p.Targets, t.String())
 	}

@@ -6,6 +6,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -39,5 +41,27 @@ func TestAHarmfulChangeIsNamedOnlyIfItSavesNodes(t *testing.T) {
 	}
 	if notes := s.harmfulNotes(p, needing(14)); notes != nil {
 		t.Error(notes)
+	}
+}
+
+func TestAChangeLeadsIfTheWaitOfTheTargetMatches(t *testing.T) {
+	today := audit.Range{Low: 9000, Expected: 9000, High: 9000}
+	for simulated, want := range map[float64]bool{9500: true, 3000: false} {
+		p := &Plan{Kind: Options, Match: new(record.Poor), Changes: []advise.Advice{{Name: "packing"}}, Nodes: Nodes{Today: 4},
+			Today: Today{Recorded: new(9000.0), Simulated: &simulated}, Sizes: []Option{{Nodes: 4, Wait: today}},
+			WithChanges: &Sizing{Curve: []Point{{Nodes: 4, Range: &audit.Range{High: 4000}}}}}
+		if got := p.ChangedToday() != nil; got != want {
+			t.Errorf("with a simulated wait of %v s, the change leads: %v", simulated, got)
+		}
+	}
+}
+
+func TestOptionsSayThatNoneSurelyMeetsAGivenTarget(t *testing.T) {
+	today, larger := Option{Nodes: 4, Wait: audit.Range{Low: 9000, Expected: 9000, High: 9000}}, Option{Nodes: 6, Wait: audit.Range{Low: 600, High: 4000}}
+	for _, isDefault := range []bool{false, true} {
+		p := &Plan{Kind: Options, Metric: "wait.p95_seconds", DefaultTarget: isDefault, Nodes: Nodes{Today: 4}, Sizes: []Option{today, larger}, Options: []Option{larger}}
+		if got := p.optionsDecision(); strings.HasSuffix(got, "; even 50% more may miss the target.") == isDefault {
+			t.Error(got)
+		}
 	}
 }

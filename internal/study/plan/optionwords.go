@@ -46,11 +46,20 @@ func (p *Plan) Featured() Option {
 // clearly shorten the wait, because they cost less than any option. Otherwise the result is nil.
 func (p *Plan) ChangedToday() *Point {
 	changed := p.WithChanges.At(p.Nodes.Today)
-	isCredible := changed != nil && changed.Range != nil && p.Match != nil && *p.Match != record.Poor
+	isCredible := changed != nil && changed.Range != nil && p.Match != nil && (*p.Match != record.Poor || p.reproducesTargetWait())
 	if !p.hasOnlyOptions() || len(p.Changes) == 0 || !isCredible || changed.Range.High > clearGain*p.Sizes[0].Wait.Expected {
 		return nil
 	}
 	return changed
+}
+
+// reproducesTargetWait reports whether the simulation of today is a good match in the one figure that the plan is about.
+func (p *Plan) reproducesTargetWait() bool {
+	recorded, simulated := p.Today.Recorded, p.Today.Simulated
+	if recorded == nil || simulated == nil {
+		return false
+	}
+	return record.MatchOf(record.Error([]record.Pair{{Recorded: *recorded, Predicted: *simulated}})) == record.Good
 }
 
 // changesDecision leads a plan that has ChangedToday.
@@ -75,7 +84,11 @@ func (p *Plan) optionsDecision() string {
 	if len(o.Owned) > 1 {
 		more += ", namely " + o.Owned.Purchase()
 	}
-	return fmt.Sprintf("With %s, the %s of %s would be %s.", more, wait, today, o.Wait)
+	sentence := fmt.Sprintf("With %s, the %s of %s would be %s", more, wait, today, o.Wait)
+	if !p.DefaultTarget {
+		sentence += "; even " + p.increase(p.largestOption()) + " more may miss the target"
+	}
+	return sentence + "."
 }
 
 // sizesDecision leads a plan that would buy nodes for a target which nobody has chosen.
@@ -152,7 +165,7 @@ func (p *Plan) sizesTable() tableprint.Grid {
 		first = "with " + p.ChangeName()
 	}
 	add(first, p.Sizes[0].Wait.String(), p.Sizes[0])
-	for _, o := range p.Sizes[1:] {
+	for _, o := range withPurchase(p.Sizes[1:], p.FirstStage) {
 		add("+"+p.increase(o), o.Wait.String(), o)
 	}
 	if changed := p.ChangedToday(); changed != nil {

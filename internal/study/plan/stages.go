@@ -1,0 +1,68 @@
+package plan
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/report"
+)
+
+// A purchase has the high end of its range meet the targets. If the simulation leaves much of the real waiting unexplained,
+// that range is wide, and many of those nodes are bought for the doubt alone. The real waits after a first stage settle it.
+
+// findFirstStage gives a plan a part of its purchase with which the expected waits meet the targets, if that spares a fifth of the purchase and two nodes.
+func (s *steps) findFirstStage(ctx context.Context, p *Plan) error {
+	isPlainPurchase := p.Kind == Buy && p.ByOptions && len(p.Choice.Owned) <= 1 && !advise.HasQuotas(s.today)
+	if !isPlainPurchase || p.DefaultTarget || p.Purchase == nil || s.lacksPendingJobs() {
+		return nil
+	}
+
+	// The waits of nearby sizes differ by chance, so a search would only find the luckiest. A size of the table will do.
+	most := p.Nodes.Today + min(4**p.Nodes.ToBuy/5, *p.Nodes.ToBuy-2)
+	if most <= p.Nodes.Today {
+		return nil
+	}
+	largest, err := s.asIs.answer.At(ctx, most)
+	if err != nil {
+		return err
+	}
+
+	listed := lists.Map(p.Sizes[1:], func(o Option) *size.Point { return o.choice.Point() })
+	for _, point := range append(listed, largest) {
+		if point.Nodes() <= most && s.isExpectedToMeet(point) {
+			p.FirstStage = s.stageOf(p, point)
+			break
+		}
+	}
+	return nil
+}
+
+// stageOf prices the nodes of a point as those of the purchase, which are of the same kind.
+func (s *steps) stageOf(p *Plan, point *size.Point) *Option {
+	stage := s.optionAt(point)
+	if cost := p.Purchase.Cost; cost != nil {
+		stage.Cost = &Cost{Amount: cost.Amount * float64(stage.Nodes-p.Nodes.Today) / float64(*p.Nodes.ToBuy), Currency: cost.Currency}
+	}
+	return stage
+}
+
+func (s *steps) isExpectedToMeet(point *size.Point) bool {
+	misses := func(t size.Target) bool {
+		seconds, isFinite := point.Expected(t.Metric)
+		return !isFinite || !t.Meets(report.Values{{Name: t.Metric, Number: seconds}})
+	}
+	return !point.Overloaded && !point.Excluded && !slices.ContainsFunc(s.targets, misses)
+}
+
+// stagesDecision is that of a plan with a FirstStage.
+func (p *Plan) stagesDecision() string {
+	first := p.FirstStage
+	return fmt.Sprintf("Buy %s first: the %s of %s would then be %s. If it still misses the target, buy up to %s in all.",
+		text.Count(first.Nodes-p.Nodes.Today, "node"), metrics.Title(p.Metric), p.Sizes[0].Wait, first.Wait, p.purchase())
+}

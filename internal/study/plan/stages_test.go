@@ -1,0 +1,48 @@
+package plan
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestAPurchaseBeginsWithTheNodesThatMayDo(t *testing.T) {
+	dir, _ := madeUpSite(t, 1, 1.5, 3*3600)
+
+	p := planSite(t, dir, "prices: {nodeHour: {default: 20}}", 0, "p95<=4h")
+	first := p.FirstStage
+	if first == nil || first.Nodes != siteNodes+4 || first.Cost.Amount != p.Purchase.Cost.Amount*4/6 || *p.Nodes.ToBuy != 6 || first.Wait.Expected > p.Bound || first.Wait.High <= p.Bound {
+		t.Fatalf("the first stage is %+v: %s", first, p.Decision)
+	}
+	if !strings.HasPrefix(p.Decision, "Buy 4 nodes first: ") || !strings.Contains(p.Decision, "buy up to 6 nodes for ") || !strings.Contains(briefOf(t, p), "+67% 10 ") {
+		t.Error(p.Decision)
+	}
+
+	// Three of these five nodes are not expected to do.
+	if p := planSite(t, dir, "", 0, "p95<=5h"); p.FirstStage != nil || *p.Nodes.ToBuy != 5 {
+		t.Error(p.Decision)
+	}
+}
+
+func TestAPurchaseWithoutThePendingJobsIsALeastOne(t *testing.T) {
+	dir, _ := madeUpSite(t, 1, 1.5, 3*3600)
+	path := filepath.Join(dir, "jobs.csv")
+	started, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	log := "state," + strings.ReplaceAll(strings.TrimSpace(string(started)), "\n", "\nCOMPLETED,") + "\n"
+	for i := range 30 {
+		log += fmt.Sprintf("PENDING,%d,,8,\n", 680000+i)
+	}
+	if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p := planSite(t, dir, "", 0, "p95<=4h")
+	if !strings.HasPrefix(p.Decision, "Buy at least 6 nodes") || !strings.Contains(strings.Join(p.Hazards, " "), "30 jobs were still pending") {
+		t.Error(p.Decision, p.Hazards)
+	}
+}
