@@ -137,8 +137,7 @@ func RealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) st
 // OtherCause is an imperative clause on the largest cause of real waiting that more nodes do not remove, with what is at stake.
 func OtherCause(waiting *metrics.RecordedWaiting) string {
 	if l := waiting.ProtectingLimit(); l != nil {
-		return "keep the limit of " + l.Bound() + ", which mainly holds back user " + l.Names[0] + ": without it, the others' p95 wait of " +
-			tableprint.Rounded(*l.OthersP95Seconds) + " could rise towards " + tableprint.Rounded(*waiting.ReplayP95Seconds)
+		return protectingLimitClause(waiting, l)
 	}
 
 	stake := "only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
@@ -153,6 +152,17 @@ func OtherCause(waiting *metrics.RecordedWaiting) string {
 	return waiting.OtherRemedy() + ": " + stake
 }
 
+// protectingLimitClause never advises to remove a limit that holds back one heavy user. If the limit also causes the p95 wait, a
+// higher one can spare most of that before the others notice it.
+func protectingLimitClause(waiting *metrics.RecordedWaiting, l *metrics.RecordedLimit) string {
+	risk := tableprint.Rounded(*l.OthersP95Seconds) + " could rise towards " + tableprint.Rounded(*waiting.ReplayP95Seconds)
+	if !citesReplay(waiting) {
+		return "keep the limit of " + l.Bound() + ", which mainly holds back user " + l.Names[0] + ": without it, the others' p95 wait of " + risk
+	}
+	return "raise the limit of " + l.Bound() + " in steps, and do not remove it: user " + l.Names[0] + " waits at it, which causes the p95 wait of " +
+		tableprint.Rounded(waiting.Detail.P95Seconds) + ", but without it the others' " + risk
+}
+
 // BeforeBuying is a sentence for an answer on sizes, if the log matches poorly and its jobs did not mainly wait for nodes. Otherwise it is "".
 func (s *Steps) BeforeBuying() string {
 	waiting := s.facts().RecordedWaiting
@@ -162,7 +172,7 @@ func (s *Steps) BeforeBuying() string {
 	return text.Sentence(BeforeYou("buy", waiting))
 }
 
-// BeforeYou is UnclearCause as what to do before an action. It has no such opening if it says to keep a limit.
+// BeforeYou is UnclearCause as what to do before an action. It has no such opening if it says to keep some limit.
 func BeforeYou(action string, waiting *metrics.RecordedWaiting) string {
 	if waiting.ProtectingLimit() != nil {
 		return OtherCause(waiting)

@@ -622,8 +622,9 @@ func TestAHeadlineNamesAP95WaitThatDoubles(t *testing.T) {
 
 func TestALimitThatProtectsTheOthersIsKept(t *testing.T) {
 	for replayed, want := range map[float64]string{
-		90000: "keep the limit of 32 GPUs, which mainly holds back user a: without it, the others' p95 wait of 2.0h could rise towards 25h",
-		9000:  "review the limit of 32 GPUs at which 2 users waited: without such causes, the p95 wait of 3.5d would be about 2.5h",
+		280000: "keep the limit of 32 GPUs, which mainly holds back user a: without it, the others' p95 wait of 2.0h could rise towards 3.2d",
+		90000:  "raise the limit of 32 GPUs in steps, and do not remove it: user a waits at it, which causes the p95 wait of 3.5d, but without it the others' 2.0h could rise towards 25h",
+		9000:   "review the limit of 32 GPUs at which 2 users waited: without such causes, the p95 wait of 3.5d would be about 2.5h",
 	} {
 		limit := &metrics.RecordedLimit{Kind: "user", Names: []string{"a", "b"}, GPUs: 32, OthersP95Seconds: new(7200.0)}
 		waiting := &metrics.RecordedWaiting{OtherShare: 1, Detail: &metrics.CauseDetail{P95Seconds: 300000, Limit: limit}, ReplayP95Seconds: &replayed}

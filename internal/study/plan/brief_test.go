@@ -129,7 +129,7 @@ func TestChangesThatMayBeEnoughComeBeforeThePurchase(t *testing.T) {
 	p := &Plan{Kind: ChangeAndBuy, Changes: []advise.Advice{{Name: "packing", Action: "pack pods"}}}
 	p.Nodes.ToBuy = new(3)
 	p.Choice = &size.Choice{}
-	s := &steps{asIs: &sizing{result: &size.PolicyResult{}}}
+	s := &steps{today: &scenario.Scenario{}, asIs: &sizing{result: &size.PolicyResult{}}}
 	s.withChanges = s.asIs
 
 	if got := s.decision(p, nil); got != "Pack pods, and buy 3 nodes." {
@@ -227,7 +227,7 @@ func TestAKeptLimitPromisesNothing(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if headline := p.brief().Headline; !strings.HasPrefix(headline[0], "Keep the limit") || headline[1] != p.Decision {
+	if headline := p.brief().Headline; !strings.Contains(headline[0], "in steps, and do not remove it") || headline[1] != p.Decision {
 		t.Error(headline)
 	}
 }
