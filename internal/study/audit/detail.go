@@ -80,10 +80,13 @@ func (s *sweep) describeOutages() *metrics.RecordedOutages {
 	return described
 }
 
-// sureOutages leaves out those at the ends of the log, unless it has no other. The log lacks the jobs that ran on its first day
-// and were submitted earlier, and those that came after its last submission, so the cluster can seem idle there.
+// sureOutages leaves out those at the ends of the log, unless it has no other. The log lacks the jobs that ran in its first days
+// and were submitted earlier, and those that came after its last submission, so the cluster can seem idle there. Earlier jobs
+// do not explain an outage that outlasts those days by another.
 func (s *sweep) sureOutages() []Outage {
-	sure := lists.Filter(s.outages, func(o Outage) bool { return dayOf(o.From-s.first) > 1 && s.seenFrom <= o.From && o.From < s.last })
+	const day = 24 * 3600
+	settled := max(s.first+day, s.seenFrom)
+	sure := lists.Filter(s.outages, func(o Outage) bool { return (o.From >= settled || o.To > settled+day) && o.From < s.last })
 	if len(sure) == 0 {
 		return s.outages
 	}

@@ -175,3 +175,13 @@ func TestAShortBreakDoesNotDivideAnOutage(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestAnOutageOfTheFirstDayCountsIfItLastsForDays(t *testing.T) {
+	const day = 24 * hour
+	for end, want := range map[float64]int{1.5 * day: 10, 7 * day: 1} {
+		s := &sweep{last: 14 * day, outages: []Outage{{15 * hour, end}, {9 * day, 9.5 * day}}}
+		if got := s.describeOutages().LongestDay; got != want {
+			t.Errorf("with an end after %v s, the longest began on day %d", end, got)
+		}
+	}
+}
