@@ -142,3 +142,14 @@ func TestAnOverlapOfSecondsDoesNotHideALimit(t *testing.T) {
 		t.Errorf("%+v, with the limits %+v", a.Waiting, a.EvidentLimits)
 	}
 }
+
+// User a runs one job of 36 seconds at a time.
+func TestJobsOfUnderAMinuteShowTheirLimit(t *testing.T) {
+	var jobs []Job
+	for i := range 100 {
+		jobs = append(jobs, jobOf("a", 2, 0, float64(i)/100, float64(i+1)/100))
+	}
+	if a := Of(logOf(jobs...)); a.UserGPUs() != 2 {
+		t.Errorf("the limit is %v GPUs", a.UserGPUs())
+	}
+}

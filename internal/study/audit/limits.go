@@ -58,31 +58,21 @@ func (u *usage) raiseTo(other usage) {
 	u.gpus, u.jobs = max(u.gpus, other.gpus), max(u.jobs, other.jobs)
 }
 
-// findPeaks gives each group the most that it used, without the jobs that were about to end. A log often records an end some
-// seconds after the start that took its place, and that overlap would hide the limit.
+// findPeaks gives each group the most that it used without the last minute of each job, or the second half of a shorter one. A log
+// often records an end some seconds after the start that took its place, and that overlap would hide the limit.
 func (s *sweep) findPeaks() {
-	lasting, ahead := map[*group]*usage{}, s.events
-	for _, g := range s.groups {
-		lasting[g] = &usage{}
-	}
-	apply := func(e event) {
-		for _, g := range e.job.groups {
-			lasting[g].add(e)
+	var events []event
+	for i := range s.jobs {
+		if j := &s.jobs[i]; j.groups != nil {
+			events = append(events, event{j.Start, j, 1}, event{j.End - min(slack, float64((j.End-j.Start)/2)), j, -1})
 		}
 	}
+	slices.SortFunc(events, byTime)
 
-	for _, e := range s.events {
-		if e.running != 1 {
-			continue
-		}
-		for ; len(ahead) > 0 && ahead[0].time <= e.time+slack; ahead = ahead[1:] {
-			if ahead[0].running == -1 {
-				apply(ahead[0])
-			}
-		}
-		apply(e)
+	for _, e := range events { // leaves nothing in use
 		for _, g := range e.job.groups {
-			g.peak.raiseTo(*lasting[g])
+			g.used.add(e)
+			g.peak.raiseTo(g.used)
 		}
 	}
 }

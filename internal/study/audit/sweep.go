@@ -41,6 +41,11 @@ type event struct {
 	running int64
 }
 
+// byTime puts an end before a start at the same time.
+func byTime(a, b event) int {
+	return cmp.Or(cmp.Compare(a.time, b.time), cmp.Compare(a.running, b.running))
+}
+
 // A sweep visits the stretches of time in which no job arrives, starts or ends.
 type sweep struct {
 	jobs        []job
@@ -76,7 +81,7 @@ func newSweep(log Log) *sweep {
 		waited += j.Start - j.Submit
 	}
 	s.usualQueue = waited / max(1, s.last-s.first)
-	slices.SortFunc(s.events, func(a, b event) int { return cmp.Or(cmp.Compare(a.time, b.time), cmp.Compare(a.running, b.running)) })
+	slices.SortFunc(s.events, byTime)
 	s.groupBy(func(j *Job) owner { return owner{user: j.User} })
 	s.groupBy(func(j *Job) owner { return owner{queue: j.Queue} })
 	s.findPeaks()
