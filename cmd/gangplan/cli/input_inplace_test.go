@@ -160,7 +160,7 @@ func TestDecisionsNameKubeSchedulerIfItFitsBetterThanTheAssumedOne(t *testing.T)
 	writeDays(t, false)
 	for _, command := range []string{"advise", "plan"} {
 		brief := oneLineBrief(t, command+" log.csv --nodes 4x8 --quotas none --accept-load")
-		if !strings.Contains(brief, "> If you run kube-scheduler, which fits the log, first pack pods") || !strings.Contains(brief, "--policy per-pod") {
+		if !strings.Contains(brief, "> If you run kube-scheduler, which fits the log, ") || !strings.Contains(brief, "pack ") || !strings.Contains(brief, "--policy per-pod") {
 			t.Errorf("%s: %s", command, brief)
 		}
 	}

@@ -11,7 +11,8 @@ import (
 
 // A CauseDetail says where a log shows a RecordedCause, so that an operator can look that up. It has the field of its cause.
 type CauseDetail struct {
-	P95Seconds float64 `json:"p95_seconds"` // the recorded wait
+	P95Seconds     float64 `json:"p95_seconds"`                // the recorded wait
+	RestP95Seconds float64 `json:"rest_p95_seconds,omitempty"` // the same, less what each job waited for this cause
 
 	Outages *RecordedOutages `json:"outages,omitempty"`
 	Limit   *RecordedLimit   `json:"limit,omitempty"`
@@ -34,6 +35,15 @@ type RecordedLimit struct {
 
 	// OthersP95Seconds is the recorded wait without the jobs of the first name. It is nil unless that is a user with most of the waiting at the limit.
 	OthersP95Seconds *float64 `json:"others_p95_seconds,omitempty"`
+
+	Raised *RaisedLimit `json:"raised,omitempty"` // nil unless runs have confirmed the limit, and found a better one
+}
+
+// A RaisedLimit is a higher limit for each user, with the p95 waits that it would give.
+type RaisedLimit struct {
+	GPUs             float64 `json:"gpus"`
+	P95Seconds       float64 `json:"p95_seconds"`
+	OthersP95Seconds float64 `json:"others_p95_seconds"` // as in RecordedLimit
 }
 
 // HeldJobs describes those that waited while GPUs were free.

@@ -55,7 +55,7 @@ func (p *Peaks) Flag() string { return strings.Join(p.Pairs, ",") }
 
 // Remedy is an imperative clause.
 func (p *Peaks) Remedy() string {
-	return "let the " + p.Kind + "s borrow, which seem limited to " + p.String() + " GPUs"
+	return "let the " + p.Kind + "s borrow, whose GPUs seem limited to " + p.String()
 }
 
 // IsMostlyForNodes reports whether over half of the waiting was. w may be nil.
@@ -89,12 +89,13 @@ func (w *RecordedWaiting) Remedy() string {
 	return ""
 }
 
-// holdsFewJobs reports whether jobs waited with room, but the replay has two thirds of the p95 wait. Those were few then.
+// holdsFewJobs reports whether jobs waited with room, but two thirds of the p95 wait may stay without that. Those were few then.
 func (w *RecordedWaiting) holdsFewJobs() bool {
 	if w.Detail == nil || w.Detail.Held == nil || w.Detail.Held.Ceiling != nil || w.ReplayP95Seconds == nil {
 		return false
 	}
-	return 3**w.ReplayP95Seconds > 2*w.Detail.P95Seconds
+	_, rest := w.P95WithoutCause()
+	return 3*rest > 2*w.Detail.P95Seconds
 }
 
 // ProtectingLimit returns the limit of Detail if one user mainly waits at it, and the replay without it has a clearly
@@ -103,11 +104,22 @@ func (w *RecordedWaiting) ProtectingLimit() *RecordedLimit {
 	if w.Detail == nil || w.Detail.Limit == nil || w.Detail.Limit.OthersP95Seconds == nil || w.ReplayP95Seconds == nil {
 		return nil
 	}
-	const clearly, halfHour = 1.5, 1800
-	if *w.ReplayP95Seconds < float64(clearly**w.Detail.Limit.OthersP95Seconds)+halfHour {
+	if !w.Detail.Limit.HarmsOthers(*w.ReplayP95Seconds) {
 		return nil
 	}
 	return w.Detail.Limit
+}
+
+// HarmsOthers reports whether a p95 wait in seconds is clearly longer than OthersP95Seconds, which must not be nil.
+func (l *RecordedLimit) HarmsOthers(p95 float64) bool {
+	const clearly, halfHour = 1.5, 1800
+	return p95 >= float64(clearly**l.OthersP95Seconds)+halfHour
+}
+
+// P95WithoutCause returns the range of the p95 wait, in seconds, once OtherCause is gone. The replay lacks every cause but nodes,
+// so it is the low end. The high end keeps the recorded waiting for all other causes. Detail and ReplayP95Seconds must not be nil.
+func (w *RecordedWaiting) P95WithoutCause() (low, high float64) {
+	return *w.ReplayP95Seconds, max(*w.ReplayP95Seconds, w.Detail.RestP95Seconds)
 }
 
 // OtherRemedy is an imperative clause on OtherCause.

@@ -43,6 +43,8 @@ type Step struct {
 	Start     Start    `json:"start,omitempty"`
 	HasGangs  bool     `json:"has_gangs"` // some job has several pods
 	HasQuotas bool     `json:"has_quotas,omitempty"`
+	// LacksPendingJobs says that many jobs were pending when the log ended, so that its load is understated.
+	LacksPendingJobs bool `json:"lacks_pending_jobs,omitempty"`
 	// PoolsQueues says that the log names several queues, whose limits nobody has stated.
 	PoolsQueues bool `json:"pools_queues,omitempty"`
 	// Oversubscription is the highest ratio of an uplink, or 0 if no uplink can slow a job.
@@ -66,6 +68,9 @@ type Step struct {
 
 	// GainsAtOneSize is in the first step, if topology beats it, but not with one node fewer or more.
 	GainsAtOneSize bool `json:"gains_at_one_size,omitempty"`
+
+	// RaisedLimit is in the first step until RecordedWaiting takes it over.
+	RaisedLimit *RaisedLimit `json:"-"`
 
 	// MoreNodes is in the first step, if its jobs mainly lack GPUs and no change cures that.
 	MoreNodes *MoreNodes `json:"more_nodes,omitempty"`

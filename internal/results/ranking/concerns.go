@@ -119,11 +119,22 @@ func citesReplay(w *metrics.RecordedWaiting) bool {
 	return w.Detail != nil && w.OtherShare > 0.5 && w.ReplayP95Seconds != nil && *w.ReplayP95Seconds < clearShare*w.Detail.P95Seconds
 }
 
+// p95WithoutCause words RecordedWaiting.P95WithoutCause.
+func p95WithoutCause(w *metrics.RecordedWaiting) string {
+	low, high := w.P95WithoutCause()
+	if !FarApart(low, high) {
+		return "about " + tableprint.Rounded(high)
+	}
+	return text.Span([]float64{low, high}, tableprint.Rounded)
+}
+
 // RealCause is an imperative clause on the waiting of a log that a replay lacks. The two mean waits are in seconds.
 func RealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) string {
 	switch {
 	case waiting.InOrder:
 		return waiting.Remedy() + ": none in the log did, and the mean wait falls from " + tableprint.Rounded(recorded) + " to " + tableprint.Rounded(simulated)
+	case waiting.Peaks != nil && simulated >= clearShare*recorded: // the replay has other waiting in its place
+		return waiting.Remedy() + ": " + text.Number(100*waiting.CauseShare, 0) + "% of the real waiting was at those limits"
 	case waiting.Peaks != nil:
 		return waiting.Remedy() + ": without those limits, the mean wait of " + tableprint.Rounded(recorded) + " would be about " + tableprint.Rounded(simulated)
 	case waiting.QuotaShare > 0.5:
@@ -143,7 +154,7 @@ func OtherCause(waiting *metrics.RecordedWaiting) string {
 	stake := "only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
 	switch d := waiting.Detail; {
 	case citesReplay(waiting):
-		stake = "without such causes, the p95 wait of " + tableprint.Rounded(d.P95Seconds) + " would be about " + tableprint.Rounded(*waiting.ReplayP95Seconds)
+		stake = "without that cause, the p95 wait of " + tableprint.Rounded(d.P95Seconds) + " would be " + p95WithoutCause(waiting)
 	case d != nil:
 		stake = text.Number(100*waiting.CauseShare, 0) + "% of the real waiting was " + waiting.OtherCause.Words() + ", and " + text.Number(100*waiting.NodesShare, 0) + "% for nodes"
 	case waiting.NodesShare < 0.005:
@@ -159,8 +170,20 @@ func protectingLimitClause(waiting *metrics.RecordedWaiting, l *metrics.Recorded
 	if !citesReplay(waiting) {
 		return "keep the limit of " + l.Bound() + ", which mainly holds back user " + l.Names[0] + ": without it, the others' p95 wait of " + risk
 	}
+	if r := l.Raised; r != nil {
+		return "raise the limit at which user " + l.Names[0] + " waits from " + text.Trimmed(l.GPUs, 3) + " to " + text.Trimmed(r.GPUs, 3) + " GPUs: the p95 wait of " +
+			tableprint.Rounded(waiting.Detail.P95Seconds) + " would be about " + tableprint.Rounded(r.P95Seconds) + ", and that of the other users " + fromTo(*l.OthersP95Seconds, r.OthersP95Seconds)
+	}
 	return "raise the limit of " + l.Bound() + " in steps, and do not remove it: user " + l.Names[0] + " waits at it, which causes the p95 wait of " +
 		tableprint.Rounded(waiting.Detail.P95Seconds) + ", but without it the others' " + risk
+}
+
+// fromTo continues a clause on what a wait would be. The waits are in seconds.
+func fromTo(before, after float64) string {
+	if tableprint.Rounded(before) == tableprint.Rounded(after) {
+		return "still " + tableprint.Rounded(before)
+	}
+	return tableprint.Rounded(after) + " instead of " + tableprint.Rounded(before)
 }
 
 // BeforeBuying is a sentence for an answer on sizes, if the log matches poorly and its jobs did not mainly wait for nodes. Otherwise it is "".

@@ -43,9 +43,9 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 		{unclear, 4000, "Keep the scheduler: work finishes 10m late."},
 		{metrics.RecordedWaiting{NodesShare: 1, InOrder: true}, 3000, "Let jobs pass a blocked one, as backfill does: none in the log did, and the mean wait falls from 2.5h to 50m."},
 		{metrics.RecordedWaiting{Peaks: &metrics.Peaks{Kind: "account", Pairs: []string{"a=8"}}}, 4000,
-			"Let the accounts borrow, which seem limited to a=8 GPUs: without those limits, the mean wait of 2.5h would be about 1.1h."},
+			"Let the accounts borrow, whose GPUs seem limited to a=8: without those limits, the mean wait of 2.5h would be about 1.1h."},
 		{metrics.RecordedWaiting{QuotaShare: 0.9}, 1000, "Check the quotas, which may be smaller than stated: 90% of the real waiting was at them."},
-		{held(3000, 0.1), 4000, "Look up why the jobs of user a waited while GPUs were free: without such causes, the p95 wait of 2.5h would be about 50m."},
+		{held(3000, 0.1), 4000, "Look up why the jobs of user a waited while GPUs were free: without that cause, the p95 wait of 2.5h would be about 50m."},
 		{held(8000, 0.1), 4000, "Keep the scheduler: work finishes 10m late."},
 		{held(3000, 0.4), 4000, "Keep the scheduler: work finishes 10m late."},
 		{forNodes, 1000, "Look at the size of the cluster first: 70% of the real waiting was for lack of nodes."},
@@ -558,7 +558,7 @@ func TestRealWaitingForNodesLeadsOverATradeOff(t *testing.T) {
 func TestAnUnclearCauseNamesTheLargestOneWithWhatIsAtStake(t *testing.T) {
 	const remedy = "avoid outages like that of day 3, which took 2.0h with its drain: "
 	for replayed, want := range map[float64]string{
-		1800: remedy + "without such causes, the p95 wait of 2.0h would be about 30m",
+		1800: remedy + "without that cause, the p95 wait of 2.0h would be about 30m",
 		7000: remedy + "20% of the real waiting was for outages, and 30% for nodes",
 	} {
 		detail := &metrics.CauseDetail{P95Seconds: 7200, Outages: &metrics.RecordedOutages{Count: 1, Seconds: 7200, LongestDay: 3}}
@@ -624,7 +624,7 @@ func TestALimitThatProtectsTheOthersIsKept(t *testing.T) {
 	for replayed, want := range map[float64]string{
 		280000: "keep the limit of 32 GPUs, which mainly holds back user a: without it, the others' p95 wait of 2.0h could rise towards 3.2d",
 		90000:  "raise the limit of 32 GPUs in steps, and do not remove it: user a waits at it, which causes the p95 wait of 3.5d, but without it the others' 2.0h could rise towards 25h",
-		9000:   "review the limit of 32 GPUs at which 2 users waited: without such causes, the p95 wait of 3.5d would be about 2.5h",
+		9000:   "review the limit of 32 GPUs at which 2 users waited: without that cause, the p95 wait of 3.5d would be about 2.5h",
 	} {
 		limit := &metrics.RecordedLimit{Kind: "user", Names: []string{"a", "b"}, GPUs: 32, OthersP95Seconds: new(7200.0)}
 		waiting := &metrics.RecordedWaiting{OtherShare: 1, Detail: &metrics.CauseDetail{P95Seconds: 300000, Limit: limit}, ReplayP95Seconds: &replayed}
@@ -699,5 +699,37 @@ func TestAnyHeadlineWithoutAChangeNeedsOnePool(t *testing.T) {
 	today.Setup.Step.PoolsQueues = true
 	if got := besideKubernetes(today).steps.Headline()[0]; !strings.HasPrefix(got, "If the queues share one pool, work finishes 30m late") {
 		t.Error(got)
+	}
+}
+
+func TestTheWaitWithoutACauseReachesUpToTheRecordedRest(t *testing.T) {
+	for rest, want := range map[float64]string{0: "would be about 30m", 1850: "would be about 31m", 5400: "would be 30m to 1.5h"} {
+		detail := &metrics.CauseDetail{P95Seconds: 7200, RestP95Seconds: rest, Outages: &metrics.RecordedOutages{Count: 1}}
+		if got := OtherCause(&metrics.RecordedWaiting{OtherShare: 1, Detail: detail, ReplayP95Seconds: new(1800.0)}); !strings.HasSuffix(got, want) {
+			t.Error(got)
+		}
+	}
+}
+
+func TestPeaksPromiseNoWaitThatTheReplayDoesNotShorten(t *testing.T) {
+	waiting := &metrics.RecordedWaiting{CauseShare: 0.98, Peaks: &metrics.Peaks{Kind: "queue", Pairs: []string{"a=8"}}}
+	if got := RealCause(waiting, 3600, 3700); !strings.HasSuffix(got, "a=8: 98% of the real waiting was at those limits") {
+		t.Error(got)
+	}
+}
+
+// More nodes leave three fifths of the work delay, which is enough to lead only in an overload.
+func TestPendingJobsShowAnOverloadThatTheLogHides(t *testing.T) {
+	for lacksPendingJobs, want := range map[bool]concern{false: noConcern, true: tooFewGPUs} {
+		today, packed := withDelays("gang", metrics.DefaultStep, 7000, 4000), withDelays("gang", metrics.PackingStep, 6900, 2000)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 600000})
+		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
+		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 2, WorkDelaySeconds: 4200 * 60, JobDelaySeconds: 60000}
+		today.Setup.Step.LacksPendingJobs = lacksPendingJobs
+
+		steps := besideKubernetes(today, packed).steps
+		if steps.concern() != want || steps.Notes().Has(notice.Overloaded) != lacksPendingJobs || steps.StaysOverloaded() != lacksPendingJobs {
+			t.Errorf("with pending jobs (%v): %v, %v", lacksPendingJobs, steps.Headline(), steps.Notes())
+		}
 	}
 }

@@ -59,18 +59,37 @@ func (s *Steps) lacksGPUs() bool {
 }
 
 func (s *Steps) isOverloaded() bool {
-	return RunNotes(s.All[:1]).Only(notice.Overloaded).OfWeight(notice.MayReverse) != nil
+	return RunNotes(s.All[:1]).Only(notice.Overloaded).OfWeight(notice.MayReverse) != nil || s.hidesOverload()
 }
 
+// StaysOverloaded reports whether today's jobs lack GPUs and ask for more than the cluster has, and no row has a quarter less work delay.
+func (s *Steps) StaysOverloaded() bool {
+	isCured := s.Reached().amount(metrics.WorkDelay) < clearShare*s.All[0].amount(metrics.WorkDelay)
+	return s.BeginsAtToday() && s.isOverloaded() && s.waitsForGPUs() && !isCured
+}
+
+func (s *Steps) hidesOverload() bool {
+	return s.facts().LacksPendingJobs && HidesOverload(s.All[0].amount(metrics.WorkDelay)) && s.waitsForGPUs()
+}
+
+// HidesOverload reports whether a work delay in seconds shows an overload, in a log that ended with many pending jobs. Without
+// those, the jobs of a log never ask for much more than the cluster could run.
+func HidesOverload(workDelay float64) bool { return workDelay > 24*3600 }
+
 // nodesOutdoTheVerdict reports whether more nodes lengthen no delay and halve the work delay of any row, while the verdict is
-// a trade-off or leaves an overload. They beat most changes on any busy cluster, so a change that is a cure still leads.
+// a trade-off or leaves an overload. They beat most changes on any busy cluster, so a change that is a cure still leads. In an
+// overload a quarter is enough, since the backlog hides much of their gain.
 func (s *Steps) nodesOutdoTheVerdict() bool {
 	isNoCure := s.OffersOnlyATradeOff() || s.isOverloaded()
 	if !isNoCure || !s.moreNodesHelp(metrics.WorkDelay) {
 		return false
 	}
+	share := 0.5
+	if s.isOverloaded() {
+		share = clearShare
+	}
 	comesClose := func(row *Candidate) bool {
-		return row.amount(metrics.WorkDelay) < 2*s.delayOnMoreNodes(metrics.WorkDelay)
+		return share*row.amount(metrics.WorkDelay) < s.delayOnMoreNodes(metrics.WorkDelay)
 	}
 	return !slices.ContainsFunc(s.Rows(), comesClose) && s.delayOnMoreNodes(metrics.JobDelay) <= s.All[0].amount(metrics.JobDelay)
 }

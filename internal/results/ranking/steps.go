@@ -343,6 +343,9 @@ func (s *Steps) Notes() notice.List {
 			notes[i] = n.Weighing(notice.MayChange)
 		}
 	}
+	if s.hidesOverload() && !notes.Has(notice.Overloaded) {
+		notes.Add(notice.Doubt(notice.Overloaded, "The cluster is overloaded: many jobs were still pending when the log ended. They are left out, so real delays are longer."))
+	}
 	notes.Add(HoldNotes(lists.Distinct([]*Candidate{first, proposed}), first)...)
 
 	notes.Add(s.lossNotes()...)

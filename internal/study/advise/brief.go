@@ -114,7 +114,8 @@ func (a *Answer) leavesOverload() bool {
 		return false
 	}
 	isOverloaded := ranking.RunNotes([]*ranking.Candidate{a.whole.today().shown(false)}).Only(notice.Overloaded).OfWeight(notice.MayReverse) != nil
-	return isOverloaded && a.After.WorkDelay > 0.9*a.Before.WorkDelay
+	isOverloaded = isOverloaded || a.Warnings.Has(notice.PendingJobs) && ranking.HidesOverload(a.whole.today().value(metrics.WorkDelay))
+	return isOverloaded && a.whole.advised().value(metrics.WorkDelay) > 0.9*a.whole.today().value(metrics.WorkDelay)
 }
 
 // leavesOnlyNodes reports whether no setting helps jobs that wait long for GPUs, and no doubt about the log stands against that.

@@ -65,7 +65,7 @@ func adviceOnPairs(t *testing.T, hosts int) *Answer {
 
 func TestTheCauseOfWaitsThatNoTrialHasLeads(t *testing.T) {
 	a := adviceOnPairs(t, 4)
-	const want = "Look up why jobs waited while GPUs were free, as job job-23 did for 2.0h: without such causes, the p95 wait of 2.0h would be about 0s."
+	const want = "Look up why jobs waited while GPUs were free, as job job-23 did for 2.0h: without that cause, the p95 wait of 2.0h would be about 0s."
 	if headline := a.brief().Headline; !slices.Equal(headline, []string{want}) || a.Sentences[0] != want {
 		t.Errorf("the headline is %q, and the answer %q", headline, a.Sentences)
 	}

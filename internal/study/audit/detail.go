@@ -42,7 +42,29 @@ func (a *Audit) detail(s *sweep) *metrics.CauseDetail {
 	default:
 		d.Held = a.describeHeld(s)
 	}
+	d.RestP95Seconds = a.p95Without(d)
 	return d
+}
+
+// p95Without is the wait in seconds of the measured jobs, each less its waiting for what a detail names.
+func (a *Audit) p95Without(d *metrics.CauseDetail) float64 {
+	var sample stats.Sample
+	for i, j := range lists.Filter(a.log.Jobs, func(j Job) bool { return !j.Unmeasured }) {
+		wait, named := a.waits[i], 0.0
+		switch {
+		case d.Outages != nil:
+			named = wait.Outages + wait.backlog
+		case d.Limit != nil:
+			named = wait.UnstatedLimits()
+		case d.Held.Ceiling != nil: // the nodes were missing for the jobs without room too
+			named = wait.sum() - wait.Limits - wait.Outages
+		case d.Held.User == "" || d.Held.User == j.User:
+			named = wait.Held + wait.Unclear
+		}
+		sample.Add(int64(math.Round(wait.sum() - named)))
+	}
+	seconds, _ := sample.Quantile(95)
+	return float64(seconds)
 }
 
 // p95 is the wait of some measured jobs in seconds, or 0 if there are none.

@@ -185,3 +185,12 @@ func TestAnOutageOfTheFirstDayCountsIfItLastsForDays(t *testing.T) {
 		}
 	}
 }
+
+func TestTheWaitsOfOtherUsersStayWithoutTheNamedOne(t *testing.T) {
+	log := days(func(_ int, at float64) []Job {
+		return []Job{jobOf("a", 1, at, at+6, at+7), jobOf("b", 1, at, at+2, at+3), jobOf("c", 10, at+12, at+12, at+13)}
+	})
+	if d := Of(log).Detail; d.Held.User != "a" || d.P95Seconds != 6*hour || d.RestP95Seconds != 2*hour {
+		t.Errorf("%+v, %+v", d, d.Held)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -139,5 +140,34 @@ func TestAnExportOfActiveJobsIsCompleteFromItsFirstEnd(t *testing.T) {
 	}
 	if got := time.Duration(e.Base.Workload.CompleteFrom); got != 241*time.Hour {
 		t.Errorf("the log is complete from %v", got)
+	}
+}
+
+func TestOnlyAWholeArchiveKeepsItsFirstDays(t *testing.T) {
+	for lastHour, want := range map[int]time.Duration{600: 241 * time.Hour, 6000: 0} {
+		log := "; Version: 2.2\n"
+		addJob := func(submit, wait, run int) {
+			log += fmt.Sprintf("%d %d %d %d 8 -1 -1 8 -1 -1 1 1 1 -1 -1 -1 -1 -1\n", strings.Count(log, "\n"), 3600*submit, 3600*wait, 3600*run)
+		}
+		addJob(0, 240, 1)
+		for hour := 244; hour < lastHour; hour += 2 {
+			addJob(hour, 0, 1)
+		}
+		t.Chdir(t.TempDir())
+		if err := os.WriteFile("log.swf", []byte(log), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: log.swf}}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, _, err := (&study.Evaluator{Base: f}).Resolve(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		if got := time.Duration(completeFrom(s)); got != want {
+			t.Errorf("a log of %d hours is complete from %v", lastHour, got)
+		}
 	}
 }

@@ -98,7 +98,7 @@ func (p *Plan) beforeBuying() string {
 	const day = 24 * 3600
 	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
 	waiting := p.recordedWaiting()
-	simulationHasWaits := p.Record == nil || !p.Record.Pair("mean").TooShort()
+	simulationHasWaits := p.Record == nil || !p.Record.Pair("mean").TooShort() && p.Peaks() == nil
 	if waiting != nil && simulationHasWaits {
 		waiting.InOrder = false // then it has that order too, and those limits
 		if waiting.OtherCause == metrics.WaitedForLimits {
@@ -136,11 +136,6 @@ func (p *Plan) beforeBuying() string {
 	return ""
 }
 
-// LeadsWithKubeScheduler reports whether that fits the log better than the assumed scheduler, under which today misses the target.
-func (p *Plan) LeadsWithKubeScheduler() bool {
-	return p.steps != nil && p.Kind != Keep && p.steps.fitting != nil
-}
-
 // hasNoMainCause reports whether BeforeBuying only names the largest of several causes.
 func (p *Plan) hasNoMainCause() bool {
 	return p.recordedWaiting().Remedy() == "" && p.Peaks() == nil && !p.LeadsWithKubeScheduler()
@@ -161,7 +156,7 @@ func (p *Plan) afterRemedy() (outcome, condition string) {
 	if p.LeadsWithKubeScheduler() {
 		return "The rest is for backfill, since no --policy names the scheduler.", "Under backfill"
 	}
-	lacksWaiting := p.Record.IsAudited() && p.Record.Pair("mean").TooShort()
+	lacksWaiting := p.Record.IsAudited() && (p.Record.Pair("mean").TooShort() || p.Peaks() != nil)
 	if p.BeforeBuying == "" || !lacksWaiting || p.steps == nil {
 		return "", ""
 	}
@@ -175,7 +170,11 @@ func (p *Plan) afterRemedy() (outcome, condition string) {
 	case waiting.Remedy() == "" || waiting.ProtectingLimit() != nil:
 		return "", ""
 	case today != nil && today.Simulated != nil && p.steps.isMetBy(*today.Simulated):
-		return "Today's " + text.Count(p.Nodes.Today, "node") + " would then meet " + p.steps.target(p) + ".", "If that cause stays"
+		verb := "would"
+		if waiting.Detail != nil && !p.steps.isMetBy(waiting.Detail.RestP95Seconds) {
+			verb = "may"
+		}
+		return "Today's " + text.Count(p.Nodes.Today, "node") + " " + verb + " then meet " + p.steps.target(p) + ".", "If that cause stays"
 	}
 	return "If that cause stays, " + asClause(p.Decision), ""
 }
@@ -187,7 +186,7 @@ func (s *steps) isMetBy(seconds float64) bool {
 
 // Peaks returns those at which the queues or accounts of the log waited, if the simulation lacks that waiting. Otherwise it is nil.
 func (p *Plan) Peaks() *metrics.Peaks {
-	if p.steps == nil || p.Record == nil || !p.Record.Pair("mean").TooShort() {
+	if p.steps == nil || p.Record == nil || !p.Record.Pair("mean").TooShort() && !record.WaitedAtPeaks(p.steps.today) {
 		return nil
 	}
 	return record.PeaksOf(p.steps.today)

@@ -187,7 +187,7 @@ func TestThePeaksAtWhichQueuesWaitedComeBeforeMoreNodes(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if !strings.HasPrefix(p.BeforeBuying, "Before you buy, let the queues borrow, which seem limited to a=8, b=32 GPUs: without those limits, the mean wait of 40m would be about 0s") {
+	if !strings.HasPrefix(p.BeforeBuying, "Before you buy, let the queues borrow, whose GPUs seem limited to a=8, b=32: without those limits, the mean wait of 40m would be about 0s") {
 		t.Error(briefOf(t, p))
 	}
 	if second := p.brief().Headline[1]; second != "More nodes help only if those limits grow too." {
@@ -213,7 +213,7 @@ func TestARemedyThatMeetsTheTargetTakesThePlaceOfTheDecision(t *testing.T) {
 }
 
 // User a sends a burst each day, which runs two jobs at a time. Without that limit it would fill the cluster for hours.
-func TestAKeptLimitPromisesNothing(t *testing.T) {
+func TestALimitThatStaysPromisesNoTarget(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
 	for day := range 40 {
 		for job := range 12 {
@@ -227,7 +227,7 @@ func TestAKeptLimitPromisesNothing(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if headline := p.brief().Headline; !strings.Contains(headline[0], "in steps, and do not remove it") || headline[1] != p.Decision {
+	if headline := p.brief().Headline; !strings.Contains(headline[0], "Raise the limit at which user a waits from 16 to 24 GPUs") || headline[1] != p.Decision {
 		t.Error(headline)
 	}
 }

@@ -40,6 +40,9 @@ func ExceedsQuotas(s *scenario.Scenario) bool {
 	return above > share*all
 }
 
+// fewJobs is the most whose run is small enough to keep for the rest of the command.
+const fewJobs = 10_000
+
 // A Fit is a run of a scenario's first policy beside the recorded waits.
 type Fit struct {
 	log   Reference
@@ -50,7 +53,6 @@ type Fit struct {
 
 // FitOf makes one run. Its error is that of the run.
 func FitOf(ctx context.Context, s *scenario.Scenario) (Fit, error) {
-	const fewJobs = 10_000 // whose run is small enough to keep for the rest of the command
 	outcomes, err := study.Run(ctx, s.Config, study.Choices(s)[:1], study.Options{Tentative: true, IsKept: s.Config.NumJobs() <= fewJobs})
 	if err != nil {
 		return Fit{}, err

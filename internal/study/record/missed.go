@@ -10,13 +10,13 @@ import (
 
 // MissedWaiting says why the jobs of a scenario's log waited, for a run that matches it poorly. The notes have the same in words.
 // There is no summary if the cluster may be smaller, since the free GPUs may then not exist. Unless the run's mean wait is too
-// short, it lacks no cause, and only a lack of nodes is worth a summary. The p95 wait is in seconds, and may be nil.
+// short, or the jobs waited at peaks, it lacks no cause, and only a lack of nodes is worth a summary. The p95 wait is in seconds, and may be nil.
 func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*metrics.RecordedWaiting, notice.List) {
 	a := Audit(s)
 	if a == nil || !a.HasWaiting() {
 		return nil, nil
 	}
-	if waiting := a.Recorded(); !mean.TooShort() {
+	if waiting := a.Recorded(); !mean.TooShort() && !WaitedAtPeaks(s) {
 		if !waiting.IsMostlyForNodes() || mean.Recorded < Slack {
 			return nil, nil
 		}
@@ -31,6 +31,24 @@ func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*met
 	waiting := a.Recorded()
 	waiting.Peaks, waiting.ReplayP95Seconds = PeaksOf(s), simulatedP95
 	return waiting, notice.List{shares}
+}
+
+// WaitedAtPeaks reports whether most waiting of a log was at the peaks of its queues, which the scenario does not limit. A run can
+// still have waits of the same length for another cause, such as spread pods, and would advise to remove that.
+func WaitedAtPeaks(s *scenario.Scenario) bool {
+	if !HasWaits(s.Config) || PeaksOf(s) == nil {
+		return false
+	}
+	a := Audit(s)
+	return a != nil && a.MeanWait() > Slack && a.Recorded().IsAtLimits()
+}
+
+// UnstatedQuotas returns a poor match if the runs of a scenario are meant to have the recorded waits, and its jobs WaitedAtPeaks.
+func UnstatedQuotas(s *scenario.Scenario) notice.List {
+	if ReferenceOf(s).MeanWait() == 0 || !WaitedAtPeaks(s) {
+		return nil
+	}
+	return poorMatch("its jobs waited at limits, which this run lacks")
 }
 
 // RealP95 corrects a p95 wait in seconds, simulated on more nodes, as a plan does. today is the run of the scenario. The result is nil

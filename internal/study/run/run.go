@@ -21,6 +21,9 @@ import (
 func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.WhatIf) *report.Document {
 	d := study.Compare(s, outcomes)
 	mismatch := mismatchOf(s, outcomes, d)
+	if mismatch == nil && d.Steps != nil {
+		mismatch = record.UnstatedQuotas(s)
+	}
 	if whatIf != nil {
 		mismatch = record.ReferenceOf(s).Mismatch(nil) // other waits than the recorded ones are its point
 	}
@@ -37,6 +40,9 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	}
 	for i := range outcomes {
 		outcomes[i].Doubts.Add(mismatch...)
+	}
+	if whatIf == nil {
+		Warn(d, checkLead(s, d))
 	}
 	Warn(d, notice.Join(mismatch, whatIf.Notes()))
 	return d
@@ -58,6 +64,9 @@ func explainMissedWait(s *scenario.Scenario, d *report.Document) (notes notice.L
 	facts := first.Runs[0].Setup.Step
 	facts.MissedWaitSeconds = *recorded.Mean
 	facts.RecordedWaiting, notes = record.MissedWaiting(s, record.Pair{Recorded: *recorded.Mean, Predicted: first.Amount(record.MetricOf("mean"))}, record.WaitsOf(first.Runs[0]).P95())
+	if w := facts.RecordedWaiting; w != nil && w.ProtectingLimit() != nil {
+		w.ProtectingLimit().Raised = facts.RaisedLimit
+	}
 	return notes
 }
 
@@ -91,7 +100,7 @@ func mismatchOf(s *scenario.Scenario, outcomes []study.Outcome, d *report.Docume
 	case steps.IsConditional() && ofPolicy(s.Today().Policy) == nil:
 		better := ranking.SchedulerOf(s.Today().Policy)
 		mismatch[0].Text += "; " + better + " matches it"
-		mismatch[0] = mismatch[0].WithShort(resembles+"under %s.", better) // fits above the table
+		mismatch[0] = mismatch[0].WithShort("Poor match with the log under %s; %s matches it.", steps.All[0].Name, better) // fits above the table
 	case matchesWithChange && proposed.Step() == metrics.PackingStep:
 		mismatch[0].Text += "; with packing it matches, so check first whether that is on"
 		mismatch[0] = mismatch[0].WithShort(resembles + "with packing: check first whether it is on.")
@@ -127,6 +136,9 @@ func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	}
 
 	findings := notice.List(d.Findings)
+	if refuted := findings.Only(leadInReplayOnly).Sentences(); refuted != nil {
+		a.Brief.Headline, a.Brief.Reasons = refuted, slices.Concat([]string{"The replay alone gives this ranking."}, a.Brief.Headline, a.Brief.Reasons)
+	}
 	if d.Steps == nil { // the range comes before the figure of one start
 		a.Brief.Headline = slices.Concat(findings.Only(notice.OtherStart).Sentences(), a.Brief.Headline)
 	}

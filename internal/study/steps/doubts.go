@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // SettleDoubts makes the runs that only the comparison of some outcomes of Run calls for, and stores what they show
@@ -48,7 +49,29 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	if err := addMoreNodes(ctx, s, compared, firstStepOf(owner), opts); err != nil {
 		return err
 	}
+	if err := tryHigherLimit(ctx, s, compared); err != nil {
+		return err
+	}
 	return addProbes(ctx, s, compared, opts)
+}
+
+// tryHigherLimit gives the first step of a small log the result of record.TryHigherLimit.
+func tryHigherLimit(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps) error {
+	if s.Config.NumJobs() > quickJobs {
+		return nil
+	}
+	first := compared.All[0]
+	mean := record.Pair{Recorded: record.ReferenceOf(s).MeanWait(), Predicted: first.Amount(record.MetricOf("mean"))}
+	if !mean.TooShort() {
+		return nil
+	}
+
+	waiting, _ := record.MissedWaiting(s, mean, record.WaitsOf(first.Runs[0]).P95())
+	err := record.TryHigherLimit(ctx, s, s.Today().Policy, waiting)
+	if waiting != nil && waiting.ProtectingLimit() != nil {
+		first.Runs[0].Setup.Step.RaisedLimit = waiting.ProtectingLimit().Raised
+	}
+	return err
 }
 
 // replayWhatIfs gives some policies the later replays that they have skipped, since one alone can lead by chance.

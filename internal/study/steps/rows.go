@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -183,6 +184,7 @@ func asStep(setup *metrics.Setup, s *scenario.Scenario, name metrics.StepName, s
 	setup = setup.AsStep(name, s.Config, s.Oversubscription)
 	setup.Step.Start = start
 	setup.Step.HasQuotas = advise.HasQuotas(s)
+	setup.Step.LacksPendingJobs = s.Warnings.Has(notice.PendingJobs)
 	if s.Racks.IsGuessed {
 		setup.Step.GuessedUplinks = &metrics.Uplinks{Oversubscription: s.Racks.Oversubscription, Field: s.Racks.Field()}
 	}

@@ -39,13 +39,18 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if err != nil {
 		return nil, err
 	}
+	mismatch := p.mismatchOf(s)
 	if today := s.runOfToday(); today != nil {
 		s.Today = new(*s.Today) // the plan keeps its own
 		s.Today.Metrics = today.Metrics
-		s.Today.MatchesRecord = p.log.MeanWait() > 0 && s.mismatch(p.log) == nil
+		s.Today.MatchesRecord = p.log.MeanWait() > 0 && mismatch == nil
 	}
-	if mismatch := s.mismatch(p.log); mismatch != nil {
-		s.Warnings.Add(append(mismatch, p.explainMissedWait(s)...)...)
+	if mismatch != nil {
+		causes, err := p.explainMissedWait(ctx, s)
+		if err != nil {
+			return nil, err
+		}
+		s.Warnings.Add(append(mismatch, causes...)...)
 	}
 	for _, check := range []func(context.Context, *Sweep) (notice.List, error){p.checkToday, p.checkLargest} {
 		notes, err := check(ctx, s)

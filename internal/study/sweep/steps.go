@@ -156,7 +156,8 @@ func (f *Finding) tableSentences() (sentences []string) {
 		}
 	}
 	if f.sizes != nil {
-		return slices.Insert(sentences, 1, slices.Concat(f.effectUnderBatch(), f.otherProposals())...)
+		sentences = slices.Insert(sentences, 1, slices.Concat(f.effectUnderBatch(), f.otherProposals())...)
+		return append(f.overloadSentence(), sentences...)
 	}
 
 	if growth := f.effectOfDemand(); growth != nil {
@@ -167,6 +168,23 @@ func (f *Finding) tableSentences() (sentences []string) {
 		return slices.Insert(sentences, 0, "With "+f.settingsOf([]stepLine{central})+", "+central.whole.Proposal()+".")
 	}
 	return sentences
+}
+
+// overloadSentence leads a sweep of sizes alone, if the change that it would propose only decides who waits. Otherwise it is nil.
+func (f *Finding) overloadSentence() []string {
+	g, central, largest := f.grid, f.centralSteps(), f.steps[0]
+	for _, l := range f.steps {
+		if l.All[0].Amount("gpus.capacity") > largest.All[0].Amount("gpus.capacity") {
+			largest = l
+		}
+	}
+	variesOnlySize := len(g.except(g.policyAxis())) == 1
+	wouldLeadWithChange := central.whole.NeedsChange() && !central.whole.OffersOnlyATradeOff()
+	if !variesOnlySize || !wouldLeadWithChange || !central.whole.StaysOverloaded() || !largest.All[0].HasFarLowerMean(central.All[0]) {
+		return nil
+	}
+	return []string{"The cluster is overloaded, so more nodes are the largest lever: work finishes " + ranking.WorkDelayOf(central.All[0]) +
+		" late, or " + ranking.WorkDelayOf(largest.All[0]) + " with " + f.settingsOf([]stepLine{largest}) + "."}
 }
 
 // effectOfDemand gives the delay of each scheduler that the site may run, if the sweep varies nothing else but the demand. Otherwise it is nil.

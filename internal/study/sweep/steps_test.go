@@ -380,3 +380,32 @@ func TestTheAnswerForSlurmHasTheWaitThatTheLogLeaves(t *testing.T) {
   workload: {trace: log.csv, logged: {policyFromFlag: true}}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If you run Slurm, on 3 nodes, the real p95 wait of 2.0h would be 60m to 1.2h.")
 }
+
+// A heavy user asks for more than the node has. Fair share lets the light user's jobs pass, and the work waits as long.
+func TestASweepOfAnOverloadedClusterLeadsWithNodes(t *testing.T) {
+	log := "submit_seconds,duration_seconds,gpus,tenant\n"
+	for day := range 20 {
+		log += strings.Repeat(fmt.Sprintf("%d,14400,8,heavy\n", day*86400), 7)
+		log += strings.Repeat(fmt.Sprintf("%d,60,8,light\n", day*86400+1000), 6)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
+  workload: {trace: log.csv, start: empty}}`
+	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2"), "The cluster is overloaded, so more nodes are the largest lever: work finishes 2.1d late")
+}
+
+func TestASweepSaysThatEverySizeHasTodaysBacklog(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n0,20,64,0\n1,6,64,19\n1,6,64,25\n1,6,64,31\n20,1,8,18\n100,1,8,0\n"
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill], cluster: {synthetic: {hosts: 8, gpus: 8}},
+  workload: {trace: log.csv, completeFrom: 10h, logged: {}}}`
+	wantInBrief(t, briefOfSteps(t, site, "nodes=8,10"), "Every size begins with today's backlog.")
+}

@@ -1,0 +1,116 @@
+package record
+
+import (
+	"context"
+	"math"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// limitFactors are the multiples of a user's limit that TryHigherLimit runs, in rising order.
+var limitFactors = []float64{1.5, 2, 3}
+
+// TryHigherLimit looks for a better value of the GPU limit that causes a small log's p95 wait, but protects the other users.
+// It sets Raised of that limit if it finds one. label is today's policy, and waiting may be nil. The error is that of a run.
+func TryHigherLimit(ctx context.Context, s *scenario.Scenario, label string, waiting *metrics.RecordedWaiting) error {
+	if waiting == nil || s.StatesLimits() || s.Config.NumJobs() > fewJobs {
+		return nil
+	}
+	limit := waiting.ProtectingLimit()
+	if limit == nil || limit.GPUs == 0 {
+		return nil
+	}
+
+	// 1. The limit is a guess, so a run with it must have the recorded p95 wait.
+	recorded := waiting.Detail.P95Seconds
+	today, err := runWithLimit(ctx, s, label, limit.Names, limit.GPUs)
+	if today == nil || MatchOf(Error([]Pair{{recorded, today.P95Seconds}})) == Poor {
+		return err
+	}
+
+	// 2. Take the first higher limit that clearly shortens that wait. Go further while that holds, and the others are not harmed.
+	best := recorded
+	clusterGPUs := float64(scenario.InService(s.Config).Total()[topology.GPU]) / topology.Milli
+	for _, factor := range limitFactors {
+		gpus := math.Ceil(factor * limit.GPUs)
+		if gpus >= clusterGPUs {
+			break
+		}
+		raised, err := runWithLimit(ctx, s, label, limit.Names, gpus)
+		if raised == nil {
+			return err
+		}
+
+		// The record corrects both waits, but never in favour of the change.
+		raised.OthersP95Seconds = *limit.OthersP95Seconds + max(0, raised.OthersP95Seconds-today.OthersP95Seconds)
+		raised.P95Seconds *= max(1, recorded/max(1, today.P95Seconds))
+		if limit.Raised != nil && limit.HarmsOthers(raised.OthersP95Seconds) {
+			break
+		}
+		if (Pair{best, raised.P95Seconds}).TooShort() {
+			limit.Raised, best = raised, raised.P95Seconds
+		}
+	}
+	return nil
+}
+
+// runWithLimit gives each of some users a queue with a quota, and returns the simulated waits. The others are all but the
+// first user. The result is nil if the scenario cannot have such queues.
+func runWithLimit(ctx context.Context, s *scenario.Scenario, label string, users []string, gpus float64) (*metrics.RaisedLimit, error) {
+	p := Proposal{grouping: byUser(s), groups: users, hasOthers: true}
+	for _, user := range users {
+		p.Quotas = append(p.Quotas, Quota{p.kind, user, gpus})
+	}
+	overrides, err := p.overrides(s.Parsed(), s)
+	if err != nil {
+		return nil, err
+	}
+	f, err := s.Parsed().With(overrides...)
+	if err != nil {
+		return nil, err
+	}
+	limited, invalid := s.WithFile(f)
+	if invalid != nil { // a user's name may be no name of a queue
+		return nil, nil
+	}
+	limited.SetPolicies(s.Policies)
+	if err := limited.Select([]string{label}); err != nil {
+		return nil, err
+	}
+
+	outcomes, err := study.Run(ctx, limited.Config, study.Choices(limited), study.Options{OnlyDelays: true, IsKept: true})
+	if err != nil {
+		return nil, err
+	}
+	var all, others []float64
+	for _, job := range samplesOf(outcomes[0].Result) {
+		if job.simulated < 0 {
+			return nil, nil
+		}
+		all = append(all, job.simulated)
+		if workload.UserOf(limited.Config.Template(job.job)) != users[0] {
+			others = append(others, job.simulated)
+		}
+	}
+	if others == nil {
+		return nil, nil
+	}
+	return &metrics.RaisedLimit{GPUs: gpus, P95Seconds: Statistic("p95", all), OthersP95Seconds: Statistic("p95", others)}, nil
+}
+
+// byUser groups jobs as workload.UserOf does, which takes the tenant in a log without users.
+func byUser(s *scenario.Scenario) grouping {
+	g := grouping{kind: "user", of: workload.UserOf, selector: byAccount.selector}
+	for j := range s.Config.DistinctTemplates() {
+		if j.User != "" {
+			g.selector = func(name string) file.JobSelector { return file.JobSelector{User: name} }
+			break
+		}
+	}
+	return g
+}

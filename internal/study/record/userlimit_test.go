@@ -1,0 +1,47 @@
+package record
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// Each day, user a sends twelve jobs of five nodes and two hours, which run two at a time. User b needs some nodes an hour later.
+func TestAHigherLimitStopsBeforeItHarmsTheOthers(t *testing.T) {
+	for name, c := range map[string]struct {
+		gpusOfOthers int
+		recordedP95  float64
+		want         *metrics.RaisedLimit
+	}{
+		"room for three times":    {80, 36000, &metrics.RaisedLimit{GPUs: 240, P95Seconds: 7200}},
+		"room for twice":          {160, 36000, &metrics.RaisedLimit{GPUs: 160, P95Seconds: 14400}},
+		"the log has other waits": {80, 360000, nil},
+	} {
+		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
+		for day := range 20 {
+			for job := range 12 {
+				log += fmt.Sprintf("%d,2,40,%d,a\n", 24*day, 7200*(job/2))
+			}
+			log += fmt.Sprintf("%d,1,%d,0,b\n", 24*day+1, c.gpusOfOthers)
+		}
+		limit := &metrics.RecordedLimit{Kind: "user", Names: []string{"a"}, GPUs: 80, OthersP95Seconds: new(0.0)}
+		waiting := &metrics.RecordedWaiting{Detail: &metrics.CauseDetail{P95Seconds: c.recordedP95, Limit: limit}, ReplayP95Seconds: new(7200.0)}
+
+		if err := TryHigherLimit(t.Context(), onFortyNodes(t, log, ""), "backfill", waiting); err != nil {
+			t.Fatal(err)
+		}
+		if got := limit.Raised; (got == nil) != (c.want == nil) || got != nil && *got != *c.want {
+			t.Errorf("%s: got %+v, want %+v", name, got, c.want)
+		}
+	}
+}
+
+func TestWaitingAtPeaksIsAMismatchWhateverTheRunGives(t *testing.T) {
+	const largeJob = "%[1]d,1,64,0,b\n"
+	for waitSeconds, want := range map[int]bool{7200: true, 0: false} {
+		if got := UnstatedQuotas(daily(t, twoJobs(waitSeconds)+largeJob, "")); (got != nil) != want {
+			t.Errorf("with a wait of %d s: %v", waitSeconds, got)
+		}
+	}
+}

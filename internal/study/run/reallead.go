@@ -1,0 +1,50 @@
+package run
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/report"
+)
+
+// leadInReplayOnly leads the brief of a ranking.
+const leadInReplayOnly notice.Code = "lead-in-replay-only"
+
+// checkLead serves a ranking of today's scheduler and others. The model of today's can wait longer than the site does, and
+// another policy then leads without beating the site. The note says so if that holds for all of the best but today's.
+func checkLead(s *scenario.Scenario, d *report.Document) notice.List {
+	recorded := record.ReferenceOf(s).MeanWait()
+	if d.Steps != nil || d.Finding == nil || !s.Today().IsKnown() || recorded < record.Slack {
+		return nil
+	}
+	candidates := ranking.ByPolicy(d.Runs)
+	named := func(label string) *ranking.Candidate {
+		return lists.Find(candidates, func(c *ranking.Candidate) bool { return c.Name == label })
+	}
+	today := named(s.Today().Policy)
+	if today == nil && s.Today().Policy == scenario.Batch {
+		today = named("slurm")
+	}
+	if today == nil {
+		return nil
+	}
+
+	// A lead in the work delay does not show in the mean wait, so the record cannot refute it.
+	meanWait := func(c *ranking.Candidate) float64 { return c.Amount(record.MetricOf("mean")) }
+	isRefuted := func(c ranking.Candidate) bool {
+		leadsByJobsAlone := meanWait(&c) < meanWait(today) && c.Amount(metrics.WorkDelay) >= today.Amount(metrics.WorkDelay)
+		return leadsByJobsAlone && meanWait(&c) >= recorded
+	}
+	rivals := lists.Filter(candidates, func(c ranking.Candidate) bool { return c.Name != today.Name && slices.Contains(d.Finding.Best, c.Name) })
+	if len(rivals) == 0 || len(lists.Filter(rivals, isRefuted)) < len(rivals) || !ranking.FarApart(today.Amount(metrics.JobDelay), rivals[0].Amount(metrics.JobDelay)) {
+		return nil
+	}
+	return notice.List{notice.Doubt(leadInReplayOnly, "Keep %s: %s leads only in the replay. Its mean wait is %s, and the real one was %s.",
+		today.Name, rivals[0].Name, tableprint.Rounded(meanWait(&rivals[0])), tableprint.Rounded(recorded))}
+}
