@@ -68,6 +68,7 @@ func (r *reading) concludeCoverage() error {
 // the jobs that had not ended by a date, so the log is complete from its earliest end on.
 type logStart struct {
 	submits           []int64
+	runs              []coverage.Run
 	firstEnd, lastEnd int64
 }
 
@@ -79,4 +80,4 @@ func (l *logStart) addEnd(end int64) {
 }
 
 // isCut reports whether jobs are missing before the earliest end. A lull of under six hours is common in a complete log.
-func (l *logStart) isCut() bool { return coverage.IsCut(l.submits, l.firstEnd, 6*time.Hour) }
+func (l *logStart) isCut() bool { return coverage.IsCut(l.submits, l.runs, l.firstEnd, 6*time.Hour) }
