@@ -123,7 +123,7 @@ func TestWaitingAtAStatedQuotaIsNoOtherCause(t *testing.T) {
 	}
 }
 
-// Eight jobs of the whole cluster arrive in an outage of two hours, and then run one after the other.
+// Eight jobs of the whole cluster arrive in an outage of two hours, and then run one after the other. Most of that queue is no backlog of the outage.
 func TestTheBacklogCountsWithItsOutage(t *testing.T) {
 	var jobs []Job
 	for i := range 8 {
@@ -133,7 +133,7 @@ func TestTheBacklogCountsWithItsOutage(t *testing.T) {
 	log.Outages = []Outage{{0, 2 * hour}}
 
 	a := Of(log)
-	if got := a.Shares(); got != "61% of the real waiting was for the backlog after outages, 35% for outages." {
+	if got := a.Shares(); got != "37% of the real waiting was for nodes, 35% for outages, 28% for the backlog after outages." {
 		t.Error(got)
 	}
 	if w := a.Recorded(); w.OtherCause != metrics.WaitedForOutages || w.IsMostlyForNodes() || w.NodesShare == 0 || a.Waiting.Nodes < 0.6 {

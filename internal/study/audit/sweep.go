@@ -53,21 +53,22 @@ type sweep struct {
 	groups      []*group
 	cluster     group
 	outages     []Outage
+	gpus        int64   // milli-GPU of the cluster
 	full        int64   // milli-GPU beyond which a job is blocked
 	first, last float64 // submission
 	seenFrom    float64 // before this time, jobs that the log lacks may have had the GPUs
 
 	usualQueue float64 // the mean number of waiting jobs
 
-	waiting    []*job // by their start
-	hasBacklog bool   // the queue has been longer than usual since an outage
-	byPeriod   [numPeriods]Causes
-	peaks      [numPeriods]int64 // milli-GPU in use
+	waiting  []*job  // by their start
+	lostWork float64 // milli-GPU x seconds, in the outages since which the queue has been longer than usual
+	byPeriod [numPeriods]Causes
+	peaks    [numPeriods]int64 // milli-GPU in use
 }
 
 func newSweep(log Log) *sweep {
 	s := &sweep{jobs: make([]job, len(log.Jobs)), events: make([]event, 0, 3*len(log.Jobs)), outages: log.Outages, first: math.Inf(1)}
-	s.full = fullAt(log.GPUs)
+	s.gpus, s.full = log.GPUs, fullAt(log.GPUs)
 	models := map[string]*model{}
 	for name, gpus := range log.ByModel {
 		models[name] = &model{full: fullAt(gpus)}
@@ -131,7 +132,7 @@ func (s *sweep) run() {
 	for i := range s.jobs {
 		s.jobs[i] = job{Job: s.jobs[i].Job, groups: s.jobs[i].groups, model: s.jobs[i].model}
 	}
-	s.byPeriod, s.hasBacklog = [numPeriods]Causes{}, false
+	s.byPeriod, s.lostWork = [numPeriods]Causes{}, 0
 	now, period, outages := s.first, 0, s.outages
 	for _, e := range s.events {
 		for now < min(e.time, s.last) {
@@ -139,9 +140,12 @@ func (s *sweep) run() {
 				period++
 			}
 			for len(outages) > 0 && outages[0].To <= now {
-				outages, s.hasBacklog = outages[1:], true
+				s.lostWork += float64((outages[0].To - outages[0].From) * float64(s.gpus))
+				outages = outages[1:]
 			}
-			s.hasBacklog = s.hasBacklog && now >= s.seenFrom && float64(len(s.waiting)) > s.usualQueue
+			if now < s.seenFrom || float64(len(s.waiting)) <= s.usualQueue {
+				s.lostWork = 0
+			}
 			to := min(e.time, s.edge(period+1))
 			s.peaks[period] = max(s.peaks[period], s.cluster.used.gpus)
 			s.explain(now, to, period, outages)
@@ -170,6 +174,7 @@ func (s *sweep) explain(from, to float64, period int, outages []Outage) {
 	if at := slices.IndexFunc(s.waiting, func(j *job) bool { return s.isBlocked(j) && j.limitedBy() == nil }); at >= 0 {
 		nextBlocked = s.waiting[at].Start
 	}
+	ofBacklog := s.backlogShare()
 	for _, j := range s.waiting {
 		if j.Unmeasured {
 			continue
@@ -202,8 +207,21 @@ func (s *sweep) explain(from, to float64, period int, outages []Outage) {
 		case nextBlocked <= j.Start:
 			nodesFrom = min(outageFrom, max(from, nextBlocked-requested))
 		}
-		s.charge(j, period, Causes{Held: nodesFrom - from, Nodes: outageFrom - nodesFrom, Outages: to - outageFrom})
+		forNodes := outageFrom - nodesFrom
+		s.charge(j, period, Causes{Held: nodesFrom - from, Nodes: forNodes, Outages: to - outageFrom, backlog: forNodes * ofBacklog})
 	}
+}
+
+// backlogShare is the part of the queue that outages have left. They add no more work to it than the cluster could have done in them.
+func (s *sweep) backlogShare() float64 {
+	if s.lostWork == 0 {
+		return 0
+	}
+	var work float64
+	for _, j := range s.waiting {
+		work += float64(float64(j.GPUs) * (j.End - j.Start))
+	}
+	return s.lostWork / max(s.lostWork, work)
 }
 
 // charge adds the seconds of a stretch, of which the held ones come first.
@@ -221,9 +239,6 @@ func (s *sweep) charge(j *job, period int, seconds Causes) {
 	}
 	if seconds.sum() > seconds.Held {
 		j.heldFor = 0
-	}
-	if s.hasBacklog {
-		seconds.backlog = seconds.Nodes
 	}
 	j.waited.add(seconds, 1)
 	s.byPeriod[period].add(seconds, 1)

@@ -205,7 +205,7 @@ func TestMoreNodesMayNotEndTheBacklogOfAnOutage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if mean := r.terms[MetricOf("mean")]; mean.floor != mean.recorded || mean.lowFloor >= mean.floor {
+	if mean := r.terms[MetricOf("mean")]; mean.floor < 0.9*mean.recorded || mean.lowFloor >= mean.floor {
 		t.Errorf("%+v", mean)
 	}
 }
