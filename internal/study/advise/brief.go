@@ -74,10 +74,7 @@ func (a *Answer) brief() *answer.Brief {
 	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
 		b.Headline = append(b.Headline, dropped)
 	}
-	if other := a.OfKubeScheduler(); other != "" {
-		b.Reasons = slices.Insert(b.Reasons, 0, "Under backfill: "+a.shortVerdict())
-		b.Headline = []string{other, "The rest is for backfill, since no --policy names the scheduler."}
-	} else if a.leavesOverload() {
+	if a.leavesOverload() {
 		b.Headline = slices.Insert(b.Headline, 0, "The cluster is overloaded, so more nodes are the largest lever.")
 	}
 	if a.Verdict == Change && a.refuted != nil && a.refuted.after.shown(false).HasFarLowerMean(a.refuted.before.shown(false)) { // it may be the larger lever

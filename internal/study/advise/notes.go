@@ -30,7 +30,7 @@ const TradeOffNote notice.Code = "trade-off"
 
 // check decides the notes of a search that has ended. limits are those of record.LimitsOf.
 func (a *Answer) check(limits notice.List) notice.List {
-	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), limits, a.fitting, a.realCauseNotes(), a.recordNotes(), a.evidenceNotes(),
+	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), limits, a.fitting.notes(), a.realCauseNotes(), a.recordNotes(), a.evidenceNotes(),
 		a.stepNotes(), a.startNotes(), a.tradeOffNotes(), a.smallGainNotes(), a.untriedNotes())
 }
 

@@ -40,7 +40,11 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 		shown.Title = ""
 		part.Tables = []answer.Table{shown}
 	}
-	return &answer.Answer{Parts: []answer.Part{part}, Brief: brief, Findings: a.Findings, Assumptions: a.Assumptions, Warnings: a.Warnings}
+	findings := a.Findings
+	if brief != nil && a.fitting != nil && a.Verdict != Doubtful && a.Verdict != Unranked {
+		brief, findings = a.kubeSchedulerBrief()
+	}
+	return &answer.Answer{Parts: []answer.Part{part}, Brief: brief, Findings: findings, Assumptions: a.Assumptions, Warnings: a.Warnings}
 }
 
 func losersGrid(losers []Loser) tableprint.Grid {

@@ -5,19 +5,23 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// KubeScheduler is the policy of which a note with the code notice.FittingScheduler speaks.
+// KubeScheduler is the policy of a KubeFit.
 const KubeScheduler = "per-pod"
 
-// SchedulerNotes serves a small log whose scheduler nobody has named, and whose waits the assumed one lacks. If kube-scheduler has
-// them, what looks like a hold may be its spreading of pods. The waits choose no scheduler, so the note is a condition.
-// The error is that of a run.
-func SchedulerNotes(ctx context.Context, logged *scenario.Scenario) (notice.List, error) {
+// A KubeFit has the runs of a log under kube-scheduler, as it is and with packing.
+type KubeFit struct{ spread, packed *metrics.Run }
+
+// FitKubeScheduler serves a small log whose scheduler nobody has named, and whose waits the assumed one lacks. If kube-scheduler has
+// them, what looks like a hold may be its spreading of pods. Otherwise the result is nil. The error is that of a run.
+func FitKubeScheduler(ctx context.Context, logged *scenario.Scenario) (*KubeFit, error) {
 	isAssumed := logged.Warnings.Has(notice.UsualPolicy) && !HasQuotas(logged)
 	if !isAssumed || !record.HasWaits(logged.Config) || logged.Config.NumJobs() > fewJobs || record.PeaksOf(logged) != nil {
 		return nil, nil
@@ -61,14 +65,42 @@ func SchedulerNotes(ctx context.Context, logged *scenario.Scenario) (notice.List
 	if after >= 0.75*before {
 		return nil, nil
 	}
-	return notice.List{notice.Doubt(notice.FittingScheduler, "if you run kube-scheduler, which fits the log, first pack pods: work finishes %s late instead of %s",
-		tableprint.Rounded(after), tableprint.Rounded(before))}, nil
+	return &KubeFit{spread, packed}, nil
 }
 
-// OfKubeScheduler returns the sentence of SchedulerNotes, or "".
+// Sentence advises packing. The waits choose no scheduler, so it has a condition.
+func (k *KubeFit) Sentence() string {
+	before, _ := k.spread.Metrics.Get(metrics.WorkDelay)
+	after, _ := k.packed.Metrics.Get(metrics.WorkDelay)
+	return "If you run kube-scheduler, which fits the log, first pack pods: work finishes " + tableprint.Rounded(after) + " late instead of " + tableprint.Rounded(before) + "."
+}
+
+// notes returns nil for nil.
+func (k *KubeFit) notes() notice.List {
+	if k == nil {
+		return nil
+	}
+	return notice.List{notice.Doubt(notice.FittingScheduler, "%s", k.Sentence())}
+}
+
+// OfKubeScheduler returns the Sentence of the log's KubeFit, or "".
 func (a *Answer) OfKubeScheduler() string {
 	if a.fitting == nil {
 		return ""
 	}
-	return a.fitting.Sentences()[0]
+	return a.fitting.Sentence()
+}
+
+// kubeSchedulerBrief shows the runs of which the headline speaks. The doubts about the assumed scheduler's match are none about them.
+func (a *Answer) kubeSchedulerBrief() (*answer.Brief, notice.Findings) {
+	b := &answer.Brief{Subject: "Tried packing under kube-scheduler.", Headline: []string{a.fitting.Sentence()}, KeepsLeadShort: true}
+	if a.Log != nil {
+		b.Subject = a.Log.String() + "."
+	}
+	rowOf := func(name string, run *metrics.Run) ranking.Row {
+		return ranking.Row{Labels: []string{name}, Candidate: &ranking.Candidate{Name: name, Runs: []*metrics.Run{run}}}
+	}
+	b.Table, b.Legend = ranking.BriefTable([]string{""}, []ranking.Row{rowOf("kube-scheduler", a.fitting.spread), rowOf("+ packing", a.fitting.packed)})
+	b.Reasons = []string{"No --policy names the scheduler. Under backfill, which is assumed then: " + a.shortVerdict()}
+	return b, notice.Findings(notice.List(a.Findings).Without(realCause, notice.PoorMatch, notice.UnexplainedWaits, notice.UsualPolicy))
 }

@@ -29,8 +29,9 @@ func TestKubeSchedulerIsNamedIfOnlyItHasTheRecordedWaits(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		notes, err := SchedulerNotes(t.Context(), s)
-		if got := strings.Join(notes.Strings(), ""); err != nil || strings.Contains(got, "first pack pods: work finishes 0s late") != c.want {
+		fit, err := FitKubeScheduler(t.Context(), s)
+		a := &Answer{fitting: fit}
+		if got := a.OfKubeScheduler(); err != nil || strings.Contains(got, "first pack pods: work finishes 0s late") != c.want {
 			t.Errorf("%+v: %q, %v", c, got, err)
 		}
 	}

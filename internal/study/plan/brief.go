@@ -111,7 +111,7 @@ func (p *Plan) beforeBuying() string {
 	case buys && p.steps != nil && p.steps.today.TraceFormat != "" && p.Input.Seconds < day:
 		return "Before you buy, get a log of some weeks: this one lacks even a whole day."
 	case p.LeadsWithKubeScheduler():
-		return p.steps.fitting.Sentences()[0]
+		return p.steps.fitting.Sentence()
 	case p.restsOnStart():
 		other := p.steps.asIs.result.OtherStart
 		return fmt.Sprintf("Before you change or buy anything, get a log that begins weeks earlier: after %s start, %s would do as they are.",

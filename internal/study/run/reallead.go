@@ -13,8 +13,28 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// leadInReplayOnly leads the brief of a ranking.
-const leadInReplayOnly notice.Code = "lead-in-replay-only"
+// This file checks a ranking of policies against the log. Its notes lead the brief, since they matter more than the ranking.
+
+const (
+	leadInReplayOnly notice.Code = "lead-in-replay-only"
+	realCause        notice.Code = "real-cause"
+)
+
+// checkCause names the main cause of the recorded waiting, for a ranking in which no policy has such waits.
+func checkCause(s *scenario.Scenario, d *report.Document) notice.List {
+	if d.Steps != nil || d.Finding == nil || len(d.Runs) < 2 || len(d.Finding.Best) == 0 {
+		return nil
+	}
+	best := lists.Find(d.Runs, func(r *report.Run) bool { return r.Policy == d.Finding.Best[0] })
+	simulated, _ := best.Metrics.Get(record.MetricOf("mean"))
+	mean := record.Pair{Recorded: record.ReferenceOf(s).MeanWait(), Predicted: simulated}
+
+	waiting, _ := record.MissedWaiting(s, mean, record.WaitsOf(best).P95())
+	if waiting.Remedy() == "" {
+		return nil
+	}
+	return notice.List{notice.Doubt(realCause, "%s", ranking.RealCause(waiting, mean.Recorded, mean.Predicted))}
+}
 
 // checkLead serves a ranking of today's scheduler and others. The model of today's can wait longer than the site does, and
 // another policy then leads without beating the site. The note says so if that holds for all of the best but today's.

@@ -11,31 +11,43 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 )
 
+// headlineOfRanking compares backfill, which is today's scheduler, with Kueue on two nodes.
+func headlineOfRanking(t *testing.T, log string) string {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	const site = "{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: jobs.csv}, " +
+		"policies: [backfill, gang], packing: true, today: backfill}"
+	for name, text := range map[string]string{"jobs.csv": log, "s.yaml": site} {
+		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	s, err := scenario.Load("s.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	outcomes, err := study.Run(t.Context(), s.Config, study.Choices(s), study.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return Answer(Complete(s, outcomes, nil), answer.Text).Brief.Headline[0]
+}
+
 // Under Kueue the small jobs pass a large one, which backfill does not allow. The site has let them pass, or it has not.
 func TestALeadThatTheRecordLacksIsNoReasonToMove(t *testing.T) {
 	for waitOfSmallJobs, want := range map[int]bool{0: true, 43000: false} {
 		log := "submit_seconds,duration_seconds,gpus,recorded_wait_seconds,requested_seconds\n0,7200,8,0,7200\n60,36000,16,7140,36000\n"
 		log += strings.Repeat(fmt.Sprintf("120,18000,2,%d,18000\n", waitOfSmallJobs), 4)
-		t.Chdir(t.TempDir())
-		const site = "{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: jobs.csv}, " +
-			"policies: [backfill, gang], packing: true, today: backfill}"
-		for name, text := range map[string]string{"jobs.csv": log, "s.yaml": site} {
-			if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-				t.Fatal(err)
-			}
+		if got := headlineOfRanking(t, log); strings.HasPrefix(got, "Keep backfill: gang leads only in the replay.") != want {
+			t.Errorf("if the small jobs waited %d s: %q", waitOfSmallJobs, got)
 		}
-		s, err := scenario.Load("s.yaml")
-		if err != nil {
-			t.Fatal(err)
-		}
-		outcomes, err := study.Run(t.Context(), s.Config, study.Choices(s), study.Options{})
-		if err != nil {
-			t.Fatal(err)
-		}
+	}
+}
 
-		headline := Answer(Complete(s, outcomes, nil), answer.Text).Brief.Headline
-		if strings.HasPrefix(headline[0], "Keep backfill: gang leads only in the replay.") != want {
-			t.Errorf("if the small jobs waited %d s: %q", waitOfSmallJobs, headline)
-		}
+func TestACauseThatNoPolicyHasComesBeforeTheirRanking(t *testing.T) {
+	const log = "id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds\na,0,3600,8,36000\nb,50000,60,16,0\n"
+	if got := headlineOfRanking(t, log); !strings.HasPrefix(got, "Look up why jobs waited while GPUs were free") {
+		t.Error(got)
 	}
 }

@@ -2,6 +2,7 @@ package run
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -29,6 +30,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	}
 	if mismatch != nil && s.Record.Match == nil { // a tested scenario may since have been changed on purpose
 		mismatch.Add(explainMissedWait(s, d)...)
+		Warn(d, checkCause(s, d))
 	}
 	isConfirmed := mismatch == nil && record.ReferenceOf(s).MeanWait() > 0
 	if steps := ranking.StepsIn(d.Finding); steps != nil && (steps.LeavesLackOfGPUs() || !isConfirmed) {
@@ -136,8 +138,9 @@ func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	}
 
 	findings := notice.List(d.Findings)
-	if refuted := findings.Only(leadInReplayOnly).Sentences(); refuted != nil {
-		a.Brief.Headline, a.Brief.Reasons = refuted, slices.Concat([]string{"The replay alone gives this ranking."}, a.Brief.Headline, a.Brief.Reasons)
+	if lead := findings.Only(realCause, leadInReplayOnly).Sentences(); lead != nil {
+		ranked := "In the replay alone, " + strings.Replace(strings.Join(a.Brief.Headline, " "), "There is", "there is", 1)
+		a.Brief.Headline, a.Brief.KeepsLeadShort = append(lead, ranked), true
 	}
 	if d.Steps == nil { // the range comes before the figure of one start
 		a.Brief.Headline = slices.Concat(findings.Only(notice.OtherStart).Sentences(), a.Brief.Headline)
