@@ -66,6 +66,9 @@ type Ceiling struct {
 	IsTemporary bool `json:"temporary,omitempty"` // the cluster was full on another day
 }
 
+// HasCeiling is false for nil.
+func (d *CauseDetail) HasCeiling() bool { return d != nil && d.Held != nil && d.Held.Ceiling != nil }
+
 func (d *CauseDetail) remedy() string {
 	switch {
 	case d.Outages != nil:

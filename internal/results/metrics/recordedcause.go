@@ -69,6 +69,12 @@ func (w *RecordedWaiting) IsAtLimits() bool {
 	return w != nil && (w.Peaks != nil || w.OtherCause == WaitedForLimits && w.CauseShare > 0.5)
 }
 
+// HasPlainCause reports whether the jobs mainly waited at limits, in outages or below a Ceiling. No fault of a scheduler looks like
+// those. w may be nil.
+func (w *RecordedWaiting) HasPlainCause() bool {
+	return w.IsAtLimits() || w != nil && (w.Detail.HasCeiling() || w.OtherCause == WaitedForOutages && w.CauseShare > 0.5)
+}
+
 // IsUnclear reports whether nodes and stated quotas explain at most half of the waiting. w may be nil.
 func (w *RecordedWaiting) IsUnclear() bool { return w != nil && w.NodesShare+w.QuotaShare <= 0.5 }
 

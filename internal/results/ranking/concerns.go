@@ -26,7 +26,7 @@ const (
 func (s *Steps) concern() concern {
 	halvesDelay := 2*s.Proposed().amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)
 	mayBeTheCause := halvesDelay && (s.facts().HasQuotas || s.All[0].hasOtherFaults()) // other waiting is added to that of the replay
-	mayBeTheCause = mayBeTheCause && !s.facts().RecordedWaiting.IsAtLimits()
+	mayBeTheCause = mayBeTheCause && !s.facts().RecordedWaiting.HasPlainCause()
 	switch {
 	case LacksRealCause(s.facts().RecordedWaiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds")) && !mayBeTheCause:
 		return missedWaits
@@ -36,16 +36,27 @@ func (s *Steps) concern() concern {
 		return changeNeedsTimeLimits
 	case s.lacksGPUs(), s.reallyLacksGPUs(), s.isReallyOverloaded():
 		return tooFewGPUs
+	case s.verdict() == costlyChange && s.costsLittleWork():
+		return noConcern
 	case s.unclearWaiting() != nil && slices.Contains([]verdict{nothingHelps, costlyChange, onlyTradeOff, littleGain, unclearGain}, s.verdict()):
 		return unclearWaits
 	}
 	return noConcern
 }
 
+// costsLittleWork reports whether the proposed row takes a quarter off the job delay, and has about the same work delay. advise takes such a row.
+func (s *Steps) costsLittleWork() bool {
+	first, proposed := s.All[0], s.Proposed()
+	return proposed.amount(metrics.JobDelay) < clearShare*first.amount(metrics.JobDelay) && !FarApart(proposed.amount(metrics.WorkDelay), first.amount(metrics.WorkDelay))
+}
+
 // LacksRealCause reports whether a replay that matches poorly has under a fifth of the recorded mean wait, both in seconds, or lacks
 // the main cause of that waiting. That no change helps then says little about the real scheduler. waiting may be nil.
 func LacksRealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) bool {
-	const share = 0.2
+	const share, tenMinutes, halfHour = 0.2, 600, 1800
+	if waiting != nil && waiting.Detail != nil && recorded < tenMinutes && waiting.Detail.P95Seconds < halfHour { // nobody looks into such waits
+		return false
+	}
 	return simulated < share*recorded || waiting.Remedy() != ""
 }
 

@@ -733,3 +733,38 @@ func TestPendingJobsShowAnOverloadThatTheLogHides(t *testing.T) {
 		}
 	}
 }
+
+func TestShortRealWaitsNeedNoCause(t *testing.T) {
+	for p95, want := range map[float64]bool{900: false, 3600: true} {
+		waiting := &metrics.RecordedWaiting{OtherShare: 1, CauseShare: 1, Detail: &metrics.CauseDetail{P95Seconds: p95, Held: &metrics.HeldJobs{}}}
+		if got := LacksRealCause(waiting, 350, 10); got != want {
+			t.Errorf("with a p95 wait of %v s: %v", p95, got)
+		}
+	}
+}
+
+func TestDrainedNodesLeadOverTheFaultsOfASupposedScheduler(t *testing.T) {
+	for ceiling, want := range map[*metrics.Ceiling]bool{nil: false, {GPUs: 8}: true} {
+		today, packed := withDelays("gang", metrics.DefaultStep, 180, 24), withDelays("gang", metrics.PackingStep, 48, 20)
+		detail := &metrics.CauseDetail{P95Seconds: 36000, Held: &metrics.HeldJobs{Ceiling: ceiling}}
+		facts := today.Setup.Step
+		facts.HasQuotas, facts.MissedWaitSeconds = true, 9000
+		facts.RecordedWaiting = &metrics.RecordedWaiting{OtherShare: 0.6, CauseShare: 0.6, Detail: detail}
+
+		if steps := besideKubernetes(today, packed).steps; steps.MissesRecordedWaits() != want {
+			t.Errorf("below %+v: %v", ceiling, steps.Headline())
+		}
+	}
+}
+
+func TestACheapTradeOffLeadsOverUnclearWaits(t *testing.T) {
+	for workDelay, want := range map[float64]concern{278: noConcern, 400: unclearWaits} {
+		today := withDelays("gang", metrics.DefaultStep, 258, 96)
+		p95 := &metrics.RealWait{RecordedSeconds: 39600, LowSeconds: 16000, HighSeconds: 35000, Waiting: metrics.RecordedWaiting{NodesShare: 0.35}}
+		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
+
+		if steps := besideKubernetes(today, withDelays("gang", metrics.PackingStep, workDelay, 50)).steps; steps.concern() != want {
+			t.Errorf("with a work delay of %v: %v", workDelay, steps.Headline())
+		}
+	}
+}

@@ -179,7 +179,7 @@ func (a *Answer) holdNotes() notice.List {
 // the work delay of a cluster whose quotas or blocked gangs may be that cause.
 func (a *Answer) realCauseNotes() notice.List {
 	halvesDelay := a.Verdict == Change && 2*a.After.WorkDelay < a.Before.WorkDelay
-	mayBeTheCause := halvesDelay && (a.hasQuotas || a.steps[0].needsOperator()) && !a.missedWaiting.IsAtLimits()
+	mayBeTheCause := halvesDelay && (a.hasQuotas || a.steps[0].needsOperator()) && !a.missedWaiting.HasPlainCause()
 	if a.missedWaiting == nil || mayBeTheCause {
 		return nil
 	}

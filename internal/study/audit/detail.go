@@ -267,7 +267,8 @@ func (s *sweep) mostHeldBelow(level int64) (first, last int, seconds float64) {
 	return first, last, seconds
 }
 
-// HadDrainedNodes reports whether jobs with room mainly waited on days when a part of the cluster seems to have been out of service.
-func (s Summary) HadDrainedNodes() bool {
-	return s.Detail != nil && s.Detail.Held != nil && s.Detail.Held.Ceiling != nil && s.Detail.Held.Ceiling.IsTemporary
-}
+// HadCeiling reports whether jobs with room mainly waited on days when a part of the cluster seems to have been out of service.
+func (s Summary) HadCeiling() bool { return s.Detail.HasCeiling() }
+
+// HadDrainedNodes is HadCeiling for a cluster that was full on other days.
+func (s Summary) HadDrainedNodes() bool { return s.HadCeiling() && s.Detail.Held.Ceiling.IsTemporary }

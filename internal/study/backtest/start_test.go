@@ -144,10 +144,10 @@ func TestAnExportOfActiveJobsIsCompleteFromItsFirstEnd(t *testing.T) {
 }
 
 func TestOnlyAWholeArchiveKeepsItsFirstDays(t *testing.T) {
-	for lastHour, want := range map[int]time.Duration{600: 241 * time.Hour, 6000: 0} {
+	for lastHour, want := range map[int]time.Duration{600: 5241 * time.Hour, 6000: 0} {
 		log := "; Version: 2.2\n"
 		addJob := func(submit, wait, run int) {
-			log += fmt.Sprintf("%d %d %d %d 8 -1 -1 8 -1 -1 1 1 1 -1 -1 -1 -1 -1\n", strings.Count(log, "\n"), 3600*submit, 3600*wait, 3600*run)
+			log += fmt.Sprintf("%d %d %d %d 8 -1 -1 8 -1 -1 1 1 1 -1 -1 -1 -1 -1\n", strings.Count(log, "\n"), 3600*(5000+submit), 3600*wait, 3600*run)
 		}
 		addJob(0, 240, 1)
 		for hour := 244; hour < lastHour; hour += 2 {

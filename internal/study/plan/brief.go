@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -72,6 +73,9 @@ func (p *Plan) brief() *answer.Brief {
 	brief.Legend = p.HeadroomFigure()
 	if len(p.Sizes) > 0 && slices.ContainsFunc(p.Sizes, func(o Option) bool { return clearGain*o.Wait.Low > p.Sizes[0].Wait.Expected }) {
 		brief.Legend = append(brief.Legend, "A larger cluster can wait longer by chance, as other jobs then start first.")
+	}
+	if p.steps != nil && len(p.Sizes) > 0 && size.BacklogNotes(p.steps.today) != nil {
+		brief.Legend = append(brief.Legend, "Larger sizes begin with less of today's backlog, or none; run and sweep keep it.")
 	}
 	if p.Mix == nil {
 		brief.Legend = append(brief.Legend, p.Offers.Sources()...)

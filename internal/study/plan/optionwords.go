@@ -121,7 +121,7 @@ func (p *Plan) sizesDecision() string {
 		parts[0] = strings.Replace(parts[0], tableprint.Rounded(named[0].Wait.Expected), tableprint.Rounded(today), 1)
 		return "The " + metrics.Title(p.Metric) + " is " + parts[0] + "; " + condition + ", it would be " + text.List(parts[1:]) + "."
 	}
-	return text.Sentence(condition + ", " + sentence)
+	return "First " + actionOf(p.Changes) + ": " + strings.Replace(sentence, " would be ", " would then be ", 1) + "."
 }
 
 func (p *Plan) sizesTable() tableprint.Grid {

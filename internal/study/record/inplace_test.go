@@ -209,3 +209,15 @@ func TestMoreNodesMayNotEndTheBacklogOfAnOutage(t *testing.T) {
 		t.Errorf("%+v", mean)
 	}
 }
+
+// Each day, eight jobs of a tenth of the cluster arrive. Only seven ever run at once, so the last waits.
+func TestMoreNodesMayEndTheWaitingBelowALastingCeiling(t *testing.T) {
+	rows := strings.Repeat("%[1]d,2,32,0,\n", 7) + "%[1]d,2,32,7200,\n"
+	r, err := Of(t.Context(), daily(t, rows, ""), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if mean := r.terms[MetricOf("mean")]; !r.audit.HadCeiling() || mean.floor != mean.recorded || mean.lowFloor != 0 {
+		t.Errorf("%+v", mean)
+	}
+}
