@@ -46,6 +46,8 @@ func (s *Steps) withConditions(clause string, conditions ...string) string {
 	switch {
 	case s.IsConditional() && s.RecordedPeaks() != nil: // kube-scheduler has no quotas
 		conditions = append(conditions, "you run Kueue or the like")
+	case s.IsConditional() && s.MissesRecordedWaits() && s.facts().RecordedWaiting.HasPlainCause():
+		conditions = append(conditions, "you run "+s.All[0].Name+", or any other scheduler")
 	case s.IsConditional():
 		conditions = append(conditions, "you run "+s.All[0].Name)
 	}

@@ -159,7 +159,7 @@ func (t *trial) shown(withDeadlock bool) *ranking.Candidate {
 func rounded(h float64) string { return tableprint.Rounded(h * secondsPerHour) }
 
 func (a *Answer) shortVerdict() string {
-	tradeOffs := a.names(func(t *Tried) bool { return t.Result == TradeOff })
+	tradeOffs := a.lastTrials(TradeOff)
 	switch {
 	case a.Verdict == Change:
 		return a.advisedSentence() + " " + a.shortEffect()
@@ -181,8 +181,10 @@ func (a *Answer) shortVerdict() string {
 		return a.refuted.sentence()
 	case len(a.Tried) == 0:
 		return "Nothing is advised: gangplan has no setting left to try for this scheduler."
-	case tradeOffs != nil:
-		return "No setting is clearly better: " + tradeOffs[0] + " is a trade-off, which is yours to decide."
+	case len(tradeOffs) > 0:
+		t := tradeOffs[0]
+		return fmt.Sprintf("Keep the settings, unless you want the trade-off of %s: the work delay goes from %s to %s, and the job delay from %s to %s.",
+			label(t.Name, t.Includes), rounded(t.Before.WorkDelay), rounded(t.After.WorkDelay), rounded(t.Before.JobDelay), rounded(t.After.JobDelay))
 	case a.names(func(t *Tried) bool { return t.Stage == Confirming }) != nil:
 		return "Change nothing: what helped early in the log did not help later."
 	}

@@ -187,7 +187,11 @@ func (a *Answer) realCauseNotes() notice.List {
 	if !ranking.LacksRealCause(a.missedWaiting, mean.Recorded, mean.Predicted) {
 		return nil
 	}
-	return notice.List{notice.Doubt(realCause, "%s", ranking.RealCause(a.missedWaiting, mean.Recorded, mean.Predicted))}
+	cause := ranking.RealCause(a.missedWaiting, mean.Recorded, mean.Predicted)
+	if a.isWhatIf {
+		cause += record.AtTodaysDemand
+	}
+	return notice.List{notice.Doubt(realCause, "%s", cause)}
 }
 
 // LeadsWithRealCause reports whether the headline is about real waiting that the search cannot simulate.

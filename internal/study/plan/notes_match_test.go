@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -15,5 +16,14 @@ func TestAMatchSaysIfTheWholeLogHasAnotherGrade(t *testing.T) {
 		if got := p.matchNote().Text; !strings.HasSuffix(got, want) {
 			t.Errorf("%q, want %q", got, want)
 		}
+	}
+}
+
+func TestLastDaysThatLackPendingJobsMakeNoPoorMatch(t *testing.T) {
+	waits := map[string]float64{record.MetricOf("mean"): 3600, record.MetricOf("p90"): 7200}
+	p := &Plan{Match: new(record.Poor), Record: &record.Record{Match: record.Poor, Error: 5, Recorded: waits, Simulated: waits}}
+	p.Warnings.Add(notice.Warning(notice.PendingJobs, "many"))
+	if got := p.matchNote().Text; !strings.HasPrefix(got, "Good match in the whole log") {
+		t.Error(got)
 	}
 }

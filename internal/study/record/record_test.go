@@ -1,12 +1,18 @@
 package record
 
 import (
+	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 func TestBoundsOfAMatch(t *testing.T) {
@@ -101,6 +107,29 @@ func TestAPeakIsNoQuotaIfLaterJobsAskForMore(t *testing.T) {
 		e := &groupEvidence{lasting: demand.Hold(nil, 0, end/2, 2000), later: demand.Hold(nil, end/2, end/2, laterGPUs)}
 		if milli, ok := e.quota(r.Config, end/2); milli != 2000 || ok != want {
 			t.Errorf("later jobs of %d milli-GPU: a quota of %d, %v", laterGPUs, milli, ok)
+		}
+	}
+}
+
+func TestAWhatIfOfDemandKeepsTheCauseOfTodaysWaits(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,queue\n"
+	for day := range 30 {
+		log += fmt.Sprintf(twoJobs(7200)+"%[1]d,1,64,0,b\n", 24*day)
+	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	for change, want := range map[string]bool{"scale.load=1.3": true, "queues=[...]": false} {
+		e := logIn(t, dir, "jobs.csv", "policies: [backfill]\n")
+		e.WhatIf = &study.WhatIf{Today: e.Base, Changes: []string{change}}
+		w, err := WhatIfOf(t.Context(), e, func(*scenario.Scenario) error { return nil })
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := w.RealCause(); strings.HasPrefix(got, "let the queues borrow") != want {
+			t.Errorf("with %s: %q", change, got)
 		}
 	}
 }

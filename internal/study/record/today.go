@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -64,6 +66,8 @@ type WhatIf struct {
 	policy  string
 	// The p95 waits in seconds. The simulated one is nil if some jobs never start.
 	simulated, recorded *float64
+
+	cause string // see RealCause
 }
 
 // WhatIfOf runs today's cluster under the policy that selectPolicy leaves first. It returns nil unless the
@@ -94,7 +98,29 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 	if p95, ok := r.Recorded[MetricOf("p95")]; ok {
 		w.recorded = &p95
 	}
+
+	// A change of the demand or the size leaves the limits and outages of the site as they are.
+	changesMore := slices.ContainsFunc(w.changes, func(change string) bool { return !strings.Contains(change, "scale.") })
+	if fit := FitOfRun(s, &today); !changesMore && fit.UnderstatesWaits() {
+		mean := Pair{*fit.log.waits.mean, *fit.waits.mean}
+		waiting, _ := MissedWaiting(s, mean, fit.waits.p95)
+		if waiting.HasPlainCause() {
+			w.cause = ranking.RealCause(waiting, mean.Recorded, mean.Predicted) + AtTodaysDemand
+		}
+	}
 	return w, nil
+}
+
+// AtTodaysDemand ends a clause on the recorded waits, in an answer for another demand.
+const AtTodaysDemand = " at today's demand"
+
+// RealCause is an imperative clause on the main cause of today's waiting, if the what-if keeps that and its runs lack it. Otherwise it is "",
+// as for nil.
+func (w *WhatIf) RealCause() string {
+	if w == nil {
+		return ""
+	}
+	return w.cause
 }
 
 // Notes sets today's cluster beside the answer. It returns nil for nil.

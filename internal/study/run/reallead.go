@@ -2,10 +2,12 @@ package run
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -67,4 +69,22 @@ func checkLead(s *scenario.Scenario, d *report.Document) notice.List {
 	}
 	return notice.List{notice.Doubt(leadInReplayOnly, "Keep %s: %s leads only in the replay. Its mean wait is %s, and the real one was %s.",
 		today.Name, rivals[0].Name, tableprint.Rounded(meanWait(&rivals[0])), tableprint.Rounded(recorded))}
+}
+
+// leadWithRecord puts the notes of this file, or the cause of a what-if's real waiting, before the headline of the runs.
+func leadWithRecord(b *answer.Brief, d *report.Document) {
+	lead, condition := notice.List(d.Findings).Only(realCause).Sentences(), "Once that cause is gone, "
+	if lead == nil {
+		lead, condition = notice.List(d.Findings).Only(leadInReplayOnly).Sentences(), "In the replay alone, "
+	}
+	if lead == nil || len(b.Headline) == 0 {
+		return
+	}
+
+	first := b.Headline[0]
+	if !slices.ContainsFunc(d.Runs, func(r report.Run) bool { return strings.HasPrefix(first, r.Policy) }) {
+		first = strings.ToLower(first[:1]) + first[1:]
+	}
+	b.Reasons = slices.Concat(b.Headline[1:], b.Reasons)
+	b.Headline, b.KeepsLeadShort = append(lead, condition+first), true
 }

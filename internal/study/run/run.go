@@ -2,7 +2,6 @@ package run
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -45,6 +44,8 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	}
 	if whatIf == nil {
 		Warn(d, checkLead(s, d))
+	} else if cause := whatIf.RealCause(); cause != "" {
+		Warn(d, notice.List{notice.Doubt(realCause, "%s", cause)})
 	}
 	Warn(d, notice.Join(mismatch, whatIf.Notes()))
 	return d
@@ -138,15 +139,12 @@ func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	}
 
 	findings := notice.List(d.Findings)
-	if lead := findings.Only(realCause, leadInReplayOnly).Sentences(); lead != nil {
-		ranked := "In the replay alone, " + strings.Replace(strings.Join(a.Brief.Headline, " "), "There is", "there is", 1)
-		a.Brief.Headline, a.Brief.KeepsLeadShort = append(lead, ranked), true
-	}
 	if d.Steps == nil { // the range comes before the figure of one start
 		a.Brief.Headline = slices.Concat(findings.Only(notice.OtherStart).Sentences(), a.Brief.Headline)
 	}
 	if d.Steps != nil && d.Finding != nil { // a sweep's page has runs without a finding
 		leadWithBatchAnswer(a.Brief, ranking.StepsIn(d.Finding), findings)
 	}
+	leadWithRecord(a.Brief, d)
 	return a
 }
