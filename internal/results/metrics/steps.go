@@ -63,6 +63,9 @@ type Step struct {
 	// RecordedWaiting is set with it, if the log shows why its jobs waited.
 	RecordedWaiting *RecordedWaiting `json:"recorded_waiting,omitempty"`
 
+	// HardlyWaited is in the first step of a supposed scheduler, if packing is proposed although the log's jobs hardly waited.
+	HardlyWaited bool `json:"hardly_waited,omitempty"`
+
 	// HasFairShare is in the first step, if the recorded waits resemble those with fair share. No row then turns it on.
 	HasFairShare bool `json:"has_fair_share,omitempty"`
 

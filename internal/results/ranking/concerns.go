@@ -18,6 +18,7 @@ const (
 	missedWaits                   // the replay lacks most of the recorded waiting, or its main cause
 	unknownTimeLimits             // exact ones would gain as much as the proposed setting
 	changeNeedsTimeLimits         // a row would win with exact ones
+	noRealWaits                   // packing only shortens waits, and the log has none
 	tooFewGPUs
 	unclearWaits // no row is a clear gain, and the real waiting has no main cause
 )
@@ -30,6 +31,8 @@ func (s *Steps) concern() concern {
 	switch {
 	case LacksRealCause(s.facts().RecordedWaiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds")) && !mayBeTheCause:
 		return missedWaits
+	case s.facts().HardlyWaited && s.Proposed().isNegligible(s.Proposed().amount(metrics.WorkDelay)): // otherwise the log is of a larger cluster
+		return noRealWaits
 	case s.RestsOnTimeLimits():
 		return unknownTimeLimits
 	case s.facts().WithExactLimits != "":
@@ -78,6 +81,8 @@ func (s *Steps) concernClause() string {
 	switch c := s.concern(); {
 	case c == missedWaits:
 		return s.missedWaitsClause()
+	case c == noRealWaits:
+		return "change nothing: the real jobs hardly waited, as if pods were packed already"
 	case c == unclearWaits && s.unclearWaiting().DwarfsNodes():
 		return s.keepClause() + "; " + BeforeYou("buy", s.unclearWaiting())
 	case c == unclearWaits:

@@ -12,7 +12,7 @@ import (
 // Reasons say what the other rows would do, and why jobs still wait. The larger levers come first.
 func (s *Steps) Reasons() []string {
 	c, v := s.concern(), s.verdict()
-	if c == noConcern || v == nothingHelps || v == fasterScheduler { // beside a concern, those two would only repeat the delay
+	if c == noConcern || c == noRealWaits || v == nothingHelps || v == fasterScheduler { // beside a concern, those two would only repeat the delay
 		return s.stepReasons()
 	}
 	clause := s.VerdictClause()

@@ -33,6 +33,9 @@ func (s *Steps) HeadlineIf(condition string) string {
 
 // BareHeadline is the first sentence of the Headline, without the figures of a change that it proposes.
 func (s *Steps) BareHeadline() string {
+	if s.concern() == noConcern && s.verdict() == costlyChange {
+		return s.sentence("it is a trade-off to " + s.action(s.Proposed()))
+	}
 	if s.concern() != noConcern || s.verdict() != clearChange || s.RestsOnGuess() || HasDrawback(s.All[0], s.Proposed()) {
 		return s.Headline()[0]
 	}

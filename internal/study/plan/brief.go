@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report"
@@ -108,6 +109,11 @@ func (p *Plan) beforeBuying() string {
 		if waiting.OtherCause == metrics.WaitedForLimits {
 			waiting.OtherShare = 0
 		}
+	}
+
+	isSpreading := waiting != nil && waiting.OtherCause == metrics.WaitedWithRoom && !waiting.HasPlainCause() && p.Record.HasHoldsOfLog()
+	if isSpreading && slices.Contains(advise.NamesOf(p.Changes), "packing") { // the plan has the remedy
+		waiting = nil
 	}
 
 	offersNodes := buys || p.hasOnlyOptions()

@@ -81,6 +81,14 @@ func waitByWork(s *scenario.Scenario, waitOf func(i int, j *workloads.Job) int64
 	return waited / max(1, work)
 }
 
+// HardlyWaited reports whether a log has the starts of its jobs, and even their waits weighted by GPU time are under a minute.
+func HardlyWaited(s *scenario.Scenario) bool {
+	const minute = 60
+	log := ReferenceOf(s)
+	hasShortWaits := log.waits.mean != nil && log.MeanWait() < minute && log.tested == nil
+	return hasShortWaits && waitByWork(s, func(_ int, j *workloads.Job) int64 { return j.RecordedQueueWait() }) < minute
+}
+
 // OverstatesLargeJobs reports whether the waits, weighted by GPU time, are twice the recorded ones and five minutes more. On a
 // cluster with room only the large jobs wait, so the match of the mean and the percentiles does not show that.
 func (f Fit) OverstatesLargeJobs() bool {

@@ -221,3 +221,24 @@ func TestMoreNodesMayEndTheWaitingBelowALastingCeiling(t *testing.T) {
 		t.Errorf("%+v", mean)
 	}
 }
+
+// Forty small jobs spread over all nodes, and keep a whole-node job waiting. The site's job waited half as long again.
+func TestWaitingBesideSpreadPodsIsNoSureFloor(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for day := range 20 {
+		log += strings.Repeat(fmt.Sprintf("%d,5,1,0\n", 24*day), 40) + fmt.Sprintf("%d,1,8,21600\n%d,1,320,0\n", 24*day+1, 24*day+12)
+	}
+	for policy, want := range map[string]bool{"per-pod": true, "backfill": false} {
+		s := onFortyNodes(t, log, "")
+		if err := s.Select([]string{policy}); err != nil {
+			t.Fatal(err)
+		}
+		r, err := Of(t.Context(), s, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if mean := r.terms[MetricOf("mean")]; r.HasHoldsOfLog() != want || mean.floor == 0 || (mean.lowFloor == 0) != want {
+			t.Errorf("under %s: %+v", policy, mean)
+		}
+	}
+}

@@ -64,7 +64,7 @@ func TestALogThatFitsPackingMayHaveItAlready(t *testing.T) {
 }
 
 func TestARefutedHeadlineGivesUpItsFiguresForTheBatchAnswer(t *testing.T) {
-	compared := ranking.StepsIn(completed(t, spreadingLog+"1\n", "policies: [backfill, per-pod, gang, gang-topology]\n").Finding)
+	compared := ranking.StepsIn(completed(t, spreadingLog+"36000\n", "policies: [backfill, per-pod, gang, gang-topology]\n").Finding)
 	long := "if you run Slurm, " + strings.Repeat("keep it ", 19)
 	for code, want := range map[notice.Code]string{notice.FittingScheduler: "few nodes. If you run Slurm", notice.BatchAnswer: "few nodes: work finishes"} {
 		b := &answer.Brief{Headline: compared.Headline()}
@@ -81,5 +81,14 @@ func TestALogThatFitsGangAdmissionMayHaveItAlready(t *testing.T) {
 	notes := notice.List(completed(t, log, "today: per-pod\n").Findings).Only(notice.PoorMatch)
 	if len(notes) != 1 || !strings.HasSuffix(notes[0].Brief(), "with the change: check first whether you have it.") {
 		t.Errorf("got %q", notes.Strings())
+	}
+}
+
+func TestPackingIsNotAdvisedToASiteWhoseJobsDidNotWait(t *testing.T) {
+	for wait, want := range map[string]bool{"1": true, "36000": false} {
+		_, headline := withBatchAnswer(t, spreadingLog+wait+"\n")
+		if strings.HasPrefix(headline, "If you run kube-scheduler, change nothing") != want {
+			t.Errorf("after a wait of %s s: %s", wait, headline)
+		}
 	}
 }

@@ -27,6 +27,9 @@ func LeverNote(ctx context.Context, s *scenario.Scenario, label string) (notice.
 		return nil, err
 	}
 
+	if compared.StaysOverloaded() {
+		return notice.List{notice.Doubt(notice.LeverToday, "the cluster is overloaded, and no change of the scheduler cures that")}, nil
+	}
 	if !isClearChange(compared) {
 		return notice.List{notice.Warning(notice.LeverToday, "on today's nodes, no change of the scheduler is a clear gain").Weighing(notice.Background)}, nil
 	}

@@ -157,7 +157,7 @@ func (f *Finding) tableSentences() (sentences []string) {
 	}
 	if f.sizes != nil {
 		sentences = slices.Insert(sentences, 1, slices.Concat(f.effectUnderBatch(), f.otherProposals())...)
-		return append(f.overloadSentence(), sentences...)
+		return f.withOverload(sentences)
 	}
 
 	if growth := f.effectOfDemand(); growth != nil {
@@ -170,8 +170,9 @@ func (f *Finding) tableSentences() (sentences []string) {
 	return sentences
 }
 
-// overloadSentence leads a sweep of sizes alone, if the change that it would propose only decides who waits. Otherwise it is nil.
-func (f *Finding) overloadSentence() []string {
+// withOverload opens the sentences of a sweep of sizes alone with an overload that no change cures. A proposal then only decides who
+// waits, so the largest size comes before it.
+func (f *Finding) withOverload(sentences []string) []string {
 	g, central, largest := f.grid, f.centralSteps(), f.steps[0]
 	for _, l := range f.steps {
 		if l.All[0].Amount("gpus.capacity") > largest.All[0].Amount("gpus.capacity") {
@@ -179,12 +180,15 @@ func (f *Finding) overloadSentence() []string {
 		}
 	}
 	variesOnlySize := len(g.except(g.policyAxis())) == 1
-	wouldLeadWithChange := central.whole.NeedsChange() && !central.whole.OffersOnlyATradeOff()
-	if !variesOnlySize || !wouldLeadWithChange || !central.whole.StaysOverloaded() || !largest.All[0].HasFarLowerMean(central.All[0]) {
-		return nil
+	if !variesOnlySize || !central.whole.StaysOverloaded() || !largest.All[0].HasFarLowerMean(central.All[0]) {
+		return sentences
 	}
-	return []string{"The cluster is overloaded, so more nodes are the largest lever: work finishes " + ranking.WorkDelayOf(central.All[0]) +
-		" late, or " + ranking.WorkDelayOf(largest.All[0]) + " with " + f.settingsOf([]stepLine{largest}) + "."}
+
+	if beginsWithSizes := !central.whole.NeedsChange() || central.whole.OffersOnlyATradeOff(); beginsWithSizes {
+		return slices.Concat([]string{"The cluster is overloaded. " + sentences[0]}, sentences[1:])
+	}
+	return slices.Insert(sentences, 0, "The cluster is overloaded, so more nodes are the largest lever: work finishes "+ranking.WorkDelayOf(central.All[0])+
+		" late, or "+ranking.WorkDelayOf(largest.All[0])+" with "+f.settingsOf([]stepLine{largest})+".")
 }
 
 // effectOfDemand gives the delay of each scheduler that the site may run, if the sweep varies nothing else but the demand. Otherwise it is nil.

@@ -396,6 +396,7 @@ func TestASweepOfAnOverloadedClusterLeadsWithNodes(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv, start: empty}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2"), "The cluster is overloaded, so more nodes are the largest lever: work finishes 2.1d late")
+	wantInBrief(t, briefOfSteps(t, strings.Replace(site, "steps: true, today: backfill", "policies: [backfill]", 1), "nodes=1,2"), "no change of the scheduler cures that")
 }
 
 func TestASweepSaysThatEverySizeHasTodaysBacklog(t *testing.T) {
