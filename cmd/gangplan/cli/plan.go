@@ -182,7 +182,7 @@ func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) []string {
 	case found.NodesOfLog != "" && f.start.isLogAlone():
 		stays := func(flag string) bool { return flag != "output" && flag != "nodes" }
 		return withGivenFlags(cmd, commandName(cmd), stays, "--nodes", found.NodesOfLog)
-	case found.LeadsWithKubeScheduler() && f.out == "":
+	case found.LeadsWithKubeScheduler():
 		return again(cmd, "--policy", advise.KubeScheduler)
 	case found.BeforeBuying != "" && found.Peaks() != nil && f.start.isLogAlone():
 		return stepsWithQuotas(cmd, found.Peaks().Flag(), found.Input.Policy)

@@ -189,7 +189,7 @@ func (a *Answer) realCauseNotes() notice.List {
 	}
 	cause := ranking.RealCause(a.missedWaiting, mean.Recorded, mean.Predicted)
 	if a.isWhatIf {
-		cause += record.AtTodaysDemand
+		cause += record.AsToday
 	}
 	return notice.List{notice.Doubt(realCause, "%s", cause)}
 }

@@ -16,6 +16,9 @@ import (
 // KubeScheduler is the policy of a KubeFit.
 const KubeScheduler = "per-pod"
 
+// FilesAreForBatch stands in a brief whose table is for kube-scheduler.
+const FilesAreForBatch = "Other formats and any files are for backfill."
+
 // A KubeFit has the runs of a log under kube-scheduler, as it is and with packing.
 type KubeFit struct{ spread, packed *metrics.Run }
 
@@ -101,6 +104,6 @@ func (a *Answer) kubeSchedulerBrief() (*answer.Brief, notice.Findings) {
 		return ranking.Row{Labels: []string{name}, Candidate: &ranking.Candidate{Name: name, Runs: []*metrics.Run{run}}}
 	}
 	b.Table, b.Legend = ranking.BriefTable([]string{""}, []ranking.Row{rowOf("kube-scheduler", a.fitting.spread), rowOf("+ packing", a.fitting.packed)})
-	b.Reasons = []string{"No --policy names the scheduler. Under backfill, which is assumed then: " + a.shortVerdict()}
+	b.Reasons = []string{"No --policy names the scheduler. Under backfill, which is assumed then: " + a.shortVerdict(), FilesAreForBatch}
 	return b, notice.Findings(notice.List(a.Findings).Without(realCause, notice.PoorMatch, notice.UnexplainedWaits, notice.UsualPolicy))
 }

@@ -36,6 +36,7 @@ func (p *Plan) kubeSchedulerBrief() *answer.Brief {
 	brief.Subject = p.subjectWithoutScheduler() + "."
 	brief.Headline[0] = "If you run kube-scheduler, which fits the log, " + asClause(brief.Headline[0])
 	brief.Reasons = slices.Insert(slices.Clone(brief.Reasons), 0, "The table is for kube-scheduler. If you run Slurm, "+asClause(p.Decision))
+	brief.Legend = slices.Insert(brief.Legend, 0, advise.FilesAreForBatch)
 	brief.KeepsLeadShort = true
 	return brief
 }

@@ -128,8 +128,11 @@ func TestAWhatIfOfDemandKeepsTheCauseOfTodaysWaits(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := w.RealCause(); strings.HasPrefix(got, "let the queues borrow") != want {
-			t.Errorf("with %s: %q", change, got)
+		if got, isLarger := w.RealCause(Waits{p95: new(60.0)}); strings.HasPrefix(got, "let the queues borrow") != want || isLarger != want {
+			t.Errorf("with %s: %q, %v", change, got, isLarger)
+		}
+		if _, isLarger := w.RealCause(Waits{p95: new(1e6)}); isLarger {
+			t.Errorf("with %s, the cause leads over an overload", change)
 		}
 	}
 }

@@ -104,23 +104,23 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 	if fit := FitOfRun(s, &today); !changesMore && fit.UnderstatesWaits() {
 		mean := Pair{*fit.log.waits.mean, *fit.waits.mean}
 		waiting, _ := MissedWaiting(s, mean, fit.waits.p95)
-		if waiting.HasPlainCause() {
-			w.cause = ranking.RealCause(waiting, mean.Recorded, mean.Predicted) + AtTodaysDemand
+		if waiting.HasPlainCause() && ranking.LacksRealCause(waiting, mean.Recorded, mean.Predicted) {
+			w.cause = ranking.RealCause(waiting, mean.Recorded, mean.Predicted) + AsToday
 		}
 	}
 	return w, nil
 }
 
-// AtTodaysDemand ends a clause on the recorded waits, in an answer for another demand.
-const AtTodaysDemand = " at today's demand"
+// AsToday ends a clause on the recorded waits, in the answer for a what-if.
+const AsToday = " with today's demand and nodes"
 
 // RealCause is an imperative clause on the main cause of today's waiting, if the what-if keeps that and its runs lack it. Otherwise it is "",
-// as for nil.
-func (w *WhatIf) RealCause() string {
-	if w == nil {
-		return ""
+// as for nil. isLarger reports whether the recorded p95 wait exceeds that of a run of the what-if.
+func (w *WhatIf) RealCause(run Waits) (clause string, isLarger bool) {
+	if w == nil || w.cause == "" {
+		return "", false
 	}
-	return w.cause
+	return w.cause, w.recorded != nil && run.p95 != nil && *run.p95 < *w.recorded
 }
 
 // Notes sets today's cluster beside the answer. It returns nil for nil.

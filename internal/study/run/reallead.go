@@ -15,11 +15,12 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// This file checks a ranking of policies against the log. Its notes lead the brief, since they matter more than the ranking.
+// This file checks a ranking of policies or a what-if against the log. A note that matters more than the runs leads the brief.
 
 const (
 	leadInReplayOnly notice.Code = "lead-in-replay-only"
 	realCause        notice.Code = "real-cause"
+	smallerCause     notice.Code = "smaller-cause" // it follows the headline
 )
 
 // checkCause names the main cause of the recorded waiting, for a ranking in which no policy has such waits.
@@ -27,15 +28,42 @@ func checkCause(s *scenario.Scenario, d *report.Document) notice.List {
 	if d.Steps != nil || d.Finding == nil || len(d.Runs) < 2 || len(d.Finding.Best) == 0 {
 		return nil
 	}
+	meanOf := func(r *report.Run) record.Pair {
+		simulated, _ := r.Metrics.Get(record.MetricOf("mean"))
+		return record.Pair{Recorded: record.ReferenceOf(s).MeanWait(), Predicted: simulated}
+	}
 	best := lists.Find(d.Runs, func(r *report.Run) bool { return r.Policy == d.Finding.Best[0] })
-	simulated, _ := best.Metrics.Get(record.MetricOf("mean"))
-	mean := record.Pair{Recorded: record.ReferenceOf(s).MeanWait(), Predicted: simulated}
+	hasWaits := lists.Find(d.Runs, func(r *report.Run) bool { return !meanOf(r).TooShort() }) != nil
+	if best == nil || hasWaits {
+		return nil
+	}
 
+	mean := meanOf(best)
 	waiting, _ := record.MissedWaiting(s, mean, record.WaitsOf(best).P95())
-	if waiting.Remedy() == "" {
+	if waiting.Remedy() == "" || !ranking.LacksRealCause(waiting, mean.Recorded, mean.Predicted) {
 		return nil
 	}
 	return notice.List{notice.Doubt(realCause, "%s", ranking.RealCause(waiting, mean.Recorded, mean.Predicted))}
+}
+
+// checkWhatIf names the cause of today's waiting. That leads unless the what-if itself has longer waits.
+func checkWhatIf(whatIf *record.WhatIf, d *report.Document) notice.List {
+	if len(d.Runs) == 0 {
+		return nil
+	}
+	shown := &d.Runs[0]
+	if steps := ranking.StepsIn(d.Finding); steps != nil {
+		shown = steps.All[0].Runs[0]
+	}
+
+	switch cause, isLarger := whatIf.RealCause(record.WaitsOf(shown)); {
+	case cause == "":
+		return nil
+	case isLarger:
+		return notice.List{notice.Doubt(realCause, "%s", cause)}
+	default:
+		return notice.List{notice.Doubt(smallerCause, "also %s", cause)}
+	}
 }
 
 // checkLead serves a ranking of today's scheduler and others. The model of today's can wait longer than the site does, and

@@ -47,8 +47,8 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	}
 	if whatIf == nil {
 		Warn(d, checkLead(s, d))
-	} else if cause := whatIf.RealCause(); cause != "" {
-		Warn(d, notice.List{notice.Doubt(realCause, "%s", cause)})
+	} else {
+		Warn(d, checkWhatIf(whatIf, d))
 	}
 	Warn(d, notice.Join(mismatch, whatIf.Notes()))
 	return d
