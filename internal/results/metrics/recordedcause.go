@@ -43,7 +43,7 @@ type RecordedWaiting struct {
 
 // Peaks are the most GPUs that each group of a log has used.
 type Peaks struct {
-	Kind  string   `json:"kind"`  // "partition", "queue" or "account"
+	Kind  string   `json:"kind"`  // "partition", "queue", "account" or "namespace"
 	Pairs []string `json:"pairs"` // as NAME=GPUS
 }
 

@@ -31,7 +31,7 @@ func (s *Steps) stepReasons() []string {
 	if s.Proposed() == s.setting || s.Proposed() == s.combined {
 		return slices.DeleteFunc([]string{s.together(), s.alternative(), s.topologyNeedsCohort(), faster, s.nodesInstead(), s.remainingWait()}, isEmpty)
 	}
-	levers := []string{s.fairShareInPlace(), strings.TrimSpace(s.smallerLever() + " " + s.together()), faster, s.nodesInstead()}
+	levers := []string{strings.TrimSpace(s.smallerLever() + " " + s.together()), faster, s.nodesInstead(), s.fairShareInPlace()}
 	topology := s.whenTopologyPays()
 	if rest, isOnTopology := strings.CutPrefix(topology, "Topology "); isOnTopology && s.FasterScheduler() != "" { // which may have topology too
 		topology = "Under " + s.All[0].Name + ", topology " + rest

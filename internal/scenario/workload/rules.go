@@ -24,7 +24,7 @@ func selects(s *file.JobSelector, j *workloads.Job) bool {
 		return false
 	case s.User != "" && s.User != j.User, s.Account != "" && s.Account != j.Account, s.QOS != "" && s.QOS != j.QOS:
 		return false
-	case s.Partition != "" && !j.InPartition(s.Partition):
+	case s.Partition != "" && !j.InPartition(s.Partition), s.Namespace != "" && s.Namespace != j.Namespace:
 		return false
 	case s.MaxGPUs != 0 && gpus > int64(s.MaxGPUs)*topology.Milli:
 		return false

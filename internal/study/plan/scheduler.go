@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/advise"
@@ -34,7 +35,11 @@ func (p *Plan) addKubeScheduler(ctx context.Context) error {
 func (p *Plan) kubeSchedulerBrief() *answer.Brief {
 	brief := p.underKube.brief()
 	brief.Subject = p.subjectWithoutScheduler() + "."
-	brief.Headline[0] = "If you run kube-scheduler, which fits the log, " + asClause(brief.Headline[0])
+	condition := "If you run kube-scheduler, which fits the log, "
+	if notice.List(p.underKube.Findings).Has(notice.PoorMatch) {
+		condition = "If you run kube-scheduler, which comes closer to the log, "
+	}
+	brief.Headline[0] = condition + asClause(brief.Headline[0])
 	brief.Reasons = slices.Insert(slices.Clone(brief.Reasons), 0, "The table is for kube-scheduler. If you run Slurm, "+asClause(p.Decision))
 	brief.Legend = slices.Insert(brief.Legend, 0, advise.FilesAreForBatch)
 	brief.KeepsLeadShort = true

@@ -63,6 +63,9 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 		}
 	}
 	queues, names := groupsOf(s)
+	if names == nil {
+		queues, names = byNamespace, namespacesOf(s)
+	}
 	fewestGPUs, quotas := FewestGPUs(c), hardQuotas(s)
 	for i := range c.NumJobs() {
 		j := c.Job(i)

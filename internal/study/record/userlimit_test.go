@@ -45,3 +45,15 @@ func TestWaitingAtPeaksIsAMismatchWhateverTheRunGives(t *testing.T) {
 		}
 	}
 }
+
+// The jobs of a namespace are those of two users, and so show no limit of one.
+func TestJobsCanWaitAtThePeaksOfTheirNamespaces(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,namespace,user\n"
+	for day := range 30 {
+		log += fmt.Sprintf("%d,2,8,0,a,u\n%[1]d,2,8,7200,a,v\n%[1]d,1,64,0,b,v\n", 24*day)
+	}
+	s := onFortyNodes(t, log, "")
+	if peaks := PeaksOf(s); peaks == nil || peaks.Kind != "namespace" || peaks.Flag() != "a=8,b=64" || !WaitedAtPeaks(s) {
+		t.Errorf("got %+v", peaks)
+	}
+}
