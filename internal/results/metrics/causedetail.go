@@ -99,10 +99,16 @@ func (l *RecordedLimit) Bound() string {
 	return text.Alternatives(bounds)
 }
 
+// MayBeOwnNodes reports whether the limit is on the GPUs of a queue. A log does not tell that from a partition with its own nodes. l may be nil.
+func (l *RecordedLimit) MayBeOwnNodes() bool { return l != nil && l.Kind == "queue" && l.GPUs > 0 }
+
 func (l *RecordedLimit) remedy() string {
 	who := text.Count(len(l.Names), l.Kind)
 	if len(l.Names) == 1 {
 		who = l.Kind + " " + l.Names[0]
+	}
+	if l.MayBeOwnNodes() {
+		return "let " + who + " use over " + l.Bound() + ", by a higher limit or more nodes of " + text.Plural(len(l.Names), "its", "their") + " own"
 	}
 	return "review the limit of " + l.Bound() + " at which " + who + " waited"
 }

@@ -768,3 +768,11 @@ func TestACheapTradeOffLeadsOverUnclearWaits(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLimitOfAQueueMayBeItsOwnNodes(t *testing.T) {
+	limit := &metrics.RecordedLimit{Kind: "queue", Names: []string{"h100"}, GPUs: 96}
+	got := OtherCause(&metrics.RecordedWaiting{OtherShare: 1, Detail: &metrics.CauseDetail{Limit: limit}})
+	if !strings.HasPrefix(got, "let queue h100 use over 96 GPUs, by a higher limit or more nodes of its own: ") {
+		t.Error(got)
+	}
+}

@@ -183,8 +183,8 @@ func (a *Answer) shortVerdict() string {
 		return "Nothing is advised: gangplan has no setting left to try for this scheduler."
 	case len(tradeOffs) > 0:
 		t := tradeOffs[0]
-		return fmt.Sprintf("Keep the settings, unless you want the trade-off of %s: the work delay goes from %s to %s, and the job delay from %s to %s.",
-			label(t.Name, t.Includes), rounded(t.Before.WorkDelay), rounded(t.After.WorkDelay), rounded(t.Before.JobDelay), rounded(t.After.JobDelay))
+		return fmt.Sprintf("Keep the settings, unless you want a trade-off. %s %s takes the work delay from %s to %s, and the job delay from %s to %s.",
+			a.addingIn(t.Stage), label(t.Name, t.Includes), rounded(t.Before.WorkDelay), rounded(t.After.WorkDelay), rounded(t.Before.JobDelay), rounded(t.After.JobDelay))
 	case a.names(func(t *Tried) bool { return t.Stage == Confirming }) != nil:
 		return "Change nothing: what helped early in the log did not help later."
 	}
@@ -244,7 +244,17 @@ func (a *Answer) citesWholeLog() bool {
 		return false
 	}
 	today, advised := a.whole.today(), a.whole.advised()
+	if advised.tradesWorkForJobs(today) { // the last jobs alone can hide that cost
+		return true
+	}
 	return advised.against(today) == Wins && advised.shown(false).Beats(today.shown(false)) // the end of blocking has no such figure
+}
+
+// tradesWorkForJobs reports whether a trial has a clearly lower job delay than another, and a longer work delay.
+func (t *trial) tradesWorkForJobs(before *trial) bool {
+	own, other := t.shown(false), before.shown(false)
+	jobDelay, otherJobDelay := own.Amount(metrics.JobDelay), other.Amount(metrics.JobDelay)
+	return jobDelay < otherJobDelay && ranking.FarApart(jobDelay, otherJobDelay) && own.Amount(metrics.WorkDelay) > other.Amount(metrics.WorkDelay)
 }
 
 // hasBothViews reports whether the answer measures the last jobs, and has the figures of the whole log too, as run does.

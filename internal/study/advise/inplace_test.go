@@ -100,6 +100,24 @@ func TestTheLogCanShowThatUnknownLimitsHardlyMatter(t *testing.T) {
 	}
 }
 
+// The light user's jobs are many, and fair share lets them pass the heavy user's.
+func TestAdviceThatCostsWorkInTheWholeLogSaysSo(t *testing.T) {
+	log := "submit_seconds,duration_seconds,gpus,tenant\n"
+	for day := range 20 {
+		log += strings.Repeat(fmt.Sprintf("%d,14400,8,heavy\n", day*86400), 3)
+		log += strings.Repeat(fmt.Sprintf("%d,900,1,light\n", day*86400+1000), 6)
+	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	a := find(t, ask(parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {trace: jobs.csv, start: empty}\n"), dir, "backfill"))
+	if today, advised := a.whole.today(), a.whole.advised(); !advised.tradesWorkForJobs(today) || today.tradesWorkForJobs(advised) || !a.citesWholeLog() {
+		t.Error(a.brief().Headline)
+	}
+}
+
 // A heavy user asks for more than the node has. Fair share lets the light user's jobs pass, and the work waits as long.
 func TestAnOverloadLeadsOverAdviceThatOnlyChangesWhoWaits(t *testing.T) {
 	for jobsADay, want := range map[int]bool{3: false, 7: true} {

@@ -179,6 +179,8 @@ func (p *Plan) afterRemedy() (outcome, condition string) {
 		return needsLargerLimits, "If there are no such limits"
 	case waiting.Remedy() == "" || waiting.ProtectingLimit() != nil:
 		return "", ""
+	case waiting.Detail != nil && waiting.Detail.Limit.MayBeOwnNodes():
+		return "More nodes help only where those jobs may use them.", "If they may not"
 	case today != nil && today.Simulated != nil && p.steps.isMetBy(*today.Simulated):
 		verb := "would"
 		if waiting.Detail != nil && !p.steps.isMetBy(waiting.Detail.RestP95Seconds) {
