@@ -125,7 +125,11 @@ func (l *RecordedLimit) HarmsOthers(p95 float64) bool {
 // P95WithoutCause returns the range of the p95 wait, in seconds, once OtherCause is gone. The replay lacks every cause but nodes,
 // so it is the low end. The high end keeps the recorded waiting for all other causes. Detail and ReplayP95Seconds must not be nil.
 func (w *RecordedWaiting) P95WithoutCause() (low, high float64) {
-	return *w.ReplayP95Seconds, max(*w.ReplayP95Seconds, w.Detail.RestP95Seconds)
+	replay, rest := *w.ReplayP95Seconds, w.Detail.RestP95Seconds
+	if w.Detail.Limit.MayBeOwnNodes() && rest > 0 { // the replay also lacks the limits of the other queues, which protect this one
+		return min(replay, rest), max(replay, rest)
+	}
+	return replay, max(replay, rest)
 }
 
 // OtherRemedy is an imperative clause on OtherCause.

@@ -775,4 +775,9 @@ func TestTheLimitOfAQueueMayBeItsOwnNodes(t *testing.T) {
 	if !strings.HasPrefix(got, "let queue h100 use over 96 GPUs, by a higher limit or more nodes of its own: ") {
 		t.Error(got)
 	}
+
+	detail := &metrics.CauseDetail{P95Seconds: 36000, RestP95Seconds: 600, Limit: limit}
+	if got := OtherCause(&metrics.RecordedWaiting{OtherShare: 1, Detail: detail, ReplayP95Seconds: new(7200.0)}); !strings.HasSuffix(got, "would be 10m to 2.0h") {
+		t.Error(got)
+	}
 }

@@ -103,7 +103,7 @@ func (p *Plan) beforeBuying() string {
 	const day = 24 * 3600
 	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
 	waiting := p.recordedWaiting()
-	simulationHasWaits := p.Record == nil || !p.Record.Pair("mean").TooShort() && p.Peaks() == nil
+	simulationHasWaits := !p.lacksRealWaiting()
 	if waiting != nil && simulationHasWaits {
 		waiting.InOrder = false // then it has that order too, and those limits
 		if waiting.OtherCause == metrics.WaitedForLimits {
@@ -166,7 +166,7 @@ func (p *Plan) afterRemedy() (outcome, condition string) {
 	if p.LeadsWithKubeScheduler() {
 		return "The rest is for backfill, since no --policy names the scheduler.", "Under backfill"
 	}
-	lacksWaiting := p.Record.IsAudited() && (p.Record.Pair("mean").TooShort() || p.Peaks() != nil)
+	lacksWaiting := p.Record.IsAudited() && p.lacksRealWaiting()
 	if p.BeforeBuying == "" || !lacksWaiting || p.steps == nil {
 		return "", ""
 	}
@@ -198,10 +198,15 @@ func (s *steps) isMetBy(seconds float64) bool {
 
 // Peaks returns those at which the queues or accounts of the log waited, if the simulation lacks that waiting. Otherwise it is nil.
 func (p *Plan) Peaks() *metrics.Peaks {
-	if p.steps == nil || p.Record == nil || !p.Record.Pair("mean").TooShort() && !record.WaitedAtPeaks(p.steps.today) {
+	if p.steps == nil || !p.lacksRealWaiting() {
 		return nil
 	}
 	return record.PeaksOf(p.steps.today)
+}
+
+// lacksRealWaiting reports whether the simulated waits are too short, or have another cause than the recorded ones.
+func (p *Plan) lacksRealWaiting() bool {
+	return p.Record != nil && (p.Record.Pair("mean").TooShort() || p.steps != nil && record.WaitedAtPeaks(p.steps.today))
 }
 
 // restsOnStart reports whether the other start of the log spares the changes and a third of the purchase.

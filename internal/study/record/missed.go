@@ -33,14 +33,23 @@ func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*met
 	return waiting, notice.List{shares}
 }
 
-// WaitedAtPeaks reports whether most waiting of a log was at the peaks of its queues, which the scenario does not limit. A run can
+// WaitedAtPeaks reports whether most waiting of a log was at the peaks of its queues, or two thirds at those of some, which the scenario does not limit. A run can
 // still have waits of the same length for another cause, such as spread pods, and would advise to remove that.
 func WaitedAtPeaks(s *scenario.Scenario) bool {
-	if !HasWaits(s.Config) || PeaksOf(s) == nil {
+	if !HasWaits(s.Config) || s.StatesLimits() {
 		return false
 	}
+	_, queues := groupsOf(s)
+	allHavePeaks := PeaksOf(s) != nil
+	if queues == nil && !allHavePeaks {
+		return false
+	}
+
 	a := Audit(s)
-	return a != nil && a.MeanWait() > Slack && a.Recorded().IsAtLimits()
+	if a == nil || a.MeanWait() <= Slack || !a.Recorded().IsAtLimits() {
+		return false
+	}
+	return allHavePeaks || a.Detail.Limit.MayBeOwnNodes() && a.Recorded().CauseShare > 2.0/3
 }
 
 // UnstatedQuotas returns a poor match if the runs of a scenario are meant to have the recorded waits, and its jobs WaitedAtPeaks.

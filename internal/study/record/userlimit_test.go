@@ -57,3 +57,11 @@ func TestJobsCanWaitAtThePeaksOfTheirNamespaces(t *testing.T) {
 		t.Errorf("got %+v", peaks)
 	}
 }
+
+// The jobs of queue b also wait without any limit, so that the queues as a whole show none.
+func TestWaitingAtThePeakOfOneQueueIsAMismatch(t *testing.T) {
+	s := daily(t, twoJobs(7200)+"%[1]d,1,64,2400,b\n", "")
+	if PeaksOf(s) != nil || !WaitedAtPeaks(s) {
+		t.Errorf("the peaks are %v, and the waiting is %+v", PeaksOf(s), Audit(s).Recorded())
+	}
+}
