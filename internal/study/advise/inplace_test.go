@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -137,5 +138,18 @@ func TestAnOverloadLeadsOverAdviceThatOnlyChangesWhoWaits(t *testing.T) {
 		if headline := a.brief().Headline; !a.advises(FairShare) || strings.HasPrefix(headline[0], "The cluster is overloaded") != want {
 			t.Errorf("%d jobs a day: %q", jobsADay, headline)
 		}
+	}
+}
+
+func TestACauseOfRealWaitsHoldsIfTheLogIsTooShortForSettings(t *testing.T) {
+	mean := record.MetricOf("mean")
+	a := &Answer{Verdict: TooShort, Record: &record.Record{Recorded: map[string]float64{mean: 9000}, Simulated: map[string]float64{mean: 60}}}
+	if a.evidenceNotes().OfWeight(notice.StopsAnswer) == nil {
+		t.Error("a short log without a cause has an answer")
+	}
+
+	a.missedWaiting = &metrics.RecordedWaiting{OtherShare: 1, OtherCause: metrics.WaitedForOutages}
+	if stops := a.evidenceNotes().OfWeight(notice.StopsAnswer); stops != nil {
+		t.Error(stops)
 	}
 }

@@ -247,6 +247,8 @@ func (a *Answer) weightOfOmission() notice.Weight {
 func (a *Answer) evidenceNotes() notice.List {
 	n := notice.Doubt(notice.ShortLog, "So few later jobs can agree by chance.").WithRemedy(": ", "check this on a longer log")
 	switch {
+	case a.Verdict == TooShort && a.realCauseNotes() != nil: // that cause needs no search
+		return notice.List{notice.Doubt(notice.ShortLog, "This log has too few busy periods to judge the settings.")}
 	case a.Verdict == TooShort:
 		return notice.Each(notice.ShortLog, notice.StopsAnswer, tooShort)
 	case a.Verdict == Unranked:

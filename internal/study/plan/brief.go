@@ -112,7 +112,7 @@ func (p *Plan) beforeBuying() string {
 	}
 
 	isSpreading := waiting != nil && waiting.OtherCause == metrics.WaitedWithRoom && !waiting.HasPlainCause() && p.Record.HasHoldsOfLog()
-	if isSpreading && slices.Contains(advise.NamesOf(p.Changes), "packing") { // the plan has the remedy
+	if isSpreading && p.Peaks() == nil && slices.Contains(advise.NamesOf(p.Changes), "packing") { // the plan has the remedy
 		waiting = nil
 	}
 

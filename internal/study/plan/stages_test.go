@@ -42,7 +42,7 @@ func TestAPurchaseWithoutThePendingJobsIsALeastOne(t *testing.T) {
 	}
 
 	p := planSite(t, dir, "", 0, "p95<=4h")
-	if !strings.HasPrefix(p.Decision, "Buy at least 6 nodes") || !strings.Contains(strings.Join(p.Hazards, " "), "30 jobs were still pending") {
+	if !strings.HasPrefix(p.Decision, "Buy about 6 nodes") || !strings.Contains(strings.Join(p.Hazards, " "), "30 jobs were still pending") {
 		t.Error(p.Decision, p.Hazards)
 	}
 }

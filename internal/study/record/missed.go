@@ -46,10 +46,14 @@ func WaitedAtPeaks(s *scenario.Scenario) bool {
 	}
 
 	a := Audit(s)
-	if a == nil || a.MeanWait() <= Slack || !a.Recorded().IsAtLimits() {
+	if a == nil || a.MeanWait() <= Slack {
 		return false
 	}
-	return allHavePeaks || a.Detail.Limit.MayBeOwnNodes() && a.Recorded().CauseShare > 2.0/3
+	waiting := a.Recorded()
+	if allHavePeaks { // the audit knows no limits of teams, and takes their jobs for held
+		return waiting.CauseShare > 0.5 && waiting.OtherCause != metrics.WaitedForOutages
+	}
+	return waiting.CauseShare > 2.0/3 && a.Detail.Limit.MayBeOwnNodes()
 }
 
 // UnstatedQuotas returns a poor match if the runs of a scenario are meant to have the recorded waits, and its jobs WaitedAtPeaks.

@@ -65,3 +65,14 @@ func TestWaitingAtThePeakOfOneQueueIsAMismatch(t *testing.T) {
 		t.Errorf("the peaks are %v, and the waiting is %+v", PeaksOf(s), Audit(s).Recorded())
 	}
 }
+
+// Each job has a user of its own, so only the teams show a limit.
+func TestWaitingAtThePeaksOfTeamsIsAMismatch(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,tenant,user\n"
+	for day := range 30 {
+		log += fmt.Sprintf("%d,2,8,0,a,u%[1]d\n%[1]d,2,8,7200,a,v%[1]d\n%[1]d,1,64,0,b,w%[1]d\n%d,1,320,0,c,x\n", 24*day, 24*day+12)
+	}
+	if s := onFortyNodes(t, log, ""); !WaitedAtPeaks(s) {
+		t.Errorf("the peaks are %v, and the waiting is %+v", PeaksOf(s), Audit(s).Recorded())
+	}
+}
