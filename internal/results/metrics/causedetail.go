@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
@@ -35,6 +36,9 @@ type RecordedLimit struct {
 
 	// OthersP95Seconds is the recorded wait without the jobs of the first name. It is nil unless that is a user with most of the waiting at the limit.
 	OthersP95Seconds *float64 `json:"others_p95_seconds,omitempty"`
+
+	// Further has the GPU limits of other queues, each with a tenth of the waiting at limits. It is nil for a limit of users.
+	Further []RecordedLimit `json:"further,omitempty"`
 
 	Raised *RaisedLimit `json:"raised,omitempty"` // nil unless runs have confirmed the limit, and found a better one
 }
@@ -99,6 +103,15 @@ func (l *RecordedLimit) Bound() string {
 	return text.Alternatives(bounds)
 }
 
+// Holds reports whether the limit or one of Further applies to a job of some user and queue.
+func (l *RecordedLimit) Holds(user, queue string) bool {
+	name := user
+	if l.Kind == "queue" {
+		name = queue
+	}
+	return slices.Contains(l.Names, name) || slices.ContainsFunc(l.Further, func(f RecordedLimit) bool { return f.Holds(user, queue) })
+}
+
 // MayBeOwnNodes reports whether the limit is on the GPUs of a queue. A log does not tell that from a partition with its own nodes. l may be nil.
 func (l *RecordedLimit) MayBeOwnNodes() bool { return l != nil && l.Kind == "queue" && l.GPUs > 0 }
 
@@ -106,6 +119,13 @@ func (l *RecordedLimit) remedy() string {
 	who := text.Count(len(l.Names), l.Kind)
 	if len(l.Names) == 1 {
 		who = l.Kind + " " + l.Names[0]
+	}
+	if l.Further != nil {
+		var pairs []string
+		for _, limit := range slices.Concat([]RecordedLimit{*l}, l.Further) {
+			pairs = append(pairs, lists.Map(limit.Names, func(name string) string { return name + "=" + text.Trimmed(limit.GPUs, 3) })...)
+		}
+		return "let the queues borrow or add to their own nodes, as their GPUs seem limited to " + text.Few(pairs, 3)
 	}
 	if l.MayBeOwnNodes() {
 		return "let " + who + " use over " + l.Bound() + ", by a higher limit or more nodes of " + text.Plural(len(l.Names), "its", "their") + " own"

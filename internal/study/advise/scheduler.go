@@ -104,6 +104,6 @@ func (a *Answer) kubeSchedulerBrief() (*answer.Brief, notice.Findings) {
 		return ranking.Row{Labels: []string{name}, Candidate: &ranking.Candidate{Name: name, Runs: []*metrics.Run{run}}}
 	}
 	b.Table, b.Legend = ranking.BriefTable([]string{""}, []ranking.Row{rowOf("kube-scheduler", a.fitting.spread), rowOf("+ packing", a.fitting.packed)})
-	b.Reasons = []string{"No --policy names the scheduler, so backfill was searched. " + a.shortVerdict(), FilesAreForBatch}
+	b.Reasons = []string{"If you run Slurm instead, the answer is: " + a.shortVerdict(), FilesAreForBatch}
 	return b, notice.Findings(notice.List(a.Findings).Without(realCause, notice.PoorMatch, notice.UnexplainedWaits, notice.UsualPolicy))
 }

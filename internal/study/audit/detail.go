@@ -54,8 +54,9 @@ func (a *Audit) p95Without(d *metrics.CauseDetail) float64 {
 		switch {
 		case d.Outages != nil:
 			named = wait.Outages + wait.backlog
-		case d.Limit != nil:
+		case d.Limit != nil && d.Limit.Holds(j.User, j.Queue):
 			named = wait.UnstatedLimits()
+		case d.Limit != nil:
 		case d.Held.Ceiling != nil: // the nodes were missing for the jobs without room too
 			named = wait.sum() - wait.Limits - wait.Outages
 		case d.Held.User == "" || d.Held.User == j.User:
@@ -146,8 +147,23 @@ func (a *Audit) heaviestLimit(s *sweep) *metrics.RecordedLimit {
 	}
 
 	b := slices.MaxFunc(bounds, func(a, b bound) int { return cmp.Compare(seconds[a], seconds[b]) })
-	names := lists.Map(groups[b], func(g *group) string { return cmp.Or(g.user, g.queue) })
-	limit := &metrics.RecordedLimit{Kind: b.kind, Names: names, GPUs: float64(b.gpus) / topology.Milli, Jobs: b.jobs}
+	limitOf := func(b bound) metrics.RecordedLimit {
+		names := lists.Map(groups[b], func(g *group) string { return cmp.Or(g.user, g.queue) })
+		return metrics.RecordedLimit{Kind: b.kind, Names: names, GPUs: float64(b.gpus) / topology.Milli, Jobs: b.jobs}
+	}
+	limit := new(limitOf(b))
+
+	// Each queue has a quota of its own, and lifting one leaves the waiting at the others.
+	var atLimits float64
+	for _, g := range s.groups {
+		atLimits += g.limited - g.atQuota
+	}
+	for _, other := range bounds {
+		isFurther := other != b && other.kind == "queue" && other.gpus > 0 && 10*seconds[other] > atLimits
+		if isFurther && limit.MayBeOwnNodes() {
+			limit.Further = append(limit.Further, limitOf(other))
+		}
+	}
 
 	// Jobs of one size reach both peaks at once.
 	first := groups[b][0]

@@ -3,6 +3,7 @@ package audit
 import (
 	"encoding/json"
 	"reflect"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -192,5 +193,22 @@ func TestTheWaitsOfOtherUsersStayWithoutTheNamedOne(t *testing.T) {
 	})
 	if d := Of(log).Detail; d.Held.User != "a" || d.P95Seconds != 6*hour || d.RestP95Seconds != 2*hour {
 		t.Errorf("%+v, %+v", d, d.Held)
+	}
+}
+
+func TestEveryQueueThatWaitedAtItsLimitIsNamed(t *testing.T) {
+	log := days(func(_ int, at float64) []Job {
+		inQueue := func(queue string, j Job) Job {
+			j.Queue = queue
+			return j
+		}
+		small := jobOf("", 1, at+8, at+8, at+9) // two at once show that the limit is none of jobs
+		return []Job{inQueue("a", jobOf("", 3, at, at, at+3)), inQueue("a", jobOf("", 2, at, at+3, at+4)),
+			inQueue("b", jobOf("", 2, at, at, at+2)), inQueue("b", jobOf("", 1, at, at+2, at+3)), jobOf("", 10, at+12, at+12, at+13),
+			inQueue("a", small), inQueue("a", small), inQueue("b", small), inQueue("b", small)}
+	})
+	a := Of(log)
+	if got := a.Recorded().OtherRemedy(); !strings.HasSuffix(got, "limited to a=3, b=2") || a.Detail.RestP95Seconds != 0 {
+		t.Errorf("%s, which leaves %v s", got, a.Detail.RestP95Seconds)
 	}
 }
