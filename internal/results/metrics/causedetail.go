@@ -1,6 +1,7 @@
 package metrics
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -22,22 +23,33 @@ type CauseDetail struct {
 
 // RecordedOutages are the times in which jobs waited on a nearly idle cluster. The day of the first submission is day 1.
 type RecordedOutages struct {
-	Count      int     `json:"count"`
-	Seconds    float64 `json:"seconds"` // in all
-	LongestDay int     `json:"longest_day"`
+	Count       int     `json:"count"`
+	Seconds     float64 `json:"seconds"` // in all
+	LongestDay  int     `json:"longest_day"`
+	LongestDate string  `json:"longest_date,omitempty"` // if the log has dates
 }
 
-// A RecordedLimit is a peak of GPUs or of running jobs at which some users or queues waited.
+// A LimitKind is the kind of group that has a limit.
+type LimitKind string
+
+// The kinds.
+const (
+	OfUser    LimitKind = "user"
+	OfQueue   LimitKind = "queue"   // or of a partition or namespace
+	OfAccount LimitKind = "account" // or of a team
+)
+
+// A RecordedLimit is a peak of GPUs or of running jobs at which some groups waited.
 type RecordedLimit struct {
-	Kind  string   `json:"kind"`  // "user" or "queue"
-	Names []string `json:"names"` // the one with most waiting first
-	GPUs  float64  `json:"gpus,omitempty"`
-	Jobs  int64    `json:"jobs,omitempty"`
+	Kind  LimitKind `json:"kind"`
+	Names []string  `json:"names"` // the one with most waiting first
+	GPUs  float64   `json:"gpus,omitempty"`
+	Jobs  int64     `json:"jobs,omitempty"`
 
 	// OthersP95Seconds is the recorded wait without the jobs of the first name. It is nil unless that is a user with most of the waiting at the limit.
 	OthersP95Seconds *float64 `json:"others_p95_seconds,omitempty"`
 
-	// Further has the GPU limits of other queues, each with a tenth of the waiting at limits. It is nil for a limit of users.
+	// Further has the quotas of other groups of that kind, each with a tenth of the waiting at limits. It is nil unless the limit IsQuota.
 	Further []RecordedLimit `json:"further,omitempty"`
 
 	Raised *RaisedLimit `json:"raised,omitempty"` // nil unless runs have confirmed the limit, and found a better one
@@ -63,9 +75,11 @@ type HeldJobs struct {
 
 // A Ceiling is the most GPUs in use on some days, on which jobs waited as if the cluster had no more. Days count as in RecordedOutages.
 type Ceiling struct {
-	GPUs     float64 `json:"gpus"`
-	FirstDay int     `json:"first_day"`
-	LastDay  int     `json:"last_day"`
+	GPUs      float64 `json:"gpus"`
+	FirstDay  int     `json:"first_day"`
+	LastDay   int     `json:"last_day"`
+	FirstDate string  `json:"first_date,omitempty"` // if the log has dates
+	LastDate  string  `json:"last_date,omitempty"`
 
 	IsTemporary bool `json:"temporary,omitempty"` // the cluster was full on another day
 }
@@ -84,11 +98,18 @@ func (d *CauseDetail) remedy() string {
 }
 
 func (o *RecordedOutages) remedy() string {
-	length := tableprint.Rounded(o.Seconds)
+	length, day := tableprint.Rounded(o.Seconds), cmp.Or(o.LongestDate, fmt.Sprintf("day %d", o.LongestDay))
 	if o.Count == 1 {
-		return fmt.Sprintf("avoid outages like that of day %d, which took %s with its drain", o.LongestDay, length)
+		return fmt.Sprintf("avoid outages like that of %s, which took %s with its drain", day, length)
 	}
-	return fmt.Sprintf("shorten outages and drains, which took %s (the longest of %d began on day %d)", length, o.Count, o.LongestDay)
+	return fmt.Sprintf("shorten outages and drains, which took %s (the longest of %d began on %s)", length, o.Count, day)
+}
+
+func (c *Ceiling) period() string {
+	if c.FirstDate != "" {
+		return "from " + c.FirstDate + " to " + c.LastDate
+	}
+	return fmt.Sprintf("on days %d to %d", c.FirstDay, c.LastDay)
 }
 
 // Bound is a number with its unit, or two if the log does not tell them apart.
@@ -103,41 +124,46 @@ func (l *RecordedLimit) Bound() string {
 	return text.Alternatives(bounds)
 }
 
-// Holds reports whether the limit or one of Further applies to a job of some user and queue.
-func (l *RecordedLimit) Holds(user, queue string) bool {
-	name := user
-	if l.Kind == "queue" {
-		name = queue
-	}
-	return slices.Contains(l.Names, name) || slices.ContainsFunc(l.Further, func(f RecordedLimit) bool { return f.Holds(user, queue) })
+// Holds reports whether the limit or one of Further applies to the group of some name.
+func (l *RecordedLimit) Holds(name string) bool {
+	return slices.Contains(l.Names, name) || slices.ContainsFunc(l.Further, func(f RecordedLimit) bool { return f.Holds(name) })
 }
 
-// MayBeOwnNodes reports whether the limit is on the GPUs of a queue. A log does not tell that from a partition with its own nodes. l may be nil.
-func (l *RecordedLimit) MayBeOwnNodes() bool { return l != nil && l.Kind == "queue" && l.GPUs > 0 }
+// IsQuota reports whether the limit is on the GPUs of queues or accounts. l may be nil.
+func (l *RecordedLimit) IsQuota() bool { return l != nil && l.Kind != OfUser && l.GPUs > 0 }
+
+// MayBeOwnNodes reports whether the limit is the quota of a queue. A log does not tell that from a partition with its own nodes. l may be nil.
+func (l *RecordedLimit) MayBeOwnNodes() bool { return l.IsQuota() && l.Kind == OfQueue }
 
 func (l *RecordedLimit) remedy() string {
-	who := text.Count(len(l.Names), l.Kind)
+	kind := string(l.Kind)
+	who := text.Count(len(l.Names), kind)
 	if len(l.Names) == 1 {
-		who = l.Kind + " " + l.Names[0]
+		who = kind + " " + l.Names[0]
 	}
-	if l.Further != nil {
-		var pairs []string
-		for _, limit := range slices.Concat([]RecordedLimit{*l}, l.Further) {
-			pairs = append(pairs, lists.Map(limit.Names, func(name string) string { return name + "=" + text.Trimmed(limit.GPUs, 3) })...)
-		}
-		return "let the queues borrow or add to their own nodes, as their GPUs seem limited to " + text.Few(pairs, 3)
+	if !l.IsQuota() {
+		return "review the limit of " + l.Bound() + " at which " + who + " waited"
 	}
+
+	var pairs []string
+	for _, limit := range slices.Concat([]RecordedLimit{*l}, l.Further) {
+		pairs = append(pairs, lists.Map(limit.Names, func(name string) string { return name + "=" + text.Trimmed(limit.GPUs, 3) })...)
+	}
+	action := " borrow"
 	if l.MayBeOwnNodes() {
-		return "let " + who + " use over " + l.Bound() + ", by a higher limit or more nodes of " + text.Plural(len(l.Names), "its", "their") + " own"
+		action += " or grow"
 	}
-	return "review the limit of " + l.Bound() + " at which " + who + " waited"
+	if len(pairs) == 1 {
+		return "let " + who + action + " beyond its " + l.Bound()
+	}
+	return "let the " + kind + "s" + action + ", whose GPUs seem limited to " + text.Few(pairs, 3)
 }
 
 // remedy names the most telling fact, since a headline has no room for all.
 func (h *HeldJobs) remedy() string {
 	switch c := h.Ceiling; {
 	case c != nil:
-		return fmt.Sprintf("look for drained or reserved nodes on days %d to %d, when jobs waited and at most %s GPUs ran", c.FirstDay, c.LastDay, text.Number(c.GPUs, 0))
+		return fmt.Sprintf("look for drained or reserved nodes %s, when jobs waited and at most %s GPUs ran", c.period(), text.Number(c.GPUs, 0))
 	case h.InChains:
 		return "see if dependencies or a limit make the jobs of user " + h.User + " run in turn"
 	case h.User != "":

@@ -16,10 +16,10 @@ const (
 	WaitedWithRoom   RecordedCause = "held"
 )
 
-var recordedCauses = map[RecordedCause]struct{ words, remedy string }{
-	WaitedForLimits:  {"for quota or another limit", "check the limits of users and queues"},
-	WaitedForOutages: {"for outages", "look at maintenance and outages"},
-	WaitedWithRoom:   {"while GPUs were free", "look for limits, reservations or drained nodes"},
+var recordedCauses = map[RecordedCause]struct{ words, remedy, briefRemedy string }{
+	WaitedForLimits:  {"for quota or another limit", "check the limits of users and queues", "review the limits behind"},
+	WaitedForOutages: {"for outages", "look at maintenance and outages", "avoid the outages behind"},
+	WaitedWithRoom:   {"while GPUs were free", "look for limits, reservations or drained nodes", "see why GPUs were free in"},
 }
 
 // Words follow "waiting".
@@ -38,7 +38,7 @@ type RecordedWaiting struct {
 	ReplayP95Seconds *float64 `json:"replay_p95_seconds,omitempty"`
 
 	InOrder bool   `json:"in_order,omitempty"` // hardly any job started before an earlier one
-	Peaks   *Peaks `json:"peaks,omitempty"`    // nil unless the jobs waited at them, and the replay lacks that
+	Peaks   *Peaks `json:"peaks,omitempty"`    // nil unless the jobs mainly waited at quotas that the replay lacks
 }
 
 // Peaks are the most GPUs that each group of a log has used.
@@ -47,16 +47,8 @@ type Peaks struct {
 	Pairs []string `json:"pairs"` // as NAME=GPUS
 }
 
-// String lists the first few.
-func (p *Peaks) String() string { return text.Few(p.Pairs, 4) }
-
 // Flag returns them as the value of --quotas.
 func (p *Peaks) Flag() string { return strings.Join(p.Pairs, ",") }
-
-// Remedy is an imperative clause.
-func (p *Peaks) Remedy() string {
-	return "let the " + p.Kind + "s borrow, whose GPUs seem limited to " + p.String()
-}
 
 // IsMostlyForNodes reports whether over half of the waiting was. w may be nil.
 func (w *RecordedWaiting) IsMostlyForNodes() bool { return w != nil && w.NodesShare > 0.5 }
@@ -66,7 +58,12 @@ func (w *RecordedWaiting) DwarfsNodes() bool { return w.CauseShare > 2*w.NodesSh
 
 // IsAtLimits reports whether the jobs mainly waited at limits that the replay lacks. w may be nil.
 func (w *RecordedWaiting) IsAtLimits() bool {
-	return w != nil && (w.Peaks != nil || w.OtherCause == WaitedForLimits && w.CauseShare > 0.5)
+	return w != nil && w.OtherCause == WaitedForLimits && w.CauseShare > 0.5
+}
+
+// IsAtQuotas is IsAtLimits for those of queues or accounts.
+func (w *RecordedWaiting) IsAtQuotas() bool {
+	return w.IsAtLimits() && w.Detail != nil && w.Detail.Limit.IsQuota()
 }
 
 // HasPlainCause reports whether the jobs mainly waited at limits, in outages or below a Ceiling. No fault of a scheduler looks like
@@ -79,7 +76,7 @@ func (w *RecordedWaiting) HasPlainCause() bool {
 func (w *RecordedWaiting) IsUnclear() bool { return w != nil && w.NodesShare+w.QuotaShare <= 0.5 }
 
 // Remedy is an imperative clause on what to do before any purchase, for a log whose waits a replay lacks. It is "" unless its jobs
-// started in strict order or waited at Peaks, or over half of their waiting had a cause that more nodes do not remove, and the
+// started in strict order, or over half of their waiting had a cause that more nodes do not remove, and the
 // largest of those outweighs nodes and reaches the p95 wait. w may be nil.
 func (w *RecordedWaiting) Remedy() string {
 	switch {
@@ -87,8 +84,6 @@ func (w *RecordedWaiting) Remedy() string {
 		return ""
 	case w.InOrder:
 		return "let jobs pass a blocked one, as backfill does"
-	case w.Peaks != nil:
-		return w.Peaks.Remedy()
 	case w.OtherShare > 0.5 && (w.Detail == nil || w.CauseShare > w.NodesShare) && !w.holdsFewJobs():
 		return w.OtherRemedy()
 	}
@@ -126,7 +121,7 @@ func (l *RecordedLimit) HarmsOthers(p95 float64) bool {
 // so it is the low end. The high end keeps the recorded waiting for all other causes. Detail and ReplayP95Seconds must not be nil.
 func (w *RecordedWaiting) P95WithoutCause() (low, high float64) {
 	replay, rest := *w.ReplayP95Seconds, w.Detail.RestP95Seconds
-	if w.Detail.Limit.MayBeOwnNodes() && rest > 0 { // the replay also lacks the limits of the other queues, which protect this one
+	if w.Detail.Limit.IsQuota() && rest > 0 { // the replay also lacks the limits of the other queues, which protect this one
 		return min(replay, rest), max(replay, rest)
 	}
 	return replay, max(replay, rest)
@@ -138,4 +133,9 @@ func (w *RecordedWaiting) OtherRemedy() string {
 		return recordedCauses[w.OtherCause].remedy
 	}
 	return w.Detail.remedy()
+}
+
+// BriefRemedy is a short imperative clause on OtherCause, with its share.
+func (w *RecordedWaiting) BriefRemedy() string {
+	return recordedCauses[w.OtherCause].briefRemedy + " " + text.Number(100*w.CauseShare, 0) + "% of the waiting"
 }

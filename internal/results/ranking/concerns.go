@@ -85,6 +85,8 @@ func (s *Steps) concernClause() string {
 		return "change nothing: the real jobs hardly waited, as if pods were packed already"
 	case c == unclearWaits && s.unclearWaiting().DwarfsNodes():
 		return s.keepClause() + "; " + BeforeYou("buy", s.unclearWaiting())
+	case c == unclearWaits && 2*s.unclearWaiting().CauseShare > s.unclearWaiting().NodesShare:
+		return s.keepClause() + ", and " + s.unclearWaiting().BriefRemedy() + "; " + s.realWaitClause()
 	case c == unclearWaits:
 		return s.keepClause() + "; " + s.realWaitClause() + ShareForNodes(s.unclearWaiting())
 	case c == unknownTimeLimits && s.OtherStart() != nil:
@@ -121,7 +123,7 @@ func (s *Steps) ifPacked() string {
 	const p95 = "wait.p95_seconds"
 	waiting := s.facts().RecordedWaiting
 	hasPacking := len(s.All) > 1 && s.All[1].Step() == metrics.PackingStep
-	if !hasPacking || !citesReplay(waiting) || waiting.InOrder || waiting.Peaks != nil || waiting.ProtectingLimit() != nil {
+	if !hasPacking || !citesReplay(waiting) || waiting.InOrder || waiting.ProtectingLimit() != nil {
 		return ""
 	}
 	if spread, packed := s.All[0].amount(p95), s.All[1].amount(p95); packed > spread || !DifferTwofold(packed, spread) {
@@ -149,10 +151,6 @@ func RealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) st
 	switch {
 	case waiting.InOrder:
 		return waiting.Remedy() + ": none in the log did, and the mean wait falls from " + tableprint.Rounded(recorded) + " to " + tableprint.Rounded(simulated)
-	case waiting.Peaks != nil && simulated >= clearShare*recorded: // the replay has other waiting in its place
-		return waiting.Remedy() + ": " + text.Number(100*waiting.CauseShare, 0) + "% of the real waiting was at those limits"
-	case waiting.Peaks != nil:
-		return waiting.Remedy() + ": without those limits, the mean wait of " + tableprint.Rounded(recorded) + " would be about " + tableprint.Rounded(simulated)
 	case waiting.QuotaShare > 0.5:
 		return "check the quotas, which may be smaller than stated: " + text.Number(100*waiting.QuotaShare, 0) + "% of the real waiting was at them"
 	case waiting.IsMostlyForNodes():

@@ -42,8 +42,6 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 		{unclear, 1000, "Check the limits of users and queues" + fewForNodes},
 		{unclear, 4000, "Keep the scheduler: work finishes 10m late."},
 		{metrics.RecordedWaiting{NodesShare: 1, InOrder: true}, 3000, "Let jobs pass a blocked one, as backfill does: none in the log did, and the mean wait falls from 2.5h to 50m."},
-		{metrics.RecordedWaiting{Peaks: &metrics.Peaks{Kind: "account", Pairs: []string{"a=8"}}}, 4000,
-			"Let the accounts borrow, whose GPUs seem limited to a=8: without those limits, the mean wait of 2.5h would be about 1.1h."},
 		{metrics.RecordedWaiting{QuotaShare: 0.9}, 1000, "Check the quotas, which may be smaller than stated: 90% of the real waiting was at them."},
 		{held(3000, 0.1), 4000, "Look up why the jobs of user a waited while GPUs were free: without that cause, the p95 wait of 2.5h would be about 50m."},
 		{held(8000, 0.1), 4000, "Keep the scheduler: work finishes 10m late."},
@@ -584,6 +582,12 @@ func TestWaitingWithoutAMainCauseComesBeforeMoreNodes(t *testing.T) {
 	wantConclusion(t, besideKubernetes(today),
 		"Keep the scheduler; with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h (40% of the waiting was clearly for nodes). "+
 			"Before you buy, find out why jobs waited: only 40% of the real waiting was clearly for lack of nodes.")
+
+	p95.Waiting.OtherCause, p95.Waiting.CauseShare = metrics.WaitedWithRoom, 0.3
+	const want = "Keep the scheduler, and see why GPUs were free in 30% of the waiting; with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h."
+	if got := besideKubernetes(today).steps.Headline()[0]; got != want {
+		t.Error(got)
+	}
 }
 
 func TestADrawbackOfAFewMinutesIsNotLarge(t *testing.T) {
@@ -711,9 +715,13 @@ func TestTheWaitWithoutACauseReachesUpToTheRecordedRest(t *testing.T) {
 	}
 }
 
-func TestPeaksPromiseNoWaitThatTheReplayDoesNotShorten(t *testing.T) {
-	waiting := &metrics.RecordedWaiting{CauseShare: 0.98, Peaks: &metrics.Peaks{Kind: "queue", Pairs: []string{"a=8"}}}
-	if got := RealCause(waiting, 3600, 3700); !strings.HasSuffix(got, "a=8: 98% of the real waiting was at those limits") {
+func TestQuotasPromiseNoWaitThatTheReplayDoesNotShorten(t *testing.T) {
+	further := []metrics.RecordedLimit{{Kind: metrics.OfAccount, Names: []string{"b"}, GPUs: 16}}
+	detail := &metrics.CauseDetail{P95Seconds: 3600, Limit: &metrics.RecordedLimit{Kind: metrics.OfAccount, Names: []string{"a"}, GPUs: 8, Further: further}}
+	waiting := &metrics.RecordedWaiting{OtherShare: 0.98, CauseShare: 0.98, OtherCause: metrics.WaitedForLimits, Detail: detail, ReplayP95Seconds: new(3700.0)}
+
+	const want = "let the accounts borrow, whose GPUs seem limited to a=8, b=16: 98% of the real waiting was for quota or another limit, and 0% for nodes"
+	if got := RealCause(waiting, 3600, 3700); got != want {
 		t.Error(got)
 	}
 }
@@ -772,7 +780,7 @@ func TestACheapTradeOffLeadsOverUnclearWaits(t *testing.T) {
 func TestTheLimitOfAQueueMayBeItsOwnNodes(t *testing.T) {
 	limit := &metrics.RecordedLimit{Kind: "queue", Names: []string{"h100"}, GPUs: 96}
 	got := OtherCause(&metrics.RecordedWaiting{OtherShare: 1, Detail: &metrics.CauseDetail{Limit: limit}})
-	if !strings.HasPrefix(got, "let queue h100 use over 96 GPUs, by a higher limit or more nodes of its own: ") {
+	if !strings.HasPrefix(got, "let queue h100 borrow or grow beyond its 96 GPUs: ") {
 		t.Error(got)
 	}
 

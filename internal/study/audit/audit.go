@@ -3,6 +3,7 @@ package audit
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
@@ -16,6 +17,8 @@ type Log struct {
 	ByModel map[string]int64 // the GPUs of each model
 	Outages []Outage         // in order; each begins and ends with a submission, start or end
 
+	Origin time.Time // of the times; zero if the log has no dates
+
 	LacksEarlierJobs bool // those that were running or waiting at the first submission
 }
 
@@ -26,6 +29,7 @@ type Job struct {
 	Requested          float64 // running time
 	GPUs               int64
 	User, Queue        string
+	Account            string // or team; "" if the log has none that may have a limit
 	Quota              int64  // of its queue in the simulation, or 0
 	Model              string // the only one that it accepts, or ""
 	Unmeasured         bool   // it uses GPUs, but its wait is in no figure

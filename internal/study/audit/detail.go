@@ -5,6 +5,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
@@ -36,7 +37,7 @@ func (a *Audit) detail(s *sweep) *metrics.CauseDetail {
 	d := &metrics.CauseDetail{P95Seconds: a.p95(func(*Job) bool { return true })}
 	switch cause {
 	case metrics.WaitedForOutages:
-		d.Outages = s.describeOutages()
+		d.Outages = a.describeOutages(s)
 	case metrics.WaitedForLimits:
 		d.Limit = a.heaviestLimit(s)
 	default:
@@ -54,7 +55,7 @@ func (a *Audit) p95Without(d *metrics.CauseDetail) float64 {
 		switch {
 		case d.Outages != nil:
 			named = wait.Outages + wait.backlog
-		case d.Limit != nil && d.Limit.Holds(j.User, j.Queue):
+		case d.Limit != nil && d.Limit.Holds(j.nameAs(d.Limit.Kind)):
 			named = wait.UnstatedLimits()
 		case d.Limit != nil:
 		case d.Held.Ceiling != nil: // the nodes were missing for the jobs without room too
@@ -83,7 +84,15 @@ func (a *Audit) p95(selects func(*Job) bool) float64 {
 // dayOf counts from 1.
 func dayOf(seconds float64) int { return 1 + int(seconds/(24*3600)) }
 
-func (s *sweep) describeOutages() *metrics.RecordedOutages {
+// dateOf returns "" unless the log has dates.
+func (a *Audit) dateOf(seconds float64) string {
+	if a.log.Origin.IsZero() {
+		return ""
+	}
+	return a.log.Origin.Add(time.Duration(seconds) * time.Second).Format(time.DateOnly)
+}
+
+func (a *Audit) describeOutages(s *sweep) *metrics.RecordedOutages {
 	// Short jobs that run in a drain divide it, so outages with less between them are one.
 	const apart = 12 * 3600
 	described := &metrics.RecordedOutages{}
@@ -98,6 +107,7 @@ func (s *sweep) describeOutages() *metrics.RecordedOutages {
 		described.Seconds += o.To - o.From
 		if length > longest {
 			longest, described.LongestDay = length, dayOf(begin-s.first)
+			described.LongestDate = a.dateOf(begin)
 		}
 	}
 	return described
@@ -119,7 +129,7 @@ func (s *sweep) sureOutages() []Outage {
 // heaviestLimit joins the groups with the same peak, since one rule of a site often limits every user.
 func (a *Audit) heaviestLimit(s *sweep) *metrics.RecordedLimit {
 	type bound struct {
-		kind string
+		kind metrics.LimitKind
 		usage
 	}
 	var bounds []bound
@@ -134,21 +144,17 @@ func (a *Audit) heaviestLimit(s *sweep) *metrics.RecordedLimit {
 
 	heaviestFirst := func(a, b *group) int { return cmp.Compare(b.limited, a.limited) }
 	for _, g := range slices.SortedStableFunc(slices.Values(s.groups), heaviestFirst) {
-		kind := "user"
-		if g.user == "" {
-			kind = "queue"
-		}
 		if g.limitsGPUs {
-			add(bound{kind, usage{gpus: g.peak.gpus}}, g)
+			add(bound{g.kind, usage{gpus: g.peak.gpus}}, g)
 		}
 		if g.limitsJobs {
-			add(bound{kind, usage{jobs: g.peak.jobs}}, g)
+			add(bound{g.kind, usage{jobs: g.peak.jobs}}, g)
 		}
 	}
 
 	b := slices.MaxFunc(bounds, func(a, b bound) int { return cmp.Compare(seconds[a], seconds[b]) })
 	limitOf := func(b bound) metrics.RecordedLimit {
-		names := lists.Map(groups[b], func(g *group) string { return cmp.Or(g.user, g.queue) })
+		names := lists.Map(groups[b], func(g *group) string { return g.name })
 		return metrics.RecordedLimit{Kind: b.kind, Names: names, GPUs: float64(b.gpus) / topology.Milli, Jobs: b.jobs}
 	}
 	limit := new(limitOf(b))
@@ -159,8 +165,8 @@ func (a *Audit) heaviestLimit(s *sweep) *metrics.RecordedLimit {
 		atLimits += g.limited - g.atQuota
 	}
 	for _, other := range bounds {
-		isFurther := other != b && other.kind == "queue" && other.gpus > 0 && 10*seconds[other] > atLimits
-		if isFurther && limit.MayBeOwnNodes() {
+		isFurther := other != b && other.kind == b.kind && other.gpus > 0 && 10*seconds[other] > atLimits
+		if isFurther && limit.IsQuota() {
 			limit.Further = append(limit.Further, limitOf(other))
 		}
 	}
@@ -171,8 +177,8 @@ func (a *Audit) heaviestLimit(s *sweep) *metrics.RecordedLimit {
 		limit.Jobs = first.peak.jobs
 	}
 
-	if first.user != "" && 2*first.limited > seconds[b] {
-		isOther := func(j *Job) bool { return j.User != first.user }
+	if first.kind == metrics.OfUser && 2*first.limited > seconds[b] {
+		isOther := func(j *Job) bool { return j.User != first.name }
 		limit.OthersP95Seconds = new(a.p95(isOther))
 	}
 	return limit
@@ -261,7 +267,8 @@ func (a *Audit) ceiling(s *sweep) *metrics.Ceiling {
 	if smaller, _ := divide(Log{Jobs: jobs, GPUs: level}); smaller == nil || smaller.Waiting.Nodes < 0.75 {
 		return nil
 	}
-	return &metrics.Ceiling{GPUs: float64(level) / topology.Milli, FirstDay: dayOf(begin - s.first), LastDay: dayOf(end - s.first - 1), IsTemporary: a.Peak >= s.full}
+	return &metrics.Ceiling{GPUs: float64(level) / topology.Milli, FirstDay: dayOf(begin - s.first), LastDay: dayOf(end - s.first - 1),
+		FirstDate: a.dateOf(begin), LastDate: a.dateOf(end - 1), IsTemporary: a.Peak >= s.full}
 }
 
 // mostHeldBelow returns the run of periods with most held seconds in which at most some milli-GPU were in use. It begins and ends with held time.

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -177,11 +178,19 @@ func TestAShortBreakDoesNotDivideAnOutage(t *testing.T) {
 	}
 }
 
+func TestAnOutageHasTheDateOfItsLog(t *testing.T) {
+	log := logOf(jobOf("", 1, 25, 30, 31))
+	log.Outages, log.Origin = []Outage{{26 * hour, 30 * hour}}, time.Date(2026, 3, 1, 23, 0, 0, 0, time.UTC)
+	if got := Of(log).Recorded().OtherRemedy(); got != "avoid outages like that of 2026-03-03, which took 4.0h with its drain" {
+		t.Error(got)
+	}
+}
+
 func TestAnOutageOfTheFirstDayCountsIfItLastsForDays(t *testing.T) {
 	const day = 24 * hour
 	for end, want := range map[float64]int{1.5 * day: 10, 7 * day: 1} {
 		s := &sweep{last: 14 * day, outages: []Outage{{15 * hour, end}, {9 * day, 9.5 * day}}}
-		if got := s.describeOutages().LongestDay; got != want {
+		if got := new(Audit).describeOutages(s).LongestDay; got != want {
 			t.Errorf("with an end after %v s, the longest began on day %d", end, got)
 		}
 	}

@@ -4,26 +4,56 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Limit is a peak of a user or a queue at which its jobs waited although they had room. It is never simulated.
+// Limit is a peak of a user, a queue or an account at which its jobs waited although they had room.
 type Limit struct {
-	User  string   `json:"user,omitempty"`
-	Queue string   `json:"queue,omitempty"`
-	GPUs  *float64 `json:"gpus"`
-	Jobs  *int64   `json:"jobs"`  // that run at once
-	Share float64  `json:"share"` // of all waiting
+	User    string   `json:"user,omitempty"`
+	Queue   string   `json:"queue,omitempty"`
+	Account string   `json:"account,omitempty"`
+	GPUs    *float64 `json:"gpus"`
+	Jobs    *int64   `json:"jobs"`  // that run at once
+	Share   float64  `json:"share"` // of all waiting
 }
 
-type owner struct{ user, queue string }
+type owner struct {
+	kind metrics.LimitKind
+	name string
+}
+
+func (l Limit) owner() owner {
+	switch {
+	case l.User != "":
+		return owner{metrics.OfUser, l.User}
+	case l.Queue != "":
+		return owner{metrics.OfQueue, l.Queue}
+	}
+	return owner{metrics.OfAccount, l.Account}
+}
+
+// nameAs returns "" unless the job is in a group of that kind. A log without users has its teams in their place.
+func (j *Job) nameAs(kind metrics.LimitKind) string {
+	switch {
+	case kind == metrics.OfQueue:
+		return j.Queue
+	case kind == metrics.OfAccount:
+		return j.Account
+	case j.User == j.Account:
+		return ""
+	}
+	return j.User
+}
 
 type usage struct{ gpus, jobs int64 }
 
-// A group is the jobs of one user or queue.
+// A group is the jobs of one user, queue or account.
 type group struct {
 	owner
 	used, peak usage
+
+	next *job // the waiting one that starts first
 
 	held, heldAtGPUs, heldAtJobs float64 // seconds: all, and those at each peak
 	limitsGPUs, limitsJobs       bool
@@ -31,21 +61,31 @@ type group struct {
 }
 
 // groupBy adds the groups of a column, unless that has only one value.
-func (s *sweep) groupBy(ownerOf func(*Job) owner) {
-	if !slices.ContainsFunc(s.jobs, func(j job) bool { return ownerOf(j.Job) != ownerOf(s.jobs[0].Job) }) {
+func (s *sweep) groupBy(kind metrics.LimitKind) {
+	if !slices.ContainsFunc(s.jobs, func(j job) bool { return j.nameAs(kind) != s.jobs[0].nameAs(kind) }) {
 		return
 	}
-	groups := map[owner]*group{}
+	groups := map[string]*group{}
 	for i := range s.jobs {
-		o := ownerOf(s.jobs[i].Job)
-		if o == (owner{}) {
+		j, name := &s.jobs[i], s.jobs[i].nameAs(kind)
+		if name == "" {
 			continue
 		}
-		if groups[o] == nil {
-			groups[o] = &group{owner: o}
-			s.groups = append(s.groups, groups[o])
+		if groups[name] == nil {
+			groups[name] = &group{owner: owner{kind, name}}
+			s.groups = append(s.groups, groups[name])
 		}
-		s.jobs[i].groups = append(s.jobs[i].groups, groups[o])
+		j.groups = append(j.groups, groups[name])
+	}
+}
+
+// lookAhead finds the next job of each group, and the waiting jobs for which the cluster has room.
+func (s *sweep) lookAhead() {
+	for _, j := range slices.Backward(s.waiting) {
+		j.hasRoom = !s.isBlocked(j)
+		for _, g := range j.groups {
+			g.next = j
+		}
 	}
 }
 
@@ -77,8 +117,15 @@ func (s *sweep) findPeaks() {
 	}
 }
 
-func (g *group) exceedsGPUs(j *job) bool { return g.used.gpus > 0 && g.used.gpus+j.GPUs > g.peak.gpus }
-func (g *group) exceedsJobs() bool       { return g.used.jobs > 0 && g.used.jobs >= g.peak.jobs }
+// exceedsGPUs reports whether a waiting job would exceed the peak. In a queue or an account, so does one that has room but waits
+// behind such a job, as it must under StrictFIFO.
+func (g *group) exceedsGPUs(j *job) bool {
+	exceeds := func(j *job) bool { return g.used.gpus > 0 && g.used.gpus+j.GPUs > g.peak.gpus }
+	isBehindNext := g.kind != metrics.OfUser && j.hasRoom && g.next.Submit < j.Submit
+	return exceeds(j) || isBehindNext && exceeds(g.next)
+}
+
+func (g *group) exceedsJobs() bool { return g.used.jobs > 0 && g.used.jobs >= g.peak.jobs }
 
 func (g *group) hold(j *job, seconds float64) {
 	g.held += seconds
@@ -96,7 +143,7 @@ func (g *group) hasPeakAt(quota int64) bool {
 	if quota == 0 || !g.limitsGPUs {
 		return false
 	}
-	return g.peak.gpus == quota || g.user == "" && 10*g.peak.gpus >= 9*quota
+	return g.peak.gpus == quota || g.kind != metrics.OfUser && 10*g.peak.gpus >= 9*quota
 }
 
 // limitedBy returns the first group whose limit the job would exceed, or nil.
@@ -117,6 +164,12 @@ func (s *sweep) adoptLimits() (found bool) {
 		g.limitsGPUs, g.limitsJobs = g.heldAtGPUs >= least, g.heldAtJobs >= least
 		found = found || g.limitsGPUs || g.limitsJobs
 	}
+
+	// A user who fills a queue alone has its peak too. The group that explains more waiting has the limit.
+	explained := func(g *group) float64 { return max(g.heldAtGPUs, g.heldAtJobs) }
+	for i := range s.jobs {
+		slices.SortStableFunc(s.jobs[i].groups, func(a, b *group) int { return cmp.Compare(explained(b), explained(a)) })
+	}
 	return found
 }
 
@@ -124,7 +177,15 @@ func (s *sweep) adoptLimits() (found bool) {
 func (s *sweep) limits(sharePerSecond float64) []Limit {
 	list := []Limit{}
 	for _, g := range s.groups {
-		l := Limit{User: g.user, Queue: g.queue, Share: g.limited * sharePerSecond}
+		l := Limit{Share: g.limited * sharePerSecond}
+		switch g.kind {
+		case metrics.OfUser:
+			l.User = g.name
+		case metrics.OfQueue:
+			l.Queue = g.name
+		case metrics.OfAccount:
+			l.Account = g.name
+		}
 		if g.limitsGPUs {
 			l.GPUs = new(float64(g.peak.gpus) / topology.Milli)
 		}

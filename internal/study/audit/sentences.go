@@ -75,10 +75,7 @@ func (s Summary) Explanation() string {
 }
 
 func (l Limit) question() string {
-	who := "user " + l.User
-	if l.User == "" {
-		who = "queue " + l.Queue
-	}
+	who := string(l.owner().kind) + " " + l.owner().name
 	var bounds []string
 	if l.GPUs != nil {
 		bounds = append(bounds, fmt.Sprintf("%g GPUs", *l.GPUs))

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -18,6 +19,7 @@ type job struct {
 	groups []*group
 	model  *model // nil if it accepts several
 
+	hasRoom  bool // it is not blocked in the current stretch
 	waited   Causes
 	heldFor  float64  // seconds on end
 	forNodes []charge // the parts of waited.Nodes
@@ -83,8 +85,9 @@ func newSweep(log Log) *sweep {
 	}
 	s.usualQueue = waited / max(1, s.last-s.first)
 	slices.SortFunc(s.events, byTime)
-	s.groupBy(func(j *Job) owner { return owner{user: j.User} })
-	s.groupBy(func(j *Job) owner { return owner{queue: j.Queue} })
+	s.groupBy(metrics.OfUser)
+	s.groupBy(metrics.OfQueue)
+	s.groupBy(metrics.OfAccount)
 	s.findPeaks()
 
 	busyUntil := s.last
@@ -170,8 +173,9 @@ func (s *sweep) isBlocked(j *job) bool {
 
 // explain divides one stretch for each waiting job. outages are those that have not ended.
 func (s *sweep) explain(from, to float64, period int, outages []Outage) {
+	s.lookAhead()
 	nextBlocked := math.Inf(1)
-	if at := slices.IndexFunc(s.waiting, func(j *job) bool { return s.isBlocked(j) && j.limitedBy() == nil }); at >= 0 {
+	if at := slices.IndexFunc(s.waiting, func(j *job) bool { return !j.hasRoom && j.limitedBy() == nil }); at >= 0 {
 		nextBlocked = s.waiting[at].Start
 	}
 	ofBacklog := s.backlogShare()
@@ -202,7 +206,7 @@ func (s *sweep) explain(from, to float64, period int, outages []Outage) {
 		}
 		nodesFrom := outageFrom
 		switch {
-		case s.isBlocked(j):
+		case !j.hasRoom:
 			nodesFrom = from
 		case nextBlocked <= j.Start:
 			nodesFrom = min(outageFrom, max(from, nextBlocked-requested))

@@ -55,17 +55,15 @@ func auditRun(s *scenario.Scenario, r *sim.Result) jobAudit {
 func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *workloads.Job) (jobTimes, bool)) (a jobAudit) {
 	c := s.Config
 	seconds := func(ns int64) float64 { return float64(ns) / 1e9 }
-	log := audit.Log{GPUs: scenario.InService(c).Total()[topology.GPU], Jobs: make([]audit.Job, 0, c.NumJobs()), LacksEarlierJobs: true}
+	log := audit.Log{GPUs: scenario.InService(c).Total()[topology.GPU], Jobs: make([]audit.Job, 0, c.NumJobs()), Origin: s.Start, LacksEarlierJobs: true}
 	log.ByModel = map[string]int64{}
 	for model, gpus := range scenario.InService(c).GPUs() {
 		if gpus > 0 {
 			log.ByModel[c.Cluster.Models[model]] = gpus
 		}
 	}
-	queues, names := groupsOf(s)
-	if names == nil {
-		queues, names = byNamespace, namespacesOf(s)
-	}
+	queues, names := queuesOf(s)
+	hasAccounts := !HasRealLimits(s) && len(accountsOf(s)) >= 2
 	fewestGPUs, quotas := FewestGPUs(c), hardQuotas(s)
 	for i := range c.NumJobs() {
 		j := c.Job(i)
@@ -82,16 +80,28 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 		if names != nil {
 			queue = queues.of(&j)
 		}
+		account := ""
+		if hasAccounts && j.Tenant != j.User { // the limit of a personal account is that of its user
+			account = j.Tenant
+		}
 		log.Jobs = append(log.Jobs, audit.Job{
 			ID: j.ID, Submit: seconds(t.start - t.wait), Start: seconds(t.start), End: seconds(t.start + t.run),
 			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(), Model: OnlyModel(&j),
-			User: workload.UserOf(&j), Queue: queue, Quota: quotas[j.Queue], Unmeasured: !isMeasured})
+			User: workload.UserOf(&j), Queue: queue, Account: account, Quota: quotas[j.Queue], Unmeasured: !isMeasured})
 	}
 	for _, o := range outages {
 		log.Outages = append(log.Outages, audit.Outage(o))
 	}
 	a.Audit = audit.Of(log)
 	return a
+}
+
+// queuesOf is groupsOf, with the namespaces of a log that has no queues.
+func queuesOf(s *scenario.Scenario) (grouping, []string) {
+	if g, names := groupsOf(s); names != nil {
+		return g, names
+	}
+	return byNamespace, namespacesOf(s)
 }
 
 // hardQuotas returns the milli-GPU of each queue that the site has stated, and that cannot borrow.

@@ -5,6 +5,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -16,7 +17,8 @@ func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*met
 	if a == nil || !a.HasWaiting() {
 		return nil, nil
 	}
-	if waiting := a.Recorded(); !mean.TooShort() && !WaitedAtPeaks(s) {
+	waiting := a.Recorded()
+	if !mean.TooShort() && !waitedAtPeaks(s, a) {
 		if !waiting.IsMostlyForNodes() || mean.Recorded < Slack {
 			return nil, nil
 		}
@@ -28,32 +30,21 @@ func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*met
 	if smaller, _ := SmallerCluster(s, a); smaller != nil {
 		return nil, append(smaller, shares)
 	}
-	waiting := a.Recorded()
-	waiting.Peaks, waiting.ReplayP95Seconds = PeaksOf(s), simulatedP95
+	waiting.ReplayP95Seconds = simulatedP95
+	if waiting.IsAtQuotas() {
+		waiting.Peaks = peaksIn(s, waiting)
+	}
 	return waiting, notice.List{shares}
 }
 
-// WaitedAtPeaks reports whether most waiting of a log was at the peaks of its queues, or two thirds at those of some, which the scenario does not limit. A run can
+// WaitedAtPeaks reports whether most waiting of a log was at the peaks of queues or accounts, which the scenario does not limit. A run can
 // still have waits of the same length for another cause, such as spread pods, and would advise to remove that.
 func WaitedAtPeaks(s *scenario.Scenario) bool {
-	if !HasWaits(s.Config) || s.StatesLimits() {
-		return false
-	}
-	_, queues := groupsOf(s)
-	allHavePeaks := PeaksOf(s) != nil
-	if queues == nil && !allHavePeaks {
-		return false
-	}
+	return mayHaveUnstatedQuotas(s) && waitedAtPeaks(s, Audit(s))
+}
 
-	a := Audit(s)
-	if a == nil || a.MeanWait() <= Slack {
-		return false
-	}
-	waiting := a.Recorded()
-	if allHavePeaks { // the audit knows no limits of teams, and takes their jobs for held
-		return waiting.CauseShare > 0.5 && waiting.OtherCause != metrics.WaitedForOutages
-	}
-	return waiting.CauseShare > 2.0/3 && a.Detail.Limit.MayBeOwnNodes()
+func waitedAtPeaks(s *scenario.Scenario, a *audit.Audit) bool {
+	return a != nil && !s.StatesLimits() && a.MeanWait() > Slack && a.Recorded().IsAtQuotas()
 }
 
 // UnstatedQuotas returns a poor match if the runs of a scenario are meant to have the recorded waits, and its jobs WaitedAtPeaks.

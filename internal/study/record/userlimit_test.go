@@ -58,10 +58,10 @@ func TestJobsCanWaitAtThePeaksOfTheirNamespaces(t *testing.T) {
 	}
 }
 
-// The jobs of queue b also wait without any limit, so that the queues as a whole show none.
+// The jobs of queue b also wait without any limit, and must not be named.
 func TestWaitingAtThePeakOfOneQueueIsAMismatch(t *testing.T) {
 	s := daily(t, twoJobs(7200)+"%[1]d,1,64,2400,b\n", "")
-	if PeaksOf(s) != nil || !WaitedAtPeaks(s) {
+	if limit := Audit(s).Detail.Limit; PeaksOf(s) == nil || !WaitedAtPeaks(s) || limit.Holds("b") {
 		t.Errorf("the peaks are %v, and the waiting is %+v", PeaksOf(s), Audit(s).Recorded())
 	}
 }
@@ -72,7 +72,7 @@ func TestWaitingAtThePeaksOfTeamsIsAMismatch(t *testing.T) {
 	for day := range 30 {
 		log += fmt.Sprintf("%d,2,8,0,a,u%[1]d\n%[1]d,2,8,7200,a,v%[1]d\n%[1]d,1,64,0,b,w%[1]d\n%d,1,320,0,c,x\n", 24*day, 24*day+12)
 	}
-	if s := onFortyNodes(t, log, ""); !WaitedAtPeaks(s) {
+	if s := onFortyNodes(t, log, ""); !WaitedAtPeaks(s) || PeaksOf(s).Flag() != "a=8,b=64,c=320" {
 		t.Errorf("the peaks are %v, and the waiting is %+v", PeaksOf(s), Audit(s).Recorded())
 	}
 }

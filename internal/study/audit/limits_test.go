@@ -1,0 +1,41 @@
+package audit
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func inAccount(name string, j Job) Job {
+	j.Account = name
+	return j
+}
+
+func TestAnAccountCanHaveTheLimitOfSeveralUsers(t *testing.T) {
+	a := Of(logOf(inAccount("team", jobOf("a", 2, 0, 2, 3)), inAccount("team", jobOf("b", 2, 0, 0, 2))))
+	if got := a.Explanation(); got != "100% of the real waiting was for quota or another limit. Is account team limited to 2 GPUs or 1 running job?" {
+		t.Error(got)
+	}
+}
+
+// User a fills the account alone for two hours, and so has the same peak.
+func TestTheGroupThatExplainsMoreWaitingHasTheLimit(t *testing.T) {
+	a := Of(logOf(
+		inAccount("team", jobOf("a", 2, 0, 0, 2)),
+		inAccount("team", jobOf("a", 2, 0, 2, 3)),
+		inAccount("team", jobOf("b", 2, 2, 3, 4))))
+	if limits := a.EvidentLimits; len(limits) != 1 || limits[0].Account != "team" || a.Detail.Limit.Kind != metrics.OfAccount {
+		t.Errorf("%+v", limits)
+	}
+}
+
+// The third job would fit under the peak of 5 GPUs, but arrives behind one that does not.
+func TestAJobBehindOneAtAQuotaWaitsAtItToo(t *testing.T) {
+	jobs := []Job{jobOf("a", 3, 0, 0, 4), jobOf("b", 4, 1, 4, 6), jobOf("c", 1, 2, 4.5, 6)}
+	for i := range jobs {
+		jobs[i].Queue = "q"
+	}
+	if got := Of(logOf(jobs...)).waits[2]; got != (Causes{Limits: 2 * hour, Held: hour / 2}) {
+		t.Errorf("%+v", got)
+	}
+}
