@@ -1,21 +1,15 @@
 package plan
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/study/advise"
-	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/gangplan/gangplan/report"
 )
 
 // brief presents the plan on one screen.
@@ -36,11 +30,15 @@ func (p *Plan) brief() *answer.Brief {
 	if p.BeforeBuying != "" && p.hasOnlyOptions() && p.hasNoMainCause() { // the range is the answer then, and buys nothing
 		slices.Reverse(brief.Headline)
 	}
-	if outcome, condition := p.afterRemedy(); outcome != "" {
-		brief.Headline[1] = outcome
-		if condition != "" {
-			brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, condition+", "+asClause(p.Decision))
-		}
+	switch ifItStays := "If that cause stays, " + asClause(p.Decision); {
+	case p.LeadsWithKubeScheduler():
+		brief.Headline[1] = "The rest is for backfill, since no --policy names the scheduler."
+		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, "Under backfill, "+asClause(p.Decision))
+	case p.AfterRemedy != nil:
+		brief.Headline[1] = p.AfterRemedy.Sentence
+		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, ifItStays)
+	case p.hasRemedy():
+		brief.Headline[1] = ifItStays
 	}
 	if p.restsOnStart() {
 		brief.Headline[1] = "If " + ranking.StartPremise(p.steps.today.Config.Warm) + ", " + asClause(p.Decision)
@@ -96,117 +94,6 @@ func (p *Plan) brief() *answer.Brief {
 func (p *Plan) nodesAreTheLever() bool {
 	hasOtherLever := p.BeforeBuying != "" || len(p.Changes) > 0
 	return p.hasOnlyOptions() && !hasOtherLever && p.Recorded().IsMostlyForNodes() && p.surelyHelps(p.Featured())
-}
-
-// beforeBuying is a sentence on what matters more than the sizes of a plan, or "".
-func (p *Plan) beforeBuying() string {
-	const day = 24 * 3600
-	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
-	waiting := p.recordedWaiting()
-	simulationHasWaits := !p.lacksRealWaiting()
-	if waiting != nil && simulationHasWaits {
-		waiting.InOrder = false // then it has that order too, and those limits
-		if waiting.OtherCause == metrics.WaitedForLimits {
-			waiting.OtherShare = 0
-		}
-	}
-
-	isSpreading := waiting != nil && waiting.OtherCause == metrics.WaitedWithRoom && !waiting.HasPlainCause() && p.Record.HasHoldsOfLog()
-	if isSpreading && p.Peaks() == nil && slices.Contains(advise.NamesOf(p.Changes), "packing") { // the plan has the remedy
-		waiting = nil
-	}
-
-	offersNodes := buys || p.hasOnlyOptions()
-	switch {
-	case buys && p.steps != nil && p.steps.today.TraceFormat != "" && p.Input.Seconds < day:
-		return "Before you buy, get a log of some weeks: this one lacks even a whole day."
-	case p.LeadsWithKubeScheduler():
-		return p.steps.fitting.Sentence()
-	case p.restsOnStart():
-		other := p.steps.asIs.result.OtherStart
-		return fmt.Sprintf("Before you change or buy anything, get a log that begins weeks earlier: after %s start, %s would do as they are.",
-			map[string]string{"warm": "a busy", "empty": "an empty"}[other.Start], text.Count(*other.Nodes, "node"))
-	case p.Kind == Change && !simulationHasWaits && waiting != nil && waiting.OtherShare > 0.5:
-		return text.Sentence(ranking.BeforeYou("change the scheduler", waiting))
-	case !offersNodes || waiting == nil:
-		return ""
-	case waiting.InOrder: // the simulation has that remedy
-		p95 := p.Record.Pair("p95")
-		return "Before you buy, " + waiting.Remedy() + ": the p95 wait falls from " + tableprint.Rounded(p95.Recorded) + " to " + tableprint.Rounded(p95.Predicted) + "."
-	}
-
-	if peaks := p.Peaks(); peaks != nil {
-		waiting.Peaks = peaks
-		mean := p.Record.Pair("mean")
-		return "Before you buy, " + ranking.RealCause(waiting, mean.Recorded, mean.Predicted) + "."
-	}
-	if waiting.Remedy() != "" || waiting.IsUnclear() && !simulationHasWaits {
-		return text.Sentence(ranking.BeforeYou("buy", waiting))
-	}
-	return ""
-}
-
-// hasNoMainCause reports whether BeforeBuying only names the largest of several causes.
-func (p *Plan) hasNoMainCause() bool {
-	return p.recordedWaiting().Remedy() == "" && p.Peaks() == nil && !p.LeadsWithKubeScheduler()
-}
-
-// recordedWaiting is Recorded with the p95 wait of the simulation.
-func (p *Plan) recordedWaiting() *metrics.RecordedWaiting {
-	waiting := p.Recorded()
-	if waiting != nil && p.Record != nil {
-		waiting.ReplayP95Seconds = new(p.Record.Pair("p95").Predicted)
-	}
-	return waiting
-}
-
-// afterRemedy is the sentence that follows a BeforeBuying on waiting which the simulation lacks, or "". If it displaces the decision,
-// that still holds on the condition.
-func (p *Plan) afterRemedy() (outcome, condition string) {
-	if p.LeadsWithKubeScheduler() {
-		return "The rest is for backfill, since no --policy names the scheduler.", "Under backfill"
-	}
-	lacksWaiting := p.Record.IsAudited() && p.lacksRealWaiting()
-	if p.BeforeBuying == "" || !lacksWaiting || p.steps == nil {
-		return "", ""
-	}
-	const needsLargerLimits = "More nodes help only if those limits grow too."
-	waiting := p.recordedWaiting()
-	switch today := p.AsIs.At(p.Nodes.Today); {
-	case p.Peaks() != nil && p.hasOnlyOptions(): // whose floor has the waiting at them
-		return needsLargerLimits, "With today's limits"
-	case p.Peaks() != nil:
-		return needsLargerLimits, "If there are no such limits"
-	case waiting.Remedy() == "" || waiting.ProtectingLimit() != nil:
-		return "", ""
-	case waiting.Detail != nil && waiting.Detail.Limit.MayBeOwnNodes():
-		return "More nodes help only where those jobs may use them.", "If they may not"
-	case today != nil && today.Simulated != nil && p.steps.isMetBy(*today.Simulated):
-		verb := "would"
-		if waiting.Detail != nil && !p.steps.isMetBy(waiting.Detail.RestP95Seconds) {
-			verb = "may"
-		}
-		return "Today's " + text.Count(p.Nodes.Today, "node") + " " + verb + " then meet " + p.steps.target(p) + ".", "If that cause stays"
-	}
-	return "If that cause stays, " + asClause(p.Decision), ""
-}
-
-// isMetBy reports whether a wait in seconds meets the only target.
-func (s *steps) isMetBy(seconds float64) bool {
-	return len(s.targets) == 1 && s.targets[0].Meets(report.Values{{Name: s.targets[0].Metric, Number: seconds}})
-}
-
-// Peaks returns those at which the queues or accounts of the log waited, if the simulation lacks that waiting. Otherwise it is nil.
-func (p *Plan) Peaks() *metrics.Peaks {
-	if p.steps == nil || !p.lacksRealWaiting() {
-		return nil
-	}
-	return record.PeaksOf(p.steps.today)
-}
-
-// lacksRealWaiting reports whether the simulated waits are too short, or have another cause than the recorded ones.
-func (p *Plan) lacksRealWaiting() bool {
-	return p.Record != nil && (p.Record.Pair("mean").TooShort() || p.steps != nil && record.WaitedAtPeaks(p.steps.today))
 }
 
 // restsOnStart reports whether the other start of the log spares the changes and a third of the purchase.

@@ -187,10 +187,10 @@ func TestThePeaksAtWhichQueuesWaitedComeBeforeMoreNodes(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if !strings.HasPrefix(p.BeforeBuying, "Before you buy, let the queues borrow, whose GPUs seem limited to a=8, b=32: without those limits, the mean wait of 40m would be about 0s") {
+	if !strings.HasPrefix(p.BeforeBuying, "Before you buy, let queue a borrow or grow beyond its 8 GPUs or 1 running job: without that cause, the p95 wait of 2.0h would be about 0s") {
 		t.Error(briefOf(t, p))
 	}
-	if second := p.brief().Headline[1]; second != "More nodes help only if those limits grow too." {
+	if second := p.brief().Headline[1]; second != "Today's 4 nodes would then meet the target." || p.Peaks().Flag() != "a=8,b=32" {
 		t.Error(second)
 	}
 }
@@ -209,6 +209,24 @@ func TestARemedyThatMeetsTheTargetTakesThePlaceOfTheDecision(t *testing.T) {
 	b := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n").brief()
 	if !strings.HasPrefix(b.Headline[1], "Today's 4 nodes would then meet ") || !strings.HasPrefix(b.Reasons[0], "If that cause stays, ") {
 		t.Error(b.Headline, b.Reasons)
+	}
+}
+
+// Each day, three jobs are held for ten hours on an empty cluster, and two others really lack a fifth node for an hour.
+func TestAPlanSizesWhatIsLeftWithoutTheCause(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for day := range 40 {
+		log += strings.Repeat(fmt.Sprintf("%d,1,8,36000\n", 24*day), 3)
+		log += fmt.Sprintf("%d,1,32,0\n%[1]d,1,8,3600\n", 24*day+12)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
+	if !strings.Contains(briefOf(t, p), "The target would then take about 5 nodes in all.") || !strings.Contains(briefOf(t, p), "without that cause 5 about 0s") || p.Nodes.ToBuy != nil {
+		t.Error(briefOf(t, p))
 	}
 }
 

@@ -171,6 +171,13 @@ func (p *Plan) sizesTable() tableprint.Grid {
 	if changed := p.ChangedToday(); changed != nil {
 		addPoint("with "+p.ChangeName(), changed)
 	}
+	if after := p.AfterRemedy; after != nil {
+		label := "without that cause"
+		if after.WithChanges {
+			label += ", with " + p.ChangeName()
+		}
+		add(label, "about "+tableprint.Rounded(after.Wait), Option{Nodes: after.Nodes, Busy: after.Busy})
+	}
 	return g
 }
 

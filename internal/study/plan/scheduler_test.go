@@ -18,21 +18,7 @@ func TestThePlanIsForKubeSchedulerIfOnlyThatFitsTheLog(t *testing.T) {
 	for day := range 40 {
 		log += fmt.Sprintf("%d,10,4,0\n%d,9,4,0\n%d,1,8,8\n%d,1,16,0\n", 24*day, 24*day+1, 24*day+2, 24*day+16)
 	}
-	t.Chdir(t.TempDir())
-	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill, per-pod],
-  cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {start: empty, trace: jobs.csv}}`))
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	assumed := func(s *scenario.Scenario) error { return record.SelectToday(s, "") }
-	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: f}, LogAlone: true, IsForBrief: true, Policy: assumed})
-	if err != nil {
-		t.Fatal(err)
-	}
+	p := planWithoutScheduler(t, 2, log)
 	brief := briefOf(t, p)
 	for _, want := range []string{"If you run kube-scheduler, which fits the log, ", "with packing", "The table is for kube-scheduler. If you run Slurm, "} {
 		if !strings.Contains(brief, want) {
@@ -42,4 +28,36 @@ func TestThePlanIsForKubeSchedulerIfOnlyThatFitsTheLog(t *testing.T) {
 	if p.Input.Policy != scenario.Batch {
 		t.Errorf("the waits have made %s today's policy", p.Input.Policy)
 	}
+}
+
+// On two nodes, the small jobs of each day share one under backfill, and take both under kube-scheduler.
+func TestTheFewestNodesOfAnAssumedSchedulerAreTriedWithSpreading(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
+	for day := range 40 {
+		log += fmt.Sprintf("%d,10,4,0\n%d,9,4,0\n%d,1,8,0\n", 24*day, 24*day+1, 24*day+2)
+	}
+	const want = "Under kube-scheduler, 2 nodes miss the target, with a p95 wait of 8.0h."
+	if brief := briefOf(t, planWithoutScheduler(t, 4, log)); !strings.Contains(brief, want) {
+		t.Error(brief)
+	}
+}
+
+func planWithoutScheduler(t *testing.T, nodes int, log string) *Plan {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill, per-pod],
+  cluster: {synthetic: {hosts: %d, gpus: 8}}, workload: {start: empty, trace: jobs.csv}}`, nodes))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	assumed := func(s *scenario.Scenario) error { return record.SelectToday(s, "") }
+	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: f}, LogAlone: true, IsForBrief: true, Policy: assumed})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p
 }

@@ -1,0 +1,159 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/report"
+)
+
+// This file words what a site should do before it buys, and what its target takes after that.
+
+// beforeBuying is a sentence on what matters more than the sizes of a plan, or "".
+func (p *Plan) beforeBuying() string {
+	const day = 24 * 3600
+	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
+	waiting := p.recordedWaiting()
+	simulationHasWaits := !p.lacksRealWaiting()
+	if waiting != nil && simulationHasWaits {
+		waiting.InOrder = false // then it has that order too, and those limits
+		if waiting.OtherCause == metrics.WaitedForLimits {
+			waiting.OtherShare = 0
+		}
+	}
+
+	isSpreading := waiting != nil && waiting.OtherCause == metrics.WaitedWithRoom && !waiting.HasPlainCause() && p.Record.HasHoldsOfLog()
+	if isSpreading && slices.Contains(advise.NamesOf(p.Changes), "packing") { // the plan has the remedy
+		waiting = nil
+	}
+
+	offersNodes := buys || p.hasOnlyOptions()
+	switch {
+	case buys && p.steps != nil && p.steps.today.TraceFormat != "" && p.Input.Seconds < day:
+		return "Before you buy, get a log of some weeks: this one lacks even a whole day."
+	case p.LeadsWithKubeScheduler():
+		return p.steps.fitting.Sentence()
+	case p.restsOnStart():
+		other := p.steps.asIs.result.OtherStart
+		return fmt.Sprintf("Before you change or buy anything, get a log that begins weeks earlier: after %s start, %s would do as they are.",
+			map[string]string{"warm": "a busy", "empty": "an empty"}[other.Start], text.Count(*other.Nodes, "node"))
+	case p.Kind == Change && !simulationHasWaits && waiting != nil && waiting.OtherShare > 0.5:
+		return text.Sentence(ranking.BeforeYou("change the scheduler", waiting))
+	case !offersNodes || waiting == nil:
+		return ""
+	case waiting.InOrder: // the simulation has that remedy
+		p95 := p.Record.Pair("p95")
+		return "Before you buy, " + waiting.Remedy() + ": the p95 wait falls from " + tableprint.Rounded(p95.Recorded) + " to " + tableprint.Rounded(p95.Predicted) + "."
+	}
+
+	if waiting.Remedy() != "" || waiting.IsUnclear() && !simulationHasWaits {
+		return text.Sentence(ranking.BeforeYou("buy", waiting))
+	}
+	return ""
+}
+
+// hasNoMainCause reports whether BeforeBuying only names the largest of several causes.
+func (p *Plan) hasNoMainCause() bool {
+	return p.recordedWaiting().Remedy() == "" && !p.LeadsWithKubeScheduler()
+}
+
+// recordedWaiting is Recorded with the p95 wait of the simulation.
+func (p *Plan) recordedWaiting() *metrics.RecordedWaiting {
+	waiting := p.Recorded()
+	if waiting != nil && p.Record != nil {
+		waiting.ReplayP95Seconds = new(p.Record.Pair("p95").Predicted)
+	}
+	return waiting
+}
+
+// hasRemedy reports whether BeforeBuying removes the main cause of the recorded waiting, which the simulation lacks.
+func (p *Plan) hasRemedy() bool {
+	lacksWaiting := p.Record.IsAudited() && p.lacksRealWaiting()
+	if p.BeforeBuying == "" || !lacksWaiting || p.steps == nil || p.LeadsWithKubeScheduler() {
+		return false
+	}
+	waiting := p.recordedWaiting()
+	return waiting.Remedy() != "" && waiting.ProtectingLimit() == nil
+}
+
+// AfterRemedy is the cluster that meets the targets once the cause of BeforeBuying is gone. It is no purchase.
+type AfterRemedy struct {
+	Sentence    string  `json:"sentence"`
+	Nodes       int     `json:"nodes"`
+	WithChanges bool    `json:"with_changes"`
+	Wait        float64 `json:"simulated_seconds"`
+	Busy        float64 `json:"busy"` // as in Option
+}
+
+// afterRemedy returns nil unless the plan hasRemedy, and the log supports a size. The simulation lacks the cause, so its uncorrected
+// sizes are the answer as far as it has the rest of the recorded waits.
+func (p *Plan) afterRemedy() *AfterRemedy {
+	if !p.hasRemedy() {
+		return nil
+	}
+
+	// 1. Take the setup that needs the fewest nodes.
+	point, condition := p.steps.asIs.fewestSimulated(p.Nodes.Today), ""
+	if len(p.Changes) > 0 && p.steps.withChanges != nil {
+		changed := p.steps.withChanges.fewestSimulated(p.Nodes.Today)
+		if changed != nil && (point == nil || changed.Nodes() < point.Nodes()) {
+			point, condition = changed, ", if you also "+actionOf(p.Changes)
+		}
+	}
+	if point == nil {
+		return nil
+	}
+
+	// 2. The log may show more waiting for other causes than the simulation has. That rules out a larger size.
+	rest := p.Record.Pair("p95")
+	rest.Recorded = rest.Predicted
+	if detail := p.Recorded().Detail; detail != nil {
+		rest.Recorded = detail.RestP95Seconds
+	}
+	isExplained := record.MatchOf(record.Error([]record.Pair{rest})) != record.Poor || !rest.TooShort()
+
+	after := &AfterRemedy{Nodes: point.Nodes(), WithChanges: condition != "", Busy: point.WindowSplit.Useful}
+	after.Wait, _ = point.Metrics.Get(p.Metric)
+	switch nodes, needsNoMore := text.Count(after.Nodes, "node"), after.Nodes == p.Nodes.Today; {
+	case needsNoMore && (p.steps.isMetBy(rest.Recorded) || after.WithChanges && isExplained):
+		after.Sentence = "Today's " + nodes + " would then meet the target" + condition + "."
+	case needsNoMore:
+		after.Sentence = "Today's " + nodes + " may then meet the target" + condition + "."
+	case isExplained:
+		after.Sentence = "The target would then take about " + nodes + " in all" + condition + "."
+	default:
+		return nil
+	}
+	return after
+}
+
+// fewestSimulated returns the least size, from some nodes on, whose uncorrected waits meet the targets, or nil.
+func (s *sizing) fewestSimulated(least int) *size.Point {
+	return lists.Find(s.result.Curve, func(p *size.Point) bool { return p.Met && p.Nodes() >= least })
+}
+
+// isMetBy reports whether a wait in seconds meets the only target.
+func (s *steps) isMetBy(seconds float64) bool {
+	return len(s.targets) == 1 && s.targets[0].Meets(report.Values{{Name: s.targets[0].Metric, Number: seconds}})
+}
+
+// Peaks returns those at which the queues or accounts of the log waited, if the simulation lacks that waiting. Otherwise it is nil.
+func (p *Plan) Peaks() *metrics.Peaks {
+	if p.steps == nil || !p.lacksRealWaiting() || !p.Recorded().IsAtQuotas() {
+		return nil
+	}
+	return record.PeaksOf(p.steps.today)
+}
+
+// lacksRealWaiting reports whether the simulated waits are too short, or have another cause than the recorded ones.
+func (p *Plan) lacksRealWaiting() bool {
+	return p.Record != nil && (p.Record.Pair("mean").TooShort() || p.steps != nil && record.WaitedAtPeaks(p.steps.today))
+}
