@@ -77,6 +77,9 @@ func (a *Answer) brief() *answer.Brief {
 	if a.leavesOverload() {
 		b.Headline = slices.Insert(b.Headline, 0, "The cluster is overloaded, so more nodes are the largest lever.")
 	}
+	if larger := a.largerLever(); larger != "" {
+		b.Reasons = slices.Insert(b.Reasons, 0, larger)
+	}
 	if a.Verdict == Change && a.refuted != nil && a.refuted.after.shown(false).HasFarLowerMean(a.refuted.before.shown(false)) { // it may be the larger lever
 		b.Headline = append(b.Headline, a.refuted.sentence())
 	}
@@ -113,6 +116,17 @@ func (a *Answer) leavesOverload() bool {
 	isOverloaded := ranking.RunNotes([]*ranking.Candidate{a.whole.today().shown(false)}).Only(notice.Overloaded).OfWeight(notice.MayReverse) != nil
 	isOverloaded = isOverloaded || a.Warnings.Has(notice.PendingJobs) && ranking.HidesOverload(a.whole.today().value(metrics.WorkDelay))
 	return isOverloaded && a.whole.advised().value(metrics.WorkDelay) > 0.9*a.whole.today().value(metrics.WorkDelay)
+}
+
+// largerLever says that nodes are, if the advice only changes which jobs wait for them. Otherwise it is "".
+func (a *Answer) largerLever() string {
+	if a.Verdict != Change || a.LeadsWithRealCause() || a.LacksLimits() || a.otherStart != nil || a.whole == nil || a.leavesOverload() {
+		return ""
+	}
+	if !a.whole.advised().tradesWorkForJobs(a.whole.today()) || !a.Record.Waiting().IsMostlyForNodes() {
+		return ""
+	}
+	return "That only changes who waits. Jobs mainly lack GPUs, so nodes are the larger lever."
 }
 
 // leavesOnlyNodes reports whether no setting helps jobs that wait long for GPUs, and no doubt about the log stands against that.
@@ -180,7 +194,7 @@ func (a *Answer) shortVerdict() string {
 	case a.refuted != nil:
 		return a.refuted.sentence()
 	case len(a.Tried) == 0:
-		return "Nothing is advised: gangplan has no setting left to try for this scheduler."
+		return "Keep the settings: none that gangplan can try is left for this scheduler."
 	case len(tradeOffs) > 0:
 		t := tradeOffs[0]
 		return fmt.Sprintf("Keep the settings, unless you want a trade-off. %s %s takes the work delay from %s to %s, and the job delay from %s to %s.",

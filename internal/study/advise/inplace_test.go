@@ -103,10 +103,10 @@ func TestTheLogCanShowThatUnknownLimitsHardlyMatter(t *testing.T) {
 
 // The light user's jobs are many, and fair share lets them pass the heavy user's.
 func TestAdviceThatCostsWorkInTheWholeLogSaysSo(t *testing.T) {
-	log := "submit_seconds,duration_seconds,gpus,tenant\n"
+	log := "submit_seconds,duration_seconds,gpus,tenant,recorded_wait_seconds\n"
 	for day := range 20 {
-		log += strings.Repeat(fmt.Sprintf("%d,14400,8,heavy\n", day*86400), 3)
-		log += strings.Repeat(fmt.Sprintf("%d,900,1,light\n", day*86400+1000), 6)
+		log += fmt.Sprintf("%d,14400,8,heavy,0\n%[1]d,14400,8,heavy,14400\n%[1]d,14400,8,heavy,28800\n", day*86400)
+		log += strings.Repeat(fmt.Sprintf("%d,900,1,light,42200\n", day*86400+1000), 6)
 	}
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
@@ -116,6 +116,9 @@ func TestAdviceThatCostsWorkInTheWholeLogSaysSo(t *testing.T) {
 	a := find(t, ask(parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {trace: jobs.csv, start: empty}\n"), dir, "backfill"))
 	if today, advised := a.whole.today(), a.whole.advised(); !advised.tradesWorkForJobs(today) || today.tradesWorkForJobs(advised) || !a.citesWholeLog() {
 		t.Error(a.brief().Headline)
+	}
+	if reasons := a.brief().Reasons; !strings.HasPrefix(reasons[0], "That only changes who waits.") {
+		t.Error(reasons)
 	}
 }
 

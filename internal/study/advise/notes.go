@@ -224,7 +224,7 @@ func (a *Answer) recordNotes() notice.List {
 		return nil
 	}
 	match := a.Record.Note()
-	if a.Match == record.Poor && a.Verdict != Unranked {
+	if a.Match == record.Poor && a.Verdict != Unranked && a.realCauseNotes() == nil { // that cause explains the match
 		match.Text += " The advice and its figures may therefore not hold for the cluster."
 		match.Short += " This may not hold for the cluster."
 	}
@@ -248,7 +248,7 @@ func (a *Answer) evidenceNotes() notice.List {
 	n := notice.Doubt(notice.ShortLog, "So few later jobs can agree by chance.").WithRemedy(": ", "check this on a longer log")
 	switch {
 	case a.Verdict == TooShort && a.realCauseNotes() != nil: // that cause needs no search
-		return notice.List{notice.Doubt(notice.ShortLog, "This log has too few busy periods to judge the settings.")}
+		return notice.List{notice.Doubt(notice.ShortLog, "This log has too few busy periods to judge the settings.").Weighing(notice.MayChange)}
 	case a.Verdict == TooShort:
 		return notice.Each(notice.ShortLog, notice.StopsAnswer, tooShort)
 	case a.Verdict == Unranked:
