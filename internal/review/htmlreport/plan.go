@@ -99,6 +99,14 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	if p.Kind == plan.Options || p.Kind == plan.OutOfReach {
 		o := p.Featured()
 		larger := keyFigure{wait + " on " + text.Count(o.Nodes, "node"), o.Wait.String(), "for the same jobs"}
+		if remedied := p.AfterRemedy; remedied != nil {
+			after = keyFigure{wait + " without that cause", "about " + tableprint.Rounded(remedied.Wait), "as simulated on " + text.Count(remedied.Nodes, "node")}
+			if remedied.WithChanges {
+				after.Note += ", with " + p.ChangeName()
+			}
+			larger.Note = "if that cause stays"
+			return []keyFigure{today, after, larger}
+		}
 		if changed := p.ChangedToday(); changed != nil {
 			after.Value, after.Note, larger.Note = changed.Range.String(), "expected on "+nodes, "without the change"
 			return []keyFigure{today, after, larger}

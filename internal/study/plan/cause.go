@@ -1,17 +1,16 @@
 package plan
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -95,21 +94,28 @@ type AfterRemedy struct {
 
 // afterRemedy returns nil unless the plan hasRemedy, and the log supports a size. The simulation lacks the cause, so its uncorrected
 // sizes are the answer as far as it has the rest of the recorded waits.
-func (p *Plan) afterRemedy() *AfterRemedy {
+func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 	if !p.hasRemedy() {
-		return nil
+		return nil, nil
 	}
 
 	// 1. Take the setup that needs the fewest nodes.
-	point, condition := p.steps.asIs.fewestSimulated(p.Nodes.Today), ""
+	point, err := p.steps.asIs.answer.FewestSimulated(ctx, p.Nodes.Today)
+	if err != nil {
+		return nil, err
+	}
+	condition := ""
 	if len(p.Changes) > 0 && p.steps.withChanges != nil {
-		changed := p.steps.withChanges.fewestSimulated(p.Nodes.Today)
+		changed, err := p.steps.withChanges.answer.FewestSimulated(ctx, p.Nodes.Today)
+		if err != nil {
+			return nil, err
+		}
 		if changed != nil && (point == nil || changed.Nodes() < point.Nodes()) {
 			point, condition = changed, ", if you also "+actionOf(p.Changes)
 		}
 	}
 	if point == nil {
-		return nil
+		return nil, nil
 	}
 
 	// 2. The log may show more waiting for other causes than the simulation has. That rules out a larger size.
@@ -130,14 +136,9 @@ func (p *Plan) afterRemedy() *AfterRemedy {
 	case isExplained:
 		after.Sentence = "The target would then take about " + nodes + " in all" + condition + "."
 	default:
-		return nil
+		return nil, nil
 	}
-	return after
-}
-
-// fewestSimulated returns the least size, from some nodes on, whose uncorrected waits meet the targets, or nil.
-func (s *sizing) fewestSimulated(least int) *size.Point {
-	return lists.Find(s.result.Curve, func(p *size.Point) bool { return p.Met && p.Nodes() >= least })
+	return after, nil
 }
 
 // isMetBy reports whether a wait in seconds meets the only target.
