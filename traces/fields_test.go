@@ -294,3 +294,12 @@ func TestTopologyErrors(t *testing.T) {
 		}
 	}
 }
+
+func TestAJobThatItsSchedulerEndedIsNotEndedAgain(t *testing.T) {
+	for row, isEnforced := range map[string]bool{"3650,": false, "7200,0": false, "3600,0": false, "7200,": true, "3600,": true, "1800,0": true} {
+		trace := mustRead(t, "submit_seconds,gpus,time_limit_seconds,duration_seconds,recorded_wait_seconds\n0,1,3600,"+row+"\n", "")
+		if j := trace.Jobs[0]; (j.TimeLimit == hour) != isEnforced || j.TimeLimit+j.RequestedTime != hour {
+			t.Errorf("%s: the limit is %d ns, and the requested time %d", row, j.TimeLimit, j.RequestedTime)
+		}
+	}
+}
