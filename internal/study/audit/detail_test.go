@@ -112,6 +112,17 @@ func TestADrainIsTheLevelAtWhichJobsWaited(t *testing.T) {
 	}
 }
 
+func TestUnclearWaitingCountsWithACeiling(t *testing.T) {
+	s := Summary{Waiting: &Causes{Nodes: 0.25, Held: 0.375, Unclear: 0.375}, Detail: &metrics.CauseDetail{Held: &metrics.HeldJobs{}}}
+	if got := s.Recorded(); got.CauseShare != 0.375 || got.Remedy() != "" {
+		t.Errorf("without a ceiling: %+v", got)
+	}
+	s.Detail.Held.Ceiling = &metrics.Ceiling{GPUs: 6}
+	if got := s.Recorded(); got.CauseShare != 0.75 || got.Remedy() == "" {
+		t.Errorf("with a ceiling: %+v", got)
+	}
+}
+
 // Queue a waits at a peak of two GPUs.
 func TestWaitingAtAStatedQuotaIsNoOtherCause(t *testing.T) {
 	for quota, isStated := range map[int64]bool{0: false, 2000: true, 2200: true, 4000: false} {
