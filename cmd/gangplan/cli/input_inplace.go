@@ -141,7 +141,7 @@ func (given *setup) withPacking(cmd *cobra.Command, o loadOptions) (*setup, erro
 
 	return given.try(cmd, o, notice.PacksPodsText, func(packed record.Fit) bool {
 		fitsLargeJobs := fit.OverstatesLargeJobs() && !packed.OverstatesLargeJobs()
-		return packed.Matches() && (fitsLargeJobs || fit.OverstatesWaits() && packed.IsCloserThan(fit))
+		return (packed.Matches() || packed.IsNear()) && (fitsLargeJobs || fit.OverstatesWaits() && packed.IsCloserThan(fit))
 	})
 }
 
