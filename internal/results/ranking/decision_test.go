@@ -588,6 +588,11 @@ func TestWaitingWithoutAMainCauseComesBeforeMoreNodes(t *testing.T) {
 	if got := besideKubernetes(today).steps.Headline()[0]; got != want {
 		t.Error(got)
 	}
+
+	p95.Waiting.NodesShare = 0.1
+	if got := besideKubernetes(today).steps.HeadlineIf("so"); got != "if so, keep the scheduler, and see why GPUs were free in 30% of the waiting before you buy" {
+		t.Error(got)
+	}
 }
 
 func TestADrawbackOfAFewMinutesIsNotLarge(t *testing.T) {

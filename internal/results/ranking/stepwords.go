@@ -25,6 +25,9 @@ func (s *Steps) Verdict() string { return s.sentence(s.VerdictClause()) }
 
 // HeadlineIf is the first sentence of the Headline as a clause, for a site of which a condition is true.
 func (s *Steps) HeadlineIf(condition string) string {
+	if s.concern() == unclearWaits && s.unclearWaiting().DwarfsNodes() { // it shares its lines with another headline
+		return s.withConditions(s.keepClause()+", and "+s.unclearWaiting().BriefRemedy()+" before you buy", condition)
+	}
 	if s.concern() != noConcern {
 		return s.withConditions(s.concernClause(), condition)
 	}

@@ -75,17 +75,15 @@ func stepsAsIf(ctx context.Context, s *scenario.Scenario, label string, whatIf *
 }
 
 // leadWithBatchAnswer puts the note of AddBatchAnswer right after the conditional headline, before any reason or doubt. To keep both
-// above the table, they share a paragraph, and the headline then gives up its figures if the log refutes them.
+// above the table, they share a paragraph, and the headline then gives up its figures, which the table has too.
 func leadWithBatchAnswer(b *answer.Brief, compared *ranking.Steps, findings notice.List) {
 	batch := findings.Only(notice.BatchAnswer, notice.FittingScheduler).Sentences()
 	if batch == nil || compared == nil {
 		return
 	}
 
-	leads := [][]string{slices.Concat(b.Headline, batch), {strings.Join(slices.Concat(b.Headline, batch), " ")}}
-	if findings.Has(notice.FittingScheduler) {
-		leads = append(leads, []string{compared.BareHeadline() + " " + batch[0]})
-	}
+	whole := slices.Concat(b.Headline, batch)
+	leads := [][]string{whole, {strings.Join(whole, " ")}, {compared.BareHeadline() + " " + batch[0]}}
 	if at := slices.IndexFunc(leads, answer.FitsLead); at >= 0 {
 		b.Headline = leads[at]
 	}

@@ -63,13 +63,13 @@ func TestALogThatFitsPackingMayHaveItAlready(t *testing.T) {
 	}
 }
 
-func TestARefutedHeadlineGivesUpItsFiguresForTheBatchAnswer(t *testing.T) {
+func TestAHeadlineGivesUpItsFiguresForTheBatchAnswer(t *testing.T) {
 	compared := ranking.StepsIn(completed(t, spreadingLog+"36000\n", "policies: [backfill, per-pod, gang, gang-topology]\n").Finding)
 	long := "if you run Slurm, " + strings.Repeat("keep it ", 19)
-	for code, want := range map[notice.Code]string{notice.FittingScheduler: "few nodes. If you run Slurm", notice.BatchAnswer: "few nodes: work finishes"} {
+	for _, code := range []notice.Code{notice.FittingScheduler, notice.BatchAnswer} {
 		b := &answer.Brief{Headline: compared.Headline()}
 		leadWithBatchAnswer(b, compared, notice.List{notice.Doubt(code, "%s", long)})
-		if len(b.Headline) != 1 || !strings.Contains(b.Headline[0], want) || !answer.FitsLead(b.Headline) {
+		if len(b.Headline) != 1 || !strings.Contains(b.Headline[0], "few nodes. If you run Slurm") || !answer.FitsLead(b.Headline) {
 			t.Errorf("%s: %q", code, b.Headline)
 		}
 	}
