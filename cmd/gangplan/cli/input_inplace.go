@@ -15,7 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// The flags of a log do not say whether its queues borrow, and seldom whether they have quotas or its scheduler packs. The recorded starts can
+// The flags of a log do not say whether its queues borrow or have their own nodes, and seldom whether they have quotas or its scheduler packs. The recorded starts can
 // show all that. An answer that proposes changes then begins with them in place, and says so.
 
 // load is loadAsGiven, with the changes that the log shows to be in place if the command asks for that.
@@ -36,7 +36,7 @@ func (f *inputFlags) load(cmd *cobra.Command, o loadOptions) (*loaded, error) {
 	}
 
 	today := &setup{flags: *f, loaded: in}
-	for _, with := range []func(*setup, *cobra.Command, loadOptions) (*setup, error){(*setup).withQuotas, (*setup).withBorrowing, (*setup).withPacking} {
+	for _, with := range []func(*setup, *cobra.Command, loadOptions) (*setup, error){(*setup).withOwnNodes, (*setup).withQuotas, (*setup).withBorrowing, (*setup).withPacking} {
 		today, err = with(today, cmd, o)
 		if err != nil {
 			return nil, err
@@ -63,6 +63,20 @@ type setup struct {
 	*loaded
 }
 
+// withOwnNodes divides the nodes among the GPU models for which the queues are named, unless a flag changes the cluster as it is given.
+func (given *setup) withOwnNodes(cmd *cobra.Command, o loadOptions) (*setup, error) {
+	changes := given.flags.set
+	if vary, err := cmd.Flags().GetStringArray("vary"); err == nil {
+		changes = slices.Concat(changes, vary)
+	}
+	changesCluster := slices.ContainsFunc(changes, func(change string) bool { return strings.HasPrefix(change, "cluster") })
+	nodes := record.OwnNodesOf(given.generated.Scenario)
+	if changesCluster || nodes == "" {
+		return given, nil
+	}
+	return given.with(cmd, o, notice.OwnNodesText+nodes)
+}
+
 // withQuotas gives the queues the peaks at which their jobs waited, if the replay lacks that waiting and has it with them. A command
 // that decides on changes or purchases only names those peaks.
 func (given *setup) withQuotas(cmd *cobra.Command, o loadOptions) (*setup, error) {
@@ -87,11 +101,11 @@ func (given *setup) withQuotas(cmd *cobra.Command, o loadOptions) (*setup, error
 	})
 }
 
-// evidentQuotas returns the value of --quotas that withQuotas has put into one of some sentences, or "".
-func evidentQuotas(sentences []string) string {
+// valueAfter returns what follows a text, such as notice.EvidentQuotasText, in one of some sentences, or "".
+func valueAfter(text string, sentences []string) string {
 	for _, sentence := range sentences {
-		if _, quotas, isFound := strings.Cut(sentence, notice.EvidentQuotasText); isFound {
-			return quotas
+		if _, value, isFound := strings.Cut(sentence, text); isFound {
+			return value
 		}
 	}
 	return ""
@@ -99,7 +113,7 @@ func evidentQuotas(sentences []string) string {
 
 // evidentQuotaFlags lets the next command begin with the quotas of withQuotas, and the user correct them there.
 func evidentQuotaFlags(assumptions notice.List) []string {
-	if quotas := evidentQuotas(assumptions.Strings()); quotas != "" {
+	if quotas := valueAfter(notice.EvidentQuotasText, assumptions.Strings()); quotas != "" {
 		return []string{"--quotas", quotas}
 	}
 	return nil
@@ -145,15 +159,20 @@ func (given *setup) withPacking(cmd *cobra.Command, o loadOptions) (*setup, erro
 	})
 }
 
+// with returns the setup with the change of a sentence.
+func (given *setup) with(cmd *cobra.Command, o loadOptions, change string) (changed *setup, err error) {
+	changed = &setup{flags: given.flags}
+	changed.flags.inPlace = append(slices.Clone(given.flags.inPlace), change)
+	changed.loaded, err = changed.flags.loadAsGiven(cmd, o)
+	return changed, err
+}
+
 // try returns the setup with the change of a sentence if its run is accepted, and otherwise the given one.
 func (given *setup) try(cmd *cobra.Command, o loadOptions, change string, accepts func(record.Fit) bool) (*setup, error) {
-	changed := &setup{flags: given.flags}
-	changed.flags.inPlace = append(slices.Clone(given.flags.inPlace), change)
-	in, err := changed.flags.loadAsGiven(cmd, o)
+	changed, err := given.with(cmd, o, change)
 	if err != nil {
 		return nil, err
 	}
-	changed.loaded = in
 
 	s := changed.asLogged(cmd)
 	if s == nil {

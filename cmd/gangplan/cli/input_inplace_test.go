@@ -131,6 +131,27 @@ func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
 	}
 }
 
+// The jobs of h100 wait for its only node, and cannot run on those of v100.
+func TestNoCommandLetsOneGPUModelBorrowFromAnother(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,queue\n"
+	for day := range 40 {
+		log += fmt.Sprintf("%d,2,8,0,h100\n%[1]d,2,8,7200,h100\n%d,1,24,0,v100\n", 24*day, 24*day+12)
+	}
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", log)
+
+	const site = " log.csv --nodes 4x8 --policy backfill"
+	for _, command := range []string{"run", "run --quotas h100=8,v100=24", "advise", "plan --target p95<=1h"} {
+		brief := oneLineBrief(t, command+site)
+		if !strings.Contains(brief, "h100=1,v100=3") || strings.Contains(brief, "borrow") {
+			t.Errorf("%s: %s", command, brief)
+		}
+		if strings.HasPrefix(command, "plan") && !strings.Contains(brief, "Buy 1 node of h100") {
+			t.Error(brief)
+		}
+	}
+}
+
 func TestASupposedSchedulerKeepsOnePool(t *testing.T) {
 	writeLimited(t, "queue")
 	brief := oneLineBrief(t, "run log.csv --nodes 4x8")

@@ -63,6 +63,8 @@ const (
 
 	// EvidentQuotasText is followed by the value of --quotas.
 	EvidentQuotasText = "the quotas are the peaks at which jobs waited, as with --quotas "
+	// OwnNodesText is followed by the nodes of each GPU model, as in a100=12,h100=4.
+	OwnNodesText = "each GPU model has its own nodes here, as the queues' names and peaks show: "
 )
 
 // OverfilledQuotasText is followed by the two mean waits, as in "37m to 5.0h".
@@ -94,6 +96,7 @@ var known = []Note{
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText, Short: "The scheduler packs pods here, since only that matches the recorded waits; if yours spreads them, give --packing=false."},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
 }
 
 func parse(sentence string) Note {
@@ -157,6 +160,7 @@ var heavy = []Note{
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
 	{Code: PoorMatch, Weight: MayReverse, Text: "poor match with the log: "},
 	{Code: LateWork, Weight: MayReverse, Text: "of the log's work lies after its last submission"},
 	{Code: LogExceedsCluster, Weight: MayReverse, Text: "the log's recorded starts need more than the cluster's"},

@@ -38,6 +38,9 @@ func applyRules(jobs *joblist.List, rules []file.Rule, selected []int, cluster *
 	if len(rules) == 0 {
 		return
 	}
+	if slices.ContainsFunc(rules, func(rule file.Rule) bool { return len(rule.Set.GPUModels) > 0 }) { // they say what the log does not
+		r.Warnings = r.Warnings.Without("no-gpu-types", "several-gpu-types")
+	}
 	changes := make([]func(*workloads.Job), len(rules))
 	table := 0 // of hardware.Speeds
 	for i := range rules {
@@ -74,7 +77,10 @@ func changeOf(p decode.Path, set *file.JobChanges, table int, cluster *clusters.
 			setCheckpoint(j, set.Checkpoint, cluster, failures)
 		}
 		if set.Topology != nil {
-			j.PodSets = withTopology(j.PodSets, request)
+			changeGPUPods(j, func(s *workloads.PodSet) { s.Topology = request })
+		}
+		if len(set.GPUModels) > 0 {
+			changeGPUPods(j, func(s *workloads.PodSet) { s.Models = set.GPUModels })
 		}
 		if set.Model != nil {
 			j.Model = model
@@ -88,15 +94,14 @@ func changeOf(p decode.Path, set *file.JobChanges, table int, cluster *clusters.
 	}
 }
 
-// withTopology returns a copy, because jobs of one shape share their PodSets.
-func withTopology(sets []workloads.PodSet, request workloads.TopologyRequest) []workloads.PodSet {
-	sets = slices.Clone(sets)
-	for k := range sets {
-		if sets[k].Request[topology.GPU] > 0 {
-			sets[k].Topology = request
+// changeGPUPods changes copies, because jobs of one shape share their PodSets.
+func changeGPUPods(j *workloads.Job, change func(*workloads.PodSet)) {
+	j.PodSets = slices.Clone(j.PodSets)
+	for k := range j.PodSets {
+		if j.PodSets[k].Request[topology.GPU] > 0 {
+			change(&j.PodSets[k])
 		}
 	}
-	return sets
 }
 
 // checkRules refuses a rule that selects no job, which would make a what-if seem to have no effect.
