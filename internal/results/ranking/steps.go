@@ -151,7 +151,18 @@ func (c *Candidate) comesCloseTo(later, first *Candidate) bool {
 	if c.leavesLittleTo(later) {
 		return hasMostOfTheGain || prevails(c, first)
 	}
-	return hasMostOfTheGain && (!c.yieldsTo(later) || c.lacksOnlySomeJobDelay(later, first))
+	return hasMostOfTheGain && (!c.yieldsTo(later) || c.lacksOnlySomeJobDelay(later, first) || c.isTheLeverBefore(later, first))
+}
+
+// isTheLeverBefore reports whether a site gets nearly all that topology would gain, in both delays, from this earlier step.
+func (c *Candidate) isTheLeverBefore(later, first *Candidate) bool {
+	const nearlyAll = 0.85
+	hasNearlyAll := func(metric string) bool {
+		return first.amount(metric)-c.amount(metric) > nearlyAll*(first.amount(metric)-later.amount(metric))
+	}
+	isTopology := later.Step() == metrics.TopologyStep && later.step().Start == metrics.AtToday
+	hasOtherFaults := c.Interventions() > 0 || compared(later, c).Undone == A
+	return isTopology && !hasOtherFaults && hasNearlyAll(metrics.WorkDelay) && hasNearlyAll(metrics.JobDelay)
 }
 
 // leavesLittleTo reports whether a later step is topology, and adds too little to this one for a change that is hard to undo.

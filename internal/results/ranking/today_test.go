@@ -794,6 +794,17 @@ func TestFairShareInPlaceMayGiveTheJobDelayOfAWhatIf(t *testing.T) {
 	}
 }
 
+func TestPackingLeadsIfItHasNearlyAllThatTopologyGains(t *testing.T) {
+	for packed, want := range map[float64]metrics.StepName{60: metrics.PackingStep, 120: metrics.TopologyStep} {
+		rows := []metrics.Run{rowOf("gang", metrics.DefaultStep, metrics.AtToday, 400), rowOf("gang", metrics.PackingStep, metrics.AtToday, packed),
+			rowOf("gang-topology", metrics.TopologyStep, metrics.AtToday, 30)}
+		steps := lists.Map(rows, func(r metrics.Run) *Candidate { return &Candidate{Runs: []*metrics.Run{&r}} })
+		if got := steps[FirstEnough(steps)].Step(); got != want {
+			t.Errorf("if packing gives %v: %s is enough", packed, got)
+		}
+	}
+}
+
 func TestTopologyMustOutweighItsRiskForASupposedSchedulerToo(t *testing.T) {
 	for start, want := range map[metrics.Start]metrics.StepName{metrics.AtKubernetes: metrics.PackingStep, "": metrics.TopologyStep} {
 		rows := []metrics.Run{rowOf("per-pod", metrics.DefaultStep, start, 130), rowOf("per-pod", metrics.PackingStep, start, 51),
