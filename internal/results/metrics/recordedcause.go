@@ -53,6 +53,9 @@ func (p *Peaks) Flag() string { return strings.Join(p.Pairs, ",") }
 // IsMostlyForNodes reports whether over half of the waiting was. w may be nil.
 func (w *RecordedWaiting) IsMostlyForNodes() bool { return w != nil && w.NodesShare > 0.5 }
 
+// RivalsNodes reports whether OtherCause has over half their share.
+func (w *RecordedWaiting) RivalsNodes() bool { return 2*w.CauseShare > w.NodesShare }
+
 // DwarfsNodes reports whether OtherCause has over twice their share.
 func (w *RecordedWaiting) DwarfsNodes() bool { return w.CauseShare > 2*w.NodesShare }
 

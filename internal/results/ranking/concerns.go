@@ -3,7 +3,10 @@ package ranking
 import (
 	"cmp"
 	"slices"
+	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -66,9 +69,17 @@ func LacksRealCause(waiting *metrics.RecordedWaiting, recorded, simulated float6
 // MissesRecordedWaits reports whether the Headline is about real waiting that the replay lacks.
 func (s *Steps) MissesRecordedWaits() bool { return s.concern() == missedWaits }
 
+// MissedWaiting returns the real waiting if the Headline is about that, and otherwise nil.
+func (s *Steps) MissedWaiting() *metrics.RecordedWaiting {
+	if !s.MissesRecordedWaits() {
+		return nil
+	}
+	return s.facts().RecordedWaiting
+}
+
 // RecordedPeaks returns those at which the groups of the log waited, if the Headline is about them. Otherwise it is nil.
 func (s *Steps) RecordedPeaks() *metrics.Peaks {
-	if waiting := s.facts().RecordedWaiting; waiting != nil && s.MissesRecordedWaits() {
+	if waiting := s.MissedWaiting(); waiting != nil {
 		return waiting.Peaks
 	}
 	return nil
@@ -85,7 +96,7 @@ func (s *Steps) concernClause() string {
 		return "change nothing: the real jobs hardly waited, as if pods were packed already"
 	case c == unclearWaits && s.unclearWaiting().DwarfsNodes():
 		return s.keepClause() + "; " + BeforeYou("buy", s.unclearWaiting())
-	case c == unclearWaits && 2*s.unclearWaiting().CauseShare > s.unclearWaiting().NodesShare:
+	case c == unclearWaits && s.unclearWaiting().RivalsNodes():
 		return s.keepClause() + ", and " + s.unclearWaiting().BriefRemedy() + "; " + s.realWaitClause()
 	case c == unclearWaits:
 		return s.keepClause() + "; " + s.realWaitClause() + ShareForNodes(s.unclearWaiting())
@@ -126,10 +137,14 @@ func (s *Steps) ifPacked() string {
 	if !hasPacking || !citesReplay(waiting) || waiting.InOrder || waiting.ProtectingLimit() != nil {
 		return ""
 	}
-	if spread, packed := s.All[0].amount(p95), s.All[1].amount(p95); packed > spread || !DifferTwofold(packed, spread) {
+	row := s.All[1]
+	if s.IsConditional() && len(s.All) > 2 && s.All[2].amount(p95) < row.amount(p95) { // the site may admit whole gangs too
+		row = s.All[2]
+	}
+	if spread, packed := s.All[0].amount(p95), row.amount(p95); packed > spread || !DifferTwofold(packed, spread) {
 		return ""
 	}
-	return ", or " + rounded(s.All[1], p95) + " if pods are packed"
+	return ", or " + rounded(row, p95) + " if pods are packed"
 }
 
 // citesReplay reports whether other causes than nodes have most of some waiting, and the replay has a clearly shorter p95 wait.
@@ -215,6 +230,21 @@ func BeforeYou(action string, waiting *metrics.RecordedWaiting) string {
 		return OtherCause(waiting)
 	}
 	return "before you " + action + ", " + UnclearCause(waiting)
+}
+
+// WithExplainedMatch returns the findings of a brief that leads with some waiting. If that has a plain cause, a poor match
+// is its consequence, and must not read as a doubt about it.
+func WithExplainedMatch(findings notice.Findings, waiting *metrics.RecordedWaiting) notice.Findings {
+	if !waiting.HasPlainCause() {
+		return findings
+	}
+	return lists.Map(findings, func(n notice.Note) notice.Note {
+		_, figures, hasFigures := strings.Cut(n.Brief(), ": ")
+		if n.Code != notice.PoorMatch || !hasFigures || !strings.Contains(figures, " wait ") {
+			return n
+		}
+		return n.WithShort("The replay lacks that cause: %s", strings.Replace(figures, "its ", "the real ", 1))
+	})
 }
 
 // UnclearCause is an imperative clause on real waiting that has no main cause.

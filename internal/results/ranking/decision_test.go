@@ -794,3 +794,15 @@ func TestTheLimitOfAQueueMayBeItsOwnNodes(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestAPlainCauseExplainsAPoorMatch(t *testing.T) {
+	findings := notice.Findings{notice.Doubt(notice.PoorMatch, "poor match with the log: its mean wait was 5h, and here it is 1h")}
+	for cause, want := range map[metrics.RecordedCause]string{
+		metrics.WaitedForLimits: "The replay lacks that cause: the real mean wait was 5h, and here it is 1h.",
+		metrics.WaitedWithRoom:  "Poor match with the log: its mean wait was 5h, and here it is 1h.",
+	} {
+		if got := WithExplainedMatch(findings, &metrics.RecordedWaiting{OtherCause: cause, CauseShare: 0.9})[0].Brief(); got != want {
+			t.Errorf("%s: %s", cause, got)
+		}
+	}
+}

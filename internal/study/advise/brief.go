@@ -69,7 +69,7 @@ func (a *Answer) brief() *answer.Brief {
 		b.Headline = append(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
 	}
 	if waiting := cmp.Or(a.missedWaiting, a.Record.Waiting()); a.Verdict == Nothing && waiting.IsUnclear() && !a.LeadsWithRealCause() {
-		b.Headline = append(b.Headline, text.Sentence(ranking.BeforeYou("buy", waiting)))
+		b.Headline = append(b.Headline, leverOfUnclear(waiting))
 	}
 	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
 		b.Headline = append(b.Headline, dropped)
@@ -97,6 +97,14 @@ func (a *Answer) brief() *answer.Brief {
 	}
 	b.Legend = append(b.Legend, lists.Map(a.notes.Only(record.Good.Code()), notice.Note.Brief)...)
 	return b
+}
+
+// leverOfUnclear is a sentence on real waiting that has no main cause.
+func leverOfUnclear(waiting *metrics.RecordedWaiting) string {
+	if waiting.RivalsNodes() || waiting.Detail == nil {
+		return text.Sentence(ranking.BeforeYou("buy", waiting))
+	}
+	return "Nodes are the largest lever that the log shows" + ranking.ShareForNodes(waiting) + "."
 }
 
 // putRealCauseFirst rewrites the headline of an answer that LeadsWithRealCause. "Change nothing" would contradict that cause, and a change
@@ -173,7 +181,10 @@ func (t *trial) shown(withDeadlock bool) *ranking.Candidate {
 func rounded(h float64) string { return tableprint.Rounded(h * secondsPerHour) }
 
 func (a *Answer) shortVerdict() string {
-	tradeOffs := a.lastTrials(TradeOff)
+	doublesNoDelay := func(t Tried) bool {
+		return t.After.WorkDelay < 2*t.Before.WorkDelay && t.After.JobDelay < 2*t.Before.JobDelay
+	}
+	tradeOffs := lists.Filter(a.lastTrials(TradeOff), doublesNoDelay)
 	switch {
 	case a.Verdict == Change:
 		return a.advisedSentence() + " " + a.shortEffect()
@@ -196,9 +207,7 @@ func (a *Answer) shortVerdict() string {
 	case len(a.Tried) == 0:
 		return "Keep the settings: none that gangplan can try is left for this scheduler."
 	case len(tradeOffs) > 0:
-		t := tradeOffs[0]
-		return fmt.Sprintf("Keep the settings, unless you want a trade-off. %s %s takes the work delay from %s to %s, and the job delay from %s to %s.",
-			a.addingIn(t.Stage), label(t.Name, t.Includes), rounded(t.Before.WorkDelay), rounded(t.After.WorkDelay), rounded(t.Before.JobDelay), rounded(t.After.JobDelay))
+		return "Keep the settings. " + a.tradeOffSentence(tradeOffs[0])
 	case a.names(func(t *Tried) bool { return t.Stage == Confirming }) != nil:
 		return "Change nothing: what helped early in the log did not help later."
 	}

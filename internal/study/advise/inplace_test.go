@@ -156,3 +156,13 @@ func TestACauseOfRealWaitsHoldsIfTheLogIsTooShortForSettings(t *testing.T) {
 		t.Error(stops)
 	}
 }
+
+func TestASmallOtherCauseDoesNotPutOffAPurchase(t *testing.T) {
+	detail := &metrics.CauseDetail{Held: &metrics.HeldJobs{User: "a"}}
+	for share, want := range map[float64]string{0.12: "Nodes are the largest lever", 0.3: "Before you buy"} {
+		waiting := &metrics.RecordedWaiting{NodesShare: 0.42, OtherCause: metrics.WaitedWithRoom, CauseShare: share, Detail: detail}
+		if got := leverOfUnclear(waiting); !strings.HasPrefix(got, want) {
+			t.Errorf("with a share of %v: %s", share, got)
+		}
+	}
+}

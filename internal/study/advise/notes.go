@@ -271,10 +271,14 @@ func (a *Answer) tradeOffNotes() (notes notice.List) {
 		name, before, after := label(t.Name, t.Includes), t.Before, t.After
 		notes.Add(notice.Warning(TradeOffNote, "Adding %s is a trade-off, which is yours to decide: where it was tried, the work delay %s, "+
 			"and the job delay %s.", name, movement(before.WorkDelay, after.WorkDelay), movement(before.JobDelay, after.JobDelay)).
-			WithShort("%s %s is a trade-off: the work delay goes from %s to %s, and the job delay from %s to %s.", a.addingIn(t.Stage),
-				name, rounded(before.WorkDelay), rounded(after.WorkDelay), rounded(before.JobDelay), rounded(after.JobDelay)))
+			WithShort("%s", a.tradeOffSentence(t)))
 	}
 	return notes
+}
+
+func (a *Answer) tradeOffSentence(t Tried) string {
+	return fmt.Sprintf("%s %s is a trade-off: the work delay goes from %s to %s, and the job delay from %s to %s.", a.addingIn(t.Stage),
+		label(t.Name, t.Includes), rounded(t.Before.WorkDelay), rounded(t.After.WorkDelay), rounded(t.Before.JobDelay), rounded(t.After.JobDelay))
 }
 
 // addingIn begins a sentence on a trial with the part of the log that its figures are of.

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // Formats returns the formats of Render, the default first.
@@ -41,6 +42,9 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 		part.Tables = []answer.Table{shown}
 	}
 	findings := a.Findings
+	if brief != nil && a.LeadsWithRealCause() {
+		findings = ranking.WithExplainedMatch(findings, a.missedWaiting)
+	}
 	if brief != nil && a.fitting != nil && a.Verdict != Doubtful && a.Verdict != Unranked {
 		brief, findings = a.kubeSchedulerBrief()
 	}

@@ -34,7 +34,7 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 
 	w := *s.Waiting
 	w.backlog = s.BacklogShare // a stored summary has only that
-	if s.HadCeiling() { // a job that was held below it had also waited for the missing nodes before
+	if s.HadCeiling() {        // a job that was held below it had also waited for the missing nodes before
 		w.Held += w.Unclear
 	}
 	recorded := &metrics.RecordedWaiting{NodesShare: w.Nodes - w.backlog, QuotaShare: w.atQuota, OtherShare: w.UnstatedLimits() + w.Outages + w.backlog + w.Held, InOrder: s.InOrder}

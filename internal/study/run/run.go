@@ -148,6 +148,9 @@ func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	if d.Steps != nil && d.Finding != nil { // a sweep's page has runs without a finding
 		leadWithBatchAnswer(a.Brief, ranking.StepsIn(d.Finding), findings)
 	}
+	if d.Steps != nil && d.Finding != nil && ranking.StepsIn(d.Finding) != nil {
+		a.Findings = ranking.WithExplainedMatch(a.Findings, ranking.StepsIn(d.Finding).MissedWaiting())
+	}
 	leadWithRecord(a.Brief, d)
 	return a
 }

@@ -62,6 +62,8 @@ func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes
 		outcome = "before you buy, " + waiting.Remedy() + "; " + outcome
 	case waiting.Remedy() != "":
 		outcome = ranking.BeforeYou("buy", waiting) + "; " + outcome
+	case waiting.IsUnclear() && !waiting.RivalsNodes():
+		outcome += ranking.ShareForNodes(waiting)
 	case waiting.IsUnclear():
 		return notice.List{notice.Doubt(notice.RealWait, "%s", outcome+ranking.ShareForNodes(waiting)),
 			notice.Doubt(notice.RealWait, "before you buy, %s", waiting.OtherRemedy())}, nil
