@@ -249,3 +249,13 @@ func TestALimitThatStaysPromisesNoTarget(t *testing.T) {
 		t.Error(headline)
 	}
 }
+
+func TestAPurchaseWaitsForChangesWhoseRangeIncludesTheTarget(t *testing.T) {
+	for bound, want := range map[float64]bool{3600: false, 4 * 3600: true} {
+		changed := &Sizing{Curve: []Point{{Nodes: 16, Range: &audit.Range{Low: 2 * 3600, High: 6 * 3600}}}}
+		p := &Plan{Kind: ChangeAndBuy, Targets: []string{"p95"}, Bound: bound, Nodes: Nodes{Today: 16}, WithChanges: changed}
+		if p.changesMaySuffice() != want {
+			t.Errorf("with a target of %v s: %v", bound, !want)
+		}
+	}
+}
