@@ -155,7 +155,7 @@ func TestNoCommandLetsOneGPUModelBorrowFromAnother(t *testing.T) {
 func TestASupposedSchedulerKeepsOnePool(t *testing.T) {
 	writeLimited(t, "queue")
 	brief := oneLineBrief(t, "run log.csv --nodes 4x8")
-	if !strings.Contains(brief, "> If you run Kueue or the like, let the queues borrow") || !strings.Contains(brief, "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 ") {
+	if !strings.Contains(brief, "> If you run Kueue or the like, let queue a borrow") || !strings.Contains(brief, "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 ") {
 		t.Error(brief)
 	}
 }
@@ -183,6 +183,27 @@ func TestDecisionsNameKubeSchedulerIfItFitsBetterThanTheAssumedOne(t *testing.T)
 		brief := oneLineBrief(t, command+" log.csv --nodes 4x8 --quotas none --accept-load")
 		if !strings.Contains(brief, "> If you run kube-scheduler, which fits the log, ") || !strings.Contains(brief, "pack ") || !strings.Contains(brief, "--policy per-pod") {
 			t.Errorf("%s: %s", command, brief)
+		}
+	}
+}
+
+// The log is of nine nodes. The replay on ten has most of its waiting, so the match alone does not show that.
+func TestNodesThatNeverRanLeadDespiteAFairMatch(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for day := range 40 {
+		for job := range 27 {
+			log += fmt.Sprintf("%d,2,8,%d\n", 24*day, 7200*(job/9))
+		}
+	}
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", log)
+
+	for nodes, want := range map[string]bool{"9x8": false, "10x8": true} {
+		for _, command := range []string{"run", "advise", "plan --target p95<=1h", "sweep --steps --vary nodes=9,10,12 --plots=false --out " + nodes} {
+			brief := oneLineBrief(t, command+" log.csv --policy backfill --nodes "+nodes)
+			if strings.Contains(brief, "reserved or missing nodes") != want {
+				t.Errorf("%s on %s: %s", command, nodes, brief)
+			}
 		}
 	}
 }

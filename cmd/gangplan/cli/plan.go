@@ -186,7 +186,7 @@ func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) []string {
 		return again(cmd, "--policy", advise.KubeScheduler)
 	case found.BeforeBuying != "" && found.Peaks() != nil && f.start.isLogAlone():
 		return stepsWithQuotas(cmd, found.Peaks().Flag(), found.Input.Policy)
-	case found.ReachableTarget != "":
+	case found.ReachableTarget != "" && found.AfterRemedy == nil: // otherwise the plan has a size for the user's own target
 		stays := func(flag string) bool { return flag != "output" && flag != "target" }
 		return withGivenFlags(cmd, commandName(cmd), stays, "--target", found.ReachableTarget)
 	case f.out == "" && (found.Obstacle == plan.UnknownLimits || found.Obstacle == plan.DoubtfulLoad): // the same plan would decline again

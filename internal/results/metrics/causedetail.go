@@ -162,6 +162,8 @@ func (l *RecordedLimit) remedy() string {
 // remedy names the most telling fact, since a headline has no room for all.
 func (h *HeldJobs) remedy() string {
 	switch c := h.Ceiling; {
+	case c != nil && !c.IsTemporary:
+		return "look for drained, reserved or missing nodes, as jobs waited and at most " + text.Number(c.GPUs, 0) + " GPUs ran " + c.period()
 	case c != nil:
 		return fmt.Sprintf("look for drained or reserved nodes %s, when jobs waited and at most %s GPUs ran", c.period(), text.Number(c.GPUs, 0))
 	case h.InChains:

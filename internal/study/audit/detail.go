@@ -30,15 +30,19 @@ func (c Causes) largestOther() (metrics.RecordedCause, float64) {
 // detail returns nil if the cause has under a tenth of the waiting.
 func (a *Audit) detail(s *sweep) *metrics.CauseDetail {
 	cause, share := a.Waiting.largestOther()
-	if share < 0.1 {
+	ofWholeLog := a.ceilingOfWholeLog(s)
+	if share < 0.1 && ofWholeLog == nil {
 		return nil
 	}
 
 	d := &metrics.CauseDetail{P95Seconds: a.p95(func(*Job) bool { return true })}
-	switch cause {
-	case metrics.WaitedForOutages:
+	switch {
+	case ofWholeLog != nil:
+		d.Held = a.describeHeld(s)
+		d.Held.Ceiling = ofWholeLog
+	case cause == metrics.WaitedForOutages:
 		d.Outages = a.describeOutages(s)
-	case metrics.WaitedForLimits:
+	case cause == metrics.WaitedForLimits:
 		d.Limit = a.heaviestLimit(s)
 	default:
 		d.Held = a.describeHeld(s)
@@ -271,6 +275,29 @@ func (a *Audit) ceiling(s *sweep) *metrics.Ceiling {
 		FirstDate: a.dateOf(begin), LastDate: a.dateOf(end - 1), IsTemporary: a.Peak >= s.full}
 }
 
+// ceilingOfWholeLog finds that a twentieth of the GPUs never ran, although jobs that fit them waited for nodes. The log is then of a
+// smaller cluster, as it is if a user has given the size after a purchase. The result is nil otherwise.
+func (a *Audit) ceilingOfWholeLog(s *sweep) *metrics.Ceiling {
+	const sixDays = 6 * 24 * 3600
+	unused := a.log.GPUs - s.lastingPeak
+	isForNodes := a.Waiting.Nodes-a.Waiting.backlog > 0.5
+	if a.Seconds < sixDays || len(a.log.ByModel) > 1 || 20*unused < a.log.GPUs || !isForNodes {
+		return nil
+	}
+
+	var all, fitting float64
+	for _, j := range s.jobs {
+		all += j.waited.Nodes
+		if j.GPUs <= unused {
+			fitting += j.waited.Nodes
+		}
+	}
+	if 2*fitting <= all {
+		return nil
+	}
+	return &metrics.Ceiling{GPUs: float64(s.lastingPeak) / topology.Milli, FirstDay: 1, LastDay: dayOf(a.Seconds), FirstDate: a.dateOf(s.first), LastDate: a.dateOf(s.last)}
+}
+
 // mostHeldBelow returns the run of periods with most held seconds in which at most some milli-GPU were in use. It begins and ends with held time.
 func (s *sweep) mostHeldBelow(level int64) (first, last int, seconds float64) {
 	from, held := 0, 0.0
@@ -292,6 +319,9 @@ func (s *sweep) mostHeldBelow(level int64) (first, last int, seconds float64) {
 
 // HadCeiling reports whether jobs with room mainly waited on days when a part of the cluster seems to have been out of service.
 func (s Summary) HadCeiling() bool { return s.Detail.HasCeiling() }
+
+// HadUnusedNodes is HadCeiling for a cluster that was never full.
+func (s Summary) HadUnusedNodes() bool { return s.HadCeiling() && !s.HadDrainedNodes() }
 
 // HadDrainedNodes is HadCeiling for a cluster that was full on other days.
 func (s Summary) HadDrainedNodes() bool { return s.HadCeiling() && s.Detail.Held.Ceiling.IsTemporary }

@@ -117,9 +117,21 @@ func TestUnclearWaitingCountsWithACeiling(t *testing.T) {
 	if got := s.Recorded(); got.CauseShare != 0.375 || got.Remedy() != "" {
 		t.Errorf("without a ceiling: %+v", got)
 	}
-	s.Detail.Held.Ceiling = &metrics.Ceiling{GPUs: 6}
+	s.Detail.Held.Ceiling = &metrics.Ceiling{GPUs: 6, IsTemporary: true}
 	if got := s.Recorded(); got.CauseShare != 0.75 || got.Remedy() == "" {
 		t.Errorf("with a ceiling: %+v", got)
+	}
+}
+
+// Each day, a job waits while nine of the ten GPUs run.
+func TestGPUsThatNeverRanAreACeilingIfTheWaitingJobsFitThem(t *testing.T) {
+	for gpus, want := range map[int64]bool{1: true, 2: false} {
+		a := Of(days(func(_ int, at float64) []Job {
+			return []Job{jobOf("", 9, at, at, at+2), jobOf("", gpus, at, at+2, at+3)}
+		}))
+		if a.HadCeiling() != want || a.Recorded().IsMostlyForNodes() == want {
+			t.Errorf("with a job of %d GPUs: %+v", gpus, a.Recorded())
+		}
 	}
 }
 

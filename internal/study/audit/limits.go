@@ -98,18 +98,20 @@ func (u *usage) raiseTo(other usage) {
 	u.gpus, u.jobs = max(u.gpus, other.gpus), max(u.jobs, other.jobs)
 }
 
-// findPeaks gives each group the most that it used without the last minute of each job, or the second half of a shorter one. A log
+// findPeaks gives the cluster and each group the most that it used without the last minute of each job, or the second half of a shorter one. A log
 // often records an end some seconds after the start that took its place, and that overlap would hide the limit.
 func (s *sweep) findPeaks() {
 	var events []event
 	for i := range s.jobs {
-		if j := &s.jobs[i]; j.groups != nil {
-			events = append(events, event{j.Start, j, 1}, event{j.End - min(slack, float64((j.End-j.Start)/2)), j, -1})
-		}
+		j := &s.jobs[i]
+		events = append(events, event{j.Start, j, 1}, event{j.End - min(slack, float64((j.End-j.Start)/2)), j, -1})
 	}
 	slices.SortFunc(events, byTime)
 
+	var used usage
 	for _, e := range events { // leaves nothing in use
+		used.add(e)
+		s.lastingPeak = max(s.lastingPeak, used.gpus)
 		for _, g := range e.job.groups {
 			g.used.add(e)
 			g.peak.raiseTo(g.used)

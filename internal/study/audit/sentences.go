@@ -37,6 +37,9 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 	if s.HadCeiling() {        // a job that was held below it had also waited for the missing nodes before
 		w.Held += w.Unclear
 	}
+	if s.HadUnusedNodes() { // no job has waited on the whole cluster
+		w.Held, w.Nodes = w.Held+w.Nodes-w.backlog, w.backlog
+	}
 	recorded := &metrics.RecordedWaiting{NodesShare: w.Nodes - w.backlog, QuotaShare: w.atQuota, OtherShare: w.UnstatedLimits() + w.Outages + w.backlog + w.Held, InOrder: s.InOrder}
 	recorded.OtherCause, recorded.CauseShare = w.largestOther()
 	recorded.Detail = s.Detail
@@ -59,6 +62,9 @@ func (s Summary) Shares() string {
 		backlog.Value = 0
 	}
 	parts := append(shares.Parts(), backlog)
+	if s.HadUnusedNodes() {
+		parts[0].Words += " although some never ran a job"
+	}
 	slices.SortStableFunc(parts, func(a, b Part) int { return cmp.Compare(b.Value, a.Value) })
 	sentence := fmt.Sprintf("%.0f%% of the real waiting was %s", 100*parts[0].Value, parts[0].Words)
 	for _, p := range parts[1:] {

@@ -57,6 +57,7 @@ type sweep struct {
 	outages     []Outage
 	gpus        int64   // milli-GPU of the cluster
 	full        int64   // milli-GPU beyond which a job is blocked
+	lastingPeak int64   // milli-GPU in use; see findPeaks
 	first, last float64 // submission
 	seenFrom    float64 // before this time, jobs that the log lacks may have had the GPUs
 

@@ -22,11 +22,8 @@ func (p *Plan) beforeBuying() string {
 	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
 	waiting := p.recordedWaiting()
 	simulationHasWaits := !p.lacksRealWaiting()
-	if waiting != nil && simulationHasWaits {
-		waiting.InOrder = false // then it has that order too, and those limits
-		if waiting.OtherCause == metrics.WaitedForLimits {
-			waiting.OtherShare = 0
-		}
+	if waiting != nil && simulationHasWaits && waiting.OtherCause == metrics.WaitedForLimits { // then it has those limits too
+		waiting.OtherShare = 0
 	}
 
 	isSpreading := waiting != nil && waiting.OtherCause == metrics.WaitedWithRoom && !waiting.HasPlainCause() && p.Record.HasHoldsOfLog()
@@ -67,7 +64,11 @@ func (p *Plan) hasNoMainCause() bool {
 // recordedWaiting is Recorded with the p95 wait of the simulation.
 func (p *Plan) recordedWaiting() *metrics.RecordedWaiting {
 	waiting := p.Recorded()
-	if waiting != nil && p.Record != nil {
+	if waiting == nil {
+		return nil
+	}
+	waiting.InOrder = waiting.InOrder && p.Record != nil && p.Record.Pair("mean").TooShort() // otherwise the simulation has that order too
+	if p.Record != nil {
 		waiting.ReplayP95Seconds = new(p.Record.Pair("p95").Predicted)
 	}
 	return waiting

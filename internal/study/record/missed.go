@@ -18,11 +18,11 @@ func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*met
 		return nil, nil
 	}
 	waiting := a.Recorded()
+	waiting.InOrder = waiting.InOrder && mean.TooShort() // otherwise the run has that order too
 	if !mean.TooShort() && !waitedAtPeaks(s, a) {
 		if !waiting.IsMostlyForNodes() || mean.Recorded < Slack {
 			return nil, nil
 		}
-		waiting.InOrder = false
 		return waiting, nil
 	}
 
@@ -37,20 +37,28 @@ func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*met
 	return waiting, notice.List{shares}
 }
 
-// WaitedAtPeaks reports whether most waiting of a log was at the peaks of queues or accounts, which the scenario does not limit. A run can
-// still have waits of the same length for another cause, such as spread pods, and would advise to remove that.
-func WaitedAtPeaks(s *scenario.Scenario) bool {
-	return mayHaveUnstatedQuotas(s) && waitedAtPeaks(s, Audit(s))
-}
+// WaitedAtPeaks reports whether most waiting of a log was at peaks of use that the scenario does not have: those of queues or accounts,
+// or that of the whole cluster. A run can still have waits of the same length for another cause, such as spread pods, and would advise
+// to remove that.
+func WaitedAtPeaks(s *scenario.Scenario) bool { return waitedAtPeaks(s, Audit(s)) }
 
 func waitedAtPeaks(s *scenario.Scenario, a *audit.Audit) bool {
-	return a != nil && !s.StatesLimits() && a.MeanWait() > Slack && a.Recorded().IsAtQuotas()
+	if a == nil || a.MeanWait() <= Slack {
+		return false
+	}
+	return a.HadUnusedNodes() || !s.StatesLimits() && a.Recorded().IsAtQuotas()
 }
 
-// UnstatedQuotas returns a poor match if the runs of a scenario are meant to have the recorded waits, and its jobs WaitedAtPeaks.
-func UnstatedQuotas(s *scenario.Scenario) notice.List {
-	if ReferenceOf(s).MeanWait() == 0 || !WaitedAtPeaks(s) {
+// UnstatedLimits returns a poor match if the runs of a scenario are meant to have the recorded waits, and its jobs WaitedAtPeaks.
+func UnstatedLimits(s *scenario.Scenario) notice.List {
+	if ReferenceOf(s).MeanWait() == 0 {
 		return nil
+	}
+	switch a := Audit(s); {
+	case !waitedAtPeaks(s, a):
+		return nil
+	case a.HadUnusedNodes():
+		return poorMatch("its jobs waited as on a smaller cluster")
 	}
 	return poorMatch("its jobs waited at limits, which this run lacks")
 }

@@ -40,7 +40,7 @@ func TestAHigherLimitStopsBeforeItHarmsTheOthers(t *testing.T) {
 func TestWaitingAtPeaksIsAMismatchWhateverTheRunGives(t *testing.T) {
 	const largeJob = "%[1]d,1,64,0,b\n"
 	for waitSeconds, want := range map[int]bool{7200: true, 0: false} {
-		if got := UnstatedQuotas(daily(t, twoJobs(waitSeconds)+largeJob, "")); (got != nil) != want {
+		if got := UnstatedLimits(daily(t, twoJobs(waitSeconds)+largeJob, "")); (got != nil) != want {
 			t.Errorf("with a wait of %d s: %v", waitSeconds, got)
 		}
 	}

@@ -22,7 +22,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	d := study.Compare(s, outcomes)
 	mismatch := mismatchOf(s, outcomes, d)
 	if mismatch == nil && d.Steps != nil {
-		mismatch = record.UnstatedQuotas(s)
+		mismatch = record.UnstatedLimits(s)
 	}
 	if whatIf != nil {
 		mismatch = record.ReferenceOf(s).Mismatch(nil) // other waits than the recorded ones are its point
