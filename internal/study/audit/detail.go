@@ -103,6 +103,10 @@ func (a *Audit) describeOutages(s *sweep) *metrics.RecordedOutages {
 	var begin, length, longest float64
 	outages := s.sureOutages()
 	for i, o := range outages {
+		o.From = s.drainBefore(o.From)
+		if i > 0 {
+			o.From = max(o.From, outages[i-1].To)
+		}
 		if i == 0 || o.From-outages[i-1].To >= apart {
 			described.Count++
 			begin, length = o.From, 0
@@ -115,6 +119,26 @@ func (a *Audit) describeOutages(s *sweep) *metrics.RecordedOutages {
 		}
 	}
 	return described
+}
+
+// drainBefore returns the time from which jobs waited and others ended, but none started until an outage began. Both are in seconds.
+func (s *sweep) drainBefore(outage float64) float64 {
+	lastStart, waitsFrom := s.first, outage
+	for _, j := range s.jobs {
+		if j.Start <= outage {
+			lastStart = max(lastStart, j.Start)
+		} else {
+			waitsFrom = min(waitsFrom, j.Submit)
+		}
+	}
+
+	firstEnd := outage
+	for _, j := range s.jobs {
+		if j.End > lastStart {
+			firstEnd = min(firstEnd, j.End)
+		}
+	}
+	return max(firstEnd, waitsFrom)
 }
 
 // sureOutages leaves out those at the ends of the log, unless it has no other. The log lacks the jobs that ran in its first days

@@ -244,3 +244,15 @@ func TestEveryQueueThatWaitedAtItsLimitIsNamed(t *testing.T) {
 		t.Errorf("%s, which leaves %v s", got, a.Detail.RestP95Seconds)
 	}
 }
+
+// The last job starts at 0h, and the running ones end at 3h and 10h.
+func TestAnOutageBeginsWithItsDrain(t *testing.T) {
+	for submit, want := range map[float64]string{1: "took 9.0h", 6: "took 6.0h"} {
+		log := logOf(jobOf("", 5, 0, 0, 3), jobOf("", 5, 0, 0, 10), jobOf("", 1, submit, 12, 20), jobOf("", 1, 30, 30, 31))
+		log.Jobs[2].Requested = 24 * hour
+		log.Outages = []Outage{{10 * hour, 12 * hour}}
+		if got := Of(log).Recorded().OtherRemedy(); !strings.Contains(got, want) {
+			t.Errorf("with a job submitted at %vh: %s", submit, got)
+		}
+	}
+}
