@@ -53,8 +53,8 @@ func (p *Peaks) Flag() string { return strings.Join(p.Pairs, ",") }
 // IsMostlyForNodes reports whether over half of the waiting was. w may be nil.
 func (w *RecordedWaiting) IsMostlyForNodes() bool { return w != nil && w.NodesShare > 0.5 }
 
-// RivalsNodes reports whether OtherCause has over half their share.
-func (w *RecordedWaiting) RivalsNodes() bool { return 2*w.CauseShare > w.NodesShare }
+// RivalsNodes reports whether OtherCause has more than their share, or than a quarter, of some waiting that IsUnclear.
+func (w *RecordedWaiting) RivalsNodes() bool { return w.CauseShare > min(w.NodesShare, 0.25) }
 
 // DwarfsNodes reports whether OtherCause has over twice their share.
 func (w *RecordedWaiting) DwarfsNodes() bool { return w.CauseShare > 2*w.NodesShare }

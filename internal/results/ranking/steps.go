@@ -367,7 +367,7 @@ func (s *Steps) Notes() notice.List {
 }
 
 // lossNotes names the groups that lose by the proposed row. A queue or size class belongs in the headline if its delay
-// more than doubles, and rises by more than an hour or today's work delay.
+// rises by more than both an hour and today's work delay, or more than doubles and rises by more than one of them.
 func (s *Steps) lossNotes() notice.List {
 	const hour = 3600
 	first, proposed := s.All[0], s.Reached()
@@ -377,8 +377,9 @@ func (s *Steps) lossNotes() notice.List {
 	}
 
 	isSevere := func(l Loss) bool {
-		rise := l.Value - l.AgainstValue
-		return l.Kind != metrics.ByTenant && l.Metric == metrics.JobDelay && rise > max(l.AgainstValue, min(hour, first.amount(metrics.WorkDelay)))
+		rise, today := l.Value-l.AgainstValue, first.amount(metrics.WorkDelay)
+		isLarge := rise > max(hour, today) || rise > max(l.AgainstValue, min(hour, today))
+		return l.Kind != metrics.ByTenant && l.Metric == metrics.JobDelay && isLarge
 	}
 	at := slices.IndexFunc(losses, isSevere)
 	switch {

@@ -589,8 +589,8 @@ func TestOnlyASevereLossOfAQueueIsInTheHeadline(t *testing.T) {
 			{Kind: metrics.ByQueue, Name: "b", Metrics: metrics.Values{{Name: metrics.JobDelay, Number: 60 * minutesOfB}}}}
 		return r
 	}
-	for minutes, want := range map[float64]bool{40: false, 100: true} {
-		f := besideKubernetes(withQueues(fromToday("gang", metrics.DefaultStep, 50), 5), withQueues(fromToday("gang", metrics.BorrowingRow, 20), minutes))
+	for minutes, want := range map[[2]float64]bool{{5, 40}: false, {5, 100}: true, {100, 155}: false, {100, 170}: true} {
+		f := besideKubernetes(withQueues(fromToday("gang", metrics.DefaultStep, 50), minutes[0]), withQueues(fromToday("gang", metrics.BorrowingRow, 20), minutes[1]))
 		if notes := f.steps.lossNotes(); len(notes) != 1 || notes[0].InHeadline() != want {
 			t.Errorf("with a delay of %v minutes: %+v", minutes, notes)
 		}
