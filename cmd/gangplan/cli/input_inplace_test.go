@@ -150,6 +150,9 @@ func TestNoCommandLetsOneGPUModelBorrowFromAnother(t *testing.T) {
 			t.Error(brief)
 		}
 	}
+	if brief := oneLineBrief(t, "plan"+site); !strings.Contains(brief, "adds 1 node of h100") {
+		t.Error(brief)
+	}
 }
 
 func TestASupposedSchedulerKeepsOnePool(t *testing.T) {

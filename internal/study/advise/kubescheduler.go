@@ -65,6 +65,9 @@ func packWithKubeScheduler(s *setup) *edit {
 	// provider's lease, and replace the provider's scheduler if it ever got it.
 	const second = "packing-scheduler"
 	e.caveat = "On managed Kubernetes, packing may need a second scheduler."
+	if s.seen() == nil {
+		e.caveat = "Packing helps only if pods are spread today, as they are by default. On managed Kubernetes, it may need a second scheduler."
+	}
 	e.write(secondSchedulerFile, "# This is the whole configuration of a second kube-scheduler, for a cluster whose own cannot be configured.\n"+
 		"# Its account must be allowed to create and update the Lease below. Each job must then have\n"+
 		"# `schedulerName: %[1]s` in its pod template; the pods of other jobs are not packed.\n"+schedulerHeader+

@@ -20,7 +20,7 @@ func (p *Plan) brief() *answer.Brief {
 	// Nobody must read any other purchase without the doubts about it.
 	brief.KeepsLeadShort = p.leadsWithSizes() || p.hasOnlyOptions() || p.Obstacle == UnknownLimits
 	if p.leadsWithSizes() && p.Burst != nil && len(p.Reasons) > 0 { // the burst may spare the purchase, which the first reason names
-		brief.Headline = append(p.Burst.Notes().Sentences(), p.Reasons[0])
+		brief.Headline = append(p.Burst.Notes().Sentences(), strings.Replace(p.Reasons[0], "To meet", "Only if such bursts must meet", 1))
 		brief.Reasons = slices.Concat([]string{p.Decision}, p.Reasons[1:])
 	}
 	if p.BeforeBuying != "" {

@@ -109,6 +109,9 @@ func (p *Plan) sizesDecision() string {
 	})
 	parts[0] = strings.Replace(parts[0], " (", " nodes (", 1)
 	sentence := "the " + metrics.Title(p.Metric) + " would be " + text.List(parts)
+	if owned := p.Choice.Owned; len(owned) > 1 && !p.BuysOffer() { // the count does not say which nodes to add
+		sentence += ", which adds " + owned.Purchase()
+	}
 	if !p.MakesChanges() {
 		return text.Sentence(sentence)
 	}

@@ -148,7 +148,7 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 	}
 
 	p.Burst = &size.Burst{}
-	if headline := p.Answer().Brief.Headline; len(headline) != 2 || !strings.HasPrefix(headline[0], "One burst") || !strings.HasPrefix(headline[1], "To meet the default target") {
+	if headline := p.Answer().Brief.Headline; len(headline) != 2 || !strings.HasPrefix(headline[0], "One burst") || !strings.HasPrefix(headline[1], "Only if such bursts must meet the default target") {
 		t.Errorf("expected the burst and then the purchase in %q", headline)
 	}
 }
