@@ -232,18 +232,19 @@ func BeforeYou(action string, waiting *metrics.RecordedWaiting) string {
 	return "before you " + action + ", " + UnclearCause(waiting)
 }
 
-// WithExplainedMatch returns the findings of a brief that leads with some waiting. If that has a plain cause, a poor match
-// is its consequence, and must not read as a doubt about it.
+// WithExplainedMatch returns the findings of a brief that leads with some waiting, which may be nil. If that has a plain cause or a
+// strict order, a poor match is its consequence, and must not read as a doubt about it.
 func WithExplainedMatch(findings notice.Findings, waiting *metrics.RecordedWaiting) notice.Findings {
-	if !waiting.HasPlainCause() {
-		return findings
-	}
 	return lists.Map(findings, func(n notice.Note) notice.Note {
-		_, figures, hasFigures := strings.Cut(n.Brief(), ": ")
-		if n.Code != notice.PoorMatch || !hasFigures || !strings.Contains(figures, " wait ") {
-			return n
+		_, figures, _ := strings.Cut(n.Brief(), ": ")
+		switch {
+		case n.Code != notice.PoorMatch || waiting == nil:
+		case waiting.InOrder: // the headline has the figures
+			return n.WithShort("The replay already lets jobs pass, so it shows the waits after that change.")
+		case waiting.HasPlainCause() && strings.Contains(figures, " wait "):
+			return n.WithShort("The replay lacks that cause: %s", strings.Replace(figures, "its ", "the real ", 1))
 		}
-		return n.WithShort("The replay lacks that cause: %s", strings.Replace(figures, "its ", "the real ", 1))
+		return n
 	})
 }
 

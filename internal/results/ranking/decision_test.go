@@ -805,4 +805,7 @@ func TestAPlainCauseExplainsAPoorMatch(t *testing.T) {
 			t.Errorf("%s: %s", cause, got)
 		}
 	}
+	if got := WithExplainedMatch(findings, &metrics.RecordedWaiting{InOrder: true})[0].Brief(); !strings.HasPrefix(got, "The replay already lets jobs pass") {
+		t.Errorf("in strict order: %s", got)
+	}
 }

@@ -62,8 +62,11 @@ func (s Summary) Shares() string {
 		backlog.Value = 0
 	}
 	parts := append(shares.Parts(), backlog)
-	if s.HadUnusedNodes() {
-		parts[0].Words += " although some never ran a job"
+	switch forNodes := &parts[0]; {
+	case s.InOrder:
+		forNodes.Words += " or behind a job that lacked them"
+	case s.HadUnusedNodes():
+		forNodes.Words += " although some never ran a job"
 	}
 	slices.SortStableFunc(parts, func(a, b Part) int { return cmp.Compare(b.Value, a.Value) })
 	sentence := fmt.Sprintf("%.0f%% of the real waiting was %s", 100*parts[0].Value, parts[0].Words)

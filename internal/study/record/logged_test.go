@@ -92,3 +92,20 @@ func TestTheAuditCountsTheJobsThatRanWhenTheLogBegan(t *testing.T) {
 		t.Errorf("in the run, %d jobs waited for %+v", len(a.Waits()), a.Waiting)
 	}
 }
+
+// Each day, 27 jobs run in three rounds on nine nodes.
+func TestNodesThatNeverRanAreAnUnstatedLimit(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for job := range 10 * 27 {
+		log += fmt.Sprintf("%d,2,8,%d\n", 24*(job/27), 7200*(job%27/9))
+	}
+	if full := loggedOn(t, 9, log, "start: empty"); UnstatedLimits(full) != nil {
+		t.Error("a full cluster has no such limit")
+	}
+
+	larger := loggedOn(t, 10, log, "start: empty")
+	waiting, _ := MissedWaiting(larger, Pair{Recorded: 7200, Predicted: 6400}, nil)
+	if UnstatedLimits(larger) == nil || !waiting.HasPlainCause() || waiting.InOrder {
+		t.Errorf("on ten nodes: %+v", waiting)
+	}
+}
