@@ -47,18 +47,24 @@ func (a *Audit) detail(s *sweep) *metrics.CauseDetail {
 	default:
 		d.Held = a.describeHeld(s)
 	}
-	d.RestP95Seconds = a.p95Without(d)
+	d.RestP95Seconds = a.p95Without(d, s)
 	return d
 }
 
 // p95Without is the wait in seconds of the measured jobs, each less its waiting for what a detail names.
-func (a *Audit) p95Without(d *metrics.CauseDetail) float64 {
+func (a *Audit) p95Without(d *metrics.CauseDetail, s *sweep) float64 {
+	var outages []Outage
+	if d.Outages != nil {
+		outages = s.withDrains(s.sureOutages())
+	}
+
 	var sample stats.Sample
 	for i, j := range lists.Filter(a.log.Jobs, func(j Job) bool { return !j.Unmeasured }) {
 		wait, named := a.waits[i], 0.0
 		switch {
 		case d.Outages != nil:
-			named = wait.Outages + wait.backlog
+			during := lists.Sum(lists.Map(outages, func(o Outage) float64 { return max(0, min(o.To, j.Start)-max(o.From, j.Submit)) }))
+			named = min(wait.sum(), max(wait.Outages, during)+wait.backlog)
 		case d.Limit != nil && d.Limit.Holds(j.nameAs(d.Limit.Kind)):
 			named = wait.UnstatedLimits()
 		case d.Limit != nil:
@@ -101,12 +107,8 @@ func (a *Audit) describeOutages(s *sweep) *metrics.RecordedOutages {
 	const apart = 12 * 3600
 	described := &metrics.RecordedOutages{}
 	var begin, length, longest float64
-	outages := s.sureOutages()
+	outages := s.withDrains(s.sureOutages())
 	for i, o := range outages {
-		o.From = s.drainBefore(o.From)
-		if i > 0 {
-			o.From = max(o.From, outages[i-1].To)
-		}
 		if i == 0 || o.From-outages[i-1].To >= apart {
 			described.Count++
 			begin, length = o.From, 0
@@ -119,6 +121,15 @@ func (a *Audit) describeOutages(s *sweep) *metrics.RecordedOutages {
 		}
 	}
 	return described
+}
+
+// withDrains lets each of some outages begin with its drain.
+func (s *sweep) withDrains(outages []Outage) []Outage {
+	var lastEnd float64
+	return lists.Map(outages, func(o Outage) Outage {
+		o.From, lastEnd = max(s.drainBefore(o.From), lastEnd), o.To
+		return o
+	})
 }
 
 // drainBefore returns the time from which jobs waited and others ended, but none started until an outage began. Both are in seconds.

@@ -254,5 +254,12 @@ func TestAnOutageBeginsWithItsDrain(t *testing.T) {
 		if got := Of(log).Recorded().OtherRemedy(); !strings.Contains(got, want) {
 			t.Errorf("with a job submitted at %vh: %s", submit, got)
 		}
+
+		log.Jobs[2].Requested, log.Jobs[2].End = 0, 13*hour // the job then had room in most of the drain
+		log.Outages[0].From = 7 * hour
+		a, s := divide(log)
+		if rest := a.p95Without(&metrics.CauseDetail{Outages: &metrics.RecordedOutages{}}, s); rest != max(0, 3-submit)*hour {
+			t.Errorf("with a job submitted at %vh, a wait of %v s stays", submit, rest)
+		}
 	}
 }
