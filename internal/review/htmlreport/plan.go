@@ -100,7 +100,7 @@ func keyFigures(p *plan.Plan) []keyFigure {
 		o := p.Featured()
 		larger := keyFigure{wait + " on " + text.Count(o.Nodes, "node"), o.Wait.String(), "for the same jobs"}
 		if remedied := p.AfterRemedy; remedied != nil {
-			after = keyFigure{wait + " without that cause", "about " + tableprint.Rounded(remedied.Wait), "as simulated on " + text.Count(remedied.Nodes, "node")}
+			after = keyFigure{wait + " without that cause", remedied.WaitText(), "expected on " + text.Count(remedied.Nodes, "node")}
 			if remedied.WithChanges {
 				after.Note += ", with " + p.ChangeName()
 			}

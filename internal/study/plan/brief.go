@@ -30,15 +30,15 @@ func (p *Plan) brief() *answer.Brief {
 	if p.BeforeBuying != "" && p.hasOnlyOptions() && p.hasNoMainCause() { // the range is the answer then, and buys nothing
 		slices.Reverse(brief.Headline)
 	}
-	switch ifItStays := "If that cause stays, " + asClause(p.Decision); {
+	switch {
 	case p.LeadsWithKubeScheduler():
 		brief.Headline[1] = "The rest is for backfill, since no --policy names the scheduler."
 		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, "Under backfill, "+asClause(p.Decision))
 	case p.AfterRemedy != nil:
 		brief.Headline[1] = p.AfterRemedy.Sentence
-		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, ifItStays)
+		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, p.IfCauseStays())
 	case p.hasRemedy():
-		brief.Headline[1] = ifItStays
+		brief.Headline[1] = p.IfCauseStays()
 	}
 	if p.restsOnStart() {
 		brief.Headline[1] = "If " + ranking.StartPremise(p.steps.today.Config.Warm) + ", " + asClause(p.Decision)

@@ -91,7 +91,20 @@ type AfterRemedy struct {
 	WithChanges bool    `json:"with_changes"`
 	Wait        float64 `json:"simulated_seconds"`
 	Busy        float64 `json:"busy"` // as in Option
+
+	otherWait float64 // seconds that may stay for other causes; 0 unless the setup is today's
 }
+
+// WaitText is the wait as a range, if the log has more waiting for other causes than the simulation.
+func (a *AfterRemedy) WaitText() string {
+	if a.otherWait > a.Wait && ranking.FarApart(a.Wait, a.otherWait) {
+		return text.Span([]float64{a.Wait, a.otherWait}, tableprint.Rounded)
+	}
+	return "about " + tableprint.Rounded(a.Wait)
+}
+
+// IfCauseStays is the Decision as what to do without the remedy of BeforeBuying.
+func (p *Plan) IfCauseStays() string { return "If that cause stays, " + asClause(p.Decision) }
 
 // afterRemedy returns nil unless the plan hasRemedy, and the log supports a size. The simulation lacks the cause, so its uncorrected
 // sizes are the answer as far as it has the rest of the recorded waits.
@@ -129,6 +142,9 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 
 	after := &AfterRemedy{Nodes: point.Nodes(), WithChanges: condition != "", Busy: point.WindowSplit.Useful}
 	after.Wait, _ = point.Metrics.Get(p.Metric)
+	if after.Nodes == p.Nodes.Today && !after.WithChanges && p.Metric == record.MetricOf("p95") {
+		after.otherWait = rest.Recorded
+	}
 	switch nodes, needsNoMore := text.Count(after.Nodes, "node"), after.Nodes == p.Nodes.Today; {
 	case needsNoMore && (p.steps.isMetBy(rest.Recorded) || after.WithChanges && isExplained):
 		after.Sentence = "Today's " + nodes + " would then meet the target" + condition + "."

@@ -179,7 +179,7 @@ func (p *Plan) sizesTable() tableprint.Grid {
 		if after.WithChanges {
 			label += ", with " + p.ChangeName()
 		}
-		add(label, "about "+tableprint.Rounded(after.Wait), Option{Nodes: after.Nodes, Busy: after.Busy})
+		add(label, after.WaitText(), Option{Nodes: after.Nodes, Busy: after.Busy})
 	}
 	return g
 }
