@@ -137,7 +137,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"backtest long-holds.csv.gz --nodes 8x8", []string{"Poor match", "do not buy or give up nodes"}},
 		{"advise busy.yaml", []string{"overloaded"}},
 		{"advise " + gridlock + " --policy per-pod --forbid gang-admission,packing", []string{"deadlocks"}},
-		{"advise " + month + " --runs 20", []string{"limits of the log's queues are unknown", "Poor match"}},
+		{"advise " + month + " --runs 20", []string{"limits of the log's queues are unknown", "The replay lacks that cause"}},
 		{"advise docs/guides/month.csv --nodes 400x8", []string{"No advice is given", "can hardly be the cluster's"}},
 		{"size docs/guides/month.csv --nodes 400x8 --policy backfill --vary nodes=399,400" + target, []string{"No answer is given"}},
 		{"size " + month + target, []string{"Today's 12 nodes miss the target: the p95 wait was 18h", "No number of nodes is shown", "unknown"}},

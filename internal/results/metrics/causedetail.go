@@ -71,6 +71,8 @@ type HeldJobs struct {
 	User     string   `json:"user,omitempty"`      // who has over a third of that waiting
 	InChains bool     `json:"in_chains,omitempty"` // the user's jobs then started as earlier ones of theirs ended
 	Ceiling  *Ceiling `json:"ceiling,omitempty"`
+
+	Fragmented bool `json:"fragmented,omitempty"` // the jobs needed whole nodes, on which smaller jobs may have been spread
 }
 
 // A Ceiling is the most GPUs in use on some days, on which jobs waited as if the cluster had no more. Days count as in RecordedOutages.
@@ -86,6 +88,9 @@ type Ceiling struct {
 
 // HasCeiling is false for nil.
 func (d *CauseDetail) HasCeiling() bool { return d != nil && d.Held != nil && d.Held.Ceiling != nil }
+
+// IsFragmented is false for nil.
+func (d *CauseDetail) IsFragmented() bool { return d != nil && d.Held != nil && d.Held.Fragmented }
 
 func (d *CauseDetail) remedy() string {
 	switch {
@@ -166,6 +171,8 @@ func (h *HeldJobs) remedy() string {
 		return "look for drained, reserved or missing nodes, as jobs waited and at most " + text.Number(c.GPUs, 0) + " GPUs ran " + c.period()
 	case c != nil:
 		return fmt.Sprintf("look for drained or reserved nodes %s, when jobs waited and at most %s GPUs ran", c.period(), text.Number(c.GPUs, 0))
+	case h.Fragmented:
+		return "check that small jobs are packed, as mainly jobs of whole nodes waited beside free GPUs"
 	case h.InChains:
 		return "see if dependencies or a limit make the jobs of user " + h.User + " run in turn"
 	case h.User != "":

@@ -94,6 +94,7 @@ type Step struct {
 // MoreNodes is the first step on a larger cluster, whose quotas have grown with it.
 type MoreNodes struct {
 	Added            int     `json:"added"`
+	IsMix            bool    `json:"mix,omitempty"` // each of several kinds of node grows alike
 	WorkDelaySeconds float64 `json:"work_delay_seconds"`
 	JobDelaySeconds  float64 `json:"job_delay_seconds"`
 

@@ -232,8 +232,8 @@ func BeforeYou(action string, waiting *metrics.RecordedWaiting) string {
 	return "before you " + action + ", " + UnclearCause(waiting)
 }
 
-// WithExplainedMatch returns the findings of a brief that leads with some waiting, which may be nil. If that has a plain cause or a
-// strict order, a poor match is its consequence, and must not read as a doubt about it.
+// WithExplainedMatch returns the findings of a brief that leads with some waiting, which may be nil. If the log shows its cause,
+// a poor match is its consequence, and must not read as a doubt about it.
 func WithExplainedMatch(findings notice.Findings, waiting *metrics.RecordedWaiting) notice.Findings {
 	return lists.Map(findings, func(n notice.Note) notice.Note {
 		_, figures, _ := strings.Cut(n.Brief(), ": ")
@@ -241,7 +241,7 @@ func WithExplainedMatch(findings notice.Findings, waiting *metrics.RecordedWaiti
 		case n.Code != notice.PoorMatch || waiting == nil:
 		case waiting.InOrder: // the headline has the figures
 			return n.WithShort("The replay already lets jobs pass, so it shows the waits after that change.")
-		case waiting.HasPlainCause() && strings.Contains(figures, " wait "):
+		case (waiting.HasPlainCause() || waiting.Detail.IsFragmented()) && strings.Contains(figures, " wait "):
 			return n.WithShort("The replay lacks that cause: %s", strings.Replace(figures, "its ", "the real ", 1))
 		}
 		return n

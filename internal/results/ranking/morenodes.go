@@ -192,6 +192,9 @@ func RealWait(p95 *metrics.RealWait) string {
 // moreNodes names the nodes that the run on a larger cluster has added.
 func (s *Steps) moreNodes() string {
 	nodes := text.CountOf(s.facts().MoreNodes.Added, "more node", "more nodes")
+	if s.facts().MoreNodes.IsMix {
+		nodes += " in today's mix"
+	}
 	if s.facts().HasQuotas {
 		return nodes + " and quotas to match"
 	}

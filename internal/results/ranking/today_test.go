@@ -815,3 +815,11 @@ func TestTopologyMustOutweighItsRiskForASupposedSchedulerToo(t *testing.T) {
 		}
 	}
 }
+
+func TestMoreNodesOfSeveralKindsAreAMix(t *testing.T) {
+	today := fromToday("gang", metrics.DefaultStep, 50)
+	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 6, IsMix: true}
+	if got := besideKubernetes(today, fromToday("gang", metrics.BorrowingRow, 20)).steps.moreNodes(); !strings.HasPrefix(got, "6 more nodes in today's mix") {
+		t.Error(got)
+	}
+}

@@ -14,6 +14,7 @@ import (
 type Log struct {
 	Jobs    []Job
 	GPUs    int64
+	PerNode int64            // 0 if the nodes differ
 	ByModel map[string]int64 // the GPUs of each model
 	Outages []Outage         // in order; each begins and ends with a submission, start or end
 

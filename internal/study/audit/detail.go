@@ -238,8 +238,25 @@ func (a *Audit) describeHeld(s *sweep) *metrics.HeldJobs {
 	})
 
 	held := &metrics.HeldJobs{Job: longest.ID, Seconds: longest.waited.Held, WaitSeconds: longest.Start - longest.Submit, Ceiling: a.ceiling(s)}
-	held.User, held.InChains = s.mostHeldUser()
+	if held.Fragmented = held.Ceiling == nil && s.isFragmented(); !held.Fragmented {
+		held.User, held.InChains = s.mostHeldUser()
+	}
 	return held
+}
+
+// isFragmented reports whether nearly all held time is that of jobs which need whole nodes, while smaller jobs could have been on
+// too many of those. A hold or a limit would reach the smaller jobs too, if they are at least half of the log.
+func (s *sweep) isFragmented() bool {
+	var held, forWholeNodes float64
+	small := 0
+	for _, j := range s.jobs {
+		held += j.waited.Held
+		forWholeNodes += j.forWholeNodes
+		if j.GPUs < s.perNode {
+			small++
+		}
+	}
+	return 2*small >= len(s.jobs) && forWholeNodes > 0.8*held
 }
 
 // mostHeldUser returns the one with over a third of the held time, or "". A user who has that much of the jobs is no clue,
@@ -354,6 +371,9 @@ func (s *sweep) mostHeldBelow(level int64) (first, last int, seconds float64) {
 
 // HadCeiling reports whether jobs with room mainly waited on days when a part of the cluster seems to have been out of service.
 func (s Summary) HadCeiling() bool { return s.Detail.HasCeiling() }
+
+// WasFragmented reports whether jobs with room mainly waited because smaller jobs seem to have been spread over the nodes.
+func (s Summary) WasFragmented() bool { return s.Detail.IsFragmented() }
 
 // HadUnusedNodes is HadCeiling for a cluster that was never full.
 func (s Summary) HadUnusedNodes() bool { return s.HadCeiling() && !s.HadDrainedNodes() }

@@ -3,6 +3,7 @@ package audit
 import (
 	"encoding/json"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -260,6 +261,24 @@ func TestAnOutageBeginsWithItsDrain(t *testing.T) {
 		a, s := divide(log)
 		if rest := a.p95Without(&metrics.CauseDetail{Outages: &metrics.RecordedOutages{}}, s); rest != max(0, 3-submit)*hour {
 			t.Errorf("with a job submitted at %vh, a wait of %v s stays", submit, rest)
+		}
+	}
+}
+
+// Each day, small jobs run on five nodes of two GPUs, and one more job waits for them.
+func TestOnlyJobsOfWholeNodesShowFragmentation(t *testing.T) {
+	for _, c := range []struct {
+		running int
+		gpus    int64
+		want    bool
+	}{{5, 2, true}, {5, 1, false}, {3, 2, false}} {
+		log := days(func(_ int, at float64) []Job {
+			jobs := slices.Repeat([]Job{jobOf("", 1, at, at, at+2)}, c.running)
+			return append(jobs, jobOf("", c.gpus, at, at+2, at+3), jobOf("", 10, at+12, at+12, at+13))
+		})
+		log.PerNode = 2000
+		if a := Of(log); a.WasFragmented() != c.want || strings.Contains(a.Recorded().OtherRemedy(), "packed") != c.want {
+			t.Errorf("%+v: %s", c, a.Recorded().OtherRemedy())
 		}
 	}
 }

@@ -33,8 +33,8 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 	}
 
 	w := *s.Waiting
-	w.backlog = s.BacklogShare // a stored summary has only that
-	if s.HadCeiling() {        // a job that was held below it had also waited for the missing nodes before
+	w.backlog = s.BacklogShare               // a stored summary has only that
+	if s.HadCeiling() || s.WasFragmented() { // a held job had waited for the same cause before
 		w.Held += w.Unclear
 	}
 	if s.HadUnusedNodes() { // no job has waited on the whole cluster

@@ -19,10 +19,11 @@ type job struct {
 	groups []*group
 	model  *model // nil if it accepts several
 
-	hasRoom  bool // it is not blocked in the current stretch
-	waited   Causes
-	heldFor  float64  // seconds on end
-	forNodes []charge // the parts of waited.Nodes
+	hasRoom       bool // it is not blocked in the current stretch
+	waited        Causes
+	heldFor       float64  // seconds on end
+	forWholeNodes float64  // the part of waited.Held in which smaller jobs may have left it no whole nodes
+	forNodes      []charge // the parts of waited.Nodes
 }
 
 // A model has the milli-GPU of the running jobs that accept no other, and those beyond which such a job is blocked.
@@ -56,6 +57,7 @@ type sweep struct {
 	cluster     group
 	outages     []Outage
 	gpus        int64   // milli-GPU of the cluster
+	perNode     int64   // milli-GPU, or 0
 	full        int64   // milli-GPU beyond which a job is blocked
 	lastingPeak int64   // milli-GPU in use; see findPeaks
 	first, last float64 // submission
@@ -64,6 +66,7 @@ type sweep struct {
 	usualQueue float64 // the mean number of waiting jobs
 
 	waiting  []*job  // by their start
+	spread   int64   // milli-GPU of the nodes in use, if no two running jobs shared one
 	lostWork float64 // milli-GPU x seconds, in the outages since which the queue has been longer than usual
 	byPeriod [numPeriods]Causes
 	peaks    [numPeriods]int64 // milli-GPU in use
@@ -71,7 +74,7 @@ type sweep struct {
 
 func newSweep(log Log) *sweep {
 	s := &sweep{jobs: make([]job, len(log.Jobs)), events: make([]event, 0, 3*len(log.Jobs)), outages: log.Outages, first: math.Inf(1)}
-	s.gpus, s.full = log.GPUs, fullAt(log.GPUs)
+	s.gpus, s.perNode, s.full = log.GPUs, log.PerNode, fullAt(log.GPUs)
 	models := map[string]*model{}
 	for name, gpus := range log.ByModel {
 		models[name] = &model{full: fullAt(gpus)}
@@ -118,6 +121,9 @@ func unseenStart(period, overhang float64) float64 {
 func (s *sweep) use(e event) {
 	s.cluster.used.add(e)
 	s.cluster.peak.raiseTo(s.cluster.used)
+	if s.perNode > 0 {
+		s.spread += e.running * ((e.job.GPUs + s.perNode - 1) / s.perNode) * s.perNode
+	}
 	if m := e.job.model; m != nil {
 		m.used += e.running * e.job.GPUs
 	}
@@ -233,6 +239,9 @@ func (s *sweep) backlogShare() float64 {
 func (s *sweep) charge(j *job, period int, seconds Causes) {
 	for _, g := range j.groups {
 		g.hold(j, seconds.Held)
+	}
+	if s.perNode > 0 && j.GPUs >= s.perNode && s.spread+j.GPUs > s.gpus {
+		j.forWholeNodes += seconds.Held
 	}
 	j.heldFor += seconds.Held
 	if j.heldFor >= longHold {

@@ -69,7 +69,9 @@ func (p *Plan) brief() *answer.Brief {
 	for row := len(p.Offers) - 1; p.Mix == nil && row >= 2 && row < len(brief.Table.Rows); row-- {        // the dearest offers
 		brief.SpareRows = append(brief.SpareRows, row)
 	}
-	brief.Legend = p.HeadroomFigure()
+	if p.AfterRemedy == nil { // otherwise the size that it adds to is not the advised one
+		brief.Legend = p.HeadroomFigure()
+	}
 	if len(p.Sizes) > 0 && slices.ContainsFunc(p.Sizes, func(o Option) bool { return clearGain*o.Wait.Low > p.Sizes[0].Wait.Expected }) {
 		brief.Legend = append(brief.Legend, "A larger cluster can wait longer by chance, as other jobs then start first.")
 	}

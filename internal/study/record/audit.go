@@ -56,6 +56,9 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 	c := s.Config
 	seconds := func(ns int64) float64 { return float64(ns) / 1e9 }
 	log := audit.Log{GPUs: scenario.InService(c).Total()[topology.GPU], Jobs: make([]audit.Job, 0, c.NumJobs()), Origin: s.Start, LacksEarlierJobs: true}
+	if kinds := s.Kinds(); len(kinds) == 1 {
+		log.PerNode = int64(kinds[0].GPUs) * topology.Milli
+	}
 	log.ByModel = map[string]int64{}
 	for model, gpus := range scenario.InService(c).GPUs() {
 		if gpus > 0 {

@@ -109,3 +109,13 @@ func TestNodesThatNeverRanAreAnUnstatedLimit(t *testing.T) {
 		t.Errorf("on ten nodes: %+v", waiting)
 	}
 }
+
+func TestAStatedQuotaExplainsNodesThatNeverRan(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,queue\n"
+	for job := range 2 * 10 {
+		log += fmt.Sprintf("%d,2,8,%d,a\n", 24*(job/2), 7200*(job%2))
+	}
+	if s := onFortyNodes(t, log, oneNodeOfQuota); !Audit(s).HadUnusedNodes() || WaitedAtPeaks(s) {
+		t.Errorf("%+v", Audit(s).Recorded())
+	}
+}

@@ -46,7 +46,8 @@ func waitedAtPeaks(s *scenario.Scenario, a *audit.Audit) bool {
 	if a == nil || a.MeanWait() <= Slack {
 		return false
 	}
-	return a.HadUnusedNodes() || !s.StatesLimits() && a.Recorded().IsAtQuotas()
+	isSmallerCluster := a.HadUnusedNodes() && !HasRealLimits(s) // stated limits can leave nodes unused
+	return isSmallerCluster || !s.StatesLimits() && a.Recorded().IsAtQuotas()
 }
 
 // UnstatedLimits returns a poor match if the runs of a scenario are meant to have the recorded waits, and its jobs WaitedAtPeaks.

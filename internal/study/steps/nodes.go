@@ -28,6 +28,7 @@ func addMoreNodes(ctx context.Context, s *scenario.Scenario, compared *ranking.S
 
 	more := &metrics.MoreNodes{
 		Added:            larger.Nodes() - s.Nodes(),
+		IsMix:            len(s.Kinds()) > 1,
 		WorkDelaySeconds: row.Amount(metrics.WorkDelay),
 		JobDelaySeconds:  row.Amount(metrics.JobDelay),
 	}
