@@ -72,7 +72,8 @@ type HeldJobs struct {
 	InChains bool     `json:"in_chains,omitempty"` // the user's jobs then started as earlier ones of theirs ended
 	Ceiling  *Ceiling `json:"ceiling,omitempty"`
 
-	Fragmented bool `json:"fragmented,omitempty"` // the jobs needed whole nodes, on which smaller jobs may have been spread
+	Fragmented bool `json:"fragmented,omitempty"` // small jobs seem to have kept them from the free GPUs of their nodes
+	Exclusive  bool `json:"exclusive,omitempty"`  // each of those had a node to itself
 }
 
 // A Ceiling is the most GPUs in use on some days, on which jobs waited as if the cluster had no more. Days count as in RecordedOutages.
@@ -171,6 +172,8 @@ func (h *HeldJobs) remedy() string {
 		return "look for drained, reserved or missing nodes, as jobs waited and at most " + text.Number(c.GPUs, 0) + " GPUs ran " + c.period()
 	case c != nil:
 		return fmt.Sprintf("look for drained or reserved nodes %s, when jobs waited and at most %s GPUs ran", c.period(), text.Number(c.GPUs, 0))
+	case h.Exclusive:
+		return "let small jobs share nodes, as each seems to have had one to itself"
 	case h.Fragmented:
 		return "check that small jobs are packed, as mainly jobs of whole nodes waited beside free GPUs"
 	case h.InChains:

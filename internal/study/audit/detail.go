@@ -238,25 +238,37 @@ func (a *Audit) describeHeld(s *sweep) *metrics.HeldJobs {
 	})
 
 	held := &metrics.HeldJobs{Job: longest.ID, Seconds: longest.waited.Held, WaitSeconds: longest.Start - longest.Submit, Ceiling: a.ceiling(s)}
-	if held.Fragmented = held.Ceiling == nil && s.isFragmented(); !held.Fragmented {
+	if held.Ceiling == nil {
+		held.Fragmented, held.Exclusive = s.fragmentation()
+	}
+	if !held.Fragmented {
 		held.User, held.InChains = s.mostHeldUser()
 	}
 	return held
 }
 
-// isFragmented reports whether nearly all held time is that of jobs which need whole nodes, while smaller jobs could have been on
-// too many of those. A hold or a limit would reach the smaller jobs too, if they are at least half of the log.
-func (s *sweep) isFragmented() bool {
-	var held, forWholeNodes float64
+// fragmentation reports whether small jobs, which must be half of the log, seem to have kept others from the free GPUs of their
+// nodes. They had those to themselves if nearly all held time was while such nodes just filled the cluster. They were spread if it
+// was that of jobs which need whole nodes, since a hold or a limit would reach the small jobs too.
+func (s *sweep) fragmentation() (isFragmented, isExclusive bool) {
+	const nearlyAll = 0.8
+	var held, forWholeNodes, forOwnNode, ofSmallJobs float64
 	small := 0
 	for _, j := range s.jobs {
 		held += j.waited.Held
 		forWholeNodes += j.forWholeNodes
+		forOwnNode += j.forOwnNode
 		if j.GPUs < s.perNode {
 			small++
+			ofSmallJobs += j.waited.Held
 		}
 	}
-	return 2*small >= len(s.jobs) && forWholeNodes > 0.8*held
+	if 2*small < len(s.jobs) {
+		return false, false
+	}
+
+	isExclusive = forOwnNode > nearlyAll*held && 5*ofSmallJobs > held
+	return isExclusive || forWholeNodes > nearlyAll*held, isExclusive
 }
 
 // mostHeldUser returns the one with over a third of the held time, or "". A user who has that much of the jobs is no clue,

@@ -266,19 +266,19 @@ func TestAnOutageBeginsWithItsDrain(t *testing.T) {
 }
 
 // Each day, small jobs run on five nodes of two GPUs, and one more job waits for them.
-func TestOnlyJobsOfWholeNodesShowFragmentation(t *testing.T) {
+func TestHeldJobsShowHowSmallOnesUsedTheNodes(t *testing.T) {
 	for _, c := range []struct {
 		running int
 		gpus    int64
-		want    bool
-	}{{5, 2, true}, {5, 1, false}, {3, 2, false}} {
+		want    string
+	}{{5, 2, "check that small jobs are packed"}, {5, 1, "let small jobs share nodes"}, {6, 1, "look up why"}, {3, 2, "look up why"}} {
 		log := days(func(_ int, at float64) []Job {
 			jobs := slices.Repeat([]Job{jobOf("", 1, at, at, at+2)}, c.running)
 			return append(jobs, jobOf("", c.gpus, at, at+2, at+3), jobOf("", 10, at+12, at+12, at+13))
 		})
 		log.PerNode = 2000
-		if a := Of(log); a.WasFragmented() != c.want || strings.Contains(a.Recorded().OtherRemedy(), "packed") != c.want {
-			t.Errorf("%+v: %s", c, a.Recorded().OtherRemedy())
+		if got := Of(log).Recorded().OtherRemedy(); !strings.HasPrefix(got, c.want) {
+			t.Errorf("%+v: %s", c, got)
 		}
 	}
 }

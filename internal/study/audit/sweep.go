@@ -23,6 +23,7 @@ type job struct {
 	waited        Causes
 	heldFor       float64  // seconds on end
 	forWholeNodes float64  // the part of waited.Held in which smaller jobs may have left it no whole nodes
+	forOwnNode    float64  // the part in which it had no node, if each running job had its own
 	forNodes      []charge // the parts of waited.Nodes
 }
 
@@ -121,15 +122,21 @@ func unseenStart(period, overhang float64) float64 {
 func (s *sweep) use(e event) {
 	s.cluster.used.add(e)
 	s.cluster.peak.raiseTo(s.cluster.used)
-	if s.perNode > 0 {
-		s.spread += e.running * ((e.job.GPUs + s.perNode - 1) / s.perNode) * s.perNode
-	}
+	s.spread += e.running * s.onWholeNodes(e.job)
 	if m := e.job.model; m != nil {
 		m.used += e.running * e.job.GPUs
 	}
 	for _, g := range e.job.groups {
 		g.used.add(e)
 	}
+}
+
+// onWholeNodes returns the milli-GPU of the nodes that a job needs, or 0 if the nodes differ.
+func (s *sweep) onWholeNodes(j *job) int64 {
+	if s.perNode == 0 {
+		return 0
+	}
+	return (j.GPUs + s.perNode - 1) / s.perNode * s.perNode
 }
 
 // edge returns the time at which a period begins.
@@ -240,8 +247,12 @@ func (s *sweep) charge(j *job, period int, seconds Causes) {
 	for _, g := range j.groups {
 		g.hold(j, seconds.Held)
 	}
-	if s.perNode > 0 && j.GPUs >= s.perNode && s.spread+j.GPUs > s.gpus {
+	lacksNodes := s.spread+s.onWholeNodes(j) > s.gpus
+	if lacksNodes && j.GPUs >= s.perNode {
 		j.forWholeNodes += seconds.Held
+	}
+	if lacksNodes && s.spread <= s.gpus {
+		j.forOwnNode += seconds.Held
 	}
 	j.heldFor += seconds.Held
 	if j.heldFor >= longHold {
