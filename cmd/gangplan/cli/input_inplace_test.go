@@ -210,3 +210,21 @@ func TestNodesThatNeverRanLeadDespiteAFairMatch(t *testing.T) {
 		}
 	}
 }
+
+// Each day, five jobs of one GPU take a node each, and the last waits for one of the four.
+func TestAPlanGivesNoSizesForNodesThatJobsDoNotShare(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for job := range 40 * 5 {
+		log += fmt.Sprintf("%d,2,1,%d\n", 24*(job/5), 7200*(job%5/4))
+	}
+	for day := range 40 {
+		log += fmt.Sprintf("%d,1,32,0\n", 24*day+12)
+	}
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", log)
+
+	brief := oneLineBrief(t, "plan log.csv --nodes 4x8 --policy backfill --target p95<=1h")
+	if !strings.Contains(brief, "let small jobs share nodes") || strings.Contains(brief, "50%") {
+		t.Error(brief)
+	}
+}

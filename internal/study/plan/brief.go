@@ -23,6 +23,11 @@ func (p *Plan) brief() *answer.Brief {
 		brief.Headline = append(p.Burst.Notes().Sentences(), strings.Replace(p.Reasons[0], "To meet", "Only if such bursts must meet", 1))
 		brief.Reasons = slices.Concat([]string{p.Decision}, p.Reasons[1:])
 	}
+	if !p.leadsWithSizes() && p.Burst != nil && p.Kind == Buy && strings.HasPrefix(p.Decision, "Buy ") {
+		sentences := strings.SplitAfter(p.Decision, ". ")
+		brief.Headline = append(p.Burst.Notes().Sentences(), "Only if such bursts must meet the target, "+asClause(strings.TrimSpace(sentences[0])))
+		brief.Reasons = slices.Concat(lists.Map(sentences[1:], strings.TrimSpace), p.Reasons)
+	}
 	if p.BeforeBuying != "" {
 		brief.Headline, brief.KeepsLeadShort = []string{p.BeforeBuying, p.Decision}, true
 		brief.Reasons = p.Reasons
@@ -34,6 +39,10 @@ func (p *Plan) brief() *answer.Brief {
 	case p.LeadsWithKubeScheduler():
 		brief.Headline[1] = "The rest is for backfill, since no --policy names the scheduler."
 		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, "Under backfill, "+asClause(p.Decision))
+	case p.AfterRemedy != nil && p.cannotScaleCause():
+		brief.Headline[1] = p.AfterRemedy.Sentence
+		isOption := func(row []string) bool { return strings.HasPrefix(row[0], "+") }
+		brief.Table.Rows = slices.DeleteFunc(brief.Table.Rows, isOption)
 	case p.AfterRemedy != nil:
 		brief.Headline[1] = p.AfterRemedy.Sentence
 		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, p.IfCauseStays())

@@ -84,6 +84,16 @@ func (p *Plan) hasRemedy() bool {
 	return waiting.Remedy() != "" && waiting.ProtectingLimit() == nil
 }
 
+// cannotScaleCause reports whether the cause of the recorded waiting wastes GPUs, and the simulation has under a fifth of that
+// waiting. More nodes would shorten it, but no run shows by how much, so the options understate them.
+func (p *Plan) cannotScaleCause() bool {
+	if p.Record == nil || !p.hasOnlyOptions() || !p.HadCeiling() && !p.WasFragmented() {
+		return false
+	}
+	mean := p.Record.Pair("mean")
+	return 5*mean.Predicted < mean.Recorded
+}
+
 // AfterRemedy is the cluster that meets the targets once the cause of BeforeBuying is gone. It is no purchase.
 type AfterRemedy struct {
 	Sentence    string  `json:"sentence"`

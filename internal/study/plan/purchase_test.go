@@ -151,6 +151,11 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 	if headline := p.Answer().Brief.Headline; len(headline) != 2 || !strings.HasPrefix(headline[0], "One burst") || !strings.HasPrefix(headline[1], "Only if such bursts must meet the default target") {
 		t.Errorf("expected the burst and then the purchase in %q", headline)
 	}
+
+	p.DefaultTarget, p.Decision = false, "Buy 9 nodes."
+	if headline := p.Answer().Brief.Headline; len(headline) != 2 || headline[1] != "Only if such bursts must meet the target, buy 9 nodes." {
+		t.Errorf("with the user's target: %q", headline)
+	}
 }
 
 func TestGrowthAppliesToOptions(t *testing.T) {
