@@ -18,15 +18,11 @@ func (p *Plan) brief() *answer.Brief {
 		Table: p.Table(), TableLeads: true, Instructions: p.MoreHistory}
 
 	// Nobody must read any other purchase without the doubts about it.
-	brief.KeepsLeadShort = p.leadsWithSizes() || p.hasOnlyOptions() || p.Obstacle == UnknownLimits
+	namesItsDoubt := p.Burst != nil && p.FirstStage != nil
+	brief.KeepsLeadShort = p.leadsWithSizes() || p.hasOnlyOptions() || p.Obstacle == UnknownLimits || namesItsDoubt
 	if p.leadsWithSizes() && p.Burst != nil && len(p.Reasons) > 0 { // the burst may spare the purchase, which the first reason names
 		brief.Headline = append(p.Burst.Notes().Sentences(), strings.Replace(p.Reasons[0], "To meet", "Only if such bursts must meet", 1))
 		brief.Reasons = slices.Concat([]string{p.Decision}, p.Reasons[1:])
-	}
-	if !p.leadsWithSizes() && p.Burst != nil && p.Kind == Buy && strings.HasPrefix(p.Decision, "Buy ") {
-		sentences := strings.SplitAfter(p.Decision, ". ")
-		brief.Headline = append(p.Burst.Notes().Sentences(), "Only if such bursts must meet the target, "+asClause(strings.TrimSpace(sentences[0])))
-		brief.Reasons = slices.Concat(lists.Map(sentences[1:], strings.TrimSpace), p.Reasons)
 	}
 	if p.BeforeBuying != "" {
 		brief.Headline, brief.KeepsLeadShort = []string{p.BeforeBuying, p.Decision}, true

@@ -152,9 +152,9 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 		t.Errorf("expected the burst and then the purchase in %q", headline)
 	}
 
-	p.DefaultTarget, p.Decision = false, "Buy 9 nodes."
-	if headline := p.Answer().Brief.Headline; len(headline) != 2 || headline[1] != "Only if such bursts must meet the target, buy 9 nodes." {
-		t.Errorf("with the user's target: %q", headline)
+	p.Burst.Jobs = 700
+	if got := p.withBurst("Buy 9 nodes."); got != "Only if one burst of 700 jobs must meet the target too, buy 9 nodes." {
+		t.Errorf("with the user's target: %q", got)
 	}
 }
 
