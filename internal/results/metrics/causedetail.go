@@ -62,15 +62,26 @@ type RaisedLimit struct {
 	OthersP95Seconds float64 `json:"others_p95_seconds"` // as in RecordedLimit
 }
 
+// A RecordedBurst is the jobs that one user has submitted within a day, and that had most of the waiting of a log.
+type RecordedBurst struct {
+	User             string  `json:"user"`
+	Jobs             int     `json:"jobs"`
+	Share            float64 `json:"share"`              // of all waiting
+	OthersP95Seconds float64 `json:"others_p95_seconds"` // as in RecordedLimit
+
+	Limit *RaisedLimit `json:"limit,omitempty"` // for that user; nil unless a run shows that it clearly helps the others
+}
+
 // HeldJobs describes those that waited while GPUs were free.
 type HeldJobs struct {
 	Job         string  `json:"job"` // the ID of the one that waited longest so
 	Seconds     float64 `json:"seconds"`
 	WaitSeconds float64 `json:"wait_seconds"` // for any cause
 
-	User     string   `json:"user,omitempty"`      // who has over a third of that waiting
-	InChains bool     `json:"in_chains,omitempty"` // the user's jobs then started as earlier ones of theirs ended
-	Ceiling  *Ceiling `json:"ceiling,omitempty"`
+	User     string      `json:"user,omitempty"`      // who has over a third of that waiting
+	InChains bool        `json:"in_chains,omitempty"` // the user's jobs then started as earlier ones of theirs ended
+	Ceiling  *Ceiling    `json:"ceiling,omitempty"`
+	Daily    *DailyStart `json:"daily_start,omitempty"`
 
 	Fragmented bool `json:"fragmented,omitempty"` // small jobs seem to have kept them from the free GPUs of their nodes
 	Exclusive  bool `json:"exclusive,omitempty"`  // each of those had a node to itself
@@ -86,6 +97,18 @@ type Ceiling struct {
 
 	IsTemporary bool `json:"temporary,omitempty"` // the cluster was full on another day
 }
+
+// A DailyStart is one hour of the day in which jobs started that had waited while GPUs were free.
+type DailyStart struct {
+	Share float64 `json:"share"` // of all waiting: that of those jobs with room, or of unclear cause
+	Jobs  int     `json:"jobs"`
+	Days  int     `json:"days"`           // on which some did
+	Job   string  `json:"job"`            // the ID of a typical one
+	Time  string  `json:"time,omitempty"` // as HH:MM, if the log has dates
+}
+
+// HasDailyStart is false for nil.
+func (d *CauseDetail) HasDailyStart() bool { return d != nil && d.Held != nil && d.Held.Daily != nil }
 
 // HasCeiling is false for nil.
 func (d *CauseDetail) HasCeiling() bool { return d != nil && d.Held != nil && d.Held.Ceiling != nil }
@@ -170,8 +193,14 @@ func (h *HeldJobs) remedy() string {
 	switch c := h.Ceiling; {
 	case c != nil && !c.IsTemporary:
 		return "look for drained, reserved or missing nodes, as jobs waited and at most " + text.Number(c.GPUs, 0) + " GPUs ran " + c.period()
+	case c != nil && c.FirstDay <= 2:
+		until := cmp.Or(c.LastDate, fmt.Sprintf("day %d", c.LastDay))
+		return "go by the days after " + until + ", as only " + text.Number(c.GPUs, 0) + " GPUs seem to have been in service until then"
 	case c != nil:
 		return fmt.Sprintf("look for drained or reserved nodes %s, when jobs waited and at most %s GPUs ran", c.period(), text.Number(c.GPUs, 0))
+	case h.Daily != nil:
+		until := cmp.Or(h.Daily.Time, "one time of day (see job "+h.Daily.Job+")")
+		return "review the daily rule that held " + text.Count(h.Daily.Jobs, "job") + " until " + until
 	case h.Exclusive:
 		return "let small jobs share nodes, as each seems to have had one to itself"
 	case h.Fragmented:

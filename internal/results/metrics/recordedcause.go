@@ -59,6 +59,20 @@ func (w *RecordedWaiting) RivalsNodes() bool { return w.CauseShare > min(w.Nodes
 // DwarfsNodes reports whether OtherCause has over twice their share.
 func (w *RecordedWaiting) DwarfsNodes() bool { return w.CauseShare > 2*w.NodesShare }
 
+// IsHeldByDailyRule reports whether the log has a DailyStart, and other causes outweigh nodes. That suffices, as a rule costs
+// nothing to change. w may be nil.
+func (w *RecordedWaiting) IsHeldByDailyRule() bool {
+	return w != nil && w.Detail.HasDailyStart() && w.OtherShare > w.NodesShare
+}
+
+// CauseWords follow "waiting", for the part that has CauseShare.
+func (w *RecordedWaiting) CauseWords() string {
+	if w.Detail.HasDailyStart() {
+		return "for that"
+	}
+	return w.OtherCause.Words()
+}
+
 // IsAtLimits reports whether the jobs mainly waited at limits that the replay lacks. w may be nil.
 func (w *RecordedWaiting) IsAtLimits() bool {
 	return w != nil && w.OtherCause == WaitedForLimits && w.CauseShare > 0.5
@@ -79,7 +93,7 @@ func (w *RecordedWaiting) HasPlainCause() bool {
 func (w *RecordedWaiting) IsUnclear() bool { return w != nil && w.NodesShare+w.QuotaShare <= 0.5 }
 
 // Remedy is an imperative clause on what to do before any purchase, for a log whose waits a replay lacks. It is "" unless its jobs
-// started in strict order, or over half of their waiting had a cause that more nodes do not remove, and the
+// started in strict order, it IsHeldByDailyRule, or over half of their waiting had a cause that more nodes do not remove, and the
 // largest of those outweighs nodes and reaches the p95 wait. w may be nil.
 func (w *RecordedWaiting) Remedy() string {
 	switch {
@@ -87,6 +101,8 @@ func (w *RecordedWaiting) Remedy() string {
 		return ""
 	case w.InOrder:
 		return "let jobs pass a blocked one, as backfill does"
+	case w.IsHeldByDailyRule():
+		return w.OtherRemedy()
 	case w.OtherShare > 0.5 && (w.Detail == nil || w.CauseShare > w.NodesShare) && !w.holdsFewJobs():
 		return w.OtherRemedy()
 	}
@@ -140,5 +156,9 @@ func (w *RecordedWaiting) OtherRemedy() string {
 
 // BriefRemedy is a short imperative clause on OtherCause, with its share.
 func (w *RecordedWaiting) BriefRemedy() string {
-	return recordedCauses[w.OtherCause].briefRemedy + " " + text.Number(100*w.CauseShare, 0) + "% of the waiting"
+	action := recordedCauses[w.OtherCause].briefRemedy
+	if w.Detail.HasDailyStart() {
+		action = "review the daily rule behind"
+	}
+	return action + " " + text.Number(100*w.CauseShare, 0) + "% of the waiting"
 }

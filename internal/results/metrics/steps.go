@@ -75,6 +75,9 @@ type Step struct {
 	// RaisedLimit is in the first step until RecordedWaiting takes it over.
 	RaisedLimit *RaisedLimit `json:"-"`
 
+	// Burst is in the first step, if it has most of the recorded waiting.
+	Burst *RecordedBurst `json:"burst,omitempty"`
+
 	// MoreNodes is in the first step, if its jobs mainly lack GPUs and no change cures that.
 	MoreNodes *MoreNodes `json:"more_nodes,omitempty"`
 

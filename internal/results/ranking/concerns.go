@@ -22,6 +22,7 @@ const (
 	unknownTimeLimits             // exact ones would gain as much as the proposed setting
 	changeNeedsTimeLimits         // a row would win with exact ones
 	noRealWaits                   // packing only shortens waits, and the log has none
+	oneBurst                      // it has most of the real waiting
 	tooFewGPUs
 	unclearWaits // no row is a clear gain, and the real waiting has no main cause
 )
@@ -40,6 +41,8 @@ func (s *Steps) concern() concern {
 		return unknownTimeLimits
 	case s.facts().WithExactLimits != "":
 		return changeNeedsTimeLimits
+	case s.facts().Burst != nil && s.verdict() != clearChange:
+		return oneBurst
 	case s.lacksGPUs(), s.reallyLacksGPUs(), s.isReallyOverloaded():
 		return tooFewGPUs
 	case s.verdict() == costlyChange && s.costsLittleWork():
@@ -94,12 +97,14 @@ func (s *Steps) concernClause() string {
 		return s.missedWaitsClause()
 	case c == noRealWaits:
 		return "change nothing: the real jobs hardly waited, as if pods were packed already"
-	case c == unclearWaits && s.unclearWaiting().DwarfsNodes():
+	case c == oneBurst:
+		return s.keepClause() + ", and " + BurstRemedy(facts.Burst)
+	case c == unclearWaits && precedesNodes(s.unclearWaiting()):
 		return s.keepClause() + "; " + BeforeYou("buy", s.unclearWaiting())
 	case c == unclearWaits && s.unclearWaiting().RivalsNodes():
 		return s.keepClause() + ", and " + s.unclearWaiting().BriefRemedy() + "; " + s.realWaitClause()
 	case c == unclearWaits:
-		return s.keepClause() + "; " + s.realWaitClause() + ShareForNodes(s.unclearWaiting())
+		return s.keepClause() + "; " + s.realLeverClause()
 	case c == unknownTimeLimits && s.OtherStart() != nil:
 		delays := []float64{first.amount(metrics.WorkDelay), s.exactTimes.amount(metrics.WorkDelay), s.OtherStart().WorkDelaySeconds}
 		return "work finishes " + text.Span(delays, tableprint.Rounded) + " late, depending on what ran before the log, and on the time limits, which it lacks"
@@ -114,6 +119,19 @@ func (s *Steps) concernClause() string {
 	}
 
 	return "more GPUs are the largest lever: " + lateBy(metrics.WorkDelay, first) + cmp.Or(s.moreNodesClause(metrics.WorkDelay), ", mostly for lack of them")
+}
+
+// precedesNodes reports whether a site should deal with the other cause of some waiting before it looks at sizes.
+func precedesNodes(w *metrics.RecordedWaiting) bool { return w.DwarfsNodes() || w.IsHeldByDailyRule() }
+
+// BurstRemedy is an imperative clause that keeps a site from buying nodes for one day of one user.
+func BurstRemedy(b *metrics.RecordedBurst) string {
+	jobs, share := text.Count(b.Jobs, "job"), " had "+text.Number(100*b.Share, 0)+"% of the real waiting"
+	if b.Limit == nil {
+		return "do not buy nodes for one burst: " + jobs + " of user " + b.User + share + ", and the others' p95 wait was " + tableprint.Rounded(b.OthersP95Seconds)
+	}
+	return "limit user " + b.User + " to " + text.Trimmed(b.Limit.GPUs, 3) + " GPUs: their burst of " + jobs + share +
+		". The others' p95 wait would be " + fromTo(b.OthersP95Seconds, b.Limit.OthersP95Seconds) + ", and the burst would take longer"
 }
 
 // missedWaitsClause says what the log itself shows, since the replay lacks most of its waiting.
@@ -147,9 +165,10 @@ func (s *Steps) ifPacked() string {
 	return ", or " + rounded(row, p95) + " if pods are packed"
 }
 
-// citesReplay reports whether other causes than nodes have most of some waiting, and the replay has a clearly shorter p95 wait.
+// citesReplay reports whether other causes than nodes have most of some waiting, or a daily rule leads, and the replay has a clearly shorter p95 wait.
 func citesReplay(w *metrics.RecordedWaiting) bool {
-	return w.Detail != nil && w.OtherShare > 0.5 && w.ReplayP95Seconds != nil && *w.ReplayP95Seconds < clearShare*w.Detail.P95Seconds
+	isMainCause := w.OtherShare > 0.5 || w.IsHeldByDailyRule()
+	return w.Detail != nil && isMainCause && w.ReplayP95Seconds != nil && *w.ReplayP95Seconds < clearShare*w.Detail.P95Seconds
 }
 
 // p95WithoutCause words RecordedWaiting.P95WithoutCause.
@@ -185,7 +204,7 @@ func OtherCause(waiting *metrics.RecordedWaiting) string {
 	case citesReplay(waiting):
 		stake = "without that cause, the p95 wait of " + tableprint.Rounded(d.P95Seconds) + " would be " + p95WithoutCause(waiting)
 	case d != nil:
-		stake = text.Number(100*waiting.CauseShare, 0) + "% of the real waiting was " + waiting.OtherCause.Words() + ", and " + text.Number(100*waiting.NodesShare, 0) + "% for nodes"
+		stake = text.Number(100*waiting.CauseShare, 0) + "% of the real waiting was " + waiting.CauseWords() + ", and " + text.Number(100*waiting.NodesShare, 0) + "% for nodes"
 	case waiting.NodesShare < 0.005:
 		stake = "none of the real waiting was clearly for lack of nodes"
 	}
@@ -241,7 +260,7 @@ func WithExplainedMatch(findings notice.Findings, waiting *metrics.RecordedWaiti
 		case n.Code != notice.PoorMatch || waiting == nil:
 		case waiting.InOrder: // the headline has the figures
 			return n.WithShort("The replay already lets jobs pass, so it shows the waits after that change.")
-		case (waiting.HasPlainCause() || waiting.Detail.IsFragmented()) && strings.Contains(figures, " wait "):
+		case (waiting.HasPlainCause() || waiting.Detail.IsFragmented() || waiting.IsHeldByDailyRule()) && strings.Contains(figures, " wait "):
 			return n.WithShort("The replay lacks that cause: %s", strings.Replace(figures, "its ", "the real ", 1))
 		}
 		return n

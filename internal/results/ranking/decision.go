@@ -120,7 +120,7 @@ func (s *Steps) HasLever() bool {
 
 // LeadsWithChange reports whether the headline needs a change, and no concern about the GPUs or the recorded waits comes before it.
 func (s *Steps) LeadsWithChange() bool {
-	return s.NeedsChange() && !slices.Contains([]concern{tooFewGPUs, missedWaits, unclearWaits, noRealWaits}, s.concern())
+	return s.NeedsChange() && !slices.Contains([]concern{oneBurst, tooFewGPUs, missedWaits, unclearWaits, noRealWaits}, s.concern())
 }
 
 // gainsLittle reports whether the proposed row is not worth its trouble.

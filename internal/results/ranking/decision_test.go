@@ -496,7 +496,7 @@ func TestUnknownQuotasAreNamedBesideAChange(t *testing.T) {
 
 func TestAPoorMatchStillGivesTheRangeOfMoreNodes(t *testing.T) {
 	for high, want := range map[float64]string{
-		7200:  "Keep the scheduler; with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h.",
+		7200:  "Keep the scheduler; more GPUs are the largest lever (70% of the real waiting): with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h.",
 		10500: "Keep the scheduler: work finishes 60m late.",
 	} {
 		today := fromToday("gang", metrics.DefaultStep, 60)
@@ -543,7 +543,7 @@ func TestAHalvedDelayOfTheReplayDoesNotLeadOverWaitingThatItLacks(t *testing.T) 
 
 func TestRealWaitingForNodesLeadsOverATradeOff(t *testing.T) {
 	const onMoreNodes = "with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h"
-	for share, want := range map[float64]string{0.7: "More GPUs are the largest lever: " + onMoreNodes, 0.3: "Keep the scheduler; " + onMoreNodes} {
+	for share, want := range map[float64]string{0.7: "More GPUs are the largest lever: " + onMoreNodes, 0.3: "known lever (30% of the real waiting): " + onMoreNodes} {
 		today := withDelays("gang", metrics.DefaultStep, 100, 30)
 		p95 := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: metrics.RecordedWaiting{NodesShare: share}}
 		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
@@ -580,7 +580,7 @@ func TestWaitingWithoutAMainCauseComesBeforeMoreNodes(t *testing.T) {
 	p95 := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: metrics.RecordedWaiting{NodesShare: 0.4}}
 	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
 	wantConclusion(t, besideKubernetes(today),
-		"Keep the scheduler; with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h (40% of the waiting was clearly for nodes). "+
+		"Keep the scheduler; more GPUs are the largest known lever (40% of the real waiting): with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h. "+
 			"Before you buy, find out why jobs waited: only 40% of the real waiting was clearly for lack of nodes.")
 
 	p95.Waiting.OtherCause, p95.Waiting.CauseShare = metrics.WaitedWithRoom, 0.3
@@ -807,5 +807,50 @@ func TestAPlainCauseExplainsAPoorMatch(t *testing.T) {
 	}
 	if got := WithExplainedMatch(findings, &metrics.RecordedWaiting{InOrder: true})[0].Brief(); !strings.HasPrefix(got, "The replay already lets jobs pass") {
 		t.Errorf("in strict order: %s", got)
+	}
+}
+
+func TestNodesAreNoLeverUnlessTheRealWaitSurelyFalls(t *testing.T) {
+	for want, p95 := range map[string]metrics.RealWait{
+		"do not count on more GPUs: on 5 nodes, ": {HighSeconds: 10500, Waiting: metrics.RecordedWaiting{NodesShare: 0.7}},
+		"on 5 nodes, ": {HighSeconds: 7200, Waiting: metrics.RecordedWaiting{NodesShare: 0.3, QuotaShare: 0.6}},
+	} {
+		p95.RecordedSeconds, p95.LowSeconds = 10800, 1800
+		if got := RealLever("on 5 nodes", &p95); !strings.HasPrefix(got, want) {
+			t.Error(got)
+		}
+	}
+}
+
+func TestABurstLeadsUnlessAChangeClearlyHelps(t *testing.T) {
+	today := fromToday("gang", metrics.DefaultStep, 60)
+	burst := &metrics.RecordedBurst{User: "a", Jobs: 900, Share: 0.8, OthersP95Seconds: 7200}
+	today.Setup.Step.Burst = burst
+	headline := func() string { return besideKubernetes(today).steps.Headline()[0] }
+	if got := headline(); got != "Keep the scheduler, and do not buy nodes for one burst: 900 jobs of user a had 80% of the real waiting, and the others' p95 wait was 2.0h." {
+		t.Error(got)
+	}
+
+	burst.Limit = &metrics.RaisedLimit{GPUs: 64, OthersP95Seconds: 600}
+	if got := headline(); !strings.Contains(got, "limit user a to 64 GPUs") || !strings.Contains(got, "would be 10m instead of 2.0h, and the burst would take longer") {
+		t.Error(got)
+	}
+	if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 20)).steps.concern(); got != noConcern {
+		t.Errorf("beside a clear change, the concern is %v", got)
+	}
+}
+
+func TestADailyRuleIsNamedBesideAChangeAndLeadsWithoutOne(t *testing.T) {
+	const remedy = "review the daily rule that held 40 jobs until 18:00: without that cause, the p95 wait of 3.0h would be 60m to 2.0h."
+	detail := &metrics.CauseDetail{P95Seconds: 10800, RestP95Seconds: 7200, Held: &metrics.HeldJobs{Daily: &metrics.DailyStart{Jobs: 40, Time: "18:00"}}}
+	waiting := metrics.RecordedWaiting{NodesShare: 0.3, OtherShare: 0.4, CauseShare: 0.2, OtherCause: metrics.WaitedWithRoom, Detail: detail, ReplayP95Seconds: new(3600.0)}
+	today := fromToday("gang", metrics.DefaultStep, 60)
+	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: waiting}}
+
+	if got := besideKubernetes(today).steps.Headline()[0]; got != "Keep the scheduler; before you buy, "+remedy {
+		t.Error(got)
+	}
+	if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 40)).steps.Reasons(); !slices.Contains(got, "Before you buy, "+remedy) {
+		t.Errorf("%q", got)
 	}
 }

@@ -164,7 +164,11 @@ func (s *Steps) leadsWithRealSize() bool {
 // shortensRealWait reports whether more nodes surely do, although the steps missesRealWaits.
 func (s *Steps) shortensRealWait() bool {
 	more := s.facts().MoreNodes
-	return more != nil && more.RealP95 != nil && more.RealP95.HighSeconds < (1-leastShare)*more.RealP95.RecordedSeconds
+	return more != nil && more.RealP95 != nil && surelyFalls(more.RealP95)
+}
+
+func surelyFalls(p95 *metrics.RealWait) bool {
+	return p95.HighSeconds < (1-leastShare)*p95.RecordedSeconds
 }
 
 // unclearWaiting returns the recorded waiting if it refutes the run on more nodes, and was not mainly for nodes. Otherwise it is nil.
@@ -178,6 +182,28 @@ func (s *Steps) unclearWaiting() *metrics.RecordedWaiting {
 
 func (s *Steps) realWaitClause() string {
 	return "with " + s.moreNodes() + ", " + RealWait(s.facts().MoreNodes.RealP95)
+}
+
+func (s *Steps) realLeverClause() string {
+	if s.sharesHeadline {
+		return s.realWaitClause()
+	}
+	return RealLever("with "+s.moreNodes(), s.facts().MoreNodes.RealP95)
+}
+
+// RealLever is RealWait on a larger cluster, which a phrase such as "on 20 nodes" names. It begins with what that means for a purchase.
+func RealLever(onMoreNodes string, p95 *metrics.RealWait) string {
+	waiting, outcome := &p95.Waiting, onMoreNodes+", "+RealWait(p95)
+	share := text.Number(100*waiting.NodesShare, 0) + "% of the real waiting"
+	switch {
+	case !surelyFalls(p95):
+		return "do not count on more GPUs: " + outcome
+	case waiting.IsMostlyForNodes():
+		return "more GPUs are the largest lever (" + share + "): " + outcome
+	case waiting.NodesShare > max(waiting.CauseShare, waiting.QuotaShare):
+		return "more GPUs are the largest known lever (" + share + "): " + outcome
+	}
+	return outcome
 }
 
 // RealWait is a clause on the range of a recorded p95 wait after a change.
@@ -214,7 +240,7 @@ func (s *Steps) nodesInstead() string {
 	if s.leadsWithRealSize() {
 		return ""
 	}
-	isNamed := s.concern() == tooFewGPUs || s.verdict() == nothingHelps
+	isNamed := s.concern() == tooFewGPUs || s.verdict() == nothingHelps && s.concern() != oneBurst
 	if waiting := s.secondCause(); waiting != nil {
 		return text.Sentence(BeforeYou("buy", waiting))
 	}
@@ -231,10 +257,11 @@ func (s *Steps) nodesInstead() string {
 	return "With " + s.moreNodes() + " instead, work finishes " + tableprint.Rounded(delay) + " late" + s.poolClause() + "."
 }
 
-// secondCause returns the recorded waiting if the headline has its range on more nodes, and another cause has much of it. Otherwise it is nil.
+// secondCause returns the recorded waiting if another cause than nodes has much of it, and the headline has not named that. Otherwise it is nil.
 func (s *Steps) secondCause() *metrics.RecordedWaiting {
-	if s.concern() == unclearWaits && !s.unclearWaiting().DwarfsNodes() {
-		return s.unclearWaiting()
+	unclear := s.unclearWaiting()
+	if s.concern() == unclearWaits && !precedesNodes(unclear) || s.concern() == noConcern && unclear != nil && precedesNodes(unclear) {
+		return unclear
 	}
 	namesRange := s.concern() == tooFewGPUs || s.concern() == noConcern && s.verdict() == nothingHelps
 	if !namesRange || !s.shortensRealWait() {

@@ -26,6 +26,8 @@ type Steps struct {
 	others     []*Candidate // further schedulers, which the headline never proposes
 
 	tried []*Candidate // all that TryLevers has replayed
+
+	sharesHeadline bool // with that of another scheduler, which leaves less room
 }
 
 var stepOrder = []metrics.StepName{metrics.DefaultStep, metrics.PackingStep, metrics.GangStep, metrics.TopologyStep}

@@ -25,13 +25,15 @@ func (s *Steps) Verdict() string { return s.sentence(s.VerdictClause()) }
 
 // HeadlineIf is the first sentence of the Headline as a clause, for a site of which a condition is true.
 func (s *Steps) HeadlineIf(condition string) string {
-	if s.concern() == unclearWaits && s.unclearWaiting().DwarfsNodes() { // it shares its lines with another headline
+	if s.concern() == unclearWaits && precedesNodes(s.unclearWaiting()) { // it shares its lines with another headline
 		return s.withConditions(s.keepClause()+", and "+s.unclearWaiting().BriefRemedy()+" before you buy", condition)
 	}
+	short := *s
+	short.sharesHeadline = true
 	if s.concern() != noConcern {
-		return s.withConditions(s.concernClause(), condition)
+		return s.withConditions(short.concernClause(), condition)
 	}
-	return s.withConditions(s.VerdictClause(), condition)
+	return s.withConditions(short.VerdictClause(), condition)
 }
 
 // BareHeadline is the first sentence of the Headline, without the figures of a change that it proposes.
@@ -118,7 +120,7 @@ func (s *Steps) noGain() string {
 	case first.amount("preemptions") > 0:
 		return "with these priorities, " + noStepHelps
 	case s.verdict() == nothingHelps && s.shortensRealWait():
-		return s.keepClause() + "; " + s.realWaitClause()
+		return s.keepClause() + "; " + s.realLeverClause()
 	case s.verdict() == nothingHelps && recorded.IsMostlyForNodes():
 		return s.keepClause() + ": " + late + ", and " + realShareOfNodes(recorded) + " for lack of nodes"
 	case s.verdict() == nothingHelps && s.exactTimes != nil && s.exactTimes.HasFarLowerMean(first) && s.OtherStart() == nil:

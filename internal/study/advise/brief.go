@@ -62,13 +62,17 @@ func (a *Answer) brief() *answer.Brief {
 	if a.LeadsWithRealCause() {
 		a.putRealCauseFirst(b)
 	}
+	if a.leadsWithBurst() {
+		b.Headline = []string{text.Sentence(ranking.BurstRemedy(a.burst))}
+		b.Reasons = slices.Insert(b.Reasons, 0, "No setting of the scheduler that was tried is clearly better.")
+	}
 	if a.startDecides() {
 		b.Headline = slices.Insert(b.Headline, 0, "Do not act yet: this depends on what ran before the log.")
 	}
 	if a.leavesOnlyNodes() {
 		b.Headline = append(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
 	}
-	if waiting := cmp.Or(a.missedWaiting, a.Record.Waiting()); a.Verdict == Nothing && waiting.IsUnclear() && !a.LeadsWithRealCause() {
+	if waiting := cmp.Or(a.missedWaiting, a.Record.Waiting()); a.Verdict == Nothing && waiting.IsUnclear() && !a.LeadsWithRealCause() && !a.leadsWithBurst() {
 		b.Headline = append(b.Headline, leverOfUnclear(waiting))
 	}
 	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
@@ -101,7 +105,7 @@ func (a *Answer) brief() *answer.Brief {
 
 // leverOfUnclear is a sentence on real waiting that has no main cause.
 func leverOfUnclear(waiting *metrics.RecordedWaiting) string {
-	if waiting.RivalsNodes() || waiting.Detail == nil {
+	if waiting.RivalsNodes() || waiting.IsHeldByDailyRule() || waiting.Detail == nil {
 		return text.Sentence(ranking.BeforeYou("buy", waiting))
 	}
 	return "Nodes are the largest lever that the log shows" + ranking.ShareForNodes(waiting) + "."
@@ -114,6 +118,11 @@ func (a *Answer) putRealCauseFirst(b *answer.Brief) {
 	if a.Verdict == Change {
 		b.Reasons = slices.Insert(b.Reasons, 0, "The replay lacks that cause, so this holds only once it is gone. "+a.shortVerdict())
 	}
+}
+
+// leadsWithBurst reports whether one burst has most of the real waiting, and nothing else helps.
+func (a *Answer) leadsWithBurst() bool {
+	return a.burst != nil && a.Verdict == Nothing && !a.LeadsWithRealCause() && !a.notes.Has(notice.Deadlocks)
 }
 
 // leavesOverload reports whether jobs ask for more than the cluster has, and the advice only changes who waits.
@@ -141,7 +150,7 @@ func (a *Answer) largerLever() string {
 func (a *Answer) leavesOnlyNodes() bool {
 	isInDoubt := a.LacksLimits() || a.otherStart != nil || a.LeadsWithRealCause()
 	switch {
-	case a.Verdict != Nothing || isInDoubt:
+	case a.Verdict != Nothing || isInDoubt || a.leadsWithBurst():
 		return false
 	case a.MatchesPoorly():
 		return a.missedWaiting.IsMostlyForNodes()

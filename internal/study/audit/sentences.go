@@ -42,6 +42,11 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 	}
 	recorded := &metrics.RecordedWaiting{NodesShare: w.Nodes - w.backlog, QuotaShare: w.atQuota, OtherShare: w.UnstatedLimits() + w.Outages + w.backlog + w.Held, InOrder: s.InOrder}
 	recorded.OtherCause, recorded.CauseShare = w.largestOther()
+	if s.Detail.HasDailyStart() { // which has some of the unclear waiting
+		share := s.Detail.Held.Daily.Share
+		recorded.OtherShare += max(0, share-w.Held)
+		recorded.OtherCause, recorded.CauseShare = metrics.WaitedWithRoom, share
+	}
 	recorded.Detail = s.Detail
 	return recorded
 }

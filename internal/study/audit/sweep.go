@@ -64,7 +64,8 @@ type sweep struct {
 	first, last float64 // submission
 	seenFrom    float64 // before this time, jobs that the log lacks may have had the GPUs
 
-	usualQueue float64 // the mean number of waiting jobs
+	usualQueue float64   // the mean number of waiting jobs
+	dailyHour  dailyHour // of a metrics.DailyStart
 
 	waiting  []*job  // by their start
 	spread   int64   // milli-GPU of the nodes in use, if no two running jobs shared one

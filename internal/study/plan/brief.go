@@ -20,10 +20,6 @@ func (p *Plan) brief() *answer.Brief {
 	// Nobody must read any other purchase without the doubts about it.
 	namesItsDoubt := p.Burst != nil && p.FirstStage != nil
 	brief.KeepsLeadShort = p.leadsWithSizes() || p.hasOnlyOptions() || p.Obstacle == UnknownLimits || namesItsDoubt
-	if p.leadsWithSizes() && p.Burst != nil && len(p.Reasons) > 0 { // the burst may spare the purchase, which the first reason names
-		brief.Headline = append(p.Burst.Notes().Sentences(), strings.Replace(p.Reasons[0], "To meet", "Only if such bursts must meet", 1))
-		brief.Reasons = slices.Concat([]string{p.Decision}, p.Reasons[1:])
-	}
 	if p.BeforeBuying != "" {
 		brief.Headline, brief.KeepsLeadShort = []string{p.BeforeBuying, p.Decision}, true
 		brief.Reasons = p.Reasons
@@ -35,7 +31,7 @@ func (p *Plan) brief() *answer.Brief {
 	case p.LeadsWithKubeScheduler():
 		brief.Headline[1] = "The rest is for backfill, since no --policy names the scheduler."
 		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, "Under backfill, "+asClause(p.Decision))
-	case p.AfterRemedy != nil && p.cannotScaleCause():
+	case p.AfterRemedy != nil && p.hasOnlyOptions() && p.Record.CannotScaleCause(): // their ranges say nothing
 		brief.Headline[1] = p.AfterRemedy.Sentence
 		isOption := func(row []string) bool { return strings.HasPrefix(row[0], "+") }
 		brief.Table.Rows = slices.DeleteFunc(brief.Table.Rows, isOption)
@@ -49,11 +45,7 @@ func (p *Plan) brief() *answer.Brief {
 		brief.Headline[1] = "If " + ranking.StartPremise(p.steps.today.Config.Warm) + ", " + asClause(p.Decision)
 	}
 	if p.nodesAreTheLever() { // no doubt about the figures may displace that
-		opening := "Nodes are the lever: "
-		if p.nodesFallShort() {
-			opening = "Nodes help, but not enough: "
-		}
-		brief.Headline = append(brief.Headline, opening+p.Explanation())
+		brief.Headline = append(brief.Headline, p.leverOpening()+p.Explanation())
 		brief.Reasons = slices.DeleteFunc(slices.Clone(brief.Reasons), func(reason string) bool { return reason == p.Explanation() })
 	}
 	if match := notice.List(p.Findings).Only(notice.PoorMatch); match != nil { // the headline has it
@@ -74,7 +66,7 @@ func (p *Plan) brief() *answer.Brief {
 	for row := len(p.Offers) - 1; p.Mix == nil && row >= 2 && row < len(brief.Table.Rows); row-- {        // the dearest offers
 		brief.SpareRows = append(brief.SpareRows, row)
 	}
-	if p.AfterRemedy == nil { // otherwise the size that it adds to is not the advised one
+	if p.AfterRemedy == nil && p.Burst == nil { // otherwise the size that it adds to is not the advised one
 		brief.Legend = p.HeadroomFigure()
 	}
 	if len(p.Sizes) > 0 && slices.ContainsFunc(p.Sizes, func(o Option) bool { return clearGain*o.Wait.Low > p.Sizes[0].Wait.Expected }) {
@@ -101,6 +93,18 @@ func (p *Plan) brief() *answer.Brief {
 func (p *Plan) nodesAreTheLever() bool {
 	hasOtherLever := p.BeforeBuying != "" || len(p.Changes) > 0
 	return p.hasOnlyOptions() && !hasOtherLever && p.Recorded().IsMostlyForNodes() && p.surelyHelps(p.Featured())
+}
+
+// leverOpening precedes the shares of the waiting, if nodesAreTheLever.
+func (p *Plan) leverOpening() string {
+	hasOneGivenTarget := !p.DefaultTarget && p.steps != nil && len(p.steps.targets) == 1
+	switch {
+	case p.nodesFallShort():
+		return "Nodes help, but not enough: "
+	case hasOneGivenTarget && p.expectedToMeet() == nil:
+		return "Nodes help, but that target is unlikely: "
+	}
+	return "Nodes are the lever: "
 }
 
 // restsOnStart reports whether the other start of the log spares the changes and a third of the purchase.

@@ -267,3 +267,20 @@ func TestTheWaitAfterARemedyKeepsThatOfOtherCauses(t *testing.T) {
 		}
 	}
 }
+
+func TestOtherWaitingMakesTheSizeAfterARemedyALowerBound(t *testing.T) {
+	for _, c := range []struct {
+		nodes       int
+		restSeconds float64
+		want        string
+	}{
+		{18, 10000, "The target would then take about 18 nodes in all."},
+		{12, 14000, "The target would then take at least 12 nodes in all."},
+		{18, 14000, ""},
+	} {
+		p := &Plan{Nodes: Nodes{Today: 10}}
+		if got := p.sizeAfterRemedy(&AfterRemedy{Nodes: c.nodes}, record.Pair{Recorded: c.restSeconds, Predicted: 10000}, ""); got != c.want {
+			t.Errorf("%+v: %q", c, got)
+		}
+	}
+}

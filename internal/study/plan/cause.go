@@ -84,16 +84,6 @@ func (p *Plan) hasRemedy() bool {
 	return waiting.Remedy() != "" && waiting.ProtectingLimit() == nil
 }
 
-// cannotScaleCause reports whether the cause of the recorded waiting wastes GPUs, and the simulation has under a fifth of that
-// waiting. More nodes would shorten it, but no run shows by how much, so the options understate them.
-func (p *Plan) cannotScaleCause() bool {
-	if p.Record == nil || !p.hasOnlyOptions() || !p.HadCeiling() && !p.WasFragmented() {
-		return false
-	}
-	mean := p.Record.Pair("mean")
-	return 5*mean.Predicted < mean.Recorded
-}
-
 // AfterRemedy is the cluster that meets the targets once the cause of BeforeBuying is gone. It is no purchase.
 type AfterRemedy struct {
 	Sentence    string  `json:"sentence"`
@@ -148,24 +138,36 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 	if detail := p.Recorded().Detail; detail != nil {
 		rest.Recorded = detail.RestP95Seconds
 	}
-	isExplained := record.MatchOf(record.Error([]record.Pair{rest})) != record.Poor || !rest.TooShort()
 
 	after := &AfterRemedy{Nodes: point.Nodes(), WithChanges: condition != "", Busy: point.WindowSplit.Useful}
 	after.Wait, _ = point.Metrics.Get(p.Metric)
 	if after.Nodes == p.Nodes.Today && !after.WithChanges && p.Metric == record.MetricOf("p95") {
 		after.otherWait = rest.Recorded
 	}
-	switch nodes, needsNoMore := text.Count(after.Nodes, "node"), after.Nodes == p.Nodes.Today; {
-	case needsNoMore && (p.steps.isMetBy(rest.Recorded) || after.WithChanges && isExplained):
-		after.Sentence = "Today's " + nodes + " would then meet the target" + condition + "."
-	case needsNoMore:
-		after.Sentence = "Today's " + nodes + " may then meet the target" + condition + "."
-	case isExplained:
-		after.Sentence = "The target would then take about " + nodes + " in all" + condition + "."
-	default:
+	if after.Sentence = p.sizeAfterRemedy(after, rest, condition); after.Sentence == "" {
 		return nil, nil
 	}
 	return after, nil
+}
+
+// sizeAfterRemedy is the sentence of a size, or "" if the log does not support that. rest has the p95 waits without the cause.
+func (p *Plan) sizeAfterRemedy(after *AfterRemedy, rest record.Pair, condition string) string {
+	isExplained := record.MatchOf(record.Error([]record.Pair{rest})) != record.Poor || !rest.TooShort()
+	hasLongerRest := rest.Recorded > rest.Predicted && ranking.FarApart(rest.Predicted, rest.Recorded)
+	nodes, needsNoMore := text.Count(after.Nodes, "node"), after.Nodes == p.Nodes.Today
+	addsOverHalf := 2*after.Nodes > 3*p.Nodes.Today
+
+	switch {
+	case needsNoMore && (p.steps.isMetBy(rest.Recorded) || after.WithChanges && isExplained):
+		return "Today's " + nodes + " would then meet the target" + condition + "."
+	case needsNoMore:
+		return "Today's " + nodes + " may then meet the target" + condition + "."
+	case !isExplained, hasLongerRest && addsOverHalf:
+		return ""
+	case hasLongerRest:
+		return "The target would then take at least " + nodes + " in all" + condition + "."
+	}
+	return "The target would then take about " + nodes + " in all" + condition + "."
 }
 
 // isMetBy reports whether a wait in seconds meets the only target.

@@ -65,3 +65,22 @@ func TestOptionsSayThatNoneSurelyMeetsAGivenTarget(t *testing.T) {
 		}
 	}
 }
+
+func TestOptionsNameTheSizeThatMayMeetTheTarget(t *testing.T) {
+	target, err := size.ParseTarget("p95<=1h")
+	if err != nil {
+		t.Fatal(err)
+	}
+	today := Option{Nodes: 4, Wait: audit.Range{Low: 9000, Expected: 9000, High: 9000}}
+	for expected, want := range map[float64]string{
+		3000: "; the target may take 50% more, but no size is sure to meet it, so buy in stages. Nodes are the lever: ",
+		3900: "; even 50% more may miss the target. Nodes help, but that target is unlikely: ",
+	} {
+		larger := Option{Nodes: 6, Wait: audit.Range{Low: 600, Expected: expected, High: 4000}}
+		p := &Plan{Kind: Options, Metric: target.Metric, Nodes: Nodes{Today: 4}, Sizes: []Option{today, larger}, Options: []Option{larger},
+			steps: &steps{targets: []size.Target{target}}}
+		if got := p.optionsDecision() + " " + p.leverOpening(); !strings.HasSuffix(got, want) {
+			t.Error(got)
+		}
+	}
+}

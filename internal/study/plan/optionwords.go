@@ -85,10 +85,23 @@ func (p *Plan) optionsDecision() string {
 		more += ", namely " + o.Owned.Purchase()
 	}
 	sentence := fmt.Sprintf("With %s, the %s of %s would be %s", more, wait, today, o.Wait)
-	if !p.DefaultTarget {
-		sentence += "; even " + p.increase(p.largestOption()) + " more may miss the target"
+	return sentence + p.chanceOfTarget() + "."
+}
+
+// chanceOfTarget continues the sentence on an option, if the user has given a target that none is sure to meet.
+func (p *Plan) chanceOfTarget() string {
+	if p.DefaultTarget {
+		return ""
 	}
-	return sentence + "."
+	if o := p.expectedToMeet(); o != nil {
+		return "; the target may take " + p.increase(*o) + " more, but no size is sure to meet it, so buy in stages"
+	}
+	return "; even " + p.increase(p.largestOption()) + " more may miss the target"
+}
+
+// expectedToMeet returns the smallest option whose expected wait meets the only target, or nil.
+func (p *Plan) expectedToMeet() *Option {
+	return lists.Find(p.Options, func(o *Option) bool { return p.steps != nil && !o.Overloaded && p.steps.isMetBy(o.Wait.Expected) })
 }
 
 // sizesDecision leads a plan that would buy nodes for a target which nobody has chosen.

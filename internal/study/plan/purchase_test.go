@@ -147,12 +147,14 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 		}
 	}
 
-	p.Burst = &size.Burst{}
-	if headline := p.Answer().Brief.Headline; len(headline) != 2 || !strings.HasPrefix(headline[0], "One burst") || !strings.HasPrefix(headline[1], "Only if such bursts must meet the default target") {
-		t.Errorf("expected the burst and then the purchase in %q", headline)
+	p.Burst = &size.Burst{Jobs: 700, User: "a"}
+	p.steps.conclude(p)
+	const unless = "Buy nothing unless one burst of 700 jobs, mainly of user a, must meet the default target (p95 wait at most 30m) too. If it must, buy 3 nodes."
+	if headline := p.Answer().Brief.Headline; p.Decision != unless || headline[0] != unless {
+		t.Errorf("the decision is %q, and the headline %q", p.Decision, headline)
 	}
 
-	p.Burst.Jobs = 700
+	p.Burst = &size.Burst{Jobs: 700, ToBuy: 1}
 	if got := p.withBurst("Buy 9 nodes."); got != "Only if one burst of 700 jobs must meet the target too, buy 9 nodes." {
 		t.Errorf("with the user's target: %q", got)
 	}

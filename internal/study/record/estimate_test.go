@@ -5,6 +5,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -114,5 +115,24 @@ func TestTheWaitsOfALargerClusterLowerNoSimulatedWait(t *testing.T) {
 		if wait, _ := r.Estimate(mean, simulated); wait.Low != simulated || wait.High != simulated {
 			t.Errorf("%+v for a simulated wait of %v", wait, simulated)
 		}
+	}
+}
+
+// Each day, 44 jobs of one GPU come to 40 nodes, and four wait as if each had a node to itself.
+func TestMoreNodesMayEndWaitingThatNoRunHas(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for day := range 20 {
+		log += strings.Repeat(fmt.Sprintf("%d,2,1,0\n", 24*day), 40)
+		log += strings.Repeat(fmt.Sprintf("%d,2,1,7200\n", 24*day), 4)
+	}
+	r, err := Of(t.Context(), onFortyNodes(t, log, ""), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	today, _ := r.Estimate(MetricOf("p95"), 0)
+	larger, _ := r.EstimateLarger(MetricOf("p95"), 0)
+	if today.Low != 7200 || larger.Low != 0 || larger.High != 7200 {
+		t.Errorf("today has %v, and a larger cluster %v", today, larger)
 	}
 }

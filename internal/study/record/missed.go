@@ -76,7 +76,7 @@ func RealP95(s *scenario.Scenario, today study.Outcome, simulated float64) *metr
 	r.measureTerms(s, today)
 
 	p95 := MetricOf("p95")
-	wait, isKnown := r.Estimate(p95, simulated)
+	wait, isKnown := r.EstimateLarger(p95, simulated)
 	isRefuted := !fit.Matches() || Pair{wait.Low, simulated}.TooShort() || understatesWorkDelay(s, today.Measure())
 	if !isKnown || !r.audit.HasWaiting() || !isRefuted {
 		return nil

@@ -59,6 +59,38 @@ func TryHigherLimit(ctx context.Context, s *scenario.Scenario, label string, wai
 	return nil
 }
 
+// FindBurst returns the burst that has most of the waiting of a small log, or nil. It looks for the highest limit of its user
+// that halves the p95 wait of the others. label is today's policy. The error is that of a run.
+func FindBurst(ctx context.Context, s *scenario.Scenario, label string) (*metrics.RecordedBurst, error) {
+	if s.Config.NumJobs() > fewJobs {
+		return nil, nil
+	}
+	burst := Audit(s).Burst()
+	if burst == nil || s.StatesLimits() || burst.OthersP95Seconds < Slack {
+		return burst, nil
+	}
+
+	clusterGPUs := float64(scenario.InService(s.Config).Total()[topology.GPU]) / topology.Milli
+	today, err := runWithLimit(ctx, s, label, []string{burst.User}, clusterGPUs)
+	if today == nil || MatchOf(Error([]Pair{{burst.OthersP95Seconds, today.OthersP95Seconds}})) == Poor {
+		return burst, err
+	}
+	for _, share := range []float64{0.5, 0.25} {
+		limited, err := runWithLimit(ctx, s, label, []string{burst.User}, math.Ceil(share*clusterGPUs))
+		if limited == nil {
+			return burst, err
+		}
+
+		// The record corrects that wait, but never in favour of the change.
+		limited.OthersP95Seconds += max(0, burst.OthersP95Seconds-today.OthersP95Seconds)
+		if 2*limited.OthersP95Seconds < burst.OthersP95Seconds {
+			burst.Limit = limited
+			break
+		}
+	}
+	return burst, nil
+}
+
 // runWithLimit gives each of some users a queue with a quota, and returns the simulated waits. The others are all but the
 // first user. The result is nil if the scenario cannot have such queues.
 func runWithLimit(ctx context.Context, s *scenario.Scenario, label string, users []string, gpus float64) (*metrics.RaisedLimit, error) {

@@ -1,7 +1,9 @@
 package record
 
 import (
+	"cmp"
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -74,5 +76,28 @@ func TestWaitingAtThePeaksOfTeamsIsAMismatch(t *testing.T) {
 	}
 	if s := onFortyNodes(t, log, ""); !WaitedAtPeaks(s) || PeaksOf(s).Flag() != "a=8,b=64,c=320" {
 		t.Errorf("the peaks are %v, and the waiting is %+v", PeaksOf(s), Audit(s).Recorded())
+	}
+}
+
+// On day 10, user a sends 120 jobs that fill the cluster for twelve hours. Six jobs of user b come an hour later, as on every day.
+func TestALimitKeepsABurstFromTheOthers(t *testing.T) {
+	for recordedOfOthers, want := range map[int]float64{11 * 3600: 160, 0: 0} {
+		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
+		for day := range 12 {
+			wait := 0
+			for job := 0; day == 10 && job < 120; job++ {
+				log += fmt.Sprintf("%d,1,32,%d,a\n", 24*day, 3600*(job/10))
+				wait = recordedOfOthers
+			}
+			log += strings.Repeat(fmt.Sprintf("%d,1,8,%d,b\n", 24*day+1, wait), 6)
+		}
+
+		burst, err := FindBurst(t.Context(), onFortyNodes(t, log, ""), "backfill")
+		if err != nil || burst == nil {
+			t.Fatal(burst, err)
+		}
+		if limit := cmp.Or(burst.Limit, &metrics.RaisedLimit{}); limit.GPUs != want || limit.OthersP95Seconds > 60 {
+			t.Errorf("if the others waited %d s: %+v", recordedOfOthers, limit)
+		}
 	}
 }

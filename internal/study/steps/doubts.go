@@ -52,7 +52,18 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	if err := tryHigherLimit(ctx, s, compared); err != nil {
 		return err
 	}
+	if err := addBurst(ctx, s, compared); err != nil {
+		return err
+	}
 	return addProbes(ctx, s, compared, opts)
+}
+
+// addBurst gives the first step the result of record.FindBurst, unless a change cures its delay.
+func addBurst(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps) (err error) {
+	if s.Today().IsKnown() && compared.LeavesLackOfGPUs() {
+		compared.All[0].Runs[0].Setup.Step.Burst, err = record.FindBurst(ctx, s, s.Today().Policy)
+	}
+	return err
 }
 
 // tryHigherLimit gives the first step of a small log the result of record.TryHigherLimit.

@@ -4,7 +4,9 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -37,7 +39,7 @@ func LeverNote(ctx context.Context, s *scenario.Scenario, label string) (notice.
 }
 
 // RealWaitNote corrects the p95 wait in seconds that a policy of a small log has on more nodes, if the log refutes it. Otherwise it is nil.
-// It opens with any other cause of the real waiting, unless the answer has named that.
+// It opens with any other cause of the real waiting, unless the answer has named that. A burst is such a cause.
 func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes int, p95 float64, isCauseNamed bool) (notice.List, error) {
 	if s.Config.NumJobs() > quickJobs || !record.CanAudit(s) {
 		return nil, nil
@@ -46,29 +48,46 @@ func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes
 	if err != nil {
 		return nil, err
 	}
+	burst, err := record.FindBurst(ctx, own, label)
+	if err != nil {
+		return nil, err
+	}
+	var sentences []string
+	if burst != nil && !isCauseNamed {
+		sentences, isCauseNamed = []string{ranking.BurstRemedy(burst)}, true
+	}
+
 	today, err := study.Run(ctx, own.Config, study.Choices(own), study.Options{})
 	if err != nil {
 		return nil, err
 	}
 
-	wait := record.RealP95(own, today[0], p95)
-	if wait == nil {
-		return nil, nil
+	if wait := record.RealP95(own, today[0], p95); wait != nil {
+		sentences = append(sentences, realWaitClauses(s, nodes, wait, isCauseNamed)...)
 	}
-	outcome := fmt.Sprintf("on %d nodes, %s", nodes, ranking.RealWait(wait))
+	return lists.Map(sentences, func(sentence string) notice.Note { return notice.Doubt(notice.RealWait, "%s", sentence) }), nil
+}
+
+// realWaitClauses puts the larger lever first: more nodes, or the other cause of the real waiting.
+func realWaitClauses(s *scenario.Scenario, nodes int, wait *metrics.RealWait, isCauseNamed bool) []string {
+	onMoreNodes := fmt.Sprintf("on %d nodes", nodes)
+	outcome := onMoreNodes + ", " + ranking.RealWait(wait)
+	lever := outcome
+	if s.Today().IsKnown() { // otherwise it shares its lines with the headline of another scheduler
+		lever = ranking.RealLever(onMoreNodes, wait)
+	}
+
 	switch waiting := &wait.Waiting; {
 	case isCauseNamed:
+		return []string{outcome}
 	case waiting.InOrder:
-		outcome = "before you buy, " + waiting.Remedy() + "; " + outcome
-	case waiting.Remedy() != "":
-		outcome = ranking.BeforeYou("buy", waiting) + "; " + outcome
-	case waiting.IsUnclear() && !waiting.RivalsNodes():
-		outcome += ranking.ShareForNodes(waiting)
-	case waiting.IsUnclear():
-		return notice.List{notice.Doubt(notice.RealWait, "%s", outcome+ranking.ShareForNodes(waiting)),
-			notice.Doubt(notice.RealWait, "before you buy, %s", waiting.OtherRemedy())}, nil
+		return []string{"before you buy, " + waiting.Remedy() + "; " + outcome}
+	case waiting.Remedy() != "", waiting.IsUnclear() && waiting.DwarfsNodes():
+		return []string{ranking.BeforeYou("buy", waiting), outcome}
+	case waiting.IsUnclear() && waiting.RivalsNodes():
+		return []string{lever, ranking.BeforeYou("buy", waiting)}
 	}
-	return notice.List{notice.Doubt(notice.RealWait, "%s", outcome)}, nil
+	return []string{lever}
 }
 
 // isClearChange reports whether some steps propose a change that needs no further run, and is worth its risk.

@@ -177,7 +177,7 @@ func TestASweepOfSizesLeadsWithTheWaitThatTheLogLeaves(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "On 3 nodes, the real p95 wait of 2.0h would be 60m to 1.2h.")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "More GPUs are the largest lever (68% of the real waiting): on 3 nodes, the real p95 wait of 2.0h would be 60m to 1.2h.")
 }
 
 // Packed, the small pods let the whole-node job start at once, and the short ones then wait behind it.

@@ -1,0 +1,20 @@
+package audit
+
+import "testing"
+
+// Thirty jobs of user a each need the cluster for a quarter of an hour. They come at once, or in tens on three days.
+func TestABurstIsOneDayOfOneUserWithMostWaiting(t *testing.T) {
+	for perDay, isBurst := range map[int]bool{30: true, 10: false} {
+		log := days(func(day int, at float64) []Job {
+			jobs := []Job{jobOf("b", 10, at+20, at+20, at+21)}
+			for i := 0; i < perDay && day%2 == 1 && day/2 < 30/perDay; i++ {
+				jobs = append(jobs, jobOf("a", 10, at, at+float64(i)/4, at+float64(i+1)/4))
+			}
+			return jobs
+		})
+		got := Of(log).Burst()
+		if (got != nil) != isBurst || isBurst && (got.User != "a" || got.Jobs != 30 || got.Share != 1 || got.OthersP95Seconds != 0) {
+			t.Errorf("with %d jobs a day: %+v", perDay, got)
+		}
+	}
+}

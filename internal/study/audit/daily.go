@@ -1,0 +1,78 @@
+package audit
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file finds a rule that holds jobs until one time of day, as a site has that keeps long jobs for the night.
+
+const secondsOfDay = 24 * 3600
+
+// A dailyHour begins at the same time on each day. It counts in seconds from the time of day at which the log has time 0.
+type dailyHour float64
+
+// since returns the seconds from the last beginning of the hour to a time.
+func (h dailyHour) since(seconds float64) float64 {
+	return math.Mod(seconds-float64(h)+secondsOfDay, secondsOfDay)
+}
+
+func (h dailyHour) releases(j *Job) bool { return waitsForHours(j) && h.since(j.Start) < 3600 }
+
+// waitsForHours tells a job that is held from one that is submitted at the same time each day.
+func waitsForHours(j *Job) bool { return j.Start-j.Submit > 2*3600 }
+
+func heldOrUnclear(j job) float64 { return j.waited.Held + j.waited.Unclear }
+
+// dailyStart returns nil unless a third of the waiting with room or of unclear cause, and a tenth of all, ended in one hour of the
+// day. It leaves that hour in the sweep.
+func (a *Audit) dailyStart(s *sweep) *metrics.DailyStart {
+	held := lists.Filter(s.jobs, func(j job) bool { return heldOrUnclear(j) > 0 })
+	all := lists.Sum(lists.Map(held, heldOrUnclear))
+	held = lists.Filter(held, func(j job) bool { return waitsForHours(j.Job) })
+
+	// 1. Try each quarter of an hour as the beginning.
+	var hour dailyHour
+	var released []job
+	var most float64
+	for h := dailyHour(0); h < secondsOfDay; h += 15 * 60 {
+		jobs := lists.Filter(held, func(j job) bool { return h.releases(j.Job) })
+		if seconds := lists.Sum(lists.Map(jobs, heldOrUnclear)); seconds > most {
+			hour, released, most = h, jobs, seconds
+		}
+	}
+	share := (a.Waiting.Held + a.Waiting.Unclear) * most / max(1, all)
+	if 3*most <= all || share < 0.1 {
+		return nil
+	}
+
+	// 2. The end of one outage is no rule, nor is one user's chain of jobs that each run for a day.
+	byDay, byUser := map[int]float64{}, map[string]float64{}
+	for _, j := range released {
+		byDay[dayOf(j.Start-float64(hour)+secondsOfDay)] += heldOrUnclear(j)
+		byUser[j.User] += heldOrUnclear(j)
+	}
+	byUser[""] = 0
+	const fewestDays = 5
+	isOneDay := len(byDay) < fewestDays || 2*slices.Max(slices.Collect(maps.Values(byDay))) > most
+	isOneUser := 2*slices.Max(slices.Collect(maps.Values(byUser))) > most
+	if isOneDay || isOneUser {
+		return nil
+	}
+
+	// 3. Most jobs start as the rule ends, so the median start gives its time.
+	slices.SortStableFunc(released, func(a, b job) int { return cmp.Compare(hour.since(a.Start), hour.since(b.Start)) })
+	typical := released[len(released)/2]
+	daily := &metrics.DailyStart{Jobs: len(released), Days: len(byDay), Job: typical.ID, Share: share}
+	if !a.log.Origin.IsZero() {
+		daily.Time = a.log.Origin.Add(time.Duration(typical.Start) * time.Second).Truncate(15 * time.Minute).Format("15:04")
+	}
+	s.dailyHour = hour
+	return daily
+}
