@@ -82,6 +82,7 @@ type HeldJobs struct {
 	InChains bool        `json:"in_chains,omitempty"` // the user's jobs then started as earlier ones of theirs ended
 	Ceiling  *Ceiling    `json:"ceiling,omitempty"`
 	Daily    *DailyStart `json:"daily_start,omitempty"`
+	Passed   int         `json:"passed,omitempty"` // jobs that count as held because an identical later one started first
 
 	Fragmented bool `json:"fragmented,omitempty"` // small jobs seem to have kept them from the free GPUs of their nodes
 	Exclusive  bool `json:"exclusive,omitempty"`  // each of those had a node to itself
@@ -209,6 +210,8 @@ func (h *HeldJobs) remedy() string {
 		return "see if dependencies or a limit make the jobs of user " + h.User + " run in turn"
 	case h.User != "":
 		return "look up why the jobs of user " + h.User + " waited while GPUs were free"
+	case h.Passed > 0:
+		return "look for dependencies or holds, as identical later jobs passed " + text.Count(h.Passed, "job")
 	}
 	spans := []string{tableprint.Rounded(h.Seconds), tableprint.Rounded(h.WaitSeconds)}
 	return fmt.Sprintf("look up why jobs waited while GPUs were free, as job %s did for %s", h.Job, strings.Join(slices.Compact(spans), " of its "))

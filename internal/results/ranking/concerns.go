@@ -35,6 +35,8 @@ func (s *Steps) concern() concern {
 	switch {
 	case LacksRealCause(s.facts().RecordedWaiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds")) && !mayBeTheCause:
 		return missedWaits
+	case s.mayLackQuotas():
+		return missedWaits
 	case s.facts().HardlyWaited && s.Proposed().isNegligible(s.Proposed().amount(metrics.WorkDelay)): // otherwise the log is of a larger cluster
 		return noRealWaits
 	case s.RestsOnTimeLimits():
@@ -51,6 +53,12 @@ func (s *Steps) concern() concern {
 		return unclearWaits
 	}
 	return noConcern
+}
+
+// mayLackQuotas reports whether one pool gives under half of a mean wait that the site has stated, while the log has several queues.
+func (s *Steps) mayLackQuotas() bool {
+	facts := s.facts()
+	return facts.PoolsQueues && facts.RecordedWaiting == nil && !s.IsConditional() && 2*s.All[0].amount("wait.mean_seconds") < facts.MissedWaitSeconds
 }
 
 // costsLittleWork reports whether the proposed row takes a quarter off the job delay, and has about the same work delay. advise takes such a row.
@@ -137,6 +145,10 @@ func BurstRemedy(b *metrics.RecordedBurst) string {
 // missedWaitsClause says what the log itself shows, since the replay lacks most of its waiting.
 func (s *Steps) missedWaitsClause() string {
 	waiting := s.facts().RecordedWaiting
+	if s.mayLackQuotas() {
+		return "first give the limits of the queues with --quotas: as one pool, they would wait " + rounded(s.All[0], "wait.mean_seconds") +
+			" on average, and the real mean was " + tableprint.Rounded(s.facts().MissedWaitSeconds)
+	}
 	if waiting == nil {
 		return "the real waits have a cause that this replay lacks, such as limits or fewer nodes: here, " + lateBy(metrics.WorkDelay, s.All[0])
 	}

@@ -854,3 +854,15 @@ func TestADailyRuleIsNamedBesideAChangeAndLeadsWithoutOne(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 }
+
+func TestAStatedWaitThatOnePoolLacksAsksForTheQuotas(t *testing.T) {
+	const want = "First give the limits of the queues with --quotas: as one pool, they would wait 10m on average, and the real mean was 30m."
+	for isPooled, asks := range map[bool]bool{true: true, false: false} {
+		today := fromToday("gang", metrics.DefaultStep, 60)
+		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 600})
+		today.Setup.Step.MissedWaitSeconds, today.Setup.Step.PoolsQueues = 1800, isPooled
+		if got := besideKubernetes(today).steps.Headline()[0]; (got == want) != asks {
+			t.Error(got)
+		}
+	}
+}

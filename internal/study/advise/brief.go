@@ -62,17 +62,13 @@ func (a *Answer) brief() *answer.Brief {
 	if a.LeadsWithRealCause() {
 		a.putRealCauseFirst(b)
 	}
-	if a.leadsWithBurst() {
-		b.Headline = []string{text.Sentence(ranking.BurstRemedy(a.burst))}
-		b.Reasons = slices.Insert(b.Reasons, 0, "No setting of the scheduler that was tried is clearly better.")
-	}
 	if a.startDecides() {
 		b.Headline = slices.Insert(b.Headline, 0, "Do not act yet: this depends on what ran before the log.")
 	}
 	if a.leavesOnlyNodes() {
 		b.Headline = append(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
 	}
-	if waiting := cmp.Or(a.missedWaiting, a.Record.Waiting()); a.Verdict == Nothing && waiting.IsUnclear() && !a.LeadsWithRealCause() && !a.leadsWithBurst() {
+	if waiting := cmp.Or(a.missedWaiting, a.Record.Waiting()); a.Verdict == Nothing && waiting.IsUnclear() && !a.LeadsWithRealCause() {
 		b.Headline = append(b.Headline, leverOfUnclear(waiting))
 	}
 	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
@@ -120,11 +116,6 @@ func (a *Answer) putRealCauseFirst(b *answer.Brief) {
 	}
 }
 
-// leadsWithBurst reports whether one burst has most of the real waiting, and nothing else helps.
-func (a *Answer) leadsWithBurst() bool {
-	return a.burst != nil && a.Verdict == Nothing && !a.LeadsWithRealCause() && !a.notes.Has(notice.Deadlocks)
-}
-
 // leavesOverload reports whether jobs ask for more than the cluster has, and the advice only changes who waits.
 func (a *Answer) leavesOverload() bool {
 	if a.Verdict != Change || a.LeadsWithRealCause() || a.LacksLimits() || a.otherStart != nil || a.whole == nil {
@@ -150,7 +141,7 @@ func (a *Answer) largerLever() string {
 func (a *Answer) leavesOnlyNodes() bool {
 	isInDoubt := a.LacksLimits() || a.otherStart != nil || a.LeadsWithRealCause()
 	switch {
-	case a.Verdict != Nothing || isInDoubt || a.leadsWithBurst():
+	case a.Verdict != Nothing || isInDoubt:
 		return false
 	case a.MatchesPoorly():
 		return a.missedWaiting.IsMostlyForNodes()

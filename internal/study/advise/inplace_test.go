@@ -166,3 +166,30 @@ func TestASmallOtherCauseDoesNotPutOffAPurchase(t *testing.T) {
 		}
 	}
 }
+
+func TestABurstLeadsIfNoSettingHelps(t *testing.T) {
+	a := adviceOnPairs(t, 1)
+	a.burst = &metrics.RecordedBurst{User: "a", Jobs: 90, Share: 0.8}
+	a.conclude()
+	if headline := a.brief().Headline; len(headline) != 1 || !strings.HasPrefix(headline[0], "Do not buy nodes for one burst") || a.Sentences[0] != headline[0] {
+		t.Errorf("the headline is %q, and the answer %q", headline, a.Sentences)
+	}
+}
+
+// Each day, a job of another user waits on an idle cluster until the evening.
+func TestADailyRuleFollowsAChange(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
+	for day := range 30 {
+		log += fmt.Sprintf("%d,1,8,43200,u%[1]d\n%d,1,32,0,b\n", 24*day+6, 24*day+2)
+	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	a := find(t, ask(parse(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {trace: jobs.csv, start: empty}\n"), dir, "backfill"))
+	a.Verdict = Change
+	if got := a.lesserCauseNotes().Sentences(); len(got) != 1 || !strings.HasPrefix(got[0], "Also review the daily rule") {
+		t.Errorf("%q", got)
+	}
+}

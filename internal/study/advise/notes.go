@@ -181,17 +181,30 @@ func (a *Answer) realCauseNotes() notice.List {
 	halvesDelay := a.Verdict == Change && 2*a.After.WorkDelay < a.Before.WorkDelay
 	mayBeTheCause := halvesDelay && (a.hasQuotas || a.steps[0].needsOperator()) && !a.missedWaiting.HasPlainCause()
 	if a.missedWaiting == nil || mayBeTheCause {
-		return nil
+		return a.lesserCauseNotes()
 	}
 	mean := a.Record.Pair("mean")
 	if !ranking.LacksRealCause(a.missedWaiting, mean.Recorded, mean.Predicted) {
-		return nil
+		return a.lesserCauseNotes()
 	}
 	cause := ranking.RealCause(a.missedWaiting, mean.Recorded, mean.Predicted)
 	if a.isWhatIf {
 		cause += record.AsToday
 	}
 	return notice.List{notice.Doubt(realCause, "%s", cause)}
+}
+
+const dailyRule notice.Code = "daily-rule"
+
+// lesserCauseNotes serves a log whose waits the trials have. A burst leads if no setting helps, and a daily rule follows one that does.
+func (a *Answer) lesserCauseNotes() notice.List {
+	switch {
+	case a.Verdict == Nothing && a.burst != nil:
+		return notice.List{notice.Doubt(realCause, "%s", ranking.BurstRemedy(a.burst))}
+	case a.Verdict == Change && a.Record.Waiting().IsHeldByDailyRule():
+		return notice.List{notice.Doubt(dailyRule, "also %s", ranking.OtherCause(a.Record.Waiting()))}
+	}
+	return nil
 }
 
 // LeadsWithRealCause reports whether the headline is about real waiting that the search cannot simulate.

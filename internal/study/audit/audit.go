@@ -29,6 +29,8 @@ type Job struct {
 	Submit, Start, End float64
 	Requested          float64 // running time
 	GPUs               int64
+	Pods               int32
+	Priority           int32
 	User, Queue        string
 	Account            string // or team; "" if the log has none that may have a limit
 	Quota              int64  // of its queue in the simulation, or 0
@@ -115,9 +117,13 @@ func divide(log Log) (*Audit, *sweep) {
 	}
 
 	// 1. A pass without limits shows which groups were held at their peak. If some were, a second pass has those limits.
+	// The same goes for jobs that the order of starts shows as held.
 	s := newSweep(log)
 	s.run()
 	if s.adoptLimits() {
+		s.run()
+	}
+	if s.adoptHolds() {
 		s.run()
 	}
 	var seen, all Causes

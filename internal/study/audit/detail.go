@@ -256,13 +256,14 @@ func (a *Audit) describeHeld(s *sweep) *metrics.HeldJobs {
 	}
 	if !held.Fragmented {
 		held.User, held.InChains = s.mostHeldUser()
+		held.Passed = len(lists.Filter(s.jobs, func(j job) bool { return j.heldUntil > 0 }))
 	}
 	return held
 }
 
-// fragmentation reports whether small jobs, which must be half of the log, seem to have kept others from the free GPUs of their
-// nodes. They had those to themselves if nearly all held time was while such nodes just filled the cluster. They were spread if it
-// was that of jobs which need whole nodes, since a hold or a limit would reach the small jobs too.
+// fragmentation reports whether small jobs seem to have kept others from the free GPUs of their
+// nodes. They had those to themselves if nearly all held time was while such nodes just filled the cluster. They were spread if they
+// are half of the log, and it was that of jobs which need whole nodes, since a hold or a limit would reach the small jobs too.
 func (s *sweep) fragmentation() (isFragmented, isExclusive bool) {
 	const nearlyAll = 0.8
 	var held, forWholeNodes, forOwnNode, ofSmallJobs float64
@@ -276,12 +277,10 @@ func (s *sweep) fragmentation() (isFragmented, isExclusive bool) {
 			ofSmallJobs += j.waited.Held
 		}
 	}
-	if 2*small < len(s.jobs) {
-		return false, false
-	}
 
 	isExclusive = forOwnNode > nearlyAll*held && 5*ofSmallJobs > held
-	return isExclusive || forWholeNodes > nearlyAll*held, isExclusive
+	isSpread := 2*small >= len(s.jobs) && forWholeNodes > nearlyAll*held
+	return isExclusive || isSpread, isExclusive
 }
 
 // mostHeldUser returns the one with over a third of the held time, or "". A user who has that much of the jobs is no clue,

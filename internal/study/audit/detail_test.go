@@ -294,3 +294,17 @@ func TestACeilingFromTheFirstDayIsAClusterThatGrew(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestAFewSmallJobsCanHaveHadNodesToThemselves(t *testing.T) {
+	log := days(func(_ int, at float64) []Job {
+		jobs := slices.Repeat([]Job{jobOf("", 1, at, at, at+2)}, 5)
+		for hours := 4.0; hours < 14; hours++ {
+			jobs = append(jobs, jobOf("", 10, at+hours, at+hours, at+hours+1))
+		}
+		return append(jobs, jobOf("", 1, at, at+2, at+3))
+	})
+	log.PerNode = 2000
+	if held := Of(log).Detail.Held; !held.Exclusive {
+		t.Errorf("%+v", held)
+	}
+}

@@ -19,6 +19,8 @@ type job struct {
 	groups []*group
 	model  *model // nil if it accepts several
 
+	heldUntil float64 // a later job of its shape started then; see adoptHolds
+
 	hasRoom       bool // it is not blocked in the current stretch
 	waited        Causes
 	heldFor       float64  // seconds on end
@@ -148,7 +150,7 @@ func (s *sweep) edge(period int) float64 {
 // run gives a cause to all waiting from seenFrom to the last submission.
 func (s *sweep) run() {
 	for i := range s.jobs {
-		s.jobs[i] = job{Job: s.jobs[i].Job, groups: s.jobs[i].groups, model: s.jobs[i].model}
+		s.jobs[i] = job{Job: s.jobs[i].Job, groups: s.jobs[i].groups, model: s.jobs[i].model, heldUntil: s.jobs[i].heldUntil}
 	}
 	s.byPeriod, s.lostWork = [numPeriods]Causes{}, 0
 	now, period, outages := s.first, 0, s.outages
@@ -221,6 +223,7 @@ func (s *sweep) explain(from, to float64, period int, outages []Outage) {
 		}
 		nodesFrom := outageFrom
 		switch {
+		case from < j.heldUntil:
 		case !j.hasRoom:
 			nodesFrom = from
 		case nextBlocked <= j.Start:

@@ -284,3 +284,12 @@ func TestOtherWaitingMakesTheSizeAfterARemedyALowerBound(t *testing.T) {
 		}
 	}
 }
+
+func TestACauseThatDwarfsNodesComesBeforeTheOptions(t *testing.T) {
+	for nodes, want := range map[float64]bool{0.2: false, 0.3: true} {
+		p := &Plan{Summary: audit.Summary{Waiting: &audit.Causes{Nodes: nodes, Held: 0.45, Unclear: 0.55 - nodes}}}
+		if p.hasNoMainCause() != want {
+			t.Errorf("with a share of %v for nodes: %v", nodes, !want)
+		}
+	}
+}

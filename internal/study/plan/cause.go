@@ -58,7 +58,9 @@ func (p *Plan) beforeBuying() string {
 
 // hasNoMainCause reports whether BeforeBuying only names the largest of several causes.
 func (p *Plan) hasNoMainCause() bool {
-	return p.recordedWaiting().Remedy() == "" && !p.LeadsWithKubeScheduler()
+	waiting := p.recordedWaiting()
+	dwarfsNodes := waiting != nil && waiting.DwarfsNodes()
+	return waiting.Remedy() == "" && !dwarfsNodes && !p.LeadsWithKubeScheduler()
 }
 
 // recordedWaiting is Recorded with the p95 wait of the simulation.

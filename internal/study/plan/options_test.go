@@ -73,14 +73,19 @@ func TestOptionsNameTheSizeThatMayMeetTheTarget(t *testing.T) {
 	}
 	today := Option{Nodes: 4, Wait: audit.Range{Low: 9000, Expected: 9000, High: 9000}}
 	for expected, want := range map[float64]string{
-		3000: "; the target may take 50% more, but no size is sure to meet it, so buy in stages. Nodes are the lever: ",
+		3000: "; that may meet the target, but no size is sure to, so buy in stages. Nodes are the lever: ",
 		3900: "; even 50% more may miss the target. Nodes help, but that target is unlikely: ",
 	} {
 		larger := Option{Nodes: 6, Wait: audit.Range{Low: 600, Expected: expected, High: 4000}}
 		p := &Plan{Kind: Options, Metric: target.Metric, Nodes: Nodes{Today: 4}, Sizes: []Option{today, larger}, Options: []Option{larger},
-			steps: &steps{targets: []size.Target{target}}}
+			Summary: audit.Summary{Waiting: &audit.Causes{Nodes: 1}}, steps: &steps{targets: []size.Target{target}}}
 		if got := p.optionsDecision() + " " + p.leverOpening(); !strings.HasSuffix(got, want) {
 			t.Error(got)
+		}
+
+		p.Waiting = &audit.Causes{Nodes: 0.2, Held: 0.8}
+		if got := p.optionsDecision(); strings.Contains(got, "buy") {
+			t.Errorf("for jobs that had room: %s", got)
 		}
 	}
 }

@@ -85,18 +85,21 @@ func (p *Plan) optionsDecision() string {
 		more += ", namely " + o.Owned.Purchase()
 	}
 	sentence := fmt.Sprintf("With %s, the %s of %s would be %s", more, wait, today, o.Wait)
-	return sentence + p.chanceOfTarget() + "."
+	return sentence + p.chanceOfTarget(o) + "."
 }
 
-// chanceOfTarget continues the sentence on an option, if the user has given a target that none is sure to meet.
-func (p *Plan) chanceOfTarget() string {
-	if p.DefaultTarget {
+// chanceOfTarget continues the sentence on the featured option, if the user has given a target that none is sure to meet.
+func (p *Plan) chanceOfTarget(featured Option) string {
+	o := p.expectedToMeet()
+	switch {
+	case p.DefaultTarget:
 		return ""
+	case o == nil || !p.Recorded().IsMostlyForNodes():
+		return "; even " + p.increase(p.largestOption()) + " more may miss the target"
+	case o.Nodes > featured.Nodes:
+		return "; the target may take " + p.increase(*o) + " more, and no size is sure to meet it, so buy in stages"
 	}
-	if o := p.expectedToMeet(); o != nil {
-		return "; the target may take " + p.increase(*o) + " more, but no size is sure to meet it, so buy in stages"
-	}
-	return "; even " + p.increase(p.largestOption()) + " more may miss the target"
+	return "; that may meet the target, but no size is sure to, so buy in stages"
 }
 
 // expectedToMeet returns the smallest option whose expected wait meets the only target, or nil.

@@ -89,7 +89,7 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 		}
 		log.Jobs = append(log.Jobs, audit.Job{
 			ID: j.ID, Submit: seconds(t.start - t.wait), Start: seconds(t.start), End: seconds(t.start + t.run),
-			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(), Model: OnlyModel(&j),
+			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(), Pods: j.Pods(), Priority: j.Priority, Model: OnlyModel(&j),
 			User: workload.UserOf(&j), Queue: queue, Account: account, Quota: quotas[j.Queue], Unmeasured: !isMeasured})
 	}
 	for _, o := range outages {

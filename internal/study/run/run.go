@@ -58,7 +58,13 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 // little of it, the log itself must say why jobs waited, and the note that it returns has that.
 func explainMissedWait(s *scenario.Scenario, d *report.Document) (notes notice.List) {
 	steps := ranking.StepsIn(d.Finding)
-	if steps == nil || len(d.Backtest) == 0 {
+	if steps == nil {
+		return nil
+	}
+	first := steps.All[0]
+	facts := first.Runs[0].Setup.Step
+	if len(d.Backtest) == 0 { // the site may have stated its mean wait
+		facts.MissedWaitSeconds = record.ReferenceOf(s).MeanWait()
 		return nil
 	}
 	recorded := d.Backtest[len(d.Backtest)-1].Recorded
@@ -66,8 +72,6 @@ func explainMissedWait(s *scenario.Scenario, d *report.Document) (notes notice.L
 		return nil
 	}
 
-	first := steps.All[0]
-	facts := first.Runs[0].Setup.Step
 	facts.MissedWaitSeconds = *recorded.Mean
 	facts.RecordedWaiting, notes = record.MissedWaiting(s, record.Pair{Recorded: *recorded.Mean, Predicted: first.Amount(record.MetricOf("mean"))}, record.WaitsOf(first.Runs[0]).P95())
 	if w := facts.RecordedWaiting; w != nil && w.ProtectingLimit() != nil {

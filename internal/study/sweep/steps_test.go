@@ -410,3 +410,22 @@ func TestASweepSaysThatEverySizeHasTodaysBacklog(t *testing.T) {
   workload: {trace: log.csv, completeFrom: 10h, logged: {}}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=8,10"), "Every size begins with today's backlog.")
 }
+
+// On day 10, thirty jobs of user a each need the whole cluster for a quarter of an hour.
+func TestASweepOfSizesLeadsWithABurst(t *testing.T) {
+	t.Chdir(t.TempDir())
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
+	for day := range 20 {
+		for job := 0; day == 10 && job < 30; job++ {
+			log += fmt.Sprintf("%d,0.25,16,%d,a\n", 24*day, 900*job)
+		}
+		log += fmt.Sprintf("%d,1,16,0,b\n", 24*day+12)
+	}
+	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
+  workload: {trace: log.csv}}`
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,4"), "Do not buy nodes for one burst: 30 jobs of user a had 100% of the real waiting")
+}
