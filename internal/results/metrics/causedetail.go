@@ -209,7 +209,7 @@ func (h *HeldJobs) remedy() string {
 	case h.InChains:
 		return "see if dependencies or a limit make the jobs of user " + h.User + " run in turn"
 	case h.User != "":
-		return "look up why the jobs of user " + h.User + " waited while GPUs were free"
+		return "look up why jobs waited while GPUs were free, first those of user " + h.User
 	case h.Passed > 0:
 		return "look for dependencies or holds, as identical later jobs passed " + text.Count(h.Passed, "job")
 	}

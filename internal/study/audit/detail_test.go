@@ -53,7 +53,7 @@ func TestTheRemedyNamesWhereTheLogShowsItsCause(t *testing.T) {
 		"see if dependencies or a limit make the jobs of user a run in turn": days(func(_ int, at float64) []Job {
 			return []Job{jobOf("a", 1, at, at, at+2), jobOf("a", 1, at, at+2, at+3), jobOf("a", 5, at+4, at+4, at+5), jobOf("a", 5, at+4, at+4, at+5), jobOf("b", 1, at, at, at+1)}
 		}),
-		"look up why the jobs of user a waited while GPUs were free": days(func(_ int, at float64) []Job {
+		"look up why jobs waited while GPUs were free, first those of user a": days(func(_ int, at float64) []Job {
 			return []Job{jobOf("a", 1, at, at+2, at+3), jobOf("b", 10, at+4, at+4, at+5)}
 		}),
 

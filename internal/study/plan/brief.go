@@ -18,7 +18,7 @@ func (p *Plan) brief() *answer.Brief {
 		Table: p.Table(), TableLeads: true, Instructions: p.MoreHistory}
 
 	// Nobody must read any other purchase without the doubts about it.
-	namesItsDoubt := p.Burst != nil && p.FirstStage != nil
+	namesItsDoubt := p.Burst != nil && p.Kind == Buy || p.Shift != nil
 	brief.KeepsLeadShort = p.leadsWithSizes() || p.hasOnlyOptions() || p.Obstacle == UnknownLimits || namesItsDoubt
 	if p.BeforeBuying != "" {
 		brief.Headline, brief.KeepsLeadShort = []string{p.BeforeBuying, p.Decision}, true
@@ -66,7 +66,7 @@ func (p *Plan) brief() *answer.Brief {
 	for row := len(p.Offers) - 1; p.Mix == nil && row >= 2 && row < len(brief.Table.Rows); row-- {        // the dearest offers
 		brief.SpareRows = append(brief.SpareRows, row)
 	}
-	if p.AfterRemedy == nil && p.Burst == nil { // otherwise the size that it adds to is not the advised one
+	if p.AfterRemedy == nil && p.Burst == nil && p.Shift == nil { // otherwise the size that it adds to is not the advised one
 		brief.Legend = p.HeadroomFigure()
 	}
 	if len(p.Sizes) > 0 && slices.ContainsFunc(p.Sizes, func(o Option) bool { return clearGain*o.Wait.Low > p.Sizes[0].Wait.Expected }) {

@@ -293,3 +293,20 @@ func TestACauseThatDwarfsNodesComesBeforeTheOptions(t *testing.T) {
 		}
 	}
 }
+
+// Each day, 44 jobs of one GPU come to 40 nodes, and four wait for ten minutes as if each had a node to itself.
+func TestAPlanOffersNoFewerNodesThanUnsharedOnesNeed(t *testing.T) {
+	log := "submit_hours,duration_seconds,gpus,recorded_wait_seconds\n"
+	for day := range 20 {
+		log += strings.Repeat(fmt.Sprintf("%d,600,1,0\n", 24*day), 40) + strings.Repeat(fmt.Sprintf("%d,86000,1,600\n", 24*day), 4)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p := planUnder(t, "backfill", "cluster: {synthetic: {hosts: 40, gpus: 2}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
+	if p.Kind != Keep || *p.Nodes.AsIs != 40 {
+		t.Error(briefOf(t, p))
+	}
+}

@@ -137,7 +137,7 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 	// 2. The log may show more waiting for other causes than the simulation has. That rules out a larger size.
 	rest := p.Record.Pair("p95")
 	rest.Recorded = rest.Predicted
-	if detail := p.Recorded().Detail; detail != nil {
+	if detail := p.Recorded().Detail; detail != nil && !p.recordedWaiting().InOrder { // strict order also explains the jobs with room
 		rest.Recorded = detail.RestP95Seconds
 	}
 

@@ -396,6 +396,9 @@ func (s *steps) countNodes(p *Plan) {
 		if found.Fewest == 0 && !rentsAll {
 			return nil
 		}
+		if found.result.Record.CannotScaleCause() { // fewer nodes would add to a wait that no run has
+			return new(max(found.Fewest, p.Nodes.Today))
+		}
 		return &found.Fewest
 	}
 	p.Nodes.AsIs, p.Nodes.WithChanges = fewest(s.asIs), fewest(cmp.Or(s.withChanges, s.asIs))

@@ -41,7 +41,7 @@ func LeverNote(ctx context.Context, s *scenario.Scenario, label string) (notice.
 // RealWaitNote corrects the p95 wait in seconds that a policy of a small log has on more nodes, if the log refutes it. Otherwise it is nil.
 // It opens with any other cause of the real waiting, unless the answer has named that. A burst is such a cause.
 func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes int, p95 float64, isCauseNamed bool) (notice.List, error) {
-	if s.Config.NumJobs() > quickJobs || !record.CanAudit(s) {
+	if s.Config.NumJobs() > resizedJobs || !record.CanAudit(s) {
 		return nil, nil
 	}
 	own, err := only(s, label)
@@ -72,11 +72,6 @@ func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes
 func realWaitClauses(s *scenario.Scenario, nodes int, wait *metrics.RealWait, isCauseNamed bool) []string {
 	onMoreNodes := fmt.Sprintf("on %d nodes", nodes)
 	outcome := onMoreNodes + ", " + ranking.RealWait(wait)
-	lever := outcome
-	if s.Today().IsKnown() { // otherwise it shares its lines with the headline of another scheduler
-		lever = ranking.RealLever(onMoreNodes, wait)
-	}
-
 	switch waiting := &wait.Waiting; {
 	case isCauseNamed:
 		return []string{outcome}
@@ -85,9 +80,11 @@ func realWaitClauses(s *scenario.Scenario, nodes int, wait *metrics.RealWait, is
 	case waiting.Remedy() != "", waiting.IsUnclear() && waiting.DwarfsNodes():
 		return []string{ranking.BeforeYou("buy", waiting), outcome}
 	case waiting.IsUnclear() && waiting.RivalsNodes():
-		return []string{lever, ranking.BeforeYou("buy", waiting)}
+		return []string{"before you buy, " + waiting.BriefRemedy() + "; " + outcome, waiting.OtherRemedy()}
+	case !s.Today().IsKnown(): // it shares its lines with the headline of another scheduler
+		return []string{outcome}
 	}
-	return []string{lever}
+	return []string{ranking.RealLever(onMoreNodes, wait)}
 }
 
 // isClearChange reports whether some steps propose a change that needs no further run, and is worth its risk.

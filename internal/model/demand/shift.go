@@ -1,0 +1,65 @@
+package demand
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/stats"
+)
+
+const week = int64(7 * 24 * time.Hour)
+
+// A Shift is a lasting change of demand before the end of a log. Its rates are the GPUs that the submitted work would keep busy,
+// in the unit of Job.GPUs.
+type Shift struct {
+	Before, After float64
+	From, Length  int64 // ns; the period of After ends with the last submission
+}
+
+// Falls reports whether After is the lower rate.
+func (s *Shift) Falls() bool { return s.After < s.Before }
+
+// ShiftOf returns the clearest shift between the last weeks of a log and two or more earlier ones, or nil. Those last weeks
+// are a quarter of the log at least, since shorter periods often differ by chance.
+func ShiftOf(jobs []Job) *Shift {
+	var a Arrivals
+	for _, j := range jobs {
+		a.Add(j.Submit)
+	}
+
+	// 1. Take the rate of each week, the last one first. The first may lack a day.
+	rates := make([]float64, max(0, (a.Last-a.First+week/7)/week))
+	for _, j := range jobs {
+		if back := (a.Last - j.Submit) / week; back < int64(len(rates)) {
+			rates[back] += float64(float64(j.GPUs) * float64(j.Duration) / float64(week)) // never fused
+		}
+	}
+
+	// 2. Of two divisions with the same difference, the more even one is less likely to be chance.
+	var clearest *Shift
+	var highest float64
+	for weeks := max(1, (len(rates)+3)/4); weeks <= len(rates)-2; weeks++ {
+		late, early := rates[:weeks], rates[weeks:]
+		s := &Shift{Before: stats.Mean(early), After: stats.Mean(late), From: a.Last - int64(weeks)*week, Length: int64(weeks) * week}
+		score := math.Abs(s.After-s.Before) * math.Sqrt(float64(len(late)*len(early)))
+		if score > highest && differsThroughout(late, early) {
+			clearest, highest = s, score
+		}
+	}
+	return clearest
+}
+
+// differsThroughout reports whether the mean rates differ by half, or threefold if there is one late week. Each late week must
+// also be a quarter beyond the median of the early ones, so that no single week decides.
+func differsThroughout(late, early []float64) bool {
+	factor, before, after := 1.5, stats.Mean(early), stats.Mean(late)
+	if len(late) == 1 {
+		factor = 3
+	}
+
+	usual := slices.Sorted(slices.Values(early))
+	rises := after > factor*before && slices.Min(late) > 1.25*usual[len(usual)/2]
+	falls := factor*after < before && 1.25*slices.Max(late) < usual[(len(usual)-1)/2]
+	return rises || falls
+}

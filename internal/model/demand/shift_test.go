@@ -1,0 +1,32 @@
+package demand
+
+import "testing"
+
+func TestAShiftLastsForAQuarterOfTheLog(t *testing.T) {
+	for name, c := range map[string]struct {
+		weekly []int64
+		want   Shift
+	}{
+		"a project ends":       {[]int64{100, 100, 100, 40, 40, 40, 40, 40}, Shift{Before: 100, After: 40, Length: 5 * week}},
+		"a team joins":         {[]int64{40, 40, 40, 40, 90, 110}, Shift{Before: 40, After: 100, Length: 2 * week}},
+		"one very quiet week":  {[]int64{100, 100, 10}, Shift{Before: 100, After: 10, Length: week}},
+		"one quiet week":       {[]int64{100, 100, 50}, Shift{}},
+		"one early peak":       {[]int64{50, 400, 50, 50, 50, 50}, Shift{}},
+		"one late peak":        {[]int64{50, 50, 50, 50, 50, 50, 50, 400}, Shift{}},
+		"a small change":       {[]int64{100, 100, 70, 70}, Shift{}},
+		"too few weeks to say": {[]int64{100, 10}, Shift{}},
+	} {
+		var jobs []Job
+		for day := range 7 * int64(len(c.weekly)) {
+			jobs = append(jobs, Job{Submit: day * week / 7, Duration: week / 7, GPUs: 7 * c.weekly[day/7]})
+		}
+
+		var got Shift
+		if s := ShiftOf(jobs); s != nil {
+			got = Shift{Before: s.Before / 7, After: s.After / 7, Length: s.Length}
+		}
+		if got != c.want {
+			t.Errorf("%s: got %+v", name, got)
+		}
+	}
+}

@@ -1,0 +1,67 @@
+package record
+
+import (
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// Shift is a lasting change of demand before the end of a log.
+type Shift struct {
+	BeforeGPUs float64 `json:"gpus_before"` // that the submitted work would keep busy
+	AfterGPUs  float64 `json:"gpus_after"`
+	From       float64 `json:"from_seconds"`
+	To         float64 `json:"to_seconds"` // the last submission
+}
+
+// Falls reports whether the later demand is the lower one.
+func (s Shift) Falls() bool { return s.AfterGPUs < s.BeforeGPUs }
+
+// Words follow "rose" or "fell".
+func (s Shift) Words() string {
+	return fmt.Sprintf("from %s GPUs to %s in the last %s", text.Number(s.BeforeGPUs, 0), text.Number(s.AfterGPUs, 0), tableprint.Rounded(s.To-s.From))
+}
+
+// ShiftOf returns nil unless a scenario has a log with a shift.
+func ShiftOf(s *scenario.Scenario) *Shift {
+	if s.TraceFormat == "" {
+		return nil
+	}
+	ending := lists.Filter(scenario.MeasuredJobs(s.Config), func(j demand.Job) bool { return j.Duration < workloads.MaxTime })
+	shift := demand.ShiftOf(ending)
+	if shift == nil || shift.Falls() && startsGoOn(s) {
+		return nil
+	}
+	return &Shift{shift.Before / topology.Milli, shift.After / topology.Milli, float64(shift.From) / 1e9, float64(shift.From+shift.Length) / 1e9}
+}
+
+// FallNotes keeps the reader of an answer on more nodes from buying for a demand that has gone.
+func FallNotes(s *scenario.Scenario) notice.List {
+	shift := ShiftOf(s)
+	if shift == nil || !shift.Falls() {
+		return nil
+	}
+	return notice.List{notice.Doubt("demand-fell", "Buy only if the demand returns: it fell %s.", shift.Words())}
+}
+
+// startsGoOn reports whether the log has starts, and those do not fall. An export of an overloaded cluster has few late
+// submissions too, because those were still pending and have no run time.
+func startsGoOn(s *scenario.Scenario) bool {
+	var byStart []demand.Job
+	for i := range s.Config.NumJobs() {
+		job := s.Config.Job(i)
+		if start, hasStarted := Start(&job); hasStarted && job.Duration < workloads.MaxTime {
+			job.Submit = start
+			byStart = append(byStart, demand.JobOf(&job))
+		}
+	}
+	shift := demand.ShiftOf(byStart)
+	return byStart != nil && (shift == nil || !shift.Falls())
+}
