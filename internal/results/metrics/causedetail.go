@@ -96,7 +96,8 @@ type Ceiling struct {
 	FirstDate string  `json:"first_date,omitempty"` // if the log has dates
 	LastDate  string  `json:"last_date,omitempty"`
 
-	IsTemporary bool `json:"temporary,omitempty"` // the cluster was full on another day
+	IsTemporary    bool `json:"temporary,omitempty"` // the cluster was full on another day
+	EndsWithGrowth bool `json:"growth,omitempty"`    // the use was higher only after those days, for an eighth of the log or more
 }
 
 // A DailyStart is one hour of the day in which jobs started that had waited while GPUs were free.
@@ -194,7 +195,7 @@ func (h *HeldJobs) remedy() string {
 	switch c := h.Ceiling; {
 	case c != nil && !c.IsTemporary:
 		return "look for drained, reserved or missing nodes, as jobs waited and at most " + text.Number(c.GPUs, 0) + " GPUs ran " + c.period()
-	case c != nil && c.FirstDay <= 2:
+	case c != nil && c.EndsWithGrowth:
 		until := cmp.Or(c.LastDate, fmt.Sprintf("day %d", c.LastDay))
 		return "go by the days after " + until + ", as only " + text.Number(c.GPUs, 0) + " GPUs seem to have been in service until then"
 	case c != nil:

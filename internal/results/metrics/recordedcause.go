@@ -59,10 +59,10 @@ func (w *RecordedWaiting) RivalsNodes() bool { return w.CauseShare > min(w.Nodes
 // DwarfsNodes reports whether OtherCause has over twice their share.
 func (w *RecordedWaiting) DwarfsNodes() bool { return w.CauseShare > 2*w.NodesShare }
 
-// IsHeldByDailyRule reports whether the log has a DailyStart, and other causes outweigh nodes. That suffices, as a rule costs
+// IsHeldByDailyRule reports whether the log has a DailyStart, and other causes outweigh nodes and quotas. That suffices, as a rule costs
 // nothing to change. w may be nil.
 func (w *RecordedWaiting) IsHeldByDailyRule() bool {
-	return w != nil && w.Detail.HasDailyStart() && w.OtherShare > w.NodesShare
+	return w != nil && w.Detail.HasDailyStart() && w.OtherShare > w.NodesShare+w.QuotaShare
 }
 
 // CauseWords follow "waiting", for the part that has CauseShare.

@@ -10,3 +10,12 @@ func TestASmallCauseRivalsOnlyASmallerShareOfNodes(t *testing.T) {
 		}
 	}
 }
+
+func TestADailyRuleDoesNotLeadOverStatedQuotas(t *testing.T) {
+	for atQuotas, want := range map[float64]bool{0: true, 0.5: false} {
+		w := &RecordedWaiting{NodesShare: 0.2, QuotaShare: atQuotas, OtherShare: 0.25, Detail: &CauseDetail{Held: &HeldJobs{Daily: &DailyStart{}}}}
+		if w.IsHeldByDailyRule() != want {
+			t.Errorf("with a share of %v at quotas: %v", atQuotas, !want)
+		}
+	}
+}

@@ -35,7 +35,7 @@ func (s *Steps) concern() concern {
 	switch {
 	case LacksRealCause(s.facts().RecordedWaiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds")) && !mayBeTheCause:
 		return missedWaits
-	case s.mayLackQuotas():
+	case s.mayLackQuotas() && !halvesDelay:
 		return missedWaits
 	case s.facts().HardlyWaited && s.Proposed().isNegligible(s.Proposed().amount(metrics.WorkDelay)): // otherwise the log is of a larger cluster
 		return noRealWaits
@@ -43,7 +43,7 @@ func (s *Steps) concern() concern {
 		return unknownTimeLimits
 	case s.facts().WithExactLimits != "":
 		return changeNeedsTimeLimits
-	case s.facts().Burst != nil && s.verdict() != clearChange:
+	case s.facts().Burst != nil && s.verdict() != clearChange && !s.isOverloaded():
 		return oneBurst
 	case s.lacksGPUs(), s.reallyLacksGPUs(), s.isReallyOverloaded():
 		return tooFewGPUs
@@ -57,8 +57,10 @@ func (s *Steps) concern() concern {
 
 // mayLackQuotas reports whether one pool gives under half of a mean wait that the site has stated, while the log has several queues.
 func (s *Steps) mayLackQuotas() bool {
+	const tenMinutes = 600
 	facts := s.facts()
-	return facts.PoolsQueues && facts.RecordedWaiting == nil && !s.IsConditional() && 2*s.All[0].amount("wait.mean_seconds") < facts.MissedWaitSeconds
+	isFarTooShort := facts.MissedWaitSeconds > max(tenMinutes, 2*s.All[0].amount("wait.mean_seconds"))
+	return facts.PoolsQueues && facts.RecordedWaiting == nil && !s.IsConditional() && isFarTooShort
 }
 
 // costsLittleWork reports whether the proposed row takes a quarter off the job delay, and has about the same work delay. advise takes such a row.

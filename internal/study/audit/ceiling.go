@@ -42,8 +42,11 @@ func (a *Audit) ceiling(s *sweep) *metrics.Ceiling {
 	if smaller, _ := divide(Log{Jobs: jobs, GPUs: level}); smaller == nil || smaller.Waiting.Nodes < 0.75 {
 		return nil
 	}
+
+	exceedsLevel := func(peak int64) bool { return peak > level }
+	grew := 8*slices.IndexFunc(s.peaks[:], exceedsLevel) <= 7*numPeriods && !slices.ContainsFunc(s.peaks[:first], exceedsLevel)
 	return &metrics.Ceiling{GPUs: float64(level) / topology.Milli, FirstDay: dayOf(begin - s.first), LastDay: dayOf(end - s.first - 1),
-		FirstDate: a.dateOf(begin), LastDate: a.dateOf(end - 1), IsTemporary: a.Peak >= s.full}
+		FirstDate: a.dateOf(begin), LastDate: a.dateOf(end - 1), IsTemporary: a.Peak >= s.full, EndsWithGrowth: a.Peak >= s.full && grew}
 }
 
 // ceilingOfWholeLog finds that a twentieth of the GPUs never ran, although jobs that fit them waited for nodes. The log is then of a

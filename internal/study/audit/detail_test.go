@@ -284,14 +284,16 @@ func TestHeldJobsShowHowSmallOnesUsedTheNodes(t *testing.T) {
 }
 
 func TestACeilingFromTheFirstDayIsAClusterThatGrew(t *testing.T) {
-	a := Of(days(func(day int, at float64) []Job {
-		if day < 6 {
-			return []Job{jobOf("", 6, at+6, at+6, at+8), jobOf("", 2, at+6, at+8, at+9)}
+	for firstDay, want := range []string{"go by the days after day 6, as only 6 GPUs seem to have been in service until then", "look for drained"} {
+		a := Of(days(func(day int, at float64) []Job {
+			if day >= firstDay && day < 6 {
+				return []Job{jobOf("", 6, at+6, at+6, at+8), jobOf("", 2, at+6, at+8, at+9)}
+			}
+			return []Job{jobOf("", 10, at, at, at+2)}
+		}))
+		if got := a.Recorded().OtherRemedy(); !strings.HasPrefix(got, want) {
+			t.Error(got)
 		}
-		return []Job{jobOf("", 10, at, at, at+2)}
-	}))
-	if got := a.Recorded().OtherRemedy(); got != "go by the days after day 6, as only 6 GPUs seem to have been in service until then" {
-		t.Error(got)
 	}
 }
 

@@ -2,7 +2,9 @@ package plan
 
 import (
 	"context"
+	"fmt"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -16,12 +18,20 @@ type Shift struct {
 	// Nodes are the fewest, from today's on, with which the simulated waits of the later jobs meet the targets. It is nil
 	// if that is unknown.
 	Nodes *int `json:"nodes,omitempty"`
+
+	isOfWhatIf bool
 }
 
 // findShift gives a plan its Shift, unless a burst already decides the purchase.
 func (s *steps) findShift(ctx context.Context, p *Plan) error {
+	if p.Burst != nil || p.Kind == CannotTell {
+		return nil
+	}
+	if record.ChangedDemand(s.file) != nil {
+		return s.findShiftOfWhatIf(p)
+	}
 	shift := record.ShiftOf(s.today)
-	if shift == nil || p.Burst != nil || p.Kind == CannotTell {
+	if shift == nil {
 		return nil
 	}
 	addsNodes := p.hasOnlyOptions() || *p.Nodes.ToBuy > 0
@@ -47,14 +57,26 @@ func (s *steps) findShift(ctx context.Context, p *Plan) error {
 	return nil
 }
 
+// findShiftOfWhatIf looks at the log itself, because the jobs that a what-if adds are spread over both levels.
+func (s *steps) findShiftOfWhatIf(p *Plan) error {
+	logged, _, err := record.AsLogged(s.site)
+	if err != nil {
+		return err
+	}
+	if shift := record.ShiftOf(logged); shift != nil {
+		p.Shift = &Shift{Shift: *shift, isOfWhatIf: true}
+	}
+	return nil
+}
+
 // dependsOn reports whether the later demand takes clearly other nodes than the decision has. A fall that no run has sized may do so.
 func (p *Plan) dependsOn(s *Shift) bool {
 	falls := s.Falls()
 	switch {
 	case s.Nodes == nil:
-		return falls
+		return s.LeavesRoom()
 	case p.hasOnlyOptions() && falls:
-		return *s.Nodes == p.Nodes.Today
+		return *s.Nodes < p.Featured().Nodes
 	case p.hasOnlyOptions():
 		return !p.DefaultTarget && *s.Nodes > p.Featured().Nodes
 	case falls: // the purchase also allows for the record, so a small difference is not the fall's
@@ -63,24 +85,45 @@ func (p *Plan) dependsOn(s *Shift) bool {
 	return *s.Nodes > p.Nodes.Today+*p.Nodes.ToBuy
 }
 
-// withShift puts what the later demand takes before a decision for the whole log.
-func (p *Plan) withShift(decision string) string {
-	s := p.Shift
-	if s == nil {
-		return decision
+// shiftNotes says what the later demand takes. It is a note too, since other sentences can displace the decision.
+func (s *steps) shiftNotes(p *Plan) notice.List {
+	shift := p.Shift
+	if shift == nil {
+		return nil
 	}
-	inAll := " in all"
+	code, change := notice.Code("demand-rose"), "rose "+shift.Words()
+	if shift.Falls() {
+		code, change = record.DemandFell, "fell "+shift.Words()
+	}
+	target, inAll := "the target", " in all"
+	if p.DefaultTarget {
+		target = s.target(p)
+	}
 	if p.MakesChanges() {
-		inAll += " with " + p.ChangeName()
+		inAll += ", if you " + actionOf(p.Changes)
 	}
-	change, ifItReturns := s.Words(), " If it does, "+asClause(decision)
+
+	var sentence string
 	switch {
-	case !s.Falls():
-		return "Demand rose " + change + ", and at that level the target takes at least " + text.Count(*s.Nodes, "node") + inAll + ". For the whole log, " + asClause(decision)
-	case s.Nodes == nil:
-		return "Buy only if the demand returns: it fell " + change + "." + ifItReturns
-	case *s.Nodes == p.Nodes.Today && !p.MakesChanges():
-		return "Buy nothing unless the demand returns: it fell " + change + ", and today's nodes meet the target at that level." + ifItReturns
+	case shift.isOfWhatIf:
+		from := fmt.Sprintf("%.0fh", shift.From/3600)
+		sentence = "First cut the log with --set workload.trace.window.from=" + from + ": its demand " + change + ", and this what-if mixes both levels."
+	case shift.Nodes == nil:
+		sentence = "Buy only if the demand returns: it " + change + "."
+	case !shift.Falls():
+		sentence = "Demand " + change + ", and at that level " + target + " takes at least " + text.Count(*shift.Nodes, "node") + inAll + "."
+	case *shift.Nodes == p.Nodes.Today && !p.MakesChanges():
+		sentence = "Buy nothing unless the demand returns: it " + change + ", and today's nodes meet " + target + " at that level."
+	default:
+		sentence = "Demand " + change + ", and at that level " + target + " takes about " + text.Count(*shift.Nodes, "node") + inAll + "."
 	}
-	return "Demand fell " + change + ", and at that level the target takes about " + text.Count(*s.Nodes, "node") + inAll + ". If it returns, " + asClause(decision)
+	return notice.List{notice.Doubt(code, "%s", sentence)}
+}
+
+// withShift puts the shiftNotes before the decision, which is for the whole log.
+func (s *steps) withShift(p *Plan) string {
+	if p.Shift == nil {
+		return p.Decision
+	}
+	return s.shiftNotes(p)[0].Sentence() + " For the whole log, " + asClause(p.Decision)
 }

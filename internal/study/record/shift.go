@@ -17,12 +17,16 @@ import (
 type Shift struct {
 	BeforeGPUs float64 `json:"gpus_before"` // that the submitted work would keep busy
 	AfterGPUs  float64 `json:"gpus_after"`
+	Load       float64 `json:"load_after"` // AfterGPUs over those of the cluster
 	From       float64 `json:"from_seconds"`
 	To         float64 `json:"to_seconds"` // the last submission
 }
 
 // Falls reports whether the later demand is the lower one.
 func (s Shift) Falls() bool { return s.AfterGPUs < s.BeforeGPUs }
+
+// LeavesRoom reports whether the demand fell to a level that today's cluster may well serve.
+func (s Shift) LeavesRoom() bool { return s.Falls() && s.Load < 0.7 }
 
 // Words follow "rose" or "fell".
 func (s Shift) Words() string {
@@ -39,16 +43,22 @@ func ShiftOf(s *scenario.Scenario) *Shift {
 	if shift == nil || shift.Falls() && startsGoOn(s) {
 		return nil
 	}
-	return &Shift{shift.Before / topology.Milli, shift.After / topology.Milli, float64(shift.From) / 1e9, float64(shift.From+shift.Length) / 1e9}
+
+	gpus := float64(scenario.InService(s.Config).Total()[topology.GPU])
+	return &Shift{BeforeGPUs: shift.Before / topology.Milli, AfterGPUs: shift.After / topology.Milli, Load: shift.After / max(1, gpus),
+		From: float64(shift.From) / 1e9, To: float64(shift.From+shift.Length) / 1e9}
 }
+
+// DemandFell is the code of FallNotes.
+const DemandFell notice.Code = "demand-fell"
 
 // FallNotes keeps the reader of an answer on more nodes from buying for a demand that has gone.
 func FallNotes(s *scenario.Scenario) notice.List {
 	shift := ShiftOf(s)
-	if shift == nil || !shift.Falls() {
+	if shift == nil || !shift.LeavesRoom() {
 		return nil
 	}
-	return notice.List{notice.Doubt("demand-fell", "Buy only if the demand returns: it fell %s.", shift.Words())}
+	return notice.List{notice.Doubt(DemandFell, "Buy only if the demand returns: it fell %s.", shift.Words())}
 }
 
 // startsGoOn reports whether the log has starts, and those do not fall. An export of an overloaded cluster has few late

@@ -59,36 +59,46 @@ func TryHigherLimit(ctx context.Context, s *scenario.Scenario, label string, wai
 	return nil
 }
 
-// FindBurst returns the burst that has most of the waiting of a small log, or nil. It looks for the highest limit of its user
-// that halves the p95 wait of the others. label is today's policy. The error is that of a run.
-func FindBurst(ctx context.Context, s *scenario.Scenario, label string) (*metrics.RecordedBurst, error) {
-	if s.Config.NumJobs() > fewJobs {
-		return nil, nil
+// FindBurst returns the burst that has most of the waiting of a small log, if the other users hardly waited, or a limit for its user
+// halves their p95 wait. Otherwise the cluster lacks nodes without it too, and the result is nil. label is today's policy. The error is that of a run.
+func FindBurst(ctx context.Context, s *scenario.Scenario, label string) (burst *metrics.RecordedBurst, err error) {
+	const halfHour = 1800
+	if s.Config.NumJobs() <= fewJobs {
+		burst = Audit(s).Burst()
 	}
-	burst := Audit(s).Burst()
-	if burst == nil || s.StatesLimits() || burst.OthersP95Seconds < Slack {
+	if burst == nil || burst.OthersP95Seconds <= halfHour {
 		return burst, nil
 	}
+	if !s.StatesLimits() {
+		burst.Limit, err = limitForBurst(ctx, s, label, burst)
+	}
+	if burst.Limit == nil {
+		return nil, err
+	}
+	return burst, nil
+}
 
+// limitForBurst returns the highest limit that halves the p95 wait of the other users, or nil.
+func limitForBurst(ctx context.Context, s *scenario.Scenario, label string, burst *metrics.RecordedBurst) (*metrics.RaisedLimit, error) {
 	clusterGPUs := float64(scenario.InService(s.Config).Total()[topology.GPU]) / topology.Milli
 	today, err := runWithLimit(ctx, s, label, []string{burst.User}, clusterGPUs)
 	if today == nil || MatchOf(Error([]Pair{{burst.OthersP95Seconds, today.OthersP95Seconds}})) == Poor {
-		return burst, err
+		return nil, err
 	}
+
 	for _, share := range []float64{0.5, 0.25} {
 		limited, err := runWithLimit(ctx, s, label, []string{burst.User}, math.Ceil(share*clusterGPUs))
 		if limited == nil {
-			return burst, err
+			return nil, err
 		}
 
 		// The record corrects that wait, but never in favour of the change.
 		limited.OthersP95Seconds += max(0, burst.OthersP95Seconds-today.OthersP95Seconds)
 		if 2*limited.OthersP95Seconds < burst.OthersP95Seconds {
-			burst.Limit = limited
-			break
+			return limited, nil
 		}
 	}
-	return burst, nil
+	return nil, nil
 }
 
 // runWithLimit gives each of some users a queue with a quota, and returns the simulated waits. The others are all but the

@@ -81,7 +81,7 @@ func TestWaitingAtThePeaksOfTeamsIsAMismatch(t *testing.T) {
 
 // On day 10, user a sends 120 jobs that fill the cluster for twelve hours. Six jobs of user b come an hour later, as on every day.
 func TestALimitKeepsABurstFromTheOthers(t *testing.T) {
-	for recordedOfOthers, want := range map[int]float64{11 * 3600: 160, 0: 0} {
+	for recordedOfOthers, want := range map[int]float64{11 * 3600: 160, 0: 0, 3600: -1} {
 		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
 		for day := range 12 {
 			wait := 0
@@ -93,8 +93,10 @@ func TestALimitKeepsABurstFromTheOthers(t *testing.T) {
 		}
 
 		burst, err := FindBurst(t.Context(), onFortyNodes(t, log, ""), "backfill")
-		if err != nil || burst == nil {
-			t.Fatal(burst, err)
+		if isUnexplained := want < 0; err != nil || (burst == nil) != isUnexplained {
+			t.Fatal(recordedOfOthers, burst, err)
+		} else if isUnexplained {
+			continue
 		}
 		if limit := cmp.Or(burst.Limit, &metrics.RaisedLimit{}); limit.GPUs != want || limit.OthersP95Seconds > 60 {
 			t.Errorf("if the others waited %d s: %+v", recordedOfOthers, limit)
