@@ -46,6 +46,8 @@ type RecordedLimit struct {
 	GPUs  float64   `json:"gpus,omitempty"`
 	Jobs  int64     `json:"jobs,omitempty"`
 
+	OfArrays bool `json:"arrays,omitempty"` // a limit of running jobs, at which only the tasks of job arrays waited
+
 	// OthersP95Seconds is the recorded wait without the jobs of the first name. It is nil unless that is a user with most of the waiting at the limit.
 	OthersP95Seconds *float64 `json:"others_p95_seconds,omitempty"`
 
@@ -171,6 +173,9 @@ func (l *RecordedLimit) remedy() string {
 	who := text.Count(len(l.Names), kind)
 	if len(l.Names) == 1 {
 		who = kind + " " + l.Names[0]
+	}
+	if l.OfArrays {
+		return "see if a limit or the job arrays themselves hold " + who + " to " + text.Count(int(l.Jobs), "running job")
 	}
 	if !l.IsQuota() {
 		return "review the limit of " + l.Bound() + " at which " + who + " waited"

@@ -8,6 +8,8 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
+// This file finds the one user or queue that had most of the waiting for nodes.
+
 // Burst returns nil unless one user's submissions of one day waited for nodes, and had over half of all waiting. The log must
 // have six days and other users. a may be nil.
 func (a *Audit) Burst() *metrics.RecordedBurst {
@@ -46,4 +48,24 @@ func (a *Audit) Burst() *metrics.RecordedBurst {
 	}
 	burst.OthersP95Seconds = a.p95(func(j *Job) bool { return j.User != burst.User })
 	return &burst
+}
+
+// SlowQueue returns the queue whose jobs had four fifths of the waiting for nodes that all share, and the p95 wait in seconds of
+// the others. Those must have a third of the jobs and of the work. The name is "" if there is no such queue. a may be nil.
+func (a *Audit) SlowQueue() (name string, othersP95 float64) {
+	if a == nil || a.Waiting.Nodes <= 0.5 || len(a.log.ByModel) > 1 {
+		return "", 0
+	}
+	measured := lists.Filter(a.log.Jobs, func(j Job) bool { return !j.Unmeasured })
+	waited := func(j Job) float64 { return j.Start - j.Submit }
+	work := func(j Job) float64 { return float64(j.GPUs) * (j.End - j.Start) }
+	allWaited, allWork := lists.Sum(lists.Map(measured, waited)), lists.Sum(lists.Map(measured, work))
+
+	for _, own := range lists.GroupBy(measured, func(j Job) string { return j.Queue }) {
+		leavesOthers := 3*len(own) <= 2*len(measured) && 3*lists.Sum(lists.Map(own, work)) <= 2*allWork
+		if name := own[0].Queue; leavesOthers && lists.Sum(lists.Map(own, waited)) > 0.8*allWaited {
+			return name, a.p95(func(j *Job) bool { return j.Queue != name })
+		}
+	}
+	return "", 0
 }

@@ -18,3 +18,16 @@ func TestABurstIsOneDayOfOneUserWithMostWaiting(t *testing.T) {
 		}
 	}
 }
+
+func TestOneQueueCanHaveAllWaitingForNodes(t *testing.T) {
+	for waiting, want := range map[string]string{"low": "low", "high": ""} {
+		a := Of(days(func(_ int, at float64) []Job {
+			first, second := jobOf("", 10, at, at, at+2), jobOf("", 10, at, at+2, at+3)
+			first.Queue, second.Queue = "high", waiting
+			return []Job{first, second}
+		}))
+		if name, othersP95 := a.SlowQueue(); name != want || othersP95 != 0 {
+			t.Errorf("got %q and %v, want %q", name, othersP95, want)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"math"
+	"regexp"
 	"slices"
 	"time"
 
@@ -224,11 +225,27 @@ func (a *Audit) heaviestLimit(s *sweep) *metrics.RecordedLimit {
 		limit.Jobs = first.peak.jobs
 	}
 
+	limit.OfArrays = limit.Kind == metrics.OfUser && limit.Jobs > 0 && s.limitsOnlyArrays()
 	if first.kind == metrics.OfUser && 2*first.limited > seconds[b] {
 		isOther := func(j *Job) bool { return j.User != first.name }
 		limit.OthersP95Seconds = new(a.p95(isOther))
 	}
 	return limit
+}
+
+// arrayTask matches the IDs that Slurm and PBS give to the tasks of a job array.
+var arrayTask = regexp.MustCompile(`^\d+(_\d+|\[\d+\])`)
+
+// limitsOnlyArrays reports whether such tasks had nearly all waiting at limits. A limit of the site would reach other jobs too.
+func (s *sweep) limitsOnlyArrays() bool {
+	var all, ofTasks float64
+	for _, j := range s.jobs {
+		all += j.waited.Limits
+		if j.waited.Limits > 0 && arrayTask.MatchString(j.ID) {
+			ofTasks += j.waited.Limits
+		}
+	}
+	return ofTasks > 0.99*all
 }
 
 // longestHeld describes the waiting with room by one job.

@@ -310,3 +310,14 @@ func TestAFewSmallJobsCanHaveHadNodesToThemselves(t *testing.T) {
 		t.Errorf("%+v", held)
 	}
 }
+
+func TestALimitThatOnlyHoldsTasksMayBeThatOfTheirArrays(t *testing.T) {
+	for id, want := range map[string]string{"90_2": "see if a limit or the job arrays themselves hold user a to 1 running job", "91": "review the limit of "} {
+		log := days(func(_ int, at float64) []Job {
+			return []Job{jobOf("a", 1, at, at, at+2), named(id, jobOf("a", 1, at, at+2, at+3)), jobOf("b", 10, at+8, at+8, at+9)}
+		})
+		if got := Of(log).Recorded().OtherRemedy(); !strings.HasPrefix(got, want) {
+			t.Error(got)
+		}
+	}
+}

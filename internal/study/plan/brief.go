@@ -38,14 +38,20 @@ func (p *Plan) brief() *answer.Brief {
 	case p.AfterRemedy != nil:
 		brief.Headline[1] = p.AfterRemedy.Sentence
 		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, p.IfCauseStays())
-	case p.hasRemedy():
+	case p.BeforeBuying != "" && p.BeforeBuying == p.oneQueueFirst():
+		brief.Headline = []string{p.BeforeBuying, "If it must, " + asClause(p.Decision)}
+	case p.hasRemedy(), p.buysAfterUnclearCause():
 		brief.Headline[1] = p.IfCauseStays()
 	}
 	if p.restsOnStart() {
 		brief.Headline[1] = "If " + ranking.StartPremise(p.steps.today.Config.Warm) + ", " + asClause(p.Decision)
 	}
 	if p.nodesAreTheLever() { // no doubt about the figures may displace that
-		brief.Headline = append(brief.Headline, p.leverOpening()+p.Explanation())
+		opening := "Nodes are the lever: "
+		if p.nodesFallShort() {
+			opening = "Nodes help, but not enough: "
+		}
+		brief.Headline = append(brief.Headline, opening+p.Explanation())
 		brief.Reasons = slices.DeleteFunc(slices.Clone(brief.Reasons), func(reason string) bool { return reason == p.Explanation() })
 	}
 	if match := notice.List(p.Findings).Only(notice.PoorMatch); match != nil { // the headline has it
@@ -93,18 +99,6 @@ func (p *Plan) brief() *answer.Brief {
 func (p *Plan) nodesAreTheLever() bool {
 	hasOtherLever := p.BeforeBuying != "" || len(p.Changes) > 0
 	return p.hasOnlyOptions() && !hasOtherLever && p.Recorded().IsMostlyForNodes() && p.surelyHelps(p.Featured())
-}
-
-// leverOpening precedes the shares of the waiting, if nodesAreTheLever.
-func (p *Plan) leverOpening() string {
-	hasOneGivenTarget := !p.DefaultTarget && p.steps != nil && len(p.steps.targets) == 1
-	switch {
-	case p.nodesFallShort():
-		return "Nodes help, but not enough: "
-	case hasOneGivenTarget && p.expectedToMeet() == nil:
-		return "Nodes help, but that target is unlikely: "
-	}
-	return "Nodes are the lever: "
 }
 
 // restsOnStart reports whether the other start of the log spares the changes and a third of the purchase.

@@ -310,3 +310,32 @@ func TestAPlanOffersNoFewerNodesThanUnsharedOnesNeed(t *testing.T) {
 		t.Error(briefOf(t, p))
 	}
 }
+
+// Each day, a job of queue low waits for one of queue high, as both need the whole cluster.
+func TestAPlanBuysForOneQueueOnlyIfThatMustMeetTheTarget(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,queue\n"
+	for day := range 40 {
+		log += fmt.Sprintf("%d,2,32,0,high\n%[1]d,1,32,2,low\n", 24*day)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p := planUnder(t, "backfill", "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
+	const want = "Buy nothing unless queue low must meet the target too: the other jobs do, with a real p95 wait of 0s. If it must, "
+	if got := strings.Join(p.brief().Headline, " "); !strings.HasPrefix(got, want) {
+		t.Error(got)
+	}
+}
+
+func TestAPurchaseAfterAnUnclearCauseIsConditional(t *testing.T) {
+	waits := func(mean float64) map[string]float64 { return map[string]float64{"wait.mean_seconds": mean} }
+	for nodes, want := range map[float64]bool{0.3: true, 0.7: false} {
+		p := &Plan{Kind: Buy, BeforeBuying: "Look.", Record: &record.Record{Recorded: waits(9000), Simulated: waits(900)},
+			Summary: audit.Summary{Waiting: &audit.Causes{Nodes: nodes, Unclear: 1 - nodes}}}
+		if p.buysAfterUnclearCause() != want {
+			t.Errorf("with a share of %v for nodes: %v", nodes, !want)
+		}
+	}
+}

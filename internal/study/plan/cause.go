@@ -53,7 +53,25 @@ func (p *Plan) beforeBuying() string {
 	if waiting.Remedy() != "" || waiting.IsUnclear() && !simulationHasWaits {
 		return text.Sentence(ranking.BeforeYou("buy", waiting))
 	}
-	return ""
+	return p.oneQueueFirst()
+}
+
+// oneQueueFirst is a sentence if only the jobs of one queue miss the target, as those of a low priority may by design. Otherwise it is "".
+func (p *Plan) oneQueueFirst() string {
+	if p.steps == nil || p.Metric != record.MetricOf("p95") || p.WhatIf != nil {
+		return ""
+	}
+	queue, othersP95 := p.steps.audit.SlowQueue()
+	if queue == "" || !p.steps.isMetBy(othersP95) {
+		return ""
+	}
+	return "Buy nothing unless queue " + queue + " must meet the target too: the other jobs do, with a real p95 wait of " + tableprint.Rounded(othersP95) + "."
+}
+
+// buysAfterUnclearCause reports whether BeforeBuying names the largest of several causes before a purchase.
+func (p *Plan) buysAfterUnclearCause() bool {
+	waiting := p.recordedWaiting()
+	return p.Kind == Buy && p.BeforeBuying != "" && waiting.IsUnclear() && p.lacksRealWaiting() && waiting.ProtectingLimit() == nil
 }
 
 // hasNoMainCause reports whether BeforeBuying only names the largest of several causes.

@@ -66,26 +66,13 @@ func TestOptionsSayThatNoneSurelyMeetsAGivenTarget(t *testing.T) {
 	}
 }
 
-func TestOptionsNameTheSizeThatMayMeetTheTarget(t *testing.T) {
-	target, err := size.ParseTarget("p95<=1h")
-	if err != nil {
-		t.Fatal(err)
-	}
-	today := Option{Nodes: 4, Wait: audit.Range{Low: 9000, Expected: 9000, High: 9000}}
-	for expected, want := range map[float64]string{
-		3000: "; that may meet the target, but no size is sure to, so buy in stages. Nodes are the lever: ",
-		3900: "; even 50% more may miss the target. Nodes help, but that target is unlikely: ",
-	} {
-		larger := Option{Nodes: 6, Wait: audit.Range{Low: 600, Expected: expected, High: 4000}}
-		p := &Plan{Kind: Options, Metric: target.Metric, Nodes: Nodes{Today: 4}, Sizes: []Option{today, larger}, Options: []Option{larger},
-			Summary: audit.Summary{Waiting: &audit.Causes{Nodes: 1}}, steps: &steps{targets: []size.Target{target}}}
-		if got := p.optionsDecision() + " " + p.leverOpening(); !strings.HasSuffix(got, want) {
+func TestOptionsAreBoughtInStagesOnlyIfJobsLackedNodes(t *testing.T) {
+	today, larger := Option{Nodes: 4, Wait: audit.Range{Low: 9000, Expected: 9000, High: 9000}}, Option{Nodes: 6, Wait: audit.Range{Low: 600, High: 4000}}
+	for share, want := range map[float64]bool{0.8: true, 0.2: false} {
+		p := &Plan{Kind: Options, Metric: "wait.p95_seconds", Nodes: Nodes{Today: 4}, Sizes: []Option{today, larger}, Options: []Option{larger},
+			Summary: audit.Summary{Waiting: &audit.Causes{Nodes: share, Held: 1 - share}}}
+		if got := p.optionsDecision(); strings.HasSuffix(got, "so buy in stages and measure again.") != want {
 			t.Error(got)
-		}
-
-		p.Waiting = &audit.Causes{Nodes: 0.2, Held: 0.8}
-		if got := p.optionsDecision(); strings.Contains(got, "buy") {
-			t.Errorf("for jobs that had room: %s", got)
 		}
 	}
 }

@@ -85,26 +85,19 @@ func (p *Plan) optionsDecision() string {
 		more += ", namely " + o.Owned.Purchase()
 	}
 	sentence := fmt.Sprintf("With %s, the %s of %s would be %s", more, wait, today, o.Wait)
-	return sentence + p.chanceOfTarget(o) + "."
+	return sentence + p.chanceOfTarget() + "."
 }
 
-// chanceOfTarget continues the sentence on the featured option, if the user has given a target that none is sure to meet.
-func (p *Plan) chanceOfTarget(featured Option) string {
-	o := p.expectedToMeet()
-	switch {
-	case p.DefaultTarget:
+// chanceOfTarget continues the sentence on an option, if the user has given a target that none is sure to meet.
+func (p *Plan) chanceOfTarget() string {
+	if p.DefaultTarget {
 		return ""
-	case o == nil || !p.Recorded().IsMostlyForNodes():
-		return "; even " + p.increase(p.largestOption()) + " more may miss the target"
-	case o.Nodes > featured.Nodes:
-		return "; the target may take " + p.increase(*o) + " more, and no size is sure to meet it, so buy in stages"
 	}
-	return "; that may meet the target, but no size is sure to, so buy in stages"
-}
-
-// expectedToMeet returns the smallest option whose expected wait meets the only target, or nil.
-func (p *Plan) expectedToMeet() *Option {
-	return lists.Find(p.Options, func(o *Option) bool { return p.steps != nil && !o.Overloaded && p.steps.isMetBy(o.Wait.Expected) })
+	clause := "; even " + p.increase(p.largestOption()) + " more may miss the target"
+	if p.Recorded().IsMostlyForNodes() {
+		clause += ", so buy in stages and measure again"
+	}
+	return clause
 }
 
 // sizesDecision leads a plan that would buy nodes for a target which nobody has chosen.

@@ -144,3 +144,22 @@ func TestAWhatIfOfAnAdviceIsNotSetBesideTheRecord(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestTheEffectOfAWhatIfStartsFromTheRecordedWait(t *testing.T) {
+	const opening = "with x=2, the p95 wait would be "
+	for _, c := range []struct {
+		recorded *float64
+		after    float64
+		want     string
+	}{
+		{nil, 7200, opening + "2.0h instead of 60m"},
+		{nil, 3610, opening + "1.0h, about as today"},
+		{new(10800.0), 7200, opening + "about 4.0h instead of the recorded 3.0h (in the replay, 2.0h instead of 60m)"},
+		{new(10800.0), 600, "in the replay, " + opening + "10m instead of 60m"},
+	} {
+		w := &WhatIf{changes: []string{"x=2"}, simulated: new(3600.0), recorded: c.recorded}
+		if got := w.Effect(Waits{p95: &c.after}); got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}

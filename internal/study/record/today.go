@@ -138,11 +138,36 @@ func (w *WhatIf) Notes() notice.List {
 	} else if w.recorded != nil {
 		today += " (recorded: " + tableprint.Rounded(*w.recorded) + ")"
 	}
-	return notice.List{notice.Doubt("what-if", "This is with %s. Without that, %s on today's %s under %s.",
+	return notice.List{notice.Doubt(WhatIfCode, "This is with %s. Without that, %s on today's %s under %s.",
 		text.Few(w.changes, 3), today, text.Count(w.nodes, "node"), setup)}
 }
 
 // AddTo returns some findings with Notes.
 func (w *WhatIf) AddTo(findings notice.Findings) notice.Findings {
 	return notice.Collect(notice.Join(notice.List(findings), w.Notes()), nil, nil, nil)
+}
+
+// WhatIfCode is that of WhatIf.Notes.
+const WhatIfCode notice.Code = "what-if"
+
+// Effect is a clause on what the changes do to the p95 wait. It is "" if either run has none. w may be nil.
+func (w *WhatIf) Effect(run Waits) string {
+	if w == nil || w.simulated == nil || run.p95 == nil {
+		return ""
+	}
+	opening := "with " + text.Few(w.changes, 3) + ", the p95 wait would be "
+	before, after := *w.simulated, *run.p95
+	inReplay := tableprint.Rounded(after) + " instead of " + tableprint.Rounded(before)
+	if !ranking.FarApart(before, after) {
+		inReplay = tableprint.Rounded(after) + ", about as today"
+	}
+
+	switch differsFromLog := w.recorded != nil && len(w.advised) == 0 && ranking.FarApart(*w.recorded, before); {
+	case differsFromLog && after >= before:
+		wait := terms{recorded: *w.recorded, today: before}.estimate(after, false)
+		return opening + "about " + tableprint.Rounded(wait.Expected) + " instead of the recorded " + tableprint.Rounded(*w.recorded) + " (in the replay, " + inReplay + ")"
+	case differsFromLog:
+		return "in the replay, " + opening + inReplay
+	}
+	return opening + inReplay
 }

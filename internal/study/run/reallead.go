@@ -20,6 +20,7 @@ import (
 const (
 	leadInReplayOnly notice.Code = "lead-in-replay-only"
 	realCause        notice.Code = "real-cause"
+	whatIfEffect     notice.Code = "what-if-effect"
 	smallerCause     notice.Code = "smaller-cause" // it follows the headline
 )
 
@@ -46,8 +47,8 @@ func checkCause(s *scenario.Scenario, d *report.Document) notice.List {
 	return notice.List{notice.Doubt(realCause, "%s", ranking.RealCause(waiting, mean.Recorded, mean.Predicted))}
 }
 
-// checkWhatIf names the cause of today's waiting. That leads unless the what-if itself has longer waits.
-func checkWhatIf(whatIf *record.WhatIf, d *report.Document) notice.List {
+// checkWhatIf names the cause of today's waiting. That leads unless the what-if itself has longer waits, and then its effect does.
+func checkWhatIf(whatIf *record.WhatIf, d *report.Document) (notes notice.List) {
 	if len(d.Runs) == 0 {
 		return nil
 	}
@@ -56,14 +57,19 @@ func checkWhatIf(whatIf *record.WhatIf, d *report.Document) notice.List {
 		shown = steps.All[0].Runs[0]
 	}
 
-	switch cause, isLarger := whatIf.RealCause(record.WaitsOf(shown)); {
-	case cause == "":
-		return nil
-	case isLarger:
+	waits := record.WaitsOf(shown)
+	cause, isLarger := whatIf.RealCause(waits)
+	if isLarger {
 		return notice.List{notice.Doubt(realCause, "%s", cause)}
-	default:
-		return notice.List{notice.Doubt(smallerCause, "also %s", cause)}
 	}
+
+	if effect := whatIf.Effect(waits); effect != "" && len(d.Runs) == 1 && d.Steps == nil { // its delays alone have nothing beside them
+		notes.Add(notice.Doubt(whatIfEffect, "%s", effect))
+	}
+	if cause != "" {
+		notes.Add(notice.Doubt(smallerCause, "also %s", cause))
+	}
+	return notes
 }
 
 // checkLead serves a ranking of today's scheduler and others. The model of today's can wait longer than the site does, and
@@ -101,6 +107,11 @@ func checkLead(s *scenario.Scenario, d *report.Document) notice.List {
 
 // leadWithRecord puts the notes of this file, or the cause of a what-if's real waiting, before the headline of the runs.
 func leadWithRecord(b *answer.Brief, d *report.Document) {
+	if effect := notice.List(d.Findings).Only(whatIfEffect).Sentences(); effect != nil {
+		b.Headline, b.Reasons, b.KeepsLeadShort = effect, slices.Concat(b.Reasons, b.Headline), true
+		return
+	}
+
 	lead, condition := notice.List(d.Findings).Only(realCause).Sentences(), "Once that cause is gone, "
 	if lead == nil {
 		lead, condition = notice.List(d.Findings).Only(leadInReplayOnly).Sentences(), "In the replay alone, "

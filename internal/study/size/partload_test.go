@@ -1,9 +1,11 @@
 package size
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 )
@@ -71,5 +73,18 @@ func TestUncorrectedWaitsPromiseNoSize(t *testing.T) {
 		Curve: []Point{{Met: true}, {Values: []string{"2"}, Seeds: []Seed{{}}}, {Met: true}}}
 	if notes := f.monotoneNotes(&Question{}); len(notes) != 1 || notes[0].Weight != notice.MayChange {
 		t.Error(notes)
+	}
+}
+
+// Twice as many jobs came on the first ten days as on the last ten.
+func TestTheLaterJobsCanNeedFewerNodes(t *testing.T) {
+	rows := daily(3, "4,8,a")
+	for day := range 10 {
+		rows += strings.Repeat(fmt.Sprintf("%d,4,8,a\n", 24*day), 3)
+	}
+	a, f := sizeLog(t, 2, rows, "", "p95<=1m")
+	later, err := a.FewestSince(t.Context(), 2, int64(10*24*time.Hour))
+	if err != nil || label(f.Answer) != "6" || later == nil || *later != 3 {
+		t.Errorf("the whole log takes %v nodes, and its end %v: %v", f.Answer, later, err)
 	}
 }
