@@ -153,7 +153,7 @@ func TestTheEffectOfAWhatIfStartsFromTheRecordedWait(t *testing.T) {
 		want     string
 	}{
 		{nil, 7200, opening + "2.0h instead of 60m"},
-		{nil, 3610, opening + "1.0h, about as today"},
+		{nil, 3610, opening + "60m, about as today"},
 		{new(10800.0), 7200, opening + "about 4.0h instead of the recorded 3.0h (in the replay, 2.0h instead of 60m)"},
 		{new(10800.0), 600, "in the replay, " + opening + "10m instead of 60m"},
 	} {
