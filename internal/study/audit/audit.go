@@ -31,7 +31,7 @@ type Job struct {
 	GPUs               int64
 	Pods               int32
 	Priority           int32
-	User, Queue        string
+	User, Queue, QOS   string
 	Account            string // or team; "" if the log has none that may have a limit
 	Quota              int64  // of its queue in the simulation, or 0
 	Model              string // the only one that it accepts, or ""

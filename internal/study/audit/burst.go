@@ -3,12 +3,13 @@ package audit
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// This file finds the one user or queue that had most of the waiting for nodes.
+// This file finds the one user or class that had most of the waiting for nodes.
 
 // Burst returns nil unless one user's submissions of one day waited for nodes, and had over half of all waiting. The log must
 // have six days and other users. a may be nil.
@@ -50,9 +51,10 @@ func (a *Audit) Burst() *metrics.RecordedBurst {
 	return &burst
 }
 
-// SlowQueue returns the queue whose jobs had four fifths of the waiting for nodes that all share, and the p95 wait in seconds of
-// the others. Those must have a third of the jobs and of the work. The name is "" if there is no such queue. a may be nil.
-func (a *Audit) SlowQueue() (name string, othersP95 float64) {
+// SlowClass names a queue, QOS or priority whose jobs had nine tenths of the waiting for nodes that all share, as in "queue low". It
+// also returns the p95 wait in seconds of the others, which must have a fifth of the jobs and of the work. The name is "" if there
+// is no such class. a may be nil.
+func (a *Audit) SlowClass() (name string, othersP95 float64) {
 	if a == nil || a.Waiting.Nodes <= 0.5 || len(a.log.ByModel) > 1 {
 		return "", 0
 	}
@@ -61,10 +63,16 @@ func (a *Audit) SlowQueue() (name string, othersP95 float64) {
 	work := func(j Job) float64 { return float64(j.GPUs) * (j.End - j.Start) }
 	allWaited, allWork := lists.Sum(lists.Map(measured, waited)), lists.Sum(lists.Map(measured, work))
 
-	for _, own := range lists.GroupBy(measured, func(j Job) string { return j.Queue }) {
-		leavesOthers := 3*len(own) <= 2*len(measured) && 3*lists.Sum(lists.Map(own, work)) <= 2*allWork
-		if name := own[0].Queue; leavesOthers && lists.Sum(lists.Map(own, waited)) > 0.8*allWaited {
-			return name, a.p95(func(j *Job) bool { return j.Queue != name })
+	for _, classOf := range []func(Job) string{
+		func(j Job) string { return "queue " + j.Queue },
+		func(j Job) string { return "QOS " + j.QOS },
+		func(j Job) string { return "priority " + strconv.Itoa(int(j.Priority)) },
+	} {
+		for _, own := range lists.GroupBy(measured, classOf) {
+			leavesOthers := 5*len(own) <= 4*len(measured) && lists.Sum(lists.Map(own, work)) <= 0.8*allWork
+			if name := classOf(own[0]); leavesOthers && lists.Sum(lists.Map(own, waited)) > 0.9*allWaited {
+				return name, a.p95(func(j *Job) bool { return classOf(*j) != name })
+			}
 		}
 	}
 	return "", 0

@@ -19,14 +19,19 @@ func TestABurstIsOneDayOfOneUserWithMostWaiting(t *testing.T) {
 	}
 }
 
-func TestOneQueueCanHaveAllWaitingForNodes(t *testing.T) {
-	for waiting, want := range map[string]string{"low": "low", "high": ""} {
+func TestOneClassCanHaveAllWaitingForNodes(t *testing.T) {
+	for want, mark := range map[string]func(*Job){
+		"queue low":   func(j *Job) { j.Queue = "low" },
+		"QOS spare":   func(j *Job) { j.QOS = "spare" },
+		"priority -1": func(j *Job) { j.Priority = -1 },
+		"":            func(*Job) {},
+	} {
 		a := Of(days(func(_ int, at float64) []Job {
-			first, second := jobOf("", 10, at, at, at+2), jobOf("", 10, at, at+2, at+3)
-			first.Queue, second.Queue = "high", waiting
-			return []Job{first, second}
+			waiting := jobOf("", 10, at, at+2, at+3)
+			mark(&waiting)
+			return []Job{jobOf("", 10, at, at, at+2), waiting}
 		}))
-		if name, othersP95 := a.SlowQueue(); name != want || othersP95 != 0 {
+		if name, othersP95 := a.SlowClass(); name != want || othersP95 != 0 {
 			t.Errorf("got %q and %v, want %q", name, othersP95, want)
 		}
 	}

@@ -9,10 +9,10 @@ import (
 
 // A shape is what a scheduler knows of a job, apart from its user and its age.
 type shape struct {
-	gpus           int64
-	priority, pods int32
-	requested      float64
-	queue, model   string
+	gpus              int64
+	priority, pods    int32
+	requested         float64
+	queue, qos, model string
 }
 
 // passing counts the pairs of a waiting job and a later one of its shape, and those in which the later one started first.
@@ -39,7 +39,7 @@ func (s *sweep) adoptHolds() bool {
 	waiting := map[shape][]int{}
 	for _, later := range s.inOrderOfSubmission() {
 		j := s.jobs[later]
-		key := shape{j.GPUs, j.Priority, j.Pods, j.Requested, j.Queue, j.Model}
+		key := shape{j.GPUs, j.Priority, j.Pods, j.Requested, j.Queue, j.QOS, j.Model}
 		waiting[key] = slices.DeleteFunc(waiting[key], func(i int) bool { return s.jobs[i].Start <= j.Submit })
 		for _, i := range waiting[key] {
 			earlier, count := s.jobs[i], &others

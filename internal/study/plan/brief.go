@@ -31,6 +31,8 @@ func (p *Plan) brief() *answer.Brief {
 	case p.LeadsWithKubeScheduler():
 		brief.Headline[1] = "The rest is for backfill, since no --policy names the scheduler."
 		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, "Under backfill, "+asClause(p.Decision))
+	case p.limitsBurst(): // the remedy fills the lines above the table
+		brief.Headline, brief.Reasons = brief.Headline[:1], p.conclusion()
 	case p.AfterRemedy != nil && p.hasOnlyOptions() && p.Record.CannotScaleCause(): // their ranges say nothing
 		brief.Headline[1] = p.AfterRemedy.Sentence
 		isOption := func(row []string) bool { return strings.HasPrefix(row[0], "+") }
@@ -38,7 +40,7 @@ func (p *Plan) brief() *answer.Brief {
 	case p.AfterRemedy != nil:
 		brief.Headline[1] = p.AfterRemedy.Sentence
 		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, p.IfCauseStays())
-	case p.BeforeBuying != "" && p.BeforeBuying == p.oneQueueFirst():
+	case p.BeforeBuying != "" && p.BeforeBuying == p.oneClassFirst():
 		brief.Headline = []string{p.BeforeBuying, "If it must, " + asClause(p.Decision)}
 	case p.hasRemedy(), p.buysAfterUnclearCause():
 		brief.Headline[1] = p.IfCauseStays()
@@ -72,7 +74,7 @@ func (p *Plan) brief() *answer.Brief {
 	for row := len(p.Offers) - 1; p.Mix == nil && row >= 2 && row < len(brief.Table.Rows); row-- {        // the dearest offers
 		brief.SpareRows = append(brief.SpareRows, row)
 	}
-	if p.AfterRemedy == nil && p.Burst == nil && p.Shift == nil { // otherwise the size that it adds to is not the advised one
+	if isConditional := p.AfterRemedy != nil || p.Burst != nil || p.Shift != nil || p.oneClassFirst() != ""; !isConditional { // otherwise the size that it adds to is not the advised one
 		brief.Legend = p.HeadroomFigure()
 	}
 	if len(p.Sizes) > 0 && slices.ContainsFunc(p.Sizes, func(o Option) bool { return clearGain*o.Wait.Low > p.Sizes[0].Wait.Expected }) {

@@ -37,6 +37,8 @@ func (p *Plan) beforeBuying() string {
 		return "Before you buy, get a log of some weeks: this one lacks even a whole day."
 	case p.LeadsWithKubeScheduler():
 		return p.steps.fitting.Sentence()
+	case p.limitsBurst():
+		return text.Sentence("before you buy, " + ranking.BurstRemedy(p.userBurst))
 	case p.restsOnStart():
 		other := p.steps.asIs.result.OtherStart
 		return fmt.Sprintf("Before you change or buy anything, get a log that begins weeks earlier: after %s start, %s would do as they are.",
@@ -53,19 +55,22 @@ func (p *Plan) beforeBuying() string {
 	if waiting.Remedy() != "" || waiting.IsUnclear() && !simulationHasWaits {
 		return text.Sentence(ranking.BeforeYou("buy", waiting))
 	}
-	return p.oneQueueFirst()
+	return p.oneClassFirst()
 }
 
-// oneQueueFirst is a sentence if only the jobs of one queue miss the target, as those of a low priority may by design. Otherwise it is "".
-func (p *Plan) oneQueueFirst() string {
+// limitsBurst reports whether a limit for one user would keep the Burst from the others.
+func (p *Plan) limitsBurst() bool { return p.userBurst != nil && p.userBurst.Limit != nil }
+
+// oneClassFirst is a sentence if only the jobs of one class miss the target, as those of a low priority may by design. Otherwise it is "".
+func (p *Plan) oneClassFirst() string {
 	if p.steps == nil || p.Metric != record.MetricOf("p95") || p.WhatIf != nil {
 		return ""
 	}
-	queue, othersP95 := p.steps.audit.SlowQueue()
-	if queue == "" || !p.steps.isMetBy(othersP95) {
+	class, othersP95 := p.steps.audit.SlowClass()
+	if class == "" || !p.steps.isMetBy(othersP95) {
 		return ""
 	}
-	return "Buy nothing unless queue " + queue + " must meet the target too: the other jobs do, with a real p95 wait of " + tableprint.Rounded(othersP95) + "."
+	return "Buy nothing unless " + class + " must meet the target too: the other jobs do, with a real p95 wait of " + tableprint.Rounded(othersP95) + "."
 }
 
 // buysAfterUnclearCause reports whether BeforeBuying names the largest of several causes before a purchase.

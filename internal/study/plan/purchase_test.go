@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -152,6 +153,12 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 	const unless = "Buy nothing unless one burst of 700 jobs, mainly of user a, must meet the default target (p95 wait at most 30m) too. If it must, buy 3 nodes."
 	if headline := p.Answer().Brief.Headline; p.Decision != unless || headline[0] != unless {
 		t.Errorf("the decision is %q, and the headline %q", p.Decision, headline)
+	}
+
+	p.userBurst = &metrics.RecordedBurst{User: "a", Limit: &metrics.RaisedLimit{GPUs: 8}}
+	p.BeforeBuying = p.beforeBuying()
+	if brief := p.Answer().Brief; !strings.HasPrefix(brief.Headline[0], "Before you buy, limit user a to 8 GPUs") || brief.Reasons[0] != unless {
+		t.Errorf("with a limit, the headline is %q, and the reasons %q", brief.Headline, brief.Reasons)
 	}
 
 	p.Burst = &size.Burst{Jobs: 700, ToBuy: 1}

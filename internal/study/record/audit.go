@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study/audit"
@@ -90,7 +91,7 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 		log.Jobs = append(log.Jobs, audit.Job{
 			ID: j.ID, Submit: seconds(t.start - t.wait), Start: seconds(t.start), End: seconds(t.start + t.run),
 			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(), Pods: j.Pods(), Priority: j.Priority, Model: OnlyModel(&j),
-			User: workload.UserOf(&j), Queue: queue, Account: account, Quota: quotas[j.Queue], Unmeasured: !isMeasured})
+			User: workload.UserOf(&j), Queue: queue, QOS: j.QOS, Account: account, Quota: quotas[j.Queue], Unmeasured: !isMeasured})
 	}
 	for _, o := range outages {
 		log.Outages = append(log.Outages, audit.Outage(o))
@@ -166,4 +167,17 @@ func SmallerCluster(s *scenario.Scenario, a *audit.Audit) (doubt notice.List, no
 	nodes = fmt.Sprintf("%dx%d", (peak+perNode-1)/perNode, perNode)
 	n := notice.Doubt(notice.DoubtfulLoad, "jobs waited while at most %d of the %d GPUs were in use", peak, all)
 	return notice.List{n.WithRemedy(". ", "The log suggests --nodes %s", nodes)}, nodes
+}
+
+// PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: a demand that has gone, or that the
+// waits of a small log are those of one class of jobs.
+func PurchaseNotes(s *scenario.Scenario) notice.List {
+	notes := fallNotes(s)
+	if s.Config.NumJobs() > fewJobs {
+		return notes
+	}
+	if class, othersP95 := Audit(s).SlowClass(); class != "" {
+		notes.Add(notice.Doubt("slow-class", "Buy only if %s must wait less: the others' real p95 is %s.", class, tableprint.Rounded(othersP95)))
+	}
+	return notes
 }

@@ -49,11 +49,11 @@ func ShiftOf(s *scenario.Scenario) *Shift {
 		From: float64(shift.From) / 1e9, To: float64(shift.From+shift.Length) / 1e9}
 }
 
-// DemandFell is the code of FallNotes.
+// DemandFell is the code of a note on a Shift that Falls.
 const DemandFell notice.Code = "demand-fell"
 
-// FallNotes keeps the reader of an answer on more nodes from buying for a demand that has gone.
-func FallNotes(s *scenario.Scenario) notice.List {
+// fallNotes keeps the reader of an answer on more nodes from buying for a demand that has gone.
+func fallNotes(s *scenario.Scenario) notice.List {
 	shift := ShiftOf(s)
 	if shift == nil || !shift.LeavesRoom() {
 		return nil

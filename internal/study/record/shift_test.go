@@ -16,7 +16,7 @@ func TestDemandHasNotFallenWhileJobsKeepStarting(t *testing.T) {
 			}
 			log += fmt.Sprintf("%d,24,8,%d\n", 12*i, wait)
 		}
-		if notes := FallNotes(onFortyNodes(t, log+"720,1,1,0\n", "")); (notes == nil) != isOverloaded {
+		if notes := PurchaseNotes(onFortyNodes(t, log+"720,1,1,0\n", "")); (notes == nil) != isOverloaded {
 			t.Errorf("overloaded %v: %v", isOverloaded, notes)
 		}
 	}
@@ -31,7 +31,7 @@ func TestAFallSparesNoPurchaseOfAClusterThatStaysFull(t *testing.T) {
 			}
 		}
 		s := onFortyNodes(t, log, "")
-		if !ShiftOf(s).Falls() || (FallNotes(s) != nil) != spares {
+		if !ShiftOf(s).Falls() || (PurchaseNotes(s) != nil) != spares {
 			t.Errorf("with %d later jobs a day: %+v", laterJobs, ShiftOf(s))
 		}
 	}

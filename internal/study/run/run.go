@@ -40,7 +40,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 		steps.All[0].Runs[0].Setup.Step.HardlyWaited = record.HardlyWaited(s)
 	}
 	if steps := ranking.StepsIn(d.Finding); steps != nil && steps.LeavesLackOfGPUs() {
-		Warn(d, record.FallNotes(s))
+		Warn(d, record.PurchaseNotes(s))
 	}
 	if d.Steps != nil { // the sentences of the finding depend on those facts
 		d.Finding = ranking.Rank(ranking.ByPolicy(d.Runs))
