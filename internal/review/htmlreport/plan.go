@@ -150,9 +150,16 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	if p.DefaultTarget && toBuy > 0 && p.Mix == nil { // nobody has asked for this purchase
 		buy.Label += " for the default target"
 	}
-	if p.Burst != nil {
+	switch {
+	case p.Burst != nil:
 		buy.Value += fmt.Sprintf(" or %d", p.Burst.ToBuy)
-		buy.Note = fmt.Sprintf("with or without one burst. With it: %s", buy.Note)
+		buy.Note = "with or without one burst. With it: " + buy.Note
+	case p.SlowClass != nil:
+		buy.Value += " or 0"
+		buy.Note = "with or without a target for " + p.SlowClass.Name + ". With it: " + buy.Note
+	case p.Shift != nil && p.Shift.Nodes != nil:
+		buy.Value += fmt.Sprintf(" or %d", *p.Shift.Nodes-p.Nodes.Today)
+		buy.Note = "for the whole log, or for its later demand. For all of it: " + buy.Note
 	}
 	return []keyFigure{today, after, buy}
 }

@@ -18,7 +18,7 @@ func (p *Plan) brief() *answer.Brief {
 		Table: p.Table(), TableLeads: true, Instructions: p.MoreHistory}
 
 	// Nobody must read any other purchase without the doubts about it.
-	namesItsDoubt := p.Burst != nil && p.Kind == Buy || p.Shift != nil
+	namesItsDoubt := p.Burst != nil && p.Kind == Buy || p.Shift != nil || p.SlowClass != nil
 	brief.KeepsLeadShort = p.leadsWithSizes() || p.hasOnlyOptions() || p.Obstacle == UnknownLimits || namesItsDoubt
 	if p.BeforeBuying != "" {
 		brief.Headline, brief.KeepsLeadShort = []string{p.BeforeBuying, p.Decision}, true
@@ -40,8 +40,6 @@ func (p *Plan) brief() *answer.Brief {
 	case p.AfterRemedy != nil:
 		brief.Headline[1] = p.AfterRemedy.Sentence
 		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, p.IfCauseStays())
-	case p.BeforeBuying != "" && p.BeforeBuying == p.oneClassFirst():
-		brief.Headline = []string{p.BeforeBuying, "If it must, " + asClause(p.Decision)}
 	case p.hasRemedy(), p.buysAfterUnclearCause():
 		brief.Headline[1] = p.IfCauseStays()
 	}
@@ -74,7 +72,7 @@ func (p *Plan) brief() *answer.Brief {
 	for row := len(p.Offers) - 1; p.Mix == nil && row >= 2 && row < len(brief.Table.Rows); row-- {        // the dearest offers
 		brief.SpareRows = append(brief.SpareRows, row)
 	}
-	if isConditional := p.AfterRemedy != nil || p.Burst != nil || p.Shift != nil || p.oneClassFirst() != ""; !isConditional { // otherwise the size that it adds to is not the advised one
+	if isConditional := p.AfterRemedy != nil || p.Burst != nil || p.Shift != nil || p.SlowClass != nil; !isConditional { // otherwise the size that it adds to is not the advised one
 		brief.Legend = p.HeadroomFigure()
 	}
 	if len(p.Sizes) > 0 && slices.ContainsFunc(p.Sizes, func(o Option) bool { return clearGain*o.Wait.Low > p.Sizes[0].Wait.Expected }) {
@@ -99,7 +97,7 @@ func (p *Plan) brief() *answer.Brief {
 
 // nodesAreTheLever reports whether a plan without a purchase has an option that surely helps jobs which really lacked nodes, and no change does.
 func (p *Plan) nodesAreTheLever() bool {
-	hasOtherLever := p.BeforeBuying != "" || len(p.Changes) > 0
+	hasOtherLever := p.BeforeBuying != "" || p.SlowClass != nil || len(p.Changes) > 0
 	return p.hasOnlyOptions() && !hasOtherLever && p.Recorded().IsMostlyForNodes() && p.surelyHelps(p.Featured())
 }
 

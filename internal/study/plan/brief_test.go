@@ -323,7 +323,7 @@ func TestAPlanBuysForOneQueueOnlyIfThatMustMeetTheTarget(t *testing.T) {
 	}
 
 	p := planUnder(t, "backfill", "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	const want = "Buy nothing unless queue low must meet the target too: the other jobs do, with a real p95 wait of 0s. If it must, "
+	const want = "Buy nothing unless queue low must meet the default target (p95 wait at most 30m) too: the other jobs do, with a real p95 wait of 0s. If it must, "
 	if got := strings.Join(p.brief().Headline, " "); !strings.HasPrefix(got, want) {
 		t.Error(got)
 	}

@@ -55,23 +55,11 @@ func (p *Plan) beforeBuying() string {
 	if waiting.Remedy() != "" || waiting.IsUnclear() && !simulationHasWaits {
 		return text.Sentence(ranking.BeforeYou("buy", waiting))
 	}
-	return p.oneClassFirst()
+	return ""
 }
 
 // limitsBurst reports whether a limit for one user would keep the Burst from the others.
 func (p *Plan) limitsBurst() bool { return p.userBurst != nil && p.userBurst.Limit != nil }
-
-// oneClassFirst is a sentence if only the jobs of one class miss the target, as those of a low priority may by design. Otherwise it is "".
-func (p *Plan) oneClassFirst() string {
-	if p.steps == nil || p.Metric != record.MetricOf("p95") || p.WhatIf != nil {
-		return ""
-	}
-	class, othersP95 := p.steps.audit.SlowClass()
-	if class == "" || !p.steps.isMetBy(othersP95) {
-		return ""
-	}
-	return "Buy nothing unless " + class + " must meet the target too: the other jobs do, with a real p95 wait of " + tableprint.Rounded(othersP95) + "."
-}
 
 // buysAfterUnclearCause reports whether BeforeBuying names the largest of several causes before a purchase.
 func (p *Plan) buysAfterUnclearCause() bool {
@@ -130,6 +118,14 @@ func (a *AfterRemedy) WaitText() string {
 
 // IfCauseStays is the Decision as what to do without the remedy of BeforeBuying.
 func (p *Plan) IfCauseStays() string { return "If that cause stays, " + asClause(p.Decision) }
+
+// DecisionAfterCause is the Decision as it follows BeforeBuying.
+func (p *Plan) DecisionAfterCause() string {
+	if p.hasRemedy() || p.buysAfterUnclearCause() {
+		return p.IfCauseStays()
+	}
+	return p.Decision
+}
 
 // afterRemedy returns nil unless the plan hasRemedy, and the log supports a size. The simulation lacks the cause, so its uncorrected
 // sizes are the answer as far as it has the rest of the recorded waits.

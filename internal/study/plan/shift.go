@@ -95,10 +95,7 @@ func (s *steps) shiftNotes(p *Plan) notice.List {
 	if shift.Falls() {
 		code, change = record.DemandFell, "fell "+shift.Words()
 	}
-	target, inAll := "the target", " in all"
-	if p.DefaultTarget {
-		target = s.target(p)
-	}
+	target, inAll := s.namedTarget(p), " in all"
 	if p.MakesChanges() {
 		inAll += ", if you " + actionOf(p.Changes)
 	}
