@@ -4,8 +4,6 @@ import (
 	"math"
 	"slices"
 	"time"
-
-	"github.com/gangplan/gangplan/internal/base/stats"
 )
 
 const week = int64(7 * 24 * time.Hour)
@@ -41,7 +39,7 @@ func ShiftOf(jobs []Job) *Shift {
 	var highest float64
 	for weeks := max(1, (len(rates)+3)/4); weeks <= len(rates)-2; weeks++ {
 		late, early := rates[:weeks], rates[weeks:]
-		s := &Shift{Before: stats.Mean(early), After: stats.Mean(late), From: a.Last - int64(weeks)*week, Length: int64(weeks) * week}
+		s := &Shift{Before: mean(early), After: mean(late), From: a.Last - int64(weeks)*week, Length: int64(weeks) * week}
 		score := math.Abs(s.After-s.Before) * math.Sqrt(float64(len(late)*len(early)))
 		if score > highest && differsThroughout(late, early) {
 			clearest, highest = s, score
@@ -53,7 +51,7 @@ func ShiftOf(jobs []Job) *Shift {
 // differsThroughout reports whether the mean rates differ by half, or threefold if there is one late week. Each late week must
 // also be a quarter beyond the median of the early ones, so that no single week decides.
 func differsThroughout(late, early []float64) bool {
-	factor, before, after := 1.5, stats.Mean(early), stats.Mean(late)
+	factor, before, after := 1.5, mean(early), mean(late)
 	if len(late) == 1 {
 		factor = 3
 	}
@@ -62,4 +60,11 @@ func differsThroughout(late, early []float64) bool {
 	rises := after > factor*before && slices.Min(late) > 1.25*usual[len(usual)/2]
 	falls := factor*after < before && 1.25*slices.Max(late) < usual[(len(usual)-1)/2]
 	return rises || falls
+}
+
+func mean(rates []float64) (sum float64) {
+	for _, rate := range rates {
+		sum += rate
+	}
+	return sum / float64(len(rates))
 }

@@ -117,6 +117,11 @@ func (d *CauseDetail) HasDailyStart() bool { return d != nil && d.Held != nil &&
 // HasCeiling is false for nil.
 func (d *CauseDetail) HasCeiling() bool { return d != nil && d.Held != nil && d.Held.Ceiling != nil }
 
+// showsHolds reports whether the order of starts has shown held jobs, which may have waited on a full cluster too.
+func (d *CauseDetail) showsHolds() bool {
+	return d != nil && d.Held != nil && (d.Held.InChains || d.Held.Passed > 0)
+}
+
 // IsFragmented is false for nil.
 func (d *CauseDetail) IsFragmented() bool { return d != nil && d.Held != nil && d.Held.Fragmented }
 

@@ -67,8 +67,11 @@ func (w *RecordedWaiting) IsHeldByDailyRule() bool {
 
 // CauseWords follow "waiting", for the part that has CauseShare.
 func (w *RecordedWaiting) CauseWords() string {
-	if w.Detail.HasDailyStart() {
+	switch {
+	case w.Detail.HasDailyStart():
 		return "for that"
+	case w.Detail.showsHolds():
+		return "while jobs were held"
 	}
 	return w.OtherCause.Words()
 }
@@ -157,8 +160,11 @@ func (w *RecordedWaiting) OtherRemedy() string {
 // BriefRemedy is a short imperative clause on OtherCause, with its share.
 func (w *RecordedWaiting) BriefRemedy() string {
 	action := recordedCauses[w.OtherCause].briefRemedy
-	if w.Detail.HasDailyStart() {
+	switch {
+	case w.Detail.HasDailyStart():
 		action = "review the daily rule behind"
+	case w.Detail.showsHolds():
+		action = "look for dependencies behind"
 	}
 	return action + " " + text.Number(100*w.CauseShare, 0) + "% of the waiting"
 }

@@ -19,3 +19,10 @@ func TestADailyRuleDoesNotLeadOverStatedQuotas(t *testing.T) {
 		}
 	}
 }
+
+func TestJobsInChainsNeedNotHaveHadRoom(t *testing.T) {
+	w := &RecordedWaiting{OtherCause: WaitedWithRoom, CauseShare: 0.3, Detail: &CauseDetail{Held: &HeldJobs{InChains: true}}}
+	if w.BriefRemedy() != "look for dependencies behind 30% of the waiting" || w.CauseWords() != "while jobs were held" {
+		t.Error(w.BriefRemedy(), w.CauseWords())
+	}
+}

@@ -41,7 +41,8 @@ func (a *Audit) dailyStart(s *sweep) *metrics.DailyStart {
 	var hour dailyHour
 	var released []job
 	var most float64
-	for h := dailyHour(0); h < secondsOfDay; h += 15 * 60 {
+	for quarter := range 24 * 4 {
+		h := dailyHour(15 * 60 * quarter)
 		jobs := lists.Filter(held, func(j job) bool { return h.releases(j.Job) })
 		if seconds := lists.Sum(lists.Map(jobs, heldOrUnclear)); seconds > most {
 			hour, released, most = h, jobs, seconds

@@ -267,6 +267,11 @@ func (s *sweep) longestHeld() *metrics.HeldJobs {
 
 func (a *Audit) describeHeld(s *sweep) *metrics.HeldJobs {
 	held := s.longestHeld()
+	if s.chainedUser != "" {
+		held.User, held.InChains = s.chainedUser, true
+		return held
+	}
+
 	held.Ceiling = a.ceiling(s)
 	if held.Ceiling == nil {
 		held.Fragmented, held.Exclusive = s.fragmentation()

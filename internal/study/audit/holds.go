@@ -2,7 +2,10 @@ package audit
 
 import (
 	"cmp"
+	"math"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // This file finds jobs that were not eligible while the cluster was full, as those with a dependency are not.
@@ -20,16 +23,72 @@ type passing struct{ pairs, passed int }
 
 func (p passing) rate() float64 { return float64(p.passed) / float64(max(1, p.pairs)) }
 
-// adoptHolds reports whether it has set heldUntil of some jobs,
-// which changes the causes. The sweep must have run.
+// adoptHolds reports whether it has set heldUntil of some jobs, which changes the causes. Holds only matter if they pass for a lack
+// of nodes. The sweep must have run.
 func (s *sweep) adoptHolds() bool {
-	// 1. Holds matter if they pass for a lack of nodes. A priority that the log lacks also lets jobs pass, but leaves none
-	// waiting beside free GPUs.
 	var all Causes
 	for _, j := range s.jobs {
 		all.add(j.waited, 1)
 	}
-	if 2*all.Nodes <= all.sum() || 10*all.Held < all.sum() {
+	return 2*all.Nodes > all.sum() && (s.adoptPassed(all) || s.adoptChains(all))
+}
+
+// adoptChains is adoptHolds for one user whose jobs ran a few at a time, each after one of their own, and had a fifth of all waiting.
+// Jobs that only lack nodes would have taken more of those that others freed.
+func (s *sweep) adoptChains(all Causes) bool {
+	positions := s.inOrderOfSubmission()
+	for _, own := range lists.GroupBy(positions, func(i int) string { return s.jobs[i].User }) {
+		waitOf := func(i int) float64 { return s.jobs[i].waited.sum() }
+		waited := lists.Sum(lists.Map(own, waitOf))
+		if s.jobs[own[0]].User == "" || 5*waited < all.sum() {
+			continue
+		}
+
+		const fewest = 20 // jobs, which rule out chance
+		chained := s.chainedAmong(own)
+		if seconds := lists.Sum(lists.Map(chained, waitOf)); len(chained) < fewest || 2*seconds < waited || 5*seconds < all.sum() {
+			continue
+		}
+		for _, i := range chained {
+			s.jobs[i].heldUntil = s.jobs[i].Start
+		}
+		s.chainedUser = s.jobs[own[0]].User
+		return true
+	}
+	return false
+}
+
+// chainedAmong returns those of one user's jobs that waited for hours, and started just after the end of another, while the user
+// had at most four jobs on a quarter of the cluster. The jobs are positions.
+func (s *sweep) chainedAmong(own []int) (chained []int) {
+	const lag, mostJobs = 10 * 60, 4
+	var events []event
+	position := map[*job]int{}
+	for _, i := range own {
+		j := &s.jobs[i]
+		events, position[j] = append(events, event{j.Start, j, 1}, event{j.End, j, -1}), i
+	}
+	slices.SortStableFunc(events, byTime)
+
+	var used usage
+	lastEnd := math.Inf(-1)
+	for _, e := range events {
+		used.add(e)
+		runsFew := used.jobs <= mostJobs && 4*used.gpus <= s.gpus
+		switch {
+		case e.running < 0:
+			lastEnd = e.time
+		case runsFew && e.time-lastEnd <= lag && waitsForHours(e.job.Job):
+			chained = append(chained, position[e.job])
+		}
+	}
+	return chained
+}
+
+// adoptPassed is adoptHolds for the jobs that identical later ones passed.
+func (s *sweep) adoptPassed(all Causes) bool {
+	// 1. A priority that the log lacks also lets jobs pass, but leaves none waiting beside free GPUs.
+	if 10*all.Held < all.sum() {
 		return false
 	}
 

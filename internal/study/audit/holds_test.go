@@ -42,3 +42,21 @@ func TestOtherUsersPassHeldJobsIfOwnJobsDoSoAsOften(t *testing.T) {
 		t.Errorf("%q, with %+v", got, a.Waiting)
 	}
 }
+
+// User a sends 30 jobs of five hours on a cluster that others fill. They run one at a time, or all at once when the others end.
+func TestJobsThatRunInTurnOnAFullClusterAreHeld(t *testing.T) {
+	for hoursApart, isChain := range map[float64]bool{5: true, 0: false} {
+		log := Log{GPUs: 100_000, Jobs: []Job{jobOf("b", 99, 0, 0, 160), jobOf("a", 50, 300, 300, 301)}}
+		for i := range 30 {
+			start := float64(i) * hoursApart
+			if !isChain {
+				start = 160
+			}
+			log.Jobs = append(log.Jobs, jobOf("a", 1, 0, start, start+5))
+		}
+		const want = "see if dependencies or a limit make the jobs of user a run in turn"
+		if got := Of(log).Recorded().Remedy(); (got == want) != isChain {
+			t.Errorf("%v hours apart: %q", hoursApart, got)
+		}
+	}
+}

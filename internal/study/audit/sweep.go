@@ -19,7 +19,7 @@ type job struct {
 	groups []*group
 	model  *model // nil if it accepts several
 
-	heldUntil float64 // a later job of its shape started then; see adoptHolds
+	heldUntil float64 // see adoptHolds
 
 	hasRoom       bool // it is not blocked in the current stretch
 	waited        Causes
@@ -66,8 +66,9 @@ type sweep struct {
 	first, last float64 // submission
 	seenFrom    float64 // before this time, jobs that the log lacks may have had the GPUs
 
-	usualQueue float64   // the mean number of waiting jobs
-	dailyHour  dailyHour // of a metrics.DailyStart
+	usualQueue  float64   // the mean number of waiting jobs
+	chainedUser string    // see adoptChains
+	dailyHour   dailyHour // of a metrics.DailyStart
 
 	waiting  []*job  // by their start
 	spread   int64   // milli-GPU of the nodes in use, if no two running jobs shared one

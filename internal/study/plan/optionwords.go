@@ -184,13 +184,17 @@ func (p *Plan) sizesTable() tableprint.Grid {
 		addPoint("with "+p.ChangeName(), changed)
 	}
 	if after := p.AfterRemedy; after != nil {
-		label := "without that cause"
-		if after.WithChanges {
-			label += ", with " + p.ChangeName()
-		}
-		add(label, after.WaitText(), Option{Nodes: after.Nodes, Busy: after.Busy})
+		add(p.remedyLabel(), after.WaitText(), Option{Nodes: after.Nodes, Busy: after.Busy})
 	}
 	return g
+}
+
+// remedyLabel names the row of AfterRemedy.
+func (p *Plan) remedyLabel() string {
+	if p.AfterRemedy.WithChanges {
+		return "without that cause, with " + p.ChangeName()
+	}
+	return "without that cause"
 }
 
 // waitText writes the range of the wait if there is one.
