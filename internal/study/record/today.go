@@ -138,7 +138,7 @@ func (w *WhatIf) Notes() notice.List {
 	} else if w.recorded != nil {
 		today += " (recorded: " + tableprint.Rounded(*w.recorded) + ")"
 	}
-	return notice.List{notice.Doubt(WhatIfCode, "This is with %s. Without that, %s on today's %s under %s.",
+	return notice.List{notice.Doubt("what-if", "This is with %s. Without that, %s on today's %s under %s.",
 		text.Few(w.changes, 3), today, text.Count(w.nodes, "node"), setup)}
 }
 
@@ -146,9 +146,6 @@ func (w *WhatIf) Notes() notice.List {
 func (w *WhatIf) AddTo(findings notice.Findings) notice.Findings {
 	return notice.Collect(notice.Join(notice.List(findings), w.Notes()), nil, nil, nil)
 }
-
-// WhatIfCode is that of WhatIf.Notes.
-const WhatIfCode notice.Code = "what-if"
 
 // Effect is a clause on what the changes do to the p95 wait. It is "" if either run has none. w may be nil.
 func (w *WhatIf) Effect(run Waits) string {

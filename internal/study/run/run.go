@@ -158,9 +158,6 @@ func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	if d.Steps != nil && d.Finding != nil && ranking.StepsIn(d.Finding) != nil {
 		a.Findings = ranking.WithExplainedMatch(a.Findings, ranking.StepsIn(d.Finding).MissedWaiting())
 	}
-	if findings.Has(whatIfEffect) { // it has the same figures
-		a.Findings = notice.Findings(notice.List(a.Findings).Without(record.WhatIfCode))
-	}
 	leadWithRecord(a.Brief, d)
 	return a
 }
