@@ -650,6 +650,11 @@ func TestAReplayThatLacksWaitingForNodesGivesTheirRange(t *testing.T) {
 	facts.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: waiting}}
 	wantConclusion(t, besideKubernetes(today), "Look at the size of the cluster first: with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h (40% of the waiting was clearly for nodes).")
 
+	facts.MoreNodes.RealP95.HighSeconds = 10500
+	if got := besideKubernetes(today).steps.Headline()[0]; strings.HasPrefix(got, "Look at the size") {
+		t.Errorf("if more nodes may not help: %s", got)
+	}
+
 	waiting = metrics.RecordedWaiting{NodesShare: 0.1, QuotaShare: 0.9}
 	if got := besideKubernetes(today).steps.Headline()[0]; !strings.HasPrefix(got, "Check the quotas") {
 		t.Errorf("after waits at stated quotas: %s", got)

@@ -154,8 +154,8 @@ func (s *Steps) isReallyOverloaded() bool {
 // leadsWithRealSize reports whether the headline gives the real wait on more nodes, for a replay that lacks the real waiting,
 // whose largest cause they were.
 func (s *Steps) leadsWithRealSize() bool {
-	waiting, more := s.facts().RecordedWaiting, s.facts().MoreNodes
-	if s.concern() != missedWaits || waiting == nil || more == nil || more.RealP95 == nil {
+	waiting := s.facts().RecordedWaiting
+	if s.concern() != missedWaits || waiting == nil || !s.shortensRealWait() {
 		return false
 	}
 	return waiting.NodesShare > max(waiting.CauseShare, waiting.QuotaShare) && waiting.Remedy() == ""
