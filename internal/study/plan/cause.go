@@ -165,7 +165,9 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 	if after.Nodes == p.Nodes.Today && !after.WithChanges && p.Metric == record.MetricOf("p95") {
 		after.otherWait = rest.Recorded
 	}
-	if after.Sentence = p.sizeAfterRemedy(after, rest, condition); after.Sentence == "" {
+
+	after.Sentence = p.sizeAfterRemedy(after, rest, condition)
+	if after.Sentence == "" {
 		return nil, nil
 	}
 	return after, nil
