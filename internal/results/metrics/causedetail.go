@@ -100,6 +100,9 @@ type Ceiling struct {
 
 	IsTemporary    bool `json:"temporary,omitempty"` // the cluster was full on another day
 	EndsWithGrowth bool `json:"growth,omitempty"`    // the use was higher only after those days, for an eighth of the log or more
+	IsGradual      bool `json:"gradual,omitempty"`   // the use was still falling to GPUs when those days began
+
+	BacklogShare float64 `json:"backlog_share,omitempty"` // of all waiting: that for nodes which followed from a temporary one
 }
 
 // A DailyStart is one hour of the day in which jobs started that had waited while GPUs were free.
@@ -144,8 +147,13 @@ func (o *RecordedOutages) remedy() string {
 }
 
 func (c *Ceiling) period() string {
-	if c.FirstDate != "" {
+	switch {
+	case c.FirstDate != c.LastDate:
 		return "from " + c.FirstDate + " to " + c.LastDate
+	case c.FirstDate != "":
+		return "on " + c.FirstDate
+	case c.FirstDay == c.LastDay:
+		return fmt.Sprintf("on day %d", c.FirstDay)
 	}
 	return fmt.Sprintf("on days %d to %d", c.FirstDay, c.LastDay)
 }
@@ -208,6 +216,8 @@ func (h *HeldJobs) remedy() string {
 	case c != nil && c.EndsWithGrowth:
 		until := cmp.Or(c.LastDate, fmt.Sprintf("day %d", c.LastDay))
 		return "go by the days after " + until + ", as only " + text.Number(c.GPUs, 0) + " GPUs seem to have been in service until then"
+	case c != nil && c.IsGradual:
+		return fmt.Sprintf("look for drained or reserved nodes %s, when jobs waited and use fell to %s GPUs", c.period(), text.Number(c.GPUs, 0))
 	case c != nil:
 		return fmt.Sprintf("look for drained or reserved nodes %s, when jobs waited and at most %s GPUs ran", c.period(), text.Number(c.GPUs, 0))
 	case h.Daily != nil:

@@ -163,6 +163,11 @@ type Range struct {
 // Waits returns the seconds that each measured job waited, in the order of the log.
 func (a *Audit) Waits() []Causes { return a.waits }
 
+// measuredJobs are in the order of Waits.
+func (a *Audit) measuredJobs() []Job {
+	return lists.Filter(a.log.Jobs, func(j Job) bool { return !j.Unmeasured })
+}
+
 // MeanWait is in seconds.
 func (a *Audit) MeanWait() float64 { return stats.Mean(lists.Map(a.waits, Causes.sum)) }
 

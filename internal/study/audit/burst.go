@@ -22,7 +22,7 @@ func (a *Audit) Burst() *metrics.RecordedBurst {
 		time, forNodes float64
 	}
 	var all []submission
-	for i, j := range lists.Filter(a.log.Jobs, func(j Job) bool { return !j.Unmeasured }) {
+	for i, j := range a.measuredJobs() {
 		all = append(all, submission{j.User, j.Submit, a.waits[i].Nodes - a.waits[i].backlog})
 	}
 	slices.SortStableFunc(all, func(a, b submission) int { return cmp.Compare(a.time, b.time) })
@@ -58,7 +58,7 @@ func (a *Audit) SlowClass() (name string, othersP95 float64) {
 	if a == nil || a.Waiting.Nodes <= 0.5 || len(a.log.ByModel) > 1 {
 		return "", 0
 	}
-	measured := lists.Filter(a.log.Jobs, func(j Job) bool { return !j.Unmeasured })
+	measured := a.measuredJobs()
 	waited := func(j Job) float64 { return j.Start - j.Submit }
 	work := func(j Job) float64 { return float64(j.GPUs) * (j.End - j.Start) }
 	allWaited, allWork := lists.Sum(lists.Map(measured, waited)), lists.Sum(lists.Map(measured, work))

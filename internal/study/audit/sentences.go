@@ -37,6 +37,10 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 	if s.HadCeiling() || s.WasFragmented() { // a held job had waited for the same cause before
 		w.Held += w.Unclear
 	}
+	if s.HadDrainedNodes() {
+		w.Held += s.Detail.Held.Ceiling.BacklogShare
+		w.Nodes -= s.Detail.Held.Ceiling.BacklogShare
+	}
 	if s.HadUnusedNodes() { // no job has waited on the whole cluster
 		w.Held, w.Nodes = w.Held+w.Nodes-w.backlog, w.backlog
 	}

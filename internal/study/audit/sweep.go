@@ -52,7 +52,15 @@ func byTime(a, b event) int {
 	return cmp.Or(cmp.Compare(a.time, b.time), cmp.Compare(a.running, b.running))
 }
 
-// A sweep visits the stretches of time in which no job arrives, starts or ends.
+// A stretch is a time in which no job arrives, starts or ends.
+type stretch struct {
+	from, to float64
+	used     int64   // milli-GPU
+	waiting  int     // jobs
+	held     float64 // seconds of all jobs
+}
+
+// A sweep visits the stretches of a log in order.
 type sweep struct {
 	jobs        []job
 	events      []event
@@ -70,11 +78,11 @@ type sweep struct {
 	chainedUser string    // see adoptChains
 	dailyHour   dailyHour // of a metrics.DailyStart
 
-	waiting  []*job  // by their start
-	spread   int64   // milli-GPU of the nodes in use, if no two running jobs shared one
-	lostWork float64 // milli-GPU x seconds, in the outages since which the queue has been longer than usual
-	byPeriod [numPeriods]Causes
-	peaks    [numPeriods]int64 // milli-GPU in use
+	waiting   []*job  // by their start
+	spread    int64   // milli-GPU of the nodes in use, if no two running jobs shared one
+	lostWork  float64 // milli-GPU x seconds, in the outages since which the queue has been longer than usual
+	byPeriod  [numPeriods]Causes
+	stretches []stretch
 }
 
 func newSweep(log Log) *sweep {
@@ -154,6 +162,8 @@ func (s *sweep) run() {
 		s.jobs[i] = job{Job: s.jobs[i].Job, groups: s.jobs[i].groups, model: s.jobs[i].model, heldUntil: s.jobs[i].heldUntil}
 	}
 	s.byPeriod, s.lostWork = [numPeriods]Causes{}, 0
+	s.stretches = slices.Grow(s.stretches[:0], len(s.events)+numPeriods)
+
 	now, period, outages := s.first, 0, s.outages
 	for _, e := range s.events {
 		for now < min(e.time, s.last) {
@@ -168,7 +178,7 @@ func (s *sweep) run() {
 				s.lostWork = 0
 			}
 			to := min(e.time, s.edge(period+1))
-			s.peaks[period] = max(s.peaks[period], s.cluster.used.gpus)
+			s.stretches = append(s.stretches, stretch{from: now, to: to, used: s.cluster.used.gpus, waiting: len(s.waiting)})
 			s.explain(now, to, period, outages)
 			now = to
 		}
@@ -259,6 +269,8 @@ func (s *sweep) charge(j *job, period int, seconds Causes) {
 	if lacksNodes && s.spread <= s.gpus {
 		j.forOwnNode += seconds.Held
 	}
+	s.stretches[len(s.stretches)-1].held += seconds.Held
+
 	j.heldFor += seconds.Held
 	if j.heldFor >= longHold {
 		for _, c := range j.forNodes {
