@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"strconv"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 )
@@ -24,10 +25,26 @@ func (r *reading) countPending(outcome error) {
 	}
 }
 
+// countAbandoned takes a job that may have been cancelled after an hour in the queue. Its run time is only guessed from that wait.
+func (r *reading) countAbandoned(e *entry) {
+	c := e.job.Conditions
+	if !e.job.Cancels() || c.CancelAfter-c.RecordedHold < int64(time.Hour) {
+		return
+	}
+	if r.abandoned == nil {
+		r.abandoned = map[string]bool{}
+	}
+	r.abandoned[e.key] = true
+}
+
 // notePending warns if those are more than any busy cluster has.
 func (r *reading) notePending() {
-	const fewest, oneIn = 20, 50
-	if n := len(r.pending); n >= fewest && int64(oneIn*n) >= int64(r.jobs) {
-		r.warn(notice.PendingJobs, "%d jobs were still pending when the log ended, and are left out, so the real demand was higher", n)
+	const fewest = 20
+	exceeds := func(n, oneIn int) bool { return n >= fewest && int64(oneIn*n) >= int64(r.jobs) }
+	switch {
+	case exceeds(len(r.pending), 50):
+		r.warn(notice.PendingJobs, "%d jobs were still pending when the log ended, and are left out, so the real demand was higher", len(r.pending))
+	case exceeds(len(r.abandoned), 20):
+		r.warn(notice.PendingJobs, "%d jobs were cancelled after waiting an hour or more, so the real demand may be higher", len(r.abandoned))
 	}
 }

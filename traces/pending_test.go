@@ -30,3 +30,17 @@ func TestManyPendingJobsAreNoted(t *testing.T) {
 		}
 	}
 }
+
+func TestManyJobsThatWereCancelledAfterALongWaitAreNoted(t *testing.T) {
+	for end, want := range map[string]bool{"01:00": true, "00:59": false} {
+		log := "JobID|Submit|Start|End|State|ReqTRES|AllocTRES\n"
+		for id := range 20 {
+			log += fmt.Sprintf("%d|2026-03-02T00:00:00|2026-03-02T00:00:00|2026-03-02T05:00:00|COMPLETED|gres/gpu=1|gres/gpu=1\n", 100+id)
+			log += fmt.Sprintf("%d|2026-03-02T00:00:00|None|2026-03-02T%s:00|CANCELLED by 1|gres/gpu=1|\n", 200+id, end)
+		}
+		warnings := strings.Join(mustReadFiles(t, log).Warnings, "\n")
+		if strings.Contains(warnings, "20 jobs were cancelled") != want {
+			t.Errorf("cancelled at %s: %s", end, warnings)
+		}
+	}
+}
