@@ -72,8 +72,13 @@ nodes  wait
 	}
 
 	a.Brief.Headline = []string{"A.", "B.", "C.", "D."}
-	if got := written(t, a, "brief"); !strings.Contains(got, "> D.\n\nnodes  wait\n4        1m\n> One.") {
-		t.Errorf("the conclusion does not stay above the table:\n%s", got)
+	if got := written(t, a, "brief"); !strings.Contains(got, "> C.\n\nnodes  wait\n4        1m\n> D.\n> One.") {
+		t.Errorf("a long conclusion does not continue under the table:\n%s", got)
+	}
+
+	a.Brief.Headline = []string{strings.Repeat("word ", 60) + "end."}
+	if got := written(t, a, "brief"); !strings.Contains(got, "end.\n\nnodes") {
+		t.Errorf("the first sentence does not stay above the table:\n%s", got)
 	}
 }
 
