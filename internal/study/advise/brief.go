@@ -78,7 +78,7 @@ func (a *Answer) brief() *answer.Brief {
 		b.Headline = slices.Insert(b.Headline, 0, "The cluster is overloaded, so more nodes are the largest lever.")
 	}
 	if larger := a.largerLever(); larger != "" {
-		b.Reasons = slices.Insert(b.Reasons, 0, larger)
+		b.Headline = slices.Insert(b.Headline, 0, larger)
 	}
 	if a.Verdict == Change && a.refuted != nil && a.refuted.after.shown(false).HasFarLowerMean(a.refuted.before.shown(false)) { // it may be the larger lever
 		b.Headline = append(b.Headline, a.refuted.sentence())
@@ -134,7 +134,7 @@ func (a *Answer) largerLever() string {
 	if !a.whole.advised().tradesWorkForJobs(a.whole.today()) || !a.Record.Waiting().IsMostlyForNodes() {
 		return ""
 	}
-	return "That only changes who waits. Jobs mainly lack GPUs, so nodes are the larger lever."
+	return "More nodes are the largest lever, and a setting only changes who waits."
 }
 
 // leavesOnlyNodes reports whether no setting helps jobs that wait long for GPUs, and no doubt about the log stands against that.

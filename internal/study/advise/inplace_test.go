@@ -117,8 +117,8 @@ func TestAdviceThatCostsWorkInTheWholeLogSaysSo(t *testing.T) {
 	if today, advised := a.whole.today(), a.whole.advised(); !advised.tradesWorkForJobs(today) || today.tradesWorkForJobs(advised) || !a.citesWholeLog() {
 		t.Error(a.brief().Headline)
 	}
-	if reasons := a.brief().Reasons; !strings.HasPrefix(reasons[0], "That only changes who waits.") {
-		t.Error(reasons)
+	if headline := a.brief().Headline; !strings.HasPrefix(headline[0], "More nodes are the largest lever") {
+		t.Error(headline)
 	}
 }
 
