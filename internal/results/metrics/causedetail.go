@@ -81,14 +81,26 @@ type HeldJobs struct {
 	WaitSeconds float64 `json:"wait_seconds"` // for any cause
 
 	User     string      `json:"user,omitempty"`      // who has over a third of that waiting
-	InChains bool        `json:"in_chains,omitempty"` // the user's jobs then started as earlier ones of theirs ended
+	InChains bool        `json:"in_chains,omitempty"` // the jobs then started as earlier ones of their user ended
 	Ceiling  *Ceiling    `json:"ceiling,omitempty"`
 	Daily    *DailyStart `json:"daily_start,omitempty"`
 	Passed   int         `json:"passed,omitempty"` // jobs that count as held because an identical later one started first
 
 	Fragmented bool `json:"fragmented,omitempty"` // small jobs seem to have kept them from the free GPUs of their nodes
 	Exclusive  bool `json:"exclusive,omitempty"`  // each of those had a node to itself
+
+	Lacked LackedResource `json:"lacked,omitempty"` // what those had used up instead; "" if they were only spread
 }
+
+// A LackedResource is one other than GPUs for which jobs waited.
+type LackedResource string
+
+// The resources.
+const (
+	LackedCPUs    LackedResource = "cpu"
+	LackedMemory  LackedResource = "memory"
+	LackedUnknown LackedResource = "unknown" // the jobs waited until others ended, but the log does not show for what
+)
 
 // A Ceiling is the most GPUs in use on some days, on which jobs waited as if the cluster had no more. Days count as in RecordedOutages.
 type Ceiling struct {
@@ -120,8 +132,18 @@ func (d *CauseDetail) HasDailyStart() bool { return d != nil && d.Held != nil &&
 // HasCeiling is false for nil.
 func (d *CauseDetail) HasCeiling() bool { return d != nil && d.Held != nil && d.Held.Ceiling != nil }
 
-// showsHolds reports whether the order of starts has shown held jobs, which may have waited on a full cluster too.
-func (d *CauseDetail) showsHolds() bool {
+// LackedMoreThanPacking reports whether jobs lacked something that spread pods do not explain. It is false for nil.
+func (d *CauseDetail) LackedMoreThanPacking() bool {
+	return d != nil && d.Held != nil && d.Held.Lacked != ""
+}
+
+// NamesResource reports whether the log shows that CPUs or memory ran out. It is false for nil.
+func (d *CauseDetail) NamesResource() bool {
+	return d != nil && d.Held != nil && (d.Held.Lacked == LackedCPUs || d.Held.Lacked == LackedMemory)
+}
+
+// ShowsHolds reports whether the order of starts has shown held jobs, which may have waited on a full cluster too. It is false for nil.
+func (d *CauseDetail) ShowsHolds() bool {
 	return d != nil && d.Held != nil && (d.Held.InChains || d.Held.Passed > 0)
 }
 
@@ -225,8 +247,16 @@ func (h *HeldJobs) remedy() string {
 		return "review the daily rule that held " + text.Count(h.Daily.Jobs, "job") + " until " + until
 	case h.Exclusive:
 		return "let small jobs share nodes, as each seems to have had one to itself"
+	case h.Lacked == LackedCPUs:
+		return "review the CPU requests of jobs, as CPUs seem to have run out while GPUs were free"
+	case h.Lacked == LackedMemory:
+		return "review the memory requests of jobs, as memory seems to have run out while GPUs were free"
+	case h.Lacked == LackedUnknown:
+		return "see if memory, CPUs or placement kept jobs from free GPUs, as they started only when others ended"
 	case h.Fragmented:
 		return "check that small jobs are packed, as mainly jobs of whole nodes waited beside free GPUs"
+	case h.InChains && h.User == "":
+		return "look for dependencies, throttled arrays or limits, as jobs started when another of their user ended"
 	case h.InChains:
 		return "see if dependencies or a limit make the jobs of user " + h.User + " run in turn"
 	case h.User != "":

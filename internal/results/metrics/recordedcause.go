@@ -56,8 +56,8 @@ func (w *RecordedWaiting) IsMostlyForNodes() bool { return w != nil && w.NodesSh
 // RivalsNodes reports whether OtherCause has more than their share, or than a quarter, of some waiting that IsUnclear.
 func (w *RecordedWaiting) RivalsNodes() bool { return w.CauseShare > min(w.NodesShare, 0.25) }
 
-// DwarfsNodes reports whether OtherCause has over twice their share.
-func (w *RecordedWaiting) DwarfsNodes() bool { return w.CauseShare > 2*w.NodesShare }
+// DwarfsNodes reports whether OtherCause has over twice their share, or most of the waiting.
+func (w *RecordedWaiting) DwarfsNodes() bool { return w.CauseShare > min(2*w.NodesShare, 0.5) }
 
 // IsHeldByDailyRule reports whether the log has a DailyStart, and other causes outweigh nodes and quotas. That suffices, as a rule costs
 // nothing to change. w may be nil.
@@ -70,7 +70,7 @@ func (w *RecordedWaiting) CauseWords() string {
 	switch {
 	case w.Detail.HasDailyStart():
 		return "for that"
-	case w.Detail.showsHolds():
+	case w.Detail.ShowsHolds():
 		return "while jobs were held"
 	}
 	return w.OtherCause.Words()
@@ -81,15 +81,18 @@ func (w *RecordedWaiting) IsAtLimits() bool {
 	return w != nil && w.OtherCause == WaitedForLimits && w.CauseShare > 0.5
 }
 
+// IsAtStatedQuotas reports whether over half of the waiting was at those that the replay has. w may be nil.
+func (w *RecordedWaiting) IsAtStatedQuotas() bool { return w != nil && w.QuotaShare > 0.5 }
+
 // IsAtQuotas is IsAtLimits for those of queues or accounts.
 func (w *RecordedWaiting) IsAtQuotas() bool {
 	return w.IsAtLimits() && w.Detail != nil && w.Detail.Limit.IsQuota()
 }
 
-// HasPlainCause reports whether the jobs mainly waited at limits, in outages or below a Ceiling. No fault of a scheduler looks like
+// HasPlainCause reports whether the jobs mainly waited at limits, in outages, for CPUs or memory, or below a Ceiling. No fault of a scheduler looks like
 // those. w may be nil.
 func (w *RecordedWaiting) HasPlainCause() bool {
-	return w.IsAtLimits() || w != nil && (w.Detail.HasCeiling() || w.OtherCause == WaitedForOutages && w.CauseShare > 0.5)
+	return w.IsAtLimits() || w != nil && (w.Detail.HasCeiling() || w.Detail.NamesResource() || w.OtherCause == WaitedForOutages && w.CauseShare > 0.5)
 }
 
 // IsUnclear reports whether nodes and stated quotas explain at most half of the waiting. w may be nil.
@@ -103,7 +106,7 @@ func (w *RecordedWaiting) Remedy() string {
 	case w == nil:
 		return ""
 	case w.InOrder:
-		return "let jobs pass a blocked one, as backfill does"
+		return "let jobs pass a blocked one, as backfill and BestEffortFIFO do"
 	case w.IsHeldByDailyRule():
 		return w.OtherRemedy()
 	case w.OtherShare > 0.5 && (w.Detail == nil || w.CauseShare > w.NodesShare) && !w.holdsFewJobs():
@@ -163,7 +166,7 @@ func (w *RecordedWaiting) BriefRemedy() string {
 	switch {
 	case w.Detail.HasDailyStart():
 		action = "review the daily rule behind"
-	case w.Detail.showsHolds():
+	case w.Detail.ShowsHolds():
 		action = "look for dependencies behind"
 	}
 	return action + " " + text.Number(100*w.CauseShare, 0) + "% of the waiting"

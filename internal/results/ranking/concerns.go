@@ -199,7 +199,7 @@ func RealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) st
 	switch {
 	case waiting.InOrder:
 		return waiting.Remedy() + ": none in the log did, and the mean wait falls from " + tableprint.Rounded(recorded) + " to " + tableprint.Rounded(simulated)
-	case waiting.QuotaShare > 0.5:
+	case waiting.IsAtStatedQuotas():
 		return "check the quotas, which may be smaller than stated: " + text.Number(100*waiting.QuotaShare, 0) + "% of the real waiting was at them"
 	case waiting.IsMostlyForNodes():
 		return "look at the size of the cluster first: " + realShareOfNodes(waiting) + " for lack of nodes"

@@ -41,7 +41,7 @@ func TestTheCauseOfTheRealWaitsLeadsIfTheReplayLacksThem(t *testing.T) {
 		{mostly(metrics.WaitedForOutages), 4000, "Look at maintenance and outages" + fewForNodes},
 		{unclear, 1000, "Check the limits of users and queues" + fewForNodes},
 		{unclear, 4000, "Keep the scheduler: work finishes 10m late."},
-		{metrics.RecordedWaiting{NodesShare: 1, InOrder: true}, 3000, "Let jobs pass a blocked one, as backfill does: none in the log did, and the mean wait falls from 2.5h to 50m."},
+		{metrics.RecordedWaiting{NodesShare: 1, InOrder: true}, 3000, "Let jobs pass a blocked one, as backfill and BestEffortFIFO do: none in the log did, and the mean wait falls from 2.5h to 50m."},
 		{metrics.RecordedWaiting{QuotaShare: 0.9}, 1000, "Check the quotas, which may be smaller than stated: 90% of the real waiting was at them."},
 		{held(3000, 0.1), 4000, "Look up why jobs waited while GPUs were free, first those of user a: without that cause, the p95 wait of 2.5h would be about 50m."},
 		{held(8000, 0.1), 4000, "Keep the scheduler: work finishes 10m late."},

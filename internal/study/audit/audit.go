@@ -29,6 +29,7 @@ type Job struct {
 	Submit, Start, End float64
 	Requested          float64 // running time
 	GPUs               int64
+	CPUs, Memory       float64 // of all pods, each in any unit
 	Pods               int32
 	Priority           int32
 	User, Queue, QOS   string
@@ -49,8 +50,9 @@ type Causes struct {
 	Held    float64 `json:"held"`    // the job had room
 	Unclear float64 `json:"unclear"` // the cluster was full, but the job was held later
 
-	atQuota float64 // the part of Limits that is at a Job.Quota
-	backlog float64 // the part of Nodes that is in the queue which an outage has left
+	atQuota   float64 // the part of Limits that is at a Job.Quota
+	whileFull float64 // the part of UnstatedLimits in which the job had no room either
+	backlog   float64 // the part of Nodes that is in the queue which an outage has left
 }
 
 // Backlog is the part of Nodes that follows from an outage. More nodes work it off sooner, but do not end it.
@@ -58,6 +60,10 @@ func (c Causes) Backlog() float64 { return c.backlog }
 
 // UnstatedLimits is the part of Limits that the simulation lacks.
 func (c Causes) UnstatedLimits() float64 { return max(0, c.Limits-c.atQuota) }
+
+// LimitsAlone is the part of UnstatedLimits in which the job had room. More nodes can shorten the rest, since the jobs that fill the
+// limit then start sooner.
+func (c Causes) LimitsAlone() float64 { return max(0, c.UnstatedLimits()-c.whileFull) }
 
 func (c Causes) sum() float64 { return c.Nodes + c.Limits + c.Outages + c.Held + c.Unclear }
 
@@ -68,6 +74,7 @@ func (c *Causes) add(other Causes, factor float64) {
 	c.Held += float64(other.Held * factor)
 	c.Unclear += float64(other.Unclear * factor)
 	c.atQuota += float64(other.atQuota * factor)
+	c.whileFull += float64(other.whileFull * factor)
 	c.backlog += float64(other.backlog * factor)
 }
 
@@ -79,6 +86,7 @@ type Summary struct {
 	InOrder       bool     `json:"in_order,omitempty"` // jobs waited, and hardly any started before an earlier one
 
 	BacklogShare float64              `json:"backlog_share,omitempty"` // of all waiting; the share of nodes includes it
+	QuotaShare   float64              `json:"quota_share,omitempty"`   // of all waiting, at stated quotas; the share of limits includes it
 	Detail       *metrics.CauseDetail `json:"other_cause,omitempty"`   // of the largest one but nodes
 }
 
@@ -106,7 +114,9 @@ func Of(log Log) *Audit {
 		return nil
 	}
 	a.InOrder = startsInOrder(log.Jobs) && a.Waiting.UnstatedLimits() <= 0.5 // the jobs of one user wait in order at any limit
-	a.BacklogShare, a.Detail = a.Waiting.backlog, a.detail(s)
+	a.BacklogShare = a.Waiting.backlog
+	a.QuotaShare = a.Waiting.atQuota
+	a.Detail = a.detail(s)
 	return a
 }
 

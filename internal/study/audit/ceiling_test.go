@@ -34,3 +34,9 @@ func TestTheBacklogCountsWithItsDrain(t *testing.T) {
 		}
 	}
 }
+
+func TestTheSharesGiveADrainItsBacklog(t *testing.T) {
+	if got := Of(drainOfOneDay(4, 20)).Shares(); got != "61% of the real waiting was due to days with unused nodes, 39% for nodes." {
+		t.Error(got)
+	}
+}

@@ -17,6 +17,10 @@ func heldSeconds(jobs []job) float64 {
 
 func byUser(jobs []job) [][]job { return lists.GroupBy(jobs, func(j job) string { return j.User }) }
 
+func (s *sweep) jobsWithUsers() []job {
+	return lists.Filter(s.jobs, func(j job) bool { return j.User != "" })
+}
+
 // longestHeld describes the waiting with room by one job.
 func (s *sweep) longestHeld() *metrics.HeldJobs {
 	// The log lacks the jobs from before it, so GPUs only seem free in its first days.
@@ -42,14 +46,81 @@ func (a *Audit) describeHeld(s *sweep) *metrics.HeldJobs {
 	}
 
 	held.Ceiling = a.ceiling(s)
-	if held.Ceiling == nil {
-		held.Fragmented, held.Exclusive = s.fragmentation()
+	if held.Ceiling != nil {
+		return held
 	}
+	if s.hasDependencies {
+		held.User, _ = s.mostHeldUser()
+		held.InChains = true
+		return held
+	}
+
+	a.describeWaste(held, s)
 	if !held.Fragmented {
 		held.User, held.InChains = s.mostHeldUser()
-		held.Passed = len(lists.Filter(s.jobs, func(j job) bool { return j.heldUntil > 0 }))
+		held.Passed = s.countHolds()
 	}
 	return held
+}
+
+func (s *sweep) countHolds() int {
+	return len(lists.Filter(s.jobs, func(j job) bool { return j.heldUntil > 0 }))
+}
+
+// describeWaste says how running jobs kept the held ones from the free GPUs, if they seem to have done so.
+func (a *Audit) describeWaste(held *metrics.HeldJobs, s *sweep) {
+	held.Fragmented, held.Exclusive = s.fragmentation()
+
+	// In strict order, or behind a reservation for a large job, held jobs start as others end too.
+	waitedForEnds := !a.InOrder && a.Waiting.Held > a.Waiting.Nodes && releasedBy(s.jobs) > 0.8
+	if held.Exclusive || !waitedForEnds {
+		return
+	}
+
+	held.Lacked = s.scarceResource()
+	user, _ := s.mostHeldUser()
+	hasOtherClue := held.Fragmented || user != "" || s.countHolds() > 0
+	mayBeDependencies := 2*heldSeconds(s.jobsWithUsers()) < heldSeconds(s.jobs)
+	if held.Lacked == "" && !hasOtherClue && !mayBeDependencies {
+		held.Lacked = metrics.LackedUnknown
+	}
+	held.Fragmented = held.Fragmented || held.Lacked != ""
+}
+
+// scarceResource returns the one whose use was near its peak while jobs were held, and nearer than that of the GPUs. Otherwise it is "".
+func (s *sweep) scarceResource() metrics.LackedResource {
+	gpus := s.useWhileHeld(func(j *job) float64 { return float64(j.GPUs) })
+	cpus := s.useWhileHeld(func(j *job) float64 { return j.CPUs })
+	memory := s.useWhileHeld(func(j *job) float64 { return j.Memory })
+
+	switch {
+	case max(cpus, memory) < max(0.8, gpus+0.05):
+		return ""
+	case cpus > memory:
+		return metrics.LackedCPUs
+	}
+	return metrics.LackedMemory
+}
+
+// useWhileHeld returns the mean use of a resource over all held seconds, as a share of its peak.
+func (s *sweep) useWhileHeld(amountOf func(*job) float64) float64 {
+	var used, peak, weighted, held float64
+	events := s.events
+	for _, t := range s.stretches {
+		for ; len(events) > 0 && events[0].time <= t.from; events = events[1:] {
+			used += float64(float64(events[0].running) * amountOf(events[0].job))
+		}
+		if t.to-t.from > slack { // a start can overlap with the end before it
+			peak = max(peak, used)
+		}
+		weighted += float64(used * t.held)
+		held += t.held
+	}
+
+	if peak == 0 || held == 0 {
+		return 0
+	}
+	return weighted / held / peak
 }
 
 // fragmentation reports whether small jobs seem to have kept others from the free GPUs of their
@@ -78,34 +149,28 @@ func (s *sweep) fragmentation() (isFragmented, isExclusive bool) {
 // unless most of the time ended with another job of theirs.
 func (s *sweep) mostHeldUser() (user string, inChains bool) {
 	var all float64
-	byUser := map[string]float64{}
+	seconds := map[string]float64{}
 	for _, j := range s.jobs {
 		all += j.waited.Held
-		byUser[j.User] += j.waited.Held
+		seconds[j.User] += j.waited.Held
 	}
-	byUser[""] = 0
-	user = slices.MaxFunc(slices.Sorted(maps.Keys(byUser)), func(a, b string) int { return cmp.Compare(byUser[a], byUser[b]) })
-	if 3*byUser[user] <= all {
+	seconds[""] = 0
+	user = slices.MaxFunc(slices.Sorted(maps.Keys(seconds)), func(a, b string) int { return cmp.Compare(seconds[a], seconds[b]) })
+	if 3*seconds[user] <= all {
 		return "", false
 	}
 
 	own := lists.Filter(s.jobs, func(j job) bool { return j.User == user })
-	ends := slices.Sorted(slices.Values(lists.Map(own, func(j job) float64 { return j.End })))
-	var chained float64
-	for _, j := range own {
-		const schedulerLag = 3 * 60 // seconds
-		if at, _ := slices.BinarySearch(ends, j.Start-schedulerLag); at < len(ends) && ends[at] <= j.Start && ends[at] != j.End {
-			chained += j.waited.Held
-		}
-	}
+	ownEnds := endsOf(own)
+	chained := lists.Filter(own, func(j job) bool { return ownEnds.precede(j.Start, j.End) })
 
-	inChains = 2*chained > byUser[user]
-	standsOut := byUser[user]/all > 1.5*float64(len(own))/float64(len(s.jobs))
+	inChains = 2*heldSeconds(chained) > seconds[user]
+	standsOut := seconds[user]/all > 1.5*float64(len(own))/float64(len(s.jobs))
 	if !inChains && !standsOut {
 		return "", false
 	}
 	return user, inChains
 }
 
-// WasFragmented reports whether jobs with room mainly waited because smaller jobs seem to have been spread over the nodes.
+// WasFragmented reports whether jobs with room mainly waited because running ones seem to have kept them from the free GPUs.
 func (s Summary) WasFragmented() bool { return s.Detail.IsFragmented() }

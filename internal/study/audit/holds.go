@@ -23,14 +23,14 @@ type passing struct{ pairs, passed int }
 
 func (p passing) rate() float64 { return float64(p.passed) / float64(max(1, p.pairs)) }
 
-// adoptHolds reports whether it has set heldUntil of some jobs, which changes the causes. Holds only matter if they pass for a lack
-// of nodes. The sweep must have run.
+// adoptHolds reports whether it has set heldUntil of some jobs, which changes the causes. The sweep must have run.
 func (s *sweep) adoptHolds() bool {
 	var all Causes
 	for _, j := range s.jobs {
 		all.add(j.waited, 1)
 	}
-	return 2*all.Nodes > all.sum() && (s.adoptPassed(all) || s.adoptChains(all))
+	passesForNodes := 2*all.Nodes > all.sum() // only that justifies the weaker evidence
+	return s.adoptDependencies(all) || passesForNodes && (s.adoptPassed(all) || s.adoptChains(all))
 }
 
 // adoptChains is adoptHolds for one user whose jobs ran a few at a time, each after one of their own, and had a fifth of all waiting.

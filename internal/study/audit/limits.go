@@ -81,10 +81,19 @@ func (s *sweep) groupBy(kind metrics.LimitKind) {
 
 // lookAhead finds the next job of each group, and the waiting jobs for which the cluster has room.
 func (s *sweep) lookAhead() {
+	for _, j := range s.waiting {
+		for _, g := range j.groups {
+			g.next = nil
+		}
+	}
+
 	for _, j := range slices.Backward(s.waiting) {
 		j.hasRoom = !s.isBlocked(j)
 		for _, g := range j.groups {
-			g.next = j
+			isTie := g.next != nil && g.next.Start-j.Start <= slack // jobs that one cycle admits start in any order
+			if !isTie || j.Submit < g.next.Submit {
+				g.next = j
+			}
 		}
 	}
 }

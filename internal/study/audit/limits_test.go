@@ -39,3 +39,21 @@ func TestAJobBehindOneAtAQuotaWaitsAtItToo(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 }
+
+// One cycle admits both waiting jobs, and the pod of the later one is ready first.
+func TestAJobIsBehindAnotherThatStartsSecondsAfterIt(t *testing.T) {
+	jobs := []Job{jobOf("a", 3, 0, 0, 4), jobOf("b", 4, 1, 4.01, 6), jobOf("c", 1, 2, 4, 6)}
+	for i := range jobs {
+		jobs[i].Queue = "q"
+	}
+	if got := Of(logOf(jobs...)).waits[2]; got != (Causes{Limits: 2 * hour}) {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestALimitIsNotTheOnlyCauseOnAFullCluster(t *testing.T) {
+	wait := Of(logOf(jobOf("a", 2, 0, 3, 4), jobOf("a", 2, 0, 0, 3), jobOf("b", 8, 0, 0, 1))).waits[0]
+	if wait.Limits != 3*hour || wait.LimitsAlone() != 2*hour {
+		t.Errorf("%+v", wait)
+	}
+}

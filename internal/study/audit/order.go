@@ -15,21 +15,30 @@ func bySubmission(jobs []Job) []Job {
 }
 
 // startsInOrder reports whether under a hundredth of the jobs that arrived behind a waiting one passed it. Backfill lets
-// far more pass.
+// far more pass. Each queue with a stated quota has an order of its own.
 func startsInOrder(jobs []Job) bool {
 	const fewest = 100 // jobs, which rule out chance
 	jobs = bySubmission(jobs)
 
 	var behind, passed int
-	lastStart := jobs[0].Start
+	lastStarts := map[string]float64{}
 	for _, j := range jobs {
+		queue := ""
+		if j.Quota > 0 {
+			queue = j.Queue
+		}
+		lastStart, hasEarlier := lastStarts[queue]
+		if !hasEarlier {
+			lastStart = j.Submit
+		}
+
 		if j.Submit+slack < lastStart {
 			behind++
 		}
 		if j.Start+slack < lastStart {
 			passed++
 		}
-		lastStart = max(lastStart, j.Start)
+		lastStarts[queue] = max(lastStart, j.Start)
 	}
 	return behind >= fewest && 100*passed < behind
 }

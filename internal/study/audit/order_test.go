@@ -37,3 +37,16 @@ func TestOnlyAJobThatBackfillWouldNotPreferShowsPriorities(t *testing.T) {
 		}
 	}
 }
+
+func TestEachQueueWithAQuotaHasItsOwnOrder(t *testing.T) {
+	for quota, want := range map[int64]bool{8000: true, 0: false} {
+		var jobs []Job
+		for i := range 200 {
+			at := float64(i)
+			jobs = append(jobs, Job{Submit: at, Start: 3600 * at, Queue: "busy", Quota: quota}, Job{Submit: at, Start: at, Queue: "idle", Quota: quota})
+		}
+		if got := startsInOrder(jobs); got != want {
+			t.Errorf("with a quota of %d: got %v", quota, got)
+		}
+	}
+}

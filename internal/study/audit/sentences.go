@@ -33,8 +33,8 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 	}
 
 	w := *s.Waiting
-	w.backlog = s.BacklogShare               // a stored summary has only that
-	if s.HadCeiling() || s.WasFragmented() { // a held job had waited for the same cause before
+	w.backlog, w.atQuota = s.BacklogShare, s.QuotaShare // a stored summary has only those
+	if s.HadCeiling() || s.WasFragmented() {            // a held job had waited for the same cause before
 		w.Held += w.Unclear
 	}
 	if s.HadDrainedNodes() {
@@ -70,7 +70,8 @@ func (s Summary) Shares() string {
 		shares.Outages += backlog.Value
 		backlog.Value = 0
 	}
-	parts := append(shares.Parts(), backlog)
+	named := s.takeNamedPart(&shares)
+	parts := append(shares.Parts(), backlog, named)
 	switch forNodes := &parts[0]; {
 	case s.InOrder:
 		forNodes.Words += " or behind a job that lacked them"
@@ -85,6 +86,27 @@ func (s Summary) Shares() string {
 		}
 	}
 	return sentence + "."
+}
+
+// takeNamedPart moves the waiting that a headline gives to the cause of Detail out of some shares, so that the two agree.
+func (s Summary) takeNamedPart(shares *Causes) Part {
+	take := func(from *float64, most float64) float64 {
+		taken := min(*from, most)
+		*from -= taken
+		return taken
+	}
+
+	switch {
+	case s.HadDrainedNodes():
+		backlog := take(&shares.Nodes, s.Detail.Held.Ceiling.BacklogShare)
+		return Part{"due to days with unused nodes", take(&shares.Held, 1) + take(&shares.Unclear, 1) + backlog}
+	case s.Detail.HasDailyStart():
+		part := s.Detail.Held.Daily.Share / (shares.Held + shares.Unclear)
+		return Part{"for a daily rule", take(&shares.Held, part*shares.Held) + take(&shares.Unclear, part*shares.Unclear)}
+	case s.Detail.ShowsHolds():
+		return Part{"while jobs were held", take(&shares.Held, 1)}
+	}
+	return Part{}
 }
 
 // Explanation is Shares with a question about the heaviest limit.

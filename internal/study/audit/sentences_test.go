@@ -28,3 +28,11 @@ func TestASmallBacklogIsNamedWithTheOutages(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestTheSharesNameADailyRule(t *testing.T) {
+	held := &metrics.HeldJobs{Daily: &metrics.DailyStart{Share: 0.45}}
+	s := Summary{Waiting: &Causes{Nodes: 0.4, Held: 0.3, Unclear: 0.3}, Detail: &metrics.CauseDetail{Held: held}}
+	if got := s.Shares(); got != "45% of the real waiting was for a daily rule, 40% for nodes." {
+		t.Error(got)
+	}
+}

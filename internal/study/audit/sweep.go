@@ -74,9 +74,10 @@ type sweep struct {
 	first, last float64 // submission
 	seenFrom    float64 // before this time, jobs that the log lacks may have had the GPUs
 
-	usualQueue  float64   // the mean number of waiting jobs
-	chainedUser string    // see adoptChains
-	dailyHour   dailyHour // of a metrics.DailyStart
+	usualQueue      float64   // the mean number of waiting jobs
+	chainedUser     string    // see adoptChains
+	hasDependencies bool      // see adoptDependencies
+	dailyHour       dailyHour // of a metrics.DailyStart
 
 	waiting   []*job  // by their start
 	spread    int64   // milli-GPU of the nodes in use, if no two running jobs shared one
@@ -219,6 +220,9 @@ func (s *sweep) explain(from, to float64, period int, outages []Outage) {
 			limited := Causes{Limits: to - from}
 			if g.hasPeakAt(j.Quota) {
 				limited.atQuota = limited.Limits
+			}
+			if !j.hasRoom {
+				limited.whileFull = limited.UnstatedLimits()
 			}
 			g.limited += limited.Limits
 			g.atQuota += limited.atQuota

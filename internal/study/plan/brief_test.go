@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
@@ -100,7 +101,7 @@ func TestWhatTheLogShowsComesBeforeAPurchase(t *testing.T) {
 		{Plan{Kind: Options, Summary: unclear, Record: recordOf(9000, 9000)}, ""},
 		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 900)}, "Before you buy, check the limits of users and queues: only 10% of the real waiting was clearly for lack of nodes."},
 		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 9000)}, ""},
-		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 900)}, "Before you buy, let jobs pass a blocked one, as backfill does: the p95 wait falls from 5.0h to 30m."},
+		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 900)}, "Before you buy, let jobs pass a blocked one, as backfill and BestEffortFIFO do: the p95 wait falls from 5.0h to 30m."},
 		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 9000)}, ""},
 	} {
 		if got := c.plan.beforeBuying(); got != c.want {
@@ -337,5 +338,31 @@ func TestAPurchaseAfterAnUnclearCauseIsConditional(t *testing.T) {
 		if p.buysAfterUnclearCause() != want {
 			t.Errorf("with a share of %v for nodes: %v", nodes, !want)
 		}
+	}
+}
+
+// Five users take turns to send two jobs, of which the second waits for the first.
+func TestAPlanGivesNoSizeWithoutDependencies(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
+	for turn := range 40 {
+		log += fmt.Sprintf("%d,2,8,0,u%d\n%[1]d,2,8,7200,u%[2]d\n", 11*turn, turn%5)
+		log += strings.Repeat(fmt.Sprintf("%d,1,16,0,u%d\n", 11*turn+6, turn%5), 2)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
+	if !strings.Contains(p.BeforeBuying, "dependencies") || p.AfterRemedy != nil {
+		t.Error(briefOf(t, p))
+	}
+}
+
+func TestACauseWithMostWaitingComesBeforeTheOptions(t *testing.T) {
+	held := &metrics.CauseDetail{P95Seconds: 100, RestP95Seconds: 90, Held: &metrics.HeldJobs{}}
+	p := &Plan{Record: &record.Record{}, Summary: audit.Summary{Waiting: &audit.Causes{Nodes: 0.45, Held: 0.55}, Detail: held}}
+	if p.hasNoMainCause() {
+		t.Error("it has no main cause")
 	}
 }

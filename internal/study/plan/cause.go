@@ -27,7 +27,8 @@ func (p *Plan) beforeBuying() string {
 	}
 
 	isSpreading := waiting != nil && waiting.OtherCause == metrics.WaitedWithRoom && !waiting.HasPlainCause() && p.Record.HasHoldsOfLog()
-	if isSpreading && slices.Contains(advise.NamesOf(p.Changes), "packing") { // the plan has the remedy
+	mayPackAlready := p.Detail.LackedMoreThanPacking() && !simulationHasWaits
+	if isSpreading && !mayPackAlready && slices.Contains(advise.NamesOf(p.Changes), "packing") { // the plan has the remedy
 		waiting = nil
 	}
 
@@ -130,7 +131,7 @@ func (p *Plan) DecisionAfterCause() string {
 // afterRemedy returns nil unless the plan hasRemedy, and the log supports a size. The simulation lacks the cause, so its uncorrected
 // sizes are the answer as far as it has the rest of the recorded waits.
 func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
-	if !p.hasRemedy() {
+	if !p.hasRemedy() || p.Detail.ShowsHolds() { // users chose those, so a size without them would serve nobody
 		return nil, nil
 	}
 

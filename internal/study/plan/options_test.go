@@ -76,3 +76,15 @@ func TestOptionsAreBoughtInStagesOnlyIfJobsLackedNodes(t *testing.T) {
 		}
 	}
 }
+
+func TestBorrowingLeadsIfTheLogShowsWaitingAtQuotas(t *testing.T) {
+	today := audit.Range{Low: 9000, Expected: 9000, High: 9000}
+	for share, want := range map[float64]bool{0.8: true, 0.2: false} {
+		p := &Plan{Kind: Options, Match: new(record.Poor), Changes: []advise.Advice{{Name: "borrowing"}}, Nodes: Nodes{Today: 4},
+			Summary: audit.Summary{Waiting: &audit.Causes{Limits: 1}, QuotaShare: share}, Sizes: []Option{{Nodes: 4, Wait: today}},
+			WithChanges: &Sizing{Curve: []Point{{Nodes: 4, Range: &audit.Range{High: 4000}}}}}
+		if got := p.ChangedToday() != nil; got != want {
+			t.Errorf("with a share of %v, borrowing leads: %v", share, got)
+		}
+	}
+}

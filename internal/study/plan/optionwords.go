@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -46,11 +47,16 @@ func (p *Plan) Featured() Option {
 // clearly shorten the wait, because they cost less than any option. Otherwise the result is nil.
 func (p *Plan) ChangedToday() *Point {
 	changed := p.WithChanges.At(p.Nodes.Today)
-	isCredible := changed != nil && changed.Range != nil && p.Match != nil && (*p.Match != record.Poor || p.reproducesTargetWait())
+	isCredible := changed != nil && changed.Range != nil && p.Match != nil && (*p.Match != record.Poor || p.reproducesTargetWait() || p.liftsRealQuotas())
 	if !p.hasOnlyOptions() || len(p.Changes) == 0 || !isCredible || changed.Range.High > clearGain*p.Sizes[0].Wait.Expected {
 		return nil
 	}
 	return changed
+}
+
+// liftsRealQuotas reports whether the changes let queues borrow, and the log itself shows most waiting at their quotas.
+func (p *Plan) liftsRealQuotas() bool {
+	return p.Recorded().IsAtStatedQuotas() && slices.Contains(advise.NamesOf(p.Changes), "borrowing")
 }
 
 // reproducesTargetWait reports whether the simulation of today is a good match in the one figure that the plan is about.

@@ -91,6 +91,7 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 		log.Jobs = append(log.Jobs, audit.Job{
 			ID: j.ID, Submit: seconds(t.start - t.wait), Start: seconds(t.start), End: seconds(t.start + t.run),
 			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(), Pods: j.Pods(), Priority: j.Priority, Model: OnlyModel(&j),
+			CPUs: requestOf(&j, topology.CPU), Memory: requestOf(&j, topology.Memory),
 			User: workload.UserOf(&j), Queue: queue, QOS: j.QOS, Account: account, Quota: quotas[j.Queue], Unmeasured: !isMeasured})
 	}
 	for _, o := range outages {
@@ -98,6 +99,14 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 	}
 	a.Audit = audit.Of(log)
 	return a
+}
+
+// requestOf sums a resource over the pods of a job.
+func requestOf(j *workloads.Job, resource topology.Resource) (amount float64) {
+	for i := range j.PodSets {
+		amount += float64(float64(j.PodSets[i].Count) * float64(j.PodSets[i].Request[resource]))
+	}
+	return amount
 }
 
 // queuesOf is groupsOf, with the namespaces of a log that has no queues.

@@ -136,3 +136,20 @@ func TestMoreNodesMayEndWaitingThatNoRunHas(t *testing.T) {
 		t.Errorf("today has %v, and a larger cluster %v", today, larger)
 	}
 }
+
+// A job waits while another has the memory that the whole cluster otherwise uses.
+func TestALackOfMemoryIsNoFloor(t *testing.T) {
+	for memory, want := range map[string]float64{"80GiB": 0, "2GiB": 7200} {
+		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,memory_per_pod\n"
+		for turn := range 30 {
+			log += fmt.Sprintf("%d,2,8,0,%s\n%[1]d,1,8,7200,2GiB\n%[3]d,1,320,0,2GiB\n", 11*turn, memory, 11*turn+5)
+		}
+		r, err := Of(t.Context(), onFortyNodes(t, log, ""), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if floor, _ := r.Floor(MetricOf("p95")); floor != want {
+			t.Errorf("beside a job with %s, the floor is %v", memory, floor)
+		}
+	}
+}

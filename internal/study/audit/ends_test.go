@@ -1,0 +1,72 @@
+package audit
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// inTurns has 30 turns in which a job of two GPUs waits for two hours beside another, and starts as that ends. Later, the waiting
+// user fills the cluster with two jobs, and so has no limit. Each GPU comes with one CPU and one unit of memory.
+func inTurns(change func(running, waiting *Job)) Log {
+	log := Log{GPUs: 10_000}
+	for turn := range 30 {
+		at, user := 11*float64(turn), fmt.Sprint(turn%5)
+		jobs := []Job{jobOf("other", 2, at, at, at+2), jobOf(user, 2, at, at+2, at+3), jobOf(user, 5, at+5, at+5, at+6), jobOf(user, 5, at+5, at+5, at+6)}
+		for i := range jobs {
+			jobs[i].CPUs = float64(jobs[i].GPUs / 1000)
+			jobs[i].Memory = jobs[i].CPUs
+		}
+		change(&jobs[0], &jobs[1])
+		log.Jobs = append(log.Jobs, jobs...)
+	}
+	return log
+}
+
+func TestTheEndBeforeAStartShowsWhatTheJobWaitedFor(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(running, waiting *Job)
+		want   string
+	}{
+		"another user's job": {func(_, _ *Job) {}, "see if memory, CPUs or placement"},
+		"all memory":         {func(r, _ *Job) { r.Memory = 10 }, "review the memory requests"},
+		"all CPUs":           {func(r, _ *Job) { r.CPUs = 10 }, "review the CPU requests"},
+		"half the memory":    {func(r, _ *Job) { r.Memory = 5 }, "see if memory, CPUs or placement"},
+		"its user's job":     {func(r, w *Job) { r.User = w.User }, "look for dependencies, throttled arrays"},
+		"its user's memory":  {func(r, w *Job) { r.User, r.Memory = w.User, 10 }, "review the memory requests"},
+		"no known user":      {func(_, w *Job) { w.User = "" }, "look up why"},
+		"no end":             {func(r, _ *Job) { r.End += hour / 2 }, "look up why"},
+	} {
+		if got := Of(inTurns(c.change)).Recorded().Remedy(); !strings.HasPrefix(got, c.want) {
+			t.Errorf("%s: %s", name, got)
+		}
+	}
+}
+
+func TestEndsShowNothingIfTheyAreFewOrEverywhere(t *testing.T) {
+	few := inTurns(func(r, w *Job) { r.User = w.User })
+	few.Jobs = few.Jobs[:40]
+
+	everywhere := inTurns(func(_, _ *Job) {})
+	for turn := range 30 {
+		at := 11 * float64(turn)
+		everywhere.Jobs = append(everywhere.Jobs, jobOf("other", 1, at, at, at+1))
+	}
+
+	for name, log := range map[string]Log{"few": few, "everywhere": everywhere} {
+		if got := Of(log).Recorded().Remedy(); !strings.HasPrefix(got, "look up why") {
+			t.Errorf("%s: %s", name, got)
+		}
+	}
+}
+
+func TestADependencyAlsoHoldsAJobOnAFullCluster(t *testing.T) {
+	log := inTurns(func(r, w *Job) { r.User = w.User })
+	for turn := range 30 {
+		at := 11 * float64(turn)
+		log.Jobs = append(log.Jobs, jobOf("other", 8, at, at, at+1.5))
+	}
+	if got := Of(log).Shares(); got != "100% of the real waiting was while jobs were held." {
+		t.Error(got)
+	}
+}
