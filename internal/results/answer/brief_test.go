@@ -76,8 +76,8 @@ nodes  wait
 		t.Errorf("a long conclusion does not continue under the table:\n%s", got)
 	}
 
-	a.Brief.Headline = []string{strings.Repeat("word ", 60) + "end."}
-	if got := written(t, a, "brief"); !strings.Contains(got, "end.\n\nnodes") {
+	a.Brief.Headline = []string{strings.Repeat("word ", 60) + "end. More."}
+	if got := written(t, a, "brief"); !strings.Contains(got, "end.\n\nnodes  wait\n4        1m\n> More.") {
 		t.Errorf("the first sentence does not stay above the table:\n%s", got)
 	}
 }

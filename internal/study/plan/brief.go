@@ -15,14 +15,10 @@ import (
 // brief presents the plan on one screen.
 func (p *Plan) brief() *answer.Brief {
 	brief := &answer.Brief{Subject: p.Subject(), Headline: []string{p.Decision}, Reasons: p.Reasons,
-		Table: p.Table(), TableLeads: true, Instructions: p.MoreHistory}
+		Table: p.Table(), TableLeads: true, Instructions: p.MoreHistory, KeepsLeadShort: true}
 
-	// Nobody must read any other purchase without the doubts about it.
-	namesItsDoubt := p.Burst != nil && p.Kind == Buy || p.Shift != nil || p.SlowClass != nil
-	brief.KeepsLeadShort = p.leadsWithSizes() || p.hasOnlyOptions() || p.Obstacle == UnknownLimits || namesItsDoubt
 	if p.BeforeBuying != "" {
-		brief.Headline, brief.KeepsLeadShort = []string{p.BeforeBuying, p.Decision}, true
-		brief.Reasons = p.Reasons
+		brief.Headline = []string{p.BeforeBuying, p.Decision}
 	}
 	if p.BeforeBuying != "" && p.hasOnlyOptions() && p.hasNoMainCause() { // the range is the answer then, and buys nothing
 		slices.Reverse(brief.Headline)
@@ -115,7 +111,6 @@ func (p *Plan) restsOnStart() bool {
 func (p *Plan) conditionalBrief() *answer.Brief {
 	pooled := p.withOnePool
 	brief := pooled.brief()
-	brief.KeepsLeadShort = true
 
 	outcome := pooled.Decision
 	if pooled.Kind == Keep {

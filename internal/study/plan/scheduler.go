@@ -47,7 +47,6 @@ func (p *Plan) kubeSchedulerBrief() *answer.Brief {
 	brief.Headline[0] = condition + asClause(brief.Headline[0])
 	brief.Reasons = slices.Insert(slices.Clone(brief.Reasons), 0, "The table is for kube-scheduler. If you run Slurm, "+asClause(p.Decision))
 	brief.Legend = slices.Insert(brief.Legend, 0, advise.FilesAreForBatch)
-	brief.KeepsLeadShort = true
 	return brief
 }
 
