@@ -66,10 +66,11 @@ func (a *Answer) brief() *answer.Brief {
 		b.Headline = slices.Insert(b.Headline, 0, "Do not act yet: this depends on what ran before the log.")
 	}
 	if a.leavesOnlyNodes() {
-		b.Headline = append(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
+		b.Headline = withLever(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
+		b.Headline = append(b.Headline, a.beforeBuying.Sentences()...)
 	}
 	if waiting := cmp.Or(a.missedWaiting, a.Record.Waiting()); a.Verdict == Nothing && waiting.IsUnclear() && !a.LeadsWithRealCause() {
-		b.Headline = append(b.Headline, leverOfUnclear(waiting))
+		b.Headline = withLever(b.Headline, leverOfUnclear(waiting))
 	}
 	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
 		b.Headline = append(b.Headline, dropped)
@@ -97,6 +98,14 @@ func (a *Answer) brief() *answer.Brief {
 	}
 	b.Legend = append(b.Legend, lists.Map(a.notes.Only(record.Good.Code()), notice.Note.Brief)...)
 	return b
+}
+
+// withLever adds a sentence to a headline that advises no change. It comes first if it would otherwise stand under the table.
+func withLever(headline []string, lever string) []string {
+	if both := append(slices.Clone(headline), lever); answer.FitsLead(both) {
+		return both
+	}
+	return slices.Insert(headline, 0, lever)
 }
 
 // leverOfUnclear is a sentence on real waiting that has no main cause.

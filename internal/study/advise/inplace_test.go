@@ -193,3 +193,11 @@ func TestADailyRuleFollowsAChange(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 }
+
+func TestTheLeverStaysAboveTheTable(t *testing.T) {
+	for verdict, want := range map[string]int{"Keep it.": 1, strings.Repeat("word ", 40): 0} {
+		if headline := withLever([]string{verdict}, "Buy."); slices.Index(headline, "Buy.") != want {
+			t.Error(headline)
+		}
+	}
+}

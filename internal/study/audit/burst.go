@@ -51,7 +51,7 @@ func (a *Audit) Burst() *metrics.RecordedBurst {
 	return &burst
 }
 
-// SlowClass names a queue, QOS or priority whose jobs had nine tenths of the waiting for nodes that all share, as in "queue low". It
+// SlowClass names a queue, QOS, priority or busy week whose jobs had nine tenths of the waiting for nodes that all share, as in "queue low". It
 // also returns the p95 wait in seconds of the others, which must have a fifth of the jobs and of the work. The name is "" if there
 // is no such class. a may be nil.
 func (a *Audit) SlowClass() (name string, othersP95 float64) {
@@ -59,21 +59,61 @@ func (a *Audit) SlowClass() (name string, othersP95 float64) {
 		return "", 0
 	}
 	measured := a.measuredJobs()
-	waited := func(j Job) float64 { return j.Start - j.Submit }
-	work := func(j Job) float64 { return float64(j.GPUs) * (j.End - j.Start) }
-	allWaited, allWork := lists.Sum(lists.Map(measured, waited)), lists.Sum(lists.Map(measured, work))
+	allWaited, allWork := lists.Sum(lists.Map(measured, waitOf)), lists.Sum(lists.Map(measured, workOf))
 
 	for _, classOf := range []func(Job) string{
 		func(j Job) string { return "queue " + j.Queue },
 		func(j Job) string { return "QOS " + j.QOS },
 		func(j Job) string { return "priority " + strconv.Itoa(int(j.Priority)) },
+		a.busyWeek(measured),
 	} {
 		for _, own := range lists.GroupBy(measured, classOf) {
-			leavesOthers := 5*len(own) <= 4*len(measured) && lists.Sum(lists.Map(own, work)) <= 0.8*allWork
-			if name := classOf(own[0]); leavesOthers && lists.Sum(lists.Map(own, waited)) > 0.9*allWaited {
+			leavesOthers := 5*len(own) <= 4*len(measured) && lists.Sum(lists.Map(own, workOf)) <= 0.8*allWork
+			if name := classOf(own[0]); name != "" && leavesOthers && lists.Sum(lists.Map(own, waitOf)) > 0.9*allWaited {
 				return name, a.p95(func(j *Job) bool { return classOf(*j) != name })
 			}
 		}
 	}
 	return "", 0
+}
+
+func waitOf(j Job) float64 { return j.Start - j.Submit }
+func workOf(j Job) float64 { return float64(j.GPUs) * (j.End - j.Start) }
+
+// busyWeek returns a function that names the seven days with most waiting for the jobs submitted in them, and is "" for the others.
+// It is "" for all unless that week had a demand of its own, as before a deadline: every log has a worst week.
+func (a *Audit) busyWeek(jobs []Job) func(Job) string {
+	const week = 7 * secondsOfDay
+	jobs = bySubmission(jobs)
+
+	var busiest []Job
+	var waited, most float64
+	first := 0
+	for last, j := range jobs {
+		waited += waitOf(j)
+		for ; j.Submit-jobs[first].Submit > week; first++ {
+			waited -= waitOf(jobs[first])
+		}
+		if waited > most {
+			busiest, most = jobs[first:last+1], waited
+		}
+	}
+
+	end := jobs[len(jobs)-1].Submit
+	otherWeeks := (end-jobs[0].Submit)/week - 1
+	work := lists.Sum(lists.Map(busiest, workOf))
+	standsOut := otherWeeks >= 1.9 && work*otherWeeks > 1.5*(lists.Sum(lists.Map(jobs, workOf))-work)
+	mayLast := standsOut && end-busiest[len(busiest)-1].Submit < 3*secondsOfDay
+	if !standsOut || mayLast || a.Burst() != nil {
+		return func(Job) string { return "" }
+	}
+
+	from, to := busiest[0].Submit, busiest[len(busiest)-1].Submit
+	name := "the busy week from " + cmp.Or(a.dateOf(from), "day "+strconv.Itoa(dayOf(from-jobs[0].Submit)))
+	return func(j Job) string {
+		if j.Submit < from || j.Submit > to {
+			return ""
+		}
+		return name
+	}
 }

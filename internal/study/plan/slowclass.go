@@ -5,7 +5,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// SlowClass is a queue, QOS or priority whose jobs alone miss the target, as those of a low priority may by design.
+// SlowClass is a queue, QOS, priority or busy week whose jobs alone miss the target, as those of a low priority may by design.
 type SlowClass struct {
 	Name      string  `json:"name"` // as in "QOS low"
 	OthersP95 float64 `json:"others_p95_seconds"`
