@@ -89,7 +89,7 @@ type HeldJobs struct {
 	Fragmented bool `json:"fragmented,omitempty"` // small jobs seem to have kept them from the free GPUs of their nodes
 	Exclusive  bool `json:"exclusive,omitempty"`  // each of those had a node to itself
 
-	Lacked LackedResource `json:"lacked,omitempty"` // what those had used up instead; "" if they were only spread
+	Lacked LackedResource `json:"lacked,omitempty"` // what those had used up; "" if they were only spread
 }
 
 // A LackedResource is one other than GPUs for which jobs waited.

@@ -146,7 +146,9 @@ func (l *RecordedLimit) HarmsOthers(p95 float64) bool {
 // so it is the low end. The high end keeps the recorded waiting for all other causes. Detail and ReplayP95Seconds must not be nil.
 func (w *RecordedWaiting) P95WithoutCause() (low, high float64) {
 	replay, rest := *w.ReplayP95Seconds, w.Detail.RestP95Seconds
-	if w.Detail.Limit.IsQuota() && rest > 0 { // the replay also lacks the limits of the other queues, which protect this one
+	lacksOtherQuotas := w.Detail.Limit.IsQuota() && rest > 0 // which protect this queue
+	keepsRequests := w.Detail.NamesResource()                // and with them a part of the cause
+	if lacksOtherQuotas || keepsRequests {
 		return min(replay, rest), max(replay, rest)
 	}
 	return replay, max(replay, rest)

@@ -26,3 +26,12 @@ func TestJobsInChainsNeedNotHaveHadRoom(t *testing.T) {
 		t.Error(w.BriefRemedy(), w.CauseWords())
 	}
 }
+
+func TestAReplayWithLargeRequestsCanBeTheHighEnd(t *testing.T) {
+	for lacked, want := range map[LackedResource]float64{LackedCPUs: 60, LackedUnknown: 900} {
+		w := RecordedWaiting{ReplayP95Seconds: new(900.0), Detail: &CauseDetail{RestP95Seconds: 60, Held: &HeldJobs{Lacked: lacked}}}
+		if low, high := w.P95WithoutCause(); low != want || high != 900 {
+			t.Errorf("%s: %v to %v", lacked, low, high)
+		}
+	}
+}

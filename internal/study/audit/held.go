@@ -73,7 +73,7 @@ func (a *Audit) describeWaste(held *metrics.HeldJobs, s *sweep) {
 
 	// In strict order, or behind a reservation for a large job, held jobs start as others end too.
 	waitedForEnds := !a.InOrder && a.Waiting.Held > a.Waiting.Nodes && releasedBy(s.jobs) > 0.8
-	if held.Exclusive || !waitedForEnds {
+	if !waitedForEnds {
 		return
 	}
 

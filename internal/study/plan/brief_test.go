@@ -366,3 +366,11 @@ func TestACauseWithMostWaitingComesBeforeTheOptions(t *testing.T) {
 		t.Error("it has no main cause")
 	}
 }
+
+func TestTheSizeWithLargeRequestsIsAnUpperBound(t *testing.T) {
+	detail := &metrics.CauseDetail{Held: &metrics.HeldJobs{Lacked: metrics.LackedCPUs}}
+	p := &Plan{Nodes: Nodes{Today: 24}, Summary: audit.Summary{Detail: detail}}
+	if got := p.sizeAfterRemedy(&AfterRemedy{Nodes: 28}, record.Pair{Predicted: 9000}, ""); !strings.Contains(got, "24 to 28 nodes") {
+		t.Error(got)
+	}
+}

@@ -186,6 +186,8 @@ func (p *Plan) sizeAfterRemedy(after *AfterRemedy, rest record.Pair, condition s
 		return "Today's " + nodes + " would then meet the target" + condition + "."
 	case needsNoMore:
 		return "Today's " + nodes + " may then meet the target" + condition + "."
+	case p.Detail.NamesResource() && !hasLongerRest: // the simulation keeps the large requests
+		return fmt.Sprintf("The target would then take %d to %s in all%s; measure again first.", p.Nodes.Today, nodes, condition)
 	case !isExplained, hasLongerRest && addsOverHalf:
 		return ""
 	case hasLongerRest:

@@ -83,7 +83,9 @@ func RealP95(s *scenario.Scenario, today study.Outcome, simulated float64) *metr
 	}
 	recorded, _ := r.OfGPUJobs(p95)
 	waiting := *r.audit.Recorded()
-	waiting.ReplayP95Seconds = fit.waits.p95
+	if hasSameCause := r.hasHolds && r.audit.WasFragmented(); !hasSameCause {
+		waiting.ReplayP95Seconds = fit.waits.p95
+	}
 	waiting.InOrder = waiting.InOrder && fit.UnderstatesWaits() // otherwise the run has that order too
 	return &metrics.RealWait{RecordedSeconds: recorded, LowSeconds: wait.Low, HighSeconds: wait.High, Waiting: waiting}
 }
