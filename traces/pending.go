@@ -25,7 +25,7 @@ func (r *reading) countPending(outcome error) {
 	}
 }
 
-// countAbandoned takes a job that may have been cancelled after an hour in the queue. Its run time is only guessed from that wait.
+// countAbandoned takes a GPU job that may have been cancelled after an hour in the queue. Its run time is only guessed from that wait.
 func (r *reading) countAbandoned(e *entry) {
 	c := e.job.Conditions
 	if !e.job.Cancels() || c.CancelAfter-c.RecordedHold < int64(time.Hour) {
@@ -45,6 +45,6 @@ func (r *reading) notePending() {
 	case exceeds(len(r.pending), 50):
 		r.warn(notice.PendingJobs, "%d jobs were still pending when the log ended, and are left out, so the real demand was higher", len(r.pending))
 	case exceeds(len(r.abandoned), 20):
-		r.warn(notice.PendingJobs, "%d jobs were cancelled after waiting an hour or more, so the real demand may be higher", len(r.abandoned))
+		r.warn(notice.AbandonedJobs, "%d jobs were cancelled after waiting an hour or more, so the real demand may be higher", len(r.abandoned))
 	}
 }

@@ -32,15 +32,26 @@ func TestManyPendingJobsAreNoted(t *testing.T) {
 }
 
 func TestManyJobsThatWereCancelledAfterALongWaitAreNoted(t *testing.T) {
-	for end, want := range map[string]bool{"01:00": true, "00:59": false} {
+	for name, c := range map[string]struct {
+		ran          int
+		end, request string
+		want         bool
+	}{
+		"many":         {20, "01:00", "gres/gpu=1,node=1", true},
+		"a short wait": {20, "00:59", "gres/gpu=1", false},
+		"no GPUs":      {20, "01:00", "cpu=1", false},
+		"a low share":  {500, "01:00", "gres/gpu=1", false},
+	} {
 		log := "JobID|Submit|Start|End|State|ReqTRES|AllocTRES\n"
-		for id := range 20 {
+		for id := range c.ran {
 			log += fmt.Sprintf("%d|2026-03-02T00:00:00|2026-03-02T00:00:00|2026-03-02T05:00:00|COMPLETED|gres/gpu=1|gres/gpu=1\n", 100+id)
-			log += fmt.Sprintf("%d|2026-03-02T00:00:00|None|2026-03-02T%s:00|CANCELLED by 1|gres/gpu=1|\n", 200+id, end)
+		}
+		for id := range 20 {
+			log += fmt.Sprintf("%d|2026-03-02T00:00:00|None|2026-03-02T%s:00|CANCELLED by 1|%s|\n", 900+id, c.end, c.request)
 		}
 		warnings := strings.Join(mustReadFiles(t, log).Warnings, "\n")
-		if strings.Contains(warnings, "20 jobs were cancelled") != want {
-			t.Errorf("cancelled at %s: %s", end, warnings)
+		if strings.Contains(warnings, "20 jobs were cancelled") != c.want {
+			t.Errorf("%s: %s", name, warnings)
 		}
 	}
 }

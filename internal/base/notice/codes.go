@@ -13,7 +13,8 @@ const (
 	LateWork              Code = "late-work"             // the cluster starts empty, and much work lies after the last submission
 	DefaultRequests       Code = "default-requests"      // pods got the default requests of CPU and memory
 	WholeClusterQuota     Code = "whole-cluster-quota"   // a queue without a quota has all of the cluster
-	PendingJobs           Code = "pending-jobs"          // many were waiting when the log was taken or were cancelled, and have no run time
+	PendingJobs           Code = "pending-jobs"          // many were waiting when the log was taken, and have no run time
+	AbandonedJobs         Code = "abandoned-jobs"        // many were cancelled after a long wait, and their run times are guessed
 	JobsLeftOut           Code = "jobs-left-out"         // some rows or objects of a log did not become jobs
 	SyntheticArrivals     Code = "synthetic-arrivals"    // the submissions of a log were replaced
 	SyntheticWorkload     Code = "synthetic-workload"    // an import had no jobs, and made some up

@@ -10,7 +10,9 @@ import (
 
 func TestAMatchSaysIfTheWholeLogHasAnotherGrade(t *testing.T) {
 	waits := map[string]float64{record.MetricOf("mean"): 3600, record.MetricOf("p90"): 7200}
-	for ofLastPart, want := range map[float64]string{1.1: "Good match: the real mean wait was 60m, and the simulated one 60m.", 5: "last days, and a good one in the whole log, where simulated waits are off by a factor of 1.0."} {
+	for ofLastPart, want := range map[float64]string{1.1: "Good match: the real mean wait was 60m, and the simulated one 60m.",
+		1.6: "last days, and a good one in the whole log, where simulated waits are off by a factor of 1.0.",
+		5:   "Good match in the whole log, where simulated waits are off by a factor of 1.0, but a poor one in its last days."} {
 		match := record.MatchOf(ofLastPart)
 		p := &Plan{Match: &match, Record: &record.Record{Match: match, Error: ofLastPart, Recorded: waits, Simulated: waits}}
 		if got := p.matchNote().Text; !strings.HasSuffix(got, want) {
