@@ -51,3 +51,22 @@ func TestBuyingAloneNamesFewerNodesThatAreExpectedToDo(t *testing.T) {
 		}
 	}
 }
+
+func TestAChangeThatHarmsTodayMustSaveMuch(t *testing.T) {
+	const metric = "wait.p95_seconds"
+	at := func(nodes string, wait float64) size.Point {
+		return size.Point{Values: []string{nodes}, Metrics: report.Values{{Name: metric, Number: wait}}}
+	}
+	needing := func(nodes int, today, on37 float64) *sizing {
+		result := &size.PolicyResult{Today: &size.Today{Nodes: 24}, Choice: &size.Choice{}, Curve: []size.Point{at("24", today), at("37", on37)}}
+		return &sizing{Outlook: size.Outlook{Point: &result.Curve[1], Needed: nodes}, result: result}
+	}
+
+	s := &steps{targets: []size.Target{{Metric: metric, Op: "<=", Value: 100}}}
+	for nodes, want := range map[int]bool{38: true, 44: false} {
+		got, err := s.savesByChance(t.Context(), needing(37, 2000, 90), needing(nodes, 1000, 150))
+		if err != nil || got != want {
+			t.Errorf("against %d nodes: %v, %v", nodes, got, err)
+		}
+	}
+}
