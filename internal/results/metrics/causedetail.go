@@ -86,7 +86,7 @@ type HeldJobs struct {
 	Daily    *DailyStart `json:"daily_start,omitempty"`
 	Passed   int         `json:"passed,omitempty"` // jobs that count as held because an identical later one started first
 
-	Fragmented bool `json:"fragmented,omitempty"` // small jobs seem to have kept them from the free GPUs of their nodes
+	Fragmented bool `json:"fragmented,omitempty"` // small jobs seem to have kept them from the free GPUs of their nodes; see Lacked
 	Exclusive  bool `json:"exclusive,omitempty"`  // each of those had a node to itself
 
 	Lacked LackedResource `json:"lacked,omitempty"` // what those had used up; "" if they were only spread

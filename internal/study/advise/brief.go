@@ -70,7 +70,7 @@ func (a *Answer) brief() *answer.Brief {
 		b.Headline = append(b.Headline, a.beforeBuying.Sentences()...)
 	}
 	if waiting := cmp.Or(a.missedWaiting, a.Record.Waiting()); a.Verdict == Nothing && waiting.IsUnclear() && !a.LeadsWithRealCause() {
-		b.Headline = withLever(b.Headline, leverOfUnclear(waiting))
+		b.Headline = append(b.Headline, leverOfUnclear(waiting))
 	}
 	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
 		b.Headline = append(b.Headline, dropped)
@@ -100,12 +100,12 @@ func (a *Answer) brief() *answer.Brief {
 	return b
 }
 
-// withLever adds a sentence to a headline that advises no change. It comes first if it would otherwise stand under the table.
+// withLever adds a sentence to a headline that advises no change. It precedes the verdict if it would otherwise stand under the table.
 func withLever(headline []string, lever string) []string {
 	if both := append(slices.Clone(headline), lever); answer.FitsLead(both) {
 		return both
 	}
-	return slices.Insert(headline, 0, lever)
+	return slices.Insert(headline, len(headline)-1, lever)
 }
 
 // leverOfUnclear is a sentence on real waiting that has no main cause.

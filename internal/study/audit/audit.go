@@ -127,13 +127,13 @@ func divide(log Log) (*Audit, *sweep) {
 	}
 
 	// 1. A pass without limits shows which groups were held at their peak. If some were, a second pass has those limits.
-	// The same goes for jobs that the order of starts shows as held.
+	// The same goes for jobs that the order of starts shows as held, or that only lacked whole nodes.
 	s := newSweep(log)
 	s.run()
 	if s.adoptLimits() {
 		s.run()
 	}
-	if s.adoptHolds() {
+	if s.adoptHolds() || s.adoptWholeNodes() {
 		s.run()
 	}
 	var seen, all Causes

@@ -55,9 +55,13 @@ func (a *Audit) Burst() *metrics.RecordedBurst {
 // also returns the p95 wait in seconds of the others, which must have a fifth of the jobs and of the work. The name is "" if there
 // is no such class. a may be nil.
 func (a *Audit) SlowClass() (name string, othersP95 float64) {
-	if a == nil || a.Waiting.Nodes <= 0.5 || len(a.log.ByModel) > 1 {
+	if a == nil || len(a.log.ByModel) > 1 {
 		return "", 0
 	}
+	if a.Waiting.Nodes <= 0.5 {
+		return a.heldUser()
+	}
+
 	measured := a.measuredJobs()
 	allWaited, allWork := lists.Sum(lists.Map(measured, waitOf)), lists.Sum(lists.Map(measured, workOf))
 
@@ -75,6 +79,20 @@ func (a *Audit) SlowClass() (name string, othersP95 float64) {
 		}
 	}
 	return "", 0
+}
+
+// heldUser is SlowClass for the user whose jobs seem to have run in turn, if the p95 wait halves without those.
+func (a *Audit) heldUser() (name string, othersP95 float64) {
+	if !a.Detail.ShowsHolds() || a.Detail.Held.User == "" {
+		return "", 0
+	}
+	user := a.Detail.Held.User
+	othersP95 = a.p95(func(j *Job) bool { return j.User != user })
+	hasOthers := slices.ContainsFunc(a.log.Jobs, func(j Job) bool { return j.User != user })
+	if !hasOthers || 2*othersP95 > a.Detail.P95Seconds {
+		return "", 0
+	}
+	return "user " + user, othersP95
 }
 
 func waitOf(j Job) float64 { return j.Start - j.Submit }

@@ -1,6 +1,9 @@
 package audit
 
-import "testing"
+import (
+	"slices"
+	"testing"
+)
 
 // Thirty jobs of user a each need the cluster for a quarter of an hour. They come at once, or in tens on three days.
 func TestABurstIsOneDayOfOneUserWithMostWaiting(t *testing.T) {
@@ -55,5 +58,29 @@ func TestABusyWeekIsASlowClassIfItsDemandHasPassed(t *testing.T) {
 		if name, othersP95 := Of(log).SlowClass(); name != c.want || othersP95 != 0 {
 			t.Errorf("%+v: %q, and the others waited %v s", c, name, othersP95)
 		}
+	}
+}
+
+// Each day, jobs of a low QOS that need whole nodes wait for ten hours on a full cluster, and for two more beside small jobs.
+func TestALowQOSOnAFullClusterIsNoFragmentation(t *testing.T) {
+	log := days(func(day int, at float64) []Job {
+		at += float64(day) / 2 // or else they would show a daily rule
+		low := jobOf("", 2, at, at+12, at+13)
+		low.QOS = "low"
+		return append(slices.Repeat([]Job{jobOf("", 1, at, at, at+12)}, 5), jobOf("", 5, at, at, at+10), low)
+	})
+	log.PerNode = 2000
+	a := Of(log)
+	if name, _ := a.SlowClass(); name != "QOS low" || a.Waiting.Nodes != 1 {
+		t.Errorf("%q, with %+v", name, a.Waiting)
+	}
+}
+
+func TestAUserWhoseJobsRunInTurnIsASlowClass(t *testing.T) {
+	a := Of(days(func(_ int, at float64) []Job {
+		return []Job{jobOf("a", 1, at, at, at+2), jobOf("a", 1, at, at+2, at+3), jobOf("a", 5, at+4, at+4, at+5), jobOf("a", 5, at+4, at+4, at+5), jobOf("b", 1, at, at, at+1)}
+	}))
+	if name, othersP95 := a.SlowClass(); name != "user a" || othersP95 != 0 {
+		t.Errorf("%q, and the others waited %v s", name, othersP95)
 	}
 }

@@ -36,7 +36,18 @@ func TestTheBacklogCountsWithItsDrain(t *testing.T) {
 }
 
 func TestTheSharesGiveADrainItsBacklog(t *testing.T) {
-	if got := Of(drainOfOneDay(4, 20)).Shares(); got != "61% of the real waiting was due to days with unused nodes, 39% for nodes." {
+	if got := Of(drainOfOneDay(4, 20)).Shares(); got != "61% of the real waiting was on days with unused GPUs or in their backlog, 39% for nodes." {
 		t.Error(got)
+	}
+}
+
+func TestADrainOfOneDayNeedsManyJobsAndAClusterThatWasFull(t *testing.T) {
+	few, neverFull := drainOfOneDay(4, 1), drainOfOneDay(4, 1)
+	few.Jobs = few.Jobs[:23]
+	neverFull.GPUs *= 2
+	for name, log := range map[string]Log{"few jobs": few, "never full": neverFull} {
+		if Of(log).HadCeiling() {
+			t.Error(name)
+		}
 	}
 }

@@ -56,9 +56,16 @@ func (s *sweep) adoptDependencies(all Causes) bool {
 	if 10*all.Held < all.sum() {
 		return false
 	}
+
+	// The tasks of a sweep also start as their siblings end, if they lack whole nodes or memory. Those are no evidence.
 	named := s.jobsWithUsers()
+	for i := range named {
+		if named[i].mayLackNode {
+			named[i].heldFor, named[i].waited.Held = 0, 0
+		}
+	}
 	users := byUser(named)
-	if releasedBy(users...)*heldSeconds(named) <= 0.7*all.Held || s.scarceResource() != "" {
+	if 2*heldSeconds(named) < all.Held || releasedBy(users...) <= 0.7 || s.scarceResource() != "" {
 		return false
 	}
 

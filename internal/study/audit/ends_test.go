@@ -66,7 +66,42 @@ func TestADependencyAlsoHoldsAJobOnAFullCluster(t *testing.T) {
 		at := 11 * float64(turn)
 		log.Jobs = append(log.Jobs, jobOf("other", 8, at, at, at+1.5))
 	}
-	if got := Of(log).Shares(); got != "100% of the real waiting was while jobs were held." {
+	if got := Of(log).Shares(); got != "100% of the real waiting was while jobs seemed held." {
 		t.Error(got)
+	}
+}
+
+// Two jobs of three GPUs leave no node of five to a third one of their user, and have all memory that is ever in use.
+func TestASweepThatLacksNodesHasNoDependenciesAndLacksNoMemory(t *testing.T) {
+	log := inTurns(func(r, w *Job) {
+		r.User = w.User
+		r.GPUs, w.GPUs = 3000, 3000
+		r.Memory = 5
+	})
+	for turn := range 30 {
+		log.Jobs = append(log.Jobs, log.Jobs[4*turn])
+		log.Jobs[len(log.Jobs)-1].User = "other"
+	}
+	log.PerNode = 5000
+	if d := Of(log).Detail; d.ShowsHolds() || d.NamesResource() {
+		t.Errorf("%+v", d.Held)
+	}
+}
+
+func TestMemoryThatOnePodCanHaveDoesNotFillSeveralNodes(t *testing.T) {
+	log := inTurns(func(r, _ *Job) { r.Memory = 10 })
+	log.PerNode = 5000
+	if d := Of(log).Detail; d.NamesResource() {
+		t.Errorf("%+v", d.Held)
+	}
+}
+
+func TestTheEndsOfAUserWithMostJobsShowNoDependencies(t *testing.T) {
+	log := inTurns(func(_, _ *Job) {})
+	for i := range log.Jobs {
+		log.Jobs[i].User = "a"
+	}
+	if _, s := divide(log); s.hasDependencies {
+		t.Error("they do")
 	}
 }

@@ -87,11 +87,29 @@ func (a *Audit) describeWaste(held *metrics.HeldJobs, s *sweep) {
 	held.Fragmented = held.Fragmented || held.Lacked != ""
 }
 
+// adoptWholeNodes reports whether it has set countsNodes, which changes the causes. Even a site that packs leaves some GPUs free beside
+// small jobs, and large ones of a low priority wait beside those. If little was free, they lacked nodes. The sweep must have run.
+func (s *sweep) adoptWholeNodes() bool {
+	all := s.allWaiting()
+	isFragmented, _ := s.fragmentation()
+	s.countsNodes = isFragmented && 3*(all.Held+all.Unclear) > all.sum() && s.wasFullWhileJobsWaited()
+	return s.countsNodes
+}
+
+// wasFullWhileJobsWaited judges by the mean use over all seconds of waiting.
+func (s *sweep) wasFullWhileJobsWaited() bool {
+	var excess float64
+	for _, t := range s.stretches {
+		excess += float64(float64(t.used-s.full) * float64(t.waiting) * (t.to - t.from))
+	}
+	return excess > 0
+}
+
 // scarceResource returns the one whose use was near its peak while jobs were held, and nearer than that of the GPUs. Otherwise it is "".
 func (s *sweep) scarceResource() metrics.LackedResource {
-	gpus := s.useWhileHeld(func(j *job) float64 { return float64(j.GPUs) })
-	cpus := s.useWhileHeld(func(j *job) float64 { return j.CPUs })
-	memory := s.useWhileHeld(func(j *job) float64 { return j.Memory })
+	gpus, _ := s.useWhileHeld(s.packedGPUs)
+	cpus := s.scarcityOf(func(j *job) float64 { return j.CPUs })
+	memory := s.scarcityOf(func(j *job) float64 { return j.Memory })
 
 	switch {
 	case max(cpus, memory) < max(0.8, gpus+0.05):
@@ -102,9 +120,31 @@ func (s *sweep) scarceResource() metrics.LackedResource {
 	return metrics.LackedMemory
 }
 
+// packedGPUs returns the milli-GPU of a job with those that its like leave unusable, as a job of six GPUs takes a node of eight.
+func (s *sweep) packedGPUs(j *job) float64 {
+	if j.GPUs == 0 || j.GPUs >= s.perNode {
+		return float64(j.GPUs)
+	}
+	return float64(s.perNode) / float64(s.perNode/j.GPUs)
+}
+
+// scarcityOf is the share of useWhileHeld, or 0 if the largest pod shows that equal nodes have far more than was ever in use.
+func (s *sweep) scarcityOf(amountOf func(*job) float64) float64 {
+	share, peak := s.useWhileHeld(amountOf)
+	if s.perNode == 0 {
+		return share
+	}
+
+	largestPod := slices.Max(lists.Map(s.jobs, func(j job) float64 { return amountOf(&j) / float64(max(1, j.Pods)) }))
+	if nodes := float64(s.gpus / s.perNode); peak < 0.75*nodes*largestPod {
+		return 0
+	}
+	return share
+}
+
 // useWhileHeld returns the mean use of a resource over all held seconds, as a share of its peak.
-func (s *sweep) useWhileHeld(amountOf func(*job) float64) float64 {
-	var used, peak, weighted, held float64
+func (s *sweep) useWhileHeld(amountOf func(*job) float64) (share, peak float64) {
+	var used, weighted, held float64
 	events := s.events
 	for _, t := range s.stretches {
 		for ; len(events) > 0 && events[0].time <= t.from; events = events[1:] {
@@ -118,9 +158,9 @@ func (s *sweep) useWhileHeld(amountOf func(*job) float64) float64 {
 	}
 
 	if peak == 0 || held == 0 {
-		return 0
+		return 0, peak
 	}
-	return weighted / held / peak
+	return weighted / held / peak, peak
 }
 
 // fragmentation reports whether small jobs seem to have kept others from the free GPUs of their

@@ -25,10 +25,7 @@ func (p passing) rate() float64 { return float64(p.passed) / float64(max(1, p.pa
 
 // adoptHolds reports whether it has set heldUntil of some jobs, which changes the causes. The sweep must have run.
 func (s *sweep) adoptHolds() bool {
-	var all Causes
-	for _, j := range s.jobs {
-		all.add(j.waited, 1)
-	}
+	all := s.allWaiting()
 	passesForNodes := 2*all.Nodes > all.sum() // only that justifies the weaker evidence
 	return s.adoptDependencies(all) || passesForNodes && (s.adoptPassed(all) || s.adoptChains(all))
 }

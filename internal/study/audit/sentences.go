@@ -99,12 +99,14 @@ func (s Summary) takeNamedPart(shares *Causes) Part {
 	switch {
 	case s.HadDrainedNodes():
 		backlog := take(&shares.Nodes, s.Detail.Held.Ceiling.BacklogShare)
-		return Part{"due to days with unused nodes", take(&shares.Held, 1) + take(&shares.Unclear, 1) + backlog}
+		return Part{"on days with unused GPUs or in their backlog", take(&shares.Held, 1) + take(&shares.Unclear, 1) + backlog}
+	case s.WasFragmented():
+		return Part{metrics.WaitedWithRoom.Words(), take(&shares.Held, 1) + take(&shares.Unclear, 1)}
 	case s.Detail.HasDailyStart():
 		part := s.Detail.Held.Daily.Share / (shares.Held + shares.Unclear)
 		return Part{"for a daily rule", take(&shares.Held, part*shares.Held) + take(&shares.Unclear, part*shares.Unclear)}
 	case s.Detail.ShowsHolds():
-		return Part{"while jobs were held", take(&shares.Held, 1)}
+		return Part{"while jobs seemed held", take(&shares.Held, 1)}
 	}
 	return Part{}
 }

@@ -26,6 +26,7 @@ type job struct {
 	heldFor       float64  // seconds on end
 	forWholeNodes float64  // the part of waited.Held in which smaller jobs may have left it no whole nodes
 	forOwnNode    float64  // the part in which it had no node, if each running job had its own
+	mayLackNode   bool     // when it was last held, it needed most of a node, and each may have been in use
 	forNodes      []charge // the parts of waited.Nodes
 }
 
@@ -77,6 +78,7 @@ type sweep struct {
 	usualQueue      float64   // the mean number of waiting jobs
 	chainedUser     string    // see adoptChains
 	hasDependencies bool      // see adoptDependencies
+	countsNodes     bool      // see adoptWholeNodes
 	dailyHour       dailyHour // of a metrics.DailyStart
 
 	waiting   []*job  // by their start
@@ -194,7 +196,22 @@ func (s *sweep) run() {
 	}
 }
 
+func (s *sweep) allWaiting() Causes {
+	var all Causes
+	for _, j := range s.jobs {
+		all.add(j.waited, 1)
+	}
+	return all
+}
+
+// mayLackNodes reports whether a job would have too few nodes, if no two running jobs shared one.
+func (s *sweep) mayLackNodes(j *job) bool { return s.spread+s.onWholeNodes(j) > s.gpus }
+
 func (s *sweep) isBlocked(j *job) bool {
+	if s.countsNodes && j.GPUs >= s.perNode && s.mayLackNodes(j) {
+		return true
+	}
+
 	used := s.cluster.used.gpus
 	isModelFull := j.model != nil && j.model.used > 0 && j.model.used+j.GPUs > j.model.full
 	return isModelFull || used > 0 && used+j.GPUs > s.full
@@ -266,9 +283,12 @@ func (s *sweep) charge(j *job, period int, seconds Causes) {
 	for _, g := range j.groups {
 		g.hold(j, seconds.Held)
 	}
-	lacksNodes := s.spread+s.onWholeNodes(j) > s.gpus
+	lacksNodes := s.mayLackNodes(j)
 	if lacksNodes && j.GPUs >= s.perNode {
 		j.forWholeNodes += seconds.Held
+	}
+	if seconds.Held > 0 {
+		j.mayLackNode = lacksNodes && 2*j.GPUs > s.perNode
 	}
 	if lacksNodes && s.spread <= s.gpus {
 		j.forOwnNode += seconds.Held

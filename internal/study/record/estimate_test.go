@@ -137,12 +137,14 @@ func TestMoreNodesMayEndWaitingThatNoRunHas(t *testing.T) {
 	}
 }
 
-// A job waits while another has the memory that the whole cluster otherwise uses.
+// Four jobs wait while 40 small ones have the memory that the whole cluster otherwise uses.
 func TestALackOfMemoryIsNoFloor(t *testing.T) {
-	for memory, want := range map[string]float64{"80GiB": 0, "2GiB": 7200} {
+	for memory, want := range map[string]float64{"8GiB": 0, "1GiB": 7200} {
 		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,memory_per_pod\n"
 		for turn := range 30 {
-			log += fmt.Sprintf("%d,2,8,0,%s\n%[1]d,1,8,7200,2GiB\n%[3]d,1,320,0,2GiB\n", 11*turn, memory, 11*turn+5)
+			log += strings.Repeat(fmt.Sprintf("%d,2,1,0,%s\n", 11*turn, memory), 40)
+			log += strings.Repeat(fmt.Sprintf("%d,1,1,7200,1GiB\n", 11*turn), 4)
+			log += fmt.Sprintf("%d,1,320,0,8GiB\n", 11*turn+5)
 		}
 		r, err := Of(t.Context(), onFortyNodes(t, log, ""), nil)
 		if err != nil {
@@ -151,5 +153,20 @@ func TestALackOfMemoryIsNoFloor(t *testing.T) {
 		if floor, _ := r.Floor(MetricOf("p95")); floor != want {
 			t.Errorf("beside a job with %s, the floor is %v", memory, floor)
 		}
+	}
+}
+
+// A job waits at its user's limit for three hours, and the cluster is full in the first.
+func TestMoreNodesMayShortenWaitingAtALimitOnAFullCluster(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
+	for turn := range 30 {
+		log += fmt.Sprintf("%d,3,8,0,a\n%[1]d,1,8,10800,a\n%[1]d,1,304,0,b\n", 11*turn)
+	}
+	r, err := Of(t.Context(), onFortyNodes(t, log, ""), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := r.terms[MetricOf("p95")]; got.floor != 10800 || got.lowFloor != 7200 {
+		t.Errorf("%+v", got)
 	}
 }
