@@ -139,7 +139,7 @@ func (given *setup) withBorrowing(cmd *cobra.Command, o loadOptions) (*setup, er
 	})
 }
 
-// withPacking turns packing on if the simulated waits are far too long without it, and match with it.
+// withPacking turns packing on if the simulated waits are too long without it, and match with it.
 func (given *setup) withPacking(cmd *cobra.Command, o loadOptions) (*setup, error) {
 	if named, _ := namedPolicy(cmd); named == "" || cmd.Flags().Changed("packing") {
 		return given, nil
@@ -149,13 +149,17 @@ func (given *setup) withPacking(cmd *cobra.Command, o loadOptions) (*setup, erro
 		return given, nil
 	}
 	fit, err := record.FitOf(cmd.Context(), s)
-	if err != nil || !fit.OverstatesWaits() && !fit.OverstatesLargeJobs() {
-		return given, err
+	if err != nil {
+		return nil, err
+	}
+	waitsTooLong := fit.OverstatesWaits() || fit.WaitsLongerThanAFullCluster(s)
+	if !waitsTooLong && !fit.OverstatesLargeJobs() {
+		return given, nil
 	}
 
 	return given.try(cmd, o, notice.PacksPodsText, func(packed record.Fit) bool {
 		fitsLargeJobs := fit.OverstatesLargeJobs() && !packed.OverstatesLargeJobs()
-		return (packed.Matches() || packed.IsNear()) && (fitsLargeJobs || fit.OverstatesWaits() && packed.IsCloserThan(fit))
+		return (packed.Matches() || packed.IsNear()) && (fitsLargeJobs || waitsTooLong && packed.IsCloserThan(fit))
 	})
 }
 

@@ -113,6 +113,16 @@ func (f Fit) IsNear() bool {
 // OverstatesWaits reports whether the match is poor, and the real jobs waited less.
 func (f Fit) OverstatesWaits() bool { return !f.Matches() && f.excessSeconds() > 0 }
 
+// WaitsLongerThanAFullCluster reports whether the mean wait is too long for a good match, although the jobs of the scenario's log
+// seldom waited beside free GPUs, as those of a site that spreads pods do.
+func (f Fit) WaitsLongerThanAFullCluster(s *scenario.Scenario) bool {
+	if f.excessSeconds() <= 0 || !(Pair{*f.log.waits.mean, *f.waits.mean}).TooLong() {
+		return false
+	}
+	a := Audit(s)
+	return a != nil && a.Waiting.Nodes > 0.85
+}
+
 // UnderstatesWaits reports whether the match is poor, and the real jobs waited longer.
 func (f Fit) UnderstatesWaits() bool { return !f.Matches() && f.excessSeconds() < 0 }
 

@@ -242,3 +242,18 @@ func TestWaitingBesideSpreadPodsIsNoSureFloor(t *testing.T) {
 		}
 	}
 }
+
+// A job waits for two hours beside another. The mean wait of the run is twice the recorded one.
+func TestOnlyWaitsOnAFullClusterSpeakAgainstSpreadPods(t *testing.T) {
+	for gpus, want := range map[int]bool{320: true, 160: false} {
+		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+		for day := range 10 {
+			log += fmt.Sprintf("%d,2,%d,0\n%[1]d,1,8,7200\n", 24*day, gpus)
+		}
+		s := onFortyNodes(t, log, "")
+		fit := Fit{log: ReferenceOf(s), waits: Waits{mean: new(7200.0)}}
+		if got := fit.WaitsLongerThanAFullCluster(s); got != want {
+			t.Errorf("beside %d GPUs: %v", gpus, got)
+		}
+	}
+}
