@@ -48,11 +48,11 @@ func ShiftOf(jobs []Job) *Shift {
 	return clearest
 }
 
-// differsThroughout reports whether the mean rates differ by half, or threefold if there is one late week. Each late week must
+// differsThroughout reports whether the mean rates differ by half, or threefold for one late week that ends no trend. Each late week must
 // also be a quarter beyond the median of the early ones, so that no single week decides.
 func differsThroughout(late, early []float64) bool {
 	factor, before, after := 1.5, mean(early), mean(late)
-	if len(late) == 1 {
+	if len(late) == 1 && !endsGrowth(late[0], early) {
 		factor = 3
 	}
 
@@ -60,6 +60,12 @@ func differsThroughout(late, early []float64) bool {
 	rises := after > factor*before && slices.Min(late) > 1.25*usual[len(usual)/2]
 	falls := factor*after < before && 1.25*slices.Max(late) < usual[(len(usual)-1)/2]
 	return rises || falls
+}
+
+// endsGrowth reports whether a rate is the highest of four or more weeks, each of which was a quarter above the first. The earlier ones are in reverse order.
+func endsGrowth(last float64, earlier []float64) bool {
+	first, between := earlier[len(earlier)-1], earlier[:len(earlier)-1]
+	return len(between) >= 2 && slices.Min(between) > 1.25*first && last > slices.Max(between)
 }
 
 func mean(rates []float64) (sum float64) {

@@ -69,7 +69,8 @@ func (a *Audit) SlowClass() (name string, othersP95 float64) {
 		func(j Job) string { return "queue " + j.Queue },
 		func(j Job) string { return "QOS " + j.QOS },
 		func(j Job) string { return "priority " + strconv.Itoa(int(j.Priority)) },
-		a.busyWeek(measured),
+		a.busyPeriod(measured, 7, "week"),
+		a.busyPeriod(measured, 10, "ten days"), // with the backlog of a week
 	} {
 		for _, own := range lists.GroupBy(measured, classOf) {
 			leavesOthers := 5*len(own) <= 4*len(measured) && lists.Sum(lists.Map(own, workOf)) <= 0.8*allWork
@@ -96,12 +97,12 @@ func (a *Audit) heldUser() (name string, othersP95 float64) {
 }
 
 func waitOf(j Job) float64 { return j.Start - j.Submit }
-func workOf(j Job) float64 { return float64(j.GPUs) * (j.End - j.Start) }
+func workOf(j Job) float64 { return float64(float64(j.GPUs) * (j.End - j.Start)) }
 
-// busyWeek returns a function that names the seven days with most waiting for the jobs submitted in them, and is "" for the others.
-// It is "" for all unless that week had a demand of its own, as before a deadline: every log has a worst week.
-func (a *Audit) busyWeek(jobs []Job) func(Job) string {
-	const week = 7 * secondsOfDay
+// busyPeriod returns a function that names the days with most waiting for the jobs submitted in them, and is "" for the others.
+// It is "" for all unless those had a demand of their own, as before a deadline: every log has a worst week.
+func (a *Audit) busyPeriod(jobs []Job, days float64, noun string) func(Job) string {
+	length := days * secondsOfDay
 	jobs = bySubmission(jobs)
 
 	var busiest []Job
@@ -109,7 +110,7 @@ func (a *Audit) busyWeek(jobs []Job) func(Job) string {
 	first := 0
 	for last, j := range jobs {
 		waited += waitOf(j)
-		for ; j.Submit-jobs[first].Submit > week; first++ {
+		for ; j.Submit-jobs[first].Submit > length; first++ {
 			waited -= waitOf(jobs[first])
 		}
 		if waited > most {
@@ -117,17 +118,20 @@ func (a *Audit) busyWeek(jobs []Job) func(Job) string {
 		}
 	}
 
+	const lastDays = 5 * secondsOfDay
 	end := jobs[len(jobs)-1].Submit
-	otherWeeks := (end-jobs[0].Submit)/week - 1
-	work := lists.Sum(lists.Map(busiest, workOf))
-	standsOut := otherWeeks >= 1.9 && work*otherWeeks > 1.5*(lists.Sum(lists.Map(jobs, workOf))-work)
-	mayLast := standsOut && end-busiest[len(busiest)-1].Submit < 3*secondsOfDay
+	rest := end - jobs[0].Submit - length
+	work := func(of []Job) float64 { return lists.Sum(lists.Map(of, workOf)) }
+	busyRate := 1.5 * (work(jobs) - work(busiest)) / max(1, rest)
+
+	standsOut := rest >= 1.75*length && work(busiest) > busyRate*length
+	mayLast := work(lists.Filter(jobs, func(j Job) bool { return j.Submit > end-lastDays })) > busyRate*lastDays
 	if !standsOut || mayLast || a.Burst() != nil {
 		return func(Job) string { return "" }
 	}
 
 	from, to := busiest[0].Submit, busiest[len(busiest)-1].Submit
-	name := "the busy week from " + cmp.Or(a.dateOf(from), "day "+strconv.Itoa(dayOf(from-jobs[0].Submit)))
+	name := "the busy " + noun + " from " + cmp.Or(a.dateOf(from), "day "+strconv.Itoa(dayOf(from-jobs[0].Submit)))
 	return func(j Job) string {
 		if j.Submit < from || j.Submit > to {
 			return ""

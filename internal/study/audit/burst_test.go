@@ -43,15 +43,15 @@ func TestOneClassCanHaveAllWaitingForNodes(t *testing.T) {
 // One job a day fills the cluster for four hours. In one week, a second job waits for it.
 func TestABusyWeekIsASlowClassIfItsDemandHasPassed(t *testing.T) {
 	for _, c := range []struct {
-		firstDay int
-		hours    float64 // of the second job
-		want     string
-	}{{10, 8, "the busy week from day 10"}, {10, 0.5, ""}, {21, 8, ""}} {
+		firstDay, days int
+		hours          float64 // of the second job
+		want           string
+	}{{10, 7, 8, "the busy week from day 10"}, {10, 10, 8, "the busy ten days from day 10"}, {10, 7, 0.5, ""}, {23, 7, 8, ""}} {
 		log := Log{GPUs: 10_000}
-		for day := range 28 {
+		for day := range 30 {
 			at := 24 * float64(day)
 			log.Jobs = append(log.Jobs, jobOf("", 10, at, at, at+4))
-			if c.firstDay <= day && day < c.firstDay+7 {
+			if c.firstDay <= day && day < c.firstDay+c.days {
 				log.Jobs = append(log.Jobs, jobOf("", 10, at, at+4, at+4+c.hours))
 			}
 		}
