@@ -70,7 +70,7 @@ func (a *Answer) brief() *answer.Brief {
 		b.Headline = append(b.Headline, a.beforeBuying.Sentences()...)
 	}
 	if waiting := cmp.Or(a.missedWaiting, a.Record.Waiting()); a.Verdict == Nothing && waiting.IsUnclear() && !a.LeadsWithRealCause() {
-		b.Headline = append(b.Headline, leverOfUnclear(waiting))
+		b.Headline = withLever(b.Headline, leverOfUnclear(waiting))
 	}
 	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
 		b.Headline = append(b.Headline, dropped)
@@ -105,7 +105,7 @@ func withLever(headline []string, lever string) []string {
 	if both := append(slices.Clone(headline), lever); answer.FitsLead(both) {
 		return both
 	}
-	return slices.Insert(headline, len(headline)-1, lever)
+	return slices.Insert(headline, len(headline)-1, "Change no setting; "+strings.ToLower(lever[:1])+lever[1:])
 }
 
 // leverOfUnclear is a sentence on real waiting that has no main cause.

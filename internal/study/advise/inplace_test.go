@@ -195,8 +195,8 @@ func TestADailyRuleFollowsAChange(t *testing.T) {
 }
 
 func TestTheLeverStaysAboveTheTable(t *testing.T) {
-	for verdict, want := range map[string]int{"Keep it.": 1, strings.Repeat("word ", 40): 0} {
-		if headline := withLever([]string{verdict}, "Buy."); slices.Index(headline, "Buy.") != want {
+	for verdict, want := range map[string]string{"Keep it.": "Keep it.", strings.Repeat("word ", 40): "Change no setting; buy."} {
+		if headline := withLever([]string{verdict}, "Buy."); len(headline) != 2 || headline[0] != want {
 			t.Error(headline)
 		}
 	}

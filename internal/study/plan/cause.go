@@ -118,7 +118,12 @@ func (a *AfterRemedy) WaitText() string {
 }
 
 // IfCauseStays is the Decision as what to do without the remedy of BeforeBuying.
-func (p *Plan) IfCauseStays() string { return "If that cause stays, " + asClause(p.Decision) }
+func (p *Plan) IfCauseStays() string {
+	if p.Detail != nil && p.Detail.Limit.MayBeOwnNodes() { // a site would add the nodes to that partition
+		return "If no queue grows, " + asClause(p.Decision)
+	}
+	return "If that cause stays, " + asClause(p.Decision)
+}
 
 // DecisionAfterCause is the Decision as it follows BeforeBuying.
 func (p *Plan) DecisionAfterCause() string {
