@@ -88,3 +88,13 @@ func TestBorrowingLeadsIfTheLogShowsWaitingAtQuotas(t *testing.T) {
 		}
 	}
 }
+
+func TestSizesBeginWithAnOverload(t *testing.T) {
+	for _, isOverloaded := range []bool{false, true} {
+		sizes := []Option{{Nodes: 4, Overloaded: isOverloaded}, {Nodes: 6}}
+		p := &Plan{Kind: Buy, Metric: "wait.p95_seconds", Sizes: sizes, Purchase: &sizes[1], Choice: &size.Choice{}}
+		if got := p.sizesDecision(); strings.HasPrefix(got, "The cluster is overloaded") != isOverloaded {
+			t.Error(got)
+		}
+	}
+}

@@ -127,6 +127,9 @@ func (p *Plan) sizesDecision() string {
 	if owned := p.Choice.Owned; len(owned) > 1 && !p.BuysOffer() { // the count does not say which nodes to add
 		sentence += ", which adds " + owned.Purchase()
 	}
+	if !p.MakesChanges() && named[0].Overloaded { // its share of busy GPUs hides that
+		return "The cluster is overloaded, and needs more nodes: " + sentence + "."
+	}
 	if !p.MakesChanges() {
 		return text.Sentence(sentence)
 	}
