@@ -19,6 +19,8 @@ type Shift struct {
 	// if that is unknown.
 	Nodes *int `json:"nodes,omitempty"`
 
+	WithChanges bool `json:"with_changes,omitempty"` // Nodes suffice only with those of the plan
+
 	isOfWhatIf bool
 }
 
@@ -43,11 +45,9 @@ func (s *steps) findShift(ctx context.Context, p *Plan) error {
 	// 1. Size for the later jobs. The record does not correct their waits, so the simulation must have those of the log.
 	isPlainSize := p.Mix == nil && !p.BuysOffer() && p.Nodes.Today > 0
 	if isPlainSize && !p.lacksRealWaiting() {
-		fewest, err := s.decided(p).answer.FewestSince(ctx, p.Nodes.Today, int64(shift.From*1e9))
-		if err != nil {
+		if err := s.sizeShift(ctx, p, found); err != nil {
 			return err
 		}
-		found.Nodes = fewest
 	}
 
 	// 2. Keep it only if it matters.
@@ -55,6 +55,22 @@ func (s *steps) findShift(ctx context.Context, p *Plan) error {
 		p.Shift = found
 	}
 	return nil
+}
+
+// sizeShift sets the Nodes of a shift. After a fall, today's may do without the changes that the whole log needs.
+func (s *steps) sizeShift(ctx context.Context, p *Plan, shift *Shift) (err error) {
+	from := int64(shift.From * 1e9)
+	if shift.Falls() && p.MakesChanges() {
+		shift.Nodes, err = s.asIs.answer.FewestSince(ctx, p.Nodes.Today, from)
+		needsNothing := shift.Nodes != nil && *shift.Nodes == p.Nodes.Today
+		if err != nil || needsNothing {
+			return err
+		}
+	}
+
+	shift.WithChanges = p.MakesChanges()
+	shift.Nodes, err = s.decided(p).answer.FewestSince(ctx, p.Nodes.Today, from)
+	return err
 }
 
 // findShiftOfWhatIf looks at the log itself, because the jobs that a what-if adds are spread over both levels.
@@ -96,7 +112,7 @@ func (s *steps) shiftNotes(p *Plan) notice.List {
 		code, change = record.DemandFell, "fell "+shift.Words()
 	}
 	target, inAll := s.namedTarget(p), " in all"
-	if p.MakesChanges() {
+	if shift.WithChanges {
 		inAll += ", if you " + actionOf(p.Changes)
 	}
 
@@ -109,7 +125,7 @@ func (s *steps) shiftNotes(p *Plan) notice.List {
 		sentence = "Buy only if the demand returns: it " + change + "."
 	case !shift.Falls():
 		sentence = "Demand " + change + ", and at that level " + target + " takes at least " + text.Count(*shift.Nodes, "node") + inAll + "."
-	case *shift.Nodes == p.Nodes.Today && !p.MakesChanges():
+	case *shift.Nodes == p.Nodes.Today && !shift.WithChanges:
 		sentence = "Buy nothing unless the demand returns: it " + change + ", and today's nodes meet " + target + " at that level."
 	default:
 		sentence = "Demand " + change + ", and at that level " + target + " takes about " + text.Count(*shift.Nodes, "node") + inAll + "."
