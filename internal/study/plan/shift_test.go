@@ -37,3 +37,22 @@ func TestAPlanSizesForTheLaterDemand(t *testing.T) {
 		}
 	}
 }
+
+// Queue a needs the nodes of queue b and more for two weeks, and then only its own.
+func TestAFallenDemandNeedsNoChange(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,queue\n"
+	for day := range 28 {
+		log += strings.Repeat(fmt.Sprintf("%d,2,8,a\n", 24*day), []int{8, 2}[day/14])
+		log += strings.Repeat(fmt.Sprintf("%d,0.01,1,b\n", 24*day+12), 3)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nqueues: [{name: a, quota: {gpu: 16}}, {name: b, quota: {gpu: 16}}]\n"+
+		"workload: {start: empty, trace: {file: jobs.csv}}\n")
+	if !p.MakesChanges() || !strings.HasPrefix(p.Decision, "Buy nothing unless the demand returns") {
+		t.Error(p.Decision)
+	}
+}
