@@ -138,8 +138,8 @@ func delayBySize(sizes []sized, at int) string {
 	delay := func(size int) float64 { return sizes[size].row.Amount(metrics.WorkDelay) }
 	undone := func(size int) float64 { return sizes[size].row.Amount(metrics.UndoneJobs) }
 
-	// 1. Downwards, the first size with a clearly longer delay tells most, and upwards the first that all but ends it.
-	const leftOver, fewMinutes = 0.1, 300
+	// 1. Downwards, the first size with a clearly longer delay tells most, and upwards the first with four fifths of the largest gain.
+	const leftOver, fewMinutes = 0.2, 300
 	hasRoom := !ranking.FarApart(delay(at), 0) && undone(at) == 0
 	doesAsWell := func(size int) bool {
 		isHardlyLater := !ranking.FarApart(delay(size), delay(at)) || hasRoom && delay(size) < fewMinutes
@@ -149,7 +149,12 @@ func delayBySize(sizes []sized, at int) string {
 	for smaller > 0 && doesAsWell(smaller) {
 		smaller--
 	}
-	for larger < len(sizes)-1 && (delay(larger) >= leftOver*delay(at) || undone(larger) > undone(len(sizes)-1)) {
+	largest := len(sizes) - 1
+	gainsMost := func(size int) bool {
+		gain := delay(at) - delay(largest)
+		return gain > 0 && delay(size)-delay(largest) < leftOver*gain && undone(size) <= undone(largest)
+	}
+	for larger < largest && !gainsMost(larger) {
 		larger++
 	}
 

@@ -429,3 +429,14 @@ func TestASweepOfSizesLeadsWithABurst(t *testing.T) {
   workload: {trace: log.csv}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,4"), "Do not buy nodes for one burst: 30 jobs of user a had 100% of the real waiting")
 }
+
+func TestTheHeadlineNamesTheSizeWithMostOfTheGain(t *testing.T) {
+	on := func(name string, hours float64) sized {
+		run := &metrics.Run{Metrics: metrics.Values{{Name: metrics.WorkDelay, Number: 3600 * hours}}}
+		return sized{name, &ranking.Candidate{Runs: []*metrics.Run{run}}}
+	}
+	sizes := []sized{on("16", 34), on("18", 13), on("20", 3.7), on("24", 0.6)}
+	if got := delayBySize(sizes, 0); got != "work finishes 34h late, against 3.7h on 20" {
+		t.Error(got)
+	}
+}
