@@ -374,3 +374,20 @@ func TestTheSizeWithLargeRequestsIsAnUpperBound(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+// User a runs one job at a time. Without that limit, its second job would delay that of user b instead.
+func TestALimitOfUsersLeadsAlthoughTheWaitsMatch(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
+	for day := range 40 {
+		log += fmt.Sprintf("%d,4,8,0,a\n%[1]d,8,8,14400,a\n%[2]d,1,24,0,b\n%[2]d.5,0.5,24,1800,c\n", 24*day, 24*day+2)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
+	if p.Record.Pair("mean").TooShort() || !strings.Contains(p.BeforeBuying, "the limit") {
+		t.Error(briefOf(t, p))
+	}
+}
