@@ -48,12 +48,15 @@ func ShiftOf(jobs []Job) *Shift {
 	return clearest
 }
 
-// differsThroughout reports whether the mean rates differ by half, or threefold for one late week that ends no trend. Each late week must
+// differsThroughout reports whether the mean rates differ by half, or by more for one late week that ends no trend. Each late week must
 // also be a quarter beyond the median of the early ones, so that no single week decides.
 func differsThroughout(late, early []float64) bool {
 	factor, before, after := 1.5, mean(early), mean(late)
 	if len(late) == 1 && !endsGrowth(late[0], early) {
-		factor = 3
+		factor = 2
+		if after < before { // a holiday can halve the demand
+			factor = 3
+		}
 	}
 
 	usual := slices.Sorted(slices.Values(early))

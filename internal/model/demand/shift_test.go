@@ -12,6 +12,8 @@ func TestAShiftLastsForAQuarterOfTheLog(t *testing.T) {
 		"one very quiet week":  {[]int64{100, 100, 10}, Shift{Before: 100, After: 10, Length: week}},
 		"steady growth":        {[]int64{40, 72, 68, 97}, Shift{Before: 60, After: 97, Length: week}},
 		"one busy week":        {[]int64{60, 60, 60, 97}, Shift{}},
+		"one doubled week":     {[]int64{60, 60, 60, 130}, Shift{Before: 60, After: 130, Length: week}},
+		"one halved week":      {[]int64{100, 100, 40}, Shift{}},
 		"one quiet week":       {[]int64{100, 100, 50}, Shift{}},
 		"one early peak":       {[]int64{50, 400, 50, 50, 50, 50}, Shift{}},
 		"one late peak":        {[]int64{50, 50, 50, 50, 50, 50, 50, 400}, Shift{}},
