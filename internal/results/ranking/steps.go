@@ -150,10 +150,20 @@ func (c *Candidate) comesCloseTo(later, first *Candidate) bool {
 	if againstFirst.JobDelay == B || againstFirst.Undone == B {
 		return false
 	}
+	if hasMostOfTheGain && c.needsNoKueue(later) {
+		return true
+	}
 	if c.leavesLittleTo(later) {
 		return hasMostOfTheGain || prevails(c, first)
 	}
 	return hasMostOfTheGain && (!c.yieldsTo(later) || c.lacksOnlySomeJobDelay(later, first) || c.isTheLeverBefore(later, first))
+}
+
+// needsNoKueue reports whether a site without gangs would install Kueue for a later step, and get a longer p95 wait than with packing alone.
+func (c *Candidate) needsNoKueue(later *Candidate) bool {
+	const p95 = "wait.p95_seconds"
+	addsKueue := !c.isKueue() && later.isKueue() && later.step().Start != ""
+	return addsKueue && !later.step().HasGangs && later.amount(p95) > c.amount(p95) && compared(later, c).Undone != A
 }
 
 // isTheLeverBefore reports whether a site gets nearly all that topology would gain, in both delays, from this earlier step.

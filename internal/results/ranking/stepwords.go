@@ -196,11 +196,11 @@ func (s *Steps) Gain(before, after *Candidate) string {
 	return Gain(before, after)
 }
 
-// citesJobDelay reports whether borrowing or a combination is proposed for its job delay, and takes less off the work
+// citesJobDelay reports whether borrowing, a setting or a combination is proposed for its job delay, and takes less off the work
 // delay. By that figure a step could seem the better choice.
 func (s *Steps) citesJobDelay() bool {
 	first, proposed := s.All[0], s.Proposed()
-	standsBesideSteps := proposed == s.combined || proposed == s.Borrowing && s.combined == nil
+	standsBesideSteps := proposed == s.combined || s.combined == nil && (proposed == s.Borrowing || proposed == s.setting)
 	stepDoesAsWell := s.chosen().amount(metrics.WorkDelay) < proposed.amount(metrics.WorkDelay)
 	gainsInJobDelay := farLowerDelay(proposed, first) == metrics.JobDelay || stepDoesAsWell && compared(proposed, first).JobDelay == A
 	return standsBesideSteps && gainsInJobDelay && !compared(proposed, first).Outright
