@@ -14,6 +14,7 @@ const (
 	DefaultRequests       Code = "default-requests"      // pods got the default requests of CPU and memory
 	WholeClusterQuota     Code = "whole-cluster-quota"   // a queue without a quota has all of the cluster
 	PendingJobs           Code = "pending-jobs"          // many were waiting when the log was taken, and have no run time
+	UnrequestedGPUs       Code = "unrequested-gpus"      // jobs got more than they asked for, as on exclusive nodes
 	AbandonedJobs         Code = "abandoned-jobs"        // many were cancelled after a long wait, and their run times are guessed
 	JobsLeftOut           Code = "jobs-left-out"         // some rows or objects of a log did not become jobs
 	SyntheticArrivals     Code = "synthetic-arrivals"    // the submissions of a log were replaced
@@ -51,6 +52,7 @@ const (
 	OtherStart       Code = "other-start"       // an empty and a warm start need different sizes
 	ChangeInPlace    Code = "change-in-place"   // the log shows a setting that the flags lack
 	RealWait         Code = "real-wait"         // the log refutes the wait that a sweep has on more nodes
+	LargeLeverToday  Code = "large-lever-today" // LeverToday for a change that halves the work delay
 	LeverToday       Code = "lever-today"       // what a change of the scheduler gives without more nodes
 	IgnoredSettings  Code = "ignored-settings"  // the answer holds only without what its policy ignores
 	MixedNodes       Code = "mixed-nodes"       // sizes repeat a list of unlike nodes
