@@ -35,6 +35,9 @@ func LeverNote(ctx context.Context, s *scenario.Scenario, label string) (notice.
 	if !isClearChange(compared) {
 		return notice.List{notice.Warning(notice.LeverToday, "on today's nodes, no change of the scheduler is a clear gain").Weighing(notice.Background)}, nil
 	}
+	if 2*compared.Reached().Amount(metrics.WorkDelay) < compared.All[0].Amount(metrics.WorkDelay) {
+		return notice.List{notice.Doubt(notice.LargeLeverToday, "before you buy, %s", compared.Proposal())}, nil
+	}
 	return notice.List{notice.Doubt(notice.LeverToday, "on today's nodes, %s", compared.Proposal())}, nil
 }
 

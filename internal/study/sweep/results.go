@@ -120,7 +120,7 @@ func (p *Plan) produces(s *Sweep) bool {
 	}
 	beforeRuns := func(warnings notice.List) []string {
 		return warnings.Without(notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
-			notice.LeverToday, notice.RealWait, notice.BatchAnswer).Strings()
+			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer).Strings()
 	}
 	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(beforeRuns(own.Warnings), beforeRuns(s.Warnings))
 	own.Assumptions, own.Warnings = s.Assumptions, s.Warnings

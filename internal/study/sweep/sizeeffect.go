@@ -20,10 +20,13 @@ import (
 func (f *Finding) noWorth() []string {
 	base, lines := f.centralSteps(), f.linesBySize()
 	sentences := []string{f.effectOfSize()}
+	leavesOnlyNodes := base.whole.BeginsAtToday() && base.whole.LeavesLackOfGPUs() && !base.whole.HasLever()
 	if corrected := f.grid.Warnings.Only(notice.RealWait); corrected != nil {
 		sentences = append(corrected.Sentences(), inReplay(sentences[0]))
 	} else if first := base.whole.BeforeBuying(); first != "" {
 		sentences = slices.Insert(sentences, 0, first)
+	} else if leavesOnlyNodes && f.grid.Warnings.OfWeight(notice.MayReverse) == nil {
+		sentences = append(sentences, "Jobs wait mainly for lack of GPUs, so more nodes are the lever.")
 	}
 	if faster := base.whole.FasterScheduler(); faster != "" && !base.whole.HasUntriedTimeLimits() {
 		sentences = append(sentences, faster)
@@ -112,6 +115,9 @@ func (g *pointGrid) onlySizesSentences(points []*point) []string {
 	}
 	sentences := append(g.Warnings.Only(notice.OtherStart, notice.RealWait).Sentences(), effect)
 
+	if large := g.Warnings.Only(notice.LargeLeverToday); large != nil {
+		return slices.Insert(sentences, len(sentences)-1, large[0].Sentence())
+	}
 	lever := g.Warnings.Only(notice.LeverToday)
 	if lever == nil && g.quotaClause() != "" && sizes[today].row.WaitsForQuota() {
 		return append(sentences, "Jobs wait for quota today, so borrowing may spare those nodes.")
@@ -138,8 +144,8 @@ func delayBySize(sizes []sized, at int) string {
 	delay := func(size int) float64 { return sizes[size].row.Amount(metrics.WorkDelay) }
 	undone := func(size int) float64 { return sizes[size].row.Amount(metrics.UndoneJobs) }
 
-	// 1. Downwards, the first size with a clearly longer delay tells most, and upwards the first with four fifths of the largest gain.
-	const leftOver, fewMinutes = 0.2, 300
+	// 1. Downwards, the first size with a clearly longer delay tells most, and upwards the first with seven tenths of the largest gain.
+	const leftOver, fewMinutes = 0.3, 300
 	hasRoom := !ranking.FarApart(delay(at), 0) && undone(at) == 0
 	doesAsWell := func(size int) bool {
 		isHardlyLater := !ranking.FarApart(delay(size), delay(at)) || hasRoom && delay(size) < fewMinutes
@@ -184,5 +190,8 @@ func delayBySize(sizes []sized, at int) string {
 		larger = at
 	}
 	told := slices.DeleteFunc([]int{smaller, larger}, func(size int) bool { return size == at })
+	if delay(at) < fewMinutes && undone(at) == 0 {
+		return clause + ", so more nodes gain little; that delay is " + text.List(lists.Map(told, delayOn))
+	}
 	return clause + ", against " + text.List(lists.Map(told, delayOn))
 }

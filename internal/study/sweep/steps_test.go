@@ -95,6 +95,9 @@ func TestASweepWithoutAGainNamesTheSizesAtWhichTheDelayBeginsAndEnds(t *testing.
   workload: {jobs: [{id: job, count: 4, gpus: 8, duration: 2h}]}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2,3,4,8"), "On 2 nodes, work finishes 60m late, against 3.0h on 1 node and 0s on 4 nodes.")
 
+	short := strings.Replace(site, "2h", "6m", 1)
+	wantInBrief(t, briefOfSteps(t, short, "nodes=1,2"), "On 2 nodes, work finishes 3.0m late, so more nodes gain little; that delay is 9.0m on 1 node.")
+
 	roomy := strings.Replace(site, "hosts: 2", "hosts: 6", 1)
 	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,4,5,6,8"), "On 6 nodes, work finishes 0s late, and hardly later on 4 nodes, against 60m on 2 nodes.")
 	wantInBrief(t, briefOfSteps(t, roomy, "nodes=4,6,8"), "On 6 nodes, work finishes 0s late, and hardly later on 4 nodes.")
