@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/launch"
 )
 
@@ -65,7 +66,17 @@ func nextOnSameInput(cmd *cobra.Command, command string, more ...string) []strin
 		}
 		return name == "file" || name == "packing" || isInputFlag(name) || name == "accept-load" && takesLoad
 	}
-	return withGivenFlags(cmd, command, isInput, more...)
+	return withGivenFlags(cmd, command, isInput, withGivenSpelling(cmd, more)...)
+}
+
+// withGivenSpelling keeps the name by which a user knows the policy of some flags, such as kueue for gang.
+func withGivenSpelling(cmd *cobra.Command, flags []string) []string {
+	named, _ := namedPolicy(cmd)
+	at := slices.Index(flags, "--policy") + 1
+	if at == 0 || named == "" || file.PolicyName(named) != flags[at] {
+		return flags
+	}
+	return slices.Replace(slices.Clone(flags), at, at+1, named)
 }
 
 // again returns the command of cmd with more flags, or nil if it read standard input.
