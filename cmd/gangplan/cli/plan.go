@@ -3,8 +3,11 @@ package cli
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -184,6 +187,8 @@ func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) []string {
 		return withGivenFlags(cmd, commandName(cmd), stays, "--nodes", found.NodesOfLog)
 	case found.LeadsWithKubeScheduler():
 		return again(cmd, "--policy", advise.KubeScheduler)
+	case found.BeforeBuying != "" && found.Detail.LiftedLimit() != nil && f.start.isLogAlone() && !slices.ContainsFunc(f.start.set, changesWorkload):
+		return again(cmd, "--set", fmt.Sprintf("workload.completeFrom=%.0fh", found.Detail.LiftedLimit().SinceSeconds/3600))
 	case found.BeforeBuying != "" && found.Peaks() != nil && f.start.isLogAlone():
 		return stepsWithQuotas(cmd, found.Peaks().Flag(), found.Input.Policy)
 	case found.ReachableTarget != "" && found.AfterRemedy == nil: // otherwise the plan has a size for the user's own target
@@ -202,3 +207,5 @@ func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) []string {
 	}
 	return nil
 }
+
+func changesWorkload(set string) bool { return strings.HasPrefix(set, "workload.") }

@@ -37,6 +37,7 @@ const (
 	OfUser    LimitKind = "user"
 	OfQueue   LimitKind = "queue"   // or of a partition or namespace
 	OfAccount LimitKind = "account" // or of a team
+	OfQOS     LimitKind = "QOS"
 )
 
 // A RecordedLimit is a peak of GPUs or of running jobs at which some groups waited.
@@ -51,7 +52,7 @@ type RecordedLimit struct {
 	// OthersP95Seconds is the recorded wait without the jobs of the first name. It is nil unless that is a user with most of the waiting at the limit.
 	OthersP95Seconds *float64 `json:"others_p95_seconds,omitempty"`
 
-	// Further has the quotas of other groups of that kind, each with a tenth of the waiting at limits. It is nil unless the limit IsQuota.
+	// Further has the limits of other groups of that kind, each with a tenth of the waiting at limits. It is nil unless the limit IsQuota or is OfArrays.
 	Further []RecordedLimit `json:"further,omitempty"`
 
 	Raised *RaisedLimit `json:"raised,omitempty"` // nil unless runs have confirmed the limit, and found a better one
@@ -86,10 +87,33 @@ type HeldJobs struct {
 	Daily    *DailyStart `json:"daily_start,omitempty"`
 	Passed   int         `json:"passed,omitempty"` // jobs that count as held because an identical later one started first
 
+	Lifted *LiftedLimit `json:"lifted_limit,omitempty"`
+	Few    *FewJobs     `json:"few_jobs,omitempty"`
+
 	Fragmented bool `json:"fragmented,omitempty"` // small jobs seem to have kept them from the free GPUs of their nodes; see Lacked
 	Exclusive  bool `json:"exclusive,omitempty"`  // each of those had a node to itself
 
 	Lacked LackedResource `json:"lacked,omitempty"` // what those had used up; "" if they were only spread
+}
+
+// A LiftedLimit is one that the site seems to have raised within its log. Days count as in RecordedOutages.
+type LiftedLimit struct {
+	Limit RecordedLimit `json:"limit"`
+	Day   int           `json:"day"` // on which its group first exceeded it
+	Date  string        `json:"date,omitempty"`
+
+	SinceSeconds     float64 `json:"since_seconds"`      // the time of the log at which its backlog ended
+	P95BeforeSeconds float64 `json:"p95_before_seconds"` // the recorded wait of all jobs, by their submission
+	P95SinceSeconds  float64 `json:"p95_since_seconds"`
+}
+
+// FewJobs are those that had most of the waiting beside free GPUs, although they are too few to reach the p95 wait.
+type FewJobs struct {
+	Jobs  int     `json:"jobs"`
+	Share float64 `json:"share"` // of all waiting
+
+	Job         string  `json:"job"` // the ID of the one with most of that waiting
+	WaitSeconds float64 `json:"wait_seconds"`
 }
 
 // A LackedResource is one other than GPUs for which jobs waited.
@@ -124,6 +148,27 @@ type DailyStart struct {
 	Days  int     `json:"days"`           // on which some did
 	Job   string  `json:"job"`            // the ID of a typical one
 	Time  string  `json:"time,omitempty"` // as HH:MM, if the log has dates
+}
+
+// LiftedLimit returns nil if there is none. d may be nil.
+func (d *CauseDetail) LiftedLimit() *LiftedLimit {
+	if d == nil || d.Held == nil {
+		return nil
+	}
+	return d.Held.Lifted
+}
+
+// FewJobs returns nil unless the detail names those. d may be nil.
+func (d *CauseDetail) FewJobs() *FewJobs {
+	if d == nil || d.Held == nil {
+		return nil
+	}
+	return d.Held.Few
+}
+
+// HasEnded reports whether the site seems to have removed the cause within its log. It is false for nil.
+func (d *CauseDetail) HasEnded() bool {
+	return d.LiftedLimit() != nil || d.HasCeiling() && d.Held.Ceiling.EndsWithGrowth
 }
 
 // HasDailyStart is false for nil.
@@ -198,7 +243,9 @@ func (l *RecordedLimit) Holds(name string) bool {
 }
 
 // IsQuota reports whether the limit is on the GPUs of queues or accounts. l may be nil.
-func (l *RecordedLimit) IsQuota() bool { return l != nil && l.Kind != OfUser && l.GPUs > 0 }
+func (l *RecordedLimit) IsQuota() bool {
+	return l != nil && (l.Kind == OfQueue || l.Kind == OfAccount) && l.GPUs > 0
+}
 
 // MayBeOwnNodes reports whether the limit is the quota of a queue. A log does not tell that from a partition with its own nodes. l may be nil.
 func (l *RecordedLimit) MayBeOwnNodes() bool { return l.IsQuota() && l.Kind == OfQueue }
@@ -208,6 +255,9 @@ func (l *RecordedLimit) remedy() string {
 	who := text.Count(len(l.Names), kind)
 	if len(l.Names) == 1 {
 		who = kind + " " + l.Names[0]
+	}
+	if l.OfArrays && l.Further != nil {
+		return "see if the job arrays of user " + l.Names[0] + " and others throttle themselves, as only their tasks waited at limits"
 	}
 	if l.OfArrays {
 		return "see if a limit or the job arrays themselves hold " + who + " to " + text.Count(int(l.Jobs), "running job")
@@ -230,6 +280,11 @@ func (l *RecordedLimit) remedy() string {
 	return "let the " + kind + "s" + action + ", whose GPUs seem limited to " + text.Few(pairs, 3)
 }
 
+func (l *LiftedLimit) remedy() string {
+	day := cmp.Or(l.Date, fmt.Sprintf("day %d", l.Day))
+	return fmt.Sprintf("go by the days from %s, when the limit of %s for %s %s seems to have been raised", day, l.Limit.Bound(), l.Limit.Kind, l.Limit.Names[0])
+}
+
 // remedy names the most telling fact, since a headline has no room for all.
 func (h *HeldJobs) remedy() string {
 	switch c := h.Ceiling; {
@@ -242,6 +297,8 @@ func (h *HeldJobs) remedy() string {
 		return fmt.Sprintf("look for drained or reserved nodes %s, when jobs waited and use fell to %s GPUs", c.period(), text.Number(c.GPUs, 0))
 	case c != nil:
 		return fmt.Sprintf("look for drained or reserved nodes %s, when jobs waited and at most %s GPUs ran", c.period(), text.Number(c.GPUs, 0))
+	case h.Lifted != nil:
+		return h.Lifted.remedy()
 	case h.Daily != nil:
 		until := cmp.Or(h.Daily.Time, "one time of day (see job "+h.Daily.Job+")")
 		return "review the daily rule that held " + text.Count(h.Daily.Jobs, "job") + " until " + until
@@ -252,13 +309,15 @@ func (h *HeldJobs) remedy() string {
 	case h.Lacked == LackedMemory:
 		return "review the memory requests of jobs, as memory seems to have run out while GPUs were free"
 	case h.Lacked == LackedUnknown:
-		return "see if memory, CPUs or placement kept jobs from free GPUs, as they started only when others ended"
+		return "see if a limit, memory, CPUs or placement kept jobs from free GPUs, as they started only when others ended"
 	case h.Fragmented:
 		return "check that small jobs are packed, as mainly jobs of whole nodes waited beside free GPUs"
 	case h.InChains && h.User == "":
 		return "look for dependencies, throttled arrays or limits, as jobs started when another of their user ended"
 	case h.InChains:
 		return "see if dependencies or a limit make the jobs of user " + h.User + " run in turn"
+	case h.Few != nil:
+		return "look for holds or dependencies, as job " + h.Few.Job + " waited " + tableprint.Rounded(h.Few.WaitSeconds) + ", even beside free GPUs"
 	case h.User != "":
 		return "look up why jobs waited while GPUs were free, first those of user " + h.User
 	case h.Passed > 0:

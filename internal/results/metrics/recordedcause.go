@@ -54,7 +54,10 @@ func (p *Peaks) Flag() string { return strings.Join(p.Pairs, ",") }
 func (w *RecordedWaiting) IsMostlyForNodes() bool { return w != nil && w.NodesShare > 0.5 }
 
 // RivalsNodes reports whether OtherCause has more than their share, or than a quarter, of some waiting that IsUnclear.
-func (w *RecordedWaiting) RivalsNodes() bool { return w.CauseShare > min(w.NodesShare, 0.25) }
+// Less suffices for a few jobs or a daily rule, which cost nothing to look up.
+func (w *RecordedWaiting) RivalsNodes() bool {
+	return w.CauseShare > min(w.NodesShare, 0.25) || w.Detail.FewJobs() != nil || w.Detail.HasDailyStart()
+}
 
 // DwarfsNodes reports whether OtherCause has over twice their share, or most of the waiting.
 func (w *RecordedWaiting) DwarfsNodes() bool { return w.CauseShare > min(2*w.NodesShare, 0.5) }
@@ -92,14 +95,18 @@ func (w *RecordedWaiting) IsAtQuotas() bool {
 // HasPlainCause reports whether the jobs mainly waited at limits, in outages, for CPUs or memory, or below a Ceiling. No fault of a scheduler looks like
 // those. w may be nil.
 func (w *RecordedWaiting) HasPlainCause() bool {
-	return w.IsAtLimits() || w != nil && (w.Detail.HasCeiling() || w.Detail.NamesResource() || w.OtherCause == WaitedForOutages && w.CauseShare > 0.5)
+	if w == nil {
+		return false
+	}
+	isForOutages := w.OtherCause == WaitedForOutages && w.CauseShare > 0.5
+	return w.IsAtLimits() || isForOutages || w.Detail.HasCeiling() || w.Detail.NamesResource() || w.Detail.HasEnded()
 }
 
 // IsUnclear reports whether nodes and stated quotas explain at most half of the waiting. w may be nil.
 func (w *RecordedWaiting) IsUnclear() bool { return w != nil && w.NodesShare+w.QuotaShare <= 0.5 }
 
 // Remedy is an imperative clause on what to do before any purchase, for a log whose waits a replay lacks. It is "" unless its jobs
-// started in strict order, it IsHeldByDailyRule, or over half of their waiting had a cause that more nodes do not remove, and the
+// started in strict order, it IsHeldByDailyRule, it has a LiftedLimit, or over half of their waiting had a cause that more nodes do not remove, and the
 // largest of those outweighs nodes and reaches the p95 wait. w may be nil.
 func (w *RecordedWaiting) Remedy() string {
 	switch {
@@ -107,7 +114,7 @@ func (w *RecordedWaiting) Remedy() string {
 		return ""
 	case w.InOrder:
 		return "let jobs pass a blocked one, as backfill and BestEffortFIFO do"
-	case w.IsHeldByDailyRule():
+	case w.IsHeldByDailyRule(), w.Detail.LiftedLimit() != nil:
 		return w.OtherRemedy()
 	case w.OtherShare > 0.5 && (w.Detail == nil || w.CauseShare > w.NodesShare) && !w.holdsFewJobs():
 		return w.OtherRemedy()
@@ -164,12 +171,14 @@ func (w *RecordedWaiting) OtherRemedy() string {
 
 // BriefRemedy is a short imperative clause on OtherCause, with its share.
 func (w *RecordedWaiting) BriefRemedy() string {
-	action := recordedCauses[w.OtherCause].briefRemedy
-	switch {
+	action, share := recordedCauses[w.OtherCause].briefRemedy, w.CauseShare
+	switch few := w.Detail.FewJobs(); {
+	case few != nil:
+		action, share = "look for holds on the "+text.Count(few.Jobs, "job")+" with", few.Share
 	case w.Detail.HasDailyStart():
 		action = "review the daily rule behind"
 	case w.Detail.ShowsHolds():
 		action = "look for dependencies behind"
 	}
-	return action + " " + text.Number(100*w.CauseShare, 0) + "% of the waiting"
+	return action + " " + text.Number(100*share, 0) + "% of the waiting"
 }

@@ -181,6 +181,9 @@ func (s *Steps) ifPacked() string {
 
 // citesReplay reports whether other causes than nodes have most of some waiting, or a daily rule leads, and the replay has a clearly shorter p95 wait.
 func citesReplay(w *metrics.RecordedWaiting) bool {
+	if w.Detail.LiftedLimit() != nil || w.Detail.FewJobs() != nil { // those have figures of their own
+		return false
+	}
 	isMainCause := w.OtherShare > 0.5 || w.IsHeldByDailyRule()
 	return w.Detail != nil && isMainCause && w.ReplayP95Seconds != nil && *w.ReplayP95Seconds < clearShare*w.Detail.P95Seconds
 }
@@ -215,6 +218,11 @@ func OtherCause(waiting *metrics.RecordedWaiting) string {
 
 	stake := "only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
 	switch d := waiting.Detail; {
+	case d.LiftedLimit() != nil:
+		stake = "the real p95 wait fell from " + tableprint.Rounded(d.LiftedLimit().P95BeforeSeconds) + " to " + tableprint.Rounded(d.RestP95Seconds)
+	case d.FewJobs() != nil:
+		stake = "just " + text.Count(d.FewJobs().Jobs, "job") + " had " + text.Number(100*d.FewJobs().Share, 0) + "% of the real waiting, and " +
+			text.Number(100*waiting.NodesShare, 0) + "% was for nodes"
 	case citesReplay(waiting):
 		stake = "without that cause, the p95 wait of " + tableprint.Rounded(d.P95Seconds) + " would be " + p95WithoutCause(waiting)
 	case d != nil:

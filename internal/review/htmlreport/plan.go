@@ -154,8 +154,8 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	case p.Burst != nil:
 		buy.Value += fmt.Sprintf(" or %d", p.Burst.ToBuy)
 		buy.Note = "with or without one burst. With it: " + buy.Note
-	case p.SlowClass != nil:
-		buy.Value += " or 0"
+	case p.SlowClass != nil && !p.SlowClass.IsUnsized:
+		buy.Value += fmt.Sprintf(" or %d", p.SlowClass.ToBuy)
 		buy.Note = "with or without a target for " + p.SlowClass.Name + ". With it: " + buy.Note
 	case p.Shift != nil && p.Shift.Nodes != nil:
 		buy.Value += fmt.Sprintf(" or %d", *p.Shift.Nodes-p.Nodes.Today)

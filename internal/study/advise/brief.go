@@ -65,7 +65,9 @@ func (a *Answer) brief() *answer.Brief {
 	if a.startDecides() {
 		b.Headline = slices.Insert(b.Headline, 0, "Do not act yet: this depends on what ran before the log.")
 	}
-	if a.leavesOnlyNodes() {
+	if sharing := a.beforeBuying.Only(record.UnsharedNodes); sharing != nil && a.leavesOnlyNodes() {
+		b.Headline = append(sharing.Sentences(), "No other setting is clearly better.")
+	} else if a.leavesOnlyNodes() {
 		b.Headline = withLever(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
 		b.Headline = append(b.Headline, a.beforeBuying.Sentences()...)
 	}
@@ -110,7 +112,7 @@ func withLever(headline []string, lever string) []string {
 
 // leverOfUnclear is a sentence on real waiting that has no main cause.
 func leverOfUnclear(waiting *metrics.RecordedWaiting) string {
-	if waiting.RivalsNodes() || waiting.IsHeldByDailyRule() || waiting.Detail == nil {
+	if waiting.RivalsNodes() || waiting.Detail == nil {
 		return text.Sentence(ranking.BeforeYou("buy", waiting))
 	}
 	return "Nodes are the largest lever that the log shows" + ranking.ShareForNodes(waiting) + "."
@@ -196,7 +198,7 @@ func (a *Answer) shortVerdict() string {
 	tradeOffs := lists.Filter(a.lastTrials(TradeOff), doublesNoDelay)
 	switch {
 	case a.Verdict == Change:
-		return a.advisedSentence() + " " + a.shortEffect()
+		return "Advised: " + strings.Join(lists.Map(a.Changes, briefLabel), ", then ") + ". " + a.shortEffect()
 	case a.citesTradeOff():
 		return "No setting is clearly better in the whole log. " + a.compared.Verdict()
 	case a.Verdict == TooShort:
@@ -221,6 +223,14 @@ func (a *Answer) shortVerdict() string {
 		return "Change nothing: what helped early in the log did not help later."
 	}
 	return "Change nothing: none of the settings tried is clearly better."
+}
+
+// briefLabel spells out the one name that does not say what to change.
+func briefLabel(change Advice) string {
+	if change.Name == "strategy" && change.Action != "" {
+		return change.Action
+	}
+	return change.Label()
 }
 
 // citesTradeOff reports whether an answer without a change gives the trade-off that run has found. A part of the log may

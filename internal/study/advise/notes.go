@@ -30,6 +30,9 @@ const TradeOffNote notice.Code = "trade-off"
 
 // check decides the notes of a search that has ended. limits are those of record.LimitsOf.
 func (a *Answer) check(limits notice.List) notice.List {
+	if a.Limits == record.LimitsUnknown && a.Record.ShowsNoLimits() {
+		limits = notice.List{limits[0].Weighing(notice.MayChange).WithShort("The log shows no limits of its queues. If they have some, give --quotas.")}
+	}
 	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), limits, a.fitting.notes(), a.realCauseNotes(), a.recordNotes(), a.evidenceNotes(),
 		a.stepNotes(), a.startNotes(), a.tradeOffNotes(), a.smallGainNotes(), a.untriedNotes())
 }
@@ -196,13 +199,15 @@ func (a *Answer) realCauseNotes() notice.List {
 
 const dailyRule notice.Code = "daily-rule"
 
-// lesserCauseNotes serves a log whose waits the trials have. A burst leads if no setting helps, and a daily rule follows one that does.
+// lesserCauseNotes serves a log whose waits the trials have. A burst leads if no setting helps, and a daily rule or dependencies follow one that does.
 func (a *Answer) lesserCauseNotes() notice.List {
-	switch {
+	switch waiting := a.Record.Waiting(); {
 	case a.Verdict == Nothing && a.burst != nil:
 		return notice.List{notice.Doubt(realCause, "%s", ranking.BurstRemedy(a.burst))}
-	case a.Verdict == Change && a.Record.Waiting().IsHeldByDailyRule():
-		return notice.List{notice.Doubt(dailyRule, "also %s", ranking.OtherCause(a.Record.Waiting()))}
+	case a.Verdict == Change && waiting.IsHeldByDailyRule():
+		return notice.List{notice.Doubt(dailyRule, "also %s", ranking.OtherCause(waiting))}
+	case a.Verdict == Change && waiting.IsUnclear() && waiting.RivalsNodes() && waiting.Detail.ShowsHolds():
+		return notice.List{notice.Doubt("held-jobs", "also %s", ranking.OtherCause(waiting))}
 	}
 	return nil
 }
@@ -211,14 +216,14 @@ func (a *Answer) lesserCauseNotes() notice.List {
 func (a *Answer) LeadsWithRealCause() bool { return a.notes.Has(realCause) }
 
 // LacksLimits reports whether those of the queues are guessed, or are unknown and may matter. They hardly do if one pool matches the
-// log well, or if nearly all its waiting was on a full cluster.
+// log well, if the log shows none, or if nearly all its waiting was on a full cluster.
 func (a *Answer) LacksLimits() bool {
 	if a.Limits != record.LimitsUnknown || a.Record == nil {
 		return a.Limits != ""
 	}
 	waiting := a.Record.Waiting()
 	wasFull := waiting != nil && waiting.NodesShare > 0.9
-	return !wasFull && (a.Match != record.Good || a.MatchesPoorly())
+	return !wasFull && !a.Record.ShowsNoLimits() && (a.Match != record.Good || a.MatchesPoorly())
 }
 
 // MatchesPoorly reports whether today's setup does so in the last part of the log, or lacks waiting that the whole log shows.
@@ -300,9 +305,9 @@ func (a *Answer) addingIn(stage Stage) string {
 	case a.HeldOutJobs == 0:
 		return "Adding"
 	case stage == Confirming:
-		return "For the last jobs, adding"
+		return "Late in the log, adding"
 	}
-	return "For the first jobs, adding"
+	return "Early in the log, adding"
 }
 
 // smallGainNotes says why a candidate that wins is not advised.

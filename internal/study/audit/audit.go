@@ -117,6 +117,9 @@ func Of(log Log) *Audit {
 	a.BacklogShare = a.Waiting.backlog
 	a.QuotaShare = a.Waiting.atQuota
 	a.Detail = a.detail(s)
+	if a.WasFragmented() && a.Detail.Held.Exclusive { // each job needed a whole node, so none could pass
+		a.InOrder = false
+	}
 	return a
 }
 

@@ -22,10 +22,18 @@ func TestABurstIsOneDayOfOneUserWithMostWaiting(t *testing.T) {
 	}
 }
 
+func slowClassOf(a *Audit) (name string, othersP95 float64) {
+	if class := a.SlowClass(); class != nil {
+		return class.Name, class.OthersP95
+	}
+	return "", 0
+}
+
 func TestOneClassCanHaveAllWaitingForNodes(t *testing.T) {
 	for want, mark := range map[string]func(*Job){
 		"queue low":   func(j *Job) { j.Queue = "low" },
 		"QOS spare":   func(j *Job) { j.QOS = "spare" },
+		"user bulk":   func(j *Job) { j.User = "bulk" },
 		"priority -1": func(j *Job) { j.Priority = -1 },
 		"":            func(*Job) {},
 	} {
@@ -34,7 +42,7 @@ func TestOneClassCanHaveAllWaitingForNodes(t *testing.T) {
 			mark(&waiting)
 			return []Job{jobOf("", 10, at, at, at+2), waiting}
 		}))
-		if name, othersP95 := a.SlowClass(); name != want || othersP95 != 0 {
+		if name, othersP95 := slowClassOf(a); name != want || othersP95 != 0 {
 			t.Errorf("got %q and %v, want %q", name, othersP95, want)
 		}
 	}
@@ -55,7 +63,7 @@ func TestABusyWeekIsASlowClassIfItsDemandHasPassed(t *testing.T) {
 				log.Jobs = append(log.Jobs, jobOf("", 10, at, at+4, at+4+c.hours))
 			}
 		}
-		if name, othersP95 := Of(log).SlowClass(); name != c.want || othersP95 != 0 {
+		if name, othersP95 := slowClassOf(Of(log)); name != c.want || othersP95 != 0 {
 			t.Errorf("%+v: %q, and the others waited %v s", c, name, othersP95)
 		}
 	}
@@ -71,7 +79,7 @@ func TestALowQOSOnAFullClusterIsNoFragmentation(t *testing.T) {
 	})
 	log.PerNode = 2000
 	a := Of(log)
-	if name, _ := a.SlowClass(); name != "QOS low" || a.Waiting.Nodes != 1 {
+	if name, _ := slowClassOf(a); name != "QOS low" || a.Waiting.Nodes != 1 {
 		t.Errorf("%q, with %+v", name, a.Waiting)
 	}
 }
@@ -80,7 +88,7 @@ func TestAUserWhoseJobsRunInTurnIsASlowClass(t *testing.T) {
 	a := Of(days(func(_ int, at float64) []Job {
 		return []Job{jobOf("a", 1, at, at, at+2), jobOf("a", 1, at, at+2, at+3), jobOf("a", 5, at+4, at+4, at+5), jobOf("a", 5, at+4, at+4, at+5), jobOf("b", 1, at, at, at+1)}
 	}))
-	if name, othersP95 := a.SlowClass(); name != "user a" || othersP95 != 0 {
+	if name, othersP95 := slowClassOf(a); name != "user a" || othersP95 != 0 {
 		t.Errorf("%q, and the others waited %v s", name, othersP95)
 	}
 }

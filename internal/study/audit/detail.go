@@ -60,6 +60,10 @@ func (a *Audit) detail(s *sweep) *metrics.CauseDetail {
 
 // p95Without is the wait in seconds of the measured jobs, each less its waiting for what a detail names.
 func (a *Audit) p95Without(d *metrics.CauseDetail, s *sweep) float64 {
+	if lifted := d.LiftedLimit(); lifted != nil {
+		return lifted.P95SinceSeconds
+	}
+
 	var outages []Outage
 	if d.Outages != nil {
 		outages = s.withDrains(s.sureOutages())
@@ -206,18 +210,6 @@ func (a *Audit) heaviestLimit(s *sweep) *metrics.RecordedLimit {
 	}
 	limit := new(limitOf(b))
 
-	// Each queue has a quota of its own, and lifting one leaves the waiting at the others.
-	var atLimits float64
-	for _, g := range s.groups {
-		atLimits += g.limited - g.atQuota
-	}
-	for _, other := range bounds {
-		isFurther := other != b && other.kind == b.kind && other.gpus > 0 && 10*seconds[other] > atLimits
-		if isFurther && limit.IsQuota() {
-			limit.Further = append(limit.Further, limitOf(other))
-		}
-	}
-
 	// Jobs of one size reach both peaks at once.
 	first := groups[b][0]
 	if ofJobs := (bound{b.kind, usage{jobs: first.peak.jobs}}); seconds[ofJobs] == seconds[b] {
@@ -225,7 +217,21 @@ func (a *Audit) heaviestLimit(s *sweep) *metrics.RecordedLimit {
 	}
 
 	limit.OfArrays = limit.Kind == metrics.OfUser && limit.Jobs > 0 && s.limitsOnlyArrays()
-	if first.kind == metrics.OfUser && 2*first.limited > seconds[b] {
+
+	// Each queue has a quota of its own, as each array has its limit, and lifting one leaves the waiting at the others.
+	var atLimits float64
+	for _, g := range s.groups {
+		atLimits += g.limited - g.atQuota
+	}
+	for _, other := range bounds {
+		isFurther := other != b && other.kind == b.kind && 10*seconds[other] > atLimits
+		isAlike := limit.IsQuota() && other.gpus > 0 || limit.OfArrays && other.jobs > 0 && other.jobs != limit.Jobs
+		if isFurther && isAlike {
+			limit.Further = append(limit.Further, limitOf(other))
+		}
+	}
+
+	if first.kind == metrics.OfUser && limit.Further == nil && 2*first.limited > seconds[b] {
 		isOther := func(j *Job) bool { return j.User != first.name }
 		limit.OthersP95Seconds = new(a.p95(isOther))
 	}

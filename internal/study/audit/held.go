@@ -49,6 +49,10 @@ func (a *Audit) describeHeld(s *sweep) *metrics.HeldJobs {
 	if held.Ceiling != nil {
 		return held
 	}
+	held.Lifted = a.liftedLimit(s)
+	if held.Lifted != nil {
+		return held
+	}
 	if s.hasDependencies {
 		held.User, _ = s.mostHeldUser()
 		held.InChains = true
@@ -60,7 +64,27 @@ func (a *Audit) describeHeld(s *sweep) *metrics.HeldJobs {
 		held.User, held.InChains = s.mostHeldUser()
 		held.Passed = s.countHolds()
 	}
+	if hasClue := held.Fragmented || held.InChains || held.Passed > 0; !hasClue {
+		held.Few = a.fewHeld()
+	}
 	return held
+}
+
+// fewHeld returns nil unless a fiftieth of the jobs had two thirds of the waiting with room or of unclear cause, and a quarter of all.
+func (a *Audit) fewHeld() *metrics.FewJobs {
+	heldOf := func(c Causes) float64 { return c.Held + c.Unclear }
+	most := slices.Index(a.waits, slices.MaxFunc(a.waits, func(a, b Causes) int { return cmp.Compare(heldOf(a), heldOf(b)) }))
+	waits := slices.SortedStableFunc(slices.Values(a.waits), func(a, b Causes) int { return cmp.Compare(heldOf(b), heldOf(a)) })
+	all, allHeld := lists.Sum(lists.Map(waits, Causes.sum)), lists.Sum(lists.Map(waits, heldOf))
+
+	var few Causes
+	for i, wait := range waits[:len(waits)/50] {
+		few.add(wait, 1)
+		if 3*heldOf(few) >= 2*allHeld && 4*heldOf(few) >= all {
+			return &metrics.FewJobs{Jobs: i + 1, Share: few.sum() / all, Job: a.measuredJobs()[most].ID, WaitSeconds: waits[0].sum()}
+		}
+	}
+	return nil
 }
 
 func (s *sweep) countHolds() int {

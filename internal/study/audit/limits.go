@@ -8,11 +8,12 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Limit is a peak of a user, a queue or an account at which its jobs waited although they had room.
+// Limit is a peak of a user, a queue, an account or a QOS at which its jobs waited although they had room.
 type Limit struct {
 	User    string   `json:"user,omitempty"`
 	Queue   string   `json:"queue,omitempty"`
 	Account string   `json:"account,omitempty"`
+	QOS     string   `json:"qos,omitempty"`
 	GPUs    *float64 `json:"gpus"`
 	Jobs    *int64   `json:"jobs"`  // that run at once
 	Share   float64  `json:"share"` // of all waiting
@@ -27,6 +28,8 @@ func (l Limit) owner() owner {
 	switch {
 	case l.User != "":
 		return owner{metrics.OfUser, l.User}
+	case l.QOS != "":
+		return owner{metrics.OfQOS, l.QOS}
 	case l.Queue != "":
 		return owner{metrics.OfQueue, l.Queue}
 	}
@@ -40,6 +43,8 @@ func (j *Job) nameAs(kind metrics.LimitKind) string {
 		return j.Queue
 	case kind == metrics.OfAccount:
 		return j.Account
+	case kind == metrics.OfQOS:
+		return j.QOS
 	case j.User == j.Account:
 		return ""
 	}
@@ -48,7 +53,7 @@ func (j *Job) nameAs(kind metrics.LimitKind) string {
 
 type usage struct{ gpus, jobs int64 }
 
-// A group is the jobs of one user, queue or account.
+// A group is the jobs of one user, queue, account or QOS.
 type group struct {
 	owner
 	used, peak usage
@@ -107,18 +112,22 @@ func (u *usage) raiseTo(other usage) {
 	u.gpus, u.jobs = max(u.gpus, other.gpus), max(u.jobs, other.jobs)
 }
 
-// findPeaks gives the cluster and each group the most that it used without the last minute of each job, or the second half of a shorter one. A log
-// often records an end some seconds after the start that took its place, and that overlap would hide the limit.
-func (s *sweep) findPeaks() {
+// lastingEvents are the starts and ends without the last minute of each job, or the second half of a shorter one. A log
+// often records an end some seconds after the start that took its place, and that overlap would hide a limit.
+func (s *sweep) lastingEvents() []event {
 	var events []event
 	for i := range s.jobs {
 		j := &s.jobs[i]
 		events = append(events, event{j.Start, j, 1}, event{j.End - min(slack, float64((j.End-j.Start)/2)), j, -1})
 	}
 	slices.SortFunc(events, byTime)
+	return events
+}
 
+// findPeaks gives the cluster and each group the most that it used.
+func (s *sweep) findPeaks() {
 	var used usage
-	for _, e := range events { // leaves nothing in use
+	for _, e := range s.lasting { // leaves nothing in use
 		used.add(e)
 		s.lastingPeak = max(s.lastingPeak, used.gpus)
 		for _, g := range e.job.groups {
@@ -171,6 +180,9 @@ func (j *job) limitedBy() *group {
 func (s *sweep) adoptLimits() (found bool) {
 	const hour = 3600
 	for _, g := range s.groups {
+		if hasPeakOfCluster := g.kind == metrics.OfQOS && 3*g.peak.gpus > 2*s.lastingPeak; hasPeakOfCluster { // as the default one does
+			continue
+		}
 		least := max(hour, g.held/2)
 		g.limitsGPUs, g.limitsJobs = g.heldAtGPUs >= least, g.heldAtJobs >= least
 		found = found || g.limitsGPUs || g.limitsJobs
@@ -196,6 +208,8 @@ func (s *sweep) limits(sharePerSecond float64) []Limit {
 			l.Queue = g.name
 		case metrics.OfAccount:
 			l.Account = g.name
+		case metrics.OfQOS:
+			l.QOS = g.name
 		}
 		if g.limitsGPUs {
 			l.GPUs = new(float64(g.peak.gpus) / topology.Milli)

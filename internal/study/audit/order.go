@@ -15,14 +15,14 @@ func bySubmission(jobs []Job) []Job {
 }
 
 // startsInOrder reports whether under a hundredth of the jobs that arrived behind a waiting one passed it. Backfill lets
-// far more pass. Each queue with a stated quota has an order of its own.
+// far more pass, unless all have one size. Each queue with a stated quota has an order of its own.
 func startsInOrder(jobs []Job) bool {
 	const fewest = 100 // jobs, which rule out chance
 	jobs = bySubmission(jobs)
 
-	var behind, passed int
+	var behind, passed, smaller int
 	lastStarts := map[string]float64{}
-	for _, j := range jobs {
+	for i, j := range jobs {
 		queue := ""
 		if j.Quota > 0 {
 			queue = j.Queue
@@ -34,13 +34,16 @@ func startsInOrder(jobs []Job) bool {
 
 		if j.Submit+slack < lastStart {
 			behind++
+			if j.GPUs < jobs[i-1].GPUs {
+				smaller++
+			}
 		}
 		if j.Start+slack < lastStart {
 			passed++
 		}
 		lastStarts[queue] = max(lastStart, j.Start)
 	}
-	return behind >= fewest && 100*passed < behind
+	return behind >= fewest && 100*passed < behind && smaller > passed
 }
 
 // ShowsPriorities reports whether a hundredth of the jobs passed another user's that was no larger and asked for no more time.

@@ -4,12 +4,12 @@ import "testing"
 
 func TestAStrictOrderNeedsManyJobsThatDidNotPass(t *testing.T) {
 	for _, c := range []struct {
-		jobs, passing int
-		want          bool
-	}{{300, 0, true}, {300, 1, true}, {300, 10, false}, {50, 0, false}} {
+		jobs, passing, sizes int
+		want                 bool
+	}{{300, 0, 2, true}, {300, 1, 2, true}, {300, 10, 2, false}, {50, 0, 2, false}, {300, 0, 1, false}} {
 		var jobs []Job
 		for i := range c.jobs {
-			j := Job{Submit: float64(i), Start: float64(3600 * i)}
+			j := Job{Submit: float64(i), Start: float64(3600 * i), GPUs: int64(1 + i%c.sizes)}
 			if i >= c.jobs-c.passing {
 				j.Start = j.Submit
 			}
@@ -43,10 +43,26 @@ func TestEachQueueWithAQuotaHasItsOwnOrder(t *testing.T) {
 		var jobs []Job
 		for i := range 200 {
 			at := float64(i)
-			jobs = append(jobs, Job{Submit: at, Start: 3600 * at, Queue: "busy", Quota: quota}, Job{Submit: at, Start: at, Queue: "idle", Quota: quota})
+			jobs = append(jobs, Job{Submit: at, Start: 3600 * at, Queue: "busy", Quota: quota}, Job{Submit: at, Start: at, GPUs: 1000, Queue: "idle", Quota: quota})
 		}
 		if got := startsInOrder(jobs); got != want {
 			t.Errorf("with a quota of %d: got %v", quota, got)
 		}
+	}
+}
+
+// Each day, 20 small jobs run two at a time, on a cluster of two nodes.
+func TestJobsThatEachTakeANodeShowNoStrictOrder(t *testing.T) {
+	log := days(func(_ int, at float64) (jobs []Job) {
+		for i := range 20 {
+			start := at + float64(i/2)
+			jobs = append(jobs, jobOf("", int64(1+i%2), at, start, start+1))
+		}
+		return append(jobs, jobOf("", 10, at+12, at+12, at+13))
+	})
+	log.PerNode = 5000
+
+	if a := Of(log); a.InOrder || !startsInOrder(log.Jobs) || !a.Detail.Held.Exclusive {
+		t.Error(a.Recorded().Remedy())
 	}
 }

@@ -33,8 +33,8 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 	}
 
 	w := *s.Waiting
-	w.backlog, w.atQuota = s.BacklogShare, s.QuotaShare // a stored summary has only those
-	if s.HadCeiling() || s.WasFragmented() {            // a held job had waited for the same cause before
+	w.backlog, w.atQuota = s.BacklogShare, s.QuotaShare                       // a stored summary has only those
+	if s.HadCeiling() || s.WasFragmented() || s.Detail.LiftedLimit() != nil { // a held job had waited for the same cause before
 		w.Held += w.Unclear
 	}
 	if s.HadDrainedNodes() {
@@ -102,6 +102,8 @@ func (s Summary) takeNamedPart(shares *Causes) Part {
 		return Part{"on days with unused GPUs or in their backlog", take(&shares.Held, 1) + take(&shares.Unclear, 1) + backlog}
 	case s.WasFragmented():
 		return Part{metrics.WaitedWithRoom.Words(), take(&shares.Held, 1) + take(&shares.Unclear, 1)}
+	case s.Detail.LiftedLimit() != nil:
+		return Part{"beside free GPUs, as at the earlier limit", take(&shares.Held, 1) + take(&shares.Unclear, 1)}
 	case s.Detail.HasDailyStart():
 		part := s.Detail.Held.Daily.Share / (shares.Held + shares.Unclear)
 		return Part{"for a daily rule", take(&shares.Held, part*shares.Held) + take(&shares.Unclear, part*shares.Unclear)}

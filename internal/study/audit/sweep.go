@@ -65,6 +65,7 @@ type stretch struct {
 type sweep struct {
 	jobs        []job
 	events      []event
+	lasting     []event // see lastingEvents
 	groups      []*group
 	cluster     group
 	outages     []Outage
@@ -108,6 +109,8 @@ func newSweep(log Log) *sweep {
 	s.groupBy(metrics.OfUser)
 	s.groupBy(metrics.OfQueue)
 	s.groupBy(metrics.OfAccount)
+	s.groupBy(metrics.OfQOS)
+	s.lasting = s.lastingEvents()
 	s.findPeaks()
 
 	busyUntil := s.last

@@ -22,6 +22,9 @@ func (p *Plan) brief() *answer.Brief {
 	}
 	if p.BeforeBuying != "" && p.hasOnlyOptions() && p.hasNoMainCause() { // the range is the answer then, and buys nothing
 		slices.Reverse(brief.Headline)
+		if waiting := p.recordedWaiting(); waiting != nil && waiting.RivalsNodes() && !answer.FitsLead(brief.Headline) {
+			brief.Headline[0] = "First " + waiting.BriefRemedy() + ". " + p.Decision
+		}
 	}
 	switch {
 	case p.LeadsWithKubeScheduler():
@@ -36,7 +39,7 @@ func (p *Plan) brief() *answer.Brief {
 	case p.AfterRemedy != nil:
 		brief.Headline[1] = p.AfterRemedy.Sentence
 		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, p.IfCauseStays())
-	case p.hasRemedy(), p.buysAfterUnclearCause():
+	case p.hasRemedy(), p.buysAfterUnclearCause(), p.sharing != "":
 		brief.Headline[1] = p.IfCauseStays()
 	}
 	if p.restsOnStart() {

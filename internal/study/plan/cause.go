@@ -26,7 +26,7 @@ func (p *Plan) beforeBuying() string {
 		waiting.OtherShare = 0
 	}
 
-	isSpreading := waiting != nil && waiting.OtherCause == metrics.WaitedWithRoom && !waiting.HasPlainCause() && p.Record.HasHoldsOfLog()
+	isSpreading := waiting != nil && waiting.OtherCause == metrics.WaitedWithRoom && !waiting.HasPlainCause() && !waiting.InOrder && p.Record.HasHoldsOfLog()
 	mayPackAlready := p.Detail.LackedMoreThanPacking() && !simulationHasWaits
 	if isSpreading && !mayPackAlready && slices.Contains(advise.NamesOf(p.Changes), "packing") { // the plan has the remedy
 		waiting = nil
@@ -38,19 +38,21 @@ func (p *Plan) beforeBuying() string {
 		return "Before you buy, get a log of some weeks: this one lacks even a whole day."
 	case p.LeadsWithKubeScheduler():
 		return p.steps.fitting.Sentence()
+	case p.sharing != "":
+		return p.sharing
 	case p.limitsBurst():
 		return text.Sentence("before you buy, " + ranking.BurstRemedy(p.userBurst))
 	case p.restsOnStart():
 		other := p.steps.asIs.result.OtherStart
 		return fmt.Sprintf("Before you change or buy anything, get a log that begins weeks earlier: after %s start, %s would do as they are.",
 			map[string]string{"warm": "a busy", "empty": "an empty"}[other.Start], text.Count(*other.Nodes, "node"))
+	case waiting != nil && waiting.InOrder && (offersNodes || p.Kind == Change): // the simulation has that remedy
+		p95 := p.Record.Pair("p95")
+		return "Before you buy, " + waiting.Remedy() + ": the p95 wait falls from " + tableprint.Rounded(p95.Recorded) + " to " + tableprint.Rounded(p95.Predicted) + "."
 	case p.Kind == Change && !simulationHasWaits && waiting != nil && waiting.OtherShare > 0.5:
 		return text.Sentence(ranking.BeforeYou("change the scheduler", waiting))
 	case !offersNodes || waiting == nil:
 		return ""
-	case waiting.InOrder: // the simulation has that remedy
-		p95 := p.Record.Pair("p95")
-		return "Before you buy, " + waiting.Remedy() + ": the p95 wait falls from " + tableprint.Rounded(p95.Recorded) + " to " + tableprint.Rounded(p95.Predicted) + "."
 	}
 
 	if waiting.Remedy() != "" || waiting.IsUnclear() && !simulationHasWaits {
@@ -65,14 +67,24 @@ func (p *Plan) limitsBurst() bool { return p.userBurst != nil && p.userBurst.Lim
 // buysAfterUnclearCause reports whether BeforeBuying names the largest of several causes before a purchase.
 func (p *Plan) buysAfterUnclearCause() bool {
 	waiting := p.recordedWaiting()
-	return p.Kind == Buy && p.BeforeBuying != "" && waiting.IsUnclear() && p.lacksRealWaiting() && waiting.ProtectingLimit() == nil
+	return p.Kind == Buy && p.BeforeBuying != "" && waiting.IsUnclear() && p.lacksRealWaiting() && changesTheSize(waiting)
+}
+
+// changesTheSize reports whether a site may need fewer nodes once it has dealt with the cause of some waiting. A limit that protects
+// others stays, and a few held jobs hardly reach a percentile.
+func changesTheSize(waiting *metrics.RecordedWaiting) bool {
+	return waiting.ProtectingLimit() == nil && waiting.Detail.FewJobs() == nil
 }
 
 // hasNoMainCause reports whether BeforeBuying only names the largest of several causes.
 func (p *Plan) hasNoMainCause() bool {
 	waiting := p.recordedWaiting()
+	if p.sharing != "" || p.LeadsWithKubeScheduler() {
+		return false
+	}
+	isOfFewJobs := p.Detail.FewJobs() != nil && !waiting.InOrder
 	dwarfsNodes := waiting != nil && waiting.DwarfsNodes()
-	return waiting.Remedy() == "" && !dwarfsNodes && !p.LeadsWithKubeScheduler()
+	return isOfFewJobs || waiting.Remedy() == "" && !dwarfsNodes
 }
 
 // recordedWaiting is Recorded with the p95 wait of the simulation.
@@ -95,7 +107,7 @@ func (p *Plan) hasRemedy() bool {
 		return false
 	}
 	waiting := p.recordedWaiting()
-	return waiting.Remedy() != "" && waiting.ProtectingLimit() == nil
+	return waiting.Remedy() != "" && changesTheSize(waiting)
 }
 
 // AfterRemedy is the cluster that meets the targets once the cause of BeforeBuying is gone. It is no purchase.
@@ -119,6 +131,9 @@ func (a *AfterRemedy) WaitText() string {
 
 // IfCauseStays is the Decision as what to do without the remedy of BeforeBuying.
 func (p *Plan) IfCauseStays() string {
+	if p.Detail.HasEnded() {
+		return "If that cause returns, " + asClause(p.Decision)
+	}
 	if p.Detail != nil && p.Detail.Limit.MayBeOwnNodes() { // a site would add the nodes to that partition
 		return "If no queue grows, " + asClause(p.Decision)
 	}
@@ -127,7 +142,7 @@ func (p *Plan) IfCauseStays() string {
 
 // DecisionAfterCause is the Decision as it follows BeforeBuying.
 func (p *Plan) DecisionAfterCause() string {
-	if p.hasRemedy() || p.buysAfterUnclearCause() {
+	if p.hasRemedy() || p.buysAfterUnclearCause() || p.sharing != "" {
 		return p.IfCauseStays()
 	}
 	return p.Decision
@@ -138,6 +153,10 @@ func (p *Plan) DecisionAfterCause() string {
 func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 	if !p.hasRemedy() || p.Detail.ShowsHolds() { // users chose those, so a size without them would serve nobody
 		return nil, nil
+	}
+
+	if p.Detail.LiftedLimit() != nil && p.WhatIf == nil && len(p.Targets) == 1 && p.Metric == record.MetricOf("p95") {
+		return p.sinceLiftedLimit(), nil
 	}
 
 	// 1. Take the setup that needs the fewest nodes.
@@ -177,6 +196,16 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 		return nil, nil
 	}
 	return after, nil
+}
+
+// sinceLiftedLimit is the AfterRemedy that the log itself records.
+func (p *Plan) sinceLiftedLimit() *AfterRemedy {
+	after := &AfterRemedy{Nodes: p.Nodes.Today, Wait: p.Detail.RestP95Seconds, Busy: p.AsIs.At(p.Nodes.Today).Shares.Useful}
+	after.Sentence = "That still misses the target, so plan those days alone."
+	if p.steps.isMetBy(after.Wait) {
+		after.Sentence = "That meets the target, so today's demand needs no more nodes."
+	}
+	return after
 }
 
 // sizeAfterRemedy is the sentence of a size, or "" if the log does not support that. rest has the p95 waits without the cause.

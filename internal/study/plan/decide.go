@@ -351,7 +351,7 @@ func (s *steps) reachableTarget(p *Plan) string {
 		return ""
 	}
 
-	rounds := []float64{1, 2, 3, 4, 6, 8, 12, 18, 24, 48, 96}
+	rounds := []float64{1, 2, 3, 4, 6, 8, 12, 18, 24, 36, 48, 72, 96}
 	hours := lists.Find(rounds, func(hours *float64) bool { return *hours*hour >= lowest && *hours*hour > p.Bound })
 	if hours == nil || *hours*hour >= today {
 		return ""

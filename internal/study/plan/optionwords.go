@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -81,6 +82,8 @@ func (p *Plan) optionsDecision() string {
 		return fmt.Sprintf("Even %s more nodes would be overloaded: the %s would be %s, and grow for as long as this demand lasts.", p.increase(o), wait, o.Wait)
 	case p.Kind == OutOfReach && len(p.Targets) > 1:
 		return fmt.Sprintf("Even %s more nodes would not meet all targets.", p.increase(o))
+	case p.Kind == OutOfReach && p.surelyHelps(o) && p.Recorded().IsMostlyForNodes():
+		return fmt.Sprintf("Loosen the target, and add nodes in stages: even %s more would only take the %s from %s to %s.", p.increase(o), wait, today, between(o.Wait))
 	case p.nodesFallShort():
 		return fmt.Sprintf("Even %s more nodes would leave the %s at %s.", p.increase(o), wait, o.Wait)
 	case !p.surelyHelps(o):
@@ -92,6 +95,15 @@ func (p *Plan) optionsDecision() string {
 	}
 	sentence := fmt.Sprintf("With %s, the %s of %s would be %s", more, wait, today, o.Wait)
 	return sentence + p.chanceOfTarget() + "."
+}
+
+// between words a range after "to".
+func between(wait audit.Range) string {
+	low, high := tableprint.Rounded(wait.Low), tableprint.Rounded(wait.High)
+	if low == high {
+		return low
+	}
+	return "between " + low + " and " + high
 }
 
 // chanceOfTarget continues the sentence on an option, if the user has given a target that none is sure to meet.
@@ -135,7 +147,7 @@ func (p *Plan) sizesDecision() string {
 	}
 
 	condition := "with " + p.ChangeName()
-	if p.ChangeName() == oneChange || len(advise.NamesOf(p.Changes)) > 1 {
+	if p.ChangeName() == oneChange || p.ChangeName() == fairShareChange || len(advise.NamesOf(p.Changes)) > 1 {
 		condition = "if you " + actionOf(p.Changes)
 	}
 	if today := p.AsIs.waitAt(p.Nodes.Today); named[0].Wait.Expected > clearGain*today && len(parts) > 1 { // the changes pay only with more nodes

@@ -61,7 +61,7 @@ func (s *steps) findShift(ctx context.Context, p *Plan) error {
 func (s *steps) sizeShift(ctx context.Context, p *Plan, shift *Shift) (err error) {
 	from := int64(shift.From * 1e9)
 	if shift.Falls() && p.MakesChanges() {
-		shift.Nodes, err = s.asIs.answer.FewestSince(ctx, p.Nodes.Today, from)
+		shift.Nodes, err = s.asIs.answer.FewestOutside(ctx, p.Nodes.Today, 0, from)
 		needsNothing := shift.Nodes != nil && *shift.Nodes == p.Nodes.Today
 		if err != nil || needsNothing {
 			return err
@@ -69,7 +69,7 @@ func (s *steps) sizeShift(ctx context.Context, p *Plan, shift *Shift) (err error
 	}
 
 	shift.WithChanges = p.MakesChanges()
-	shift.Nodes, err = s.decided(p).answer.FewestSince(ctx, p.Nodes.Today, from)
+	shift.Nodes, err = s.decided(p).answer.FewestOutside(ctx, p.Nodes.Today, 0, from)
 	return err
 }
 

@@ -1,37 +1,74 @@
 package plan
 
 import (
+	"context"
+	"math"
+
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// SlowClass is a queue, QOS, priority or busy week whose jobs alone miss the target, as those of a low priority may by design.
+// SlowClass is a queue, QOS, priority or busy week for whose jobs a plan mainly adds its nodes. Those of a low priority may wait by design.
 type SlowClass struct {
 	Name      string  `json:"name"` // as in "QOS low"
 	OthersP95 float64 `json:"others_p95_seconds"`
+
+	ToBuy     int  `json:"others_to_buy,omitempty"`
+	IsUnsized bool `json:"others_unsized,omitempty"` // they miss the target too, and no run gives ToBuy
 }
 
-// slowClassOf returns nil unless a plan adds nodes for a p95 wait that only one class has missed, and has no other condition.
-func (s *steps) slowClassOf(p *Plan) *SlowClass {
+// slowClassOf returns nil unless a plan adds nodes for a p95 wait that is mainly of one class, and has no other condition.
+func (s *steps) slowClassOf(ctx context.Context, p *Plan) (*SlowClass, error) {
 	addsNodes := p.hasOnlyOptions() || p.Kind == Buy || p.Kind == ChangeAndBuy
 	isConditional := p.WhatIf != nil || p.Burst != nil || p.Shift != nil
 	if !addsNodes || isConditional || p.Metric != record.MetricOf("p95") {
-		return nil
+		return nil, nil
 	}
-	name, othersP95 := s.audit.SlowClass()
-	if name == "" || !s.isMetBy(othersP95) {
-		return nil
+	class := s.audit.SlowClass()
+	if class == nil {
+		return nil, nil
 	}
-	return &SlowClass{name, othersP95}
+
+	// 1. The record shows whether the others need any nodes.
+	slow := &SlowClass{Name: class.Name, OthersP95: class.OthersP95}
+	if s.isMetBy(class.OthersP95) {
+		return slow, nil
+	}
+
+	// 2. Runs without a busy week show how many. Any other class keeps using the cluster beside them.
+	if canBeSized := class.To > 0 && p.Kind == Buy && !p.BuysOffer() && !p.lacksRealWaiting(); !canBeSized {
+		if class.OthersP95 > 2*p.Bound { // then they need nodes themselves
+			return nil, nil
+		}
+		slow.IsUnsized = true
+		return slow, nil
+	}
+	from, to := int64(class.From)*1e9, int64(math.Ceil(class.To))*1e9
+	nodes, err := s.asIs.answer.FewestOutside(ctx, p.Nodes.Today+1, from, to)
+	if nodes == nil || *nodes-p.Nodes.Today >= *p.Nodes.ToBuy {
+		return nil, err
+	}
+	slow.ToBuy = *nodes - p.Nodes.Today
+	return slow, nil
 }
 
 // withSlowClass makes the decision conditional on the SlowClass, if the plan has one.
 func (s *steps) withSlowClass(p *Plan) string {
-	if p.SlowClass == nil {
+	class := p.SlowClass
+	if class == nil {
 		return p.Decision
 	}
-	return "Buy nothing unless " + p.SlowClass.Name + " must meet " + s.namedTarget(p) + " too: the other jobs do, with a real p95 wait of " +
-		tableprint.Rounded(p.SlowClass.OthersP95) + ". If it must, " + asClause(p.Decision)
+
+	othersWait := "a real p95 wait of " + tableprint.Rounded(class.OthersP95)
+	condition, otherwise := " unless "+class.Name+" must meet "+s.namedTarget(p)+" too", ". If it must, "+asClause(p.Decision)
+	switch {
+	case class.IsUnsized:
+		return "First decide whether " + class.Name + " must wait less: the other jobs have " + othersWait + otherwise
+	case class.ToBuy == 0:
+		return "Buy nothing" + condition + ": the other jobs do, with " + othersWait + otherwise
+	}
+	return "Buy about " + text.Count(class.ToBuy, "node") + "," + condition + ": the other jobs have " + othersWait + otherwise
 }
 
 // namedTarget spells out a target that the user has not given.

@@ -178,15 +178,27 @@ func SmallerCluster(s *scenario.Scenario, a *audit.Audit) (doubt notice.List, no
 	return notice.List{n.WithRemedy(". ", "The log suggests --nodes %s", nodes)}, nodes
 }
 
-// PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: a demand that has gone, or that the
+// PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: unshared nodes, a demand that has gone, or that the
 // waits of a small log are those of one class of jobs.
 func PurchaseNotes(s *scenario.Scenario) notice.List {
-	notes := fallNotes(s)
+	notes := append(SharingNotes(s), fallNotes(s)...)
 	if s.Config.NumJobs() > fewJobs {
 		return notes
 	}
-	if class, othersP95 := Audit(s).SlowClass(); class != "" {
-		notes.Add(notice.Doubt("slow-class", "Buy only if %s must wait less: the others' real p95 is %s.", class, tableprint.Rounded(othersP95)))
+	if class := Audit(s).SlowClass(); class != nil {
+		notes.Add(notice.Doubt("slow-class", "Buy only if %s must wait less: the others' real p95 is %s.", class.Name, tableprint.Rounded(class.OthersP95)))
 	}
 	return notes
+}
+
+// UnsharedNodes is the code of SharingNotes.
+const UnsharedNodes notice.Code = "unshared-nodes"
+
+// SharingNotes has one note if the jobs of a log held many GPUs that they had not asked for, and is otherwise nil.
+func SharingNotes(s *scenario.Scenario) notice.List {
+	surplus := s.Warnings.Only(notice.UnrequestedGPUs)
+	if surplus == nil {
+		return nil
+	}
+	return notice.List{notice.Doubt(UnsharedNodes, "Before you buy, let small jobs share nodes: %s.", surplus[0].Text)}
 }

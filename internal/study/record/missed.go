@@ -38,7 +38,7 @@ func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*met
 }
 
 // WaitedAtPeaks reports whether most waiting of a log was at peaks of use that the scenario does not have: those of queues or accounts,
-// or that of the whole cluster. A run can still have waits of the same length for another cause, such as spread pods, and would advise
+// an earlier limit, or that of the whole cluster. A run can still have waits of the same length for another cause, such as spread pods, and would advise
 // to remove that.
 func WaitedAtPeaks(s *scenario.Scenario) bool { return waitedAtPeaks(s, Audit(s)) }
 
@@ -47,7 +47,7 @@ func waitedAtPeaks(s *scenario.Scenario, a *audit.Audit) bool {
 		return false
 	}
 	isSmallerCluster := a.HadUnusedNodes() && !HasRealLimits(s) // stated limits can leave nodes unused
-	return isSmallerCluster || !s.StatesLimits() && a.Recorded().IsAtQuotas()
+	return isSmallerCluster || a.Detail.LiftedLimit() != nil || !s.StatesLimits() && a.Recorded().IsAtQuotas()
 }
 
 // UnstatedLimits returns a poor match if the runs of a scenario are meant to have the recorded waits, and its jobs WaitedAtPeaks.
@@ -108,4 +108,9 @@ func (r *Record) Waiting() *metrics.RecordedWaiting {
 	waiting.InOrder = waiting.InOrder && r.UnderstatesWaits() // otherwise the run has that order too
 	waiting.ReplayP95Seconds = new(r.Pair("p95").Predicted)
 	return waiting
+}
+
+// ShowsNoLimits reports whether under a tenth of the recorded waiting was at evident limits, and the run without any is no poor match. r may be nil.
+func (r *Record) ShowsNoLimits() bool {
+	return r.IsAudited() && r.audit.Waiting.Limits < 0.1 && MatchOf(r.WholeError()) != Poor
 }

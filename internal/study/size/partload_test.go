@@ -83,7 +83,7 @@ func TestTheLaterJobsCanNeedFewerNodes(t *testing.T) {
 		rows += strings.Repeat(fmt.Sprintf("%d,4,8,a\n", 24*day), 3)
 	}
 	a, f := sizeLog(t, 2, rows, "", "p95<=1m")
-	later, err := a.FewestSince(t.Context(), 2, int64(10*24*time.Hour))
+	later, err := a.FewestOutside(t.Context(), 2, 0, int64(10*24*time.Hour))
 	if err != nil || label(f.Answer) != "6" || later == nil || *later != 3 {
 		t.Errorf("the whole log takes %v nodes, and its end %v: %v", f.Answer, later, err)
 	}

@@ -1,0 +1,124 @@
+package audit
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// This file finds a limit that the site has raised within its log. The later peak hides it, so its jobs only seem held.
+
+// liftedLimit returns nil unless such a limit had most of the waiting, and the waits have halved since.
+func (a *Audit) liftedLimit(s *sweep) *metrics.LiftedLimit {
+	if a.Waiting.Held+a.Waiting.Unclear <= a.Waiting.Nodes || len(s.groups) == 0 {
+		return nil
+	}
+
+	// The limit of a user also holds jobs of that user's queue, so each kind of group has a candidate.
+	for _, groups := range lists.GroupBy(s.groups, func(g *group) metrics.LimitKind { return g.kind }) {
+		mostHeld := slices.MaxFunc(groups, func(a, b *group) int { return cmp.Compare(a.held, b.held) })
+		for _, amountOf := range []func(usage) int64{func(u usage) int64 { return u.gpus }, func(u usage) int64 { return u.jobs }} {
+			if lifted := a.liftedAt(s, mostHeld, s.endOfLongestPeak(mostHeld, amountOf)); lifted != nil {
+				return lifted
+			}
+		}
+	}
+	return nil
+}
+
+// endOfLongestPeak returns the time at which a group exceeded the peak that had stood longest until then.
+func (s *sweep) endOfLongestPeak(g *group, amountOf func(usage) int64) (end float64) {
+	var used usage
+	var peak int64
+	var longest float64
+	since := s.first
+	for _, e := range s.eventsOf(g) {
+		used.add(e)
+		if amountOf(used) <= peak {
+			continue
+		}
+		if peak > 0 && e.time-since > longest {
+			longest, end = e.time-since, e.time
+		}
+		peak, since = amountOf(used), e.time
+	}
+	return end
+}
+
+// endOfQueue returns the last start of the jobs that were waiting at a time. Later jobs wait behind that backlog until then.
+func (s *sweep) endOfQueue(time float64) float64 {
+	end := time
+	for _, j := range s.jobs {
+		if j.Submit < time {
+			end = max(end, j.Start)
+		}
+	}
+	return end
+}
+
+// liftedAt is liftedLimit for one group and one time.
+func (a *Audit) liftedAt(s *sweep, g *group, time float64) *metrics.LiftedLimit {
+	// 1. Both parts of the log must be long enough to judge, and the later one must have far shorter waits.
+	const fewestDays = 4
+	cleared := s.endOfQueue(time)
+	if min(time-s.first, s.last-cleared) < fewestDays*secondsOfDay {
+		return nil
+	}
+	before := a.p95(func(j *Job) bool { return j.Submit < time })
+	since := a.p95(func(j *Job) bool { return j.Submit >= cleared })
+	if 2*since > before {
+		return nil
+	}
+
+	// 2. The waits also end if the group only stops submitting.
+	own := lists.Filter(a.log.Jobs, func(j Job) bool { return j.nameAs(g.kind) == g.name })
+	rate := func(from, to float64) float64 {
+		submitted := lists.Filter(own, func(j Job) bool { return from <= j.Submit && j.Submit < to })
+		return lists.Sum(lists.Map(submitted, workOf)) / (to - from)
+	}
+	if 2*rate(time, s.last) < rate(s.first, time) {
+		return nil
+	}
+
+	// 3. The earlier part alone must show a limit of that group as its main cause.
+	log := a.log
+	log.Jobs = lists.Filter(log.Jobs, func(j Job) bool { return j.Start < time })
+	earlier, itsSweep := divide(log)
+	if earlier == nil || earlier.Waiting.UnstatedLimits() <= 0.5 {
+		return nil
+	}
+	limit := earlier.heaviestLimit(itsSweep)
+	if mayBeDependencies := limit.Jobs == 1; mayBeDependencies || limit.Kind != g.kind || limit.Names[0] != g.name {
+		return nil
+	}
+
+	// 4. An exemption for one job also exceeds a limit, but does not last.
+	if s.daysBeyond(g, limit) < fewestDays {
+		return nil
+	}
+
+	return &metrics.LiftedLimit{Limit: metrics.RecordedLimit{Kind: g.kind, Names: limit.Names[:1], GPUs: limit.GPUs, Jobs: limit.Jobs},
+		Day: dayOf(time - s.first), Date: a.dateOf(time), SinceSeconds: cleared, P95BeforeSeconds: before, P95SinceSeconds: since}
+}
+
+// daysBeyond counts those on which a start took a group beyond a limit.
+func (s *sweep) daysBeyond(g *group, limit *metrics.RecordedLimit) int {
+	var used usage
+	days := map[int]bool{}
+	for _, e := range s.eventsOf(g) {
+		used.add(e)
+		exceedsGPUs := limit.GPUs > 0 && float64(used.gpus) > limit.GPUs*topology.Milli
+		exceedsJobs := limit.Jobs > 0 && used.jobs > limit.Jobs
+		if e.running > 0 && (exceedsGPUs || exceedsJobs) {
+			days[dayOf(e.time-s.first)] = true
+		}
+	}
+	return len(days)
+}
+
+func (s *sweep) eventsOf(g *group) []event {
+	return lists.Filter(s.lasting, func(e event) bool { return slices.Contains(e.job.groups, g) })
+}

@@ -1,0 +1,50 @@
+package audit
+
+import "testing"
+
+// limitedUntil has a user who submits four jobs a day, and may run only some at a time before a day.
+func limitedUntil(lastDay, atOnce int, laterHours, laterWait float64) Log {
+	return days(func(day int, at float64) []Job {
+		jobs := []Job{jobOf("b", 10, at+20, at+20, at+21)}
+		for i := range 4 {
+			wait, hours := float64(i/atOnce), 1.0
+			if day >= lastDay {
+				wait, hours = laterWait, laterHours
+			}
+			jobs = append(jobs, jobOf("a", 1, at, at+wait, at+wait+hours))
+		}
+		return jobs
+	})
+}
+
+func TestALimitThatWasRaisedIsNoCauseOfToday(t *testing.T) {
+	waiting := Of(limitedUntil(6, 2, 1, 0)).Recorded()
+	const want = "go by the days from day 7, when the limit of 2 GPUs or 2 running jobs for user a seems to have been raised"
+	if got := waiting.Remedy(); got != want || !waiting.HasPlainCause() {
+		t.Fatal(got)
+	}
+	if l := waiting.Detail.LiftedLimit(); l.P95BeforeSeconds != hour || l.P95SinceSeconds != 0 {
+		t.Errorf("%+v", l)
+	}
+}
+
+func TestWaitsCanEndWithoutARaisedLimit(t *testing.T) {
+	exempted := limitedUntil(6, 2, 2, 0)
+	exempted.Jobs = exempted.Jobs[:7*5]
+	for day := 7.0; day < 12; day++ {
+		exempted.Jobs = append(exempted.Jobs, jobOf("a", 1, 24*day, 24*day, 24*day+4))
+	}
+
+	for name, log := range map[string]Log{
+		"one exemption":       exempted,
+		"too few days before": limitedUntil(2, 2, 1, 0),
+		"too few days since":  limitedUntil(10, 2, 1, 0),
+		"a chain of jobs":     limitedUntil(6, 1, 1, 0),
+		"less work since":     limitedUntil(6, 2, 0.2, 0),
+		"similar waits since": limitedUntil(6, 2, 1, 0.8),
+	} {
+		if l := Of(log).Detail.LiftedLimit(); l != nil {
+			t.Errorf("%s: %+v", name, l)
+		}
+	}
+}

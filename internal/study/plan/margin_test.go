@@ -1,0 +1,89 @@
+package plan
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// dailySite writes a log of 30 days, and returns its folder. Each day, some jobs of one node and one hour arrive together, and some of them run at once.
+func dailySite(t *testing.T, jobsOf func(day int) (jobs, atOnce int)) string {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,user\n"
+	for day := range 30 {
+		jobs, atOnce := jobsOf(day)
+		for i := range jobs {
+			log += fmt.Sprintf("%d,1,8,%d,a\n", 24*day, i/atOnce)
+		}
+		log += fmt.Sprintf("%d,2,%d,0,b\n", 24*day+20, 8*siteNodes)
+	}
+
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+func TestAPurchaseOfPoorValueIsPutOff(t *testing.T) {
+	dir := dailySite(t, func(int) (int, int) { return 3 * siteNodes, siteNodes })
+	for target, want := range map[string]string{
+		"p95<=110m": "Measure another month first: the p95 wait of 2.0h only just misses the target.",
+		"p95<=90m":  "Buy ",
+		"p95<=30m":  "Loosen the target or spread out the peaks",
+	} {
+		if p := planSite(t, dir, "", 0, target); !strings.HasPrefix(p.Decision, want) {
+			t.Errorf("%s: %s", target, p.Decision)
+		}
+	}
+}
+
+func TestAPlanSizesTheOtherWeeksToo(t *testing.T) {
+	dir := dailySite(t, func(day int) (int, int) {
+		if 10 <= day && day < 17 {
+			return 5 * siteNodes, siteNodes
+		}
+		return siteNodes + 1, siteNodes
+	})
+	if p := planSite(t, dir, "", 0, "p95<=30m"); !strings.HasPrefix(p.Decision, "Buy about 1 node, unless the busy week") {
+		t.Error(p.Decision)
+	}
+}
+
+func TestAPlanJudgesTheDaysAfterARaisedLimit(t *testing.T) {
+	dir := dailySite(t, func(day int) (int, int) { return 4, 2 + 2*(day/15) })
+	got := strings.Join(planSite(t, dir, "", 0, "p95<=30m").brief().Headline, " ")
+	if !strings.HasSuffix(got, "the real p95 wait fell from 60m to 0s. That meets the target, so today's demand needs no more nodes.") {
+		t.Error(got)
+	}
+}
+
+func TestChangesMayFallShortWithoutAGoodMatchOrAMargin(t *testing.T) {
+	s := &steps{asIs: &sizing{Outlook: size.Outlook{Point: &size.Point{}, Needed: 15}, result: &size.PolicyResult{Today: &size.Today{Nodes: 12}}}}
+	for _, c := range []struct {
+		match record.Match
+		high  float64
+		want  bool
+	}{{record.Fair, 80, true}, {record.Good, 80, false}, {record.Fair, 40, false}} {
+		p := &Plan{Kind: Change, Match: &c.match, Bound: 100, After: &Point{Range: &audit.Range{High: c.high}}}
+		if got := s.changesMayFallShort(p); got != c.want {
+			t.Errorf("%+v: got %v", c, got)
+		}
+	}
+}
+
+func TestATargetOutOfReachGetsAnActionIfNodesHelp(t *testing.T) {
+	today, larger := Option{Nodes: 4, Wait: audit.Range{Low: 9000, Expected: 9000, High: 9000}}, Option{Nodes: 6, Wait: audit.Range{Low: 600, High: 4000}}
+	for nodes, want := range map[float64]string{0.8: "Loosen the target, and add nodes in stages", 0.2: "Even 50% more nodes would leave"} {
+		p := &Plan{Kind: OutOfReach, Nodes: Nodes{Today: 4}, Sizes: []Option{today, larger}, Options: []Option{larger}}
+		p.Waiting = &audit.Causes{Nodes: nodes, Held: 1 - nodes}
+		if got := p.optionsDecision(); !strings.HasPrefix(got, want) {
+			t.Error(got)
+		}
+	}
+}
