@@ -36,7 +36,7 @@ func (f *inputFlags) load(cmd *cobra.Command, o loadOptions) (*loaded, error) {
 	}
 
 	today := &setup{flags: *f, loaded: in}
-	for _, with := range []func(*setup, *cobra.Command, loadOptions) (*setup, error){(*setup).withOwnNodes, (*setup).withQuotas, (*setup).withBorrowing, (*setup).withPacking} {
+	for _, with := range []func(*setup, *cobra.Command, loadOptions) (*setup, error){(*setup).withOwnNodes, (*setup).withQuotas, (*setup).withBorrowing, (*setup).withStrictOrder, (*setup).withPacking} {
 		today, err = with(today, cmd, o)
 		if err != nil {
 			return nil, err
@@ -139,6 +139,21 @@ func (given *setup) withBorrowing(cmd *cobra.Command, o loadOptions) (*setup, er
 	})
 }
 
+// withStrictOrder gives Kueue's queues StrictFIFO if their jobs started in order, and that has their waits.
+func (given *setup) withStrictOrder(cmd *cobra.Command, o loadOptions) (*setup, error) {
+	if given.Base.Queues == nil {
+		return given, nil
+	}
+	s := given.asLogged(cmd)
+	if isKueue := s != nil && slices.Contains([]string{"gang", "gang-topology"}, s.Policies[0].Name); !isKueue {
+		return given, nil
+	}
+	if audit := record.Audit(s); audit == nil || !audit.InOrder {
+		return given, nil
+	}
+	return given.try(cmd, o, notice.StrictOrderText, func(strict record.Fit) bool { return !strict.LacksWaiting() })
+}
+
 // withPacking turns packing on if the simulated waits are too long without it, and match with it.
 func (given *setup) withPacking(cmd *cobra.Command, o loadOptions) (*setup, error) {
 	if named, _ := namedPolicy(cmd); named == "" || cmd.Flags().Changed("packing") {
@@ -192,8 +207,11 @@ func (given *setup) try(cmd *cobra.Command, o loadOptions, change string, accept
 // withChangesInPlace makes those of some sentences in a file that has its queues, and states the sentences there.
 func withChangesInPlace(base *file.File, sentences []string) (*file.File, error) {
 	pairs := []string{"assumed", file.Block(slices.Concat(base.Assumed, sentences))}
-	if slices.Contains(sentences, notice.QueuesBorrowText) {
-		for i := range base.Queues {
+	for i := range base.Queues {
+		if slices.Contains(sentences, notice.StrictOrderText) {
+			pairs = append(pairs, fmt.Sprintf("queues[%d].strategy", i), "StrictFIFO")
+		}
+		if slices.Contains(sentences, notice.QueuesBorrowText) {
 			pairs = append(pairs, fmt.Sprintf("queues[%d].cohort", i), "shared")
 		}
 	}

@@ -58,6 +58,7 @@ const GuessedModelsText = "this answer rests on guessed training models, and sup
 
 // These are stated by a scenario that has a change which only its log shows.
 const (
+	StrictOrderText  = "the queues have StrictFIFO here, since the logged jobs started in order"
 	QueuesBorrowText = "the queues borrow here, since the log's jobs ran above their quotas"
 	PacksPodsText    = "the scheduler packs pods here, since only that matches the recorded waits"
 
@@ -94,6 +95,7 @@ var known = []Note{
 	{Code: OverfilledQuotas, Weight: MayChange, Text: OverfilledQuotasText},
 	{Code: OneQueue, Text: OneQueueText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: StrictOrderText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText, Short: "The scheduler packs pods here, since only that matches the recorded waits; if yours spreads them, give --packing=false."},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
@@ -158,6 +160,7 @@ var heavy = []Note{
 	{Code: "many-guessed-durations", Weight: MayReverse, Text: "of the work rests on guessed run times"},
 	{Code: "short-warm-start", Weight: MayReverse, Text: "the warm start has only the "},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: StrictOrderText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
