@@ -28,9 +28,11 @@ func ShiftOf(jobs []Job) *Shift {
 
 	// 1. Take the rate of each week, the last one first. The first may lack a day.
 	rates := make([]float64, max(0, (a.Last-a.First+week/7)/week))
+	counts := make([]float64, len(rates))
 	for _, j := range jobs {
 		if back := (a.Last - j.Submit) / week; back < int64(len(rates)) {
 			rates[back] += float64(float64(j.GPUs) * float64(j.Duration) / float64(week)) // never fused
+			counts[back]++
 		}
 	}
 
@@ -41,7 +43,11 @@ func ShiftOf(jobs []Job) *Shift {
 		late, early := rates[:weeks], rates[weeks:]
 		s := &Shift{Before: mean(early), After: mean(late), From: a.Last - int64(weeks)*week, Length: int64(weeks) * week}
 		score := math.Abs(s.After-s.Before) * math.Sqrt(float64(len(late)*len(early)))
-		if score > highest && differsThroughout(late, early) {
+
+		// A few large jobs can hide in the rates a growth that the numbers of jobs show.
+		hasMoreJobs := mean(counts[:weeks]) > mean(counts[weeks:]) && differsThroughout(counts[:weeks], counts[weeks:])
+		grows := hasMoreJobs && s.After > 1.2*s.Before
+		if score > highest && (grows || differsThroughout(late, early)) {
 			clearest, highest = s, score
 		}
 	}

@@ -34,3 +34,21 @@ func TestAShiftLastsForAQuarterOfTheLog(t *testing.T) {
 		}
 	}
 }
+
+func TestMoreJobsConfirmASmallRise(t *testing.T) {
+	for _, c := range []struct {
+		laterJobs, laterGPUs int64
+		isShift              bool
+	}{{2, 65, true}, {1, 130, false}, {2, 55, false}} {
+		var jobs []Job
+		for day := range int64(14) {
+			jobs = append(jobs, Job{Submit: day * week / 7, Duration: week / 7, GPUs: 100})
+			for range c.laterJobs {
+				jobs = append(jobs, Job{Submit: (14 + day) * week / 7, Duration: week / 7, GPUs: c.laterGPUs})
+			}
+		}
+		if s := ShiftOf(jobs); (s != nil) != c.isShift {
+			t.Errorf("%+v: got %+v", c, s)
+		}
+	}
+}
