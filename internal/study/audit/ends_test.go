@@ -105,3 +105,22 @@ func TestTheEndsOfAUserWithMostJobsShowNoDependencies(t *testing.T) {
 		t.Error("they do")
 	}
 }
+
+func TestBesideALackOfNodesOnlyAResourceThatRanOutIsNamed(t *testing.T) {
+	for _, c := range []struct {
+		memory   float64
+		forNodes int // jobs of each turn that wait an hour on the full cluster
+		isNamed  bool
+	}{{10, 3, true}, {2, 3, false}, {10, 8, false}} {
+		log := inTurns(func(r, _ *Job) { r.Memory = c.memory })
+		for turn := range 30 {
+			at := 11 * float64(turn)
+			for range c.forNodes {
+				log.Jobs = append(log.Jobs, jobOf("other", 1, at+5, at+6, at+7))
+			}
+		}
+		if d := Of(log).Detail; d.LackedMoreThanPacking() != c.isNamed {
+			t.Errorf("%+v: %+v", c, d.Held)
+		}
+	}
+}

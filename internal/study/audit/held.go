@@ -96,7 +96,7 @@ func (a *Audit) describeWaste(held *metrics.HeldJobs, s *sweep) {
 	held.Fragmented, held.Exclusive = s.fragmentation()
 
 	// In strict order, or behind a reservation for a large job, held jobs start as others end too.
-	waitedForEnds := !a.InOrder && a.Waiting.Held > a.Waiting.Nodes && releasedBy(s.jobs) > 0.8
+	waitedForEnds := !a.InOrder && 3*(a.Waiting.Held+a.Waiting.Unclear) > a.Waiting.Nodes && releasedBy(s.jobs) > 0.8
 	if !waitedForEnds {
 		return
 	}
@@ -105,7 +105,8 @@ func (a *Audit) describeWaste(held *metrics.HeldJobs, s *sweep) {
 	user, _ := s.mostHeldUser()
 	hasOtherClue := held.Fragmented || user != "" || s.countHolds() > 0
 	mayBeDependencies := 2*heldSeconds(s.jobsWithUsers()) < heldSeconds(s.jobs)
-	if held.Lacked == "" && !hasOtherClue && !mayBeDependencies {
+	mayBeReservations := a.Waiting.Held <= a.Waiting.Nodes
+	if held.Lacked == "" && !hasOtherClue && !mayBeDependencies && !mayBeReservations {
 		held.Lacked = metrics.LackedUnknown
 	}
 	held.Fragmented = held.Fragmented || held.Lacked != ""
