@@ -89,7 +89,7 @@ func (s *Steps) VerdictClause() string {
 	case luckyGain:
 		return "the gain of topology is chance: " + s.Lateness() + ", but no sooner with one node fewer or more"
 	case harmsWithOtherStart:
-		return "it depends on what ran before the log whether to " + s.action(s.Proposed()) + ": today, " + s.todaysLateness()
+		return "get a longer log before you " + s.action(s.Proposed()) + ", which helps or harms depending on what ran before this one: today, " + s.todaysLateness()
 	case onlyTradeOff:
 		return s.rivalTradeOff()
 	case startDecides:

@@ -154,7 +154,7 @@ func TestAChangeThatHarmsWithTheOtherStartIsNoOrder(t *testing.T) {
 	today := fromToday("gang", metrics.DefaultStep, 20)
 	today.Setup.Step.OtherStart = &metrics.OtherStart{IsHarmed: true}
 	wantConclusion(t, besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)),
-		"It depends on what ran before the log whether to pack pods onto few nodes: today, work finishes 0s to 20m late.")
+		"Get a longer log before you pack pods onto few nodes, which helps or harms depending on what ran before this one: today, work finishes 0s to 20m late.")
 }
 
 func TestAReplayWithoutTheRealWaitsKeepsNoScheduler(t *testing.T) {
