@@ -89,7 +89,10 @@ func (c *Chart) drawPanels(canvas draw.Canvas) {
 
 // drawTexts draws the title and axis labels, which the library miscentres on logarithmic axes.
 func (p *Panel) drawTexts(c, data draw.Canvas, size vg.Point) {
-	write(c, titleStyle, vg.Point{X: data.Min.X, Y: data.Max.Y + 7}, cut(p.Title, titleStyle, max(size.X, data.Size().X)))
+	room := max(size.X, data.Size().X)
+	title := fitted(p.Title, titleStyle, room)
+	write(c, title, vg.Point{X: data.Min.X, Y: data.Max.Y + 7}, cut(p.Title, title, room))
+
 	style := labelStyle
 	style.XAlign = draw.XCenter
 	at := vg.Point{X: data.Center().X, Y: c.Min.Y + style.FontExtents().Descent}

@@ -58,6 +58,16 @@ func wrapped(words string, style text.Style, width vg.Length) []string {
 	return lines
 }
 
+// fitted returns a slightly smaller style if a text then fits whole.
+func fitted(s string, style text.Style, room vg.Length) text.Style {
+	smaller := style
+	smaller.Font.Size *= 0.875
+	if style.Width(s) > room && smaller.Width(s) <= room {
+		return smaller
+	}
+	return style
+}
+
 // cut truncates text to fit room.
 func cut(s string, style text.Style, room vg.Length) string {
 	if style.Width(s) <= room {
