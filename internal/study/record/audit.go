@@ -185,7 +185,13 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 	if s.Config.NumJobs() > fewJobs {
 		return notes
 	}
-	if class := Audit(s).SlowClass(); class != nil {
+
+	const longWait = 2 * 3600 // seconds
+	switch class := Audit(s).SlowClass(); {
+	case class == nil:
+	case class.OthersP95 > longWait: // they may need nodes too
+		notes.Add(notice.Doubt("slow-class", "Apart from %s, the real p95 wait is %s.", class.Name, tableprint.Rounded(class.OthersP95)))
+	default:
 		notes.Add(notice.Doubt("slow-class", "Buy only if %s must wait less: the others' real p95 is %s.", class.Name, tableprint.Rounded(class.OthersP95)))
 	}
 	return notes

@@ -114,3 +114,13 @@ func TestMoreNodesMayOnlyServeOneQueue(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 }
+
+func TestOtherQueuesThatWaitForHoursMayNeedNodesToo(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,queue\n"
+	for day := range 20 {
+		log += fmt.Sprintf("%d,3,320,0,high\n%[1]d,12,320,3,high\n%[1]d,1,320,15,low\n", 24*day)
+	}
+	if got := PurchaseNotes(onFortyNodes(t, log, "")).Sentences(); len(got) != 1 || got[0] != "Apart from queue low, the real p95 wait is 3.0h." {
+		t.Errorf("%q", got)
+	}
+}
