@@ -110,6 +110,14 @@ func policyLegend(choices []scenario.PolicyChoice) []string {
 	return []string{strings.Join(parts, ", ") + "."}
 }
 
+// rowOfToday is the first step, unless that lets jobs pass and the site does not.
+func rowOfToday(compared *ranking.Steps) string {
+	if waiting := compared.MissedWaiting(); waiting != nil && waiting.InOrder {
+		return "recorded"
+	}
+	return compared.All[0].Name
+}
+
 // markToday marks the row of a policy in a comparison, and keeps it on the screen.
 func markToday(b *answer.Brief, policy string) {
 	at := slices.IndexFunc(b.Table.Rows, func(row []string) bool { return row[0] == policy })

@@ -245,6 +245,9 @@ func TestEveryCommandLetsTheJobsOfAStrictQueuePass(t *testing.T) {
 			if !strings.Contains(brief, "et jobs pass") || strings.Contains(brief, "have StrictFIFO here") != isInPlace {
 				t.Errorf("%s%s: %s", command, flags, brief)
 			}
+			if row := map[string]string{"run": "recorded (today)", "advise": "if jobs pass"}[command]; !isInPlace && !strings.Contains(brief, row) {
+				t.Errorf("%s lacks the row %q: %s", command, row, brief)
+			}
 		}
 	}
 }

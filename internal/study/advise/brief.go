@@ -44,6 +44,8 @@ func (a *Answer) brief() *answer.Brief {
 		name := answer.BaseLabel(a.isWhatIf)
 		if i > 0 {
 			name = "+ " + a.Changes[i-1].Label()
+		} else if a.LeadsWithRealCause() && a.missedWaiting != nil && a.missedWaiting.InOrder {
+			name = "if jobs pass"
 		}
 		rows = append(rows, ranking.Row{Labels: []string{name}, Candidate: t.inTable()})
 	}
