@@ -51,7 +51,26 @@ func ShiftOf(jobs []Job) *Shift {
 			clearest, highest = s, score
 		}
 	}
+
+	// 3. A site that was closed for days has lost no demand.
+	if clearest != nil && clearest.Falls() && longestPause(jobs, clearest.From) > 3*week/7 {
+		return nil
+	}
 	return clearest
+}
+
+// longestPause returns the most ns without a submission after a time.
+func longestPause(jobs []Job, from int64) (pause int64) {
+	var times []int64
+	for _, j := range jobs {
+		times = append(times, max(from, j.Submit))
+	}
+	slices.Sort(times)
+
+	for i := 1; i < len(times); i++ {
+		pause = max(pause, times[i]-times[i-1])
+	}
+	return pause
 }
 
 // differsThroughout reports whether the mean rates differ by half, or by more for one late week that ends no trend. Each late week must

@@ -52,3 +52,15 @@ func TestMoreJobsConfirmASmallRise(t *testing.T) {
 		}
 	}
 }
+
+func TestAClosureIsNoFallOfDemand(t *testing.T) {
+	var jobs []Job
+	for day := range int64(28) {
+		if day < 18 || day >= 24 {
+			jobs = append(jobs, Job{Submit: day * week / 7, Duration: week / 7, GPUs: 100})
+		}
+	}
+	if s := ShiftOf(jobs); s != nil {
+		t.Errorf("%+v", s)
+	}
+}

@@ -16,7 +16,10 @@ func TestDemandHasNotFallenWhileJobsKeepStarting(t *testing.T) {
 			}
 			log += fmt.Sprintf("%d,24,8,%d\n", 12*i, wait)
 		}
-		if notes := PurchaseNotes(onFortyNodes(t, log+"720,1,1,0\n", "")); (notes == nil) != isOverloaded {
+		for day := range 31 { // the site stays open
+			log += fmt.Sprintf("%d,1,1,0\n", 24*day)
+		}
+		if notes := PurchaseNotes(onFortyNodes(t, log, "")); (notes == nil) != isOverloaded {
 			t.Errorf("overloaded %v: %v", isOverloaded, notes)
 		}
 	}
