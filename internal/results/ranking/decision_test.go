@@ -604,6 +604,17 @@ func TestADrawbackOfAFewMinutesIsNotLarge(t *testing.T) {
 	}
 }
 
+func TestHalfTheWorkDelayOutweighsAThirdMoreJobDelay(t *testing.T) {
+	row := func(work, job float64) *Candidate {
+		return &Candidate{Runs: []*metrics.Run{new(withDelays("backfill", metrics.DefaultStep, work, job))}}
+	}
+	for delays, want := range map[[2]float64]bool{{80, 75}: false, {80, 90}: true, {200, 75}: true} {
+		if got := HasLargeDrawback(row(260, 60), row(delays[0], delays[1])); got != want {
+			t.Errorf("%v: got %v", delays, got)
+		}
+	}
+}
+
 func TestRealWaitingForNodesLeadsOverAnotherScheduler(t *testing.T) {
 	today := withDelays("backfill", metrics.DefaultStep, 20, 60)
 	if steps := besideKubernetes(today).steps; !steps.pointsToOtherScheduler() {

@@ -59,9 +59,13 @@ func Harm(today, change *Candidate) string { return changeOf(change.harmedDelay(
 // HasDrawback reports whether the Gain of a change names a measure in which it loses.
 func HasDrawback(before, after *Candidate) bool { return drawbackOf(before, after) != "" }
 
-// HasLargeDrawback reports whether a change HasDrawback, and that is more than a few minutes of delay.
+// HasLargeDrawback reports whether a change HasDrawback, and that is more than a few minutes of delay. A third more
+// job delay is not large for half the work delay.
 func HasLargeDrawback(before, after *Candidate) bool {
-	return HasDrawback(before, after) && (before.largerGain(after) > fewMinutes || compared(after, before).Undone == B)
+	halvesWorkDelay := 2*after.amount(metrics.WorkDelay) < before.amount(metrics.WorkDelay)
+	isOutweighed := halvesWorkDelay && clearShare*after.amount(metrics.JobDelay) < before.amount(metrics.JobDelay)
+	costsDelay := before.largerGain(after) > fewMinutes && !isOutweighed
+	return HasDrawback(before, after) && (costsDelay || compared(after, before).Undone == B)
 }
 
 // drawbackOf continues a clause on a gain with the measure in which the change loses. It returns "" if there is none.
