@@ -194,10 +194,12 @@ func (t *trial) shown(withDeadlock bool) *ranking.Candidate {
 func rounded(h float64) string { return tableprint.Rounded(h * secondsPerHour) }
 
 func (a *Answer) shortVerdict() string {
-	doublesNoDelay := func(t Tried) bool {
-		return t.After.WorkDelay < 2*t.Before.WorkDelay && t.After.JobDelay < 2*t.Before.JobDelay
+	mayBeChosen := func(t Tried) bool {
+		doublesNoDelay := t.After.WorkDelay < 2*t.Before.WorkDelay && t.After.JobDelay < 2*t.Before.JobDelay
+		gainsAQuarter := t.After.WorkDelay < 0.75*t.Before.WorkDelay || t.After.JobDelay < 0.75*t.Before.JobDelay
+		return doublesNoDelay && gainsAQuarter
 	}
-	tradeOffs := lists.Filter(a.lastTrials(TradeOff), doublesNoDelay)
+	tradeOffs := lists.Filter(a.lastTrials(TradeOff), mayBeChosen)
 	switch {
 	case a.Verdict == Change:
 		return "Advised: " + strings.Join(lists.Map(a.Changes, briefLabel), ", then ") + ". " + a.shortEffect()
