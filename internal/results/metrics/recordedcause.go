@@ -92,14 +92,15 @@ func (w *RecordedWaiting) IsAtQuotas() bool {
 	return w.IsAtLimits() && w.Detail != nil && w.Detail.Limit.IsQuota()
 }
 
-// HasPlainCause reports whether the jobs mainly waited at limits, in outages, for CPUs or memory, or below a Ceiling. No fault of a scheduler looks like
+// HasPlainCause reports whether the jobs mainly waited at limits, in outages, for their own predecessors, for CPUs or memory, or below a Ceiling. No fault of a scheduler looks like
 // those. w may be nil.
 func (w *RecordedWaiting) HasPlainCause() bool {
 	if w == nil {
 		return false
 	}
 	isForOutages := w.OtherCause == WaitedForOutages && w.CauseShare > 0.5
-	return w.IsAtLimits() || isForOutages || w.Detail.HasCeiling() || w.Detail.NamesResource() || w.Detail.HasEnded()
+	isInChains := w.Detail.ShowsHolds() && w.Detail.Held.InChains && w.CauseShare > 0.5
+	return w.IsAtLimits() || isForOutages || isInChains || w.Detail.HasCeiling() || w.Detail.NamesResource() || w.Detail.HasEnded()
 }
 
 // IsUnclear reports whether nodes and stated quotas explain at most half of the waiting. w may be nil.

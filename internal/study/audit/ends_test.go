@@ -124,3 +124,15 @@ func TestBesideALackOfNodesOnlyAResourceThatRanOutIsNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestTheDependenciesOfManyUsersAreOneCause(t *testing.T) {
+	log := inTurns(func(r, w *Job) { r.User = w.User })
+	for i, j := range log.Jobs {
+		if j.User == "1" {
+			log.Jobs[i].User = "0"
+		}
+	}
+	if w := Of(log).Recorded(); w.Detail.Held.User != "" || w.Detail.RestP95Seconds != 0 || !w.HasPlainCause() {
+		t.Error(w.Remedy())
+	}
+}

@@ -54,7 +54,11 @@ func (a *Audit) describeHeld(s *sweep) *metrics.HeldJobs {
 		return held
 	}
 	if s.hasDependencies {
-		held.User, _ = s.mostHeldUser()
+		user, _ := s.mostHeldUser()
+		own := lists.Filter(s.jobs, func(j job) bool { return j.User == user })
+		if 3*heldSeconds(own) > 2*heldSeconds(s.jobs) { // otherwise the remedy would leave out much of the cause
+			held.User = user
+		}
 		held.InChains = true
 		return held
 	}
