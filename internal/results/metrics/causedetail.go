@@ -99,7 +99,7 @@ type HeldJobs struct {
 // A LiftedLimit is one that the site seems to have raised within its log. Days count as in RecordedOutages.
 type LiftedLimit struct {
 	Limit RecordedLimit `json:"limit"`
-	Day   int           `json:"day"` // on which its group first exceeded it
+	Day   int           `json:"day"` // of SinceSeconds
 	Date  string        `json:"date,omitempty"`
 
 	SinceSeconds     float64 `json:"since_seconds"`      // the time of the log at which its backlog ended
@@ -282,7 +282,7 @@ func (l *RecordedLimit) remedy() string {
 
 func (l *LiftedLimit) remedy() string {
 	day := cmp.Or(l.Date, fmt.Sprintf("day %d", l.Day))
-	return fmt.Sprintf("go by the days from %s, when the limit of %s for %s %s seems to have been raised", day, l.Limit.Bound(), l.Limit.Kind, l.Limit.Names[0])
+	return fmt.Sprintf("go by the days after %s, as the limit of %s for %s %s seems to have been raised", day, l.Limit.Bound(), l.Limit.Kind, l.Limit.Names[0])
 }
 
 // remedy names the most telling fact, since a headline has no room for all.

@@ -101,7 +101,7 @@ func (a *Audit) liftedAt(s *sweep, g *group, time float64) *metrics.LiftedLimit 
 	}
 
 	return &metrics.LiftedLimit{Limit: metrics.RecordedLimit{Kind: g.kind, Names: limit.Names[:1], GPUs: limit.GPUs, Jobs: limit.Jobs},
-		Day: dayOf(time - s.first), Date: a.dateOf(time), SinceSeconds: cleared, P95BeforeSeconds: before, P95SinceSeconds: since}
+		Day: dayOf(cleared - s.first), Date: a.dateOf(cleared), SinceSeconds: cleared, P95BeforeSeconds: before, P95SinceSeconds: since}
 }
 
 // daysBeyond counts those on which a start took a group beyond a limit.

@@ -19,7 +19,7 @@ func limitedUntil(lastDay, atOnce int, laterHours, laterWait float64) Log {
 
 func TestALimitThatWasRaisedIsNoCauseOfToday(t *testing.T) {
 	waiting := Of(limitedUntil(6, 2, 1, 0)).Recorded()
-	const want = "go by the days from day 7, when the limit of 2 GPUs or 2 running jobs for user a seems to have been raised"
+	const want = "go by the days after day 7, as the limit of 2 GPUs or 2 running jobs for user a seems to have been raised"
 	if got := waiting.Remedy(); got != want || !waiting.HasPlainCause() {
 		t.Fatal(got)
 	}
