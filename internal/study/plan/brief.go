@@ -22,7 +22,7 @@ func (p *Plan) brief() *answer.Brief {
 	}
 	if p.BeforeBuying != "" && p.hasOnlyOptions() && p.hasNoMainCause() { // the range is the answer then, and buys nothing
 		slices.Reverse(brief.Headline)
-		if waiting := p.recordedWaiting(); waiting != nil && waiting.RivalsNodes() && !answer.FitsLead(brief.Headline) {
+		if waiting := p.recordedWaiting(); waiting != nil && waiting.Detail != nil && !answer.FitsLead(brief.Headline) {
 			brief.Headline[0] = "First " + waiting.BriefRemedy() + ". " + p.Decision
 		}
 	}
