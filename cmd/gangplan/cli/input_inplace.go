@@ -141,17 +141,17 @@ func (given *setup) withBorrowing(cmd *cobra.Command, o loadOptions) (*setup, er
 
 // withStrictOrder gives Kueue's queues StrictFIFO if their jobs started in order, and that has their waits.
 func (given *setup) withStrictOrder(cmd *cobra.Command, o loadOptions) (*setup, error) {
-	if given.Base.Queues == nil {
+	if named, _ := namedPolicy(cmd); !slices.Contains([]string{"gang", "gang-topology"}, file.PolicyName(named)) {
 		return given, nil
 	}
 	s := given.asLogged(cmd)
-	if isKueue := s != nil && slices.Contains([]string{"gang", "gang-topology"}, s.Policies[0].Name); !isKueue {
+	if s == nil {
 		return given, nil
 	}
 	if audit := record.Audit(s); audit == nil || !audit.InOrder {
 		return given, nil
 	}
-	return given.try(cmd, o, notice.StrictOrderText, func(strict record.Fit) bool { return !strict.LacksWaiting() })
+	return given.try(cmd, o, notice.StrictOrderText, func(strict record.Fit) bool { return !strict.UnderstatesWaits() })
 }
 
 // withPacking turns packing on if the simulated waits are too long without it, and match with it.
@@ -207,6 +207,9 @@ func (given *setup) try(cmd *cobra.Command, o loadOptions, change string, accept
 // withChangesInPlace makes those of some sentences in a file that has its queues, and states the sentences there.
 func withChangesInPlace(base *file.File, sentences []string) (*file.File, error) {
 	pairs := []string{"assumed", file.Block(slices.Concat(base.Assumed, sentences))}
+	if base.Queues == nil && slices.Contains(sentences, notice.StrictOrderText) {
+		pairs = append(pairs, "queues", "[{name: default, strategy: StrictFIFO}]")
+	}
 	for i := range base.Queues {
 		if slices.Contains(sentences, notice.StrictOrderText) {
 			pairs = append(pairs, fmt.Sprintf("queues[%d].strategy", i), "StrictFIFO")

@@ -231,17 +231,18 @@ func TestAPlanGivesNoSizesForNodesThatJobsDoNotShare(t *testing.T) {
 
 // Each day, a job of the whole cluster waits for a long one, and twelve short ones wait behind it.
 func TestEveryCommandLetsTheJobsOfAStrictQueuePass(t *testing.T) {
-	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,queue\n"
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,requested_time_hours,queue\n"
 	for day := range 20 {
 		at := 24 * day
-		log += fmt.Sprintf("%d,8,8,0,a\n%d,1,32,7,a\n", at, at+1) + strings.Repeat(fmt.Sprintf("%d,2,2,7,b\n", at+2), 12)
+		log += fmt.Sprintf("%d,8,8,0,8,a\n%d,1,32,7,1,a\n", at, at+1) + strings.Repeat(fmt.Sprintf("%d,2,2,7,2,b\n", at+2), 12)
 	}
 	t.Chdir(t.TempDir())
-	write(t, "log.csv", log)
+	write(t, "queues.csv", log)
+	write(t, "plain.csv", strings.NewReplacer(",queue", "", ",a", "", ",b", "").Replace(log))
 
 	for _, command := range []string{"run", "advise", "plan --target p90<=1h"} {
-		for flags, isInPlace := range map[string]bool{"": false, " --quotas none": true} {
-			brief := oneLineBrief(t, command+" log.csv --nodes 4x8 --policy kueue"+flags)
+		for flags, isInPlace := range map[string]bool{" queues.csv --policy kueue": true, " plain.csv --policy kueue": true, " plain.csv --policy backfill": false} {
+			brief := oneLineBrief(t, command+flags+" --nodes 4x8")
 			if !strings.Contains(brief, "et jobs pass") || strings.Contains(brief, "have StrictFIFO here") != isInPlace {
 				t.Errorf("%s%s: %s", command, flags, brief)
 			}

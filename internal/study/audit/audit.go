@@ -21,6 +21,7 @@ type Log struct {
 	Origin time.Time // of the times; zero if the log has no dates
 
 	LacksEarlierJobs bool // those that were running or waiting at the first submission
+	StatesOrder      bool // the simulation starts jobs in strict order
 }
 
 // Job is a job with a recorded start.
@@ -83,7 +84,8 @@ type Summary struct {
 	Waiting       *Causes  `json:"waiting,omitempty"` // shares; all 0 if no job waited
 	EvidentLimits []Limit  `json:"evident_limits,omitzero"`
 	Periods       []Period `json:"waiting_over_time,omitempty"`
-	InOrder       bool     `json:"in_order,omitempty"` // jobs waited, and hardly any started before an earlier one
+	InOrder       bool     `json:"in_order,omitempty"`     // jobs waited, and hardly any started before an earlier one
+	StatesOrder   bool     `json:"order_stated,omitempty"` // InOrder, and the simulation has that order too
 
 	BacklogShare float64              `json:"backlog_share,omitempty"` // of all waiting; the share of nodes includes it
 	QuotaShare   float64              `json:"quota_share,omitempty"`   // of all waiting, at stated quotas; the share of limits includes it
@@ -114,6 +116,10 @@ func Of(log Log) *Audit {
 		return nil
 	}
 	a.InOrder = startsInOrder(log.Jobs) && a.Waiting.UnstatedLimits() <= 0.5 // the jobs of one user wait in order at any limit
+	a.StatesOrder = a.InOrder && log.StatesOrder
+	if w := a.Waiting; a.StatesOrder { // a job with room has waited behind one without, as it does in a run
+		w.Nodes, w.Held, w.Unclear = w.Nodes+w.Held+w.Unclear, 0, 0
+	}
 	a.BacklogShare = a.Waiting.backlog
 	a.QuotaShare = a.Waiting.atQuota
 	a.Detail = a.detail(s)

@@ -32,7 +32,7 @@ func (a *Audit) detail(s *sweep) *metrics.CauseDetail {
 	cause, share := a.Waiting.largestOther()
 	ofWholeLog := a.ceilingOfWholeLog(s)
 	daily := a.dailyStart(s)
-	if daily != nil && cause != metrics.WaitedWithRoom && 3*daily.Share < 2*share { // at similar shares, the rule is easier to change
+	if a.StatesOrder || daily != nil && cause != metrics.WaitedWithRoom && 3*daily.Share < 2*share { // at similar shares, the rule is easier to change
 		daily = nil
 	}
 	if share < 0.1 && ofWholeLog == nil && daily == nil {

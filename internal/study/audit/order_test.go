@@ -66,3 +66,18 @@ func TestJobsThatEachTakeANodeShowNoStrictOrder(t *testing.T) {
 		t.Error(a.Recorded().Remedy())
 	}
 }
+
+func TestAnOrderThatTheSimulationHasIsNoOtherCause(t *testing.T) {
+	log := days(func(_ int, at float64) []Job {
+		jobs := []Job{jobOf("", 2, at, at, at+8), jobOf("", 10, at+1, at+8, at+9)}
+		for range 10 {
+			jobs = append(jobs, jobOf("", 1, at+2, at+9, at+10))
+		}
+		return jobs
+	})
+	for _, log.StatesOrder = range []bool{false, true} {
+		if remedy := Of(log).Recorded().Remedy(); (remedy == "") != log.StatesOrder {
+			t.Errorf("stated %v: %q", log.StatesOrder, remedy)
+		}
+	}
+}

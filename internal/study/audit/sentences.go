@@ -44,7 +44,7 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 	if s.HadUnusedNodes() { // no job has waited on the whole cluster
 		w.Held, w.Nodes = w.Held+w.Nodes-w.backlog, w.backlog
 	}
-	recorded := &metrics.RecordedWaiting{NodesShare: w.Nodes - w.backlog, QuotaShare: w.atQuota, OtherShare: w.UnstatedLimits() + w.Outages + w.backlog + w.Held, InOrder: s.InOrder}
+	recorded := &metrics.RecordedWaiting{NodesShare: w.Nodes - w.backlog, QuotaShare: w.atQuota, OtherShare: w.UnstatedLimits() + w.Outages + w.backlog + w.Held, InOrder: s.InOrder && !s.StatesOrder}
 	recorded.OtherCause, recorded.CauseShare = w.largestOther()
 	if s.Detail.HasDailyStart() { // which has some of the unclear waiting
 		share := s.Detail.Held.Daily.Share

@@ -111,7 +111,8 @@ func (a *Audit) busyPeriod(jobs []Job, days float64, noun string) func(Job) Clas
 
 	standsOut := rest >= 1.75*length && work(busiest) > busyRate*length
 	mayLast := work(lists.Filter(jobs, func(j Job) bool { return j.Submit > end-lastDays })) > busyRate*lastDays
-	if !standsOut || mayLast {
+	endsLog := busiest != nil && busiest[len(busiest)-1].Submit > end-2*secondsOfDay
+	if !standsOut || mayLast || endsLog {
 		return func(Job) Class { return Class{} }
 	}
 

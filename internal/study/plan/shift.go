@@ -107,7 +107,7 @@ func (s *steps) shiftNotes(p *Plan) notice.List {
 	if shift == nil {
 		return nil
 	}
-	code, change := notice.Code("demand-rose"), "rose "+shift.Words()
+	code, change := record.DemandRose, "rose "+shift.Words()
 	if shift.Falls() {
 		code, change = record.DemandFell, "fell "+shift.Words()
 	}

@@ -57,6 +57,7 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 	c := s.Config
 	seconds := func(ns int64) float64 { return float64(ns) / 1e9 }
 	log := audit.Log{GPUs: scenario.InService(c).Total()[topology.GPU], Jobs: make([]audit.Job, 0, c.NumJobs()), Origin: s.Start, LacksEarlierJobs: true}
+	log.StatesOrder = slices.Contains(s.Parsed().Assumed, notice.StrictOrderText)
 	if kinds := s.Kinds(); len(kinds) == 1 {
 		log.PerNode = int64(kinds[0].GPUs) * topology.Milli
 	}
@@ -178,10 +179,13 @@ func SmallerCluster(s *scenario.Scenario, a *audit.Audit) (doubt notice.List, no
 	return notice.List{n.WithRemedy(". ", "The log suggests --nodes %s", nodes)}, nodes
 }
 
-// PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: unshared nodes, a demand that has gone, or that the
+// PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: unshared nodes, a demand that has changed, or that the
 // waits of a small log are those of one class of jobs.
 func PurchaseNotes(s *scenario.Scenario) notice.List {
 	notes := append(SharingNotes(s), fallNotes(s)...)
+	if shift := ShiftOf(s); shift != nil && !shift.Falls() { // its last weeks are no passing peak
+		return append(notes, notice.Doubt(DemandRose, "Demand rose %s, so size for that level.", shift.Words()))
+	}
 	if s.Config.NumJobs() > fewJobs {
 		return notes
 	}

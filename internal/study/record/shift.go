@@ -49,8 +49,11 @@ func ShiftOf(s *scenario.Scenario) *Shift {
 		From: float64(shift.From) / 1e9, To: float64(shift.From+shift.Length) / 1e9}
 }
 
-// DemandFell is the code of a note on a Shift that Falls.
-const DemandFell notice.Code = "demand-fell"
+// The codes of the notes on a Shift.
+const (
+	DemandFell notice.Code = "demand-fell"
+	DemandRose notice.Code = "demand-rose"
+)
 
 // fallNotes keeps the reader of an answer on more nodes from buying for a demand that has gone.
 func fallNotes(s *scenario.Scenario) notice.List {

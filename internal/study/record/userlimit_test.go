@@ -124,3 +124,13 @@ func TestOtherQueuesThatWaitForHoursMayNeedNodesToo(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 }
+
+func TestARiseOfDemandIsNoBusyWeek(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus\n"
+	for day := range 28 {
+		log += fmt.Sprintf("%d,%d,320\n", 24*day, 6+12*(day/14))
+	}
+	if notes := PurchaseNotes(onFortyNodes(t, log, "")); len(notes) != 1 || !notes.Has(DemandRose) {
+		t.Error(notes)
+	}
+}
