@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// Jobs of a day arrive twice a day for 15 days, and a short one on day 30. On an overloaded cluster they start once a day.
+// Jobs of a day arrive twice a day for 15 days, and a short one each day for 30. On an overloaded cluster they start once a day.
 func TestDemandHasNotFallenWhileJobsKeepStarting(t *testing.T) {
 	for _, isOverloaded := range []bool{false, true} {
 		log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
