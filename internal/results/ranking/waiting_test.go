@@ -28,6 +28,19 @@ func TestALimitOfTheSchedulerIsNoQuota(t *testing.T) {
 	}
 }
 
+func TestABusyClusterLacksGPUsAlthoughSomeAreUnsuitable(t *testing.T) {
+	for useful, want := range map[float64]bool{850: true, 600: false} {
+		c := seeds("a", delays(1000)...)
+		r := c.Runs[0]
+		r.Metrics = r.Metrics.With(metrics.Values{{Name: unsuitable, Number: 60},
+			{Name: "window.gpu_hours.capacity", Number: 1000}, {Name: "window.gpu_hours.useful", Number: useful}})
+		r.WaitingTime = &metrics.WaitingTime{QuotaIsCluster: true}
+		if got := c.limitLeavesNoGPUFree(); got != want {
+			t.Errorf("with %v useful GPU-hours: %v", useful, got)
+		}
+	}
+}
+
 func TestALimitThatLeavesNoGPUFreeIsALackOfGPUs(t *testing.T) {
 	for free, want := range map[float64]string{5: "too few GPUs are free", 50: "the scheduler's own limits"} {
 		c := seeds("a", delays(1000)...)
