@@ -174,7 +174,7 @@ func (given *setup) withPacking(cmd *cobra.Command, o loadOptions) (*setup, erro
 
 	return given.try(cmd, o, notice.PacksPodsText, func(packed record.Fit) bool {
 		fitsLargeJobs := fit.OverstatesLargeJobs() && !packed.OverstatesLargeJobs()
-		return (packed.Matches() || packed.IsNear()) && (fitsLargeJobs || waitsTooLong && packed.IsCloserThan(fit))
+		return (packed.Matches() || packed.IsNear() || packed.HasMeanWait()) && (fitsLargeJobs || waitsTooLong && packed.IsCloserThan(fit))
 	})
 }
 

@@ -110,6 +110,14 @@ func (f Fit) IsNear() bool {
 	return isKnown && MatchOf(pooled) != Poor
 }
 
+// HasMeanWait reports whether that is a good match. The order of the queue decides who waits longest, and changes the mean far less.
+func (f Fit) HasMeanWait() bool {
+	if f.waits.mean == nil || f.log.waits.mean == nil {
+		return false
+	}
+	return MatchOf(Error([]Pair{{*f.log.waits.mean, *f.waits.mean}})) == Good
+}
+
 // OverstatesWaits reports whether the match is poor, and the real jobs waited less.
 func (f Fit) OverstatesWaits() bool { return !f.Matches() && f.excessSeconds() > 0 }
 
