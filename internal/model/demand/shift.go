@@ -77,7 +77,11 @@ func longestPause(jobs []Job, from int64) (pause int64) {
 // also be a quarter beyond the median of the early ones, so that no single week decides.
 func differsThroughout(late, early []float64) bool {
 	factor, before, after := 1.5, mean(early), mean(late)
-	if len(late) == 1 && !endsGrowth(late[0], early) {
+	endsTrend := len(late) == 1 && endsGrowth(late[0], early)
+	if endsTrend && after > 1.75*early[len(early)-1] { // the mean of rising weeks hides much of their growth
+		return true
+	}
+	if len(late) == 1 && !endsTrend {
 		factor = 2
 		if after < before { // a holiday can halve the demand
 			factor = 3
