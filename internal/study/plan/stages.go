@@ -63,6 +63,6 @@ func (s *steps) isExpectedToMeet(point *size.Point) bool {
 // stagesDecision is that of a plan with a FirstStage.
 func (p *Plan) stagesDecision() string {
 	first := p.FirstStage
-	return fmt.Sprintf("Buy %s first: the %s of %s would then be %s. If it still misses the target, buy up to %s in all.",
+	return fmt.Sprintf("Buy %s first: the %s of %s would then be %s. If it still misses the target, raise the purchase to at most %s.",
 		text.Count(first.Nodes-p.Nodes.Today, "node"), metrics.Title(p.Metric), p.Sizes[0].Wait, first.Wait, p.purchase())
 }

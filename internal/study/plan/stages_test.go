@@ -16,7 +16,7 @@ func TestAPurchaseBeginsWithTheNodesThatMayDo(t *testing.T) {
 	if first == nil || first.Nodes != siteNodes+4 || first.Cost.Amount != p.Purchase.Cost.Amount*4/6 || *p.Nodes.ToBuy != 6 || first.Wait.Expected > p.Bound || first.Wait.High <= p.Bound {
 		t.Fatalf("the first stage is %+v: %s", first, p.Decision)
 	}
-	if !strings.HasPrefix(p.Decision, "Buy 4 nodes first: ") || !strings.Contains(p.Decision, "buy up to 6 nodes for ") || !strings.Contains(briefOf(t, p), "+67% 10 ") {
+	if !strings.HasPrefix(p.Decision, "Buy 4 nodes first: ") || !strings.Contains(p.Decision, "raise the purchase to at most 6 nodes for ") || !strings.Contains(briefOf(t, p), "+67% 10 ") {
 		t.Error(p.Decision)
 	}
 
