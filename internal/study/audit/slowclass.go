@@ -87,7 +87,7 @@ func workOf(j Job) float64 { return float64(float64(j.GPUs) * (j.End - j.Start))
 // busyPeriod returns a function that names the days with most waiting for the jobs submitted in them, and no class for the others.
 // It names none unless those had a demand of their own, as before a deadline: every log has a worst week.
 func (a *Audit) busyPeriod(jobs []Job, days float64, noun string) func(Job) Class {
-	length := days * secondsOfDay
+	length := float64(days * secondsOfDay)
 	jobs = bySubmission(jobs)
 
 	var busiest []Job
@@ -111,7 +111,7 @@ func (a *Audit) busyPeriod(jobs []Job, days float64, noun string) func(Job) Clas
 
 	standsOut := rest >= 1.75*length && work(busiest) > busyRate*length
 	mayLast := work(lists.Filter(jobs, func(j Job) bool { return j.Submit > end-lastDays })) > busyRate*lastDays
-	endsLog := busiest != nil && busiest[len(busiest)-1].Submit > end-2*secondsOfDay
+	endsLog := busiest != nil && busiest[len(busiest)-1].Submit > end-float64(2*secondsOfDay)
 	if !standsOut || mayLast || endsLog {
 		return func(Job) Class { return Class{} }
 	}
