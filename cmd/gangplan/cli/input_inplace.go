@@ -164,18 +164,10 @@ func (given *setup) withPacking(cmd *cobra.Command, o loadOptions) (*setup, erro
 		return given, nil
 	}
 	fit, err := record.FitOf(cmd.Context(), s)
-	if err != nil {
-		return nil, err
+	if err != nil || !fit.DelaysWorkTooLong() {
+		return given, err
 	}
-	waitsTooLong := fit.OverstatesWaits() || fit.WaitsLongerThanAFullCluster(s)
-	if !waitsTooLong && !fit.OverstatesLargeJobs() {
-		return given, nil
-	}
-
-	return given.try(cmd, o, notice.PacksPodsText, func(packed record.Fit) bool {
-		fitsLargeJobs := fit.OverstatesLargeJobs() && !packed.OverstatesLargeJobs()
-		return (packed.Matches() || packed.IsNear() || packed.HasMeanWait()) && (fitsLargeJobs || waitsTooLong && packed.IsCloserThan(fit))
-	})
+	return given.try(cmd, o, notice.PacksPodsText, func(packed record.Fit) bool { return packed.ShowsChangeInPlace(fit) })
 }
 
 // with returns the setup with the change of a sentence.

@@ -2,6 +2,7 @@ package record
 
 import (
 	"context"
+	"math"
 
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -48,7 +49,9 @@ type Fit struct {
 	log   Reference
 	waits Waits
 
-	byWork Pair // the mean waits, weighted by GPU time; only FitOf has them
+	// Only FitOf has these.
+	byWork   Pair    // the mean waits, weighted by GPU time
+	jobError float64 // see errorByJob
 }
 
 // FitOf makes one run. Its error is that of the run.
@@ -58,13 +61,28 @@ func FitOf(ctx context.Context, s *scenario.Scenario) (Fit, error) {
 		return Fit{}, err
 	}
 
-	fit := FitOfRun(s, outcomes[0].Measure())
-	fit.byWork.Recorded = waitByWork(s, func(_ int, j *workloads.Job) int64 { return j.RecordedQueueWait() })
-	fit.byWork.Predicted = waitByWork(s, func(i int, _ *workloads.Job) int64 {
+	simulatedWait := func(i int, _ *workloads.Job) int64 {
 		row, _ := outcomes[0].Result.Outcome(i)
 		return max(0, row.Wait())
-	})
+	}
+	fit := FitOfRun(s, outcomes[0].Measure())
+	fit.byWork.Recorded = waitByWork(s, func(_ int, j *workloads.Job) int64 { return j.RecordedQueueWait() })
+	fit.byWork.Predicted = waitByWork(s, simulatedWait)
+	fit.jobError = errorByJob(s, simulatedWait)
 	return fit, nil
+}
+
+// errorByJob sums the logarithms of the factors by which some wait of each job, in ns, is off its recorded one. A run can have
+// the mean and the percentiles of a log by chance, but then other jobs wait in it.
+func errorByJob(s *scenario.Scenario, waitOf func(i int, j *workloads.Job) int64) (sum float64) {
+	const tenMinutes = 600e9 // added to both, so that start-up times hardly count
+	for i := range s.Config.NumJobs() {
+		job := s.Config.Job(i)
+		if _, hasStarted := Start(&job); hasStarted {
+			sum += math.Abs(math.Log(float64(waitOf(i, &job)+tenMinutes) / float64(job.RecordedQueueWait()+tenMinutes)))
+		}
+	}
+	return sum
 }
 
 // waitByWork is the mean in seconds of some ns of each job with a recorded start, weighted by its GPU time.
@@ -89,11 +107,23 @@ func HardlyWaited(s *scenario.Scenario) bool {
 	return hasShortWaits && waitByWork(s, func(_ int, j *workloads.Job) int64 { return j.RecordedQueueWait() }) < minute
 }
 
-// OverstatesLargeJobs reports whether the waits, weighted by GPU time, are twice the recorded ones and five minutes more. On a
-// cluster with room only the large jobs wait, so the match of the mean and the percentiles does not show that.
-func (f Fit) OverstatesLargeJobs() bool {
-	const fewMinutes = 300
-	return f.byWork.Predicted > f.byWork.Recorded+max(f.byWork.Recorded, fewMinutes)
+// startUpSeconds is the difference of two mean waits that start-up times can explain.
+const startUpSeconds = 300
+
+// DelaysWorkTooLong reports whether the waits, weighted by GPU time, exceed the recorded ones by over five minutes.
+func (f Fit) DelaysWorkTooLong() bool { return f.byWork.Predicted > f.byWork.Recorded+startUpSeconds }
+
+// ShowsChangeInPlace reports whether the site seems to have the change that this run has, and another lacks.
+func (f Fit) ShowsChangeInPlace(without Fit) bool {
+	promisedGain := without.byWork.Predicted - f.byWork.Predicted
+	realGain := f.byWork.Recorded - f.byWork.Predicted
+	leavesLittleToGain := realGain < 0.15*promisedGain
+
+	delaysTheSameJobs := f.jobError < 0.9*without.jobError
+
+	// On too few nodes, any change that helps comes closer to the log.
+	isOfThisCluster := f.Matches() || f.byWork.Predicted < 2*(f.byWork.Recorded+startUpSeconds)
+	return leavesLittleToGain && delaysTheSameJobs && isOfThisCluster
 }
 
 // FitOfRun is FitOf for a run of the scenario that has been made.
@@ -108,27 +138,6 @@ func (f Fit) Matches() bool { return f.log.Mismatch([]Waits{f.waits}) == nil }
 func (f Fit) IsNear() bool {
 	pooled, isKnown := f.log.errorOf(f.waits)
 	return isKnown && MatchOf(pooled) != Poor
-}
-
-// HasMeanWait reports whether that is a good match. The order of the queue decides who waits longest, and changes the mean far less.
-func (f Fit) HasMeanWait() bool {
-	if f.waits.mean == nil || f.log.waits.mean == nil {
-		return false
-	}
-	return MatchOf(Error([]Pair{{*f.log.waits.mean, *f.waits.mean}})) == Good
-}
-
-// OverstatesWaits reports whether the match is poor, and the real jobs waited less.
-func (f Fit) OverstatesWaits() bool { return !f.Matches() && f.excessSeconds() > 0 }
-
-// WaitsLongerThanAFullCluster reports whether the mean wait is too long for a good match, although the jobs of the scenario's log
-// seldom waited beside free GPUs, as those of a site that spreads pods do.
-func (f Fit) WaitsLongerThanAFullCluster(s *scenario.Scenario) bool {
-	if f.excessSeconds() <= 0 || !(Pair{*f.log.waits.mean, *f.waits.mean}).TooLong() {
-		return false
-	}
-	a := Audit(s)
-	return a != nil && a.Waiting.Nodes > 0.85
 }
 
 // UnderstatesWaits reports whether the match is poor, and the real jobs waited longer.

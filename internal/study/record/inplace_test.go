@@ -62,10 +62,10 @@ func TestAFitSetsOneRunAgainstTheRecord(t *testing.T) {
 	}
 
 	limited, pooled := fitOf(0, oneNodeOfQuota), fitOf(0, "")
-	if !limited.OverstatesWaits() || !pooled.Matches() || !pooled.IsCloserThan(limited) || limited.IsCloserThan(pooled) {
+	if limited.Matches() || !pooled.Matches() || !pooled.IsCloserThan(limited) || limited.IsCloserThan(pooled) {
 		t.Error("jobs that never waited do not fit one pool")
 	}
-	if tooShort := fitOf(7200, ""); tooShort.Matches() || tooShort.OverstatesWaits() {
+	if tooShort := fitOf(7200, ""); tooShort.Matches() || tooShort.DelaysWorkTooLong() {
 		t.Error("a run without the real waits matches or overstates them")
 	}
 }
@@ -142,7 +142,7 @@ func TestTheWaitsOfLargeJobsCountByTheirWork(t *testing.T) {
 	rows := strings.Repeat("%[1]d,0.01,0.1,0,a\n", 28) + "%[1]d,0.3,4,0,a\n%[1]d,8,8,0,a\n"
 	for more, want := range map[string]bool{oneNodeOfQuota: true, "": false} {
 		fit, err := FitOf(t.Context(), daily(t, rows, more))
-		if err != nil || !fit.Matches() || fit.OverstatesLargeJobs() != want {
+		if err != nil || !fit.Matches() || fit.DelaysWorkTooLong() != want {
 			t.Errorf("with %q: %+v, %v", more, fit.byWork, err)
 		}
 	}
@@ -243,17 +243,32 @@ func TestWaitingBesideSpreadPodsIsNoSureFloor(t *testing.T) {
 	}
 }
 
-// A job waits for two hours beside another. The mean wait of the run is twice the recorded one.
-func TestOnlyWaitsOnAFullClusterSpeakAgainstSpreadPods(t *testing.T) {
-	for gpus, want := range map[int]bool{320: true, 160: false} {
-		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
-		for day := range 10 {
-			log += fmt.Sprintf("%d,2,%d,0\n%[1]d,1,8,7200\n", 24*day, gpus)
+func TestTheErrorByJobTellsWhoWaited(t *testing.T) {
+	for rows, isExact := range map[string]bool{twoJobs(7200): true, "%[1]d,2,8,7200,a\n%[1]d,2,8,0,a\n": false} {
+		fit, err := FitOf(t.Context(), daily(t, rows, oneNodeOfQuota))
+		if err != nil || !fit.Matches() || (fit.jobError < 1) != isExact {
+			t.Errorf("%q: %v, %v", rows, fit.jobError, err)
 		}
-		s := onFortyNodes(t, log, "")
-		fit := Fit{log: ReferenceOf(s), waits: Waits{mean: new(7200.0)}}
-		if got := fit.WaitsLongerThanAFullCluster(s); got != want {
-			t.Errorf("beside %d GPUs: %v", gpus, got)
+	}
+}
+
+func TestWhatShowsAChangeInPlace(t *testing.T) {
+	fitOf := func(hours, jobError float64) Fit {
+		recorded, simulated := 4*3600.0, hours*3600
+		return Fit{log: Reference{waits: Waits{mean: &recorded, p95: &recorded}}, waits: Waits{mean: &simulated, p95: &simulated},
+			byWork: Pair{recorded, simulated}, jobError: jobError}
+	}
+	for name, c := range map[string]struct {
+		without, with Fit
+		want          bool
+	}{
+		"both match on average":    {fitOf(4.5, 10), fitOf(4, 1), true},
+		"other jobs wait":          {fitOf(4.5, 10), fitOf(4, 10), false},
+		"half of the gain is real": {fitOf(6, 10), fitOf(2, 6), false},
+		"too few nodes":            {fitOf(40, 10), fitOf(20, 6), false},
+	} {
+		if got := c.with.ShowsChangeInPlace(c.without); got != c.want {
+			t.Errorf("%s: got %v", name, got)
 		}
 	}
 }

@@ -21,13 +21,3 @@ func TestALogShowsNoLimitsIfFewJobsMetOneAndThePoolMatches(t *testing.T) {
 		}
 	}
 }
-
-func TestARunCanHaveTheMeanWaitWithoutTheP95(t *testing.T) {
-	log := Reference{waits: Waits{mean: new(80_000.0), p95: new(430_000.0)}}
-	for mean, want := range map[float64]bool{72_000: true, 40_000: false} {
-		fit := Fit{log: log, waits: Waits{mean: &mean, p95: new(100_000.0)}}
-		if fit.IsNear() || fit.HasMeanWait() != want {
-			t.Errorf("with a mean wait of %v s: %v", mean, !want)
-		}
-	}
-}
