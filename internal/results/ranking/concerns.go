@@ -125,7 +125,7 @@ func (s *Steps) concernClause() string {
 	case c == tooFewGPUs && s.isReallyOverloaded():
 		return "more GPUs are the largest lever: " + realShareOfNodes(facts.RecordedWaiting) + " for lack of nodes"
 	case c == changeNeedsTimeLimits:
-		return "the log lacks time limits. With exact ones, " + facts.WithExactLimits
+		return "first export the log with its time limits, as the table has none. With exact ones, " + facts.WithExactLimits
 	}
 
 	return "more GPUs are the largest lever: " + lateBy(metrics.WorkDelay, first) + cmp.Or(s.moreNodesClause(metrics.WorkDelay), ", mostly for lack of them")

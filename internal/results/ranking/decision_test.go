@@ -179,7 +179,7 @@ func TestAChangeThatOnlyExactTimeLimitsShowLeads(t *testing.T) {
 	today := fromToday("slurm", metrics.DefaultStep, 20)
 	today.Setup.Step.WithExactLimits = "let the queues borrow"
 	f := besideKubernetes(today)
-	wantConclusion(t, f, "The log lacks time limits. With exact ones, let the queues borrow.")
+	wantConclusion(t, f, "First export the log with its time limits, as the table has none. With exact ones, let the queues borrow.")
 	if !f.steps.WaitsForTimeLimits() {
 		t.Error("the next command would not wait for the time limits")
 	}

@@ -47,6 +47,8 @@ func Gain(before, after *Candidate) (gain string) {
 		}
 	case after.hasLessMeanDelay(before):
 		gain = changeOf(metrics.WorkDelay, before, after)
+	case after.HasLowerMean(before):
+		gain = changeOf(metrics.JobDelay, before, after)
 	default:
 		return lateness([]*Candidate{after})
 	}
