@@ -174,6 +174,8 @@ func (w *RecordedWaiting) OtherRemedy() string {
 func (w *RecordedWaiting) BriefRemedy() string {
 	action, share := recordedCauses[w.OtherCause].briefRemedy, w.CauseShare
 	switch few := w.Detail.FewJobs(); {
+	case w.ProtectingLimit() != nil:
+		action = "accept the limit behind"
 	case few != nil:
 		action, share = "look for holds on the "+text.Count(few.Jobs, "job")+" with", few.Share
 	case w.Detail.HasDailyStart():

@@ -68,7 +68,7 @@ func (a *Answer) brief() *answer.Brief {
 		b.Headline = slices.Insert(b.Headline, 0, "Do not act yet: this depends on what ran before the log.")
 	}
 	if sharing := a.beforeBuying.Only(record.UnsharedNodes); sharing != nil && a.leavesOnlyNodes() {
-		b.Headline = append(sharing.Sentences(), "No other setting is clearly better.")
+		b.Headline = slices.Concat(a.notes.Only(notice.Deadlocks).Sentences(), sharing.Sentences(), []string{"No other setting is clearly better."})
 	} else if a.leavesOnlyNodes() {
 		b.Headline = withLever(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
 		b.Headline = append(b.Headline, a.beforeBuying.Sentences()...)
