@@ -19,7 +19,7 @@ type Shift struct {
 func (s *Shift) Falls() bool { return s.After < s.Before }
 
 // ShiftOf returns the clearest shift between the last weeks of a log and two or more earlier ones, or nil. Those last weeks
-// are a quarter of the log at least, since shorter periods often differ by chance.
+// are a quarter of the log at least, since shorter periods often differ by chance. Of a rise that goes on, it returns the last week.
 func ShiftOf(jobs []Job) *Shift {
 	var a Arrivals
 	for _, j := range jobs {
@@ -55,6 +55,12 @@ func ShiftOf(jobs []Job) *Shift {
 	// 3. A site that was closed for days has lost no demand.
 	if clearest != nil && clearest.Falls() && longestPause(jobs, clearest.From) > 3*week/7 {
 		return nil
+	}
+
+	// 4. A demand that rose in each of the last three weeks has left the mean of those behind.
+	keepsRising := len(rates) >= 4 && rates[0] > rates[1] && rates[1] > rates[2] && rates[2] > rates[3]
+	if clearest != nil && !clearest.Falls() && keepsRising && rates[0] > clearest.After {
+		clearest.After, clearest.From, clearest.Length = rates[0], a.Last-week, week
 	}
 	return clearest
 }

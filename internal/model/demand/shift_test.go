@@ -12,6 +12,7 @@ func TestAShiftLastsForAQuarterOfTheLog(t *testing.T) {
 		"one very quiet week":  {[]int64{100, 100, 10}, Shift{Before: 100, After: 10, Length: week}},
 		"steady growth":        {[]int64{40, 72, 68, 97}, Shift{Before: 60, After: 97, Length: week}},
 		"slowing growth":       {[]int64{46, 72, 74, 89}, Shift{Before: 64, After: 89, Length: week}},
+		"growth goes on":       {[]int64{30, 50, 90, 110}, Shift{Before: 40, After: 110, Length: week}},
 		"one busy week":        {[]int64{60, 60, 60, 97}, Shift{}},
 		"one doubled week":     {[]int64{60, 60, 60, 130}, Shift{Before: 60, After: 130, Length: week}},
 		"one halved week":      {[]int64{100, 100, 40}, Shift{}},

@@ -156,7 +156,7 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 	}
 
 	if p.Detail.LiftedLimit() != nil && p.WhatIf == nil && len(p.Targets) == 1 && p.Metric == record.MetricOf("p95") {
-		return p.sinceLiftedLimit(), nil
+		return p.sinceLiftedLimit(ctx)
 	}
 
 	// 1. Take the setup that needs the fewest nodes.
@@ -177,6 +177,10 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 	if point == nil {
 		return nil, nil
 	}
+	withChanges := condition != ""
+	if point.Nodes() > p.Nodes.Today {
+		condition = p.steps.asIs.quotaClause() + condition
+	}
 
 	// 2. The log may show more waiting for other causes than the simulation has. That rules out a larger size.
 	rest := p.Record.Pair("p95")
@@ -185,7 +189,7 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 		rest.Recorded = detail.RestP95Seconds
 	}
 
-	after := &AfterRemedy{Nodes: point.Nodes(), WithChanges: condition != "", Busy: point.WindowSplit.Useful}
+	after := &AfterRemedy{Nodes: point.Nodes(), WithChanges: withChanges, Busy: point.WindowSplit.Useful}
 	after.Wait, _ = point.Metrics.Get(p.Metric)
 	if after.Nodes == p.Nodes.Today && !after.WithChanges && p.Metric == record.MetricOf("p95") {
 		after.otherWait = rest.Recorded
@@ -198,14 +202,21 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 	return after, nil
 }
 
-// sinceLiftedLimit is the AfterRemedy that the log itself records.
-func (p *Plan) sinceLiftedLimit() *AfterRemedy {
+// sinceLiftedLimit is the AfterRemedy that the log itself records. If those days miss the target, runs find their size.
+func (p *Plan) sinceLiftedLimit(ctx context.Context) (*AfterRemedy, error) {
+	asIs := p.steps.asIs
 	after := &AfterRemedy{Nodes: p.Nodes.Today, Wait: p.Detail.RestP95Seconds, Busy: p.AsIs.At(p.Nodes.Today).Shares.Useful}
-	after.Sentence = "That still misses the target, so plan those days alone."
 	if p.steps.isMetBy(after.Wait) {
 		after.Sentence = "That meets the target, so today's demand needs no more nodes."
+		return after, nil
 	}
-	return after
+
+	nodes, err := asIs.answer.FewestSince(ctx, p.Nodes.Today, int64(p.Detail.LiftedLimit().SinceSeconds)*1e9)
+	after.Sentence = "That still misses the target, so plan those days alone."
+	if nodes != nil && *nodes > p.Nodes.Today { // the runs lack the new limit
+		after.Sentence = "That still misses the target, which takes at least " + text.Count(*nodes, "node") + " in all" + asIs.quotaClause() + "."
+	}
+	return after, err
 }
 
 // sizeAfterRemedy is the sentence of a size, or "" if the log does not support that. rest has the p95 waits without the cause.

@@ -87,3 +87,22 @@ func TestATargetOutOfReachGetsAnActionIfNodesHelp(t *testing.T) {
 		}
 	}
 }
+
+func TestAPlanSizesTheDaysAfterARaisedLimit(t *testing.T) {
+	dir := dailySite(t, func(day int) (int, int) { return siteNodes + 2, []int{2, siteNodes}[day/15] })
+	got := strings.Join(planSite(t, dir, "", 0, "p95<=30m").brief().Headline, " ")
+	if !strings.HasSuffix(got, fmt.Sprintf("which takes at least %d nodes in all.", siteNodes+2)) {
+		t.Error(got)
+	}
+}
+
+func TestAConditionalPurchaseNamesTheQuotas(t *testing.T) {
+	s := &steps{Question: &Question{}, asIs: &sizing{quotasGrow: true}}
+	p := &Plan{Kind: Buy, Decision: "Buy 9 nodes.", steps: s, Nodes: Nodes{Today: 4},
+		Burst: &size.Burst{ToBuy: 2}, SlowClass: &SlowClass{ToBuy: 2}, Shift: &Shift{Nodes: new(6)}}
+	for _, sentence := range []string{p.withBurst(p.Decision), s.withSlowClass(p), s.withShift(p)} {
+		if !strings.Contains(sentence, " with quotas to match") {
+			t.Error(sentence)
+		}
+	}
+}

@@ -162,7 +162,7 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 	}
 
 	p.Burst = &size.Burst{Jobs: 700, ToBuy: 1}
-	if got := p.withBurst("Buy 9 nodes."); got != "1 more node would do, unless one burst of 700 jobs must meet the target too. If it must, buy 9 nodes." {
+	if got := p.withBurst("Buy 9 nodes."); got != "1 more node may do, unless one burst of 700 jobs must meet the target too. If it must, buy 9 nodes." {
 		t.Errorf("with the user's target: %q", got)
 	}
 }

@@ -22,8 +22,8 @@ func (s *steps) trySharing(ctx context.Context, p *Plan) (string, error) {
 
 	today := s.asIs.options[0]
 	trial, err := s.asIs.answer.Try(ctx, today.choice, "workload.trace.columns.gpus", "ReqTRES")
-	if err != nil {
-		return notes[0].Sentence(), ctx.Err() // the log is read from its allocations, so a bad request must not stop the plan
+	if err != nil { // the log is read from its allocations, so a bad request must not stop the plan
+		return fmt.Sprintf("%s The gain is unknown, as the requests cannot be replayed: %v.", notes[0].Sentence(), err), ctx.Err()
 	}
 	return fmt.Sprintf("%s The %s of %s would then be %s.", notes[0].Sentence(), metrics.Title(p.Metric), today.Wait, trial.Point.Range(p.Metric)), nil
 }

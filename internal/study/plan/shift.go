@@ -50,9 +50,15 @@ func (s *steps) findShift(ctx context.Context, p *Plan) error {
 		}
 	}
 
-	// 2. Keep it only if it matters.
-	if p.dependsOn(found) {
+	// 2. It leads only if it changes the purchase. Any rise can go on, so a plan names that and buys no part first.
+	switch {
+	case p.dependsOn(found):
 		p.Shift = found
+	case !found.Falls():
+		p.otherRise = found
+	}
+	if !found.Falls() {
+		p.FirstStage = nil
 	}
 	return nil
 }
@@ -60,7 +66,13 @@ func (s *steps) findShift(ctx context.Context, p *Plan) error {
 // sizeShift sets the Nodes of a shift. After a fall, today's may do without the changes that the whole log needs.
 func (s *steps) sizeShift(ctx context.Context, p *Plan, shift *Shift) (err error) {
 	from := int64(shift.From * 1e9)
-	if shift.Falls() && p.MakesChanges() {
+	if !shift.Falls() {
+		shift.WithChanges = p.MakesChanges()
+		shift.Nodes, err = s.decided(p).answer.FewestSince(ctx, p.Nodes.Today, from)
+		return err
+	}
+
+	if p.MakesChanges() {
 		shift.Nodes, err = s.asIs.answer.FewestOutside(ctx, p.Nodes.Today, 0, from)
 		needsNothing := shift.Nodes != nil && *shift.Nodes == p.Nodes.Today
 		if err != nil || needsNothing {
@@ -105,13 +117,16 @@ func (p *Plan) dependsOn(s *Shift) bool {
 func (s *steps) shiftNotes(p *Plan) notice.List {
 	shift := p.Shift
 	if shift == nil {
-		return nil
+		return p.otherRiseNotes()
 	}
 	code, change := record.DemandRose, "rose "+shift.Words()
 	if shift.Falls() {
 		code, change = record.DemandFell, "fell "+shift.Words()
 	}
 	target, inAll := s.namedTarget(p), " in all"
+	if shift.Nodes != nil && *shift.Nodes > p.Nodes.Today {
+		inAll += s.decided(p).quotaClause()
+	}
 	if shift.WithChanges {
 		inAll += ", if you " + actionOf(p.Changes)
 	}
@@ -131,6 +146,19 @@ func (s *steps) shiftNotes(p *Plan) notice.List {
 		sentence = "Demand " + change + ", and at that level " + target + " takes about " + text.Count(*shift.Nodes, "node") + inAll + "."
 	}
 	return notice.List{notice.Doubt(code, "%s", sentence)}
+}
+
+// otherRiseNotes names a rise of demand for which the plan has no other size.
+func (p *Plan) otherRiseNotes() notice.List {
+	rise := p.otherRise
+	if rise == nil {
+		return nil
+	}
+	consequence := "plan again if it keeps rising"
+	if rise.Nodes == nil {
+		consequence = "expect longer waits than those of the whole log"
+	}
+	return notice.List{notice.Doubt(record.DemandRose, "Demand rose %s, so %s.", rise.Words(), consequence)}
 }
 
 // withShift puts the shiftNotes before the decision, which is for the whole log.

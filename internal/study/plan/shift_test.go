@@ -56,3 +56,19 @@ func TestAFallenDemandNeedsNoChange(t *testing.T) {
 		t.Error(p.Decision)
 	}
 }
+
+func TestAPlanNamesARiseThatTakesNoNodesYet(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,queue\n"
+	for day := range 28 {
+		log += strings.Repeat(fmt.Sprintf("%d,2,8,a\n", 24*day), 2+2*(day/14))
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
+	if p.Kind != Keep || !strings.Contains(briefOf(t, p), "so plan again if it keeps rising") {
+		t.Error(briefOf(t, p))
+	}
+}

@@ -38,7 +38,11 @@ func (s *steps) slowClassOf(ctx context.Context, p *Plan) (*SlowClass, error) {
 
 	// 2. Runs without a busy week show how many. Any other class keeps using the cluster beside them.
 	if canBeSized := class.To > 0 && p.Kind == Buy && !p.BuysOffer() && !p.lacksRealWaiting(); !canBeSized {
-		if class.OthersP95 > 2*p.Bound { // then they need nodes themselves
+		tolerable := 2 * p.Bound
+		if p.DefaultTarget {
+			tolerable = record.LongWait
+		}
+		if class.OthersP95 > tolerable { // then they need nodes themselves
 			return nil, nil
 		}
 		slow.IsUnsized = true
@@ -68,7 +72,7 @@ func (s *steps) withSlowClass(p *Plan) string {
 	case class.ToBuy == 0:
 		return "Buy nothing" + condition + ": the other jobs do, with " + othersWait + otherwise
 	}
-	return "Buy about " + text.Count(class.ToBuy, "node") + "," + condition + ": the other jobs have " + othersWait + otherwise
+	return "Buy about " + text.Count(class.ToBuy, "node") + s.asIs.quotaClause() + "," + condition + ": the other jobs have " + othersWait + otherwise
 }
 
 // namedTarget spells out a target that the user has not given.

@@ -63,6 +63,10 @@ func (s *steps) isExpectedToMeet(point *size.Point) bool {
 // stagesDecision is that of a plan with a FirstStage.
 func (p *Plan) stagesDecision() string {
 	first := p.FirstStage
-	return fmt.Sprintf("Buy %s first: the %s of %s would then be %s. If it still misses the target, raise the purchase to at most %s.",
-		text.Count(first.Nodes-p.Nodes.Today, "node"), metrics.Title(p.Metric), p.Sizes[0].Wait, first.Wait, p.purchase())
+	otherwise := "raise the purchase to at most " + p.purchase()
+	if addsLittle := p.Purchase.Wait.High > clearGain*first.Wait.High; addsLittle {
+		otherwise = "plan again before you " + otherwise + ", which may add little"
+	}
+	return fmt.Sprintf("Buy %s first: the %s of %s would then be %s. If it still misses the target, %s.",
+		text.Count(first.Nodes-p.Nodes.Today, "node"), metrics.Title(p.Metric), p.Sizes[0].Wait, first.Wait, otherwise)
 }

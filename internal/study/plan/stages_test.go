@@ -6,6 +6,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 func TestAPurchaseBeginsWithTheNodesThatMayDo(t *testing.T) {
@@ -44,5 +47,15 @@ func TestAPurchaseWithoutThePendingJobsIsALeastOne(t *testing.T) {
 	p := planSite(t, dir, "", 0, "p95<=4h")
 	if !strings.HasPrefix(p.Decision, "Buy about 6 nodes") || !strings.Contains(strings.Join(p.Hazards, " "), "30 jobs were still pending") {
 		t.Error(p.Decision, p.Hazards)
+	}
+}
+
+func TestASecondStageSaysIfItAddsLittle(t *testing.T) {
+	for high, want := range map[float64]bool{95: true, 60: false} {
+		p := &Plan{Nodes: Nodes{Today: 4, ToBuy: new(6)}, Sizes: []Option{{}}, Choice: &size.Choice{},
+			FirstStage: &Option{Nodes: 6, Wait: audit.Range{High: 100}}, Purchase: &Option{Wait: audit.Range{High: high}}}
+		if got := p.stagesDecision(); strings.Contains(got, "may add little") != want {
+			t.Error(got)
+		}
 	}
 }

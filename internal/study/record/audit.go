@@ -179,21 +179,24 @@ func SmallerCluster(s *scenario.Scenario, a *audit.Audit) (doubt notice.List, no
 	return notice.List{n.WithRemedy(". ", "The log suggests --nodes %s", nodes)}, nodes
 }
 
+// LongWait is the p95 wait in seconds above which jobs may need nodes, if nobody has stated a target.
+const LongWait = 2 * 3600
+
 // PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: unshared nodes, a demand that has changed, or that the
 // waits of a small log are those of one class of jobs.
 func PurchaseNotes(s *scenario.Scenario) notice.List {
-	notes := append(SharingNotes(s), fallNotes(s)...)
-	if shift := ShiftOf(s); shift != nil && !shift.Falls() { // its last weeks are no passing peak
+	shift := ShiftOf(s)
+	notes := append(SharingNotes(s), fallNotes(shift)...)
+	if shift != nil && !shift.Falls() { // its last weeks are no passing peak
 		return append(notes, notice.Doubt(DemandRose, "Demand rose %s, so size for that level.", shift.Words()))
 	}
 	if s.Config.NumJobs() > fewJobs {
 		return notes
 	}
 
-	const longWait = 2 * 3600 // seconds
 	switch class := Audit(s).SlowClass(); {
 	case class == nil:
-	case class.OthersP95 > longWait: // they may need nodes too
+	case class.OthersP95 > LongWait: // they may need nodes too
 		notes.Add(notice.Doubt("slow-class", "Apart from %s, the real p95 wait is %s.", class.Name, tableprint.Rounded(class.OthersP95)))
 	default:
 		notes.Add(notice.Doubt("slow-class", "Buy only if %s must wait less: the others' real p95 is %s.", class.Name, tableprint.Rounded(class.OthersP95)))

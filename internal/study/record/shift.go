@@ -56,8 +56,7 @@ const (
 )
 
 // fallNotes keeps the reader of an answer on more nodes from buying for a demand that has gone.
-func fallNotes(s *scenario.Scenario) notice.List {
-	shift := ShiftOf(s)
+func fallNotes(shift *Shift) notice.List {
 	if shift == nil || !shift.LeavesRoom() {
 		return nil
 	}

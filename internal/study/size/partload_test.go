@@ -88,3 +88,13 @@ func TestTheLaterJobsCanNeedFewerNodes(t *testing.T) {
 		t.Errorf("the whole log takes %v nodes, and its end %v: %v", f.Answer, later, err)
 	}
 }
+
+// One job from the first day holds a node to the end, and the first days have a peak.
+func TestTheLaterJobsMeetTheEarlierOnes(t *testing.T) {
+	rows := "0,500,8,a\n" + daily(3, "4,8,a") + strings.Repeat("24,4,8,a\n", 9)
+	a, _ := sizeLog(t, 2, rows, "", "p95<=1m")
+	later, err := a.FewestSince(t.Context(), 2, int64(10*24*time.Hour))
+	if err != nil || later == nil || *later != 4 {
+		t.Errorf("the last days take %v nodes: %v", later, err)
+	}
+}
