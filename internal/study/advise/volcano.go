@@ -63,6 +63,9 @@ func packWithVolcano(s *setup) *edit {
 		return nil
 	}
 	e := &edit{text: packingText}
+	if s.seen() == nil {
+		e.caveat = assumedSpread
+	}
 	do, undo := e.forVolcano()
 	t, packing := s.tiers(), s.tiersOf(params).plugin("binpack")
 	binpack := t.plugin("binpack")

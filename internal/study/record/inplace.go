@@ -119,11 +119,13 @@ func (f Fit) ShowsChangeInPlace(without Fit) bool {
 	realGain := f.byWork.Recorded - f.byWork.Predicted
 	leavesLittleToGain := realGain < 0.15*promisedGain
 
+	// In a long queue its order decides who waits, so no run may have the same jobs. That the site beats both runs suffices then.
 	delaysTheSameJobs := f.jobError < 0.9*without.jobError
+	beatsALargeGain := realGain <= 0 && promisedGain > without.byWork.Predicted/5
 
 	// On too few nodes, any change that helps comes closer to the log.
 	isOfThisCluster := f.Matches() || f.byWork.Predicted < 2*(f.byWork.Recorded+startUpSeconds)
-	return leavesLittleToGain && delaysTheSameJobs && isOfThisCluster
+	return leavesLittleToGain && (delaysTheSameJobs || beatsALargeGain) && isOfThisCluster
 }
 
 // FitOfRun is FitOf for a run of the scenario that has been made.

@@ -265,6 +265,7 @@ func TestWhatShowsAChangeInPlace(t *testing.T) {
 		"both match on average":    {fitOf(4.5, 10), fitOf(4, 1), true},
 		"other jobs wait":          {fitOf(4.5, 10), fitOf(4, 10), false},
 		"half of the gain is real": {fitOf(6, 10), fitOf(2, 6), false},
+		"the site beats both":      {fitOf(8, 10), fitOf(5, 11), true},
 		"too few nodes":            {fitOf(40, 10), fitOf(20, 6), false},
 	} {
 		if got := c.with.ShowsChangeInPlace(c.without); got != c.want {
