@@ -105,8 +105,9 @@ type Audit struct {
 	Seconds float64 // from the first submission to the last
 	Peak    int64   // milli-GPU in use
 
-	log   Log
-	waits []Causes // seconds, of each measured job
+	log           Log
+	heldUntilEnds bool     // see MayHaveLackedNodes
+	waits         []Causes // seconds, of each measured job
 }
 
 // Of audits a log. It returns nil if no job is measured.
@@ -123,6 +124,7 @@ func Of(log Log) *Audit {
 	a.BacklogShare = a.Waiting.backlog
 	a.QuotaShare = a.Waiting.atQuota
 	a.Detail = a.detail(s)
+	a.heldUntilEnds = s.countHolds() == 0 && s.isReleasedByEnds()
 	if a.WasFragmented() && a.Detail.Held.Exclusive { // each job needed a whole node, so none could pass
 		a.InOrder = false
 	}

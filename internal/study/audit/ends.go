@@ -50,6 +50,14 @@ func releasedBy(groups ...[]job) float64 {
 	return (released - byChance) / (all - byChance)
 }
 
+func (s *sweep) isReleasedByEnds() bool { return releasedBy(s.jobs) > 0.8 }
+
+// MayHaveLackedNodes reports whether the jobs that waited beside free GPUs seem to have been kept from them by other jobs, or by a
+// Ceiling. More nodes may end such waiting, unlike a hold.
+func (a *Audit) MayHaveLackedNodes() bool {
+	return a.HadCeiling() || a.WasFragmented() || a.heldUntilEnds && !a.Detail.ShowsHolds()
+}
+
 // adoptDependencies is adoptHolds for the held jobs that started as another of their user ended, if most held time is like that.
 // Such a job was not eligible while the cluster was full either.
 func (s *sweep) adoptDependencies(all Causes) bool {

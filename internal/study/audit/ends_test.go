@@ -136,3 +136,18 @@ func TestTheDependenciesOfManyUsersAreOneCause(t *testing.T) {
 		t.Error(w.Remedy())
 	}
 }
+
+func TestJobsThatStartAsOthersEndMayHaveLackedNodes(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(running, waiting *Job)
+		want   bool
+	}{
+		"any end":        {func(_, w *Job) { w.User = "" }, true},
+		"its user's end": {func(r, w *Job) { r.User = w.User }, false},
+		"no end":         {func(r, _ *Job) { r.End += hour / 2 }, false},
+	} {
+		if got := Of(inTurns(c.change)).MayHaveLackedNodes(); got != c.want {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}

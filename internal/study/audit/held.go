@@ -100,7 +100,7 @@ func (a *Audit) describeWaste(held *metrics.HeldJobs, s *sweep) {
 	held.Fragmented, held.Exclusive = s.fragmentation()
 
 	// In strict order, or behind a reservation for a large job, held jobs start as others end too.
-	waitedForEnds := !a.InOrder && 3*(a.Waiting.Held+a.Waiting.Unclear) > a.Waiting.Nodes && releasedBy(s.jobs) > 0.8
+	waitedForEnds := !a.InOrder && 3*(a.Waiting.Held+a.Waiting.Unclear) > a.Waiting.Nodes && s.isReleasedByEnds()
 	if !waitedForEnds {
 		return
 	}

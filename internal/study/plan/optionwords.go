@@ -86,6 +86,8 @@ func (p *Plan) optionsDecision() string {
 		return fmt.Sprintf("Loosen the target, and add nodes in stages: even %s more would only take the %s from %s to %s.", p.increase(o), wait, today, between(o.Wait))
 	case p.nodesFallShort():
 		return fmt.Sprintf("Even %s more nodes would leave the %s at %s.", p.increase(o), wait, o.Wait)
+	case !p.surelyHelps(o) && p.HadCeiling():
+		return fmt.Sprintf("More nodes help as far as jobs may use them: with %s more, the %s of %s would be %s.", p.increase(o), wait, today, o.Wait)
 	case !p.surelyHelps(o):
 		return fmt.Sprintf("Even %s more nodes may not help: the %s of %s would be %s.", p.increase(o), wait, today, o.Wait)
 	}
@@ -212,10 +214,14 @@ func (p *Plan) sizesTable() tableprint.Grid {
 
 // remedyLabel names the row of AfterRemedy.
 func (p *Plan) remedyLabel() string {
-	if p.AfterRemedy.WithChanges {
-		return "without that cause, with " + p.ChangeName()
+	label := "without that cause"
+	if nodes := p.AfterRemedy.Nodes; nodes > p.Nodes.Today {
+		label += ", +" + p.increase(Option{Nodes: nodes})
 	}
-	return "without that cause"
+	if p.AfterRemedy.WithChanges {
+		label += ", with " + p.ChangeName()
+	}
+	return label
 }
 
 // waitText writes the range of the wait if there is one.
