@@ -16,6 +16,11 @@ func (s *Steps) LeavesLackOfGPUs() bool {
 	return s.All[0].waitsLong() && s.waitsForGPUs() && !s.halvesWorkDelay()
 }
 
+// LeadsWithNodes reports whether the Headline has no other lever for jobs that lack GPUs.
+func (s *Steps) LeadsWithNodes() bool {
+	return s.concern() == tooFewGPUs || s.concern() == noConcern && !s.HasLever() && s.LeavesLackOfGPUs()
+}
+
 func (s *Steps) halvesWorkDelay() bool {
 	return 2*s.Reached().amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)
 }

@@ -67,8 +67,8 @@ func (a *Answer) brief() *answer.Brief {
 	if a.startDecides() {
 		b.Headline = slices.Insert(b.Headline, 0, "Do not act yet: this depends on what ran before the log.")
 	}
-	if sharing := a.beforeBuying.Only(record.UnsharedNodes); sharing != nil && a.leavesOnlyNodes() {
-		b.Headline = slices.Concat(a.notes.Only(notice.Deadlocks).Sentences(), sharing.Sentences(), []string{"No other setting is clearly better."})
+	if conditions := record.PurchaseConditions(a.beforeBuying); conditions != nil && a.leavesOnlyNodes() {
+		b.Headline = slices.Concat(a.notes.Only(notice.Deadlocks).Sentences(), conditions, []string{"None of the settings tried is clearly better."})
 	} else if a.leavesOnlyNodes() {
 		b.Headline = withLever(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
 		b.Headline = append(b.Headline, a.beforeBuying.Sentences()...)
@@ -161,7 +161,11 @@ func (a *Answer) leavesOnlyNodes() bool {
 	case a.Record.Waiting().IsUnclear():
 		return false
 	}
-	return a.compared != nil && !a.compared.HasLever() && a.compared.LeavesLackOfGPUs()
+	if a.compared == nil || !a.compared.LeavesLackOfGPUs() {
+		return false
+	}
+	onlyChangesWhoWaits := a.compared.OffersOnlyATradeOff() && a.Record.Waiting().IsMostlyForNodes()
+	return !a.compared.HasLever() || onlyChangesWhoWaits
 }
 
 // leavesOutModels reports whether an answer without a change rests on jobs that cannot stall.

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study/audit"
@@ -177,41 +176,4 @@ func SmallerCluster(s *scenario.Scenario, a *audit.Audit) (doubt notice.List, no
 	nodes = fmt.Sprintf("%dx%d", (peak+perNode-1)/perNode, perNode)
 	n := notice.Doubt(notice.DoubtfulLoad, "jobs waited while at most %d of the %d GPUs were in use", peak, all)
 	return notice.List{n.WithRemedy(". ", "The log suggests --nodes %s", nodes)}, nodes
-}
-
-// LongWait is the p95 wait in seconds above which jobs may need nodes, if nobody has stated a target.
-const LongWait = 2 * 3600
-
-// PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: unshared nodes, a demand that has changed, or that the
-// waits of a small log are those of one class of jobs.
-func PurchaseNotes(s *scenario.Scenario) notice.List {
-	shift := ShiftOf(s)
-	notes := append(SharingNotes(s), fallNotes(shift)...)
-	if shift != nil && !shift.Falls() { // its last weeks are no passing peak
-		return append(notes, notice.Doubt(DemandRose, "Demand rose %s, so size for that level.", shift.Words()))
-	}
-	if s.Config.NumJobs() > fewJobs {
-		return notes
-	}
-
-	switch class := Audit(s).SlowClass(); {
-	case class == nil:
-	case class.OthersP95 > LongWait: // they may need nodes too
-		notes.Add(notice.Doubt("slow-class", "Apart from %s, the real p95 wait is %s.", class.Name, tableprint.Rounded(class.OthersP95)))
-	default:
-		notes.Add(notice.Doubt("slow-class", "Buy only if %s must wait less: the others' real p95 is %s.", class.Name, tableprint.Rounded(class.OthersP95)))
-	}
-	return notes
-}
-
-// UnsharedNodes is the code of SharingNotes.
-const UnsharedNodes notice.Code = "unshared-nodes"
-
-// SharingNotes has one note if the jobs of a log held many GPUs that they had not asked for, and is otherwise nil.
-func SharingNotes(s *scenario.Scenario) notice.List {
-	surplus := s.Warnings.Only(notice.UnrequestedGPUs)
-	if surplus == nil {
-		return nil
-	}
-	return notice.List{notice.Doubt(UnsharedNodes, "Before you buy, let small jobs share nodes: %s.", surplus[0].Text)}
 }

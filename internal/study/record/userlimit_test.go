@@ -110,7 +110,7 @@ func TestMoreNodesMayOnlyServeOneQueue(t *testing.T) {
 		log += fmt.Sprintf("%d,2,320,0,high\n%[1]d,1,320,2,low\n", 24*day)
 	}
 	const want = "Buy only if queue low must wait less: the others' real p95 is 0s."
-	if got := PurchaseNotes(onFortyNodes(t, log, "")).Sentences(); len(got) != 1 || got[0] != want {
+	if got := PurchaseConditions(PurchaseNotes(onFortyNodes(t, log, ""))); len(got) != 1 || got[0] != want {
 		t.Errorf("%q", got)
 	}
 }

@@ -156,7 +156,11 @@ func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 		leadWithBatchAnswer(a.Brief, ranking.StepsIn(d.Finding), findings)
 	}
 	if d.Steps != nil && d.Finding != nil && ranking.StepsIn(d.Finding) != nil {
-		a.Findings = ranking.WithExplainedMatch(a.Findings, ranking.StepsIn(d.Finding).MissedWaiting())
+		steps := ranking.StepsIn(d.Finding)
+		a.Findings = ranking.WithExplainedMatch(a.Findings, steps.MissedWaiting())
+		if steps.LeadsWithNodes() {
+			a.Brief.Headline = slices.Concat(record.PurchaseConditions(findings), a.Brief.Headline)
+		}
 	}
 	leadWithRecord(a.Brief, d)
 	return a

@@ -62,7 +62,7 @@ func TestAChangeIsFoundThatOnlyExactTimeLimitsShow(t *testing.T) {
   {id: first, queue: a, gpus: 8, duration: 10h}, {id: large, queue: b, submit: 1m, pods: 2, gpusPerPod: 8, duration: 1h},
   {id: short, queue: a, submit: 5m, gpus: 8, duration: `+duration+`}]}}`, "")
 		headline := ranking.Conclusion(d.Finding)[0]
-		if strings.HasPrefix(headline, "The log lacks time limits. With exact ones, let the queues borrow") != isFound {
+		if strings.HasPrefix(headline, "First export the log with its time limits, as the table has none. With exact ones, let the queues borrow") != isFound {
 			t.Errorf("with a job of %s: %s", duration, headline)
 		}
 	}

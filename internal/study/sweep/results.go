@@ -19,6 +19,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -119,7 +120,7 @@ func (p *Plan) produces(s *Sweep) bool {
 		own.Today.MatchesRecord = s.Today.MatchesRecord
 	}
 	beforeRuns := func(warnings notice.List) []string {
-		return warnings.Without(notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
+		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
 			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer).Strings()
 	}
 	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(beforeRuns(own.Warnings), beforeRuns(s.Warnings))

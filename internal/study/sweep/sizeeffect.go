@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // This file says what the sizes do to today's scheduler, which is all that a sweep shows if no row gains much.
@@ -27,6 +28,9 @@ func (f *Finding) noWorth() []string {
 		sentences = slices.Insert(sentences, 0, first)
 	} else if leavesOnlyNodes && f.grid.Warnings.OfWeight(notice.MayReverse) == nil {
 		sentences = append(sentences, "Jobs wait mainly for lack of GPUs, so more nodes are the lever.")
+	}
+	if base.whole.LeadsWithNodes() {
+		sentences = slices.Concat(record.PurchaseConditions(f.grid.Warnings), sentences)
 	}
 	if faster := base.whole.FasterScheduler(); faster != "" && !base.whole.HasUntriedTimeLimits() {
 		sentences = append(sentences, faster)
@@ -117,6 +121,9 @@ func (g *pointGrid) onlySizesSentences(points []*point) []string {
 
 	if large := g.Warnings.Only(notice.LargeLeverToday); large != nil {
 		return slices.Insert(sentences, len(sentences)-1, large[0].Sentence())
+	}
+	if g.Today == nil || !g.Today.RecordedWaiting.IsUnclear() { // otherwise another cause leads
+		sentences = slices.Concat(record.PurchaseConditions(g.Warnings), sentences)
 	}
 	lever := g.Warnings.Only(notice.LeverToday)
 	if lever == nil && g.quotaClause() != "" && sizes[today].row.WaitsForQuota() {

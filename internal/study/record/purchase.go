@@ -1,0 +1,59 @@
+package record
+
+import (
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/scenario"
+)
+
+// LongWait is the p95 wait in seconds above which jobs may need nodes, if nobody has stated a target.
+const LongWait = 2 * 3600
+
+// PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: unshared nodes, a demand that has changed, or that the
+// waits of a small log are those of one class of jobs.
+func PurchaseNotes(s *scenario.Scenario) notice.List {
+	shift := ShiftOf(s)
+	notes := append(SharingNotes(s), fallNotes(shift)...)
+	if shift != nil && !shift.Falls() { // its last weeks are no passing peak
+		return append(notes, notice.Doubt(DemandRose, "Demand rose %s, so size for that level.", shift.Words()))
+	}
+	if s.Config.NumJobs() > fewJobs {
+		return notes
+	}
+
+	switch class := Audit(s).SlowClass(); {
+	case class == nil:
+	case class.OthersP95 > LongWait: // they may need nodes too
+		notes.Add(notice.Doubt(slowClass, "Apart from %s, the real p95 wait is %s.", class.Name, tableprint.Rounded(class.OthersP95)))
+	default:
+		notes.Add(notice.Doubt(onlyOneClass, "Buy only if %s must wait less: the others' real p95 is %s.", class.Name, tableprint.Rounded(class.OthersP95)))
+	}
+	return notes
+}
+
+// The codes of PurchaseNotes, beside those of a Shift.
+const (
+	unsharedNodes notice.Code = "unshared-nodes"
+	slowClass     notice.Code = "slow-class"
+	onlyOneClass  notice.Code = "only-one-class"
+)
+
+// PurchaseConditions returns the sentences of those PurchaseNotes in a list that may spare the whole purchase. They precede
+// a headline on more nodes.
+func PurchaseConditions(notes notice.List) []string {
+	return notes.Only(unsharedNodes, DemandFell, onlyOneClass).Sentences()
+}
+
+// WithoutPurchaseNotes returns the other notes of a list.
+func WithoutPurchaseNotes(notes notice.List) notice.List {
+	return notes.Without(unsharedNodes, DemandFell, DemandRose, slowClass, onlyOneClass)
+}
+
+// SharingNotes has one note if the jobs of a log held many GPUs that they had not asked for, and is otherwise nil.
+func SharingNotes(s *scenario.Scenario) notice.List {
+	surplus := s.Warnings.Only(notice.UnrequestedGPUs)
+	if surplus == nil {
+		return nil
+	}
+	return notice.List{notice.Doubt(unsharedNodes, "Before you buy, let small jobs share nodes: %s.", surplus[0].Text)}
+}
