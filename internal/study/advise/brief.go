@@ -82,8 +82,8 @@ func (a *Answer) brief() *answer.Brief {
 	if a.leavesOverload() {
 		b.Headline = slices.Insert(b.Headline, 0, "The cluster is overloaded, so more nodes are the largest lever.")
 	}
-	if larger := a.largerLever(); larger != "" {
-		b.Headline = slices.Insert(b.Headline, 0, larger)
+	if a.OnlyChangesWhoWaits() {
+		b.Headline = slices.Insert(b.Headline, 0, "More nodes are the largest lever, and a setting only changes who waits.")
 	}
 	if a.Verdict == Change && a.refuted != nil && a.refuted.after.shown(false).HasFarLowerMean(a.refuted.before.shown(false)) { // it may be the larger lever
 		b.Headline = append(b.Headline, a.refuted.sentence())
@@ -139,15 +139,12 @@ func (a *Answer) leavesOverload() bool {
 	return isOverloaded && a.whole.advised().value(metrics.WorkDelay) > 0.9*a.whole.today().value(metrics.WorkDelay)
 }
 
-// largerLever says that nodes are, if the advice only changes which jobs wait for them. Otherwise it is "".
-func (a *Answer) largerLever() string {
+// OnlyChangesWhoWaits reports whether the advice trades work delay for job delay, while the real jobs mainly lacked nodes.
+func (a *Answer) OnlyChangesWhoWaits() bool {
 	if a.Verdict != Change || a.LeadsWithRealCause() || a.LacksLimits() || a.otherStart != nil || a.whole == nil || a.leavesOverload() {
-		return ""
+		return false
 	}
-	if !a.whole.advised().tradesWorkForJobs(a.whole.today()) || !a.Record.Waiting().IsMostlyForNodes() {
-		return ""
-	}
-	return "More nodes are the largest lever, and a setting only changes who waits."
+	return a.whole.advised().tradesWorkForJobs(a.whole.today()) && a.Record.Waiting().IsMostlyForNodes()
 }
 
 // leavesOnlyNodes reports whether no setting helps jobs that wait long for GPUs, and no doubt about the log stands against that.
@@ -204,9 +201,12 @@ func (a *Answer) shortVerdict() string {
 		return doublesNoDelay && gainsAQuarter
 	}
 	tradeOffs := lists.Filter(a.lastTrials(TradeOff), mayBeChosen)
+	changes := strings.Join(lists.Map(a.Changes, briefLabel), ", then ")
 	switch {
+	case a.OnlyChangesWhoWaits():
+		return "Optional: " + changes + ". " + a.shortEffect()
 	case a.Verdict == Change:
-		return "Advised: " + strings.Join(lists.Map(a.Changes, briefLabel), ", then ") + ". " + a.shortEffect()
+		return "Advised: " + changes + ". " + a.shortEffect()
 	case a.citesTradeOff():
 		return "No setting is clearly better in the whole log. " + a.compared.Verdict()
 	case a.Verdict == TooShort:

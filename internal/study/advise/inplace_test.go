@@ -117,7 +117,7 @@ func TestAdviceThatCostsWorkInTheWholeLogSaysSo(t *testing.T) {
 	if today, advised := a.whole.today(), a.whole.advised(); !advised.tradesWorkForJobs(today) || today.tradesWorkForJobs(advised) || !a.citesWholeLog() {
 		t.Error(a.brief().Headline)
 	}
-	if headline := a.brief().Headline; !strings.HasPrefix(headline[0], "More nodes are the largest lever") {
+	if headline := a.brief().Headline; !strings.HasPrefix(headline[0], "More nodes are the largest lever") || !strings.HasPrefix(headline[1], "Optional: ") {
 		t.Error(headline)
 	}
 }
