@@ -156,7 +156,8 @@ func tryChangesWithExactTimes(ctx context.Context, s *scenario.Scenario, compare
 	}
 
 	isClearGain := other.NeedsChange() && !other.OffersOnlyATradeOff() && other.Reached().OutweighsRisk(other.All[0])
-	if isClearGain && !other.RestsOnGuess() {
+	lengthensTail := ranking.LongerTail(other.All[0], other.Reached()) != ""
+	if isClearGain && !lengthensTail && !other.RestsOnGuess() {
 		compared.All[0].Runs[0].Setup.Step.WithExactLimits = other.Proposal()
 	}
 	return nil
