@@ -23,7 +23,11 @@ func (p *Plan) brief() *answer.Brief {
 	if p.BeforeBuying != "" && p.hasOnlyOptions() && p.hasNoMainCause() { // the range is the answer then, and buys nothing
 		slices.Reverse(brief.Headline)
 		if waiting := p.recordedWaiting(); waiting != nil && waiting.Detail != nil && !answer.FitsLead(brief.Headline) {
-			brief.Headline[0] = "First " + waiting.BriefRemedy() + ". " + p.Decision
+			opening := "First "
+			if p.nodesHardlyHelp() {
+				opening = "Buy nothing, and "
+			}
+			brief.Headline[0] = opening + waiting.BriefRemedy() + ". " + p.Decision
 		}
 	}
 	switch {

@@ -343,6 +343,8 @@ func (s *steps) reachableTarget(p *Plan) string {
 	switch {
 	case len(s.targets) > 1:
 		return ""
+	case p.ChangedToday() != nil && p.ChangedToday().Range.Low <= p.Bound: // the changes may meet the user's own
+		return ""
 	case p.Kind == Options, p.Kind == OutOfReach:
 		lowest, today = p.largestOption().Wait.High, clearGain*p.Sizes[0].Wait.Expected
 	case lacksSize && file.Or(p.Match, "") != record.Poor && p.AsIs.At(p.Nodes.Today) != nil:

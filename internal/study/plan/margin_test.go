@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -103,6 +104,30 @@ func TestAConditionalPurchaseNamesTheQuotas(t *testing.T) {
 	for _, sentence := range []string{p.withBurst(p.Decision), s.withSlowClass(p), s.withShift(p)} {
 		if !strings.Contains(sentence, " with quotas to match") {
 			t.Error(sentence)
+		}
+	}
+}
+
+func TestNodesHardlyHelpOnlyWithoutAnOverload(t *testing.T) {
+	for _, c := range []struct {
+		low              float64
+		overloaded, want bool
+	}{{85, false, true}, {85, true, false}, {70, false, false}} {
+		p := &Plan{Sizes: []Option{{Wait: audit.Range{Expected: 100}, Overloaded: c.overloaded}}, Options: []Option{{Wait: audit.Range{Low: c.low}}}}
+		if got := p.nodesHardlyHelp(); got != c.want {
+			t.Errorf("%+v: got %v", c, got)
+		}
+	}
+}
+
+func TestATargetThatTheChangesMayMeetIsNotLoosened(t *testing.T) {
+	s := &steps{targets: make([]size.Target, 1)}
+	for low, isLoosened := range map[float64]bool{600: false, 5000: true} {
+		p := &Plan{Kind: Options, Bound: 3600, Match: new(record.Good), Nodes: Nodes{Today: 4}, Changes: make([]advise.Advice, 1),
+			Sizes: []Option{{Wait: audit.Range{Expected: 20_000}}}, Options: []Option{{Wait: audit.Range{High: 10_000}}},
+			WithChanges: &Sizing{Curve: []Point{{Nodes: 4, Range: &audit.Range{Low: low, High: 10_000}}}}}
+		if got := s.reachableTarget(p); (got != "") != isLoosened {
+			t.Errorf("from %v s: %q", low, got)
 		}
 	}
 }

@@ -25,6 +25,11 @@ func (p *Plan) nodesFallShort() bool {
 	return p.Kind == OutOfReach || p.largestOption().Wait.Low > clearGain*p.Sizes[0].Wait.Expected
 }
 
+// nodesHardlyHelp reports whether the largest option at best takes a fifth off today's wait, without an overload.
+func (p *Plan) nodesHardlyHelp() bool {
+	return !p.Sizes[0].Overloaded && p.largestOption().Wait.Low > 0.8*p.Sizes[0].Wait.Expected
+}
+
 // surelyHelps reports whether even the high end of an option is clearly below today's wait.
 func (p *Plan) surelyHelps(o Option) bool { return o.Wait.High <= clearGain*p.Sizes[0].Wait.Expected }
 

@@ -165,6 +165,11 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 	if got := p.withBurst("Buy 9 nodes."); got != "1 more node may do, unless one burst of 700 jobs must meet the target too. If it must, buy 9 nodes." {
 		t.Errorf("with the user's target: %q", got)
 	}
+
+	p.Kind, p.Changes, p.Burst.ToBuy = ChangeAndBuy, []advise.Advice{{Action: "pack"}}, 0
+	if got := p.withBurst("Pack, and buy 9 nodes."); !strings.HasPrefix(got, "First pack, and buy nothing unless one burst") {
+		t.Errorf("with a change: %q", got)
+	}
 }
 
 func TestGrowthAppliesToOptions(t *testing.T) {

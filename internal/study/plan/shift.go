@@ -166,5 +166,9 @@ func (s *steps) withShift(p *Plan) string {
 	if p.Shift == nil {
 		return p.Decision
 	}
-	return s.shiftNotes(p)[0].Sentence() + " For the whole log, " + asClause(p.Decision)
+	later := s.shiftNotes(p)[0].Sentence()
+	if isTooSmall := !p.Shift.Falls() && p.Shift.Nodes != nil && p.Nodes.ToBuy != nil; isTooSmall { // so it must not read as advice
+		return p.withWhatIf(later) + " Only the log as a whole meets it on " + text.Count(p.Nodes.Today+*p.Nodes.ToBuy, "node") + "."
+	}
+	return later + " For the whole log, " + asClause(p.Decision)
 }

@@ -11,8 +11,8 @@ import (
 // Each day of a week, some jobs that each need a node come to four nodes at once. Three tiny ones never wait.
 func TestAPlanSizesForTheLaterDemand(t *testing.T) {
 	for want, weekly := range map[string][]int{
-		"Buy nothing unless the demand returns: it fell from 5 GPUs to 1 in the last 14d, and today's nodes meet the default target (p95 wait at most 30m) at that level. For the whole log, ": {8, 8, 2, 2},
-		"Demand rose from 2 GPUs to 3 in the last 21d, and at that level the default target (p95 wait at most 30m) takes at least 5 nodes in all. For the whole log, change nothing":           {3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5},
+		"Buy nothing unless the demand returns: it fell from 5 GPUs to 1 in the last 14d, and today's nodes meet the default target (p95 wait at most 30m) at that level. For the whole log, ":  {8, 8, 2, 2},
+		"Demand rose from 2 GPUs to 3 in the last 21d, and at that level the default target (p95 wait at most 30m) takes at least 5 nodes in all. Only the log as a whole meets it on 4 nodes.": {3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5},
 		"The p95 wait would be 2.0h on 4 nodes": {8, 8, 8, 8},
 	} {
 		log := "submit_hours,duration_hours,gpus\n"
