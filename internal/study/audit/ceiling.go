@@ -33,10 +33,11 @@ func (a *Audit) ceiling(s *sweep) *metrics.Ceiling {
 	begin, end := s.stretches[first].from, s.stretches[last].to
 
 	// 2. Its jobs must have waited for nodes, had the cluster been that small. Quotas keep the use low too, but at no one level.
-	// One user's dependencies can do so for a day.
+	// One user's dependencies can do so for a day, and so can a few nodes that backfill keeps for a large job.
 	wasFull := a.Peak >= s.full
 	isBrief := end-begin < 2*secondsOfDay
-	if isBrief && !(wasFull && s.heldManyUsers(begin, end)) || !a.waitedForNodes(level, begin, end) {
+	lacksAFifth := 5*level <= 4*s.gpus
+	if isBrief && !(wasFull && lacksAFifth && s.heldManyUsers(begin, end)) || !a.waitedForNodes(level, begin, end) {
 		return nil
 	}
 

@@ -51,3 +51,15 @@ func TestADrainOfOneDayNeedsManyJobsAndAClusterThatWasFull(t *testing.T) {
 		}
 	}
 }
+
+func TestADrainOfOneDayLeavesAFifthUnused(t *testing.T) {
+	for gpus, isDrain := range map[int64]bool{75: true, 85: false} {
+		log := Log{GPUs: 100_000, Jobs: []Job{jobOf("", 100, 0, 0, 1), jobOf("", gpus, 90, 90, 116), jobOf("", 100, 600, 600, 601)}}
+		for i := range 40 {
+			log.Jobs = append(log.Jobs, jobOf(fmt.Sprint(i%4), 1, 97, 116, 117))
+		}
+		if got := Of(log).HadCeiling(); got != isDrain {
+			t.Errorf("with %d GPUs in use: %v", gpus, got)
+		}
+	}
+}
