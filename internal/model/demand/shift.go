@@ -21,27 +21,15 @@ func (s *Shift) Falls() bool { return s.After < s.Before }
 // ShiftOf returns the clearest shift between the last weeks of a log and two or more earlier ones, or nil. Those last weeks
 // are a quarter of the log at least, since shorter periods often differ by chance. Of a rise that goes on, it returns the last week.
 func ShiftOf(jobs []Job) *Shift {
-	var a Arrivals
-	for _, j := range jobs {
-		a.Add(j.Submit)
-	}
-
-	// 1. Take the rate of each week, the last one first. The first may lack a day.
-	rates := make([]float64, max(0, (a.Last-a.First+week/7)/week))
-	counts := make([]float64, len(rates))
-	for _, j := range jobs {
-		if back := (a.Last - j.Submit) / week; back < int64(len(rates)) {
-			rates[back] += float64(float64(j.GPUs) * float64(j.Duration) / float64(week)) // never fused
-			counts[back]++
-		}
-	}
+	// 1. Take the rate of each week.
+	rates, counts, end := byWeek(jobs)
 
 	// 2. Of two divisions with the same difference, the more even one is less likely to be chance.
 	var clearest *Shift
 	var highest float64
 	for weeks := max(1, (len(rates)+3)/4); weeks <= len(rates)-2; weeks++ {
 		late, early := rates[:weeks], rates[weeks:]
-		s := &Shift{Before: mean(early), After: mean(late), From: a.Last - int64(weeks)*week, Length: int64(weeks) * week}
+		s := &Shift{Before: mean(early), After: mean(late), From: end - int64(weeks)*week, Length: int64(weeks) * week}
 		score := math.Abs(s.After-s.Before) * math.Sqrt(float64(len(late)*len(early)))
 
 		// A few large jobs can hide in the rates a growth that the numbers of jobs show.
@@ -53,17 +41,51 @@ func ShiftOf(jobs []Job) *Shift {
 	}
 
 	// 3. A site that was closed for days has lost no demand.
-	if clearest != nil && clearest.Falls() && longestPause(jobs, clearest.From) > 3*week/7 {
+	if clearest != nil && clearest.isClosure(jobs) {
 		return nil
 	}
 
 	// 4. A demand that rose in each of the last three weeks has left the mean of those behind.
 	keepsRising := len(rates) >= 4 && rates[0] > rates[1] && rates[1] > rates[2] && rates[2] > rates[3]
 	if clearest != nil && !clearest.Falls() && keepsRising && rates[0] > clearest.After {
-		clearest.After, clearest.From, clearest.Length = rates[0], a.Last-week, week
+		clearest.After, clearest.From, clearest.Length = rates[0], end-week, week
 	}
 	return clearest
 }
+
+// LastWeekOf sets the last week of a log against the earlier ones. It returns nil unless their rates differ by 40%, which can be chance.
+func LastWeekOf(jobs []Job) *Shift {
+	rates, _, end := byWeek(jobs)
+	if len(rates) < 2 {
+		return nil
+	}
+
+	s := &Shift{Before: mean(rates[1:]), After: rates[0], From: end - week, Length: week}
+	if max(s.Before, s.After) <= 1.4*min(s.Before, s.After) || s.isClosure(jobs) {
+		return nil
+	}
+	return s
+}
+
+// byWeek counts back from the last submission, whose time it returns too. The earliest week may lack a day.
+func byWeek(jobs []Job) (rates, counts []float64, end int64) {
+	var a Arrivals
+	for _, j := range jobs {
+		a.Add(j.Submit)
+	}
+
+	rates = make([]float64, max(0, (a.Last-a.First+week/7)/week))
+	counts = make([]float64, len(rates))
+	for _, j := range jobs {
+		if back := (a.Last - j.Submit) / week; back < int64(len(rates)) {
+			rates[back] += float64(float64(j.GPUs) * float64(j.Duration) / float64(week)) // never fused
+			counts[back]++
+		}
+	}
+	return rates, counts, a.Last
+}
+
+func (s *Shift) isClosure(jobs []Job) bool { return s.Falls() && longestPause(jobs, s.From) > 3*week/7 }
 
 // longestPause returns the most ns without a submission after a time.
 func longestPause(jobs []Job, from int64) (pause int64) {

@@ -66,3 +66,15 @@ func TestAClosureIsNoFallOfDemand(t *testing.T) {
 		t.Errorf("%+v", s)
 	}
 }
+
+func TestTheLastWeekStandsOutByFortyPercent(t *testing.T) {
+	for last, want := range map[int64]bool{60: true, 80: false, 130: false, 150: true} {
+		var jobs []Job
+		for day := range int64(14) {
+			jobs = append(jobs, Job{Submit: day * week / 7, Duration: week / 7, GPUs: []int64{100, last}[day/7]})
+		}
+		if s := LastWeekOf(jobs); (s != nil) != want || LastWeekOf(jobs[5:]) != nil {
+			t.Errorf("%d GPUs after 100: %+v", last, s)
+		}
+	}
+}

@@ -103,6 +103,11 @@ func (a *Audit) p95(selects func(*Job) bool) float64 {
 	return float64(seconds)
 }
 
+// P95Since is the recorded wait of the jobs that were submitted after a time. Both are in seconds.
+func (a *Audit) P95Since(from float64) float64 {
+	return a.p95(func(j *Job) bool { return j.Submit > from })
+}
+
 // dayOf counts from 1.
 func dayOf(seconds float64) int { return 1 + int(seconds/(24*3600)) }
 

@@ -170,7 +170,7 @@ func TestAPurchaseThatTheOtherStartSparesAsksForALongerLog(t *testing.T) {
 		p.Input.Seconds = 1e6
 		result := &size.PolicyResult{OtherStart: &size.OtherStart{Start: "empty", Nodes: &nodes}}
 		p.steps = &steps{today: &scenario.Scenario{}, asIs: &sizing{result: result}}
-		if got := p.beforeBuying(); strings.Contains(got, "after an empty start, 55 nodes would do") != isSpared || (got != "") != isSpared {
+		if got := p.beforeBuying(); strings.Contains(got, "if the cluster started empty, 1 more node would do") != isSpared || (got != "") != isSpared {
 			t.Errorf("with %d nodes: %q", nodes, got)
 		}
 	}

@@ -44,8 +44,11 @@ func (p *Plan) beforeBuying() string {
 		return text.Sentence("before you buy, " + ranking.BurstRemedy(p.userBurst))
 	case p.restsOnStart():
 		other := p.steps.asIs.result.OtherStart
-		return fmt.Sprintf("Before you change or buy anything, get a log that begins weeks earlier: after %s start, %s would do as they are.",
-			map[string]string{"warm": "a busy", "empty": "an empty"}[other.Start], text.Count(*other.Nodes, "node"))
+		nodes := "today's nodes"
+		if more := *other.Nodes - p.Nodes.Today; more > 0 {
+			nodes = text.CountOf(more, "more node", "more nodes") + p.steps.asIs.quotaClause()
+		}
+		return "Before you buy, get a log that begins weeks earlier: if " + ranking.StartPremise(other.Start == "warm") + ", " + nodes + " would do without the changes."
 	case waiting != nil && waiting.InOrder && (offersNodes || p.Kind == Change): // the simulation has that remedy
 		p95 := p.Record.Pair("p95")
 		return "Before you buy, " + waiting.Remedy() + ": the p95 wait falls from " + tableprint.Rounded(p95.Recorded) + " to " + tableprint.Rounded(p95.Predicted) + "."

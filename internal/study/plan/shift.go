@@ -20,13 +20,14 @@ type Shift struct {
 	Nodes *int `json:"nodes,omitempty"`
 
 	WithChanges bool `json:"with_changes,omitempty"` // Nodes suffice only with those of the plan
+	MayPass     bool `json:"may_pass,omitempty"`     // only the last week shows it
 
 	isOfWhatIf bool
 }
 
 // findShift gives a plan its Shift, unless a burst already decides the purchase.
 func (s *steps) findShift(ctx context.Context, p *Plan) error {
-	if p.Burst != nil || p.Kind == CannotTell {
+	if p.restsOnBurst() || p.Kind == CannotTell {
 		return nil
 	}
 	if record.ChangedDemand(s.file) != nil {
@@ -42,9 +43,8 @@ func (s *steps) findShift(ctx context.Context, p *Plan) error {
 	}
 	found := &Shift{Shift: *shift}
 
-	// 1. Size for the later jobs. The record does not correct their waits, so the simulation must have those of the log.
-	isPlainSize := p.Mix == nil && !p.BuysOffer() && p.Nodes.Today > 0
-	if isPlainSize && !p.lacksRealWaiting() {
+	// 1. Size for the later jobs.
+	if p.canSizeShift() {
 		if err := s.sizeShift(ctx, p, found); err != nil {
 			return err
 		}
@@ -61,6 +61,42 @@ func (s *steps) findShift(ctx context.Context, p *Plan) error {
 		p.FirstStage = nil
 	}
 	return nil
+}
+
+// checkLastWeek gives a plan without another condition the Shift of the last week, if that alone would take more nodes, or none. One week
+// cannot show what lasts, but the operator knows about a deadline, a holiday or a new team.
+func (s *steps) checkLastWeek(ctx context.Context, p *Plan) error {
+	hasCondition := p.restsOnBurst() || p.Shift != nil || p.otherRise != nil || p.SlowClass != nil || p.WhatIf != nil
+	canBeSized := s.audit != nil && p.Metric == record.MetricOf("p95") && len(p.Targets) == 1 && p.canSizeShift()
+	if hasCondition || !canBeSized {
+		return nil
+	}
+	week := record.LastWeekOf(s.today)
+	if week == nil {
+		return nil
+	}
+
+	maySparePurchase := week.LeavesRoom() && (p.Kind == Buy || p.Kind == ChangeAndBuy)
+	mayNeedMore := !week.Falls() && p.Nodes.ToBuy != nil && !s.isMetBy(s.audit.P95Since(week.From))
+	if !maySparePurchase && !mayNeedMore {
+		return nil
+	}
+
+	found := &Shift{Shift: *week, MayPass: true}
+	if err := s.sizeShift(ctx, p, found); err != nil || found.Nodes == nil {
+		return err
+	}
+	needsNothing := *found.Nodes == p.Nodes.Today && !found.WithChanges
+	if maySparePurchase && needsNothing || mayNeedMore && p.dependsOn(found) {
+		p.Shift, p.FirstStage = found, nil
+	}
+	return nil
+}
+
+// canSizeShift reports whether runs give the nodes for the later jobs. The record does not correct their waits, so the simulation must
+// have those of the log.
+func (p *Plan) canSizeShift() bool {
+	return p.Mix == nil && !p.BuysOffer() && p.Nodes.Today > 0 && !p.lacksRealWaiting()
 }
 
 // sizeShift sets the Nodes of a shift. After a fall, today's may do without the changes that the whole log needs.
@@ -136,6 +172,10 @@ func (s *steps) shiftNotes(p *Plan) notice.List {
 	case shift.isOfWhatIf:
 		from := fmt.Sprintf("%.0fh", shift.From/3600)
 		sentence = "First cut the log with --set workload.trace.window.from=" + from + ": its demand " + change + ", and this what-if mixes both levels."
+	case shift.MayPass && shift.Falls():
+		sentence = "At the demand of the last week, today's nodes meet " + target + "."
+	case shift.MayPass:
+		sentence = "At the demand of the last week, " + target + " takes at least " + text.Count(*shift.Nodes, "node") + inAll + "."
 	case shift.Nodes == nil:
 		sentence = "Buy only if the demand returns: it " + change + "."
 	case !shift.Falls():
@@ -167,8 +207,20 @@ func (s *steps) withShift(p *Plan) string {
 		return p.Decision
 	}
 	later := s.shiftNotes(p)[0].Sentence()
+	if p.Shift.MayPass {
+		return p.Shift.ifItPasses() + asClause(p.Decision) + " " + later
+	}
 	if isTooSmall := !p.Shift.Falls() && p.Shift.Nodes != nil && p.Nodes.ToBuy != nil; isTooSmall { // so it must not read as advice
 		return p.withWhatIf(later) + " Only the log as a whole meets it on " + text.Count(p.Nodes.Today+*p.Nodes.ToBuy, "node") + "."
 	}
 	return later + " For the whole log, " + asClause(p.Decision)
+}
+
+// ifItPasses opens the decision for the whole log.
+func (s *Shift) ifItPasses() string {
+	change := "rise"
+	if s.Falls() {
+		change = "fall"
+	}
+	return fmt.Sprintf("If last week's %s in demand (from %s GPUs to %s) is temporary, ", change, text.Number(s.BeforeGPUs, 0), text.Number(s.AfterGPUs, 0))
 }

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // Each day of a week, some jobs that each need a node come to four nodes at once. Three tiny ones never wait.
@@ -70,5 +72,54 @@ func TestAPlanNamesARiseThatTakesNoNodesYet(t *testing.T) {
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
 	if p.Kind != Keep || !strings.Contains(briefOf(t, p), "so plan again if it keeps rising") {
 		t.Error(briefOf(t, p))
+	}
+}
+
+// Each day, some jobs of one node and four hours arrive together, and run as nodes come free. Many tiny ones never wait.
+func TestTheLastWeekAloneCanReverseAPlan(t *testing.T) {
+	for _, c := range []struct {
+		weekly     [3]int
+		start, end string
+	}{
+		{[3]int{10, 10, 5}, "If last week's fall in demand", "today's nodes meet the target."},
+		{[3]int{5, 5, 8}, "If last week's rise in demand", "takes at least 7 nodes in all."},
+		{[3]int{4, 4, 6}, "Change nothing", "buy nothing."},
+		{[3]int{16, 16, 10}, "Loosen the target", "m."},
+	} {
+		log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
+		for day := range 21 {
+			log += strings.Repeat(fmt.Sprintf("%d,0.01,1,0\n", 24*day), 15)
+			for i := range c.weekly[day/7] {
+				log += fmt.Sprintf("%d,4,8,%d\n", 24*day+1, i/siteNodes*4)
+			}
+		}
+		dir := t.TempDir()
+		if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+			t.Fatal(err)
+		}
+
+		got := planSite(t, dir, "", 0, "p95<=30m").Decision
+		if !strings.HasPrefix(got, c.start) || !strings.HasSuffix(got, c.end) {
+			t.Errorf("%v: %s", c.weekly, got)
+		}
+	}
+}
+
+func TestABurstGivesWayToWhatSparesMore(t *testing.T) {
+	for name, c := range map[string]struct {
+		plan       Plan
+		keepsBurst bool
+	}{
+		"a fall":           {Plan{Shift: &Shift{Nodes: new(4)}}, false},
+		"a rise":           {Plan{Shift: &Shift{Nodes: new(9)}}, true},
+		"a busy week":      {Plan{SlowClass: &SlowClass{}}, false},
+		"an unsized class": {Plan{SlowClass: &SlowClass{IsUnsized: true}}, true},
+	} {
+		p := &c.plan
+		p.Nodes.Today, p.Burst = 4, &size.Burst{ToBuy: 2}
+		p.weighBurst()
+		if hasOther := p.Shift != nil || p.SlowClass != nil; (p.Burst != nil) != c.keepsBurst || hasOther == c.keepsBurst || p.restsOnBurst() {
+			t.Errorf("%s: the burst is %+v", name, p.Burst)
+		}
 	}
 }

@@ -21,7 +21,7 @@ type SlowClass struct {
 // slowClassOf returns nil unless a plan adds nodes for a p95 wait that is mainly of one class, and has no other condition.
 func (s *steps) slowClassOf(ctx context.Context, p *Plan) (*SlowClass, error) {
 	addsNodes := p.hasOnlyOptions() || p.Kind == Buy || p.Kind == ChangeAndBuy
-	isConditional := p.WhatIf != nil || p.Burst != nil || p.Shift != nil
+	isConditional := p.WhatIf != nil || p.restsOnBurst() || p.Shift != nil
 	if !addsNodes || isConditional || p.Metric != record.MetricOf("p95") {
 		return nil, nil
 	}

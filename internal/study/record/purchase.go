@@ -22,6 +22,8 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 	}
 
 	switch class := Audit(s).SlowClass(); {
+	case class == nil && shift == nil:
+		notes.Add(lastWeekNotes(s)...)
 	case class == nil:
 	case class.OthersP95 > LongWait: // they may need nodes too
 		notes.Add(notice.Doubt(slowClass, "Apart from %s, the real p95 wait is %s.", class.Name, tableprint.Rounded(class.OthersP95)))
@@ -31,11 +33,20 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 	return notes
 }
 
+func lastWeekNotes(s *scenario.Scenario) notice.List {
+	week := LastWeekOf(s)
+	if week == nil || !week.LeavesRoom() {
+		return nil
+	}
+	return notice.List{notice.Doubt(quietLastWeek, "Demand fell %s; check that before you buy.", week.Words())}
+}
+
 // The codes of PurchaseNotes, beside those of a Shift.
 const (
 	unsharedNodes notice.Code = "unshared-nodes"
 	slowClass     notice.Code = "slow-class"
 	onlyOneClass  notice.Code = "only-one-class"
+	quietLastWeek notice.Code = "quiet-last-week"
 )
 
 // PurchaseConditions returns the sentences of those PurchaseNotes in a list that may spare the whole purchase. They precede
@@ -46,7 +57,7 @@ func PurchaseConditions(notes notice.List) []string {
 
 // WithoutPurchaseNotes returns the other notes of a list.
 func WithoutPurchaseNotes(notes notice.List) notice.List {
-	return notes.Without(unsharedNodes, DemandFell, DemandRose, slowClass, onlyOneClass)
+	return notes.Without(unsharedNodes, DemandFell, DemandRose, slowClass, onlyOneClass, quietLastWeek)
 }
 
 // SharingNotes has one note if the jobs of a log held many GPUs that they had not asked for, and is otherwise nil.

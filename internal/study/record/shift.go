@@ -35,12 +35,20 @@ func (s Shift) Words() string {
 
 // ShiftOf returns nil unless a scenario has a log with a shift.
 func ShiftOf(s *scenario.Scenario) *Shift {
+	return findShift(s, demand.ShiftOf, func(s *scenario.Scenario) bool { return endsAtExport(s) && startsGoOn(s) })
+}
+
+// LastWeekOf returns nil unless the last week of a scenario's log has clearly another demand than the earlier ones, which may not last.
+func LastWeekOf(s *scenario.Scenario) *Shift { return findShift(s, demand.LastWeekOf, endsAtExport) }
+
+// findShift takes no fall from a log that may just lack its last submissions.
+func findShift(s *scenario.Scenario, find func([]demand.Job) *demand.Shift, lacksLastJobs func(*scenario.Scenario) bool) *Shift {
 	if s.TraceFormat == "" {
 		return nil
 	}
 	ending := lists.Filter(scenario.MeasuredJobs(s.Config), func(j demand.Job) bool { return j.Duration < workloads.MaxTime })
-	shift := demand.ShiftOf(ending)
-	if shift == nil || shift.Falls() && startsGoOn(s) {
+	shift := find(ending)
+	if shift == nil || shift.Falls() && lacksLastJobs(s) {
 		return nil
 	}
 
@@ -76,4 +84,18 @@ func startsGoOn(s *scenario.Scenario) bool {
 	}
 	shift := demand.ShiftOf(byStart)
 	return byStart != nil && (shift == nil || !shift.Falls())
+}
+
+// endsAtExport reports whether a log seems to lack the work that was pending or running when it was written. Otherwise, some job ends
+// hours after the last start.
+func endsAtExport(s *scenario.Scenario) bool {
+	const threeHours = 3 * 3600e9
+	var lastStart, lastEnd int64
+	for i := range s.Config.NumJobs() {
+		job := s.Config.Job(i)
+		if times, hasStarted := recordedTimes(s, &job); hasStarted {
+			lastStart, lastEnd = max(lastStart, times.start), max(lastEnd, times.start+times.run)
+		}
+	}
+	return s.Warnings.Has(notice.PendingJobs) || lastEnd < lastStart+threeHours
 }

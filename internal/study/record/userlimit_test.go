@@ -134,3 +134,15 @@ func TestARiseOfDemandIsNoBusyWeek(t *testing.T) {
 		t.Error(notes)
 	}
 }
+
+func TestAQuietLastWeekNeedsJobsThatOutlastTheLog(t *testing.T) {
+	for hours, want := range map[int]bool{2: false, 6: true} {
+		log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
+		for day := range 14 {
+			log += fmt.Sprintf("%d,%d,%d,0\n", 24*day, hours, 16-8*(day/7))
+		}
+		if got := PurchaseNotes(onFortyNodes(t, log, "")); got.Has(quietLastWeek) != want {
+			t.Errorf("with jobs of %d hours: %+v", hours, got)
+		}
+	}
+}
