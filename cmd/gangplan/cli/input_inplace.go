@@ -36,7 +36,7 @@ func (f *inputFlags) load(cmd *cobra.Command, o loadOptions) (*loaded, error) {
 	}
 
 	today := &setup{flags: *f, loaded: in}
-	for _, with := range []func(*setup, *cobra.Command, loadOptions) (*setup, error){(*setup).withOwnNodes, (*setup).withQuotas, (*setup).withBorrowing, (*setup).withStrictOrder, (*setup).withPacking} {
+	for _, with := range []func(*setup, *cobra.Command, loadOptions) (*setup, error){(*setup).withOwnNodes, (*setup).withQuotas, (*setup).withStrictOrder, (*setup).withBorrowing, (*setup).withPacking} {
 		today, err = with(today, cmd, o)
 		if err != nil {
 			return nil, err
@@ -151,7 +151,14 @@ func (given *setup) withStrictOrder(cmd *cobra.Command, o loadOptions) (*setup, 
 	if audit := record.Audit(s); audit == nil || !audit.InOrder {
 		return given, nil
 	}
-	return given.try(cmd, o, notice.StrictOrderText, func(strict record.Fit) bool { return !strict.UnderstatesWaits() })
+	fit, err := record.FitOf(cmd.Context(), s)
+	if err != nil {
+		return nil, err
+	}
+
+	return given.try(cmd, o, notice.StrictOrderText, func(strict record.Fit) bool {
+		return !strict.UnderstatesWaits() || strict.IsNear() && strict.IsCloserThan(fit)
+	})
 }
 
 // withPacking turns packing on if the simulated waits are too long without it, and match with it.
