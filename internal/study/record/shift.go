@@ -35,11 +35,11 @@ func (s Shift) Words() string {
 
 // ShiftOf returns nil unless a scenario has a log with a shift.
 func ShiftOf(s *scenario.Scenario) *Shift {
-	return findShift(s, demand.ShiftOf, func(s *scenario.Scenario) bool { return endsAtExport(s) && startsGoOn(s) })
+	return findShift(s, demand.ShiftOf, func(s *scenario.Scenario) bool { return endsWithBacklog(s) && startsGoOn(s) })
 }
 
 // LastWeekOf returns nil unless the last week of a scenario's log has clearly another demand than the earlier ones, which may not last.
-func LastWeekOf(s *scenario.Scenario) *Shift { return findShift(s, demand.LastWeekOf, endsAtExport) }
+func LastWeekOf(s *scenario.Scenario) *Shift { return findShift(s, demand.LastWeekOf, endsWithBacklog) }
 
 // findShift takes no fall from a log that may just lack its last submissions.
 func findShift(s *scenario.Scenario, find func([]demand.Job) *demand.Shift, lacksLastJobs func(*scenario.Scenario) bool) *Shift {
@@ -86,16 +86,22 @@ func startsGoOn(s *scenario.Scenario) bool {
 	return byStart != nil && (shift == nil || !shift.Falls())
 }
 
-// endsAtExport reports whether a log seems to lack the work that was pending or running when it was written. Otherwise, some job ends
-// hours after the last start.
-func endsAtExport(s *scenario.Scenario) bool {
-	const threeHours = 3 * 3600e9
-	var lastStart, lastEnd int64
+// endsWithBacklog reports whether a log may lack much work that was pending when it was written. It does unless the jobs that
+// started in its last three days waited under a third as long as all did, by GPU time.
+func endsWithBacklog(s *scenario.Scenario) bool {
+	const threeDays = 3 * 24 * 3600e9
+	from := s.Config.Job(s.Config.NumJobs()-1).Submit - threeDays
+
+	var lateWork, lateWaited float64
 	for i := range s.Config.NumJobs() {
 		job := s.Config.Job(i)
-		if times, hasStarted := recordedTimes(s, &job); hasStarted {
-			lastStart, lastEnd = max(lastStart, times.start), max(lastEnd, times.start+times.run)
+		if times, hasStarted := recordedTimes(s, &job); hasStarted && times.start >= from {
+			work := float64(float64(job.TotalGPUs()) * float64(times.run))
+			lateWork += work
+			lateWaited += float64(work * float64(times.wait) / 1e9)
 		}
 	}
-	return s.Warnings.Has(notice.PendingJobs) || lastEnd < lastStart+threeHours
+
+	usualWait := waitByWork(s, func(_ int, j *workloads.Job) int64 { return j.RecordedQueueWait() })
+	return s.Warnings.Has(notice.PendingJobs) || 3*lateWaited >= usualWait*lateWork
 }

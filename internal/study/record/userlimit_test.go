@@ -135,14 +135,14 @@ func TestARiseOfDemandIsNoBusyWeek(t *testing.T) {
 	}
 }
 
-func TestAQuietLastWeekNeedsJobsThatOutlastTheLog(t *testing.T) {
-	for hours, want := range map[int]bool{2: false, 6: true} {
+func TestAQuietLastWeekNeedsAQueueThatHasEmptied(t *testing.T) {
+	for laterWait, want := range map[int]bool{6: false, 1: true} {
 		log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
-		for day := range 14 {
-			log += fmt.Sprintf("%d,%d,%d,0\n", 24*day, hours, 16-8*(day/7))
+		for day := range 7 {
+			log += fmt.Sprintf("%d,6,16,10\n%d,6,8,%d\n", 24*day, 24*(day+7), laterWait)
 		}
 		if got := PurchaseNotes(onFortyNodes(t, log, "")); got.Has(quietLastWeek) != want {
-			t.Errorf("with jobs of %d hours: %+v", hours, got)
+			t.Errorf("with later waits of %d hours: %+v", laterWait, got)
 		}
 	}
 }
