@@ -112,6 +112,8 @@ type FewJobs struct {
 	Jobs  int     `json:"jobs"`
 	Share float64 `json:"share"` // of all waiting
 
+	OthersP95Seconds float64 `json:"others_p95_seconds"` // the recorded wait without them
+
 	Job         string  `json:"job"` // the ID of the one with most of that waiting
 	WaitSeconds float64 `json:"wait_seconds"`
 }

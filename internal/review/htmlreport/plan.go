@@ -127,6 +127,9 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	if p.Kind == plan.Keep {
 		after.Value, after.Note = today.Value, "nothing has to change"
 	}
+	if p.Shift != nil {
+		after.Note = "for the whole log, on " + all
+	}
 	buy.Value = strconv.Itoa(toBuy)
 	if p.Offer != "" {
 		buy.Label += " of " + p.Offer

@@ -68,7 +68,7 @@ func (a *Answer) brief() *answer.Brief {
 		b.Headline = slices.Insert(b.Headline, 0, "Do not act yet: this depends on what ran before the log.")
 	}
 	if conditions := record.PurchaseConditions(a.beforeBuying); conditions != nil && a.leavesOnlyNodes() {
-		b.Headline = slices.Concat(a.notes.Only(notice.Deadlocks).Sentences(), conditions, []string{"None of the settings tried is clearly better."})
+		b.Headline = slices.Concat(a.notes.Only(notice.Deadlocks).Sentences(), conditions, []string{"None of the settings tried is clearly better, as jobs mainly lacked GPUs."})
 	} else if a.leavesOnlyNodes() {
 		b.Headline = withLever(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
 		b.Headline = append(b.Headline, a.beforeBuying.Sentences()...)

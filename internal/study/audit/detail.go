@@ -103,6 +103,15 @@ func (a *Audit) p95(selects func(*Job) bool) float64 {
 	return float64(seconds)
 }
 
+func p95Of(waits []Causes) float64 {
+	var sample stats.Sample
+	for _, wait := range waits {
+		sample.Add(int64(math.Round(wait.sum())))
+	}
+	seconds, _ := sample.Quantile(95)
+	return float64(seconds)
+}
+
 // P95Since is the recorded wait of the jobs that were submitted after a time. Both are in seconds.
 func (a *Audit) P95Since(from float64) float64 {
 	return a.p95(func(j *Job) bool { return j.Submit > from })

@@ -85,7 +85,8 @@ func (a *Audit) fewHeld() *metrics.FewJobs {
 	for i, wait := range waits[:len(waits)/50] {
 		few.add(wait, 1)
 		if 3*heldOf(few) >= 2*allHeld && 4*heldOf(few) >= all {
-			return &metrics.FewJobs{Jobs: i + 1, Share: few.sum() / all, Job: a.measuredJobs()[most].ID, WaitSeconds: waits[0].sum()}
+			return &metrics.FewJobs{Jobs: i + 1, Share: few.sum() / all, Job: a.measuredJobs()[most].ID, WaitSeconds: waits[0].sum(),
+				OthersP95Seconds: p95Of(waits[i+1:])}
 		}
 	}
 	return nil

@@ -78,7 +78,7 @@ func (p *Plan) brief() *answer.Brief {
 	if isConditional := p.AfterRemedy != nil || p.Burst != nil || p.Shift != nil || p.SlowClass != nil; !isConditional { // otherwise the size that it adds to is not the advised one
 		brief.Legend = p.HeadroomFigure()
 	}
-	if len(p.Sizes) > 0 && slices.ContainsFunc(p.Sizes, func(o Option) bool { return clearGain*o.Wait.Low > p.Sizes[0].Wait.Expected }) {
+	if len(p.Sizes) > 0 && slices.ContainsFunc(p.Sizes, func(o Option) bool { return o.Wait.Low > 1.02*p.Sizes[0].Wait.Expected }) {
 		brief.Legend = append(brief.Legend, "A larger cluster can wait longer by chance, as other jobs then start first.")
 	}
 	if p.steps != nil && len(p.Sizes) > 0 && size.BacklogNotes(p.steps.today) != nil {

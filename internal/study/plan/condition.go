@@ -1,6 +1,9 @@
 package plan
 
-import "context"
+import (
+	"cmp"
+	"context"
+)
 
 // findCondition finds the part of the log on which the decision rests. A plan has at most one, and may have its Burst already.
 func (s *steps) findCondition(ctx context.Context, p *Plan) (err error) {
@@ -16,24 +19,42 @@ func (s *steps) findCondition(ctx context.Context, p *Plan) (err error) {
 		return err
 	}
 
-	// 2. Of a burst and another condition, keep the one that spares more. A rise of demand may be the burst itself.
+	// 2. Choose between that and the burst.
 	if p.Burst != nil {
 		p.weighBurst()
 	}
 	return nil
 }
 
+// weighBurst keeps the condition that spares more nodes. A rise of demand counts only if it is not the burst itself.
 func (p *Plan) weighBurst() {
-	shiftSparesMore := p.Shift != nil && p.Shift.Nodes != nil && *p.Shift.Nodes-p.Nodes.Today < p.Burst.ToBuy
-	classSparesMore := p.SlowClass != nil && !p.SlowClass.IsUnsized && p.SlowClass.ToBuy < p.Burst.ToBuy
-	if shiftSparesMore || classSparesMore {
-		p.Burst = nil
-	} else {
+	burst, shift, class := p.Burst, cmp.Or(p.Shift, p.otherRise), p.SlowClass
+	risesLater := shift != nil && !shift.Falls() && burst.To < shift.From
+	isSized := shift != nil && shift.Nodes != nil
+
+	riseNeedsMore := risesLater && isSized && *shift.Nodes > p.Nodes.Today+burst.ToBuy
+	fallSparesMore := isSized && shift.Falls() && *shift.Nodes < p.Nodes.Today+burst.ToBuy
+	classSparesMore := class != nil && !class.IsUnsized && class.ToBuy < burst.ToBuy
+	switch {
+	case riseNeedsMore:
+		p.Burst, p.userBurst, p.Shift, p.otherRise, p.SlowClass = nil, nil, shift, nil, nil
+		return
+	case fallSparesMore, classSparesMore:
+		p.Burst, p.userBurst = nil, nil
+		return
+	case risesLater:
+		p.Shift, p.otherRise, p.SlowClass = nil, shift, nil
+	default:
 		p.Shift, p.otherRise, p.SlowClass = nil, nil, nil
+	}
+
+	// A headline has room for two purchases, so the burst leads in place of a far larger first stage.
+	if p.FirstStage != nil && 3*burst.ToBuy <= 2*(p.FirstStage.Nodes-p.Nodes.Today) {
+		p.FirstStage = nil
 	}
 }
 
-// restsOnBurst reports whether a plan needs no other condition than its Burst.
+// restsOnBurst reports whether a plan needs no slow class or last week beside its Burst.
 func (p *Plan) restsOnBurst() bool {
 	return p.Burst != nil && (p.Burst.ToBuy == 0 || p.userBurst != nil)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -128,6 +129,20 @@ func TestATargetThatTheChangesMayMeetIsNotLoosened(t *testing.T) {
 			WithChanges: &Sizing{Curve: []Point{{Nodes: 4, Range: &audit.Range{Low: low, High: 10_000}}}}}
 		if got := s.reachableTarget(p); (got != "") != isLoosened {
 			t.Errorf("from %v s: %q", low, got)
+		}
+	}
+}
+
+func TestAPlanBuysNothingForAFewHeldJobs(t *testing.T) {
+	targets, err := size.ParseTargets([]string{"p95<=1h"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for othersP95, want := range map[float64]bool{3000: true, 4000: false} {
+		p := &Plan{Kind: Buy, Metric: targets[0].Metric}
+		p.Detail = &metrics.CauseDetail{Held: &metrics.HeldJobs{Few: &metrics.FewJobs{Jobs: 9, OthersP95Seconds: othersP95}}}
+		if class, err := (&steps{targets: targets}).slowClassOf(t.Context(), p); err != nil || (class != nil) != want {
+			t.Errorf("if the others wait %v s: %+v, %v", othersP95, class, err)
 		}
 	}
 }

@@ -20,7 +20,8 @@ func (s *steps) weighMove(ctx context.Context, p *Plan) error {
 	isKubernetesOwn := slices.Contains([]string{"per-pod", "gang", moveTarget}, s.today.Policies[0].Name)
 	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
 	isForbidden := slices.ContainsFunc(s.Forbid, func(name string) bool { return name == "packing" || name == gangAdmission || name == "topology" })
-	if !buys || isForbidden || !s.LogAlone || isKubernetesOwn || p.Input.Jobs > fewJobs || p.Offers != nil {
+	isUnlikeReplay := p.Record != nil && p.Record.WholeMatch() == record.Poor // it may already have what the move would gain
+	if !buys || isUnlikeReplay || isForbidden || !s.LogAlone || isKubernetesOwn || p.Input.Jobs > fewJobs || p.Offers != nil {
 		return nil
 	}
 	moved, err := record.With(s.site.Base, "policies", "["+moveTarget+"]")

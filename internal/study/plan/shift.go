@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -25,9 +26,9 @@ type Shift struct {
 	isOfWhatIf bool
 }
 
-// findShift gives a plan its Shift, unless a burst already decides the purchase.
+// findShift gives a plan its Shift.
 func (s *steps) findShift(ctx context.Context, p *Plan) error {
-	if p.restsOnBurst() || p.Kind == CannotTell {
+	if p.Kind == CannotTell {
 		return nil
 	}
 	if record.ChangedDemand(s.file) != nil {
@@ -161,7 +162,7 @@ func (s *steps) shiftNotes(p *Plan) notice.List {
 	}
 	target, inAll := s.namedTarget(p), " in all"
 	if shift.Nodes != nil && *shift.Nodes > p.Nodes.Today {
-		inAll += s.decided(p).quotaClause()
+		inAll += s.priceClause(p, *shift.Nodes) + s.decided(p).quotaClause()
 	}
 	if shift.WithChanges {
 		inAll += ", if you " + actionOf(p.Changes)
@@ -188,6 +189,19 @@ func (s *steps) shiftNotes(p *Plan) notice.List {
 	return notice.List{notice.Doubt(code, "%s", sentence)}
 }
 
+// priceClause follows a size above today's. It is "" unless the nodes are of one kind, and have a price.
+func (s *steps) priceClause(p *Plan, nodes int) string {
+	options := s.decided(p).options
+	if options == nil {
+		options = s.asIs.options
+	}
+	priced := lists.Find(options, func(o *Option) bool { return o.Cost != nil && len(o.Owned) <= 1 })
+	if priced == nil {
+		return ""
+	}
+	return " (" + p.costLike(priced, nodes).String() + " more a month)"
+}
+
 // otherRiseNotes names a rise of demand for which the plan has no other size.
 func (p *Plan) otherRiseNotes() notice.List {
 	rise := p.otherRise
@@ -195,7 +209,10 @@ func (p *Plan) otherRiseNotes() notice.List {
 		return nil
 	}
 	consequence := "plan again if it keeps rising"
-	if rise.Nodes == nil {
+	switch {
+	case p.Mix != nil:
+		consequence = "expect more rent than this, and plan those days alone before you give up nodes"
+	case rise.Nodes == nil:
 		consequence = "expect longer waits than those of the whole log"
 	}
 	return notice.List{notice.Doubt(record.DemandRose, "Demand rose %s, so %s.", rise.Words(), consequence)}
@@ -210,8 +227,8 @@ func (s *steps) withShift(p *Plan) string {
 	if p.Shift.MayPass {
 		return p.Shift.ifItPasses() + asClause(p.Decision) + " " + later
 	}
-	if isTooSmall := !p.Shift.Falls() && p.Shift.Nodes != nil && p.Nodes.ToBuy != nil; isTooSmall { // so it must not read as advice
-		return p.withWhatIf(later) + " Only the log as a whole meets it on " + text.Count(p.Nodes.Today+*p.Nodes.ToBuy, "node") + "."
+	if isOutdated := !p.Shift.Falls() && p.Shift.Nodes != nil && p.Nodes.ToBuy != nil; isOutdated { // so it must not read as advice
+		return p.withWhatIf(later) + " The other figures are for the whole log, which takes " + text.Count(p.Nodes.Today+*p.Nodes.ToBuy, "node") + "."
 	}
 	return later + " For the whole log, " + asClause(p.Decision)
 }

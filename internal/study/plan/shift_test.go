@@ -7,14 +7,15 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // Each day of a week, some jobs that each need a node come to four nodes at once. Three tiny ones never wait.
 func TestAPlanSizesForTheLaterDemand(t *testing.T) {
 	for want, weekly := range map[string][]int{
-		"Buy nothing unless the demand returns: it fell from 5 GPUs to 1 in the last 14d, and today's nodes meet the default target (p95 wait at most 30m) at that level. For the whole log, ":  {8, 8, 2, 2},
-		"Demand rose from 2 GPUs to 3 in the last 21d, and at that level the default target (p95 wait at most 30m) takes at least 5 nodes in all. Only the log as a whole meets it on 4 nodes.": {3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5},
+		"Buy nothing unless the demand returns: it fell from 5 GPUs to 1 in the last 14d, and today's nodes meet the default target (p95 wait at most 30m) at that level. For the whole log, ":                   {8, 8, 2, 2},
+		"Demand rose from 2 GPUs to 3 in the last 21d, and at that level the default target (p95 wait at most 30m) takes at least 5 nodes in all. The other figures are for the whole log, which takes 4 nodes.": {3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5},
 		"The p95 wait would be 2.0h on 4 nodes": {8, 8, 8, 8},
 	} {
 		log := "submit_hours,duration_hours,gpus\n"
@@ -82,7 +83,7 @@ func TestTheLastWeekAloneCanReverseAPlan(t *testing.T) {
 		start, end string
 	}{
 		{[3]int{10, 10, 5}, "If last week's fall in demand", "today's nodes meet the target."},
-		{[3]int{5, 5, 8}, "If last week's rise in demand", "takes at least 7 nodes in all."},
+		{[3]int{5, 5, 8}, "If last week's rise in demand", "takes at least 7 nodes in all (14,400 more a month)."},
 		{[3]int{4, 4, 6}, "Change nothing", "buy nothing."},
 		{[3]int{16, 16, 10}, "Loosen the target", "m."},
 	} {
@@ -98,7 +99,7 @@ func TestTheLastWeekAloneCanReverseAPlan(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		got := planSite(t, dir, "", 0, "p95<=30m").Decision
+		got := planSite(t, dir, "prices: {nodeHour: {default: 20}}", 0, "p95<=30m").Decision
 		if !strings.HasPrefix(got, c.start) || !strings.HasSuffix(got, c.end) {
 			t.Errorf("%v: %s", c.weekly, got)
 		}
@@ -110,7 +111,8 @@ func TestABurstGivesWayToWhatSparesMore(t *testing.T) {
 		plan       Plan
 		keepsBurst bool
 	}{
-		"a fall":           {Plan{Shift: &Shift{Nodes: new(4)}}, false},
+		"a fall":           {Plan{Shift: &Shift{Shift: record.Shift{BeforeGPUs: 1}, Nodes: new(4)}}, false},
+		"a later rise":     {Plan{otherRise: &Shift{Shift: record.Shift{From: 1}, Nodes: new(9)}}, false},
 		"a rise":           {Plan{Shift: &Shift{Nodes: new(9)}}, true},
 		"a busy week":      {Plan{SlowClass: &SlowClass{}}, false},
 		"an unsized class": {Plan{SlowClass: &SlowClass{IsUnsized: true}}, true},
@@ -120,6 +122,16 @@ func TestABurstGivesWayToWhatSparesMore(t *testing.T) {
 		p.weighBurst()
 		if hasOther := p.Shift != nil || p.SlowClass != nil; (p.Burst != nil) != c.keepsBurst || hasOther == c.keepsBurst || p.restsOnBurst() {
 			t.Errorf("%s: the burst is %+v", name, p.Burst)
+		}
+	}
+}
+
+func TestABurstReplacesAFarLargerFirstStage(t *testing.T) {
+	for toBuy, keepsStage := range map[int]bool{3: false, 9: true} {
+		p := &Plan{Nodes: Nodes{Today: 4}, Burst: &size.Burst{ToBuy: toBuy}, FirstStage: &Option{Nodes: 14}}
+		p.weighBurst()
+		if (p.FirstStage != nil) != keepsStage {
+			t.Errorf("with %d nodes to buy without the burst: %+v", toBuy, p.FirstStage)
 		}
 	}
 }

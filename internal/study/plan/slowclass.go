@@ -25,6 +25,9 @@ func (s *steps) slowClassOf(ctx context.Context, p *Plan) (*SlowClass, error) {
 	if !addsNodes || isConditional || p.Metric != record.MetricOf("p95") {
 		return nil, nil
 	}
+	if few := p.Detail.FewJobs(); few != nil && s.isMetBy(few.OthersP95Seconds) {
+		return &SlowClass{Name: "the group of " + text.Count(few.Jobs, "held job"), OthersP95: few.OthersP95Seconds}, nil
+	}
 	class := s.audit.SlowClass()
 	if class == nil {
 		return nil, nil

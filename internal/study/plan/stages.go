@@ -46,10 +46,16 @@ func (s *steps) findFirstStage(ctx context.Context, p *Plan) error {
 // stageOf prices the nodes of a point as those of the purchase, which are of the same kind.
 func (s *steps) stageOf(p *Plan, point *size.Point) *Option {
 	stage := s.optionAt(point)
-	if cost := p.Purchase.Cost; cost != nil {
-		stage.Cost = &Cost{Amount: cost.Amount * float64(stage.Nodes-p.Nodes.Today) / float64(*p.Nodes.ToBuy), Currency: cost.Currency}
-	}
+	stage.Cost = p.costLike(p.Purchase, stage.Nodes)
 	return stage
+}
+
+// costLike scales the cost of an option to another size. It is nil without prices.
+func (p *Plan) costLike(o *Option, nodes int) *Cost {
+	if o.Cost == nil {
+		return nil
+	}
+	return &Cost{Amount: o.Cost.Amount * float64(nodes-p.Nodes.Today) / float64(o.Nodes-p.Nodes.Today), Currency: o.Cost.Currency}
 }
 
 func (s *steps) isExpectedToMeet(point *size.Point) bool {
