@@ -23,9 +23,10 @@ func (f *inputFlags) load(cmd *cobra.Command, o loadOptions) (*loaded, error) {
 	if o.kept != nil && f.isLogAlone() { // all runs of a folder must have one cluster
 		flags := *f
 		flags.inPlace = lists.Filter(o.kept.Assumed, func(sentence string) bool {
-			isOverruled := sentence == notice.PacksPodsText && cmd.Flags().Changed("packing") ||
+			isOnPacking := sentence == notice.PacksPodsText || sentence == notice.MayPackText
+			isOverruled := isOnPacking && cmd.Flags().Changed("packing") ||
 				strings.HasPrefix(sentence, notice.EvidentQuotasText) && f.quotas != ""
-			return notice.ParseStated(sentence).Code == notice.ChangeInPlace && !isOverruled
+			return (isOnPacking || notice.ParseStated(sentence).Code == notice.ChangeInPlace) && !isOverruled
 		})
 		return flags.loadAsGiven(cmd, o)
 	}
@@ -161,7 +162,7 @@ func (given *setup) withStrictOrder(cmd *cobra.Command, o loadOptions) (*setup, 
 	})
 }
 
-// withPacking turns packing on if the simulated waits are too long without it, and match with it.
+// withPacking turns packing on if the recorded waits show it, and says so if they show neither placement.
 func (given *setup) withPacking(cmd *cobra.Command, o loadOptions) (*setup, error) {
 	if named, _ := namedPolicy(cmd); named == "" || cmd.Flags().Changed("packing") {
 		return given, nil
@@ -171,10 +172,19 @@ func (given *setup) withPacking(cmd *cobra.Command, o loadOptions) (*setup, erro
 		return given, nil
 	}
 	fit, err := record.FitOf(cmd.Context(), s)
-	if err != nil || !fit.DelaysWorkTooLong() {
+	if err != nil || !fit.DelaysWork() {
 		return given, err
 	}
-	return given.try(cmd, o, notice.PacksPodsText, func(packed record.Fit) bool { return packed.ShowsChangeInPlace(fit) })
+
+	var isInDoubt bool
+	found, err := given.try(cmd, o, notice.PacksPodsText, func(packed record.Fit) bool {
+		isInDoubt = packed.LeavesChangeInDoubt(fit)
+		return packed.ShowsChangeInPlace(fit)
+	})
+	if err == nil && found == given && isInDoubt {
+		return given.with(cmd, o, notice.MayPackText)
+	}
+	return found, err
 }
 
 // with returns the setup with the change of a sentence.

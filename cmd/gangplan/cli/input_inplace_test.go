@@ -252,3 +252,20 @@ func TestEveryCommandLetsTheJobsOfAStrictQueuePass(t *testing.T) {
 		}
 	}
 }
+
+// Spread pods delay the whole-node jobs, but in the log another job had all the waiting.
+func TestPackingHasAConditionIfOtherJobsReallyWaited(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
+	for day := range 10 {
+		log += strings.Repeat(fmt.Sprintf("%d,6,1,0\n", 24*day), 4) + fmt.Sprintf("%d,4,8,0\n%d,4,8,5\n", 24*day+1, 24*day+14)
+	}
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", log)
+
+	for flags, want := range map[string]bool{"": true, " --packing=false": false, " --packing": false} {
+		brief := oneLineBrief(t, "run log.csv --nodes 4x8 --policy kube-scheduler"+flags)
+		if strings.Contains(brief, "> Packing helps only if pods are spread today") != want {
+			t.Errorf("%q: %s", flags, brief)
+		}
+	}
+}

@@ -50,6 +50,7 @@ const (
 	Overloaded       Code = "overloaded"        // more work arrives than the cluster can do
 	RisingLoad       Code = "rising-load"       // the last quarter of the log overloads the answer
 	OtherStart       Code = "other-start"       // an empty and a warm start need different sizes
+	MayPack          Code = "may-pack"          // packing would gain, and the log does not show whether the site has it
 	ChangeInPlace    Code = "change-in-place"   // the log shows a setting that the flags lack
 	RealWait         Code = "real-wait"         // the log refutes the wait that a sweep has on more nodes
 	LargeLeverToday  Code = "large-lever-today" // LeverToday for a change that halves the work delay

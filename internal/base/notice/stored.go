@@ -60,6 +60,7 @@ const GuessedModelsText = "this answer rests on guessed training models, and sup
 const (
 	StrictOrderText  = "the queues have StrictFIFO here, since the logged jobs started in order"
 	QueuesBorrowText = "the queues borrow here, since the log's jobs ran above their quotas"
+	MayPackText      = "pods are spread here, which the recorded waits do not confirm"
 	PacksPodsText    = "the scheduler packs pods here, since only that matches the recorded waits"
 
 	// EvidentQuotasText is followed by the value of --quotas.
@@ -97,6 +98,7 @@ var known = []Note{
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: StrictOrderText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText, Short: "The scheduler packs pods here, since only that matches the recorded waits; if yours spreads them, give --packing=false."},
+	{Code: MayPack, Weight: MayReverse, Text: MayPackText, Short: "Packing helps only if pods are spread today, which the recorded waits do not confirm; if yours are packed, give --packing."},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
 }
@@ -162,6 +164,7 @@ var heavy = []Note{
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: StrictOrderText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText},
+	{Code: MayPack, Weight: MayReverse, Text: MayPackText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
 	{Code: PoorMatch, Weight: MayReverse, Text: "poor match with the log: "},

@@ -63,7 +63,7 @@ func packWithVolcano(s *setup) *edit {
 		return nil
 	}
 	e := &edit{text: packingText}
-	if s.seen() == nil {
+	if s.seen() == nil && s.policy().Params["tiers"] == "" {
 		e.caveat = assumedSpread
 	}
 	do, undo := e.forVolcano()

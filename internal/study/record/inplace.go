@@ -110,11 +110,22 @@ func HardlyWaited(s *scenario.Scenario) bool {
 // startUpSeconds is the difference of two mean waits that start-up times can explain.
 const startUpSeconds = 300
 
-// DelaysWorkTooLong reports whether the waits, weighted by GPU time, exceed the recorded ones by over five minutes.
-func (f Fit) DelaysWorkTooLong() bool { return f.byWork.Predicted > f.byWork.Recorded+startUpSeconds }
+// DelaysWork reports whether the waits, weighted by GPU time, exceed five minutes. Otherwise no change has much to gain.
+func (f Fit) DelaysWork() bool { return f.byWork.Predicted > startUpSeconds }
+
+// LeavesChangeInDoubt reports whether the change that this run has gains much, and a run without it is not clearly closer to the log.
+// Jobs that lacked CPUs, or were held, wait beside free GPUs as those beside spread pods do.
+func (f Fit) LeavesChangeInDoubt(without Fit) bool {
+	gainsAQuarter := 4*f.byWork.Predicted < 3*without.byWork.Predicted
+	return gainsAQuarter && f.jobError < 1.2*without.jobError
+}
 
 // ShowsChangeInPlace reports whether the site seems to have the change that this run has, and another lacks.
 func (f Fit) ShowsChangeInPlace(without Fit) bool {
+	if without.byWork.Predicted <= f.byWork.Recorded+startUpSeconds {
+		return false
+	}
+
 	promisedGain := without.byWork.Predicted - f.byWork.Predicted
 	realGain := f.byWork.Recorded - f.byWork.Predicted
 	leavesLittleToGain := realGain < 0.15*promisedGain

@@ -65,7 +65,7 @@ func TestAFitSetsOneRunAgainstTheRecord(t *testing.T) {
 	if limited.Matches() || !pooled.Matches() || !pooled.IsCloserThan(limited) || limited.IsCloserThan(pooled) {
 		t.Error("jobs that never waited do not fit one pool")
 	}
-	if tooShort := fitOf(7200, ""); tooShort.Matches() || tooShort.DelaysWorkTooLong() {
+	if tooShort := fitOf(7200, ""); tooShort.Matches() || tooShort.DelaysWork() {
 		t.Error("a run without the real waits matches or overstates them")
 	}
 }
@@ -142,7 +142,7 @@ func TestTheWaitsOfLargeJobsCountByTheirWork(t *testing.T) {
 	rows := strings.Repeat("%[1]d,0.01,0.1,0,a\n", 28) + "%[1]d,0.3,4,0,a\n%[1]d,8,8,0,a\n"
 	for more, want := range map[string]bool{oneNodeOfQuota: true, "": false} {
 		fit, err := FitOf(t.Context(), daily(t, rows, more))
-		if err != nil || !fit.Matches() || fit.DelaysWorkTooLong() != want {
+		if err != nil || !fit.Matches() || fit.DelaysWork() != want {
 			t.Errorf("with %q: %+v, %v", more, fit.byWork, err)
 		}
 	}
@@ -270,6 +270,19 @@ func TestWhatShowsAChangeInPlace(t *testing.T) {
 	} {
 		if got := c.with.ShowsChangeInPlace(c.without); got != c.want {
 			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}
+
+func TestOnlyACloserRunRulesOutAChangeThatGains(t *testing.T) {
+	without := Fit{byWork: Pair{Predicted: 100}, jobError: 10}
+	for _, c := range []struct {
+		wait, jobError float64
+		want           bool
+	}{{50, 11, true}, {50, 13, false}, {90, 11, false}} {
+		with := Fit{byWork: Pair{Predicted: c.wait}, jobError: c.jobError}
+		if got := with.LeavesChangeInDoubt(without); got != c.want {
+			t.Errorf("%+v: got %v", c, got)
 		}
 	}
 }
