@@ -69,7 +69,7 @@ func (a *Audit) p95Without(d *metrics.CauseDetail, s *sweep) float64 {
 		outages = s.withDrains(s.sureOutages())
 	}
 
-	var sample stats.Sample
+	var rest []float64
 	for i, j := range a.measuredJobs() {
 		wait, named := a.waits[i], 0.0
 		switch {
@@ -85,28 +85,27 @@ func (a *Audit) p95Without(d *metrics.CauseDetail, s *sweep) float64 {
 		case d.Held.User == "" || d.Held.User == j.User:
 			named = wait.Held + wait.Unclear
 		}
-		sample.Add(int64(math.Round(wait.sum() - named)))
+		rest = append(rest, wait.sum()-named)
 	}
-	seconds, _ := sample.Quantile(95)
-	return float64(seconds)
+	return p95Of(rest)
 }
 
 // p95 is the wait of some measured jobs in seconds, or 0 if there are none.
 func (a *Audit) p95(selects func(*Job) bool) float64 {
-	var sample stats.Sample
+	var waits []float64
 	for i := range a.log.Jobs {
 		if j := &a.log.Jobs[i]; !j.Unmeasured && selects(j) {
-			sample.Add(int64(math.Round(j.Start - j.Submit)))
+			waits = append(waits, j.Start-j.Submit)
 		}
 	}
-	seconds, _ := sample.Quantile(95)
-	return float64(seconds)
+	return p95Of(waits)
 }
 
-func p95Of(waits []Causes) float64 {
+// p95Of rounds to whole seconds.
+func p95Of(waits []float64) float64 {
 	var sample stats.Sample
 	for _, wait := range waits {
-		sample.Add(int64(math.Round(wait.sum())))
+		sample.Add(int64(math.Round(wait)))
 	}
 	seconds, _ := sample.Quantile(95)
 	return float64(seconds)

@@ -151,3 +151,16 @@ func TestJobsThatStartAsOthersEndMayHaveLackedNodes(t *testing.T) {
 		}
 	}
 }
+
+// Of 100 jobs with room, two wait for days, four for an hour, and the others not at all.
+func TestAFewHeldJobsCanDecideTheP95(t *testing.T) {
+	log := Log{GPUs: 10_000}
+	for i := range 100 {
+		at, wait := 2*float64(i), map[int]float64{10: 61, 20: 61, 60: 1, 70: 1, 80: 1, 90: 1}[i]
+		log.Jobs = append(log.Jobs, jobOf("", 1, at, at+wait, at+wait+0.5))
+	}
+	d := Of(log).Detail
+	if few := d.FewJobs(); few == nil || few.Jobs != 2 || few.OthersP95Seconds != 0 || d.P95Seconds != hour {
+		t.Errorf("%+v in %+v", few, d)
+	}
+}

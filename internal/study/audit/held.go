@@ -86,7 +86,7 @@ func (a *Audit) fewHeld() *metrics.FewJobs {
 		few.add(wait, 1)
 		if 3*heldOf(few) >= 2*allHeld && 4*heldOf(few) >= all {
 			return &metrics.FewJobs{Jobs: i + 1, Share: few.sum() / all, Job: a.measuredJobs()[most].ID, WaitSeconds: waits[0].sum(),
-				OthersP95Seconds: p95Of(waits[i+1:])}
+				OthersP95Seconds: p95Of(lists.Map(waits[i+1:], Causes.sum))}
 		}
 	}
 	return nil
