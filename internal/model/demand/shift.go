@@ -46,14 +46,15 @@ func ShiftOf(jobs []Job) *Shift {
 	}
 
 	// 4. A demand that rose in each of the last three weeks has left the mean of those behind.
-	keepsRising := len(rates) >= 4 && rates[0] > rates[1] && rates[1] > rates[2] && rates[2] > rates[3]
-	if clearest != nil && !clearest.Falls() && keepsRising && rates[0] > clearest.After {
+	keepsRising := len(rates) >= 4 && rates[0] > slices.Max(rates[1:]) && rates[1] > rates[2] && rates[2] > rates[3]
+	if clearest != nil && !clearest.Falls() && keepsRising {
 		clearest.After, clearest.From, clearest.Length = rates[0], end-week, week
 	}
 	return clearest
 }
 
-// LastWeekOf sets the last week of a log against the earlier ones. It returns nil unless their rates differ by 40%, which can be chance.
+// LastWeekOf sets the last week of a log against the earlier ones. It returns nil unless that week is the busiest or the quietest,
+// and differs from their mean by 40%. Even that can be chance.
 func LastWeekOf(jobs []Job) *Shift {
 	rates, _, end := byWeek(jobs)
 	if len(rates) < 2 {
@@ -61,7 +62,9 @@ func LastWeekOf(jobs []Job) *Shift {
 	}
 
 	s := &Shift{Before: mean(rates[1:]), After: rates[0], From: end - week, Length: week}
-	if max(s.Before, s.After) <= 1.4*min(s.Before, s.After) || s.isClosure(jobs) {
+	isExtreme := s.After == slices.Min(rates) || s.After == slices.Max(rates)
+	differs := max(s.Before, s.After) > 1.4*min(s.Before, s.After)
+	if !isExtreme || !differs || s.isClosure(jobs) {
 		return nil
 	}
 	return s

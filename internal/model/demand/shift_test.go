@@ -78,3 +78,13 @@ func TestTheLastWeekStandsOutByFortyPercent(t *testing.T) {
 		}
 	}
 }
+
+func TestALastWeekLikeAnEarlierOneIsNoChange(t *testing.T) {
+	var jobs []Job
+	for day := range int64(28) {
+		jobs = append(jobs, Job{Submit: day * week / 7, Duration: week / 7, GPUs: []int64{100, 30, 100, 40}[day/7]})
+	}
+	if s := LastWeekOf(jobs); s != nil {
+		t.Errorf("%+v", s)
+	}
+}

@@ -113,8 +113,11 @@ func between(wait audit.Range) string {
 	return "between " + low + " and " + high
 }
 
-// chanceOfTarget continues the sentence on an option, if the user has given a target that none is sure to meet.
+// chanceOfTarget continues the sentence on an option, as none is sure to meet the target.
 func (p *Plan) chanceOfTarget() string {
+	if p.DefaultTarget && p.largestOption().Wait.Low > p.Bound && p.Recorded().IsMostlyForNodes() {
+		return "; no size shown reaches " + BoundText(p.Bound) + ", so choose a target before you buy"
+	}
 	if p.DefaultTarget {
 		return ""
 	}

@@ -2,11 +2,7 @@ package plan
 
 import (
 	"context"
-	"fmt"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -67,8 +63,8 @@ func (s *steps) findShift(ctx context.Context, p *Plan) error {
 // checkLastWeek gives a plan without another condition the Shift of the last week, if that alone would take more nodes, or none. One week
 // cannot show what lasts, but the operator knows about a deadline, a holiday or a new team.
 func (s *steps) checkLastWeek(ctx context.Context, p *Plan) error {
-	hasCondition := p.restsOnBurst() || p.Shift != nil || p.otherRise != nil || p.SlowClass != nil || p.WhatIf != nil
-	canBeSized := s.audit != nil && p.Metric == record.MetricOf("p95") && len(p.Targets) == 1 && p.canSizeShift()
+	hasCondition := p.restsOnBurst() || p.Shift != nil || p.otherRise != nil || p.SlowClass != nil
+	canBeSized := s.auditJudgesTarget(p) && p.canSizeShift()
 	if hasCondition || !canBeSized {
 		return nil
 	}
@@ -78,7 +74,7 @@ func (s *steps) checkLastWeek(ctx context.Context, p *Plan) error {
 	}
 
 	maySparePurchase := week.LeavesRoom() && (p.Kind == Buy || p.Kind == ChangeAndBuy)
-	mayNeedMore := !week.Falls() && p.Nodes.ToBuy != nil && !s.isMetBy(s.audit.P95Since(week.From))
+	mayNeedMore := !week.Falls() && p.Nodes.ToBuy != nil
 	if !maySparePurchase && !mayNeedMore {
 		return nil
 	}
@@ -102,13 +98,11 @@ func (p *Plan) canSizeShift() bool {
 
 // sizeShift sets the Nodes of a shift. After a fall, today's may do without the changes that the whole log needs.
 func (s *steps) sizeShift(ctx context.Context, p *Plan, shift *Shift) (err error) {
-	from := int64(shift.From * 1e9)
 	if !shift.Falls() {
-		shift.WithChanges = p.MakesChanges()
-		shift.Nodes, err = s.decided(p).answer.FewestSince(ctx, p.Nodes.Today, from)
-		return err
+		return s.sizeRise(ctx, p, shift)
 	}
 
+	from := int64(shift.From * 1e9)
 	if p.MakesChanges() {
 		shift.Nodes, err = s.asIs.answer.FewestOutside(ctx, p.Nodes.Today, 0, from)
 		needsNothing := shift.Nodes != nil && *shift.Nodes == p.Nodes.Today
@@ -120,6 +114,26 @@ func (s *steps) sizeShift(ctx context.Context, p *Plan, shift *Shift) (err error
 	shift.WithChanges = p.MakesChanges()
 	shift.Nodes, err = s.decided(p).answer.FewestOutside(ctx, p.Nodes.Today, 0, from)
 	return err
+}
+
+// sizeRise adds no nodes for waits that only the simulation has.
+func (s *steps) sizeRise(ctx context.Context, p *Plan, rise *Shift) (err error) {
+	if s.auditJudgesTarget(p) && s.isMetBy(s.audit.P95Since(rise.From)) {
+		rise.Nodes = new(p.Nodes.Today)
+		return nil
+	}
+	if p.Record != nil && p.Record.WholeMatch() == record.Poor && p.Record.Pair("p95").TooLong() {
+		return nil
+	}
+
+	rise.WithChanges = p.MakesChanges()
+	rise.Nodes, err = s.decided(p).answer.FewestSince(ctx, p.Nodes.Today, int64(rise.From*1e9))
+	return err
+}
+
+// auditJudgesTarget reports whether the recorded p95 wait of some jobs shows if they meet the targets.
+func (s *steps) auditJudgesTarget(p *Plan) bool {
+	return s.audit != nil && p.WhatIf == nil && len(p.Targets) == 1 && p.Metric == record.MetricOf("p95")
 }
 
 // findShiftOfWhatIf looks at the log itself, because the jobs that a what-if adds are spread over both levels.
@@ -148,96 +162,4 @@ func (p *Plan) dependsOn(s *Shift) bool {
 		return 2*(*s.Nodes-p.Nodes.Today) <= *p.Nodes.ToBuy
 	}
 	return *s.Nodes > p.Nodes.Today+*p.Nodes.ToBuy
-}
-
-// shiftNotes says what the later demand takes. It is a note too, since other sentences can displace the decision.
-func (s *steps) shiftNotes(p *Plan) notice.List {
-	shift := p.Shift
-	if shift == nil {
-		return p.otherRiseNotes()
-	}
-	code, change := record.DemandRose, "rose "+shift.Words()
-	if shift.Falls() {
-		code, change = record.DemandFell, "fell "+shift.Words()
-	}
-	target, inAll := s.namedTarget(p), " in all"
-	if shift.Nodes != nil && *shift.Nodes > p.Nodes.Today {
-		inAll += s.priceClause(p, *shift.Nodes) + s.decided(p).quotaClause()
-	}
-	if shift.WithChanges {
-		inAll += ", if you " + actionOf(p.Changes)
-	}
-
-	var sentence string
-	switch {
-	case shift.isOfWhatIf:
-		from := fmt.Sprintf("%.0fh", shift.From/3600)
-		sentence = "First cut the log with --set workload.trace.window.from=" + from + ": its demand " + change + ", and this what-if mixes both levels."
-	case shift.MayPass && shift.Falls():
-		sentence = "At the demand of the last week, today's nodes meet " + target + "."
-	case shift.MayPass:
-		sentence = "At the demand of the last week, " + target + " takes at least " + text.Count(*shift.Nodes, "node") + inAll + "."
-	case shift.Nodes == nil:
-		sentence = "Buy only if the demand returns: it " + change + "."
-	case !shift.Falls():
-		sentence = "Demand " + change + ", and at that level " + target + " takes at least " + text.Count(*shift.Nodes, "node") + inAll + "."
-	case *shift.Nodes == p.Nodes.Today && !shift.WithChanges:
-		sentence = "Buy nothing unless the demand returns: it " + change + ", and today's nodes meet " + target + " at that level."
-	default:
-		sentence = "Demand " + change + ", and at that level " + target + " takes about " + text.Count(*shift.Nodes, "node") + inAll + "."
-	}
-	return notice.List{notice.Doubt(code, "%s", sentence)}
-}
-
-// priceClause follows a size above today's. It is "" unless the nodes are of one kind, and have a price.
-func (s *steps) priceClause(p *Plan, nodes int) string {
-	options := s.decided(p).options
-	if options == nil {
-		options = s.asIs.options
-	}
-	priced := lists.Find(options, func(o *Option) bool { return o.Cost != nil && len(o.Owned) <= 1 })
-	if priced == nil {
-		return ""
-	}
-	return " (" + p.costLike(priced, nodes).String() + " more a month)"
-}
-
-// otherRiseNotes names a rise of demand for which the plan has no other size.
-func (p *Plan) otherRiseNotes() notice.List {
-	rise := p.otherRise
-	if rise == nil {
-		return nil
-	}
-	consequence := "plan again if it keeps rising"
-	switch {
-	case p.Mix != nil:
-		consequence = "expect more rent than this, and plan those days alone before you give up nodes"
-	case rise.Nodes == nil:
-		consequence = "expect longer waits than those of the whole log"
-	}
-	return notice.List{notice.Doubt(record.DemandRose, "Demand rose %s, so %s.", rise.Words(), consequence)}
-}
-
-// withShift puts the shiftNotes before the decision, which is for the whole log.
-func (s *steps) withShift(p *Plan) string {
-	if p.Shift == nil {
-		return p.Decision
-	}
-	later := s.shiftNotes(p)[0].Sentence()
-	if p.Shift.MayPass {
-		return p.Shift.ifItPasses() + asClause(p.Decision) + " " + later
-	}
-	if isOutdated := !p.Shift.Falls() && p.Shift.Nodes != nil && p.Nodes.ToBuy != nil; isOutdated { // so it must not read as advice
-		return p.withWhatIf(later) + " The other figures are for the whole log, which takes " + text.Count(p.Nodes.Today+*p.Nodes.ToBuy, "node") + "."
-	}
-	return later + " For the whole log, " + asClause(p.Decision)
-}
-
-// ifItPasses opens the decision for the whole log.
-func (s *Shift) ifItPasses() string {
-	change := "rise"
-	if s.Falls() {
-		change = "fall"
-	}
-	return fmt.Sprintf("If last week's %s in demand (from %s GPUs to %s) is temporary, ", change, text.Number(s.BeforeGPUs, 0), text.Number(s.AfterGPUs, 0))
 }

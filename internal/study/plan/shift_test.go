@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -133,5 +134,20 @@ func TestABurstReplacesAFarLargerFirstStage(t *testing.T) {
 		if (p.FirstStage != nil) != keepsStage {
 			t.Errorf("with %d nodes to buy without the burst: %+v", toBuy, p.FirstStage)
 		}
+	}
+}
+
+func TestARiseThatReallyMetTheTargetGetsNoNodes(t *testing.T) {
+	targets, err := size.ParseTargets([]string{"p95<=1h"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	jobs := []audit.Job{{Start: 9000, End: 9100, GPUs: 1000}, {Submit: 10_000, Start: 10_060, End: 11_000, GPUs: 1000}}
+	s := &steps{targets: targets, audit: audit.Of(audit.Log{GPUs: 8000, Jobs: jobs})}
+	p := &Plan{Metric: targets[0].Metric, Targets: []string{"p95<=1h"}, Nodes: Nodes{Today: 4}}
+
+	rise := &Shift{Shift: record.Shift{From: 5000}}
+	if err := s.sizeRise(t.Context(), p, rise); err != nil || *rise.Nodes != 4 {
+		t.Errorf("%+v, %v", rise, err)
 	}
 }

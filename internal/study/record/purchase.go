@@ -28,7 +28,7 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 	case class.OthersP95 > LongWait: // they may need nodes too
 		notes.Add(notice.Doubt(slowClass, "Apart from %s, the real p95 wait is %s.", class.Name, tableprint.Rounded(class.OthersP95)))
 	default:
-		notes.Add(notice.Doubt(onlyOneClass, "Buy only if %s must wait less: the others' real p95 is %s.", class.Name, tableprint.Rounded(class.OthersP95)))
+		notes.Add(notice.Doubt(onlyOneClass, "Buy nodes only if %s must wait less: the other jobs have a real p95 wait of %s.", class.Name, tableprint.Rounded(class.OthersP95)))
 	}
 	return notes
 }

@@ -109,7 +109,7 @@ func TestMoreNodesMayOnlyServeOneQueue(t *testing.T) {
 	for day := range 20 {
 		log += fmt.Sprintf("%d,2,320,0,high\n%[1]d,1,320,2,low\n", 24*day)
 	}
-	const want = "Buy only if queue low must wait less: the others' real p95 is 0s."
+	const want = "Buy nodes only if queue low must wait less: the other jobs have a real p95 wait of 0s."
 	if got := PurchaseConditions(PurchaseNotes(onFortyNodes(t, log, ""))); len(got) != 1 || got[0] != want {
 		t.Errorf("%q", got)
 	}
