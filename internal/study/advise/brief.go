@@ -70,8 +70,8 @@ func (a *Answer) brief() *answer.Brief {
 	if conditions := record.PurchaseConditions(a.beforeBuying); conditions != nil && a.leavesOnlyNodes() {
 		b.Headline = slices.Concat(a.notes.Only(notice.Deadlocks).Sentences(), conditions, []string{"None of the settings tried is clearly better, as jobs mainly lacked GPUs."})
 	} else if a.leavesOnlyNodes() {
-		b.Headline = withLever(b.Headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.")
-		b.Headline = append(b.Headline, a.beforeBuying.Sentences()...)
+		lever := append([]string{"Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left."}, a.beforeBuying.Sentences()...)
+		b.Headline = withLever(b.Headline, strings.Join(lever, " "))
 	}
 	if waiting := cmp.Or(a.missedWaiting, a.Record.Waiting()); a.Verdict == Nothing && waiting.IsUnclear() && !a.LeadsWithRealCause() {
 		b.Headline = withLever(b.Headline, leverOfUnclear(waiting))

@@ -4,6 +4,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/audit"
 )
 
 // LongWait is the p95 wait in seconds above which jobs may need nodes, if nobody has stated a target.
@@ -21,11 +22,17 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 		return notes
 	}
 
-	switch class := Audit(s).SlowClass(); {
+	a := Audit(s)
+	class := a.SlowClass()
+	if burst := a.Burst(); class == nil && burst != nil && burst.OthersP95Seconds > LongWait { // FindBurst may leave that out
+		class = &audit.Class{Name: "user " + burst.User + ", who had one burst", OthersP95: burst.OthersP95Seconds}
+	}
+
+	switch {
 	case class == nil && shift == nil:
 		notes.Add(lastWeekNotes(s)...)
 	case class == nil:
-	case class.OthersP95 > LongWait: // they may need nodes too
+	case class.OthersP95 > LongWait, a.Waiting.Nodes <= 0.5: // the others may need nodes too, or nodes may not help the class
 		notes.Add(notice.Doubt(slowClass, "Apart from %s, the real p95 wait is %s.", class.Name, tableprint.Rounded(class.OthersP95)))
 	default:
 		notes.Add(notice.Doubt(onlyOneClass, "Buy nodes only if %s must wait less: the other jobs have a real p95 wait of %s.", class.Name, tableprint.Rounded(class.OthersP95)))

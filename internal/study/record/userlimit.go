@@ -59,23 +59,27 @@ func TryHigherLimit(ctx context.Context, s *scenario.Scenario, label string, wai
 	return nil
 }
 
-// FindBurst returns the burst that has most of the waiting of a small log, if the other users hardly waited, or a limit for its user
+// FindBurst returns the burst that has most of the waiting of a small log, if the other users waited little, or a limit for its user
 // halves their p95 wait. Otherwise the cluster lacks nodes without it too, and the result is nil. label is today's policy. The error is that of a run.
 func FindBurst(ctx context.Context, s *scenario.Scenario, label string) (burst *metrics.RecordedBurst, err error) {
 	const halfHour = 1800
-	if s.Config.NumJobs() <= fewJobs {
-		burst = Audit(s).Burst()
+	if s.Config.NumJobs() > fewJobs {
+		return nil, nil
 	}
+	a := Audit(s)
+	burst = a.Burst()
 	if burst == nil || burst.OthersP95Seconds <= halfHour {
 		return burst, nil
 	}
+
 	if !s.StatesLimits() {
 		burst.Limit, err = limitForBurst(ctx, s, label, burst)
 	}
-	if burst.Limit == nil {
+	othersWaitLittle := burst.OthersP95Seconds <= min(LongWait, a.P95Since(math.Inf(-1))/3)
+	if burst.Limit == nil && !othersWaitLittle {
 		return nil, err
 	}
-	return burst, nil
+	return burst, err
 }
 
 // limitForBurst returns the highest limit that halves the p95 wait of the other users, or nil.

@@ -81,7 +81,7 @@ func TestWaitingAtThePeaksOfTeamsIsAMismatch(t *testing.T) {
 
 // On day 10, user a sends 120 jobs that fill the cluster for twelve hours. Six jobs of user b come an hour later, as on every day.
 func TestALimitKeepsABurstFromTheOthers(t *testing.T) {
-	for recordedOfOthers, want := range map[int]float64{11 * 3600: 160, 0: 0, 3600: -1} {
+	for recordedOfOthers, want := range map[int]float64{11 * 3600: 160, 0: 0, 3600: 0, 3 * 3600: -1} {
 		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
 		for day := range 12 {
 			wait := 0
@@ -96,6 +96,9 @@ func TestALimitKeepsABurstFromTheOthers(t *testing.T) {
 		if isUnexplained := want < 0; err != nil || (burst == nil) != isUnexplained {
 			t.Fatal(recordedOfOthers, burst, err)
 		} else if isUnexplained {
+			if notes := PurchaseNotes(onFortyNodes(t, log, "")); !notes.Has(slowClass) {
+				t.Errorf("nothing names the burst: %v", notes)
+			}
 			continue
 		}
 		if limit := cmp.Or(burst.Limit, &metrics.RaisedLimit{}); limit.GPUs != want || limit.OthersP95Seconds > 60 {
@@ -144,5 +147,15 @@ func TestAQuietLastWeekNeedsAQueueThatHasEmptied(t *testing.T) {
 		if got := PurchaseNotes(onFortyNodes(t, log, "")); got.Has(quietLastWeek) != want {
 			t.Errorf("with later waits of %d hours: %+v", laterWait, got)
 		}
+	}
+}
+
+func TestNoNoteOffersNodesToAUserAtALimit(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,user\n"
+	for day := range 20 {
+		log += fmt.Sprintf("%d,2,8,0,a\n%[1]d,2,8,2,a\n%d,1,320,0,b\n", 24*day, 24*day+12)
+	}
+	if notes := PurchaseNotes(onFortyNodes(t, log, "")); !notes.Has(slowClass) || PurchaseConditions(notes) != nil {
+		t.Error(notes)
 	}
 }
