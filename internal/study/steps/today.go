@@ -35,7 +35,10 @@ func LeverNote(ctx context.Context, s *scenario.Scenario, label string) (notice.
 	if !isClearChange(compared) {
 		return notice.List{notice.Warning(notice.LeverToday, "on today's nodes, no change of the scheduler is a clear gain").Weighing(notice.Background)}, nil
 	}
-	if 2*compared.Reached().Amount(metrics.WorkDelay) < compared.All[0].Amount(metrics.WorkDelay) {
+	today, reached := compared.All[0], compared.Reached()
+	halves := func(metric string) bool { return 2*reached.Amount(metric) < today.Amount(metric) }
+	costsNoWork := reached.Amount(metrics.WorkDelay) <= today.Amount(metrics.WorkDelay)
+	if halves(metrics.WorkDelay) || halves(metrics.JobDelay) && costsNoWork {
 		return notice.List{notice.Doubt(notice.LargeLeverToday, "before you buy, %s", compared.Proposal())}, nil
 	}
 	return notice.List{notice.Doubt(notice.LeverToday, "on today's nodes, %s", compared.Proposal())}, nil
