@@ -22,3 +22,24 @@ func TestAPlanSharesNodesBeforeItBuysSome(t *testing.T) {
 		}
 	}
 }
+
+// Each day, eight users' jobs of one GPU each need half the memory of one of two nodes, and run in turn. A later job has all GPUs.
+func TestEveryCommandNamesMemoryAlthoughTheReplayMatches(t *testing.T) {
+	log := "JobID|User|Submit|Start|Elapsed|State|AllocTRES\n"
+	const row = "%d|u%d|2026-03-%02dT%02d:00:00|2026-03-%02[3]dT%02[5]d:%02d:00|02:10:00|COMPLETED|%s\n"
+	for day := 1; day <= 28; day++ {
+		for job := range 8 {
+			log += fmt.Sprintf(row, 100*day+job, job, day, day%7, day%7+job/4*2, job/4*10, "gres/gpu=1,mem=750G,node=1")
+		}
+		log += fmt.Sprintf(row, 100*day+9, 9, day, 12, 12, 0, "gres/gpu=16,mem=3000G,node=2")
+	}
+	t.Chdir(t.TempDir())
+	write(t, "sacct.txt", log)
+
+	for _, command := range []string{"plan --target p95<=1h", "run", "advise", "sweep --vary nodes=2,4"} {
+		brief := oneLineBrief(t, command+" sacct.txt --nodes 2x8")
+		if strings.Count(brief, "eview the memory requests") != 1 || strings.Contains(brief, "Poor match") || strings.Contains(brief, "replay lacks") {
+			t.Errorf("%s: %s", command, brief)
+		}
+	}
+}

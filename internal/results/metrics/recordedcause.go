@@ -129,6 +129,9 @@ func (w *RecordedWaiting) holdsFewJobs() bool {
 		return false
 	}
 	_, rest := w.P95WithoutCause()
+	if w.Detail.NamesResource() { // the replay keeps the large requests
+		rest = w.Detail.RestP95Seconds
+	}
 	return 3*rest > 2*w.Detail.P95Seconds
 }
 

@@ -70,7 +70,8 @@ func (p *Plan) limitsBurst() bool { return p.userBurst != nil && p.userBurst.Lim
 // buysAfterUnclearCause reports whether BeforeBuying names the largest of several causes before a purchase.
 func (p *Plan) buysAfterUnclearCause() bool {
 	waiting := p.recordedWaiting()
-	return p.Kind == Buy && p.BeforeBuying != "" && waiting.IsUnclear() && p.lacksRealWaiting() && changesTheSize(waiting)
+	staysInSizes := p.lacksRealWaiting() || p.Detail.NamesResource() // through the floor, or the requests
+	return p.Kind == Buy && p.BeforeBuying != "" && waiting.IsUnclear() && staysInSizes && changesTheSize(waiting)
 }
 
 // changesTheSize reports whether a site may need fewer nodes once it has dealt with the cause of some waiting. A limit that protects

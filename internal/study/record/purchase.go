@@ -10,7 +10,7 @@ import (
 // LongWait is the p95 wait in seconds above which jobs may need nodes, if nobody has stated a target.
 const LongWait = 2 * 3600
 
-// PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: unshared nodes, a demand that has changed, or that the
+// PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: unshared nodes, scarce CPUs or memory, a demand that has changed, or that the
 // waits of a small log are those of one class of jobs.
 func PurchaseNotes(s *scenario.Scenario) notice.List {
 	shift := ShiftOf(s)
@@ -23,6 +23,7 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 	}
 
 	a := Audit(s)
+	notes.Add(resourceNotes(a)...)
 	class := a.SlowClass()
 	if burst := a.Burst(); class == nil && burst != nil && burst.OthersP95Seconds > LongWait { // FindBurst may leave that out
 		class = &audit.Class{Name: "user " + burst.User + ", who had one burst", OthersP95: burst.OthersP95Seconds}
@@ -40,6 +41,22 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 	return notes
 }
 
+// ResourceNotes has one note if the jobs of a small log mainly waited for CPUs or memory. A replay with their requests can match the log,
+// so no poor match leads to that cause.
+func ResourceNotes(s *scenario.Scenario) notice.List {
+	if s.Config.NumJobs() > fewJobs {
+		return nil
+	}
+	return resourceNotes(Audit(s))
+}
+
+func resourceNotes(a *audit.Audit) notice.List {
+	if a == nil || a.MeanWait() <= Slack || !a.Detail.NamesResource() || a.Recorded().CauseShare <= 0.5 {
+		return nil
+	}
+	return notice.List{notice.Doubt(scarceResource, "%s", a.Recorded().OtherRemedy())}
+}
+
 func lastWeekNotes(s *scenario.Scenario) notice.List {
 	week := LastWeekOf(s)
 	if week == nil || !week.LeavesRoom() {
@@ -50,21 +67,22 @@ func lastWeekNotes(s *scenario.Scenario) notice.List {
 
 // The codes of PurchaseNotes, beside those of a Shift.
 const (
-	unsharedNodes notice.Code = "unshared-nodes"
-	slowClass     notice.Code = "slow-class"
-	onlyOneClass  notice.Code = "only-one-class"
-	quietLastWeek notice.Code = "quiet-last-week"
+	unsharedNodes  notice.Code = "unshared-nodes"
+	slowClass      notice.Code = "slow-class"
+	onlyOneClass   notice.Code = "only-one-class"
+	scarceResource notice.Code = "scarce-resource"
+	quietLastWeek  notice.Code = "quiet-last-week"
 )
 
 // PurchaseConditions returns the sentences of those PurchaseNotes in a list that may spare the whole purchase. They precede
 // a headline on more nodes.
 func PurchaseConditions(notes notice.List) []string {
-	return notes.Only(unsharedNodes, DemandFell, onlyOneClass).Sentences()
+	return notes.Only(unsharedNodes, scarceResource, DemandFell, onlyOneClass).Sentences()
 }
 
 // WithoutPurchaseNotes returns the other notes of a list.
 func WithoutPurchaseNotes(notes notice.List) notice.List {
-	return notes.Without(unsharedNodes, DemandFell, DemandRose, slowClass, onlyOneClass, quietLastWeek)
+	return notes.Without(unsharedNodes, DemandFell, DemandRose, slowClass, onlyOneClass, quietLastWeek, scarceResource)
 }
 
 // SharingNotes has one note if the jobs of a log held many GPUs that they had not asked for, and is otherwise nil.

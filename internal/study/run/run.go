@@ -41,6 +41,8 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	}
 	if steps := ranking.StepsIn(d.Finding); steps != nil && steps.LeavesLackOfGPUs() {
 		Warn(d, record.PurchaseNotes(s))
+	} else if steps != nil && isConfirmed {
+		Warn(d, record.ResourceNotes(s))
 	}
 	if d.Steps != nil { // the sentences of the finding depend on those facts
 		d.Finding = ranking.Rank(ranking.ByPolicy(d.Runs))
