@@ -54,14 +54,18 @@ func ShiftOf(jobs []Job) *Shift {
 }
 
 // LastWeekOf sets the last week of a log against the earlier ones. It returns nil unless that week is the busiest or the quietest,
-// and differs from their mean by 40%. Even that can be chance.
+// and differs from their median by 40%. Even that can be chance.
 func LastWeekOf(jobs []Job) *Shift {
 	rates, _, end := byWeek(jobs)
 	if len(rates) < 2 {
 		return nil
 	}
 
-	s := &Shift{Before: mean(rates[1:]), After: rates[0], From: end - week, Length: week}
+	// The change may have begun in the week before, which would dilute a mean.
+	earlier := slices.Sorted(slices.Values(rates[1:]))
+	median := mean(earlier[(len(earlier)-1)/2 : len(earlier)/2+1])
+
+	s := &Shift{Before: median, After: rates[0], From: end - week, Length: week}
 	isExtreme := s.After == slices.Min(rates) || s.After == slices.Max(rates)
 	differs := max(s.Before, s.After) > 1.4*min(s.Before, s.After)
 	if !isExtreme || !differs || s.isClosure(jobs) {

@@ -88,3 +88,13 @@ func TestALastWeekLikeAnEarlierOneIsNoChange(t *testing.T) {
 		t.Errorf("%+v", s)
 	}
 }
+
+func TestAFallThatBeganBeforeTheLastWeekStillShows(t *testing.T) {
+	var jobs []Job
+	for day := range int64(28) {
+		jobs = append(jobs, Job{Submit: day * week / 7, Duration: week / 7, GPUs: 7 * []int64{100, 100, 75, 70}[day/7]})
+	}
+	if s := LastWeekOf(jobs); s == nil || s.Before != 700 {
+		t.Errorf("%+v", s)
+	}
+}
