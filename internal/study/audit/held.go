@@ -244,3 +244,17 @@ func (s *sweep) mostHeldUser() (user string, inChains bool) {
 
 // WasFragmented reports whether jobs with room mainly waited because running ones seem to have kept them from the free GPUs.
 func (s Summary) WasFragmented() bool { return s.Detail.IsFragmented() }
+
+// SlowStart returns the seconds that nearly every job waited, if that looks like a slow admission or start-up. Otherwise it is 0. a may be nil.
+func (a *Audit) SlowStart() float64 {
+	const fiveMinutes, hour = 300, 3600
+	if a == nil || a.Waiting.Held <= 0.5 {
+		return 0
+	}
+
+	waits := slices.Sorted(slices.Values(lists.Map(a.waits, Causes.sum)))
+	if shortest := waits[len(waits)/100]; fiveMinutes < shortest && shortest < hour {
+		return shortest
+	}
+	return 0
+}

@@ -42,6 +42,9 @@ func (p *Plan) beforeBuying() string {
 		return p.sharing
 	case p.limitsBurst():
 		return text.Sentence("before you buy, " + ranking.BurstRemedy(p.userBurst))
+	case (offersNodes || p.Kind == Change) && p.startsSlowly():
+		return "First shorten the admission or start-up of jobs, which neither nodes nor packing do: hardly any started within " +
+			tableprint.Rounded(p.steps.audit.SlowStart()) + ", even beside free GPUs."
 	case p.restsOnStart():
 		other := p.steps.asIs.result.OtherStart
 		nodes := "today's nodes"
@@ -63,6 +66,9 @@ func (p *Plan) beforeBuying() string {
 	}
 	return ""
 }
+
+// startsSlowly reports whether nearly every job of the log waited for a quarter of the target, even with room.
+func (p *Plan) startsSlowly() bool { return p.steps != nil && 4*p.steps.audit.SlowStart() > p.Bound }
 
 // limitsBurst reports whether a limit for one user would keep the Burst from the others.
 func (p *Plan) limitsBurst() bool { return p.userBurst != nil && p.userBurst.Limit != nil }

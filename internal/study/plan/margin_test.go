@@ -146,3 +146,14 @@ func TestAPlanBuysNothingForAFewHeldJobs(t *testing.T) {
 		}
 	}
 }
+
+func TestASlowStartLeadsIfItTakesMuchOfTheTarget(t *testing.T) {
+	jobs := []audit.Job{{Start: 900, End: 2000, GPUs: 1000}, {Submit: 5000, Start: 5900, End: 7000, GPUs: 1000}}
+	s := &steps{audit: audit.Of(audit.Log{GPUs: 8000, Jobs: jobs})}
+	for bound, want := range map[float64]bool{1800: true, 7200: false} {
+		p := &Plan{Kind: Change, Bound: bound, steps: s}
+		if got := p.beforeBuying(); strings.Contains(got, "hardly any started within 15m") != want {
+			t.Errorf("with a target of %v s: %q", bound, got)
+		}
+	}
+}
