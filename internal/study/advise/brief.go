@@ -203,7 +203,7 @@ func (a *Answer) shortVerdict() string {
 	tradeOffs := lists.Filter(a.lastTrials(TradeOff), mayBeChosen)
 	changes := strings.Join(lists.Map(a.Changes, briefLabel), ", then ")
 	switch {
-	case a.OnlyChangesWhoWaits():
+	case a.OnlyChangesWhoWaits(), a.advisesTradeOffOfRun():
 		return "Optional: " + changes + ". " + a.shortEffect()
 	case a.Verdict == Change:
 		return "Advised: " + changes + ". " + a.shortEffect()
@@ -225,12 +225,17 @@ func (a *Answer) shortVerdict() string {
 		return a.refuted.sentence()
 	case len(a.Tried) == 0:
 		return "Keep the settings: none that gangplan can try is left for this scheduler."
-	case len(tradeOffs) > 0:
+	case len(tradeOffs) > 0 && !a.leavesOnlyNodes(): // a rejected setting would crowd out that lever
 		return "Keep the settings. " + a.tradeOffSentence(tradeOffs[0])
 	case a.names(func(t *Tried) bool { return t.Stage == Confirming }) != nil:
 		return "Change nothing: what helped early in the log did not help later."
 	}
 	return "Change nothing: none of the settings tried is clearly better."
+}
+
+// advisesTradeOffOfRun reports whether the advice trades work delay for job delay, and run does not recommend that.
+func (a *Answer) advisesTradeOffOfRun() bool {
+	return a.Verdict == Change && a.citesTradeOff() && a.whole.advised().tradesWorkForJobs(a.whole.today())
 }
 
 // briefLabel spells out the one name that does not say what to change.
