@@ -87,13 +87,27 @@ type HeldJobs struct {
 	Daily    *DailyStart `json:"daily_start,omitempty"`
 	Passed   int         `json:"passed,omitempty"` // jobs that count as held because an identical later one started first
 
-	Lifted *LiftedLimit `json:"lifted_limit,omitempty"`
-	Few    *FewJobs     `json:"few_jobs,omitempty"`
+	Lifted    *LiftedLimit `json:"lifted_limit,omitempty"`
+	Few       *FewJobs     `json:"few_jobs,omitempty"`
+	SlowStart *SlowStart   `json:"slow_start,omitempty"`
+	Reserved  *Reservation `json:"reserved,omitempty"`
 
 	Fragmented bool `json:"fragmented,omitempty"` // small jobs seem to have kept them from the free GPUs of their nodes; see Lacked
 	Exclusive  bool `json:"exclusive,omitempty"`  // each of those had a node to itself
 
 	Lacked LackedResource `json:"lacked,omitempty"` // what those had used up; "" if they were only spread
+}
+
+// A SlowStart is a delay that nearly every job had, even with room.
+type SlowStart struct {
+	LeastSeconds float64 `json:"least_seconds"`
+	P95Seconds   float64 `json:"p95_seconds"`
+}
+
+// A Reservation is some nodes that only one kind of job seems to have used.
+type Reservation struct {
+	Owner      string  `json:"owner"`       // as in "account vision"
+	OthersGPUs float64 `json:"others_gpus"` // the peak of the other jobs
 }
 
 // A LiftedLimit is one that the site seems to have raised within its log. Days count as in RecordedOutages.
@@ -123,9 +137,10 @@ type LackedResource string
 
 // The resources.
 const (
-	LackedCPUs    LackedResource = "cpu"
-	LackedMemory  LackedResource = "memory"
-	LackedUnknown LackedResource = "unknown" // the jobs waited until others ended, but the log does not show for what
+	LackedCPUs      LackedResource = "cpu"
+	LackedMemory    LackedResource = "memory"
+	LackedOpenNodes LackedResource = "nodes"   // those outside a Reservation
+	LackedUnknown   LackedResource = "unknown" // the jobs waited until others ended, but the log does not show for what
 )
 
 // A Ceiling is the most GPUs in use on some days, on which jobs waited as if the cluster had no more. Days count as in RecordedOutages.
@@ -175,6 +190,19 @@ func (d *CauseDetail) HasEnded() bool {
 
 // HasDailyStart is false for nil.
 func (d *CauseDetail) HasDailyStart() bool { return d != nil && d.Held != nil && d.Held.Daily != nil }
+
+// RanInTurn reports whether held jobs started as earlier ones of their user ended. It is false for nil.
+func (d *CauseDetail) RanInTurn() bool { return d != nil && d.Held != nil && d.Held.InChains }
+
+// HasSlowStart is false for nil.
+func (d *CauseDetail) HasSlowStart() bool {
+	return d != nil && d.Held != nil && d.Held.SlowStart != nil
+}
+
+// HasReservation is false for nil.
+func (d *CauseDetail) HasReservation() bool {
+	return d != nil && d.Held != nil && d.Held.Reserved != nil
+}
 
 // HasCeiling is false for nil.
 func (d *CauseDetail) HasCeiling() bool { return d != nil && d.Held != nil && d.Held.Ceiling != nil }
@@ -304,6 +332,10 @@ func (h *HeldJobs) remedy() string {
 	case h.Daily != nil:
 		until := cmp.Or(h.Daily.Time, "one time of day (see job "+h.Daily.Job+")")
 		return "review the daily rule that held " + text.Count(h.Daily.Jobs, "job") + " until " + until
+	case h.SlowStart != nil:
+		return "shorten the admission or start-up of jobs, as hardly any started within " + tableprint.Rounded(h.SlowStart.LeastSeconds)
+	case h.Reserved != nil:
+		return "review the nodes that seem reserved for " + h.Reserved.Owner + ", as the other jobs waited at " + text.Number(h.Reserved.OthersGPUs, 0) + " GPUs"
 	case h.Exclusive:
 		return "let small jobs share nodes, as each seems to have had one to itself"
 	case h.Lacked == LackedCPUs:

@@ -92,15 +92,15 @@ func (w *RecordedWaiting) IsAtQuotas() bool {
 	return w.IsAtLimits() && w.Detail != nil && w.Detail.Limit.IsQuota()
 }
 
-// HasPlainCause reports whether the jobs mainly waited at limits, in outages, for their own predecessors, for CPUs or memory, or below a Ceiling. No fault of a scheduler looks like
-// those. w may be nil.
+// HasPlainCause reports whether the jobs mainly waited at limits, in outages, for their own predecessors, for CPUs or memory, for a SlowStart, beside a
+// Reservation or below a Ceiling. No fault of a scheduler looks like those. w may be nil.
 func (w *RecordedWaiting) HasPlainCause() bool {
 	if w == nil {
 		return false
 	}
 	isForOutages := w.OtherCause == WaitedForOutages && w.CauseShare > 0.5
-	isInChains := w.Detail.ShowsHolds() && w.Detail.Held.InChains && w.CauseShare > 0.5
-	return w.IsAtLimits() || isForOutages || isInChains || w.Detail.HasCeiling() || w.Detail.NamesResource() || w.Detail.HasEnded()
+	isHeld := (w.Detail.RanInTurn() || w.Detail.HasSlowStart() || w.Detail.HasReservation()) && w.CauseShare > 0.5
+	return w.IsAtLimits() || isForOutages || isHeld || w.Detail.HasCeiling() || w.Detail.NamesResource() || w.Detail.HasEnded()
 }
 
 // IsUnclear reports whether nodes and stated quotas explain at most half of the waiting. w may be nil.
@@ -117,15 +117,15 @@ func (w *RecordedWaiting) Remedy() string {
 		return "let jobs pass a blocked one, as backfill and BestEffortFIFO do"
 	case w.IsHeldByDailyRule(), w.Detail.LiftedLimit() != nil:
 		return w.OtherRemedy()
-	case w.OtherShare > 0.5 && (w.Detail == nil || w.CauseShare > w.NodesShare) && !w.holdsFewJobs():
+	case w.OtherShare > 0.5 && (w.Detail == nil || w.CauseShare > w.NodesShare) && !w.delaysFewJobs():
 		return w.OtherRemedy()
 	}
 	return ""
 }
 
-// holdsFewJobs reports whether jobs waited with room, but two thirds of the p95 wait may stay without that. Those were few then.
-func (w *RecordedWaiting) holdsFewJobs() bool {
-	if w.Detail == nil || w.Detail.Held == nil || w.Detail.Held.Ceiling != nil || w.ReplayP95Seconds == nil {
+// delaysFewJobs reports whether jobs waited with room or for outages, but two thirds of the p95 wait may stay without that. Those were few then.
+func (w *RecordedWaiting) delaysFewJobs() bool {
+	if w.Detail == nil || w.Detail.Limit != nil || w.Detail.HasCeiling() || w.Detail.HasSlowStart() || w.ReplayP95Seconds == nil {
 		return false
 	}
 	_, rest := w.P95WithoutCause()

@@ -26,7 +26,7 @@ type KubeFit struct{ spread, packed *metrics.Run }
 // them, what looks like a hold may be its spreading of pods. Otherwise the result is nil. The error is that of a run.
 func FitKubeScheduler(ctx context.Context, logged *scenario.Scenario) (*KubeFit, error) {
 	isAssumed := logged.Warnings.Has(notice.UsualPolicy) && !HasQuotas(logged)
-	if !isAssumed || !record.HasWaits(logged.Config) || logged.Config.NumJobs() > fewJobs || record.WaitedAtPeaks(logged) {
+	if !isAssumed || !record.HasWaits(logged.Config) || logged.Config.NumJobs() > fewJobs || record.LacksMainCause(logged) {
 		return nil, nil
 	}
 	assumed, err := record.FitOf(ctx, logged)

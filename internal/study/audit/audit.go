@@ -54,7 +54,11 @@ type Causes struct {
 	atQuota   float64 // the part of Limits that is at a Job.Quota
 	whileFull float64 // the part of UnstatedLimits in which the job had no room either
 	backlog   float64 // the part of Nodes that is in the queue which an outage has left
+	least     float64 // of one job; add leaves it out
 }
+
+// Least is the part of one job's wait that stays on any cluster and under any scheduler: its turn in a batch, and a slow start.
+func (c Causes) Least() float64 { return c.least }
 
 // Backlog is the part of Nodes that follows from an outage. More nodes work it off sooner, but do not end it.
 func (c Causes) Backlog() float64 { return c.backlog }
@@ -106,8 +110,9 @@ type Audit struct {
 	Peak    int64   // milli-GPU in use
 
 	log           Log
-	heldUntilEnds bool     // see MayHaveLackedNodes
-	waits         []Causes // seconds, of each measured job
+	slowStart     *metrics.SlowStart // or nil
+	heldUntilEnds bool               // see MayHaveLackedNodes
+	waits         []Causes           // seconds, of each measured job
 }
 
 // Of audits a log. It returns nil if no job is measured.
@@ -123,6 +128,7 @@ func Of(log Log) *Audit {
 	}
 	a.BacklogShare = a.Waiting.backlog
 	a.QuotaShare = a.Waiting.atQuota
+	a.adoptSlowStart()
 	a.Detail = a.detail(s)
 	a.heldUntilEnds = s.countHolds() == 0 && s.isReleasedByEnds()
 	if a.WasFragmented() && a.Detail.Held.Exclusive { // each job needed a whole node, so none could pass
@@ -165,6 +171,7 @@ func divide(log Log) (*Audit, *sweep) {
 		like := cmp.Or(j.waited, seen, Causes{Unclear: 1})
 		var wait Causes
 		wait.add(like, (j.Start-j.Submit)/like.sum())
+		wait.least = min(j.leastWait, j.Start-j.Submit)
 		a.waits = append(a.waits, wait)
 		all.add(wait, 1)
 	}

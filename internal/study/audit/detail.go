@@ -69,6 +69,11 @@ func (a *Audit) p95Without(d *metrics.CauseDetail, s *sweep) float64 {
 		outages = s.withDrains(s.sureOutages())
 	}
 
+	var atReservation func(time float64) float64
+	if d.HasReservation() {
+		atReservation = s.clockOfReservation(d.Held.Reserved)
+	}
+
 	var rest []float64
 	for i, j := range a.measuredJobs() {
 		wait, named := a.waits[i], 0.0
@@ -81,6 +86,10 @@ func (a *Audit) p95Without(d *metrics.CauseDetail, s *sweep) float64 {
 		case d.Limit != nil:
 		case d.Held.Ceiling != nil: // the nodes were missing for the jobs without room too
 			named = wait.sum() - wait.Limits - wait.Outages
+		case d.Held.Reserved != nil:
+			named = min(wait.Held+wait.Unclear, atReservation(j.Start)-atReservation(j.Submit))
+		case d.Held.SlowStart != nil:
+			named = min(wait.sum(), d.Held.SlowStart.P95Seconds)
 		case d.Held.Daily != nil && !s.dailyHour.releases(&j):
 		case d.Held.User == "" || d.Held.User == j.User:
 			named = wait.Held + wait.Unclear
@@ -114,6 +123,11 @@ func p95Of(waits []float64) float64 {
 // P95Since is the recorded wait of the jobs that were submitted after a time. Both are in seconds.
 func (a *Audit) P95Since(from float64) float64 {
 	return a.p95(func(j *Job) bool { return j.Submit > from })
+}
+
+// P95Until is P95Since for the other jobs.
+func (a *Audit) P95Until(to float64) float64 {
+	return a.p95(func(j *Job) bool { return j.Submit <= to })
 }
 
 // dayOf counts from 1.

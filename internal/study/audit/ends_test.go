@@ -164,12 +164,3 @@ func TestAFewHeldJobsCanDecideTheP95(t *testing.T) {
 		t.Errorf("%+v in %+v", few, d)
 	}
 }
-
-func TestASlowStartDelaysEveryJob(t *testing.T) {
-	for waits, want := range map[[2]float64]float64{{0.25, 0.5}: 900, {0, 0.5}: 0, {2, 2}: 0} {
-		log := days(func(day int, at float64) []Job { return []Job{jobOf("", 1, at, at+waits[day%2], at+4)} })
-		if got := Of(log).SlowStart(); got != want {
-			t.Errorf("with waits of %v hours: %v", waits, got)
-		}
-	}
-}

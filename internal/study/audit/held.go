@@ -45,6 +45,10 @@ func (a *Audit) describeHeld(s *sweep) *metrics.HeldJobs {
 		return held
 	}
 
+	if a.isHeldBySlowStart() {
+		held.SlowStart = a.slowStart
+		return held
+	}
 	held.Ceiling = a.ceiling(s)
 	if held.Ceiling != nil {
 		return held
@@ -107,6 +111,13 @@ func (a *Audit) describeWaste(held *metrics.HeldJobs, s *sweep) {
 	}
 
 	held.Lacked = s.scarceResource()
+	if held.Lacked == "" && !held.Exclusive && len(a.log.ByModel) <= 1 {
+		held.Reserved = s.adoptReservation()
+	}
+	if held.Reserved != nil {
+		held.Lacked = metrics.LackedOpenNodes
+	}
+
 	user, _ := s.mostHeldUser()
 	hasOtherClue := held.Fragmented || user != "" || s.countHolds() > 0
 	mayBeDependencies := 2*heldSeconds(s.jobsWithUsers()) < heldSeconds(s.jobs)
@@ -244,17 +255,3 @@ func (s *sweep) mostHeldUser() (user string, inChains bool) {
 
 // WasFragmented reports whether jobs with room mainly waited because running ones seem to have kept them from the free GPUs.
 func (s Summary) WasFragmented() bool { return s.Detail.IsFragmented() }
-
-// SlowStart returns the seconds that nearly every job waited, if that looks like a slow admission or start-up. Otherwise it is 0. a may be nil.
-func (a *Audit) SlowStart() float64 {
-	const fiveMinutes, hour = 300, 3600
-	if a == nil || a.Waiting.Held <= 0.5 {
-		return 0
-	}
-
-	waits := slices.Sorted(slices.Values(lists.Map(a.waits, Causes.sum)))
-	if shortest := waits[len(waits)/100]; fiveMinutes < shortest && shortest < hour {
-		return shortest
-	}
-	return 0
-}

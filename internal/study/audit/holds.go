@@ -10,6 +10,12 @@ import (
 
 // This file finds jobs that were not eligible while the cluster was full, as those with a dependency are not.
 
+// A hold is a time in which a job was not eligible.
+type hold struct {
+	heldFrom, heldUntil float64
+	leastWait           float64 // seconds, on a cluster of any size; 0 if unknown
+}
+
 // A shape is what a scheduler knows of a job, apart from its user and its age.
 type shape struct {
 	gpus              int64
@@ -26,8 +32,11 @@ func (p passing) rate() float64 { return float64(p.passed) / float64(max(1, p.pa
 // adoptHolds reports whether it has set heldUntil of some jobs, which changes the causes. The sweep must have run.
 func (s *sweep) adoptHolds() bool {
 	all := s.allWaiting()
+	if byEnds, byBatches := s.adoptDependencies(all), s.adoptBatches(all); byEnds || byBatches {
+		return true
+	}
 	passesForNodes := 2*all.Nodes > all.sum() // only that justifies the weaker evidence
-	return s.adoptDependencies(all) || passesForNodes && (s.adoptPassed(all) || s.adoptChains(all))
+	return passesForNodes && (s.adoptPassed(all) || s.adoptChains(all))
 }
 
 // adoptChains is adoptHolds for one user whose jobs ran a few at a time, each after one of their own, and had a fifth of all waiting.

@@ -19,7 +19,7 @@ type job struct {
 	groups []*group
 	model  *model // nil if it accepts several
 
-	heldUntil float64 // see adoptHolds
+	hold // see adoptHolds
 
 	hasRoom       bool // it is not blocked in the current stretch
 	waited        Causes
@@ -80,6 +80,7 @@ type sweep struct {
 	chainedUser     string    // see adoptChains
 	hasDependencies bool      // see adoptDependencies
 	countsNodes     bool      // see adoptWholeNodes
+	reservedFor     holder    // see adoptReservation
 	dailyHour       dailyHour // of a metrics.DailyStart
 
 	waiting   []*job  // by their start
@@ -165,7 +166,7 @@ func (s *sweep) edge(period int) float64 {
 // run gives a cause to all waiting from seenFrom to the last submission.
 func (s *sweep) run() {
 	for i := range s.jobs {
-		s.jobs[i] = job{Job: s.jobs[i].Job, groups: s.jobs[i].groups, model: s.jobs[i].model, heldUntil: s.jobs[i].heldUntil}
+		s.jobs[i] = job{Job: s.jobs[i].Job, groups: s.jobs[i].groups, model: s.jobs[i].model, hold: s.jobs[i].hold}
 	}
 	s.byPeriod, s.lostWork = [numPeriods]Causes{}, 0
 	s.stretches = slices.Grow(s.stretches[:0], len(s.events)+numPeriods)
@@ -258,7 +259,7 @@ func (s *sweep) explain(from, to float64, period int, outages []Outage) {
 		}
 		nodesFrom := outageFrom
 		switch {
-		case from < j.heldUntil:
+		case j.heldFrom <= from && from < j.heldUntil:
 		case !j.hasRoom:
 			nodesFrom = from
 		case nextBlocked <= j.Start:
@@ -299,7 +300,7 @@ func (s *sweep) charge(j *job, period int, seconds Causes) {
 	s.stretches[len(s.stretches)-1].held += seconds.Held
 
 	j.heldFor += seconds.Held
-	if j.heldFor >= longHold {
+	if mayHaveBegunEarlier := j.leastWait == 0; j.heldFor >= longHold && mayHaveBegunEarlier {
 		for _, c := range j.forNodes {
 			s.byPeriod[c.period].add(Causes{Nodes: -1, Unclear: 1}, c.seconds)
 		}

@@ -45,9 +45,6 @@ func (p *Plan) brief() *answer.Brief {
 		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, p.IfCauseStays())
 	case p.hasRemedy(), p.buysAfterUnclearCause(), p.sharing != "":
 		brief.Headline[1] = p.IfCauseStays()
-	case p.BeforeBuying != "" && p.startsSlowly() && !p.hasOnlyOptions():
-		brief.Headline[1] = "Then plan again, as these figures may lack that delay."
-		brief.Reasons = p.conclusion()
 	}
 	if p.restsOnStart() {
 		brief.Headline[1] = "If " + ranking.StartPremise(p.steps.today.Config.Warm) + ", " + asClause(p.Decision)

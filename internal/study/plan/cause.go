@@ -28,7 +28,7 @@ func (p *Plan) beforeBuying() string {
 
 	isSpreading := waiting != nil && waiting.OtherCause == metrics.WaitedWithRoom && !waiting.HasPlainCause() && !waiting.InOrder && p.Record.HasHoldsOfLog()
 	mayPackAlready := p.Detail.LackedMoreThanPacking() && !simulationHasWaits
-	if isSpreading && !mayPackAlready && slices.Contains(advise.NamesOf(p.Changes), "packing") { // the plan has the remedy
+	if isSpreading && !mayPackAlready && !p.Detail.RanInTurn() && slices.Contains(advise.NamesOf(p.Changes), "packing") { // the plan has the remedy
 		waiting = nil
 	}
 
@@ -42,9 +42,6 @@ func (p *Plan) beforeBuying() string {
 		return p.sharing
 	case p.limitsBurst():
 		return text.Sentence("before you buy, " + ranking.BurstRemedy(p.userBurst))
-	case (offersNodes || p.Kind == Change) && p.startsSlowly():
-		return "First shorten the admission or start-up of jobs, which neither nodes nor packing do: hardly any started within " +
-			tableprint.Rounded(p.steps.audit.SlowStart()) + ", even beside free GPUs."
 	case p.restsOnStart():
 		other := p.steps.asIs.result.OtherStart
 		nodes := "today's nodes"
@@ -61,14 +58,11 @@ func (p *Plan) beforeBuying() string {
 		return ""
 	}
 
-	if waiting.Remedy() != "" || waiting.IsUnclear() && !simulationHasWaits {
+	if waiting.Remedy() != "" || waiting.IsUnclear() && (!simulationHasWaits || p.Detail.ShowsHolds()) { // no run has holds
 		return text.Sentence(ranking.BeforeYou("buy", waiting))
 	}
 	return ""
 }
-
-// startsSlowly reports whether nearly every job of the log waited for a quarter of the target, even with room.
-func (p *Plan) startsSlowly() bool { return p.steps != nil && 4*p.steps.audit.SlowStart() > p.Bound }
 
 // limitsBurst reports whether a limit for one user would keep the Burst from the others.
 func (p *Plan) limitsBurst() bool { return p.userBurst != nil && p.userBurst.Limit != nil }
@@ -165,7 +159,7 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 		return nil, nil
 	}
 
-	if p.Detail.LiftedLimit() != nil && p.WhatIf == nil && len(p.Targets) == 1 && p.Metric == record.MetricOf("p95") {
+	if p.Detail.LiftedLimit() != nil && p.steps.auditJudgesTarget(p) {
 		return p.sinceLiftedLimit(ctx)
 	}
 
@@ -266,7 +260,7 @@ func (p *Plan) Peaks() *metrics.Peaks {
 
 // lacksRealWaiting reports whether the simulated waits are too short, or have another cause than the recorded ones.
 func (p *Plan) lacksRealWaiting() bool {
-	return p.Record != nil && (p.Record.Pair("mean").TooShort() || p.steps != nil && record.WaitedAtPeaks(p.steps.today) || p.lacksUserLimit())
+	return p.Record != nil && (p.Record.Pair("mean").TooShort() || p.steps != nil && record.LacksMainCause(p.steps.today) || p.lacksUserLimit())
 }
 
 // lacksUserLimit reports whether most waiting was at a limit of users that the scenario does not state. A busy cluster can wait

@@ -144,16 +144,18 @@ func TestAPlanBuysNothingForAFewHeldJobs(t *testing.T) {
 		if class, err := (&steps{targets: targets}).slowClassOf(t.Context(), p); err != nil || (class != nil) != want {
 			t.Errorf("if the others wait %v s: %+v, %v", othersP95, class, err)
 		}
+
+		p.otherRise = &Shift{}
+		if class, err := (&steps{targets: targets}).slowClassOf(t.Context(), p); err != nil || class != nil {
+			t.Errorf("after a rise: %+v, %v", class, err)
+		}
 	}
 }
 
-func TestASlowStartLeadsIfItTakesMuchOfTheTarget(t *testing.T) {
-	jobs := []audit.Job{{Start: 900, End: 2000, GPUs: 1000}, {Submit: 5000, Start: 5900, End: 7000, GPUs: 1000}}
-	s := &steps{audit: audit.Of(audit.Log{GPUs: 8000, Jobs: jobs})}
-	for bound, want := range map[float64]bool{1800: true, 7200: false} {
-		p := &Plan{Kind: Change, Bound: bound, steps: s}
-		if got := p.beforeBuying(); strings.Contains(got, "hardly any started within 15m") != want {
-			t.Errorf("with a target of %v s: %q", bound, got)
-		}
+func TestAFallbackPurchaseNamesTheQuotasOfItsRun(t *testing.T) {
+	choice := &size.Choice{Quotas: []size.RaisedQuota{{Queue: "nlp", GPUs: 88}}}
+	s := &sizing{quotasGrow: true, result: &size.PolicyResult{Choice: choice}}
+	if got := s.quotasOfChoice(); got != ", raising the quota of nlp to 88 GPUs" {
+		t.Error(got)
 	}
 }

@@ -25,7 +25,9 @@ func (s *steps) slowClassOf(ctx context.Context, p *Plan) (*SlowClass, error) {
 	if !addsNodes || isConditional || p.Metric != record.MetricOf("p95") {
 		return nil, nil
 	}
-	if few := p.Detail.FewJobs(); few != nil && s.isMetBy(few.OthersP95Seconds) {
+
+	hasRisen := p.otherRise != nil // so the waits of the whole log understate today's
+	if few := p.Detail.FewJobs(); few != nil && !hasRisen && s.isMetBy(few.OthersP95Seconds) {
 		return &SlowClass{Name: "the group of " + text.Count(few.Jobs, "held job"), OthersP95: few.OthersP95Seconds}, nil
 	}
 	class := s.audit.SlowClass()

@@ -87,17 +87,25 @@ func errorByJob(s *scenario.Scenario, waitOf func(i int, j *workloads.Job) int64
 
 // waitByWork is the mean in seconds of some ns of each job with a recorded start, weighted by its GPU time.
 func waitByWork(s *scenario.Scenario, waitOf func(i int, j *workloads.Job) int64) float64 {
-	var work, waited float64
+	var waits weightedMean
 	for i := range s.Config.NumJobs() {
 		job := s.Config.Job(i)
 		if _, hasStarted := Start(&job); hasStarted {
-			weight := float64(float64(job.TotalGPUs()) * float64(s.RecordedRun(&job)))
-			work += weight
-			waited += float64(weight * float64(waitOf(i, &job)) / 1e9)
+			waits.add(waitOf(i, &job), float64(float64(job.TotalGPUs())*float64(s.RecordedRun(&job))))
 		}
 	}
-	return waited / max(1, work)
+	return waits.seconds()
 }
+
+// A weightedMean is that of some durations.
+type weightedMean struct{ sum, weight float64 }
+
+func (m *weightedMean) add(nanos int64, weight float64) {
+	m.sum += float64(weight * float64(nanos) / 1e9)
+	m.weight += weight
+}
+
+func (m *weightedMean) seconds() float64 { return m.sum / max(1, m.weight) }
 
 // HardlyWaited reports whether a log has the starts of its jobs, and even their waits weighted by GPU time are under a minute.
 func HardlyWaited(s *scenario.Scenario) bool {

@@ -11,7 +11,7 @@ import (
 
 // MissedWaiting says why the jobs of a scenario's log waited, for a run that matches it poorly. The notes have the same in words.
 // There is no summary if the cluster may be smaller, since the free GPUs may then not exist. Unless the run's mean wait is too
-// short, or the jobs waited at peaks, it lacks no cause, and only a lack of nodes is worth a summary. The p95 wait is in seconds, and may be nil.
+// short, or the scenario LacksMainCause, only a lack of nodes is worth a summary. The p95 wait is in seconds, and may be nil.
 func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*metrics.RecordedWaiting, notice.List) {
 	a := Audit(s)
 	if a == nil || !a.HasWaiting() {
@@ -19,7 +19,7 @@ func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*met
 	}
 	waiting := a.Recorded()
 	waiting.InOrder = waiting.InOrder && mean.TooShort() // otherwise the run has that order too
-	if !mean.TooShort() && !waitedAtPeaks(s, a) {
+	if !mean.TooShort() && !lacksMainCause(s, a) {
 		if !waiting.IsMostlyForNodes() || mean.Recorded < Slack {
 			return nil, nil
 		}
@@ -37,27 +37,37 @@ func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*met
 	return waiting, notice.List{shares}
 }
 
-// WaitedAtPeaks reports whether most waiting of a log was at peaks of use that the scenario does not have: those of queues or accounts,
-// an earlier limit, or that of the whole cluster. A run can still have waits of the same length for another cause, such as spread pods, and would advise
-// to remove that.
-func WaitedAtPeaks(s *scenario.Scenario) bool { return waitedAtPeaks(s, Audit(s)) }
+// LacksMainCause reports whether a scenario lacks the plain cause of most waiting in its log. A run can still have waits of the same
+// length for another cause, such as spread pods, and would advise to remove that.
+func LacksMainCause(s *scenario.Scenario) bool { return lacksMainCause(s, Audit(s)) }
 
-func waitedAtPeaks(s *scenario.Scenario, a *audit.Audit) bool {
+func lacksMainCause(s *scenario.Scenario, a *audit.Audit) bool {
 	if a == nil || a.MeanWait() <= Slack {
 		return false
 	}
-	isSmallerCluster := a.HadUnusedNodes() && !HasRealLimits(s) // stated limits can leave nodes unused
-	return isSmallerCluster || a.Detail.LiftedLimit() != nil || !s.StatesLimits() && a.Recorded().IsAtQuotas()
+
+	isMost := a.Recorded().CauseShare > 0.5
+	switch {
+	case a.Detail.LiftedLimit() != nil, a.Detail.HasSlowStart() && isMost:
+		return true
+	case a.HadUnusedNodes(), a.Detail.HasReservation() && isMost, a.Detail.RanInTurn() && isMost:
+		return !HasRealLimits(s) // stated limits look the same
+	}
+	return !s.StatesLimits() && a.Recorded().IsAtQuotas()
 }
 
-// UnstatedLimits returns a poor match if the runs of a scenario are meant to have the recorded waits, and its jobs WaitedAtPeaks.
+// UnstatedLimits returns a poor match if the runs of a scenario are meant to have the recorded waits, and it LacksMainCause.
 func UnstatedLimits(s *scenario.Scenario) notice.List {
 	if ReferenceOf(s).MeanWait() == 0 {
 		return nil
 	}
 	switch a := Audit(s); {
-	case !waitedAtPeaks(s, a):
+	case !lacksMainCause(s, a):
 		return nil
+	case a.Detail.HasSlowStart():
+		return poorMatch("its jobs had a slow start-up, which this run lacks")
+	case a.Detail.RanInTurn():
+		return poorMatch("its jobs waited for each other, and here they do not")
 	case a.HadUnusedNodes():
 		return poorMatch("its jobs waited as on a smaller cluster")
 	}
@@ -77,7 +87,7 @@ func RealP95(s *scenario.Scenario, today study.Outcome, simulated float64) *metr
 
 	p95 := MetricOf("p95")
 	wait, isKnown := r.EstimateLarger(p95, simulated)
-	isRefuted := !fit.Matches() || Pair{wait.Low, simulated}.TooShort() || understatesWorkDelay(s, today.Measure())
+	isRefuted := !fit.Matches() || Pair{wait.Low, simulated}.TooShort() || understatesWorkDelay(s, today.Measure()) || lacksMainCause(s, r.audit)
 	if !isKnown || !r.audit.HasWaiting() || !isRefuted {
 		return nil
 	}

@@ -15,15 +15,12 @@ const LongWait = 2 * 3600
 func PurchaseNotes(s *scenario.Scenario) notice.List {
 	shift := ShiftOf(s)
 	notes := append(SharingNotes(s), fallNotes(shift)...)
+	a := auditIfSmall(s)
+	notes.Add(resourceNotes(a)...)
 	if shift != nil && !shift.Falls() { // its last weeks are no passing peak
 		return append(notes, notice.Doubt(DemandRose, "Demand rose %s, so size for that level.", shift.Words()))
 	}
-	if s.Config.NumJobs() > fewJobs {
-		return notes
-	}
 
-	a := Audit(s)
-	notes.Add(resourceNotes(a)...)
 	class := a.SlowClass()
 	if burst := a.Burst(); class == nil && burst != nil && burst.OthersP95Seconds > LongWait { // FindBurst may leave that out
 		class = &audit.Class{Name: "user " + burst.User + ", who had one burst", OthersP95: burst.OthersP95Seconds}
@@ -43,11 +40,14 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 
 // ResourceNotes has one note if the jobs of a small log mainly waited for CPUs or memory. A replay with their requests can match the log,
 // so no poor match leads to that cause.
-func ResourceNotes(s *scenario.Scenario) notice.List {
+func ResourceNotes(s *scenario.Scenario) notice.List { return resourceNotes(auditIfSmall(s)) }
+
+// auditIfSmall returns nil for a log whose audit would clearly slow down a run.
+func auditIfSmall(s *scenario.Scenario) *audit.Audit {
 	if s.Config.NumJobs() > fewJobs {
 		return nil
 	}
-	return resourceNotes(Audit(s))
+	return Audit(s)
 }
 
 func resourceNotes(a *audit.Audit) notice.List {
@@ -59,10 +59,14 @@ func resourceNotes(a *audit.Audit) notice.List {
 
 func lastWeekNotes(s *scenario.Scenario) notice.List {
 	week := LastWeekOf(s)
-	if week == nil || !week.LeavesRoom() {
+	if week == nil || week.Falls() && !week.LeavesRoom() {
 		return nil
 	}
-	return notice.List{notice.Doubt(quietLastWeek, "Demand fell %s; check that before you buy.", week.Words())}
+	code, change := DemandRose, "rose"
+	if week.Falls() {
+		code, change = quietLastWeek, "fell"
+	}
+	return notice.List{notice.Doubt(code, "Demand %s %s; check that before you buy.", change, week.Words())}
 }
 
 // The codes of PurchaseNotes, beside those of a Shift.

@@ -35,20 +35,20 @@ func (s Shift) Words() string {
 
 // ShiftOf returns nil unless a scenario has a log with a shift.
 func ShiftOf(s *scenario.Scenario) *Shift {
-	return findShift(s, demand.ShiftOf, func(s *scenario.Scenario) bool { return endsWithBacklog(s) && startsGoOn(s) })
+	return findShift(s, demand.ShiftOf, func(s *scenario.Scenario, fall *demand.Shift) bool { return mayBeCutOff(s, fall) && startsGoOn(s) })
 }
 
 // LastWeekOf returns nil unless the last week of a scenario's log has clearly another demand than the earlier ones, which may not last.
-func LastWeekOf(s *scenario.Scenario) *Shift { return findShift(s, demand.LastWeekOf, endsWithBacklog) }
+func LastWeekOf(s *scenario.Scenario) *Shift { return findShift(s, demand.LastWeekOf, mayBeCutOff) }
 
 // findShift takes no fall from a log that may just lack its last submissions.
-func findShift(s *scenario.Scenario, find func([]demand.Job) *demand.Shift, lacksLastJobs func(*scenario.Scenario) bool) *Shift {
+func findShift(s *scenario.Scenario, find func([]demand.Job) *demand.Shift, lacksLastJobs func(*scenario.Scenario, *demand.Shift) bool) *Shift {
 	if s.TraceFormat == "" {
 		return nil
 	}
 	ending := lists.Filter(scenario.MeasuredJobs(s.Config), func(j demand.Job) bool { return j.Duration < workloads.MaxTime })
 	shift := find(ending)
-	if shift == nil || shift.Falls() && lacksLastJobs(s) {
+	if shift == nil || shift.Falls() && lacksLastJobs(s, shift) {
 		return nil
 	}
 
@@ -86,22 +86,35 @@ func startsGoOn(s *scenario.Scenario) bool {
 	return byStart != nil && (shift == nil || !shift.Falls())
 }
 
-// endsWithBacklog reports whether a log may lack much work that was pending when it was written. It does unless the jobs that
-// started in its last three days waited under a third as long as all did, by GPU time.
-func endsWithBacklog(s *scenario.Scenario) bool {
-	const threeDays = 3 * 24 * 3600e9
-	from := s.Config.Job(s.Config.NumJobs()-1).Submit - threeDays
+// mayBeCutOff reports whether the jobs that an export leaves out can explain half of a fall. By Little's law, those are the submissions of
+// as long a time as work stays pending or running.
+func mayBeCutOff(s *scenario.Scenario, fall *demand.Shift) bool {
+	if s.Warnings.Has(notice.PendingJobs) {
+		return true
+	}
 
-	var lateWork, lateWaited float64
+	// 1. Take the run time of all work, and the wait of that which started last. Both are weighted by GPU time.
+	const threeDays = 3 * 24 * 3600e9
+	lastSubmit := fall.From + fall.Length
+	var runs, lateWaits weightedMean
+	var lastEnd int64
 	for i := range s.Config.NumJobs() {
 		job := s.Config.Job(i)
-		if times, hasStarted := recordedTimes(s, &job); hasStarted && times.start >= from {
-			work := float64(float64(job.TotalGPUs()) * float64(times.run))
-			lateWork += work
-			lateWaited += float64(work * float64(times.wait) / 1e9)
+		times, hasStarted := recordedTimes(s, &job)
+		if !hasStarted {
+			continue
+		}
+
+		work := float64(float64(job.TotalGPUs()) * float64(times.run))
+		runs.add(times.run, work)
+		lastEnd = max(lastEnd, times.start+times.run)
+		if times.start >= lastSubmit-threeDays {
+			lateWaits.add(times.wait, work)
 		}
 	}
 
-	usualWait := waitByWork(s, func(_ int, j *workloads.Job) int64 { return j.RecordedQueueWait() })
-	return s.Warnings.Has(notice.PendingJobs) || 3*lateWaited >= usualWait*lateWork
+	// 2. A log whose jobs end long after its last submission has the running ones.
+	unseen := lateWaits.seconds() + max(0, runs.seconds()-float64(lastEnd-lastSubmit)/1e9)
+	missing := (1 - fall.After/fall.Before) * float64(fall.Length) / 1e9
+	return lateWaits.weight == 0 || 2*unseen > missing
 }

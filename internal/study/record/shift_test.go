@@ -39,3 +39,31 @@ func TestAFallSparesNoPurchaseOfAClusterThatStaysFull(t *testing.T) {
 		}
 	}
 }
+
+// A job of four days arrives each day, beside a short one. An export of finished jobs lacks the last long ones.
+func TestRunningJobsThatAnExportLacksAreNoFall(t *testing.T) {
+	for lastHours, wantFall := range map[int]bool{1: false, 96: true} {
+		log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
+		for day := range 28 {
+			log += fmt.Sprintf("%d,1,1,0\n", 24*day)
+			if day < 24 {
+				log += fmt.Sprintf("%d,96,32,0\n", 24*day)
+			}
+		}
+		log += fmt.Sprintf("%d,%d,1,0\n", 24*27, lastHours)
+
+		if got := LastWeekOf(onFortyNodes(t, log, "")); (got != nil) != wantFall {
+			t.Errorf("if the last job runs for %d hours: %+v", lastHours, got)
+		}
+	}
+}
+
+func TestABusyLastWeekIsNamedBesideMoreNodes(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus\n"
+	for day := range 28 {
+		log += fmt.Sprintf("%d,%d,320\n", 24*day, 10+6*(day/21))
+	}
+	if s := onFortyNodes(t, log, ""); ShiftOf(s) != nil || !PurchaseNotes(s).Has(DemandRose) {
+		t.Error(PurchaseNotes(s))
+	}
+}

@@ -55,7 +55,7 @@ func TestJobsCanWaitAtThePeaksOfTheirNamespaces(t *testing.T) {
 		log += fmt.Sprintf("%d,2,8,0,a,u\n%[1]d,2,8,7200,a,v\n%[1]d,1,64,0,b,v\n", 24*day)
 	}
 	s := onFortyNodes(t, log, "")
-	if peaks := PeaksOf(s); peaks == nil || peaks.Kind != "namespace" || peaks.Flag() != "a=8,b=64" || !WaitedAtPeaks(s) {
+	if peaks := PeaksOf(s); peaks == nil || peaks.Kind != "namespace" || peaks.Flag() != "a=8,b=64" || !LacksMainCause(s) {
 		t.Errorf("got %+v", peaks)
 	}
 }
@@ -63,7 +63,7 @@ func TestJobsCanWaitAtThePeaksOfTheirNamespaces(t *testing.T) {
 // The jobs of queue b also wait without any limit, and must not be named.
 func TestWaitingAtThePeakOfOneQueueIsAMismatch(t *testing.T) {
 	s := daily(t, twoJobs(7200)+"%[1]d,1,64,2400,b\n", "")
-	if limit := Audit(s).Detail.Limit; PeaksOf(s) == nil || !WaitedAtPeaks(s) || limit.Holds("b") {
+	if limit := Audit(s).Detail.Limit; PeaksOf(s) == nil || !LacksMainCause(s) || limit.Holds("b") {
 		t.Errorf("the peaks are %v, and the waiting is %+v", PeaksOf(s), Audit(s).Recorded())
 	}
 }
@@ -74,7 +74,7 @@ func TestWaitingAtThePeaksOfTeamsIsAMismatch(t *testing.T) {
 	for day := range 30 {
 		log += fmt.Sprintf("%d,2,8,0,a,u%[1]d\n%[1]d,2,8,7200,a,v%[1]d\n%[1]d,1,64,0,b,w%[1]d\n%d,1,320,0,c,x\n", 24*day, 24*day+12)
 	}
-	if s := onFortyNodes(t, log, ""); !WaitedAtPeaks(s) || PeaksOf(s).Flag() != "a=8,b=64,c=320" {
+	if s := onFortyNodes(t, log, ""); !LacksMainCause(s) || PeaksOf(s).Flag() != "a=8,b=64,c=320" {
 		t.Errorf("the peaks are %v, and the waiting is %+v", PeaksOf(s), Audit(s).Recorded())
 	}
 }
@@ -138,8 +138,8 @@ func TestARiseOfDemandIsNoBusyWeek(t *testing.T) {
 	}
 }
 
-func TestAQuietLastWeekNeedsAQueueThatHasEmptied(t *testing.T) {
-	for laterWait, want := range map[int]bool{6: false, 1: true} {
+func TestAQuietLastWeekNeedsAQueueTooShortToHideIt(t *testing.T) {
+	for laterWait, want := range map[int]bool{60: false, 6: true} {
 		log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
 		for day := range 7 {
 			log += fmt.Sprintf("%d,6,16,10\n%d,6,8,%d\n", 24*day, 24*(day+7), laterWait)

@@ -1,0 +1,44 @@
+package audit
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// besideIdleNodes has 30 turns in which a job waits for another of six GPUs. Later, a third one fills the cluster.
+func besideIdleNodes(change func(third *Job)) Log {
+	log := Log{GPUs: 10_000}
+	for turn := range 30 {
+		at := 11 * float64(turn)
+		jobs := []Job{jobOf("a", 6, at, at, at+2), jobOf("b", 2, at, at+2, at+3), jobOf("c", 10, at+5, at+5, at+6)}
+		for i := range jobs {
+			jobs[i].Requested, jobs[i].Account = 48*hour, fmt.Sprint(i%2)
+		}
+		change(&jobs[2])
+		log.Jobs = append(log.Jobs, jobs...)
+	}
+	return log
+}
+
+func TestNodesThatOnlySomeJobsUseSeemReserved(t *testing.T) {
+	for want, change := range map[string]func(*Job){
+		"reserved for jobs of up to 2.0h, as the other jobs waited at 6 GPUs": func(j *Job) { j.Requested = 2 * hour },
+		"reserved for account vision":                                         func(j *Job) { j.Account = "vision" },
+		"look up why":                                                         func(*Job) {},
+	} {
+		if got := Of(besideIdleNodes(change)).Recorded().Remedy(); !strings.Contains(got, want) {
+			t.Errorf("%s, want %s", got, want)
+		}
+	}
+}
+
+func TestWaitingOnAnEmptyClusterIsNotForAReservation(t *testing.T) {
+	log := besideIdleNodes(func(j *Job) { j.Requested = hour })
+	for turn := 1; turn <= 8; turn++ {
+		log.Jobs[3*turn+1].Submit -= hour / 2
+	}
+	if d := Of(log).Detail; !d.HasReservation() || d.RestP95Seconds != hour/2 {
+		t.Errorf("%+v", d)
+	}
+}

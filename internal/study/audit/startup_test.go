@@ -1,0 +1,16 @@
+package audit
+
+import "testing"
+
+func TestASlowStartDelaysEveryJob(t *testing.T) {
+	for _, c := range []struct {
+		waits   [2]float64 // hours, on alternate days
+		least   float64    // of the second
+		isNamed bool
+	}{{[2]float64{0.25, 0.5}, 1800, true}, {[2]float64{0.25, 3}, 900, false}, {[2]float64{0, 0.5}, 0, false}, {[2]float64{2, 2}, 0, false}} {
+		a := Of(days(func(day int, at float64) []Job { return []Job{jobOf("", 1, at, at+c.waits[day%2], at+4)} }))
+		if a.Waits()[1].Least() != c.least || a.Detail.HasSlowStart() != c.isNamed {
+			t.Errorf("%+v: %+v, %s", c, a.Waits()[1], a.Recorded().OtherRemedy())
+		}
+	}
+}
