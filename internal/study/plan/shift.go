@@ -2,6 +2,7 @@ package plan
 
 import (
 	"context"
+	"math"
 
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -18,6 +19,9 @@ type Shift struct {
 
 	WithChanges bool `json:"with_changes,omitempty"` // Nodes suffice only with those of the plan
 	MayPass     bool `json:"may_pass,omitempty"`     // only the last week shows it
+
+	// EarlierNodes is Nodes for the jobs before a rise that MayPass. It is nil unless those need fewer than the whole log.
+	EarlierNodes *int `json:"earlier_nodes,omitempty"`
 
 	isOfWhatIf bool
 }
@@ -83,11 +87,38 @@ func (s *steps) checkLastWeek(ctx context.Context, p *Plan) error {
 	if err := s.sizeShift(ctx, p, found); err != nil || found.Nodes == nil {
 		return err
 	}
+	if mayNeedMore {
+		if err := s.sizeEarlierWeeks(ctx, p, found); err != nil {
+			return err
+		}
+	}
+
 	needsNothing := *found.Nodes == p.Nodes.Today && !found.WithChanges
-	if maySparePurchase && needsNothing || mayNeedMore && p.dependsOn(found) {
+	if maySparePurchase && needsNothing || mayNeedMore && p.dependsOn(found) || found.EarlierNodes != nil {
 		p.Shift, p.FirstStage = found, nil
 	}
 	return nil
+}
+
+// sizeEarlierWeeks sets the EarlierNodes of a rise, if they spare a third of the purchase. That is for the busy week too.
+func (s *steps) sizeEarlierWeeks(ctx context.Context, p *Plan, rise *Shift) error {
+	if *p.Nodes.ToBuy == 0 || *rise.Nodes == p.Nodes.Today {
+		return nil
+	}
+	if s.isMetBy(s.audit.P95Until(rise.From)) {
+		rise.EarlierNodes = new(p.Nodes.Today)
+		return nil
+	}
+
+	least := p.Nodes.Today + 1 // the record refutes today's
+	if p.MakesChanges() {
+		least = p.Nodes.Today
+	}
+	nodes, err := s.decided(p).answer.FewestOutside(ctx, least, int64(rise.From*1e9), math.MaxInt64)
+	if nodes != nil && *nodes < *rise.Nodes && 3*(*nodes-p.Nodes.Today) <= 2**p.Nodes.ToBuy {
+		rise.EarlierNodes = nodes
+	}
+	return err
 }
 
 // canSizeShift reports whether runs give the nodes for the later jobs. The record does not correct their waits, so the simulation must

@@ -85,6 +85,8 @@ func TestTheLastWeekAloneCanReverseAPlan(t *testing.T) {
 	}{
 		{[3]int{10, 10, 5}, "If last week's fall in demand", "today's nodes meet the target."},
 		{[3]int{5, 5, 8}, "If last week's rise in demand", "takes at least 7 nodes in all (14,400 more a month)."},
+		{[3]int{8, 8, 13}, "If last week's rise in demand (from 11 GPUs to 17) is temporary, buy about 1 node; the whole log", "a month)."},
+		{[3]int{6, 6, 11}, "If last week's rise in demand (from 8 GPUs to 15) is temporary, buy nothing; the whole log", "a month)."},
 		{[3]int{4, 4, 6}, "Change nothing", "buy nothing."},
 		{[3]int{16, 16, 10}, "Loosen the target", "m."},
 	} {

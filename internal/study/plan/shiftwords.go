@@ -88,7 +88,7 @@ func (s *steps) withShift(p *Plan) string {
 	}
 	later := s.shiftNotes(p)[0].Sentence()
 	if p.Shift.MayPass {
-		return p.Shift.ifItPasses() + asClause(p.Decision) + " " + later
+		return p.Shift.ifItPasses() + s.usualDecision(p) + " " + later
 	}
 	if isOutdated := !p.Shift.Falls() && p.Shift.Nodes != nil && p.Nodes.ToBuy != nil; isOutdated { // so it must not read as advice
 		return later + " The other figures are for the whole log, which takes " + text.Count(p.Nodes.Today+*p.Nodes.ToBuy, "node") + "."
@@ -96,7 +96,24 @@ func (s *steps) withShift(p *Plan) string {
 	return later + " For the whole log, " + asClause(p.Decision)
 }
 
-// ifItPasses opens the decision for the whole log.
+// usualDecision is what to do if the demand of the last week does not last. It ends a sentence.
+func (s *steps) usualDecision(p *Plan) string {
+	nodes := p.Shift.EarlierNodes
+	if nodes == nil {
+		return asClause(p.Decision)
+	}
+
+	action := "buy nothing"
+	if *nodes > p.Nodes.Today {
+		action = "buy about " + text.Count(*nodes-p.Nodes.Today, "node") + s.decided(p).quotaClause()
+	}
+	if p.MakesChanges() {
+		action = actionOf(p.Changes) + ", and " + action
+	}
+	return action + "; the whole log takes " + text.Count(p.Nodes.Today+*p.Nodes.ToBuy, "node") + "."
+}
+
+// ifItPasses opens the usualDecision.
 func (s *Shift) ifItPasses() string {
 	change := "rise"
 	if s.Falls() {
