@@ -47,7 +47,7 @@ func (s *Steps) fairShareInPlace() string {
 	if !s.HasFairShare() {
 		return ""
 	}
-	return "Fair share seems to be on: those whom it would help did not wait that long."
+	return "Fair share or a priority seems to be on: those it would help waited less."
 }
 
 // alternative says what the levers do without the proposed setting or combination.

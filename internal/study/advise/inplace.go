@@ -13,7 +13,7 @@ const FairShare = "fair-share"
 
 const turnOnFairShare = "turn on fair share"
 
-const fairShareSeemsOn refusal = "those whom it would help did not really wait that long, so it seems to be on already"
+const fairShareSeemsOn refusal = "those whom it would help did not really wait that long, so it or a priority seems to be on already"
 
 // SeemsToHaveFairShare reports whether the site of a scenario with one policy probably has the fair share that the scenario lacks.
 // Most Slurm sites do, and a log does not say so. Turning it on would then seem to gain what the site has already. own is the

@@ -28,10 +28,10 @@ func TestTheEndBeforeAStartShowsWhatTheJobWaitedFor(t *testing.T) {
 		change func(running, waiting *Job)
 		want   string
 	}{
-		"another user's job": {func(_, _ *Job) {}, "see if limits, reservations, memory, CPUs or placement"},
+		"another user's job": {func(_, _ *Job) {}, "see if limits, reserved or selected nodes, memory, CPUs or placement"},
 		"all memory":         {func(r, _ *Job) { r.Memory = 10 }, "review the memory requests"},
 		"all CPUs":           {func(r, _ *Job) { r.CPUs = 10 }, "review the CPU requests"},
-		"half the memory":    {func(r, _ *Job) { r.Memory = 5 }, "see if limits, reservations, memory, CPUs or placement"},
+		"half the memory":    {func(r, _ *Job) { r.Memory = 5 }, "see if limits, reserved or selected nodes, memory, CPUs or placement"},
 		"its user's job":     {func(r, w *Job) { r.User = w.User }, "look for dependencies, throttled arrays"},
 		"its user's memory":  {func(r, w *Job) { r.User, r.Memory = w.User, 10 }, "review the memory requests"},
 		"no known user":      {func(_, w *Job) { w.User = "" }, "look up why"},

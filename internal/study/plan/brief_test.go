@@ -139,6 +139,11 @@ func TestChangesThatMayBeEnoughComeBeforeThePurchase(t *testing.T) {
 	if got := s.decision(p, notice.List{{Code: restsOnCorrection}}); got != "Pack pods; only if the real waits then still miss the target, buy 3 nodes." {
 		t.Error(got)
 	}
+
+	p.WithChanges = &Sizing{Curve: []Point{{Range: &audit.Range{Low: p.Bound + 1}}}}
+	if got := s.decision(p, notice.List{{Code: restsOnCorrection}}); got != "Pack pods, measure again, and expect to buy 3 nodes." {
+		t.Error(got)
+	}
 }
 
 func TestTheHeadlineSkipsASizeThatDoesNotHelp(t *testing.T) {
@@ -262,7 +267,7 @@ func TestAPurchaseWaitsForChangesWhoseRangeIncludesTheTarget(t *testing.T) {
 }
 
 func TestTheWaitAfterARemedyKeepsThatOfOtherCauses(t *testing.T) {
-	for other, want := range map[float64]string{0: "about 30m", 1900: "about 30m", 7200: "30m to 2.0h"} {
+	for other, want := range map[float64]string{0: "about 30m", 1900: "about 32m", 7200: "30m to 2.0h"} {
 		if got := (&AfterRemedy{Wait: 1800, otherWait: other}).WaitText(); got != want {
 			t.Errorf("with %v s for other causes: %s", other, got)
 		}
@@ -324,7 +329,7 @@ func TestAPlanBuysForOneQueueOnlyIfThatMustMeetTheTarget(t *testing.T) {
 	}
 
 	p := planUnder(t, "backfill", "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	const want = "Buy nothing unless queue low must meet the default target (p95 wait at most 30m) too: the other jobs do, with a real p95 wait of 0s. If it must, "
+	const want = "Buy nothing unless queue low must count towards the default target (p95 wait at most 30m): the other jobs meet it, with a real p95 wait of 0s. If it must, "
 	if got := strings.Join(p.brief().Headline, " "); !strings.HasPrefix(got, want) {
 		t.Error(got)
 	}

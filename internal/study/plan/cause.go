@@ -58,10 +58,21 @@ func (p *Plan) beforeBuying() string {
 		return ""
 	}
 
-	if waiting.Remedy() != "" || waiting.IsUnclear() && (!simulationHasWaits || p.Detail.ShowsHolds()) { // no run has holds
+	runsLackCause := !simulationHasWaits || p.Detail.ShowsHolds()
+	if waiting.Remedy() != "" || waiting.IsUnclear() && runsLackCause || p.isKeptFromTarget(waiting) {
 		return text.Sentence(ranking.BeforeYou("buy", waiting))
 	}
 	return ""
+}
+
+// isKeptFromTarget reports whether an unstated limit, or jobs that ran in turn, may keep every size from the user's target, although
+// nodes have more of the waiting.
+func (p *Plan) isKeptFromTarget(waiting *metrics.RecordedWaiting) bool {
+	if !p.hasOnlyOptions() || p.DefaultTarget || p.Record == nil || waiting.CauseShare < 0.25 {
+		return false
+	}
+	floor, _ := p.Record.Floor(p.Metric)
+	return floor > p.Bound && (waiting.OtherCause == metrics.WaitedForLimits || p.Detail.RanInTurn())
 }
 
 // limitsBurst reports whether a limit for one user would keep the Burst from the others.
@@ -130,7 +141,7 @@ func (a *AfterRemedy) WaitText() string {
 	if a.otherWait > a.Wait && ranking.FarApart(a.Wait, a.otherWait) {
 		return text.Span([]float64{a.Wait, a.otherWait}, tableprint.Rounded)
 	}
-	return "about " + tableprint.Rounded(a.Wait)
+	return "about " + tableprint.Rounded(max(a.Wait, a.otherWait)) // as in the headline
 }
 
 // IfCauseStays is the Decision as what to do without the remedy of BeforeBuying.

@@ -159,3 +159,22 @@ func TestAFallbackPurchaseNamesTheQuotasOfItsRun(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+// Each day, one user's jobs run one at a time. Those of another wait longer in all, for nodes.
+func TestALimitLeadsIfNoSizeCanMeetTheTargetWithIt(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,user\n"
+	for day := range 30 {
+		log += fmt.Sprintf("%d,4,8,0,a\n%[1]d,4,8,4,a\n", 24*day)
+		for i := range 2 * siteNodes {
+			log += fmt.Sprintf("%d,1,8,%d,b\n", 24*day+12, i/siteNodes)
+		}
+	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	if p := planSite(t, dir, "", 0, "p95<=2h"); !p.Recorded().IsMostlyForNodes() || !strings.Contains(p.BeforeBuying, "the limit of 8 GPUs") {
+		t.Error(p.brief().Headline)
+	}
+}

@@ -150,7 +150,7 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 
 	p.Burst = &size.Burst{Jobs: 700, User: "a"}
 	p.steps.conclude(p)
-	const unless = "Buy nothing unless one burst of 700 jobs, mainly of user a, must meet the default target (p95 wait at most 30m) too. If it must, buy 3 nodes."
+	const unless = "Buy nothing unless one burst of 700 jobs, mainly of user a, must count towards the default target (p95 wait at most 30m). If it must, buy 3 nodes."
 	if headline := p.Answer().Brief.Headline; p.Decision != unless || headline[0] != unless {
 		t.Errorf("the decision is %q, and the headline %q", p.Decision, headline)
 	}
@@ -162,7 +162,7 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 	}
 
 	p.Burst = &size.Burst{Jobs: 700, ToBuy: 1}
-	if got := p.withBurst("Buy 9 nodes."); got != "1 more node may do, unless one burst of 700 jobs must meet the target too. If it must, buy 9 nodes." {
+	if got := p.withBurst("Buy 9 nodes."); got != "1 more node may do, unless one burst of 700 jobs must count towards the target. If it must, buy 9 nodes." {
 		t.Errorf("with the user's target: %q", got)
 	}
 

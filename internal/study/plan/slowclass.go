@@ -70,12 +70,12 @@ func (s *steps) withSlowClass(p *Plan) string {
 	}
 
 	othersWait := "a real p95 wait of " + tableprint.Rounded(class.OthersP95)
-	condition, otherwise := " unless "+class.Name+" must meet "+s.namedTarget(p)+" too", ". If it must, "+asClause(p.Decision)
+	condition, otherwise := " unless "+class.Name+" must count towards "+s.namedTarget(p), ". If it must, "+asClause(p.Decision)
 	switch {
 	case class.IsUnsized:
 		return "First decide whether " + class.Name + " must wait less: the other jobs have " + othersWait + otherwise
 	case class.ToBuy == 0:
-		return "Buy nothing" + condition + ": the other jobs do, with " + othersWait + otherwise
+		return "Buy nothing" + condition + ": the other jobs meet it, with " + othersWait + otherwise
 	}
 	return "Buy about " + text.Count(class.ToBuy, "node") + s.asIs.quotaClause() + "," + condition + ": the other jobs have " + othersWait + otherwise
 }

@@ -97,7 +97,7 @@ func TestExactTimeLimitsWidenTheBackfillWindow(t *testing.T) {
 
 // Each day a heavy user takes the node for three times four hours. By fair share, the light user's jobs wait for only one of those.
 func TestFairShareGetsNoRowIfTheRecordedWaitsShowIt(t *testing.T) {
-	for lightWait, want := range map[int]string{13400: "Fair share seems to be on", 42200: "turn on fair share"} {
+	for lightWait, want := range map[int]string{13400: "Fair share or a priority seems to be on", 42200: "turn on fair share"} {
 		log := "submit_seconds,duration_seconds,gpus,tenant,user,recorded_wait_seconds\n"
 		for day := range 20 {
 			for k := range 3 {

@@ -83,7 +83,7 @@ func realWaitClauses(s *scenario.Scenario, nodes int, wait *metrics.RealWait, is
 		return []string{outcome}
 	case waiting.InOrder:
 		return []string{"before you buy, " + waiting.Remedy() + "; " + outcome}
-	case waiting.Remedy() != "", waiting.IsUnclear() && waiting.DwarfsNodes():
+	case waiting.Remedy() != "", waiting.IsUnclear() && waiting.DwarfsNodes() && waiting.Detail.FewJobs() == nil:
 		return []string{ranking.BeforeYou("buy", waiting), outcome}
 	case waiting.IsUnclear() && waiting.RivalsNodes():
 		return []string{"before you buy, " + waiting.BriefRemedy() + "; " + outcome, waiting.OtherRemedy()}
