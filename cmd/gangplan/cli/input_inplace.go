@@ -175,6 +175,9 @@ func (given *setup) withPacking(cmd *cobra.Command, o loadOptions) (*setup, erro
 	if err != nil || !fit.DelaysWork() {
 		return given, err
 	}
+	if record.Audit(s).RefutesSpreading() {
+		return given.with(cmd, o, notice.PacksPodsText)
+	}
 
 	var isInDoubt bool
 	found, err := given.try(cmd, o, notice.PacksPodsText, func(packed record.Fit) bool {
