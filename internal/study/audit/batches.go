@@ -20,28 +20,29 @@ type turn struct {
 
 // adoptBatches is adoptHolds for the batches that ran a fixed number of jobs at a time.
 func (s *sweep) adoptBatches(all Causes) bool {
-	// 1. A batch is evidence only if later jobs got nodes meanwhile. A large job can also be the only one that fits those which
-	// its predecessor frees.
-	var turns, evident []turn
+	// 1. A batch is evidence only if later jobs got further nodes meanwhile. It can also just fill those that long jobs leave.
+	const fewestPasses = 3
+	var evident, serial []turn
 	for _, b := range s.batches() {
-		own := b.turns()
-		turns = append(turns, own...)
-		if own != nil && s.wasPassed(b[len(b)-1], b[0].Start) {
-			evident = append(evident, own...)
+		turns := b.turns()
+		switch {
+		case turns == nil || b.waitedAtLimits():
+		case s.passes(b, turns) >= fewestPasses:
+			evident = append(evident, turns...)
+		case len(turns) == len(b)-1:
+			serial = append(serial, turns...)
 		}
 	}
 
-	// 2. Those must have a sixth of all waiting, beyond that at limits.
+	// 2. Those must have a tenth of all waiting.
 	const fewest = 20 // jobs, which rule out chance
-	secondsOf := func(t turn) float64 {
-		return max(0, min(t.heldUntil, s.last)-max(t.heldFrom, s.seenFrom)-t.job.waited.Limits)
-	}
-	if len(evident) < fewest || 6*lists.Sum(lists.Map(evident, secondsOf)) <= all.sum() {
+	secondsOf := func(t turn) float64 { return max(0, min(t.heldUntil, s.last)-max(t.heldFrom, s.seenFrom)) }
+	if len(evident) < fewest || 10*lists.Sum(lists.Map(evident, secondsOf)) <= all.sum() {
 		return false
 	}
 
-	// 3. The site has such batches then, so the others count too.
-	for _, t := range turns {
+	// 3. The site has such batches then. Few jobs can pass a large one, so any batch that ran one at a time counts too.
+	for _, t := range slices.Concat(evident, serial) {
 		t.job.hold = t.hold
 	}
 	s.hasDependencies = true
@@ -104,19 +105,33 @@ func (b batch) turns() (turns []turn) {
 	return turns
 }
 
-// wasPassed reports whether a later job, of the same kind and at least as large, started between a time and the start of a job.
-func (s *sweep) wasPassed(j *job, from float64) bool {
-	at, _ := slices.BinarySearchFunc(s.events, event{time: from}, byTime)
-	for _, e := range s.events[at:] {
-		if e.time >= j.Start {
-			break
-		}
-		other := e.job
-		isPeer := other.Priority <= j.Priority && other.QOS == j.QOS && other.Model == j.Model
-		isAsLarge := other.GPUs >= j.GPUs && other.CPUs >= j.CPUs && other.Memory >= j.Memory && other.Requested >= j.Requested
-		if e.running > 0 && isPeer && isAsLarge && other.Submit > j.Submit+slack {
-			return true
+func (b batch) waitedAtLimits() bool {
+	var waited Causes
+	for _, j := range b {
+		waited.add(j.waited, 1)
+	}
+	return 2*waited.Limits > waited.sum()
+}
+
+// passes counts the later jobs that started in place of the next of a batch, while that ran its most jobs.
+func (s *sweep) passes(b batch, turns []turn) (count int) {
+	atOnce := len(b) - len(turns)
+	for i, t := range turns {
+		fullFrom := b[atOnce+i-1].Start
+		at, _ := slices.BinarySearchFunc(s.events, event{time: fullFrom}, byTime)
+		for ; at < len(s.events) && s.events[at].time < t.heldUntil; at++ {
+			if e := s.events[at]; e.running > 0 && e.job.wouldFollow(t.job) {
+				count++
+			}
 		}
 	}
-	return false
+	return count
+}
+
+// wouldFollow reports whether a job came after another, and has nothing that would let it start first.
+func (j *job) wouldFollow(other *job) bool {
+	sharesQuota := other.Quota == 0 || j.Queue == other.Queue
+	isPeer := j.Priority <= other.Priority && j.QOS == other.QOS && j.Model == other.Model && sharesQuota
+	isAsLarge := j.GPUs >= other.GPUs && j.CPUs >= other.CPUs && j.Memory >= other.Memory && j.Requested >= other.Requested
+	return isPeer && isAsLarge && j.Submit > other.Submit+slack
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/topology"
@@ -60,14 +61,17 @@ func (s *sweep) possibleHolders() []holder {
 	}
 
 	meanHeld := heldSeconds(s.jobs) / float64(len(s.jobs))
+	meanGPUs := stats.Mean(lists.Map(s.jobs, func(j job) float64 { return float64(j.GPUs) }))
+	mayBeSpread, _ := s.fragmentation()
 	return lists.Filter(holders, func(h holder) bool {
-		var jobs, held float64
+		var jobs, held, gpus float64
 		for i := range s.jobs {
 			if j := &s.jobs[i]; h.has(j.Job) {
-				jobs, held = jobs+1, held+j.waited.Held
+				jobs, held, gpus = jobs+1, held+j.waited.Held, gpus+float64(j.GPUs)
 			}
 		}
-		return 3*held < meanHeld*jobs
+		takesNodesBySpreading := mayBeSpread && 4*gpus < 3*meanGPUs*jobs // small jobs need no reservation for that
+		return 3*held < meanHeld*jobs && !takesNodesBySpreading
 	})
 }
 

@@ -42,3 +42,22 @@ func TestWaitingOnAnEmptyClusterIsNotForAReservation(t *testing.T) {
 		t.Errorf("%+v", d)
 	}
 }
+
+// Two small jobs take two of three nodes, and leave one to the large ones.
+func TestSpreadPodsAreNoReservation(t *testing.T) {
+	log := Log{GPUs: 12_000, PerNode: 4000}
+	for turn := range 30 {
+		at := 11 * float64(turn)
+		jobs := []Job{jobOf("", 4, at, at, at+2), jobOf("", 4, at, at+2, at+3), jobOf("", 1, at, at, at+4), jobOf("", 1, at, at, at+4)}
+		for range 12 {
+			jobs = append(jobs, jobOf("", 1, at+5, at+5, at+6))
+		}
+		for i := range jobs {
+			jobs[i].Requested = float64(jobs[i].GPUs/1000) * 4 * hour
+		}
+		log.Jobs = append(log.Jobs, jobs...)
+	}
+	if d := Of(log).Detail; d.HasReservation() || !d.IsFragmented() {
+		t.Errorf("%+v", d.Held)
+	}
+}

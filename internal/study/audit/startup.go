@@ -21,13 +21,18 @@ func (a *Audit) adoptSlowStart() {
 	fewestGPUs := slices.Min(lists.Map(jobs, func(j Job) int64 { return j.GPUs }))
 	var delays []float64
 	for i, wait := range a.waits {
-		if jobs[i].GPUs == fewestGPUs && wait.Held == wait.sum() && wait.Held < hour {
+		if jobs[i].GPUs == fewestGPUs && wait.Held == wait.sum() {
 			delays = append(delays, wait.Held)
 		}
 	}
 	if delays == nil {
 		return
 	}
+
+	// A few of those may have had a hold too.
+	slices.Sort(delays)
+	median := delays[(len(delays)-1)/2]
+	delays = lists.Filter(delays, func(seconds float64) bool { return seconds <= 3*median })
 
 	a.slowStart = &metrics.SlowStart{LeastSeconds: shortest, P95Seconds: max(shortest, p95Of(delays))}
 	for i, wait := range a.waits {

@@ -271,13 +271,5 @@ func (p *Plan) Peaks() *metrics.Peaks {
 
 // lacksRealWaiting reports whether the simulated waits are too short, or have another cause than the recorded ones.
 func (p *Plan) lacksRealWaiting() bool {
-	return p.Record != nil && (p.Record.Pair("mean").TooShort() || p.steps != nil && record.LacksMainCause(p.steps.today) || p.lacksUserLimit())
-}
-
-// lacksUserLimit reports whether most waiting was at a limit of users that the scenario does not state. A busy cluster can wait
-// as long without it.
-func (p *Plan) lacksUserLimit() bool {
-	waiting := p.Record.Waiting()
-	isOfUsers := waiting.IsAtLimits() && waiting.Detail.Limit != nil && waiting.Detail.Limit.Kind == metrics.OfUser
-	return isOfUsers && p.steps != nil && !record.HasRealLimits(p.steps.today)
+	return p.Record != nil && (p.Record.Pair("mean").TooShort() || p.steps != nil && record.LacksMainCause(p.steps.today))
 }

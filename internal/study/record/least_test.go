@@ -2,6 +2,7 @@ package record
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/study"
@@ -12,7 +13,7 @@ func TestNoClusterShortensAPipeline(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,user\n"
 	for day := range 20 {
 		log += fmt.Sprintf("%d,2,8,0,a\n%[1]d,2,8,2,a\n%[1]d,2,8,5,a\n", 24*day)
-		log += fmt.Sprintf("%d,4,312,0,b\n%d,1,160,0,a\n%[2]d,1,160,0,a\n", 24*day+1, 24*day+10)
+		log += strings.Repeat(fmt.Sprintf("%d,4,104,0,b\n%d,1,104,0,a\n", 24*day+1, 24*day+10), 3)
 	}
 	s := onFortyNodes(t, log, "")
 	today, err := study.Run(t.Context(), s.Config, study.Choices(s), study.Options{})
@@ -32,5 +33,15 @@ func TestNoRunHasASlowStart(t *testing.T) {
 	}
 	if got := UnstatedLimits(onFortyNodes(t, log, "")); got == nil {
 		t.Error("the run counts as a match")
+	}
+}
+
+func TestNoRunHasTheLimitOfAUser(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,user\n"
+	for day := range 20 {
+		log += fmt.Sprintf("%d,2,8,0,a\n%[1]d,2,8,2,a\n%d,2,320,0,b\n", 24*day, 24*day+10)
+	}
+	if !LacksMainCause(onFortyNodes(t, log, "")) {
+		t.Error("the run may count as a match")
 	}
 }

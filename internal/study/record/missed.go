@@ -47,10 +47,11 @@ func lacksMainCause(s *scenario.Scenario, a *audit.Audit) bool {
 	}
 
 	isMost := a.Recorded().CauseShare > 0.5
+	isAtUserLimit := a.Recorded().IsAtLimits() && a.Detail.Limit != nil && a.Detail.Limit.Kind == metrics.OfUser
 	switch {
 	case a.Detail.LiftedLimit() != nil, a.Detail.HasSlowStart() && isMost:
 		return true
-	case a.HadUnusedNodes(), a.Detail.HasReservation() && isMost, a.Detail.RanInTurn() && isMost:
+	case a.HadUnusedNodes(), isAtUserLimit, isMost && (a.HadDrainedNodes() || a.Detail.HasReservation() || a.Detail.RanInTurn()):
 		return !HasRealLimits(s) // stated limits look the same
 	}
 	return !s.StatesLimits() && a.Recorded().IsAtQuotas()
@@ -68,7 +69,7 @@ func UnstatedLimits(s *scenario.Scenario) notice.List {
 		return poorMatch("its jobs had a slow start-up, which this run lacks")
 	case a.Detail.RanInTurn():
 		return poorMatch("its jobs waited for each other, and here they do not")
-	case a.HadUnusedNodes():
+	case a.HadCeiling():
 		return poorMatch("its jobs waited as on a smaller cluster")
 	}
 	return poorMatch("its jobs waited at limits, which this run lacks")
