@@ -20,6 +20,9 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 	if shift != nil && !shift.Falls() { // its last weeks are no passing peak
 		return append(notes, notice.Doubt(DemandRose, "Demand rose %s, so size for that level.", shift.Words()))
 	}
+	if s.Config.NumJobs() > fewJobs {
+		return notes
+	}
 
 	class := a.SlowClass()
 	if burst := a.Burst(); class == nil && burst != nil && burst.OthersP95Seconds > LongWait { // FindBurst may leave that out
