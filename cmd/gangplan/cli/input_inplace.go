@@ -130,6 +130,9 @@ func (given *setup) withBorrowing(cmd *cobra.Command, o loadOptions) (*setup, er
 	if s == nil || !record.ExceedsQuotas(s) {
 		return given, nil
 	}
+	if record.HasLiftedQuota(s) { // no run has the waits of both periods
+		return given.with(cmd, o, notice.QueuesBorrowText)
+	}
 	fit, err := record.FitOf(cmd.Context(), s)
 	if err != nil {
 		return nil, err

@@ -269,3 +269,19 @@ func TestPackingHasAConditionIfOtherJobsReallyWaited(t *testing.T) {
 		}
 	}
 }
+
+// Queue a runs two of its four jobs at a time, and all four in the second half. They come every 23 hours, unlike those of a daily rule.
+func TestBorrowingThatBeganInTheLogIsNotAdvised(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,queue\n"
+	for day := range 20 {
+		log += strings.Repeat(fmt.Sprintf("%d,4,8,0,a\n%[1]d,4,8,%d,a\n", 23*day, 4-4*(day/10)), 2)
+		log += fmt.Sprintf("%d,1,32,0,b\n", 23*day+12)
+	}
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", log)
+
+	brief := oneLineBrief(t, "advise log.csv --nodes 6x8 --policy kueue --quotas a=16,b=32")
+	if !strings.Contains(brief, "The queues borrow here") || strings.Contains(brief, "Advised") {
+		t.Error(brief)
+	}
+}

@@ -48,3 +48,14 @@ func TestWaitsCanEndWithoutARaisedLimit(t *testing.T) {
 		}
 	}
 }
+
+func TestAStatedQuotaCanBeLiftedToo(t *testing.T) {
+	log := limitedUntil(6, 2, 1, 0)
+	for i := range log.Jobs {
+		j := &log.Jobs[i]
+		j.User, j.Queue, j.Quota = "", j.User, 2000
+	}
+	if l := Of(log).Detail.LiftedLimit(); l == nil || !l.Limit.IsQuota() {
+		t.Errorf("%+v", l)
+	}
+}

@@ -41,6 +41,16 @@ func ExceedsQuotas(s *scenario.Scenario) bool {
 	return above > share*all
 }
 
+// HasLiftedQuota reports whether a stated quota held the jobs of its queue only in the earlier part of a log.
+func HasLiftedQuota(s *scenario.Scenario) bool {
+	a := Audit(s)
+	if a == nil || a.Detail.LiftedLimit() == nil {
+		return false
+	}
+	limit := &a.Detail.LiftedLimit().Limit
+	return limit.IsQuota() && float64(hardQuotas(s)[limit.Names[0]]) == limit.GPUs*topology.Milli
+}
+
 // fewJobs is the most whose run is small enough to keep for the rest of the command.
 const fewJobs = 10_000
 
