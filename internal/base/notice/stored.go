@@ -98,7 +98,7 @@ var known = []Note{
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: StrictOrderText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText, Short: "The scheduler packs pods here, since only that matches the recorded waits; if yours spreads them, give --packing=false."},
-	{Code: MayPack, Weight: MayReverse, Text: MayPackText, Short: "Packing helps only if pods are spread today, which the recorded waits do not confirm; if yours are packed, give --packing."},
+	{Code: MayPack, Weight: MayReverse, Text: MayPackText, Short: "Packing helps only if pods are spread today, which the log does not confirm; otherwise give --packing, and check CPU and memory requests."},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
 }

@@ -343,7 +343,7 @@ func (h *HeldJobs) remedy() string {
 	case h.Lacked == LackedMemory:
 		return "review the memory requests of jobs, as memory seems to have run out while GPUs were free"
 	case h.Lacked == LackedUnknown:
-		return "see if limits, reserved or selected nodes, memory, CPUs or placement kept jobs from free GPUs until others ended"
+		return "see if limits, reserved or selected nodes, memory, CPUs or placement kept jobs from free GPUs, beginning with job " + h.Job
 	case h.Fragmented:
 		return "check that small jobs are packed, as mainly jobs of whole nodes waited beside free GPUs"
 	case h.InChains && h.User == "":

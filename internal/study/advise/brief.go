@@ -117,7 +117,11 @@ func leverOfUnclear(waiting *metrics.RecordedWaiting) string {
 	if waiting.RivalsNodes() || waiting.Detail == nil {
 		return text.Sentence(ranking.BeforeYou("buy", waiting))
 	}
-	return "Nodes are the largest lever that the log shows" + ranking.ShareForNodes(waiting) + "."
+	lever := "Nodes are the largest lever that the log shows" + ranking.ShareForNodes(waiting) + "."
+	if waiting.OtherShare > waiting.NodesShare {
+		lever += " But first " + waiting.BriefRemedy() + "."
+	}
+	return lever
 }
 
 // putRealCauseFirst rewrites the headline of an answer that LeadsWithRealCause. "Change nothing" would contradict that cause, and a change

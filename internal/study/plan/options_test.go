@@ -36,7 +36,7 @@ func TestAHarmfulChangeIsNamedOnlyIfItSavesNodes(t *testing.T) {
 	s := &steps{harmful: &proposal{advice: &advise.Answer{Changes: []advise.Advice{{Name: "fair-share"}}}, sizing: needing(14)}}
 	p := &Plan{Nodes: Nodes{Today: 12}}
 	notes := s.harmfulNotes(p, needing(16))
-	if len(notes) != 1 || !strings.Contains(notes[0].Text, "fair-share setting, the target takes only 2 more nodes") {
+	if len(notes) != 1 || !strings.Contains(notes[0].Text, "fair-share setting, the target takes 2 more nodes") {
 		t.Error(notes)
 	}
 	if notes := s.harmfulNotes(p, needing(14)); notes != nil {

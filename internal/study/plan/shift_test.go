@@ -153,3 +153,12 @@ func TestARiseThatReallyMetTheTargetGetsNoNodes(t *testing.T) {
 		t.Errorf("%+v, %v", rise, err)
 	}
 }
+
+func TestARiseBeyondTheClusterIsNoAllClear(t *testing.T) {
+	for load, want := range map[float64]string{0.9: "Change nothing", 1.1: "Buy nothing yet"} {
+		p := &Plan{Kind: Keep, Decision: "Change nothing.", otherRise: &Shift{Shift: record.Shift{Load: load}}}
+		if got := new(steps).withShift(p); !strings.HasPrefix(got, want) {
+			t.Errorf("at a load of %v: %s", load, got)
+		}
+	}
+}

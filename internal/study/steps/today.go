@@ -35,6 +35,10 @@ func LeverNote(ctx context.Context, s *scenario.Scenario, label string) (notice.
 	if !isClearChange(compared) {
 		return notice.List{notice.Warning(notice.LeverToday, "on today's nodes, no change of the scheduler is a clear gain").Weighing(notice.Background)}, nil
 	}
+	if record.LacksMainCause(s) { // that leads, and may be all that the change seems to cure
+		return notice.List{notice.Warning(notice.LeverToday, "once the real cause is gone, %s", compared.Proposal())}, nil
+	}
+
 	today, reached := compared.All[0], compared.Reached()
 	halves := func(metric string) bool { return 2*reached.Amount(metric) < today.Amount(metric) }
 	costsNoWork := reached.Amount(metrics.WorkDelay) <= today.Amount(metrics.WorkDelay)

@@ -116,6 +116,8 @@ func (g *pointGrid) onlySizesSentences(points []*point) []string {
 	effect := "On " + sizes[today].name + ", " + delayBySize(sizes, today) + g.quotaClause() + "."
 	if g.Warnings.Has(notice.RealWait) {
 		effect = inReplay(effect)
+	} else if g.Warnings.Has(notice.LargeLeverToday) && len(sizes[today].row.Runs) == 1 && len(sizes[today].row.Runs[0].Replays) <= 1 {
+		effect = "In one replay on " + strings.TrimPrefix(effect, "On ") // the lever has today's mean of several
 	}
 	sentences := append(g.Warnings.Only(notice.OtherStart, notice.RealWait).Sentences(), effect)
 
