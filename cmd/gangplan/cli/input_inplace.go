@@ -130,16 +130,13 @@ func (given *setup) withBorrowing(cmd *cobra.Command, o loadOptions) (*setup, er
 	if s == nil || !record.ExceedsQuotas(s) {
 		return given, nil
 	}
-	if record.HasLiftedQuota(s) { // no run has the waits of both periods
-		return given.with(cmd, o, notice.QueuesBorrowText)
-	}
 	fit, err := record.FitOf(cmd.Context(), s)
 	if err != nil {
 		return nil, err
 	}
 
 	return given.try(cmd, o, notice.QueuesBorrowText, func(borrowing record.Fit) bool {
-		return borrowing.IsCloserThan(fit) && !borrowing.UnderstatesWaits()
+		return borrowing.IsCloserThan(fit) && !borrowing.UnderstatesWaits() || record.HasLiftedQuota(s)
 	})
 }
 
@@ -178,7 +175,7 @@ func (given *setup) withPacking(cmd *cobra.Command, o loadOptions) (*setup, erro
 	if err != nil || !fit.DelaysWork() {
 		return given, err
 	}
-	if record.Audit(s).RefutesSpreading() {
+	if record.LacksMainCause(s) && record.Audit(s).RefutesSpreading() { // no run can show the placement then
 		return given.with(cmd, o, notice.PacksPodsText)
 	}
 

@@ -97,8 +97,8 @@ var known = []Note{
 	{Code: OneQueue, Text: OneQueueText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: StrictOrderText},
-	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText, Short: "The scheduler packs pods here, since only that matches the recorded waits; if yours spreads them, give --packing=false."},
-	{Code: MayPack, Weight: MayReverse, Text: MayPackText, Short: "Packing helps only if pods are spread today, which the log does not confirm; otherwise give --packing, and check CPU and memory requests."},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText, Short: "The scheduler packs pods here, since only that fits the recorded starts; if yours spreads them, give --packing=false."},
+	{Code: MayPack, Weight: MayReverse, Text: MayPackText, Short: "Packing helps only if pods are spread today, which the log does not confirm; if yours are packed, give --packing, and check CPU and memory requests."},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
 }

@@ -41,14 +41,17 @@ func ExceedsQuotas(s *scenario.Scenario) bool {
 	return above > share*all
 }
 
-// HasLiftedQuota reports whether a stated quota held the jobs of its queue only in the earlier part of a log.
+// HasLiftedQuota reports whether a stated quota held jobs in the earlier part of a log, and no LongWait is left. A quota that was only
+// raised can leave that.
 func HasLiftedQuota(s *scenario.Scenario) bool {
 	a := Audit(s)
 	if a == nil || a.Detail.LiftedLimit() == nil {
 		return false
 	}
-	limit := &a.Detail.LiftedLimit().Limit
-	return limit.IsQuota() && float64(hardQuotas(s)[limit.Names[0]]) == limit.GPUs*topology.Milli
+
+	lifted := a.Detail.LiftedLimit()
+	isStatedQuota := lifted.Limit.IsQuota() && float64(hardQuotas(s)[lifted.Limit.Names[0]]) == lifted.Limit.GPUs*topology.Milli
+	return isStatedQuota && lifted.P95SinceSeconds < LongWait
 }
 
 // fewJobs is the most whose run is small enough to keep for the rest of the command.

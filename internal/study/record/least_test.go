@@ -45,3 +45,21 @@ func TestNoRunHasTheLimitOfAUser(t *testing.T) {
 		t.Error("the run may count as a match")
 	}
 }
+
+// Queue a runs two of its six jobs at a time, and more in the second half.
+func TestARaisedQuotaIsNoBorrowing(t *testing.T) {
+	for later, want := range map[int]bool{6: true, 3: false} {
+		log := "submit_hours,duration_hours,gpus,recorded_wait_hours,queue\n"
+		for day := range 20 {
+			for job := range 6 {
+				log += fmt.Sprintf("%d,4,32,%d,a\n", 23*day, job/[]int{2, later}[day/10]*4)
+			}
+			log += fmt.Sprintf("%d,1,256,0,b\n", 23*day+15)
+		}
+
+		s := onFortyNodes(t, log, "queues: [{name: a, quota: {gpu: 64}}, {name: b, quota: {gpu: 256}}]")
+		if got := HasLiftedQuota(s); got != want {
+			t.Errorf("with %d at a time: got %v; %s", later, got, Audit(s).Recorded().Remedy())
+		}
+	}
+}

@@ -20,7 +20,7 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 	if shift != nil && !shift.Falls() { // its last weeks are no passing peak
 		return append(notes, notice.Doubt(DemandRose, "Demand rose %s, so size for that level.", shift.Words()))
 	}
-	if s.Config.NumJobs() > fewJobs {
+	if s.Config.NumJobs() > fewJobs { // without an audit, a burst could pass for a busy week
 		return notes
 	}
 
