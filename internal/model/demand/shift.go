@@ -50,7 +50,22 @@ func ShiftOf(jobs []Job) *Shift {
 	if clearest != nil && !clearest.Falls() && keepsRising {
 		clearest.After, clearest.From, clearest.Length = rates[0], end-week, week
 	}
+
+	// 5. A busy last week is no chance if each of four weeks had a twentieth more jobs than the one before.
+	if last := LastWeekOf(jobs); clearest == nil && last != nil && !last.Falls() && growsEachWeek(counts) {
+		return last
+	}
 	return clearest
+}
+
+// growsEachWeek takes the counts in reverse order.
+func growsEachWeek(counts []float64) bool {
+	for back := range 4 {
+		if back+1 >= len(counts) || counts[back] < 1.05*counts[back+1] {
+			return false
+		}
+	}
+	return true
 }
 
 // LastWeekOf sets the last week of a log against the earlier ones. It returns nil unless that week is the busiest or the quietest,

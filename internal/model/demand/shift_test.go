@@ -98,3 +98,18 @@ func TestAFallThatBeganBeforeTheLastWeekStillShows(t *testing.T) {
 		t.Errorf("%+v", s)
 	}
 }
+
+func TestABusyLastWeekLastsIfTheJobsGrewEachWeek(t *testing.T) {
+	for counts, want := range map[[5]int64]bool{{100, 110, 120, 130, 140}: true, {100, 120, 110, 130, 140}: false} {
+		var jobs []Job
+		for at, count := range counts {
+			gpus := []int64{10, 10, 10, 10, 16}[at]
+			for i := range count {
+				jobs = append(jobs, Job{Submit: int64(at)*week + (i+1)*week/count, Duration: week / count, GPUs: gpus})
+			}
+		}
+		if got := ShiftOf(jobs); (got != nil) != want {
+			t.Errorf("%v: %+v", counts, got)
+		}
+	}
+}
