@@ -209,6 +209,8 @@ func (a *Answer) shortVerdict() string {
 	switch {
 	case a.OnlyChangesWhoWaits(), a.advisesTradeOffOfRun():
 		return "Optional: " + changes + ". " + a.shortEffect()
+	case a.Verdict == Change && a.startDecides(): // the brief says not to act yet
+		return "Candidate: " + changes + ". " + a.shortEffect()
 	case a.Verdict == Change:
 		return "Advised: " + changes + ". " + a.shortEffect()
 	case a.citesTradeOff():

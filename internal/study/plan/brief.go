@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -23,11 +24,7 @@ func (p *Plan) brief() *answer.Brief {
 	if p.BeforeBuying != "" && p.hasOnlyOptions() && p.hasNoMainCause() { // the range is the answer then, and buys nothing
 		slices.Reverse(brief.Headline)
 		if waiting := p.recordedWaiting(); waiting != nil && waiting.Detail != nil && !answer.FitsLead(brief.Headline) {
-			opening := "First "
-			if p.nodesHardlyHelp() {
-				opening = "Buy nothing, and "
-			}
-			brief.Headline[0] = opening + waiting.BriefRemedy() + ". " + p.Decision
+			brief.Headline[0] = p.leverBeforeOptions(waiting) + p.Decision
 		}
 	}
 	switch {
@@ -96,6 +93,20 @@ func (p *Plan) brief() *answer.Brief {
 		brief.Legend = append(brief.Legend, p.Shares())
 	}
 	return brief
+}
+
+// leverBeforeOptions is a short sentence and a space before the decision of a plan without a purchase, or "".
+func (p *Plan) leverBeforeOptions(waiting *metrics.RecordedWaiting) string {
+	nodesLead := !waiting.RivalsNodes() && waiting.NodesShare > waiting.QuotaShare && p.ChangedToday() == nil
+	switch {
+	case p.SlowClass != nil: // the decision has its own first step
+		return ""
+	case p.nodesHardlyHelp():
+		return "Buy nothing, and " + waiting.BriefRemedy() + ". "
+	case nodesLead && p.surelyHelps(p.Featured()):
+		return "Nodes are the largest known lever. "
+	}
+	return "First " + waiting.BriefRemedy() + ". "
 }
 
 // nodesAreTheLever reports whether a plan without a purchase has an option that surely helps jobs which really lacked nodes, and no change does.

@@ -10,13 +10,16 @@ import (
 
 // This file qualifies a decision whose margin is smaller than a log can show, or far too dear.
 
-// changesMayFallShort reports whether a plan spares a purchase by changes that leave over half of the target's wait, without a good match.
+// changesMayFallShort reports whether a plan spares a purchase by changes that leave over half of the target's wait, or four fifths after a good match.
 func (s *steps) changesMayFallShort(p *Plan) bool {
 	sparesPurchase := p.Kind == Change && s.asIs.need().nodes > 0
 	if !sparesPurchase || p.Match == nil || p.After.Range == nil {
 		return false
 	}
-	return *p.Match != record.Good && 2*p.After.Range.High > p.Bound
+	if *p.Match == record.Good {
+		return p.After.Range.High > 0.8*p.Bound
+	}
+	return 2*p.After.Range.High > p.Bound
 }
 
 // withObjection puts off a purchase that meets the target, but would be poor value.

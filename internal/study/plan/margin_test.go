@@ -71,7 +71,7 @@ func TestChangesMayFallShortWithoutAGoodMatchOrAMargin(t *testing.T) {
 		match record.Match
 		high  float64
 		want  bool
-	}{{record.Fair, 80, true}, {record.Good, 80, false}, {record.Fair, 40, false}} {
+	}{{record.Fair, 80, true}, {record.Good, 80, false}, {record.Good, 90, true}, {record.Fair, 40, false}} {
 		p := &Plan{Kind: Change, Match: &c.match, Bound: 100, After: &Point{Range: &audit.Range{High: c.high}}}
 		if got := s.changesMayFallShort(p); got != c.want {
 			t.Errorf("%+v: got %v", c, got)
@@ -176,5 +176,14 @@ func TestALimitLeadsIfNoSizeCanMeetTheTargetWithIt(t *testing.T) {
 
 	if p := planSite(t, dir, "", 0, "p95<=2h"); !p.Recorded().IsMostlyForNodes() || !strings.Contains(p.BeforeBuying, "the limit of 8 GPUs") {
 		t.Error(p.brief().Headline)
+	}
+}
+
+func TestASmallCauseDoesNotPrecedeTheOptions(t *testing.T) {
+	p := &Plan{Sizes: []Option{{Wait: audit.Range{Expected: 100}}}, Options: []Option{{Wait: audit.Range{High: 50}}}}
+	for share, want := range map[float64]string{0.2: "Nodes are", 0.3: "First "} {
+		if got := p.leverBeforeOptions(&metrics.RecordedWaiting{NodesShare: 0.4, CauseShare: share}); !strings.HasPrefix(got, want) {
+			t.Errorf("with a share of %v: %s", share, got)
+		}
 	}
 }
