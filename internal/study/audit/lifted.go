@@ -87,7 +87,9 @@ func (a *Audit) liftedAt(s *sweep, g *group, time float64) *metrics.LiftedLimit 
 	log := a.log
 	log.Jobs = lists.Filter(log.Jobs, func(j Job) bool { return j.Start < time })
 	for i := range log.Jobs {
-		log.Jobs[i].Quota = 0 // a stated quota is lifted too once its queue may borrow
+		if j := &log.Jobs[i]; g.kind != metrics.OfUser && j.nameAs(g.kind) == g.name {
+			j.Quota = 0 // a stated quota is lifted too once its queue may borrow
+		}
 	}
 	earlier, itsSweep := divide(log)
 	if earlier == nil || earlier.Waiting.UnstatedLimits() <= 0.5 {

@@ -25,7 +25,7 @@ func (a *Audit) adoptSlowStart() {
 			delays = append(delays, wait.Held)
 		}
 	}
-	if delays == nil {
+	if restsOnFewJobs := 50*len(delays) < len(jobs); restsOnFewJobs { // behind a lasting backlog, all jobs wait too
 		return
 	}
 

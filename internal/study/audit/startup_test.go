@@ -14,3 +14,13 @@ func TestASlowStartDelaysEveryJob(t *testing.T) {
 		}
 	}
 }
+
+func TestOneHeldJobBesideABacklogIsNoSlowStart(t *testing.T) {
+	log := Log{GPUs: 10_000, Jobs: []Job{jobOf("", 1, 0, 5, 6)}}
+	for at := 10.0; at < 110; at++ {
+		log.Jobs = append(log.Jobs, jobOf("", 10, at, at+0.5, at+1.5))
+	}
+	if got := Of(log).slowStart; got != nil {
+		t.Errorf("%+v", got)
+	}
+}

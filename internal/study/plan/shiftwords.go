@@ -84,7 +84,7 @@ func (p *Plan) otherRiseNotes() notice.List {
 // withShift puts the shiftNotes before the decision, which is for the whole log.
 func (s *steps) withShift(p *Plan) string {
 	if rise := p.otherRise; rise != nil && rise.Load > 1 && p.Kind == Keep && p.Mix == nil { // its queue has only begun to grow
-		return fmt.Sprintf("Buy nothing yet, but plan again with the next weeks: the last days ask for %.0f%% of the cluster.", 100*rise.Load)
+		return p.withWhatIf(fmt.Sprintf("Buy nothing yet, but plan again with the next weeks: the last days ask for %.0f%% of the cluster.", 100*rise.Load))
 	}
 	if p.Shift == nil {
 		return p.Decision
