@@ -32,11 +32,15 @@ type jobAudit struct {
 	jobs []int
 }
 
+// recordedAudits spares a command from repeating the audit of its log, which many rules ask for on copies of one scenario.
+var recordedAudits audit.Cache
+
 func auditRecord(s *scenario.Scenario) jobAudit {
 	if !HasWaits(s.Config) {
 		return jobAudit{}
 	}
-	a := auditJobs(s, UseOf(s).Outages, func(_ int, j *workloads.Job) (jobTimes, bool) { return recordedTimes(s, j) })
+	log, measured := logOf(s, UseOf(s).Outages, func(_ int, j *workloads.Job) (jobTimes, bool) { return recordedTimes(s, j) })
+	a := jobAudit{recordedAudits.Of(log), measured}
 	if a.Audit != nil && HasRealLimits(s) {
 		a.EvidentLimits = slices.DeleteFunc(a.EvidentLimits, func(l audit.Limit) bool { return isStated(s, l) })
 	}
@@ -45,17 +49,19 @@ func auditRecord(s *scenario.Scenario) jobAudit {
 
 // auditRun audits a simulation as if it were a log. It leaves out the carried jobs that the real log lacks too.
 func auditRun(s *scenario.Scenario, r *sim.Result) jobAudit {
-	return auditJobs(s, nil, func(i int, j *workloads.Job) (jobTimes, bool) {
+	log, measured := logOf(s, nil, func(i int, j *workloads.Job) (jobTimes, bool) {
 		row, _ := r.Outcome(i)
 		_, isLogged := s.EarlierRun(j)
 		return jobTimes{row.Wait(), row.FirstStart, row.RunNanos}, row.FirstStart >= 0 && (isLogged || !j.Carried)
 	})
+	return jobAudit{audit.Of(log), measured}
 }
 
-func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *workloads.Job) (jobTimes, bool)) (a jobAudit) {
+// logOf returns the jobs that have started, and the positions in the scenario of the measured ones.
+func logOf(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *workloads.Job) (jobTimes, bool)) (log audit.Log, measured []int) {
 	c := s.Config
 	seconds := func(ns int64) float64 { return float64(ns) / 1e9 }
-	log := audit.Log{GPUs: scenario.InService(c).Total()[topology.GPU], Jobs: make([]audit.Job, 0, c.NumJobs()), Origin: s.Start, LacksEarlierJobs: true}
+	log = audit.Log{GPUs: scenario.InService(c).Total()[topology.GPU], Jobs: make([]audit.Job, 0, c.NumJobs()), Origin: s.Start, LacksEarlierJobs: true}
 	log.StatesOrder = slices.Contains(s.Parsed().Assumed, notice.StrictOrderText)
 	if kinds := s.Kinds(); len(kinds) == 1 {
 		log.PerNode = int64(kinds[0].GPUs) * topology.Milli
@@ -78,7 +84,7 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 		log.LacksEarlierJobs = log.LacksEarlierJobs && !j.Carried
 		isMeasured := !j.Carried && scenario.IsMeasured(c, j.Submit) && j.TotalGPUs() >= fewestGPUs
 		if isMeasured {
-			a.jobs = append(a.jobs, i)
+			measured = append(measured, i)
 		}
 		queue := cmp.Or(j.RecordedQueue, j.Queue)
 		if names != nil {
@@ -97,8 +103,7 @@ func auditJobs(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *wo
 	for _, o := range outages {
 		log.Outages = append(log.Outages, audit.Outage(o))
 	}
-	a.Audit = audit.Of(log)
-	return a
+	return log, measured
 }
 
 // requestOf sums a resource over the pods of a job.

@@ -1,0 +1,43 @@
+package audit
+
+import (
+	"reflect"
+	"slices"
+	"sync/atomic"
+)
+
+// mostCachedJobs keeps a Cache below about 25 MB, which stay in use beside every later run.
+const mostCachedJobs = 100_000
+
+// A Cache keeps the last audit. The zero value is empty, and it is safe for concurrent use.
+type Cache struct{ last atomic.Pointer[Audit] }
+
+// Of is the function of that name. The caller may change the limits of the result, and must not change the log afterwards.
+func (c *Cache) Of(log Log) *Audit {
+	if last := c.last.Load(); last != nil && last.log.equals(log) {
+		return last.withOwnLimits()
+	}
+
+	a := Of(log)
+	if a == nil || len(log.Jobs) > mostCachedJobs {
+		return a
+	}
+	c.last.Store(a)
+	return a.withOwnLimits()
+}
+
+func (l Log) equals(other Log) bool {
+	hasSameJobs := slices.Equal(l.Jobs, other.Jobs) // reflection would be slow for those
+	l.Jobs, other.Jobs = nil, nil
+	return hasSameJobs && reflect.DeepEqual(l, other)
+}
+
+func (a *Audit) withOwnLimits() *Audit {
+	own := *a
+	own.EvidentLimits = slices.Clone(a.EvidentLimits)
+	if a.Detail != nil && a.Detail.Limit != nil {
+		own.Detail = new(*a.Detail)
+		own.Detail.Limit = new(*a.Detail.Limit)
+	}
+	return &own
+}
