@@ -19,7 +19,7 @@ type Shift struct {
 func (s *Shift) Falls() bool { return s.After < s.Before }
 
 // ShiftOf returns the clearest shift between the last weeks of a log and two or more earlier ones, or nil. Those last weeks
-// are a quarter of the log at least, since shorter periods often differ by chance. Of a rise that goes on, it returns the last week.
+// are a quarter of the log at least, since shorter periods often differ by chance. Of a rise that goes on, it returns the end.
 func ShiftOf(jobs []Job) *Shift {
 	// 1. Take the rate of each week.
 	rates, counts, end := byWeek(jobs)
@@ -45,10 +45,11 @@ func ShiftOf(jobs []Job) *Shift {
 		return nil
 	}
 
-	// 4. A demand that rose in each of the last three weeks has left the mean of those behind.
-	keepsRising := len(rates) >= 4 && rates[0] > slices.Max(rates[1:]) && rates[1] > rates[2] && rates[2] > rates[3]
-	if clearest != nil && !clearest.Falls() && keepsRising {
-		clearest.After, clearest.From, clearest.Length = rates[0], end-week, week
+	// 4. A demand that goes on rising has left the mean of those weeks behind.
+	if clearest != nil && !clearest.Falls() {
+		weeks := weeksAtLastLevel(rates, int(clearest.Length/week))
+		clearest.After, clearest.Length = mean(rates[:weeks]), int64(weeks)*week
+		clearest.From = end - clearest.Length
 	}
 
 	// 5. A busy last week is no chance if each of four weeks had a twentieth more jobs than the one before.
@@ -56,6 +57,20 @@ func ShiftOf(jobs []Job) *Shift {
 		return last
 	}
 	return clearest
+}
+
+// weeksAtLastLevel returns how many of the late weeks of a rise show where it has led. The rates are in reverse order.
+func weeksAtLastLevel(rates []float64, late int) int {
+	half := (late + 1) / 2
+	risesEachWeek := len(rates) >= 4 && rates[0] > slices.Max(rates[1:]) && rates[1] > rates[2] && rates[2] > rates[3]
+	risesAgain := late >= 3 && mean(rates[:half]) > 1.2*mean(rates[half:late]) && rates[0] > mean(rates[:late])
+	switch {
+	case risesEachWeek:
+		return 1
+	case risesAgain:
+		return half
+	}
+	return late
 }
 
 // growsEachWeek takes the counts in reverse order.

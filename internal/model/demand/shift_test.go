@@ -113,3 +113,15 @@ func TestABusyLastWeekLastsIfTheJobsGrewEachWeek(t *testing.T) {
 		}
 	}
 }
+
+func TestARiseThatGoesOnEndsAtItsLaterHalf(t *testing.T) {
+	for wantWeeks, rates := range map[int64][]int64{2: {20, 40, 72, 91, 85, 125}, 4: {20, 40, 90, 91, 85, 100}} {
+		var jobs []Job
+		for day := range int64(42) {
+			jobs = append(jobs, Job{Submit: day * week / 7, Duration: week / 7, GPUs: rates[day/7]})
+		}
+		if s := ShiftOf(jobs); s == nil || s.Length != wantWeeks*week {
+			t.Errorf("%v: %+v", rates, s)
+		}
+	}
+}

@@ -48,13 +48,23 @@ func findShift(s *scenario.Scenario, find func([]demand.Job) *demand.Shift, lack
 	}
 	ending := lists.Filter(scenario.MeasuredJobs(s.Config), func(j demand.Job) bool { return j.Duration < workloads.MaxTime })
 	shift := find(ending)
-	if shift == nil || shift.Falls() && lacksLastJobs(s, shift) {
+	if shift == nil || shift.Falls() && lacksLastJobs(s, shift) || !shift.Falls() && followsShutdown(s, shift) {
 		return nil
 	}
 
 	gpus := float64(scenario.InService(s.Config).Total()[topology.GPU])
 	return &Shift{BeforeGPUs: shift.Before / topology.Milli, AfterGPUs: shift.After / topology.Milli, Load: shift.After / max(1, gpus),
 		From: float64(shift.From) / 1e9, To: float64(shift.From+shift.Length) / 1e9}
+}
+
+// followsShutdown reports whether outages took a quarter of the time before a rise. Users submit little then, and catch up afterwards.
+func followsShutdown(s *scenario.Scenario, rise *demand.Shift) bool {
+	first, from := float64(s.Config.Job(0).Submit)/1e9, float64(rise.From)/1e9
+	var down float64
+	for _, o := range UseOf(s).Outages {
+		down += max(0, min(o.To, from)-o.From)
+	}
+	return 4*down > from-first
 }
 
 // The codes of the notes on a Shift.
