@@ -116,6 +116,11 @@ type LiftedLimit struct {
 	Day   int           `json:"day"` // of SinceSeconds
 	Date  string        `json:"date,omitempty"`
 
+	Recovery
+}
+
+// A Recovery is the fall of the waits after a site has removed their cause within its log.
+type Recovery struct {
 	SinceSeconds     float64 `json:"since_seconds"`      // the time of the log at which its backlog ended
 	P95BeforeSeconds float64 `json:"p95_before_seconds"` // the recorded wait of all jobs, by their submission
 	P95SinceSeconds  float64 `json:"p95_since_seconds"`
@@ -156,6 +161,8 @@ type Ceiling struct {
 	IsGradual      bool `json:"gradual,omitempty"`   // the use was still falling to GPUs when those days began
 
 	BacklogShare float64 `json:"backlog_share,omitempty"` // of all waiting: that for nodes which followed from a temporary one
+
+	Growth *Recovery `json:"after_growth,omitempty"` // nil unless it EndsWithGrowth, and the later days are enough to judge
 }
 
 // A DailyStart is one hour of the day in which jobs started that had waited while GPUs were free.
@@ -173,6 +180,17 @@ func (d *CauseDetail) LiftedLimit() *LiftedLimit {
 		return nil
 	}
 	return d.Held.Lifted
+}
+
+// Recovery returns nil unless the log records the waits without the cause. d may be nil.
+func (d *CauseDetail) Recovery() *Recovery {
+	if lifted := d.LiftedLimit(); lifted != nil {
+		return &lifted.Recovery
+	}
+	if d.HasCeiling() {
+		return d.Held.Ceiling.Growth
+	}
+	return nil
 }
 
 // FewJobs returns nil unless the detail names those. d may be nil.

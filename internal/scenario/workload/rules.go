@@ -32,6 +32,16 @@ func selects(s *file.JobSelector, j *workloads.Job) bool {
 	return gpus >= int64(s.MinGPUs)*topology.Milli
 }
 
+// keepRecordedQueues lets an audit look for limits in the queues of a log, although some rules will pool them.
+func keepRecordedQueues(jobs *joblist.List, rules []file.Rule) {
+	if !slices.ContainsFunc(rules, func(rule file.Rule) bool { return rule.Set.Queue != "" }) {
+		return
+	}
+	for _, j := range jobs.Edit() {
+		j.RecordedQueue = cmp.Or(j.Queue, j.RecordedQueue)
+	}
+}
+
 // applyRules adds the number of jobs that each rule selects to selected. It edits the list once, because --quotas makes
 // a rule for each queue, and a search resolves the scenario for each candidate.
 func applyRules(jobs *joblist.List, rules []file.Rule, selected []int, cluster *clusters.Cluster, failures *sim.Failures, fitter *modelFitter, r *stage.Report) {

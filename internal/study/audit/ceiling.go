@@ -52,6 +52,9 @@ func (a *Audit) ceiling(s *sweep) *metrics.Ceiling {
 		rise := slices.IndexFunc(s.stretches, func(t stretch) bool { return t.used > level })
 		c.EndsWithGrowth = rise > last && 8*(s.last-s.stretches[rise].from) >= a.Seconds
 		c.BacklogShare = a.backlogShareOf(s, drain, last)
+		if c.EndsWithGrowth {
+			c.Growth = a.recoveryAt(s, s.stretches[rise].from)
+		}
 	}
 	return c
 }

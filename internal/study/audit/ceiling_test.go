@@ -63,3 +63,22 @@ func TestADrainOfOneDayLeavesAFifthUnused(t *testing.T) {
 		}
 	}
 }
+
+func TestTheDaysAfterAGrowthRecordTheWaitsWithoutTheCeiling(t *testing.T) {
+	log := Log{GPUs: 10_000}
+	for day := range 14 {
+		if at := float64(25 * day); day < 6 {
+			log.Jobs = append(log.Jobs, jobOf("", 6, at, at, at+8), jobOf("", 2, at, at+8, at+9))
+		} else {
+			log.Jobs = append(log.Jobs, jobOf("", 10, at, at, at+1), jobOf("", 2, at, at+1, at+2))
+		}
+	}
+
+	a := Of(log)
+	if r := a.Detail.Recovery(); r == nil || r.P95BeforeSeconds != 8*hour || a.Detail.RestP95Seconds != hour {
+		t.Errorf("%+v in %+v", r, a.Detail)
+	}
+	if !a.wasBelowCeiling(5*secondsOfDay) || a.wasBelowCeiling(6*secondsOfDay) {
+		t.Errorf("other days than those of %+v say nothing about placement", a.Detail.Held.Ceiling)
+	}
+}

@@ -60,8 +60,8 @@ func (a *Audit) detail(s *sweep) *metrics.CauseDetail {
 
 // p95Without is the wait in seconds of the measured jobs, each less its waiting for what a detail names.
 func (a *Audit) p95Without(d *metrics.CauseDetail, s *sweep) float64 {
-	if lifted := d.LiftedLimit(); lifted != nil {
-		return lifted.P95SinceSeconds
+	if recovery := d.Recovery(); recovery != nil {
+		return recovery.P95SinceSeconds
 	}
 
 	var outages []Outage
@@ -82,7 +82,7 @@ func (a *Audit) p95Without(d *metrics.CauseDetail, s *sweep) float64 {
 			during := lists.Sum(lists.Map(outages, func(o Outage) float64 { return max(0, min(o.To, j.Start)-max(o.From, j.Submit)) }))
 			named = min(wait.sum(), max(wait.Outages, during)+wait.backlog)
 		case d.Limit != nil && d.Limit.Holds(j.nameAs(d.Limit.Kind)):
-			named = wait.UnstatedLimits()
+			named = wait.LimitsAlone()
 		case d.Limit != nil:
 		case d.Held.Ceiling != nil: // the nodes were missing for the jobs without room too
 			named = wait.sum() - wait.Limits - wait.Outages

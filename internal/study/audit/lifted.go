@@ -59,17 +59,29 @@ func (s *sweep) endOfQueue(time float64) float64 {
 	return end
 }
 
-// liftedAt is liftedLimit for one group and one time.
-func (a *Audit) liftedAt(s *sweep, g *group, time float64) *metrics.LiftedLimit {
-	// 1. Both parts of the log must be long enough to judge, and the later one must have far shorter waits.
-	const fewestDays = 4
+// fewestDays on each side of a change show its effect.
+const fewestDays = 4
+
+// recoveryAt returns nil unless the parts of the log before and after a time are long enough to judge, and the p95 wait has halved.
+func (a *Audit) recoveryAt(s *sweep, time float64) *metrics.Recovery {
 	cleared := s.endOfQueue(time)
 	if min(time-s.first, s.last-cleared) < fewestDays*secondsOfDay {
 		return nil
 	}
+
 	before := a.p95(func(j *Job) bool { return j.Submit < time })
 	since := a.p95(func(j *Job) bool { return j.Submit >= cleared })
 	if 2*since > before {
+		return nil
+	}
+	return &metrics.Recovery{SinceSeconds: cleared, P95BeforeSeconds: before, P95SinceSeconds: since}
+}
+
+// liftedAt is liftedLimit for one group and one time.
+func (a *Audit) liftedAt(s *sweep, g *group, time float64) *metrics.LiftedLimit {
+	// 1. The later jobs must have far shorter waits.
+	recovery := a.recoveryAt(s, time)
+	if recovery == nil {
 		return nil
 	}
 
@@ -106,7 +118,7 @@ func (a *Audit) liftedAt(s *sweep, g *group, time float64) *metrics.LiftedLimit 
 	}
 
 	return &metrics.LiftedLimit{Limit: metrics.RecordedLimit{Kind: g.kind, Names: limit.Names[:1], GPUs: limit.GPUs, Jobs: limit.Jobs},
-		Day: dayOf(cleared - s.first), Date: a.dateOf(cleared), SinceSeconds: cleared, P95BeforeSeconds: before, P95SinceSeconds: since}
+		Day: dayOf(recovery.SinceSeconds - s.first), Date: a.dateOf(recovery.SinceSeconds), Recovery: *recovery}
 }
 
 // daysBeyond counts those on which a start took a group beyond a limit.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -188,12 +189,36 @@ func (s *sweep) adoptLimits() (found bool) {
 		found = found || g.limitsGPUs || g.limitsJobs
 	}
 
+	s.adoptLimitOfAllUsers()
+
 	// A user who fills a queue alone has its peak too. The group that explains more waiting has the limit.
 	explained := func(g *group) float64 { return max(g.heldAtGPUs, g.heldAtJobs) }
 	for i := range s.jobs {
 		slices.SortStableFunc(s.jobs[i].groups, func(a, b *group) int { return cmp.Compare(explained(b), explained(a)) })
 	}
 	return found
+}
+
+// adoptLimitOfAllUsers gives an evident limit of GPUs to each user with that peak, if three have it and none has more. A full cluster
+// or spread pods hide it for some of them.
+func (s *sweep) adoptLimitOfAllUsers() {
+	const fewestUsers = 3
+	users := lists.Filter(s.groups, func(g *group) bool { return g.kind == metrics.OfUser })
+	if len(users) < fewestUsers {
+		return
+	}
+
+	highest := slices.Max(lists.Map(users, func(g *group) int64 { return g.peak.gpus }))
+	atHighest := lists.Filter(users, func(g *group) bool { return g.peak.gpus == highest })
+	isEvident := slices.ContainsFunc(atHighest, func(g *group) bool { return g.limitsGPUs })
+	hasOtherReason := 2*highest > s.lastingPeak || slices.ContainsFunc(s.jobs, func(j job) bool { return j.GPUs == highest })
+	if len(atHighest) < fewestUsers || !isEvident || hasOtherReason {
+		return
+	}
+
+	for _, g := range atHighest {
+		g.limitsGPUs = true
+	}
 }
 
 // limits lists those with a tenth of the waiting or more, the heaviest first.

@@ -57,3 +57,22 @@ func TestALimitIsNotTheOnlyCauseOnAFullCluster(t *testing.T) {
 		t.Errorf("%+v", wait)
 	}
 }
+
+// Only user a waits beside free GPUs. The third jobs of b and c wait while one job without a user fills the cluster.
+func TestALimitAppliesToAllUsersWithThatPeak(t *testing.T) {
+	for gpusOfC, want := range map[int64]int{2: 3, 1: 1, 3: 1} {
+		jobs := []Job{jobOf("", 6, 10, 10, 30)}
+		for i, user := range []string{"a", "b", "c"} {
+			at, gpus := float64(10*i), []int64{2, 2, gpusOfC}[i]
+			jobs = append(jobs, jobOf(user, gpus, at, at, at+2), jobOf(user, gpus, at, at, at+2), jobOf(user, 2, at, at+2, at+3))
+		}
+
+		a := Of(logOf(jobs...))
+		if len(a.EvidentLimits) != want {
+			t.Errorf("if c has jobs of %d GPUs: %+v", gpusOfC, a.EvidentLimits)
+		}
+		if a.Detail.RestP95Seconds != 2*hour {
+			t.Errorf("without the limit, jobs on a full cluster wait %v s", a.Detail.RestP95Seconds)
+		}
+	}
+}

@@ -13,7 +13,8 @@ func (a *Audit) RefutesSpreading() bool {
 	nodes := spreadNodes{free: slices.Repeat([]int64{a.log.PerNode}, int(a.log.GPUs/a.log.PerNode)), taken: map[*Job][]allocation{}}
 	var withNodes, withOnlyGPUs promptStarts
 	var used int64
-	for _, e := range newSweep(a.log).events {
+	events := newSweep(a.log).events
+	for _, e := range events {
 		j := e.job.Job
 		switch {
 		case j.End <= j.Start:
@@ -21,7 +22,7 @@ func (a *Audit) RefutesSpreading() bool {
 			nodes.place(j)
 		case e.running < 0:
 			nodes.release(j)
-		case j.GPUs != int64(j.Pods)*a.log.PerNode:
+		case j.GPUs != int64(j.Pods)*a.log.PerNode, a.wasBelowCeiling(e.time - events[0].time):
 		case nodes.countWith(a.log.PerNode) >= int(j.Pods):
 			withNodes.add(j)
 		case used+j.GPUs+max(a.log.PerNode, a.log.GPUs/10) <= a.log.GPUs:
@@ -33,6 +34,15 @@ func (a *Audit) RefutesSpreading() bool {
 	// 2. Other ties give other nodes, so some jobs start at once even at a site that spreads. Other causes delay both groups alike.
 	const fewest = 20 // jobs, which rule out chance
 	return withOnlyGPUs.prompt >= fewest && withOnlyGPUs.rate() > max(0.2, 0.6*withNodes.rate())
+}
+
+// wasBelowCeiling reports whether nodes were missing some seconds into the log. Their GPUs only seem free.
+func (a *Audit) wasBelowCeiling(seconds float64) bool {
+	if !a.HadDrainedNodes() {
+		return false
+	}
+	c, day := a.Detail.Held.Ceiling, dayOf(seconds)
+	return c.FirstDay <= day && day <= c.LastDay
 }
 
 // promptStarts counts some jobs, and those that started within five minutes.

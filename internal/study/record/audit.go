@@ -163,9 +163,12 @@ func isStated(s *scenario.Scenario, l audit.Limit) bool {
 // HasRealLimits reports whether a scenario has limits that the site has stated. Guessed quotas are none, nor is
 // one queue with the whole cluster.
 func HasRealLimits(s *scenario.Scenario) bool {
+	return s.StatesLimits() && !isOnePool(s) && !s.Assumptions.Has(notice.GuessedQuotas)
+}
+
+func isOnePool(s *scenario.Scenario) bool {
 	f := s.Parsed()
-	isOnePool := len(f.Queues) == 1 && f.Queues[0].Quota == nil && f.Queues[0].ResourceGroups == nil && f.Slurm == nil
-	return s.StatesLimits() && !isOnePool && !s.Assumptions.Has(notice.GuessedQuotas)
+	return len(f.Queues) == 1 && f.Queues[0].Quota == nil && f.Queues[0].ResourceGroups == nil && f.Slurm == nil
 }
 
 // SmallerCluster returns a doubt if jobs waited as if the cluster were far smaller, and the value of --nodes that

@@ -54,7 +54,8 @@ func lacksMainCause(s *scenario.Scenario, a *audit.Audit) bool {
 	case a.HadUnusedNodes(), isAtUserLimit, isMost && (a.HadDrainedNodes() || a.Detail.HasReservation() || a.Detail.RanInTurn()):
 		return !HasRealLimits(s) // stated limits look the same
 	}
-	return !s.StatesLimits() && a.Recorded().IsAtQuotas()
+	hasNoQuotas := !s.StatesLimits() || isOnePool(s)
+	return hasNoQuotas && a.Recorded().IsAtQuotas()
 }
 
 // UnstatedLimits returns a poor match if the runs of a scenario are meant to have the recorded waits, and it LacksMainCause.
