@@ -181,7 +181,7 @@ func (s *Steps) ifPacked() string {
 
 // citesReplay reports whether other causes than nodes have most of some waiting, or a daily rule leads, and the replay has a clearly shorter p95 wait.
 func citesReplay(w *metrics.RecordedWaiting) bool {
-	if w.Detail.LiftedLimit() != nil || w.Detail.FewJobs() != nil { // those have figures of their own
+	if w.Detail.Recovery() != nil || w.Detail.FewJobs() != nil { // those have figures of their own
 		return false
 	}
 	isMainCause := w.OtherShare > 0.5 || w.IsHeldByDailyRule()
@@ -195,6 +195,25 @@ func p95WithoutCause(w *metrics.RecordedWaiting) string {
 		return "about " + tableprint.Rounded(high)
 	}
 	return text.Span([]float64{low, high}, tableprint.Rounded)
+}
+
+// P95Left words the p95 wait without the cause of some waiting's Detail, as OtherCause does if it has that figure. The replay lacks the
+// lesser causes too, so it cannot lower the figure for one of those. The result is "" if the wait may not fall.
+func P95Left(w *metrics.RecordedWaiting) string {
+	_, left := w.P95WithoutCause()
+	if few := w.Detail.FewJobs(); few != nil {
+		left = few.OthersP95Seconds
+	} else if recovery := w.Detail.Recovery(); recovery != nil {
+		left = recovery.P95SinceSeconds
+	}
+
+	switch {
+	case citesReplay(w):
+		return p95WithoutCause(w)
+	case left >= w.Detail.P95Seconds, w.Detail.Limit != nil: // the jobs that a limit has held would delay the others
+		return ""
+	}
+	return "about " + tableprint.Rounded(left)
 }
 
 // RealCause is an imperative clause on the waiting of a log that a replay lacks. The two mean waits are in seconds.
@@ -218,8 +237,8 @@ func OtherCause(waiting *metrics.RecordedWaiting) string {
 
 	stake := "only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
 	switch d := waiting.Detail; {
-	case d.LiftedLimit() != nil:
-		stake = "the real p95 wait fell from " + tableprint.Rounded(d.LiftedLimit().P95BeforeSeconds) + " to " + tableprint.Rounded(d.RestP95Seconds)
+	case d.Recovery() != nil:
+		stake = "the real p95 wait fell from " + tableprint.Rounded(d.Recovery().P95BeforeSeconds) + " to " + tableprint.Rounded(d.RestP95Seconds)
 	case d.FewJobs() != nil:
 		stake = "just " + text.Count(d.FewJobs().Jobs, "job") + " had " + text.Number(100*d.FewJobs().Share, 0) + "% of the real waiting, and " +
 			text.Number(100*waiting.NodesShare, 0) + "% was for nodes"

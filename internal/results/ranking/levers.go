@@ -122,6 +122,10 @@ func (s *Steps) trySettingsOnTop(t Trials) error {
 		best = nil
 	}
 
+	if isTradeOff := s.Borrowing != nil && s.Borrowing.HasFarLowerMean(s.All[0]) && len(best) == 0; isTradeOff { // whose cost a setting may remove
+		best = s.stepsOfRow(s.Borrowing)
+	}
+
 	for _, steps := range slices.CompactFunc([][]metrics.StepName{best, s.withPackingAndBorrowing(best)}, slices.Equal) {
 		if len(steps) == 0 {
 			continue

@@ -28,11 +28,20 @@ func (s *Steps) halvesWorkDelay() bool {
 func (s *Steps) waitsForGPUs() bool {
 	first := s.All[0]
 	forGPUs := first.waitingSeconds(capacityWait)
-	if first.limitLeavesNoGPUFree() || first.Runs[0].WaitingTime != nil && first.booksCluster() {
+	if first.limitLeavesNoGPUFree() || first.Runs[0].WaitingTime != nil && first.booksCluster() || s.hasNothingToBorrow() {
 		forGPUs += first.waitingSeconds(quotaWait)
 	}
 	isMainCause := forGPUs > first.waitingSeconds(metrics.WaitingTotal)/2
 	return isMainCause && s.OtherStart() == nil // no purchase rests on a guess
+}
+
+// hasNothingToBorrow reports whether borrowing only turns the waiting for quota into waiting for GPUs.
+func (s *Steps) hasNothingToBorrow() bool {
+	row := s.Borrowing
+	if row == nil || s.BorrowingHelps() || row.HasFarLowerMean(s.All[0]) {
+		return false
+	}
+	return row.waitingSeconds(capacityWait) > row.waitingSeconds(metrics.WaitingTotal)/2
 }
 
 // lacksGPUs reports whether work is hours late for lack of GPUs, no row is a remedy, and the verdict would lead away from that.
@@ -205,10 +214,29 @@ func RealLever(onMoreNodes string, p95 *metrics.RealWait) string {
 		return "do not count on more GPUs: " + outcome
 	case waiting.IsMostlyForNodes():
 		return "more GPUs are the largest lever (" + share + "): " + outcome
-	case waiting.NodesShare > max(waiting.CauseShare, waiting.QuotaShare):
+	case waiting.NodesLead():
 		return "more GPUs are the largest known lever (" + share + "): " + outcome
 	}
 	return outcome
+}
+
+// WithRealLever adds the lever of real waiting without a main cause to the sentence on a change that only shortens the job delay. The lever
+// with the larger share comes first. For any other change or waiting, which may be nil, the sentence stays alone.
+func WithRealLever(sentence string, today, changed *Candidate, waiting *metrics.RecordedWaiting) string {
+	gainIn := func(metric string) float64 { return 1 - changed.amount(metric)/max(1, today.amount(metric)) }
+	if !waiting.IsUnclear() || waiting.Detail == nil || gainIn(metrics.WorkDelay) > leastShare || today.hasOtherFaults() {
+		return sentence
+	}
+
+	switch gain := gainIn(metrics.JobDelay); {
+	case waiting.NodesLead() && waiting.NodesShare > gain:
+		return "More nodes are the largest known lever. " + sentence
+	case waiting.NodesLead():
+		return sentence + " For the work delay, more nodes are the largest known lever."
+	case waiting.CauseShare > gain:
+		return "First " + waiting.BriefRemedy() + ". " + sentence
+	}
+	return sentence + " Also " + waiting.BriefRemedy() + "."
 }
 
 // RealWait is a clause on the range of a recorded p95 wait after a change.

@@ -16,10 +16,19 @@ func (s *Steps) Proposed() *Candidate {
 	first := s.All[0]
 	gainOf := func(c *Candidate) float64 { return first.amount(metrics.WorkDelay) - c.amount(metrics.WorkDelay) }
 	addsMuch := s.combined.HasFarLowerMean(single) && gainOf(single) < (1-leastShare)*gainOf(s.combined)
-	if single == first || s.leversDisagree() || needsBoth(s.combined, single, first) || addsMuch && s.combinedAddsSeveral(single) {
+	fallsShort := needsBoth(s.combined, single, first) || curesJobDelay(s.combined, single, first)
+	if single == first || s.leversDisagree() || fallsShort || addsMuch && s.combinedAddsSeveral(single) {
 		return s.combined
 	}
 	return single
+}
+
+// curesJobDelay reports whether one change lengthens today's job delay, and two together clearly shorten it and keep most of the gain in work delay.
+func curesJobDelay(both, one, today *Candidate) bool {
+	gainOf := func(c *Candidate) float64 { return today.amount(metrics.WorkDelay) - c.amount(metrics.WorkDelay) }
+	jobDelay := today.amount(metrics.JobDelay)
+	isCured := one.amount(metrics.JobDelay) > jobDelay && both.amount(metrics.JobDelay) < clearShare*jobDelay
+	return isCured && gainOf(both) > clearShare*gainOf(one)
 }
 
 // combinedAddsSeveral reports whether the combined row adds a setting and a further change to a row. A headline has no room

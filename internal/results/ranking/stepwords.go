@@ -16,6 +16,8 @@ func (s *Steps) Headline() []string {
 		return []string{s.sentence(s.concernClause())}
 	case s.pointsToOtherScheduler(): // a price would seem to be that of the move
 		return []string{s.Verdict(), s.FasterScheduler()}
+	case s.unclearWaiting() != nil && s.BeginsAtToday() && s.Proposed() != s.All[0] && s.price() == "":
+		return []string{WithRealLever(s.Verdict(), s.All[0], s.Reached(), s.unclearWaiting())}
 	}
 	return slices.DeleteFunc([]string{s.Verdict(), s.price()}, isEmpty)
 }

@@ -60,7 +60,7 @@ func (a *Answer) brief() *answer.Brief {
 		b.Legend = append(b.Legend, "Delays are those of "+lastJobs+".")
 	}
 
-	b.Headline = append(a.notes.Only(notice.Deadlocks).Sentences(), a.shortVerdict()) // a deadlock matters more than any delay
+	b.Headline = append(a.notes.Only(notice.Deadlocks).Sentences(), a.verdictWithRealLever()) // a deadlock matters more than any delay
 	if a.LeadsWithRealCause() {
 		a.putRealCauseFirst(b)
 	}
@@ -73,7 +73,7 @@ func (a *Answer) brief() *answer.Brief {
 		lever := append([]string{"Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left."}, a.beforeBuying.Sentences()...)
 		b.Headline = withLever(b.Headline, strings.Join(lever, " "))
 	}
-	if waiting := cmp.Or(a.missedWaiting, a.Record.Waiting()); a.Verdict == Nothing && waiting.IsUnclear() && !a.LeadsWithRealCause() {
+	if waiting := a.realWaiting(); a.Verdict == Nothing && waiting.IsUnclear() && !a.LeadsWithRealCause() {
 		b.Headline = withLever(b.Headline, leverOfUnclear(waiting))
 	}
 	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table
@@ -104,6 +104,19 @@ func (a *Answer) brief() *answer.Brief {
 	return b
 }
 
+// realWaiting returns nil unless the log shows why its jobs waited.
+func (a *Answer) realWaiting() *metrics.RecordedWaiting {
+	return cmp.Or(a.missedWaiting, a.Record.Waiting())
+}
+
+// verdictWithRealLever keeps a change of who waits from passing for the largest lever.
+func (a *Answer) verdictWithRealLever() string {
+	if a.Verdict != Change || a.whole == nil || a.leavesOverload() {
+		return a.shortVerdict()
+	}
+	return ranking.WithRealLever(a.shortVerdict(), a.whole.today().shown(false), a.whole.advised().shown(false), a.realWaiting())
+}
+
 // withLever adds a sentence to a headline that advises no change. It precedes the verdict if it would otherwise stand under the table.
 func withLever(headline []string, lever string) []string {
 	if both := append(slices.Clone(headline), lever); answer.FitsLead(both) {
@@ -114,12 +127,12 @@ func withLever(headline []string, lever string) []string {
 
 // leverOfUnclear is a sentence on real waiting that has no main cause.
 func leverOfUnclear(waiting *metrics.RecordedWaiting) string {
-	if waiting.RivalsNodes() || waiting.Detail == nil {
+	if !waiting.NodesLead() || waiting.Detail == nil {
 		return text.Sentence(ranking.BeforeYou("buy", waiting))
 	}
 	lever := "Nodes are the largest lever that the log shows" + ranking.ShareForNodes(waiting) + "."
 	if waiting.OtherShare > waiting.NodesShare {
-		lever += " But first " + waiting.BriefRemedy() + "."
+		lever += " Also " + waiting.BriefRemedy() + "."
 	}
 	return lever
 }
@@ -207,7 +220,7 @@ func (a *Answer) shortVerdict() string {
 	tradeOffs := lists.Filter(a.lastTrials(TradeOff), mayBeChosen)
 	changes := strings.Join(lists.Map(a.Changes, briefLabel), ", then ")
 	switch {
-	case a.OnlyChangesWhoWaits(), a.advisesTradeOffOfRun():
+	case a.OnlyChangesWhoWaits(), a.advisesTradeOffOfRun(), a.Verdict == Change && a.hasLittleAtStake() && a.Log != nil:
 		return "Optional: " + changes + ". " + a.shortEffect()
 	case a.Verdict == Change && a.startDecides(): // the brief says not to act yet
 		return "Candidate: " + changes + ". " + a.shortEffect()

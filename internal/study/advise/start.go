@@ -79,10 +79,13 @@ func (a *Answer) startNotes() notice.List {
 		opening, rounded(before.WorkDelay), rounded(after.WorkDelay), rounded(before.JobDelay), rounded(after.JobDelay))}
 }
 
-// startDecides reports whether the advised change lengthens a delay by over five minutes with the other start.
+// startDecides reports whether the advised change lengthens a delay by over five minutes with the other start. A trade-off
+// with both starts does not depend on them, unless it harms with the other.
 func (a *Answer) startDecides() bool {
 	if a.otherStart == nil || a.Verdict != Change {
 		return false
 	}
-	return ranking.HasLargeDrawback(a.otherStart.today.shown(false), a.otherStart.advised.shown(false))
+
+	today, advised := a.otherStart.today.shown(false), a.otherStart.advised.shown(false)
+	return ranking.HasLargeDrawback(today, advised) && (advised.Harms(today) || !a.advisesTradeOffOfRun())
 }

@@ -41,11 +41,11 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 	if otherAdvice != nil { // more than a little is at stake then
 		advice = ownSteps.Changes(ownSteps.Reached())
 	}
-	sameStep := areCompatible(advice, otherAdvice)
 	tried, err := repeated(ctx, ownSteps, other, otherSteps, opts)
 	if err != nil {
 		return err
 	}
+	sameStep := areCompatible(advice, otherAdvice) || helpsAsMuch(tried, otherSteps)
 	isHarmed := tried != nil && (tried.Harms(otherSteps.All[0]) || becomesTradeOff(ownSteps.All[0], ownSteps.Reached(), otherSteps.All[0], tried))
 	hasLikeDelay := !ranking.DifferTwofold(todaysDelay(ownSteps), todaysDelay(otherSteps))
 	if tried != nil { // the gain can differ although today's delay does not
@@ -92,6 +92,16 @@ func CheckStart(ctx context.Context, s, other *scenario.Scenario, outcomes []stu
 	s.Warnings = append(s.Warnings.Without(notice.LateWork), note)
 	renewNotes(s, outcomes)
 	return nil
+}
+
+// helpsAsMuch reports whether a change, which may be nil, is a clear gain among other steps, although those have not found it.
+func helpsAsMuch(tried *ranking.Candidate, other *ranking.Steps) bool {
+	if tried == nil || other.LittleIsAtStake() {
+		return false
+	}
+	today := other.All[0]
+	isClearGain := tried.Beats(today) && tried.HasFarLowerMean(today) && !ranking.HasDrawback(today, tried)
+	return isClearGain && !other.Reached().HasFarLowerMean(tried)
 }
 
 // becomesTradeOff reports whether a change has a drawback only with the other start.
@@ -180,14 +190,20 @@ func otherAnswer(other *ranking.Steps, tried *ranking.Candidate) string {
 		return "that change harms: " + ranking.Harm(today, tried)
 	case tried != nil && ranking.HasDrawback(today, tried):
 		return "that change is a trade-off: " + ranking.Gain(today, tried)
+	case helpsAsMuch(tried, other):
+		return sameStepHelps(today, tried)
 	case !other.NeedsChange() && tradeOff >= 0:
 		return other.Noun(changes[tradeOff]) + " is a trade-off: " + ranking.Gain(today, changes[tradeOff])
 	case !other.NeedsChange():
 		return "no step gains much: " + other.Lateness()
 	case tried != nil && tried.HasFarLowerMean(today) && !other.Reached().HasFarLowerMean(tried):
-		return "the same step helps: work finishes " + ranking.WorkDelayOf(tried) + " late instead of " + ranking.WorkDelayOf(today)
+		return sameStepHelps(today, tried)
 	}
 	return other.Proposal()
+}
+
+func sameStepHelps(today, tried *ranking.Candidate) string {
+	return "the same step helps: work finishes " + ranking.WorkDelayOf(tried) + " late instead of " + ranking.WorkDelayOf(today)
 }
 
 func startNote(s *scenario.Scenario, answer string) notice.Note {

@@ -191,3 +191,19 @@ func TestAChangeThatIsATradeOffWithBothStartsDoesNotDependOnThem(t *testing.T) {
 		t.Error("the start decides although both agree")
 	}
 }
+
+func TestAChangeThatHelpsWithTheOtherStartNeedNotBeAmongItsSteps(t *testing.T) {
+	row := func(workMinutes, jobMinutes float64) *ranking.Candidate {
+		values := metrics.Values{{Name: metrics.WorkDelay, Number: 60 * workMinutes}, {Name: metrics.JobDelay, Number: 60 * jobMinutes}}
+		values = append(values, metrics.Value{Name: metrics.UndoneWork}, metrics.Value{Name: "work.jobs", Number: 100})
+		return &ranking.Candidate{Runs: []*metrics.Run{{Metrics: values, Setup: &metrics.Setup{Step: &metrics.Step{}}}}}
+	}
+	other := &ranking.Steps{All: []*ranking.Candidate{row(240, 80)}}
+
+	if got := otherAnswer(other, row(120, 60)); !strings.HasPrefix(got, "the same step helps") {
+		t.Error(got)
+	}
+	if helpsAsMuch(row(230, 80), other) || helpsAsMuch(row(160, 150), other) {
+		t.Error("a small gain or a trade-off counts as help")
+	}
+}

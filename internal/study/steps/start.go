@@ -82,20 +82,20 @@ func runWith(ctx context.Context, s *scenario.Scenario, label string, opts study
 // addOtherStart runs the first step of a sweep's cell with the OtherStart, and stores its delays if they differ twofold.
 // It then also runs what the cell's steps propose. Those are nil unless one cell has them all.
 // A cell cannot tell whether the user has stated its start, since a sweep writes that into its study.
-func addOtherStart(ctx context.Context, s *scenario.Scenario, first *study.Outcome, compared *ranking.Steps, opts study.Options) error {
+func addOtherStart(ctx context.Context, s *scenario.Scenario, first *ranking.Candidate, compared *ranking.Steps, opts study.Options) error {
 	start := OtherStart(s, false)
 	if start == "" || s.TraceFormat == "" || record.Exists(s) {
 		return nil
 	}
 	opts.RunsOnce = nil
-	other, others, err := runWith(ctx, s, first.Label, opts, "workload.start", start)
+	other, others, err := runWith(ctx, s, first.Label(), opts, "workload.start", start)
 	if others == nil {
 		return err
 	}
 
-	own := candidateOf(*first)
-	first.Setup.Step.TriedOtherStart = true
-	if !ranking.DifferTwofold(own.Amount(metrics.WorkDelay), others.Amount(metrics.WorkDelay)) {
+	step := first.Runs[0].Setup.Step
+	step.TriedOtherStart = true
+	if !ranking.DifferTwofold(first.Amount(metrics.WorkDelay), others.Amount(metrics.WorkDelay)) {
 		return nil
 	}
 	facts := &metrics.OtherStart{
@@ -104,7 +104,7 @@ func addOtherStart(ctx context.Context, s *scenario.Scenario, first *study.Outco
 		IsWarm:           other.Config.Warm,
 		IsOverloaded:     ranking.RunNotes([]*ranking.Candidate{others}).Has(notice.Overloaded),
 	}
-	first.Setup.Step.OtherStart = facts
+	step.OtherStart = facts
 	if compared == nil || !compared.NeedsChange() {
 		return nil
 	}

@@ -24,7 +24,8 @@ func LeverNote(ctx context.Context, s *scenario.Scenario, label string) (notice.
 	if s.TraceFormat == "" {
 		return nil, nil
 	}
-	compared, err := From(ctx, s, label, study.Options{Replays: max(Replays, s.Replays)})
+	opts := study.Options{Replays: max(Replays, s.Replays)}
+	compared, err := From(ctx, s, label, opts)
 	if compared == nil {
 		return nil, err
 	}
@@ -40,12 +41,19 @@ func LeverNote(ctx context.Context, s *scenario.Scenario, label string) (notice.
 	}
 
 	today, reached := compared.All[0], compared.Reached()
-	halves := func(metric string) bool { return 2*reached.Amount(metric) < today.Amount(metric) }
-	costsNoWork := reached.Amount(metrics.WorkDelay) <= today.Amount(metrics.WorkDelay)
-	if halves(metrics.WorkDelay) || halves(metrics.JobDelay) && costsNoWork {
-		return notice.List{notice.Doubt(notice.LargeLeverToday, "before you buy, %s", compared.Proposal())}, nil
+	if err := addOtherStart(ctx, s, today, compared, opts); err != nil {
+		return nil, err
 	}
-	return notice.List{notice.Doubt(notice.LeverToday, "on today's nodes, %s", compared.Proposal())}, nil
+	if other := compared.OtherStart(); other != nil && other.IsHarmed {
+		return notice.List{notice.Doubt(notice.LeverToday, "%s", compared.VerdictClause())}, nil
+	}
+
+	gainsAThird := func(metric string) bool { return 3*reached.Amount(metric) < 2*today.Amount(metric) }
+	costsNoWork := reached.Amount(metrics.WorkDelay) <= today.Amount(metrics.WorkDelay)
+	if gainsAThird(metrics.WorkDelay) || gainsAThird(metrics.JobDelay) && costsNoWork {
+		return notice.List{notice.Doubt(notice.LargeLeverToday, "before you buy, %s", compared.VerdictClause())}, nil
+	}
+	return notice.List{notice.Doubt(notice.LeverToday, "on today's nodes, %s", compared.VerdictClause())}, nil
 }
 
 // RealWaitNote corrects the p95 wait in seconds that a policy of a small log has on more nodes, if the log refutes it. Otherwise it is nil.

@@ -122,7 +122,7 @@ func (g *pointGrid) onlySizesSentences(points []*point) []string {
 	sentences := append(g.Warnings.Only(notice.OtherStart, notice.RealWait).Sentences(), effect)
 
 	if large := g.Warnings.Only(notice.LargeLeverToday); large != nil {
-		return slices.Insert(sentences, len(sentences)-1, large[0].Sentence())
+		return slices.Insert(sentences, len(g.Warnings.Only(notice.RealWait)), large[0].Sentence()) // it names its start itself
 	}
 	if g.Today == nil || !g.Today.RecordedWaiting.IsUnclear() { // otherwise another cause leads
 		sentences = slices.Concat(record.PurchaseConditions(g.Warnings), sentences)
