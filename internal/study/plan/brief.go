@@ -97,7 +97,7 @@ func (p *Plan) brief() *answer.Brief {
 
 // leverBeforeOptions is a short sentence and a space before the decision of a plan without a purchase, or "".
 func (p *Plan) leverBeforeOptions(waiting *metrics.RecordedWaiting) string {
-	nodesLead := !waiting.RivalsNodes() && waiting.NodesShare > waiting.QuotaShare && p.ChangedToday() == nil
+	nodesLead := waiting.NodesLead() && p.ChangedToday() == nil
 	switch {
 	case p.SlowClass != nil: // the decision has its own first step
 		return ""

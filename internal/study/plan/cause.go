@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -125,6 +126,19 @@ func (p *Plan) hasRemedy() bool {
 	return waiting.Remedy() != "" && changesTheSize(waiting)
 }
 
+// waitWithoutCause words today's p95 wait once the cause of BeforeBuying is gone, so that a reader can set it against the options. It is ""
+// if the plan names no such cause, or is about another figure.
+func (p *Plan) waitWithoutCause() string {
+	waiting := p.recordedWaiting()
+	if p.steps == nil || !p.steps.auditJudgesTarget(p) || p.MakesChanges() || waiting == nil || waiting.Detail == nil || p.Record == nil {
+		return ""
+	}
+	if isNamed := strings.Contains(p.BeforeBuying, waiting.OtherRemedy()); !isNamed {
+		return ""
+	}
+	return ranking.P95Left(waiting)
+}
+
 // AfterRemedy is the cluster that meets the targets once the cause of BeforeBuying is gone. It is no purchase.
 type AfterRemedy struct {
 	Sentence    string  `json:"sentence"`
@@ -170,8 +184,8 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 		return nil, nil
 	}
 
-	if p.Detail.LiftedLimit() != nil && p.steps.auditJudgesTarget(p) {
-		return p.sinceLiftedLimit(ctx)
+	if p.Detail.Recovery() != nil && p.steps.auditJudgesTarget(p) {
+		return p.sinceRecovery(ctx)
 	}
 
 	// 1. Take the setup that needs the fewest nodes.
@@ -217,18 +231,22 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 	return after, nil
 }
 
-// sinceLiftedLimit is the AfterRemedy that the log itself records. If those days miss the target, runs find their size.
-func (p *Plan) sinceLiftedLimit(ctx context.Context) (*AfterRemedy, error) {
+// sinceRecovery is the AfterRemedy that the log itself records. If those days miss the target, runs find their size.
+func (p *Plan) sinceRecovery(ctx context.Context) (*AfterRemedy, error) {
 	asIs := p.steps.asIs
 	after := &AfterRemedy{Nodes: p.Nodes.Today, Wait: p.Detail.RestP95Seconds, Busy: p.AsIs.At(p.Nodes.Today).Shares.Useful}
 	if p.steps.isMetBy(after.Wait) {
 		after.Sentence = "That meets the target, so today's demand needs no more nodes."
 		return after, nil
 	}
+	if p.steps.isMetBy(after.Wait / narrowly) {
+		after.Sentence = "That only just misses the target, so buy nothing yet, and measure another month."
+		return after, nil
+	}
 
-	nodes, err := asIs.answer.FewestSince(ctx, p.Nodes.Today, int64(p.Detail.LiftedLimit().SinceSeconds)*1e9)
+	nodes, err := asIs.answer.FewestSince(ctx, p.Nodes.Today, int64(p.Detail.Recovery().SinceSeconds)*1e9)
 	after.Sentence = "That still misses the target, so plan those days alone."
-	if nodes != nil && *nodes > p.Nodes.Today { // the runs lack the new limit
+	if nodes != nil && *nodes > p.Nodes.Today { // the runs lack any new limit
 		after.Sentence = "That still misses the target, which takes at least " + text.Count(*nodes, "node") + " in all" + asIs.quotaClause() + "."
 	}
 	return after, err

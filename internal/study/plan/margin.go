@@ -10,6 +10,9 @@ import (
 
 // This file qualifies a decision whose margin is smaller than a log can show, or far too dear.
 
+// narrowly is the factor up to which a wait only just misses a target. Another month differs by far more.
+const narrowly = 1.15
+
 // changesMayFallShort reports whether a plan spares a purchase by changes that leave over half of the target's wait, or four fifths after a good match.
 func (s *steps) changesMayFallShort(p *Plan) bool {
 	sparesPurchase := p.Kind == Change && s.asIs.need().nodes > 0
@@ -33,7 +36,6 @@ func (s *steps) withObjection(p *Plan) string {
 		return p.Decision
 	}
 
-	const narrowly = 1.15 // another month differs by far more
 	wait, busy := *p.Today.Recorded, p.After.Shares.Useful
 	switch {
 	case p.Bound < wait && wait <= narrowly*p.Bound:

@@ -209,20 +209,31 @@ func (p *Plan) sizesTable() tableprint.Grid {
 	}
 	add(first, p.Sizes[0].Wait.String(), p.Sizes[0])
 	for _, o := range withPurchase(p.Sizes[1:], p.FirstStage) {
-		add("+"+p.increase(o), o.Wait.String(), o)
+		if !p.repeatsPurchase(o) {
+			add("+"+p.increase(o), o.Wait.String(), o)
+		}
 	}
 	if changed := p.ChangedToday(); changed != nil {
 		addPoint("with "+p.ChangeName(), changed)
 	}
 	if after := p.AfterRemedy; after != nil {
 		add(p.remedyLabel(), after.WaitText(), Option{Nodes: after.Nodes, Busy: after.Busy})
+	} else if wait := p.waitWithoutCause(); wait != "" {
+		add(withoutCause, wait, Option{Nodes: p.Nodes.Today, Busy: p.Sizes[0].Busy})
 	}
 	return g
 }
 
+// repeatsPurchase reports whether an option is another size with the label of the purchase.
+func (p *Plan) repeatsPurchase(o Option) bool {
+	return p.Purchase != nil && o.Nodes != p.Purchase.Nodes && p.increase(o) == p.increase(*p.Purchase)
+}
+
+const withoutCause = "without that cause"
+
 // remedyLabel names the row of AfterRemedy.
 func (p *Plan) remedyLabel() string {
-	label := "without that cause"
+	label := withoutCause
 	if nodes := p.AfterRemedy.Nodes; nodes > p.Nodes.Today {
 		label += ", +" + p.increase(Option{Nodes: nodes})
 	}

@@ -68,12 +68,18 @@ func (s *steps) findShift(ctx context.Context, p *Plan) error {
 // cannot show what lasts, but the operator knows about a deadline, a holiday or a new team.
 func (s *steps) checkLastWeek(ctx context.Context, p *Plan) error {
 	hasCondition := p.restsOnBurst() || p.Shift != nil || p.otherRise != nil || p.SlowClass != nil
-	canBeSized := s.auditJudgesTarget(p) && p.canSizeShift()
-	if hasCondition || !canBeSized {
+	if hasCondition || !s.auditJudgesTarget(p) {
 		return nil
 	}
 	week := record.LastWeekOf(s.today)
 	if week == nil {
+		return nil
+	}
+
+	if p.hasOnlyOptions() || !p.canSizeShift() { // it can only name a rise, as run does
+		if !week.Falls() && p.ByOptions {
+			p.otherRise = &Shift{Shift: *week, MayPass: true}
+		}
 		return nil
 	}
 

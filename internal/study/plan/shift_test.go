@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -160,5 +161,31 @@ func TestARiseBeyondTheClusterIsNoAllClear(t *testing.T) {
 		if got := new(steps).withShift(p); !strings.HasPrefix(got, want) {
 			t.Errorf("at a load of %v: %s", load, got)
 		}
+	}
+}
+
+func TestChangesAloneAreNoAllClearAfterARiseBeyondTheCluster(t *testing.T) {
+	p := &Plan{Kind: Change, Changes: []advise.Advice{{Name: "packing", Action: "pack jobs"}}, otherRise: &Shift{Shift: record.Shift{Load: 1.1}}}
+	if got := new(steps).withShift(p); !strings.HasPrefix(got, "Pack jobs, and buy nothing yet, but plan again") {
+		t.Error(got)
+	}
+}
+
+// Each day, 20 or 30 jobs that each need a node come to four nodes at once.
+func TestAPlanWithOnlyOptionsNamesABusyLastWeek(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
+	for day := range 21 {
+		for i := range 20 + 10*(day/14) {
+			log += fmt.Sprintf("%d,2,8,%d\n", 24*day, i/siteNodes*2+2)
+		}
+	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p := planSite(t, dir, "", 0, "p95<=30m")
+	if !p.hasOnlyOptions() || !strings.Contains(fmt.Sprint(p.Findings), "longer waits than these if that lasts") {
+		t.Error(p.Kind, p.Findings)
 	}
 }

@@ -75,6 +75,8 @@ func (p *Plan) otherRiseNotes() notice.List {
 	switch {
 	case p.Mix != nil:
 		consequence = "expect more rent than this, and plan those days alone before you give up nodes"
+	case rise.MayPass:
+		consequence = "expect longer waits than these if that lasts"
 	case rise.Nodes == nil:
 		consequence = "expect longer waits than those of the whole log"
 	}
@@ -83,8 +85,13 @@ func (p *Plan) otherRiseNotes() notice.List {
 
 // withShift puts the shiftNotes before the decision, which is for the whole log.
 func (s *steps) withShift(p *Plan) string {
-	if rise := p.otherRise; rise != nil && rise.Load > 1 && p.Kind == Keep && p.Mix == nil { // its queue has only begun to grow
-		return p.withWhatIf(fmt.Sprintf("Buy nothing yet, but plan again with the next weeks: the last days ask for %.0f%% of the cluster.", 100*rise.Load))
+	buysNothing := (p.Kind == Keep || p.Kind == Change) && p.Mix == nil
+	if rise := p.otherRise; rise != nil && rise.Load > 1 && buysNothing { // its queue has only begun to grow
+		action := "buy nothing yet"
+		if p.MakesChanges() {
+			action = actionOf(p.Changes) + ", and " + action
+		}
+		return p.withWhatIf(text.Sentence(fmt.Sprintf("%s, but plan again with the next weeks: the last days ask for %.0f%% of the cluster", action, 100*rise.Load)))
 	}
 	if p.Shift == nil {
 		return p.Decision
