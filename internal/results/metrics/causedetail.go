@@ -110,17 +110,17 @@ type Reservation struct {
 	OthersGPUs float64 `json:"others_gpus"` // the peak of the other jobs
 }
 
-// A LiftedLimit is one that the site seems to have raised within its log. Days count as in RecordedOutages.
+// A LiftedLimit is one that the site seems to have raised within its log.
 type LiftedLimit struct {
 	Limit RecordedLimit `json:"limit"`
-	Day   int           `json:"day"` // of SinceSeconds
-	Date  string        `json:"date,omitempty"`
-
 	Recovery
 }
 
-// A Recovery is the fall of the waits after a site has removed their cause within its log.
+// A Recovery is the fall of the waits after a site has removed their cause within its log. Days count as in RecordedOutages.
 type Recovery struct {
+	Day  int    `json:"day"` // of SinceSeconds
+	Date string `json:"date,omitempty"`
+
 	SinceSeconds     float64 `json:"since_seconds"`      // the time of the log at which its backlog ended
 	P95BeforeSeconds float64 `json:"p95_before_seconds"` // the recorded wait of all jobs, by their submission
 	P95SinceSeconds  float64 `json:"p95_since_seconds"`
@@ -328,9 +328,18 @@ func (l *RecordedLimit) remedy() string {
 	return "let the " + kind + "s" + action + ", whose GPUs seem limited to " + text.Few(pairs, 3)
 }
 
+func (r *Recovery) day() string { return cmp.Or(r.Date, fmt.Sprintf("day %d", r.Day)) }
+
+func (c *Ceiling) remedyAfterGrowth() string {
+	after, until := cmp.Or(c.LastDate, fmt.Sprintf("day %d", c.LastDay)), "then"
+	if c.Growth != nil && c.Growth.day() != after { // the days between had the backlog
+		after, until = c.Growth.day(), after
+	}
+	return "go by the days after " + after + ", as only " + text.Number(c.GPUs, 0) + " GPUs seem to have been in service until " + until
+}
+
 func (l *LiftedLimit) remedy() string {
-	day := cmp.Or(l.Date, fmt.Sprintf("day %d", l.Day))
-	return fmt.Sprintf("go by the days after %s, as the limit of %s for %s %s seems to have been raised", day, l.Limit.Bound(), l.Limit.Kind, l.Limit.Names[0])
+	return fmt.Sprintf("go by the days after %s, as the limit of %s for %s %s seems to have been raised", l.day(), l.Limit.Bound(), l.Limit.Kind, l.Limit.Names[0])
 }
 
 // remedy names the most telling fact, since a headline has no room for all.
@@ -339,8 +348,7 @@ func (h *HeldJobs) remedy() string {
 	case c != nil && !c.IsTemporary:
 		return "look for drained, reserved or missing nodes, as jobs waited and at most " + text.Number(c.GPUs, 0) + " GPUs ran " + c.period()
 	case c != nil && c.EndsWithGrowth:
-		until := cmp.Or(c.LastDate, fmt.Sprintf("day %d", c.LastDay))
-		return "go by the days after " + until + ", as only " + text.Number(c.GPUs, 0) + " GPUs seem to have been in service until then"
+		return c.remedyAfterGrowth()
 	case c != nil && c.IsGradual:
 		return fmt.Sprintf("look for drained or reserved nodes %s, when jobs waited and use fell to %s GPUs", c.period(), text.Number(c.GPUs, 0))
 	case c != nil:

@@ -59,8 +59,10 @@ func (w *RecordedWaiting) RivalsNodes() bool {
 	return w.CauseShare > min(w.NodesShare, 0.25) || w.Detail.FewJobs() != nil || w.Detail.HasDailyStart()
 }
 
-// NodesLead reports whether they are the largest known lever of some waiting that IsUnclear.
-func (w *RecordedWaiting) NodesLead() bool { return !w.RivalsNodes() && w.NodesShare > w.QuotaShare }
+// NodesLead reports whether they are the largest known lever.
+func (w *RecordedWaiting) NodesLead() bool {
+	return w.IsMostlyForNodes() || !w.RivalsNodes() && w.NodesShare > w.QuotaShare
+}
 
 // DwarfsNodes reports whether OtherCause has over twice their share, or most of the waiting.
 func (w *RecordedWaiting) DwarfsNodes() bool { return w.CauseShare > min(2*w.NodesShare, 0.5) }

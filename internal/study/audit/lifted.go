@@ -48,13 +48,27 @@ func (s *sweep) endOfLongestPeak(g *group, amountOf func(usage) int64) (end floa
 	return end
 }
 
-// endOfQueue returns the last start of the jobs that were waiting at a time. Later jobs wait behind that backlog until then.
-func (s *sweep) endOfQueue(time float64) float64 {
+// endOfBacklog returns when the jobs that were waiting at a time have started, and those behind them have too. The queue then has
+// the length that is usual for the later half of the remaining days.
+func (s *sweep) endOfBacklog(time float64) float64 {
 	end := time
 	for _, j := range s.jobs {
 		if j.Submit < time {
 			end = max(end, j.Start)
 		}
+	}
+
+	var waited, seconds float64
+	for _, t := range s.stretches {
+		if 2*t.to > end+s.last {
+			waited += float64(float64(t.waiting) * (t.to - t.from))
+			seconds += t.to - t.from
+		}
+	}
+
+	isUsual := func(t *stretch) bool { return t.from >= end && float64(t.waiting)*seconds <= waited }
+	if usual := lists.Find(s.stretches, isUsual); usual != nil {
+		return usual.from
 	}
 	return end
 }
@@ -64,7 +78,7 @@ const fewestDays = 4
 
 // recoveryAt returns nil unless the parts of the log before and after a time are long enough to judge, and the p95 wait has halved.
 func (a *Audit) recoveryAt(s *sweep, time float64) *metrics.Recovery {
-	cleared := s.endOfQueue(time)
+	cleared := s.endOfBacklog(time)
 	if min(time-s.first, s.last-cleared) < fewestDays*secondsOfDay {
 		return nil
 	}
@@ -74,7 +88,7 @@ func (a *Audit) recoveryAt(s *sweep, time float64) *metrics.Recovery {
 	if 2*since > before {
 		return nil
 	}
-	return &metrics.Recovery{SinceSeconds: cleared, P95BeforeSeconds: before, P95SinceSeconds: since}
+	return &metrics.Recovery{Day: dayOf(cleared - s.first), Date: a.dateOf(cleared), SinceSeconds: cleared, P95BeforeSeconds: before, P95SinceSeconds: since}
 }
 
 // liftedAt is liftedLimit for one group and one time.
@@ -118,7 +132,7 @@ func (a *Audit) liftedAt(s *sweep, g *group, time float64) *metrics.LiftedLimit 
 	}
 
 	return &metrics.LiftedLimit{Limit: metrics.RecordedLimit{Kind: g.kind, Names: limit.Names[:1], GPUs: limit.GPUs, Jobs: limit.Jobs},
-		Day: dayOf(recovery.SinceSeconds - s.first), Date: a.dateOf(recovery.SinceSeconds), Recovery: *recovery}
+		Recovery: *recovery}
 }
 
 // daysBeyond counts those on which a start took a group beyond a limit.

@@ -59,3 +59,16 @@ func TestAStatedQuotaCanBeLiftedToo(t *testing.T) {
 		t.Errorf("%+v", l)
 	}
 }
+
+// A job arrives each hour. The waits fall from 50 hours to none at hour 100.
+func TestABacklogLastsUntilTheQueueIsAsUsual(t *testing.T) {
+	log := Log{GPUs: 10_000}
+	for i := range 400 {
+		submit := float64(i)
+		start := max(submit, 50+submit/2)
+		log.Jobs = append(log.Jobs, jobOf("", 10, submit, start, start+0.5))
+	}
+	if _, s := divide(log); s.endOfBacklog(10*hour) != 99.5*hour {
+		t.Error(s.endOfBacklog(10*hour) / hour)
+	}
+}

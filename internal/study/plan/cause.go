@@ -130,7 +130,8 @@ func (p *Plan) hasRemedy() bool {
 // if the plan names no such cause, or is about another figure.
 func (p *Plan) waitWithoutCause() string {
 	waiting := p.recordedWaiting()
-	if p.steps == nil || !p.steps.auditJudgesTarget(p) || p.MakesChanges() || waiting == nil || waiting.Detail == nil || p.Record == nil {
+	isTodaysP95 := p.WhatIf == nil && !p.MakesChanges() && p.Metric == record.MetricOf("p95")
+	if !isTodaysP95 || waiting == nil || waiting.Detail == nil || p.Record == nil {
 		return ""
 	}
 	if isNamed := strings.Contains(p.BeforeBuying, waiting.OtherRemedy()); !isNamed {
@@ -235,12 +236,8 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 func (p *Plan) sinceRecovery(ctx context.Context) (*AfterRemedy, error) {
 	asIs := p.steps.asIs
 	after := &AfterRemedy{Nodes: p.Nodes.Today, Wait: p.Detail.RestP95Seconds, Busy: p.AsIs.At(p.Nodes.Today).Shares.Useful}
-	if p.steps.isMetBy(after.Wait) {
-		after.Sentence = "That meets the target, so today's demand needs no more nodes."
-		return after, nil
-	}
-	if p.steps.isMetBy(after.Wait / narrowly) {
-		after.Sentence = "That only just misses the target, so buy nothing yet, and measure another month."
+	after.Sentence = p.noPurchaseSinceRecovery()
+	if after.Sentence != "" {
 		return after, nil
 	}
 
@@ -250,6 +247,24 @@ func (p *Plan) sinceRecovery(ctx context.Context) (*AfterRemedy, error) {
 		after.Sentence = "That still misses the target, which takes at least " + text.Count(*nodes, "node") + " in all" + asIs.quotaClause() + "."
 	}
 	return after, err
+}
+
+// noPurchaseSinceRecovery says why the later days call for no nodes, or is "". Those days are few. After a growth, the simulation has
+// today's cluster for the whole log, and so can contradict them.
+func (p *Plan) noPurchaseSinceRecovery() string {
+	since, simulated := p.Detail.RestP95Seconds, p.Record.Pair("p95").Predicted
+	hasGrown, meets := p.Detail.HasCeiling(), p.steps.isMetBy
+	switch {
+	case meets(since) && hasGrown && !meets(simulated/narrowly):
+		return "That meets the target, so buy nothing yet; the demand of the whole log would give " + tableprint.Rounded(simulated) + "."
+	case meets(since):
+		return "That meets the target, so today's demand needs no more nodes."
+	case meets(since / narrowly):
+		return "That only just misses the target, so buy nothing yet, and measure another month."
+	case hasGrown && meets(simulated):
+		return "That misses the target, but the demand of the whole log would meet it, so measure another month."
+	}
+	return ""
 }
 
 // sizeAfterRemedy is the sentence of a size, or "" if the log does not support that. rest has the p95 waits without the cause.

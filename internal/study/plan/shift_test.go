@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -187,5 +188,19 @@ func TestAPlanWithOnlyOptionsNamesABusyLastWeek(t *testing.T) {
 	p := planSite(t, dir, "", 0, "p95<=30m")
 	if !p.hasOnlyOptions() || !strings.Contains(fmt.Sprint(p.Findings), "longer waits than these if that lasts") {
 		t.Error(p.Kind, p.Findings)
+	}
+}
+
+func TestTheDaysAfterAGrowthAreSetAgainstTheWholeLog(t *testing.T) {
+	target, err := size.ParseTarget("p95<=100m")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for minutes, want := range map[[2]float64]string{{50, 50}: "no more nodes", {50, 240}: "would give 4.0h", {110, 240}: "only just", {240, 50}: "would meet it", {240, 240}: ""} {
+		p := &Plan{steps: &steps{targets: []size.Target{target}}, Record: &record.Record{Simulated: map[string]float64{target.Metric: 60 * minutes[1]}}}
+		p.Detail = &metrics.CauseDetail{RestP95Seconds: 60 * minutes[0], Held: &metrics.HeldJobs{Ceiling: &metrics.Ceiling{}}}
+		if got := p.noPurchaseSinceRecovery(); !strings.Contains(got, want) || (got == "") != (want == "") {
+			t.Errorf("%v: %q", minutes, got)
+		}
 	}
 }
