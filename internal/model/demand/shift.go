@@ -18,6 +18,18 @@ type Shift struct {
 // Falls reports whether After is the lower rate.
 func (s *Shift) Falls() bool { return s.After < s.Before }
 
+// HasEnded reports whether under a quarter of a rise is left in the last five days of its jobs. Fewer days could be a weekend.
+func (s *Shift) HasEnded(jobs []Job) bool {
+	const lastDays = 5 * week / 7
+	var rate float64
+	for _, j := range jobs {
+		if j.Submit > s.From+s.Length-lastDays {
+			rate += float64(float64(j.GPUs) * float64(j.Duration) / float64(lastDays))
+		}
+	}
+	return 4*(rate-s.Before) < s.After-s.Before
+}
+
 // ShiftOf returns the clearest shift between the last weeks of a log and two or more earlier ones, or nil. Those last weeks
 // are a quarter of the log at least, since shorter periods often differ by chance. Of a rise that goes on, it returns the end.
 func ShiftOf(jobs []Job) *Shift {

@@ -125,3 +125,13 @@ func TestARiseThatGoesOnEndsAtItsLaterHalf(t *testing.T) {
 		}
 	}
 }
+
+func TestARiseHasEndedIfLittleOfItIsLeft(t *testing.T) {
+	rise := &Shift{Before: 60, After: 120, Length: 2 * week}
+	for gpus, want := range map[int64]bool{70: true, 80: false} {
+		jobs := []Job{{Submit: week, Duration: week, GPUs: 200}, {Submit: 2 * week, Duration: 5 * week / 7, GPUs: gpus}}
+		if rise.HasEnded(jobs) != want {
+			t.Errorf("with %d GPUs in the last days: %v", gpus, !want)
+		}
+	}
+}

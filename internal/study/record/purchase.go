@@ -10,13 +10,14 @@ import (
 // LongWait is the p95 wait in seconds above which jobs may need nodes, if nobody has stated a target.
 const LongWait = 2 * 3600
 
-// PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: unshared nodes, scarce CPUs or memory, a demand that has changed, or that the
+// PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: unshared nodes, scarce CPUs or memory, a limit, a demand that has changed, or that the
 // waits of a small log are those of one class of jobs.
 func PurchaseNotes(s *scenario.Scenario) notice.List {
 	shift := ShiftOf(s)
 	notes := append(SharingNotes(s), fallNotes(shift)...)
 	a := auditIfSmall(s)
 	notes.Add(resourceNotes(a)...)
+	notes.Add(limitNotes(s, a)...)
 	if shift != nil && !shift.Falls() { // its last weeks are no passing peak
 		return append(notes, notice.Doubt(DemandRose, "Demand rose %s, so size for that level.", shift.Words()))
 	}
@@ -60,6 +61,19 @@ func resourceNotes(a *audit.Audit) notice.List {
 	return notice.List{notice.Doubt(scarceResource, "%s", a.Recorded().OtherRemedy())}
 }
 
+// limitNotes names a limit with a fifth of the waiting of a log that mainly lacked nodes. A run can match that log without it, but on more
+// nodes it has most of the waiting that is left.
+func limitNotes(s *scenario.Scenario, a *audit.Audit) notice.List {
+	if a == nil || a.MeanWait() <= Slack || a.Detail == nil || a.Detail.Limit == nil || HasRealLimits(s) {
+		return nil
+	}
+	waiting := a.Recorded()
+	if !waiting.IsMostlyForNodes() || waiting.CauseShare < 0.2 {
+		return nil
+	}
+	return notice.List{notice.Doubt(lesserLimit, "With any new nodes, also %s: the runs lack that limit, which had %.0f%% of the real waiting.", waiting.OtherRemedy(), 100*waiting.CauseShare)}
+}
+
 func lastWeekNotes(s *scenario.Scenario) notice.List {
 	week := LastWeekOf(s)
 	if week == nil || week.Falls() && !week.LeavesRoom() {
@@ -79,6 +93,7 @@ const (
 	onlyOneClass   notice.Code = "only-one-class"
 	scarceResource notice.Code = "scarce-resource"
 	quietLastWeek  notice.Code = "quiet-last-week"
+	lesserLimit    notice.Code = "lesser-limit"
 )
 
 // PurchaseConditions returns the sentences of those PurchaseNotes in a list that may spare the whole purchase. They precede
@@ -89,7 +104,7 @@ func PurchaseConditions(notes notice.List) []string {
 
 // WithoutPurchaseNotes returns the other notes of a list.
 func WithoutPurchaseNotes(notes notice.List) notice.List {
-	return notes.Without(unsharedNodes, DemandFell, DemandRose, slowClass, onlyOneClass, quietLastWeek, scarceResource)
+	return notes.Without(unsharedNodes, DemandFell, DemandRose, slowClass, onlyOneClass, quietLastWeek, scarceResource, lesserLimit)
 }
 
 // SharingNotes has one note if the jobs of a log held many GPUs that they had not asked for, and is otherwise nil.

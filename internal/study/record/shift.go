@@ -2,6 +2,7 @@ package record
 
 import (
 	"fmt"
+	"sort"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -48,7 +49,10 @@ func findShift(s *scenario.Scenario, find func([]demand.Job) *demand.Shift, lack
 	}
 	ending := lists.Filter(scenario.MeasuredJobs(s.Config), func(j demand.Job) bool { return j.Duration < workloads.MaxTime })
 	shift := find(ending)
-	if shift == nil || shift.Falls() && lacksLastJobs(s, shift) || !shift.Falls() && followsShutdown(s, shift) {
+	if shift == nil || shift.Falls() && lacksLastJobs(s, shift) {
+		return nil
+	}
+	if !shift.Falls() && (followsShutdown(s, shift) || isPastPeak(s, shift, ending)) {
 		return nil
 	}
 
@@ -57,14 +61,33 @@ func findShift(s *scenario.Scenario, find func([]demand.Job) *demand.Shift, lack
 		From: float64(shift.From) / 1e9, To: float64(shift.From+shift.Length) / 1e9}
 }
 
-// followsShutdown reports whether outages took a quarter of the time before a rise. Users submit little then, and catch up afterwards.
-func followsShutdown(s *scenario.Scenario, rise *demand.Shift) bool {
-	first, from := float64(s.Config.Job(0).Submit)/1e9, float64(rise.From)/1e9
-	var down float64
-	for _, o := range UseOf(s).Outages {
-		down += max(0, min(o.To, from)-o.From)
+// isPastPeak reports whether a rise has the busy days of a small log, after which both the demand and the waits fell again.
+func isPastPeak(s *scenario.Scenario, rise *demand.Shift, jobs []demand.Job) bool {
+	if !rise.HasEnded(jobs) || s.Warnings.Has(notice.PendingJobs) {
+		return false
 	}
-	return 4*down > from-first
+	peak := auditIfSmall(s).SlowClass()
+	return peak != nil && peak.To > float64(rise.From)/1e9
+}
+
+// followsShutdown reports whether outages took a quarter of the time before a rise, and jobs arrived in them at under half of the
+// rate of the other days. Users catch up afterwards.
+func followsShutdown(s *scenario.Scenario, rise *demand.Shift) bool {
+	submittedBy := func(seconds float64) float64 {
+		return float64(sort.Search(s.Config.NumJobs(), func(i int) bool { return float64(s.Config.Job(i).Submit)/1e9 > seconds }))
+	}
+
+	first, from := float64(s.Config.Job(0).Submit)/1e9, float64(rise.From)/1e9
+	var down, jobsWhileDown float64
+	for _, o := range UseOf(s).Outages {
+		if to := min(o.To, from); to > o.From {
+			down += to - o.From
+			jobsWhileDown += submittedBy(to) - submittedBy(o.From)
+		}
+	}
+
+	up, jobsWhileUp := from-first-down, submittedBy(from)-jobsWhileDown
+	return 3*down > up && 2*jobsWhileDown*up < jobsWhileUp*down
 }
 
 // The codes of the notes on a Shift.
