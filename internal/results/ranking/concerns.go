@@ -176,6 +176,9 @@ func (s *Steps) ifPacked() string {
 	if spread, packed := s.All[0].amount(p95), row.amount(p95); packed > spread || !DifferTwofold(packed, spread) {
 		return ""
 	}
+	if waiting.Detail.Limit.IsQuota() { // the row lacks the other quotas too
+		return ", or " + rounded(row, p95) + " with no quotas and packed pods"
+	}
 	return ", or " + rounded(row, p95) + " if pods are packed"
 }
 

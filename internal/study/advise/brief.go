@@ -73,7 +73,7 @@ func (a *Answer) brief() *answer.Brief {
 		lever := append([]string{"Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left."}, a.beforeBuying.Sentences()...)
 		b.Headline = withLever(b.Headline, strings.Join(lever, " "))
 	}
-	if waiting := a.realWaiting(); a.Verdict == Nothing && waiting.IsUnclear() && !a.LeadsWithRealCause() {
+	if waiting := a.realWaiting(); a.Verdict != Change && waiting.IsUnclear() && !a.LeadsWithRealCause() {
 		b.Headline = withLever(b.Headline, leverOfUnclear(waiting))
 	}
 	if dropped := a.droppedSteps(); dropped != "" { // before the notes, which could push it under the table

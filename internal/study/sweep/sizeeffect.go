@@ -119,10 +119,11 @@ func (g *pointGrid) onlySizesSentences(points []*point) []string {
 	} else if g.Warnings.Has(notice.LargeLeverToday) && len(sizes[today].row.Runs) == 1 && len(sizes[today].row.Runs[0].Replays) <= 1 {
 		effect = "In one replay on " + strings.TrimPrefix(effect, "On ") // the lever has today's mean of several
 	}
-	sentences := append(g.Warnings.Only(notice.OtherStart, notice.RealWait).Sentences(), effect)
+	effect = strings.Join(append(g.Warnings.Only(notice.OtherStart).Sentences(), effect), " ") // so that both fit above the table
+	sentences := append(g.Warnings.Only(notice.RealWait).Sentences(), effect)
 
 	if large := g.Warnings.Only(notice.LargeLeverToday); large != nil {
-		return slices.Insert(sentences, len(g.Warnings.Only(notice.RealWait)), large[0].Sentence()) // it names its start itself
+		return slices.Insert(sentences, len(sentences)-1, large[0].Sentence()) // it names its start itself
 	}
 	if g.Today == nil || !g.Today.RecordedWaiting.IsUnclear() { // otherwise another cause leads
 		sentences = slices.Concat(record.PurchaseConditions(g.Warnings), sentences)
@@ -199,6 +200,9 @@ func delayBySize(sizes []sized, at int) string {
 		larger = at
 	}
 	told := slices.DeleteFunc([]int{smaller, larger}, func(size int) bool { return size == at })
+	if onlyShrinks := at == largest && smaller > 0; onlyShrinks { // the far end shows what is at stake
+		told = append(told, 0)
+	}
 	if delay(at) < fewMinutes && undone(at) == 0 {
 		return clause + ", so more nodes gain little; that delay is " + text.List(lists.Map(told, delayOn))
 	}
