@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
+	"github.com/gangplan/gangplan/internal/study/run"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -67,7 +68,8 @@ func (p *Page) open(conclusion []string, notes notice.Findings, r sweep.Ranking,
 func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings) error {
 	ranked := sweep.Ranking{Finding: f}
 	if steps := ranking.StepsIn(f); steps != nil {
-		return p.open(ranking.Conclusion(f), notes, ranked, plots.Steps(steps))
+		conclusion := slices.Concat(run.PurchaseConditions(steps, notice.List(notes)), ranking.Conclusion(f))
+		return p.open(conclusion, notes, ranked, plots.Steps(steps))
 	}
 
 	startRange := notice.List(notes).Only(notice.OtherStart).Sentences() // it comes before the figure of one start

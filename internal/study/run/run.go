@@ -15,8 +15,8 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// Complete returns the document of a scenario's outcomes with all its notes. It adds a poor match with the log
-// to the outcomes too, which store it.
+// Complete returns the document of a scenario's outcomes with all its notes. It adds a poor match with the log, and the notes on a
+// purchase, to the outcomes too, which store them for a page.
 // whatIf is nil if the scenario is today's cluster.
 func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.WhatIf) *report.Document {
 	d := study.Compare(s, outcomes)
@@ -39,16 +39,18 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	if steps := ranking.StepsIn(d.Finding); steps != nil && whatIf == nil && steps.IsConditional() && steps.Proposed().Step() == metrics.PackingStep {
 		steps.All[0].Runs[0].Setup.Step.HardlyWaited = record.HardlyWaited(s)
 	}
+	var onPurchase notice.List
 	if steps := ranking.StepsIn(d.Finding); steps != nil && steps.LeavesLackOfGPUs() {
-		Warn(d, record.PurchaseNotes(s))
+		onPurchase = record.PurchaseNotes(s)
 	} else if steps != nil && isConfirmed {
-		Warn(d, record.ResourceNotes(s))
+		onPurchase = record.ResourceNotes(s)
 	}
+	Warn(d, onPurchase)
 	if d.Steps != nil { // the sentences of the finding depend on those facts
 		d.Finding = ranking.Rank(ranking.ByPolicy(d.Runs))
 	}
 	for i := range outcomes {
-		outcomes[i].Doubts.Add(mismatch...)
+		outcomes[i].Doubts.Add(slices.Concat(mismatch, onPurchase)...)
 	}
 	if whatIf == nil {
 		Warn(d, checkLead(s, d))
@@ -160,10 +162,16 @@ func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	if d.Steps != nil && d.Finding != nil && ranking.StepsIn(d.Finding) != nil {
 		steps := ranking.StepsIn(d.Finding)
 		a.Findings = ranking.WithExplainedMatch(a.Findings, steps.MissedWaiting())
-		if steps.LeadsWithNodes() {
-			a.Brief.Headline = slices.Concat(record.PurchaseConditions(findings), a.Brief.Headline)
-		}
+		a.Brief.Headline = slices.Concat(PurchaseConditions(steps, findings), a.Brief.Headline)
 	}
 	leadWithRecord(a.Brief, d)
 	return a
+}
+
+// PurchaseConditions returns the sentences that precede a headline on more nodes, since they may spare those.
+func PurchaseConditions(steps *ranking.Steps, findings notice.List) []string {
+	if !steps.LeadsWithNodes() {
+		return nil
+	}
+	return record.PurchaseConditions(findings)
 }
