@@ -220,23 +220,26 @@ func RealLever(onMoreNodes string, p95 *metrics.RealWait) string {
 	return outcome
 }
 
-// WithRealLever adds the lever of real waiting without a main cause to the sentence on a change that only shortens the job delay. The lever
-// with the larger share comes first. For any other change or waiting, which may be nil, the sentence stays alone.
-func WithRealLever(sentence string, today, changed *Candidate, waiting *metrics.RecordedWaiting) string {
+// LeverBeside is a sentence on the lever of real waiting without a main cause, beside a change that only shortens the job delay. It leads
+// if it has the larger share. For any other change or waiting, which may be nil, it is "".
+func LeverBeside(today, changed *Candidate, waiting *metrics.RecordedWaiting) (sentence string, leads bool) {
+	const halfHour = 1800
 	gainIn := func(metric string) float64 { return 1 - changed.amount(metric)/max(1, today.amount(metric)) }
-	if !waiting.IsUnclear() || waiting.Detail == nil || gainIn(metrics.WorkDelay) > leastShare || today.hasOtherFaults() {
-		return sentence
+	hasRealLever := waiting.IsUnclear() && waiting.Detail != nil && waiting.Detail.P95Seconds > halfHour
+	changesWhoWaits := gainIn(metrics.WorkDelay) <= leastShare && !today.hasOtherFaults()
+	if !hasRealLever || !changesWhoWaits {
+		return "", false
 	}
 
 	switch gain := gainIn(metrics.JobDelay); {
 	case waiting.NodesLead() && waiting.NodesShare > gain:
-		return "More nodes are the largest known lever. " + sentence
+		return "More nodes are the largest known lever.", true
 	case waiting.NodesLead():
-		return sentence + " For the work delay, more nodes are the largest known lever."
+		return "For the work delay, more nodes are the largest known lever.", false
 	case waiting.CauseShare > gain:
-		return "First " + waiting.BriefRemedy() + ". " + sentence
+		return "First " + waiting.BriefRemedy() + ".", true
 	}
-	return sentence + " Also " + waiting.BriefRemedy() + "."
+	return "Also " + waiting.BriefRemedy() + ".", false
 }
 
 // RealWait is a clause on the range of a recorded p95 wait after a change.

@@ -16,16 +16,17 @@ func TestAChangeOfWhoWaitsStandsBesideTheRealLever(t *testing.T) {
 	for _, c := range []struct {
 		work, job, nodes, cause float64
 		want                    string
+		leads                   bool
 	}{
-		{100, 75, 0.4, 0.4, "First avoid the outages behind 40% of the waiting. Change."},
-		{100, 40, 0.4, 0.4, "Change. Also avoid the outages behind 40% of the waiting."},
-		{100, 75, 0.4, 0.2, "More nodes are the largest known lever. Change."},
-		{100, 40, 0.4, 0.2, "Change. For the work delay, more nodes are the largest known lever."},
-		{60, 75, 0.4, 0.4, "Change."},
-		{100, 75, 0.7, 0.2, "Change."},
+		{100, 75, 0.4, 0.4, "First avoid the outages behind 40% of the waiting.", true},
+		{100, 40, 0.4, 0.4, "Also avoid the outages behind 40% of the waiting.", false},
+		{100, 75, 0.4, 0.2, "More nodes are the largest known lever.", true},
+		{100, 40, 0.4, 0.2, "For the work delay, more nodes are the largest known lever.", false},
+		{60, 75, 0.4, 0.4, "", false},
+		{100, 75, 0.7, 0.2, "", false},
 	} {
-		waiting := &metrics.RecordedWaiting{NodesShare: c.nodes, CauseShare: c.cause, OtherCause: metrics.WaitedForOutages, Detail: &metrics.CauseDetail{}}
-		if got := WithRealLever("Change.", delayedBy(100, 100), delayedBy(c.work, c.job), waiting); got != c.want {
+		waiting := &metrics.RecordedWaiting{NodesShare: c.nodes, CauseShare: c.cause, OtherCause: metrics.WaitedForOutages, Detail: &metrics.CauseDetail{P95Seconds: 7200}}
+		if got, leads := LeverBeside(delayedBy(100, 100), delayedBy(c.work, c.job), waiting); got != c.want || leads != c.leads {
 			t.Errorf("%+v: %s", c, got)
 		}
 	}

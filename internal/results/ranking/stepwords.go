@@ -2,6 +2,7 @@ package ranking
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -17,9 +18,17 @@ func (s *Steps) Headline() []string {
 	case s.pointsToOtherScheduler(): // a price would seem to be that of the move
 		return []string{s.Verdict(), s.FasterScheduler()}
 	case s.unclearWaiting() != nil && s.BeginsAtToday() && s.Proposed() != s.All[0] && s.price() == "":
-		return []string{WithRealLever(s.Verdict(), s.All[0], s.Reached(), s.unclearWaiting())}
+		return []string{s.verdictWithRealLever()}
 	}
 	return slices.DeleteFunc([]string{s.Verdict(), s.price()}, isEmpty)
+}
+
+func (s *Steps) verdictWithRealLever() string {
+	lever, leads := LeverBeside(s.All[0], s.Reached(), s.unclearWaiting())
+	if leads {
+		return lever + " " + s.sentence("as for the scheduler, "+s.VerdictClause())
+	}
+	return strings.TrimSpace(s.Verdict() + " " + lever)
 }
 
 // Verdict is the first sentence of the Headline among the rows alone, whatever else matters more.

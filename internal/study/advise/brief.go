@@ -114,7 +114,12 @@ func (a *Answer) verdictWithRealLever() string {
 	if a.Verdict != Change || a.whole == nil || a.leavesOverload() {
 		return a.shortVerdict()
 	}
-	return ranking.WithRealLever(a.shortVerdict(), a.whole.today().shown(false), a.whole.advised().shown(false), a.realWaiting())
+
+	lever, leads := ranking.LeverBeside(a.whole.today().shown(false), a.whole.advised().shown(false), a.realWaiting())
+	if leads {
+		return lever + " " + a.shortVerdict()
+	}
+	return strings.TrimSpace(a.shortVerdict() + " " + lever)
 }
 
 // withLever adds a sentence to a headline that advises no change. It precedes the verdict if it would otherwise stand under the table.
@@ -220,7 +225,7 @@ func (a *Answer) shortVerdict() string {
 	tradeOffs := lists.Filter(a.lastTrials(TradeOff), mayBeChosen)
 	changes := strings.Join(lists.Map(a.Changes, briefLabel), ", then ")
 	switch {
-	case a.OnlyChangesWhoWaits(), a.advisesTradeOffOfRun(), a.Verdict == Change && a.hasLittleAtStake() && a.Log != nil:
+	case a.OnlyChangesWhoWaits(), a.advisesTradeOffOfRun(), a.sparesOnlyMinutes():
 		return "Optional: " + changes + ". " + a.shortEffect()
 	case a.Verdict == Change && a.startDecides(): // the brief says not to act yet
 		return "Candidate: " + changes + ". " + a.shortEffect()
@@ -250,6 +255,12 @@ func (a *Answer) shortVerdict() string {
 		return "Change nothing: what helped early in the log did not help later."
 	}
 	return "Change nothing: none of the settings tried is clearly better."
+}
+
+// sparesOnlyMinutes reports whether the advice is for a log whose jobs are hardly late, with either start.
+func (a *Answer) sparesOnlyMinutes() bool {
+	startMatters := a.startNotes().OfWeight(notice.MayReverse) != nil
+	return a.Verdict == Change && a.Log != nil && a.hasLittleAtStake() && !startMatters
 }
 
 // advisesTradeOffOfRun reports whether the advice trades work delay for job delay, and run does not recommend that.

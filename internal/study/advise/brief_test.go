@@ -15,7 +15,7 @@ func delayedTrial(workMinutes, jobMinutes float64) *trial {
 }
 
 func TestTheLabelOfAChangeSaysHowFirmItIs(t *testing.T) {
-	outages := &metrics.RecordedWaiting{NodesShare: 0.3, CauseShare: 0.45, OtherCause: metrics.WaitedForOutages, Detail: &metrics.CauseDetail{}}
+	outages := &metrics.RecordedWaiting{NodesShare: 0.3, CauseShare: 0.45, OtherCause: metrics.WaitedForOutages, Detail: &metrics.CauseDetail{P95Seconds: 7200}}
 	for want, change := range map[string]func(*Answer){
 		"Advised:":  func(*Answer) {},
 		"Optional:": func(a *Answer) { a.compared.All[0] = delayedTrial(1, 1).shown(false) },

@@ -226,7 +226,8 @@ func (p *Plan) sizesTable() tableprint.Grid {
 
 // repeatsPurchase reports whether an option is another size with the label of the purchase.
 func (p *Plan) repeatsPurchase(o Option) bool {
-	return p.Purchase != nil && o.Nodes != p.Purchase.Nodes && p.increase(o) == p.increase(*p.Purchase)
+	isStage := p.FirstStage != nil && o.Nodes == p.FirstStage.Nodes
+	return p.Purchase != nil && !isStage && o.Nodes != p.Purchase.Nodes && p.increase(o) == p.increase(*p.Purchase)
 }
 
 const withoutCause = "without that cause"

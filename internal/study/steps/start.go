@@ -79,16 +79,20 @@ func runWith(ctx context.Context, s *scenario.Scenario, label string, opts study
 	return changed, candidateOf(outcomes[0]), nil
 }
 
+// hasOpenStart reports whether a log has an OtherStart, and no recorded waits to judge that.
+func hasOpenStart(s *scenario.Scenario) bool {
+	return OtherStart(s, false) != "" && s.TraceFormat != "" && !record.Exists(s)
+}
+
 // addOtherStart runs the first step of a sweep's cell with the OtherStart, and stores its delays if they differ twofold.
 // It then also runs what the cell's steps propose. Those are nil unless one cell has them all.
 // A cell cannot tell whether the user has stated its start, since a sweep writes that into its study.
 func addOtherStart(ctx context.Context, s *scenario.Scenario, first *ranking.Candidate, compared *ranking.Steps, opts study.Options) error {
-	start := OtherStart(s, false)
-	if start == "" || s.TraceFormat == "" || record.Exists(s) {
+	if !hasOpenStart(s) {
 		return nil
 	}
 	opts.RunsOnce = nil
-	other, others, err := runWith(ctx, s, first.Label(), opts, "workload.start", start)
+	other, others, err := runWith(ctx, s, first.Label(), opts, "workload.start", OtherStart(s, false))
 	if others == nil {
 		return err
 	}

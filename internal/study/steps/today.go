@@ -91,6 +91,10 @@ func realWaitClauses(s *scenario.Scenario, nodes int, wait *metrics.RealWait, is
 	onMoreNodes := fmt.Sprintf("on %d nodes", nodes)
 	outcome := onMoreNodes + ", " + ranking.RealWait(wait)
 	switch waiting := &wait.Waiting; {
+	case waiting.Detail.Recovery() != nil && isCauseNamed: // the wait of the whole log is no longer today's
+		return nil
+	case waiting.Detail.Recovery() != nil:
+		return []string{ranking.BeforeYou("buy", waiting)}
 	case isCauseNamed:
 		return []string{outcome}
 	case waiting.InOrder:

@@ -7,6 +7,7 @@ import (
 	"testing/fstest"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
@@ -32,5 +33,15 @@ func TestALeverLeadsASweepFromAThirdOfTheDelay(t *testing.T) {
 		if notes, err := LeverNote(t.Context(), s, "backfill"); err != nil || !notes.Has(want) {
 			t.Errorf("with a quota of %d: %v, %v", quota, notes, err)
 		}
+	}
+}
+
+func TestASweepDoesNotScaleAWaitThatHasEnded(t *testing.T) {
+	grown := &metrics.Ceiling{IsTemporary: true, EndsWithGrowth: true, Growth: &metrics.Recovery{Day: 9}}
+	wait := &metrics.RealWait{Waiting: metrics.RecordedWaiting{OtherShare: 1, CauseShare: 1, Detail: &metrics.CauseDetail{Held: &metrics.HeldJobs{Ceiling: grown}}}}
+
+	clauses := realWaitClauses(nil, 20, wait, false)
+	if len(clauses) != 1 || !strings.Contains(clauses[0], "go by the days after day 9") || realWaitClauses(nil, 20, wait, true) != nil {
+		t.Error(clauses)
 	}
 }

@@ -179,8 +179,8 @@ func delayBySize(sizes []sized, at int) string {
 	delayOn := func(size int) string {
 		clause := ranking.WorkDelayOf(sizes[size].row) + on(size)
 		switch {
-		case undone(size) > undone(at):
-			return clause + " (where some jobs never finish)"
+		case undone(size) > undone(at): // its delay could read as a gain
+			return "jobs that never finish" + on(size)
 		case undone(size) < undone(at):
 			return clause + " (where more jobs finish)"
 		}

@@ -147,7 +147,7 @@ func TestJobsThatNeverFitAreNoSignOfRoom(t *testing.T) {
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3,4"), "on 4 nodes (where more jobs finish).")
 
 	roomy := strings.Replace(site, "hosts: 2", "hosts: 4", 1)
-	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,3,4,5"), "hardly later on 3 nodes, against 0s on 2 nodes (where some jobs never finish).")
+	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,3,4,5"), "hardly later on 3 nodes, against jobs that never finish on 2 nodes.")
 }
 
 // Each job really waited for five hours on an idle cluster.
