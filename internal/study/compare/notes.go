@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -50,7 +51,8 @@ func (c *Comparison) warn() {
 		c.warnOfInputs(g)
 		c.warnOfJobs(g)
 		runs := lists.Map(slices.Concat(g.runs.a, g.runs.b), func(r *run) *rundir.Run { return r.Run })
-		c.notes.Add(study.NotesOf(runs).Where(func(n notice.Note) bool { return n.IsNotice() || n.InHeadline() || n.Code == study.RepeatedRun })...)
+		stored := record.WithoutPurchaseNotes(study.NotesOf(runs)) // those qualify the headline of one run
+		c.notes.Add(stored.Where(func(n notice.Note) bool { return n.IsNotice() || n.InHeadline() || n.Code == study.RepeatedRun })...)
 	}
 	if c.A.Path == c.B.Path {
 		c.note("same-path", "A and B are the same: %s", cmp.Or(c.A.Path, "."))

@@ -64,8 +64,10 @@ func TestAPeakThatHasPassedIsNoRise(t *testing.T) {
 				log += fmt.Sprintf("%d,3,320,%d\n", 24*day, 3*job)
 			}
 		}
-		if shift := ShiftOf(onFortyNodes(t, log, "")); (shift != nil) != isRise {
-			t.Errorf("until day %d: %+v", lastBusyDay, shift)
+		for _, whatIf := range []string{"", "scale: {cluster: 3}"} {
+			if shift := ShiftOf(onFortyNodes(t, log, whatIf)); (shift != nil) != isRise {
+				t.Errorf("until day %d, with %q: %+v", lastBusyDay, whatIf, shift)
+			}
 		}
 	}
 }

@@ -66,6 +66,9 @@ func isPastPeak(s *scenario.Scenario, rise *demand.Shift, jobs []demand.Job) boo
 	if !rise.HasEnded(jobs) || s.Warnings.Has(notice.PendingJobs) {
 		return false
 	}
+	if DifferenceOf(s.Parsed())&scaled != 0 { // the recorded waits are of another cluster
+		return true
+	}
 	peak := auditIfSmall(s).SlowClass()
 	return peak != nil && peak.To > float64(rise.From)/1e9
 }
