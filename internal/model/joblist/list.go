@@ -264,11 +264,6 @@ func (l *List) Equal(other *List) bool {
 	samePage := func(a, b page) bool {
 		return slices.Equal(a.entries, b.entries) && a.ids.String() == b.ids.String() && reflect.DeepEqual(a.conditions, b.conditions)
 	}
-	equalTemplate := func(a, b *workloads.Job) bool {
-		withModel := *a
-		withModel.Model = b.Model
-		return sameTemplate(&withModel, b) && reflect.DeepEqual(a.Model, b.Model)
-	}
 	return slices.EqualFunc(l.pages, other.pages, samePage) && slices.EqualFunc(l.all, other.all, equalTemplate) &&
 		slices.EqualFunc(l.Additions, other.Additions, (*List).Equal)
 }

@@ -128,3 +128,25 @@ func TestDistinctTemplatesComeOnceInTheOrderOfTheJobs(t *testing.T) {
 		t.Errorf("the jobs have %v GPUs, want %v", gpus, want)
 	}
 }
+
+func TestListsShareOnlyEqualTemplates(t *testing.T) {
+	listOf := func(computes ...int64) *List {
+		l := &List{}
+		for _, compute := range computes {
+			l.Append(&workloads.Job{Model: &workloads.ModelProfile{Compute: compute}})
+		}
+		return l
+	}
+	first, second := listOf(1, 2), listOf(3, 1, 1)
+	second.ShareTemplates([]*List{first})
+	if !second.Equal(listOf(3, 1, 1)) || second.Template(1) != first.Template(0) || second.Template(2) == second.Template(1) {
+		t.Errorf("the templates are %v beside %v", second.all, first.all)
+	}
+
+	for _, j := range second.Clone().Edit() {
+		j.Queue = "edited"
+	}
+	if !first.Equal(listOf(1, 2)) {
+		t.Error("the edit of a clone has changed another list")
+	}
+}

@@ -46,6 +46,44 @@ func (t *templates) store(template *workloads.Job, h uint64) int32 {
 	return int32(len(t.all) - 1)
 }
 
+// ShareTemplates frees those of the list's templates that one of some other lists has too. That saves most of its memory if
+// nearly every job has its own. None of the lists may be changed afterwards, but their clones may.
+func (l *List) ShareTemplates(others []*List) {
+	var shared templates
+	for _, template := range l.all {
+		h := hash(template)
+		isRepeated := shared.equalTo(template, h) != nil // the templates of one list stay distinct
+		for i := 0; i < len(others) && !isRepeated; i++ {
+			if equal := others[i].equalTo(template, h); equal != nil {
+				template = equal
+				break
+			}
+		}
+		shared.store(template, h)
+	}
+	l.templates = shared
+}
+
+// equalTo returns a template with the contents of another that has the hash h, or nil.
+func (t *templates) equalTo(template *workloads.Job, h uint64) *workloads.Job {
+	for at, n := t.newest[h], 0; at > 0 && n < maxProbes; at, n = t.older[at-1], n+1 {
+		if equalTemplate(t.all[at-1], template) {
+			return t.all[at-1]
+		}
+	}
+	return nil
+}
+
+// equalTemplate is sameTemplate for the jobs of two lists, each of which has its own copies of the models.
+func equalTemplate(a, b *workloads.Job) bool {
+	if a == b {
+		return true
+	}
+	withModel := *a
+	withModel.Model = b.Model
+	return sameTemplate(&withModel, b) && sameValue(a.Model, b.Model)
+}
+
 // hash covers the fields that logs have columns for.
 func hash(j *workloads.Job) uint64 {
 	h := hasher(1).add(int64(j.GPUs)).add(int64(j.Priority)).add(j.TimeLimit).add(j.RequestedTime).

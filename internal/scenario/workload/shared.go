@@ -59,6 +59,7 @@ func (t *Traces) sharedJobs(spec Spec, on Platform, seed uint64, files *stage.Fi
 			return
 		}
 		own.isShared = true
+		t.shareTemplates(own)
 		s.workload = new(*own)
 		s.workload.spec, s.workload.on = Spec{}, Platform{} // the cache must not keep a cluster in memory
 		s.queues = slices.Clone(own.Queues[len(on.Queues.Queues):])
@@ -97,6 +98,29 @@ func (t *Traces) workloadOf(key workloadKey) *sharedWorkload {
 	}
 	t.workloads = latest
 	return latest[0]
+}
+
+// shareTemplates lets a new workload use the templates of the cached ones. Another start or demand changes few of them.
+func (t *Traces) shareTemplates(w *Workload) {
+	var others []*joblist.List
+	t.mu.Lock()
+	for _, s := range t.workloads {
+		if isResolved := s.jobs > 0; isResolved {
+			others = append(others, s.workload.jobLists()...)
+		}
+	}
+	t.mu.Unlock()
+
+	for _, jobs := range w.jobLists() {
+		jobs.ShareTemplates(others)
+		others = append(others, jobs)
+	}
+}
+
+// jobLists returns each list of the workload once.
+func (w *Workload) jobLists() []*joblist.List {
+	all := append([]*joblist.List{w.Jobs, w.undrawn}, w.Sources...)
+	return lists.Distinct(lists.Filter(all, func(jobs *joblist.List) bool { return jobs != nil }))
 }
 
 // trimWorkloads applies keptJobs once the size of an entry is known.
