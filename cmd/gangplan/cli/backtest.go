@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/progress"
+	"github.com/gangplan/gangplan/internal/study/site"
 )
 
 type backtestFlags struct{ todayFlags }
@@ -65,13 +66,11 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 	}
 	meter := progress.Start(cmd.ErrOrStderr(), "simulating the log")
 	defer meter.Stop()
-	options := forDecisions
-	options.noWhatIfs, options.proposesChanges = true, nil // a backtest asks whether the cluster had these settings
-	in, err := f.start.load(cmd, options)
+	in, err := f.start.load(cmd, site.Purpose{Use: site.ForBacktest}) // it infers nothing, since it asks whether the cluster had these settings
 	if err != nil {
 		return err
 	}
-	report, err := backtest.Run(cmd.Context(), in.Evaluator, f.selectToday)
+	report, err := backtest.Run(cmd.Context(), in.Purchase, f.selectToday)
 	meter.Stop()
 	if err != nil {
 		return err

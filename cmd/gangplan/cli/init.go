@@ -6,11 +6,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/study/site"
 )
 
 func newInit() *cobra.Command {
 	var f inputFlags
-	var out string
 	cmd := &cobra.Command{
 		Use:   "init --trace FILE --nodes 32x8",
 		Short: "Write a commented scenario and a study for a job log",
@@ -28,12 +28,12 @@ study.yaml, which varies its demand. Without --trace the workload is synthetic.`
 			if showsSteps(cmd, f.trace != "", f.set...) {
 				f.set = append(f.set, "steps=true")
 			}
-			in, err := f.load(cmd, loadOptions{dir: out, noWhatIfs: true, plansAhead: true, stores: storesNone})
+			in, err := f.load(cmd, site.Purpose{Use: site.ForInit, Stores: site.StoresNone})
 			if err != nil {
 				return err
 			}
-			s := in.generated
-			if err := s.Replace(in.Base, &in.Traces); err != nil {
+			s := in.Generated
+			if err := s.Replace(in.Base, in.Traces); err != nil {
 				return err
 			}
 			files, err := s.Save(staging.Init)
@@ -46,6 +46,6 @@ study.yaml, which varies its demand. Without --trace the workload is synthetic.`
 	f.add(cmd.Flags())
 	f.fairness.addPacking(cmd.Flags())
 	cmd.Flags().Lookup("trace").Usage = logUsage
-	cmd.Flags().StringVar(&out, "out", ".", "folder to write into")
+	cmd.Flags().StringVar(&f.scenarioDir, "out", ".", "folder to write into")
 	return cmd
 }

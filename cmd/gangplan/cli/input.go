@@ -33,7 +33,9 @@ type inputFlags struct {
 	recorded      []string
 	fairness      fairnessFlags
 	acceptLoad    bool
-	inPlace       []string // the sentences of the changes that load has found
+
+	scenarioDir string // at which the paths of a log's scenario start; default the working directory
+	takesStdin  bool   // the log may be standard input
 
 	draft    *staging.Draft     // nil unless the command makes its own input for --out
 	imported *kubernetes.Import // nil unless the input is a dump of Kubernetes

@@ -170,11 +170,13 @@ func TestTheNextCommandHasOneValueOfQuotas(t *testing.T) {
 	}
 }
 
-func TestDecisionsOnlyNameTheQuotasThatTheLogShows(t *testing.T) {
+func TestAdviceHasTheQuotasThatTheLogShowsAndAPurchaseOnlyNamesThem(t *testing.T) {
 	writeLimited(t, "queue")
-	const next = "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 --policy backfill"
-	for _, command := range []string{"advise", "plan"} {
-		if brief := oneLineBrief(t, command+" log.csv --nodes 4x8 --policy backfill"); !strings.Contains(brief, next) {
+	for command, want := range map[string]string{
+		"advise": "as with --quotas a=8,b=32",
+		"plan":   "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 --policy backfill",
+	} {
+		if brief := oneLineBrief(t, command+" log.csv --nodes 4x8 --policy backfill"); !strings.Contains(brief, want) {
 			t.Errorf("%s: %s", command, brief)
 		}
 	}

@@ -205,10 +205,10 @@ func TestAScenarioWithoutPolicyFromFlagKeepsItsRuns(t *testing.T) {
 
 func TestStatedModelsLeaveTheWaitsOfTheAssumedScheduler(t *testing.T) {
 	inTeamsLog(t)
-	const advise = "advise " + onRacks + " --accept-load"
-	const wait = "record/simulated/wait.p95_seconds"
-	plain := valueAt(t, resultOf(t, advise), wait)
-	modelled := valueAt(t, resultOf(t, advise+` --set fabric=legacy-25g --set workload.rules=[{"set":{"model":"vgg-16"}}]`), wait)
+	const plan = "plan " + onRacks + " --accept-load --target p95<=200h"
+	const wait = "today/simulated_seconds"
+	plain := valueAt(t, resultOf(t, plan), wait)
+	modelled := valueAt(t, resultOf(t, plan+` --set fabric=legacy-25g --set workload.rules=[{"set":{"model":"vgg-16"}}]`), wait)
 	if modelled != plain {
 		t.Errorf("the p95 wait is %s with models, and %s with the logged times", modelled, plain)
 	}

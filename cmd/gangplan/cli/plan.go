@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/progress"
+	"github.com/gangplan/gangplan/internal/study/site"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/testdata"
 )
@@ -117,11 +118,12 @@ func (f *decisionFlags) question(cmd *cobra.Command) (q *plan.Question, err erro
 		}
 		return plan.CheckOut(f.out, s.Policies[0].Name)
 	}
-	in, err := f.start.load(cmd, forDecisions)
+	in, err := f.start.load(cmd, site.Purpose{Use: site.ForPlan, Infers: always(true)})
 	if err != nil {
 		return nil, err
 	}
-	q.Evaluator = in.Evaluator
+	q.Site = in.Evaluator
+	q.Evaluator = in.Purchase
 	return q, nil
 }
 

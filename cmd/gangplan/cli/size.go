@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/site"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -147,19 +148,19 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	if err != nil {
 		return nil, err
 	}
-	options := forDecisions
-	options.growsQuotas = f.vary == nil // as in a plan
-	options.asksAboutNetwork = slices.ContainsFunc(slices.Concat(f.vary, f.targets), ofNetwork.MatchString)
-	options.proposesChanges = always(!slices.ContainsFunc(f.vary, statesSetup.MatchString))
+	options := site.Purpose{Use: site.ForSize}
+	options.GrowsQuotas = f.vary == nil // as in a plan
+	options.AsksAboutNetwork = slices.ContainsFunc(slices.Concat(f.vary, f.targets), ofNetwork.MatchString)
+	options.Infers = always(!slices.ContainsFunc(f.vary, statesSetup.MatchString))
 	in, err := f.start.load(cmd, options)
 	if err != nil {
 		return nil, err
 	}
-	f.whatIf, err = in.whatIf(cmd)
+	f.whatIf, err = whatIfOf(cmd, in.Purchase)
 	if err != nil {
 		return nil, err
 	}
-	q, err := size.Ask(f.vary, in.Evaluator, targets)
+	q, err := size.Ask(f.vary, in.Purchase, targets)
 	if err != nil {
 		return nil, err
 	}

@@ -69,6 +69,51 @@ const (
 	OwnNodesText = "each GPU model has its own nodes here, as the queues' names and peaks show: "
 )
 
+// Inferred has the settings of a scenario that only its log shows. A zero field is not shown.
+type Inferred struct {
+	OwnNodes string // as in a100=12,h100=4
+	Quotas   string // the value of --quotas
+
+	StrictOrder, Borrowing, Packing bool
+	MayPack                         bool // the log shows neither packed nor spread pods
+}
+
+// Sentences returns what a scenario stores. Their words and their order enter the keys of a sweep's cells.
+func (i Inferred) Sentences() (sentences []string) {
+	add := func(isShown bool, sentence string) {
+		if isShown {
+			sentences = append(sentences, sentence)
+		}
+	}
+	add(i.OwnNodes != "", OwnNodesText+i.OwnNodes)
+	add(i.Quotas != "", EvidentQuotasText+i.Quotas)
+	add(i.StrictOrder, StrictOrderText)
+	add(i.Borrowing, QueuesBorrowText)
+	add(i.Packing, PacksPodsText)
+	add(i.MayPack, MayPackText)
+	return sentences
+}
+
+// ParseInferred finds those of Inferred.Sentences among the assumptions of a scenario.
+func ParseInferred(sentences []string) Inferred {
+	valueAfter := func(text string) string {
+		for _, sentence := range sentences {
+			if _, value, isFound := strings.Cut(sentence, text); isFound {
+				return value
+			}
+		}
+		return ""
+	}
+	return Inferred{
+		OwnNodes:    valueAfter(OwnNodesText),
+		Quotas:      valueAfter(EvidentQuotasText),
+		StrictOrder: slices.Contains(sentences, StrictOrderText),
+		Borrowing:   slices.Contains(sentences, QueuesBorrowText),
+		Packing:     slices.Contains(sentences, PacksPodsText),
+		MayPack:     slices.Contains(sentences, MayPackText),
+	}
+}
+
 // OverfilledQuotasText is followed by the two mean waits, as in "37m to 5.0h".
 const OverfilledQuotasText = "an empty start, since guessed earlier jobs would overfill the quotas and take the mean wait from "
 

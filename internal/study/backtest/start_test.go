@@ -13,6 +13,14 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 )
 
+func settleStart(t *testing.T, e *study.Evaluator, s *scenario.Scenario) error {
+	start, err := ChooseStart(t.Context(), e, s, false)
+	if err == nil {
+		e.Base, err = start.AddTo(e.Base)
+	}
+	return err
+}
+
 func TestJobsContendOnlyIfTheyOverlap(t *testing.T) {
 	for submit, want := range map[string]bool{"59m": true, "1h": false} {
 		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}},
@@ -51,7 +59,7 @@ func TestARecordChoosesTheStart(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := SettleStart(t.Context(), e, s); err != nil || e.Base.Workload.Start != c.want {
+		if err := settleStart(t, e, s); err != nil || e.Base.Workload.Start != c.want {
 			t.Errorf("with the column %s: start %q, error %v, want %s", c.column, e.Base.Workload.Start, err, c.want)
 		}
 	}
@@ -109,7 +117,7 @@ func TestGuessedJobsMustNotOverfillQuotas(t *testing.T) {
 		}
 
 		// With much work after the log, the warning on an empty start takes the place of the assumption.
-		if err := SettleStart(t.Context(), e, s); err != nil || e.Base.Workload.Start != c.start || (len(e.Base.Assumed) > 0) != c.isAssumed {
+		if err := settleStart(t, e, s); err != nil || e.Base.Workload.Start != c.start || (len(e.Base.Assumed) > 0) != c.isAssumed {
 			t.Errorf("%+v: start %q, assumed %q, error %v", c, e.Base.Workload.Start, e.Base.Assumed, err)
 		}
 	}
@@ -135,7 +143,7 @@ func TestAnExportOfActiveJobsIsCompleteFromItsFirstEnd(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	if err := SettleStart(t.Context(), e, s); err != nil {
+	if err := settleStart(t, e, s); err != nil {
 		t.Fatal(err)
 	}
 	if got := time.Duration(e.Base.Workload.CompleteFrom); got != 241*time.Hour {

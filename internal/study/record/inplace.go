@@ -67,9 +67,9 @@ type Fit struct {
 	jobError float64 // see errorByJob
 }
 
-// FitOf makes one run. Its error is that of the run.
+// FitOf makes one run, and keeps it, because the command mostly needs the same one again. Its error is that of the run.
 func FitOf(ctx context.Context, s *scenario.Scenario) (Fit, error) {
-	outcomes, err := study.Run(ctx, s.Config, study.Choices(s)[:1], study.Options{Tentative: true, IsKept: s.Config.NumJobs() <= fewJobs})
+	outcomes, err := study.Run(ctx, s.Config, study.Choices(s)[:1], study.Options{Tentative: true, IsKept: true})
 	if err != nil {
 		return Fit{}, err
 	}

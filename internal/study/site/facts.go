@@ -1,0 +1,112 @@
+package site
+
+import (
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/backtest"
+)
+
+// Source says how a fact is known.
+type Source int
+
+// The sources, the weakest first.
+const (
+	Assumed Source = iota
+	Shown          // by the log
+	Stated         // by the user
+)
+
+// A Fact is one setting of today's cluster.
+type Fact[T any] struct {
+	Value  T
+	Source Source
+}
+
+// Facts complete a command's input. A zero value leaves the setting as the scenario file, --set or the policy has it.
+type Facts struct {
+	Scheduler   Fact[string] // the label of a policy
+	OwnNodes    Fact[string] // the nodes of each GPU model, as in a100=12,h100=4
+	Quotas      Fact[string] // as --quotas takes them
+	StrictOrder Fact[bool]   // no job passes an earlier one of its queue
+	Borrowing   Fact[bool]
+	Packing     Fact[bool]
+	Start       Fact[backtest.Start]
+
+	// MayPack says that pods are assumed to be spread, and that packed ones fit the log about as well.
+	MayPack bool
+}
+
+// statedFacts takes the scenario of a log alone, or nil.
+func statedFacts(o *Options, log *scenario.Scenario) (f Facts) {
+	if log != nil {
+		f.Scheduler = schedulerOf(log.Today())
+	}
+	if o.Policy != "" {
+		f.Scheduler = Fact[string]{o.Policy, Stated}
+	}
+	if o.Quotas != "" {
+		f.Quotas = Fact[string]{o.Quotas, Stated}
+	}
+	if o.Packing != nil {
+		f.Packing = Fact[bool]{*o.Packing, Stated}
+	}
+	return f
+}
+
+func schedulerOf(today scenario.Today) Fact[string] {
+	switch today.Source {
+	case scenario.Stated:
+		return Fact[string]{today.Policy, Stated}
+	case scenario.Assumed:
+		return Fact[string]{today.Policy, Assumed}
+	}
+	return Fact[string]{today.Policy, Shown}
+}
+
+// with returns the facts with some that the log shows. What the user has stated stays.
+func (f Facts) with(shown notice.Inferred) Facts {
+	adopt(&f.OwnNodes, shown.OwnNodes)
+	adopt(&f.Quotas, shown.Quotas)
+	adopt(&f.StrictOrder, shown.StrictOrder)
+	adopt(&f.Borrowing, shown.Borrowing)
+	adopt(&f.Packing, shown.Packing)
+	if shown.MayPack && f.Packing.Source == Assumed {
+		f.MayPack = true
+	}
+	return f
+}
+
+func adopt[T comparable](fact *Fact[T], shown T) {
+	var nothing T
+	if shown != nothing && fact.Source != Stated {
+		*fact = Fact[T]{shown, Shown}
+	}
+}
+
+// inferred returns the facts that an answer has to name, because only the log shows them.
+func (f Facts) inferred() notice.Inferred {
+	return notice.Inferred{
+		OwnNodes:    f.OwnNodes.ifShown(),
+		Quotas:      f.Quotas.ifShown(),
+		StrictOrder: f.StrictOrder.ifShown(),
+		Borrowing:   f.Borrowing.ifShown(),
+		Packing:     f.Packing.ifShown(),
+		MayPack:     f.MayPack,
+	}
+}
+
+func (f Fact[T]) ifShown() (value T) {
+	if f.Source == Shown {
+		value = f.Value
+	}
+	return value
+}
+
+// withoutGuessedQuotas also drops the order within those queues. In one pool it would hold back the jobs of all others.
+func (f Facts) withoutGuessedQuotas() Facts {
+	if f.Quotas.Source == Shown {
+		f.Quotas = Fact[string]{}
+		f.StrictOrder = Fact[bool]{}
+	}
+	return f
+}

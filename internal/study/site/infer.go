@@ -1,0 +1,162 @@
+package site
+
+import (
+	"context"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// A rule returns a cluster with one more setting if the log shows that, and otherwise the cluster itself.
+type rule func(context.Context, *cluster) (*cluster, error)
+
+// inferOwnNodes divides the nodes among the GPU models for which the queues are named.
+func inferOwnNodes(ctx context.Context, c *cluster) (*cluster, error) {
+	if c.ChangesCluster {
+		return c, nil
+	}
+	nodes := record.OwnNodesOf(c.log)
+	if nodes == "" {
+		return c, nil
+	}
+	return c.with(ctx, notice.Inferred{OwnNodes: nodes})
+}
+
+// inferQuotas gives the queues the peaks at which their jobs waited, if the replay lacks that waiting and has it with them.
+// The fit of an assumed scheduler shows too little for that.
+func inferQuotas(ctx context.Context, c *cluster) (*cluster, error) {
+	if c.facts.Quotas.Source == Stated || c.facts.Scheduler.Source == Assumed {
+		return c, nil
+	}
+	s := c.asLogged()
+	if s == nil {
+		return c, nil
+	}
+	peaks := record.PeaksOf(s)
+	if peaks == nil || !c.canHaveQuotas(peaks.Flag()) {
+		return c, nil
+	}
+
+	pooled, err := c.fitOf(ctx, s)
+	if err != nil || !pooled.LacksWaiting() {
+		return c, err
+	}
+	return c.try(ctx, notice.Inferred{Quotas: peaks.Flag()}, func(limited record.Fit) bool {
+		return limited.IsCloserThan(pooled) && !limited.UnderstatesWaits()
+	})
+}
+
+func (c *cluster) canHaveQuotas(quotas string) bool {
+	return record.StateQuotas(c.evaluator.On(c.evaluator.Base), quotas) == nil
+}
+
+// inferStrictOrder gives Kueue's queues StrictFIFO if their jobs started in order, and that has their waits.
+func inferStrictOrder(ctx context.Context, c *cluster) (*cluster, error) {
+	if !slices.Contains([]string{"gang", "gang-topology"}, file.PolicyName(c.Policy)) {
+		return c, nil
+	}
+	s := c.asLogged()
+	if s == nil {
+		return c, nil
+	}
+	if audit := record.Audit(s); audit == nil || !audit.InOrder {
+		return c, nil
+	}
+
+	passing, err := c.fitOf(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	return c.try(ctx, notice.Inferred{StrictOrder: true}, func(strict record.Fit) bool {
+		return !strict.UnderstatesWaits() || strict.IsNear() && strict.IsCloserThan(passing)
+	})
+}
+
+// inferBorrowing lets the queues borrow if the logged jobs ran above their stated quotas, and that fits their waits better. If it
+// leaves out much of the real waiting, some quota is more likely to be wrong.
+func inferBorrowing(ctx context.Context, c *cluster) (*cluster, error) {
+	if quotas := c.facts.Quotas; quotas.Source != Stated || quotas.Value == noQuotas {
+		return c, nil
+	}
+	s := c.asLogged()
+	if s == nil || !record.ExceedsQuotas(s) {
+		return c, nil
+	}
+
+	limited, err := c.fitOf(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	return c.try(ctx, notice.Inferred{Borrowing: true}, func(borrowing record.Fit) bool {
+		fitsBetter := borrowing.IsCloserThan(limited) && !borrowing.UnderstatesWaits()
+		return fitsBetter || record.HasLiftedQuota(s)
+	})
+}
+
+// inferPacking turns packing on if the recorded waits show it, and notes if they show neither placement.
+func inferPacking(ctx context.Context, c *cluster) (*cluster, error) {
+	if c.Policy == "" || c.facts.Packing.Source == Stated {
+		return c, nil
+	}
+	s := c.asLogged()
+	if s == nil || s.Policies[0].Placement() != "spreads" {
+		return c, nil
+	}
+
+	spread, err := c.fitOf(ctx, s)
+	if err != nil || !spread.DelaysWork() {
+		return c, err
+	}
+	if record.LacksMainCause(s) && record.Audit(s).RefutesSpreading() { // no run can show the placement then
+		return c.with(ctx, notice.Inferred{Packing: true})
+	}
+
+	var isInDoubt bool
+	found, err := c.try(ctx, notice.Inferred{Packing: true}, func(packed record.Fit) bool {
+		isInDoubt = packed.LeavesChangeInDoubt(spread)
+		return packed.ShowsChangeInPlace(spread)
+	})
+	if err == nil && found == c && isInDoubt {
+		return c.with(ctx, notice.Inferred{MayPack: true})
+	}
+	return found, err
+}
+
+func (c *cluster) with(ctx context.Context, setting notice.Inferred) (*cluster, error) {
+	return c.clusterWith(ctx, c.facts.with(setting))
+}
+
+// try returns the cluster with a setting if its run is accepted, and otherwise c.
+func (c *cluster) try(ctx context.Context, setting notice.Inferred, accepts func(record.Fit) bool) (*cluster, error) {
+	changed, err := c.with(ctx, setting)
+	if err != nil {
+		return nil, err
+	}
+	s := changed.asLogged()
+	if s == nil {
+		return c, nil
+	}
+
+	fit, err := c.fitOf(ctx, s)
+	if err != nil || !accepts(fit) {
+		return c, err
+	}
+	return changed, nil
+}
+
+func (c *cluster) fitOf(ctx context.Context, logged *scenario.Scenario) (record.Fit, error) {
+	c.foresee(ctx, c.facts.Scheduler.Value)
+	return record.FitOf(ctx, logged)
+}
+
+// asLogged returns the cluster without what-ifs, under its own scheduler. It is nil if the command has yet to complete or refuse that.
+func (c *cluster) asLogged() *scenario.Scenario {
+	s, _, invalid := record.AsLogged(c.evaluator)
+	if invalid != nil || record.SelectToday(s, c.Policy) != nil {
+		return nil
+	}
+	return s
+}

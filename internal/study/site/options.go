@@ -1,0 +1,79 @@
+package site
+
+import (
+	"io"
+
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// Options are a command's input, and what its user has stated about the cluster. A zero value states nothing.
+type Options struct {
+	Scenario *file.File          // nil for a log alone
+	Changes  *quickstart.Changes // the log, the nodes, and --set
+	Dir      string              // the folder at which the scenario's relative paths start
+
+	Stdin           io.Reader // the log called -, or nil
+	ScenarioIsStdin bool      // standard input has been read already
+
+	Policy   string   // the label of today's scheduler
+	Quotas   string   // as record.StateQuotas takes them
+	Packing  *bool    // whether the scheduler packs pods
+	Recorded []string // real waits, as record.StateWaits takes them
+	Price    string   // as input.WithPrice takes it
+	Replays  int
+
+	// ChangesCluster says that --set or --vary refers to the nodes as they are given, so they cannot be divided by GPU model.
+	ChangesCluster bool
+
+	Purpose
+}
+
+// Purpose is what differs between the commands.
+type Purpose struct {
+	Use Use
+
+	// Infers reports whether to look for the settings that a log shows. Nil takes the flags as they are.
+	Infers func(log *scenario.Scenario) bool
+	// Joins is the scenario of the stored runs that the new ones join, or nil.
+	Joins *file.File
+
+	GrowsQuotas      bool // the quotas follow the number of nodes
+	AsksAboutNetwork bool // Site.Purchase keeps guessed training models, and says so
+	Stores           Stores
+
+	// What the command wants of its runs, some of which are made while the site is settled.
+	Recording  study.Options
+	WritesPage bool
+}
+
+// Use is the question for which a site is settled.
+type Use int
+
+// The uses.
+const (
+	ForChoice   Use = iota // of policies or settings: run, sweep and advise
+	ForPlan                // a choice, and a purchase under today's scheduler
+	ForSize                // a purchase under any policies
+	ForBacktest            // the purchase's cluster beside the record
+	ForInit                // a scenario that the user will edit
+	ForGate                // manifests give the scheduler and the meaning of priorities, and the log starts empty
+)
+
+func (u Use) hasPurchase() bool { return u == ForPlan || u == ForSize || u == ForBacktest }
+
+// hasWhatIfs is false if every flag describes today's cluster.
+func (u Use) hasWhatIfs() bool { return u == ForChoice || u == ForPlan || u == ForSize }
+
+// Stores says which assumptions of a log's scenario are written into its file. They change no run, but enter the keys of
+// a sweep's cells, so each command keeps its own.
+type Stores int
+
+// The values of Stores.
+const (
+	StoresAll Stores = iota
+	StoresGuesses
+	StoresNone // Site.Scenario lists them
+)

@@ -1,0 +1,238 @@
+package site
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/importer/input"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/backtest"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// noQuotas is the value of --quotas for queues that share one pool.
+const noQuotas = "none"
+
+// A cluster is the input with some facts.
+type cluster struct {
+	*reading
+	facts     Facts
+	evaluator *study.Evaluator
+	limits    limits
+}
+
+// limits are the facts on which the start depends. The policy under which that is chosen ignores the others.
+type limits struct {
+	ownNodes, quotas string
+	borrowing        bool
+}
+
+// clusterWith writes some facts into the given scenario, and adds the start to them.
+func (r *reading) clusterWith(ctx context.Context, facts Facts) (*cluster, error) {
+	c := &cluster{reading: r, facts: facts, evaluator: r.root.On(r.given)}
+	edits := []func() error{c.setFairness, c.setLoggedPolicy, c.setPriorities, c.setModels, c.setLimits, c.setInferred, c.setWaitsAndPrice}
+	for _, edit := range edits {
+		if err := edit(); err != nil {
+			return nil, err
+		}
+	}
+	if err := c.setStart(ctx); err != nil {
+		return nil, err
+	}
+	return c, c.addWhatIfs()
+}
+
+// set takes pairs of a path and a value.
+func (c *cluster) set(pairs ...string) (err error) {
+	c.evaluator.Base, err = record.With(c.evaluator.Base, pairs...)
+	return err
+}
+
+// setFairness gives every policy the same replays and packing.
+func (c *cluster) setFairness() (err error) {
+	var changes quickstart.Changes
+	if c.Replays > 0 {
+		changes.Set("--replays", "replays", strconv.Itoa(c.Replays))
+	}
+	if c.facts.Packing.Value {
+		changes.Set("--packing", "packing", "true")
+	}
+	c.evaluator.Base, err = changes.Apply(c.evaluator.Base)
+	return err
+}
+
+// setLoggedPolicy says under which policy the run times of a log were measured.
+func (c *cluster) setLoggedPolicy() (err error) {
+	base := c.evaluator.Base
+	logged := file.Or(base.Workload.Logged, file.Logged{})
+	runsOnlyToday := c.isOfPurchase && c.Use != ForSize
+	isKnownAmongSeveral := c.facts.Scheduler.Source != Assumed && len(base.Policies) > 1
+
+	label := c.Policy
+	switch {
+	case !logged.PolicyFromFlag && !c.isOfPurchase: // the scenario keeps its digests
+		return nil
+	case c.Joins != nil && c.Joins.Workload.Logged != nil && logged.Policy == nil:
+		return c.set("workload.logged", file.Block(c.Joins.Workload.Logged))
+	case runsOnlyToday && len(base.Policies) == 1:
+		label = cmp.Or(label, base.Policies[0].Name)
+	case runsOnlyToday || isKnownAmongSeveral:
+		label = c.facts.Scheduler.Value
+	}
+	c.evaluator.Base, err = record.WithLoggedPolicy(base, label)
+	return err
+}
+
+// setPriorities lets the priorities of a table evict no job, since nothing shows that they did.
+func (c *cluster) setPriorities() error {
+	if c.log == nil || !c.log.LogHasBarePriorities() || c.given.Workload.Trace.Priorities != "" {
+		return nil
+	}
+	return c.set("workload.trace.priorities", "order")
+}
+
+// setModels removes the guessed training models of a purchase, unless its question is about them.
+func (c *cluster) setModels() (err error) {
+	base := c.evaluator.Base
+	if !c.isOfPurchase || !base.Workload.GuessesModels() {
+		return nil
+	}
+	if c.AsksAboutNetwork {
+		return c.set("assumed", file.Block(append(slices.Clone(base.Assumed), notice.GuessedModelsText)))
+	}
+	c.evaluator.Base, err = quickstart.WithoutGuessedModels(base)
+	return err
+}
+
+// setLimits divides the nodes among the GPU models, and makes the queues.
+func (c *cluster) setLimits() error {
+	nodes := c.facts.OwnNodes.Value
+	quotas := c.facts.Quotas.Value
+	if nodes != "" {
+		if err := record.StateOwnNodes(c.evaluator, nodes); err != nil {
+			return err
+		}
+		quotas = record.QuotasBeside(c.evaluator, quotas)
+	}
+	if c.facts.StrictOrder.Value { // jobs with one order have one queue
+		quotas = cmp.Or(quotas, noQuotas)
+	}
+	c.limits = limits{nodes, quotas, c.facts.Borrowing.Value}
+	if quotas == "" {
+		return nil
+	}
+
+	if err := record.StateQuotas(c.evaluator, quotas); err != nil {
+		return err
+	}
+	if quotas != noQuotas && c.GrowsQuotas && c.evaluator.Base.Scale.Quotas == "" {
+		return c.set("scale.quotas", "proportional")
+	}
+	return nil
+}
+
+// setInferred gives the queues their order and cohort, and names in the file all that only the log shows.
+func (c *cluster) setInferred() error {
+	base := c.evaluator.Base
+	inferred := c.facts.inferred()
+	if inferred == (notice.Inferred{}) {
+		return nil
+	}
+
+	pairs := []string{"assumed", file.Block(slices.Concat(base.Assumed, inferred.Sentences()))}
+	if base.Queues == nil && inferred.StrictOrder {
+		pairs = append(pairs, "queues", "[{name: default, strategy: StrictFIFO}]")
+	}
+	for i := range base.Queues {
+		if inferred.StrictOrder {
+			pairs = append(pairs, fmt.Sprintf("queues[%d].strategy", i), "StrictFIFO")
+		}
+		if inferred.Borrowing {
+			pairs = append(pairs, fmt.Sprintf("queues[%d].cohort", i), "shared")
+		}
+	}
+	return c.set(pairs...)
+}
+
+func (c *cluster) setWaitsAndPrice() (err error) {
+	if c.Recorded != nil {
+		err = record.StateWaits(c.evaluator, c.Recorded)
+	}
+	if err == nil && c.Price != "" {
+		c.evaluator.Base, err = input.WithPrice(c.evaluator.Base, c.Price)
+	}
+	return err
+}
+
+// setStart gives a log alone its start, which is chosen once for each set of limits.
+func (c *cluster) setStart(ctx context.Context) (err error) {
+	if stated := c.given.Workload.Start; stated != "" {
+		c.facts.Start = Fact[backtest.Start]{backtest.Start{Kind: stated}, Stated}
+		return nil
+	}
+	if !c.needsStart() {
+		return nil
+	}
+
+	c.foresee(ctx, scenario.Batch)
+	start, isChosen := c.starts[c.limits]
+	if !isChosen {
+		start, err = backtest.ChooseStart(ctx, c.evaluator, c.log, c.Use.hasPurchase())
+		if err != nil {
+			return err
+		}
+		c.starts[c.limits] = start
+	}
+
+	c.facts.Start = Fact[backtest.Start]{start, Assumed}
+	if start.IsFromRecord {
+		c.facts.Start.Source = Shown
+	}
+	c.evaluator.Base, err = start.AddTo(c.evaluator.Base)
+	return err
+}
+
+// foresee lets the next runs, which have some policy, leave what the command wants of its own, unless it has another policy.
+func (c *cluster) foresee(ctx context.Context, policy string) {
+	if c.Policy == "" || c.Policy == policy {
+		study.Foresee(ctx, c.Recording, c.WritesPage)
+	} else {
+		study.Foresee(ctx, study.Options{}, false)
+	}
+}
+
+func (c *cluster) needsStart() bool {
+	if c.log == nil || c.given.Workload.Trace == nil {
+		return false
+	}
+	if c.isOfPurchase || c.Use == ForInit { // an empty start would buy too few nodes
+		return true
+	}
+
+	jobs := c.log.Config
+	last := jobs.NumJobs() - 1
+	return last >= 0 && jobs.Job(last).Submit-jobs.Job(0).Submit >= int64(shortestCycle)
+}
+
+// addWhatIfs keeps the scenario as today's, and applies the what-ifs to a copy.
+func (c *cluster) addWhatIfs() (err error) {
+	unchanged := c.evaluator.Base
+	c.evaluator.Base, err = c.input.Changed(unchanged)
+	changes := c.input.WhatIfs()
+	if err != nil || len(changes) == 0 {
+		return err
+	}
+
+	// A site that is invalid without the changes is completed by them, and so they are no what-if.
+	if today, invalid := c.input.Today(unchanged); invalid == nil {
+		c.evaluator.SetToday(today, changes)
+	}
+	return nil
+}

@@ -1,0 +1,88 @@
+package site
+
+import (
+	"context"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// shortestCycle is about a week. A choice replays a shorter log as it is, since repeating that says little of the days before it.
+const shortestCycle = 6 * 24 * time.Hour
+
+// Site is today's cluster. The bases of its evaluators have the what-ifs.
+type Site struct {
+	// Evaluator is the cluster on which every command compares policies and chooses changes.
+	*study.Evaluator
+	Facts
+
+	// Purchase is that cluster without guessed quotas and training models. It is nil unless the Use has a purchase.
+	Purchase *study.Evaluator
+
+	Generated *quickstart.Start // nil unless the input is a log alone
+	Traces    *workload.Traces  // the reading that both evaluators share
+}
+
+// Settle decides what the cluster runs today. It fails on invalid input, or with the error of a run.
+func Settle(ctx context.Context, o Options) (*Site, error) {
+	// 1. Read the scenario, or generate that of the log. Every later step shares this reading.
+	r, err := read(&o)
+	if err != nil {
+		return nil, err
+	}
+
+	// 2. Take what the user has stated. Recorded waits never choose the scheduler, because a wrong one can match them better.
+	// All runs of a folder must have one cluster, so new runs also take what was inferred for the stored ones.
+	facts := statedFacts(&o, r.log)
+	if o.Joins != nil && r.log != nil {
+		facts = facts.with(notice.ParseInferred(o.Joins.Assumed))
+	}
+
+	// 3. Make the scenario of those facts, with the start that suits its nodes and quotas.
+	today, err := r.clusterWith(ctx, facts)
+	if err != nil {
+		return nil, err
+	}
+
+	// 4. Add the settings that the recorded starts show, or advice would promise their gain a second time. Each is judged with
+	// the earlier ones in place: nodes can explain what looks like a quota, and a quota what looks like spread pods.
+	hasStarts := r.log != nil && record.HasWaits(r.log.Config)
+	if hasStarts && o.Joins == nil && o.Infers != nil && o.Infers(r.log) {
+		for _, infer := range []rule{inferOwnNodes, inferQuotas, inferStrictOrder, inferBorrowing, inferPacking} {
+			today, err = infer(ctx, today)
+			if err != nil {
+				return nil, err
+			}
+		}
+	}
+	settled := &Site{Evaluator: today.evaluator, Facts: today.facts, Generated: r.input.Generated, Traces: &r.root.Traces}
+	if !o.Use.hasPurchase() {
+		return settled, nil
+	}
+
+	// 5. No purchase may rest on a guess, so its cluster lacks the guessed quotas and training models.
+	r, err = r.forPurchase()
+	if err != nil {
+		return nil, err
+	}
+	purchase, err := r.clusterWith(ctx, today.facts.withoutGuessedQuotas())
+	if err != nil {
+		return nil, err
+	}
+	settled.Purchase = purchase.evaluator
+	return settled, nil
+}
+
+// Scenario resolves a site with StoresNone, and makes that the scenario of Generated. It fails if the what-ifs are invalid.
+func (s *Site) Scenario() (*scenario.Scenario, error) {
+	if s.Generated == nil {
+		return s.ResolveAsIs(s.Base)
+	}
+	err := s.Generated.Replace(s.Base, s.Traces)
+	return s.Generated.Scenario, err
+}

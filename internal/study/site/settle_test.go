@@ -1,0 +1,199 @@
+package site
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// A batch is some equal jobs of one day. Its times are in hours.
+type batch struct {
+	jobs, gpus             int
+	submit, duration, wait float64
+	queue                  string
+}
+
+func repeated(days int, batches ...batch) string {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,queue\n"
+	for day := range days {
+		for _, b := range batches {
+			row := fmt.Sprintf("%g,%g,%d,%g,%s\n", float64(24*day)+b.submit, b.duration, b.gpus, b.wait, b.queue)
+			log += strings.Repeat(row, b.jobs)
+		}
+	}
+	return log
+}
+
+// Logs of four nodes with eight GPUs each.
+var (
+	// Queue a runs one job at a time beside free nodes.
+	limitedLog = repeated(40, batch{1, 8, 0, 2, 0, "a"}, batch{1, 8, 0, 2, 2, "a"}, batch{1, 32, 12, 1, 0, "b"})
+	modelsLog  = repeated(40, batch{1, 8, 0, 2, 0, "h100"}, batch{1, 8, 0, 2, 2, "h100"}, batch{1, 24, 12, 1, 0, "v100"})
+	// Short jobs wait behind one of the whole cluster.
+	strictLog = repeated(20, batch{1, 8, 0, 8, 0, "a"}, batch{1, 32, 1, 1, 7, "a"}, batch{12, 2, 2, 2, 7, "b"})
+	// Four small jobs leave a whole node only if they are packed.
+	packedLog  = repeated(10, batch{4, 1, 0, 6, 0, "a"}, batch{1, 8, 1, 4, 0, "b"})
+	spreadLog  = repeated(10, batch{4, 1, 0, 6, 0, "a"}, batch{1, 8, 1, 4, 5, "b"})
+	unclearLog = repeated(10, batch{4, 1, 0, 6, 0, "a"}, batch{1, 8, 1, 4, 0, "a"}, batch{1, 8, 14, 4, 5, "a"})
+)
+
+// settle gives the log as a stream, so a second reading would fail. Each of sets is path=value.
+func settle(ctx context.Context, t *testing.T, log string, o Options, sets ...string) *Site {
+	t.Helper()
+	o.Dir = "."
+	o.Stdin = strings.NewReader(log)
+	o.Changes = &quickstart.Changes{}
+	o.Changes.SetTrace([]string{"-"}, o.Dir)
+	o.Changes.SetNodes("2x2x8", o.Dir)
+	for _, set := range sets {
+		path, value, _ := strings.Cut(set, "=")
+		o.Changes.Set("--set", path, value)
+	}
+	if o.Infers == nil {
+		o.Infers = func(*scenario.Scenario) bool { return true }
+	}
+
+	settled, err := Settle(ctx, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return settled
+}
+
+func TestALogShowsWhatNobodyHasStated(t *testing.T) {
+	asGiven := Purpose{Infers: func(*scenario.Scenario) bool { return false }}
+	for _, c := range []struct {
+		name, log string
+		options   Options
+		want      notice.Inferred
+	}{
+		{"own nodes", modelsLog, Options{Policy: "backfill"}, notice.Inferred{OwnNodes: "h100=1,v100=3"}},
+		{"a changed cluster", modelsLog, Options{ChangesCluster: true}, notice.Inferred{}},
+		{"quotas", limitedLog, Options{Policy: "backfill"}, notice.Inferred{Quotas: "a=8,b=32"}},
+		{"stated quotas", limitedLog, Options{Policy: "backfill", Quotas: "none"}, notice.Inferred{}},
+		{"an assumed scheduler", limitedLog, Options{}, notice.Inferred{}},
+		{"a plain replay", limitedLog, Options{Policy: "backfill", Purpose: asGiven}, notice.Inferred{}},
+		{"order", strictLog, Options{Policy: "kueue"}, notice.Inferred{StrictOrder: true}},
+		{"order without Kueue", strictLog, Options{Policy: "backfill"}, notice.Inferred{}},
+		{"borrowing", packedLog, Options{Policy: "backfill", Quotas: "a=2,b=30"}, notice.Inferred{Borrowing: true}},
+		{"quotas that held", limitedLog, Options{Policy: "backfill", Quotas: "a=8,b=32"}, notice.Inferred{}},
+		{"packing", packedLog, Options{Policy: "per-pod"}, notice.Inferred{Packing: true}},
+		{"stated spreading", packedLog, Options{Policy: "per-pod", Packing: new(false)}, notice.Inferred{}},
+		{"spreading", spreadLog, Options{Policy: "per-pod"}, notice.Inferred{}},
+		{"neither placement", unclearLog, Options{Policy: "per-pod"}, notice.Inferred{MayPack: true}},
+	} {
+		s := settle(t.Context(), t, c.log, c.options)
+		if stored := notice.ParseInferred(s.Base.Assumed); s.inferred() != c.want || stored != c.want {
+			t.Errorf("%s: inferred %+v, stored %+v, want %+v", c.name, s.inferred(), stored, c.want)
+		}
+	}
+}
+
+func TestEachFactHasItsSource(t *testing.T) {
+	s := settle(t.Context(), t, limitedLog, Options{Policy: "backfill"})
+	if s.Scheduler.Source != Stated || s.Quotas.Source != Shown || s.Start.Source != Shown || s.Packing.Source != Assumed {
+		t.Errorf("%+v", s.Facts)
+	}
+
+	s = settle(t.Context(), t, limitedLog, Options{Quotas: "none"}, "workload.start=warm")
+	if s.Scheduler != (Fact[string]{"backfill", Assumed}) || s.Quotas.Source != Stated || s.Start.Source != Stated {
+		t.Errorf("%+v", s.Facts)
+	}
+}
+
+func TestEveryChoiceHasTheSameCluster(t *testing.T) {
+	fingerprint := func(policy string, purpose Purpose) string {
+		s := settle(t.Context(), t, limitedLog, Options{Policy: policy, Purpose: purpose}, "scale.demand=1.5", "timing=instant")
+		f := *s.Base
+		f.Assumed = nil
+		return f.Fingerprint()
+	}
+	for _, policy := range []string{"", "kueue"} {
+		want := fingerprint(policy, Purpose{Stores: StoresNone})
+		for _, purpose := range []Purpose{{Stores: StoresGuesses}, {Use: ForChoice}, {Use: ForPlan}} {
+			if fingerprint(policy, purpose) != want {
+				t.Errorf("policy %q: %+v has another cluster than a run", policy, purpose)
+			}
+		}
+	}
+}
+
+func TestOnlyThePurchaseDropsGuesses(t *testing.T) {
+	plan := Purpose{Use: ForPlan}
+	s := settle(t.Context(), t, limitedLog, Options{Policy: "backfill", Purpose: plan})
+	if len(s.Base.Queues) != 2 || !s.Base.Workload.GuessesModels() {
+		t.Errorf("the choice has the queues %v and the models %v", s.Base.Queues, s.Base.Workload.Models)
+	}
+	if bought := s.Purchase.Base; bought.Queues != nil || bought.Workload.Models != nil {
+		t.Errorf("the purchase has the queues %v and the models %v", bought.Queues, bought.Workload.Models)
+	}
+
+	s = settle(t.Context(), t, packedLog, Options{Policy: "per-pod", Quotas: "a=8,b=24", Purpose: plan})
+	if bought := s.Purchase.Base; !bought.Packing || len(bought.Queues) != 2 {
+		t.Errorf("the purchase has packing %v and the queues %v", bought.Packing, bought.Queues)
+	}
+}
+
+func TestTheOrderOfGuessedQueuesIsNotThatOfOnePool(t *testing.T) {
+	facts := Facts{}.with(notice.Inferred{Quotas: "a=8,b=32", StrictOrder: true, Packing: true})
+	if got := facts.withoutGuessedQuotas().inferred(); got != (notice.Inferred{Packing: true}) {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestAChoiceReplaysAShortLogAsItIs(t *testing.T) {
+	for days, want := range map[int]string{6: "", 7: "warm"} {
+		log := strings.Replace(repeated(days, batch{1, 8, 0, 30, 0, "a"}), "recorded_wait_hours", "unread", 1)
+		s := settle(t.Context(), t, log, Options{Purpose: Purpose{Use: ForPlan}})
+		if s.Base.Workload.Start != want || s.Purchase.Base.Workload.Start != "warm" {
+			t.Errorf("%d days: the choice starts %q, and the purchase %q", days, s.Base.Workload.Start, s.Purchase.Base.Workload.Start)
+		}
+	}
+}
+
+func TestNewRunsTakeTheFactsOfStoredOnesUnlessFlagsOverruleThem(t *testing.T) {
+	joins := Purpose{Joins: settle(t.Context(), t, limitedLog, Options{Policy: "backfill"}).Base}
+	for quotas, want := range map[string]Fact[string]{"": {"a=8,b=32", Shown}, "none": {"none", Stated}} {
+		if s := settle(t.Context(), t, limitedLog, Options{Quotas: quotas, Purpose: joins}); s.Quotas != want {
+			t.Errorf("--quotas %q: %+v", quotas, s.Quotas)
+		}
+	}
+}
+
+// The last job outlasts the log, so the two starts differ.
+func TestNoSimulationIsRepeated(t *testing.T) {
+	var mu sync.Mutex
+	var runs []study.Finished
+	ctx := study.Sharing(t.Context(), func(run study.Finished) {
+		mu.Lock()
+		defer mu.Unlock()
+		for _, earlier := range runs {
+			isSamePolicy := earlier.Label == run.Label && maps.Equal(earlier.Params, run.Params)
+			if isSamePolicy && earlier.Result.Digest == run.Result.Digest {
+				t.Errorf("run %d, under %s, repeats an earlier one", len(runs)+1, run.Label)
+			}
+		}
+		runs = append(runs, run)
+	})
+	settled := settle(ctx, t, packedLog+"230,100,8,0,b\n", Options{Policy: "per-pod", Purpose: Purpose{Use: ForPlan}})
+
+	s, err := settled.Scenario()
+	if err == nil {
+		err = record.SelectToday(s, "per-pod")
+	}
+	if err == nil {
+		_, err = study.Run(ctx, s.Config, study.Choices(s), study.Options{})
+	}
+	if err != nil || len(runs) != 4 {
+		t.Errorf("%d runs and the error %v, want two for the start and two for the placement", len(runs), err)
+	}
+}
