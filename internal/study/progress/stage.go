@@ -1,0 +1,72 @@
+package progress
+
+import (
+	"fmt"
+	"strings"
+	"time"
+)
+
+const (
+	// usualRuns fill half of the rest of the bar if nobody knows how many will follow.
+	usualRuns = 25
+	// mostOfRest is the part of the rest of the bar that work of a known amount fills. Other stages may follow it.
+	mostOfRest = 0.9
+)
+
+// A stage is a named part of a command. It fills only a part of what the earlier ones have left of the bar, so the bar never goes
+// back, and is never full while there is work.
+type stage struct {
+	name  string
+	began time.Time
+	from  float64 // the share of the bar at its beginning
+
+	runs        float64 // with the finished part of those in progress
+	earlierRuns float64 // of the stages before it
+	plannedRuns int     // 0 if unknown
+
+	counted *Tally // replaces the runs, or is nil
+}
+
+// A Tally is the state of work whose amount is known.
+type Tally struct {
+	Done, All int
+	Reused    int    // the part of Done that took no time
+	Unit      string // such as "runs"
+}
+
+// share is that of the whole command, from 0 to under 1.
+func (s *stage) share() float64 {
+	ofRest := s.runs / (s.earlierRuns + s.runs + usualRuns)
+	switch {
+	case s.counted != nil:
+		ofRest = mostOfRest * float64(s.counted.Done) / float64(max(1, s.counted.All))
+	case s.plannedRuns > 0:
+		ofRest = mostOfRest * min(1, s.runs/float64(s.plannedRuns))
+	}
+	return s.from + (1-s.from)*ofRest
+}
+
+// words has only figures that were counted, since the share is an estimate.
+func (s *stage) words() string {
+	switch {
+	case s.counted != nil:
+		return s.name + ", " + s.counted.words(time.Since(s.began))
+	case s.runs < float64(s.plannedRuns):
+		return fmt.Sprintf("%s, %.2f of %d runs", s.name, s.runs, s.plannedRuns)
+	case s.runs > 0:
+		return fmt.Sprintf("%s, %.1f runs", s.name, s.runs)
+	}
+	return s.name
+}
+
+func (t *Tally) words(spent time.Duration) string {
+	parts := []string{fmt.Sprintf("%d of %d %s", t.Done, t.All, t.Unit)}
+	if t.Reused > 0 {
+		parts = append(parts, fmt.Sprintf("%d reused", t.Reused))
+	}
+	if made := t.Done - t.Reused; made > 0 && t.Done < t.All {
+		left := time.Duration(float64(spent) / float64(made) * float64(t.All-t.Done))
+		parts = append(parts, short(left)+" left")
+	}
+	return strings.Join(parts, ", ")
+}
