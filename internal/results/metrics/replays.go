@@ -45,6 +45,16 @@ func replayOf(r *Run) Replay {
 	return replay
 }
 
+// RanOnce reports whether the figures of a run are those of a single replay.
+func (r *Run) RanOnce() bool { return len(r.Replays) < 2 }
+
+// ListOnlyReplay gives a what-if that has skipped its later replays a list of one, since scripts read that of every run.
+func ListOnlyReplay(r *Run) {
+	if r.Replays == nil {
+		r.Replays = []Replay{{Digest: r.Digest, Metrics: replayOf(r).Metrics}}
+	}
+}
+
 // AddReplays makes the run the first of several replays. Its delays and its undone work, also those
 // of its groups, become means over all of them, and Hold the largest. Every other value stays that of the run itself.
 func AddReplays(r *Run, later []Replay) {

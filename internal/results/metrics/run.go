@@ -35,7 +35,7 @@ type Run struct {
 	Setup   *Setup   `json:"setup,omitempty"`               // nil unless the run comes from a scenario
 	Undone  []string `json:"largest_undone_jobs,omitempty"` // ids of a few jobs that can never finish
 	Groups  []Group  `json:"groups,omitempty"`
-	Replays []Replay `json:"replays,omitempty"` // nil for a single replay; else the run itself is the first
+	Replays []Replay `json:"replays,omitempty"` // the run itself is the first; nil if its command makes no others
 
 	WaitingTime *WaitingTime `json:"waiting_time,omitempty"` // nil without sim.Result.Usage
 

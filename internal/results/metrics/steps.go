@@ -31,10 +31,11 @@ const (
 // Start says how the scheduler of DefaultStep was chosen.
 type Start string
 
-// The starts. Both are "" in the runs of a release, and for jobs that come from no log.
+// The starts. A Start is "" in the runs of a release, and for jobs that come from no log.
 const (
 	AtToday      Start = "today"      // the cluster is known to run it
 	AtKubernetes Start = "kubernetes" // nobody knows what the cluster runs
+	AtWhatIf     Start = "what-if"    // the cluster runs another, whose steps are the comparison
 )
 
 // Step is the place of a run among the steps, with the facts of the scenario that their answer states.
@@ -174,6 +175,14 @@ func RunOf(label string, runs ...Run) *Run {
 		}
 	}
 	return nil
+}
+
+// StepName returns the place of a run in the comparison, or "" if it has none. s may be nil.
+func (s *Setup) StepName() StepName {
+	if s == nil || s.Step == nil || s.Step.Start == AtWhatIf {
+		return ""
+	}
+	return s.Step.Name
 }
 
 // IgnoresQuotas reports whether the policy ignores quotas that limit some queue. s may be nil.

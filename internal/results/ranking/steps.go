@@ -33,12 +33,7 @@ type Steps struct {
 var stepOrder = []metrics.StepName{metrics.DefaultStep, metrics.PackingStep, metrics.GangStep, metrics.TopologyStep}
 
 // Step returns "" for a candidate that is only a policy of the scenario.
-func (c *Candidate) Step() metrics.StepName {
-	if step := c.setup().Step; step != nil {
-		return step.Name
-	}
-	return ""
-}
+func (c *Candidate) Step() metrics.StepName { return c.Runs[0].Setup.StepName() }
 
 // Label returns the label of the candidate's policy.
 func (c *Candidate) Label() string { return c.Runs[0].Policy }
@@ -56,7 +51,12 @@ func (c *Candidate) derived(pick func(*metrics.Run) *metrics.Run) *Candidate {
 
 // withPacking returns the candidate's runs with packing, or nil.
 func (c *Candidate) withPacking() *Candidate {
-	return c.derived(func(r *metrics.Run) *metrics.Run { return r.Packed })
+	return c.derived(func(r *metrics.Run) *metrics.Run {
+		if r.Packed == nil || r.Packed.Setup.StepName() == "" {
+			return nil
+		}
+		return r.Packed
+	})
 }
 
 // storedRows returns the rows that are stored with a policy.
@@ -372,7 +372,7 @@ func (s *Steps) Notes() notice.List {
 	notes.Add(HoldNotes(lists.Distinct([]*Candidate{first, proposed}), first)...)
 
 	notes.Add(s.lossNotes()...)
-	if enough := s.All[s.Enough]; len(enough.Runs) == 1 && enough.Runs[0].Replays == nil {
+	if enough := s.All[s.Enough]; len(enough.Runs) == 1 && enough.Runs[0].RanOnce() {
 		notes.Add(notice.Warning(notice.Chance, OneReplay))
 	}
 	return notes

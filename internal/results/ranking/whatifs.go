@@ -40,7 +40,7 @@ func (s *Steps) FasterWhatIfs() []*Candidate {
 func (s *Steps) WhatIfsToReplay() []*Candidate {
 	faster, proposed := s.FasterWhatIfs(), s.Reached()
 	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
-		return c.Runs[0].Replays == nil && (slices.Contains(faster, c) || c.mayBeFarAhead(proposed))
+		return c.Runs[0].RanOnce() && (slices.Contains(faster, c) || c.mayBeFarAhead(proposed))
 	})
 }
 

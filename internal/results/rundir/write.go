@@ -29,6 +29,8 @@ type Record struct {
 	Slim        bool // no tables at all
 
 	named map[int32]string // verdicts by job; see verdictsOn
+
+	SkippedReplays bool // other runs of its command have Replays
 }
 
 // Write stores each run in a subdirectory of dir named after its label. It stages all runs first,
@@ -80,6 +82,9 @@ func (s *stage) write(name string, r *Record) (warning string, err error) {
 	summary.Further = r.Further
 	summary.Log = r.Log
 	metrics.AddReplays(&summary.Run, r.Replays)
+	if r.SkippedReplays {
+		metrics.ListOnlyReplay(&summary.Run)
+	}
 	if err := writeJSON(filepath.Join(to, summaryFile), summary); err != nil {
 		return "", err
 	}

@@ -57,6 +57,7 @@ func allChoices(s *scenario.Scenario) (choices []study.Choice, rows []row, err e
 func rowsOf(s *scenario.Scenario, listed []scenario.PolicyChoice, i int, own *study.Choice) (rows []row, err error) {
 	if s.Today().IsKnown() {
 		rows, err = rowsFromToday(s, listed, own)
+		rows = append(rows, rowsOfWhatIf(s, &s.Policies[i], own)...)
 	} else {
 		rows, err = rowsOfKubernetes(s, listed, &s.Policies[i], own)
 	}
@@ -128,19 +129,7 @@ func rowsOfKubernetes(s *scenario.Scenario, listed []scenario.PolicyChoice, p *s
 	if s.TraceFormat != "" {
 		start = metrics.AtKubernetes
 	}
-	plain, packed := stepsOf(p.Name, advise.HasQuotas(s))
-	if plain != "" {
-		own.Setup = asStep(own.Setup, s, plain, start)
-	}
-
-	if packed != "" {
-		withPacking := *s
-		withPacking.Policies = []scenario.PolicyChoice{*p}
-		withPacking.SetPacking()
-		r := newRow(&withPacking, packed, start)
-		r.isPacked = true
-		rows = append(rows, r)
-	}
+	rows = markKubernetesStep(s, p, own, start)
 
 	if own.Label == Owner(s, listed) {
 		assumed, err := only(s, s.Today().Policy)
@@ -150,6 +139,24 @@ func rowsOfKubernetes(s *scenario.Scenario, listed []scenario.PolicyChoice, p *s
 		rows = append(rows, newRow(assumed, metrics.AssumedRow, start))
 	}
 	return rows, nil
+}
+
+// markKubernetesStep gives a policy its step among those of Kubernetes, and returns it with packing if that is a step too.
+func markKubernetesStep(s *scenario.Scenario, p *scenario.PolicyChoice, own *study.Choice, start metrics.Start) []row {
+	plain, packed := stepsOf(p.Name, advise.HasQuotas(s))
+	if plain != "" {
+		own.Setup = asStep(own.Setup, s, plain, start)
+	}
+	if packed == "" {
+		return nil
+	}
+
+	withPacking := *s
+	withPacking.Policies = []scenario.PolicyChoice{*p}
+	withPacking.SetPacking()
+	r := newRow(&withPacking, packed, start)
+	r.isPacked = true
+	return []row{r}
 }
 
 // stepsOf returns the steps of Kubernetes that a policy makes as it is and with packing; "" is none.

@@ -118,7 +118,7 @@ func compared(t *testing.T, text, log string) *report.Document {
 // rowsIn names the rows of a document, and marks those that ran once.
 func rowsIn(d *report.Document) string {
 	return strings.Join(lists.Map(ranking.StepsIn(d.Finding).Rows(), func(c *ranking.Candidate) string {
-		if c.Runs[0].Replays == nil {
+		if c.Runs[0].RanOnce() {
 			return c.Name + " (once)"
 		}
 		return c.Name
@@ -126,13 +126,13 @@ func rowsIn(d *report.Document) string {
 }
 
 func TestStepsAreTheCandidatesThatApplyToToday(t *testing.T) {
-	const whatIfs = "kube-scheduler (once), Kueue (once), Kueue with topology (once)"
+	// A what-if is replayed here only if it makes the decisions of a step.
 	for today, want := range map[string]string{
 		"per-pod":       "kube-scheduler, + packing, + Kueue, + topology, Kueue alone",
 		"gang":          "Kueue, + packing, + topology",
 		"gang-topology": "Kueue with topology",
-		"backfill":      "backfill, " + whatIfs,
-		"yunikorn":      "YuniKorn, + packing, " + whatIfs,
+		"backfill":      "backfill, kube-scheduler (once), Kueue (once), Kueue with topology",
+		"yunikorn":      "YuniKorn, + packing, kube-scheduler, Kueue, Kueue with topology",
 	} {
 		d := compared(t, fragmented+"today: "+today, "")
 		if got := rowsIn(d); got != want || len(d.Runs) != 3 {
