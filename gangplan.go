@@ -52,9 +52,9 @@ func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document
 		}
 	}
 	options := study.Options{Replays: selected.Replays}
-	outcomes, err := steps.Run(ctx, &selected, options)
+	outcomes, choice, err := steps.Run(ctx, &selected, options)
 	if err == nil {
-		err = steps.SettleDoubts(ctx, &selected, outcomes, options)
+		err = steps.SettleDoubts(ctx, &selected, outcomes, choice, options)
 	}
 	if err != nil {
 		return nil, err

@@ -118,7 +118,7 @@ func (f *decisionFlags) question(cmd *cobra.Command) (q *plan.Question, err erro
 		}
 		return plan.CheckOut(f.out, s.Policies[0].Name)
 	}
-	in, err := f.start.load(cmd, site.Purpose{Use: site.ForPlan, Infers: always(true)})
+	in, err := f.start.load(cmd, site.Purpose{Use: site.ForPlan, Infers: true})
 	if err != nil {
 		return nil, err
 	}

@@ -51,7 +51,6 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	}
 	site := append(evidentQuotaFlags(s.Assumptions), policy...)
 
-	statesNetwork := slices.ContainsFunc(f.start.set, ofNetwork.MatchString)
 	if compared == nil {
 		if record.CanBacktest(s) && !f.isWhatIf {
 			return nextOnSameInput(cmd, "backtest", site...)
@@ -63,22 +62,15 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	isPoorMatch := notice.List(d.Findings).Has(notice.PoorMatch)
 	isDistrusted := record.Doubts(s) != nil && record.LoadNotes(s) == nil || isPoorMatch && !compared.LeadsWithChange() && !record.CanAudit(s)
 	asksForSize := s.TraceFormat != "" && !compared.LeadsWithChange()
-	hasOpenStart := f.start.isLogAlone() && !slices.ContainsFunc(f.start.set, statesStart.MatchString)
-	switch other := compared.OtherStart(); {
+	switch {
 	case record.CanBacktest(s) && !f.isWhatIf && isDistrusted:
 		return nextOnSameInput(cmd, "backtest", site...)
 	case compared.RecordedPeaks() != nil && f.start.isLogAlone():
 		return stepsWithQuotas(cmd, compared.RecordedPeaks().Flag(), cmp.Or(named, compared.All[0].Label()))
-	case s.Warnings.Has(notice.FittingScheduler) && f.start.isLogAlone():
+	case compared.DependsOnScheduler() && isPoorMatch && f.start.isLogAlone():
 		return nextOnSameInput(cmd, "run", "--policy", s.Today().Policy, "--steps")
-	case compared.WaitsForTimeLimits(): // any other command would decide without them
-		return nil
-	case asksForSize && (other == nil || !other.NeedsChange): // a plan includes the search of advise
+	case asksForSize: // a plan includes the search of advise
 		return nextOnSameInput(cmd, "plan", site...)
-	case compared.GainsOnlyByGuess() && !statesNetwork: // advise leaves guessed models out, and so would not find the gain
-		return nil
-	case hasOpenStart && (other != nil || s.Warnings.Has(notice.LateWork)): // without a doubt about it, a later size would trust that start
-		return nextOnSameInput(cmd, "advise", slices.Concat(startWithChange(s, compared), site)...)
 	}
 	return nextOnSameInput(cmd, "advise", site...)
 }
@@ -90,17 +82,4 @@ func stepsWithQuotas(cmd *cobra.Command, quotas, policy string) []string {
 		return nextOnSameInput(cmd, "run", "--quotas", quotas)
 	}
 	return nextOnSameInput(cmd, "run", "--quotas", quotas, "--policy", policy, "--steps")
-}
-
-// startWithChange returns the flags for the start with which the headline needs a change, the table's first, or for the one
-// with which that harms. Left to itself, advise would give a short log a warm start.
-func startWithChange(s *scenario.Scenario, compared *ranking.Steps) []string {
-	isWarm := s.Config.Warm
-	if other := compared.OtherStart(); other != nil && (other.IsHarmed || other.NeedsChange && !compared.NeedsChange()) {
-		isWarm = !isWarm
-	}
-	if isWarm {
-		return []string{"--set", "workload.start=warm"}
-	}
-	return []string{"--set", "workload.start=empty"}
 }

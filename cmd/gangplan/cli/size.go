@@ -151,7 +151,7 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	options := site.Purpose{Use: site.ForSize}
 	options.GrowsQuotas = f.vary == nil // as in a plan
 	options.AsksAboutNetwork = slices.ContainsFunc(slices.Concat(f.vary, f.targets), ofNetwork.MatchString)
-	options.Infers = always(!slices.ContainsFunc(f.vary, statesSetup.MatchString))
+	options.Infers = !slices.ContainsFunc(f.vary, statesSetup.MatchString)
 	in, err := f.start.load(cmd, options)
 	if err != nil {
 		return nil, err

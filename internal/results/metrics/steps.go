@@ -59,6 +59,11 @@ type Step struct {
 	Setting string `json:"setting,omitempty"`
 	Action  string `json:"action,omitempty"`
 
+	// Recommendation is in the first step, for its scheduler. It is nil in the cells of a sweep, and in releases up to 0.7.
+	Recommendation *Recommendation `json:"recommendation,omitempty"`
+	// OfAssumed is beside it if today's scheduler is assumed to be another one.
+	OfAssumed *Recommendation `json:"recommendation_for_assumed,omitempty"`
+
 	// MissedWaitSeconds is the recorded mean wait, if the first step matches it poorly. Other steps have 0.
 	MissedWaitSeconds float64 `json:"missed_wait_seconds,omitempty"`
 	// RecordedWaiting is set with it, if the log shows why its jobs waited.
@@ -67,10 +72,10 @@ type Step struct {
 	// HardlyWaited is in the first step of a supposed scheduler, if packing is proposed although the log's jobs hardly waited.
 	HardlyWaited bool `json:"hardly_waited,omitempty"`
 
-	// HasFairShare is in the first step, if the recorded waits resemble those with fair share. No row then turns it on.
+	// HasFairShare is in the first step, if the recorded starts show fair share or a priority. No row then turns it on.
 	HasFairShare bool `json:"has_fair_share,omitempty"`
 
-	// GainsAtOneSize is in the first step, if topology beats it, but not with one node fewer or more.
+	// GainsAtOneSize is in the first step of a run of 0.7, if topology beats it, but not with one node fewer or more.
 	GainsAtOneSize bool `json:"gains_at_one_size,omitempty"`
 
 	// RaisedLimit is in the first step until RecordedWaiting takes it over.
@@ -82,8 +87,8 @@ type Step struct {
 	// MoreNodes is in the first step, if its jobs mainly lack GPUs and no change cures that.
 	MoreNodes *MoreNodes `json:"more_nodes,omitempty"`
 
-	// WithExactLimits is in the first step, if the log lacks time limits and only exact ones call for a change. It words that
-	// change and its gain as an imperative clause.
+	// WithExactLimits is in the first step, if the log lacks time limits and exact ones call for another recommendation. It words
+	// that as an imperative clause.
 	WithExactLimits string `json:"with_exact_limits,omitempty"`
 
 	// OtherStart is in the first step, if a guess about the start of the log changes the answer.
@@ -118,7 +123,7 @@ type RealWait struct {
 type OtherStart struct {
 	WorkDelaySeconds float64 `json:"work_delay_seconds"` // of the first step
 	JobDelaySeconds  float64 `json:"job_delay_seconds"`  // likewise
-	// Changed has the delays with all that the table proposes. It is nil if that has not run, or has a drawback.
+	// Changed has the delays with all that the table proposes. It is nil if that has not run.
 	Changed *ChangedDelays `json:"changed,omitempty"`
 
 	NeedsChange  bool `json:"needs_change"`

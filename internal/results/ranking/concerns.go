@@ -1,8 +1,6 @@
 package ranking
 
 import (
-	"cmp"
-	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -17,43 +15,31 @@ import (
 type concern int
 
 const (
-	noConcern             concern = iota
-	missedWaits                   // the replay lacks most of the recorded waiting, or its main cause
-	unknownTimeLimits             // exact ones would gain as much as the proposed setting
-	changeNeedsTimeLimits         // a row would win with exact ones
-	noRealWaits                   // packing only shortens waits, and the log has none
-	oneBurst                      // it has most of the real waiting
-	tooFewGPUs
-	unclearWaits // no row is a clear gain, and the real waiting has no main cause
+	noConcern   concern = iota
+	missedWaits         // the replay lacks most of the recorded waiting, or its main cause
+	noRealWaits         // packing only shortens waits, and the log has none
+	oneBurst            // it has most of the real waiting
+	tooFewGPUs          // the cluster is overloaded even with the recommendation
 )
 
 // concern returns the first that applies.
 func (s *Steps) concern() concern {
-	halvesDelay := 2*s.Proposed().amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)
-	mayBeTheCause := halvesDelay && (s.facts().HasQuotas || s.All[0].hasOtherFaults()) // other waiting is added to that of the replay
-	mayBeTheCause = mayBeTheCause && !s.facts().RecordedWaiting.HasPlainCause()
+	facts := s.facts()
 	switch {
-	case LacksRealCause(s.facts().RecordedWaiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds")) && !mayBeTheCause:
+	case LacksRealCause(facts.RecordedWaiting, facts.MissedWaitSeconds, s.All[0].amount("wait.mean_seconds")), s.mayLackQuotas():
 		return missedWaits
-	case s.mayLackQuotas() && !halvesDelay:
-		return missedWaits
-	case s.facts().HardlyWaited && s.Proposed().isNegligible(s.Proposed().amount(metrics.WorkDelay)): // otherwise the log is of a larger cluster
+	case facts.HardlyWaited && s.Recommended.isNegligible(s.Recommended.amount(metrics.WorkDelay)): // otherwise the log is of a larger cluster
 		return noRealWaits
-	case s.RestsOnTimeLimits():
-		return unknownTimeLimits
-	case s.facts().WithExactLimits != "":
-		return changeNeedsTimeLimits
-	case s.facts().Burst != nil && s.verdict() != clearChange && !s.isOverloaded():
-		return oneBurst
-	case s.lacksGPUs(), s.reallyLacksGPUs(), s.isReallyOverloaded():
+	case s.StaysOverloaded():
 		return tooFewGPUs
-	case s.verdict() == costlyChange && s.costsLittleWork():
-		return noConcern
-	case s.unclearWaiting() != nil && slices.Contains([]verdict{nothingHelps, costlyChange, onlyTradeOff, littleGain, unclearGain}, s.verdict()):
-		return unclearWaits
+	case facts.Burst != nil && !s.NeedsChange():
+		return oneBurst
 	}
 	return noConcern
 }
+
+// LeadsWithChange reports whether the Headline recommends one.
+func (s *Steps) LeadsWithChange() bool { return s.NeedsChange() && s.concern() == noConcern }
 
 // mayLackQuotas reports whether one pool gives under half of a mean wait that the site has stated, while the log has several queues.
 func (s *Steps) mayLackQuotas() bool {
@@ -61,12 +47,6 @@ func (s *Steps) mayLackQuotas() bool {
 	facts := s.facts()
 	isFarTooShort := facts.MissedWaitSeconds > max(tenMinutes, 2*s.All[0].amount("wait.mean_seconds"))
 	return facts.PoolsQueues && facts.RecordedWaiting == nil && !s.IsConditional() && isFarTooShort
-}
-
-// costsLittleWork reports whether the proposed row takes a quarter off the job delay, and has about the same work delay. advise takes such a row.
-func (s *Steps) costsLittleWork() bool {
-	first, proposed := s.All[0], s.Proposed()
-	return proposed.amount(metrics.JobDelay) < clearShare*first.amount(metrics.JobDelay) && !FarApart(proposed.amount(metrics.WorkDelay), first.amount(metrics.WorkDelay))
 }
 
 // LacksRealCause reports whether a replay that matches poorly has under a fifth of the recorded mean wait, both in seconds, or lacks
@@ -98,41 +78,17 @@ func (s *Steps) RecordedPeaks() *metrics.Peaks {
 	return nil
 }
 
-const onTimeLimits = ", depending on the time limits, which the log lacks"
-
 func (s *Steps) concernClause() string {
-	first, facts := s.All[0], s.facts()
-	switch c := s.concern(); {
-	case c == missedWaits:
+	switch s.concern() {
+	case missedWaits:
 		return s.missedWaitsClause()
-	case c == noRealWaits:
+	case noRealWaits:
 		return "change nothing: the real jobs hardly waited, as if pods were packed already"
-	case c == oneBurst:
-		return s.keepClause() + ", and " + BurstRemedy(facts.Burst)
-	case c == unclearWaits && precedesNodes(s.unclearWaiting()):
-		return s.keepClause() + "; " + BeforeYou("buy", s.unclearWaiting())
-	case c == unclearWaits && s.unclearWaiting().RivalsNodes():
-		return s.keepClause() + ", and " + s.unclearWaiting().BriefRemedy() + "; " + s.realWaitClause()
-	case c == unclearWaits:
-		return s.keepClause() + "; " + s.realLeverClause()
-	case c == unknownTimeLimits && s.OtherStart() != nil:
-		delays := []float64{first.amount(metrics.WorkDelay), s.exactTimes.amount(metrics.WorkDelay), s.OtherStart().WorkDelaySeconds}
-		return "work finishes " + text.Span(delays, tableprint.Rounded) + " late, depending on what ran before the log, and on the time limits, which it lacks"
-	case c == unknownTimeLimits:
-		return lateBetween(first, s.exactTimes.amount(metrics.WorkDelay)) + onTimeLimits
-	case c == tooFewGPUs && s.shortensRealWait():
-		return "more GPUs are the largest lever: " + s.realWaitClause()
-	case c == tooFewGPUs && s.isReallyOverloaded():
-		return "more GPUs are the largest lever: " + realShareOfNodes(facts.RecordedWaiting) + " for lack of nodes"
-	case c == changeNeedsTimeLimits:
-		return "first export the log with its time limits, as the table has none. With exact ones, " + facts.WithExactLimits
+	case oneBurst:
+		return BurstRemedy(s.facts().Burst)
 	}
-
-	return "more GPUs are the largest lever: " + lateBy(metrics.WorkDelay, first) + cmp.Or(s.moreNodesClause(metrics.WorkDelay), ", mostly for lack of them")
+	return "more GPUs are the largest lever, as the cluster is overloaded: " + delaysClause(s.Recommendation.Before)
 }
-
-// precedesNodes reports whether a site should deal with the other cause of some waiting before it looks at sizes.
-func precedesNodes(w *metrics.RecordedWaiting) bool { return w.DwarfsNodes() || w.IsHeldByDailyRule() }
 
 // BurstRemedy is an imperative clause that keeps a site from buying nodes for one day of one user.
 func BurstRemedy(b *metrics.RecordedBurst) string {
@@ -155,9 +111,6 @@ func (s *Steps) missedWaitsClause() string {
 		return "the real waits have a cause that this replay lacks, such as limits or fewer nodes: here, " + lateBy(metrics.WorkDelay, s.All[0])
 	}
 
-	if s.leadsWithRealSize() {
-		return "look at the size of the cluster first: " + s.realWaitClause() + ShareForNodes(waiting)
-	}
 	return RealCause(waiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds")) + s.ifPacked()
 }
 
@@ -317,11 +270,6 @@ func UnclearCause(waiting *metrics.RecordedWaiting) string {
 		return OtherCause(waiting)
 	}
 	return "find out why jobs waited: only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
-}
-
-// ShareForNodes continues a clause on the range of more nodes with the share of the waiting on which that rests.
-func ShareForNodes(waiting *metrics.RecordedWaiting) string {
-	return " (" + text.Number(100*waiting.NodesShare, 0) + "% of the waiting was clearly for nodes)"
 }
 
 func realShareOfNodes(waiting *metrics.RecordedWaiting) string {

@@ -72,96 +72,6 @@ func TestAnOverloadedClusterIsNotToldToKeepItsScheduler(t *testing.T) {
 	}
 }
 
-func TestALargeShareOfAFewMinutesIsLittleBesideLongJobs(t *testing.T) {
-	for jobMinutes, want := range map[float64]verdict{10: clearChange, 600: littleGain} {
-		today := fromToday("gang", metrics.DefaultStep, 10)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: completion, Number: 60 * jobMinutes})
-		if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 7)).steps.verdict(); got != want {
-			t.Errorf("with jobs of %v minutes, the verdict is %v", jobMinutes, got)
-		}
-	}
-}
-
-func TestAGainThatIsLittleHasNoTurningPoint(t *testing.T) {
-	for minutes, isNamed := range map[float64]bool{85: false, 50: true} {
-		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, 100), fromToday("gang-topology", metrics.TopologyStep, minutes)).steps
-		steps.facts().GuessedUplinks = &metrics.Uplinks{Oversubscription: 4}
-		steps.facts().Probes = []metrics.Probe{{Oversubscription: 1, Enough: metrics.TopologyStep}}
-		if got := steps.whenTopologyPays(); (got != "") != isNamed {
-			t.Errorf("with %v minutes under topology: %q", minutes, got)
-		}
-	}
-}
-
-func TestAFasterSchedulerStaysAboveTheTable(t *testing.T) {
-	got := Brief(besideKubernetes(fromToday("backfill", metrics.DefaultStep, 30))).Headline
-	if len(got) != 2 || !strings.HasPrefix(got[1], "Under Kueue, ") {
-		t.Errorf("got %q", got)
-	}
-}
-
-func TestASchedulerThatGainsMoreThanTheProposalStaysAboveTheTable(t *testing.T) {
-	for packed, sentences := range map[float64]int{70: 2, 40: 1} {
-		f := besideKubernetes(fromToday("volcano", metrics.DefaultStep, 100), fromToday("volcano", metrics.PackingStep, packed))
-		if got := Brief(f).Headline; len(got) != sentences || strings.Count(strings.Join(Conclusion(f), " "), "Under Kueue, ") != 1 {
-			t.Errorf("with %v minutes after packing: %q", packed, Conclusion(f))
-		}
-	}
-}
-
-func TestAHalvedJobDelayIsCitedBeforeASmallGainInWorkDelay(t *testing.T) {
-	today, packed, borrowing := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 40), fromToday("gang", metrics.BorrowingRow, 43)
-	borrowing.Metrics[5].Number = 20 * 60
-	wantConclusion(t, besideKubernetes(today, packed, borrowing),
-		"Let the queues borrow: the average job finishes 20m late instead of 50m. With packing alone, work finishes 40m late instead of 50m.")
-}
-
-func TestThePartsOfACombinationHaveTheDelayOfItsHeadline(t *testing.T) {
-	today, packed, borrowing, both := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 50),
-		fromToday("gang", metrics.BorrowingRow, 50), borrowingWithPacking(43)
-	borrowing.Metrics[5].Number, both.Metrics[5].Number = 40*60, 20*60
-	wantConclusion(t, besideKubernetes(today, packed, borrowing, both), "Let the queues borrow, with packing: "+
-		"the average job finishes 20m late instead of 50m. One part alone leaves 40m with borrowing, or 50m with packing.")
-}
-
-func TestALackOfGPUsDoesNotLeadOverAHalvedJobDelay(t *testing.T) {
-	for jobMinutes, want := range map[float64]concern{400: tooFewGPUs, 200: noConcern} {
-		today, packed := fromToday("gang", metrics.DefaultStep, 600), fromToday("gang", metrics.PackingStep, 700)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 9000})
-		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
-		packed.Metrics[5].Number = 60 * jobMinutes
-		if got := besideKubernetes(today, packed).steps.concern(); got != want {
-			t.Errorf("with a job delay of %v minutes, the concern is %v", jobMinutes, got)
-		}
-	}
-}
-
-func TestALackOfGPUsDoesNotLeadOverAMoveThatHalvesTheJobDelay(t *testing.T) {
-	for jobMinutes, want := range map[float64]concern{400: tooFewGPUs, 200: noConcern} {
-		today, whatIf := fromToday("yunikorn", metrics.DefaultStep, 600), rowOf("gang", "", "", 600)
-		today.Metrics = append(today.Metrics, metrics.Values{{Name: "wait.p95_seconds", Number: 9000}, {Name: metrics.Interventions, Number: 3}}...)
-		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
-		whatIf.Metrics[5].Number = 60 * jobMinutes
-		if got := StepsAmong([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&whatIf}}}).concern(); got != want {
-			t.Errorf("with a job delay of %v minutes, the concern is %v", jobMinutes, got)
-		}
-	}
-}
-
-func TestASettingThatHalvesTheJobDelayLeadsOverAMoveThatOnlyDoesSo(t *testing.T) {
-	today, setting := fromToday("backfill", metrics.DefaultStep, 20), fromToday("backfill", metrics.SettingRow, 28)
-	today.Metrics[5].Number, setting.Metrics[5].Number = 50*60, 20*60
-	setting.Setup.Step.Setting, setting.Setup.Step.Action = "fair-share", "turn on fair share"
-	if got := besideKubernetes(today, setting).steps.Headline()[0]; !strings.HasPrefix(got, "It is a trade-off to turn on fair share") {
-		t.Error(got)
-	}
-
-	setting.Metrics[5].Number = 24 * 60
-	if got := besideKubernetes(today, setting).steps.verdict(); got != fasterScheduler {
-		t.Errorf("where the move is better in both delays, the verdict is %v", got)
-	}
-}
-
 func TestAClusterThatIsBookedNeedsNodes(t *testing.T) {
 	for isCluster, want := range map[bool]bool{true: true, false: false} {
 		today := fromToday("gang", metrics.DefaultStep, 20)
@@ -169,36 +79,10 @@ func TestAClusterThatIsBookedNeedsNodes(t *testing.T) {
 		today.WaitingTime = &metrics.WaitingTime{QuotaIsCluster: isCluster, Metrics: metrics.Values{
 			{Name: capacityWait, Number: 4}, {Name: quotaWait, Number: 4}, {Name: metrics.WaitingTotal, Number: 10},
 		}}
-		if got := besideKubernetes(today).steps.waitsForGPUs(); got != want {
+		if got := besideKubernetes(today).steps.All[0].LacksGPUs(); got != want {
 			t.Errorf("if the quota is the cluster (%v): got %v", isCluster, got)
 		}
 	}
-}
-
-func TestAChangeThatOnlyExactTimeLimitsShowLeads(t *testing.T) {
-	today := fromToday("slurm", metrics.DefaultStep, 20)
-	today.Setup.Step.WithExactLimits = "let the queues borrow"
-	f := besideKubernetes(today)
-	wantConclusion(t, f, "First export the log with its time limits, as the table has none. With exact ones, let the queues borrow.")
-	if !f.steps.WaitsForTimeLimits() {
-		t.Error("the next command would not wait for the time limits")
-	}
-}
-
-func TestOneRangeCoversTheTimeLimitsAndTheStart(t *testing.T) {
-	today, setting := fromToday("backfill", metrics.DefaultStep, 100), fromToday("backfill", metrics.SettingRow, 19)
-	today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 120}
-	got := besideKubernetes(today, setting, fromToday("backfill", metrics.ExactTimesRow, 20)).steps.Headline()[0]
-	if !strings.HasPrefix(got, "Work finishes 2.0m to 1.7h late, depending on what ran before the log, and on the time limits") {
-		t.Error(got)
-	}
-}
-
-func TestSeveralChangesAreNotListedForMinutes(t *testing.T) {
-	today := fromToday("gang", metrics.DefaultStep, 4)
-	today.Metrics = append(today.Metrics, metrics.Value{Name: completion, Number: 36000})
-	wantConclusion(t, besideKubernetes(today, fromToday("gang", metrics.PackingStep, 4), fromToday("gang", metrics.BorrowingRow, 4), borrowingWithPacking(0)),
-		"There is little to gain: work finishes 4.0m late, and the average job 4.0m late.")
 }
 
 func TestAWhatIfWithASmallLeadSaysThatItEndsBlocking(t *testing.T) {
@@ -224,36 +108,6 @@ func TestAWhatIfThatOnlySeemsFasterIsReplayed(t *testing.T) {
 	}
 }
 
-func TestOnlyALargeGainThatMayBeChanceIsUnsettled(t *testing.T) {
-	many := func(minutes ...float64) []float64 { return slices.Repeat(minutes, ManyReplays/len(minutes)) }
-	for _, c := range []struct {
-		name          string
-		today, packed []float64
-		want          bool
-	}{
-		{"the replays overlap", []float64{70, 130}, []float64{40, 80}, true},
-		{"they do not", []float64{90, 110}, []float64{40, 80}, false},
-		{"the gain is under a quarter", []float64{70, 130}, []float64{60, 100}, false},
-		{"it is minutes", []float64{7, 13}, []float64{4, 8}, false},
-		{"there are many", many(70, 130), many(80, 40), false},
-	} {
-		steps := besideKubernetes(withReplays("gang", metrics.DefaultStep, c.today...), withReplays("gang", metrics.PackingStep, c.packed...)).steps
-		if got := steps.Unsettled(); strings.HasSuffix(got, "; try --replays 20.") != c.want {
-			t.Errorf("%s: %q", c.name, got)
-		}
-	}
-}
-
-func TestAStepThatMayDoAsWellAsACombinationIsUnsettled(t *testing.T) {
-	today, packed := withReplays("gang", metrics.DefaultStep, 70, 130), withReplays("gang", metrics.PackingStep, 40, 80)
-	for minutes, want := range map[float64]bool{55: true, 30: false} {
-		steps := besideKubernetes(today, packed, fromToday("gang", metrics.BorrowingRow, 100), borrowingWithPacking(minutes)).steps
-		if got := steps.UnsettledRow() == steps.All[1]; got != want {
-			t.Errorf("with %v minutes together, packing is unsettled: %v", minutes, got)
-		}
-	}
-}
-
 func TestARiskyChangeMustTakeOffAQuarterAndMinutes(t *testing.T) {
 	for minutes, want := range map[[2]float64]bool{{100, 70}: true, {100, 80}: false, {8, 4}: false} {
 		before, after := fromToday("gang", "", minutes[0]), fromToday("gang", "", minutes[1])
@@ -273,35 +127,12 @@ func TestARiskyChangeMayInsteadFinishMoreJobs(t *testing.T) {
 	}
 }
 
-func TestAnAlternativeDoesNotTakeTheRangeOfTheProposal(t *testing.T) {
-	today, setting := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.SettingRow, 10)
-	today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 600, Changed: &metrics.ChangedDelays{Changes: []string{"packing"}, WorkDelaySeconds: 120.0}, NeedsChange: true}
-	setting.Setup.Step.Setting, setting.Setup.Step.Action = "strategy", "admit jobs strictly in order"
-
-	const want = "Or only pack pods onto few nodes: work finishes 30m late instead of 50m."
-	if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 30), setting).steps.alternative(); got != want {
-		t.Error(got)
-	}
-}
-
 // withDelays is fromToday with a work delay and a job delay that differ, in minutes.
 func withDelays(policy string, step metrics.StepName, work, job float64) metrics.Run {
 	r := fromToday(policy, step, work)
 	at := slices.IndexFunc(r.Metrics, func(v metrics.Value) bool { return v.Name == metrics.JobDelay })
 	r.Metrics[at].Number = 60 * job
 	return r
-}
-
-func TestASmallCostIsNoTradeOffBesideAHalvedWorkDelay(t *testing.T) {
-	for _, c := range []struct {
-		work, job float64 // with packing, against 160 and 30 minutes
-		want      verdict
-	}{{35, 36, clearChange}, {100, 36, onlyTradeOff}, {35, 50, onlyTradeOff}} {
-		steps := besideKubernetes(withDelays("gang", metrics.DefaultStep, 160, 30), withDelays("gang", metrics.PackingStep, c.work, c.job)).steps
-		if got := steps.Verdict(); steps.verdict() != c.want || !strings.Contains(got, "but with it, the average job") {
-			t.Errorf("%+v: %s", c, got)
-		}
-	}
 }
 
 func TestMoreNodesAreNamedOnlyIfTheyCureLongWaits(t *testing.T) {
@@ -329,60 +160,6 @@ func TestMoreNodesAreNamedOnlyIfTheyCureLongWaits(t *testing.T) {
 	}
 }
 
-func TestTheOtherStartVouchesOnlyForTheChangesThatRanWithIt(t *testing.T) {
-	for changes, want := range map[string]string{
-		"packing":   "work finishes 10m late instead of 50m after a busy start, or 1.0m instead of 5.0m after an empty one.",
-		"borrowing": "work finishes 10m late instead of 50m, after a busy start.",
-	} {
-		today := fromToday("gang", metrics.DefaultStep, 50)
-		today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 300, Changed: &metrics.ChangedDelays{Changes: []string{changes}, WorkDelaySeconds: 60}}
-		wantConclusion(t, besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)), "Pack pods onto few nodes: "+want)
-	}
-}
-
-func TestMoreNodesFollowAChangeThatGainsFarLess(t *testing.T) {
-	for minutes, want := range map[float64]string{10: "With 3 more nodes instead, work finishes 10m late.", 35: ""} {
-		today := fromToday("gang", metrics.DefaultStep, 60)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 9000})
-		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, WorkDelaySeconds: 60 * minutes}
-		if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 40)).steps.nodesInstead(); got != want {
-			t.Errorf("with %v minutes on more nodes: %q", minutes, got)
-		}
-	}
-}
-
-func TestAChangeHarmsIfTheJobDelayPaysMoreThanTheWorkDelayGains(t *testing.T) {
-	today := withDelays("gang", metrics.DefaultStep, 100, 30)
-	for _, c := range []struct {
-		work, job float64
-		want      string
-	}{{140, 30, metrics.WorkDelay}, {60, 90, metrics.JobDelay}, {10, 90, ""}, {95, 50, ""}} {
-		changed := withDelays("gang", metrics.PackingStep, c.work, c.job)
-		steps := besideKubernetes(today, changed).steps
-		if got := steps.All[1].harmedDelay(steps.All[0]); got != c.want {
-			t.Errorf("%+v: got %q", c, got)
-		}
-	}
-}
-
-func TestReplaysAreAddedIfChanceMayDecide(t *testing.T) {
-	for _, c := range []struct {
-		name   string
-		packed []float64 // against 90 to 110 minutes
-		want   bool
-	}{
-		{"a steady gain", []float64{30, 40, 50}, false},
-		{"a gain that varies twofold", []float64{20, 40, 60}, true},
-		{"a lower mean that overlaps", []float64{75, 80, 95}, true},
-		{"no lower mean", []float64{90, 98, 105}, false},
-	} {
-		steps := besideKubernetes(withReplays("gang", metrics.DefaultStep, 90, 100, 110), withReplays("gang", metrics.PackingStep, c.packed...)).steps
-		if got := steps.NeedsMoreReplays(); got != c.want {
-			t.Errorf("%s: got %v", c.name, got)
-		}
-	}
-}
-
 func TestJobsThatNeverFinishAreNoCureForBlockedGangs(t *testing.T) {
 	for undone, want := range map[float64]int{0: 1, 500: 0} {
 		today, topology := fromToday("gang", metrics.DefaultStep, 100), fromToday("gang-topology", metrics.TopologyStep, 100)
@@ -395,51 +172,10 @@ func TestJobsThatNeverFinishAreNoCureForBlockedGangs(t *testing.T) {
 	}
 }
 
-func TestAGainOfTopologyAtOneSizeIsNoChange(t *testing.T) {
-	for isLucky, want := range map[bool]string{false: "Place jobs by topology", true: "The gain of topology is chance"} {
-		today := fromToday("backfill", metrics.DefaultStep, 30)
-		today.Setup.Step.GainsAtOneSize = isLucky
-		steps := besideKubernetes(today, fromToday("backfill", metrics.TopologyStep, 15)).steps
-		if got := steps.Headline()[0]; !strings.HasPrefix(got, want) || steps.ProposesTopologyAlone() == isLucky {
-			t.Error(got)
-		}
-	}
-}
-
-func TestASmallGainAtAHighCostIsNoTradeOff(t *testing.T) {
-	for job, want := range map[float64]verdict{36: onlyTradeOff, 90: nothingHelps} {
-		steps := besideKubernetes(withDelays("gang", metrics.DefaultStep, 100, 30), withDelays("gang", metrics.PackingStep, 85, job)).steps
-		if got := steps.verdict(); got != want {
-			t.Errorf("with a job delay of %v minutes: %s", job, steps.Verdict())
-		}
-	}
-}
-
 func TestAMoveThatDoublesTheWorkDelayIsNotNamed(t *testing.T) {
 	for work, isNamed := range map[float64]bool{15: true, 6: false} { // against 20 minutes under Kueue
 		if got := besideKubernetes(withDelays("backfill", metrics.DefaultStep, work, 60)).steps.FasterScheduler(); (got != "") != isNamed {
 			t.Errorf("with %v minutes today: %q", work, got)
-		}
-	}
-}
-
-func TestMoreNodesLeadOverATradeOffThatGainsFarLess(t *testing.T) {
-	for _, c := range []struct {
-		packedJobMinutes, nodesWorkMinutes, nodesJobMinutes float64
-		want                                                concern
-	}{
-		{300, 100, 100, tooFewGPUs},
-		{300, 200, 100, noConcern}, // packing comes close
-		{300, 100, 250, noConcern}, // the nodes are a trade-off too
-		{100, 100, 100, noConcern}, // packing is none
-	} {
-		today, packed := withDelays("gang", metrics.DefaultStep, 900, 200), withDelays("gang", metrics.PackingStep, 300, c.packedJobMinutes)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 9000})
-		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
-		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 2, WorkDelaySeconds: 60 * c.nodesWorkMinutes, JobDelaySeconds: 60 * c.nodesJobMinutes}
-
-		if got := besideKubernetes(today, packed).steps.concern(); got != c.want {
-			t.Errorf("%+v: the concern is %v", c, got)
 		}
 	}
 }
@@ -458,21 +194,6 @@ func TestMoreNodesLeadOverAChangeThatLeavesAnOverload(t *testing.T) {
 
 		if got := besideKubernetes(today, packed).steps.concern(); got != want {
 			t.Errorf("at a load of %v, the concern is %v", load, got)
-		}
-	}
-}
-
-func TestARealOverloadLeadsIfTheWaitsRefuteASupposedScheduler(t *testing.T) {
-	for start, want := range map[metrics.Start]concern{metrics.AtKubernetes: tooFewGPUs, metrics.AtToday: noConcern} {
-		today, packed := withDelays("gang", metrics.DefaultStep, 900, 200), withDelays("gang", metrics.PackingStep, 300, 100)
-		today.Metrics = append(today.Metrics, metrics.Values{{Name: "window.seconds", Number: 1e6}, {Name: "window.offered_load", Number: 1.2}}...)
-		today.Metrics = slices.Insert(today.Metrics, 0, metrics.Value{Name: "work.jobs", Number: 1000})
-		today.Setup.Step.RecordedWaiting = &metrics.RecordedWaiting{NodesShare: 0.9}
-
-		steps := besideKubernetes(today, packed).steps
-		steps.facts().Start = start
-		if got := steps.concern(); got != want {
-			t.Errorf("from %s, the concern is %v", start, got)
 		}
 	}
 }
@@ -541,18 +262,6 @@ func TestAHalvedDelayOfTheReplayDoesNotLeadOverWaitingThatItLacks(t *testing.T) 
 	}
 }
 
-func TestRealWaitingForNodesLeadsOverATradeOff(t *testing.T) {
-	const onMoreNodes = "with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h"
-	for share, want := range map[float64]string{0.7: "More GPUs are the largest lever: " + onMoreNodes, 0.3: "known lever (30% of the real waiting): " + onMoreNodes} {
-		today := withDelays("gang", metrics.DefaultStep, 100, 30)
-		p95 := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: metrics.RecordedWaiting{NodesShare: share}}
-		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
-		if got := strings.Join(Conclusion(besideKubernetes(today, withDelays("gang", metrics.PackingStep, 85, 36))), " "); !strings.Contains(got, want) {
-			t.Error(got)
-		}
-	}
-}
-
 func TestAnUnclearCauseNamesTheLargestOneWithWhatIsAtStake(t *testing.T) {
 	const remedy = "avoid outages like that of day 3, which took 2.0h with its drain: "
 	for replayed, want := range map[float64]string{
@@ -561,80 +270,6 @@ func TestAnUnclearCauseNamesTheLargestOneWithWhatIsAtStake(t *testing.T) {
 	} {
 		detail := &metrics.CauseDetail{P95Seconds: 7200, Outages: &metrics.RecordedOutages{Count: 1, Seconds: 7200, LongestDay: 3}}
 		if got := UnclearCause(&metrics.RecordedWaiting{NodesShare: 0.3, OtherCause: metrics.WaitedForOutages, OtherShare: 0.6, CauseShare: 0.2, Detail: detail, ReplayP95Seconds: &replayed}); got != want {
-			t.Error(got)
-		}
-	}
-}
-
-func TestASmallRiseOfTheOtherDelayIsNamed(t *testing.T) {
-	for work, want := range map[float64]string{108: "; but with it, work finishes 1.8h late instead of 1.7h", 101: ""} {
-		rows := besideKubernetes(withDelays("gang", metrics.DefaultStep, 100, 30), withDelays("gang", metrics.PackingStep, work, 20)).steps.All
-		if got := UnnamedCost(rows[0], rows[1]); got != want {
-			t.Errorf("with a work delay of %v minutes: %q", work, got)
-		}
-	}
-}
-
-func TestWaitingWithoutAMainCauseComesBeforeMoreNodes(t *testing.T) {
-	today := fromToday("gang", metrics.DefaultStep, 60)
-	p95 := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: metrics.RecordedWaiting{NodesShare: 0.4}}
-	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
-	wantConclusion(t, besideKubernetes(today),
-		"Keep the scheduler; more GPUs are the largest known lever (40% of the real waiting): with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h. "+
-			"Before you buy, find out why jobs waited: only 40% of the real waiting was clearly for lack of nodes.")
-
-	p95.Waiting.OtherCause, p95.Waiting.CauseShare = metrics.WaitedWithRoom, 0.3
-	const want = "Keep the scheduler, and see why GPUs were free in 30% of the waiting; with 3 more nodes, the real p95 wait of 3.0h would be 30m to 2.0h."
-	if got := besideKubernetes(today).steps.Headline()[0]; got != want {
-		t.Error(got)
-	}
-
-	p95.Waiting.NodesShare = 0.1
-	if got := besideKubernetes(today).steps.HeadlineIf("so"); got != "if so, keep the scheduler, and see why GPUs were free in 30% of the waiting before you buy" {
-		t.Error(got)
-	}
-}
-
-func TestADrawbackOfAFewMinutesIsNotLarge(t *testing.T) {
-	for job, want := range map[float64]bool{6: false, 20: true} {
-		rows := besideKubernetes(withDelays("gang", metrics.DefaultStep, 100, 3), withDelays("gang", metrics.PackingStep, 60, job)).steps.All
-		if !HasDrawback(rows[0], rows[1]) || HasLargeDrawback(rows[0], rows[1]) != want {
-			t.Errorf("with a job delay of %v minutes: %v", job, !want)
-		}
-	}
-}
-
-func TestHalfTheWorkDelayOutweighsAThirdMoreJobDelay(t *testing.T) {
-	row := func(work, job float64) *Candidate {
-		return &Candidate{Runs: []*metrics.Run{new(withDelays("backfill", metrics.DefaultStep, work, job))}}
-	}
-	for delays, want := range map[[2]float64]bool{{80, 75}: false, {80, 90}: true, {200, 75}: true} {
-		if got := HasLargeDrawback(row(260, 60), row(delays[0], delays[1])); got != want {
-			t.Errorf("%v: got %v", delays, got)
-		}
-	}
-}
-
-func TestRealWaitingForNodesLeadsOverAnotherScheduler(t *testing.T) {
-	today := withDelays("backfill", metrics.DefaultStep, 20, 60)
-	if steps := besideKubernetes(today).steps; !steps.pointsToOtherScheduler() {
-		t.Fatal(steps.Headline())
-	}
-
-	p95 := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200, Waiting: metrics.RecordedWaiting{NodesShare: 0.7}}
-	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
-	if got := besideKubernetes(today).steps.Headline()[0]; !strings.HasPrefix(got, "More GPUs are the largest lever") {
-		t.Error(got)
-	}
-}
-
-func TestAHeadlineNamesAP95WaitThatDoubles(t *testing.T) {
-	for hours, isNamed := range map[float64]bool{3.6: true, 2.5: false} {
-		today, packed := withDelays("gang", metrics.DefaultStep, 180, 24), withDelays("gang", metrics.PackingStep, 48, 24)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 1.4 * 3600})
-		packed.Metrics = append(packed.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: hours * 3600})
-		got := besideKubernetes(today, packed).steps.Headline()[0]
-		if strings.HasSuffix(got, "; but the p95 wait rises from 1.4h to 3.6h.") != isNamed || strings.Contains(got, "p95") != isNamed {
 			t.Error(got)
 		}
 	}
@@ -782,18 +417,6 @@ func TestDrainedNodesLeadOverTheFaultsOfASupposedScheduler(t *testing.T) {
 
 		if steps := besideKubernetes(today, packed).steps; steps.MissesRecordedWaits() != want {
 			t.Errorf("below %+v: %v", ceiling, steps.Headline())
-		}
-	}
-}
-
-func TestACheapTradeOffLeadsOverUnclearWaits(t *testing.T) {
-	for workDelay, want := range map[float64]concern{278: noConcern, 400: unclearWaits} {
-		today := withDelays("gang", metrics.DefaultStep, 258, 96)
-		p95 := &metrics.RealWait{RecordedSeconds: 39600, LowSeconds: 16000, HighSeconds: 35000, Waiting: metrics.RecordedWaiting{NodesShare: 0.35}}
-		today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, RealP95: p95}
-
-		if steps := besideKubernetes(today, withDelays("gang", metrics.PackingStep, workDelay, 50)).steps; steps.concern() != want {
-			t.Errorf("with a work delay of %v: %v", workDelay, steps.Headline())
 		}
 	}
 }

@@ -27,7 +27,7 @@ func (f *Finding) headline() string {
 	case TradeOff:
 		first = f.tradeOffSentence()
 	}
-	parts := append(f.notes.Only(noTimeLimits).Sentences(), first)
+	parts := append(f.notes.Only(NoTimeLimits).Sentences(), first)
 	if f.Outcome != Winner && f.beaten != nil {
 		parts = append(parts, f.beatenSentence())
 	}

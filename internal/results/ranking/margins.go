@@ -19,12 +19,6 @@ func (c *Candidate) hasLessMeanDelay(other *Candidate) bool {
 	return own < others && FarApart(own, others)
 }
 
-// HasLowerMean reports whether the mean of either delay is lower by enough, whether or not the replays overlap.
-func (c *Candidate) HasLowerMean(other *Candidate) bool {
-	own, others := c.amount(metrics.JobDelay), other.amount(metrics.JobDelay)
-	return c.hasLessMeanDelay(other) || own < others && FarApart(own, others)
-}
-
 // HasFarLowerMean reports whether the mean work delay is a quarter below another's, whether or not the replays overlap.
 func (c *Candidate) HasFarLowerMean(other *Candidate) bool {
 	return c.hasLessMeanDelay(other) && c.amount(metrics.WorkDelay) < clearShare*other.amount(metrics.WorkDelay)
@@ -41,9 +35,6 @@ func clearlyLowerDelay(c, other *Candidate) string {
 	}
 	return ""
 }
-
-// isFarAhead reports whether a row is so far ahead of another that one replay shows it.
-func isFarAhead(c, other *Candidate) bool { return beats(c, other) && farLowerDelay(c, other) != "" }
 
 // farLowerDelay returns the metric of a delay that is far lower than another row's, or "". The job delay must halve,
 // because a few starved jobs can move it.
@@ -78,23 +69,6 @@ func (c *Candidate) waitsLong() bool {
 
 // DifferTwofold reports whether one of two delays, in seconds, is over twice the other, and they are FarApart.
 func DifferTwofold(a, b float64) bool { return FarApart(a, b) && max(a, b) > 2*min(a, b) }
-
-// Harms reports whether a change lengthens today's work delay, or doubles the job delay at a higher cost than it gains. A mean that is a third
-// longer counts too, since replays that overlap do not show a change to be safe.
-func (c *Candidate) Harms(today *Candidate) bool { return c.harmedDelay(today) != "" }
-
-// harmedDelay returns the metric by which a change Harms, or "".
-func (c *Candidate) harmedDelay(today *Candidate) string {
-	after, before := c.amount(metrics.WorkDelay), today.amount(metrics.WorkDelay)
-	doublesJobDelay := c.hasFarLongerJobDelay(today) && c.amount(metrics.JobDelay) > 2*today.amount(metrics.JobDelay)
-	switch {
-	case compared(c, today).WorkDelay == B, FarApart(after, before) && clearShare*after > before:
-		return metrics.WorkDelay
-	case doublesJobDelay && c.amount(metrics.JobDelay)-today.amount(metrics.JobDelay) > before-after:
-		return metrics.JobDelay
-	}
-	return ""
-}
 
 // hasOtherFaults reports whether a change could cure more than the delays.
 func (c *Candidate) hasOtherFaults() bool { return c.Interventions() > 0 || c.mostUndoneJobs() > 0 }

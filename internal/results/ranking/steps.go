@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -18,16 +19,15 @@ type Steps struct {
 
 	Borrowing *Candidate // the first step with queues that borrow, or nil
 
-	setting    *Candidate // the first step with a setting that is clearly ahead in one delay, or nil
-	combined   *Candidate // several levers, which gain far more than each alone, or nil
+	// Recommendation is for the scheduler of the first step. Recommended is its row, which is that step if it has no changes.
+	Recommendation *metrics.Recommendation
+	Recommended    *Candidate
+
+	added      *Candidate // Recommended if that is no other row, and otherwise nil
 	exactTimes *Candidate // the first step with exact time limits, or nil
 
 	kueueAlone *Candidate   // gang without packing, if the first step is per-pod
 	others     []*Candidate // further schedulers, which the headline never proposes
-
-	tried []*Candidate // all that TryLevers has replayed
-
-	sharesHeadline bool // with that of another scheduler, which leaves less room
 }
 
 var stepOrder = []metrics.StepName{metrics.DefaultStep, metrics.PackingStep, metrics.GangStep, metrics.TopologyStep}
@@ -97,8 +97,7 @@ func StepsAmong(policies []*Candidate) *Steps {
 	}
 
 	// 2. Put the steps in order. Today's scheduler may lack some, but those of Kubernetes lack at most Kueue.
-	s := &Steps{Borrowing: rows[metrics.BorrowingRow], setting: rows[metrics.SettingRow], combined: rows[metrics.CombinedRow],
-		exactTimes: rows[metrics.ExactTimesRow]}
+	s := &Steps{Borrowing: rows[metrics.BorrowingRow], exactTimes: rows[metrics.ExactTimesRow]}
 	for _, name := range stepOrder {
 		mayLack := len(s.All) > 0 && (s.BeginsAtToday() || name == metrics.GangStep)
 		if c := rows[name]; c != nil {
@@ -118,87 +117,14 @@ func StepsAmong(policies []*Candidate) *Steps {
 	}
 	s.chooseOthers(others)
 	s.nameRows()
+
+	// 4. Find the recommended one.
+	if r := s.facts().Recommendation; r != nil {
+		s.Recommend(r, cmp.Or(rows[metrics.CombinedRow], rows[metrics.SettingRow]))
+	} else {
+		s.recommendAmongStored(s.Borrowing, rows[metrics.SettingRow], rows[metrics.CombinedRow])
+	}
 	return s
-}
-
-// FirstEnough returns the position of the first of some steps that no later one beats. Only the steps that beat the
-// very first take part: a step may be too noisy to lose, and still gain nothing. An earlier step with most of the
-// winner's gain takes its place, even if its own replays overlap those of the first.
-func FirstEnough(steps []*Candidate) int {
-	offersGangs := slices.ContainsFunc(steps, func(c *Candidate) bool { return c.Step() == metrics.GangStep })
-	isRival := func(later *Candidate) bool {
-		c := compared(later, steps[0])
-		costsDelay := !prevails(later, steps[0]) && (c.WorkDelay == B || c.JobDelay == B)
-		gainsNothing := c.Winner != A && !later.hasLessMeanDelay(steps[0])
-		isPoorCure := later.Step() == metrics.PackingStep && (offersGangs && costsDelay || gainsNothing) // gangs can still block each other
-		return steps[0].yieldsTo(later) && !isPoorCure
-	}
-	rivals := append(steps[:1:1], lists.Filter(steps[1:], isRival)...)
-	for slices.ContainsFunc(rivals[1:], rivals[0].yieldsTo) {
-		rivals = rivals[1:]
-	}
-
-	winner := rivals[0]
-	return slices.IndexFunc(steps, func(step *Candidate) bool { return step == winner || step.comesCloseTo(winner, steps[0]) })
-}
-
-// comesCloseTo reports whether a step has most of the gain in work delay that a later one has over the first, and no drawback.
-func (c *Candidate) comesCloseTo(later, first *Candidate) bool {
-	gainOf := func(step *Candidate) float64 { return first.amount(metrics.WorkDelay) - step.amount(metrics.WorkDelay) }
-	hasMostOfTheGain := c.hasLessMeanDelay(first) && gainOf(c) > clearShare*gainOf(later)
-	againstFirst := compared(c, first)
-	if againstFirst.JobDelay == B || againstFirst.Undone == B {
-		return false
-	}
-	if hasMostOfTheGain && c.needsNoKueue(later) {
-		return true
-	}
-	if c.leavesLittleTo(later) {
-		return hasMostOfTheGain || prevails(c, first)
-	}
-	return hasMostOfTheGain && (!c.yieldsTo(later) || c.lacksOnlySomeJobDelay(later, first) || c.isTheLeverBefore(later, first))
-}
-
-// needsNoKueue reports whether a site without gangs would install Kueue for a later step, and get a longer p95 wait than with packing alone.
-func (c *Candidate) needsNoKueue(later *Candidate) bool {
-	const p95 = "wait.p95_seconds"
-	addsKueue := !c.isKueue() && later.isKueue() && later.step().Start != ""
-	return addsKueue && !later.step().HasGangs && later.amount(p95) > c.amount(p95) && compared(later, c).Undone != A
-}
-
-// isTheLeverBefore reports whether a site gets nearly all that topology would gain, in both delays, from this earlier step.
-func (c *Candidate) isTheLeverBefore(later, first *Candidate) bool {
-	const nearlyAll = 0.85
-	hasNearlyAll := func(metric string) bool {
-		return first.amount(metric)-c.amount(metric) > nearlyAll*(first.amount(metric)-later.amount(metric))
-	}
-	isTopology := later.Step() == metrics.TopologyStep && later.step().Start == metrics.AtToday
-	hasOtherFaults := c.Interventions() > 0 || compared(later, c).Undone == A
-	return isTopology && !hasOtherFaults && hasNearlyAll(metrics.WorkDelay) && hasNearlyAll(metrics.JobDelay)
-}
-
-// leavesLittleTo reports whether a later step is topology, and adds too little to this one for a change that is hard to undo.
-// Jobs that come from no cluster have nothing to undo, and the best step stands.
-func (c *Candidate) leavesLittleTo(later *Candidate) bool {
-	hasOtherFaults := c.Interventions() > 0 || compared(later, c).Undone == A
-	isTopology := later.Step() == metrics.TopologyStep && later.step().Start != ""
-	return isTopology && !later.OutweighsRisk(c) && !hasOtherFaults
-}
-
-// lacksOnlySomeJobDelay reports whether a later step is better in nothing but the job delay, and this one has most of
-// that gain over the first too.
-func (c *Candidate) lacksOnlySomeJobDelay(later, first *Candidate) bool {
-	gainOf := func(step *Candidate) float64 { return first.amount(metrics.JobDelay) - step.amount(metrics.JobDelay) }
-	sides := compared(later, c)
-	isLateInMore := slices.Contains([]Side{sides.WorkDelay, sides.Undone, sides.Speed}, A)
-	return !isLateInMore && c.Interventions() == 0 && gainOf(later) > 0 && gainOf(c) > clearShare*gainOf(later)
-}
-
-// yieldsTo reports whether a step is not enough beside a later one. The delays of a step with interventions rest
-// on how soon the operator comes, which is an assumption. Jobs that never finish are no cure for that.
-func (c *Candidate) yieldsTo(later *Candidate) bool {
-	endsBlocking := c.Interventions() > 0 && later.Interventions() == 0
-	return prevails(later, c) || endsBlocking && compared(later, c).Undone != B
 }
 
 // Interventions returns how often an operator separated gangs: the mean of the replays, rounded up.
@@ -287,12 +213,6 @@ func (s *Steps) nameRows() {
 	if s.Borrowing != nil {
 		s.Borrowing.Name = "borrowing alone"
 	}
-	if s.setting != nil {
-		s.setting.Name = s.setting.step().Setting + " alone"
-	}
-	if s.combined != nil {
-		s.combined.Name = s.nameOfCombined()
-	}
 	if s.exactTimes != nil {
 		s.exactTimes.Name = "exact time limits"
 	}
@@ -329,7 +249,7 @@ func (s *Steps) lendsQuotas() bool {
 
 // Rows returns the steps, and then the rows beside them.
 func (s *Steps) Rows() []*Candidate {
-	beside := lists.Filter([]*Candidate{s.kueueAlone, s.setting, s.Borrowing, s.combined, s.exactTimes}, func(c *Candidate) bool { return c != nil })
+	beside := lists.Filter([]*Candidate{s.kueueAlone, s.Borrowing, s.added, s.exactTimes}, func(c *Candidate) bool { return c != nil })
 	return slices.Concat(s.All, beside, s.others)
 }
 
@@ -337,13 +257,14 @@ func (s *Steps) Rows() []*Candidate {
 func (s *Steps) IsOtherScheduler(row *Candidate) bool { return slices.Contains(s.others, row) }
 
 // KeepRows leaves out the later rows whose names are not among some. It always leaves out the rows for which each
-// comparison has its own reason: a setting, a combination and exact time limits.
+// comparison has its own reason: an added recommendation and exact time limits.
 func (s *Steps) KeepRows(kept []string) {
 	isKept := func(c *Candidate) bool { return c != nil && slices.Contains(kept, c.Name) }
 	s.All = append(s.All[:1:1], lists.Filter(s.All[1:], isKept)...)
 	s.Enough = FirstEnough(s.All)
 	s.others = lists.Filter(s.others, isKept)
-	s.setting, s.combined, s.exactTimes = nil, nil, nil
+	s.added = nil
+	s.exactTimes = nil
 
 	if !isKept(s.Borrowing) {
 		s.Borrowing = nil
@@ -358,7 +279,7 @@ func StepsIn(f *Finding) *Steps { return f.steps }
 
 // Notes returns what qualifies the setup of the headline.
 func (s *Steps) Notes() notice.List {
-	first, proposed, other := s.All[0], s.Reached(), s.OtherStart()
+	first, proposed, other := s.All[0], s.Recommended, s.OtherStart()
 	notes := MinorVerdicts([]*Candidate{proposed})
 	for i, n := range notes {
 		needsGuessedJobs := n.Code == notice.Overloaded && other != nil && !other.IsOverloaded
@@ -371,18 +292,26 @@ func (s *Steps) Notes() notice.List {
 	}
 	notes.Add(HoldNotes(lists.Distinct([]*Candidate{first, proposed}), first)...)
 
-	notes.Add(s.lossNotes()...)
-	if enough := s.All[s.Enough]; len(enough.Runs) == 1 && enough.Runs[0].RanOnce() {
+	notes.Add(s.LossNotes()...)
+	notes.Add(StartNotes(other)...)
+	if instead := s.facts().WithExactLimits; instead != "" {
+		notes.Add(ExactLimitsNote(instead))
+	}
+	if s.facts().HasFairShare {
+		notes.Add(notice.Warning(notice.Untried, FairShareSeemsOn))
+	}
+	notes.Add(DeclinedNotes(s.Recommendation)...)
+	if len(proposed.Runs) == 1 && proposed.Runs[0].RanOnce() {
 		notes.Add(notice.Warning(notice.Chance, OneReplay))
 	}
 	return notes
 }
 
-// lossNotes names the groups that lose by the proposed row. A queue or size class belongs in the headline if its delay
+// LossNotes names the groups that lose by the proposed row. A queue or size class belongs in the headline if its delay
 // rises by more than both an hour and today's work delay, or more than doubles and rises by more than one of them.
-func (s *Steps) lossNotes() notice.List {
+func (s *Steps) LossNotes() notice.List {
 	const hour = 3600
-	first, proposed := s.All[0], s.Reached()
+	first, proposed := s.All[0], s.Recommended
 	losses := Losses(proposed, first)
 	if proposed == first || len(losses) == 0 {
 		return nil
@@ -396,7 +325,7 @@ func (s *Steps) lossNotes() notice.List {
 	at := slices.IndexFunc(losses, isSevere)
 	switch {
 	case s.concern() != noConcern: // the headline is about something else
-		return notice.List{notice.Warning(notice.GroupsLose, "If you %s, %s.", s.action(proposed), shortLosses(losses))}
+		return notice.List{notice.Warning(notice.GroupsLose, "If you %s, %s.", s.Recommendation.Action, shortLosses(losses))}
 	case at < 0:
 		return notice.List{notice.Warning(notice.GroupsLose, "With the change, %s.", shortLosses(losses))}
 	}

@@ -73,7 +73,7 @@ func TestAWhatIfThatHalvesOnlyTheJobDelayIsNamedWithItsCost(t *testing.T) {
 func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
 	today := fromToday("backfill", metrics.DefaultStep, 40)
 	today.Setup.Estimates = &metrics.Estimates{WithoutLimit: 1}
-	if !besideKubernetes(today).steps.DoubtsTimeLimits() {
+	if !besideKubernetes(today).steps.All[0].LacksTimeLimits() {
 		t.Error("a log without time limits raises no doubt")
 	}
 
@@ -85,7 +85,7 @@ func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
 	}
 
 	today.Setup.Estimates.WithoutLimit = 0.1
-	if besideKubernetes(today).steps.DoubtsTimeLimits() {
+	if besideKubernetes(today).steps.All[0].LacksTimeLimits() {
 		t.Error("a log with time limits raises a doubt")
 	}
 }
@@ -135,28 +135,6 @@ func TestTheOtherStartGivesARangeAndNoPrice(t *testing.T) {
 	}
 }
 
-func TestAChangeThatOnlyOneStartNeedsIsConditional(t *testing.T) {
-	for other, want := range map[*metrics.OtherStart]string{
-		{}:                                     "instead of 50m, after a busy start.",
-		{AdvisesOtherwise: true}:               "instead of 50m, if earlier weeks were as busy.",
-		{AdvisesOtherwise: true, IsWarm: true}: "instead of 50m, if the cluster started empty.",
-	} {
-		today := fromToday("gang", metrics.DefaultStep, 50)
-		today.Setup.Step.OtherStart = other
-		got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)).steps.Headline()[0]
-		if !strings.HasSuffix(got, want) {
-			t.Errorf("%+v: %s", other, got)
-		}
-	}
-}
-
-func TestAChangeThatHarmsWithTheOtherStartIsNoOrder(t *testing.T) {
-	today := fromToday("gang", metrics.DefaultStep, 20)
-	today.Setup.Step.OtherStart = &metrics.OtherStart{IsHarmed: true}
-	wantConclusion(t, besideKubernetes(today, fromToday("gang", metrics.PackingStep, 10)),
-		"Get a longer log before you pack pods onto few nodes, which helps or harms depending on what ran before this one: today, work finishes 0s to 20m late.")
-}
-
 func TestAReplayWithoutTheRealWaitsKeepsNoScheduler(t *testing.T) {
 	for recordedMinutes, want := range map[float64]string{
 		60:  "Keep the scheduler: work finishes 25m late.",
@@ -184,15 +162,6 @@ func TestAFewMinutesOfLongJobsAreLittleToGain(t *testing.T) {
 	}
 }
 
-func TestAShorterDelayNamesTheJobsThatItLeavesOut(t *testing.T) {
-	today, packed := fromToday("volcano", metrics.DefaultStep, 20), fromToday("volcano", metrics.PackingStep, 10)
-	packed.Metrics[1].Number, packed.Metrics[2].Number = 20, 500
-	const want = "Packing is a trade-off: work finishes 10m late instead of 20m; but with it, 20 jobs can never finish."
-	if got := besideKubernetes(today, packed).steps.Headline()[0]; !strings.HasSuffix(got, want) {
-		t.Error(got)
-	}
-}
-
 func TestTopologyThatLeavesJobsOfSeparateQueuesPointsToBorrowing(t *testing.T) {
 	for _, hasQuotas := range []bool{false, true} {
 		today, topology := fromToday("gang", metrics.DefaultStep, 20), fromToday("gang-topology", metrics.TopologyStep, 10)
@@ -216,31 +185,6 @@ func TestTheCauseOfWaitsSaysIfItFollowsTheChange(t *testing.T) {
 	}
 }
 
-func TestALackOfGPUsLeadsIfTheStepsGainLittle(t *testing.T) {
-	const lack = "More GPUs are the largest lever: work finishes 10h late, mostly for lack of them. Pack pods onto few nodes: work finishes 8.5h"
-	for _, c := range []struct {
-		today, packed float64
-		p95           float64 // seconds
-		cause, want   string
-	}{
-		{600, 510, 9000, capacityWait, lack},
-		{600, 510, 1, capacityWait, "Pack pods"},
-		{600, 300, 9000, capacityWait, "Pack pods"},
-		{600, 510, 9000, shapeWait, "Pack pods"},
-		{60, 51, 9000, capacityWait, "Pack pods"},
-		{600, 600, 9000, capacityWait, "Keep the scheduler"},
-	} {
-		today, packed := fromToday("gang", metrics.DefaultStep, c.today), fromToday("gang", metrics.PackingStep, c.packed)
-		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: c.cause, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
-		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: c.p95})
-		f := besideKubernetes(today, packed)
-		got := strings.Join(Conclusion(f), " ")
-		if !strings.HasPrefix(got, c.want) || f.steps.LeadsWithChange() != (c.want == "Pack pods") {
-			t.Errorf("%v: %s", c, got)
-		}
-	}
-}
-
 func TestAReplayWithoutTheRealWaitsDoesNotLeadWithAStep(t *testing.T) {
 	for missed, want := range map[float64]string{
 		0:    "Pack pods",
@@ -252,29 +196,6 @@ func TestAReplayWithoutTheRealWaitsDoesNotLeadWithAStep(t *testing.T) {
 		if !strings.HasPrefix(got, want+" onto few nodes: work finishes 30m") {
 			t.Error(got)
 		}
-	}
-}
-
-func TestATradeOffLeadsAlthoughTheStartIsInDoubt(t *testing.T) {
-	today, packed := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 5)
-	today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 9000, NeedsChange: true}
-	packed.Metrics[5].Number = 60 * 60
-	wantConclusion(t, besideKubernetes(today, packed),
-		"Packing is a trade-off: work finishes 5.0m late instead of 50m; but with it, the average job finishes 60m late instead of 50m.")
-}
-
-func TestTwoLeversThatEachWinOneDelayAreProposedTogether(t *testing.T) {
-	today, packed, borrowing := fromToday("gang", metrics.DefaultStep, 100), fromToday("gang", metrics.PackingStep, 40), fromToday("gang", metrics.BorrowingRow, 50)
-	packed.Metrics[5].Number, borrowing.Metrics[5].Number = 90*60, 10*60
-	both := borrowingWithPacking(30)
-	both.Metrics[5].Number = 10 * 60
-	if got := besideKubernetes(today, packed, borrowing, both).steps.Headline()[0]; !strings.HasPrefix(got, "Let the queues borrow, with packing: ") {
-		t.Error(got)
-	}
-
-	const other = "With packing instead, work finishes 40m late instead of 50m; but with it, the average job finishes 1.5h late instead of 10m."
-	if got := besideKubernetes(today, packed, borrowing).steps.Reasons()[0]; got != other {
-		t.Error(got)
 	}
 }
 
@@ -294,56 +215,6 @@ func TestTopologyMustTakeAQuarterOffAStepThatCanBeUndone(t *testing.T) {
 	}
 }
 
-func TestAGainThatMayBeChanceIsCalledSmall(t *testing.T) {
-	for _, c := range []struct {
-		step      metrics.StepName
-		work, job float64 // minutes, against 100 today
-		isSmall   bool
-	}{
-		{metrics.PackingStep, 85, 85, false},
-		{metrics.PackingStep, 100, 85, true},
-		{metrics.PackingStep, 100, 70, false},
-		{metrics.TopologyStep, 85, 85, true},
-		{metrics.TopologyStep, 70, 85, false},
-	} {
-		row := fromToday("volcano", c.step, c.work)
-		row.Metrics[5].Number = 60 * c.job
-		steps := besideKubernetes(fromToday("volcano", metrics.DefaultStep, 100), row).steps
-		got := steps.Headline()[0]
-		citesNoGain := strings.Contains(got, "1.7h late instead of 1.7h")
-		if strings.HasPrefix(got, "There is little to gain") != c.isSmall || citesNoGain {
-			t.Errorf("%v: %s", c, got)
-		}
-	}
-}
-
-func TestASettingMustAlsoBeatExactTimeLimits(t *testing.T) {
-	for exact, want := range map[float64]string{
-		90: "Turn on fair share",
-		20: "Work finishes 20m to 1.7h late, depending on the time limits, which the log lacks.",
-	} {
-		today, setting := fromToday("backfill", metrics.DefaultStep, 100), fromToday("backfill", metrics.SettingRow, 19)
-		today.Setup.Estimates = &metrics.Estimates{WithoutLimit: 1}
-		setting.Setup.Step.Setting, setting.Setup.Step.Action = "fair-share", "turn on fair share"
-		if !besideKubernetes(today, setting).steps.DoubtsTimeLimits() {
-			t.Error("the time limits are not in doubt")
-		}
-		if got := besideKubernetes(today, setting, fromToday("backfill", metrics.ExactTimesRow, exact)).steps.Headline()[0]; !strings.HasPrefix(got, want) {
-			t.Error(got)
-		}
-	}
-}
-
-func TestAJobDelayThatDwarfsTheWorkDelayIsTheOneNamed(t *testing.T) {
-	for job, want := range map[float64]string{4.5: "work finishes 2.0m late", 8: "the average job finishes 8.0m late", 70: "the average job finishes 1.2h late"} {
-		today := fromToday("backfill", metrics.DefaultStep, 2)
-		today.Metrics[5].Number = 60 * job
-		if got := StepsAmong([]*Candidate{{Runs: []*metrics.Run{&today}}}).Lateness(); got != want {
-			t.Error(got)
-		}
-	}
-}
-
 func TestALackOfGPUsIsConditionalIfTheQueuesArePooled(t *testing.T) {
 	today := fromToday("gang", metrics.DefaultStep, 600)
 	today.Setup.Step.PoolsQueues = true
@@ -352,38 +223,6 @@ func TestALackOfGPUsIsConditionalIfTheQueuesArePooled(t *testing.T) {
 	got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 510)).steps.Headline()[0]
 	if !strings.HasPrefix(got, "If the queues share one pool, more GPUs are the largest lever") {
 		t.Error(got)
-	}
-}
-
-func TestTopologyLeadsIfPackingGainsNothing(t *testing.T) {
-	for packed, want := range map[float64]string{50: "Place jobs by topology, with packing: ", 40: "Pack pods and place jobs by topology: "} {
-		f := besideKubernetes(fromToday("volcano", metrics.DefaultStep, 50), fromToday("volcano", metrics.PackingStep, packed), fromToday("volcano", metrics.TopologyStep, 10))
-		if got := f.steps.Headline()[0]; !strings.HasPrefix(got, want) {
-			t.Error(got)
-		}
-	}
-}
-
-func TestAStepWithALowerMeanIsNotSaidNotToHelp(t *testing.T) {
-	replayed := func(step metrics.StepName, minutes ...float64) metrics.Run {
-		r := fromToday("yunikorn", step, minutes[0])
-		r.Metrics = append(r.Metrics, metrics.Value{Name: metrics.Interventions, Number: 3})
-		later := fromToday("yunikorn", step, minutes[1]).Metrics
-		metrics.AddReplays(&r, []metrics.Replay{{Metrics: append(later, r.Metrics[len(r.Metrics)-1])}})
-		return r
-	}
-	got := besideKubernetes(replayed(metrics.DefaultStep, 70, 130), replayed(metrics.PackingStep, 40, 80)).steps.Headline()[0]
-	if !strings.HasPrefix(got, "No step is clearly better, although gangs block each other") {
-		t.Error(got)
-	}
-}
-
-func TestAGainOfAFewMinutesIsNoReasonToChange(t *testing.T) {
-	for minutes, want := range map[[2]float64]string{{34, 30}: "There is little to gain", {68, 60}: "Pack pods", {8, 4}: "Pack pods"} {
-		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, minutes[0]), fromToday("gang", metrics.PackingStep, minutes[1])).steps
-		if got := steps.Headline()[0]; !strings.HasPrefix(got, want) {
-			t.Errorf("%v: %s", minutes, got)
-		}
 	}
 }
 
@@ -426,70 +265,6 @@ func TestTheStepsOfAnotherSchedulerDoNotNameKueue(t *testing.T) {
 	}
 }
 
-func TestTheLargerGainLeads(t *testing.T) {
-	for borrowing, want := range map[float64]string{
-		10: "Let the queues borrow: work finishes 10m late instead of 50m. That avoids 40.0 idle or stalled GPU-hours, worth 80 at your price. " +
-			"Packing alone gives 20m.",
-		40: "Pack pods onto few nodes: work finishes 20m late instead of 50m. That avoids 30.0 idle or stalled GPU-hours, worth 60 at your price. " +
-			"With borrowing alone, work finishes 40m late instead of 50m.",
-	} {
-		wantConclusion(t, besideKubernetes(fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 20),
-			fromToday("gang", metrics.BorrowingRow, borrowing)), want)
-	}
-}
-
-func TestTwoLeversAreCombined(t *testing.T) {
-	today, borrowing, both := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.BorrowingRow, 20), borrowingWithPacking(10)
-	for packedMinutes, want := range map[float64]string{
-		40: "instead of 50m, and 10m with packing too. Packing alone gives 40m.",
-		50: "instead of 50m, and 10m with packing too.",
-	} {
-		steps := besideKubernetes(today, fromToday("gang", metrics.PackingStep, packedMinutes), borrowing, both).steps
-		got := strings.Join(append(steps.Headline()[:1], steps.Reasons()...), " ")
-		if !strings.HasSuffix(got, want) {
-			t.Errorf("got %q, want %q", got, want)
-		}
-	}
-
-	both.Metrics[5].Number = 30 * 60
-	steps := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 40), borrowing, both).steps
-	const cost = "Both together give 10m; but with it, the average job finishes 30m late instead of 20m."
-	if !steps.gainsByCombining(steps.combined) || !strings.HasSuffix(steps.Reasons()[0], cost) {
-		t.Errorf("a pair that costs some job delay: %q", steps.Reasons())
-	}
-}
-
-func TestAPairIsProposedIfOneLeverHasUnderHalfItsGain(t *testing.T) {
-	today, packed := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 50)
-	steps := besideKubernetes(today, packed, fromToday("gang", metrics.BorrowingRow, 40), borrowingWithPacking(10)).steps
-	const headline = "Let the queues borrow, with packing: work finishes 10m late instead of 50m."
-	const reason = "One part alone leaves 40m with borrowing, or 50m with packing."
-	if steps.Headline()[0] != headline || !slices.Equal(steps.Reasons(), []string{reason}) {
-		t.Errorf("got %q and %q", steps.Headline(), steps.Reasons())
-	}
-}
-
-func TestBothDelaysDecideBetweenTwoLevers(t *testing.T) {
-	for _, c := range []struct {
-		packed, borrowing [2]float64 // minutes of work and job delay
-		want              string
-	}{
-		{[2]float64{310, 160}, [2]float64{360, 110}, "borrowing alone"},
-		{[2]float64{200, 160}, [2]float64{360, 70}, "+ packing"},
-	} {
-		row := func(step metrics.StepName, minutes [2]float64) metrics.Run {
-			r := fromToday("gang", step, minutes[0])
-			r.Metrics[5].Number = 60 * minutes[1]
-			return r
-		}
-		today := row(metrics.DefaultStep, [2]float64{350, 160})
-		got := besideKubernetes(today, row(metrics.PackingStep, c.packed), row(metrics.BorrowingRow, c.borrowing)).steps.Proposed().Name
-		if got != c.want {
-			t.Errorf("%v against %v: %s is proposed", c.packed, c.borrowing, got)
-		}
-	}
-}
-
 func TestAWhatIfThatEndsBlockingNeedsOnlyAClearLead(t *testing.T) {
 	for interventions, want := range map[float64]string{0: "", 3: metrics.WorkDelay} {
 		today := fromToday("yunikorn", metrics.DefaultStep, 60)
@@ -518,38 +293,6 @@ func TestPackingThatShortensNoDelayIsNoCure(t *testing.T) {
 	steps := Rank(policiesWith(true, [...]stepRun{blocked, same, same, same, same})).steps
 	if got := steps.All[steps.Enough].Step(); got != metrics.GangStep {
 		t.Errorf("%s is enough", got)
-	}
-}
-
-func TestASettingThatIsFarAheadLeads(t *testing.T) {
-	setting := fromToday("gang", metrics.SettingRow, 10)
-	setting.Setup.Step.Setting, setting.Setup.Step.Action = "strategy", "admit jobs strictly in order"
-	today, packed := fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 30)
-	steps := besideKubernetes(today, packed, setting).steps
-
-	const headline = "Admit jobs strictly in order: work finishes 10m late instead of 50m."
-	const reason = "Or only pack pods onto few nodes: work finishes 30m late instead of 50m."
-	if steps.Headline()[0] != headline || !slices.Equal(steps.Reasons(), []string{reason}) || steps.Proposed().Name != "strategy alone" {
-		t.Errorf("got %q and %q for the row %q", steps.Headline(), steps.Reasons(), steps.Proposed().Name)
-	}
-}
-
-func TestASettingThatTradesOneDelayIsNamedButNotProposed(t *testing.T) {
-	today, setting := fromToday("backfill", metrics.DefaultStep, 50), fromToday("backfill", metrics.SettingRow, 70)
-	setting.Metrics[5].Number = 30 * 60
-	setting.Setup.Step.Setting, setting.Setup.Step.Action = "fair-share", "turn on fair share"
-	steps := besideKubernetes(today, setting).steps
-
-	costly := fromToday("backfill", metrics.SettingRow, 200)
-	costly.Metrics[5].Number = 30 * 60
-	if (&Candidate{Runs: []*metrics.Run{&costly}}).isClearlyAhead(steps.All[0]) {
-		t.Error("a setting that costs more than it gains is ahead")
-	}
-
-	const want = "It is a trade-off to turn on fair share: the average job finishes 30m late instead of 50m; but with it, work finishes 1.2h"
-	got := steps.rival()
-	if steps.NeedsChange() || !strings.HasPrefix(got, want) {
-		t.Errorf("the rival is %q", got)
 	}
 }
 
@@ -591,17 +334,9 @@ func TestOnlyASevereLossOfAQueueIsInTheHeadline(t *testing.T) {
 	}
 	for minutes, want := range map[[2]float64]bool{{5, 40}: false, {5, 100}: true, {100, 155}: false, {100, 170}: true} {
 		f := besideKubernetes(withQueues(fromToday("gang", metrics.DefaultStep, 50), minutes[0]), withQueues(fromToday("gang", metrics.BorrowingRow, 20), minutes[1]))
-		if notes := f.steps.lossNotes(); len(notes) != 1 || notes[0].InHeadline() != want {
+		if notes := f.steps.LossNotes(); len(notes) != 1 || notes[0].InHeadline() != want {
 			t.Errorf("with a delay of %v minutes: %+v", minutes, notes)
 		}
-	}
-}
-
-func TestPackingIsNoCureForBlockedGangs(t *testing.T) {
-	blocked, fast := stepRun{work: 50, job: 50, interventions: 1}, stepRun{work: 10, job: 10}
-	got := Conclusion(Rank(policiesWith(true, [...]stepRun{blocked, fast, fast, fast, fast})))
-	if !slices.Contains(got, "Packing makes blocked gangs rarer; only gang admission rules them out.") {
-		t.Errorf("got %q", got)
 	}
 }
 
@@ -662,22 +397,6 @@ func TestAFewDaysOfALogShowOnlyALargeOverload(t *testing.T) {
 		got := besideKubernetes(today).steps.Notes().Only(notice.Overloaded)[0].Brief()
 		if !strings.HasPrefix(got, want) {
 			t.Errorf("at a load of %v: %s", load, got)
-		}
-	}
-}
-
-func TestANoisyRiseOfTheJobDelayIsATradeOff(t *testing.T) {
-	replayed := func(step metrics.StepName, workMinutes, firstJob, secondJob float64) metrics.Run {
-		first, second := fromToday("gang", step, workMinutes), fromToday("gang", step, workMinutes)
-		first.Metrics[5].Number = 60 * firstJob
-		second.Metrics[5].Number = 60 * secondJob
-		metrics.AddReplays(&first, []metrics.Replay{{Metrics: second.Metrics}})
-		return first
-	}
-	for todaysMinutes, want := range map[float64]string{60: "It is a trade-off", 600: "Pack pods"} {
-		f := besideKubernetes(replayed(metrics.DefaultStep, todaysMinutes, 10, 20), replayed(metrics.PackingStep, 30, 15, 35))
-		if got := f.steps.Headline()[0]; !strings.HasPrefix(got, want) {
-			t.Errorf("after a work delay of %v minutes: %s", todaysMinutes, got)
 		}
 	}
 }
@@ -763,23 +482,8 @@ func TestAWhatIfThatStarvesAJobSaysSo(t *testing.T) {
 		if got := steps.FasterScheduler(); got != "Under Kueue, work finishes 20m late instead of 30m"+want {
 			t.Errorf("with a longest wait of %v s: %q", longest, got)
 		}
-		if keeps := strings.HasPrefix(steps.Verdict(), "Keep the scheduler"); keeps != (want != ".") {
-			t.Errorf("with a longest wait of %v s: %q", longest, steps.Verdict())
-		}
-	}
-}
-
-func TestAMostlyIdleClusterHasItsLoadAsAReason(t *testing.T) {
-	for _, c := range []struct {
-		minutes, useful float64
-		want            string
-	}{{0, 110, "The jobs use only 11% of the GPU time."}, {0, 600, ""}, {25, 110, ""}} {
-		today := fromToday("backfill", metrics.DefaultStep, c.minutes)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: "window.gpu_hours.capacity", Number: 1000}, metrics.Value{Name: "window.gpu_hours.useful", Number: c.useful},
-			metrics.Value{Name: completion, Number: 3600})
-
-		if got := strings.Join(besideKubernetes(today).steps.Reasons(), " "); got != c.want {
-			t.Errorf("%+v: %q", c, got)
+		if keeps := strings.HasPrefix(steps.Headline()[0], "Keep the scheduler"); keeps != (want != ".") {
+			t.Errorf("with a longest wait of %v s: %q", longest, steps.Headline()[0])
 		}
 	}
 }

@@ -49,9 +49,9 @@ func (s *Steps) turningPoint() (ratio float64) {
 // whenTopologyPays words the turning point. It returns "" without probes.
 func (s *Steps) whenTopologyPays() string {
 	probes := s.Probes()
-	isCombined := s.combined != nil && slices.Contains(s.combined.step().Includes, metrics.TopologyStep)
-	gainsLittle := s.Proposed().Step() == metrics.TopologyStep && !s.NeedsChange()
-	if len(probes) == 0 || isCombined || gainsLittle { // the probes have the steps alone, and count any win
+	recommendsTopology := slices.Contains(s.Recommendation.Changes, string(metrics.TopologyStep))
+	agreesWithProbes := recommendsTopology == (s.All[s.Enough].Step() == metrics.TopologyStep) // they have the steps alone
+	if len(probes) == 0 || !agreesWithProbes {
 		return ""
 	}
 	guess, turn := s.facts().GuessedUplinks.Oversubscription, s.turningPoint()
@@ -64,8 +64,6 @@ func (s *Steps) whenTopologyPays() string {
 		return text.Sentence("topology harms: " + changeOf(metrics.WorkDelay, enough, last))
 	case mayPayNow && turn > guess:
 		return "Topology may already pay at the assumed " + ratioText(guess) + " uplinks, and clearly does at " + ratioText(turn) + "."
-	case mayPayNow && s.rival() != "": // which has the figures
-		return ""
 	case mayPayNow:
 		return "Topology may pay at the assumed " + ratioText(guess) + " uplinks, but the replays overlap."
 	case turn == 0 && doubtful != nil:
@@ -82,19 +80,10 @@ func (s *Steps) whenTopologyPays() string {
 
 // uplinkRemedy asks for the ratio if the answer turns on it.
 func (s *Steps) uplinkRemedy() []string {
-	if len(s.Probes()) == 0 || s.turningPoint() <= 1 {
+	if s.whenTopologyPays() == "" || s.turningPoint() <= 1 {
 		return nil
 	}
 	return []string{"State your uplinks with --set " + s.facts().GuessedUplinks.Field + "=N."}
-}
-
-// WithGuessedUplinks completes a clause that denies a gain of topology, where no probe has tested the guess.
-func (s *Steps) WithGuessedUplinks() string {
-	guess := s.facts().GuessedUplinks
-	if guess == nil || !s.hasTopologyForGangs() {
-		return ""
-	}
-	return ", if uplinks are " + ratioText(guess.Oversubscription)
 }
 
 func ratioText(ratio float64) string { return tableprint.Decimal(ratio) + ":1" }

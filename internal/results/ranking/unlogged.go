@@ -11,10 +11,10 @@ import (
 
 // This file has the notes on a comparison that turns on something which the log does not record.
 
-const (
-	noTimeLimits  notice.Code = "no-time-limits"
-	lostFromStart notice.Code = "lost-from-start"
-)
+// NoTimeLimits is the code of the notes on a log that lacks them.
+const NoTimeLimits notice.Code = "no-time-limits"
+
+const lostFromStart notice.Code = "lost-from-start"
 
 const lostWork = "window.gpu_hours.lost"
 
@@ -41,10 +41,10 @@ func TimeLimitNotes(candidates []*Candidate) notice.List {
 	case !hasActual || withoutLimit < leastShare:
 		return nil
 	case withoutLimit < 1:
-		return notice.List{notice.Doubt(noTimeLimits, "The log has no time limit for %.0f%% of the jobs. For those, this compares true run times "+
+		return notice.List{notice.Doubt(NoTimeLimits, "The log has no time limit for %.0f%% of the jobs. For those, this compares true run times "+
 			"with an assumed limit of %s, and not with what users ask for.", math.Floor(100*withoutLimit), assumed)}
 	}
-	return notice.List{notice.Doubt(noTimeLimits, "The log has no time limits, so it cannot show what wrong ones cost. "+
+	return notice.List{notice.Doubt(NoTimeLimits, "The log has no time limits, so it cannot show what wrong ones cost. "+
 		"This compares true run times with an assumed limit of %s for every job.", assumed)}
 }
 

@@ -27,21 +27,18 @@ func (s *Steps) FasterWhatIfs() []*Candidate {
 	if s.LittleIsAtStake() {
 		return nil
 	}
-	proposed := s.Reached()
+	proposed := s.Recommended
 	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
 		costsMuch := c.amount(metrics.WorkDelay) > float64(mostWorkDelayRise*proposed.amount(metrics.WorkDelay))+fewMinutes
 		lead := leadOf(c, proposed)
-		siteMayHaveIt := lead == metrics.JobDelay && s.HasFairShare() // which shortens that delay, and which today's row lacks
+		siteMayHaveIt := lead == metrics.JobDelay && s.facts().HasFairShare // which shortens that delay, and which today's row lacks
 		return lead != "" && !siteMayHaveIt && !costsMuch && compared(c, proposed).Undone != B && c.Interventions() <= proposed.Interventions()
 	})
 }
 
-// WhatIfsToReplay returns those that seem faster than the proposed row, which one replay can show by chance.
+// WhatIfsToReplay returns those that seem faster than the recommended row, which one replay can show by chance.
 func (s *Steps) WhatIfsToReplay() []*Candidate {
-	faster, proposed := s.FasterWhatIfs(), s.Reached()
-	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
-		return c.Runs[0].RanOnce() && (slices.Contains(faster, c) || c.mayBeFarAhead(proposed))
-	})
+	return lists.Filter(s.FasterWhatIfs(), func(c *Candidate) bool { return c.Runs[0].RanOnce() })
 }
 
 // leadOf returns the delay for which a what-if is worth naming beside a row, or "". It must be far lower, unless the
@@ -62,43 +59,16 @@ func leadOf(whatIf, row *Candidate) string {
 	return ""
 }
 
-// hasFasterScheduler reports whether a what-if beats the first step, whatever time limits the jobs really have.
-func (s *Steps) hasFasterScheduler() bool {
-	return slices.ContainsFunc(s.FasterWhatIfs(), func(whatIf *Candidate) bool {
-		wins := beats(whatIf, s.All[0]) && !whatIf.trades(metrics.WorkDelay, s.All[0]) && starvationUnder(whatIf, s.All[0]) == ""
-		return wins && leadOf(whatIf, s.All[0]) != "" && (s.exactTimes == nil || isFarAhead(whatIf, s.exactTimes))
-	})
-}
-
-// DoubtsTimeLimits reports whether a what-if or a setting may be faster only because today's scheduler lacks the time limits of most jobs.
-func (s *Steps) DoubtsTimeLimits() bool {
-	return s.LacksTimeLimits() && (s.Proposed() == s.setting || s.Proposed() == s.All[0] && len(s.FasterWhatIfs()) > 0)
-}
-
-// HasUntriedTimeLimits is DoubtsTimeLimits, unless a row with exact ones has settled that.
-func (s *Steps) HasUntriedTimeLimits() bool { return s.DoubtsTimeLimits() && s.exactTimes == nil }
-
-// LacksTimeLimits reports whether today's scheduler plans with time limits, and has to assume those of most jobs.
-func (s *Steps) LacksTimeLimits() bool {
+// LacksTimeLimits reports whether the candidate's scheduler plans with time limits, and has to assume those of most jobs.
+func (c *Candidate) LacksTimeLimits() bool {
 	const most = 0.5
-	estimates := s.All[0].setup().Estimates
+	estimates := c.setup().Estimates
 	return estimates != nil && !estimates.Actual && estimates.WithoutLimit > most
-}
-
-// WaitsForTimeLimits reports whether the headline names a change that only exact time limits call for.
-func (s *Steps) WaitsForTimeLimits() bool { return s.concern() == changeNeedsTimeLimits }
-
-// RestsOnTimeLimits reports whether exact time limits would take away the lead of the proposed setting.
-func (s *Steps) RestsOnTimeLimits() bool {
-	if s.exactTimes == nil || s.Proposed() != s.setting {
-		return false
-	}
-	return beats(s.exactTimes, s.All[0]) && !s.setting.isClearlyAhead(s.exactTimes)
 }
 
 // FasterScheduler names the best of the FasterWhatIfs, or says why its lead may not be real. It is "" if there is none.
 func (s *Steps) FasterScheduler() string {
-	faster, proposed := s.FasterWhatIfs(), s.Reached()
+	faster, proposed := s.FasterWhatIfs(), s.Recommended
 	if len(faster) == 0 {
 		return ""
 	}

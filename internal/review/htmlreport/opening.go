@@ -42,7 +42,7 @@ func (p *Page) open(conclusion []string, notes notice.Findings, r sweep.Ranking,
 	rows := all
 	o := &opening{Sentence: headline[0], Whose: "Under " + all[0].Name}
 	if steps := ranking.StepsIn(r.Finding); steps != nil {
-		all = lists.Distinct([]*ranking.Candidate{steps.Reached(), steps.All[0]})
+		all = lists.Distinct([]*ranking.Candidate{steps.Recommended, steps.All[0]})
 		p.explainsIgnored = steps.ExplainsIgnored
 		rows = steps.Rows()
 		o.Whose, o.Steps = "In the row "+strconv.Quote(all[0].Name), &answer.Table{Grid: steps.Table()}

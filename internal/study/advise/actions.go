@@ -1,17 +1,23 @@
 package advise
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+)
 
 // actions words each candidate as a part of a decision.
 var actions = map[string]string{
-	"packing":         "pack jobs onto fewer nodes",
-	"gang-admission":  "admit each job whole",
-	"topology":        "schedule by network topology",
+	"packing":         "pack pods",
+	"gang-admission":  "admit whole gangs",
+	"topology":        "place jobs by topology",
 	"locality":        "keep the pods of a job close together",
 	"strategy":        "change the queueing strategy",
 	"backfill-window": "widen the backfill window",
 	"fair-share":      "change the fair-share setting",
-	"borrowing":       "allow borrowing between the queues",
+	"borrowing":       "let the queues borrow",
 	"user-limits":     "raise the limits per user",
 	"reclaim":         "let queues reclaim what they lend",
 	"timeout":         "shorten the timeout for incomplete jobs",
@@ -30,4 +36,20 @@ func Action(name string, timeoutIsOff bool) string {
 		return "turn on the timeout for incomplete jobs"
 	}
 	return actions[name]
+}
+
+// action is an imperative clause with all levers of a setup, or "" for today's.
+func (o *option) action() string {
+	// Kueue's topology mode is one product to an operator, although it takes up to three levers.
+	hasKueuesTopology := o.has(topologyLever) && slices.Contains(kueue, o.policy().Root())
+
+	var clauses []string
+	for _, st := range o.steps {
+		clause := st.action()
+		if hasKueuesTopology && slices.Contains([]string{gangLever, topologyLever, localityLever}, st.name) {
+			clause = "use Kueue with topology"
+		}
+		clauses = lists.AppendNew(clauses, clause)
+	}
+	return text.List(clauses)
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -77,18 +78,18 @@ func singles(id string, n, from int) string {
 const listed = "workload:\n  jobs:\n"
 
 func TestTheLenderIsNamed(t *testing.T) {
-	f := parse(t, twoQueues+listed+`  - {id: a, queue: a, count: 4, gpus: 8, duration: 10h}
+	f := parse(t, "replays: 1\n"+twoQueues+listed+`  - {id: a, queue: a, count: 4, gpus: 8, duration: 10h}
   - {id: b, queue: b, submit: 1h, gpus: 8, duration: 1h}`)
 	a := find(t, ask(f, "", "gang-topology", "reclaim"))
 	want(t, a, Change, "borrowing")
-	if !slices.Contains(a.Losers, Loser{metrics.ByQueue, "b", 0, 9}) {
+	if !slices.Contains(a.Losers, Loser{Kind: metrics.ByQueue, Name: "b", After: 9}) {
 		t.Errorf("the losers are %v", a.Losers)
 	}
 	if a.Changes[0].Confirmed {
 		t.Error("five jobs confirm a change")
 	}
 
-	a = find(t, ask(f, "", "gang-topology"))
+	a = must(a.With(t.Context(), ask(f, "", "gang-topology"), "reclaim"))
 	want(t, a, Change, "borrowing", "reclaim")
 	if !near(a.After.WorkDelay, 5.85) || !near(a.After.JobDelay, 4.8) || a.Changes[1].Discards != 8 || len(a.Losers) > 0 {
 		t.Errorf("with reclaim: %+v, losers %v", a.After, a.Losers)
@@ -103,22 +104,11 @@ func TestAChangeIsConfirmedOnTheHeldOutJobs(t *testing.T) {
 	}
 }
 
-// Before the cut b's jobs meet borrowed quota, so reclaim is chosen. After it they come so late in a's
-// long jobs that evicting those costs more than borrowing gains.
-func TestARunnerUpReplacesAChangeThatIsNotConfirmed(t *testing.T) {
-	f := parse(t, twoQueues+listed+`  - {id: x, queue: a, count: 30, submitEvery: 30h, gpus: 8, duration: 10h}
-  - {id: y, queue: a, count: 30, submit: 2m, submitEvery: 30h, gpus: 8, duration: 10h}
-  - {id: z, queue: b, count: 30, submit: 5m, submitEvery: 30h, gpus: 8, duration: 1h}
-  - {id: laterX, queue: a, count: 20, submit: 900h, submitEvery: 30h, gpus: 8, duration: 10h}
-  - {id: laterY, queue: a, count: 20, submit: 900h2m, submitEvery: 30h, gpus: 8, duration: 10h}
-  - {id: laterZ, queue: b, count: 20, submit: 909h55m, submitEvery: 30h, gpus: 8, duration: 1h}`)
-	a := find(t, ask(f, "", "gang-topology"))
+func TestTheLaterJobsVetoNothing(t *testing.T) {
+	a := find(t, ask(parse(t, twoQueues+listed+pairs("p", 50, 0)+singles("s", 50, 200)), "", "gang-topology"))
 	want(t, a, Change, "borrowing")
-	failed := func(tried Tried) bool {
-		return tried.Stage == Confirming && tried.Name == "reclaim" && tried.Result != Wins
-	}
-	if !slices.ContainsFunc(a.Tried, failed) {
-		t.Errorf("reclaim was not chosen first: %+v", a.Tried)
+	if a.Changes[0].Confirmed || !strings.Contains(strings.Join(a.Sentences, " "), "do not gain by borrowing") {
+		t.Errorf("jobs that never wait confirm the change: %q", a.Sentences)
 	}
 }
 
@@ -230,11 +220,11 @@ func TestVenus(t *testing.T) {
 		t.Fatal(err)
 	}
 	a := find(t, ask(f, dir, "gang"))
-	want(t, a, Change, "borrowing", "packing")
+	want(t, a, Change, "packing", "borrowing")
 	if a.After.WorkDelay > a.Before.WorkDelay/4 {
 		t.Errorf("the work delay falls from %.2f to %.2f hours, by less than 75 %%", a.Before.WorkDelay, a.After.WorkDelay)
 	}
-	if lender := a.Changes[0].Losers[0]; lender.Kind != metrics.ByQueue || !strings.Contains(strings.Join(a.Sentences, " "), lender.Name) {
+	if lender := a.Changes[1].Losers[0]; lender.Kind != metrics.ByQueue || !strings.Contains(strings.Join(a.Sentences, " "), lender.Name) {
 		t.Errorf("no sentence names a queue that loses by borrowing: %q", a.Sentences)
 	}
 }
@@ -253,7 +243,7 @@ workload: {models: llm, jobs: [{id: j, count: 40, submitEvery: 3h, gpus: 16, dur
 func TestLocalityNeedsJobsThatUseTheNetwork(t *testing.T) {
 	const site = "cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\nfabric: h100-ndr\n"
 	a := find(t, ask(parse(t, site+listed+"  - {id: a, count: 4, gpus: 16, duration: 1h}"), "", "gang"))
-	tried := a.names(func(*Tried) bool { return true })
+	tried := lists.Map(a.Tried, func(t Tried) string { return t.Name })
 	if !slices.Contains(tried, "topology") || strings.Contains(fmt.Sprint(tried), "locality") {
 		t.Errorf("the search tried %v", tried)
 	}

@@ -28,6 +28,13 @@ var (
 	slurm         = []string{"slurm"}
 )
 
+// The levers that the choice treats in a way of their own.
+const (
+	gangLever     = "gang-admission"
+	topologyLever = "topology"
+	localityLever = "locality"
+)
+
 // candidates is in the order that breaks ties: a change that asks less of a site comes first.
 var candidates = []candidate{
 	{"packing", kubeScheduler, nil, packWithKubeScheduler},

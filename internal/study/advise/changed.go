@@ -2,6 +2,7 @@ package advise
 
 import (
 	"errors"
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -17,6 +18,16 @@ var stepCandidates = map[metrics.StepName][]string{
 	metrics.GangStep:     {"gang-admission"},
 	metrics.TopologyStep: {"topology", "locality"},
 	metrics.BorrowingRow: {"borrowing"},
+}
+
+// stepWith returns the row that makes a candidate, or "" for a setting that none makes.
+func stepWith(candidate string) metrics.StepName {
+	for step, names := range stepCandidates {
+		if slices.Contains(names, candidate) {
+			return step
+		}
+	}
+	return ""
 }
 
 // candidatesOf returns the candidates that make some steps from a scenario of one policy.
@@ -47,45 +58,28 @@ func Changed(s *scenario.Scenario, names ...metrics.StepName) (*scenario.Scenari
 	return steps[len(steps)-1].to.Scenario, nil
 }
 
-// settings are the candidates that only tune today's scheduler.
-var settings = []string{"strategy", "backfill-window", "fair-share", "user-limits", "timeout", "longer-timeout"}
-
-// A Setting is a scenario after one candidate.
-type Setting struct {
-	*scenario.Scenario
-	Name   string // of the candidate
-	Action string // an imperative clause
-}
-
-// Settings returns a scenario of one policy with each change that is no step and no borrowing. The error is as for Changed.
-func Settings(s *scenario.Scenario) (all []Setting, err error) {
-	for _, name := range settings {
-		steps, err := applyEach(s, []string{name})
-		if err != nil {
-			return nil, err
-		}
-		for _, st := range steps {
-			all = append(all, Setting{st.to.Scenario, name, st.action()})
-		}
-	}
-	return all, nil
-}
-
-func applyEach(s *scenario.Scenario, names []string) (steps []*step, err error) {
-	q := &Question{resolve: func(overrides []file.Override) (*scenario.Scenario, *file.File, error) {
+// questionOf returns a question without a budget for a resolved scenario of one policy, and that scenario as today's setup.
+func questionOf(s *scenario.Scenario) (q *Question, today *setup, err error) {
+	q = &Question{Runs: math.MaxInt, trials: new(trials)}
+	q.resolve = func(overrides []file.Override) (*scenario.Scenario, *file.File, error) {
 		f, err := s.Parsed().Vary(overrides...)
 		if err != nil {
 			return nil, nil, err
 		}
 		changed, err := s.WithFile(f)
 		return changed, f, err
-	}}
-	start := &setup{Scenario: s, file: s.Parsed()}
-	overrides, key, err := start.add(onlyPolicy(start.policy()))
+	}
+
+	today = &setup{Scenario: s, file: s.Parsed()}
+	today.overrides, today.key, err = today.add(onlyPolicy(today.policy()))
+	return q, today, err
+}
+
+func applyEach(s *scenario.Scenario, names []string) (steps []*step, err error) {
+	q, start, err := questionOf(s)
 	if err != nil {
 		return nil, err
 	}
-	start.overrides, start.key = overrides, key
 
 	at := start
 	for _, name := range names {
@@ -94,7 +88,7 @@ func applyEach(s *scenario.Scenario, names []string) (steps []*step, err error) 
 			steps, at = append(steps, st), st.to
 		}
 		if _, isInvalid := errors.AsType[decode.Errors](leftOut); isInvalid {
-			if _, _, err := q.resolve(overrides); err != nil {
+			if _, _, err := q.resolve(start.overrides); err != nil {
 				return nil, err
 			}
 		}

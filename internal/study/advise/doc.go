@@ -1,10 +1,8 @@
-// Package advise searches for the scheduler settings that lower the delays of a workload.
+// Package advise chooses the changes of a scheduler that lower the delays of a workload, and writes their patches.
 //
-// The search is greedy. On the first 60 % of the period it tries each candidate once, keeps the one
-// that wins the ranking with the least work delay, and repeats until none wins. It then confirms the
-// changes one by one with replays of the whole workload, of which only the last 40 % are measured.
-// If either part is too quiet for that, the whole workload decides, and the changes are unconfirmed.
+// choose.go tells the procedure, which run, sweep, advise and plan share. options.go makes the setups that it compares,
+// trial.go runs them, and premises.go tests the result under other assumptions. find.go builds the answer of advise.
 //
-// candidates.go has the table of candidates. kubernetes.go, queues.go, volcano.go, yunikorn.go and
-// slurm.go express each as overrides of the scenario, and in the scheduler's own words.
+// candidates.go has the table of levers. kubescheduler.go, kueue.go, volcano.go, yunikorn.go and slurm.go express each
+// as overrides of the scenario, and in the scheduler's own words.
 package advise

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -23,7 +24,7 @@ type Extension struct {
 }
 
 // Harms reports whether a change has raised a delay, or may have left work undone.
-func (r Result) Harms() bool { return r != Wins && r != TooSmall && r != Same && r != Uncertain }
+func (r Result) Harms() bool { return r != Wins && r != Same && r != Uncertain }
 
 // Extension returns nil if a candidate is part of an answer of Find, or does not apply, or is forbidden or refused.
 func (a *Answer) Extension(q *Question, name string) *Extension {
@@ -39,7 +40,7 @@ func (a *Answer) Extension(q *Question, name string) *Extension {
 		x.Risks = append(x.Risks, lists.Map(e.risks, func(r Risk) RiskKind { return r.Kind })...)
 	}
 	for _, t := range a.Tried {
-		if t.Name == name {
+		if t.Name == name && slices.Equal(t.Includes, st.includes) {
 			x.Harms = t.Result.Harms()
 		}
 	}
@@ -49,9 +50,20 @@ func (a *Answer) Extension(q *Question, name string) *Extension {
 // With returns a copy of an answer of Find with a further change, whether or not that lowers the delays. It fails if the
 // change cannot be made.
 func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, error) {
-	if a.steps == nil || slices.Contains(NamesOf(a.Changes), name) { // the first has refused to advise
+	if a.steps == nil { // it has refused to advise
 		return a, nil
 	}
+
+	b := *a
+	b.notes = a.notes.Only(notice.GuessedQuotas, notice.QueuesPooled)
+	if stepWith(name) == metrics.TopologyStep {
+		b.withholdsPatches = false
+	}
+	if a.advises(name) {
+		b.conclude()
+		return &b, nil
+	}
+
 	q = new(*q)
 	q.hasFairShare = false // whoever requires it knows better
 	st, err := q.apply(name, a.advised)
@@ -61,28 +73,19 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 	if st == nil {
 		return nil, fmt.Errorf("--require %s: expected a change that applies to %s and is not in place, among %s", name, a.Policy, strings.Join(Names(), ", "))
 	}
-	on := whole
-	if parts, canSplit := splitOf(a.advised.Config); canSplit {
-		on = parts.heldOutPart
-	}
-	if a.replaysWholeLog() {
-		on = a.wholeReplayed
-	}
-	b := *a
-	b.whole, b.otherStart = nil, nil // their trials lack the change
-	b.Changes, b.Tried, b.edits, b.Warnings = slices.Clone(a.Changes), slices.Clone(a.Tried), slices.Clone(a.edits), slices.Clone(a.Warnings)
-	s := &search{Question: q, ctx: ctx, answer: &b}
-	trials, err := s.measure(on, st.to)
-	if err != nil {
+
+	b.premises = nil // their trials lack the change
+	b.Changes = slices.Clone(a.Changes)
+	b.FromSteps = slices.Clone(a.FromSteps)
+	b.Warnings = slices.Clone(a.Warnings)
+	b.steps = slices.Clone(a.steps)
+	b.edits = slices.Clone(a.edits)
+	if err := b.addChanges(ctx, q, st); err != nil {
 		return nil, err
 	}
-	earlier := lists.Map(a.Changes, func(c Advice) choice { return choice{step: &step{name: c.Name}} })
-	c := choice{step: st, before: a.steps[len(a.steps)-1], after: trials[0]}
-	b.addTried(Confirming, st, earlier, c.after, c.before)
-	b.record(a.steps[0], []choice{c}, c.after.against(c.before) == Wins && a.MeasuresLastJobs())
-	b.Verdict, b.steps = Change, slices.Concat(a.steps, trials)
-	b.Budget += b.Runs - a.Runs
-	b.notes = a.notes.Only(notice.GuessedQuotas, notice.QueuesPooled)
+
+	tried := triedOf(append(slices.Clone(st.includes), name), NamesOf(a.Changes), b.lastStep(), a.lastStep())
+	b.Tried = append(slices.Clone(a.Tried), tried)
 	b.conclude()
 	return &b, nil
 }

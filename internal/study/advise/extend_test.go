@@ -13,7 +13,7 @@ func TestARequiredChangeIsAddedToACopy(t *testing.T) {
 	}
 	want(t, a, Change, "borrowing")
 	want(t, packed, Change, "borrowing", "packing")
-	if packed.Changes[1].Confirmed || packed.Before != a.Before || a.whole == nil || packed.whole != nil || a.Extension(q, "packing") == nil {
+	if packed.Changes[1].Confirmed || packed.Before != a.Before || a.Extension(q, "packing") == nil {
 		t.Errorf("%+v", packed.Changes)
 	}
 	for _, name := range []string{"topology", "fair-share", "nothing"} {
@@ -26,8 +26,7 @@ func TestARequiredChangeIsAddedToACopy(t *testing.T) {
 func TestFairShareNamesItsDirection(t *testing.T) {
 	for isOn, want := range map[bool]string{true: "turn off fair share", false: "turn on fair share"} {
 		e, _ := fairShare(1, isOn)
-		c := choice{step: &step{edits: []*edit{e}}, before: &trial{}, after: &trial{}}
-		if got := adviceOf(c, true).Action; got != want {
+		if got := adviceOf(&step{edits: []*edit{e}}, &trial{}, &trial{}, true).Action; got != want {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}

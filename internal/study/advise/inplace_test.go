@@ -72,18 +72,15 @@ func TestTheCauseOfWaitsThatNoTrialHasLeads(t *testing.T) {
 	}
 }
 
-func TestNodesAreNamedIfNoSettingHelpsJobsThatLackThem(t *testing.T) {
-	headline := adviceOnPairs(t, 1).brief().Headline
-	if !slices.Contains(headline, "Jobs wait mainly for lack of GPUs, so more nodes are the lever that is left.") {
-		t.Error(headline)
-	}
-}
-
-func TestNodesAreNoLeverIfTheRealWaitingIsUnclear(t *testing.T) {
+func TestNodesAreNamedOnlyIfTheRealJobsLackedThem(t *testing.T) {
 	a := adviceOnPairs(t, 1)
-	a.missedWaiting = &metrics.RecordedWaiting{NodesShare: 0.45, OtherShare: 0.4, CauseShare: 0.4}
-	if headline := strings.Join(a.brief().Headline, " "); strings.Contains(headline, "more nodes") || !strings.Contains(headline, "Before you buy") {
-		t.Error(headline)
+	if !a.leavesOnlyNodes() {
+		t.Error("jobs that waited for the only node do not lack nodes")
+	}
+
+	a.missedWaiting = &metrics.RecordedWaiting{NodesShare: 0.45, OtherShare: 0.4}
+	if a.leavesOnlyNodes() {
+		t.Error("nodes are named although the replay lacks the real waiting")
 	}
 }
 
@@ -95,30 +92,9 @@ func TestTheLogCanShowThatUnknownLimitsHardlyMatter(t *testing.T) {
 	}{{4, record.Good, false}, {4, record.Fair, true}, {1, record.Fair, false}} {
 		a := adviceOnPairs(t, c.hosts)
 		a.Limits, a.Match, a.missedWaiting = record.LimitsUnknown, c.match, nil
-		if verdict := a.shortVerdict(); strings.Contains(verdict, "cannot judge") != c.wantRefusal {
-			t.Errorf("%+v: %s", c, verdict)
+		if a.LacksLimits() != c.wantRefusal {
+			t.Errorf("%+v does not hold", c)
 		}
-	}
-}
-
-// The light user's jobs are many, and fair share lets them pass the heavy user's.
-func TestAdviceThatCostsWorkInTheWholeLogSaysSo(t *testing.T) {
-	log := "submit_seconds,duration_seconds,gpus,tenant,recorded_wait_seconds\n"
-	for day := range 20 {
-		log += fmt.Sprintf("%d,14400,8,heavy,0\n%[1]d,14400,8,heavy,14400\n%[1]d,14400,8,heavy,28800\n", day*86400)
-		log += strings.Repeat(fmt.Sprintf("%d,900,1,light,42200\n", day*86400+1000), 6)
-	}
-	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
-		t.Fatal(err)
-	}
-
-	a := find(t, ask(parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {trace: jobs.csv, start: empty}\n"), dir, "backfill"))
-	if today, advised := a.whole.today(), a.whole.advised(); !advised.tradesWorkForJobs(today) || today.tradesWorkForJobs(advised) || !a.citesWholeLog() {
-		t.Error(a.brief().Headline)
-	}
-	if headline := a.brief().Headline; !strings.HasPrefix(headline[0], "More nodes are the largest lever") || !strings.HasPrefix(headline[1], "Optional: ") {
-		t.Error(headline)
 	}
 }
 
@@ -138,7 +114,7 @@ func TestAnOverloadLeadsOverAdviceThatOnlyChangesWhoWaits(t *testing.T) {
 		q := ask(parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {trace: jobs.csv, start: empty}\n"), dir, "backfill")
 		q.AcceptLoad = true
 		a := find(t, q)
-		if headline := a.brief().Headline; !a.advises(FairShare) || strings.HasPrefix(headline[0], "The cluster is overloaded") != want {
+		if headline := a.brief().Headline; !a.advises(FairShare) || a.notes.Has(notice.Overloaded) != want {
 			t.Errorf("%d jobs a day: %q", jobsADay, headline)
 		}
 	}
@@ -154,16 +130,6 @@ func TestACauseOfRealWaitsHoldsIfTheLogIsTooShortForSettings(t *testing.T) {
 	a.missedWaiting = &metrics.RecordedWaiting{OtherShare: 1, OtherCause: metrics.WaitedForOutages}
 	if stops := a.evidenceNotes().OfWeight(notice.StopsAnswer); stops != nil {
 		t.Error(stops)
-	}
-}
-
-func TestASmallOtherCauseDoesNotPutOffAPurchase(t *testing.T) {
-	detail := &metrics.CauseDetail{Held: &metrics.HeldJobs{User: "a"}}
-	for share, want := range map[float64]string{0.12: "Nodes are the largest lever", 0.3: "Before you buy"} {
-		waiting := &metrics.RecordedWaiting{NodesShare: 0.42, OtherCause: metrics.WaitedWithRoom, CauseShare: share, Detail: detail}
-		if got := leverOfUnclear(waiting); !strings.HasPrefix(got, want) {
-			t.Errorf("with a share of %v: %s", share, got)
-		}
 	}
 }
 
@@ -191,13 +157,5 @@ func TestADailyRuleFollowsAChange(t *testing.T) {
 	a.Verdict = Change
 	if got := a.lesserCauseNotes().Sentences(); len(got) != 1 || !strings.HasPrefix(got[0], "Also review the daily rule") {
 		t.Errorf("%q", got)
-	}
-}
-
-func TestTheLeverStaysAboveTheTable(t *testing.T) {
-	for verdict, want := range map[string]string{"Keep it.": "Keep it.", strings.Repeat("word ", 40): "Change no setting; buy."} {
-		if headline := withLever([]string{verdict}, "Buy."); len(headline) != 2 || headline[0] != want {
-			t.Error(headline)
-		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
@@ -21,12 +22,9 @@ const (
 	managedObjects notice.Code = "managed-objects"
 	blockedGangs   notice.Code = "blocked-gangs"
 	makeTogether   notice.Code = "make-together"
-	smallGain      notice.Code = "small-gain"
+	noPatches      notice.Code = "no-patches"
 	realCause      notice.Code = "real-cause"
 )
-
-// TradeOffNote is the code of the note on a candidate that shortens one delay and lengthens the other.
-const TradeOffNote notice.Code = "trade-off"
 
 // check decides the notes of a search that has ended. limits are those of record.LimitsOf.
 func (a *Answer) check(limits notice.List) notice.List {
@@ -34,7 +32,7 @@ func (a *Answer) check(limits notice.List) notice.List {
 		limits = notice.List{limits[0].Weighing(notice.MayChange).WithShort("The log shows no limits of its queues. If they have some, give --quotas.")}
 	}
 	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), limits, a.fitting.notes(), a.realCauseNotes(), a.recordNotes(), a.evidenceNotes(),
-		a.stepNotes(), a.startNotes(), a.tradeOffNotes(), a.smallGainNotes(), a.untriedNotes())
+		a.premises, ranking.DeclinedNotes(a.Recommendation), a.untriedNotes())
 }
 
 // changeNotes says what the advised changes risk and cost.
@@ -49,6 +47,10 @@ func (a *Answer) changeNotes() (notes notice.List) {
 		for _, caveat := range c.Caveats {
 			notes.Add(notice.Warning(notice.ChangeCaveat, "%s", caveat).WithShort("%s: %s", c.Name, caveat))
 		}
+	}
+	if a.withholdsPatches {
+		notes.Add(notice.Doubt(noPatches, "No patch is written for a guessed network.").
+			WithRemedy("; ", "--forbid topology,locality gives the best changes without it, and --require %s writes these", a.topologyChange()))
 	}
 	if a.harmsOnTheWay() {
 		notes.Add(notice.Doubt(makeTogether, "Make these changes together, as the first ones alone lengthen a delay."))
@@ -68,9 +70,6 @@ func (a *Answer) changeNotes() (notes notice.List) {
 // harmsOnTheWay reports whether a setup before the advised one has a drawback against today's that the advised one lacks.
 func (a *Answer) harmsOnTheWay() bool {
 	steps := a.steps
-	if a.citesWholeLog() {
-		steps = a.whole.steps
-	}
 	hasDrawback := func(t *trial) bool { return ranking.HasDrawback(steps[0].shown(false), t.shown(false)) }
 	last := len(steps) - 1
 	return last > 1 && slices.ContainsFunc(steps[1:last], hasDrawback) && !hasDrawback(steps[last])
@@ -99,11 +98,6 @@ func (a *Answer) shortRisks() string {
 // lossNote names the losers among the jobs whose gain the headline gives.
 func (a *Answer) lossNote() notice.Note {
 	losers, opening := a.Losers, "Against "+a.baseline()
-	if a.citesWholeLog() {
-		if inWholeLog := losersOf(a.whole.advised().losers(a.whole.today())); len(inWholeLog) > 0 {
-			losers, opening = inWholeLog, "In the whole log"
-		}
-	}
 	if len(losers) == 0 {
 		return notice.Assumption(nobodyLoses, "%s, no queue, size class or tenant loses.", opening)
 	}
@@ -120,12 +114,6 @@ func (a *Answer) lossNote() notice.Note {
 func (a *Answer) remainingNotes() (notes notice.List) {
 	if len(a.steps) > 0 && a.Verdict != Unranked {
 		notes = ranking.RunNotes([]*ranking.Candidate{a.steps[len(a.steps)-1].shown(false)})
-	}
-	for i, n := range notes {
-		if n.Code == notice.Overloaded && a.MeasuresLastJobs() { // the log as a whole may ask for less
-			load := max(101, 100*a.steps[0].value("window.offered_load"))
-			notes[i] = n.WithShort("If the demand of the last %s lasts, the cluster is overloaded: they ask for %.0f%% of it.", text.Count(a.HeldOutJobs, "job"), load)
-		}
 	}
 
 	const leftOut = "can never finish, and delays leave them out."
@@ -157,9 +145,6 @@ func (a *Answer) blockingNotes() notice.List {
 			break
 		}
 		n := notice.Doubt(blockedGangs, "Without gang admission, %s.", t.shown(false).Blocking())
-		if saidAlready := i == 0 && a.Verdict == Change && strings.Contains(a.shortEffect(), t.shown(false).Blocking()); saidAlready {
-			n = n.Weighing(notice.Background)
-		}
 		if i == len(a.steps)-1 {
 			n = notice.Doubt(blockedGangs, "But %s, and these delays assume that an operator separates them.", t.shown(false).Blocking())
 		}
@@ -178,12 +163,9 @@ func (a *Answer) holdNotes() notice.List {
 	return ranking.HoldNotes([]*ranking.Candidate{today}, today)
 }
 
-// realCauseNotes names the cause of real waiting that no trial has, as run does. It is the larger lever, unless the advice halves
-// the work delay of a cluster whose quotas or blocked gangs may be that cause.
+// realCauseNotes names the cause of real waiting that no trial has, as run does.
 func (a *Answer) realCauseNotes() notice.List {
-	halvesDelay := a.Verdict == Change && 2*a.After.WorkDelay < a.Before.WorkDelay
-	mayBeTheCause := halvesDelay && (a.hasQuotas || a.steps[0].needsOperator()) && !a.missedWaiting.HasPlainCause()
-	if a.missedWaiting == nil || mayBeTheCause {
+	if a.missedWaiting == nil {
 		return a.lesserCauseNotes()
 	}
 	mean := a.Record.Pair("mean")
@@ -270,9 +252,9 @@ func (a *Answer) evidenceNotes() notice.List {
 	case a.Verdict == TooShort:
 		return notice.Each(notice.ShortLog, notice.StopsAnswer, tooShort)
 	case a.Verdict == Unranked:
-		return notice.Each("unranked", notice.StopsAnswer, a.whyUnranked)
-	case a.Quiet != "":
-		return notice.List{notice.Doubt(notice.ShortLog, "The log's %s days are too quiet to confirm this.", a.Quiet)}
+		return notice.Each("unranked", notice.StopsAnswer, a.unranked.Sentences[0])
+	case a.FromSteps != nil:
+		return notice.List{notice.Doubt(notice.ShortLog, "The last %s of the log do not gain by %s.", text.Count(a.HeldOutJobs, "job"), text.List(a.FromSteps))}
 	case a.HeldOutJobs >= demand.JobsToValidate:
 		return nil
 	case a.HeldOutJobs == 0:
@@ -283,65 +265,6 @@ func (a *Answer) evidenceNotes() notice.List {
 }
 
 const tooShort = "This log is too short to tell."
-
-func (a *Answer) tradeOffNotes() (notes notice.List) {
-	for _, t := range a.lastTrials(TradeOff) {
-		name, before, after := label(t.Name, t.Includes), t.Before, t.After
-		notes.Add(notice.Warning(TradeOffNote, "Adding %s is a trade-off, which is yours to decide: where it was tried, the work delay %s, "+
-			"and the job delay %s.", name, movement(before.WorkDelay, after.WorkDelay), movement(before.JobDelay, after.JobDelay)).
-			WithShort("%s", a.tradeOffSentence(t)))
-	}
-	return notes
-}
-
-func (a *Answer) tradeOffSentence(t Tried) string {
-	return fmt.Sprintf("%s %s is a trade-off: the work delay goes from %s to %s, and the job delay from %s to %s.", a.addingIn(t.Stage),
-		label(t.Name, t.Includes), rounded(t.Before.WorkDelay), rounded(t.After.WorkDelay), rounded(t.Before.JobDelay), rounded(t.After.JobDelay))
-}
-
-// addingIn begins a sentence on a trial with the part of the log that its figures are of.
-func (a *Answer) addingIn(stage Stage) string {
-	switch {
-	case a.HeldOutJobs == 0:
-		return "Adding"
-	case stage == Confirming:
-		return "Late in the log, adding"
-	}
-	return "Early in the log, adding"
-}
-
-// smallGainNotes says why a candidate that wins is not advised.
-func (a *Answer) smallGainNotes() (notes notice.List) {
-	for _, t := range a.lastTrials(TooSmall) {
-		notes.Add(notice.Warning(smallGain, "Adding %s gains too little for a change that cannot be undone.", label(t.Name, t.Includes)))
-	}
-	return notes
-}
-
-// lastTrials returns those with some result, of the candidates that are not advised.
-func (a *Answer) lastTrials(result Result) (trials []Tried) {
-	heldOut := slices.DeleteFunc(slices.Clone(a.Tried), func(t Tried) bool { return t.Stage != Confirming })
-	for _, t := range append(a.lastRound(), heldOut...) {
-		if t.Result == result && !a.advises(t.Name) {
-			trials = append(trials, t)
-		}
-	}
-	return trials
-}
-
-// lastRound returns the trials of the last round of choosing.
-func (a *Answer) lastRound() (round []Tried) {
-	for _, t := range a.Tried {
-		if t.Stage != Choosing {
-			continue
-		}
-		if len(round) > 0 && len(t.OnTopOf) > len(round[0].OnTopOf) {
-			round = nil
-		}
-		round = append(round, t)
-	}
-	return round
-}
 
 func (a *Answer) untriedNotes() (notes notice.List) {
 	note := func(format string, args ...any) notice.Note {
@@ -354,6 +277,8 @@ func (a *Answer) untriedNotes() (notes notice.List) {
 			skipped = append(skipped, u.Name)
 		case forbidden:
 			ruledOut = append(ruledOut, u.Name)
+		case string(fairShareSeemsOn):
+			notes.Add(notice.Warning(notice.Untried, ranking.FairShareSeemsOn))
 		default:
 			notes.Add(note("The search left out %s, because %s.", u.Name, u.Reason))
 		}
@@ -367,4 +292,17 @@ func (a *Answer) untriedNotes() (notes notice.List) {
 			WithRemedy("; ", "a larger --runs may find more"))
 	}
 	return notes
+}
+
+// topologyChange returns the name of the first change that places jobs by topology. The advice must have one.
+func (a *Answer) topologyChange() string {
+	return lists.Find(a.Changes, func(c *Advice) bool { return stepWith(c.Name) == metrics.TopologyStep }).Name
+}
+
+// WithholdsPatches reports whether the advice has topology only for a guessed network, and so writes no patch.
+func (a *Answer) WithholdsPatches() bool { return a.withholdsPatches }
+
+// HasInferredQuotas reports whether the advised scenario has quotas that only the log suggests. No purchase may rest on those.
+func (a *Answer) HasInferredQuotas() bool {
+	return notice.ParseInferred(a.advised.file.Assumed).Quotas != ""
 }

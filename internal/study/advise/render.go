@@ -2,6 +2,7 @@ package advise
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -40,6 +41,9 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 		part.Title = a.title() + tableprint.Separator + shown.Title
 		shown.Title = ""
 		part.Tables = []answer.Table{shown}
+		if a.Verdict == Change {
+			part.Tables = append(part.Tables, tried)
+		}
 	}
 	findings := a.Findings
 	if brief != nil && a.LeadsWithRealCause() {
@@ -146,10 +150,11 @@ func (a *Answer) triedGrid() *tableprint.Grid {
 	g := &tableprint.Grid{Title: "what was tried", Header: []string{"jobs", "candidate", "work delay", "job delay", "result"}}
 	last := ""
 	var measures []Measures
+	var scores [][]string
 	for _, t := range a.Tried {
 		jobs, base := "first part", "today"
 		switch {
-		case a.HeldOutJobs == 0:
+		case !a.choseOnFirstPart():
 			jobs = "all"
 		case t.Stage == Confirming:
 			jobs = "held out"
@@ -160,6 +165,7 @@ func (a *Answer) triedGrid() *tableprint.Grid {
 		if jobs+base != last {
 			work, job := t.Before.delayTexts()
 			g.Rows, measures = append(g.Rows, []string{jobs, base, work, job, ""}), append(measures, t.Before)
+			scores = append(scores, []string{scoreText(t.ScoreBeforeSeconds), "", ""})
 		}
 		last = jobs + base
 		work, job := t.After.delayTexts()
@@ -168,7 +174,23 @@ func (a *Answer) triedGrid() *tableprint.Grid {
 		}
 		row := []string{"", "+ " + label(t.Name, t.Includes), work, job, string(t.Result)}
 		g.Rows, measures = append(g.Rows, row), append(measures, t.After)
+		scores = append(scores, []string{scoreText(t.ScoreSeconds), strconv.Itoa(t.Replays), string(t.Declined)})
 	}
 	addUndone(g, measures)
+
+	if a.Recommendation != nil {
+		g.Header = append(g.Header, "score", "replays", "declined")
+		for i := range g.Rows {
+			g.Rows[i] = append(g.Rows[i], scores[i]...)
+		}
+	}
 	return g
+}
+
+// scoreText writes a dash for a required change, which has no score.
+func scoreText(seconds float64) string {
+	if seconds == 0 {
+		return tableprint.None
+	}
+	return tableprint.Duration(seconds)
 }

@@ -41,7 +41,7 @@ func (a *Answer) noteOwnCode() {
 func (a *Answer) conclude() {
 	a.notes = a.check(a.notes)
 	a.noteOwnCode()
-	a.Findings = record.Findings(a.notes, a.Assumptions, a.Warnings, a.Record != nil || a.otherStart != nil)
+	a.Findings = record.Findings(a.notes, a.Assumptions, a.Warnings, a.Record != nil || a.premises.Has(notice.OtherStart))
 	switch a.Verdict {
 	case Change:
 		a.Sentences = a.changeSentences()
@@ -50,14 +50,15 @@ func (a *Answer) conclude() {
 	case TooShort:
 		a.Sentences = append(a.tooShortSentences(), a.quote(notice.UndoneWork)...)
 	case Unranked:
-		a.Sentences = []string{"No advice is possible. " + a.whyUnranked}
+		a.Sentences = []string{a.verdict()}
 	}
-	a.Sentences = slices.Concat(a.quote(notice.Deadlocks, realCause), a.withRecord(a.Sentences), a.quote(TradeOffNote, smallGain, notice.Untried))
+	a.Sentences = slices.Concat(a.quote(notice.Deadlocks, realCause), a.withRecord(a.Sentences), a.quote(notice.Untried))
 	a.Sentences = append(a.Sentences, a.notes.Where(notice.Note.InHeadline).NotIn(a.Sentences...).Sentences()...)
 	a.Headline = len(a.Sentences)
-	a.Sentences = append(a.Sentences, a.scriptSentences()...)
-	a.Sentences = append(a.Sentences, a.commit().sentences()...)
-	a.Sentences = append(a.Sentences, a.details()...)
+	if !a.withholdsPatches {
+		a.Sentences = slices.Concat(a.Sentences, a.scriptSentences(), a.commit().sentences())
+	}
+	a.Sentences = append(a.Sentences, fmt.Sprintf("The search took %d of %d runs.", a.Runs, a.Budget))
 }
 
 // withRecord adds what the site's record says to the sentences of a verdict. Limits that nobody has given
@@ -93,21 +94,10 @@ func label(name string, includes []string) string {
 }
 
 func (a *Answer) measuredJobs() string {
-	if !a.MeasuresLastJobs() {
+	if !a.measuresLastJobs() {
 		return "these " + text.Count(a.FirstJobs+a.HeldOutJobs, "job")
 	}
 	return "the " + text.Count(a.HeldOutJobs, "later job")
-}
-
-// movement describes how a delay in hours changes.
-func movement(before, after float64) string {
-	switch {
-	case hours(before) == hours(after):
-		return "stays at " + hours(after)
-	case after < before:
-		return fmt.Sprintf("falls from %s to %s", hours(before), hours(after))
-	}
-	return fmt.Sprintf("rises from %s to %s", hours(before), hours(after))
 }
 
 func (a *Answer) changeSentences() []string {
@@ -123,25 +113,8 @@ func (a *Answer) changeSentences() []string {
 		}
 		steps = append(steps, strings.Join(parts, " "))
 	}
-	effect := a.advisedSentence() + " " + a.effect()
 	cost := strings.Join(a.quote(nobodyLoses, notice.GroupsLose, discardedWork), " ")
-	return slices.Concat([]string{effect}, steps, []string{cost}, a.quote(notice.ShortLog))
-}
-
-// effect says what the advice gains. Undone work comes first, because delays leave out the jobs that
-// never finish, and so can rise with a change that lets those run.
-func (a *Answer) effect() string {
-	delays := fmt.Sprintf("the work delay %s, and the job delay %s",
-		movement(a.Before.WorkDelay, a.After.WorkDelay), movement(a.Before.JobDelay, a.After.JobDelay))
-	if a.After.Undone >= a.Before.Undone {
-		return "On " + a.measuredJobs() + ", " + delays + "."
-	}
-	undone := fmt.Sprintf("On %s, undone work falls from %s to %s.", a.measuredJobs(), text.Number(a.Before.Undone, 0), gpuHours(a.After.Undone))
-	if a.Before.Deadlock && !a.After.Deadlock {
-		return fmt.Sprintf("Today's setup deadlocks. %s The work delay is then %s, and the job delay %s.",
-			undone, hours(a.After.WorkDelay), hours(a.After.JobDelay))
-	}
-	return undone + " Delays cover only the jobs that finish: " + delays + "."
+	return slices.Concat([]string{a.verdict()}, steps, []string{cost}, a.quote(notice.ShortLog))
 }
 
 // losersText names every queue and size class, and a few tenants, of which a log can have hundreds.
@@ -159,81 +132,16 @@ func losersText(losers []Loser) string {
 }
 
 func (a *Answer) nothingSentences() []string {
-	today := a.todaysDelays()
 	if a.LeadsWithRealCause() {
-		return []string{"No setting helps in the simulation, which lacks that cause. " + today}
+		return []string{ranking.InReplay(a.advice())}
 	}
-	if !a.Before.hasDelay() && len(a.Tried) == 0 {
-		return []string{"Change nothing: jobs are hardly delayed under " + a.Policy + ". " + today}
-	}
-	why := "no candidate that was tried wins"
-	switch failed := a.names(func(t *Tried) bool { return t.Stage == Confirming }); {
-	case failed != nil:
-		why = strings.Join(failed, " and ") + " won on the first part, but not on the later jobs"
-	case len(a.Tried) == 0:
-		why = "there is no candidate to try for " + a.Policy + " on this scenario"
-	}
-	sentences := []string{fmt.Sprintf("Change nothing: %s. %s", why, today)}
-	if a.Before.hasDelay() && len(a.Untried) == 0 {
-		sentences = append(sentences, "What remains may need more nodes (size) or another scheduler (run --policy all).")
-	}
-	return append(sentences, a.quote(notice.ShortLog)...)
-}
-
-func (m Measures) hasDelay() bool {
-	return ranking.FarApart(max(m.JobDelay, m.WorkDelay)*secondsPerHour, 0) || m.Undone > 0
+	return append([]string{a.verdict()}, a.quote(notice.UndoneWork, notice.ShortLog)...)
 }
 
 func (a *Answer) tooShortSentences() []string {
-	const opening = tooShort + " "
-	switch {
-	case a.HeldOutJobs == 0:
-		sentence := fmt.Sprintf("It has %s. Choosing a change and confirming it take %d each, submitted over some hours at least.",
-			text.Count(a.FirstJobs, "job"), demand.JobsPerPart)
-		if len(a.Tried) > 0 {
-			sentence += " The trials on all its jobs are no evidence for other jobs."
-		}
-		return []string{opening + sentence}
-	case a.Before.hasDelay():
-		return []string{opening + fmt.Sprintf("Its first part has hardly any delay to choose a change by, although the later jobs "+
-			"have a work delay of %s. Use a log with several busy periods.", hours(a.Before.WorkDelay))}
-	}
-	winners := a.names(func(t *Tried) bool { return t.Stage == Confirming })
-	return []string{opening + fmt.Sprintf("On its first part %s lowered a work delay of %s, but the later jobs have hardly any "+
-		"delay to confirm that by. Use a log with several busy periods.", strings.Join(winners, " and "), hours(a.first.WorkDelay))}
-}
-
-// names returns the labels of some trials, each once.
-func (a *Answer) names(selects func(t *Tried) bool) (names []string) {
-	for i := range a.Tried {
-		t := &a.Tried[i]
-		if selects(t) {
-			names = lists.AppendNew(names, label(t.Name, t.Includes))
-		}
-	}
-	return names
-}
-
-// details returns the sentences that follow the headline.
-func (a *Answer) details() (sentences []string) {
-	unconfirmed := a.names(func(t *Tried) bool { return t.Stage == Confirming && t.Result != Wins && !a.advises(t.Name) })
-	if a.Verdict == Change && !a.replaysWholeLog() && unconfirmed != nil {
-		sentences = append(sentences, strings.Join(unconfirmed, " and ")+" won on the first part too, but not on the later jobs.")
-	}
-	method := fmt.Sprintf("The search took %d of %d runs.", a.Runs, a.Budget)
-	switch {
-	case a.replaysWholeLog():
-		method += fmt.Sprintf(" It measured the changes with %d replays of the whole log.", len(a.steps[0].run.Replays))
-	case a.HeldOutJobs > 0 && a.Verdict != Unranked:
-		method += fmt.Sprintf(" It chose on the %s before %s, and confirmed with %d replays of the whole log.",
-			text.Count(a.FirstJobs, "job"), tableprint.Duration(a.Cut), replays)
-	}
-	return append(sentences, method)
+	return []string{fmt.Sprintf("%s It has %s. Advice takes %d in each of two parts, submitted over some hours at least.",
+		tooShort, text.Count(a.FirstJobs, "job"), demand.JobsPerPart)}
 }
 
 // advises reports whether some change makes a candidate.
 func (a *Answer) advises(name string) bool { return slices.Contains(NamesOf(a.Changes), name) }
-
-func (a *Answer) advisedSentence() string {
-	return "Advised: " + strings.Join(lists.Map(a.Changes, Advice.Label), ", then ") + "."
-}

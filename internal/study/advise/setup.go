@@ -174,12 +174,6 @@ type step struct {
 	to       *setup
 }
 
-func (st *step) isIrreversible() bool { return slices.ContainsFunc(st.edits, (*edit).isIrreversible) }
-
-func (st *step) hasRisks() bool {
-	return slices.ContainsFunc(st.edits, func(e *edit) bool { return len(e.risks) > 0 })
-}
-
 // errForbidden says that a step needs a candidate that the user has forbidden.
 var errForbidden = errors.New("forbidden")
 
@@ -206,7 +200,7 @@ func (q *Question) apply(name string, from *setup) (*step, error) {
 			return nil, errForbidden
 		case e.refusal != "":
 			return nil, e.refusal
-		case part == FairShare && q.hasFairShare && !slices.Contains(q.Forbid, name):
+		case e.action == turnOnFairShare && q.hasFairShare && !slices.Contains(q.Forbid, name):
 			return nil, fairShareSeemsOn
 		case part != name:
 			st.includes = append(st.includes, part)

@@ -82,7 +82,7 @@ func (a *Answer) Files(dir, command string, withPatches bool) (files []staging.F
 	}
 	files = []staging.File{{Name: File, Data: answer}, {Name: ScenarioFile, Data: source, Command: staging.Advise}}
 	for _, name := range schedulerFiles {
-		if data := a.schedulerFile(name); data != nil && withPatches {
+		if data := a.schedulerFile(name); data != nil && withPatches && !a.withholdsPatches {
 			files = append(files, staging.File{Name: name, Data: data})
 		} else {
 			outdated = append(outdated, name)

@@ -47,62 +47,6 @@ func TestResultOfAChange(t *testing.T) {
 	}
 }
 
-func TestTheLaterJobsAskMoreOfAStepThatCannotBeUndone(t *testing.T) {
-	before := trialOf(5, 5, 0, 0)
-	for _, c := range []struct {
-		name                     string
-		after                    *trial
-		reversible, irreversible bool
-	}{
-		{"a gain", trialOf(1, 1, 0, 0), true, true},
-		{"no gain", trialOf(5, 5, 0, 0), true, false},
-		{"a trade-off", trialOf(1, 10, 0, 0), true, false},
-		{"a loss", trialOf(10, 10, 0, 0), false, false},
-		{"undone work", trialOf(1, 1, 1, 0), false, false},
-	} {
-		reversible, irreversible := c.after.allowsStepFrom(before, false), c.after.allowsStepFrom(before, true)
-		if reversible != c.reversible || irreversible != c.irreversible {
-			t.Errorf("%s allows a reversible step: %t, and an irreversible one: %t", c.name, reversible, irreversible)
-		}
-	}
-}
-
-func TestChoiceAmongChanges(t *testing.T) {
-	before := trialOf(10, 10, 100, 0)
-	for _, c := range []struct {
-		name   string
-		trials []*trial
-		want   int
-	}{
-		{"none wins", []*trial{trialOf(20, 20, 100, 0)}, -1},
-		{"the least work delay", []*trial{trialOf(1, 5, 100, 0), trialOf(5, 1, 100, 0)}, 1},
-		{"undone work before delay", []*trial{trialOf(1, 1, 100, 0), trialOf(5, 5, 0, 0)}, 1},
-		{"the first of those that are as good", []*trial{trialOf(5, 5, 100, 0), trialOf(4.99, 4.99, 100, 0)}, 0},
-	} {
-		if got := bestOf(c.trials, before); got != c.want {
-			t.Errorf("%s: trial %d, want %d", c.name, got, c.want)
-		}
-	}
-}
-
-func TestAReversibleChangeWithMostOfTheGainComesFirst(t *testing.T) {
-	steps := []*step{{edits: []*edit{{risks: []Risk{{Kind: Irreversible}}}}}, {edits: []*edit{{risks: []Risk{{Kind: Evicts}}}}}}
-	for other, want := range map[*trial]int{trialOf(3, 3, 0, 0): 1, trialOf(8, 8, 0, 0): 0, trialOf(3, 3, 5, 0): 0} {
-		order := reversibleFirst([]int{0, 1}, steps, []*trial{trialOf(2, 2, 0, 0), other}, trialOf(10, 10, 5, 0))
-		if len(order) != 2 || order[0] != want {
-			t.Errorf("%+v: the order is %v", measuresOf(other), order)
-		}
-	}
-}
-
-func TestAChangeWithoutRisksComesBeforeAnIrreversibleOne(t *testing.T) {
-	steps := []*step{{edits: []*edit{{risks: []Risk{{Kind: Irreversible}}}}}, {}}
-	order := reversibleFirst([]int{0, 1}, steps, []*trial{trialOf(2, 2, 0, 0), trialOf(8, 8, 0, 0)}, trialOf(10, 10, 0, 0))
-	if order[0] != 1 {
-		t.Errorf("the order is %v", order)
-	}
-}
-
 // Nothing waits until two gangs divide the cluster between them, after the cut.
 func TestGangsThatBlockEachOtherLateGetGangAdmission(t *testing.T) {
 	f := parse(t, `cluster: {synthetic: {hosts: 2, gpus: 8}}

@@ -130,7 +130,7 @@ func (e evidence) changesHarm() bool { return e.asIs.isBelow(e.withChanges) }
 func (s *steps) plan() *Plan {
 	first := s.targets[0]
 	p := &Plan{Input: s.input(), DefaultTarget: s.Targets == nil, Metric: first.Metric, Bound: first.Value, Growth: s.Growth, Headroom: s.Headroom,
-		Limits: s.advice.Limits, Changes: s.advice.Changes, Losers: s.advice.Losers, Nodes: Nodes{Today: s.today.Nodes()},
+		Recommendation: s.recommendation, Limits: s.advice.Limits, Changes: s.advice.Changes, Losers: s.advice.Losers, Nodes: Nodes{Today: s.today.Nodes()},
 		Currency: file.Or(s.file.Prices, file.Prices{}).Currency,
 		Steps:    s.listed(), steps: s, Assumptions: s.advice.Assumptions, Warnings: notice.Join(s.notes, s.advice.Warnings)}
 	if backlog := size.BacklogNotes(s.today); backlog != nil {

@@ -54,7 +54,7 @@ func (p *Plan) kubeSchedulerBrief() *answer.Brief {
 // shows whether that size also holds for one that spreads pods. If not, it adds a reason.
 func (s *steps) tryFewestWithSpreading(ctx context.Context, p *Plan) error {
 	canShrink := p.Kind == Keep && p.Nodes.AsIs != nil && *p.Nodes.AsIs < p.Nodes.Today
-	if !canShrink || !p.Input.PolicyAssumed || !s.LogAlone || p.Input.Jobs > fewJobs || advise.HasQuotas(s.today) {
+	if !canShrink || !p.Input.PolicyAssumed || !s.LogAlone || advise.HasQuotas(s.today) {
 		return nil
 	}
 	spreading, err := record.With(s.site.Base, "policies", "["+advise.KubeScheduler+"]")

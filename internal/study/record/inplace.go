@@ -7,9 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -192,33 +190,3 @@ func (f Fit) excessSeconds() float64 {
 
 // IsCloserThan reports whether the run is clearly closer to the recorded waits than another.
 func (f Fit) IsCloserThan(other Fit) bool { return f.log.FitsBetter(f.waits, other.waits) }
-
-// RealShareOfGain returns the part of the waiting that a change spares some users which they really had beyond their waiting after it.
-// The runs have the jobs of the scenario. It is 1 if nobody gains.
-func RealShareOfGain(s *scenario.Scenario, before, after *sim.Result) float64 {
-	type waiting struct{ recorded, before, after int64 } // seconds
-	byUser := map[string]waiting{}
-	for i := range s.Config.NumJobs() {
-		job := s.Config.Job(i)
-		if _, hasStarted := Start(&job); !hasStarted {
-			continue
-		}
-		waitIn := func(r *sim.Result) int64 {
-			row, _ := r.Outcome(i)
-			return max(0, row.Wait()) / 1e9
-		}
-		user := workload.UserOf(&job)
-		w := byUser[user]
-		byUser[user] = waiting{w.recorded + job.RecordedQueueWait()/1e9, w.before + waitIn(before), w.after + waitIn(after)}
-	}
-
-	var gain, realGain int64
-	for _, w := range byUser {
-		gain += max(0, w.before-w.after)
-		realGain += max(0, min(w.before, w.recorded)-w.after)
-	}
-	if gain == 0 {
-		return 1
-	}
-	return float64(realGain) / float64(gain)
-}

@@ -36,7 +36,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 		limits, _ := record.LimitsOf(s)
 		steps.All[0].Runs[0].Setup.Step.PoolsQueues = limits == record.LimitsUnknown
 	}
-	if steps := ranking.StepsIn(d.Finding); steps != nil && whatIf == nil && steps.IsConditional() && steps.Proposed().Step() == metrics.PackingStep {
+	if steps := ranking.StepsIn(d.Finding); steps != nil && whatIf == nil && steps.IsConditional() && steps.Recommended.Step() == metrics.PackingStep {
 		steps.All[0].Runs[0].Setup.Step.HardlyWaited = record.HardlyWaited(s)
 	}
 	var onPurchase notice.List
@@ -111,7 +111,7 @@ func mismatchOf(s *scenario.Scenario, outcomes []study.Outcome, d *report.Docume
 
 	// The site may run another scheduler than the supposed one, or have made the change already.
 	const resembles = "Poor match with the log, whose waits resemble those "
-	proposed, log := steps.Proposed(), record.ReferenceOf(s)
+	proposed, log := steps.Recommended, record.ReferenceOf(s)
 	matchesWithChange := log.MeanWait() > 0 && log.Mismatch([]record.Waits{record.WaitsOf(proposed.Runs[0])}) == nil
 	switch {
 	case steps.IsConditional() && ofPolicy(s.Today().Policy) == nil:
@@ -155,9 +155,6 @@ func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	findings := notice.List(d.Findings)
 	if d.Steps == nil { // the range comes before the figure of one start
 		a.Brief.Headline = slices.Concat(findings.Only(notice.OtherStart).Sentences(), a.Brief.Headline)
-	}
-	if d.Steps != nil && d.Finding != nil { // a sweep's page has runs without a finding
-		leadWithBatchAnswer(a.Brief, ranking.StepsIn(d.Finding), findings)
 	}
 	if d.Steps != nil && d.Finding != nil && ranking.StepsIn(d.Finding) != nil {
 		steps := ranking.StepsIn(d.Finding)

@@ -60,7 +60,7 @@ func completed(t *testing.T, log, more string) *report.Document {
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcomes, err := steps.Run(t.Context(), s, study.Options{})
+	outcomes, _, err := steps.Run(t.Context(), s, study.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

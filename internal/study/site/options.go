@@ -4,7 +4,6 @@ import (
 	"io"
 
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 )
@@ -35,8 +34,8 @@ type Options struct {
 type Purpose struct {
 	Use Use
 
-	// Infers reports whether to look for the settings that a log shows. Nil takes the flags as they are.
-	Infers func(log *scenario.Scenario) bool
+	// Infers asks for the settings that a log shows. Otherwise the flags are taken as they are.
+	Infers bool
 	// Joins is the scenario of the stored runs that the new ones join, or nil.
 	Joins *file.File
 

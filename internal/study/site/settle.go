@@ -52,7 +52,7 @@ func Settle(ctx context.Context, o Options) (*Site, error) {
 	// 4. Add the settings that the recorded starts show, or advice would promise their gain a second time. Each is judged with
 	// the earlier ones in place: nodes can explain what looks like a quota, and a quota what looks like spread pods.
 	hasStarts := r.log != nil && record.HasWaits(r.log.Config)
-	if hasStarts && o.Joins == nil && o.Infers != nil && o.Infers(r.log) {
+	if hasStarts && o.Joins == nil && o.Infers {
 		for _, infer := range []rule{inferOwnNodes, inferQuotas, inferStrictOrder, inferBorrowing, inferPacking} {
 			today, err = infer(ctx, today)
 			if err != nil {

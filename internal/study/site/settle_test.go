@@ -10,7 +10,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -46,8 +45,15 @@ var (
 	unclearLog = repeated(10, batch{4, 1, 0, 6, 0, "a"}, batch{1, 8, 1, 4, 0, "a"}, batch{1, 8, 14, 4, 5, "a"})
 )
 
-// settle gives the log as a stream, so a second reading would fail. Each of sets is path=value.
+// settle is settleAsAsked with inference.
 func settle(ctx context.Context, t *testing.T, log string, o Options, sets ...string) *Site {
+	t.Helper()
+	o.Infers = true
+	return settleAsAsked(ctx, t, log, o, sets...)
+}
+
+// settleAsAsked gives the log as a stream, so a second reading would fail. Each of sets is path=value.
+func settleAsAsked(ctx context.Context, t *testing.T, log string, o Options, sets ...string) *Site {
 	t.Helper()
 	o.Dir = "."
 	o.Stdin = strings.NewReader(log)
@@ -58,9 +64,6 @@ func settle(ctx context.Context, t *testing.T, log string, o Options, sets ...st
 		path, value, _ := strings.Cut(set, "=")
 		o.Changes.Set("--set", path, value)
 	}
-	if o.Infers == nil {
-		o.Infers = func(*scenario.Scenario) bool { return true }
-	}
 
 	settled, err := Settle(ctx, o)
 	if err != nil {
@@ -70,7 +73,6 @@ func settle(ctx context.Context, t *testing.T, log string, o Options, sets ...st
 }
 
 func TestALogShowsWhatNobodyHasStated(t *testing.T) {
-	asGiven := Purpose{Infers: func(*scenario.Scenario) bool { return false }}
 	for _, c := range []struct {
 		name, log string
 		options   Options
@@ -81,7 +83,6 @@ func TestALogShowsWhatNobodyHasStated(t *testing.T) {
 		{"quotas", limitedLog, Options{Policy: "backfill"}, notice.Inferred{Quotas: "a=8,b=32"}},
 		{"stated quotas", limitedLog, Options{Policy: "backfill", Quotas: "none"}, notice.Inferred{}},
 		{"an assumed scheduler", limitedLog, Options{}, notice.Inferred{}},
-		{"a plain replay", limitedLog, Options{Policy: "backfill", Purpose: asGiven}, notice.Inferred{}},
 		{"order", strictLog, Options{Policy: "kueue"}, notice.Inferred{StrictOrder: true}},
 		{"order without Kueue", strictLog, Options{Policy: "backfill"}, notice.Inferred{}},
 		{"borrowing", packedLog, Options{Policy: "backfill", Quotas: "a=2,b=30"}, notice.Inferred{Borrowing: true}},
@@ -195,5 +196,11 @@ func TestNoSimulationIsRepeated(t *testing.T) {
 	}
 	if err != nil || len(runs) != 4 {
 		t.Errorf("%d runs and the error %v, want two for the start and two for the placement", len(runs), err)
+	}
+}
+
+func TestAPlainReplayTakesTheFlagsAsTheyAre(t *testing.T) {
+	if s := settleAsAsked(t.Context(), t, limitedLog, Options{Policy: "backfill"}); s.inferred() != (notice.Inferred{}) {
+		t.Errorf("inferred %+v", s.inferred())
 	}
 }

@@ -2,7 +2,6 @@ package steps
 
 import (
 	"context"
-	"maps"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -10,24 +9,21 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// SettleDoubts makes the runs that only the comparison of some outcomes of Run calls for, and stores what they show
-// with the first step. The cells of a sweep have none of them.
-func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, opts study.Options) error {
-	if !s.Parsed().Steps {
+// SettleDoubts makes the runs that qualify the choice of Run, which may be nil, and stores what they show with the first step.
+// The cells of a sweep have none of them.
+func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, choice *advise.Choice, opts study.Options) error {
+	if choice == nil {
 		return nil
 	}
-	compared := ranking.StepsOf(lists.Map(outcomes, candidateOf))
-	if compared == nil {
-		return nil
-	}
+	opts.Replays = study.ForCheck.Lowered(opts.Replays, s.Config.NumJobs())
 
-	likeSteps := opts // Run may have added replays
-	likeSteps.Replays = max(opts.Replays, len(compared.All[0].Runs[0].Replays))
-	if whatIfs := compared.WhatIfsToReplay(); s.Config.NumJobs() <= quickJobs && len(whatIfs) > 0 {
-		if err := replayWhatIfs(ctx, s, whatIfs, outcomes, likeSteps); err != nil {
+	compared := ranking.StepsOf(lists.Map(outcomes, candidateOf))
+	if whatIfs := compared.WhatIfsToReplay(); opts.Replays > 1 && len(whatIfs) > 0 {
+		if err := replayWhatIfs(ctx, s, whatIfs, outcomes, opts); err != nil {
 			return err
 		}
 		compared = ranking.StepsOf(lists.Map(outcomes, candidateOf))
@@ -37,13 +33,7 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	}
 
 	owner := &outcomes[slices.IndexFunc(outcomes, hasFirstStep)]
-	if err := addExactTimes(ctx, s, compared, owner, likeSteps); err != nil {
-		return err
-	}
-	if err := tryChangesWithExactTimes(ctx, s, compared, opts); err != nil {
-		return err
-	}
-	if err := checkNearbySizes(ctx, s, compared, opts); err != nil {
+	if err := addExactTimes(s, compared, choice, owner); err != nil {
 		return err
 	}
 	if err := addMoreNodes(ctx, s, compared, firstStepOf(owner), opts); err != nil {
@@ -66,11 +56,8 @@ func addBurst(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps
 	return err
 }
 
-// tryHigherLimit gives the first step of a small log the result of record.TryHigherLimit.
+// tryHigherLimit gives the first step the result of record.TryHigherLimit.
 func tryHigherLimit(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps) error {
-	if s.Config.NumJobs() > quickJobs {
-		return nil
-	}
 	first := compared.All[0]
 	mean := record.Pair{Recorded: record.ReferenceOf(s).MeanWait(), Predicted: first.Amount(record.MetricOf("mean"))}
 	if !mean.TooShort() {
@@ -95,70 +82,30 @@ func replayWhatIfs(ctx context.Context, s *scenario.Scenario, whatIfs []*ranking
 			continue
 		}
 
-		study.Keep(ctx, *o) // for its first replay
-		replayed, err := study.Run(ctx, s.Config, []study.Choice{o.Choice}, opts)
+		later, err := study.LaterReplays(ctx, s.Config, o.Choice, opts)
 		if err != nil {
 			return err
 		}
-		o.Replays = replayed[0].Replays
+		o.Replays = later
 	}
 	return nil
 }
 
-// addExactTimes runs today's scheduler with the best time limits that the jobs can have had. It has the replays of the
-// what-ifs that it is compared with.
-func addExactTimes(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, owner *study.Outcome, opts study.Options) error {
-	if !compared.DoubtsTimeLimits() {
-		return nil
-	}
-	exact, err := withExactTimes(s, firstStepOf(owner).Label)
-	if err != nil {
+// addExactTimes tests the choice with the best time limits that the jobs can have had. Today's scheduler gets a row with them
+// if they may explain the lead of a change or of another scheduler.
+func addExactTimes(s *scenario.Scenario, compared *ranking.Steps, choice *advise.Choice, owner *study.Outcome) error {
+	exact, err := choice.WithExactTimes()
+	if exact == nil {
 		return err
 	}
-
-	if s.Config.NumJobs() > quickJobs {
-		opts.Replays = 1
-	}
-	return addRow(ctx, newRow(exact, metrics.ExactTimesRow, metrics.AtToday), owner, opts)
-}
-
-// withExactTimes returns a scenario with one policy, which plans with the true run times.
-func withExactTimes(s *scenario.Scenario, label string) (*scenario.Scenario, error) {
-	exact, err := only(s, label)
-	if err != nil {
-		return nil, err
+	if exact.Instead != nil {
+		compared.All[0].Runs[0].Setup.Step.WithExactLimits = ranking.Recommend(exact.Instead)
 	}
 
-	policy := exact.Policies[0]
-	params := map[string]string{}
-	maps.Copy(params, policy.Params)
-	params["estimates"] = "actual"
-	policy.Params = params
-	exact.SetPolicies([]scenario.PolicyChoice{policy})
-	return exact, nil
-}
-
-// tryChangesWithExactTimes repeats the steps and levers of a small log with exact time limits, if none helps without them.
-// One assumed limit for all jobs defeats backfill, and can hide a large gain. The first step gets such a change.
-func tryChangesWithExactTimes(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, opts study.Options) error {
-	hasNoChange := !compared.NeedsChange() || compared.OffersOnlyATradeOff()
-	if !compared.BeginsAtToday() || !compared.LacksTimeLimits() || !hasNoChange || compared.LittleIsAtStake() || s.Config.NumJobs() > quickJobs {
-		return nil
-	}
-	exact, err := withExactTimes(s, compared.All[0].Label())
-	if err != nil {
-		return err
-	}
-
-	other, err := From(ctx, exact, compared.All[0].Label(), opts)
-	if other == nil {
-		return err
-	}
-
-	isClearGain := other.NeedsChange() && !other.OffersOnlyATradeOff() && other.Reached().OutweighsRisk(other.All[0])
-	lengthensTail := ranking.LongerTail(other.All[0], other.Reached()) != ""
-	if isClearGain && !lengthensTail && !other.RestsOnGuess() {
-		compared.All[0].Runs[0].Setup.Step.WithExactLimits = other.Proposal()
+	if compared.NeedsChange() || len(compared.FasterWhatIfs()) > 0 {
+		row := exact.Today
+		row.Setup = asStep(row.Setup, s, metrics.ExactTimesRow, metrics.AtToday)
+		owner.Further = append(owner.Further, row)
 	}
 	return nil
 }

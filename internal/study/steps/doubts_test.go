@@ -8,8 +8,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/advise"
 )
 
 const twoNodes = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, `
@@ -22,10 +20,9 @@ func TestBorrowingIsCombinedWithAStepThatHelpsOnlyThen(t *testing.T) {
 	const fragmenting = `, {id: small, queue: a, count: 2, submit: 10h, gpus: 4, duration: 1h}, {id: large, queue: a, submit: 601m, gpus: 8, duration: 1h}`
 	for more, isCombined := range map[string]bool{"": false, fragmenting: true} {
 		d := compared(t, pair+more+"]}}", "")
-		conclusion := strings.Join(ranking.Conclusion(d.Finding), " ")
-		hasRow := strings.Contains(rowsIn(d), "borrowing alone, with packing too")
-		if hasRow != isCombined || strings.Contains(conclusion, "and 0s with packing too") != isCombined {
-			t.Errorf("the rows are %q, and the conclusion is %q", rowsIn(d), conclusion)
+		hasRow := strings.Contains(rowsIn(d), "borrowing alone, recommended")
+		if hasRow != isCombined || slices.Contains(d.Recommendation.Changes, "packing") != isCombined {
+			t.Errorf("the rows are %q, and the changes %q", rowsIn(d), d.Recommendation.Changes)
 		}
 	}
 }
@@ -61,9 +58,9 @@ func TestAChangeIsFoundThatOnlyExactTimeLimitsShow(t *testing.T) {
 		d := compared(t, twoNodes+`today: backfill, queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 16}}], workload: {jobs: [
   {id: first, queue: a, gpus: 8, duration: 10h}, {id: large, queue: b, submit: 1m, pods: 2, gpusPerPod: 8, duration: 1h},
   {id: short, queue: a, submit: 5m, gpus: 8, duration: `+duration+`}]}}`, "")
-		headline := ranking.Conclusion(d.Finding)[0]
-		if strings.HasPrefix(headline, "First export the log with its time limits, as the table has none. With exact ones, let the queues borrow") != isFound {
-			t.Errorf("with a job of %s: %s", duration, headline)
+		note := strings.Join(notice.List(d.Findings).Only(ranking.NoTimeLimits).Sentences(), " ")
+		if d.Recommendation.HasChanges() || strings.Contains(note, "With exact ones, let the queues borrow") != isFound {
+			t.Errorf("with a job of %s: %q, and %s", duration, d.Recommendation.Changes, note)
 		}
 	}
 }
@@ -76,22 +73,8 @@ func TestALackOfGPUsGetsARunOnMoreNodes(t *testing.T) {
 	}
 	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log, start: empty}}`, log)
-	if got := ranking.Conclusion(d.Finding)[0]; got != "Keep the scheduler: work finishes 12m late, or 0s with 1 more node." {
+	if got := ranking.Conclusion(d.Finding)[1]; !strings.HasPrefix(got, "With 1 more node and no other change, work finishes 0s late") {
 		t.Error(got)
-	}
-}
-
-// The job outlasts the default window of a day, which only its exact time shows.
-func TestExactTimeLimitsWidenTheBackfillWindow(t *testing.T) {
-	for estimates, want := range map[string]bool{"requested": false, "actual": true} {
-		f, err := file.Parse("test", []byte(twoNodes+`policies: [{name: slurm, estimates: `+estimates+`}], workload: {jobs: [{id: long, gpus: 8, duration: 100h}]}}`))
-		if err != nil {
-			t.Fatal(err)
-		}
-		settings, err := advise.Settings(resolved(t, f))
-		if got := slices.ContainsFunc(settings, func(s advise.Setting) bool { return s.Name == "backfill-window" }); err != nil || got != want {
-			t.Errorf("with %s times: %v, %v", estimates, got, err)
-		}
 	}
 }
 
@@ -109,13 +92,13 @@ func TestFairShareGetsNoRowIfTheRecordedWaitsShowIt(t *testing.T) {
 		}
 		const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log, start: empty, logged: {policy: backfill}}`
-		if whatIf := compared(t, site+", scale: {load: 1.1}}", log); strings.Contains(rowsIn(whatIf), "fair-share") != (lightWait > 20000) {
+		if whatIf := compared(t, site+", scale: {load: 1.1}}", log); whatIf.Recommendation.HasChanges() != (lightWait > 20000) {
 			t.Errorf("after waits of %d s, a what-if has the rows %q", lightWait, rowsIn(whatIf))
 		}
 
 		d := compared(t, site+"}", log)
-		conclusion := strings.Join(ranking.Conclusion(d.Finding), " ")
-		if !strings.Contains(strings.ToLower(conclusion), strings.ToLower(want)) || strings.Contains(rowsIn(d), "fair-share") != (lightWait > 20000) {
+		conclusion := d.Recommendation.Action + strings.Join(notice.List(d.Findings).Sentences(), " ")
+		if !strings.Contains(strings.ToLower(conclusion), strings.ToLower(want)) || d.Recommendation.HasChanges() != (lightWait > 20000) {
 			t.Errorf("after waits of %d s, the rows are %q, and the conclusion is %q", lightWait, rowsIn(d), conclusion)
 		}
 	}

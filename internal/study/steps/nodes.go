@@ -13,11 +13,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// This file settles the doubts that take a run on another number of nodes.
-
-// resizedJobs is the most jobs of a log that runs on more nodes too. That takes one policy, so it can exceed quickJobs.
-const resizedJobs = 20_000
-
 // addMoreNodes runs the first step on a quarter more nodes, if its jobs mainly lack GPUs and no change cures that.
 // The answer can then say what that lever gives. How many to buy is for a plan to decide.
 func addMoreNodes(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, today *study.Outcome, opts study.Options) error {
@@ -42,33 +37,13 @@ func addMoreNodes(ctx context.Context, s *scenario.Scenario, compared *ranking.S
 	return nil
 }
 
-// checkNearbySizes repeats a proposal of topology, which is hard to undo, with one node fewer and one more. Replays hardly
-// change which large job fits where, so all of them can agree on a gain that is the luck of one size.
-func checkNearbySizes(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, opts study.Options) error {
-	if !compared.ProposesTopologyAlone() || s.Config.NumJobs() > quickJobs {
-		return nil
-	}
-	for _, added := range []int{-1, 1} {
-		resized, first, err := runResized(ctx, s, compared, added, opts)
-		if first == nil {
-			return err
-		}
-		changed, err := RepeatProposal(ctx, resized, compared, opts)
-		if changed == nil || changed.HasLowerMean(first) {
-			return err
-		}
-	}
-	compared.All[0].Runs[0].Setup.Step.GainsAtOneSize = true
-	return nil
-}
-
-// runResized runs the first step of a small log with some more nodes, and with quotas that follow them. The row is nil if
+// runResized runs the first step of a log with some more nodes, and with quotas that follow them. The row is nil if
 // the cluster cannot be scaled so.
 func runResized(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps, added int, opts study.Options) (*scenario.Scenario, *ranking.Candidate, error) {
 	scale := s.Parsed().Scale
 	today := cmp.Or(scale.Cluster, 1)
 	keepsQuotas := advise.HasQuotas(s) && !scale.GrowsQuotas() && (scale.Quotas != "" || today != 1)
-	if s.TraceFormat == "" || s.Config.NumJobs() > resizedJobs || min(s.Nodes(), s.Nodes()+added) < 1 || scale.Nodes != nil || keepsQuotas {
+	if s.TraceFormat == "" || s.Nodes() < 1 || scale.Nodes != nil || keepsQuotas {
 		return nil, nil, nil
 	}
 

@@ -41,9 +41,9 @@ func probed(t *testing.T, nodes string, pairs ...string) *report.Document {
 
 	start.SetSteps(true) // as a flag does
 
-	outcomes, err := Run(t.Context(), start.Scenario, study.Options{})
+	outcomes, choice, err := Run(t.Context(), start.Scenario, study.Options{})
 	check(err)
-	check(SettleDoubts(t.Context(), start.Scenario, outcomes, study.Options{}))
+	check(SettleDoubts(t.Context(), start.Scenario, outcomes, choice, study.Options{}))
 	return study.Compare(start.Scenario, outcomes)
 }
 

@@ -61,10 +61,33 @@ func rowsOf(s *scenario.Scenario, listed []scenario.PolicyChoice, i int, own *st
 	} else {
 		rows, err = rowsOfKubernetes(s, listed, &s.Policies[i], own)
 	}
+	if err == nil {
+		rows, err = withBorrowing(s, own, rows)
+	}
 	for k := range rows {
 		rows[k].owner = i
 	}
 	return rows, err
+}
+
+// withBorrowing adds the first step with queues that borrow, if that step is a policy's own or among its rows, and has quota to lend.
+func withBorrowing(s *scenario.Scenario, own *study.Choice, rows []row) ([]row, error) {
+	first := lists.Find(append(choicesOf(rows), *own), func(c *study.Choice) bool {
+		return c.Setup.StepName() == metrics.DefaultStep
+	})
+	if first == nil || !first.Setup.Step.HasQuotas || first.Setup.IgnoresQuotas() {
+		return rows, nil
+	}
+
+	start, err := only(s, first.Label)
+	if err != nil {
+		return nil, err
+	}
+	borrowing, err := changedRow(start, metrics.BorrowingRow, first.Setup.Step.Start)
+	if borrowing == nil {
+		return rows, err
+	}
+	return append(rows, *borrowing), nil
 }
 
 // Owner returns the label of the policy, among those of a comparison, whose run has the row of today's scheduler.

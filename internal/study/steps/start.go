@@ -2,44 +2,21 @@ package steps
 
 import (
 	"context"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// A log that is short against its jobs does not show what ran before it. An empty start then gives too short waits,
-// and a warm one rests on guessed jobs. So the steps run with both, and the answer gives their range.
-
-// OtherStart returns the value of workload.start with which to repeat a scenario, or "". A warm start
-// needs no check if the user has stated it, or recorded waits have chosen it. In a small log, even a few guessed jobs
-// can decide which gangs block each other.
-func OtherStart(s *scenario.Scenario, isStated bool) string {
-	restsOnGuess := HasMuchGuessedWork(s) || s.Assumptions.Has(workload.WarmStartFromCycles) && s.Config.NumJobs() <= quickJobs
-	switch {
-	case s.Warnings.Has(notice.LateWork):
-		return "warm"
-	case restsOnGuess && !isStated && !record.Exists(s):
-		return "empty"
-	}
-	return ""
-}
-
-// HasMuchGuessedWork reports whether the repeated jobs of a warm start add so much that a note calls them a guess.
-func HasMuchGuessedWork(s *scenario.Scenario) bool {
-	return slices.ContainsFunc(s.Assumptions.Only(workload.WarmStartFromCycles), notice.Note.IsNotice)
-}
-
-// StartRange runs the one policy of a small log without steps or recorded waits with its OtherStart. It returns a doubt if the work
+// StartRange runs the one policy of a log without steps or recorded waits with the other start. It returns a doubt if the work
 // delay then differs twofold from that of own, and says whether the other start has run.
 func StartRange(ctx context.Context, s *scenario.Scenario, own *metrics.Run, isStated bool) (doubt notice.List, hasRun bool, err error) {
-	start := OtherStart(s, isStated)
-	if start == "" || s.TraceFormat == "" || s.Config.NumJobs() > quickJobs || record.Exists(s) {
+	start := advise.DoubtedStart(s, isStated)
+	if start == "" || s.TraceFormat == "" || record.Exists(s) {
 		return nil, false, nil
 	}
 	_, other, err := runWith(ctx, s, own.Policy, study.Options{Replays: len(own.Replays), OnlyDelays: true}, "workload.start", start)
@@ -79,20 +56,16 @@ func runWith(ctx context.Context, s *scenario.Scenario, label string, opts study
 	return changed, candidateOf(outcomes[0]), nil
 }
 
-// hasOpenStart reports whether a log has an OtherStart, and no recorded waits to judge that.
+// hasOpenStart reports whether a log has a doubted start, and no recorded waits to judge that.
 func hasOpenStart(s *scenario.Scenario) bool {
-	return OtherStart(s, false) != "" && s.TraceFormat != "" && !record.Exists(s)
+	return advise.DoubtedStart(s, false) != "" && s.TraceFormat != "" && !record.Exists(s)
 }
 
-// addOtherStart runs the first step of a sweep's cell with the OtherStart, and stores its delays if they differ twofold.
-// It then also runs what the cell's steps propose. Those are nil unless one cell has them all.
+// addOtherStart runs the first step of a sweep's cell with the other start, and stores its delays if they differ twofold.
 // A cell cannot tell whether the user has stated its start, since a sweep writes that into its study.
-func addOtherStart(ctx context.Context, s *scenario.Scenario, first *ranking.Candidate, compared *ranking.Steps, opts study.Options) error {
-	if !hasOpenStart(s) {
-		return nil
-	}
-	opts.RunsOnce = nil
-	other, others, err := runWith(ctx, s, first.Label(), opts, "workload.start", OtherStart(s, false))
+func addOtherStart(ctx context.Context, s *scenario.Scenario, first *ranking.Candidate, opts study.Options) error {
+	opts.IsKept = false
+	other, others, err := runWith(ctx, s, first.Label(), opts, "workload.start", advise.DoubtedStart(s, false))
 	if others == nil {
 		return err
 	}
@@ -102,21 +75,11 @@ func addOtherStart(ctx context.Context, s *scenario.Scenario, first *ranking.Can
 	if !ranking.DifferTwofold(first.Amount(metrics.WorkDelay), others.Amount(metrics.WorkDelay)) {
 		return nil
 	}
-	facts := &metrics.OtherStart{
+	step.OtherStart = &metrics.OtherStart{
 		WorkDelaySeconds: others.Amount(metrics.WorkDelay),
 		JobDelaySeconds:  others.Amount(metrics.JobDelay),
 		IsWarm:           other.Config.Warm,
 		IsOverloaded:     ranking.RunNotes([]*ranking.Candidate{others}).Has(notice.Overloaded),
 	}
-	step.OtherStart = facts
-	if compared == nil || !compared.NeedsChange() {
-		return nil
-	}
-
-	changed, err := RepeatProposal(ctx, other, compared, opts)
-	if changed != nil {
-		facts.Changed = compared.DelaysAfter(others, changed)
-		facts.IsHarmed, facts.AdvisesOtherwise = changed.Harms(others), !changed.Beats(others)
-	}
-	return err
+	return nil
 }

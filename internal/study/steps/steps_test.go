@@ -13,7 +13,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
-	"github.com/gangplan/gangplan/sim"
 )
 
 // Two small pods are spread over both nodes, so that a whole-node job waits for ten hours unless they are packed.
@@ -37,7 +36,7 @@ func TestStepsBeginAtKueueIfThereAreQuotas(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		outcomes, err := Run(t.Context(), s, study.Options{Replays: 2})
+		outcomes, _, err := Run(t.Context(), s, study.Options{Replays: 2})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -45,50 +44,6 @@ func TestStepsBeginAtKueueIfThereAreQuotas(t *testing.T) {
 		got := strings.Join(lists.Map(d.Steps, func(step report.StepResult) string { return step.Name }), " ")
 		if got != want || d.Enough != "packing" || len(d.Runs) != 3 {
 			t.Errorf("%q: %d runs, the steps %q, and %q is enough", queues, len(d.Runs), got, d.Enough)
-		}
-	}
-}
-
-// Submitted within the jitter of the small jobs, the large one comes first in some replays, and then does not wait.
-func TestReplaysAreAddedWhereChanceHidesALargeGain(t *testing.T) {
-	for _, c := range []struct {
-		submit      string
-		addsReplays bool
-		replays     int
-		enough      string
-	}{{"10s", false, 5, "default"}, {"10s", true, ranking.ManyReplays, "packing"}, {"5m", true, 5, "packing"}} {
-		f, err := file.Parse("test", []byte(strings.Replace(fragmented, "5m", c.submit, 1)+"today: gang\n"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		s, err := scenario.Resolve(f, ".")
-		if err != nil {
-			t.Fatal(err)
-		}
-		outcomes, err := Run(t.Context(), s, study.Options{Replays: 5, AddsReplays: c.addsReplays})
-		if err != nil {
-			t.Fatal(err)
-		}
-
-		d := study.Compare(s, outcomes)
-		replays := len(ranking.StepsIn(d.Finding).All[0].Runs[0].Replays)
-		if replays != c.replays || d.Enough != c.enough {
-			t.Errorf("%+v: after %d replays, %q is enough", c, replays, d.Enough)
-		}
-	}
-}
-
-func TestOnlyStepsThatMayBeEnoughNeedReplays(t *testing.T) {
-	first := func(step *metrics.Step, interventions int) study.Outcome {
-		return study.Outcome{Choice: study.Choice{Setup: &metrics.Setup{Step: step}}, Result: &sim.Result{Interventions: interventions}}
-	}
-	for ofLast, want := range [][]bool{{true, true, false, false}, {true, false, false, false}} {
-		outcomes := []study.Outcome{first(nil, 0), first(&metrics.Step{Name: metrics.DefaultStep}, 2),
-			first(&metrics.Step{Name: metrics.PackingStep}, 0), first(&metrics.Step{Name: metrics.TopologyStep}, ofLast)}
-		for i := range outcomes {
-			if cannotBeEnough(outcomes, i) != want[i] {
-				t.Errorf("with %d interventions in the last step, run %d: want %v", ofLast, i, want[i])
-			}
 		}
 	}
 }
@@ -105,11 +60,11 @@ func compared(t *testing.T, text, log string) *report.Document {
 		t.Fatal(err)
 	}
 	opts := study.Options{Replays: 2, SkipsReplays: true}
-	outcomes, err := Run(t.Context(), s, opts)
+	outcomes, choice, err := Run(t.Context(), s, opts)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := SettleDoubts(t.Context(), s, outcomes, opts); err != nil {
+	if err := SettleDoubts(t.Context(), s, outcomes, choice, opts); err != nil {
 		t.Fatal(err)
 	}
 	return study.Compare(s, outcomes)
@@ -147,21 +102,9 @@ func TestStepsAreTheCandidatesThatApplyToToday(t *testing.T) {
 func TestALogOfAnUnknownSchedulerGetsARowOfBackfill(t *testing.T) {
 	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log, logged: {policyFromFlag: true}}}`, "id,submit_seconds,duration_seconds,gpus\n1,0,60,8\n")
-	const want = "kube-scheduler, + packing, + Kueue, + topology, Kueue alone, backfill (once)"
+	const want = "kube-scheduler, + packing, + Kueue, + topology, Kueue alone, backfill"
 	if got := rowsIn(d); got != want || d.Today.Policy != "backfill" || d.Today.Source != "assumed" || d.Today.Metrics == nil {
 		t.Errorf("the rows are %q, and today is %+v", got, d.Today)
-	}
-}
-
-// The second job of queue a waits for quota, unless a job of b has the other node.
-func TestBorrowingHasARowOnlyIfItMayBeALever(t *testing.T) {
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
-  queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], workload: {jobs: [{id: j, queue: a, count: 2, gpus: 8, duration: 1h}`
-	for more, borrows := range map[string]bool{"]}}": true, ", {id: k, queue: b, gpus: 8, duration: 1h}]}}": false} {
-		d := compared(t, site+more, "")
-		if got := rowsIn(d); strings.Contains(got, "borrowing") != borrows {
-			t.Errorf("%q: the rows are %q", more, got)
-		}
 	}
 }
 
@@ -173,7 +116,7 @@ func TestBorrowingHasARowIfItHelpsAlthoughFewJobsWaitForQuota(t *testing.T) {
     {id: x, queue: a, submit: 300h, gpus: 8, duration: 20h}, {id: z, queue: b, submit: 300h, gpus: 8, duration: 10h},
     {id: small, queue: b, count: 100, submit: 301h, gpus: 1, duration: 1s}]}}`, "")
 	steps := ranking.StepsIn(d.Finding)
-	if steps.All[0].WaitsForQuota() || steps.Proposed() != steps.Borrowing {
+	if steps.All[0].WaitsForQuota() || steps.Recommended != steps.Borrowing {
 		t.Errorf("waits for quota: %v; %q", steps.All[0].WaitsForQuota(), steps.Headline())
 	}
 }

@@ -15,51 +15,10 @@ import (
 
 // This file makes the runs on today's cluster that a sweep of sizes needs beside its cells.
 
-// Replays is the number that a comparison takes without being asked, so that chance does not decide it.
-const Replays = 5
-
-// LeverNote compares the steps from one policy of a small log, for an answer that is about more nodes and has no steps itself.
-// Nobody should buy what a setting gives. The note names that setting, or says that there is none. It is nil for a large log.
-func LeverNote(ctx context.Context, s *scenario.Scenario, label string) (notice.List, error) {
-	if s.TraceFormat == "" {
-		return nil, nil
-	}
-	opts := study.Options{Replays: max(Replays, s.Replays)}
-	compared, err := From(ctx, s, label, opts)
-	if compared == nil {
-		return nil, err
-	}
-
-	if compared.StaysOverloaded() {
-		return notice.List{notice.Doubt(notice.LeverToday, "the cluster is overloaded, and no change of the scheduler cures that")}, nil
-	}
-	if !isClearChange(compared) {
-		return notice.List{notice.Warning(notice.LeverToday, "on today's nodes, no change of the scheduler is a clear gain").Weighing(notice.Background)}, nil
-	}
-	if record.LacksMainCause(s) { // that leads, and may be all that the change seems to cure
-		return notice.List{notice.Warning(notice.LeverToday, "once the real cause is gone, %s", compared.Proposal())}, nil
-	}
-
-	today, reached := compared.All[0], compared.Reached()
-	if err := addOtherStart(ctx, s, today, compared, opts); err != nil {
-		return nil, err
-	}
-	if other := compared.OtherStart(); other != nil && other.IsHarmed {
-		return notice.List{notice.Doubt(notice.LeverToday, "%s", compared.VerdictClause())}, nil
-	}
-
-	gainsAThird := func(metric string) bool { return 3*reached.Amount(metric) < 2*today.Amount(metric) }
-	costsNoWork := reached.Amount(metrics.WorkDelay) <= today.Amount(metrics.WorkDelay)
-	if gainsAThird(metrics.WorkDelay) || gainsAThird(metrics.JobDelay) && costsNoWork {
-		return notice.List{notice.Doubt(notice.LargeLeverToday, "before you buy, %s", compared.VerdictClause())}, nil
-	}
-	return notice.List{notice.Doubt(notice.LeverToday, "on today's nodes, %s", compared.VerdictClause())}, nil
-}
-
-// RealWaitNote corrects the p95 wait in seconds that a policy of a small log has on more nodes, if the log refutes it. Otherwise it is nil.
+// RealWaitNote corrects the p95 wait in seconds that a policy of a log has on more nodes, if the log refutes it. Otherwise it is nil.
 // It opens with any other cause of the real waiting, unless the answer has named that. A burst is such a cause.
 func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes int, p95 float64, isCauseNamed bool) (notice.List, error) {
-	if s.Config.NumJobs() > resizedJobs || !record.CanAudit(s) {
+	if !record.CanAudit(s) {
 		return nil, nil
 	}
 	own, err := only(s, label)
@@ -107,10 +66,4 @@ func realWaitClauses(s *scenario.Scenario, nodes int, wait *metrics.RealWait, is
 		return []string{outcome}
 	}
 	return []string{ranking.RealLever(onMoreNodes, wait)}
-}
-
-// isClearChange reports whether some steps propose a change that needs no further run, and is worth its risk.
-func isClearChange(compared *ranking.Steps) bool {
-	isUnchecked := compared.RestsOnGuess() || compared.ProposesTopologyAlone() || compared.HasUntriedTimeLimits()
-	return compared.NeedsChange() && !compared.OffersOnlyATradeOff() && !isUnchecked
 }

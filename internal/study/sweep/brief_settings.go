@@ -47,15 +47,22 @@ func (g *pointGrid) listSettings(b *answer.Brief, f *Finding) {
 
 	grid := tableprint.Grid{Words: 1, Header: []string{strings.Join(lists.Map(axes, func(a int) string { return g.Axes[a].Name }), ", ")}}
 	grid.Header = append(grid.Header, lists.Map(columns[0], func(c *ranking.Candidate) string { return c.Name })...)
-	hasProposal := f.steps != nil && f.centralSteps().ownLever() != nil
-	if hasProposal { // right after the first step, where no narrow screen drops it
-		grid.Header = slices.Insert(grid.Header, grid.Words+1, "proposal")
-		for i, l := range f.steps {
-			columns[i] = slices.Insert(columns[i], 1, l.whole.Reached())
+	if f.steps != nil && f.hasChoiceInTable() && f.centralSteps().Recommended.Name == ranking.RecommendedRow {
+		// It has run on today's cluster alone. Right after the first step, no narrow screen drops it.
+		grid.Header = slices.Insert(grid.Header, grid.Words+1, ranking.RecommendedRow)
+		for i := range columns {
+			columns[i] = slices.Insert(columns[i], 1, nil)
 		}
+		columns[central][1] = f.centralSteps().Recommended
 	}
 	add := func(label string, i int, cell func(*ranking.Candidate) string) {
-		grid.Rows = append(grid.Rows, append([]string{label}, lists.Map(columns[i], cell)...))
+		cells := lists.Map(columns[i], func(c *ranking.Candidate) string {
+			if c == nil {
+				return tableprint.None
+			}
+			return cell(c)
+		})
+		grid.Rows = append(grid.Rows, append([]string{label}, cells...))
 	}
 	shown := evenlySpaced(lines, gridRows)
 	for i, line := range lines {
@@ -77,9 +84,6 @@ func (g *pointGrid) listSettings(b *answer.Brief, f *Finding) {
 	}
 	b.Table, b.SpareRows, b.OmittedRows = grid, spare, omitted
 	b.Legend = []string{"The times are work/job delays. The other figures are for " + g.name(lines[central][0], axes) + "."}
-	if hasProposal {
-		b.Legend = append(b.Legend, "The proposal has the best changes for each row, which can differ.")
-	}
 	if f.steps != nil {
 		b.Legend = append(b.Legend, f.centralSteps().WhatIfLegend("columns", grid.Header)...)
 		b.Legend = append(b.Legend, ranking.Terms(all)...)

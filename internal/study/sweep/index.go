@@ -37,6 +37,13 @@ type Sweep struct {
 	Today      *Today   `json:"today,omitempty"` // nil if the scenario is incomplete without the axes, or the sweep is a release's
 	Cells      []Cell   `json:"cells"`           // in the order of the study: the last axis changes fastest
 
+	// Recommendation is for today's scheduler on the scenario without the axes. It is nil unless the sweep has steps or only sizes.
+	Recommendation *metrics.Recommendation `json:"recommendation,omitempty"`
+	// Recommended is the run of the changes to the first step's scheduler. Its metrics.Step has the facts of that choice.
+	Recommended *metrics.Run `json:"recommended_run,omitempty"`
+	// RecommendedFor is the digest of the run that those changes start from.
+	RecommendedFor string `json:"recommended_for,omitempty"`
+
 	Assumptions notice.List `json:"assumptions"`
 	Warnings    notice.List `json:"warnings"`
 }

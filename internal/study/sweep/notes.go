@@ -17,7 +17,13 @@ const unrankedSettings notice.Code = "unranked-settings"
 func (g *pointGrid) check(f *Finding) (notes notice.List) {
 	switch {
 	case f.steps != nil:
-		notes = f.stepNotes()
+		notes = slices.Concat(f.stepNotes(), ranking.DeclinedNotes(g.recommendation()))
+		if f.hasChoiceInTable() {
+			notes.Add(f.centralSteps().whole.LossNotes()...)
+		}
+		if !g.Warnings.Has(notice.OtherStart) {
+			notes.Add(ranking.StartNotes(f.otherStart())...)
+		}
 		if ranking.BasisOf(candidates(g.points)).Replays == 1 {
 			notes = slices.Insert(notes, 0, notice.Warning(notice.Chance, ranking.OneReplay))
 		}

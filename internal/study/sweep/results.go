@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -53,13 +54,17 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 		}
 		s.Warnings.Add(append(mismatch, causes...)...)
 	}
-	for _, check := range []func(context.Context, *Sweep) (notice.List, error){p.checkToday, p.checkLargest} {
-		notes, err := check(ctx, s)
-		if err != nil {
-			return nil, err
-		}
-		s.Warnings.Add(notes...)
+	onChoice, err := p.recommend(ctx, s, parallel)
+	if err != nil {
+		return nil, err
 	}
+	s.Warnings.Add(onChoice...)
+
+	onLargest, err := p.checkLargest(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	s.Warnings.Add(onLargest...)
 
 	finding, err := s.Finding(s.cells(), answer.Text)
 	if err != nil {
@@ -119,9 +124,12 @@ func (p *Plan) produces(s *Sweep) bool {
 		own.Today.Metrics, own.Today.MissedWaitSeconds, own.Today.RecordedWaiting = s.Today.Metrics, s.Today.MissedWaitSeconds, s.Today.RecordedWaiting
 		own.Today.MatchesRecord = s.Today.MatchesRecord
 	}
+	own.Recommendation = s.Recommendation
+	own.Recommended = s.Recommended
+	own.RecommendedFor = s.RecommendedFor
 	beforeRuns := func(warnings notice.List) []string {
 		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
-			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer).Strings()
+			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer, notice.Untried, ranking.NoTimeLimits).Strings()
 	}
 	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(beforeRuns(own.Warnings), beforeRuns(s.Warnings))
 	own.Assumptions, own.Warnings = s.Assumptions, s.Warnings

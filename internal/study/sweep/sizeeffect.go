@@ -11,50 +11,33 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
-	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // This file says what the sizes do to today's scheduler, which is all that a sweep shows if no row gains much.
 
-// noWorth is the headline if no row gains much. It gives what the sizes do to today's scheduler, and then the next best lever.
-func (f *Finding) noWorth() []string {
-	base, lines := f.centralSteps(), f.linesBySize()
-	sentences := []string{f.effectOfSize()}
-	leavesOnlyNodes := base.whole.BeginsAtToday() && base.whole.LeavesLackOfGPUs() && !base.whole.HasLever()
+// sizeSentences is the conclusion of a sweep of sizes in steps. A recommended change comes before the sizes, since it may spare nodes.
+func (f *Finding) sizeSentences() []string {
+	base := f.centralSteps().whole
+	sizes := []string{f.effectOfSize()}
 	if corrected := f.grid.Warnings.Only(notice.RealWait); corrected != nil {
-		sentences = append(corrected.Sentences(), inReplay(sentences[0]))
-	} else if first := base.whole.BeforeBuying(); first != "" {
-		sentences = slices.Insert(sentences, 0, first)
-	} else if leavesOnlyNodes && f.grid.Warnings.OfWeight(notice.MayReverse) == nil {
-		sentences = append(sentences, "Jobs wait mainly for lack of GPUs, so more nodes are the lever.")
+		sizes = append(corrected.Sentences(), inReplay(sizes[0]))
+	} else if first := base.BeforeBuying(); first != "" {
+		sizes = slices.Insert(sizes, 0, first)
 	}
-	if base.whole.LeadsWithNodes() {
-		sentences = slices.Concat(record.PurchaseConditions(f.grid.Warnings), sentences)
+	if base.LeadsWithNodes() {
+		sizes = slices.Concat(record.PurchaseConditions(f.grid.Warnings), sizes)
 	}
-	if faster := base.whole.FasterScheduler(); faster != "" && !base.whole.HasUntriedTimeLimits() {
-		sentences = append(sentences, faster)
-	}
+	sizes = append(sizes, f.effectUnderBatch()...)
 
-	switch {
-	case base.whole.RestsOnTimeLimits():
-		sentences = append(sentences, base.whole.Headline()...)
-	case base.whole.OffersOnlyATradeOff(), base.whole.Proposed() != base.whole.All[0]:
-		sentences = append(sentences, text.Sentence(base.whole.VerdictClause()))
-	case base.Unsettled() != "": // which run adds by itself, and a study must state
-		sentences = append(sentences, base.Unsettled())
-	case len(base.All) > 1:
-		sentences = append(sentences, "No step is clearly worth a node"+f.onlyAtBase(base.All[1:])+base.WithGuessedUplinks()+".")
+	details := slices.Concat(f.worthOfSteps(), f.absentTodaySentences())
+	if faster := base.FasterScheduler(); faster != "" && f.hasChoiceInTable() && !base.All[0].LacksTimeLimits() {
+		details = append(details, faster)
 	}
-
-	larger := lines[slices.Index(lines, base)+1:]
-	needsNewChange := func(l *stepLine) bool { // only today's size can show that fair share is on
-		return l.whole.NeedsChange() && !(base.whole.HasFairShare() && slices.Contains(l.whole.Changes(l.whole.Proposed()), advise.FairShare))
+	if base.LeadsWithChange() && f.hasChoiceInTable() {
+		return slices.Concat(f.recommendationSentences(), sizes, details)
 	}
-	if l := lists.Find(larger, needsNewChange); l != nil {
-		sentences = append(sentences, "On "+text.Count(f.sizes.sizeOf(l.first), f.sizes.unit())+", "+l.whole.Proposal()+".")
-	}
-	return sentences
+	return slices.Concat(sizes, f.recommendationSentences(), details)
 }
 
 // inReplay marks a sentence on delays that follows one on the real waits.
@@ -116,23 +99,21 @@ func (g *pointGrid) onlySizesSentences(points []*point) []string {
 	effect := "On " + sizes[today].name + ", " + delayBySize(sizes, today) + g.quotaClause() + "."
 	if g.Warnings.Has(notice.RealWait) {
 		effect = inReplay(effect)
-	} else if g.Warnings.Has(notice.LargeLeverToday) && len(sizes[today].row.Runs) == 1 && len(sizes[today].row.Runs[0].Replays) <= 1 {
-		effect = "In one replay on " + strings.TrimPrefix(effect, "On ") // the lever has today's mean of several
 	}
-	effect = strings.Join(append(g.Warnings.Only(notice.OtherStart).Sentences(), effect), " ") // so that both fit above the table
 	sentences := append(g.Warnings.Only(notice.RealWait).Sentences(), effect)
-
-	if large := g.Warnings.Only(notice.LargeLeverToday); large != nil {
-		return slices.Insert(sentences, len(sentences)-1, large[0].Sentence()) // it names its start itself
-	}
 	if g.Today == nil || !g.Today.RecordedWaiting.IsUnclear() { // otherwise another cause leads
 		sentences = slices.Concat(record.PurchaseConditions(g.Warnings), sentences)
 	}
-	lever := g.Warnings.Only(notice.LeverToday)
-	if lever == nil && g.quotaClause() != "" && sizes[today].row.WaitsForQuota() {
+
+	switch r := g.recommendation(); {
+	case r.HasChanges() && g.Warnings.Has(notice.RealWait):
+		return append(sentences, ranking.InReplay(r))
+	case r.HasChanges():
+		return slices.Insert(sentences, 0, "Before you buy, "+ranking.Recommend(r)+".")
+	case r == nil && g.quotaClause() != "" && sizes[today].row.WaitsForQuota():
 		return append(sentences, "Jobs wait for quota today, so borrowing may spare those nodes.")
 	}
-	return append(sentences, lever.OfWeight(notice.MayReverse).Sentences()...)
+	return sentences
 }
 
 // quotaClause ends a sentence on other sizes than today's.

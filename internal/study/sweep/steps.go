@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -21,24 +20,28 @@ type stepLine struct {
 	whole *ranking.Steps // also with the rows that other lines lack
 }
 
-// ownLever returns the row of run's last figure, if the sweep's table lacks it. Otherwise it is nil.
-func (l stepLine) ownLever() *ranking.Candidate {
-	if !l.lacks(l.whole.Reached()) {
-		return nil
-	}
-	return l.whole.Reached()
-}
-
-// lacks reports whether run would advise a row that the sweep's table lacks.
-func (l stepLine) lacks(row *ranking.Candidate) bool {
-	return l.whole.NeedsChange() && !l.whole.RestsOnTimeLimits() && !slices.Contains(l.Rows(), row)
-}
-
-// findSteps returns nil unless every setting has its steps, and the delays are the question.
-func (g *pointGrid) findSteps() (lines []stepLine) {
+// findSteps returns nil unless there are several settings, every one has its steps, and the delays are the question.
+func (g *pointGrid) findSteps() []stepLine {
 	all := candidates(g.points)
 	asksForMore := g.MetricIsNamed() || ranking.DecidesBy(metrics.TotalCost, all) || ranking.LacksSpeeds(all)
-	if g.policyAxis() < 0 || len(g.varying) < 2 || asksForMore {
+	if len(g.varying) < 2 || asksForMore {
+		return nil
+	}
+
+	lines := g.stepsBySetting()
+	if lines == nil {
+		return nil
+	}
+	kept := commonRows(lines)
+	for _, l := range lines {
+		l.KeepRows(kept)
+	}
+	return lines
+}
+
+// stepsBySetting returns nil unless every setting has its steps.
+func (g *pointGrid) stepsBySetting() (lines []stepLine) {
+	if g.policyAxis() < 0 {
 		return nil
 	}
 	for _, points := range g.along(g.policyAxis()) {
@@ -50,16 +53,8 @@ func (g *pointGrid) findSteps() (lines []stepLine) {
 			facts := steps.All[0].Runs[0].Setup.Step
 			facts.MissedWaitSeconds, facts.RecordedWaiting = g.Today.MissedWaitSeconds, g.Today.RecordedWaiting
 		}
+		g.giveRecommendation(steps)
 		lines = append(lines, stepLine{steps, points[0], new(*steps)})
-	}
-	kept := commonRows(lines)
-	for _, l := range lines {
-		l.KeepRows(kept)
-	}
-	for _, l := range lines { // a step is not needed for a lead that may be chance
-		for l.Enough > 0 && l.All[l.Enough-1].Interventions() == 0 && !gainsClearly(l.Enough, l, lines) {
-			l.Enough--
-		}
 	}
 	return lines
 }
@@ -108,24 +103,55 @@ func (f *Finding) stepsAlong(axis int) []stepLine {
 	})
 }
 
-// stepSentences is the conclusion of a sweep in steps. No purchase may rest on waits that the log contradicts, or on a guess
-// about its start, so such a doubt comes first.
-func (f *Finding) stepSentences() []string {
-	central, sentences := f.centralSteps(), f.tableSentences()
+// stepSentences is the conclusion of a sweep in steps. No purchase may rest on waits that the log contradicts, so such a doubt
+// comes first.
+func (f *Finding) stepSentences() (sentences []string) {
+	g, central := f.grid, f.centralSteps()
 	if central.whole.MissesRecordedWaits() {
-		return slices.Concat(central.whole.Headline(), sentences)
-	}
-	other := f.otherStart()
-	if other == nil || f.sizes != nil && central.whole.HelpsWithOtherStart() { // the worth then has the condition
-		return sentences
+		sentences = central.whole.Headline()
 	}
 
-	where := "With " + f.settingsOf([]stepLine{central}) + ", "
-	if f.sizes != nil {
-		where = f.where()
+	growth := f.effectOfDemand()
+	switch {
+	case growth != nil:
+		return slices.Concat(sentences, growth, f.recommendationSentences())
+	case f.sizes != nil:
+		sentences = append(sentences, f.sizeSentences()...)
+	default:
+		sentences = append(sentences, f.recommendationSentences()...)
 	}
-	delays := []float64{central.All[0].Amount(metrics.WorkDelay), other.WorkDelaySeconds}
-	return slices.Insert(sentences, 0, where+"work finishes "+ranking.StartSpan(delays, other.IsWarm)+".")
+
+	for _, axis := range g.except(g.policyAxis()) {
+		if f.sizes == nil || axis != f.sizes.axis {
+			sentences = append(sentences, f.axisSentence(axis))
+		}
+	}
+	return sentences
+}
+
+// hasChoiceInTable reports whether the recommendation is for the central steps. It is not if the axes lack today's values.
+func (f *Finding) hasChoiceInTable() bool {
+	return f.grid.recommendation() == nil || f.grid.recommendation() == f.centralSteps().Recommendation
+}
+
+// recommendationSentences gives the recommendation, and the cluster that it is for.
+func (f *Finding) recommendationSentences() []string {
+	central := f.centralSteps()
+	r := cmp.Or(f.grid.recommendation(), central.Recommendation)
+	if central.whole.MissesRecordedWaits() {
+		return []string{ranking.InReplay(r)}
+	}
+
+	where := "with " + f.settingsOf([]stepLine{central})
+	if !f.hasChoiceInTable() {
+		where = "on the cluster as given"
+	} else if f.sizes != nil && len(f.grid.except(f.grid.policyAxis())) == 1 {
+		where = "on " + f.sizes.rankings[f.sizes.base].Setting
+	}
+	if central.IsConditional() {
+		where = "if you run " + central.All[0].Name + " " + where
+	}
+	return slices.Concat([]string{text.Sentence(where + ", " + ranking.Recommend(r))}, f.worthOfRecommendation(), central.whole.UnderBatch())
 }
 
 // otherStart returns nil unless a guess about the start of the log decides the central delays.
@@ -143,52 +169,6 @@ func (f *Finding) hasJudgedStart() bool {
 	}
 	matchesRecord := f.grid.Today != nil && f.grid.Today.MatchesRecord
 	return matchesRecord || f.centralSteps().All[0].Runs[0].Setup.Step.TriedOtherStart
-}
-
-// tableSentences says what each step is worth, and what each axis does.
-func (f *Finding) tableSentences() (sentences []string) {
-	g := f.grid
-	for _, axis := range g.except(g.policyAxis()) {
-		if f.sizes != nil && axis == f.sizes.axis {
-			sentences = append(f.worthSentences(), sentences...)
-		} else {
-			sentences = append(sentences, f.axisSentence(axis))
-		}
-	}
-	if f.sizes != nil {
-		sentences = slices.Insert(sentences, 1, slices.Concat(f.effectUnderBatch(), f.otherProposals())...)
-		return f.withOverload(sentences)
-	}
-
-	if growth := f.effectOfDemand(); growth != nil {
-		return append(growth, f.enoughSentence())
-	}
-	sentences = slices.Insert(sentences, 0, f.enoughSentence())
-	if central := f.centralSteps(); central.ownLever() != nil {
-		return slices.Insert(sentences, 0, "With "+f.settingsOf([]stepLine{central})+", "+central.whole.Proposal()+".")
-	}
-	return sentences
-}
-
-// withOverload opens the sentences of a sweep of sizes alone with an overload that no change cures. A proposal then only decides who
-// waits, so the largest size comes before it.
-func (f *Finding) withOverload(sentences []string) []string {
-	g, central, largest := f.grid, f.centralSteps(), f.steps[0]
-	for _, l := range f.steps {
-		if l.All[0].Amount("gpus.capacity") > largest.All[0].Amount("gpus.capacity") {
-			largest = l
-		}
-	}
-	variesOnlySize := len(g.except(g.policyAxis())) == 1
-	if !variesOnlySize || !central.whole.StaysOverloaded() || !largest.All[0].HasFarLowerMean(central.All[0]) {
-		return sentences
-	}
-
-	if beginsWithSizes := !central.whole.NeedsChange() || central.whole.OffersOnlyATradeOff(); beginsWithSizes {
-		return slices.Concat([]string{"The cluster is overloaded. " + sentences[0]}, sentences[1:])
-	}
-	return slices.Insert(sentences, 0, "The cluster is overloaded, so more nodes are the largest lever: work finishes "+ranking.WorkDelayOf(central.All[0])+
-		" late, or "+ranking.WorkDelayOf(largest.All[0])+" with "+f.settingsOf([]stepLine{largest})+".")
 }
 
 // effectOfDemand gives the delay of each scheduler that the site may run, if the sweep varies nothing else but the demand. Otherwise it is nil.
@@ -216,25 +196,6 @@ func (f *Finding) effectOfDemand() []string {
 		sentence += " If you run " + ranking.BatchScheduler + ", " + delaysOf(func(l stepLine) *ranking.Candidate { return l.AssumedRow() }) + "."
 	}
 	return []string{sentence}
-}
-
-// otherProposals names the settings beside the size with which another row is proposed than with the central one.
-func (f *Finding) otherProposals() (sentences []string) {
-	g, central := f.grid, f.centralSteps()
-	others := lists.Filter(g.except(g.policyAxis()), func(axis int) bool { return axis != f.sizes.axis })
-	differing := lists.Filter(f.steps, func(l stepLine) bool {
-		gains := l.Proposed() != l.All[0] && l.Proposed().Name != central.Proposed().Name
-		return gains && l.first.at(f.sizes.axis) == central.first.at(f.sizes.axis)
-	})
-	for _, same := range lists.GroupBy(differing, func(l stepLine) string { return l.Proposed().Name }) {
-		l := same[0]
-		sentence := "With " + g.name(l.first, others) + ", " + l.Noun(l.Proposed()) + " pays: " + ranking.Gain(l.All[0], l.Proposed())
-		if l.RestsOnGuess() {
-			sentence += ranking.GuessClause
-		}
-		sentences = append(sentences, sentence+".")
-	}
-	return sentences
 }
 
 func beatsAll(step *ranking.Candidate, earlier []*ranking.Candidate) bool {
@@ -273,46 +234,6 @@ func (f *Finding) axisSentence(axis int) string {
 		}
 	}
 	return sentence
-}
-
-// enoughSentence names the simplest step that suffices with each setting.
-func (f *Finding) enoughSentence() string {
-	enough := func(l stepLine) string {
-		if reached := l.whole.Reached(); l.lacks(reached) {
-			return strings.Join(l.whole.Changes(reached), " + ")
-		}
-		if l.Proposed() == l.All[0] {
-			return ""
-		}
-		if l.Proposed() == l.Borrowing {
-			return l.Noun(l.Borrowing)
-		}
-		return l.Noun(l.All[l.Enough])
-	}
-	var parts, clauses []string
-	for _, same := range lists.GroupBy(f.steps, enough) {
-		settings := f.settingsOf(same)
-		if len(same) == len(f.steps) {
-			settings = "every setting"
-		}
-		if enough(same[0]) == "" {
-			clauses = append(clauses, "no step clearly helps with "+settings)
-		} else {
-			parts = append(parts, enough(same[0])+" with "+settings)
-		}
-	}
-	if parts != nil {
-		clauses = slices.Insert(clauses, 0, "the simplest step that suffices is "+strings.Join(parts, "; "))
-	}
-
-	sentence := strings.Join(clauses, "; ")
-	if first := f.steps[0]; first.IsConditional() {
-		sentence = "If you run " + first.All[0].Name + ", " + sentence
-	}
-	if slices.ContainsFunc(f.steps, stepLine.RestsOnGuess) {
-		sentence += ranking.GuessClause
-	}
-	return text.Sentence(sentence)
 }
 
 // settingsOf names the settings of some lines. A few values of the only axis share its name.

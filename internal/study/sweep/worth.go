@@ -49,7 +49,7 @@ func (f *Finding) gains() (all []gain) {
 	switch {
 	case base.Borrowing == nil, !base.BorrowingHelps() && !f.sparesMore(borrowing):
 		return all
-	case base.Proposed() == base.Borrowing:
+	case base.Recommended == base.Borrowing:
 		return slices.Insert(all, 0, borrowing)
 	}
 	return append(all, borrowing)
@@ -116,31 +116,26 @@ func isBehindIn(metric string) func(c, other *ranking.Candidate) bool {
 	}
 }
 
-// gainOf is all that some steps of the base size propose.
-func gainOf(proposing *ranking.Steps) gain {
-	return gain{
-		row:     func(stepLine) *ranking.Candidate { return proposing.Reached() },
+// recommendedGain returns false unless the base size has a recommended change that larger sizes can measure.
+func (f *Finding) recommendedGain() (gain, bool) {
+	base := f.centralSteps()
+	if f.sizes == nil || f.sizes.looksDown() || !f.hasChoiceInTable() || !base.NeedsChange() {
+		return gain{}, false
+	}
+	g := gain{
+		row:     func(stepLine) *ranking.Candidate { return base.Recommended },
 		earlier: func(l stepLine) []*ranking.Candidate { return l.All[:1] },
 	}
+	_, isMeasured := f.gapOf(g)
+	return g, isMeasured && base.Recommended.Beats(base.All[0]) // no number of nodes equals a trade-off
 }
 
-// proposalSentence gives the proposal of some steps of the base size, and says what all of it is worth.
-func (f *Finding) proposalSentence(proposing *ranking.Steps) string {
-	sentence := f.where() + proposing.Proposal() + "."
-	if f.sizes.looksDown() {
-		return sentence
+func (f *Finding) worthOfRecommendation() []string {
+	g, isMeasured := f.recommendedGain()
+	if !isMeasured {
+		return nil
 	}
-
-	lever := gainOf(proposing)
-	if _, isMeasured := f.gapOf(lever); !isMeasured {
-		return sentence
-	}
-
-	subject := " That"
-	if proposing.Reached() != proposing.Proposed() {
-		subject = " Together that"
-	}
-	return sentence + subject + " is worth " + f.worthOf(lever) + f.conditions(true, false) + "."
+	return []string{"That is worth " + f.worthOf(g) + f.conditions(true, false) + "."}
 }
 
 // conditions ends a clause on a worth with what it rests on. If today's jobs wait for quota, fewer nodes may do if one queue
@@ -189,99 +184,30 @@ func (f *Finding) worthOf(g gain) string {
 	return both.worth()
 }
 
-// proposing returns the steps whose proposal opens the answer. It is nil where worths say enough: those of one gain, or of
-// gains that the sizes tell apart, and the nodes that a step spares with all before it.
-func (f *Finding) proposing() *ranking.Steps {
-	base := f.centralSteps()
-	switch {
-	case base.ownLever() != nil:
-		return base.whole
-	case !base.NeedsChange() || f.sizes.looksDown():
-		return nil
-	}
-
-	proposed, _ := f.gapOf(gainOf(base.Steps))
-	seemsLikeOthers := proposed.near == 0 && len(f.gains()) > 1
-	if len(base.Changes(base.Proposed())) > 1 || seemsLikeOthers {
-		return base.Steps
-	}
-	return nil
-}
-
-// worthSentences says in nodes what borrowing and each step give at the base size.
-func (f *Finding) worthSentences() (sentences []string) {
-	base := f.centralSteps()
-	all := f.gains()
-	if !f.isWorthMeasuring() {
-		return append(f.noWorth(), f.absentTodaySentences()...)
-	}
-	measured := lists.Filter(all, func(g gain) bool {
+// worthOfSteps says in nodes what borrowing and each step give at the base size, unless the worth of the recommendation says it all.
+func (f *Finding) worthOfSteps() (sentences []string) {
+	measured := lists.Filter(f.gains(), func(g gain) bool {
 		_, isMeasured := f.gapOf(g)
 		return isMeasured
 	})
-	gainsAt := func(among []gain, row *ranking.Candidate) bool {
-		return slices.ContainsFunc(among, func(g gain) bool { return g.row(base) == row })
+	if !f.isWorthMeasuring() || len(measured) == 0 {
+		return nil
 	}
 
-	// A step that has no worth of its own may be needed for a later one, or to replace the operator.
-	needsMore := slices.ContainsFunc(base.All[1:base.Enough+1], func(step *ranking.Candidate) bool { return !gainsAt(measured, step) })
-	needsMore = needsMore || len(measured) < len(all)
-	proposing := f.proposing()
-	switch {
-	case proposing != nil && (len(measured) == 0 || f.partsSayLittle(measured)):
-		sentences = []string{f.proposalSentence(proposing)}
-	case proposing != nil:
-		sentences = []string{f.proposalSentence(proposing), "Taken one by one, " + f.worthClauses(measured) + "."}
-	case len(measured) > 0:
-		sentences = []string{f.where() + f.worthClauses(measured) + "."}
-	case len(all) == 0:
-		sentences = f.noWorth()
+	base := f.centralSteps()
+	_, hasWorth := f.recommendedGain()
+	if isSaid := hasWorth && len(measured) == 1 && measured[0].row(base) == base.Recommended; !isSaid {
+		sentences = append(sentences, f.where()+f.worthClauses(measured)+".")
 	}
-	if proposing == nil && (needsMore || len(measured) > 0 && base.Proposed() != base.All[0]) { // a worth alone names no action or delay
-		verdict := base.Verdict()
-		if len(sentences) > 0 {
-			verdict = text.Sentence(base.VerdictClause())
-		}
-		sentences = append(sentences, verdict)
-	}
-	if len(measured) > 0 && base.whole.LittleIsAtStake() { // the room comes from the low load, and not from the step
-		sentences = slices.Insert(sentences, 0, f.effectOfSize())
-	} else if len(all) > 0 && (len(measured) == 0 || f.partsSayLittle(measured)) { // no other sentence says what the sizes do
-		sentences = append(sentences, f.effectOfSize())
-	}
-	if len(measured) > 0 && f.quotasMatter() {
+	if f.quotasMatter() {
 		sentences = append(sentences, "Fewer nodes may do if all go to the queue that lacks quota; plan tries that.")
-	}
-
-	sentences = append(sentences, f.absentTodaySentences()...)
-	if len(base.All) > 1 && base.All[1].Step() == metrics.PackingStep && base.All[1].Interventions() > 0 {
-		sentences = append(sentences, "With packing alone, "+base.All[1].Blocking()+".")
-	}
-	needless := lists.Filter(base.All[base.Enough+1:], func(step *ranking.Candidate) bool { return !gainsAt(all, step) })
-	if len(all) > 0 && len(needless) > 0 {
-		clause := base.NoGainOf(needless) + f.onlyAtBase(needless) + base.WithGuessedUplinks()
-		if base.BorrowingHelps() || base.ownLever() != nil { // one lever can hide another
-			clause = "without other changes, " + clause
-		}
-		sentences = append(sentences, text.Sentence(clause))
 	}
 	return sentences
 }
 
-// isWorthMeasuring reports whether a row gains more than a little at the base size, and at no cost that more nodes would lack.
-// A smaller cluster can show a gain that it lacks.
+// isWorthMeasuring reports whether a change pays at the base size. A smaller cluster can show a gain that it lacks.
 func (f *Finding) isWorthMeasuring() bool {
-	base := f.centralSteps()
-	gains := base.NeedsChange() || base.ownLever() != nil
-	return gains && !base.whole.OffersOnlyATradeOff() || f.sizes.looksDown()
-}
-
-// partsSayLittle reports whether the sizes are too far apart to give any of some gains a lower bound.
-func (f *Finding) partsSayLittle(measured []gain) bool {
-	return !f.sizes.looksDown() && !slices.ContainsFunc(measured, func(g gain) bool {
-		gap, _ := f.gapOf(g)
-		return gap.near > 0
-	})
+	return f.centralSteps().NeedsChange() || f.sizes.looksDown()
 }
 
 func (f *Finding) absentTodaySentences() []string {
@@ -289,20 +215,6 @@ func (f *Finding) absentTodaySentences() []string {
 		return nil
 	}
 	return []string{"Today's " + text.Count(f.absentToday(), "node") + " are not among the sizes."}
-}
-
-// onlyAtBase limits a sentence on some steps of the base size to that size, if one of them gains at another.
-func (f *Finding) onlyAtBase(steps []*ranking.Candidate) string {
-	gains := func(l stepLine) bool {
-		return slices.ContainsFunc(steps, func(step *ranking.Candidate) bool {
-			k := slices.Index(f.centralSteps().All, step)
-			return beatsAll(l.All[k], l.All[:k])
-		})
-	}
-	if !slices.ContainsFunc(f.linesBySize(), gains) {
-		return ""
-	}
-	return " on " + f.sizes.rankings[f.sizes.base].Setting
 }
 
 // absentToday returns the nodes of today's cluster if the sweep counts nodes and lacks that size, and otherwise 0.
@@ -385,8 +297,8 @@ func (f *Finding) finerSizes() []int {
 		return nil
 	}
 	all := f.gains()
-	if proposing := f.proposing(); proposing != nil && !f.sizes.looksDown() {
-		all = slices.Insert(all, 0, gainOf(proposing))
+	if recommended, isMeasured := f.recommendedGain(); isMeasured {
+		all = slices.Insert(all, 0, recommended)
 	}
 	for _, g := range all {
 		gap, isMeasured := f.gapOf(g)

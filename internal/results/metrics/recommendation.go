@@ -1,0 +1,67 @@
+package metrics
+
+// Recommendation is the choice of changes to one scheduler. run, sweep, advise and plan print the same one for the same input.
+type Recommendation struct {
+	Policy  string   `json:"policy"`           // the label of the scheduler before the changes
+	Changes []string `json:"changes"`          // the levers with their prerequisites, in the order in which to make them
+	Action  string   `json:"action,omitempty"` // Changes as an imperative clause, which also says which way a setting is switched
+
+	Before Delays  `json:"before"`
+	After  Delays  `json:"after"`
+	Losers []Loser `json:"losers"`
+
+	// NeedsGuessedNetwork says that Changes would lack topology if the guessed training models were left out.
+	NeedsGuessedNetwork bool `json:"needs_guessed_network,omitempty"`
+
+	Declined *Declined `json:"declined"` // nil if every setup that had all replays was safe
+}
+
+// HasChanges is false for nil.
+func (r *Recommendation) HasChanges() bool { return r != nil && len(r.Changes) > 0 }
+
+// Delays are those of one setup, as means over its replays. They leave out the jobs that never finish.
+type Delays struct {
+	WorkSeconds    float64 `json:"work_delay_seconds"`
+	JobSeconds     float64 `json:"job_delay_seconds"`
+	UndoneGPUHours float64 `json:"undone_gpu_hours,omitempty"`
+}
+
+// DelaysOf reads the metrics of a run or a replay. A missing one counts as 0.
+func DelaysOf(values Values) (d Delays) {
+	d.WorkSeconds, _ = values.Get(WorkDelay)
+	d.JobSeconds, _ = values.Get(JobDelay)
+	d.UndoneGPUHours, _ = values.Get(UndoneWork)
+	return d
+}
+
+// MeanSeconds returns the mean of the two delays.
+func (d Delays) MeanSeconds() float64 { return (d.WorkSeconds + d.JobSeconds) / 2 }
+
+// A Loser is a queue, size class or tenant whose job delay rises.
+type Loser struct {
+	Kind   GroupKind `json:"kind"`
+	Name   string    `json:"name"`
+	Before float64   `json:"job_delay_before_hours"`
+	After  float64   `json:"job_delay_after_hours"`
+}
+
+// Label names the jobs of the group.
+func (l Loser) Label() string { return (&Group{Kind: l.Kind, Name: l.Name}).Label() }
+
+// Declined is the setup with the best score among those that had all replays and were not safe.
+type Declined struct {
+	Changes []string      `json:"changes"`
+	Action  string        `json:"action"` // as in Recommendation
+	After   Delays        `json:"after"`
+	Reason  DeclineReason `json:"reason"`
+}
+
+// DeclineReason says why a setup is not safe.
+type DeclineReason string
+
+// The reasons.
+const (
+	MayBeChance  DeclineReason = "chance"  // the gain is within two standard errors
+	LeavesUndone DeclineReason = "undone"  // more work never finishes, or the outcome of a job is unknown
+	StarvesGroup DeclineReason = "starves" // the worst queue or size class waits over twice as long as today's worst
+)

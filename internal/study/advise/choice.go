@@ -1,0 +1,110 @@
+package advise
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/progress"
+)
+
+// A Choice is the result of the procedure in choose.go.
+type Choice struct {
+	// Recommendation is nil if the outcome of some jobs is unknown in today's setup, or there are none.
+	Recommendation *metrics.Recommendation
+
+	search *search
+	best   *option
+}
+
+// Choose finds the changes to recommend for a scenario with one policy. It reads the Replays and Parallel of the options,
+// and uses the simulations that the context holds. The error is that of a run.
+func Choose(ctx context.Context, s *scenario.Scenario, opts study.Options) (*Choice, error) {
+	q, today, err := questionOf(s)
+	if err != nil {
+		return nil, err
+	}
+	q.Parallel = opts.Parallel
+	return q.choice(ctx, today, s.Policies[0].Label, opts.Replays)
+}
+
+// ReplaysOf returns the replays of a choice on a scenario.
+func ReplaysOf(s *scenario.Scenario) int {
+	return cmp.Or(s.Replays, study.ForAnswer.Replays(s.Config.NumJobs()))
+}
+
+// choice takes the label by which the user knows today's policy.
+func (q *Question) choice(ctx context.Context, today *setup, label string, replays int) (c *Choice, err error) {
+	progress.Stage(ctx, "choosing the changes")
+	q.hasFairShare, err = showsFairShare(today.Scenario)
+	if err != nil {
+		return nil, err
+	}
+
+	c = &Choice{search: newSearch(ctx, q, today, replays)}
+	c.best, err = c.search.choose()
+	if err != nil || !c.best.replayed.isRankable() {
+		return c, err
+	}
+
+	c.Recommendation = c.search.describe(c.best)
+	c.Recommendation.Policy = label
+	c.Recommendation.NeedsGuessedNetwork, err = c.needsGuessedNetwork()
+	return c, err
+}
+
+// describe returns the recommendation of a replayed setup, without its policy.
+func (s *search) describe(best *option) *metrics.Recommendation {
+	today := s.today.replayed
+	r := &metrics.Recommendation{
+		Changes: append([]string{}, best.levers...),
+		Action:  best.action(),
+		Before:  today.delays(),
+		After:   best.replayed.delays(),
+		Losers:  losersOf(best.replayed.losers(today)),
+	}
+
+	unsafe := lists.Filter(s.tried, func(o *option) bool { return o.objection != "" })
+	if unsafe != nil {
+		o := slices.MinFunc(unsafe, func(a, b *option) int { return cmp.Compare(s.meanScore(a, a.replayed), s.meanScore(b, b.replayed)) })
+		r.Declined = &metrics.Declined{Changes: o.levers, Action: o.action(), After: o.replayed.delays(), Reason: o.objection}
+	}
+	return r
+}
+
+// HasFairShare reports whether the log shows fair share or a priority, so that the choice could not turn it on.
+func (c *Choice) HasFairShare() bool {
+	return slices.Contains(c.search.untried, Untried{FairShare, string(fairShareSeemsOn)})
+}
+
+// TodaysDigest returns that of the first replay without any change.
+func (c *Choice) TodaysDigest() string { return c.search.today.replayed.run.Digest }
+
+// Row returns the run of the recommended setup, as a row beside some first step. It has the names under which releases
+// store a setting or a combination.
+func (c *Choice) Row(first *metrics.Step) metrics.Run {
+	row := c.best.replayed.run
+	row.Setup = row.Setup.AsStep(metrics.CombinedRow, c.best.Config, c.best.Oversubscription)
+
+	step := row.Setup.Step
+	step.Start = first.Start
+	step.HasQuotas = first.HasQuotas
+	step.LacksPendingJobs = first.LacksPendingJobs
+	step.GuessedUplinks = first.GuessedUplinks
+	for _, st := range c.best.steps {
+		if name := stepWith(st.name); name != "" {
+			step.Includes = lists.AppendNew(step.Includes, name)
+		} else {
+			step.Setting = st.name
+			step.Action = st.action()
+		}
+	}
+	if len(c.best.levers) == 1 && step.Setting != "" {
+		step.Name = metrics.SettingRow
+	}
+	return row
+}

@@ -1,0 +1,134 @@
+package advise
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// A table has the trials of some setups, by their levers joined with +.
+type table map[string]*trial
+
+// late returns a trial with five replays, in which both delays take some minutes in turn.
+func late(minutes ...float64) *trial {
+	mean := 0.0
+	var replays []metrics.Replay
+	for i := range study.UsualReplays {
+		h := minutes[i%len(minutes)] / 60
+		mean += h / study.UsualReplays
+		replays = append(replays, metrics.Replay{Metrics: trialOf(h, h, 0, 0).run.Metrics})
+	}
+
+	t := trialOf(mean, mean, 0, 0)
+	t.run.Replays = replays
+	return t
+}
+
+// with sets a metric of a trial, and of each of its replays.
+func (t *trial) with(metric string, value float64) *trial {
+	set := func(values metrics.Values) metrics.Values {
+		others := slices.DeleteFunc(values, func(v metrics.Value) bool { return v.Name == metric })
+		return append(others, metrics.Value{Name: metric, Number: value})
+	}
+	t.run.Metrics = set(t.run.Metrics)
+	for i, replay := range t.run.Replays {
+		t.run.Replays[i].Metrics = set(replay.Metrics)
+	}
+	return t
+}
+
+func (t *trial) withGroup(kind metrics.GroupKind, minutes float64) *trial {
+	t.run.Groups = append(t.run.Groups, metrics.Group{Kind: kind, Name: "slow", Metrics: metrics.Values{{Name: metrics.JobDelay, Number: 60 * minutes}}})
+	return t
+}
+
+// chooseFrom runs the procedure on a table in place of simulations. Only the levers of the table are allowed, and a setup that it
+// lacks is days late.
+func chooseFrom(t *testing.T, policy string, trials table) *Choice {
+	t.Helper()
+	levers := strings.Split(strings.Join(slices.Collect(maps.Keys(trials)), "+"), "+")
+	allowed := lists.Filter(Names(), func(name string) bool { return slices.Contains(levers, name) })
+	f := parse(t, twoQueues+"waitForPodsReady: {timeout: 10m}\n"+listed+pairs("p", 1, 0))
+	q := ask(f, "", policy, lists.Filter(Names(), func(name string) bool { return !slices.Contains(allowed, name) })...)
+	_, today, err := q.start()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	s := newSearch(t.Context(), q, today, study.UsualReplays)
+	for set := range 1 << len(allowed) {
+		o := s.optionOf(lists.Filter(allowed, func(name string) bool { return set>>slices.Index(allowed, name)&1 == 1 }))
+		all := cmp.Or(trials[strings.Join(o.levers, "+")], late(9000))
+		first := &trial{run: metrics.Run{Metrics: all.run.Replays[0].Metrics}}
+		q.trials.entryOf(o.Scenario).byReplays = map[int]*trial{1: first, study.UsualReplays: all}
+	}
+	return must(q.choice(t.Context(), today, policy, study.UsualReplays))
+}
+
+func TestTheProcedure(t *testing.T) {
+	blocked := func(minutes float64) *trial { return late(minutes).with(metrics.Interventions, 1) }
+	undone := func(minutes, gpuHours float64) *trial { return late(minutes).with(metrics.UndoneWork, gpuHours) }
+
+	// Today's 95 minutes have a score of 110. One point then pays below 85 minutes, and three below 67.6.
+	for _, c := range []struct {
+		name, policy string
+		trials       table
+		want         string
+		declined     metrics.DeclineReason
+	}{
+		{"a lever pays for its point", "gang", table{"": late(95), "packing": late(84)}, "packing", ""},
+		{"a lever gains too little", "gang", table{"": late(95), "packing": late(86)}, "", ""},
+		{"half of two minutes is too little", "gang", table{"": late(2), "packing": late(1)}, "", ""},
+		{"the job delay counts half", "gang", table{"": late(95), "packing": late(60).with(metrics.JobDelay, 120*60)}, "", ""},
+		{"topology pays for three points", "gang", table{"": late(95), "topology": late(67)}, "topology", ""},
+		{"topology gains too little", "gang", table{"": late(95), "topology": late(68)}, "", ""},
+		{"reclaim gains too little", "gang", table{"": late(500), "borrowing": late(95), "borrowing+reclaim": late(68)}, "borrowing", ""},
+		{"a prerequisite comes along", "gang", table{"": late(95), "borrowing+reclaim": late(10)}, "borrowing+reclaim", ""},
+		{"two levers help only together", "gang", table{"": late(95), "packing+borrowing": late(10)}, "packing+borrowing", ""},
+		{"packing takes the place of topology", "gang",
+			table{"": late(500), "topology": late(200), "topology+borrowing": late(50), "packing+borrowing": late(55)}, "packing+borrowing", ""},
+		{"the timeouts exclude each other", "gang", table{"": late(95), "timeout+longer-timeout": late(1)}, "", ""},
+
+		{"blocked gangs pay for gang admission", "per-pod", table{"": blocked(95), "gang-admission": late(110)}, "gang-admission", ""},
+		{"but not at any delay", "per-pod", table{"": blocked(95), "gang-admission": late(120)}, "", ""},
+		{"they cost nothing if it is forbidden", "per-pod", table{"": blocked(95), "packing": late(95)}, "", ""},
+
+		{"the first replay must beat today's worst", "gang", table{"": late(95), "packing": late(90, 1, 1, 1, 1)}, "", ""},
+		{"it need not beat today's mean", "gang", table{"": late(120, 90), "packing": late(100, 50)}, "packing", ""},
+		{"a gain within two standard errors", "gang", table{"": late(95), "packing": late(10, 150)}, "", metrics.MayBeChance},
+		{"more work is undone", "gang", table{"": late(95), "packing": undone(10, 1)}, "", metrics.LeavesUndone},
+		{"an outcome is unknown", "gang", table{"": late(95), "packing": late(10).with("work.unknown_jobs", 1)}, "", metrics.LeavesUndone},
+		{"the worst group just doubles", "gang",
+			table{"": late(95).withGroup(metrics.ByQueue, 95), "packing": late(10).withGroup(metrics.BySize, 205)}, "packing", ""},
+		{"the worst group starves", "gang",
+			table{"": late(95).withGroup(metrics.ByQueue, 95), "packing": late(10).withGroup(metrics.BySize, 206)}, "", metrics.StarvesGroup},
+		{"a safe setup follows an unsafe one", "gang", table{"": late(95), "packing": undone(10, 1), "borrowing": late(50)}, "borrowing", metrics.LeavesUndone},
+		{"a deadlock has no delay, and still loses", "per-pod", table{"": undone(0, 500), "gang-admission": late(95)}, "gang-admission", ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			r := chooseFrom(t, c.policy, c.trials).Recommendation
+			declined := file.Or(r.Declined, metrics.Declined{}).Reason
+			if got := strings.Join(r.Changes, "+"); got != c.want || declined != c.declined {
+				t.Errorf("got %q and declined for %q, want %q and %q", got, declined, c.want, c.declined)
+			}
+			if r.Before != c.trials[""].delays() || r.After != c.trials[c.want].delays() {
+				t.Errorf("the delays go from %+v to %+v", r.Before, r.After)
+			}
+		})
+	}
+}
+
+func TestASetupThatCannotWinDoesNotRun(t *testing.T) {
+	// Without any delay, packing has a score of 16.5 minutes and topology one of 20.
+	c := chooseFrom(t, "gang", table{"": late(3), "packing": late(3), "topology": late(0)})
+	if tried := c.search.tried; len(tried) != 1 || !tried[0].has("packing") || c.search.spent != 6 {
+		t.Errorf("%d setups ran, in %d runs with today's", len(tried), c.search.spent)
+	}
+}

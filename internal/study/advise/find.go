@@ -1,0 +1,216 @@
+package advise
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// DefaultRuns is a budget within which a search ordinarily ends by itself. fewestRuns is enough to replay one change.
+const (
+	DefaultRuns = 400
+	fewestRuns  = 2 + 2*study.UsualReplays
+)
+
+// Question asks which settings of a scheduler to change.
+type Question struct {
+	// Policy selects the scheduler that the cluster runs today. It leaves the scenario one policy.
+	Policy   func(s *scenario.Scenario) error
+	Forbid   []string // names of candidates
+	Runs     int      // the budget of the search; each replay counts
+	Parallel int      // as in study.Options
+
+	// AcceptLoad gives advice also if the load can hardly be the cluster's.
+	AcceptLoad bool
+	// KeepsRuns holds the simulations of a small log for the rest of the command, which will size some of the setups.
+	KeepsRuns bool
+
+	evaluator *study.Evaluator
+	resolve   resolver
+	trials    *trials                       // the copies of a question share them
+	records   map[*file.File]*record.Record // by today's file, shared likewise
+
+	hasFairShare bool // see showsFairShare
+}
+
+// Of returns the question for an evaluator's scenario.
+func Of(e *study.Evaluator) *Question {
+	return &Question{Runs: DefaultRuns, evaluator: e, resolve: e.Resolve, trials: new(trials), records: map[*file.File]*record.Record{}}
+}
+
+// On returns a copy of a question for another scenario. It repeats no trial that both have in common.
+func (q Question) On(e *study.Evaluator) *Question {
+	q.evaluator = e
+	q.resolve = e.Resolve
+	return &q
+}
+
+// Recommend returns Answer.Recommendation alone, whatever the load. It fails as Find does.
+func Recommend(ctx context.Context, q *Question) (*metrics.Recommendation, error) {
+	given, today, err := q.start()
+	if err != nil {
+		return nil, err
+	}
+	c, err := q.choice(ctx, today, given.Policies[0].Label, ReplaysOf(given))
+	if err != nil {
+		return nil, err
+	}
+	return c.Recommendation, nil
+}
+
+// start checks a question, and returns its scenario as it was given and as today's setup.
+func (q *Question) start() (given *scenario.Scenario, today *setup, err error) {
+	if q.Runs < fewestRuns {
+		return nil, nil, fmt.Errorf("--runs %d: expected at least %d, which try and confirm one change", q.Runs, fewestRuns)
+	}
+	if err := CheckNames(q.Forbid); err != nil {
+		return nil, nil, err
+	}
+
+	given, _, err = q.evaluator.Resolve(nil)
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := q.Policy(given); err != nil {
+		return nil, nil, err
+	}
+	today, err = new(setup).with(q.resolve, onlyPolicy(&given.Policies[0]))
+	return given, today, err
+}
+
+// Find answers a question. It fails on an invalid question, scenario or run.
+func Find(ctx context.Context, q *Question) (*Answer, error) {
+	given, today, err := q.start()
+	if err != nil {
+		return nil, err
+	}
+	a := newAnswer(q, given, today)
+	a.Log = study.LogOf(given)
+	a.isWhatIf = q.evaluator.WhatIf != nil
+
+	// 1. Compare today's setup with what the site has recorded.
+	if doubts := record.Doubts(given); doubts != nil && !q.AcceptLoad {
+		a.refuseLoad(doubts)
+		return a, nil
+	}
+	if err := a.readRecord(ctx, q, today); err != nil {
+		return nil, err
+	}
+
+	// 2. Choose the changes on the whole log.
+	a.choice, err = q.choice(ctx, today, a.Policy, ReplaysOf(given))
+	if err != nil {
+		return nil, err
+	}
+	a.recordSearch()
+
+	// 3. Measure what each adds, and whether the later jobs gain too.
+	if err := a.decide(ctx, q); err != nil {
+		return nil, err
+	}
+
+	// 4. Test them under the premises that the log leaves open.
+	a.premises, err = a.choice.PremiseNotes()
+	if err != nil {
+		return nil, err
+	}
+	a.conclude()
+	return a, nil
+}
+
+// decide gives an answer with a choice its verdict and its changes.
+func (a *Answer) decide(ctx context.Context, q *Question) error {
+	today := a.choice.search.today
+	parts, canSplit := splitOf(today.Config)
+	a.FirstJobs = parts.first
+	a.HeldOutJobs = parts.heldOut
+	a.Cut = float64(parts.cut) / 1e9
+
+	if a.Recommendation == nil {
+		a.Verdict = Unranked
+		a.unranked = ranking.Rank([]ranking.Candidate{today.replayed.as(a.Policy)})
+		return nil
+	}
+	a.steps = []*trial{today.replayed}
+	a.Before = measuresOf(today.replayed)
+	a.After = a.Before
+
+	// Listed jobs are the whole question. A log is a sample, and one that cannot be cut is too short to patch a cluster by.
+	isSample := today.file.Workload.Trace != nil || today.file.Workload.Synthetic != nil
+	if isSample && !canSplit {
+		a.Verdict = TooShort
+		return nil
+	}
+
+	a.Verdict = Nothing
+	a.withholdsPatches = a.Recommendation.NeedsGuessedNetwork
+	return a.addChanges(ctx, q, a.choice.best.steps...)
+}
+
+// addChanges adds some steps to the advice. They are confirmed if, together, they help the jobs of the log's last part too.
+func (a *Answer) addChanges(ctx context.Context, q *Question, steps ...*step) error {
+	if len(steps) == 0 {
+		return nil
+	}
+	replays := a.choice.search.replays
+	isConfirmed, err := q.helpsLaterJobs(ctx, a.advised, steps[len(steps)-1].to, replays)
+	if err != nil {
+		return err
+	}
+
+	for _, st := range steps {
+		after, err := q.measure(ctx, st.to.Scenario, replays)
+		if err != nil {
+			return err
+		}
+		a.recordChange(st, after, isConfirmed)
+	}
+	a.Verdict = Change
+	a.Warnings.Add(a.advised.Warnings...)
+	return nil
+}
+
+// readRecord compares today's setup with the recorded waits, and notes what is known of its limits.
+func (a *Answer) readRecord(ctx context.Context, q *Question, today *setup) error {
+	a.Limits, a.notes = record.LimitsOf(today.Scenario)
+	if !record.Exists(today.Scenario) && record.ChangedDemand(today.file) == nil {
+		return nil
+	}
+	logged, _, err := record.AsLogged(q.evaluator)
+	if err != nil {
+		return err
+	}
+	if err := q.Policy(logged); err != nil {
+		return err
+	}
+	a.Record = q.records[q.evaluator.Today()]
+	if a.Record == nil {
+		a.Record, err = record.Of(ctx, logged, nil)
+	}
+	if a.Record == nil {
+		return err
+	}
+
+	a.Match, q.records[q.evaluator.Today()] = a.Record.Match, a.Record
+	if err == nil && !a.isWhatIf {
+		a.beforeBuying = record.PurchaseNotes(logged)
+		a.burst, err = record.FindBurst(ctx, logged, a.Policy)
+	}
+	if a.Record.WholeMatch() == record.Poor || record.LacksMainCause(logged) {
+		a.missedWaiting, _ = record.MissedWaiting(logged, a.Record.Pair("mean"), new(a.Record.Pair("p95").Predicted))
+	}
+	if err != nil {
+		return err
+	}
+	if err := record.TryHigherLimit(ctx, logged, a.Record.Policy, a.missedWaiting); err != nil {
+		return err
+	}
+	a.fitting, err = FitKubeScheduler(ctx, logged)
+	return err
+}

@@ -1,0 +1,115 @@
+package advise
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// An option is today's setup with a set of levers.
+type option struct {
+	*setup
+	levers []string // with their prerequisites, in the order of Names
+	steps  []*step  // that make them
+
+	once, replayed *trial  // nil until it has had its first replay, and all of them
+	from           *option // the current setup when it first ran
+	wasCurrent     bool
+	objection      metrics.DeclineReason
+}
+
+func (o *option) has(lever string) bool { return slices.Contains(o.levers, lever) }
+
+// oneLeverFrom returns the setups with one lever more or less.
+func (s *search) oneLeverFrom(o *option) (near []*option) {
+	for _, lever := range s.switchable(o) {
+		near = append(near, s.switched(o, lever))
+	}
+	return possible(near)
+}
+
+// twoLeversFrom returns the setups with two levers more or less, or with one in place of another.
+func (s *search) twoLeversFrom(o *option) (near []*option) {
+	levers := s.switchable(o)
+	for i, first := range levers {
+		for _, second := range levers[i+1:] {
+			near = append(near, s.switched(o, first, second))
+		}
+	}
+	return possible(near)
+}
+
+// possible returns each setup once, and none that has both a shorter and a longer timeout.
+func possible(all []*option) []*option {
+	return lists.Filter(lists.Distinct(all), func(o *option) bool { return !o.has("timeout") || !o.has("longer-timeout") })
+}
+
+func (s *search) switchable(o *option) []string {
+	return lists.Filter(Names(), func(lever string) bool { return o.has(lever) || s.canAdd(o, lever) })
+}
+
+func (s *search) canAdd(o *option, lever string) bool {
+	return !o.has(lever) && s.switched(o, lever).has(lever)
+}
+
+// switched returns a setup without those of some levers that it has, and with the others.
+func (s *search) switched(from *option, levers ...string) *option {
+	return s.optionOf(lists.Filter(Names(), func(lever string) bool { return from.has(lever) != slices.Contains(levers, lever) }))
+}
+
+// optionOf returns the setup with those of some levers that apply. It always begins at today's setup and keeps the order
+// of Names, so that a set has one meaning although some levers toggle.
+func (s *search) optionOf(levers []string) *option {
+	o := &option{setup: s.today.setup}
+	for _, lever := range Names() {
+		if !slices.Contains(levers, lever) {
+			continue
+		}
+		st := s.stepFrom(o.setup, lever)
+		if st == nil {
+			continue
+		}
+
+		isUnlisted := func(needed string) bool { return !slices.Contains(levers, needed) }
+		if slices.ContainsFunc(st.includes, isUnlisted) { // a prerequisite takes its own place in the order
+			return s.optionOf(slices.Concat(levers, st.includes))
+		}
+		o.setup = st.to
+		o.levers = slices.Concat(o.levers, st.includes, []string{lever})
+		o.steps = append(o.steps, st)
+	}
+
+	if s.options[o.key] == nil {
+		s.options[o.key] = o
+	}
+	return s.options[o.key]
+}
+
+// stepFrom returns nil for a lever that is in place, has no effect or is left out. It records why one is left out.
+func (s *search) stepFrom(from *setup, lever string) *step {
+	key := stepKey{from.key, lever}
+	if st, isKnown := s.steps[key]; isKnown {
+		return st
+	}
+
+	st, err := s.apply(lever, from)
+	reason, isRefused := errors.AsType[refusal](err)
+	switch {
+	case isRefused:
+		s.leaveOut(lever, string(reason))
+	case errors.Is(err, errForbidden):
+		s.leaveOut(lever, forbidden)
+	case err != nil:
+		s.leaveOut(lever, "it cannot be applied: "+err.Error())
+	}
+	s.steps[key] = st
+	return st
+}
+
+type stepKey struct{ setup, lever string }
+
+func (s *search) leaveOut(lever, reason string) {
+	s.untried = lists.AppendNew(s.untried, Untried{lever, reason})
+}

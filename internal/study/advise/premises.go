@@ -1,0 +1,159 @@
+package advise
+
+import (
+	"cmp"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	scenariojobs "github.com/gangplan/gangplan/internal/scenario/workload"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// A recommendation can rest on something that the log does not say. This file tests it with another value of such a premise.
+// The results become notes, and never alter the recommendation.
+
+// needsGuessedNetwork reports whether the choice has topology only because of guessed training models.
+func (c *Choice) needsGuessedNetwork() (bool, error) {
+	if !c.best.usesTopology() || !c.best.file.Workload.GuessesModels() {
+		return false, nil
+	}
+	other := c.searchWith(setting{"workload.models", "null"})
+	if other == nil {
+		return true, nil
+	}
+
+	best, err := other.choose()
+	return !best.usesTopology(), err
+}
+
+func (o *option) usesTopology() bool { return o.has(topologyLever) || o.has(localityLever) }
+
+// A Retest is a recommendation under another premise.
+type Retest struct {
+	Today metrics.Run    // today's setup
+	After metrics.Delays // with the recommended changes
+
+	// Instead is what the procedure recommends there. It is nil if the recommendation holds: its changes still beat today's
+	// setup, or there are none under either premise.
+	Instead *metrics.Recommendation
+}
+
+// WithStart tests the recommendation with another value of workload.start. The result is nil if the scenario cannot have that
+// start, or has the same jobs with it. The error is that of a run.
+func (c *Choice) WithStart(start string) (*Retest, error) {
+	other := c.searchWith(setting{"workload.start", start})
+	if other == nil || other.today.Config.NumJobs() == c.best.Config.NumJobs() {
+		return nil, nil
+	}
+	return c.retest(other)
+}
+
+// WithExactTimes tests the recommendation with the true run times as time limits, since one assumed limit for all jobs defeats
+// backfill. The result is nil unless the scheduler lacks the limits of most jobs, and jobs are late. The error is that of a run.
+func (c *Choice) WithExactTimes() (*Retest, error) {
+	today := c.search.today.replayed
+	if !today.shown(false).LacksTimeLimits() || !ranking.FarApart(today.delays().MeanSeconds(), 0) {
+		return nil, nil
+	}
+	return c.retest(c.searchWith(setting{"policies[0].estimates", "actual"}))
+}
+
+// searchWith returns a new search under another premise. It is nil if that makes the scenario invalid, as when carried jobs
+// exceed a limit.
+func (c *Choice) searchWith(premise setting) *search {
+	s := c.search
+	today, invalid := s.today.with(s.resolve, []setting{premise})
+	if invalid != nil {
+		return nil
+	}
+	return newSearch(s.ctx, s.Question, today, study.ForCheck.Lowered(s.replays, s.today.Config.NumJobs()))
+}
+
+func (c *Choice) retest(other *search) (*Retest, error) {
+	if other == nil || c.Recommendation == nil {
+		return nil, nil
+	}
+
+	// 1. Run today's setup and the recommended one.
+	today := other.today
+	changed := other.optionOf(c.best.levers)
+	for _, o := range []*option{today, changed} {
+		if err := other.replay(o); err != nil || !o.replayed.isRankable() {
+			return nil, err
+		}
+	}
+	r := &Retest{Today: today.replayed.run, After: changed.replayed.delays()}
+
+	hasLowerScore := other.meanScore(changed, changed.replayed) < other.meanScore(today, today.replayed)
+	if changed.replayed.isBetter(today.replayed, hasLowerScore) {
+		return r, nil
+	}
+
+	// 2. Unless that pays here too, choose anew.
+	best, err := other.choose()
+	if err == nil && best != changed {
+		r.Instead = other.describe(best)
+	}
+	return r, err
+}
+
+// OtherStart describes the result of WithStart. It is nil if the recommendation holds, and today's work delay is within a
+// factor of two.
+func (c *Choice) OtherStart(r *Retest, start string) *metrics.OtherStart {
+	own := c.Recommendation
+	today := metrics.DelaysOf(r.Today.Metrics)
+	if r.Instead == nil && !ranking.DifferTwofold(own.Before.WorkSeconds, today.WorkSeconds) {
+		return nil
+	}
+
+	other := &metrics.OtherStart{
+		WorkDelaySeconds: today.WorkSeconds,
+		JobDelaySeconds:  today.JobSeconds,
+		NeedsChange:      cmp.Or(r.Instead, own).HasChanges(),
+		IsOverloaded:     ranking.RunNotes([]*ranking.Candidate{{Runs: []*metrics.Run{&r.Today}}}).Has(notice.Overloaded),
+		IsWarm:           start == "warm",
+		AdvisesOtherwise: r.Instead != nil,
+		IsHarmed:         r.Instead != nil && r.After.MeanSeconds() > today.MeanSeconds(),
+	}
+	if own.HasChanges() {
+		other.Changed = &metrics.ChangedDelays{Changes: own.Changes, WorkDelaySeconds: r.After.WorkSeconds, JobDelaySeconds: r.After.JobSeconds}
+	}
+	return other
+}
+
+// DoubtedStart returns the value of workload.start with which to test a scenario, or "". A log that is short against its jobs does
+// not show what ran before it: an empty start gives too short waits, and a warm one rests on guessed jobs. A warm start needs no
+// test if the user has stated it, or recorded waits have chosen it.
+func DoubtedStart(s *scenario.Scenario, isStated bool) string {
+	switch {
+	case s.Warnings.Has(notice.LateWork):
+		return "warm"
+	case s.Assumptions.Has(scenariojobs.WarmStartFromCycles) && !isStated && !record.Exists(s):
+		return "empty"
+	}
+	return ""
+}
+
+// PremiseNotes tests the recommendation with the other start and with exact time limits, for an answer that has no steps to
+// store the results with. The error is that of a run.
+func (c *Choice) PremiseNotes() (notes notice.List, err error) {
+	today := c.search.today.Scenario
+	if start := DoubtedStart(today, false); start != "" && !record.Exists(today) {
+		other, err := c.WithStart(start)
+		if err != nil {
+			return nil, err
+		}
+		if other != nil {
+			notes.Add(ranking.StartNotes(c.OtherStart(other, start))...)
+		}
+	}
+
+	exact, err := c.WithExactTimes()
+	if exact != nil && exact.Instead != nil {
+		notes.Add(ranking.ExactLimitsNote(ranking.Recommend(exact.Instead)))
+	}
+	return notes, err
+}

@@ -1,0 +1,30 @@
+package study
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// LaterReplays returns the replays of a choice after the first, up to Options.Replays in all. It serves a caller that has
+// measured the first one and dropped its result. The error is as for Run.
+func LaterReplays(ctx context.Context, cfg *sim.Config, c Choice, opts Options) ([]metrics.Replay, error) {
+	if err := limits.Runs.Check(int64(opts.Replays)); err != nil {
+		return nil, fmt.Errorf("the replays make %w", err)
+	}
+
+	all := simulationsOf(ctx)
+	r := request{all: all, config: cfg, choice: c, opts: &opts, progress: func(float64) {}}
+	r.simulation = all.hold(cfg, c, extras{})
+	defer all.release([]*simulation{r.simulation})
+
+	later := make([]metrics.Replay, max(1, opts.Replays)-1)
+	err := Each(ctx, len(later), opts.Parallel, func(ctx context.Context, i int) (err error) {
+		later[i], err = r.later(ctx, i+1)
+		return err
+	})
+	return later, err
+}

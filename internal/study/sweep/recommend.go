@@ -1,0 +1,88 @@
+package sweep
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/steps"
+)
+
+// recommend makes the choice of changes for the scenario without the axes, if the sweep has steps or varies only the size of a log's
+// cluster. Nobody should buy what a setting gives. It returns the notes on that choice.
+func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (notice.List, error) {
+	s, _, invalid := p.evaluator.Resolve(nil)
+	if invalid != nil { // the axes complete it
+		return nil, nil
+	}
+	label := results.SpeaksOf()
+	if label == "" || !s.Parsed().Steps && s.TraceFormat == "" {
+		return nil, nil
+	}
+	if probe := *s; probe.Select([]string{label}) != nil { // only an axis has that policy
+		return nil, nil
+	}
+
+	var facts metrics.Step
+	choice, err := steps.Recommend(ctx, s, label, &facts, study.Options{Replays: advise.ReplaysOf(s), Parallel: parallel})
+	if err != nil || choice.Recommendation == nil {
+		return nil, err
+	}
+	results.Recommendation = cmp.Or(facts.OfAssumed, facts.Recommendation)
+	results.Recommended = new(choice.Row(&facts))
+	results.Recommended.Setup.Step.Recommendation = facts.Recommendation
+	results.RecommendedFor = choice.TodaysDigest()
+
+	notes, err := choice.PremiseNotes()
+	if facts.HasFairShare {
+		notes.Add(notice.Warning(notice.Untried, ranking.FairShareSeemsOn))
+	}
+	return notes, err
+}
+
+// recommendation returns that for the scheduler of the first step, or nil.
+func (s *Sweep) recommendation() *metrics.Recommendation {
+	if s.Recommended == nil || s.Recommended.Setup == nil || s.Recommended.Setup.Step == nil {
+		return nil
+	}
+	return s.Recommended.Setup.Step.Recommendation
+}
+
+// giveRecommendation hands the sweep's choice to some steps, if it was made for their first row. Cells store none.
+func (s *Sweep) giveRecommendation(today *ranking.Steps) {
+	r := s.recommendation()
+	first := today.All[0].Runs[0]
+	if r == nil || first.Digest != s.RecommendedFor {
+		return
+	}
+
+	row := s.Recommended
+	if first.RanOnce() { // so that it compares with the cells
+		row = firstReplayOf(*row)
+	}
+	today.Recommend(r, &ranking.Candidate{Runs: []*metrics.Run{row}})
+	if s.Recommendation != nil && s.Recommendation.Policy != r.Policy {
+		today.All[0].Runs[0].Setup.Step.OfAssumed = s.Recommendation
+	}
+}
+
+// firstReplayOf returns a run with the delays of its first replay in place of the means.
+func firstReplayOf(run metrics.Run) *metrics.Run {
+	if run.RanOnce() {
+		return &run
+	}
+
+	run.Metrics = lists.Map(run.Metrics, func(v metrics.Value) metrics.Value {
+		if own, ok := run.Replays[0].Metrics.Get(v.Name); ok {
+			v.Number = own
+		}
+		return v
+	})
+	run.Replays = nil
+	return &run
+}
