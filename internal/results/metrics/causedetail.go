@@ -1,14 +1,9 @@
 package metrics
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // A CauseDetail says where a log shows a RecordedCause, so that an operator can look that up. It has the field of its cause.
@@ -81,11 +76,11 @@ type HeldJobs struct {
 	Seconds     float64 `json:"seconds"`
 	WaitSeconds float64 `json:"wait_seconds"` // for any cause
 
-	User     string      `json:"user,omitempty"`      // who has over a third of that waiting
+	User     string      `json:"user,omitempty"`      // who has most of the waiting InChains
 	InChains bool        `json:"in_chains,omitempty"` // the jobs then started as earlier ones of their user ended
 	Ceiling  *Ceiling    `json:"ceiling,omitempty"`
 	Daily    *DailyStart `json:"daily_start,omitempty"`
-	Passed   int         `json:"passed,omitempty"` // jobs that count as held because an identical later one started first
+	Passed   int         `json:"passed,omitempty"` // jobs that an identical later one of their user passed
 
 	Lifted    *LiftedLimit `json:"lifted_limit,omitempty"`
 	Few       *FewJobs     `json:"few_jobs,omitempty"`
@@ -126,7 +121,7 @@ type Recovery struct {
 	P95SinceSeconds  float64 `json:"p95_since_seconds"`
 }
 
-// FewJobs are those that had most of the waiting beside free GPUs, although they are too few to reach the p95 wait.
+// FewJobs are those that had most of the unexplained waiting, although they are too few to reach the p95 wait.
 type FewJobs struct {
 	Jobs  int     `json:"jobs"`
 	Share float64 `json:"share"` // of all waiting
@@ -145,7 +140,7 @@ const (
 	LackedCPUs      LackedResource = "cpu"
 	LackedMemory    LackedResource = "memory"
 	LackedOpenNodes LackedResource = "nodes"   // those outside a Reservation
-	LackedUnknown   LackedResource = "unknown" // the jobs waited until others ended, but the log does not show for what
+	LackedUnknown   LackedResource = "unknown" // the jobs waited until others ended, but the log does not show for what; only in stored results
 )
 
 // A Ceiling is the most GPUs in use on some days, on which jobs waited as if the cluster had no more. Days count as in RecordedOutages.
@@ -158,9 +153,9 @@ type Ceiling struct {
 
 	IsTemporary    bool `json:"temporary,omitempty"` // the cluster was full on another day
 	EndsWithGrowth bool `json:"growth,omitempty"`    // the use was higher only after those days, for an eighth of the log or more
-	IsGradual      bool `json:"gradual,omitempty"`   // the use was still falling to GPUs when those days began
+	IsGradual      bool `json:"gradual,omitempty"`   // the use was still falling to GPUs when those days began; only in stored results
 
-	BacklogShare float64 `json:"backlog_share,omitempty"` // of all waiting: that for nodes which followed from a temporary one
+	BacklogShare float64 `json:"backlog_share,omitempty"` // of all waiting: that for nodes which followed from a temporary one; only in stored results
 
 	Growth *Recovery `json:"after_growth,omitempty"` // nil unless it EndsWithGrowth, and the later days are enough to judge
 }
@@ -174,103 +169,16 @@ type DailyStart struct {
 	Time  string  `json:"time,omitempty"` // as HH:MM, if the log has dates
 }
 
-// LiftedLimit returns nil if there is none. d may be nil.
-func (d *CauseDetail) LiftedLimit() *LiftedLimit {
-	if d == nil || d.Held == nil {
-		return nil
-	}
-	return d.Held.Lifted
-}
-
 // Recovery returns nil unless the log records the waits without the cause. d may be nil.
 func (d *CauseDetail) Recovery() *Recovery {
-	if lifted := d.LiftedLimit(); lifted != nil {
-		return &lifted.Recovery
-	}
-	if d.HasCeiling() {
+	switch {
+	case d == nil || d.Held == nil:
+	case d.Held.Lifted != nil:
+		return &d.Held.Lifted.Recovery
+	case d.Held.Ceiling != nil:
 		return d.Held.Ceiling.Growth
 	}
 	return nil
-}
-
-// FewJobs returns nil unless the detail names those. d may be nil.
-func (d *CauseDetail) FewJobs() *FewJobs {
-	if d == nil || d.Held == nil {
-		return nil
-	}
-	return d.Held.Few
-}
-
-// HasEnded reports whether the site seems to have removed the cause within its log. It is false for nil.
-func (d *CauseDetail) HasEnded() bool {
-	return d.LiftedLimit() != nil || d.HasCeiling() && d.Held.Ceiling.EndsWithGrowth
-}
-
-// HasDailyStart is false for nil.
-func (d *CauseDetail) HasDailyStart() bool { return d != nil && d.Held != nil && d.Held.Daily != nil }
-
-// RanInTurn reports whether held jobs started as earlier ones of their user ended. It is false for nil.
-func (d *CauseDetail) RanInTurn() bool { return d != nil && d.Held != nil && d.Held.InChains }
-
-// HasSlowStart is false for nil.
-func (d *CauseDetail) HasSlowStart() bool {
-	return d != nil && d.Held != nil && d.Held.SlowStart != nil
-}
-
-// HasReservation is false for nil.
-func (d *CauseDetail) HasReservation() bool {
-	return d != nil && d.Held != nil && d.Held.Reserved != nil
-}
-
-// HasCeiling is false for nil.
-func (d *CauseDetail) HasCeiling() bool { return d != nil && d.Held != nil && d.Held.Ceiling != nil }
-
-// LackedMoreThanPacking reports whether jobs lacked something that spread pods do not explain. It is false for nil.
-func (d *CauseDetail) LackedMoreThanPacking() bool {
-	return d != nil && d.Held != nil && d.Held.Lacked != ""
-}
-
-// NamesResource reports whether the log shows that CPUs or memory ran out. It is false for nil.
-func (d *CauseDetail) NamesResource() bool {
-	return d != nil && d.Held != nil && (d.Held.Lacked == LackedCPUs || d.Held.Lacked == LackedMemory)
-}
-
-// ShowsHolds reports whether the order of starts has shown held jobs, which may have waited on a full cluster too. It is false for nil.
-func (d *CauseDetail) ShowsHolds() bool {
-	return d != nil && d.Held != nil && (d.Held.InChains || d.Held.Passed > 0)
-}
-
-// IsFragmented is false for nil.
-func (d *CauseDetail) IsFragmented() bool { return d != nil && d.Held != nil && d.Held.Fragmented }
-
-func (d *CauseDetail) remedy() string {
-	switch {
-	case d.Outages != nil:
-		return d.Outages.remedy()
-	case d.Limit != nil:
-		return d.Limit.remedy()
-	}
-	return d.Held.remedy()
-}
-
-func (o *RecordedOutages) remedy() string {
-	length, day := tableprint.Rounded(o.Seconds), cmp.Or(o.LongestDate, fmt.Sprintf("day %d", o.LongestDay))
-	if o.Count == 1 {
-		return fmt.Sprintf("avoid outages like that of %s, which took %s with its drain", day, length)
-	}
-	return fmt.Sprintf("shorten outages and drains, which took %s (the longest of %d began on %s)", length, o.Count, day)
-}
-
-func (c *Ceiling) period() string {
-	switch {
-	case c.FirstDate != c.LastDate:
-		return "from " + c.FirstDate + " to " + c.LastDate
-	case c.FirstDate != "":
-		return "on " + c.FirstDate
-	case c.FirstDay == c.LastDay:
-		return fmt.Sprintf("on day %d", c.FirstDay)
-	}
-	return fmt.Sprintf("on days %d to %d", c.FirstDay, c.LastDay)
 }
 
 // Bound is a number with its unit, or two if the log does not tell them apart.
@@ -297,92 +205,3 @@ func (l *RecordedLimit) IsQuota() bool {
 
 // MayBeOwnNodes reports whether the limit is the quota of a queue. A log does not tell that from a partition with its own nodes. l may be nil.
 func (l *RecordedLimit) MayBeOwnNodes() bool { return l.IsQuota() && l.Kind == OfQueue }
-
-func (l *RecordedLimit) remedy() string {
-	kind := string(l.Kind)
-	who := text.Count(len(l.Names), kind)
-	if len(l.Names) == 1 {
-		who = kind + " " + l.Names[0]
-	}
-	if l.OfArrays && l.Further != nil {
-		return "see if the job arrays of user " + l.Names[0] + " and others throttle themselves, as only their tasks waited at limits"
-	}
-	if l.OfArrays {
-		return "see if a limit or the job arrays themselves hold " + who + " to " + text.Count(int(l.Jobs), "running job")
-	}
-	if !l.IsQuota() {
-		return "review the limit of " + l.Bound() + " at which " + who + " waited"
-	}
-
-	var pairs []string
-	for _, limit := range slices.Concat([]RecordedLimit{*l}, l.Further) {
-		pairs = append(pairs, lists.Map(limit.Names, func(name string) string { return name + "=" + text.Trimmed(limit.GPUs, 3) })...)
-	}
-	action := " borrow"
-	if l.MayBeOwnNodes() {
-		action += " or grow"
-	}
-	if len(pairs) == 1 {
-		return "let " + who + action + " beyond its " + l.Bound()
-	}
-	return "let the " + kind + "s" + action + ", whose GPUs seem limited to " + text.Few(pairs, 3)
-}
-
-func (r *Recovery) day() string { return cmp.Or(r.Date, fmt.Sprintf("day %d", r.Day)) }
-
-func (c *Ceiling) remedyAfterGrowth() string {
-	after, until := cmp.Or(c.LastDate, fmt.Sprintf("day %d", c.LastDay)), "then"
-	if c.Growth != nil && c.Growth.day() != after { // the days between had the backlog
-		after, until = c.Growth.day(), after
-	}
-	return "go by the days after " + after + ", as only " + text.Number(c.GPUs, 0) + " GPUs seem to have been in service until " + until
-}
-
-func (l *LiftedLimit) remedy() string {
-	return fmt.Sprintf("go by the days after %s, as the limit of %s for %s %s seems to have been raised", l.day(), l.Limit.Bound(), l.Limit.Kind, l.Limit.Names[0])
-}
-
-// remedy names the most telling fact, since a headline has no room for all.
-func (h *HeldJobs) remedy() string {
-	switch c := h.Ceiling; {
-	case c != nil && !c.IsTemporary:
-		return "look for drained, reserved or missing nodes, as jobs waited and at most " + text.Number(c.GPUs, 0) + " GPUs ran " + c.period()
-	case c != nil && c.EndsWithGrowth:
-		return c.remedyAfterGrowth()
-	case c != nil && c.IsGradual:
-		return fmt.Sprintf("look for drained or reserved nodes %s, when jobs waited and use fell to %s GPUs", c.period(), text.Number(c.GPUs, 0))
-	case c != nil:
-		return fmt.Sprintf("look for drained or reserved nodes %s, when jobs waited and at most %s GPUs ran", c.period(), text.Number(c.GPUs, 0))
-	case h.Lifted != nil:
-		return h.Lifted.remedy()
-	case h.Daily != nil:
-		until := cmp.Or(h.Daily.Time, "one time of day (see job "+h.Daily.Job+")")
-		return "review the daily rule that held " + text.Count(h.Daily.Jobs, "job") + " until " + until
-	case h.SlowStart != nil:
-		return "shorten the admission or start-up of jobs, as hardly any started within " + tableprint.Rounded(h.SlowStart.LeastSeconds)
-	case h.Reserved != nil:
-		return "review the nodes that seem reserved for " + h.Reserved.Owner + ", as the other jobs waited at " + text.Number(h.Reserved.OthersGPUs, 0) + " GPUs"
-	case h.Exclusive:
-		return "let small jobs share nodes, as each seems to have had one to itself"
-	case h.Lacked == LackedCPUs:
-		return "review the CPU requests of jobs, as CPUs seem to have run out while GPUs were free"
-	case h.Lacked == LackedMemory:
-		return "review the memory requests of jobs, as memory seems to have run out while GPUs were free"
-	case h.Lacked == LackedUnknown:
-		return "see if limits, reserved or selected nodes, memory, CPUs or placement kept jobs from free GPUs, beginning with job " + h.Job
-	case h.Fragmented:
-		return "check that small jobs are packed, as mainly jobs of whole nodes waited beside free GPUs"
-	case h.InChains && h.User == "":
-		return "look for dependencies, throttled arrays or limits, as jobs started when another of their user ended"
-	case h.InChains:
-		return "see if dependencies or a limit make the jobs of user " + h.User + " run in turn"
-	case h.Few != nil:
-		return "look for holds or dependencies, as job " + h.Few.Job + " waited " + tableprint.Rounded(h.Few.WaitSeconds) + ", even beside free GPUs"
-	case h.User != "":
-		return "look up why jobs waited while GPUs were free, first those of user " + h.User
-	case h.Passed > 0:
-		return "look for dependencies or holds, as identical later jobs passed " + text.Count(h.Passed, "job")
-	}
-	spans := []string{tableprint.Rounded(h.Seconds), tableprint.Rounded(h.WaitSeconds)}
-	return fmt.Sprintf("look up why jobs waited while GPUs were free, as job %s did for %s", h.Job, strings.Join(slices.Compact(spans), " of its "))
-}

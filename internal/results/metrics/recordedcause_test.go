@@ -1,37 +1,47 @@
 package metrics
 
-import "testing"
+import (
+	"cmp"
+	"encoding/json"
+	"testing"
+)
 
-func TestASmallCauseRivalsOnlyASmallerShareOfNodes(t *testing.T) {
-	for shares, want := range map[[2]float64]bool{{0.18, 0.35}: false, {0.18, 0.1}: true, {0.3, 0.45}: true} {
-		w := RecordedWaiting{CauseShare: shares[0], NodesShare: shares[1]}
-		if w.RivalsNodes() != want {
-			t.Errorf("%+v: got %v", w, !want)
+func TestACauseLeadsIfItExceedsNodesAndStatedQuotas(t *testing.T) {
+	for _, c := range []struct {
+		nodes, quota, outage, rest float64
+		want                       CauseKind
+	}{{0.2, 0, 0.3, 0.5, CauseOutage}, {0.3, 0, 0.2, 0.5, Unexplained}, {0.4, 0, 0.3, 0.3, ""}, {0, 0.4, 0.3, 0.3, ""}} {
+		w := &RecordedWaiting{NodesShare: c.nodes, QuotaShare: c.quota,
+			Causes: []Cause{{Kind: CauseOutage, Share: c.outage}}, Unexplained: &Cause{Kind: Unexplained, Share: c.rest}}
+		if got := cmp.Or(w.LeadingOrRest(), &Cause{}).Kind; got != c.want || (w.Leading() != nil) != (c.want == CauseOutage) {
+			t.Errorf("%+v: %q", c, got)
 		}
 	}
 }
 
-func TestADailyRuleDoesNotLeadOverStatedQuotas(t *testing.T) {
-	for atQuotas, want := range map[float64]bool{0: true, 0.5: false} {
-		w := &RecordedWaiting{NodesShare: 0.2, QuotaShare: atQuotas, OtherShare: 0.25, Detail: &CauseDetail{Held: &HeldJobs{Daily: &DailyStart{}}}}
-		if w.IsHeldByDailyRule() != want {
-			t.Errorf("with a share of %v at quotas: %v", atQuotas, !want)
+func TestAnOrderThatTheReplayHasDoesNotLead(t *testing.T) {
+	for _, replayLacksIt := range []bool{true, false} {
+		w := &RecordedWaiting{InOrder: replayLacksIt, Causes: []Cause{{Kind: CauseStrictOrder, Share: 1}}}
+		if (w.Leading() != nil) != replayLacksIt {
+			t.Errorf("%+v", w)
 		}
 	}
 }
 
-func TestJobsInChainsNeedNotHaveHadRoom(t *testing.T) {
-	w := &RecordedWaiting{OtherCause: WaitedWithRoom, CauseShare: 0.3, Detail: &CauseDetail{Held: &HeldJobs{InChains: true}}}
-	if w.BriefRemedy() != "look for dependencies behind 30% of the waiting" || w.CauseWords() != "while jobs were held" {
-		t.Error(w.BriefRemedy(), w.CauseWords())
-	}
-}
-
-func TestAReplayWithLargeRequestsCanBeTheHighEnd(t *testing.T) {
-	for lacked, want := range map[LackedResource]float64{LackedCPUs: 60, LackedUnknown: 900} {
-		w := RecordedWaiting{ReplayP95Seconds: new(900.0), Detail: &CauseDetail{RestP95Seconds: 60, Held: &HeldJobs{Lacked: lacked}}}
-		if low, high := w.P95WithoutCause(); low != want || high != 900 {
-			t.Errorf("%s: %v to %v", lacked, low, high)
+func TestAStoredDetailStandsForTheListOfCauses(t *testing.T) {
+	for detail, want := range map[string]string{
+		`{"limit": {"kind": "user", "names": ["a", "b", "c"], "jobs": 8}}`: "at a limit of 8 running jobs (3 users): review it.",
+		`{"limit": {"kind": "queue", "names": ["a"], "gpus": 8}}`:          "at a limit of 8 GPUs (queue a): let the queue borrow or grow.",
+		`{"limit": {"kind": "account", "names": ["a", "b"], "gpus": 8}}`:   "at the GPU limits of accounts (a=8, b=8): let them borrow.",
+		`{"held": {"fragmented": true, "lacked": "cpu"}}`:                  "while CPUs seem to have run out: review the CPU requests of jobs.",
+		`{"held": {"few_jobs": {"jobs": 2, "job": "x"}}}`:                  "unexplained: look up the 2 jobs with most of it, first job x.",
+	} {
+		var w RecordedWaiting
+		if err := json.Unmarshal([]byte(`{"cause_share": 0.31, "detail": `+detail+`}`), &w); err != nil {
+			t.Fatal(err)
+		}
+		if got := w.LeadingOrRest().Sentence(); got != "31% of the waiting was "+want {
+			t.Error(got)
 		}
 	}
 }

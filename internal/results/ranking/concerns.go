@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"fmt"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -56,7 +57,7 @@ func LacksRealCause(waiting *metrics.RecordedWaiting, recorded, simulated float6
 	if waiting != nil && waiting.Detail != nil && recorded < tenMinutes && waiting.Detail.P95Seconds < halfHour { // nobody looks into such waits
 		return false
 	}
-	return simulated < share*recorded || waiting.Remedy() != ""
+	return simulated < share*recorded || waiting != nil && waiting.InOrder || waiting.LeadingOrRest() != nil
 }
 
 // MissesRecordedWaits reports whether the Headline is about real waiting that the replay lacks.
@@ -111,72 +112,14 @@ func (s *Steps) missedWaitsClause() string {
 		return "the real waits have a cause that this replay lacks, such as limits or fewer nodes: here, " + lateBy(metrics.WorkDelay, s.All[0])
 	}
 
-	return RealCause(waiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds")) + s.ifPacked()
-}
-
-// ifPacked continues a clause on the p95 wait of the replay, if packing halves that. The cause hides whether the site packs already.
-func (s *Steps) ifPacked() string {
-	const p95 = "wait.p95_seconds"
-	waiting := s.facts().RecordedWaiting
-	hasPacking := len(s.All) > 1 && s.All[1].Step() == metrics.PackingStep
-	if !hasPacking || !citesReplay(waiting) || waiting.InOrder || waiting.ProtectingLimit() != nil {
-		return ""
-	}
-	row := s.All[1]
-	if s.IsConditional() && len(s.All) > 2 && s.All[2].amount(p95) < row.amount(p95) { // the site may admit whole gangs too
-		row = s.All[2]
-	}
-	if spread, packed := s.All[0].amount(p95), row.amount(p95); packed > spread || !DifferTwofold(packed, spread) {
-		return ""
-	}
-	if waiting.Detail.Limit.IsQuota() { // the row lacks the other quotas too
-		return ", or " + rounded(row, p95) + " with no quotas and packed pods"
-	}
-	return ", or " + rounded(row, p95) + " if pods are packed"
-}
-
-// citesReplay reports whether other causes than nodes have most of some waiting, or a daily rule leads, and the replay has a clearly shorter p95 wait.
-func citesReplay(w *metrics.RecordedWaiting) bool {
-	if w.Detail.Recovery() != nil || w.Detail.FewJobs() != nil { // those have figures of their own
-		return false
-	}
-	isMainCause := w.OtherShare > 0.5 || w.IsHeldByDailyRule()
-	return w.Detail != nil && isMainCause && w.ReplayP95Seconds != nil && *w.ReplayP95Seconds < clearShare*w.Detail.P95Seconds
-}
-
-// p95WithoutCause words RecordedWaiting.P95WithoutCause.
-func p95WithoutCause(w *metrics.RecordedWaiting) string {
-	low, high := w.P95WithoutCause()
-	if !FarApart(low, high) {
-		return "about " + tableprint.Rounded(high)
-	}
-	return text.Span([]float64{low, high}, tableprint.Rounded)
-}
-
-// P95Left words the p95 wait without the cause of some waiting's Detail, as OtherCause does if it has that figure. The replay lacks the
-// lesser causes too, so it cannot lower the figure for one of those. The result is "" if the wait may not fall.
-func P95Left(w *metrics.RecordedWaiting) string {
-	_, left := w.P95WithoutCause()
-	if few := w.Detail.FewJobs(); few != nil {
-		left = few.OthersP95Seconds
-	} else if recovery := w.Detail.Recovery(); recovery != nil {
-		left = recovery.P95SinceSeconds
-	}
-
-	switch {
-	case citesReplay(w):
-		return p95WithoutCause(w)
-	case left >= w.Detail.P95Seconds, w.Detail.Limit != nil: // the jobs that a limit has held would delay the others
-		return ""
-	}
-	return "about " + tableprint.Rounded(left)
+	return RealCause(waiting, s.facts().MissedWaitSeconds, s.All[0].amount("wait.mean_seconds"))
 }
 
 // RealCause is an imperative clause on the waiting of a log that a replay lacks. The two mean waits are in seconds.
 func RealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) string {
 	switch {
 	case waiting.InOrder:
-		return waiting.Remedy() + ": none in the log did, and the mean wait falls from " + tableprint.Rounded(recorded) + " to " + tableprint.Rounded(simulated)
+		return metrics.LetJobsPass + ": none in the log did, and the mean wait falls from " + tableprint.Rounded(recorded) + " to " + tableprint.Rounded(simulated)
 	case waiting.IsAtStatedQuotas():
 		return "check the quotas, which may be smaller than stated: " + text.Number(100*waiting.QuotaShare, 0) + "% of the real waiting was at them"
 	case waiting.IsMostlyForNodes():
@@ -185,42 +128,29 @@ func RealCause(waiting *metrics.RecordedWaiting, recorded, simulated float64) st
 	return OtherCause(waiting)
 }
 
-// OtherCause is an imperative clause on the largest cause of real waiting that more nodes do not remove, with what is at stake.
+// OtherCause is the CauseClause of what leads some waiting, or else of its largest cause.
 func OtherCause(waiting *metrics.RecordedWaiting) string {
-	if l := waiting.ProtectingLimit(); l != nil {
-		return protectingLimitClause(waiting, l)
+	if cause := waiting.LeadingOrRest(); cause != nil {
+		return CauseClause(waiting, cause)
 	}
-
-	stake := "only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
-	switch d := waiting.Detail; {
-	case d.Recovery() != nil:
-		stake = "the real p95 wait fell from " + tableprint.Rounded(d.Recovery().P95BeforeSeconds) + " to " + tableprint.Rounded(d.RestP95Seconds)
-	case d.FewJobs() != nil:
-		stake = "just " + text.Count(d.FewJobs().Jobs, "job") + " had " + text.Number(100*d.FewJobs().Share, 0) + "% of the real waiting, and " +
-			text.Number(100*waiting.NodesShare, 0) + "% was for nodes"
-	case citesReplay(waiting):
-		stake = "without that cause, the p95 wait of " + tableprint.Rounded(d.P95Seconds) + " would be " + p95WithoutCause(waiting)
-	case d != nil:
-		stake = text.Number(100*waiting.CauseShare, 0) + "% of the real waiting was " + waiting.CauseWords() + ", and " + text.Number(100*waiting.NodesShare, 0) + "% for nodes"
-	case waiting.NodesShare < 0.005:
-		stake = "none of the real waiting was clearly for lack of nodes"
+	if named := waiting.Named(); len(named) > 0 {
+		return CauseClause(waiting, &named[0])
 	}
-	return waiting.OtherRemedy() + ": " + stake
+	return realShareOfNodes(waiting) + " for lack of nodes, and no other cause stands out"
 }
 
-// protectingLimitClause never advises to remove a limit that holds back one heavy user. If the limit also causes the p95 wait, a
-// higher one can spare most of that before the others notice it.
-func protectingLimitClause(waiting *metrics.RecordedWaiting, l *metrics.RecordedLimit) string {
-	risk := tableprint.Rounded(*l.OthersP95Seconds) + " could rise towards " + tableprint.Rounded(*waiting.ReplayP95Seconds)
-	if !citesReplay(waiting) {
-		return "keep the limit of " + l.Bound() + ", which mainly holds back user " + l.Names[0] + ": without it, the others' p95 wait of " + risk
+// CauseClause states a cause of some waiting. It adds a warning if that is a limit which holds back one heavy user.
+func CauseClause(waiting *metrics.RecordedWaiting, cause *metrics.Cause) string {
+	l := waiting.ProtectingLimit()
+	switch {
+	case l == nil || !cause.Is(metrics.CauseLimit):
+		return cause.Clause()
+	case l.Raised != nil:
+		return fmt.Sprintf("%s. At %s GPUs, the p95 wait of %s would be about %s, and that of the other users %s", cause.Clause(), text.Trimmed(l.Raised.GPUs, 3),
+			tableprint.Rounded(cause.Evidence.P95Seconds), tableprint.Rounded(l.Raised.P95Seconds), fromTo(*l.OthersP95Seconds, l.Raised.OthersP95Seconds))
 	}
-	if r := l.Raised; r != nil {
-		return "raise the limit at which user " + l.Names[0] + " waits from " + text.Trimmed(l.GPUs, 3) + " to " + text.Trimmed(r.GPUs, 3) + " GPUs: the p95 wait of " +
-			tableprint.Rounded(waiting.Detail.P95Seconds) + " would be about " + tableprint.Rounded(r.P95Seconds) + ", and that of the other users " + fromTo(*l.OthersP95Seconds, r.OthersP95Seconds)
-	}
-	return "raise the limit of " + l.Bound() + " in steps, and do not remove it: user " + l.Names[0] + " waits at it, which causes the p95 wait of " +
-		tableprint.Rounded(waiting.Detail.P95Seconds) + ", but without it the others' " + risk
+	return fmt.Sprintf("%s. Do not remove the limit: the other users' p95 wait of %s could rise towards %s", cause.Clause(),
+		tableprint.Rounded(*l.OthersP95Seconds), tableprint.Rounded(*waiting.ReplayP95Seconds))
 }
 
 // fromTo continues a clause on what a wait would be. The waits are in seconds.
@@ -229,23 +159,6 @@ func fromTo(before, after float64) string {
 		return "still " + tableprint.Rounded(before)
 	}
 	return tableprint.Rounded(after) + " instead of " + tableprint.Rounded(before)
-}
-
-// BeforeBuying is a sentence for an answer on sizes, if the log matches poorly and its jobs did not mainly wait for nodes. Otherwise it is "".
-func (s *Steps) BeforeBuying() string {
-	waiting := s.facts().RecordedWaiting
-	if !waiting.IsUnclear() || s.MissesRecordedWaits() {
-		return ""
-	}
-	return text.Sentence(BeforeYou("buy", waiting))
-}
-
-// BeforeYou is UnclearCause as what to do before an action. It has no such opening if it says to keep some limit.
-func BeforeYou(action string, waiting *metrics.RecordedWaiting) string {
-	if waiting.ProtectingLimit() != nil {
-		return OtherCause(waiting)
-	}
-	return "before you " + action + ", " + UnclearCause(waiting)
 }
 
 // WithExplainedMatch returns the findings of a brief that leads with some waiting, which may be nil. If the log shows its cause,
@@ -257,19 +170,11 @@ func WithExplainedMatch(findings notice.Findings, waiting *metrics.RecordedWaiti
 		case n.Code != notice.PoorMatch || waiting == nil:
 		case waiting.InOrder: // the headline has the figures
 			return n.WithShort("The replay already lets jobs pass, so it shows the waits after that change.")
-		case (waiting.HasPlainCause() || waiting.Detail.IsFragmented() || waiting.IsHeldByDailyRule()) && strings.Contains(figures, " wait "):
+		case waiting.Leading() != nil && strings.Contains(figures, " wait "):
 			return n.WithShort("The replay lacks that cause: %s", strings.Replace(figures, "its ", "the real ", 1))
 		}
 		return n
 	})
-}
-
-// UnclearCause is an imperative clause on real waiting that has no main cause.
-func UnclearCause(waiting *metrics.RecordedWaiting) string {
-	if waiting.Detail != nil || waiting.Remedy() != "" || waiting.CauseShare > waiting.NodesShare {
-		return OtherCause(waiting)
-	}
-	return "find out why jobs waited: only " + realShareOfNodes(waiting) + " clearly for lack of nodes"
 }
 
 func realShareOfNodes(waiting *metrics.RecordedWaiting) string {

@@ -231,20 +231,6 @@ func TestAPoorMatchStillGivesTheRangeOfMoreNodes(t *testing.T) {
 	}
 }
 
-func TestSizesComeAfterWaitingThatWasNotMainlyForNodes(t *testing.T) {
-	for share, want := range map[float64]string{
-		0.3: "Before you buy, find out why jobs waited: only 30% of the real waiting was clearly for lack of nodes.",
-		0.7: "",
-	} {
-		today := fromToday("gang", metrics.DefaultStep, 60)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 600})
-		today.Setup.Step.MissedWaitSeconds, today.Setup.Step.RecordedWaiting = 1500, &metrics.RecordedWaiting{NodesShare: share}
-		if got := besideKubernetes(today).steps.BeforeBuying(); got != want {
-			t.Errorf("with a share of %v: %q", share, got)
-		}
-	}
-}
-
 func TestAHalvedDelayOfTheReplayDoesNotLeadOverWaitingThatItLacks(t *testing.T) {
 	for hasQuotas, want := range map[bool]concern{false: missedWaits, true: noConcern} {
 		today := fromToday("gang", metrics.DefaultStep, 60)
@@ -258,33 +244,6 @@ func TestAHalvedDelayOfTheReplayDoesNotLeadOverWaitingThatItLacks(t *testing.T) 
 		facts.RecordedWaiting.CauseShare = 0.9
 		if got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 20)).steps.concern(); got != missedWaits {
 			t.Errorf("with quotas %v and most waiting at other limits, the concern is %v", hasQuotas, got)
-		}
-	}
-}
-
-func TestAnUnclearCauseNamesTheLargestOneWithWhatIsAtStake(t *testing.T) {
-	const remedy = "avoid outages like that of day 3, which took 2.0h with its drain: "
-	for replayed, want := range map[float64]string{
-		1800: remedy + "without that cause, the p95 wait of 2.0h would be about 30m",
-		7000: remedy + "20% of the real waiting was for outages, and 30% for nodes",
-	} {
-		detail := &metrics.CauseDetail{P95Seconds: 7200, Outages: &metrics.RecordedOutages{Count: 1, Seconds: 7200, LongestDay: 3}}
-		if got := UnclearCause(&metrics.RecordedWaiting{NodesShare: 0.3, OtherCause: metrics.WaitedForOutages, OtherShare: 0.6, CauseShare: 0.2, Detail: detail, ReplayP95Seconds: &replayed}); got != want {
-			t.Error(got)
-		}
-	}
-}
-
-func TestALimitThatProtectsTheOthersIsKept(t *testing.T) {
-	for replayed, want := range map[float64]string{
-		280000: "keep the limit of 32 GPUs, which mainly holds back user a: without it, the others' p95 wait of 2.0h could rise towards 3.2d",
-		90000:  "raise the limit of 32 GPUs in steps, and do not remove it: user a waits at it, which causes the p95 wait of 3.5d, but without it the others' 2.0h could rise towards 25h",
-		9000:   "review the limit of 32 GPUs at which 2 users waited: without that cause, the p95 wait of 3.5d would be about 2.5h",
-	} {
-		limit := &metrics.RecordedLimit{Kind: "user", Names: []string{"a", "b"}, GPUs: 32, OthersP95Seconds: new(7200.0)}
-		waiting := &metrics.RecordedWaiting{OtherShare: 1, Detail: &metrics.CauseDetail{P95Seconds: 300000, Limit: limit}, ReplayP95Seconds: &replayed}
-		if got := OtherCause(waiting); got != want {
-			t.Error(got)
 		}
 	}
 }
@@ -304,28 +263,6 @@ func TestAReplayThatLacksWaitingForNodesGivesTheirRange(t *testing.T) {
 	waiting = metrics.RecordedWaiting{NodesShare: 0.1, QuotaShare: 0.9}
 	if got := besideKubernetes(today).steps.Headline()[0]; !strings.HasPrefix(got, "Check the quotas") {
 		t.Errorf("after waits at stated quotas: %s", got)
-	}
-}
-
-func TestNobodyIsToldToKeepALimitBeforeBuying(t *testing.T) {
-	limit := &metrics.RecordedLimit{Kind: "user", Names: []string{"a"}, Jobs: 3, OthersP95Seconds: new(0.0)}
-	waiting := &metrics.RecordedWaiting{OtherShare: 1, Detail: &metrics.CauseDetail{Limit: limit}, ReplayP95Seconds: new(9000.0)}
-	if got := BeforeYou("buy", waiting); !strings.HasPrefix(got, "keep the limit of 3 running jobs") {
-		t.Error(got)
-	}
-}
-
-func TestTheWaitWithoutACauseIsGivenWithPackingToo(t *testing.T) {
-	for packedP95, want := range map[float64]string{600: "about 60m, or 10m if pods are packed.", 3000: "about 60m."} {
-		today, packed := fromToday("gang", metrics.DefaultStep, 60), fromToday("gang", metrics.PackingStep, 50)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 3600})
-		packed.Metrics = append(packed.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: packedP95})
-		detail := &metrics.CauseDetail{P95Seconds: 9000, Outages: &metrics.RecordedOutages{Count: 1}}
-		today.Setup.Step.RecordedWaiting = &metrics.RecordedWaiting{OtherShare: 1, CauseShare: 1, Detail: detail, ReplayP95Seconds: new(3600.0)}
-
-		if got := besideKubernetes(today, packed).steps.Headline()[0]; !strings.HasSuffix(got, want) {
-			t.Error(got)
-		}
 	}
 }
 
@@ -358,26 +295,6 @@ func TestAnyHeadlineWithoutAChangeNeedsOnePool(t *testing.T) {
 	today := fromToday("backfill", metrics.DefaultStep, 30)
 	today.Setup.Step.PoolsQueues = true
 	if got := besideKubernetes(today).steps.Headline()[0]; !strings.HasPrefix(got, "If the queues share one pool, work finishes 30m late") {
-		t.Error(got)
-	}
-}
-
-func TestTheWaitWithoutACauseReachesUpToTheRecordedRest(t *testing.T) {
-	for rest, want := range map[float64]string{0: "would be about 30m", 1850: "would be about 31m", 5400: "would be 30m to 1.5h"} {
-		detail := &metrics.CauseDetail{P95Seconds: 7200, RestP95Seconds: rest, Outages: &metrics.RecordedOutages{Count: 1}}
-		if got := OtherCause(&metrics.RecordedWaiting{OtherShare: 1, Detail: detail, ReplayP95Seconds: new(1800.0)}); !strings.HasSuffix(got, want) {
-			t.Error(got)
-		}
-	}
-}
-
-func TestQuotasPromiseNoWaitThatTheReplayDoesNotShorten(t *testing.T) {
-	further := []metrics.RecordedLimit{{Kind: metrics.OfAccount, Names: []string{"b"}, GPUs: 16}}
-	detail := &metrics.CauseDetail{P95Seconds: 3600, Limit: &metrics.RecordedLimit{Kind: metrics.OfAccount, Names: []string{"a"}, GPUs: 8, Further: further}}
-	waiting := &metrics.RecordedWaiting{OtherShare: 0.98, CauseShare: 0.98, OtherCause: metrics.WaitedForLimits, Detail: detail, ReplayP95Seconds: new(3700.0)}
-
-	const want = "let the accounts borrow, whose GPUs seem limited to a=8, b=16: 98% of the real waiting was for quota or another limit, and 0% for nodes"
-	if got := RealCause(waiting, 3600, 3700); got != want {
 		t.Error(got)
 	}
 }
@@ -418,19 +335,6 @@ func TestDrainedNodesLeadOverTheFaultsOfASupposedScheduler(t *testing.T) {
 		if steps := besideKubernetes(today, packed).steps; steps.MissesRecordedWaits() != want {
 			t.Errorf("below %+v: %v", ceiling, steps.Headline())
 		}
-	}
-}
-
-func TestTheLimitOfAQueueMayBeItsOwnNodes(t *testing.T) {
-	limit := &metrics.RecordedLimit{Kind: "queue", Names: []string{"h100"}, GPUs: 96}
-	got := OtherCause(&metrics.RecordedWaiting{OtherShare: 1, Detail: &metrics.CauseDetail{Limit: limit}})
-	if !strings.HasPrefix(got, "let queue h100 borrow or grow beyond its 96 GPUs: ") {
-		t.Error(got)
-	}
-
-	detail := &metrics.CauseDetail{P95Seconds: 36000, RestP95Seconds: 600, Limit: limit}
-	if got := OtherCause(&metrics.RecordedWaiting{OtherShare: 1, Detail: detail, ReplayP95Seconds: new(7200.0)}); !strings.HasSuffix(got, "would be 10m to 2.0h") {
-		t.Error(got)
 	}
 }
 

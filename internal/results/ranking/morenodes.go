@@ -66,7 +66,7 @@ func RealLever(onMoreNodes string, p95 *metrics.RealWait) string {
 		return "do not count on more GPUs: " + outcome
 	case waiting.IsMostlyForNodes():
 		return "more GPUs are the largest lever (" + share + "): " + outcome
-	case waiting.NodesLead():
+	case waiting.Leading() == nil && waiting.NodesShare > waiting.QuotaShare:
 		return "more GPUs are the largest known lever (" + share + "): " + outcome
 	}
 	return outcome

@@ -29,10 +29,8 @@ func (s *Steps) sentence(clause string) string { return text.Sentence(s.withCond
 func (s *Steps) withConditions(clause string) string {
 	var conditions []string
 	switch {
-	case s.IsConditional() && s.RecordedPeaks() != nil: // kube-scheduler has no quotas
-		conditions = append(conditions, "you run Kueue or the like")
-	case s.IsConditional() && s.MissesRecordedWaits() && s.facts().RecordedWaiting.HasPlainCause():
-		conditions = append(conditions, "you run "+s.All[0].Name+", or any other scheduler")
+	case s.MissedWaiting().LeadingOrRest() != nil && !s.MissedWaiting().InOrder: // the log shows that under any scheduler
+		return clause
 	case s.IsConditional():
 		conditions = append(conditions, "you run "+s.All[0].Name)
 	}

@@ -35,7 +35,7 @@ type keyFigure struct{ Label, Value, Note string }
 // Plan makes the page of a plan.
 func Plan(p *plan.Plan) (*Page, error) {
 	v := &planView{Plan: p, Figures: keyFigures(p), Trust: trustOf(p), Notes: notice.Join(p.Assumptions, p.Warnings).Strings()}
-	v.Notes = append(p.MoreDemandFigure(), v.Notes...)
+	v.Notes = slices.Concat(p.DemandFigure(), p.MoreDemandFigure(), v.Notes)
 	if g := p.HardwareTable(); len(g.Rows) > 0 {
 		g.Title = "What each choice costs"
 		if len(p.Sizes) > 0 && p.Offers == nil {

@@ -82,7 +82,7 @@ func (a *Answer) advice() *metrics.Recommendation {
 
 // leavesOnlyNodes reports whether no change helps jobs that wait long for GPUs, and no doubt about the log stands against that.
 func (a *Answer) leavesOnlyNodes() bool {
-	isInDoubt := a.LacksLimits() || a.premises != nil || a.MatchesPoorly() || a.Record.Waiting().IsUnclear()
+	isInDoubt := a.LacksLimits() || a.premises != nil || a.MatchesPoorly() || a.Record.Waiting().LeadingOrRest() != nil
 	return a.Verdict == Nothing && !isInDoubt && a.steps[0].shown(false).LacksGPUs()
 }
 

@@ -173,25 +173,16 @@ func (a *Answer) realCauseNotes() notice.List {
 		return a.lesserCauseNotes()
 	}
 	cause := ranking.RealCause(a.missedWaiting, mean.Recorded, mean.Predicted)
-	if a.isWhatIf {
-		cause += record.AsToday
-	}
-	return notice.List{notice.Doubt(realCause, "%s", cause)}
+	others := a.beforeBuying.Only(record.NamedCause).NotIn(cause)
+	return append(notice.List{notice.Doubt(realCause, "%s", cause)}, others...)
 }
 
-const dailyRule notice.Code = "daily-rule"
-
-// lesserCauseNotes serves a log whose waits the trials have. A burst leads if no setting helps, and a daily rule or dependencies follow one that does.
+// lesserCauseNotes serves a log whose waits the trials have. A burst leads if no setting helps, and the named causes follow any verdict.
 func (a *Answer) lesserCauseNotes() notice.List {
-	switch waiting := a.Record.Waiting(); {
-	case a.Verdict == Nothing && a.burst != nil:
+	if a.Verdict == Nothing && a.burst != nil {
 		return notice.List{notice.Doubt(realCause, "%s", ranking.BurstRemedy(a.burst))}
-	case a.Verdict == Change && waiting.IsHeldByDailyRule():
-		return notice.List{notice.Doubt(dailyRule, "also %s", ranking.OtherCause(waiting))}
-	case a.Verdict == Change && waiting.IsUnclear() && waiting.RivalsNodes() && waiting.Detail.ShowsHolds():
-		return notice.List{notice.Doubt("held-jobs", "also %s", ranking.OtherCause(waiting))}
 	}
-	return nil
+	return a.beforeBuying.Only(record.NamedCause)
 }
 
 // LeadsWithRealCause reports whether the headline is about real waiting that the search cannot simulate.

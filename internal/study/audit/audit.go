@@ -22,6 +22,8 @@ type Log struct {
 
 	LacksEarlierJobs bool // those that were running or waiting at the first submission
 	StatesOrder      bool // the simulation starts jobs in strict order
+
+	leastUnseen float64 // see earlierBacklog
 }
 
 // Job is a job with a recorded start.
@@ -57,7 +59,7 @@ type Causes struct {
 	least     float64 // of one job; add leaves it out
 }
 
-// Least is the part of one job's wait that stays on any cluster and under any scheduler: its turn in a batch, and a slow start.
+// Least is the part of one job's wait that stays on any cluster and under any scheduler: a slow start.
 func (c Causes) Least() float64 { return c.least }
 
 // Backlog is the part of Nodes that follows from an outage. More nodes work it off sooner, but do not end it.
@@ -83,6 +85,13 @@ func (c *Causes) add(other Causes, factor float64) {
 	c.backlog += float64(other.backlog * factor)
 }
 
+// countRoomAsNodes is for a stated strict order. A job with room has then waited behind one without, as it does in a run.
+func (c *Causes) countRoomAsNodes() {
+	c.Nodes += c.Held + c.Unclear
+	c.Held = 0
+	c.Unclear = 0
+}
+
 // Summary is what an answer stores of an audit.
 type Summary struct {
 	Waiting       *Causes  `json:"waiting,omitempty"` // shares; all 0 if no job waited
@@ -94,6 +103,10 @@ type Summary struct {
 	BacklogShare float64              `json:"backlog_share,omitempty"` // of all waiting; the share of nodes includes it
 	QuotaShare   float64              `json:"quota_share,omitempty"`   // of all waiting, at stated quotas; the share of limits includes it
 	Detail       *metrics.CauseDetail `json:"other_cause,omitempty"`   // of the largest one but nodes
+
+	Causes      []metrics.Cause `json:"causes,omitzero"` // the largest first; nil if an earlier release stored the summary
+	Unexplained *metrics.Cause  `json:"unexplained,omitempty"`
+	FirstDays   *FirstDays      `json:"first_days,omitempty"` // nil unless the log is cut, and jobs waited in them
 }
 
 // Period has the mean number of waiting jobs in a part of the log, whose times count from the first submission.
@@ -117,24 +130,40 @@ type Audit struct {
 
 // Of audits a log. It returns nil if no job is measured.
 func Of(log Log) *Audit {
-	a, s := divide(log)
+	a, s := examine(log)
 	if a == nil {
 		return nil
 	}
+
+	if seconds := a.earlierBacklog(s); seconds > 0 {
+		longer := log
+		longer.leastUnseen = seconds
+		a, _ = examine(longer)
+		a.log = log
+	}
+	return a
+}
+
+// examine divides the waiting and applies the table. The results are nil if no job is measured.
+func examine(log Log) (*Audit, *sweep) {
+	a, s := divide(log)
+	if a == nil {
+		return nil, nil
+	}
 	a.InOrder = startsInOrder(log.Jobs) && a.Waiting.UnstatedLimits() <= 0.5 // the jobs of one user wait in order at any limit
 	a.StatesOrder = a.InOrder && log.StatesOrder
-	if w := a.Waiting; a.StatesOrder { // a job with room has waited behind one without, as it does in a run
-		w.Nodes, w.Held, w.Unclear = w.Nodes+w.Held+w.Unclear, 0, 0
+	if a.StatesOrder {
+		a.Waiting.countRoomAsNodes()
 	}
 	a.BacklogShare = a.Waiting.backlog
 	a.QuotaShare = a.Waiting.atQuota
 	a.adoptSlowStart()
-	a.Detail = a.detail(s)
-	a.heldUntilEnds = s.countHolds() == 0 && s.isReleasedByEnds()
-	if a.WasFragmented() && a.Detail.Held.Exclusive { // each job needed a whole node, so none could pass
+	a.heldUntilEnds = s.isReleasedByEnds()
+	a.findCauses(s)
+	if c := a.Cause(metrics.CausePartOfNode); c != nil && c.Evidence.Held.Exclusive { // each job needed a whole node, so none could pass
 		a.InOrder = false
 	}
-	return a
+	return a, s
 }
 
 // divide gives all waiting its causes. The results are nil if no job is measured.
@@ -144,13 +173,13 @@ func divide(log Log) (*Audit, *sweep) {
 	}
 
 	// 1. A pass without limits shows which groups were held at their peak. If some were, a second pass has those limits.
-	// The same goes for jobs that the order of starts shows as held, or that only lacked whole nodes.
+	// The same goes for jobs that only lacked whole nodes.
 	s := newSweep(log)
 	s.run()
 	if s.adoptLimits() {
 		s.run()
 	}
-	if s.adoptHolds() || s.adoptWholeNodes() {
+	if s.adoptWholeNodes() {
 		s.run()
 	}
 	var seen, all Causes
@@ -163,6 +192,7 @@ func divide(log Log) (*Audit, *sweep) {
 	// 2. The log lacks the jobs that came after its last submission, and may lack those before its first. The waiting
 	// at those ends is split like the rest.
 	a := &Audit{Seconds: s.last - s.first, Peak: s.cluster.peak.gpus, log: log}
+	var allEarly float64
 	for i := range s.jobs {
 		j := &s.jobs[i]
 		if j.Unmeasured {
@@ -170,11 +200,17 @@ func divide(log Log) (*Audit, *sweep) {
 		}
 		like := cmp.Or(j.waited, seen, Causes{Unclear: 1})
 		var wait Causes
-		wait.add(like, (j.Start-j.Submit)/like.sum())
-		wait.least = min(j.leastWait, j.Start-j.Submit)
+		early := max(0, min(j.Start, s.seenFrom)-j.Submit)
+		wait.add(like, (j.Start-j.Submit-early)/like.sum())
+		wait.add(like.inFirstDays(), early/like.sum())
+		allEarly += early
 		a.waits = append(a.waits, wait)
 		all.add(wait, 1)
 	}
+	if allEarly > 0 {
+		a.FirstDays = &FirstDays{Seconds: s.seenFrom - s.first, Share: allEarly / all.sum()}
+	}
+
 	a.Waiting = &Causes{}
 	a.Waiting.add(all, 1/cmp.Or(all.sum(), 1))
 	a.EvidentLimits, a.Periods = s.limits(a.Waiting.Limits/cmp.Or(seen.Limits, 1)), s.periods()

@@ -43,13 +43,6 @@ func TestCauses(t *testing.T) {
 	}
 }
 
-func TestALimitIsAQuestion(t *testing.T) {
-	a := Of(logOf(jobOf("a", 2, 0, 2, 3), jobOf("a", 2, 0, 0, 2)))
-	if got := a.Explanation(); got != "100% of the real waiting was for quota or another limit. Is user a limited to 2 GPUs or 1 running job?" {
-		t.Error(got)
-	}
-}
-
 func TestAQueueAtALowPeakSuggestsFewerGPUs(t *testing.T) {
 	for gpus, want := range map[int64]bool{4: true, 8: false} {
 		if got := Of(logOf(jobOf("", gpus, 0, 2, 3), jobOf("", gpus, 0, 0, 2))).SuggestsFewerGPUs(); got != want {
@@ -123,12 +116,12 @@ func TestTheFirstDaysShowNoCauseIfJobsOutlastTheLog(t *testing.T) {
 		lastHours    float64
 		lacksEarlier bool
 		wantHeld     bool
-	}{{72, true, false}, {24, true, true}, {72, false, true}} {
-		log := logOf(jobOf("", 10, 0, 48, 49), jobOf("", 10, 200, 200, 210), jobOf("", 10, 200, 210, 211), jobOf("", 10, 300, 300, 300+c.lastHours))
+	}{{72, true, false}, {1, true, true}, {72, false, true}} {
+		log := logOf(jobOf("", 8, 0, 48, 49), jobOf("", 10, 200, 200, 210), jobOf("", 10, 200, 210, 211), jobOf("", 10, 300, 300, 300+c.lastHours))
 		log.LacksEarlierJobs = c.lacksEarlier
 
 		a := Of(log)
-		if (a.Waiting.Held > 0.8) != c.wantHeld || (a.Waiting.Nodes > 0.99) == c.wantHeld || (a.Periods[0].Jobs.Unclear > 0) == c.wantHeld {
+		if (a.Waiting.Held > 0.8) != c.wantHeld || (a.Waiting.Nodes > 0.99) == c.wantHeld || (a.Periods[0].Jobs.Unclear > 0) != c.lacksEarlier {
 			t.Errorf("%+v: %+v, and at first %+v", c, a.Waiting, a.Periods[0].Jobs)
 		}
 	}

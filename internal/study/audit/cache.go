@@ -35,9 +35,14 @@ func (l Log) equals(other Log) bool {
 func (a *Audit) withOwnLimits() *Audit {
 	own := *a
 	own.EvidentLimits = slices.Clone(a.EvidentLimits)
-	if a.Detail != nil && a.Detail.Limit != nil {
-		own.Detail = new(*a.Detail)
-		own.Detail.Limit = new(*a.Detail.Limit)
+	own.Causes = slices.Clone(a.Causes)
+	for i, c := range own.Causes {
+		if c.Evidence.Limit != nil {
+			own.Causes[i].Evidence.Limit = new(*c.Evidence.Limit)
+		}
+	}
+	if len(own.Causes) > 0 {
+		own.Detail = &own.Causes[0].Evidence
 	}
 	return &own
 }

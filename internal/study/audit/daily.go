@@ -28,36 +28,38 @@ func (h dailyHour) releases(j *Job) bool { return waitsForHours(j) && h.since(j.
 // waitsForHours tells a job that is held from one that is submitted at the same time each day.
 func waitsForHours(j *Job) bool { return j.Start-j.Submit > 2*3600 }
 
-func heldOrUnclear(j job) float64 { return j.waited.Held + j.waited.Unclear }
+// beforeRelease is the waiting that a rule explains for a job which it released. The rule held that job on a full cluster too, and
+// can leave the cluster as idle as an outage does.
+func beforeRelease(c Causes) Causes {
+	return Causes{Held: c.Held, Unclear: c.Unclear, Outages: c.Outages}
+}
 
-// dailyStart returns nil unless a third of the waiting with room or of unclear cause, and a tenth of all, ended in one hour of the
-// day. It leaves that hour in the sweep.
-func (a *Audit) dailyStart(s *sweep) *metrics.DailyStart {
-	held := lists.Filter(s.jobs, func(j job) bool { return heldOrUnclear(j) > 0 })
-	all := lists.Sum(lists.Map(held, heldOrUnclear))
-	held = lists.Filter(held, func(j job) bool { return waitsForHours(j.Job) })
+func heldByRule(j *job) float64 { return beforeRelease(j.waited).sum() }
+
+// dailyRule explains the waiting of the jobs that had room, and still started only in one hour of the day.
+func (q *inquiry) dailyRule() *finding {
+	if q.InOrder { // a rule holds only some jobs, which the others then pass
+		return nil
+	}
+	held := lists.Filter(q.jobs, func(j *job) bool { return heldByRule(j) > 0 && waitsForHours(j.Job) })
 
 	// 1. Try each quarter of an hour as the beginning.
 	var hour dailyHour
-	var released []job
+	var released []*job
 	var most float64
 	for quarter := range 24 * 4 {
 		h := dailyHour(15 * 60 * quarter)
-		jobs := lists.Filter(held, func(j job) bool { return h.releases(j.Job) })
-		if seconds := lists.Sum(lists.Map(jobs, heldOrUnclear)); seconds > most {
+		jobs := lists.Filter(held, func(j *job) bool { return h.releases(j.Job) })
+		if seconds := lists.Sum(lists.Map(jobs, heldByRule)); seconds > most {
 			hour, released, most = h, jobs, seconds
 		}
-	}
-	share := (a.Waiting.Held + a.Waiting.Unclear) * most / max(1, all)
-	if 3*most <= all || share < 0.1 {
-		return nil
 	}
 
 	// 2. The end of one outage is no rule, nor is one user's chain of jobs that each run for a day.
 	byDay, byUser := map[int]float64{}, map[string]float64{}
 	for _, j := range released {
-		byDay[dayOf(j.Start-float64(hour)+secondsOfDay)] += heldOrUnclear(j)
-		byUser[j.User] += heldOrUnclear(j)
+		byDay[dayOf(j.Start-float64(hour)+secondsOfDay)] += heldByRule(j)
+		byUser[j.User] += heldByRule(j)
 	}
 	byUser[""] = 0
 	const fewestDays = 5
@@ -68,12 +70,21 @@ func (a *Audit) dailyStart(s *sweep) *metrics.DailyStart {
 	}
 
 	// 3. Most jobs start as the rule ends, so the median start gives its time.
-	slices.SortStableFunc(released, func(a, b job) int { return cmp.Compare(hour.since(a.Start), hour.since(b.Start)) })
+	slices.SortStableFunc(released, func(a, b *job) int { return cmp.Compare(hour.since(a.Start), hour.since(b.Start)) })
 	typical := released[len(released)/2]
-	daily := &metrics.DailyStart{Jobs: len(released), Days: len(byDay), Job: typical.ID, Share: share}
-	if !a.log.Origin.IsZero() {
-		daily.Time = a.log.Origin.Add(time.Duration(typical.Start) * time.Second).Truncate(15 * time.Minute).Format("15:04")
+	daily := &metrics.DailyStart{Jobs: len(released), Days: len(byDay), Job: typical.ID}
+	daily.Share = lists.Sum(lists.Map(released, func(j *job) float64 { return j.waited.Held + j.waited.Unclear })) / q.all
+	if !q.log.Origin.IsZero() {
+		daily.Time = q.log.Origin.Add(time.Duration(typical.Start) * time.Second).Truncate(15 * time.Minute).Format("15:04")
 	}
-	s.dailyHour = hour
-	return daily
+
+	evidence := q.sweep.longestHeld()
+	evidence.Daily = daily
+	explains := func(j *job, open Causes) Causes {
+		if !hour.releases(j.Job) {
+			return Causes{}
+		}
+		return beforeRelease(open)
+	}
+	return &finding{metrics.CauseDetail{Held: evidence}, explains}
 }

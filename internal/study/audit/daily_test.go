@@ -2,8 +2,11 @@ package audit
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // On each day, a job waits on an idle cluster from the morning on. The cluster is full at another time, so no ceiling explains that.
@@ -21,8 +24,8 @@ func TestJobsThatStartAtOneTimeOfDayShowARule(t *testing.T) {
 		"only on one day": {func(day int, at float64) Job { return jobOf(ownUser(day), 1, 5*24+6, 5*24+18.1, 5*24+19) }, false},
 	} {
 		log := days(func(day int, at float64) []Job { return []Job{c.jobOn(day, at), jobOf("", 9, at+2, at+2, at+3)} })
-		if waiting := Of(log).Recorded(); waiting.IsHeldByDailyRule() != c.isRule {
-			t.Errorf("%s: %s", name, waiting.OtherRemedy())
+		if waiting := Of(log).Recorded(); waiting.Leading().Is(metrics.CauseDailyRule) != c.isRule {
+			t.Errorf("%s: %+v", name, waiting)
 		}
 	}
 }
@@ -33,12 +36,12 @@ func TestADailyRuleHasItsTimeAndOnlyTheWaitOfItsJobs(t *testing.T) {
 		return []Job{named("held", jobOf(fmt.Sprint("u", day), 1, at+6, at+18.1, at+19)), jobOf("", 1, at+1, at+2, at+2.5), jobOf("", 10, at+4, at+4, at+5)}
 	})
 	a := Of(log)
-	if got := a.Recorded().Remedy(); got != "review the daily rule that held 11 jobs until one time of day (see job held)" || a.Detail.RestP95Seconds != hour {
+	if got := sentenceOf(a); !strings.Contains(got, "11 jobs held until the hour at which job held started") || a.Detail.RestP95Seconds != hour {
 		t.Errorf("%q, which leaves %v s", got, a.Detail.RestP95Seconds)
 	}
 
 	log.Origin = time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
-	if got := Of(log).Recorded().Remedy(); got != "review the daily rule that held 11 jobs until 19:00" {
+	if got := sentenceOf(Of(log)); !strings.Contains(got, "(11 jobs held until 19:00)") {
 		t.Error(got)
 	}
 }

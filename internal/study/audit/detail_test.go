@@ -33,16 +33,16 @@ func TestTheRemedyNamesWhereTheLogShowsItsCause(t *testing.T) {
 	outages.Outages[4].To += hour
 
 	for want, log := range map[string]Log{
-		"shorten outages and drains, which took 21h (the longest of 10 began on day 5)": outages,
+		"for 11 outages (23h in all, the longest from day 5): shorten them and their drains": outages,
 
-		"review the limit of 2 GPUs or 1 running job at which 2 users waited": days(func(_ int, at float64) []Job {
+		"at a limit of 2 GPUs or 1 running job (2 users): review it": days(func(_ int, at float64) []Job {
 			return []Job{jobOf("a", 2, at, at, at+2), jobOf("a", 2, at, at+2, at+3), jobOf("b", 2, at, at, at+2), jobOf("b", 2, at, at+2, at+3)}
 		}),
-		"review the limit of 1 running job at which user a waited": days(func(day int, at float64) []Job {
+		"at a limit of 1 running job (user a): review it": days(func(day int, at float64) []Job {
 			return []Job{jobOf("a", 1, at, at, at+2), jobOf("a", 1, at, at+2, at+3), jobOf("a", 3, at+5, at+5, at+6), jobOf("b", 10, at+8, at+8, at+9)}
 		}),
 
-		"look for drained or reserved nodes on days 5 to 9, when jobs waited and at most 6 GPUs ran": days(func(day int, at float64) []Job {
+		"while at most 6 GPUs ran (on days 5 to 9): look for drained or reserved nodes, or for jobs that the log lacks": days(func(day int, at float64) []Job {
 			if day >= 4 && day < 9 {
 				return []Job{jobOf("", 6, at+6, at+6, at+8), jobOf("", 2, at+6, at+8, at+9)}
 			}
@@ -50,35 +50,16 @@ func TestTheRemedyNamesWhereTheLogShowsItsCause(t *testing.T) {
 		}),
 
 		// The later jobs of user a show that it has no limit.
-		"see if dependencies or a limit make the jobs of user a run in turn": days(func(_ int, at float64) []Job {
+		"of jobs that ran in turn (mainly user a): look for dependencies or a throttled array": days(func(_ int, at float64) []Job {
 			return []Job{jobOf("a", 1, at, at, at+2), jobOf("a", 1, at, at+2, at+3), jobOf("a", 5, at+4, at+4, at+5), jobOf("a", 5, at+4, at+4, at+5), jobOf("b", 1, at, at, at+1)}
 		}),
-		"look up why jobs waited while GPUs were free, first those of user a": days(func(_ int, at float64) []Job {
-			return []Job{jobOf("a", 1, at, at+2, at+3), jobOf("b", 10, at+4, at+4, at+5)}
-		}),
-
-		// Jobs from before the log may have filled the cluster on its first day.
-		"look up why jobs waited while GPUs were free, as job later did for 3.0h": days(func(day int, at float64) []Job {
-			first := map[int]Job{0: named("first", jobOf("", 1, at, at+9, at+10)), 7: named("later", jobOf("", 1, at, at+3, at+4))}
-			jobs := []Job{jobOf("", 1, at, at+2, at+3), jobOf("", 10, at+12, at+12, at+13)}
-			if j, ok := first[day]; ok {
-				jobs = append(jobs, j)
-			}
-			return jobs
+		"unexplained: look up job held, which had room for 2.0h": days(func(_ int, at float64) []Job {
+			return []Job{named("held", jobOf("a", 1, at, at+2, at+3)), jobOf("b", 10, at+4, at+4, at+5)}
 		}),
 	} {
-		if got := Of(log).Recorded().OtherRemedy(); got != want {
+		if got := sentenceOf(Of(log)); got != "100% of the waiting was "+want+"." {
 			t.Errorf("got %q, want %q", got, want)
 		}
-	}
-}
-
-func TestAUserWithMostJobsIsNoClue(t *testing.T) {
-	log := days(func(_ int, at float64) []Job {
-		return []Job{jobOf("a", 1, at, at+2, at+3), jobOf("a", 1, at, at+2, at+3), jobOf("a", 1, at, at+2, at+3), jobOf("b", 10, at+4, at+4, at+5)}
-	})
-	if held := Of(log).Detail.Held; held.User != "" {
-		t.Errorf("%+v", held)
 	}
 }
 
@@ -107,31 +88,8 @@ func TestADrainIsTheLevelAtWhichJobsWaited(t *testing.T) {
 			}
 			return []Job{jobOf("", c.usualGPUs, at, at, at+2)}
 		}))
-		if got := a.Detail.Held.Ceiling; !reflect.DeepEqual(got, c.want) || a.HadDrainedNodes() != (got != nil && got.IsTemporary) {
+		if got := a.Detail.Held.Ceiling; !reflect.DeepEqual(got, c.want) {
 			t.Errorf("%+v: got %+v", c, got)
-		}
-	}
-}
-
-func TestUnclearWaitingCountsWithACeiling(t *testing.T) {
-	s := Summary{Waiting: &Causes{Nodes: 0.25, Held: 0.375, Unclear: 0.375}, Detail: &metrics.CauseDetail{Held: &metrics.HeldJobs{}}}
-	if got := s.Recorded(); got.CauseShare != 0.375 || got.Remedy() != "" {
-		t.Errorf("without a ceiling: %+v", got)
-	}
-	s.Detail.Held.Ceiling = &metrics.Ceiling{GPUs: 6, IsTemporary: true}
-	if got := s.Recorded(); got.CauseShare != 0.75 || got.Remedy() == "" {
-		t.Errorf("with a ceiling: %+v", got)
-	}
-}
-
-// Each day, a job waits while nine of the ten GPUs run.
-func TestGPUsThatNeverRanAreACeilingIfTheWaitingJobsFitThem(t *testing.T) {
-	for gpus, want := range map[int64]bool{1: true, 2: false} {
-		a := Of(days(func(_ int, at float64) []Job {
-			return []Job{jobOf("", 9, at, at, at+2), jobOf("", gpus, at, at+2, at+3)}
-		}))
-		if a.HadCeiling() != want || a.Recorded().IsMostlyForNodes() == want {
-			t.Errorf("with a job of %d GPUs: %+v", gpus, a.Recorded())
 		}
 	}
 }
@@ -143,7 +101,7 @@ func TestWaitingAtAStatedQuotaIsNoOtherCause(t *testing.T) {
 		for i := range 2 {
 			log.Jobs[i].Queue, log.Jobs[i].Quota = "a", quota
 		}
-		if w := Of(log).Recorded(); (w.QuotaShare == 1) != isStated || (w.Remedy() == "") != isStated || w.IsUnclear() == isStated {
+		if w := Of(log).Recorded(); (w.QuotaShare == 1) != isStated || (w.LeadingOrRest() == nil) != isStated {
 			t.Errorf("with a quota of %d: %+v", quota, w)
 		}
 	}
@@ -159,7 +117,7 @@ func TestTheBacklogCountsWithItsOutage(t *testing.T) {
 	log.Outages = []Outage{{0, 2 * hour}}
 
 	a := Of(log)
-	if got := a.Shares(); got != "37% of the real waiting was for nodes, 35% for outages, 28% for the backlog after outages." {
+	if got := a.Shares(); got != "63% of the real waiting was for an outage (2.0h from day 1), 37% for nodes." {
 		t.Error(got)
 	}
 	if w := a.Recorded(); w.OtherCause != metrics.WaitedForOutages || w.IsMostlyForNodes() || w.NodesShare == 0 || a.Waiting.Nodes < 0.6 {
@@ -197,7 +155,7 @@ func TestALimitIsNoPriority(t *testing.T) {
 func TestAShortBreakDoesNotDivideAnOutage(t *testing.T) {
 	log := logOf(jobOf("", 1, 0, 5, 6))
 	log.Outages = []Outage{{0, 2 * hour}, {3 * hour, 5 * hour}}
-	if got := Of(log).Recorded().OtherRemedy(); got != "avoid outages like that of day 1, which took 4.0h with its drain" {
+	if got := sentenceOf(Of(log)); !strings.Contains(got, "for an outage (4.0h from day 1)") {
 		t.Error(got)
 	}
 }
@@ -205,27 +163,8 @@ func TestAShortBreakDoesNotDivideAnOutage(t *testing.T) {
 func TestAnOutageHasTheDateOfItsLog(t *testing.T) {
 	log := logOf(jobOf("", 1, 25, 30, 31))
 	log.Outages, log.Origin = []Outage{{26 * hour, 30 * hour}}, time.Date(2026, 3, 1, 23, 0, 0, 0, time.UTC)
-	if got := Of(log).Recorded().OtherRemedy(); got != "avoid outages like that of 2026-03-03, which took 4.0h with its drain" {
+	if got := sentenceOf(Of(log)); !strings.Contains(got, "(4.0h from 2026-03-03)") {
 		t.Error(got)
-	}
-}
-
-func TestAnOutageOfTheFirstDayCountsIfItLastsForDays(t *testing.T) {
-	const day = 24 * hour
-	for end, want := range map[float64]int{1.5 * day: 10, 7 * day: 1} {
-		s := &sweep{last: 14 * day, outages: []Outage{{15 * hour, end}, {9 * day, 9.5 * day}}}
-		if got := new(Audit).describeOutages(s).LongestDay; got != want {
-			t.Errorf("with an end after %v s, the longest began on day %d", end, got)
-		}
-	}
-}
-
-func TestTheWaitsOfOtherUsersStayWithoutTheNamedOne(t *testing.T) {
-	log := days(func(_ int, at float64) []Job {
-		return []Job{jobOf("a", 1, at, at+6, at+7), jobOf("b", 1, at, at+2, at+3), jobOf("c", 10, at+12, at+12, at+13)}
-	})
-	if d := Of(log).Detail; d.Held.User != "a" || d.P95Seconds != 6*hour || d.RestP95Seconds != 2*hour {
-		t.Errorf("%+v, %+v", d, d.Held)
 	}
 }
 
@@ -241,26 +180,19 @@ func TestEveryQueueThatWaitedAtItsLimitIsNamed(t *testing.T) {
 			inQueue("a", small), inQueue("a", small), inQueue("b", small), inQueue("b", small)}
 	})
 	a := Of(log)
-	if got := a.Recorded().OtherRemedy(); !strings.HasSuffix(got, "limited to a=3, b=2") || a.Detail.RestP95Seconds != 0 {
+	if got := sentenceOf(a); !strings.Contains(got, "queues (a=3, b=2)") || a.Detail.RestP95Seconds != 0 {
 		t.Errorf("%s, which leaves %v s", got, a.Detail.RestP95Seconds)
 	}
 }
 
 // The last job starts at 0h, and the running ones end at 3h and 10h.
 func TestAnOutageBeginsWithItsDrain(t *testing.T) {
-	for submit, want := range map[float64]string{1: "took 9.0h", 6: "took 6.0h"} {
+	for submit, want := range map[float64]string{1: "(9.0h", 6: "(6.0h"} {
 		log := logOf(jobOf("", 5, 0, 0, 3), jobOf("", 5, 0, 0, 10), jobOf("", 1, submit, 12, 20), jobOf("", 1, 30, 30, 31))
 		log.Jobs[2].Requested = 24 * hour
 		log.Outages = []Outage{{10 * hour, 12 * hour}}
-		if got := Of(log).Recorded().OtherRemedy(); !strings.Contains(got, want) {
+		if got := sentenceOf(Of(log)); !strings.Contains(got, want) {
 			t.Errorf("with a job submitted at %vh: %s", submit, got)
-		}
-
-		log.Jobs[2].Requested, log.Jobs[2].End = 0, 13*hour // the job then had room in most of the drain
-		log.Outages[0].From = 7 * hour
-		a, s := divide(log)
-		if rest := a.p95Without(&metrics.CauseDetail{Outages: &metrics.RecordedOutages{}}, s); rest != max(0, 3-submit)*hour {
-			t.Errorf("with a job submitted at %vh, a wait of %v s stays", submit, rest)
 		}
 	}
 }
@@ -271,27 +203,27 @@ func TestHeldJobsShowHowSmallOnesUsedTheNodes(t *testing.T) {
 		running int
 		gpus    int64
 		want    string
-	}{{5, 2, "check that small jobs are packed"}, {5, 1, "let small jobs share nodes"}, {6, 1, "look up why"}, {3, 2, "look up why"}} {
+	}{{5, 2, "check that small jobs are packed"}, {5, 1, "let them share nodes"}, {6, 1, "unexplained"}, {3, 2, "unexplained"}} {
 		log := days(func(_ int, at float64) []Job {
 			jobs := slices.Repeat([]Job{jobOf("", 1, at, at, at+2)}, c.running)
 			return append(jobs, jobOf("", c.gpus, at, at+2, at+3), jobOf("", 10, at+12, at+12, at+13))
 		})
 		log.PerNode = 2000
-		if got := Of(log).Recorded().OtherRemedy(); !strings.HasPrefix(got, c.want) {
+		if got := sentenceOf(Of(log)); !strings.Contains(got, c.want) {
 			t.Errorf("%+v: %s", c, got)
 		}
 	}
 }
 
 func TestACeilingFromTheFirstDayIsAClusterThatGrew(t *testing.T) {
-	for firstDay, want := range []string{"go by the days after day 6, as only 6 GPUs seem to have been in service until then", "look for drained"} {
+	for firstDay, want := range []string{"(until day 6): go by the later days if the cluster grew, or else export the earlier jobs", "look for drained"} {
 		a := Of(days(func(day int, at float64) []Job {
 			if day >= firstDay && day < 6 {
 				return []Job{jobOf("", 6, at+6, at+6, at+8), jobOf("", 2, at+6, at+8, at+9)}
 			}
 			return []Job{jobOf("", 10, at, at, at+2)}
 		}))
-		if got := a.Recorded().OtherRemedy(); !strings.HasPrefix(got, want) {
+		if got := sentenceOf(a); !strings.Contains(got, want) {
 			t.Error(got)
 		}
 	}
@@ -312,11 +244,11 @@ func TestAFewSmallJobsCanHaveHadNodesToThemselves(t *testing.T) {
 }
 
 func TestALimitThatOnlyHoldsTasksMayBeThatOfTheirArrays(t *testing.T) {
-	for id, want := range map[string]string{"90_2": "see if a limit or the job arrays themselves hold user a to 1 running job", "91": "review the limit of "} {
+	for id, want := range map[string]string{"90_2": "see if the job arrays set it", "91": "review it"} {
 		log := days(func(_ int, at float64) []Job {
 			return []Job{jobOf("a", 1, at, at, at+2), named(id, jobOf("a", 1, at, at+2, at+3)), jobOf("b", 10, at+8, at+8, at+9)}
 		})
-		if got := Of(log).Recorded().OtherRemedy(); !strings.HasPrefix(got, want) {
+		if got := sentenceOf(Of(log)); !strings.Contains(got, want) {
 			t.Error(got)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file reads what a held job waited for from the job that ended just before its start. One of its own user suggests a
@@ -18,77 +19,102 @@ func endsOf(jobs []job) ends {
 
 // precede reports whether a job ended just before a time in seconds, other than one that ended at except.
 func (e ends) precede(time, except float64) bool {
-	const schedulerLag = 3 * 60 // seconds
 	at, _ := slices.BinarySearch(e, time-schedulerLag)
 	return at < len(e) && e[at] <= time && e[at] != except
 }
 
-// releasedBy returns the share of the held time of some groups that ended with a job of the same group, beyond what chance gives.
+// isReleasedByEnds reports whether four fifths of the held time ended with another job, beyond what chance gives.
 // Only the time right before a start counts, since any job starts after an end on a full cluster.
-func releasedBy(groups ...[]job) float64 {
+func (s *sweep) isReleasedByEnds() bool {
 	var all, squares, released, byChance float64
-	for _, jobs := range groups {
-		own := endsOf(jobs)
-		for _, j := range jobs {
-			all += j.heldFor
-			squares += float64(j.heldFor * j.heldFor)
-			if own.precede(j.Start, j.End) {
-				released += j.heldFor
-			}
-			if midWait := float64((j.Submit + j.Start) / 2); own.precede(midWait, j.End) {
-				byChance += j.heldFor
-			}
+	ends := endsOf(s.jobs)
+	for _, j := range s.jobs {
+		all += j.heldFor
+		squares += float64(j.heldFor * j.heldFor)
+		if ends.precede(j.Start, j.End) {
+			released += j.heldFor
+		}
+		if midWait := float64((j.Submit + j.Start) / 2); ends.precede(midWait, j.End) {
+			byChance += j.heldFor
 		}
 	}
 
 	const fewest = 15 // jobs of equal weight
 	restsOnFewJobs := all*all < fewest*squares
 	jobsEndAllTheTime := 4*byChance >= 3*all
-	if restsOnFewJobs || jobsEndAllTheTime {
-		return 0
-	}
-	return (released - byChance) / (all - byChance)
+	return !restsOnFewJobs && !jobsEndAllTheTime && released-byChance > 0.8*(all-byChance)
 }
 
-func (s *sweep) isReleasedByEnds() bool { return releasedBy(s.jobs) > 0.8 }
+// WastesGPUs reports whether a named cause kept jobs from GPUs that were free. More nodes shorten such waiting, unlike a hold.
+func (a *Audit) WastesGPUs() bool {
+	return a.Cause(metrics.CauseFewerNodes, metrics.CausePartOfNode, metrics.CauseReservation) != nil
+}
 
-// MayHaveLackedNodes reports whether the jobs that waited beside free GPUs seem to have been kept from them by other jobs, or by a
-// Ceiling. More nodes may end such waiting, unlike a hold.
+// RoomLackedNodes reports whether more nodes surely help the jobs that seemed to have room. Those waited behind a blocked job, or the
+// leading cause is a drain, or a lack of CPUs or memory.
+func (a *Audit) RoomLackedNodes() bool {
+	switch cause := a.Recorded().Leading(); {
+	case a.InOrder:
+		return true
+	case cause.Is(metrics.CauseFewerNodes):
+		return cause.Evidence.Held.Ceiling.IsTemporary
+	case cause.Is(metrics.CausePartOfNode):
+		return cause.Evidence.Held.Lacked != ""
+	}
+	return false
+}
+
+// MayHaveLackedNodes is WastesGPUs, or that the jobs with room started as those of other users ended.
 func (a *Audit) MayHaveLackedNodes() bool {
-	return a.HadCeiling() || a.WasFragmented() || a.heldUntilEnds && !a.Detail.ShowsHolds()
+	return a.WastesGPUs() || a.heldUntilEnds && a.Cause(metrics.CauseInTurn) == nil
 }
 
-// adoptDependencies is adoptHolds for the held jobs that started as another of their user ended, if most held time is like that.
-// Such a job was not eligible while the cluster was full either.
-func (s *sweep) adoptDependencies(all Causes) bool {
-	if 10*all.Held < all.sum() {
-		return false
-	}
-
-	// The tasks of a sweep also start as their siblings end, if they lack whole nodes or memory. Those are no evidence.
-	named := s.jobsWithUsers()
-	for i := range named {
-		if named[i].mayLackNode {
-			named[i].heldFor, named[i].waited.Held = 0, 0
-		}
-	}
-	users := byUser(named)
-	if 2*heldSeconds(named) < all.Held || releasedBy(users...) <= 0.7 || s.scarceResource() != "" {
-		return false
-	}
-
+// inTurn explains the waiting with room, or at a peak of its user that is no limit, of a job that started as another of that user ended.
+func (q *inquiry) inTurn() *finding {
 	endsByUser := map[string]ends{}
-	for _, own := range users {
-		if 2*len(own) > len(s.jobs) { // the jobs of that user free most resources too
-			return false
-		}
-		endsByUser[own[0].User] = endsOf(own)
+	for _, j := range q.log.Jobs {
+		endsByUser[j.User] = append(endsByUser[j.User], j.End)
 	}
-	for i, j := range s.jobs {
-		if j.waited.Held > 0 && endsByUser[j.User].precede(j.Start, j.End) {
-			s.jobs[i].heldUntil = j.Start
+	if len(endsByUser) == 1 { // every end is then one of the same user
+		return nil
+	}
+	delete(endsByUser, "")
+	for _, own := range endsByUser {
+		slices.Sort(own)
+	}
+
+	isUnboundUser := func(g *group) bool { return g.kind == metrics.OfUser && g.bound == usage{} }
+	explains := func(j *job, open Causes) Causes {
+		if !endsByUser[j.User].precede(j.Start, j.End) {
+			return Causes{}
+		}
+		part := j.atPeaksOf(isUnboundUser, open)
+		if hadRoomBeforeEnd := j.heldFor > schedulerLag; hadRoomBeforeEnd {
+			part.Held = open.Held
+		}
+		return part
+	}
+
+	held := q.sweep.longestHeld()
+	held.InChains = true
+	held.User = q.mainUserOf(explains)
+	return &finding{metrics.CauseDetail{Held: held}, explains}
+}
+
+// mainUserOf returns the one with most of the explained seconds, or "".
+func (q *inquiry) mainUserOf(explains func(*job, Causes) Causes) string {
+	var all float64
+	byUser := map[string]float64{}
+	for i, j := range q.jobs {
+		seconds := explains(j, q.open[i]).sum()
+		all += seconds
+		byUser[j.User] += seconds
+	}
+
+	for _, j := range q.jobs {
+		if 2*byUser[j.User] > all {
+			return j.User
 		}
 	}
-	s.hasDependencies = true
-	return true
+	return ""
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // inTurns has 30 turns in which a job of two GPUs waits for two hours beside another, and starts as that ends. Later, the waiting
@@ -28,100 +30,43 @@ func TestTheEndBeforeAStartShowsWhatTheJobWaitedFor(t *testing.T) {
 		change func(running, waiting *Job)
 		want   string
 	}{
-		"another user's job": {func(_, _ *Job) {}, "see if limits, reserved or selected nodes, memory, CPUs or placement"},
+		"another user's job": {func(_, _ *Job) {}, "unexplained"},
 		"all memory":         {func(r, _ *Job) { r.Memory = 10 }, "review the memory requests"},
 		"all CPUs":           {func(r, _ *Job) { r.CPUs = 10 }, "review the CPU requests"},
-		"half the memory":    {func(r, _ *Job) { r.Memory = 5 }, "see if limits, reserved or selected nodes, memory, CPUs or placement"},
-		"its user's job":     {func(r, w *Job) { r.User = w.User }, "look for dependencies, throttled arrays"},
+		"half the memory":    {func(r, _ *Job) { r.Memory = 5 }, "unexplained"},
+		"its user's job":     {func(r, w *Job) { r.User = w.User }, "look for dependencies or throttled arrays"},
 		"its user's memory":  {func(r, w *Job) { r.User, r.Memory = w.User, 10 }, "review the memory requests"},
-		"no known user":      {func(_, w *Job) { w.User = "" }, "look up why"},
-		"no end":             {func(r, _ *Job) { r.End += hour / 2 }, "look up why"},
+		"no known user":      {func(_, w *Job) { w.User = "" }, "unexplained"},
+		"no end":             {func(r, _ *Job) { r.End += hour / 2 }, "unexplained"},
 	} {
-		if got := Of(inTurns(c.change)).Recorded().Remedy(); !strings.HasPrefix(got, c.want) {
+		if got := sentenceOf(Of(inTurns(c.change))); !strings.Contains(got, c.want) {
 			t.Errorf("%s: %s", name, got)
 		}
 	}
 }
 
 func TestEndsShowNothingIfTheyAreFewOrEverywhere(t *testing.T) {
-	few := inTurns(func(r, w *Job) { r.User = w.User })
+	few := inTurns(func(r, _ *Job) { r.Memory = 10 })
 	few.Jobs = few.Jobs[:40]
 
-	everywhere := inTurns(func(_, _ *Job) {})
+	everywhere := inTurns(func(r, _ *Job) { r.Memory = 10 })
 	for turn := range 30 {
 		at := 11 * float64(turn)
 		everywhere.Jobs = append(everywhere.Jobs, jobOf("other", 1, at, at, at+1))
 	}
 
 	for name, log := range map[string]Log{"few": few, "everywhere": everywhere} {
-		if got := Of(log).Recorded().Remedy(); !strings.HasPrefix(got, "look up why") {
+		if got := sentenceOf(Of(log)); !strings.Contains(got, "unexplained") {
 			t.Errorf("%s: %s", name, got)
 		}
-	}
-}
-
-func TestADependencyAlsoHoldsAJobOnAFullCluster(t *testing.T) {
-	log := inTurns(func(r, w *Job) { r.User = w.User })
-	for turn := range 30 {
-		at := 11 * float64(turn)
-		log.Jobs = append(log.Jobs, jobOf("other", 8, at, at, at+1.5))
-	}
-	if got := Of(log).Shares(); got != "100% of the real waiting was while jobs seemed held." {
-		t.Error(got)
-	}
-}
-
-// Two jobs of three GPUs leave no node of five to a third one of their user, and have all memory that is ever in use.
-func TestASweepThatLacksNodesHasNoDependenciesAndLacksNoMemory(t *testing.T) {
-	log := inTurns(func(r, w *Job) {
-		r.User = w.User
-		r.GPUs, w.GPUs = 3000, 3000
-		r.Memory = 5
-	})
-	for turn := range 30 {
-		log.Jobs = append(log.Jobs, log.Jobs[4*turn])
-		log.Jobs[len(log.Jobs)-1].User = "other"
-	}
-	log.PerNode = 5000
-	if d := Of(log).Detail; d.ShowsHolds() || d.NamesResource() {
-		t.Errorf("%+v", d.Held)
 	}
 }
 
 func TestMemoryThatOnePodCanHaveDoesNotFillSeveralNodes(t *testing.T) {
 	log := inTurns(func(r, _ *Job) { r.Memory = 10 })
 	log.PerNode = 5000
-	if d := Of(log).Detail; d.NamesResource() {
+	if d := Of(log).Detail; d.Held.Lacked != "" {
 		t.Errorf("%+v", d.Held)
-	}
-}
-
-func TestTheEndsOfAUserWithMostJobsShowNoDependencies(t *testing.T) {
-	log := inTurns(func(_, _ *Job) {})
-	for i := range log.Jobs {
-		log.Jobs[i].User = "a"
-	}
-	if _, s := divide(log); s.hasDependencies {
-		t.Error("they do")
-	}
-}
-
-func TestBesideALackOfNodesOnlyAResourceThatRanOutIsNamed(t *testing.T) {
-	for _, c := range []struct {
-		memory   float64
-		forNodes int // jobs of each turn that wait an hour on the full cluster
-		isNamed  bool
-	}{{10, 3, true}, {2, 3, false}, {10, 8, false}} {
-		log := inTurns(func(r, _ *Job) { r.Memory = c.memory })
-		for turn := range 30 {
-			at := 11 * float64(turn)
-			for range c.forNodes {
-				log.Jobs = append(log.Jobs, jobOf("other", 1, at+5, at+6, at+7))
-			}
-		}
-		if d := Of(log).Detail; d.LackedMoreThanPacking() != c.isNamed {
-			t.Errorf("%+v: %+v", c, d.Held)
-		}
 	}
 }
 
@@ -132,8 +77,8 @@ func TestTheDependenciesOfManyUsersAreOneCause(t *testing.T) {
 			log.Jobs[i].User = "0"
 		}
 	}
-	if w := Of(log).Recorded(); w.Detail.Held.User != "" || w.Detail.RestP95Seconds != 0 || !w.HasPlainCause() {
-		t.Error(w.Remedy())
+	if w := Of(log).Recorded(); w.Detail.Held.User != "" || w.Detail.RestP95Seconds != 0 || !w.Leading().Is(metrics.CauseInTurn) {
+		t.Error(w.Causes)
 	}
 }
 
@@ -160,7 +105,7 @@ func TestAFewHeldJobsCanDecideTheP95(t *testing.T) {
 		log.Jobs = append(log.Jobs, jobOf("", 1, at, at+wait, at+wait+0.5))
 	}
 	d := Of(log).Detail
-	if few := d.FewJobs(); few == nil || few.Jobs != 2 || few.OthersP95Seconds != 0 || d.P95Seconds != hour {
+	if few := d.Held.Few; few == nil || few.Jobs != 2 || few.OthersP95Seconds != 0 || d.P95Seconds != hour {
 		t.Errorf("%+v in %+v", few, d)
 	}
 }

@@ -2,7 +2,6 @@ package audit
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -13,12 +12,6 @@ import (
 
 func heldSeconds(jobs []job) float64 {
 	return lists.Sum(lists.Map(jobs, func(j job) float64 { return j.waited.Held }))
-}
-
-func byUser(jobs []job) [][]job { return lists.GroupBy(jobs, func(j job) string { return j.User }) }
-
-func (s *sweep) jobsWithUsers() []job {
-	return lists.Filter(s.jobs, func(j job) bool { return j.User != "" })
 }
 
 // longestHeld describes the waiting with room by one job.
@@ -38,95 +31,23 @@ func (s *sweep) longestHeld() *metrics.HeldJobs {
 	return &metrics.HeldJobs{Job: longest.ID, Seconds: longest.waited.Held, WaitSeconds: longest.Start - longest.Submit}
 }
 
-func (a *Audit) describeHeld(s *sweep) *metrics.HeldJobs {
-	held := s.longestHeld()
-	if s.chainedUser != "" {
-		held.User, held.InChains = s.chainedUser, true
-		return held
+// partOfNode explains the waiting beside GPUs that running jobs kept from others: by their placement, their CPUs or their memory.
+func (q *inquiry) partOfNode() *finding {
+	held := q.sweep.longestHeld()
+	held.Fragmented, held.Exclusive = q.sweep.fragmentation()
+	if q.waitedForEnds() {
+		held.Lacked = q.sweep.scarceResource()
+	}
+	if !held.Fragmented && held.Lacked == "" {
+		return nil
 	}
 
-	if a.isHeldBySlowStart() {
-		held.SlowStart = a.slowStart
-		return held
-	}
-	held.Ceiling = a.ceiling(s)
-	if held.Ceiling != nil {
-		return held
-	}
-	held.Lifted = a.liftedLimit(s)
-	if held.Lifted != nil {
-		return held
-	}
-	if s.hasDependencies {
-		user, _ := s.mostHeldUser()
-		own := lists.Filter(s.jobs, func(j job) bool { return j.User == user })
-		if 3*heldSeconds(own) > 2*heldSeconds(s.jobs) { // otherwise the remedy would leave out much of the cause
-			held.User = user
-		}
-		held.InChains = true
-		return held
-	}
-
-	a.describeWaste(held, s)
-	if !held.Fragmented {
-		held.User, held.InChains = s.mostHeldUser()
-		held.Passed = s.countHolds()
-	}
-	if hasClue := held.Fragmented || held.InChains || held.Passed > 0; !hasClue {
-		held.Few = a.fewHeld()
-	}
-	return held
+	held.Fragmented = true
+	return &finding{metrics.CauseDetail{Held: held}, allWithRoom}
 }
 
-// fewHeld returns nil unless a fiftieth of the jobs had two thirds of the waiting with room or of unclear cause, and a quarter of all.
-func (a *Audit) fewHeld() *metrics.FewJobs {
-	heldOf := func(c Causes) float64 { return c.Held + c.Unclear }
-	most := slices.Index(a.waits, slices.MaxFunc(a.waits, func(a, b Causes) int { return cmp.Compare(heldOf(a), heldOf(b)) }))
-	waits := slices.SortedStableFunc(slices.Values(a.waits), func(a, b Causes) int { return cmp.Compare(heldOf(b), heldOf(a)) })
-	all, allHeld := lists.Sum(lists.Map(waits, Causes.sum)), lists.Sum(lists.Map(waits, heldOf))
-
-	var few Causes
-	for i, wait := range waits[:len(waits)/50] {
-		few.add(wait, 1)
-		if 3*heldOf(few) >= 2*allHeld && 4*heldOf(few) >= all {
-			return &metrics.FewJobs{Jobs: i + 1, Share: few.sum() / all, Job: a.measuredJobs()[most].ID, WaitSeconds: waits[0].sum(),
-				OthersP95Seconds: p95Of(lists.Map(waits[i+1:], Causes.sum))}
-		}
-	}
-	return nil
-}
-
-func (s *sweep) countHolds() int {
-	return len(lists.Filter(s.jobs, func(j job) bool { return j.heldUntil > 0 }))
-}
-
-// describeWaste says how running jobs kept the held ones from the free GPUs, if they seem to have done so.
-func (a *Audit) describeWaste(held *metrics.HeldJobs, s *sweep) {
-	held.Fragmented, held.Exclusive = s.fragmentation()
-
-	// In strict order, or behind a reservation for a large job, held jobs start as others end too.
-	waitedForEnds := !a.InOrder && 3*(a.Waiting.Held+a.Waiting.Unclear) > a.Waiting.Nodes && s.isReleasedByEnds()
-	if !waitedForEnds {
-		return
-	}
-
-	held.Lacked = s.scarceResource()
-	if held.Lacked == "" && !held.Exclusive && len(a.log.ByModel) <= 1 {
-		held.Reserved = s.adoptReservation()
-	}
-	if held.Reserved != nil {
-		held.Lacked = metrics.LackedOpenNodes
-	}
-
-	user, _ := s.mostHeldUser()
-	hasOtherClue := held.Fragmented || user != "" || s.countHolds() > 0
-	mayBeDependencies := 2*heldSeconds(s.jobsWithUsers()) < heldSeconds(s.jobs)
-	mayBeReservations := a.Waiting.Held <= a.Waiting.Nodes
-	if held.Lacked == "" && !hasOtherClue && !mayBeDependencies && !mayBeReservations {
-		held.Lacked = metrics.LackedUnknown
-	}
-	held.Fragmented = held.Fragmented || held.Lacked != ""
-}
+// waitedForEnds reports whether jobs with room lacked something that running ones had. In strict order, they start as others end anyway.
+func (a *Audit) waitedForEnds() bool { return a.heldUntilEnds && !a.InOrder }
 
 // adoptWholeNodes reports whether it has set countsNodes, which changes the causes. Even a site that packs leaves some GPUs free beside
 // small jobs, and large ones of a low priority wait beside those. If little was free, they lacked nodes. The sweep must have run.
@@ -225,33 +146,3 @@ func (s *sweep) fragmentation() (isFragmented, isExclusive bool) {
 	isSpread := 2*small >= len(s.jobs) && forWholeNodes > nearlyAll*held
 	return isExclusive || isSpread, isExclusive
 }
-
-// mostHeldUser returns the one with over a third of the held time, or "". A user who has that much of the jobs is no clue,
-// unless most of the time ended with another job of theirs.
-func (s *sweep) mostHeldUser() (user string, inChains bool) {
-	var all float64
-	seconds := map[string]float64{}
-	for _, j := range s.jobs {
-		all += j.waited.Held
-		seconds[j.User] += j.waited.Held
-	}
-	seconds[""] = 0
-	user = slices.MaxFunc(slices.Sorted(maps.Keys(seconds)), func(a, b string) int { return cmp.Compare(seconds[a], seconds[b]) })
-	if 3*seconds[user] <= all {
-		return "", false
-	}
-
-	own := lists.Filter(s.jobs, func(j job) bool { return j.User == user })
-	ownEnds := endsOf(own)
-	chained := lists.Filter(own, func(j job) bool { return ownEnds.precede(j.Start, j.End) })
-
-	inChains = 2*heldSeconds(chained) > seconds[user]
-	standsOut := seconds[user]/all > 1.5*float64(len(own))/float64(len(s.jobs))
-	if !inChains && !standsOut {
-		return "", false
-	}
-	return user, inChains
-}
-
-// WasFragmented reports whether jobs with room mainly waited because running ones seem to have kept them from the free GPUs.
-func (s Summary) WasFragmented() bool { return s.Detail.IsFragmented() }

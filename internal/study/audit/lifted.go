@@ -11,6 +11,18 @@ import (
 
 // This file finds a limit that the site has raised within its log. The later peak hides it, so its jobs only seem held.
 
+// formerLimit explains the waiting with room until the backlog of such a limit was gone.
+func (q *inquiry) formerLimit() *finding {
+	lifted := q.liftedLimit(q.sweep)
+	if lifted == nil {
+		return nil
+	}
+
+	held := q.sweep.longestHeld()
+	held.Lifted = lifted
+	return &finding{metrics.CauseDetail{Held: held}, withRoomBetween(q.sweep.first, lifted.SinceSeconds)}
+}
+
 // liftedLimit returns nil unless such a limit had most of the waiting, and the waits have halved since.
 func (a *Audit) liftedLimit(s *sweep) *metrics.LiftedLimit {
 	if a.Waiting.Held+a.Waiting.Unclear <= a.Waiting.Nodes || len(s.groups) == 0 {
@@ -121,8 +133,11 @@ func (a *Audit) liftedAt(s *sweep, g *group, time float64) *metrics.LiftedLimit 
 	if earlier == nil || earlier.Waiting.UnstatedLimits() <= 0.5 {
 		return nil
 	}
-	limit := earlier.heaviestLimit(itsSweep)
-	if mayBeDependencies := limit.Jobs == 1; mayBeDependencies || limit.Kind != g.kind || limit.Names[0] != g.name {
+	limit := earlier.heaviestLimit(itsSweep, g.kind)
+	if limit == nil {
+		return nil
+	}
+	if mayBeDependencies := limit.Jobs == 1; mayBeDependencies || limit.Names[0] != g.name {
 		return nil
 	}
 

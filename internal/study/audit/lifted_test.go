@@ -1,6 +1,10 @@
 package audit
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
 
 // limitedUntil has a user who submits four jobs a day, and may run only some at a time before a day.
 func limitedUntil(lastDay, atOnce int, laterHours, laterWait float64) Log {
@@ -19,11 +23,11 @@ func limitedUntil(lastDay, atOnce int, laterHours, laterWait float64) Log {
 
 func TestALimitThatWasRaisedIsNoCauseOfToday(t *testing.T) {
 	waiting := Of(limitedUntil(6, 2, 1, 0)).Recorded()
-	const want = "go by the days after day 7, as the limit of 2 GPUs or 2 running jobs for user a seems to have been raised"
-	if got := waiting.Remedy(); got != want || !waiting.HasPlainCause() {
+	const want = "100% of the waiting was at a limit of 2 GPUs or 2 running jobs (user a) that seems to have been raised: go by the days after day 7."
+	if got := waiting.Leading().Sentence(); got != want {
 		t.Fatal(got)
 	}
-	if l := waiting.Detail.LiftedLimit(); l.P95BeforeSeconds != hour || l.P95SinceSeconds != 0 {
+	if l := waiting.Detail.Held.Lifted; l.P95BeforeSeconds != hour || l.P95SinceSeconds != 0 {
 		t.Errorf("%+v", l)
 	}
 }
@@ -43,7 +47,7 @@ func TestWaitsCanEndWithoutARaisedLimit(t *testing.T) {
 		"less work since":     limitedUntil(6, 2, 0.2, 0),
 		"similar waits since": limitedUntil(6, 2, 1, 0.8),
 	} {
-		if l := Of(log).Detail.LiftedLimit(); l != nil {
+		if l := Of(log).Cause(metrics.CauseLiftedLimit); l != nil {
 			t.Errorf("%s: %+v", name, l)
 		}
 	}
@@ -55,7 +59,7 @@ func TestAStatedQuotaCanBeLiftedToo(t *testing.T) {
 		j := &log.Jobs[i]
 		j.User, j.Queue, j.Quota = "", j.User, 2000
 	}
-	if l := Of(log).Detail.LiftedLimit(); l == nil || !l.Limit.IsQuota() {
+	if l := Of(log).Cause(metrics.CauseLiftedLimit); l == nil || !l.Evidence.Held.Lifted.Limit.IsQuota() {
 		t.Errorf("%+v", l)
 	}
 }

@@ -2,6 +2,7 @@ package audit
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -25,18 +26,6 @@ type owner struct {
 	name string
 }
 
-func (l Limit) owner() owner {
-	switch {
-	case l.User != "":
-		return owner{metrics.OfUser, l.User}
-	case l.QOS != "":
-		return owner{metrics.OfQOS, l.QOS}
-	case l.Queue != "":
-		return owner{metrics.OfQueue, l.Queue}
-	}
-	return owner{metrics.OfAccount, l.Account}
-}
-
 // nameAs returns "" unless the job is in a group of that kind. A log without users has its teams in their place.
 func (j *Job) nameAs(kind metrics.LimitKind) string {
 	switch {
@@ -54,15 +43,20 @@ func (j *Job) nameAs(kind metrics.LimitKind) string {
 
 type usage struct{ gpus, jobs int64 }
 
+// mostGroups is the number of kinds, of which a job can be in one group each.
+const mostGroups = 4
+
 // A group is the jobs of one user, queue, account or QOS.
 type group struct {
 	owner
 	used, peak usage
 
-	next *job // the waiting one that starts first
+	next       *job    // the waiting one that starts first
+	firstStart float64 // of any waiting job
 
 	held, heldAtGPUs, heldAtJobs float64 // seconds: all, and those at each peak
 	limitsGPUs, limitsJobs       bool
+	bound                        usage   // see findBounds; 0 is none
 	limited, atQuota             float64 // seconds, as in Causes
 }
 
@@ -85,19 +79,25 @@ func (s *sweep) groupBy(kind metrics.LimitKind) {
 	}
 }
 
-// lookAhead finds the next job of each group, and the waiting jobs for which the cluster has room.
-func (s *sweep) lookAhead() {
-	for _, j := range s.waiting {
-		for _, g := range j.groups {
+// findNextOfGroups sets next of each group that has a waiting job.
+func (s *sweep) findNextOfGroups() {
+	for _, c := range s.cohorts {
+		for _, g := range c.tree.next.groups {
 			g.next = nil
+			g.firstStart = math.Inf(1)
+		}
+	}
+	for _, c := range s.cohorts {
+		for _, g := range c.tree.next.groups {
+			g.firstStart = min(g.firstStart, c.tree.least.start)
 		}
 	}
 
-	for _, j := range slices.Backward(s.waiting) {
-		j.hasRoom = !s.isBlocked(j)
+	// Jobs that one cycle admits start in any order.
+	for _, c := range s.cohorts {
+		j := c.tree.next
 		for _, g := range j.groups {
-			isTie := g.next != nil && g.next.Start-j.Start <= slack // jobs that one cycle admits start in any order
-			if !isTie || j.Submit < g.next.Submit {
+			if j.Start <= g.firstStart+slack && (g.next == nil || j.Submit < g.next.Submit) {
 				g.next = j
 			}
 		}
@@ -138,19 +138,13 @@ func (s *sweep) findPeaks() {
 	}
 }
 
-// exceedsGPUs reports whether a waiting job would exceed the peak. In a queue or an account, so does one that has room but waits
-// behind such a job, as it must under StrictFIFO.
-func (g *group) exceedsGPUs(j *job) bool {
-	exceeds := func(j *job) bool { return g.used.gpus > 0 && g.used.gpus+j.GPUs > g.peak.gpus }
-	isBehindNext := g.kind != metrics.OfUser && j.hasRoom && g.next.Submit < j.Submit
-	return exceeds(j) || isBehindNext && exceeds(g.next)
-}
+func (g *group) exceedsGPUs(j *job) bool { return g.used.gpus > 0 && g.used.gpus+j.GPUs > g.peak.gpus }
 
 func (g *group) exceedsJobs() bool { return g.used.jobs > 0 && g.used.jobs >= g.peak.jobs }
 
-func (g *group) hold(j *job, seconds float64) {
+func (g *group) hold(seconds float64, exceedsGPUs bool) {
 	g.held += seconds
-	if g.exceedsGPUs(j) {
+	if exceedsGPUs {
 		g.heldAtGPUs += seconds
 	}
 	if g.exceedsJobs() {
@@ -167,14 +161,25 @@ func (g *group) hasPeakAt(quota int64) bool {
 	return g.peak.gpus == quota || g.kind != metrics.OfUser && 10*g.peak.gpus >= 9*quota
 }
 
-// limitedBy returns the first group whose limit the job would exceed, or nil.
-func (j *job) limitedBy() *group {
-	for _, g := range j.groups {
-		if g.limitsGPUs && g.exceedsGPUs(j) || g.limitsJobs && g.exceedsJobs() {
-			return g
+// peaks says how a waiting job stands in each of its groups.
+type peaks struct {
+	exceedsGPUs [mostGroups]bool
+	limit       int // the first group whose limit it would exceed, or -1
+}
+
+// peaksAt is for a job of the cohort of j that was submitted at some time. In a queue or an account, a job with room also exceeds
+// the peak if it waits behind one that does, as it must under StrictFIFO.
+func (j *job) peaksAt(submit float64, hasRoom bool) peaks {
+	p := peaks{limit: -1}
+	for i, g := range j.groups {
+		isBehindNext := hasRoom && g.next.Submit < submit && g.kind != metrics.OfUser
+		p.exceedsGPUs[i] = g.exceedsGPUs(j) || isBehindNext && g.exceedsGPUs(g.next)
+		if g.limitsGPUs && p.exceedsGPUs[i] || g.limitsJobs && g.exceedsJobs() {
+			p.limit = i
+			break
 		}
 	}
-	return nil
+	return p
 }
 
 // adoptLimits makes a limit of each peak that accounts for half of its group's held time, and for an hour.
@@ -190,6 +195,7 @@ func (s *sweep) adoptLimits() (found bool) {
 	}
 
 	s.adoptLimitOfAllUsers()
+	s.findBounds()
 
 	// A user who fills a queue alone has its peak too. The group that explains more waiting has the limit.
 	explained := func(g *group) float64 { return max(g.heldAtGPUs, g.heldAtJobs) }

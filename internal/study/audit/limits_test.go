@@ -13,7 +13,7 @@ func inAccount(name string, j Job) Job {
 
 func TestAnAccountCanHaveTheLimitOfSeveralUsers(t *testing.T) {
 	a := Of(logOf(inAccount("team", jobOf("a", 2, 0, 2, 3)), inAccount("team", jobOf("b", 2, 0, 0, 2))))
-	if got := a.Explanation(); got != "100% of the real waiting was for quota or another limit. Is account team limited to 2 GPUs or 1 running job?" {
+	if got := a.Shares(); got != "100% of the real waiting was at a limit of 2 GPUs or 1 running job (account team)." {
 		t.Error(got)
 	}
 }

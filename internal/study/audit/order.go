@@ -2,7 +2,11 @@ package audit
 
 import (
 	"cmp"
+	"math"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file reads the order in which a scheduler served its jobs from their starts.
@@ -53,17 +57,55 @@ func (a *Audit) ShowsPriorities() bool {
 		return false
 	}
 
-	var waiting []Job
+	var waiting []lastStarts
 	passed := 0
 	for _, j := range bySubmission(a.log.Jobs) {
-		waiting = slices.DeleteFunc(waiting, func(earlier Job) bool { return earlier.Start <= j.Submit })
-		isPassed := func(earlier Job) bool {
-			return earlier.Start > j.Start+slack && earlier.GPUs <= j.GPUs && earlier.Requested <= j.Requested && earlier.User != j.User
-		}
-		if slices.ContainsFunc(waiting, isPassed) {
+		waiting = slices.DeleteFunc(waiting, func(l lastStarts) bool { return l.ofAll <= j.Submit })
+		if slices.ContainsFunc(waiting, func(l lastStarts) bool { return l.isPassedBy(&j) }) {
 			passed++
 		}
-		waiting = append(waiting, j)
+
+		own := lists.Find(waiting, func(l *lastStarts) bool { return l.gpus == j.GPUs && l.requested == j.Requested })
+		if own != nil {
+			own.add(&j)
+		} else {
+			waiting = append(waiting, lastStarts{gpus: j.GPUs, requested: j.Requested, user: j.User, ofAll: j.Start, ofOthers: math.Inf(-1)})
+		}
 	}
 	return 100*passed >= len(a.log.Jobs)
+}
+
+// lastStarts stands for all earlier jobs with one request, so that a deep queue costs no more than a short one.
+type lastStarts struct {
+	gpus      int64
+	requested float64
+
+	user            string  // of the job that starts last
+	ofAll, ofOthers float64 // with and without that user's jobs
+}
+
+func (l *lastStarts) add(j *Job) {
+	if j.User != l.user {
+		l.ofOthers = max(l.ofOthers, min(l.ofAll, j.Start))
+	}
+	if j.Start > l.ofAll {
+		l.user = j.User
+		l.ofAll = j.Start
+	}
+}
+
+func (l *lastStarts) isPassedBy(j *Job) bool {
+	start := l.ofAll
+	if j.User == l.user {
+		start = l.ofOthers
+	}
+	return start > j.Start+slack && l.gpus <= j.GPUs && l.requested <= j.Requested
+}
+
+// strictOrder explains the waiting with room in a log whose jobs never passed a blocked one.
+func (q *inquiry) strictOrder() *finding {
+	if !q.InOrder {
+		return nil
+	}
+	return &finding{metrics.CauseDetail{Held: q.sweep.longestHeld()}, allWithRoom}
 }

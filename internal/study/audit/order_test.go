@@ -1,6 +1,10 @@
 package audit
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
 
 func TestAStrictOrderNeedsManyJobsThatDidNotPass(t *testing.T) {
 	for _, c := range []struct {
@@ -63,7 +67,7 @@ func TestJobsThatEachTakeANodeShowNoStrictOrder(t *testing.T) {
 	log.PerNode = 5000
 
 	if a := Of(log); a.InOrder || !startsInOrder(log.Jobs) || !a.Detail.Held.Exclusive {
-		t.Error(a.Recorded().Remedy())
+		t.Error(a.Shares())
 	}
 }
 
@@ -76,8 +80,8 @@ func TestAnOrderThatTheSimulationHasIsNoOtherCause(t *testing.T) {
 		return jobs
 	})
 	for _, log.StatesOrder = range []bool{false, true} {
-		if remedy := Of(log).Recorded().Remedy(); (remedy == "") != log.StatesOrder {
-			t.Errorf("stated %v: %q", log.StatesOrder, remedy)
+		if cause := Of(log).Recorded().Leading(); cause.Is(metrics.CauseStrictOrder) == log.StatesOrder {
+			t.Errorf("stated %v: %+v", log.StatesOrder, cause)
 		}
 	}
 }

@@ -1,6 +1,10 @@
 package audit
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
 
 // RefutesSpreading reports whether jobs of whole nodes started at once although spread pods would have left them none. It rests on the
 // recorded starts alone, so a limit or a hold that no run has cannot hide that. a may be nil.
@@ -38,10 +42,11 @@ func (a *Audit) RefutesSpreading() bool {
 
 // wasBelowCeiling reports whether nodes were missing some seconds into the log. Their GPUs only seem free.
 func (a *Audit) wasBelowCeiling(seconds float64) bool {
-	if !a.HadDrainedNodes() {
+	cause := a.Cause(metrics.CauseFewerNodes)
+	if cause == nil || !cause.Evidence.Held.Ceiling.IsTemporary {
 		return false
 	}
-	c, day := a.Detail.Held.Ceiling, dayOf(seconds)
+	c, day := cause.Evidence.Held.Ceiling, dayOf(seconds)
 	return c.FirstDay <= day && day <= c.LastDay
 }
 

@@ -27,8 +27,30 @@ func (h holder) othersGPUs(j *job) float64 {
 	return float64(j.GPUs)
 }
 
-// adoptReservation returns the one that best explains the waiting with room, or nil. It sets reservedFor.
-func (s *sweep) adoptReservation() (best *metrics.Reservation) {
+// reservation explains the waiting with room while the jobs outside such nodes were near their peak.
+func (q *inquiry) reservation() *finding {
+	s := q.sweep
+	_, isExclusive := s.fragmentation()
+	if !q.waitedForEnds() || isExclusive || len(q.log.ByModel) > 1 || s.scarceResource() != "" {
+		return nil
+	}
+	reserved, holder := s.likeliestReservation()
+	if reserved == nil {
+		return nil
+	}
+
+	held := s.longestHeld()
+	held.Reserved = reserved
+	held.Fragmented = true
+	held.Lacked = metrics.LackedOpenNodes
+
+	clock := s.clockOfReservation(reserved, holder)
+	explains := func(j *job, open Causes) Causes { return Causes{Held: min(open.Held, clock(j.Start)-clock(j.Submit))} }
+	return &finding{metrics.CauseDetail{Held: held}, explains}
+}
+
+// likeliestReservation returns the one that best explains the waiting with room, or nil.
+func (s *sweep) likeliestReservation() (best *metrics.Reservation, reservedFor holder) {
 	// The other jobs must have waited close to their own peak, and closer than the cluster was to its peak.
 	ofCluster, clusterPeak := s.useWhileHeld(func(j *job) float64 { return float64(j.GPUs) })
 	closest := max(0.9, ofCluster+0.05)
@@ -38,10 +60,10 @@ func (s *sweep) adoptReservation() (best *metrics.Reservation) {
 		leavesNodes := peak < 0.95*clusterPeak
 		if share > closest && leavesNodes {
 			closest, best = share, &metrics.Reservation{Owner: h.name, OthersGPUs: peak / topology.Milli}
-			s.reservedFor = h
+			reservedFor = h
 		}
 	}
-	return best
+	return best, reservedFor
 }
 
 // possibleHolders returns the usual kinds of short jobs and the largest groups, if their jobs were held under a third as long as the average one.
@@ -52,10 +74,10 @@ func (s *sweep) possibleHolders() []holder {
 		holders = append(holders, holder{"jobs of up to " + tableprint.Rounded(hours*3600), isShort})
 	}
 
-	const mostGroups = 20 // each takes a pass over the log
+	const mostHolders = 20 // each takes a pass over the log
 	groups := lists.Filter(s.groups, func(g *group) bool { return g.kind != metrics.OfUser })
 	slices.SortStableFunc(groups, func(a, b *group) int { return cmp.Compare(b.peak.gpus, a.peak.gpus) })
-	for _, g := range groups[:min(len(groups), mostGroups)] {
+	for _, g := range groups[:min(len(groups), mostHolders)] {
 		isMember := func(j *Job) bool { return j.nameAs(g.kind) == g.name }
 		holders = append(holders, holder{string(g.kind) + " " + g.name, isMember})
 	}
@@ -75,13 +97,13 @@ func (s *sweep) possibleHolders() []holder {
 	})
 }
 
-// clockOfReservation returns a function that counts the seconds, up to the time of an event, in which the jobs outside an adopted reservation had four
+// clockOfReservation returns a function that counts the seconds, up to the time of an event, in which the jobs outside a reservation had four
 // fifths of their peak. Any other waiting, as in a drain, stays without the reservation.
-func (s *sweep) clockOfReservation(r *metrics.Reservation) func(time float64) float64 {
+func (s *sweep) clockOfReservation(r *metrics.Reservation, reservedFor holder) func(time float64) float64 {
 	var used float64
 	seconds := make([]float64, len(s.events))
 	for i, e := range s.events[:len(s.events)-1] {
-		used += float64(float64(e.running) * s.reservedFor.othersGPUs(e.job))
+		used += float64(float64(e.running) * reservedFor.othersGPUs(e.job))
 		seconds[i+1] = seconds[i]
 		if used > 0.8*r.OthersGPUs*topology.Milli {
 			seconds[i+1] += s.events[i+1].time - e.time

@@ -23,11 +23,11 @@ func besideIdleNodes(change func(third *Job)) Log {
 
 func TestNodesThatOnlySomeJobsUseSeemReserved(t *testing.T) {
 	for want, change := range map[string]func(*Job){
-		"reserved for jobs of up to 2.0h, as the other jobs waited at 6 GPUs": func(j *Job) { j.Requested = 2 * hour },
-		"reserved for account vision":                                         func(j *Job) { j.Account = "vision" },
-		"look up why":                                                         func(*Job) {},
+		"reserved for jobs of up to 2.0h": func(j *Job) { j.Requested = 2 * hour },
+		"reserved for account vision":     func(j *Job) { j.Account = "vision" },
+		"unexplained":                     func(*Job) {},
 	} {
-		if got := Of(besideIdleNodes(change)).Recorded().Remedy(); !strings.Contains(got, want) {
+		if got := sentenceOf(Of(besideIdleNodes(change))); !strings.Contains(got, want) {
 			t.Errorf("%s, want %s", got, want)
 		}
 	}
@@ -38,7 +38,7 @@ func TestWaitingOnAnEmptyClusterIsNotForAReservation(t *testing.T) {
 	for turn := 1; turn <= 8; turn++ {
 		log.Jobs[3*turn+1].Submit -= hour / 2
 	}
-	if d := Of(log).Detail; !d.HasReservation() || d.RestP95Seconds != hour/2 {
+	if d := Of(log).Detail; d.Held.Reserved == nil || d.RestP95Seconds != hour/2 {
 		t.Errorf("%+v", d)
 	}
 }
@@ -57,7 +57,7 @@ func TestSpreadPodsAreNoReservation(t *testing.T) {
 		}
 		log.Jobs = append(log.Jobs, jobs...)
 	}
-	if d := Of(log).Detail; d.HasReservation() || !d.IsFragmented() {
+	if d := Of(log).Detail; d.Held.Reserved != nil || !d.Held.Fragmented {
 		t.Errorf("%+v", d.Held)
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -19,12 +19,17 @@ type Part struct {
 
 // Parts lists the causes in a fixed order.
 func (c Causes) Parts() []Part {
-	return []Part{{"for nodes", c.Nodes}, {metrics.WaitedForLimits.Words(), c.Limits}, {metrics.WaitedForOutages.Words(), c.Outages},
-		{metrics.WaitedWithRoom.Words(), c.Held}, {"of unclear cause", c.Unclear}}
+	return []Part{{"for nodes", c.Nodes}, {"for quota or another limit", c.Limits}, {"for outages", c.Outages},
+		{"while GPUs were free", c.Held}, {"of unclear cause", c.Unclear}}
 }
 
 // HasWaiting reports whether the log has waits, and some job did wait.
 func (s Summary) HasWaiting() bool { return s.Waiting != nil && s.Waiting.sum() > 0 }
+
+// Cause returns the largest named one of some kinds, or nil.
+func (s Summary) Cause(kinds ...metrics.CauseKind) *metrics.Cause {
+	return lists.Find(s.Recorded().Named(), func(c *metrics.Cause) bool { return c.Is(kinds...) })
+}
 
 // Recorded returns nil unless some job of the log waited.
 func (s Summary) Recorded() *metrics.RecordedWaiting {
@@ -32,30 +37,40 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 		return nil
 	}
 
-	w := *s.Waiting
-	w.backlog, w.atQuota = s.BacklogShare, s.QuotaShare                       // a stored summary has only those
-	if s.HadCeiling() || s.WasFragmented() || s.Detail.LiftedLimit() != nil { // a held job had waited for the same cause before
-		w.Held += w.Unclear
+	w := &metrics.RecordedWaiting{
+		NodesShare:  s.Waiting.Nodes,
+		QuotaShare:  s.QuotaShare,
+		Causes:      s.Causes,
+		Unexplained: s.Unexplained,
+		Detail:      s.Detail,
+		InOrder:     s.InOrder && !s.StatesOrder,
 	}
-	if s.HadDrainedNodes() {
-		w.Held += s.Detail.Held.Ceiling.BacklogShare
-		w.Nodes -= s.Detail.Held.Ceiling.BacklogShare
+
+	// The backlog of outages counts with them, unless they are too small to be named.
+	limits := max(0, s.Waiting.Limits-s.QuotaShare)
+	outages := s.Waiting.Outages
+	if s.Causes == nil || slices.ContainsFunc(s.Causes, func(c metrics.Cause) bool { return c.Kind == metrics.CauseOutage }) {
+		outages += s.BacklogShare
+		w.NodesShare -= s.BacklogShare
 	}
-	if s.HadUnusedNodes() { // no job has waited on the whole cluster
-		w.Held, w.Nodes = w.Held+w.Nodes-w.backlog, w.backlog
+	w.OtherShare = limits + outages + s.Waiting.Held
+
+	w.CauseShare = max(limits, outages, s.Waiting.Held)
+	switch d := s.Detail; {
+	case d != nil && d.Held != nil, d == nil && w.CauseShare == s.Waiting.Held:
+		w.OtherCause = metrics.WaitedWithRoom
+	case d != nil && d.Limit != nil, d == nil && w.CauseShare == limits:
+		w.OtherCause = metrics.WaitedForLimits
+	default:
+		w.OtherCause = metrics.WaitedForOutages
 	}
-	recorded := &metrics.RecordedWaiting{NodesShare: w.Nodes - w.backlog, QuotaShare: w.atQuota, OtherShare: w.UnstatedLimits() + w.Outages + w.backlog + w.Held, InOrder: s.InOrder && !s.StatesOrder}
-	recorded.OtherCause, recorded.CauseShare = w.largestOther()
-	if s.Detail.HasDailyStart() { // which has some of the unclear waiting
-		share := s.Detail.Held.Daily.Share
-		recorded.OtherShare += max(0, share-w.Held)
-		recorded.OtherCause, recorded.CauseShare = metrics.WaitedWithRoom, share
+	if len(s.Causes) > 0 {
+		w.CauseShare = s.Causes[0].Share
 	}
-	recorded.Detail = s.Detail
-	return recorded
+	return w
 }
 
-// Shares names the causes with a tenth of the waiting or more.
+// Shares divides the waiting in one sentence, which leaves out the parts below a tenth.
 func (s Summary) Shares() string {
 	switch {
 	case s.Waiting == nil:
@@ -63,21 +78,8 @@ func (s Summary) Shares() string {
 	case !s.HasWaiting():
 		return "No job of the log waited."
 	}
-	shares := *s.Waiting
-	shares.Nodes -= s.BacklogShare
-	backlog := Part{"for the backlog after outages", s.BacklogShare}
-	if min(backlog.Value, shares.Outages) < 0.1 { // a headline gives their sum, which no named part must contradict
-		shares.Outages += backlog.Value
-		backlog.Value = 0
-	}
-	named := s.takeNamedPart(&shares)
-	parts := append(shares.Parts(), backlog, named)
-	switch forNodes := &parts[0]; {
-	case s.InOrder:
-		forNodes.Words += " or behind a job that lacked them"
-	case s.HadUnusedNodes():
-		forNodes.Words += " although some never ran a job"
-	}
+
+	parts := s.parts()
 	slices.SortStableFunc(parts, func(a, b Part) int { return cmp.Compare(b.Value, a.Value) })
 	sentence := fmt.Sprintf("%.0f%% of the real waiting was %s", 100*parts[0].Value, parts[0].Words)
 	for _, p := range parts[1:] {
@@ -85,52 +87,30 @@ func (s Summary) Shares() string {
 			sentence += fmt.Sprintf(", %.0f%% %s", 100*p.Value, p.Words)
 		}
 	}
+	if s.FirstDays.haveMost() {
+		sentence = "After the first " + tableprint.Rounded(s.FirstDays.Seconds) + ", " + sentence
+	}
 	return sentence + "."
 }
 
-// takeNamedPart moves the waiting that a headline gives to the cause of Detail out of some shares, so that the two agree.
-func (s Summary) takeNamedPart(shares *Causes) Part {
-	take := func(from *float64, most float64) float64 {
-		taken := min(*from, most)
-		*from -= taken
-		return taken
+func (s Summary) parts() []Part {
+	w := s.Recorded()
+	parts := []Part{{"for nodes", w.NodesShare}, {"at the stated quotas", w.QuotaShare}}
+	if s.InOrder {
+		parts[0].Words += " or behind a job that lacked them"
 	}
 
-	switch {
-	case s.HadDrainedNodes():
-		backlog := take(&shares.Nodes, s.Detail.Held.Ceiling.BacklogShare)
-		return Part{"on days with unused GPUs or in their backlog", take(&shares.Held, 1) + take(&shares.Unclear, 1) + backlog}
-	case s.WasFragmented():
-		return Part{metrics.WaitedWithRoom.Words(), take(&shares.Held, 1) + take(&shares.Unclear, 1)}
-	case s.Detail.LiftedLimit() != nil:
-		return Part{"beside free GPUs, as at the earlier limit", take(&shares.Held, 1) + take(&shares.Unclear, 1)}
-	case s.Detail.HasDailyStart():
-		part := s.Detail.Held.Daily.Share / (shares.Held + shares.Unclear)
-		return Part{"for a daily rule", take(&shares.Held, part*shares.Held) + take(&shares.Unclear, part*shares.Unclear)}
-	case s.Detail.ShowsHolds():
-		return Part{"while jobs seemed held", take(&shares.Held, 1)}
+	for _, c := range s.Causes {
+		parts = append(parts, Part{c.Words(), c.Share})
 	}
-	return Part{}
-}
+	if c := s.Unexplained; c != nil {
+		parts = append(parts, Part{c.Words(), c.Share})
+	}
 
-// Explanation is Shares with a question about the heaviest limit.
-func (s Summary) Explanation() string {
-	if len(s.EvidentLimits) == 0 {
-		return s.Shares()
+	if isOfEarlierRelease := s.Causes == nil; isOfEarlierRelease {
+		return slices.Concat(parts[:1], s.Waiting.Parts()[1:], []Part{{"for the backlog after outages", s.BacklogShare}})
 	}
-	return s.Shares() + " " + s.EvidentLimits[0].question()
-}
-
-func (l Limit) question() string {
-	who := string(l.owner().kind) + " " + l.owner().name
-	var bounds []string
-	if l.GPUs != nil {
-		bounds = append(bounds, fmt.Sprintf("%g GPUs", *l.GPUs))
-	}
-	if l.Jobs != nil {
-		bounds = append(bounds, text.Count(int(*l.Jobs), "running job"))
-	}
-	return "Is " + who + " limited to " + strings.Join(bounds, " or ") + "?"
+	return parts
 }
 
 // String gives both ends, or one if they round alike.

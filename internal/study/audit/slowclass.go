@@ -65,7 +65,7 @@ func classOfUser(j Job) Class {
 func (a *Audit) heldUser() *Class {
 	var user string
 	switch d := a.Detail; {
-	case d.ShowsHolds() && d.Held.User != "":
+	case d != nil && d.Held != nil && d.Held.User != "":
 		user = d.Held.User
 	case d != nil && d.Limit != nil && d.Limit.OthersP95Seconds != nil:
 		user = d.Limit.Names[0]

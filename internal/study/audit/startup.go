@@ -36,19 +36,18 @@ func (a *Audit) adoptSlowStart() {
 
 	a.slowStart = &metrics.SlowStart{LeastSeconds: shortest, P95Seconds: max(shortest, p95Of(delays))}
 	for i, wait := range a.waits {
-		a.waits[i].least = min(wait.sum(), wait.least+a.slowStart.P95Seconds)
+		a.waits[i].least = min(wait.sum(), a.slowStart.P95Seconds)
 	}
 }
 
-// isHeldBySlowStart reports whether that explains most of the waiting with room.
-func (a *Audit) isHeldBySlowStart() bool {
-	if a.slowStart == nil {
-		return false
+// slowStartUp explains as much of each job's waiting with room as nearly every job had.
+func (q *inquiry) slowStartUp() *finding {
+	if q.slowStart == nil {
+		return nil
 	}
-	var held, explained float64
-	for _, wait := range a.waits {
-		held += wait.Held
-		explained += min(wait.Held, a.slowStart.P95Seconds)
-	}
-	return 2*explained > held
+
+	held := q.sweep.longestHeld()
+	held.SlowStart = q.slowStart
+	explains := func(_ *job, open Causes) Causes { return Causes{Held: min(open.Held, q.slowStart.P95Seconds)} }
+	return &finding{metrics.CauseDetail{Held: held}, explains}
 }

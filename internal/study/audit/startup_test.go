@@ -1,6 +1,10 @@
 package audit
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
 
 func TestASlowStartDelaysEveryJob(t *testing.T) {
 	for _, c := range []struct {
@@ -9,8 +13,8 @@ func TestASlowStartDelaysEveryJob(t *testing.T) {
 		isNamed bool
 	}{{[2]float64{0.25, 0.5}, 1800, true}, {[2]float64{0.25, 3}, 900, false}, {[2]float64{0, 0.5}, 0, false}, {[2]float64{2, 2}, 0, false}} {
 		a := Of(days(func(day int, at float64) []Job { return []Job{jobOf("", 1, at, at+c.waits[day%2], at+4)} }))
-		if a.Waits()[1].Least() != c.least || a.Detail.HasSlowStart() != c.isNamed {
-			t.Errorf("%+v: %+v, %s", c, a.Waits()[1], a.Recorded().OtherRemedy())
+		if a.Waits()[1].Least() != c.least || (a.Cause(metrics.CauseSlowStart) != nil) != c.isNamed {
+			t.Errorf("%+v: %+v, %s", c, a.Waits()[1], sentenceOf(a))
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -19,15 +20,11 @@ type job struct {
 	groups []*group
 	model  *model // nil if it accepts several
 
-	hold // see adoptHolds
+	cohort   *cohort // nil unless it waited
+	position int     // in the cohort
 
-	hasRoom       bool // it is not blocked in the current stretch
-	waited        Causes
-	heldFor       float64  // seconds on end
-	forWholeNodes float64  // the part of waited.Held in which smaller jobs may have left it no whole nodes
-	forOwnNode    float64  // the part in which it had no node, if each running job had its own
-	mayLackNode   bool     // when it was last held, it needed most of a node, and each may have been in use
-	forNodes      []charge // the parts of waited.Nodes
+	tally
+	forNodes []charge // the parts of waited.Nodes
 }
 
 // A model has the milli-GPU of the running jobs that accept no other, and those beyond which such a job is blocked.
@@ -76,22 +73,20 @@ type sweep struct {
 	first, last float64 // submission
 	seenFrom    float64 // before this time, jobs that the log lacks may have had the GPUs
 
-	usualQueue      float64   // the mean number of waiting jobs
-	chainedUser     string    // see adoptChains
-	hasDependencies bool      // see adoptDependencies
-	countsNodes     bool      // see adoptWholeNodes
-	reservedFor     holder    // see adoptReservation
-	dailyHour       dailyHour // of a metrics.DailyStart
+	usualQueue  float64 // the mean number of waiting jobs
+	countsNodes bool    // see adoptWholeNodes
 
-	waiting   []*job  // by their start
-	spread    int64   // milli-GPU of the nodes in use, if no two running jobs shared one
-	lostWork  float64 // milli-GPU x seconds, in the outages since which the queue has been longer than usual
-	byPeriod  [numPeriods]Causes
-	stretches []stretch
+	cohorts    []*cohort // that have a waiting job
+	waiting    int       // jobs
+	queuedWork float64   // milli-GPU x seconds
+	spread     int64     // milli-GPU of the nodes in use, if no two running jobs shared one
+	lostWork   float64   // milli-GPU x seconds, in the outages since which the queue has been longer than usual
+	byPeriod   [numPeriods]Causes
+	stretches  []stretch
 }
 
 func newSweep(log Log) *sweep {
-	s := &sweep{jobs: make([]job, len(log.Jobs)), events: make([]event, 0, 3*len(log.Jobs)), outages: log.Outages, first: math.Inf(1)}
+	s := &sweep{jobs: make([]job, len(log.Jobs)), events: make([]event, 0, 3*len(log.Jobs)), first: math.Inf(1)}
 	s.gpus, s.perNode, s.full = log.GPUs, log.PerNode, fullAt(log.GPUs)
 	models := map[string]*model{}
 	for name, gpus := range log.ByModel {
@@ -113,6 +108,7 @@ func newSweep(log Log) *sweep {
 	s.groupBy(metrics.OfQOS)
 	s.lasting = s.lastingEvents()
 	s.findPeaks()
+	s.formCohorts()
 
 	busyUntil := s.last
 	for _, e := range s.events { // finds the peak of the cluster, and leaves nothing in use
@@ -123,19 +119,10 @@ func newSweep(log Log) *sweep {
 	}
 	s.seenFrom = s.first
 	if log.LacksEarlierJobs {
-		s.seenFrom += unseenStart(s.last-s.first, busyUntil-s.last)
+		s.seenFrom += max(log.leastUnseen, unseenStart(s.last-s.first, busyUntil-s.last))
 	}
+	s.outages = lists.Filter(log.Outages, s.isSeen)
 	return s
-}
-
-// unseenStart returns the seconds at the start of a log that show no cause, given those from its first submission to its last, and
-// those for which its jobs then still use a tenth of the cluster. The jobs from before the log stayed about as long.
-func unseenStart(period, overhang float64) float64 {
-	const day = 24 * 3600
-	if period < 6*day || overhang <= 2*day {
-		return 0
-	}
-	return min(overhang, period/3)
 }
 
 func (s *sweep) use(e event) {
@@ -166,7 +153,12 @@ func (s *sweep) edge(period int) float64 {
 // run gives a cause to all waiting from seenFrom to the last submission.
 func (s *sweep) run() {
 	for i := range s.jobs {
-		s.jobs[i] = job{Job: s.jobs[i].Job, groups: s.jobs[i].groups, model: s.jobs[i].model, hold: s.jobs[i].hold}
+		s.jobs[i].tally = tally{}
+		s.jobs[i].forNodes = nil
+	}
+	for _, g := range s.groups {
+		g.limited = 0
+		g.atQuota = 0
 	}
 	s.byPeriod, s.lostWork = [numPeriods]Causes{}, 0
 	s.stretches = slices.Grow(s.stretches[:0], len(s.events)+numPeriods)
@@ -175,147 +167,87 @@ func (s *sweep) run() {
 	for _, e := range s.events {
 		for now < min(e.time, s.last) {
 			for s.edge(period+1) <= now {
+				s.closePeriod(period)
 				period++
 			}
 			for len(outages) > 0 && outages[0].To <= now {
 				s.lostWork += float64((outages[0].To - outages[0].From) * float64(s.gpus))
 				outages = outages[1:]
 			}
-			if now < s.seenFrom || float64(len(s.waiting)) <= s.usualQueue {
+			if now < s.seenFrom || float64(s.waiting) <= s.usualQueue {
 				s.lostWork = 0
 			}
 			to := min(e.time, s.edge(period+1))
-			s.stretches = append(s.stretches, stretch{from: now, to: to, used: s.cluster.used.gpus, waiting: len(s.waiting)})
+			if now < s.seenFrom {
+				to = min(to, s.seenFrom)
+			}
+			s.stretches = append(s.stretches, stretch{from: now, to: to, used: s.cluster.used.gpus, waiting: s.waiting})
 			s.explain(now, to, period, outages)
 			now = to
 		}
 		s.use(e)
-		if e.running == 0 {
-			at, _ := slices.BinarySearchFunc(s.waiting, e.job, func(a, b *job) int { return cmp.Compare(a.Start, b.Start) })
-			s.waiting = slices.Insert(s.waiting, at, e.job)
-		}
-		for len(s.waiting) > 0 && s.waiting[0].Start <= e.time {
-			s.waiting = s.waiting[1:]
+		switch {
+		case e.job.cohort == nil:
+		case e.running == 0:
+			s.enqueue(e.job)
+		case e.running > 0:
+			s.dequeue(e.job, period)
 		}
 	}
+}
+
+func (s *sweep) enqueue(j *job) {
+	c := j.cohort
+	if c.tree == nil {
+		s.cohorts = append(s.cohorts, c)
+	}
+	c.tree, _ = c.tree.exchange(j.position, len(c.jobs), leafOf(j))
+
+	s.waiting++
+	s.queuedWork += workOf(*j.Job)
+}
+
+func (s *sweep) dequeue(j *job, period int) {
+	c := j.cohort
+	var leaf *subtree
+	c.tree, leaf = c.tree.exchange(j.position, len(c.jobs), nil)
+	s.settle(leaf, period)
+	if c.tree == nil {
+		at := slices.Index(s.cohorts, c)
+		s.cohorts = slices.Delete(s.cohorts, at, at+1)
+	}
+
+	s.waiting--
+	s.queuedWork -= workOf(*j.Job)
+}
+
+func (s *sweep) closePeriod(period int) {
+	for _, c := range s.cohorts {
+		c.tree.eachLeaf(func(leaf *subtree) { s.settle(leaf, period) })
+	}
+}
+
+// settle moves the charges of a leaf to its job and to their period.
+func (s *sweep) settle(leaf *subtree, period int) {
+	j := leaf.next
+	if isUnclear := j.extend(&leaf.pending); isUnclear {
+		for _, c := range j.forNodes {
+			s.byPeriod[c.period].add(Causes{Nodes: -1, Unclear: 1}, c.seconds)
+		}
+		j.forNodes = nil
+	}
+
+	s.byPeriod[period].add(leaf.pending.waited, 1)
+	j.forNodes = append(j.forNodes, charge{period, leaf.pending.waited.Nodes})
+	leaf.pending = tally{}
 }
 
 func (s *sweep) allWaiting() Causes {
 	var all Causes
-	for _, j := range s.jobs {
-		all.add(j.waited, 1)
+	for i := range s.jobs {
+		all.add(s.jobs[i].waited, 1)
 	}
 	return all
-}
-
-// mayLackNodes reports whether a job would have too few nodes, if no two running jobs shared one.
-func (s *sweep) mayLackNodes(j *job) bool { return s.spread+s.onWholeNodes(j) > s.gpus }
-
-func (s *sweep) isBlocked(j *job) bool {
-	if s.countsNodes && j.GPUs >= s.perNode && s.mayLackNodes(j) {
-		return true
-	}
-
-	used := s.cluster.used.gpus
-	isModelFull := j.model != nil && j.model.used > 0 && j.model.used+j.GPUs > j.model.full
-	return isModelFull || used > 0 && used+j.GPUs > s.full
-}
-
-// explain divides one stretch for each waiting job. outages are those that have not ended.
-func (s *sweep) explain(from, to float64, period int, outages []Outage) {
-	s.lookAhead()
-	nextBlocked := math.Inf(1)
-	if at := slices.IndexFunc(s.waiting, func(j *job) bool { return !j.hasRoom && j.limitedBy() == nil }); at >= 0 {
-		nextBlocked = s.waiting[at].Start
-	}
-	ofBacklog := s.backlogShare()
-	for _, j := range s.waiting {
-		if j.Unmeasured {
-			continue
-		}
-		if from < s.seenFrom {
-			s.byPeriod[period].Unclear += to - from
-			continue
-		}
-		if g := j.limitedBy(); g != nil {
-			limited := Causes{Limits: to - from}
-			if g.hasPeakAt(j.Quota) {
-				limited.atQuota = limited.Limits
-			}
-			if !j.hasRoom {
-				limited.whileFull = limited.UnstatedLimits()
-			}
-			g.limited += limited.Limits
-			g.atQuota += limited.atQuota
-			s.charge(j, period, limited)
-			continue
-		}
-
-		// As time passes, the job's requested time reaches the start of a blocked job, or the next outage.
-		requested := max(j.Requested, j.End-j.Start)
-		outageFrom := to
-		if len(outages) > 0 && (outages[0].From <= from || j.Start >= outages[0].To) {
-			outageFrom = min(to, max(from, outages[0].From-requested))
-		}
-		nodesFrom := outageFrom
-		switch {
-		case j.heldFrom <= from && from < j.heldUntil:
-		case !j.hasRoom:
-			nodesFrom = from
-		case nextBlocked <= j.Start:
-			nodesFrom = min(outageFrom, max(from, nextBlocked-requested))
-		}
-		forNodes := outageFrom - nodesFrom
-		s.charge(j, period, Causes{Held: nodesFrom - from, Nodes: forNodes, Outages: to - outageFrom, backlog: forNodes * ofBacklog})
-	}
-}
-
-// backlogShare is the part of the queue that outages have left. They add no more work to it than the cluster could have done in them.
-func (s *sweep) backlogShare() float64 {
-	if s.lostWork == 0 {
-		return 0
-	}
-	var work float64
-	for _, j := range s.waiting {
-		work += float64(float64(j.GPUs) * (j.End - j.Start))
-	}
-	return s.lostWork / max(s.lostWork, work)
-}
-
-// charge adds the seconds of a stretch, of which the held ones come first.
-func (s *sweep) charge(j *job, period int, seconds Causes) {
-	for _, g := range j.groups {
-		g.hold(j, seconds.Held)
-	}
-	lacksNodes := s.mayLackNodes(j)
-	if lacksNodes && j.GPUs >= s.perNode {
-		j.forWholeNodes += seconds.Held
-	}
-	if seconds.Held > 0 {
-		j.mayLackNode = lacksNodes && 2*j.GPUs > s.perNode
-	}
-	if lacksNodes && s.spread <= s.gpus {
-		j.forOwnNode += seconds.Held
-	}
-	s.stretches[len(s.stretches)-1].held += seconds.Held
-
-	j.heldFor += seconds.Held
-	if mayHaveBegunEarlier := j.leastWait == 0; j.heldFor >= longHold && mayHaveBegunEarlier {
-		for _, c := range j.forNodes {
-			s.byPeriod[c.period].add(Causes{Nodes: -1, Unclear: 1}, c.seconds)
-		}
-		j.waited.Unclear += j.waited.Nodes
-		j.waited.Nodes, j.waited.backlog, j.forNodes = 0, 0, j.forNodes[:0]
-	}
-	if seconds.sum() > seconds.Held {
-		j.heldFor = 0
-	}
-	j.waited.add(seconds, 1)
-	s.byPeriod[period].add(seconds, 1)
-	if n := len(j.forNodes); n == 0 || j.forNodes[n-1].period != period {
-		j.forNodes = append(j.forNodes, charge{period: period})
-	}
-	j.forNodes[len(j.forNodes)-1].seconds += seconds.Nodes
 }
 
 func (s *sweep) periods() (list []Period) {

@@ -51,7 +51,7 @@ func (r *Report) Answer() *answer.Answer {
 func (r *Report) brief() *answer.Brief {
 	s := r.variant.scenario
 	conclusion := r.conclusion()
-	isCause := func(sentence string) bool { return r.HasWaiting() && sentence == r.Explanation() }
+	isCause := func(sentence string) bool { return r.HasWaiting() && sentence == r.Shares() }
 	b := &answer.Brief{
 		Subject:        fmt.Sprintf("Simulated a log on %s under %s, against its real waits.", text.Count(s.Nodes(), "node"), ranking.SchedulerOf(r.Policy)),
 		Headline:       slices.DeleteFunc(slices.Clone(conclusion), isCause),
@@ -115,14 +115,14 @@ func (r *Report) conclusion() []string {
 	if r.record != nil && !r.Stated && r.record.WholeMatch() == record.Poor { // the headline opens with that grade
 		match = record.Poor
 	}
-	switch remedy := r.Recorded().Remedy(); {
-	case r.Match == record.Poor && notes.Has(notice.UnexplainedWaits) && remedy != "":
-		sentences = append(sentences, "First "+remedy+", and do not buy or give up nodes on these waits.")
+	switch cause := r.Recorded().LeadingOrRest(); {
+	case r.Match == record.Poor && notes.Has(notice.UnexplainedWaits) && cause != nil:
+		sentences = append(sentences, cause.Sentence(), "Do not buy or give up nodes on these waits.")
 	case match == record.Poor || !provesNothing(notes):
 		sentences = append(sentences, matchAdvice[match])
 	}
 	if r.HasWaiting() && !notes.Has(notice.UnexplainedWaits) { // that note has the same words
-		sentences = append(sentences, r.Explanation())
+		sentences = append(sentences, r.Shares())
 	}
 	return sentences
 }

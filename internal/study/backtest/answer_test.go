@@ -1,6 +1,7 @@
 package backtest
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -10,12 +11,12 @@ import (
 
 func TestWaitsThatTheSimulationLacksGetTheRemedyOfTheirCause(t *testing.T) {
 	for shares, want := range map[audit.Causes]string{
-		{Held: 0.9, Nodes: 0.1}: "First look for limits, reservations or drained nodes, and do not buy or give up nodes on these waits.",
+		{Held: 0.9, Nodes: 0.1}: "90% of the waiting was unexplained: look for limits, reservations or drained nodes. Do not buy or give up nodes on these waits.",
 		{Held: 0.1, Nodes: 0.9}: matchAdvice[record.Poor],
 	} {
 		r := Report{Match: record.Poor, Findings: notice.Findings{notice.Doubt(notice.UnexplainedWaits, "why")}}
 		r.Waiting = &shares
-		if got := r.conclusion(); len(got) != 1 || got[0] != want {
+		if got := strings.Join(r.conclusion(), " "); got != want {
 			t.Errorf("%+v: got %q", shares, got)
 		}
 	}

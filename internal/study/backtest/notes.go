@@ -30,7 +30,7 @@ func provesNothing(notes notice.List) bool {
 
 // check decides the notes of the report. limits and load are those that package record has on its scenario.
 func (r *Report) check(limits, load notice.List) notice.List {
-	notes := slices.Concat(r.matchNotes(), r.limitNotes(limits), r.evidenceNotes())
+	notes := slices.Concat(r.matchNotes(), r.limitNotes(limits), r.evidenceNotes(), r.CutNotes())
 	for _, n := range load {
 		notes.Add(notice.Doubt(n.Code, "This load can hardly be the cluster's: %s.", n.Text))
 	}

@@ -8,7 +8,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -20,12 +19,6 @@ func (p *Plan) brief() *answer.Brief {
 
 	if p.BeforeBuying != "" {
 		brief.Headline = []string{p.BeforeBuying, p.Decision}
-	}
-	if p.BeforeBuying != "" && p.hasOnlyOptions() && p.hasNoMainCause() { // the range is the answer then, and buys nothing
-		slices.Reverse(brief.Headline)
-		if waiting := p.recordedWaiting(); waiting != nil && waiting.Detail != nil && !answer.FitsLead(brief.Headline) {
-			brief.Headline[0] = p.leverBeforeOptions(waiting) + p.Decision
-		}
 	}
 	switch {
 	case p.LeadsWithKubeScheduler():
@@ -40,7 +33,7 @@ func (p *Plan) brief() *answer.Brief {
 	case p.AfterRemedy != nil:
 		brief.Headline[1] = p.AfterRemedy.Sentence
 		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, p.IfCauseStays())
-	case p.hasRemedy(), p.buysAfterUnclearCause(), p.sharing != "":
+	case p.hasRemedy(), p.sharing != "":
 		brief.Headline[1] = p.IfCauseStays()
 	}
 	if p.restsOnStart() {
@@ -51,8 +44,8 @@ func (p *Plan) brief() *answer.Brief {
 		if p.nodesFallShort() {
 			opening = "Nodes help, but not enough: "
 		}
-		brief.Headline = append(brief.Headline, opening+p.Explanation())
-		brief.Reasons = slices.DeleteFunc(slices.Clone(brief.Reasons), func(reason string) bool { return reason == p.Explanation() })
+		brief.Headline = append(brief.Headline, opening+p.Shares())
+		brief.Reasons = slices.DeleteFunc(slices.Clone(brief.Reasons), func(reason string) bool { return reason == p.Shares() })
 	}
 	if match := notice.List(p.Findings).Only(notice.PoorMatch); match != nil { // the headline has it
 		withoutMatch := func(reason string) string { return strings.TrimSpace(strings.TrimSuffix(reason, match[0].Text)) }
@@ -87,26 +80,14 @@ func (p *Plan) brief() *answer.Brief {
 	if len(brief.Table.Rows) > 0 && p.AsIs.Corrected && !p.ByOptions {
 		brief.Legend = append(brief.Legend, p.Correction())
 	}
-	isExplained := strings.Contains(strings.Join(slices.Concat(brief.Headline, p.Reasons, p.Caveats), " "), p.Explanation())
+	said := strings.Join(slices.Concat(brief.Headline, p.Reasons, p.Caveats), " ")
+	isExplained := p.ByOptions || strings.Contains(said, p.Shares())
 	onlyStartsUp := p.Record != nil && p.Record.Pair("mean").Recorded < 60 // seconds
 	if p.HasWaiting() && p.AsIs != nil && !isExplained && !onlyStartsUp {
 		brief.Legend = append(brief.Legend, p.Shares())
 	}
+	brief.Legend = append(brief.Legend, p.demandLegend()...)
 	return brief
-}
-
-// leverBeforeOptions is a short sentence and a space before the decision of a plan without a purchase, or "".
-func (p *Plan) leverBeforeOptions(waiting *metrics.RecordedWaiting) string {
-	nodesLead := waiting.NodesLead() && p.ChangedToday() == nil
-	switch {
-	case p.SlowClass != nil: // the decision has its own first step
-		return ""
-	case p.nodesHardlyHelp():
-		return "Buy nothing, and " + waiting.BriefRemedy() + ". "
-	case nodesLead && p.surelyHelps(p.Featured()):
-		return "Nodes are the largest known lever. "
-	}
-	return "First " + waiting.BriefRemedy() + ". "
 }
 
 // nodesAreTheLever reports whether a plan without a purchase has an option that surely helps jobs which really lacked nodes, and no change does.

@@ -87,19 +87,21 @@ func TestWhatTheLogShowsComesBeforeAPurchase(t *testing.T) {
 		}
 		return &record.Record{Recorded: waits(recorded), Simulated: waits(simulated)}
 	}
-	held, inOrder := audit.Summary{Waiting: &audit.Causes{Held: 0.6, Nodes: 0.4}}, audit.Summary{Waiting: &audit.Causes{Nodes: 1}, InOrder: true}
-	unclear := audit.Summary{Waiting: &audit.Causes{Nodes: 0.3, Unclear: 0.7}}
-	atLimits := audit.Summary{Waiting: &audit.Causes{Limits: 0.9, Nodes: 0.1}}
+	rest := metrics.NewCause(metrics.Unexplained, 0.7, metrics.CauseDetail{})
+	limit := metrics.NewCause(metrics.CauseLimit, 0.9, metrics.CauseDetail{Limit: &metrics.RecordedLimit{Jobs: 8}})
+	unclear := audit.Summary{Waiting: &audit.Causes{Nodes: 0.3, Unclear: 0.7}, Causes: []metrics.Cause{}, Unexplained: &rest}
+	atLimits := audit.Summary{Waiting: &audit.Causes{Limits: 0.9, Nodes: 0.1}, Causes: []metrics.Cause{limit}}
+	inOrder := audit.Summary{Waiting: &audit.Causes{Nodes: 1}, InOrder: true}
+
 	for _, c := range []struct {
 		plan Plan
 		want string
 	}{
-		{Plan{Kind: Buy, Summary: held}, "Before you buy, look for limits, reservations or drained nodes: only 40% of the real waiting was clearly for lack of nodes."},
-		{Plan{Kind: Keep, Summary: held}, ""},
-		{Plan{Kind: Change, Summary: held, Record: recordOf(9000, 900)}, "Before you change the scheduler, look for limits, reservations or drained nodes: only 40% of the real waiting was clearly for lack of nodes."},
-		{Plan{Kind: Buy, Summary: unclear, Record: recordOf(9000, 900)}, "Before you buy, find out why jobs waited: only 30% of the real waiting was clearly for lack of nodes."},
+		{Plan{Kind: Buy, Summary: unclear, Record: recordOf(9000, 900)}, rest.Sentence()},
 		{Plan{Kind: Options, Summary: unclear, Record: recordOf(9000, 9000)}, ""},
-		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 900)}, "Before you buy, check the limits of users and queues: only 10% of the real waiting was clearly for lack of nodes."},
+		{Plan{Kind: Keep, Summary: atLimits, Record: recordOf(9000, 900)}, ""},
+		{Plan{Kind: Change, Summary: atLimits, Record: recordOf(9000, 900)}, limit.Sentence()},
+		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 900)}, limit.Sentence()},
 		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 9000)}, ""},
 		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 900)}, "Before you buy, let jobs pass a blocked one, as backfill and BestEffortFIFO do: the p95 wait falls from 5.0h to 30m."},
 		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 9000)}, ""},
@@ -193,7 +195,7 @@ func TestThePeaksAtWhichQueuesWaitedComeBeforeMoreNodes(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if !strings.HasPrefix(p.BeforeBuying, "Before you buy, let queue a borrow or grow beyond its 8 GPUs or 1 running job: without that cause, the p95 wait of 2.0h would be about 0s") {
+	if !strings.HasPrefix(p.BeforeBuying, "100% of the waiting was at a limit of 8 GPUs or 1 running job (queue a): let the queue borrow or grow.") {
 		t.Error(briefOf(t, p))
 	}
 	if second := p.brief().Headline[1]; second != "Today's 4 nodes would then meet the target." || p.Peaks().Flag() != "a=8,b=32" {
@@ -201,11 +203,11 @@ func TestThePeaksAtWhichQueuesWaitedComeBeforeMoreNodes(t *testing.T) {
 	}
 }
 
-// The first job of each day is held for two hours on an empty cluster.
+// The first job of each day is held for three hours on an empty cluster.
 func TestARemedyThatMeetsTheTargetTakesThePlaceOfTheDecision(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
 	for day := range 40 {
-		log += fmt.Sprintf("%d,2,8,7200\n%d,1,32,0\n", 24*day, 24*day+12)
+		log += fmt.Sprintf("%d,2,8,10800\n%d,1,32,0\n", 24*day, 24*day+12)
 	}
 	t.Chdir(t.TempDir())
 	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
@@ -251,7 +253,7 @@ func TestALimitThatStaysPromisesNoTarget(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if headline := p.brief().Headline; !strings.Contains(headline[0], "Raise the limit at which user a waits from 16 to 24 GPUs") || headline[1] != p.Decision {
+	if headline := p.brief().Headline; !strings.Contains(headline[0], "(user a): review it. At 24 GPUs, ") || headline[1] != p.Decision {
 		t.Error(headline)
 	}
 }
@@ -291,15 +293,6 @@ func TestOtherWaitingMakesTheSizeAfterARemedyALowerBound(t *testing.T) {
 	}
 }
 
-func TestACauseThatDwarfsNodesComesBeforeTheOptions(t *testing.T) {
-	for nodes, want := range map[float64]bool{0.2: false, 0.3: true} {
-		p := &Plan{Summary: audit.Summary{Waiting: &audit.Causes{Nodes: nodes, Held: 0.45, Unclear: 0.55 - nodes}}}
-		if p.hasNoMainCause() != want {
-			t.Errorf("with a share of %v for nodes: %v", nodes, !want)
-		}
-	}
-}
-
 // Each day, 44 jobs of one GPU come to 40 nodes, and four wait for ten minutes as if each had a node to itself.
 func TestAPlanOffersNoFewerNodesThanUnsharedOnesNeed(t *testing.T) {
 	log := "submit_hours,duration_seconds,gpus,recorded_wait_seconds\n"
@@ -335,17 +328,6 @@ func TestAPlanBuysForOneQueueOnlyIfThatMustMeetTheTarget(t *testing.T) {
 	}
 }
 
-func TestAPurchaseAfterAnUnclearCauseIsConditional(t *testing.T) {
-	waits := func(mean float64) map[string]float64 { return map[string]float64{"wait.mean_seconds": mean} }
-	for nodes, want := range map[float64]bool{0.3: true, 0.7: false} {
-		p := &Plan{Kind: Buy, BeforeBuying: "Look.", Record: &record.Record{Recorded: waits(9000), Simulated: waits(900)},
-			Summary: audit.Summary{Waiting: &audit.Causes{Nodes: nodes, Unclear: 1 - nodes}}}
-		if p.buysAfterUnclearCause() != want {
-			t.Errorf("with a share of %v for nodes: %v", nodes, !want)
-		}
-	}
-}
-
 // Five users take turns to send two jobs, of which the second waits for the first.
 func TestAPlanGivesNoSizeWithoutDependencies(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
@@ -364,17 +346,18 @@ func TestAPlanGivesNoSizeWithoutDependencies(t *testing.T) {
 	}
 }
 
-func TestACauseWithMostWaitingComesBeforeTheOptions(t *testing.T) {
-	held := &metrics.CauseDetail{P95Seconds: 100, RestP95Seconds: 90, Held: &metrics.HeldJobs{}}
-	p := &Plan{Record: &record.Record{}, Summary: audit.Summary{Waiting: &audit.Causes{Nodes: 0.45, Held: 0.55}, Detail: held}}
-	if p.hasNoMainCause() {
-		t.Error("it has no main cause")
+func TestAPlanAsksForTheEarlierJobsIfTheFirstDaysHaveMostWaiting(t *testing.T) {
+	for share, asks := range map[float64]bool{0.4: false, 0.6: true} {
+		p := &Plan{Kind: Options, Summary: audit.Summary{FirstDays: &audit.FirstDays{Seconds: 1e5, Share: share}}}
+		if got := p.beforeBuying(); strings.Contains(got, "Export the two weeks before") != asks {
+			t.Errorf("with a share of %v: %q", share, got)
+		}
 	}
 }
 
 func TestTheSizeWithLargeRequestsIsAnUpperBound(t *testing.T) {
-	detail := &metrics.CauseDetail{Held: &metrics.HeldJobs{Lacked: metrics.LackedCPUs}}
-	p := &Plan{Nodes: Nodes{Today: 24}, Summary: audit.Summary{Detail: detail}}
+	detail := &metrics.CauseDetail{Held: &metrics.HeldJobs{Fragmented: true, Lacked: metrics.LackedCPUs}}
+	p := &Plan{Nodes: Nodes{Today: 24}, Summary: audit.Summary{Waiting: &audit.Causes{Held: 1}, Detail: detail}}
 	if got := p.sizeAfterRemedy(&AfterRemedy{Nodes: 28}, record.Pair{Predicted: 9000}, ""); !strings.Contains(got, "24 to 28 nodes") {
 		t.Error(got)
 	}
@@ -392,7 +375,7 @@ func TestALimitOfUsersLeadsAlthoughTheWaitsMatch(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if p.Record.Pair("mean").TooShort() || !strings.Contains(p.BeforeBuying, "the limit") {
+	if p.Record.Pair("mean").TooShort() || !strings.Contains(p.BeforeBuying, "at a limit") {
 		t.Error(briefOf(t, p))
 	}
 }

@@ -4,8 +4,9 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -22,16 +23,8 @@ func (p *Plan) beforeBuying() string {
 	const day = 24 * 3600
 	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
 	waiting := p.recordedWaiting()
-	simulationHasWaits := !p.lacksRealWaiting()
-	if waiting != nil && simulationHasWaits && waiting.OtherCause == metrics.WaitedForLimits { // then it has those limits too
-		waiting.OtherShare = 0
-	}
-
-	isSpreading := waiting != nil && waiting.OtherCause == metrics.WaitedWithRoom && !waiting.HasPlainCause() && !waiting.InOrder && p.Record.HasHoldsOfLog()
-	mayPackAlready := p.Detail.LackedMoreThanPacking() && !simulationHasWaits
-	if isSpreading && !mayPackAlready && !p.Detail.RanInTurn() && slices.Contains(advise.NamesOf(p.Changes), "packing") { // the plan has the remedy
-		waiting = nil
-	}
+	cause := p.leadingCause()
+	cut := p.CutNotes().OfWeight(notice.MayReverse)
 
 	offersNodes := buys || p.hasOnlyOptions()
 	switch {
@@ -41,6 +34,8 @@ func (p *Plan) beforeBuying() string {
 		return p.steps.fitting.Sentence()
 	case p.sharing != "":
 		return p.sharing
+	case offersNodes && cut != nil:
+		return cut[0].Sentence()
 	case p.limitsBurst():
 		return text.Sentence("before you buy, " + ranking.BurstRemedy(p.userBurst))
 	case p.restsOnStart():
@@ -52,56 +47,46 @@ func (p *Plan) beforeBuying() string {
 		return "Before you buy, get a log that begins weeks earlier: if " + ranking.StartPremise(other.Start == "warm") + ", " + nodes + " would do without the changes."
 	case waiting != nil && waiting.InOrder && (offersNodes || p.Kind == Change): // the simulation has that remedy
 		p95 := p.Record.Pair("p95")
-		return "Before you buy, " + waiting.Remedy() + ": the p95 wait falls from " + tableprint.Rounded(p95.Recorded) + " to " + tableprint.Rounded(p95.Predicted) + "."
-	case p.Kind == Change && !simulationHasWaits && waiting != nil && waiting.OtherShare > 0.5:
-		return text.Sentence(ranking.BeforeYou("change the scheduler", waiting))
-	case !offersNodes || waiting == nil:
-		return ""
-	}
-
-	runsLackCause := !simulationHasWaits || p.Detail.ShowsHolds()
-	if waiting.Remedy() != "" || waiting.IsUnclear() && runsLackCause || p.isKeptFromTarget(waiting) {
-		return text.Sentence(ranking.BeforeYou("buy", waiting))
+		return "Before you buy, " + metrics.LetJobsPass + ": the p95 wait falls from " + tableprint.Rounded(p95.Recorded) + " to " + tableprint.Rounded(p95.Predicted) + "."
+	case cause != nil && (offersNodes || p.Kind == Change && p.lacksRealWaiting()):
+		return text.Sentence(ranking.CauseClause(waiting, cause))
 	}
 	return ""
 }
 
-// isKeptFromTarget reports whether an unstated limit, or jobs that ran in turn, may keep every size from the user's target, although
-// nodes have more of the waiting.
-func (p *Plan) isKeptFromTarget(waiting *metrics.RecordedWaiting) bool {
-	if !p.hasOnlyOptions() || p.DefaultTarget || p.Record == nil || waiting.CauseShare < 0.25 {
-		return false
+// leadingCause returns the cause that has more of the recorded waiting than nodes have. It is nil if the plan's runs deal with that.
+func (p *Plan) leadingCause() *metrics.Cause {
+	cause := p.recordedWaiting().Leading()
+	if p.lacksRealWaiting() {
+		cause = p.recordedWaiting().LeadingOrRest()
 	}
-	floor, _ := p.Record.Floor(p.Metric)
-	return floor > p.Bound && (waiting.OtherCause == metrics.WaitedForLimits || p.Detail.RanInTurn())
+
+	runsHaveLimit := cause.Is(metrics.CauseLimit) && !p.lacksRealWaiting()
+	packsSpreadPods := p.Record.HasHoldsOfLog() && slices.Contains(advise.NamesOf(p.Changes), "packing")
+	if runsHaveLimit || packsSpreadPods && cause.Is(metrics.CausePartOfNode, metrics.Unexplained) {
+		return nil
+	}
+	return cause
+}
+
+// waitingSentences divide the recorded waiting. They leave out a leading cause, which the headline has.
+func (p *Plan) waitingSentences() []string {
+	if cause := p.leadingCause(); cause == nil || cause.Is(metrics.Unexplained) {
+		return []string{p.Shares()}
+	}
+	return lists.Map(p.Recorded().Named()[1:], func(c metrics.Cause) string { return c.Sentence() })
+}
+
+// causeNotes names each cause, and asks for the jobs that a cut log lacks.
+func (s *steps) causeNotes(p *Plan) notice.List {
+	if p.Kind == Keep || p.Record.Waiting() == nil {
+		return nil
+	}
+	return append(record.CauseNotes(s.today, s.audit), p.CutNotes()...)
 }
 
 // limitsBurst reports whether a limit for one user would keep the Burst from the others.
 func (p *Plan) limitsBurst() bool { return p.userBurst != nil && p.userBurst.Limit != nil }
-
-// buysAfterUnclearCause reports whether BeforeBuying names the largest of several causes before a purchase.
-func (p *Plan) buysAfterUnclearCause() bool {
-	waiting := p.recordedWaiting()
-	staysInSizes := p.lacksRealWaiting() || p.Detail.NamesResource() // through the floor, or the requests
-	return p.Kind == Buy && p.BeforeBuying != "" && waiting.IsUnclear() && staysInSizes && changesTheSize(waiting)
-}
-
-// changesTheSize reports whether a site may need fewer nodes once it has dealt with the cause of some waiting. A limit that protects
-// others stays, and a few held jobs hardly reach a percentile.
-func changesTheSize(waiting *metrics.RecordedWaiting) bool {
-	return waiting.ProtectingLimit() == nil && waiting.Detail.FewJobs() == nil
-}
-
-// hasNoMainCause reports whether BeforeBuying only names the largest of several causes.
-func (p *Plan) hasNoMainCause() bool {
-	waiting := p.recordedWaiting()
-	if p.sharing != "" || p.LeadsWithKubeScheduler() {
-		return false
-	}
-	isOfFewJobs := p.Detail.FewJobs() != nil && !waiting.InOrder
-	dwarfsNodes := waiting != nil && waiting.DwarfsNodes()
-	return isOfFewJobs || waiting.Remedy() == "" && !dwarfsNodes
-}
 
 // recordedWaiting is Recorded with the p95 wait of the simulation.
 func (p *Plan) recordedWaiting() *metrics.RecordedWaiting {
@@ -123,21 +108,7 @@ func (p *Plan) hasRemedy() bool {
 		return false
 	}
 	waiting := p.recordedWaiting()
-	return waiting.Remedy() != "" && changesTheSize(waiting)
-}
-
-// waitWithoutCause words today's p95 wait once the cause of BeforeBuying is gone, so that a reader can set it against the options. It is ""
-// if the plan names no such cause, or is about another figure.
-func (p *Plan) waitWithoutCause() string {
-	waiting := p.recordedWaiting()
-	isTodaysP95 := p.WhatIf == nil && !p.MakesChanges() && p.Metric == record.MetricOf("p95")
-	if !isTodaysP95 || waiting == nil || waiting.Detail == nil || p.Record == nil {
-		return ""
-	}
-	if isNamed := strings.Contains(p.BeforeBuying, waiting.OtherRemedy()); !isNamed {
-		return ""
-	}
-	return ranking.P95Left(waiting)
+	return waiting != nil && (waiting.InOrder || waiting.Leading() != nil && waiting.ProtectingLimit() == nil)
 }
 
 // AfterRemedy is the cluster that meets the targets once the cause of BeforeBuying is gone. It is no purchase.
@@ -161,7 +132,7 @@ func (a *AfterRemedy) WaitText() string {
 
 // IfCauseStays is the Decision as what to do without the remedy of BeforeBuying.
 func (p *Plan) IfCauseStays() string {
-	if p.Detail.HasEnded() {
+	if p.Detail.Recovery() != nil {
 		return "If that cause returns, " + asClause(p.Decision)
 	}
 	if p.Detail != nil && p.Detail.Limit.MayBeOwnNodes() { // a site would add the nodes to that partition
@@ -172,7 +143,7 @@ func (p *Plan) IfCauseStays() string {
 
 // DecisionAfterCause is the Decision as it follows BeforeBuying.
 func (p *Plan) DecisionAfterCause() string {
-	if p.hasRemedy() || p.buysAfterUnclearCause() || p.sharing != "" {
+	if p.hasRemedy() || p.sharing != "" {
 		return p.IfCauseStays()
 	}
 	return p.Decision
@@ -181,7 +152,7 @@ func (p *Plan) DecisionAfterCause() string {
 // afterRemedy returns nil unless the plan hasRemedy, and the log supports a size. The simulation lacks the cause, so its uncorrected
 // sizes are the answer as far as it has the rest of the recorded waits.
 func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
-	if !p.hasRemedy() || p.Detail.ShowsHolds() { // users chose those, so a size without them would serve nobody
+	if !p.hasRemedy() || p.leadingCause().Is(metrics.CauseInTurn) { // users chose those, so a size without them would serve nobody
 		return nil, nil
 	}
 
@@ -253,7 +224,7 @@ func (p *Plan) sinceRecovery(ctx context.Context) (*AfterRemedy, error) {
 // today's cluster for the whole log, and so can contradict them.
 func (p *Plan) noPurchaseSinceRecovery() string {
 	since, simulated := p.Detail.RestP95Seconds, p.Record.Pair("p95").Predicted
-	hasGrown, meets := p.Detail.HasCeiling(), p.steps.isMetBy
+	hasGrown, meets := p.Detail.Held.Ceiling != nil, p.steps.isMetBy
 	switch {
 	case meets(since) && hasGrown && !meets(simulated/narrowly):
 		return "That meets the target, so buy nothing yet; the demand of the whole log would give " + tableprint.Rounded(simulated) + "."
@@ -279,7 +250,7 @@ func (p *Plan) sizeAfterRemedy(after *AfterRemedy, rest record.Pair, condition s
 		return "Today's " + nodes + " would then meet the target" + condition + "."
 	case needsNoMore:
 		return "Today's " + nodes + " may then meet the target" + condition + "."
-	case p.Detail.NamesResource() && !hasLongerRest: // the simulation keeps the large requests
+	case p.leadingCause().Is(metrics.CausePartOfNode) && !hasLongerRest: // the simulation may keep a part of that cause
 		return fmt.Sprintf("The target would then take %d to %s in all%s; measure again first.", p.Nodes.Today, nodes, condition)
 	case !isExplained, hasLongerRest && addsOverHalf:
 		return ""
@@ -289,6 +260,11 @@ func (p *Plan) sizeAfterRemedy(after *AfterRemedy, rest record.Pair, condition s
 	return "The target would then take about " + nodes + " in all" + condition + "."
 }
 
+// auditJudgesTarget reports whether the recorded p95 wait of some jobs shows if they meet the targets.
+func (s *steps) auditJudgesTarget(p *Plan) bool {
+	return s.audit != nil && p.WhatIf == nil && len(p.Targets) == 1 && p.Metric == record.MetricOf("p95")
+}
+
 // isMetBy reports whether a wait in seconds meets the only target.
 func (s *steps) isMetBy(seconds float64) bool {
 	return len(s.targets) == 1 && s.targets[0].Meets(report.Values{{Name: s.targets[0].Metric, Number: seconds}})
@@ -296,7 +272,7 @@ func (s *steps) isMetBy(seconds float64) bool {
 
 // Peaks returns those at which the queues or accounts of the log waited, if the simulation lacks that waiting. Otherwise it is nil.
 func (p *Plan) Peaks() *metrics.Peaks {
-	if p.steps == nil || !p.lacksRealWaiting() || !p.Recorded().IsAtQuotas() {
+	if p.steps == nil || !p.lacksRealWaiting() || !p.leadingCause().Is(metrics.CauseLimit) {
 		return nil
 	}
 	return record.PeaksOf(p.steps.today)

@@ -27,7 +27,7 @@ func (s *steps) changesMayFallShort(p *Plan) bool {
 
 // withObjection puts off a purchase that meets the target, but would be poor value.
 func (s *steps) withObjection(p *Plan) string {
-	isConditional := p.WhatIf != nil || p.Burst != nil || p.Shift != nil || p.SlowClass != nil || p.sharing != "" || p.recordedWaiting().Remedy() != ""
+	isConditional := p.WhatIf != nil || p.Burst != nil || p.SlowClass != nil || p.sharing != "" || p.leadingCause() != nil
 	if p.Kind != Buy || isConditional || len(p.Targets) > 1 || p.Today.Recorded == nil {
 		return p.Decision
 	}

@@ -101,8 +101,8 @@ func TestAPlanSizesTheDaysAfterARaisedLimit(t *testing.T) {
 func TestAConditionalPurchaseNamesTheQuotas(t *testing.T) {
 	s := &steps{Question: &Question{}, asIs: &sizing{quotasGrow: true}}
 	p := &Plan{Kind: Buy, Decision: "Buy 9 nodes.", steps: s, Nodes: Nodes{Today: 4},
-		Burst: &size.Burst{ToBuy: 2}, SlowClass: &SlowClass{ToBuy: 2}, Shift: &Shift{Nodes: new(6)}}
-	for _, sentence := range []string{p.withBurst(p.Decision), s.withSlowClass(p), s.withShift(p)} {
+		Burst: &size.Burst{ToBuy: 2}, SlowClass: &SlowClass{ToBuy: 2}}
+	for _, sentence := range []string{p.withBurst(p.Decision), s.withSlowClass(p)} {
 		if !strings.Contains(sentence, " with quotas to match") {
 			t.Error(sentence)
 		}
@@ -144,11 +144,6 @@ func TestAPlanBuysNothingForAFewHeldJobs(t *testing.T) {
 		if class, err := (&steps{targets: targets}).slowClassOf(t.Context(), p); err != nil || (class != nil) != want {
 			t.Errorf("if the others wait %v s: %+v, %v", othersP95, class, err)
 		}
-
-		p.otherRise = &Shift{}
-		if class, err := (&steps{targets: targets}).slowClassOf(t.Context(), p); err != nil || class != nil {
-			t.Errorf("after a rise: %+v, %v", class, err)
-		}
 	}
 }
 
@@ -161,7 +156,7 @@ func TestAFallbackPurchaseNamesTheQuotasOfItsRun(t *testing.T) {
 }
 
 // Each day, one user's jobs run one at a time. Those of another wait longer in all, for nodes.
-func TestALimitLeadsIfNoSizeCanMeetTheTargetWithIt(t *testing.T) {
+func TestALimitIsNamedAlthoughNodesLead(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,user\n"
 	for day := range 30 {
 		log += fmt.Sprintf("%d,4,8,0,a\n%[1]d,4,8,4,a\n", 24*day)
@@ -174,16 +169,7 @@ func TestALimitLeadsIfNoSizeCanMeetTheTargetWithIt(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	if p := planSite(t, dir, "", 0, "p95<=2h"); !p.Recorded().IsMostlyForNodes() || !strings.Contains(p.BeforeBuying, "the limit of 8 GPUs") {
+	if p := planSite(t, dir, "", 0, "p95<=2h"); !p.Recorded().IsMostlyForNodes() || !strings.Contains(briefOf(t, p), "at a limit of 8 GPUs") {
 		t.Error(p.brief().Headline)
-	}
-}
-
-func TestASmallCauseDoesNotPrecedeTheOptions(t *testing.T) {
-	p := &Plan{Sizes: []Option{{Wait: audit.Range{Expected: 100}}}, Options: []Option{{Wait: audit.Range{High: 50}}}}
-	for share, want := range map[float64]string{0.2: "Nodes are", 0.3: "First "} {
-		if got := p.leverBeforeOptions(&metrics.RecordedWaiting{NodesShare: 0.4, CauseShare: share}); !strings.HasPrefix(got, want) {
-			t.Errorf("with a share of %v: %s", share, got)
-		}
 	}
 }

@@ -11,9 +11,6 @@ import (
 // moveTarget is the scheduler that a plan sets against a purchase: it admits whole gangs, packs them and keeps them close.
 const moveTarget = "gang-topology"
 
-// fewJobs is the most for which a plan tries another scheduler.
-const fewJobs = 10_000
-
 // weighMove sizes the cluster under moveTarget, if no change of today's scheduler leads there. A site should not buy nodes
 // without knowing that another scheduler would spare many. Only a log alone can be replayed under any scheduler.
 func (s *steps) weighMove(ctx context.Context, p *Plan) error {
@@ -21,7 +18,7 @@ func (s *steps) weighMove(ctx context.Context, p *Plan) error {
 	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
 	isForbidden := slices.ContainsFunc(s.Forbid, func(name string) bool { return name == "packing" || name == gangAdmission || name == "topology" })
 	isUnlikeReplay := p.Record != nil && p.Record.WholeMatch() == record.Poor // it may already have what the move would gain
-	if !buys || isUnlikeReplay || isForbidden || !s.LogAlone || isKubernetesOwn || p.Input.Jobs > fewJobs || p.Offers != nil {
+	if !buys || isUnlikeReplay || isForbidden || !s.LogAlone || isKubernetesOwn || p.Offers != nil {
 		return nil
 	}
 	moved, err := record.With(s.site.Base, "policies", "["+moveTarget+"]")

@@ -91,7 +91,7 @@ func (p *Plan) optionsDecision() string {
 		return fmt.Sprintf("Loosen the target, and add nodes in stages: even %s more would only take the %s from %s to %s.", p.increase(o), wait, today, between(o.Wait))
 	case p.nodesFallShort():
 		return fmt.Sprintf("Even %s more nodes would leave the %s at %s.", p.increase(o), wait, o.Wait)
-	case !p.surelyHelps(o) && p.HadCeiling():
+	case !p.surelyHelps(o) && p.Cause(metrics.CauseFewerNodes) != nil:
 		return fmt.Sprintf("More nodes help as far as jobs may use them: with %s more, the %s of %s would be %s.", p.increase(o), wait, today, o.Wait)
 	case !p.surelyHelps(o):
 		return fmt.Sprintf("Even %s more nodes may not help: the %s of %s would be %s.", p.increase(o), wait, today, o.Wait)
@@ -218,8 +218,6 @@ func (p *Plan) sizesTable() tableprint.Grid {
 	}
 	if after := p.AfterRemedy; after != nil {
 		add(p.remedyLabel(), after.WaitText(), Option{Nodes: after.Nodes, Busy: after.Busy})
-	} else if wait := p.waitWithoutCause(); wait != "" {
-		add(withoutCause, wait, Option{Nodes: p.Nodes.Today, Busy: p.Sizes[0].Busy})
 	}
 	return g
 }

@@ -13,7 +13,7 @@ import (
 func (s *steps) trySharing(ctx context.Context, p *Plan) (string, error) {
 	offersNodes := p.Kind == Buy || p.Kind == ChangeAndBuy || p.hasOnlyOptions()
 	notes := record.SharingNotes(s.today)
-	if !offersNodes || notes == nil || p.recordedWaiting().Remedy() != "" {
+	if !offersNodes || notes == nil || p.leadingCause() != nil {
 		return "", nil
 	}
 	if s.asIs.options == nil || s.today.TraceFormat != "sacct" {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -18,16 +19,44 @@ type SlowClass struct {
 	IsUnsized bool `json:"others_unsized,omitempty"` // they miss the target too, and no run gives ToBuy
 }
 
+// findCondition finds the part of the log on which the decision rests. A plan has at most one, and may have its Burst already.
+func (s *steps) findCondition(ctx context.Context, p *Plan) (err error) {
+	p.SlowClass, err = s.slowClassOf(ctx, p)
+	if p.Burst != nil {
+		p.weighBurst()
+	}
+	return err
+}
+
+// weighBurst keeps the condition that spares more nodes.
+func (p *Plan) weighBurst() {
+	if class := p.SlowClass; class != nil && !class.IsUnsized && class.ToBuy < p.Burst.ToBuy {
+		p.Burst = nil
+		p.userBurst = nil
+		return
+	}
+	p.SlowClass = nil
+
+	// A headline has room for two purchases, so the burst leads in place of a far larger first stage.
+	if p.FirstStage != nil && 3*p.Burst.ToBuy <= 2*(p.FirstStage.Nodes-p.Nodes.Today) {
+		p.FirstStage = nil
+	}
+}
+
+// restsOnBurst reports whether a plan needs no slow class beside its Burst.
+func (p *Plan) restsOnBurst() bool {
+	return p.Burst != nil && (p.Burst.ToBuy == 0 || p.userBurst != nil)
+}
+
 // slowClassOf returns nil unless a plan adds nodes for a p95 wait that is mainly of one class, and has no other condition.
 func (s *steps) slowClassOf(ctx context.Context, p *Plan) (*SlowClass, error) {
 	addsNodes := p.hasOnlyOptions() || p.Kind == Buy || p.Kind == ChangeAndBuy
-	isConditional := p.WhatIf != nil || p.restsOnBurst() || p.Shift != nil
+	isConditional := p.WhatIf != nil || p.restsOnBurst()
 	if !addsNodes || isConditional || p.Metric != record.MetricOf("p95") {
 		return nil, nil
 	}
 
-	hasRisen := p.otherRise != nil // so the waits of the whole log understate today's
-	if few := p.Detail.FewJobs(); few != nil && !hasRisen && s.isMetBy(few.OthersP95Seconds) {
+	if few := p.fewUnexplainedJobs(); few != nil && s.isMetBy(few.OthersP95Seconds) {
 		return &SlowClass{Name: "the group of " + text.Count(few.Jobs, "held job"), OthersP95: few.OthersP95Seconds}, nil
 	}
 	class := s.audit.SlowClass()
@@ -60,6 +89,14 @@ func (s *steps) slowClassOf(ctx context.Context, p *Plan) (*SlowClass, error) {
 	}
 	slow.ToBuy = *nodes - p.Nodes.Today
 	return slow, nil
+}
+
+// fewUnexplainedJobs returns nil unless no cause is named, and a few jobs had most of the unexplained waiting.
+func (p *Plan) fewUnexplainedJobs() *metrics.FewJobs {
+	if p.Detail == nil || p.Detail.Held == nil {
+		return nil
+	}
+	return p.Detail.Held.Few
 }
 
 // withSlowClass makes the decision conditional on the SlowClass, if the plan has one.

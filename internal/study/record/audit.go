@@ -39,7 +39,7 @@ func auditRecord(s *scenario.Scenario) jobAudit {
 	if !HasWaits(s.Config) {
 		return jobAudit{}
 	}
-	log, measured := logOf(s, UseOf(s).Outages, func(_ int, j *workloads.Job) (jobTimes, bool) { return recordedTimes(s, j) })
+	log, measured := recordedLog(s)
 	a := jobAudit{recordedAudits.Of(log), measured}
 	if a.Audit != nil && HasRealLimits(s) {
 		a.EvidentLimits = slices.DeleteFunc(a.EvidentLimits, func(l audit.Limit) bool { return isStated(s, l) })
@@ -47,18 +47,27 @@ func auditRecord(s *scenario.Scenario) jobAudit {
 	return a
 }
 
-// auditRun audits a simulation as if it were a log. It leaves out the carried jobs that the real log lacks too.
+func recordedLog(s *scenario.Scenario) (log audit.Log, measured []int) {
+	return logOf(s, func(_ int, j *workloads.Job) (jobTimes, bool) { return recordedTimes(s, j) })
+}
+
+// auditRun audits a simulation as if it were a log.
 func auditRun(s *scenario.Scenario, r *sim.Result) jobAudit {
-	log, measured := logOf(s, nil, func(i int, j *workloads.Job) (jobTimes, bool) {
+	log, measured := simulatedLog(s, r)
+	return jobAudit{audit.Of(log), measured}
+}
+
+// simulatedLog leaves out the carried jobs that the real log lacks too.
+func simulatedLog(s *scenario.Scenario, r *sim.Result) (log audit.Log, measured []int) {
+	return logOf(s, func(i int, j *workloads.Job) (jobTimes, bool) {
 		row, _ := r.Outcome(i)
 		_, isLogged := s.EarlierRun(j)
 		return jobTimes{row.Wait(), row.FirstStart, row.RunNanos}, row.FirstStart >= 0 && (isLogged || !j.Carried)
 	})
-	return jobAudit{audit.Of(log), measured}
 }
 
 // logOf returns the jobs that have started, and the positions in the scenario of the measured ones.
-func logOf(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *workloads.Job) (jobTimes, bool)) (log audit.Log, measured []int) {
+func logOf(s *scenario.Scenario, timesOf func(i int, j *workloads.Job) (jobTimes, bool)) (log audit.Log, measured []int) {
 	c := s.Config
 	seconds := func(ns int64) float64 { return float64(ns) / 1e9 }
 	log = audit.Log{GPUs: scenario.InService(c).Total()[topology.GPU], Jobs: make([]audit.Job, 0, c.NumJobs()), Origin: s.Start, LacksEarlierJobs: true}
@@ -100,9 +109,7 @@ func logOf(s *scenario.Scenario, outages []Outage, timesOf func(i int, j *worklo
 			CPUs: requestOf(&j, topology.CPU), Memory: requestOf(&j, topology.Memory),
 			User: workload.UserOf(&j), Queue: queue, QOS: j.QOS, Account: account, Quota: quotas[j.Queue], Unmeasured: !isMeasured})
 	}
-	for _, o := range outages {
-		log.Outages = append(log.Outages, audit.Outage(o))
-	}
+	log.Outages = audit.OutagesOf(log.Jobs, log.GPUs)
 	return log, measured
 }
 

@@ -43,17 +43,14 @@ func ExceedsQuotas(s *scenario.Scenario) bool {
 // raised can leave that.
 func HasLiftedQuota(s *scenario.Scenario) bool {
 	a := Audit(s)
-	if a == nil || a.Detail.LiftedLimit() == nil {
+	if a == nil || a.Cause(metrics.CauseLiftedLimit) == nil {
 		return false
 	}
 
-	lifted := a.Detail.LiftedLimit()
+	lifted := a.Cause(metrics.CauseLiftedLimit).Evidence.Held.Lifted
 	isStatedQuota := lifted.Limit.IsQuota() && float64(hardQuotas(s)[lifted.Limit.Names[0]]) == lifted.Limit.GPUs*topology.Milli
 	return isStatedQuota && lifted.P95SinceSeconds < LongWait
 }
-
-// fewJobs is the most whose run is small enough to keep for the rest of the command.
-const fewJobs = 10_000
 
 // A Fit is a run of a scenario's first policy beside the recorded waits.
 type Fit struct {

@@ -217,7 +217,7 @@ func TestMoreNodesMayEndTheWaitingBelowALastingCeiling(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if mean := r.terms[MetricOf("mean")]; !r.audit.HadCeiling() || mean.floor != mean.recorded || mean.lowFloor != 0 {
+	if mean := r.terms[MetricOf("mean")]; !r.audit.WastesGPUs() || mean.floor != mean.recorded || mean.lowFloor != 0 {
 		t.Errorf("%+v", mean)
 	}
 }

@@ -2,29 +2,8 @@ package record
 
 import (
 	"fmt"
-	"strings"
 	"testing"
-
-	"github.com/gangplan/gangplan/internal/study"
 )
-
-// Each day, a pipeline of three steps of two hours runs beside other jobs. Its last step also waits an hour for them.
-func TestNoClusterShortensAPipeline(t *testing.T) {
-	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,user\n"
-	for day := range 20 {
-		log += fmt.Sprintf("%d,2,8,0,a\n%[1]d,2,8,2,a\n%[1]d,2,8,5,a\n", 24*day)
-		log += strings.Repeat(fmt.Sprintf("%d,4,104,0,b\n%d,1,104,0,a\n", 24*day+1, 24*day+10), 3)
-	}
-	s := onFortyNodes(t, log, "")
-	today, err := study.Run(t.Context(), s.Config, study.Choices(s), study.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	if wait := RealP95(s, today[0], 0); wait == nil || wait.LowSeconds != 4*3600 || !LacksMainCause(s) {
-		t.Errorf("%+v", wait)
-	}
-}
 
 func TestNoRunHasASlowStart(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"

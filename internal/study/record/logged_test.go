@@ -50,19 +50,6 @@ func TestAnOverlapOfSecondsDoesNotRaiseAPeak(t *testing.T) {
 	}
 }
 
-// On one node, the jobs of users a and b wait for one and two hours, and on three not at all. Only a has really waited.
-func TestAGainCountsOnlyAsFarAsItsUserReallyWaited(t *testing.T) {
-	const log = "submit_seconds,duration_seconds,gpus,user,recorded_wait_seconds\n0,3600,8,c,0\n0,3600,8,a,7200\n0,3600,8,b,0\n"
-	s := loggedOn(t, 1, log, "start: empty")
-	before, after := runOf(t, s).Result, runOf(t, loggedOn(t, 3, log, "start: empty")).Result
-	if got := RealShareOfGain(s, before, after); got != 1.0/3 {
-		t.Errorf("a share of %v is real", got)
-	}
-	if got := RealShareOfGain(s, before, before); got != 1 {
-		t.Errorf("without a gain, the share is %v", got)
-	}
-}
-
 func TestARunIsNearByItsMeanAndItsP95(t *testing.T) {
 	log := Reference{waits: Waits{mean: new(2500.0), p90: new(7200.0), p95: new(16800.0)}}
 	for p95, want := range map[float64]bool{17300: true, 3000: false} {
@@ -93,29 +80,12 @@ func TestTheAuditCountsTheJobsThatRanWhenTheLogBegan(t *testing.T) {
 	}
 }
 
-// Each day, 27 jobs run in three rounds on nine nodes.
-func TestNodesThatNeverRanAreAnUnstatedLimit(t *testing.T) {
-	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
-	for job := range 10 * 27 {
-		log += fmt.Sprintf("%d,2,8,%d\n", 24*(job/27), 7200*(job%27/9))
-	}
-	if full := loggedOn(t, 9, log, "start: empty"); UnstatedLimits(full) != nil {
-		t.Error("a full cluster has no such limit")
-	}
-
-	larger := loggedOn(t, 10, log, "start: empty")
-	waiting, _ := MissedWaiting(larger, Pair{Recorded: 7200, Predicted: 6400}, nil)
-	if UnstatedLimits(larger) == nil || !waiting.HasPlainCause() || waiting.InOrder {
-		t.Errorf("on ten nodes: %+v", waiting)
-	}
-}
-
 func TestAStatedQuotaExplainsNodesThatNeverRan(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,queue\n"
 	for job := range 2 * 10 {
 		log += fmt.Sprintf("%d,2,8,%d,a\n", 24*(job/2), 7200*(job%2))
 	}
-	if s := onFortyNodes(t, log, oneNodeOfQuota); !Audit(s).HadUnusedNodes() || LacksMainCause(s) {
+	if s := onFortyNodes(t, log, oneNodeOfQuota); !Audit(s).WastesGPUs() || LacksMainCause(s) {
 		t.Errorf("%+v", Audit(s).Recorded())
 	}
 }

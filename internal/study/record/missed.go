@@ -1,6 +1,9 @@
 package record
 
 import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -26,18 +29,24 @@ func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*met
 		return waiting, nil
 	}
 
-	shares := notice.Warning(notice.UnexplainedWaits, "%s", a.Explanation())
+	shares := notice.Warning(notice.UnexplainedWaits, "%s", a.Shares())
 	if smaller, _ := SmallerCluster(s, a); smaller != nil {
 		return nil, append(smaller, shares)
 	}
 	waiting.ReplayP95Seconds = simulatedP95
-	if waiting.IsAtQuotas() {
+	if waiting.Leading().Is(metrics.CauseLimit) {
 		waiting.Peaks = peaksIn(s, waiting)
 	}
-	return waiting, notice.List{shares}
+
+	notes := notice.List{shares}
+	if lead := waiting.LeadingOrRest(); lead != nil { // a headline that has one of these sentences does not repeat it
+		causes := lists.AppendNew(slices.Clone(waiting.Named()), *lead)
+		notes = lists.Map(causes, func(c metrics.Cause) notice.Note { return notice.Warning(notice.UnexplainedWaits, "%s", c.Sentence()) })
+	}
+	return waiting, append(notes, a.CutNotes()...)
 }
 
-// LacksMainCause reports whether a scenario lacks the plain cause of most waiting in its log. A run can still have waits of the same
+// LacksMainCause reports whether a scenario lacks the leading cause of the waiting in its log. A run can still have waits of the same
 // length for another cause, such as spread pods, and would advise to remove that.
 func LacksMainCause(s *scenario.Scenario) bool { return lacksMainCause(s, Audit(s)) }
 
@@ -46,16 +55,16 @@ func lacksMainCause(s *scenario.Scenario, a *audit.Audit) bool {
 		return false
 	}
 
-	isMost := a.Recorded().CauseShare > 0.5
-	isAtUserLimit := a.Recorded().IsAtLimits() && a.Detail.Limit != nil && a.Detail.Limit.Kind == metrics.OfUser
+	cause := a.Recorded().Leading()
 	switch {
-	case a.Detail.LiftedLimit() != nil, a.Detail.HasSlowStart() && isMost:
+	case cause.Is(metrics.CauseLiftedLimit, metrics.CauseSlowStart):
 		return true
-	case a.HadUnusedNodes(), isAtUserLimit, isMost && (a.HadDrainedNodes() || a.Detail.HasReservation() || a.Detail.RanInTurn()):
+	case cause.Is(metrics.CauseLimit) && cause.Evidence.Limit.IsQuota():
+		return !s.StatesLimits() || isOnePool(s)
+	case cause.Is(metrics.CauseLimit, metrics.CauseInTurn, metrics.CauseFewerNodes, metrics.CauseReservation):
 		return !HasRealLimits(s) // stated limits look the same
 	}
-	hasNoQuotas := !s.StatesLimits() || isOnePool(s)
-	return hasNoQuotas && a.Recorded().IsAtQuotas()
+	return false // a run can have the others, so its match decides
 }
 
 // UnstatedLimits returns a poor match if the runs of a scenario are meant to have the recorded waits, and it LacksMainCause.
@@ -63,17 +72,11 @@ func UnstatedLimits(s *scenario.Scenario) notice.List {
 	if ReferenceOf(s).MeanWait() == 0 {
 		return nil
 	}
-	switch a := Audit(s); {
-	case !lacksMainCause(s, a):
+	a := Audit(s)
+	if !lacksMainCause(s, a) {
 		return nil
-	case a.Detail.HasSlowStart():
-		return poorMatch("its jobs had a slow start-up, which this run lacks")
-	case a.Detail.RanInTurn():
-		return poorMatch("its jobs waited for each other, and here they do not")
-	case a.HadCeiling():
-		return poorMatch("its jobs waited as on a smaller cluster")
 	}
-	return poorMatch("its jobs waited at limits, which this run lacks")
+	return poorMatch("this run lacks the main cause of its waiting")
 }
 
 // RealP95 corrects a p95 wait in seconds, simulated on more nodes, as a plan does. today is the run of the scenario. The result is nil
@@ -95,7 +98,7 @@ func RealP95(s *scenario.Scenario, today study.Outcome, simulated float64) *metr
 	}
 	recorded, _ := r.OfGPUJobs(p95)
 	waiting := *r.audit.Recorded()
-	if hasSameCause := r.hasHolds && r.audit.WasFragmented(); !hasSameCause {
+	if hasSameCause := r.hasHolds && r.audit.Cause(metrics.CausePartOfNode) != nil; !hasSameCause {
 		waiting.ReplayP95Seconds = fit.waits.p95
 	}
 	waiting.InOrder = waiting.InOrder && fit.UnderstatesWaits() // otherwise the run has that order too

@@ -3,6 +3,7 @@ package record
 import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/audit"
 )
@@ -10,20 +11,11 @@ import (
 // LongWait is the p95 wait in seconds above which jobs may need nodes, if nobody has stated a target.
 const LongWait = 2 * 3600
 
-// PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: unshared nodes, scarce CPUs or memory, a limit, a demand that has changed, or that the
-// waits of a small log are those of one class of jobs.
+// PurchaseNotes has what the reader of an answer on more nodes must know before a purchase: unshared nodes, the other causes of
+// waiting, or that the waits are those of one class of jobs.
 func PurchaseNotes(s *scenario.Scenario) notice.List {
-	shift := ShiftOf(s)
-	notes := append(SharingNotes(s), fallNotes(shift)...)
-	a := auditIfSmall(s)
-	notes.Add(resourceNotes(a)...)
-	notes.Add(limitNotes(s, a)...)
-	if shift != nil && !shift.Falls() { // its last weeks are no passing peak
-		return append(notes, notice.Doubt(DemandRose, "Demand rose %s, so size for that level.", shift.Words()))
-	}
-	if s.Config.NumJobs() > fewJobs { // without an audit, a burst could pass for a busy week
-		return notes
-	}
+	a := Audit(s)
+	notes := append(SharingNotes(s), CauseNotes(s, a)...)
 
 	class := a.SlowClass()
 	if burst := a.Burst(); class == nil && burst != nil && burst.OthersP95Seconds > LongWait { // FindBurst may leave that out
@@ -31,8 +23,6 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 	}
 
 	switch {
-	case class == nil && shift == nil:
-		notes.Add(lastWeekNotes(s)...)
 	case class == nil:
 	case class.OthersP95 > LongWait, a.Waiting.Nodes <= 0.5: // the others may need nodes too, or nodes may not help the class
 		notes.Add(notice.Doubt(slowClass, "Apart from %s, the real p95 wait is %s.", class.Name, tableprint.Rounded(class.OthersP95)))
@@ -42,55 +32,37 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 	return notes
 }
 
-// ResourceNotes has one note if the jobs of a small log mainly waited for CPUs or memory. A replay with their requests can match the log,
-// so no poor match leads to that cause.
-func ResourceNotes(s *scenario.Scenario) notice.List { return resourceNotes(auditIfSmall(s)) }
+// NamedCause is the code of CauseNotes.
+const NamedCause notice.Code = "named-cause"
 
-// auditIfSmall returns nil for a log whose audit would clearly slow down a run.
-func auditIfSmall(s *scenario.Scenario) *audit.Audit {
-	if s.Config.NumJobs() > fewJobs {
+// CauseNotes has the sentence of each cause in the audit of a scenario's log, which may be nil. One that leads could reverse an answer.
+func CauseNotes(s *scenario.Scenario, a *audit.Audit) (notes notice.List) {
+	if a == nil || a.MeanWait() <= Slack {
 		return nil
 	}
-	return Audit(s)
-}
 
-func resourceNotes(a *audit.Audit) notice.List {
-	if a == nil || a.MeanWait() <= Slack || !a.Detail.NamesResource() || a.Recorded().CauseShare <= 0.5 {
-		return nil
-	}
-	return notice.List{notice.Doubt(scarceResource, "%s", a.Recorded().OtherRemedy())}
-}
-
-// limitNotes names a limit with a fifth of the waiting of a log that mainly lacked nodes. A run can match that log without it, but on more
-// nodes it has most of the waiting that is left.
-func limitNotes(s *scenario.Scenario, a *audit.Audit) notice.List {
-	if a == nil || a.MeanWait() <= Slack || a.Detail == nil || a.Detail.Limit == nil || HasRealLimits(s) {
-		return nil
-	}
 	waiting := a.Recorded()
-	if !waiting.IsMostlyForNodes() || waiting.CauseShare < 0.2 {
-		return nil
+	for i, cause := range waiting.Named() {
+		switch {
+		case cause.Is(metrics.CauseLimit) && HasRealLimits(s): // the runs have those
+		case i == 0 && waiting.Leading() != nil:
+			notes.Add(notice.Doubt(NamedCause, "%s", cause.Sentence()))
+		default:
+			notes.Add(notice.Warning(NamedCause, "%s", cause.Sentence()))
+		}
 	}
-	return notice.List{notice.Doubt(lesserLimit, "With any new nodes, also %s: the runs lack that limit, which had %.0f%% of the real waiting.", waiting.OtherRemedy(), 100*waiting.CauseShare)}
+	return notes
 }
 
-func lastWeekNotes(s *scenario.Scenario) notice.List {
-	week := LastWeekOf(s)
-	if week == nil || week.Falls() && !week.LeavesRoom() {
-		return nil
-	}
-	code, change := DemandRose, "rose"
-	if week.Falls() {
-		code, change = quietLastWeek, "fell"
-	}
-	return notice.List{notice.Doubt(code, "Demand %s %s; check that before you buy.", change, week.Words())}
-}
-
-// The codes of PurchaseNotes, beside those of a Shift.
+// The codes of PurchaseNotes.
 const (
-	unsharedNodes  notice.Code = "unshared-nodes"
-	slowClass      notice.Code = "slow-class"
-	onlyOneClass   notice.Code = "only-one-class"
+	unsharedNodes notice.Code = "unshared-nodes"
+	slowClass     notice.Code = "slow-class"
+	onlyOneClass  notice.Code = "only-one-class"
+
+	// Only the results that release 0.7 stored have these.
+	demandFell     notice.Code = "demand-fell"
+	demandRose     notice.Code = "demand-rose"
 	scarceResource notice.Code = "scarce-resource"
 	quietLastWeek  notice.Code = "quiet-last-week"
 	lesserLimit    notice.Code = "lesser-limit"
@@ -99,12 +71,12 @@ const (
 // PurchaseConditions returns the sentences of those PurchaseNotes in a list that may spare the whole purchase. They precede
 // a headline on more nodes.
 func PurchaseConditions(notes notice.List) []string {
-	return notes.Only(unsharedNodes, scarceResource, DemandFell, onlyOneClass).Sentences()
+	return notes.Only(unsharedNodes, scarceResource, demandFell, onlyOneClass).Sentences()
 }
 
 // WithoutPurchaseNotes returns the other notes of a list.
 func WithoutPurchaseNotes(notes notice.List) notice.List {
-	return notes.Without(unsharedNodes, DemandFell, DemandRose, slowClass, onlyOneClass, quietLastWeek, scarceResource, lesserLimit)
+	return notes.Without(unsharedNodes, NamedCause, audit.CutLog, demandFell, demandRose, slowClass, onlyOneClass, quietLastWeek, scarceResource, lesserLimit)
 }
 
 // SharingNotes has one note if the jobs of a log held many GPUs that they had not asked for, and is otherwise nil.

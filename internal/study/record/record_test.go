@@ -128,7 +128,7 @@ func TestAWhatIfOfDemandKeepsTheCauseOfTodaysWaits(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, isLarger := w.RealCause(Waits{p95: new(60.0)}); strings.HasPrefix(got, "let queue a borrow") != want || isLarger != want {
+		if got, isLarger := w.RealCause(Waits{p95: new(60.0)}); strings.Contains(got, "(queue a): let the queue borrow") != want || isLarger != want {
 			t.Errorf("with %s: %q, %v", change, got, isLarger)
 		}
 		if _, isLarger := w.RealCause(Waits{p95: new(1e6)}); isLarger {

@@ -64,5 +64,5 @@ func (r *Record) Cause() notice.Note {
 	if r.audit != nil {
 		found = r.audit.Summary
 	}
-	return notice.Doubt(notice.UnexplainedWaits, "%s", found.Explanation())
+	return notice.Doubt(notice.UnexplainedWaits, "%s", found.Shares())
 }

@@ -104,8 +104,8 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 	if fit := FitOfRun(s, &today); !changesMore && fit.UnderstatesWaits() {
 		mean := Pair{*fit.log.waits.mean, *fit.waits.mean}
 		waiting, _ := MissedWaiting(s, mean, fit.waits.p95)
-		if waiting.HasPlainCause() && ranking.LacksRealCause(waiting, mean.Recorded, mean.Predicted) {
-			w.cause = ranking.RealCause(waiting, mean.Recorded, mean.Predicted) + AsToday
+		if waiting.Leading() != nil && ranking.LacksRealCause(waiting, mean.Recorded, mean.Predicted) {
+			w.cause = ranking.RealCause(waiting, mean.Recorded, mean.Predicted)
 		}
 	}
 	return w, nil

@@ -39,7 +39,7 @@ type Use struct {
 	Outages      []Outage  `json:"outages"`
 }
 
-// An Outage is an hour or more in which less than 5 % of the GPUs were in use, while three jobs waited.
+// An Outage is an hour or more in which less than 5 % of the GPUs were in use, while three jobs waited; see audit.OutagesOf.
 type Outage struct {
 	From float64 `json:"from_seconds"`
 	To   float64 `json:"to_seconds"`
@@ -53,11 +53,7 @@ func (u *Use) OutageSeconds() (seconds float64) {
 	return seconds
 }
 
-const (
-	month          = int64(30 * 24 * time.Hour)
-	shortestOutage = int64(time.Hour)
-	fewestWaiting  = 3
-)
+const month = int64(30 * 24 * time.Hour)
 
 // UseOf reads the recorded starts of a log.
 func UseOf(s *scenario.Scenario) Use {
@@ -75,25 +71,15 @@ func UseOf(s *scenario.Scenario) Use {
 	// The rest of a month is too short to show a peak, and joins the month before it.
 	months := max(1, (last-first+month/2)/month)
 	use := Use{GPUs: float64(capacity) / topology.Milli, MonthlyPeaks: make([]float64, months), Outages: []Outage{}}
-	idleFrom, idleTo := int64(-1), int64(-1)
-	endIdle := func() {
-		if idleTo-idleFrom >= shortestOutage {
-			use.Outages = append(use.Outages, Outage{float64(idleFrom) / 1e9, float64(idleTo) / 1e9})
-		}
-	}
-	demand.EachStretch(changes, func(from, to, gpus int64, waiting int) {
+	demand.EachStretch(changes, func(from, to, gpus int64, _ int) {
 		for m := min(months-1, (from-first)/month); m <= min(months-1, (to-1-first)/month); m++ {
 			use.MonthlyPeaks[m] = max(use.MonthlyPeaks[m], float64(gpus)/topology.Milli)
 		}
-		if idle := 20*gpus < capacity && waiting >= fewestWaiting; !idle {
-			return
-		}
-		if from != idleTo {
-			endIdle()
-			idleFrom = from
-		}
-		idleTo = to
 	})
-	endIdle()
+
+	log, _ := recordedLog(s)
+	for _, o := range log.Outages {
+		use.Outages = append(use.Outages, Outage(o))
+	}
 	return use
 }

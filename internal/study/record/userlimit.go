@@ -15,10 +15,10 @@ import (
 // limitFactors are the multiples of a user's limit that TryHigherLimit runs, in rising order.
 var limitFactors = []float64{1.5, 2, 3}
 
-// TryHigherLimit looks for a better value of the GPU limit that causes a small log's p95 wait, but protects the other users.
+// TryHigherLimit looks for a better value of the GPU limit that causes a log's p95 wait, but protects the other users.
 // It sets Raised of that limit if it finds one. label is today's policy, and waiting may be nil. The error is that of a run.
 func TryHigherLimit(ctx context.Context, s *scenario.Scenario, label string, waiting *metrics.RecordedWaiting) error {
-	if waiting == nil || s.StatesLimits() || s.Config.NumJobs() > fewJobs {
+	if waiting == nil || s.StatesLimits() {
 		return nil
 	}
 	limit := waiting.ProtectingLimit()
@@ -59,13 +59,10 @@ func TryHigherLimit(ctx context.Context, s *scenario.Scenario, label string, wai
 	return nil
 }
 
-// FindBurst returns the burst that has most of the waiting of a small log, if the other users waited little, or a limit for its user
+// FindBurst returns the burst that has most of the waiting of a log, if the other users waited little, or a limit for its user
 // halves their p95 wait. Otherwise the cluster lacks nodes without it too, and the result is nil. label is today's policy. The error is that of a run.
 func FindBurst(ctx context.Context, s *scenario.Scenario, label string) (burst *metrics.RecordedBurst, err error) {
 	const halfHour = 1800
-	if s.Config.NumJobs() > fewJobs {
-		return nil, nil
-	}
 	a := Audit(s)
 	burst = a.Burst()
 	if burst == nil || burst.OthersP95Seconds <= halfHour {
@@ -75,7 +72,7 @@ func FindBurst(ctx context.Context, s *scenario.Scenario, label string) (burst *
 	if !s.StatesLimits() {
 		burst.Limit, err = limitForBurst(ctx, s, label, burst)
 	}
-	othersWaitLittle := burst.OthersP95Seconds <= min(LongWait, a.P95Since(math.Inf(-1))/3)
+	othersWaitLittle := burst.OthersP95Seconds <= min(LongWait, a.P95()/3)
 	if burst.Limit == nil && !othersWaitLittle {
 		return nil, err
 	}

@@ -128,28 +128,6 @@ func TestOtherQueuesThatWaitForHoursMayNeedNodesToo(t *testing.T) {
 	}
 }
 
-func TestARiseOfDemandIsNoBusyWeek(t *testing.T) {
-	log := "submit_hours,duration_hours,gpus\n"
-	for day := range 28 {
-		log += fmt.Sprintf("%d,%d,320\n", 24*day, 6+12*(day/14))
-	}
-	if notes := PurchaseNotes(onFortyNodes(t, log, "")); len(notes) != 1 || !notes.Has(DemandRose) {
-		t.Error(notes)
-	}
-}
-
-func TestAQuietLastWeekNeedsAQueueTooShortToHideIt(t *testing.T) {
-	for laterWait, want := range map[int]bool{60: false, 6: true} {
-		log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
-		for day := range 7 {
-			log += fmt.Sprintf("%d,6,16,10\n%d,6,8,%d\n", 24*day, 24*(day+7), laterWait)
-		}
-		if got := PurchaseNotes(onFortyNodes(t, log, "")); got.Has(quietLastWeek) != want {
-			t.Errorf("with later waits of %d hours: %+v", laterWait, got)
-		}
-	}
-}
-
 func TestNoNoteOffersNodesToAUserAtALimit(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,user\n"
 	for day := range 20 {

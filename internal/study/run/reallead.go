@@ -41,7 +41,7 @@ func checkCause(s *scenario.Scenario, d *report.Document) notice.List {
 
 	mean := meanOf(best)
 	waiting, _ := record.MissedWaiting(s, mean, record.WaitsOf(best).P95())
-	if waiting.Remedy() == "" || !ranking.LacksRealCause(waiting, mean.Recorded, mean.Predicted) {
+	if waiting.LeadingOrRest() == nil || !ranking.LacksRealCause(waiting, mean.Recorded, mean.Predicted) {
 		return nil
 	}
 	return notice.List{notice.Doubt(realCause, "%s", ranking.RealCause(waiting, mean.Recorded, mean.Predicted))}
@@ -67,7 +67,7 @@ func checkWhatIf(whatIf *record.WhatIf, d *report.Document) (notes notice.List) 
 		notes.Add(notice.Doubt(whatIfEffect, "%s", effect))
 	}
 	if cause != "" {
-		notes.Add(notice.Doubt(smallerCause, "also %s", cause))
+		notes.Add(notice.Doubt(smallerCause, "%s", cause))
 	}
 	return notes
 }
@@ -112,9 +112,9 @@ func leadWithRecord(b *answer.Brief, d *report.Document) {
 		return
 	}
 
-	lead, condition := notice.List(d.Findings).Only(realCause).Sentences(), "Once that cause is gone, "
+	lead := notice.List(d.Findings).Only(realCause).Sentences()
 	if lead == nil {
-		lead, condition = notice.List(d.Findings).Only(leadInReplayOnly).Sentences(), "In the replay alone, "
+		lead = notice.List(d.Findings).Only(leadInReplayOnly).Sentences()
 	}
 	if lead == nil || len(b.Headline) == 0 {
 		return
@@ -125,5 +125,5 @@ func leadWithRecord(b *answer.Brief, d *report.Document) {
 		first = strings.ToLower(first[:1]) + first[1:]
 	}
 	b.Reasons = slices.Concat(b.Headline[1:], b.Reasons)
-	b.Headline, b.KeepsLeadShort = append(lead, condition+first), true
+	b.Headline, b.KeepsLeadShort = append(lead, "In the replay alone, "+first), true
 }

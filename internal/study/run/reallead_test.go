@@ -47,7 +47,7 @@ func TestALeadThatTheRecordLacksIsNoReasonToMove(t *testing.T) {
 
 func TestACauseThatNoPolicyHasComesBeforeTheirRanking(t *testing.T) {
 	const log = "id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds\na,0,3600,8,36000\nb,50000,60,16,0\n"
-	if got := headlineOfRanking(t, log); !strings.HasPrefix(got, "Look up why jobs waited while GPUs were free") {
+	if got := headlineOfRanking(t, log); !strings.HasPrefix(got, "100% of the waiting was unexplained: look up job a") {
 		t.Error(got)
 	}
 }

@@ -42,8 +42,8 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	var onPurchase notice.List
 	if steps := ranking.StepsIn(d.Finding); steps != nil && steps.LeavesLackOfGPUs() {
 		onPurchase = record.PurchaseNotes(s)
-	} else if steps != nil && isConfirmed {
-		onPurchase = record.ResourceNotes(s)
+	} else if steps != nil && whatIf == nil {
+		onPurchase = record.CauseNotes(s, record.Audit(s))
 	}
 	Warn(d, onPurchase)
 	if d.Steps != nil { // the sentences of the finding depend on those facts

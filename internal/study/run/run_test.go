@@ -71,7 +71,7 @@ func TestAJobThatNeverFitsHidesNoMissedWaits(t *testing.T) {
 	const log = "id,submit_seconds,duration_seconds,pods,gpus_per_pod,recorded_wait_seconds\na,0,3600,1,8,36000\nhuge,60,60,1,9,60\n"
 	d := completed(t, log, "today: backfill\n")
 	headline := Answer(d, answer.Text).Brief.Headline[0]
-	if !notice.List(d.Findings).Has(notice.PoorMatch) || !strings.HasPrefix(headline, "Look up why jobs waited while GPUs were free") {
+	if !notice.List(d.Findings).Has(notice.PoorMatch) || !strings.HasPrefix(headline, "100% of the waiting was unexplained: look up job a") {
 		t.Errorf("%s\n%v", headline, d.Findings)
 	}
 }
@@ -79,7 +79,7 @@ func TestAJobThatNeverFitsHidesNoMissedWaits(t *testing.T) {
 func TestTheLogSaysWhyItsJobsWaitedLonger(t *testing.T) {
 	const opening = "id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds\nfull,0,3600,16,0\n"
 	for job, want := range map[string]string{
-		"held,7200,600,8,36000": "100% of the real waiting was while GPUs were free.",
+		"held,7200,600,8,36000": "100% of the waiting was unexplained: look up job held, which had room for 10h.",
 		"early,60,600,8,1":      "",
 		"queued,60,600,8,3540":  "",
 	} {

@@ -53,15 +53,13 @@ func realWaitClauses(s *scenario.Scenario, nodes int, wait *metrics.RealWait, is
 	case waiting.Detail.Recovery() != nil && isCauseNamed: // the wait of the whole log is no longer today's
 		return nil
 	case waiting.Detail.Recovery() != nil:
-		return []string{ranking.BeforeYou("buy", waiting)}
+		return []string{ranking.OtherCause(waiting)}
 	case isCauseNamed:
 		return []string{outcome}
 	case waiting.InOrder:
-		return []string{"before you buy, " + waiting.Remedy() + "; " + outcome}
-	case waiting.Remedy() != "", waiting.IsUnclear() && waiting.DwarfsNodes() && waiting.Detail.FewJobs() == nil:
-		return []string{ranking.BeforeYou("buy", waiting), outcome}
-	case waiting.IsUnclear() && waiting.RivalsNodes():
-		return []string{"before you buy, " + waiting.BriefRemedy() + "; " + outcome, waiting.OtherRemedy()}
+		return []string{"before you buy, " + metrics.LetJobsPass + "; " + outcome}
+	case waiting.Leading() != nil:
+		return []string{ranking.OtherCause(waiting), outcome}
 	case !s.Today().IsKnown(): // it shares its lines with the headline of another scheduler
 		return []string{outcome}
 	}

@@ -12,7 +12,7 @@ func TestASweepDoesNotScaleAWaitThatHasEnded(t *testing.T) {
 	wait := &metrics.RealWait{Waiting: metrics.RecordedWaiting{OtherShare: 1, CauseShare: 1, Detail: &metrics.CauseDetail{Held: &metrics.HeldJobs{Ceiling: grown}}}}
 
 	clauses := realWaitClauses(nil, 20, wait, false)
-	if len(clauses) != 1 || !strings.Contains(clauses[0], "go by the days after day 9") || realWaitClauses(nil, 20, wait, true) != nil {
+	if len(clauses) != 1 || !strings.Contains(clauses[0], "go by the later days") || realWaitClauses(nil, 20, wait, true) != nil {
 		t.Error(clauses)
 	}
 }

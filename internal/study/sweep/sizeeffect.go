@@ -22,8 +22,6 @@ func (f *Finding) sizeSentences() []string {
 	sizes := []string{f.effectOfSize()}
 	if corrected := f.grid.Warnings.Only(notice.RealWait); corrected != nil {
 		sizes = append(corrected.Sentences(), inReplay(sizes[0]))
-	} else if first := base.BeforeBuying(); first != "" {
-		sizes = slices.Insert(sizes, 0, first)
 	}
 	if base.LeadsWithNodes() {
 		sizes = slices.Concat(record.PurchaseConditions(f.grid.Warnings), sizes)
@@ -101,7 +99,7 @@ func (g *pointGrid) onlySizesSentences(points []*point) []string {
 		effect = inReplay(effect)
 	}
 	sentences := append(g.Warnings.Only(notice.RealWait).Sentences(), effect)
-	if g.Today == nil || !g.Today.RecordedWaiting.IsUnclear() { // otherwise another cause leads
+	if g.Today == nil || g.Today.RecordedWaiting.LeadingOrRest() == nil { // otherwise another cause leads
 		sentences = slices.Concat(record.PurchaseConditions(g.Warnings), sentences)
 	}
 

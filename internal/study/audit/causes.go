@@ -1,0 +1,137 @@
+package audit
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file names the causes of the waiting that was neither for nodes nor at a stated quota.
+
+const (
+	leastShare    = 0.2              // of all waiting, from which a cause is named
+	refutingUsers = 3                // who exceed a user's peak, and so show that the site has no such limit
+	schedulerLag  = 3 * 60           // seconds from an end to the start that it allows
+	shortestLevel = 2 * secondsOfDay // for which the use must stay low to suggest fewer nodes
+)
+
+// table has the hypotheses. Those with the more specific evidence come first: on too few nodes, for example, jobs also start as
+// others of their user end. A new row needs a real log that shows its cause.
+var table = []struct {
+	kind metrics.CauseKind
+	test func(*inquiry) *finding // nil if the log refutes the hypothesis
+}{
+	{metrics.CauseLimit, limitRow(metrics.OfUser)},
+	{metrics.CauseLimit, limitRow(metrics.OfQueue)},
+	{metrics.CauseLimit, limitRow(metrics.OfAccount)},
+	{metrics.CauseLimit, limitRow(metrics.OfQOS)},
+	{metrics.CauseDailyRule, (*inquiry).dailyRule},
+	{metrics.CauseOutage, (*inquiry).outage},
+	{metrics.CauseSlowStart, (*inquiry).slowStartUp},
+	{metrics.CauseFewerNodes, (*inquiry).fewerNodes},
+	{metrics.CauseLiftedLimit, (*inquiry).formerLimit},
+	{metrics.CauseReservation, (*inquiry).reservation},
+	{metrics.CausePartOfNode, (*inquiry).partOfNode},
+	{metrics.CauseStrictOrder, (*inquiry).strictOrder},
+	{metrics.CauseInTurn, (*inquiry).inTurn},
+}
+
+// An inquiry applies the table to one log.
+type inquiry struct {
+	*Audit
+	sweep *sweep
+	jobs  []*job   // the measured ones
+	open  []Causes // of each of those, the seconds that no cause has explained yet
+	all   float64  // seconds of waiting
+}
+
+// A finding is a hypothesis that the log does not refute.
+type finding struct {
+	evidence metrics.CauseDetail
+	explains func(j *job, open Causes) Causes // returns a part of open
+}
+
+// findCauses sets Causes, Unexplained and Detail.
+func (a *Audit) findCauses(s *sweep) {
+	a.Causes = []metrics.Cause{}
+	q := newInquiry(a, s)
+	if q.all == 0 {
+		return
+	}
+
+	// 1. Each row may explain the seconds that the causes above it have left, so a second counts once.
+	for _, row := range table {
+		found := row.test(q)
+		if found == nil {
+			continue
+		}
+
+		explained := make([]Causes, len(q.jobs))
+		for i, j := range q.jobs {
+			explained[i] = found.explains(j, q.open[i])
+		}
+		share := lists.Sum(lists.Map(explained, Causes.sum)) / q.all
+		if share < leastShare {
+			continue
+		}
+
+		for i := range q.open {
+			q.open[i].add(explained[i], -1)
+		}
+		a.Causes = append(a.Causes, metrics.NewCause(row.kind, min(1, share), q.withWaits(found.evidence, explained)))
+	}
+	slices.SortStableFunc(a.Causes, func(x, y metrics.Cause) int { return cmp.Compare(y.Share, x.Share) })
+
+	// 2. The rest is unexplained, and gets only some jobs to look up.
+	a.Unexplained = q.unexplained()
+
+	switch {
+	case len(a.Causes) > 0:
+		a.Detail = &a.Causes[0].Evidence
+	case a.Unexplained != nil && a.Unexplained.Share >= leastShare:
+		a.Detail = &a.Unexplained.Evidence
+	}
+}
+
+func newInquiry(a *Audit, s *sweep) *inquiry {
+	q := &inquiry{Audit: a, sweep: s, open: slices.Clone(a.waits), all: lists.Sum(lists.Map(a.waits, Causes.sum))}
+	for i := range s.jobs {
+		if !s.jobs[i].Unmeasured {
+			q.jobs = append(q.jobs, &s.jobs[i])
+		}
+	}
+	if a.StatesOrder {
+		for i := range q.open {
+			q.open[i].countRoomAsNodes()
+		}
+	}
+	return q
+}
+
+// withWaits adds the p95 wait to some evidence, with and without the explained seconds of each job.
+func (q *inquiry) withWaits(evidence metrics.CauseDetail, explained []Causes) metrics.CauseDetail {
+	rest := make([]float64, len(q.waits))
+	for i, wait := range q.waits {
+		rest[i] = wait.sum() - explained[i].sum() + explained[i].whileFull
+	}
+	evidence.P95Seconds = q.P95()
+	evidence.RestP95Seconds = p95Of(rest)
+
+	if recovery := evidence.Recovery(); recovery != nil {
+		evidence.RestP95Seconds = recovery.P95SinceSeconds
+	}
+	return evidence
+}
+
+// allWithRoom is the finding.explains of a cause that reaches every job.
+func allWithRoom(_ *job, open Causes) Causes { return Causes{Held: open.Held} }
+
+// withRoomBetween is that of a cause which lasted from one time to another.
+func withRoomBetween(begin, end float64) func(*job, Causes) Causes {
+	return func(j *job, open Causes) Causes {
+		overlap := max(0, min(end, j.Start)-max(begin, j.Submit))
+		return Causes{Held: min(open.Held, overlap)}
+	}
+}

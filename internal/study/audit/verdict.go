@@ -1,0 +1,153 @@
+package audit
+
+import "math"
+
+// This file gives the waiting in one stretch its causes.
+
+// An outlook is what all jobs face in one stretch. Times are in seconds.
+type outlook struct {
+	from, to    float64
+	outages     []Outage // that have not ended
+	nextBlocked float64  // the first start of a blocked job that is at no limit
+}
+
+// A verdict divides a stretch for one job. Unless it is at a limit, it is held, then waits for nodes, and then for an outage.
+type verdict struct {
+	atPeaks              peaks
+	held, nodes, outages float64 // seconds
+}
+
+// mayLackNodes reports whether a job would have too few nodes, if no two running jobs shared one.
+func (s *sweep) mayLackNodes(j *job) bool { return s.spread+s.onWholeNodes(j) > s.gpus }
+
+func (s *sweep) isBlocked(j *job) bool {
+	if s.countsNodes && j.GPUs >= s.perNode && s.mayLackNodes(j) {
+		return true
+	}
+
+	used := s.cluster.used.gpus
+	isModelFull := j.model != nil && j.model.used > 0 && j.model.used+j.GPUs > j.model.full
+	return isModelFull || used > 0 && used+j.GPUs > s.full
+}
+
+// explain divides one stretch for each waiting job. outages are those that have not ended.
+func (s *sweep) explain(from, to float64, period int, outages []Outage) {
+	s.findNextOfGroups()
+	o := outlook{from: from, to: to, outages: outages, nextBlocked: math.Inf(1)}
+	for _, c := range s.cohorts {
+		if j := c.tree.next; j.Start < o.nextBlocked && s.isBlocked(j) && j.peaksAt(j.Submit, false).limit < 0 {
+			o.nextBlocked = j.Start
+		}
+	}
+
+	for _, c := range s.cohorts {
+		switch {
+		case c.tree.next.Unmeasured:
+		case from < s.seenFrom:
+			s.byPeriod[period].Unclear += float64(float64(c.tree.waiting) * (to - from))
+		default:
+			s.explainSubtree(c.tree, &o)
+		}
+	}
+}
+
+func (s *sweep) explainSubtree(t *subtree, o *outlook) {
+	if t == nil {
+		return
+	}
+
+	v := s.judge(t.next, t.least, o)
+	if t.waiting == 1 || v == s.judge(t.next, t.most, o) {
+		s.charge(t, v, o.to-o.from)
+		return
+	}
+
+	t.handDown()
+	s.explainSubtree(t.halves[0], o)
+	s.explainSubtree(t.halves[1], o)
+}
+
+// judge returns the verdict on a job of the cohort of j that has some timing.
+func (s *sweep) judge(j *job, t timing, o *outlook) verdict {
+	hasRoom := !s.isBlocked(j)
+	v := verdict{atPeaks: j.peaksAt(t.submit, hasRoom)}
+	if v.atPeaks.limit >= 0 {
+		return v
+	}
+
+	// As time passes, the job's requested time reaches the start of a blocked job, or the next outage.
+	outageFrom := o.to
+	if len(o.outages) > 0 && (o.outages[0].From <= o.from || t.start >= o.outages[0].To) {
+		outageFrom = min(o.to, max(o.from, o.outages[0].From-t.requested))
+	}
+	nodesFrom := outageFrom
+	switch {
+	case !hasRoom:
+		nodesFrom = o.from
+	case o.nextBlocked <= t.start:
+		nodesFrom = min(outageFrom, max(o.from, o.nextBlocked-t.requested))
+	}
+
+	v.held = nodesFrom - o.from
+	v.nodes = outageFrom - nodesFrom
+	v.outages = o.to - outageFrom
+	return v
+}
+
+// charge applies the verdict on a stretch of some seconds to each job of a subtree.
+func (s *sweep) charge(t *subtree, v verdict, seconds float64) {
+	if v.held > 0 {
+		s.chargeHeld(t, v)
+	}
+
+	switch {
+	case v.atPeaks.limit >= 0:
+		s.chargeLimit(t, v.atPeaks.limit, seconds)
+	case v.nodes+v.outages > 0:
+		waited := Causes{Nodes: v.nodes, Outages: v.outages, backlog: v.nodes * s.backlogShare()}
+		t.pending.extend(&tally{waited: waited, hasOtherCause: true})
+	}
+}
+
+func (s *sweep) chargeHeld(t *subtree, v verdict) {
+	j := t.next
+	each := tally{waited: Causes{Held: v.held}, heldAtFirst: v.held, heldFor: v.held}
+	if s.mayLackNodes(j) && j.GPUs >= s.perNode {
+		each.forWholeNodes = v.held
+	}
+	if s.mayLackNodes(j) && s.spread <= s.gpus {
+		each.forOwnNode = v.held
+	}
+	t.pending.extend(&each)
+
+	all := float64(v.held * float64(t.waiting))
+	s.stretches[len(s.stretches)-1].held += all
+	for i, g := range j.groups {
+		g.hold(all, v.atPeaks.exceedsGPUs[i])
+	}
+}
+
+func (s *sweep) chargeLimit(t *subtree, limit int, seconds float64) {
+	j := t.next
+	g := j.groups[limit]
+	each := tally{waited: Causes{Limits: seconds}, hasOtherCause: true}
+	if g.hasPeakAt(j.Quota) {
+		each.waited.atQuota = seconds
+	}
+	each.atLimitOf[limit] = each.waited.UnstatedLimits()
+	if s.isBlocked(j) {
+		each.waited.whileFull = each.atLimitOf[limit]
+	}
+	t.pending.extend(&each)
+
+	g.limited += float64(seconds * float64(t.waiting))
+	g.atQuota += float64(each.waited.atQuota * float64(t.waiting))
+}
+
+// backlogShare is the part of the queue that outages have left. They add no more work to it than the cluster could have done in them.
+func (s *sweep) backlogShare() float64 {
+	if s.lostWork == 0 {
+		return 0
+	}
+	return s.lostWork / max(s.lostWork, s.queuedWork)
+}

@@ -1,0 +1,34 @@
+package plan
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+func TestABurstGivesWayToWhatSparesMore(t *testing.T) {
+	for name, c := range map[string]struct {
+		plan       Plan
+		keepsBurst bool
+	}{
+		"a busy week":      {Plan{SlowClass: &SlowClass{}}, false},
+		"an unsized class": {Plan{SlowClass: &SlowClass{IsUnsized: true}}, true},
+	} {
+		p := &c.plan
+		p.Nodes.Today, p.Burst = 4, &size.Burst{ToBuy: 2}
+		p.weighBurst()
+		if hasOther := p.SlowClass != nil; (p.Burst != nil) != c.keepsBurst || hasOther == c.keepsBurst || p.restsOnBurst() {
+			t.Errorf("%s: the burst is %+v", name, p.Burst)
+		}
+	}
+}
+
+func TestABurstReplacesAFarLargerFirstStage(t *testing.T) {
+	for toBuy, keepsStage := range map[int]bool{3: false, 9: true} {
+		p := &Plan{Nodes: Nodes{Today: 4}, Burst: &size.Burst{ToBuy: toBuy}, FirstStage: &Option{Nodes: 14}}
+		p.weighBurst()
+		if (p.FirstStage != nil) != keepsStage {
+			t.Errorf("with %d nodes to buy without the burst: %+v", toBuy, p.FirstStage)
+		}
+	}
+}
