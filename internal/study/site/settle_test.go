@@ -204,3 +204,18 @@ func TestAPlainReplayTakesTheFlagsAsTheyAre(t *testing.T) {
 		t.Errorf("inferred %+v", s.inferred())
 	}
 }
+
+func TestVariantsOfASiteShareTheirJobs(t *testing.T) {
+	s := settle(t.Context(), t, packedLog, Options{}, "scale.load=2")
+	changed, err := s.ResolveAsIs(s.Base)
+	if err != nil {
+		t.Fatal(err)
+	}
+	today, err := s.ResolveAsIs(s.Today())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if changed.Config.Source == today.Config.Source || changed.Config.Template(0) != today.Config.Template(0) {
+		t.Error("expected two lists of jobs with the same templates")
+	}
+}

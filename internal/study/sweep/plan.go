@@ -63,11 +63,20 @@ type task struct {
 // NewPlan resolves a study's scenarios, at most parallel at a time, and assigns run ids for a
 // gangplan version. It returns the error of the first invalid scenario.
 func NewPlan(ctx context.Context, s *matrix.Study, version string, parallel int) (*Plan, error) {
+	return NewPlanOn(ctx, nil, s, version, parallel)
+}
+
+// NewPlanOn is NewPlan for a study of a site, whose reading of the log and whose calibrations it shares. site may be nil.
+func NewPlanOn(ctx context.Context, site *study.Evaluator, s *matrix.Study, version string, parallel int) (*Plan, error) {
 	version, err := exactVersion(version)
 	if err != nil {
 		return nil, err
 	}
 	p := &Plan{study: s, version: version, evaluator: &study.Evaluator{Base: s.Base, Dir: s.Dir}}
+	if site != nil {
+		p.evaluator = site.On(s.Base)
+		p.evaluator.WhatIf = nil // see SetWhatIf
+	}
 	for i := range s.Axes {
 		p.Axes = append(p.Axes, newAxis(&s.Axes[i]))
 	}
