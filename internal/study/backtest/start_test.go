@@ -14,7 +14,7 @@ import (
 )
 
 func settleStart(t *testing.T, e *study.Evaluator, s *scenario.Scenario) error {
-	start, err := ChooseStart(t.Context(), e, s, false)
+	start, _, err := ChooseStart(t.Context(), e, s, false)
 	if err == nil {
 		e.Base, err = start.AddTo(e.Base)
 	}

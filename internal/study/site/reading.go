@@ -7,14 +7,13 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/backtest"
 )
 
 // A reading is the input before any fact is added to it.
 type reading struct {
 	*Options
 	root   *study.Evaluator // keeps the log
-	starts map[limits]backtest.Start
+	starts map[limits]chosenStart
 
 	input *input.Input
 	given *file.File
@@ -24,7 +23,7 @@ type reading struct {
 }
 
 func read(o *Options) (*reading, error) {
-	r := &reading{Options: o, root: &study.Evaluator{Dir: o.Dir}, starts: map[limits]backtest.Start{}}
+	r := &reading{Options: o, root: &study.Evaluator{Dir: o.Dir}, starts: map[limits]chosenStart{}}
 	r.root.Traces.Stdin = o.Stdin
 	return r, r.applyChanges()
 }

@@ -10,10 +10,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -26,12 +24,6 @@ type cluster struct {
 	facts     Facts
 	evaluator *study.Evaluator
 	limits    limits
-}
-
-// limits are the facts on which the start depends. The policy under which that is chosen ignores the others.
-type limits struct {
-	ownNodes, quotas string
-	borrowing        bool
 }
 
 // clusterWith writes some facts into the given scenario, and adds the start to them.
@@ -169,56 +161,6 @@ func (c *cluster) setWaitsAndPrice() (err error) {
 		c.evaluator.Base, err = input.WithPrice(c.evaluator.Base, c.Price)
 	}
 	return err
-}
-
-// setStart gives a log alone its start, which is chosen once for each set of limits.
-func (c *cluster) setStart(ctx context.Context) (err error) {
-	if stated := c.given.Workload.Start; stated != "" {
-		c.facts.Start = Fact[backtest.Start]{backtest.Start{Kind: stated}, Stated}
-		return nil
-	}
-	if !c.needsStart() {
-		return nil
-	}
-
-	c.foresee(ctx, scenario.Batch)
-	start, isChosen := c.starts[c.limits]
-	if !isChosen {
-		start, err = backtest.ChooseStart(ctx, c.evaluator, c.log, c.Use.hasPurchase())
-		if err != nil {
-			return err
-		}
-		c.starts[c.limits] = start
-	}
-
-	c.facts.Start = Fact[backtest.Start]{start, Assumed}
-	if start.IsFromRecord {
-		c.facts.Start.Source = Shown
-	}
-	c.evaluator.Base, err = start.AddTo(c.evaluator.Base)
-	return err
-}
-
-// foresee lets the next runs, which have some policy, leave what the command wants of its own, unless it has another policy.
-func (c *cluster) foresee(ctx context.Context, policy string) {
-	if c.Policy == "" || c.Policy == policy {
-		study.Foresee(ctx, c.Recording, c.WritesPage)
-	} else {
-		study.Foresee(ctx, study.Options{}, false)
-	}
-}
-
-func (c *cluster) needsStart() bool {
-	if c.log == nil || c.given.Workload.Trace == nil {
-		return false
-	}
-	if c.isOfPurchase || c.Use == ForInit { // an empty start would buy too few nodes
-		return true
-	}
-
-	jobs := c.log.Config
-	last := jobs.NumJobs() - 1
-	return last >= 0 && jobs.Job(last).Submit-jobs.Job(0).Submit >= int64(shortestCycle)
 }
 
 // addWhatIfs keeps the scenario as today's, and applies the what-ifs to a copy.

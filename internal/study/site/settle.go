@@ -62,6 +62,7 @@ func Settle(ctx context.Context, o Options) (*Site, error) {
 	}
 	settled := &Site{Evaluator: today.evaluator, Facts: today.facts, Generated: r.input.Generated, Traces: &r.root.Traces}
 	if !o.Use.hasPurchase() {
+		keepRunsOf(ctx, today)
 		return settled, nil
 	}
 
@@ -75,6 +76,7 @@ func Settle(ctx context.Context, o Options) (*Site, error) {
 		return nil, err
 	}
 	settled.Purchase = purchase.evaluator
+	keepRunsOf(ctx, today, purchase)
 	return settled, nil
 }
 

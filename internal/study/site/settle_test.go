@@ -170,8 +170,20 @@ func TestNewRunsTakeTheFactsOfStoredOnesUnlessFlagsOverruleThem(t *testing.T) {
 	}
 }
 
-// The last job outlasts the log, so the two starts differ.
+// The last job outlasts each log, so the two starts differ.
 func TestNoSimulationIsRepeated(t *testing.T) {
+	if runs := runsOfToday(t, packedLog+"230,100,8,0,b\n", "per-pod"); runs != 4 {
+		t.Errorf("%d runs, want two for the start and two for the placement", runs)
+	}
+
+	daily := repeated(40, batch{1, 8, 0, 2, 0, "a"}, batch{1, 8, 0, 2, 2, "a"}, batch{1, 16, 12, 1, 0, "b"}, batch{1, 16, 12, 1, 1, "b"})
+	if runs := runsOfToday(t, daily+"955,20,8,0,b\n", "gang-topology"); runs != 6 {
+		t.Errorf("%d runs, want four for the start and two for the quotas", runs)
+	}
+}
+
+// runsOfToday counts the simulations that settle a site and run it, and fails the test if one repeats another.
+func runsOfToday(t *testing.T, log, policy string) int {
 	var mu sync.Mutex
 	var runs []study.Finished
 	ctx := study.Sharing(t.Context(), func(run study.Finished) {
@@ -185,18 +197,19 @@ func TestNoSimulationIsRepeated(t *testing.T) {
 		}
 		runs = append(runs, run)
 	})
-	settled := settle(ctx, t, packedLog+"230,100,8,0,b\n", Options{Policy: "per-pod", Purpose: Purpose{Use: ForPlan}})
+	settled := settle(ctx, t, log, Options{Policy: policy, Purpose: Purpose{Use: ForPlan}})
 
 	s, err := settled.Scenario()
 	if err == nil {
-		err = record.SelectToday(s, "per-pod")
+		err = record.SelectToday(s, policy)
 	}
 	if err == nil {
 		_, err = study.Run(ctx, s.Config, study.Choices(s), study.Options{})
 	}
-	if err != nil || len(runs) != 4 {
-		t.Errorf("%d runs and the error %v, want two for the start and two for the placement", len(runs), err)
+	if err != nil {
+		t.Fatal(err)
 	}
+	return len(runs)
 }
 
 func TestAPlainReplayTakesTheFlagsAsTheyAre(t *testing.T) {
