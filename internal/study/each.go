@@ -70,19 +70,20 @@ func (t *taskContext) Err() error {
 	return nil
 }
 
-// Shares returns a function by which n concurrent tasks report what share of each is done. It
-// passes their mean to progress, one call at a time. progress may be nil.
-func Shares(n int, progress func(mean float64)) func(task int, share float64) {
-	if progress == nil {
-		return func(int, float64) {}
+type slotsKey struct{}
+
+// WithSlots returns a context in which at most Slots(parallel) simulations go on at once. Each of several concurrent tasks
+// may then start all its runs, and so take the cores that the others leave.
+func WithSlots(ctx context.Context, parallel int) context.Context {
+	return context.WithValue(ctx, slotsKey{}, make(chan struct{}, Slots(parallel)))
+}
+
+// takeSlot waits until a simulation may begin. Its holder must not wait for one that has yet to begin.
+func takeSlot(ctx context.Context) (release func()) {
+	slots, isBounded := ctx.Value(slotsKey{}).(chan struct{})
+	if !isBounded {
+		return func() {}
 	}
-	var mu sync.Mutex
-	shares, sum := make([]float64, n), 0.0
-	return func(task int, share float64) {
-		mu.Lock()
-		defer mu.Unlock()
-		sum += share - shares[task]
-		shares[task] = share
-		progress(sum / float64(n))
-	}
+	slots <- struct{}{}
+	return func() { <-slots }
 }

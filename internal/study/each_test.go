@@ -7,6 +7,8 @@ import (
 	"runtime"
 	"slices"
 	"testing"
+	"testing/synctest"
+	"time"
 )
 
 func TestEach(t *testing.T) {
@@ -62,4 +64,22 @@ func TestEachCancelled(t *testing.T) {
 	if !errors.Is(err, context.Canceled) || called != 3 {
 		t.Errorf("%v after %d calls", err, called)
 	}
+}
+
+func TestConcurrentTasksShareTheSlotsOfTheirContext(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(4))
+	synctest.Test(t, func(t *testing.T) {
+		ctx := Sharing(t.Context(), func(Finished) { time.Sleep(time.Second) })
+		ctx = WithSlots(ctx, 3)
+		start := time.Now()
+
+		replays := []int{1, 8}
+		err := Each(ctx, len(replays), 0, func(ctx context.Context, i int) error {
+			_, err := Run(ctx, deadlockConfig(t), choose(t, "gang"), Options{Replays: replays[i]})
+			return err
+		})
+		if took := time.Since(start); err != nil || took != 3*time.Second {
+			t.Errorf("nine runs of a second take %v in three slots: %v", took, err)
+		}
+	})
 }

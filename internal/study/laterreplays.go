@@ -17,7 +17,7 @@ func LaterReplays(ctx context.Context, cfg *sim.Config, c Choice, opts Options) 
 	}
 
 	all := simulationsOf(ctx)
-	r := request{all: all, config: cfg, choice: c, opts: &opts, progress: func(float64) {}}
+	r := request{all: all, config: cfg, choice: c, opts: &opts}
 	r.simulation = all.hold(cfg, c, extras{})
 	defer all.release([]*simulation{r.simulation})
 

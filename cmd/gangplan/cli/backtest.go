@@ -64,14 +64,13 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 			return err
 		}
 	}
-	meter := progress.Start(cmd.ErrOrStderr(), "simulating the log")
-	defer meter.Stop()
+	defer showProgress(cmd, "loading")()
 	in, err := f.start.load(cmd, site.Purpose{Use: site.ForBacktest}) // it infers nothing, since it asks whether the cluster had these settings
 	if err != nil {
 		return err
 	}
+	progress.Stage(cmd.Context(), "comparing with the record")
 	report, err := backtest.Run(cmd.Context(), in.Purchase, f.selectToday)
-	meter.Stop()
 	if err != nil {
 		return err
 	}

@@ -14,7 +14,6 @@ import (
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -106,8 +105,7 @@ func (f *explainFlags) open(path string) ([]*rundir.Run, error) {
 }
 
 func (f *explainFlags) answer(cmd *cobra.Command, path string) (*explain.Document, error) {
-	meter := progress.Start(cmd.ErrOrStderr(), "repeating the run")
-	defer meter.Stop()
+	defer showProgress(cmd, "repeating the run")()
 	runs, err := f.open(path)
 	if err != nil {
 		return nil, err

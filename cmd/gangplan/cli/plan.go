@@ -132,15 +132,12 @@ func (f *decisionFlags) find(cmd *cobra.Command) error {
 	if err := f.checkScenarios(cmd, plan.Scenarios(f.out)...); err != nil {
 		return err
 	}
-	meter := progress.Start(cmd.ErrOrStderr(), "loading")
-	defer meter.Stop()
+	defer showProgress(cmd, "loading")()
 	q, err := f.question(cmd)
 	if err != nil {
 		return err
 	}
-	q.Progress = meter.Set
 	found, err := plan.Find(cmd.Context(), q)
-	meter.Stop()
 	if err != nil {
 		return err
 	}
@@ -158,6 +155,7 @@ func (f *decisionFlags) write(cmd *cobra.Command, found *plan.Plan) (string, err
 	if f.out == "" {
 		return "", nil
 	}
+	progress.Stage(cmd.Context(), "writing the plan")
 	stored := *found
 	stored.Command = commandLine(cmd)
 	page, err := htmlreport.Plan(&stored)

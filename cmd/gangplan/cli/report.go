@@ -16,7 +16,6 @@ import (
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
 )
@@ -57,14 +56,9 @@ repeated for the timeline.`,
 	return cmd
 }
 
-func replayProgress(m *progress.Meter) func(float64) {
-	return func(share float64) { m.Set(share, "repeating the runs for the timeline") }
-}
-
 func (f *replayFlags) page(cmd *cobra.Command, paths []string) (_ *htmlreport.Page, err error) {
-	meter := progress.Start(cmd.ErrOrStderr(), "loading")
-	defer meter.Stop()
-	o := htmlreport.Options{Paths: paths, Where: f.where, Progress: replayProgress(meter)}
+	defer showProgress(cmd, "loading")()
+	o := htmlreport.Options{Paths: paths, Where: f.where}
 	if o.Replay, err = f.options(cmd); err != nil {
 		return nil, err
 	}
@@ -161,7 +155,7 @@ func (f *runFlags) writeReport(cmd *cobra.Command, s *scenario.Scenario, outcome
 	runs = slices.DeleteFunc(runs, func(r *rundir.Run) bool { return !slices.Contains(labels, r.Manifest.Label) })
 	sortRuns(runs, labels, func(m *rundir.Manifest) string { return m.Label })
 	page, err := htmlreport.Runs(cmd.Context(), [][]*rundir.Run{runs},
-		htmlreport.Options{Scenario: s, Trades: d.Trades, Command: commandLine(cmd), Progress: replayProgress(f.meter)})
+		htmlreport.Options{Scenario: s, Trades: d.Trades, Command: commandLine(cmd)})
 	if err != nil {
 		return err
 	}

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"fmt"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -86,17 +85,14 @@ func (f *sizeFlags) run(cmd *cobra.Command) error {
 			return err
 		}
 	}
-	meter := progress.Start(cmd.ErrOrStderr(), "loading")
-	defer meter.Stop()
+	defer showProgress(cmd, "loading")()
 	q, err := f.question(cmd)
 	if err != nil {
 		return err
 	}
-	q.Progress = func(done float64, begun int) {
-		meter.Set(done/float64(begun), fmt.Sprintf("%.2f of %d runs planned so far", done, begun))
-	}
+	progress.Stage(cmd.Context(), "searching")
 	sizing, err := size.Find(cmd.Context(), q)
-	meter.Stop()
+	progress.End(cmd.Context())
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -53,6 +54,7 @@ func (f *todayFlags) checkScenarios(cmd *cobra.Command, paths ...string) error {
 
 // show writes a result as JSON, or else its answer with the files that were written and the next command.
 func (f *todayFlags) show(cmd *cobra.Command, result any, a *answer.Answer, wrote string, next []string) error {
+	progress.End(cmd.Context())
 	if f.format == "json" {
 		return tableprint.WriteJSON(cmd.OutOrStdout(), result)
 	}

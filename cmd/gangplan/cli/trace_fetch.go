@@ -72,11 +72,12 @@ func (f *fetchFlags) run(cmd *cobra.Command) error {
 	if err := f.checkOut(); err != nil {
 		return err
 	}
-	meter := progress.Start(cmd.ErrOrStderr(), "fetching")
-	defer meter.Stop()
-	f.request.Progress = func(share float64) { meter.Set(share, fmt.Sprintf("%.1f%% of the period", 100*share)) }
+	defer showProgress(cmd, "fetching")()
+	f.request.Progress = func(share float64) {
+		progress.Count(cmd.Context(), progress.Tally{Done: int(100 * share), All: 100, Unit: "parts of the period"})
+	}
 	log, err := prometheus.Fetch(cmd.Context(), f.request)
-	meter.Stop()
+	progress.End(cmd.Context())
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -99,6 +100,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 		a.refuseLoad(doubts)
 		return a, nil
 	}
+	progress.Stage(ctx, "comparing with the record")
 	if err := a.readRecord(ctx, q, today); err != nil {
 		return nil, err
 	}
@@ -111,6 +113,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	a.recordSearch()
 
 	// 3. Measure what each adds, and whether the later jobs gain too.
+	progress.Stage(ctx, "checking the changes")
 	if err := a.decide(ctx, q); err != nil {
 		return nil, err
 	}

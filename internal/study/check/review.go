@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/compare"
+	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -61,12 +62,10 @@ func sameRuns(before, after *scenario.Scenario) bool {
 }
 
 func replay(ctx context.Context, sides []*scenario.Scenario, replays int, o Options) (versions []*compare.Version, err error) {
-	for i, s := range sides {
+	progress.StageOfRuns(ctx, "replaying the log", len(sides)*replays)
+	for _, s := range sides {
 		each, jobs := collectJobs(s.Config, replays)
 		options := study.Options{Parallel: o.Parallel, Replays: replays, EachReplay: each}
-		if o.Progress != nil {
-			options.Progress = func(share float64) { o.Progress(int((float64(i)+share)*float64(replays)), len(sides)*replays) }
-		}
 		outcomes, err := study.Run(ctx, s.Config, study.Choices(s), options)
 		if err != nil {
 			return nil, err

@@ -29,7 +29,7 @@ func (s *steps) weighMove(ctx context.Context, p *Plan) error {
 	// One run tells whether the move saves a tenth of the cluster, and only then is it worth a search.
 	decided := s.decided(p)
 	fewer := max(s.today.Nodes(), decided.Needed-decided.Needed/10-1)
-	tried, err := s.size(ctx, moved, trimmingChanges, only(fewer))
+	tried, err := s.size(ctx, moved, sizingOthers, only(fewer))
 	if err != nil {
 		return err
 	}
@@ -37,7 +37,7 @@ func (s *steps) weighMove(ctx context.Context, p *Plan) error {
 		return nil
 	}
 
-	found, err := s.size(ctx, moved, trimmingChanges)
+	found, err := s.size(ctx, moved, sizingOthers)
 	if err == nil && found.need().savesMuch(decided.need(), s.today.Nodes(), false) {
 		s.moved = found
 	}

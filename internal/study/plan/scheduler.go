@@ -26,7 +26,6 @@ func (p *Plan) LeadsWithKubeScheduler() bool {
 // addKubeScheduler makes the plan again under that scheduler, and keeps it if it has a table.
 func (p *Plan) addKubeScheduler(ctx context.Context) error {
 	q := *p.steps.Question
-	q.Progress = nil
 	q.Policy = func(s *scenario.Scenario) error { return s.Select([]string{advise.KubeScheduler}) }
 
 	kube, err := Find(ctx, &q)
@@ -61,7 +60,7 @@ func (s *steps) tryFewestWithSpreading(ctx context.Context, p *Plan) error {
 	if err != nil {
 		return err
 	}
-	found, err := s.size(ctx, spreading, trimmingChanges, only(*p.Nodes.AsIs))
+	found, err := s.size(ctx, spreading, sizingOthers, only(*p.Nodes.AsIs))
 	if err != nil {
 		return err
 	}

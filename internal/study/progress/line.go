@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 	"sync"
 	"time"
@@ -82,4 +83,14 @@ func (l *line) text() []rune {
 
 	text := []rune(fmt.Sprintf("%s %s %s", bar, time.Since(l.began).Truncate(time.Second), l.stage.words()))
 	return text[:min(len(text), lineWidth)]
+}
+
+// IsTerminal reports whether out is a device, and no pipe or file.
+func IsTerminal(out io.Writer) bool {
+	f, ok := out.(*os.File)
+	if !ok {
+		return false
+	}
+	info, err := f.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }

@@ -1,10 +1,13 @@
 package progress
 
 import (
+	"context"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -27,53 +30,96 @@ func screen(s string) string {
 	return strings.TrimRight(string(line), " ")
 }
 
-func TestBar(t *testing.T) {
+// drawn returns what is written during some work, which takes virtual time.
+func drawn(t *testing.T, work func(ctx context.Context)) string {
 	var out strings.Builder
-	clock := time.Unix(1e9, 0)
-	b := newBar(&out, "runs", func() time.Time { return clock })
-	for _, step := range []struct {
-		after             time.Duration
-		done, all, reused int
-		want              string
-	}{
-		{0, 100, 200, 100, "████████████░░░░░░░░░░░░ 100 of 200 runs, 100 reused"},
-		{50 * time.Millisecond, 101, 200, 100, "████████████░░░░░░░░░░░░ 100 of 200 runs, 100 reused"}, // too soon
-		{10 * time.Second, 110, 200, 100, "█████████████░░░░░░░░░░░ 110 of 200 runs, 100 reused, 1m30s left"},
-		{time.Hour, 120, 200, 100, "██████████████░░░░░░░░░░ 120 of 200 runs, 100 reused, 4h1m left"},
-		{0, 200, 200, 100, "████████████████████████ 200 of 200 runs, 100 reused"},
-	} {
-		clock = clock.Add(step.after)
-		b.Set(step.done, step.all, step.reused)
-		if got := screen(out.String()); got != step.want {
-			t.Errorf("%d of %d: %q, expected %q", step.done, step.all, got, step.want)
-		}
-	}
-	if b.Clear(); screen(out.String()) != "" {
-		t.Errorf("after Clear there is %q", screen(out.String()))
-	}
+	synctest.Test(t, func(t *testing.T) {
+		ctx := show(t.Context(), &out, "loading")
+		work(ctx)
+		End(ctx)
+		End(ctx)
+	})
+	return out.String()
 }
 
-func TestBarOfNothing(t *testing.T) {
-	var out strings.Builder
-	b := newBar(&out, "runs", time.Now)
-	b.Set(0, 0, 0)
-	if got := screen(out.String()); got != "████████████████████████ 0 of 0 runs" {
+func TestShortWorkShowsNothing(t *testing.T) {
+	if got := drawn(t, func(context.Context) { time.Sleep(900 * time.Millisecond) }); got != "" {
 		t.Errorf("%q", got)
 	}
 }
 
-// Nothing is written to a non-terminal.
-func TestSilence(t *testing.T) {
+func TestTheLineNamesEachStageAndIsErased(t *testing.T) {
+	got := drawn(t, func(ctx context.Context) {
+		time.Sleep(1100 * time.Millisecond)
+
+		StageOfRuns(ctx, "replaying", 2)
+		report := Run(ctx)
+		for _, share := range []float64{0.4, 0, 0.5} { // it begins again
+			report(share)
+		}
+		time.Sleep(time.Second)
+
+		Stage(ctx, "sweeping")
+		Count(ctx, Tally{Done: 110, All: 200, Reused: 100, Unit: "runs"})
+		Stage(ctx, "within a cell")
+		time.Sleep(10 * time.Second)
+
+		Count(ctx, Tally{Done: 200, All: 200})
+		Stage(ctx, "writing")
+		time.Sleep(time.Second)
+	})
+	for _, want := range []string{
+		"\r░░░░░░░░░░░░░░░░ 1s loading\r",
+		"\r███░░░░░░░░░░░░░ 2s replaying, 0.50 of 2 runs",
+		"\r██████████░░░░░░ 12s sweeping, 110 of 200 runs, 100 reused, 1m29s left",
+		"\r███████████████░ 13s writing\r",
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%q lacks %q", got, want)
+		}
+	}
+	if left := screen(got); left != "" {
+		t.Errorf("%q is left", left)
+	}
+}
+
+func TestTheBarNeverFallsAndIsNeverFull(t *testing.T) {
+	got := drawn(t, func(ctx context.Context) {
+		for i := range 40 {
+			StageOfRuns(ctx, strings.Repeat("long", i), i%2)
+			for range 30 {
+				Run(ctx)(1)
+			}
+			time.Sleep(time.Second)
+
+			Count(ctx, Tally{All: 1})
+			time.Sleep(time.Second)
+			Count(ctx, Tally{Done: 1, All: 1})
+		}
+	})
+
+	filled := 0
+	for text := range strings.SplitSeq(strings.TrimSpace(got), "\r") {
+		now := strings.Count(text, "█")
+		if now < filled || now == barCells || len([]rune(text)) > lineWidth {
+			t.Fatalf("after %d cells: %q", filled, text)
+		}
+		filled = now
+	}
+	if filled != barCells-1 {
+		t.Errorf("the bar ends at %d cells", filled)
+	}
+}
+
+func TestOnlyATerminalGetsALine(t *testing.T) {
 	f, err := os.Create(filepath.Join(t.TempDir(), "log"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer f.Close()
-	for _, b := range []*Bar{New(&strings.Builder{}, "runs"), New(f, "runs")} {
-		b.Set(1, 2, 0)
-		b.Clear()
-	}
-	if info, err := f.Stat(); err != nil || info.Size() != 0 {
-		t.Errorf("something was written to a file: %v, %v", info.Size(), err)
+	for _, out := range []io.Writer{&strings.Builder{}, f} {
+		if Show(t.Context(), out, "loading") != t.Context() {
+			t.Errorf("a %T gets a line", out)
+		}
 	}
 }

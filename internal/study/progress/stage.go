@@ -9,8 +9,10 @@ import (
 const (
 	// usualRuns fill half of the rest of the bar if nobody knows how many will follow.
 	usualRuns = 25
-	// mostOfRest is the part of the rest of the bar that work of a known amount fills. Other stages may follow it.
+	// mostOfRest is the part of the rest of the bar that a known number of runs fills. Other stages may follow it.
 	mostOfRest = 0.9
+	// laterItems stand for the work that follows a Tally, such as the choice and the page of a sweep.
+	laterItems = 6
 )
 
 // A stage is a named part of a command. It fills only a part of what the earlier ones have left of the bar, so the bar never goes
@@ -39,7 +41,7 @@ func (s *stage) share() float64 {
 	ofRest := s.runs / (s.earlierRuns + s.runs + usualRuns)
 	switch {
 	case s.counted != nil:
-		ofRest = mostOfRest * float64(s.counted.Done) / float64(max(1, s.counted.All))
+		ofRest = float64(s.counted.Done) / float64(s.counted.All+laterItems)
 	case s.plannedRuns > 0:
 		ofRest = mostOfRest * min(1, s.runs/float64(s.plannedRuns))
 	}
@@ -69,4 +71,15 @@ func (t *Tally) words(spent time.Duration) string {
 		parts = append(parts, short(left)+" left")
 	}
 	return strings.Join(parts, ", ")
+}
+
+// short rounds a duration for display.
+func short(d time.Duration) string {
+	switch {
+	case d < time.Minute:
+		return fmt.Sprintf("%ds", (d+time.Second-1)/time.Second)
+	case d < time.Hour:
+		return d.Round(time.Second).String()
+	}
+	return strings.TrimSuffix(d.Round(time.Minute).String(), "0s")
 }

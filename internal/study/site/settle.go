@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -44,6 +45,7 @@ func Settle(ctx context.Context, o Options) (*Site, error) {
 	}
 
 	// 3. Make the scenario of those facts, with the start that suits its nodes and quotas.
+	progress.Stage(ctx, "settling the site")
 	today, err := r.clusterWith(ctx, facts)
 	if err != nil {
 		return nil, err

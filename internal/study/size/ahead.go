@@ -56,7 +56,6 @@ func (s *search) pointsOf(round []int) (map[int]*Point, error) {
 	for _, i := range round {
 		if simulated, ok := s.ahead.Take(i); ok {
 			points[i] = simulated[0]
-			s.runs.advance(float64(len(points[i].Seeds)))
 		}
 	}
 	// After an error this repeats all that failed, so that the error is that of the first value.

@@ -17,7 +17,7 @@ import (
 // searchOn describes a search on some cores. Each value takes a second of the test's virtual clock.
 type searchOn struct {
 	answer   string // as JSON, or the error
-	counted  int    // against the limit on runs
+	counted  int    // the values that the answer has
 	built    []int
 	inFlight int // the most values at once
 	rounds   int
@@ -40,8 +40,10 @@ func observe(t *testing.T, cores int, q *Question) (seen searchOn) {
 			mu.Unlock()
 			return q.Build(i)
 		}
-		own.Progress = func(_ float64, begun int) { seen.counted = begun }
 		a, err := Find(t.Context(), &own)
+		if err == nil {
+			seen.counted = len(a.Policies[0].Curve)
+		}
 		text, _ := json.Marshal(a)
 		seen.answer, seen.rounds = fmt.Sprint(string(text), err), int(time.Since(start)/time.Second)
 		if inFlight > 0 {

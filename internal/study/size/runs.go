@@ -12,8 +12,7 @@ import (
 
 // runs counts the runs of all searches of a question, and bounds how many go on at once.
 type runs struct {
-	slots    chan struct{} // holds a value for each run in progress
-	progress func(done float64, begun int)
+	slots chan struct{} // holds a value for each run in progress
 
 	perValue int          // runs of one value, with its seeds and replays
 	mostRuns int          // at once, up to which the searches speculate
@@ -21,13 +20,12 @@ type runs struct {
 
 	mu    sync.Mutex
 	begun int
-	done  float64
 }
 
 // newRuns takes the scenario of any value.
 func newRuns(q *Question, s *scenario.Scenario) *runs {
 	n := study.Slots(q.Parallel)
-	r := &runs{slots: make(chan struct{}, n), progress: q.Progress, perValue: max(1, len(q.Seeds)) * max(1, s.Replays)}
+	r := &runs{slots: make(chan struct{}, n), perValue: max(1, len(q.Seeds)) * max(1, s.Replays)}
 	r.mostRuns = min(study.CoresToFill(q.Parallel), study.RunsThatFit(s.Config)/2) // each holds a scenario too
 	return r
 }
@@ -46,23 +44,9 @@ func (r *runs) plan(n int64) error {
 	return nil
 }
 
-// do waits for a slot and calls run, with a function that receives the share of it that is done.
-func (r *runs) do(run func(progress func(share float64)) error) error {
+// do waits for a slot and calls run.
+func (r *runs) do(run func() error) error {
 	r.slots <- struct{}{}
 	defer func() { <-r.slots }()
-	reported := 0.0
-	return run(func(share float64) {
-		r.advance(share - reported)
-		reported = share
-	})
-}
-
-// advance reports that a further number of runs is done.
-func (r *runs) advance(done float64) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.done += done
-	if r.progress != nil {
-		r.progress(r.done, r.begun)
-	}
+	return run()
 }

@@ -456,14 +456,12 @@ func TestCancelled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	q := newQuestion(t, "bursts.yaml", []string{"nodes=4..60"}, "wait.p95_seconds<=30m")
 	var runs atomic.Int64
-	q.Parallel, q.Progress = 1, func(done float64, begun int) {
-		if begun != scanPoints {
-			t.Errorf("%d runs begun", begun)
-		}
-		if runs.Store(int64(done + 1e-9)); runs.Load() == 3 {
+	q.Parallel = 1
+	ctx = study.Sharing(ctx, func(study.Finished) {
+		if runs.Add(1) == 3 {
 			cancel()
 		}
-	}
+	})
 	if _, err := Find(ctx, q); !errors.Is(err, context.Canceled) || runs.Load() != 3 {
 		t.Errorf("%v after %d runs", err, runs.Load())
 	}

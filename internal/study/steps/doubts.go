@@ -74,7 +74,6 @@ func tryHigherLimit(ctx context.Context, s *scenario.Scenario, compared *ranking
 
 // replayWhatIfs gives some policies the later replays that they have skipped, since one alone can lead by chance.
 func replayWhatIfs(ctx context.Context, s *scenario.Scenario, whatIfs []*ranking.Candidate, outcomes []study.Outcome, opts study.Options) error {
-	opts.Progress = nil
 	for i := range outcomes {
 		o := &outcomes[i]
 		isWhatIf := slices.ContainsFunc(whatIfs, func(c *ranking.Candidate) bool { return c.Label() == o.Label })
