@@ -38,7 +38,7 @@ func TestARaisedQuotaIsNoBorrowing(t *testing.T) {
 
 		s := onFortyNodes(t, log, "queues: [{name: a, quota: {gpu: 64}}, {name: b, quota: {gpu: 256}}]")
 		if got := HasLiftedQuota(s); got != want {
-			t.Errorf("with %d at a time: got %v; %s", later, got, Audit(s).Recorded().Remedy())
+			t.Errorf("with %d at a time: got %v; %s", later, got, Audit(s).Shares())
 		}
 	}
 }
