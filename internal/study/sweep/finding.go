@@ -168,7 +168,7 @@ func (g *pointGrid) rank(points []*point) *ranking.Finding {
 		return ranking.Unrankable(candidates(points),
 			fmt.Sprintf("There is no ranking of more than %d settings; report --where axis=value ranks some of them.", mostRanked))
 	}
-	f := ranking.Rank(candidates(points))
+	f := ranking.RankWith(candidates(points), g.giveRecommendation)
 	if g.medium == answer.Page {
 		return ranking.WithoutFlags(f)
 	}
