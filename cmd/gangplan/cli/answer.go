@@ -112,20 +112,19 @@ func policyLegend(choices []scenario.PolicyChoice) []string {
 
 // rowOfToday is the first step, unless that lets jobs pass and the site does not.
 func rowOfToday(compared *ranking.Steps) string {
-	if waiting := compared.MissedWaiting(); waiting != nil && waiting.InOrder {
+	if waiting := compared.Check().Missed(); waiting != nil && waiting.InOrder {
 		return "recorded"
 	}
 	return compared.All[0].Name
 }
 
-// markToday marks the row of a policy in a comparison, and keeps it on the screen.
+// markToday marks the row of a policy in a comparison.
 func markToday(b *answer.Brief, policy string) {
 	at := slices.IndexFunc(b.Table.Rows, func(row []string) bool { return row[0] == policy })
 	if at < 0 || policy == "" {
 		return
 	}
 	b.Table.Rows[at][0] += answer.TodayMark
-	b.SpareRows = slices.DeleteFunc(b.SpareRows, func(row int) bool { return row == at })
 }
 
 // planOwnLog returns the command that follows a demo.

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -17,12 +16,13 @@ import (
 )
 
 // withoutRefusal replaces a next command that would refuse the scenario's load, although run has answered, with the reason.
-func withoutRefusal(b *answer.Brief, s *scenario.Scenario) {
+func withoutRefusal(a *answer.Answer, s *scenario.Scenario) {
+	b := a.Brief
 	doubts := record.LoadNotes(s)
 	if doubts == nil || len(b.Next) < 2 || b.Next[1] != "advise" && b.Next[1] != "plan" {
 		return
 	}
-	b.Legend = slices.Insert(b.Legend, 0, "Check the log next: "+doubts[0].Text+". If it is right, give "+b.Next[1]+" --accept-load.")
+	a.Findings = append(a.Findings, notice.Doubt(notice.DoubtfulLoad, "Check the log next: %s. If it is right, give %s --accept-load.", doubts[0].Text, b.Next[1]))
 	b.Next = nil
 }
 

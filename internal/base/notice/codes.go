@@ -42,6 +42,10 @@ const (
 const (
 	DoubtfulLoad     Code = "doubtful-load"     // the log's load can hardly be the cluster's
 	UnexplainedWaits Code = "unexplained-waits" // real waits were longer than the simulation can account for
+	RecordedCause    Code = "recorded-cause"    // one of the causes of the recorded waiting
+	RealCause        Code = "real-cause"        // the one that leads
+	GoodMatch        Code = "good-match"
+	FairMatch        Code = "fair-match"
 	Unconfirmed      Code = "unconfirmed"       // only the simulation meets the targets
 	ShortLog         Code = "short-log"         // too few jobs or days support the answer
 	UndoneWork       Code = "undone-work"       // some jobs can never finish

@@ -4,17 +4,14 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 func writeMarkdown(out *tableprint.Printer, a *Answer) {
 	if b := a.Brief; b != nil && b.OpensMarkdown {
-		headline := Headline(slices.Concat(b.Headline, b.Reasons), notice.List(a.Findings), notice.Note.Brief)
-		out.Printf("%s\n\n", tableprint.MarkdownText(strings.Join(headline, " ")))
-		out.MarkdownTable(&b.Table)
-		out.MarkdownParagraphs([]string{strings.Join(b.Legend, " ")})
-		out.Printf("\n")
+		markdownScreen(out, a.Screen(Text))
 	}
 	for i := range a.Parts {
 		p := &a.Parts[i]
@@ -87,4 +84,13 @@ func markdownByRun(out *tableprint.Printer, t *Table) {
 		}
 		out.EscapedRow(cells)
 	}
+}
+
+func markdownScreen(out *tableprint.Printer, s *Screen) {
+	out.Printf("%s\n\n", tableprint.MarkdownText(strings.Join(slices.Concat(s.Stuck, s.Headline), " ")))
+	out.MarkdownTable(&s.Table)
+
+	lines := lists.Map(s.Lines, func(l Line) string { return strings.TrimPrefix(l.Label+": "+l.Text, ": ") })
+	out.MarkdownParagraphs(slices.Concat([]string{strings.Join(s.Legend, " ")}, lines, s.Caveats))
+	out.Printf("\n")
 }

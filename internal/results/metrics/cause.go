@@ -73,9 +73,9 @@ func (c *Cause) wording() (words, remedy string) {
 		return held.Ceiling.wording()
 	case held.Daily != nil:
 		until := cmp.Or(held.Daily.Time, "the hour at which job "+held.Daily.Job+" started")
-		return "for a daily rule (" + text.Count(held.Daily.Jobs, "job") + " held until " + until + ")", "review it"
+		return "for a daily rule (" + text.Count(held.Daily.Jobs, "job") + " held until " + until + ")", "review the daily rule"
 	case held.SlowStart != nil:
-		return "for an admission or start-up of at least " + tableprint.Rounded(held.SlowStart.LeastSeconds), "shorten it"
+		return "for an admission or start-up of at least " + tableprint.Rounded(held.SlowStart.LeastSeconds), "shorten the start-up of jobs"
 	case held.Lifted != nil:
 		limit := &held.Lifted.Limit
 		return "at a limit of " + limit.Bound() + " (" + limit.holders() + ") that seems to have been raised", "go by the days after " + held.Lifted.day()
@@ -107,10 +107,10 @@ func (l *RecordedLimit) holders() string {
 func (l *RecordedLimit) wording() (words, remedy string) {
 	words = "at a limit of " + l.Bound() + " (" + l.holders() + ")"
 	if l.OfArrays {
-		return words, "see if the job arrays set it themselves"
+		return words, "see if the job arrays set their own limit"
 	}
 	if !l.IsQuota() {
-		return words, "review it"
+		return words, "review the limit"
 	}
 
 	action := "borrow"
@@ -124,7 +124,7 @@ func (l *RecordedLimit) wording() (words, remedy string) {
 	if len(pairs) == 1 {
 		return words, "let the " + string(l.Kind) + " " + action
 	}
-	return "at the GPU limits of " + string(l.Kind) + "s (" + text.Few(pairs, 3) + ")", "let them " + action
+	return "at the GPU limits of " + string(l.Kind) + "s (" + text.Few(pairs, 3) + ")", "let the " + string(l.Kind) + "s " + action
 }
 
 func (o *RecordedOutages) wording() (words, remedy string) {
@@ -133,7 +133,7 @@ func (o *RecordedOutages) wording() (words, remedy string) {
 	if o.Count == 1 {
 		return fmt.Sprintf("for an outage (%s from %s)", length, day), "shorten outages and their drains"
 	}
-	return fmt.Sprintf("for %d outages (%s in all, the longest from %s)", o.Count, length, day), "shorten them and their drains"
+	return fmt.Sprintf("for %d outages (%s in all, the longest from %s)", o.Count, length, day), "shorten outages and their drains"
 }
 
 func (c *Ceiling) wording() (words, remedy string) {
@@ -149,7 +149,7 @@ func (c *Ceiling) wording() (words, remedy string) {
 func (h *HeldJobs) wordingOfWaste() (words, remedy string) {
 	switch {
 	case h.Exclusive:
-		return "while small jobs seem to have had whole nodes", "let them share nodes"
+		return "while small jobs seem to have had whole nodes", "let small jobs share nodes"
 	case h.Lacked == LackedCPUs:
 		return "while CPUs seem to have run out", "review the CPU requests of jobs"
 	case h.Lacked == LackedMemory:
@@ -161,9 +161,9 @@ func (h *HeldJobs) wordingOfWaste() (words, remedy string) {
 func (h *HeldJobs) jobsToLookUp() string {
 	switch {
 	case h.Few != nil && h.Few.Jobs > 1:
-		return "look up the " + text.Count(h.Few.Jobs, "job") + " with most of it, first job " + h.Few.Job
+		return "look up the " + text.Count(h.Few.Jobs, "job") + " that waited longest without a cause, first job " + h.Few.Job
 	case h.Few != nil:
-		return "look up job " + h.Few.Job + ", which had most of it"
+		return "look up job " + h.Few.Job + ", which waited longest without a cause"
 	case h.Seconds > 0:
 		return "look up job " + h.Job + ", which had room for " + tableprint.Rounded(h.Seconds)
 	}

@@ -43,6 +43,9 @@ type Setup struct {
 	// Estimates is nil unless the policy can plan with either time limits or true run times.
 	Estimates *Estimates `json:"estimates,omitempty"`
 	Step      *Step      `json:"step,omitempty"` // nil unless the run is one of the steps
+
+	// Check is in the run of a comparison that stands for today, if the log has recorded waits.
+	Check *LogCheck `json:"log_check,omitempty"`
 }
 
 // Guesses holds the facts that decide whether topology pays, where a log and its user left them open.

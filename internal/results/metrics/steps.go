@@ -104,6 +104,7 @@ type Step struct {
 type MoreNodes struct {
 	Added            int     `json:"added"`
 	IsMix            bool    `json:"mix,omitempty"` // each of several kinds of node grows alike
+	GrowsQuotas      bool    `json:"quotas_grow,omitempty"`
 	WorkDelaySeconds float64 `json:"work_delay_seconds"`
 	JobDelaySeconds  float64 `json:"job_delay_seconds"`
 

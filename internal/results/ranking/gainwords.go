@@ -55,7 +55,7 @@ func (c *Candidate) Blocking() string {
 
 // saving prices the badput that a step avoids. It returns "" without prices or without a saving. Only the first replay
 // measures badput, so beside a small gain in work delay the difference is mostly chance, and gets no price either.
-func saving(subject string, before, after *Candidate) string {
+func saving(before, after *Candidate) string {
 	const cost = "cost.badput"
 	saved := before.amount(cost) - after.amount(cost)
 	isClearGain := clearlyLowerDelay(after, before) == metrics.WorkDelay || compared(after, before).Outright
@@ -67,5 +67,5 @@ func saving(subject string, before, after *Candidate) string {
 	if currency == "" {
 		worth += " at your price"
 	}
-	return fmt.Sprintf("%s avoids %s idle or stalled GPU-hours, worth %s.", subject, hours(before.amount(badputMetric)-after.amount(badputMetric)), worth)
+	return fmt.Sprintf("the changes avoid %s idle or stalled GPU-hours, worth %s", hours(before.amount(badputMetric)-after.amount(badputMetric)), worth)
 }

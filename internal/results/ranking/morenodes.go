@@ -1,9 +1,9 @@
 package ranking
 
 import (
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -25,19 +25,22 @@ func (s *Steps) LeavesLackOfGPUs() bool {
 	return lacksGPUs && !s.halvesWorkDelay() && s.OtherStart() == nil
 }
 
-// LeadsWithNodes reports whether the Headline has no other lever for jobs that lack GPUs.
+// LeadsWithNodes reports whether the answer has no other lever for jobs that lack GPUs.
 func (s *Steps) LeadsWithNodes() bool {
-	return s.concern() == tooFewGPUs || s.concern() == noConcern && !s.NeedsChange() && s.LeavesLackOfGPUs()
+	return !s.MissesRecordedWaits() && !s.NeedsChange() && s.LeavesLackOfGPUs()
+}
+
+// Overload returns nil unless the candidate's jobs ask for more than the cluster has, and keep it busy.
+func (c *Candidate) Overload() *answer.Overload {
+	if c.steadyLoad() <= 1 || !c.hasBacklog() || c.rents() {
+		return nil
+	}
+	gpus := c.amount("gpus.capacity")
+	return &answer.Overload{DemandGPUs: c.steadyLoad() * gpus, GPUs: gpus, MayPass: !c.showsLastingOverload()}
 }
 
 func (s *Steps) halvesWorkDelay() bool {
 	return 2*s.Recommended.amount(metrics.WorkDelay) < s.All[0].amount(metrics.WorkDelay)
-}
-
-// StaysOverloaded reports whether the jobs ask for more than the cluster has, and still lack GPUs with the recommendation.
-func (s *Steps) StaysOverloaded() bool {
-	isOverloaded := RunNotes([]*Candidate{s.Recommended}).Only(notice.Overloaded).OfWeight(notice.MayReverse) != nil
-	return (isOverloaded || s.hidesOverload()) && s.LeavesLackOfGPUs()
 }
 
 // hidesOverload reports whether work is over a day late in a log that ended with many pending jobs. Without those, the jobs of a
@@ -45,12 +48,6 @@ func (s *Steps) StaysOverloaded() bool {
 func (s *Steps) hidesOverload() bool {
 	const day = 24 * 3600
 	return s.facts().LacksPendingJobs && s.Recommended.amount(metrics.WorkDelay) > day && s.LeavesLackOfGPUs()
-}
-
-// missesRealWaits reports whether the log refutes the waits of the first step, or those that it has on more nodes.
-func (s *Steps) missesRealWaits() bool {
-	more := s.facts().MoreNodes
-	return s.facts().MissedWaitSeconds > 0 || more != nil && more.RealP95 != nil
 }
 
 func surelyFalls(p95 *metrics.RealWait) bool {
@@ -79,32 +76,4 @@ func RealWait(p95 *metrics.RealWait) string {
 		return "the real p95 wait would stay at " + recorded
 	}
 	return "the real p95 wait of " + recorded + " would be " + span
-}
-
-// moreNodes names the nodes that the run on a larger cluster has added.
-func (s *Steps) moreNodes() string {
-	nodes := text.CountOf(s.facts().MoreNodes.Added, "more node", "more nodes")
-	if s.facts().MoreNodes.IsMix {
-		nodes += " in today's mix"
-	}
-	if s.facts().HasQuotas {
-		return nodes + " and quotas to match"
-	}
-	return nodes
-}
-
-// onMoreNodes says what a larger cluster gives today's scheduler. It gives the range of the real wait if the log refutes the run, and
-// is "" if there is no such run, or no figure to trust.
-func (s *Steps) onMoreNodes() string {
-	more := s.facts().MoreNodes
-	switch {
-	case more == nil, s.OtherStart() != nil:
-		return ""
-	case more.RealP95 != nil:
-		return "With " + s.moreNodes() + ", " + RealWait(more.RealP95) + "."
-	case s.missesRealWaits():
-		return ""
-	}
-	delays := metrics.Delays{WorkSeconds: more.WorkDelaySeconds, JobSeconds: more.JobDelaySeconds}
-	return "With " + s.moreNodes() + " and no other change, " + delaysClause(delays) + "."
 }

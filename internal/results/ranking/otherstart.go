@@ -25,7 +25,7 @@ func StartNotes(other *metrics.OtherStart) notice.List {
 	var note notice.Note
 	switch {
 	case other.Changed != nil && other.AdvisesOtherwise:
-		note = notice.Doubt(notice.OtherStart, "If %s, the changes do not pay: %s.", premise, effect(today, changed))
+		note = notice.Doubt(notice.OtherStart, "If %s, the changes do not clearly pay: %s.", premise, effect(today, changed))
 	case other.Changed != nil:
 		note = notice.Doubt(notice.OtherStart, "If %s, the changes pay too: %s.", premise, effect(today, changed))
 	case other.AdvisesOtherwise || other.IsHarmed:

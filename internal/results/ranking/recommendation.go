@@ -2,8 +2,11 @@ package ranking
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -30,6 +33,73 @@ func InReplay(r *metrics.Recommendation) string {
 		return "In the replay, no change of the scheduler clearly pays."
 	}
 	return "In the replay, it pays to " + Recommend(r) + "."
+}
+
+// A Decision has what the headline of a recommendation can name. All but the first may be empty.
+type Decision struct {
+	*metrics.Recommendation
+	Premises  []string // clauses, such as "you run Slurm"
+	MoreNodes *metrics.MoreNodes
+	Burst     *metrics.RecordedBurst
+}
+
+// Sentences says what to do, and what that gives.
+func (d Decision) Sentences() []string {
+	action := "keep the scheduler, as no change clearly pays"
+	outcome := delaysClause(d.Before)
+	switch {
+	case d.HasChanges():
+		action = d.Action
+		outcome = effect(d.Before, d.After)
+	case d.Burst != nil:
+		action, outcome = burstClauses(d.Burst)
+	case d.MoreNodes != nil:
+		outcome = onMoreNodes(d.MoreNodes, d.Before)
+	}
+
+	premises := d.Premises
+	if d.NeedsGuessedNetwork {
+		premises = append(slices.Clone(premises), "your jobs use the network as guessed")
+	}
+	if premises != nil {
+		action = "if " + text.List(premises) + ", " + action
+	}
+	return []string{text.Sentence(action), text.Sentence(outcome)}
+}
+
+// String returns both sentences, for a decision that does not lead.
+func (d Decision) String() string { return strings.Join(d.Sentences(), " ") }
+
+// OnePool is the premise of an answer on a log whose queues may have limits that nobody has stated.
+const OnePool = "the queues share one pool"
+
+// burstClauses keeps a site from buying nodes for one day of one user.
+func burstClauses(b *metrics.RecordedBurst) (action, outcome string) {
+	jobs := text.Count(b.Jobs, "job")
+	others := tableprint.Rounded(b.OthersP95Seconds)
+	if b.Limit == nil {
+		return fmt.Sprintf("keep the scheduler, and buy no nodes for one burst of user %s", b.User),
+			fmt.Sprintf("its %s had %.0f%% of the waiting, and the other users' p95 wait was %s", jobs, 100*b.Share, others)
+	}
+	return fmt.Sprintf("limit user %s to %s GPUs, whose burst of %s had %.0f%% of the waiting", b.User, text.Trimmed(b.Limit.GPUs, 3), jobs, 100*b.Share),
+		fmt.Sprintf("the other users' p95 wait would be %s instead of %s, and the burst would take longer", tableprint.Rounded(b.Limit.OthersP95Seconds), others)
+}
+
+// onMoreNodes gives the range of the real wait if the log refutes the run on a larger cluster.
+func onMoreNodes(more *metrics.MoreNodes, today metrics.Delays) string {
+	nodes := text.CountOf(more.Added, "more node", "more nodes")
+	if more.IsMix {
+		nodes += " in today's mix"
+	}
+	if more.GrowsQuotas {
+		nodes += " and quotas to match"
+	}
+
+	if more.RealP95 != nil {
+		return "with " + nodes + ", " + RealWait(more.RealP95)
+	}
+	larger := metrics.Delays{WorkSeconds: more.WorkDelaySeconds, JobSeconds: more.JobDelaySeconds, UndoneGPUHours: today.UndoneGPUHours}
+	return "with " + nodes + ", " + effect(today, larger)
 }
 
 func delaysClause(d metrics.Delays) string {

@@ -3,59 +3,87 @@ package ranking
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// Headline gives the recommendation, unless a concern comes first. For a log whose scheduler is unknown, it gives a second one.
-func (s *Steps) Headline() []string {
-	if s.concern() != noConcern {
-		return []string{s.sentence(s.concernClause())}
+// conclusion returns the parts of a brief that decide its headline.
+func (s *Steps) conclusion() *answer.Brief {
+	d := s.decision()
+	b := &answer.Brief{Headline: d.Sentences(), Check: s.Check(), Also: s.UnderBatch()}
+	if other := s.OtherStart(); other == nil || other.IsOverloaded { // otherwise only guessed jobs cause it
+		b.Overload = s.Recommended.Overload()
 	}
-	return append([]string{s.sentence(Recommend(s.Recommendation))}, s.UnderBatch()...)
+
+	if d.HasChanges() && d.MoreNodes != nil {
+		b.Also = append(b.Also, "Or add nodes: "+onMoreNodes(d.MoreNodes, d.Before)+".")
+	}
+	if faster := s.FasterScheduler(); faster != "" {
+		b.Also = append(b.Also, faster)
+	}
+	return b
 }
 
-// UnderBatch is a sentence with the recommendation for BatchScheduler, if the answer DependsOnScheduler.
+func (s *Steps) decision() Decision {
+	facts := s.facts()
+	d := Decision{Recommendation: s.Recommendation, Burst: facts.Burst}
+	if s.IsConditional() {
+		d.Premises = append(d.Premises, "you run "+s.All[0].Name)
+	}
+	if facts.PoolsQueues && !s.NeedsChange() { // with quotas, borrowing might pay
+		d.Premises = append(d.Premises, OnePool)
+	}
+
+	// No purchase may rest on a guessed start, or on waits that the log refutes.
+	if more := facts.MoreNodes; more != nil && s.OtherStart() == nil && (facts.MissedWaitSeconds == 0 || more.RealP95 != nil) {
+		d.MoreNodes = new(*more)
+		d.MoreNodes.GrowsQuotas = facts.HasQuotas // which a release has stored only there
+	}
+	return d
+}
+
+// Headline returns the two sentences that lead, unless a finding stops the answer.
+func (s *Steps) Headline() []string { return s.conclusion().Conclusion()[:2] }
+
+// UnderBatch has the decision for BatchScheduler, if the scheduler of the log is unknown.
 func (s *Steps) UnderBatch() []string {
-	if !s.DependsOnScheduler() || s.facts().OfAssumed == nil {
+	if !s.IsConditional() || s.facts().OfAssumed == nil {
 		return nil
 	}
-	return []string{"If you run " + BatchScheduler + ", " + Recommend(s.facts().OfAssumed) + "."}
+	return []string{Decision{Recommendation: s.facts().OfAssumed, Premises: []string{"you run " + BatchScheduler}}.String()}
 }
 
-func (s *Steps) sentence(clause string) string { return text.Sentence(s.withConditions(clause)) }
-
-// withConditions completes a clause that holds for the scheduler and the queues of the first step.
-func (s *Steps) withConditions(clause string) string {
-	var conditions []string
-	switch {
-	case s.MissedWaiting().LeadingOrRest() != nil && !s.MissedWaiting().InOrder: // the log shows that under any scheduler
-		return clause
-	case s.IsConditional():
-		conditions = append(conditions, "you run "+s.All[0].Name)
+// Check sets the first step against the log. It is nil without recorded waits, and in the runs of a release that matched them.
+func (s *Steps) Check() *metrics.LogCheck {
+	first := s.All[0]
+	facts := s.facts()
+	if first.setup().Check != nil || facts.MissedWaitSeconds == 0 {
+		return first.setup().Check
 	}
-	if s.needsOnePool() {
-		conditions = append(conditions, "the queues share one pool")
+	return &metrics.LogCheck{
+		Match:           "poor",
+		Statistic:       "mean",
+		RecordedSeconds: facts.MissedWaitSeconds,
+		ReplaySeconds:   first.amount("wait.mean_seconds"),
+		Waiting:         facts.RecordedWaiting,
+		LacksWaiting:    true,
 	}
-	if conditions == nil {
-		return clause
-	}
-	return "if " + text.List(conditions) + ", " + clause
 }
 
-// needsOnePool reports whether the headline would be wrong if the queues of the log have quotas.
-func (s *Steps) needsOnePool() bool {
-	return s.facts().PoolsQueues && s.concern() != missedWaits && (s.concern() != noConcern || !s.NeedsChange())
+// MissesRecordedWaits reports whether a cause of real waiting leads.
+func (s *Steps) MissesRecordedWaits() bool { return answer.LeadingCause(s.Check()) != nil }
+
+// LeadsWithChange reports whether the Headline recommends one.
+func (s *Steps) LeadsWithChange() bool {
+	return s.NeedsChange() && (&answer.Answer{Brief: s.conclusion()}).Lead() == answer.DecisionLeads
 }
 
-// Reasons follow the Headline. They say what else would help, and why jobs still wait.
-func (s *Steps) Reasons() []string {
-	var reasons []string
-	if s.concern() != noConcern {
-		reasons = append(reasons, InReplay(s.Recommendation))
+// RecordedPeaks returns those at which the groups of the log waited, if the Headline is about them. Otherwise it is nil.
+func (s *Steps) RecordedPeaks() *metrics.Peaks {
+	if !s.MissesRecordedWaits() {
+		return nil
 	}
-	reasons = append(reasons, s.price(), s.blocking(), s.onMoreNodes(), s.FasterScheduler(), s.topologyNeedsCohort(), s.whenTopologyPays(), s.remainingWait())
-	return slices.DeleteFunc(reasons, isEmpty)
+	return s.Check().Waiting.Peaks
 }
 
 // price returns "" for a scheduler that the site may not run, and for jobs, waits or training models that it may not have.
@@ -64,47 +92,7 @@ func (s *Steps) price() string {
 	if isUncertain {
 		return ""
 	}
-	return saving("That", s.All[0], s.Recommended)
-}
-
-// blocking names the gangs that an operator has to separate, since the delays assume that one does.
-func (s *Steps) blocking() string {
-	switch first := s.All[0]; {
-	case s.NeedsChange() && s.Recommended.Interventions() > 0:
-		return "Even with the changes, " + s.Recommended.Blocking() + "."
-	case first.Interventions() > 0:
-		return "Under " + first.Name + ", " + first.Blocking() + "."
-	}
-	return ""
-}
-
-// topologyNeedsCohort keeps a reader from ruling out Kueue's topology for the jobs that it leaves waiting. Kueue retries
-// a job only after a release in its own cohort, so queues that share nodes need one.
-func (s *Steps) topologyNeedsCohort() string {
-	leavesMore := func(row *Candidate) bool {
-		isKueuesTopology := row.Step() == metrics.TopologyStep && row.isKueue() || s.IsOtherScheduler(row) && row.Label() == "gang-topology"
-		return isKueuesTopology && row.mostUndoneJobs() > s.All[0].mostUndoneJobs()
-	}
-	if !s.facts().HasQuotas || s.lendsQuotas() || !slices.ContainsFunc(s.Rows(), leavesMore) {
-		return ""
-	}
-	return "With Kueue's topology alone, some jobs never start; the queues must also borrow."
-}
-
-// remainingWait names the main cause of waiting if the recommendation leaves most of the delay.
-func (s *Steps) remainingWait() string {
-	if s.halvesWorkDelay() || s.concern() != noConcern {
-		return ""
-	}
-
-	subject := "Jobs"
-	if s.NeedsChange() { // today's cause may be another one
-		subject = "With the changes, jobs"
-	} else if s.missesRealWaits() { // so may the real one
-		subject = "In the replay, jobs"
-	}
-	cause, _ := s.Recommended.causeOfWaits(subject)
-	return cause
+	return saving(s.All[0], s.Recommended)
 }
 
 // GuessClause ends a sentence that claims a gain from guessed training models.

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -276,71 +275,3 @@ func (s *Steps) KeepRows(kept []string) {
 
 // StepsIn returns the steps of a finding, or nil.
 func StepsIn(f *Finding) *Steps { return f.steps }
-
-// Notes returns what qualifies the setup of the headline.
-func (s *Steps) Notes() notice.List {
-	first, proposed, other := s.All[0], s.Recommended, s.OtherStart()
-	notes := MinorVerdicts([]*Candidate{proposed})
-	for i, n := range notes {
-		needsGuessedJobs := n.Code == notice.Overloaded && other != nil && !other.IsOverloaded
-		if needsGuessedJobs {
-			notes[i] = n.Weighing(notice.MayChange)
-		}
-	}
-	if s.hidesOverload() && !notes.Has(notice.Overloaded) {
-		notes.Add(notice.Doubt(notice.Overloaded, "The cluster is overloaded: many jobs were still pending when the log ended. They are left out, so real delays are longer."))
-	}
-	notes.Add(HoldNotes(lists.Distinct([]*Candidate{first, proposed}), first)...)
-
-	notes.Add(s.LossNotes()...)
-	notes.Add(StartNotes(other)...)
-	if instead := s.facts().WithExactLimits; instead != "" {
-		notes.Add(ExactLimitsNote(instead))
-	}
-	if s.facts().HasFairShare {
-		notes.Add(notice.Warning(notice.Untried, FairShareSeemsOn))
-	}
-	notes.Add(DeclinedNotes(s.Recommendation)...)
-	if len(proposed.Runs) == 1 && proposed.Runs[0].RanOnce() {
-		notes.Add(notice.Warning(notice.Chance, OneReplay))
-	}
-	return notes
-}
-
-// LossNotes names the groups that lose by the proposed row. A queue or size class belongs in the headline if its delay
-// rises by more than both an hour and today's work delay, or more than doubles and rises by more than one of them.
-func (s *Steps) LossNotes() notice.List {
-	const hour = 3600
-	first, proposed := s.All[0], s.Recommended
-	losses := Losses(proposed, first)
-	if proposed == first || len(losses) == 0 {
-		return nil
-	}
-
-	isSevere := func(l Loss) bool {
-		rise, today := l.Value-l.AgainstValue, first.amount(metrics.WorkDelay)
-		isLarge := rise > max(hour, today) || rise > max(l.AgainstValue, min(hour, today))
-		return l.Kind != metrics.ByTenant && l.Metric == metrics.JobDelay && isLarge
-	}
-	at := slices.IndexFunc(losses, isSevere)
-	switch {
-	case s.concern() != noConcern: // the headline is about something else
-		return notice.List{notice.Warning(notice.GroupsLose, "If you %s, %s.", s.Recommendation.Action, shortLosses(losses))}
-	case at < 0:
-		return notice.List{notice.Warning(notice.GroupsLose, "With the change, %s.", shortLosses(losses))}
-	}
-	severeFirst := slices.Concat(losses[at:at+1], losses[:at], losses[at+1:])
-	return notice.List{notice.Doubt(notice.GroupsLose, "But %s.", shortLosses(severeFirst))}
-}
-
-// MinorVerdicts is RunNotes that keeps the verdicts out of the headline if every job ends, since the delays then show their cost.
-func MinorVerdicts(all []*Candidate) notice.List {
-	notes := RunNotes(all)
-	allEnd := !slices.ContainsFunc(all, func(c *Candidate) bool { return c.mostUndoneJobs() > 0 || c.verdict(deadlock) != nil })
-	for i, n := range notes {
-		if allEnd && n.Code == notice.EngineVerdict {
-			notes[i] = n.Weighing(notice.MayChange)
-		}
-	}
-	return notes
-}

@@ -40,9 +40,9 @@ func Tally(cases []Case) (conclusions []string) {
 		}
 		conclusions = append(conclusions, where+", "+same[0].summary()+".")
 	}
-	allAlike := len(cases) > 1 && len(lists.GroupBy(cases, Case.conclusion)) == 1
+	allAlike := len(cases) > 1 && len(lists.GroupBy(cases, func(c Case) string { return c.Sentences[0] })) == 1
 	if allAlike && cases[0].Outcome == Unranked {
-		conclusions = []string{cases[0].conclusion()}
+		conclusions = cases[0].decision()
 	}
 	return conclusions
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -46,44 +45,23 @@ func (s *Steps) turningPoint() (ratio float64) {
 	return ratio
 }
 
-// whenTopologyPays words the turning point. It returns "" without probes.
+// whenTopologyPays is a clause on the turning point. It is "" without probes, and if they disagree with the recommendation, as they
+// have only the steps.
 func (s *Steps) whenTopologyPays() string {
 	probes := s.Probes()
 	recommendsTopology := slices.Contains(s.Recommendation.Changes, string(metrics.TopologyStep))
-	agreesWithProbes := recommendsTopology == (s.All[s.Enough].Step() == metrics.TopologyStep) // they have the steps alone
-	if len(probes) == 0 || !agreesWithProbes {
+	if len(probes) == 0 || recommendsTopology != (s.All[s.Enough].Step() == metrics.TopologyStep) {
 		return ""
 	}
-	guess, turn := s.facts().GuessedUplinks.Oversubscription, s.turningPoint()
-	doubtful := lists.Find(probes, func(p *metrics.Probe) bool { return p.MayPay })
-	last, enough := s.All[len(s.All)-1], s.All[s.Enough]
-	now := compared(last, enough).WorkDelay
-	mayPayNow := now == Neither && last.hasLessMeanDelay(enough)
-	switch {
-	case turn == 0 && now == B:
-		return text.Sentence("topology harms: " + changeOf(metrics.WorkDelay, enough, last))
-	case mayPayNow && turn > guess:
-		return "Topology may already pay at the assumed " + ratioText(guess) + " uplinks, and clearly does at " + ratioText(turn) + "."
-	case mayPayNow:
-		return "Topology may pay at the assumed " + ratioText(guess) + " uplinks, but the replays overlap."
-	case turn == 0 && doubtful != nil:
-		return "Topology may pay at " + ratioText(doubtful.Oversubscription) + " uplinks; yours are assumed to be " + ratioText(guess) + "."
-	case turn == 0:
-		return "Topology adds no clear gain, even with " + ratioText(probes[len(probes)-1].Oversubscription) + " uplinks."
-	case turn == 1:
-		return "Topology pays even with 1:1 uplinks."
-	case turn == guess:
-		return "Topology starts to pay at about " + ratioText(turn) + " uplinks, which yours are assumed to be."
-	}
-	return "Topology starts to pay at about " + ratioText(turn) + " uplinks; yours are assumed to be " + ratioText(guess) + "."
-}
 
-// uplinkRemedy asks for the ratio if the answer turns on it.
-func (s *Steps) uplinkRemedy() []string {
-	if s.whenTopologyPays() == "" || s.turningPoint() <= 1 {
-		return nil
+	doubtful := lists.Find(probes, func(p *metrics.Probe) bool { return p.MayPay })
+	switch turn := s.turningPoint(); {
+	case turn > 0:
+		return "topology pays from about " + ratioText(turn)
+	case doubtful != nil:
+		return "topology may pay at " + ratioText(doubtful.Oversubscription)
 	}
-	return []string{"State your uplinks with --set " + s.facts().GuessedUplinks.Field + "=N."}
+	return "topology does not clearly pay even at " + ratioText(probes[len(probes)-1].Oversubscription)
 }
 
 func ratioText(ratio float64) string { return tableprint.Decimal(ratio) + ":1" }

@@ -2,7 +2,6 @@ package htmlreport
 
 import (
 	"html/template"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -13,67 +12,62 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
-	"github.com/gangplan/gangplan/internal/study/run"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// An opening is the first screen of a page of runs or of a sweep, whose sections are then folded.
+// An opening is the first screen of a page, whose sections are then folded.
 type opening struct {
-	Sentence string
-	Reasons  []string // the first stands under the sentence, and the others under the chart
-	Alerts   []string // what could reverse the sentence
-	Whose    string   // the figures are
-	Figures  []keyFigure
-	Steps    *answer.Table // may be nil
-	Chart    []template.HTML
+	*answer.Screen
+	Whose   string // the figures are
+	Figures []keyFigure
+	Chart   []template.HTML
 }
 
-// open gives the page its first screen. The figures are those of the first of the ranking's Rows.
-func (p *Page) open(conclusion []string, notes notice.Findings, r sweep.Ranking, chart *figure.Chart) error {
-	withoutFlags := func(n notice.Note) string {
-		if n.Fact() != n.Sentence() {
-			return n.Fact()
-		}
-		return n.Brief()
-	}
-	headline := answer.Headline(conclusion, notice.List(notes), withoutFlags)
-	all := r.Rows()
-	rows := all
-	o := &opening{Sentence: headline[0], Whose: "Under " + all[0].Name}
-	if steps := ranking.StepsIn(r.Finding); steps != nil {
-		all = lists.Distinct([]*ranking.Candidate{steps.Recommended, steps.All[0]})
-		p.explainsIgnored = steps.ExplainsIgnored
-		rows = steps.Rows()
-		o.Whose, o.Steps = "In the row "+strconv.Quote(all[0].Name), &answer.Table{Grid: steps.Table()}
-	}
-	o.Figures = figuresOf(all, ranking.SlowdownMatters(rows))
-	if r.Setting != "" {
-		o.Whose += ", with " + r.Setting
-	}
-	for _, sentence := range headline[1:] {
-		if slices.Contains(conclusion, sentence) {
-			o.Reasons = append(o.Reasons, sentence)
-		} else {
-			o.Alerts = append(o.Alerts, sentence)
-		}
-	}
+// openingOf returns the parts of an answer that has a Brief, and draws some charts.
+func openingOf(a *answer.Answer, charts ...*figure.Chart) (*opening, error) {
 	var drawn section
-	err := drawn.draw(chart)
-	o.Chart, p.Opening = drawn.Figures, o
+	for _, chart := range charts {
+		if err := drawn.draw(chart); err != nil {
+			return nil, err
+		}
+	}
+	return &opening{Screen: a.Screen(answer.Page), Chart: drawn.Figures}, nil
+}
+
+// PageTable returns the table of the screen as the template takes it.
+func (o *opening) PageTable() answer.Table { return answer.Table{Grid: o.Table} }
+
+// open gives the page its first screen.
+func (p *Page) open(a *answer.Answer, charts ...*figure.Chart) (err error) {
+	p.explainsIgnored = a.Brief.ExplainsIgnored
+	p.Opening, err = openingOf(a, charts...)
 	return err
 }
 
 // openRuns is open for one ranking.
 func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings) error {
-	ranked := sweep.Ranking{Finding: f}
+	chart := plots.Summary(ranking.Ordered(f))
 	if steps := ranking.StepsIn(f); steps != nil {
-		conclusion := slices.Concat(run.PurchaseConditions(steps, notice.List(notes)), ranking.Conclusion(f))
-		return p.open(conclusion, notes, ranked, plots.Steps(steps))
+		chart = plots.Steps(steps)
 	}
+	return p.open(&answer.Answer{Brief: ranking.Brief(f), Findings: notes}, chart)
+}
 
-	startRange := notice.List(notes).Only(notice.OtherStart).Sentences() // it comes before the figure of one start
-	return p.open(append(startRange, ranking.Conclusion(f)...), notes, ranked, plots.Summary(ranking.Ordered(f)))
+// addFigures adds the tiles of a ranking's best or recommended row.
+func (o *opening) addFigures(r sweep.Ranking) {
+	all := r.Rows()
+	rows := all
+	o.Whose = "Under " + all[0].Name
+	if steps := ranking.StepsIn(r.Finding); steps != nil {
+		all = lists.Distinct([]*ranking.Candidate{steps.Recommended, steps.All[0]})
+		rows = steps.Rows()
+		o.Whose = "In the row " + strconv.Quote(all[0].Name)
+	}
+	if r.Setting != "" {
+		o.Whose += ", with " + r.Setting
+	}
+	o.Figures = figuresOf(all, ranking.SlowdownMatters(rows))
 }
 
 // figuresOf sets the figures of the first candidate against those of the next two.

@@ -2,7 +2,6 @@ package advise
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -12,81 +11,101 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
 )
 
-// brief presents the advice on one screen. It needs the trials, which a stored answer lacks.
+// brief presents the advice on one screen. It reads only what an answer stores.
 func (a *Answer) brief() *answer.Brief {
 	scheduler := ranking.SchedulerOf(a.Policy)
-	b := &answer.Brief{Subject: "Searched the settings of " + scheduler + " for lower delays.", KeepsLeadShort: true}
-	switch a.Verdict {
-	case Doubtful:
-		b.Headline = a.Sentences
-		return b
-	case Unranked:
-		b.Headline = []string{a.verdict()}
-		return b
-	}
-
-	b.Subject = fmt.Sprintf("Searched the settings of %s for lower delays, on %s.", scheduler, text.Count(a.FirstJobs+a.HeldOutJobs, "job"))
+	b := &answer.Brief{Subject: "Searched the settings of " + scheduler + " for lower delays.", Check: a.Check, Assumed: a.Assumed}
 	if a.Log != nil {
 		b.Subject = a.Log.String() + ", under " + scheduler + "."
 	}
 
-	rows := []ranking.Row{{Labels: []string{answer.BaseLabel(a.isWhatIf)}, Candidate: a.steps[0].inTable()}}
-	for i, c := range a.Changes {
-		rows = append(rows, ranking.Row{Labels: []string{"+ " + c.Label()}, Candidate: a.steps[i+1].inTable()})
-		b.Remarks = append(b.Remarks, c.Label()+": "+c.Text)
-	}
-	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows)
-	b.Legend = append(b.Legend, lists.Map(a.notes.Only(record.Good.Code()), notice.Note.Brief)...)
-
-	b.Headline = a.quote(notice.Deadlocks, realCause)
-	if a.LeadsWithRealCause() {
-		b.Reasons = []string{ranking.InReplay(a.advice())}
+	b.Headline = a.decision()
+	if a.Verdict != Change && a.Verdict != Nothing {
+		b.IsRefusal = true
+		b.Stated = []notice.Code{notice.ShortLog, unranked, record.LoadNotAccepted}
+		if a.Verdict == Doubtful {
+			b.Stated = append(b.Stated, lists.Map(notice.List(a.Findings).OfWeight(notice.StopsAnswer), func(n notice.Note) notice.Code { return n.Code })...)
+		}
 		return b
 	}
-	b.Headline = append(b.Headline, a.verdict())
-	if a.leavesOnlyNodes() {
-		b.Reasons = append([]string{"Jobs wait mainly for lack of GPUs."}, a.beforeBuying.Sentences()...)
+
+	if fitting := notice.List(a.Findings).Only(notice.FittingScheduler); fitting != nil {
+		b.Also = fitting.Sentences()
+		b.Stated = append(b.Stated, notice.FittingScheduler)
 	}
+	if len(a.Setups) != len(a.Changes)+1 { // a release has stored only their delays
+		b.Table = *a.changesGrid()
+		return b
+	}
+
+	var rows []ranking.Row
+	labels := append([]string{answer.BaseLabel(a.IsWhatIf)}, lists.Map(a.Changes, func(c Advice) string { return "+ " + c.Label() })...)
+	for i, label := range labels {
+		rows = append(rows, ranking.Row{Labels: []string{label}, Candidate: &ranking.Candidate{Runs: []*metrics.Run{&a.Setups[i]}}})
+	}
+	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows)
+	b.ReplayWaiting = rows[0].WaitingLine()
+	b.Overload = rows[len(rows)-1].Overload()
 	return b
 }
 
-// verdict is the sentence that states the Verdict of a search.
-func (a *Answer) verdict() string {
-	switch {
-	case a.Verdict == Unranked:
-		return "No advice is possible. " + a.unranked.Sentences[0]
-	case a.Verdict == TooShort:
-		return tooShort + " Use one with several busy periods."
-	case a.Verdict == Nothing && a.Limits == record.LimitsUnknown:
-		return "If the queues share one pool, " + ranking.Recommend(a.advice()) + "."
-	case a.Verdict == Nothing && a.Limits != "":
-		return "gangplan cannot judge this cluster without the limits of its queues."
+// decision states the Verdict.
+func (a *Answer) decision() []string {
+	switch a.Verdict {
+	case Doubtful:
+		return a.Sentences
+	case Unranked:
+		return a.Sentences[:1]
+	case TooShort:
+		return []string{tooShort, "Use one with several busy periods."}
 	}
-	return text.Sentence(ranking.Recommend(a.advice()))
+
+	d := ranking.Decision{Recommendation: a.advice(), MoreNodes: a.MoreNodes, Burst: a.Burst}
+	if notice.List(a.Findings).Has(notice.UsualPolicy) && a.Policy == scenario.Batch {
+		d.Premises = append(d.Premises, "you run "+ranking.BatchScheduler)
+	}
+	if a.Verdict == Nothing && a.Limits == record.LimitsUnknown {
+		d.Premises = append(d.Premises, ranking.OnePool)
+	}
+	if a.Verdict == Nothing && a.Limits == record.LimitsGuessed {
+		d.Premises = append(d.Premises, "the guessed quotas have to stay")
+	}
+	return d.Sentences()
 }
 
 // advice is the recommendation with the changes that the answer makes, which include the required ones.
 func (a *Answer) advice() *metrics.Recommendation {
-	r := *a.Recommendation
-	if made := NamesOf(a.Changes); !slices.Equal(made, r.Changes) {
-		r.Changes = made
-		r.Action = text.List(lists.Map(a.Changes, func(c Advice) string { return cmp.Or(c.Action, Action(c.Name, c.TurnsOn)) }))
-		r.After = a.lastStep().delays()
+	made := NamesOf(a.Changes)
+	if a.Recommendation != nil && slices.Equal(made, a.Recommendation.Changes) {
+		return a.Recommendation
 	}
-	return &r
+
+	actions := lists.Map(a.Changes, func(c Advice) string { return cmp.Or(c.Action, Action(c.Name, c.TurnsOn)) })
+	return &metrics.Recommendation{
+		Changes:             made,
+		Action:              text.List(actions),
+		Before:              a.Before.delays(),
+		After:               a.After.delays(),
+		NeedsGuessedNetwork: a.Recommendation != nil && a.Recommendation.NeedsGuessedNetwork,
+	}
 }
 
-// leavesOnlyNodes reports whether no change helps jobs that wait long for GPUs, and no doubt about the log stands against that.
-func (a *Answer) leavesOnlyNodes() bool {
-	isInDoubt := a.LacksLimits() || a.premises != nil || a.MatchesPoorly() || a.Record.Waiting().LeadingOrRest() != nil
-	return a.Verdict == Nothing && !isInDoubt && a.steps[0].shown(false).LacksGPUs()
+func (m Measures) delays() metrics.Delays {
+	return metrics.Delays{WorkSeconds: m.WorkDelay * secondsPerHour, JobSeconds: m.JobDelay * secondsPerHour, UndoneGPUHours: m.Undone}
 }
 
-func (t *trial) inTable() *ranking.Candidate { return t.shown(t.deadlocks) }
+// inTable returns the run of a trial without its lists of groups and jobs, which can be long.
+func (t *trial) inTable() metrics.Run {
+	run := *t.shown(t.deadlocks).Runs[0]
+	run.Groups = nil
+	run.Verdicts = ranking.Outline(&run).Verdicts
+	return run
+}
 
 // shown returns a trial for a brief. The engine also reports a deadlock where a pod is never ready, which no
 // setting cures, and a true one has a sentence of its own.
@@ -102,7 +121,7 @@ func rounded(h float64) string { return tableprint.Rounded(h * secondsPerHour) }
 
 // baseline names the setup without the advice, which under a what-if is not today's.
 func (a *Answer) baseline() string {
-	if a.isWhatIf {
+	if a.IsWhatIf {
 		return "before the change"
 	}
 	return "today"

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -93,7 +94,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	}
 	a := newAnswer(q, given, today)
 	a.Log = study.LogOf(given)
-	a.isWhatIf = q.evaluator.WhatIf != nil
+	a.IsWhatIf = q.evaluator.WhatIf != nil
 
 	// 1. Compare today's setup with what the site has recorded.
 	if doubts := record.Doubts(given); doubts != nil && !q.AcceptLoad {
@@ -123,8 +124,22 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	// 5. If no change helps jobs that lack GPUs, say what more nodes give.
+	if a.leavesOnlyNodes() {
+		a.MoreNodes, err = a.choice.OnMoreNodes()
+		if err != nil {
+			return nil, err
+		}
+	}
 	a.conclude()
 	return a, nil
+}
+
+// leavesOnlyNodes is false if a purchase would rest on a guess, or on waits that the log refutes and cannot correct.
+func (a *Answer) leavesOnlyNodes() bool {
+	isInDoubt := a.Limits == record.LimitsGuessed || a.premises.Has(notice.OtherStart) || a.MatchesPoorly() && !a.Record.IsAudited()
+	return a.Verdict == Nothing && !isInDoubt && a.steps[0].shown(false).LacksGPUs()
 }
 
 // decide gives an answer with a choice its verdict and its changes.
@@ -143,6 +158,10 @@ func (a *Answer) decide(ctx context.Context, q *Question) error {
 	a.steps = []*trial{today.replayed}
 	a.Before = measuresOf(today.replayed)
 	a.After = a.Before
+
+	row := today.replayed.shown(false)
+	row.Runs[0].Setup = row.Runs[0].Setup.AsStep(metrics.DefaultStep, today.Config, today.Oversubscription)
+	a.Assumed = ranking.AssumedIn([]*ranking.Candidate{row}, "")
 
 	// Listed jobs are the whole question. A log is a sample, and one that cannot be cut is too short to patch a cluster by.
 	isSample := today.file.Workload.Trace != nil || today.file.Workload.Synthetic != nil
@@ -201,17 +220,15 @@ func (a *Answer) readRecord(ctx context.Context, q *Question, today *setup) erro
 	}
 
 	a.Match, q.records[q.evaluator.Today()] = a.Record.Match, a.Record
-	if err == nil && !a.isWhatIf {
+	if err == nil && !a.IsWhatIf {
 		a.beforeBuying = record.PurchaseNotes(logged)
-		a.burst, err = record.FindBurst(ctx, logged, a.Policy)
+		a.Burst, err = record.FindBurst(ctx, logged, a.Policy)
 	}
-	if a.Record.WholeMatch() == record.Poor || record.LacksMainCause(logged) {
-		a.missedWaiting, _ = record.MissedWaiting(logged, a.Record.Pair("mean"), new(a.Record.Pair("p95").Predicted))
-	}
+	a.Check = a.Record.Check(logged)
 	if err != nil {
 		return err
 	}
-	if err := record.TryHigherLimit(ctx, logged, a.Record.Policy, a.missedWaiting); err != nil {
+	if err := record.TryHigherLimit(ctx, logged, a.Record.Policy, a.Check.Missed()); err != nil {
 		return err
 	}
 	a.fitting, err = FitKubeScheduler(ctx, logged)

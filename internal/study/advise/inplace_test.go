@@ -135,7 +135,7 @@ func TestACauseOfRealWaitsHoldsIfTheLogIsTooShortForSettings(t *testing.T) {
 
 func TestABurstLeadsIfNoSettingHelps(t *testing.T) {
 	a := adviceOnPairs(t, 1)
-	a.burst = &metrics.RecordedBurst{User: "a", Jobs: 90, Share: 0.8}
+	a.Burst = &metrics.RecordedBurst{User: "a", Jobs: 90, Share: 0.8}
 	a.conclude()
 	if headline := a.brief().Headline; len(headline) != 1 || !strings.HasPrefix(headline[0], "Do not buy nodes for one burst") || a.Sentences[0] != headline[0] {
 		t.Errorf("the headline is %q, and the answer %q", headline, a.Sentences)

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -20,10 +21,9 @@ const (
 	nobodyLoses    notice.Code = "nobody-loses"
 	discardedWork  notice.Code = "discarded-work"
 	managedObjects notice.Code = "managed-objects"
-	blockedGangs   notice.Code = "blocked-gangs"
 	makeTogether   notice.Code = "make-together"
 	noPatches      notice.Code = "no-patches"
-	realCause      notice.Code = "real-cause"
+	unranked       notice.Code = "unranked"
 )
 
 // check decides the notes of a search that has ended. limits are those of record.LimitsOf.
@@ -32,7 +32,7 @@ func (a *Answer) check(limits notice.List) notice.List {
 		limits = notice.List{limits[0].Weighing(notice.MayChange).WithShort("The log shows no limits of its queues. If they have some, give --quotas.")}
 	}
 	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), limits, a.fitting.notes(), a.realCauseNotes(), a.recordNotes(), a.evidenceNotes(),
-		a.premises, ranking.DeclinedNotes(a.Recommendation), a.untriedNotes())
+		a.premises, a.purchaseNotes(), ranking.DeclinedNotes(a.Recommendation), a.untriedNotes())
 }
 
 // changeNotes says what the advised changes risk and cost.
@@ -103,7 +103,7 @@ func (a *Answer) lossNote() notice.Note {
 	}
 
 	l := slices.MaxFunc(losers, func(x, y Loser) int { return cmp.Compare(x.After-x.Before, y.After-y.Before) })
-	short := fmt.Sprintf("But %s finish %s late, against %s %s", l.Label(), rounded(l.After), rounded(l.Before), a.baseline())
+	short := fmt.Sprintf("With the changes, %s finish %s late, against %s %s", l.Label(), rounded(l.After), rounded(l.Before), a.baseline())
 	if more := len(losers) - 1; more > 0 {
 		short += "; " + text.CountOf(more, "more group loses", "more groups lose")
 	}
@@ -135,22 +135,19 @@ func (a *Answer) remainingNotes() (notes notice.List) {
 	return append(notice.List{undone}, notes.Without(notice.UndoneWork)...)
 }
 
-// blockingNotes says how often gangs block each other in the last setup that has no gang admission.
 func (a *Answer) blockingNotes() notice.List {
-	for i, t := range slices.Backward(a.steps) {
-		if !t.lacksGangs {
-			continue
-		}
-		if !t.needsOperator() {
-			break
-		}
-		n := notice.Doubt(blockedGangs, "Without gang admission, %s.", t.shown(false).Blocking())
-		if i == len(a.steps)-1 {
-			n = notice.Doubt(blockedGangs, "But %s, and these delays assume that an operator separates them.", t.shown(false).Blocking())
-		}
-		return notice.List{n}
+	if len(a.steps) == 0 {
+		return nil
 	}
-	return nil
+	return ranking.BlockingNotes(a.steps[0].shown(false), a.lastStep().shown(false))
+}
+
+// purchaseNotes qualifies an answer that points to more nodes.
+func (a *Answer) purchaseNotes() notice.List {
+	if a.Verdict != Nothing || a.MoreNodes == nil {
+		return nil
+	}
+	return a.beforeBuying
 }
 
 // holdNotes names a gang that holds GPUs for days in today's setup, whose delays the advice is measured against.
@@ -163,30 +160,17 @@ func (a *Answer) holdNotes() notice.List {
 	return ranking.HoldNotes([]*ranking.Candidate{today}, today)
 }
 
-// realCauseNotes names the cause of real waiting that no trial has, as run does.
+// realCauseNotes names the cause of real waiting that leads the answer.
 func (a *Answer) realCauseNotes() notice.List {
-	if a.missedWaiting == nil {
-		return a.lesserCauseNotes()
+	cause := answer.LeadingCause(a.Check)
+	if cause == nil {
+		return nil
 	}
-	mean := a.Record.Pair("mean")
-	if !ranking.LacksRealCause(a.missedWaiting, mean.Recorded, mean.Predicted) {
-		return a.lesserCauseNotes()
-	}
-	cause := ranking.RealCause(a.missedWaiting, mean.Recorded, mean.Predicted)
-	others := a.beforeBuying.Only(record.NamedCause).NotIn(cause)
-	return append(notice.List{notice.Doubt(realCause, "%s", cause)}, others...)
-}
-
-// lesserCauseNotes serves a log whose waits the trials have. A burst leads if no setting helps, and the named causes follow any verdict.
-func (a *Answer) lesserCauseNotes() notice.List {
-	if a.Verdict == Nothing && a.burst != nil {
-		return notice.List{notice.Doubt(realCause, "%s", ranking.BurstRemedy(a.burst))}
-	}
-	return a.beforeBuying.Only(record.NamedCause)
+	return notice.List{notice.Doubt(notice.RealCause, "%s", cause.Sentence())}
 }
 
 // LeadsWithRealCause reports whether the headline is about real waiting that the search cannot simulate.
-func (a *Answer) LeadsWithRealCause() bool { return a.notes.Has(realCause) }
+func (a *Answer) LeadsWithRealCause() bool { return a.notes.Has(notice.RealCause) }
 
 // LacksLimits reports whether those of the queues are guessed, or are unknown and may matter. They hardly do if one pool matches the
 // log well, if the log shows none, or if nearly all its waiting was on a full cluster.
@@ -200,14 +184,14 @@ func (a *Answer) LacksLimits() bool {
 }
 
 // MatchesPoorly reports whether today's setup does so in the last part of the log, or lacks waiting that the whole log shows.
-func (a *Answer) MatchesPoorly() bool { return a.Match == record.Poor || a.missedWaiting != nil }
+func (a *Answer) MatchesPoorly() bool { return a.Match == record.Poor || a.Check.Missed() != nil }
 
 // Peaks returns those at which the queues or accounts of the log waited, if the search lacks that waiting. Otherwise it is nil.
 func (a *Answer) Peaks() *metrics.Peaks {
-	if a.missedWaiting == nil {
+	if a.Check.Missed() == nil {
 		return nil
 	}
-	return a.missedWaiting.Peaks
+	return a.Check.Missed().Peaks
 }
 
 func (a *Answer) recordNotes() notice.List {
@@ -238,12 +222,10 @@ func (a *Answer) weightOfOmission() notice.Weight {
 func (a *Answer) evidenceNotes() notice.List {
 	n := notice.Doubt(notice.ShortLog, "So few later jobs can agree by chance.").WithRemedy(": ", "check this on a longer log")
 	switch {
-	case a.Verdict == TooShort && a.realCauseNotes() != nil: // that cause needs no search
-		return notice.List{notice.Doubt(notice.ShortLog, "This log has too few busy periods to judge the settings.").Weighing(notice.MayChange)}
 	case a.Verdict == TooShort:
 		return notice.Each(notice.ShortLog, notice.StopsAnswer, tooShort)
 	case a.Verdict == Unranked:
-		return notice.Each("unranked", notice.StopsAnswer, a.unranked.Sentences[0])
+		return notice.Each(unranked, notice.StopsAnswer, a.unranked.Sentences[0])
 	case a.FromSteps != nil:
 		return notice.List{notice.Doubt(notice.ShortLog, "The last %s of the log do not gain by %s.", text.Count(a.HeldOutJobs, "job"), text.List(a.FromSteps))}
 	case a.HeldOutJobs >= demand.JobsToValidate:

@@ -37,7 +37,7 @@ type Retest struct {
 	After metrics.Delays // with the recommended changes
 
 	// Instead is what the procedure recommends there. It is nil if the recommendation holds: its changes still beat today's
-	// setup, or there are none under either premise.
+	// setup and are safe, or there are none under either premise.
 	Instead *metrics.Recommendation
 }
 
@@ -63,9 +63,9 @@ func (c *Choice) WithExactTimes() (*Retest, error) {
 
 // searchWith returns a new search under another premise. It is nil if that makes the scenario invalid, as when carried jobs
 // exceed a limit.
-func (c *Choice) searchWith(premise setting) *search {
+func (c *Choice) searchWith(premise ...setting) *search {
 	s := c.search
-	today, invalid := s.today.with(s.resolve, []setting{premise})
+	today, invalid := s.today.with(s.resolve, premise)
 	if invalid != nil {
 		return nil
 	}
@@ -88,7 +88,7 @@ func (c *Choice) retest(other *search) (*Retest, error) {
 	r := &Retest{Today: today.replayed.run, After: changed.replayed.delays()}
 
 	hasLowerScore := other.meanScore(changed, changed.replayed) < other.meanScore(today, today.replayed)
-	if changed.replayed.isBetter(today.replayed, hasLowerScore) {
+	if changed.replayed.isBetter(today.replayed, hasLowerScore) && other.objectionTo(changed) == "" {
 		return r, nil
 	}
 

@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // Formats returns the formats of Render, the default first.
@@ -21,7 +20,6 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 	part.Conclude(a.Sentences, a.Headline)
 	changes := answer.Table{Grid: *a.changesGrid(), Topic: answer.Finding}
 	tried := answer.Table{Grid: *a.triedGrid(), Topic: part.Topic}
-	var brief *answer.Brief
 	if medium == answer.Page {
 		if a.Verdict == Change {
 			part.Tables = append(part.Tables, changes)
@@ -33,7 +31,6 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 			part.Tables = append(part.Tables, tried)
 		}
 	} else {
-		brief = a.brief()
 		shown := changes
 		if a.Verdict != Change && len(a.Tried) > 0 {
 			shown = tried
@@ -45,14 +42,7 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 			part.Tables = append(part.Tables, tried)
 		}
 	}
-	findings := a.Findings
-	if brief != nil && a.LeadsWithRealCause() {
-		findings = ranking.WithExplainedMatch(findings, a.missedWaiting)
-	}
-	if brief != nil && a.fitting != nil && a.Verdict != Doubtful && a.Verdict != Unranked {
-		brief, findings = a.kubeSchedulerBrief()
-	}
-	return &answer.Answer{Parts: []answer.Part{part}, Brief: brief, Findings: findings, Assumptions: a.Assumptions, Warnings: a.Warnings}
+	return &answer.Answer{Parts: []answer.Part{part}, Brief: a.brief(), Findings: a.Findings, Assumptions: a.Assumptions, Warnings: a.Warnings}
 }
 
 func losersGrid(losers []Loser) tableprint.Grid {

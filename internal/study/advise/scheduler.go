@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -58,7 +57,7 @@ func FitKubeScheduler(ctx context.Context, logged *scenario.Scenario) (*KubeFit,
 
 // Sentence gives the recommendation. The waits choose no scheduler, so it has a condition.
 func (k *KubeFit) Sentence() string {
-	return "If you run kube-scheduler, which fits the log, " + ranking.Recommend(k.choice.Recommendation) + "."
+	return ranking.Decision{Recommendation: k.choice.Recommendation, Premises: []string{"you run kube-scheduler, which fits the log"}}.String()
 }
 
 // notes returns nil for nil.
@@ -75,18 +74,4 @@ func (a *Answer) OfKubeScheduler() string {
 		return ""
 	}
 	return a.fitting.Sentence()
-}
-
-// kubeSchedulerBrief shows the runs of which the headline speaks. The doubts about the assumed scheduler's match are none about them.
-func (a *Answer) kubeSchedulerBrief() (*answer.Brief, notice.Findings) {
-	b := &answer.Brief{Subject: "Searched the settings of kube-scheduler for lower delays.", Headline: []string{a.fitting.Sentence()}, KeepsLeadShort: true}
-	if a.Log != nil {
-		b.Subject = a.Log.String() + "."
-	}
-	b.Table, b.Legend = ranking.BriefTable([]string{""}, []ranking.Row{
-		{Labels: []string{"kube-scheduler"}, Candidate: a.fitting.choice.search.today.replayed.inTable()},
-		{Labels: []string{ranking.RecommendedRow}, Candidate: a.fitting.choice.best.replayed.inTable()},
-	})
-	b.Reasons = []string{"If you run Slurm instead, the answer is: " + a.verdict(), FilesAreForBatch}
-	return b, notice.Findings(notice.List(a.Findings).Without(realCause, notice.PoorMatch, notice.UnexplainedWaits, notice.UsualPolicy))
 }

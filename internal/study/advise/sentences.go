@@ -11,7 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -42,46 +41,29 @@ func (a *Answer) conclude() {
 	a.notes = a.check(a.notes)
 	a.noteOwnCode()
 	a.Findings = record.Findings(a.notes, a.Assumptions, a.Warnings, a.Record != nil || a.premises.Has(notice.OtherStart))
+	a.Setups = lists.Map(a.steps, (*trial).inTable)
+
 	switch a.Verdict {
-	case Change:
-		a.Sentences = a.changeSentences()
-	case Nothing:
-		a.Sentences = a.nothingSentences()
 	case TooShort:
-		a.Sentences = append(a.tooShortSentences(), a.quote(notice.UndoneWork)...)
+		a.Sentences = a.tooShortSentences()
 	case Unranked:
-		a.Sentences = []string{a.verdict()}
+		a.Sentences = []string{"No advice is possible. " + a.unranked.Sentences[0]}
+	default:
+		a.Sentences = []string{strings.Join(a.brief().Conclusion(), " ")}
 	}
-	a.Sentences = slices.Concat(a.quote(notice.Deadlocks, realCause), a.withRecord(a.Sentences), a.quote(notice.Untried))
-	a.Sentences = append(a.Sentences, a.notes.Where(notice.Note.InHeadline).NotIn(a.Sentences...).Sentences()...)
+	if a.Record != nil {
+		a.Sentences = append(a.Sentences, strings.Join(a.quote(a.Match.Code(), notice.UnexplainedWaits), " "))
+	}
+	if a.Verdict == Change {
+		a.Sentences = append(a.Sentences, a.changeSentences()...)
+	}
+	a.Sentences = append(a.Sentences, a.quote(notice.Untried)...)
+	a.Sentences = append(a.Sentences, a.notes.Without(notice.RealCause).Where(notice.Note.InHeadline).NotIn(a.Sentences...).Sentences()...)
 	a.Headline = len(a.Sentences)
 	if !a.withholdsPatches {
 		a.Sentences = slices.Concat(a.Sentences, a.scriptSentences(), a.commit().sentences())
 	}
 	a.Sentences = append(a.Sentences, fmt.Sprintf("The search took %d of %d runs.", a.Runs, a.Budget))
-}
-
-// withRecord adds what the site's record says to the sentences of a verdict. Limits that nobody has given
-// come first if the search has found nothing, because most advice is about limits.
-func (a *Answer) withRecord(sentences []string) []string {
-	var caveats []string
-	if a.Record != nil {
-		caveats = []string{strings.Join(a.quote(a.Match.Code(), notice.UnexplainedWaits), " ")}
-	}
-	limits := a.quote(notice.GuessedQuotas, notice.QueuesPooled)
-	if limits == nil || a.Verdict != Nothing {
-		return slices.Insert(sentences, 1, append(limits, caveats...)...)
-	}
-	opening := "gangplan cannot judge this cluster without the limits of its queues. " + limits[0]
-	if a.Limits == record.LimitsGuessed {
-		opening += " Lifting them is tried only once you state them."
-	}
-	return slices.Concat([]string{opening}, caveats, []string{"In this simulation no other change helps. " + a.todaysDelays()})
-}
-
-func (a *Answer) todaysDelays() string {
-	today := fmt.Sprintf("On %s, the work delay is %s and the job delay %s.", a.measuredJobs(), hours(a.Before.WorkDelay), hours(a.Before.JobDelay))
-	return strings.Join(append([]string{today}, a.quote(notice.UndoneWork)...), " ")
 }
 
 func hours(h float64) string { return tableprint.Duration(h * secondsPerHour) }
@@ -114,7 +96,7 @@ func (a *Answer) changeSentences() []string {
 		steps = append(steps, strings.Join(parts, " "))
 	}
 	cost := strings.Join(a.quote(nobodyLoses, notice.GroupsLose, discardedWork), " ")
-	return slices.Concat([]string{a.verdict()}, steps, []string{cost}, a.quote(notice.ShortLog))
+	return append(steps, cost)
 }
 
 // losersText names every queue and size class, and a few tenants, of which a log can have hundreds.
@@ -129,13 +111,6 @@ func losersText(losers []Loser) string {
 		}
 	}
 	return text.Few(groups, shown)
-}
-
-func (a *Answer) nothingSentences() []string {
-	if a.LeadsWithRealCause() {
-		return []string{ranking.InReplay(a.advice())}
-	}
-	return append([]string{a.verdict()}, a.quote(notice.UndoneWork, notice.ShortLog)...)
 }
 
 func (a *Answer) tooShortSentences() []string {

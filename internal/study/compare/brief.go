@@ -26,11 +26,16 @@ func (c *Comparison) brief() *answer.Brief {
 			rows = append(rows, ranking.Row{Labels: []string{sides[len(rows)].Name}, Candidate: side})
 		}
 	}
-	b.Headline = ranking.Conclusion(cases[0].Finding)
-	if len(cases) > 1 {
+	if len(cases) == 1 {
+		ranked := ranking.Brief(cases[0].Finding)
+		b.Headline = ranked.Headline
+		b.Also = ranked.Also
+		b.Cost = ranked.Cost
+		b.Overload = ranked.Overload
+	} else {
 		b.Headline = ranking.Tally(cases)
 	}
-	b.Headline = slices.Insert(b.Headline, min(1, len(b.Headline)), c.gateSentences()...)
+	b.Gate = c.gateLine()
 
 	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows, c.decidingColumn()...)
 	if len(c.Groups) > briefGroups {
@@ -58,18 +63,18 @@ func (c *Comparison) deciding() (names []string) {
 	return names
 }
 
-// gateSentences explains the exit code, where the ranking alone does not.
-func (c *Comparison) gateSentences() []string {
+// gateLine explains the exit code, where the ranking alone does not.
+func (c *Comparison) gateLine() string {
 	titles := lists.Map(c.deciding(), titleOf)
 	switch {
 	case c.Worsened() && !slices.ContainsFunc(c.Groups, func(g Group) bool { return g.worsened() && !g.isUnranked() }):
-		return []string{failsUnranked("B", text.Few(titles, 2))}
+		return failsUnranked("B", text.Few(titles, 2))
 	case c.Worsened():
-		return []string{"The comparison fails: B is worse in " + text.Few(titles, 2) + "."}
+		return "The comparison fails: B is worse in " + text.Few(titles, 2) + "."
 	case titles != nil:
-		return []string{"The comparison passes: B is not shown to be worse in " + text.Few(titles, 2) + "."}
+		return "The comparison passes: B is not shown to be worse in " + text.Few(titles, 2) + "."
 	}
-	return nil
+	return ""
 }
 
 func titleOf(metric string) string {

@@ -59,6 +59,9 @@ func LoadNotes(s *scenario.Scenario) (notes notice.List) {
 	return notes
 }
 
+// LoadNotAccepted is the code of the note with which a Refusal ends.
+const LoadNotAccepted notice.Code = "load-not-accepted"
+
 // Refusal returns the conclusion and the notes of a command that gives no answer because of some Doubts.
 // withheld names the answer, as in "No advice is given".
 func Refusal(withheld string, doubts notice.List) (sentences []string, notes notice.List) {
@@ -69,7 +72,7 @@ func Refusal(withheld string, doubts notice.List) (sentences []string, notes not
 	for _, doubt := range doubts[1:] {
 		sentences = append(sentences, "Also, "+doubt.Subject()+".")
 	}
-	next := notice.Doubt("load-not-accepted", "Check the log and the nodes.").WithRemedy(". ", "If they are right, --accept-load gives the answer")
+	next := notice.Doubt(LoadNotAccepted, "Check the log and the nodes.").WithRemedy(". ", "If they are right, --accept-load gives the answer")
 	return append(sentences, next.Sentence()), notice.Join(doubts, notice.List{next})
 }
 

@@ -67,7 +67,7 @@ type WhatIf struct {
 	// The p95 waits in seconds. The simulated one is nil if some jobs never start.
 	simulated, recorded *float64
 
-	cause string // see RealCause
+	check *metrics.LogCheck
 }
 
 // WhatIfOf runs today's cluster under the policy that selectPolicy leaves first. It returns nil unless the
@@ -99,14 +99,11 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 		w.recorded = &p95
 	}
 
-	// A change of the demand or the size leaves the limits and outages of the site as they are.
+	// A change of the demand or the size leaves the limits and outages of the site as they are. Any other may add or end them.
 	changesMore := slices.ContainsFunc(w.changes, func(change string) bool { return !strings.Contains(change, "scale.") })
-	if fit := FitOfRun(s, &today); !changesMore && fit.UnderstatesWaits() {
-		mean := Pair{*fit.log.waits.mean, *fit.waits.mean}
-		waiting, _ := MissedWaiting(s, mean, fit.waits.p95)
-		if waiting.Leading() != nil && ranking.LacksRealCause(waiting, mean.Recorded, mean.Predicted) {
-			w.cause = ranking.RealCause(waiting, mean.Recorded, mean.Predicted)
-		}
+	w.check = Check(s, WaitsOf(&today))
+	if w.check != nil && changesMore {
+		w.check.LacksWaiting = false
 	}
 	return w, nil
 }
@@ -114,14 +111,8 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 // AsToday ends a clause on the recorded waits, in the answer for a what-if.
 const AsToday = " with today's demand and nodes"
 
-// RealCause is an imperative clause on the main cause of today's waiting, if the what-if keeps that and its runs lack it. Otherwise it is "",
-// as for nil. isLarger reports whether the recorded p95 wait exceeds that of a run of the what-if.
-func (w *WhatIf) RealCause(run Waits) (clause string, isLarger bool) {
-	if w == nil || w.cause == "" {
-		return "", false
-	}
-	return w.cause, w.recorded != nil && run.p95 != nil && *run.p95 < *w.recorded
-}
+// Check sets today's cluster against its log. It is nil without recorded waits.
+func (w *WhatIf) Check() *metrics.LogCheck { return w.check }
 
 // Notes sets today's cluster beside the answer. It returns nil for nil.
 func (w *WhatIf) Notes() notice.List {

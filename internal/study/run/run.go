@@ -29,8 +29,8 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	}
 	if mismatch != nil && s.Record.Match == nil { // a tested scenario may since have been changed on purpose
 		mismatch.Add(explainMissedWait(s, d)...)
-		Warn(d, checkCause(s, d))
 	}
+	storeCheck(s, d, whatIf, mismatch != nil)
 	isConfirmed := mismatch == nil && record.ReferenceOf(s).MeanWait() > 0
 	if steps := ranking.StepsIn(d.Finding); steps != nil && (steps.LeavesLackOfGPUs() || !isConfirmed) {
 		limits, _ := record.LimitsOf(s)
@@ -110,20 +110,13 @@ func mismatchOf(s *scenario.Scenario, outcomes []study.Outcome, d *report.Docume
 	}
 
 	// The site may run another scheduler than the supposed one, or have made the change already.
-	const resembles = "Poor match with the log, whose waits resemble those "
 	proposed, log := steps.Recommended, record.ReferenceOf(s)
 	matchesWithChange := log.MeanWait() > 0 && log.Mismatch([]record.Waits{record.WaitsOf(proposed.Runs[0])}) == nil
 	switch {
 	case steps.IsConditional() && ofPolicy(s.Today().Policy) == nil:
-		better := ranking.SchedulerOf(s.Today().Policy)
-		mismatch[0].Text += "; " + better + " matches it"
-		mismatch[0] = mismatch[0].WithShort("Poor match with the log under %s; %s matches it.", steps.All[0].Name, better) // fits above the table
-	case matchesWithChange && proposed.Step() == metrics.PackingStep:
-		mismatch[0].Text += "; with packing it matches, so check first whether that is on"
-		mismatch[0] = mismatch[0].WithShort(resembles + "with packing: check first whether it is on.")
+		mismatch.Add(notice.Doubt(notice.FittingScheduler, "The recorded waits fit %s, and not %s.", ranking.BatchScheduler, steps.All[0].Name))
 	case matchesWithChange && steps.NeedsChange():
-		mismatch[0].Text += "; with the proposed change it matches, so check first whether you have that"
-		mismatch[0] = mismatch[0].WithShort(resembles + "with the change: check first whether you have it.")
+		mismatch.Add(notice.Doubt("may-be-in-place", "The recorded waits fit the recommended setup, so check first whether you have it already."))
 	}
 	return mismatch
 }
@@ -148,27 +141,9 @@ func Warn(d *report.Document, warnings notice.List) {
 func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	//lint:ignore SA1019 it is deprecated for other modules, which cannot name its types
 	a := report.AnswerOf(d, medium) //nolint:staticcheck // as above
-	if a.Brief == nil {
-		return a
+	if effect := notice.List(d.Findings).Only(whatIfEffect); effect != nil {
+		a.Brief.Headline = slices.Concat(effect.Sentences(), a.Brief.Headline)
+		a.Brief.Stated = append(a.Brief.Stated, whatIfEffect)
 	}
-
-	findings := notice.List(d.Findings)
-	if d.Steps == nil { // the range comes before the figure of one start
-		a.Brief.Headline = slices.Concat(findings.Only(notice.OtherStart).Sentences(), a.Brief.Headline)
-	}
-	if d.Steps != nil && d.Finding != nil && ranking.StepsIn(d.Finding) != nil {
-		steps := ranking.StepsIn(d.Finding)
-		a.Findings = ranking.WithExplainedMatch(a.Findings, steps.MissedWaiting())
-		a.Brief.Headline = slices.Concat(PurchaseConditions(steps, findings), a.Brief.Headline)
-	}
-	leadWithRecord(a.Brief, d)
 	return a
-}
-
-// PurchaseConditions returns the sentences that precede a headline on more nodes, since they may spare those.
-func PurchaseConditions(steps *ranking.Steps, findings notice.List) []string {
-	if !steps.LeadsWithNodes() {
-		return nil
-	}
-	return record.PurchaseConditions(findings)
 }

@@ -36,8 +36,12 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	if err := addExactTimes(s, compared, choice, owner); err != nil {
 		return err
 	}
-	if err := addMoreNodes(ctx, s, compared, firstStepOf(owner), opts); err != nil {
-		return err
+	if compared.LeavesLackOfGPUs() {
+		more, err := choice.OnMoreNodes()
+		if err != nil {
+			return err
+		}
+		firstStepOf(owner).Setup.Step.MoreNodes = more
 	}
 	if err := tryHigherLimit(ctx, s, compared); err != nil {
 		return err

@@ -1,0 +1,108 @@
+package answer
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// mostCaveats is the number up to which a screen adds the findings that could only change its figures.
+const mostCaveats = 3
+
+// caveats returns the findings that the other parts of a screen do not state. It never omits one that stops or could reverse the
+// answer, or that fails --strict.
+func (a *Answer) caveats(word func(notice.Note) string) (shown []string, omitted int) {
+	notes := a.unstated()
+	minor := notes.OfWeight(notice.MayChange)
+	if a.Brief.ExplainsIgnored != nil {
+		minor = minor.WithoutIgnored(a.Brief.ExplainsIgnored)
+	}
+	strict, others := minorCaveats(minor, word)
+
+	shown = lists.Distinct(slices.Concat(a.recordCaveats(), lists.Map(notes.Where(notice.Note.InHeadline), word), strict))
+	room := min(len(others), max(0, mostCaveats-len(shown)))
+	return append(shown, others[:room]...), len(others) - room
+}
+
+// unstated leaves out the findings that the headline or a labelled line has.
+func (a *Answer) unstated() notice.List {
+	b := a.Brief
+	notes := notice.List(a.Findings)
+	if first := slices.IndexFunc(notes, func(n notice.Note) bool { return n.Weight == notice.StopsAnswer }); first >= 0 && !b.IsRefusal {
+		notes = slices.Delete(slices.Clone(notes), first, first+1)
+	}
+
+	stated := slices.Concat(b.Stated, []notice.Code{notice.IncompleteGang})
+	if a.Lead() == OverloadLeads {
+		stated = append(stated, notice.Overloaded)
+	}
+	if matchLine(b.Check) != "" {
+		stated = append(stated, notice.GoodMatch, notice.FairMatch, notice.PoorMatch)
+	}
+	if waitingLine(b.Check) != "" {
+		stated = append(stated, notice.UnexplainedWaits, notice.RecordedCause, notice.RealCause)
+	}
+	return notes.Without(stated...)
+}
+
+// recordCaveats says what follows from the check against the log, beside what leads.
+func (a *Answer) recordCaveats() (caveats []string) {
+	check := a.Brief.Check
+	if check == nil {
+		return nil
+	}
+
+	var leading *metrics.Cause
+	if a.Lead() == CauseLeads {
+		leading = LeadingCause(check)
+	}
+	if warning := check.Waiting.LimitWarning(); warning != "" {
+		caveats = append(caveats, warning)
+	}
+	for _, cause := range check.Waiting.Named() {
+		if !leading.Is(cause.Kind) {
+			caveats = append(caveats, cause.Sentence())
+		}
+	}
+
+	isInDoubt := slices.ContainsFunc(notice.List(a.Findings).Without(a.Brief.Stated...).Only(notice.PoorMatch), notice.Note.InHeadline)
+	if isInDoubt && check.Match != "" {
+		caveats = append(caveats, "The replay is unlike the log, so its figures may not hold for the cluster.")
+	}
+	return caveats
+}
+
+// minorCaveats words the findings that could change the figures. Notices that fail --strict share a caveat for each kind, since
+// an imported cluster can have many.
+func minorCaveats(notes notice.List, word func(notice.Note) string) (strict, others []string) {
+	var notModelled, ignored, notices []string
+	for _, n := range notes.Notices() {
+		switch {
+		case n.Kind == notice.KindNotModelled:
+			notModelled = append(notModelled, n.Subject())
+		case n.FailsStrict():
+			ignored = append(ignored, n.String())
+		default:
+			notices = append(notices, n.Sentence())
+		}
+	}
+	if notModelled != nil {
+		strict = append(strict, "Not modelled: "+strings.Join(notModelled, "; ")+".")
+	}
+	if ignored != nil {
+		strict = append(strict, strings.Join(ignored, "; ")+".")
+	}
+
+	for _, n := range notes {
+		if n.IsNotice() { // the merged notices take the place of the first
+			others = append(others, notices...)
+			notices = nil
+		} else {
+			others = lists.AppendNew(others, word(n))
+		}
+	}
+	return strict, others
+}

@@ -1,0 +1,84 @@
+package answer
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// A Lead is the kind of thing that a headline states.
+type Lead int
+
+// The leads, in the order in which they apply.
+const (
+	StopLeads     Lead = iota // a finding stops the answer
+	CauseLeads                // a cause that the replay lacks has more of the real waiting than nodes have
+	OverloadLeads             // the cluster is overloaded even with the recommendation
+	DecisionLeads             // the command's own
+)
+
+// An Overload is more demand than a cluster can serve under any scheduler.
+type Overload struct {
+	DemandGPUs, GPUs float64 // means over the window
+	MayPass          bool    // the log is too short to show that it lasts
+}
+
+// Lead decides what the reader of an answer with a Brief sees first.
+func (a *Answer) Lead() Lead {
+	switch b := a.Brief; {
+	case b.IsRefusal || a.stops() != nil:
+		return StopLeads
+	case LeadingCause(b.Check) != nil:
+		return CauseLeads
+	case b.Overload != nil:
+		return OverloadLeads
+	}
+	return DecisionLeads
+}
+
+// LeadingCause returns the cause of CauseLeads, which may be the unexplained rest, or nil. It accepts nil.
+func LeadingCause(check *metrics.LogCheck) *metrics.Cause { return check.Missed().LeadingOrRest() }
+
+func (a *Answer) stops() notice.List { return notice.List(a.Findings).OfWeight(notice.StopsAnswer) }
+
+const doNotAct = "Do not act on this result."
+
+// headline returns the sentences of the Lead, and those of the command's decision if that does not lead.
+func (a *Answer) headline(word func(notice.Note) string) (headline, displaced []string) {
+	b := a.Brief
+	switch lead := a.Lead(); {
+	case lead == DecisionLeads, b.IsRefusal:
+		return b.Headline, nil
+	case lead == StopLeads:
+		return []string{doNotAct, word(a.stops()[0])}, b.Headline
+	case lead == CauseLeads:
+		return causeHeadline(LeadingCause(b.Check)), b.Headline
+	}
+	return b.Overload.headline(), b.Headline
+}
+
+func causeHeadline(c *metrics.Cause) []string {
+	return []string{text.Sentence(c.Remedy), fmt.Sprintf("%s of the waiting was %s.", percent(c.Share), c.Words())}
+}
+
+func (o *Overload) headline() []string {
+	action := "Add GPUs or cut the demand, as the cluster is overloaded."
+	if o.MayPass {
+		action = "If this demand lasts, add GPUs, as the cluster is overloaded."
+	}
+	demand := text.Number(math.Ceil(o.DemandGPUs), 0)
+	return []string{action, fmt.Sprintf("The jobs ask for %s GPUs on average, and the cluster has %s.", demand, text.Number(o.GPUs, 0))}
+}
+
+func percent(share float64) string { return text.Number(100*share, 0) + "%" }
+
+// Conclusion returns the sentences that lead and the further decisions, for the released keys that hold sentences. It leaves out
+// the findings.
+func (b *Brief) Conclusion() []string {
+	headline, displaced := (&Answer{Brief: b}).headline(notice.Note.Sentence)
+	return slices.Concat(headline, displaced, b.Also)
+}

@@ -1,0 +1,62 @@
+package answer
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// checkWith has some share of the waiting for an outage, and 30 % for nodes.
+func checkWith(outageShare float64, isLacking bool) *metrics.LogCheck {
+	outage := metrics.NewCause(metrics.CauseOutage, outageShare, metrics.CauseDetail{Outages: &metrics.RecordedOutages{Count: 1}})
+	rest := metrics.NewCause(metrics.Unexplained, 0.7-outageShare, metrics.CauseDetail{})
+	waiting := &metrics.RecordedWaiting{NodesShare: 0.3, Causes: []metrics.Cause{outage}, Unexplained: &rest}
+	return &metrics.LogCheck{Match: "poor", Statistic: "mean", Waiting: waiting, LacksWaiting: isLacking}
+}
+
+func TestTheFirstRowThatAppliesLeads(t *testing.T) {
+	overload := &Overload{DemandGPUs: 120, GPUs: 96}
+	forNodes := checkWith(0.25, true)
+	forNodes.Waiting.NodesShare = 0.6
+
+	for _, c := range []struct {
+		name     string
+		notes    notice.List
+		check    *metrics.LogCheck
+		overload *Overload
+		want     Lead
+	}{
+		{"a stop", notice.List{notice.WrongLoad("a", "jobs are hidden")}, checkWith(0.6, true), overload, StopLeads},
+		{"a cause", nil, checkWith(0.6, true), overload, CauseLeads},
+		{"the unexplained rest", nil, checkWith(0.2, true), overload, CauseLeads},
+		{"a cause that the replay has", nil, checkWith(0.6, false), overload, OverloadLeads},
+		{"a cause below nodes", nil, forNodes, nil, DecisionLeads},
+		{"a doubt", notice.List{notice.Doubt("a", "the log is short")}, nil, nil, DecisionLeads},
+	} {
+		a := withBrief(c.notes...)
+		a.Brief.Check = c.check
+		a.Brief.Overload = c.overload
+		if got := a.Lead(); got != c.want {
+			t.Errorf("%s: got lead %d, want %d", c.name, got, c.want)
+		}
+
+		got := written(t, a, "brief")
+		if strings.Count(got, "first wins.") != 1 || c.check != nil && strings.Count(got, "for an outage") != 1 {
+			t.Errorf("%s: the decision and the cause do not stand once each:\n%s", c.name, got)
+		}
+	}
+}
+
+func TestAFindingThatTheHeadlineStatesIsNoCaveat(t *testing.T) {
+	a := withBrief(notice.WrongLoad("a", "jobs are hidden"), notice.Doubt("b", "the log is short"))
+	a.Brief.IsRefusal = true
+	a.Brief.Stated = []notice.Code{"a"}
+
+	s := a.Screen(Text)
+	if !slices.Equal(s.Headline, a.Brief.Headline) || !slices.Equal(s.Caveats, []string{"The log is short."}) {
+		t.Errorf("%+v", s)
+	}
+}

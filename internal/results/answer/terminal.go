@@ -1,0 +1,158 @@
+package answer
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// ScreenWidth is the number of columns at which a brief wraps.
+const ScreenWidth = 80
+
+// writeBrief writes the parts of a screen with blank lines between them.
+func writeBrief(out *tableprint.Printer, a *Answer) {
+	b := a.Brief
+	s := a.Screen(Text)
+
+	table := s.tableLines()
+	for _, sentence := range s.Legend {
+		table = append(table, hanging("", "", sentence)...)
+	}
+
+	assumptions := len(notice.Join(a.Notes()).OfWeight(notice.Background))
+	end := slices.Concat(hanging("Wrote: ", "       ", b.Wrote), commandLines("Next:  ", b.Next))
+	end = append(end, b.moreLine(b.OmittedRows, s.omittedCaveats, assumptions))
+
+	out.Lines(paragraphs("", s.opening(b.Instructions), table, s.labelledLines(""), s.caveatLines(""), end))
+}
+
+// writeLead begins the format table. All that follows the subject has the leadMark.
+func writeLead(out *tableprint.Printer, a *Answer) {
+	s := a.Screen(Text)
+
+	var table []string
+	if a.Brief.TableLeads {
+		table = lists.Map(s.tableLines(), func(line string) string { return leadMark + line })
+	}
+	lines := paragraphs(strings.TrimSpace(leadMark), s.opening(a.Brief.Instructions), table, s.labelledLines(leadMark), s.caveatLines(leadMark))
+	out.Lines(append(lines, ""))
+}
+
+// paragraphs joins the parts that are not empty, with a line between them.
+func paragraphs(between string, parts ...[]string) (lines []string) {
+	for _, part := range parts {
+		if len(lines) > 0 && len(part) > 0 {
+			lines = append(lines, between)
+		}
+		lines = append(lines, part...)
+	}
+	return lines
+}
+
+func (s *Screen) opening(instructions []string) []string {
+	return paragraphs("", marked(s.Stuck, nil), hanging("", "  ", s.Subject), marked(s.Headline, instructions))
+}
+
+func (s *Screen) tableLines() []string {
+	if len(s.Table.Rows) == 0 {
+		return nil
+	}
+	return tableprint.Compact(&s.Table, tableWidth)
+}
+
+func (s *Screen) labelledLines(mark string) (lines []string) {
+	indent := func(label string) string { return fmt.Sprintf("%s%-10s", mark, label) }
+	for _, l := range s.Lines {
+		if l.Label != "" {
+			l.Label += ":"
+		}
+		lines = append(lines, hanging(indent(l.Label), indent(""), l.Text)...)
+	}
+	return lines
+}
+
+func (s *Screen) caveatLines(mark string) (lines []string) {
+	for _, caveat := range s.Caveats {
+		lines = append(lines, hanging(mark+"! ", mark+"  ", caveat)...)
+	}
+	return lines
+}
+
+// leadMark begins each line of the headline. Scripts select the rows of the format table by their
+// first word, which is often the name of a policy, and must not get a sentence among them.
+const leadMark = "> "
+
+const tableWidth = ScreenWidth - len(leadMark)
+
+// Fits reports whether a table is narrow enough for a brief.
+func Fits(g tableprint.Grid) bool {
+	return !slices.ContainsFunc(tableprint.Compact(&g, tableWidth), func(line string) bool { return tableprint.CellWidth(line) > tableWidth })
+}
+
+// marked returns the lines of a headline.
+func marked(sentences, instructions []string) (lines []string) {
+	for _, sentence := range sentences {
+		lines = append(lines, hanging(leadMark, leadMark, sentence)...)
+	}
+	for _, line := range instructions {
+		lines = append(lines, leadMark+line)
+	}
+	return lines
+}
+
+// WriteOpening writes a headline, if there is any, above the tables of a command that has no Answer.
+func WriteOpening(w io.Writer, sentences, instructions []string) error {
+	out := &tableprint.Printer{W: w}
+	if lines := marked(sentences, instructions); lines != nil {
+		out.Lines(append(lines, ""))
+	}
+	return out.Err
+}
+
+// moreLine counts what the brief leaves out.
+func (b *Brief) moreLine(rows, caveats, assumptions int) string {
+	parts := []string{"all figures"}
+	if rows > 0 {
+		parts = append(parts, text.Count(rows, "more row"))
+	}
+	if caveats > 0 {
+		parts = append(parts, text.Count(caveats, "more caveat"))
+	}
+	if assumptions > 0 {
+		parts = append(parts, text.Count(assumptions, "assumption"))
+	}
+
+	flags := "-o table"
+	if b.TableNeedsSteps {
+		flags = "--steps " + flags
+	}
+	return "More:  " + flags + " (" + strings.Join(parts, ", ") + ")"
+}
+
+// hanging wraps a sentence after two prefixes of equal length, or with a shorter first one.
+func hanging(first, later, sentence string) []string {
+	return tableprint.Hang(first, later, sentence, ScreenWidth)
+}
+
+// commandLines breaks a command between its words, so that a shell still takes it as one.
+func commandLines(label string, words []string) (lines []string) {
+	if len(words) == 0 {
+		return nil
+	}
+	const continued = ` \`
+	line := label + words[0]
+	for _, word := range words[1:] {
+		if tableprint.CellWidth(line+" "+word+continued) > ScreenWidth {
+			lines = append(lines, line+continued)
+			line = strings.Repeat(" ", len(label)+1)
+		}
+		line += " " + word
+	}
+	return append(lines, line)
+}

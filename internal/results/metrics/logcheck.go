@@ -1,0 +1,44 @@
+package metrics
+
+import (
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// A LogCheck sets the replay of today's cluster against the waits that its log records.
+type LogCheck struct {
+	Match           string  `json:"match"`               // good, fair or poor
+	Scheduler       string  `json:"scheduler,omitempty"` // of the replay, if the answer has several that the cluster may run
+	Statistic       string  `json:"statistic"`           // of the two waits: mean, p90 or p95
+	RecordedSeconds float64 `json:"recorded_seconds"`
+	ReplaySeconds   float64 `json:"replay_seconds"`
+
+	Waiting *RecordedWaiting `json:"waiting,omitempty"` // nil if the log does not show why jobs waited, or they hardly did
+	// LacksWaiting says that the replay lacks the main cause of Waiting, or matches poorly with too short waits.
+	LacksWaiting bool `json:"lacks_waiting,omitempty"`
+}
+
+// Missed returns the Waiting if the replay lacks it, and otherwise nil. It accepts nil.
+func (c *LogCheck) Missed() *RecordedWaiting {
+	if c == nil || !c.LacksWaiting {
+		return nil
+	}
+	return c.Waiting
+}
+
+// LimitWarning keeps a reader from removing a limit that protects the other users. It is "" if there is none. It accepts nil.
+func (w *RecordedWaiting) LimitWarning() string {
+	if w == nil || w.ProtectingLimit() == nil {
+		return ""
+	}
+
+	l := w.ProtectingLimit()
+	others := tableprint.Rounded(*l.OthersP95Seconds)
+	if r := l.Raised; r != nil {
+		return fmt.Sprintf("Raise the limit only to %s GPUs: the p95 wait would be about %s instead of %s, and that of the other users %s instead of %s.",
+			text.Trimmed(r.GPUs, 3), tableprint.Rounded(r.P95Seconds), tableprint.Rounded(w.Detail.P95Seconds), tableprint.Rounded(r.OthersP95Seconds), others)
+	}
+	return fmt.Sprintf("Do not remove the limit: the other users' p95 wait of %s could rise towards %s.", others, tableprint.Rounded(*w.ReplayP95Seconds))
+}

@@ -1,0 +1,115 @@
+package ranking
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// Notes returns what qualifies the setup of the headline.
+func (s *Steps) Notes() notice.List {
+	first, proposed, other := s.All[0], s.Recommended, s.OtherStart()
+	notes := MinorVerdicts([]*Candidate{proposed})
+	for i, n := range notes {
+		needsGuessedJobs := n.Code == notice.Overloaded && other != nil && !other.IsOverloaded
+		if needsGuessedJobs {
+			notes[i] = n.Weighing(notice.MayChange)
+		}
+	}
+	if s.hidesOverload() && !notes.Has(notice.Overloaded) {
+		notes.Add(notice.Doubt(notice.Overloaded, "The cluster is overloaded: many jobs were still pending when the log ended. They are left out, so real delays are longer."))
+	}
+	notes.Add(HoldNotes(lists.Distinct([]*Candidate{first, proposed}), first)...)
+
+	notes.Add(s.LossNotes()...)
+	notes.Add(s.siteNotes()...)
+	notes.Add(BlockingNotes(first, proposed)...)
+	notes.Add(notice.Each("needs-cohort", notice.MayChange, s.topologyNeedsCohort())...)
+	notes.Add(DeclinedNotes(s.Recommendation)...)
+	if len(proposed.Runs) == 1 && proposed.Runs[0].RanOnce() {
+		notes.Add(notice.Warning(notice.Chance, OneReplay))
+	}
+	return notes
+}
+
+// LossNotes names the groups that lose by the proposed row. A queue or size class could reverse the answer if its delay
+// rises by more than both an hour and today's work delay, or more than doubles and rises by more than one of them.
+func (s *Steps) LossNotes() notice.List {
+	const hour = 3600
+	first, proposed := s.All[0], s.Recommended
+	losses := Losses(proposed, first)
+	if proposed == first || len(losses) == 0 {
+		return nil
+	}
+
+	isSevere := func(l Loss) bool {
+		rise, today := l.Value-l.AgainstValue, first.amount(metrics.WorkDelay)
+		isLarge := rise > max(hour, today) || rise > max(l.AgainstValue, min(hour, today))
+		return l.Kind != metrics.ByTenant && l.Metric == metrics.JobDelay && isLarge
+	}
+	at := slices.IndexFunc(losses, isSevere)
+	if at < 0 {
+		return notice.List{notice.Warning(notice.GroupsLose, "With the changes, %s.", shortLosses(losses))}
+	}
+	severeFirst := slices.Concat(losses[at:at+1], losses[:at], losses[at+1:])
+	return notice.List{notice.Doubt(notice.GroupsLose, "With the changes, %s.", shortLosses(severeFirst))}
+}
+
+// MinorVerdicts is RunNotes that keeps the verdicts out of the headline if every job ends, since the delays then show their cost.
+func MinorVerdicts(all []*Candidate) notice.List {
+	notes := RunNotes(all)
+	allEnd := !slices.ContainsFunc(all, func(c *Candidate) bool { return c.mostUndoneJobs() > 0 || c.verdict(deadlock) != nil })
+	for i, n := range notes {
+		if allEnd && n.Code == notice.EngineVerdict {
+			notes[i] = n.Weighing(notice.MayChange)
+		}
+	}
+	return notes
+}
+
+// topologyNeedsCohort keeps a reader from ruling out Kueue's topology for the jobs that it leaves waiting. Kueue retries
+// a job only after a release in its own cohort, so queues that share nodes need one.
+func (s *Steps) topologyNeedsCohort() string {
+	leavesMore := func(row *Candidate) bool {
+		isKueuesTopology := row.Step() == metrics.TopologyStep && row.isKueue() || s.IsOtherScheduler(row) && row.Label() == "gang-topology"
+		return isKueuesTopology && row.mostUndoneJobs() > s.All[0].mostUndoneJobs()
+	}
+	if !s.facts().HasQuotas || s.lendsQuotas() || !slices.ContainsFunc(s.Rows(), leavesMore) {
+		return ""
+	}
+	return "With Kueue's topology alone, some jobs never start; the queues must also borrow."
+}
+
+// BlockedGangs is the code of BlockingNotes.
+const BlockedGangs notice.Code = "blocked-gangs"
+
+// BlockingNotes names the gangs that an operator has to separate, since the delays assume that one does. recommended may be today.
+func BlockingNotes(today, recommended *Candidate) notice.List {
+	switch {
+	case recommended.Interventions() > 0:
+		return notice.List{notice.Doubt(BlockedGangs, "In the recommended setup, %s, and an operator has to separate them.", recommended.Blocking())}
+	case today.Interventions() > 0:
+		return notice.List{notice.Warning(BlockedGangs, "Without the changes, %s.", today.Blocking())}
+	}
+	return nil
+}
+
+// siteNotes says where the site may be unlike the first step.
+func (s *Steps) siteNotes() (notes notice.List) {
+	facts := s.facts()
+	if facts.HardlyWaited {
+		notes.Add(notice.Doubt(notice.MayPack, "The real jobs hardly waited, so pods may be packed already."))
+	}
+	if facts.PoolsQueues {
+		notes.Add(notice.Warning(notice.QueuesPooled, notice.QueuesPooledText))
+	}
+	if facts.HasFairShare {
+		notes.Add(notice.Warning(notice.Untried, FairShareSeemsOn))
+	}
+	if facts.WithExactLimits != "" {
+		notes.Add(ExactLimitsNote(facts.WithExactLimits))
+	}
+	return append(notes, StartNotes(s.OtherStart())...)
+}

@@ -1,0 +1,89 @@
+package record
+
+import (
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// Grade compares the waits of a run with the recorded ones, and names the statistic that is furthest off. The result has no
+// Waiting. It is nil if there are no recorded waits, or a backtest has taken their place.
+func (r Reference) Grade(run Waits) *metrics.LogCheck {
+	if r.tested != nil || r.waits.mean == nil || run.mean == nil {
+		return nil
+	}
+
+	check := &metrics.LogCheck{}
+	var graded []Pair
+	var worst float64
+	recorded := []*float64{r.waits.mean, r.waits.p90, r.waits.p95}
+	for i, simulated := range []*float64{run.mean, run.p90, run.p95} {
+		if recorded[i] == nil || simulated == nil {
+			continue
+		}
+		p := Pair{*recorded[i], *simulated}
+		if InError(Statistics[i]) {
+			graded = append(graded, p)
+		}
+		if off := Error([]Pair{p}); off > worst {
+			worst = off
+			check.Statistic = Statistics[i]
+			check.RecordedSeconds = p.Recorded
+			check.ReplaySeconds = p.Predicted
+		}
+	}
+
+	check.Match = string(MatchOf(Error(graded)))
+	if r.Mismatch([]Waits{run}) != nil {
+		check.Match = string(Poor)
+	}
+	return check
+}
+
+// Check is Grade for a run of today's scenario, with the causes of the recorded waiting.
+func Check(s *scenario.Scenario, run Waits) *metrics.LogCheck { return ReferenceOf(s).check(s, run) }
+
+// Check is the function of that name for the waits that a record has compared. s is its scenario. It accepts nil.
+func (r *Record) Check(s *scenario.Scenario) *metrics.LogCheck {
+	if r == nil {
+		return nil
+	}
+	return Reference{waits: waitsAmong(r.Recorded)}.check(s, waitsAmong(r.Simulated))
+}
+
+func waitsAmong(seconds map[string]float64) Waits {
+	get := func(statistic string) *float64 {
+		if wait, isKnown := seconds[MetricOf(statistic)]; isKnown {
+			return &wait
+		}
+		return nil
+	}
+	return Waits{get("mean"), get("p90"), get("p95")}
+}
+
+func (r Reference) check(s *scenario.Scenario, run Waits) *metrics.LogCheck {
+	check := r.Grade(run)
+	if check == nil {
+		return nil
+	}
+
+	// Nobody looks into waits of a few minutes.
+	const halfHour = 1800
+	mean := Pair{*r.waits.mean, *run.mean}
+	if mean.Recorded < Slack && file.Or(r.waits.p95, 0) < halfHour {
+		return check
+	}
+	a := Audit(s)
+	if a == nil || !a.HasWaiting() {
+		return check
+	}
+
+	check.LacksWaiting = lacksMainCause(s, a) || check.Match == string(Poor) && mean.TooShort()
+	if check.LacksWaiting {
+		check.Waiting, _ = MissedWaiting(s, mean, run.p95)
+		return check
+	}
+	check.Waiting = a.Recorded()
+	check.Waiting.ReplayP95Seconds = run.p95
+	return check
+}
