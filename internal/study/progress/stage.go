@@ -45,7 +45,7 @@ func (s *stage) share() float64 {
 	case s.plannedRuns > 0:
 		ofRest = mostOfRest * min(1, s.runs/float64(s.plannedRuns))
 	}
-	return s.from + (1-s.from)*ofRest
+	return s.from + float64((1-s.from)*ofRest)
 }
 
 // words has only figures that were counted, since the share is an estimate.
