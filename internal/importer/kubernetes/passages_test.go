@@ -1,7 +1,6 @@
 package kubernetes
 
 import (
-	"os"
 	"path/filepath"
 	"testing"
 
@@ -17,9 +16,7 @@ func TestEachPassageOfADumpTakesAtMostFourLines(t *testing.T) {
 		return paths
 	}
 	dumps := append(glob("../../../testdata/compat/*/inputs/stuck"), "../../../docs/examples/stuck")
-	if shared := os.Getenv("GANGPLAN_SHARED"); shared != "" {
-		dumps = append(dumps, glob(filepath.Join(shared, "faults/why/*/*/cluster.yaml"))...)
-	}
+	dumps = append(dumps, glob("testdata/waits/*.yaml")...)
 	for _, path := range glob("testdata/dumps/*.txtar") {
 		archive, err := txtar.ParseFile(path)
 		check(t, err)
