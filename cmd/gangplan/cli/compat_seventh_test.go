@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -16,11 +17,24 @@ import (
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
+const (
+	seventhRelease = "81e75097"
+	seventhFolder  = "../../../testdata/compat/" + seventhRelease
+)
+
 // inSeventhRelease is inReleasedFiles for the files that release 81e75097 wrote.
 func inSeventhRelease(t *testing.T) {
 	t.Helper()
+	stored, err := filepath.Abs(seventhFolder)
+	if err != nil {
+		t.Fatal(err)
+	}
+
 	inReleasedFiles(t)
-	t.Chdir("81e75097")
+	if err := os.CopyFS(seventhRelease, os.DirFS(stored)); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(seventhRelease)
 }
 
 // readStored opens a file as the commands do. It returns nil if the file holds no result.
@@ -98,7 +112,7 @@ func expectEveryValue(t *testing.T, path string, read any) {
 
 // A field that no command writes any more must stay in its type for these files.
 func TestResultsOfTheSeventhReleaseAreReadWhole(t *testing.T) {
-	inSeventhRelease(t)
+	t.Chdir(seventhFolder)
 	kinds := map[string]bool{}
 	err := filepath.WalkDir(".", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil {
@@ -130,7 +144,7 @@ func storedFolders(t *testing.T, pattern string) (folders []string) {
 }
 
 func TestPlansOfTheSeventhReleaseKeepTheirFigures(t *testing.T) {
-	inSeventhRelease(t)
+	t.Chdir(seventhFolder)
 	expectFiguresOfPlans(t, storedFolders(t, "plans/*/plan.html")...)
 }
 
@@ -146,6 +160,9 @@ func TestRunsOfTheSeventhReleaseRepeat(t *testing.T) {
 		"diff runs/levers/gang new/levers/gang",
 		"explain runs/levers/gang 74",
 		"sweep show sweep",
+		"sweep show sweeps/limit",
+		"report advice sizes -o -",
+		"compare runs/hold/per-pod runs/hold/gang",
 		"sweep -f sweep/study.yaml --plots=false --out newsweep",
 		"check corpus",
 		"check corpus --by outcome",
@@ -163,6 +180,9 @@ func TestRunsOfTheSeventhReleaseRepeat(t *testing.T) {
 }
 
 func TestReviewOfTheSeventhReleaseKeepsItsVerdictAndKeys(t *testing.T) {
+	if testing.Short() {
+		t.Skip("repeats that of the sixth release, with a few more keys")
+	}
 	inSeventhRelease(t)
 	const line = "check --before ../98855af8/inputs/before.yaml --after ../6cd84126/inputs/stopped.yaml " +
 		"--trace ../98855af8/jobs.csv --nodes 3x4x8 -o json"

@@ -1,15 +1,17 @@
 package cli
 
 import (
+	"io/fs"
 	"os"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 )
 
 // inReleasedFiles makes a copy of testdata/compat the working directory, with the cluster that
-// was imported in dump.
+// was imported in dump. It leaves out the many files of the seventh release, which no earlier one needs.
 func inReleasedFiles(t *testing.T) {
 	t.Helper()
 	if strconv.IntSize == 32 {
@@ -17,11 +19,22 @@ func inReleasedFiles(t *testing.T) {
 	}
 	dir := t.TempDir()
 	for from, to := range map[string]string{"compat": dir, "cluster": dir + "/dump"} {
-		if err := os.CopyFS(to, os.DirFS("../../../testdata/"+from)); err != nil {
+		if err := os.CopyFS(to, withoutFolder{os.DirFS("../../../testdata/" + from), seventhRelease}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	t.Chdir(dir)
+}
+
+// withoutFolder hides a folder from the listings of a file system.
+type withoutFolder struct {
+	fs.FS
+	name string
+}
+
+func (w withoutFolder) ReadDir(path string) ([]fs.DirEntry, error) {
+	entries, err := fs.ReadDir(w.FS, path)
+	return slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return e.Name() == w.name }), err
 }
 
 // expectCommand runs a command line and checks its exit code and output.
