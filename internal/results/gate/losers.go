@@ -17,6 +17,14 @@ type Priority struct {
 	Harmed bool    `json:"harmed,omitempty"`
 }
 
+// Tenant covers the jobs of one team or user. Its fields are those of Queue.
+type Tenant struct {
+	Name   string  `json:"name"`
+	Wait   Measure `json:"mean_wait_seconds"`
+	Delay  Measure `json:"job_delay_seconds"`
+	Harmed bool    `json:"harmed,omitempty"`
+}
+
 // Size covers the jobs of one size class. Its fields are those of Queue.
 type Size struct {
 	Name   string  `json:"name"` // as in the names of metrics
@@ -25,18 +33,23 @@ type Size struct {
 	Harmed bool    `json:"harmed,omitempty"`
 }
 
-// A loser is a queue, priority or size class that fares worse without losing a job.
+// A loser is a queue, priority, tenant or size class that fares worse without losing a job.
 type loser struct {
 	name                   string
 	wait, delay, workDelay Measure
 	fails, isSize          bool
+	isTenant               bool
 }
 
 func (p *Priority) loser() loser {
 	return loser{name: fmt.Sprint("priority ", p.Value), wait: p.Wait, delay: p.Delay, fails: p.Harmed}
 }
 
-// losers returns the worst first, but a queue or priority, which has an owner, before a size class.
+func (t *Tenant) loser() loser {
+	return loser{name: "tenant " + t.Name, wait: t.Wait, delay: t.Delay, fails: t.Harmed, isTenant: true}
+}
+
+// losers returns the worst first, but a queue, priority or tenant, which has an owner, before a size class.
 func (o *Outcome) losers() (all []loser) {
 	for _, q := range o.Queues {
 		name := q.Name
@@ -52,14 +65,24 @@ func (o *Outcome) losers() (all []loser) {
 			all = append(all, p.loser())
 		}
 	}
+
+	// If the gate fails for another reason, most tenants and sizes share that loss, and would only repeat it.
+	for _, t := range o.Tenants {
+		if t.Harmed || t.Delay.Trend == Worsened && !o.fails() {
+			all = append(all, t.loser())
+		}
+	}
 	for _, size := range o.Sizes {
-		// If the gate fails for another reason, most sizes share that loss, and would only repeat it.
 		if size.Harmed || size.Delay.Trend == Worsened && !o.fails() {
 			all = append(all, loser{name: size.Label, isSize: true, delay: size.Delay, fails: size.Harmed})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b loser) int {
-		return cmp.Or(stats.OneIf(b.fails)-stats.OneIf(a.fails), stats.OneIf(a.isSize)-stats.OneIf(b.isSize), cmp.Compare(b.delay.Rise(), a.delay.Rise()))
+		return cmp.Or(
+			stats.OneIf(b.fails)-stats.OneIf(a.fails),
+			stats.OneIf(a.isSize)-stats.OneIf(b.isSize),
+			stats.OneIf(a.isTenant)-stats.OneIf(b.isTenant), // the loss of a queue explains those of its tenants
+			cmp.Compare(b.delay.Rise(), a.delay.Rise()))
 	})
 	return all
 }

@@ -73,7 +73,7 @@ func (m Measure) doubt(isLarge bool) string {
 	return ""
 }
 
-// worstGroup names the queue, priority or size class that loses most: by lost jobs, then by the weight of the
+// worstGroup names the queue, priority, tenant or size class that loses most: by lost jobs, then by the weight of the
 // evidence, then by the rise of its delay.
 func (o *Outcome) worstGroup() string {
 	if len(o.Queues) > 0 && o.Queues[0].Lost > 0 {
@@ -93,6 +93,11 @@ func (o *Outcome) worstGroup() string {
 	}
 	for _, p := range o.Priorities {
 		groups = append(groups, p.loser())
+	}
+	for _, t := range o.Tenants {
+		if t.Delay.Trend == Worsened { // among many, one always rises by chance
+			groups = append(groups, t.loser())
+		}
 	}
 	for _, size := range o.Sizes {
 		groups = append(groups, loser{name: size.Label, delay: size.Delay, fails: size.Harmed})

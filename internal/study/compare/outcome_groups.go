@@ -24,7 +24,7 @@ func risesClearly(m gate.Measure, least float64) bool {
 	return m.Rise() > 0 && m.Rise() >= least && *m.After >= clearFactor**m.Before
 }
 
-// isHarmful reports whether the delay of a queue, priority or size class fails the gate, whatever the others gain.
+// isHarmful reports whether the delay of a queue, priority, tenant or size class fails the gate, whatever the others gain.
 func isHarmful(delay gate.Measure) bool {
 	return delay.Trend == gate.Worsened && risesClearly(delay, harmfulSeconds)
 }
@@ -45,15 +45,18 @@ func (f *fates) priorities() (all []gate.Priority) {
 	return all
 }
 
-// sizes compares the jobs of each size class, the smallest first. It returns nil if all jobs are in one. Jobs that
-// newly run may delay those of their own queue, so such a queue counts in no class.
-func (f *fates) sizes() (all []gate.Size) {
+// outsideGainingQueues leaves out the queues in which some jobs newly run, since those may delay the others there.
+func (f *fates) outsideGainingQueues() []fate {
 	gains := map[string]bool{}
 	for _, m := range f.ofJob {
 		gains[m.queue] = gains[m.queue] || m.isGained
 	}
-	judged := lists.Filter(f.ofJob, func(m fate) bool { return !gains[m.queue] })
+	return lists.Filter(f.ofJob, func(m fate) bool { return !gains[m.queue] })
+}
 
+// sizes compares the jobs of each size class, the smallest first. It returns nil if all jobs are in one.
+func (f *fates) sizes() (all []gate.Size) {
+	judged := f.outsideGainingQueues()
 	classes, groups := lists.Keyed(judged, func(m fate) int { return metrics.SizeClass(f.before.Configs[m.seed].Template(m.job).TotalGPUs()) })
 	if len(classes) < 2 {
 		return nil

@@ -16,14 +16,16 @@ import (
 	"github.com/gangplan/gangplan/internal/results/gate"
 )
 
-// excerpts are 2,000 consecutive rows of public logs, on clusters that make their jobs wait.
+// excerpts are up to 2,000 consecutive rows of public logs, or of one of their queues, on clusters that make their jobs wait.
 var excerpts = []struct {
 	name, file, flags string
 	firstRow          int
+	queue             string
 }{
-	{"philly", "philly-derived/philly_jobs_pollux_sia.csv.gz", "--nodes 5x6x8 --format philly", 20_000},
-	{"thetagpu", "thetagpu/jobs.csv.gz", "--nodes 2x2x8", 1},
-	{"venus", "helios-venus/jobs.csv.gz", "--nodes 10x6x8 --set workload.start=empty", 1},
+	{"philly", "philly-derived/philly_jobs_pollux_sia.csv.gz", "--nodes 5x6x8 --format philly", 20_000, ""},
+	{"thetagpu", "thetagpu/jobs.csv.gz", "--nodes 2x2x8", 1, ""},
+	{"venus", "helios-venus/jobs.csv.gz", "--nodes 10x6x8 --set workload.start=empty", 1, ""},
+	{"tenants", "helios-venus/jobs.csv.gz", "--nodes 11x8 --set workload.start=empty", 1, "vcYVn"}, // it has 24
 }
 
 // TestRatesOfTheGate measures the figures of docs/validation.md: how often `check --by outcome` fails an edit of a policy.
@@ -64,9 +66,35 @@ func TestRatesOfTheGate(t *testing.T) {
 		starving.add(checkEdit(t, "", append(ties(i), "STARVES=1")...))
 	}
 
+	checkHeldTenants(t, ties)
+
 	t.Logf("\n%s%s%s", harmless, worse, starving)
 	if harmless.failed > 1 || worse.failed < worse.edits || starving.failed < starving.edits {
 		t.Error("expected at most one harmless edit to fail, and all others")
+	}
+}
+
+// checkHeldTenants holds the jobs of each tenant in turn for eight hours. That cannot be told from chance for all of them,
+// since some wait for days anyway.
+func checkHeldTenants(t *testing.T, ties func(int) []string) {
+	tenantsWith := func(env ...string) []gate.Tenant {
+		return checkEdit(t, "tenants", env...)[0].Policies[0].Outcome.Tenants
+	}
+	tenants := tenantsWith(ties(0)...)
+
+	var named int
+	for i, tenant := range tenants {
+		held := tenantsWith(append(ties(i), "HOLD_SECONDS=28800", "HELD_TENANT="+tenant.Name)...)[i]
+		if held.Harmed {
+			named++
+		} else {
+			t.Logf("tenant %s is not named: its delay goes from %.1fh to %.1fh", held.Name, *held.Delay.Before/3600, *held.Delay.After/3600)
+		}
+	}
+
+	t.Logf("one tenant is held: %d of %d are named", named, len(tenants))
+	if len(tenants) < 20 || 2*named <= len(tenants) {
+		t.Error("expected at least 20 tenants, and most of them to be named")
 	}
 }
 
@@ -76,7 +104,8 @@ func enterCorpus(t *testing.T) {
 	logs := map[string]string{}
 	for _, log := range excerpts {
 		rows := rowsOf(t, filepath.Join(os.Getenv("GANGPLAN_SHARED"), "traces", log.file))
-		logs[log.name] = rows[0] + strings.Join(rows[log.firstRow:][:2000], "")
+		jobs := slices.DeleteFunc(rows[log.firstRow:], func(row string) bool { return !strings.Contains(row, log.queue) })
+		logs[log.name] = rows[0] + strings.Join(jobs[:min(2000, len(jobs))], "")
 	}
 
 	enterNewModule(t)
