@@ -42,7 +42,7 @@ func (s *scheduler) atCeiling(q *queue, need topology.Resources, usage func(*que
 	used := usage(q)[r]
 	o := obstacle.Obstacle{Rule: obstacle.AtLimit, Object: q.object(), Field: "capability", Limit: limitOf(r, q.ceiling[r], used, need[r])}
 	if capability := q.spec.capability[r]; capability.Set && capability.N == int64(q.ceiling[r]) {
-		o.Change = holders.SetAmount(&o, q.name, "capability", r, used+need[r])
+		o.Change = s.raiseCapability(&o, q, r, used+need[r])
 		return o, true
 	}
 
@@ -56,7 +56,7 @@ func (s *scheduler) atCeiling(q *queue, need topology.Resources, usage func(*que
 	o.Rule, o.Object, o.Field, o.Value = obstacle.Withheld, largest.object(), "guarantee", kept.Amount(kept.Most)
 	o.Limit.WithheldByOthers = limitOf(r, float64(s.withheldFrom(q, r)-largest.spec.guarantee[r].N), 0, 0).Most
 	if lowered := largest.spec.guarantee[r].N - (used + need[r] - int64(q.ceiling[r])); lowered >= 0 {
-		o.Change = holders.SetAmount(&o, largest.name, "guarantee", r, lowered)
+		o.Change = s.lowerGuarantee(&o, largest, r, lowered)
 	}
 	return o, true
 }
@@ -167,9 +167,8 @@ func (s *scheduler) shareField() string {
 func (s *scheduler) beyondShare(q *queue, need topology.Resources) obstacle.Obstacle {
 	r, _ := holders.Lacking(need, func(alone *topology.Resources) bool { return *alone == topology.Resources{} || s.mayReclaim(q, alone) })
 	o := obstacle.Obstacle{Rule: obstacle.BeyondShare, Object: q.object(), Field: s.shareField(), Limit: limitOf(r, q.deserved[r], q.allocated[r], need[r])}
-	parentMayRefuse := q.parent != nil && q.parent.spec.deserved[r].Set // its children may not deserve more than it does
-	if s.sharing == "capacity" && !parentMayRefuse {
-		o.Change = holders.SetAmount(&o, q.name, "deserved", r, q.allocated[r]+need[r])
+	if s.sharing == "capacity" {
+		o.Change = s.raiseDeserved(&o, q, r, q.allocated[r]+need[r])
 	}
 	return o
 }

@@ -3,6 +3,7 @@ package manifests
 import (
 	"regexp"
 	"slices"
+	"strings"
 )
 
 var (
@@ -48,6 +49,17 @@ func (s *Set) runs(scheduler string) bool {
 		}
 	}
 	return false
+}
+
+// flagValues returns each value that the scheduler's container in an object gives to a flag.
+func flagValues(body fields, flag string) (values []string) {
+	container := schedulerContainer(body)
+	for _, argument := range slices.Concat(listAt(container, "command"), listAt(container, "args")) {
+		if value, isFlag := strings.CutPrefix(textAt(argument), flag+"="); isFlag {
+			values = append(values, value)
+		}
+	}
+	return values
 }
 
 // changesSchedulingFlag reports whether a difference gives such a flag another value. A flag keeps its value if it

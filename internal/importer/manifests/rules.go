@@ -1,5 +1,7 @@
 package manifests
 
+import "github.com/gangplan/gangplan/internal/model/obstacle"
+
 // A rule finds one kind of outage, in the releases of a program that have it. It has one of inVersion and inUpdate.
 type rule struct {
 	program      *program // nil if the rule holds for each scheduler
@@ -17,6 +19,7 @@ type rule struct {
 
 const (
 	kueueQueueCache     = "pkg/cache/scheduler/clusterqueue.go"
+	kueueValidation     = "pkg/config/validation.go"
 	kueueFlavorTypes    = "apis/kueue/*/resourceflavor_types.go"
 	kueueTopologyTypes  = "apis/kueue/*/topology_types.go"
 	kubeSchedulerScheme = "pkg/scheduler/apis/config/scheme/scheme.go"
@@ -30,7 +33,10 @@ var rules = []rule{
 		inVersion: unservedVersions},
 	{program: kueueProgram, until: "0.14", source: "apis",
 		summary:   "An object or the Configuration has the version `v1beta2`",
-		inVersion: kueueV1beta2},
+		inVersion: kueueVersionIn("v1beta2", kueueGroup, kueueConfigGroup)},
+	{program: kueueProgram, since: "0.20", source: "CHANGELOG/CHANGELOG-0.20.md",
+		summary:   "An object has the version `v1beta1`",
+		inVersion: kueueVersionIn("v1beta1", kueueGroup)},
 	{program: kubeSchedulerProgram, since: "1.23", source: kubeSchedulerScheme,
 		summary:   "The configuration has the version `v1beta1`",
 		inVersion: removedConfiguration("v1beta1")},
@@ -41,6 +47,15 @@ var rules = []rule{
 		summary:   "The configuration has the version `v1beta3`",
 		inVersion: removedConfiguration("v1beta3")},
 
+	{program: kueueProgram, since: "0.17.4", source: kueueValidation,
+		summary:   "A feature gate for node replacement or placement is on, also by default, while one that it needs is off",
+		inVersion: dependentGatesOf017.unmet},
+	{program: kueueProgram, since: "0.19.1", source: kueueValidation,
+		summary:   "The same for the gates of DRA and further ones, such as `TASRecomputeAssignmentWithinSchedulingCycle`",
+		inVersion: dependentGatesOf019.unmet},
+	{program: kueueProgram, since: "0.20", source: "pkg/features/kube_features.go",
+		summary:   "The same for all other gates with a dependency, such as `AdmissionFairSharingAnchorAtQuotaReservation`",
+		inVersion: dependentGatesOf020.unmet},
 	{program: kueueProgram, source: kueueQueueCache,
 		summary:   "A ClusterQueue lacks a `namespaceSelector` or one of its AdmissionChecks, or a LocalQueue lacks its ClusterQueue",
 		inVersion: queuesThatAdmitNothing},
@@ -93,6 +108,9 @@ var rules = []rule{
 	{program: volcanoProgram, since: "1.14.2", source: volcanoWebhook,
 		summary:   "The children's `deserved` or `guarantee` exceeds their parent's, which is zero if it is absent",
 		inVersion: eachVolcanoQueue((*volcanoQueue).childrenWithinParent), checkedBy: (*update).writesLimitsOfFamily},
+	{program: volcanoProgram, since: "1.14.2", source: volcanoWebhook,
+		summary:  "The Queue `root` changes its `capability`, `deserved` or `guarantee`, unless the webhook has `" + obstacle.UnprotectedRoot + "`",
+		inUpdate: (*update).editedRootQueue},
 
 	{program: yunikornProgram, source: "pkg/common/resources/quantity.go",
 		summary:   "A `max` or `guaranteed` is blank or no whole number",
@@ -109,6 +127,9 @@ var rules = []rule{
 	{program: yunikornProgram, since: "1.2", source: yunikornValidator,
 		summary:   "A parent has `maxapplications`, and a child has none or more",
 		inVersion: eachYuniKornQueue((*yunikornQueue).applicationsOfChildren)},
+	{program: yunikornProgram, since: "1.3", source: yunikornValidator,
+		summary:   "The `maxresources` or `maxapplications` of a user or group exceeds its queue's `max` or `maxapplications`",
+		inVersion: eachYuniKornQueue((*yunikornQueue).limitsWithinQueue)},
 
 	{summary: "An existing queue is stopped, or its ClusterQueue no longer selects its namespace",
 		inUpdate: (*update).stoppedQueues},

@@ -50,11 +50,30 @@ func TestOutagesDependOnTheRelease(t *testing.T) {
 	tree := yunikorn + deployment("apache/yunikorn:scheduler-RELEASE")
 	limitsApplications := edited(tree, "org,", "org, maxapplications: 5,", "team", "team, maxapplications: 5", "other", "other, maxapplications: 1")
 	scheduler := plugins + deployment("kube-scheduler:vRELEASE")
+	const noGates, noFairSharing = "PartialAdmission: true", "AdmissionFairSharing: false"
+	manager := volcanoChild("unused", "weight: 1") + deployment("kueue:vRELEASE")
+	bareConfiguration := "{apiVersion: config.kueue.x-k8s.io/v1beta2, kind: Configuration, featureGates: {" + noGates + "}}"
+	configured := manager + "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: kueue-manager-config}, " +
+		"data: {controller_manager_config.yaml: '" + bareConfiguration + "'}}"
+	root := flat + volcanoChild("root", "capability: {cpu: 8}")
+	limitsUsers := edited(tree, "team", "team, maxapplications: 9, resources: {max: {vcore: 9}}, "+
+		"limits: [{users: [u], maxapplications: 4, maxresources: {vcore: 4, memory: 1}}]")
 	for _, c := range []struct{ before, old, now, reason, rejects, accepts string }{
 		{edited(kueue, "v0.19.2", "vRELEASE", "v1beta2", "v1beta1", "cohortName: all", ""), "v1beta1", "v1beta2", "not served", "0.14.9", "0.15.0"},
 		{scheduler, "io/v1", "io/v1beta1", "not served", "1.23.0", "1.22.9"},
 		{scheduler, "io/v1", "io/v1beta2", "not served", "1.28.0", "1.27.9"},
 		{scheduler, "io/v1", "io/v1beta3", "not served", "1.29.0 0.29.7", "1.28.9 0.28.9"},
+		{manager + "\n" + admissionCheck, "v1beta2", "v1beta1", "not served", "0.20.0", "0.19.2"},
+		{configured, "v1beta2", "v1beta1", "", "", "0.20.0"},
+
+		{configured, noGates, noFairSharing, "AnchorAtQuotaReservation must be off", "0.20.0", "0.19.2"},
+		{manager + "\n---\n" + bareConfiguration, noGates, noFairSharing, "AnchorAtQuotaReservation must be off", "0.20.0", "0.19.2"},
+		{manager, "--config=a", "--feature-gates, AdmissionFairSharing=false", "AnchorAtQuotaReservation must be off", "0.20.0", "0.19.2"},
+		{configured, noGates, noFairSharing + ", AdmissionFairSharingAnchorAtQuotaReservation: false", "", "", "0.20.0"},
+		{configured, noGates, "TopologyAwareScheduling: false", "TASProfileMixed", "0.17.4 0.20.0", "0.17.3"},
+		{configured, noGates, "TopologyAwareScheduling: false", "TASRecomputeAssignment", "0.19.1 0.20.0", ""},
+		{configured, noGates, "KueueDRAIntegrationDeviceTaints: true", "KueueDRADeviceFeasibility off", "0.20.0", ""},
+		{configured, noGates, "ElasticJobsViaWorkloadSlices: false", "", "", "0.20.0"},
 
 		{oldTAS, "a100", "h100", "nodeLabels is immutable", "0.10.0 0.19.2", "0.9.5 0.20.0"},
 		{oldTAS, "nodeLabels:", "tolerations: [{operator: Exists}], nodeLabels:", "tolerations is immutable", "0.19.2", "0.20.0"},
@@ -79,7 +98,15 @@ func TestOutagesDependOnTheRelease(t *testing.T) {
 		{flat + volcanoParent("deserved: {memory: 8}"), "weight: 2", "parent: org, deserved: {cpu: 1}", "children deserve", "1.14.0 1.14.2", "1.13.3"},
 		{flat + volcanoParent("deserved: {cpu: 8}"), "weight: 2", "parent: org, deserved: {cpu: 1}, guarantee: {resource: {cpu: 1}}",
 			"children are guaranteed", "1.14.2", "1.14.1"},
+		{root, "cpu: 8", "cpu: 9", "root-queue-protection", "1.14.2 1.15.1", "1.14.1"},
+		{root, "capability:", "deserved: {cpu: 1}, capability:", "root-queue-protection", "1.14.2", "1.14.1"},
+		{root, "{cpu: 8}", "{cpu: 8000m}, weight: 5", "", "", "1.15.1"},
+		{edited(root, "name: root", "name: top"), "name: top", "name: root", "root-queue-protection", "1.15.1", ""},
+		{edited(root, "--config=a", "--enable-root-queue-protection=false"), "cpu: 8", "cpu: 9", "", "", "1.15.1"},
 
+		{limitsUsers, "vcore: 9", "vcore: 3", "exceeds the queue's max for vcore", "1.3.0 1.8.0", "1.2.0"},
+		{limitsUsers, "maxapplications: 9", "maxapplications: 3", "the queue's maxapplications", "1.3.0 1.8.0", "1.2.0"},
+		{limitsUsers, ": 9", ": 4", "", "", "1.8.0"},
 		{tree, "team", "team, resources: {max: {vcore: 8.0}}", "no whole number", "1.8.0", ""},
 		{tree, "team", "team, resources: {guaranteed: {vcore: null}}", "no whole number", "1.8.0", ""},
 		{limitsApplications, "other, maxapplications: 1", "other", "root.org.other has no maxapplications", "1.2.0 1.8.0", "1.1.0"},

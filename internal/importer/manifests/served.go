@@ -80,11 +80,13 @@ func unservedVersions(s *Set) []outage {
 	})
 }
 
-func kueueV1beta2(s *Set) []outage {
-	return s.refusedVersions(func(key objectKey, group, version string) bool {
-		ofKueue := group == kueueGroup || group == kueueConfigGroup
-		return ofKueue && version == "v1beta2" && len(s.definedVersions(key)) == 0
-	})
+// kueueVersionIn returns a rule against a version of some API groups. A CustomResourceDefinition among the manifests overrules it.
+func kueueVersionIn(refused string, groups ...string) func(*Set) []outage {
+	return func(s *Set) []outage {
+		return s.refusedVersions(func(key objectKey, group, version string) bool {
+			return slices.Contains(groups, group) && version == refused && len(s.definedVersions(key)) == 0
+		})
+	}
 }
 
 // removedConfiguration returns a rule against a version of kube-scheduler's configuration.

@@ -1,9 +1,13 @@
 package manifests
 
 import (
+	"cmp"
+	"maps"
 	"slices"
+	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/obstacle"
 )
 
 // A volcanoQueue is a Queue as Volcano's webhook sees it. Each method is a rule. No rule holds the children of root to
@@ -141,4 +145,39 @@ func (q *volcanoQueue) childrenWithinParent() []outage {
 	return slices.Concat(
 		q.guaranteeBelow.exceedingWhole(q.guarantee, q.key, childrenGuaranteedMore),
 		q.deservedBelow.exceedingWhole(q.deserved, q.key, childrenDeserveMore))
+}
+
+// editedRootQueue finds a change of the root's resources. Volcano creates that Queue without any, so its first manifest in a
+// running cluster is an update too.
+func (u *update) editedRootQueue() []outage {
+	rootIn := func(s *Set) *volcanoQueue {
+		for _, q := range s.volcanoQueues() {
+			if q.key.name == "root" {
+				return q
+			}
+		}
+		return nil
+	}
+	was := cmp.Or(rootIn(u.from), &volcanoQueue{})
+	is := rootIn(u.to)
+	isFirstInstallation := u.from.volcanoQueues() == nil
+	if is == nil || isFirstInstallation || !u.to.protectsRootQueue() {
+		return nil
+	}
+
+	if maps.Equal(was.capability, is.capability) && maps.Equal(was.deserved, is.deserved) && maps.Equal(was.guarantee, is.guarantee) {
+		return nil
+	}
+	return []outage{{key: is.key, reason: "cannot change its capability, deserved or guarantee, unless the webhook has " + obstacle.UnprotectedRoot}}
+}
+
+func (s *Set) protectsRootQueue() bool {
+	for _, o := range s.objects {
+		for _, value := range flagValues(o.body, "--enable-root-queue-protection") {
+			if isOn, err := strconv.ParseBool(value); err == nil && !isOn {
+				return false
+			}
+		}
+	}
+	return true
 }

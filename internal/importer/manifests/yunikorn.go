@@ -110,3 +110,16 @@ func (q *yunikornQueue) applicationsOfChildren() (all []outage) {
 	}
 	return all
 }
+
+// limitsWithinQueue compares the limits of users and groups with those of the queue itself, and not of its ancestors.
+func (q *yunikornQueue) limitsWithinQueue() (all []outage) {
+	what := "a user or group limit of " + q.name + " exceeds the queue's "
+	applications := amountOf("", valueAt(q.spec, "maxapplications"))
+	for _, limit := range listAt(q.spec, "limits") {
+		all = append(all, amountsAt(limit, "maxresources").exceeding(q.max, q.key, what+"max")...)
+		if applications > 0 && amountOf("", valueAt(limit, "maxapplications")) > applications {
+			all = append(all, outage{key: q.key, reason: "is rejected, because " + what + "maxapplications"})
+		}
+	}
+	return all
+}

@@ -112,9 +112,14 @@ type Change struct {
 	Value  string `json:"value"`
 	// Resubmits says that the field cannot be edited, so that the job must be submitted again with a new object.
 	Resubmits bool `json:"resubmits,omitempty"`
+	// WebhookFlag is one without which the scheduler's webhook refuses the change, or "".
+	WebhookFlag string `json:"webhook_flag,omitempty"`
 
 	Apply func(s *Setup) `json:"-"`
 }
+
+// UnprotectedRoot is the flag that Volcano's webhook needs, from 1.14.2, for a change of the root Queue's resources.
+const UnprotectedRoot = "--enable-root-queue-protection=false"
 
 // Setup is the copy of a cluster's settings that a Change edits. The Groups of its queues are resolved.
 type Setup struct {

@@ -209,6 +209,9 @@ func (r *Remedy) sentence(subject, object string, b Brevity) string {
 			change += " for " + c.Object
 		}
 		changes = append(changes, change)
+		if c.WebhookFlag != "" {
+			changes = lists.AppendNew(changes, "the webhook's "+c.WebhookFlag)
+		}
 	}
 
 	sentence := "With " + strings.Join(changes, " and ") + ", " + subject + " would start" + r.losses(b)
