@@ -1,11 +1,15 @@
 package policies
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/model/extension"
+	"github.com/gangplan/gangplan/policies/kueue"
 )
 
 var (
@@ -36,7 +40,7 @@ func Register(d Declaration) error {
 	return nil
 }
 
-func (d *Declaration) validate() (err error) {
+func (d *Declaration) validate() error {
 	if !policyName.MatchString(d.Name) {
 		return errors.New("expected a name of lower-case letters, digits and hyphens, such as my-policy")
 	}
@@ -58,10 +62,46 @@ func (d *Declaration) validate() (err error) {
 		}
 		taken[p.Name] = true
 	}
-	if d.Configure != nil {
-		_, err = d.assemble(nil)
+	if d.Configure == nil {
+		return nil
 	}
+	return d.checkConfigure()
+}
+
+// checkConfigure builds the policy with its defaults, and returns a panic of Configure as an error with its line.
+func (d *Declaration) checkConfigure() (err error) {
+	defer func() {
+		panicked := recover()
+		if panicked == nil {
+			return
+		}
+
+		err = fmt.Errorf("panic in Configure: %v", panicked)
+		if d.configuresWithTopology() {
+			err = errors.New(`the hook Domain and the other fields of o.Kueue.Topology need the base gang-topology: set Base to "gang-topology"`)
+		}
+		if line := extension.Blame(panicked, extension.Call{}); line != "" {
+			err = fmt.Errorf("%s: %w", line, err)
+		}
+	}()
+
+	_, err = d.assemble(nil)
 	return err
+}
+
+// configuresWithTopology reports whether the user's own Configure returns once the options of its base have a Topology.
+func (d *Declaration) configuresWithTopology() (returns bool) {
+	defer func() { returns = recover() == nil }()
+
+	var o Options
+	own := d.Configure
+	if base, isDerived := Lookup(d.Base); isDerived {
+		base.Configure(Settings{d, nil}, &o)
+		own = d.declared.Configure
+	}
+	o.Kueue.Topology = cmp.Or(o.Kueue.Topology, &kueue.TopologyOptions{})
+	own(Settings{d, nil}, &o)
+	return true
 }
 
 // All returns the built-in policies, then the others in order of registration.
@@ -100,17 +140,11 @@ func rebased(name, root string) (*Declaration, bool) {
 		moved.Base += "@" + root
 	}
 	resolved, err := moved.resolve()
-	if err != nil || !resolved.isValid() {
+	if err != nil || resolved.validate() != nil {
 		return nil, false
 	}
 	resolved.Name = name + "@" + root
 	return resolved, true
-}
-
-// isValid is false too if Configure panics, as it does if it edits the Topology of a base without one.
-func (d *Declaration) isValid() bool {
-	_, isBuilt := d.parts(nil)
-	return isBuilt && d.validate() == nil
 }
 
 // Names returns the names of All.

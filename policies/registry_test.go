@@ -124,3 +124,24 @@ func TestPoliciesShareNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestAPanicInConfigureIsAnErrorOfRegister(t *testing.T) {
+	setsDomain := func(_ Settings, o *Options) {
+		o.Kueue.Topology.Domain = func(sim.View, int32, []int32) int32 { return -1 }
+	}
+	for _, c := range []struct {
+		base      string
+		configure func(Settings, *Options)
+		want      string
+	}{
+		{"gang", setsDomain, "need the base gang-topology"},
+		{"per-pod", setsDomain, "need the base gang-topology"},
+		{"", setsDomain, "need the base gang-topology"},
+		{"gang", func(Settings, *Options) { panic("a bug") }, "panic in Configure: a bug"},
+	} {
+		err := Register(Declaration{Name: "mine", Base: c.base, Configure: c.configure})
+		if err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("on the base %q: got %v, want %q", c.base, err, c.want)
+		}
+	}
+}

@@ -40,7 +40,7 @@ func givenWords(cmd *cobra.Command, keep func(flag string) bool) []string {
 
 // nextCommand quotes the words of a command for answer.Brief.
 func nextCommand(words ...string) []string {
-	quoted := []string{"gangplan"}
+	quoted := []string{launch.ShellLine([]string{program()})}
 	for _, word := range words {
 		if word == "--file" {
 			word = "-f"
