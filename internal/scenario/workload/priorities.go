@@ -10,6 +10,9 @@ import (
 // The priority in a table is often a batch scheduler's number, which is no PriorityClass. If it made kube-scheduler
 // preempt, a comparison with Kueue would credit gang admission with ending those evictions.
 
+// PrioritiesOrder is the code of the note that says so. Its remedy depends on the policies, so the scenario adds that.
+const PrioritiesOrder notice.Code = "priorities-order"
+
 // hasBarePriorities is false for a log that has the terms of Kubernetes, because that means what it says.
 func hasBarePriorities(jobs *joblist.List) bool {
 	if jobs.Len() == 0 {
@@ -29,6 +32,6 @@ func forbidPreemption(jobs *joblist.List, r *stage.Report) {
 		}
 		return true
 	})
-	n := notice.Assumption("priorities-order", "the log's priorities order the jobs and evict none")
-	r.Assumptions.Add(n.WithRemedy("; ", "--set workload.trace.priorities=preempt lets them").Weighing(notice.MayChange))
+	n := notice.Assumption(PrioritiesOrder, "the log's priorities order the jobs and evict none")
+	r.Assumptions.Add(n.Weighing(notice.MayChange))
 }
