@@ -13,6 +13,15 @@ func withQueues(actions, tiers, queues string) string {
 	return fmt.Sprintf("{name: volcano, actions: %q, tiers: %q, queues: %q}", actions, tiers, queues)
 }
 
+func TestARemedyForAQueueOfAnyName(t *testing.T) {
+	const name = `Vision (EU), "Inc."; a=b.`
+	settings := fmt.Sprintf("queues: [{name: %q, quota: {gpu: 8}}]", name)
+	jobs := fmt.Sprintf("{id: old, queue: %q, gpus: 8}, {id: x, submit: 1m, queue: %[1]q, gpus: 8}", name)
+	obstacletest.Check(t, []obstacletest.Case{{Upstream: "jobEnqueueableFn", Nodes: 2, Policy: "volcano", Settings: settings, Jobs: jobs,
+		Want: "Queue " + name + " is at its limit: capability is 8 GPUs, 8 are in use, and the job needs 8. The nodes have room. " +
+			"With capability: 16 GPUs for Queue " + name + ", it would start and evict nothing."}})
+}
+
 func TestObstacles(t *testing.T) {
 	const plain, evicting = "enqueue, allocate", "allocate, preempt, reclaim"
 	const proportion, capacity = "priority, gang; overcommit, predicates, proportion", "priority, gang(enableReclaimable=false); predicates, capacity"
@@ -26,6 +35,20 @@ func TestObstacles(t *testing.T) {
 			Policy: withQueues(plain, "gang; predicates, capacity(enableHierarchy=true)", "team(capability.gpu=12), a(parent=team), b(parent=team), c"),
 			Want: "Queue team is at its limit: capability is 12 GPUs, 8 are in use, and the job needs 8. The nodes have room. " +
 				"With capability: 16 GPUs for Queue team, it would start and evict nothing."},
+		{Upstream: "AdmitQueues for the root", Nodes: 3, Jobs: second,
+			Policy: withQueues(plain, "gang; predicates, capacity(enableHierarchy=true)", "root(capability.gpu=12), a, b, c"),
+			Want: "Queue root is at its limit: capability is 12 GPUs, 8 are in use, and the job needs 8. The nodes have room. " +
+				"With capability: 16 GPUs for Queue root and the webhook's --enable-root-queue-protection=false, it would start and evict nothing."},
+		{Upstream: "AdmitQueues for a capability above the parent's", Nodes: 3, Jobs: second,
+			Policy: withQueues(plain, proportion, "team(capability.gpu=12), a(parent=team capability.gpu=12), b, c"),
+			Want:   "Queue a is at its limit: capability is 12 GPUs, 8 are in use, and the job needs 8. The nodes have room."},
+		{Upstream: "AdmitQueues for a guarantee below the children's", Nodes: 2, Jobs: second,
+			Policy: withQueues(plain, "gang; predicates, capacity(enableHierarchy=true)",
+				"org(capability.gpu=16), team(parent=org guarantee.gpu=4), a(parent=org), b(parent=team guarantee.gpu=4), c"),
+			Want:   "Queue team has guarantee: 4 GPUs, which leaves the job's queue 12 GPUs: 8 are in use, and the job needs 8. The nodes have room."},
+		{Upstream: "AdmitQueues for a parent that deserves nothing", Nodes: 2, Jobs: borrower + owner,
+			Policy: withQueues(evicting, capacity, "team, a(parent=team), b(deserved.gpu=8), c"),
+			Want:   "old is not preempted: Queue a would exceed its deserved of 0 GPUs: 0 are in use, and the job needs 8."},
 		{Upstream: "jobEnqueueableFn after another queue was closed and a capability lowered", Nodes: 4,
 			Policy: withQueues(plain, proportion, "a(capability.gpu=12), b, c"), Jobs: "{id: other, queue: b, gpus: 8}, " + second,
 			Later: func(m *moment.Moment) {

@@ -106,7 +106,9 @@ func (q *queueSpec) adjust(given *queueSpec) {
 func parseQueues(text string) (specs []queueSpec, _ error) {
 	list, err := clauses.Parse(text)
 	for _, q := range list {
-		if names := strings.Split(q.Name, "."); names[0] != "root" || slices.Contains(names, "") {
+		names := strings.Split(q.Name, ".")
+		lacksName := slices.Contains(names, "") && q.Text(clauses.FromQuota) != "true" // a scenario's queue may end in a dot
+		if names[0] != "root" || lacksName {
 			return nil, fmt.Errorf("%q: expected a path such as root.research", q.Name)
 		}
 		spec := queueSpec{path: q.Name, guaranteed: q.Limits("guaranteed"), max: q.Limits("max"),

@@ -62,6 +62,9 @@ An entry in 'queues' replaces all that the policy derives from the quota of the 
 queue of the scenario that has none. Under Volcano the derived weight is the quota in GPUs, so
 choose a single weight on that scale.
 
+A queue may have any name. Put it in double quotes where it would be misread, as in
+'queues["Lab [EU]"].weight' in a path, or '"ML Research"(weight=2)' in the text of the parameter.
+
 An override of the default 'tiers' keeps the plugin network-topology-aware with the argument
 'onlyIfRequested: true', which turns it off unless a job or 'mode' requests a topology. Neither
 'fromQuota' nor 'onlyIfRequested' exists in the real schedulers.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 )
 
 // MarshalText returns the stored form of a note, which is its sentence.
@@ -86,7 +87,7 @@ func (i Inferred) Sentences() (sentences []string) {
 		}
 	}
 	add(i.OwnNodes != "", OwnNodesText+i.OwnNodes)
-	add(i.Quotas != "", EvidentQuotasText+i.Quotas)
+	add(i.Quotas != "", EvidentQuotasText+text.ShellWord(i.Quotas))
 	add(i.StrictOrder, StrictOrderText)
 	add(i.Borrowing, QueuesBorrowText)
 	add(i.Packing, PacksPodsText)
@@ -106,7 +107,7 @@ func ParseInferred(sentences []string) Inferred {
 	}
 	return Inferred{
 		OwnNodes:    valueAfter(OwnNodesText),
-		Quotas:      valueAfter(EvidentQuotasText),
+		Quotas:      text.FromShellWord(valueAfter(EvidentQuotasText)),
 		StrictOrder: slices.Contains(sentences, StrictOrderText),
 		Borrowing:   slices.Contains(sentences, QueuesBorrowText),
 		Packing:     slices.Contains(sentences, PacksPodsText),

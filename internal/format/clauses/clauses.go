@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -27,9 +28,19 @@ type Clause struct {
 
 const separators = ", \t\r\n"
 
-var clause = regexp.MustCompile(`^([^\s,;()=]+)\s*(?:\(([^()]*)\))?`)
+var clause = regexp.MustCompile(`^("(?:[^"\\]|\\.)+"|[^\s,;()=]+)\s*(?:\(([^()]*)\))?`)
 
-// Parse reads clauses with distinct names, separated by commas or white space.
+// IsSyntax reports whether a character cannot be part of a key, a value or a name without quotes.
+func IsSyntax(c rune) bool {
+	return unicode.IsSpace(c) || unicode.IsControl(c) || strings.ContainsRune(",;()=", c)
+}
+
+// formatName lets any name, such as that of a user's queue, come back from Parse as it is.
+func formatName(name string) string { return text.QuoteIf(name, strings.ContainsFunc(name, IsSyntax)) }
+
+func parseName(written string) string { return text.Unquoted(written) }
+
+// Parse reads clauses with distinct names, separated by commas or white space. A name may be in double quotes.
 func Parse(text string) (list []*Clause, err error) {
 	seen := map[string]bool{}
 	for text = strings.Trim(text, separators); text != ""; text = strings.TrimLeft(text, separators) {
@@ -37,10 +48,10 @@ func Parse(text string) (list []*Clause, err error) {
 		if m == nil {
 			return nil, fmt.Errorf("at %.30q: expected NAME or NAME(KEY=VALUE ...)", text)
 		}
-		if seen[m[1]] {
-			return nil, fmt.Errorf("%q is listed twice", m[1])
+		c := &Clause{Name: parseName(m[1])}
+		if seen[c.Name] {
+			return nil, fmt.Errorf("%q is listed twice", c.Name)
 		}
-		c := &Clause{Name: m[1]}
 		for _, arg := range strings.Fields(m[2]) {
 			key, value, _ := strings.Cut(strings.TrimRight(arg, ","), "=")
 			if value == "" || strings.Contains(value, "=") || c.args[key] != "" {
@@ -62,7 +73,7 @@ func Format(list ...*Clause) string {
 		for _, key := range slices.Sorted(maps.Keys(c.args)) {
 			args = append(args, key+"="+c.args[key])
 		}
-		if texts[i] = c.Name; args != nil {
+		if texts[i] = formatName(c.Name); args != nil {
 			texts[i] += "(" + strings.Join(args, " ") + ")"
 		}
 	}

@@ -202,7 +202,7 @@ func (e packedEditor) failNoEntry(name string, names []string) {
 			names = append(names, q)
 		}
 	}
-	remedy := ", or add it as a whole, as in [" + name + "]={}"
+	remedy := ", or add it as a whole, as in " + Entry(name) + "={}"
 	if e.form == clauses.Names {
 		remedy = ", or set the whole list"
 	}

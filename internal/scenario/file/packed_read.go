@@ -4,7 +4,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -89,17 +88,27 @@ func (r *packedReader) eachItem(list *yaml.Node, read func(*yaml.Node)) {
 
 // word returns a scalar that the parameter's text can hold without changing its meaning.
 func (r *packedReader) word(n *yaml.Node, what string) string {
-	isSyntax := func(c rune) bool {
-		return unicode.IsSpace(c) || unicode.IsControl(c) || strings.ContainsRune(",;()=", c)
+	if strings.ContainsFunc(r.scalar(n, what), clauses.IsSyntax) && !r.failed() {
+		r.Fail(n, "%s: expected %s without spaces, commas, semicolons, parentheses or =", decode.Quote(n.Value), what)
 	}
+	return n.Value
+}
+
+// entryName returns a word, or any name of a queue.
+func (r *packedReader) entryName(n *yaml.Node) string {
+	if r.form == clauses.Queues || r.form == clauses.QueueTree {
+		return r.scalar(n, "a name")
+	}
+	return r.word(n, "a name")
+}
+
+func (r *packedReader) scalar(n *yaml.Node, what string) string {
 	switch {
 	case r.failed():
 	case n.Kind != yaml.ScalarNode:
 		r.Fail(n, "expected %s, got %s", what, decode.Describe(n))
 	case decode.IsNull(n) || n.Value == "":
 		r.Fail(n, "empty: expected %s, or leave it out", what)
-	case strings.ContainsFunc(n.Value, isSyntax):
-		r.Fail(n, "%s: expected %s without spaces, commas, semicolons, parentheses or =", decode.Quote(n.Value), what)
 	}
 	return n.Value
 }
@@ -159,7 +168,7 @@ func (r *packedReader) entries(group int, parent string, n *yaml.Node) {
 
 // entry appends a clause, followed by those of its child queues. body may be nil.
 func (r *packedReader) entry(group int, parent string, name, body *yaml.Node) {
-	c := &clauses.Clause{Name: r.word(name, "a name")}
+	c := &clauses.Clause{Name: r.entryName(name)}
 	if r.form == clauses.QueueTree && !r.failed() {
 		if parent != "" && strings.Contains(c.Name, ".") {
 			r.Fail(name, "%s: expected a name without dots below %s: nest the queues, "+

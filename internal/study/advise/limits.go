@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -84,7 +85,7 @@ func (e *edit) liftEntryLimits(s *setup, key, path string, exempt func(*clauses.
 		if limits == (clauses.Limits{}) || forbids || exempt(c) {
 			continue
 		}
-		e.set("null", "policies[0].queues[%s].%s", c.Name, path)
+		e.set("null", "policies[0].queues%s.%s", file.Entry(c.Name), path)
 		lifted = append(lifted, c)
 	}
 	// An import repeats the limit of each leaf as a borrowing limit, for the other policies.

@@ -168,7 +168,7 @@ func reclaimWithYuniKorn(s *setup) *edit {
 		e.rewriteAt(yunikornConfig, yunikornPartition, func(p kustomize.Node) { p.At("preemption").Set("enabled", "true") })
 	}
 	unfence := func(entry, queue string) {
-		e.set("default", "policies[0].queues[%s].properties.preemption.policy", entry)
+		e.set("default", "policies[0].queues%s.properties.preemption.policy", file.Entry(entry))
 		do.say("Set the property preemption.policy of %s to default.", queue)
 		undo.say("Set the property preemption.policy of %s to fence.", queue)
 		e.rewriteAt(yunikornConfig, yunikornQueue(entry), func(q kustomize.Node) { q.At("properties").SetText("preemption.policy", "default") })

@@ -151,7 +151,7 @@ func (j *Job) Merge() []string {
 
 var functions = template.FuncMap{
 	"yaml":    tableprint.JSONLine,
-	"shell":   quoteShell,
+	"shell":   text.ShellWord,
 	"line":    ShellLine,
 	"last":    func(n int) int { return n - 1 },
 	"indices": indices,
@@ -180,16 +180,8 @@ func indices(n int) string {
 	return strings.Join(list, ", ")
 }
 
-func quoteShell(s string) string {
-	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./=:,@%+"
-	if s != "" && strings.Trim(s, plain) == "" {
-		return s
-	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
-}
-
 // ShellLine joins arguments into a command line for a POSIX shell.
 func ShellLine(words []string) string {
-	quoted := lists.Map(words, quoteShell)
+	quoted := lists.Map(words, text.ShellWord)
 	return strings.Join(quoted, " ")
 }

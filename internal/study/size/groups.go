@@ -205,5 +205,5 @@ func (f *PolicyResult) quotaNotes(q *Question) notice.List {
 			"--set scale.quotas=proportional lets GrpTRES grow with the cluster; a limit per user or job needs a --set of its own")
 	}
 	return waitsFor("quota, above all in queue "+queue+", and more nodes add no quota", "--set scale.quotas=proportional lets all quotas "+
-		"grow with the cluster, or vary one with a second --vary 'queues["+queue+"].quota.gpu=...' of as many values")
+		"grow with the cluster, or vary one with a second --vary "+text.ShellWord("queues"+file.Entry(queue)+".quota.gpu=...")+" of as many values")
 }
