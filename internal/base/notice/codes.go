@@ -42,7 +42,7 @@ const (
 const (
 	DoubtfulLoad     Code = "doubtful-load"     // the log's load can hardly be the cluster's
 	UnexplainedWaits Code = "unexplained-waits" // real waits were longer than the simulation can account for
-	RecordedCause    Code = "recorded-cause"    // one of the causes of the recorded waiting
+	RecordedCause    Code = "named-cause"       // one of the causes of the recorded waiting
 	RealCause        Code = "real-cause"        // the one that leads
 	GoodMatch        Code = "good-match"
 	FairMatch        Code = "fair-match"

@@ -41,7 +41,21 @@ func (a *Answer) Lead() Lead {
 }
 
 // LeadingCause returns the cause of CauseLeads, which may be the unexplained rest, or nil. It accepts nil.
-func LeadingCause(check *metrics.LogCheck) *metrics.Cause { return check.Missed().LeadingOrRest() }
+func LeadingCause(check *metrics.LogCheck) *metrics.Cause {
+	if check == nil || !check.LacksWaiting {
+		return nil
+	}
+	if check.Waiting != nil {
+		return check.Waiting.LeadingOrRest()
+	}
+
+	// The log does not show why its jobs waited, so all that the replay lacks is unexplained.
+	lacking := check.RecordedSeconds - check.ReplaySeconds
+	if lacking <= check.ReplaySeconds {
+		return nil
+	}
+	return new(metrics.NewCause(metrics.Unexplained, lacking/check.RecordedSeconds, metrics.CauseDetail{}))
+}
 
 func (a *Answer) stops() notice.List { return notice.List(a.Findings).OfWeight(notice.StopsAnswer) }
 

@@ -34,6 +34,8 @@ func TestTheFirstRowThatAppliesLeads(t *testing.T) {
 		{"the unexplained rest", nil, checkWith(0.2, true), overload, CauseLeads},
 		{"a cause that the replay has", nil, checkWith(0.6, false), overload, OverloadLeads},
 		{"a cause below nodes", nil, forNodes, nil, DecisionLeads},
+		{"most of a stated wait", nil, &metrics.LogCheck{RecordedSeconds: 9000, ReplaySeconds: 4000, LacksWaiting: true}, nil, CauseLeads},
+		{"under half of it", nil, &metrics.LogCheck{RecordedSeconds: 9000, ReplaySeconds: 5000, LacksWaiting: true}, nil, DecisionLeads},
 		{"a doubt", notice.List{notice.Doubt("a", "the log is short")}, nil, nil, DecisionLeads},
 	} {
 		a := withBrief(c.notes...)
@@ -44,7 +46,7 @@ func TestTheFirstRowThatAppliesLeads(t *testing.T) {
 		}
 
 		got := written(t, a, "brief")
-		if strings.Count(got, "first wins.") != 1 || c.check != nil && strings.Count(got, "for an outage") != 1 {
+		if strings.Count(got, "first wins.") != 1 || c.check != nil && c.check.Waiting != nil && strings.Count(got, "for an outage") != 1 {
 			t.Errorf("%s: the decision and the cause do not stand once each:\n%s", c.name, got)
 		}
 	}

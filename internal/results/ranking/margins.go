@@ -9,8 +9,6 @@ import (
 const (
 	clearShare = 0.75 // of a delay, below which a gain is worth naming although it may be chance
 	fewMinutes = 300  // seconds
-
-	mostWorkDelayRise = 1.5 // factor that a site may pay for half the job delay
 )
 
 // hasLessMeanDelay reports whether the mean work delay is lower by enough, whether or not the replays overlap.

@@ -1,8 +1,11 @@
 package ranking
 
 import (
+	"fmt"
+	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -80,7 +83,7 @@ func (s *Steps) LeadsWithChange() bool {
 
 // RecordedPeaks returns those at which the groups of the log waited, if the Headline is about them. Otherwise it is nil.
 func (s *Steps) RecordedPeaks() *metrics.Peaks {
-	if !s.MissesRecordedWaits() {
+	if !s.MissesRecordedWaits() || s.Check().Waiting == nil {
 		return nil
 	}
 	return s.Check().Waiting.Peaks
@@ -98,18 +101,6 @@ func (s *Steps) price() string {
 // GuessClause ends a sentence that claims a gain from guessed training models.
 const GuessClause = ", if the guessed training models are right"
 
-// guessClauseIf also names the guessed uplinks, unless a probe has shown that the gain needs none.
-func (s *Steps) guessClauseIf(restsOnGuess bool) string {
-	uplinks := s.facts().GuessedUplinks
-	switch {
-	case !restsOnGuess:
-		return ""
-	case uplinks == nil, uplinks.Oversubscription <= 1, len(s.Probes()) > 0 && s.turningPoint() == 1:
-		return GuessClause
-	}
-	return ", if the guessed models and " + ratioText(uplinks.Oversubscription) + " uplinks are right"
-}
-
 // Noun returns what a row adds. Without gangs, Kueue's topology mode can only place single pods.
 func (s *Steps) Noun(row *Candidate) string {
 	switch {
@@ -123,4 +114,21 @@ func (s *Steps) Noun(row *Candidate) string {
 		return "Kueue with borrowing"
 	}
 	return s.addition(row)
+}
+
+// saving prices the badput that a step avoids. It returns "" without prices or without a saving. Only the first replay
+// measures badput, so beside a small gain in work delay the difference is mostly chance, and gets no price either.
+func saving(before, after *Candidate) string {
+	const cost = "cost.badput"
+	saved := before.amount(cost) - after.amount(cost)
+	isClearGain := clearlyLowerDelay(after, before) == metrics.WorkDelay || compared(after, before).Outright
+	if saved < 1 || !isClearGain || before.stopsEarly() || after.stopsEarly() || before.RestsOnHold() {
+		return ""
+	}
+	currency := Currency(after.Runs[0])
+	worth := tableprint.Money(math.Round(saved), currency)
+	if currency == "" {
+		worth += " at your price"
+	}
+	return fmt.Sprintf("the changes avoid %s idle or stalled GPU-hours, worth %s", hours(before.amount(badputMetric)-after.amount(badputMetric)), worth)
 }

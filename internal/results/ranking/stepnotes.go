@@ -1,10 +1,12 @@
 package ranking
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -112,4 +114,17 @@ func (s *Steps) siteNotes() (notes notice.List) {
 		notes.Add(ExactLimitsNote(facts.WithExactLimits))
 	}
 	return append(notes, StartNotes(s.OtherStart())...)
+}
+
+// Blocking is a clause on a candidate with Interventions.
+func (c *Candidate) Blocking() string {
+	counts := observations(metrics.Interventions, c.Runs...)
+	affected := len(lists.Filter(counts, func(n float64) bool { return n > 0 }))
+	if affected < len(counts) {
+		return fmt.Sprintf("gangs block each other in %d of %d replays", affected, len(counts))
+	}
+	if c.Interventions() == 1 {
+		return "gangs block each other once"
+	}
+	return "gangs block each other " + text.Count(c.Interventions(), "time")
 }

@@ -50,7 +50,7 @@ func wantConclusion(t *testing.T, f *Finding, want string) {
 
 func TestAWhatIfNeverLeads(t *testing.T) {
 	f := besideKubernetes(fromToday("backfill", metrics.DefaultStep, 25), fromToday("backfill", metrics.TopologyStep, 25))
-	wantConclusion(t, f, "Keep the scheduler: work finishes 25m late, and topology adds no clear gain.")
+	wantConclusion(t, f, "Keep the scheduler, as no change clearly pays. Work finishes 25m late, and the average job 25m.")
 	var labels []string
 	for _, row := range Brief(f).Table.Rows {
 		labels = append(labels, row[0])
@@ -60,14 +60,7 @@ func TestAWhatIfNeverLeads(t *testing.T) {
 	}
 
 	wantConclusion(t, besideKubernetes(fromToday("backfill", metrics.DefaultStep, 30)),
-		"Work finishes 30m late, and no setting of backfill gains much. Under Kueue, work finishes 20m late instead of 30m.")
-}
-
-func TestAWhatIfThatHalvesOnlyTheJobDelayIsNamedWithItsCost(t *testing.T) {
-	today := fromToday("backfill", metrics.DefaultStep, 15)
-	today.Metrics[5].Number = 45 * 60
-	wantConclusion(t, besideKubernetes(today), "Keep the scheduler: the average job finishes 45m late. "+
-		"Under Kueue, the average job finishes 20m late instead of 45m; but with it, work finishes 20m late instead of 15m.")
+		"Keep the scheduler, as no change clearly pays. Work finishes 30m late, and the average job 30m. If you move to Kueue, work finishes 20m late, and the average job 20m.")
 }
 
 func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
@@ -78,8 +71,8 @@ func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
 	}
 
 	for minutes, want := range map[float64]string{
-		35: "Work finishes 40m late, and without time limits no setting gains much. Under Kueue, work finishes 20m late instead of 35m to 40m (the log lacks time limits).",
-		22: "Keep the scheduler: work finishes 22m to 40m late, depending on the time limits, which the log lacks. Add the jobs' time limits to the log: with exact ones, work finishes 22m late, and under Kueue 20m.",
+		35: "Keep the scheduler, as no change clearly pays. Work finishes 40m late, and the average job 40m. If you move to Kueue, work finishes 20m late, and the average job 20m.",
+		22: "Keep the scheduler, as no change clearly pays. Work finishes 40m late, and the average job 40m. Add the jobs' time limits to the log, as Kueue may lead only for lack of them.",
 	} {
 		wantConclusion(t, besideKubernetes(today, fromToday("backfill", metrics.ExactTimesRow, minutes)), want)
 	}
@@ -96,8 +89,8 @@ func TestANoisyStepWithMostOfTheGainIsEnough(t *testing.T) {
 	}
 	today, topology := replayed(metrics.DefaultStep, 98, 102), replayed(metrics.TopologyStep, 78, 82)
 	for want, packed := range map[string]metrics.Run{
-		"work finishes 1.4h late instead of 1.7h if you pack pods onto few nodes.": replayed(metrics.PackingStep, 66, 100),
-		"if you pack pods and place jobs by topology.":                             replayed(metrics.PackingStep, 76, 100),
+		"Pack pods.":                            replayed(metrics.PackingStep, 66, 100),
+		"Pack pods and place jobs by topology.": replayed(metrics.PackingStep, 76, 100),
 	} {
 		if got := besideKubernetes(today, packed, topology).steps.Headline()[0]; !strings.HasSuffix(got, want) {
 			t.Errorf("got %q, want %q", got, want)
@@ -119,40 +112,10 @@ func TestOnlyALackOfGPUsNeedsNodes(t *testing.T) {
 	}
 }
 
-func TestTheOtherStartGivesARangeAndNoPrice(t *testing.T) {
-	for _, c := range []struct {
-		needsChange   bool
-		packedMinutes float64
-		want          string
-	}{
-		{false, 20, "Keep the scheduler: work finishes 20m to 5.0h late, and no step helps."},
-		{true, 20, "Work finishes 20m to 5.0h late, and a change clearly helps only if the cluster started empty."},
-		{true, 10, "Pack pods onto few nodes: work finishes 10m late instead of 20m, after a busy start."},
-	} {
-		today := fromToday("gang", metrics.DefaultStep, 20)
-		today.Setup.Step.OtherStart = &metrics.OtherStart{WorkDelaySeconds: 5 * 3600, NeedsChange: c.needsChange}
-		wantConclusion(t, besideKubernetes(today, fromToday("gang", metrics.PackingStep, c.packedMinutes)), c.want)
-	}
-}
-
-func TestAReplayWithoutTheRealWaitsKeepsNoScheduler(t *testing.T) {
-	for recordedMinutes, want := range map[float64]string{
-		60:  "Keep the scheduler: work finishes 25m late.",
-		200: "The real waits have a cause that this replay lacks, such as limits or fewer nodes: here, work finishes 25m late.",
-	} {
-		today := fromToday("backfill", metrics.DefaultStep, 25)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 25 * 60})
-		today.Setup.Step.MissedWaitSeconds = 60 * recordedMinutes
-		if got := besideKubernetes(today).steps.Headline()[0]; got != want {
-			t.Errorf("after a real wait of %v minutes: %s", recordedMinutes, got)
-		}
-	}
-}
-
 func TestAFewMinutesOfLongJobsAreLittleToGain(t *testing.T) {
 	for jobMinutes, want := range map[float64]string{
-		10:  "Pack pods onto few nodes: work finishes 0s late instead of 4.0m.",
-		600: "There is little to gain: work finishes 0s late instead of 4.0m if you pack pods onto few nodes.",
+		10:  "Pack pods.",
+		600: "Keep the scheduler, as no change clearly pays.",
 	} {
 		today := fromToday("volcano", metrics.DefaultStep, 4)
 		today.Metrics = append(today.Metrics, metrics.Value{Name: completion, Number: 60 * jobMinutes})
@@ -167,34 +130,9 @@ func TestTopologyThatLeavesJobsOfSeparateQueuesPointsToBorrowing(t *testing.T) {
 		today, topology := fromToday("gang", metrics.DefaultStep, 20), fromToday("gang-topology", metrics.TopologyStep, 10)
 		today.Setup.Step.HasQuotas = hasQuotas
 		topology.Metrics[1].Number, topology.Metrics[2].Number = 20, 500
-		got := strings.Join(Conclusion(besideKubernetes(today, topology)), " ")
+		got := strings.Join(Notes(besideKubernetes(today, topology)).Sentences(), " ")
 		if strings.Contains(got, "the queues must also borrow") != hasQuotas {
 			t.Errorf("with quotas %v: %s", hasQuotas, got)
-		}
-	}
-}
-
-func TestTheCauseOfWaitsSaysIfItFollowsTheChange(t *testing.T) {
-	for minutes, want := range map[float64]string{20: "Jobs wait mainly because", 15: "With the change, jobs wait mainly because"} {
-		today, packed := fromToday("volcano", metrics.DefaultStep, 20), fromToday("volcano", metrics.PackingStep, minutes)
-		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: shapeWait, Number: 1e6}}}
-		packed.WaitingTime = today.WaitingTime
-		if got := besideKubernetes(today, packed).steps.remainingWait(); !strings.HasPrefix(got, want) {
-			t.Errorf("with a delay of %v minutes after packing: %s", minutes, got)
-		}
-	}
-}
-
-func TestAReplayWithoutTheRealWaitsDoesNotLeadWithAStep(t *testing.T) {
-	for missed, want := range map[float64]string{
-		0:    "Pack pods",
-		3600: "The real waits have a cause that this replay lacks, such as limits or fewer nodes: here, work finishes 50m late. Once that cause is gone, pack pods",
-	} {
-		today := fromToday("gang", metrics.DefaultStep, 50)
-		today.Setup.Step.MissedWaitSeconds = missed
-		got := strings.Join(Conclusion(besideKubernetes(today, fromToday("gang", metrics.PackingStep, 30))), " ")
-		if !strings.HasPrefix(got, want+" onto few nodes: work finishes 30m") {
-			t.Error(got)
 		}
 	}
 }
@@ -208,21 +146,9 @@ func TestTopologyMustTakeAQuarterOffAStepThatCanBeUndone(t *testing.T) {
 	} {
 		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, minutes[0]), fromToday("gang", metrics.PackingStep, minutes[1]),
 			fromToday("gang-topology", metrics.TopologyStep, minutes[2])).steps
-		isNamed := strings.HasPrefix(steps.Reasons()[0], "With topology too, ")
-		if got := steps.All[steps.Enough].Step(); got != want || isNamed != (want == metrics.PackingStep) {
-			t.Errorf("%v: %s is enough: %q", minutes, got, steps.Reasons())
+		if got := steps.All[steps.Enough].Step(); got != want {
+			t.Errorf("%v: %s is enough", minutes, got)
 		}
-	}
-}
-
-func TestALackOfGPUsIsConditionalIfTheQueuesArePooled(t *testing.T) {
-	today := fromToday("gang", metrics.DefaultStep, 600)
-	today.Setup.Step.PoolsQueues = true
-	today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 9000})
-	today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
-	got := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 510)).steps.Headline()[0]
-	if !strings.HasPrefix(got, "If the queues share one pool, more GPUs are the largest lever") {
-		t.Error(got)
 	}
 }
 
@@ -258,22 +184,9 @@ func TestAJobThatNeverFitsDoesNotAlsoStarve(t *testing.T) {
 
 func TestTheStepsOfAnotherSchedulerDoNotNameKueue(t *testing.T) {
 	f := besideKubernetes(fromToday("volcano", metrics.DefaultStep, 50), fromToday("volcano", metrics.PackingStep, 50), fromToday("volcano", metrics.GangStep, 10))
-	wantConclusion(t, f, "Pack pods and admit whole gangs: work finishes 10m late instead of 50m. "+
-		"That avoids 40.0 idle or stalled GPU-hours, worth 80 at your price. With packing alone, work finishes 50m late.")
+	wantConclusion(t, f, "Pack pods and admit whole gangs. Work finishes 10m late instead of 50m, and the average job 10m instead of 50m.")
 	if got := f.steps.All[2].Name; got != "+ gang admission" {
 		t.Errorf("the row is %q", got)
-	}
-}
-
-func TestAWhatIfThatEndsBlockingNeedsOnlyAClearLead(t *testing.T) {
-	for interventions, want := range map[float64]string{0: "", 3: metrics.WorkDelay} {
-		today := fromToday("yunikorn", metrics.DefaultStep, 60)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: metrics.Interventions, Number: interventions})
-		whatIf := rowOf("gang", "", "", 50)
-		got := leadOf(&Candidate{Runs: []*metrics.Run{&whatIf}}, &Candidate{Runs: []*metrics.Run{&today}})
-		if got != want {
-			t.Errorf("with %v interventions, the lead is in %q", interventions, got)
-		}
 	}
 }
 
@@ -296,19 +209,18 @@ func TestPackingThatShortensNoDelayIsNoCure(t *testing.T) {
 	}
 }
 
-func TestAPoorMatchGivesNoPriceAndNoRealCause(t *testing.T) {
-	slow, fast := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}
-	steps := Rank(policiesWith(true, [...]stepRun{slow, fast, fast, fast, slow})).steps
-	steps.facts().MissedWaitSeconds = 60
-	if got := steps.Headline(); len(got) != 1 {
-		t.Errorf("the headline is %q", got)
-	}
-
-	steps.Enough = 0
-	steps.All[0].Runs[0].Metrics = append(steps.All[0].Runs[0].Metrics, metrics.Value{Name: "wait.mean_seconds", Number: 20})
-	steps.All[0].Runs[0].WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: capacityWait, Number: 1e6}}}
-	if got := steps.remainingWait(); !strings.HasPrefix(got, "In the replay, jobs wait") {
-		t.Errorf("the cause is %q", got)
+func TestAnUncertainGainHasNoPrice(t *testing.T) {
+	for name, doubt := range map[string]func(*Steps){
+		"a poor match":      func(s *Steps) { s.facts().MissedWaitSeconds = 1 },
+		"a guessed start":   func(s *Steps) { s.facts().OtherStart = &metrics.OtherStart{} },
+		"a guessed network": func(s *Steps) { s.Recommendation.NeedsGuessedNetwork = true },
+		"another scheduler": func(s *Steps) { s.facts().Start = metrics.AtKubernetes },
+	} {
+		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 10)).steps
+		doubt(steps)
+		if price := steps.price(); price != "" {
+			t.Errorf("%s: %s", name, price)
+		}
 	}
 }
 
@@ -348,29 +260,15 @@ func TestOnlyGangAdmissionIsWorthALongerDelayToEndBlocking(t *testing.T) {
 	}
 }
 
-func TestAGainFromGuessedModelsNamesTheUplinksThatItNeeds(t *testing.T) {
-	stalled, fast := stepRun{work: 50, job: 50, stalls: 30}, stepRun{work: 10, job: 10}
-	for enoughAtOne, want := range map[metrics.StepName]string{
-		metrics.DefaultStep:  "if the guessed models and 4:1 uplinks are right.",
-		metrics.TopologyStep: "if the guessed training models are right.",
-	} {
-		steps := Rank(policiesWith(true, [...]stepRun{stalled, stalled, stalled, fast, stalled})).steps
-		steps.facts().GuessedUplinks = &metrics.Uplinks{Oversubscription: 4}
-		steps.facts().Probes = []metrics.Probe{{Oversubscription: 1, Enough: enoughAtOne}}
-		if got := steps.Headline(); len(got) > 1 || !strings.HasSuffix(got[0], want) {
-			t.Errorf("got %q, want no price and the end %q", got, want)
-		}
-	}
-}
-
 func TestAnOverloadLeavesTheHeadlineIfOnlyGuessedJobsCauseIt(t *testing.T) {
 	for _, isOverloaded := range []bool{false, true} {
 		today := fromToday("gang", metrics.DefaultStep, 20)
 		today.Metrics[0].Number = 1000
 		today.Metrics = append(today.Metrics, metrics.Value{Name: "window.seconds", Number: 1e6}, metrics.Value{Name: "window.offered_load", Number: 1.2})
 		today.Setup.Step.OtherStart = &metrics.OtherStart{IsOverloaded: isOverloaded}
-		notes := besideKubernetes(today).steps.Notes().Only(notice.Overloaded)
-		if len(notes) != 1 || notes[0].InHeadline() != isOverloaded {
+		steps := besideKubernetes(today).steps
+		notes := steps.Notes().Only(notice.Overloaded)
+		if leads := steps.conclusion().Overload != nil; leads != isOverloaded || len(notes) != 1 || notes[0].InHeadline() != isOverloaded {
 			t.Errorf("with an overload under the other start (%v): %+v", isOverloaded, notes)
 		}
 	}
@@ -401,12 +299,11 @@ func TestAFewDaysOfALogShowOnlyALargeOverload(t *testing.T) {
 	}
 }
 
-func TestAnAssumedSchedulerGetsAConditionAndNoPrice(t *testing.T) {
+func TestAnAssumedSchedulerGetsACondition(t *testing.T) {
 	slow, fast := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}
 	all := policiesWith(true, [...]stepRun{slow, fast, fast, fast, slow})
 	all[0].Runs[0].Setup.Step.Start = metrics.AtKubernetes
-	wantConclusion(t, Rank(all), "If you run kube-scheduler, pack pods onto few nodes: work finishes 10m late instead of 50m. "+
-		"Kueue and topology add no clear gain.")
+	wantConclusion(t, Rank(all), "If you run kube-scheduler, pack pods. Work finishes 10m late instead of 50m, and the average job 10m instead of 50m.")
 }
 
 func TestALongHoldIsNamedAndGetsNoPrice(t *testing.T) {
@@ -468,9 +365,9 @@ func TestTheSubjectNamesTheLogAndItsPeriod(t *testing.T) {
 	}
 }
 
-func TestAWhatIfThatStarvesAJobSaysSo(t *testing.T) {
+func TestAWhatIfThatStarvesAJobIsNotNamed(t *testing.T) {
 	const day = 24 * 3600
-	for longest, want := range map[float64]string{2.5 * day: ".", 11 * day: "; but the longest wait rises from 2.0d to 11d."} {
+	for longest, want := range map[float64]bool{2.5 * day: true, 11 * day: false} {
 		runs := []metrics.Run{rowOf("per-pod", "", "", 50), rowOf("gang", "", "", 20), rowOf("gang-topology", "", "", 20)}
 		runs[1].Metrics = append(runs[1].Metrics, metrics.Value{Name: "wait.max_seconds", Number: longest})
 		today := fromToday("backfill", metrics.DefaultStep, 30)
@@ -479,11 +376,8 @@ func TestAWhatIfThatStarvesAJobSaysSo(t *testing.T) {
 
 		runs[2].Metrics = runs[1].Metrics
 		steps := Rank(ByPolicy(runs)).steps
-		if got := steps.FasterScheduler(); got != "Under Kueue, work finishes 20m late instead of 30m"+want {
+		if got := steps.FasterScheduler(); (got != "") != want {
 			t.Errorf("with a longest wait of %v s: %q", longest, got)
-		}
-		if keeps := strings.HasPrefix(steps.Headline()[0], "Keep the scheduler"); keeps != (want != ".") {
-			t.Errorf("with a longest wait of %v s: %q", longest, steps.Headline()[0])
 		}
 	}
 }
@@ -517,13 +411,5 @@ func TestTopologyMustOutweighItsRiskForASupposedSchedulerToo(t *testing.T) {
 		if got := steps[FirstEnough(steps)].Step(); got != want {
 			t.Errorf("from %q: %s is enough", start, got)
 		}
-	}
-}
-
-func TestMoreNodesOfSeveralKindsAreAMix(t *testing.T) {
-	today := fromToday("gang", metrics.DefaultStep, 50)
-	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 6, IsMix: true}
-	if got := besideKubernetes(today, fromToday("gang", metrics.BorrowingRow, 20)).steps.moreNodes(); !strings.HasPrefix(got, "6 more nodes in today's mix") {
-		t.Error(got)
 	}
 }

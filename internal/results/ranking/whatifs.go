@@ -1,12 +1,10 @@
 package ranking
 
 import (
-	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -21,42 +19,23 @@ func (s *Steps) whatIfs() []*Candidate {
 	return s.others
 }
 
-// FasterWhatIfs returns those that finish as many jobs as the proposed row, and lead it in one delay.
-// Nobody moves to another scheduler for a few minutes, for half as much work delay again, or to one under which gangs block each other more often.
+// FasterWhatIfs returns those that win against the recommended row, and are far ahead of it in one delay. Nobody moves to another
+// scheduler for a few minutes, or to one under which gangs block each other more often or a job starves.
 func (s *Steps) FasterWhatIfs() []*Candidate {
 	if s.LittleIsAtStake() {
 		return nil
 	}
-	proposed := s.Recommended
 	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
-		costsMuch := c.amount(metrics.WorkDelay) > float64(mostWorkDelayRise*proposed.amount(metrics.WorkDelay))+fewMinutes
-		lead := leadOf(c, proposed)
+		lead := farLowerDelay(c, s.Recommended)
 		siteMayHaveIt := lead == metrics.JobDelay && s.facts().HasFairShare // which shortens that delay, and which today's row lacks
-		return lead != "" && !siteMayHaveIt && !costsMuch && compared(c, proposed).Undone != B && c.Interventions() <= proposed.Interventions()
+		hasFault := c.Interventions() > s.Recommended.Interventions() || starvesAJob(c, s.Recommended)
+		return lead != "" && beats(c, s.Recommended) && !siteMayHaveIt && !hasFault
 	})
 }
 
 // WhatIfsToReplay returns those that seem faster than the recommended row, which one replay can show by chance.
 func (s *Steps) WhatIfsToReplay() []*Candidate {
 	return lists.Filter(s.FasterWhatIfs(), func(c *Candidate) bool { return c.Runs[0].RanOnce() })
-}
-
-// leadOf returns the delay for which a what-if is worth naming beside a row, or "". It must be far lower, unless the
-// what-if also keeps gangs from blocking each other.
-func leadOf(whatIf, row *Candidate) string {
-	far, c := farLowerDelay(whatIf, row), compared(whatIf, row)
-	endsBlocking := c.Winner == A && row.Interventions() > 0 && whatIf.Interventions() == 0
-	switch {
-	case far != "" || !endsBlocking:
-		return far
-	case clearlyLowerDelay(whatIf, row) != "":
-		return clearlyLowerDelay(whatIf, row)
-	case c.WorkDelay == A:
-		return metrics.WorkDelay
-	case c.JobDelay == A:
-		return metrics.JobDelay
-	}
-	return ""
 }
 
 // LacksTimeLimits reports whether the candidate's scheduler plans with time limits, and has to assume those of most jobs.
@@ -66,50 +45,30 @@ func (c *Candidate) LacksTimeLimits() bool {
 	return estimates != nil && !estimates.Actual && estimates.WithoutLimit > most
 }
 
-// FasterScheduler names the best of the FasterWhatIfs, or says why its lead may not be real. It is "" if there is none.
+// FasterScheduler is a sentence on the best of the FasterWhatIfs, or "" if there is none.
 func (s *Steps) FasterScheduler() string {
-	faster, proposed := s.FasterWhatIfs(), s.Recommended
+	faster := s.FasterWhatIfs()
 	if len(faster) == 0 {
 		return ""
 	}
 
+	// The what-ifs are in the order of their complexity, so the first that the fastest does not beat is enough.
 	fastest := slices.MinFunc(faster, byAmount(metrics.WorkDelay))
-	doesAsWell := func(whatIf *Candidate) bool {
-		c := compared(whatIf, fastest)
-		return whatIf == fastest || whatIf.isKueue() && c.WorkDelay == Neither && c.JobDelay == Neither && !c.Overlap
+	best := faster[slices.IndexFunc(faster, func(c *Candidate) bool { return !beats(fastest, c) })]
+	delays := delaysClause(metrics.DelaysOf(best.Runs[0].Metrics))
+	switch {
+	case s.exactTimes != nil && farLowerDelay(best, s.exactTimes) == "":
+		return fmt.Sprintf("Add the jobs' time limits to the log, as %s may lead only for lack of them.", best.Name)
+	case best.LeadsByGuess(s.Recommended):
+		return fmt.Sprintf("If you move to %s and your jobs use the network as guessed, %s.", best.Name, delays)
 	}
-	best := faster[slices.IndexFunc(faster, doesAsWell)] // Kueue needs no topology then
-	metric := leadOf(best, cmp.Or(s.exactTimes, proposed))
-	if metric == "" {
-		lead := leadOf(best, proposed)
-		return "Add the jobs' time limits to the log: with exact ones, " + lateBy(lead, s.exactTimes) + ", and under " + best.Name + " " + rounded(best, lead) + "."
-	}
-	gain := changeOf(metric, proposed, best)
-	if proposed != s.All[0] && s.exactTimes == nil {
-		gain += " with the change"
-	}
-	if s.exactTimes != nil {
-		today := text.Span([]float64{proposed.amount(metric), s.exactTimes.amount(metric)}, tableprint.Rounded)
-		gain = lateBy(metric, best) + " instead of " + today + " (the log lacks time limits)"
-	}
-	if farLowerDelay(best, proposed) == "" { // the small lead alone would be no reason
-		gain = "gangs never block each other, and " + gain
-	}
-	gain += s.guessClauseIf(best.LeadsByGuess(proposed))
-	drawback := drawbackOf(proposed, best)
-	if drawback == "" && best.trades(metrics.WorkDelay, proposed) {
-		drawback = "; but with it, " + changeOf(metrics.WorkDelay, proposed, best)
-	}
-	return "Under " + best.Name + ", " + gain + cmp.Or(drawback, starvationUnder(best, proposed)) + "."
+	return fmt.Sprintf("If you move to %s, %s.", best.Name, delays)
 }
 
-// starvationUnder continues the gain of a what-if with the longest wait, if that doubles and rises by over a day. A scheduler
-// without reservations gains on average by passing over the largest jobs. It returns "" otherwise.
-func starvationUnder(whatIf, today *Candidate) string {
+// starvesAJob reports whether the longest wait doubles and rises by over a day. A scheduler without reservations gains on average by
+// passing over the largest jobs.
+func starvesAJob(whatIf, today *Candidate) bool {
 	const longest, day = "wait.max_seconds", 24 * 3600
-	before, after := today.amount(longest), whatIf.amount(longest)
-	if !today.has(longest) || after <= max(2*before, before+day) {
-		return ""
-	}
-	return "; but the longest wait rises from " + rounded(today, longest) + " to " + rounded(whatIf, longest)
+	before := today.amount(longest)
+	return today.has(longest) && whatIf.amount(longest) > max(2*before, before+day)
 }

@@ -234,7 +234,7 @@ func TestOneRackRulesOutASlowdown(t *testing.T) {
 fabric: h100-ndr
 workload: {models: llm, jobs: [{id: j, count: 40, submitEvery: 3h, gpus: 16, duration: 1h}]}`)
 	a := find(t, ask(f, ".", "gang"))
-	why, ruledOut := ranking.Slowdown.RuledOut([]*ranking.Candidate{a.steps[0].inTable()})
+	why, ruledOut := ranking.Slowdown.RuledOut([]*ranking.Candidate{a.steps[0].shown(false)})
 	if !ruledOut || !strings.Contains(why.Text, "one rack") {
 		t.Errorf("ruled out: %v, because %q", ruledOut, why.Text)
 	}

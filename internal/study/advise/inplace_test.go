@@ -1,14 +1,16 @@
 package advise
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -66,21 +68,28 @@ func adviceOnPairs(t *testing.T, hosts int) *Answer {
 
 func TestTheCauseOfWaitsThatNoTrialHasLeads(t *testing.T) {
 	a := adviceOnPairs(t, 4)
-	const want = "Look up why jobs waited while GPUs were free, as job job-23 did for 2.0h: without that cause, the p95 wait of 2.0h would be about 0s."
-	if headline := a.brief().Headline; !slices.Equal(headline, []string{want}) || a.Sentences[0] != want {
-		t.Errorf("the headline is %q, and the answer %q", headline, a.Sentences)
+	if a.Answer(answer.Text).Lead() != answer.CauseLeads || !strings.Contains(a.Sentences[0], "100% of the waiting was") {
+		t.Errorf("the answer is %q", a.Sentences)
 	}
 }
 
-func TestNodesAreNamedOnlyIfTheRealJobsLackedThem(t *testing.T) {
-	a := adviceOnPairs(t, 1)
-	if !a.leavesOnlyNodes() {
-		t.Error("jobs that waited for the only node do not lack nodes")
+func TestMoreNodesAreTriedOnlyForJobsThatLackThem(t *testing.T) {
+	if more := adviceOnPairs(t, 1).MoreNodes; more == nil || more.Added != 1 || more.WorkDelaySeconds != 0 {
+		t.Errorf("on one node: %+v", more)
 	}
+	if more := adviceOnPairs(t, 4).MoreNodes; more != nil {
+		t.Errorf("on four nodes: %+v", more)
+	}
+}
 
-	a.missedWaiting = &metrics.RecordedWaiting{NodesShare: 0.45, OtherShare: 0.4}
-	if a.leavesOnlyNodes() {
-		t.Error("nodes are named although the replay lacks the real waiting")
+func TestAStoredAdviceHasTheSameScreen(t *testing.T) {
+	a := adviceOnPairs(t, 1)
+	var stored Answer
+	if err := json.Unmarshal(must(json.Marshal(a)), &stored); err != nil {
+		t.Fatal(err)
+	}
+	if own, read := a.Answer(answer.Page).Screen(answer.Page), stored.Answer(answer.Page).Screen(answer.Page); !reflect.DeepEqual(own, read) {
+		t.Errorf("got  %+v\nwant %+v", read, own)
 	}
 }
 
@@ -91,7 +100,7 @@ func TestTheLogCanShowThatUnknownLimitsHardlyMatter(t *testing.T) {
 		wantRefusal bool
 	}{{4, record.Good, false}, {4, record.Fair, true}, {1, record.Fair, false}} {
 		a := adviceOnPairs(t, c.hosts)
-		a.Limits, a.Match, a.missedWaiting = record.LimitsUnknown, c.match, nil
+		a.Limits, a.Match, a.Check = record.LimitsUnknown, c.match, nil
 		if a.LacksLimits() != c.wantRefusal {
 			t.Errorf("%+v does not hold", c)
 		}
@@ -114,22 +123,9 @@ func TestAnOverloadLeadsOverAdviceThatOnlyChangesWhoWaits(t *testing.T) {
 		q := ask(parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {trace: jobs.csv, start: empty}\n"), dir, "backfill")
 		q.AcceptLoad = true
 		a := find(t, q)
-		if headline := a.brief().Headline; !a.advises(FairShare) || a.notes.Has(notice.Overloaded) != want {
+		if headline := a.brief().Headline; !a.advises(FairShare) || (a.Answer(answer.Text).Lead() == answer.OverloadLeads) != want {
 			t.Errorf("%d jobs a day: %q", jobsADay, headline)
 		}
-	}
-}
-
-func TestACauseOfRealWaitsHoldsIfTheLogIsTooShortForSettings(t *testing.T) {
-	mean := record.MetricOf("mean")
-	a := &Answer{Verdict: TooShort, Record: &record.Record{Recorded: map[string]float64{mean: 9000}, Simulated: map[string]float64{mean: 60}}}
-	if a.evidenceNotes().OfWeight(notice.StopsAnswer) == nil {
-		t.Error("a short log without a cause has an answer")
-	}
-
-	a.missedWaiting = &metrics.RecordedWaiting{OtherShare: 1, OtherCause: metrics.WaitedForOutages}
-	if stops := a.evidenceNotes().OfWeight(notice.StopsAnswer); stops != nil {
-		t.Error(stops)
 	}
 }
 
@@ -137,25 +133,7 @@ func TestABurstLeadsIfNoSettingHelps(t *testing.T) {
 	a := adviceOnPairs(t, 1)
 	a.Burst = &metrics.RecordedBurst{User: "a", Jobs: 90, Share: 0.8}
 	a.conclude()
-	if headline := a.brief().Headline; len(headline) != 1 || !strings.HasPrefix(headline[0], "Do not buy nodes for one burst") || a.Sentences[0] != headline[0] {
+	if headline := a.brief().Headline; !strings.Contains(headline[0], "buy no nodes for one burst") || !strings.HasPrefix(a.Sentences[0], headline[0]) {
 		t.Errorf("the headline is %q, and the answer %q", headline, a.Sentences)
-	}
-}
-
-// Each day, a job of another user waits on an idle cluster until the evening.
-func TestADailyRuleFollowsAChange(t *testing.T) {
-	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
-	for day := range 30 {
-		log += fmt.Sprintf("%d,1,8,43200,u%[1]d\n%d,1,32,0,b\n", 24*day+6, 24*day+2)
-	}
-	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
-		t.Fatal(err)
-	}
-
-	a := find(t, ask(parse(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {trace: jobs.csv, start: empty}\n"), dir, "backfill"))
-	a.Verdict = Change
-	if got := a.lesserCauseNotes().Sentences(); len(got) != 1 || !strings.HasPrefix(got[0], "Also review the daily rule") {
-		t.Errorf("%q", got)
 	}
 }

@@ -70,7 +70,7 @@ func (a *Answer) changeNotes() (notes notice.List) {
 // harmsOnTheWay reports whether a setup before the advised one has a drawback against today's that the advised one lacks.
 func (a *Answer) harmsOnTheWay() bool {
 	steps := a.steps
-	hasDrawback := func(t *trial) bool { return ranking.HasDrawback(steps[0].shown(false), t.shown(false)) }
+	hasDrawback := func(t *trial) bool { return t.against(steps[0]).Harms() }
 	last := len(steps) - 1
 	return last > 1 && slices.ContainsFunc(steps[1:last], hasDrawback) && !hasDrawback(steps[last])
 }

@@ -21,9 +21,9 @@ func TestAnAdviceIsTriedWithTheOtherStart(t *testing.T) {
 		isInDoubt bool
 	}{
 		{"empty", 1, "", false},
-		{"empty", 1000, "If earlier weeks were as busy, the changes do not pay", true},
+		{"empty", 1000, "If earlier weeks were as busy, the changes pay too", true},
 		{"warm", 1, "", false},
-		{"warm", 1000, "If the cluster started empty, the recommendation differs", true},
+		{"warm", 1000, "If the cluster started empty, the changes pay too", true},
 	} {
 		log := "submit_seconds,duration_seconds,gpus,queue\n"
 		for i := range 60 {

@@ -31,7 +31,7 @@ func TestKubeSchedulerIsNamedIfOnlyItHasTheRecordedWaits(t *testing.T) {
 
 		fit, err := FitKubeScheduler(t.Context(), s)
 		a := &Answer{fitting: fit}
-		if got := a.OfKubeScheduler(); err != nil || strings.Contains(got, "first pack pods: work finishes 0s late") != c.want {
+		if got := a.OfKubeScheduler(); err != nil || strings.Contains(got, "pack pods. Work finishes 0s late") != c.want {
 			t.Errorf("%+v: %q, %v", c, got, err)
 		}
 	}

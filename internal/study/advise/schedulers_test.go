@@ -292,7 +292,8 @@ func TestRemovedLimitsLeaveNoCap(t *testing.T) {
 func TestYuniKornReclaimsForQueuesFromQuotas(t *testing.T) {
 	f := parse(t, twoQueues+listed+`  - {id: a, queue: a, count: 4, gpus: 8, duration: 10h}
   - {id: b, queue: b, submit: 1h, gpus: 8, duration: 1h}`)
-	a := find(t, ask(f, "", "yunikorn"))
+	q := ask(f, "", "yunikorn")
+	a := must(find(t, q).With(t.Context(), q, "reclaim"))
 	last := a.Changes[len(a.Changes)-1]
 	if last.Name != "reclaim" || len(last.Risks) != 1 || last.Risks[0].Kind != Evicts {
 		t.Errorf("the last change is %+v, want reclaim with its risk", last)

@@ -83,7 +83,7 @@ func (a *Answer) measuredJobs() string {
 }
 
 func (a *Answer) changeSentences() []string {
-	var steps []string
+	steps := []string{"Advised: " + strings.Join(lists.Map(a.Changes, Advice.Label), ", then ") + "."}
 	for i, c := range a.Changes {
 		parts := append([]string{fmt.Sprintf("(%d) %s", i+1, c.Text)}, c.Caveats...)
 		for _, r := range c.Risks {

@@ -50,6 +50,7 @@ func TestResultOfAChange(t *testing.T) {
 // Nothing waits until two gangs divide the cluster between them, after the cut.
 func TestGangsThatBlockEachOtherLateGetGangAdmission(t *testing.T) {
 	f := parse(t, `cluster: {synthetic: {hosts: 2, gpus: 8}}
+replays: 1
 podCreation: interleaved
 notice: {after: 1h, action: suspend}
 workload:
@@ -73,11 +74,11 @@ func TestGangAdmissionWinsIfItReplacesTheOperator(t *testing.T) {
 		want          Result
 		note          string
 	}{
-		{"equal delays", perPod(3), trialOf(1, 1, 0, 0), Wins, "Without gang admission, gangs block each other 3 times."},
-		{"longer delays", perPod(3), trialOf(2, 2, 0, 0), Loses, "Without gang admission, gangs block each other 3 times."},
+		{"equal delays", perPod(3), trialOf(1, 1, 0, 0), Wins, "Without the changes, gangs block each other 3 times."},
+		{"longer delays", perPod(3), trialOf(2, 2, 0, 0), Loses, "Without the changes, gangs block each other 3 times."},
 		{"no gangs block", perPod(0), trialOf(1, 1, 0, 0), Same, ""},
-		{"another change ends it by chance", perPod(1), perPod(0), Same, ""},
-		{"it remains", perPod(3), perPod(1), Same, "But gangs block each other once, and these delays assume that an operator separates them."},
+		{"another change ends it by chance", perPod(1), perPod(0), Same, "Without the changes, gangs block each other once."},
+		{"it remains", perPod(3), perPod(1), Same, "In the recommended setup, gangs block each other once, and an operator has to separate them."},
 	} {
 		a := Answer{steps: []*trial{c.before, c.after}}
 		got, note := c.after.against(c.before), strings.Join(a.blockingNotes().Sentences(), " ")

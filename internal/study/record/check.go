@@ -73,17 +73,20 @@ func (r Reference) check(s *scenario.Scenario, run Waits) *metrics.LogCheck {
 	if mean.Recorded < Slack && file.Or(r.waits.p95, 0) < halfHour {
 		return check
 	}
-	a := Audit(s)
-	if a == nil || !a.HasWaiting() {
-		return check
-	}
 
+	a := Audit(s)
 	check.LacksWaiting = lacksMainCause(s, a) || check.Match == string(Poor) && mean.TooShort()
 	if check.LacksWaiting {
 		check.Waiting, _ = MissedWaiting(s, mean, run.p95)
-		return check
+	} else if a != nil && a.HasWaiting() {
+		check.Waiting = a.Recorded()
+		check.Waiting.ReplayP95Seconds = run.p95
 	}
-	check.Waiting = a.Recorded()
-	check.Waiting.ReplayP95Seconds = run.p95
+
+	if check.LacksWaiting && check.Waiting == nil { // only the means then tell which share of the waiting is missing
+		check.Statistic = "mean"
+		check.RecordedSeconds = mean.Recorded
+		check.ReplaySeconds = mean.Predicted
+	}
 	return check
 }

@@ -33,7 +33,7 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 }
 
 // NamedCause is the code of CauseNotes.
-const NamedCause notice.Code = "named-cause"
+const NamedCause = notice.RecordedCause
 
 // CauseNotes has the sentence of each cause in the audit of a scenario's log, which may be nil. One that leads could reverse an answer.
 func CauseNotes(s *scenario.Scenario, a *audit.Audit) (notes notice.List) {

@@ -48,6 +48,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	Warn(d, onPurchase)
 	if d.Steps != nil { // the sentences of the finding depend on those facts
 		d.Finding = ranking.Rank(ranking.ByPolicy(d.Runs))
+		d.Findings = notice.Collect(notice.List(d.Findings), ranking.Notes(d.Finding).Only(notice.MayPack), nil, nil)
 	}
 	for i := range outcomes {
 		outcomes[i].Doubts.Add(slices.Concat(mismatch, onPurchase)...)

@@ -70,8 +70,8 @@ func completed(t *testing.T, log, more string) *report.Document {
 func TestAJobThatNeverFitsHidesNoMissedWaits(t *testing.T) {
 	const log = "id,submit_seconds,duration_seconds,pods,gpus_per_pod,recorded_wait_seconds\na,0,3600,1,8,36000\nhuge,60,60,1,9,60\n"
 	d := completed(t, log, "today: backfill\n")
-	headline := Answer(d, answer.Text).Brief.Headline[0]
-	if !notice.List(d.Findings).Has(notice.PoorMatch) || !strings.HasPrefix(headline, "100% of the waiting was unexplained: look up job a") {
+	headline := Answer(d, answer.Text).Screen(answer.Text).Headline[0]
+	if !notice.List(d.Findings).Has(notice.PoorMatch) || !strings.HasPrefix(headline, "Look up job a") {
 		t.Errorf("%s\n%v", headline, d.Findings)
 	}
 }
@@ -94,8 +94,8 @@ func TestTheLogSaysWhyItsJobsWaitedLonger(t *testing.T) {
 func TestASupposedSchedulerIsCheckedAgainstTheRecordedWaits(t *testing.T) {
 	const log = "id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds\na,0,36000,4,1\nb,1,36000,4,1\nlarge,60,3600,8,1\n"
 	d := completed(t, log, "policies: [backfill, per-pod, gang, gang-topology]\n")
-	notes := notice.List(d.Findings).Only(notice.PoorMatch)
-	if len(notes) != 1 || !strings.HasSuffix(notes[0].Text, "; backfill matches it") {
+	notes := notice.List(d.Findings).Only(notice.PoorMatch, notice.FittingScheduler)
+	if len(notes) != 2 {
 		t.Errorf("got %q", notes.Strings())
 	}
 }

@@ -1,23 +1,14 @@
 package run
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // Unless they are packed, the small jobs spread over both nodes and keep the large one waiting.
 const spreadingLog = "id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds\na,0,36000,4,1\nb,1,36000,4,1\nlarge,60,3600,8,"
-
-// conditionalHeadline returns that of run for a log whose scheduler nobody has named.
-func conditionalHeadline(t *testing.T, log string) string {
-	t.Helper()
-	d := completed(t, log, "policies: [backfill, per-pod, gang, gang-topology]\n")
-	return strings.Join(Answer(d, answer.Text).Brief.Headline, " ")
-}
 
 func TestAnAssumedSchedulerGetsItsOwnChoice(t *testing.T) {
 	d := completed(t, spreadingLog+"36000\n", "policies: [backfill, per-pod, gang, gang-topology]\n")
@@ -30,8 +21,8 @@ func TestAnAssumedSchedulerGetsItsOwnChoice(t *testing.T) {
 }
 
 func TestALogThatFitsPackingMayHaveItAlready(t *testing.T) {
-	notes := notice.List(completed(t, spreadingLog+"1\n", "today: per-pod\n").Findings).Only(notice.PoorMatch)
-	if len(notes) != 1 || !strings.HasSuffix(notes[0].Brief(), "resemble those with packing: check first whether it is on.") {
+	notes := notice.List(completed(t, spreadingLog+"1\n", "today: per-pod\n").Findings).Only("may-be-in-place")
+	if len(notes) != 1 {
 		t.Errorf("got %q", notes.Strings())
 	}
 }
@@ -39,17 +30,17 @@ func TestALogThatFitsPackingMayHaveItAlready(t *testing.T) {
 // Under kube-scheduler, half of the large job holds a node for ten hours, and the short one waits behind it.
 func TestALogThatFitsGangAdmissionMayHaveItAlready(t *testing.T) {
 	const log = "id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds\na,0,36000,8,1\nlarge,60,600,16,35940\nb,120,30000,8,1\nc,30500,5000,8,1\n"
-	notes := notice.List(completed(t, log, "today: per-pod\n").Findings).Only(notice.PoorMatch)
-	if len(notes) != 1 || !strings.HasSuffix(notes[0].Brief(), "with the change: check first whether you have it.") {
+	notes := notice.List(completed(t, log, "today: per-pod\n").Findings).Only("may-be-in-place")
+	if len(notes) != 1 {
 		t.Errorf("got %q", notes.Strings())
 	}
 }
 
-func TestPackingIsNotAdvisedToASiteWhoseJobsDidNotWait(t *testing.T) {
+func TestASiteWhoseJobsDidNotWaitMayPackAlready(t *testing.T) {
 	for wait, want := range map[string]bool{"1": true, "36000": false} {
-		headline := conditionalHeadline(t, spreadingLog+wait+"\n")
-		if strings.HasPrefix(headline, "If you run kube-scheduler, change nothing") != want {
-			t.Errorf("after a wait of %s s: %s", wait, headline)
+		d := completed(t, spreadingLog+wait+"\n", "policies: [backfill, per-pod, gang, gang-topology]\n")
+		if notes := notice.List(d.Findings); notes.Has(notice.MayPack) != want {
+			t.Errorf("after a wait of %s s: %q", wait, notes.Strings())
 		}
 	}
 }

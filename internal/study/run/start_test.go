@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
@@ -45,7 +44,7 @@ func TestTheOtherStartIsNamedOnlyIfItChangesTheAnswer(t *testing.T) {
 	}{
 		// Spread, the carried jobs leave no node whole.
 		{4, "empty", "", "If earlier weeks were as busy, the recommendation differs"},
-		{4, "warm", "pack pods", "If the cluster started empty, the changes do not pay"},
+		{4, "warm", "pack pods", "If the cluster started empty, the changes do not clearly pay"},
 		{8, "empty", "", ""},
 	} {
 		s := longJobsLast(t, c.hosts, c.start)
@@ -72,9 +71,9 @@ func TestAStatedWarmStartIsNotChecked(t *testing.T) {
 	}
 }
 
-func TestOnePolicyOpensWithTheRangeOfBothStarts(t *testing.T) {
+func TestOnePolicyNamesTheRangeOfBothStarts(t *testing.T) {
 	t.Chdir(t.TempDir())
-	for hosts, want := range map[int]string{4: "Work finishes 0s to 4.8h late, depending on what ran before the log.", 8: "Work finishes 0s late"} {
+	for hosts, want := range map[int]string{4: "Work finishes 0s to 4.8h late, depending on what ran before the log.", 8: ""} {
 		s := longJobsLast(t, hosts, "warm")
 		s.SetSteps(false)
 		if err := s.Select([]string{"per-pod"}); err != nil {
@@ -88,7 +87,7 @@ func TestOnePolicyOpensWithTheRangeOfBothStarts(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		if got := Answer(Complete(s, outcomes, nil), answer.Text).Brief.Headline[0]; !strings.HasPrefix(got, want) {
+		if got := strings.Join(s.Warnings.Only(notice.OtherStart).Sentences(), " "); !strings.HasPrefix(got, want) || want == "" && got != "" {
 			t.Errorf("%d hosts: %s", hosts, got)
 		}
 	}

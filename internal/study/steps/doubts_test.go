@@ -73,7 +73,7 @@ func TestALackOfGPUsGetsARunOnMoreNodes(t *testing.T) {
 	}
 	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log, start: empty}}`, log)
-	if got := ranking.Conclusion(d.Finding)[1]; !strings.HasPrefix(got, "With 1 more node and no other change, work finishes 0s late") {
+	if got := ranking.Conclusion(d.Finding)[1]; !strings.HasPrefix(got, "With 1 more node, work finishes 0s late") {
 		t.Error(got)
 	}
 }

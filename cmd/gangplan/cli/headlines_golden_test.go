@@ -1,0 +1,148 @@
+package cli
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// A catalogue collects one headline of each kind.
+type catalogue struct{ strings.Builder }
+
+func (c *catalogue) section(title string) { fmt.Fprintf(c, "## %s\n\n", title) }
+
+func (c *catalogue) add(kind string, sentences ...string) {
+	fmt.Fprintf(c, "%s\n> %s\n\n", kind, strings.Join(sentences, "\n> "))
+}
+
+func (c *catalogue) addBrief(kind string, b answer.Brief, findings ...notice.Note) {
+	c.add(kind, (&answer.Answer{Brief: &b, Findings: findings}).Screen(answer.Text).Headline...)
+}
+
+// addCommand adds the headline of a command line on a scenario, which it calls s.yaml.
+func (c *catalogue) addCommand(t *testing.T, kind, scenario, line string) {
+	t.Helper()
+	write(t, "s.yaml", scenarioHead+scenario)
+	brief, _ := gangplan(t, exitOK, strings.Fields(line+" -o brief")...)
+
+	var lines []string
+	for line := range strings.SplitSeq(brief, "\n") {
+		if sentence, isHeadline := strings.CutPrefix(line, "> "); isHeadline {
+			lines = append(lines, sentence)
+		}
+	}
+	c.add(kind, lines...)
+}
+
+// The golden file lets a maintainer read all that gangplan may conclude.
+func TestEachKindOfHeadline(t *testing.T) {
+	golden, err := filepath.Abs("testdata/headlines.golden")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+
+	var c catalogue
+	c.addStops(t)
+	c.addCauses()
+	c.addOverloads()
+	c.addRecommendations()
+	c.addRankings(t)
+	reporttest.GoldenFile(t, golden, c.String())
+}
+
+const oneNodeOfEight = "cluster: {synthetic: {hosts: 1, gpus: 8}}\n"
+
+func (c *catalogue) addStops(t *testing.T) {
+	c.section("A finding stops the answer")
+	c.addBrief("any command", answer.Brief{}, notice.WrongLoad("hidden-jobs", "the jobs of other users"))
+
+	write(t, "short.csv", "submit_hours,duration_hours,gpus\n0,2,8\n1,2,8\n")
+	write(t, "own.csv", "submit_hours,duration_hours,gpus,user\n0,2,8,a\n1,2,8,a\n")
+	c.addCommand(t, "advise, on a short log", oneNodeOfEight+"workload: {trace: short.csv}", "advise -f s.yaml")
+	c.addCommand(t, "advise, on a doubtful load", oneNodeOfEight+"workload: {trace: own.csv}", "advise -f s.yaml")
+}
+
+func (c *catalogue) addCauses() {
+	c.section("A cause of the real waiting leads")
+	held := func(jobs metrics.HeldJobs) metrics.CauseDetail { return metrics.CauseDetail{Held: &jobs} }
+	ofUser := metrics.RecordedLimit{Kind: metrics.OfUser, Names: []string{"u1"}, GPUs: 32}
+	ofQueues := metrics.RecordedLimit{Kind: metrics.OfQueue, Names: []string{"llm", "vision"}, GPUs: 48}
+
+	for _, row := range []struct {
+		kind     metrics.CauseKind
+		evidence metrics.CauseDetail
+	}{
+		{metrics.CauseLimit, metrics.CauseDetail{Limit: &ofUser}},
+		{metrics.CauseLimit, metrics.CauseDetail{Limit: &ofQueues}},
+		{metrics.CauseOutage, metrics.CauseDetail{Outages: &metrics.RecordedOutages{Count: 1, Seconds: 36000, LongestDay: 9}}},
+		{metrics.CauseDailyRule, held(metrics.HeldJobs{Daily: &metrics.DailyStart{Jobs: 120, Time: "18:00"}})},
+		{metrics.CauseSlowStart, held(metrics.HeldJobs{SlowStart: &metrics.SlowStart{LeastSeconds: 900}})},
+		{metrics.CauseFewerNodes, held(metrics.HeldJobs{Ceiling: &metrics.Ceiling{GPUs: 64, FirstDay: 3, LastDay: 8}})},
+		{metrics.CauseFewerNodes, held(metrics.HeldJobs{Ceiling: &metrics.Ceiling{GPUs: 64, LastDay: 8, EndsWithGrowth: true}})},
+		{metrics.CauseLiftedLimit, held(metrics.HeldJobs{Lifted: &metrics.LiftedLimit{Limit: ofUser, Recovery: metrics.Recovery{Day: 9}}})},
+		{metrics.CauseReservation, held(metrics.HeldJobs{Reserved: &metrics.Reservation{Owner: "user u1"}})},
+		{metrics.CausePartOfNode, held(metrics.HeldJobs{})},
+		{metrics.CausePartOfNode, held(metrics.HeldJobs{Lacked: metrics.LackedMemory})},
+		{metrics.CauseStrictOrder, held(metrics.HeldJobs{})},
+		{metrics.CauseInTurn, held(metrics.HeldJobs{InChains: true, User: "u1"})},
+		{metrics.Unexplained, held(metrics.HeldJobs{Few: &metrics.FewJobs{Jobs: 22, Job: "1017"}})},
+	} {
+		waiting := &metrics.RecordedWaiting{Causes: []metrics.Cause{metrics.NewCause(row.kind, 0.6, row.evidence)}, InOrder: true}
+		c.addBrief(string(row.kind), answer.Brief{Check: &metrics.LogCheck{Waiting: waiting, LacksWaiting: true}})
+	}
+}
+
+func (c *catalogue) addOverloads() {
+	c.section("The cluster is overloaded")
+	c.addBrief("for long", answer.Brief{Overload: &answer.Overload{DemandGPUs: 140, GPUs: 96}})
+	c.addBrief("in a short log", answer.Brief{Overload: &answer.Overload{DemandGPUs: 110, GPUs: 96, MayPass: true}})
+}
+
+func (c *catalogue) addRecommendations() {
+	c.section("The recommendation of run, demo, advise and sweep")
+	keep := &metrics.Recommendation{Before: metrics.Delays{WorkSeconds: 17000, JobSeconds: 9000}}
+	change := func(action string) *metrics.Recommendation {
+		return &metrics.Recommendation{Changes: []string{action}, Action: action, Before: keep.Before, After: metrics.Delays{WorkSeconds: 2760, JobSeconds: 960}}
+	}
+	guessed := change("use Kueue with topology")
+	guessed.NeedsGuessedNetwork = true
+	deadlocked := change("admit whole gangs")
+	deadlocked.Before.UndoneGPUHours = 640
+	burst := metrics.RecordedBurst{User: "u1", Jobs: 900, Share: 0.8, OthersP95Seconds: 7200}
+	limited := burst
+	limited.Limit = &metrics.RaisedLimit{GPUs: 64, OthersP95Seconds: 600}
+	realWait := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200}
+
+	add := func(kind string, d ranking.Decision) { c.add(kind, d.Sentences()...) }
+	add("a change", ranking.Decision{Recommendation: change("pack pods and let the queues borrow")})
+	add("for an unknown scheduler", ranking.Decision{Recommendation: change("pack pods"), Premises: []string{"you run kube-scheduler"}})
+	add("for a guessed network", ranking.Decision{Recommendation: guessed})
+	add("that finishes more work", ranking.Decision{Recommendation: deadlocked})
+	add("no change", ranking.Decision{Recommendation: keep})
+	add("with unknown quotas", ranking.Decision{Recommendation: keep, Premises: []string{ranking.OnePool}})
+	add("for jobs that lack nodes", ranking.Decision{Recommendation: keep, MoreNodes: &metrics.MoreNodes{Added: 3, WorkDelaySeconds: 900, JobDelaySeconds: 600}})
+	add("whose waits the log corrects", ranking.Decision{Recommendation: keep, MoreNodes: &metrics.MoreNodes{Added: 3, RealP95: realWait}})
+	add("a burst", ranking.Decision{Recommendation: keep, Burst: &burst})
+	add("that delays the others", ranking.Decision{Recommendation: keep, Burst: &limited})
+}
+
+func (c *catalogue) addRankings(t *testing.T) {
+	c.section("The ranking of run and compare")
+	urgent := func(submit string) string {
+		return oneNodeOfEight + `queues: [{name: q, preemption: {withinClusterQueue: LowerPriority}}]
+workload: {jobs: [{id: train, gpus: 8, duration: 10h}, {id: urgent, submit: ` + submit + `, gpus: 8, duration: 1h, priority: 10}]}`
+	}
+	c.addCommand(t, "one policy", urgent("9h"), "run -f s.yaml --policy gang")
+	c.addCommand(t, "a winner", urgent("9h"), "run -f s.yaml --policy gang,backfill")
+	c.addCommand(t, "a tie", urgent("9h"), "run -f s.yaml --policy gang,gang-topology")
+	c.addCommand(t, "a trade-off", urgent("1h"), "run -f s.yaml --policy gang,backfill")
+	c.addCommand(t, "no finished job", oneNodeOfEight+"workload: {jobs: [{id: a, gpus: 16, duration: 1h}]}", "run -f s.yaml")
+}

@@ -1,0 +1,49 @@
+package record
+
+import (
+	"fmt"
+	"testing"
+	"testing/fstest"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+func TestAGradeNamesTheStatisticThatIsFurthestOff(t *testing.T) {
+	hours := func(mean, p90, p95 float64) Waits { return Waits{new(3600 * mean), new(3600 * p90), new(3600 * p95)} }
+	log := Reference{waits: hours(2, 8, 10)}
+	for want, run := range map[string]Waits{
+		"good p90":  hours(2, 7, 10),
+		"fair mean": hours(1.2, 6, 10),
+		"poor p95":  hours(2, 8, 30),
+	} {
+		if check := log.Grade(run); check.Match+" "+check.Statistic != want {
+			t.Errorf("got %+v, want %s", check, want)
+		}
+	}
+}
+
+func TestOnlyAReplayWithFarShorterWaitsLacksTheRecordedWaiting(t *testing.T) {
+	for _, c := range []struct {
+		recorded, replayed       float64 // mean waits in seconds, on an idle cluster
+		hasWaiting, lacksWaiting bool
+	}{{300, 0, false, false}, {7200, 0, true, true}, {7200, 7000, true, false}, {7200, 90000, true, false}} {
+		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+		for i := range 60 {
+			log += fmt.Sprintf("%d,1,8,%.0f\n%d,1,8,0\n", 17*i, 2*c.recorded, 17*i+8)
+		}
+		f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {trace: log}}"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := scenario.ResolveFS(f, fstest.MapFS{"log": {Data: []byte(log)}}, ".")
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		check := Check(s, Waits{mean: &c.replayed})
+		if (check.Waiting != nil) != c.hasWaiting || check.LacksWaiting != c.lacksWaiting {
+			t.Errorf("%+v: got %+v", c, check)
+		}
+	}
+}
