@@ -3,16 +3,59 @@ package metrics
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/ledger"
 )
 
 // Replay is what the ranking needs of one of several replays of a log.
 type Replay struct {
 	Digest  string `json:"digest"`
 	Metrics Values `json:"metrics"`
+	// Figures has its HeldHours, FreeHours, MeanSlowdown and Requeues. It is nil in the runs of a release.
+	Figures Values `json:"figures,omitempty"`
 
 	groups []Group
 	hold   *Hold
+}
+
+// The names of a replay's Figures. All but FreeHours, which sums the BlockedAccounts of the window, are metrics too.
+const (
+	HeldHours    = "window.gpu_hours.held"
+	FreeHours    = "window.gpu_hours.free_while_jobs_wait"
+	MeanSlowdown = "allreduce_slowdown.mean"
+	Requeues     = "requeues"
+)
+
+var blockedHours = lists.Map(BlockedAccounts, func(a ledger.Account) string { return "window.gpu_hours." + a.String() })
+
+// IsPartOfFigure reports whether FirstFigures reads a metric.
+func IsPartOfFigure(metric string) bool {
+	return metric == HeldHours || metric == MeanSlowdown || metric == Requeues || slices.Contains(blockedHours, metric)
+}
+
+// FirstFigures returns the Figures of the run itself, without its later replays.
+func FirstFigures(r *Run) Values {
+	values := r.WindowMetrics()
+	sum := func(name string, parts ...string) Value {
+		total, isKnown := 0.0, false
+		for _, part := range parts {
+			v, ok := values.Get(part)
+			total += v
+			isKnown = isKnown || ok
+		}
+		return newValue(name, total, isKnown)
+	}
+	return Values{sum(HeldHours, HeldHours), sum(FreeHours, blockedHours...), sum(MeanSlowdown, MeanSlowdown), sum(Requeues, Requeues)}
+}
+
+// FiguresByReplay returns the Figures of each replay, or only the FirstFigures if some replay lacks them.
+func FiguresByReplay(r *Run) []Values {
+	lacksFigures := func(replay Replay) bool { return replay.Figures == nil }
+	if r.RanOnce() || slices.ContainsFunc(r.Replays, lacksFigures) {
+		return []Values{FirstFigures(r)}
+	}
+	return lists.Map(r.Replays, func(replay Replay) Values { return replay.Figures })
 }
 
 // replayed lists the metrics that become means over the replays.
@@ -28,7 +71,7 @@ func NewReplay(r *sim.Result) Replay {
 
 	var values Values
 	for i := range registry {
-		if m := &registry[i]; slices.Contains(ofReplay, m.Name) { // the quantiles of the others would sort all jobs
+		if m := &registry[i]; slices.Contains(ofReplay, m.Name) || IsPartOfFigure(m.Name) { // the quantiles of the others would sort all jobs
 			number, ok := m.value(f)
 			values = append(values, newValue(m.Name, number, ok))
 		}
@@ -37,7 +80,7 @@ func NewReplay(r *sim.Result) Replay {
 }
 
 func replayOf(r *Run) Replay {
-	replay := Replay{Digest: r.Digest, groups: r.Groups, hold: r.Hold}
+	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), groups: r.Groups, hold: r.Hold}
 	for _, name := range ofReplay {
 		number, ok := r.Metrics.Get(name)
 		replay.Metrics = append(replay.Metrics, newValue(name, number, ok))
@@ -51,7 +94,7 @@ func (r *Run) RanOnce() bool { return len(r.Replays) < 2 }
 // ListOnlyReplay gives a what-if that has skipped its later replays a list of one, since scripts read that of every run.
 func ListOnlyReplay(r *Run) {
 	if r.Replays == nil {
-		r.Replays = []Replay{{Digest: r.Digest, Metrics: replayOf(r).Metrics}}
+		r.Replays = []Replay{{Digest: r.Digest, Metrics: replayOf(r).Metrics, Figures: FirstFigures(r)}}
 	}
 }
 

@@ -35,6 +35,7 @@ func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Gr
 // fittedGrid is gridOf for a screen. A table that is too wide gives up the figures that have no values, and then the
 // free GPU-hours.
 func fittedGrid(headings []string, rows []Row, columns []Measure) tableprint.Grid {
+	rows = markedRows(rows)
 	isBlank := func(m Measure) bool {
 		return !slices.ContainsFunc(rows, func(r Row) bool { return m.Cell(r.Candidate) != tableprint.None })
 	}
@@ -46,6 +47,16 @@ func fittedGrid(headings []string, rows []Row, columns []Measure) tableprint.Gri
 		columns = slices.DeleteFunc(columns, func(m Measure) bool { return m.Heading == dropped.Heading })
 	}
 	return gridOf(headings, rows, columns)
+}
+
+func markedRows(rows []Row) []Row {
+	all := lists.Map(rows, func(r Row) *Candidate { return r.Candidate })
+	return lists.Map(rows, func(r Row) Row {
+		r.Labels = slices.Clone(r.Labels)
+		last := &r.Labels[len(r.Labels)-1]
+		*last = Marked(*last, r.Candidate, all)
+		return r
+	})
 }
 
 // BriefMeasures returns the columns of BriefTable, of which SideEffects are the last.
@@ -67,7 +78,7 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 	}
 	all := lists.Map(rows, func(r Row) *Candidate { return r.Candidate })
 	columns = append(columns, SideEffects(all...)...)
-	legend = slices.Concat(dashLegend(all), legend, []string{IdleLegend})
+	legend = slices.Concat(dashLegend(all), legend, []string{IdleLegend}, meansAndRanges(all))
 	return columns, legend
 }
 
@@ -95,7 +106,7 @@ func namedRow(c *Candidate) Row { return Row{Labels: []string{c.Name}, Candidate
 func Outline(r *metrics.Run) *metrics.Run {
 	isUnread := func(v metrics.Value) bool {
 		countsJobs := slices.Contains([]string{metrics.UndoneJobs, submittedJobs, finishedJobs, cancelledJobs}, v.Name)
-		return !ShownInBrief(v.Name) && !slices.Contains(Free.metrics, v.Name) && !countsJobs
+		return !ShownInBrief(v.Name) && !metrics.IsPartOfFigure(v.Name) && !countsJobs
 	}
 	outline := &metrics.Run{Window: r.Window, Metrics: slices.Clone(slices.DeleteFunc(slices.Clone(r.Metrics), isUnread))}
 	alone := Candidate{Runs: []*metrics.Run{r}}

@@ -52,7 +52,7 @@ func HoldNotes(all []*Candidate, implied *Candidate) notice.List {
 
 	h := worst.hold()
 	length := tableprint.Rounded(h.Seconds)
-	if !worst.Runs[0].RanOnce() { // the table has the idle GPU-hours of the first, which may lack this hold
+	if !worst.Runs[0].RanOnce() { // other replays may lack this hold
 		length = "up to " + length
 	}
 	fact := fmt.Sprintf("job %s holds %s idle for %s", text.OneLine(h.Job), text.Count(int(h.GPUs), "GPU"), length)

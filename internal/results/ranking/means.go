@@ -1,0 +1,70 @@
+package ranking
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file says what the figures of a table or chart are means of.
+
+const oneReplayMark = "†"
+
+// Marked adds a mark to the label of a candidate that has one replay, among others that have several.
+func Marked(label string, c *Candidate, among []*Candidate) string {
+	if c.lacksReplaysOf(among) {
+		return label + " " + oneReplayMark
+	}
+	return label
+}
+
+func (c *Candidate) lacksReplaysOf(among []*Candidate) bool {
+	return c.Runs[0].RanOnce() && slices.ContainsFunc(among, func(other *Candidate) bool { return !other.Runs[0].RanOnce() })
+}
+
+// MeansLegend names the replays and seeds of some candidates, and explains the mark of Marked. It is "" if each ran once.
+func MeansLegend(all []*Candidate) string {
+	most := slices.MaxFunc(all, func(a, b *Candidate) int { return len(a.Runs[0].Replays) - len(b.Runs[0].Replays) })
+	run := most.Runs[0]
+
+	var over []string
+	if len(most.Runs) > 1 {
+		over = append(over, text.Count(len(most.Runs), "seed"))
+	}
+	if !run.RanOnce() {
+		over = append(over, text.Count(len(run.Replays), "replay"))
+	}
+	if over == nil {
+		return ""
+	}
+
+	legend := "All are means of " + text.List(over)
+	if len(metrics.FiguresByReplay(run)) < len(run.Replays) {
+		legend = "Delays are means of " + text.List(over) + ", and the other figures are of the first replay"
+	}
+	if slices.ContainsFunc(all, func(c *Candidate) bool { return c.lacksReplaysOf(all) }) {
+		return legend + " (" + oneReplayMark + " one replay)."
+	}
+	return legend + "."
+}
+
+// meansAndRanges adds to MeansLegend how far the figures of the first candidate vary, so that a reader can tell a gain from noise.
+func meansAndRanges(all []*Candidate) []string {
+	if len(all) == 0 || MeansLegend(all) == "" {
+		return nil
+	}
+
+	var ranges []string
+	for _, f := range Figures() {
+		values := f.Values(all[0])
+		if values != nil && f.Format(slices.Min(values)) != f.Format(slices.Max(values)) {
+			ranges = append(ranges, text.Span(values, f.Format)+" "+strings.TrimPrefix(f.Heading, "all-reduce "))
+		}
+	}
+	if ranges == nil {
+		return []string{MeansLegend(all)}
+	}
+	return []string{MeansLegend(all) + " In the first row, they have " + text.List(ranges) + "."}
+}

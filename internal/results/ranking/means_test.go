@@ -1,0 +1,39 @@
+package ranking
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func withRequeues(name string, counts ...float64) *Candidate {
+	run := &metrics.Run{Metrics: metrics.Values{{Name: metrics.Requeues, Number: counts[0]}}}
+	metrics.AddReplays(run, lists.Map(counts[1:], func(n float64) metrics.Replay {
+		return metrics.Replay{Figures: metrics.Values{{Name: metrics.Requeues, Number: n}}}
+	}))
+	return &Candidate{Name: name, Runs: []*metrics.Run{run}}
+}
+
+func TestAFigureIsTheMeanOfTheReplays(t *testing.T) {
+	today := withRequeues("today", 9, 1, 2)
+	table, legend := BriefTable([]string{""}, []Row{namedRow(today), namedRow(withRequeues("other", 7))})
+
+	const want = "All are means of 3 replays († one replay). In the first row, they have 1 to 9 requeues."
+	if !slices.Contains(table.Rows[0], "4") || table.Rows[1][0] != "other †" || !slices.Contains(legend, want) {
+		t.Errorf("%q\n%q", table.Rows, legend)
+	}
+	if got := today.Amount(metrics.Requeues); got != 9 {
+		t.Errorf("the metric is %v, and no longer that of the first replay", got)
+	}
+}
+
+func TestTheFiguresOfAReleaseAreThoseOfItsFirstReplay(t *testing.T) {
+	stored := withRequeues("today", 9, 1)
+	stored.Runs[0].Replays[1].Figures = nil
+	if legend := MeansLegend([]*Candidate{stored}); Requeues.Text(stored) != "9" || !strings.Contains(legend, "of the first replay") {
+		t.Error(Requeues.Text(stored), legend)
+	}
+}
