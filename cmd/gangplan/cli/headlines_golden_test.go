@@ -55,6 +55,9 @@ func TestEachKindOfHeadline(t *testing.T) {
 	c.addOverloads()
 	c.addRecommendations()
 	c.addRankings(t)
+	c.addPlans(t)
+	c.addSizes(t)
+	c.addBacktests(t)
 	reporttest.GoldenFile(t, golden, c.String())
 }
 

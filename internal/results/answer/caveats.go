@@ -63,7 +63,7 @@ func (a *Answer) recordCaveats() (caveats []string) {
 		caveats = append(caveats, warning)
 	}
 	for _, cause := range check.Waiting.Named() {
-		if !leading.Is(cause.Kind) {
+		if leading == nil || cause != *leading {
 			caveats = append(caveats, cause.Sentence())
 		}
 	}

@@ -52,7 +52,7 @@ func (d Decision) Sentences() []string {
 		action = d.Action
 		outcome = effect(d.Before, d.After)
 	case d.Burst != nil:
-		action, outcome = burstClauses(d.Burst)
+		action, outcome = BurstClauses(d.Burst)
 	case d.MoreNodes != nil:
 		outcome = onMoreNodes(d.MoreNodes, d.Before)
 	}
@@ -73,8 +73,8 @@ func (d Decision) String() string { return strings.Join(d.Sentences(), " ") }
 // OnePool is the premise of an answer on a log whose queues may have limits that nobody has stated.
 const OnePool = "the queues share one pool"
 
-// burstClauses keeps a site from buying nodes for one day of one user.
-func burstClauses(b *metrics.RecordedBurst) (action, outcome string) {
+// BurstClauses keeps a site from buying nodes for one day of one user.
+func BurstClauses(b *metrics.RecordedBurst) (action, outcome string) {
 	jobs := text.Count(b.Jobs, "job")
 	others := tableprint.Rounded(b.OthersP95Seconds)
 	if b.Limit == nil {

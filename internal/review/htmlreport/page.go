@@ -52,6 +52,8 @@ type Page struct {
 }
 
 type section struct {
+	Opening *opening // of a page that has several answers
+
 	Title     answer.Topic
 	Facts     *answer.Table // about the cluster and the jobs
 	Headline  string

@@ -21,11 +21,12 @@ import (
 // planView is what plan.html shows beside the plan's own sentences.
 type planView struct {
 	*plan.Plan
+	Screen       *opening
 	Figures      []keyFigure
 	ChangeTexts  []string
 	Chart        []template.HTML // wide, and then narrow
 	WaitingChart []template.HTML // none without recorded waits
-	Tables       []answer.Table  // the choices of hardware, who loses, and the idle GPU-hours
+	Tables       []answer.Table  // who loses, and the idle GPU-hours
 	Trust        []string
 	Notes        []string
 }
@@ -35,14 +36,9 @@ type keyFigure struct{ Label, Value, Note string }
 // Plan makes the page of a plan.
 func Plan(p *plan.Plan) (*Page, error) {
 	v := &planView{Plan: p, Figures: keyFigures(p), Trust: trustOf(p), Notes: notice.Join(p.Assumptions, p.Warnings).Strings()}
-	v.Notes = slices.Concat(p.DemandFigure(), p.MoreDemandFigure(), v.Notes)
-	if g := p.HardwareTable(); len(g.Rows) > 0 {
-		g.Title = "What each choice costs"
-		if len(p.Sizes) > 0 && p.Offers == nil {
-			g.Title = "What more nodes would give"
-		}
-		v.Tables = append(v.Tables, answer.Table{Grid: g})
-	}
+	v.Notes = slices.Concat(p.Reasons, p.MoreDemandFigure(), v.Notes)
+	v.Screen = &opening{Screen: p.PageAnswer().Screen(answer.Page)}
+	v.Trust = slices.DeleteFunc(v.Trust, func(sentence string) bool { return slices.Contains(v.Screen.Caveats, sentence) })
 	if p.HasPatches() {
 		for _, c := range p.Changes {
 			v.ChangeTexts = append(v.ChangeTexts, c.Text)

@@ -26,14 +26,8 @@ func Steps(steps []Step) (*Page, error) {
 			s.Facts = new(newTable("", 2))
 			s.Facts.Rows = [][]string{{"Log", step.Log.String()}}
 		}
+		s.Opening = &opening{Screen: step.Answer.Screen(answer.Page)}
 		for _, part := range step.Answer.Parts {
-			part = withoutRemedies(part, step.Answer)
-			s.Headline = cmp.Or(s.Headline, part.Headline[0])
-			if len(step.Answer.Parts) > 1 {
-				s.Headline = ""
-				s.say(part.Name + ": " + part.Headline[0])
-			}
-			s.say(part.Headline[1:]...)
 			for _, t := range part.Tables[:min(1, len(part.Tables))] {
 				t.Words = cmp.Or(t.Words, 2)
 				s.Tables = append(s.Tables, t)
@@ -44,7 +38,6 @@ func Steps(steps []Step) (*Page, error) {
 				}
 			}
 		}
-		s.qualify(step.Answer)
 	}
 	for _, step := range steps {
 		p.assume(step.Answer.Notes())

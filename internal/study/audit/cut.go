@@ -17,7 +17,8 @@ type FirstDays struct {
 	Share   float64 `json:"share"` // of all waiting
 }
 
-func (f *FirstDays) haveMost() bool { return f != nil && f.Share > 0.5 }
+// HaveMost reports whether the days have over half of the waiting. f may be nil.
+func (f *FirstDays) HaveMost() bool { return f != nil && f.Share > 0.5 }
 
 // unseenStart returns the seconds at the start of a log that show no cause, given those from its first submission to its last, and
 // those for which its jobs then still use a tenth of the cluster. The jobs from before the log stayed about as long.
@@ -69,7 +70,7 @@ func (s Summary) CutNotes() notice.List {
 	}
 
 	n := notice.Doubt(CutLog, "%.0f%% of the waiting was in the first %s, when jobs from before the log may have had the GPUs", 100*first.Share, tableprint.Rounded(first.Seconds))
-	if !first.haveMost() {
+	if !first.HaveMost() {
 		n = n.Weighing(notice.MayChange)
 	}
 	return notice.List{n.WithRemedy(". ", "Export the two weeks before it too, and add --set workload.completeFrom=14d")}

@@ -10,7 +10,7 @@ func TestTheLimitsOfSeveralArraysAreOneCause(t *testing.T) {
 		return []Job{jobOf("a", 1, at, at, at+2), named("1_2", jobOf("a", 1, at, at+2, at+3)),
 			jobOf("b", 1, at, at, at+2), jobOf("b", 1, at, at, at+2), named("2_3", jobOf("b", 1, at, at+2, at+3)), jobOf("c", 10, at+8, at+8, at+9)}
 	}))
-	if got := sentenceOf(a); !strings.Contains(got, "the job arrays set it") || a.Detail.RestP95Seconds != 0 {
+	if got := sentenceOf(a); !strings.Contains(got, "the job arrays set their") || a.Detail.RestP95Seconds != 0 {
 		t.Errorf("%s, which leaves %v s", got, a.Detail.RestP95Seconds)
 	}
 }

@@ -33,12 +33,12 @@ func TestTheRemedyNamesWhereTheLogShowsItsCause(t *testing.T) {
 	outages.Outages[4].To += hour
 
 	for want, log := range map[string]Log{
-		"for 11 outages (23h in all, the longest from day 5): shorten them and their drains": outages,
+		"for 11 outages (23h in all, the longest from day 5): shorten outages and their drains": outages,
 
-		"at a limit of 2 GPUs or 1 running job (2 users): review it": days(func(_ int, at float64) []Job {
+		"at a limit of 2 GPUs or 1 running job (2 users): review the limit": days(func(_ int, at float64) []Job {
 			return []Job{jobOf("a", 2, at, at, at+2), jobOf("a", 2, at, at+2, at+3), jobOf("b", 2, at, at, at+2), jobOf("b", 2, at, at+2, at+3)}
 		}),
-		"at a limit of 1 running job (user a): review it": days(func(day int, at float64) []Job {
+		"at a limit of 1 running job (user a): review the limit": days(func(day int, at float64) []Job {
 			return []Job{jobOf("a", 1, at, at, at+2), jobOf("a", 1, at, at+2, at+3), jobOf("a", 3, at+5, at+5, at+6), jobOf("b", 10, at+8, at+8, at+9)}
 		}),
 
@@ -203,7 +203,7 @@ func TestHeldJobsShowHowSmallOnesUsedTheNodes(t *testing.T) {
 		running int
 		gpus    int64
 		want    string
-	}{{5, 2, "check that small jobs are packed"}, {5, 1, "let them share nodes"}, {6, 1, "unexplained"}, {3, 2, "unexplained"}} {
+	}{{5, 2, "check that small jobs are packed"}, {5, 1, "let small jobs share nodes"}, {6, 1, "unexplained"}, {3, 2, "unexplained"}} {
 		log := days(func(_ int, at float64) []Job {
 			jobs := slices.Repeat([]Job{jobOf("", 1, at, at, at+2)}, c.running)
 			return append(jobs, jobOf("", c.gpus, at, at+2, at+3), jobOf("", 10, at+12, at+12, at+13))
@@ -244,7 +244,7 @@ func TestAFewSmallJobsCanHaveHadNodesToThemselves(t *testing.T) {
 }
 
 func TestALimitThatOnlyHoldsTasksMayBeThatOfTheirArrays(t *testing.T) {
-	for id, want := range map[string]string{"90_2": "see if the job arrays set it", "91": "review it"} {
+	for id, want := range map[string]string{"90_2": "see if the job arrays set their", "91": "review the limit"} {
 		log := days(func(_ int, at float64) []Job {
 			return []Job{jobOf("a", 1, at, at, at+2), named(id, jobOf("a", 1, at, at+2, at+3)), jobOf("b", 10, at+8, at+8, at+9)}
 		})

@@ -87,7 +87,7 @@ func (s Summary) Shares() string {
 			sentence += fmt.Sprintf(", %.0f%% %s", 100*p.Value, p.Words)
 		}
 	}
-	if s.FirstDays.haveMost() {
+	if s.FirstDays.HaveMost() {
 		sentence = "After the first " + tableprint.Rounded(s.FirstDays.Seconds) + ", " + sentence
 	}
 	return sentence + "."

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -19,7 +18,7 @@ import (
 // Formats returns the formats of Render, the default first.
 func Formats() []string { return []string{"table", "json", "markdown", "brief"} }
 
-// Answer presents a report. One that was read has no brief.
+// Answer presents a report.
 func (r *Report) Answer() *answer.Answer {
 	part := answer.Part{
 		Title: fmt.Sprintf("%s · learned from %s before %s · scored on %s after it", r.Policy,
@@ -41,36 +40,36 @@ func (r *Report) Answer() *answer.Answer {
 	}
 	part.Tables = []answer.Table{{Grid: g}}
 	a := &answer.Answer{Parts: []answer.Part{part}, Findings: r.Findings, Assumptions: r.Assumptions, Warnings: r.Warnings}
-	if r.variant != nil {
-		a.Brief = r.brief()
-	}
+	a.Brief = r.brief()
 	return a
 }
 
 // brief presents the report on one screen.
 func (r *Report) brief() *answer.Brief {
-	s := r.variant.scenario
-	conclusion := r.conclusion()
-	isCause := func(sentence string) bool { return r.HasWaiting() && sentence == r.Shares() }
 	b := &answer.Brief{
-		Subject:        fmt.Sprintf("Simulated a log on %s under %s, against its real waits.", text.Count(s.Nodes(), "node"), ranking.SchedulerOf(r.Policy)),
-		Headline:       slices.DeleteFunc(slices.Clone(conclusion), isCause),
-		Reasons:        lists.Filter(conclusion, isCause),
-		KeepsLeadShort: true,
-		Table:          tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
+		Subject:  "Replayed a log under " + ranking.SchedulerOf(r.Policy) + ".",
+		Headline: append([]string{r.advice()}, notice.List(r.Findings).Only(r.Match.Code()).Sentences()...),
+		Stated:   []notice.Code{r.Match.Code()},
+		Table:    tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
 	}
-	if quiet := notice.List(r.Findings).Only(noContention); quiet != nil && r.Match != record.Poor { // any simulation matches those
-		b.Headline = slices.Insert(b.Headline, 0, quiet[0].Brief())
+	if r.Log != nil {
+		b.Subject = r.Log.String() + ", under " + ranking.SchedulerOf(r.Policy) + "."
 	}
+	if len(b.Headline) == 1 { // an early release stored only sentences
+		b.Headline = r.Sentences[:r.Headline]
+	}
+	if r.Check != nil { // the headline has the match
+		b.Check = &metrics.LogCheck{Waiting: r.Check.Waiting, LacksWaiting: r.Check.LacksWaiting}
+	}
+
 	for _, row := range r.Rows {
 		if row.Size == file.AllSizes {
 			b.Table.Rows = append(b.Table.Rows, []string{row.Statistic + " wait", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)})
 		}
 	}
 	b.Legend = []string{"These are the last " + r.countJobs(r.Scored) + " of the log, to which nothing was fitted."}
-	if r.record != nil && !r.Stated { // run grades by this figure
-		mean := r.record.Pair("mean")
-		b.Legend = append(b.Legend, "In the whole log, the mean wait was "+tableprint.Rounded(mean.Recorded)+", and is "+tableprint.Rounded(mean.Predicted)+" here.")
+	if c := r.Check; c != nil { // run grades by this figure
+		b.Legend = append(b.Legend, "In the whole log, the "+c.Statistic+" wait was "+tableprint.Rounded(c.RecordedSeconds)+", and is "+tableprint.Rounded(c.ReplaySeconds)+" here.")
 	}
 	if r.sizesDecide() {
 		b.Legend = append(b.Legend, "The factor is that of each size of job, which -o table shows.")
@@ -107,20 +106,21 @@ var matchAdvice = map[record.Match]string{
 	record.Poor: "Use this scenario to compare settings at most, and do not buy or give up nodes on its waits alone.",
 }
 
-// conclusion gives the match and, unless that proves nothing, what the scenario is good for.
+// advice says what the scenario is good for.
+func (r *Report) advice() string {
+	switch {
+	case r.Match == record.Poor, r.Check != nil && r.Check.Match == string(record.Poor):
+		return matchAdvice[record.Poor]
+	case provesNothing(notice.List(r.Findings)):
+		return "Do not take this match as a confirmation of the scenario."
+	}
+	return matchAdvice[r.Match]
+}
+
+// conclusion has the first of the Sentences.
 func (r *Report) conclusion() []string {
 	notes := notice.List(r.Findings)
-	sentences := notes.Only(r.Match.Code()).Sentences()
-	match := r.Match
-	if r.record != nil && !r.Stated && r.record.WholeMatch() == record.Poor { // the headline opens with that grade
-		match = record.Poor
-	}
-	switch cause := r.Recorded().LeadingOrRest(); {
-	case r.Match == record.Poor && notes.Has(notice.UnexplainedWaits) && cause != nil:
-		sentences = append(sentences, cause.Sentence(), "Do not buy or give up nodes on these waits.")
-	case match == record.Poor || !provesNothing(notes):
-		sentences = append(sentences, matchAdvice[match])
-	}
+	sentences := append(notes.Only(r.Match.Code()).Sentences(), r.advice())
 	if r.HasWaiting() && !notes.Has(notice.UnexplainedWaits) { // that note has the same words
 		sentences = append(sentences, r.Shares())
 	}

@@ -5,19 +5,19 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-func TestWaitsThatTheSimulationLacksGetTheRemedyOfTheirCause(t *testing.T) {
-	for shares, want := range map[audit.Causes]string{
-		{Held: 0.9, Nodes: 0.1}: "90% of the waiting was unexplained: look for limits, reservations or drained nodes. Do not buy or give up nodes on these waits.",
-		{Held: 0.1, Nodes: 0.9}: matchAdvice[record.Poor],
+func TestOnlyAMatchThatProvesSomethingRecommendsTheScenario(t *testing.T) {
+	for want, r := range map[string]Report{
+		matchAdvice[record.Good]: {},
+		matchAdvice[record.Poor]: {Check: &metrics.LogCheck{Match: string(record.Poor)}},
+		"Do not take this match": {Findings: notice.Findings{notice.Doubt(noContention, "hardly a job waited")}},
 	} {
-		r := Report{Match: record.Poor, Findings: notice.Findings{notice.Doubt(notice.UnexplainedWaits, "why")}}
-		r.Waiting = &shares
-		if got := strings.Join(r.conclusion(), " "); got != want {
-			t.Errorf("%+v: got %q", shares, got)
+		r.Match = record.Good
+		if got := r.advice(); !strings.HasPrefix(got, want) {
+			t.Errorf("%q, want %q", got, want)
 		}
 	}
 }

@@ -49,6 +49,7 @@ type Report struct {
 	// UserLimit is the GPUs to which some user seems to be limited, or 0. It is not simulated.
 	UserLimit float64 `json:"user_limit_gpus"`
 	audit.Summary
+	Check *metrics.LogCheck `json:"log_check,omitempty"` // of the whole log
 
 	Sentences   []string        `json:"sentences"`
 	Headline    int             `json:"headline_sentences"` // counts the first Sentences, which state the answer

@@ -64,6 +64,7 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 	if audited != nil {
 		report.Summary, report.UserLimit = audited.Summary, audited.UserGPUs()
 	}
+	report.Check = report.record.Check(chosen.scenario)
 	tooManyNodes, _ := record.SmallerCluster(given.scenario, audited)
 	report.variant, report.dir = chosen, evaluator.Dir
 	report.Assumptions = append(notice.List{}, s.Assumptions...)

@@ -1,10 +1,9 @@
 package plan
 
 import (
+	"fmt"
 	"slices"
-	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -12,122 +11,116 @@ import (
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
-// brief presents the plan on one screen.
-func (p *Plan) brief() *answer.Brief {
-	brief := &answer.Brief{Subject: p.Subject(), Headline: []string{p.Decision}, Reasons: p.Reasons,
-		Table: p.Table(), TableLeads: true, Instructions: p.MoreHistory, KeepsLeadShort: true}
+// brief completes an opening of the plan with the facts that the plan stores.
+func (p *Plan) brief(o *answer.Opening, medium answer.Medium) *answer.Brief {
+	b := o.Brief()
+	b.Check = p.Check
+	b.Table = p.Table()
+	b.TableLeads = true
+	b.Instructions = p.MoreHistory
+	b.Demand = p.demandLine(medium)
+	return b
+}
 
-	if p.BeforeBuying != "" {
-		brief.Headline = []string{p.BeforeBuying, p.Decision}
+// opening words the plan on some premises, which are clauses. answer.Answer.Lead may still put a cause before it.
+func (s *steps) opening(p *Plan, premises ...string) *answer.Opening {
+	o := &answer.Opening{Subject: p.Subject(), Legend: s.legend(p)}
+	if p.Kind == CannotTell {
+		s.refuse(p, o)
+		return o
 	}
-	switch {
-	case p.LeadsWithKubeScheduler():
-		brief.Headline[1] = "The rest is for backfill, since no --policy names the scheduler."
-		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, "Under backfill, "+asClause(p.Decision))
-	case p.limitsBurst(): // the remedy fills the lines above the table
-		brief.Headline, brief.Reasons = brief.Headline[:1], p.conclusion()
-	case p.AfterRemedy != nil && p.hasOnlyOptions() && p.Record.CannotScaleCause(): // their ranges say nothing
-		brief.Headline[1] = p.AfterRemedy.Sentence
-		isOption := func(row []string) bool { return strings.HasPrefix(row[0], "+") }
-		brief.Table.Rows = slices.DeleteFunc(brief.Table.Rows, isOption)
+	if p.Input.PolicyAssumed && premises == nil {
+		o.Assumed = append(o.Assumed, "the scheduler is "+ranking.SchedulerOf(p.Input.Policy))
+	}
+
+	switch first := s.firstStep(p); {
+	case first != nil:
+		o.Headline = first.sentences(premises...)
+		o.Also = append(p.AfterRemedy.sentences(), p.statement.on("you skip that"))
 	case p.AfterRemedy != nil:
-		brief.Headline[1] = p.AfterRemedy.Sentence
-		brief.Reasons = slices.Insert(slices.Clone(p.Reasons), 0, p.IfCauseStays())
-	case p.hasRemedy(), p.sharing != "":
-		brief.Headline[1] = p.IfCauseStays()
-	}
-	if p.restsOnStart() {
-		brief.Headline[1] = "If " + ranking.StartPremise(p.steps.today.Config.Warm) + ", " + asClause(p.Decision)
-	}
-	if p.nodesAreTheLever() { // no doubt about the figures may displace that
-		opening := "Nodes are the lever: "
-		if p.nodesFallShort() {
-			opening = "Nodes help, but not enough: "
-		}
-		brief.Headline = append(brief.Headline, opening+p.Shares())
-		brief.Reasons = slices.DeleteFunc(slices.Clone(brief.Reasons), func(reason string) bool { return reason == p.Shares() })
-	}
-	if match := notice.List(p.Findings).Only(notice.PoorMatch); match != nil { // the headline has it
-		withoutMatch := func(reason string) string { return strings.TrimSpace(strings.TrimSuffix(reason, match[0].Text)) }
-		brief.Reasons = lists.Filter(lists.Map(brief.Reasons, withoutMatch), func(reason string) bool { return reason != "" })
+		o.Headline = p.AfterRemedy.sentences()
+		o.Also = []string{p.statement.on(append(premises, p.causePremise())...)}
+	case p.hasRemedy():
+		o.Headline = p.statement.sentences(append(premises, p.causePremise())...)
+	default:
+		o.Headline = p.statement.sentences(premises...)
 	}
 
-	obstacles := notice.List(p.Findings).Only(notice.Code(p.Obstacle))
-	if p.Obstacle == DoubtfulLoad && obstacles == nil {
-		obstacles = notice.List(p.Findings).Only(notice.AssumedUnit)
+	o.Also = slices.Concat(o.Also, p.statement.otherwise, p.statement.also, p.alternatives)
+	if isConditional := p.BeforeBuying != "" || p.Burst != nil || p.SlowClass != nil; !isConditional {
+		o.Also = append(o.Also, p.HeadroomFigure()...)
 	}
-	for _, n := range obstacles {
-		if n.Remedy != "" { // the decision quotes the obstacle without it
-			brief.Headline = slices.Insert(brief.Headline, 1, n.Remedy+".")
-		}
+	if p.LeadsWithKubeScheduler() {
+		o.Also = slices.Insert(o.Also, 0, s.fitting.Sentence())
 	}
-	brief.Headline = append(notice.List(p.Findings).Only(conditionalSize).Sentences(), brief.Headline...) // what the log does show
-	for row := len(p.Offers) - 1; p.Mix == nil && row >= 2 && row < len(brief.Table.Rows); row-- {        // the dearest offers
-		brief.SpareRows = append(brief.SpareRows, row)
+	return o
+}
+
+// refuse gives the opening of a plan that cannot tell its reason, and what the log does show.
+func (s *steps) refuse(p *Plan, o *answer.Opening) {
+	_, more := s.obstacle(p)
+	o.IsRefusal = true
+	o.Headline = append([]string{p.Decision}, more...)
+	o.Also = append(notice.List(p.Findings).Only(conditionalSize).Sentences(), p.alternatives...)
+	o.Stated = []notice.Code{notice.Code(p.Obstacle), conditionalSize}
+	if s.guessedUnit(p) != nil {
+		o.Stated = append(o.Stated, notice.AssumedUnit)
 	}
-	if isConditional := p.AfterRemedy != nil || p.Burst != nil || p.Shift != nil || p.SlowClass != nil; !isConditional { // otherwise the size that it adds to is not the advised one
-		brief.Legend = p.HeadroomFigure()
+}
+
+func (s *steps) legend(p *Plan) []string {
+	legend := []string{"Target: " + s.bounds() + "."}
+	if p.DefaultTarget {
+		legend[0] = "Default target: " + s.bounds() + "."
 	}
-	if len(p.Sizes) > 0 && slices.ContainsFunc(p.Sizes, func(o Option) bool { return o.Wait.Low > 1.02*p.Sizes[0].Wait.Expected }) {
-		brief.Legend = append(brief.Legend, "A larger cluster can wait longer by chance, as other jobs then start first.")
+	if p.AsIs != nil && p.AsIs.Corrected && !p.ByOptions {
+		legend = append(legend, p.Correction())
 	}
-	if p.steps != nil && len(p.Sizes) > 0 && size.BacklogNotes(p.steps.today) != nil {
-		brief.Legend = append(brief.Legend, "Larger sizes begin with less of today's backlog, or none; run and sweep keep it.")
+	if slices.ContainsFunc(p.Sizes, func(o Option) bool { return o.Wait.Low > 1.02*p.Sizes[0].Wait.Expected }) {
+		legend = append(legend, "A larger cluster can wait longer by chance, as other jobs then start first.")
+	}
+	if len(p.Sizes) > 0 && size.BacklogNotes(s.today) != nil {
+		legend = append(legend, "Larger sizes begin with less of today's backlog, or none; run and sweep keep it.")
 	}
 	if p.Mix == nil {
-		brief.Legend = append(brief.Legend, p.Offers.Sources()...)
+		legend = append(legend, p.Offers.Sources()...)
 	}
-	if len(brief.Table.Rows) > 0 && p.AsIs.Corrected && !p.ByOptions {
-		brief.Legend = append(brief.Legend, p.Correction())
-	}
-	said := strings.Join(slices.Concat(brief.Headline, p.Reasons, p.Caveats), " ")
-	isExplained := p.ByOptions || strings.Contains(said, p.Shares())
-	onlyStartsUp := p.Record != nil && p.Record.Pair("mean").Recorded < 60 // seconds
-	if p.HasWaiting() && p.AsIs != nil && !isExplained && !onlyStartsUp {
-		brief.Legend = append(brief.Legend, p.Shares())
-	}
-	brief.Legend = append(brief.Legend, p.demandLegend()...)
-	return brief
+	return legend
 }
 
-// nodesAreTheLever reports whether a plan without a purchase has an option that surely helps jobs which really lacked nodes, and no change does.
-func (p *Plan) nodesAreTheLever() bool {
-	hasOtherLever := p.BeforeBuying != "" || p.SlowClass != nil || len(p.Changes) > 0
-	return p.hasOnlyOptions() && !hasOtherLever && p.Recorded().IsMostlyForNodes() && p.surelyHelps(p.Featured())
-}
-
-// restsOnStart reports whether the other start of the log spares the changes and a third of the purchase.
-func (p *Plan) restsOnStart() bool {
-	if p.Kind != ChangeAndBuy || p.steps == nil || p.BuysOffer() {
-		return false
+// storedOpening returns the Opening, or one from the sentences that an earlier release stored.
+func (p *Plan) storedOpening() *answer.Opening {
+	if p.Opening != nil {
+		return p.Opening
 	}
-	other := p.steps.asIs.result.OtherStart
-	return other != nil && other.Nodes != nil && 3*(*other.Nodes-p.Nodes.Today) <= 2**p.Nodes.ToBuy
+
+	o := &answer.Opening{Subject: p.Subject(), Headline: []string{p.Decision}, IsRefusal: p.Kind == CannotTell, Also: p.Reasons}
+	o.Stated = []notice.Code{notice.Code(p.Obstacle)}
+	if p.BeforeBuying != "" {
+		o.Headline = append([]string{p.BeforeBuying}, p.AfterRemedy.sentences()...)
+		o.Also = append([]string{"Otherwise: " + p.Decision}, p.Reasons...)
+	}
+	return o
 }
 
-// conditionalBrief gives the sizes and waits that hold if the queues have no limits. It advises no purchase, because more
+// onePoolBrief gives the sizes and waits that hold if the queues have no limits. It advises no purchase, because more
 // nodes do not help the jobs that wait at a limit.
-func (p *Plan) conditionalBrief() *answer.Brief {
+func (p *Plan) onePoolBrief() *answer.Brief {
 	pooled := p.withOnePool
-	brief := pooled.brief()
+	outcome := fmt.Sprintf("If %s, %s.", ranking.OnePool, pooled.statement.outcome)
+	switch {
+	case pooled.Kind == Keep:
+		outcome = "If the queues share one pool, today's cluster meets the target."
+	case pooled.MakesChanges():
+		outcome = fmt.Sprintf("If the queues share one pool and you %s, the target takes %s in all.", actionOf(pooled.Changes), text.Count(pooled.After.Nodes, "node"))
+	case pooled.buys():
+		outcome = fmt.Sprintf("If the queues share one pool, the target takes %s in all.", text.Count(pooled.After.Nodes, "node"))
+	}
 
-	outcome := pooled.Decision
-	if pooled.Kind == Keep {
-		outcome = "Today's cluster meets " + p.steps.target(p) + "."
-	} else if *pooled.Nodes.ToBuy > 0 && !pooled.leadsWithSizes() {
-		outcome = "The target takes " + text.Count(pooled.After.Nodes, "node") + " in all."
-	}
-	brief.Headline = []string{"If the queues share one pool, " + asClause(outcome)}
-	if rest, hasCondition := strings.CutPrefix(outcome, "If "); hasCondition {
-		brief.Headline[0] = "If the queues share one pool and " + rest
-	}
-	brief.Headline = append(brief.Headline, p.Decision)
-
-	brief.Reasons = []string{"Confirm one pool with --quotas none, or state the limits with --quotas NAME=GPUS."}
-	if pooled.MakesChanges() && !strings.Contains(outcome, actionOf(pooled.Changes)) {
-		brief.Reasons = append(brief.Reasons, "These sizes need you to "+actionOf(pooled.Changes)+".")
-	}
-	s := pooled.steps
-	brief.Reasons = slices.Concat(brief.Reasons, s.alternativeSentences(pooled), s.moveSentences(pooled), []string{pooled.matchNote().Text})
-	return brief
+	b := pooled.brief(pooled.Opening, answer.Text)
+	b.IsRefusal = true
+	b.Headline = []string{"State the limits of the log's queues with --quotas NAME=GPUS, or say --quotas none.", outcome}
+	b.Also = pooled.alternatives
+	b.Stated = []notice.Code{notice.Code(UnknownLimits)}
+	return b
 }

@@ -80,34 +80,18 @@ workload: {start: empty, jobs: [{id: first, count: 4, submitEvery: 48h, gpus: 8,
 	}
 }
 
-func TestWhatTheLogShowsComesBeforeAPurchase(t *testing.T) {
-	recordOf := func(recorded, simulated float64) *record.Record {
-		waits := func(mean float64) map[string]float64 {
-			return map[string]float64{"wait.mean_seconds": mean, "wait.p95_seconds": 2 * mean}
-		}
-		return &record.Record{Recorded: waits(recorded), Simulated: waits(simulated)}
+func TestAStrictOrderThatTheRunsLackComesBeforeAPurchase(t *testing.T) {
+	waits := func(mean float64) map[string]float64 {
+		return map[string]float64{"wait.mean_seconds": mean, "wait.p95_seconds": 2 * mean}
 	}
-	rest := metrics.NewCause(metrics.Unexplained, 0.7, metrics.CauseDetail{})
-	limit := metrics.NewCause(metrics.CauseLimit, 0.9, metrics.CauseDetail{Limit: &metrics.RecordedLimit{Jobs: 8}})
-	unclear := audit.Summary{Waiting: &audit.Causes{Nodes: 0.3, Unclear: 0.7}, Causes: []metrics.Cause{}, Unexplained: &rest}
-	atLimits := audit.Summary{Waiting: &audit.Causes{Limits: 0.9, Nodes: 0.1}, Causes: []metrics.Cause{limit}}
-	inOrder := audit.Summary{Waiting: &audit.Causes{Nodes: 1}, InOrder: true}
-
-	for _, c := range []struct {
-		plan Plan
-		want string
-	}{
-		{Plan{Kind: Buy, Summary: unclear, Record: recordOf(9000, 900)}, rest.Sentence()},
-		{Plan{Kind: Options, Summary: unclear, Record: recordOf(9000, 9000)}, ""},
-		{Plan{Kind: Keep, Summary: atLimits, Record: recordOf(9000, 900)}, ""},
-		{Plan{Kind: Change, Summary: atLimits, Record: recordOf(9000, 900)}, limit.Sentence()},
-		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 900)}, limit.Sentence()},
-		{Plan{Kind: Buy, Summary: atLimits, Record: recordOf(9000, 9000)}, ""},
-		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 900)}, "Before you buy, let jobs pass a blocked one, as backfill and BestEffortFIFO do: the p95 wait falls from 5.0h to 30m."},
-		{Plan{Kind: Options, Summary: inOrder, Record: recordOf(9000, 9000)}, ""},
+	for simulated, want := range map[float64]string{
+		900:  "Before you buy, let jobs pass a blocked one, as backfill and BestEffortFIFO do. The p95 wait of 5.0h would then be 30m.",
+		9000: "",
 	} {
-		if got := c.plan.beforeBuying(); got != c.want {
-			t.Errorf("%s with %+v: %q", c.plan.Kind, c.plan.Waiting, got)
+		p := &Plan{Kind: Options, Record: &record.Record{Recorded: waits(9000), Simulated: waits(simulated)}}
+		p.Summary = audit.Summary{Waiting: &audit.Causes{Nodes: 1}, InOrder: true}
+		if got := p.steps.precedingSentence(p); got != want {
+			t.Errorf("with a simulated mean of %v s: %q", simulated, got)
 		}
 	}
 }
@@ -135,39 +119,16 @@ func TestChangesThatMayBeEnoughComeBeforeThePurchase(t *testing.T) {
 	s := &steps{today: &scenario.Scenario{}, asIs: &sizing{result: &size.PolicyResult{}}}
 	s.withChanges = s.asIs
 
-	if got := s.decision(p, nil); got != "Pack pods, and buy 3 nodes." {
+	if got := s.action(p, nil); got != "pack pods, and buy 3 nodes" {
 		t.Error(got)
 	}
-	if got := s.decision(p, notice.List{{Code: restsOnCorrection}}); got != "Pack pods; only if the real waits then still miss the target, buy 3 nodes." {
+	if got := s.action(p, notice.List{{Code: restsOnCorrection}}); got != "pack pods; only if the real waits then still miss the target, buy 3 nodes" {
 		t.Error(got)
 	}
 
 	p.WithChanges = &Sizing{Curve: []Point{{Range: &audit.Range{Low: p.Bound + 1}}}}
-	if got := s.decision(p, notice.List{{Code: restsOnCorrection}}); got != "Pack pods, measure again, and expect to buy 3 nodes." {
+	if got := s.action(p, notice.List{{Code: restsOnCorrection}}); got != "pack pods, measure again, and expect to buy 3 nodes" {
 		t.Error(got)
-	}
-}
-
-func TestTheHeadlineSkipsASizeThatDoesNotHelp(t *testing.T) {
-	p := &Plan{Kind: Buy, Metric: "wait.p95_seconds"}
-	for i, hours := range []float64{20, 20, 20, 3, 0.5} {
-		seconds := 3600 * hours
-		p.Sizes = append(p.Sizes, Option{Nodes: 16 + 2*i, Wait: audit.Range{Low: seconds, Expected: seconds, High: seconds}})
-	}
-	p.Purchase, p.Choice = &p.Sizes[4], &size.Choice{}
-	if got := p.sizesDecision(); !strings.Contains(got, "3.0h on 22") {
-		t.Error(got)
-	}
-}
-
-func TestNodesAreTheLeverOnlyIfJobsReallyLackedThem(t *testing.T) {
-	helps := Option{Wait: audit.Range{High: 3600}}
-	for share, want := range map[float64]bool{0.8: true, 0.4: false} {
-		p := &Plan{Kind: Options, Summary: audit.Summary{Waiting: &audit.Causes{Nodes: share, Unclear: 1 - share}},
-			Sizes: []Option{{Wait: audit.Range{Expected: 36000}}, helps}, Options: []Option{helps}}
-		if p.nodesAreTheLever() != want {
-			t.Errorf("with a share of %v: %v", share, !want)
-		}
 	}
 }
 
@@ -177,7 +138,7 @@ func TestAPurchaseThatTheOtherStartSparesAsksForALongerLog(t *testing.T) {
 		p.Input.Seconds = 1e6
 		result := &size.PolicyResult{OtherStart: &size.OtherStart{Start: "empty", Nodes: &nodes}}
 		p.steps = &steps{today: &scenario.Scenario{}, asIs: &sizing{result: result}}
-		if got := p.beforeBuying(); strings.Contains(got, "if the cluster started empty, 1 more node would do") != isSpared || (got != "") != isSpared {
+		if got := p.steps.precedingSentence(p); strings.Contains(got, "If the cluster started empty, 55 nodes would do") != isSpared || (got != "") != isSpared {
 			t.Errorf("with %d nodes: %q", nodes, got)
 		}
 	}
@@ -198,7 +159,7 @@ func TestThePeaksAtWhichQueuesWaitedComeBeforeMoreNodes(t *testing.T) {
 	if !strings.HasPrefix(p.BeforeBuying, "100% of the waiting was at a limit of 8 GPUs or 1 running job (queue a): let the queue borrow or grow.") {
 		t.Error(briefOf(t, p))
 	}
-	if second := p.brief().Headline[1]; second != "Today's 4 nodes would then meet the target." || p.Peaks().Flag() != "a=8,b=32" {
+	if second := p.Answer().Brief.Headline[0]; second != "Without the cause, today's 4 nodes would meet the target." || p.Peaks().Flag() != "a=8,b=32" {
 		t.Error(second)
 	}
 }
@@ -214,9 +175,9 @@ func TestARemedyThatMeetsTheTargetTakesThePlaceOfTheDecision(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	b := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n").brief()
-	if !strings.HasPrefix(b.Headline[1], "Today's 4 nodes would then meet ") || !strings.HasPrefix(b.Reasons[0], "If that cause stays, ") {
-		t.Error(b.Headline, b.Reasons)
+	b := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n").Answer().Brief
+	if !strings.HasPrefix(b.Headline[0], "Without the cause, today's 4 nodes would meet ") || !strings.HasPrefix(b.Also[0], "If the cause stays, ") {
+		t.Error(b.Headline, b.Also)
 	}
 }
 
@@ -233,7 +194,7 @@ func TestAPlanSizesWhatIsLeftWithoutTheCause(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if !strings.Contains(briefOf(t, p), "The target would then take about 5 nodes in all.") || !strings.Contains(briefOf(t, p), "without that cause, +25% 5 about 0s") || p.Nodes.ToBuy != nil {
+	if !strings.Contains(briefOf(t, p), "Without the cause, the target would take about 5 nodes in all.") || !strings.Contains(briefOf(t, p), "without the cause, +25% 5 about 0s") || p.Nodes.ToBuy != nil {
 		t.Error(briefOf(t, p))
 	}
 }
@@ -253,8 +214,8 @@ func TestALimitThatStaysPromisesNoTarget(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if headline := p.brief().Headline; !strings.Contains(headline[0], "(user a): review it. At 24 GPUs, ") || headline[1] != p.Decision {
-		t.Error(headline)
+	if brief := briefOf(t, p); !strings.Contains(brief, "Raise the limit only to 24 GPUs") || p.AfterRemedy != nil {
+		t.Error(brief)
 	}
 }
 
@@ -282,8 +243,8 @@ func TestOtherWaitingMakesTheSizeAfterARemedyALowerBound(t *testing.T) {
 		restSeconds float64
 		want        string
 	}{
-		{18, 10000, "The target would then take about 18 nodes in all."},
-		{12, 14000, "The target would then take at least 12 nodes in all."},
+		{18, 10000, "Without the cause, the target would take about 18 nodes in all."},
+		{12, 14000, "Without the cause, the target would take at least 12 nodes in all."},
 		{18, 14000, ""},
 	} {
 		p := &Plan{Nodes: Nodes{Today: 10}}
@@ -322,8 +283,8 @@ func TestAPlanBuysForOneQueueOnlyIfThatMustMeetTheTarget(t *testing.T) {
 	}
 
 	p := planUnder(t, "backfill", "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	const want = "Buy nothing unless queue low must count towards the default target (p95 wait at most 30m): the other jobs meet it, with a real p95 wait of 0s. If it must, "
-	if got := strings.Join(p.brief().Headline, " "); !strings.HasPrefix(got, want) {
+	const want = "Buy nothing, unless queue low must meet the target too. The other jobs have a real p95 wait of 0s."
+	if got := strings.Join(p.Answer().Brief.Headline, " "); !strings.HasPrefix(got, want) {
 		t.Error(got)
 	}
 }
@@ -349,7 +310,7 @@ func TestAPlanGivesNoSizeWithoutDependencies(t *testing.T) {
 func TestAPlanAsksForTheEarlierJobsIfTheFirstDaysHaveMostWaiting(t *testing.T) {
 	for share, asks := range map[float64]bool{0.4: false, 0.6: true} {
 		p := &Plan{Kind: Options, Summary: audit.Summary{FirstDays: &audit.FirstDays{Seconds: 1e5, Share: share}}}
-		if got := p.beforeBuying(); strings.Contains(got, "Export the two weeks before") != asks {
+		if got := p.steps.precedingSentence(p); strings.Contains(got, "export the log with its earlier jobs") != asks {
 			t.Errorf("with a share of %v: %q", share, got)
 		}
 	}
@@ -358,6 +319,7 @@ func TestAPlanAsksForTheEarlierJobsIfTheFirstDaysHaveMostWaiting(t *testing.T) {
 func TestTheSizeWithLargeRequestsIsAnUpperBound(t *testing.T) {
 	detail := &metrics.CauseDetail{Held: &metrics.HeldJobs{Fragmented: true, Lacked: metrics.LackedCPUs}}
 	p := &Plan{Nodes: Nodes{Today: 24}, Summary: audit.Summary{Waiting: &audit.Causes{Held: 1}, Detail: detail}}
+	p.Check = &metrics.LogCheck{Waiting: p.Recorded(), LacksWaiting: true}
 	if got := p.sizeAfterRemedy(&AfterRemedy{Nodes: 28}, record.Pair{Predicted: 9000}, ""); !strings.Contains(got, "24 to 28 nodes") {
 		t.Error(got)
 	}

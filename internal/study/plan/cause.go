@@ -1,14 +1,15 @@
 package plan
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/advise"
@@ -16,77 +17,33 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// This file words what a site should do before it buys, and what its target takes after that.
+// This file finds what the target takes once a site has removed the leading cause of its waiting.
 
-// beforeBuying is a sentence on what matters more than the sizes of a plan, or "".
-func (p *Plan) beforeBuying() string {
-	const day = 24 * 3600
-	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
-	waiting := p.recordedWaiting()
-	cause := p.leadingCause()
-	cut := p.CutNotes().OfWeight(notice.MayReverse)
-
-	offersNodes := buys || p.hasOnlyOptions()
-	switch {
-	case buys && p.steps != nil && p.steps.today.TraceFormat != "" && p.Input.Seconds < day:
-		return "Before you buy, get a log of some weeks: this one lacks even a whole day."
-	case p.LeadsWithKubeScheduler():
-		return p.steps.fitting.Sentence()
-	case p.sharing != "":
-		return p.sharing
-	case offersNodes && cut != nil:
-		return cut[0].Sentence()
-	case p.limitsBurst():
-		return text.Sentence("before you buy, " + ranking.BurstRemedy(p.userBurst))
-	case p.restsOnStart():
-		other := p.steps.asIs.result.OtherStart
-		nodes := "today's nodes"
-		if more := *other.Nodes - p.Nodes.Today; more > 0 {
-			nodes = text.CountOf(more, "more node", "more nodes") + p.steps.asIs.quotaClause()
-		}
-		return "Before you buy, get a log that begins weeks earlier: if " + ranking.StartPremise(other.Start == "warm") + ", " + nodes + " would do without the changes."
-	case waiting != nil && waiting.InOrder && (offersNodes || p.Kind == Change): // the simulation has that remedy
-		p95 := p.Record.Pair("p95")
-		return "Before you buy, " + metrics.LetJobsPass + ": the p95 wait falls from " + tableprint.Rounded(p95.Recorded) + " to " + tableprint.Rounded(p95.Predicted) + "."
-	case cause != nil && (offersNodes || p.Kind == Change && p.lacksRealWaiting()):
-		return text.Sentence(ranking.CauseClause(waiting, cause))
+// checkLog gives a plan its Check.
+func (s *steps) checkLog(p *Plan) {
+	p.Check = p.Record.Check(cmp.Or(s.logged, s.today))
+	if p.Check == nil || p.Check.Waiting == nil {
+		return
 	}
-	return ""
-}
+	p.Check.Waiting = p.recordedWaiting()
 
-// leadingCause returns the cause that has more of the recorded waiting than nodes have. It is nil if the plan's runs deal with that.
-func (p *Plan) leadingCause() *metrics.Cause {
-	cause := p.recordedWaiting().Leading()
-	if p.lacksRealWaiting() {
-		cause = p.recordedWaiting().LeadingOrRest()
-	}
-
-	runsHaveLimit := cause.Is(metrics.CauseLimit) && !p.lacksRealWaiting()
+	// The waiting that the runs lack does not matter if the record meets the target, or the plan has its remedy.
 	packsSpreadPods := p.Record.HasHoldsOfLog() && slices.Contains(advise.NamesOf(p.Changes), "packing")
-	if runsHaveLimit || packsSpreadPods && cause.Is(metrics.CausePartOfNode, metrics.Unexplained) {
-		return nil
+	hasRemedy := packsSpreadPods && p.leadingCause().Is(metrics.CausePartOfNode, metrics.Unexplained)
+	if p.Kind == Keep || p.Kind == CannotTell || hasRemedy {
+		p.Check.LacksWaiting = false
 	}
-	return cause
 }
 
-// waitingSentences divide the recorded waiting. They leave out a leading cause, which the headline has.
-func (p *Plan) waitingSentences() []string {
-	if cause := p.leadingCause(); cause == nil || cause.Is(metrics.Unexplained) {
-		return []string{p.Shares()}
-	}
-	return lists.Map(p.Recorded().Named()[1:], func(c metrics.Cause) string { return c.Sentence() })
-}
+func (p *Plan) leadingCause() *metrics.Cause { return answer.LeadingCause(p.Check) }
 
 // causeNotes names each cause, and asks for the jobs that a cut log lacks.
 func (s *steps) causeNotes(p *Plan) notice.List {
 	if p.Kind == Keep || p.Record.Waiting() == nil {
 		return nil
 	}
-	return append(record.CauseNotes(s.today, s.audit), p.CutNotes()...)
+	return record.CauseNotes(s.today, s.audit)
 }
-
-// limitsBurst reports whether a limit for one user would keep the Burst from the others.
-func (p *Plan) limitsBurst() bool { return p.userBurst != nil && p.userBurst.Limit != nil }
 
 // recordedWaiting is Recorded with the p95 wait of the simulation.
 func (p *Plan) recordedWaiting() *metrics.RecordedWaiting {
@@ -101,14 +58,14 @@ func (p *Plan) recordedWaiting() *metrics.RecordedWaiting {
 	return waiting
 }
 
-// hasRemedy reports whether BeforeBuying removes the main cause of the recorded waiting, which the simulation lacks.
+// hasRemedy reports whether the site can remove the main cause of the recorded waiting, which the simulation lacks.
 func (p *Plan) hasRemedy() bool {
-	lacksWaiting := p.Record.IsAudited() && p.lacksRealWaiting()
-	if p.BeforeBuying == "" || !lacksWaiting || p.steps == nil || p.LeadsWithKubeScheduler() {
+	waiting := p.Check.Missed()
+	if waiting == nil || !p.Record.IsAudited() || !p.lacksRealWaiting() || p.LeadsWithKubeScheduler() {
 		return false
 	}
-	waiting := p.recordedWaiting()
-	return waiting != nil && (waiting.InOrder || waiting.Leading() != nil && waiting.ProtectingLimit() == nil)
+	hasFirstStep := waiting.InOrder && (p.buys() || p.hasOnlyOptions())
+	return hasFirstStep || waiting.Leading() != nil && waiting.ProtectingLimit() == nil
 }
 
 // AfterRemedy is the cluster that meets the targets once the cause of BeforeBuying is gone. It is no purchase.
@@ -130,23 +87,23 @@ func (a *AfterRemedy) WaitText() string {
 	return "about " + tableprint.Rounded(max(a.Wait, a.otherWait)) // as in the headline
 }
 
-// IfCauseStays is the Decision as what to do without the remedy of BeforeBuying.
-func (p *Plan) IfCauseStays() string {
-	if p.Detail.Recovery() != nil {
-		return "If that cause returns, " + asClause(p.Decision)
+// sentences is nil for nil.
+func (a *AfterRemedy) sentences() []string {
+	if a == nil {
+		return nil
 	}
-	if p.Detail != nil && p.Detail.Limit.MayBeOwnNodes() { // a site would add the nodes to that partition
-		return "If no queue grows, " + asClause(p.Decision)
-	}
-	return "If that cause stays, " + asClause(p.Decision)
+	return []string{a.Sentence}
 }
 
-// DecisionAfterCause is the Decision as it follows BeforeBuying.
-func (p *Plan) DecisionAfterCause() string {
-	if p.hasRemedy() || p.sharing != "" {
-		return p.IfCauseStays()
+// causePremise is the clause on which the decision holds without the remedy.
+func (p *Plan) causePremise() string {
+	switch {
+	case p.Detail.Recovery() != nil:
+		return "the earlier days are typical"
+	case p.Detail != nil && p.Detail.Limit.MayBeOwnNodes(): // a site would add the nodes to that partition
+		return "no queue grows"
 	}
-	return p.Decision
+	return "the cause stays"
 }
 
 // afterRemedy returns nil unless the plan hasRemedy, and the log supports a size. The simulation lacks the cause, so its uncorrected
@@ -213,9 +170,9 @@ func (p *Plan) sinceRecovery(ctx context.Context) (*AfterRemedy, error) {
 	}
 
 	nodes, err := asIs.answer.FewestSince(ctx, p.Nodes.Today, int64(p.Detail.Recovery().SinceSeconds)*1e9)
-	after.Sentence = "That still misses the target, so plan those days alone."
+	after.Sentence = "The later days still miss the target, so plan those days alone."
 	if nodes != nil && *nodes > p.Nodes.Today { // the runs lack any new limit
-		after.Sentence = "That still misses the target, which takes at least " + text.Count(*nodes, "node") + " in all" + asIs.quotaClause() + "."
+		after.Sentence = "The later days still miss the target, which takes at least " + text.Count(*nodes, "node") + " in all" + asIs.quotaClause() + "."
 	}
 	return after, err
 }
@@ -227,13 +184,13 @@ func (p *Plan) noPurchaseSinceRecovery() string {
 	hasGrown, meets := p.Detail.Held.Ceiling != nil, p.steps.isMetBy
 	switch {
 	case meets(since) && hasGrown && !meets(simulated/narrowly):
-		return "That meets the target, so buy nothing yet; the demand of the whole log would give " + tableprint.Rounded(simulated) + "."
+		return "The later days meet the target, so buy nothing yet; the demand of the whole log would give " + tableprint.Rounded(simulated) + "."
 	case meets(since):
-		return "That meets the target, so today's demand needs no more nodes."
+		return "The later days meet the target, so today's demand needs no more nodes."
 	case meets(since / narrowly):
-		return "That only just misses the target, so buy nothing yet, and measure another month."
+		return "The later days only just miss the target, so buy nothing yet, and measure another month."
 	case hasGrown && meets(simulated):
-		return "That misses the target, but the demand of the whole log would meet it, so measure another month."
+		return "The later days miss the target, but the demand of the whole log would meet it, so measure another month."
 	}
 	return ""
 }
@@ -247,17 +204,17 @@ func (p *Plan) sizeAfterRemedy(after *AfterRemedy, rest record.Pair, condition s
 
 	switch {
 	case needsNoMore && (p.steps.isMetBy(rest.Recorded) || after.WithChanges && isExplained):
-		return "Today's " + nodes + " would then meet the target" + condition + "."
+		return "Without the cause, today's " + nodes + " would meet the target" + condition + "."
 	case needsNoMore:
-		return "Today's " + nodes + " may then meet the target" + condition + "."
+		return "Without the cause, today's " + nodes + " may meet the target" + condition + "."
 	case p.leadingCause().Is(metrics.CausePartOfNode) && !hasLongerRest: // the simulation may keep a part of that cause
-		return fmt.Sprintf("The target would then take %d to %s in all%s; measure again first.", p.Nodes.Today, nodes, condition)
+		return fmt.Sprintf("Without the cause, the target would take %d to %s in all%s; measure again first.", p.Nodes.Today, nodes, condition)
 	case !isExplained, hasLongerRest && addsOverHalf:
 		return ""
 	case hasLongerRest:
-		return "The target would then take at least " + nodes + " in all" + condition + "."
+		return "Without the cause, the target would take at least " + nodes + " in all" + condition + "."
 	}
-	return "The target would then take about " + nodes + " in all" + condition + "."
+	return "Without the cause, the target would take about " + nodes + " in all" + condition + "."
 }
 
 // auditJudgesTarget reports whether the recorded p95 wait of some jobs shows if they meet the targets.

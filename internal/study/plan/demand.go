@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"math"
 	"strconv"
 	"strings"
@@ -37,22 +38,16 @@ func (s *steps) weeklyDemand() (gpus []float64, err error) {
 	return lists.Map(weeks, func(milli float64) float64 { return math.Round(milli) / topology.Milli }), nil
 }
 
-// DemandFigure words WeeklyDemand. It is nil if the plan has none.
-func (p *Plan) DemandFigure() []string {
-	if len(p.WeeklyDemand) == 0 {
-		return nil
+// demandLine words WeeklyDemand, or is "".
+func (p *Plan) demandLine(medium answer.Medium) string {
+	weeks := strings.Join(lists.Map(p.WeeklyDemand, func(gpus float64) string { return strconv.FormatFloat(gpus, 'f', 0, 64) }), ", ")
+	switch {
+	case weeks == "":
+		return ""
+	case medium == answer.Page || p.WhatIf != nil:
+		return weeks + " GPUs in the weeks of the log"
 	}
-	weeks := lists.Map(p.WeeklyDemand, func(gpus float64) string { return strconv.FormatFloat(gpus, 'f', 0, 64) })
-	return []string{"Weekly demand: " + strings.Join(weeks, ", ") + " GPUs."}
-}
-
-// demandLegend is DemandFigure for a screen, which may name a flag.
-func (p *Plan) demandLegend() []string {
-	figure := p.DemandFigure()
-	if figure != nil && p.WhatIf == nil {
-		figure[0] += " For growth: --set scale.demand=1.2"
-	}
-	return figure
+	return weeks + " GPUs by week; for growth, --set scale.demand=1.2"
 }
 
 // Shift is a change of demand that a stored plan of release 0.7 may have. Times are in seconds.

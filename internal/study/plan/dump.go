@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"slices"
 	"time"
 
@@ -31,6 +32,8 @@ func (p *Plan) DeclineShortDump(jobs int, span time.Duration) {
 	p.Input.Jobs, p.Input.Seconds = jobs, span.Seconds() // an import without jobs has a synthetic workload
 	p.Decision = "This dump cannot tell what to change or buy, because " + because + "."
 	p.Reasons = []string{"Kubernetes deletes finished jobs, so a plan needs a log or regular dumps."}
+	p.Opening = &answer.Opening{Subject: p.Subject(), Headline: []string{p.Decision, p.Reasons[0]}, IsRefusal: true, Stated: []notice.Code{notice.Code(p.Obstacle)}}
+	p.Check = nil
 	p.Today, p.Summary = Today{}, audit.Summary{}
 	p.Match, p.Record, p.AsIs, p.WithChanges = nil, nil, nil, nil
 	p.Changes, p.Losers = []advise.Advice{}, []advise.Loser{}
@@ -58,7 +61,9 @@ func (p *Plan) AddPresent(now *stuck.Report, doubts notice.List) {
 		}
 	}
 	if longest.Seconds > p.Bound {
-		p.Reasons = append(p.Reasons, fmt.Sprintf("The wait of %s is already at least %s, against a target of %s.",
-			longest.Name, tableprint.Rounded(longest.Seconds), tableprint.Rounded(p.Bound)))
+		sentence := fmt.Sprintf("The wait of %s is already at least %s, against a target of %s.",
+			longest.Name, tableprint.Rounded(longest.Seconds), tableprint.Rounded(p.Bound))
+		p.Reasons = append(p.Reasons, sentence)
+		p.Opening.Also = append(p.Opening.Also, sentence)
 	}
 }

@@ -25,25 +25,27 @@ func (s *steps) changesMayFallShort(p *Plan) bool {
 	return 2*p.After.Range.High > p.Bound
 }
 
-// withObjection puts off a purchase that meets the target, but would be poor value.
-func (s *steps) withObjection(p *Plan) string {
-	isConditional := p.WhatIf != nil || p.Burst != nil || p.SlowClass != nil || p.sharing != "" || p.leadingCause() != nil
+// objection puts off a purchase that meets the target, but would be poor value. Its results are as those of withoutBurst.
+func (s *steps) objection(p *Plan) (st statement, otherwise string) {
+	isConditional := p.WhatIf != nil || p.Burst != nil || p.SlowClass != nil || p.sharing != nil || p.leadingCause() != nil
 	if p.Kind != Buy || isConditional || len(p.Targets) > 1 || p.Today.Recorded == nil {
-		return p.Decision
+		return st, ""
 	}
 	today := s.asIs.at(p.Nodes.Today)
 	if hasOtherNeed := today == nil || today.Overloaded || today.Excluded || s.hiddenDemand() != nil || s.Growth != 0; hasOtherNeed {
-		return p.Decision
+		return st, ""
 	}
 
 	wait, busy := *p.Today.Recorded, p.After.Shares.Useful
 	switch {
 	case p.Bound < wait && wait <= narrowly*p.Bound:
-		return fmt.Sprintf("Measure another month first: the %s of %s only just misses %s. If it stays there, %s",
-			metrics.Title(p.Metric), tableprint.Rounded(wait), s.namedTarget(p), asClause(p.Decision))
+		st.action = "measure another month before you buy"
+		st.outcome = fmt.Sprintf("the %s of %s only just misses the target", metrics.Title(p.Metric), tableprint.Rounded(wait))
+		return st, "the wait stays there"
 	case *p.Nodes.ToBuy > p.Nodes.Today && 3*busy < 1 && !p.DefaultTarget:
-		return fmt.Sprintf("Loosen the target or spread out the peaks: a cluster that meets it would be only %.0f%% busy. If neither can change, %s",
-			100*busy, asClause(p.Decision))
+		st.action = "loosen the target or spread out the peaks"
+		st.outcome = fmt.Sprintf("a cluster that meets the target would be only %.0f%% busy", 100*busy)
+		return st, "neither can change"
 	}
-	return p.Decision
+	return st, ""
 }

@@ -35,7 +35,7 @@ func dailySite(t *testing.T, jobsOf func(day int) (jobs, atOnce int)) string {
 func TestAPurchaseOfPoorValueIsPutOff(t *testing.T) {
 	dir := dailySite(t, func(int) (int, int) { return 3 * siteNodes, siteNodes })
 	for target, want := range map[string]string{
-		"p95<=110m": "Measure another month first: the p95 wait of 2.0h only just misses the target.",
+		"p95<=110m": "Measure another month before: the p95 wait of 2.0h only just misses the target.",
 		"p95<=90m":  "Buy ",
 		"p95<=30m":  "Loosen the target or spread out the peaks",
 	} {
@@ -59,8 +59,8 @@ func TestAPlanSizesTheOtherWeeksToo(t *testing.T) {
 
 func TestAPlanJudgesTheDaysAfterARaisedLimit(t *testing.T) {
 	dir := dailySite(t, func(day int) (int, int) { return 4, 2 + 2*(day/15) })
-	got := strings.Join(planSite(t, dir, "", 0, "p95<=30m").brief().Headline, " ")
-	if !strings.HasSuffix(got, "the real p95 wait fell from 60m to 0s. That meets the target, so today's demand needs no more nodes.") {
+	got := strings.Join(planSite(t, dir, "", 0, "p95<=30m").Answer().Brief.Headline, " ")
+	if !strings.HasSuffix(got, "The later days meet the target, so today's demand needs no more nodes.") {
 		t.Error(got)
 	}
 }
@@ -81,10 +81,10 @@ func TestChangesMayFallShortWithoutAGoodMatchOrAMargin(t *testing.T) {
 
 func TestATargetOutOfReachGetsAnActionIfNodesHelp(t *testing.T) {
 	today, larger := Option{Nodes: 4, Wait: audit.Range{Low: 9000, Expected: 9000, High: 9000}}, Option{Nodes: 6, Wait: audit.Range{Low: 600, High: 4000}}
-	for nodes, want := range map[float64]string{0.8: "Loosen the target, and add nodes in stages", 0.2: "Even 50% more nodes would leave"} {
+	for nodes, want := range map[float64]string{0.8: "Loosen the target, and add nodes in stages", 0.2: "Loosen the target, which no size"} {
 		p := &Plan{Kind: OutOfReach, Nodes: Nodes{Today: 4}, Sizes: []Option{today, larger}, Options: []Option{larger}}
 		p.Waiting = &audit.Causes{Nodes: nodes, Held: 1 - nodes}
-		if got := p.optionsDecision(); !strings.HasPrefix(got, want) {
+		if got := p.optionsStatement().on(); !strings.HasPrefix(got, want) {
 			t.Error(got)
 		}
 	}
@@ -92,7 +92,7 @@ func TestATargetOutOfReachGetsAnActionIfNodesHelp(t *testing.T) {
 
 func TestAPlanSizesTheDaysAfterARaisedLimit(t *testing.T) {
 	dir := dailySite(t, func(day int) (int, int) { return siteNodes + 2, []int{2, siteNodes}[day/15] })
-	got := strings.Join(planSite(t, dir, "", 0, "p95<=30m").brief().Headline, " ")
+	got := strings.Join(planSite(t, dir, "", 0, "p95<=30m").Answer().Brief.Headline, " ")
 	if !strings.HasSuffix(got, fmt.Sprintf("which takes at least %d nodes in all.", siteNodes+2)) {
 		t.Error(got)
 	}
@@ -102,7 +102,9 @@ func TestAConditionalPurchaseNamesTheQuotas(t *testing.T) {
 	s := &steps{Question: &Question{}, asIs: &sizing{quotasGrow: true}}
 	p := &Plan{Kind: Buy, Decision: "Buy 9 nodes.", steps: s, Nodes: Nodes{Today: 4},
 		Burst: &size.Burst{ToBuy: 2}, SlowClass: &SlowClass{ToBuy: 2}}
-	for _, sentence := range []string{p.withBurst(p.Decision), s.withSlowClass(p)} {
+	burst, _ := s.withoutBurst(p)
+	class, _ := s.withoutSlowClass(p)
+	for _, sentence := range []string{burst.action, class.action} {
 		if !strings.Contains(sentence, " with quotas to match") {
 			t.Error(sentence)
 		}
@@ -170,6 +172,6 @@ func TestALimitIsNamedAlthoughNodesLead(t *testing.T) {
 	}
 
 	if p := planSite(t, dir, "", 0, "p95<=2h"); !p.Recorded().IsMostlyForNodes() || !strings.Contains(briefOf(t, p), "at a limit of 8 GPUs") {
-		t.Error(p.brief().Headline)
+		t.Error(p.Answer().Brief.Headline)
 	}
 }

@@ -12,7 +12,7 @@ import (
 )
 
 func TestARefusedChangeGivesItsReason(t *testing.T) {
-	for reason, want := range map[string]string{"job a would stall": "topology: job a would stall.", "forbidden": "schedule by network topology, but you ruled that out."} {
+	for reason, want := range map[string]string{"job a would stall": "topology: job a would stall.", "forbidden": "place jobs by topology, but you ruled that out."} {
 		s := &steps{Question: &Question{Forbid: []string{"topology"}}, all: &proposal{advice: &advise.Answer{Untried: []advise.Untried{{Name: "topology", Reason: reason}}}}}
 		notes := s.untriedNotes(&Plan{Nodes: Nodes{ToBuy: new(1)}}, notice.MayChange)
 		if len(notes) != 1 || !strings.HasSuffix(notes[0].Text, want) {
@@ -60,7 +60,7 @@ func TestOptionsSayThatNoneSurelyMeetsAGivenTarget(t *testing.T) {
 	today, larger := Option{Nodes: 4, Wait: audit.Range{Low: 9000, Expected: 9000, High: 9000}}, Option{Nodes: 6, Wait: audit.Range{Low: 600, High: 4000}}
 	for _, isDefault := range []bool{false, true} {
 		p := &Plan{Kind: Options, Metric: "wait.p95_seconds", DefaultTarget: isDefault, Nodes: Nodes{Today: 4}, Sizes: []Option{today, larger}, Options: []Option{larger}}
-		if got := p.optionsDecision(); strings.HasSuffix(got, "; even 50% more may miss the target.") == isDefault {
+		if got := p.optionsStatement().on(); strings.HasPrefix(got, "Do not count on nodes alone") == isDefault {
 			t.Error(got)
 		}
 	}
@@ -71,7 +71,7 @@ func TestOptionsAreBoughtInStagesOnlyIfJobsLackedNodes(t *testing.T) {
 	for share, want := range map[float64]bool{0.8: true, 0.2: false} {
 		p := &Plan{Kind: Options, Metric: "wait.p95_seconds", Nodes: Nodes{Today: 4}, Sizes: []Option{today, larger}, Options: []Option{larger},
 			Summary: audit.Summary{Waiting: &audit.Causes{Nodes: share, Held: 1 - share}}}
-		if got := p.optionsDecision(); strings.HasSuffix(got, "so buy in stages and measure again.") != want {
+		if got := p.optionsStatement().on(); strings.HasPrefix(got, "Buy in stages") != want {
 			t.Error(got)
 		}
 	}
@@ -93,7 +93,7 @@ func TestSizesBeginWithAnOverload(t *testing.T) {
 	for _, isOverloaded := range []bool{false, true} {
 		sizes := []Option{{Nodes: 4, Overloaded: isOverloaded}, {Nodes: 6}}
 		p := &Plan{Kind: Buy, Metric: "wait.p95_seconds", Sizes: sizes, Purchase: &sizes[1], Choice: &size.Choice{}}
-		if got := p.sizesDecision(); strings.HasPrefix(got, "The cluster is overloaded") != isOverloaded {
+		if got := p.sizesStatement().on(); strings.HasPrefix(got, "Add nodes, as the cluster is overloaded") != isOverloaded {
 			t.Error(got)
 		}
 	}

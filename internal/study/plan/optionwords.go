@@ -4,14 +4,11 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
-	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -23,11 +20,6 @@ func (p *Plan) increase(o Option) string {
 // nodesFallShort reports whether even the largest option misses the user's target, or hardly helps.
 func (p *Plan) nodesFallShort() bool {
 	return p.Kind == OutOfReach || p.largestOption().Wait.Low > clearGain*p.Sizes[0].Wait.Expected
-}
-
-// nodesHardlyHelp reports whether the largest option at best takes a fifth off today's wait, without an overload.
-func (p *Plan) nodesHardlyHelp() bool {
-	return !p.Sizes[0].Overloaded && p.largestOption().Wait.Low > 0.8*p.Sizes[0].Wait.Expected
 }
 
 // surelyHelps reports whether even the high end of an option is clearly below today's wait.
@@ -72,99 +64,6 @@ func (p *Plan) reproducesTargetWait() bool {
 		return false
 	}
 	return record.MatchOf(record.Error([]record.Pair{{Recorded: *recorded, Predicted: *simulated}})) == record.Good
-}
-
-// changesDecision leads a plan that has ChangedToday.
-func (p *Plan) changesDecision() string {
-	return fmt.Sprintf("First %s: without new nodes, the %s of %s would then be %s.",
-		actionOf(p.Changes), metrics.Title(p.Metric), p.Sizes[0].Wait, p.ChangedToday().Range)
-}
-
-func (p *Plan) optionsDecision() string {
-	wait, today, o := metrics.Title(p.Metric), p.Sizes[0].Wait, p.Featured()
-	switch {
-	case o.Overloaded:
-		return fmt.Sprintf("Even %s more nodes would be overloaded: the %s would be %s, and grow for as long as this demand lasts.", p.increase(o), wait, o.Wait)
-	case p.Kind == OutOfReach && len(p.Targets) > 1:
-		return fmt.Sprintf("Even %s more nodes would not meet all targets.", p.increase(o))
-	case p.Kind == OutOfReach && p.surelyHelps(o) && p.Recorded().IsMostlyForNodes():
-		return fmt.Sprintf("Loosen the target, and add nodes in stages: even %s more would only take the %s from %s to %s.", p.increase(o), wait, today, between(o.Wait))
-	case p.nodesFallShort():
-		return fmt.Sprintf("Even %s more nodes would leave the %s at %s.", p.increase(o), wait, o.Wait)
-	case !p.surelyHelps(o) && p.Cause(metrics.CauseFewerNodes) != nil:
-		return fmt.Sprintf("More nodes help as far as jobs may use them: with %s more, the %s of %s would be %s.", p.increase(o), wait, today, o.Wait)
-	case !p.surelyHelps(o):
-		return fmt.Sprintf("Even %s more nodes may not help: the %s of %s would be %s.", p.increase(o), wait, today, o.Wait)
-	}
-	more := p.increase(o) + " more nodes"
-	if len(o.Owned) > 1 {
-		more += ", namely " + o.Owned.Purchase()
-	}
-	sentence := fmt.Sprintf("With %s, the %s of %s would be %s", more, wait, today, o.Wait)
-	return sentence + p.chanceOfTarget() + "."
-}
-
-// between words a range after "to".
-func between(wait audit.Range) string {
-	low, high := tableprint.Rounded(wait.Low), tableprint.Rounded(wait.High)
-	if low == high {
-		return low
-	}
-	return "between " + low + " and " + high
-}
-
-// chanceOfTarget continues the sentence on an option, as none is sure to meet the target.
-func (p *Plan) chanceOfTarget() string {
-	if p.DefaultTarget && p.largestOption().Wait.Low > p.Bound && p.Recorded().IsMostlyForNodes() {
-		return "; no size shown reaches " + BoundText(p.Bound) + ", so choose a target before you buy"
-	}
-	if p.DefaultTarget {
-		return ""
-	}
-	clause := "; even " + p.increase(p.largestOption()) + " more may miss the target"
-	if p.Recorded().IsMostlyForNodes() {
-		clause += ", so buy in stages and measure again"
-	}
-	return clause
-}
-
-// sizesDecision leads a plan that would buy nodes for a target which nobody has chosen.
-func (p *Plan) sizesDecision() string {
-	named := lists.Filter(p.Sizes, func(o Option) bool { return o.Nodes <= p.Purchase.Nodes })
-	switch last := len(named) - 1; {
-	case p.BuysOffer(): // the options count nodes of another size
-		named = []Option{named[0], named[last]}
-	case last > 2: // the table has all
-		middle := (last + 1) / 2
-		for middle < last-1 && !p.surelyHelps(named[middle]) { // it would seem that only the last size helps
-			middle++
-		}
-		named = []Option{named[0], named[middle], named[last]}
-	}
-	parts := lists.Map(named, func(o Option) string {
-		return fmt.Sprintf("%s on %d (%.0f%% busy)", tableprint.Rounded(o.Wait.Expected), o.Nodes, 100*o.Busy)
-	})
-	parts[0] = strings.Replace(parts[0], " (", " nodes (", 1)
-	sentence := "the " + metrics.Title(p.Metric) + " would be " + text.List(parts)
-	if owned := p.Choice.Owned; len(owned) > 1 && !p.BuysOffer() { // the count does not say which nodes to add
-		sentence += ", which adds " + owned.Purchase()
-	}
-	if !p.MakesChanges() && named[0].Overloaded { // its share of busy GPUs hides that
-		return "The cluster is overloaded, and needs more nodes: " + sentence + "."
-	}
-	if !p.MakesChanges() {
-		return text.Sentence(sentence)
-	}
-
-	condition := "with " + p.ChangeName()
-	if p.ChangeName() == oneChange || p.ChangeName() == fairShareChange || len(advise.NamesOf(p.Changes)) > 1 {
-		condition = "if you " + actionOf(p.Changes)
-	}
-	if today := p.AsIs.waitAt(p.Nodes.Today); named[0].Wait.Expected > clearGain*today && len(parts) > 1 { // the changes pay only with more nodes
-		parts[0] = strings.Replace(parts[0], tableprint.Rounded(named[0].Wait.Expected), tableprint.Rounded(today), 1)
-		return "The " + metrics.Title(p.Metric) + " is " + parts[0] + "; " + condition + ", it would be " + text.List(parts[1:]) + "."
-	}
-	return "First " + actionOf(p.Changes) + ": " + strings.Replace(sentence, " would be ", " would then be ", 1) + "."
 }
 
 func (p *Plan) sizesTable() tableprint.Grid {
@@ -228,7 +127,7 @@ func (p *Plan) repeatsPurchase(o Option) bool {
 	return p.Purchase != nil && !isStage && o.Nodes != p.Purchase.Nodes && p.increase(o) == p.increase(*p.Purchase)
 }
 
-const withoutCause = "without that cause"
+const withoutCause = "without the cause"
 
 // remedyLabel names the row of AfterRemedy.
 func (p *Plan) remedyLabel() string {

@@ -8,14 +8,14 @@ import (
 )
 
 func TestTheHeadlineFeaturesNoOverloadedOption(t *testing.T) {
-	for keepsUpFrom, want := range map[int]string{22: "With 25% more", 30: "With 50% more", 31: "Even 50% more nodes would be overloaded"} {
+	for keepsUpFrom, want := range map[int]string{22: "With 25% more", 30: "With 50% more", 31: "even 50% more nodes would be overloaded"} {
 		p := &Plan{Kind: Options, Metric: "wait.p95_seconds", Nodes: Nodes{Today: 20}}
 		for _, nodes := range []int{20, 22, 25, 30} {
 			wait := float64(3600 * (31 - nodes))
 			p.Sizes = append(p.Sizes, Option{Nodes: nodes, Wait: audit.Range{Low: wait, Expected: wait, High: wait}, Overloaded: nodes < keepsUpFrom})
 		}
 		p.Options = p.Sizes[1:]
-		if got := p.optionsDecision(); !strings.HasPrefix(got, want) {
+		if got := p.optionsStatement().on(); !strings.Contains(got, want) {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}
@@ -34,9 +34,9 @@ func TestTheHeadlineFeaturesNoNodesThatBuyNothing(t *testing.T) {
 
 func TestTheHeadlineFeaturesNoOptionThatMayNotHelp(t *testing.T) {
 	for want, highs := range map[string][]float64{
-		"With 25% more nodes":              {9.5, 8.8, 8.5},
-		"With 50% more nodes":              {9.9, 9.5, 8},
-		"Even 50% more nodes may not help": {9.9, 9.8, 9.5},
+		"With 25% more nodes":        {9.5, 8.8, 8.5},
+		"With 50% more nodes":        {9.9, 9.5, 8},
+		"Do not count on more nodes": {9.9, 9.8, 9.5},
 	} {
 		p := &Plan{Kind: Options, Metric: "wait.p95_seconds", Nodes: Nodes{Today: 20}}
 		p.Sizes = []Option{{Nodes: 20, Wait: audit.Range{Low: 36000, Expected: 36000, High: 36000}}}
@@ -44,7 +44,7 @@ func TestTheHeadlineFeaturesNoOptionThatMayNotHelp(t *testing.T) {
 			p.Sizes = append(p.Sizes, Option{Nodes: nodes, Wait: audit.Range{Low: 3600, Expected: 7200, High: 3600 * highs[i]}})
 		}
 		p.Options = p.Sizes[1:]
-		if got := p.optionsDecision(); !strings.HasPrefix(got, want) {
+		if got := p.optionsStatement().on(); !strings.Contains(got, want) {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}

@@ -136,11 +136,11 @@ func TestAPlanDoesNotBuyAtTheOptimisticEnd(t *testing.T) {
 func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 	dir, _ := madeUpSite(t, 1, 0.9, 0)
 	p := planSite(t, dir, "", 0)
-	if p.Kind != Buy || !strings.Contains(p.Decision, "% busy") || len(p.Sizes) < 4 {
+	if p.Kind != Buy || !strings.Contains(p.Decision, "Choose a target") || len(p.Sizes) < 4 {
 		t.Errorf("%s: %s", p.Kind, p.Decision)
 	}
 	a := p.Answer()
-	onScreen, inTable := fmt.Sprint(a.Brief.Legend), fmt.Sprint(a.Parts[0].Lists)
+	onScreen, inTable := fmt.Sprint(a.Brief.Also), fmt.Sprint(a.Parts[0].Lists)
 	for figure, isOnScreen := range map[string]bool{"5% more demand": false, "20% headroom": true} {
 		isWarning := strings.Contains(fmt.Sprint(p.Hazards, p.Caveats), figure)
 		if strings.Contains(onScreen, figure) != isOnScreen || !strings.Contains(inTable, figure) || isWarning {
@@ -150,24 +150,20 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 
 	p.Burst = &size.Burst{Jobs: 700, User: "a"}
 	p.steps.conclude(p)
-	const unless = "Buy nothing unless one burst of 700 jobs, mainly of user a, must count towards the default target (p95 wait at most 30m). If it must, buy 3 nodes."
-	if headline := p.Answer().Brief.Headline; p.Decision != unless || headline[0] != unless {
-		t.Errorf("the decision is %q, and the headline %q", p.Decision, headline)
+	const unless = "Buy nothing, unless one burst of 700 jobs must meet the target too."
+	if o := p.Opening; o.Headline[0] != unless || !strings.HasPrefix(o.Also[0], "If the burst must meet it, buy 3 nodes.") || !strings.HasSuffix(p.Decision, o.Also[0]) {
+		t.Errorf("the decision is %q, and the opening %+v", p.Decision, o)
 	}
 
 	p.userBurst = &metrics.RecordedBurst{User: "a", Limit: &metrics.RaisedLimit{GPUs: 8}}
-	p.BeforeBuying = p.beforeBuying()
-	if brief := p.Answer().Brief; !strings.HasPrefix(brief.Headline[0], "Before you buy, limit user a to 8 GPUs") || brief.Reasons[0] != unless {
-		t.Errorf("with a limit, the headline is %q, and the reasons %q", brief.Headline, brief.Reasons)
+	p.steps.conclude(p)
+	if o := p.Opening; !strings.HasPrefix(o.Headline[0], "Limit user a to 8 GPUs") || !strings.HasPrefix(p.BeforeBuying, o.Headline[0]) {
+		t.Errorf("with a limit: %+v", o)
 	}
 
-	p.Burst = &size.Burst{Jobs: 700, ToBuy: 1}
-	if got := p.withBurst("Buy 9 nodes."); got != "1 more node may do, unless one burst of 700 jobs must count towards the target. If it must, buy 9 nodes." {
-		t.Errorf("with the user's target: %q", got)
-	}
-
-	p.Kind, p.Changes, p.Burst.ToBuy = ChangeAndBuy, []advise.Advice{{Action: "pack"}}, 0
-	if got := p.withBurst("Pack, and buy 9 nodes."); !strings.HasPrefix(got, "First pack, and buy nothing unless one burst") {
+	p.Kind = ChangeAndBuy
+	p.Changes = []advise.Advice{{Action: "pack"}}
+	if got := p.steps.smallerAction(p, 1); got != "pack, and buy about 1 node" {
 		t.Errorf("with a change: %q", got)
 	}
 }
@@ -230,7 +226,7 @@ func TestAPlanWithoutAPurchaseLeadsWithTheChangeThatHelps(t *testing.T) {
 	site := fmt.Sprintf("cluster: {synthetic: {hosts: 6, gpus: 8}}\nworkload: {trace: {file: %q}}\n"+
 		"queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 40}}]", path)
 	p := planUnder(t, "gang", site)
-	if !p.hasOnlyOptions() || !strings.HasPrefix(p.Decision, "First allow borrowing") || !strings.Contains(fmt.Sprint(p.Table().Rows), "with borrowing") {
+	if !p.hasOnlyOptions() || !strings.HasPrefix(p.Decision, "First let the queues borrow") || !strings.Contains(fmt.Sprint(p.Table().Rows), "with borrowing") {
 		t.Error(p.Kind, p.Decision, p.Reasons)
 	}
 }
@@ -252,7 +248,7 @@ func TestHeadroomNeverReadsAsASmallerCluster(t *testing.T) {
 
 func TestAPurchaseQuotesTheTargetThatIsMissed(t *testing.T) {
 	dir, _ := madeUpSite(t, 1, 0.9, 0)
-	if p := planSite(t, dir, "", 0, "p95<=60h", "mean<=20m"); !strings.Contains(p.Decision, ": the mean wait of") {
+	if p := planSite(t, dir, "", 0, "p95<=60h", "mean<=20m"); !strings.Contains(p.Decision, "The mean wait of") {
 		t.Error(p.Decision)
 	}
 }

@@ -37,20 +37,22 @@ func (p *Plan) addKubeScheduler(ctx context.Context) error {
 
 // kubeSchedulerBrief is the brief of that plan on its condition, with the decision for the assumed scheduler after it.
 func (p *Plan) kubeSchedulerBrief() *answer.Brief {
-	brief := p.underKube.brief()
-	brief.Subject = p.subjectWithoutScheduler() + "."
-	condition := "If you run kube-scheduler, which fits the log, "
-	if notice.List(p.underKube.Findings).Has(notice.PoorMatch) {
-		condition = "If you run kube-scheduler, which comes closer to the log, "
+	kube := p.underKube
+	premise := "you run kube-scheduler, which fits the log"
+	if notice.List(kube.Findings).Has(notice.PoorMatch) {
+		premise = "you run kube-scheduler, which comes closer to the log"
 	}
-	brief.Headline[0] = condition + asClause(brief.Headline[0])
-	brief.Reasons = slices.Insert(slices.Clone(brief.Reasons), 0, "The table is for kube-scheduler. If you run Slurm, "+asClause(p.Decision))
-	brief.Legend = slices.Insert(brief.Legend, 0, advise.FilesAreForBatch)
-	return brief
+
+	b := kube.brief(kube.steps.opening(kube, premise), answer.Text)
+	b.Legend = append(b.Legend, advise.FilesAreForBatch)
+	if p.Kind != CannotTell {
+		b.Also = slices.Insert(b.Also, 0, p.statement.on("you run Slurm"))
+	}
+	return b
 }
 
 // tryFewestWithSpreading serves a plan whose table has fewer nodes than today's. A log with room fits any scheduler, so one run
-// shows whether that size also holds for one that spreads pods. If not, it adds a reason.
+// shows whether that size also holds for one that spreads pods. If not, it says so.
 func (s *steps) tryFewestWithSpreading(ctx context.Context, p *Plan) error {
 	canShrink := p.Kind == Keep && p.Nodes.AsIs != nil && *p.Nodes.AsIs < p.Nodes.Today
 	if !canShrink || !p.Input.PolicyAssumed || !s.LogAlone || advise.HasQuotas(s.today) {
@@ -66,7 +68,7 @@ func (s *steps) tryFewestWithSpreading(ctx context.Context, p *Plan) error {
 	}
 
 	if point := found.at(*p.Nodes.AsIs); point != nil && !point.Met {
-		p.Reasons = append(p.Reasons, fmt.Sprintf("The fewest nodes are for backfill. Under kube-scheduler, %s miss the target, with a %s of %s.",
+		p.withSpreading = append(p.withSpreading, fmt.Sprintf("The fewest nodes are for backfill. Under kube-scheduler, %s miss the target, with a %s of %s.",
 			text.Count(point.Nodes(), "node"), metrics.Title(p.Metric), tableprint.RoundedWait(valueOf(point.Metrics, p.Metric))))
 	}
 	return nil

@@ -4,26 +4,28 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// trySharing returns what to do before a purchase for jobs that held many GPUs beyond their requests, or "". One run gives each job
+// trySharing returns what to do before a purchase for jobs that held many GPUs beyond their requests, or nil. One run gives each job
 // only its request.
-func (s *steps) trySharing(ctx context.Context, p *Plan) (string, error) {
-	offersNodes := p.Kind == Buy || p.Kind == ChangeAndBuy || p.hasOnlyOptions()
-	notes := record.SharingNotes(s.today)
-	if !offersNodes || notes == nil || p.leadingCause() != nil {
-		return "", nil
+func (s *steps) trySharing(ctx context.Context, p *Plan) (*statement, error) {
+	surplus := s.today.Warnings.Only(notice.UnrequestedGPUs)
+	if offersNodes := p.buys() || p.hasOnlyOptions(); !offersNodes || surplus == nil || p.leadingCause() != nil {
+		return nil, nil
 	}
+	st := &statement{action: "before you buy, let small jobs share nodes", outcome: surplus[0].Text}
 	if s.asIs.options == nil || s.today.TraceFormat != "sacct" {
-		return notes[0].Sentence(), nil
+		return st, nil
 	}
 
 	today := s.asIs.options[0]
 	trial, err := s.asIs.answer.Try(ctx, today.choice, "workload.trace.columns.gpus", "ReqTRES")
 	if err != nil { // the log is read from its allocations, so a bad request must not stop the plan
-		return fmt.Sprintf("%s The gain is unknown, as the requests cannot be replayed: %v.", notes[0].Sentence(), err), ctx.Err()
+		st.outcome = fmt.Sprintf("the gain is unknown, as the requests cannot be replayed: %v", err)
+		return st, ctx.Err()
 	}
-	return fmt.Sprintf("%s The %s of %s would then be %s.", notes[0].Sentence(), metrics.Title(p.Metric), today.Wait, trial.Point.Range(p.Metric)), nil
+	st.outcome = fmt.Sprintf("the %s of %s would then be %s", metrics.Title(p.Metric), today.Wait, trial.Point.Range(p.Metric))
+	return st, nil
 }

@@ -5,7 +5,6 @@ import (
 	"math"
 
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -97,30 +96,4 @@ func (p *Plan) fewUnexplainedJobs() *metrics.FewJobs {
 		return nil
 	}
 	return p.Detail.Held.Few
-}
-
-// withSlowClass makes the decision conditional on the SlowClass, if the plan has one.
-func (s *steps) withSlowClass(p *Plan) string {
-	class := p.SlowClass
-	if class == nil {
-		return p.Decision
-	}
-
-	othersWait := "a real p95 wait of " + tableprint.Rounded(class.OthersP95)
-	condition, otherwise := " unless "+class.Name+" must count towards "+s.namedTarget(p), ". If it must, "+asClause(p.Decision)
-	switch {
-	case class.IsUnsized:
-		return "First decide whether " + class.Name + " must wait less: the other jobs have " + othersWait + otherwise
-	case class.ToBuy == 0:
-		return "Buy nothing" + condition + ": the other jobs meet it, with " + othersWait + otherwise
-	}
-	return "Buy about " + text.Count(class.ToBuy, "node") + s.asIs.quotaClause() + "," + condition + ": the other jobs have " + othersWait + otherwise
-}
-
-// namedTarget spells out a target that the user has not given.
-func (s *steps) namedTarget(p *Plan) string {
-	if p.DefaultTarget {
-		return s.target(p)
-	}
-	return "the target"
 }

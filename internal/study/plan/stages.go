@@ -2,12 +2,9 @@ package plan
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report"
@@ -64,15 +61,4 @@ func (s *steps) isExpectedToMeet(point *size.Point) bool {
 		return !isFinite || !t.Meets(report.Values{{Name: t.Metric, Number: seconds}})
 	}
 	return !point.Overloaded && !point.Excluded && !slices.ContainsFunc(s.targets, misses)
-}
-
-// stagesDecision is that of a plan with a FirstStage.
-func (p *Plan) stagesDecision() string {
-	first := p.FirstStage
-	otherwise := "raise the purchase to at most " + p.purchase()
-	if addsLittle := p.Purchase.Wait.High > clearGain*first.Wait.High; addsLittle {
-		otherwise = "plan again before you " + otherwise + ", which may add little"
-	}
-	return fmt.Sprintf("Buy %s first: the %s of %s would then be %s. If it still misses the target, %s.",
-		text.Count(first.Nodes-p.Nodes.Today, "node"), metrics.Title(p.Metric), p.Sizes[0].Wait, first.Wait, otherwise)
 }

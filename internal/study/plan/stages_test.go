@@ -19,7 +19,7 @@ func TestAPurchaseBeginsWithTheNodesThatMayDo(t *testing.T) {
 	if first == nil || first.Nodes != siteNodes+4 || first.Cost.Amount != p.Purchase.Cost.Amount*4/6 || *p.Nodes.ToBuy != 6 || first.Wait.Expected > p.Bound || first.Wait.High <= p.Bound {
 		t.Fatalf("the first stage is %+v: %s", first, p.Decision)
 	}
-	if !strings.HasPrefix(p.Decision, "Buy 4 nodes first: ") || !strings.Contains(p.Decision, "raise the purchase to at most 6 nodes for ") || !strings.Contains(briefOf(t, p), "+67% 10 ") {
+	if !strings.HasPrefix(p.Decision, "Buy 4 nodes first, and 2 more if") || !strings.Contains(briefOf(t, p), "+67% 10 ") {
 		t.Error(p.Decision)
 	}
 
@@ -54,7 +54,7 @@ func TestASecondStageSaysIfItAddsLittle(t *testing.T) {
 	for high, want := range map[float64]bool{95: true, 60: false} {
 		p := &Plan{Nodes: Nodes{Today: 4, ToBuy: new(6)}, Sizes: []Option{{}}, Choice: &size.Choice{},
 			FirstStage: &Option{Nodes: 6, Wait: audit.Range{High: 100}}, Purchase: &Option{Wait: audit.Range{High: high}}}
-		if got := p.stagesDecision(); strings.Contains(got, "may add little") != want {
+		if got := fmt.Sprint(p.stagesStatement().also); strings.Contains(got, "may add little") != want {
 			t.Error(got)
 		}
 	}

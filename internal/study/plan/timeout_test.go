@@ -17,7 +17,7 @@ func TestATimeoutThatIsOffIsTurnedOn(t *testing.T) {
 
 func TestADecisionSaysWhichWayASettingChanges(t *testing.T) {
 	changes := []advise.Advice{{Name: "fair-share", Action: "turn off fair share"}, {Name: "borrowing", Includes: []string{gangAdmission}}}
-	if got := actionOf(changes); got != "turn off fair share, admit each job whole and allow borrowing between the queues" {
+	if got := actionOf(changes); got != "turn off fair share, admit whole gangs and let the queues borrow" {
 		t.Error(got)
 	}
 }

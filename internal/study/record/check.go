@@ -81,12 +81,17 @@ func (r Reference) check(s *scenario.Scenario, run Waits) *metrics.LogCheck {
 	} else if a != nil && a.HasWaiting() {
 		check.Waiting = a.Recorded()
 		check.Waiting.ReplayP95Seconds = run.p95
+		leading := check.Waiting.Leading()
+		check.LacksWaiting = leading.Is(metrics.CauseDailyRule) || leading != nil && mean.TooShort() // no scheduler here has such a rule
 	}
 
 	if check.LacksWaiting && check.Waiting == nil { // only the means then tell which share of the waiting is missing
 		check.Statistic = "mean"
 		check.RecordedSeconds = mean.Recorded
 		check.ReplaySeconds = mean.Predicted
+	}
+	if a != nil && a.FirstDays.HaveMost() && len(a.Causes) == 0 { // the shares are those of the lesser part
+		check.Waiting = nil
 	}
 	return check
 }

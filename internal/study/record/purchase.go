@@ -36,6 +36,7 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 const NamedCause = notice.RecordedCause
 
 // CauseNotes has the sentence of each cause in the audit of a scenario's log, which may be nil. One that leads could reverse an answer.
+// The notes also ask for the jobs that a cut log lacks.
 func CauseNotes(s *scenario.Scenario, a *audit.Audit) (notes notice.List) {
 	if a == nil || a.MeanWait() <= Slack {
 		return nil
@@ -51,7 +52,7 @@ func CauseNotes(s *scenario.Scenario, a *audit.Audit) (notes notice.List) {
 			notes.Add(notice.Warning(NamedCause, "%s", cause.Sentence()))
 		}
 	}
-	return notes
+	return append(notes, a.CutNotes()...)
 }
 
 // The codes of PurchaseNotes.

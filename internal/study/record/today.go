@@ -108,9 +108,6 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 	return w, nil
 }
 
-// AsToday ends a clause on the recorded waits, in the answer for a what-if.
-const AsToday = " with today's demand and nodes"
-
 // Check sets today's cluster against its log. It is nil without recorded waits.
 func (w *WhatIf) Check() *metrics.LogCheck { return w.check }
 

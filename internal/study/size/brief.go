@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -17,55 +19,88 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// brief presents the answer on one screen. It needs the question, which a stored answer lacks.
+// brief presents the answer on one screen. An earlier release stored only sentences.
 func (a *Answer) brief() *answer.Brief {
-	q, first := a.question, &a.Policies[0]
-	b := &answer.Brief{Subject: a.subject()}
-	if q.doubts != nil {
-		b.Headline = first.Sentences[:first.Headline]
+	first := &a.Policies[0]
+	if a.Opening != nil {
+		b := a.Opening.Brief()
+		b.Check = a.Check
+		b.TableLeads = len(a.Policies) == 1 && (first.Mix != nil || first.Offers != nil)
 		return b
 	}
+
+	b := &answer.Brief{IsRefusal: a.Doubts != nil}
+	sentences := first.Sentences[:first.Headline]
 	if len(a.Policies) > 1 {
-		b.Headline, b.Table = a.comparedAnswers(), a.policyTable()
-		kept := cmp.Or(a.underTodaysPolicy(), first)
-		for i := len(a.Policies) - 1; i >= 0; i-- { // the headline has the answer of each
-			if a.Policies[i].Policy != kept.Policy {
-				b.SpareRows = append(b.SpareRows, i)
-			}
-		}
-		b.Legend = []string{"The figures on the right are those of " + a.comparedAt() + ".", ranking.IdleLegend}
-		if a.eachPolicyIsTodays() {
-			b.Legend[0] = "The figures on the right are simulated on " + a.comparedAt() + "."
-		}
-		if q.buysNodes() {
-			b.Legend = append(b.Legend, "Plan for: the nodes needed, with "+PercentOf(q.Headroom)+" headroom.")
-		}
-		return b
+		sentences = lists.Map(a.Policies, func(f PolicyResult) string { return f.Policy + ": " + f.Sentences[0] })
 	}
-	b.Headline, b.Table = slices.Concat(first.shortToday(q), first.shortAnswer(q)), first.hardwareTable(q)
-	b.Reasons = first.shortMargins(q)
-	isCorrected := first.Curve[0].Corrected != nil
-	switch {
-	case len(b.Table.Rows) > 0:
-		b.TableLeads = true
-		if first.Mix == nil {
-			b.Legend = first.Offers.Sources()
-		}
-		if isCorrected {
-			b.Legend = append(b.Legend, "The waits are adjusted by how far the simulation missed the real ones.")
-		}
-	case isCorrected:
-		b.Table, b.Legend = a.valueTable(first), []string{"Corrected: estimated from the real waits. The high end must meet the target."}
-	default:
-		b.Table = a.valueTable(first)
-	}
-	if first.Match == record.Good {
-		b.Legend = append(b.Legend, first.Record.Note().Short)
-	}
-	if isCorrected && first.Record != nil {
-		b.Legend = append(b.Legend, record.MonthsDiffer)
-	}
+	b.Headline, b.Also = firstTwo(lists.Map(notice.List(a.Findings).WithoutRemedies(sentences), metrics.InWords))
 	return b
+}
+
+func firstTwo(sentences []string) (first, rest []string) {
+	at := min(2, len(sentences))
+	return sentences[:at:at], sentences[at:]
+}
+
+// opening words the answer to its question.
+func (a *Answer) opening() *answer.Opening {
+	q, first := a.question, &a.Policies[0]
+	o := &answer.Opening{Subject: a.subject()}
+	switch {
+	case q.doubts != nil:
+		o.IsRefusal = true
+		o.Headline = first.Sentences[:first.Headline]
+		o.Stated = lists.Map(notice.List(a.Findings).OfWeight(notice.StopsAnswer), func(n notice.Note) notice.Code { return n.Code })
+	case len(a.Policies) > 1:
+		a.openWithPolicies(o)
+	default:
+		a.openWithValues(o)
+	}
+	return o
+}
+
+func (a *Answer) openWithPolicies(o *answer.Opening) {
+	o.Headline, o.Also = firstTwo(a.comparedAnswers())
+	o.SetTable(a.policyTable())
+
+	o.Legend = []string{"The figures on the right are those of " + a.comparedAt() + ".", ranking.IdleLegend}
+	if a.eachPolicyIsTodays() {
+		o.Legend[0] = "The figures on the right are simulated on " + a.comparedAt() + "."
+	}
+	if q := a.question; q.buysNodes() {
+		o.Legend = append(o.Legend, "Plan for: the nodes needed, with "+PercentOf(q.Headroom)+" headroom.")
+	}
+}
+
+func (a *Answer) openWithValues(o *answer.Opening) {
+	q, f := a.question, &a.Policies[0]
+	o.Headline, o.Also = firstTwo(slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q)))
+
+	o.SetTable(f.hardwareTable(q))
+	corrected := "The waits are adjusted by how far the simulation missed the real ones."
+	if len(o.Rows) == 0 {
+		o.SetTable(a.valueTable(f))
+		corrected = "Corrected: estimated from the real waits. The high end must meet the target."
+	}
+	if f.Mix == nil {
+		o.Legend = f.Offers.Sources()
+	}
+	if f.Curve[0].Corrected != nil {
+		o.Legend = append(o.Legend, corrected)
+	}
+}
+
+// action says what to do for a result with a Purchase, before any headroom.
+func (f *PolicyResult) action(q *Question) string {
+	action := "buy no nodes"
+	if more := f.sufficient.Nodes() - f.Purchase.Today; more > 0 {
+		action = "add " + text.Count(more, "node")
+	}
+	if q.limits == record.LimitsUnknown {
+		return fmt.Sprintf("If %s, %s.", ranking.OnePool, action)
+	}
+	return text.Sentence(action)
 }
 
 var boundWords = map[string]string{"<=": "at most", "<": "under", ">=": "at least", ">": "over", "==": "exactly"}
@@ -177,7 +212,7 @@ func (f *PolicyResult) shortToday(q *Question) []string {
 	return []string{s + "."}
 }
 
-// shortAnswer gives the first value that meets the targets, and then what to have.
+// shortAnswer says what to have, and gives the first value that meets the targets.
 func (f *PolicyResult) shortAnswer(q *Question) []string {
 	c := f.Corrected
 	if f.saysUnexplained(q) {
@@ -195,7 +230,9 @@ func (f *PolicyResult) shortAnswer(q *Question) []string {
 	sentences := []string{f.firstValueSentence(q)}
 	switch {
 	case f.Purchase != nil && f.Purchase.Basis == ByRecord: // it overrules the fewest nodes
-		sentences = append(sentences, f.Purchase.shortSentence(f.headroomBase(q), q.isWhatIf()))
+		sentences = slices.Insert(sentences, 0, f.Purchase.shortSentence(f.headroomBase(q), q.isWhatIf()))
+	case f.Purchase != nil && offers == nil:
+		sentences = slices.Insert(sentences, 0, f.action(q))
 	case f.Purchase != nil:
 	case f.answer >= 0 && q.buysNodes() && (c == nil || c.Answer != nil):
 		sentences = append(sentences, "No size is recommended, because larger clusters miss a target.")
@@ -216,7 +253,7 @@ func (f *PolicyResult) shortMargins(q *Question) (sentences []string) {
 	}
 	for _, l := range p.Lifetimes {
 		repeatsHeadline := l.Nodes == p.Today && !f.Today.suffices()
-		if !repeatsHeadline { // a full screen would keep that line, and drop the one on the purchase
+		if !repeatsHeadline {
 			sentences = append(sentences, l.sentence(q.Growth))
 		}
 	}
@@ -249,7 +286,7 @@ func (f *PolicyResult) firstValueSentence(q *Question) string {
 	}
 	s := fmt.Sprintf("The %s %s that meets the target is %s", q.Extreme, q.valueNoun(), label(f.Answer))
 	if q.buysNodes() {
-		s = "The fewest nodes that meet it: " + label(f.Answer)
+		s = "The fewest nodes that meet the target are " + label(f.Answer)
 	}
 	switch p := f.decisive(); {
 	case c != nil && c.Answer == nil && c.MostNodes > 0:

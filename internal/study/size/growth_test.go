@@ -33,7 +33,7 @@ func TestAddedDemandIsRunAtThePeaks(t *testing.T) {
 
 func TestABriefFollowsTheGrowthOfThePurchase(t *testing.T) {
 	a, _ := sizeLog(t, 2, daily(4, "4,8,a"), "", "p95<=1m", func(q *Question) { q.Growth = 0.5 })
-	if got := fmt.Sprint(a.brief().Reasons); strings.Contains(got, "missed already") || !strings.Contains(got, "grows by 50% a month") {
+	if got := fmt.Sprint(a.brief().Also); strings.Contains(got, "missed already") || !strings.Contains(got, "grows by 50% a month") {
 		t.Error(got)
 	}
 }

@@ -100,6 +100,8 @@ func TestBurstsCurve(t *testing.T) {
 	const want = `Simulated 240 jobs under Kueue. Target: p95 wait at most 30m.
 
 > The smallest value of cluster.nodes[0].count that meets the target is 5.
+>
+> ! This rests on one replay; other arrival times can shift it a little.
 
 bursts · gang · seed 1 · 240 jobs in 1d
 

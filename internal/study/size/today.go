@@ -87,6 +87,7 @@ func (s *search) readRecord() error {
 	if err != nil {
 		return err
 	}
+	s.logCheck = s.record.Check(logged)
 	return s.limitPurchase()
 }
 

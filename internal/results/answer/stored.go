@@ -1,0 +1,43 @@
+package answer
+
+import (
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// Opening has the parts of a Brief that a command words from its runs. A result stores them, so that its page opens as its screen did.
+type Opening struct {
+	Subject   string   `json:"subject"`
+	Headline  []string `json:"headline"`
+	IsRefusal bool     `json:"refusal,omitempty"`
+
+	Header []string   `json:"header,omitempty"`
+	Rows   [][]string `json:"rows,omitempty"`
+	Words  int        `json:"word_columns,omitempty"`
+	Legend []string   `json:"legend,omitempty"`
+
+	Also    []string      `json:"also,omitempty"`
+	Assumed []string      `json:"assumed,omitempty"`
+	Stated  []notice.Code `json:"stated_findings,omitempty"`
+}
+
+// SetTable stores the cells of a table.
+func (o *Opening) SetTable(g tableprint.Grid) {
+	o.Header = g.Header
+	o.Rows = g.Rows
+	o.Words = g.Words
+}
+
+// Brief returns a new one with these parts.
+func (o *Opening) Brief() *Brief {
+	return &Brief{
+		Subject:   o.Subject,
+		Headline:  o.Headline,
+		IsRefusal: o.IsRefusal,
+		Table:     tableprint.Grid{Header: o.Header, Rows: o.Rows, Words: o.Words},
+		Legend:    o.Legend,
+		Also:      o.Also,
+		Assumed:   o.Assumed,
+		Stated:    o.Stated,
+	}
+}
