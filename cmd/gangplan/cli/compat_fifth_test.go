@@ -116,9 +116,16 @@ func TestRunsOfTheFifthReleaseRepeat(t *testing.T) {
 // expectDigestsOfSweep compares the cells of the stored sweep with those that were repeated in newsweep.
 func expectDigestsOfSweep(t *testing.T) {
 	t.Helper()
-	digest := regexp.MustCompile(`"digest": "\w+"`)
-	stored := digest.FindAllString(releasedFile(t, "sweep/sweep.json"), -1)
-	repeated := digest.FindAllString(releasedFile(t, "newsweep/sweep.json"), -1)
+	type cell struct{ Digest string }
+	cellsOf := func(folder string) []cell {
+		var index struct{ Cells []cell }
+		if err := json.Unmarshal([]byte(releasedFile(t, folder+"/sweep.json")), &index); err != nil {
+			t.Fatal(err)
+		}
+		return index.Cells
+	}
+
+	stored, repeated := cellsOf("sweep"), cellsOf("newsweep")
 	if len(stored) < 2 || !slices.Equal(stored, repeated) {
 		t.Errorf("the cells of the sweep have %q, want %q", repeated, stored)
 	}
