@@ -16,6 +16,9 @@ import (
 	"github.com/gangplan/gangplan/internal/results/gate"
 )
 
+// manyTenants names a log with 24 tenants. It is counted apart, since each further log adds false alarms to a corpus.
+const manyTenants = "tenants"
+
 // excerpts are up to 2,000 consecutive rows of public logs, or of one of their queues, on clusters that make their jobs wait.
 var excerpts = []struct {
 	name, file, flags string
@@ -25,7 +28,7 @@ var excerpts = []struct {
 	{"philly", "philly-derived/philly_jobs_pollux_sia.csv.gz", "--nodes 5x6x8 --format philly", 20_000, ""},
 	{"thetagpu", "thetagpu/jobs.csv.gz", "--nodes 2x2x8", 1, ""},
 	{"venus", "helios-venus/jobs.csv.gz", "--nodes 10x6x8 --set workload.start=empty", 1, ""},
-	{"tenants", "helios-venus/jobs.csv.gz", "--nodes 11x8 --set workload.start=empty", 1, "vcYVn"}, // it has 24
+	{manyTenants, "helios-venus/jobs.csv.gz", "--nodes 11x8 --set workload.start=empty", 1, "vcYVn"},
 }
 
 // TestRatesOfTheGate measures the figures of docs/validation.md: how often `check --by outcome` fails an edit of a policy.
@@ -69,6 +72,9 @@ func TestRatesOfTheGate(t *testing.T) {
 	checkHeldTenants(t, ties)
 
 	t.Logf("\n%s%s%s", harmless, worse, starving)
+	if len(harmless.harms[manyTenants]) > 1 || strings.Contains(fmt.Sprint(harmless.harms), string(gate.TenantDelay)) {
+		t.Error("expected at most one harmless edit to fail on the log with many tenants, and none for a tenant")
+	}
 	if harmless.failed > 1 || worse.failed < worse.edits || starving.failed < starving.edits {
 		t.Error("expected at most one harmless edit to fail, and all others")
 	}
@@ -78,7 +84,7 @@ func TestRatesOfTheGate(t *testing.T) {
 // since some wait for days anyway.
 func checkHeldTenants(t *testing.T, ties func(int) []string) {
 	tenantsWith := func(env ...string) []gate.Tenant {
-		return checkEdit(t, "tenants", env...)[0].Policies[0].Outcome.Tenants
+		return checkEdit(t, manyTenants, env...)[0].Policies[0].Outcome.Tenants
 	}
 	tenants := tenantsWith(ties(0)...)
 
@@ -160,7 +166,7 @@ func newTally(kind string) *tally {
 
 func (y *tally) add(scenarios []gate.Scenario) {
 	y.edits++
-	if slices.ContainsFunc(scenarios, func(s gate.Scenario) bool { return s.Fails() }) {
+	if slices.ContainsFunc(scenarios, func(s gate.Scenario) bool { return s.Fails() && s.Name != manyTenants }) {
 		y.failed++
 	}
 	for _, s := range scenarios {
