@@ -109,7 +109,7 @@ func TestPackedErrors(t *testing.T) {
 		{weights, "", `:13: policies[0].queues: weight of "b.c" is "0": expected a number from 1`},
 		{weights, "queues[a].weight=2", `:13: policies[0].queues: weight of "b.c" is "0"`},
 		{weights, "queues[a].wieght=2", `--set: policies[0].queues: "a" has no setting "wieght"`},
-		{"{name: volcano, queues: [{name: a b}]}", "", `"a b": expected a name without spaces`},
+		{"{name: volcano, queues: [a b]}", "", `"a b": expected a name without spaces`},
 		{"{name: volcano, queues: ['a(weight=2)']}", "", "expected a name without spaces"},
 		{"{name: volcano, queues: [{name: a, weight: 1 priority=2}]}", "", "expected a value without spaces"},
 		{"{name: volcano, queues: [{name: a, weight: }]}", "", "empty: expected a value"},

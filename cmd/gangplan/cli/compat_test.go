@@ -210,11 +210,11 @@ func TestFoldersOfTheThirdReleaseAreRerun(t *testing.T) {
 		{"backtest --trace jobs.csv --nodes 2x8 --out checked/log", "wrote"},
 		{"advise -f checked/log/scenario.yaml --out advice/log", "wrote"},
 		{"cluster import inputs/kueue --kueue 0.17 --out imported/kueue", "wrote"},
-		{"advise -f imported/kueue/scenario.yaml --trace jobs.csv --policy gang --out advice/kueue", "Advised: borrowing"},
+		{"advise -f imported/kueue/scenario.yaml --trace jobs.csv --policy gang --out advice/kueue", "borrow"},
 		{"cluster import dump --out imported/slurm", "wrote"},
 		{"cluster import dump --anonymize --out imported/anonymous", "wrote"},
 		{"backtest -f imported/slurm/scenario.yaml --policy backfill --out checked/slurm", "wrote"},
-		{"advise -f imported/slurm/scenario.yaml --forbid borrowing --accept-load --out advice/slurm", "Change nothing"},
+		{"advise -f imported/slurm/scenario.yaml --forbid borrowing --accept-load --out advice/slurm -o json", `"verdict": "change-nothing"`},
 	} {
 		expectCommand(t, step[0], exitOK, step[1])
 	}

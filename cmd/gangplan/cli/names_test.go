@@ -100,3 +100,15 @@ func TestNamesChangeNoFigureAndNoRemedy(t *testing.T) {
 		})
 	}
 }
+
+func TestQuotasAreInferredAndPrintedForQueuesOfAnyName(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	log := releasedFile(t, "../../../testdata/demos/month.csv")
+	t.Chdir(t.TempDir())
+	write(t, "jobs.csv", strings.ReplaceAll(log, ",llm", `,"llm, EU"`))
+
+	const flag = `--quotas '"llm, EU"=48,speech=16,vision=32'`
+	expectCommand(t, "run jobs.csv --nodes 3x4x8 --policy kueue -o brief", exitOK, flag)
+}

@@ -94,9 +94,10 @@ func (r *packedReader) word(n *yaml.Node, what string) string {
 	return n.Value
 }
 
-// entryName returns a word, or any name of a queue.
-func (r *packedReader) entryName(n *yaml.Node) string {
-	if r.form == clauses.Queues || r.form == clauses.QueueTree {
+// entryName returns a word, or any name of a queue that has a body. Without one, a(weight=2) is a mistake and no name.
+func (r *packedReader) entryName(n, body *yaml.Node) string {
+	isQueue := r.form == clauses.Queues || r.form == clauses.QueueTree
+	if isQueue && body != nil {
 		return r.scalar(n, "a name")
 	}
 	return r.word(n, "a name")
@@ -168,7 +169,7 @@ func (r *packedReader) entries(group int, parent string, n *yaml.Node) {
 
 // entry appends a clause, followed by those of its child queues. body may be nil.
 func (r *packedReader) entry(group int, parent string, name, body *yaml.Node) {
-	c := &clauses.Clause{Name: r.entryName(name)}
+	c := &clauses.Clause{Name: r.entryName(name, body)}
 	if r.form == clauses.QueueTree && !r.failed() {
 		if parent != "" && strings.Contains(c.Name, ".") {
 			r.Fail(name, "%s: expected a name without dots below %s: nest the queues, "+
