@@ -45,7 +45,7 @@ func TestObstacles(t *testing.T) {
 		{Upstream: "AdmitQueues for a guarantee below the children's", Nodes: 2, Jobs: second,
 			Policy: withQueues(plain, "gang; predicates, capacity(enableHierarchy=true)",
 				"org(capability.gpu=16), team(parent=org guarantee.gpu=4), a(parent=org), b(parent=team guarantee.gpu=4), c"),
-			Want:   "Queue team has guarantee: 4 GPUs, which leaves the job's queue 12 GPUs: 8 are in use, and the job needs 8. The nodes have room."},
+			Want: "Queue team has guarantee: 4 GPUs, which leaves the job's queue 12 GPUs: 8 are in use, and the job needs 8. The nodes have room."},
 		{Upstream: "AdmitQueues for a parent that deserves nothing", Nodes: 2, Jobs: borrower + owner,
 			Policy: withQueues(evicting, capacity, "team, a(parent=team), b(deserved.gpu=8), c"),
 			Want:   "old is not preempted: Queue a would exceed its deserved of 0 GPUs: 0 are in use, and the job needs 8."},
