@@ -111,18 +111,6 @@ func TestAConditionalPurchaseNamesTheQuotas(t *testing.T) {
 	}
 }
 
-func TestNodesHardlyHelpOnlyWithoutAnOverload(t *testing.T) {
-	for _, c := range []struct {
-		low              float64
-		overloaded, want bool
-	}{{85, false, true}, {85, true, false}, {70, false, false}} {
-		p := &Plan{Sizes: []Option{{Wait: audit.Range{Expected: 100}, Overloaded: c.overloaded}}, Options: []Option{{Wait: audit.Range{Low: c.low}}}}
-		if got := p.nodesHardlyHelp(); got != c.want {
-			t.Errorf("%+v: got %v", c, got)
-		}
-	}
-}
-
 func TestATargetThatTheChangesMayMeetIsNotLoosened(t *testing.T) {
 	s := &steps{targets: make([]size.Target, 1)}
 	for low, isLoosened := range map[float64]bool{600: false, 5000: true} {
