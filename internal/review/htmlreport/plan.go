@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -38,7 +39,14 @@ func Plan(p *plan.Plan) (*Page, error) {
 	v := &planView{Plan: p, Figures: keyFigures(p), Trust: trustOf(p), Notes: notice.Join(p.Assumptions, p.Warnings).Strings()}
 	v.Notes = slices.Concat(p.Reasons, p.MoreDemandFigure(), v.Notes)
 	v.Screen = &opening{Screen: p.PageAnswer().Screen(answer.Page)}
-	v.Trust = slices.DeleteFunc(v.Trust, func(sentence string) bool { return slices.Contains(v.Screen.Caveats, sentence) })
+
+	// The opening has the short form of a finding, so the long one follows where it says more.
+	inFull := lists.Map(notice.List(p.Findings).Where(notice.Note.InHeadline).Without(notice.Code(p.Obstacle)), notice.Note.Fact)
+	v.Trust = append(inFull, v.Trust...)
+	v.Trust = slices.DeleteFunc(v.Trust, func(sentence string) bool {
+		return slices.Contains(slices.Concat(v.Screen.Stuck, v.Screen.Caveats), sentence)
+	})
+
 	if p.HasPatches() {
 		for _, c := range p.Changes {
 			v.ChangeTexts = append(v.ChangeTexts, c.Text)
@@ -96,11 +104,11 @@ func keyFigures(p *plan.Plan) []keyFigure {
 		o := p.Featured()
 		larger := keyFigure{wait + " on " + text.Count(o.Nodes, "node"), o.Wait.String(), "for the same jobs"}
 		if remedied := p.AfterRemedy; remedied != nil {
-			after = keyFigure{wait + " without that cause", remedied.WaitText(), "expected on " + text.Count(remedied.Nodes, "node")}
+			after = keyFigure{wait + " without the cause", remedied.WaitText(), "expected on " + text.Count(remedied.Nodes, "node")}
 			if remedied.WithChanges {
 				after.Note += ", with " + p.ChangeName()
 			}
-			larger.Note = "if that cause stays"
+			larger.Note = "if the cause stays"
 			return []keyFigure{today, after, larger}
 		}
 		if changed := p.ChangedToday(); changed != nil {

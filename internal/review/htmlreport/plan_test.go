@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -44,10 +45,10 @@ func TestTheSecondFigureOfAPlanWithARemedyIsItsWait(t *testing.T) {
 func TestThePageOfAPlanOpensWithWhatPrecedesAPurchase(t *testing.T) {
 	p := &plan.Plan{Kind: plan.Buy, Decision: "Buy 2 nodes.", BeforeBuying: "Before you buy, look for drained nodes."}
 	var page strings.Builder
-	if err := (&Page{plan: &planView{Plan: p}}).Write(&page); err != nil {
+	if err := (&Page{plan: &planView{Plan: p, Screen: &opening{Screen: p.PageAnswer().Screen(answer.Page)}}}).Write(&page); err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(page.String(), "<h1>Before you buy, ") || !strings.Contains(page.String(), "<p>Buy 2 nodes.</p>") {
+	if !strings.Contains(page.String(), "<h1>Before you buy, ") || !strings.Contains(page.String(), "Otherwise: Buy 2 nodes.") {
 		t.Error(page.String())
 	}
 }

@@ -2,7 +2,6 @@ package plan
 
 import (
 	"fmt"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"slices"
 	"time"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/stuck"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
 )

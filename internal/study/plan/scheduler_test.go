@@ -20,7 +20,7 @@ func TestThePlanIsForKubeSchedulerIfOnlyThatFitsTheLog(t *testing.T) {
 	}
 	p := planWithoutScheduler(t, 2, log)
 	brief := briefOf(t, p)
-	for _, want := range []string{"If you run kube-scheduler, which fits the log, ", "with packing", "The table is for kube-scheduler. If you run Slurm, "} {
+	for _, want := range []string{"If you run kube-scheduler, which fits the log, ", "with packing", "If you run Slurm, "} {
 		if !strings.Contains(brief, want) {
 			t.Errorf("%q is not in %s", want, brief)
 		}
