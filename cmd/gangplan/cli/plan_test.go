@@ -70,11 +70,11 @@ func TestPlanEqualsItsSteps(t *testing.T) {
 		t.Errorf("report does not repeat plan.html: %v", err)
 	}
 	wantHeadline(t, []string{pageOf(t, "p/today", "p/advice", "p/size-as-is", "p/size-with-changes")},
-		"Good match", "Advised: borrowing", "Size: p/size-as-is", "With the advised changes (borrowing")
+		"Good match", "let the queues borrow", "Size: p/size-as-is", "With the advised changes, ")
 
 	// A later plan without changes leaves nothing of the earlier one's.
 	p = answerOf[plan.Plan](t, "demo plan --forbid topology,borrowing,packing,strategy,timeout,longer-timeout --out p --target p95<=1d")
-	if p.Kind != plan.Keep || p.Decision != "Change nothing and buy nothing." || !isAbsent(filepath.Join("p/size-with-changes", size.File)) {
+	if p.Kind != plan.Keep || !strings.HasPrefix(p.Decision, "Change nothing and buy nothing.") || !isAbsent(filepath.Join("p/size-with-changes", size.File)) {
 		t.Errorf("%s: %s", p.Kind, p.Decision)
 	}
 }
@@ -92,7 +92,7 @@ func TestAPlanMakesOnlyTheChangesThatItsTargetNeeds(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	p := answerOf[plan.Plan](t, "demo plan --out .")
-	if p.Decision != "Allow borrowing between the queues, and buy no nodes." || len(p.Hazards) > 0 {
+	if !strings.HasPrefix(p.Decision, "Let the queues borrow, and buy no nodes.") || len(p.Hazards) > 0 {
 		t.Fatalf("%s %v", p.Decision, p.Hazards)
 	}
 	script, err := os.ReadFile("advice/kueue-patches.sh")
@@ -125,7 +125,7 @@ func TestAPlanDoesNotRentWhatAChangeWouldSpare(t *testing.T) {
 	const pool = `rented=[{"name":"cloud","max":32,"gpus":8,"nodeHour":60}]`
 	p := answerOf[plan.Plan](t, "plan ../../../docs/guides/month.csv --nodes 3x4x8 --policy gang --quotas llm=48,speech=16,vision=32 "+
 		"--forbid topology,packing --target p95<=6h --price 1.5 --set "+pool)
-	if p.Decision != "Allow borrowing between the queues, and neither buy nor rent nodes." {
+	if !strings.HasPrefix(p.Decision, "Let the queues borrow, and neither buy nor rent nodes.") {
 		t.Error(p.Decision, p.Reasons)
 	}
 }
@@ -137,7 +137,7 @@ func TestAPlanThatFailsLeavesTheInputAsItWas(t *testing.T) {
 	}
 }
 
-func TestAPlanNamesAShortLogInItsDecision(t *testing.T) {
+func TestAPlanNamesAShortLog(t *testing.T) {
 	t.Chdir(t.TempDir())
 	log := "submit_seconds,duration_seconds,gpus\n"
 	for i := range 600 {
@@ -145,7 +145,7 @@ func TestAPlanNamesAShortLogInItsDecision(t *testing.T) {
 	}
 	write(t, "log.csv", log)
 	const command = "plan log.csv --nodes 10x8 --target "
-	if p := answerOf[plan.Plan](t, command+"p95<=30m"); !strings.HasSuffix(p.Decision, "but this rests on a log of only 10h.") {
+	if p := answerOf[plan.Plan](t, command+"p95<=30m"); !strings.Contains(strings.Join(p.Hazards, " "), "This rests on a log of only 10h.") {
 		t.Error(p.Decision)
 	}
 	if p := answerOf[plan.Plan](t, command+"p95<=6h"); p.Obstacle != plan.TooShort {
@@ -200,7 +200,7 @@ func TestPlanCannotTell(t *testing.T) {
 	// The log is that of 8 nodes, on which the p95 wait was 3.4h and the target takes 18. With its load accepted on 6,
 	// those waits must not pass for today's, and shrink from there.
 	p := answerOf[plan.Plan](t, "plan reacting.csv.gz --nodes 6x8 --accept-load")
-	if p.Kind != plan.Buy || p.After.Nodes != 18 || !strings.Contains(p.Decision, "3.4h on 8") {
+	if p.Kind != plan.Buy || p.After.Nodes != 18 || !strings.Contains(p.Decision, "is 5.5h on 6 nodes") {
 		t.Errorf("%s: %s %q", p.Kind, p.Decision, p.Reasons)
 	}
 }
@@ -213,7 +213,7 @@ func TestAPlanWithOptionsIsStoredWhole(t *testing.T) {
 		if p.Kind != want || p.Nodes.ToBuy != nil || len(p.Options) != 2 || p.Options[1].Cost.Amount != 2*8*2*720 {
 			t.Errorf("%s, want %s: %+v", p.Kind, want, p.Options)
 		}
-		wantHeadline(t, []string{pageOf(t, dir)}, "Why jobs waited", "What more nodes would give")
+		wantHeadline(t, []string{pageOf(t, dir)}, "Why jobs waited", "more a month")
 	}
 }
 

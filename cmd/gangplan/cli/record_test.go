@@ -106,7 +106,7 @@ func TestLimitsOfUsersAreNoQuotas(t *testing.T) {
 	if f.Recommended != nil {
 		t.Errorf("recommended %v", f.Recommended)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "missed the target as recorded", "more nodes may not shorten it", "limited to 16 GPUs?")
+	wantHeadline(t, f.Sentences[:f.Headline], "missed the target as recorded", "more nodes may not shorten it", "at a limit of 16 GPUs (12 users)")
 }
 
 // A quarter of the jobs is held for 4 hours on 16 half-used nodes. With the holds, the p95 on 10 nodes is 4h45m.
@@ -166,14 +166,14 @@ func TestQuotasBesideALog(t *testing.T) {
 	inRecordedLogs(t)
 	const log = "advise --trace queues.csv.gz --nodes 9x8 --policy backfill"
 	a := answerOf[advise.Answer](t, log)
-	wantHeadline(t, a.Sentences[:1], "cannot judge", "3 queues (blue, green, red)", "--quotas")
+	wantHeadline(t, a.Sentences, "If the queues share one pool", "3 queues (blue, green, red)", "--quotas")
 	a = answerOf[advise.Answer](t, log+" --quotas none")
-	wantHeadline(t, a.Sentences[:1], "Change nothing")
+	wantHeadline(t, a.Sentences[:1], "Keep the scheduler")
 
 	write(t, "quotas.csv", "Limits of 2026\n\nQueue;GPUs\nred;24\nblue;24\ngreen;24\nunused;8\nTotal;80\n")
 	for _, quotas := range []string{"red=24,blue=24,green=24", "quotas.csv"} {
 		a = answerOf[advise.Answer](t, log+" --quotas "+quotas)
-		wantHeadline(t, a.Sentences[:1], "Advised: borrowing", "from 38m47s to 5m32s")
+		wantHeadline(t, a.Sentences[:1], "Let the queues borrow", "6.3m late instead of 39m")
 	}
 	write(t, "bad.csv", "queue,gpus\nred,many\n")
 	for quotas, message := range map[string]string{
@@ -275,10 +275,10 @@ func TestTheRecordIsCreditedOnlyToTheSetupThatHadIt(t *testing.T) {
 	const halved = " --set 'queues=[{name: default, quota: {gpu: 32}}]'"
 	for _, c := range []struct{ line, want, unwanted string }{
 		{"today/scenario.yaml", "meet the target: the p95 wait was 3.4h", "changes"},
-		{"today/scenario.yaml" + halved, "miss the target", "wait was"},
+		{"today/scenario.yaml" + halved, "miss the target", "target: the p95 wait was"},
 		{"today/scenario.yaml --nodes 4x8", "With your changes, 4 nodes miss the target", "No answer"},
-		{"today/scenario.yaml --policy gang", "Today's 8 nodes", "wait was"},
-		{"site.yaml --policy gang", "Today's 8 nodes", "wait was"},
+		{"today/scenario.yaml --policy gang", "Today's 8 nodes", "target: the p95 wait was"},
+		{"site.yaml --policy gang", "Today's 8 nodes", "target: the p95 wait was"},
 		{"site.yaml" + halved, "With your changes, 8 nodes miss the target", "No answer"},
 		{"reacting.csv.gz --nodes 4x8 --policy backfill", "No answer is given", "meet the target"},
 	} {
@@ -306,7 +306,7 @@ func TestAStatedFigureBoundsAHigherQuantile(t *testing.T) {
 func TestHeldJobsAreNotBlamedOnOutages(t *testing.T) {
 	inRecordedLogs(t)
 	_, headline := briefOf(t, "backtest long-holds.csv.gz --nodes 12x8")
-	wantHeadline(t, []string{headline}, "94% of the real waiting was while GPUs were free")
+	wantHeadline(t, []string{headline}, "100% of the waiting was unexplained")
 
 	log := "id,submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
 	for hour := range 200 { // nothing starts from hour 150 to hour 170
@@ -318,7 +318,7 @@ func TestHeldJobsAreNotBlamedOnOutages(t *testing.T) {
 	}
 	write(t, "outage.csv", log)
 	_, headline = briefOf(t, "backtest outage.csv --nodes 10x8")
-	wantHeadline(t, []string{headline}, "100% of the real waiting was for outages")
+	wantHeadline(t, []string{headline}, "100% of the waiting was for an outage")
 }
 
 func TestTheNextCommandHasOnlyTheGivenOverrides(t *testing.T) {

@@ -41,8 +41,8 @@ func planOfLog(t *testing.T, queues int, lastJobs, start string) *Plan {
 
 func TestUnknownLimitsGetTheSizesOfOnePoolAndNoPurchase(t *testing.T) {
 	for queues, want := range map[int]string{
-		2: "If the queues share one pool, today's cluster meets the default target",
-		4: "If the queues share one pool, the p95 wait would be 60m on 2 nodes",
+		2: "If the queues share one pool, today's cluster meets the target",
+		4: "If the queues share one pool, the target takes 4 nodes in all",
 	} {
 		p := planOfLog(t, queues, "", "empty")
 		brief := briefOf(t, p)

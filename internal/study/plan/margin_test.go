@@ -35,7 +35,7 @@ func dailySite(t *testing.T, jobsOf func(day int) (jobs, atOnce int)) string {
 func TestAPurchaseOfPoorValueIsPutOff(t *testing.T) {
 	dir := dailySite(t, func(int) (int, int) { return 3 * siteNodes, siteNodes })
 	for target, want := range map[string]string{
-		"p95<=110m": "Measure another month before: the p95 wait of 2.0h only just misses the target.",
+		"p95<=110m": "Measure another month before you buy. The p95 wait of 2.0h only just misses the target.",
 		"p95<=90m":  "Buy ",
 		"p95<=30m":  "Loosen the target or spread out the peaks",
 	} {

@@ -89,6 +89,9 @@ func (a *Answer) openWithValues(o *answer.Opening) {
 	if f.Curve[0].Corrected != nil {
 		o.Legend = append(o.Legend, corrected)
 	}
+	if f.Curve[0].Corrected != nil && f.Record != nil {
+		o.Legend = append(o.Legend, record.MonthsDiffer)
+	}
 }
 
 // action says what to do for a result with a Purchase, before any headroom.
@@ -96,9 +99,18 @@ func (f *PolicyResult) action(q *Question) string {
 	action := "buy no nodes"
 	if more := f.sufficient.Nodes() - f.Purchase.Today; more > 0 {
 		action = "add " + text.Count(more, "node")
+		if q.given != nil && q.given.Parsed().Scale.GrowsQuotas() && record.HasRealLimits(q.given) {
+			action = fmt.Sprintf("add %s, with quotas to match", text.Count(more, "node"))
+		}
 	}
-	if q.limits == record.LimitsUnknown {
+
+	switch {
+	case q.limits == record.LimitsUnknown:
 		return fmt.Sprintf("If %s, %s.", ranking.OnePool, action)
+	case q.isWhatIf():
+		return fmt.Sprintf("On top of your changes, %s.", action)
+	case len(q.changes) > 0:
+		return fmt.Sprintf("With the advised changes, %s.", action)
 	}
 	return text.Sentence(action)
 }
