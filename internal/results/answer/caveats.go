@@ -67,6 +67,9 @@ func (a *Answer) recordCaveats() (caveats []string) {
 			caveats = append(caveats, cause.Sentence())
 		}
 	}
+	if rest := check.Waiting.LeadingOrRest(); rest.Is(metrics.Unexplained) && leading == nil {
+		caveats = append(caveats, rest.Sentence())
+	}
 
 	isInDoubt := slices.ContainsFunc(notice.List(a.Findings).Without(a.Brief.Stated...).Only(notice.PoorMatch), notice.Note.InHeadline)
 	if isInDoubt && check.Match != "" {

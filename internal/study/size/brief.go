@@ -34,13 +34,18 @@ func (a *Answer) brief() *answer.Brief {
 	if len(a.Policies) > 1 {
 		sentences = lists.Map(a.Policies, func(f PolicyResult) string { return f.Policy + ": " + f.Sentences[0] })
 	}
-	b.Headline, b.Also = firstTwo(lists.Map(notice.List(a.Findings).WithoutRemedies(sentences), metrics.InWords))
+	b.Headline, b.Also = a.divide(sentences)
+	b.Headline = lists.Map(b.Headline, metrics.InWords)
+	b.Also = lists.Map(notice.List(a.Findings).WithoutRemedies(b.Also), metrics.InWords)
 	return b
 }
 
-func firstTwo(sentences []string) (first, rest []string) {
-	at := min(2, len(sentences))
-	return sentences[:at:at], sentences[at:]
+// divide returns the first two of some sentences and the rest. It leaves out later ones that are findings, which the caveats have.
+func (a *Answer) divide(sentences []string) (headline, also []string) {
+	findings := notice.List(a.Findings).Where(notice.Note.InHeadline).Sentences()
+	rest := lists.Filter(sentences[1:], func(sentence string) bool { return !slices.Contains(findings, sentence) })
+	second := min(1, len(rest))
+	return slices.Concat(sentences[:1], rest[:second]), rest[second:]
 }
 
 // opening words the answer to its question.
@@ -61,7 +66,7 @@ func (a *Answer) opening() *answer.Opening {
 }
 
 func (a *Answer) openWithPolicies(o *answer.Opening) {
-	o.Headline, o.Also = firstTwo(a.comparedAnswers())
+	o.Headline, o.Also = a.divide(a.comparedAnswers())
 	o.SetTable(a.policyTable())
 
 	o.Legend = []string{"The figures on the right are those of " + a.comparedAt() + ".", ranking.IdleLegend}
@@ -75,7 +80,7 @@ func (a *Answer) openWithPolicies(o *answer.Opening) {
 
 func (a *Answer) openWithValues(o *answer.Opening) {
 	q, f := a.question, &a.Policies[0]
-	o.Headline, o.Also = firstTwo(slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q)))
+	o.Headline, o.Also = a.divide(slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q)))
 
 	o.SetTable(f.hardwareTable(q))
 	corrected := "The waits are adjusted by how far the simulation missed the real ones."
