@@ -121,6 +121,9 @@ func (b *Bars) extents(along, values *extent) {
 	for i := range b.Categories {
 		for k := range b.Layers {
 			_, _, _, to := b.span(i, k, sums)
+			if ranges := b.Layers[k].Ranges; ranges != nil {
+				to = max(to, ranges[i].High)
+			}
 			if b.Grouped && b.Layers[k].Texts != nil {
 				to *= 1.1 // room for the text
 			}
@@ -138,18 +141,25 @@ func (m barsMark) Plot(c draw.Canvas, p *plot.Plot) {
 	for i := range m.Categories {
 		for k := range m.Layers {
 			at0, at1, from, to := m.span(i, k, sums)
+			from = max(from, p.X.Min) // the axis of a factor begins at 1
+			to = max(to, from)
 			box := vg.Rectangle{Min: vg.Point{X: x(from), Y: y(at0)}, Max: vg.Point{X: x(to), Y: y(at1)}}
-			m.bar(c, box, i, k)
+			m.bar(c, box, i, k, x)
 		}
 	}
 }
 
 // bar draws one bar and its text: inside if it is part of a stack, else beyond its end.
-func (m barsMark) bar(c draw.Canvas, box vg.Rectangle, i, k int) {
+func (m barsMark) bar(c draw.Canvas, box vg.Rectangle, i, k int, x func(float64) vg.Length) {
 	layer := &m.Layers[k]
 	if amount(layer.Values[i]) > 0 {
 		fill(c, box, layer.Color.rgba())
 		c.StrokeLines(draw.LineStyle{Color: paper, Width: vg.Points(0.5)}, outline(box))
+	}
+	if m.Grouped && layer.Ranges != nil && layer.Ranges[i].Low < layer.Ranges[i].High {
+		middle := (box.Min.Y + box.Max.Y) / 2
+		box.Max.X = max(box.Max.X, x(layer.Ranges[i].High))
+		c.StrokeLine2(draw.LineStyle{Color: ink, Width: vg.Points(0.8)}, max(box.Min.X, x(layer.Ranges[i].Low)), middle, box.Max.X, middle)
 	}
 	if layer.Texts == nil || layer.Texts[i] == "" {
 		return

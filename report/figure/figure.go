@@ -108,6 +108,7 @@ type Layer struct {
 	Color  Color
 	Values []float64 // per interval or category
 	Texts  []string  // optional bar labels, drawn if they fit
+	Ranges []Range   // optional and finite, drawn as a line across the end of each grouped bar
 }
 
 // Bars are horizontal bars, stacked or grouped, with the first category on top.
@@ -204,6 +205,9 @@ func (p *Panel) check() error {
 
 func checkLayers(layers []Layer, n int) error {
 	for _, l := range layers {
+		if l.Ranges != nil && len(l.Ranges) != n {
+			return fmt.Errorf("layer %q: %d ranges, expected %d", l.Name, len(l.Ranges), n)
+		}
 		if len(l.Values) != n || l.Texts != nil && len(l.Texts) != n {
 			return fmt.Errorf("layer %q: %d values and %d texts, expected %d", l.Name, len(l.Values), len(l.Texts), n)
 		}

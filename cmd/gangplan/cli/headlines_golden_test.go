@@ -58,6 +58,7 @@ func TestEachKindOfHeadline(t *testing.T) {
 	c.addPlans(t)
 	c.addSizes(t)
 	c.addBacktests(t)
+	c.addSweeps(t)
 	reporttest.GoldenFile(t, golden, c.String())
 }
 

@@ -2,20 +2,25 @@ package cli
 
 import (
 	"errors"
+	"fmt"
+	"regexp"
+	"slices"
 
 	"github.com/spf13/cobra"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/study/site"
 )
 
 func newInit() *cobra.Command {
 	var f inputFlags
 	cmd := &cobra.Command{
-		Use:   "init --trace FILE --nodes 32x8",
-		Short: "Write a commented scenario and a study for a job log",
+		Use:   "init [--trace FILE] --nodes 32x8",
+		Short: "Write a commented scenario and a study for a log or a new cluster",
 		Long: `Write scenario.yaml, which has the cluster that the other commands make of the same flags, and
-study.yaml, which varies its demand. Without --trace the workload is synthetic.`,
+study.yaml, which varies its demand. Without --trace, it makes up four weeks of jobs for a new cluster.`,
 		Example: "  gangplan init --trace jobs.csv --nodes 32x8\n  gangplan sweep -f study.yaml --out results",
 		Args:    f.arguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -28,6 +33,10 @@ study.yaml, which varies its demand. Without --trace the workload is synthetic.`
 			if showsSteps(cmd, f.trace != "", f.set...) {
 				f.set = append(f.set, "steps=true")
 			}
+			stated := f.set
+			if f.trace == "" {
+				f.set = slices.Concat(quickstart.NewClusterSettings(), stated)
+			}
 			in, err := f.load(cmd, site.Purpose{Use: site.ForInit, Stores: site.StoresNone})
 			if err != nil {
 				return err
@@ -35,6 +44,11 @@ study.yaml, which varies its demand. Without --trace the workload is synthetic.`
 			s := in.Generated
 			if err := s.Replace(in.Base, in.Traces); err != nil {
 				return err
+			}
+			if f.trace == "" {
+				if err := s.MakeNewCluster(slices.ContainsFunc(stated, statesJobs.MatchString)); err != nil {
+					return err
+				}
 			}
 			files, err := s.Save(staging.Init)
 			if err != nil {
@@ -48,4 +62,15 @@ study.yaml, which varies its demand. Without --trace the workload is synthetic.`
 	cmd.Flags().Lookup("trace").Usage = logUsage
 	cmd.Flags().StringVar(&f.scenarioDir, "out", ".", "folder to write into")
 	return cmd
+}
+
+var statesJobs = regexp.MustCompile(`^workload(\.synthetic(\.jobs)?)?=`)
+
+// lacksJobs is the error of a command that got neither a scenario nor a log. nodes may be "".
+func lacksJobs(cmd *cobra.Command, nodes string) error {
+	err := fmt.Errorf("%s: expected -f scenario.yaml, or --trace FILE with --nodes", commandName(cmd))
+	if nodes == "" {
+		return err
+	}
+	return fmt.Errorf("%w; without a log, `gangplan init --nodes %s` writes a scenario with made-up jobs", err, text.ShellWord(nodes))
 }

@@ -46,7 +46,6 @@ func (a *Answer) Screen(medium Medium) *Screen {
 	s.Headline, displaced = a.headline(word)
 	s.add("Also", strings.Join(displaced, " "))
 	s.add("Also", b.Also...)
-	s.add("Also", b.Reasons...)
 	s.add("Gate", b.Gate)
 	s.add("Cost", b.Cost)
 	s.add("Match", matchLine(b.Check))

@@ -142,8 +142,8 @@ func Bill(candidates []*Candidate) string {
 	return s
 }
 
-// billColumns returns the columns of a brief on what the candidates pay, if one of them rents.
-func billColumns(rows []Row) (columns []Measure) {
+// BillColumns returns the columns of a brief on what the candidates pay, if one of them rents.
+func BillColumns(rows []Row) (columns []Measure) {
 	if !slices.ContainsFunc(rows, func(r Row) bool { return r.rents() }) {
 		return nil
 	}

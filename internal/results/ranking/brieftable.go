@@ -68,7 +68,7 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 		columns = []Measure{delayColumn(metrics.WorkDelay), delayColumn(metrics.JobDelay)}
 		legend = []string{DelayLegend}
 	}
-	for _, m := range slices.Concat(more, billColumns(rows)) {
+	for _, m := range slices.Concat(more, BillColumns(rows)) {
 		if !slices.ContainsFunc(columns, func(have Measure) bool { return have.Heading == m.Heading }) {
 			columns = append(columns, m)
 		}
@@ -78,7 +78,7 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 	}
 	all := lists.Map(rows, func(r Row) *Candidate { return r.Candidate })
 	columns = append(columns, SideEffects(all...)...)
-	legend = slices.Concat(dashLegend(all), legend, []string{IdleLegend}, meansAndRanges(all))
+	legend = slices.Concat(DashLegend(all), legend, []string{IdleLegend}, meansAndRanges(all))
 	return columns, legend
 }
 

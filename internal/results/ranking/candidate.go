@@ -153,3 +153,17 @@ func (c *Candidate) has(metric string) bool { return valuesOf(metric, c.Runs) !=
 func byAmount(metric string) func(a, b *Candidate) int {
 	return func(a, b *Candidate) int { return cmp.Compare(a.amount(metric), b.amount(metric)) }
 }
+
+// Observations returns a metric in each replay or, if replays do not keep it, in each seed. It is nil if the metric is unknown.
+func (c *Candidate) Observations(metric string) []float64 {
+	if replayed := observations(metric, c.Runs...); replayed != nil && c.has(metric) {
+		return replayed
+	}
+	return valuesOf(metric, c.Runs)
+}
+
+// MonthlyCost is the price of the candidate's cluster for 30 days, and false without prices.
+func (c *Candidate) MonthlyCost() (float64, bool) {
+	cost, isPriced := c.hourlyCost()
+	return cost * metrics.HoursOfMonth, isPriced
+}

@@ -141,9 +141,6 @@ func sameJobs(a, b *Candidate) bool {
 	return within(0, "work.jobs") && within(outrightShare, "work.submitted_gpu_hours")
 }
 
-// DifferInDemand reports whether two candidates differ in more than the ideal speed of their jobs.
-func DifferInDemand(a, b *Candidate) bool { return arriveDifferently(a, b, a.Runs[0], b.Runs[0]) }
-
 // arriveDifferently reports whether the jobs of a run of each candidate come at other times. The same jobs
 // wait less if they arrive further apart, in another order, or behind fewer others.
 func arriveDifferently(a, b *Candidate, ofA, ofB *metrics.Run) bool {

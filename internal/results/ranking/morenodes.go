@@ -25,11 +25,6 @@ func (s *Steps) LeavesLackOfGPUs() bool {
 	return lacksGPUs && !s.halvesWorkDelay() && s.OtherStart() == nil
 }
 
-// LeadsWithNodes reports whether the answer has no other lever for jobs that lack GPUs.
-func (s *Steps) LeadsWithNodes() bool {
-	return !s.MissesRecordedWaits() && !s.NeedsChange() && s.LeavesLackOfGPUs()
-}
-
 // Overload returns nil unless the candidate's jobs ask for more than the cluster has, and keep it busy.
 func (c *Candidate) Overload() *answer.Overload {
 	if c.steadyLoad() <= 1 || !c.hasBacklog() || c.rents() {
@@ -52,21 +47,6 @@ func (s *Steps) hidesOverload() bool {
 
 func surelyFalls(p95 *metrics.RealWait) bool {
 	return p95.HighSeconds < (1-leastShare)*p95.RecordedSeconds
-}
-
-// RealLever is RealWait on a larger cluster, which a phrase such as "on 20 nodes" names. It begins with what that means for a purchase.
-func RealLever(onMoreNodes string, p95 *metrics.RealWait) string {
-	waiting, outcome := &p95.Waiting, onMoreNodes+", "+RealWait(p95)
-	share := text.Number(100*waiting.NodesShare, 0) + "% of the real waiting"
-	switch {
-	case !surelyFalls(p95):
-		return "do not count on more GPUs: " + outcome
-	case waiting.IsMostlyForNodes():
-		return "more GPUs are the largest lever (" + share + "): " + outcome
-	case waiting.Leading() == nil && waiting.NodesShare > waiting.QuotaShare:
-		return "more GPUs are the largest known lever (" + share + "): " + outcome
-	}
-	return outcome
 }
 
 // RealWait is a clause on the range of a recorded p95 wait after a change.

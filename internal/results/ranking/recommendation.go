@@ -27,14 +27,6 @@ func Recommend(r *metrics.Recommendation) string {
 	return clause
 }
 
-// InReplay is the sentence of a recommendation that follows a cause of real waiting which the replay lacks.
-func InReplay(r *metrics.Recommendation) string {
-	if !r.HasChanges() {
-		return "In the replay, no change of the scheduler clearly pays."
-	}
-	return "In the replay, it pays to " + Recommend(r) + "."
-}
-
 // A Decision has what the headline of a recommendation can name. All but the first may be empty.
 type Decision struct {
 	*metrics.Recommendation

@@ -3,7 +3,6 @@ package ranking
 import (
 	"fmt"
 	"math"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -96,24 +95,6 @@ func (s *Steps) price() string {
 		return ""
 	}
 	return saving(s.All[0], s.Recommended)
-}
-
-// GuessClause ends a sentence that claims a gain from guessed training models.
-const GuessClause = ", if the guessed training models are right"
-
-// Noun returns what a row adds. Without gangs, Kueue's topology mode can only place single pods.
-func (s *Steps) Noun(row *Candidate) string {
-	switch {
-	case row == s.Borrowing:
-		return "borrowing"
-	case !slices.Contains(s.All[1:], row):
-		return row.Name
-	case row.Step() == metrics.TopologyStep && row.isKueue() && !s.facts().HasGangs:
-		return "Kueue's choice of nodes"
-	case row.Step() == metrics.GangStep && s.lendsQuotas():
-		return "Kueue with borrowing"
-	}
-	return s.addition(row)
 }
 
 // saving prices the badput that a step avoids. It returns "" without prices or without a saving. Only the first replay

@@ -13,18 +13,9 @@ import (
 type Case struct {
 	Setting string
 	*Finding
-	BestSet string // a shorter name for several best candidates than their list, or ""
 }
 
-func (c Case) summary() string {
-	if c.BestSet == "" || c.Outcome != Tie {
-		return Summary(c.Finding)
-	}
-	if len(c.Beaten) > 0 {
-		return c.BestSet + " tie, and the others lose"
-	}
-	return c.BestSet + " tie"
-}
+func (c Case) summary() string { return Summary(c.Finding) }
 
 // Tally is the conclusion of several findings: who is best with which settings.
 func Tally(cases []Case) (conclusions []string) {

@@ -2,7 +2,6 @@ package htmlreport
 
 import (
 	"html/template"
-	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -11,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/plots"
-	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -54,20 +52,11 @@ func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings) error {
 	return p.open(&answer.Answer{Brief: ranking.Brief(f), Findings: notes}, chart)
 }
 
-// addFigures adds the tiles of a ranking's best or recommended row.
-func (o *opening) addFigures(r sweep.Ranking) {
-	all := r.Rows()
-	rows := all
-	o.Whose = "Under " + all[0].Name
-	if steps := ranking.StepsIn(r.Finding); steps != nil {
-		all = lists.Distinct([]*ranking.Candidate{steps.Recommended, steps.All[0]})
-		rows = steps.Rows()
-		o.Whose = "In the row " + strconv.Quote(all[0].Name)
-	}
-	if r.Setting != "" {
-		o.Whose += ", with " + r.Setting
-	}
-	o.Figures = figuresOf(all, ranking.SlowdownMatters(rows))
+// addFigures adds tiles that set the answer of a sweep against today's setup.
+func (o *opening) addFigures(r *sweep.Review) {
+	all := lists.Distinct([]*ranking.Candidate{r.Answer(), &r.Base.Candidate})
+	o.Whose = "Figures of the setup: " + all[0].Name
+	o.Figures = figuresOf(all, ranking.SlowdownMatters(r.Candidates()))
 }
 
 // figuresOf sets the figures of the first candidate against those of the next two.
@@ -90,23 +79,4 @@ func figuresOf(all []*ranking.Candidate, withSlowdown bool) []keyFigure {
 		figures = append(figures, shown)
 	}
 	return figures
-}
-
-// leadingChart draws the metric of a finding over the sizes of a sweep or else over its first axis. A sweep without
-// such an axis, or with too many lines, gets the figures of its central ranking.
-func leadingChart(s *sweep.Sweep, f *sweep.Finding, where []string) *figure.Chart {
-	kinds, o := []string{"frontier", "sweep-curve"}, plots.Options{Metric: f.Metric, Where: where}
-	if s.Axis(matrix.NodesPath) >= 0 { // the frontier would count GPUs
-		kinds, o.X = kinds[1:], matrix.NodesPath
-	}
-	if where == nil { // it may name a policy
-		s = s.AsSteps()
-	}
-	for _, kind := range kinds {
-		if chart, err := chartOfKind(kind, &plots.Input{Sweep: s}, o); err == nil {
-			chart.Width, chart.Height = 11, 3.6
-			return chart
-		}
-	}
-	return plots.Summary(ranking.Ordered(f.Central().Finding))
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -66,7 +67,16 @@ func metricAxis(m *report.Metric, values []float64) figure.Axis {
 			}
 		}
 	}
-	return axisOf(label(m), m.Unit, least, most)
+
+	a := axisOf(label(m), m.Unit, least, most)
+	if isLinear := a.Scale == figure.Linear || a.Scale == figure.Seconds; isLinear && most > 0 { // so that noise looks small
+		a.Max = 1.08 * most
+		if strings.Contains(m.Name, "slowdown") && least >= 1 {
+			a.Min = 1
+			a.Max = max(a.Max, 1.5)
+		}
+	}
+	return a
 }
 
 // position returns an axis value's coordinate: its number, or else its index.
@@ -173,36 +183,56 @@ func under(where, seriesName string) string {
 
 const maxLines = 12
 
-// sweepCurve draws a metric over one axis, with a line per combination of the other axes.
+// sweepCurve draws a metric over one axis, with a line per policy and a panel per combination of the other axes.
 func sweepCurve(in *Input, o *Options) (*figure.Chart, error) {
 	t, err := newDrawing(in, o, "lines", "--x")
 	if err != nil {
 		return nil, err
 	}
-	x := t.axes[0]
-	p := figure.Panel{X: t.xAxis(x)}
+
+	x, policy := t.axes[0], t.Axis("policy")
 	top, over := best{metric: t.metric, infinity: t.infinity()}, seeds{}
+	c := &figure.Chart{}
 	var values []float64
 	var never []string
-	for _, name := range t.names {
-		line, missing := t.curve(name, x, t.groups[name], &top, &over)
-		for _, at := range line.Points {
-			values = append(values, at.Y)
+	settings, names := lists.Keyed(t.names, func(name string) string { return t.rest(t.groups[name][0], []int{x, policy}) })
+	for _, setting := range settings {
+		p := figure.Panel{Title: setting, X: t.xAxis(x), Uprights: t.todayOn(x)}
+		for _, name := range names[setting] {
+			line, missing := t.curve(name, x, t.groups[name], &top, &over)
+			if policy >= 0 && policy != x {
+				line.Name = t.groups[name][0].Values[policy]
+			}
+			for i, at := range line.Points {
+				values = append(values, at.Y, line.Band[i].High)
+			}
+			if !slices.ContainsFunc(line.Band, func(r figure.Range) bool { return r.Low < r.High }) {
+				line.Band = nil
+			}
+			if missing != "" {
+				never = append(never, under(missing, name))
+			}
+			p.Lines = append(p.Lines, line)
 		}
-		if missing != "" {
-			never = append(never, under(missing, name))
-		}
-		p.Lines = append(p.Lines, line)
+		c.Panels = append(c.Panels, p)
 	}
-	p.Y = metricAxis(t.metric, values)
-	for i := range p.Lines {
-		if over.most <= 1 {
-			p.Lines[i].Band = nil
-		}
+
+	for i := range c.Panels {
+		c.Panels[i].Y = metricAxis(t.metric, values)
+		t.markTarget(&c.Panels[i], o.Target)
 	}
-	t.markTarget(&p, o.Target)
-	p.Uprights = t.todayOn(x)
-	return &figure.Chart{Title: top.title(t.Axes[x].Name), Panels: []figure.Panel{p}, Caption: t.caption() + over.caption(true) + t.notDrawn(never)}, nil
+	c.Columns = min(2, len(c.Panels))
+	c.Title = top.title(t.Axes[x].Name)
+	c.Caption = t.caption(&over, true) + t.notDrawn(never)
+	return c, nil
+}
+
+// contender returns NaN for cells with a fault, so that no title calls them the best, unless all have one.
+func (t *table) contender(cells []*sweep.Cell, value float64) float64 {
+	if t.isFaulty[cells[0]] && slices.ContainsFunc(t.cells, func(c *sweep.Cell) bool { return !t.isFaulty[c] }) {
+		return math.NaN()
+	}
+	return value
 }
 
 // todayOn marks the scenario's own value on an axis, if the axis has it.
@@ -215,6 +245,9 @@ func (t *table) todayOn(axis int) []figure.Upright {
 
 func (t *table) markTarget(p *figure.Panel, target *float64) {
 	if target != nil {
+		if p.Y.Max > 0 {
+			p.Y.Max = max(p.Y.Max, *target*1.08)
+		}
 		p.Guides = []figure.Guide{{Y: *target, Text: "target: " + formatValue(t.metric, *target)}}
 	}
 }
@@ -226,7 +259,7 @@ func (t *table) curve(name string, x int, cells []*sweep.Cell, top *best, over *
 	values, groups := groupByAxis(cells, x)
 	for _, k := range values {
 		over.observe(groups[k])
-		median, interval, ok := t.median(groups[k])
+		median, interval, ok := t.centre(groups[k])
 		place := t.Axes[x].Name + " " + t.text(x, k)
 		if !ok {
 			median, interval = math.NaN(), stats.Interval{}
@@ -234,7 +267,7 @@ func (t *table) curve(name string, x int, cells []*sweep.Cell, top *best, over *
 		if math.IsInf(median, 1) {
 			never = append(never, withBound(t.text(x, k), t.bound(groups[k])))
 		}
-		top.observe(under(place, name)+caveat(sweep.Values(groups[k])...), median)
+		top.observe(under(place, name)+caveat(sweep.Values(groups[k])...), t.contender(groups[k], median))
 		l.Points = append(l.Points, figure.Point{X: t.position(x, k), Y: median})
 		l.Band = append(l.Band, figure.Range{Low: interval.Low, High: interval.High})
 	}
@@ -263,7 +296,7 @@ func sweepHeat(in *Input, o *Options) (*figure.Chart, error) {
 	}
 	scaleHeat(t.metric, c.Panels)
 	c.Title = top.title(t.Axes[x].Name + " and " + t.Axes[y].Name)
-	c.Caption = t.caption() + over.caption(false)
+	c.Caption = t.caption(&over, false)
 	if anyCell(c.Panels, func(v float64) bool { return math.IsInf(v, 1) }) {
 		c.Caption += " Red: " + t.infinity() + ", which is worse than any number."
 	}
@@ -291,10 +324,10 @@ func (t *table) heat(name string, x, y int, cells []*sweep.Cell, top *best, over
 		for j, k := range columns {
 			values[j] = math.NaN()
 			over.observe(byColumn[k])
-			if median, _, ok := t.median(byColumn[k]); ok {
+			if median, _, ok := t.centre(byColumn[k]); ok {
 				values[j], texts[j] = median, cmp.Or(t.bound(byColumn[k]), formatValue(t.metric, median))
 				top.observe(under(fmt.Sprintf("%s %s, %s %s", t.Axes[x].Name, t.text(x, k), t.Axes[y].Name, t.text(y, rows[i])), name)+
-					caveat(sweep.Values(byColumn[k])...), median)
+					caveat(sweep.Values(byColumn[k])...), t.contender(byColumn[k], median))
 			}
 		}
 		h.Rows, h.Values, h.Texts = append(h.Rows, t.text(y, rows[i])), append(h.Values, values), append(h.Texts, texts)

@@ -37,6 +37,8 @@ func (t *table) infinity() string {
 		never = never || !bounded && math.IsInf(t.value(c), 1)
 	}
 	switch {
+	case t.isDelay():
+		return "some jobs never finish"
 	case cutOff && never:
 		return "never, or cut off by until"
 	case cutOff:

@@ -2,9 +2,9 @@ package plots
 
 import (
 	"bytes"
+	"errors"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -58,12 +58,17 @@ func drawDefault(s *sweep.Sweep, name, metric string) []byte {
 	return svgOf(s, name, Options{Metric: metric})
 }
 
-// ForReview returns the charts of sweep.ReviewFiles that the sweep has the axes for.
-func ForReview(s *sweep.Sweep) []staging.File {
-	return lists.Filter([]staging.File{
-		{Name: sweep.SummaryPlot, Data: svgOf(s, DefaultKind, Options{})},
-		{Name: sweep.DelayPlot, Data: svgOf(s.AsSteps(), "sweep-curve", Options{Metric: metrics.WorkDelay})},
-	}, func(f staging.File) bool { return f.Data != nil })
+// ForReview returns the charts of sweep.ReviewFiles.
+func ForReview(s *sweep.Sweep) ([]staging.File, error) {
+	cells, err := Cells(s, nil)
+	if err != nil {
+		return nil, err
+	}
+
+	r := s.Review(cells)
+	var summary, delay bytes.Buffer
+	err = errors.Join(ReviewSummary(r, nil).Write(&summary, "svg"), ReviewDelay(r).Write(&delay, "svg"))
+	return []staging.File{{Name: sweep.SummaryPlot, Data: summary.Bytes()}, {Name: sweep.DelayPlot, Data: delay.Bytes()}}, err
 }
 
 func svgOf(s *sweep.Sweep, name string, o Options) []byte {

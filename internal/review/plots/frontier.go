@@ -56,7 +56,7 @@ func frontier(in *Input, o *Options) (*figure.Chart, error) {
 		}
 		p.Uprights = []figure.Upright{today}
 	}
-	caption := "Rings: no other point is better at the same or a lower cost. " + t.caption() + over.caption(false) + t.notDrawn(never)
+	caption := "Rings: no other point is better at the same or a lower cost. " + t.caption(&over, false) + t.notDrawn(never)
 	if slices.ContainsFunc(candidates, func(c candidate) bool { return c.excluded }) {
 		caption += " A size has no ring if jobs never fit there that fit another size."
 	}
@@ -115,7 +115,7 @@ func (t *table) candidates(price float64, over *seeds) (candidates []candidate, 
 func (t *table) candidatesOf(name string, cells []*sweep.Cell, size func(*sweep.Cell) float64, axes []int, over *seeds) (some []candidate) {
 	for _, place := range lists.GroupBy(cells, func(c *sweep.Cell) string { return fmt.Sprint(t.valuesOn(c, axes)) }) {
 		over.observe(place)
-		if median, _, ok := t.median(place); ok {
+		if median, _, ok := t.centre(place); ok {
 			runs := sweep.Values(place)
 			some = append(some, candidate{seriesName: name, gpus: size(place[0]), y: median,
 				neverFit: sumMetric(runs, "verdicts.never_fits") / float64(len(runs)), caveat: caveat(runs...), bound: t.bound(place)})

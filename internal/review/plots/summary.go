@@ -1,7 +1,6 @@
 package plots
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -9,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -40,21 +40,23 @@ func drawSummary(in *Input, o *Options) (*figure.Chart, error) {
 		}
 		return Summary(all), nil
 	}
-	if o.Where == nil { // it may name a policy
-		in = &Input{Sweep: in.Sweep.AsSteps()}
-	}
 	t, err := newTable(in, o)
 	if err != nil {
 		return nil, err
 	}
-	if _, noAxis := t.pick("--x", ""); noAxis != nil && o.X == "" {
-		return Summary(lists.Map(sweep.RowsOf(t.cells, t.Axis("seed")), candidateOf)), nil
+
+	r := t.Review(t.cells)
+	var x *sweep.Dimension
+	if o.X != "" {
+		axis, err := t.axisNamed("--x", o.X)
+		if err != nil {
+			return nil, err
+		}
+		if at := slices.IndexFunc(r.Dimensions, func(d *sweep.Dimension) bool { return d.Index == axis }); at >= 0 {
+			x = r.Dimensions[at]
+		}
 	}
-	d, err := newDrawing(in, o, "lines", "--x")
-	if err != nil {
-		return nil, err
-	}
-	return d.summaryCurves(), nil
+	return ReviewSummary(r, x), nil
 }
 
 func candidateOf(seeds []*sweep.Cell) *ranking.Candidate {
@@ -64,20 +66,25 @@ func candidateOf(seeds []*sweep.Cell) *ranking.Candidate {
 // Summary draws the figures of a brief as bars, for as many of some candidates as fit.
 func Summary(all []*ranking.Candidate) *figure.Chart {
 	shown := all[:min(len(all), maxRuns)]
-	c := &figure.Chart{Title: summaryTitle(all), Caption: summaryCaption(all), Width: 11, Height: 2 + float64(0.45*float64(max(3, len(shown))))}
+	caption := strings.Join([]string{ranking.Subject(all, "", answer.Page), summaryCaption(all), basisCaption(all, true)}, " ")
+	c := &figure.Chart{Title: summaryTitle(all), Caption: caption, Width: 11, Height: 2 + float64(0.45*float64(max(3, len(shown))))}
 	if len(shown) < len(all) {
 		c.Caption += fmt.Sprintf(" These are the first %d of %d.", len(shown), len(all))
 	}
 	layer := func(f *ranking.Figure, name string, color figure.Color) figure.Layer {
 		return figure.Layer{Name: name, Color: color, Texts: lists.Map(shown, f.Text),
+			Ranges: lists.Map(shown, func(c *ranking.Candidate) figure.Range { return rangeOf(f.Values(c)) }),
 			Values: lists.Map(shown, func(c *ranking.Candidate) float64 { return valueOf(f, c) })}
 	}
-	names := lists.Map(shown, func(c *ranking.Candidate) string { return c.Name + caveat(c.Runs[0].Metrics) })
+	names := lists.Map(shown, func(c *ranking.Candidate) string { return ranking.Marked(c.Name, c, all) + caveat(c.Runs[0].Metrics) })
 	add := func(title string, f *ranking.Figure, layers ...figure.Layer) {
 		p := newPanel(title, f, all)
 		if p.Empty == "" {
 			p.Bars = &figure.Bars{Categories: names, Layers: layers, Grouped: true}
 			p.X = figure.Axis{Format: number, Whole: f == ranking.Requeues, Max: endOfBars(layers)}
+			if f == ranking.Slowdown {
+				p.X.Min = 1
+			}
 			names = make([]string, len(names)) // the panels share their rows
 		}
 		c.Panels = append(c.Panels, p)
@@ -101,45 +108,11 @@ func Steps(steps *ranking.Steps) *figure.Chart {
 // endOfBars leaves room for the text of the longest bar in a narrow panel.
 func endOfBars(layers []figure.Layer) (end float64) {
 	for _, l := range layers {
-		for _, v := range l.Values {
-			if !math.IsNaN(v) {
-				end = max(end, 1.45*v)
-			}
+		for _, r := range l.Ranges {
+			end = max(end, 1.45*r.High)
 		}
 	}
 	return end
-}
-
-// summaryCurves has a panel for each figure, with a line for each combination of the other axes.
-func (d *drawing) summaryCurves() *figure.Chart {
-	x := d.axes[0]
-	all := lists.Map(sweep.RowsOf(d.cells, d.Axis("seed")), candidateOf)
-	c := &figure.Chart{Title: summaryTitle(all) + " by " + d.Axes[x].Name, Caption: summaryCaption(all), Columns: 2}
-	for _, f := range ranking.Figures() {
-		if f == ranking.Slowdown && !ranking.SlowdownMatters(all) {
-			continue
-		}
-		p := newPanel(f.Title, f, all)
-		if p.Empty == "" {
-			p.X, p.Y, p.Uprights = d.xAxis(x), figure.Axis{Format: number, Whole: f == ranking.Requeues}, d.todayOn(x)
-			p.Lines = lists.Map(d.names, func(name string) figure.Line { return d.figureLine(f, name) })
-		}
-		if f == ranking.Slowdown {
-			p.Y.Format = nil // three digits would not tell its ticks apart
-		}
-		c.Panels = append(c.Panels, p)
-	}
-	return c
-}
-
-func (d *drawing) figureLine(f *ranking.Figure, name string) figure.Line {
-	x := d.axes[0]
-	values, seeds := groupByAxis(d.groups[name], x)
-	points := lists.Map(values, func(k int) figure.Point {
-		return figure.Point{X: d.position(x, k), Y: valueOf(f, candidateOf(seeds[k]))}
-	})
-	slices.SortStableFunc(points, func(a, b figure.Point) int { return cmp.Compare(a.X, b.X) })
-	return figure.Line{Name: name, Points: points, Marks: points}
 }
 
 // valueOf returns NaN for an unknown figure.
@@ -176,9 +149,6 @@ func summaryCaption(all []*ranking.Candidate) string {
 		if why, ruledOut := f.RuledOut(all); ruledOut {
 			caption += " " + why.Fact()
 		}
-	}
-	if len(all[0].Runs) > 1 {
-		caption += " Each value is the mean over the seeds."
 	}
 	return caption
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
@@ -26,6 +27,9 @@ type table struct {
 	metric *report.Metric
 	cells  []*sweep.Cell
 	varies []bool // by axis: the cells have more than one of its values
+
+	setups   []*ranking.Candidate
+	isFaulty map[*sweep.Cell]bool // see ranking.Faults
 }
 
 // newTable applies --metric and --where.
@@ -64,11 +68,52 @@ func newTable(in *Input, o *Options) (*table, error) {
 	if strings.HasPrefix(name, "window.") && sweep.Window(t.cells) == "" {
 		return nil, fmt.Errorf("the sweep was stored without %s: run it again, or choose another --metric", name)
 	}
+	t.findFaults()
 	return t, nil
 }
 
-// caption defines the metric and names the period that it covers.
-func (t *table) caption() string {
+func (t *table) findFaults() {
+	rows := sweep.RowsOf(t.cells, t.Axis("seed"))
+	t.setups = lists.Map(rows, candidateOf)
+	t.isFaulty = map[*sweep.Cell]bool{}
+	for i, fault := range ranking.Faults(t.setups) {
+		for _, c := range rows[i] {
+			t.isFaulty[c] = fault != ""
+		}
+	}
+}
+
+func (t *table) isDelay() bool {
+	return t.metric.Name == metrics.WorkDelay || t.metric.Name == metrics.JobDelay
+}
+
+// showsMeans reports whether a brief has the metric as a mean over seeds and replays. Any other is a median over the seeds.
+func (t *table) showsMeans() bool { return ranking.ShownInBrief(t.metric.Name) }
+
+// observations returns the values of such a metric in cells that differ in their seed.
+func (t *table) observations(cells []*sweep.Cell) []float64 {
+	for _, f := range ranking.Figures() {
+		if f.Is(t.metric.Name) {
+			return f.Values(candidateOf(cells))
+		}
+	}
+	return candidateOf(cells).Observations(t.metric.Name)
+}
+
+// caption names the jobs and the cluster, defines the metric, and says what its values are taken over.
+func (t *table) caption(over *seeds, hasBands bool) string {
+	basis := over.caption(hasBands)
+	switch {
+	case t.showsMeans() && hasBands:
+		basis = " " + basisCaption(t.setups, false)
+	case t.showsMeans():
+		basis = " " + ranking.MeansLegend(t.setups)
+	}
+	return strings.TrimSpace(ranking.Subject(t.setups, "", answer.Page) + " " + t.definition() + basis)
+}
+
+// definition also names the period that the metric covers.
+func (t *table) definition() string {
 	if strings.HasPrefix(t.metric.Name, "window.") {
 		return doc(t.metric) + " Window: " + sweep.Window(t.cells) + "."
 	}
@@ -221,6 +266,20 @@ func (t *table) value(c *sweep.Cell) float64 {
 		return math.NaN()
 	}
 	return math.Inf(1)
+}
+
+// centre returns the number that a brief has for some seeds: a mean with its range, or a median with its 95% interval.
+// It returns false if no cell has a value.
+func (t *table) centre(cells []*sweep.Cell) (float64, stats.Interval, bool) {
+	switch {
+	case len(cells) == 0 || !t.showsMeans():
+		return t.median(cells)
+	case t.isDelay() && t.isFaulty[cells[0]]:
+		return math.Inf(1), stats.Interval{}, true
+	}
+	values := t.observations(cells)
+	spread := rangeOf(values)
+	return stats.Mean(values), stats.Interval{Low: spread.Low, High: spread.High}, values != nil
 }
 
 // median returns the median over seeds and its 95% interval, or false if no cell has a value.

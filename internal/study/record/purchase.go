@@ -69,12 +69,6 @@ const (
 	lesserLimit    notice.Code = "lesser-limit"
 )
 
-// PurchaseConditions returns the sentences of those PurchaseNotes in a list that may spare the whole purchase. They precede
-// a headline on more nodes.
-func PurchaseConditions(notes notice.List) []string {
-	return notes.Only(unsharedNodes, scarceResource, demandFell, onlyOneClass).Sentences()
-}
-
 // WithoutPurchaseNotes returns the other notes of a list.
 func WithoutPurchaseNotes(notes notice.List) notice.List {
 	return notes.Without(unsharedNodes, NamedCause, audit.CutLog, demandFell, demandRose, slowClass, onlyOneClass, quietLastWeek, scarceResource, lesserLimit)

@@ -6,7 +6,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -16,8 +15,8 @@ import (
 // This file makes the runs on today's cluster that a sweep of sizes needs beside its cells.
 
 // RealWaitNote corrects the p95 wait in seconds that a policy of a log has on more nodes, if the log refutes it. Otherwise it is nil.
-// It opens with any other cause of the real waiting, unless the answer has named that. A burst is such a cause.
-func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes int, p95 float64, isCauseNamed bool) (notice.List, error) {
+// A note on a burst, for which nobody should buy nodes, comes first.
+func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes int, p95 float64) (notice.List, error) {
 	if !record.CanAudit(s) {
 		return nil, nil
 	}
@@ -30,8 +29,8 @@ func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes
 		return nil, err
 	}
 	var sentences []string
-	if burst != nil && !isCauseNamed {
-		sentences, isCauseNamed = []string{ranking.BurstRemedy(burst)}, true
+	if burst != nil {
+		sentences = []string{ranking.BurstRemedy(burst)}
 	}
 
 	today, err := study.Run(ctx, own.Config, study.Choices(own), study.Options{})
@@ -39,29 +38,9 @@ func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes
 		return nil, err
 	}
 
-	if wait := record.RealP95(own, today[0], p95); wait != nil {
-		sentences = append(sentences, realWaitClauses(s, nodes, wait, isCauseNamed)...)
+	// After a recovery, the wait of the whole log is no longer today's.
+	if wait := record.RealP95(own, today[0], p95); wait != nil && wait.Waiting.Detail.Recovery() == nil {
+		sentences = append(sentences, fmt.Sprintf("on %d nodes, %s", nodes, ranking.RealWait(wait)))
 	}
 	return lists.Map(sentences, func(sentence string) notice.Note { return notice.Doubt(notice.RealWait, "%s", sentence) }), nil
-}
-
-// realWaitClauses puts the larger lever first: more nodes, or the other cause of the real waiting.
-func realWaitClauses(s *scenario.Scenario, nodes int, wait *metrics.RealWait, isCauseNamed bool) []string {
-	onMoreNodes := fmt.Sprintf("on %d nodes", nodes)
-	outcome := onMoreNodes + ", " + ranking.RealWait(wait)
-	switch waiting := &wait.Waiting; {
-	case waiting.Detail.Recovery() != nil && isCauseNamed: // the wait of the whole log is no longer today's
-		return nil
-	case waiting.Detail.Recovery() != nil:
-		return []string{ranking.OtherCause(waiting)}
-	case isCauseNamed:
-		return []string{outcome}
-	case waiting.InOrder:
-		return []string{"before you buy, " + metrics.LetJobsPass + "; " + outcome}
-	case waiting.Leading() != nil:
-		return []string{ranking.OtherCause(waiting), outcome}
-	case !s.Today().IsKnown(): // it shares its lines with the headline of another scheduler
-		return []string{outcome}
-	}
-	return []string{ranking.RealLever(onMoreNodes, wait)}
 }

@@ -19,8 +19,8 @@ matrix:
   policies[0].strategy: [BestEffortFIFO, StrictFIFO]
 `
 	for metrics, wants := range map[string][]string{
-		"": {"Without training models no job is slowed", "Under strategy=StrictFIFO, jobs of up to 1 GPU finish 5.0h late"},
-		"metrics: [queue.q.wait.p95_seconds, window.gpu_hours.lost]": {"q's", "The GPU-hours of discarded progress: 0"},
+		"": {"Without training models no job is slowed", "Under strategy StrictFIFO, jobs of up to 1 GPU finish 5.0h late"},
+		"metrics: [queue.q.wait.p95_seconds, window.gpu_hours.lost]": {"q's", "discarded"},
 	} {
 		p, err := tryPlan(study+metrics, "v1.0.0")
 		if err != nil {

@@ -24,11 +24,11 @@ type Finding struct {
 	Sentences []string  `json:"sentences"`      // the first is the headline
 	Rankings  []Ranking `json:"rankings"`       // one for each set of settings with the same jobs
 
+	Axes []Verdict `json:"axes"` // one for each that varies
+
+	Review *Review `json:"-"`
+
 	notes notice.Findings // of the whole sweep, which JSON has beside the finding
-	alone []string        // the points that share their jobs with no other
-	sizes *sizeRankings   // nil unless the sweep compares choices at several sizes
-	steps []stepLine      // nil unless it compares the steps under several settings
-	grid  *pointGrid
 }
 
 // A Ranking compares the settings and policies that got the same jobs.
@@ -37,15 +37,6 @@ type Ranking struct {
 	*ranking.Finding
 
 	points []*point
-	short  bool   // values are rounded for a brief
-	first  string // names the candidate of which the conclusion speaks, unless that is the best
-}
-
-// Rows returns the candidates from the best to the worst, after the one of which the conclusion speaks.
-func (r Ranking) Rows() []*ranking.Candidate {
-	all := ranking.Ordered(r.Finding)
-	first := lists.Filter(all, func(c *ranking.Candidate) bool { return c.Name == r.first })
-	return lists.Distinct(append(first, all...))
 }
 
 // Bounds on the length of a finding, and on the time of a ranking, which compares all pairs.
@@ -53,6 +44,8 @@ const (
 	shownGroups = 4
 	mostRanked  = 200
 )
+
+var tooManyToRank = fmt.Sprintf("There is no ranking of more than %d settings; report --where axis=value ranks some of them.", mostRanked)
 
 // MetricIsNamed reports whether the study or the command chose the metrics.
 func (s *Sweep) MetricIsNamed() bool {
@@ -88,7 +81,9 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	}
 	g := s.newPointGrid(cells)
 	g.medium = medium
-	f := &Finding{Metric: m.Name, Rankings: []Ranking{}, grid: g}
+	r := g.review()
+	f := &Finding{Metric: m.Name, Rankings: []Ranking{}, Axes: r.verdicts, Review: r}
+	var alone []string // the points that share their jobs with no other
 	groups := g.byJobs()
 	for _, points := range groups {
 		if len(points) > 1 || len(groups) == 1 {
@@ -96,7 +91,7 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 			named = g.withoutCopies(named)
 			f.Rankings = append(f.Rankings, Ranking{Setting: setting, Finding: g.rank(named), points: named})
 		} else {
-			f.alone = append(f.alone, points[0].Name)
+			alone = append(alone, points[0].Name)
 		}
 	}
 	axis := g.mainAxis()
@@ -108,9 +103,8 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	if s.MetricIsNamed() {
 		best = bestSentences(m, f.Rankings)
 	}
-	f.steps = g.findSteps()
 	switch {
-	case f.steps != nil: // a ranking of the policies would contradict the steps, and favour one that ignores quotas
+	case r.steps != nil && settingsVary && !s.MetricIsNamed(): // a ranking of the policies would contradict the steps, and favour one that ignores quotas
 		f.Sentences = g.lineSentences(m, axis)
 	case g.nothingMatters():
 		f.Sentences = append([]string{g.inertSentence()}, g.lineSentences(m, axis)...)
@@ -129,17 +123,20 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	if len(g.inert) > 0 && !g.nothingMatters() {
 		f.Sentences = slices.Insert(f.Sentences, 0, g.inertSentence())
 	}
-	f.sizes = g.rankBySize(f)
-	own := g.check(f)
-	if f.steps != nil || f.sizes != nil && !s.MetricIsNamed() {
+	own := r.notes()
+	if alone != nil && len(f.Rankings) > 0 && r.steps == nil {
+		own.Add(notice.Doubt(unrankedSettings, "No ranking includes %s, whose jobs or their ideal speed differ from all others.", text.Few(alone, 2)))
+	}
+	isOneChoice := len(r.Dimensions) == 1 && r.Dimensions[0].Role == ChoiceRole && !r.Dimensions[0].isTimeout() // the ranking says the same
+	if settingsVary && !isOneChoice && !s.MetricIsNamed() {
 		word := notice.Note.Sentence
 		if medium == answer.Page {
 			word = notice.Note.Fact
 		}
-		f.Sentences = slices.Insert(f.Sentences, 0, strings.Join(answer.Headline(f.leadingSentences(), own, word), " "))
+		f.Sentences = slices.Insert(f.Sentences, 0, strings.Join(answer.Headline(r.brief(medium).Conclusion(), own.Without(unrankedSettings), word), " "))
 	}
 	warnings := s.Warnings.AsWarnings()
-	if f.hasJudgedStart() {
+	if r.hasJudgedStart() {
 		warnings = warnings.Without(notice.LateWork)
 	}
 	f.notes = ranking.Findings(own, s.Assumptions, warnings)
@@ -152,21 +149,12 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	return f, nil
 }
 
-// leadingSentences is the conclusion of a finding with steps or sizes.
-func (f *Finding) leadingSentences() []string {
-	if f.steps != nil {
-		return f.stepSentences()
-	}
-	return f.grid.sizeSentences(f.sizes)
-}
-
 func (g *pointGrid) rank(points []*point) *ranking.Finding {
 	if g.nothingMatters() {
 		return ranking.Unrankable(candidates(points), g.inertSentence())
 	}
 	if len(points) > mostRanked {
-		return ranking.Unrankable(candidates(points),
-			fmt.Sprintf("There is no ranking of more than %d settings; report --where axis=value ranks some of them.", mostRanked))
+		return ranking.Unrankable(candidates(points), tooManyToRank)
 	}
 	f := ranking.RankWith(candidates(points), g.giveRecommendation)
 	if g.medium == answer.Page {

@@ -94,22 +94,6 @@ func bestSentences(m *report.Metric, rankings []Ranking) (sentences []string) {
 	return sentences
 }
 
-// clusterNote is empty in a brief, whose ranking says which cluster is dearer.
-func (r *Ranking) clusterNote(p *point) string {
-	if r.short {
-		return ""
-	}
-	return clusterNote(p, r.points)
-}
-
-// spread summarises a metric of a point as the ranking's sentences write it.
-func (r *Ranking) spread(m *report.Metric, p *point) Spread {
-	if r.short {
-		return shortSpread(m, p.cells)
-	}
-	return SpreadOf(m, p.cells)
-}
-
 // extremes returns the points with the best and the worst value of a metric, or nils if none has one.
 // Of equal values the exact one leads, and then the cheapest cluster.
 func (r *Ranking) extremes(m *report.Metric) (first, last *point) {
@@ -155,7 +139,7 @@ func (r *Ranking) bestSentence(m *report.Metric) string {
 	spreads := map[*point]Spread{}
 	var defined []*point
 	for _, p := range r.points {
-		spreads[p] = r.spread(m, p)
+		spreads[p] = SpreadOf(m, p.cells)
 		if !math.IsNaN(spreads[p].Median) {
 			defined = append(defined, p)
 		}
@@ -172,9 +156,9 @@ func (r *Ranking) bestSentence(m *report.Metric) string {
 	case len(equals) == len(r.points)-1:
 		return fmt.Sprintf("Every setting has the same %s: %s.", metrics.Title(m.Name), spreads[first].Text)
 	}
-	s := fmt.Sprintf("%s%s has the %s %s: %s", first.Name, r.clusterNote(first), best, metrics.Title(m.Name), spreads[first].Text)
+	s := fmt.Sprintf("%s%s has the %s %s: %s", first.Name, clusterNote(first, r.points), best, metrics.Title(m.Name), spreads[first].Text)
 	if spreads[last].Text != spreads[first].Text {
-		s += fmt.Sprintf(", against %s with %s%s", spreads[last].Text, last.Name, r.clusterNote(last))
+		s += fmt.Sprintf(", against %s with %s%s", spreads[last].Text, last.Name, clusterNote(last, r.points))
 	}
 	s += "."
 	if equals != nil {
@@ -193,9 +177,6 @@ func (r *Ranking) bestSentence(m *report.Metric) string {
 // objection returns the sentence by which the ranking contradicts a metric's best setting, or "".
 func (r *Ranking) objection(m *report.Metric, leader *point) string {
 	if r.Outcome == ranking.Unranked {
-		if countsGPUTime(m) && r.short {
-			return " That does not make it the best."
-		}
 		if countsGPUTime(m) {
 			return " That does not make it the best. " + r.Sentences[0]
 		}
@@ -206,9 +187,6 @@ func (r *Ranking) objection(m *report.Metric, leader *point) string {
 		other := r.points[slices.IndexFunc(r.points, func(p *point) bool { return p.Name == name })]
 		if c, _ := ranking.Compare(&other.Candidate, &leader.Candidate); c.Winner != ranking.A {
 			continue
-		}
-		if r.short { // the ranking's own conclusion follows
-			return " That does not make it the best."
 		}
 		place := "behind " + name
 		if order[len(order)-1] == leader.Name {

@@ -4,11 +4,8 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
-
-	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // batch has fixed jobs of which each fills two hosts.
@@ -91,7 +88,7 @@ func TestFindingInEveryFormat(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, format := range Formats() {
-		if has := strings.Contains(written(t, s, format), "has the lowest p95 wait"); has == (format == "csv") {
+		if has := strings.Contains(written(t, s, format), "has the lowest p95 wait"); has == (format == "csv" || format == "brief") {
 			t.Errorf("%s: has a finding: %v", format, has)
 		}
 	}
@@ -107,46 +104,8 @@ func TestFindingInEveryFormat(t *testing.T) {
 	}
 }
 
-func TestBriefAnswersTheFirstMetric(t *testing.T) {
-	const twoLoads = "matrix: {cluster.synthetic.hosts: [2, 4, 5], policy: [gang, backfill], scale.load: [1, 2]}\n"
-	for name, c := range map[string]struct {
-		study      string
-		says, omit []string
-	}{
-		"a delay is left to the ranking": {bySize + "metrics: [delay.work_seconds, wait.max_seconds]",
-			[]string{"There is no winner", "The maximum wait: 34h with hosts=2; 11h with 5;"}, []string{"lowest"}},
-		"a neutral metric is listed": {bySize + "metrics: [gpus.capacity]", []string{"> The GPUs of the cluster: 16"}, nil},
-		"extremes at one load": {twoLoads + "metrics: [makespan_seconds]",
-			[]string{"With load=2, the time of the last finish is lowest with hosts=4 or 5", "highest with hosts=2 (2.0d)", "depends on hosts (by up to 24h)."}, nil},
-	} {
-		t.Run(name, func(t *testing.T) {
-			got := written(t, sweepOfBatch(t, c.study), "brief")
-			got = strings.ReplaceAll(got, " > ", " ") + got
-			for _, want := range c.says {
-				if !strings.Contains(got, want) {
-					t.Errorf("want %q in %s", want, got)
-				}
-			}
-			for _, wrong := range c.omit {
-				if strings.Contains(got, wrong) {
-					t.Errorf("want no %q in %s", wrong, got)
-				}
-			}
-		})
-	}
-}
-
-func TestEachBestSettingGetsARow(t *testing.T) {
-	var rankings []Ranking
-	cells := make([]Cell, 6)
-	for load, best := range [][]string{{"a", "b"}, {"b", "c"}} {
-		r := Ranking{Finding: &ranking.Finding{Best: best}}
-		for i, name := range []string{"a", "b", "c"} {
-			r.points = append(r.points, &point{ranking.Candidate{Name: name}, []*Cell{&cells[3*load+i]}})
-		}
-		rankings = append(rankings, r)
-	}
-	if got := eachBestOnce(rankings); !slices.Equal(got, []*Cell{&cells[4], &cells[5], &cells[0]}) {
-		t.Errorf("got %d cells, want b and c of the last load, and a of the first", len(got))
-	}
+func TestABriefHasTheNamedMetrics(t *testing.T) {
+	const metric = "metrics: [delay.work_seconds, wait.max_seconds]"
+	wantInBrief(t, written(t, sweepOfBatch(t, bySize+metric), "brief"), "2 (today) 17h 17h 34h")
+	wantInBrief(t, written(t, sweepOfBatch(t, "matrix: {nodes: [2, 4], policy: [gang, backfill]}\n"+metric), "brief"), "wait 2 (today) 34h 34h 4 11h 11h")
 }

@@ -17,7 +17,7 @@ var tableFiles = []string{
 	"decisions.parquet", "jobs.parquet", "ledger.parquet", "queues.parquet", "series.parquet",
 }
 
-// The files that the sweep of a log writes for a review, relative to its folder.
+// The files that a sweep writes for a review, relative to its folder.
 var (
 	Page        = "sweep.html"
 	SummaryPlot = filepath.Join(PlotsDir, "summary.svg")

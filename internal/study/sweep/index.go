@@ -60,6 +60,8 @@ type Today struct {
 	MissedWaitSeconds float64                  `json:"missed_wait_seconds,omitempty"`
 	RecordedWaiting   *metrics.RecordedWaiting `json:"recorded_waiting,omitempty"`
 
+	Check *metrics.LogCheck `json:"log_check,omitempty"` // nil without recorded waits, and in the sweep of a release
+
 	// At has the position of the scenario's own value on each axis, and -1 for the policy and the seed. It is nil
 	// if no cell has the scenario as it is.
 	At []int `json:"at,omitempty"`

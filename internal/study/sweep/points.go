@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -179,4 +180,9 @@ func candidates(points []*point) []ranking.Candidate {
 // all returns the candidate of each point.
 func (g *pointGrid) all() []*ranking.Candidate {
 	return lists.Map(g.points, func(p *point) *ranking.Candidate { return &p.Candidate })
+}
+
+func (p *point) gpus() int {
+	gpus, _ := p.cells[0].Metrics.Get("gpus.capacity")
+	return int(math.Round(gpus))
 }

@@ -61,14 +61,19 @@ func (s *Sweep) giveRecommendation(today *ranking.Steps) {
 		return
 	}
 
-	row := s.Recommended
-	if first.RanOnce() { // so that it compares with the cells
-		row = firstReplayOf(*row)
-	}
-	today.Recommend(r, &ranking.Candidate{Runs: []*metrics.Run{row}})
+	today.Recommend(r, s.recommendedBeside(first))
 	if s.Recommendation != nil && s.Recommendation.Policy != r.Policy {
 		today.All[0].Runs[0].Setup.Step.OfAssumed = s.Recommendation
 	}
+}
+
+// recommendedBeside returns the recommended run with as many replays as that of a cell, so that they compare.
+func (s *Sweep) recommendedBeside(cell *metrics.Run) *ranking.Candidate {
+	run := new(*s.Recommended)
+	if cell.RanOnce() {
+		run = firstReplayOf(*run)
+	}
+	return &ranking.Candidate{Runs: []*metrics.Run{run}}
 }
 
 // firstReplayOf returns a run with the delays of its first replay in place of the means.

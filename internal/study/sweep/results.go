@@ -54,6 +54,8 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 		}
 		s.Warnings.Add(append(mismatch, causes...)...)
 	}
+	p.checkToday(s)
+
 	onChoice, err := p.recommend(ctx, s, parallel)
 	if err != nil {
 		return nil, err
@@ -123,6 +125,7 @@ func (p *Plan) produces(s *Sweep) bool {
 		own.Today = new(*own.Today)
 		own.Today.Metrics, own.Today.MissedWaitSeconds, own.Today.RecordedWaiting = s.Today.Metrics, s.Today.MissedWaitSeconds, s.Today.RecordedWaiting
 		own.Today.MatchesRecord = s.Today.MatchesRecord
+		own.Today.Check = s.Today.Check
 	}
 	own.Recommendation = s.Recommendation
 	own.Recommended = s.Recommended

@@ -21,11 +21,10 @@ matrix:
 
 func TestASweepOfSizesSaysWhatTheLosersNeed(t *testing.T) {
 	for nodes, want := range map[string]string{
-		"[2, 3, 4]": "gang-topology wins at every size. To match gang-topology on 3 nodes, gang needs over 1 more node.",
-		"[2, 3]":    "On 3 nodes, gang-topology spares at least 1 node at the delays of gang.",
-		"3..5":      "With 5 nodes, gang and gang-topology tie. To match gang-topology on 3 nodes, gang needs 2 more nodes.",
-		"[7, 4, 3]": "gang needs 2 to 4 more nodes.",
-		"[3, 5]":    "nodes gang gang-topology work / job delay 3 (today) 2.7h / 48m 0s / 0s 5 0s / 0s 0s / 0s held GPU-h",
+		"[2, 3, 4]": "Against Kueue, Kueue with topology is worth over 1 node.",
+		"3..5":      "is worth 2 nodes.",
+		"[7, 4, 3]": "is worth 2 to 4 nodes.",
+		"[3, 5]":    "nodes Kueue Kueue with topology delay 3 (today) 2.7h/48m 0s/0s 5 0s/0s 0s/0s",
 	} {
 		p, err := tryPlan(scattered+nodes, "v1.0.0")
 		if err != nil {
@@ -73,7 +72,7 @@ matrix: {%s}`, log, gang, axis), "v1.0.0")
 }
 
 func TestNodesThatMakeUpForGuessedStallsAreNoPurchase(t *testing.T) {
-	const want = "gang needs over 8 more nodes if the guessed training models are right. For a purchase, repeat with"
+	const want = "is worth over 8 nodes, if your jobs use the network as guessed."
 	if got := sweepOfLog(t, "{gpusPerPod: 1}", "nodes: [8, 16]"); !strings.Contains(got, want) {
 		t.Error(got)
 	}
@@ -81,7 +80,7 @@ func TestNodesThatMakeUpForGuessedStallsAreNoPurchase(t *testing.T) {
 
 func TestOtherPodsDoTheWorkOfTheLoggedOnes(t *testing.T) {
 	got := sweepOfLog(t, "{gpusPerPod: 8}", "workload.gang.gpusPerPod: [1, 8]")
-	if !strings.Contains(got, "gang/gpusPerPod=1 loses") {
+	if !strings.Contains(got, "gpusPerPod 8") {
 		t.Error(got)
 	}
 }
@@ -111,7 +110,7 @@ matrix: {nodes: [4, 5]}`, log, policy), "v1.0.0")
 		dir := t.TempDir()
 		run(t, p, Options{Dir: dir})
 		results := finish(t, p, dir)
-		if brief := written(t, results, "brief"); strings.Contains(brief, "Kueue. > Before you buy, pack pods") != spreads {
+		if brief := written(t, results, "brief"); strings.Contains(brief, "Kueue. > Pack pods") != spreads {
 			t.Error(brief)
 		}
 		if !p.produces(results) {

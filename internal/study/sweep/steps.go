@@ -7,8 +7,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -20,14 +18,8 @@ type stepLine struct {
 	whole *ranking.Steps // also with the rows that other lines lack
 }
 
-// findSteps returns nil unless there are several settings, every one has its steps, and the delays are the question.
+// findSteps returns the rows that all settings have, or nil unless each has its steps.
 func (g *pointGrid) findSteps() []stepLine {
-	all := candidates(g.points)
-	asksForMore := g.MetricIsNamed() || ranking.DecidesBy(metrics.TotalCost, all) || ranking.LacksSpeeds(all)
-	if len(g.varying) < 2 || asksForMore {
-		return nil
-	}
-
 	lines := g.stepsBySetting()
 	if lines == nil {
 		return nil
@@ -72,207 +64,123 @@ func commonRows(lines []stepLine) []string {
 	return lists.Map(rows, func(c *ranking.Candidate) string { return c.Name })
 }
 
-// centralSteps returns the line that the answer starts from, which is today's as far as the sweep has it.
-func (f *Finding) centralSteps() stepLine {
-	lines := f.steps
-	if f.sizes != nil {
-		gpus := f.sizes.rankings[f.sizes.base].points[0].gpus()
-		lines = lists.Filter(lines, func(l stepLine) bool { return l.first.gpus() == gpus })
-	}
-	return f.grid.nearestToToday(lines)
-}
-
-// isTodayOn reports whether a point is known to have today's value on an axis.
-func (g *pointGrid) isTodayOn(axis int, p *point) bool {
-	return g.Today != nil && axis < len(g.Today.At) && g.Today.At[axis] == p.at(axis)
-}
-
-// nearestToToday returns the first of the lines that have today's value on the most axes.
-func (g *pointGrid) nearestToToday(lines []stepLine) stepLine {
-	shared := func(l stepLine) int {
-		return len(lists.Filter(g.varying, func(axis int) bool { return g.isTodayOn(axis, l.first) }))
-	}
-	return slices.MaxFunc(lines, func(a, b stepLine) int { return cmp.Compare(shared(a), shared(b)) })
-}
-
-// stepsAlong returns the lines that differ from the central one on one axis at most.
-func (f *Finding) stepsAlong(axis int) []stepLine {
-	central := f.centralSteps().first
-	return lists.Filter(f.steps, func(l stepLine) bool {
-		return !slices.ContainsFunc(f.grid.except(axis), func(a int) bool { return l.first.at(a) != central.at(a) })
-	})
-}
-
-// stepSentences is the conclusion of a sweep in steps. No purchase may rest on waits that the log contradicts, so such a doubt
-// comes first.
-func (f *Finding) stepSentences() (sentences []string) {
-	g, central := f.grid, f.centralSteps()
-	if central.whole.MissesRecordedWaits() {
-		sentences = central.whole.Headline()
-	}
-
-	growth := f.effectOfDemand()
-	switch {
-	case growth != nil:
-		return slices.Concat(sentences, growth, f.recommendationSentences())
-	case f.sizes != nil:
-		sentences = append(sentences, f.sizeSentences()...)
-	default:
-		sentences = append(sentences, f.recommendationSentences()...)
-	}
-
-	for _, axis := range g.except(g.policyAxis()) {
-		if f.sizes == nil || axis != f.sizes.axis {
-			sentences = append(sentences, f.axisSentence(axis))
+// setupsOfSteps returns a setup for each row of each setting. A recommendation that is no step has run on today's alone.
+func (r *Review) setupsOfSteps() (setups []*Setup) {
+	axis := r.Policy().Index
+	for _, l := range r.steps {
+		rows := slices.Insert(l.Rows(), 1, nil)
+		if l.Recommended.Name == ranking.RecommendedRow && r.grid.IsToday(l.first.cells[0]) {
+			rows[1] = l.Recommended
 		}
+
+		for position, row := range rows {
+			if row == nil {
+				continue
+			}
+			s := &Setup{point: point{Candidate: *row}}
+			for _, run := range row.Runs {
+				like := l.first.cells[0]
+				c := &Cell{At: slices.Clone(like.At), Values: slices.Clone(like.Values), Digest: run.Digest, Metrics: run.Metrics, Dir: like.Dir}
+				c.At[axis] = position
+				c.Values[axis] = row.Name
+				s.cells = append(s.cells, c)
+			}
+			setups = append(setups, s)
+		}
+	}
+	return setups
+}
+
+// baseSteps returns those with the setting of Base.
+func (r *Review) baseSteps() stepLine {
+	settings := r.Except(r.Policy())
+	return r.steps[slices.IndexFunc(r.steps, func(l stepLine) bool { return r.Base.Agrees(&Setup{point: *l.first}, settings...) })]
+}
+
+// recommendation returns that of the sweep, or the one among the steps that a release has stored. It may be nil.
+func (r *Review) recommendation() *metrics.Recommendation {
+	if r.steps != nil {
+		return cmp.Or(r.grid.recommendation(), r.baseSteps().Recommendation)
+	}
+	if r.recommendsForBase() {
+		return r.grid.recommendation()
+	}
+	return nil
+}
+
+// recommendsForBase is false if the axes lack today's values.
+func (r *Review) recommendsForBase() bool {
+	return r.grid.recommendation() == nil || r.grid.RecommendedFor == r.Base.Runs[0].Digest
+}
+
+// recommended returns the runs of the changes to Base, or nil.
+func (r *Review) recommended() *ranking.Candidate {
+	switch {
+	case !r.recommendation().HasChanges() || !r.recommendsForBase():
+		return nil
+	case r.steps != nil:
+		return r.baseSteps().Recommended
+	}
+	return r.grid.recommendedBeside(r.Base.Runs[0])
+}
+
+func (r *Review) recommendationSentences() []string {
+	d := ranking.Decision{Recommendation: r.recommendation()}
+	if r.steps != nil && r.baseSteps().IsConditional() {
+		d.Premises = append(d.Premises, "you run "+r.baseSteps().All[0].Name)
+	}
+	if !r.recommendsForBase() {
+		d.Premises = append(d.Premises, "the cluster stays as it is")
+	}
+
+	if !d.HasChanges() && len(r.Dimensions) > 1 { // the other sentences have the delays
+		return d.Sentences()[:1]
+	}
+	return d.Sentences()
+}
+
+// premise begins a sentence on today's scheduler that follows the recommendation of another setup.
+func (r *Review) premise() string {
+	if r.recommendation().HasChanges() {
+		return "with the scheduler as it is, "
+	}
+	return ""
+}
+
+// onOtherSchedulers answers for the assumed one, and names a what-if that is far faster.
+func (r *Review) onOtherSchedulers() []string {
+	steps := r.baseSteps().whole
+	sentences := steps.UnderBatch()
+	if assumed := r.baseSteps().AssumedRow(); assumed != nil {
+		s := r.setupOf(assumed)
+		if d := r.WithRole(SizeRole); d != nil {
+			sentences = append(sentences, fmt.Sprintf("Under %s as it is, %s.", ranking.BatchScheduler, sizeClause(d, r.line(s, d), s)))
+		}
+		if d := r.WithRole(DemandRole); d != nil {
+			sentences = append(sentences, fmt.Sprintf("Under %s as it is, %s.", ranking.BatchScheduler, delaysClause(d, r.line(s, d))))
+		}
+	}
+
+	sentences = append(sentences, r.grid.Warnings.Only(notice.BatchAnswer).Sentences()...)
+	if r.recommendsForBase() && !steps.All[0].LacksTimeLimits() {
+		sentences = append(sentences, steps.FasterScheduler())
 	}
 	return sentences
 }
 
-// hasChoiceInTable reports whether the recommendation is for the central steps. It is not if the axes lack today's values.
-func (f *Finding) hasChoiceInTable() bool {
-	return f.grid.recommendation() == nil || f.grid.recommendation() == f.centralSteps().Recommendation
-}
-
-// recommendationSentences gives the recommendation, and the cluster that it is for.
-func (f *Finding) recommendationSentences() []string {
-	central := f.centralSteps()
-	r := cmp.Or(f.grid.recommendation(), central.Recommendation)
-	if central.whole.MissesRecordedWaits() {
-		return []string{ranking.InReplay(r)}
-	}
-
-	where := "with " + f.settingsOf([]stepLine{central})
-	if !f.hasChoiceInTable() {
-		where = "on the cluster as given"
-	} else if f.sizes != nil && len(f.grid.except(f.grid.policyAxis())) == 1 {
-		where = "on " + f.sizes.rankings[f.sizes.base].Setting
-	}
-	if central.IsConditional() {
-		where = "if you run " + central.All[0].Name + " " + where
-	}
-	return slices.Concat([]string{text.Sentence(where + ", " + ranking.Recommend(r))}, f.worthOfRecommendation(), central.whole.UnderBatch())
-}
-
-// otherStart returns nil unless a guess about the start of the log decides the central delays.
-func (f *Finding) otherStart() *metrics.OtherStart {
-	if slices.ContainsFunc(f.grid.varying, func(axis int) bool { return f.grid.Axes[axis].Sets("workload.start") }) {
+// otherStart returns nil unless a guess about the start of the log decides the delays of Base.
+func (r *Review) otherStart() *metrics.OtherStart {
+	if r.steps == nil || r.dimension(func(d *Dimension) bool { return d.Sets("workload.start") }) != nil {
 		return nil
 	}
-	return f.centralSteps().OtherStart()
+	return r.baseSteps().OtherStart()
 }
 
-// hasJudgedStart reports whether a run or the recorded waits have told what an empty start costs the central steps.
-func (f *Finding) hasJudgedStart() bool {
-	if f.steps == nil {
-		return f.grid.Warnings.Has(notice.OtherStart)
+// hasJudgedStart reports whether a run or the recorded waits have told what an empty start costs.
+func (r *Review) hasJudgedStart() bool {
+	if r.steps == nil {
+		return r.grid.Warnings.Has(notice.OtherStart)
 	}
-	matchesRecord := f.grid.Today != nil && f.grid.Today.MatchesRecord
-	return matchesRecord || f.centralSteps().All[0].Runs[0].Setup.Step.TriedOtherStart
-}
-
-// effectOfDemand gives the delay of each scheduler that the site may run, if the sweep varies nothing else but the demand. Otherwise it is nil.
-func (f *Finding) effectOfDemand() []string {
-	g := f.grid
-	axes := g.except(g.policyAxis())
-	if len(axes) != 1 || !slices.ContainsFunc(g.Axes[axes[0]].Paths, ranking.ChangesLoad) {
-		return nil
-	}
-
-	const mostValues = 4
-	lines := evenlySpaced(f.steps, mostValues)
-	delaysOf := func(rowOf func(stepLine) *ranking.Candidate) string {
-		delays := lists.Map(lines, func(l stepLine) string { return ranking.WorkDelayOf(rowOf(l)) })
-		return "work finishes " + text.List(delays) + " late"
-	}
-	ofFirstStep := delaysOf(func(l stepLine) *ranking.Candidate { return l.All[0] }) + " with " + f.settingsOf(lines)
-	first := lines[0]
-	if !first.IsConditional() {
-		return []string{text.Sentence(ofFirstStep)}
-	}
-
-	sentence := "If you run " + first.All[0].Name + ", " + ofFirstStep + "."
-	if first.AssumedRow() != nil {
-		sentence += " If you run " + ranking.BatchScheduler + ", " + delaysOf(func(l stepLine) *ranking.Candidate { return l.AssumedRow() }) + "."
-	}
-	return []string{sentence}
-}
-
-func beatsAll(step *ranking.Candidate, earlier []*ranking.Candidate) bool {
-	return len(lists.Filter(earlier, step.Beats)) == len(earlier)
-}
-
-// gainsClearly reports whether the k-th step beats the earlier ones with the base setting. In one replay a small lead may
-// be chance, so it must then recur with most settings.
-func gainsClearly(k int, base stepLine, all []stepLine) bool {
-	wins := func(l stepLine) bool { return beatsAll(l.All[k], l.All[:k]) }
-	step, before := base.All[k], base.All[k-1]
-	halves := func(metric string) bool { return 2*step.Amount(metric) < before.Amount(metric) }
-	isLarge := slices.ContainsFunc([]string{metrics.WorkDelay, metrics.JobDelay, metrics.UndoneWork}, halves)
-	isReplayed := ranking.BasisOf([]ranking.Candidate{*step}).Replays > 1
-	return wins(base) && (isLarge || isReplayed || 2*len(lists.Filter(all, wins)) > len(all))
-}
-
-// axisSentence follows the delay of the row that an axis changes most.
-func (f *Finding) axisSentence(axis int) string {
-	g, lines := f.grid, f.stepsAlong(axis)
-	sentence, widest := "The value of "+g.Axes[axis].Name+" makes no clear difference to the delays.", 0.0
-	for k, row := range lines[0].Rows() {
-		if lines[0].IsOtherScheduler(row) {
-			continue
-		}
-		for _, metric := range []string{metrics.WorkDelay, metrics.JobDelay} {
-			delay := func(l stepLine) float64 { return l.Rows()[k].Amount(metric) }
-			byDelay := func(a, b stepLine) int { return cmp.Compare(delay(a), delay(b)) }
-			low, high := slices.MinFunc(lines, byDelay), slices.MaxFunc(lines, byDelay)
-			if !ranking.FarApart(delay(low), delay(high)) || delay(high)-delay(low) <= widest {
-				continue
-			}
-			widest = delay(high) - delay(low)
-			at := func(l stepLine) string { return tableprint.Rounded(delay(l)) + " with " + g.name(l.first, []int{axis}) }
-			sentence = fmt.Sprintf("The %s changes most under %q: it is %s, and %s.", metrics.Title(metric), row.Name, at(low), at(high))
-		}
-	}
-	return sentence
-}
-
-// settingsOf names the settings of some lines. A few values of the only axis share its name.
-func (f *Finding) settingsOf(lines []stepLine) string {
-	const mostValues = 4
-	g := f.grid
-	axes := g.except(g.policyAxis())
-	names := lists.Map(lines, func(l stepLine) string { return g.name(l.first, axes) })
-	if len(axes) > 1 || len(lines) > mostValues {
-		return text.Few(names, 2)
-	}
-
-	for i := 1; i < len(names); i++ {
-		names[i] = lines[i].first.cells[0].Values[axes[0]]
-	}
-	return text.List(names)
-}
-
-// AsSteps returns the sweep with its steps in the place of its policies, for charts, or else the sweep itself.
-// Its cells have no folders.
-func (s *Sweep) AsSteps() *Sweep {
-	g := s.newPointGrid(s.cells())
-	lines, axis := g.findSteps(), g.policyAxis()
-	if lines == nil {
-		return s
-	}
-	out := *s
-	out.Axes, out.Cells = slices.Clone(s.Axes), nil
-	out.Axes[axis].Values = lists.Map(lines[0].Rows(), func(c *ranking.Candidate) string { return c.Name })
-	for k, name := range out.Axes[axis].Values {
-		for _, l := range lines {
-			for i, run := range l.Rows()[k].Runs {
-				like := l.first.cells[min(i, len(l.first.cells)-1)]
-				c := Cell{At: slices.Clone(like.At), Values: slices.Clone(like.Values), Policy: name, Seed: run.Seed, Nodes: like.Nodes,
-					Digest: run.Digest, Metrics: run.Metrics, outline: run}
-				c.At[axis], c.Values[axis] = k, name
-				out.Cells = append(out.Cells, c)
-			}
-		}
-	}
-	return &out
+	matchesRecord := r.grid.Today != nil && r.grid.Today.MatchesRecord
+	return matchesRecord || r.baseSteps().All[0].Runs[0].Setup.Step.TriedOtherStart
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -56,98 +55,23 @@ func briefOfSteps(t *testing.T, scenario string, vary ...string) string {
 	return brief.String()
 }
 
-func TestASweepSaysHowManyNodesAStepIsWorth(t *testing.T) {
-	withGang := strings.NewReplacer("hosts: 2", "hosts: 6", "gpus: 8, duration", "gpus: 16, duration").Replace(spreadPods)
-	for _, c := range []struct {
-		scenario, vary string
-		want           []string
-	}{
-		{spreadPods, "nodes=2,4,5 waitForPodsReady.timeout=5m,30m",
-			[]string{"On 2 nodes, packing is worth 2 to 3 nodes.", "Kueue alone", "\n2, 5m ", "\n2, 30m (today) ", "\n4, 5m ", "\n5, 30m "}},
-		{spreadPods, "nodes=2,8", []string{"packing is worth at most 6 nodes."}},
-		{spreadPods, "nodes=2,3", []string{"packing is worth over 1 node."}},
-		{spreadPods, "nodes=2,4,5 workload.jobs[0].count=2,4", []string{"On 2 nodes, packing is worth 2 to 3 nodes."}},
-		{spreadPods, "nodes=2,4,5 workload.jobs[0].count=2,3", []string{"On 2 nodes with count=2, packing is worth at most 2 nodes."}},
-		{spreadPods, "seed=1,2", []string{"> Pack pods", "\n+ packing "}},
-		{withGang, "nodes=1,3,6", []string{"> On 6 nodes, work finishes 0s late", "On 6 nodes, packing spares 3 to 4 nodes", "With up to 8 GPUs, 1 job"}},
-	} {
-		brief := briefOfSteps(t, c.scenario, strings.Fields(c.vary)...)
-		for _, want := range c.want {
-			if !strings.Contains(brief, want) {
-				t.Errorf("%s: the brief lacks %q:\n%s", c.vary, want, brief)
-			}
-		}
-	}
-}
-
 func TestTheTableHasTheSettingThatLeadsTheHeadline(t *testing.T) {
 	const blocked = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   queues: [{name: q, strategy: StrictFIFO}], workload: {jobs: [{id: long, gpus: 8, duration: 10h},
   {id: large, submit: 1m, gpus: 16, duration: 10m}, {id: small, submit: 5m, gpus: 8, duration: 4h}]}}`
 	brief := briefOfSteps(t, blocked, "nodes=2,4")
-	if !regexp.MustCompile(`(?s)Kueue +proposal.*\n2 \(today\) +\S+ +14m/3.3h.*\n4 +\S+ +0s/0s `).MatchString(brief) {
+	if !regexp.MustCompile(`(?s)Kueue +recommended.*\n  2 \(today\) +\S+ +14m/3.3h.*\n  4 +\S+ +– `).MatchString(brief) {
 		t.Error(brief)
-	}
-}
-
-func TestASweepWithoutAGainNamesTheSizesAtWhichTheDelayBeginsAndEnds(t *testing.T) {
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
-  workload: {jobs: [{id: job, count: 4, gpus: 8, duration: 2h}]}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2,3,4,8"), "On 2 nodes, work finishes 60m late, against 3.0h on 1 node and 0s on 4 nodes.")
-
-	short := strings.Replace(site, "2h", "6m", 1)
-	wantInBrief(t, briefOfSteps(t, short, "nodes=1,2"), "On 2 nodes, work finishes 3.0m late, so more nodes gain little; that delay is 9.0m on 1 node.")
-
-	roomy := strings.Replace(site, "hosts: 2", "hosts: 6", 1)
-	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,4,5,6,8"), "On 6 nodes, work finishes 0s late, and hardly later on 4 nodes, against 60m on 2 nodes.")
-	wantInBrief(t, briefOfSteps(t, roomy, "nodes=4,6,8"), "On 6 nodes, work finishes 0s late, and hardly later on 4 nodes.")
-}
-
-func TestAJobThatDoesNotFitASmallerClusterStaysOutOfTheHeadline(t *testing.T) {
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
-  workload: {jobs: [{id: job, count: 4, gpus: 8, duration: 2h}, {id: large, submit: 9h, pods: 2, gpusPerPod: 8, duration: 1h}]}}`
-	inHeadline := regexp.MustCompile(`(?m)^> .*can never finish`)
-	for axis, want := range map[string]bool{"nodes=1,2,3": false, "nodes=1,2": true} {
-		if brief := briefOfSteps(t, site, axis); inHeadline.MatchString(brief) != want || !strings.Contains(brief, "never finish") {
-			t.Errorf("%s:\n%s", axis, brief)
-		}
-	}
-}
-
-func TestSizesUnderOnePolicyBeginAtToday(t *testing.T) {
-	t.Chdir(t.TempDir())
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill],
-  workload: {trace: log.csv, start: warm}}`
-	for hours, want := range map[int]string{
-		1:   "On 2 nodes, work finishes 0s late, so more nodes gain nothing.",
-		100: "Work finishes 0s to ", // repeated, the last job holds one of the two nodes from the start
-	} {
-		log := "submit_seconds,duration_seconds,gpus\n"
-		for i := range 80 {
-			log += fmt.Sprintf("%d,3600,8\n", i/2*3*3600)
-		}
-		if err := os.WriteFile("log.csv", fmt.Appendf(nil, "%s432000,%d,8\n", log, hours*3600), 0o600); err != nil {
-			t.Fatal(err)
-		}
-
-		s := storedSweep(t, site, "nodes=2,3")
-		f, err := s.Finding(s.cells(), answer.Text)
-		if err != nil || !strings.HasPrefix(f.Conclusion()[0], want) {
-			t.Fatalf("after a job of %d hours: %q, %v", hours, f.Conclusion(), err)
-		}
-		if first := f.Central().Rows()[0].Name; first != "nodes=2" {
-			t.Errorf("after a job of %d hours, a page shows the figures of %s", hours, first)
-		}
 	}
 }
 
 func TestJobsThatNeverFitAreNoSignOfRoom(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {jobs: [{id: job, gpus: 8, duration: 2h}, {id: large, submit: 9h, pods: 3, gpusPerPod: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3,4"), "on 4 nodes (where more jobs finish).")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3,4"), "On 2 nodes, some jobs never finish; 3 nodes are")
 
 	roomy := strings.Replace(site, "hosts: 2", "hosts: 4", 1)
-	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,3,4,5"), "hardly later on 3 nodes, against jobs that never finish on 2 nodes.")
+	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,3,4,5"), "On 2 nodes, some jobs never finish;", "delay 2 undone")
 }
 
 // Each job really waited for five hours on an idle cluster.
@@ -164,11 +88,11 @@ func TestASweepLeadsWithTheRealWaitingThatItLacks(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "the p95 wait of 5.0h would be about 0s.", "On 3 nodes, the real p95 wait would stay at 5.0h.", "Poor match")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "of the waiting was", "On 3 nodes, the real p95 wait would stay at 5.0h.", "Match: poor")
 }
 
 // Each day, one job lacks a node for two hours, and another really waited for one hour on an idle cluster.
-func TestASweepOfSizesLeadsWithTheWaitThatTheLogLeaves(t *testing.T) {
+func TestASweepOfSizesGivesTheWaitThatTheLogLeaves(t *testing.T) {
 	t.Chdir(t.TempDir())
 	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
 	for day := range 20 {
@@ -180,42 +104,7 @@ func TestASweepOfSizesLeadsWithTheWaitThatTheLogLeaves(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "More GPUs are the largest lever (68% of the real waiting): on 3 nodes, the real p95 wait of 2.0h would be 60m to 1.2h.")
-}
-
-// Packed, the small pods let the whole-node job start at once, and the short ones then wait behind it.
-func TestASweepDoesNotCallATradeOffWorthless(t *testing.T) {
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: per-pod,
-  workload: {jobs: [{id: small, count: 2, gpus: 3, duration: 10h}, {id: whole, submit: 5m, gpus: 8, duration: 20h},
-  {id: short, count: 6, submit: 10m, submitEvery: 10m, gpus: 4, duration: 5m}]}}`
-	if brief := briefOfSteps(t, site, "nodes=2,3"); !strings.Contains(brief, "> Packing is a trade-off: work finishes") {
-		t.Error(brief)
-	}
-}
-
-// The whole-node job waits until there are five nodes. Most of the job delay is that of the short ones, which any further node helps.
-func TestAWorthThatRestsOnTheWorkDelaySaysSo(t *testing.T) {
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
-  workload: {jobs: [{id: small, count: 4, gpus: 1, duration: 10h}, {id: whole, submit: 5m, gpus: 8, duration: 20h},
-  {id: short, count: 40, submit: 40h, gpus: 8, duration: 10m}]}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3,4,5"), "packing is worth 2 to 3 nodes by the work delay, and fewer by the job delay")
-}
-
-func TestASmallLeadInOneReplayMustRecur(t *testing.T) {
-	line := func(minutes ...float64) stepLine {
-		return stepLine{Steps: &ranking.Steps{All: lists.Map(minutes, func(m float64) *ranking.Candidate {
-			return &ranking.Candidate{Runs: []*metrics.Run{{Metrics: metrics.Values{{Name: "work.jobs", Number: 9}, {Name: metrics.WorkDelay, Number: 60 * m}}}}}
-		})}}
-	}
-	small, large, none := line(48, 39), line(48, 10), line(15, 15)
-	for _, c := range []struct {
-		sizes []stepLine
-		want  bool
-	}{{[]stepLine{small, none, none}, false}, {[]stepLine{small, small, none}, true}, {[]stepLine{large, none, none}, true}, {[]stepLine{none, large, large}, false}} {
-		if gainsClearly(1, c.sizes[0], c.sizes) != c.want {
-			t.Errorf("%v: want %v", c.sizes, c.want)
-		}
-	}
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "On 3 nodes, the real p95 wait of 2.0h would be 60m to 1.2h.")
 }
 
 func TestAPolicyWithoutARowHasNoCaveat(t *testing.T) {
@@ -235,7 +124,7 @@ func TestStepsReplaceTheRankingOfPolicies(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := strings.Join(f.Sentences, " ")
-	if !strings.Contains(got, "packing is worth") || regexp.MustCompile(`wins|lose|trade-off`).MatchString(got) {
+	if !strings.Contains(got, "recommendation is worth") || regexp.MustCompile(`wins|lose|trade-off`).MatchString(got) {
 		t.Error(got)
 	}
 }
@@ -246,7 +135,7 @@ func TestASizeThatIsStillBehindDoesNotBoundTheWorth(t *testing.T) {
 		return &ranking.Candidate{Runs: []*metrics.Run{{Metrics: values}}}
 	}
 	for earlier, want := range map[*ranking.Candidate]bool{delays(105, 105): true, delays(105, 100): true, delays(100.5, 90): false, delays(200, 100): true} {
-		if isBehind(earlier, delays(100, 100)) != want {
+		if behind(delays(100, 100), bothDelays...)(&Setup{point: point{Candidate: *earlier}}) != want {
 			t.Errorf("%v: want %v", earlier.Runs[0].Metrics, want)
 		}
 	}
@@ -266,13 +155,13 @@ func TestSeveralStepsGetTheirWorthTogether(t *testing.T) {
 	const both = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   podCreation: interleaved, notice: {after: 5h, action: suspend}, workload: {jobs: [{id: gang, count: 2, gpus: 16, duration: 1h},
   {id: small, submit: 20h, count: 2, gpus: 1, duration: 10h}, {id: whole, submit: 21h, gpus: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, both, "nodes=2,4"), "On 2 nodes, pack pods and admit whole gangs: ", "That is worth at most 2 nodes.")
+	wantInBrief(t, briefOfSteps(t, both, "nodes=2,4"), "Pack pods and admit whole gangs.", "The recommendation is worth at most 2 nodes.")
 }
 
 // The last job of the log would, repeated, hold one of the two nodes from the start.
 func TestASweepSaysIfTheStartOfItsLogDecides(t *testing.T) {
 	t.Chdir(t.TempDir())
-	for hours, want := range map[int]string{1: "", 100: "On 2 nodes, work finishes 0s to "} {
+	for hours, want := range map[int]string{1: "", 100: "If the cluster started empty"} {
 		log := "submit_seconds,duration_seconds,gpus\n"
 		for i := range 40 {
 			log += strings.Repeat(fmt.Sprintf("%d,3600,8\n", i*3*3600), 2)
@@ -285,10 +174,10 @@ func TestASweepSaysIfTheStartOfItsLogDecides(t *testing.T) {
 		const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv, start: warm}}`
 		brief := briefOfSteps(t, site, "nodes=2,3")
-		if !strings.Contains(brief, want) || strings.Contains(brief, "depending on what ran before") != (want != "") {
+		if !strings.Contains(brief, want) || strings.Contains(brief, "started empty") != (want != "") {
 			t.Errorf("after a job of %d hours:\n%s", hours, brief)
 		}
-		if brief := briefOfSteps(t, site, "workload.start=empty,warm"); strings.Contains(brief, "assumes") {
+		if brief := briefOfSteps(t, site, "workload.start=empty,warm"); strings.Contains(brief, "started empty") {
 			t.Errorf("with the start as an axis:\n%s", brief)
 		}
 	}
@@ -308,15 +197,7 @@ func TestAChangeThatOnlyGuessedJobsNeedSaysSoAtOnce(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   workload: {trace: log.csv, start: warm}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "On 2 nodes, work finishes 0s to 30h late, depending on what ran before the log.",
-		"On 2 nodes, packing is worth at most 1 node, if earlier weeks were as busy.")
-
-	// Two more such jobs within the log make packing pay after an empty start too.
-	log += strings.Repeat("36001,36000,1\n", 2)
-	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "after a busy start, or ", " after an empty one.")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If the cluster started empty")
 }
 
 func TestOnlyTodaysClusterMustHoldTheRecordedStarts(t *testing.T) {
@@ -334,11 +215,6 @@ func TestOnlyTodaysClusterMustHoldTheRecordedStarts(t *testing.T) {
 	}
 }
 
-func TestASchedulerThatNoStepHelpsIsNotSaidToSuffice(t *testing.T) {
-	const want = "The simplest step that suffices is packing with submit=5m; no step clearly helps with submit=20h."
-	wantInBrief(t, briefOfSteps(t, spreadPods, "workload.jobs[1].submit=5m,20h"), want)
-}
-
 // The first two jobs are spread over both nodes, unless they are packed.
 func TestASweepOfASupposedSchedulerAlsoAnswersForSlurm(t *testing.T) {
 	t.Chdir(t.TempDir())
@@ -350,25 +226,16 @@ func TestASweepOfASupposedSchedulerAlsoAnswersForSlurm(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log.csv, start: empty, logged: {policyFromFlag: true}}}`
 	brief := briefOfSteps(t, site, "nodes=2,3")
-	wantInBrief(t, brief, "If you run kube-scheduler on 2 nodes, ", "If you run Slurm on 2 nodes, work finishes 1.2h late, against 0s on 3 nodes.", "+ topology   backfill")
-
-	roomy := strings.Replace(site, "hosts: 2", "hosts: 4", 1)
-	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,3,4"), "If you run Slurm on 4 nodes, work finishes 0s late, and hardly later on 3 nodes")
-}
-
-func TestAFewMinutesAreHardlyLaterThanNoDelay(t *testing.T) {
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, steps: true, today: backfill,
-  workload: {jobs: [{id: job, count: 4, gpus: 8, duration: 12m}]}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=1,3,4"), "On 4 nodes, work finishes 0s late, and hardly later on 3 nodes, against 18m on 1 node.")
+	wantInBrief(t, brief, "If you run kube-scheduler, ", "Under Slurm as it is, 2 nodes are", "work finishes 1.2h late", "backfill")
 }
 
 func TestASweepOfDemandLeadsWithItsDelays(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {jobs: [{id: job, count: 4, submitEvery: 1h, gpus: 8, duration: 2h}]}}`
-	wantInBrief(t, briefOfSteps(t, site, "scale.load=1,2"), "Work finishes 0s and 30m late with load=1 and 2.")
+	wantInBrief(t, briefOfSteps(t, site, "scale.load=1,2"), "The work delay is 0s with today's load and 30m with twice the load.")
 }
 
-// As in TestASweepOfSizesLeadsWithTheWaitThatTheLogLeaves, but nobody has named the scheduler.
+// As in TestASweepOfSizesGivesTheWaitThatTheLogLeaves, but nobody has named the scheduler.
 func TestTheAnswerForSlurmHasTheWaitThatTheLogLeaves(t *testing.T) {
 	t.Chdir(t.TempDir())
 	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
@@ -385,7 +252,7 @@ func TestTheAnswerForSlurmHasTheWaitThatTheLogLeaves(t *testing.T) {
 }
 
 // A heavy user asks for more than the node has. Fair share lets the light user's jobs pass, and the work waits as long.
-func TestASweepOfAnOverloadedClusterLeadsWithNodes(t *testing.T) {
+func TestASweepOfAnOverloadedClusterComparesItsSizes(t *testing.T) {
 	log := "submit_seconds,duration_seconds,gpus,tenant\n"
 	for day := range 20 {
 		log += strings.Repeat(fmt.Sprintf("%d,14400,8,heavy\n", day*86400), 7)
@@ -398,8 +265,8 @@ func TestASweepOfAnOverloadedClusterLeadsWithNodes(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv, start: empty}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2"), "The cluster is overloaded, so more nodes are the largest lever: work finishes 2.1d late")
-	wantInBrief(t, briefOfSteps(t, strings.Replace(site, "steps: true, today: backfill", "policies: [backfill]", 1), "nodes=1,2"), "no change of the scheduler cures that")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2"), "1 node is 100% busy, and work finishes 2.1d late")
+	wantInBrief(t, briefOfSteps(t, strings.Replace(site, "steps: true, today: backfill", "policies: [backfill]", 1), "nodes=1,2"), "delays keep growing")
 }
 
 func TestASweepSaysThatEverySizeHasTodaysBacklog(t *testing.T) {
@@ -415,7 +282,7 @@ func TestASweepSaysThatEverySizeHasTodaysBacklog(t *testing.T) {
 }
 
 // On day 10, thirty jobs of user a each need the whole cluster for a quarter of an hour.
-func TestASweepOfSizesLeadsWithABurst(t *testing.T) {
+func TestASweepOfSizesNamesABurst(t *testing.T) {
 	t.Chdir(t.TempDir())
 	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,user\n"
 	for day := range 20 {
@@ -431,15 +298,4 @@ func TestASweepOfSizesLeadsWithABurst(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,4"), "Do not buy nodes for one burst: 30 jobs of user a had 100% of the real waiting")
-}
-
-func TestTheHeadlineNamesTheSizeWithMostOfTheGain(t *testing.T) {
-	on := func(name string, hours float64) sized {
-		run := &metrics.Run{Metrics: metrics.Values{{Name: metrics.WorkDelay, Number: 3600 * hours}}}
-		return sized{name, &ranking.Candidate{Runs: []*metrics.Run{run}}}
-	}
-	sizes := []sized{on("16", 34), on("18", 13), on("20", 3.7), on("24", 0.6)}
-	if got := delayBySize(sizes, 0); got != "work finishes 34h late, against 3.7h on 20" {
-		t.Error(got)
-	}
 }

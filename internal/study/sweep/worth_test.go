@@ -10,7 +10,7 @@ import (
 
 func wantInBrief(t *testing.T, brief string, texts ...string) {
 	t.Helper()
-	joined := strings.ReplaceAll(brief, "\n> ", " ")
+	joined := strings.Join(strings.Fields(strings.ReplaceAll(brief, "\n> ", " ")), " ")
 	for _, text := range texts {
 		if !strings.Contains(joined, text) {
 			t.Errorf("expected %q in\n%s", text, brief)
@@ -21,14 +21,14 @@ func wantInBrief(t *testing.T, brief string, texts ...string) {
 // With packing, the small pods share one node, so two nodes start every job at once.
 func TestWithoutALargerSizeTheAnswerLooksDown(t *testing.T) {
 	onFour := strings.Replace(spreadPods, "hosts: 2", "hosts: 4", 1)
-	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4"), "On 4 nodes, packing spares at least 2 nodes at the same delays; kube-scheduler as it is spares at least 2 nodes.")
+	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4"), "The recommendation needs at most 2 nodes for the delays of 4 nodes.")
 	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4", "policy=per-pod,backfill", "steps=false"),
-		"On 4 nodes, backfill spares at least 2 nodes at the delays of per-pod.")
+		"Against kube-scheduler, backfill needs at most 2 nodes for the delays of 4 nodes.")
 }
 
 func TestTheSizeNearestToTodayIsTheBase(t *testing.T) {
 	onFour := strings.Replace(spreadPods, "hosts: 2", "hosts: 4", 1)
-	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,8"), "On 3 nodes, packing is worth")
+	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,8"), "If the cluster stays as it is, pack pods.", "3 nodes, unless a sentence varies")
 }
 
 // Queue a has one node of quota, and twice the work for it. Two more nodes add no quota.
@@ -36,12 +36,12 @@ const idleQuota = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {syn
   queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], workload: {jobs: [{id: j, queue: a, count: 2, gpus: 8, duration: 10h}]}}`
 
 func TestBorrowingHasAWorth(t *testing.T) {
-	wantInBrief(t, briefOfSteps(t, idleQuota, "nodes=2,4"), "under Kueue.", "On 2 nodes, borrowing is worth over 2 nodes.")
+	wantInBrief(t, briefOfSteps(t, idleQuota, "nodes=2,4"), "under Kueue.", "recommendation is worth over 2 nodes.")
 }
 
 func TestAWorthSaysHowTheQuotasGrow(t *testing.T) {
 	growing := strings.Replace(idleQuota, "steps: true", "steps: true, scale: {quotas: proportional}", 1)
-	wantInBrief(t, briefOfSteps(t, growing, "nodes=2,4"), "borrowing is worth at most 2 nodes, if all quotas grow alike.", "Fewer nodes may do")
+	wantInBrief(t, briefOfSteps(t, growing, "nodes=2,4"), "is worth at most 2 nodes.", "all quotas grow with the nodes")
 }
 
 // The small jobs could use the free node, but a strict queue keeps them behind the large one.
@@ -49,9 +49,9 @@ func TestASettingLeadsASweepAsItDoesARun(t *testing.T) {
 	const strict = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   scale: {quotas: proportional}, queues: [{name: q, quota: {gpu: 16}, strategy: StrictFIFO}], workload: {jobs: [{id: long, gpus: 8, duration: 10h},
   {id: large, submit: 1m, gpus: 16, duration: 10m}, {id: small, submit: 5m, count: 4, gpus: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, strict, "nodes=2,3"), "On 2 nodes, let jobs pass one that cannot start: work finishes", "That is worth at most 1 node.")
+	wantInBrief(t, briefOfSteps(t, strict, "nodes=2,3"), "Let jobs pass one that cannot start.", "is worth at most 1 node.")
 	wantInBrief(t, briefOfSteps(t, strict, "waitForPodsReady.timeout=5m,10m,15m"),
-		"let jobs pass one that cannot start: work finishes", "suffices is strategy with every setting")
+		"jobs pass one that cannot start.")
 }
 
 // Borrowing helps only the small jobs. Four more nodes help the large ones far more, but give the small ones too little quota.
@@ -59,7 +59,7 @@ func TestAWorthThatRestsOnTheJobDelayAlsoGivesThatOfTheWorkDelay(t *testing.T) {
 	const queues = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, steps: true, today: gang,
   scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 56}}, {name: b, quota: {gpu: 8}}], workload: {jobs: [
   {id: large, queue: a, count: 2, gpus: 40, duration: 10h}, {id: small, queue: b, count: 7, submit: 30h, gpus: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, queues, "nodes=8,12,56"), "borrowing is worth 4 to 48 nodes", "borrowing is worth 4 to 48 nodes by the job delay (at most 4 nodes by the work delay)")
+	wantInBrief(t, briefOfSteps(t, queues, "nodes=8,12,56"), "is worth 5 to 48 nodes by the job delay, and at most 4 nodes by the work delay")
 }
 
 // The small jobs, which borrowing helps, have next to none of the work.
@@ -80,7 +80,7 @@ func TestASweepBeginsAtToday(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := f.Conclusion()[0], "On 2 nodes, work finishes 0s late, so more nodes gain nothing."; got != want {
+	if got, want := f.Axes[0].Sentence, "Keep the scheduler, as no change clearly pays."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -103,19 +103,14 @@ func TestAWideOrOpenRangeAsksForMoreSizes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := f.finerSizes(); !slices.Equal(got, want) {
+		if got := f.Review.finerSizes(); !slices.Equal(got, want) {
 			t.Errorf("%s: got %v, want %v", axis, got, want)
 		}
 	}
 }
 
-func TestSparedNodesAreWhole(t *testing.T) {
-	for g, want := range map[gap]string{
-		{0, 1, "node"}: "no whole node", {0, 3, "node"}: "fewer than 3 nodes", {2, 3, "node"}: "2 nodes",
-		{2, 6, "node"}: "2 to 5 nodes", {4, 0, "node"}: "at least 4 nodes",
-	} {
-		if got := g.spared(); got != want {
-			t.Errorf("%v: got %q, want %q", g, got, want)
-		}
+func TestTheRecommendationIsWorthNodes(t *testing.T) {
+	for axis, want := range map[string]string{"nodes=2,4,5": "3 nodes.", "nodes=2,3,6": "2 to 4 nodes.", "nodes=2,8": "at most 6 nodes.", "nodes=2,3": "over 1 node."} {
+		wantInBrief(t, briefOfSteps(t, spreadPods, axis), "Pack pods.", "The recommendation is worth "+want)
 	}
 }

@@ -1,0 +1,33 @@
+package ranking
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// FaultLegend explains the words of Faults.
+const FaultLegend = "Deadlock, undone: some jobs never finish, so a delay would look too good."
+
+// Faults returns for each candidate the word that stands in place of its delays, or "". Jobs that none of those with the same
+// jobs can finish favour nobody, and are no fault.
+func Faults(all []*Candidate) []string {
+	fewest := map[float64]float64{} // undone jobs, by the number of jobs
+	for _, same := range lists.GroupBy(all, func(c *Candidate) float64 { return c.amount("work.jobs") }) {
+		fewest[same[0].amount("work.jobs")] = slices.MinFunc(same, byAmount(metrics.UndoneJobs)).amount(metrics.UndoneJobs)
+	}
+
+	return lists.Map(all, func(c *Candidate) string {
+		undone := c.amount(metrics.UndoneJobs)
+		switch {
+		case undone == 0:
+			return ""
+		case c.verdict(deadlock) != nil:
+			return deadlock
+		case undone > fewest[c.amount("work.jobs")] || !c.finishesAJob():
+			return "undone"
+		}
+		return ""
+	})
+}

@@ -1,0 +1,314 @@
+package plots
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// This file draws the two charts of a sweep's review. A policy has a colour, one axis runs along each panel, and any other
+// makes panels or groups of bars.
+
+// Bounds on what one slide can show.
+const (
+	mostValuesAsBars = 3
+	mostBars         = 36 // in a panel
+	mostGroups       = 4  // of the further axes
+	slideInches      = 11
+)
+
+// A slide is the arrangement of a review's setups in a chart.
+type slide struct {
+	*sweep.Review
+	shown              []*sweep.Setup
+	x, policy, further []*sweep.Dimension // the first two have one at most
+	hasBars            bool
+	omission           string // a sentence on the setups that are not shown, or ""
+}
+
+// newSlide takes the dimension along the panels, or nil for the size or else the last.
+func newSlide(r *sweep.Review, x *sweep.Dimension) *slide {
+	s := &slide{Review: r, shown: r.Setups, hasBars: true, policy: lists.Filter(r.Dimensions, (*sweep.Dimension).IsPolicy)}
+	settings := r.Except(r.Policy())
+	if len(settings) == 0 {
+		return s
+	}
+
+	if !slices.Contains(settings, x) {
+		x = cmp.Or(r.WithRole(sweep.SizeRole), settings[len(settings)-1])
+	}
+	s.x = []*sweep.Dimension{x}
+	s.further = r.Except(r.Policy(), x)
+	s.hasBars = x.Numbers == nil || len(sweep.Groups(s.shown, x)) <= mostValuesAsBars
+
+	isCrowded := len(sweep.Groups(s.shown, s.further...)) > mostGroups || s.hasBars && len(s.shown) > mostBars
+	if isCrowded && s.further != nil {
+		s.shown = lists.Filter(s.shown, func(setup *sweep.Setup) bool { return setup.Agrees(r.Chosen, s.further...) })
+		s.omission = "Only the setups with " + sweep.Describe(r.Chosen, s.further) + " are shown."
+		s.further = nil
+	}
+	if s.hasBars && len(s.shown) > mostBars {
+		s.omission += fmt.Sprintf(" These are the first %d of %d setups.", mostBars, len(s.shown))
+		s.shown = s.shown[:mostBars]
+	}
+	return s
+}
+
+// ReviewDelay draws the work delay of a sweep's setups.
+func ReviewDelay(r *sweep.Review) *figure.Chart {
+	s := newSlide(r, nil)
+	c := s.chart("Work delay", "Work delay: finish minus ideal finish, averaged by GPU-hours.")
+	for _, group := range sweep.Groups(s.shown, s.further...) {
+		c.Panels = append(c.Panels, s.panel(sweep.Describe(group[0], s.further), sweep.WorkDelay, group, s.x))
+	}
+	return s.arrange(c, 0)
+}
+
+// ReviewSummary draws the other figures of a sweep's brief. x is as for the flag --x, and may be nil.
+func ReviewSummary(r *sweep.Review, x *sweep.Dimension) *figure.Chart {
+	s, all := newSlide(r, x), r.Candidates()
+	c := s.chart(summaryTitle(all), summaryCaption(all))
+
+	measures := r.SizeMeasures()
+	for _, f := range ranking.Figures() {
+		isTrivial := f == ranking.Slowdown && !ranking.SlowdownMatters(all) && r.WithRole(sweep.NetworkRole) == nil
+		if whyEmpty(f, all) == "" && !isTrivial {
+			measures = append(measures, sweep.FigureMeasure(f))
+		}
+	}
+
+	if s.hasBars || s.further == nil {
+		for _, m := range measures {
+			c.Panels = append(c.Panels, s.panel(m.Title, m, s.shown, slices.Concat(s.x, s.further)))
+		}
+		return s.arrange(c, 0)
+	}
+
+	groups := sweep.Groups(s.shown, s.further...)
+	for _, m := range measures {
+		for _, group := range groups {
+			p := s.panel(sweep.Describe(group[0], s.further), m, group, s.x)
+			p.Y.Label = m.Heading
+			c.Panels = append(c.Panels, p)
+		}
+	}
+	return s.arrange(c, len(groups))
+}
+
+// chart returns one without panels, whose caption lets it stand alone.
+func (s *slide) chart(title, definition string) *figure.Chart {
+	if axes := slices.Concat(s.x, s.further); len(axes) > 0 {
+		title += " by " + text.List(lists.Map(axes, func(d *sweep.Dimension) string { return d.Title }))
+	}
+
+	caption := []string{s.Subject(answer.Page), definition, basisCaption(s.Candidates(), s.hasBars), s.omission}
+	if faulty := lists.Filter(s.shown, func(setup *sweep.Setup) bool { return setup.Fault != "" }); faulty != nil {
+		names := lists.Map(faulty, func(setup *sweep.Setup) string { return setup.Name })
+		caption = append(caption, "Some jobs never finish with "+text.Few(names, mostGroups)+".")
+	}
+	if s.Base.Fault == "" && s.Base.Amount(metrics.UndoneJobs) > 0 {
+		caption = append(caption, "Jobs that finish in no setup are left out.")
+	}
+	if assumed := s.Assumed(); assumed != nil {
+		caption = append(caption, "Assumed: "+strings.Join(assumed, "; ")+".")
+	}
+	return &figure.Chart{Title: title, Caption: strings.Join(strings.Fields(strings.Join(caption, " ")), " "), Width: slideInches}
+}
+
+func basisCaption(all []*ranking.Candidate, hasBars bool) string {
+	switch means := ranking.MeansLegend(all); {
+	case means == "":
+		return "Each value is that of one replay."
+	case hasBars:
+		return means + " Thin lines show their range."
+	default:
+		return means + " Bands show their range."
+	}
+}
+
+// arrange gives a chart its columns, unless they are stated, and a height at which every bar has room for its number.
+func (s *slide) arrange(c *figure.Chart, columns int) *figure.Chart {
+	const frame, axes, curve, bar, label = 1.3, 0.6, 1.7, 0.16, 0.34 // inches
+	c.Columns = cmp.Or(columns, min(3, max(1, len(c.Panels))))
+	if columns == 0 && len(c.Panels) == 4 {
+		c.Columns = 2
+	}
+
+	height := curve
+	for i, p := range c.Panels {
+		if p.Bars == nil {
+			continue
+		}
+		groups := len(p.Bars.Categories)
+		height = float64(max(3, groups)) * max(label, bar*float64(len(p.Bars.Layers)))
+		if first := c.Panels[i-i%c.Columns].Bars; first != p.Bars && slices.Equal(first.Categories, p.Bars.Categories) {
+			p.Bars.Categories = make([]string, groups)
+		}
+	}
+	rows := (len(c.Panels) + c.Columns - 1) / c.Columns
+	c.Height = max(4, frame+float64(float64(rows)*(float64(height)+axes)))
+	return c
+}
+
+// panel draws some setups, which differ in their policy and along some dimensions.
+func (s *slide) panel(title string, m *sweep.Measure, setups []*sweep.Setup, along []*sweep.Dimension) figure.Panel {
+	p := figure.Panel{Title: title}
+	places := sweep.Groups(setups, along...)
+	if s.hasBars {
+		p.X = s.valueAxis(m, 1.5)
+		p.Bars = &figure.Bars{Grouped: true, Categories: lists.Map(places, func(same []*sweep.Setup) string {
+			if s.MarksToday(same[0], slices.Concat(s.x, s.further)...) {
+				return sweep.Describe(same[0], along) + answer.TodayMark
+			}
+			return sweep.Describe(same[0], along)
+		})}
+	} else {
+		p.Y = s.valueAxis(m, 1.15)
+		p.X, p.Uprights = s.settingAxis(places)
+	}
+
+	for _, one := range s.series() {
+		own := lists.Map(places, func(same []*sweep.Setup) *sweep.Setup {
+			if at := slices.IndexFunc(same, func(setup *sweep.Setup) bool { return setup.Agrees(one.example, s.policy...) }); at >= 0 {
+				return same[at]
+			}
+			return nil
+		})
+		if s.hasBars {
+			p.Bars.Layers = append(p.Bars.Layers, one.layer(m, own))
+		} else {
+			p.Lines = append(p.Lines, one.line(m, own, s.x[0]))
+		}
+	}
+	return p
+}
+
+// valueAxis begins at the floor, so that noise looks small, and is the same in all panels. room is a factor for the numbers.
+func (s *slide) valueAxis(m *sweep.Measure, room float64) figure.Axis {
+	a := figure.Axis{Min: m.Floor, Format: m.Format}
+	extent := 0.5
+	switch m.Heading {
+	case sweep.WorkDelay.Heading:
+		a.Scale = figure.Seconds
+		a.Format = span
+		extent = time.Minute.Seconds()
+	case ranking.Held.Heading, ranking.Free.Heading, ranking.Requeues.Heading:
+		a.Whole = true
+		a.Format = number
+		extent = 1
+	}
+
+	for _, setup := range s.shown {
+		extent = max(extent, rangeOf(m.Values(setup)).High-m.Floor)
+	}
+	a.Max = m.Floor + float64(room*extent)
+	return a
+}
+
+func (s *slide) settingAxis(places [][]*sweep.Setup) (a figure.Axis, today []figure.Upright) {
+	x := s.x[0]
+	labels := map[float64]string{}
+	for _, same := range places {
+		labels[x.Number(same[0])] = x.Label(same[0])
+		if s.MarksToday(same[0], x) {
+			today = []figure.Upright{{X: x.Number(same[0]), Text: "today"}}
+		}
+	}
+
+	ticks := slices.Sorted(maps.Keys(labels))
+	least, most := ticks[0], ticks[len(ticks)-1]
+	a = figure.Axis{Label: x.Title, Ticks: ticks, Format: func(v float64) string { return labels[v] }}
+	if least > 0 && most >= logRatio*least {
+		a.Scale = figure.Log
+		return a, today
+	}
+	margin := float64((most - least) * 0.05)
+	a.Min = least - margin
+	a.Max = most + margin
+	return a, today
+}
+
+// A policySeries is the setups of one policy, or of one row of the steps.
+type policySeries struct {
+	name    string // "" for the only one
+	style   int
+	example *sweep.Setup
+}
+
+// series gives the first row of each policy the colour that this has in every chart.
+func (s *slide) series() (all []policySeries) {
+	var keys []string
+	for _, same := range sweep.Groups(s.shown, s.policy...) {
+		first := same[0]
+		name := sweep.Describe(first, s.policy)
+		key := first.Label()
+		if slices.Contains(keys, key) || name == ranking.RecommendedRow {
+			key = name
+		}
+		keys = append(keys, key)
+		all = append(all, policySeries{name: ranking.Marked(name, &first.Candidate, s.Candidates()), example: first})
+	}
+	for i, style := range styles(keys) {
+		all[i].style = style
+	}
+	return all
+}
+
+// layer takes nil for a setup that has not run.
+func (p policySeries) layer(m *sweep.Measure, setups []*sweep.Setup) figure.Layer {
+	n := len(setups)
+	l := figure.Layer{Name: p.name, Color: figure.Style(p.style), Values: make([]float64, n), Texts: make([]string, n), Ranges: make([]figure.Range, n)}
+	for i, s := range setups {
+		if s == nil {
+			l.Texts[i] = "not run"
+			continue
+		}
+		l.Values[i] = m.Mean(s)
+		l.Texts[i] = m.Text(s)
+		l.Ranges[i] = rangeOf(m.Values(s))
+		if s.Fault != "" && m.Values(s) != nil {
+			l.Texts[i] += " (" + s.Fault + ")"
+		}
+	}
+	return l
+}
+
+// line leaves a gap for a setup with a fault, which the caption names.
+func (p policySeries) line(m *sweep.Measure, setups []*sweep.Setup, x *sweep.Dimension) figure.Line {
+	l := figure.Line{Name: p.name, Style: p.style + 1}
+	for _, s := range setups {
+		if s == nil {
+			continue
+		}
+		at := figure.Point{X: x.Number(s), Y: m.Mean(s)}
+		if s.Fault != "" {
+			at.Y = math.NaN()
+		}
+		l.Points = append(l.Points, at)
+		l.Band = append(l.Band, rangeOf(m.Values(s)))
+		if p.name == "" || m == sweep.WorkDelay {
+			l.Texts = append(l.Texts, m.Text(s))
+		}
+	}
+	l.Marks = l.Points
+	return l
+}
+
+func rangeOf(values []float64) figure.Range {
+	if values == nil {
+		return figure.Range{}
+	}
+	return figure.Range{Low: slices.Min(values), High: slices.Max(values)}
+}

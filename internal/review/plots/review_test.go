@@ -1,0 +1,84 @@
+package plots
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// randomReview has two policies on some sizes and ratios, with three seeds. On the least size, per-pod leaves a job undone.
+func randomReview(random *rand.Rand, sizes int) (*sweep.Sweep, *sweep.Finding, error) {
+	s := &sweep.Sweep{Axes: []sweep.Axis{
+		{Name: "policy", Paths: []string{"policy"}, Values: []string{"per-pod", "gang"}},
+		{Name: "oversubscription", Paths: []string{"fabric.levels.rack.oversubscription"}, Values: []string{"2", "4"}, Numbers: []float64{2, 4}},
+		{Name: "seed", Paths: []string{"seed"}, Values: []string{"1", "2", "3"}},
+		{Name: "nodes", Paths: []string{"nodes"}, Values: []string{"1", "2", "3", "4"}[:sizes], Numbers: []float64{1, 2, 3, 4}[:sizes]},
+	}}
+	for i := range 12 * sizes {
+		c := sweep.Cell{At: []int{i % 2, i / 2 % 2, i / 4 % 3, i / 12}, Digest: fmt.Sprint(i), Seed: uint64(i / 4 % 3)}
+		for axis, k := range c.At {
+			c.Values = append(c.Values, s.Axes[axis].Values[k])
+		}
+		c.Policy = c.Values[0]
+		undone := float64(max(0, 1-c.At[0]-c.At[3]))
+		c.Metrics = metrics.Values{
+			{Name: "work.jobs", Number: 9}, {Name: "gpus.capacity", Number: float64(8 + 8*c.At[3])},
+			{Name: metrics.UndoneJobs, Number: undone}, {Name: metrics.UndoneWork, Number: undone},
+			{Name: metrics.WorkDelay, Number: 1e5 * random.Float64() * (1 - undone)}, {Name: metrics.JobDelay},
+		}
+		s.Cells = append(s.Cells, c)
+	}
+
+	cells, err := Cells(s, nil)
+	if err != nil {
+		return nil, nil, err
+	}
+	f, err := s.Finding(cells, answer.Page)
+	return s, f, err
+}
+
+func TestEachPlottedDelayIsThatOfTheTable(t *testing.T) {
+	for seed := range 12 {
+		sizes := 2 + seed%3 // four make lines
+		s, f, err := randomReview(rand.New(rand.NewPCG(uint64(seed), 0)), sizes)
+		if err != nil {
+			t.Fatal(err)
+		}
+		curve, err := sweepCurve(&Input{Sweep: s}, &Options{Metric: metrics.WorkDelay, X: "nodes"})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		for i, row := range s.Answer(f, nil, answer.Page).Brief.Table.Rows[1 : 1+2*sizes] {
+			for policy, cell := range row[1:] {
+				want, _, _ := strings.Cut(cell, "/")
+				for _, c := range []*figure.Chart{ReviewDelay(f.Review), curve} {
+					if got := delayIn(c.Panels[i%2], policy, i/2); got != want || (got == "undone") != (policy == 0 && i < 2) {
+						t.Errorf("seed %d, %q: %s is drawn as %s", seed, c.Title, row, got)
+					}
+				}
+			}
+		}
+	}
+}
+
+func delayIn(p figure.Panel, policy, size int) string {
+	var v float64
+	if p.Bars != nil {
+		v = p.Bars.Layers[policy].Values[size]
+	} else {
+		v = p.Lines[policy].Points[size].Y
+	}
+	if math.IsNaN(v) || math.IsInf(v, 1) {
+		return "undone"
+	}
+	return tableprint.Rounded(v)
+}

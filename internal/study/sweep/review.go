@@ -1,0 +1,199 @@
+package sweep
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// A Review is what the brief, the page and the charts of a sweep show. It has a Verdict for each axis, which compares
+// only setups that differ on that axis.
+type Review struct {
+	Dimensions []*Dimension
+	Setups     []*Setup // in the order of their numbers on each dimension
+	Base       *Setup   // today's, as far as the sweep has it
+	Chosen     *Setup   // Base with the values that the verdicts choose
+
+	grid     *pointGrid
+	steps    []stepLine // nil unless every setting has its steps
+	scenario *file.File // of Base; empty if its cell has none
+	verdicts []Verdict
+	rankings []*ranking.Finding // that the verdicts rest on
+	rival    *Setup             // today's policy or the next best, beside the chosen one; may be nil
+}
+
+// A Setup is one combination of values, with all its seeds. In a sweep with steps, their rows take the place of the policies.
+type Setup struct {
+	point
+	// Fault stands in place of the delays if they leave out jobs that another setup finishes. It is "" otherwise.
+	Fault string
+}
+
+// Review decides on some cells of the sweep, at least one.
+func (s *Sweep) Review(cells []*Cell) *Review { return s.newPointGrid(cells).review() }
+
+func (g *pointGrid) review() *Review {
+	r := &Review{grid: g, Dimensions: g.dimensions(), steps: g.findSteps()}
+	r.Setups = lists.Map(g.points, func(p *point) *Setup { return &Setup{point: *p} })
+	if r.steps != nil {
+		r.Setups = r.setupsOfSteps()
+		r.Policy().today = 0
+	}
+	for _, d := range r.Dimensions {
+		slices.SortStableFunc(r.Setups, func(a, b *Setup) int { return cmp.Compare(d.Number(a), d.Number(b)) })
+	}
+
+	faults := ranking.Faults(r.Candidates())
+	for i, s := range r.Setups {
+		s.Fault = faults[i]
+		r.name(s)
+	}
+
+	r.Base = r.findBase()
+	dir := r.Base.cells[0].Dir
+	r.scenario = cmp.Or(study.StoredFile(dir, &rundir.Run{Dir: dir}), &file.File{})
+	r.decide()
+	return r
+}
+
+func (r *Review) name(s *Setup) {
+	policy := r.Policy()
+	s.Setting = Describe(s, r.Except(policy))
+	switch {
+	case policy == nil:
+		s.Name = cmp.Or(s.Setting, s.Name)
+	case s.Setting == "":
+		s.Name = policy.Label(s)
+	default:
+		s.Name = policy.Label(s) + " (" + s.Setting + ")"
+	}
+}
+
+// findBase narrows the setups axis by axis, the demand first. If an axis lacks today's value, it takes the least demand, the
+// nearest size that carries the load, the cheapest uplinks, and of all else the best.
+func (r *Review) findBase() *Setup {
+	left := r.Setups
+	narrow := func(keep func(*Setup) bool) {
+		if kept := lists.Filter(left, keep); kept != nil {
+			left = kept
+		}
+	}
+	narrowToLeast := func(key func(*Setup) float64) {
+		least := slices.Min(lists.Map(left, key))
+		narrow(func(s *Setup) bool { return key(s) == least })
+	}
+
+	for _, d := range slices.Backward(r.Dimensions) {
+		switch {
+		case d.today >= 0:
+			narrow(d.IsToday)
+		case d.Role == DemandRole:
+			narrowToLeast(d.Number)
+		case d.isRatio():
+			narrowToLeast(func(s *Setup) float64 { return -d.Number(s) })
+		case d.Role == SizeRole:
+			carrying := lists.Map(lists.Filter(left, (*Setup).carriesLoad), (*Setup).gpus)
+			narrow(func(s *Setup) bool { return slices.Contains(carrying, s.gpus()) })
+			today := file.Or(r.grid.Today, Today{}).GPUs
+			narrowToLeast(func(s *Setup) float64 { return math.Abs(float64(s.gpus()) - today) })
+		}
+	}
+	return slices.MinFunc(left, byOutcome)
+}
+
+func (s *Setup) carriesLoad() bool { return s.Fault == "" && s.Overload() == nil }
+
+// byOutcome puts the better setup first. Names break a tie, so that the order of the study does not.
+func byOutcome(a, b *Setup) int {
+	by := func(metric string) int { return cmp.Compare(a.Amount(metric), b.Amount(metric)) }
+	return cmp.Or(cmp.Compare(a.Fault, b.Fault), by(metrics.WorkDelay), by(metrics.JobDelay), cmp.Compare(a.Name, b.Name))
+}
+
+// Candidates returns that of each setup.
+func (r *Review) Candidates() []*ranking.Candidate { return candidatesOf(r.Setups) }
+
+func candidatesOf(setups []*Setup) []*ranking.Candidate {
+	return lists.Map(setups, func(s *Setup) *ranking.Candidate { return &s.Candidate })
+}
+
+// Policy returns the dimension of the policies, or nil.
+func (r *Review) Policy() *Dimension { return r.dimension((*Dimension).IsPolicy) }
+
+// WithRole returns the first dimension that has a role, or nil.
+func (r *Review) WithRole(role Role) *Dimension {
+	return r.dimension(func(d *Dimension) bool { return d.Role == role })
+}
+
+func (r *Review) dimension(matches func(*Dimension) bool) *Dimension {
+	if at := slices.IndexFunc(r.Dimensions, matches); at >= 0 {
+		return r.Dimensions[at]
+	}
+	return nil
+}
+
+// Except returns the dimensions without some, which may be nil.
+func (r *Review) Except(some ...*Dimension) []*Dimension {
+	return lists.Filter(r.Dimensions, func(d *Dimension) bool { return !slices.Contains(some, d) })
+}
+
+// Agrees reports whether two setups have the same values on some dimensions.
+func (s *Setup) Agrees(other *Setup, on ...*Dimension) bool {
+	return !slices.ContainsFunc(on, func(d *Dimension) bool { return s.at(d.Index) != other.at(d.Index) })
+}
+
+// Groups divides setups by their values on some dimensions.
+func Groups(setups []*Setup, by ...*Dimension) [][]*Setup {
+	groups := lists.GroupBy(setups, func(s *Setup) string {
+		return fmt.Sprint(lists.Map(by, func(d *Dimension) int { return s.at(d.Index) }))
+	})
+	for _, d := range by {
+		slices.SortStableFunc(groups, func(a, b []*Setup) int { return cmp.Compare(d.Number(a[0]), d.Number(b[0])) })
+	}
+	return groups
+}
+
+// line returns the setups that differ from one on a dimension at most. Sizes and numbers ascend, and names are sorted.
+func (r *Review) line(through *Setup, d *Dimension) []*Setup {
+	others := r.Except(d)
+	line := lists.Filter(r.Setups, func(s *Setup) bool { return s.Agrees(through, others...) })
+	if d.Numbers == nil {
+		slices.SortFunc(line, func(a, b *Setup) int { return cmp.Or(a.gpus()-b.gpus(), cmp.Compare(a.Name, b.Name)) })
+	}
+	return line
+}
+
+// SizesDiffer reports whether the setups have different numbers of GPUs.
+func (r *Review) SizesDiffer() bool {
+	return slices.ContainsFunc(r.Setups, func(s *Setup) bool { return s.gpus() != r.Base.gpus() })
+}
+
+// MarksToday reports whether a setup has today's values on some dimensions. Made-up jobs have no today.
+func (r *Review) MarksToday(s *Setup, on ...*Dimension) bool {
+	isOther := func(d *Dimension) bool { return !d.IsToday(s) || d.IsPolicy() && r.grid.Today.knownPolicy() == "" }
+	return len(on) > 0 && !slices.ContainsFunc(on, isOther) && r.scenario.Workload.Synthetic == nil
+}
+
+// setupOf returns the setup with the runs of a candidate, or nil.
+func (r *Review) setupOf(c *ranking.Candidate) *Setup {
+	if at := slices.IndexFunc(r.Setups, func(s *Setup) bool { return s.Runs[0] == c.Runs[0] }); at >= 0 {
+		return r.Setups[at]
+	}
+	return nil
+}
+
+// Answer returns the recommended setup, or else the chosen one.
+func (r *Review) Answer() *ranking.Candidate {
+	recommended := r.recommended()
+	if recommended == nil {
+		return &r.Chosen.Candidate
+	}
+	return &ranking.Candidate{Name: ranking.RecommendedRow, Runs: recommended.Runs}
+}

@@ -1,0 +1,225 @@
+package sweep
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// A Verdict is the answer for one axis.
+type Verdict struct {
+	Axis     string `json:"axis"`
+	Role     Role   `json:"role"`
+	Sentence string `json:"sentence"`
+	// At has the values at which the other axes are held.
+	At map[string]string `json:"at"`
+	// Best has the values of a choice or a network that are as good as any. Chosen is "" if none is recommended.
+	Best   []string      `json:"best,omitempty"`
+	Chosen string        `json:"chosen,omitempty"`
+	Values []ValueResult `json:"values"`
+}
+
+// A ValueResult has the figures of one value of an axis. An unknown one is nil, as are the delays of a setup with a Fault.
+type ValueResult struct {
+	Value            string   `json:"value"`
+	WorkDelaySeconds *float64 `json:"work_delay_seconds"`
+	JobDelaySeconds  *float64 `json:"job_delay_seconds"`
+	BusyShare        *float64 `json:"busy_share"`
+	MonthlyCost      *float64 `json:"monthly_cost,omitempty"`
+	Needs            *Need    `json:"needs,omitempty"` // of a demand, if the size varies too
+}
+
+// decide goes through the axes. A choice moves Chosen, so that the later sentences hold with it.
+func (r *Review) decide() {
+	r.Chosen = r.Base
+	r.verdicts = []Verdict{}
+	for _, d := range r.Dimensions {
+		line := r.line(r.Chosen, d)
+		v := r.newVerdict(d, line)
+		switch {
+		case d.IsPolicy() && r.steps != nil:
+			v.Sentence = strings.Join(r.recommendationSentences(), " ")
+		case d.isTimeout() && !r.knowsStartUp():
+			v.Sentence = "No timeout can be recommended, as it depends on how long your pods take to start: state that time as timing.start."
+		case len(line) == 1:
+			v.Sentence = fmt.Sprintf("The study excludes the cells that would compare %s with another value.", d.Phrase(line[0]))
+		case !r.hasDelays():
+			v.Sentence = d.rank(line).Sentences[0]
+		case d.Role == SizeRole:
+			v.Sentence = text.Sentence(r.premise() + sizeClause(d, line, r.Chosen))
+		case d.Role == DemandRole:
+			r.decideDemand(&v, d, line)
+		case slices.Contains(r.grid.inert, d.Index):
+			v.Sentence = fmt.Sprintf("No run depends on %s, so the sweep cannot tell which value is better.", d.Title)
+		case d.Role == NetworkRole:
+			r.decideNetwork(&v, d, line)
+		default:
+			r.decideChoice(&v, d, line)
+		}
+		r.verdicts = append(r.verdicts, v)
+	}
+}
+
+func (r *Review) newVerdict(d *Dimension, line []*Setup) Verdict {
+	v := Verdict{Axis: d.Name, Role: d.Role, At: map[string]string{}}
+	for _, other := range r.Except(d) {
+		v.At[other.Name] = other.value(line[0])
+	}
+	for _, s := range line {
+		v.Values = append(v.Values, ValueResult{
+			Value:            d.value(s),
+			WorkDelaySeconds: tableprint.Finite(WorkDelay.Mean(s)),
+			JobDelaySeconds:  tableprint.Finite(jobDelay.Mean(s)),
+			BusyShare:        tableprint.Finite(busy.Mean(s)),
+			MonthlyCost:      tableprint.Finite(monthlyCost.Mean(s)),
+		})
+	}
+	return v
+}
+
+func (r *Review) knowsStartUp() bool { return r.scenario.Timing.Start != nil }
+
+// hasDelays is false for the cells of the first releases, and if the outcome of some jobs is unknown.
+func (r *Review) hasDelays() bool {
+	_, isRankable := ranking.Compare(&r.Base.Candidate, &r.Base.Candidate)
+	return isRankable
+}
+
+// rank names the candidates by their phrases.
+func (d *Dimension) rank(line []*Setup) *ranking.Finding {
+	named := lists.Map(line, func(s *Setup) ranking.Candidate { return *d.named(s) })
+	if len(named) > mostRanked {
+		return ranking.Unrankable(named, tooManyToRank)
+	}
+	return ranking.RankWith(named, nil)
+}
+
+func (d *Dimension) named(s *Setup) *ranking.Candidate {
+	c := s.Candidate
+	c.Name = d.Phrase(s)
+	return &c
+}
+
+// decideChoice takes the best value, and in a tie today's.
+func (r *Review) decideChoice(v *Verdict, d *Dimension, line []*Setup) {
+	premise := ""
+	if other := r.lineThatDiffers(d, line); other != nil {
+		line = other
+		*v = r.newVerdict(d, line)
+		premise = r.under(line[0])
+	}
+
+	f := d.rank(line)
+	r.rankings = append(r.rankings, f)
+	if f.Outcome == ranking.Unranked {
+		v.Sentence = unranked(f, d, line)
+		return
+	}
+
+	best := lists.Filter(line, func(s *Setup) bool { return slices.Contains(f.Best, d.Phrase(s)) })
+	v.Best = lists.Map(best, d.value)
+	chosen := todaysOrBest(d, best)
+	beaten := lists.Filter(line, func(s *Setup) bool { return chosen.Beats(&s.Candidate) })
+	costsDiffer := slices.ContainsFunc(best, func(s *Setup) bool { return s.CostsMoreThan(&chosen.Candidate) || chosen.CostsMoreThan(&s.Candidate) })
+	if f.Outcome == ranking.TradeOff || costsDiffer || WorkDelay.Values(chosen) == nil {
+		v.Sentence = strings.Join(ranking.Brief(f).Headline, " ")
+		return
+	}
+
+	verb := "use"
+	if d.IsToday(chosen) {
+		verb = "keep"
+	}
+	var clause string
+	switch {
+	case len(best) > 1 && d.IsToday(chosen):
+		clause = fmt.Sprintf("keep %s, as nothing else clearly does better: work finishes %s late", d.Phrase(chosen), WorkDelay.Text(chosen))
+	case len(best) > 1:
+		tied := text.Alternatives(lists.Map(sample(best, mostValues, chosen), d.Phrase))
+		clause = fmt.Sprintf("use %s, which tie: work finishes %s late", tied, text.Span(lists.Map(best, func(s *Setup) float64 { return s.Amount(metrics.WorkDelay) }), tableprint.Rounded))
+	case beaten == nil:
+		clause = fmt.Sprintf("%s %s: work finishes %s late", verb, d.Phrase(chosen), WorkDelay.Text(chosen))
+	default:
+		clause = fmt.Sprintf("%s %s: %s", verb, d.Phrase(chosen), ranking.Advantage(d.named(chosen), d.named(todaysOrBest(d, beaten))))
+	}
+	v.Sentence = text.Sentence(cmp.Or(premise, r.premise()) + clause)
+	v.Chosen = d.value(chosen)
+
+	if premise == "" && r.steps == nil { // the recommendation is for the scenario as it is
+		r.Chosen = chosen
+	}
+	if d.IsPolicy() {
+		r.rival = todaysOrBest(d, lists.Filter(line, func(s *Setup) bool { return s != chosen }))
+	}
+}
+
+func todaysOrBest(d *Dimension, setups []*Setup) *Setup {
+	if at := slices.IndexFunc(setups, d.IsToday); at >= 0 {
+		return setups[at]
+	}
+	return slices.MinFunc(setups, byOutcome)
+}
+
+// lineThatDiffers returns the line of the best policy that uses a setting, if the chosen one does not. Otherwise it is nil.
+func (r *Review) lineThatDiffers(d *Dimension, own []*Setup) []*Setup {
+	differs := func(line []*Setup) bool {
+		return len(line) > 1 && differ(lists.Map(line, func(s *Setup) *point { return &s.point }))
+	}
+	if r.Policy() == nil || d.IsPolicy() || differs(own) {
+		return nil
+	}
+	for _, s := range slices.SortedFunc(slices.Values(r.line(r.Chosen, r.Policy())), byOutcome) {
+		if line := r.line(s, d); differs(line) {
+			return line
+		}
+	}
+	return nil
+}
+
+// under begins a clause on a setup's policy or step. It is "" if the sweep has only one.
+func (r *Review) under(s *Setup) string {
+	switch policy := r.Policy(); {
+	case policy == nil:
+		return ""
+	case r.steps != nil && s.Step() == metrics.TopologyStep:
+		return "with topology, "
+	case r.steps != nil && !policy.IsToday(s):
+		return fmt.Sprintf("in the column %q, ", policy.Label(s))
+	default:
+		return "under " + policy.Label(s) + ", "
+	}
+}
+
+// unranked is the sentence on values that cannot be compared.
+func unranked(f *ranking.Finding, d *Dimension, line []*Setup) string {
+	if !ranking.HasDifferentJobs(f) || ranking.HasUnknownSpeeds(f) {
+		return f.Sentences[0]
+	}
+	sentence := fmt.Sprintf("The jobs or their ideal speed change with %s, so no value wins: %s.", d.Title, delaysClause(d, line))
+	return cmp.Or(ranking.WhyOneLogDiffers(candidatesOf(line)), sentence)
+}
+
+// mostValues bounds those of an axis in its sentence.
+const mostValues = 4
+
+// sample returns about n evenly spaced items in their order, and among them those that must stay.
+func sample[T comparable](items []T, n int, kept ...T) []T {
+	kept = slices.Concat(kept, evenlySpaced(items, n))
+	return lists.Filter(items, func(item T) bool { return slices.Contains(kept, item) })
+}
+
+func delaysClause(d *Dimension, line []*Setup) string {
+	return "the work delay is " + text.List(lists.Map(sample(line, mostValues), func(s *Setup) string {
+		if s.Fault != "" {
+			return "unknown with " + d.Phrase(s) + " (some jobs never finish)"
+		}
+		return WorkDelay.Text(s) + " with " + d.Phrase(s)
+	}))
+}

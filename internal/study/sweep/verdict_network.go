@@ -1,0 +1,113 @@
+package sweep
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// decideNetwork finds the slowest network that is enough, under the chosen policy and under its rival.
+func (r *Review) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
+	if f := d.rank(line); f.Outcome == ranking.Unranked {
+		r.rankings = append(r.rankings, f)
+		v.Sentence = unranked(f, d, line)
+		return
+	}
+
+	good, _ := d.divideNetworks(line)
+	v.Best = lists.Map(slices.DeleteFunc(slices.Clone(line), d.worseNetwork(line)), d.value)
+	if d.fastestFirst(line) != nil && good != nil {
+		v.Chosen = d.value(good[len(good)-1])
+	}
+
+	clause := r.under(r.Chosen) + d.networkClause(line)
+	if other := r.lineOfRival(d); len(other) > 1 {
+		clause += "; " + r.under(other[0]) + d.networkClause(other)
+	}
+	v.Sentence = text.Sentence(clause)
+}
+
+// lineOfRival returns nil without another policy. Among steps, the rival is topology, which keeps jobs off the uplinks.
+func (r *Review) lineOfRival(d *Dimension) []*Setup {
+	if r.Policy() == nil {
+		return nil
+	}
+	for _, s := range r.line(r.Chosen, r.Policy()) {
+		isTopology := r.steps != nil && s.Step() == metrics.TopologyStep
+		if isTopology || r.rival != nil && s.Agrees(r.rival, r.Policy()) {
+			return r.line(s, d)
+		}
+	}
+	return nil
+}
+
+// fastestFirst returns nil if the values have no known order.
+func (d *Dimension) fastestFirst(line []*Setup) []*Setup {
+	switch {
+	case d.isRatio():
+		return line
+	case d.setsNumber("GBps"), d.setsNumber("Gbps"), d.setsNumber("efficiency"):
+		line = slices.Clone(line)
+		slices.Reverse(line)
+		return line
+	}
+	return nil
+}
+
+// worseNetwork returns the test against the best. If the values have an order, that is the fastest, so that no slower one wins
+// by chance. Replays that overlap do not show a far longer delay to be safe.
+func (d *Dimension) worseNetwork(line []*Setup) func(*Setup) bool {
+	best := slices.MinFunc(line, byOutcome)
+	if ordered := d.fastestFirst(line); ordered != nil {
+		best = ordered[0]
+	}
+	return func(s *Setup) bool {
+		return s.Fault != "" || best.Beats(&s.Candidate) || best.HasFarLowerMean(&s.Candidate)
+	}
+}
+
+// divideNetworks returns those that are enough, and the others. None is enough that is slower than a worse one.
+func (d *Dimension) divideNetworks(line []*Setup) (good, worse []*Setup) {
+	isWorse := d.worseNetwork(line)
+	ordered := d.fastestFirst(line)
+	if ordered == nil {
+		sorted := slices.SortedFunc(slices.Values(line), byOutcome)
+		return slices.DeleteFunc(slices.Clone(sorted), isWorse), lists.Filter(sorted, isWorse)
+	}
+
+	for i, s := range ordered {
+		if isWorse(s) {
+			return good, ordered[i:]
+		}
+		good = append(good, s)
+	}
+	return good, nil
+}
+
+func (d *Dimension) networkClause(line []*Setup) string {
+	good, worse := d.divideNetworks(line)
+	switch {
+	case good == nil:
+		return "some jobs never finish even with " + d.Phrase(worse[0])
+	case len(good) > 1 && d.isRatio() && worse != nil && worse[0].Fault == "":
+		return fmt.Sprintf("%s do as well as %s, but with %s the work delay is %s instead of %s",
+			d.Phrase(good[len(good)-1]), d.Label(good[0]), d.Label(worse[0]), WorkDelay.Text(worse[0]), WorkDelay.Text(good[0]))
+	case len(good) > 1 && d.isRatio():
+		return fmt.Sprintf("%s do as well as %s", d.Phrase(good[len(good)-1]), d.Label(good[0]))
+	case len(good) > 1:
+		return fmt.Sprintf("%s %s does as well as %s", d.Title, text.Alternatives(lists.Map(good[1:], d.Label)), d.Label(good[0]))
+	}
+
+	best, next := good[0], worse[0]
+	switch {
+	case next.Fault != "":
+		return fmt.Sprintf("you need %s, as some jobs never finish with %s", d.Phrase(best), d.Label(next))
+	case ranking.FarApart(WorkDelay.Mean(best), WorkDelay.Mean(next)):
+		return fmt.Sprintf("work finishes %s late with %s, against %s with %s", WorkDelay.Text(best), d.Phrase(best), WorkDelay.Text(next), d.Label(next))
+	}
+	return fmt.Sprintf("the average job finishes %s late with %s, against %s with %s", jobDelay.Text(best), d.Phrase(best), jobDelay.Text(next), d.Label(next))
+}
