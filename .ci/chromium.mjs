@@ -112,13 +112,12 @@ async function checkSelectors(page, {axes, cells}) {
   }
 }
 
-// checkOpening requires a sentence, its figures and a chart on the first screen, and then unfolds the rest.
+// checkOpening requires the headline and its table on the first screen, with charts below, and then unfolds the rest.
 async function checkOpening(page, name) {
   await page.setViewportSize({width: 1280, height: 900});
-  const figures = await page.locator('.opening .figures div').count(); // a slowdown near 1 has none
-  assert.ok(figures === 2 || figures === 3, `${name} has ${figures} figures`);
-  const chart = await page.locator('.opening svg').boundingBox();
-  assert.ok(chart.y + Math.min(chart.height, 340) <= 900, `the chart of ${name} begins at ${chart.y}`);
+  const table = await page.locator('.opening table').boundingBox();
+  assert.ok(table.y < 450, `the table of ${name} begins at ${table.y}`);
+  assert.equal(await page.locator('.opening svg').count(), name === 'sweep' ? 2 : 1);
   assert.doesNotMatch(await page.innerText('.opening'), /--\w/);
   assert.equal(await page.locator('section:visible').count(), 0);
   for (const summary of await page.locator('summary').all()) await summary.click();

@@ -12,8 +12,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 // Each of these logs once got a wrong headline.
@@ -330,7 +328,7 @@ func TestFollowingNextKeepsTheHeadline(t *testing.T) {
 	forDrawnLogs(t, logFormats()[:2], 3, func(t *testing.T, input string, _ logFormat) {
 		brief, _ := gangplan(t, exitOK, strings.Fields("run "+input+" -o brief")...)
 		aboveTable, _, _ := strings.Cut(brief, "\n\n ")
-		if strings.Count(brief, "\n") > answer.ScreenLines || strings.Count(aboveTable, "\n> ") > 3 {
+		if strings.Count(brief, "\n") > 24 || strings.Count(aboveTable, "\n> ") > 3 {
 			t.Errorf("the brief is too long:\n%s", brief)
 		}
 		scheduler := strings.Join(nextOf(brief)[len(nextOf(brief))-2:], " ")

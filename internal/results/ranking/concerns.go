@@ -1,8 +1,6 @@
 package ranking
 
 import (
-	"strings"
-
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -18,33 +16,10 @@ func BurstRemedy(b *metrics.RecordedBurst) string {
 		". The others' p95 wait would be " + fromTo(b.OthersP95Seconds, b.Limit.OthersP95Seconds) + ", and the burst would take longer"
 }
 
-// OtherCause is the CauseClause of what leads some waiting, or else of its largest cause.
-func OtherCause(waiting *metrics.RecordedWaiting) string {
-	if cause := waiting.LeadingOrRest(); cause != nil {
-		return CauseClause(waiting, cause)
-	}
-	if named := waiting.Named(); len(named) > 0 {
-		return CauseClause(waiting, &named[0])
-	}
-	return realShareOfNodes(waiting) + " for lack of nodes, and no other cause stands out"
-}
-
-// CauseClause states a cause of some waiting. It adds a warning if that is a limit which holds back one heavy user.
-func CauseClause(waiting *metrics.RecordedWaiting, cause *metrics.Cause) string {
-	if warning := waiting.LimitWarning(); warning != "" && cause.Is(metrics.CauseLimit) {
-		return cause.Sentence() + " " + strings.TrimSuffix(warning, ".")
-	}
-	return cause.Clause()
-}
-
 // fromTo continues a clause on what a wait would be. The waits are in seconds.
 func fromTo(before, after float64) string {
 	if tableprint.Rounded(before) == tableprint.Rounded(after) {
 		return "still " + tableprint.Rounded(before)
 	}
 	return tableprint.Rounded(after) + " instead of " + tableprint.Rounded(before)
-}
-
-func realShareOfNodes(waiting *metrics.RecordedWaiting) string {
-	return text.Number(100*waiting.NodesShare, 0) + "% of the real waiting was"
 }

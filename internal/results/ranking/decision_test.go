@@ -97,18 +97,6 @@ func TestPendingJobsShowAnOverloadThatTheLogHides(t *testing.T) {
 	}
 }
 
-func TestNodesAreNoLeverUnlessTheRealWaitSurelyFalls(t *testing.T) {
-	for want, p95 := range map[string]metrics.RealWait{
-		"do not count on more GPUs: on 5 nodes, ": {HighSeconds: 10500, Waiting: metrics.RecordedWaiting{NodesShare: 0.7}},
-		"on 5 nodes, ": {HighSeconds: 7200, Waiting: metrics.RecordedWaiting{NodesShare: 0.3, QuotaShare: 0.6}},
-	} {
-		p95.RecordedSeconds, p95.LowSeconds = 10800, 1800
-		if got := RealLever("on 5 nodes", &p95); !strings.HasPrefix(got, want) {
-			t.Error(got)
-		}
-	}
-}
-
 func TestTheFactsOfTheFirstStepShapeTheHeadline(t *testing.T) {
 	more := &metrics.MoreNodes{Added: 3, WorkDelaySeconds: 600}
 	corrected := &metrics.MoreNodes{Added: 3, RealP95: &metrics.RealWait{RecordedSeconds: 7200, HighSeconds: 600}}

@@ -45,10 +45,6 @@ func (s *Steps) hidesOverload() bool {
 	return s.facts().LacksPendingJobs && s.Recommended.amount(metrics.WorkDelay) > day && s.LeavesLackOfGPUs()
 }
 
-func surelyFalls(p95 *metrics.RealWait) bool {
-	return p95.HighSeconds < (1-leastShare)*p95.RecordedSeconds
-}
-
 // RealWait is a clause on the range of a recorded p95 wait after a change.
 func RealWait(p95 *metrics.RealWait) string {
 	recorded, span := tableprint.Rounded(p95.RecordedSeconds), text.Span([]float64{p95.LowSeconds, p95.HighSeconds}, tableprint.Rounded)

@@ -37,7 +37,7 @@ func (t *table) infinity() string {
 		never = never || !bounded && math.IsInf(t.value(c), 1)
 	}
 	switch {
-	case t.isDelay():
+	case len(t.cells) > 0 && t.isDelay():
 		return "some jobs never finish"
 	case cutOff && never:
 		return "never, or cut off by until"

@@ -89,6 +89,9 @@ func medianOf(s *sweep.Sweep, metric string, values map[string]string) float64 {
 		}
 		all = append(all, v)
 	}
+	if metric == "requeues" { // as in a brief
+		return stats.Mean(all)
+	}
 	return stats.Median(all)
 }
 
@@ -108,6 +111,9 @@ func TestRealCurve(t *testing.T) {
 				want := medianOf(in.Sweep, metric, map[string]string{"cluster": []string{"1", "2", "4"}[k], "timeout": "5m", "policy": l.Name})
 				if at.X != []float64{1, 2, 4}[k] || at.Y != want {
 					t.Errorf("%s under %s: at %v it is %v, expected %v", metric, l.Name, at.X, at.Y, want)
+				}
+				if l.Band == nil { // all seeds agree
+					continue
 				}
 				if b := l.Band[k]; !math.IsInf(want, 1) && (b.Low > want || b.High < want) {
 					t.Errorf("%s under %s: %v is not within its interval %v", metric, l.Name, want, b)

@@ -26,8 +26,10 @@ const (
 	mostValuesAsBars = 3
 	mostBars         = 36 // in a panel
 	mostGroups       = 4  // of the further axes
-	slideInches      = 11
 )
+
+// The text of a chart grows with its width, up to double. A chart of double size so has room for three panels.
+const slideInches, slideScale = 11, 2
 
 // A slide is the arrangement of a review's setups in a chart.
 type slide struct {
@@ -116,7 +118,7 @@ func (s *slide) chart(title, definition string) *figure.Chart {
 	caption := []string{s.Subject(answer.Page), definition, basisCaption(s.Candidates(), s.hasBars), s.omission}
 	if faulty := lists.Filter(s.shown, func(setup *sweep.Setup) bool { return setup.Fault != "" }); faulty != nil {
 		names := lists.Map(faulty, func(setup *sweep.Setup) string { return setup.Name })
-		caption = append(caption, "Some jobs never finish with "+text.Few(names, mostGroups)+".")
+		caption = append(caption, "‡ Some jobs never finish with "+text.Few(names, mostGroups)+".")
 	}
 	if s.Base.Fault == "" && s.Base.Amount(metrics.UndoneJobs) > 0 {
 		caption = append(caption, "Jobs that finish in no setup are left out.")
@@ -124,7 +126,7 @@ func (s *slide) chart(title, definition string) *figure.Chart {
 	if assumed := s.Assumed(); assumed != nil {
 		caption = append(caption, "Assumed: "+strings.Join(assumed, "; ")+".")
 	}
-	return &figure.Chart{Title: title, Caption: strings.Join(strings.Fields(strings.Join(caption, " ")), " "), Width: slideInches}
+	return &figure.Chart{Title: title, Caption: strings.Join(strings.Fields(strings.Join(caption, " ")), " "), Width: slideScale * slideInches}
 }
 
 func basisCaption(all []*ranking.Candidate, hasBars bool) string {
@@ -140,7 +142,7 @@ func basisCaption(all []*ranking.Candidate, hasBars bool) string {
 
 // arrange gives a chart its columns, unless they are stated, and a height at which every bar has room for its number.
 func (s *slide) arrange(c *figure.Chart, columns int) *figure.Chart {
-	const frame, axes, curve, bar, label = 1.3, 0.6, 1.7, 0.16, 0.34 // inches
+	const frame, axes, curve, bar, label = 1.3, 0.6, 1.7, 0.15, 0.36 // inches
 	c.Columns = cmp.Or(columns, min(3, max(1, len(c.Panels))))
 	if columns == 0 && len(c.Panels) == 4 {
 		c.Columns = 2
@@ -158,7 +160,7 @@ func (s *slide) arrange(c *figure.Chart, columns int) *figure.Chart {
 		}
 	}
 	rows := (len(c.Panels) + c.Columns - 1) / c.Columns
-	c.Height = max(4, frame+float64(float64(rows)*(float64(height)+axes)))
+	c.Height = slideScale * max(3.8, frame+float64(float64(rows)*(float64(height)+axes)))
 	return c
 }
 
@@ -175,7 +177,7 @@ func (s *slide) panel(title string, m *sweep.Measure, setups []*sweep.Setup, alo
 			return sweep.Describe(same[0], along)
 		})}
 	} else {
-		p.Y = s.valueAxis(m, 1.15)
+		p.Y = s.valueAxis(m, 1.25)
 		p.X, p.Uprights = s.settingAxis(places)
 	}
 
@@ -279,7 +281,7 @@ func (p policySeries) layer(m *sweep.Measure, setups []*sweep.Setup) figure.Laye
 		l.Texts[i] = m.Text(s)
 		l.Ranges[i] = rangeOf(m.Values(s))
 		if s.Fault != "" && m.Values(s) != nil {
-			l.Texts[i] += " (" + s.Fault + ")"
+			l.Texts[i] += " ‡"
 		}
 	}
 	return l

@@ -76,7 +76,7 @@ func TestSweepCurve(t *testing.T) {
 	wantText(t, "gang", points(p, "gang"), "2:3660 4:1860 8:1260")
 	wantText(t, "per-pod", points(p, "per-pod"), "2:+Inf 4:3660 8:2460")
 	wantText(t, "band", fmt.Sprint(p.Lines[0].Band[1]), "{1800 1920}")
-	wantText(t, "caption", c.Caption, "Submit to start, when the start barrier is first met; p95 over all jobs. Median over 3 seeds; band: its 95% interval (percentile bootstrap). "+
+	wantText(t, "caption", c.Caption, "Simulated the jobs. Submit to start, when the start barrier is first met; p95 over all jobs. Median over 3 seeds; band: its 95% interval (percentile bootstrap). "+
 		"Not drawn (never): racks 2 under per-pod.")
 	wantText(t, "axes", sprint(p.X.Label, p.X.Ticks, p.Y.Label, p.Y.Scale == figure.Seconds), "racks [2 4 8] p95 wait true")
 	c = drawn(t, "sweep-curve", falling(), Options{Where: []string{"seed=1"}})
@@ -84,7 +84,7 @@ func TestSweepCurve(t *testing.T) {
 		t.Errorf("one seed has an interval: %q", c.Caption)
 	}
 	c = drawn(t, "sweep-curve", falling(), Options{X: "seed", Where: []string{"racks=2", "racks=4", "policy=gang"}})
-	wantText(t, "lines by racks", strings.Join(names(&c.Panels[0]), ", "), "racks 2, racks 4")
+	wantText(t, "panels by racks", c.Panels[0].Title+", "+c.Panels[1].Title, "racks 2, racks 4")
 }
 
 func TestSweepCurveOverWords(t *testing.T) {
@@ -128,7 +128,7 @@ func TestHeatWithHoles(t *testing.T) {
 	in = sweepOf("requeues", func(at []int) float64 { return float64(at[0] + at[1]) }, numbers("a", "", 1, 2), numbers("b", "", 1, 2), numbers("seed", "", 1, 2))
 	in.Sweep.Cells = in.Sweep.Cells[:5]
 	c := drawn(t, "sweep-heat", in, Options{})
-	wantText(t, "caption", c.Caption, "Returns of evicted jobs to their queue; a backoff still pending at the end does not count. The seeds change nothing, so they are one observation. Crossed: no value, or not run.")
+	wantText(t, "caption", c.Caption, "Simulated the jobs. Returns of evicted jobs to their queue; a backoff still pending at the end does not count. All are means of 2 seeds. Crossed: no value, or not run.")
 }
 
 func TestFrontier(t *testing.T) {

@@ -113,7 +113,7 @@ func TestMoreNodesMayOnlyServeOneQueue(t *testing.T) {
 		log += fmt.Sprintf("%d,2,320,0,high\n%[1]d,1,320,2,low\n", 24*day)
 	}
 	const want = "Buy nodes only if queue low must wait less: the other jobs have a real p95 wait of 0s."
-	if got := PurchaseConditions(PurchaseNotes(onFortyNodes(t, log, ""))); len(got) != 1 || got[0] != want {
+	if got := PurchaseNotes(onFortyNodes(t, log, "")).Only(onlyOneClass).Sentences(); len(got) != 1 || got[0] != want {
 		t.Errorf("%q", got)
 	}
 }
@@ -133,7 +133,7 @@ func TestNoNoteOffersNodesToAUserAtALimit(t *testing.T) {
 	for day := range 20 {
 		log += fmt.Sprintf("%d,2,8,0,a\n%[1]d,2,8,2,a\n%d,1,320,0,b\n", 24*day, 24*day+12)
 	}
-	if notes := PurchaseNotes(onFortyNodes(t, log, "")); !notes.Has(slowClass) || PurchaseConditions(notes) != nil {
+	if notes := PurchaseNotes(onFortyNodes(t, log, "")); !notes.Has(slowClass) || notes.Has(onlyOneClass) {
 		t.Error(notes)
 	}
 }

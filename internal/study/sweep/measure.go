@@ -82,6 +82,9 @@ func FigureMeasure(f *ranking.Figure) *Measure {
 		}
 		return f.Values(&s.Candidate)
 	}
+	if f == ranking.Held {
+		m.Title = "GPU-hours held by gangs"
+	}
 	if f == ranking.Slowdown {
 		m.Heading = "slowdown"
 		m.Floor = 1

@@ -41,7 +41,7 @@ func (r *Review) notes() (notes notice.List) {
 	for _, f := range r.rankings {
 		notes.Add(ranking.Notes(f).Where(func(n notice.Note) bool { return n.Weight > notice.Background && !notes.Has(n.Code) })...)
 	}
-	if ranking.BasisOf([]ranking.Candidate{*base}).Replays == 1 && !notes.Has(notice.Chance) {
+	if r.hasDelays() && ranking.BasisOf([]ranking.Candidate{*base}).Replays == 1 && !notes.Has(notice.Chance) {
 		notes.Add(notice.Warning(notice.Chance, ranking.OneReplay))
 	}
 	return notes
@@ -51,6 +51,7 @@ func (r *Review) stepNotes() notice.List {
 	notes := ranking.DeclinedNotes(r.recommendation())
 	if r.recommendsForBase() {
 		notes.Add(r.baseSteps().whole.LossNotes()...)
+		notes.Add(ranking.BlockingNotes(&r.Base.Candidate, r.Answer())...)
 	}
 	if !r.grid.Warnings.Has(notice.OtherStart) {
 		notes.Add(ranking.StartNotes(r.otherStart())...)

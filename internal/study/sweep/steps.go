@@ -170,7 +170,7 @@ func (r *Review) onOtherSchedulers() []string {
 
 // otherStart returns nil unless a guess about the start of the log decides the delays of Base.
 func (r *Review) otherStart() *metrics.OtherStart {
-	if r.steps == nil || r.dimension(func(d *Dimension) bool { return d.Sets("workload.start") }) != nil {
+	if r.steps == nil || r.variesStart() {
 		return nil
 	}
 	return r.baseSteps().OtherStart()
@@ -183,4 +183,8 @@ func (r *Review) hasJudgedStart() bool {
 	}
 	matchesRecord := r.grid.Today != nil && r.grid.Today.MatchesRecord
 	return matchesRecord || r.baseSteps().All[0].Runs[0].Setup.Step.TriedOtherStart
+}
+
+func (r *Review) variesStart() bool {
+	return r.dimension(func(d *Dimension) bool { return d.Sets("workload.start") }) != nil
 }

@@ -141,11 +141,11 @@ func TestASizeThatIsStillBehindDoesNotBoundTheWorth(t *testing.T) {
 	}
 }
 
-// The operator's hour is little beside these jobs, so Kueue is worth no node. It is still the answer of a run.
-func TestASweepProposesTheStepThatReplacesTheOperator(t *testing.T) {
+// The operator's hour is little beside these jobs, so Kueue is worth no node.
+func TestASweepNamesTheGangsThatNeedAnOperator(t *testing.T) {
 	const gangs = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   podCreation: interleaved, notice: {after: 1h, action: suspend}, workload: {jobs: [{id: gang, count: 2, gpus: 16, duration: 100h}]}}`
-	if brief := briefOfSteps(t, gangs, "nodes=2,4"); !strings.Contains(brief, "> Admit whole gangs") {
+	if brief := briefOfSteps(t, gangs, "nodes=2,4"); !strings.Contains(brief, "gangs block each other once") {
 		t.Error(brief)
 	}
 }

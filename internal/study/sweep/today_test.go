@@ -71,3 +71,10 @@ matrix:
 		}
 	}
 }
+
+func TestTodaysUplinksAreFoundOnTheirAxis(t *testing.T) {
+	p := planOf(t, "  fabric: {profile: h100-ndr, levels: {rack: {oversubscription: 4}}}\nmatrix: {"+uplinks+": [2, 4, 8]}")
+	if !slices.Equal(p.today.At, []int{-1, 1}) {
+		t.Errorf("today is at %v, want the second value", p.today.At)
+	}
+}

@@ -120,7 +120,7 @@ func TestMoreDemandNeedsTheSizeThatKeepsTheDelay(t *testing.T) {
 
 func TestATimeoutNeedsTheStartUpTime(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], %s
-  waitForPodsReady: {timeout: 1m, backoffLimitCount: 2}, workload: {jobs: [{id: j, gpus: 16, duration: 1h}]}}`
+  waitForPodsReady: {timeout: 1m, requeuingStrategy: {backoffLimitCount: 2}}, workload: {jobs: [{id: j, gpus: 16, duration: 1h}]}}`
 	for timing, want := range map[string]string{"": "", "timing: kubernetes,": "", "timing: {start: {median: 5m, p99: 6m}},": "30m"} {
 		v := verdictsOf(storedSweep(t, fmt.Sprintf(site, timing), "waitForPodsReady.timeout=1m,30m"))[0]
 		if v.Chosen != want || strings.Contains(v.Sentence, "timing.start") != (want == "") {
