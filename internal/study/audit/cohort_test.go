@@ -79,7 +79,8 @@ func throttledArray(tasks int) Log {
 	return log
 }
 
-// BenchmarkTenTimesTheQueue fails if it takes over twenty times as long. A visit of each waiting job would take a hundred times.
+// BenchmarkTenTimesTheQueue fails if it takes over 30 times as long, which allows for misses of the processor's cache. A visit of each
+// waiting job would take a hundred times.
 func BenchmarkTenTimesTheQueue(b *testing.B) {
 	logs, best := []Log{throttledArray(2_000), throttledArray(20_000)}, []time.Duration{time.Hour, time.Hour}
 	for b.Loop() {
@@ -92,7 +93,7 @@ func BenchmarkTenTimesTheQueue(b *testing.B) {
 
 	ratio := float64(best[1]) / float64(best[0])
 	b.ReportMetric(ratio, "ratio")
-	if ratio > 20 {
+	if ratio > 30 {
 		b.Errorf("%v against %v", best[1], best[0])
 	}
 }

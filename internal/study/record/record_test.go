@@ -5,11 +5,11 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -128,11 +128,8 @@ func TestAWhatIfOfDemandKeepsTheCauseOfTodaysWaits(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, isLarger := w.RealCause(Waits{p95: new(60.0)}); strings.Contains(got, "(queue a): let the queue borrow") != want || isLarger != want {
-			t.Errorf("with %s: %q, %v", change, got, isLarger)
-		}
-		if _, isLarger := w.RealCause(Waits{p95: new(1e6)}); isLarger {
-			t.Errorf("with %s, the cause leads over an overload", change)
+		if cause := w.Check().Missed().Leading(); cause.Is(metrics.CauseLimit) != want {
+			t.Errorf("with %s: %+v", change, cause)
 		}
 	}
 }
