@@ -37,7 +37,7 @@ func TestTheFigureOfAPurchaseSaysWhatItIsFor(t *testing.T) {
 func TestTheSecondFigureOfAPlanWithARemedyIsItsWait(t *testing.T) {
 	options := []plan.Option{{Nodes: 8}, {Nodes: 12}}
 	p := &plan.Plan{Kind: plan.OutOfReach, Nodes: plan.Nodes{Today: 8}, Sizes: options, Options: options[1:], AfterRemedy: &plan.AfterRemedy{Nodes: 9, Wait: 1800}}
-	if got := keyFigures(p); got[1].Value != "about 30m" || got[1].Note != "expected on 9 nodes" || got[2].Note != "if that cause stays" {
+	if got := keyFigures(p); got[1].Value != "about 30m" || got[1].Note != "expected on 9 nodes" || got[2].Note != "if the cause stays" {
 		t.Error(got)
 	}
 }
