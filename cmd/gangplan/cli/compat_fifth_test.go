@@ -55,7 +55,7 @@ func TestPagesOfTheFifthReleaseKeepAnswersAndWarnings(t *testing.T) {
 	inFifthRelease(t)
 	expectOnPages(t, map[string][]string{
 		"runs/logged":    {"2.6h", "poor match", `id="timeline"`},
-		"sweep":          {"nodes=14", "1.5h", "poor match"},
+		"sweep":          {"14 nodes", "1.5h", "poor match"},
 		"checked":        {"fair match", "1.41", "mostly chance"},
 		"advice":         {"borrowing", "59m", "by chance", "cannot be undone"},
 		"size":           {"from 5 to 41", "queue llm"},

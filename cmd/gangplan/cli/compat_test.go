@@ -237,7 +237,7 @@ func TestPagesOfTheFourthReleaseKeepAnswersAndWarnings(t *testing.T) {
 		"runs/hidden":    {hiddenJobs},
 		"runs/speeds":    {"44.00 USD an hour", `id="timeline"`},
 		"runs/rented":    {"31.16 USD an hour", `id="timeline"`},
-		"sweep":          {"buy=1", "44.00 USD an hour"},
+		"sweep":          {"buy 1", "44.00 USD an hour"},
 		"checked/good":   {"good match", "mostly chance"},
 		"checked/poor":   {poorMatch, "2.09", guessedQuotas},
 		"checked/hidden": {hiddenJobs},

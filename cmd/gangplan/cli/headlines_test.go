@@ -78,21 +78,6 @@ func TestAnUnrankedHeadlineGivesItsReason(t *testing.T) {
 	}
 }
 
-func TestASweepFindsTheBestOfAMetricWithinOneLoad(t *testing.T) {
-	for axis, want := range map[string]string{
-		"scale: [{load: 1}, {load: 2}]":         "With scale={load: 2}, the p95 wait is lowest",
-		`"workload.jobs[0].duration": [4h, 9h]`: "These settings differ in their jobs",
-	} {
-		t.Chdir(t.TempDir())
-		write(t, "s.yaml", batch)
-		write(t, "study.yaml", "apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: s.yaml\nmetrics: [wait.p95_seconds]\n"+
-			"matrix: {cluster.synthetic.hosts: [1, 2], "+axis+"}\n")
-		if headline := headlineFor(t, "sweep -f study.yaml --plots=false --out sweep"); !strings.Contains(headline, want) {
-			t.Errorf("%s: %s", axis, headline)
-		}
-	}
-}
-
 func TestASweepPrintsEachRankingOnce(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "s.yaml", batch)

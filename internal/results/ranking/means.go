@@ -29,6 +29,11 @@ func MeansLegend(all []*Candidate) string {
 	most := slices.MaxFunc(all, func(a, b *Candidate) int { return len(a.Runs[0].Replays) - len(b.Runs[0].Replays) })
 	run := most.Runs[0]
 
+	varies := func(c *Candidate) bool { return c.replays() > 1 }
+	if len(most.Runs) > 1 && !slices.ContainsFunc(all, varies) {
+		return OneObservation("seeds")
+	}
+
 	var over []string
 	if len(most.Runs) > 1 {
 		over = append(over, text.Count(len(most.Runs), "seed"))

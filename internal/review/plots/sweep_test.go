@@ -128,7 +128,7 @@ func TestHeatWithHoles(t *testing.T) {
 	in = sweepOf("requeues", func(at []int) float64 { return float64(at[0] + at[1]) }, numbers("a", "", 1, 2), numbers("b", "", 1, 2), numbers("seed", "", 1, 2))
 	in.Sweep.Cells = in.Sweep.Cells[:5]
 	c := drawn(t, "sweep-heat", in, Options{})
-	wantText(t, "caption", c.Caption, "Simulated the jobs. Returns of evicted jobs to their queue; a backoff still pending at the end does not count. All are means of 2 seeds. Crossed: no value, or not run.")
+	wantText(t, "caption", c.Caption, "Simulated the jobs. Returns of evicted jobs to their queue; a backoff still pending at the end does not count. The seeds change nothing, so they are one observation. Crossed: no value, or not run.")
 }
 
 func TestFrontier(t *testing.T) {

@@ -44,15 +44,18 @@ func (r *Review) column(m *Measure) ranking.Measure {
 	return ranking.Measure{Heading: m.Heading, Cell: func(c *ranking.Candidate) string { return m.Text(r.setupOf(c)) }}
 }
 
+// sizeColumns leaves out the cost if the sentence on the sizes or the columns of a bill have it.
+func (r *Review) sizeColumns() []ranking.Measure {
+	isCostShown := r.WithRole(SizeRole) != nil || ranking.DecidesBy(metrics.TotalCost, candidates(r.grid.points))
+	return lists.Map(lists.Filter(r.SizeMeasures(), func(m *Measure) bool { return m == busy || !isCostShown }), r.column)
+}
+
 func (r *Review) fillList(b *answer.Brief) {
 	shown := sample(r.Setups, 2*briefRows, r.Base, r.Chosen)
 	rows := lists.Map(shown, func(s *Setup) ranking.Row {
 		return ranking.Row{Labels: []string{r.label(s, r.Dimensions...)}, Candidate: &s.Candidate}
 	})
-	columns := r.askedColumns()
-	if r.SizeMeasures() != nil {
-		columns = append(columns, r.column(busy))
-	}
+	columns := append(r.askedColumns(), r.sizeColumns()...)
 	b.Table, b.Legend = ranking.BriefTable([]string{titles(r.Dimensions)}, rows, columns...)
 	b.OmittedRows = len(r.Setups) - len(shown)
 
@@ -155,8 +158,8 @@ func (r *Review) blocks(moving *ranking.Figure) []ranking.Measure {
 	blocks := lists.Map(same, func(ms []ranking.Measure) ranking.Measure { return ms[0] })
 
 	sentenceHasBusy := r.WithRole(SizeRole) != nil && r.WithRole(DemandRole) == nil
-	if r.SizeMeasures() != nil && !sentenceHasBusy {
-		blocks = append(blocks, r.column(busy))
+	if !sentenceHasBusy {
+		blocks = append(blocks, r.sizeColumns()...)
 	}
 	if moving != nil {
 		blocks = append(blocks, r.column(FigureMeasure(moving)))

@@ -38,6 +38,7 @@ func (r *Review) notes() (notes notice.List) {
 	if setup := base.Runs[0].Setup; r.WithRole(NetworkRole) != nil && setup != nil && setup.GuessedModels {
 		notes.Add(notice.Doubt(notice.GuessedModels, "The slowdowns rest on guessed training models.").WithRemedy(". ", "Before you buy a network, state yours in workload.rules"))
 	}
+	notes.Add(r.sizeNotes()...)
 	for _, f := range r.rankings {
 		notes.Add(ranking.Notes(f).Where(func(n notice.Note) bool { return n.Weight > notice.Background && !notes.Has(n.Code) })...)
 	}
@@ -45,6 +46,19 @@ func (r *Review) notes() (notes notice.List) {
 		notes.Add(notice.Warning(notice.Chance, ranking.OneReplay))
 	}
 	return notes
+}
+
+// sizeNotes warns of sizes that got different jobs of one log, whose delays do not compare.
+func (r *Review) sizeNotes() notice.List {
+	d := r.WithRole(SizeRole)
+	if d == nil {
+		return nil
+	}
+	line := r.line(r.Chosen, d)
+	if !ranking.HasDifferentJobs(d.rank(line)) {
+		return nil
+	}
+	return notice.Each(unrankedSettings, notice.MayReverse, ranking.WhyOneLogDiffers(candidatesOf(line)))
 }
 
 func (r *Review) stepNotes() notice.List {

@@ -28,7 +28,7 @@ func TestWithoutALargerSizeTheAnswerLooksDown(t *testing.T) {
 
 func TestTheSizeNearestToTodayIsTheBase(t *testing.T) {
 	onFour := strings.Replace(spreadPods, "hosts: 2", "hosts: 4", 1)
-	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,8"), "If the cluster stays as it is, pack pods.", "3 nodes, unless a sentence varies")
+	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,8"), "If the cluster stays as it is, pack pods.", "3 nodes in the sentences")
 }
 
 // Queue a has one node of quota, and twice the work for it. Two more nodes add no quota.
