@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"math/rand/v2"
@@ -27,12 +28,12 @@ func TestHeadlinesOfLogs(t *testing.T) {
 	for _, c := range []struct{ line, want, never string }{
 		{"run sacct.txt.gz --nodes 12x8 --price 2.50", "Keep the scheduler: work finishes 17m late, or 6.3m with 3 more nodes.", "worth"},
 		{"run sacct.txt.gz --nodes 3x4x8", "more nodes. Topology starts to pay at about 8:1 uplinks", "gangs"},
-		{"sweep sacct.txt.gz --nodes 12x8 --vary nodes=12,14 --plots=false --out a", "On 12 nodes, work finishes 17m late", "gangs"},
+		{"sweep sacct.txt.gz --nodes 12x8 --vary nodes=12,14 --plots=false --out a", "12 nodes are 45% busy, and work finishes 17m late", "gangs"},
 		{"run lone-gang.csv.gz --nodes 8x8 --policy per-pod --steps --price 2.50", "job 113 holds 56 GPUs idle for up to 35d", "worth"},
 		{"run priorities.csv.gz --nodes 8x8", "work finishes 3.0h late instead of 7.1h", "22h"},
 		{"advise quiet-end.csv.gz --nodes 8x8 --policy per-pod", "packing, then gang-admission. Work finishes 1.4h late instead of 32h.", "23m"},
-		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8 --plots=false --out b", "packing is worth over 2 nodes", "at most"},
-		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8,12,13,14 --plots=false --out b", "packing is worth 6 to 7 nodes", "at most"},
+		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8 --plots=false --out b", "recommendation is worth over 2 nodes", "at most"},
+		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8,12,13,14 --plots=false --out b", "recommendation is worth 7 nodes", "at most"},
 	} {
 		args := strings.Fields(c.line + " -o brief")
 		args[1] = filepath.Join(logs, args[1])
@@ -125,9 +126,9 @@ func TestAnswersOnAStatedNetwork(t *testing.T) {
 		{"run" + log + "--policy backfill --steps --set " + ratio + "=16", "Next: gangplan advise"},
 		{"advise" + log + "--policy backfill --set " + ratio + "=16", "Advised: topology"},
 		{"advise" + log + "--policy backfill", "No job stalls on the network here"},
-		{"sweep" + log + "--vary nodes=14,18 --plots=false --out a", "Today's 16 nodes are not among the sizes"},
+		{"sweep" + log + "--vary nodes=14,18 --plots=false --out a", "and the cluster stays as it is"},
 		{"sweep" + log + "--vary nodes=14,18 --plots=false --out a", "--vary nodes=14,16,18"},
-		{"sweep" + log + "--policy kueue --steps --vary nodes=16,18 --vary " + ratio + "=1,16 --plots=false --out b", "oversubscription=16, topology pays"},
+		{"sweep" + log + "--policy kueue --steps --vary nodes=16,18 --vary " + ratio + "=1,16 --plots=false --out b", "with topology, work finishes"},
 	} {
 		if brief := oneLineBrief(t, c.line); !strings.Contains(brief, c.want) {
 			t.Errorf("%s: expected %q in %s", c.line, c.want, brief)
@@ -350,14 +351,14 @@ func TestFollowingNextKeepsTheHeadline(t *testing.T) {
 	})
 }
 
-var worthOfAChange = regexp.MustCompile(`(\w+) is worth (?:(over|at most) (\d+)|(\d+) to (\d+))`)
+var worthOfAChange = regexp.MustCompile(`(\w+) is worth (?:(over|at most) (\d+)|(?:(\d+) to )?(\d+))`)
 
 // worthsIn returns the bounds in nodes of each change in a sweep's headline.
 func worthsIn(brief string) map[string][2]float64 {
 	worths := map[string][2]float64{}
 	for _, m := range worthOfAChange.FindAllStringSubmatch(headlineOf(brief), -1) {
 		number := func(i int) float64 {
-			n, _ := strconv.ParseFloat(m[i], 64) // the pattern has matched digits
+			n, _ := strconv.ParseFloat(m[i], 64) // 0 for an absent bound
 			return n
 		}
 		switch m[2] {
@@ -366,7 +367,7 @@ func worthsIn(brief string) map[string][2]float64 {
 		case "at most":
 			worths[m[1]] = [2]float64{0, number(3)}
 		default:
-			worths[m[1]] = [2]float64{number(4), number(5)}
+			worths[m[1]] = [2]float64{cmp.Or(number(4), number(5)), number(5)}
 		}
 	}
 	return worths
@@ -406,20 +407,17 @@ func TestAShardKeepsTheResultsOfASweepThatMatchesPoorly(t *testing.T) {
 
 	brief := oneLineBrief(t, "sweep log.csv --nodes 2x8 --policy backfill --steps --vary nodes=2,3 --out sizes")
 	gangplan(t, exitOK, strings.Fields("sweep -f sizes/study.yaml --out sizes --shard 0/2")...)
-	if _, err := os.Stat("sizes/sweep.json"); err != nil || !strings.Contains(brief, "while GPUs were free") {
+	if _, err := os.Stat("sizes/sweep.json"); err != nil || !strings.Contains(brief, "of the waiting was unexplained") {
 		t.Errorf("%v\n%s", err, brief)
 	}
 }
 
-// Submitted within the jitter of the small jobs, the large one comes first in some replays, and then does not wait.
-func TestASweepAddsReplaysWhereChanceHidesALargeGain(t *testing.T) {
+func TestEverySweepOfASmallLogHasReplaysUnlessTheyAreStated(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "log.csv", "submit_seconds,duration_seconds,gpus\n0,36000,1\n0,36000,1\n10,3600,8\n500000,60,1\n")
-	for flags, want := range map[string]string{"--out own": "replays: 20", "--out stated --set replays=5": "replays: 5"} {
-		brief := oneLineBrief(t, "sweep log.csv --nodes 2x8 --policy volcano --steps --vary nodes=2,3 "+flags)
-		stored, err := os.ReadFile(filepath.Join(strings.Fields(flags)[1], "scenario.yaml"))
-		if err != nil || !strings.Contains(string(stored), want) {
-			t.Errorf("%s: %v\n%s\n%s", flags, err, stored, brief)
+	write(t, "log.csv", "submit_seconds,duration_seconds,gpus\n0,36000,1\n10,3600,8\n")
+	for flags, want := range map[string]string{"--out own": "means of 5 replays", "--out stated --replays 2": "means of 2 replays"} {
+		if brief := oneLineBrief(t, "sweep log.csv --nodes 2x8 --policy kueue --vary ties=first,random --plots=false "+flags); !strings.Contains(brief, want) {
+			t.Errorf("%s: %s", flags, brief)
 		}
 	}
 }

@@ -166,7 +166,7 @@ func TestKueueAfterKubeSchedulerIsNamedWithItsBorrowing(t *testing.T) {
 	today := fromToday("per-pod", metrics.DefaultStep, 50)
 	today.Setup.Step.HasQuotas = true
 	steps := besideKubernetes(today, fromToday("gang", metrics.GangStep, 10)).steps
-	if got := steps.Noun(steps.All[1]); got != "Kueue with borrowing" {
+	if got := strings.Join(steps.Assumed(steps.All), "; "); !strings.Contains(got, "the queues borrow under Kueue") {
 		t.Error(got)
 	}
 }

@@ -30,6 +30,7 @@ func (c *Comparison) brief() *answer.Brief {
 		ranked := ranking.Brief(cases[0].Finding)
 		b.Headline = ranked.Headline
 		b.Also = ranked.Also
+		b.Stated = ranked.Stated
 		b.Cost = ranked.Cost
 		b.Overload = ranked.Overload
 	} else {

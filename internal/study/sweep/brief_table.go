@@ -76,7 +76,7 @@ func (r *Review) fillGrid(b *answer.Brief) {
 	rows := representatives(r.Setups, down, r.Base, r.Chosen)
 
 	b.Table = r.gridOf(across, columns, rows)
-	for i := len(columns) - 1; i > 0 && !answer.Fits(b.Table); i-- {
+	for i := len(columns) - 1; i > 0 && r.isTooWide(b.Table); i-- {
 		s := columns[i]
 		isNeeded := s.Agrees(cmp.Or(r.setupOf(r.Answer()), r.Chosen), across) || across.IsToday(s) || s.Step() == metrics.AssumedRow
 		if !isNeeded {
@@ -94,6 +94,12 @@ func (r *Review) fillGrid(b *answer.Brief) {
 	if r.steps != nil {
 		b.Legend = append(b.Legend, r.baseSteps().WhatIfLegend("columns", lists.Map(columns, across.Label))...)
 	}
+}
+
+// isTooWide does not let the steps wrap, since nobody has asked for each of them.
+func (r *Review) isTooWide(table tableprint.Grid) bool {
+	wraps := len(tableprint.Compact(&table, answer.ScreenWidth-len("> "))) > len(table.Rows)+1
+	return !answer.Fits(table) || wraps && r.steps != nil
 }
 
 // representatives returns a setup for each of a few combinations of values, with those of some that must stay.
