@@ -139,9 +139,6 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	if r.hasJudgedStart() {
 		warnings = warnings.Without(notice.LateWork)
 	}
-	if r.variesStart() {
-		warnings = warnings.Without(notice.OtherStart)
-	}
 	f.notes = ranking.Findings(own, s.Assumptions, warnings)
 	f.addUndone(g)
 	f.addSeeds(g)
