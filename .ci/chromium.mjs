@@ -118,7 +118,7 @@ async function checkOpening(page, name) {
   const table = await page.locator('.opening table').boundingBox();
   assert.ok(table.y < 450, `the table of ${name} begins at ${table.y}`);
   assert.equal(await page.locator('.opening svg').count(), name === 'sweep' ? 2 : 1);
-  assert.doesNotMatch(await page.innerText('.opening'), /--\w/);
+  for (const text of await page.locator('.opening :is(h1, .outcome, .notices)').allInnerTexts()) assert.doesNotMatch(text, /--\w/);
   assert.equal(await page.locator('section:visible').count(), 0);
   for (const summary of await page.locator('summary').all()) await summary.click();
 }
@@ -138,7 +138,7 @@ const checks = {
   },
   plan: async page => {
     const {decision, today, nodes} = json('plan'), figures = await page.locator('.figures dt + dd').allTextContents();
-    assert.equal(await page.textContent('h1'), decision);
+    assert.equal((await page.locator('h1, .outcome').allTextContents()).join(' '), decision);
     shows(figures[0], today.recorded_seconds);
     shows(figures[2], nodes.to_buy);
     assert.doesNotMatch(await page.innerText('body'), /--\w/, 'a flag stands outside the appendix');

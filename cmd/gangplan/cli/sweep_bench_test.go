@@ -3,14 +3,16 @@ package cli
 import (
 	"fmt"
 	"io"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
 )
 
 // BenchmarkNewClusterSweep reports the time of a sweep with its files and its page over that of its cells as plain runs.
-// The ratio should stay below 1.5. One seed gives the page more weight than the usual three.
+// The ratio should stay below 1.5.
 func BenchmarkNewClusterSweep(b *testing.B) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	b.Chdir(b.TempDir())
 	seconds := func(line string) float64 {
 		start := time.Now()
@@ -21,13 +23,15 @@ func BenchmarkNewClusterSweep(b *testing.B) {
 	}
 	seconds("init --nodes 8x8x8")
 
-	const cells = " -f scenario.yaml --seed 1 --parallel 1 --vary nodes=%s --vary fabric.levels.rack.oversubscription=%s"
+	const cells = " -f scenario.yaml --vary nodes=%s --vary fabric.levels.rack.oversubscription=%s"
 	var swept, run float64
 	for b.Loop() {
 		swept += seconds("sweep --out " + b.TempDir() + fmt.Sprintf(cells, "64,128", "2,4"))
 		for _, nodes := range []string{"64", "128"} {
 			for _, ratio := range []string{"2", "4"} {
-				run += seconds("run" + fmt.Sprintf(cells, nodes, ratio))
+				for _, seed := range []string{"1", "2", "3"} {
+					run += seconds("run --seed " + seed + fmt.Sprintf(cells, nodes, ratio))
+				}
 			}
 		}
 	}

@@ -54,7 +54,7 @@ func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings) error {
 
 // addFigures adds tiles that set the answer of a sweep against today's setup.
 func (o *opening) addFigures(r *sweep.Review) {
-	all := lists.Distinct([]*ranking.Candidate{r.Answer(), &r.Base.Candidate})
+	all := r.Compared()
 	o.Whose = "Figures of the setup: " + all[0].Name
 	o.Figures = figuresOf(all, ranking.SlowdownMatters(r.Candidates()))
 }

@@ -197,3 +197,8 @@ func (r *Review) Answer() *ranking.Candidate {
 	}
 	return &ranking.Candidate{Name: ranking.RecommendedRow, Runs: recommended.Runs}
 }
+
+// Compared returns the Answer, and then today's setup and the next best policy if those are others.
+func (r *Review) Compared() []*ranking.Candidate {
+	return lists.Distinct([]*ranking.Candidate{r.Answer(), &r.Base.Candidate, &cmp.Or(r.rival, r.Base).Candidate})
+}
