@@ -10,7 +10,7 @@ import (
 )
 
 // BenchmarkNewClusterSweep reports the time of a sweep with its files and its page over that of its cells as plain runs.
-// The ratio should stay below 1.5.
+// The Parquet tables of the cells make about half of the difference.
 func BenchmarkNewClusterSweep(b *testing.B) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	b.Chdir(b.TempDir())
