@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -38,9 +39,14 @@ func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes
 		return nil, err
 	}
 
-	// After a recovery, the wait of the whole log is no longer today's.
-	if wait := record.RealP95(own, today[0], p95); wait != nil && wait.Waiting.Detail.Recovery() == nil {
-		sentences = append(sentences, fmt.Sprintf("on %d nodes, %s", nodes, ranking.RealWait(wait)))
-	}
+	sentences = append(sentences, realWaitClauses(nodes, record.RealP95(own, today[0], p95))...)
 	return lists.Map(sentences, func(sentence string) notice.Note { return notice.Doubt(notice.RealWait, "%s", sentence) }), nil
+}
+
+// realWaitClauses is empty for nil, and after a recovery, when the wait of the whole log is no longer today's.
+func realWaitClauses(nodes int, wait *metrics.RealWait) []string {
+	if wait == nil || wait.Waiting.Detail.Recovery() != nil {
+		return nil
+	}
+	return []string{fmt.Sprintf("on %d nodes, %s", nodes, ranking.RealWait(wait))}
 }
