@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
 )
 
 // runsOf returns the runs of the engine that a command finishes.
@@ -35,10 +36,20 @@ func isSameRun(a, b study.Finished) bool {
 	}
 	first, second := a.Result.Config, b.Result.Config
 	if isLaterReplay := first.PolicySeed != 0; isLaterReplay { // SameInput does not look into its postponed jobs
-		return first.Window == second.Window && len(first.Cluster.Nodes) == len(second.Cluster.Nodes) &&
+		haveSameModels := hasModels(first) == hasModels(second) // a plan chooses with the guessed ones, and sizes without
+		return haveSameModels && first.Window == second.Window && len(first.Cluster.Nodes) == len(second.Cluster.Nodes) &&
 			a.Result.Stalls == b.Result.Stalls
 	}
 	return study.SameInput(first, second)
+}
+
+func hasModels(c *sim.Config) bool {
+	for j := range c.NumJobs() {
+		if c.Template(j).Model != nil {
+			return true
+		}
+	}
+	return false
 }
 
 // writeTenDays writes a log with recorded waits. A warm start adds a job if the longest one outlasts the log.
