@@ -64,6 +64,12 @@ func (d *Dimension) isTimeout() bool {
 	return d.Role == ChoiceRole && slices.Contains(d.Paths, "waitForPodsReady.timeout")
 }
 
+func (d *Dimension) isStartUp() bool {
+	return slices.ContainsFunc(d.Paths, func(path string) bool {
+		return path == "timing.start" || path == "timing.start.median" || path == "timing.start.p99"
+	})
+}
+
 func (d *Dimension) value(s *Setup) string { return s.cells[0].Values[d.Index] }
 
 // Number returns a setup's value, or its position on an axis without numbers.

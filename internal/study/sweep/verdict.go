@@ -47,7 +47,7 @@ func (r *Review) decide() {
 		case d.IsPolicy() && r.steps != nil:
 			v.Sentence = strings.Join(r.recommendationSentences(), " ")
 		case d.isTimeout() && !r.knowsStartUp():
-			v.Sentence = "No timeout can be recommended, as it depends on how long your pods take to start: state that time as timing.start."
+			v.Sentence = "No timeout can be recommended, as it depends on how long your pods take to start: state one timing.start.median and one timing.start.p99."
 		case len(line) == 1:
 			v.Sentence = fmt.Sprintf("The study excludes the cells that would compare %s with another value.", d.Phrase(line[0]))
 		case !r.hasDelays():
@@ -84,7 +84,12 @@ func (r *Review) newVerdict(d *Dimension, line []*Setup) Verdict {
 	return v
 }
 
-func (r *Review) knowsStartUp() bool { return r.scenario.Timing.Start != nil }
+// knowsStartUp is false if an axis varies that time, since the timeout for a quick start lets no job run after a slow one.
+func (r *Review) knowsStartUp() bool {
+	start := r.scenario.Timing.Start
+	isStated := start != nil && (start.Median != nil || start.P99 != nil)
+	return isStated && r.dimension((*Dimension).isStartUp) == nil
+}
 
 // hasDelays is false for the cells of the first releases, and if the outcome of some jobs is unknown.
 func (r *Review) hasDelays() bool {

@@ -24,11 +24,33 @@ func (r *Review) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
 		v.Chosen = d.value(good[len(good)-1])
 	}
 
-	clause := r.under(r.Chosen) + d.networkClause(line)
+	clause := r.under(r.Chosen) + d.networkClause(line) + r.networkException(d, line)
 	if other := r.lineOfRival(d); len(other) > 1 {
-		clause += "; " + r.under(other[0]) + d.networkClause(other)
+		clause += "; " + r.under(other[0]) + d.networkClause(other) + r.networkException(d, other)
 	}
 	v.Sentence = text.Sentence(clause)
+}
+
+// networkException names the first other size or demand at which the slowest network that is enough on a line is not, or is "".
+// Size and network are bought together, and the waits of a full cluster hide what slow uplinks cost on a larger one.
+func (r *Review) networkException(d *Dimension, line []*Setup) string {
+	good, _ := d.divideNetworks(line)
+	if len(good) < 2 {
+		return ""
+	}
+
+	slowest := good[len(good)-1]
+	held := r.Except(r.WithRole(SizeRole), r.WithRole(DemandRole))
+	for _, s := range r.Setups {
+		if !s.Agrees(slowest, held...) {
+			continue
+		}
+		if enough, _ := d.divideNetworks(r.line(s, d)); len(enough) > 0 && !slices.Contains(enough, s) {
+			differing := lists.Filter(r.Dimensions, func(other *Dimension) bool { return !s.Agrees(slowest, other) })
+			return fmt.Sprintf(" (but with %s, you need %s)", Describe(s, differing), d.Label(enough[len(enough)-1]))
+		}
+	}
+	return ""
 }
 
 // lineOfRival returns nil without another policy. Among steps, the rival is topology, which keeps jobs off the uplinks.

@@ -96,5 +96,10 @@ func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
 		v.Values[i].Needs = &need
 		needs = append(needs, d.Phrase(s)+" needs "+need.String())
 	}
-	v.Sentence = fmt.Sprintf("To keep the %s of %s, %s.", WorkDelay.Text(target), size.Phrase(target), text.List(evenlySpaced(needs, mostValues)))
+
+	kept := size.Phrase(target)
+	if d.Numbers == nil || d.Number(target) != 1 {
+		kept += " at " + d.Phrase(target)
+	}
+	v.Sentence = fmt.Sprintf("To keep the %s of %s, %s.", WorkDelay.Text(target), kept, text.List(evenlySpaced(needs, mostValues)))
 }

@@ -103,6 +103,18 @@ func TestASlowerNetworkNeverWins(t *testing.T) {
 	}
 }
 
+func TestANetworkThatIsEnoughAtOneSizeOnlySaysSo(t *testing.T) {
+	for want, onLarger := range map[string]float64{
+		"8:1 uplinks do as well as 2:1.":                                   1,
+		"8:1 uplinks do as well as 2:1 (but with 16 nodes, you need 2:1).": 5,
+	} {
+		hours := map[string]float64{"8 2": 16, "8 8": 16, "16 2": 1, "16 8": onLarger}
+		axes := []Axis{axisOn("nodes", "8", "16"), axisOn(uplinks, "2", "8")}
+		s := madeUpSweep(axes, func(v map[string]string) float64 { return hours[v["nodes"]+" "+v["oversubscription"]] })
+		wantInBrief(t, verdictsOf(s)[0].Sentence, want)
+	}
+}
+
 func TestATieKeepsTodaysValue(t *testing.T) {
 	s := madeUpSweep([]Axis{axisOn("ties", "first", "random")}, func(v map[string]string) float64 { return 100 + float64(len(v["ties"])) })
 	s.Today = &Today{At: []int{1}}
@@ -118,13 +130,29 @@ func TestMoreDemandNeedsTheSizeThatKeepsTheDelay(t *testing.T) {
 	wantInBrief(t, verdictsOf(s)[1].Sentence, "To keep the 5.0h of 8 nodes, twice the demand needs 13 to 16 nodes and 3 times the demand needs over 16 nodes.")
 }
 
+func TestADelayToKeepNamesADemandThatIsNotTodays(t *testing.T) {
+	axes := []Axis{axisOn("nodes", "8", "12"), axisOn("scale.demand", "2", "3")}
+	s := madeUpSweep(axes, func(map[string]string) float64 { return 5 })
+	wantInBrief(t, verdictsOf(s)[1].Sentence, "To keep the 5.0h of 8 nodes at twice the demand,")
+}
+
 func TestATimeoutNeedsTheStartUpTime(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], %s
   waitForPodsReady: {timeout: 1m, requeuingStrategy: {backoffLimitCount: 2}}, workload: {jobs: [{id: j, gpus: 16, duration: 1h}]}}`
-	for timing, want := range map[string]string{"": "", "timing: kubernetes,": "", "timing: {start: {median: 5m, p99: 6m}},": "30m"} {
+	for timing, want := range map[string]string{
+		"":                                "",
+		"timing: kubernetes,":             "",
+		"timing: {start: {initMax: 1m}},": "",
+		"timing: {start: {median: 5m, p99: 6m}},": "30m",
+	} {
 		v := verdictsOf(storedSweep(t, fmt.Sprintf(site, timing), "waitForPodsReady.timeout=1m,30m"))[0]
 		if v.Chosen != want || strings.Contains(v.Sentence, "timing.start") != (want == "") {
 			t.Errorf("%s: %+v", timing, v)
 		}
+	}
+
+	stated := fmt.Sprintf(site, "timing: {start: {median: 5m, p99: 6m}},")
+	if v := verdictsOf(storedSweep(t, stated, "timing.start.median=1s,5m", "waitForPodsReady.timeout=1m,30m"))[1]; v.Chosen != "" {
+		t.Errorf("with two start-up times: %+v", v)
 	}
 }
