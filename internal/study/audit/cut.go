@@ -30,6 +30,17 @@ func unseenStart(period, overhang float64) float64 {
 	return min(overhang, period/3)
 }
 
+// idleStart returns the seconds until the end of the last outage that began before the log's own jobs first kept the cluster busy.
+// A cluster that is full of earlier jobs looks the same.
+func (s *sweep) idleStart(outages []Outage, busyFrom float64) (seconds float64) {
+	for _, o := range outages {
+		if o.From < busyFrom {
+			seconds = min(o.To, s.last) - s.first
+		}
+	}
+	return seconds
+}
+
 // earlierBacklog returns the seconds until the cluster was first full, if most waiting with room came before that and no steady level
 // explains it. The log then seems to begin behind more jobs than it leaves at its end. Otherwise the result is 0.
 func (a *Audit) earlierBacklog(s *sweep) float64 {

@@ -110,16 +110,17 @@ func newSweep(log Log) *sweep {
 	s.findPeaks()
 	s.formCohorts()
 
-	busyUntil := s.last
+	busyFrom, busyUntil := s.last, s.last
 	for _, e := range s.events { // finds the peak of the cluster, and leaves nothing in use
 		if 10*s.cluster.used.gpus > log.GPUs {
+			busyFrom = min(busyFrom, e.time)
 			busyUntil = max(busyUntil, e.time)
 		}
 		s.use(e)
 	}
 	s.seenFrom = s.first
 	if log.LacksEarlierJobs {
-		s.seenFrom += max(log.leastUnseen, unseenStart(s.last-s.first, busyUntil-s.last))
+		s.seenFrom += max(log.leastUnseen, s.idleStart(log.Outages, busyFrom), unseenStart(s.last-s.first, busyUntil-s.last))
 	}
 	s.outages = lists.Filter(log.Outages, s.isSeen)
 	return s
