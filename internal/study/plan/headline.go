@@ -175,6 +175,8 @@ func (p *Plan) optionsStatement() statement {
 	switch {
 	case o.Overloaded:
 		st.action = fmt.Sprintf("cut the demand, as even %s more nodes would be overloaded", p.increase(o))
+	case !p.surelyHelps(o) && o.Wait.Low <= clearGain*p.Sizes[0].Wait.Expected:
+		st.action = "the log cannot tell whether more nodes would help"
 	case !p.surelyHelps(o):
 		st.action = "do not count on more nodes"
 	case p.DefaultTarget:

@@ -34,9 +34,9 @@ func TestTheHeadlineFeaturesNoNodesThatBuyNothing(t *testing.T) {
 
 func TestTheHeadlineFeaturesNoOptionThatMayNotHelp(t *testing.T) {
 	for want, highs := range map[string][]float64{
-		"With 25% more nodes":        {9.5, 8.8, 8.5},
-		"With 50% more nodes":        {9.9, 9.5, 8},
-		"Do not count on more nodes": {9.9, 9.8, 9.5},
+		"With 25% more nodes": {9.5, 8.8, 8.5},
+		"With 50% more nodes": {9.9, 9.5, 8},
+		"The log cannot tell": {9.9, 9.8, 9.5},
 	} {
 		p := &Plan{Kind: Options, Metric: "wait.p95_seconds", Nodes: Nodes{Today: 20}}
 		p.Sizes = []Option{{Nodes: 20, Wait: audit.Range{Low: 36000, Expected: 36000, High: 36000}}}
