@@ -121,12 +121,12 @@ func TestLongWaitsOfLargeJobsRefuteAWorkDelay(t *testing.T) {
 	}
 }
 
-func TestOnlyAFewTeamsThatAFlagCanNameHavePeaks(t *testing.T) {
+func TestOnlyAFewTeamsHavePeaks(t *testing.T) {
 	for _, c := range []struct {
 		column, other string
 		others        int
 		wantPeaks     bool
-	}{{"team", "b", 1, true}, {"team", "b", 30, false}, {"user", "b", 1, false}, {"team", "b=", 1, false}} {
+	}{{"team", "b", 1, true}, {"team", "b", 30, false}, {"user", "b", 1, false}, {"team", "b=", 1, true}} {
 		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds," + c.column + "\n"
 		for day := range 120 {
 			log += fmt.Sprintf(twoJobs(7200), 24*day) + fmt.Sprintf("%d,1,16,0,%s%d\n", 24*day, c.other, day%c.others)
