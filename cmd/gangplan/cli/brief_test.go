@@ -124,15 +124,15 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		line string
 		want []string
 	}{
-		{"run busy.yaml", []string{"overloaded", "delays keep growing"}},
-		{"run calm.yaml --set workload.jobs[0].duration=3h", []string{"overloaded: jobs ask for 150%"}},
+		{"run busy.yaml", []string{"is overloaded", "The jobs ask for"}},
+		{"run calm.yaml --set workload.jobs[0].duration=3h", []string{"is overloaded"}},
 		{"advise calm.yaml --set workload.jobs[0].duration=3h", []string{"overloaded"}},
 		{"run huge.yaml", []string{"No job finishes", "can never finish", "never fits"}},
 		{"run " + gridlock + " --out locked", []string{"per-pod loses", "Under per-pod, there is a deadlock"}},
 		{"run " + gridlock + " --policy kube-scheduler", []string{"No job finishes", "deadlock"}},
-		{"run " + month + " --quotas none", []string{"limited to vision=32, speech=16, llm=48", "The replay lacks that cause"}},
+		{"run " + month + " --quotas none", []string{"vision=32, speech=16, llm=48", "The replay is unlike the log"}},
 		{"run docs/guides/month.csv --nodes 1x8 --policy backfill", []string{"need more than the cluster's 8 GPUs"}},
-		{"compare locked/gang locked/per-pod", []string{"gang wins", "The comparison fails", "deadlock"}},
+		{"compare locked/gang locked/per-pod", []string{"Choose gang.", "The comparison fails", "deadlock"}},
 		{"sweep -f busy.yaml --vary cluster.synthetic.hosts=1,2 --out small --plots=false", []string{"overloaded"}},
 		{"sweep -f busy.yaml --vary scale.load=0.5,1 --out load --plots=false", []string{"The work delay is 0s with", "overloaded with today's load"}},
 		{"sweep -f calm.yaml --vary policy=gang --vary waitForPodsReady.timeout=5m,10m --out inert --plots=false", []string{"No timeout can be recommended"}},
@@ -144,7 +144,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"size docs/guides/month.csv --nodes 400x8 --policy backfill --vary nodes=399,400" + target, []string{"No answer is given"}},
 		{"size " + month + target, []string{"Today's 12 nodes miss the target: the p95 wait was 18h", "No number of nodes is shown", "unknown"}},
 		{"backtest " + month + " --quotas llm=48,speech=16,vision=32 --set scale.quotas=proportional --out today", []string{"Good match"}},
-		{"advise today/scenario.yaml --forbid packing --out advice", []string{"Advised: borrowing", "cannot be fully undone"}},
+		{"advise today/scenario.yaml --forbid packing --out advice", []string{"queues borrow", "cannot be fully undone"}},
 		{"size advice/scenario.yaml" + target, []string{"With the advice", "the p95 wait was 18h", "in the simulation alone"}},
 		{"size calm.yaml --policy gang --set 'queues=[{name: default, quota: {gpu: 16}}]' --headroom 200%" + target, []string{"quotas must grow"}},
 		{"size few.csv --nodes 2x8 --policy gang" + target, []string{"A log of 2 jobs hardly shows the demand"}},

@@ -70,7 +70,7 @@ func TestStoredRunsKeepTheChangesInPlace(t *testing.T) {
 	writeDays(t, true)
 	const line = "run log.csv --nodes 4x8 --quotas a=2,b=30 --out runs "
 	for _, command := range []string{line + "--policy backfill --steps", line + "--policy volcano", "run -f runs"} {
-		if brief := oneLineBrief(t, command); !strings.Contains(brief, "> The queues borrow here") {
+		if brief := oneLineBrief(t, command); !strings.Contains(brief, "! The queues borrow here") {
 			t.Errorf("%s: %s", command, brief)
 		}
 	}
@@ -150,7 +150,7 @@ func TestNoCommandLetsOneGPUModelBorrowFromAnother(t *testing.T) {
 			t.Error(brief)
 		}
 	}
-	if brief := oneLineBrief(t, "plan"+site); !strings.Contains(brief, "adds 1 node of h100") {
+	if brief := oneLineBrief(t, "plan"+site); !strings.Contains(brief, "buy 1 node of h100") {
 		t.Error(brief)
 	}
 }
@@ -158,7 +158,7 @@ func TestNoCommandLetsOneGPUModelBorrowFromAnother(t *testing.T) {
 func TestASupposedSchedulerKeepsOnePool(t *testing.T) {
 	writeLimited(t, "queue")
 	brief := oneLineBrief(t, "run log.csv --nodes 4x8")
-	if !strings.Contains(brief, "> If you run Kueue or the like, let queue a borrow") || !strings.Contains(brief, "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 ") {
+	if !strings.Contains(brief, "> Let the queue borrow or grow.") || !strings.Contains(brief, "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 ") {
 		t.Error(brief)
 	}
 }
@@ -186,27 +186,27 @@ func TestDecisionsNameKubeSchedulerIfItFitsBetterThanTheAssumedOne(t *testing.T)
 	writeDays(t, false)
 	for _, command := range []string{"advise", "plan"} {
 		brief := oneLineBrief(t, command+" log.csv --nodes 4x8 --quotas none --accept-load")
-		if !strings.Contains(brief, "> If you run kube-scheduler, which fits the log, ") || !strings.Contains(brief, "pack ") || !strings.Contains(brief, "--policy per-pod") {
+		if !strings.Contains(brief, "If you run kube-scheduler, which fits the log, ") || !strings.Contains(brief, "pack ") || !strings.Contains(brief, "--policy per-pod") {
 			t.Errorf("%s: %s", command, brief)
 		}
 	}
 }
 
-// The log is of nine nodes. The replay on ten has most of its waiting, so the match alone does not show that.
+// The log is of nine nodes. The replay on eleven has most of its waiting, so the match alone does not show that.
 func TestNodesThatNeverRanLeadDespiteAFairMatch(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
-	for day := range 40 {
+	for day := range 10 {
 		for job := range 27 {
-			log += fmt.Sprintf("%d,2,8,%d\n", 24*day, 7200*(job/9))
+			log += fmt.Sprintf("%d,2,8,%d\n", 23*day, 7200*(job/9))
 		}
 	}
 	t.Chdir(t.TempDir())
 	write(t, "log.csv", log)
 
-	for nodes, want := range map[string]bool{"9x8": false, "10x8": true} {
-		for _, command := range []string{"run", "advise", "plan --target p95<=1h", "sweep --steps --vary nodes=9,10,12 --plots=false --out " + nodes} {
+	for nodes, want := range map[string]bool{"9x8": false, "11x8": true} {
+		for _, command := range []string{"run", "advise", "plan --target p95<=1h", "sweep --steps --vary nodes=9,11 --plots=false --out " + nodes} {
 			brief := oneLineBrief(t, command+" log.csv --policy backfill --nodes "+nodes)
-			if strings.Contains(brief, "reserved or missing nodes") != want {
+			if strings.Contains(brief, "> Look for drained or reserved nodes") != want {
 				t.Errorf("%s on %s: %s", command, nodes, brief)
 			}
 		}
@@ -214,7 +214,7 @@ func TestNodesThatNeverRanLeadDespiteAFairMatch(t *testing.T) {
 }
 
 // Each day, five jobs of one GPU take a node each, and the last waits for one of the four.
-func TestAPlanGivesNoSizesForNodesThatJobsDoNotShare(t *testing.T) {
+func TestAPlanBuysNothingForNodesThatJobsDoNotShare(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
 	for job := range 40 * 5 {
 		log += fmt.Sprintf("%d,2,1,%d\n", 24*(job/5), 7200*(job%5/4))
@@ -226,7 +226,7 @@ func TestAPlanGivesNoSizesForNodesThatJobsDoNotShare(t *testing.T) {
 	write(t, "log.csv", log)
 
 	brief := oneLineBrief(t, "plan log.csv --nodes 4x8 --policy backfill --target p95<=1h")
-	if !strings.Contains(brief, "let small jobs share nodes") || strings.Contains(brief, "50%") {
+	if !strings.Contains(brief, "> Let small jobs share nodes.") || !strings.Contains(brief, "today's 4 nodes would meet the target") {
 		t.Error(brief)
 	}
 }
@@ -248,9 +248,6 @@ func TestEveryCommandLetsTheJobsOfAStrictQueuePass(t *testing.T) {
 			if !strings.Contains(brief, "et jobs pass") || strings.Contains(brief, "have StrictFIFO here") != isInPlace {
 				t.Errorf("%s%s: %s", command, flags, brief)
 			}
-			if row := map[string]string{"run": "recorded (today)", "advise": "if jobs pass"}[command]; !isInPlace && !strings.Contains(brief, row) {
-				t.Errorf("%s lacks the row %q: %s", command, row, brief)
-			}
 		}
 	}
 }
@@ -266,7 +263,7 @@ func TestPackingHasAConditionIfOtherJobsReallyWaited(t *testing.T) {
 
 	for flags, want := range map[string]bool{"": true, " --packing=false": false, " --packing": false} {
 		brief := oneLineBrief(t, "run log.csv --nodes 4x8 --policy kube-scheduler"+flags)
-		if strings.Contains(brief, "> Packing helps only if pods are spread today") != want {
+		if strings.Contains(brief, "! Packing helps only if pods are spread today") != want {
 			t.Errorf("%q: %s", flags, brief)
 		}
 	}

@@ -183,7 +183,7 @@ func TestQuotasBesideALog(t *testing.T) {
 	}
 	write(t, "marks.csv", "queue;gpus\nred;24,000\nblue;24\ngreen;24\n")
 	expectCommand(t, log+" --quotas marks.csv", exitUsage, "--decimal")
-	expectCommand(t, log+" --quotas marks.csv --decimal comma", exitOK, "Advised: borrowing")
+	expectCommand(t, log+" --quotas marks.csv --decimal comma", exitOK, "Let the queues borrow.")
 	expectCommand(t, "backtest --trace queues.csv.gz --nodes 9x8", exitUsage, "--quotas")
 	expectCommand(t, "backtest --trace queues.csv.gz --nodes 9x8 --recorded p42=1h", exitUsage, "as in mean=31m")
 	r := answerOf[backtest.Report](t, "backtest --trace queues.csv.gz --nodes 9x8 --quotas quotas.csv --recorded wait.mean_seconds=27m --out today")

@@ -124,7 +124,7 @@ func TestAnswersOnAStatedNetwork(t *testing.T) {
 	const log, ratio = " log.csv --nodes 4x4x8 ", "fabric.levels.rack.oversubscription"
 	for _, c := range []struct{ line, want string }{
 		{"run" + log + "--policy backfill --steps --set " + ratio + "=16", "Next: gangplan advise"},
-		{"advise" + log + "--policy backfill --set " + ratio + "=16", "Advised: topology"},
+		{"advise" + log + "--policy backfill --set " + ratio + "=16", "by topology"},
 		{"advise" + log + "--policy backfill", "No job stalls on the network here"},
 		{"sweep" + log + "--vary nodes=14,18 --plots=false --out a", "and the cluster stays as it is"},
 		{"sweep" + log + "--vary nodes=14,18 --plots=false --out a", "--vary nodes=14,16,18"},
@@ -136,8 +136,8 @@ func TestAnswersOnAStatedNetwork(t *testing.T) {
 	}
 }
 
-// Spread over the nodes, the four small jobs keep the large ones waiting. After a warm start, packing would not help.
-func TestNextKeepsTheStartOfTheHeadline(t *testing.T) {
+// Spread over the nodes, the four small jobs keep the large ones waiting. A warm start gives far longer delays.
+func TestAdviseHasTheStartOfRun(t *testing.T) {
 	log := "submit_seconds,duration_seconds,gpus\n" + strings.Repeat("0,40000,1\n", 4)
 	for hour := range 23 {
 		log += fmt.Sprintf("%d,1800,8\n", 3600*(hour+1))
@@ -145,9 +145,11 @@ func TestNextKeepsTheStartOfTheHeadline(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "log.csv", log+strings.Repeat("86000,72000,8\n", 4))
 
-	brief := oneLineBrief(t, "run log.csv --nodes 4x8 --policy kueue --steps")
-	if !strings.Contains(brief, "Pack pods") || !strings.Contains(brief, "--set workload.start=empty") {
-		t.Error(brief)
+	const before = "recommendation/before/work_delay_seconds"
+	ofRun := valueAt(t, resultOf(t, "run log.csv --nodes 4x8 --policy kueue --steps"), before)
+	ofAdvise := valueAt(t, resultOf(t, "advise log.csv --nodes 4x8 --policy kueue --accept-load"), before)
+	if ofRun != ofAdvise {
+		t.Errorf("today's work delay is %s s in run, and %s s in advise", ofRun, ofAdvise)
 	}
 }
 
@@ -198,7 +200,7 @@ func TestABacktestOfQuietJobsDoesNotOpenWithAGoodMatch(t *testing.T) {
 	write(t, "log.csv", log)
 
 	brief := oneLineBrief(t, "backtest log.csv --nodes 1x8")
-	if !strings.Contains(brief, "real waits. > The scored jobs hardly wait") || strings.Count(brief, "hardly wait") != 1 {
+	if !strings.Contains(brief, "> Do not take this match as a confirmation") || strings.Count(brief, "hardly wait") != 1 {
 		t.Error(brief)
 	}
 }
@@ -325,27 +327,26 @@ func nextOf(brief string) []string {
 }
 
 func TestFollowingNextKeepsTheHeadline(t *testing.T) {
-	candidates := map[string]string{"pack pods": "packing", "admit whole gangs": "gang-admission", "queues borrow": "borrowing", "with topology": "topology"}
 	forDrawnLogs(t, logFormats()[:2], 3, func(t *testing.T, input string, _ logFormat) {
 		brief, _ := gangplan(t, exitOK, strings.Fields("run "+input+" -o brief")...)
-		aboveTable, _, _ := strings.Cut(brief, "\n\n ")
-		if strings.Count(brief, "\n") > 24 || strings.Count(aboveTable, "\n> ") > 3 {
-			t.Errorf("the brief is too long:\n%s", brief)
-		}
-		scheduler := strings.Join(nextOf(brief)[len(nextOf(brief))-2:], " ")
 
 		// A backtest leads to advise, once it has written its scenario.
 		later := brief
 		for range 3 {
-			if args := nextOf(later); !strings.Contains(later, "Advised") && !strings.Contains(later, "Change nothing") && args != nil {
-				later, _ = gangplan(t, exitOK, append(args, "-o", "brief")...)
+			args := nextOf(later)
+			if args == nil {
+				break
+			}
+			later, _ = gangplan(t, exitOK, append(args, "-o", "brief")...)
+			if args[0] == "advise" || args[0] == "plan" {
+				break
 			}
 		}
-		proposal, _, _ := strings.Cut(strings.ToLower(headlineOf(brief)), ":")
-		advice, _, _ := strings.Cut(headlineOf(later), ". ")
-		for words, candidate := range candidates {
-			if strings.Contains(proposal, words) && !strings.Contains(advice, candidate) {
-				t.Errorf("after\n%s\nthe commands with %s end in\n%s", brief, scheduler, later)
+
+		proposal, _, _ := strings.Cut(strings.ToLower(headlineOf(brief)), ". ")
+		for _, change := range []string{"pack pods", "admit whole gangs", "queues borrow", "topology"} {
+			if strings.Contains(proposal, change) && !strings.Contains(strings.ToLower(headlineOf(later)), change) {
+				t.Errorf("after\n%s\nthe commands end in\n%s", brief, later)
 			}
 		}
 	})

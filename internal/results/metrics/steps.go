@@ -69,6 +69,8 @@ type Step struct {
 	// RecordedWaiting is set with it, if the log shows why its jobs waited.
 	RecordedWaiting *RecordedWaiting `json:"recorded_waiting,omitempty"`
 
+	// IsShortLog is in the first step, if the log is too short for advise to change a cluster by.
+	IsShortLog bool `json:"short_log,omitempty"`
 	// HardlyWaited is in the first step of a supposed scheduler, if packing is proposed although the log's jobs hardly waited.
 	HardlyWaited bool `json:"hardly_waited,omitempty"`
 

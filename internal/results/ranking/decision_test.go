@@ -101,6 +101,7 @@ func TestTheFactsOfTheFirstStepShapeTheHeadline(t *testing.T) {
 	more := &metrics.MoreNodes{Added: 3, WorkDelaySeconds: 600}
 	corrected := &metrics.MoreNodes{Added: 3, RealP95: &metrics.RealWait{RecordedSeconds: 7200, HighSeconds: 600}}
 	burst := &metrics.RecordedBurst{User: "a"}
+	forNodes := &metrics.RecordedWaiting{NodesShare: 1}
 	outages := &metrics.RecordedWaiting{CauseShare: 0.9, Detail: &metrics.CauseDetail{Outages: &metrics.RecordedOutages{}}}
 
 	for _, c := range []struct {
@@ -112,8 +113,8 @@ func TestTheFactsOfTheFirstStepShapeTheHeadline(t *testing.T) {
 		{"more nodes", metrics.Step{MoreNodes: more}, 20, "With 3 more nodes, work finishes 10m late instead of 20m"},
 		{"with quotas", metrics.Step{MoreNodes: more, HasQuotas: true}, 20, "With 3 more nodes and quotas to match, "},
 		{"a guessed start", metrics.Step{MoreNodes: more, OtherStart: &metrics.OtherStart{}}, 20, "pays. Work finishes 20m late"},
-		{"a poor match", metrics.Step{MoreNodes: more, MissedWaitSeconds: 1}, 20, "pays. Work finishes 20m late"},
-		{"a corrected one", metrics.Step{MoreNodes: corrected, MissedWaitSeconds: 1}, 20, "With 3 more nodes, the real p95 wait of 2.0h"},
+		{"a poor match", metrics.Step{MoreNodes: more, MissedWaitSeconds: 1, RecordedWaiting: forNodes}, 20, "pays. Work finishes 20m late"},
+		{"a corrected one", metrics.Step{MoreNodes: corrected, MissedWaitSeconds: 1, RecordedWaiting: forNodes}, 20, "With 3 more nodes, the real p95 wait of 2.0h"},
 		{"unknown quotas", metrics.Step{PoolsQueues: true}, 20, "If the queues share one pool, keep"},
 		{"beside a change", metrics.Step{PoolsQueues: true}, 10, "Pack pods."},
 		{"a burst", metrics.Step{Burst: burst, MoreNodes: more}, 20, "buy no nodes for one burst of user a"},
@@ -143,6 +144,18 @@ func TestQueuesWithNothingToBorrowLackGPUs(t *testing.T) {
 		steps := besideKubernetes(waitingFor(quotaWait, metrics.DefaultStep), waitingFor(cause, metrics.BorrowingRow)).steps
 		if steps.LeavesLackOfGPUs() != want {
 			t.Errorf("if borrowing leaves %s: %v", cause, !want)
+		}
+	}
+}
+
+func TestAChangeOnAShortLogHasACaveat(t *testing.T) {
+	for packed, want := range map[float64]bool{10: true, 20: false} {
+		today := fromToday("gang", metrics.DefaultStep, 20)
+		today.Setup.Step.IsShortLog = true
+
+		notes := besideKubernetes(today, fromToday("gang", metrics.PackingStep, packed)).steps.Notes()
+		if notes.Has(notice.ShortLog) != want {
+			t.Errorf("with %v minutes after packing: %v", packed, notes)
 		}
 	}
 }

@@ -12,7 +12,7 @@ import (
 // conclusion returns the parts of a brief that decide its headline.
 func (s *Steps) conclusion() *answer.Brief {
 	d := s.decision()
-	b := &answer.Brief{Headline: d.Sentences(), Check: s.Check(), Also: s.UnderBatch()}
+	b := &answer.Brief{Headline: d.Sentences(), Check: s.Check()}
 	if other := s.OtherStart(); other == nil || other.IsOverloaded { // otherwise only guessed jobs cause it
 		b.Overload = s.Recommended.Overload()
 	}
@@ -23,6 +23,7 @@ func (s *Steps) conclusion() *answer.Brief {
 	if faster := s.FasterScheduler(); faster != "" {
 		b.Also = append(b.Also, faster)
 	}
+	b.Also = append(b.Also, s.UnderBatch()...) // last, since its premise does not hold for the others
 	return b
 }
 

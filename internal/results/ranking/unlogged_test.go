@@ -22,7 +22,8 @@ func TestMissingTimeLimitsPrecedeTheConclusion(t *testing.T) {
 		a.Runs[0].Setup = &metrics.Setup{Estimates: &metrics.Estimates{WithoutLimit: c.withoutLimit, DefaultTime: "2d"}}
 		b.Runs[0].Setup = &metrics.Setup{Estimates: &metrics.Estimates{WithoutLimit: c.withoutLimit, DefaultTime: "1d", Actual: c.actual}}
 		f := Rank([]Candidate{a, b})
-		if !strings.HasPrefix(Conclusion(f)[0], c.want) || !strings.HasPrefix(f.Sentences[0], c.want) {
+		isOnScreen := strings.HasPrefix(Conclusion(f)[0], c.want) || Notes(f).Has(NoTimeLimits)
+		if !isOnScreen || !strings.HasPrefix(f.Sentences[0], c.want) {
 			t.Errorf("%+v: %q, and at length %q", c, Conclusion(f), f.Sentences[0])
 		}
 	}

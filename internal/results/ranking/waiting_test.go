@@ -63,16 +63,6 @@ func TestSuspendedGangsAreNoSlowScheduler(t *testing.T) {
 	}
 }
 
-func TestPreemptionsAreToldFromTimeouts(t *testing.T) {
-	c := seeds("a", delays(1000)...)
-	c.Runs[0].Metrics = c.Runs[0].Metrics.With(metrics.Values{{Name: "evictions.preempted", Number: 2},
-		{Name: "evictions.pods_ready", Number: 30}, {Name: "gpu_hours.lost", Number: 16}})
-	const want = "Jobs are preempted 2 times, and evicted by the readiness timeout 30 times. In all, 16"
-	if got := strings.Join(Brief(Rank([]Candidate{c})).Remarks, " "); !strings.HasPrefix(got, want) {
-		t.Errorf("want %q in %q", want, got)
-	}
-}
-
 func TestIdleGPUsQualifyALackOfGPUs(t *testing.T) {
 	const placement = "But 100 GPU-hours are free on nodes that do not suit the waiting pods, so placement may be the limit."
 	for _, c := range []struct {

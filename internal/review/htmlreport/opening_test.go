@@ -1,6 +1,7 @@
 package htmlreport
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -16,7 +17,7 @@ func TestThePageOfOnePolicyOpensWithTheRangeOfBothStarts(t *testing.T) {
 	if err := p.openRuns(f, notice.Findings{notice.Doubt(notice.OtherStart, startRange)}); err != nil {
 		t.Fatal(err)
 	}
-	if o := p.Opening; o.Sentence != startRange || o.Alerts != nil {
-		t.Errorf("the page opens with %q and the alerts %q", o.Sentence, o.Alerts)
+	if o := p.Opening; !slices.Contains(o.Caveats, startRange) {
+		t.Errorf("the page opens with %q and the caveats %q", o.Headline, o.Caveats)
 	}
 }

@@ -108,3 +108,13 @@ func (c *Choice) Row(first *metrics.Step) metrics.Run {
 	}
 	return row
 }
+
+// IsOnShortLog reports whether the jobs are a sample that is too short to change a cluster by.
+func (c *Choice) IsOnShortLog() bool {
+	today := c.search.today
+	_, canSplit := splitOf(today.Config)
+
+	// Listed jobs are the whole question, and no sample.
+	isSample := today.file.Workload.Trace != nil || today.file.Workload.Synthetic != nil
+	return isSample && !canSplit
+}

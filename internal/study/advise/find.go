@@ -145,7 +145,7 @@ func (a *Answer) leavesOnlyNodes() bool {
 // decide gives an answer with a choice its verdict and its changes.
 func (a *Answer) decide(ctx context.Context, q *Question) error {
 	today := a.choice.search.today
-	parts, canSplit := splitOf(today.Config)
+	parts, _ := splitOf(today.Config)
 	a.FirstJobs = parts.first
 	a.HeldOutJobs = parts.heldOut
 	a.Cut = float64(parts.cut) / 1e9
@@ -163,9 +163,7 @@ func (a *Answer) decide(ctx context.Context, q *Question) error {
 	row.Runs[0].Setup = row.Runs[0].Setup.AsStep(metrics.DefaultStep, today.Config, today.Oversubscription)
 	a.Assumed = ranking.AssumedIn([]*ranking.Candidate{row}, "")
 
-	// Listed jobs are the whole question. A log is a sample, and one that cannot be cut is too short to patch a cluster by.
-	isSample := today.file.Workload.Trace != nil || today.file.Workload.Synthetic != nil
-	if isSample && !canSplit {
+	if a.choice.IsOnShortLog() {
 		a.Verdict = TooShort
 		return nil
 	}

@@ -155,7 +155,7 @@ func (a *Answer) triedGrid() *tableprint.Grid {
 		if jobs+base != last {
 			work, job := t.Before.delayTexts()
 			g.Rows, measures = append(g.Rows, []string{jobs, base, work, job, ""}), append(measures, t.Before)
-			scores = append(scores, []string{scoreText(t.ScoreBeforeSeconds), "", ""})
+			scores = append(scores, []string{scoreText(t.ScoreBeforeSeconds), ""})
 		}
 		last = jobs + base
 		work, job := t.After.delayTexts()
@@ -164,12 +164,17 @@ func (a *Answer) triedGrid() *tableprint.Grid {
 		}
 		row := []string{"", "+ " + label(t.Name, t.Includes), work, job, string(t.Result)}
 		g.Rows, measures = append(g.Rows, row), append(measures, t.After)
-		scores = append(scores, []string{scoreText(t.ScoreSeconds), strconv.Itoa(t.Replays), string(t.Declined)})
+
+		score := scoreText(t.ScoreSeconds)
+		if t.Declined != "" {
+			score += " (" + string(t.Declined) + ")"
+		}
+		scores = append(scores, []string{score, strconv.Itoa(t.Replays)})
 	}
 	addUndone(g, measures)
 
 	if a.Recommendation != nil {
-		g.Header = append(g.Header, "score", "replays", "declined")
+		g.Header = append(g.Header, "score", "replays")
 		for i := range g.Rows {
 			g.Rows[i] = append(g.Rows[i], scores[i]...)
 		}
