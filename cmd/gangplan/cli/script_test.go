@@ -37,6 +37,7 @@ func TestScript(t *testing.T) {
 	}
 	testscript.Run(t, testscript.Params{
 		Dir: "testdata/script",
+		ContinueOnError: true,
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("SHIPPED", shipped)
 			return nil

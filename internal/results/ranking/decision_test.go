@@ -73,8 +73,8 @@ func TestJobsThatNeverFinishAreNoCureForBlockedGangs(t *testing.T) {
 	}
 }
 
-func TestAMoveThatDoublesTheWorkDelayIsNotNamed(t *testing.T) {
-	for work, isNamed := range map[float64]bool{15: true, 6: false} { // against 20 minutes under Kueue
+func TestAMoveThatRaisesTheWorkDelayIsNotNamed(t *testing.T) {
+	for work, isNamed := range map[float64]bool{20: true, 15: false} { // against 20 minutes under Kueue
 		if got := besideKubernetes(withDelays("backfill", metrics.DefaultStep, work, 60)).steps.FasterScheduler(); (got != "") != isNamed {
 			t.Errorf("with %v minutes today: %q", work, got)
 		}
