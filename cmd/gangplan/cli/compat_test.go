@@ -298,7 +298,7 @@ func TestFoldersOfTheFourthReleaseAreRerun(t *testing.T) {
 		{"advise -f checked/poor/scenario.yaml --out advice/poor", "wrote"},
 		{"backtest -f poor.yaml --out checked/poor", "wrote"},
 		{"size -f offers.yaml --target p95<=30m --out size/offers", "1 node of a100"},
-		{"plan -f checked/good/scenario.yaml --out plans/record", "Allow borrowing"},
+		{"plan -f checked/good/scenario.yaml --out plans/record", "Let the queues borrow"},
 		{"plan ../19b04c40/dump --out plans/dump", "cannot tell"},
 		{"plan -f offers.yaml --out plans/offers", "buy 1 node of a100"},
 		{"plan -f rented.yaml --out plans/rented", "Own 2 nodes"},

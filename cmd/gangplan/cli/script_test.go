@@ -36,7 +36,7 @@ func TestScript(t *testing.T) {
 		t.Fatal(err)
 	}
 	testscript.Run(t, testscript.Params{
-		Dir: "testdata/script",
+		Dir:             "testdata/script",
 		ContinueOnError: true,
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("SHIPPED", shipped)

@@ -16,13 +16,16 @@ const mostCaveats = 3
 // answer, or that fails --strict.
 func (a *Answer) caveats(word func(notice.Note) string) (shown []string, omitted int) {
 	notes := a.unstated()
-	minor := notes.OfWeight(notice.MayChange)
+
+	// Unknown quotas stop a plan, so the answers that lead up to one keep them too.
+	major := slices.Concat(notes.Where(notice.Note.InHeadline), notes.Only(notice.QueuesPooled))
+	minor := notes.OfWeight(notice.MayChange).Without(notice.QueuesPooled)
 	if a.Brief.ExplainsIgnored != nil {
 		minor = minor.WithoutIgnored(a.Brief.ExplainsIgnored)
 	}
 	strict, others := minorCaveats(minor, word)
 
-	shown = lists.Distinct(slices.Concat(a.recordCaveats(), lists.Map(notes.Where(notice.Note.InHeadline), word), strict))
+	shown = lists.Distinct(slices.Concat(a.recordCaveats(), lists.Map(major, word), strict))
 	room := min(len(others), max(0, mostCaveats-len(shown)))
 	return append(shown, others[:room]...), len(others) - room
 }

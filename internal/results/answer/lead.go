@@ -25,6 +25,7 @@ const (
 type Overload struct {
 	DemandGPUs, GPUs float64 // means over the window
 	MayPass          bool    // the log is too short to show that it lasts
+	IsOfLargestSize  bool    // of a sweep
 }
 
 // Lead decides what the reader of an answer with a Brief sees first.
@@ -85,6 +86,9 @@ func (o *Overload) headline() []string {
 		action = "If this demand lasts, add GPUs, as the cluster is overloaded."
 	}
 	demand := text.Number(math.Ceil(o.DemandGPUs), 0)
+	if o.IsOfLargestSize {
+		return []string{action, fmt.Sprintf("The jobs ask for %s GPUs on average, and the largest size here has %s.", demand, text.Number(o.GPUs, 0))}
+	}
 	return []string{action, fmt.Sprintf("The jobs ask for %s GPUs on average, and the cluster has %s.", demand, text.Number(o.GPUs, 0))}
 }
 

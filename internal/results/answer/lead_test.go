@@ -62,3 +62,13 @@ func TestAFindingThatTheHeadlineStatesIsNoCaveat(t *testing.T) {
 		t.Errorf("%+v", s)
 	}
 }
+
+func TestOtherCaveatsDoNotDisplaceUnknownQuotas(t *testing.T) {
+	findings := notice.Each("other", notice.MayReverse, "One.", "Two.", "Three.")
+	findings.Add(notice.Warning(notice.QueuesPooled, notice.QueuesPooledText))
+
+	a := &Answer{Brief: &Brief{}, Findings: notice.Findings(findings)}
+	if got := a.Screen(Text).Caveats; !slices.Contains(got, notice.QueuesPooledText) {
+		t.Errorf("the caveats are %q", got)
+	}
+}

@@ -73,7 +73,7 @@ func (c *Cause) wording() (words, remedy string) {
 		return held.Ceiling.wording()
 	case held.Daily != nil:
 		until := cmp.Or(held.Daily.Time, "the hour at which job "+held.Daily.Job+" started")
-		return "for a daily rule (" + text.Count(held.Daily.Jobs, "job") + " held until " + until + ")", "review the daily rule"
+		return "for a daily rule (" + text.Count(held.Daily.Jobs, "job") + " held until " + until + ")", "look for a rule that holds jobs until a time of day"
 	case held.SlowStart != nil:
 		return "for an admission or start-up of at least " + tableprint.Rounded(held.SlowStart.LeastSeconds), "shorten the start-up of jobs"
 	case held.Lifted != nil:

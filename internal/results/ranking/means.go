@@ -15,7 +15,7 @@ const oneReplayMark = "†"
 // Marked adds a mark to the label of a candidate that has one replay, among others that have several.
 func Marked(label string, c *Candidate, among []*Candidate) string {
 	if c.lacksReplaysOf(among) {
-		return label + " " + oneReplayMark
+		return label + oneReplayMark
 	}
 	return label
 }

@@ -22,7 +22,7 @@ func TestAFigureIsTheMeanOfTheReplays(t *testing.T) {
 	table, legend := BriefTable([]string{""}, []Row{namedRow(today), namedRow(withRequeues("other", 7))})
 
 	const want = "All are means of 3 replays († one replay). In the first row, they have 1 to 9 requeues."
-	if !slices.Contains(table.Rows[0], "4") || table.Rows[1][0] != "other †" || !slices.Contains(legend, want) {
+	if !slices.Contains(table.Rows[0], "4") || table.Rows[1][0] != "other†" || !slices.Contains(legend, want) {
 		t.Errorf("%q\n%q", table.Rows, legend)
 	}
 	if got := today.Amount(metrics.Requeues); got != 9 {

@@ -119,7 +119,7 @@ func (p *Plan) onePoolBrief() *answer.Brief {
 
 	b := pooled.brief(pooled.Opening, answer.Text)
 	b.IsRefusal = true
-	b.Headline = []string{"State the limits of the log's queues with --quotas NAME=GPUS, or say --quotas none.", outcome}
+	b.Headline = []string{"Decide nothing yet: run this again with your queues' limits (--quotas NAME=GPUS), or with --quotas none.", outcome}
 	b.Also = pooled.alternatives
 	b.Stated = []notice.Code{notice.Code(UnknownLimits)}
 	return b

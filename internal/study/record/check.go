@@ -82,7 +82,10 @@ func (r Reference) check(s *scenario.Scenario, run Waits) *metrics.LogCheck {
 		check.Waiting = a.Recorded()
 		check.Waiting.ReplayP95Seconds = run.p95
 		leading := check.Waiting.Leading()
-		check.LacksWaiting = leading.Is(metrics.CauseDailyRule) || leading != nil && mean.TooShort() // no scheduler here has such a rule
+
+		// No scheduler here has a daily rule. A replay that matches well without one shows that the jobs only come at the same hours.
+		lacksDailyRule := leading.Is(metrics.CauseDailyRule) && check.Match != string(Good)
+		check.LacksWaiting = lacksDailyRule || leading != nil && mean.TooShort()
 	}
 
 	if check.LacksWaiting && check.Waiting == nil { // only the means then tell which share of the waiting is missing

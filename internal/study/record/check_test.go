@@ -5,6 +5,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
@@ -32,18 +33,40 @@ func TestOnlyAReplayWithFarShorterWaitsLacksTheRecordedWaiting(t *testing.T) {
 		for i := range 60 {
 			log += fmt.Sprintf("%d,1,8,%.0f\n%d,1,8,0\n", 17*i, 2*c.recorded, 17*i+8)
 		}
-		f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {trace: log}}"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		s, err := scenario.ResolveFS(f, fstest.MapFS{"log": {Data: []byte(log)}}, ".")
-		if err != nil {
-			t.Fatal(err)
-		}
 
-		check := Check(s, Waits{mean: &c.replayed})
+		check := Check(logOnOneNode(t, log), Waits{mean: &c.replayed})
 		if (check.Waiting != nil) != c.hasWaiting || check.LacksWaiting != c.lacksWaiting {
 			t.Errorf("%+v: got %+v", c, check)
+		}
+	}
+}
+
+func logOnOneNode(t *testing.T, log string) *scenario.Scenario {
+	t.Helper()
+	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {trace: log}}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := scenario.ResolveFS(f, fstest.MapFS{"log": {Data: []byte(log)}}, ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestAReplayThatMatchesWellLacksNoDailyRule(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
+	for day := range 20 {
+		for wait := 1; wait <= 7; wait++ {
+			log += fmt.Sprintf("%d,1,1,%d\n", 24*day+18-wait, wait)
+		}
+	}
+	s := logOnOneNode(t, log)
+
+	for hours, want := range map[float64]bool{4: false, 7: true} {
+		check := Check(s, Waits{mean: new(3600 * hours)})
+		if !check.Waiting.Leading().Is(metrics.CauseDailyRule) || check.LacksWaiting != want {
+			t.Errorf("with a mean wait of %v hours: %+v", hours, check)
 		}
 	}
 }

@@ -266,6 +266,9 @@ func TestASweepOfAnOverloadedClusterComparesItsSizes(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv, start: empty}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2"), "1 node is 100% busy, and work finishes 2.1d late")
+
+	busier := strings.Replace(site, "steps: true", "scale: {demand: 3}, replays: 1, steps: true", 1)
+	wantInBrief(t, briefOfSteps(t, busier, "nodes=1,2"), "Add GPUs or cut the demand", "the largest size here has 16.")
 	wantInBrief(t, briefOfSteps(t, strings.Replace(site, "steps: true, today: backfill", "policies: [backfill]", 1), "nodes=1,2"), "delays keep growing")
 }
 

@@ -27,7 +27,7 @@ func sizeClause(d *Dimension, line []*Setup, base *Setup) string {
 		case s.Fault != "":
 			parts = append(parts, fmt.Sprintf("on %s, some jobs never finish", size))
 		case isExplained:
-			parts = append(parts, fmt.Sprintf("%s %s %s busy, with %s", size, verb, busy.Text(s), WorkDelay.Text(s)))
+			parts = append(parts, fmt.Sprintf("%s %s %s busy, and it is %s late", size, verb, busy.Text(s), WorkDelay.Text(s)))
 		default:
 			parts = append(parts, fmt.Sprintf("%s %s %s busy, and work finishes %s late", size, verb, busy.Text(s), WorkDelay.Text(s)))
 			isExplained = true
