@@ -51,10 +51,14 @@ func startsInOrder(jobs []Job) bool {
 }
 
 // ShowsPriorities reports whether a hundredth of the jobs passed another user's that was no larger and asked for no more time.
-// Backfill alone never lets them, but a limit does, so it is false if most of the waiting was at unstated ones.
+// Backfill alone never lets them. A limit does, so a job that mostly waited at an unstated one does not count as passed.
 func (a *Audit) ShowsPriorities() bool {
-	if a.Waiting.UnstatedLimits() > 0.5 {
-		return false
+	wasAtLimit := map[Job]bool{}
+	measured := a.measuredJobs()
+	for i, wait := range a.waits {
+		if 2*wait.UnstatedLimits() > wait.sum() {
+			wasAtLimit[measured[i]] = true
+		}
 	}
 
 	var waiting []lastStarts
@@ -65,6 +69,9 @@ func (a *Audit) ShowsPriorities() bool {
 			passed++
 		}
 
+		if wasAtLimit[j] {
+			continue
+		}
 		own := lists.Find(waiting, func(l *lastStarts) bool { return l.gpus == j.GPUs && l.requested == j.Requested })
 		if own != nil {
 			own.add(&j)

@@ -85,3 +85,14 @@ func TestAnOrderThatTheSimulationHasIsNoOtherCause(t *testing.T) {
 		}
 	}
 }
+
+// Most waiting is at the limit of user a. Later, the job of d passes its like, which waits for nodes.
+func TestALimitHidesNoPriorityAmongOtherJobs(t *testing.T) {
+	log := Log{GPUs: 10_000, Jobs: []Job{
+		jobOf("a", 2, 0, 0, 20), jobOf("a", 2, 0, 20, 21),
+		jobOf("b", 10, 30, 30, 32), jobOf("c", 10, 30.5, 33, 34), jobOf("d", 10, 31, 32, 33),
+	}}
+	if a := Of(log); a.Waiting.UnstatedLimits() <= 0.5 || !a.ShowsPriorities() {
+		t.Errorf("it shows no priorities, with %s", a.Shares())
+	}
+}
