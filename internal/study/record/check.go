@@ -95,6 +95,7 @@ func (r Reference) check(s *scenario.Scenario, run Waits) *metrics.LogCheck {
 	}
 	if a != nil && a.FirstDays.HaveMost() && len(a.Causes) == 0 { // the shares are those of the lesser part
 		check.Waiting = nil
+		check.LacksWaiting = false // the replay lacks the earlier jobs, which are no cause to look for
 	}
 	return check
 }

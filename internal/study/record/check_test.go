@@ -70,3 +70,19 @@ func TestAReplayThatMatchesWellLacksNoDailyRule(t *testing.T) {
 		}
 	}
 }
+
+// Only the jobs of the first day wait, and the last job shows that earlier ones may have had the node then.
+func TestTheJobsBeforeACutLogAreNoCauseToLookFor(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
+	for job := range 10 {
+		log += fmt.Sprintf("%d,1,8,30\n", job)
+	}
+	for day := 4; day < 20; day++ {
+		log += fmt.Sprintf("%d,1,8,0\n", 24*day)
+	}
+	s := logOnOneNode(t, log+"480,72,8,0\n")
+
+	if check := Check(s, Waits{mean: new(0.0)}); check.Match != string(Poor) || check.LacksWaiting || check.Waiting != nil {
+		t.Errorf("got %+v", check)
+	}
+}
