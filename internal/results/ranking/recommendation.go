@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -138,4 +139,17 @@ const FairShareSeemsOn = "Fair share or a priority seems to be on already, as jo
 // ExactLimitsNote takes the clause that Recommend gives with exact time limits, for a log that lacks them.
 func ExactLimitsNote(instead string) notice.Note {
 	return notice.Doubt(NoTimeLimits, "The log lacks time limits, which change this answer. With exact ones, %s.", instead)
+}
+
+// WorstLoser is a sentence on one or more losers. baseline names the setup without the changes, as "today" does.
+func WorstLoser(losers []metrics.Loser, baseline string) string {
+	const hour = 3600
+	worst := slices.MaxFunc(losers, func(a, b metrics.Loser) int { return cmp.Compare(a.After-a.Before, b.After-b.Before) })
+	sentence := fmt.Sprintf("With the changes, %s finish %s late, against %s %s",
+		worst.Label(), tableprint.Rounded(worst.After*hour), tableprint.Rounded(worst.Before*hour), baseline)
+
+	if more := len(losers) - 1; more > 0 {
+		sentence += "; " + text.CountOf(more, "more group loses", "more groups lose")
+	}
+	return sentence + "."
 }

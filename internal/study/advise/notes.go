@@ -1,8 +1,6 @@
 package advise
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -102,12 +100,8 @@ func (a *Answer) lossNote() notice.Note {
 		return notice.Assumption(nobodyLoses, "%s, no queue, size class or tenant loses.", opening)
 	}
 
-	l := slices.MaxFunc(losers, func(x, y Loser) int { return cmp.Compare(x.After-x.Before, y.After-y.Before) })
-	short := fmt.Sprintf("With the changes, %s finish %s late, against %s %s", l.Label(), rounded(l.After), rounded(l.Before), a.baseline())
-	if more := len(losers) - 1; more > 0 {
-		short += "; " + text.CountOf(more, "more group loses", "more groups lose")
-	}
-	return notice.Doubt(notice.GroupsLose, "%s, the job delay rises for %s.", opening, losersText(losers)).WithShort("%s.", short)
+	short := ranking.WorstLoser(losers, a.baseline())
+	return notice.Doubt(notice.GroupsLose, "%s, the job delay rises for %s.", opening, losersText(losers)).WithShort("%s", short)
 }
 
 // remainingNotes says what stays wrong in the last setup, which matters more than its delays.
