@@ -338,9 +338,20 @@ func findingsAndOutputs(t *testing.T, args []string) (notice.List, map[string]st
 
 var betweenWords = regexp.MustCompile(`[^a-z0-9]+`)
 
+// statedOtherwise has the words with which a headline or a labelled line takes the place of a finding.
+var statedOtherwise = map[notice.Code]string{
+	notice.PoorMatch:        "poor; the",
+	notice.Overloaded:       "as the cluster is overloaded",
+	notice.UnexplainedWaits: "% unexplained",
+	"unknown-limits":        "run this again with your queues' limits",
+}
+
 // statesNote looks for a note's fact or short text, however a format wraps and escapes it.
 func statesNote(output string, n notice.Note) bool {
 	letters := func(s string) string { return betweenWords.ReplaceAllString(strings.ToLower(s), "") }
 	output = letters(output)
+	if words, ok := statedOtherwise[n.Code]; ok && strings.Contains(output, letters(words)) {
+		return true
+	}
 	return strings.Contains(output, letters(n.Text)) || strings.Contains(output, letters(metrics.InWords(n.Text))) || strings.Contains(output, letters(n.Brief()))
 }

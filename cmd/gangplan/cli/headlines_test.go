@@ -27,7 +27,7 @@ policies: [gang]
 	for want, scenario := range map[string]string{
 		"more than the cluster's 8 GPUs": ofChainLog,
 		"Do not act on this result.":     withHole,
-		"is overloaded":                  overloaded,
+		"jobs ask for":                   overloaded,
 	} {
 		t.Run(want, func(t *testing.T) {
 			t.Chdir(t.TempDir())

@@ -176,7 +176,7 @@ func TestRunsOfOnePolicyEachCanBeCompared(t *testing.T) {
 	// A comparison repeats its second side with the work of the first.
 	digest(run + "gang,gang-topology --replays 1 --out both")
 	digest(run + "kueue --set ties=first --out set")
-	digest(run + "kueue --vary ties=first --out varied")
+	digest(run + "kueue --vary ties=first --replays 1 --out varied")
 	for separate, together := range map[string]string{"second": "both/gang-topology", "set": "varied"} {
 		const rows = "groups/0/rows"
 		if valueAt(t, resultOf(t, "compare --exit-zero first "+separate), rows) != valueAt(t, resultOf(t, "compare --exit-zero first "+together), rows) {

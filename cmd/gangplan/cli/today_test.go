@@ -26,12 +26,12 @@ func TestHeadlinesOfLogs(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ line, want, never string }{
-		{"run sacct.txt.gz --nodes 12x8 --price 2.50", "Keep the scheduler: work finishes 17m late, or 6.3m with 3 more nodes.", "worth"},
-		{"run sacct.txt.gz --nodes 3x4x8", "more nodes. Topology starts to pay at about 8:1 uplinks", "gangs"},
+		{"run sacct.txt.gz --nodes 12x8 --price 2.50", "With 3 more nodes, work finishes 6.3m late instead of 17m", "worth"},
+		{"run sacct.txt.gz --nodes 3x4x8", "Keep the scheduler, as no change clearly pays. With 3 more nodes", "gangs"},
 		{"sweep sacct.txt.gz --nodes 12x8 --vary nodes=12,14 --plots=false --out a", "12 nodes are 45% busy, and work finishes 17m late", "gangs"},
 		{"run lone-gang.csv.gz --nodes 8x8 --policy per-pod --steps --price 2.50", "job 113 holds 56 GPUs idle for up to 35d", "worth"},
-		{"run priorities.csv.gz --nodes 8x8", "work finishes 3.0h late instead of 7.1h", "22h"},
-		{"advise quiet-end.csv.gz --nodes 8x8 --policy per-pod", "packing, then gang-admission. Work finishes 1.4h late instead of 32h.", "23m"},
+		{"run priorities.csv.gz --nodes 8x8", "Work finishes 3.0h late instead of 7.1h", "22h"},
+		{"advise quiet-end.csv.gz --nodes 8x8 --policy per-pod", "Pack pods and admit whole gangs. Work finishes 1.4h late instead of 32h", "23m"},
 		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8 --plots=false --out b", "recommendation is worth over 2 nodes", "at most"},
 		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8,12,13,14 --plots=false --out b", "recommendation is worth 7 nodes", "at most"},
 	} {
