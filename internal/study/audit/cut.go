@@ -30,11 +30,11 @@ func unseenStart(period, overhang float64) float64 {
 	return min(overhang, period/3)
 }
 
-// idleStart returns the seconds until the end of the last outage that began before the log's own jobs first kept the cluster busy.
-// A cluster that is full of earlier jobs looks the same.
+// idleStart returns the seconds until the end of the last outage that began on the first day, before the log's own jobs kept the
+// cluster busy. A cluster that is full of earlier jobs looks the same.
 func (s *sweep) idleStart(outages []Outage, busyFrom float64) (seconds float64) {
 	for _, o := range outages {
-		if o.From < busyFrom {
+		if o.From < min(busyFrom, s.first+secondsOfDay) {
 			seconds = min(o.To, s.last) - s.first
 		}
 	}
