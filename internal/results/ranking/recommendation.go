@@ -153,3 +153,8 @@ func WorstLoser(losers []metrics.Loser, baseline string) string {
 	}
 	return sentence + "."
 }
+
+// ShortLogNote qualifies a change that advise would not make.
+func ShortLogNote() notice.Note {
+	return notice.Doubt(notice.ShortLog, "This log is too short to change a cluster by: use one with several busy periods.")
+}

@@ -102,7 +102,7 @@ func BlockingNotes(today, recommended *Candidate) notice.List {
 func (s *Steps) siteNotes() (notes notice.List) {
 	facts := s.facts()
 	if facts.IsShortLog && s.NeedsChange() {
-		notes.Add(notice.Doubt(notice.ShortLog, "This log is too short to change a cluster by: use one with several busy periods."))
+		notes.Add(ShortLogNote())
 	}
 	if facts.HardlyWaited {
 		notes.Add(notice.Doubt(notice.MayPack, "The real jobs hardly waited, so pods may be packed already."))

@@ -39,6 +39,9 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (not
 	results.RecommendedFor = choice.TodaysDigest()
 
 	notes, err := choice.PremiseNotes()
+	if facts.IsShortLog && choice.Recommendation.HasChanges() {
+		notes.Add(ranking.ShortLogNote())
+	}
 	if facts.HasFairShare {
 		notes.Add(notice.Warning(notice.Untried, ranking.FairShareSeemsOn))
 	}

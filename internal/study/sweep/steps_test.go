@@ -304,9 +304,9 @@ func TestASweepOfSizesNamesABurst(t *testing.T) {
 }
 
 // Queue a can borrow the node of b just before b needs it.
-func TestASweepWithoutStepsNamesWhoLoses(t *testing.T) {
+func TestASweepWithoutStepsQualifiesItsRecommendation(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,queue\n"
-	for day := range 20 {
+	for day := range 4 {
 		log += strings.Repeat(fmt.Sprintf("%d,4,8,a\n", 24*day), 4) + fmt.Sprintf("%d,1,8,b\n", 24*day+7)
 	}
 	t.Chdir(t.TempDir())
@@ -316,5 +316,5 @@ func TestASweepWithoutStepsNamesWhoLoses(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill],
   queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], workload: {trace: log.csv, start: empty}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "Let the queues borrow.", "With the changes, jobs of queue b finish")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "Let the queues borrow.", "With the changes, jobs of queue b finish", "This log is too short")
 }

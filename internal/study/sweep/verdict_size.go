@@ -15,23 +15,18 @@ import (
 // sizeClause gives the busy share, the delay and the cost of a few sizes, with that of base among them.
 func sizeClause(d *Dimension, line []*Setup, base *Setup) string {
 	var parts []string
-	isExplained := false
 	for _, s := range sample(line, mostValues, base) {
 		size := d.Phrase(s)
 		if monthlyCost.Values(s) != nil {
 			size += fmt.Sprintf(" (%s a month)", tableprint.Money(monthlyCost.Mean(s), ranking.Currency(s.Runs[0])))
 		}
 
-		verb := text.Plural(d.size(s), "is", "are")
-		switch {
-		case s.Fault != "":
+		if s.Fault != "" {
 			parts = append(parts, fmt.Sprintf("on %s, some jobs never finish", size))
-		case isExplained:
-			parts = append(parts, fmt.Sprintf("%s %s %s busy, and it is %s late", size, verb, busy.Text(s), WorkDelay.Text(s)))
-		default:
-			parts = append(parts, fmt.Sprintf("%s %s %s busy, and work finishes %s late", size, verb, busy.Text(s), WorkDelay.Text(s)))
-			isExplained = true
+			continue
 		}
+		verb := text.Plural(d.size(s), "is", "are")
+		parts = append(parts, fmt.Sprintf("%s %s %s busy, and work finishes %s late", size, verb, busy.Text(s), WorkDelay.Text(s)))
 	}
 	return strings.Join(parts, "; ")
 }
