@@ -48,7 +48,7 @@ func AnswerOf(d *Document, medium answer.Medium) *answer.Answer {
 		Assumptions: notice.Restore(notice.Parse(d.Assumptions...), d.Findings),
 		Warnings:    notice.Restore(notice.Parse(d.Warnings...).AsWarnings(), d.Findings)}
 	a.Findings = ranking.Findings(ranking.Notes(f), a.Assumptions, a.Warnings)
-	//lint:ignore SA1019 programs of earlier releases read it
+	// Programs of earlier releases read the caveats.
 	a.Brief.Caveats = lists.Map(ranking.Notes(f).OfWeight(notice.MayChange), notice.Note.Brief)
 	return a
 }

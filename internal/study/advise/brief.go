@@ -7,7 +7,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -116,8 +115,6 @@ func (t *trial) shown(withDeadlock bool) *ranking.Candidate {
 	})
 	return &ranking.Candidate{Runs: []*metrics.Run{&run}}
 }
-
-func rounded(h float64) string { return tableprint.Rounded(h * secondsPerHour) }
 
 // baseline names the setup without the advice, which under a what-if is not today's.
 func (a *Answer) baseline() string {
