@@ -23,6 +23,9 @@ window: {to: 24h}
 `
 
 func TestCompareSweepAndReportAgree(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const noWinner = ranking.Unranked
 	for _, c := range []struct {
 		path, a, b string

@@ -29,6 +29,9 @@ func TestPlansOfTheSixthReleaseKeepTheirFigures(t *testing.T) {
 }
 
 func TestRunsOfTheSixthReleaseRepeat(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inSixthRelease(t)
 	for _, step := range [][2]string{
 		{"run -f runs/steps --out new", "300 of 300"},

@@ -27,6 +27,9 @@ func writeDays(t *testing.T, startAtOnce bool) {
 }
 
 func TestNoCommandAdvisesAChangeThatTheLogShowsToBeInPlace(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	writeDays(t, true)
 	commands := []string{"run", "run --steps", "advise --accept-load", "plan --accept-load", "sweep --vary nodes=4,5 --plots=false --out sizes",
 		"run --set scale.load=1.1", "sweep --vary scale.load=1,1.1 --plots=false --out loads"}
@@ -112,6 +115,9 @@ func writeLimited(t *testing.T, column string) {
 }
 
 func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, column := range []string{"queue", "team"} {
 		writeLimited(t, column)
 		const site = " log.csv --nodes 4x8 --policy backfill"
@@ -133,6 +139,9 @@ func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
 
 // The jobs of h100 wait for its only node, and cannot run on those of v100.
 func TestNoCommandLetsOneGPUModelBorrowFromAnother(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,queue\n"
 	for day := range 40 {
 		log += fmt.Sprintf("%d,2,8,0,h100\n%[1]d,2,8,7200,h100\n%d,1,24,0,v100\n", 24*day, 24*day+12)
@@ -194,6 +203,9 @@ func TestDecisionsNameKubeSchedulerIfItFitsBetterThanTheAssumedOne(t *testing.T)
 
 // The log is of nine nodes. The replay on eleven has most of its waiting, so the match alone does not show that.
 func TestNodesThatNeverRanLeadDespiteAFairMatch(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
 	for day := range 10 {
 		for job := range 27 {
@@ -233,6 +245,9 @@ func TestAPlanBuysNothingForNodesThatJobsDoNotShare(t *testing.T) {
 
 // Each day, a job of the whole cluster waits for a long one, and twelve short ones wait behind it.
 func TestEveryCommandLetsTheJobsOfAStrictQueuePass(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,requested_time_hours,queue\n"
 	for day := range 20 {
 		at := 24 * day

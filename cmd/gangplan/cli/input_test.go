@@ -147,6 +147,9 @@ func TestCommandsAssumeOneScheduler(t *testing.T) {
 }
 
 func TestAWhatIfLeavesTodayAndItsMatch(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inTeamsLog(t)
 	const log = " exports --nodes 4x8 --quotas a=16,b=8 --recorded p95=9h"
 	const change = " --set queues[b].quota.gpu=16"
@@ -166,6 +169,9 @@ func TestAWhatIfLeavesTodayAndItsMatch(t *testing.T) {
 }
 
 func TestRunsOfOnePolicyEachCanBeCompared(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inTeamsLog(t)
 	const run = "run " + onRacks + " --set fabric=legacy-25g --policy "
 	digest := func(line string) string { return valueAt(t, resultOf(t, line), "runs/0/digest") }

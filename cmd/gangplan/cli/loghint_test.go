@@ -87,6 +87,9 @@ func TestConvertKeepsTheRowsOfAnUnsortedLog(t *testing.T) {
 }
 
 func TestEveryCommandTakesSeveralFiles(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	manifests, err := os.ReadFile("../../../docs/examples/gang.yaml")
 	if err != nil {
 		t.Fatal(err)

@@ -68,6 +68,9 @@ func writeTenDays(t *testing.T, name string, longestHours int) {
 }
 
 func TestNoCommandFinishesTwoRunsOfOneConfigurationAndPolicy(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	writeTenDays(t, "short.csv", 8)
 	writeTenDays(t, "long.csv", 200)

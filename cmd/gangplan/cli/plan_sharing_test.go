@@ -8,6 +8,9 @@ import (
 
 // Each day, eight jobs ask for two GPUs, and get one of two whole nodes in turn.
 func TestAPlanSharesNodesBeforeItBuysSome(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "JobID|Submit|Start|Elapsed|State|ReqTRES|AllocTRES\n"
 	for id := range 8 * 28 {
 		log += fmt.Sprintf("%d|2026-03-%02dT00:00:00|2026-03-%02[2]dT%02d:00:00|03:00:00|COMPLETED|gres/gpu=2,node=1|gres/gpu=8,node=1\n", 100+id, 1+id/8, id%8/2*3)
@@ -25,6 +28,9 @@ func TestAPlanSharesNodesBeforeItBuysSome(t *testing.T) {
 
 // Each day, eight users' jobs of one GPU each need half the memory of one of two nodes, and run in turn. A later job has all GPUs.
 func TestEveryCommandNamesMemoryAlthoughTheReplayMatches(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "JobID|User|Submit|Start|Elapsed|State|AllocTRES\n"
 	const row = "%d|u%d|2026-03-%02dT%02d:00:00|2026-03-%02[3]dT%02[5]d:%02d:00|02:10:00|COMPLETED|%s\n"
 	for day := 1; day <= 28; day++ {

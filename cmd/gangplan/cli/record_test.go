@@ -163,6 +163,9 @@ func TestARecordThatMeetsTheTargetLimitsThePurchase(t *testing.T) {
 
 // Three queues have 24 GPUs each, and the log has no waits.
 func TestQuotasBesideALog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inRecordedLogs(t)
 	const log = "advise --trace queues.csv.gz --nodes 9x8 --policy backfill"
 	a := answerOf[advise.Answer](t, log)
