@@ -131,7 +131,7 @@ func (p *Plan) produces(s *Sweep) bool {
 	own.Recommended = s.Recommended
 	own.RecommendedFor = s.RecommendedFor
 	beforeRuns := func(warnings notice.List) []string {
-		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
+		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
 			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer, notice.Untried, ranking.NoTimeLimits).Strings()
 	}
 	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(beforeRuns(own.Warnings), beforeRuns(s.Warnings))
