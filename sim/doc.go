@@ -17,11 +17,98 @@
 // A job runs only while its start barrier holds: every PodSet has its minimum of ready pods. Roles
 // (roles.go) add a start order and pods that complete one by one.
 //
+// An instant handles, in order:
+//
+//  1. ends of jobs, checkpoints, start-ups and terminations, and quota releases;
+//  2. checkpoints without a cost, nodes coming up and changes of quota, then nodes and pods going down;
+//  3. job deletion, deactivation and activation;
+//  4. arrivals, then other timers;
+//  5. Admitter cycles, pod creation and Binder cycles, until none progresses;
+//  6. samples.
+//
+// So a pod that is ready at its timeout wins. A controller decides at the start of its cycle and is then busy
+// for the cycle's cost.
+//
+// A job's rate is r = max(1, floor(2³² × ideal step / actual step)), and it finishes after ceil(remaining
+// work / r) ns, with work in units of 2⁻³² ns. The extra progress that it would have made alone on the fabric
+// is stall_contention; the rest of its stall is stall_locality. A checkpoint starts one interval after the
+// last one ended; none is taken at the finish.
+//
+// Events at until still happen. Without until, a run's own end is its last transition. A livelocked run ends
+// when nothing runs and max(1,000, 10 × unfinished jobs) evictions in a row brought no first start,
+// checkpoint or finish. A run that would pass 292 years, the range of int64, is an error.
+//
 // # Determinism
 //
 // Times are int64 nanoseconds and quantities are integers. A random draw is a hash of the seed, a
 // purpose and a stable id, so every policy sees the same draws. Each [Transition] enters the
 // [Digest], which is equal on every machine.
+//
+// A job's stable id is its source id and row, and a node's is its name without leading zeros. Durations are
+// drawn in milliseconds, control-plane steps in microseconds.
+//
+// The digest is 64-bit FNV-1a over the transitions, each as six little-endian int64, with -1 for none:
+//
+//  1. time;
+//  2. kind, numbered from 1: submit, admit, bind, ready, barrier, evict, requeue, deactivate, finish, fail,
+//     verdict, release, cancel;
+//  3. the job's position in the sorted trace;
+//  4. pod rank;
+//  5. node (bind, ready, a lost pod) or queue (submit, admit, requeue);
+//  6. pod count, or the verdict, numbered from 1: deadlock, livelock, starvation, never_fits.
+//
+// The livelocks of a job that is evicted ten times are not part of the digest. Nor are the deadlocks and most
+// starvations that are found only at the end of a run.
+//
+// # Accounting
+//
+// Every GPU-nanosecond is in one account, in 128-bit integers. If the accounts do not sum to capacity × time,
+// the run exits with 3. After each instant, free GPUs go first to a policy's reservations, then to unbound
+// pods, and then to queued jobs by priority and queue time.
+//
+// The causes of waiting are exact until the engine has asked 50,000 times why a job waits. It then samples
+// waiting job-time systematically, in steps of 1/4096 of the total so far, and the result says estimated.
+// Time of a group that no sample falls on has the cause unsampled.
+//
+// # Data
+//
+//   - Nodes, jobs and pods have dense indexes. In the engine and in the policies only live jobs and their
+//     pods have run-time state, in slots that are reused (slots.go).
+//   - A job is read from Config.Source when it arrives, and its row is packed when it ends. A loaded scenario
+//     has neither Config.Jobs nor Result.Jobs: use Config.Job and Result.Rows.
+//   - Waiting jobs claim free GPUs by class, and an instant updates only those that changed (claimruns.go).
+//     The costs of tenants follow the same changes (costrates.go).
+//   - Free resources are counted in four planes: pods (Physical), topology assignments (Assigned),
+//     schedulable nodes as if they had no pods (Vacant), and all nodes likewise (Empty, for verdicts).
+//     Assigned is Kueue's view: it is released with the quota, possibly before the pods exit.
+//   - Extended resources are separate vectors in each plane, and extra columns in the quota tree. The
+//     scenario derives a pod's physical GPUs and its quota charge before the run.
+//   - Events are never removed from the queue. Each carries the generation of its job or pod, and is ignored
+//     if that has changed.
+//   - A failure has a time at which it happens and times at which controllers see it. Backoffs count from the
+//     latter.
+//   - A node is out of service for several reasons at once, each kept by itself (nodestatus.go). Actions, the
+//     calendar and failures change them through one interface (capacitysource.go). The last two schedule one
+//     event at a time, and never prolong a run (endless.go).
+//   - Rented pools are one more such source (rentedreview.go), whose nodes come last and are absent until
+//     they boot. No policy knows of them: the engine closes a rented node while the waiting jobs have room
+//     without it.
+//   - The engine keeps one set of the nodes in service (service.go). Default quotas follow it, and policies
+//     take their totals from it through hardware.InService, never from Cluster.Capacity.
+//   - A Config has the durations as they were measured. The engine converts the work that a job has left
+//     whenever its gang gets another slowest GPU model (speeds.go), so a slow model is neither a stall nor a
+//     delay.
+//   - One function lists the reasons for which a run ends (endsBefore in end.go).
+//   - An instant in which Kueue only refuses jobs, and changes no reason that the engine has asked for, just
+//     moves the clock (refusals.go). A caller of Inspect still sees each one.
+//   - With feedback, jobs arrive in another order than that of their indexes (feedback.go).
+//   - Observers receive API events that the digest excludes. Samples and window edges do not use the event
+//     queue.
+//   - explain and the timeline read the state between instants of a replay (inspect.go), so an ordinary run
+//     records nothing for them.
+//   - A user's controller is driven through a watchdog, and a user's hooks report to the log of the run
+//     (ownpolicy.go). The shipped policies pay for neither.
+//   - A transaction logs plain records, and rolls back by walking them in reverse.
 //
 // # Files
 //

@@ -27,6 +27,41 @@
 // two nodes (nccl-tests issue 196): S bytes leave each node, not 2S, so a fabric must not
 // be judged by two nodes. From three nodes on ring and tree both move about 2S.
 //
+// A level's hostGBps, if set, caps B_dom. a0 and b0 are the latency and bandwidth of small messages, and a1
+// is the latency of large ones. In random order, kappa_X is p(m-p)/(m-1) if X has p of the m domains.
+//
+// Crossing a level with a latency raises a0 and a1. Each step of the algorithm adds hop to a1. Across NVL72
+// racks each step from rank to rank adds 1.5 µs, and B_N is about halved, except for an all-reduce over two
+// racks.
+//
+//	Algorithm         phi, m > 2     phi, m = 2  Steps
+//	ring              2(n-1)/n       1           2(m-1)
+//	tree              2              1           2 log₂m
+//	hierarchical      2(m-1)/m       1           2(m-1)
+//	in-network        1              1           2
+//	halving-doubling  2(m-1)/m       1           2 log₂m
+//	direct            2(n/m)(m-1)/m  n/m         2
+//
+// The default, ring, matches NCCL for large messages; hierarchical is faster than measured. Reduce-scatter
+// and all-gather send half as much, except in-network. An FSDP step is two all-gathers and a reduce-scatter.
+//
+// # Contention
+//
+// Jobs that leave the same rack share its uplink, but each uses it for only part of a step. The fluid model,
+// the default, adds each other job's load on an uplink, weighted by its duty d = communication time / step:
+//
+//	time of j = max( own links, V_j × max over X of (kappa_jX + Σ d_k kappa_kX) / C_X )
+//
+// Here V_j = phi S is the volume of job j, k ranges over the other jobs that leave X, and "own links" are the
+// terms of T_bw without an uplink. The result replaces T_bw, which in turn changes the duties. The equations
+// have one solution (Yates, "A framework for uplink power control", 1995), found in integers from below. It
+// is a time average, so it misses jobs that lock phases. The flow model simulates 64 steps of every message
+// under max-min sharing with aligned phases, and is slow. Against jittered flows, fluid step times differ by
+// 3 % on average and under 10 % for 95 % of jobs.
+//
+// Each exchange of a job has its own duty, for which the job's other exchanges count with their idle times.
+// Groups that share a host's NICs compete as one ring.
+//
 // # Assumptions
 //
 //   - An NVLink domain is a host, or the hosts with the same domain label (an NVL72 rack), which

@@ -8,4 +8,17 @@
 // is refused once its first part suggests that it cannot.
 //
 // Nothing is limited until Watch is called, which only the command does.
+//
+// The amount that an error names is a generous estimate from these measurements:
+//
+//	what                                                             takes about
+//	a waiting job under the most demanding policy; each of its pods  1.9 KB; 0.4 KB
+//	a node in a run                                                  0.9 KB
+//	a job that a scenario lists                                      1 KB
+//	any other value of a YAML document                               0.3 KB
+//	a small Kubernetes object, while a dump is imported              3 to 5 KB
+//	a pod with 1.7 KB of JSON, while its dump is read                4.4 KB
+//	a distinct object of a watch recording                           1.5 KB
+//	a cell of a sweep                                                16 KB
+//	a workbook                                                       3 times its XML
 package memory

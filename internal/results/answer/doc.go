@@ -4,4 +4,8 @@
 // result, which stays their JSON type. brief.go writes an answer on one screen, text.go in full for a
 // terminal, markdown.go as Markdown, and package htmlreport as a page. A writer arranges what it is
 // given and chooses among the notes by their weights. It never decides whether a note applies.
+//
+// A command words only its own decision, and hands it over in a Brief with the results of the other stages.
+// lead.go decides what the reader sees first, and Answer.Screen arranges the parts for a terminal and a page
+// alike. The long formats add any note that no sentence quotes. A new format is one more writer.
 package answer

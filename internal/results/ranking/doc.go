@@ -6,4 +6,8 @@
 // refusing them. [Compare] applies the rules to two candidates, and [Rank] to any number.
 // [ByJobs] decides which candidates can be compared at all, and [Basis] what a result rests on.
 // docs/concepts/ranking.md gives the rules and the evidence for their thresholds.
+//
+// Whether two runs had the same jobs follows from the checksums in their Setup, and from the scenario, load
+// and policy that study.OriginOf finds for a stored run. Runs of releases 0.1 to 0.4 lack those checksums, so
+// any two of their input files count as different.
 package ranking

@@ -1,3 +1,27 @@
 // Package audit explains the recorded waits of a log without a simulation. It rebuilds the use of GPUs from the
-// recorded starts, and gives each second of each wait one cause. docs/guides/backtest.md has the rules.
+// recorded starts, and gives each second of each wait one cause. docs/concepts/causes.md tells users the method.
+//
+// Start with causes.go, which has the table of causes. The log refutes a row, and so keeps chance from naming
+// a cause, as follows.
+//
+//   - limit: three other users exceed a user's limit, or it is a stated quota. A QOS counts only if its peak
+//     is at most two thirds of the cluster's. Partitions, or else namespaces, count as queues, and up to 20
+//     teams of a table without queues as accounts.
+//   - daily-rule: one user or day has half of its waiting, it covers under five days, or jobs started in
+//     strict order. Only jobs that waited over two hours count.
+//   - outage: a waiting job does not fit beside the running ones.
+//   - slow-start: the fastest hundredth of the jobs waited under five minutes or over an hour.
+//   - fewer-nodes: a cluster of that size explains at most half of those days' waiting, or there are several
+//     GPU models.
+//   - lifted-limit: the p95 wait has not halved since, the group's work has, or there are under four days on
+//     either side.
+//   - reservation: the exempt jobs were held a third as long as the average job, or the others did not start
+//     as jobs ended.
+//   - part-of-node: it fits under four fifths of the waiting with room, or the scarce resource averaged under
+//     80 % of its peak.
+//   - strict-order: a hundredth of the jobs passed a waiting one.
+//   - in-turn: the log has no other user.
+//
+// The unclear share belongs to no cause, except for the jobs that a daily rule released. The rules of cut.go
+// pass over at most a third of a log, and nothing of one under six days.
 package audit

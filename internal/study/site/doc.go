@@ -2,4 +2,13 @@
 //
 // settle.go tells the steps. infer.go has the rules by which recorded starts show a setting, and scenario.go turns the
 // facts into a scenario file.
+//
+// Settle goes from the flags to the facts, and clusterWith builds the scenario for each set of facts that it
+// tries:
+//
+//	facts -> nodes, quotas, recorded waits, start -> today -> what-ifs -> manifests
+//
+// Purpose names the intended differences between the commands. Changes are chosen on Site.Evaluator, and
+// Site.Purchase lacks its guessed quotas and training models. A scenario stores the inferred facts as
+// sentences, which notice.ParseInferred alone reads. A match with the record always uses Evaluator.Today.
 package site
