@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"os"
 	"path/filepath"
@@ -14,7 +15,7 @@ import (
 func pages(t *testing.T) map[string]string {
 	t.Helper()
 	found := map[string]string{}
-	for _, pattern := range []string{"*.md", "docs/*.md", "docs/*/*.md"} {
+	for _, pattern := range []string{"*.md", "docs/*.md", "docs/*/*.md", "testdata/conformance/*.md"} {
 		files, err := filepath.Glob("../../../" + pattern)
 		if err != nil || len(files) == 0 {
 			t.Fatalf("no page matches %s: %v", pattern, err)
@@ -61,9 +62,9 @@ func TestDocs(t *testing.T) {
 }
 
 // inlineCommands returns the arguments of the commands in running text whose input exists: it is an
-// example of the manual, or the page says to save it.
+// example of the manual, the page says to save it, or it is only a shape of nodes.
 func inlineCommands(text string) (commands []string) {
-	inputs := []string{"docs/", "testdata/watch/"}
+	inputs := []string{"docs/", "testdata/watch/", "--nodes "}
 	for _, saved := range savedFile.FindAllStringSubmatch(text, -1) {
 		inputs = append(inputs, regexp.QuoteMeta(saved[1]))
 	}
@@ -169,11 +170,11 @@ func (b consoleBlock) rewrite(t *testing.T, file, got string) {
 }
 
 func TestDocsLinks(t *testing.T) {
-	link := regexp.MustCompile(`\]\(([^):#]+)(?:#([^)]+))?\)`)
+	link := regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]+))?\)`)
 	all := pages(t)
 	for file, text := range all {
 		for _, m := range link.FindAllStringSubmatch(text, -1) {
-			target := filepath.Join(filepath.Dir(file), m[1])
+			target := filepath.Join(filepath.Dir(file), cmp.Or(m[1], filepath.Base(file)))
 			heading := regexp.MustCompile(`(?im)^#+ ` + strings.ReplaceAll(m[2], "-", "[ -]") + `$`)
 			if _, err := os.Stat(target); err != nil || m[2] != "" && !heading.MatchString(all[target]) {
 				t.Errorf("%s: broken link %s", file, m[0])

@@ -6,6 +6,7 @@ import (
 )
 
 // The commands that a newcomer pastes run in their order, with the exit codes that their comments state.
+// The README's chart is the one that its sweep draws.
 func TestCommandsToPaste(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
@@ -35,6 +36,9 @@ func TestCommandsToPaste(t *testing.T) {
 			}
 			if ran == 0 {
 				t.Error("no command was found")
+			}
+			if page == "README.md" {
+				comparePicture(t, "docs/sweep.svg", "sweep/plots/delay.svg")
 			}
 		})
 	}

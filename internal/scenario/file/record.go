@@ -1,7 +1,7 @@
 package file
 
 // Record ties a scenario to the waits of the real cluster. It changes no run; `advise` and `size` state it, and
-// `size` [corrects its waits](../guides/plan.md#how-it-decides) by it.
+// `size` [corrects its waits](../concepts/purchase.md) by it.
 type Record struct {
 	// mean, p50, p90, p95, p99 or max: the wait that the site knows, for a log without the waits of its jobs
 	Waits map[string]Duration `yaml:"waits"`
@@ -22,7 +22,7 @@ type Match struct {
 	Baseline  map[string]Duration `yaml:"baseline"` // simulated with feedback, if the log allows that
 
 	Today map[string]Duration `yaml:"today" json:",omitzero"` // simulated, of the jobs with GPUs
-	// the part of each recorded wait that [more nodes do not remove](../guides/plan.md#how-it-decides)
+	// the part of each recorded wait that [more nodes do not remove](../concepts/purchase.md)
 	Floor    map[string]Duration `yaml:"floor" json:",omitzero"`
 	LowFloor map[string]Duration `yaml:"lowFloor" json:",omitzero"` // floor without the waiting of unclear cause
 }
