@@ -73,12 +73,32 @@ func namesNodes(c *sim.Config) bool {
 // ampleGPUs returns twice the peak that the jobs would reach if none waited, which leaves room for
 // fragmentation and headroom.
 func ampleGPUs(s *scenario.Scenario) float64 {
+	var capacity topology.Resources // of the nodes with GPUs
+	for _, node := range s.Config.Cluster.Nodes {
+		if node.Allocatable[topology.GPU] > 0 {
+			capacity = capacity.Plus(node.Allocatable)
+		}
+	}
+
 	var steps []demand.Step
 	typical := scenario.TypicalTimes(s.Config)
 	for i := range s.Config.NumJobs() {
 		j := s.Config.Job(i)
 		j.Duration = typical(&j, j.Duration)
-		steps = demand.Hold(steps, j.Submit, max(1, j.Work()), j.TotalGPUs())
+		steps = demand.Hold(steps, j.Submit, max(1, j.Work()), gpusTakenBy(&j, capacity))
 	}
 	return 2 * float64(demand.Peak(steps)) / topology.Milli
+}
+
+// gpusTakenBy returns the milli-GPU that a job uses, or leaves without CPUs or memory on nodes with some capacity.
+func gpusTakenBy(j *workloads.Job, capacity topology.Resources) int64 {
+	taken := j.TotalGPUs()
+	for _, resource := range []topology.Resource{topology.CPU, topology.Memory} {
+		var share float64
+		for _, set := range j.PodSets {
+			share += float64(set.Count) * float64(set.Request[resource]) / float64(max(1, capacity[resource]))
+		}
+		taken = max(taken, int64(min(share, 1)*float64(capacity[topology.GPU])))
+	}
+	return taken
 }
