@@ -33,13 +33,15 @@ var clues = map[string]clue{
 	"end":    {patterns(`\bend|finish|complet|\bstop|terminat`), noPointInTime, (*reading).isPointInTime},
 	"duration": {patterns(`\bdur|\brun(ning|time)?\b|elaps|\bexec|\bwall.* used|used.* wall`, `latency|\btook|^(job )?len|^(sec(ond)?s|min(ute)?s|hours|hrs)$`),
 		regexp.MustCompile(ofOtherQuantity + `|\b(per|req\w*|wait\w*|queue\w*|delay|n?[gc]pus?|cores?|nodes?|count|number|start|end)\b`), (*reading).isDuration},
-	"gpus": {patterns(`gpu|\bcards?\b|accel|\bdevices?\b`), noCount, (*reading).isAmount},
+	"gpus": {patterns(`gpu|\bcards?\b|accel|\b(num|n) ?accs?\b|\bdevices?\b`), noCount, (*reading).isAmount},
 	"pods": {patterns(`\bn?(nodes|hosts|servers|machines|workers)\b|\bnode ?(count|num|cnt|ct)|\b(num|n) node\b`), noCount, (*reading).isAmount},
 }
 
 var (
 	wordStart = regexp.MustCompile(`([a-z])([A-Z])`)
 	nonWord   = regexp.MustCompile(`[^\pL\d%/]+`)
+	allocated = regexp.MustCompile(`alloc|\bused\b`)
+	requested = regexp.MustCompile(`\breq`)
 	perNode   = regexp.MustCompile(`/|\b(per|pro|par|each)\b|pernode`)
 )
 

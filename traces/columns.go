@@ -33,6 +33,7 @@ const (
 	roleGPUs
 	roleNodes
 	roleCPUs
+	roleMemory
 	roleState
 	rolePodSets
 	roleCluster
@@ -40,7 +41,7 @@ const (
 )
 
 var roleNames = [numRoles]string{"submit", "start", "end", "duration", "recorded_wait",
-	"eligible", "not_before", "requested_time", "id", "gpus", "nodes", "cpus", "state", podSetsKey, "cluster"}
+	"eligible", "not_before", "requested_time", "id", "gpus", "nodes", "cpus", "memory", "state", podSetsKey, "cluster"}
 
 // commonNames lists the tableread.Key of columns by field, the best first. A unit may follow the name
 // of a time. walltime is absent: it means a limit as often as a duration.
@@ -88,12 +89,13 @@ type binding struct {
 
 // mapping is the columns of a table by field.
 type mapping struct {
-	header  []string
-	bound   map[string]binding // by the name of a role or a slot
-	roles   [numRoles]binding
-	plain   []slotBinding
-	renamed []renaming
-	own     bool // the header is that of this package's writers, so values are read back unchanged
+	header   []string
+	bound    map[string]binding // by the name of a role or a slot
+	roles    [numRoles]binding
+	plain    []slotBinding
+	requests []requestColumn
+	renamed  []renaming
+	own      bool // the header is that of this package's writers, so values are read back unchanged
 
 	isMapped       bool  // the file is a table, and the user's mapping suits it
 	identifiesJobs bool  // it has a column of ids
@@ -109,9 +111,14 @@ type mapping struct {
 type tally struct {
 	unitless           [numRoles]bool // a plain number had no stated unit
 	sumGPUs, sumLength int64          // to recognise a row of totals
+
+	probes map[int]*probe    // by column
+	limits map[int]*limitFit // likewise
 }
 
-func unmapped() *mapping { return &mapping{tally: &tally{}} }
+func unmapped() *mapping {
+	return &mapping{tally: &tally{probes: map[int]*probe{}, limits: map[int]*limitFit{}}}
+}
 
 type slotBinding struct {
 	slot int
@@ -136,6 +143,14 @@ func (m *mapping) forgetRenaming(f role) {
 }
 
 func (m *mapping) has(f role) bool { return m.roles[f].exists() }
+
+func (m *mapping) hasField(name string) bool {
+	b, isBound := m.bound[name]
+	return isBound && b.exists()
+}
+
+// isFree reports whether a field may take a column by its name.
+func (m *mapping) isFree(column int) bool { return !m.uses(column) && !m.probes[column].isForeign() }
 
 func (m *mapping) uses(column int) bool {
 	for _, b := range m.bound {
@@ -162,6 +177,9 @@ func splitUnit(name string) (field string, unit int64) {
 	if i := strings.LastIndexByte(name, '_'); i > 0 && isTime(name[:i]) && tableread.TimeUnit(name[i+1:]) != 0 {
 		return name[:i], tableread.TimeUnit(name[i+1:])
 	}
+	if unit, isMemory := strings.CutPrefix(name, "memory_"); isMemory && bytesIn(unit) != 0 {
+		return "memory", bytesIn(unit)
+	}
 	return name, 0
 }
 
@@ -183,8 +201,10 @@ func (r *reading) bind(header []string) error {
 		}
 	}
 	if r.format.columns == "" {
-		r.bindCommon()
-		r.bindOwners()
+		if err := r.bindByNames(); err != nil {
+			return err
+		}
+		r.warnForeign()
 	}
 	r.settlePods()
 	r.table.Notation.Columns = append(r.index(), r.pairDates()...)
@@ -197,7 +217,9 @@ func (r *reading) bind(header []string) error {
 			return r.table.HeaderError(i, name, "the column is duplicated")
 		}
 	}
+	r.bindRequests()
 	r.findIdentity()
+	r.watchLimits()
 	r.watchUnused()
 	return r.requireColumns()
 }
@@ -206,8 +228,11 @@ func (r *reading) bindGiven() error {
 	known := slices.Concat(roleNames[:], slotNames)
 	for _, name := range slices.Sorted(maps.Keys(r.Columns)) {
 		field, unit := splitUnit(name)
-		if field == "gpu_type" {
+		switch field {
+		case "gpu_type":
 			field = gpuTypeField
+		case "gpus_per_node":
+			field = "gpus_per_pod"
 		}
 		if strings.HasSuffix(name, someUnit) {
 			return r.table.HeaderError(-1, "columns", "%s: replace UNIT with ms, seconds, minutes, hours or days", decode.Quote(name))
@@ -232,7 +257,9 @@ func (r *reading) bindGiven() error {
 			if b.column < 0 {
 				return r.missingColumn(column)
 			}
-			b.unit = cmp.Or(unit, tableread.UnitInName(column))
+			if isTime(field) {
+				b.unit = cmp.Or(unit, tableread.UnitInName(column))
+			}
 		}
 		if !r.set(field, b) {
 			return r.table.HeaderError(-1, "columns", "%s is mapped twice", field)
@@ -262,7 +289,7 @@ func constantOf(field, value string, unit int64) (string, error) {
 
 func (m *mapping) bindCommon() {
 	for _, name := range slotNames {
-		if at := tableread.Column(m.header, name); at >= 0 && !m.uses(at) && !isOwnerField(name) {
+		if at := tableread.Column(m.header, name); at >= 0 && m.isFree(at) && !isOwnerField(name) {
 			field, unit := splitUnit(name)
 			m.set(field, binding{column: at, unit: unit})
 		}
@@ -280,7 +307,7 @@ func (m *mapping) bindCommon() {
 				if isTime(c.field) && strings.HasPrefix(key, name) {
 					unit, ok = tableread.TimeTitle(m.header[at], name)
 				}
-				if ok && !m.uses(at) && m.set(c.field, binding{column: at, unit: unit}) && name != tableread.Key(c.field) {
+				if ok && m.isFree(at) && m.set(c.field, binding{column: at, unit: unit}) && name != tableread.Key(c.field) {
 					m.renamed = append(m.renamed, renaming{c.field, []string{m.header[at]}})
 				}
 			}
@@ -339,12 +366,12 @@ func (r *reading) warnUnused(expected []string) {
 	var names []string
 	for i, name := range r.header {
 		isOwn := tableread.Column([]string{escapedColumn, coverage.Column}, name) >= 0
-		if name == "" || isOwn || r.uses(i) || tableread.Column(expected, name) >= 0 {
+		if name == "" || isOwn || !r.isFree(i) || r.holdsRequests(i) || tableread.Column(expected, name) >= 0 {
 			continue
 		}
 		hint := text.Hint(name, fields)
-		if wallTime.MatchString(tableread.Key(name)) && r.has(roleDuration) && !r.has(roleRequested) {
-			hint = fmt.Sprintf(" (if it is the limit, use --columns requested_time_%s=%s)", r.likelyUnit(roleRequested, name), quoteName(name))
+		if unit := r.limits[i].unit(); unit != "" {
+			hint = fmt.Sprintf(" (if it is the limit, use --columns requested_time_%s=%s)", unit, quoteName(name))
 		}
 		names = append(names, quoteName(name)+hint)
 	}
@@ -352,8 +379,6 @@ func (r *reading) warnUnused(expected []string) {
 		r.trace.warnings.Add(notice.Warning("unused-columns", "columns that are not used: %s", text.Few(names, maxListed)).Weighing(notice.Background))
 	}
 }
-
-var wallTime = regexp.MustCompile(`^wall(time|clock)`)
 
 // maxListed bounds the names in a message.
 const maxListed = 20

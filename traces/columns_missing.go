@@ -32,8 +32,12 @@ func (r *reading) requireColumns() error {
 		r.isMapped = true
 		return nil
 	}
+	if slices.ContainsFunc(r.header, tresItem.MatchString) && !slices.ContainsFunc(r.header, keyValueRecord.MatchString) {
+		return r.table.HeaderError(-1, "", "the file looks like the output of Slurm's sacct without its header: add a first line with "+
+			"the names that -o was given, such as JobID|Submit|Start|End|AllocTRES, or export it without -n, with %s", sacctCommand)
+	}
 	if slices.ContainsFunc(r.header, keyValueRecord.MatchString) {
-		return r.table.HeaderError(-1, "", "the file is no table, but records of KEY=VALUE, as PBS and Torque log them: "+
+		return r.table.HeaderError(-1, "", "the file is no table, but records of KEY=VALUE: "+
 			"convert it to CSV with a row for each job and columns such as id, submit, start, end and gpus")
 	}
 	if len(r.header) == 1 && r.table.Kind == "csv" {
@@ -57,3 +61,5 @@ func (r *reading) missingColumn(name string) error {
 }
 
 var keyValueRecord = regexp.MustCompile(`(\w=\S* +\S*){3}`)
+
+var tresItem = regexp.MustCompile(`(^|[,|])(billing|cpu|gres/gpu)=\d`)

@@ -110,7 +110,8 @@ func (r *reading) checkUnits() error {
 		}
 		name := r.nameOf(f)
 		if f > roleDuration {
-			r.warn("column-without-unit", "column %s states no unit and was not used: name it, as in %s", quoteName(name), r.remap(f, r.likelyUnit(f, name)))
+			unit := cmp.Or(r.limits[r.roles[f].column].unit(), "UNIT")
+			r.warn("column-without-unit", "column %s states no unit and was not used: name it, as in %s", quoteName(name), r.remap(f, unit))
 			continue
 		}
 		names = append(names, name)
@@ -122,20 +123,6 @@ func (r *reading) checkUnits() error {
 }
 
 var unitNames = map[int64]string{1e6: "ms", second: "seconds", minute: "minutes", hour: "hours", day: "days"}
-
-// likelyUnit proposes a unit for a column that states none: that of the duration, if it is stated.
-func (r *reading) likelyUnit(f role, column string) string {
-	if strings.EqualFold(strings.ReplaceAll(column, "_", ""), "timelimit") {
-		return "minutes" // Slurm's column, whatever the unit of the others
-	}
-	if unit := unitNames[r.roles[roleDuration].unit]; unit != "" {
-		return unit
-	}
-	if f == roleWait && r.clocks == unix {
-		return "seconds"
-	}
-	return "minutes"
-}
 
 // concludeClocks decides which time of the file is time 0.
 func (r *reading) concludeClocks() {

@@ -28,6 +28,7 @@ type doubts struct {
 	oneGPUPerNode int64              // jobs of several nodes
 	longest       int64              // run time in ns
 	moreGPUs      bool               // some job has more GPUs than nodes
+	growth        gpuGrowth
 }
 
 // values holds the first distinct values of a column.
@@ -87,6 +88,14 @@ func (r *reading) observe(j *job) {
 	r.clusters.add(r.cell(roleCluster))
 	for _, w := range r.watched {
 		w.add(r.cells[w.column])
+	}
+	for column, fit := range r.limits {
+		if column < len(r.cells) { // a later object may have added its key
+			fit.add(r.cells[column], j.Duration)
+		}
+	}
+	if r.has(roleNodes) {
+		r.growth.add(j)
 	}
 	if !r.has(roleNodes) || r.moreGPUs {
 		return
@@ -150,6 +159,7 @@ func (r *reading) noteDoubts() {
 			WithRemedy(": ", "check the unit, or choose with --columns duration=none or end=none"))
 	}
 	r.noteNodesAsGPUs()
+	r.noteGPUsPerNode()
 	r.noteAssumedUnits()
 }
 

@@ -83,6 +83,8 @@ var jobFields = slices.Concat([]field[job]{
 	integer("max_retry", parseMaxRetry, func(j *job) *int32 { return &j.MaxRetry }),
 }, siteFields, conditionFields, []field[job]{
 	optionalAmount(integer("backoff_limit", parseBackoffLimit, itself), func(j *job) **int32 { return &j.BackoffLimit }),
+	quantity("cpus_per_job", cores, func(j *job) *int64 { return &j.CPU }),
+	bytesField("memory_per_job", func(j *job) *int64 { return &j.Memory }),
 })
 
 // podFields are the fields of a PodSet. A job with one PodSet has them at the top level.

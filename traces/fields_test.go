@@ -98,6 +98,8 @@ func TestEveryFieldReadsAndWrites(t *testing.T) {
 		{"job_policies", "PodEvicted:RestartJob|PodPending:AbortJob+60.0@w", "PodEvicted:RestartJob|PodPending:AbortJob+60@w"},
 		{"max_retry", "5", "5"},
 		{"backoff_limit", "0", "0"},
+		{"cpus_per_job", "1.5", "1.5"},
+		{"memory_per_job", "1024", "1KiB"},
 		{"user", "ann", "ann"},
 		{"account", "lab", "lab"},
 		{"partition", "a,b", "a,b"},

@@ -79,6 +79,7 @@ var formats = []format{
 		others:  "iterations start_time model_size model_scale", reused: true},
 	{name: "swf", signature: swfHeader, columns: swfColumns, assumes: "each processor of the log is a GPU",
 		public: true, read: readSWF},
+	{name: "pbs", signature: pbsSignature, columns: pbsColumns, others: "*", public: true, read: readPBS},
 	{name: "csv"}, {name: "jsonl"}, {name: "json"}, {name: "xlsx"}, {name: "parquet"},
 }
 
@@ -125,16 +126,19 @@ func (r *reading) read(src *tableread.Source) error {
 // openTable finds the header of a source, and its format.
 func (r *reading) openTable(src *tableread.Source) (err error) {
 	head, name := src.Head(), r.named
+	isEmpty := len(bytes.TrimSpace(head)) == 0
 	switch {
-	case len(bytes.TrimSpace(head)) == 0:
+	case isEmpty && r.pbs == nil: // PBS has a file for each day, which may have no events
 		return src.Errorf(1, 1, "", "no jobs in the trace: the file is empty")
+	case name == "pbs", name == "" && pbsStart.Match(head), isEmpty:
+		r.table = openPBS(r, src)
 	case name == "swf", name == "" && swfStart.Match(head):
 		r.table = openSWF(r, src)
 	case paiHeaderOf(head) != nil:
 		r.table = src.Headerless(paiHeaderOf(head))
-	case pbsAccounting.Match(head):
-		return src.Errorf(1, 1, "", "the file is no table, but records of KEY=VALUE, as PBS and Torque log them: write a CSV row for each "+
-			"record of type E, with its id, qtime as submit, start, end, and Resource_List.ngpus as gpus")
+	case qstatJSON.Match(head):
+		return src.Errorf(1, 1, "", "the file is the output of PBS's qstat, which has only the jobs that the server still keeps: "+
+			"give the accounting log instead, which is the folder PBS_HOME/server_priv/accounting")
 	case lsfAccounting.Match(head):
 		return src.Errorf(1, 1, "", "the file is no table, but LSF's lsb.acct or lsb.events: export one with bjobs -a -u all "+
 			`-o "jobid submit_time start_time finish_time gpu_num delimiter=','", with LSB_DISPLAY_YEAR=Y in lsf.conf`)
@@ -149,9 +153,9 @@ func (r *reading) openTable(src *tableread.Source) (err error) {
 	return r.pick(name)
 }
 
-// The records of the accounting logs of other schedulers, whose quotes a reader of CSV would complain of.
+// The exports of schedulers that are named, but not read.
 var (
-	pbsAccounting = regexp.MustCompile(`^(?:[;#].*\n)*\d\d/\d\d/\d{4} \d\d:\d\d:\d\d;[A-Za-z];[^;\n]*;[^;\n]*(=|\n)`)
+	qstatJSON     = regexp.MustCompile(`^\s*\{[^{}]*"pbs_version"[^{}]*"Jobs"\s*:\s*\{`)
 	lsfAccounting = regexp.MustCompile(`^(?:#.*\n)*"[A-Z]+(_[A-Z0-9]+)+" "[\d.]+" \d+ `)
 )
 

@@ -109,7 +109,7 @@ func everyField() workloads.Job {
 			Requeue: workloads.RequeueNo, GPUType: "h100", Shards: 3},
 		Conditions: &workloads.Conditions{AnyOf: true, Begin: 4, Array: "7", ArrayLimit: 2, CancelAfter: 9, RecordedHold: 3,
 			After: []workloads.JobDependency{{Kind: workloads.AfterSuccess, Job: "a:b+1"}, {Kind: workloads.AfterStart, Job: "c", Delay: 5}}},
-		RequestedTime: 7, RecordedWait: 8, MinMember: 2, PodsAtOnce: true, NoMinResources: true, MaxRetry: 5, BackoffLimit: new(int32(0)),
+		CPU: 1500, Memory: 1 << 30, RequestedTime: 7, RecordedWait: 8, MinMember: 2, PodsAtOnce: true, NoMinResources: true, MaxRetry: 5, BackoffLimit: new(int32(0)),
 		Policies: []workloads.LifecyclePolicy{{Event: workloads.PodEvicted, Action: workloads.RestartJob},
 			{Event: workloads.PodPending, Action: workloads.AbortJob, Timeout: 15e8, PodSet: "n"}},
 		ID: "all", Row: 9, Submit: 1, Duration: 2, GPUs: 6, Queue: "q", Tenant: "t", Priority: 1,

@@ -1,6 +1,7 @@
 package traces
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -15,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // sampledRows bounds the rows on which a proposal rests.
@@ -131,6 +133,12 @@ func (p *proposer) candidates(field string) (byValues, byBoth []int) {
 			byBoth = lists.Filter(byValues, func(i int) bool { return pattern.MatchString(inWords(p.header[i])) })
 		}
 	}
+
+	// Of a request and an allocation, the allocation is what the job had.
+	unrequested := lists.Filter(byBoth, func(i int) bool { return !requested.MatchString(inWords(p.header[i])) })
+	if len(unrequested) == 1 && allocated.MatchString(inWords(p.header[unrequested[0]])) {
+		byBoth = unrequested
+	}
 	return byValues, byBoth
 }
 
@@ -196,7 +204,7 @@ var tresColumn = regexp.MustCompile(`(?i)^tres_?alloc$`)
 func (p *proposer) findSize(missing []string) {
 	columns := p.out.Columns
 	tres := slices.IndexFunc(p.header, tresColumn.MatchString)
-	_, gpuColumns := p.candidates("gpus")
+	amounts, gpuColumns := p.candidates("gpus")
 	switch {
 	case p.gpusCountNodes():
 		columns["pods"], columns["gpus_per_pod"] = p.nameOf(roleGPUs), p.gpusOfNode()
@@ -214,7 +222,7 @@ func (p *proposer) findSize(missing []string) {
 			p.leaveOpen("pods")
 		}
 	case p.find("gpus"):
-	case gpuColumns == nil && (p.has(roleNodes) || p.find("pods")):
+	case gpuColumns == nil && (p.has(roleNodes) || p.find("pods")) && !slices.ContainsFunc(amounts, p.growsLikeGPUs):
 		columns["gpus_per_pod"] = p.gpusOfNode()
 		p.out.Incomplete = p.out.Incomplete || p.NodeGPUs == 0
 		p.remark("The log counts nodes, so the mapping gives each job all GPUs of its nodes")
@@ -233,6 +241,23 @@ func (p *proposer) findSize(missing []string) {
 			p.remark("If a blank in %s means no GPUs, gpuJobsOnly (--gpu-jobs-only) leaves those jobs out", quoteName(p.header[at]))
 		}
 	}
+}
+
+// growsLikeGPUs reports whether a column could count the GPUs, whatever its name: it never exceeds those of a job's nodes,
+// and some job has more than one node holds. Whole nodes would then overstate the demand.
+func (p *proposer) growsLikeGPUs(column int) bool {
+	nodes := p.roles[roleNodes].column
+	if p.hasField("pods") {
+		nodes = p.bound["pods"].column
+	}
+	if nodes < 0 || column == nodes || countsNodes(p.header[column]) {
+		return false
+	}
+
+	perNode := float64(cmp.Or(p.NodeGPUs, workloads.DefaultNodeGPUs))
+	exceedsItsNodes := func(row []string) bool { return numberIn(row, column) > perNode*numberIn(row, nodes) }
+	exceedsOneNode := func(row []string) bool { return numberIn(row, column) > perNode }
+	return !slices.ContainsFunc(p.sample, exceedsItsNodes) && slices.ContainsFunc(p.sample, exceedsOneNode)
 }
 
 // gpusCountNodes reports whether a log that was read to its end has given each job as many GPUs as nodes.

@@ -57,8 +57,7 @@ func (r *reading) length(f role) int64 {
 		if t, ok := seconds.smallCount(s); ok && b.unit == second {
 			return t, nil
 		}
-		if f == roleRequested && s[0] > '9' &&
-			slices.Contains([]string{"unlimited", "partitionlimit", "infinite"}, tableread.Key(s)) {
+		if f == roleRequested && isUnlimited(s) {
 			return absent, nil
 		}
 		s, err := r.table.Number(s)
@@ -80,6 +79,10 @@ func (r *reading) length(f role) int64 {
 		}
 		return parseDuration(s, cmp.Or(b.unit, second))
 	})
+}
+
+func isUnlimited(cell string) bool {
+	return cell[0] > '9' && slices.Contains([]string{"unlimited", "partitionlimit", "infinite"}, tableread.Key(cell))
 }
 
 // parseDuration reads a number of units, or what tableread.Duration reads.

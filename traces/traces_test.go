@@ -87,7 +87,7 @@ func TestFormatIsDetected(t *testing.T) {
 
 func TestUnknownFormatListsTheKnown(t *testing.T) {
 	_, err := Open("testdata/philly.csv", "phily", Options{})
-	const want = `unknown trace format "phily": expected acme, alibaba-spot, csv, eagle, helios, json, jsonl, kubernetes, muri, openb, pai, parquet, philly, sacct, swf, tiresias, xlsx, auto (did you mean philly?)`
+	const want = `unknown trace format "phily": expected acme, alibaba-spot, csv, eagle, helios, json, jsonl, kubernetes, muri, openb, pai, parquet, pbs, philly, sacct, swf, tiresias, xlsx, auto (did you mean philly?)`
 	if err == nil || err.Error() != want {
 		t.Errorf("error %v, want %s", err, want)
 	}

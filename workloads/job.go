@@ -141,6 +141,11 @@ type Job struct {
 	// it does a batch Job. Nil is unlimited.
 	BackoffLimit *int32 `json:",omitempty"`
 
+	// CPU, in milli-cores, and Memory, in bytes, are what a log gives for the whole job, or 0. A scenario divides
+	// them among the pods, and keeps them only if it lowers requests. The engine reads only the requests of the PodSets.
+	CPU    int64 `json:",omitzero"`
+	Memory int64 `json:",omitzero"`
+
 	// User, Account, Partition and QOS are the names under which a batch system knows the job. Only a
 	// policy with that system's rules reads them. Partition may list several, separated by commas.
 	User      string       `json:",omitzero"`

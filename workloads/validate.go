@@ -86,6 +86,8 @@ func validateNumbers(j *Job) error {
 		limit{"checkpoint.interval", j.CheckpointInterval, 0, MaxTime, "ns"},
 		limit{"checkpoint.cost", j.CheckpointCost, 0, MaxTime, "ns"},
 		limit{"startup", j.Startup, math.MinInt64, MaxTime, "ns"},
+		limit{"cpu", j.CPU, 0, MaxQuantity, "milli-cores"},
+		limit{"memory", j.Memory, 0, MaxQuantity, "bytes"},
 		limit{"image_bytes", j.ImageBytes, 0, MaxQuantity, "bytes"},
 	)
 }

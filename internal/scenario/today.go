@@ -33,7 +33,7 @@ func (t Today) IsKnown() bool { return t.Source != Assumed }
 // obeys quotas, so it is also the safest assumption for any other log.
 const Batch = "backfill"
 
-var batchFormats = []string{"sacct", "swf", "helios", "eagle"}
+var batchFormats = []string{"sacct", "pbs", "swf", "helios", "eagle"}
 
 // Today decides which scheduler the cluster runs. Select does not change the answer. Recorded waits have no part in
 // it, because a wrong scheduler can match them better than the right one.

@@ -56,5 +56,6 @@ func (f *readFlags) withLogs(cmd *cobra.Command, paths []string, use func(first 
 		files = append(files, traces.File{Name: path, Content: in})
 	}
 	o.More, o.SortRows = files[1:], true
+	o.ReadRequests = true
 	return use(files[0], o)
 }

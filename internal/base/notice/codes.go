@@ -11,6 +11,7 @@ const (
 	AssumedUnit           Code = "assumed-unit"          // only the layout of a log suggests the unit of its times
 	OverfilledQuotas      Code = "overfilled-quotas"     // a log starts empty, since a warm start would cause most of its waiting
 	LateWork              Code = "late-work"             // the cluster starts empty, and much work lies after the last submission
+	RequestsOfJobs        Code = "requests-of-jobs"      // a column of a table gave the CPUs or the memory of each job
 	DefaultRequests       Code = "default-requests"      // pods got the default requests of CPU and memory
 	WholeClusterQuota     Code = "whole-cluster-quota"   // a queue without a quota has all of the cluster
 	PendingJobs           Code = "pending-jobs"          // many were waiting when the log was taken, and have no run time

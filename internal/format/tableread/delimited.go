@@ -6,6 +6,7 @@ import (
 	"encoding/csv"
 	"errors"
 	"io"
+	"slices"
 	"strings"
 	"unicode/utf8"
 )
@@ -157,6 +158,29 @@ func (s *Source) Words(header []string) *Reader {
 			}
 		}
 		*to = row{line: line, cells: cells, at: at, clean: utf8.ValidString(text)}
+		return nil
+	}
+	return r
+}
+
+// Lines reads a row from each line, under a header that the file omits. split gets the trimmed line, and returns a cell
+// for each column, or nil for a line that is no row.
+func (s *Source) Lines(header []string, split func(line string) []string) *Reader {
+	r := s.newReader()
+	r.Header = header
+	line := 0
+	r.read = func(to *row) error {
+		text, err := r.readLine()
+		if err != nil {
+			return err
+		}
+		line++
+		if isAnnotation(text) {
+			r.annotate(text)
+		}
+
+		cells := split(strings.TrimSpace(text))
+		*to = row{line: line, cells: cells, at: slices.Repeat([]position{{line, 1}}, len(cells))}
 		return nil
 	}
 	return r

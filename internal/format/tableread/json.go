@@ -26,12 +26,13 @@ const (
 // objects reads JSON objects as rows: one after another, or in an array, which may be a member
 // of an outer object. A nested value is a cell with its JSON text, and null an empty cell.
 type objects struct {
-	r       *Reader
-	dec     *json.Decoder
-	lines   lineIndex
-	raw     json.RawMessage
-	columns map[string]int
-	depth   int // brackets and braces around the rows
+	r         *Reader
+	dec       *json.Decoder
+	lines     lineIndex
+	raw       json.RawMessage
+	columns   map[string]int
+	depth     int  // brackets and braces around the rows
+	hasFields bool // the outer object names the columns, so each row is a list
 }
 
 func (r *Reader) openJSON() error {
@@ -40,6 +41,8 @@ func (r *Reader) openJSON() error {
 	r.Kind, r.read, r.ragged, r.header.at = "jsonl", o.read, true, []position{}
 	if enterArray(json.NewDecoder(bytes.NewReader(r.Head()))) > 0 {
 		r.AllowLongLines()
+		r.Header = fieldsOfLists(r.Head())
+		o.hasFields = r.Header != nil
 		r.Kind, o.depth = "json", enterArray(o.dec)
 	}
 	r.Peek(func([]string) bool { return len(r.ahead) < sampledObjects })
@@ -89,6 +92,9 @@ func (o *objects) read(to *row) error {
 	}
 	start, text := o.dec.InputOffset()-int64(len(o.raw)), string(o.raw)
 	at := o.lines.position(start)
+	if o.hasFields {
+		return o.readList(at, to)
+	}
 	if text[0] == '[' {
 		return o.r.Errorf(at.line, at.column, "", "a list without names: expected %s", oneObjectPerRow)
 	}
@@ -115,6 +121,37 @@ func (o *objects) read(to *row) error {
 			return o.r.Errorf(at.line, at.column, decode.Printable(m.Key), "the field is duplicated")
 		}
 		to.cells[i], to.at[i] = m.Cell, at
+	}
+	return nil
+}
+
+var (
+	listOfFields = regexp.MustCompile(`"fields"\s*:\s*(\[[^\]]*\])`)
+	listsAsData  = regexp.MustCompile(`^\s*\{[^{]*"data"\s*:\s*\[\s*\[`)
+)
+
+// fieldsOfLists returns the names that XDMoD writes above its rows, without the remark that a time is a Unix time. It returns
+// nil for any other document.
+func fieldsOfLists(head []byte) (names []string) {
+	m := listOfFields.FindSubmatch(head)
+	if m == nil || !listsAsData.Match(head) || json.Unmarshal(m[1], &names) != nil {
+		return nil
+	}
+	for i, name := range names {
+		names[i] = strings.TrimSuffix(name, " (Timestamp)")
+	}
+	return names
+}
+
+// readList makes a row of the list that has just been decoded.
+func (o *objects) readList(at position, to *row) error {
+	var values []json.RawMessage
+	if json.Unmarshal(o.raw, &values) != nil || len(values) != len(o.r.Header) {
+		return o.r.Errorf(at.line, at.column, "", "expected a list of %d values, as in fields", len(o.r.Header))
+	}
+	*to = row{line: at.line, at: slices.Repeat([]position{at}, len(values))}
+	for _, value := range values {
+		to.cells = append(to.cells, cellOf(string(value)))
 	}
 	return nil
 }

@@ -3,6 +3,7 @@ package tableread
 import (
 	"cmp"
 	"fmt"
+	"io"
 	"regexp"
 	"strconv"
 	"strings"
@@ -147,6 +148,16 @@ func (r *Reader) Number(s string) (string, error) {
 	}
 	exponent, _ := strconv.Atoi(m[4])
 	return m[1] + movePoint(Key(m[2]), m[3], exponent), nil
+}
+
+// OptionalNumber is Number for a column that may hold nonsense. Its cell neither settles the notation of the others, nor
+// causes a search of further rows.
+func (r *Reader) OptionalNumber(s string) (string, error) {
+	if Digits(s) {
+		return s, nil
+	}
+	alone := Reader{Kind: r.Kind, comma: r.comma, Notation: r.Notation, err: io.EOF}
+	return alone.Number(s)
 }
 
 func (r *Reader) ambiguousNumber(s string) (string, error) {

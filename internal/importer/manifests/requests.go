@@ -16,9 +16,9 @@ func statedResources(s *scenario.Scenario) map[string]bool {
 	withoutGPUs := topology.Resources{topology.CPU: workloads.CPUPodCPU, topology.Memory: workloads.CPUPodMemory}
 	isDefault := func(request topology.Resources, r topology.Resource) bool {
 		if request[topology.GPU] == 0 {
-			return hasDefaults && request[r] == withoutGPUs[r]
+			return hasDefaults && (request[r] == withoutGPUs[r] || request[r] == 0)
 		}
-		return hasDefaults && request[r] == workloads.PerGPU()[r]*request[topology.GPU]/topology.Milli
+		return hasDefaults && request[r] == scenario.GuessPerGPU(s)[r]*request[topology.GPU]/topology.Milli
 	}
 	stated := map[string]bool{"pods": true}
 	for j := range s.Config.DistinctTemplates() {

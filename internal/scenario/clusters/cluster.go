@@ -35,6 +35,8 @@ type nodeList struct {
 	levels []string
 	nodes  []topology.Node
 	report func(node int, field, msg string)
+
+	guessed [topology.NumResources]bool // as in Cluster
 }
 
 // Cluster is the nodes of a run, with what later stages need to know of their origin.
@@ -48,6 +50,9 @@ type Cluster struct {
 	NodeGPUs int64 // the size of node by which jobs without a shape are divided
 	Spares   []sim.SparePool
 	Rented   [][]int32 // the nodes of each rented pool
+
+	// Guessed has the resources of which some declared node with GPUs has only the default.
+	Guessed [topology.NumResources]bool
 
 	Cut, Copied bool                   // scaling has removed some declared nodes, or repeated some
 	Kinds       func() []Kind          // of the declared nodes that are owned; nil if none is
@@ -100,6 +105,7 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 	}
 	cluster := &Cluster{Cluster: declared, Declared: declared, DeclaredNames: NamesOf(declaredList.nodes),
 		entries: described.Nodes, likes: map[string]string{}, Bought: map[string]*file.Offer{}}
+	cluster.Guessed = declaredList.guessed
 	cluster.SizeJobsWithout(nil)
 	cluster.hasGPURacks = !ownsNone && showsRackSize(declared)
 	switch {
@@ -283,7 +289,15 @@ func syntheticNodes(given *file.Synthetic, described *file.Cluster, r *stage.Rep
 			break
 		}
 	}
-	return nodeList{levels, nodes, func(_ int, field, msg string) { r.Fail(p.To(field), "%s", msg) }}
+	list := nodeList{levels: levels, nodes: nodes, report: func(_ int, field, msg string) { r.Fail(p.To(field), "%s", msg) }}
+	list.noteDefaults(given.CPU, given.Memory)
+	return list
+}
+
+// noteDefaults takes what a node with GPUs states.
+func (l *nodeList) noteDefaults(cpu file.Milli, memory file.Bytes) {
+	l.guessed[topology.CPU] = l.guessed[topology.CPU] || cpu == 0
+	l.guessed[topology.Memory] = l.guessed[topology.Memory] || memory == 0
 }
 
 // aboveHost names the domains that hosts are counted in.
@@ -354,6 +368,9 @@ func listedNodes(entries []file.Node, levels []string, report func(entry int, fi
 		}
 		if n.CPU == 0 || n.Memory == 0 {
 			assumeNodes(r)
+		}
+		if n.GPUs > 0 {
+			list.noteDefaults(n.CPU, n.Memory)
 		}
 		for k := range max(1, n.Count) {
 			node.Name = file.Numbered(n.Name, k, n.Count)

@@ -61,20 +61,38 @@ func (f *nodeFile) missingColumn() string {
 }
 
 // applyAliases renames the columns of a file that lacks a required one. In any other file they
-// stay levels, to which the scenario may refer.
+// stay levels, to which the scenario may refer, except for the resources that it asks for.
 func (f *nodeFile) applyAliases() {
 	f.units, f.foreign = make([]string, len(f.header)), f.missingColumn() != ""
 	for _, a := range nodeAliases {
 		for name := range strings.FieldsSeq(a.names) {
 			switch i := tableread.Column(f.header, name); {
 			case i < 0, slices.Contains(f.header, a.column), f.header[i] != hostLevel && slices.Contains(f.declared, f.header[i]):
-			case f.foreign:
+			case f.foreign, f.readsResources && f.holdsResource(i, a.column, a.unit):
 				f.header[i], f.units[i] = a.column, a.unit
 			default:
 				f.warn("column-as-level", "column %s was read as a topology level: if it is none, name it %s", decode.Quote(f.header[i]), a.column)
 			}
 		}
 	}
+}
+
+// holdsResource reports whether all values of a column are amounts of the field cpu or memory. Memory needs a unit.
+func (f *nodeFile) holdsResource(column int, field, unit string) bool {
+	if field != "cpu" && field != "memory" {
+		return false
+	}
+	trial := nodeFile{table: f.table, header: []string{field}, units: []string{unit}}
+	holds := true
+	f.table.Peek(func(cells []string) bool {
+		if column < len(cells) && cells[column] != "" && cells[column] != f.header[column] {
+			value := trial.spelling(0, cells[column])
+			lacksUnit := field == "memory" && tableread.IsNumber(value)
+			holds = !lacksUnit && nodeColumns[field](&file.Node{}, value) == nil
+		}
+		return holds
+	})
+	return holds
 }
 
 // checkLevels warns of columns that may have become levels by accident or in the wrong order.

@@ -17,11 +17,13 @@ func TestNodeTablesWithOtherNames(t *testing.T) {
 		"Host,GPUs,RAM (GB)\na,8,\"2,048\"":                          "a 8  0 2048 [host] []",
 		"Host,GPUs,RAM (GB)\na,8,512 GB":                             "a 8  0 512 [host] []",
 		"Host;GPUs;RAM (GB)\na;8;1,5 TB":                             "a 8  0 1536 [host] []",
+		"name,gpus,cpus,mem_gb\na,8,96,384":                          "a 8  96 384 [host] []",
+		"name,gpus,cpus,mem\na,8,Xeon,384":                           "a 8  0 0 [cpus mem host]",
 		"name,gpus,nodes\na,8,32":                                    `a 8  0 0 [nodes host] [column "nodes" was read as a topology level`,
 		"name,gpus,rack,zone\na,8,r,z\nb,8,s,z":                      `a 8  0 0 [rack zone host] [level "zone" is below "rack"`,
 		"name,gpus,zone,rack\na,8,z,r\nb,8,z,s":                      "a 8  0 0 [zone rack host] []",
 	} {
-		f := nodeFile{errs: &file.ErrorList{}}
+		f := nodeFile{errs: &file.ErrorList{}, readsResources: true}
 		if err := f.read(strings.NewReader(text), "auto"); err != nil {
 			t.Fatal(err)
 		}

@@ -36,7 +36,7 @@ cluster:
 ---
 cluster: {from: {file: nodes.csv, sha256: c3c74a32cdb0fbbac8dce90f53c06b89f334ca00455879752b4f711f225539d9}}
 ---
-cluster: {from: {file: switches.csv, gpus: 8}}
+cluster: {from: {file: switches.csv, gpus: 8, readResources: true}}
 ---
 fabric: {profile: h100-ndr, levels: {rack: {oversubscription: 4, efficiency: 0.9}}}
 ---
@@ -286,6 +286,7 @@ workload:
     gpuJobsOnly: true
     skipBadRows: true
     sortRows: true
+    readRequests: true
     priorities: order
 ---
 workload:

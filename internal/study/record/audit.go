@@ -106,7 +106,7 @@ func logOf(s *scenario.Scenario, timesOf func(i int, j *workloads.Job) (jobTimes
 		log.Jobs = append(log.Jobs, audit.Job{
 			ID: j.ID, Submit: seconds(t.start - t.wait), Start: seconds(t.start), End: seconds(t.start + t.run),
 			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(), Pods: j.Pods(), Priority: j.Priority, Model: OnlyModel(&j),
-			CPUs: requestOf(&j, topology.CPU), Memory: requestOf(&j, topology.Memory),
+			CPUs: max(float64(j.CPU), requestOf(&j, topology.CPU)), Memory: max(float64(j.Memory), requestOf(&j, topology.Memory)),
 			User: workload.UserOf(&j), Queue: queue, QOS: j.QOS, Account: account, Quota: quotas[j.Queue], Unmeasured: !isMeasured})
 	}
 	log.Outages = audit.OutagesOf(log.Jobs, log.GPUs)

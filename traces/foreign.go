@@ -1,0 +1,167 @@
+package traces
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+)
+
+// A foreign column has the name of a field by chance, as when "nodes" lists hosts. It is told by its values: none has the
+// field's meaning. One such value makes the column a real one, in which any other is damaged.
+
+const (
+	// fewestForeignValues is two, because a single value may as well be a damaged one.
+	fewestForeignValues = 2
+
+	// blankRowsAhead bounds the rows that are held in memory to find the first value of a column.
+	blankRowsAhead = 20_000
+)
+
+// A probe is what the rows have shown of a column that was found by its name.
+type probe struct {
+	field   string
+	values  int
+	isReal  bool
+	problem error // of its first value that the field rejects
+}
+
+func (p *probe) isForeign() bool {
+	return p != nil && !p.isReal && p.problem != nil && p.values >= fewestForeignValues
+}
+
+// bindByNames gives the fields their columns by the common names, and passes over the foreign ones.
+func (r *reading) bindByNames() error {
+	if err := r.startTable(); err != nil {
+		return err
+	}
+	given := r.bound
+	bind := func() {
+		r.bound = maps.Clone(given)
+		r.renamed = nil
+		r.bindCommon()
+		r.bindOwners()
+	}
+	bind()
+
+	// A scenario without readRequests keeps skipping the rows that it has always skipped.
+	if r.own || r.SkipBadRows && !r.ReadRequests {
+		return nil
+	}
+
+	// A field that loses its column can find another, which may be foreign too.
+	for r.probeColumns(given) {
+		bind()
+	}
+	if !r.canMakeJobs() { // the error of a needed column's cell says most
+		for _, p := range r.probes {
+			p.isReal = p.isReal || slices.Contains(neededFields, p.field)
+		}
+		bind()
+	}
+
+	// In a log, these are the user's group and the host on which the job ran.
+	hasOnePodSet := !r.hasField(podSetsKey) && !r.hasField("pod_roles")
+	if hasOnePodSet && r.Columns["group"] == "" {
+		delete(r.bound, "group")
+	}
+	if hasOnePodSet && r.Columns["node"] == "" && r.ReadRequests && tableread.Column(r.header, "gpus_per_pod") < 0 {
+		delete(r.bound, "node")
+	}
+	return nil
+}
+
+var neededFields = []string{"gpus", "gpus_per_pod", "pods", "nodes", "duration", "start", "end"}
+
+// canMakeJobs reports whether the columns give a size and a run time.
+func (m *mapping) canMakeJobs() bool {
+	hasPods := m.hasField("gpus_per_pod") && (m.hasField("pods") || m.hasField("nodes"))
+	hasSize := hasPods || m.hasField("gpus") || m.hasField(podSetsKey)
+	hasRunTime := m.hasField("duration") || m.hasField("start") && m.hasField("end")
+	return hasSize && hasRunTime
+}
+
+// probeColumns looks ahead at the columns that are newly bound, and reports whether one is foreign.
+func (r *reading) probeColumns(given map[string]binding) bool {
+	open := map[int]*probe{}
+	for field, b := range r.bound {
+		_, isGiven := given[field]
+		if !isGiven && r.probes[b.column] == nil && canBeForeign(field) {
+			open[b.column] = &probe{field: field}
+			r.probes[b.column] = open[b.column]
+		}
+	}
+
+	rowsLeft := blankRowsAhead
+	if strings.HasPrefix(r.table.Kind, "json") { // further objects could add keys to the header before their turn
+		rowsLeft = sampledRows
+	}
+	trial := &reading{context: newContext(r.Options), table: r.table}
+	r.table.Peek(func(cells []string) bool {
+		rowsLeft--
+		isTotal := tableread.IsTotal(tableread.First(cells))
+		for column, p := range open {
+			if column < len(cells) && cells[column] != r.header[column] && !isTotal {
+				p.add(trial, strings.TrimSpace(cells[column]))
+			}
+			if p.isReal || p.problem == nil && rowsLeft <= 0 {
+				delete(open, column)
+			}
+		}
+		return len(open) > 0
+	})
+	return slices.ContainsFunc(slices.Collect(maps.Values(open)), (*probe).isForeign)
+}
+
+// canBeForeign is false for the fields that any text suits, and for those without which a row means something else.
+func canBeForeign(field string) bool {
+	return !slices.Contains([]string{"id", "submit", "eligible", "state", "cluster", "tenant", "user", "account", podSetsKey}, field)
+}
+
+// add tries a cell on a reading that makes no jobs.
+func (p *probe) add(trial *reading, cell string) {
+	if tableread.IsMissing(cell) || cell == "[]" {
+		return
+	}
+	p.values++
+
+	var err error
+	e := entry{draft: newDraft(0)}
+	slot, isSlot := slots[p.field]
+	isNumber := !isSlot || formAt(slot) == number || formAt(slot) == memory
+	switch {
+	case isNumber && numeral.MatchString(cell): // a number that is out of range or ambiguous is an error of its own
+	case isTime(p.field):
+		if !strings.ContainsAny(cell, "0123456789") && !isUnlimited(cell) {
+			err = fmt.Errorf("%s is not a time", decode.Quote(cell))
+		}
+	case !isSlot:
+		_, err = pods.parse(cell)
+	default:
+		err = trial.put(&e, slot, cell)
+	}
+
+	if located, ok := errors.AsType[*fieldError](err); ok {
+		err = errors.New(strings.TrimSuffix(located.msg, toIgnore(p.field)))
+	}
+	isOwnModelName := p.field == "model" && e.job.Model == nil
+	p.isReal = err == nil && !isOwnModelName
+	p.problem = cmp.Or(p.problem, err)
+}
+
+var numeral = regexp.MustCompile(`^[-+]?[\d.,' ]+([eE][-+]?\d+)?$`)
+
+// warnForeign names each foreign column with the reason, since its author may have meant the field after all.
+func (r *reading) warnForeign() {
+	for column, name := range r.header {
+		if p := r.probes[column]; p.isForeign() {
+			r.warn("foreign-column", "the column %s is not used, because none of its values suits the field %s: %v", quoteName(name), mappedName(p.field), p.problem)
+		}
+	}
+}

@@ -1,0 +1,58 @@
+package traces
+
+import (
+	"bytes"
+	"compress/gzip"
+	"strings"
+	"testing"
+
+	"golang.org/x/text/encoding/unicode"
+
+	"github.com/gangplan/gangplan/topology"
+)
+
+const pbsLog = `03/02/2026 00:00:00;Q;1;queue=gpu
+03/02/2026 00:20:00;E;2;user=bo qtime=1772409660 start=1772409660 Resource_List.ngpus=5 Resource_List.nodect=2 end=1772410800
+03/02/2026 01:05:00;E;1;user=ann qtime=1772409600 start=1772409900 Resource_List.select=2:ncpus=4:ngpus=8:mem=2GB Resource_List.place=scatter:exclhost end=1772413500
+`
+
+func TestTheSameJobsInEveryExport(t *testing.T) {
+	var packed bytes.Buffer
+	w := gzip.NewWriter(&packed)
+	w.Write([]byte(pbsLog))
+	w.Close()
+	wide, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(pbsLog)
+
+	for name, log := range map[string]string{
+		"PBS": pbsLog, "twice": pbsLog + pbsLog, "gzip": packed.String(), "UTF-16": wide,
+		"CRLF": strings.ReplaceAll(pbsLog, "\n", "\r\n"), "CR": strings.ReplaceAll(pbsLog, "\n", "\r"),
+		"quoted": strings.NewReplacer("user=bo", `"user=""bo""`, "end=1772410800", `end=1772410800"`).Replace(pbsLog),
+		"table":  "id,user,submit_s,start_s,end_s,gpus,nodes,cpus_per_pod\n1,ann,0,300,3900,16,2,4\n2,bo,60,60,1200,5,2,4",
+		"sacct": "JobID|User|Submit|Start|End|AllocTRES\n1|ann|1772409600|1772409900|1772413500|gres/gpu=16,node=2\n" +
+			"2|bo|1772409660|1772409660|1772410800|gres/gpu=5,node=2",
+		"XDMoD": `{"fields": ["Job", "User", "Submit Time (Timestamp)", "Start Time (Timestamp)", "End Time (Timestamp)", "Nodes", "GPUs"],
+			"data": [["1", "ann", "1772409600", "1772409900", "1772413500", "2", "16"], [2, "bo", 1772409660, 1772409660, 1772410800, 2, 5]]}`,
+	} {
+		if got := describe(mustRead(t, log, "").Jobs); got != "1 0+3600 2x8 wait=300 ann\n2 60+1140 1x3 1x2 wait=0 bo" {
+			t.Errorf("%s:\n%s", name, got)
+		}
+	}
+}
+
+func TestPBSGivesRequestsAndPlacement(t *testing.T) {
+	j := mustRead(t, pbsLog, "").Jobs[0]
+	request := j.PodSets[0].Request
+	if request[topology.CPU] != 4000 || request[topology.Memory] != 2<<30 || !j.OnePodPerNode || !j.Slurm.Exclusive {
+		t.Errorf("%+v", j)
+	}
+}
+
+func FuzzPBS(f *testing.F) {
+	f.Add([]byte(pbsLog))
+	f.Add([]byte(`d;E;1[2];account='a" b' qtime=1 etime=2 start=3 end=4 exec_host=a/0+b/0 Resource_List.nodes=a:ppn=2+1:gpus=1`))
+	f.Fuzz(func(t *testing.T, data []byte) {
+		if tr := checkInput(t, data, "pbs"); tr != nil {
+			checkRowsAddUp(t, tr, len(tr.Jobs))
+		}
+	})
+}
