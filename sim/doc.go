@@ -38,6 +38,9 @@
 // when nothing runs and max(1,000, 10 × unfinished jobs) evictions in a row brought no first start,
 // checkpoint or finish. A run that would pass 292 years, the range of int64, is an error.
 //
+// A deadlock gets its verdict although a later failure might break it. Without until, a run in which failures
+// let no job make progress ends after about 1,000 interruptions, with the verdict starvation.
+//
 // # Determinism
 //
 // Times are int64 nanoseconds and quantities are integers. A random draw is a hash of the seed, a

@@ -11,4 +11,22 @@
 //
 // Jobs that differ only in their times and priorities share a class. A class has an option for each
 // partition, which holds the limits, and options that need the same nodes share a demand.
+//
+// # The choice of nodes
+//
+//   - Without a topology plugin, a job takes the smallest run of consecutive usable nodes that holds it, from
+//     its first node on, or else the largest runs first. A job on one node that gives no number of tasks
+//     takes the fullest node.
+//   - Under tree, it takes the smallest switch of the lowest level that holds it. Only --switches makes it
+//     wait for fewer leaves, and for at most maxSwitchWait.
+//   - Under block, it also waits for one block of the smallest size that can hold it, and for the fewest
+//     blocks of the next smaller size. With --segment, only each segment must lie in one block that can hold
+//     it. The sizes are blockSizes, so spare nodes do not enlarge a block.
+//
+// # Differences from Slurm
+//
+//   - A limit on nodes counts a shared node once for each job, where Slurm counts it once in all.
+//   - A job that loses a node is requeued, even with --no-requeue.
+//   - A job whose reservation has ended runs as any other job, where Slurm would put it on hold.
+//   - Victims in their graceTime are spared if the preemptor gives up.
 package slurm

@@ -11,4 +11,20 @@
 // Enqueue and allocate treat equal jobs together, so a backlog costs them one test per kind of job.
 // So do preempt and reclaim while no job can find enough room and victims. Otherwise they visit
 // every starving job, but ask the plugins only about the best nodes on which a victim is possible.
+//
+// Reclaim can evict the same pod again and again, because the tier of gang chooses victims before proportion
+// can object, and nothing keeps the freed node for the preemptor. A real cluster can escape from it by
+// chance.
+//
+// An import treats the jobs of Kubeflow's training operator, and jobs for another scheduler, as Volcano Jobs.
+// All other kinds have their pods at once.
+//
+// # Differences from Volcano
+//
+//   - A failed pod without a policy is replaced. A Volcano Job would leave it, and fail in the end.
+//   - After RestartTask and RestartPod the job stays enqueued. Volcano enqueues it again.
+//   - Selectors, taints and required affinity always apply, with or without predicates. Pod affinity does not
+//     count terminating pods.
+//   - Among nodes with equal scores and equal load the first wins, unless ties is random, as in Volcano. If
+//     their loads differ, the seed decides.
 package volcano
