@@ -10,9 +10,9 @@ type obstacleReporter interface {
 	Obstacles(v View, job int32) []obstacle.Obstacle
 }
 
-// Obstacles asks the policy for the limit that holds a job, and for the rule that spares the jobs that it might preempt.
-// It returns nil if the job only lacks nodes, or if the policy has yet to decide. It is for gangplan's own commands, and
-// like Status for the View of Engine.Inspect.
+// Obstacles asks the policy for the limit that holds a job, the topology domain that it lacks, and the rule that spares the
+// jobs that it might preempt. It returns nil if the job only lacks nodes, or if the policy has yet to decide. It is for
+// gangplan's own commands, and like Status for the View of Engine.Inspect.
 func (v View) Obstacles(j int32) []obstacle.Obstacle {
 	var controller Controller
 	switch jb := &v.e.jobs[j]; {
@@ -34,8 +34,9 @@ func (v View) Obstacles(j int32) []obstacle.Obstacle {
 	if len(found) == 0 {
 		return nil
 	}
+	hasDomain := obstacle.OfTopology(found) == nil
 	for i, o := range found {
-		found[i].NodesHaveRoom = hasRoom && o.IsLimit() && !o.Limit.FlavorIsFull
+		found[i].NodesHaveRoom = hasRoom && hasDomain && o.IsLimit() && !o.Limit.FlavorIsFull
 		if o.Limit == nil || o.Limit.FlavorIndex < 0 || v.Flavors() < 2 {
 			continue
 		}

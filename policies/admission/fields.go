@@ -49,14 +49,17 @@ func (k *Scheduler) bindingLimit(q int32, it quota.Item) (obstacle.Obstacle, int
 		if borrowing.Set && used+rest > most {
 			raised := used + rest - t.Subtree(node, fr)
 			change := k.setQuota(node, fr, "borrowingLimit", k.amount(fr, raised), func(own *quota.Quota) { own.Borrowing = quota.Max(raised) })
+			limit := k.limit(fr, most+it.Amount-rest, used, it.Amount)
+			limit.QuotaNode = node
 			return obstacle.Obstacle{Rule: obstacle.AtLimit, Object: k.object(node), Field: "nominalQuota plus borrowingLimit",
-				Limit: k.limit(fr, most+it.Amount-rest, used, it.Amount), Change: change}, node
+				Limit: limit, Change: change}, node
 		}
 		rest -= t.LocalAvailable(node, fr)
 	}
 
 	used := t.Usage(q, fr)
 	leftToQueue := k.limit(fr, used+t.Available(q, fr), used, it.Amount)
+	leftToQueue.QuotaNode = q
 	if lender, kept, withheld := k.largestWithholder(q, fr); withheld >= lacks {
 		lends := t.Subtree(lender, fr) - t.Usage(lender, fr) - t.LocalAvailable(lender, fr)
 		raised := lends + min(lacks, kept)
@@ -70,6 +73,7 @@ func (k *Scheduler) bindingLimit(q int32, it quota.Item) (obstacle.Obstacle, int
 	o := obstacle.Obstacle{Rule: obstacle.AtLimit, Object: k.object(node), Field: nominalField,
 		Limit:  k.limit(fr, t.Subtree(node, fr), t.Usage(node, fr), rest),
 		Change: k.setQuota(q, fr, nominalField, k.amount(fr, raised), func(own *quota.Quota) { own.Nominal = raised })}
+	o.Limit.QuotaNode = node
 	switch {
 	case node == q:
 	case k.lendsAll(node, fr):

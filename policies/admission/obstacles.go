@@ -140,7 +140,32 @@ func (k *Scheduler) sparedHolder(e *Entry, lacking quota.Item, below int32) (int
 	if len(holders) == 0 {
 		return order.None, obstacle.Obstacle{}
 	}
-	return holders[0], obstacle.Obstacle{Rule: obstacle.TooFewVictims}
+	return holders[0], obstacle.Obstacle{Rule: s.shortfall(e, lacking)}
+}
+
+// shortfall tests whether an entry lacks quota even without all workloads that no rule spares.
+func (s *search) shortfall(e *Entry, lacking quota.Item) obstacle.Rule {
+	k := s.k
+	var victims []*Workload
+	for w := range int32(len(k.Work)) {
+		other := &k.Work[w]
+		if !other.reserved || !k.uses(w, s.contested) || k.Tree.Root(other.Queue) != k.Tree.Root(s.queue) {
+			continue
+		}
+		if _, isSpared := s.spares(e, w); !isSpared {
+			victims = append(victims, other)
+		}
+	}
+
+	mark := k.Tree.Mark()
+	defer k.Tree.Undo(mark)
+	for _, victim := range victims {
+		k.Tree.FreeAll(victim.Queue, victim.holds)
+	}
+	if k.Tree.Available(s.queue, lacking.FR) < lacking.Amount {
+		return obstacle.TooFewVictims
+	}
+	return obstacle.Unexplained
 }
 
 func (k *Scheduler) isBelow(node, ancestor int32) bool {

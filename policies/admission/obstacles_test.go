@@ -93,13 +93,30 @@ func TestObstacles(t *testing.T) {
 		{Upstream: "classicalPreemptions", Nodes: 1, Policy: "gang", Settings: "queues: [{name: a, quota: {gpu: 8}, preemption: {withinClusterQueue: LowerPriority}}]",
 			Jobs: "{id: old, queue: a, gpus: 4}, {id: equal, queue: a, gpus: 4, priority: 9}" + urgent,
 			Want: "old has a lower priority, but is not preempted: the pods that may be evicted free too little."},
+		{Upstream: "fairPreemptions stops at the nominalQuota", Racks: 2, Nodes: 1, Policy: "{name: gang-topology, fairSharing: 'on'}",
+			Settings: "queues: [{name: a, cohort: c, quota: {gpu: 8}, preemption: {reclaimWithinCohort: Any}}, {name: b, cohort: c, quota: {gpu: 8}}]",
+			Jobs: "{id: p, queue: b, gpus: 4}, {id: q, submit: 1m, queue: b, gpus: 4, priority: 1}, {id: r, submit: 2m, queue: b, gpus: 4}, " +
+				"{id: s, submit: 3m, queue: b, gpus: 4, priority: 1}, {id: x, submit: 4m, queue: a, pods: 2, gpusPerPod: 4, topology: {required: rack}}",
+			Want: "It requires one rack for 2 pods (podset-required-topology: rack), and the closest, rack-0, has room for none. " +
+				"r is not preempted: the victims that the scheduler chooses make no room within one rack. Without p and q, it would start. " +
+				"With podset-preferred-topology: rack, a resubmitted job would start, and r and p (8 GPUs) would stop."},
+		{Upstream: "classicalPreemptions stops at the nominalQuota", Nodes: 2, Policy: "gang-topology",
+			Settings: "queues: [{name: a, cohort: c, quota: {gpu: 8}, preemption: {reclaimWithinCohort: Any}}, {name: b, cohort: c, quota: {gpu: 8}}]",
+			Jobs: "{id: p, queue: b, gpus: 4}, {id: q, submit: 1m, queue: b, gpus: 4, priority: 1}, {id: r, submit: 2m, queue: b, gpus: 4}, " +
+				"{id: s, submit: 3m, queue: b, gpus: 4, priority: 1}, {id: x, submit: 4m, queue: a, gpus: 8}",
+			Want: "p is not preempted: gangplan finds no rule that spares it."},
 		{Upstream: "ClusterQueueActive", Nodes: 1, Policy: "gang", Settings: "queues: [{name: a, quota: {gpu: 8}, stopPolicy: Hold}]", Jobs: "{id: x, queue: a, gpus: 8}, {id: late, submit: 5h, gpus: 1}",
 			Want: "ClusterQueue a takes no such job: its stopPolicy is Hold or HoldAndDrain."},
 	})
 }
 
 func TestPropertiesOfObstacles(t *testing.T) {
-	obstacletest.CheckProperties(t, func(r *rand.Rand) (policy, settings string) {
+	obstacletest.CheckProperties(t, drawnAmong("gang", "gang-topology"))
+	obstacletest.CheckTopologyProperties(t, drawnAmong("gang-topology"))
+}
+
+func drawnAmong(policies ...string) func(r *rand.Rand) (policy, settings string) {
+	return func(r *rand.Rand) (policy, settings string) {
 		pick := func(words ...string) string { return obstacletest.Pick(r, words...) }
 		settings = "flavors: [{name: any}]\nqueues:"
 		for _, name := range []string{"a", "b", "c"} {
@@ -107,6 +124,6 @@ func TestPropertiesOfObstacles(t *testing.T) {
 			settings += fmt.Sprintf("\n- {name: %s, cohort: all, strategy: %s, %s, preemption: {withinClusterQueue: %s, reclaimWithinCohort: %s}}", name,
 				pick("BestEffortFIFO", "StrictFIFO"), gpuQuota("quota: {gpu: "+pick("4", "8", "12")+"}"+limits), pick("Never", "LowerPriority"), pick("Never", "LowerPriority", "Any"))
 		}
-		return fmt.Sprintf("{name: %s, fairSharing: '%s'}", pick("gang", "gang-topology"), pick("on", "off")), settings
-	})
+		return fmt.Sprintf("{name: %s, fairSharing: '%s'}", pick(policies...), pick("on", "off")), settings
+	}
 }

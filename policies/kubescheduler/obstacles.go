@@ -1,8 +1,6 @@
 package kubescheduler
 
 import (
-	"strconv"
-
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/policies/internal/holders"
 	"github.com/gangplan/gangplan/sim"
@@ -19,20 +17,12 @@ func (k *binder) Obstacles(v sim.View, j int32) []obstacle.Obstacle {
 	if pod == order.None {
 		return nil
 	}
-	inTheWay := holders.Of(v, v.SetOf(pod))
-	if len(inTheWay) == 0 {
-		return nil
-	}
 
-	switch lowest := inTheWay[0]; {
-	case !holders.IsLower(v, lowest, j) && v.Template(j).NoPreempt:
-		return nil
-	case !holders.IsLower(v, lowest, j):
-		priority := strconv.Itoa(int(v.Template(j).PriorityOfPods()))
-		return []obstacle.Obstacle{{Rule: obstacle.NoLowerPriority, Object: obstacle.OwnPriorityClass, Field: "value", Value: priority}}
-	case v.Template(j).NoPreempt:
-		return []obstacle.Obstacle{holders.Spared(v, lowest, j, holders.NeverPreempts())}
-	default:
-		return []obstacle.Obstacle{holders.Spared(v, lowest, j, obstacle.Obstacle{Rule: obstacle.TooFewVictims})}
+	onePod := func(set int32) int32 {
+		if set == v.SetOf(pod) {
+			return 1
+		}
+		return 0
 	}
+	return holders.Gang{Job: j, Level: -1, Pods: onePod}.SparedByPriority(v)
 }

@@ -17,6 +17,7 @@ type admitter struct {
 	passThrough bool
 	partial     bool            // jobs may be admitted with fewer pods
 	flushNow    bool            // inadmissible jobs are requeued without batching
+	checksNodes bool            // see placer
 	wakeAll     bool            // a release requeues every cohort that shares the topology
 	strategy    *quota.Strategy // overrides every queue's when not nil
 	groupsAbove int             // the number of active queues in a tree above which peers form groups

@@ -12,8 +12,9 @@ import (
 // summed capacity. If no single node of the leaf fits a pod, only the readiness timeout helps.
 func (p *placer) aboveHosts(v sim.View) bool { return p.search.LeafLevel() < v.Cluster().HostLevel() }
 
-// placeAbove searches leaves above the host. Like Kueue, it ignores the nodes' taints and labels
-// but honours GPU models, which are flavors.
+// placeAbove searches leaves above the host. Before 0.20, Kueue ignores the nodes' sizes, taints and labels
+// but honours GPU models, which are flavors. From 0.20 it checks each node too, though without the pods that it has
+// assigned, since it does not learn their nodes.
 func (p *placer) placeAbove(v sim.View, plane sim.Plane, j, s, leader int32, r *tas.Request) bool {
 	p.leaves.Pods, p.leaves.Beside = p.leaves.Pods[:0], p.leaves.Beside[:0]
 	pod := v.PodRequest(s)
@@ -21,18 +22,38 @@ func (p *placer) placeAbove(v sim.View, plane sim.Plane, j, s, leader int32, r *
 	for d := first; d < last; d++ {
 		avail := p.freeInLeaf(v, plane, d, s, v.AssignedFlavors(s))
 		beside := int32(-1)
-		p.leaves.Pods = append(p.leaves.Pods, min(count(pod, &avail), p.extendedRoom(v, plane, d, s, -1, v.AssignedFlavors(s))))
+		pods := min(count(pod, &avail), p.extendedRoom(v, plane, d, s, -1, v.AssignedFlavors(s)))
 		if leader >= 0 {
 			if request := v.PodRequest(leader); request.FitsIn(&avail) {
 				avail = avail.Minus(*request)
 				beside = min(count(pod, &avail), p.extendedRoom(v, plane, d, s, leader, v.AssignedFlavors(s)))
 			}
 		}
+		if p.checksNodes {
+			pods = min(pods, v.Counts(plane, v.Shape(s))[d])
+			beside = min(beside, besideLeader(v, plane, d, s, leader))
+		}
+		p.leaves.Pods = append(p.leaves.Pods, pods)
 		p.leaves.Beside = append(p.leaves.Beside, beside)
 	}
 	r.Leader = leader >= 0
 	p.confine(v, plane, j, s, r)
 	return p.search.Place(r, &p.leaves) && p.search.Pods() == r.Count && (leader < 0 || p.search.Leader >= 0)
+}
+
+// besideLeader returns how many pods fit on the nodes of a leaf if the leader takes the one where it displaces fewest.
+// It returns -1 if there is no leader, or no node for it.
+func besideLeader(v sim.View, plane sim.Plane, d, s, leader int32) int32 {
+	most := int32(-1)
+	leaf := &v.Cluster().Domains[d]
+	for n := leaf.First; n < leaf.Last && leader >= 0; n++ {
+		if v.Fitting(plane, leader, n) > 0 {
+			left := v.Free(plane)[n].Minus(*v.PodRequest(leader))
+			displaced := max(0, v.Fitting(plane, s, n)-count(v.PodRequest(s), &left))
+			most = max(most, v.Counts(plane, v.Shape(s))[d]-displaced)
+		}
+	}
+	return most
 }
 
 func count(pod, avail *topology.Resources) int32 {

@@ -85,3 +85,21 @@ func TestLeavesAboveHostsSlices(t *testing.T) {
 		t.Errorf("B starts at %d, want when a rack has three again", s.start(1))
 	}
 }
+
+// The first rack has 4 GPUs in all, but no node for a pod of 4. Only from 0.20 does Kueue see that.
+func TestKueue020ChecksTheNodesOfALeaf(t *testing.T) {
+	for _, e := range []struct {
+		version, gates string
+		starts         bool
+	}{{"0.19", "", false}, {"0.20", "", true}, {"0.20", "TASNodeFeasibilityForAllLevels=false", false}} {
+		cfg := &sim.Config{Cluster: rows(t, "2 2", "4 4"), Until: 100 * sec, Jobs: []workloads.Job{job("A", 0, 1, 4, 10)},
+			Queues: []quota.Queue{{Name: "default", Nominal: quota.Amounts{1_000_000}, Covers: [4]bool{true}}}}
+		run, err := sim.New(cfg, NewPolicy("gang-topology", map[string]string{"leaf": "rack", "mode": "required", "version": e.version, "gates": e.gates}), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if start := run.Run().Jobs[0].FirstStart; (start >= 0) != e.starts {
+			t.Errorf("%+v: the first start is %d", e, start)
+		}
+	}
+}

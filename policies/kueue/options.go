@@ -92,7 +92,7 @@ func New(o Options) (sim.Admitter, error) {
 		return &admitter{passThrough: true, hooks: hooks{Options: o}}, nil
 	}
 	k := &admitter{partial: true, strategy: o.Strategy, hooks: hooks{Options: o}, groupsAbove: fewQueues,
-		flushNow: !version.Has(kueueversion.BatchedFlush)}
+		flushNow: !version.Has(kueueversion.BatchedFlush), checksNodes: version.Has(kueueversion.NodeFeasibility)}
 	k.rules, _ = admission.Version(version.Minor)
 	k.rules.FairSharing, k.rules.Strategies = o.FairSharing, o.FairStrategies
 	preset, _ := tas.Version(version.Minor)
@@ -106,7 +106,7 @@ func New(o Options) (sim.Admitter, error) {
 	}
 	if t := o.Topology; t != nil {
 		k.placer = &placer{preset: preset, leaf: t.Leaf, forced: t.Algorithm, by: t.Placement,
-			partial: k.partial, fallback: workloads.TopologyRequest{Mode: t.Mode, Level: t.Level}}
+			checksNodes: k.checksNodes, partial: k.partial, fallback: workloads.TopologyRequest{Mode: t.Mode, Level: t.Level}}
 		choose, isHook := t.Domain.(domainHook)
 		if t.Domain != nil && !isHook {
 			return nil, fmt.Errorf("the hook Domain is a %T: expected a func(v sim.View, set int32, room []int32) int32", t.Domain)
@@ -146,6 +146,7 @@ func (k *admitter) gates(p *tas.Preset) []featureGate {
 		{"lfcStopsAtFull", &p.StopsAtFull, false}, // a bug up to 0.14.5
 		{"RecomputeAssignmentUponPreemptionTargetsOverlap", &k.rules.RecomputeOverlap, false},
 		{"FlavorFungibilityPreserveScanProgress", &k.rules.PreserveScan, false},
+		{"TASNodeFeasibilityForAllLevels", &k.checksNodes, false},
 	}
 }
 

@@ -1,6 +1,7 @@
 package slurm
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
@@ -72,7 +73,14 @@ func (a *admitter) counter(key counterKey) *slurmsite.Amounts {
 // is stricter. The order is the partition's QOS, the job's QOS, the user, and then its accounts.
 func (a *admitter) limitsOf(o *option, requested int64) limits {
 	b := limitBuilder{option: o}
+	a.addLimits(&b, requested)
+	return b.limits
+}
+
+func (a *admitter) addLimits(b *limitBuilder, requested int64) {
+	o := b.option
 	for _, q := range a.site.QOSOrder(o.partition.Partition, o.qos) {
+		b.source = source{qos: q}
 		owners := [...]string{slurmsite.Group: "", slurmsite.PerAccount: o.association.Account, slurmsite.PerUser: o.association.User}
 		for scope, name := range owners {
 			used := a.counter(counterKey{q, slurmsite.Scope(scope), name})
@@ -86,23 +94,27 @@ func (a *admitter) limitsOf(o *option, requested int64) limits {
 
 	// The group limits of all accounts above a user bind together.
 	for at := o.association; at != nil; at = at.parent {
+		b.source = source{association: at}
 		b.counters = append(b.counters, &at.used)
 		b.add("Assoc", &at.Limits, slurmsite.Group, &at.used)
 	}
+	b.source = source{association: o.association}
 	if !b.defined[slurmsite.PerAccount][slurmsite.Jobs] {
 		b.add("Assoc", &o.association.Limits, slurmsite.PerUser, &o.association.used)
 	}
 	b.add("Assoc", &o.association.Limits, slurmsite.PerJob, nil)
 	b.add("Assoc", &o.association.Limits, slurmsite.PerNode, nil)
 	b.addPartition()
-	a.addFurtherLimits(&b, requested)
-	return b.limits
+	a.addFurtherLimits(b, requested)
 }
 
 type limitBuilder struct {
 	limits
 	option  *option
 	defined [slurmsite.NumScopes][slurmsite.NumResources]bool // by an earlier QOS
+
+	source source  // of the limits that are being added
+	report *report // nil unless the obstacles of a job are asked for
 }
 
 func (b *limitBuilder) markDefined(l *slurmsite.Limits) {
@@ -123,7 +135,11 @@ func (b *limitBuilder) add(owner string, l *slurmsite.Limits, scope slurmsite.Sc
 		if scope == slurmsite.PerNode {
 			need /= int64(max(1, b.option.nodeCount))
 		}
-		switch reason := reasonName(owner, scope, r); {
+		reason := reasonName(owner, scope, r)
+		if b.report != nil {
+			b.note(reason, slurmsite.Limit{Scope: scope, Resource: r, Most: most}, cmp.Or(used, &slurmsite.Amounts{})[r], need)
+		}
+		switch {
 		case r == slurmsite.Wall:
 			b.limitTime(most, reason)
 		case need > most:
@@ -154,9 +170,13 @@ func (b *limitBuilder) addPartition() {
 	}
 	if !qos.PartitionTimeLimit {
 		b.limitTime(p.MaxTime, "PartitionTimeLimit")
+		b.notePartition("PartitionTimeLimit", slurmsite.Wall, p.MaxTime)
 	}
 	nodes := o.amounts[slurmsite.Nodes]
 	tooMany := p.MaxNodes > 0 && nodes > p.MaxNodes && !qos.PartitionMaxNodes
+	if tooMany {
+		b.notePartition("PartitionNodeLimit", slurmsite.Nodes, p.MaxNodes)
+	}
 	tooFew := nodes < p.MinNodes && !qos.PartitionMinNodes
 	switch {
 	case p.Down:

@@ -1,6 +1,7 @@
 package slurm
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -54,6 +55,9 @@ func (a *admitter) addFurtherLimits(b *limitBuilder, requested int64) {
 			need /= int64(max(1, o.nodeCount))
 		}
 		reason := reasonName(kind, l.Scope, l.Resource)
+		if b.report != nil && !l.RunMinutes {
+			b.note(reason, *l, cmp.Or(t, &tally{}).used, need)
+		}
 		if l.RunMinutes {
 			most, need = min(inTallyUnits(l, most), mostRunMinutes)*60, inTallyUnits(l, need)*o.countedSeconds(length)
 			reason = runMinutesReason(kind, l)
@@ -70,6 +74,7 @@ func (a *admitter) addFurtherLimits(b *limitBuilder, requested int64) {
 
 	owners := [slurmsite.NumScopes]string{slurmsite.PerAccount: o.association.Account, slurmsite.PerUser: o.association.User}
 	for _, q := range a.site.QOSOrder(o.partition.Partition, o.qos) {
+		b.source = source{qos: q}
 		for i := range q.Further {
 			add("QOS", &q.Further[i], owners[q.Further[i].Scope])
 		}
@@ -77,6 +82,7 @@ func (a *admitter) addFurtherLimits(b *limitBuilder, requested int64) {
 	}
 	// The group limits of all accounts above a user bind together. Of the others the nearest holds.
 	for at := o.association; at != nil; at = at.parent {
+		b.source = source{association: at}
 		for i := range at.Further {
 			l := &at.Further[i]
 			add("Assoc", l, "")

@@ -30,17 +30,49 @@ func closed(q *queue) obstacle.Obstacle {
 	return obstacle.Obstacle{Rule: obstacle.Closed, Object: q.object(), Field: "name", Value: "the parent of other queues"}
 }
 
+// A usage is what counts against the ceiling of a queue.
+type usage uint8
+
+const (
+	allocated usage = iota // in allocate: the pods on nodes
+	committed              // in enqueue: the minResources of the enqueued jobs
+)
+
+func (u usage) of(q *queue) topology.Resources {
+	if u == committed {
+		return q.committed
+	}
+	return q.allocated
+}
+
+// noteBooked adds to a limit the minResources that have no node, of the jobs below a queue, or of all if that is nil.
+func (s *scheduler) noteBooked(limit *obstacle.Limit, below *queue) {
+	for _, id := range slices.Sorted(slices.Values(s.v.Active())) {
+		j := s.job(id)
+		q := j.queue
+		for q != nil && q != below {
+			q = q.parent
+		}
+		if q == below {
+			limit.Book(s.v.Job(id).ID, j.committed.Minus(j.allocated), nil)
+		}
+	}
+}
+
 // atCeiling names what sets a ceiling that a request exceeds: a capability, or the guarantee of another queue.
-func (s *scheduler) atCeiling(q *queue, need topology.Resources, usage func(*queue) topology.Resources) (obstacle.Obstacle, bool) {
+func (s *scheduler) atCeiling(q *queue, need topology.Resources, counts usage) (obstacle.Obstacle, bool) {
 	if q == nil {
 		return obstacle.Obstacle{}, false
 	}
-	r, _ := holders.Lacking(need, func(alone *topology.Resources) bool { return within(usage(q).Plus(*alone), alone, &q.ceiling) })
+	r, _ := holders.Lacking(need, func(alone *topology.Resources) bool { return within(counts.of(q).Plus(*alone), alone, &q.ceiling) })
 	for q.parent != nil && q.ceiling[r] == q.parent.ceiling[r] && q.spec.capability[r].N != int64(q.ceiling[r]) {
 		q = q.parent // it inherits the ceiling
 	}
-	used := usage(q)[r]
+	used := counts.of(q)[r]
 	o := obstacle.Obstacle{Rule: obstacle.AtLimit, Object: q.object(), Field: "capability", Limit: limitOf(r, q.ceiling[r], used, need[r])}
+	if counts == committed {
+		s.noteBooked(o.Limit, q)
+	}
 	if capability := q.spec.capability[r]; capability.Set && capability.N == int64(q.ceiling[r]) {
 		o.Change = s.raiseCapability(&o, q, r, used+need[r])
 		return o, true
@@ -115,6 +147,7 @@ func (s *scheduler) overcommitted(j *job) (obstacle.Obstacle, bool) {
 	}
 	used := s.hyperNodes[s.root].used[r]
 	limit := limitOf(r, idle[r]+float64(used), used+s.inqueue[r], j.MinResources[r])
+	s.noteBooked(limit, nil)
 	return obstacle.Obstacle{Rule: obstacle.AtLimit, Object: "Volcano's plugin overcommit", Limit: limit, Change: withoutOvercommit(),
 		Field: "the cluster times overcommit-factor"}, true
 }

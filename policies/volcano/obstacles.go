@@ -2,19 +2,21 @@ package volcano
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/policies/internal/holders"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
-// Obstacles names the limit that holds a job, and the first rule that spares a holder with a lower priority or beyond
-// its queue's share. It reads the state that the last session has left.
+// Obstacles names the limit that holds a job, the HyperNode that it lacks, and the first rule that spares a holder with
+// a lower priority or beyond its queue's share. It reads the state that the last session has left.
 func (s *scheduler) Obstacles(v sim.View, id int32) (found []obstacle.Obstacle) {
 	j := s.job(id)
-	if j == nil || s.nextSession != sim.Never || len(s.stale) > 0 || s.reasonOf(j) == sim.ReasonPreemption {
+	if j == nil || s.nextSession != sim.Never || len(s.stale) > 0 || s.awaitsVictims(j) {
 		return nil
 	}
 	if s.sharing != "" && !j.queue.takesJobs() {
@@ -28,10 +30,63 @@ func (s *scheduler) Obstacles(v sim.View, id int32) (found []obstacle.Obstacle) 
 	if limit, binds := s.bindingLimit(j); binds {
 		found = append(found, limit)
 	}
+	found = append(found, s.lackedHyperNode(j)...)
 	if holder, rule := s.sparedHolder(j, pod); holder != nil {
 		found = append(found, holders.Spared(v, holder.id, id, rule))
 	}
 	return found
+}
+
+// awaitsVictims reports whether a job is pipelined, and may start once pods have terminated. The action reclaim ignores
+// the topology, and so pipelines a job in every session on free nodes that allocate never gives it.
+func (s *scheduler) awaitsVictims(j *job) bool {
+	anyTerminates := false
+	s.v.EachTerminating(func(*sim.TerminatingPod) { anyTerminates = true })
+	return s.reasonOf(j) == sim.ReasonPreemption && (anyTerminates || !hasTopology(j))
+}
+
+// gangOf returns the pods that a job lacks for its minimum.
+func (s *scheduler) gangOf(j *job) holders.Gang {
+	gang := holders.Gang{Job: j.id, Level: -1, Pods: func(set int32) int32 {
+		i := set - j.firstSet
+		return max(0, j.MinTaskMember[i]-j.roles[i].ready())
+	}}
+	if hasTopology(j) {
+		gang.Level = s.v.Cluster().HostLevel() - j.highestTier
+	}
+	return gang
+}
+
+// lackedHyperNode follows allocateSubgroup, in which the first HyperNode of a job needs the sum of the requests of all
+// its pods, and nodes for its minimum.
+func (s *scheduler) lackedHyperNode(j *job) []obstacle.Obstacle {
+	spelling := holders.Spelling{
+		Field:   "networkTopology.highestTierAllowed",
+		Value:   func(level int32) string { return strconv.Itoa(int(s.v.Cluster().HostLevel() - level)) },
+		Relaxed: obstacle.Change{Field: "networkTopology.mode", Value: "soft"},
+	}
+	minimum := s.gangOf(j)
+	if j.highestTier <= 0 || j.domain >= 0 {
+		return minimum.LacksDomain(s.v, spelling)
+	}
+
+	var sum topology.Resources
+	for _, r := range j.roles {
+		sum = sum.Plus(r.request.Times(int64(r.count[pending])))
+	}
+	first, last := s.below(s.root, j.highestTier)
+	hasSumNow := slices.ContainsFunc(s.hyperNodes[first:last], func(h hyperNode) bool { return sum.FitsIn(&h.idleAtOpen) })
+	hasSumEver := slices.ContainsFunc(s.hyperNodes[first:last], func(h hyperNode) bool { return sum.FitsIn(&h.capacity) })
+
+	if !hasSumNow {
+		all := minimum
+		all.Pods = func(set int32) int32 { return j.roles[set-j.firstSet].count[pending] }
+		found := all.LacksDomain(s.v, spelling)
+		if saysNeverWrongly := found != nil && found[0].Domain.IsTooSmall && hasSumEver; !saysNeverWrongly {
+			return found
+		}
+	}
+	return minimum.LacksDomain(s.v, spelling)
 }
 
 // firstWithoutNode returns a pod that a job lacks, one with GPUs if there is any, or -1.
@@ -51,7 +106,7 @@ func (s *scheduler) bindingLimit(j *job) (limit obstacle.Obstacle, binds bool) {
 	q := j.queue
 	if j.class != nil && j.class.overQuota {
 		full := q.fullyCommitted(&j.MinResources)
-		return s.atCeiling(full, j.MinResources, func(q *queue) topology.Resources { return q.committed })
+		return s.atCeiling(full, j.MinResources, committed)
 	}
 	if j.class != nil {
 		return s.overcommitted(j)
@@ -62,7 +117,7 @@ func (s *scheduler) bindingLimit(j *job) (limit obstacle.Obstacle, binds bool) {
 		return s.overused(q, need)
 	}
 	if full := q.fullyAllocated(&need); full != nil {
-		return s.atCeiling(full, need, func(q *queue) topology.Resources { return q.allocated })
+		return s.atCeiling(full, need, allocated)
 	}
 	r, _ := holders.Lacking(need, func(alone *topology.Resources) bool { return s.hasQuota(q, alone) })
 	return s.atShare(q, r, need[r]), true
@@ -90,22 +145,49 @@ func (s *scheduler) sparedHolder(j *job, pod int32) (*job, obstacle.Obstacle) {
 	need := s.missing(j)
 	mayGainFromOthers := j.queue.fullyAllocated(&need) != j.queue && s.roomAtMost(s.v.SetOf(pod), s.root) < int64(j.MinMember)
 
-	for _, holder := range inTheWay {
-		if holder.queue == j.queue && holder.priority < j.priority {
-			return holder, s.spares(holder, pod, sameQueue)
+	ofOthers := lists.Filter(inTheWay, func(h *job) bool { return h.queue != j.queue && mayGainFromOthers })
+	for _, candidates := range [][]*job{
+		lists.Filter(inTheWay, func(h *job) bool { return h.queue == j.queue && h.priority < j.priority }),
+		lists.Filter(ofOthers, func(h *job) bool { return s.sharing != "" && s.mayDonate(h.queue) }),
+		lists.Filter(ofOthers, func(h *job) bool { return h.priority < j.priority }),
+	} {
+		for _, holder := range candidates {
+			if rule := s.spares(holder, pod, scopeOf(j, holder)); rule.Rule != obstacle.Unexplained {
+				return holder, rule
+			}
 		}
-	}
-	for _, holder := range inTheWay {
-		if holder.queue != j.queue && mayGainFromOthers && s.sharing != "" && s.mayDonate(holder.queue) {
-			return holder, s.spares(holder, pod, otherQueues)
-		}
-	}
-	for _, holder := range inTheWay {
-		if holder.queue != j.queue && mayGainFromOthers && holder.priority < j.priority {
-			return holder, s.spares(holder, pod, otherQueues)
+		if len(candidates) > 0 {
+			return candidates[0], obstacle.Obstacle{Rule: s.shortfall(j, pod)}
 		}
 	}
 	return nil, obstacle.Obstacle{}
+}
+
+func scopeOf(j, holder *job) scope {
+	if holder.queue == j.queue {
+		return sameQueue
+	}
+	return otherQueues
+}
+
+// shortfall tests whether the jobs that no rule spares free enough of the queue's limit, and of the nodes.
+func (s *scheduler) shortfall(j *job, pod int32) obstacle.Rule {
+	isVictim := map[int32]bool{}
+	need := s.missing(j)
+	for _, id := range s.v.Active() {
+		holder := s.job(id)
+		isVictim[id] = holder != j && s.spares(holder, pod, scopeOf(j, holder)).Rule == obstacle.Unexplained
+		if isVictim[id] {
+			for r := range need {
+				need[r] = max(0, need[r]-holder.allocated[r])
+			}
+		}
+	}
+
+	if !s.isAllocatable(j.queue, &need) {
+		return obstacle.TooFewVictims
+	}
+	return s.gangOf(j).Shortfall(s.v, func(id int32) bool { return isVictim[id] })
 }
 
 // spares applies the tests of preempt or reclaim to one holder, in their order.
@@ -129,6 +211,10 @@ func (s *scheduler) spares(holder *job, pod int32, from scope) obstacle.Obstacle
 		return s.holderWithin(holder.queue)
 	case !slices.Contains(s.actions, action):
 		return s.noAction(action)
+	case from == sameQueue && hasTopology(j):
+		const field = "networkTopology"
+		change := s.gangOf(j).Resubmit(s.v, obstacle.Change{Field: field}, workloads.TopologyUnconstrained, "")
+		return obstacle.Obstacle{Rule: obstacle.SkipsTopology, Object: obstacle.OwnSpec, Field: field, Change: change}
 	case j.class != nil:
 		return s.notEnqueued(j)
 	case from == otherQueues && !s.mayReclaim(j.queue, &need):
@@ -149,5 +235,5 @@ func (s *scheduler) spares(holder *job, pod int32, from scope) obstacle.Obstacle
 			}
 		}
 	}
-	return obstacle.Obstacle{Rule: obstacle.TooFewVictims}
+	return obstacle.Obstacle{Rule: obstacle.Unexplained}
 }

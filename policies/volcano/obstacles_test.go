@@ -107,14 +107,44 @@ func TestObstacles(t *testing.T) {
 	obstacletest.Check(t, cases)
 }
 
+func TestObstaclesOfTopologyAndIdleQuota(t *testing.T) {
+	const x = obstacletest.BothRacksInUse + "{id: x, submit: 2m, gpusPerPod: 2, topology: {required: rack}, "
+	const policy = "{name: volcano, actions: 'allocate, preempt', tiers: 'priority, gang(enablePreemptable=false); predicates, network-topology-aware'}"
+	const urgent = ", {id: x, submit: 1m, gpus: 8, priority: 9"
+	obstacletest.Check(t, []obstacletest.Case{
+		{Upstream: "allocate", Racks: 2, Nodes: 2, Policy: policy, Jobs: x + "pods: 6}",
+			Want: "It requires one rack for 6 pods (networkTopology.highestTierAllowed: 1), and the closest, rack-1, has room for 5. " +
+				"Without small, it would start. With networkTopology.highestTierAllowed: 2, a resubmitted job would start and evict nothing."},
+		{Upstream: "allocate on the empty cluster", Racks: 2, Nodes: 2, Policy: policy, Jobs: x + "pods: 9}",
+			Want: "It can never start on these nodes: it requires one rack for 9 pods (networkTopology.highestTierAllowed: 1), and the largest, rack-1, can hold 8."},
+		{Upstream: "an elastic job needs a HyperNode for all pods", Racks: 2, Nodes: 2, Policy: policy, Jobs: x + "pods: 6, minMember: 2}",
+			Want: "It requires one rack for 6 pods (networkTopology.highestTierAllowed: 1), and the closest, rack-1, has room for 5. " +
+				"Without small, it would start. With networkTopology.highestTierAllowed: 2, a resubmitted job would start and evict nothing."},
+		{Upstream: "ContainsNetworkTopology", Racks: 1, Nodes: 1, Policy: policy, Jobs: "{id: old, gpus: 8}" + urgent + ", topology: {preferred: rack}}",
+			Want: "old has a lower priority, but is not preempted: Volcano's action preempt skips every job that has a networkTopology. " +
+				"With no networkTopology, a resubmitted job would start, and old (8 GPUs) would stop."},
+		{Upstream: "ValidateVictims", Nodes: 1, Policy: policy, Jobs: "{id: old, gpus: 4}, {id: equal, gpus: 4, priority: 9}" + urgent + "}",
+			Want: "old has a lower priority, but is not preempted: the pods that may be evicted free too little."},
+		{Upstream: "jobEnqueueableFn counts Inqueue", Nodes: 2, Policy: "volcano", Settings: "queues: [{name: a, quota: {gpu: 12}}]",
+			Jobs: "{id: old, gpus: 1}, {id: typo, gpus: 8, nodeSelector: {pool: none}}, {id: x, submit: 1m, gpus: 8}",
+			Want: "Queue a is at its limit: capability is 12 GPUs, 1 is in use, 8 are booked, and the job needs 8. " +
+				"typo books 8 GPUs for pods that are on no node. The nodes have room. Without typo, it would start."},
+	})
+}
+
 func TestPropertiesOfObstacles(t *testing.T) {
-	obstacletest.CheckProperties(t, func(r *rand.Rand) (policy, settings string) {
+	obstacletest.CheckProperties(t, drawnWith("predicates, "))
+	obstacletest.CheckTopologyProperties(t, drawnWith("predicates, network-topology-aware, "))
+}
+
+func drawnWith(plugins string) func(r *rand.Rand) (policy, settings string) {
+	return func(r *rand.Rand) (policy, settings string) {
 		pick := func(words ...string) string { return obstacletest.Pick(r, words...) }
 		queue := func() string {
 			return pick("weight=2", "capability.gpu=12", "guarantee.gpu=4", "deserved.gpu=8", "deserved.gpu=8 reclaimable=false")
 		}
 		actions := pick("enqueue, ", "") + "allocate" + pick("", ", preempt") + pick("", ", reclaim")
-		tiers := "priority, " + pick("gang", "gang(enablePreemptable=false)") + "; " + pick("overcommit, ", "") + "predicates, " + pick("proportion", "capacity")
+		tiers := "priority, " + pick("gang", "gang(enablePreemptable=false)") + "; " + pick("overcommit, ", "") + plugins + pick("proportion", "capacity")
 		return withQueues(actions, tiers, fmt.Sprintf("a(%s), b(%s), c(%s)", queue(), queue(), queue())), obstacletest.ThreeQueues
-	})
+	}
 }

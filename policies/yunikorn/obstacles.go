@@ -138,7 +138,22 @@ func (b *binder) spares(ask *group, holder *application) (rule obstacle.Obstacle
 		return leaf.delayed(), true
 	}
 	hasTried := max(ask.firstAttempt, ask.nextAttempt) <= b.v.Now()
-	return obstacle.Obstacle{Rule: obstacle.WrongSize}, hasTried
+	return obstacle.Obstacle{Rule: b.sizeRule(ask, holder)}, hasTried
+}
+
+// sizeRule applies the tests of transfer and finalVictims to the pods of a holder. It returns Unexplained if they pass.
+func (b *binder) sizeRule(ask *group, holder *application) obstacle.Rule {
+	leaf := ask.app.queue
+	for set, last := b.v.SetsOf(holder.job); set < last; set++ {
+		pod := b.v.PodRequest(set)
+		twoPods := pod.Times(2)
+		isTooSmall := isBelow(pod, ask.request) && !ask.request.FitsIn(&twoPods)
+		isTooLarge := !leaf.remaining(leaf).covers(pod)
+		if !isTooSmall && !isTooLarge {
+			return obstacle.Unexplained
+		}
+	}
+	return obstacle.WrongSize
 }
 
 // outranks names the property that puts the priorities in a holder's queue above those in the queue of an ask. Only the

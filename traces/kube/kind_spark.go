@@ -178,8 +178,8 @@ func (r *sparkReader) part(role string, p *sparkPod) part {
 	return out
 }
 
-// bookedRequests returns the CPU and memory that Kueue books for Spark's container. It reads neither
-// cores nor sparkConf, and adds no overhead.
+// bookedRequests returns the CPU and memory that Kueue books for Spark's container before 0.20. It reads
+// neither cores nor sparkConf, and adds no overhead.
 func (r *sparkReader) bookedRequests(role string, p *sparkPod) Amounts {
 	a := Amounts{}
 	if cpu := cmp.Or(p.CoreRequest, p.CoreLimit); cpu != "" {

@@ -4,10 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"gopkg.in/yaml.v3"
+
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
-	"gopkg.in/yaml.v3"
 )
 
 // jobKind describes a kind of object that makes pods.
@@ -80,6 +81,7 @@ var auxiliaryKinds = []jobKind{
 	{group: "scheduling.x-k8s.io", name: "PodGroup"}, {group: "scheduling.volcano.sh", name: "PodGroup"},
 	{group: "scheduling.sigs.k8s.io", name: "PodGroup"}, {group: nativeGroup, name: "PodGroup"},
 	{group: nativeGroup, name: "Workload"}, {group: "scheduling.run.ai", name: "PodGroup"},
+	{group: nativeGroup, name: compositeKind},
 }
 
 // kindIn returns the entry of a table for an object, or nil.

@@ -7,6 +7,7 @@ import (
 
 	"gopkg.in/yaml.v3"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -94,6 +95,7 @@ func applyJobScheduling(job *Object, s *podGroupSpec, g *gang) error {
 func (d *Dump) noteNativeGang(o *Object) {
 	if o.group() == "batch" && asksForGang(o) {
 		d.nativeGangs = max(d.nativeGangs, "1.37")
+		d.noteTopologyKeys(decode.Child(o.node, "spec", "scheduling"))
 	}
 	if o.group() != nativeGroup {
 		return
@@ -102,9 +104,19 @@ func (d *Dump) noteNativeGang(o *Object) {
 		return !decode.IsNull(cmp.Or(decode.Child(group, "schedulingPolicy", "gang"), decode.Child(group, "policy", "gang")))
 	}
 	spec := decode.Child(o.node, "spec")
+	d.noteTopologyKeys(spec)
 	groups := decode.Items(cmp.Or(decode.Child(spec, "podGroups"), decode.Child(spec, "podGroupTemplates")))
 	if isGang(spec) || slices.ContainsFunc(groups, isGang) {
 		releases := map[string]string{"v1alpha1": "1.35", "v1alpha2": "1.36"}
 		d.nativeGangs = max(d.nativeGangs, cmp.Or(releases[o.version()], "1.37"))
 	}
 }
+
+func (d *Dump) noteTopologyKeys(settings *yaml.Node) {
+	for _, constraint := range decode.Items(decode.Child(settings, "schedulingConstraints", "topology")) {
+		d.topologyKeys = lists.AppendNew(d.topologyKeys, stringField(constraint, "key"))
+	}
+}
+
+// TopologyKeys returns the node labels of which Kubernetes' own gangs require one value, sorted.
+func (d *Dump) TopologyKeys() []string { return slices.Sorted(slices.Values(d.topologyKeys)) }

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/stuck"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // members are the pods of one job.
@@ -156,7 +156,7 @@ func (j *members) requireGPUs() {
 
 func includesGPUs(requests map[string]int64) bool {
 	for resource, amount := range requests {
-		if amount > 0 && ResourceOf(resource) == topology.GPU {
+		if amount > 0 && labels.IsAccelerator(resource) {
 			return true
 		}
 	}

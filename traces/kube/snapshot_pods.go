@@ -7,10 +7,11 @@ import (
 	"strings"
 	"time"
 
+	"gopkg.in/yaml.v3"
+
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/workloads"
-	"gopkg.in/yaml.v3"
 )
 
 func (c *census) podNow(o *Object, run *podRun) stuck.Pod {
@@ -22,7 +23,7 @@ func (c *census) podNow(o *Object, run *podRun) stuck.Pod {
 		d.addClaims(namespace, &p.Spec, r)
 	}
 	r["pods"] = 1
-	now := stuck.Pod{Name: o.Name, Node: p.Spec.NodeName, Since: cmp.Or(run.bound, run.created, d.latest), Requests: stuck.Amounts(r)}
+	now := stuck.Pod{Name: o.Name, Node: p.Spec.NodeName, Since: cmp.Or(run.bound, run.created, d.latest), Requests: r.amounts()}
 	c.setState(&now, o, run)
 	if now.Node != "" {
 		return now

@@ -58,7 +58,7 @@ Features that gangplan does not model are listed here and above the result of ev
 				}
 				args, ownNotes = []string{dir}, notes
 			}
-			s, notes, err := input.ImportSlurm(args[0], out, levels, gpus, args[1:]...)
+			s, site, err := input.ImportSlurm(args[0], out, levels, gpus, args[1:]...)
 			if err != nil {
 				return err
 			}
@@ -69,7 +69,7 @@ Features that gangplan does not model are listed here and above the result of ev
 						return err
 					}
 				}
-				a, err := slurmAnswer(cmd, s, files, append(ownNotes, notes...))
+				a, err := slurmAnswer(cmd, s, files, append(ownNotes, site.Notes.Strings()...))
 				if err != nil {
 					return err
 				}
@@ -108,22 +108,22 @@ func newClusterInspect() *cobra.Command {
 		Long: `Show a cluster's levels, GPU models, flavors, capacity and quota. Report quota above capacity,
 flavors without nodes, nodes without a level's label and GPUs that no queue can reach.
 For a dump of Kubernetes, begin with each gang that holds GPUs and lacks pods, and the longest waits:
-the limit that holds each, the rule that forbids preemption, and a change under which it would start.
+the limit or topology that holds each, the rule that forbids preemption, and a change under which it
+would start. For a dump of Slurm, begin with the pending jobs, their reasons and their limits.
 The argument is a scenario, or a folder or file of kubectl output (see cluster import).`,
 		Args: exactly(1, "a scenario, or a folder of kubectl output"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			s, notes, im, err := inspected(args[0], levels)
+			c, err := inspected(args[0], levels)
 			if err != nil {
 				return err
 			}
-			if im != nil {
-				im.ExplainWaits()
-				if err := answer.WriteOpening(cmd.OutOrStdout(), im.Present.Sentences(), historyLines(im, args[0])); err != nil {
+			if len(c.waits)+len(c.history) > 0 {
+				if err := answer.WriteOpening(cmd.OutOrStdout(), c.waits, c.history); err != nil {
 					return err
 				}
 			}
-			in := kubernetes.Inspect(s)
-			in.Problems = append(in.Problems, notes...)
+			in := kubernetes.Inspect(c.scenario)
+			in.Problems = append(in.Problems, c.notes...)
 			return in.Write(cmd.OutOrStdout())
 		},
 	}
@@ -131,24 +131,36 @@ The argument is a scenario, or a folder or file of kubectl output (see cluster i
 	return cmd
 }
 
-// inspected reads a scenario, or imports a cluster. The import is nil unless that runs Kubernetes.
-func inspected(path, levels string) (*scenario.Scenario, []string, *kubernetes.Import, error) {
+type inspectedCluster struct {
+	scenario *scenario.Scenario
+	notes    []string
+	waits    []string // a passage for each job that is stuck or waits in a dump
+	history  []string // see historyLines
+}
+
+// inspected reads a scenario, or imports a cluster.
+func inspected(path, levels string) (inspectedCluster, error) {
 	if file.IsScenario(path) {
 		s, err := scenario.Load(path)
-		return s, nil, nil, err
+		return inspectedCluster{scenario: s}, err
 	}
-	if s, notes, err := input.ImportSlurm(path, "", levels, 0); err != nil {
-		return nil, nil, nil, err
-	} else if s != nil {
-		return s.Scenario, notes, nil, nil
+
+	s, site, err := input.ImportSlurm(path, "", levels, 0)
+	if err != nil {
+		return inspectedCluster{}, err
 	}
+	if s != nil {
+		return inspectedCluster{scenario: s.Scenario, notes: site.Notes.Strings(), waits: site.Pending.Sentences()}, nil
+	}
+
 	im, err := input.ImportKubernetes([]string{path}, levels, "")
 	if err != nil {
-		return nil, nil, nil, err
+		return inspectedCluster{}, err
 	}
 	notes := im.Notes
 	for _, what := range im.File.NotModelled {
 		notes = append(notes, notice.KindNotModelled.Note("cluster-feature", "%s", what).Text)
 	}
-	return im.Scenario, notes, im, nil
+	im.ExplainWaits()
+	return inspectedCluster{im.Scenario, notes, im.Present.Sentences(), historyLines(im, path)}, nil
 }

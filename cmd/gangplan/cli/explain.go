@@ -118,6 +118,9 @@ func (f *explainFlags) answer(cmd *cobra.Command, path string) (*explain.Documen
 	if err != nil {
 		return nil, err
 	}
+	if absent := f.question.ResolveName(s.Config, &s.Parsed().Workload); absent != "" {
+		return &explain.Document{Runs: []*explain.Run{}, Absent: absent}, nil
+	}
 	d := &explain.Document{Notices: notice.Join(s.Assumptions, s.Warnings).Where(notice.Note.IsNotice)}
 	for i, r := range runs {
 		f.question.Policy = &s.Policies[i]

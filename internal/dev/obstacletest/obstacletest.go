@@ -3,6 +3,7 @@ package obstacletest
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -18,10 +19,14 @@ import (
 // ThreeQueues is the setting for a policy that takes the limits of the queues a, b and c from its own parameters.
 const ThreeQueues = "queues: [{name: a, quota: {gpu: 99}}, {name: b, quota: {gpu: 99}}, {name: c, quota: {gpu: 99}}]"
 
+// BothRacksInUse has jobs for two racks of two nodes: three nodes are full but for 2 GPUs, and one is free.
+const BothRacksInUse = "{id: wide, pods: 2, gpusPerPod: 6, topology: {required: rack}}, {id: small, submit: 1m, gpus: 6}, "
+
 // A Case is a scenario in which the job x waits at the end of the first hour.
 type Case struct {
 	Upstream string // the function of the real scheduler that has the rule
-	Nodes    int    // of 8 GPUs
+	Nodes    int    // of 8 GPUs, in each rack
+	Racks    int    // 0 for a flat cluster
 	Policy   string
 	Settings string // further fields of the scenario
 	Jobs     string // those without a submit are there from the start; each lasts for ten hours
@@ -33,8 +38,12 @@ type Case struct {
 
 func start(t *testing.T, c Case) (*scenario.Scenario, *sim.Engine) {
 	t.Helper()
-	text := fmt.Sprintf("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: %d, gpus: 8}}\n%s\npolicies: [%s]\nworkload: {jobs: [%s]}",
-		c.Nodes, c.Settings, c.Policy, c.Jobs)
+	racks := ""
+	if c.Racks > 0 {
+		racks = fmt.Sprintf("racks: %d, ", c.Racks)
+	}
+	text := fmt.Sprintf("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {%shosts: %d, gpus: 8}}\n%s\npolicies: [%s]\nworkload: {jobs: [%s]}",
+		racks, c.Nodes, c.Settings, c.Policy, c.Jobs)
 	f, err := file.Parse("case", []byte(text))
 	if err != nil {
 		t.Fatal(err, text)
@@ -78,7 +87,8 @@ func Check(t *testing.T, cases []Case) {
 				t.Fatalf("got  %s %v\nwant %s", got, err, c.Want)
 			}
 			for i, o := range v.Obstacles(x) {
-				if c.Later == nil && !o.SameAs(&answer.Obstacles[i]) {
+				needsTrial := answer.Obstacles[i].Rule == obstacle.VictimsApart
+				if c.Later == nil && !needsTrial && !o.SameAs(&answer.Obstacles[i]) {
 					t.Errorf("the run names %+v", o)
 				}
 			}
@@ -92,17 +102,39 @@ func Check(t *testing.T, cases []Case) {
 //   - A job with an obstacle does not start before another job arrives, ends, is evicted or frees GPUs.
 //   - A job that goes on waiting although the nodes have room has an obstacle.
 func CheckProperties(t *testing.T, configure func(r *rand.Rand) (policy, settings string)) {
-	seeds := uint64(60)
+	checkSeeds(t, 0, configure)
+}
+
+// CheckTopologyProperties is CheckProperties on two racks, with jobs that require a rack or a host. It also checks these:
+//
+//   - A job that is told that it can never start does not.
+//   - A job that waits alone, and only for a domain, is told which jobs are in its way. It starts without them.
+func CheckTopologyProperties(t *testing.T, configure func(r *rand.Rand) (policy, settings string)) {
+	if checkSeeds(t, 2, configure) == 0 {
+		t.Error("no answer has named the jobs in the way")
+	}
+}
+
+// checkSeeds returns the number of answers that named the jobs in the way.
+func checkSeeds(t *testing.T, racks int, configure func(r *rand.Rand) (policy, settings string)) (named int) {
+	seeds, ifShort := uint64(60), uint64(15)
+	if racks > 0 { // each answer takes some runs
+		seeds, ifShort = 35, 4
+	}
 	if testing.Short() {
-		seeds = 15
+		seeds = ifShort
 	}
 	for seed := range seeds {
 		r := rand.New(rand.NewPCG(seed, 81))
-		c := Case{Nodes: 2 + r.IntN(3)}
+		c := Case{Nodes: 2 + r.IntN(3-racks), Racks: racks}
 		c.Policy, c.Settings = configure(r)
 		c.Settings += "\nuntil: 30h\ntiming: " + Pick(r, "instant", "kubernetes")
 		for i := range 14 {
-			c.Jobs += fmt.Sprintf("{id: j%d, submit: %dm, duration: %dm, queue: %s, priority: %d, pods: %d, gpusPerPod: %s},", i,
+			request := ""
+			if racks > 0 {
+				request = Pick(r, "", "topology: {required: rack}, ", "topology: {required: rack}, ", "topology: {required: host}, ")
+			}
+			c.Jobs += fmt.Sprintf("{%sid: j%d, submit: %dm, duration: %dm, queue: %s, priority: %d, pods: %d, gpusPerPod: %s},", request, i,
 				20*i, 30+r.IntN(300), Pick(r, "a", "b", "c"), 10*r.IntN(3), 1+r.IntN(2), Pick(r, "2", "4", "8"))
 		}
 
@@ -114,7 +146,67 @@ func CheckProperties(t *testing.T, configure func(r *rand.Rand) (policy, setting
 		if asked.Finish().Digest != plain.Run().Digest {
 			t.Fatalf("seed %d: asking has changed the digest under %s with %s", seed, c.Policy, c.Settings)
 		}
+		if racks > 0 {
+			named += checkDomains(t, c)
+		}
 	}
+	return named
+}
+
+// checkDomains asks once about each job that lacks a domain. It returns the number of answers that name jobs in the way.
+func checkDomains(t *testing.T, c Case) (named int) {
+	s, engine := start(t, c)
+	told := map[int32]*obstacle.Domain{}
+	for engine.Step() {
+		v, _ := engine.Inspect()
+		for j := range int32(v.Jobs()) {
+			if v.State(j) != sim.Queued && v.State(j) != sim.Admitted {
+				continue
+			}
+			if told[j] != nil && told[j].IsTooSmall && v.Status(j).Running {
+				t.Fatalf("%s was told that it can never start, in %+v", v.Job(j).ID, c)
+			}
+			o := obstacle.OfTopology(v.Obstacles(j))
+			if o == nil || told[j] != nil {
+				continue
+			}
+			told[j] = o.Domain
+
+			m, waiter := moment.Of(v, s.Config, s.Policies[0].Declaration, s.Policies[0].Params, j)
+			if startsWithoutNamedJobs(t, m, waiter) {
+				named++
+			}
+		}
+	}
+	return named
+}
+
+// startsWithoutNamedJobs returns false if the answer names none, and fails the test if the job does not start.
+func startsWithoutNamedJobs(t *testing.T, m *moment.Moment, waiter int) bool {
+	job := m.Waiting[waiter].Job
+	ask := func() (obstacle.Answer, error) {
+		inquiry, err := m.Restore()
+		if err != nil {
+			return obstacle.Answer{}, err
+		}
+		return inquiry.Ask(slices.IndexFunc(m.Waiting, func(w moment.Waiter) bool { return w.Job == job }))
+	}
+
+	answer, _ := ask() // a moment that is not restored names nothing
+	if answer.InTheWay == nil {
+		o := obstacle.OfTopology(answer.Obstacles)
+		if o != nil && o.Domain.Occupants != nil && len(answer.Obstacles) == 1 && len(m.Waiting) == 1 {
+			t.Errorf("%s does not start without %v under %v", job.ID, o.Domain.Occupants, m.Params)
+		}
+		return false
+	}
+
+	m.Holders = slices.DeleteFunc(m.Holders, func(h moment.Holder) bool { return slices.Contains(answer.InTheWay, h.Job.ID) })
+	m.Waiting = slices.DeleteFunc(m.Waiting, func(w moment.Waiter) bool { return slices.Contains(answer.InTheWay, w.Job.ID) })
+	if after, err := ask(); err == nil {
+		t.Errorf("%s was told %q, and then %q", job.ID, answer.Sentences(), after.Sentences())
+	}
+	return true
 }
 
 // Pick draws one of some words.

@@ -31,7 +31,7 @@ func ImportDump(dump, dir string) (*kubernetes.Import, error) {
 }
 
 // ImportSlurm returns nil if path has no files of Slurm.
-func ImportSlurm(path, dir, levels string, gpus int, morePaths ...string) (*quickstart.Start, []string, error) {
+func ImportSlurm(path, dir, levels string, gpus int, morePaths ...string) (*quickstart.Start, *slurm.Files, error) {
 	files, err := slurm.Read(path)
 	if files == nil {
 		return nil, nil, err
@@ -43,7 +43,7 @@ func ImportSlurm(path, dir, levels string, gpus int, morePaths ...string) (*quic
 		return nil, nil, errors.New("--levels names labels of Kubernetes: Slurm's levels come from topology.conf")
 	}
 	s, err := files.Start(dir, gpus)
-	return s, files.Notes.Strings(), err
+	return s, files, err
 }
 
 // ImportKubernetes reads dumps of one cluster. levels and kueue are as in the flags of cluster import.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/clauses"
@@ -146,6 +147,9 @@ func (im *importer) batchLimits(amounts map[string]string) (limits clauses.Limit
 	for _, name := range sorted(amounts) {
 		milli, _ := kube.Quantity(topology.CPU, amounts[name])
 		switch r, ok := im.batchResource(name); {
+		case im.mixesGPUResources && labels.IsGPU(name): // the policies would count the GPUs of all models against it
+			im.lacksGPULimits = true
+			im.notModelled("queue limits of %s", name)
 		case !ok:
 			im.notModelled("queue limits of %s", name)
 		case r == topology.GPU || r == topology.CPU:

@@ -60,12 +60,15 @@ func volcanoCluster(nodes, capability int, actions string) string {
 		`{plugins: [{name: overcommit}, {name: predicates}, {name: proportion}]}]}"}}` + "\n"
 }
 
+const ofKueue = "--- {apiVersion: kueue.x-k8s.io/v1beta2, "
+
+// kueueObjects are the queue k with its flavor.
+const kueueObjects = ofKueue + "kind: ResourceFlavor, metadata: {name: any}}\n" +
+	ofKueue + "kind: LocalQueue, metadata: {name: k, namespace: lab}, spec: {clusterQueue: k}}\n" +
+	ofKueue + "kind: ClusterQueue, metadata: {name: k}, spec: {namespaceSelector: {}, resourceGroups: [{coveredResources: [nvidia.com/gpu], " +
+	"flavors: [{name: any, resources: [{name: nvidia.com/gpu, nominalQuota: 24}]}]}]}}\n"
+
 func TestTheSchedulerBehindKueueNamesItsObstacles(t *testing.T) {
-	const api = "--- {apiVersion: kueue.x-k8s.io/v1beta2, "
-	const kueue = api + "kind: ResourceFlavor, metadata: {name: any}}\n" +
-		api + "kind: LocalQueue, metadata: {name: k, namespace: lab}, spec: {clusterQueue: k}}\n" +
-		api + "kind: ClusterQueue, metadata: {name: k}, spec: {namespaceSelector: {}, resourceGroups: [{coveredResources: [nvidia.com/gpu], " +
-		"flavors: [{name: any, resources: [{name: nvidia.com/gpu, nominalQuota: 24}]}]}]}}\n"
 	limited, full := volcanoCluster(4, 20, "enqueue, allocate"), volcanoCluster(2, 64, "allocate, preempt")
 
 	old := kueueJob{name: "old", nodes: []string{"n0", "n1"}, phase: "Running"}
@@ -85,13 +88,13 @@ func TestTheSchedulerBehindKueueNamesItsObstacles(t *testing.T) {
 	}{
 		"a capability":                 {"volcano", limited, []kueueJob{old, pending, queued}, atLimit},
 		"pods wait for enqueue":        {"volcano", limited, []kueueJob{old, withoutPods}, atLimit},
-		"pending pods hold quota":      {"volcano", limited, []kueueJob{old, pending, queued}, "nominalQuota is 24 GPUs, 24 are in use"},
+		"pending pods hold quota":      {"volcano", limited, []kueueJob{old, pending, queued}, "nominalQuota is 24 GPUs, 16 are in use, 8 are booked"},
 		"the minimum of a PodGroup":    {"volcano", full, []kueueJob{old, urgent}, "gang spares a job at its minAvailable (2 of 2 pods)"},
 		"a protected holder":           {"volcano", full, []kueueJob{protected, urgent}, "volcano.sh/preemptable of its pods is false"},
 		"the dump lacks second queues": {"volcano", without(limited, "kind: Queue"), []kueueJob{old, pending}, "the dump lacks the scheduler's queues"},
 		"a max":                        {"yunikorn", liveCluster{nodes: 4, max: 20}.dump(), []kueueJob{old, pending}, "With resources.max: 24 GPUs"},
 	} {
-		dump := c.cluster + kueue
+		dump := c.cluster + kueueObjects
 		for _, j := range c.jobs {
 			dump += j.objects(c.scheduler)
 		}

@@ -29,7 +29,7 @@ var dumped = append(strings.Fields(`nodes namespaces pods limitranges resourcequ
 	resourceclaimtemplates.resource.k8s.io clusterqueues.kueue.x-k8s.io cohorts.kueue.x-k8s.io
 	localqueues.kueue.x-k8s.io resourceflavors.kueue.x-k8s.io topologies.kueue.x-k8s.io
 	workloadpriorityclasses.kueue.x-k8s.io workloads.kueue.x-k8s.io queues.scheduling.volcano.sh
-	hypernodes.topology.volcano.sh compositepodgroups.scheduling.k8s.io`), kube.OperatorResources()...)
+	hypernodes.topology.volcano.sh`), kube.OperatorResources()...)
 
 // forbiddenKind, followed by a resource, is the kind of the object that stands in for a list that
 // the user may not read, so that an import reports the gap.

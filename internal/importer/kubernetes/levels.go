@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
@@ -80,13 +81,50 @@ func (im *importer) inferLevels() []LevelLabel {
 			return count == 0
 		})
 		if 2*most > len(nodes) {
-			return used
+			return im.withRequiredLevels(used, nodes)
 		}
 	}
-	if len(nodes) > 1 {
+	levels := im.withRequiredLevels(nil, nodes)
+	if len(nodes) > 1 && levels == nil {
 		im.notice(notice.KindGuessed, "flat-topology", "no known topology labels were found, so the cluster is flat: name yours with --levels")
 	}
-	return nil
+	return levels
+}
+
+// withRequiredLevels adds the topology keys of Kubernetes' own gangs to some known levels, and orders all from the
+// widest. Levels form a tree, so a label is left out if it cuts across a key before it. nodes has the labels of each node.
+func (im *importer) withRequiredLevels(known []LevelLabel, nodes []map[string]string) (levels []LevelLabel) {
+	domains := func(a, b string) int {
+		labelled := lists.Filter(nodes, func(n map[string]string) bool { return n[a] != "" && n[b] != "" })
+		return len(lists.GroupBy(labelled, func(n map[string]string) [2]string { return [2]string{n[a], n[b]} }))
+	}
+	count := func(label string) int { return domains(label, label) }
+
+	var required []LevelLabel
+	for _, key := range im.dump.TopologyKeys() {
+		if key == hostname || count(key) == 0 || slices.ContainsFunc(known, func(l LevelLabel) bool { return l.Label == key }) {
+			continue
+		}
+		name := nameOf(key)
+		if name == "host" || slices.ContainsFunc(slices.Concat(known, required), func(l LevelLabel) bool { return l.Name == name }) {
+			name = key
+		}
+		required = append(required, LevelLabel{name, key})
+	}
+	if required == nil {
+		return known
+	}
+
+	for _, l := range slices.Concat(required, known) {
+		cutsAcross := func(other LevelLabel) bool {
+			return domains(l.Label, other.Label) > max(count(l.Label), count(other.Label))
+		}
+		if !slices.ContainsFunc(levels, cutsAcross) && len(levels) < topology.MaxLevels-1 {
+			levels = append(levels, l)
+		}
+	}
+	slices.SortStableFunc(levels, func(a, b LevelLabel) int { return count(a.Label) - count(b.Label) })
+	return levels
 }
 
 // gpuNodes returns the labels of each node that has GPUs.

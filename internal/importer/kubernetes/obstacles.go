@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -16,8 +18,6 @@ import (
 
 // ExplainWaits adds obstacles and a tried remedy to the waits that Present names. It restores the moment of the dump
 // under the model of the cluster's scheduler. A wait that the model cannot explain gets the reason instead.
-//
-// A job that has some of its GPUs gets only a limit. Kueue has admitted such a job whole, so under Kueue it has none.
 func (im *Import) ExplainWaits() {
 	for _, policy := range im.decidingPolicies() {
 		im.explainUnder(policy)
@@ -40,21 +40,96 @@ func (im *Import) explainUnder(policy *scenario.PolicyChoice) {
 		present, notRestored = im.restore(policy, asked)
 	}
 	for _, g := range asked {
+		j := im.jobOf(g)
 		answer, err := obstacle.Answer{}, notRestored
-		if err == nil {
+		switch lacked := im.lackedLimits(policy.Name, g); {
+		case lacked != "":
+			answer, err = obstacle.Answer{Obstacles: im.exceededCapability(j), Untried: lacked}, nil
+			if answer.Obstacles == nil {
+				err = errors.New(lacked)
+			}
+		case err == nil:
 			answer, err = present.explain(g, policy.Name)
 			answer, err = withUnmodelled(im.unmodelledLimit(present, g), g, answer, err)
+			im.spellLevels(&answer, policy.Name)
 		}
 		switch {
 		case len(answer.Obstacles) > 0 && answer.Obstacles[0].Rule == obstacle.UnmodelledLimit:
 			g.Answer = answer
-		case hasSomeGPUs(g) && (len(answer.Obstacles) == 0 || answer.Obstacles[0].Limit == nil || answer.Obstacles[0].Holder != ""):
+		case hasSomeGPUs(g) && !holdsForPart(answer, g, j, policy.Name):
 		case err != nil:
 			g.NoAnswer = err.Error()
 		default:
 			g.Answer = answer
 		}
 	}
+}
+
+func (im *Import) jobOf(g *stuck.Gang) *stuck.Job {
+	return *lists.Find(im.Present.Jobs, func(j **stuck.Job) bool { return (*j).Name == g.Name })
+}
+
+// holdsForPart reports whether the answer for the pending pods of a job, which the model sees as a job of their own,
+// holds for the real one and says more than its shortage.
+func holdsForPart(a obstacle.Answer, g *stuck.Gang, j *stuck.Job, policy string) bool {
+	if len(a.Obstacles) == 0 {
+		return false
+	}
+	switch first := a.Obstacles[0]; {
+	case j.IsAdmitted && !hasQueues(policy): // Kueue has admitted it whole, so only kube-scheduler's rule applies
+		return first.Rule == obstacle.NeverPreempts
+	case first.Holder == "":
+		return first.Limit != nil || first.Domain != nil
+	case policy == "volcano": // only a job below its minMember preempts
+		return len(j.Bound) < j.MinMember
+	}
+	return g.Spare == ""
+}
+
+// lackedLimits says which limits on the devices of a job a policy lacks, or returns "".
+func (im *Import) lackedLimits(policy string, g *stuck.Gang) string {
+	switch {
+	case !hasQueues(policy) || im.Present.LacksPods:
+	case g.Accelerator != "":
+		return "gangplan does not simulate queues of " + g.Accelerator
+	case im.lacksGPULimits:
+		return "gangplan does not simulate a limit for each of several GPU resources"
+	}
+	return ""
+}
+
+// spellLevels replaces the names of levels by what the objects of the dump have: a node label, or the tier of a HyperNode.
+func (im *Import) spellLevels(a *obstacle.Answer, policy string) {
+	o := obstacle.OfTopology(a.Obstacles)
+	if o == nil {
+		return
+	}
+	spelled := func(level, inModel string) string {
+		label := im.labelOf(level)
+		if policy != "volcano" {
+			return cmp.Or(label, inModel)
+		}
+		if tier, isTier := podsets.TierOf(label); isTier {
+			return strconv.Itoa(tier)
+		}
+		return inModel
+	}
+	o.Value = spelled(o.Domain.Level, o.Value)
+	o.Change.Value = spelled(o.Change.Level, o.Change.Value)
+}
+
+// labelOf returns the node label whose values are the domains of a level, or "".
+func (im *Import) labelOf(level string) string {
+	levelOf := im.File.Cluster.LevelLabels
+	for _, label := range sorted(levelOf) {
+		if levelOf[label] == level {
+			return label
+		}
+	}
+	if level == "host" {
+		return hostname
+	}
+	return ""
 }
 
 // decidingPolicies returns today's policy, after Kueue's if that admits the jobs before Volcano or YuniKorn sees them.
@@ -78,9 +153,10 @@ func (im *Import) askedWaits(policy string) (asked []*stuck.Gang) {
 	const askedGangs = 2 // whose causes a screen shows
 	for _, named := range [][]stuck.Gang{im.Present.NamedWaits(), im.Present.Gangs[:min(askedGangs, len(im.Present.Gangs))]} {
 		for i, g := range named {
-			j := *lists.Find(im.Present.Jobs, func(j **stuck.Job) bool { return (*j).Name == g.Name })
+			j := im.jobOf(&g)
 			awaitsPolicy := g.AwaitsScheduler() && isUnder(policy, j) && !holdsQuotaUnder(policy, j) && !isRefusedBeforeQuota(j)
-			if awaitsPolicy && g.Obstacles == nil && (hasQueues(policy) || !hasSomeGPUs(&g)) {
+			mayHaveRule := hasQueues(policy) || !hasSomeGPUs(&g) || g.Spare == "" && (!j.IsAdmitted || j.NeverPreempts)
+			if awaitsPolicy && g.Obstacles == nil && mayHaveRule {
 				asked = append(asked, &named[i])
 			}
 		}
@@ -178,7 +254,7 @@ func (d *restoredDump) explain(g *stuck.Gang, policy string) (answer obstacle.An
 	}
 
 	answer.IsOfOnePod = g.Spare != ""
-	answer.Rename(func(id string) string { return d.names[id] })
+	answer.Rename(func(id string) string { return cmp.Or(d.names[id], id) })
 	for i, o := range answer.Obstacles {
 		if o.Object == obstacle.OwnPriorityClass && w.priorityClass != "" {
 			answer.Obstacles[i].Object = "PriorityClass " + w.priorityClass
@@ -193,13 +269,17 @@ func (d *restoredDump) certainPart(w waiter, policy string) (obstacle.Answer, er
 	found, _ := d.inquiry.Obstacles(w.position) // that the model would start the job shows nothing
 	isOfKueue := !hasQueues(policy) && !d.moment.Waiting[w.position].IsAdmitted
 	found = lists.Filter(found, func(o obstacle.Obstacle) bool {
-		return isOfKueue || o.Rule == obstacle.Closed || o.Rule == obstacle.AtLimit && (o.Field == "capability" || o.Field == "resources.max")
+		return isOfKueue && o.Domain == nil || o.Rule == obstacle.Closed || o.Rule == obstacle.AtLimit && (o.Field == "capability" || o.Field == "resources.max")
 	})
 	if len(found) == 0 {
 		return obstacle.Answer{}, errors.New(d.gap)
 	}
-	for i := range found {
+	for i, o := range found {
 		found[i].NodesHaveRoom = false
+		if o.Limit != nil && d.lacksPods { // every holder seems idle then
+			o.Limit.Booked = 0
+			o.Limit.BookedBy = nil
+		}
 	}
 	return obstacle.Answer{Obstacles: found, Untried: d.gap}, nil
 }

@@ -212,25 +212,28 @@ func BenchmarkExplainWaits(b *testing.B) {
 		for n := range nodes - 10 {
 			c.running = append(c.running, livePod{n, 4}, livePod{n, 4})
 		}
-		text := c.dump()
-		b.Run(fmt.Sprint("import/", nodes), func(b *testing.B) {
-			for b.Loop() {
-				importedText(b, text)
-			}
-		})
-		b.Run(fmt.Sprint("explain/", nodes), func(b *testing.B) {
-			im := importedText(b, text)
-			for b.Loop() {
-				for i := range im.Present.Waits {
-					im.Present.Waits[i].Obstacles = nil
-				}
-				im.ExplainWaits()
-			}
-			if im.Present.Waits[0].Remedy == nil {
-				b.Fatal(im.Present.Sentences()[0])
-			}
-		})
+		benchmarkDump(b, nodes, c.dump())
 	}
+}
+
+func benchmarkDump(b *testing.B, nodes int, text string) {
+	b.Run(fmt.Sprint("import/", nodes), func(b *testing.B) {
+		for b.Loop() {
+			importedText(b, text)
+		}
+	})
+	b.Run(fmt.Sprint("explain/", nodes), func(b *testing.B) {
+		im := importedText(b, text)
+		for b.Loop() {
+			for i := range im.Present.Waits {
+				im.Present.Waits[i].Obstacles = nil
+			}
+			im.ExplainWaits()
+		}
+		if im.Present.Waits[0].Remedy == nil {
+			b.Fatal(im.Present.Sentences()[0])
+		}
+	})
 }
 
 func TestADumpKeepsTheReasonsOfKAI(t *testing.T) {

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"maps"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/topology"
@@ -21,7 +23,7 @@ type supply struct {
 	base   topology.Resources // its GPUs are physical
 	named  map[string]int64   // GPUs and other extended resources, in whole units
 	slices map[string]slice   // of the named resources that are GPUs
-	model  string             // from DRA
+	model  string             // from DRA, or from the name of a resource
 }
 
 // slice is one unit of a GPU resource: parts of a GPU's whole, shared by some replicas.
@@ -52,6 +54,9 @@ func (im *importer) readSupply() {
 			}
 		}
 	}
+	isOfModel := func(resource string) bool { return labels.ModelInResource(resource) != "" }
+	im.mixesGPUResources = len(offered) > 1 && slices.ContainsFunc(sorted(offered), isOfModel)
+
 	im.gpu = nvidiaGPU
 	for _, name := range sorted(offered) {
 		if offered[nvidiaGPU] == 0 && offered[name] > offered[im.gpu] {
@@ -62,18 +67,18 @@ func (im *importer) readSupply() {
 
 func (im *importer) supplyOf(n *kube.Item[kube.Node]) *supply {
 	s := &supply{base: im.dump.Allocatable(n), named: map[string]int64{}, slices: map[string]slice{}}
-	labels := n.T.Metadata.Labels
 	for name, text := range n.T.Status.Allocatable {
 		if !isNamed(name) || units(text) == 0 {
 			continue
 		}
 		s.named[name] = units(text)
-		if unit, ok := sliceOf(name, labels); ok {
+		if unit, ok := sliceOf(name, n.T.Metadata.Labels); ok {
 			s.slices[name] = unit
 		}
 	}
 	counts := map[slice]int64{}
 	for name, unit := range s.slices {
+		s.model = max(s.model, labels.ModelInResource(name))
 		counts[unit] += min(s.named[name], workloads.MaxGPUs)
 	}
 	for _, d := range im.dump.Devices()[n.Name] {
@@ -108,13 +113,17 @@ func sliceOf(resource string, labels map[string]string) (unit slice, isGPU bool)
 	case name == nvidiaGPU:
 		unit = migSlice(product+" "+labels["cloud.google.com/gke-gpu-partition-size"], product)
 	default:
-		return slice{1, 1, 1}, kube.ResourceOf(name) == topology.GPU || name == "gpu.intel.com/i915" || name == "gpu.intel.com/xe"
+		return slice{1, 1, 1}, isWholeGPU(name)
 	}
 	replicas := cmp.Or(labels["cloud.google.com/gke-max-shared-clients-per-gpu"], labels[name+".replicas"])
 	if n, err := strconv.ParseInt(replicas, 10, 32); err == nil && n > 1 && (renamed || labels[name+".sharing-strategy"] != "none") {
 		unit.replicas = n
 	}
 	return unit, true
+}
+
+func isWholeGPU(resource string) bool {
+	return labels.IsGPU(resource) || resource == "gpu.intel.com/i915" || resource == "gpu.intel.com/xe"
 }
 
 var migProfile = regexp.MustCompile(`\b([1-7])g\.\d+gb`)

@@ -8,13 +8,13 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/moment"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/traces/kube"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -27,6 +27,7 @@ type restoredDump struct {
 
 	unknownQueues map[string]string // that the jobs outside the moment name, by their names in the snapshot
 	gap           string            // what the moment lacks to show the room on the nodes and the effect of a change, or ""
+	lacksPods     bool
 }
 
 type waiter struct {
@@ -48,6 +49,7 @@ type liveJob struct {
 func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*restoredDump, error) {
 	m := &moment.Moment{Config: im.configUnder(today.Name), Policy: today.Declaration, Params: today.Params}
 	d := &restoredDump{moment: m, waiters: map[string]waiter{}, names: map[string]string{}, unknownQueues: map[string]string{}, gap: im.gap(today)}
+	d.lacksPods = im.Present.LacksPods
 	live, err := im.liveJobs(today.Name, m.Config.Queues)
 	if err != nil {
 		return d, err
@@ -55,6 +57,17 @@ func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*r
 	nodes, err := im.completeNodes(m, live)
 	if err != nil {
 		return d, err
+	}
+	m.Outsiders = im.outsiders(live)
+	m.Impaired = im.impairedNodes()
+
+	for _, group := range im.Present.Jobs {
+		if !group.OnlyBooks || today.Name != "volcano" {
+			continue
+		}
+		if queue, isKnown := queueUnder(today.Name, m.Config.Queues, group); isKnown {
+			m.Waiting = append(m.Waiting, moment.Booking(jobOfPods(group.Name, group, queue, []stuck.Pod{{Requests: group.MinResources}})))
+		}
 	}
 
 	askedAs, waitsWhole := map[string]*stuck.Gang{}, map[string]bool{}
@@ -78,14 +91,14 @@ func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*r
 		pods := askedPods(askedAs[first.Name], first)
 		if !hasNodes && !holdsQuotaUnder(today.Name, first) {
 			if asksForPart := pods != nil && len(pods) < len(first.Waiting); asksForPart {
-				j.job = jobOfPods(j.job.ID, first, j.job.Queue, pods)
+				j.job = im.restOf(j.job, first, pods)
 			}
 			d.addWaiter(j.job, im.Present.At.Sub(j.since), j.parts...)
 			continue
 		}
 		h := holderOf(j, nodes)
 		if pods != nil {
-			d.addWaiter(jobOfPods(j.job.ID, first, j.job.Queue, pods), im.Present.At.Sub(pods[0].Since), first)
+			d.addWaiter(im.restOf(j.job, first, pods), im.Present.At.Sub(pods[0].Since), first)
 			h.Pending = nil
 		}
 		m.Holders = append(m.Holders, h)
@@ -131,7 +144,7 @@ func (im *Import) liveJobs(policy string, queues []quota.Queue) (live []*liveJob
 	byPosition := map[int]*liveJob{}
 	for _, j := range unitsOf(policy, im.Present.Jobs) {
 		name := strings.TrimPrefix(j.Name, "pod ")
-		position, isTraced := latest[cmp.Or(j.Workload, strings.TrimPrefix(name, "default/"))]
+		position, isTraced := tracedAs(j, latest)
 		namespace, _, _ := strings.Cut(name, "/")
 		bound := boundPods(j)
 		pods := slices.Concat(bound, j.Waiting)
@@ -201,7 +214,7 @@ func unitsOf(policy string, jobs []*stuck.Job) (units []*stuck.Job) {
 
 // queueUnder returns the queue that a job's pods or its PodGroup name, and whether that is one of a policy's.
 func queueUnder(policy string, queues []quota.Queue, j *stuck.Job) (string, bool) {
-	if policy == "per-pod" {
+	if schedulerOfPods(policy) == "default-scheduler" {
 		return "", true
 	}
 	name := strings.TrimPrefix(strings.ToLower(j.Queue), "root.")
@@ -210,7 +223,7 @@ func queueUnder(policy string, queues []quota.Queue, j *stuck.Job) (string, bool
 
 // schedulerOfPods returns the schedulerName under which a policy gets pods without a Workload.
 func schedulerOfPods(policy string) string {
-	if policy == "per-pod" {
+	if policy == "per-pod" || policy == "native-gang" {
 		return "default-scheduler"
 	}
 	return policy
@@ -220,9 +233,6 @@ func schedulerOfPods(policy string) string {
 func jobOfPods(id string, of *stuck.Job, queue string, pods []stuck.Pod) *workloads.Job {
 	j := workloads.NewJob(id, 0)
 	j.Queue, j.Priority, j.NoPreempt, j.PodsAtOnce = queue, int32(of.Priority), of.NeverPreempts, true
-	requestOf := func(p stuck.Pod) topology.Resources {
-		return topology.Resources{topology.GPU: milliGPUs(p), topology.CPU: p.Requests["cpu"], topology.Memory: p.Requests["memory"]}
-	}
 	for i, equal := range lists.GroupBy(pods, requestOf) {
 		var set workloads.PodSet
 		if selects := equal[len(equal)-1].Selects; selects != nil {
@@ -235,9 +245,41 @@ func jobOfPods(id string, of *stuck.Job, queue string, pods []stuck.Pod) *worklo
 	return &j
 }
 
+// restOf returns some pending pods of a job as a job of their own. They keep its devices and its topology request, and
+// stay in the domain of its bound pods.
+func (im *Import) restOf(whole *workloads.Job, of *stuck.Job, pods []stuck.Pod) *workloads.Job {
+	rest := jobOfPods(whole.ID, of, whole.Queue, pods)
+	for i, equal := range lists.GroupBy(pods, requestOf) {
+		set, from := &rest.PodSets[i], &whole.PodSets[setOf(whole, equal[0])]
+		if from.Extended != nil {
+			set.Extended = from.Extended
+			set.Sliced = from.Sliced
+			set.Request[topology.GPU] = from.Request[topology.GPU]
+		}
+		if of.Workload != "" { // Kueue has written the domain into the pods
+			continue
+		}
+
+		set.Topology = workloads.TopologyRequest{Mode: from.Topology.Mode, Level: from.Topology.Level}
+		if from.Topology.Mode != workloads.TopologyRequired || len(of.Bound) == 0 {
+			continue
+		}
+		label := im.labelOf(from.Topology.Level)
+		if n := lists.Find(im.Present.Nodes, func(n *stuck.Node) bool { return n.Name == of.Bound[0].Node }); n != nil {
+			ownDomain := topology.Requirement{Key: label, Operator: topology.In, Values: []string{n.Labels[label]}}
+			set.NodeSelector = append(slices.Clip(set.NodeSelector), ownDomain)
+		}
+	}
+	return rest
+}
+
+func requestOf(p stuck.Pod) topology.Resources {
+	return topology.Resources{topology.GPU: milliGPUs(p), topology.CPU: p.Requests["cpu"], topology.Memory: p.Requests["memory"]}
+}
+
 func milliGPUs(p stuck.Pod) (milli int64) {
 	for resource, amount := range p.Requests {
-		if kube.ResourceOf(resource) == topology.GPU {
+		if labels.IsGPU(resource) {
 			milli += amount
 		}
 	}

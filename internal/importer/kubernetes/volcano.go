@@ -211,6 +211,7 @@ func (im *importer) volcanoQueue(o *kube.Object, q *volcanoQueue) (*clauses.Clau
 		c.Set("state", "Closed") // Volcano treats Closing and Unknown alike
 		im.assume("Queue %s is %s, so Volcano starts none of its jobs", o.Name, q.Status.State)
 	}
+	put(&im.volcanoQueues, o.Name, q)
 	capability, deserved := im.batchLimits(spec.Capability), im.batchLimits(spec.Deserved)
 	for _, r := range []topology.Resource{topology.CPU, topology.Memory} {
 		capability[r].Set = capability[r].N > 0 // Volcano reads zero as unlimited

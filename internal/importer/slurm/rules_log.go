@@ -23,6 +23,8 @@ type importedLog struct {
 	covers coverage.Coverage
 }
 
+const loosenedRules notice.Code = "loosened-rules"
+
 // acceptJobsThatRan loosens the time limits and access lists that a job of the log has got past: an
 // operator extended it, its attempts add up, or the rule is newer. Otherwise its work would stay undone
 // under the policy slurm alone, and any other policy would win.
@@ -45,7 +47,7 @@ func (m *ruleImport) acceptJobsThatRan(log *sim.Config) {
 		}
 	}
 	if rules != nil {
-		m.notices = append(m.notices, notice.KindGuessed.Note("loosened-rules", "rules are loosened that would refuse jobs which ran in the log: %s", text.Few(rules, 5)))
+		m.notices = append(m.notices, notice.KindGuessed.Note(loosenedRules, "rules are loosened that would refuse jobs which ran in the log: %s", text.Few(rules, 5)))
 	}
 }
 

@@ -18,12 +18,15 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 )
 
 // Files are the files of a Slurm cluster.
 type Files struct {
 	slurm.Cluster
+	Pending *stuck.Report // the jobs that wait at the end of the log; Start sets it
+
 	rules         slurm.Rules
 	path          string
 	logs, others  []string
@@ -212,5 +215,10 @@ func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
 		return nil, err
 	}
 	start.Keep(kept.Strings()...)
+
+	s.Pending = s.findPending(start.Scenario)
+	if len(s.Pending.Waits) > 0 {
+		start.Saved.Set(s.path, "workload.absent", absentJobs(s.Pending))
+	}
 	return start, nil
 }

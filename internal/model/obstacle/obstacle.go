@@ -3,6 +3,7 @@ package obstacle
 import (
 	"cmp"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -10,12 +11,13 @@ import (
 
 // An Obstacle is one test of a scheduler that a waiting job fails.
 type Obstacle struct {
-	Rule   Rule   `json:"rule"`
-	Object string `json:"object,omitempty"` // that has the field, such as "ClusterQueue team"
-	Field  string `json:"field,omitempty"`  // as the scheduler spells it
-	Value  string `json:"value,omitempty"`  // of a field that is no Limit
-	Limit  *Limit `json:"limit,omitempty"`
-	Holder string `json:"holder,omitempty"` // the job that is spared, or that goes first
+	Rule   Rule    `json:"rule"`
+	Object string  `json:"object,omitempty"` // that has the field, such as "ClusterQueue team"
+	Field  string  `json:"field,omitempty"`  // as the scheduler spells it
+	Value  string  `json:"value,omitempty"`  // of a field that is no Limit
+	Limit  *Limit  `json:"limit,omitempty"`
+	Domain *Domain `json:"domain,omitempty"` // for the rule NoDomain
+	Holder string  `json:"holder,omitempty"` // the job that is spared, or that goes first
 	// LowerPriority says that the holder's priority is below that of the waiting job.
 	LowerPriority bool `json:"holder_has_lower_priority,omitempty"`
 	// NodesHaveRoom says that the job would fit without the limit.
@@ -28,7 +30,7 @@ type Obstacle struct {
 	Change *Change `json:"-"`
 }
 
-// Rule is a kind of obstacle. The guide to explain lists the upstream function of each.
+// Rule is a kind of obstacle. The cases in each policy's obstacles_test.go name the upstream function of each.
 type Rule string
 
 // The rules that keep a job out, whatever runs.
@@ -43,6 +45,12 @@ const (
 	NodeReserved    Rule = "node-reserved"
 	QuotedLimit     Rule = "quoted-limit"     // KAI's own report, which no model confirms
 	UnmodelledLimit Rule = "unmodelled-limit" // it applies to the job, and the model lacks it
+	TooLarge        Rule = "too-large"        // the job alone exceeds a limit on each job or node
+	NoDomain        Rule = "no-domain"        // of the topology level that the job requires
+	NoGroup         Rule = "no-group"         // its pods name a group that does not exist
+	GroupNotDumped  Rule = "group-not-dumped" // the same, in a dump that has no object of that kind
+	TooFewMembers   Rule = "too-few-members"  // fewer pods or groups exist than the minimum of the object
+	GroupsLackRoom  Rule = "groups-lack-room" // the groups of a CompositePodGroup do not fit together
 )
 
 // The rules that spare a holder.
@@ -66,6 +74,9 @@ const (
 	Delayed         Rule = "delayed" // the job has not yet waited for the value of the field
 	TooFewVictims   Rule = "too-few-victims"
 	WrongSize       Rule = "wrong-size"
+	SkipsTopology   Rule = "skips-topology" // Volcano's preempt serves no job that has a networkTopology
+	VictimsApart    Rule = "victims-apart"  // the job would preempt if it did not require one domain
+	Unexplained     Rule = "unexplained"    // every test that gangplan knows lets the job preempt the holder
 )
 
 // A Limit is an amount that a field allows. GPUs and CPUs are in whole units, and memory is in bytes.
@@ -77,7 +88,12 @@ type Limit struct {
 	Request  float64 `json:"request"`
 	// WithheldByOthers is, for the rule Withheld, what further queues keep from the job's queue.
 	WithheldByOthers float64 `json:"withheld_by_others,omitempty"`
+	// Booked is the part of Used that the jobs in BookedBy have for pods without a node.
+	Booked   float64  `json:"booked,omitempty"`
+	BookedBy []string `json:"booked_by,omitempty"`
 
+	// QuotaNode is, for a limit of Kueue, the node of the quota tree whose jobs count in Used.
+	QuotaNode int32 `json:"-"`
 	// FlavorIndex is -1 unless the limit is Kueue's. The engine sets Flavor from it, if there are several.
 	FlavorIndex int32 `json:"-"`
 	// FlavorIsFull says that the nodes of that flavor have no room for the job, whatever others have.
@@ -100,12 +116,29 @@ func NewLimit(resource int, extended []string, most, used, request int64) *Limit
 	return &Limit{Resource: name, Most: float64(most) / unit, Used: float64(used) / unit, Request: float64(request) / unit, FlavorIndex: -1}
 }
 
+// Book notes what a job counts against the limit for pods that have no node.
+func (l *Limit) Book(job string, idle topology.Resources, extended map[string]int64) {
+	amount := float64(extended[l.Resource])
+	for r, n := range idle {
+		if same := NewLimit(r, nil, n, 0, 0); same.Resource == l.Resource {
+			amount = same.Most
+		}
+	}
+	if amount > 0 && l.Used > 0 {
+		l.Booked = min(l.Used, l.Booked+amount)
+		l.BookedBy = lists.AppendNew(l.BookedBy, job)
+	}
+}
+
 const gpu, cpu, memory, pods = "gpu", "cpu", "memory", "pods"
 
 // OwnPriorityClass is the Object of the waiting job's PriorityClass, whose name a trace does not keep.
 const OwnPriorityClass = "its PriorityClass"
 
-// A Change sets one field.
+// OwnSpec is the Object of a field of the waiting job.
+const OwnSpec = "the job"
+
+// A Change sets one field, or removes it if Value is empty.
 type Change struct {
 	Object string `json:"object,omitempty"`
 	Field  string `json:"field"`
@@ -115,6 +148,8 @@ type Change struct {
 	// WebhookFlag is one without which the scheduler's webhook refuses the change, or "".
 	WebhookFlag string `json:"webhook_flag,omitempty"`
 
+	// Level is the topology level that Value stands for, or "". A dump has its own spelling of that.
+	Level string         `json:"-"`
 	Apply func(s *Setup) `json:"-"`
 }
 
@@ -171,12 +206,18 @@ type Victim struct {
 type Answer struct {
 	Obstacles []Obstacle `json:"obstacles,omitempty"`
 	Remedy    *Remedy    `json:"remedy,omitempty"`
+	// InTheWay are jobs without which a run has started this one: those in the closest domain, or with idle quota.
+	InTheWay []string `json:"jobs_in_the_way,omitempty"`
+	// Ahead are the waiting jobs that started in that run, if this one did not.
+	Ahead []string `json:"jobs_ahead,omitempty"`
 	// Untried says why the room on the nodes is unknown, and why no change was tried.
 	Untried string `json:"no_remedy_because,omitempty"`
 	// IsOfOnePod says that the job works already, and that the answer is about one of its pending pods.
 	IsOfOnePod bool `json:"is_of_one_pod,omitempty"`
 	// IsOfFirstPod says that several independent pods wait, and that the answer is about the first of them.
 	IsOfFirstPod bool `json:"-"`
+	// IsRoomUnknown says that the nodes were not searched.
+	IsRoomUnknown bool `json:"-"`
 }
 
 // IsLimit reports whether the job would exceed an amount, whatever may be preempted.
@@ -185,7 +226,13 @@ func (o *Obstacle) IsLimit() bool { return o.Rule == AtLimit || o.Rule == Withhe
 // lacksNodes reports whether a limit holds a job for which the nodes have no room either, and no change is known to make any.
 func (a *Answer) lacksNodes() bool {
 	isUnresolved := len(a.Obstacles) > 0 && a.Remedy == nil && a.Untried == ""
-	return isUnresolved && a.Obstacles[0].IsLimit() && !a.Obstacles[0].NodesHaveRoom
+	isRoomToldElsewhere := a.IsRoomUnknown || OfTopology(a.Obstacles) != nil
+	return isUnresolved && !isRoomToldElsewhere && a.Obstacles[0].IsLimit() && !a.Obstacles[0].NodesHaveRoom
+}
+
+// OfTopology returns the obstacle with the rule NoDomain, or nil.
+func OfTopology(all []Obstacle) *Obstacle {
+	return lists.Find(all, func(o *Obstacle) bool { return o.Rule == NoDomain })
 }
 
 // SameField reports whether two obstacles are one rule at one field for one resource, whatever the amounts and the holders.
@@ -202,10 +249,19 @@ func (o *Obstacle) SameAs(other *Obstacle) bool {
 // Rename replaces the name of every job.
 func (a *Answer) Rename(name func(id string) string) {
 	for i := range a.Obstacles {
-		if o := &a.Obstacles[i]; o.Holder != "" {
+		o := &a.Obstacles[i]
+		if o.Holder != "" {
 			o.Holder = name(o.Holder)
 		}
+		if o.Limit != nil {
+			o.Limit.BookedBy = lists.Map(o.Limit.BookedBy, name)
+		}
+		if o.Domain != nil {
+			o.Domain.Occupants = lists.Map(o.Domain.Occupants, name)
+		}
 	}
+	a.InTheWay = lists.Map(a.InTheWay, name)
+	a.Ahead = lists.Map(a.Ahead, name)
 	for i := 0; a.Remedy != nil && i < len(a.Remedy.Victims); i++ {
 		a.Remedy.Victims[i].Job = name(a.Remedy.Victims[i].Job)
 	}

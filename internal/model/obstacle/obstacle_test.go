@@ -8,7 +8,7 @@ func TestAStoppedGangIsTheLargerHarm(t *testing.T) {
 	if !gang.HarmsMoreThan(small) || small.HarmsMoreThan(gang) || small.HarmsMoreThan(small) {
 		t.Error("the pods count, and not the GPUs that stop")
 	}
-	if got, want := small.losses(Whole), ", and a (8 GPUs) would stop, and b would lose 1 pod"; got != want {
+	if got, want := small.losses(), ", and a (8 GPUs) would stop, and b would lose 1 pod"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -19,12 +19,12 @@ func TestEveryAmountSaysWhatItIs(t *testing.T) {
 		return Obstacle{Rule: AtMinimum, Object: "gang", Holder: "old", Limit: &Limit{Resource: pods, Most: 3, Used: running}}
 	}
 	for want, o := range map[string]Obstacle{
-		"q is at its limit (max: 16 used + 12 needed > 24 GPUs).":                           {Rule: AtLimit, Object: "q", Field: "max", Limit: full},
+		"q is at its limit: max is 24 GPUs, 16 are in use, and {job} needs 12.":             {Rule: AtLimit, Object: "q", Field: "max", Limit: full},
 		"old is not preempted: gang lets it lose only 1 of its 4 pods (minAvailable is 3).": gang(4),
 		"old is not preempted: gang spares a job at its minAvailable (3 of 3 pods).":        gang(3),
 		"old is not preempted: gang spares a job below its minAvailable (2 of 3 pods).":     gang(2),
 	} {
-		if got := o.sentence("", Terse); got != want {
+		if got := o.sentence(""); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

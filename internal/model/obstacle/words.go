@@ -2,6 +2,7 @@ package obstacle
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -21,6 +22,11 @@ var sentences = map[Rule]string{
 	NodeReserved:    "{holder} has reserved the nodes that have room",
 	QuotedLimit:     "KAI reports {field}: {object} may have {most}, {in use}, and {job} needs {request}",
 	UnmodelledLimit: "The likely cause is the {field} of {object}, which gangplan does not model",
+	TooLarge:        "{field} of {object} is {most}, and {job} needs {request}",
+	NoGroup:         "Its pods name the {object}, which the dump lacks although it has others. kube-scheduler holds them until it exists",
+	GroupNotDumped:  "Its pods name the {object}, and the dump has no object of that kind. Check that it exists, since kube-scheduler holds them until then",
+	TooFewMembers:   "{field} of {object} is {most}, but it has only {used}. kube-scheduler places none until it has enough",
+	GroupsLackRoom:  "{object} starts its groups together ({field}: {value}). They need {request} pods, and the nodes have room for {most}",
 	NoLowerPriority: "The nodes have no room, and it preempts nothing: no job on them has a priority below {value}",
 }
 
@@ -43,27 +49,14 @@ var clauses = map[Rule]string{
 	HigherPriority: "its priority, {value}, is above the job's",
 	Delayed:        "the job has not yet waited for the {field} of {object}, which is {value}",
 	TooFewVictims:  "the pods that may be evicted free too little",
+	SkipsTopology:  "Volcano's action preempt skips every job that has a {field}",
+	VictimsApart:   "the victims that the scheduler chooses make no room within one {value}",
+	Unexplained:    "gangplan finds no rule that spares it",
 	WrongSize:      "YuniKorn takes only victims that fit the unused guarantee, and at most two for a pod",
 }
 
-// Brevity says what a passage leaves out to save room. Each value includes those before it.
-type Brevity int
-
-// The values.
-const (
-	Whole       Brevity = iota
-	NoAsides            // that the nodes have room, where a remedy shows it
-	Terse               // a limit is a sum, and a holder has no remark on its priority
-	NoRepeats           // a change omits the object that was just named
-	FewVictims          // several victims are only counted
-	OneObstacle         // the one that the remedy changes, or else the first
-)
-
 // Sentences says why the job waits, and what a run has shown to start it.
-func (a *Answer) Sentences() []string { return a.Shortened(Whole) }
-
-// Shortened is Sentences with fewer words. It never leaves out that a remedy has victims, or exceeds the nodes.
-func (a *Answer) Shortened(b Brevity) (all []string) {
+func (a *Answer) Sentences() (all []string) {
 	job, it := "the job", "it"
 	switch {
 	case a.IsOfOnePod:
@@ -75,48 +68,86 @@ func (a *Answer) Shortened(b Brevity) (all []string) {
 		all = append(all, "The nodes have no room for "+it+", whatever the limits.")
 	}
 
-	var last Obstacle
-	for _, o := range a.shown(b) {
-		all = append(all, strings.ReplaceAll(o.sentence(last.Holder, b), "{job}", job))
-		last = o
-		omitsRoom := a.Untried != "" || a.Remedy != nil && b >= NoAsides
-		if o.NodesHaveRoom && !omitsRoom {
+	spared := ""
+	for _, o := range a.shown() {
+		all = append(all, strings.ReplaceAll(o.sentence(spared), "{job}", job))
+		spared = o.Holder
+		if l := o.Limit; l != nil && l.Booked > 0 {
+			all = append(all, fmt.Sprintf("%s %s %s for pods that are on no node.", few(l.BookedBy), text.Plural(len(l.BookedBy), "books", "book"), l.Amount(l.Booked)))
+		}
+		if o.NodesHaveRoom && a.Untried == "" {
 			all = append(all, "The nodes have room.")
 		}
 	}
 
 	switch {
+	case a.InTheWay != nil:
+		all = append(all, "Without "+few(a.InTheWay)+", "+it+" would start.")
+	case a.Ahead != nil:
+		all = append(all, "It also waits behind "+few(a.Ahead)+".")
+	}
+
+	switch {
 	case a.Remedy != nil:
-		return append(all, a.Remedy.sentence(it, last.Object, b))
+		return append(all, a.Remedy.sentence(it))
 	case a.Untried != "":
 		return append(all, "No change is tried, as "+a.Untried+".")
 	}
 	return all
 }
 
+func few(names []string) string {
+	const named = 4
+	if len(names) <= named {
+		return text.List(names)
+	}
+	return text.Few(names, named)
+}
+
 // shown returns the obstacles that a passage names.
-func (a *Answer) shown(b Brevity) []Obstacle {
+func (a *Answer) shown() []Obstacle {
+	if o := OfTopology(a.Obstacles); o != nil && o.Domain.IsTooSmall { // no preemption would help
+		return lists.Filter(a.Obstacles, func(o Obstacle) bool { return o.Holder == "" })
+	}
 	if len(a.Obstacles) < 2 {
 		return a.Obstacles
 	}
-	first, second := a.Obstacles[:1], a.Obstacles[1:2]
+	first, second := a.Obstacles[0], a.Obstacles[1]
 
 	// A remedy that evicts nothing shows the second limit itself.
-	onlyRaisesLimits := a.Remedy != nil && len(a.Remedy.Victims) == 0 && first[0].IsLimit() && second[0].IsNext
+	onlyRaisesLimits := a.Remedy != nil && len(a.Remedy.Victims) == 0 && first.IsLimit() && second.IsNext && second.Domain == nil
 	// On full nodes, a further limit would only suggest that raising both helps.
-	isFutile := a.lacksNodes() && second[0].IsNext && second[0].IsLimit()
-	changesSecond := a.Remedy != nil && !second[0].IsNext && a.Remedy.Changes[0] == second[0].Change
-	switch {
-	case b >= OneObstacle && changesSecond:
-		return second
-	case b >= OneObstacle, onlyRaisesLimits, isFutile:
-		return first
+	isFutile := a.lacksNodes() && second.IsNext && second.IsLimit()
+	if onlyRaisesLimits || isFutile {
+		return a.Obstacles[:1]
 	}
 	return a.Obstacles
 }
 
+// template words the rule NoDomain.
+func (d *Domain) template() string {
+	needs := fmt.Sprintf("requires one %s for %s ({field}: {value})", d.Level, text.Count(int(d.Needs), "pod"))
+	room := "none"
+	if d.Fits > 0 {
+		room = text.Number(float64(d.Fits), 0)
+	}
+
+	template := fmt.Sprintf("It %s, and the closest, %s, has room for %s", needs, d.Name, room)
+	switch {
+	case d.IsOwn:
+		template = fmt.Sprintf("It must stay in %s %s ({field}: {value}), where it lacks %s and has room for %s",
+			d.Level, d.Name, text.Count(int(d.Needs), "pod"), room)
+	case d.IsTooSmall:
+		template = fmt.Sprintf("It can never start on these nodes: it %s, and the largest, %s, can hold %s", needs, d.Name, room)
+	}
+	if d.NeedsNodes != nil {
+		template += ". Even without other jobs, it fits there only with " + few(d.NeedsNodes) + " back in full service"
+	}
+	return template
+}
+
 // sentence takes the holder that the sentence before has named. It leaves {job} to the caller.
-func (o *Obstacle) sentence(spared string, b Brevity) string {
+func (o *Obstacle) sentence(spared string) string {
 	const sum = "{used} used + {request} needed > {most}"
 	clause, sparesHolder := clauses[o.Rule]
 	switch {
@@ -130,18 +161,18 @@ func (o *Obstacle) sentence(spared string, b Brevity) string {
 	}
 
 	switch {
-	case o.Rule == AtLimit && b >= Terse:
-		clause = "{object} is {at} its limit ({field}: " + sum + ")"
+	case o.Rule == NoDomain:
+		clause = o.Domain.template()
 	case !sparesHolder:
 		clause = sentences[o.Rule]
 	case o.Holder == spared && o.IsNext:
-	case o.LowerPriority && b < Terse:
+	case o.LowerPriority:
 		clause = "{holder} has a lower priority, but is not preempted: " + clause
 	default:
 		clause = "{holder} is not preempted: " + clause
 	}
 	if o.IsNext {
-		clause = "With that changed, " + clause
+		clause = strings.Replace("With that changed, "+clause, ", It ", ", it ", 1)
 	}
 	return o.fill(clause) + "."
 }
@@ -149,9 +180,9 @@ func (o *Obstacle) sentence(spared string, b Brevity) string {
 func (o *Obstacle) fill(template string) string {
 	limit := cmp.Or(o.Limit, &Limit{})
 	used := limit.number(limit.Used)
-	inUse := used + " are in use"
-	if used == "1" {
-		inUse = "1 is in use"
+	inUse := limit.are(limit.Used-limit.Booked) + " in use"
+	if limit.Booked > 0 {
+		inUse += ", " + limit.are(limit.Booked) + " booked"
 	}
 	at := "at"
 	if limit.Used > limit.Most {
@@ -166,10 +197,17 @@ func (o *Obstacle) fill(template string) string {
 		"{most}", limit.most(), "{used}", used, "{in use}", inUse, "{request}", limit.number(limit.Request)).Replace(template)
 }
 
+func (l *Limit) are(n float64) string {
+	if l.number(n) == "1" {
+		return "1 is"
+	}
+	return l.number(n) + " are"
+}
+
 // Amount words an amount in the units of the limit, such as 8 GPUs.
 func (l *Limit) Amount(n float64) string {
 	number := l.number(n)
-	noun, isCounted := map[string]string{gpu: "GPU", cpu: "CPU", pods: "pod"}[l.Resource]
+	noun, isCounted := map[string]string{gpu: "GPU", cpu: "CPU", pods: "pod", "jobs": "job", "nodes": "node", "hours": "hour", "groups": "group"}[l.Resource]
 	switch {
 	case l.Resource == memory:
 		return number + " of memory"
@@ -195,16 +233,20 @@ func (l *Limit) number(n float64) string {
 	return text.Trimmed(n, 2)
 }
 
-// sentence takes what would start, and the object that the sentence before has named.
-func (r *Remedy) sentence(subject, object string, b Brevity) string {
+// sentence takes what would start.
+func (r *Remedy) sentence(subject string) string {
 	var changes []string
 	for _, same := range lists.GroupBy(r.Changes, func(c *Change) [2]string { return [2]string{c.Object, c.Field} }) {
 		c := same[0]
 		change := c.Field + ": " + text.List(lists.Map(same, func(c *Change) string { return c.Value }))
+		if c.Value == "" {
+			change = "no " + c.Field
+		}
 		switch {
+		case c.Object == OwnSpec:
+			subject = "a resubmitted job"
 		case c.Resubmits:
 			change, subject = change+" in a new "+c.Object, "a resubmitted job"
-		case c.Object == object && b >= NoRepeats && len(r.Changes) == len(same):
 		case c.Object != "":
 			change += " for " + c.Object
 		}
@@ -214,7 +256,7 @@ func (r *Remedy) sentence(subject, object string, b Brevity) string {
 		}
 	}
 
-	sentence := "With " + strings.Join(changes, " and ") + ", " + subject + " would start" + r.losses(b)
+	sentence := "With " + strings.Join(changes, " and ") + ", " + subject + " would start" + r.losses()
 	if r.ExcessQuota > 0 {
 		sentence += ", but the quotas would exceed the nodes by " + gpus(r.ExcessQuota)
 	}
@@ -227,7 +269,7 @@ func (r *Remedy) sentence(subject, object string, b Brevity) string {
 func gpus(n float64) string { return (&Limit{Resource: gpu}).Amount(n) }
 
 // losses tells the victims that stop, with their whole size, from those that go on with fewer pods.
-func (r *Remedy) losses(b Brevity) string {
+func (r *Remedy) losses() string {
 	if len(r.Victims) == 0 {
 		return " and evict nothing"
 	}
@@ -236,16 +278,16 @@ func (r *Remedy) losses(b Brevity) string {
 
 	var losses []string
 	if len(stopped) > 0 {
-		losses = append(losses, stops(stopped, b))
+		losses = append(losses, stops(stopped))
 	}
 	if len(shrunk) > 0 {
-		losses = append(losses, jobsOf(shrunk, b)+" would lose "+text.Count(total(shrunk).Pods, "pod"))
+		losses = append(losses, jobsOf(shrunk)+" would lose "+text.Count(total(shrunk).Pods, "pod"))
 	}
 	return ", and " + strings.Join(losses, ", and ")
 }
 
-func stops(victims []Victim, b Brevity) string {
-	sum, jobs := total(victims), jobsOf(victims, b)
+func stops(victims []Victim) string {
+	sum, jobs := total(victims), jobsOf(victims)
 	if sum.StoppedGPUs > 0 {
 		jobs += " (" + gpus(sum.StoppedGPUs) + ")"
 	}
@@ -255,13 +297,10 @@ func stops(victims []Victim, b Brevity) string {
 	return jobs + " would stop"
 }
 
-func jobsOf(victims []Victim, b Brevity) string {
+func jobsOf(victims []Victim) string {
 	const named = 2
 	jobs := lists.Map(victims, func(v Victim) string { return v.Job })
-	switch {
-	case len(jobs) > 1 && b >= FewVictims:
-		return text.Count(len(jobs), "job")
-	case len(jobs) > named:
+	if len(jobs) > named {
 		jobs = append(jobs[:named], text.Count(len(jobs)-named, "other job"))
 	}
 	return text.List(jobs)

@@ -14,7 +14,8 @@ const tierPrefix = "topology.volcano.sh/tier-"
 // TierLabel returns the topology key that stands for a tier of Volcano's HyperNodes.
 func TierLabel(tier int32) string { return tierPrefix + strconv.Itoa(int(tier)) }
 
-func tierOf(label string) (int, bool) {
+// TierOf returns the tier that a TierLabel stands for, and whether the label is one.
+func TierOf(label string) (int, bool) {
 	number, found := strings.CutPrefix(label, tierPrefix)
 	if !found {
 		return 0, false
@@ -27,7 +28,7 @@ func tierOf(label string) (int, bool) {
 // with the host, and labels maps topology keys to them. If no key is a TierLabel, the level above
 // the host is tier 1. A tier above all levels allows the whole cluster.
 func NameTier(t *workloads.TopologyRequest, levels []string, labels map[string]string) {
-	allowed, ok := tierOf(t.Level)
+	allowed, ok := TierOf(t.Level)
 	if !ok || len(levels) == 0 {
 		return
 	}
@@ -36,7 +37,7 @@ func NameTier(t *workloads.TopologyRequest, levels []string, labels map[string]s
 		tiers[i] = len(levels) - 1 - i
 	}
 	for _, label := range slices.Sorted(maps.Keys(labels)) {
-		if tier, ok := tierOf(label); ok && slices.Contains(levels[:len(levels)-1], labels[label]) {
+		if tier, ok := TierOf(label); ok && slices.Contains(levels[:len(levels)-1], labels[label]) {
 			tiers[slices.Index(levels, labels[label])] = tier
 		}
 	}

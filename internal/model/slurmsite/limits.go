@@ -86,3 +86,11 @@ func (s *Site) LimitsRunMinutes() bool {
 	return slices.ContainsFunc(s.QOS, func(q QOS) bool { return has(q.Further) }) ||
 		slices.ContainsFunc(s.Associations, func(a Association) bool { return has(a.Further) })
 }
+
+// A Request is a job of a real cluster, as far as limits depend on it.
+type Request struct {
+	User, Account, QOS string
+	Partition          string // a pending job may list several, separated by commas
+	GPUType            string // "" unless all its GPUs are of one named type
+	Amounts            Amounts
+}

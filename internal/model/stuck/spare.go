@@ -8,7 +8,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/model/obstacle"
 )
 
 // A job that has its minimum is not stuck. Its pending pods still show a shortage, and may stall a rollout for good.
@@ -90,13 +89,13 @@ func (g Gang) spareState() string {
 		subject, pods = "The Spark application "+g.Service, "executors"
 	}
 	return fmt.Sprintf("%s runs, but %d of its %d %s (%s) %s had no node for up to %s hours.",
-		subject, g.Needs, g.Needs+g.Running, pods, counted(g.PendingGPUs, "GPU"), text.Plural(g.Needs, "has", "have"), hours)
+		subject, g.Needs, g.Needs+g.Running, pods, g.devices(g.PendingGPUs), text.Plural(g.Needs, "has", "have"), hours)
 }
 
 // rolloutCause is for a rollout that waits for the GPUs of its own old pod.
-func (g Gang) rolloutCause(b obstacle.Brevity) []string {
-	needs := fmt.Sprintf("It needs the %s of the old pod %s", counted(g.PendingGPUs, "GPU"), g.OldPod)
-	if b >= obstacle.Terse {
+func (g Gang) rolloutCause(b brevity) []string {
+	needs := fmt.Sprintf("It needs the %s of the old pod %s", g.devices(g.PendingGPUs), g.OldPod)
+	if b >= terse {
 		return []string{needs + ".", "With maxUnavailable: 1 or Recreate, that would leave first, and serve nothing meanwhile."}
 	}
 	return []string{needs + ", which leaves only once the new one is ready.",

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/internal/scenario/moment"
 )
 
@@ -25,10 +26,14 @@ func (w *watcher) ask(job *Job, s *Stretch, length int64) {
 		return
 	}
 	s.Obstacles, s.askedFor = w.cluster.Obstacles(job.Index), length
+	if o := obstacle.OfTopology(s.Obstacles); o != nil {
+		o.Domain.Search = nil // it has a copy of all nodes
+	}
 
 	isShown := w.at == nil || s == job.At
 	isLongest := job.longest == nil || length > job.longest.length
-	if s.Obstacles == nil || w.policy == nil || w.overview || !isShown || !isLongest {
+	isOfSlurm := s.SchedulerReason != "" // a moment lacks the rules of a site
+	if s.Obstacles == nil || w.policy == nil || isOfSlurm || w.overview || !isShown || !isLongest {
 		return
 	}
 	m, waiter := moment.Of(w.cluster.View, w.cluster.cfg, w.policy.Declaration, w.policy.Params, job.Index)
@@ -51,4 +56,16 @@ func (l *longestWait) tryRemedies() {
 		return
 	}
 	l.stretch.Obstacles, l.stretch.Remedy = append(named, answer.Obstacles[len(named):]...), answer.Remedy
+
+	// A moment restarts a gang that has some pods, and may then find another domain.
+	inRun, inMoment := obstacle.OfTopology(named), obstacle.OfTopology(answer.Obstacles)
+	if inRun == nil || inMoment != nil && inRun.Domain.Name == inMoment.Domain.Name {
+		l.stretch.InTheWay = answer.InTheWay
+		l.stretch.Ahead = answer.Ahead
+	}
+	for i, o := range named {
+		if o.Rule == obstacle.Unexplained && answer.Obstacles[i].Rule == obstacle.VictimsApart {
+			l.stretch.Obstacles[i] = answer.Obstacles[i]
+		}
+	}
 }

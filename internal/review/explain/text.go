@@ -63,6 +63,9 @@ func (d *Document) Write(w io.Writer, format string) error {
 	}
 	p := &printer{Printer: tableprint.Printer{W: w}, wide: format == "wide"}
 	p.Notices(d.Notices.Notices().Strings())
+	if d.Absent != "" {
+		p.Hanging(">", name(d.Absent))
+	}
 	for i, r := range d.Runs {
 		if i > 0 {
 			p.Printf("\n")

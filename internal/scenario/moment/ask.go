@@ -81,14 +81,34 @@ func (q *Inquiry) LackOfNodes(waiter int) string {
 //  1. Each obstacle's change is tried alone, and the one that stops the fewest GPUs wins. If both do equal harm, that is
 //     the change of the rule that spares the holder, since it says openly what it does.
 //  2. If a change only leads to another obstacle, that one is added, and both changes are tried together.
+//     So are those of a limit and a topology, since the job needs both.
+//  3. The jobs that seem to be in the way are taken out; see tryWithout.
 //
-// An answer has at most two obstacles. The error is ErrWouldStart.
+// An answer has at most two obstacles beside that of its topology. The error is ErrWouldStart.
 func (q *Inquiry) Ask(waiter int) (answer obstacle.Answer, err error) {
 	answer.Obstacles, err = q.Obstacles(waiter)
 	if err != nil {
 		return answer, err
 	}
+	answer = q.withRemedy(waiter, answer)
+	answer.InTheWay, answer.Ahead = q.tryWithout(waiter, answer.Obstacles)
+	if answer.InTheWay != nil && answer.Remedy == nil { // a change that leads nowhere would only distract from those jobs
+		answer.Obstacles = lists.Filter(answer.Obstacles, func(o obstacle.Obstacle) bool { return !o.IsNext })
+	}
 
+	// A job that preempts once it requires less is kept from that by its topology.
+	domain, remedy := obstacle.OfTopology(answer.Obstacles), answer.Remedy
+	preemptsElsewhere := domain != nil && remedy != nil && len(remedy.Victims) > 0 && remedy.Changes[0] == domain.Change
+	for i, o := range answer.Obstacles {
+		if o.Rule == obstacle.Unexplained && preemptsElsewhere {
+			answer.Obstacles[i].Rule = obstacle.VictimsApart
+			answer.Obstacles[i].Value = domain.Domain.Level
+		}
+	}
+	return answer, nil
+}
+
+func (q *Inquiry) withRemedy(waiter int, answer obstacle.Answer) obstacle.Answer {
 	var last *trial
 	var steps []*obstacle.Change // that it has tried
 	for i, o := range answer.Obstacles {
@@ -107,25 +127,33 @@ func (q *Inquiry) Ask(waiter int) (answer obstacle.Answer, err error) {
 			answer.Remedy = remedy
 		}
 	}
+	domain := obstacle.OfTopology(answer.Obstacles)
+	if answer.Remedy == nil && domain != nil && answer.Obstacles[0].IsLimit() && answer.Obstacles[0].Change != nil {
+		both := []*obstacle.Change{answer.Obstacles[0].Change, domain.Change}
+		answer.Remedy = q.remedy(q.try(waiter, both...), waiter, both...)
+	}
 	if answer.Remedy != nil {
-		return q.namingAVictim(answer), nil
+		return q.namingAVictim(answer)
 	}
 
 	isKnown := func(o obstacle.Obstacle) bool {
-		return o.Rule == obstacle.NoLowerPriority || slices.ContainsFunc(answer.Obstacles, func(known obstacle.Obstacle) bool { return known.SameField(&o) })
+		return o.Rule == obstacle.NoLowerPriority || o.Rule == obstacle.Unexplained || slices.ContainsFunc(answer.Obstacles, func(known obstacle.Obstacle) bool { return known.SameField(&o) })
 	}
 	further := slices.DeleteFunc(last.obstacles(waiter), isKnown)
 	if len(further) == 0 {
-		return answer, nil
+		return answer
 	}
 	next := further[0]
-	const most = 2
+	most := 2
+	if domain != nil {
+		most++
+	}
 	if len(answer.Obstacles) < most {
 		next.IsNext, next.NodesHaveRoom = true, false
 		answer.Obstacles = append(answer.Obstacles, next)
 	}
 	if next.Change == nil {
-		return answer, nil
+		return answer
 	}
 
 	named := []*obstacle.Change{steps[len(steps)-1], next.Change}
@@ -134,7 +162,7 @@ func (q *Inquiry) Ask(waiter int) (answer obstacle.Answer, err error) {
 		named = named[1:]
 	}
 	answer.Remedy = q.remedy(q.try(waiter, append(steps, next.Change)...), waiter, named...)
-	return q.namingAVictim(answer), nil
+	return q.namingAVictim(answer)
 }
 
 // tryEnough tries the change of an obstacle. If earlier jobs take what that adds to a limit, it raises the limit further.
@@ -182,7 +210,7 @@ func (q *Inquiry) try(waiter int, changes ...*obstacle.Change) *trial {
 		c.Apply(setup)
 		key += fmt.Sprintf("%q ", []string{c.Object, c.Field, c.Value})
 	}
-	if changesJob := setup.Job.NoPreempt != q.moment.Waiting[waiter].Job.NoPreempt; changesJob {
+	if changesJob := slices.ContainsFunc(changes, func(c *obstacle.Change) bool { return c.Resubmits }); changesJob {
 		key += fmt.Sprint(waiter)
 	}
 

@@ -10,6 +10,7 @@ import (
 
 // A trial is a run of a moment.
 type trial struct {
+	moment     *Moment
 	view       sim.View
 	holders    int           // they are the first jobs of the run
 	positions  map[int]int32 // of the waiting jobs in the run
@@ -50,7 +51,7 @@ func (q *Inquiry) run(setup *obstacle.Setup, changed int) (*trial, error) {
 		binder.KeepEnqueued(func(job int32) bool { return before[job].IsEnqueued })
 	}
 
-	t := &trial{holders: len(m.Holders), positions: positions, started: map[int32]bool{}, lost: map[int32]map[int32]bool{}}
+	t := &trial{moment: m, holders: len(m.Holders), positions: positions, started: map[int32]bool{}, lost: map[int32]map[int32]bool{}}
 	engine, err := sim.New(config, policy, t)
 	if err != nil {
 		return nil, err
@@ -98,7 +99,7 @@ func (t *trial) obstacles(waiter int) []obstacle.Obstacle {
 	if t == nil {
 		return nil
 	}
-	return t.view.Obstacles(t.positions[waiter])
+	return t.moment.onRealNodes(t.view.Obstacles(t.positions[waiter]))
 }
 
 // lacksDomain reports whether enough GPUs are free for a job, but not in one domain of its topology.

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
@@ -25,6 +26,7 @@ type requestResolver struct {
 	declared    *topology.Cluster
 	queues      quotas.Queues
 	imported    bool
+	kueue       kueueversion.Version
 	gpuResource string
 	config      file.Resources
 
@@ -35,8 +37,10 @@ type requestResolver struct {
 	ambiguous []string           // jobs
 }
 
-func resolveRequests(jobs *joblist.List, given *file.Resources, queues quotas.Queues, imported bool, cluster *clusters.Cluster, r *stage.Report) {
-	x := &requestResolver{declared: cluster.Declared, queues: queues, imported: imported,
+func resolveRequests(jobs *joblist.List, spec Spec, queues quotas.Queues, cluster *clusters.Cluster, r *stage.Report) {
+	given := spec.Resources
+	kueue, _ := kueueversion.Lookup(spec.Kueue) // another stage reports an unknown one
+	x := &requestResolver{declared: cluster.Declared, queues: queues, imported: spec.Cluster.Imported, kueue: kueue,
 		gpuResource: given.GPUResource(), config: file.Or(given, file.Resources{}),
 		offered: map[string]bool{},
 		shares:  map[string][]int64{}, reachable: map[string][]int64{}, ignored: map[string]bool{}}
@@ -87,8 +91,11 @@ func (x *requestResolver) resolveSet(j *workloads.Job, s *workloads.PodSet) {
 	gpus, named := x.splitGPUs(s)
 	s.Request[topology.GPU] = gpus
 	booked := s.Request
-	booked[topology.CPU] = file.Or(s.QuotaCPU, booked[topology.CPU])
-	booked[topology.Memory] = file.Or(s.QuotaMemory, booked[topology.Memory])
+	isSpark := s.Name == "driver" || s.Name == "executor" // a trace keeps no kind
+	if booksRequests := isSpark && x.kueue.Has(kueueversion.SparkRequests); !booksRequests {
+		booked[topology.CPU] = file.Or(s.QuotaCPU, booked[topology.CPU])
+		booked[topology.Memory] = file.Or(s.QuotaMemory, booked[topology.Memory])
+	}
 	charge := x.chargeOf(booked, named)
 	if j.Queue == OutsideKueue {
 		charge = workloads.Charge{}

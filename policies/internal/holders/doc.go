@@ -1,3 +1,3 @@
-// Package holders has what the Binders share when they report obstacles: the jobs that are in a pod's way, and the
-// changes that they suggest.
+// Package holders has what the policies share when they report obstacles: the jobs that are in a pod's way, the domain
+// that a gang lacks, and the changes that they suggest.
 package holders

@@ -1,0 +1,64 @@
+package kubernetes
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/model/stuck"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// A snapshot names a job as its user does. The trace names it after its Workload or its pod group, and omits the
+// namespace default.
+
+// tracedAs returns what a map by the IDs of the trace has for a job.
+func tracedAs[V any](j *stuck.Job, byID map[string]V) (value V, isTraced bool) {
+	if j.Workload != "" {
+		value, isTraced = byID[j.Workload]
+		return value, isTraced
+	}
+	value, isTraced = byID[strings.TrimPrefix(strings.TrimPrefix(j.Name, "pod "), "default/")]
+	if !isTraced {
+		value, isTraced = byID[strings.TrimPrefix(j.Group, "default/")]
+	}
+	return value, isTraced
+}
+
+// recordNames keeps for explain the names that cluster inspect may print, unless they are IDs of the trace.
+func (im *importer) recordNames() {
+	incomplete := slices.Concat(im.Present.Gangs, im.Present.Waits)
+	if len(incomplete) == 0 {
+		return
+	}
+	ids := map[string]string{}
+	for i := range im.Jobs {
+		ids[im.Jobs[i].ID] = im.Jobs[i].ID
+	}
+
+	printedAs := map[string][]string{}
+	for _, g := range incomplete {
+		printedAs[g.Name] = append(printedAs[g.Name], g.Name, g.Pod, g.OldPod, g.Service)
+		for _, o := range g.Occupants {
+			printedAs[o.Name] = append(printedAs[o.Name], o.Name)
+		}
+	}
+
+	for _, j := range im.Present.Jobs {
+		id, isTraced := tracedAs(j, ids)
+		names := printedAs[j.Name]
+		mayBeInTheWay := isTraced || j.OnlyBooks || slices.ContainsFunc(j.Bound, func(p stuck.Pod) bool { return milliGPUs(p) > 0 })
+		if mayBeInTheWay {
+			names = append(names, j.Name)
+		}
+
+		for _, name := range names {
+			switch name = file.WithoutKind(name); {
+			case name == "" || ids[name] != "":
+			case isTraced:
+				put(&im.file.Workload.Names, name, id)
+			default:
+				put(&im.file.Workload.Absent, name, "It is in the dump, but belongs to no job of the trace.")
+			}
+		}
+	}
+}

@@ -1,0 +1,75 @@
+package kubernetes
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/labels"
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/stuck"
+	"github.com/gangplan/gangplan/internal/scenario/moment"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// A scenario has only the room that its jobs can use. An answer about a rack needs the rest too.
+
+// outsiders returns the pods by which the schedulable nodes of a moment are smaller, but for daemons, which never leave.
+func (im *Import) outsiders(live []*liveJob) (all []moment.Outsider) {
+	cluster := im.Scenario.Config.Cluster
+	index := nodeIndex(cluster)
+	liveAs := map[*stuck.Job]*liveJob{}
+	for _, j := range live {
+		for _, part := range j.parts {
+			liveAs[part] = j
+		}
+	}
+
+	for _, j := range im.Present.Jobs {
+		namespace, _, _ := strings.Cut(strings.TrimPrefix(j.Name, "pod "), "/")
+		for _, p := range boundPods(j) {
+			n, isSchedulable := index[p.Node]
+			switch inTrace := liveAs[j]; {
+			case j.IsDaemon || !isSchedulable:
+			case inTrace == nil && im.foreign[namespace+"/"+p.Name]:
+				all = append(all, im.foreignPod(j.Name, p, &cluster.Nodes[n]))
+			case inTrace != nil && inTrace.isOutside:
+				all = append(all, moment.Outsider{Job: j.Name, Node: p.Node, Request: inTrace.job.PodSets[setOf(inTrace.job, p)].Request})
+			}
+		}
+	}
+	return all
+}
+
+// foreignPod converts the requests of a pod to the units of its node.
+func (im *Import) foreignPod(job string, p stuck.Pod, node *topology.Node) moment.Outsider {
+	pod := moment.Outsider{Job: job, Node: p.Node, Request: requestOf(p)}
+	pod.Request[topology.Pods] = 1
+	for resource, amount := range p.Requests {
+		if _, isExtended := node.Extended[resource]; !isExtended {
+			continue
+		}
+		if share := node.GPUShares[resource]; share > 0 && share < topology.Milli { // the node has kept the whole GPU
+			pod.Request[topology.GPU] = 0
+		}
+		if labels.IsAccelerator(resource) && resource != im.Scenario.GPUResource {
+			amount /= topology.Milli
+		}
+		put(&pod.Extended, resource, amount)
+	}
+	return pod
+}
+
+func (im *Import) impairedNodes() (nodes []moment.ImpairedNode) {
+	levels := im.Scenario.Config.Cluster.Levels
+	aboveHost := lists.Map(levels[:len(levels)-1], im.labelOf)
+	for _, n := range im.Present.Nodes {
+		if n.Closed == "" && len(n.LostGPUs) == 0 {
+			continue
+		}
+		whole := requestOf(stuck.Pod{Requests: n.Allocatable}).Plus(requestOf(stuck.Pod{Requests: n.LostGPUs}))
+		whole[topology.Pods] = n.Allocatable["pods"]
+		path := lists.Map(aboveHost, func(label string) string { return cmp.Or(n.Labels[label], "without-label-"+n.Name) })
+		nodes = append(nodes, moment.ImpairedNode{Name: n.Name, Path: append(path, n.Name), Whole: whole})
+	}
+	return nodes
+}

@@ -1,0 +1,198 @@
+package obstacle
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// A Domain is the one of a required level that comes closest to having room for a job.
+type Domain struct {
+	Level string `json:"level"`
+	Name  string `json:"name"`
+	Needs int64  `json:"needed_pods"`
+	Fits  int64  `json:"fitting_pods"`
+
+	// IsOwn says that the job has pods there, and so may use no other domain.
+	IsOwn bool `json:"has_own_pods,omitempty"`
+	// IsTooSmall says that no domain can ever hold the job. This one is the largest, and Fits counts it as empty.
+	IsTooSmall bool `json:"is_too_small,omitempty"`
+	// NeedsNodes are out of service or have lost GPUs. They are listed if the other nodes can never hold the job.
+	NeedsNodes []string `json:"needs_nodes,omitempty"`
+	// Occupants are jobs without which it has room. None of them could stay.
+	Occupants []string `json:"occupants,omitempty"`
+
+	// Search has found it. A dump shows nodes and pods that a run lacks, and repeats the search with those.
+	Search *Search `json:"-"`
+}
+
+// A Search looks for room in the domains of a cluster. It counts GPUs, CPUs, memory and pods, and ignores the rules
+// between pods. It may thus find room that a scheduler does not, and then names no obstacle.
+type Search struct {
+	Job    string
+	Needs  []Need // the largest pods first
+	Levels []string
+	Nodes  []*Node
+}
+
+// A Need is some equal pods that lack a node.
+type Need struct {
+	Pods    int64
+	Request topology.Resources
+}
+
+// A Node is a node as a Search sees it.
+type Node struct {
+	Name      string
+	Path      []string           // its domain on each level, down to itself
+	Suits     []bool             // by Need: its labels and taints allow those pods
+	InService topology.Resources // zero if it takes no pods
+	Whole     topology.Resources // what it has once it is open and repaired
+	Pods      []Pod
+}
+
+// A Pod takes room on a Node.
+type Pod struct {
+	Job     string
+	Request topology.Resources
+}
+
+// Closest returns nil if a domain of a level has room, or if no node suits the job, whatever its topology.
+//
+//  1. A job that has pods stays in their domain.
+//  2. Of the domains that could hold the job if they were empty, the closest is the one where most pods fit now. Among
+//     equal ones, it is the one that needs the fewest nodes back, and then the one with the fewest pods.
+//  3. If none could, the largest shows by how much the job is too large.
+func (s *Search) Closest(level int) *Domain {
+	domains := lists.GroupBy(s.Nodes, func(n *Node) string { return strings.Join(n.Path[:level+1], "\x00") })
+	own := lists.Filter(domains, func(nodes []*Node) bool { return slices.Contains(jobsOfPods(nodes), s.Job) })
+	if own != nil {
+		domains = own
+	}
+
+	candidates := lists.Map(domains, func(nodes []*Node) candidate { return s.measure(nodes, level) })
+	if largeEnough := lists.Filter(candidates, func(c candidate) bool { return !c.IsTooSmall }); largeEnough != nil {
+		candidates = largeEnough
+	}
+	closest := slices.MinFunc(candidates, func(a, b candidate) int {
+		return cmp.Or(cmp.Compare(b.Fits, a.Fits), cmp.Compare(len(a.NeedsNodes), len(b.NeedsNodes)), cmp.Compare(a.pods, b.pods))
+	})
+
+	closest.IsOwn = own != nil
+	fitsNoNode := closest.IsTooSmall && !closest.IsOwn && !s.hasNodeForEachPod()
+	if closest.Fits == closest.Needs || fitsNoNode {
+		return nil
+	}
+	if !closest.IsTooSmall && closest.NeedsNodes == nil {
+		closest.Occupants = s.occupants(closest)
+	}
+	return closest.Domain
+}
+
+type candidate struct {
+	*Domain
+	nodes []*Node
+	pods  int // on them
+}
+
+func (s *Search) measure(nodes []*Node, level int) candidate {
+	d := &Domain{Level: s.Levels[level], Name: nodes[0].Path[level], Search: s}
+	for _, need := range s.Needs {
+		d.Needs += need.Pods
+	}
+	d.Fits = s.fitting(nodes, inService, func(string) bool { return true })
+
+	isOwn := func(job string) bool { return job == s.Job }
+	switch atMost := s.fitting(nodes, whole, isOwn); {
+	case atMost < d.Needs:
+		d.IsTooSmall = true
+		d.Fits = atMost
+	case s.fitting(nodes, inService, isOwn) < d.Needs:
+		impaired := lists.Filter(nodes, func(n *Node) bool { return n.InService != n.Whole })
+		d.NeedsNodes = lists.Map(impaired, func(n *Node) string { return n.Name })
+	}
+	return candidate{d, nodes, len(jobsOfPods(nodes))}
+}
+
+func inService(n *Node) topology.Resources { return n.InService }
+func whole(n *Node) topology.Resources     { return n.Whole }
+
+// fitting returns how many of the needed pods have room beside the jobs that stay.
+func (s *Search) fitting(nodes []*Node, capacity func(*Node) topology.Resources, stays func(job string) bool) int64 {
+	placed := make([]int64, len(s.Needs))
+	for _, n := range nodes {
+		free := capacity(n)
+		for _, p := range n.Pods {
+			if stays(p.Job) {
+				free = free.Minus(p.Request)
+			}
+		}
+		for i, need := range s.Needs {
+			if n.Suits[i] {
+				pods := min(need.Pods-placed[i], max(0, need.Request.CountIn(&free)))
+				placed[i] += pods
+				free = free.Minus(need.Request.Times(pods))
+			}
+		}
+	}
+	return lists.Sum(placed)
+}
+
+func (s *Search) hasNodeForEachPod() bool {
+	for i, need := range s.Needs {
+		if !slices.ContainsFunc(s.Nodes, func(n *Node) bool { return n.Suits[i] && need.Request.FitsIn(&n.Whole) }) {
+			return false
+		}
+	}
+	return true
+}
+
+// occupants takes all other jobs out of a domain, and puts back those that leave room, the one with most GPUs first.
+func (s *Search) occupants(c candidate) (inTheWay []string) {
+	gpus := map[string]int64{}
+	for _, n := range c.nodes {
+		for _, p := range n.Pods {
+			gpus[p.Job] += p.Request[topology.GPU]
+		}
+	}
+	jobs := slices.Sorted(maps.Keys(gpus))
+	slices.SortStableFunc(jobs, func(a, b string) int { return cmp.Compare(gpus[b], gpus[a]) })
+
+	// A domain can have thousands of jobs, of which most may stay. They return in halves, to save counts.
+	stays := map[string]bool{}
+	var putBack func(jobs []string)
+	putBack = func(jobs []string) {
+		for _, job := range jobs {
+			stays[job] = true
+		}
+		if s.fitting(c.nodes, inService, func(job string) bool { return stays[job] || job == s.Job }) == c.Needs {
+			return
+		}
+		for _, job := range jobs {
+			stays[job] = false
+		}
+
+		if len(jobs) <= 1 {
+			inTheWay = append(inTheWay, jobs...)
+			return
+		}
+		putBack(jobs[:len(jobs)/2])
+		putBack(jobs[len(jobs)/2:])
+	}
+	putBack(jobs)
+	return inTheWay
+}
+
+// jobsOfPods returns the job of each pod on some nodes.
+func jobsOfPods(nodes []*Node) (jobs []string) {
+	for _, n := range nodes {
+		for _, p := range n.Pods {
+			jobs = append(jobs, p.Job)
+		}
+	}
+	return jobs
+}
