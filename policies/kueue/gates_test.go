@@ -12,7 +12,7 @@ func TestEveryGateSwitches(t *testing.T) {
 	}
 	for _, name := range GateNames() {
 		on, off := admitter(name+"=true"), admitter(name+"=false")
-		if reflect.DeepEqual(on.rules, off.rules) && on.partial == off.partial && on.flushNow == off.flushNow && on.wakeAll == off.wakeAll &&
+		if reflect.DeepEqual(on.rules, off.rules) && on.partial == off.partial && on.flushNow == off.flushNow && on.checksNodes == off.checksNodes && on.wakeAll == off.wakeAll &&
 			reflect.DeepEqual(on.placer.preset, off.placer.preset) {
 			t.Errorf("%s switches nothing", name)
 		}

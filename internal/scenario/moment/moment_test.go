@@ -32,7 +32,8 @@ func TestAMomentKeepsWhatDecidesItsAnswer(t *testing.T) {
 				"With nominalQuota: 24 GPUs for ClusterQueue a, it would start and evict nothing."},
 		{Upstream: "a pod without a node keeps its quota", Nodes: 2, Policy: "gang", Settings: "queues: [{name: a, quota: {gpu: 15}}]\nkueue: '0.17'",
 			Jobs: "{id: old, pods: 3, gpusPerPod: 5}, {id: x, submit: 9m, gpus: 1}",
-			Want: "ClusterQueue a is at its limit: nominalQuota is 15 GPUs, 15 are in use, and the job needs 1. The nodes have room. " +
+			Want: "ClusterQueue a is at its limit: nominalQuota is 15 GPUs, 10 are in use, 5 are booked, and the job needs 1. " +
+				"old books 5 GPUs for pods that are on no node. The nodes have room. Without old, it would start. " +
 				"With nominalQuota: 16 GPUs for ClusterQueue a, it would start and evict nothing."},
 	})
 }
