@@ -20,6 +20,9 @@ const (
 	// fewestForeignValues is two, because a single value may as well be a damaged one.
 	fewestForeignValues = 2
 
+	// enoughForeignValues ends the search for a real value, which holds its rows in memory.
+	enoughForeignValues = 5000
+
 	// blankRowsAhead bounds the rows that are held in memory to find the first value of a column.
 	blankRowsAhead = 20_000
 )
@@ -106,15 +109,18 @@ func (r *reading) probeColumns(given map[string]binding) bool {
 	r.table.Peek(func(cells []string) bool {
 		rowsLeft--
 		isTotal := tableread.IsTotal(tableread.First(cells))
+		isUndecided := false
 		for column, p := range open {
 			if column < len(cells) && cells[column] != r.header[column] && !isTotal {
 				p.add(trial, strings.TrimSpace(cells[column]))
 			}
 			if p.isReal || p.problem == nil && rowsLeft <= 0 {
 				delete(open, column)
+			} else if p.values < enoughForeignValues {
+				isUndecided = true
 			}
 		}
-		return len(open) > 0
+		return isUndecided
 	})
 	return slices.ContainsFunc(slices.Collect(maps.Values(open)), (*probe).isForeign)
 }
