@@ -31,7 +31,7 @@ func (m *Mix) Action(b *Bill) string {
 		return fmt.Sprintf("buy %s, to own %d, and %s", lots.Purchase(), b.Owned, rent)
 	}
 	owned := text.List(lists.Map(kept, func(l Lot) string { return l.words(l.Nodes) }))
-	return fmt.Sprintf("own %s (%s) and %s", owned, againstToday(b.Owned-m.Today.Owned), rent)
+	return fmt.Sprintf("own %s (%s) and %s", owned, against("today", b.Owned-m.Today.Owned), rent)
 }
 
 // sentences returns the cheapest mix, and what could reverse it.

@@ -41,64 +41,63 @@ func (a *Answer) underTodaysPolicy() *PolicyResult {
 
 // leadingSentence gives the nodes needed under today's scheduler.
 func (f *PolicyResult) leadingSentence(q *Question) string {
-	under := "Under " + ranking.SchedulerOf(f.Policy) + ", which the cluster runs, "
+	scheduler := ranking.SchedulerOf(f.Policy)
+	source := "the cluster runs"
 	if !q.given.Today().IsKnown() {
-		under = "Under " + ranking.SchedulerOf(f.Policy) + ", which plan assumes without --policy, "
+		source = "plan assumes without --policy"
 	}
+
 	if !f.hasSize() {
-		return under + "no number of nodes is shown to meet the target."
+		return fmt.Sprintf("Under %s, which %s, no number of nodes is shown to meet the target.", scheduler, source)
 	}
-	return under + "the nodes needed are " + f.needed() + ", before headroom."
+	return fmt.Sprintf("Under %s, which %s, the nodes needed are %s, before headroom.", scheduler, source, f.needed())
 }
 
 func (f *PolicyResult) hasSize() bool { return f.needed() != unknown && f.needed() != noneInRange }
 
 // comparedAnswers is the conclusion for several policies.
-func (a *Answer) comparedAnswers() (sentences []string) {
+func (a *Answer) comparedAnswers() []string {
 	q := a.question
-	hasOwnRecord := func(f PolicyResult) bool { return f.hasOwnRecord(q) }
-	if at := slices.IndexFunc(a.Policies, hasOwnRecord); at >= 0 {
-		t := a.Policies[at].Today
-		sentences = append(sentences, fmt.Sprintf("%s %s the target: %s.", q.todaysSubject(t.Nodes), meetOrMiss(t.Nodes, *t.RecordedMet), t.recordedFigure(q)))
-		overloaded := slices.IndexFunc(a.Policies, func(f PolicyResult) bool { return f.Today.point.Overloaded })
-		if *t.RecordedMet && overloaded >= 0 {
-			sentences[0] += a.Policies[overloaded].Today.overloadSentence()
-		}
-	} else if a.Policies[0].Today != nil {
-		sentences = append(sentences, a.comparedToday())
-	}
+	sentences := a.comparedToday()
 	if !slices.ContainsFunc(a.Policies, func(f PolicyResult) bool { return f.hasSize() }) {
-		return append(sentences, "No "+q.valueNoun()+" is shown to meet the target under any policy.")
+		return append(sentences, fmt.Sprintf("No %s is shown to meet the target under any policy.", q.valueNoun()))
 	}
 
-	others, leader := a.Policies, a.underTodaysPolicy()
-	if leader != nil {
+	others := a.Policies
+	if leader := a.underTodaysPolicy(); leader != nil {
 		sentences = append(sentences, leader.leadingSentence(q))
 		others = lists.Filter(others, func(f PolicyResult) bool { return f.Policy != leader.Policy })
 	}
-	var parts []string
-	for _, same := range lists.GroupBy(others, func(f PolicyResult) string { return f.needed() }) {
-		condition := " under " + text.List(policiesOf(same))
-		if a.eachPolicyIsTodays() {
-			condition = " if the cluster already runs " + strings.Join(policiesOf(same), " or ")
-		}
-		parts = append(parts, same[0].needed()+condition)
-	}
-	what := fmt.Sprintf("The %s %s that meets the target is ", q.Extreme, q.valueNoun())
-	if q.buysNodes() {
-		what = "Before headroom, the nodes needed are "
-	}
-	if leader != nil {
-		what = "The nodes needed are "
-	}
-	if q.rents {
-		what = "The owned nodes with the least total cost are "
-	}
-	sentences = append(sentences, what+strings.Join(parts, "; ")+".")
+	sentences = append(sentences, a.neededSentence(others))
+
 	if q.catalogue != nil && q.catalogue.offers != nil && !q.rents {
 		sentences = append(sentences, "These are more of today's nodes; --policy NAME compares the offers.")
 	}
 	return append(sentences, a.comparedGrowth()...)
+}
+
+// neededSentence gives the answers under some policies.
+func (a *Answer) neededSentence(results []PolicyResult) string {
+	var each []string
+	for _, same := range lists.GroupBy(results, func(f PolicyResult) string { return f.needed() }) {
+		if a.eachPolicyIsTodays() {
+			each = append(each, fmt.Sprintf("%s if the cluster already runs %s", same[0].needed(), strings.Join(policiesOf(same), " or ")))
+		} else {
+			each = append(each, fmt.Sprintf("%s under %s", same[0].needed(), text.List(policiesOf(same))))
+		}
+	}
+	values := strings.Join(each, "; ")
+
+	switch q := a.question; {
+	case q.rents:
+		return fmt.Sprintf("The owned nodes with the least total cost are %s.", values)
+	case a.underTodaysPolicy() != nil:
+		return fmt.Sprintf("The nodes needed are %s.", values)
+	case q.buysNodes():
+		return fmt.Sprintf("Before headroom, the nodes needed are %s.", values)
+	default:
+		return fmt.Sprintf("The %s %s that meets the target is %s.", q.Extreme, q.valueNoun(), values)
+	}
 }
 
 // eachPolicyIsTodays reports whether each policy's waits are corrected as if the log had been recorded under it. The sizes
@@ -119,19 +118,6 @@ func (a *Answer) comparedGrowth() []string {
 	l := f.Purchase.Lifetimes[len(f.Purchase.Lifetimes)-1]
 	return []string{fmt.Sprintf("With %s more demand each month, %s under %s %s.", PercentOf(a.question.Growth),
 		text.Count(l.Nodes, "node"), f.Policy, l.Outcome("still meet the target", "miss the target"))}
-}
-
-func (a *Answer) comparedToday() string {
-	q, t := a.question, a.Policies[0].Today
-	met := slices.DeleteFunc(slices.Clone(a.Policies), func(f PolicyResult) bool { return !f.Today.suffices() })
-	s := q.todaysSubject(t.Nodes) + " " + meetOrMiss(t.Nodes, len(met) > 0) + " the target"
-	if 0 < len(met) && len(met) < len(a.Policies) {
-		s += " only under " + text.List(policiesOf(met))
-	}
-	if t.missedInRecord() {
-		s += ". As recorded, without this scenario's changes, " + t.recordedFigure(q)
-	}
-	return s + "."
 }
 
 // What needed returns for a policy without an answer.

@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -65,4 +67,25 @@ func (a *Answer) Save(dir, command string) error {
 		return err
 	}
 	return staging.WriteFiles(dir, []staging.File{{Name: File, Data: data}})
+}
+
+// briefOfRelease presents an answer of an earlier release, which stored only sentences.
+func (a *Answer) briefOfRelease() *answer.Brief {
+	first := &a.Policies[0]
+	sentences := first.Sentences[:first.Headline]
+	if len(a.Policies) > 1 {
+		sentences = lists.Map(a.Policies, func(f PolicyResult) string { return f.Policy + ": " + f.Sentences[0] })
+	}
+
+	// Those end with the findings, which the screen has as caveats.
+	findings := notice.List(a.Findings)
+	caveats := findings.Where(notice.Note.InHeadline).Sentences()
+	rest := lists.Filter(sentences[1:], func(sentence string) bool { return !slices.Contains(caveats, sentence) })
+	headline, also := divide(slices.Concat(sentences[:1], rest))
+
+	return &answer.Brief{
+		IsRefusal: a.Doubts != nil,
+		Headline:  lists.Map(headline, metrics.InWords),
+		Also:      lists.Map(findings.WithoutRemedies(also), metrics.InWords),
+	}
 }

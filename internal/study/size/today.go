@@ -35,7 +35,7 @@ func (t *Today) suffices() bool { return t.point.suffices() }
 
 // overloadSentence follows one which says that the recorded waits meet the target.
 func (t *Today) overloadSentence() string {
-	return " But more work arrives than " + cmp.Or(t.point.OverloadedPart(), "they") + " can do."
+	return "But more work arrives than " + cmp.Or(t.point.OverloadedPart(), "they") + " can do."
 }
 
 // over returns a search with the same targets and record over other values. The caller closes its ahead.
@@ -146,7 +146,7 @@ func (f *PolicyResult) todaySentences(q *Question) []string {
 	if t == nil {
 		return nil
 	}
-	subject := strings.Replace(q.todaysSubject(t.Nodes), "the advice", "the advised changes", 1)
+	subject := q.todaysSubject(t.Nodes)
 	simulated := fmt.Sprintf("%s %s the target in the simulation: %s.", subject, meetOrMiss(t.Nodes, t.Met), q.at(t.point))
 	if t.RecordedMet == nil {
 		return []string{simulated}
@@ -165,7 +165,7 @@ func (f *PolicyResult) todaySentences(q *Question) []string {
 	case t.Met == *t.RecordedMet:
 		return []string{recorded + " In the simulation they " + map[bool]string{true: "meet", false: "miss"}[t.Met] + " it too: " + q.at(t.point) + "."}
 	case t.point.Overloaded:
-		return []string{recorded + t.overloadSentence()}
+		return []string{recorded + " " + t.overloadSentence()}
 	case t.Met:
 		return []string{recorded + " The simulation says that they meet it (" + q.at(t.point) + "), so its sizes are too small."}
 	}

@@ -1,0 +1,148 @@
+package size
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// This file has the sentences of a screen on today's nodes.
+
+// shortToday judges today's nodes by the record where that is theirs, and else by the simulation.
+func (f *PolicyResult) shortToday(q *Question) []string {
+	t := f.Today
+	if t == nil {
+		return nil
+	}
+	if !f.hasOwnRecord(q) {
+		return together(append([]string{f.simulatedToday(q)}, t.missWithoutChanges(q)...))
+	}
+
+	sentences := []string{t.recordedSentence(q)}
+	switch {
+	case t.suffices() == *t.RecordedMet: // the sizes that follow are corrected, and agree with the record
+	case t.point.Overloaded:
+		sentences = append(sentences, t.overloadSentence())
+	case t.Met && !*t.RecordedMet:
+		sentences = append(sentences, "The simulation meets it, so its sizes are too small.")
+	case !t.Met && *t.RecordedMet:
+		sentences = append(sentences, "The simulation misses it, so its sizes are too large.")
+	}
+	return together(sentences)
+}
+
+// together keeps a verdict and its objection from being divided between the headline and a later line.
+func together(sentences []string) []string { return []string{strings.Join(sentences, " ")} }
+
+func (t *Today) recordedSentence(q *Question) string {
+	title, value := t.recordedFigure(q)
+	return fmt.Sprintf("%s %s the target: the %s was %s.", q.todaysSubject(t.Nodes), meetOrMiss(t.Nodes, *t.RecordedMet), title, value)
+}
+
+func (f *PolicyResult) simulatedToday(q *Question) string {
+	t := f.Today
+	nodes := q.todaysSubject(t.Nodes)
+	verb := meetOrMiss(t.Nodes, t.Met)
+
+	switch {
+	case t.Met != t.suffices():
+		return fmt.Sprintf("%s %s the target in the simulation, but not with corrected waits.", nodes, verb)
+	case t.point.onlyOverloaded:
+		return fmt.Sprintf("%s %s the target, because more work arrives than %s can do.", nodes, verb, cmp.Or(t.point.OverloadedPart(), "they"))
+	case t.Met && f.Match == record.Poor:
+		return fmt.Sprintf("%s %s the target in the simulation.", nodes, verb)
+	case t.Met && q.limits == record.LimitsUnknown:
+		return fmt.Sprintf("%s %s the target if all queues share one pool.", nodes, verb)
+	}
+	return fmt.Sprintf("%s %s the target.", nodes, verb)
+}
+
+// missWithoutChanges has the record of a cluster that the scenario changes, if that misses a target.
+func (t *Today) missWithoutChanges(q *Question) []string {
+	if !t.missedInRecord() {
+		return nil
+	}
+	title, value := t.recordedFigure(q)
+	return []string{fmt.Sprintf("As recorded, without this scenario's changes, the %s was %s.", title, value)}
+}
+
+// todaysSubject begins a sentence on today's nodes.
+func (q *Question) todaysSubject(nodes int) string {
+	if q.isWhatIf() {
+		return "With your changes, " + text.Count(nodes, "node")
+	}
+	if len(q.changes) > 0 {
+		return fmt.Sprintf("With the advised changes (%s), today's %s", strings.Join(q.changes, ", then "), text.Count(nodes, "node"))
+	}
+	if nodes == 0 {
+		return "Today's rented nodes"
+	}
+	if q.rents {
+		return "With the rented ones, today's " + text.Count(nodes, "node")
+	}
+	return "Today's " + text.Count(nodes, "node")
+}
+
+func meetOrMiss(nodes int, met bool) string {
+	if met {
+		return text.Plural(nodes, "meets", "meet")
+	}
+	return text.Plural(nodes, "misses", "miss")
+}
+
+// hasOwnRecord reports whether the record covers a target, and is that of the setup in today's row.
+func (f *PolicyResult) hasOwnRecord(q *Question) bool {
+	if f.Today == nil || f.Today.RecordedMet == nil || f.poolsAreNew {
+		return false
+	}
+	return q.difference.With(f.Record, f.Today.Nodes, f.Policy).Allows(record.ForSimulation)
+}
+
+// recordedFigure gives the recorded value of the first target that the record misses, or else of the first.
+func (t *Today) recordedFigure(q *Question) (title, value string) {
+	name := t.Recorded[0].Name
+	missed := slices.IndexFunc(q.Targets, func(target Target) bool { return t.Recorded.Has(target.Metric) && !target.Meets(t.Recorded) })
+	if missed >= 0 {
+		name = q.Targets[missed].Metric
+	}
+	return metrics.Title(name), shortValue(t.Recorded, name)
+}
+
+// comparedToday is shortToday for several policies.
+func (a *Answer) comparedToday() []string {
+	q := a.question
+	t := a.Policies[0].Today
+	if t == nil {
+		return nil
+	}
+
+	recorded := lists.Find(a.Policies, func(f *PolicyResult) bool { return f.hasOwnRecord(q) })
+	overloaded := lists.Find(a.Policies, func(f *PolicyResult) bool { return f.Today.point.Overloaded })
+	met := lists.Filter(a.Policies, func(f PolicyResult) bool { return f.Today.suffices() })
+	nodes := q.todaysSubject(t.Nodes)
+	verb := meetOrMiss(t.Nodes, len(met) > 0)
+
+	var verdict string
+	switch {
+	case recorded != nil:
+		verdict = recorded.Today.recordedSentence(q)
+	case 0 < len(met) && len(met) < len(a.Policies):
+		verdict = fmt.Sprintf("%s %s the target only under %s.", nodes, verb, text.List(policiesOf(met)))
+	default:
+		verdict = fmt.Sprintf("%s %s the target.", nodes, verb)
+	}
+
+	sentences := []string{verdict}
+	if recorded == nil {
+		sentences = append(sentences, t.missWithoutChanges(q)...)
+	} else if *recorded.Today.RecordedMet && overloaded != nil {
+		sentences = append(sentences, overloaded.Today.overloadSentence())
+	}
+	return together(sentences)
+}
