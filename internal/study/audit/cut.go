@@ -31,7 +31,7 @@ func unseenStart(period, overhang float64) float64 {
 }
 
 // idleStart returns the seconds until the end of the last outage that began on the first day, before the log's own jobs kept the
-// cluster busy. A cluster that is full of earlier jobs looks the same.
+// cluster busy. A cluster that is full of earlier jobs looks the same, as Theta does if its log is cut at day 120.
 func (s *sweep) idleStart(outages []Outage, busyFrom float64) (seconds float64) {
 	for _, o := range outages {
 		if o.From < min(busyFrom, s.first+secondsOfDay) {

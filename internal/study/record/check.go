@@ -74,28 +74,25 @@ func (r Reference) check(s *scenario.Scenario, run Waits) *metrics.LogCheck {
 		return check
 	}
 
+	// A cut log may have most of its waiting behind earlier jobs. The replay lacks those, but they are no cause to look for.
 	a := Audit(s)
+	if a != nil && a.FirstDays.HaveMost() && len(a.Causes) == 0 {
+		return check
+	}
+
 	check.LacksWaiting = lacksMainCause(s, a) || check.Match == string(Poor) && mean.TooShort()
 	if check.LacksWaiting {
 		check.Waiting, _ = MissedWaiting(s, mean, run.p95)
 	} else if a != nil && a.HasWaiting() {
 		check.Waiting = a.Recorded()
 		check.Waiting.ReplayP95Seconds = run.p95
-		leading := check.Waiting.Leading()
-
-		// No scheduler here has a daily rule. A replay that matches well without one shows that the jobs only come at the same hours.
-		lacksDailyRule := leading.Is(metrics.CauseDailyRule) && check.Match != string(Good)
-		check.LacksWaiting = lacksDailyRule || leading != nil && mean.TooShort()
+		check.LacksWaiting = check.Waiting.Leading() != nil && mean.TooShort()
 	}
 
 	if check.LacksWaiting && check.Waiting == nil { // only the means then tell which share of the waiting is missing
 		check.Statistic = "mean"
 		check.RecordedSeconds = mean.Recorded
 		check.ReplaySeconds = mean.Predicted
-	}
-	if a != nil && a.FirstDays.HaveMost() && len(a.Causes) == 0 { // the shares are those of the lesser part
-		check.Waiting = nil
-		check.LacksWaiting = false // the replay lacks the earlier jobs, which are no cause to look for
 	}
 	return check
 }

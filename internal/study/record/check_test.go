@@ -54,7 +54,7 @@ func logOnOneNode(t *testing.T, log string) *scenario.Scenario {
 	return s
 }
 
-func TestAReplayThatMatchesWellLacksNoDailyRule(t *testing.T) {
+func TestOnlyAReplayWithTooShortWaitsLacksADailyRule(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
 	for day := range 20 {
 		for wait := 1; wait <= 7; wait++ {
@@ -63,7 +63,7 @@ func TestAReplayThatMatchesWellLacksNoDailyRule(t *testing.T) {
 	}
 	s := logOnOneNode(t, log)
 
-	for hours, want := range map[float64]bool{4: false, 7: true} {
+	for hours, want := range map[float64]bool{2.5: true, 4: false, 7: false} {
 		check := Check(s, Waits{mean: new(3600 * hours)})
 		if !check.Waiting.Leading().Is(metrics.CauseDailyRule) || check.LacksWaiting != want {
 			t.Errorf("with a mean wait of %v hours: %+v", hours, check)
