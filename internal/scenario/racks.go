@@ -1,10 +1,6 @@
 package scenario
 
 import (
-	"slices"
-	"strings"
-
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
@@ -59,9 +55,9 @@ func (s *Scenario) describeNetwork() {
 // RecallGuesses is for the scenario of stored runs. Their text no longer shows that the ratio of the racks was a guess,
 // but their Assumptions do.
 func (s *Scenario) RecallGuesses() {
-	clause := uplinksClause(s.Racks.Level, s.Racks.Oversubscription)
-	isStated := func(n notice.Note) bool { return strings.Contains(n.Text, clause) }
-	s.Racks.IsGuessed = s.Racks.IsGuessed || s.Racks.Level != "" && slices.ContainsFunc(s.Assumptions, isStated)
+	if s.Racks.Level != "" && s.Assumptions.HasGuessedUplinks(uplinksClause(s.Racks.Level, s.Racks.Oversubscription)) {
+		s.Racks.IsGuessed = true
+	}
 }
 
 // canBeCrossed reports whether several domains of a level have GPUs.

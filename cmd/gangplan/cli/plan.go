@@ -187,10 +187,10 @@ func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) []string {
 		return withGivenFlags(cmd, commandName(cmd), stays, "--nodes", found.NodesOfLog)
 	case found.LeadsWithKubeScheduler():
 		return again(cmd, "--policy", advise.KubeScheduler)
-	case found.BeforeBuying != "" && found.Detail.Recovery() != nil && f.start.isLogAlone() && !slices.ContainsFunc(f.start.set, changesWorkload):
+	case found.HasEarlierStep() && found.Detail.Recovery() != nil && f.start.isLogAlone() && !slices.ContainsFunc(f.start.set, changesWorkload):
 		stays := func(flag string) bool { return flag != "output" && flag != "out" } // this plan keeps its folder
 		return withGivenFlags(cmd, commandName(cmd), stays, "--set", fmt.Sprintf("workload.completeFrom=%.0fh", found.Detail.Recovery().SinceSeconds/3600))
-	case found.BeforeBuying != "" && found.Peaks() != nil && f.start.isLogAlone():
+	case found.Peaks() != nil && f.start.isLogAlone():
 		return stepsWithQuotas(cmd, found.Peaks().Flag(), found.Input.Policy)
 	case found.ReachableTarget != "" && found.AfterRemedy == nil: // otherwise the plan has a size for the user's own target
 		stays := func(flag string) bool { return flag != "output" && flag != "target" }

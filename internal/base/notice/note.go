@@ -148,7 +148,7 @@ func (n Note) Subject() string { return strings.TrimPrefix(n.String(), n.Kind.pr
 // IsNotice reports whether the note must stand above the numbers.
 func (n Note) IsNotice() bool { return n.Kind != "" }
 
-// InHeadline reports whether the note is too heavy for a caveat.
+// InHeadline reports whether the note stops or could reverse an answer, so that no screen may leave it out.
 func (n Note) InHeadline() bool { return n.Weight >= MayReverse }
 
 // FailsStrict reports whether the note makes --strict exit with 1.

@@ -125,6 +125,11 @@ func GuessedUplinks(level, ratio, field string) string {
 
 var guessedUplinks = regexp.MustCompile(` with \S+ uplinks at [\d.]+:1 \(fabric\.levels\S+\.oversubscription\)`)
 
+// HasGuessedUplinks reports whether a note has some clause of GuessedUplinks.
+func (l List) HasGuessedUplinks(clause string) bool {
+	return slices.ContainsFunc(l, func(n Note) bool { return strings.Contains(n.Text, clause) })
+}
+
 // WithoutGuessedUplinks returns the notes without the clauses of GuessedUplinks.
 func (l List) WithoutGuessedUplinks() List {
 	return lists.Map(l, func(n Note) Note {

@@ -36,27 +36,13 @@ func (s *Steps) Notes() notice.List {
 	return notes
 }
 
-// LossNotes names the groups that lose by the proposed row. A queue or size class could reverse the answer if its delay
-// rises by more than both an hour and today's work delay, or more than doubles and rises by more than one of them.
+// LossNotes names the groups that lose by the recommended row. Only the site can weigh that, so no screen leaves it out.
 func (s *Steps) LossNotes() notice.List {
-	const hour = 3600
-	first, proposed := s.All[0], s.Recommended
-	losses := Losses(proposed, first)
-	if proposed == first || len(losses) == 0 {
+	losses := Losses(s.Recommended, s.All[0])
+	if s.Recommended == s.All[0] || len(losses) == 0 {
 		return nil
 	}
-
-	isSevere := func(l Loss) bool {
-		rise, today := l.Value-l.AgainstValue, first.amount(metrics.WorkDelay)
-		isLarge := rise > max(hour, today) || rise > max(l.AgainstValue, min(hour, today))
-		return l.Kind != metrics.ByTenant && l.Metric == metrics.JobDelay && isLarge
-	}
-	at := slices.IndexFunc(losses, isSevere)
-	if at < 0 {
-		return notice.List{notice.Warning(notice.GroupsLose, "With the changes, %s.", shortLosses(losses))}
-	}
-	severeFirst := slices.Concat(losses[at:at+1], losses[:at], losses[at+1:])
-	return notice.List{notice.Doubt(notice.GroupsLose, "With the changes, %s.", shortLosses(severeFirst))}
+	return notice.List{notice.Doubt(notice.GroupsLose, "With the changes, %s.", shortLosses(losses))}
 }
 
 // MinorVerdicts is RunNotes that keeps the verdicts out of the headline if every job ends, since the delays then show their cost.

@@ -238,15 +238,15 @@ func TestAHoldNamesItsRowInWords(t *testing.T) {
 	}
 }
 
-func TestOnlyASevereLossOfAQueueIsInTheHeadline(t *testing.T) {
+func TestNoScreenLeavesOutALoser(t *testing.T) {
 	withQueues := func(r metrics.Run, minutesOfB float64) metrics.Run {
 		r.Groups = []metrics.Group{{Kind: metrics.ByQueue, Name: "a"},
 			{Kind: metrics.ByQueue, Name: "b", Metrics: metrics.Values{{Name: metrics.JobDelay, Number: 60 * minutesOfB}}}}
 		return r
 	}
-	for minutes, want := range map[[2]float64]bool{{5, 40}: false, {5, 100}: true, {100, 155}: false, {100, 170}: true} {
+	for _, minutes := range [][2]float64{{5, 40}, {100, 170}} {
 		f := besideKubernetes(withQueues(fromToday("gang", metrics.DefaultStep, 50), minutes[0]), withQueues(fromToday("gang", metrics.BorrowingRow, 20), minutes[1]))
-		if notes := f.steps.LossNotes(); len(notes) != 1 || notes[0].InHeadline() != want {
+		if notes := f.steps.LossNotes(); len(notes) != 1 || !notes[0].InHeadline() {
 			t.Errorf("with a delay of %v minutes: %+v", minutes, notes)
 		}
 	}

@@ -54,11 +54,7 @@ func (a *Answer) changeNotes() (notes notice.List) {
 		notes.Add(notice.Doubt(makeTogether, "Make these changes together, as the first ones alone lengthen a delay."))
 	}
 	notes.Add(a.OwnerNotes()...)
-	loss := a.lossNote()
-	if a.realCauseNotes() != nil { // the headline then lacks the change
-		loss.Weight = min(loss.Weight, notice.MayChange)
-	}
-	notes.Add(loss)
+	notes.Add(a.lossNote())
 	if more := a.After.Discarded - a.Before.Discarded; more >= 0.5 {
 		notes.Add(notice.Doubt(discardedWork, "Evictions discard %s more of work.", gpuHours(more)))
 	}

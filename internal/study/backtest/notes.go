@@ -39,17 +39,19 @@ func (r *Report) check(limits, load notice.List) notice.List {
 
 // matchNotes gives the match, the direction and cause of an error, and a p95 that is further off.
 func (r *Report) matchNotes() (notes notice.List) {
-	const factor = ": simulated waits are off by a factor of %.2f"
-	overall, isGood := r.overall(), r.Match == record.Good
-	switch {
+	overall := r.overall()
+	isGood := r.Match == record.Good
+	switch grades, factor := r.grades(), r.Error.Raw; {
 	case !isGood && overall.TooShort():
-		notes.Add(r.Match.Note(factor+", and mostly too short.", r.Error.Raw), r.record.Cause())
+		notes.Add(r.Match.Note("%s: simulated waits are off by a factor of %.2f, and mostly too short.", grades, factor))
+		notes.Add(r.record.Cause())
 	case !isGood && overall.TooLong():
-		notes.Add(r.Match.Note(factor+", and mostly too long.", r.Error.Raw), notice.Doubt("overstated-waits", "Check the nodes and the policy."))
+		notes.Add(r.Match.Note("%s: simulated waits are off by a factor of %.2f, and mostly too long.", grades, factor))
+		notes.Add(notice.Doubt("overstated-waits", "Check the nodes and the policy."))
 	default:
-		notes.Add(r.Match.Note(factor+".", r.Error.Raw))
+		notes.Add(r.Match.Note("%s: simulated waits are off by a factor of %.2f.", grades, factor))
 	}
-	notes[0].Text = strings.Replace(notes[0].Text, r.Match.Opening(), r.grades(), 1)
+
 	if row := r.poorTail(); row != nil {
 		const opening = "The p95 wait matches poorly all the same: it was %s, and is %s "
 		notes.Add(notice.Doubt("poor-tail", opening+"in the simulation.", tableprint.Duration(row.Recorded), tableprint.Duration(row.Raw)).

@@ -47,7 +47,8 @@ func (s *steps) opening(p *Plan, premises ...string) *answer.Opening {
 	}
 
 	o.Also = slices.Concat(o.Also, p.statement.otherwise, p.statement.also, p.alternatives)
-	if isConditional := p.BeforeBuying != "" || p.Burst != nil || p.SlowClass != nil; !isConditional {
+	isConditional := p.HasEarlierStep() || p.Burst != nil || p.SlowClass != nil
+	if !isConditional {
 		o.Also = append(o.Also, p.HeadroomFigure()...)
 	}
 	if p.LeadsWithKubeScheduler() {

@@ -32,9 +32,6 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 	return notes
 }
 
-// NamedCause is the code of CauseNotes.
-const NamedCause = notice.RecordedCause
-
 // CauseNotes has the sentence of each cause in the audit of a scenario's log, which may be nil. One that leads could reverse an answer.
 // The notes also ask for the jobs that a cut log lacks.
 func CauseNotes(s *scenario.Scenario, a *audit.Audit) (notes notice.List) {
@@ -47,9 +44,9 @@ func CauseNotes(s *scenario.Scenario, a *audit.Audit) (notes notice.List) {
 		switch {
 		case cause.Is(metrics.CauseLimit) && HasRealLimits(s): // the runs have those
 		case i == 0 && waiting.Leading() != nil:
-			notes.Add(notice.Doubt(NamedCause, "%s", cause.Sentence()))
+			notes.Add(notice.Doubt(notice.RecordedCause, "%s", cause.Sentence()))
 		default:
-			notes.Add(notice.Warning(NamedCause, "%s", cause.Sentence()))
+			notes.Add(notice.Warning(notice.RecordedCause, "%s", cause.Sentence()))
 		}
 	}
 	return append(notes, a.CutNotes()...)
@@ -71,7 +68,7 @@ const (
 
 // WithoutPurchaseNotes returns the other notes of a list.
 func WithoutPurchaseNotes(notes notice.List) notice.List {
-	return notes.Without(unsharedNodes, NamedCause, audit.CutLog, demandFell, demandRose, slowClass, onlyOneClass, quietLastWeek, scarceResource, lesserLimit)
+	return notes.Without(unsharedNodes, notice.RecordedCause, audit.CutLog, demandFell, demandRose, slowClass, onlyOneClass, quietLastWeek, scarceResource, lesserLimit)
 }
 
 // SharingNotes has one note if the jobs of a log held many GPUs that they had not asked for, and is otherwise nil.

@@ -30,10 +30,10 @@ func (r *Record) UnderstatesWaits() bool { return r.Match == Poor && r.Pair(r.wo
 // Code returns that of the note on a match: good-match, fair-match or notice.PoorMatch.
 func (m Match) Code() notice.Code { return notice.Code(m + "-match") }
 
-// Note words a match and its error. A poor match could reverse an answer, and a fair one change it.
+// Note gives a sentence on a match its code and weight. A poor match could reverse an answer, and a fair one change it.
 func (m Match) Note(format string, args ...any) notice.Note {
 	weights := map[Match]notice.Weight{Good: notice.Background, Fair: notice.MayChange, Poor: notice.MayReverse}
-	return notice.Warning(m.Code(), m.Opening()+format, args...).Weighing(weights[m])
+	return notice.Warning(m.Code(), format, args...).Weighing(weights[m])
 }
 
 // Note states the match, with the figure that differs most. The short text names a figure that matches poorly as
@@ -49,8 +49,8 @@ func (r *Record) Note() notice.Note {
 	if r.fewestGPUs > 0 {
 		wait += " of GPU jobs"
 	}
-	return r.Match.Note(" with the record: simulated waits are off by a factor of %.2f. On %s the %s was %s, and is %s in the simulation.",
-		r.Error, text.Count(r.Nodes, "node"), wait, tableprint.Duration(p.Recorded), tableprint.Duration(p.Predicted)).
+	return r.Match.Note("%s with the record: simulated waits are off by a factor of %.2f. On %s the %s was %s, and is %s in the simulation.",
+		r.Match.Opening(), r.Error, text.Count(r.Nodes, "node"), wait, tableprint.Duration(p.Recorded), tableprint.Duration(p.Predicted)).
 		WithShort("%s the real %s was %s, and the simulated one %s.",
 			opening, wait, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
 }

@@ -30,6 +30,7 @@ func (r *Review) notes() (notes notice.List) {
 	spokenOf := lists.Filter(r.Setups, func(s *Setup) bool { return r.steps == nil || r.Policy().IsToday(s) })
 	notes = append(verdictsFrom(base, all), ranking.HoldNotes(notSmaller(base, candidatesOf(spokenOf)), nil)...)
 
+	notes.Add(ranking.DeclinedNotes(r.recommendation())...)
 	if r.steps != nil {
 		notes.Add(r.stepNotes()...)
 	} else {
@@ -64,8 +65,7 @@ func (r *Review) sizeNotes() notice.List {
 	return notice.Each(unrankedSettings, notice.MayReverse, ranking.WhyOneLogDiffers(candidatesOf(line)))
 }
 
-func (r *Review) stepNotes() notice.List {
-	notes := ranking.DeclinedNotes(r.recommendation())
+func (r *Review) stepNotes() (notes notice.List) {
 	if r.recommendsForBase() {
 		notes.Add(r.baseSteps().whole.LossNotes()...)
 		notes.Add(ranking.BlockingNotes(&r.Base.Candidate, r.Answer())...)
