@@ -29,8 +29,13 @@ func (c *catalogue) addBrief(kind string, b answer.Brief, findings ...notice.Not
 // addCommand adds the headline of a command line on a scenario, which it calls s.yaml.
 func (c *catalogue) addCommand(t *testing.T, kind, scenario, line string) {
 	t.Helper()
+	c.addWithExit(t, exitOK, kind, scenario, line)
+}
+
+func (c *catalogue) addWithExit(t *testing.T, code int, kind, scenario, line string) {
+	t.Helper()
 	write(t, "s.yaml", scenarioHead+scenario)
-	brief, _ := gangplan(t, exitOK, strings.Fields(line+" -o brief")...)
+	brief, _ := gangplan(t, code, strings.Fields(line+" -o brief")...)
 
 	var lines []string
 	for line := range strings.SplitSeq(brief, "\n") {
@@ -56,7 +61,9 @@ func TestEachKindOfHeadline(t *testing.T) {
 	c.addRecommendations()
 	c.addRankings(t)
 	c.addPlans(t)
+	c.addEarlierSteps(t)
 	c.addSizes(t)
+	c.addHardware(t)
 	c.addBacktests(t)
 	c.addSweeps(t)
 	reporttest.GoldenFile(t, golden, c.String())
@@ -108,6 +115,7 @@ func (c *catalogue) addOverloads() {
 	c.section("The cluster is overloaded")
 	c.addBrief("for long", answer.Brief{Overload: &answer.Overload{DemandGPUs: 140, GPUs: 96}})
 	c.addBrief("in a short log", answer.Brief{Overload: &answer.Overload{DemandGPUs: 110, GPUs: 96, MayPass: true}})
+	c.addBrief("at every size of a sweep", answer.Brief{Overload: &answer.Overload{DemandGPUs: 140, GPUs: 128, IsOfLargestSize: true}})
 }
 
 func (c *catalogue) addRecommendations() {
@@ -149,4 +157,11 @@ workload: {jobs: [{id: train, gpus: 8, duration: 10h}, {id: urgent, submit: ` + 
 	c.addCommand(t, "a tie", urgent("9h"), "run -f s.yaml --policy gang,gang-topology")
 	c.addCommand(t, "a trade-off", urgent("1h"), "run -f s.yaml --policy gang,backfill")
 	c.addCommand(t, "no finished job", oneNodeOfEight+"workload: {jobs: [{id: a, gpus: 16, duration: 1h}]}", "run -f s.yaml")
+	c.addCommand(t, "a what-if", batches{jobs: 6, atOnce: 4}.onNodes(t, 4), "run -f s.yaml --set scale.cluster=1.5")
+
+	write(t, "s.yaml", scenarioHead+urgent("9h"))
+	for _, policy := range []string{"gang", "backfill"} {
+		gangplan(t, exitOK, "sweep", "-f", "s.yaml", "--policy", policy, "--vary", "nodes=1,2", "--plots=false", "--out", policy)
+	}
+	c.addCommand(t, "in several settings", "", "compare gang backfill")
 }

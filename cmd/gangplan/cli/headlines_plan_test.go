@@ -2,6 +2,8 @@ package cli
 
 import (
 	"fmt"
+	"math/rand/v2"
+	"slices"
 	"testing"
 )
 
@@ -58,6 +60,75 @@ func (c *catalogue) addPlans(t *testing.T) {
 	c.addCommand(t, "no size does", held, plan)
 }
 
+// dailyLog writes the rows of 28 days, in which %[1]d is the day's first hour, and returns their scenario on four nodes.
+func dailyLog(t *testing.T, header, rows string) string {
+	log := header + "\n"
+	for day := range 28 {
+		log += fmt.Sprintf(rows, 24*day)
+	}
+	write(t, "days.csv", log)
+	return "cluster: {synthetic: {hosts: 4, gpus: 8}}\npolicies: [backfill]\nworkload: {start: empty, trace: days.csv}\n"
+}
+
+func (c *catalogue) addEarlierSteps(t *testing.T) {
+	c.section("What a plan puts before its whole purchase")
+	const plan = "plan -f s.yaml --target p95<=30m"
+
+	queues := dailyLog(t, "submit_hours,duration_hours,gpus,queue", "%[1]d,6,32,a\n%[1]d,6,32,b\n")
+	c.addCommand(t, "unknown quotas", queues, plan)
+
+	slowQueue := dailyLog(t, "submit_hours,duration_hours,gpus,recorded_wait_hours,queue", "%[1]d,2,32,0,high\n%[1]d,1,32,2,low\n")
+	c.addCommand(t, "one class of jobs that waits", slowQueue, plan)
+
+	hours := "submit_minutes,duration_minutes,gpus\n"
+	for job := range 120 {
+		hours += fmt.Sprintf("%d,15,8\n", 10*job)
+	}
+	write(t, "hours.csv", hours)
+	c.addCommand(t, "a step that may spare it", oneNodeOfEight+"policies: [backfill]\nworkload: {start: empty, trace: hours.csv}", plan)
+
+	// Six nodes serve the jobs in order, and a quarter of the jobs is held for three hours first.
+	random := rand.New(rand.NewPCG(1, 0))
+	held := "submit_seconds,duration_seconds,gpus,recorded_wait_seconds\n"
+	freeAt := make([]int, 6)
+	for ready := 0; ready < 8*24*3600; ready += int(random.ExpFloat64() * 1600) {
+		slices.Sort(freeAt)
+		start := max(ready, freeAt[0])
+		duration := 1 + random.IntN(8*3600)
+		submit := ready
+		if random.IntN(4) == 0 {
+			submit = max(0, ready-3*3600)
+		}
+		freeAt[0] = start + duration
+		held += fmt.Sprintf("%d,%d,8,%d\n", submit, duration, start-submit)
+	}
+	write(t, "held.csv", held)
+	const sixNodes = "cluster: {synthetic: {hosts: 6, gpus: 8}}\npolicies: [backfill]\nworkload: {start: empty, trace: held.csv}"
+	c.addCommand(t, "a first stage", sixNodes, "plan -f s.yaml --target p95<=4h")
+}
+
+func (c *catalogue) addHardware(t *testing.T) {
+	c.section("Offers and rented pools")
+	const (
+		site = `cluster: {synthetic: {hosts: 2, gpus: 8, gpuModel: a100}}
+policies: [backfill]
+workload: {jobs: [{id: j, count: 60, submitEvery: 1h, gpus: 8, duration: 200m}]}
+`
+		prices = "prices: {currency: USD, nodeHour: {a100: 12}}\n"
+		offer  = "{name: used, gpus: 8, gpuModel: a100, nodeHour: 9}"
+	)
+	for _, row := range []struct{ kind, fields string }{
+		{"an offer", prices + "offers: [" + offer + "]"},
+		{"one of unknown speed", prices + "offers: [" + offer + ", {name: new, gpus: 8, gpuModel: h100, nodeHour: 15}]"},
+		{"a cheap pool", prices + "rented: [{name: cloud, max: 4, gpus: 8, nodeHour: 13}]"},
+		{"a dear one", prices + "rented: [{name: cloud, max: 4, gpus: 8, nodeHour: 90}]"},
+	} {
+		for _, command := range []string{"size", "plan"} {
+			c.addCommand(t, command+", with "+row.kind, site+row.fields, command+" -f s.yaml --target p95<=30m")
+		}
+	}
+}
+
 func (c *catalogue) addSizes(t *testing.T) {
 	c.section("The answer of size")
 	const size = "size -f s.yaml --target p95<=30m"
@@ -65,7 +136,10 @@ func (c *catalogue) addSizes(t *testing.T) {
 
 	short := batches{jobs: 6, atOnce: 4}.onNodes(t, 4)
 	c.addCommand(t, "too few", short, size)
+	c.addCommand(t, "another field", fmt.Sprintf(idleQuota, "3h"), size+" --vary queues[a].quota.gpu=8,16,32")
+	c.addWithExit(t, 1, "no value does", short, size+" --vary nodes=4,5")
 	c.addCommand(t, "under several policies", short, size+" --policy backfill,gang")
+	c.addCommand(t, "too long real waits", heldBatches.onNodes(t, 5), size)
 }
 
 func (c *catalogue) addBacktests(t *testing.T) {
