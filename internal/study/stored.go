@@ -43,6 +43,15 @@ func NotesOf(runs []*rundir.Run) (notes notice.List) {
 		}
 		notes.Add(own...)
 	}
+
+	// A what-if is set against today's cluster only if nothing else stands beside it.
+	if len(runs) > 1 {
+		notes = notes.Without(notice.WhatIfEffect)
+	}
+	isOtherScenario := func(r *rundir.Run) bool { return r.Manifest.Scenario.Hash != runs[0].Manifest.Scenario.Hash }
+	if slices.ContainsFunc(runs, isOtherScenario) {
+		notes = notes.Without(notice.WhatIf)
+	}
 	return notes
 }
 

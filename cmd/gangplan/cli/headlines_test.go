@@ -2,6 +2,7 @@ package cli
 
 import (
 	"html"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -54,7 +55,9 @@ func TestStoredRunsAdmitAPoorMatchOfToday(t *testing.T) {
 	gangplan(t, 0, "run", "-f", "s.yaml", "--out", "a")
 	gangplan(t, 0, "run", "-f", "s.yaml", "--set", "scale.cluster=2", "--out", "b")
 	for line, want := range map[string]bool{"report a": true, "report a b": true, "compare a b": true, "report b": false, "compare b a": false} {
-		if headline := headlineFor(t, line); strings.Contains(headline, "Poor match") != want {
+		headline := headlineFor(t, line)
+		doubtsReplay := strings.Contains(headline, "Poor match") || strings.Contains(headline, "The replay is unlike the log")
+		if doubtsReplay != want {
 			t.Errorf("%s: %s", line, headline)
 		}
 	}
@@ -119,5 +122,24 @@ func TestAHeadlineSaysOnceThatSpeedsAreMissing(t *testing.T) {
 		if headline := headlineFor(t, line); strings.Count(headline, "are assumed to run") != 1 {
 			t.Errorf("%s: %s", line, headline)
 		}
+	}
+}
+
+func TestThePageOfAStoredWhatIfHasItsEffect(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "s.yaml", scenarioHead+batches{jobs: 6, atOnce: 4}.onNodes(t, 4))
+	gangplan(t, exitOK, "run", "-f", "s.yaml", "--out", "today")
+	gangplan(t, exitOK, "run", "-f", "s.yaml", "--set", "scale.cluster=1.5", "--out", "larger")
+
+	const effect = "With scale.cluster=1.5, the p95 wait would be 0s instead of 60m."
+	gangplan(t, exitOK, "report", "larger", "-o", "page.html")
+	page, err := os.ReadFile("page.html")
+	if err != nil || !strings.Contains(string(page), "<h1>"+effect) {
+		t.Errorf("the page does not open with %q (%v)", effect, err)
+	}
+
+	compared := oneLineBrief(t, "compare today larger")
+	if strings.Contains(compared, effect) || strings.Contains(compared, "This is with") || !strings.Contains(compared, "Match: good") {
+		t.Error(compared)
 	}
 }

@@ -70,5 +70,7 @@ const (
 	IncompleteGang   Code = "incomplete-gang"   // in the real cluster, at the time of its dump
 	ChangeCaveat     Code = "change-caveat"     // what the simulation cannot show about a change
 	UncalledHook     Code = "uncalled-hook"     // a run never called a hook of a user's policy
+	WhatIf           Code = "what-if"           // the scenario is not today's cluster
+	WhatIfEffect     Code = "what-if-effect"    // what that changes in a single run
 	Untried          Code = "untried"           // the search left a change out
 )

@@ -38,7 +38,7 @@ func (a *Answer) unstated() notice.List {
 		notes = slices.Delete(slices.Clone(notes), first, first+1)
 	}
 
-	stated := slices.Concat(b.Stated, []notice.Code{notice.IncompleteGang})
+	stated := slices.Concat(b.Stated, []notice.Code{notice.IncompleteGang, notice.WhatIfEffect})
 	if a.Lead() == OverloadLeads {
 		stated = append(stated, notice.Overloaded)
 	}

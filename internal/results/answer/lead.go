@@ -65,15 +65,17 @@ const doNotAct = "Do not act on this result."
 // headline returns the sentences of the Lead, and those of the command's decision if that does not lead.
 func (a *Answer) headline(word func(notice.Note) string) (headline, displaced []string) {
 	b := a.Brief
+	decision := append(notice.List(a.Findings).Only(notice.WhatIfEffect).Sentences(), b.Headline...)
+
 	switch lead := a.Lead(); {
 	case lead == DecisionLeads, b.IsRefusal:
-		return b.Headline, nil
+		return decision, nil
 	case lead == StopLeads:
-		return []string{doNotAct, word(a.stops()[0])}, b.Headline
+		return []string{doNotAct, word(a.stops()[0])}, decision
 	case lead == CauseLeads:
-		return causeHeadline(LeadingCause(b.Check)), b.Headline
+		return causeHeadline(LeadingCause(b.Check)), decision
 	}
-	return b.Overload.headline(), b.Headline
+	return b.Overload.headline(), decision
 }
 
 func causeHeadline(c *metrics.Cause) []string {

@@ -31,6 +31,7 @@ func (c *Comparison) brief() *answer.Brief {
 		b.Headline = ranked.Headline
 		b.Also = ranked.Also
 		b.Stated = ranked.Stated
+		b.Check = ranked.Check
 		b.Cost = ranked.Cost
 		b.Overload = ranked.Overload
 	} else {

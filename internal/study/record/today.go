@@ -126,7 +126,7 @@ func (w *WhatIf) Notes() notice.List {
 	} else if w.recorded != nil {
 		today += " (recorded: " + tableprint.Rounded(*w.recorded) + ")"
 	}
-	return notice.List{notice.Doubt("what-if", "This is with %s. Without that, %s on today's %s under %s.",
+	return notice.List{notice.Doubt(notice.WhatIf, "This is with %s. Without that, %s on today's %s under %s.",
 		text.Few(w.changes, 3), today, text.Count(w.nodes, "node"), setup)}
 }
 
@@ -140,19 +140,23 @@ func (w *WhatIf) Effect(run Waits) string {
 	if w == nil || w.simulated == nil || run.p95 == nil {
 		return ""
 	}
-	opening := "with " + text.Few(w.changes, 3) + ", the p95 wait would be "
-	before, after := *w.simulated, *run.p95
-	inReplay := tableprint.Rounded(after) + " instead of " + tableprint.Rounded(before)
+
+	changes := text.Few(w.changes, 3)
+	before := *w.simulated
+	after := *run.p95
+	waits := fmt.Sprintf("%s instead of %s", tableprint.Rounded(after), tableprint.Rounded(before))
 	if !ranking.FarApart(before, after) {
-		inReplay = tableprint.Rounded(after) + ", about as today"
+		waits = tableprint.Rounded(after) + ", about as today"
 	}
 
-	switch differsFromLog := w.recorded != nil && len(w.advised) == 0 && ranking.FarApart(*w.recorded, before); {
+	differsFromLog := w.recorded != nil && len(w.advised) == 0 && ranking.FarApart(*w.recorded, before)
+	switch {
 	case differsFromLog && after >= before:
 		wait := terms{recorded: *w.recorded, today: before}.estimate(after, false)
-		return opening + "about " + tableprint.Rounded(wait.Expected) + " instead of the recorded " + tableprint.Rounded(*w.recorded) + " (in the replay, " + inReplay + ")"
+		return fmt.Sprintf("with %s, the p95 wait would be about %s instead of the recorded %s (in the replay, %s)",
+			changes, tableprint.Rounded(wait.Expected), tableprint.Rounded(*w.recorded), waits)
 	case differsFromLog:
-		return "in the replay, " + opening + inReplay
+		return fmt.Sprintf("in the replay, with %s, the p95 wait would be %s", changes, waits)
 	}
-	return opening + inReplay
+	return fmt.Sprintf("with %s, the p95 wait would be %s", changes, waits)
 }

@@ -16,10 +16,7 @@ import (
 
 // This file checks the runs of a scenario against its log.
 
-const (
-	leadInReplayOnly notice.Code = "lead-in-replay-only"
-	whatIfEffect     notice.Code = "what-if-effect"
-)
+const leadInReplayOnly notice.Code = "lead-in-replay-only"
 
 // storeCheck gives the run that stands for today its metrics.LogCheck. Without steps, only a poor match is worth an audit.
 func storeCheck(s *scenario.Scenario, d *report.Document, whatIf *record.WhatIf, isPoor bool) {
@@ -70,7 +67,7 @@ func checkWhatIf(whatIf *record.WhatIf, d *report.Document) notice.List {
 	if len(d.Runs) != 1 {
 		return nil
 	}
-	return notice.Each(whatIfEffect, notice.MayReverse, whatIf.Effect(record.WaitsOf(&d.Runs[0])))
+	return notice.Each(notice.WhatIfEffect, notice.MayReverse, whatIf.Effect(record.WaitsOf(&d.Runs[0])))
 }
 
 // checkLead serves a ranking of today's scheduler and others. The model of today's can wait longer than the site does, and

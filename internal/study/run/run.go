@@ -16,7 +16,7 @@ import (
 )
 
 // Complete returns the document of a scenario's outcomes with all its notes. It adds a poor match with the log, and the notes on a
-// purchase, to the outcomes too, which store them for a page.
+// purchase or a what-if, to the outcomes too, which store them for a page.
 // whatIf is nil if the scenario is today's cluster.
 func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.WhatIf) *report.Document {
 	d := study.Compare(s, outcomes)
@@ -50,14 +50,15 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 		d.Finding = ranking.Rank(ranking.ByPolicy(d.Runs))
 		d.Findings = notice.Collect(notice.List(d.Findings), ranking.Notes(d.Finding).Only(notice.MayPack), nil, nil)
 	}
+
+	effect := checkWhatIf(whatIf, d)
 	for i := range outcomes {
-		outcomes[i].Doubts.Add(slices.Concat(mismatch, onPurchase)...)
+		outcomes[i].Doubts.Add(slices.Concat(mismatch, onPurchase, effect, whatIf.Notes())...)
 	}
 	if whatIf == nil {
 		Warn(d, checkLead(s, d))
-	} else {
-		Warn(d, checkWhatIf(whatIf, d))
 	}
+	Warn(d, effect)
 	Warn(d, notice.Join(mismatch, whatIf.Notes()))
 	return d
 }
@@ -141,10 +142,5 @@ func Warn(d *report.Document, warnings notice.List) {
 // Answer presents a document.
 func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
 	//lint:ignore SA1019 it is deprecated for other modules, which cannot name its types
-	a := report.AnswerOf(d, medium) //nolint:staticcheck // as above
-	if effect := notice.List(d.Findings).Only(whatIfEffect); effect != nil {
-		a.Brief.Headline = slices.Concat(effect.Sentences(), a.Brief.Headline)
-		a.Brief.Stated = append(a.Brief.Stated, whatIfEffect)
-	}
-	return a
+	return report.AnswerOf(d, medium) //nolint:staticcheck // as above
 }
