@@ -48,6 +48,9 @@ func (c *catalogue) addWithExit(t *testing.T, code int, kind, scenario, line str
 
 // The golden file lets a maintainer read all that gangplan may conclude.
 func TestEachKindOfHeadline(t *testing.T) {
+	if testing.Short() {
+		t.Skip("makes many whole searches")
+	}
 	golden, err := filepath.Abs("testdata/headlines.golden")
 	if err != nil {
 		t.Fatal(err)

@@ -33,6 +33,9 @@ func dailySite(t *testing.T, jobsOf func(day int) (jobs, atOnce int)) string {
 }
 
 func TestAPurchaseOfPoorValueIsPutOff(t *testing.T) {
+	if testing.Short() {
+		t.Skip("makes many whole searches")
+	}
 	dir := dailySite(t, func(int) (int, int) { return 3 * siteNodes, siteNodes })
 	for target, want := range map[string]string{
 		"p95<=110m": "Measure another month before you buy. The p95 wait of 2.0h only just misses the target.",

@@ -73,6 +73,9 @@ const quote = "prices: {nodeHour: {default: 20}}\noffers: [{name: quote, gpus: 8
 
 // Where jobs share nodes, the waits under Kueue depend on the names and racks of the new ones.
 func TestAQuoteForTodaysNodeChangesNothingUnderKueue(t *testing.T) {
+	if testing.Short() {
+		t.Skip("makes many whole searches")
+	}
 	const defaultsOfALog = "policies: [{name: gang, ties: random}]\nties: random\ntiming: logged\nwaitForPodsReady: {}\nfabric: h100-ndr\n"
 	for _, seed := range []uint64{1, 2, 3} {
 		random, dir := rand.New(rand.NewPCG(seed, 0)), t.TempDir()
@@ -93,12 +96,12 @@ func TestAQuoteForTodaysNodeChangesNothingUnderKueue(t *testing.T) {
 }
 
 func TestPropertiesOfAPurchase(t *testing.T) {
+	if testing.Short() {
+		t.Skip("makes many whole searches")
+	}
 	toBuy := func(p *Plan) int { return file.Or(p.Nodes.ToBuy, math.MaxInt) }
 	kinds := map[Kind]int{}
 	seeds := []int{2, 3, 0, 1, 4, 5}
-	if testing.Short() {
-		seeds = seeds[:2]
-	}
 	for _, seed := range seeds {
 		dir, workNodes := madeUpSite(t, uint64(seed), []float64{0.7, 0.95, 1.3}[seed%3], seed/3*5*3600)
 		looser := 0
@@ -304,6 +307,9 @@ func TestAPlanLeavesItsEvaluatorAsItIs(t *testing.T) {
 }
 
 func TestOptionsFollowTheDemand(t *testing.T) {
+	if testing.Short() {
+		t.Skip("makes many whole searches")
+	}
 	dir, _ := madeUpSite(t, 3, 0.8, 5*3600)
 	for _, scale := range []string{"scale: {demand: 2}", "scale: {load: 2}"} {
 		p := planSite(t, dir, scale, 0)

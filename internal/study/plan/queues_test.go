@@ -79,7 +79,7 @@ func sizeOf(t *testing.T, e *study.Evaluator, target string, vary ...string) *si
 func TestAPurchaseForQueuesIsWithinOneNodeOfTheBestDivision(t *testing.T) {
 	sites := uint64(24)
 	if testing.Short() {
-		sites = 3
+		sites = 1
 	}
 	for seed := range sites {
 		dir, queues, yaml := queuedSite(t, seed)

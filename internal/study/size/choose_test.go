@@ -147,7 +147,7 @@ func choiceOf(t *testing.T, scenario, target string) (f *PolicyResult, words str
 func TestTheChoiceIsTheCheapestOfAllRunsInAnyOrder(t *testing.T) {
 	sites := 24
 	if testing.Short() {
-		sites = 7
+		sites = 2
 	}
 	for seed := range sites {
 		s := drawSite(rand.New(rand.NewPCG(uint64(seed), 0)))

@@ -11,6 +11,9 @@ import (
 
 // Each day a has two jobs at once and b three, so a lacks one node.
 func TestJobsThatNeverFitToday(t *testing.T) {
+	if testing.Short() {
+		t.Skip("makes many whole searches")
+	}
 	const queues = "policies: [gang]\nqueues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 56}}]\nscale: {quotas: proportional}\n"
 	for _, c := range []struct {
 		name, job string

@@ -85,6 +85,9 @@ func TestAnOfferThatCannotUndercutAtAnySpeedDecidesNothing(t *testing.T) {
 }
 
 func TestAQuoteForTodaysNodeGetsTheAnswerOfTheCurve(t *testing.T) {
+	if testing.Short() {
+		t.Skip("makes many whole searches")
+	}
 	for seed := range 6 {
 		site := fmt.Sprintf(`seed: %d
 cluster: {synthetic: {hosts: 10, gpus: 8}}
