@@ -42,7 +42,7 @@ func (t *Today) overloadSentence() string {
 func (s *search) over(values [][]string, build func(i int) (*scenario.Scenario, error)) *search {
 	q := *s.q
 	q.Values, q.Build = values, build
-	return &search{ctx: s.ctx, q: &q, label: s.label, need: s.need, runs: s.runs, record: s.record, points: make([]*Point, len(values))}
+	return &search{ctx: s.ctx, q: &q, label: s.label, need: s.need, runs: s.runs, record: s.record, logCheck: s.logCheck, points: make([]*Point, len(values))}
 }
 
 // aside evaluates a number of nodes apart from the curve, with the kinds and quotas that a question gives them.
