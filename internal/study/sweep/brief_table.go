@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -25,6 +26,12 @@ func (r *Review) fillTable(b *answer.Brief) {
 	}
 	if slices.ContainsFunc(r.Setups, func(s *Setup) bool { return s.Fault != "" }) {
 		b.Legend = append(b.Legend, ranking.FaultLegend)
+	}
+
+	// A large log has fewer replays in its cells than in its choice, so the headline can have two figures for today.
+	recommended := r.grid.Recommended
+	if r.recommendation().HasChanges() && recommended != nil && !recommended.RanOnce() && r.Base.Runs[0].RanOnce() {
+		b.Legend = append(b.Legend, fmt.Sprintf("The recommendation has means of %d replays, and all other figures are of one.", len(recommended.Replays)))
 	}
 }
 

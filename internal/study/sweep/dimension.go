@@ -61,7 +61,8 @@ func (d *Dimension) IsPolicy() bool { return d.Sets(policyPath) }
 func (d *Dimension) isRatio() bool { return d.setsNumber(".oversubscription") }
 
 func (d *Dimension) isTimeout() bool {
-	return d.Role == ChoiceRole && slices.Contains(d.Paths, "waitForPodsReady.timeout")
+	setsTimeout := slices.Contains(d.Paths, "waitForPodsReady.timeout") || slices.Contains(d.Paths, "waitForPodsReady")
+	return d.Role == ChoiceRole && setsTimeout
 }
 
 func (d *Dimension) isStartUp() bool {
@@ -130,9 +131,9 @@ func (d *Dimension) unit() string {
 	return "GPU"
 }
 
-// Describe lists the phrases of a setup on some dimensions.
+// Describe names a setup on some dimensions, as "12 nodes at twice the demand". A comma would not show where it ends in a list.
 func Describe(s *Setup, on []*Dimension) string {
-	return strings.Join(lists.Map(on, func(d *Dimension) string { return d.Phrase(s) }), ", ")
+	return strings.Join(lists.Map(on, func(d *Dimension) string { return d.Phrase(s) }), " at ")
 }
 
 // dimensions returns them in an order that does not depend on that of the study.

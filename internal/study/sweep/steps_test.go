@@ -318,3 +318,7 @@ func TestASweepWithoutStepsQualifiesItsRecommendation(t *testing.T) {
   queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], workload: {trace: log.csv, start: empty}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "Let the queues borrow.", "With the changes, jobs of queue b finish", "This log is too short")
 }
+
+func TestASweepSaysIfItsRecommendationHasMoreReplays(t *testing.T) {
+	wantInBrief(t, briefOfSteps(t, spreadPods, "nodes=2,3"), "The recommendation has means of 5 replays")
+}

@@ -151,6 +151,11 @@ func TestATimeoutNeedsTheStartUpTime(t *testing.T) {
 		}
 	}
 
+	whole := verdictsOf(storedSweep(t, fmt.Sprintf(site, ""), "waitForPodsReady={timeout: 1m},{timeout: 30m}"))[0]
+	if !strings.Contains(whole.Sentence, "timing.start") {
+		t.Errorf("with the whole setting as the axis: %+v", whole)
+	}
+
 	stated := fmt.Sprintf(site, "timing: {start: {median: 5m, p99: 6m}},")
 	if v := verdictsOf(storedSweep(t, stated, "timing.start.median=1s,5m", "waitForPodsReady.timeout=1m,30m"))[1]; v.Chosen != "" {
 		t.Errorf("with two start-up times: %+v", v)
