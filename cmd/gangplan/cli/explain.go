@@ -118,10 +118,12 @@ func (f *explainFlags) answer(cmd *cobra.Command, path string) (*explain.Documen
 	if err != nil {
 		return nil, err
 	}
-	if absent := f.question.ResolveName(s.Config, &s.Parsed().Workload); absent != "" {
+	work := &s.Parsed().Workload
+	if absent := f.question.ResolveName(s.Config, work); absent != "" {
 		return &explain.Document{Runs: []*explain.Run{}, Absent: absent}, nil
 	}
 	d := &explain.Document{Notices: notice.Join(s.Assumptions, s.Warnings).Where(notice.Note.IsNotice)}
+	d.IsOfDump = s.Parsed().Cluster.Imported && len(work.Names) > 0
 	for i, r := range runs {
 		f.question.Policy = &s.Policies[i]
 		f.question.Stored = r

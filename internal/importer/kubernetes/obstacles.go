@@ -60,7 +60,7 @@ func (im *Import) explainUnder(policy *scenario.PolicyChoice) {
 		case err != nil:
 			g.NoAnswer = err.Error()
 		default:
-			g.Answer = answer
+			g.SetAnswer(answer)
 		}
 	}
 }

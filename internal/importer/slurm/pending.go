@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
@@ -42,6 +43,7 @@ func (s *Files) findPending(site *scenario.Scenario) *stuck.Report {
 
 	var running []slurmsite.Request
 	var eligible, held []stuck.Gang
+	var undated int
 	isEligible := func(j liveJob) bool { return !j.eligible.IsZero() && !j.eligible.After(at) }
 	for _, id := range slices.Sorted(maps.Keys(jobs)) {
 		j := jobs[id]
@@ -55,10 +57,17 @@ func (s *Files) findPending(site *scenario.Scenario) *stuck.Report {
 		switch {
 		case !j.isPending:
 			running = append(running, j.Request)
-		case isOverdue && !since.IsZero() && j.Amounts[slurmsite.GPU] > 0:
+		case since.IsZero():
+			undated++
+		case isOverdue && j.Amounts[slurmsite.GPU] > 0:
 			*list = append(*list, wait)
 		}
 	}
+	if undated > 0 {
+		s.Notes.Add(notice.Warning("undated-pending-jobs", "%s not named: expected a Submit such as 2026-03-02T09:00:00",
+			text.CountOf(undated, "pending job is", "pending jobs are")))
+	}
+
 	oldestFirst := func(a, b stuck.Gang) int { return a.Since.Compare(b.Since) }
 	slices.SortStableFunc(eligible, oldestFirst)
 	slices.SortStableFunc(held, oldestFirst)

@@ -41,8 +41,8 @@ func TestPendingJobsAreNamed(t *testing.T) {
 		"a type":                       {"2_[1-9]|ann|normal|PENDING|None||10|gres/gpu:h100=2", "MaxTRESPU is 9 GPUs of h100, 8 are in use, and the job needs 2."},
 		"a limit on each job":          {"2|bo|small|PENDING|None||10|gres/gpu=4", "MaxTRES of QOS small is 2 GPUs, and the job needs 4."},
 		"a time limit":                 {"2|bo|normal|PENDING|PartitionTimeLimit||2-00:00:00|gres/gpu=4", "MaxTime of Partition main is 24 hours, and the job needs 48."},
-		"a limit that no longer binds": {"2|bo|normal|PENDING|QOSMaxGRESPerUser||10|gres/gpu=8", "reason is QOSMaxGRESPerUser."},
-		"a held job comes last":        {"2|ann|normal|PENDING|JobHeldUser|Unknown|10|gres/gpu=8\n3|bo|normal|PENDING|Licenses||10|gres/gpu=1", "reason is JobHeldUser."},
+		"a limit that no longer binds": {"2|bo|normal|PENDING|QOSMaxGRESPerUser||10|gres/gpu=8", "reason is QOSMaxGRESPerUser. For its present reason, see squeue."},
+		"a held job comes last":        {"2|ann|normal|PENDING|JobHeldUser|Unknown|10|gres/gpu=8\n3|bo|normal|PENDING|Licenses||10|gres/gpu=1", "reason is JobHeldUser. For its present reason, see squeue."},
 	} {
 		if got := pendingIn(t, c.row); !strings.HasSuffix(got, c.end) {
 			t.Errorf("%s: expected %q at the end of %q", name, c.end, got)

@@ -40,3 +40,11 @@ func TestARolloutAwaitsItsSchedulerIfTheNodesHaveRoom(t *testing.T) {
 		}
 	}
 }
+
+func TestAWaitForADomainIsNotUnexplained(t *testing.T) {
+	g := Gang{Cause: unexplained}
+	g.SetAnswer(obstacle.Answer{Obstacles: []obstacle.Obstacle{{Rule: obstacle.NoDomain}}})
+	if g.Cause != noDomain {
+		t.Errorf("the cause is %s", g.Cause)
+	}
+}

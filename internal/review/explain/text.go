@@ -79,6 +79,10 @@ func (d *Document) Write(w io.Writer, format string) error {
 			p.job(r, job)
 		}
 	}
+	if d.IsOfDump {
+		p.Printf("\nThis replay places the jobs anew, and lacks cordoned nodes and the room of pods outside any job.\n")
+		p.Printf("To see why a job waited at the time of the dump, run gangplan cluster inspect.\n")
+	}
 	if p.summed {
 		p.Printf("\nA line with [N stretches] has their sum and the details of the longest; -o wide lists each.\n")
 	}
