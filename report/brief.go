@@ -3,6 +3,7 @@ package report
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -12,8 +13,11 @@ import (
 func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 	const tail = "wait.p95_seconds"
 	logged := d.loggedWaits()
+
+	// Rows that stand against the record have only the jobs with a recorded start. Steps and what-ifs stand against today's run.
+	comparesWithRecord := logged != nil && ranking.StepsIn(f) == nil && !notice.List(d.Findings).Has(notice.WhatIf)
 	waits := ranking.Measure{Heading: "p95 wait", Cell: func(c *ranking.Candidate) string {
-		if logged != nil && ranking.StepsIn(f) == nil { // only the jobs with a recorded start, so that the rows can be compared
+		if comparesWithRecord {
 			at := slices.IndexFunc(d.Runs, func(r Run) bool { return r.Policy == c.Name })
 			return tableprint.RoundedWait(logged.Runs[at].P95)
 		}
