@@ -31,8 +31,8 @@ func (r *Review) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
 	v.Sentence = text.Sentence(clause)
 }
 
-// networkException names the first other size or demand at which the slowest network that is enough on a line is not, or is "".
-// Size and network are bought together, and the waits of a full cluster hide what slow uplinks cost on a larger one.
+// networkException names the first other setup of a policy in which the slowest network that is enough on a line is not, or is "".
+// Nodes and network are bought together, and the waits of a full cluster hide what slow uplinks cost on a larger one.
 func (r *Review) networkException(d *Dimension, line []*Setup) string {
 	good, _ := d.divideNetworks(line)
 	if len(good) < 2 {
@@ -40,7 +40,7 @@ func (r *Review) networkException(d *Dimension, line []*Setup) string {
 	}
 
 	slowest := good[len(good)-1]
-	held := r.Except(r.WithRole(SizeRole), r.WithRole(DemandRole))
+	held := lists.Filter(r.Dimensions, func(other *Dimension) bool { return other == d || other.IsPolicy() })
 	for _, s := range r.Setups {
 		if !s.Agrees(slowest, held...) {
 			continue

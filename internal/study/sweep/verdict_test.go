@@ -161,3 +161,10 @@ func TestATimeoutNeedsTheStartUpTime(t *testing.T) {
 		t.Errorf("with two start-up times: %+v", v)
 	}
 }
+
+func TestANetworkThatIsEnoughWithOneSettingOnlySaysSo(t *testing.T) {
+	hours := map[string]float64{"true 2": 1, "true 8": 1, "false 2": 3, "false 8": 9}
+	axes := []Axis{axisOn("packing", "true", "false"), axisOn(uplinks, "2", "8")}
+	s := madeUpSweep(axes, func(v map[string]string) float64 { return hours[v["packing"]+" "+v["oversubscription"]] })
+	wantInBrief(t, verdictsOf(s)[1].Sentence, "8:1 uplinks do as well as 2:1 (but with packing false, you need 2:1).")
+}
