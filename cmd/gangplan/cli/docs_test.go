@@ -34,13 +34,13 @@ func pages(t *testing.T) map[string]string {
 // TestDocs runs every command of a console block and compares its output. It understands
 // `# exits with N` and continuation lines, but no pipe, so that an example is a whole output. The commands
 // of a page share a folder that has the repository's testdata and the files that the page says to save.
-// GANGPLAN_UPDATE=1 rewrites the blocks. With -short, the README is the sample.
+// GANGPLAN_UPDATE=1 rewrites the blocks.
 func TestDocs(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs every example of the manual")
+	}
 	ran := 0
 	for file, text := range pages(t) {
-		if testing.Short() && filepath.Base(file) != "README.md" {
-			continue
-		}
 		folder := scratchCheckout(t)
 		for _, m := range savedFile.FindAllStringSubmatch(text, -1) {
 			write(t, filepath.Join(folder, m[1]), m[2])

@@ -133,6 +133,9 @@ func TestAPriceKeepsTheCurrencyOfThePools(t *testing.T) {
 
 // Three jobs come together for the two nodes of h100, while those of v100 are nearly idle.
 func TestTheOptionsBuyTheModelThatIsShort(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs several whole commands")
+	}
 	t.Chdir(t.TempDir())
 	log := "submit_minutes,duration_minutes,gpus,gpu_models,recorded_wait_minutes\n"
 	for i := range 240 {

@@ -20,6 +20,9 @@ func headlineFor(t *testing.T, line string) string {
 }
 
 func TestStoredRunsKeepTheirHeadline(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs several whole commands")
+	}
 	const overloaded = scenarioHead + `cluster: {synthetic: {hosts: 1, gpus: 8}}
 workload: {jobs: [{id: a, count: 40, submitEvery: 1h, gpus: 8, duration: 90m}]}
 policies: [gang]

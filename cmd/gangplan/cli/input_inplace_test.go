@@ -47,6 +47,9 @@ func TestNoCommandAdvisesAChangeThatTheLogShowsToBeInPlace(t *testing.T) {
 }
 
 func TestTheFlagsStandUnlessTheLogRefutesThem(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs several whole commands")
+	}
 	const line = "run log.csv --nodes 4x8 --policy kueue --quotas a=4,b=32 "
 	writeDays(t, false)
 	if brief := oneLineBrief(t, line); !strings.Contains(brief, "> Pack pods") || strings.Contains(brief, " here, since") {

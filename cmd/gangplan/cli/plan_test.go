@@ -110,6 +110,9 @@ func TestAPlanMakesOnlyTheChangesThatItsTargetNeeds(t *testing.T) {
 }
 
 func TestSizeAndPlanAgreeOnThePurchase(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs several whole commands")
+	}
 	const flags = "../../../docs/guides/month.csv --nodes 3x4x8 --policy backfill --quotas llm=48,speech=16,vision=32 --target p95<=8h"
 	p, f := answerOf[plan.Plan](t, "plan "+flags+" --forbid "+strings.Join(advise.Names(), ",")), sizeOf(t, flags)
 	if p.Kind != plan.Buy || !reflect.DeepEqual(p.Choice, f.Choice) || strconv.Itoa(*p.Nodes.WithHeadroom) != f.Recommended[0] {

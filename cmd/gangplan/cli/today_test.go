@@ -89,6 +89,9 @@ func writeSpreadJobs(t *testing.T) {
 }
 
 func TestTheBriefOfOnePolicyNamesItsLever(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs several whole commands")
+	}
 	writeSpreadJobs(t)
 	const line = "run log.csv --nodes 4x8 --policy kueue"
 

@@ -151,6 +151,9 @@ func TestResume(t *testing.T) {
 
 // Concurrent processes can write the same cells to one folder.
 func TestTheSameCellsAtTheSameTime(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs many whole sweeps")
+	}
 	want, dir := finished(t, planOf(t, small), 0), t.TempDir()
 	var all sync.WaitGroup
 	for range 3 {
