@@ -31,7 +31,7 @@ func (r *Review) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
 	v.Sentence = text.Sentence(clause)
 }
 
-// networkException names the first other setup of a policy in which the slowest network that is enough on a line is not, or is "".
+// networkException names the worst other setup of a policy in which the slowest network that is enough on a line is not, or is "".
 // Nodes and network are bought together, and the waits of a full cluster hide what slow uplinks cost on a larger one.
 func (r *Review) networkException(d *Dimension, line []*Setup) string {
 	good, _ := d.divideNetworks(line)
@@ -41,16 +41,21 @@ func (r *Review) networkException(d *Dimension, line []*Setup) string {
 
 	slowest := good[len(good)-1]
 	held := lists.Filter(r.Dimensions, func(other *Dimension) bool { return other == d || other.IsPolicy() })
-	for _, s := range r.Setups {
+	exceptions := lists.Filter(r.Setups, func(s *Setup) bool {
 		if !s.Agrees(slowest, held...) {
-			continue
+			return false
 		}
-		if enough, _ := d.divideNetworks(r.line(s, d)); len(enough) > 0 && !slices.Contains(enough, s) {
-			differing := lists.Filter(r.Dimensions, func(other *Dimension) bool { return !s.Agrees(slowest, other) })
-			return fmt.Sprintf(" (but with %s, you need %s)", Describe(s, differing), d.Label(enough[len(enough)-1]))
-		}
+		enough, _ := d.divideNetworks(r.line(s, d))
+		return len(enough) > 0 && !slices.Contains(enough, s)
+	})
+	if len(exceptions) == 0 {
+		return ""
 	}
-	return ""
+
+	worst := slices.MaxFunc(exceptions, byOutcome)
+	enough, _ := d.divideNetworks(r.line(worst, d))
+	differing := lists.Filter(r.Dimensions, func(other *Dimension) bool { return !worst.Agrees(slowest, other) })
+	return fmt.Sprintf(" (but with %s, you need %s)", Describe(worst, differing), d.Label(enough[len(enough)-1]))
 }
 
 // lineOfRival returns nil without another policy. Among steps, the rival is topology, which keeps jobs off the uplinks.
