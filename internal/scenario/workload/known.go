@@ -16,11 +16,10 @@ import (
 // of a node finds that share wherever it finds the GPUs. So where one side is a guess, the requests are lowered to that
 // share. They are not dropped, because kube-scheduler scores the nodes by them.
 
-var hostResources = []topology.Resource{topology.CPU, topology.Memory}
-
-// doubtfulExcess is the part by which the requests must exceed their shares for the caveat to stand in the headline. It
-// keeps a few launchers and small CPU jobs out of it.
-const doubtfulExcess = 0.05
+var (
+	hostResources     = []topology.Resource{topology.CPU, topology.Memory}
+	hostResourceNames = map[topology.Resource]string{topology.CPU: "CPUs", topology.Memory: "memory"}
+)
 
 // shapeTrace gives the jobs of a trace their pods and requests. It returns the result of shapeJobs.
 func shapeTrace(jobs *joblist.List, log *Log, spec Spec, on Platform, r *stage.Report) (podGPUs int64) {
@@ -45,16 +44,22 @@ func shapeTrace(jobs *joblist.List, log *Log, spec Spec, on Platform, r *stage.R
 
 	// 3. Keep those from waiting for guessed nodes, and from waiting for guessed requests.
 	if !trustsGuesses {
-		var excess [topology.NumResources]float64
+		var lowered []string
 		for _, resource := range hostResources {
 			isGuessed := cluster.Guessed[resource] && !spec.Cluster.Imported // a site's own limits count the real requests
-			if isGuessed {
-				excess[resource] = lowerRequests(jobs, resource, share, on.Queues.Listed)
+			if isGuessed && exceedsShares(jobs, resource, share) {
+				keepTotals(jobs, resource)
+				lowerRequests(jobs, resource, share, on.Queues.Listed)
+				lowered = append(lowered, hostResourceNames[resource])
 			}
-			hasDropped := dropGuesses(jobs, resource, !isGuessed)
-			log.LowersRequests = log.LowersRequests || hasDropped || excess[resource] > 0
+			if dropGuesses(jobs, resource, !isGuessed) {
+				log.LowersRequests = true
+			}
 		}
-		askForNodes(excess, spec, r)
+		if lowered != nil {
+			log.LowersRequests = true
+			askForNodes(lowered, spec, r)
+		}
 	}
 
 	// 4. Guess the rest.
@@ -77,31 +82,28 @@ func smallestShare(cluster *clusters.Cluster) topology.Resources {
 	return share
 }
 
-// lowerRequests cuts each request to the share of its pod's GPUs. Quotas still count the whole request. It returns what it
-// has cut, weighted by run time, as a part of all shares.
-func lowerRequests(jobs *joblist.List, resource topology.Resource, perGPU topology.Resources, hasQuotas bool) float64 {
-	shareOf := func(s *workloads.PodSet) int64 {
-		if s.Request[topology.GPU] == 0 {
-			return 0
-		}
-		return requestsOf(s.Request[topology.GPU], perGPU)[resource]
+// shareOfPod returns what comes with the GPUs of a pod.
+func shareOfPod(s *workloads.PodSet, perGPU topology.Resources) topology.Resources {
+	if s.Request[topology.GPU] == 0 {
+		return topology.Resources{}
 	}
+	return requestsOf(s.Request[topology.GPU], perGPU)
+}
 
-	var shares, excess float64
-	for _, j := range jobs.All() {
-		for k := range j.PodSets {
-			s := &j.PodSets[k]
-			podTime := float64(s.Count) * float64(max(1, j.Duration))
-			shares += float64(podTime * float64(shareOf(s)))
-			excess += float64(podTime * float64(max(0, s.Request[resource]-shareOf(s))))
-		}
-	}
-
-	if excess > 0 {
-		keepTotals(jobs, resource)
-	}
+func exceedsShares(jobs *joblist.List, resource topology.Resource, perGPU topology.Resources) bool {
 	for s := range distinctPodSets(jobs) {
-		if s.Request[resource] <= shareOf(s) {
+		if s.Request[resource] > shareOfPod(s, perGPU)[resource] {
+			return true
+		}
+	}
+	return false
+}
+
+// lowerRequests cuts each request to the share of its pod's GPUs. Quotas still count the whole request.
+func lowerRequests(jobs *joblist.List, resource topology.Resource, perGPU topology.Resources, hasQuotas bool) {
+	for s := range distinctPodSets(jobs) {
+		share := shareOfPod(s, perGPU)[resource]
+		if s.Request[resource] <= share {
 			continue
 		}
 		booked := &s.QuotaCPU
@@ -111,10 +113,9 @@ func lowerRequests(jobs *joblist.List, resource topology.Resource, perGPU topolo
 		if hasQuotas && *booked == nil {
 			*booked = new(s.Request[resource])
 		}
-		s.Request[resource] = shareOf(s)
-		s.None[resource] = s.Request[resource] == 0
+		s.Request[resource] = share
+		s.None[resource] = share == 0
 	}
-	return excess / max(1, shares)
 }
 
 // keepTotals leaves the real requests with each job, since they may explain its recorded wait.
@@ -149,26 +150,12 @@ func dropGuesses(jobs *joblist.List, resource topology.Resource, areNodesKnown b
 	return hasDropped
 }
 
-// askForNodes takes the results of lowerRequests.
-func askForNodes(excess [topology.NumResources]float64, spec Spec, r *stage.Report) {
-	var names []string
-	if excess[topology.CPU] > 0 {
-		names = append(names, "CPUs")
-	}
-	if excess[topology.Memory] > 0 {
-		names = append(names, "memory")
-	}
-	if names == nil {
-		return
-	}
-
+// askForNodes takes the names of the resources whose requests were lowered.
+func askForNodes(names []string, spec Spec, r *stage.Report) {
 	remedy := "give each node its cpu and memory"
 	if spec.Cluster.Synthetic != nil {
 		remedy = "give --nodes a file with the columns name, gpus, cpus and memory"
 	}
-	n := notice.Warning("unknown-node-shape", "the jobs may run short of %s, which the simulation ignores until it knows the nodes' shape", text.List(names))
-	if slices.Max(excess[:]) >= doubtfulExcess {
-		n.Weight = notice.MayReverse
-	}
+	n := notice.Doubt("unknown-node-shape", "the jobs may run short of %s, which the simulation ignores until it knows the nodes' shape", text.List(names))
 	r.Warnings.Add(n.WithRemedy(": ", "%s", remedy))
 }

@@ -48,7 +48,7 @@ func TestAResourceBindsOnlyIfBothSidesAreKnown(t *testing.T) {
 		"within guessed nodes": {guessedNodes, "2,8,64G", "", "8/64", ""},
 		"beyond guessed nodes": {guessedNodes, "1,200,64G 0,8,8G", "", "16/64 0/0", "unknown-node-shape"},
 		"only memory is known": {",384GiB", "1,32,300G", "", "16/300", "unknown-node-shape"},
-		"one small CPU job":    {guessedNodes, "8,8,8G 0,1,1G", "", "8/8 0/0", ""},
+		"one small CPU job":    {guessedNodes, "8,8,8G 0,1,1G", "", "8/8 0/0", "unknown-node-shape"},
 	} {
 		s := onNodes(t, c.nodes, c.jobs, true, c.more)
 		var pods []string
