@@ -164,7 +164,7 @@ func (r *reading) allocatePBS(e *entry, record pbsRecord) {
 		total = total.Plus(chunk.Request.Times(int64(chunk.Count)))
 		count += int64(chunk.Count)
 	}
-	gpusOfChunks := total[topology.GPU]
+	ofChunks := total
 	for _, name := range []string{"ngpus", "ncpus", "mem"} {
 		r.setResource(&total, name, record.get(name))
 	}
@@ -181,15 +181,14 @@ func (r *reading) allocatePBS(e *entry, record pbsRecord) {
 	switch {
 	case nodes == 0:
 		j.GPUs = int32(total[topology.GPU] / topology.Milli)
-		e.seen.add(gpusSlot)
-	case len(chunks) > 1 && count == nodes && gpusOfChunks > 0 && gpusOfChunks == total[topology.GPU]:
-		e.sets = chunks
-	default:
-		e.sets = spread(total, nodes)
-	}
-	if e.sets == nil {
 		j.CPU = total[topology.CPU]
 		j.Memory = total[topology.Memory]
+		e.seen.add(gpusSlot)
+	case len(chunks) > 1 && count == nodes && ofChunks[topology.GPU] > 0 && ofChunks[topology.GPU] == total[topology.GPU]:
+		e.sets = chunks
+		addDefaults(chunks, total, ofChunks)
+	default:
+		e.sets = spread(total, nodes)
 	}
 
 	// 3. An exclusive job keeps others from the GPUs that it does not use. One without GPUs is likely to have run on other nodes.
@@ -198,6 +197,25 @@ func (r *reading) allocatePBS(e *entry, record pbsRecord) {
 	j.Slurm.Exclusive = total[topology.GPU] > 0 && strings.Contains(place, "exclhost")
 	if j.Slurm.Exclusive {
 		r.assume("exclusive-hosts", "in a run, a GPU job with place=exclhost takes all GPUs of its nodes")
+	}
+}
+
+// addDefaults divides what the server has added to the stated CPUs and memory among the chunks that state none.
+func addDefaults(chunks []podSet, total, stated topology.Resources) {
+	for _, resource := range []topology.Resource{topology.CPU, topology.Memory} {
+		var count int64
+		for _, chunk := range chunks {
+			if chunk.Request[resource] == 0 {
+				count += int64(chunk.Count)
+			}
+		}
+
+		added := max(0, total[resource]-stated[resource])
+		for i := range chunks {
+			if count > 0 && chunks[i].Request[resource] == 0 {
+				chunks[i].Request[resource] = added / count
+			}
+		}
 	}
 }
 
@@ -213,6 +231,9 @@ func (r *reading) readChunks(record pbsRecord) (chunks []podSet) {
 		chunk.Count = 1
 		if count, _, _ := strings.Cut(spec, ":"); tableread.Digits(count) {
 			chunk.Count = int32(r.amount("select", count, pods))
+		}
+		if chunk.Count == 0 {
+			continue
 		}
 		for pair := range strings.SplitSeq(spec, ":") {
 			name, value, _ := strings.Cut(pair, "=")

@@ -3,11 +3,13 @@ package traces
 import (
 	"bytes"
 	"compress/gzip"
+	"fmt"
 	"strings"
 	"testing"
 
 	"golang.org/x/text/encoding/unicode"
 
+	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -44,6 +46,43 @@ func TestPBSGivesRequestsAndPlacement(t *testing.T) {
 	request := j.PodSets[0].Request
 	if request[topology.CPU] != 4000 || request[topology.Memory] != 2<<30 || !j.OnePodPerNode || !j.Slurm.Exclusive {
 		t.Errorf("%+v", j)
+	}
+}
+
+const pbsEnd = "03/02/2026 00:20:00;E;9;qtime=1772409660 start=1772409660 end=1772410800 "
+
+func TestPBSChunks(t *testing.T) {
+	for resources, want := range map[string]string{ // pods x CPUs/GiB
+		"select=1:ngpus=2:ncpus=8+2:ngpus=4 ncpus=10 mem=6gb": "1x8/2 2x1/2",
+		"select=0:ngpus=1+1:ngpus=2:ncpus=4":                  "1x4/0",
+	} {
+		log := pbsEnd + strings.ReplaceAll(" "+resources, " ", " Resource_List.")
+		var sets []string
+		for _, s := range mustRead(t, log, "").Jobs[0].PodSets {
+			sets = append(sets, fmt.Sprintf("%dx%d/%d", s.Count, s.Request[topology.CPU]/topology.Milli, s.Request[topology.Memory]/topology.GiB))
+		}
+		if got := strings.Join(sets, " "); got != want {
+			t.Errorf("%s: got %s, want %s", resources, got, want)
+		}
+	}
+}
+
+func TestPBSKeepsToTheLimits(t *testing.T) {
+	wantError(t, pbsLog+pbsEnd+strings.Repeat("x", 1<<20), "pbs", "t:4:1: the line is longer than 1048576 bytes: expected one row a line")
+	wantError(t, pbsEnd+"Resource_List.select=2000000:ngpus=1", "pbs", `t:1:1: select: "2000000" is too large: expected at most 1000000 pods`)
+
+	// Every record of a file counts, which also bounds the jobs that are kept from their start to their end.
+	for limit, needed := range map[*limits.Limit]int64{limits.Jobs: 3, limits.InputBytes: int64(len(pbsLog))} {
+		t.Run(fmt.Sprint(needed), func(t *testing.T) {
+			defer limit.Set(limit.Max())
+			limit.Set(needed)
+			mustReadFiles(t, pbsLog)
+
+			limit.Set(needed - 1)
+			if _, err := readFiles(Options{}, pbsLog); err == nil || !strings.Contains(err.Error(), limit.Exceeded().Error()) {
+				t.Errorf("got %v, want %v", err, limit.Exceeded())
+			}
+		})
 	}
 }
 
