@@ -57,18 +57,23 @@ func (f *limitFit) add(cell string, duration int64) {
 	}
 }
 
-// unit names the unit in which hardly a job exceeds its limit, and some come near it. It returns "" if there is none,
-// or if the column only repeats the run times. f may be nil.
+// unit names the unit in which hardly a job exceeds its limit, and some come near it. It returns "" if there is none or
+// more than one, or if the column only repeats the run times. f may be nil.
 func (f *limitFit) unit() string {
 	if f == nil {
 		return ""
 	}
+
+	var fitting []string
 	for i, counts := range f.byUnit {
 		holds := 20*counts.exceeded <= f.rows && counts.approached > 0
 		isRunTime := f.mayBeRunTime && 10*counts.equalled > 9*f.rows
 		if holds && !isRunTime {
-			return unitNames[limitUnits[i]]
+			fitting = append(fitting, unitNames[limitUnits[i]])
 		}
 	}
-	return ""
+	if len(fitting) != 1 {
+		return ""
+	}
+	return fitting[0]
 }

@@ -274,49 +274,44 @@ func (r *reading) gpusOfNode() string {
 	return strconv.FormatInt(r.NodeGPUs, 10)
 }
 
-// nameUnits gives a unit to each time that is needed and has plain numbers. No range of values tells minutes
-// from seconds, so the remark says that it is a guess.
+// nameUnits asks for the unit of each time that is needed and has plain numbers. No range of values tells minutes
+// from seconds, so the unit is a placeholder. A limit gets its hint later, once the run times are known.
 func (p *proposer) nameUnits() {
 	submit := p.roles[roleSubmit].column
 	areSerial := submit >= 0 && p.roles[roleSubmit].unit == 0 && !p.notSerial && p.mostly(submit, tableread.IsSerial)
-	var names []string
-	for f := range roleDuration + 1 {
-		b := p.roles[f]
-		isNeeded := b.column >= 0 && (f != roleDuration || !p.has(roleStart) || !p.has(roleEnd))
-		if !isNeeded || b.unit != 0 || !p.unitless[f] && !p.mostly(b.column, lacksUnit) {
-			continue
-		}
-		unit := "_seconds"
-		if areSerial && f != roleDuration {
-			unit = "_days"
-		}
-		delete(p.out.Columns, roleNames[f])
-		p.out.Columns[roleNames[f]+unit], names = p.nameOf(f), append(names, quoteName(p.nameOf(f)))
-	}
-	for _, f := range []role{roleWait, roleRequested} {
-		if p.sharesUnitOfDuration(f) {
-			delete(p.out.Columns, roleNames[f])
-			p.out.Columns[roleNames[f]+"_seconds"], names = p.nameOf(f), append(names, quoteName(p.nameOf(f)))
-		}
-	}
 	if areSerial {
+		p.out.GuessesUnits = true
 		p.remark("The submissions may be a spreadsheet's dates, which count days")
 	}
-	if p.out.GuessesUnits = names != nil; p.out.GuessesUnits {
-		p.remark("The unit for %s is a guess: it may be ms, seconds, minutes, hours or days", text.List(names))
-	}
-}
 
-// sharesUnitOfDuration reports whether a wait or a limit, which a run would leave out for lack of a unit, can take
-// the seconds that are proposed for the duration. Limits are often minutes, and jobs then seem to exceed them.
-func (p *proposer) sharesUnitOfDuration(f role) bool {
-	b, duration := p.roles[f], p.roles[roleDuration]
-	isGuessed := duration.column >= 0 && duration.unit == 0 && p.out.Columns["duration_seconds"] != ""
-	if !isGuessed || b.column < 0 || b.unit != 0 || !p.mostly(b.column, lacksUnit) {
-		return false
+	var open []string
+	for f := range roleWait + 1 {
+		isNeeded := true
+		switch f {
+		case roleDuration:
+			isNeeded = !p.has(roleStart) || !p.has(roleEnd)
+		case roleWait: // a run would leave it out, so it is asked for together with the others
+			isNeeded = open != nil && !p.has(roleStart)
+		}
+		b := p.roles[f]
+		hasPlainNumbers := b.column >= 0 && b.unit == 0 && (p.unitless[f] || p.mostly(b.column, lacksUnit))
+		if !isNeeded || !hasPlainNumbers {
+			continue
+		}
+
+		delete(p.out.Columns, roleNames[f])
+		if areSerial && f < roleDuration {
+			p.out.Columns[roleNames[f]+"_days"] = p.nameOf(f)
+		} else {
+			p.out.Columns[roleNames[f]+someUnit] = p.nameOf(f)
+			open = append(open, quoteName(p.nameOf(f)))
+		}
 	}
-	exceedsLimit := func(row []string) bool { return numberIn(row, duration.column) > 2*numberIn(row, b.column) }
-	return f == roleWait || 50*len(lists.Filter(p.sample, exceedsLimit)) < len(p.sample)
+
+	if open != nil {
+		p.out.Incomplete = true
+		p.remark("For %s, replace UNIT with ms, seconds, minutes, hours or days", text.List(open))
+	}
 }
 
 // numberIn returns the plain number in a cell, or NaN.

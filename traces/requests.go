@@ -72,9 +72,7 @@ func (r *reading) bindRequests() {
 
 		var unit string
 		if c.column >= 0 {
-			if m := known.name.FindStringSubmatch(tableread.Key(r.header[c.column])); m != nil {
-				unit = m[1]
-			}
+			unit = unitInTitle(r.header[c.column], known.name)
 		}
 		switch {
 		case c.resource == topology.Memory:
@@ -88,15 +86,31 @@ func (r *reading) bindRequests() {
 	}
 }
 
+var lastWord = regexp.MustCompile(`\PL(\pL+)\PL*$`)
+
+// unitInTitle returns the unit in a usual name, or else the last of several words, which may be one.
+func unitInTitle(title string, usual *regexp.Regexp) string {
+	if m := usual.FindStringSubmatch(tableread.Key(title)); m != nil {
+		return m[1]
+	}
+	if m := lastWord.FindStringSubmatch(title); m != nil {
+		return strings.ToLower(m[1])
+	}
+	return ""
+}
+
 // usualColumn returns an unused column with a matching name, or -1. It prefers an allocation to a request, and any other
-// name to a bare "cpu", which can also be a model or a time.
+// name to a bare one: "cpu" can also be a model or a time, and "mem" may lack a unit.
 func (m *mapping) usualColumn(name *regexp.Regexp) int {
+	isBare := func(title string) bool {
+		return slices.Contains([]string{"cpu", "mem", "memory"}, tableread.Key(title))
+	}
 	found := -1
 	for i, title := range m.header {
 		if m.uses(i) || strings.Contains(title, "%") || !name.MatchString(tableread.Key(title)) {
 			continue
 		}
-		if found < 0 || allocated.MatchString(inWords(title)) || tableread.Key(m.header[found]) == "cpu" {
+		if found < 0 || allocated.MatchString(inWords(title)) || isBare(m.header[found]) {
 			found = i
 		}
 	}

@@ -22,6 +22,9 @@ func TestUsualColumnsOfRequests(t *testing.T) {
 		{"num_cores_req,num_cores_alloc", "1,2", nil, 2000, 0, "not used: num_cores_req"},
 		{"Kerne,mem", "2,100", map[string]string{"cpus": "Kerne", "memory_mb": "mem"}, 2000, 100, ""},
 		{"cpus,mem", "2,1G", map[string]string{"cpus": "none", "memory": "none"}, 0, 0, "not used"},
+		{"procs,host_mem_gb", "2,1", map[string]string{"cpus": "procs", "memory": "host_mem_gb"}, 2000, 1024, ""},
+		{"pod_cpu_milli,Speicher (MiB)", "500,7", map[string]string{"cpus": "pod_cpu_milli", "memory": "Speicher (MiB)"}, 500, 7, ""},
+		{"mem,mem_gb", "4096,4", nil, 0, 4096, "not used: mem"},
 		{"cpus,mem", "2,100", nil, 2000, 0, "memory_mb=mem"},
 		{"cpu,memory", "Xeon 8480,-5G", nil, 0, 0, "holds no amount"},
 		{"CPU %,mem_mb", `97,"64,000"`, nil, 0, 0, "--decimal"},
@@ -73,7 +76,9 @@ func TestGPUsThatNeverGrowStopTheAnswer(t *testing.T) {
 }
 
 func TestHintsSuitTheRows(t *testing.T) {
+	shortJobs := strings.Repeat("\n0,600,1,1440", 30)
 	for log, want := range map[string]string{
+		"gpus,time_limit\n0,86400,1,1440" + shortJobs:      "requested_time_UNIT=time_limit",
 		"gpus,time_limit\n0,6000,1,21600\n0,20000,1,21600": "requested_time_seconds=time_limit",
 		"gpus,time_limit\n0,6000,1,360\n0,20000,1,360":     "requested_time_minutes=time_limit",
 		"gpus,time_limit\n0,60,1,525600":                   "requested_time_UNIT=time_limit",

@@ -33,6 +33,7 @@ func TestTheHintReadsTheLog(t *testing.T) {
 	} {
 		write(t, "log.csv", c.log)
 		_, hint := hintOf(t, "run log.csv --nodes 2x4")
+		hint = strings.ReplaceAll(hint, "UNIT", "seconds")
 		either(t, words(hint)...)
 		out := strings.Join(strings.Fields(either(t, words(strings.Replace(hint, "run", "trace inspect", 1))...)), " ")
 		if !strings.Contains(out, " jobs "+c.jobs+" ") || !strings.Contains(out, " GPU-hours "+c.gpuHours+" ") {
@@ -45,8 +46,8 @@ func TestTheHintLeavesOpenWhatTheLogDoesNotShow(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ log, flags, says, hint string }{
 		{"u_id,gpu_num,gap,run_seconds\n0,8,0,600\n1,4,3600,7200\n", "--nodes 2x8", "--arrivals", "--columns duration=run_seconds,submit=COLUMN"},
-		{"submit_s,run_time,wait_time,time_limit,gpus\n0,3000,5,3600,8\n", "--nodes 2x8", "is a guess", "recorded_wait_seconds=wait_time,requested_time_seconds=time_limit"},
-		{"submit_s,run_time,time_limit,gpus\n0,3000,60,8\n", "--nodes 2x8", "is a guess", "--columns duration_seconds=run_time"},
+		{"submit_s,run_time,wait_time,time_limit,gpus\n0,3000,5,3600,8\n", "--nodes 2x8", "replace UNIT", "duration_UNIT=run_time,recorded_wait_UNIT=wait_time"},
+		{"submit_s,run_time,time_limit,gpus\n0,3000,60,8\n", "--nodes 2x8", "words in capitals", "--columns duration_UNIT=run_time"},
 		{"submit_s,duration_s,size\n0,5,2\n", "--nodes 2x8", "Candidates for gpus: size", "--columns gpus=COLUMN"},
 		{"submit_s,start_s,end_s,gpus\n0,0,9,16\n0,5,20,4\n0,9,20,8\n", "", "recorded peak is 20 GPUs", "--nodes 3x8"},
 		{"submit_s,duration_s,cards\n0,9,16\n", "", "if no job waited, its peak is 16 GPUs", "--columns gpus=cards --nodes NODESxGPUS"},
