@@ -18,6 +18,9 @@ func (q *inquiry) fewerNodes() *finding {
 	if q.Waiting.Held < leastShare || len(q.log.ByModel) > 1 { // a job may have waited for its model
 		return nil
 	}
+	if q.scarceResource() != "" { // a lack of CPUs or memory keeps the use of GPUs low with all nodes in service
+		return nil
+	}
 
 	// 1. Find the lowest level of use below which some days have most of the held time. A higher one would
 	// come from the jobs that were still running when a drain began.

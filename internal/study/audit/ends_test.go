@@ -2,6 +2,7 @@ package audit
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -41,6 +42,35 @@ func TestTheEndBeforeAStartShowsWhatTheJobWaitedFor(t *testing.T) {
 	} {
 		if got := sentenceOf(Of(inTurns(c.change))); !strings.Contains(got, c.want) {
 			t.Errorf("%s: %s", name, got)
+		}
+	}
+}
+
+// Until the last day, at most two of the ten GPUs are in use.
+func TestALackOfCPUsIsNoDrain(t *testing.T) {
+	for cpus, want := range map[float64]string{2: "look for drained", 10: "review the CPU requests"} {
+		log := inTurns(func(r, _ *Job) { r.CPUs = cpus })
+		log.Jobs = slices.DeleteFunc(log.Jobs, func(j Job) bool { return j.GPUs > 2000 && j.Submit < 310*hour })
+		for i := range log.Jobs {
+			log.Jobs[i].User = ""
+		}
+		if got := sentenceOf(Of(log)); !strings.Contains(got, want) {
+			t.Errorf("with %v CPUs: %s", cpus, got)
+		}
+	}
+}
+
+// Every job has two GPUs and two CPUs, and only one runs at a time.
+func TestTheNodesShowALackOfCPUsAmongEqualJobs(t *testing.T) {
+	for cpus, want := range map[float64]string{0: "look for drained", 1: "look for drained", 2: "review the CPU requests", 10: "look for drained"} {
+		log := inTurns(func(r, w *Job) { r.User, w.User = "", "" })
+		log.Jobs = slices.DeleteFunc(log.Jobs, func(j Job) bool { return j.GPUs > 2000 })
+		log.CPUs = cpus
+		if got := sentenceOf(Of(log)); !strings.Contains(got, want) {
+			t.Errorf("on nodes with %v CPUs: %s", cpus, got)
+		}
+		if got := Of(log).SuggestsFewerGPUs(); got != (cpus != 2) {
+			t.Errorf("on nodes with %v CPUs, SuggestsFewerGPUs is %t", cpus, got)
 		}
 	}
 }
