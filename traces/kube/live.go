@@ -72,7 +72,7 @@ func (d *Dump) Demand(levels map[string]string) (*Demand, error) {
 		out.Covers.CompleteFrom = max(0, covers.From.Sub(origin))
 	}
 	out.Present.LacksPods = !d.pods.exists
-	out.Present.IsPartial = !d.pods.exists || d.leftOut > 0
+	out.Present.IsPartial = !d.pods.exists || d.leftOut > 0 || d.hasUnreadableTime
 	out.Scheduler = d.namedScheduler()
 	out.Jobs, out.Budgets, out.Lags = m.Jobs, m.Budgets, d.lags.summary()
 	d.notes = notice.Join(notes, m.notes, d.checkHistory(out.permanentGPUs()))

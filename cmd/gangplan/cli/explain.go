@@ -119,10 +119,11 @@ func (f *explainFlags) answer(cmd *cobra.Command, path string) (*explain.Documen
 		return nil, err
 	}
 	work := &s.Parsed().Workload
-	if absent := f.question.ResolveName(s.Config, work); absent != "" {
-		return &explain.Document{Runs: []*explain.Run{}, Absent: absent}, nil
+	inDump, isSimulated := f.question.ResolveName(s.Config, work)
+	if inDump != "" && !isSimulated {
+		return &explain.Document{Runs: []*explain.Run{}, InDump: inDump}, nil
 	}
-	d := &explain.Document{Notices: notice.Join(s.Assumptions, s.Warnings).Where(notice.Note.IsNotice)}
+	d := &explain.Document{InDump: inDump, Notices: notice.Join(s.Assumptions, s.Warnings).Where(notice.Note.IsNotice)}
 	d.IsOfDump = s.Parsed().Cluster.Imported && len(work.Names) > 0
 	for i, r := range runs {
 		f.question.Policy = &s.Policies[i]

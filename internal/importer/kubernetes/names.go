@@ -1,9 +1,11 @@
 package kubernetes
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
@@ -37,7 +39,7 @@ func (im *importer) recordNames() {
 
 	printedAs := map[string][]string{}
 	for _, g := range incomplete {
-		printedAs[g.Name] = append(printedAs[g.Name], g.Name, g.Pod, g.OldPod, g.Service)
+		printedAs[g.Name] = append(printedAs[g.Name], printedNames(g)...)
 		for _, o := range g.Occupants {
 			printedAs[o.Name] = append(printedAs[o.Name], o.Name)
 		}
@@ -57,8 +59,28 @@ func (im *importer) recordNames() {
 			case isTraced:
 				put(&im.file.Workload.Names, name, id)
 			default:
-				put(&im.file.Workload.Absent, name, "It is in the dump, but belongs to no job of the trace.")
+				put(&im.file.Workload.InDump, name, name+" belongs to no job of the trace.")
 			}
 		}
+	}
+}
+
+// printedNames returns the names under which a passage speaks of its own job.
+func printedNames(g stuck.Gang) []string {
+	return lists.Filter([]string{g.Name, g.Pod, g.OldPod, g.Service}, func(name string) bool { return name != "" })
+}
+
+// recordPassages keeps for explain what cluster inspect says, since a replay places the jobs anew and may lack the wait.
+func (im *Import) recordPassages() {
+	w := &im.File.Workload
+	passages := map[string][]string{}
+	for _, g := range slices.Concat(im.Present.Gangs, im.Present.NamedWaits()) {
+		for _, name := range lists.Map(printedNames(g), file.WithoutKind) {
+			id := cmp.Or(w.Names[name], name)
+			passages[id] = lists.AppendNew(passages[id], g.String())
+		}
+	}
+	for id, ofJob := range passages {
+		put(&w.InDump, id, strings.Join(ofJob, " "))
 	}
 }

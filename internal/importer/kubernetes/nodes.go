@@ -60,7 +60,7 @@ func (im *importer) node(n *kube.Item[kube.Node]) file.Node {
 		out.Path = im.pathOf(n)
 	}
 	for _, t := range n.T.Spec.Taints {
-		if !strings.HasPrefix(t.Key, "node.kubernetes.io/") {
+		if !strings.HasPrefix(t.Key, conditionTaints) {
 			out.Taints = append(out.Taints, file.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
 		}
 	}

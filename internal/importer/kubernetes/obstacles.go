@@ -18,10 +18,17 @@ import (
 
 // ExplainWaits adds obstacles and a tried remedy to the waits that Present names. It restores the moment of the dump
 // under the model of the cluster's scheduler. A wait that the model cannot explain gets the reason instead.
+// A second call does nothing.
 func (im *Import) ExplainWaits() {
+	if im.isExplained {
+		return
+	}
+	im.isExplained = true
+
 	for _, policy := range im.decidingPolicies() {
 		im.explainUnder(policy)
 	}
+	im.recordPassages()
 }
 
 func (im *Import) explainUnder(policy *scenario.PolicyChoice) {

@@ -73,3 +73,25 @@ func (im *Import) impairedNodes() (nodes []moment.ImpairedNode) {
 	}
 	return nodes
 }
+
+// conditionTaints is the prefix of the taints for a passing condition, such as disk-pressure. A scenario leaves them out.
+const conditionTaints = "node.kubernetes.io/"
+
+// closeNodesUnderPressure makes the nodes with such taints unschedulable, unless a waiting GPU job tolerates them.
+func (im *Import) closeNodesUnderPressure(m *moment.Moment, index map[string]int32) {
+	var tolerations []topology.Toleration
+	for _, w := range m.Waiting {
+		for _, set := range w.Job.PodSets {
+			if set.Request[topology.GPU] > 0 {
+				tolerations = append(tolerations, set.Tolerations...)
+			}
+		}
+	}
+
+	for _, n := range im.Present.Nodes {
+		taints := lists.Filter(n.Taints, func(t topology.Taint) bool { return strings.HasPrefix(t.Key, conditionTaints) })
+		if i, exists := index[n.Name]; exists && n.Closed == "" && topology.Untolerated(taints, tolerations) != nil {
+			m.Unschedulable = append(m.Unschedulable, i)
+		}
+	}
+}

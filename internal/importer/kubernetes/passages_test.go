@@ -63,15 +63,18 @@ func TestAWaitForARack(t *testing.T) {
 	const hard = "networkTopology: {mode: hard, highestTierAllowed: 3}"
 	train, notebooks := volcanoGang("train", hard, 0, "", ""), notebook("n1")+notebook("n3")
 	cordoned := strings.NewReplacer("n1},", "n1}, spec: {unschedulable: true},", "n3},", "n3}, spec: {unschedulable: true},")
+	const pressure = " spec: {taints: [{key: node.kubernetes.io/disk-pressure, effect: NoSchedule}]},"
+	underPressure := strings.NewReplacer("n1},", "n1},"+pressure, "n3},", "n3},"+pressure)
 
 	checkPassages(t, map[string]passageCase{
+		"a full disk closes a node": {underPressure.Replace(volcano) + train + notebooks, "it fits there only with n1 back in full service. With net"},
 		"pods outside the scheduler are in the way": {volcano + train + notebooks,
 			"(networkTopology.highestTierAllowed: 3), and the closest, r0, has room for 1. Without pod lab/nb-n1, it would start. With networkTopology.mode: soft"},
 		"they take whole nodes":        {volcano + train + strings.ReplaceAll(notebooks, "gpu: 1", "gpu: 8"), "Without pod lab/nb-n1, it would start."},
 		"cordoned nodes may come back": {cordoned.Replace(volcano) + train, "has room for 1. Even without other jobs, it fits there only with n1 back"},
 		"another gang goes first":      {volcano + train + volcanoGang("urgent", hard, 9, "", "") + notebooks, "has room for 1. It also waits behind lab/urgent."},
 		"a stuck gang keeps its rack": {volcano + volcanoGang("train", hard, 0, "n2", "") + notebook("n3"),
-			"It must stay in rack r1 (networkTopology.highestTierAllowed: 3), where it lacks 1 pod and has room for none. Without pod lab/nb-n3, it would start."},
+			"It must place 1 more pod in rack r1 (networkTopology.highestTierAllowed: 3), which has room for none. Without pod lab/nb-n3, it would start."},
 		"a key becomes a level": {racksOf(2, 2) + nativeGang("train", inOneRack, "", "") + notebooks,
 			"(schedulingConstraints.topology: example.com/rack), and the closest, r0, has room for 1. Without pod lab/nb-n1, it would start."},
 		"no rack is large enough": {racksOf(2, 2) + nativeGang("train", inOneRack, "", "", "") + notebooks, "It can never start on these nodes"},
@@ -101,12 +104,13 @@ func TestAcceleratorsOfAnyNameGetNoAllClear(t *testing.T) {
 	otherModel := as("nvidia.com/v100", strings.Replace(racksOf(1, 1), "n0", "v0", 1)+volcanoGang("other", "", 0, "v0"))
 
 	checkPassages(t, map[string]passageCase{
-		"a model":              {as("nvidia.com/a100", stuckGang), "It has held 8 GPUs"},
-		"a TPU":                {as("google.com/tpu", stuckGang), "It has held 8 google.com/tpu"},
-		"an unknown device":    {as("example.com/chip", stuckGang), "Pods that ask for example.com/chip have had no node"},
-		"the limit of a model": {as("nvidia.com/a100", atLimit), "With capability: 16 GPUs for Queue team, it would start"},
-		"two models":           {as("nvidia.com/a100", atLimit) + otherModel, "capability is 12 nvidia.com/a100, 8 are in use, and the job needs 8. No change is tried"},
-		"the limit of an NPU":  {as("huawei.com/Ascend910", atLimit), "capability is 12 huawei.com/Ascend910, 8 are in use"},
+		"a model":               {as("nvidia.com/a100", stuckGang), "It has held 8 GPUs"},
+		"a TPU":                 {as("google.com/tpu", stuckGang), "It has held 8 google.com/tpu"},
+		"an unknown device":     {as("example.com/chip", stuckGang), "Pods that ask for example.com/chip have had no node"},
+		"its group has no pods": {as("example.com/chip", strings.ReplaceAll(without(atLimit, "new-0"), "Inqueue", "Pending")), "Job lab/new has waited"},
+		"the limit of a model":  {as("nvidia.com/a100", atLimit), "With capability: 16 GPUs for Queue team, it would start"},
+		"two models":            {as("nvidia.com/a100", atLimit) + otherModel, "capability is 12 nvidia.com/a100, 8 are in use, and the job needs 8. No change is tried"},
+		"the limit of an NPU":   {as("huawei.com/Ascend910", atLimit), "capability is 12 huawei.com/Ascend910, 8 are in use"},
 	})
 	if models := Inspect(importedText(t, as("nvidia.com/a100", atLimit)).Scenario).Models; !slices.Equal(models, []Model{{"a100", 3, 24000}}) {
 		t.Errorf("the models are %v", models)
@@ -126,8 +130,32 @@ func TestStuckGangsAndIdleGroupsUnderVolcano(t *testing.T) {
 func TestAnImportKeepsTheNamesThatItPrints(t *testing.T) {
 	dump := volcanoCluster(1, 99, "allocate") + kueueObjects + kueueJob{name: "train", nodes: []string{""}, phase: "Inqueue"}.objects("volcano") + notebook("n0")
 	w := importedText(t, dump).File.Workload
-	if w.Names["lab/train"] != "lab/job-train" || w.Names["train-0"] != "lab/job-train" || w.Absent["lab/nb-n0"] == "" {
-		t.Errorf("names %v, absent %v", w.Names, w.Absent)
+	if w.Names["lab/train"] != "lab/job-train" || w.Names["train-0"] != "lab/job-train" || w.InDump["lab/nb-n0"] == "" {
+		t.Errorf("names %v, in the dump %v", w.Names, w.InDump)
+	}
+}
+
+func TestASavedImportKeepsItsPassages(t *testing.T) {
+	im := importedText(t, racksOf(2, 2)+nativeGang("train", inOneRack, "", "")+notebook("n1")+notebook("n3"))
+	if _, err := im.Save(t.TempDir()); err != nil {
+		t.Fatal(err)
+	}
+	if got := im.File.Workload.InDump; !strings.Contains(got["lab/train"], "the closest, r0, has room for 1") {
+		t.Error(got)
+	}
+}
+
+func TestAnUnreadableTimeGetsANoticeAndNoAllClear(t *testing.T) {
+	dump := volcanoCluster(1, 99, "allocate") + volcanoGang("old", "", 0, "n0")
+	pending := strings.Replace(without(volcanoGang("new", "", 0, ""), "new-0"), "Inqueue", "Pending", 1)
+	for name, dump := range map[string]string{
+		"of the dump": strings.ReplaceAll(dump, "T12:00:00Z", " 12:00") + pending,
+		"of the wait": dump + strings.ReplaceAll(pending, "T06:00:00Z", " 06:00"),
+	} {
+		notices := strings.Join(importedText(t, dump).File.NotModelled, " ")
+		if got := answerTo(t, dump); strings.Contains(got, "No GPU job") || !strings.Contains(notices, "an unreadable time") {
+			t.Errorf("%s: %s %s", name, got, notices)
+		}
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -103,6 +104,7 @@ func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*r
 		}
 		m.Holders = append(m.Holders, h)
 	}
+	im.closeNodesUnderPressure(m, nodes)
 	d.inquiry, err = m.Restore()
 	return d, err
 }
@@ -368,6 +370,7 @@ func (im *Import) completeNodes(m *moment.Moment, live []*liveJob) (map[string]i
 				request := set.Request
 				request[topology.Pods] = 1
 				nodes[n].Allocatable = nodes[n].Allocatable.Plus(request)
+				nodes[n].Extended = maps.Clone(nodes[n].Extended) // the scenario shares it
 				for name, amount := range set.Extended {
 					put(&nodes[n].Extended, name, nodes[n].Extended[name]+amount)
 				}

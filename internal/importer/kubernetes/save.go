@@ -32,6 +32,7 @@ const traceNote = "# " + TraceFile + " sha256:"
 // replaces an earlier import only if the user has edited neither file. After an error both are
 // unchanged.
 func (im *Import) Save(dir string) (paths []string, err error) {
+	im.ExplainWaits() // the scenario keeps the passages
 	text, err := im.File.Text()
 	if err != nil {
 		return nil, err

@@ -27,6 +27,7 @@ type liveJob struct {
 	slurmsite.Request
 	reason           string
 	isPending        bool
+	hasTRES          bool      // that can be read
 	submit, eligible time.Time // the latter is zero while it is held, or awaits a dependency
 }
 
@@ -43,7 +44,7 @@ func (s *Files) findPending(site *scenario.Scenario) *stuck.Report {
 
 	var running []slurmsite.Request
 	var eligible, held []stuck.Gang
-	var undated int
+	var unreadable []string
 	isEligible := func(j liveJob) bool { return !j.eligible.IsZero() && !j.eligible.After(at) }
 	for _, id := range slices.Sorted(maps.Keys(jobs)) {
 		j := jobs[id]
@@ -57,15 +58,17 @@ func (s *Files) findPending(site *scenario.Scenario) *stuck.Report {
 		switch {
 		case !j.isPending:
 			running = append(running, j.Request)
-		case since.IsZero():
-			undated++
+		case since.IsZero() || !j.hasTRES:
+			unreadable = append(unreadable, id)
 		case isOverdue && j.Amounts[slurmsite.GPU] > 0:
 			*list = append(*list, wait)
 		}
 	}
-	if undated > 0 {
-		s.Notes.Add(notice.Warning("undated-pending-jobs", "%s not named: expected a Submit such as 2026-03-02T09:00:00",
-			text.CountOf(undated, "pending job is", "pending jobs are")))
+	if unreadable != nil {
+		const listed = 3
+		s.Notes.Add(notice.Warning("unreadable-pending-jobs",
+			"%s not explained (%s): expected a Submit such as 2026-03-02T09:00:00 and a ReqTRES such as gres/gpu=8",
+			text.CountOf(len(unreadable), "pending job is", "pending jobs are"), text.OneLine(text.Few(unreadable, listed))))
 	}
 
 	oldestFirst := func(a, b stuck.Gang) int { return a.Since.Compare(b.Since) }
@@ -126,7 +129,8 @@ func liveJobOf(cell func(column string) string) liveJob {
 		j.reason = reason
 	}
 
-	tres, _ := slurm.ParseTRES(cmp.Or(cell("AllocTRES"), cell("ReqTRES")))
+	tres, err := slurm.ParseTRES(cmp.Or(cell("AllocTRES"), cell("ReqTRES")))
+	j.hasTRES = err == nil
 	timeLimit, _ := slurm.ParseTimeSpan(cell("Timelimit"))
 	j.Request = slurmsite.Request{User: cell("User"), Account: cell("Account"), QOS: cell("QOS"), Partition: cell("Partition"), GPUType: tres.GPUType}
 	j.Amounts = slurmsite.Amounts{
@@ -142,9 +146,9 @@ func liveJobOf(cell func(column string) string) liveJob {
 
 func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
-// absentJobs returns the field workload.absent for the waits that cluster inspect names, as YAML.
-func absentJobs(pending *stuck.Report) string {
+// passagesOf returns the field workload.inDump for the waits that cluster inspect names, as YAML.
+func passagesOf(pending *stuck.Report) string {
 	return strings.Join(lists.Map(pending.NamedWaits(), func(g stuck.Gang) string {
-		return fmt.Sprintf("%q: %q\n", g.Name, "It was pending at the time of the dump. "+g.String())
+		return fmt.Sprintf("%q: %q\n", g.Name, g.String())
 	}), "")
 }

@@ -9,6 +9,10 @@ import (
 
 // pendingIn returns the passages for a site on which ann runs 8 GPUs at noon. The rows have further jobs.
 func pendingIn(t *testing.T, rows string) string {
+	return strings.Join(siteWithPending(t, rows).Pending.Sentences(), " ")
+}
+
+func siteWithPending(t *testing.T, rows string) *Files {
 	dir := t.TempDir()
 	for name, content := range map[string]string{
 		"slurm.conf": "NodeName=g[0-3] CPUs=64 RealMemory=512000 Gres=gpu:h100:8\nPartitionName=main Nodes=g[0-3] Default=YES MaxTime=1-0\n",
@@ -30,7 +34,7 @@ func pendingIn(t *testing.T, rows string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return strings.Join(files.Pending.Sentences(), " ")
+	return files
 }
 
 func TestPendingJobsAreNamed(t *testing.T) {
@@ -52,5 +56,14 @@ func TestPendingJobsAreNamed(t *testing.T) {
 	const youngAndWithoutGPUs = "2|ann|normal|PENDING|None|2026-03-02T11:55:00|10|gres/gpu=8\n3|ann|normal|PENDING|None||10|cpu=1"
 	if got := pendingIn(t, youngAndWithoutGPUs); got != "" {
 		t.Error(got)
+	}
+}
+
+func TestAPendingJobWithoutAReadableRequestGetsANotice(t *testing.T) {
+	for _, tres := range []string{"gres/gpu=1x", "cpu=-4,gres/gpu=8", ""} {
+		notes := siteWithPending(t, "2|ann|normal|PENDING|None||10|"+tres).Notes.Strings()
+		if !strings.Contains(strings.Join(notes, " "), "1 pending job is not explained (2)") {
+			t.Errorf("%q: %v", tres, notes)
+		}
 	}
 }

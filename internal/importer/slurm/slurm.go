@@ -218,7 +218,7 @@ func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
 
 	s.Pending = s.findPending(start.Scenario)
 	if len(s.Pending.Waits) > 0 {
-		start.Saved.Set(s.path, "workload.absent", absentJobs(s.Pending))
+		start.Saved.Set(s.path, "workload.inDump", passagesOf(s.Pending))
 	}
 	return start, nil
 }

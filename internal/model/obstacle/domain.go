@@ -21,6 +21,8 @@ type Domain struct {
 	IsOwn bool `json:"has_own_pods,omitempty"`
 	// IsTooSmall says that no domain can ever hold the job. This one is the largest, and Fits counts it as empty.
 	IsTooSmall bool `json:"is_too_small,omitempty"`
+	// ExcludedNodes would make such a domain larger, but for their taints or labels.
+	ExcludedNodes []string `json:"excluded_nodes,omitempty"`
 	// NeedsNodes are out of service or have lost GPUs. They are listed if the other nodes can never hold the job.
 	NeedsNodes []string `json:"needs_nodes,omitempty"`
 	// Occupants are jobs without which it has room. None of them could stay.
@@ -87,7 +89,7 @@ func (s *Search) Closest(level int) *Domain {
 	if closest.Fits == closest.Needs || fitsNoNode {
 		return nil
 	}
-	if !closest.IsTooSmall && closest.NeedsNodes == nil {
+	if closest.fitsAlone {
 		closest.Occupants = s.occupants(closest)
 	}
 	return closest.Domain
@@ -97,6 +99,8 @@ type candidate struct {
 	*Domain
 	nodes []*Node
 	pods  int // on them
+
+	fitsAlone bool // the job has room there without the other jobs
 }
 
 func (s *Search) measure(nodes []*Node, level int) candidate {
@@ -106,16 +110,57 @@ func (s *Search) measure(nodes []*Node, level int) candidate {
 	}
 	d.Fits = s.fitting(nodes, inService, func(string) bool { return true })
 
-	isOwn := func(job string) bool { return job == s.Job }
-	switch atMost := s.fitting(nodes, whole, isOwn); {
-	case atMost < d.Needs:
+	fitsAlone := s.fitting(nodes, inService, s.isOwn) == d.Needs
+	switch atMost := s.fitting(nodes, whole, s.isOwn); {
+	case fitsAlone:
+	case atMost == d.Needs:
+		d.NeedsNodes = namesOf(lists.Filter(nodes, func(n *Node) bool { return n.InService != n.Whole }))
+	case s.isSurelyTooSmall(nodes): // otherwise unequal pods may fit in another order
 		d.IsTooSmall = true
 		d.Fits = atMost
-	case s.fitting(nodes, inService, isOwn) < d.Needs:
-		impaired := lists.Filter(nodes, func(n *Node) bool { return n.InService != n.Whole })
-		d.NeedsNodes = lists.Map(impaired, func(n *Node) string { return n.Name })
+		d.ExcludedNodes = namesOf(lists.Filter(nodes, func(n *Node) bool { return !n.Suits[0] && s.Needs[0].Request.FitsIn(&n.Whole) }))
 	}
-	return candidate{d, nodes, len(jobsOfPods(nodes))}
+	return candidate{d, nodes, len(jobsOfPods(nodes)), fitsAlone}
+}
+
+// isSurelyTooSmall tests what no order of placement can change: that equal pods lack room even by themselves, or that all
+// pods need more than the nodes have together.
+func (s *Search) isSurelyTooSmall(nodes []*Node) bool {
+	var offered, requested topology.Resources
+	room := make([]int64, len(s.Needs))
+	for _, n := range nodes {
+		free := n.free(whole, s.isOwn)
+		if slices.Contains(n.Suits, true) {
+			offered = offered.Plus(free)
+		}
+		for i, need := range s.Needs {
+			if n.Suits[i] {
+				room[i] += min(need.Pods, max(0, need.Request.CountIn(&free)))
+			}
+		}
+	}
+
+	for i, need := range s.Needs {
+		if room[i] < need.Pods {
+			return true
+		}
+		requested = requested.Plus(need.Request.Times(need.Pods))
+	}
+	return !requested.FitsIn(&offered)
+}
+
+func (s *Search) isOwn(job string) bool { return job == s.Job }
+
+func namesOf(nodes []*Node) []string { return lists.Map(nodes, func(n *Node) string { return n.Name }) }
+
+func (n *Node) free(capacity func(*Node) topology.Resources, stays func(job string) bool) topology.Resources {
+	free := capacity(n)
+	for _, p := range n.Pods {
+		if stays(p.Job) {
+			free = free.Minus(p.Request)
+		}
+	}
+	return free
 }
 
 func inService(n *Node) topology.Resources { return n.InService }
@@ -125,12 +170,7 @@ func whole(n *Node) topology.Resources     { return n.Whole }
 func (s *Search) fitting(nodes []*Node, capacity func(*Node) topology.Resources, stays func(job string) bool) int64 {
 	placed := make([]int64, len(s.Needs))
 	for _, n := range nodes {
-		free := capacity(n)
-		for _, p := range n.Pods {
-			if stays(p.Job) {
-				free = free.Minus(p.Request)
-			}
-		}
+		free := n.free(capacity, stays)
 		for i, need := range s.Needs {
 			if n.Suits[i] {
 				pods := min(need.Pods-placed[i], max(0, need.Request.CountIn(&free)))

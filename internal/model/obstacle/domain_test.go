@@ -2,6 +2,7 @@ package obstacle
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -54,5 +55,34 @@ func TestNoDomainIsNamedUnlessTheTopologyHoldsTheJob(t *testing.T) {
 		if got := s.Closest(0); got != nil {
 			t.Errorf("%s: got %+v", name, got)
 		}
+	}
+}
+
+func TestADomainIsTooSmallOnlyIfNoOrderOfPodsFits(t *testing.T) {
+	pods := func(count, gpus int64) Need { return Need{count, topology.Resources{topology.GPU: gpus}} }
+	for name, c := range map[string]struct {
+		needs      []Need
+		isTooSmall bool
+	}{
+		"each node could take 4, 2 and 2, or 3, 3 and 2": {[]Need{pods(1, 4), pods(2, 3), pods(3, 2)}, false},
+		"the sum is too large":                           {[]Need{pods(1, 8), pods(2, 8)}, true},
+		"equal pods lack nodes":                          {[]Need{pods(3, 5), pods(1, 1)}, true},
+	} {
+		s := searchOf(0, "A: A:aa")
+		s.Needs = c.needs
+		for _, n := range s.Nodes {
+			n.Suits = slices.Repeat([]bool{true}, len(c.needs))
+		}
+		if got := s.Closest(0); got.IsTooSmall != c.isTooSmall {
+			t.Errorf("%s: got %+v", name, got)
+		}
+	}
+}
+
+func TestASmallDomainNamesTheNodesThatExcludeTheJob(t *testing.T) {
+	s := searchOf(2, "A: A:")
+	s.Nodes[1].Suits[0] = false
+	if got := s.Closest(0).template(); !strings.HasSuffix(got, "can hold 1. Taints or labels keep it off n1 in that rack") {
+		t.Error(got)
 	}
 }

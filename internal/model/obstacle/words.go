@@ -135,10 +135,13 @@ func (d *Domain) template() string {
 	template := fmt.Sprintf("It %s, and the closest, %s, has room for %s", needs, d.Name, room)
 	switch {
 	case d.IsOwn:
-		template = fmt.Sprintf("It must stay in %s %s ({field}: {value}), where it lacks %s and has room for %s",
-			d.Level, d.Name, text.Count(int(d.Needs), "pod"), room)
+		template = fmt.Sprintf("It must place %s in %s %s ({field}: {value}), which has room for %s",
+			text.Count(int(d.Needs), "more pod"), d.Level, d.Name, room)
 	case d.IsTooSmall:
 		template = fmt.Sprintf("It can never start on these nodes: it %s, and the largest, %s, can hold %s", needs, d.Name, room)
+	}
+	if len(d.ExcludedNodes) > 0 {
+		template += ". Taints or labels keep it off " + few(d.ExcludedNodes) + " in that " + d.Level
 	}
 	if d.NeedsNodes != nil {
 		template += ". Even without other jobs, it fits there only with " + few(d.NeedsNodes) + " back in full service"

@@ -62,10 +62,8 @@ func (d *Document) Write(w io.Writer, format string) error {
 		return tableprint.WriteJSON(w, d)
 	}
 	p := &printer{Printer: tableprint.Printer{W: w}, wide: format == "wide"}
+	p.dump(d)
 	p.Notices(d.Notices.Notices().Strings())
-	if d.Absent != "" {
-		p.Hanging(">", name(d.Absent))
-	}
 	for i, r := range d.Runs {
 		if i > 0 {
 			p.Printf("\n")
@@ -79,14 +77,27 @@ func (d *Document) Write(w io.Writer, format string) error {
 			p.job(r, job)
 		}
 	}
-	if d.IsOfDump {
-		p.Printf("\nThis replay places the jobs anew, and lacks cordoned nodes and the room of pods outside any job.\n")
-		p.Printf("To see why a job waited at the time of the dump, run gangplan cluster inspect.\n")
-	}
 	if p.summed {
 		p.Printf("\nA line with [N stretches] has their sum and the details of the longest; -o wide lists each.\n")
 	}
 	return p.Err
+}
+
+// dump comes first, since it tells what really happened.
+func (p *printer) dump(d *Document) {
+	if d.InDump != "" {
+		p.Printf("At the time of the dump:\n")
+		p.Hanging(">", name(d.InDump))
+		p.Printf("\n")
+	}
+
+	switch {
+	case d.InDump != "" && len(d.Runs) == 0:
+		p.Printf("The run does not simulate it.\n")
+	case d.InDump != "" || d.IsOfDump:
+		p.Printf("The replay below places the jobs anew, and lacks cordoned nodes and the room of pods outside\n")
+		p.Printf("any job. Its waits may differ from the real ones, which gangplan cluster inspect explains.\n\n")
+	}
 }
 
 // name quotes text that a terminal would not show as it is.

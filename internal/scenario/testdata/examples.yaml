@@ -170,7 +170,7 @@ workload:
   logged: {policy: per-pod, policyFromFlag: false, fields: {timing: instant}}
   completeFrom: 1d
   names: {lab/train: lab/job-train-4f2a1}
-  absent: {lab/notebook: It belongs to no job of the trace.}
+  inDump: {lab/notebook: It belongs to no job of the trace.}
   holes: [{lacks: jobs, detail: the jobs of March}]
   synthetic: {mix: llm, jobs: 10, load: 0.5, submit: 2d}
   rules:
