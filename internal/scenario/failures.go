@@ -108,7 +108,7 @@ func finishFailures(c *sim.Config, log *outages.Log, start time.Time, hasTrace b
 		r.Caveat("failures-counted-twice", "the log's run times count as work, so failures that they already contain are counted twice")
 	}
 	if len(c.Failures.Rates) > 0 {
-		r.Caveat("independent-failures", "failures at a rate are independent, but real failures cluster: more nodes are down at once, "+
+		r.Caveat(notice.IndependentFailures, "failures at a rate are independent, but real failures cluster: more nodes are down at once, "+
 			"and more spares are needed; failures.trace takes a real log")
 	}
 	if c.Failures.IsRandom() {

@@ -74,3 +74,6 @@ const (
 	WhatIfEffect     Code = "what-if-effect"    // what that changes in a single run
 	Untried          Code = "untried"           // the search left a change out
 )
+
+// IndependentFailures says that failures at a rate do not cluster, as real ones do.
+const IndependentFailures Code = "independent-failures"

@@ -113,7 +113,7 @@ func (b Basis) OfTargets(onlyDelays bool) notice.Note {
 	}
 	return notice.Warning(notice.Chance, "This rests on one replay of the jobs.").
 		WithRemedy("; ", "other arrival times or --seeds can change it").
-		WithShort("This rests on one replay; other arrival times can shift it a little.")
+		WithShort("This rests on one replay; other arrival times can shift it.")
 }
 
 // Stated says which parts of their basis some sentences give, so that none is given twice.

@@ -77,7 +77,7 @@ func (s *steps) legend(p *Plan) []string {
 	if p.AsIs != nil && p.AsIs.Corrected && !p.ByOptions {
 		legend = append(legend, p.Correction())
 	}
-	if slices.ContainsFunc(p.Sizes, func(o Option) bool { return o.Wait.Low > 1.02*p.Sizes[0].Wait.Expected }) {
+	if waitRisesWithNodes(p.Sizes) {
 		legend = append(legend, "A larger cluster can wait longer by chance, as other jobs then start first.")
 	}
 	if len(p.Sizes) > 0 && size.BacklogNotes(s.today) != nil {
@@ -87,6 +87,16 @@ func (s *steps) legend(p *Plan) []string {
 		legend = append(legend, p.Offers.Sources()...)
 	}
 	return legend
+}
+
+// waitRisesWithNodes reports whether one of some ascending sizes waits visibly longer than a smaller one.
+func waitRisesWithNodes(sizes []Option) bool {
+	for i, larger := range sizes {
+		if slices.ContainsFunc(sizes[:i], func(smaller Option) bool { return larger.Wait.Low > 1.02*smaller.Wait.Expected }) {
+			return true
+		}
+	}
+	return false
 }
 
 // storedOpening returns the Opening, or one from the sentences that an earlier release stored.

@@ -59,3 +59,12 @@ func TestASecondStageSaysIfItAddsLittle(t *testing.T) {
 		}
 	}
 }
+
+func TestAWaitThatRisesAfterADipIsExplained(t *testing.T) {
+	option := func(seconds float64) Option { return Option{Wait: audit.Range{Low: seconds, Expected: seconds}} }
+	for last, want := range map[float64]bool{100: false, 5000: true} {
+		if got := waitRisesWithNodes([]Option{option(9000), option(100), option(last)}); got != want {
+			t.Errorf("with %v s on the largest size: %v", last, got)
+		}
+	}
+}

@@ -39,6 +39,8 @@ func divide(sentences []string) (headline, also []string) {
 func (a *Answer) opening() *answer.Opening {
 	q, first := a.question, &a.Policies[0]
 	o := &answer.Opening{Subject: a.subject()}
+	o.Stated = []notice.Code{notice.IndependentFailures} // failureNotes says what that means for the answer
+
 	switch {
 	case q.doubts != nil:
 		o.IsRefusal = true

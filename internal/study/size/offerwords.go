@@ -63,17 +63,24 @@ func (f *PolicyResult) choiceSentences(q *Question) []string {
 	case f.Offers == nil && len(q.kinds) == 1:
 		return nil
 	}
-	first := "Buying " + c.Owned.Purchase() + " meets the target"
-	if c.ExtraPerHour != nil {
-		first += " for " + tableprint.Money(*c.ExtraPerHour, q.currency) + " an hour"
+
+	purchase := c.Owned.Purchase()
+	var sentence string
+	switch {
+	case c.ExtraPerHour == nil:
+		sentence = fmt.Sprintf("Buying %s meets the target.", purchase)
+	case cheapest == nil:
+		sentence = fmt.Sprintf("Buying %s meets the target for %s an hour.", purchase, tableprint.Money(*c.ExtraPerHour, q.currency))
+	default:
+		sentence = fmt.Sprintf("Buying %s meets the target for %s an hour, against %s for %s.",
+			purchase, tableprint.Money(*c.ExtraPerHour, q.currency), tableprint.Money(*cheapest.CostPerHour, q.currency), cheapest.Purchase())
 	}
-	if cheapest == nil && !c.Owned.HasOffer() && !slices.ContainsFunc(f.Offers, func(o Offer) bool { return o.BreakEven != nil }) {
-		return append(f.Offers.Sentences(q.currency), first+".")
+
+	hasBreakEven := slices.ContainsFunc(f.Offers, func(o Offer) bool { return o.BreakEven != nil })
+	if cheapest == nil && !c.Owned.HasOffer() && !hasBreakEven {
+		return append(f.Offers.Sentences(q.currency), sentence)
 	}
-	if cheapest != nil {
-		first += fmt.Sprintf(", against %s for %s", tableprint.Money(*cheapest.CostPerHour, q.currency), cheapest.Purchase())
-	}
-	return append([]string{first + "."}, f.Offers.Conditions()...)
+	return append([]string{sentence}, f.Offers.Conditions()...)
 }
 
 // Sentences returns what to buy, and the speeds at which that changes.
@@ -95,7 +102,7 @@ func (offers Offers) Sentences(currency string) []string {
 		first = fmt.Sprintf("Which offer is cheapest depends on the speed of %s, which nobody has stated. Buying %s meets the target for %s an hour.",
 			text.List(undecided.names()), cheapest.Purchase(), tableprint.Money(*cheapest.CostPerHour, currency))
 	default:
-		first = fmt.Sprintf("The cheapest purchase is %s, for %s an hour%s.", cheapest.Purchase(), tableprint.Money(*cheapest.CostPerHour, currency), offers.runnerUp(currency))
+		first = offers.cheapestSentence(currency)
 	}
 	return append([]string{first}, offers.Conditions()...)
 }
@@ -125,15 +132,20 @@ func (offers Offers) slowerThanToday() (sentences []string) {
 	return sentences
 }
 
-// runnerUp continues the sentence on the cheapest purchase.
-func (offers Offers) runnerUp(currency string) string {
-	switch {
-	case len(offers) < 2 || offers[1].Point == nil:
-		return ""
-	case *offers[1].CostPerHour == *offers[0].CostPerHour:
-		return "; " + offers[1].Purchase() + " cost as much"
+// cheapestSentence sets the cheapest purchase against the next one.
+func (offers Offers) cheapestSentence(currency string) string {
+	purchase := offers[0].Purchase()
+	cost := tableprint.Money(*offers[0].CostPerHour, currency)
+	if len(offers) < 2 || offers[1].Point == nil {
+		return fmt.Sprintf("The cheapest purchase is %s, for %s an hour.", purchase, cost)
 	}
-	return fmt.Sprintf(", against %s for %s", tableprint.Money(*offers[1].CostPerHour, currency), offers[1].Purchase())
+
+	next := &offers[1]
+	if *next.CostPerHour == *offers[0].CostPerHour {
+		return fmt.Sprintf("The cheapest purchase is %s, for %s an hour; %s cost as much.", purchase, cost, next.Purchase())
+	}
+	return fmt.Sprintf("The cheapest purchase is %s, for %s an hour, against %s for %s.",
+		purchase, cost, tableprint.Money(*next.CostPerHour, currency), next.Purchase())
 }
 
 // Conditions says when the cheapest purchase would be another. Of the break-evens, which the table has all,

@@ -101,7 +101,7 @@ func TestBurstsCurve(t *testing.T) {
 
 > The smallest value of cluster.nodes[0].count that meets the target is 5.
 >
-> ! This rests on one replay; other arrival times can shift it a little.
+> ! This rests on one replay; other arrival times can shift it.
 
 bursts · gang · seed 1 · 240 jobs in 1d
 
