@@ -145,7 +145,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"size " + month + target, []string{"Today's 12 nodes miss the target: the p95 wait was 18h", "No number of nodes is shown", "unknown"}},
 		{"backtest " + month + " --quotas llm=48,speech=16,vision=32 --set scale.quotas=proportional --out today", []string{"Good match"}},
 		{"advise today/scenario.yaml --forbid packing --out advice", []string{"queues borrow", "cannot be fully undone"}},
-		{"size advice/scenario.yaml" + target, []string{"With the advice", "the p95 wait was 18h", "in the simulation alone"}},
+		{"size advice/scenario.yaml" + target, []string{"With the advised changes", "the p95 wait was 18h", "in the simulation alone"}},
 		{"size calm.yaml --policy gang --set 'queues=[{name: default, quota: {gpu: 16}}]' --headroom 200%" + target, []string{"quotas must grow"}},
 		{"size few.csv --nodes 2x8 --policy gang" + target, []string{"A log of 2 jobs hardly shows the demand"}},
 		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Review the limit.", "at a limit of 16 GPUs"}},

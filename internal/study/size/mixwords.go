@@ -2,7 +2,6 @@ package size
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -34,7 +33,7 @@ func (m *Mix) Action(b *Bill) string {
 	return fmt.Sprintf("own %s (%s) and %s", owned, against("today", b.Owned-m.Today.Owned), rent)
 }
 
-// sentences returns the cheapest mix, and what could reverse it.
+// sentences returns the cheapest mix and its alternative. The conditions become notes.
 func (m *Mix) sentences() []string {
 	switch {
 	case !m.Priced:
@@ -47,7 +46,7 @@ func (m *Mix) sentences() []string {
 		action += ", raising the quotas in proportion"
 	}
 	first := fmt.Sprintf("The least total cost is %s an hour: %s.", tableprint.Money(m.Cheapest.CostPerHour, m.Currency), action)
-	return slices.Concat([]string{first}, m.Alternative(), m.conditions())
+	return append([]string{first}, m.Alternative()...)
 }
 
 // Alternative compares the cheapest mix with the best one that does, or does not, rent.

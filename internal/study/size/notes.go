@@ -84,7 +84,7 @@ func (f *PolicyResult) hardwareNotes() notice.List {
 	switch {
 	case f.Mix != nil && f.Met:
 		return notice.Each(OtherHardware, notice.MayReverse, f.Mix.conditions()...)
-	case f.Choice != nil:
+	case f.Choice != nil, f.Offers.Cheapest() != nil:
 		return notice.Each(OtherHardware, notice.MayReverse, f.Offers.Conditions()...)
 	}
 	return nil

@@ -80,10 +80,10 @@ func (f *PolicyResult) choiceSentences(q *Question) []string {
 	if cheapest == nil && !c.Owned.HasOffer() && !hasBreakEven {
 		return append(f.Offers.Sentences(q.currency), sentence)
 	}
-	return append([]string{sentence}, f.Offers.Conditions()...)
+	return []string{sentence}
 }
 
-// Sentences returns what to buy, and the speeds at which that changes.
+// Sentences returns what to buy. The Conditions become notes.
 func (offers Offers) Sentences(currency string) []string {
 	if len(offers) == 0 {
 		return nil
@@ -104,7 +104,7 @@ func (offers Offers) Sentences(currency string) []string {
 	default:
 		first = offers.cheapestSentence(currency)
 	}
-	return append([]string{first}, offers.Conditions()...)
+	return []string{first}
 }
 
 // tooSmall names the offers that lose to the shape of the jobs, which a log often does not fix.
