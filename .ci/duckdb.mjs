@@ -166,7 +166,8 @@ async function checkMetadata({ dir, file }) {
 async function checkDocs(folder) {
   process.chdir(folder)
   const queries = [...docs.matchAll(/duckdb -c "([^"]*)"/g)].map((m) => m[1])
-  check('queries in the docs', queries.length > 5, true)
+  const commands = docs.split('duckdb -c').length - 1
+  check('queries in the docs', queries.length > 0 && queries.length === commands, true)
   for (const sql of queries) {
     checks++
     try {
