@@ -319,11 +319,8 @@ func syntheticPath(levels []string, field string) decode.Path {
 	return decode.At("cluster", "synthetic", field)
 }
 
-// DefaultResources is the code of the assumption that some node has the default CPUs or memory.
-const DefaultResources = "default-node-resources"
-
 func assumeNodes(r *stage.Report) {
-	r.Assume(DefaultResources, "nodes without CPU or memory: %d CPU and %d GiB per GPU",
+	r.Assume("default-node-resources", "nodes without CPU or memory: %d CPU and %d GiB per GPU",
 		topology.DefaultCPUPerGPU/topology.Milli, topology.DefaultMemoryPerGPU/topology.GiB)
 }
 

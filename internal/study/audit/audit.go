@@ -18,8 +18,6 @@ type Log struct {
 	ByModel map[string]int64 // the GPUs of each model
 	Outages []Outage         // in order; each begins and ends with a submission, start or end
 
-	CPUs, Memory float64 // of all nodes, in the units of the jobs; 0 unless the site has stated them
-
 	Origin time.Time // of the times; zero if the log has no dates
 
 	LacksEarlierJobs bool // those that were running or waiting at the first submission
@@ -246,11 +244,6 @@ func (a *Audit) SuggestsFewerGPUs() bool {
 	if hasFullModel := len(a.log.ByModel) > 1 && a.Waiting.Nodes+a.Waiting.Unclear >= 0.5; hasFullModel {
 		return false
 	}
-	cause := a.Cause(metrics.CausePartOfNode)
-	if lackedStatedResource := a.log.CPUs > 0 && cause != nil && cause.Evidence.Held.Lacked != ""; lackedStatedResource {
-		return false
-	}
-
 	smaller, _ := divide(Log{Jobs: a.log.Jobs, GPUs: a.Peak})
 	return smaller.Waiting.Nodes+smaller.Waiting.Unclear >= 0.5
 }

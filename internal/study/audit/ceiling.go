@@ -18,7 +18,7 @@ func (q *inquiry) fewerNodes() *finding {
 	if q.Waiting.Held < leastShare || len(q.log.ByModel) > 1 { // a job may have waited for its model
 		return nil
 	}
-	if q.scarceResource() != "" { // a lack of CPUs or memory keeps the use of GPUs low with all nodes in service
+	if q.sweep.scarceResource() != "" { // a lack of CPUs or memory keeps the use of GPUs low with all nodes in service
 		return nil
 	}
 

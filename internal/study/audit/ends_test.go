@@ -60,21 +60,6 @@ func TestALackOfCPUsIsNoDrain(t *testing.T) {
 	}
 }
 
-// Every job has two GPUs and two CPUs, and only one runs at a time.
-func TestTheNodesShowALackOfCPUsAmongEqualJobs(t *testing.T) {
-	for cpus, want := range map[float64]string{0: "look for drained", 1: "look for drained", 2: "review the CPU requests", 10: "look for drained"} {
-		log := inTurns(func(r, w *Job) { r.User, w.User = "", "" })
-		log.Jobs = slices.DeleteFunc(log.Jobs, func(j Job) bool { return j.GPUs > 2000 })
-		log.CPUs = cpus
-		if got := sentenceOf(Of(log)); !strings.Contains(got, want) {
-			t.Errorf("on nodes with %v CPUs: %s", cpus, got)
-		}
-		if got := Of(log).SuggestsFewerGPUs(); got != (cpus != 2) {
-			t.Errorf("on nodes with %v CPUs, SuggestsFewerGPUs is %t", cpus, got)
-		}
-	}
-}
-
 func TestEndsShowNothingIfTheyAreFewOrEverywhere(t *testing.T) {
 	few := inTurns(func(r, _ *Job) { r.Memory = 10 })
 	few.Jobs = few.Jobs[:40]

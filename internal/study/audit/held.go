@@ -36,7 +36,7 @@ func (q *inquiry) partOfNode() *finding {
 	held := q.sweep.longestHeld()
 	held.Fragmented, held.Exclusive = q.sweep.fragmentation()
 	if q.waitedForEnds() {
-		held.Lacked = q.scarceResource()
+		held.Lacked = q.sweep.scarceResource()
 	}
 	if !held.Fragmented && held.Lacked == "" {
 		return nil
@@ -67,30 +67,12 @@ func (s *sweep) wasFullWhileJobsWaited() bool {
 	return excess > 0
 }
 
-// scarceResource returns the one that was nearly used up while jobs were held, and more so than the GPUs. Otherwise it is "".
-// It goes by what the nodes have, and then by the peaks of use, which show nothing if all jobs ask for the same with each GPU.
-func (q *inquiry) scarceResource() metrics.LackedResource {
-	s := q.sweep
-	cpusOf := func(j *job) float64 { return j.CPUs }
-	memoryOf := func(j *job) float64 { return j.Memory }
-	gpus, peakGPUs := s.useWhileHeld(s.packedGPUs)
+// scarceResource returns the one whose use was near its peak while jobs were held, and nearer than that of the GPUs. Otherwise it is "".
+func (s *sweep) scarceResource() metrics.LackedResource {
+	gpus, _ := s.useWhileHeld(s.packedGPUs)
+	cpus := s.scarcityOf(func(j *job) float64 { return j.CPUs })
+	memory := s.scarcityOf(func(j *job) float64 { return j.Memory })
 
-	byNodes := scarcest(gpus*peakGPUs/float64(s.gpus), s.shareOfNodes(cpusOf, q.log.CPUs), s.shareOfNodes(memoryOf, q.log.Memory))
-	byPeaks := scarcest(gpus, s.scarcityOf(cpusOf), s.scarcityOf(memoryOf))
-	return cmp.Or(byNodes, byPeaks)
-}
-
-// shareOfNodes returns the mean use over all held seconds as a share of a capacity, or 0 if the jobs ever used more than that.
-func (s *sweep) shareOfNodes(amountOf func(*job) float64, capacity float64) float64 {
-	share, peak := s.useWhileHeld(amountOf)
-	if capacity == 0 || peak > capacity {
-		return 0
-	}
-	return share * peak / capacity
-}
-
-// scarcest takes the share of each resource that was in use.
-func scarcest(gpus, cpus, memory float64) metrics.LackedResource {
 	switch {
 	case max(cpus, memory) < max(0.8, gpus+0.05):
 		return ""

@@ -31,7 +31,7 @@ func (h holder) othersGPUs(j *job) float64 {
 func (q *inquiry) reservation() *finding {
 	s := q.sweep
 	_, isExclusive := s.fragmentation()
-	if !q.waitedForEnds() || isExclusive || len(q.log.ByModel) > 1 || q.scarceResource() != "" {
+	if !q.waitedForEnds() || isExclusive || len(q.log.ByModel) > 1 || s.scarceResource() != "" {
 		return nil
 	}
 	reserved, holder := s.likeliestReservation()

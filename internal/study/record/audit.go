@@ -7,7 +7,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/sim"
@@ -75,11 +74,6 @@ func logOf(s *scenario.Scenario, timesOf func(i int, j *workloads.Job) (jobTimes
 	log.StatesOrder = notice.ParseInferred(s.Parsed().Assumed).StrictOrder
 	if kinds := s.Kinds(); len(kinds) == 1 {
 		log.PerNode = int64(kinds[0].GPUs) * topology.Milli
-	}
-	if !s.Assumptions.Has(clusters.DefaultResources) {
-		total := scenario.InService(c).Total()
-		log.CPUs = float64(total[topology.CPU])
-		log.Memory = float64(total[topology.Memory])
 	}
 	log.ByModel = map[string]int64{}
 	for model, gpus := range scenario.InService(c).GPUs() {

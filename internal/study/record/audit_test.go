@@ -5,34 +5,11 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-	"testing/fstest"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 )
-
-func TestTheAuditKnowsOnlyStatedCPUsAndMemory(t *testing.T) {
-	for shape, want := range map[string][2]float64{"": {}, ", cpu: 4, memory: 1Gi": {8000, 2 << 30}} {
-		f, err := file.Parse("s", fmt.Appendf(nil, `apiVersion: gangplan/v1alpha1
-kind: Scenario
-cluster: {synthetic: {hosts: 2, gpus: 8%s}}
-workload: {trace: {file: log, readRequests: true}}
-policies: [backfill]`, shape))
-		if err != nil {
-			t.Fatal(err)
-		}
-		s, err := scenario.ResolveFS(f, fstest.MapFS{"log": {Data: []byte("submit_s,duration_s,wait_s,gpus\n0,60,5,1")}}, ".")
-		if err != nil {
-			t.Fatal(err)
-		}
-
-		if log, _ := recordedLog(s); [2]float64{log.CPUs, log.Memory} != want {
-			t.Errorf("%q: %v milli-cores and %v bytes", shape, log.CPUs, log.Memory)
-		}
-	}
-}
 
 // BenchmarkAuditKTH fails if the audit takes more than two runs.
 func BenchmarkAuditKTH(b *testing.B) {
