@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"maps"
+	"os"
 	"reflect"
 	"regexp"
 	"slices"
@@ -89,11 +90,13 @@ var storedTypes = map[string]reflect.Type{
 
 // This covers the keys that are too rare for any of the stored files.
 func TestEveryKeyThatAReleaseCouldStoreIsRead(t *testing.T) {
-	for name, released := range releasedKeys(t, seventhFolder+"/storable-keys.json") {
-		keys := keysByObject{}
-		keys.addType("", storedTypes[name])
-		if lost := keys.lostSince(released); lost != nil {
-			t.Errorf("%s has no field for %v", name, lost)
+	for _, folder := range []string{seventhFolder, eighthFolder} {
+		for name, released := range releasedKeys(t, folder+"/storable-keys.json") {
+			keys := keysByObject{}
+			keys.addType("", storedTypes[name])
+			if lost := keys.lostSince(released); lost != nil {
+				t.Errorf("%s has no field for %v", name, lost)
+			}
 		}
 	}
 }
@@ -122,7 +125,12 @@ func TestEveryKeyThatAReleasePrintedIsPrinted(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
+	ofEighth := releasedFile(t, eighthFolder+"/printed-keys.json")
 	inSeventhRelease(t)
+	if err := os.Mkdir("../"+eighthRelease, 0o755); err != nil {
+		t.Fatal(err)
+	}
+	write(t, "../"+eighthRelease+"/printed-keys.json", ofEighth)
 
 	printed := map[string]keysByObject{}
 	for _, release := range storedFolders(t, "../*/printed-keys.json") {

@@ -112,7 +112,12 @@ func expectEveryValue(t *testing.T, path string, read any) {
 
 // A field that no command writes any more must stay in its type for these files.
 func TestResultsOfTheSeventhReleaseAreReadWhole(t *testing.T) {
-	t.Chdir(seventhFolder)
+	expectResultsAreReadWhole(t, seventhFolder)
+}
+
+func expectResultsAreReadWhole(t *testing.T, folder string) {
+	t.Helper()
+	t.Chdir(folder)
 	kinds := map[string]bool{}
 	err := filepath.WalkDir(".", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil {

@@ -11,7 +11,7 @@ import (
 )
 
 // inReleasedFiles makes a copy of testdata/compat the working directory, with the cluster that
-// was imported in dump. It leaves out the many files of the seventh release, which no earlier one needs.
+// was imported in dump. It leaves out the many files of the later releases, which no earlier one needs.
 func inReleasedFiles(t *testing.T) {
 	t.Helper()
 	if strconv.IntSize == 32 {
@@ -19,22 +19,22 @@ func inReleasedFiles(t *testing.T) {
 	}
 	dir := t.TempDir()
 	for from, to := range map[string]string{"compat": dir, "cluster": dir + "/dump"} {
-		if err := os.CopyFS(to, withoutFolder{os.DirFS("../../../testdata/" + from), seventhRelease}); err != nil {
+		if err := os.CopyFS(to, withoutFolders{os.DirFS("../../../testdata/" + from), []string{seventhRelease, eighthRelease}}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	t.Chdir(dir)
 }
 
-// withoutFolder hides a folder from the listings of a file system.
-type withoutFolder struct {
+// withoutFolders hides some folders from the listings of a file system.
+type withoutFolders struct {
 	fs.FS
-	name string
+	names []string
 }
 
-func (w withoutFolder) ReadDir(path string) ([]fs.DirEntry, error) {
+func (w withoutFolders) ReadDir(path string) ([]fs.DirEntry, error) {
 	entries, err := fs.ReadDir(w.FS, path)
-	return slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return e.Name() == w.name }), err
+	return slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return slices.Contains(w.names, e.Name()) }), err
 }
 
 // expectCommand runs a command line and checks its exit code and output.
