@@ -89,7 +89,7 @@ func (r *rule) holdsIn(installed release) bool {
 	if !r.dependsOnRelease() {
 		return true
 	}
-	if installed == nil {
+	if installed == nil || r.endsWithBackport && kueueversion.MayHaveNewGates(installed) {
 		return false
 	}
 	numbers := slices.Concat(installed, release{math.MaxInt})
@@ -106,6 +106,8 @@ func (r *rule) releases() string {
 		return r.program.name
 	case r.since == "":
 		return r.program.name + " " + r.until + " and earlier"
+	case r.since == r.until:
+		return r.program.name + " " + r.since
 	case r.until == "":
 		return r.program.name + " " + r.since + " and later"
 	}

@@ -3,127 +3,89 @@ package manifests
 import (
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 )
 
-// dependentGates lists feature gates by the gate that they need. Kueue's manager exits if one is on without it.
-// Each table has what a release adds to the earlier ones.
-type dependentGates []struct {
-	needed                    string
-	onByDefault, offByDefault []string
-}
+// stopsKueue begins the reason of each fault of the feature gates, since the manager exits for it.
+const stopsKueue = "keeps Kueue from starting, because "
 
-var dependentGatesOf017 = dependentGates{
-	{needed: "TopologyAwareScheduling",
-		onByDefault: []string{"TASProfileMixed", "TASFailedNodeReplacement", "TASFailedNodeReplacementFailFast",
-			"TASReplaceNodeOnPodTermination", "TASReplaceNodeOnNodeTaints"},
-		offByDefault: []string{"TASBalancedPlacement", "ElasticJobsViaWorkloadSlicesWithTAS"}},
-	{needed: "TASFailedNodeReplacement",
-		onByDefault: []string{"TASFailedNodeReplacementFailFast", "TASReplaceNodeOnPodTermination"}},
-}
-
-var dependentGatesOf019 = dependentGates{
-	{needed: "TopologyAwareScheduling",
-		onByDefault:  []string{"TASRecomputeAssignmentWithinSchedulingCycle", "TASHandleOverlappingFlavors", "TASMultiLayerTopology"},
-		offByDefault: []string{"TASRespectNodeAffinityPreferred", "TASReplaceNodeDueToNotReadyOverFixedTime"}},
-	{needed: "TASFailedNodeReplacement",
-		offByDefault: []string{"TASReplaceNodeDueToNotReadyOverFixedTime"}},
-	{needed: "KueueDRAIntegration",
-		onByDefault:  []string{"KueueDRAIntegrationExtendedResource", "KueueDRAIntegrationPartitionableDevices"},
-		offByDefault: []string{"KueueDRAIntegrationConsumableCapacity"}},
-	{needed: "ElasticJobsViaWorkloadSlices",
-		offByDefault: []string{"ElasticJobsViaWorkloadSlicesWithTAS"}},
-	{needed: "UnadmittedWorkloadsObservability",
-		offByDefault: []string{"UnadmittedWorkloadsExplicitStatus"}},
-}
-
-var dependentGatesOf020 = dependentGates{
-	{needed: "AdmissionFairSharing",
-		onByDefault: []string{"AdmissionFairSharingAnchorAtQuotaReservation"}},
-	{needed: "TopologyAwareScheduling",
-		onByDefault: []string{"TASGroupedPodSetSlicing", "TASNodeFeasibilityForAllLevels", "TASLeaderPodSetFeasibility",
-			"TASPartialSlices"},
-		offByDefault: []string{"TASReplaceMultipleFailedNodes", "TASRejectFalseUnconstrainedTopology", "TASTopologySpreading",
-			"KueueDRADeviceFeasibility", "SchedulerLibraryIntegration"}},
-	{needed: "TASFailedNodeReplacement",
-		offByDefault: []string{"TASReplaceMultipleFailedNodes"}},
-	{needed: "TASNodeFeasibilityForAllLevels",
-		offByDefault: []string{"KueueDRADeviceFeasibility"}},
-	{needed: "FlavorFungibility",
-		onByDefault: []string{"FlavorFungibilityPreserveScanProgress"}},
-	{needed: "SchedulingEquivalenceHashing",
-		onByDefault: []string{"SchedulingEquivalenceHashingIgnorePodSetName"}},
-	{needed: "MultiKueue",
-		onByDefault:  []string{"MultiKueueReuseClientConnectionConfigForWorkers"},
-		offByDefault: []string{"MultiKueueRayInTreeAutoscaling"}},
-	{needed: "ElasticJobsViaWorkloadSlices",
-		offByDefault: []string{"ElasticJobsViaWorkloadSlicesFlavorChangeFromZero", "ElasticJobsViaWorkloadSlicesForProvisioningRequests", "MultiKueueRayInTreeAutoscaling"}},
-	{needed: "KueueDRAIntegration",
-		offByDefault: []string{"KueueDRAIntegrationPrioritizedList", "KueueDRADeviceFeasibility"}},
-	{needed: "KueueDRADeviceFeasibility",
-		offByDefault: []string{"KueueDRAIntegrationDeviceTaints"}},
-}
-
-// unmet is the rule of a table. It judges each object alone, since Kueue takes its gates from the flag or from the
-// Configuration, and never from both.
-func (table dependentGates) unmet(s *Set) (all []outage) {
-	for _, key := range s.keys() {
-		stated := kueueGatesIn(s.objects[key].body)
-		isOn := func(gate string) bool {
-			on, isStated := stated[gate]
-			return on || !isStated && !table.isOffByDefault(gate)
-		}
-
-		for _, row := range table {
-			if len(stated) == 0 || isOn(row.needed) {
+// rulesOfSingleGates returns a rule for each period in which Kueue lacks a feature gate, or allows only its default.
+func rulesOfSingleGates() (all []rule) {
+	for _, g := range kueueversion.Gates {
+		for _, period := range g.Periods() {
+			r := rule{program: kueueProgram, since: period.Since, until: period.Until, source: kueueFeatures}
+			switch {
+			case period.IsAbsent && period.Until == "":
+				r.summary = "A feature gate is stated that the release has removed, as 0.19 did `LendingLimit`"
+				r.inVersion = rejectsGate(g.Name, "has been removed", true, false)
+			case period.IsAbsent:
+				r.summary = "A feature gate is stated that only other releases have, as after a rollback"
+				r.inVersion = rejectsGate(g.Name, "does not exist", true, false)
+				r.endsWithBackport = true
+			case period.IsLocked:
+				r.summary = "A feature gate is set against the default to which the release has locked it"
+				r.inVersion = rejectsGate(g.Name, fmt.Sprintf("is locked to %t", period.IsOn), !period.IsOn)
+			default:
 				continue
 			}
-			if left := lists.Filter(slices.Concat(row.onByDefault, row.offByDefault), isOn); len(left) > 0 {
-				reason := fmt.Sprintf("keeps Kueue from starting, because with the feature gate %s off, %s must be off too", row.needed, text.List(left))
-				all = append(all, outage{key: key, reason: reason})
-			}
+			all = append(all, r)
 		}
 	}
 	return all
 }
 
-func (table dependentGates) isOffByDefault(gate string) bool {
-	for _, row := range table {
-		if slices.Contains(row.offByDefault, gate) {
-			return true
+// rejectsGate finds the objects that give a feature gate one of some values.
+func rejectsGate(name, fault string, values ...bool) func(*Set) []outage {
+	return func(s *Set) (all []outage) {
+		for _, stated := range s.statedGates() {
+			value, isStated := stated.values[name]
+			if isStated && slices.Contains(values, value) {
+				all = append(all, outage{key: stated.key, reason: stopsKueue + "the feature gate " + name + " " + fault})
+			}
 		}
+		return all
 	}
-	return false
 }
 
-// kueueGatesIn returns the gates that an object states as Kueue's Configuration, as its ConfigMap or as its manager.
-func kueueGatesIn(body fields) map[string]bool {
-	gates := map[string]bool{}
-	addConfiguration := func(v any) {
-		if !strings.HasPrefix(textAt(v, "apiVersion"), kueueConfigGroup+"/") {
-			return
+// gatesInTwoPlaces finds a manager that has feature gates in its flag and in its Configuration.
+func gatesInTwoPlaces(s *Set) (all []outage) {
+	for _, flag := range s.statedGates() {
+		isItsConfiguration := func(other statedGates) bool {
+			isElsewhere := flag.key.namespace != "" && other.key.namespace != "" && flag.key.namespace != other.key.namespace
+			return !other.isFlag && !isElsewhere
 		}
-		for gate, value := range mappingOf(valueAt(v, "featureGates")) {
-			gates[gate] = value == true
+		if flag.isFlag && slices.ContainsFunc(s.statedGates(), isItsConfiguration) {
+			all = append(all, outage{key: flag.key, reason: stopsKueue + "both --feature-gates and the Configuration state feature gates"})
 		}
 	}
-	addConfiguration(body)
-	for _, entry := range mappingOf(body["data"]) {
-		addConfiguration(entry)
-	}
+	return all
+}
 
-	if schedulerIn(body) != "kueue" {
-		return gates
-	}
-	for _, list := range flagValues(body, "--feature-gates") {
-		for pair := range strings.SplitSeq(list, ",") {
-			gate, value, _ := strings.Cut(pair, "=")
-			gates[strings.TrimSpace(gate)], _ = strconv.ParseBool(strings.TrimSpace(value))
+// unmetDependencies finds the gates that are on without one that they need from a release on. It judges the flag and
+// the Configuration apart, since Kueue takes its gates from only one.
+func unmetDependencies(release string) func(*Set) []outage {
+	newest := kueueversion.All[len(kueueversion.All)-1].Minor
+	return func(s *Set) (all []outage) {
+		for _, stated := range s.statedGates() {
+			for _, needed := range kueueversion.Gates {
+				// The rule also holds for later releases, which may turn the needed gate on by default.
+				if stated.isOn(needed, release) || stated.isOn(needed, newest) {
+					continue
+				}
+
+				isLeftOn := func(g kueueversion.Gate) bool {
+					return slices.Contains(g.NewlyNeeds(release), needed.Name) && stated.isOn(g, release)
+				}
+				left := lists.Map(lists.Filter(kueueversion.Gates, isLeftOn), func(g kueueversion.Gate) string { return g.Name })
+				if len(left) > 0 {
+					reason := fmt.Sprintf("with the feature gate %s off, %s must be off too", needed.Name, text.List(left))
+					all = append(all, outage{key: stated.key, reason: stopsKueue + reason})
+				}
+			}
 		}
+		return all
 	}
-	return gates
 }

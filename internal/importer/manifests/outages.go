@@ -179,7 +179,8 @@ func (u *update) releasesThatReject(p *program, assumed release) (names []string
 	accepts = true
 	for i := range rules {
 		r := &rules[i]
-		if r.program != p || !r.dependsOnRelease() || u.causedUnder(r) == nil {
+		// Every feature gate is missing from some old release, which says nothing about the change.
+		if r.program != p || !r.dependsOnRelease() || r.endsWithBackport || u.causedUnder(r) == nil {
 			continue
 		}
 		switch {

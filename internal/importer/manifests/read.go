@@ -25,7 +25,8 @@ type Set struct {
 
 	dump    *kube.Dump // of the files as they are, for the positions of errors
 	objects map[objectKey]*object
-	sorted  []objectKey // caches keys
+	sorted  []objectKey   // caches keys
+	gates   []statedGates // caches statedGates
 }
 
 // keys returns those of the objects, in the order of sortedKeys.

@@ -25,8 +25,10 @@ func altersChartConfiguration(d difference) bool {
 	})
 }
 
-// configurationsIn returns the schedulers' configurations within a value, and within the YAML that its strings hold.
-func configurationsIn(value any) (found []any) {
+func configurationsIn(value any) []any { return mappingsIn(value, isConfiguration) }
+
+// mappingsIn returns the wanted mappings within a value, and within the YAML that its strings hold.
+func mappingsIn(value any, isWanted func(any) bool) (found []any) {
 	isParsed := map[string]bool{} // aliases can repeat a string very often
 	var visit func(v any)
 	visit = func(v any) {
@@ -37,7 +39,7 @@ func configurationsIn(value any) (found []any) {
 			_ = parseEntries(entries) // a text that nests too deeply stays a text
 			v = entries[""]
 		}
-		if isConfiguration(v) {
+		if isWanted(v) {
 			found = append(found, canonical("", cloned(mappingOf(v)), nil))
 			return
 		}

@@ -1,6 +1,10 @@
 package manifests
 
-import "github.com/gangplan/gangplan/internal/model/obstacle"
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/model/obstacle"
+)
 
 // A rule finds one kind of outage, in the releases of a program that have it. It has one of inVersion and inUpdate.
 type rule struct {
@@ -15,11 +19,15 @@ type rule struct {
 	// checkedBy is set for the rules of a webhook, which sees only what is written. It reports whether an update
 	// makes the webhook check an object.
 	checkedBy func(*update, objectKey) bool
+
+	// endsWithBackport marks the lack of one of Kueue's feature gates, which any later patch may bring.
+	endsWithBackport bool
 }
 
 const (
 	kueueQueueCache     = "pkg/cache/scheduler/clusterqueue.go"
 	kueueValidation     = "pkg/config/validation.go"
+	kueueFeatures       = "pkg/features/kube_features.go"
 	kueueFlavorTypes    = "apis/kueue/*/resourceflavor_types.go"
 	kueueTopologyTypes  = "apis/kueue/*/topology_types.go"
 	kubeSchedulerScheme = "pkg/scheduler/apis/config/scheme/scheme.go"
@@ -28,7 +36,9 @@ const (
 )
 
 // rules are all outages that the gate knows. The first one that a change causes leads its verdict.
-var rules = []rule{
+var rules = slices.Concat(listedRules, rulesOfSingleGates())
+
+var listedRules = []rule{
 	{summary: "No release, or no CustomResourceDefinition among the manifests, serves an API version",
 		inVersion: unservedVersions},
 	{program: kueueProgram, until: "0.14", source: "apis",
@@ -47,15 +57,18 @@ var rules = []rule{
 		summary:   "The configuration has the version `v1beta3`",
 		inVersion: removedConfiguration("v1beta3")},
 
+	{program: kueueProgram, since: "0.10", source: kueueValidation,
+		summary:   "Both `--feature-gates` and the Configuration state feature gates",
+		inVersion: gatesInTwoPlaces},
 	{program: kueueProgram, since: "0.17.4", source: kueueValidation,
 		summary:   "A feature gate for node replacement or placement is on, also by default, while one that it needs is off",
-		inVersion: dependentGatesOf017.unmet},
+		inVersion: unmetDependencies("0.17.4")},
 	{program: kueueProgram, since: "0.19.1", source: kueueValidation,
 		summary:   "The same for the gates of DRA and further ones, such as `TASRecomputeAssignmentWithinSchedulingCycle`",
-		inVersion: dependentGatesOf019.unmet},
-	{program: kueueProgram, since: "0.20", source: "pkg/features/kube_features.go",
+		inVersion: unmetDependencies("0.19.1")},
+	{program: kueueProgram, since: "0.20", source: kueueFeatures,
 		summary:   "The same for all other gates with a dependency, such as `AdmissionFairSharingAnchorAtQuotaReservation`",
-		inVersion: dependentGatesOf020.unmet},
+		inVersion: unmetDependencies("0.20")},
 	{program: kueueProgram, source: kueueQueueCache,
 		summary:   "A ClusterQueue lacks a `namespaceSelector` or one of its AdmissionChecks, or a LocalQueue lacks its ClusterQueue",
 		inVersion: queuesThatAdmitNothing},

@@ -55,6 +55,9 @@ func TestOutagesDependOnTheRelease(t *testing.T) {
 	bareConfiguration := "{apiVersion: config.kueue.x-k8s.io/v1beta2, kind: Configuration, featureGates: {" + noGates + "}}"
 	configured := manager + "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: kueue-manager-config}, " +
 		"data: {controller_manager_config.yaml: '" + bareConfiguration + "'}}"
+	chart := volcanoChild("unused", "weight: 1") + "\n---\n{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: k}, " +
+		"spec: {chart: {spec: {chart: kueue, version: RELEASE}}, values: {managerConfig: {other: 1}, " +
+		"controllerManager: {featureGates: [{name: MultiKueue, enabled: true}]}}}}"
 	root := flat + volcanoChild("root", "capability: {cpu: 8}")
 	limitsUsers := edited(tree, "team", "team, maxapplications: 9, resources: {max: {vcore: 9}}, "+
 		"limits: [{users: [u], maxapplications: 4, maxresources: {vcore: 4, memory: 1}}]")
@@ -74,6 +77,23 @@ func TestOutagesDependOnTheRelease(t *testing.T) {
 		{configured, noGates, "TopologyAwareScheduling: false", "TASRecomputeAssignment", "0.19.1 0.20.0", ""},
 		{configured, noGates, "KueueDRAIntegrationDeviceTaints: true", "KueueDRADeviceFeasibility off", "0.20.0", ""},
 		{configured, noGates, "ElasticJobsViaWorkloadSlices: false", "", "", "0.20.0"},
+		{configured, noGates, "ElasticJobsViaWorkloadSlicesWithTAS: true", "", "", "0.19.2 0.20.0"},
+		{configured, noGates, "UnadmittedWorkloadsExplicitStatus: true", "", "", "0.20.0"},
+
+		{configured, noGates, "LendingLimit: true", "LendingLimit has been removed", "0.19.0 0.19 0.20.1", "0.17.0 0.18.6"},
+		{configured, noGates, "HierarchicalCohorts: false", "HierarchicalCohorts has been removed", "0.20.0", "0.16.9"},
+		{manager, "--config=a", "--feature-gates=QueueVisibility=true", "QueueVisibility has been removed", "0.14.0", "0.13.10"},
+		{manager, "--config=a", "--feature-gates=QueueVisibility=true, --feature-gates=MultiKueue=true", "", "", "0.14.0"},
+		{configured, noGates, "LendingLimit: false", "LendingLimit is locked to true", "0.17.0 0.18.6", "0.16.9"},
+		{configured, noGates, "DynamicResourceAllocation: true", "is locked to false", "0.18.0", "0.17.8"},
+		{configured, noGates, "TASTopologySpreading: true", "does not exist", "0.17 0.18.6 0.19.2", "0.18.7 0.19.3 0.19 0.20.0"},
+		{configured, noGates, "LWSImmutableGroupSize: false", "does not exist", "0.18.4 0.19.0", "0.18.5 0.19.1"},
+		{configured, noGates, "Unheard: true", "", "", "0.19.2"},
+		{configured, "--config=a", "--feature-gates=MultiKueue=true", "both --feature-gates and the Configuration", "0.15.0 0.20.1", ""},
+		{edited(configured, noGates, ""), "--config=a", "-feature-gates=MultiKueue=true", "both --feature-gates", "0.19.2", ""},
+		{configured, "--config=a", "--feature-gates=", "", "", "0.19.2"},
+		{chart, "name: MultiKueue", "name: LendingLimit", "LendingLimit has been removed", "0.19.0", "0.18.6"},
+		{chart, "other: ", "controllerManagerConfigYaml: '" + bareConfiguration + "', other: ", "both --feature-gates", "0.19.0", ""},
 
 		{oldTAS, "a100", "h100", "nodeLabels is immutable", "0.10.0 0.19.2", "0.9.5 0.20.0"},
 		{oldTAS, "nodeLabels:", "tolerations: [{operator: Exists}], nodeLabels:", "tolerations is immutable", "0.19.2", "0.20.0"},
@@ -279,6 +299,35 @@ func TestAReleaseThatRejectsTheBaseIsNoDoubt(t *testing.T) {
 	}
 }
 
+func TestAnUpgradeAloneCanMakeAGateAnOutage(t *testing.T) {
+	manifests := func(release, gate string) string {
+		return volcanoChild("unused", "weight: 1") + edited(deployment("kueue:"+release), "--config=a", "--feature-gates="+gate+"=true")
+	}
+	for _, c := range []struct{ gate, from, to, releases string }{
+		{"LendingLimit", "v0.18.2", "v0.20.1", "[Kueue 0.19 and later]"},
+		{"LendingLimit", "v0.17.0", "v0.18.2", "[]"},
+		{"LWSImmutableGroupSize", "v0.18.6", "v0.19.0", "[Kueue 0.19.0]"},
+		{"TASBalancedPlacement", "v0.15.0", "v0.14.8", "[Kueue 0.14 and earlier]"},
+	} {
+		outages := updateOf(t, manifests(c.from, c.gate), manifests(c.to, c.gate)).outages()
+		got := fmt.Sprint(lists.Map(outages, func(o gate.Outage) string { return o.Releases }))
+		if got != c.releases {
+			t.Errorf("%s from %s to %s: outages in %s, want %s", c.gate, c.from, c.to, got, c.releases)
+		}
+	}
+}
+
+func TestANewGateIsNoDoubtAboutAnAssumedRelease(t *testing.T) {
+	before := edited(kueue, "v0.19.2", "latest")
+	for name, want := range map[string]bool{"TASBalancedPlacement": false, "LendingLimit": true} {
+		after := edited(before, "--qps=50", "--feature-gates="+name+"=true")
+		notes := updateOf(t, before, after).releaseNotes("kueue")
+		if got := len(notes.Where(notice.Note.InHeadline)) > 0; got != want {
+			t.Errorf("%s: doubt = %v, want %v", name, got, want)
+		}
+	}
+}
+
 func TestAStatedReleaseOfKueueIsSimulated(t *testing.T) {
 	site := siteWith(t, oneJob)
 	site.Releases = map[string]string{"kueue": "0.20"}
@@ -307,7 +356,11 @@ func TestCheckReleases(t *testing.T) {
 // GANGPLAN_UPDATE=1 rewrites the table.
 func TestTheGuideHasExactlyTheRules(t *testing.T) {
 	const path, header = "../../../docs/reference/outages.md", "| Releases | Outage | Upstream source |\n|---|---|---|\n"
-	rows := lists.Map(rules, func(r rule) string {
+	rows := lists.Map(lists.GroupBy(rules, func(r rule) string { return r.summary + r.source }), func(same []rule) string {
+		r := same[0]
+		if r.source == kueueFeatures && len(same) > 1 { // each feature gate has its own releases
+			r.since, r.until = "", ""
+		}
 		source := cmp.Or(r.source, "–")
 		if r.source != "" {
 			source = "`" + source + "`"
