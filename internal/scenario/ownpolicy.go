@@ -35,7 +35,7 @@ func (c *PolicyChoice) On(root string) (name string, ok bool) {
 func (s *Scenario) unlisted(d *policies.Declaration) PolicyChoice {
 	choice := s.defaults.choice(d)
 	if base := file.ListedBase(d.Name, s.listed, func(c *PolicyChoice) string { return c.Name }); base != nil {
-		choice.Params = base.Params
+		choice.Params, choice.overruled = base.Params, base.overruled
 	}
 	return choice
 }

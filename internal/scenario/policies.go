@@ -73,7 +73,7 @@ func (s *Scenario) everyPolicy() []PolicyChoice {
 // policyNotes says what each chosen policy ignores or assumes.
 func (s *Scenario) policyNotes() (notes notice.List) {
 	for _, c := range s.Policies {
-		notes = append(notes, s.NotesOn(c)...)
+		notes = slices.Concat(notes, s.NotesOn(c), c.noteOnOverruled())
 	}
 	return notes
 }
@@ -172,24 +172,6 @@ func StoredChoice(label, name string, params map[string]string) (PolicyChoice, e
 		}
 	}
 	return PolicyChoice{Label: label, Name: name, Params: params, Declaration: d}, nil
-}
-
-// SetPacking makes the chosen policies pack, and those that Select adds later.
-func (s *Scenario) SetPacking() {
-	s.defaults.packing = true
-	s.SetPolicies(s.Policies)
-}
-
-// packed returns the choices with the parameters that make them pack, if the scenario asks for that.
-func (defaults policyDefaults) packed(choices []PolicyChoice) []PolicyChoice {
-	if !defaults.packing {
-		return choices
-	}
-	choices = slices.Clone(choices)
-	for i := range choices {
-		choices[i].Params, _ = choices[i].Declaration.Packed(choices[i].Params)
-	}
-	return choices
 }
 
 // Placement returns "packs" or "spreads", or "" if the policy does not declare which.

@@ -4,6 +4,7 @@ package notice
 const (
 	PolicyIgnoresSettings Code = "policy-ignores"        // see Ignores
 	PolicyAssumes         Code = "policy-assumes"        // a value that a policy has to assume
+	OverruledParameter    Code = "overruled-parameter"   // packing has replaced a stated parameter of a policy
 	Stated                Code = "stated"                // a sentence under a scenario's "assumed"
 	SplitByNodeSize       Code = "split-by-node"         // a log's jobs were divided into pods of one node
 	ShapesFromTotals      Code = "shapes-from-totals"    // jobs with only a total of GPUs were divided into pods

@@ -1,0 +1,52 @@
+package scenario
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+)
+
+// SetPacking makes the chosen policies pack, and those that Select adds later.
+func (s *Scenario) SetPacking() {
+	s.defaults.packing = true
+	s.SetPolicies(s.Policies)
+}
+
+// packed returns the choices with the parameters that make them pack, if the scenario asks for that. Unlike the
+// scenario's other fields, packing wins over a stated parameter, since stored scenarios have both.
+func (defaults policyDefaults) packed(choices []PolicyChoice) []PolicyChoice {
+	if !defaults.packing {
+		return choices
+	}
+	return lists.Map(choices, func(c PolicyChoice) PolicyChoice {
+		stated := c.Params
+		c.Params, _ = c.Declaration.Packed(stated)
+
+		overruled := map[string]string{}
+		maps.Copy(overruled, c.overruled) // a choice may have been packed before
+		for name, value := range stated {
+			if c.Params[name] != value {
+				overruled[name] = value
+			}
+		}
+		c.overruled = overruled
+		return c
+	})
+}
+
+// Overruled returns the stated values of the parameters that packing has replaced. It is nil without packing.
+func (c *PolicyChoice) Overruled() map[string]string { return c.overruled }
+
+// noteOnOverruled returns no note unless packing has replaced a stated parameter.
+func (c *PolicyChoice) noteOnOverruled() notice.List {
+	if len(c.overruled) == 0 {
+		return nil
+	}
+	names := slices.Sorted(maps.Keys(c.overruled))
+	note := notice.Doubt(notice.OverruledParameter, "%s: packing overrules the stated %s", c.Label, text.List(names))
+	note.Policies = []string{c.Label}
+	return notice.List{note.WithRemedy("; ", "to test %s, leave out `packing: true` and --packing", text.Plural(len(names), "it", "them"))}
+}
