@@ -12,7 +12,9 @@ func TestEqualQuestions(t *testing.T) {
 	for _, question := range []struct {
 		name string
 		ask  func(*testing.T)
-	}{} {
+	}{
+		{"check and run", askCheckAndRun},
+	} {
 		t.Run(question.name, question.ask)
 	}
 }

@@ -55,6 +55,11 @@ type Policy struct {
 	Metrics []Metric    `json:"metrics,omitempty"`
 	Parting *Divergence `json:"first_difference,omitempty"`
 	Outcome *Outcome    `json:"outcome,omitempty"` // if the gate judges by it, and the runs differ
+
+	Replaces string   `json:"replaces,omitempty"`          // the label of its predecessor in the baseline, if that is another
+	JobDelay *float64 `json:"job_delay_seconds,omitempty"` // the mean of its replays, if the gate judges by outcome
+	// Overruled names the stated parameters that packing replaces, unless the baseline has accepted that.
+	Overruled []string `json:"overruled,omitempty"`
 }
 
 // Digest is the digest of one seed's run. A change fails only if the corpus's rules say so.

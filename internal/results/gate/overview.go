@@ -11,7 +11,7 @@ import (
 // overview has a row for each policy of a log, and of any other scenario that differs from its baseline.
 // It is empty unless a corpus is judged by its outcome.
 func (g *Report) overview() *tableprint.Grid {
-	table := &tableprint.Grid{Header: []string{"scenario", "policy", "result", "job delay", "by GPU-hours", "worst group"}, Words: 3}
+	table := &tableprint.Grid{Header: []string{"scenario", "policy", "result", "job delay", "by GPU-hours", "worst group", "job delay now"}, Words: 3}
 	if !g.ByOutcome {
 		return table
 	}
@@ -19,11 +19,11 @@ func (g *Report) overview() *tableprint.Grid {
 	for i := range g.Scenarios {
 		s := &g.Scenarios[i]
 		if s.Policies == nil {
-			table.Rows = append(table.Rows, []string{s.Name, none, "failed", none, none, none})
+			table.Rows = append(table.Rows, []string{s.Name, none, "failed", none, none, none, none})
 		}
 		for k := range s.Policies {
 			p := &s.Policies[k]
-			row := []string{s.Name, p.Label, p.result(s), none, none, none}
+			row := []string{s.Name, p.Label, p.result(s), none, none, none, cell(p.JobDelay, tableprint.Rounded)}
 			if o := p.Outcome; o != nil {
 				copy(row[3:], []string{o.JobDelay.change(), o.WorkDelay.change(), o.worstGroup()})
 			}
@@ -47,6 +47,8 @@ func (p *Policy) result(s *Scenario) string {
 		return "passed"
 	case slices.ContainsFunc(p.Digests, func(d Digest) bool { return d.Verdict == New }):
 		return "new"
+	case p.Overruled != nil:
+		return "untested"
 	}
 	return equalResult
 }

@@ -57,6 +57,9 @@ type basePolicy struct {
 
 	KeepsQuotas bool `yaml:"keepsQuotas"` // set only for a user's policy, whose next edit may ignore them
 
+	// Overruled has the stated parameters that packing has replaced. It is nil without packing, and in releases up to 0.8.
+	Overruled map[string]string `yaml:"overruled"`
+
 	values, replayValues map[string][]value
 }
 
@@ -163,7 +166,8 @@ func newBaseline(e *entry, version string) *baseline {
 				out.addReplays(r.replayed)
 			}
 		}
-		out.KeepsQuotas = p.isOwn() && !p.ignoresQuotas()
+		out.KeepsQuotas = isOwn(&p.PolicyChoice) && !p.ignoresQuotas()
+		out.Overruled = p.Overruled()
 		b.Policies = append(b.Policies, out)
 	}
 	return b
@@ -211,6 +215,7 @@ func (b *baseline) write(name string) []byte {
 		for _, name := range slices.Sorted(maps.Keys(p.Parameters)) {
 			fmt.Fprintf(&w, "    %s: %s\n", name, quoted(p.Parameters[name]))
 		}
+		p.writeOverruled(&w)
 		fmt.Fprintf(&w, "  digests: %s\n", flow(p.Digests, quoted))
 		fmt.Fprintf(&w, "  transitions: %s\n", flow(p.Transitions, strconv.Itoa))
 		if p.KeepsQuotas {

@@ -35,18 +35,25 @@ func (e *entry) compare(update, version string) gate.Scenario {
 	return g
 }
 
-// notices names an uncalled hook even if the runs equal the baseline's, since every edit of that hook would pass.
+// notices names an overruled parameter and an uncalled hook even if the runs equal the baseline's, since the runs show
+// no edit of them.
 func (e *entry) notices() []notice.Notice {
 	notes := notice.Join(e.scenario.Assumptions, e.scenario.Warnings)
-	var uncalled []notice.Notice
+	var ignored []notice.Notice
+	ignore := func(n notice.Note) {
+		ignored = append(ignored, notice.Notice{Kind: notice.KindIgnored, Text: n.String(), Policies: n.Policies})
+	}
+	for _, n := range notes.Only(notice.OverruledParameter) {
+		ignore(n)
+	}
 	for i := range e.policies {
 		ofRuns := lists.Map(e.policies[i].runs, func(r runResult) notice.List { return r.notes })
 		notes = notice.Join(notes, notice.Join(ofRuns...))
 		for _, n := range study.UncalledInAll(ofRuns) {
-			uncalled = append(uncalled, notice.Notice{Kind: notice.KindIgnored, Text: n.String(), Policies: n.Policies})
+			ignore(n)
 		}
 	}
-	return append(notes.Public(), uncalled...)
+	return append(notes.Public(), ignored...)
 }
 
 // comparePolicies marks every metric as new if there is no baseline.
@@ -57,10 +64,12 @@ func (e *entry) comparePolicies() (out []gate.Policy) {
 	if e.baseline == nil {
 		return out
 	}
-	for i := range e.baseline.Policies {
-		if p := &e.baseline.Policies[i]; !e.has(p.Label) {
-			out = append(out, gate.Policy{Label: p.Label, Problem: "the baseline has this policy, the scenario does not"})
+	for _, gone := range e.gonePolicies() {
+		problem := "the baseline has this policy, the scenario does not"
+		if !e.options.Update {
+			problem += "; to compare another policy with it, give that one `as: " + gone.Label + "`"
 		}
+		out = append(out, gate.Policy{Label: gone.Label, Problem: problem})
 	}
 	return out
 }
@@ -124,11 +133,18 @@ func (e *entry) recordProblem() string {
 
 func (e *entry) comparePolicy(p *policy) gate.Policy {
 	g := gate.Policy{Label: p.Label}
-	base := e.baseline.base(p.Label)
+	base := p.base
 	if base == nil {
 		base = &basePolicy{}
 	} else {
 		g.Notes = differentPolicy(base, p)
+		if base.Label != p.Label {
+			g.Replaces = base.Label
+			g.Notes = slices.Insert(g.Notes, 0, "compared with "+base.Label+", which it replaces")
+		}
+		if !e.options.Update {
+			judgeOverruled(&g, base, p)
+		}
 	}
 	g.Digests = e.compareDigests(base, p)
 	now, seeds := e.values(p), p.metrics()
@@ -150,6 +166,9 @@ func (e *entry) comparePolicy(p *policy) gate.Policy {
 			g.Parting = p.runs[i].divergence
 		}
 	}
+	if e.options.ByOutcome {
+		g.JobDelay = p.jobDelay()
+	}
 	if e.options.ByOutcome && len(base.Digests) > 0 {
 		e.judgeOutcome(&g, base, p)
 	}
@@ -165,6 +184,9 @@ func differs(g *gate.Policy) bool {
 
 // differentPolicy describes changes to the policy or its parameters since the baseline.
 func differentPolicy(base *basePolicy, p *policy) []string {
+	if base.Policy != p.Name && base.Label == base.Policy && p.Label == p.Name {
+		return nil // the labels say it
+	}
 	if base.Policy != p.Name {
 		return []string{fmt.Sprintf("the baseline has the policy %s, this is %s", base.Policy, p.Name)}
 	}

@@ -12,8 +12,9 @@ import (
 	"github.com/gangplan/gangplan/internal/study/compare"
 )
 
-// A baseline with several replays keeps the digest and the delays of each, seed by seed. Its transitions file keeps
-// what became of every job in each. The delays of the groups follow from that, for the jobs that finish on both sides.
+// A baseline with several replays keeps the digest, the delays and the figures of each, seed by seed. Those of releases up
+// to 0.8 lack the figures. Its transitions file keeps what became of every job in each. The delays of the groups follow
+// from that, for the jobs that finish on both sides.
 
 // replayLog is what the transitions file has of one replay.
 type replayLog struct {
@@ -59,7 +60,7 @@ func (p *basePolicy) addReplays(r *metrics.Run) {
 	}
 	for _, replay := range r.Replays {
 		p.ReplayDigests = append(p.ReplayDigests, replay.Digest)
-		for _, m := range replay.Metrics {
+		for _, m := range slices.Concat(replay.Metrics, replay.Figures) {
 			p.replayValues[m.Name] = append(p.replayValues[m.Name], value{m.Number, m.Null})
 		}
 	}
@@ -74,11 +75,17 @@ func (p *basePolicy) digestsOf(i int) []string {
 // replaysOf returns the replays of the i-th seed.
 func (p *basePolicy) replaysOf(i int) (replays []metrics.Replay) {
 	digests := p.digestsOf(i)
+	figures := metrics.FirstFigures(&metrics.Run{}) // for their names
 	for k, digest := range digests {
 		replay := metrics.Replay{Digest: digest}
 		for _, name := range slices.Sorted(maps.Keys(p.replayValues)) {
 			v := p.replayValues[name][i*len(digests)+k]
-			replay.Metrics = append(replay.Metrics, metrics.Value{Name: name, Number: v.number, Null: v.null})
+			stored := metrics.Value{Name: name, Number: v.number, Null: v.null}
+			if figures.Has(name) {
+				replay.Figures = append(replay.Figures, stored)
+			} else {
+				replay.Metrics = append(replay.Metrics, stored)
+			}
 		}
 		replays = append(replays, replay)
 	}

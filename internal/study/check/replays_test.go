@@ -1,6 +1,7 @@
 package check
 
 import (
+	"math"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -138,5 +139,36 @@ func TestFolderAndFileCannotShareAName(t *testing.T) {
 	put(t, dir, "month.yaml", queueing)
 	if _, err := Run(t.Context(), dir, Options{}); err == nil || !strings.Contains(err.Error(), "the same baseline") {
 		t.Errorf("got %v", err)
+	}
+}
+
+func TestBaselineKeepsTheFiguresOfItsReplays(t *testing.T) {
+	dir := corpusOfLog(t, logged)
+	edit(t, dir, scenarioOfLog, "StrictFIFO", "BestEffortFIFO")
+	outcome := func() *gate.Outcome { return run(t, dir, byOutcome).Scenarios[0].Policies[0].Outcome }
+	ofAll := outcome()
+
+	figureOfReplays := regexp.MustCompile(`    (window\.|allreduce|requeues)[\w.]*: \[.*,.*\]\n`)
+	put(t, dir, "month.baseline.yaml", figureOfReplays.ReplaceAllString(get(t, dir, "month.baseline.yaml"), ""))
+	ofFirst := outcome()
+
+	if ofAll.FiguresOfFirstReplay || !ofFirst.FiguresOfFirstReplay {
+		t.Errorf("of the first replay: %v with figures and %v without, want false and true", ofAll.FiguresOfFirstReplay, ofFirst.FiguresOfFirstReplay)
+	}
+	// In the first replay, two GPUs are free while the gang waits from 3,600 s to 12,000 s. The jitter moves that.
+	const first = 2 * 8400.0 / 3600
+	if math.Abs(*ofFirst.Free.Before-first) > 1e-6 || math.Abs(*ofAll.Free.Before-first) < 1e-6 {
+		t.Errorf("free GPU-hours = %v in the first replay and %v in all, want %v only in the first", *ofFirst.Free.Before, *ofAll.Free.Before, first)
+	}
+}
+
+func TestAnEqualLogHasItsDelay(t *testing.T) {
+	dir := corpusOfLog(t, logged)
+	equal := run(t, dir, byOutcome).Scenarios[0].Policies[0]
+	edit(t, dir, scenarioOfLog, "StrictFIFO", "BestEffortFIFO")
+	want := *run(t, dir, byOutcome).Scenarios[0].Policies[0].Outcome.JobDelay.Before
+
+	if equal.Outcome != nil || equal.JobDelay == nil || *equal.JobDelay != want {
+		t.Errorf("outcome = %v and job delay = %v, want none and %v", equal.Outcome, equal.JobDelay, want)
 	}
 }

@@ -3,6 +3,7 @@ package check
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -28,6 +29,12 @@ func Review(ctx context.Context, r gate.Review, before, after *scenario.Scenario
 	if err := checkProtected(o.Protected, before.Config, after.Config); err != nil {
 		return nil, err
 	}
+	was := &before.Policies[0]
+	hidden := hiddenEdits(was.Overruled(), was.Params, &after.Policies[0])
+	if hidden != nil && r.Outages == nil {
+		return nil, errors.New(hiddenEditsProblem(hidden))
+	}
+
 	r.AllowsUnmodelled = o.AllowUnmodelled
 	r.Strict = o.Strict
 	r.Jobs, r.GPUs = before.Config.NumJobs(), int(before.OwnedGPUs()/topology.Milli)

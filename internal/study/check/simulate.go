@@ -102,7 +102,7 @@ func (e *entry) needsMoreReplays(r *runResult) bool {
 // simulate locates any divergence immediately, so that only an update retains transitions.
 func (c *cell) simulate(ctx context.Context, parallel int) error {
 	e, p := c.e, &c.e.policies[c.policy]
-	base := e.baseline.base(p.Label)
+	base := p.base
 	out := &p.runs[c.seed]
 	first, err := c.replay(ctx, e.judgedReplays(base), parallel)
 	if err == nil && e.needsMoreReplays(out) {
@@ -112,18 +112,17 @@ func (c *cell) simulate(ctx context.Context, parallel int) error {
 		return err
 	}
 
-	isComparable := base != nil && e.problem() == ""
-	differs := isComparable && base.Digests[c.seed] != out.measured.Digest
+	differs := base != nil && base.Digests[c.seed] != out.measured.Digest
 	if e.options.Update || e.options.ByOutcome && differs {
 		if err := c.repeat(ctx, first); err != nil {
 			return err
 		}
 	}
-	if !isComparable {
+	if base == nil {
 		return nil
 	}
 
-	was, err := findLog(e.record, p.Label, e.seeds[c.seed], base.Digests[c.seed])
+	was, err := findLog(e.record, base.Label, e.seeds[c.seed], base.Digests[c.seed])
 	if differs && err == nil {
 		out.divergence = gate.NewDivergence(e.configs[c.seed], e.seeds[c.seed], was.transitions, first.Transitions)
 	}
