@@ -48,5 +48,5 @@ func (c *PolicyChoice) noteOnOverruled() notice.List {
 	names := slices.Sorted(maps.Keys(c.overruled))
 	note := notice.Doubt(notice.OverruledParameter, "%s: packing overrules the stated %s", c.Label, text.List(names))
 	note.Policies = []string{c.Label}
-	return notice.List{note.WithRemedy("; ", "to test %s, leave out `packing: true` and --packing", text.Plural(len(names), "it", "them"))}
+	return notice.List{note.WithRemedy("; ", "to test %s, remove `packing: true`, or give --packing=false with a log", text.Plural(len(names), "it", "them"))}
 }
