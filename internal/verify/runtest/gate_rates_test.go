@@ -43,9 +43,13 @@ func TestRatesOfTheGate(t *testing.T) {
 
 	delays := map[string]float64{} // of the baseline, in seconds
 	harmless := newTally("only ties change")
+	var bounds boundTally
 	for i := range 30 {
-		scenarios := checkEdit(t, "", ties(i)...)
+		scenarios := checkEdit(t, "corpus", "", ties(i)...)
 		harmless.add(scenarios)
+		if i < boundedEdits {
+			bounds.add(t, scenarios, ties(i))
+		}
 		for _, s := range scenarios {
 			if o := s.Policies[0].Outcome; o != nil {
 				delays[s.Name] = *o.JobDelay.Before
@@ -59,19 +63,28 @@ func TestRatesOfTheGate(t *testing.T) {
 		var scenarios []gate.Scenario
 		for _, log := range excerpts {
 			hold := fmt.Sprint("HOLD_SECONDS=", int(math.Round(0.15*delays[log.name])))
-			scenarios = append(scenarios, checkEdit(t, log.name, append(ties(i), hold)...)...)
+			edit := append(ties(i), hold)
+			ofLog := checkEdit(t, "corpus", log.name, edit...)
+			scenarios = append(scenarios, ofLog...)
+			if i < boundedEdits {
+				bounds.add(t, ofLog, edit)
+			}
 		}
 		worse.add(scenarios)
 	}
 
 	starving := newTally("large gangs starve")
 	for i := range 5 {
-		starving.add(checkEdit(t, "", append(ties(i), "STARVES=1")...))
+		starving.add(checkEdit(t, "corpus", "", append(ties(i), "STARVES=1")...))
 	}
 
 	checkHeldTenants(t, ties)
 
 	t.Logf("\n%s%s%s", harmless, worse, starving)
+	t.Logf("%d of %d bounds of a pass cover the difference in %d replays", bounds.covering, bounds.all, referenceReplays)
+	if bounds.all == 0 || 10*bounds.covering < 9*bounds.all {
+		t.Error("expected nine bounds in ten to cover it")
+	}
 	if len(harmless.harms[manyTenants]) > 1 || strings.Contains(fmt.Sprint(harmless.harms), string(gate.TenantDelay)) {
 		t.Error("expected at most one harmless edit to fail on the log with many tenants, and none for a tenant")
 	}
@@ -80,11 +93,41 @@ func TestRatesOfTheGate(t *testing.T) {
 	}
 }
 
+// The bound of a pass is compared with the difference in referenceReplays. Those take most of the test's time, so only
+// the first boundedEdits of a kind get them, one for each kind of ties.
+const (
+	referenceReplays = 100
+	boundedEdits     = 3
+)
+
+// boundTally counts the bounds of passes, for the job delay and the work delay.
+type boundTally struct{ all, covering int }
+
+func (y *boundTally) add(t *testing.T, scenarios []gate.Scenario, edit []string) {
+	for _, s := range scenarios {
+		passed := s.Policies[0].Outcome
+		if passed == nil || s.Fails() {
+			continue
+		}
+
+		reference := checkEdit(t, "reference", s.Name, edit...)[0].Policies[0].Outcome
+		for _, delay := range [][2]gate.Measure{{passed.JobDelay, reference.JobDelay}, {passed.WorkDelay, reference.WorkDelay}} {
+			bound := *delay[0].LargestRise / *delay[0].Before
+			rise := delay[1].Rise() / *delay[1].Before
+			t.Logf("%s %v: at most %+.1f%% in %d replays, and %+.1f%% in the reference", s.Name, edit, 100*bound, passed.Replays, 100*rise)
+			y.all++
+			if rise <= bound {
+				y.covering++
+			}
+		}
+	}
+}
+
 // checkHeldTenants holds the jobs of each tenant in turn for eight hours. That cannot be told from chance for all of them,
 // since some wait for days anyway.
 func checkHeldTenants(t *testing.T, ties func(int) []string) {
 	tenantsWith := func(env ...string) []gate.Tenant {
-		return checkEdit(t, manyTenants, env...)[0].Policies[0].Outcome.Tenants
+		return checkEdit(t, "corpus", manyTenants, env...)[0].Policies[0].Outcome.Tenants
 	}
 	tenants := tenantsWith(ties(0)...)
 
@@ -104,7 +147,8 @@ func checkHeldTenants(t *testing.T, ties func(int) []string) {
 	}
 }
 
-// enterCorpus changes to a new module with the program of testdata/edits.go.txt, and a corpus with its baselines.
+// enterCorpus changes to a new module with the program of testdata/edits.go.txt, and two corpora with their baselines.
+// The one called reference has referenceReplays.
 func enterCorpus(t *testing.T) {
 	program := readFile(t, "testdata/edits.go.txt")
 	logs := map[string]string{}
@@ -119,8 +163,11 @@ func enterCorpus(t *testing.T) {
 	command(t, 0, "go build -o myplan .")
 	for _, log := range excerpts {
 		writeFile(t, log.name+".csv", logs[log.name])
-		command(t, 0, fmt.Sprintf("./myplan init --trace %[1]s.csv %s --set policies=[edited] --out corpus/%[1]s", log.name, log.flags))
+		initLine := fmt.Sprintf("./myplan init --trace %s.csv %s --set policies=[edited]", log.name, log.flags)
+		command(t, 0, fmt.Sprintf("%s --out corpus/%s", initLine, log.name))
+		command(t, 0, fmt.Sprintf("%s --set replays=%d --out reference/%s", initLine, referenceReplays, log.name))
 	}
+	command(t, 0, "./myplan check reference --update")
 	command(t, 0, "./myplan check corpus --update")
 }
 
@@ -136,9 +183,9 @@ func rowsOf(t *testing.T, path string) []string {
 	return slices.Collect(strings.Lines(string(text)))
 }
 
-// checkEdit checks one log of the corpus, or all for "".
-func checkEdit(t *testing.T, log string, env ...string) []gate.Scenario {
-	cmd := exec.CommandContext(t.Context(), "./myplan", "check", "corpus", "--by=outcome", "--scenario="+log, "--exit-zero", "-o", "json")
+// checkEdit checks one log of a corpus, or all for "".
+func checkEdit(t *testing.T, corpus, log string, env ...string) []gate.Scenario {
+	cmd := exec.CommandContext(t.Context(), "./myplan", "check", corpus, "--by=outcome", "--scenario="+log, "--exit-zero", "-o", "json")
 	cmd.Env = append(os.Environ(), env...)
 	cmd.Stderr = t.Output()
 	out, err := cmd.Output()
