@@ -190,6 +190,9 @@ func (r *reading) bind(header []string) error {
 	if err := r.bindGiven(); err != nil {
 		return err
 	}
+	if r.tres != nil && r.set("gpus", binding{column: r.tres.allocated}) {
+		r.renamed = append(r.renamed, renaming{"gpus", []string{header[r.tres.allocated]}})
+	}
 	for pair := range strings.FieldsSeq(r.format.columns) {
 		name, column, _ := strings.Cut(pair, "=")
 		if at := tableread.Column(header, column); at >= 0 {
@@ -199,6 +202,9 @@ func (r *reading) bind(header []string) error {
 				r.assumedUnits = append(r.assumedUnits, role(slices.Index(roleNames[:], field)))
 			}
 		}
+	}
+	if r.format.renamed {
+		r.bindUsualNames(isBesideTRES)
 	}
 	if r.format.columns == "" {
 		if err := r.bindByNames(); err != nil {
@@ -294,6 +300,11 @@ func (m *mapping) bindCommon() {
 			m.set(field, binding{column: at, unit: unit})
 		}
 	}
+	m.bindUsualNames(func(string) bool { return true })
+}
+
+// bindUsualNames gives some of the fields that have no column one with a name of commonNames.
+func (m *mapping) bindUsualNames(isWanted func(field string) bool) {
 	keys := make([]string, len(m.header))
 	for i, name := range m.header {
 		if !strings.Contains(name, "%") { // "GPU %" is no count
@@ -301,6 +312,9 @@ func (m *mapping) bindCommon() {
 		}
 	}
 	for _, c := range commonNames {
+		if !isWanted(c.field) {
+			continue
+		}
 		for name := range strings.FieldsSeq(c.names) {
 			for at, key := range keys {
 				unit, ok := int64(0), key == name

@@ -98,7 +98,7 @@ func (r *reading) nextFile() error {
 		return r.table.HeaderError(-1, "", "the file has another format than %s: expected the files of one log; leave any other out", last.Name)
 	case hasOwnReader && !slices.Equal(r.table.Header, last.Header):
 		return r.table.HeaderError(-1, "", "the file has other columns than %s: expected the same, in the same order; export it again", last.Name)
-	case format.name == "sacct" && r.table.Kind == "csv":
+	case format.name == "sacct" && r.table.Kind == "csv" && r.tres == nil:
 		slurm.RestoreSacctRows(r.table)
 	}
 	r.table.Filler, r.table.Warnings = last.Filler, notice.Join(last.Warnings, r.table.Warnings)

@@ -24,6 +24,7 @@ type format struct {
 	assumes   string
 	public    bool // users cannot mend its rows, so contradictory ones are skipped
 	reused    bool // other projects have its columns with other units
+	renamed   bool // exports give its columns other names, so the usual ones apply too
 	read      func(*reading) error
 }
 
@@ -36,7 +37,7 @@ const (
 // and are named after the kind of file.
 var formats = []format{
 	{name: "sacct", signature: "JobID|JobIDRaw AllocTRES|ReqTRES", columns: sacctColumns, others: "*",
-		read: readSacct},
+		renamed: true, read: readSacct},
 	{name: "sacct", signature: "job_id time tres", columns: sacctColumns, others: "*",
 		read: readSacctJSON},
 	{name: "philly", signature: "timestamp duration num_gpus cluster", others: "gpu_time",
@@ -162,12 +163,23 @@ var (
 // pick selects the format by the header, among those of a name if there is one.
 func (r *reading) pick(name string) (err error) {
 	var missing string
+	sacctFormat := &r.formats[0]
 	for i := range r.formats {
 		f := &r.formats[i]
 		if name != "" && f.name != name {
 			continue
 		}
-		if column := lacks(r.table.Header, f.signature); column != "" {
+		column := lacks(r.table.Header, f.signature)
+		mayHaveTRES := name == "" && f.signature == "" || name == sacctFormat.name && f != sacctFormat && column != ""
+		if mayHaveTRES {
+			if err := r.findTRES(); err != nil {
+				return err
+			}
+		}
+		if mayHaveTRES && r.tres != nil {
+			f, column = sacctFormat, ""
+		}
+		if column != "" {
 			missing = cmp.Or(missing, column)
 			continue
 		}

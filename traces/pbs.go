@@ -14,11 +14,12 @@ import (
 )
 
 // The accounting log of PBS has a line for each event: DATE TIME;TYPE;ID;KEY=VALUE KEY=VALUE. A record of type E ends a job,
-// and repeats all that the earlier ones have said. So those records are the rows of a table, and their keys its columns.
+// and repeats all that the earlier ones have said. One of type R does the same for a run after which the job is queued again.
+// So those records are the rows of a table, and their keys its columns.
 
 const (
 	pbsSignature = "pbs_id pbs_damage"
-	pbsKeys      = "user group account project queue qtime etime start end exec_host"
+	pbsKeys      = "user group account project queue qtime etime start end exec_host exec_vnode resources_used.walltime"
 	pbsResources = "walltime ngpus ncpus mem nodect select nodes place" // the keys under Resource_List
 
 	pbsColumns = "id=pbs_id tenant=tenant user=user account=account partition=queue submit_s=qtime not_before_s=etime " +
@@ -26,7 +27,7 @@ const (
 )
 
 var (
-	pbsHeader = strings.Fields(pbsSignature + " tenant " + pbsKeys + " " + pbsResources)
+	pbsHeader = strings.Fields(pbsSignature + " pbs_type tenant " + pbsKeys + " " + pbsResources)
 	pbsStart  = regexp.MustCompile(`^(?:\s*[;#].*\n)*\s*\d\d/\d\d/\d{4} \d\d:\d\d:\d\d(?:\.\d+)?;[A-Za-z];[^;\n]*;(?:[^;\n]*=|[^;\n]*\n)`)
 )
 
@@ -42,13 +43,14 @@ func (p pbsRecord) set(key, value string) {
 	}
 }
 
-// pbsEvents counts the work that no record of type E has.
+// pbsEvents is what the records of other types show.
 type pbsEvents struct {
-	started map[string]bool // the jobs that have not ended since
-	reruns  int
+	started   map[string]bool // the jobs that have not ended since
+	suspended map[string]bool // at some time
+	reruns    int             // whose record lacks its times, as under older versions of TORQUE
 }
 
-// split returns the row of a line, or nil if that ends no job. A damaged line is a row too, so that it can be skipped.
+// split returns the row of a line, or nil if that ends no run. A damaged line is a row too, so that it can be skipped.
 func (p *pbsEvents) split(line string) []string {
 	if line == "" || line[0] == '#' || line[0] == ';' {
 		return nil
@@ -64,17 +66,21 @@ func (p *pbsEvents) split(line string) []string {
 	case strings.Contains(id, "[]"): // an array, whose subjobs have records of their own
 	case kind == "S":
 		p.started[strings.Clone(id)] = true
-	case kind == "R":
-		p.reruns++
-	case kind == "E":
+	case kind == "z", kind == "r":
+		p.suspended[strings.Clone(id)] = true
+	case kind == "R", kind == "E":
 		delete(p.started, id)
-		return endRecord(id, parts[3])
+		record := endRecord(kind, id, parts[3])
+		if kind == "E" || record.get("start") != "" && record.get("end") != "" {
+			return record
+		}
+		p.reruns++
 	}
 	return nil
 }
 
-// endRecord returns the row of a record of type E.
-func endRecord(id, pairs string) pbsRecord {
+// endRecord returns the row of a record of type E or R.
+func endRecord(kind, id, pairs string) pbsRecord {
 	if quoted, isCell := strings.CutPrefix(pairs, `"`); isCell { // a spreadsheet has saved the log
 		pairs = strings.ReplaceAll(strings.TrimSuffix(quoted, `"`), `""`, `"`)
 	}
@@ -88,6 +94,7 @@ func endRecord(id, pairs string) pbsRecord {
 
 	project := strings.TrimPrefix(record.get("project"), "_pbs_project_default")
 	record.set("pbs_id", id)
+	record.set("pbs_type", kind)
 	record.set("tenant", cmp.Or(record.get("account"), project, record.get("user")))
 	if record.get("end") == "" {
 		record.set("pbs_damage", "the record of type E has no end: expected a whole line")
@@ -111,7 +118,7 @@ func cutPair(pairs string) (key, value, rest string) {
 
 func openPBS(r *reading, src *tableread.Source) *tableread.Reader {
 	if r.pbs == nil {
-		r.pbs = &pbsEvents{started: map[string]bool{}}
+		r.pbs = &pbsEvents{started: map[string]bool{}, suspended: map[string]bool{}}
 	}
 	return src.Lines(pbsHeader, r.pbs.split)
 }
@@ -120,7 +127,12 @@ func readPBS(r *reading) error {
 	if r.pbs == nil {
 		return r.table.HeaderError(-1, "", "expected the records of PBS, without a header")
 	}
-	if err := r.mapRows(r.readPBSJob); err != nil {
+	runs := &attempts{reading: r, begin: func(*entry) {}, finish: func(e *entry) error {
+		r.emit(&e.job, e.openRun)
+		return nil
+	}}
+	err := r.mapRows(func(e *entry) error { return r.readPBSRun(e, runs) })
+	if err := cmp.Or(err, runs.close()); err != nil {
 		return err
 	}
 	if r.trace.Rows == 0 {
@@ -133,24 +145,50 @@ func readPBS(r *reading) error {
 			text.CountOf(n, "job has", "jobs have"))
 	}
 	if r.pbs.reruns > 0 {
-		r.warn("reruns-left-out", "a job that was rerun counts with its last run only, which leaves out %s", text.Count(r.pbs.reruns, "earlier run"))
+		r.warn("reruns-left-out", "%s no times, so that work is left out", text.CountOf(r.pbs.reruns, "record of a rerun has", "records of reruns have"))
 	}
 	return nil
 }
 
-func (r *reading) readPBSJob(e *entry) error {
+func (r *reading) readPBSRun(e *entry, runs *attempts) error {
 	record := pbsRecord(r.cells)
 	if damage := record.get("pbs_damage"); damage != "" {
 		return &fieldError{"", damage}
 	}
 	r.readTimes(e)
+	r.leaveOutSuspension(e, record)
 	r.readFields(e)
 	r.allocatePBS(e, record)
 	if err := r.validate(e); err != nil {
 		return err
 	}
-	r.emit(&e.job, e.openRun)
-	return nil
+
+	// A job that is deleted before its rerun ends with the start of the run that has been counted.
+	e.key = e.job.ID
+	if before := runs.interrupted[e.key]; before != nil && e.job.Submit+e.job.RecordedWait.Or(0) < before.end {
+		e.job.Duration = 0
+	}
+	if record.get("pbs_type") == "R" {
+		return runs.add(e, requeued)
+	}
+	return runs.add(e, ended)
+}
+
+// leaveOutSuspension gives a job that was suspended the walltime that it has used, as sacct's Elapsed does. Any other
+// job has held its nodes from its start to its end, with its prologue and the staging of its files.
+func (r *reading) leaveOutSuspension(e *entry, record pbsRecord) {
+	const longestPrologue = 10 * minute
+	used, err := parseDuration(record.get("resources_used.walltime"), second)
+	if r.err != nil || err != nil || used < 0 || used >= e.job.Duration {
+		return
+	}
+
+	switch {
+	case r.pbs.suspended[record.get("pbs_id")]:
+		e.job.Duration = used
+	case e.job.Duration-used > longestPrologue:
+		r.suspect("counts from its start to its end, but has used less walltime; if it was suspended, its work is overstated")
+	}
 }
 
 // allocatePBS gives a job a pod on each of its hosts.
@@ -170,7 +208,7 @@ func (r *reading) allocatePBS(e *entry, record pbsRecord) {
 	}
 
 	// 2. Several chunks can share a host, so the recorded hosts come first.
-	hosts := countHosts(record.get("exec_host"))
+	hosts := int64(len(hostsIn(record.get("exec_host"))))
 	nodes := cmp.Or(hosts, r.amount("nodect", record.get("nodect"), pods), count)
 	if e.has("gpus_per_pod") { // the user states them for a site that allocates whole nodes
 		total[topology.GPU] = max(1, nodes) * e.pod.Request[topology.GPU]
@@ -194,10 +232,30 @@ func (r *reading) allocatePBS(e *entry, record pbsRecord) {
 	// 3. An exclusive job keeps others from the GPUs that it does not use. One without GPUs is likely to have run on other nodes.
 	place := record.get("place")
 	j.OnePodPerNode = nodes > 1 && (hosts > 0 || strings.HasPrefix(place, "scatter"))
-	j.Slurm.Exclusive = total[topology.GPU] > 0 && strings.Contains(place, "exclhost")
-	if j.Slurm.Exclusive {
-		r.assume("exclusive-hosts", "in a run, a GPU job with place=exclhost takes all GPUs of its nodes")
+	sharing := strings.Split(place, ":")
+	switch {
+	case total[topology.GPU] == 0:
+	case slices.Contains(sharing, "exclhost"), slices.Contains(sharing, "excl") && !hasPartsOfHosts(record):
+		j.Slurm.Exclusive = true
+		r.assume("exclusive-hosts", "in a run, a GPU job with place=excl or exclhost takes all GPUs of its nodes")
+	case slices.Contains(sharing, "excl"):
+		r.assume("exclusive-vnodes", "where hosts have several vnodes, a job with place=excl takes only the GPUs that it asks for")
 	}
+}
+
+var vnodeName = regexp.MustCompile(`[(+]([^(+:)]+)`)
+
+// hasPartsOfHosts reports whether a job ran on a vnode that is not named as its host is, such as g0[1].
+func hasPartsOfHosts(record pbsRecord) bool {
+	withoutDomain := func(name string) string { return strings.Split(name, ".")[0] }
+	hosts := map[string]bool{}
+	for host := range hostsIn(record.get("exec_host")) {
+		hosts[withoutDomain(host)] = true
+	}
+	isPart := func(vnode []string) bool {
+		return strings.Contains(vnode[1], "[") || len(hosts) > 0 && !hosts[withoutDomain(vnode[1])]
+	}
+	return slices.ContainsFunc(vnodeName.FindAllStringSubmatch(record.get("exec_vnode"), -1), isPart)
 }
 
 // addDefaults divides what the server has added to the stated CPUs and memory among the chunks that state none.
@@ -268,13 +326,13 @@ func (r *reading) setResource(to *topology.Resources, name, value string) {
 	}
 }
 
-// countHosts reads a list such as a/0*8+a/1*8+b/0*8.
-func countHosts(list string) int64 {
+// hostsIn reads a list such as a/0*8+a/1*8+b/0*8.
+func hostsIn(list string) map[string]bool {
 	hosts := map[string]bool{}
 	for slot := range strings.SplitSeq(list, "+") {
 		if host, _, _ := strings.Cut(slot, "/"); host != "" {
 			hosts[host] = true
 		}
 	}
-	return int64(len(hosts))
+	return hosts
 }

@@ -67,6 +67,51 @@ func TestPBSChunks(t *testing.T) {
 	}
 }
 
+// pbsRun returns a record of job 1, which was queued at second 0 of the log.
+func pbsRun(kind string, start, end int, more string) string {
+	const origin = 1772409600
+	return fmt.Sprintf("03/02/2026 00:00:00;%s;1;qtime=%d start=%d end=%d Resource_List.ngpus=1 %s\n", kind, origin, origin+start, origin+end, more)
+}
+
+func TestPBSCountsTheTimeInWhichAJobRan(t *testing.T) {
+	const suspended, used = "03/02/2026 00:00:00;z;1;\n", "resources_used.walltime=00:10:00"
+	rerun, last := pbsRun("R", 5, 105, ""), pbsRun("E", 200, 220, "")
+	for name, c := range map[string]struct {
+		files      []string
+		seconds    int64
+		isDoubtful bool
+	}{
+		"a rerun":                  {[]string{rerun + last}, 120, false},
+		"in files of any order":    {[]string{last, rerun, rerun}, 120, false},
+		"it is still queued":       {[]string{rerun}, 100, false},
+		"deleted before its rerun": {[]string{rerun + pbsRun("E", 5, 900, "")}, 100, false},
+		"suspended":                {[]string{pbsRun("E", 5, 3605, used), suspended}, 600, false},
+		"a prologue":               {[]string{pbsRun("E", 5, 705, used)}, 700, false},
+		"no record of suspension":  {[]string{pbsRun("E", 5, 3605, used)}, 3600, true},
+	} {
+		tr := mustReadFiles(t, c.files...)
+		j := tr.Jobs[0]
+		if len(tr.Jobs) != 1 || j.Duration != c.seconds*second || j.RecordedWait.Or(0) != 5*second || len(tr.Suspicious) > 0 != c.isDoubtful {
+			t.Errorf("%s: got %s with %v, want %d s after a wait of 5", name, describe(tr.Jobs), tr.Suspicious, c.seconds)
+		}
+	}
+}
+
+func TestPlaceExclTakesAHostThatIsOneVnode(t *testing.T) {
+	for fields, want := range map[string]bool{
+		"place=scatter:excl":   true,
+		"place=scatter:shared": false,
+		"place=excl exec_host=g0/0+g1/0 exec_vnode=(g0.lab:ngpus=1)+(g1.lab:ngpus=1)": true,
+		"place=excl exec_host=g0/0 exec_vnode=(g0[1]:ngpus=1)":                        false,
+		"place=excl exec_host=g0/0 exec_vnode=(g0:ncpus=1+g0_1:ngpus=1)":              false,
+		"place=exclhost exec_host=g0/0 exec_vnode=(g0[1]:ngpus=1)":                    true,
+	} {
+		if got := mustRead(t, pbsRun("E", 0, 60, "Resource_List."+fields), "").Jobs[0].Slurm.Exclusive; got != want {
+			t.Errorf("%s: exclusive is %t, want %t", fields, got, want)
+		}
+	}
+}
+
 func TestPBSKeepsToTheLimits(t *testing.T) {
 	wantError(t, pbsLog+pbsEnd+strings.Repeat("x", 1<<20), "pbs", "t:4:1: the line is longer than 1048576 bytes: expected one row a line")
 	wantError(t, pbsEnd+"Resource_List.select=2000000:ngpus=1", "pbs", `t:1:1: select: "2000000" is too large: expected at most 1000000 pods`)

@@ -40,7 +40,11 @@ type proposer struct {
 // withProposal adds to the error of a table what else stands in the way, and one mapping for it all.
 func (r *reading) withProposal(err error) error {
 	e, isPositioned := errors.AsType[*decode.Error](err)
-	if !isPositioned || r.bound == nil || !r.isMapped || r.format.read != nil {
+	if !isPositioned || r.bound == nil || !r.isMapped {
+		return err
+	}
+	mayNeedMapping := r.format.read == nil || r.tres != nil || r.format.renamed && r.missingFields() != nil
+	if !mayNeedMapping {
 		return err
 	}
 	r.table.Peek(func(cells []string) bool {
@@ -111,7 +115,8 @@ func (p *proposer) dropMisnamed(e *decode.Error) {
 	for _, field := range []string{"gpus", "nodes", "priority"} {
 		b, isBound := p.bound[field]
 		isWord := func(cell string) bool { return !isPlainNumber(cell) && strings.ContainsFunc(cell, unicode.IsLetter) }
-		if isBound && b.column >= 0 && b.key == "" && p.mostly(b.column, isWord) {
+		isTRES := field == "gpus" && (b.key != "" || p.format.renamed)
+		if isBound && b.column >= 0 && !isTRES && p.mostly(b.column, isWord) {
 			p.remark("The column %s holds no numbers", quoteName(p.header[b.column]))
 			p.assign(field, -1)
 			e.Msg = strings.Replace(e.Msg, toIgnore(field), "", 1) // the mapping says so
@@ -198,12 +203,27 @@ func (p *proposer) findTimes(missing []string) {
 	}
 }
 
-var tresColumn = regexp.MustCompile(`(?i)^tres_?alloc$`)
+// tresByID matches a list of TRES in Slurm's database, which begins with the CPUs.
+var tresByID = regexp.MustCompile(`^1=\d+(,\d+=\d+)+$`)
+
+// tresByIDs returns the column that has such lists, or -1. Of a request and an allocation it is the latter.
+func (p *proposer) tresByIDs() int {
+	var columns []int
+	for i := range p.header {
+		if p.mostly(i, tresByID.MatchString) {
+			columns = append(columns, i)
+		}
+	}
+	if columns == nil {
+		return -1
+	}
+	return tresColumnsOf(p.header, columns).allocated
+}
 
 // findSize proposes the GPUs, or else the nodes.
 func (p *proposer) findSize(missing []string) {
 	columns := p.out.Columns
-	tres := slices.IndexFunc(p.header, tresColumn.MatchString)
+	tres := p.tresByIDs()
 	amounts, gpuColumns := p.candidates("gpus")
 	switch {
 	case p.gpusCountNodes():
@@ -235,7 +255,7 @@ func (p *proposer) findSize(missing []string) {
 	}
 
 	_, hasPods := p.bound["gpus_per_pod"]
-	if at := p.roles[roleGPUs].column; at >= 0 && !hasPods && !p.has(rolePodSets) && !p.GPUJobsOnly {
+	if at := p.roles[roleGPUs].column; at >= 0 && !hasPods && !p.has(rolePodSets) && !p.GPUJobsOnly && !p.format.renamed {
 		if cells, blank := p.sampled(at); blank > 0 && cells != nil {
 			p.out.GPUJobsOnly = true
 			p.remark("If a blank in %s means no GPUs, gpuJobsOnly (--gpu-jobs-only) leaves those jobs out", quoteName(p.header[at]))

@@ -14,6 +14,7 @@ func TestEqualQuestions(t *testing.T) {
 		ask  func(*testing.T)
 	}{
 		{"check and run", askCheckAndRun},
+		{"PBS and sacct of one history", askPBSAndSacct},
 	} {
 		t.Run(question.name, question.ask)
 	}

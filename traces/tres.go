@@ -1,0 +1,106 @@
+package traces
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+)
+
+// Sites export Slurm's accounting under their own titles. A list such as cpu=8,gres/gpu=2 still shows what the table
+// is, so the reader of sacct takes it, unless another column or the user's mapping gives the GPUs.
+
+// tresColumns are the columns with lists of TRES. They may be one, and requested may be -1.
+type tresColumns struct{ allocated, requested int }
+
+func tresColumnsOf(header []string, columns []int) *tresColumns {
+	isRequest := func(column int) bool { return requested.MatchString(inWords(header[column])) }
+	found := &tresColumns{allocated: columns[0], requested: -1}
+	if i := slices.IndexFunc(columns, isRequest); i >= 0 {
+		found.requested = columns[i]
+	}
+	if others := lists.Filter(columns, func(column int) bool { return !isRequest(column) }); others != nil {
+		found.allocated = others[0]
+	}
+	return found
+}
+
+// isBesideTRES reports whether a field takes a column by its usual name in such a table.
+func isBesideTRES(field string) bool {
+	return isTime(field) || slices.Contains([]string{"id", "state", "tenant", "nodes"}, field)
+}
+
+// findTRES sets r.tres if the table has such columns. The later files of a log are taken to be like the first.
+func (r *reading) findTRES() error {
+	if r.format != nil || r.hasMappedSize() {
+		return nil
+	}
+	if err := r.startTable(); err != nil {
+		return err
+	}
+	columns := r.columnsWithTRES()
+	if columns == nil {
+		return nil
+	}
+
+	header := r.table.Header
+	if name := r.Columns["gpus"]; name != "" {
+		mapped := tableread.Column(header, name)
+		if slices.Contains(columns, mapped) {
+			r.tres = tresColumnsOf(header, columns)
+			r.tres.allocated = mapped
+		}
+		return nil
+	}
+
+	others := &mapping{header: slices.Clone(header), bound: map[string]binding{}, tally: r.tally}
+	for _, column := range columns {
+		others.header[column] = ""
+	}
+	others.bindCommon()
+	if !others.hasField("gpus") && !others.hasField("gpus_per_pod") && !others.hasField(podSetsKey) {
+		r.tres = tresColumnsOf(header, columns)
+	}
+	return nil
+}
+
+func (r *reading) hasMappedSize() bool {
+	return r.Columns["gpus_per_pod"] != "" || r.Columns["gpus_per_node"] != "" || r.Columns[podSetsKey] != ""
+}
+
+// columnsWithTRES returns the columns in which most values are lists of TRES, and some have GPUs. The others may be
+// bad rows. A log may begin with many jobs that have no GPUs, so it looks further once it has seen such a list.
+func (r *reading) columnsWithTRES() (columns []int) {
+	type count struct{ values, lists, withGPUs int }
+	var counts []count
+	var rows int
+	var hasLists, hasGPUs bool
+	r.table.Peek(func(cells []string) bool {
+		rows++
+		counts = append(counts, make([]count, max(0, len(cells)-len(counts)))...)
+		for i, cell := range cells {
+			if tableread.IsMissing(cell) {
+				continue
+			}
+			counts[i].values++
+			if !strings.Contains(cell, "=") || !tresItem.MatchString(cell) && !strings.HasPrefix(cell, "gres/gpu:") {
+				continue
+			}
+			if tres, err := slurm.ParseTRES(cell); err == nil {
+				counts[i].lists++
+				counts[i].withGPUs += int(min(1, tres.GPUs))
+				hasLists, hasGPUs = true, hasGPUs || tres.GPUs > 0
+			}
+		}
+		return rows < sampledRows || hasLists && !hasGPUs && rows < blankRowsAhead
+	})
+
+	for i, c := range counts[:min(len(counts), len(r.table.Header))] {
+		if c.withGPUs > 0 && 2*c.lists > c.values {
+			columns = append(columns, i)
+		}
+	}
+	return columns
+}
