@@ -10,6 +10,11 @@ type obstacleReporter interface {
 	Obstacles(v View, job int32) []obstacle.Obstacle
 }
 
+// admissionReporter is an Admitter that can say why it has admitted a job without room, and has evicted nothing for it.
+type admissionReporter interface {
+	AdmittedWithoutRoom(v View, job int32) []obstacle.Obstacle
+}
+
 // Obstacles asks the policy for the limit that holds a job, the topology domain that it lacks, and the rule that spares the
 // jobs that it might preempt. It returns nil if the job only lacks nodes, or if the policy has yet to decide. It is for
 // gangplan's own commands, and like Status for the View of Engine.Inspect.
@@ -28,6 +33,12 @@ func (v View) Obstacles(j int32) []obstacle.Obstacle {
 
 	hasRoom := v.hasRoomFor(j)
 	found := reporter.Obstacles(v, j)
+	namesNoRule := len(found) == 0 || found[0].Rule == obstacle.NoLowerPriority
+	admitter, canExplain := v.e.policy.Admitter.(admissionReporter)
+	if canExplain && namesNoRule && !hasRoom && v.State(j) == Admitted {
+		found = append(admitter.AdmittedWithoutRoom(v, j), found...)
+		found = found[:min(1, len(found))]
+	}
 	if len(found) > 0 && !hasRoom && v.repeatsFullNodes(found) {
 		found = found[1:]
 	}

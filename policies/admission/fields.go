@@ -152,7 +152,7 @@ func (k *Scheduler) limitsLending(node int32) bool {
 	return int(node) >= k.Tree.Len() || slices.ContainsFunc(k.Tree.Groups(node), func(g quota.Group) bool { return slices.ContainsFunc(g.Flavors, hasLimit) })
 }
 
-func (s *search) wouldBorrow() obstacle.Obstacle {
+func (s *search) wouldBorrow(holder int32) obstacle.Obstacle {
 	const field = "borrowWithinCohort"
 	k, q := s.k, s.queue
 	o := obstacle.Obstacle{Rule: obstacle.WouldBorrow, Object: k.object(q), Field: field, Value: "Never"}
@@ -164,6 +164,19 @@ func (s *search) wouldBorrow() obstacle.Obstacle {
 	case p.Reclaim != quota.Never: // Kueue's webhook refuses borrowWithinCohort otherwise
 		o.Change = &obstacle.Change{Object: o.Object, Field: field, Value: "LowerPriority",
 			Apply: func(setup *obstacle.Setup) { setup.Queues[q].Preemption.WhileBorrow = true }}
+	}
+
+	// If it would borrow only another resource than the one that it lacks, the answer must name that one.
+	borrows := func(it quota.Item) bool { return k.Tree.Usage(q, it.FR)+it.Amount > k.Tree.Nominal(q, it.FR) }
+	i := slices.IndexFunc(s.usage, borrows)
+	if i <= 0 {
+		return o
+	}
+	fr, used := s.usage[i].FR, k.Tree.Usage(q, s.usage[i].FR)
+	o.Limit = k.limit(fr, k.Tree.Nominal(q, fr), used, s.usage[i].Amount)
+	if k.Work[holder].Priority >= k.Work[s.w].Priority { // no value of borrowWithinCohort reaches such a holder
+		raised := used + s.usage[i].Amount
+		o.Change = k.setQuota(q, fr, nominalField, k.amount(fr, raised), func(own *quota.Quota) { own.Nominal = raised })
 	}
 	return o
 }

@@ -116,7 +116,9 @@ func (k *Scheduler) sparedHolder(e *Entry, lacking quota.Item, below int32) (int
 	if !k.listed { // classifyAncestors ranks the queues by these lists
 		k.listAll()
 	}
-	s.begin(e.Workload, []quota.Item{lacking}, []quota.FR{lacking.FR}, false)
+	// Whether the workload would borrow depends on all that it requests, and not only on what it lacks.
+	others := lists.Filter(e.Usage, func(it quota.Item) bool { return it.FR != lacking.FR })
+	s.begin(e.Workload, append([]quota.Item{lacking}, others...), []quota.FR{lacking.FR}, false)
 	s.classifyAncestors()
 	defer s.clearAncestors()
 
@@ -195,9 +197,9 @@ func (s *search) spares(e *Entry, holder int32) (rule obstacle.Obstacle, isSpare
 	}
 
 	searchesNowhere := e.Mode == NoFit && !k.mayPreemptWhileBorrowing(s.queue)
-	reclaimsWhileBorrowing := queue != s.queue && !k.Rules.FairSharing && s.borrowsFromRoot() && !s.whileBorrowing(holder)
+	reclaimsWhileBorrowing := queue != s.queue && !k.Rules.FairSharing && s.class[s.ceiling(queue)] == sameCohort && !s.whileBorrowing(holder)
 	if searchesNowhere || reclaimsWhileBorrowing {
-		return s.wouldBorrow(), true
+		return s.wouldBorrow(holder), true
 	}
 	if queue == s.queue {
 		return rule, false

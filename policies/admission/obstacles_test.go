@@ -24,6 +24,12 @@ func TestObstacles(t *testing.T) {
 			Jobs: fullA + ", {id: x, submit: 1m, queue: a, gpus: 8}",
 			Want: "ClusterQueue a is at its limit: nominalQuota is 12 GPUs, 8 are in use, and the job needs 8. The nodes have room. " +
 				"With nominalQuota: 16 GPUs for ClusterQueue a, it would start and evict nothing."},
+		{Upstream: "candidateIsValid with another borrowed resource", Nodes: 2, Policy: "gang",
+			Settings: flavor + "queues: [{name: a, cohort: c, preemption: {reclaimWithinCohort: Any}, " + gpuQuota("quota: {gpu: 8, cpu: 4}") + "}, " +
+				"{name: b, cohort: c, " + gpuQuota("quota: {gpu: 8, cpu: 40}") + "}]",
+			Jobs: "{id: old, queue: b, pods: 2, gpusPerPod: 8, cpuPerPod: 1}, {id: x, submit: 1m, queue: a, pods: 1, gpusPerPod: 8, cpuPerPod: 6}",
+			Want: "old is not preempted: the job would borrow 2 CPUs beyond a nominalQuota of 4 CPUs, and borrowWithinCohort of ClusterQueue a is Never. " +
+				"With nominalQuota: 6 CPUs for ClusterQueue a, it would start, and old (16 GPUs) would stop."},
 		{Upstream: "available with a borrowingLimit", Nodes: 3, Policy: "gang",
 			Settings: flavor + "queues: [{name: a, cohort: c, " + gpuQuota("quota: {gpu: 8}, borrowingLimit: {gpu: 4}") + "}, {name: b, cohort: c, " + gpuQuota("quota: {gpu: 16}") + "}]",
 			Jobs:     fullA + ", {id: x, submit: 1m, queue: a, gpus: 8}",

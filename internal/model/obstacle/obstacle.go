@@ -60,6 +60,7 @@ const (
 	NoAction        Rule = "no-action"
 	NotEnqueued     Rule = "not-enqueued"
 	WouldBorrow     Rule = "would-borrow"
+	QuotaAboveNodes Rule = "quota-above-nodes" // Kueue has admitted the job without room, and so preempts nothing
 	NoGuarantee     Rule = "no-guarantee"
 	BeyondShare     Rule = "beyond-share"
 	HolderWithin    Rule = "holder-within-quota"
@@ -86,6 +87,8 @@ type Limit struct {
 	Most     float64 `json:"most"`
 	Used     float64 `json:"used"`
 	Request  float64 `json:"request"`
+	// OnNodes is, for the rule QuotaAboveNodes, what the nodes offer.
+	OnNodes float64 `json:"on_nodes,omitempty"`
 	// WithheldByOthers is, for the rule Withheld, what further queues keep from the job's queue.
 	WithheldByOthers float64 `json:"withheld_by_others,omitempty"`
 	// Booked is the part of Used that the jobs in BookedBy have for pods without a node.

@@ -32,27 +32,28 @@ var sentences = map[Rule]string{
 
 // clauses word the rules that spare a holder.
 var clauses = map[Rule]string{
-	NeverPreempts:  "{object} has {field}: {value}",
-	Forbidden:      "{field} of {object} is {value}",
-	NoAction:       "Volcano's {field} lack {value}",
-	NotEnqueued:    "{object} does not enqueue the job",
-	WouldBorrow:    "the job would borrow, and {field} of {object} is {value}",
-	NoGuarantee:    "{object} has no {field}, so its pods never preempt",
-	BeyondShare:    "{object} would exceed its {field} of {most}: {in use}, and {job} needs {request}",
-	HolderWithin:   "{object} is within its {field} of {most}",
-	FairShare:      "under Kueue's {field}, {object} with the weight {value} would then have too large a share",
-	Veto:           "{object} refuses it ({field} is {value})",
-	AtMinimum:      "{object} spares a job at its minAvailable ({used} of {most})",
-	Fenced:         "{field}: {value} on {object} hides it",
-	SameQueue:      "YuniKorn never preempts within one queue",
-	HolderPriority: "its priority is not low enough ({field} of {object} is {value})",
-	HigherPriority: "its priority, {value}, is above the job's",
-	Delayed:        "the job has not yet waited for the {field} of {object}, which is {value}",
-	TooFewVictims:  "the pods that may be evicted free too little",
-	SkipsTopology:  "Volcano's action preempt skips every job that has a {field}",
-	VictimsApart:   "the victims that the scheduler chooses make no room within one {value}",
-	Unexplained:    "gangplan finds no rule that spares it",
-	WrongSize:      "YuniKorn takes only victims that fit the unused guarantee, and at most two for a pod",
+	NeverPreempts:   "{object} has {field}: {value}",
+	Forbidden:       "{field} of {object} is {value}",
+	NoAction:        "Volcano's {field} lack {value}",
+	NotEnqueued:     "{object} does not enqueue the job",
+	WouldBorrow:     "the job would borrow, and {field} of {object} is {value}",
+	NoGuarantee:     "{object} has no {field}, so its pods never preempt",
+	BeyondShare:     "{object} would exceed its {field} of {most}: {in use}, and {job} needs {request}",
+	HolderWithin:    "{object} is within its {field} of {most}",
+	FairShare:       "under Kueue's {field}, {object} with the weight {value} would then have too large a share",
+	Veto:            "{object} refuses it ({field} is {value})",
+	AtMinimum:       "{object} spares a job at its minAvailable ({used} of {most})",
+	Fenced:          "{field}: {value} on {object} hides it",
+	SameQueue:       "YuniKorn never preempts within one queue",
+	HolderPriority:  "its priority is not low enough ({field} of {object} is {value})",
+	HigherPriority:  "its priority, {value}, is above the job's",
+	Delayed:         "the job has not yet waited for the {field} of {object}, which is {value}",
+	TooFewVictims:   "the pods that may be evicted free too little",
+	SkipsTopology:   "Volcano's action preempt skips every job that has a {field}",
+	VictimsApart:    "the victims that the scheduler chooses make no room within one {value}",
+	QuotaAboveNodes: "Kueue preempts only for quota, and {field} of {object} is {most} on nodes that offer {on nodes}",
+	Unexplained:     "gangplan finds no rule that spares it",
+	WrongSize:       "YuniKorn takes only victims that fit the unused guarantee, and at most two for a pod",
 }
 
 // Sentences says why the job waits, and what a run has shown to start it.
@@ -155,6 +156,8 @@ func (o *Obstacle) sentence(spared string) string {
 	clause, sparesHolder := clauses[o.Rule]
 	switch {
 	case o.Limit == nil:
+	case o.Rule == WouldBorrow:
+		clause = "the job would borrow {borrowed} beyond a nominalQuota of {most}, and {field} of {object} is {value}"
 	case o.Rule == NotEnqueued:
 		clause += " (" + sum + " with {field} {value})"
 	case o.Rule == AtMinimum && o.Limit.Used > o.Limit.Most:
@@ -196,6 +199,7 @@ func (o *Obstacle) fill(template string) string {
 		andOthers = ", and other queues withhold " + limit.number(limit.WithheldByOthers)
 	}
 	return strings.NewReplacer("{at}", at, "{object}", o.Object, "{field}", o.Field, "{value}", o.Value, "{holder}", o.Holder,
+		"{on nodes}", limit.number(limit.OnNodes), "{borrowed}", limit.Amount(limit.Used+limit.Request-max(limit.Most, limit.Used)),
 		"{and others}", andOthers, "{excess}", limit.number(limit.Used-limit.Most),
 		"{most}", limit.most(), "{used}", used, "{in use}", inUse, "{request}", limit.number(limit.Request)).Replace(template)
 }
