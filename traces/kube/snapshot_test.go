@@ -1,7 +1,9 @@
 package kube
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -184,7 +186,7 @@ func TestTheCauseIsTheStateOfTheMissingPod(t *testing.T) {
 		"RRRF": "p3 has failed",
 		"RRRG": "scheduling gate (g)",
 		"RRRL": "p3 is on lost, which is not ready",
-		"WWWW": "One of its pods needs 8 GPUs",
+		"WWWW": "it needs 4 pods, and they can hold 3",
 	} {
 		wantReport(t, lost+job+podsInStates(states, "ownerReferences: [{kind: MPIJob, name: j}]", ""), want)
 	}
@@ -253,12 +255,43 @@ func TestALostGPUIsNamed(t *testing.T) {
 	wantReport(t, strings.Replace(podsInStates("R", "", ""), "allocatable:", "capacity: {nvidia.com/gpu: 9}, allocatable:", 1), "n0 offers only 8 of its 9")
 }
 
+func TestANodeWithoutItsDevicePluginHasLostItsGPUs(t *testing.T) {
+	const counted = "nvidia.com/gpu.count: '8'"
+	slice := servedObject(draGroup+"/v1", "ResourceSlice", "driver: gpu.nvidia.com, nodeName: bare, devices: [{name: gpu-0}]")
+	claim := servedObject(draGroup+"/v1", "ResourceClaimTemplate", "spec: {devices: {requests: [{deviceClassName: gpu.nvidia.com}]}}")
+	for name, c := range map[string]struct {
+		labels, offers, others string
+		isLost                 bool
+	}{
+		"the plugin is gone":    {counted, "nvidia.com/gpu: 0", "", true},
+		"it has never run":      {counted, "cpu: 96", "", true},
+		"no label counts GPUs":  {"", "nvidia.com/gpu: 0", "", false},
+		"MIG slices":            {counted, "nvidia.com/gpu: 0, nvidia.com/mig-1g.10gb: 56", "", false},
+		"virtual machines":      {counted, "nvidia.com/gpu: 0, nvidia.com/GH100_H100_SXM5_80GB: 8", "", false},
+		"DRA":                   {counted, "nvidia.com/gpu: 0", slice, false},
+		"DRA without its slice": {counted, "cpu: 96", claim, false},
+	} {
+		node := fmt.Sprintf("--- {apiVersion: v1, kind: Node, metadata: {name: bare, labels: {%s}}, status: {capacity: {%s}, allocatable: {%[2]s}}}\n", c.labels, c.offers)
+		demand, _ := demandOfText(t, podsInStates("R", "", "")+node+c.others)
+		var want []stuck.DegradedNode
+		if c.isLost {
+			want = []stuck.DegradedNode{{Name: "bare", Capacity: 8}}
+		}
+		if got := demand.Present.Degraded; !slices.Equal(got, want) {
+			t.Errorf("%s: degraded nodes %v, want %v", name, got, want)
+		}
+	}
+}
+
 func TestAClaimSelectsItsModel(t *testing.T) {
 	slice := servedObject(draGroup+"/v1", "ResourceSlice", "driver: gpu.nvidia.com, nodeName: n1, devices: [{attributes: {productName: {string: NVIDIA L4}}}]")
-	for comparison, want := range map[string]string{"== 'NVIDIA L4'": "the closest, n1,", "== 'H100'": "matches its selector", "!= 'NVIDIA L4'": "the closest, n0,"} {
+	for comparison, want := range map[string]string{"== 'NVIDIA L4'": "n1", "== 'H100'": "", "!= 'NVIDIA L4'": "n0"} {
 		claim := servedObject(draGroup+"/v1", "ResourceClaimTemplate", "spec: {devices: {requests: [{deviceClassName: gpu.nvidia.com, "+
 			`selectors: [{cel: {expression: "device.attributes['gpu.nvidia.com'].productName `+comparison+`"}}]}]}}`)
-		wantReport(t, slice+claim+podsInStates("W", "", "resourceClaims: [{resourceClaimTemplateName: j}]"), want)
+		demand, _ := demandOfText(t, slice+claim+podsInStates("W", "", "resourceClaims: [{resourceClaimTemplateName: j}]"))
+		if got := cmp.Or(demand.Present.Waits[0].Shortage, &stuck.Shortage{}).Node; got != want {
+			t.Errorf("%s: the closest node is %q, want %q", comparison, got, want)
+		}
 	}
 }
 

@@ -101,8 +101,11 @@ func Check(t *testing.T, cases []Case) {
 //   - Asking about every job at every instant changes no digest.
 //   - A job with an obstacle does not start before another job arrives, ends, is evicted or frees GPUs.
 //   - A job that goes on waiting although the nodes have room has an obstacle.
+//   - A job that waits alone, and only for nodes, is told which jobs are in its way. It starts without them.
 func CheckProperties(t *testing.T, configure func(r *rand.Rand) (policy, settings string)) {
-	checkSeeds(t, 0, configure)
+	if checkSeeds(t, 0, configure) == 0 {
+		t.Error("no answer has named the jobs in the way")
+	}
 }
 
 // CheckTopologyProperties is CheckProperties on two racks, with jobs that require a rack or a host. It also checks these:
@@ -148,6 +151,8 @@ func checkSeeds(t *testing.T, racks int, configure func(r *rand.Rand) (policy, s
 		}
 		if racks > 0 {
 			named += checkDomains(t, c)
+		} else {
+			named += checkNodes(t, c)
 		}
 	}
 	return named

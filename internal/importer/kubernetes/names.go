@@ -43,6 +43,9 @@ func (im *importer) recordNames() {
 		for _, o := range g.Occupants {
 			printedAs[o.Name] = append(printedAs[o.Name], o.Name)
 		}
+		for _, name := range g.RoomWithout {
+			printedAs[name] = append(printedAs[name], name)
+		}
 	}
 
 	for _, j := range im.Present.Jobs {

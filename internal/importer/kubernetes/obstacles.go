@@ -36,8 +36,8 @@ func (im *Import) explainUnder(policy *scenario.PolicyChoice) {
 	prioritiesDiffer := slices.ContainsFunc(jobs, func(j *stuck.Job) bool { return !j.IsDaemon && j.Priority != jobs[0].Priority })
 	hasRules := policy.Name != "per-pod" || prioritiesDiffer
 	isModelled := im.SchedulerDoubts == nil || im.lackedConfigMaps != ""
-	asked := im.askedWaits(policy.Name)
-	if asked == nil || !hasRules || !isModelled {
+	asked := lists.Filter(im.askedWaits(policy.Name), func(g *stuck.Gang) bool { return hasRules || hasJobsInTheWay(g) })
+	if asked == nil || !isModelled {
 		return
 	}
 
@@ -47,28 +47,39 @@ func (im *Import) explainUnder(policy *scenario.PolicyChoice) {
 		present, notRestored = im.restore(policy, asked)
 	}
 	for _, g := range asked {
-		j := im.jobOf(g)
-		answer, err := obstacle.Answer{}, notRestored
-		switch lacked := im.lackedLimits(policy.Name, g); {
-		case lacked != "":
-			answer, err = obstacle.Answer{Obstacles: im.exceededCapability(j), Untried: lacked}, nil
-			if answer.Obstacles == nil {
-				err = errors.New(lacked)
-			}
-		case err == nil:
-			answer, err = present.explain(g, policy.Name)
-			answer, err = withUnmodelled(im.unmodelledLimit(present, g), g, answer, err)
-			im.spellLevels(&answer, policy.Name)
+		if hasRules {
+			im.addRules(g, policy.Name, present, notRestored)
 		}
-		switch {
-		case len(answer.Obstacles) > 0 && answer.Obstacles[0].Rule == obstacle.UnmodelledLimit:
-			g.Answer = answer
-		case hasSomeGPUs(g) && !holdsForPart(answer, g, j, policy.Name):
-		case err != nil:
-			g.NoAnswer = err.Error()
-		default:
-			g.SetAnswer(answer)
+		if notRestored == nil && present.gap == "" {
+			im.addJobsInTheWay(g, policy.Name, present)
 		}
+	}
+}
+
+// addRules gives a wait its obstacles, or the reason why it has none. present may be nil if notRestored is not.
+func (im *Import) addRules(g *stuck.Gang, policy string, present *restoredDump, notRestored error) {
+	j := im.jobOf(g)
+	answer, err := obstacle.Answer{}, notRestored
+	switch lacked := im.lackedLimits(policy, g); {
+	case lacked != "":
+		answer, err = obstacle.Answer{Obstacles: im.exceededCapability(j), Untried: lacked}, nil
+		if answer.Obstacles == nil {
+			err = errors.New(lacked)
+		}
+	case err == nil:
+		answer, err = present.explain(g, policy)
+		answer, err = withUnmodelled(im.unmodelledLimit(present, g), g, answer, err)
+		im.spellLevels(&answer, policy)
+	}
+
+	switch {
+	case len(answer.Obstacles) > 0 && answer.Obstacles[0].Rule == obstacle.UnmodelledLimit:
+		g.Answer = answer
+	case hasSomeGPUs(g) && !holdsForPart(answer, g, j, policy):
+	case err != nil:
+		g.NoAnswer = err.Error()
+	default:
+		g.SetAnswer(answer)
 	}
 }
 
@@ -83,8 +94,8 @@ func holdsForPart(a obstacle.Answer, g *stuck.Gang, j *stuck.Job, policy string)
 		return false
 	}
 	switch first := a.Obstacles[0]; {
-	case j.IsAdmitted && !hasQueues(policy): // Kueue has admitted it whole, so only kube-scheduler's rule applies
-		return first.Rule == obstacle.NeverPreempts
+	case j.IsAdmitted && !hasQueues(policy): // Kueue has admitted it whole, so no rule of admission applies
+		return first.Rule == obstacle.NeverPreempts || first.Rule == obstacle.QuotaAboveNodes
 	case first.Holder == "":
 		return first.Limit != nil || first.Domain != nil
 	case policy == "volcano": // only a job below its minMember preempts
@@ -163,7 +174,7 @@ func (im *Import) askedWaits(policy string) (asked []*stuck.Gang) {
 			j := im.jobOf(&g)
 			awaitsPolicy := g.AwaitsScheduler() && isUnder(policy, j) && !holdsQuotaUnder(policy, j) && !isRefusedBeforeQuota(j)
 			mayHaveRule := hasQueues(policy) || !hasSomeGPUs(&g) || g.Spare == "" && (!j.IsAdmitted || j.NeverPreempts)
-			if awaitsPolicy && g.Obstacles == nil && mayHaveRule {
+			if awaitsPolicy && g.Obstacles == nil && (mayHaveRule || hasJobsInTheWay(&g)) {
 				asked = append(asked, &named[i])
 			}
 		}

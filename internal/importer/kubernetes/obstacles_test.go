@@ -254,7 +254,7 @@ func TestALimitThatTheModelLacksIsNamed(t *testing.T) {
 		{2, 16, "team", users, "The likely cause is the user or group limits of Queue root.team"},
 		{2, 16, "team", "maxapplications: 2, ", "the model would start the job"},
 		{2, 12, "team", applications, "evict nothing, unless it is held by the maxapplications of Queue root.team."},
-		{1, 16, "team", users, "Wait for room. No rule is named, as gangplan does not model the user or group limits"},
+		{1, 16, "team", users, "it would have room. No rule is named, as gangplan does not model the user or group limits"},
 	} {
 		dump := liveCluster{nodes: c.nodes, max: c.max, running: []livePod{{0, 8}}, waiting: 1}.dump()
 		queue := "{name: " + c.queue + ", "

@@ -25,6 +25,7 @@ type restoredDump struct {
 	inquiry *moment.Inquiry
 	waiters map[string]waiter // by the name in the snapshot
 	names   map[string]string // in the snapshot, by the ID in the moment
+	ids     map[string]string // the reverse, for the jobs that the snapshot has in one piece
 
 	unknownQueues map[string]string // that the jobs outside the moment name, by their names in the snapshot
 	gap           string            // what the moment lacks to show the room on the nodes and the effect of a change, or ""
@@ -49,7 +50,8 @@ type liveJob struct {
 // The result is never nil.
 func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*restoredDump, error) {
 	m := &moment.Moment{Config: im.configUnder(today.Name), Policy: today.Declaration, Params: today.Params}
-	d := &restoredDump{moment: m, waiters: map[string]waiter{}, names: map[string]string{}, unknownQueues: map[string]string{}, gap: im.gap(today)}
+	d := &restoredDump{moment: m, waiters: map[string]waiter{}, names: map[string]string{}, ids: map[string]string{}, unknownQueues: map[string]string{}}
+	d.gap = im.gap(today)
 	d.lacksPods = im.Present.LacksPods
 	live, err := im.liveJobs(today.Name, m.Config.Queues)
 	if err != nil {
@@ -87,6 +89,9 @@ func (im *Import) restore(today *scenario.PolicyChoice, asked []*stuck.Gang) (*r
 				d.gap = cmp.Or(d.gap, "gangplan cannot tell which queue has "+first.Name)
 			}
 			continue
+		}
+		if len(j.parts) == 1 {
+			d.ids[first.Name] = j.job.ID
 		}
 		hasNodes := slices.ContainsFunc(j.parts, func(part *stuck.Job) bool { return len(boundPods(part)) > 0 && !waitsWhole[part.Name] })
 		pods := askedPods(askedAs[first.Name], first)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // usage says who uses the nodes. Its lists are parallel to Snapshot.Nodes.
@@ -15,7 +16,7 @@ type usage struct {
 	vacant table // what is free once all jobs but daemons have left
 	users  [][]user
 	index  map[string]int // of a node by its name
-	cost   map[*Job]int64 // of ending a job: the pods that would have to start again
+	cost   map[*Job]int64 // of ending a job: the pods that would have to start again, plus their GPUs, in thousandths
 	idle   map[*Job]bool  // the jobs that are known to do no work
 }
 
@@ -67,10 +68,10 @@ func (s *Snapshot) usage() *usage {
 		u.addTo(u.vacant, n, node.Allocatable, 1)
 	}
 	for _, j := range s.Jobs {
-		if !j.HasEnded {
-			u.cost[j] = int64(len(j.Bound))
-		}
 		for _, p := range j.Bound {
+			if !j.HasEnded {
+				u.cost[j] += int64(topology.Milli * (1 + s.gpus(p.Requests)))
+			}
 			n, exists := u.index[p.Node]
 			if !exists || p.State == NodeNotReady { // Kubernetes evicts such a pod, so the node comes back empty
 				continue
@@ -103,15 +104,63 @@ func (u *usage) explain(j *Job, g *Gang) {
 	}
 	g.Cause, g.Shortage = noRoom, asIs.shortage(left)
 	if g.Shortage == nil {
-		g.Cause = noNode
+		g.Cause, g.ClosedNodes = noNode, u.closedNodes(left)
 		return
 	}
 	g.Occupants = u.occupants(g.Shortage)
+	g.IdleGPUs = u.idleGPUs(j)
+}
+
+// closedNodes returns the nodes that a pod selects, that are large enough, and that do not take it.
+func (u *usage) closedNodes(p *Pod) (closed []ClosedNode) {
+	for i := range u.Nodes {
+		n := &u.Nodes[i]
+		if p.selects(n) && n.closedTo(p) != "" && covers(p.Requests, n.Allocatable) {
+			closed = append(closed, ClosedNode{n.Name, n.closedTo(p)})
+		}
+	}
+	return closed
+}
+
+// lacking returns the waiting pods without which a job stays below its minimum.
+func (j *Job) lacking() []Pod {
+	staying := lists.Filter(j.Bound, func(p Pod) bool { return p.stays() && !p.IsOptional })
+	return j.Waiting[:min(max(1, j.Needs-len(staying)), len(j.Waiting))]
+}
+
+// idleGPUs returns nil if the nodes that a job may use have fewer free GPUs than it lacks.
+func (u *usage) idleGPUs(j *Job) *IdleGPUs {
+	pods := j.lacking()
+	lacks := Amounts{}
+	for _, p := range pods {
+		lacks.add(p.Requests, 1)
+	}
+	largest := slices.MaxFunc(pods, func(a, b Pod) int { return cmp.Compare(u.gpus(a.Requests), u.gpus(b.Requests)) })
+
+	free, total := Amounts{}, Amounts{}
+	for resource, byNode := range u.free {
+		if !u.IsGPU(resource) || lacks[resource] == 0 {
+			continue
+		}
+		for n := range u.Nodes {
+			if largest.mayUse(&u.Nodes[n]) {
+				free[resource] += max(0, byNode[n])
+				total[resource] += u.Nodes[n].Allocatable[resource]
+			}
+		}
+	}
+	if u.gpus(free) < u.gpus(lacks) {
+		return nil
+	}
+	return &IdleGPUs{u.gpus(free), u.gpus(total)}
 }
 
 func (u *usage) occupants(s *Shortage) (occupants []Occupant) {
 	for _, user := range u.users[u.index[s.Node]] {
 		holds := user.requests[s.Resource]
+		if s.Resource == WholeNode {
+			holds = 1
+		}
 		if holds > 0 {
 			occupants = append(occupants, Occupant{Name: user.job.Name, Holds: holds})
 		}
@@ -129,6 +178,9 @@ func (u *usage) findRoom(j *Job, g *Gang) {
 	if fits && !g.FitsAlone {
 		g.NeedsNodes = alone.opened
 	}
+	if !fits {
+		g.Never = u.never(j, g.Spare != "")
+	}
 	if t := u.newTrial(j); t.place(t.openNode) == nil {
 		g.OpenNodes = t.opened
 	}
@@ -139,8 +191,22 @@ func (u *usage) findRoom(j *Job, g *Gang) {
 		return
 	}
 	if t := u.newTrial(j); t.place(t.endJobs) == nil {
-		g.EndJobs = lists.Map(t.ended, func(j *Job) string { return j.Name })
+		g.EndJobs = t.endedNames()
 	}
+}
+
+// roomWithout returns the jobs that are in the way of one, or nil if there are too many.
+func (u *usage) roomWithout(j *Job) []string {
+	t := u.newTrial(j)
+	t.endsAnyJob = true
+	if t.place(t.endJobs) != nil {
+		return nil
+	}
+	return t.endedNames()
+}
+
+func (t *trial) endedNames() []string {
+	return lists.Distinct(lists.Map(t.ended, func(j *Job) string { return j.Name }))
 }
 
 // shortage returns nil if the pod may use no node. A node that has the GPUs comes closer than one that lacks them.
@@ -174,7 +240,10 @@ func (t *trial) shortage(p *Pod) *Shortage {
 				lacks = append(lacks, Shortage{Node: t.Nodes[n].Name, Resource: r, IsGPU: t.IsGPU(r), Needs: p.Requests[r], Free: free})
 			}
 		}
-		if len(lacks) == 0 || !p.mayUse(&t.Nodes[n]) {
+		if len(lacks) == 0 && t.isShared(n) {
+			lacks = append(lacks, Shortage{Node: t.Nodes[n].Name, Resource: WholeNode, Needs: 1})
+		}
+		if len(lacks) == 0 || t.taken[n] || !p.mayUse(&t.Nodes[n]) {
 			continue
 		}
 		worst := slices.MinFunc(lacks, byCloseness)

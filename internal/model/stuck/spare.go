@@ -48,7 +48,7 @@ func (u *usage) spareWait(j *Job) []finding {
 		return nil
 	}
 	first := slices.MinFunc(pods, func(a, b Pod) int { return a.StateSince.Compare(b.StateSince) })
-	pending := &Job{Name: j.Name, Waiting: pods, Needs: len(pods), Evidence: Unknown, Priority: j.Priority}
+	pending := &Job{Name: j.Name, Waiting: pods, Needs: len(pods), Evidence: Unknown, Priority: j.Priority, Peers: j.Peers}
 
 	g := u.held(pending, first.StateSince)
 	g.Cause, g.Pod, g.Spare, g.Service = Unscheduled, first.Name, j.Spare, j.Service

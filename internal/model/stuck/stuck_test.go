@@ -86,7 +86,7 @@ func TestCausesAndRemedies(t *testing.T) {
 		{"with 1 of 2 pods", func(_ *Snapshot, j *Job) { j.Bound = append(j.Bound, Pod{Node: "b", IsOptional: true}) }},
 		{"waited for 2.0 hours", func(_ *Snapshot, j *Job) { j.Queued, j.Bound[0].State = noon, Terminating }},
 		{"It has no pods", func(_ *Snapshot, j *Job) { *j = Job{WithoutPods: noon, AsksForGPUs: true} }},
-		{"matches its selector", func(_ *Snapshot, j *Job) {
+		{"it requires pool=x. The nodes that could hold its pods lack that label.", func(_ *Snapshot, j *Job) {
 			j.Waiting[0].Selects.NodeSelector = []topology.Requirement{{Key: "pool", Values: []string{"x"}}}
 		}},
 		{"if its rules between pods allow it", func(_ *Snapshot, j *Job) { j.Waiting[0].HasRules = true }},
@@ -100,7 +100,7 @@ func TestCausesAndRemedies(t *testing.T) {
 		{"held 8 GPUs", func(_ *Snapshot, j *Job) { failToStart(j); j.Bound[1].State = NodeNotReady }},
 		{"The last pod needs", func(s *Snapshot, j *Job) { j.Failed = []Pod{{State: Failed, StateSince: s.At}} }},
 		{none, func(s *Snapshot, j *Job) { j.Waiting, j.Failed = nil, []Pod{{State: Failed, StateSince: s.At}} }},
-		{"Wait for room or add nodes.", func(_ *Snapshot, j *Job) { j.Evidence = Likely }},
+		{"11 of the 24 GPUs that it may use are free. Without eval, it would have room.]", func(_ *Snapshot, j *Job) { j.Evidence = Likely }},
 		{"has waited for 2.0 hours", func(_ *Snapshot, j *Job) { j.Bound, j.Waiting = nil, append(j.Waiting, pod("", 8)) }},
 		{"The scheduler says: no quota.", func(_ *Snapshot, j *Job) { *j = Job{Queued: noon, Reason: "no quota"} }},
 		{"of c would make room. Repair lost GPUs before you buy any: node c offers only 7 of its 8 GPUs.", func(s *Snapshot, _ *Job) {
@@ -144,7 +144,8 @@ func TestRemedyEndsOnlyIdleJobs(t *testing.T) {
 }
 
 func TestWorkingJobsAreOnlyNamedAsOccupants(t *testing.T) {
-	const occupied = "the closest, b, has 0 GPUs free. That node is occupied by notebook (5 GPUs) and eval (3 GPUs). Wait for room or add nodes"
+	const occupied = "the closest, b, has 0 GPUs free. That node is occupied by notebook (5 GPUs) and eval (3 GPUs). " +
+		"Without notebook and eval, it would have room. Wait for room or add nodes"
 	for evidence, end := range map[Evidence]string{Declared: ", or end this job", Likely: ".", Unknown: "."} {
 		s := fragmented()
 		s.Nodes, s.Jobs[0].Evidence = s.Nodes[:2], evidence

@@ -18,6 +18,12 @@ type trial struct {
 	ended    []*Job
 	opened   []ClosedNode
 	repaired []string
+	taken    []bool // by node: a waiting pod of a job with OnePerNode is there
+	placed   int    // waiting pods
+
+	isVacant   bool          // it began without the other jobs
+	isGone     map[*Job]bool // the ended jobs, and those that victims tries to end
+	endsAnyJob bool          // and not only idle ones
 
 	// A search for a pod goes on where that for its equal ended. From the first node, a large gang would take the
 	// product of its pods and the nodes.
@@ -27,7 +33,7 @@ type trial struct {
 func (u *usage) newTrial(j *Job) *trial { return u.newTrialFrom(u.free, j) }
 
 func (u *usage) newTrialFrom(free table, j *Job) *trial {
-	t := &trial{usage: u, job: j, left: table{}}
+	t := &trial{usage: u, job: j, left: table{}, taken: make([]bool, len(u.Nodes)), isGone: map[*Job]bool{}}
 	for _, p := range j.Waiting {
 		for resource := range p.Requests {
 			if t.left[resource] == nil {
@@ -46,12 +52,18 @@ func (t *trial) fits(p *Pod, n int, extra Amounts) bool {
 			return false
 		}
 	}
-	return true
+	return !t.taken[n] && !t.isShared(n)
+}
+
+// isShared reports whether a node has another job, which the job does not allow.
+func (t *trial) isShared(n int) bool {
+	return t.job.IsAlone && !t.isVacant && slices.ContainsFunc(t.users[n], func(u user) bool { return !t.isGone[u.job] })
 }
 
 // newTrialAlone begins with only the daemons and the job itself on the nodes.
 func (u *usage) newTrialAlone(j *Job) *trial {
 	t := u.newTrialFrom(u.vacant, j)
+	t.isVacant = true
 	t.adjustByPods(lists.Filter(j.Bound, Pod.stays), -1)
 	return t
 }
@@ -76,10 +88,13 @@ func (t *trial) adjustByPods(bound []Pod, times int64) {
 }
 
 func (p *Pod) asksTheSameAs(other *Pod) bool {
-	return maps.Equal(p.Requests, other.Requests) && reflect.DeepEqual(p.Selects, other.Selects)
+	return maps.Equal(p.Requests, other.Requests) && reflect.DeepEqual(p.Selects, other.Selects) && reflect.DeepEqual(p.Among, other.Among)
 }
 
 func (p *Pod) selects(n *Node) bool {
+	if _, isAmong := p.Among[n.Name]; p.Among != nil && !isAmong {
+		return false
+	}
 	return topology.MatchAll(p.Selects.NodeSelector, n.Labels) && p.Selects.NodeAffinity.Allows(n.Labels)
 }
 
@@ -88,7 +103,7 @@ func (n *Node) closedTo(p *Pod) string {
 	if taint := topology.Untolerated(n.Taints, p.Selects.Tolerations); taint != nil && n.Closed == "" {
 		return "has the taint " + taint.Key
 	}
-	return n.Closed
+	return cmp.Or(n.Closed, p.Among[n.Name])
 }
 
 func (p *Pod) mayUse(n *Node) bool { return p.selects(n) && n.closedTo(p) == "" }
@@ -106,8 +121,7 @@ func (t *trial) advance(next *int, suits func(node *Node, n int) bool) int {
 // place returns nil once the job has the pods that it needs, and else a pod that has no node. makeRoom returns a
 // node for a pod that fits on none, or -1.
 func (t *trial) place(makeRoom func(*Pod) int) *Pod {
-	staying := lists.Filter(t.job.Bound, func(p Pod) bool { return p.stays() && !p.IsOptional })
-	lacking := min(max(1, t.job.Needs-len(staying)), len(t.job.Waiting))
+	lacking := len(t.job.lacking())
 	spare := len(t.job.Waiting) - lacking
 	isHopeless := false // an equal pod has just found no node
 	for i := 0; lacking > 0; i++ {
@@ -123,6 +137,8 @@ func (t *trial) place(makeRoom func(*Pod) int) *Pod {
 		switch {
 		case n >= 0:
 			t.adjust(n, p.Requests, -1)
+			t.taken[n] = t.job.OnePerNode
+			t.placed++
 			lacking--
 		case spare > 0:
 			spare--
@@ -193,40 +209,46 @@ func (t *trial) endJobs(p *Pod) int {
 	}
 	for _, j := range chosen {
 		t.adjustByPods(j.Bound, 1)
+		t.isGone[j] = true
 	}
 	t.ended = append(t.ended, chosen...)
 	return best
 }
 
-// mayEnd reports whether a remedy may name a job. A dump does not show what work is worth, so only idle jobs qualify.
+// mayEnd reports whether a trial may take a job off its nodes. A dump does not show what work is worth, so advice to
+// end a job is only for idle ones.
 func (t *trial) mayEnd(j *Job) bool {
+	isOwn := j.Name == t.job.Name || slices.Contains(t.job.Peers, j)
 	takesPrecedence := !j.HasEnded && j.Priority > t.job.Priority
-	return t.idle[j] && j != t.job && !j.IsDaemon && !takesPrecedence
+	return !isOwn && !j.IsDaemon && !t.isGone[j] && (t.endsAnyJob || t.idle[j] && !takesPrecedence)
 }
 
-// victims takes the idle jobs off a node, and puts back those that leave room for the pod, the costliest first.
+// victims takes the jobs that may end off a node, and puts back those that leave room for the pod, the costliest first.
 // It returns nil if the pod does not fit without them either.
 func (t *trial) victims(p *Pod, n int) (jobs []*Job, cost int64) {
-	others := lists.Filter(t.users[n], func(u user) bool {
-		return t.mayEnd(u.job) && !slices.Contains(t.ended, u.job)
-	})
+	others := lists.Filter(t.users[n], func(u user) bool { return t.mayEnd(u.job) })
 	if len(others) == 0 {
 		return nil, 0
 	}
 	freed := Amounts{}
 	for _, other := range others {
 		freed.add(other.requests, 1)
+		t.isGone[other.job] = true
 	}
-	if !t.fits(p, n, freed) {
-		return nil, 0
-	}
+
+	hasRoom := t.fits(p, n, freed)
 	for _, other := range others {
 		freed.add(other.requests, -1)
-		if !t.fits(p, n, freed) {
+		delete(t.isGone, other.job)
+		if hasRoom && !t.fits(p, n, freed) {
 			freed.add(other.requests, 1)
+			t.isGone[other.job] = true
 			jobs = append(jobs, other.job)
 			cost += t.cost[other.job]
 		}
+	}
+	for _, j := range jobs {
+		delete(t.isGone, j)
 	}
 	return jobs, cost
 }

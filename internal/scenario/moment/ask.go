@@ -76,13 +76,29 @@ func (q *Inquiry) LackOfNodes(waiter int) string {
 	return ""
 }
 
+// GPUFlavors returns the flavors in which the queue of a waiting job has GPUs.
+func (q *Inquiry) GPUFlavors(waiter int) (flavors []topology.Flavor) {
+	v := q.today.view
+	if v.Flavors() == 0 {
+		return nil
+	}
+	for _, group := range v.Quota().Groups(v.Queue(q.today.positions[waiter])) {
+		for _, f := range group.Flavors {
+			if group.Covers[topology.GPU] {
+				flavors = append(flavors, q.moment.Config.Flavors[f.Flavor])
+			}
+		}
+	}
+	return flavors
+}
+
 // Ask returns the obstacles of a job, and the least harmful remedy that a run confirms:
 //
 //  1. Each obstacle's change is tried alone, and the one that stops the fewest GPUs wins. If both do equal harm, that is
 //     the change of the rule that spares the holder, since it says openly what it does.
 //  2. If a change only leads to another obstacle, that one is added, and both changes are tried together.
 //     So are those of a limit and a topology, since the job needs both.
-//  3. The jobs that seem to be in the way are taken out; see tryWithout.
+//  3. The jobs that seem to be in the way are taken out; see TryWithout.
 //
 // An answer has at most two obstacles beside that of its topology. The error is ErrWouldStart.
 func (q *Inquiry) Ask(waiter int) (answer obstacle.Answer, err error) {
@@ -91,7 +107,7 @@ func (q *Inquiry) Ask(waiter int) (answer obstacle.Answer, err error) {
 		return answer, err
 	}
 	answer = q.withRemedy(waiter, answer)
-	answer.InTheWay, answer.Ahead = q.tryWithout(waiter, answer.Obstacles)
+	answer.InTheWay, answer.Ahead = q.TryWithout(waiter, occupantsOf(answer.Obstacles))
 	if answer.InTheWay != nil && answer.Remedy == nil { // a change that leads nowhere would only distract from those jobs
 		answer.Obstacles = lists.Filter(answer.Obstacles, func(o obstacle.Obstacle) bool { return !o.IsNext })
 	}

@@ -58,10 +58,8 @@ func (m *Moment) onRealNodes(found []obstacle.Obstacle) []obstacle.Obstacle {
 	return lists.Filter(found, func(o obstacle.Obstacle) bool { return o.Rule != obstacle.NoDomain || o.Domain != nil })
 }
 
-// tryWithout runs the moment without the jobs that book idle quota or occupy the closest domain. It returns those if the
-// waiting job then starts and evicts nothing. If other waiting jobs start in its place, it returns those as ahead.
-func (q *Inquiry) tryWithout(waiter int, obstacles []obstacle.Obstacle) (inTheWay, ahead []string) {
-	var jobs []string
+// occupantsOf returns the jobs that book idle quota or occupy the closest domain.
+func occupantsOf(obstacles []obstacle.Obstacle) (jobs []string) {
 	for _, o := range obstacles {
 		switch {
 		case o.IsNext:
@@ -71,9 +69,15 @@ func (q *Inquiry) tryWithout(waiter int, obstacles []obstacle.Obstacle) (inTheWa
 			jobs = append(jobs, o.Limit.BookedBy...)
 		}
 	}
+	return jobs
+}
+
+// TryWithout runs the moment without some holders or outsiders. It returns those if the waiting job then starts and
+// evicts nothing. If other waiting jobs start in its place, it returns those as ahead.
+func (q *Inquiry) TryWithout(waiter int, jobs []string) (inTheWay, ahead []string) {
 	own := q.moment.Waiting[waiter].Job.ID
 	jobs = lists.Filter(lists.Distinct(jobs), func(job string) bool { return job != own })
-	if len(jobs) == 0 {
+	if len(jobs) == 0 || !slices.Contains(q.waiters, waiter) {
 		return nil, nil
 	}
 
