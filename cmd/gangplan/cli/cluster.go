@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"slices"
+
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -73,6 +75,7 @@ Features that gangplan does not model are listed here and above the result of ev
 				if err != nil {
 					return err
 				}
+				a.Findings = slices.Insert(a.Findings, 0, site.Pending.Notes()...)
 				return a.Write(cmd.OutOrStdout(), format)
 			}
 			im, err := input.ImportKubernetes(args, levels, kueue)
@@ -108,8 +111,9 @@ func newClusterInspect() *cobra.Command {
 		Long: `Show a cluster's levels, GPU models, flavors, capacity and quota. Report quota above capacity,
 flavors without nodes, nodes without a level's label and GPUs that no queue can reach.
 For a dump of Kubernetes, begin with each gang that holds GPUs and lacks pods, and the longest waits:
-the limit or topology that holds each, the rule that forbids preemption, and a change under which it
-would start. For a dump of Slurm, begin with the pending jobs, their reasons and their limits.
+the limit, topology or jobs that hold each, the rule that forbids preemption, and a change under which
+it would start. For a dump of Slurm, begin with the pending jobs: their limit, the resource that they
+lack and its occupants, the nodes that are out of service, or their hold.
 The argument is a scenario, or a folder or file of kubectl output (see cluster import).`,
 		Args: exactly(1, "a scenario, or a folder of kubectl output"),
 		RunE: func(cmd *cobra.Command, args []string) error {

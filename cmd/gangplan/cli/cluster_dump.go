@@ -29,8 +29,8 @@ The files have no environment variables, commands, arguments, volumes or
 submitters, and only the annotations and messages of schedulers. Finished jobs expire, so dump regularly
 into a new folder each time, and import the folders together.
 
-With --slurm it saves the nodes, the site's rules and the log of jobs. It runs only scontrol show,
-sacctmgr show, sshare and sacct, and goes on if one is refused. Of each job's command it keeps only
+With --slurm it saves the nodes, the queue, the site's rules and the log of jobs. It runs only scontrol show,
+squeue, sacctmgr show, sshare and sacct, and goes on if one is refused. Of each job's command it keeps only
 the scheduling options.`,
 		Example: "  gangplan cluster dump --out dump\n  gangplan cluster import dump --out mine\n  gangplan cluster dump --slurm --since 90d --anonymize --out dump",
 		Args:    noArguments("the folder is given as --out"),

@@ -138,12 +138,14 @@ sbatch -p gpu --gres=gpu:4 -t 5 -J foreign --wrap 'sleep 1'`)
 	c.wantIn(asNobody("cat", "dump/sacct.txt"), "foreign")
 }
 
-// TestSlurmPending dumps a cluster while a job waits at the limit of its QOS, beside an idle node.
+// TestSlurmPending dumps a cluster while a job waits at the limit of its QOS, beside an idle node, and then for other causes.
 func TestSlurmPending(t *testing.T) {
 	if os.Getenv("GANGPLAN_E2E") == "" {
 		t.Skip("it starts a Slurm cluster: `make e2e` runs it")
 	}
-	c := startSlurm(t, withAccounting, withGPUNodes, func(*slurmCluster) string { return "AccountingStorageEnforce=limits,qos\n" })
+	c := startSlurm(t, withAccounting, withGPUNodes, func(*slurmCluster) string {
+		return "AccountingStorageEnforce=limits,qos\nSelectTypeParameters=CR_CPU_Memory\n"
+	})
 	for _, node := range []string{"gpu01", "gpu02"} {
 		c.daemon(c.path(node+".out"), "slurmd", "-D", "-N", node)
 	}
@@ -153,7 +155,7 @@ sacctmgr -i modify qos normal set MaxTRESPerUser=gres/gpu=6
 sacctmgr -i add account lab
 sacctmgr -i add user "$(id -un)" account=lab`)
 
-	job := []string{"--parsable", "-A", "lab", "-p", "gpu", "--gres=gpu:4", "-t", "5", "--wrap", "sleep 240"}
+	job := []string{"--parsable", "-A", "lab", "-p", "gpu", "--gres=gpu:4", "--mem=1G", "-t", "5", "--wrap", "sleep 240"}
 	c.until("the first job is accepted", func() bool { return c.command("sbatch", job...).Run() == nil })
 	second := c.run("sbatch", job...)
 	c.until("the second is at the limit", func() bool { return c.run("squeue", "-h", "-o", "%r", "-j", second) == "QOSMaxGRESPerUser" })
@@ -161,13 +163,20 @@ sacctmgr -i add user "$(id -un)" account=lab`)
 		return c.run("sacct", "-a", "-X", "-n", "-P", "-S", "now-1hour", "-o", "State") == "RUNNING\nPENDING"
 	})
 
-	// An hour passes, so that the job is no longer young.
-	c.run("gangplan", "cluster", "dump", "--slurm", "--out", "dump")
-	c.shell(`sed -i "1s/ to .*/ to $(date -u -d '1 hour' +%FT%TZ)/" dump/sacct.txt`)
+	c.dumpAnHourLater("dump")
 	answer := c.shell(`gangplan cluster inspect dump | tr -s '\n> ' ' '`)
 	t.Log(answer)
 	c.wantIn(answer, "Job "+second+" has waited for 1.0 hours.", "in QOS normal is at its limit: MaxTRESPU is 6 GPUs, 4 are in use, and the job needs 4.")
 
 	c.run("sacctmgr", "-i", "modify", "qos", "normal", "set", "MaxTRESPerUser=gres/gpu=8")
 	c.until("it runs under a larger limit", func() bool { return c.run("squeue", "-h", "-o", "%T", "-j", second) == "RUNNING" })
+
+	c.run("sacctmgr", "-i", "modify", "qos", "normal", "set", "MaxTRESPerUser=gres/gpu=-1")
+	checkWaitsForNodes(c)
+}
+
+// dumpAnHourLater takes a dump in which no job is young.
+func (c *slurmCluster) dumpAnHourLater(dir string, flags ...string) {
+	c.run("gangplan", append([]string{"cluster", "dump", "--slurm", "--out", dir}, flags...)...)
+	c.shell(`sed -i "1s/ to .*/ to $(date -u -d '1 hour' +%FT%TZ)/" ` + dir + "/sacct.txt")
 }

@@ -19,7 +19,7 @@ type Anonymizer struct {
 var nameKinds = func() map[string]string {
 	kinds := map[string]string{}
 	for kind, keys := range map[string]string{
-		"node":        "nodename nodelist nodes hostnames exclude nodeset",
+		"node":        "nodename nodelist nodes hostnames exclude nodeset req_nodes exc_nodes",
 		"feature":     "feature features availablefeatures activefeatures",
 		"switch":      "switchname switches blockname aggregatedblock",
 		"user":        "user users uid",
@@ -43,7 +43,7 @@ var reservedNames = []string{"", "root", "normal", "ALL", "DEFAULT", "NONE", "N/
 var (
 	// plainKey matches the fields whose values are words of Slurm's own, or resources and GPU types.
 	plainKey = regexp.MustCompile(`^(scheduler|priority|preempt|select|topology.|accountingstorageenforce|jobid|slurm_version|` +
-		`version$|gres$|exclusive$|share$|rawshares$|oversubscribe$|jobdefaults$|privatedata$)|tres|(flags|mode|state)$`)
+		`version$|gres$|exclusive$|share$|rawshares$|over_?subscribe$|jobdefaults$|privatedata$)|tres|(flags|mode|state)$`)
 	// freeKey matches the fields that hold a user's text even if it looks like a number.
 	freeKey = regexp.MustCompile(`^(reason|extra|.*comment|.*addr|.*host.*|.*pass.*|gid|group|wckey|prioritysitefactor.*)$`)
 	// plainValue matches amounts, times and Slurm's words for no value.
@@ -52,7 +52,8 @@ var (
 	noPlugin     = regexp.MustCompile(`^[a-z_]+/none$`)
 	namedTRES    = regexp.MustCompile(`(?i)\b(license|bb|fs|ic)/[^=,]+`)
 	credExpire   = regexp.MustCompile(`cred_expire=\d+`)
-	pendingCause = regexp.MustCompile(`^(None|BeginTime|Dependency\w*|JobHeld\w+|JobArrayTaskLimit|Priority|Resources|Reservation|(QOS|Assoc|Partition)[A-Z]\w+)$`)
+	pendingCause = regexp.MustCompile(`^(None|BeginTime|Dependency\w*|JobHeld\w+|JobArrayTaskLimit|Priority|Resources|Reservation|` +
+		`ReqNodeNotAvail|NodeDown|BadConstraints|Licenses|(QOS|Assoc|Partition)[A-Z]\w+)$`)
 )
 
 // value returns what may be shown of a field.

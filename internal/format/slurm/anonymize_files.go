@@ -22,20 +22,24 @@ func IsTopologyYAML(data []byte) bool { return topologyYAML.Match(data) }
 // File returns a file that the import reads, other than the output of sacct, without its names, comments and
 // free text. JSON, YAML and the tables of sinfo come back in the form of slurm.conf. withoutTopology drops
 // the lines that a topology.yaml overrides.
-func (a *Anonymizer) File(name string, data []byte, withoutTopology bool) ([]byte, *decode.Error) {
+func (a *Anonymizer) File(name string, data []byte, withoutTopology bool) ([]byte, error) {
 	text := strings.ReplaceAll(string(data), "\r\n", "\n")
 	firstLine, _, _ := strings.Cut(text, "\n")
-	var err *decode.Error
 	switch {
+	case IsSqueue(data):
+		return a.squeue(name, data)
 	case configHeading.MatchString(text):
 		return a.config(text), nil
 	case topologyYAML.Match(data), nodesJSON.Match(data), sinfoHeader.Match(data):
-		text, err = asSettings(name, data)
-		withoutTopology = false
+		settings, err := asSettings(name, data)
+		if err != nil {
+			return nil, err
+		}
+		return a.settings(settings, false), nil
 	case strings.Contains(firstLine, "|") && !strings.ContainsAny(firstLine, "#="):
 		return a.table(name, text)
 	}
-	return a.settings(text, withoutTopology), err
+	return a.settings(text, withoutTopology), nil
 }
 
 // config handles the output of scontrol show config.
@@ -72,7 +76,7 @@ func (a *Anonymizer) settings(text string, withoutTopology bool) (out []byte) {
 }
 
 // table handles the output of sacctmgr -P and sshare -P.
-func (a *Anonymizer) table(name, text string) (out []byte, _ *decode.Error) {
+func (a *Anonymizer) table(name, text string) (out []byte, _ error) {
 	lines := strings.Split(strings.TrimRight(text, "\n"), "\n")
 	keys := strings.Split(lines[0], "|")
 	if i := slices.Index(keys, "Name"); i >= 0 {

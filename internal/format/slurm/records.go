@@ -114,8 +114,16 @@ func cells(line, separator string) []string {
 	return row
 }
 
+// reasonText matches why a node is out of service, up to who has said so and when.
+var reasonText = regexp.MustCompile(`\sReason=(.*?)(?: \[[^\]]*@[^\]]*\].*)?$`)
+
 // set keeps the first value of each key, since free text such as Reason comes last.
 func (r *record) set(line string) {
+	if strings.Contains(line, "Reason=") && r.fields["reason"] == "" {
+		if m := reasonText.FindStringSubmatch(line); m != nil {
+			r.fields["reason"] = strings.Trim(m[1], `"`)
+		}
+	}
 	for _, m := range setting.FindAllStringSubmatch(line, -1) {
 		key := strings.ToLower(m[1])
 		if _, ok := r.fields[key]; !ok {

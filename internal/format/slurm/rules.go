@@ -37,6 +37,12 @@ func (e Entry) Get(keys ...string) string {
 	return ""
 }
 
+// Has reports whether the entry has a field, even without a value.
+func (e Entry) Has(key string) bool {
+	_, has := e.fields[key]
+	return has
+}
+
 // Errorf returns an error at the entry's line.
 func (e Entry) Errorf(field, format string, args ...any) *decode.Error {
 	return e.errorf(field, format, args...)

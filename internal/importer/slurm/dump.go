@@ -32,13 +32,15 @@ type Dump struct {
 // the condition that selects this cluster in a shared database.
 type dumpedFile struct{ name, command string }
 
-const nodesFile, configFile, topologyFile, logFile = "nodes.txt", "config.txt", "topology.txt", "sacct.txt"
+const nodesFile, queueFile, configFile, topologyFile, logFile = "nodes.txt", "squeue.txt", "config.txt", "topology.txt", "sacct.txt"
 
 // dumpedFiles has all files but the log, which follows them. It begins with the nodes, as slurm.Anonymizer
-// needs. The shares come just before the log, from which the import takes them back to its start. Without -a,
+// needs. The queue follows at once, so that both show the same running jobs.
+// The shares come just before the log, from which the import takes them back to its start. Without -a,
 // scontrol hides the partitions that are hidden or closed to the user, and their nodes.
 var dumpedFiles = []dumpedFile{
 	{nodesFile, "scontrol -a show nodes"},
+	{queueFile, slurm.SqueueCommand},
 	{configFile, "scontrol show config"},
 	{"partitions.txt", "scontrol -a show partition"},
 	{"reservations.txt", "scontrol show reservation"},
@@ -76,6 +78,9 @@ func (d Dump) Write(ctx context.Context, dir string) (rows [][]string, notes []s
 	for _, f := range dumpedFiles {
 		fill := strings.NewReplacer("SINCE", formatDate(d.Since), "CLUSTER", cluster)
 		data, refusal := output(ctx, strings.Fields(fill.Replace(f.command)))
+		if f.name == queueFile && refusal == nil {
+			data, refusal = completeQueue(ctx, data)
+		}
 		switch {
 		case ctx.Err() != nil:
 			return nil, nil, ctx.Err()
@@ -122,13 +127,27 @@ func (d Dump) Write(ctx context.Context, dir string) (rows [][]string, notes []s
 	return out.rows, out.notes, staging.WriteListed(dir, out.files)
 }
 
+// completeQueue adds the excluded nodes to the output of squeue. It refuses output that the import could not read, so
+// that the other files stay usable.
+func completeQueue(ctx context.Context, table []byte) ([]byte, error) {
+	excluded, err := output(ctx, strings.Fields(slurm.ExcludedNodesCommand))
+	if err != nil {
+		return nil, err
+	}
+	table = slurm.WithExcludedNodes(table, excluded)
+	if _, err := slurm.ReadSqueue("the output of squeue", table); err != nil {
+		return nil, err
+	}
+	return table, nil
+}
+
 // add takes the output of a command, or the reason why there is none. It fails rather than empty a file,
-// since Slurm may have purged what that holds.
+// since Slurm may have purged what that holds. An earlier queue is the exception: it would not match the new nodes.
 func (d *dumping) add(name string, data []byte, refusal error) error {
 	outcome := text.Count(bytes.Count(data, []byte("\n")), "line")
 	path := filepath.Join(d.dir, name)
 	earlier, err := os.Stat(path)
-	hadContent := err == nil && earlier.Size() > 0
+	hadContent := err == nil && earlier.Size() > 0 && name != queueFile
 	// Every command but that for the topology prints at least a header or a sentence when it works.
 	if refusal == nil && data == nil && hadContent && name != topologyFile {
 		refusal = errors.New("its command printed nothing")
@@ -146,7 +165,7 @@ func (d *dumping) add(name string, data []byte, refusal error) error {
 }
 
 // formatVariable matches the variables with which a user changes what Slurm's commands print.
-var formatVariable = regexp.MustCompile(`^(SACCT_|SCONTROL_|SSHARE_|SLURM_(TIME_FORMAT|JSON|YAML|BITSTR_LEN)=)`)
+var formatVariable = regexp.MustCompile(`^(SACCT_|SCONTROL_|SQUEUE_|SSHARE_|SLURM_(TIME_FORMAT|JSON|YAML|BITSTR_LEN)=)`)
 
 var databaseError = regexp.MustCompile(`(?im)^.*(Too wide of a date range|Problem talking to the database|Connection refused|permission denied).*$`)
 

@@ -1,35 +1,22 @@
 package slurm
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
-	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // A pending job has no run time, so a trace leaves it out. Its row still shows why it waits.
-
-// A liveJob runs or is pending at the end of a log.
-type liveJob struct {
-	slurmsite.Request
-	reason           string
-	isPending        bool
-	hasTRES          bool      // that can be read
-	submit, eligible time.Time // the latter is zero while it is held, or awaits a dependency
-}
 
 // A limitChecker is the Admitter of the policy slurm, which has the hierarchy of limits.
 type limitChecker interface {
@@ -37,31 +24,25 @@ type limitChecker interface {
 }
 
 // findPending reports the pending GPU jobs of an imported site, the eligible ones first, and of those the oldest.
-// It never gives an all-clear, since a log may have been taken without such jobs.
+// It gives an all-clear only with squeue, since a log may have been taken without such jobs.
 func (s *Files) findPending(site *scenario.Scenario) *stuck.Report {
-	jobs, at := s.liveAtEnd()
+	byID, at := s.liveJobs()
 	at = latest(at, site.LogCovers().To)
+	jobs := slices.SortedFunc(maps.Values(byID), byTurn)
+	now := s.presentOf(site, jobs, at)
 
-	var running []slurmsite.Request
 	var eligible, held []stuck.Gang
 	var unreadable []string
-	isEligible := func(j liveJob) bool { return !j.eligible.IsZero() && !j.eligible.After(at) }
-	for _, id := range slices.Sorted(maps.Keys(jobs)) {
-		j := jobs[id]
-		list, since := &held, j.submit
-		if isEligible(j) {
-			list, since = &eligible, j.eligible
-		}
-		wait, isOverdue := stuck.PendingSince(id, since, at)
-		wait.Reason = j.reason
-
+	for _, j := range lists.Filter(jobs, func(j *liveJob) bool { return j.isPending }) {
+		wait, isOverdue := now.waitOf(j)
 		switch {
-		case !j.isPending:
-			running = append(running, j.Request)
-		case since.IsZero() || !j.hasTRES:
-			unreadable = append(unreadable, id)
-		case isOverdue && j.Amounts[slurmsite.GPU] > 0:
-			*list = append(*list, wait)
+		case wait.Since.IsZero() || !j.hasTRES:
+			unreadable = append(unreadable, j.id)
+		case !isOverdue || j.Amounts[slurmsite.GPU] == 0:
+		case wait.Cause == stuck.Held:
+			held = append(held, wait)
+		default:
+			eligible = append(eligible, wait)
 		}
 	}
 	if unreadable != nil {
@@ -74,77 +55,56 @@ func (s *Files) findPending(site *scenario.Scenario) *stuck.Report {
 	oldestFirst := func(a, b stuck.Gang) int { return a.Since.Compare(b.Since) }
 	slices.SortStableFunc(eligible, oldestFirst)
 	slices.SortStableFunc(held, oldestFirst)
-
-	report := &stuck.Report{Waits: append(eligible, held...), At: at, IsPartial: true}
-	checker := site.Policies[0].Declaration.New(nil).Admitter.(limitChecker)
-	hasOtherTimeLimits := slices.ContainsFunc(s.Notes, func(n notice.Note) bool { return n.Code == loosenedRules })
-	for i, wait := range report.NamedWaits() {
-		j := jobs[wait.Name]
-		if hasOtherTimeLimits {
-			j.Amounts[slurmsite.Wall] = 0
-		}
-		showsOwners := j.User != "" && j.QOS != "" // otherwise the jobs of others would count as its user's
-		if isEligible(j) && showsOwners {
-			found := checker.RecordedObstacles(site.Config.Slurm, running, j.Request, j.reason)
-			report.Waits[i].Answer = obstacle.Answer{Obstacles: found, IsRoomUnknown: true}
-		}
+	for rank, wait := range eligible[:min(stuck.MaxSearches, len(eligible))] {
+		eligible[rank] = s.explain(now, byID[wait.Name], wait, rank)
 	}
+
+	report := &stuck.Report{Waits: append(eligible, held...), At: at, LacksSqueue: s.queue == nil}
+	report.IsPartial = report.LacksSqueue || unreadable != nil || site.LogCovers().Lacks(coverage.OtherUsers)
 	return report
 }
 
-// liveAtEnd returns the jobs by id, from the file that reaches furthest, and the last time in that file. In an earlier
-// export, a job may be pending that has run since.
-func (s *Files) liveAtEnd() (jobs map[string]liveJob, at time.Time) {
-	for _, path := range s.logs {
-		live, last := map[string]liveJob{}, time.Time{}
-		err := eachRecord(path, []string{"State", "Submit"}, func(cell func(string) string) {
-			submit, _ := parseDate(cell("Submit")) // zero if it is no date
-			start, end, hasStarted := recordedPeriod(cell)
-			if elapsed, err := strconv.ParseInt(cell("ElapsedRaw"), 10, 64); err == nil && hasStarted {
-				end = start.Add(time.Duration(seconds(elapsed)))
-			}
-			last = latest(last, submit, end)
+// waitOf returns the wait of a pending job, and whether that is long enough to report.
+func (p *present) waitOf(j *liveJob) (wait stuck.Gang, isOverdue bool) {
+	if !p.isEligible(j) {
+		wait, isOverdue = stuck.PendingSince(j.id, j.submit, p.at)
+		wait.Cause, wait.Reason = stuck.Held, j.reason
+	} else {
+		wait, isOverdue = stuck.PendingSince(j.id, j.eligible, p.at)
+	}
+	if j.isFromSqueue { // the accounting keeps the reason of an eligible job long after it has ended
+		wait.Reason = j.reason
+	}
+	wait.UnderSlurm.IsReasonPresent = j.isFromSqueue
+	return wait, isOverdue
+}
 
-			id, state := cmp.Or(cell("JobID"), cell("JobIDRaw")), cell("State")
-			isStep := strings.Contains(id, ".")
-			if (state == "PENDING" || state == "RUNNING") && !isStep {
-				live[strings.Clone(id)] = liveJobOf(func(column string) string { return strings.Clone(cell(column)) })
-			} else if !submit.Before(live[id].submit) { // otherwise this is an attempt before a requeue
-				delete(live, id)
-			}
-		})
-		if err == nil && !last.Before(at) { // a log in JSON, or without those columns, shows no waits
-			jobs, at = live, last
+// explain names the limit that an eligible job would exceed, or else searches the nodes for room.
+func (s *Files) explain(now *present, j *liveJob, wait stuck.Gang, rank int) stuck.Gang {
+	request := j.Request
+	if slices.ContainsFunc(s.Notes, func(n notice.Note) bool { return n.Code == loosenedRules }) { // the scenario has other time limits
+		request.Amounts[slurmsite.Wall] = 0
+	}
+
+	var limits []obstacle.Obstacle
+	showsOwners := j.User != "" && j.QOS != "" // otherwise the jobs of others would count as its user's
+	if showsOwners {
+		checker := now.site.Policies[0].Declaration.New(nil).Admitter.(limitChecker)
+		limits = checker.RecordedObstacles(now.site.Config.Slurm, now.running, request, j.reason)
+	}
+
+	switch {
+	case limits != nil:
+		wait.Answer = obstacle.Answer{Obstacles: limits, IsRoomUnknown: true}
+		if !stuck.IsHold(j.reason) {
+			wait.Reason = j.reason
 		}
+		return wait
+	case j.isFromSqueue && !j.mayLackNodes():
+		return wait
 	}
-	return jobs, at
+	return now.search(j, wait, rank)
 }
-
-// liveJobOf takes a value that it cannot read as unknown. Such a job counts against no limit on that value.
-func liveJobOf(cell func(column string) string) liveJob {
-	j := liveJob{isPending: cell("State") == "PENDING"}
-	j.submit, _ = parseDate(cell("Submit"))
-	j.eligible, _ = parseDate(cmp.Or(cell("Eligible"), cell("Submit")))
-	if reason := cell("Reason"); reason != "None" {
-		j.reason = reason
-	}
-
-	tres, err := slurm.ParseTRES(cmp.Or(cell("AllocTRES"), cell("ReqTRES")))
-	j.hasTRES = err == nil
-	timeLimit, _ := slurm.ParseTimeSpan(cell("Timelimit"))
-	j.Request = slurmsite.Request{User: cell("User"), Account: cell("Account"), QOS: cell("QOS"), Partition: cell("Partition"), GPUType: tres.GPUType}
-	j.Amounts = slurmsite.Amounts{
-		slurmsite.Jobs:   1,
-		slurmsite.CPU:    tres.CPUs * topology.Milli,
-		slurmsite.Memory: tres.Memory,
-		slurmsite.Nodes:  tres.Nodes,
-		slurmsite.GPU:    tres.GPUs * topology.Milli,
-		slurmsite.Wall:   int64(seconds(timeLimit)),
-	}
-	return j
-}
-
-func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
 // passagesOf returns the field workload.inDump for the waits that cluster inspect names, as YAML.
 func passagesOf(pending *stuck.Report) string {

@@ -9,12 +9,11 @@ import (
 
 // pendingIn returns the passages for a site on which ann runs 8 GPUs at noon. The rows have further jobs.
 func pendingIn(t *testing.T, rows string) string {
-	return strings.Join(siteWithPending(t, rows).Pending.Sentences(), " ")
+	return strings.Join(siteWithPending(t, rows).Pending.Notes().Sentences(), " ")
 }
 
 func siteWithPending(t *testing.T, rows string) *Files {
-	dir := t.TempDir()
-	for name, content := range map[string]string{
+	return imported(t, map[string]string{
 		"slurm.conf": "NodeName=g[0-3] CPUs=64 RealMemory=512000 Gres=gpu:h100:8\nPartitionName=main Nodes=g[0-3] Default=YES MaxTime=1-0\n",
 		"qos.txt": "Name|Priority|Preempt|PreemptMode|Flags|UsageFactor|MaxTRES|MaxTRESPU\n" +
 			"normal|0||cluster||1.0||gres/gpu=12,gres/gpu:h100=9\nsmall|0||cluster||1.0|gres/gpu=2|\n",
@@ -22,7 +21,14 @@ func siteWithPending(t *testing.T, rows string) *Files {
 		"sacct.txt": "JobID|User|QOS|State|Reason|Eligible|Timelimit|ReqTRES|Account|Submit|Start|End|Elapsed|AllocTRES\n" +
 			"1|ann|normal|RUNNING|None||20:00:00||lab|2026-03-02T01:00:00|2026-03-02T01:00:00|Unknown|11:00:00|gres/gpu:h100=8,node=1\n" +
 			strings.ReplaceAll(rows+"\n", "\n", "|lab|2026-03-02T09:00:00|Unknown|Unknown|00:00:00|\n"),
-	} {
+	})
+}
+
+// imported reads a site from the contents of its files.
+func imported(t testing.TB, contents map[string]string) *Files {
+	t.Helper()
+	dir := t.TempDir()
+	for name, content := range contents {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o644); err != nil {
 			t.Fatal(err)
 		}
@@ -45,8 +51,8 @@ func TestPendingJobsAreNamed(t *testing.T) {
 		"a type":                       {"2_[1-9]|ann|normal|PENDING|None||10|gres/gpu:h100=2", "MaxTRESPU is 9 GPUs of h100, 8 are in use, and the job needs 2."},
 		"a limit on each job":          {"2|bo|small|PENDING|None||10|gres/gpu=4", "MaxTRES of QOS small is 2 GPUs, and the job needs 4."},
 		"a time limit":                 {"2|bo|normal|PENDING|PartitionTimeLimit||2-00:00:00|gres/gpu=4", "MaxTime of Partition main is 24 hours, and the job needs 48."},
-		"a limit that no longer binds": {"2|bo|normal|PENDING|QOSMaxGRESPerUser||10|gres/gpu=8", "reason is QOSMaxGRESPerUser. For its present reason, see squeue."},
-		"a held job comes last":        {"2|ann|normal|PENDING|JobHeldUser|Unknown|10|gres/gpu=8\n3|bo|normal|PENDING|Licenses||10|gres/gpu=1", "reason is JobHeldUser. For its present reason, see squeue."},
+		"a limit that no longer binds": {"2|bo|normal|PENDING|QOSMaxGRESPerUser||10|gres/gpu=8", "UTC. The dump cannot tell which nodes it may use, as it lacks the output of scontrol show nodes."},
+		"a held job comes last":        {"2|ann|normal|PENDING|JobHeldUser|Unknown|10|gres/gpu=8\n3|bo|normal|PENDING|Licenses||10|gres/gpu=1", "reason is JobHeldUser."},
 	} {
 		if got := pendingIn(t, c.row); !strings.HasSuffix(got, c.end) {
 			t.Errorf("%s: expected %q at the end of %q", name, c.end, got)

@@ -28,9 +28,10 @@ type Files struct {
 	Pending *stuck.Report // the jobs that wait at the end of the log; Start sets it
 
 	rules         slurm.Rules
+	queue         []slurm.Entry // nil without the output of squeue
 	path          string
 	logs, others  []string
-	used          []textFile // the files with nodes, topology or rules
+	used          []textFile // the files with nodes, topology, rules or the queue
 	kubernetes    bool       // some file has Kubernetes objects
 	unreadable    error      // of the first file with settings that cannot be read
 	unreadableLog error      // of the first that is named like a log
@@ -101,11 +102,12 @@ func Read(path string) (*Files, error) {
 func (s *Files) classify(path string) (included []string) {
 	err := tableread.WithFile(path, func(src *tableread.Source) error {
 		head := src.Head()
-		hasSettings := slurm.Describes(head) || slurm.HasRules(head) || filepath.Ext(path) == ".conf" && slurm.Includes(head) != nil
+		isQueue := slurm.IsSqueue(head)
+		hasSettings := isQueue || slurm.Describes(head) || slurm.HasRules(head) || filepath.Ext(path) == ".conf" && slurm.Includes(head) != nil
 		switch {
 		case kubernetesHead.Match(head):
 			s.kubernetes = true
-		case isLog(path):
+		case !isQueue && isLog(path):
 			s.logs = append(s.logs, path)
 		case !hasSettings:
 			s.others = append(s.others, filepath.Base(path))
@@ -158,8 +160,12 @@ func expandIncludes(path string, data []byte) (expanded []byte, included []strin
 	return []byte(text), included
 }
 
-// read adds the rules, nodes and topology in a file, and reports whether it has either of the last two.
+// read adds the queue, rules, nodes and topology in a file, and reports whether it has either of the last two.
 func (s *Files) read(f textFile) (describes bool, err error) {
+	if slurm.IsSqueue(f.data) {
+		s.queue, err = slurm.ReadSqueue(f.path, f.data)
+		return false, err
+	}
 	if _, err := s.rules.Add(f.path, string(f.data)); err != nil {
 		return false, err
 	}
