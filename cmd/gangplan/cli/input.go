@@ -18,6 +18,7 @@ import (
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/study/launch"
 )
 
@@ -39,6 +40,7 @@ type inputFlags struct {
 
 	draft    *staging.Draft     // nil unless the command makes its own input for --out
 	imported *kubernetes.Import // nil unless the input is a dump of Kubernetes
+	pending  *stuck.Report      // nil unless it is one of Slurm
 }
 
 // addLogFlags adds the flags for a log and its nodes.

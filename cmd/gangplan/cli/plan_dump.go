@@ -6,8 +6,11 @@ import (
 	"github.com/gangplan/gangplan/internal/study/plan"
 )
 
-// addDump adds to a plan what only the dump of a Kubernetes cluster shows.
+// addDump adds to a plan what only the dump of a cluster shows.
 func (f *decisionFlags) addDump(found *plan.Plan) {
+	if f.start.pending != nil {
+		found.AddPresent(f.start.pending, nil)
+	}
 	im := f.start.imported
 	if im == nil {
 		return

@@ -9,25 +9,26 @@ import (
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/slurm"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/stuck"
 )
 
-// ImportDump writes the scenario of a dump into a folder, as cluster import does without further flags. The import
-// is nil unless the cluster runs Kubernetes.
-func ImportDump(dump, dir string) (*kubernetes.Import, error) {
-	site, _, err := ImportSlurm(dump, dir, "", 0)
+// ImportDump writes the scenario of a dump into a folder, as cluster import does without further flags. It returns
+// the import of a cluster that runs Kubernetes, or else the pending jobs of Slurm.
+func ImportDump(dump, dir string) (*kubernetes.Import, *stuck.Report, error) {
+	site, files, err := ImportSlurm(dump, dir, "", 0)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if site != nil {
 		_, err = site.Save(staging.Import)
-		return nil, err
+		return nil, files.Pending, err
 	}
 	imported, err := ImportKubernetes([]string{dump}, "", "")
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	_, err = imported.Save(dir)
-	return imported, err
+	return imported, nil, err
 }
 
 // ImportSlurm returns nil if path has no files of Slurm.
