@@ -2,6 +2,7 @@ package check
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -14,17 +15,29 @@ import (
 // hiddenEdits names the parameters whose edit the runs cannot show, because packing overrules them. Of the policy before
 // the change, it takes the overruled values and the parameters with which it ran.
 func hiddenEdits(overruled, params map[string]string, now *scenario.PolicyChoice) (names []string) {
-	was, is := now.Declaration.Complete(params), now.Declaration.Complete(now.Params)
+	is := now.Declaration.Complete(now.Params)
 	for name, stated := range now.Overruled() {
+		byDefault := packedDefault(now, name)
+		was := cmp.Or(params[name], byDefault)
 		statedBefore, wasOverruled := overruled[name]
-		// Packing only adds to a list such as Volcano's tiers, so the runs show other edits of it.
-		isReplaced := stated != statedBefore && was[name] == is[name]
-		if !wasOverruled || isReplaced {
+
+		// Packing only adds to a list such as Volcano's tiers, so the runs show an edit that changes the packed list.
+		runsAsBefore := stated != statedBefore && was == is[name]
+		packedByItself := !wasOverruled && was != byDefault
+		if runsAsBefore || packedByItself {
 			names = append(names, name)
 		}
 	}
 	slices.Sort(names)
 	return names
+}
+
+// packedDefault returns the value that a parameter has under packing if it is not stated.
+func packedDefault(p *scenario.PolicyChoice, name string) string {
+	others := maps.Clone(p.Params)
+	delete(others, name)
+	packed, _ := p.Declaration.Packed(others)
+	return p.Declaration.Complete(packed)[name]
 }
 
 func hiddenEditsProblem(names []string) string {

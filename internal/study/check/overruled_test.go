@@ -16,6 +16,7 @@ func packedWith(policy string) string {
 
 func TestAnEditThatPackingHidesFails(t *testing.T) {
 	const spread = "{name: gang, profile: spread}"
+	const binpack = "gang; predicates, binpack(binpack.resources=nvidia.com/gpu binpack.weight=20)"
 	for _, c := range []struct {
 		before, after string
 		hidden        []string
@@ -29,6 +30,8 @@ func TestAnEditThatPackingHidesFails(t *testing.T) {
 		{spread, "gang", nil},
 		{"gang", "{name: gang, profile: pack}", nil},
 		{"{name: volcano, tiers: 'gang; predicates'}", "{name: volcano, tiers: 'priority, gang; predicates'}", nil},
+		{"volcano", "{name: volcano, tiers: 'gang; overcommit, predicates, proportion'}", nil},
+		{"{name: volcano, tiers: '" + binpack + "'}", "{name: volcano, tiers: 'gang; predicates'}", []string{"tiers"}},
 	} {
 		dir := withBaselines(t, map[string]string{"a.yaml": packedWith(c.before)})
 		put(t, dir, "a.yaml", packedWith(c.after))
