@@ -57,7 +57,7 @@ type Policy struct {
 	Outcome *Outcome    `json:"outcome,omitempty"` // if the gate judges by it, and the runs differ
 
 	Replaces string   `json:"replaces,omitempty"`          // the label of its predecessor in the baseline, if that is another
-	JobDelay *float64 `json:"job_delay_seconds,omitempty"` // the mean of its replays, if the gate judges by outcome
+	JobDelay *float64 `json:"job_delay_seconds,omitempty"` // the mean of its replays, if the gate judges by outcome and has made them
 	// Overruled names the stated parameters that packing replaces, unless the baseline has accepted that.
 	Overruled []string `json:"overruled,omitempty"`
 }

@@ -166,7 +166,8 @@ func (e *entry) comparePolicy(p *policy) gate.Policy {
 			g.Parting = p.runs[i].divergence
 		}
 	}
-	if e.options.ByOutcome {
+	hasAllReplays := p.base != nil || e.options.Update // a check runs a new policy only once
+	if e.options.ByOutcome && hasAllReplays {
 		g.JobDelay = p.jobDelay()
 	}
 	if e.options.ByOutcome && len(base.Digests) > 0 {

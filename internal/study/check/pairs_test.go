@@ -49,3 +49,14 @@ func TestASuccessorThatIgnoresTheQuotasFails(t *testing.T) {
 		}
 	}
 }
+
+// Its single run would stand beside the means of the other rows.
+func TestANewPolicyHasNoJobDelay(t *testing.T) {
+	dir := corpusOfLog(t, logged)
+	edit(t, dir, scenarioOfLog, "[gang]", "[gang, per-pod]")
+
+	policies := run(t, dir, byOutcome).Scenarios[0].Policies
+	if policies[0].JobDelay == nil || policies[1].JobDelay != nil {
+		t.Errorf("job delays = %v and %v, want only the first", policies[0].JobDelay, policies[1].JobDelay)
+	}
+}
