@@ -30,7 +30,7 @@ type program struct {
 
 var (
 	kubernetesProgram = &program{name: "Kubernetes"}
-	kueueProgram      = &program{name: "Kueue", assumed: []string{kueueversion.Default().Minor}} // package kube reads its image
+	kueueProgram      = &program{name: "Kueue", assumed: []string{kueueversion.Default().Minor, "0.18"}} // package kube reads its image
 	volcanoProgram    = &program{name: "Volcano", assumed: []string{"1.15", "1.13"}, images: []*regexp.Regexp{
 		regexp.MustCompile(`(?:^|/)vc-webhook-manager:(.+)`),
 		regexp.MustCompile(`(?:^|/)vc-(?:scheduler|controller-manager):(.+)`),

@@ -328,6 +328,24 @@ func TestANewGateIsNoDoubtAboutAnAssumedRelease(t *testing.T) {
 	}
 }
 
+func TestARemovedGateInUsePointsToAnOlderRelease(t *testing.T) {
+	stating := func(gates string) string {
+		return edited(kueue, "v0.19.2", "latest", "--qps=50", "'--feature-gates="+gates+"'")
+	}
+	before := stating("LendingLimit=true")
+
+	added := updateOf(t, before, stating("LendingLimit=true,LocalQueueDefaulting=true"))
+	if got := added.outages(); got != nil {
+		t.Errorf("outages = %v, want none", got)
+	}
+	if doubts := added.releaseNotes("kueue").Where(notice.Note.InHeadline); len(doubts) != 1 {
+		t.Errorf("doubts = %v, want one about the release", doubts)
+	}
+	if got := updateOf(t, before, stating("MultiKueue=true")).repaired(); len(got) > 0 {
+		t.Errorf("repaired = %v, want none", got)
+	}
+}
+
 func TestAStatedReleaseOfKueueIsSimulated(t *testing.T) {
 	site := siteWith(t, oneJob)
 	site.Releases = map[string]string{"kueue": "0.20"}
