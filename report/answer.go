@@ -25,9 +25,6 @@ func AnswerOf(d *Document, medium answer.Medium) *answer.Answer {
 	// The runs are ranked anew, so that a Document which a program built or decoded has a finding too.
 	f := ranking.Rank(ranking.ByPolicy(d.Runs))
 	part := answer.Part{Title: d.title(), Verdicts: d.verdicts(), Limits: readingNotes(d.Runs)}
-	if len(d.Runs) > 0 {
-		part.Conclude(f.Sentences, 1)
-	}
 	switch medium {
 	case answer.Page:
 		part.Tables = d.pageTables(pageTenants)
@@ -39,7 +36,7 @@ func AnswerOf(d *Document, medium answer.Medium) *answer.Answer {
 		part.Tables = ranking.Tables(f, ranking.Style{Heading: "ranking"})
 		if len(d.Runs) > 0 {
 			part.Tables = append(part.Tables,
-				answer.Table{Grid: *summaryGrid("summary", d.Runs), Fit: answer.Overview},
+				answer.Table{Grid: *summaryGrid("summary", d.Runs), Fit: answer.Overview, Legend: d.legend(f)},
 				answer.Table{Grid: runGrid(d.Runs, comparisonLines(d.Runs)), Fit: answer.ByRun})
 		}
 		part.Tables = append(part.Tables, d.detailTables(shownTenants)...)
@@ -48,9 +45,25 @@ func AnswerOf(d *Document, medium answer.Medium) *answer.Answer {
 		Assumptions: notice.Restore(notice.Parse(d.Assumptions...), d.Findings),
 		Warnings:    notice.Restore(notice.Parse(d.Warnings...).AsWarnings(), d.Findings)}
 	a.Findings = ranking.Findings(ranking.Notes(f), a.Assumptions, a.Warnings)
+	if len(d.Runs) > 0 {
+		ranking.Conclude(f, a.Findings)
+		a.Parts[0].Conclude(f.Sentences, 1)
+	}
+
 	// Programs of earlier releases read the caveats.
 	a.Brief.Caveats = lists.Map(ranking.Notes(f).OfWeight(notice.MayChange), notice.Note.Brief)
 	return a
+}
+
+// legend relates the released rows to those of the brief.
+func (d *Document) legend(f *ranking.Finding) []string {
+	hasReplays := slices.ContainsFunc(d.Runs, func(r Run) bool { return !r.RanOnce() })
+	legend := []string{ranking.ReleasedRowsLegend(hasReplays)}
+
+	if steps := ranking.StepsIn(f); steps != nil {
+		legend = append(legend, steps.RowsOfPolicies(ranking.Candidates(f)))
+	}
+	return legend
 }
 
 // unusedLabels has the labels that a page gives to all GPU-hours without work. Piped tables were released with the

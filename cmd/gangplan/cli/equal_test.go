@@ -13,6 +13,8 @@ func TestEqualQuestions(t *testing.T) {
 		name string
 		ask  func(*testing.T)
 	}{
+		{"the site in each format, with and without --out", askForSiteInEachFormat},
+		{"the headline of the screen, Markdown, the page and the sentences", askForHeadlineInEachFormat},
 		{"check and run", askCheckAndRun},
 		{"PBS and sacct of one history", askPBSAndSacct},
 	} {

@@ -103,7 +103,6 @@ func isAbsent(path string) bool {
 
 func (f *decisionFlags) question(cmd *cobra.Command) (q *plan.Question, err error) {
 	q = &plan.Question{LogAlone: f.start.isLogAlone(), Targets: f.targets, Forbid: f.forbid, AcceptLoad: f.start.acceptLoad, Parallel: f.parallel}
-	q.IsForBrief = f.format == briefFormat
 	q.Headroom, err = size.ParsePercent("--headroom", f.headroom)
 	if err != nil {
 		return nil, err

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
@@ -60,6 +59,9 @@ type Table struct {
 	tableprint.Grid
 	Topic Topic
 	Fit   Fit
+
+	// Legend says how the rows relate to the table of the screen. Text and Markdown have it under them.
+	Legend []string
 
 	// Dispensable is a column that a terminal leaves out rather than split the table, or 0.
 	Dispensable int
@@ -214,20 +216,4 @@ func (a *Answer) notesOf(i int) (notices, assumed, warnings []string) {
 		warnings = append(warnings, a.Unquoted().Strings()...)
 	}
 	return notices, assumed, warnings
-}
-
-// Headline fills the released keys that hold sentences. It surrounds a conclusion with the notes that stop
-// or could reverse it, each in the form that word gives.
-// It does not repeat a note that the conclusion quotes, as a refusal quotes its reason.
-func Headline(conclusion []string, notes notice.List, word func(notice.Note) string) []string {
-	notes = slices.Concat(notes.Only(notice.MayPack), notes.Without(notice.MayPack)) // the premise of advice stands next to it
-	sentences := func(w notice.Weight) []string {
-		lines := lists.GroupBy(notes.OfWeight(w).NotIn(conclusion...), notice.Note.Brief)
-		return lists.Map(lines, func(same []notice.Note) string { return word(same[0]) })
-	}
-	before := sentences(notice.StopsAnswer)
-	if before != nil {
-		before = slices.Insert(before, 0, doNotAct)
-	}
-	return slices.Concat(before, conclusion, sentences(notice.MayReverse))
 }

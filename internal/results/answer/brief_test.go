@@ -99,7 +99,7 @@ func TestAHeadlineHasTheFirstAndLastOfARepeatedDoubt(t *testing.T) {
 	for _, gpus := range []int{8, 16, 24, 32} {
 		notes.Add(notice.Warning(notice.LogExceedsCluster, "over %d", gpus).Weighing(notice.MayReverse))
 	}
-	if got := strings.Join(Headline([]string{"A wins."}, notice.List(notice.Collect(nil, nil, nil, notes)), notice.Note.Brief), " "); got != "A wins. Over 8. Over 32." {
+	if got := strings.Join(conclusionOf(&Brief{Headline: []string{"A wins."}}, notice.List(notice.Collect(nil, nil, nil, notes))), " "); got != "A wins. Over 8. Over 32." {
 		t.Error(got)
 	}
 }
@@ -122,7 +122,7 @@ func TestEveryFormatHasAFindingOnce(t *testing.T) {
 func TestARefusalIsNotPrecededByItsOwnReason(t *testing.T) {
 	reason := notice.WrongLoad("a", "jobs are hidden")
 	refusal := []string{"No answer is given: " + reason.Subject() + "."}
-	if got := Headline(refusal, notice.List{reason}, notice.Note.Brief); !slices.Equal(got, refusal) {
+	if got := conclusionOf(&Brief{Headline: refusal, IsRefusal: true}, notice.List{reason}); !slices.Equal(got, refusal) {
 		t.Errorf("%q", got)
 	}
 }

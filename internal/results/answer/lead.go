@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -96,9 +97,20 @@ func (o *Overload) headline() []string {
 
 func percent(share float64) string { return text.Number(100*share, 0) + "%" }
 
-// Conclusion returns the sentences that lead and the further decisions, for the released keys that hold sentences. It leaves out
-// the findings.
-func (b *Brief) Conclusion() []string {
-	headline, displaced := (&Answer{Brief: b}).headline(notice.Note.Sentence)
-	return slices.Concat(headline, displaced, b.Also)
+// Conclusion returns the sentences that lead and the further decisions, without any finding.
+func (b *Brief) Conclusion() []string { return (&Answer{Brief: b}).Conclusion(Text, nil) }
+
+// Conclusion has the words of the screen for the long formats and the released keys that hold sentences: the headline, and then
+// the further decisions. A program may read nothing else, so those of some notes follow that stop or could reverse the answer.
+func (a *Answer) Conclusion(medium Medium, notes notice.List) []string {
+	headline, displaced := a.headline(medium.shortWords())
+	sentences := slices.Concat(headline, displaced, a.Brief.Also)
+
+	// The premise of advice stands next to it.
+	notes = slices.Concat(notes.Only(notice.MayPack), notes.Without(notice.MayPack))
+	unquoted := notes.Where(notice.Note.InHeadline).NotIn(sentences...)
+	if medium == Page {
+		return append(sentences, lists.Map(unquoted, notice.Note.Fact)...)
+	}
+	return append(sentences, unquoted.Sentences()...)
 }

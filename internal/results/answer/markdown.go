@@ -10,9 +10,14 @@ import (
 )
 
 func writeMarkdown(out *tableprint.Printer, a *Answer) {
-	if b := a.Brief; b != nil && b.OpensMarkdown {
+	switch {
+	case a.Brief == nil:
+	case a.Brief.OpensMarkdown:
 		markdownScreen(out, a.Screen(Text))
+	case len(a.Parts) > 1: // none of them has the conclusion of all
+		markdownHeadline(out, a.Screen(Text))
 	}
+
 	for i := range a.Parts {
 		p := &a.Parts[i]
 		notices, assumed, warnings := a.notesOf(i)
@@ -33,6 +38,9 @@ func writeMarkdown(out *tableprint.Printer, a *Answer) {
 				out.Printf("\n")
 			}
 			markdownTable(out, &tables[k])
+		}
+		for _, t := range p.Tables {
+			out.MarkdownParagraphs(t.Legend)
 		}
 		out.MarkdownParagraphs(a.paragraphs(p))
 		if a.Layout == Compact {
@@ -86,8 +94,12 @@ func markdownByRun(out *tableprint.Printer, t *Table) {
 	}
 }
 
-func markdownScreen(out *tableprint.Printer, s *Screen) {
+func markdownHeadline(out *tableprint.Printer, s *Screen) {
 	out.Printf("%s\n\n", tableprint.MarkdownText(strings.Join(slices.Concat(s.Stuck, s.Headline), " ")))
+}
+
+func markdownScreen(out *tableprint.Printer, s *Screen) {
+	markdownHeadline(out, s)
 	out.MarkdownTable(&s.Table)
 
 	lines := lists.Map(s.Lines, func(l Line) string { return strings.TrimPrefix(l.Label+": "+l.Text, ": ") })

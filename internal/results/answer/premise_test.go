@@ -9,7 +9,25 @@ import (
 
 func TestThePremiseOfPackingPrecedesOtherDoubts(t *testing.T) {
 	notes := notice.List{notice.Doubt(notice.PoorMatch, "Poor match."), notice.Doubt(notice.MayPack, "Only if spread.")}
-	if got := Headline([]string{"Pack."}, notes, notice.Note.Brief); !slices.Equal(got, []string{"Pack.", "Only if spread.", "Poor match."}) {
+	if got := conclusionOf(&Brief{Headline: []string{"Pack."}}, notes); !slices.Equal(got, []string{"Pack.", "Only if spread.", "Poor match."}) {
 		t.Error(got)
+	}
+}
+
+func conclusionOf(b *Brief, notes notice.List) []string {
+	return (&Answer{Brief: b, Findings: notice.Findings(notes)}).Conclusion(Text, notes)
+}
+
+func TestTheConclusionBeginsAsTheScreenDoes(t *testing.T) {
+	stop := notice.WrongLoad("a", "jobs are hidden").WithShort("Some jobs are hidden.")
+	for name, a := range map[string]*Answer{
+		"a decision":  {Brief: &Brief{Headline: []string{"Pack."}}},
+		"an overload": {Brief: &Brief{Headline: []string{"Pack."}, Overload: &Overload{DemandGPUs: 16, GPUs: 8}}},
+		"a stop":      {Brief: &Brief{Headline: []string{"Pack."}}, Findings: notice.Findings{stop}},
+	} {
+		want := a.Screen(Text).Headline
+		if got := a.Conclusion(Text, nil); !slices.Equal(got[:len(want)], want) || !slices.Contains(got, "Pack.") {
+			t.Errorf("%s: conclusion = %q, want the decision after %q", name, got, want)
+		}
 	}
 }

@@ -28,13 +28,9 @@ type Screen struct {
 // A Line is the result of one stage under its label.
 type Line struct{ Label, Text string }
 
-// Screen arranges an answer that has a Brief. A page leaves out the remedies of notes, which are flags.
+// Screen arranges an answer that has a Brief.
 func (a *Answer) Screen(medium Medium) *Screen {
-	word := notice.Note.Brief
-	if medium == Page {
-		word = withoutRemedy
-	}
-
+	word := medium.shortWords()
 	b := a.Brief
 	s := &Screen{Subject: b.Subject, Table: b.Table}
 	s.Stuck = lists.Map(notice.List(a.Findings).Only(notice.IncompleteGang), word)
@@ -68,6 +64,14 @@ func (s *Screen) add(label string, texts ...string) {
 		}
 		s.Lines = append(s.Lines, Line{label, text})
 	}
+}
+
+// shortWords returns the form of a note on a screen. A page leaves out the remedies, which are flags.
+func (m Medium) shortWords() func(notice.Note) string {
+	if m == Page {
+		return withoutRemedy
+	}
+	return notice.Note.Brief
 }
 
 func withoutRemedy(n notice.Note) string {

@@ -53,6 +53,10 @@ func writeText(out *tableprint.Printer, a *Answer) {
 				separate(t.Header)
 			}
 			writeTable(out, t)
+			if t.Legend != nil {
+				out.Printf("\n")
+				out.Lines(marked(t.Legend, nil))
+			}
 			if a.Layout == Compact {
 				out.Printf("\n")
 			}

@@ -116,23 +116,6 @@ func (b Basis) OfTargets(onlyDelays bool) notice.Note {
 		WithShort("This rests on one replay; other arrival times can shift it.")
 }
 
-// Stated says which parts of their basis some sentences give, so that none is given twice.
-type Stated struct{ OneReplay, OneObservation bool }
-
-// Headline returns the first sentence of a finding, and notes what it states.
-func (s *Stated) Headline(f *Finding) string {
-	s.OneReplay = s.OneReplay || f.notes.Has(notice.Chance)
-	return f.Sentences[0]
-}
-
-// Sentences returns all sentences of a finding, and notes what they state.
-func (s *Stated) Sentences(f *Finding) []string {
-	if f.Outcome != Unranked && f.basis.Replays == 1 {
-		s.OneReplay, s.OneObservation = true, s.OneObservation || f.basis.Seeds > 1
-	}
-	return f.Sentences
-}
-
 // chanceNotes says that a difference was seen only once.
 func (f *Finding) chanceNotes() notice.List {
 	fact, remedy := "This rests on one replay and may be chance.", "confirm it with --replays 5"

@@ -112,7 +112,7 @@ func (f *Finding) lossNotes() (notes notice.List) {
 	}
 	if f.Outcome == Winner && len(f.Losses) > 0 {
 		short := "But under " + f.best[0].Name + ", " + shortLosses(f.Losses)
-		return notice.List{notice.Doubt(notice.GroupsLose, "%s", f.losers(f.best[0])).WithShort("%s.", short)}
+		return notice.List{notice.Doubt(notice.GroupsLose, "But under %s, %s.", f.best[0].Name, f.losers(f.best[0])).WithShort("%s.", short)}
 	}
 	notes = f.queueNotes()
 	for _, same := range lists.GroupBy(f.best, f.losers) {

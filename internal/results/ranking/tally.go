@@ -15,8 +15,6 @@ type Case struct {
 	*Finding
 }
 
-func (c Case) summary() string { return Summary(c.Finding) }
-
 // Tally is the conclusion of several findings: who is best with which settings.
 func Tally(cases []Case) (conclusions []string) {
 	byOutcome := lists.GroupBy(cases, Case.summary)
@@ -62,13 +60,10 @@ func TallyNotes(cases []Case, all []*Candidate) (notes notice.List) {
 	return notes
 }
 
-// NoRanking is the Summary of a finding that prefers no candidate.
-const NoRanking = "there is no ranking"
-
-// Summary gives the outcome of a comparison in a few words.
-func Summary(f *Finding) string {
-	best := text.List(slices.Sorted(slices.Values(f.Best)))
-	switch f.Outcome {
+// summary gives the outcome of a comparison in a few words.
+func (c Case) summary() string {
+	best := text.List(slices.Sorted(slices.Values(c.Best)))
+	switch c.Outcome {
 	case Winner:
 		return best + " wins"
 	case Tie:
@@ -76,8 +71,8 @@ func Summary(f *Finding) string {
 	case TradeOff:
 		return best + " are a trade-off"
 	}
-	if f.ineligible != nil {
+	if c.ineligible != nil {
 		return "only " + best + " obeys the quotas"
 	}
-	return NoRanking
+	return "there is no ranking"
 }

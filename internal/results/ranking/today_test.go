@@ -43,7 +43,7 @@ func besideKubernetes(rows ...metrics.Run) *Finding {
 
 func wantConclusion(t *testing.T, f *Finding, want string) {
 	t.Helper()
-	if got := strings.Join(Conclusion(f), " "); got != want {
+	if got := strings.Join(Brief(f).Conclusion(), " "); got != want {
 		t.Errorf("got  %q\nwant %q", got, want)
 	}
 }

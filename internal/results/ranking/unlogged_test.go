@@ -7,7 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-func TestMissingTimeLimitsPrecedeTheConclusion(t *testing.T) {
+func TestMissingTimeLimitsQualifyTheConclusion(t *testing.T) {
 	for _, c := range []struct {
 		withoutLimit float64
 		actual       bool
@@ -22,9 +22,9 @@ func TestMissingTimeLimitsPrecedeTheConclusion(t *testing.T) {
 		a.Runs[0].Setup = &metrics.Setup{Estimates: &metrics.Estimates{WithoutLimit: c.withoutLimit, DefaultTime: "2d"}}
 		b.Runs[0].Setup = &metrics.Setup{Estimates: &metrics.Estimates{WithoutLimit: c.withoutLimit, DefaultTime: "1d", Actual: c.actual}}
 		f := Rank([]Candidate{a, b})
-		isOnScreen := strings.HasPrefix(Conclusion(f)[0], c.want) || Notes(f).Has(NoTimeLimits)
-		if !isOnScreen || !strings.HasPrefix(f.Sentences[0], c.want) {
-			t.Errorf("%+v: %q, and at length %q", c, Conclusion(f), f.Sentences[0])
+		isOnScreen := strings.HasPrefix(Brief(f).Conclusion()[0], c.want) || Notes(f).Has(NoTimeLimits)
+		if !isOnScreen || !strings.Contains(f.Sentences[0], c.want) {
+			t.Errorf("%+v: %q, and at length %q", c, Brief(f).Conclusion(), f.Sentences[0])
 		}
 	}
 }

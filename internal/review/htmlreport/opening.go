@@ -66,7 +66,7 @@ func figuresOf(all []*ranking.Candidate, withSlowdown bool) []keyFigure {
 		return keyFigure{Label: label, Value: value(all[0]), Note: strings.Join(others, "\n")}
 	}
 	idle := compare(ranking.Idle.Title, ranking.Idle.Text)
-	idle.Note = strings.TrimSpace(ranking.Held.Text(all[0]) + " held by gangs, " + ranking.Free.Text(all[0]) + " free while jobs wait\n" + idle.Note)
+	idle.Note = strings.TrimSpace(ranking.Held.Text(all[0]) + " held by gangs, " + ranking.Free.Text(all[0]) + " left free\n" + idle.Note)
 	figures := []keyFigure{idle}
 	for _, f := range []*ranking.Figure{ranking.Slowdown, ranking.Requeues} {
 		if f == ranking.Slowdown && !withSlowdown {

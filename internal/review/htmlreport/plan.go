@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/report/figure"
@@ -309,7 +310,7 @@ func losersTable(p *plan.Plan) answer.Table {
 }
 
 func idleTable(p *plan.Plan) answer.Table {
-	t := newTable("Idle GPU-hours, in the simulation", 1, "", answer.BaseLabel(p.WhatIf != nil))
+	t := newTable(ranking.Idle.Title+", in the simulation", 1, "", answer.BaseLabel(p.WhatIf != nil))
 	if p.Mix != nil {
 		t.Header[1] = "today, renting"
 	}
@@ -322,7 +323,10 @@ func idleTable(p *plan.Plan) answer.Table {
 		t.Title, t.Rows = "Unused GPU-hours, in the simulation", unusedRows(points)
 		return t
 	}
-	t.Rows = [][]string{{"idle GPU-hours"}, {" held by incomplete gangs"}, {" left free while jobs wait"}}
+	if replays := points[0].IdleReplays; replays > 1 {
+		t.Title += " (means of " + text.Count(replays, "replay") + ")"
+	}
+	t.Rows = [][]string{{"idle while jobs wait"}, {" held by incomplete gangs"}, {" left free"}}
 	for _, point := range points {
 		held, free := math.Round(*point.Held), math.Round(*point.Free)
 		for i, hours := range []float64{held + free, held, free} {

@@ -21,9 +21,9 @@ const DefaultKind = "summary"
 // summaryTitle names the panels of some candidates.
 func summaryTitle(all []*ranking.Candidate) string {
 	if ranking.SlowdownMatters(all) {
-		return "Idle GPU-hours, all-reduce slowdown and requeues"
+		return "GPU-hours idle while jobs wait, all-reduce slowdown and requeues"
 	}
-	return "Idle GPU-hours and requeues"
+	return "GPU-hours idle while jobs wait, and requeues"
 }
 
 // drawSummary draws the figures of a brief by run, or over an axis of a sweep.
@@ -89,7 +89,7 @@ func Summary(all []*ranking.Candidate) *figure.Chart {
 		}
 		c.Panels = append(c.Panels, p)
 	}
-	add("idle GPU-hours", ranking.Held, layer(ranking.Held, "held, gang incomplete", heldColor), layer(ranking.Free, "free, jobs wait", purple))
+	add(ranking.Idle.Title, ranking.Held, layer(ranking.Held, "held, gang incomplete", heldColor), layer(ranking.Free, "left free", purple))
 	if ranking.SlowdownMatters(all) {
 		add(ranking.Slowdown.Title, ranking.Slowdown, layer(ranking.Slowdown, "", sky))
 	}

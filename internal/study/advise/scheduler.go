@@ -12,9 +12,6 @@ import (
 // KubeScheduler is the policy of a KubeFit.
 const KubeScheduler = "per-pod"
 
-// FilesAreForBatch stands in a brief whose table is for kube-scheduler.
-const FilesAreForBatch = "Other formats and any files are for backfill."
-
 // A KubeFit is the choice for a log under kube-scheduler.
 type KubeFit struct{ choice *Choice }
 
@@ -55,9 +52,9 @@ func FitKubeScheduler(ctx context.Context, logged *scenario.Scenario) (*KubeFit,
 	return &KubeFit{c}, nil
 }
 
-// Sentence gives the recommendation. The waits choose no scheduler, so it has a condition.
-func (k *KubeFit) Sentence() string {
-	return ranking.Decision{Recommendation: k.choice.Recommendation, Premises: []string{"you run kube-scheduler, which fits the log"}}.String()
+// Decision gives the recommendation. The waits choose no scheduler, so it has a condition.
+func (k *KubeFit) Decision() ranking.Decision {
+	return ranking.Decision{Recommendation: k.choice.Recommendation, Premises: []string{"you run kube-scheduler, which fits the log"}}
 }
 
 // notes returns nil for nil.
@@ -65,13 +62,13 @@ func (k *KubeFit) notes() notice.List {
 	if k == nil {
 		return nil
 	}
-	return notice.List{notice.Doubt(notice.FittingScheduler, "%s", k.Sentence())}
+	return notice.List{notice.Doubt(notice.FittingScheduler, "%s", k.Decision())}
 }
 
-// OfKubeScheduler returns the Sentence of the log's KubeFit, or "".
+// OfKubeScheduler words the Decision of the log's KubeFit, or "".
 func (a *Answer) OfKubeScheduler() string {
 	if a.fitting == nil {
 		return ""
 	}
-	return a.fitting.Sentence()
+	return a.fitting.Decision().String()
 }

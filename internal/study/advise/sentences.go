@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -45,11 +46,12 @@ func (a *Answer) conclude() {
 
 	switch a.Verdict {
 	case TooShort:
-		a.Sentences = a.tooShortSentences()
+		a.Sentences = []string{strings.Join(append(a.decision(), a.tooShortSentence()), " ")}
 	case Unranked:
 		a.Sentences = []string{"No advice is possible. " + a.unranked.Sentences[0]}
 	default:
-		a.Sentences = []string{strings.Join(a.brief().Conclusion(), " ")}
+		screen := &answer.Answer{Brief: a.brief(), Findings: a.Findings}
+		a.Sentences = []string{strings.Join(screen.Conclusion(answer.Text, nil), " ")}
 	}
 	if a.Record != nil {
 		a.Sentences = append(a.Sentences, strings.Join(a.quote(a.Match.Code(), notice.UnexplainedWaits), " "))
@@ -113,9 +115,9 @@ func losersText(losers []Loser) string {
 	return text.Few(groups, shown)
 }
 
-func (a *Answer) tooShortSentences() []string {
-	return []string{fmt.Sprintf("%s It has %s. Advice takes %d in each of two parts, submitted over some hours at least.",
-		tooShort, text.Count(a.FirstJobs, "job"), demand.JobsPerPart)}
+func (a *Answer) tooShortSentence() string {
+	return fmt.Sprintf("This one has %s. Advice takes %d in each of two parts, submitted over some hours at least.",
+		text.Count(a.FirstJobs, "job"), demand.JobsPerPart)
 }
 
 // advises reports whether some change makes a candidate.

@@ -120,7 +120,7 @@ func (r *Report) advice() string {
 // conclusion has the first of the Sentences.
 func (r *Report) conclusion() []string {
 	notes := notice.List(r.Findings)
-	sentences := append(notes.Only(r.Match.Code()).Sentences(), r.advice())
+	sentences := (&answer.Answer{Brief: r.brief(), Findings: r.Findings}).Conclusion(answer.Text, nil)
 	if r.HasWaiting() && !notes.Has(notice.UnexplainedWaits) { // that note has the same words
 		sentences = append(sentences, r.Shares())
 	}

@@ -1,19 +1,17 @@
 package plan
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
-// brief completes an opening of the plan with the facts that the plan stores.
-func (p *Plan) brief(o *answer.Opening, medium answer.Medium) *answer.Brief {
-	b := o.Brief()
+// brief completes the opening of the plan with the facts that the plan stores.
+func (p *Plan) brief(medium answer.Medium) *answer.Brief {
+	b := p.storedOpening().Brief()
 	b.Check = p.Check
 	b.Table = p.Table()
 	b.TableLeads = true
@@ -22,37 +20,37 @@ func (p *Plan) brief(o *answer.Opening, medium answer.Medium) *answer.Brief {
 	return b
 }
 
-// opening words the plan on some premises, which are clauses. answer.Answer.Lead may still put a cause before it.
-func (s *steps) opening(p *Plan, premises ...string) *answer.Opening {
+// opening words the plan. answer.Answer.Lead may still put a cause before it.
+func (s *steps) opening(p *Plan) *answer.Opening {
 	o := &answer.Opening{Subject: p.Subject(), Legend: s.legend(p)}
 	if p.Kind == CannotTell {
 		s.refuse(p, o)
 		return o
 	}
-	if p.Input.PolicyAssumed && premises == nil {
+	if p.Input.PolicyAssumed {
 		o.Assumed = append(o.Assumed, "the scheduler is "+ranking.SchedulerOf(p.Input.Policy))
 	}
 
 	switch first := s.firstStep(p); {
+	case p.LeadsWithKubeScheduler():
+		o.Headline = s.fitting.Decision().Sentences()
+		o.Also = []string{p.statement.on("you run " + ranking.BatchScheduler)}
 	case first != nil:
-		o.Headline = first.sentences(premises...)
+		o.Headline = first.sentences()
 		o.Also = append(p.AfterRemedy.sentences(), p.statement.on("you skip that"))
 	case p.AfterRemedy != nil:
 		o.Headline = p.AfterRemedy.sentences()
-		o.Also = []string{p.statement.on(append(premises, p.causePremise())...)}
+		o.Also = []string{p.statement.on(p.causePremise())}
 	case p.hasRemedy():
-		o.Headline = p.statement.sentences(append(premises, p.causePremise())...)
+		o.Headline = p.statement.sentences(p.causePremise())
 	default:
-		o.Headline = p.statement.sentences(premises...)
+		o.Headline = p.statement.sentences()
 	}
 
 	o.Also = slices.Concat(o.Also, p.statement.otherwise, p.statement.also, p.alternatives)
 	isConditional := p.HasEarlierStep() || p.Burst != nil || p.SlowClass != nil
 	if !isConditional {
 		o.Also = append(o.Also, p.HeadroomFigure()...)
-	}
-	if p.LeadsWithKubeScheduler() {
-		o.Also = slices.Insert(o.Also, 0, s.fitting.Sentence())
 	}
 	return o
 }
@@ -63,6 +61,10 @@ func (s *steps) refuse(p *Plan, o *answer.Opening) {
 	o.IsRefusal = true
 	o.Headline = append([]string{p.Decision}, more...)
 	o.Also = append(notice.List(p.Findings).Only(conditionalSize).Sentences(), p.alternatives...)
+	if p.LeadsWithKubeScheduler() {
+		o.Also = slices.Insert(o.Also, 0, s.fitting.Decision().String())
+	}
+
 	o.Stated = []notice.Code{notice.Code(p.Obstacle), conditionalSize}
 	if s.guessedUnit(p) != nil {
 		o.Stated = append(o.Stated, notice.AssumedUnit)
@@ -112,26 +114,4 @@ func (p *Plan) storedOpening() *answer.Opening {
 		o.Also = append([]string{"Otherwise: " + p.Decision}, p.Reasons...)
 	}
 	return o
-}
-
-// onePoolBrief gives the sizes and waits that hold if the queues have no limits. It advises no purchase, because more
-// nodes do not help the jobs that wait at a limit.
-func (p *Plan) onePoolBrief() *answer.Brief {
-	pooled := p.withOnePool
-	outcome := fmt.Sprintf("If %s, %s.", ranking.OnePool, pooled.statement.outcome)
-	switch {
-	case pooled.Kind == Keep:
-		outcome = "If the queues share one pool, today's cluster meets the target."
-	case pooled.MakesChanges():
-		outcome = fmt.Sprintf("If the queues share one pool and you %s, the target takes %s in all.", actionOf(pooled.Changes), text.Count(pooled.After.Nodes, "node"))
-	case pooled.buys():
-		outcome = fmt.Sprintf("If the queues share one pool, the target takes %s in all.", text.Count(pooled.After.Nodes, "node"))
-	}
-
-	b := pooled.brief(pooled.Opening, answer.Text)
-	b.IsRefusal = true
-	b.Headline = []string{"Decide nothing yet: run this again with your queues' limits (--quotas NAME=GPUS), or with --quotas none.", outcome}
-	b.Also = pooled.alternatives
-	b.Stated = []notice.Code{notice.Code(UnknownLimits)}
-	return b
 }

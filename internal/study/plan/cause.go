@@ -30,7 +30,7 @@ func (s *steps) checkLog(p *Plan) {
 	// The waiting that the runs lack does not matter if the record meets the target, or the plan has its remedy.
 	packsSpreadPods := p.Record.HasHoldsOfLog() && slices.Contains(advise.NamesOf(p.Changes), "packing")
 	hasRemedy := packsSpreadPods && p.leadingCause().Is(metrics.CausePartOfNode, metrics.Unexplained)
-	if p.Kind == Keep || p.Kind == CannotTell || hasRemedy {
+	if p.Kind == Keep || p.Kind == CannotTell || hasRemedy || p.LeadsWithKubeScheduler() {
 		p.Check.LacksWaiting = false
 	}
 }
@@ -61,7 +61,7 @@ func (p *Plan) recordedWaiting() *metrics.RecordedWaiting {
 // hasRemedy reports whether the site can remove the main cause of the recorded waiting, which the simulation lacks.
 func (p *Plan) hasRemedy() bool {
 	waiting := p.Check.Missed()
-	if waiting == nil || !p.Record.IsAudited() || !p.lacksRealWaiting() || p.LeadsWithKubeScheduler() {
+	if waiting == nil || !p.Record.IsAudited() || !p.lacksRealWaiting() {
 		return false
 	}
 	hasFirstStep := waiting.InOrder && (p.buys() || p.hasOnlyOptions())

@@ -148,9 +148,6 @@ func (s *steps) plan() *Plan {
 	if s.backtest != nil && s.backtest.QuotasUsed && p.Limits != "" {
 		p.Limits = record.LimitsGuessed
 	}
-	if s.assumesOnePool {
-		p.Limits = ""
-	}
 	e := s.evidence(p)
 	p.Kind, p.Obstacle = decide(e)
 	if s.audit != nil {
@@ -232,8 +229,7 @@ func (s *sizing) curve(metric string) *Sizing {
 func pointOf(from *size.Point, metric string) Point {
 	point := Point{Nodes: from.Nodes(), CostPerHour: valueOf(from.Metrics, metrics.CostPerHour), Simulated: valueOf(from.Metrics, metric),
 		Idle: valueOf(from.Metrics, "window.idle_gpu_hours"), Shares: from.WindowSplit}
-	held, free := from.IdleHours()
-	point.Held, point.Free = &held, &free
+	point.takeIdleHours(from)
 	if seconds, ok := from.Expected(metric); ok {
 		point.Wait = &seconds
 	}

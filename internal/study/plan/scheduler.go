@@ -3,14 +3,10 @@ package plan
 import (
 	"context"
 	"fmt"
-	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -21,34 +17,6 @@ import (
 // LeadsWithKubeScheduler reports whether that fits the log better than the assumed scheduler, under which today misses the target.
 func (p *Plan) LeadsWithKubeScheduler() bool {
 	return p.steps != nil && p.Kind != Keep && p.steps.fitting != nil
-}
-
-// addKubeScheduler makes the plan again under that scheduler, and keeps it if it has a table.
-func (p *Plan) addKubeScheduler(ctx context.Context) error {
-	q := *p.steps.Question
-	q.Policy = func(s *scenario.Scenario) error { return s.Select([]string{advise.KubeScheduler}) }
-
-	kube, err := Find(ctx, &q)
-	if err == nil && len(kube.Table().Rows) > 0 {
-		p.underKube = kube
-	}
-	return err
-}
-
-// kubeSchedulerBrief is the brief of that plan on its condition, with the decision for the assumed scheduler after it.
-func (p *Plan) kubeSchedulerBrief() *answer.Brief {
-	kube := p.underKube
-	premise := "you run kube-scheduler, which fits the log"
-	if notice.List(kube.Findings).Has(notice.PoorMatch) {
-		premise = "you run kube-scheduler, which comes closer to the log"
-	}
-
-	b := kube.brief(kube.steps.opening(kube, premise), answer.Text)
-	b.Legend = append(b.Legend, advise.FilesAreForBatch)
-	if p.Kind != CannotTell {
-		b.Also = slices.Insert(b.Also, 0, p.statement.on("you run Slurm"))
-	}
-	return b
 }
 
 // tryFewestWithSpreading serves a plan whose table has fewer nodes than today's. A log with room fits any scheduler, so one run

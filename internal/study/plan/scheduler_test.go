@@ -13,14 +13,14 @@ import (
 )
 
 // Each day, two small jobs spread over both nodes, and keep a large one waiting.
-func TestThePlanIsForKubeSchedulerIfOnlyThatFitsTheLog(t *testing.T) {
+func TestThePlanLeadsWithKubeSchedulerIfOnlyThatFitsTheLog(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
 	for day := range 40 {
 		log += fmt.Sprintf("%d,10,4,0\n%d,9,4,0\n%d,1,8,8\n%d,1,16,0\n", 24*day, 24*day+1, 24*day+2, 24*day+16)
 	}
 	p := planWithoutScheduler(t, 2, log)
 	brief := briefOf(t, p)
-	for _, want := range []string{"If you run kube-scheduler, which fits the log, ", "with packing", "If you run Slurm, "} {
+	for _, want := range []string{"If you run kube-scheduler, which fits the log, ", "pack pods", "If you run Slurm, "} {
 		if !strings.Contains(brief, want) {
 			t.Errorf("%q is not in %s", want, brief)
 		}
@@ -55,9 +55,23 @@ func planWithoutScheduler(t *testing.T, nodes int, log string) *Plan {
 	}
 
 	assumed := func(s *scenario.Scenario) error { return record.SelectToday(s, "") }
-	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: f}, LogAlone: true, IsForBrief: true, Policy: assumed})
+	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: f}, LogAlone: true, Policy: assumed})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return p
+}
+
+func TestIdleHoursAreMeansOfTheReplaysOfASweep(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus\n"
+	for day := range 40 {
+		log += fmt.Sprintf("%d,10,4\n%d,1,16\n", 24*day, 24*day+2)
+	}
+	p := planWithoutScheduler(t, 2, log)
+
+	for name, point := range map[string]*Point{"today": p.AsIs.At(2), "after": p.After} {
+		if point.IdleReplays != study.UsualReplays {
+			t.Errorf("%s: replays = %d, want %d", name, point.IdleReplays, study.UsualReplays)
+		}
+	}
 }

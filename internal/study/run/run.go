@@ -46,7 +46,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 		onPurchase = record.CauseNotes(s, record.Audit(s))
 	}
 	Warn(d, onPurchase)
-	if d.Steps != nil { // the sentences of the finding depend on those facts
+	if d.Steps != nil { // the notes of the finding depend on those facts
 		d.Finding = ranking.Rank(ranking.ByPolicy(d.Runs))
 		d.Findings = notice.Collect(notice.List(d.Findings), ranking.Notes(d.Finding).Only(notice.MayPack), nil, nil)
 	}
@@ -60,6 +60,9 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	}
 	Warn(d, effect)
 	Warn(d, notice.Join(mismatch, whatIf.Notes()))
+	if d.Finding != nil {
+		ranking.Conclude(d.Finding, d.Findings)
+	}
 	return d
 }
 

@@ -44,7 +44,7 @@ func (a *Answer) opening() *answer.Opening {
 	switch {
 	case q.doubts != nil:
 		o.IsRefusal = true
-		o.Headline = first.Sentences[:first.Headline]
+		o.Headline = first.decision(q)
 		o.Stated = lists.Map(notice.List(a.Findings).OfWeight(notice.StopsAnswer), func(n notice.Note) notice.Code { return n.Code })
 	case len(a.Policies) > 1:
 		a.openWithPolicies(o)
@@ -69,7 +69,7 @@ func (a *Answer) openWithPolicies(o *answer.Opening) {
 
 func (a *Answer) openWithValues(o *answer.Opening) {
 	q, f := a.question, &a.Policies[0]
-	o.Headline, o.Also = divide(slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q)))
+	o.Headline, o.Also = divide(f.decision(q))
 
 	o.SetTable(f.hardwareTable(q))
 	corrected := "The waits are adjusted by how far the simulation missed the real ones."

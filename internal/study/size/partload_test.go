@@ -33,10 +33,8 @@ func TestOneBurstOverloadsNoQueue(t *testing.T) {
 func TestOverloadIsNoErrorOfTheSimulation(t *testing.T) {
 	const more = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 56}}]\nscale: {quotas: proportional}\nrecord: {waits: {p50: 1s}}"
 	a, f := sizeLog(t, 8, daily(2, "16,8,a")+daily(6, "4,8,b"), more, "p50<=1h")
-	for _, got := range []string{f.shortToday(a.question)[0], f.todaySentences(a.question)[0]} {
-		if !strings.HasSuffix(got, "But more work arrives than the quota of a can do.") {
-			t.Error(got)
-		}
+	if got := f.shortToday(a.question)[0]; !strings.HasSuffix(got, "But more work arrives than the quota of a can do.") {
+		t.Error(got)
 	}
 }
 

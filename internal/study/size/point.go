@@ -7,7 +7,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -163,10 +162,10 @@ func same(metric string, a, b *Point) bool {
 		a.Undone.NeverFits.Jobs == b.Undone.NeverFits.Jobs
 }
 
-// IdleHours returns the GPU-hours that incomplete gangs hold, and those that stay free while jobs wait.
-func (p *Point) IdleHours() (held, free float64) {
-	runs := &ranking.Candidate{Runs: lists.Map(p.Seeds, func(s Seed) *metrics.Run { return s.outline })}
-	held, _ = ranking.Held.Of(runs)
-	free, _ = ranking.Free.Of(runs)
-	return held, free
+// IdleHours returns the GPU-hours that incomplete gangs hold, and those that are free while jobs wait. They are means of the
+// seeds, and of a number of replays of each.
+func (p *Point) IdleHours() (held, free float64, replays int) {
+	held = stats.Mean(lists.Map(p.Seeds, func(s Seed) float64 { return s.held }))
+	free = stats.Mean(lists.Map(p.Seeds, func(s Seed) float64 { return s.free }))
+	return held, free, p.Seeds[0].basis.Replays
 }

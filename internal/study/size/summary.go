@@ -9,6 +9,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report"
 )
@@ -54,49 +56,58 @@ func (p *Point) ends(metric string) string {
 	return metricText(p.Low, metric) + "–" + metricText(p.High, metric)
 }
 
-// headline returns the answer, with the notes that a reader must know before acting on it.
-func (f *PolicyResult) headline(q *Question) []string {
+// decision has what to do under one policy, and then the further sentences of its screen.
+func (f *PolicyResult) decision(q *Question) []string {
 	if q.doubts != nil {
 		sentences, _ := q.refusal()
 		return sentences
 	}
-	quote := func(codes ...notice.Code) []string { return f.Notes.Only(codes...).Sentences() }
-	list := append(f.todaySentences(q), quote(notice.GuessedQuotas, notice.QueuesPooled, f.Match.Code())...)
-	offers := f.choiceSentences(q)
-	if f.Mix != nil {
-		list = slices.Concat(list, f.mixSentences(q), offers, quote(notice.Deadlocks, partialGang, notice.LateWork))
-	} else {
-		purchase := f.purchaseSentences(q)
-		purchase = slices.Insert(purchase, min(1, len(purchase)), quote(notice.RisingLoad)...) // right after the recommendation
-		list = slices.Concat(list, offers, []string{f.answerText(q)}, f.correctedSentences(q),
-			quote(notice.OtherStart, notice.Deadlocks, partialGang, notice.GroupsMiss,
-				notice.Overloaded, onlyOverloaded, notice.LateWork, waitsForQuota), purchase)
-	}
-	list = append(list, quote(notice.IgnoredSettings, notice.MixedNodes)...)
-	return append(list, f.Notes.Where(notice.Note.InHeadline).NotIn(list...).Sentences()...)
+	return slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q))
 }
 
-// mixSentences answers for a cluster with pools, unless the record allows no answer.
-func (f *PolicyResult) mixSentences(q *Question) []string {
-	if f.Mix.Priced && f.saysUnexplained(q) {
-		return append(f.Mix.sentences(), f.correctedSentences(q)...)
-	}
-	return f.Mix.sentences()
+// conclude writes the sentences of a policy. They begin as the screen of a search for that policy alone does.
+func (f *PolicyResult) conclude(q *Question, check *metrics.LogCheck, findings notice.Findings) {
+	b := &answer.Brief{IsRefusal: q.doubts != nil, Check: check}
+	b.Headline, b.Also = divide(f.decision(q))
+
+	headline := (&answer.Answer{Brief: b, Findings: findings}).Conclusion(answer.Text, f.Notes)
+	f.Headline = len(headline)
+	f.Sentences = append(headline, f.details(q)...)
 }
 
 // details returns the sentences that follow the headline.
-func (f *PolicyResult) details(q *Question) (all []string) {
-	if f.answer >= 0 {
-		all = append(all, f.exactlyMet(q)...)
-	}
+func (f *PolicyResult) details(q *Question) []string {
 	light := f.Notes.Where(func(n notice.Note) bool { return !n.InHeadline() })
-	all = slices.Concat(all, light.Only(onlyUnfit).Sentences(), f.undoneSentences(), f.basisSentences(), light.Only(notice.Chance).Sentences())
+	all := light.Only(notice.GuessedQuotas, notice.QueuesPooled, f.Match.Code(), notice.Deadlocks, partialGang, notice.GroupsMiss,
+		notice.Overloaded, onlyOverloaded, notice.LateWork, waitsForQuota, notice.MixedNodes, onlyUnfit).Sentences()
+	if f.answer >= 0 {
+		all = slices.Concat(all, f.exactlyMet(q), f.confidenceSentences(q))
+	}
+	if p := f.Purchase; p != nil && p.MeanGPUs != nil {
+		all = append(all, fmt.Sprintf("The counts include nodes that are delivered later or retired. On average over the window, "+
+			"the scenario has %s GPUs and the cluster with headroom %s; any cost is for that difference.",
+			text.Number(p.MeanGPUs[0], 0), text.Number(p.MeanGPUs[1], 0)))
+	}
+
+	all = slices.Concat(all, f.undoneSentences(), f.basisSentences(), light.Only(notice.Chance).Sentences())
 	if len(f.Curve) > 1 {
 		for i := range f.Levels {
 			all = append(all, f.levelText(&f.Levels[i]))
 		}
 	}
 	return append(all, f.Notes.Only(valuesTried).Sentences()...)
+}
+
+// confidenceSentences says how far several seeds confirm the answer.
+func (f *PolicyResult) confidenceSentences(q *Question) []string {
+	best := &f.Curve[f.answer]
+	switch {
+	case best.differs():
+		return []string{fmt.Sprintf("With confidence %s more than %s of all seeds meet the target at %s.", percent(f.Confidence), percent(q.Share), label(best.Values))}
+	case len(best.Seeds) > 1:
+		return []string{ranking.NoConfidence(text.Count(len(best.Seeds), "seed"))}
+	}
+	return nil
 }
 
 // levelText describes a metric's flat ranges and plateau.
@@ -112,37 +123,6 @@ func (f *PolicyResult) levelText(l *Level) string {
 		parts = append(parts, fmt.Sprintf("it still changes at the last value, %s", label(last.Values)))
 	}
 	return l.Metric + ": " + strings.Join(parts, "; ") + "."
-}
-
-func (f *PolicyResult) answerText(q *Question) string {
-	span := fmt.Sprintf("%s to %s", label(q.Values[0]), label(q.Values[len(q.Values)-1]))
-	condition := q.condition()
-	if slices.ContainsFunc(f.Curve, func(p Point) bool { return p.passedOver }) {
-		condition += " and fits the jobs that other values fit"
-	}
-	if slices.ContainsFunc(f.Curve, func(p Point) bool { return p.onlyOverloaded }) {
-		condition += " without overload"
-	}
-	if f.answer < 0 {
-		last := &f.Curve[len(f.Curve)-1]
-		at := label(last.Values)
-		if last.differs() {
-			at += "," // a number follows
-		}
-		return fmt.Sprintf("No value of %s from %s meets %s; at %s %s.", q.Field, span, condition, at, q.at(last))
-	}
-	best := &f.Curve[f.answer]
-	extreme := q.Extreme
-	if f.bisected {
-		extreme += " evaluated"
-	}
-	sentence := fmt.Sprintf("%s = %s is the %s from %s that meets %s: %s.", q.Field, label(best.Values), extreme, span, condition, q.at(best))
-	if best.differs() {
-		sentence += fmt.Sprintf(" With confidence %s more than %s of all seeds meet it.", percent(f.Confidence), percent(q.Share))
-	} else if n := len(best.Seeds); n > 1 {
-		sentence += " " + ranking.NoConfidence(text.Count(n, "seed"))
-	}
-	return sentence
 }
 
 // percent formats a probability with enough digits that it does not round to 100%.

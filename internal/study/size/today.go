@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -30,6 +29,9 @@ type Today struct {
 }
 
 func (t *Today) missedInRecord() bool { return t != nil && t.RecordedMet != nil && !*t.RecordedMet }
+
+// Choice returns today's nodes, for Answer.Try.
+func (t *Today) Choice() *Choice { return &Choice{point: t.point} }
 
 func (t *Today) suffices() bool { return t.point.suffices() }
 
@@ -138,38 +140,6 @@ func (s *search) today() (t *Today, err error) {
 		}
 	}
 	return t, nil
-}
-
-// todaySentences begin the answer with today's cluster, as simulated and as recorded.
-func (f *PolicyResult) todaySentences(q *Question) []string {
-	t := f.Today
-	if t == nil {
-		return nil
-	}
-	subject := q.todaysSubject(t.Nodes)
-	simulated := fmt.Sprintf("%s %s the target in the simulation: %s.", subject, meetOrMiss(t.Nodes, t.Met), q.at(t.point))
-	if t.RecordedMet == nil {
-		return []string{simulated}
-	}
-
-	var figures []string
-	for _, v := range t.Recorded {
-		figures = append(figures, v.Name+" was "+metricText(t.Recorded, v.Name))
-	}
-	nodes, outcome := text.Count(f.Record.Nodes, "node"), map[bool]string{true: "met", false: "missed"}[*t.RecordedMet]
-	if !f.hasOwnRecord(q) {
-		return []string{simulated, fmt.Sprintf("As recorded, without what this scenario changes, %s %s it: %s.", nodes, outcome, strings.Join(figures, "; "))}
-	}
-	recorded := fmt.Sprintf("Today's %s %s the target as recorded: %s.", nodes, outcome, strings.Join(figures, "; "))
-	switch {
-	case t.Met == *t.RecordedMet:
-		return []string{recorded + " In the simulation they " + map[bool]string{true: "meet", false: "miss"}[t.Met] + " it too: " + q.at(t.point) + "."}
-	case t.point.Overloaded:
-		return []string{recorded + " " + t.overloadSentence()}
-	case t.Met:
-		return []string{recorded + " The simulation says that they meet it (" + q.at(t.point) + "), so its sizes are too small."}
-	}
-	return []string{recorded + " The simulation says that they miss it (" + q.at(t.point) + "), so its sizes are too large."}
 }
 
 // OtherStart is the answer with the other start of a log that has no record to choose one by.

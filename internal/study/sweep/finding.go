@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -98,55 +97,46 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	if axis >= 0 {
 		f.Axis = s.Axes[axis].Name
 	}
-	settingsVary := len(g.except(g.policyAxis())) > 0
-	var best []string
-	if s.MetricIsNamed() {
-		best = bestSentences(m, f.Rankings)
-	}
-	switch {
-	case r.steps != nil && settingsVary && !s.MetricIsNamed(): // a ranking of the policies would contradict the steps, and favour one that ignores quotas
-		f.Sentences = g.lineSentences(m, axis)
-	case g.nothingMatters():
-		f.Sentences = append([]string{g.inertSentence()}, g.lineSentences(m, axis)...)
-	case !settingsVary:
-		f.Sentences = slices.Concat(g.rankingSentences(f.Rankings), g.lineSentences(m, axis), best)
-	case len(f.Rankings) == 0:
-		f.Sentences = g.lineSentences(m, axis)
-	case s.MetricIsNamed() && !ranking.LacksSpeeds(candidates(g.points)):
-		f.Sentences = slices.Concat(best, g.lineSentences(m, axis), g.policySentences())
-	default:
-		f.Sentences = slices.Concat(g.rankingSentences(f.Rankings), g.lineSentences(m, axis), g.policySentences())
-	}
-	if len(groups) > 1 {
-		f.Sentences = append(f.Sentences, g.otherJobs(groups))
-	}
-	if len(g.inert) > 0 && !g.nothingMatters() {
-		f.Sentences = slices.Insert(f.Sentences, 0, g.inertSentence())
-	}
+
 	own := r.notes()
 	if alone != nil && len(f.Rankings) > 0 && r.steps == nil {
 		own.Add(notice.Doubt(unrankedSettings, "No ranking includes %s, whose jobs or their ideal speed differ from all others.", text.Few(alone, 2)))
-	}
-	isOneChoice := len(r.Dimensions) == 1 && r.Dimensions[0].Role == ChoiceRole && !r.Dimensions[0].isTimeout() // the ranking says the same
-	if settingsVary && !isOneChoice && !s.MetricIsNamed() {
-		word := notice.Note.Sentence
-		if medium == answer.Page {
-			word = notice.Note.Fact
-		}
-		f.Sentences = slices.Insert(f.Sentences, 0, strings.Join(answer.Headline(r.brief(medium).Conclusion(), own.Without(unrankedSettings), word), " "))
 	}
 	warnings := s.Warnings.AsWarnings()
 	if r.hasJudgedStart() {
 		warnings = warnings.Without(notice.LateWork)
 	}
 	f.notes = ranking.Findings(own, s.Assumptions, warnings)
-	f.addUndone(g)
-	f.addSeeds(g)
-	f.Sentences = lists.Distinct(f.Sentences) // the policies of a setting may be all that has its jobs
-	for _, n := range own.Only(unrankedSettings) {
-		f.Sentences[0] += " " + n.Text
-	}
+
+	screen := &answer.Answer{Brief: r.brief(medium), Findings: f.notes}
+	conclusion := strings.Join(screen.Conclusion(medium, own), " ")
+	details := lists.Filter(f.details(m, axis, groups), func(detail string) bool { return !strings.Contains(conclusion, detail) })
+	f.Sentences = append([]string{conclusion}, details...)
 	return f, nil
+}
+
+// details returns the facts that follow the conclusion. groups has the points with equal jobs.
+func (f *Finding) details(m *report.Metric, axis int, groups [][]*point) (sentences []string) {
+	g := f.Review.grid
+	if len(g.inert) > 0 {
+		sentences = append(sentences, g.inertSentence())
+	}
+	if g.MetricIsNamed() && !g.nothingMatters() {
+		sentences = append(sentences, bestSentences(m, f.Rankings)...)
+	}
+	sentences = append(sentences, g.lineSentences(m, axis)...)
+	if len(groups) > 1 {
+		sentences = append(sentences, g.otherJobs(groups))
+	}
+	sentences = append(sentences, g.undoneSentences()...)
+
+	// The ranking of a single choice is that of the conclusion, and says who loses and what it rests on.
+	dimensions := f.Review.Dimensions
+	isOneChoice := len(dimensions) == 0 || len(dimensions) == 1 && dimensions[0].Role == ChoiceRole
+	if isOneChoice && len(groups) == 1 && f.Rankings[0].Outcome != ranking.Unranked {
+		return append(sentences, f.Rankings[0].Sentences[1:]...)
+	}
+	return append(sentences, g.basisSentences()...)
 }
 
 func (g *pointGrid) rank(points []*point) *ranking.Finding {
@@ -163,63 +153,11 @@ func (g *pointGrid) rank(points []*point) *ranking.Finding {
 	return f
 }
 
-// rankingSentences gives a single ranking in full, and the headlines of several.
-func (g *pointGrid) rankingSentences(rankings []Ranking) (sentences []string) {
-	if len(rankings) == 1 && rankings[0].Setting == "" {
-		return g.stated.Sentences(rankings[0].Finding)
-	}
-	for _, r := range rankings[:min(len(rankings), shownGroups)] {
-		sentences = append(sentences, with(r.Setting, g.stated.Headline(r.Finding)))
-	}
-	if more := len(rankings) - shownGroups; more > 0 {
-		sentences = append(sentences, "The JSON output has "+text.Count(more, "more ranking")+".")
-	}
-	return sentences
-}
-
 func with(setting, sentence string) string {
 	if setting == "" {
 		return sentence
 	}
 	return "With " + setting + ": " + sentence
-}
-
-// policySentences ranks the policies within each setting. It counts the outcomes, and gives the
-// first setting of each with its losers.
-func (g *pointGrid) policySentences() (sentences []string) {
-	axis := g.policyAxis()
-	if axis < 0 {
-		return nil
-	}
-	var outcomes []string
-	settings := map[string][]string{}
-	lines := slices.DeleteFunc(g.along(axis), func(line []*point) bool { return len(line) < 2 })
-	for _, line := range lines {
-		setting, policies := g.nameWithin(line)
-		f := g.rank(policies)
-		outcome := ranking.Summary(f)
-		if settings[outcome] == nil {
-			outcomes = append(outcomes, outcome)
-			if len(sentences) < shownGroups && !ranking.HasDifferentJobs(f) { // otherJobs gives that reason
-				sentences = append(sentences, with(setting, g.stated.Headline(f)))
-			}
-		}
-		settings[outcome] = append(settings[outcome], setting)
-	}
-	if outcomes == nil || slices.Equal(outcomes, []string{ranking.NoRanking}) {
-		return sentences
-	}
-	slices.SortStableFunc(outcomes, func(a, b string) int { return cmp.Compare(len(settings[b]), len(settings[a])) })
-	var parts []string
-	for _, outcome := range outcomes {
-		part := fmt.Sprintf("%s in %d", outcome, len(settings[outcome]))
-		if len(outcomes) > 1 {
-			part += " (" + text.Few(settings[outcome], shownGroups) + ")"
-		}
-		parts = append(parts, part)
-	}
-	tally := "The policies are ranked by delay in " + text.Count(len(lines), "setting") + ": " + strings.Join(parts, "; ") + "."
-	return append([]string{tally}, sentences...)
 }
 
 // otherJobs says which settings cannot be compared.
@@ -254,11 +192,12 @@ func (g *pointGrid) otherJobs(groups [][]*point) string {
 		"If only the speed changes, compare the completion times. scale.cluster resizes a cluster and keeps its jobs."
 }
 
-// addUndone names the settings whose other metrics leave out jobs, unless a ranking has done so.
-func (f *Finding) addUndone(g *pointGrid) {
+// undoneSentences names the settings whose other metrics leave out jobs. For policies alone, their ranking does that.
+func (g *pointGrid) undoneSentences() []string {
 	if len(g.except(g.policyAxis())) == 0 {
-		return
+		return nil
 	}
+
 	m, _ := report.LookupMetric(metrics.UndoneWork)
 	var parts []string
 	for _, p := range g.points {
@@ -266,19 +205,21 @@ func (f *Finding) addUndone(g *pointGrid) {
 			parts = append(parts, fmt.Sprintf("%s (up to %s GPU-hours)", p.Name, m.Text(undone.most, true)))
 		}
 	}
-	if parts != nil {
-		f.Sentences = append(f.Sentences, "Some jobs can never finish with "+text.Few(parts, shownGroups)+".")
+	if parts == nil {
+		return nil
 	}
+	return []string{"Some jobs can never finish with " + text.Few(parts, shownGroups) + "."}
 }
 
-// addSeeds says what the values rest on, unless a ranking has done so.
-func (f *Finding) addSeeds(g *pointGrid) {
+// basisSentences says so if each value rests on one observation.
+func (g *pointGrid) basisSentences() []string {
 	rows := lists.Map(g.points, func(p *point) []*Cell { return p.cells })
 	oneSeed := !slices.ContainsFunc(rows, func(row []*Cell) bool { return len(row) > 1 })
 	switch {
-	case oneSeed && g.points[0].Runs[0].Replays == nil && !g.stated.OneReplay:
-		f.Sentences = append(f.Sentences, ranking.OneReplay)
-	case unchangedRows(rows) == len(rows) && !g.stated.OneObservation:
-		f.Sentences = append(f.Sentences, ranking.OneObservation(seeds(rows)))
+	case oneSeed && g.points[0].Runs[0].Replays == nil:
+		return []string{ranking.OneReplay}
+	case unchangedRows(rows) == len(rows):
+		return []string{ranking.OneObservation(seeds(rows))}
 	}
+	return nil
 }

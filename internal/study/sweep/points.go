@@ -31,7 +31,6 @@ type pointGrid struct {
 	varying []int // the axes with several values among the points, except the seed
 	inert   []int // of these, the settings on which no run depends
 	medium  answer.Medium
-	stated  ranking.Stated // by the rankings that the finding quotes
 }
 
 func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {

@@ -16,6 +16,8 @@ type stepLine struct {
 	*ranking.Steps
 	first *point         // of its policies
 	whole *ranking.Steps // also with the rows that other lines lack
+
+	policies []*ranking.Candidate
 }
 
 // findSteps returns the rows that all settings have, or nil unless each has its steps.
@@ -37,7 +39,8 @@ func (g *pointGrid) stepsBySetting() (lines []stepLine) {
 		return nil
 	}
 	for _, points := range g.along(g.policyAxis()) {
-		steps := ranking.StepsOf(lists.Map(points, func(p *point) *ranking.Candidate { return &p.Candidate }))
+		policies := lists.Map(points, func(p *point) *ranking.Candidate { return &p.Candidate })
+		steps := ranking.StepsOf(policies)
 		if steps == nil {
 			return nil
 		}
@@ -46,7 +49,7 @@ func (g *pointGrid) stepsBySetting() (lines []stepLine) {
 			facts.MissedWaitSeconds, facts.RecordedWaiting = g.Today.MissedWaitSeconds, g.Today.RecordedWaiting
 		}
 		g.giveRecommendation(steps)
-		lines = append(lines, stepLine{steps, points[0], new(*steps)})
+		lines = append(lines, stepLine{steps, points[0], new(*steps), policies})
 	}
 	return lines
 }
