@@ -65,6 +65,16 @@ func (r *reading) bindRequests() {
 			c.column = r.usualColumn(known.name)
 		}
 
+		source := c.binding
+		for _, field := range []string{known.field + "_per_pod", known.field + "_per_job"} {
+			if r.hasField(field) {
+				source = r.bound[field]
+			}
+		}
+		if source.column >= 0 {
+			r.trace.requestColumns[known.resource] = r.header[source.column]
+		}
+
 		isLeftToShape := c.resource == topology.CPU && !r.readsUsualNames() // readShape spreads them over the row's nodes
 		if !c.exists() || isLeftToShape {
 			continue

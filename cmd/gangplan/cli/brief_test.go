@@ -181,6 +181,9 @@ func TestEachNextCommandWorks(t *testing.T) {
 			if next == nil {
 				t.Fatalf("no next command:\n%s", brief)
 			}
+			if strings.HasPrefix(next[1], "cluster dump") {
+				t.Fatalf("the next command would read a real cluster:\n%s", brief)
+			}
 			either(t, words(next[1])...)
 			if err := os.RemoveAll("report.html"); err != nil {
 				t.Fatal(err)
@@ -233,7 +236,7 @@ func TestWhatPeopleType(t *testing.T) {
 		{"init jobs.csv --nodes 2x8 --out started", exitOK, "wrote"},
 		{"report r -o page.pdf", exitUsage, "page.html"},
 		{"sweep -f calm.yaml --vary policy=backfill,per-pod --vary waitForPodsReady.timeout=5m,9m --out two --plots=false",
-			exitOK, "backfill and per-pod tie"},
+			exitOK, "backfill or kube-scheduler, which tie"},
 		{"sweep -f calm.yaml --set policies=[backfill]" + strategies, exitUsage, "because the sweep runs backfill: add --vary policy=gang"},
 		{"sweep -f calm.yaml --set policies=[backfill] --vary policy=gang" + strategies, exitOK, "No run depends on strategy"},
 	} {

@@ -205,7 +205,7 @@ func TestFoldersOfTheThirdReleaseAreRerun(t *testing.T) {
 	for _, step := range [][2]string{
 		{"sweep -f study.yaml --out sweep", "2 cells"},
 		{"run -f scenario.yaml --replays 5 --out runs --seed 2", "slurm"},
-		{"size -f scenario.yaml --policy gang --vary nodes=3..8 --target wait.p95_seconds<=1h --out size", "nodes = 7"},
+		{"size -f scenario.yaml --policy gang --vary nodes=3..8 --target wait.p95_seconds<=1h --out size", "On 7 nodes"},
 		{"init --trace jobs.csv --nodes 3x8 --out started", "wrote"},
 		{"backtest --trace jobs.csv --nodes 2x8 --out checked/log", "wrote"},
 		{"advise -f checked/log/scenario.yaml --out advice/log", "wrote"},

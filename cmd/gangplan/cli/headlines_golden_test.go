@@ -64,7 +64,7 @@ func TestEachKindOfHeadline(t *testing.T) {
 	c.addRecommendations()
 	c.addRankings(t)
 	c.addPlans(t)
-	c.addEarlierSteps(t)
+	c.addRefusals(t)
 	c.addSizes(t)
 	c.addHardware(t)
 	c.addBacktests(t)
@@ -106,7 +106,6 @@ func (c *catalogue) addCauses() {
 		{metrics.CausePartOfNode, held(metrics.HeldJobs{})},
 		{metrics.CausePartOfNode, held(metrics.HeldJobs{Lacked: metrics.LackedMemory})},
 		{metrics.CauseStrictOrder, held(metrics.HeldJobs{})},
-		{metrics.CauseInTurn, held(metrics.HeldJobs{InChains: true, User: "u1"})},
 		{metrics.Unexplained, held(metrics.HeldJobs{Few: &metrics.FewJobs{Jobs: 22, Job: "1017"}})},
 	} {
 		waiting := &metrics.RecordedWaiting{Causes: []metrics.Cause{metrics.NewCause(row.kind, 0.6, row.evidence)}, InOrder: true}

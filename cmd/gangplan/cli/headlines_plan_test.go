@@ -2,8 +2,6 @@ package cli
 
 import (
 	"fmt"
-	"math/rand/v2"
-	"slices"
 	"testing"
 )
 
@@ -37,10 +35,6 @@ workload: {jobs: [{id: j, queue: a, count: 100, submitEvery: 1h, gpus: 8, durati
 func (c *catalogue) addPlans(t *testing.T) {
 	c.section("The decision of plan")
 	const plan = "plan -f s.yaml --target p95<=30m"
-	var burst string
-	for job := range 40 {
-		burst += fmt.Sprintf("221,1,8,%d\n", job/4)
-	}
 
 	c.addCommand(t, "no answer", oneNodeOfEight+"workload: {trace: own.csv}", plan)
 	c.addCommand(t, "the target is met", batches{jobs: 4, atOnce: 4}.onNodes(t, 4), plan)
@@ -51,9 +45,6 @@ func (c *catalogue) addPlans(t *testing.T) {
 	c.addCommand(t, "a purchase", short, plan)
 	c.addCommand(t, "for a what-if", short, plan+" --set scale.cluster=1.25")
 	c.addCommand(t, "for the default target", short, "plan -f s.yaml")
-	c.addCommand(t, "for a narrow miss", short, "plan -f s.yaml --target p95<=55m")
-	c.addCommand(t, "that would idle", batches{jobs: 10, atOnce: 4}.onNodes(t, 4), plan)
-	c.addCommand(t, "for one burst", batches{jobs: 4, atOnce: 4, more: burst}.onNodes(t, 4), plan)
 
 	held := heldBatches.onNodes(t, 5)
 	c.addCommand(t, "no size is sure to do", held, "plan -f s.yaml --target p95<=2h50m")
@@ -70,41 +61,19 @@ func dailyLog(t *testing.T, header, rows string) string {
 	return "cluster: {synthetic: {hosts: 4, gpus: 8}}\npolicies: [backfill]\nworkload: {start: empty, trace: days.csv}\n"
 }
 
-func (c *catalogue) addEarlierSteps(t *testing.T) {
-	c.section("What a plan puts before its whole purchase")
+func (c *catalogue) addRefusals(t *testing.T) {
+	c.section("A log that supports no purchase, in plan and size")
 	const plan = "plan -f s.yaml --target p95<=30m"
 
 	queues := dailyLog(t, "submit_hours,duration_hours,gpus,queue", "%[1]d,6,32,a\n%[1]d,6,32,b\n")
 	c.addCommand(t, "unknown quotas", queues, plan)
-
-	slowQueue := dailyLog(t, "submit_hours,duration_hours,gpus,recorded_wait_hours,queue", "%[1]d,2,32,0,high\n%[1]d,1,32,2,low\n")
-	c.addCommand(t, "one class of jobs that waits", slowQueue, plan)
 
 	hours := "submit_minutes,duration_minutes,gpus\n"
 	for job := range 120 {
 		hours += fmt.Sprintf("%d,15,8\n", 10*job)
 	}
 	write(t, "hours.csv", hours)
-	c.addCommand(t, "a step that may spare it", oneNodeOfEight+"policies: [backfill]\nworkload: {start: empty, trace: hours.csv}", plan)
-
-	// Six nodes serve the jobs in order, and a quarter of the jobs is held for three hours first.
-	random := rand.New(rand.NewPCG(1, 0))
-	held := "submit_seconds,duration_seconds,gpus,recorded_wait_seconds\n"
-	freeAt := make([]int, 6)
-	for ready := 0; ready < 8*24*3600; ready += int(random.ExpFloat64() * 1600) {
-		slices.Sort(freeAt)
-		start := max(ready, freeAt[0])
-		duration := 1 + random.IntN(8*3600)
-		submit := ready
-		if random.IntN(4) == 0 {
-			submit = max(0, ready-3*3600)
-		}
-		freeAt[0] = start + duration
-		held += fmt.Sprintf("%d,%d,8,%d\n", submit, duration, start-submit)
-	}
-	write(t, "held.csv", held)
-	const sixNodes = "cluster: {synthetic: {hosts: 6, gpus: 8}}\npolicies: [backfill]\nworkload: {start: empty, trace: held.csv}"
-	c.addCommand(t, "a first stage", sixNodes, "plan -f s.yaml --target p95<=4h")
+	c.addCommand(t, "under a day", oneNodeOfEight+"policies: [backfill]\nworkload: {start: empty, trace: hours.csv}", plan)
 }
 
 func (c *catalogue) addHardware(t *testing.T) {
@@ -139,7 +108,6 @@ func (c *catalogue) addSizes(t *testing.T) {
 	c.addCommand(t, "another field", fmt.Sprintf(idleQuota, "3h"), size+" --vary queues[a].quota.gpu=8,16,32")
 	c.addWithExit(t, 1, "no value does", short, size+" --vary nodes=4,5")
 	c.addCommand(t, "under several policies", short, size+" --policy backfill,gang")
-	c.addCommand(t, "too long real waits", heldBatches.onNodes(t, 5), size)
 }
 
 func (c *catalogue) addBacktests(t *testing.T) {

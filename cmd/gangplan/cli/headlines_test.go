@@ -84,15 +84,6 @@ func TestAnUnrankedHeadlineGivesItsReason(t *testing.T) {
 	}
 }
 
-func TestASweepPrintsEachRankingOnce(t *testing.T) {
-	t.Chdir(t.TempDir())
-	write(t, "s.yaml", batch)
-	out, _ := gangplan(t, 0, strings.Fields("sweep -f s.yaml --vary policy=gang,backfill --vary scale.load=1,2 --plots=false --out sweep")...)
-	if strings.Count(out, "With load=1: ") != 1 {
-		t.Error(out)
-	}
-}
-
 const onFastNetwork = scenarioHead + `cluster: {synthetic: {hosts: 4, gpus: 8}}
 fabric: h100-ndr
 workload: {jobs: [{id: a, count: 2, gpus: 32, duration: 1h}], models: llm}

@@ -38,6 +38,8 @@ type inputFlags struct {
 	scenarioDir string // at which the paths of a log's scenario start; default the working directory
 	takesStdin  bool   // the log may be standard input
 
+	dumpCommand []string // nil until the site is settled, and if a dump describes it
+
 	draft    *staging.Draft     // nil unless the command makes its own input for --out
 	imported *kubernetes.Import // nil unless the input is a dump of Kubernetes
 	pending  *stuck.Report      // nil unless it is one of Slurm

@@ -67,7 +67,7 @@ func TestBacktestWritesWhatItScored(t *testing.T) {
 	if f.Match != record.Poor || !*f.Today.RecordedMet || !slices.Equal(f.Recommended, []string{"5"}) { // without the guessed quotas
 		t.Errorf("%s match, recommended %v", f.Match, f.Recommended)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "Today's 4 nodes met the target", "guessed from the log", "which is your choice")
+	wantHeadline(t, f.Sentences[:f.Headline], "Today's 4 nodes meet the target: the p95 wait was", "guessed from the log", "20% headroom")
 
 	// The guesses become advice only once the user states them.
 	a := answerOf[advise.Answer](t, "advise -f today/scenario.yaml")
@@ -86,7 +86,7 @@ func TestBacktestWritesWhatItScored(t *testing.T) {
 	if recorded := f.Record.Recorded["wait.p95_seconds"]; corrected > 0.9*recorded || math.Abs(corrected-raw) > 0.1*recorded {
 		t.Errorf("recorded %v, with the advice %v, corrected %v", recorded, raw, corrected)
 	}
-	wantHeadline(t, f.Sentences[:1], "With the advised changes (borrowing")
+	wantHeadline(t, f.Sentences[:1], "With the advised changes, buy no nodes")
 	expectCommand(t, "backtest -f advice/scenario.yaml", exitUsage, "advised changes")
 
 	// Without a backtest, size chooses the start itself.
@@ -106,7 +106,7 @@ func TestLimitsOfUsersAreNoQuotas(t *testing.T) {
 	if f.Recommended != nil {
 		t.Errorf("recommended %v", f.Recommended)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "missed the target as recorded", "more nodes may not shorten it", "at a limit of 16 GPUs (12 users)")
+	wantHeadline(t, f.Sentences[:f.Headline], "miss the target: the p95 wait was", "which alone exceeds the target", "at a limit of 16 GPUs (12 users)")
 }
 
 // A quarter of the jobs is held for 4 hours on 16 half-used nodes. With the holds, the p95 on 10 nodes is 4h45m.
@@ -119,7 +119,7 @@ func TestAnUnexplainedWaitIsAddedAndNotMultiplied(t *testing.T) {
 	if !slices.Equal(f.Corrected.Answer, []string{"10"}) || math.Abs(onTen/3600-5.7) > 0.1 || today != 4*3600 {
 		t.Errorf("the corrected answer is %v, with %v s on 10 nodes and %v s today", f.Corrected.Answer, onTen, today)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "The simulation does not explain 4h")
+	wantHeadline(t, f.Sentences[:f.Headline], "98% of its waiting is unexplained")
 }
 
 func TestNoClusterShrinksWhileItsRecordMissesTheTarget(t *testing.T) {
@@ -309,7 +309,7 @@ func TestAStatedFigureBoundsAHigherQuantile(t *testing.T) {
 func TestHeldJobsAreNotBlamedOnOutages(t *testing.T) {
 	inRecordedLogs(t)
 	_, headline := briefOf(t, "backtest long-holds.csv.gz --nodes 12x8")
-	wantHeadline(t, []string{headline}, "100% of the waiting was unexplained")
+	wantHeadline(t, []string{headline}, "100% of its waiting is unexplained")
 
 	log := "id,submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
 	for hour := range 200 { // nothing starts from hour 150 to hour 170
@@ -326,11 +326,19 @@ func TestHeldJobsAreNotBlamedOnOutages(t *testing.T) {
 
 func TestTheNextCommandHasOnlyTheGivenOverrides(t *testing.T) {
 	inRecordedLogs(t)
-	brief, headline := briefOf(t, "size queues.csv.gz --nodes 9x8 --policy backfill --set seed=2 --vary nodes=9,10 --target p95<=30m")
+	brief, _ := briefOf(t, "size queues.csv.gz --nodes 9x8 --policy backfill --set seed=2 --quotas none --vary nodes=9,10 --target p95<=30m")
 	if !strings.Contains(brief, "--set seed=2") || strings.Contains(brief, "workload.start") {
 		t.Error(brief)
 	}
-	wantHeadline(t, []string{headline}, "meet the target if all queues share one pool")
+}
+
+func TestSizeNamesNoPurchaseUnderUnknownLimits(t *testing.T) {
+	inRecordedLogs(t)
+	brief, headline := briefOf(t, "size queues.csv.gz --nodes 9x8 --policy backfill --vary nodes=9,10 --target p95<=30m")
+	wantHeadline(t, []string{headline}, "cannot tell what to buy", "If the queues share one pool, today's cluster meets the target")
+	if strings.Contains(brief, "headroom") || strings.Count(brief, "--quotas none") != 1 {
+		t.Error(brief)
+	}
 }
 
 func TestASiteWithoutItsJobsGetsNoRecommendation(t *testing.T) {

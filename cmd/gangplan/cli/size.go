@@ -116,6 +116,7 @@ func (f *sizeFlags) show(cmd *cobra.Command, sizing *size.Answer) error {
 	switch {
 	case sizing.Doubts != nil:
 		a.Brief.Next = nextOnSameInput(cmd, "run")
+	case a.Brief.IsRefusal && f.out == "": // the headline asks for other input
 	case f.out != "":
 		a.Brief.Wrote, a.Brief.Next = filepath.Join(f.out, size.File), nextCommand("report", f.out, "-o", "sizing.html")
 	case len(sizing.Changes) == 0 && len(sizing.Policies) == 1:
@@ -123,7 +124,7 @@ func (f *sizeFlags) show(cmd *cobra.Command, sizing *size.Answer) error {
 	default:
 		a.Brief.Next = again(cmd, "--out", unusedName("sizing"))
 	}
-	f.start.askForUnit(cmd, a)
+	f.start.askForInput(cmd, a)
 	return a.Write(cmd.OutOrStdout(), f.format)
 }
 

@@ -59,7 +59,7 @@ func (f *todayFlags) show(cmd *cobra.Command, result any, a *answer.Answer, wrot
 		return tableprint.WriteJSON(cmd.OutOrStdout(), result)
 	}
 	a.Brief.Wrote, a.Brief.Next = wrote, next
-	f.start.askForUnit(cmd, a)
+	f.start.askForInput(cmd, a)
 	if err := a.Write(cmd.OutOrStdout(), f.format); err != nil || wrote == "" || f.format == briefFormat {
 		return err
 	}

@@ -337,7 +337,7 @@ func TestFollowingNextKeepsTheHeadline(t *testing.T) {
 		later := brief
 		for range 3 {
 			args := nextOf(later)
-			if args == nil {
+			if args == nil || args[0] == "cluster" { // that would read a real cluster
 				break
 			}
 			later, _ = gangplan(t, exitOK, append(args, "-o", "brief")...)
@@ -411,7 +411,7 @@ func TestAShardKeepsTheResultsOfASweepThatMatchesPoorly(t *testing.T) {
 
 	brief := oneLineBrief(t, "sweep log.csv --nodes 2x8 --policy backfill --steps --vary nodes=2,3 --out sizes")
 	gangplan(t, exitOK, strings.Fields("sweep -f sizes/study.yaml --out sizes --shard 0/2")...)
-	if _, err := os.Stat("sizes/sweep.json"); err != nil || !strings.Contains(brief, "of the waiting was unexplained") {
+	if _, err := os.Stat("sizes/sweep.json"); err != nil || !strings.Contains(brief, "of its waiting is unexplained") {
 		t.Errorf("%v\n%s", err, brief)
 	}
 }

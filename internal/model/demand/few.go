@@ -1,5 +1,7 @@
 package demand
 
+import "slices"
+
 // The fewest jobs from which each kind of conclusion is drawn.
 const (
 	// JobsForRate show a rate of demand and a p95. Fewer are a burst, and their p95 is their maximum.
@@ -12,3 +14,10 @@ const (
 	// see only one or two.
 	JobsToValidate = 200
 )
+
+// Split cuts some jobs for a validation. It returns false if either part has under JobsPerPart, or they are one batch.
+func Split(jobs []Job) (Parts, bool) {
+	p := Cut(jobs, JobsPerPart)
+	work := WorkOf(slices.Values(jobs), Arrivals{First: p.From, Last: p.To}, 0)
+	return p, min(p.First, p.HeldOut) >= JobsPerPart && p.Cut != p.To && !work.IsBatch()
+}

@@ -74,14 +74,24 @@ func (a *Answer) headline(word func(notice.Note) string) (headline, displaced []
 	case lead == StopLeads:
 		return []string{doNotAct, word(a.stops()[0])}, decision
 	case lead == CauseLeads:
-		return causeHeadline(LeadingCause(b.Check)), decision
+		return CauseHeadline(LeadingCause(b.Check)), decision
 	}
 	return b.Overload.headline(), decision
 }
 
-func causeHeadline(c *metrics.Cause) []string {
+// CauseHeadline returns the two sentences of CauseLeads.
+func CauseHeadline(c *metrics.Cause) []string {
+	if c.Is(metrics.Unexplained) {
+		return []string{
+			"Check for partitions, limits, dependencies, nodes out of service and missing jobs.",
+			fmt.Sprintf("The log cannot show those, and %s of its waiting is unexplained.", percent(c.Share)),
+		}
+	}
 	return []string{text.Sentence(c.Remedy), fmt.Sprintf("%s of the waiting was %s.", percent(c.Share), c.Words())}
 }
+
+// RestLeads reports whether the unexplained rest of the waiting is the LeadingCause. check may be nil.
+func RestLeads(check *metrics.LogCheck) bool { return LeadingCause(check).Is(metrics.Unexplained) }
 
 func (o *Overload) headline() []string {
 	action := "Add GPUs or cut the demand, as the cluster is overloaded."

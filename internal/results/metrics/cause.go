@@ -24,7 +24,9 @@ const (
 	CauseReservation CauseKind = "reservation"
 	CausePartOfNode  CauseKind = "part-of-node"
 	CauseStrictOrder CauseKind = "strict-order"
-	CauseInTurn      CauseKind = "in-turn"
+
+	// CauseInTurn is only in the results that releases 0.7 and 0.8 stored.
+	CauseInTurn CauseKind = "in-turn"
 
 	// Unexplained is the kind of the rest, which is in no list of causes.
 	Unexplained CauseKind = "unexplained"

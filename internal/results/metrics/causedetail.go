@@ -77,7 +77,7 @@ type HeldJobs struct {
 	WaitSeconds float64 `json:"wait_seconds"` // for any cause
 
 	User     string      `json:"user,omitempty"`      // who has most of the waiting InChains
-	InChains bool        `json:"in_chains,omitempty"` // the jobs then started as earlier ones of their user ended
+	InChains bool        `json:"in_chains,omitempty"` // the jobs then started as earlier ones of their user ended; only in stored results
 	Ceiling  *Ceiling    `json:"ceiling,omitempty"`
 	Daily    *DailyStart `json:"daily_start,omitempty"`
 	Passed   int         `json:"passed,omitempty"` // jobs that an identical later one of their user passed

@@ -2,8 +2,6 @@ package ranking
 
 import (
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -42,16 +40,4 @@ func StartPremise(isWarm bool) string {
 		return "earlier weeks were as busy"
 	}
 	return "the cluster started empty"
-}
-
-func startNoun(isWarm bool) string {
-	if isWarm {
-		return "a busy"
-	}
-	return "an empty"
-}
-
-// StartSpan ends a clause on the delays of both starts, in seconds, and names the start that the rest of an answer has.
-func StartSpan(delays []float64, otherIsWarm bool) string {
-	return text.Span(delays, tableprint.Rounded) + " late, depending on what ran before the log. The rest assumes " + startNoun(!otherIsWarm) + " start"
 }

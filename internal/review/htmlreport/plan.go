@@ -368,9 +368,6 @@ func trustOf(p *plan.Plan) (list []string) {
 		list = append(list, sentence+".")
 	}
 	list = append(list, p.HeadroomFigure()...)
-	if p.Input.PolicyAssumed {
-		list = append(list, "Nobody has named today's scheduler, so it is taken to be "+p.Input.Policy+".")
-	}
 	list = slices.Concat(list, p.Caveats, p.Offers.Sources())
 	if p.Kind != plan.CannotTell {
 		list = append(list, "The plan simulates the demand of this one period. Other jobs, or faster GPUs, give other sizes.")

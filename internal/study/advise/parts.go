@@ -2,7 +2,6 @@ package advise
 
 import (
 	"context"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -20,9 +19,8 @@ type split struct {
 // splitOf returns false if the workload is too short to be cut, or is one batch.
 func splitOf(c *sim.Config) (split, bool) {
 	jobs := scenario.MeasuredJobs(c)
-	p := demand.Cut(jobs, demand.JobsPerPart)
-	work := demand.WorkOf(slices.Values(jobs), demand.Arrivals{First: p.From, Last: p.To}, 0)
-	if min(p.First, p.HeldOut) < demand.JobsPerPart || p.Cut == p.To || work.IsBatch() {
+	p, canSplit := demand.Split(jobs)
+	if !canSplit {
 		return split{first: len(jobs)}, false
 	}
 	return split{cut: p.Cut, to: p.To, first: p.First, heldOut: p.HeldOut}, true

@@ -6,8 +6,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/scenario"
-	scenariojobs "github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -41,14 +39,20 @@ type Retest struct {
 	Instead *metrics.Recommendation
 }
 
-// WithStart tests the recommendation with another value of workload.start. The result is nil if the scenario cannot have that
-// start, or has the same jobs with it. The error is that of a run.
-func (c *Choice) WithStart(start string) (*Retest, error) {
-	other := c.searchWith(setting{"workload.start", start})
-	if other == nil || other.today.Config.NumJobs() == c.best.Config.NumJobs() {
-		return nil, nil
+// WithOtherStart tests the recommendation with record.OtherStart. other is nil if the recommendation holds there, and today's work
+// delay is within a factor of two. The error is that of a run.
+func (c *Choice) WithOtherStart(isStated bool) (other *metrics.OtherStart, isTested bool, err error) {
+	restarted := record.OtherStart(c.search.today.Scenario, isStated)
+	if restarted == nil {
+		return nil, false, nil
 	}
-	return c.retest(other)
+
+	start := restarted.Parsed().Workload.Start
+	r, err := c.retest(c.searchWith(setting{"workload.start", start}))
+	if r == nil {
+		return nil, false, err
+	}
+	return c.otherStart(r, start), true, err
 }
 
 // WithExactTimes tests the recommendation with the true run times as time limits, since one assumed limit for all jobs defeats
@@ -100,9 +104,7 @@ func (c *Choice) retest(other *search) (*Retest, error) {
 	return r, err
 }
 
-// OtherStart describes the result of WithStart. It is nil if the recommendation holds, and today's work delay is within a
-// factor of two.
-func (c *Choice) OtherStart(r *Retest, start string) *metrics.OtherStart {
+func (c *Choice) otherStart(r *Retest, start string) *metrics.OtherStart {
 	own := c.Recommendation
 	today := metrics.DelaysOf(r.Today.Metrics)
 	if r.Instead == nil && !ranking.DifferTwofold(own.Before.WorkSeconds, today.WorkSeconds) {
@@ -124,32 +126,14 @@ func (c *Choice) OtherStart(r *Retest, start string) *metrics.OtherStart {
 	return other
 }
 
-// DoubtedStart returns the value of workload.start with which to test a scenario, or "". A log that is short against its jobs does
-// not show what ran before it: an empty start gives too short waits, and a warm one rests on guessed jobs. A warm start needs no
-// test if the user has stated it, or recorded waits have chosen it.
-func DoubtedStart(s *scenario.Scenario, isStated bool) string {
-	switch {
-	case s.Warnings.Has(notice.LateWork):
-		return "warm"
-	case s.Assumptions.Has(scenariojobs.WarmStartFromCycles) && !isStated && !record.Exists(s):
-		return "empty"
-	}
-	return ""
-}
-
 // PremiseNotes tests the recommendation with the other start and with exact time limits, for an answer that has no steps to
 // store the results with. The error is that of a run.
 func (c *Choice) PremiseNotes() (notes notice.List, err error) {
-	today := c.search.today.Scenario
-	if start := DoubtedStart(today, false); start != "" && !record.Exists(today) {
-		other, err := c.WithStart(start)
-		if err != nil {
-			return nil, err
-		}
-		if other != nil {
-			notes.Add(ranking.StartNotes(c.OtherStart(other, start))...)
-		}
+	other, _, err := c.WithOtherStart(false)
+	if err != nil {
+		return nil, err
 	}
+	notes.Add(ranking.StartNotes(other)...)
 
 	exact, err := c.WithExactTimes()
 	if exact != nil && exact.Instead != nil {

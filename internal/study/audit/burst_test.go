@@ -83,12 +83,3 @@ func TestALowQOSOnAFullClusterIsNoFragmentation(t *testing.T) {
 		t.Errorf("%q, with %+v", name, a.Waiting)
 	}
 }
-
-func TestAUserWhoseJobsRunInTurnIsASlowClass(t *testing.T) {
-	a := Of(days(func(_ int, at float64) []Job {
-		return []Job{jobOf("a", 1, at, at, at+2), jobOf("a", 1, at, at+2, at+3), jobOf("a", 5, at+4, at+4, at+5), jobOf("a", 5, at+4, at+4, at+5), jobOf("b", 1, at, at, at+1)}
-	}))
-	if name, othersP95 := slowClassOf(a); name != "user a" || othersP95 != 0 {
-		t.Errorf("%q, and the others waited %v s", name, othersP95)
-	}
-}

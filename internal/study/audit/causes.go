@@ -17,8 +17,8 @@ const (
 	shortestLevel = 2 * secondsOfDay // for which the use must stay low to suggest fewer nodes
 )
 
-// table has the hypotheses. Those with the more specific evidence come first: on too few nodes, for example, jobs also start as
-// others of their user end. A new row needs a real log that shows its cause.
+// table has the hypotheses. Those with the more specific evidence come first. A new row needs a real log that shows its cause.
+// None is for dependencies: whatever holds a batch back, its jobs start as others of their user end.
 var table = []struct {
 	kind metrics.CauseKind
 	test func(*inquiry) *finding // nil if the log refutes the hypothesis
@@ -35,7 +35,6 @@ var table = []struct {
 	{metrics.CauseReservation, (*inquiry).reservation},
 	{metrics.CausePartOfNode, (*inquiry).partOfNode},
 	{metrics.CauseStrictOrder, (*inquiry).strictOrder},
-	{metrics.CauseInTurn, (*inquiry).inTurn},
 }
 
 // An inquiry applies the table to one log.

@@ -46,7 +46,7 @@ func TestABoundThatThreeOtherUsersExceedIsNoLimit(t *testing.T) {
 		others int
 		gpus   int64
 		want   string
-	}{{2, 2, "a limit of 2 GPUs or 1 running job (user a)"}, {3, 1, "a limit of 2 GPUs (user a)"}, {3, 2, "ran in turn (mainly user a)"}} {
+	}{{2, 2, "a limit of 2 GPUs or 1 running job (user a)"}, {3, 1, "a limit of 2 GPUs (user a)"}, {3, 2, "unexplained"}} {
 		jobs := []Job{jobOf("a", 2, 0, 0, 2), jobOf("a", 2, 0, 2, 3)}
 		for i := range c.others {
 			at := float64(10 + i)
@@ -59,24 +59,11 @@ func TestABoundThatThreeOtherUsersExceedIsNoLimit(t *testing.T) {
 	}
 }
 
-func TestTheEndsOfTheOnlyUserShowNoTurns(t *testing.T) {
-	log := inTurns(func(_, _ *Job) {})
-	for i := range log.Jobs {
-		log.Jobs[i].User = "a"
-	}
-	if got := kindsOf(Of(log)); got != "[]" {
-		t.Error(got)
-	}
-}
-
-func TestUnclearWaitingStaysUnexplained(t *testing.T) {
-	log := inTurns(func(r, w *Job) { r.User = w.User })
-	for turn := range 30 {
-		at := 11 * float64(turn)
-		log.Jobs = append(log.Jobs, jobOf("other", 8, at, at, at+1.5))
-	}
-	if a := Of(log); kindsOf(a) != "[in-turn]" || a.Unexplained.Share != 0.75 {
-		t.Error(a.Shares())
+// A log that lacks some jobs looks the same, so this is no evidence of dependencies.
+func TestJobsThatStartAsTheirUsersEndStayUnexplained(t *testing.T) {
+	a := Of(inTurns(func(r, w *Job) { r.User = w.User }))
+	if kindsOf(a) != "[]" || a.Unexplained.Share != 1 {
+		t.Errorf("causes = %s with an unexplained share of %v, want none and 1", kindsOf(a), a.Unexplained.Share)
 	}
 }
 

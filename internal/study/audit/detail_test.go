@@ -49,10 +49,6 @@ func TestTheRemedyNamesWhereTheLogShowsItsCause(t *testing.T) {
 			return []Job{jobOf("", 10, at, at, at+2)}
 		}),
 
-		// The later jobs of user a show that it has no limit.
-		"of jobs that ran in turn (mainly user a): look for dependencies or a throttled array": days(func(_ int, at float64) []Job {
-			return []Job{jobOf("a", 1, at, at, at+2), jobOf("a", 1, at, at+2, at+3), jobOf("a", 5, at+4, at+4, at+5), jobOf("a", 5, at+4, at+4, at+5), jobOf("b", 1, at, at, at+1)}
-		}),
 		"unexplained: look up job held, which had room for 2.0h": days(func(_ int, at float64) []Job {
 			return []Job{named("held", jobOf("a", 1, at, at+2, at+3)), jobOf("b", 10, at+4, at+4, at+5)}
 		}),

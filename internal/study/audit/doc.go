@@ -20,7 +20,6 @@
 //   - part-of-node: it fits under four fifths of the waiting with room, or the scarce resource averaged under
 //     80 % of its peak.
 //   - strict-order: a hundredth of the jobs passed a waiting one.
-//   - in-turn: the log has no other user.
 //
 // The unclear share belongs to no cause, except for the jobs that a daily rule released. The rules of cut.go
 // pass over at most a third of a log, and nothing of one under six days.

@@ -7,8 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// This file reads what a held job waited for from the job that ended just before its start. One of its own user suggests a
-// dependency, and any other one a resource.
+// This file tells whether held jobs waited for a resource. They then start just after other jobs have ended.
 
 // ends are the sorted times at which some jobs ended.
 type ends []float64
@@ -64,57 +63,7 @@ func (a *Audit) RoomLackedNodes() bool {
 	return false
 }
 
-// MayHaveLackedNodes is WastesGPUs, or that the jobs with room started as those of other users ended.
+// MayHaveLackedNodes is WastesGPUs, or that the jobs with room started as others ended.
 func (a *Audit) MayHaveLackedNodes() bool {
-	return a.WastesGPUs() || a.heldUntilEnds && a.Cause(metrics.CauseInTurn) == nil
-}
-
-// inTurn explains the waiting with room, or at a peak of its user that is no limit, of a job that started as another of that user ended.
-func (q *inquiry) inTurn() *finding {
-	endsByUser := map[string]ends{}
-	for _, j := range q.log.Jobs {
-		endsByUser[j.User] = append(endsByUser[j.User], j.End)
-	}
-	if len(endsByUser) == 1 { // every end is then one of the same user
-		return nil
-	}
-	delete(endsByUser, "")
-	for _, own := range endsByUser {
-		slices.Sort(own)
-	}
-
-	isUnboundUser := func(g *group) bool { return g.kind == metrics.OfUser && g.bound == usage{} }
-	explains := func(j *job, open Causes) Causes {
-		if !endsByUser[j.User].precede(j.Start, j.End) {
-			return Causes{}
-		}
-		part := j.atPeaksOf(isUnboundUser, open)
-		if hadRoomBeforeEnd := j.heldFor > schedulerLag; hadRoomBeforeEnd {
-			part.Held = open.Held
-		}
-		return part
-	}
-
-	held := q.sweep.longestHeld()
-	held.InChains = true
-	held.User = q.mainUserOf(explains)
-	return &finding{metrics.CauseDetail{Held: held}, explains}
-}
-
-// mainUserOf returns the one with most of the explained seconds, or "".
-func (q *inquiry) mainUserOf(explains func(*job, Causes) Causes) string {
-	var all float64
-	byUser := map[string]float64{}
-	for i, j := range q.jobs {
-		seconds := explains(j, q.open[i]).sum()
-		all += seconds
-		byUser[j.User] += seconds
-	}
-
-	for _, j := range q.jobs {
-		if 2*byUser[j.User] > all {
-			return j.User
-		}
-	}
-	return ""
+	return a.WastesGPUs() || a.heldUntilEnds
 }

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // inTurns has 30 turns in which a job of two GPUs waits for two hours beside another, and starts as that ends. Later, the waiting
@@ -35,7 +33,7 @@ func TestTheEndBeforeAStartShowsWhatTheJobWaitedFor(t *testing.T) {
 		"all memory":         {func(r, _ *Job) { r.Memory = 10 }, "review the memory requests"},
 		"all CPUs":           {func(r, _ *Job) { r.CPUs = 10 }, "review the CPU requests"},
 		"half the memory":    {func(r, _ *Job) { r.Memory = 5 }, "unexplained"},
-		"its user's job":     {func(r, w *Job) { r.User = w.User }, "look for dependencies or throttled arrays"},
+		"its user's job":     {func(r, w *Job) { r.User = w.User }, "unexplained"},
 		"its user's memory":  {func(r, w *Job) { r.User, r.Memory = w.User, 10 }, "review the memory requests"},
 		"no known user":      {func(_, w *Job) { w.User = "" }, "unexplained"},
 		"no end":             {func(r, _ *Job) { r.End += hour / 2 }, "unexplained"},
@@ -85,25 +83,13 @@ func TestMemoryThatOnePodCanHaveDoesNotFillSeveralNodes(t *testing.T) {
 	}
 }
 
-func TestTheDependenciesOfManyUsersAreOneCause(t *testing.T) {
-	log := inTurns(func(r, w *Job) { r.User = w.User })
-	for i, j := range log.Jobs {
-		if j.User == "1" {
-			log.Jobs[i].User = "0"
-		}
-	}
-	if w := Of(log).Recorded(); w.Detail.Held.User != "" || w.Detail.RestP95Seconds != 0 || !w.Leading().Is(metrics.CauseInTurn) {
-		t.Error(w.Causes)
-	}
-}
-
 func TestJobsThatStartAsOthersEndMayHaveLackedNodes(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(running, waiting *Job)
 		want   bool
 	}{
 		"any end":        {func(_, w *Job) { w.User = "" }, true},
-		"its user's end": {func(r, w *Job) { r.User = w.User }, false},
+		"its user's end": {func(r, w *Job) { r.User = w.User }, true},
 		"no end":         {func(r, _ *Job) { r.End += hour / 2 }, false},
 	} {
 		if got := Of(inTurns(c.change)).MayHaveLackedNodes(); got != c.want {

@@ -61,18 +61,13 @@ func classOfUser(j Job) Class {
 	return Class{Name: "user " + j.User}
 }
 
-// heldUser is SlowClass for the user whose jobs seem to have run in turn or at a limit, if the p95 wait halves without those.
+// heldUser is SlowClass for the user whose jobs waited at a limit, if the p95 wait halves without those.
 func (a *Audit) heldUser() *Class {
-	var user string
-	switch d := a.Detail; {
-	case d != nil && d.Held != nil && d.Held.User != "":
-		user = d.Held.User
-	case d != nil && d.Limit != nil && d.Limit.OthersP95Seconds != nil:
-		user = d.Limit.Names[0]
-	default:
+	if a.Detail == nil || a.Detail.Limit == nil || a.Detail.Limit.OthersP95Seconds == nil {
 		return nil
 	}
 
+	user := a.Detail.Limit.Names[0]
 	othersP95 := a.p95(func(j *Job) bool { return j.User != user })
 	hasOthers := slices.ContainsFunc(a.log.Jobs, func(j Job) bool { return j.User != user })
 	if !hasOthers || 2*othersP95 > a.Detail.P95Seconds {

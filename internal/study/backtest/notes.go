@@ -67,7 +67,7 @@ func (r *Report) grades() string {
 		return r.Match.Opening()
 	}
 
-	switch pooled := r.record.WholeMatch(); {
+	switch pooled := r.record.Match; {
 	case pooled == record.Poor && r.Match != record.Poor:
 		return "Poor match for all jobs, but " + string(r.Match) + " for the last ones"
 	case pooled == record.Good && r.Match == record.Poor:

@@ -228,7 +228,7 @@ func (v *variant) readRecord(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	r.record.Error, r.record.Match = r.Error.Raw, record.MatchOf(r.Error.Raw)
+	r.record.Error = r.Error.Raw
 	return nil
 }
 

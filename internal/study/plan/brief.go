@@ -27,14 +27,15 @@ func (s *steps) opening(p *Plan) *answer.Opening {
 		s.refuse(p, o)
 		return o
 	}
-	if p.Input.PolicyAssumed {
-		o.Assumed = append(o.Assumed, "the scheduler is "+ranking.SchedulerOf(p.Input.Policy))
-	}
 
 	switch first := s.firstStep(p); {
 	case p.LeadsWithKubeScheduler():
 		o.Headline = s.fitting.Decision().Sentences()
 		o.Also = []string{p.statement.on("you run " + ranking.BatchScheduler)}
+	case answer.RestLeads(p.Check) && p.hasOnlyOptions() && p.ChangedToday() == nil:
+		o.Headline = p.statement.sentences()
+	case answer.RestLeads(p.Check):
+		o.Headline = append([]string{size.NodesMayHelp}, p.statement.sentences("the log lacks nothing")...)
 	case first != nil:
 		o.Headline = first.sentences()
 		o.Also = append(p.AfterRemedy.sentences(), p.statement.on("you skip that"))
@@ -47,7 +48,7 @@ func (s *steps) opening(p *Plan) *answer.Opening {
 		o.Headline = p.statement.sentences()
 	}
 
-	o.Also = slices.Concat(o.Also, p.statement.otherwise, p.statement.also, p.alternatives)
+	o.Also = slices.Concat(o.Also, p.statement.also, p.alternatives)
 	isConditional := p.HasEarlierStep() || p.Burst != nil || p.SlowClass != nil
 	if !isConditional {
 		o.Also = append(o.Also, p.HeadroomFigure()...)
@@ -57,9 +58,8 @@ func (s *steps) opening(p *Plan) *answer.Opening {
 
 // refuse gives the opening of a plan that cannot tell its reason, and what the log does show.
 func (s *steps) refuse(p *Plan, o *answer.Opening) {
-	_, more := s.obstacle(p)
 	o.IsRefusal = true
-	o.Headline = append([]string{p.Decision}, more...)
+	o.Headline = append([]string{p.Decision}, p.refusal.More...)
 	o.Also = append(notice.List(p.Findings).Only(conditionalSize).Sentences(), p.alternatives...)
 	if p.LeadsWithKubeScheduler() {
 		o.Also = slices.Insert(o.Also, 0, s.fitting.Decision().String())
@@ -78,6 +78,9 @@ func (s *steps) legend(p *Plan) []string {
 	}
 	if p.AsIs != nil && p.AsIs.Corrected && !p.ByOptions {
 		legend = append(legend, p.Correction())
+	}
+	if answer.RestLeads(p.Check) {
+		legend = append(legend, size.RestStays)
 	}
 	if waitRisesWithNodes(p.Sizes) {
 		legend = append(legend, "A larger cluster can wait longer by chance, as other jobs then start first.")

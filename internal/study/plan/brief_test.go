@@ -96,7 +96,7 @@ func TestAStrictOrderThatTheRunsLackComesBeforeAPurchase(t *testing.T) {
 	}
 }
 
-func TestAPurchaseFromSomeHoursOfLogAsksForMoreFirst(t *testing.T) {
+func TestSomeHoursOfLogSupportNoPurchase(t *testing.T) {
 	log := "submit_seconds,duration_seconds,gpus\n"
 	for i := range 120 {
 		log += fmt.Sprintf("%d,1800,8\n", i*600)
@@ -107,8 +107,8 @@ func TestAPurchaseFromSomeHoursOfLogAsksForMoreFirst(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if brief := briefOf(t, p); !strings.HasPrefix(p.BeforeBuying, "Before you buy, get a log") || !strings.Contains(brief, p.BeforeBuying) {
-		t.Errorf("%q in %s", p.BeforeBuying, brief)
+	if brief := briefOf(t, p); p.Obstacle != TooShort || p.Nodes.ToBuy != nil || !strings.Contains(brief, "not even one whole day") {
+		t.Errorf("%q in %s", p.Obstacle, brief)
 	}
 }
 
@@ -272,7 +272,7 @@ func TestAPlanOffersNoFewerNodesThanUnsharedOnesNeed(t *testing.T) {
 }
 
 // Each day, a job of queue low waits for one of queue high, as both need the whole cluster.
-func TestAPlanBuysForOneQueueOnlyIfThatMustMeetTheTarget(t *testing.T) {
+func TestAPlanSaysThatOnlyOneQueueNeedsThePurchase(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,queue\n"
 	for day := range 40 {
 		log += fmt.Sprintf("%d,2,32,0,high\n%[1]d,1,32,2,low\n", 24*day)
@@ -283,8 +283,8 @@ func TestAPlanBuysForOneQueueOnlyIfThatMustMeetTheTarget(t *testing.T) {
 	}
 
 	p := planUnder(t, "backfill", "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	const want = "Buy nothing, unless queue low must meet the target too. The other jobs have a real p95 wait of 0s."
-	if got := strings.Join(p.Answer().Brief.Headline, " "); !strings.HasPrefix(got, want) {
+	const want = "If queue low need not meet the target, buy nothing: the other jobs have a real p95 wait of 0s."
+	if got := briefOf(t, p); !strings.Contains(got, want) {
 		t.Error(got)
 	}
 }

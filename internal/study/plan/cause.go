@@ -109,7 +109,7 @@ func (p *Plan) causePremise() string {
 // afterRemedy returns nil unless the plan hasRemedy, and the log supports a size. The simulation lacks the cause, so its uncorrected
 // sizes are the answer as far as it has the rest of the recorded waits.
 func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
-	if !p.hasRemedy() || p.leadingCause().Is(metrics.CauseInTurn) { // users chose those, so a size without them would serve nobody
+	if !p.hasRemedy() {
 		return nil, nil
 	}
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -21,18 +22,13 @@ import (
 
 // evidence is all that decides the kind of a plan.
 type evidence struct {
-	verdict    advise.Verdict
-	tooShort   bool // for a backtest, or to hold any jobs out
-	limits     record.Limits
-	match      record.Match // "" without a record
-	overstates bool         // the match is poor because real waits were shorter, as on another cluster
-	covered    bool         // the record has the figure of a target
-	metInLog   bool         // and that figure meets it, on this very cluster
+	verdict  advise.Verdict
+	obstacle Cause        // "" if the log supports a purchase
+	match    record.Match // "" without a record
+	metInLog bool         // the record meets the targets, on this very cluster
 
 	audited    bool // see isAudited
 	outOfReach bool // no cluster meets the user's own targets, even at the low end of its range
-
-	lacksQuotas bool // the dump was not allowed to list some
 
 	asIs, withChanges need
 	simulationMeets   bool // some size does, in some setup
@@ -68,35 +64,37 @@ func decide(e evidence) (Kind, Cause) {
 		return CannotTell, DoubtfulLoad
 	}
 
-	// 2. A cluster that really met the targets, and can keep doing so, needs no model of its waits.
-	if e.metInLog && e.asIs.isNothing() && !e.tooShort && !e.rents {
-		return Keep, ""
+	// 2. Nor does a log in which the search for nodes has found an obstacle. A quota that a dump lacks only stands in the way of nodes.
+	changesSuffice := e.withChanges.isNothing() && !e.rents
+	isObstructed := e.obstacle != "" && (e.obstacle != UnlistedQuotas || !changesSuffice)
+	if isObstructed && e.verdict == advise.Unranked { // that says more, as when no job is measured at all
+		return CannotTell, UnknownOutcomes
+	}
+	if isObstructed {
+		return CannotTell, e.obstacle
 	}
 
-	// 3. Every other decision rests on the simulation. It must explain the record, and know the limits: the
-	// cure for waits at a limit is not more nodes. A good match vouches for a cluster without limits. An audit needs
-	// neither, because its floor keeps the waiting that nodes do not cure.
+	// 3. A cluster that really met the targets, and can keep doing so, stays as it is. Every other decision needs a size. Without
+	// one, an audited log still gives the range of each option.
 	hasSize := e.asIs.isKnown || e.withChanges.isKnown
-	onlySimulationMeets := e.match != "" && !hasSize && e.simulationMeets
+	onlySimulationMeets := e.match != "" && e.simulationMeets
 	switch {
-	case e.tooShort && !e.audited:
-		return CannotTell, TooShort
+	case e.metInLog && e.asIs.isNothing() && !e.rents:
+		return Keep, ""
 	case e.verdict == advise.Unranked:
 		return CannotTell, UnknownOutcomes
 	case e.unpriced:
 		return CannotTell, NoPrice
-	case e.audited && hasSize:
+	case hasSize:
 	case e.audited && e.outOfReach:
 		return OutOfReach, ""
 	case e.audited:
 		return Options, ""
-	case e.overstates, e.match == record.Poor && !e.covered, onlySimulationMeets && e.match != record.Good:
+	case onlySimulationMeets && e.match != record.Good:
 		return CannotTell, UnexplainedWaits
-	case e.limits == record.LimitsGuessed, e.limits == record.LimitsUnknown && e.match != record.Good:
-		return CannotTell, UnknownLimits
 	case onlySimulationMeets:
 		return CannotTell, Unconfirmed
-	case !hasSize:
+	default:
 		return CannotTell, NoSize
 	}
 
@@ -104,14 +102,12 @@ func decide(e evidence) (Kind, Cause) {
 	// that saves nothing is optional, unless it rules out a deadlock.
 	changesSave := e.withChanges.isBelow(e.asIs)
 	switch {
-	case e.sparesOperator && e.withChanges.isNothing() && !e.rents:
+	case e.sparesOperator && changesSuffice:
 		return Change, ""
 	case e.asIs.isNothing() && !e.rents:
 		return Keep, ""
-	case e.withChanges.isNothing() && !e.rents:
+	case changesSuffice:
 		return Change, ""
-	case e.lacksQuotas:
-		return CannotTell, UnlistedQuotas
 	case e.rents && changesSave:
 		return ChangeAndOwn, ""
 	case e.rents:
@@ -151,7 +147,11 @@ func (s *steps) plan() *Plan {
 	e := s.evidence(p)
 	p.Kind, p.Obstacle = decide(e)
 	if s.audit != nil {
-		p.Summary, p.NodesOfLog = s.audit.Summary, s.nodesOfLog
+		p.Summary = s.audit.Summary
+	}
+	if p.Kind == CannotTell {
+		p.refusal = s.refusalOf(p)
+		p.NodesOfLog = p.refusal.NodesOfLog
 	}
 	if s.asIs != nil && s.asIs.options != nil {
 		p.Options = s.asIs.options[1:]
@@ -245,19 +245,18 @@ func (s *sizing) at(nodes int) *size.Point {
 }
 
 func (s *steps) evidence(p *Plan) evidence {
-	e := evidence{verdict: s.all.advice.Verdict, limits: p.Limits, lacksQuotas: s.unlistedQuotas() != nil,
-		tooShort: s.tooShort || s.holdsNoJobsOut() && p.Input.Seconds < record.SixDays || s.isShortForTargets(p)}
+	e := evidence{verdict: s.all.advice.Verdict}
 	if s.asIs == nil {
 		e.verdict = advise.Doubtful
 		return e
 	}
 	result := s.asIs.result
-	e.match, e.covered = result.Match, result.Today.RecordedMet != nil
-	e.overstates = e.match == record.Poor && !result.Record.UnderstatesWaits()
+	e.obstacle, e.match = result.Obstacle, result.Match
 	e.metInLog = s.recordJudgesToday() && *p.Today.Met && p.WhatIf == nil
 	e.rents, e.unpriced = result.Mix != nil, result.Mix != nil && !result.Mix.Priced
 	e.audited = s.isAudited()
-	e.outOfReach = !p.DefaultTarget && !s.asIs.MayMeet && !cmp.Or(s.withChanges, s.asIs).MayMeet
+	mayMeet := s.asIs.MayMeet || cmp.Or(s.withChanges, s.asIs).MayMeet || answer.RestLeads(s.asIs.answer.Check)
+	e.outOfReach = !p.DefaultTarget && !mayMeet
 	e.asIs, e.simulationMeets = s.asIs.need(), s.asIs.simulationMeets()
 	if s.withChanges != nil {
 		e.withChanges, e.simulationMeets = s.withChanges.need(), e.simulationMeets || s.withChanges.simulationMeets()
@@ -272,29 +271,6 @@ func (s *steps) evidence(p *Plan) evidence {
 func (s *steps) holdsNoJobsOut() bool {
 	isSample := s.file.Workload.Trace != nil || s.file.Workload.Synthetic != nil
 	return isSample && s.all.advice.HeldOutJobs == 0
-}
-
-// unlistedQuotas returns the resources with quotas that a dump lacks.
-func (s *steps) unlistedQuotas() (lacking []string) {
-	resources := []string{"clusterqueues.kueue.x-k8s.io", "localqueues.kueue.x-k8s.io", "resourceflavors.kueue.x-k8s.io",
-		"queues.scheduling.volcano.sh", "resourcequotas"}
-	if slices.ContainsFunc(s.file.Queues, func(q file.Queue) bool { return q.Cohort != "" }) {
-		resources = append(resources, "cohorts.kueue.x-k8s.io")
-	}
-	notes := notice.Join(s.today.Assumptions, s.today.Warnings)
-	for _, resource := range resources {
-		if notes.LacksList(resource) {
-			lacking = append(lacking, resource)
-		}
-	}
-	return lacking
-}
-
-// isShortForTargets reports whether a log ends before waits as long as a target could build up in it.
-func (s *steps) isShortForTargets(p *Plan) bool {
-	const periods = 2
-	isTooLong := func(t size.Target) bool { return p.Input.Seconds < periods*t.Value }
-	return s.file.Workload.Trace != nil && slices.ContainsFunc(s.targets, isTooLong)
 }
 
 func (s *sizing) has(code notice.Code) bool { return s.result.Notes.Has(code) }
@@ -394,9 +370,6 @@ func (s *steps) countNodes(p *Plan) {
 		if found.Fewest == 0 && !rentsAll {
 			return nil
 		}
-		if found.result.Record.CannotScaleCause() { // fewer nodes would add to a wait that no run has
-			return new(max(found.Fewest, p.Nodes.Today))
-		}
 		return &found.Fewest
 	}
 	p.Nodes.AsIs, p.Nodes.WithChanges = fewest(s.asIs), fewest(cmp.Or(s.withChanges, s.asIs))
@@ -414,8 +387,8 @@ func (s *steps) countNodes(p *Plan) {
 	}
 	rents := p.Mix != nil && p.Mix.Cheapest.Rents
 	p.QuotasGrow = decided.quotasGrow && (*p.Nodes.ToBuy > 0 || rents && !s.poolsHaveQuota)
-	if purchase := decided.result.Purchase; purchase != nil && !p.BuysOffer() {
-		p.Nodes.WithHeadroom = new(purchase.Today + purchase.Difference)
+	if decided.result.Purchase != nil && !p.BuysOffer() {
+		p.Nodes.WithHeadroom = new(decided.WithHeadroom)
 	}
 	if decided.Cost != nil {
 		p.Cost = &Cost{Amount: *decided.Cost, Currency: p.Currency}

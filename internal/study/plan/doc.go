@@ -6,17 +6,14 @@
 // size/buy.go finds the nodes, and changes.go and savings.go the changes. The remaining rules only qualify
 // that decision:
 //
-//   - stages.go splits a purchase whose range is wide. It does so only for one kind of node without quotas or
+//   - stages.go offers a first stage of a purchase whose range is wide. It does so only for one kind of node without quotas or
 //     offers.
-//   - margin.go puts off a purchase that answers a narrow miss, or that more than doubles the cluster and
-//     leaves it under a third busy. Neither applies to an overload, a what-if or growing demand, and to_buy
-//     stays.
+//   - margin.go says if a purchase answers only a narrow miss. That does not apply to an overload, a what-if
+//     or growing demand.
 //   - A log with many pending or abandoned jobs understates the demand. The high end of a range errs the
 //     other way, so the plan then says "buy about".
-//   - Among the options, the headline names the middle one, or a smaller one that does as well, or the
-//     largest if the middle one is no clear gain.
 //   - A size "without the cause" is uncorrected, because the simulation lacks that cause. There is none if
-//     the waiting is unexplained, jobs ran in turn, or a limit protects other users. It is a lower bound if
+//     the waiting is unexplained, or a limit protects other users. It is a lower bound if
 //     the rest of the recorded wait is clearly longer than the simulated one, and an upper bound for
 //     part-of-node, which the simulation may have too.
 //   - Recorded waits still have a burst, so with them the purchase without it is an upper bound.

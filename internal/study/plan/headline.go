@@ -2,24 +2,27 @@ package plan
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // This file has each statement with which a plan can answer.
 
-// A statement says what to do and what that gives, each in one clause.
+// A statement says what to do and what that gives, each in one clause. The outcome names a row of the plan's table, and is ""
+// if no row can be trusted.
 type statement struct {
 	action, outcome string
-	otherwise       []string // the whole purchase, if the action spares a part of it
-	also            []string // sentences on the alternatives
+	also            []string // sentences on what may spare a part of it, and on the alternatives
 }
 
 // sentences begins the action with some premises, which are clauses.
@@ -28,6 +31,9 @@ func (st statement) sentences(premises ...string) []string {
 	if len(premises) > 0 {
 		action = "if " + text.List(premises) + ", " + action
 	}
+	if st.outcome == "" {
+		return []string{text.Sentence(action)}
+	}
 	return []string{text.Sentence(action), text.Sentence(st.outcome)}
 }
 
@@ -35,32 +41,22 @@ func (st statement) on(premises ...string) string {
 	return strings.Join(st.sentences(premises...), " ")
 }
 
-// statementOf words the decision of a plan that can tell.
-func (s *steps) statementOf(p *Plan, notes notice.List) statement {
-	var whole statement
+// statementOf words the decision of a plan that can tell. It is for the size that the command size names too.
+func (s *steps) statementOf(p *Plan, notes notice.List) (st statement) {
 	switch {
 	case p.ChangedToday() != nil:
-		whole = p.changesStatement()
+		st = p.changesStatement()
 	case p.hasOnlyOptions():
-		whole = p.optionsStatement()
-	case p.leadsWithSizes() && p.Burst == nil:
-		whole = p.sizesStatement()
-		whole.also = []string{fmt.Sprintf("To meet %s, %s.", s.target(p), s.action(p, notes))}
-	case p.FirstStage != nil:
-		whole = p.stagesStatement()
+		st = p.optionsStatement()
+	case p.leadsWithSizes():
+		st = statement{action: p.chooseTarget(), outcome: s.outcome(p)}
+		st.also = []string{fmt.Sprintf("To meet %s, %s.", s.target(p), s.action(p, notes))}
 	default:
-		whole = statement{action: s.action(p, notes), outcome: s.outcome(p)}
+		st = statement{action: s.action(p, notes), outcome: s.outcome(p)}
 	}
 
-	// A smaller purchase comes first, and the whole one follows on its premise.
-	for _, condition := range []func(*Plan) (statement, string){s.withoutBurst, s.withoutSlowClass, s.objection} {
-		if smaller, premise := condition(p); premise != "" {
-			smaller.otherwise = []string{whole.on(premise)}
-			smaller.also = whole.also
-			return smaller
-		}
-	}
-	return whole
+	st.also = slices.Concat(s.smallerPurchases(p), st.also)
+	return st
 }
 
 // action is that of a plan which decides on its nodes.
@@ -117,149 +113,103 @@ func (s *steps) purchaseAction(p *Plan) string {
 
 // outcome has the wait before and after the action, for the first target that today's setup misses.
 func (s *steps) outcome(p *Plan) string {
-	today, wait := s.asIs.at(p.Nodes.Today), metrics.Title(p.Metric)
+	today, after := s.asIs.at(p.Nodes.Today), p.After
+	wait := metrics.Title(p.Metric)
+	busy := size.BusyClause(after.Shares.Useful)
 	switch {
 	case p.Kind == Keep && p.ShowsRecord():
-		return fmt.Sprintf("the %s was %s, which meets the target", wait, tableprint.RoundedWait(p.Today.Recorded))
+		return fmt.Sprintf("the %s of %s met the target%s", wait, tableprint.RoundedWait(p.Today.Recorded), busy)
 	case p.Kind == Keep:
-		return fmt.Sprintf("the %s would be %s, which meets the target", wait, p.After.waitText())
+		return fmt.Sprintf("the %s of %s would meet the target%s", wait, after.waitText(), busy)
 	case today == nil || p.Mix != nil:
-		return fmt.Sprintf("the %s would then be %s", wait, p.After.waitText())
+		return fmt.Sprintf("the %s would then be %s", wait, after.waitText())
 	}
 
 	missed := lists.Find(s.targets, func(t *size.Target) bool {
 		seconds, isFinite := today.Expected(t.Metric)
 		return isFinite && seconds > t.Value
 	})
-	switch {
-	case missed != nil:
-		return fmt.Sprintf("the %s of %s would then be %s", metrics.Title(missed.Metric), today.Range(missed.Metric), p.Choice.Point().Range(missed.Metric))
-	case today.Overloaded:
-		return "the backlog would then stop growing"
-	case today.Excluded:
-		return "jobs that are too large today would then fit"
+	if missed != nil {
+		return onNodes(after.Nodes, missed.Metric, today.Range(missed.Metric), p.Choice.Point().Range(missed.Metric), after.Shares.Useful)
 	}
-	return fmt.Sprintf("the %s would then be %s", wait, p.After.waitText())
+
+	gain := ""
+	switch {
+	case today.Overloaded:
+		gain = "the backlog would stop growing, and "
+	case today.Excluded:
+		gain = "jobs that are too large today would fit, and "
+	}
+	return fmt.Sprintf("on %s, %sthe %s would be %s%s", text.Count(after.Nodes, "node"), gain, wait, after.waitText(), busy)
 }
 
-func (p *Plan) stagesStatement() statement {
-	first := p.FirstStage
-	st := statement{
-		action:  fmt.Sprintf("buy %s first, and %d more if the target is still missed", text.Count(first.Nodes-p.Nodes.Today, "node"), p.Purchase.Nodes-first.Nodes),
-		outcome: fmt.Sprintf("on %d nodes, the %s of %s would be %s", first.Nodes, metrics.Title(p.Metric), p.Sizes[0].Wait, first.Wait),
-	}
-	if p.Purchase.Wait.High > clearGain*first.Wait.High {
-		st.also = []string{"Plan again before the second stage, which may add little."}
-	}
-	return st
+// onNodes is the outcome for a row of the table.
+func onNodes(nodes int, metric string, today, after audit.Range, busy float64) string {
+	return fmt.Sprintf("on %s, the %s of %s would be %s%s", text.Count(nodes, "node"), metrics.Title(metric), today, after, size.BusyClause(busy))
+}
+
+func (p *Plan) onOption(o Option) string {
+	return onNodes(o.Nodes, p.Metric, p.Sizes[0].Wait, o.Wait, o.Busy)
 }
 
 // changesStatement is that of a plan that has ChangedToday.
 func (p *Plan) changesStatement() statement {
-	wait, o := metrics.Title(p.Metric), p.Featured()
-	return statement{
+	changed := p.ChangedToday()
+	st := statement{
 		action:  "first " + actionOf(p.Changes),
-		outcome: fmt.Sprintf("without new nodes, the %s of %s would then be %s", wait, p.Sizes[0].Wait, p.ChangedToday().Range),
-		also:    []string{fmt.Sprintf("With %s more nodes instead, the %s would be %s.", p.increase(o), wait, o.Wait)},
+		outcome: onNodes(changed.Nodes, p.Metric, p.Sizes[0].Wait, *changed.Range, changed.Shares.Useful),
 	}
+	if !answer.RestLeads(p.Check) {
+		st.also = []string{text.Sentence("without that and " + p.onOption(p.Featured()))}
+	}
+	return st
 }
 
 // optionsStatement is that of a plan in which no size is sure to meet the target.
 func (p *Plan) optionsStatement() statement {
-	wait, o := metrics.Title(p.Metric), p.Featured()
-	st := statement{outcome: fmt.Sprintf("with %s more nodes, the %s of %s would be %s", p.increase(o), wait, p.Sizes[0].Wait, o.Wait)}
-	if len(o.Owned) > 1 {
-		st.also = []string{fmt.Sprintf("Adding %s means %s.", p.increase(o), o.Owned.Purchase())}
+	if answer.RestLeads(p.Check) {
+		return statement{action: size.NodesMayHelp}
 	}
 
+	target := "the target"
+	if p.DefaultTarget {
+		target = "the default target"
+	}
+	o := p.Featured()
+	st := statement{outcome: p.onOption(o)}
 	switch {
+	case p.mayMeet(o):
+		st.action = fmt.Sprintf("no size shown is sure to meet %s, but %s may be a first stage", target, text.CountOf(o.Nodes-p.Nodes.Today, "more node", "more nodes"))
 	case o.Overloaded:
-		st.action = fmt.Sprintf("cut the demand, as even %s more nodes would be overloaded", p.increase(o))
-	case !p.surelyHelps(o) && o.Wait.Low <= clearGain*p.Sizes[0].Wait.Expected:
-		st.action = "the log cannot tell whether more nodes would help"
-	case !p.surelyHelps(o):
-		st.action = "do not count on more nodes"
-	case p.DefaultTarget:
-		st.action = "choose a target before you buy, as no size shown is sure to reach " + BoundText(p.Bound)
-	case p.Kind == OutOfReach && p.Recorded().IsMostlyForNodes():
-		st.action = "loosen the target, and add nodes in stages"
-	case p.Kind == OutOfReach:
-		st.action = "loosen the target, which no size shown meets"
-	case p.Recorded().IsMostlyForNodes():
-		st.action = "buy in stages and measure again, as no size shown is sure to meet the target"
-	default:
-		st.action = "do not count on nodes alone to meet the target"
+		st.action = "cut the demand, as even the largest size shown is overloaded"
+	case o.Wait.Low > p.Bound:
+		st.action = "even the largest size shown misses " + target
+	default: // only the range of the first target is shown
+		st.action = "no size shown is sure to meet all targets"
+	}
+
+	if len(o.Owned) > 1 {
+		st.also = []string{fmt.Sprintf("That means buying %s.", o.Owned.Purchase())}
 	}
 	return st
 }
 
-// sizesStatement is that of a plan that would buy nodes for a target which nobody has chosen.
-func (p *Plan) sizesStatement() statement {
-	wait, first, last := metrics.Title(p.Metric), p.Sizes[0], p.Purchase
-	st := statement{
-		action:  "choose a target before you buy",
-		outcome: fmt.Sprintf("the %s is %s on %s, and would be %s on %d", wait, first.Wait, text.Count(first.Nodes, "node"), last.Wait, last.Nodes),
-	}
-
+// chooseTarget is the action of a plan that would buy nodes for a target which nobody has chosen.
+func (p *Plan) chooseTarget() string {
 	switch {
 	case p.MakesChanges():
-		st.action = fmt.Sprintf("first %s, and choose a target before you buy", actionOf(p.Changes))
-		st.outcome = fmt.Sprintf("the %s would then be %s on %s, and %s on %d", wait, first.Wait, text.Count(first.Nodes, "node"), last.Wait, last.Nodes)
-	case first.Overloaded:
-		st.action = "add nodes, as the cluster is overloaded"
+		return fmt.Sprintf("first %s, and choose a target before you buy", actionOf(p.Changes))
+	case p.Sizes[0].Overloaded:
+		return "add nodes, as the cluster is overloaded"
 	}
-	return st
-}
-
-// withoutBurst returns what to do if the Burst need not meet the target, and the opposite premise. That is "" without a burst.
-func (s *steps) withoutBurst(p *Plan) (st statement, otherwise string) {
-	b := p.Burst
-	if b == nil || !p.buys() || p.FirstStage != nil {
-		return st, ""
-	}
-
-	st.action = fmt.Sprintf("%s, unless one burst of %s must meet the target too", s.smallerAction(p, b.ToBuy), text.Count(b.Jobs, "job"))
-	st.outcome = "without the burst, the other jobs would meet it"
-	if b.User != "" {
-		st.outcome = fmt.Sprintf("without the burst, which is mainly of user %s, the other jobs would meet it", b.User)
-	}
-	return st, "the burst must meet it"
-}
-
-// withoutSlowClass is withoutBurst for the SlowClass.
-func (s *steps) withoutSlowClass(p *Plan) (st statement, otherwise string) {
-	class := p.SlowClass
-	if class == nil {
-		return st, ""
-	}
-
-	st.action = fmt.Sprintf("%s, unless %s must meet the target too", s.smallerAction(p, class.ToBuy), class.Name)
-	if class.IsUnsized {
-		st.action = fmt.Sprintf("first decide whether %s must wait less", class.Name)
-	}
-	st.outcome = "the other jobs have a real p95 wait of " + tableprint.Rounded(class.OthersP95)
-	return st, "all jobs must meet the target"
-}
-
-func (s *steps) smallerAction(p *Plan, nodes int) string {
-	purchase := "buy nothing"
-	if nodes > 0 {
-		purchase = "buy about " + text.Count(nodes, "node") + s.asIs.quotaClause()
-	}
-	if p.MakesChanges() {
-		return fmt.Sprintf("%s, and %s", actionOf(p.Changes), purchase)
-	}
-	return purchase
+	return "choose a target before you buy"
 }
 
 // firstStep returns what may spare the nodes that a plan offers, and costs less. It is nil if there is nothing of that kind.
 func (s *steps) firstStep(p *Plan) *statement {
-	const day = 24 * 3600
 	switch waiting := p.recordedWaiting(); {
 	case !p.buys() && !p.hasOnlyOptions():
 		return nil
-	case p.buys() && s.today.TraceFormat != "" && p.Input.Seconds < day:
-		return &statement{action: "before you buy, get a log of some weeks", outcome: "this one lacks even a whole day"}
 	case p.sharing != nil:
 		return p.sharing
 	case p.FirstDays.HaveMost():

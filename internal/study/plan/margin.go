@@ -3,12 +3,12 @@ package plan
 import (
 	"fmt"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// This file qualifies a decision whose margin is smaller than a log can show, or far too dear.
+// This file qualifies a decision whose margin is smaller than a log can show.
 
 // narrowly is the factor up to which a wait only just misses a target. Another month differs by far more.
 const narrowly = 1.15
@@ -25,27 +25,36 @@ func (s *steps) changesMayFallShort(p *Plan) bool {
 	return 2*p.After.Range.High > p.Bound
 }
 
-// objection puts off a purchase that meets the target, but would be poor value. Its results are as those of withoutBurst.
-func (s *steps) objection(p *Plan) (st statement, otherwise string) {
-	isConditional := p.WhatIf != nil || p.Burst != nil || p.SlowClass != nil || p.sharing != nil || p.leadingCause() != nil
-	if p.Kind != Buy || isConditional || len(p.Targets) > 1 || p.Today.Recorded == nil {
-		return st, ""
+// smallerPurchases has a sentence for each reason to buy less than the targets need, or later. A burst has a finding instead.
+func (s *steps) smallerPurchases(p *Plan) (sentences []string) {
+	if class := p.SlowClass; class != nil {
+		action := "buy nothing"
+		switch {
+		case class.IsUnsized:
+			action = "fewer nodes may do"
+		case class.ToBuy > 0:
+			action = "buy about " + text.Count(class.ToBuy, "node") + s.asIs.quotaClause()
+		}
+		sentences = append(sentences, fmt.Sprintf("If %s need not meet the target, %s: the other jobs have a real p95 wait of %s.",
+			class.Name, action, tableprint.Rounded(class.OthersP95)))
+	}
+	if first := p.FirstStage; first != nil {
+		sentences = append(sentences, fmt.Sprintf("You may buy %d as a first stage, and then measure again: %s.", first.Nodes-p.Nodes.Today, p.onOption(*first)))
+	}
+	if s.missesNarrowly(p) {
+		sentences = append(sentences, "Today's wait only just misses the target, so measure another month before you buy.")
+	}
+	return sentences
+}
+
+// missesNarrowly reports whether a purchase answers nothing but a narrow miss of the recorded wait.
+func (s *steps) missesNarrowly(p *Plan) bool {
+	if p.Kind != Buy || p.WhatIf != nil || len(p.Targets) > 1 || p.Today.Recorded == nil {
+		return false
 	}
 	today := s.asIs.at(p.Nodes.Today)
-	if hasOtherNeed := today == nil || today.Overloaded || today.Excluded || s.hiddenDemand() != nil || s.Growth != 0; hasOtherNeed {
-		return st, ""
-	}
+	hasOtherNeed := today == nil || today.Overloaded || today.Excluded || s.hiddenDemand() != nil || s.Growth != 0
 
-	wait, busy := *p.Today.Recorded, p.After.Shares.Useful
-	switch {
-	case p.Bound < wait && wait <= narrowly*p.Bound:
-		st.action = "measure another month before you buy"
-		st.outcome = fmt.Sprintf("the %s of %s only just misses the target", metrics.Title(p.Metric), tableprint.Rounded(wait))
-		return st, "the wait stays there"
-	case *p.Nodes.ToBuy > p.Nodes.Today && 3*busy < 1 && !p.DefaultTarget:
-		st.action = "loosen the target or spread out the peaks"
-		st.outcome = fmt.Sprintf("a cluster that meets the target would be only %.0f%% busy", 100*busy)
-		return st, "neither can change"
-	}
-	return st, ""
+	wait := *p.Today.Recorded
+	return !hasOtherNeed && p.Bound < wait && wait <= narrowly*p.Bound
 }

@@ -32,18 +32,15 @@ func dailySite(t *testing.T, jobsOf func(day int) (jobs, atOnce int)) string {
 	return dir
 }
 
-func TestAPurchaseOfPoorValueIsPutOff(t *testing.T) {
+func TestOnlyANarrowMissIsWorthAnotherMonth(t *testing.T) {
 	if testing.Short() {
 		t.Skip("makes many whole searches")
 	}
 	dir := dailySite(t, func(int) (int, int) { return 3 * siteNodes, siteNodes })
-	for target, want := range map[string]string{
-		"p95<=110m": "Measure another month before you buy. The p95 wait of 2.0h only just misses the target.",
-		"p95<=90m":  "Buy ",
-		"p95<=30m":  "Loosen the target or spread out the peaks",
-	} {
-		if p := planSite(t, dir, "", 0, target); !strings.HasPrefix(p.Decision, want) {
-			t.Errorf("%s: %s", target, p.Decision)
+	for target, want := range map[string]bool{"p95<=110m": true, "p95<=90m": false} {
+		p := planSite(t, dir, "", 0, target)
+		if got := p.steps.missesNarrowly(p); got != want || p.Kind != Buy {
+			t.Errorf("%s: kind = %q with a narrow miss = %v, want %q and %v", target, p.Kind, got, Buy, want)
 		}
 	}
 }
@@ -55,8 +52,8 @@ func TestAPlanSizesTheOtherWeeksToo(t *testing.T) {
 		}
 		return siteNodes + 1, siteNodes
 	})
-	if p := planSite(t, dir, "", 0, "p95<=30m"); !strings.HasPrefix(p.Decision, "Buy about 1 node, unless the busy week") {
-		t.Error(p.Decision)
+	if p := planSite(t, dir, "", 0, "p95<=30m"); p.SlowClass == nil || p.SlowClass.ToBuy != 1 {
+		t.Errorf("slow class = %+v, want 1 node for the other weeks", p.SlowClass)
 	}
 }
 
@@ -82,17 +79,6 @@ func TestChangesMayFallShortWithoutAGoodMatchOrAMargin(t *testing.T) {
 	}
 }
 
-func TestATargetOutOfReachGetsAnActionIfNodesHelp(t *testing.T) {
-	today, larger := Option{Nodes: 4, Wait: audit.Range{Low: 9000, Expected: 9000, High: 9000}}, Option{Nodes: 6, Wait: audit.Range{Low: 600, High: 4000}}
-	for nodes, want := range map[float64]string{0.8: "Loosen the target, and add nodes in stages", 0.2: "Loosen the target, which no size"} {
-		p := &Plan{Kind: OutOfReach, Nodes: Nodes{Today: 4}, Sizes: []Option{today, larger}, Options: []Option{larger}}
-		p.Waiting = &audit.Causes{Nodes: nodes, Held: 1 - nodes}
-		if got := p.optionsStatement().on(); !strings.HasPrefix(got, want) {
-			t.Error(got)
-		}
-	}
-}
-
 func TestAPlanSizesTheDaysAfterARaisedLimit(t *testing.T) {
 	dir := dailySite(t, func(day int) (int, int) { return siteNodes + 2, []int{2, siteNodes}[day/15] })
 	got := strings.Join(planSite(t, dir, "", 0, "p95<=30m").Answer().Brief.Headline, " ")
@@ -102,15 +88,10 @@ func TestAPlanSizesTheDaysAfterARaisedLimit(t *testing.T) {
 }
 
 func TestAConditionalPurchaseNamesTheQuotas(t *testing.T) {
-	s := &steps{Question: &Question{}, asIs: &sizing{quotasGrow: true}}
-	p := &Plan{Kind: Buy, Decision: "Buy 9 nodes.", steps: s, Nodes: Nodes{Today: 4},
-		Burst: &size.Burst{ToBuy: 2}, SlowClass: &SlowClass{ToBuy: 2}}
-	burst, _ := s.withoutBurst(p)
-	class, _ := s.withoutSlowClass(p)
-	for _, sentence := range []string{burst.action, class.action} {
-		if !strings.Contains(sentence, " with quotas to match") {
-			t.Error(sentence)
-		}
+	s := &steps{asIs: &sizing{quotasGrow: true}}
+	got := s.smallerPurchases(&Plan{Kind: Buy, SlowClass: &SlowClass{ToBuy: 2}})
+	if len(got) != 1 || !strings.Contains(got[0], " with quotas to match") {
+		t.Errorf("sentences = %q, want one that names the quotas", got)
 	}
 }
 

@@ -56,27 +56,6 @@ func TestAChangeLeadsIfTheWaitOfTheTargetMatches(t *testing.T) {
 	}
 }
 
-func TestOptionsSayThatNoneSurelyMeetsAGivenTarget(t *testing.T) {
-	today, larger := Option{Nodes: 4, Wait: audit.Range{Low: 9000, Expected: 9000, High: 9000}}, Option{Nodes: 6, Wait: audit.Range{Low: 600, High: 4000}}
-	for _, isDefault := range []bool{false, true} {
-		p := &Plan{Kind: Options, Metric: "wait.p95_seconds", DefaultTarget: isDefault, Nodes: Nodes{Today: 4}, Sizes: []Option{today, larger}, Options: []Option{larger}}
-		if got := p.optionsStatement().on(); strings.HasPrefix(got, "Do not count on nodes alone") == isDefault {
-			t.Error(got)
-		}
-	}
-}
-
-func TestOptionsAreBoughtInStagesOnlyIfJobsLackedNodes(t *testing.T) {
-	today, larger := Option{Nodes: 4, Wait: audit.Range{Low: 9000, Expected: 9000, High: 9000}}, Option{Nodes: 6, Wait: audit.Range{Low: 600, High: 4000}}
-	for share, want := range map[float64]bool{0.8: true, 0.2: false} {
-		p := &Plan{Kind: Options, Metric: "wait.p95_seconds", Nodes: Nodes{Today: 4}, Sizes: []Option{today, larger}, Options: []Option{larger},
-			Summary: audit.Summary{Waiting: &audit.Causes{Nodes: share, Held: 1 - share}}}
-		if got := p.optionsStatement().on(); strings.HasPrefix(got, "Buy in stages") != want {
-			t.Error(got)
-		}
-	}
-}
-
 func TestBorrowingLeadsIfTheLogShowsWaitingAtQuotas(t *testing.T) {
 	today := audit.Range{Low: 9000, Expected: 9000, High: 9000}
 	for share, want := range map[float64]bool{0.8: true, 0.2: false} {
@@ -93,7 +72,7 @@ func TestSizesBeginWithAnOverload(t *testing.T) {
 	for _, isOverloaded := range []bool{false, true} {
 		sizes := []Option{{Nodes: 4, Overloaded: isOverloaded}, {Nodes: 6}}
 		p := &Plan{Kind: Buy, Metric: "wait.p95_seconds", Sizes: sizes, Purchase: &sizes[1], Choice: &size.Choice{}}
-		if got := p.sizesStatement().on(); strings.HasPrefix(got, "Add nodes, as the cluster is overloaded") != isOverloaded {
+		if got := p.chooseTarget(); strings.HasPrefix(got, "add nodes, as the cluster is overloaded") != isOverloaded {
 			t.Error(got)
 		}
 	}

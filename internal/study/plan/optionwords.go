@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // increase words the size of an option against today's.
@@ -17,28 +17,18 @@ func (p *Plan) increase(o Option) string {
 	return fmt.Sprintf("%.0f%%", 100*float64(o.Nodes-p.Nodes.Today)/float64(p.Nodes.Today))
 }
 
-// nodesFallShort reports whether even the largest option misses the user's target, or hardly helps.
-func (p *Plan) nodesFallShort() bool {
-	return p.Kind == OutOfReach || p.largestOption().Wait.Low > clearGain*p.Sizes[0].Wait.Expected
+// Featured returns the option that the decision names, for the kinds Options and OutOfReach. That is the smallest which may meet the
+// target, or else the largest.
+func (p *Plan) Featured() Option {
+	if at := slices.IndexFunc(p.Options, p.mayMeet); at >= 0 {
+		return p.Options[at]
+	}
+	return p.largestOption()
 }
 
-// surelyHelps reports whether even the high end of an option is clearly below today's wait.
-func (p *Plan) surelyHelps(o Option) bool { return o.Wait.High <= clearGain*p.Sizes[0].Wait.Expected }
-
-// Featured returns the option that the decision names, for the kinds Options and OutOfReach. That is the middle one, unless
-// it is overloaded, may not help, or a smaller one does as well.
-func (p *Plan) Featured() Option {
-	fromMiddle := p.Options[(len(p.Options)-1)/2:]
-	keepsUp := lists.Find(fromMiddle, func(o *Option) bool { return !o.Overloaded })
-	if p.nodesFallShort() || keepsUp == nil || !p.surelyHelps(*keepsUp) {
-		return p.largestOption()
-	}
-
-	// Once the waits are down to the part that nodes do not remove, further nodes buy nothing.
-	doesAsWell := func(o *Option) bool {
-		return o == keepsUp || !o.Overloaded && p.surelyHelps(*o) && clearGain*o.Wait.High <= keepsUp.Wait.High
-	}
-	return *lists.Find(p.Options, doesAsWell)
+// mayMeet reports whether the low end of an option's range meets the only target.
+func (p *Plan) mayMeet(o Option) bool {
+	return len(p.Targets) == 1 && !o.Overloaded && o.Wait.Low <= p.Bound
 }
 
 // ChangedToday returns today's nodes with the changes, if a plan without a purchase leads with those. It does so if they
@@ -108,9 +98,7 @@ func (p *Plan) sizesTable() tableprint.Grid {
 	}
 	add(first, p.Sizes[0].Wait.String(), p.Sizes[0])
 	for _, o := range withPurchase(p.Sizes[1:], p.FirstStage) {
-		if !p.repeatsPurchase(o) {
-			add("+"+p.increase(o), o.Wait.String(), o)
-		}
+		add(p.labelOf(o), o.Wait.String(), o)
 	}
 	if changed := p.ChangedToday(); changed != nil {
 		addPoint("with "+p.ChangeName(), changed)
@@ -121,10 +109,15 @@ func (p *Plan) sizesTable() tableprint.Grid {
 	return g
 }
 
-// repeatsPurchase reports whether an option is another size with the label of the purchase.
-func (p *Plan) repeatsPurchase(o Option) bool {
-	isStage := p.FirstStage != nil && o.Nodes == p.FirstStage.Nodes
-	return p.Purchase != nil && !isStage && o.Nodes != p.Purchase.Nodes && p.increase(o) == p.increase(*p.Purchase)
+func (p *Plan) labelOf(o Option) string {
+	label := p.increase(o) + " more nodes"
+	switch {
+	case p.Purchase != nil && o.Nodes == p.Purchase.Nodes:
+		return label + ", " + size.NeededRow
+	case p.FirstStage != nil && o.Nodes == p.FirstStage.Nodes:
+		return label + ", first stage"
+	}
+	return label
 }
 
 const withoutCause = "without the cause"

@@ -151,23 +151,10 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 		}
 	}
 
-	p.Burst = &size.Burst{Jobs: 700, User: "a"}
-	p.steps.conclude(p)
-	const unless = "Buy nothing, unless one burst of 700 jobs must meet the target too."
-	if o := p.Opening; o.Headline[0] != unless || !strings.HasPrefix(o.Also[0], "If the burst must meet it, buy 3 nodes.") || !strings.HasSuffix(p.Decision, o.Also[0]) {
-		t.Errorf("the decision is %q, and the opening %+v", p.Decision, o)
-	}
-
 	p.userBurst = &metrics.RecordedBurst{User: "a", Limit: &metrics.RaisedLimit{GPUs: 8}}
 	p.steps.conclude(p)
 	if o := p.Opening; !strings.HasPrefix(o.Headline[0], "Limit user a to 8 GPUs") || !strings.HasPrefix(p.BeforeBuying, o.Headline[0]) {
 		t.Errorf("with a limit: %+v", o)
-	}
-
-	p.Kind = ChangeAndBuy
-	p.Changes = []advise.Advice{{Action: "pack"}}
-	if got := p.steps.smallerAction(p, 1); got != "pack, and buy about 1 node" {
-		t.Errorf("with a change: %q", got)
 	}
 }
 
@@ -244,14 +231,14 @@ func TestATargetIsQuotedExactly(t *testing.T) {
 
 func TestHeadroomNeverReadsAsASmallerCluster(t *testing.T) {
 	p := Plan{Headroom: 0.2, Nodes: Nodes{Today: 6, WithHeadroom: new(5)}}
-	if got := p.HeadroomFigure()[0]; got != "6 nodes leave over 20% headroom." {
+	if got := p.HeadroomFigure()[0]; got != "With today's settings, today's nodes leave over 20% headroom." {
 		t.Error(got)
 	}
 }
 
 func TestAPurchaseQuotesTheTargetThatIsMissed(t *testing.T) {
 	dir, _ := madeUpSite(t, 1, 0.9, 0)
-	if p := planSite(t, dir, "", 0, "p95<=60h", "mean<=20m"); !strings.Contains(p.Decision, "The mean wait of") {
+	if p := planSite(t, dir, "", 0, "p95<=60h", "mean<=20m"); !strings.Contains(p.Decision, "the mean wait of") {
 		t.Error(p.Decision)
 	}
 }

@@ -35,11 +35,6 @@ func (p *Plan) weighBurst() {
 		return
 	}
 	p.SlowClass = nil
-
-	// A headline has room for two purchases, so the burst leads in place of a far larger first stage.
-	if p.FirstStage != nil && 3*p.Burst.ToBuy <= 2*(p.FirstStage.Nodes-p.Nodes.Today) {
-		p.FirstStage = nil
-	}
 }
 
 // restsOnBurst reports whether a plan needs no slow class beside its Burst.

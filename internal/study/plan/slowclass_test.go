@@ -22,13 +22,3 @@ func TestABurstGivesWayToWhatSparesMore(t *testing.T) {
 		}
 	}
 }
-
-func TestABurstReplacesAFarLargerFirstStage(t *testing.T) {
-	for toBuy, keepsStage := range map[int]bool{3: false, 9: true} {
-		p := &Plan{Nodes: Nodes{Today: 4}, Burst: &size.Burst{ToBuy: toBuy}, FirstStage: &Option{Nodes: 14}}
-		p.weighBurst()
-		if (p.FirstStage != nil) != keepsStage {
-			t.Errorf("with %d nodes to buy without the burst: %+v", toBuy, p.FirstStage)
-		}
-	}
-}

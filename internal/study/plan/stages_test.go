@@ -8,10 +8,9 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/study/audit"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
-func TestAPurchaseBeginsWithTheNodesThatMayDo(t *testing.T) {
+func TestAPurchaseOffersTheNodesThatMayDoAsAFirstStage(t *testing.T) {
 	dir, _ := madeUpSite(t, 1, 1.5, 3*3600)
 
 	p := planSite(t, dir, "prices: {nodeHour: {default: 20}}", 0, "p95<=4h")
@@ -19,7 +18,7 @@ func TestAPurchaseBeginsWithTheNodesThatMayDo(t *testing.T) {
 	if first == nil || first.Nodes != siteNodes+4 || first.Cost.Amount != p.Purchase.Cost.Amount*4/6 || *p.Nodes.ToBuy != 6 || first.Wait.Expected > p.Bound || first.Wait.High <= p.Bound {
 		t.Fatalf("the first stage is %+v: %s", first, p.Decision)
 	}
-	if !strings.HasPrefix(p.Decision, "Buy 4 nodes first, and 2 more if") || !strings.Contains(briefOf(t, p), "+67% 10 ") {
+	if !strings.HasPrefix(p.Decision, "Buy 6 nodes for ") || !strings.Contains(briefOf(t, p), "first stage 10 ") {
 		t.Error(p.Decision)
 	}
 
@@ -47,16 +46,6 @@ func TestAPurchaseWithoutThePendingJobsIsALeastOne(t *testing.T) {
 	p := planSite(t, dir, "", 0, "p95<=4h")
 	if !strings.HasPrefix(p.Decision, "Buy about 6 nodes") || !strings.Contains(strings.Join(p.Hazards, " "), "30 jobs were still pending") {
 		t.Error(p.Decision, p.Hazards)
-	}
-}
-
-func TestASecondStageSaysIfItAddsLittle(t *testing.T) {
-	for high, want := range map[float64]bool{95: true, 60: false} {
-		p := &Plan{Nodes: Nodes{Today: 4, ToBuy: new(6)}, Sizes: []Option{{}}, Choice: &size.Choice{},
-			FirstStage: &Option{Nodes: 6, Wait: audit.Range{High: 100}}, Purchase: &Option{Wait: audit.Range{High: high}}}
-		if got := fmt.Sprint(p.stagesStatement().also); strings.Contains(got, "may add little") != want {
-			t.Error(got)
-		}
 	}
 }
 

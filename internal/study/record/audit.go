@@ -178,6 +178,12 @@ func isOnePool(s *scenario.Scenario) bool {
 	return len(f.Queues) == 1 && f.Queues[0].Quota == nil && f.Queues[0].ResourceGroups == nil && f.Slurm == nil
 }
 
+// HasLoggedNodes reports whether the nodes of a scenario can be those that its log came from, as an audit presumes.
+func HasLoggedNodes(s *scenario.Scenario) bool {
+	wasResized := s.Record.Match != nil && s.Record.Match.Nodes != s.Nodes()
+	return s.Nodes() > 0 && !wasResized && !Doubts(s).Has(notice.LogExceedsCluster)
+}
+
 // SmallerCluster returns a doubt if jobs waited as if the cluster were far smaller, and the value of --nodes that
 // the log shows. The audit may be nil.
 func SmallerCluster(s *scenario.Scenario, a *audit.Audit) (doubt notice.List, nodes string) {

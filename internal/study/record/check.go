@@ -33,10 +33,7 @@ func (r Reference) Grade(run Waits) *metrics.LogCheck {
 		}
 	}
 
-	check.Match = string(MatchOf(Error(graded)))
-	if r.Mismatch([]Waits{run}) != nil {
-		check.Match = string(Poor)
-	}
+	check.Match = string(r.matchOf(run, Error(graded)))
 	return check
 }
 

@@ -34,6 +34,7 @@ func TestEstimate(t *testing.T) {
 		if c.matches {
 			r.Simulated = r.Recorded
 		}
+		r.grade()
 		for _, metric := range []string{mean, "delay.work_seconds"} {
 			if got, ok := r.Estimate(metric, c.simulated); [3]float64{got.Low, got.Expected, got.High} != c.want || !ok {
 				t.Errorf("%s: %#v, want %v", c.name, got, c.want)

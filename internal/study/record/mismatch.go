@@ -117,15 +117,12 @@ func (r Reference) Mismatch(runs []Waits) notice.List {
 	return r.waits.pooledMismatch(runs)
 }
 
-// WholeMatch grades the waits of all jobs of a log. It is Poor exactly if a run of the scenario would have a Mismatch.
-func (r *Record) WholeMatch() Match {
-	waitsOf := func(seconds map[string]float64) Waits {
-		return Waits{new(seconds[MetricOf("mean")]), new(seconds[MetricOf("p90")]), new(seconds[MetricOf("p95")])}
-	}
-	if (Reference{waits: waitsOf(r.Recorded)}).Mismatch([]Waits{waitsOf(r.Simulated)}) != nil {
+// matchOf is the one grade of a run, whose waits have some Error. A single statistic that is far off makes it Poor too.
+func (r Reference) matchOf(run Waits, err float64) Match {
+	if r.Mismatch([]Waits{run}) != nil {
 		return Poor
 	}
-	return MatchOf(r.WholeError())
+	return MatchOf(err)
 }
 
 // pooledMismatch grades as Record.WholeError does, and names the mean of the best run, unless only its p90 is that far off.

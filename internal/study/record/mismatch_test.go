@@ -1,6 +1,7 @@
 package record
 
 import (
+	"maps"
 	"strings"
 	"testing"
 )
@@ -45,8 +46,20 @@ func TestTheWholeLogHasThePoorMatchOfARun(t *testing.T) {
 			Recorded:  map[string]float64{MetricOf("mean"): recordedMean, MetricOf("p90"): 3000, MetricOf("p95"): 6000},
 			Simulated: map[string]float64{MetricOf("mean"): 900, MetricOf("p90"): 3000, MetricOf("p95"): 6000},
 		}
-		if got := r.WholeMatch(); got != want || MatchOf(r.WholeError()) == Poor {
+		r.grade()
+		if got := r.Match; got != want || MatchOf(r.WholeError()) == Poor {
 			t.Errorf("a mean wait of %vs has a %s match, with an error of %v", recordedMean, got, r.WholeError())
 		}
+	}
+}
+
+func TestABacktestDoesNotChangeTheGradeOfTheWholeLog(t *testing.T) {
+	waits := map[string]float64{MetricOf("mean"): 3600, MetricOf("p90"): 7200, MetricOf("p95"): 9000}
+	r := Record{Recorded: waits, Simulated: maps.Clone(waits), Error: 5}
+	stored := r.Stored()
+
+	r.adopt(stored)
+	if !r.Backtested || r.Match != Good {
+		t.Errorf("match = %q, backtested = %v, want a good match after the backtest", r.Match, r.Backtested)
 	}
 }

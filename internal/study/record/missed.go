@@ -61,7 +61,7 @@ func lacksMainCause(s *scenario.Scenario, a *audit.Audit) bool {
 		return true
 	case cause.Is(metrics.CauseLimit) && cause.Evidence.Limit.IsQuota():
 		return !s.StatesLimits() || isOnePool(s)
-	case cause.Is(metrics.CauseLimit, metrics.CauseInTurn, metrics.CauseFewerNodes, metrics.CauseReservation):
+	case cause.Is(metrics.CauseLimit, metrics.CauseFewerNodes, metrics.CauseReservation):
 		return !HasRealLimits(s) // stated limits look the same
 	}
 	return false // a run can have the others, so its match decides
@@ -127,5 +127,5 @@ func (r *Record) Waiting() *metrics.RecordedWaiting {
 
 // ShowsNoLimits reports whether under a tenth of the recorded waiting was at evident limits, and the run without any is no poor match. r may be nil.
 func (r *Record) ShowsNoLimits() bool {
-	return r.IsAudited() && r.audit.Waiting.Limits < 0.1 && MatchOf(r.WholeError()) != Poor
+	return r.IsAudited() && r.audit.Waiting.Limits < 0.1 && r.Match != Poor
 }

@@ -16,6 +16,7 @@ func TestALogShowsNoLimitsIfFewJobsMetOneAndThePoolMatches(t *testing.T) {
 	}{{0.05, 7000, true}, {0.2, 7000, false}, {0.05, 1000, false}} {
 		r := &Record{Recorded: waits(9000), Simulated: waits(c.simulated), audit: &audit.Audit{Seconds: SixDays}}
 		r.audit.Waiting = &audit.Causes{Limits: c.atLimits}
+		r.grade()
 		if got := r.ShowsNoLimits(); got != c.want {
 			t.Errorf("%+v: got %v", c, got)
 		}

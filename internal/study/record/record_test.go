@@ -55,11 +55,11 @@ func TestAStoredMatchHoldsOnlyForItsOwnLog(t *testing.T) {
 	}
 	earlier := withMean(100)
 	earlier.Nodes, earlier.Error = 8, 2
-	for seconds, want := range map[float64]Match{100: Poor, 101: Good} {
+	for seconds, want := range map[float64]float64{100: 2, 101: 1} {
 		r := withMean(seconds)
 		r.adopt(earlier.Stored())
-		if r.Match != want {
-			t.Errorf("a log with a mean of %v: %s, want %s", seconds, r.Match, want)
+		if r.Error != want {
+			t.Errorf("a log with a mean of %v has the error %v, want %v", seconds, r.Error, want)
 		}
 	}
 }

@@ -49,8 +49,13 @@ func (r *Record) Note() notice.Note {
 	if r.fewestGPUs > 0 {
 		wait += " of GPU jobs"
 	}
-	return r.Match.Note("%s with the record: simulated waits are off by a factor of %.2f. On %s the %s was %s, and is %s in the simulation.",
-		r.Match.Opening(), r.Error, text.Count(r.Nodes, "node"), wait, tableprint.Duration(p.Recorded), tableprint.Duration(p.Predicted)).
+
+	ofBacktest := ""
+	if r.Match != Poor && MatchOf(r.Error) == Poor {
+		ofBacktest = " The last jobs alone match poorly."
+	}
+	return r.Match.Note("%s with the record: simulated waits are off by a factor of %.2f. On %s the %s was %s, and is %s in the simulation.%s",
+		r.Match.Opening(), r.WholeError(), text.Count(r.Nodes, "node"), wait, tableprint.Duration(p.Recorded), tableprint.Duration(p.Predicted), ofBacktest).
 		WithShort("%s the real %s was %s, and the simulated one %s.",
 			opening, wait, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
@@ -12,41 +13,25 @@ import (
 	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
-// CheckStart tests the choice of steps.Run with the other start of a log, and stores the result with the first step if it matters.
-// isStated says that the user has given the start. The error is that of a run.
-func CheckStart(s *scenario.Scenario, outcomes []study.Outcome, choice *advise.Choice, isStated bool) error {
-	start := advise.DoubtedStart(s, isStated)
-	if choice == nil || start == "" {
-		return nil
-	}
-	other, err := choice.WithStart(start)
-	if other == nil {
-		return err
+// CheckStart tests the choice of steps.Run, or else a single policy, with the other start of a log. It gives the outcomes the result
+// if that matters. isStated says that the user has given the start. The error is that of a run.
+func CheckStart(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, choice *advise.Choice, isStated bool) (err error) {
+	var other *metrics.OtherStart
+	var isTested bool
+	switch {
+	case choice != nil:
+		other, isTested, err = choice.WithOtherStart(isStated)
+		steps.First(outcomes).Setup.Step.OtherStart = other
+	case len(outcomes) == 1:
+		own := outcomes[0].Measure()
+		other, isTested, err = steps.WithOtherStart(ctx, s, own, isStated, study.Options{Replays: len(own.Replays), OnlyDelays: true})
+		s.Warnings.Add(ranking.StartNotes(other)...)
 	}
 
-	// The runs now tell what the warning could only suspect.
-	s.Warnings = s.Warnings.Without(notice.LateWork)
-	renewNotes(s, outcomes)
-
-	first := steps.First(outcomes)
-	matchesRecord := func(r *metrics.Run) bool {
-		return record.ReferenceOf(s).Mismatch([]record.Waits{record.WaitsOf(r)}) == nil
-	}
-	isRuledOut := s.Today().IsKnown() && matchesRecord(first.Measure()) && !matchesRecord(&other.Today)
-	if !isRuledOut {
-		first.Setup.Step.OtherStart = choice.OtherStart(other, start)
-	}
-	return nil
-}
-
-// CheckStartOfOne is CheckStart for a scenario without steps. It does nothing unless that has one policy.
-func CheckStartOfOne(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, isStated bool) error {
-	if len(outcomes) != 1 {
-		return nil
-	}
-	doubt, hasRun, err := steps.StartRange(ctx, s, outcomes[0].Measure(), isStated)
-	if hasRun {
-		s.Warnings = append(s.Warnings.Without(notice.LateWork), doubt...)
+	// The runs or the match now tell what the warning could only suspect.
+	isJudged := isTested || choice != nil && record.Exists(s)
+	if isJudged {
+		s.Warnings = s.Warnings.Without(notice.LateWork)
 		renewNotes(s, outcomes)
 	}
 	return err

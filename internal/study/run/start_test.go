@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
@@ -50,7 +49,7 @@ func TestTheOtherStartIsNamedOnlyIfItChangesTheAnswer(t *testing.T) {
 		s := longJobsLast(t, c.hosts, c.start)
 		outcomes, choice, err := steps.Run(t.Context(), s, study.Options{})
 		if err == nil {
-			err = CheckStart(s, outcomes, choice, false)
+			err = CheckStart(t.Context(), s, outcomes, choice, false)
 		}
 		if err != nil {
 			t.Fatal(err)
@@ -64,16 +63,9 @@ func TestTheOtherStartIsNamedOnlyIfItChangesTheAnswer(t *testing.T) {
 	}
 }
 
-func TestAStatedWarmStartIsNotChecked(t *testing.T) {
+func TestOnePolicyNamesTheOtherStart(t *testing.T) {
 	t.Chdir(t.TempDir())
-	if got := advise.DoubtedStart(longJobsLast(t, 4, "warm"), true); got != "" {
-		t.Errorf("the other start is %q", got)
-	}
-}
-
-func TestOnePolicyNamesTheRangeOfBothStarts(t *testing.T) {
-	t.Chdir(t.TempDir())
-	for hosts, want := range map[int]string{4: "Work finishes 0s to 4.8h late, depending on what ran before the log.", 8: ""} {
+	for hosts, want := range map[int]string{4: "If the cluster started empty, work finishes 0s late", 8: ""} {
 		s := longJobsLast(t, hosts, "warm")
 		s.SetSteps(false)
 		if err := s.Select([]string{"per-pod"}); err != nil {
@@ -81,7 +73,7 @@ func TestOnePolicyNamesTheRangeOfBothStarts(t *testing.T) {
 		}
 		outcomes, _, err := steps.Run(t.Context(), s, study.Options{})
 		if err == nil {
-			err = CheckStartOfOne(t.Context(), s, outcomes, false)
+			err = CheckStart(t.Context(), s, outcomes, nil, false)
 		}
 		if err != nil {
 			t.Fatal(err)

@@ -1,7 +1,6 @@
 package size
 
 import (
-	"slices"
 	"strings"
 	"testing"
 )
@@ -34,11 +33,11 @@ func TestBisectionLeavesOtherTargetsToTheScan(t *testing.T) {
 
 func TestACorrectionGivesARangeAndKeepsTheRawAnswer(t *testing.T) {
 	for _, c := range []struct {
-		p90, want, sentence string
+		p90, want string
 	}{
-		{"2", "40", "the answer is 40 in place of 20"}, // 2 x 70m - 10m
-		{"1", "20", "the answer is the same"},
-		{"8", "", "no evaluated value meets the targets"}, // 70m even without a wait
+		{"2", "40"}, // 2 x 70m - 10m
+		{"1", "20"},
+		{"8", ""}, // 70m even without a wait
 	} {
 		for _, bisect := range []bool{false, true} {
 			f := parse(t, fortyJobs+"correction: {policy: gang, factors: {all: {mean: 1, p90: "+c.p90+"}}}")
@@ -47,9 +46,6 @@ func TestACorrectionGivesARangeAndKeepsTheRawAnswer(t *testing.T) {
 			_, result := findAnswer(t, q)
 			if label(result.Answer) != "20" || label(result.Corrected.Answer) != c.want {
 				t.Errorf("factor %s: raw %v and corrected %v, want 20 and %s", c.p90, result.Answer, result.Corrected.Answer, c.want)
-			}
-			if !slices.ContainsFunc(result.Sentences[:result.Headline], func(s string) bool { return strings.Contains(s, c.sentence) }) {
-				t.Errorf("factor %s: the headline lacks %q: %q", c.p90, c.sentence, result.Sentences)
 			}
 		}
 	}
@@ -83,5 +79,5 @@ scale: {quotas: proportional}
 	if label(result.Answer) != "10" {
 		t.Errorf("the answer is %v, want 10", result.Answer)
 	}
-	wantSentence(t, result, "The nodes are of several kinds")
+	wantDetail(t, result, "The nodes are of several kinds")
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 )
@@ -37,25 +38,37 @@ func divide(sentences []string) (headline, also []string) {
 
 // opening words the answer to its question.
 func (a *Answer) opening() *answer.Opening {
-	q, first := a.question, &a.Policies[0]
-	o := &answer.Opening{Subject: a.subject()}
-	o.Stated = []notice.Code{notice.IndependentFailures} // failureNotes says what that means for the answer
-
-	switch {
+	q := a.question
+	var o answer.Opening
+	switch leader := a.leader(); {
 	case q.doubts != nil:
-		o.IsRefusal = true
-		o.Headline = first.decision(q)
-		o.Stated = lists.Map(notice.List(a.Findings).OfWeight(notice.StopsAnswer), func(n notice.Note) notice.Code { return n.Code })
-	case len(a.Policies) > 1:
-		a.openWithPolicies(o)
+		o = a.Policies[0].opening(q)
+	case len(a.Policies) == 1:
+		o = leader.opening(q)
+		a.addValues(&o)
+	case leader != nil:
+		o = leader.opening(q)
+		if !o.IsRefusal {
+			o.Also = append(o.Also, a.underOtherPolicies(leader))
+		}
+		a.addPolicies(&o)
 	default:
-		a.openWithValues(o)
+		o.Headline, o.Also = divide(a.comparedAnswers())
+		a.addPolicies(&o)
 	}
-	return o
+
+	o.Subject = a.subject()
+	o.Stated = []notice.Code{notice.IndependentFailures} // failureNotes says what that means for the answer
+	if o.IsRefusal {
+		o.Stated = lists.Map(notice.List(a.Findings).OfWeight(notice.StopsAnswer), func(n notice.Note) notice.Code { return n.Code })
+	}
+	if r := a.refusal(); r != nil && r.Obstacle == UnknownLimits {
+		o.Stated = append(o.Stated, notice.QueuesPooled, notice.GuessedQuotas)
+	}
+	return &o
 }
 
-func (a *Answer) openWithPolicies(o *answer.Opening) {
-	o.Headline, o.Also = divide(a.comparedAnswers())
+func (a *Answer) addPolicies(o *answer.Opening) {
 	o.SetTable(a.policyTable())
 
 	o.Legend = []string{"The figures on the right are those of " + a.comparedAt() + ".", ranking.IdleLegend}
@@ -67,10 +80,8 @@ func (a *Answer) openWithPolicies(o *answer.Opening) {
 	}
 }
 
-func (a *Answer) openWithValues(o *answer.Opening) {
+func (a *Answer) addValues(o *answer.Opening) {
 	q, f := a.question, &a.Policies[0]
-	o.Headline, o.Also = divide(f.decision(q))
-
 	o.SetTable(f.hardwareTable(q))
 	corrected := "The waits are adjusted by how far the simulation missed the real ones."
 	if len(o.Rows) == 0 {
@@ -86,7 +97,13 @@ func (a *Answer) openWithValues(o *answer.Opening) {
 	if f.Curve[0].Corrected != nil && f.Record != nil {
 		o.Legend = append(o.Legend, record.MonthsDiffer)
 	}
+	if answer.RestLeads(f.logCheck) {
+		o.Legend = append(o.Legend, RestStays)
+	}
 }
+
+// RestStays qualifies a table of ranges, if the unexplained waiting leads.
+const RestStays = "The ranges assume that the unexplained waiting stays, but more nodes may end it."
 
 var boundWords = map[string]string{"<=": "at most", "<": "under", ">=": "at least", ">": "over", "==": "exactly"}
 
@@ -104,7 +121,12 @@ func (a *Answer) subject() string {
 	if len(a.Policies) == 1 {
 		s += " under " + ranking.SchedulerOf(a.Policies[0].Policy)
 	}
-	return s + ". Target: " + text.List(targets) + "."
+	s += ". Target: " + text.List(targets) + "."
+
+	if today := a.underTodaysPolicy(); today != nil && !a.question.given.Today().IsKnown() {
+		s += " " + AssumedScheduler(today.Policy)
+	}
+	return s
 }
 
 // shortValue writes a metric of a point or of the record.
@@ -122,4 +144,13 @@ func (f *PolicyResult) hardwareTable(q *Question) tableprint.Grid {
 		return f.Mix.Table(q.Targets[0].Metric)
 	}
 	return f.Offers.Table(q.Targets[0].Metric, q.currency)
+}
+
+// AssumedScheduler says which scheduler the sizes assume if none is named, and why.
+func AssumedScheduler(policy string) string {
+	why := "the scenario's first"
+	if policy == scenario.Batch {
+		why = "as most batch sites run that"
+	}
+	return "No scheduler is named, so the sizes assume " + ranking.SchedulerOf(policy) + ", " + why + "."
 }

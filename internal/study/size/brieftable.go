@@ -12,6 +12,9 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
+// NeededRow labels the smallest size that meets the targets.
+const NeededRow = "needed"
+
 // A markedPoint is a row of a brief: a value, and why it is shown.
 type markedPoint struct {
 	*Point
@@ -26,30 +29,31 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 	if t := f.Today; t != nil {
 		mark(t.point.Values, answer.BaseLabel(q.isWhatIf()))
 		points = append(points, *t.point)
+		if f.Purchase != nil {
+			points = append(points, *f.Purchase.point)
+		}
 		slices.SortStableFunc(points, func(a, b Point) int { return a.Nodes() - b.Nodes() })
 	}
 	switch {
-	case f.answer < 0:
+	case f.sufficient == nil:
 		mark(f.Curve[0].Values)
-		mark(f.decisive().Values)
-	case f.Corrected != nil && !slices.Equal(f.Corrected.Answer, f.Answer):
-		mark(f.Answer, "simulated")
+		mark(f.lastSupported().Values)
+	case f.Refusal != nil:
+		mark(f.sufficient.Values)
 	case q.buysNodes():
-		mark(f.Answer, "fewest")
+		mark(f.sufficient.Values, NeededRow)
 	default:
-		mark(f.Answer, "answer")
+		mark(f.sufficient.Values, "answer")
 		mark(f.Curve[min(f.answer+1, len(f.Curve)-1)].Values)
+	}
+	if f.answer >= 0 && f.Corrected != nil && !slices.Equal(f.Corrected.Answer, f.Answer) {
+		mark(f.Answer, "needed in the replay")
 	}
 	if f.answer > 0 {
 		mark(f.Curve[f.answer-1].Values)
 	}
-	if c := f.Corrected; c != nil && !slices.Equal(c.Answer, f.Answer) && c.Answer != nil {
-		mark(c.Answer, "corrected")
-	}
-	if p := f.Purchase; p != nil && p.Basis == ByRecord {
-		mark(f.Recommended, "planned")
-	} else if p != nil && p.Headroom > 0 {
-		mark(f.Recommended, "+ "+PercentOf(p.Headroom))
+	if p := f.Purchase; p != nil && p.Basis != ByRecord && p.Headroom > 0 && f.Refusal == nil {
+		mark(f.Recommended, PercentOf(p.Headroom)+" headroom")
 	}
 	for i := range points {
 		name := label(points[i].Values)

@@ -3,11 +3,13 @@ package size
 import (
 	"fmt"
 	"math"
-	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -15,37 +17,25 @@ import (
 
 // This file has the sentences on the size to have, under one policy.
 
-// shortAnswer says what to have, and gives the first value that meets the targets.
+// shortAnswer says what to have, and names the row of the table that this rests on.
 func (f *PolicyResult) shortAnswer(q *Question) []string {
-	c := f.Corrected
-	if f.saysUnexplained(q) {
-		t := c.unreachable(q)
-		return []string{fmt.Sprintf("No %s is shown to meet the target: %s of the recorded %s is not explained by the simulation.",
-			q.valueNoun(), shortValue(c.Unexplained, t.Metric), metrics.Title(t.Metric))}
-	}
 	offers := f.choiceSentences(q)
 	switch {
-	case f.Mix != nil:
+	case f.Mix != nil && !f.saysUnexplained(q):
 		return append(f.Mix.sentences(), offers...)
 	case f.buysOffer() && (f.Purchase != nil || q.byKind):
 		return offers
+	case f.sufficient == nil:
+		return append(offers, f.noValueSentences(q)...)
+	case f.Purchase == nil || offers != nil:
+		return append(offers, f.firstValueSentence(q))
+	case f.Purchase.Basis == ByRecord: // it overrules the fewest nodes
+		return []string{fmt.Sprintf("Plan for %s: %s.", f.Purchase.plannedNodes(q), noFewerByRecord), f.firstValueSentence(q)}
 	}
-	sentences := []string{f.firstValueSentence(q)}
-	switch {
-	case f.Purchase != nil && f.Purchase.Basis == ByRecord: // it overrules the fewest nodes
-		sentences = slices.Insert(sentences, 0, f.plannedSentence(q))
-	case f.Purchase != nil && offers == nil:
-		sentences = slices.Insert(sentences, 0, f.action(q))
-	case f.Purchase != nil:
-	case f.answer >= 0 && q.buysNodes() && (c == nil || c.Answer != nil):
-		sentences = append(sentences, "No size is recommended, because larger clusters miss a target.")
-	case f.answer >= 0 && q.buysNodes():
-		sentences = append(sentences, "No size is recommended.")
-	}
-	return append(offers, sentences...)
+	return []string{f.action(q), f.firstValueSentence(q)}
 }
 
-// saysUnexplained reports whether shortAnswer already says that the simulation lacks the real waits.
+// saysUnexplained reports whether the waiting that the simulation lacks exceeds a target by itself.
 func (f *PolicyResult) saysUnexplained(q *Question) bool {
 	c := f.Corrected
 	return c != nil && c.Answer == nil && f.Purchase == nil && c.unreachable(q) != nil
@@ -79,34 +69,61 @@ func (q *Question) valueNoun() string {
 	return "value of " + q.Field
 }
 
+// firstValueSentence serves a result with a value that suffices.
 func (f *PolicyResult) firstValueSentence(q *Question) string {
-	c := f.Corrected
-	from := label(q.Values[0])
-	to := label(q.Values[len(q.Values)-1])
-	switch {
-	case f.answer < 0 && c != nil && c.Answer != nil:
-		return fmt.Sprintf("No %s from %s to %s meets the target as simulated; with corrected waits, %s does.", q.valueNoun(), from, to, label(c.Answer))
-	case f.answer < 0:
-		return fmt.Sprintf("No %s from %s to %s meets the target.", q.valueNoun(), from, to)
+	p := f.sufficient
+	seeds := ""
+	if p.differs() {
+		seeds = fmt.Sprintf(" in %d of %d seeds", p.SeedsMet, len(p.Seeds))
 	}
 
-	subject := fmt.Sprintf("The %s %s that meets the target is", q.Extreme, q.valueNoun())
 	if q.buysNodes() {
-		subject = "The fewest nodes that meet the target are"
+		return fmt.Sprintf("On %s, the fewest that meet the target%s, %s.", text.Count(p.Nodes(), "node"), seeds, p.figures(q.Targets))
 	}
-	simulated := label(f.Answer)
+	return fmt.Sprintf("The %s %s that meets the target%s is %s: %s.", q.Extreme, q.valueNoun(), seeds, label(p.Values), p.figures(q.Targets))
+}
 
-	switch p := f.decisive(); {
-	case c != nil && c.Answer == nil && c.MostNodes > 0:
-		return fmt.Sprintf("%s %s as simulated, but none up to %d does with corrected waits.", subject, simulated, c.MostNodes)
-	case c != nil && c.Answer == nil:
-		return fmt.Sprintf("%s %s as simulated, but none does with corrected waits.", subject, simulated)
-	case c != nil && !slices.Equal(c.Answer, f.Answer):
-		return fmt.Sprintf("%s %s (%s in the simulation alone).", subject, label(c.Answer), simulated)
-	case p.differs():
-		return fmt.Sprintf("%s %s, in %d of %d seeds.", subject, simulated, p.SeedsMet, len(p.Seeds))
+// noValueSentences say what the last value gives, if none suffices.
+func (f *PolicyResult) noValueSentences(q *Question) []string {
+	last := f.lastSupported()
+	verb := "meets"
+	if f.Corrected != nil {
+		verb = "is sure to meet"
 	}
-	return fmt.Sprintf("%s %s.", subject, simulated)
+	none := fmt.Sprintf("No %s from %s to %s %s the target.", q.valueNoun(), label(q.Values[0]), label(last.Values), verb)
+
+	if answer.RestLeads(f.logCheck) {
+		return []string{NodesMayHelp}
+	}
+	return []string{none, fmt.Sprintf("At %s, %s.", label(last.Values), last.figures(q.Targets))}
+}
+
+// NodesMayHelp is all that an answer may say of more nodes, if the unexplained waiting leads and no size meets the target.
+const NodesMayHelp = "This log cannot tell whether more nodes would help."
+
+// lastSupported returns the last point of the curve that is within Corrected.MostNodes.
+func (f *PolicyResult) lastSupported() *Point {
+	last := len(f.Curve) - 1
+	if c := f.Corrected; c != nil && c.MostNodes > 0 {
+		for last > 0 && f.Curve[last].Nodes() > c.MostNodes {
+			last--
+		}
+	}
+	return &f.Curve[last]
+}
+
+// figures is a clause with the metric of each target, and the busy share.
+func (p *Point) figures(targets []Target) string {
+	var clauses []string
+	for _, t := range targets {
+		clauses = lists.AppendNew(clauses, fmt.Sprintf("the %s would be %s", metrics.Title(t.Metric), p.expectedText(t.Metric)))
+	}
+	return strings.Join(clauses, ", ") + BusyClause(p.WindowSplit.Useful)
+}
+
+// BusyClause ends a sentence on a size with the share of its GPU-hours that do useful work.
+func BusyClause(share float64) string {
+	return ", with the GPUs " + text.Number(100*share, 0) + "% busy"
 }
 
 // shortMargins gives the headroom beside the fewest nodes, and how long they last.
@@ -116,7 +133,7 @@ func (f *PolicyResult) shortMargins(q *Question) (sentences []string) {
 		return nil
 	}
 	if p.Basis != ByRecord {
-		sentences = append(sentences, f.plannedSentence(q))
+		sentences = append(sentences, f.headroomSentence(q))
 	}
 	for _, l := range p.Lifetimes {
 		repeatsHeadline := l.Nodes == p.Today && !f.Today.suffices()
@@ -127,25 +144,22 @@ func (f *PolicyResult) shortMargins(q *Question) (sentences []string) {
 	return sentences
 }
 
-// plannedSentence keeps headroom, which is the planner's choice, apart from what the targets need.
-func (f *PolicyResult) plannedSentence(q *Question) string {
+// headroomSentence keeps headroom, which is the planner's choice, apart from what the targets need.
+func (f *PolicyResult) headroomSentence(q *Question) string {
 	p := f.Purchase
-	nodes := p.plannedNodes(q)
-	fewest := f.sufficient.Nodes()
-	headroom := PercentOf(p.Headroom)
-	hasTwoAnswers := f.Corrected != nil && !slices.Equal(f.Corrected.Answer, f.Answer)
-
-	switch {
-	case p.Basis == ByRecord:
-		return fmt.Sprintf("Plan for %s: %s.", nodes, noFewerByRecord)
-	case p.Headroom == 0:
-		return fmt.Sprintf("Without headroom, plan for %s.", nodes)
-	case p.Today+p.Difference > q.withHeadroom(fewest):
-		return fmt.Sprintf("Headroom is your choice: %s on %d, raised to a size that meets the target, makes it %s.", headroom, fewest, nodes)
-	case hasTwoAnswers:
-		return fmt.Sprintf("Headroom is your choice: %s on %d makes it %s.", headroom, fewest, nodes)
+	settings := "today's settings"
+	if q.isWhatIf() || len(q.changes) > 0 {
+		settings = "these changes"
 	}
-	return fmt.Sprintf("Headroom is your choice: %s makes it %s.", headroom, nodes)
+	return HeadroomSentence(settings, p.Headroom, p.plannedNodes(q), f.Notes)
+}
+
+// HeadroomSentence gives the nodes with some headroom, and says if the notes of their search have them miss a target.
+func HeadroomSentence(settings string, headroom float64, nodes string, notes notice.List) string {
+	if notes.Has(HeadroomMisses) {
+		nodes += ", which happen to miss the target"
+	}
+	return fmt.Sprintf("With %s and %s headroom: %s.", settings, PercentOf(headroom), nodes)
 }
 
 // plannedNodes writes the size with headroom, and in parentheses what it adds.
@@ -162,9 +176,6 @@ func (p *Purchase) plannedNodes(q *Question) string {
 		facts = append(facts, fmt.Sprintf("saving %s in 30 days", tableprint.Money(-*p.Cost, p.Currency)))
 	default:
 		facts = append(facts, fmt.Sprintf("for %s in 30 days", tableprint.Money(math.Abs(*p.Cost), p.Currency)))
-	}
-	if !p.simulated {
-		facts = append(facts, "not simulated")
 	}
 	return fmt.Sprintf("%s (%s)", text.Count(p.Today+p.Difference, "node"), strings.Join(facts, ", "))
 }

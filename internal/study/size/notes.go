@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -40,6 +41,11 @@ const (
 	// ShortQuotas says that a purchase rests on quotas which add up to less than the cluster.
 	ShortQuotas notice.Code = "short-quotas"
 
+	// HeadroomMisses says that the size with headroom misses a target which the answer meets.
+	HeadroomMisses notice.Code = "headroom-misses"
+	// ScarceResource names the CPUs or the memory that decide a purchase.
+	ScarceResource notice.Code = "scarce-requests"
+
 	oneBurst       notice.Code = "one-burst"
 	partialGang    notice.Code = "partial-gang"
 	onlyOverloaded notice.Code = "only-overloaded"
@@ -65,7 +71,8 @@ func (f *PolicyResult) check(q *Question) notice.List {
 		return append(notes, f.searchNotes(q)...)
 	}
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
-		f.operatorNotes(), f.raisedQuotaNotes(q), f.shortQuotas.notes(), f.feedbackNotes(q), f.oversized.notes(), f.misfitNotes(q), f.outlierNotes(q), f.Burst.Notes(),
+		f.operatorNotes(), f.raisedQuotaNotes(q), f.shortQuotas.notes(), f.feedbackNotes(q), f.oversized.notes(), f.scarce.notes(),
+		f.misfitNotes(q), f.outlierNotes(q), f.Burst.Notes(),
 		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
 		f.projectNotes(q), f.missNotes(q), f.setupNotes(q), q.gpuJobNotes(), f.growthNotes(q), f.failureNotes(), f.searchNotes(q))
 }
@@ -96,8 +103,11 @@ const widerRange = "A wider range in --vary may have one"
 // recordNotes says how far the record supports the answer.
 func (f *PolicyResult) recordNotes(q *Question) (notes notice.List) {
 	switch {
+	case answer.RestLeads(f.logCheck): // the headline says all that is known
 	case f.saysUnexplained(q):
-		notes.Add(f.Record.Cause())
+		t := f.Corrected.unreachable(q)
+		notes.Add(notice.Doubt("unexplained-floor", "The simulation does not explain %s of the recorded %s, which alone exceeds the target.",
+			shortValue(f.Corrected.Unexplained, t.Metric), metrics.Title(t.Metric)), f.Record.Cause())
 	case f.Corrected != nil && f.Corrected.Answer == nil && f.Corrected.MostNodes > 0:
 		notes.Add(notice.Warning("no-corrected-answer", unexplainedLog), f.Record.Cause())
 	case f.Corrected != nil && f.Corrected.Answer == nil:
@@ -153,10 +163,14 @@ func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
 	if p == nil {
 		return nil
 	}
+	if p.Basis != ByRecord && !p.point.suffices() {
+		notes.Add(notice.Warning(HeadroomMisses, "The %s with headroom miss the target, although %d meet it: %s.",
+			text.Count(p.point.Nodes(), "node"), f.sufficient.Nodes(), p.point.figures(q.Targets)))
+	}
 	if p.quotaCap != nil {
 		notes.Add(p.quotaCap.note())
 	}
-	if jobs := f.decisive().Seeds[0].demand.Jobs; q.hasLog && jobs < demand.JobsForRate {
+	if jobs := f.decisive().Seeds[0].demand.Jobs; q.hasLog && jobs < demand.JobsForRate && f.Refusal == nil {
 		notes.Add(notice.Doubt(notice.ShortLog, "A log of %s hardly shows the demand.", text.Count(jobs, "job")).WithRemedy(": ", "size a longer one"))
 	}
 	notes.Add(f.atPeaks...)

@@ -36,6 +36,14 @@ func wantSentence(t *testing.T, f *PolicyResult, part string) {
 	}
 }
 
+// wantDetail is wantSentence for all sentences.
+func wantDetail(t *testing.T, f *PolicyResult, part string) {
+	t.Helper()
+	if all := strings.Join(f.Sentences, " "); !strings.Contains(all, part) {
+		t.Errorf("the sentences lack %q: %s", part, all)
+	}
+}
+
 func TestOffersComeCheapestFirst(t *testing.T) {
 	const speeds = "reference: {gpuModel: a100}\nspeeds: {a100: 1, NVIDIA-H100-80GB: 2}\n"
 	for price, want := range map[float64]string{20: "new: 4 for 80, old: 8 for 96", 30: "old: 8 for 96, new: 4 for 120"} {

@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
@@ -39,41 +38,46 @@ func (a *Answer) underTodaysPolicy() *PolicyResult {
 	return lists.Find(a.Policies, func(f *PolicyResult) bool { return f.Policy == today.Policy })
 }
 
-// leadingSentence gives the nodes needed under today's scheduler.
-func (f *PolicyResult) leadingSentence(q *Question) string {
-	scheduler := ranking.SchedulerOf(f.Policy)
-	source := "the cluster runs"
-	if !q.given.Today().IsKnown() {
-		source = "plan assumes without --policy"
+// leader returns the result whose decision is the headline, or nil if the policies are only compared.
+func (a *Answer) leader() *PolicyResult {
+	supportsPurchase := func(f PolicyResult) bool { return f.Refusal == nil }
+	if today := a.underTodaysPolicy(); today != nil {
+		return today
 	}
+	if len(a.Policies) == 1 || !slices.ContainsFunc(a.Policies, supportsPurchase) {
+		return &a.Policies[0]
+	}
+	return nil
+}
 
-	if !f.hasSize() {
-		return fmt.Sprintf("Under %s, which %s, no number of nodes is shown to meet the target.", scheduler, source)
+// refusal returns that of the leader, or nil.
+func (a *Answer) refusal() *Refusal {
+	if leader := a.leader(); leader != nil {
+		return leader.Refusal
 	}
-	return fmt.Sprintf("Under %s, which %s, the nodes needed are %s, before headroom.", scheduler, source, f.needed())
+	return nil
 }
 
 func (f *PolicyResult) hasSize() bool { return f.needed() != unknown && f.needed() != noneInRange }
 
-// comparedAnswers is the conclusion for several policies.
+// comparedAnswers is the conclusion for several policies, of which none leads.
 func (a *Answer) comparedAnswers() []string {
-	q := a.question
 	sentences := a.comparedToday()
 	if !slices.ContainsFunc(a.Policies, func(f PolicyResult) bool { return f.hasSize() }) {
-		return append(sentences, fmt.Sprintf("No %s is shown to meet the target under any policy.", q.valueNoun()))
+		return append(sentences, fmt.Sprintf("No %s is shown to meet the target under any policy.", a.question.valueNoun()))
 	}
 
-	others := a.Policies
-	if leader := a.underTodaysPolicy(); leader != nil {
-		sentences = append(sentences, leader.leadingSentence(q))
-		others = lists.Filter(others, func(f PolicyResult) bool { return f.Policy != leader.Policy })
-	}
-	sentences = append(sentences, a.neededSentence(others))
-
-	if q.catalogue != nil && q.catalogue.offers != nil && !q.rents {
+	sentences = append(sentences, a.neededSentence(a.Policies))
+	if q := a.question; q.catalogue != nil && q.catalogue.offers != nil && !q.rents {
 		sentences = append(sentences, "These are more of today's nodes; --policy NAME compares the offers.")
 	}
 	return append(sentences, a.comparedGrowth()...)
+}
+
+// underOtherPolicies follows the decision of the leader.
+func (a *Answer) underOtherPolicies(leader *PolicyResult) string {
+	others := lists.Filter(a.Policies, func(f PolicyResult) bool { return f.Policy != leader.Policy })
+	return a.neededSentence(others)
 }
 
 // neededSentence gives the answers under some policies.
@@ -91,8 +95,6 @@ func (a *Answer) neededSentence(results []PolicyResult) string {
 	switch q := a.question; {
 	case q.rents:
 		return fmt.Sprintf("The owned nodes with the least total cost are %s.", values)
-	case a.underTodaysPolicy() != nil:
-		return fmt.Sprintf("The nodes needed are %s.", values)
 	case q.buysNodes():
 		return fmt.Sprintf("Before headroom, the nodes needed are %s.", values)
 	default:
@@ -108,11 +110,11 @@ func (a *Answer) eachPolicyIsTodays() bool {
 	})
 }
 
-// comparedGrowth says how long the recommended nodes would last under today's policy, or else the first that has some.
+// comparedGrowth says how long the recommended nodes would last under the first policy that has some.
 func (a *Answer) comparedGrowth() []string {
-	hasLifetimes := func(f *PolicyResult) bool { return f != nil && f.Purchase != nil && f.Purchase.Lifetimes != nil }
-	f := cmp.Or(a.underTodaysPolicy(), lists.Find(a.Policies, hasLifetimes))
-	if !hasLifetimes(f) {
+	hasLifetimes := func(f *PolicyResult) bool { return f.Purchase != nil && f.Purchase.Lifetimes != nil }
+	f := lists.Find(a.Policies, hasLifetimes)
+	if f == nil {
 		return nil
 	}
 	l := f.Purchase.Lifetimes[len(f.Purchase.Lifetimes)-1]
@@ -167,6 +169,7 @@ var topics = map[notice.Code]string{
 	notice.ShortLog:         "the log is too short",
 	projectEffect:           "the answer includes the added jobs",
 	addedJobsWait:           "some added jobs wait longer than the target",
+	ScarceResource:          "CPUs or memory decide the purchase",
 	onePool:                 "all jobs share one pool",
 	notice.IgnoredSettings:  "settings of the scenario are ignored",
 	notice.RandomFailures:   "the failures are uncertain",
@@ -181,13 +184,25 @@ func (a *Answer) ownNotes() (notes notice.List) {
 	if len(a.Policies) == 1 || a.Doubts != nil {
 		return a.Policies[0].Notes
 	}
+
+	// The faults of another policy cannot reverse the decision of the leader.
+	leader := a.leader()
+	if leader != nil {
+		notes = slices.Clone(leader.Notes)
+	}
 	var all notice.List
 	for i := range a.Policies {
 		for _, n := range a.Policies[i].Notes {
 			n.Policies = []string{a.Policies[i].Policy}
-			all = append(all, n)
+			if leader != nil {
+				n.Weight = min(n.Weight, notice.MayChange)
+			}
+			if !notes.Has(n.Code) {
+				all = append(all, n)
+			}
 		}
 	}
+
 	concerned := func(same []notice.Note) []string {
 		return lists.Distinct(lists.Map(same, func(n notice.Note) string { return n.Policies[0] }))
 	}

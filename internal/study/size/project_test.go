@@ -32,7 +32,7 @@ func TestAProjectIsSetAgainstTheLogAlone(t *testing.T) {
 		q := askOf(t, parse(t, fmt.Sprintf(text, log, c.project)), []string{"nodes=1..8"}, c.target)
 		q.ComparesProject, q.AcceptLoad = true, true
 		_, f := findAnswer(t, q)
-		wantSentence(t, f, c.want)
+		wantDetail(t, f, c.want)
 	}
 }
 

@@ -103,7 +103,7 @@ func TestAWindowThatIsCutShortMeetsNoTarget(t *testing.T) {
 }
 
 // The search tries no other start for a window of a log.
-func TestAnEmptyStartIsSaidOnce(t *testing.T) {
+func TestATriedStartNeedsNoWarning(t *testing.T) {
 	log := "id,submit_seconds,duration_seconds,gpus\n"
 	for i := range 40 {
 		log += fmt.Sprintf("j%d,%d,9000,8\n", i, 600*i)
@@ -113,12 +113,12 @@ func TestAnEmptyStartIsSaidOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	f := parse(t, fmt.Sprintf("cluster: {synthetic: {hosts: 20, gpus: 8}}\nworkload: {trace: {file: %q, window: {to: 1d}}}\npolicies: [gang]\n", path))
-	a, _ := findAnswer(t, askOf(t, f, []string{"nodes=19..20"}, "wait.p95_seconds<=30m"))
+	a, result := findAnswer(t, askOf(t, f, []string{"nodes=19..20"}, "wait.p95_seconds<=30m"))
 	var b strings.Builder
 	if err := a.Render(&b, "markdown"); err != nil {
 		t.Fatal(err)
 	}
-	if n := strings.Count(b.String(), "cluster starts empty"); n != 1 {
+	if n := strings.Count(b.String(), "cluster starts empty"); n > 0 || !result.TriedOtherStart {
 		t.Errorf("it is said %d times:\n%s", n, &b)
 	}
 }

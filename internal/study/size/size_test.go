@@ -99,7 +99,8 @@ func TestBurstsCurve(t *testing.T) {
 	}
 	const want = `Simulated 240 jobs under Kueue. Target: p95 wait at most 30m.
 
-> The smallest value of cluster.nodes[0].count that meets the target is 5.
+> The smallest value of cluster.nodes[0].count that meets the target is 5: the
+> p95 wait would be 30m, with the GPUs 100% busy.
 >
 > ! This rests on one replay; other arrival times can shift it.
 
@@ -116,8 +117,8 @@ count  met  p50 wait    p90  p95    max  load  useful  allocated,  blocked  free
 9      yes        0s     0s  30m    30m  0.56     56%          0%       0%   44%
 10     yes        0s     0s   0s     0s  0.50     50%          0%       0%   50%
 
-cluster.nodes[0].count = 5 is the smallest from 4 to 10 that meets wait.p95_seconds <= 30m:
-wait.p95_seconds is 30m.
+The smallest value of cluster.nodes[0].count that meets the target is 5: the p95 wait would be 30m,
+with the GPUs 100% busy.
 wait.p95_seconds <= 30m is met exactly: with < instead of <= it would not be.
 Work left undone at 5: none, every submitted job finishes.
 This rests on one replay of the jobs; other arrival times or --seeds can change it.
@@ -240,8 +241,8 @@ func TestNullMeetsNothing(t *testing.T) {
 		if found.Met || found.Answer != nil {
 			t.Errorf("%s: met by %v", op, found.Answer)
 		}
-		if !strings.Contains(found.Sentences[0], "wait.max_seconds is never") {
-			t.Error(found.Sentences[0])
+		if !strings.Contains(found.Sentences[1], "would be never") {
+			t.Error(found.Sentences[1])
 		}
 	}
 }
@@ -249,7 +250,7 @@ func TestNullMeetsNothing(t *testing.T) {
 func TestDescending(t *testing.T) {
 	q := newQuestion(t, "bursts.yaml", []string{"nodes=10..4"}, "utilisation>=70%")
 	a, f := findAnswer(t, q)
-	if label(f.Answer) != "7" || !strings.Contains(f.Sentences[0], "nodes = 7 is the largest from 10 to 4 that meets") {
+	if label(f.Answer) != "7" || !strings.Contains(f.Sentences[0], "The largest value of nodes that meets the target is 7") {
 		t.Errorf("%v: %s", f.Answer, f.Sentences[0])
 	}
 	if a.From != "10" || a.To != "4" || a.Count != 7 {

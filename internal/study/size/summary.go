@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report"
 )
@@ -56,21 +55,43 @@ func (p *Point) ends(metric string) string {
 	return metricText(p.Low, metric) + "–" + metricText(p.High, metric)
 }
 
-// decision has what to do under one policy, and then the further sentences of its screen.
-func (f *PolicyResult) decision(q *Question) []string {
-	if q.doubts != nil {
-		sentences, _ := q.refusal()
-		return sentences
+// opening has what to do under one policy, and the further decisions.
+func (f *PolicyResult) opening(q *Question) (o answer.Opening) {
+	switch {
+	case q.doubts != nil:
+		o.IsRefusal = true
+		o.Headline, _ = q.refusal()
+	case f.Refusal != nil:
+		o.IsRefusal = true
+		o.Headline = f.Refusal.Sentences("what to buy")
+		if f.Refusal.Remedy != "" {
+			o.Headline = append(o.Headline, f.Refusal.Remedy+".")
+		}
+		o.Also = f.ConditionalSize()
+	default:
+		o.Headline, o.Also = divide(slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q)))
 	}
-	return slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q))
+	return o
+}
+
+// ConditionalSize gives the size that holds without limits, if only those are unknown. Nobody must give up nodes on that condition.
+func (f *PolicyResult) ConditionalSize() []string {
+	switch {
+	case f.Obstacle != UnknownLimits || f.sufficient == nil || f.Mix != nil:
+		return nil
+	case f.Today.suffices():
+		return []string{"If " + ranking.OnePool + ", today's cluster meets the target."}
+	}
+	return []string{fmt.Sprintf("If %s, the target takes %s in all with today's settings.", ranking.OnePool, text.Count(f.sufficient.Nodes(), "node"))}
 }
 
 // conclude writes the sentences of a policy. They begin as the screen of a search for that policy alone does.
-func (f *PolicyResult) conclude(q *Question, check *metrics.LogCheck, findings notice.Findings) {
-	b := &answer.Brief{IsRefusal: q.doubts != nil, Check: check}
-	b.Headline, b.Also = divide(f.decision(q))
+func (f *PolicyResult) conclude(q *Question, findings notice.Findings) {
+	opening := f.opening(q)
+	screen := &answer.Answer{Brief: opening.Brief(), Findings: findings}
+	screen.Brief.Check = f.logCheck
 
-	headline := (&answer.Answer{Brief: b, Findings: findings}).Conclusion(answer.Text, f.Notes)
+	headline := screen.Conclusion(answer.Text, f.Notes)
 	f.Headline = len(headline)
 	f.Sentences = append(headline, f.details(q)...)
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 )
@@ -90,6 +89,12 @@ func (s *search) readRecord() error {
 		return err
 	}
 	s.logCheck = s.record.Check(logged)
+
+	hasLoggedNodes := record.HasLoggedNodes(logged)
+	s.auditsToday = hasLoggedNodes && s.record.IsAudited()
+	if hasLoggedNodes && !s.q.AcceptLoad {
+		s.smallerCluster = smallerClusterOf(logged)
+	}
 	return s.limitPurchase()
 }
 
@@ -112,12 +117,7 @@ func (s *search) today() (t *Today, err error) {
 		return nil, nil
 	}
 	t = &Today{Nodes: s.q.todaysNodes}
-	if at := s.q.todaysPosition(); at >= 0 {
-		err = s.visit(at)
-		t.point = s.points[at]
-	} else {
-		t.point, err = s.aside(s.q, t.Nodes)
-	}
+	t.point, err = s.pointAt(t.Nodes)
 	if err != nil {
 		return nil, err
 	}
@@ -148,34 +148,37 @@ type OtherStart struct {
 	Nodes *int   `json:"nodes"` // null if no value of the range meets the targets
 }
 
-// triesOtherStart reports whether otherStart settles by runs how much the start of the log matters.
-func (s *search) triesOtherStart() bool {
+// doubtedStart returns the value of workload.start with which to test a size, or "".
+func (s *search) doubtedStart() string {
 	q := s.q
 	hasSize := s.first() >= 0 && q.buysNodes() && q.doubts == nil && !q.rents
 	triesOnlyToday := q.OnlyPurchase && len(q.Values) == 1
-	if !hasSize || !q.startIsOpen || s.record != nil || triesOnlyToday {
-		return false
+	if !hasSize || triesOnlyToday || s.record != nil {
+		return ""
 	}
-	warm, err := q.with([]string{"workload.start", "warm"})
-	return err != nil || !warm.Assumptions.Has(workload.TooShortForWarmStart) // otherStart reports the error
+
+	if other := record.OtherStart(q.given, false); other != nil {
+		return other.Parsed().Workload.Start
+	}
+	return ""
 }
 
 // otherStart returns nil unless the fewest nodes differ by more than a tenth between an empty and a warm start. In a log
 // that is short against its jobs, any difference counts that changes the purchase.
-func (s *search) otherStart() (*OtherStart, error) {
+func (s *search) otherStart(start string) (*OtherStart, error) {
 	q, answer := s.q, s.first()
 
 	// A warm start only adds jobs, so one run a tenth away from the answer tells whether the other start
 	// needs a search. no and yes then bound its answer.
 	nodes := q.nodesAt(answer)
-	other := &OtherStart{Start: "warm"}
+	other := &OtherStart{Start: start}
 	probe, no, yes := nodes+nodes/10, 0, q.nodesAt(len(q.Values)-1)+1
-	if q.evaluator.Base.Workload.Start == "warm" {
-		other.Start, probe = "empty", nodes-nodes/10-1
+	if start == "empty" {
+		probe = nodes - nodes/10 - 1
 	} else if s.points[answer].lateShare() >= demand.EmptyStartMatters {
 		probe = min(probe, max(nodes, q.todaysNodes))
 	}
-	start, err := record.Sets("workload.start", other.Start)
+	withStart, err := record.Sets("workload.start", start)
 	if err != nil || probe < 1 {
 		return nil, err
 	}
@@ -185,7 +188,7 @@ func (s *search) otherStart() (*OtherStart, error) {
 		restarted.bestFit = s.bestFit
 	}
 	meets := func(nodes int) (bool, error) {
-		return restarted.probe(nodes, func() (*scenario.Scenario, error) { return q.withNodes(nodes, start...) })
+		return restarted.probe(nodes, func() (*scenario.Scenario, error) { return q.withNodes(nodes, withStart...) })
 	}
 	met, err := meets(probe)
 	if differs := err == nil && met == (other.Start == "empty"); !differs {

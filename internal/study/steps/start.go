@@ -8,78 +8,41 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// StartRange runs the one policy of a log without steps or recorded waits with the other start. It returns a doubt if the work
-// delay then differs twofold from that of own, and says whether the other start has run.
-func StartRange(ctx context.Context, s *scenario.Scenario, own *metrics.Run, isStated bool) (doubt notice.List, hasRun bool, err error) {
-	start := advise.DoubtedStart(s, isStated)
-	if start == "" || s.TraceFormat == "" || record.Exists(s) {
+// WithOtherStart runs one policy with record.OtherStart. other is nil unless the work delay then differs twofold from that of
+// its own run. The error is that of a run.
+func WithOtherStart(ctx context.Context, s *scenario.Scenario, own *metrics.Run, isStated bool, opts study.Options) (other *metrics.OtherStart, isTested bool, err error) {
+	restarted := record.OtherStart(s, isStated)
+	if restarted == nil {
 		return nil, false, nil
 	}
-	_, other, err := runWith(ctx, s, own.Policy, study.Options{Replays: len(own.Replays), OnlyDelays: true}, "workload.start", start)
-	if other == nil {
+	row, err := runOnly(ctx, restarted, own.Policy, opts)
+	if err != nil {
 		return nil, false, err
 	}
 
 	delay, _ := own.Metrics.Get(metrics.WorkDelay)
-	delays := []float64{delay, other.Amount(metrics.WorkDelay)}
-	if !ranking.DifferTwofold(delays[0], delays[1]) {
+	if !ranking.DifferTwofold(delay, row.Amount(metrics.WorkDelay)) {
 		return nil, true, nil
 	}
-	return notice.List{notice.Doubt(notice.OtherStart, "%s", "work finishes "+ranking.StartSpan(delays, start == "warm"))}, true, nil
+	return &metrics.OtherStart{
+		WorkDelaySeconds: row.Amount(metrics.WorkDelay),
+		JobDelaySeconds:  row.Amount(metrics.JobDelay),
+		IsWarm:           restarted.Config.Warm,
+		IsOverloaded:     ranking.RunNotes([]*ranking.Candidate{row}).Has(notice.Overloaded),
+	}, true, nil
 }
 
-// runWith runs one policy of a scenario after some changes, which are pairs of a path and a value. The row is nil if they make
-// it invalid, as when carried jobs exceed a limit.
-func runWith(ctx context.Context, s *scenario.Scenario, label string, opts study.Options, pairs ...string) (*scenario.Scenario, *ranking.Candidate, error) {
-	f, err := record.With(s.Parsed(), pairs...)
+func runOnly(ctx context.Context, s *scenario.Scenario, label string, opts study.Options) (*ranking.Candidate, error) {
+	alone, err := only(s, label)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	changed, invalid := s.WithFile(f)
-	if invalid != nil {
-		return nil, nil, nil
-	}
-	changed.SetPolicies(s.Policies)
-	changed, err = only(changed, label)
+	outcomes, err := study.Run(ctx, alone.Config, study.Choices(alone), opts)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-
-	outcomes, err := study.Run(ctx, changed.Config, study.Choices(changed), opts)
-	if err != nil {
-		return nil, nil, err
-	}
-	return changed, candidateOf(outcomes[0]), nil
-}
-
-// hasOpenStart reports whether a log has a doubted start, and no recorded waits to judge that.
-func hasOpenStart(s *scenario.Scenario) bool {
-	return advise.DoubtedStart(s, false) != "" && s.TraceFormat != "" && !record.Exists(s)
-}
-
-// addOtherStart runs the first step of a sweep's cell with the other start, and stores its delays if they differ twofold.
-// A cell cannot tell whether the user has stated its start, since a sweep writes that into its study.
-func addOtherStart(ctx context.Context, s *scenario.Scenario, first *ranking.Candidate, opts study.Options) error {
-	opts.IsKept = false
-	other, others, err := runWith(ctx, s, first.Label(), opts, "workload.start", advise.DoubtedStart(s, false))
-	if others == nil {
-		return err
-	}
-
-	step := first.Runs[0].Setup.Step
-	step.TriedOtherStart = true
-	if !ranking.DifferTwofold(first.Amount(metrics.WorkDelay), others.Amount(metrics.WorkDelay)) {
-		return nil
-	}
-	step.OtherStart = &metrics.OtherStart{
-		WorkDelaySeconds: others.Amount(metrics.WorkDelay),
-		JobDelaySeconds:  others.Amount(metrics.JobDelay),
-		IsWarm:           other.Config.Warm,
-		IsOverloaded:     ranking.RunNotes([]*ranking.Candidate{others}).Has(notice.Overloaded),
-	}
-	return nil
+	return candidateOf(outcomes[0]), nil
 }

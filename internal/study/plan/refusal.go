@@ -1,0 +1,60 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// refusalOf words the obstacle of a plan that cannot tell.
+func (s *steps) refusalOf(p *Plan) *size.Refusal {
+	if s.asIs != nil && s.asIs.result.Obstacle == p.Obstacle {
+		return s.asIs.result.Refusal
+	}
+
+	r := &size.Refusal{Obstacle: p.Obstacle}
+	switch p.Obstacle {
+	case DoubtfulLoad:
+		if unit := s.guessedUnit(p); unit != nil {
+			r.Because = unit[0].Text
+			break
+		}
+		r.Because, r.Remedy = s.advice.Doubts[0], size.AcceptLoad
+		r.More = lists.Map(s.advice.Doubts[1:], func(doubt string) string { return "Also, " + doubt + "." })
+	case UnexplainedWaits:
+		return size.UnexplainedBy(p.Record)
+	case Unconfirmed:
+		r.Because, r.More = "no size meets the target once the recorded waits are taken into account", s.unconfirmedSentences(p)
+	case NoPrice:
+		r.Because, r.Remedy = "the owned nodes have no price to weigh against the rented ones", "State it with --price, for one GPU and one hour"
+	case UnknownOutcomes:
+		because, remedy := s.all.advice.WhyUnranked()
+		r.Because, r.More = because, []string{remedy}
+	default:
+		curve := cmp.Or(s.withChanges, s.asIs).result.Curve
+		r.Because = "no change and no size up to " + text.Count(curve[len(curve)-1].Nodes(), "node") + " meets the target"
+		r.More = []string{"Jobs may wait at a limit that does not grow with the cluster, or for a kind of node that it lacks."}
+	}
+	return r
+}
+
+// unconfirmedSentences set the sizes of the simulation beside the wait that the record leaves.
+func (s *steps) unconfirmedSentences(p *Plan) []string {
+	var parts []string
+	if fewest := s.asIs.result.Answer; fewest != nil && s.asIs.result.Mix == nil {
+		parts = append(parts, "the simulation alone needs "+fewest[0]+" nodes")
+	}
+	if lowest := p.lowestWait(); lowest > p.Bound {
+		parts = append(parts, fmt.Sprintf("no size is expected to bring the %s below %s", metrics.Title(p.Metric), tableprint.Rounded(lowest)))
+	}
+	if parts == nil {
+		return nil
+	}
+	return []string{text.Sentence(strings.Join(parts, "; "))}
+}

@@ -1,0 +1,39 @@
+package record
+
+import (
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
+)
+
+// OtherStart returns the scenario with which every command tests what its answer owes to the start of a log, or nil if it needs
+// no test. isStated says that the user has given the start.
+//
+// A log that is short against its jobs does not show what ran before it: an empty start gives too short waits, and a warm one
+// rests on guessed jobs. Recorded waits leave no such doubt, since the match shows how well the start fits.
+func OtherStart(s *scenario.Scenario, isStated bool) *scenario.Scenario {
+	// 1. Find the start that is in doubt.
+	var start string
+	switch {
+	case Exists(s):
+		return nil
+	case s.Warnings.Has(notice.LateWork):
+		start = "warm"
+	case s.Assumptions.Has(workload.WarmStartFromCycles) && !isStated:
+		start = "empty"
+	default:
+		return nil
+	}
+
+	// 2. The scenario may be invalid with the other one, as when carried jobs exceed a limit, or have the same jobs.
+	f, invalid := With(s.Parsed(), "workload.start", start)
+	if invalid != nil {
+		return nil
+	}
+	other, invalid := s.WithFile(f)
+	if invalid != nil || other.Config.NumJobs() == s.Config.NumJobs() {
+		return nil
+	}
+	other.SetPolicies(s.Policies)
+	return other
+}

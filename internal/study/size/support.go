@@ -1,0 +1,172 @@
+package size
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// This file decides, for size and plan alike, whether a log can support a purchase.
+
+// An Obstacle is a reason why there is no purchase.
+type Obstacle string
+
+// The obstacles that lie in the log and what is known of its cluster.
+const (
+	DoubtfulLoad     Obstacle = "doubtful-load"
+	TooShort         Obstacle = "too-short"
+	UnexplainedWaits Obstacle = "unexplained-waits" // the simulation does not reproduce the record
+	UnknownLimits    Obstacle = "unknown-limits"
+	UnlistedQuotas   Obstacle = "unlisted-quotas" // the dump was not allowed to list them
+)
+
+// A Refusal is an Obstacle in words.
+type Refusal struct {
+	Obstacle Obstacle
+	Because  string   // a clause on the log
+	More     []string // sentences that follow it
+	Remedy   string   // names a flag, so a page leaves it out; may be ""
+
+	NodesOfLog string // the value of --nodes that the recorded use suggests, if the given one is in doubt
+}
+
+// The remedies that name a flag.
+const (
+	StateLimits = "State them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none"
+	AcceptLoad  = "If the log and the nodes are right, --accept-load gives the answer"
+)
+
+// Sentences says that the log cannot tell something, such as "what to buy", and why.
+func (r *Refusal) Sentences(what string) []string {
+	return append([]string{"This log cannot tell " + what + ", because " + r.Because + "."}, r.More...)
+}
+
+// Note returns the finding that stops the answer.
+func (r *Refusal) Note() notice.Note {
+	return notice.Doubt(notice.Code(r.Obstacle), "%s", r.Because).WithRemedy(". ", "%s", r.Remedy).Weighing(notice.StopsAnswer)
+}
+
+// refusal returns nil if the log supports a purchase, or the question asks for none. today is nil in that case.
+func (s *search) refusal(today *Today) *Refusal {
+	q := s.q
+	if today == nil || q.doubts != nil {
+		return nil
+	}
+
+	// 1. Waits beside many GPUs that were never used are those of a smaller cluster.
+	if s.smallerCluster != nil && today.missedInRecord() {
+		return s.smallerCluster
+	}
+
+	// 2. Six days with the wait of each job support a size whatever the match and the limits, since the waiting that nodes do not
+	// cure stays in every range. Any other size rests on the simulation alone.
+	if isAudited := s.auditsToday && s.isRecorded(q.Targets[0]); !isAudited {
+		if short := q.shortLog(today); short != nil {
+			return short
+		}
+		if doubt := s.doubtOnSimulation(today); doubt != nil {
+			return doubt
+		}
+	}
+
+	// 3. More nodes do not help the jobs that wait at a quota which the dump lacks.
+	needsNodes := !today.suffices() || q.rents
+	if unlisted := unlistedQuotas(q.given); needsNodes && unlisted != nil {
+		return &Refusal{Obstacle: UnlistedQuotas, Because: "the dump lacks quotas: it was not allowed to list " + text.List(unlisted),
+			Remedy: "Give the account of the dump that permission, and dump again"}
+	}
+	return nil
+}
+
+// shortLog returns nil if the jobs show the demand. Jobs that a user has listed are meant as they are.
+func (q *Question) shortLog(today *Today) *Refusal {
+	const day, periodsPerWait = 24 * 3600, 2
+	workload := q.given.Parsed().Workload
+	log := study.Submissions(q.given)
+	covers := "it covers only " + tableprint.Rounded(log.Seconds)
+	tooShort := func(because string) *Refusal {
+		return &Refusal{Obstacle: TooShort, Because: because, More: []string{"Use a log of some weeks."}}
+	}
+
+	exceedsLog := func(t Target) bool { return t.BoundsTime() && log.Seconds < periodsPerWait*t.Value }
+	if workload.Trace != nil && slices.ContainsFunc(q.Targets, exceedsLog) {
+		return tooShort(covers + ", too little for waits as long as the target")
+	}
+	if workload.Trace != nil && log.Seconds < day && !today.suffices() {
+		return tooShort(covers + ", which is not even one whole day")
+	}
+
+	isSample := workload.Trace != nil || workload.Synthetic != nil
+	if !isSample || log.Seconds >= record.SixDays {
+		return nil
+	}
+	if _, hasTwoParts := demand.Split(scenario.MeasuredJobs(q.given.Config)); !hasTwoParts {
+		return tooShort("it has only " + text.Count(log.Jobs, "job") + " in " + tableprint.Rounded(log.Seconds))
+	}
+	return nil
+}
+
+// doubtOnSimulation returns nil if the simulation explains the record, and knows the limits of the queues. A good match vouches
+// for a cluster without limits.
+func (s *search) doubtOnSimulation(today *Today) *Refusal {
+	q := s.q
+
+	// A cluster that really met the targets, and can keep doing so, needs no model of its waits.
+	isOwnRecord := today.RecordedMet != nil && q.difference.With(s.record, today.Nodes, s.label).Allows(record.ForToday)
+	if isOwnRecord && *today.RecordedMet && today.suffices() && !q.rents && !q.isWhatIf() {
+		return nil
+	}
+
+	var match record.Match
+	if s.record != nil {
+		match = s.record.Match
+	}
+	switch {
+	case match == record.Poor && !s.record.UnderstatesWaits():
+		return &Refusal{Obstacle: UnexplainedWaits, Because: "simulated waits are much longer than the real ones", More: []string{"Check the nodes and the scheduler."}}
+	case match == record.Poor && today.RecordedMet == nil:
+		return UnexplainedBy(s.record)
+	case q.limits == record.LimitsGuessed:
+		return &Refusal{Obstacle: UnknownLimits, Because: "its jobs seem to wait at limits of their queues, which nobody has stated", Remedy: StateLimits}
+	case q.limits == record.LimitsUnknown && match != record.Good:
+		return &Refusal{Obstacle: UnknownLimits, Because: "it names several queues, and nobody has stated their limits", Remedy: StateLimits}
+	}
+	return nil
+}
+
+// UnexplainedBy returns the refusal for a record with longer waits than the simulation has.
+func UnexplainedBy(r *record.Record) *Refusal {
+	return &Refusal{Obstacle: UnexplainedWaits, Because: "the simulation does not explain the real waits", More: []string{r.Cause().Text}}
+}
+
+// smallerClusterOf returns nil unless the jobs of a scenario's log waited as if their cluster had been far smaller.
+func smallerClusterOf(logged *scenario.Scenario) *Refusal {
+	doubt, nodes := record.SmallerCluster(logged, record.Audit(logged))
+	if doubt == nil {
+		return nil
+	}
+	return &Refusal{Obstacle: DoubtfulLoad, Because: doubt[0].Text, Remedy: doubt[0].Remedy + ". " + AcceptLoad, NodesOfLog: nodes}
+}
+
+// unlistedQuotas returns the resources with quotas that a dump lacks.
+func unlistedQuotas(s *scenario.Scenario) (lacking []string) {
+	resources := []string{"clusterqueues.kueue.x-k8s.io", "localqueues.kueue.x-k8s.io", "resourceflavors.kueue.x-k8s.io",
+		"queues.scheduling.volcano.sh", "resourcequotas"}
+	if slices.ContainsFunc(s.Parsed().Queues, func(q file.Queue) bool { return q.Cohort != "" }) {
+		resources = append(resources, "cohorts.kueue.x-k8s.io")
+	}
+	notes := notice.Join(s.Assumptions, s.Warnings)
+	for _, resource := range resources {
+		if notes.LacksList(resource) {
+			lacking = append(lacking, resource)
+		}
+	}
+	return lacking
+}

@@ -1,0 +1,40 @@
+package size
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+)
+
+// hourly returns the rows of some jobs of one node and one hour in each of some hours.
+func hourly(hours, jobs int, queues ...string) (rows string) {
+	for hour := range hours {
+		rows += strings.Repeat(fmt.Sprintf("%d,1,8,%s\n", hour, queues[hour%len(queues)]), jobs)
+	}
+	return rows
+}
+
+func TestWhichLogsSupportAPurchase(t *testing.T) {
+	for _, c := range []struct {
+		name, rows, more, target string
+		want                     Obstacle
+	}{
+		{"three days", hourly(72, 3, "a"), "", "p95<=30m", ""},
+		{"too short for the target", hourly(72, 3, "a"), "", "p95<=48h", TooShort},
+		{"under a day", hourly(20, 9, "a"), "", "p95<=30m", TooShort},
+		{"few jobs", hourly(40, 1, "a"), "", "p95<=30m", TooShort},
+		{"few jobs in three weeks", daily(1, "1,8,a"), "", "p95<=30m", ""},
+		{"unknown limits", hourly(72, 3, "a", "b"), "", "p95<=30m", UnknownLimits},
+		{"with a record that met the target", hourly(72, 2, "a", "b"), "record: {waits: {p95: 20m}}", "p95<=30m", ""},
+		{"far shorter real waits", hourly(72, 3, "a"), "record: {waits: {p95: 1h}}", "p95<=30m", UnexplainedWaits},
+		{"far longer ones, in another statistic", hourly(72, 2, "a"), "record: {waits: {mean: 9h}}", "p95<=30m", UnexplainedWaits},
+	} {
+		a, f := sizeLog(t, 2, c.rows, c.more, c.target)
+		stops := notice.List(a.Findings).OfWeight(notice.StopsAnswer)
+		if f.Obstacle != c.want || stops.Has(notice.Code(c.want)) != (c.want != "") || a.Opening.IsRefusal != (c.want != "") {
+			t.Errorf("%s: obstacle = %q with the stops %v, want %q", c.name, f.Obstacle, stops, c.want)
+		}
+	}
+}
