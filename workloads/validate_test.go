@@ -123,7 +123,10 @@ func TestValidateSlices(t *testing.T) {
 		{TopologyRequest{Mode: TopologyUnconstrained, Slices: [MaxSliceLayers]Slice{{}, {"rack", 2}}}, "podsets[0].topology.slices[1]: expected a layer before it"},
 		{TopologyRequest{Mode: TopologyUnconstrained, Slices: [MaxSliceLayers]Slice{{"rack", 4}, {"host", 3}}},
 			"podsets[0].topology.slices[1].size: 3 pods: expected a divisor of the 4 of the layer before"},
-		{TopologyRequest{Mode: TopologySliceOnly, Slices: [MaxSliceLayers]Slice{{"rack", 3}}}, "podsets[0].topology.slices[0].size: 3: expected a divisor of the 8 pods"},
+		{TopologyRequest{Mode: TopologySliceOnly, Slices: [MaxSliceLayers]Slice{{"rack", 3}}}, ""},
+		{TopologyRequest{Mode: TopologySliceOnly, Slices: [MaxSliceLayers]Slice{{"rack", 9}}}, "podsets[0].topology.slices[0].size: 9: expected at most the 8 pods"},
+		{TopologyRequest{Mode: TopologySliceOnly, Slices: [MaxSliceLayers]Slice{{"rack", 6}, {"host", 3}}},
+			"podsets[0].topology.slices[0].size: 6: expected a divisor of the 8 pods, since there are several layers"},
 	} {
 		err := validateTopology("podsets[0]", &PodSet{Count: 8, Topology: c.ask})
 		if got := ""; err != nil || c.want != "" {

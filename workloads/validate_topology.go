@@ -23,8 +23,13 @@ func validateTopology(field string, p *PodSet) error {
 	if err := validateSlices(field+".topology.slices", &t.Slices); err != nil {
 		return err
 	}
-	if z := t.Slices[0].Size; z > 0 && p.Count%z != 0 {
-		return fieldError(field+".topology.slices[0].size", "%d: expected a divisor of the %d pods", z, p.Count)
+
+	// A single layer may end in a partial slice. Whether that is placed depends on the version of Kueue.
+	switch size := t.Slices[0].Size; {
+	case size > p.Count:
+		return fieldError(field+".topology.slices[0].size", "%d: expected at most the %d pods", size, p.Count)
+	case t.Slices[1].Size > 0 && p.Count%size != 0:
+		return fieldError(field+".topology.slices[0].size", "%d: expected a divisor of the %d pods, since there are several layers", size, p.Count)
 	}
 	return nil
 }

@@ -74,8 +74,8 @@ func (p *placer) whyNever(v sim.View, j, s int32) string {
 		return err.Error()
 	}
 	pods := text.Count(int(r.Count), "pod")
-	if size := max(1, r.Layers[0].Size); r.Count%size != 0 {
-		return fmt.Sprintf("its %s are not a multiple of the slice size %d", pods, size)
+	if !r.FillsSlices() {
+		return fmt.Sprintf("its %s are not a multiple of the slice size %d", pods, r.Layers[0].Size)
 	}
 	why := ""
 	if r.Mode == workloads.TopologyRequired {

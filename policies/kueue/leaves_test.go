@@ -103,3 +103,24 @@ func TestKueue020ChecksTheNodesOfALeaf(t *testing.T) {
 		}
 	}
 }
+
+// Six pods in slices of four need a host for four, and one for the other two.
+func TestKueue020PlacesAPartialSlice(t *testing.T) {
+	for _, e := range []struct {
+		version, gates string
+		starts         bool
+	}{{"0.19", "", false}, {"0.20", "", true}, {"0.20", "TASPartialSlices=false", false}} {
+		sliced := job("A", 0, 6, 1, 10)
+		sliced.PodSets[0].Topology = workloads.TopologyRequest{Mode: workloads.TopologySliceOnly}
+		sliced.PodSets[0].Topology.Slices[0] = workloads.Slice{Level: "host", Size: 4}
+		cfg := &sim.Config{Cluster: rows(t, "2 4"), Until: 100 * sec, Jobs: []workloads.Job{sliced},
+			Queues: []quota.Queue{{Name: "default", Nominal: quota.Amounts{1_000_000}, Covers: [4]bool{true}}}}
+		run, err := sim.New(cfg, NewPolicy("gang-topology", map[string]string{"version": e.version, "gates": e.gates}), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if start := run.Run().Jobs[0].FirstStart; (start >= 0) != e.starts {
+			t.Errorf("%+v: the first start is %d", e, start)
+		}
+	}
+}

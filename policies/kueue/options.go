@@ -147,6 +147,7 @@ func (k *admitter) gates(p *tas.Preset) []featureGate {
 		{"RecomputeAssignmentUponPreemptionTargetsOverlap", &k.rules.RecomputeOverlap, false},
 		{"FlavorFungibilityPreserveScanProgress", &k.rules.PreserveScan, false},
 		{"TASNodeFeasibilityForAllLevels", &k.checksNodes, false},
+		{"TASPartialSlices", &p.PartialSlices, false},
 	}
 }
 

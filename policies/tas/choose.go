@@ -31,6 +31,9 @@ func (s *Search) poolLevel(level int32) {
 // chooseOne picks one domain that fits the whole request. LeastFreeCapacity takes the first that
 // fits the slices; before 0.19 it ignores the leader.
 func (s *Search) chooseOne() bool {
+	if s.tail > 0 {
+		return s.chooseOneWithTail()
+	}
 	need, leaders := s.need(), s.leaders()
 	top := s.pool[0]
 	if s.r.Algo == LeastFreeCapacity {
@@ -97,6 +100,9 @@ func (s *Search) chooseMany(level int32) bool {
 	}
 	if left > 0 {
 		return s.fail(level, need-left)
+	}
+	if s.tail > 0 && !s.widenForTail(rest) {
+		return s.fail(level, need)
 	}
 	return true
 }

@@ -78,6 +78,9 @@ type amount struct {
 func (s *Search) takeFrom(list []int32, a amount) bool {
 	before := len(s.next)
 	s.leaderFirst(list, a)
+	if s.tail > 0 && a.slices {
+		return s.takeWithTail(list, a)
+	}
 	for i := range list {
 		done := false
 		switch {

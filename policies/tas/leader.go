@@ -6,6 +6,10 @@ func (s *Search) leaderFirst(list []int32, a amount) {
 	if !s.r.Hosts || a.leaders == 0 {
 		return
 	}
+	if s.tail > 0 && a.slices {
+		s.leaderFirstWithTail(list, a.left)
+		return
+	}
 	spare := -a.left
 	for _, d := range list {
 		avail, _ := s.capacityOf(d, a.slices)

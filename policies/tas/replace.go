@@ -15,7 +15,8 @@ func (s *Search) Replacement(r *Request, kept []Slot, missing int32) (Request, e
 	if len(kept) == 0 {
 		return n, nil
 	}
-	if z := r.sliceSize(); r.NLayers > 0 && missing%z != 0 {
+	hasLostWholeTail := r.tail() > 0 && s.incompleteSlice(r, kept, missing) < 0
+	if z := r.sliceSize(); r.NLayers > 0 && missing%z != 0 && !hasLostWholeTail {
 		if in := s.incompleteSlice(r, kept, missing); in >= 0 {
 			n.Within = 1 + in
 			n.keepLayer(r, missing)
@@ -32,7 +33,8 @@ func (s *Search) Replacement(r *Request, kept []Slot, missing int32) (Request, e
 	return n, nil
 }
 
-// incompleteSlice returns the first domain with an incomplete innermost slice, or -1.
+// incompleteSlice returns the first domain with an incomplete innermost slice, or -1. A partial slice counts only if no
+// whole one lacks the missing pods.
 func (s *Search) incompleteSlice(r *Request, kept []Slot, missing int32) int32 {
 	layer := r.Layers[0]
 	for i := r.NLayers - 1; i > 0; i-- {
@@ -41,6 +43,7 @@ func (s *Search) incompleteSlice(r *Request, kept []Slot, missing int32) int32 {
 			break
 		}
 	}
+	ofTail := int32(-1)
 	for i := 0; i < len(kept); {
 		domain, pods := s.above(kept[i].Leaf, layer.Level), int32(0)
 		for ; i < len(kept) && s.above(kept[i].Leaf, layer.Level) == domain; i++ {
@@ -49,8 +52,11 @@ func (s *Search) incompleteSlice(r *Request, kept []Slot, missing int32) int32 {
 		if (pods+missing)%layer.Size == 0 {
 			return domain
 		}
+		if r.tail() > 0 && pods%layer.Size != 0 {
+			ofTail = domain
+		}
 	}
-	return -1
+	return ofTail
 }
 
 // above returns the domain of a leaf at a level.

@@ -12,6 +12,7 @@ func TestReplacement(t *testing.T) {
 	s := NewSearch(c, c.HostLevel())
 	in := func(level, node int32) int32 { return 1 + c.DomainOf(node, level) }
 	rack4 := Request{Count: 8, Mode: preferred, NLayers: 1, Layers: [3]Layer{{1, 4}}}
+	partial := Request{Count: 6, Mode: required, NLayers: 1, Layers: [3]Layer{{1, 4}}, Partial: true}
 	only4 := rack4
 	only4.Mode = workloads.TopologySliceOnly
 	two := Request{Count: 8, Mode: preferred, Level: 0, NLayers: 2, Layers: [3]Layer{{0, 4}, {1, 2}}}
@@ -30,6 +31,9 @@ func TestReplacement(t *testing.T) {
 		{"a whole slice goes anywhere", rack4, []Slot{{0, 4}}, 4, 0, Layer{1, 4}},
 		{"the inner layer is kept when it is whole", two, []Slot{{0, 2}, {6, 4}}, 2, in(0, 0), Layer{1, 2}},
 		{"the innermost broken layer decides", two, []Slot{{0, 2}, {3, 1}, {6, 4}}, 1, in(1, 3), Layer{}},
+		{"a partial slice is completed in its domain", partial, []Slot{{0, 4}, {3, 1}}, 1, in(1, 3), Layer{}},
+		{"a whole slice is completed beside a partial one", partial, []Slot{{0, 2}, {3, 3}}, 1, in(1, 3), Layer{}},
+		{"a lost partial slice stays in the required domain", partial, []Slot{{0, 4}}, 2, in(0, 0), Layer{1, 4}},
 		{"no domain lacks them", rack4, []Slot{{0, 4}, {3, 4}}, 3, 0, Layer{1, 4}},
 	} {
 		got, err := s.Replacement(&e.r, e.kept, e.missing)

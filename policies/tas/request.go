@@ -36,6 +36,8 @@ type Preset struct {
 	Affinity bool
 	// StopsAtFull makes LeastFreeCapacity over several domains fail while any domain is full.
 	StopsAtFull bool
+	// PartialSlices allows a shorter last slice in a request with one layer (gate TASPartialSlices).
+	PartialSlices bool
 }
 
 // Version returns the default preset of a Kueue version, such as 0.19, and whether it is known.
@@ -50,6 +52,7 @@ func Version(name string) (Preset, bool) {
 		TakesPerResource: v.Has(kueueversion.UsagePerResource),
 		Affinity:         v.Has(kueueversion.NodeAffinity),
 		StopsAtFull:      v.Has(kueueversion.StopsAtFull),
+		PartialSlices:    v.Has(kueueversion.PartialSlices),
 	}, ok
 }
 
@@ -79,6 +82,7 @@ type Request struct {
 	Balanced bool
 	Hosts    bool  // Preset.LeaderHosts
 	Stops    bool  // Preset.StopsAtFull
+	Partial  bool  // Preset.PartialSlices
 	Within   int32 // 1 + the only domain whose leaves may be used; 0 means all
 }
 
@@ -89,6 +93,17 @@ func (r *Request) sliceSize() int32 {
 	}
 	return r.Layers[0].Size
 }
+
+// tail returns the pods of a partial slice, or 0.
+func (r *Request) tail() int32 {
+	if !r.Partial || r.NLayers != 1 {
+		return 0
+	}
+	return r.Count % r.sliceSize()
+}
+
+// FillsSlices reports whether each pod belongs to a slice. Otherwise the request cannot be placed.
+func (r *Request) FillsSlices() bool { return r.Count%r.sliceSize() == r.tail() }
 
 // sliceLevel returns the level of the outermost slices.
 func (r *Request) sliceLevel(leaf int32) int32 {
@@ -108,6 +123,7 @@ func (r *Request) plain(leaf int32) bool {
 // unconstrained, as in a queue with only TAS flavors. Errors use Kueue's messages.
 func Resolve(t *workloads.TopologyRequest, count int32, c *topology.Cluster, leaf int32, p *Preset) (Request, error) {
 	r := Request{Count: count, Mode: t.Mode, Level: leaf, Algo: p.Algorithm(t.Mode), Balanced: p.Balanced, Hosts: p.LeaderHosts, Stops: p.StopsAtFull}
+	r.Partial = p.PartialSlices
 	switch t.Mode {
 	case workloads.TopologyNone:
 		r.Mode = workloads.TopologyUnconstrained

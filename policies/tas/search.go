@@ -25,6 +25,8 @@ type Search struct {
 	r      Request
 	size   int32                     // of the outermost slices
 	level  int32                     // of the outermost slices
+	tail   int32                     // pods of the partial slice, or 0
+	beside []capacities              // by domain id; filled only with a tail
 	sizeAt [topology.MaxLevels]int32 // of inner slices, by level; 0: none
 	st     []domainState             // by domain id
 	saved  []domainState             // backup of st during balanced placement
@@ -35,7 +37,7 @@ type Search struct {
 	keys   []uint64                  // of the pool, in fast.go
 	dp     dpTable                   // of balanced placement
 
-	Slots   []Slot  // result of the last successful Place, sorted by leaf name
+	Slots   []Slot  // result of the last successful Place, sorted by leaf name, but for a partial slice
 	Leader  int32   // the leaf of the leader, or -1
 	Failure Failure // why the last Place failed
 }
@@ -79,8 +81,11 @@ func (s *Search) LeafLevel() int32 { return s.leaf }
 func (s *Search) Place(r *Request, in *Leaves) bool {
 	s.begin(r)
 	s.fillCounts(in)
+	if s.tail > 0 {
+		s.fillBeside()
+	}
 	level, done := int32(0), false
-	if r.Balanced && r.Mode == workloads.TopologyPreferred {
+	if r.Balanced && r.Mode == workloads.TopologyPreferred && s.tail == 0 { // Kueue balances only whole slices
 		level, done = s.balance()
 	}
 	if !done {
@@ -100,7 +105,7 @@ func (s *Search) Place(r *Request, in *Leaves) bool {
 // begin prepares the buffers for a request.
 func (s *Search) begin(r *Request) {
 	s.r = *r
-	s.size, s.level = r.sliceSize(), r.sliceLevel(s.leaf)
+	s.size, s.level, s.tail = r.sliceSize(), r.sliceLevel(s.leaf), r.tail()
 	s.sizeAt = [topology.MaxLevels]int32{}
 	for i := int32(1); i < r.NLayers; i++ {
 		for l := r.Layers[i-1].Level + 1; l <= r.Layers[i].Level; l++ {
@@ -124,7 +129,7 @@ func (s *Search) need() int32 { return s.r.Count / s.size }
 
 // fail notes how many slices would have fit.
 func (s *Search) fail(level, fit int32) bool {
-	s.Failure = Failure{Fit: fit, Want: s.need(), Level: level}
+	s.Failure = Failure{Fit: fit, Want: s.need() + min(1, s.tail), Level: level}
 	return false
 }
 
@@ -140,6 +145,9 @@ func (s *Search) readResult() {
 		}
 	}
 	s.sortSlots()
+	if s.tail > 0 {
+		s.moveTailLast()
+	}
 }
 
 // Pods is the number of pods in Slots.

@@ -21,7 +21,7 @@ var All = []Version{
 	{"0.13", "v0.13.4", 5 * time.Minute, BlockAdmission | StopsAtFull | UsagePerResource},
 	{"0.17", "v0.17.0", 5 * time.Minute, since017 | UsagePerResource},
 	{"0.19", "v0.19.2", 30 * time.Minute, since019},
-	{"0.20", "v0.20.0", 30 * time.Minute, since019 | RecomputeOverlap | PreserveScan | DefaultPriorityClass | NodeFeasibility | SparkRequests},
+	{"0.20", "v0.20.0", 30 * time.Minute, since019 | RecomputeOverlap | PreserveScan | DefaultPriorityClass | NodeFeasibility | SparkRequests | PartialSlices},
 }
 
 const (
@@ -61,6 +61,7 @@ const (
 	OneTASFlavor         // a PodSet under TAS is refused unless exactly one of its flavors has a topologyName
 	NodeFeasibility      // TAS checks each node even if the hostname is no level
 	SparkRequests        // a SparkApplication needs quota for all that its pods request
+	PartialSlices        // the size of a single layer of slices need not divide the pods
 )
 
 // Has reports whether the version has a feature by default.
