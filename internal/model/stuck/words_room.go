@@ -183,6 +183,9 @@ func closedNodes(nodes []ClosedNode, b brevity) string {
 	return few(lists.Map(nodes, func(n ClosedNode) string { return n.Name + " (which " + n.Reason + ")" }), b)
 }
 
+// InSentence returns the name of the job as a sentence has it.
+func (g Gang) InSentence() string { return g.otherJob(g.Name) }
+
 // otherJob words the name of a job. Slurm's are numbers, which need a noun.
 func (g Gang) otherJob(name string) string {
 	isNumber := strings.IndexAny(name, "0123456789") == 0

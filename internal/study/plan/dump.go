@@ -62,7 +62,7 @@ func (p *Plan) AddPresent(now *stuck.Report, doubts notice.List) {
 	}
 	if longest.Seconds > p.Bound {
 		sentence := fmt.Sprintf("The wait of %s is already at least %s, against a target of %s.",
-			longest.Name, tableprint.Rounded(longest.Seconds), tableprint.Rounded(p.Bound))
+			longest.InSentence(), tableprint.Rounded(longest.Seconds), tableprint.Rounded(p.Bound))
 		p.Reasons = append(p.Reasons, sentence)
 		p.Opening.Also = append(p.Opening.Also, sentence)
 	}
