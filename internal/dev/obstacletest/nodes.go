@@ -18,19 +18,20 @@ func checkNodes(t *testing.T, c Case) (named int) {
 	isTold := map[int32]bool{}
 	for engine.Step() {
 		v, _ := engine.Inspect()
+		var waiting []int32
 		for j := range int32(v.Jobs()) {
-			isWaiting := v.State(j) == sim.Queued || v.State(j) == sim.Admitted && v.Status(j).Bound == 0
-			if !isWaiting || isTold[j] {
-				continue
+			if v.State(j) == sim.Queued || v.State(j) == sim.Admitted && v.Status(j).Bound == 0 {
+				waiting = append(waiting, j)
 			}
-			m, _ := moment.Of(v, s.Config, s.Policies[0].Declaration, s.Policies[0].Params, j)
-			if len(m.Waiting) > 1 {
-				continue
-			}
-			isTold[j] = true
-			if startsWithRoom(t, m) {
-				named++
-			}
+		}
+		if len(waiting) != 1 || isTold[waiting[0]] {
+			continue
+		}
+
+		isTold[waiting[0]] = true
+		m, _ := moment.Of(v, s.Config, s.Policies[0].Declaration, s.Policies[0].Params, waiting[0])
+		if len(m.Waiting) == 1 && startsWithRoom(t, m) {
+			named++
 		}
 	}
 	return named
