@@ -44,6 +44,15 @@ func TestARunConfirmsTheJobsInTheWay(t *testing.T) {
 	}
 }
 
+func TestALowerPriorityOutsideTheTraceIsNotDenied(t *testing.T) {
+	for priority, want := range map[string]int{"5": 1, "-5": 0} {
+		dump := strings.Replace(savedWait(t, "scattered.yaml"), "  nodeName: n0", "  priority: "+priority+"\n  nodeName: n0", 1)
+		if g := firstWait(t, dump); len(g.Obstacles) != want || g.InTheWay == nil {
+			t.Errorf("beside the priority %s: obstacles %+v and in the way %v, want %d obstacles", priority, g.Obstacles, g.InTheWay, want)
+		}
+	}
+}
+
 func TestAQuotaAboveTheNodesSparesAJob(t *testing.T) {
 	dump := savedWait(t, "no-preemption-kueue-over-quota.yaml")
 	o := firstWait(t, dump).Obstacles

@@ -71,6 +71,9 @@ func (im *Import) addRules(g *stuck.Gang, policy string, present *restoredDump, 
 		answer, err = withUnmodelled(im.unmodelledLimit(present, g), g, answer, err)
 		im.spellLevels(&answer, policy)
 	}
+	if im.runsLowerPriority(j) { // the model lacks the pods that belong to no job of the trace
+		answer.Obstacles = lists.Filter(answer.Obstacles, func(o obstacle.Obstacle) bool { return o.Rule != obstacle.NoLowerPriority })
+	}
 
 	switch {
 	case len(answer.Obstacles) > 0 && answer.Obstacles[0].Rule == obstacle.UnmodelledLimit:
@@ -81,6 +84,14 @@ func (im *Import) addRules(g *stuck.Gang, policy string, present *restoredDump, 
 	default:
 		g.SetAnswer(answer)
 	}
+}
+
+// runsLowerPriority reports whether a pod with a lower priority than a job's holds GPUs.
+func (im *Import) runsLowerPriority(j *stuck.Job) bool {
+	holdsGPUs := func(p stuck.Pod) bool { return milliGPUs(p) > 0 }
+	return slices.ContainsFunc(im.Present.Jobs, func(other *stuck.Job) bool {
+		return other.Priority < j.Priority && slices.ContainsFunc(other.Bound, holdsGPUs)
+	})
 }
 
 func (im *Import) jobOf(g *stuck.Gang) *stuck.Job {
