@@ -16,11 +16,12 @@ import (
 // which only one waits in the run.
 func hasJobsInTheWay(g *stuck.Gang) bool { return g.RoomWithout != nil && g.Spare == "" }
 
-// addJobsInTheWay runs the moment without the jobs that leave a wait no room, unless a limit or a domain is its answer.
+// addJobsInTheWay runs the moment without the jobs that leave a wait no room, unless a limit, a domain or a change is
+// its answer.
 func (im *Import) addJobsInTheWay(g *stuck.Gang, policy string, d *restoredDump) {
 	w, isInRun := d.waiters[g.Name]
 	hasOtherAnswer := slices.ContainsFunc(g.Obstacles, func(o obstacle.Obstacle) bool { return o.Holder == "" && o.Rule != obstacle.NoLowerPriority })
-	if !isInRun || hasOtherAnswer || im.lackedLimits(policy, g) != "" || im.unmodelledLimit(d, g) != nil {
+	if !isInRun || hasOtherAnswer || g.Remedy != nil || im.lackedLimits(policy, g) != "" || im.unmodelledLimit(d, g) != nil {
 		return
 	}
 	if _, err := d.inquiry.Obstacles(w.position); err != nil {
