@@ -40,7 +40,10 @@ func WithExcludedNodes(table, excluded []byte) (joined []byte) {
 var squeueHeader = regexp.MustCompile(`(?im)^.*\bJOBID\b.*\bTRES_ALLOC\b`)
 
 // IsSqueue reports whether a text begins like the output of SqueueCommand. Other output of squeue lacks the requests.
-func IsSqueue(head []byte) bool { return squeueHeader.Match(head) }
+func IsSqueue(text []byte) bool {
+	const headSize = 4096 // for the header, and some lines above it
+	return squeueHeader.Match(text[:min(len(text), headSize)])
+}
 
 // ReadSqueue returns an entry for each job in the output of SqueueCommand. Its keys are the titles in lower case.
 func ReadSqueue(name string, data []byte) (jobs []Entry, err error) {

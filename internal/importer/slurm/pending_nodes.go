@@ -35,9 +35,11 @@ type present struct {
 // A shownNode is a node as scontrol show nodes has it.
 type shownNode struct {
 	*slurm.Node
-	entry     slurm.Entry
 	features  []string
 	allocated stuck.Amounts // it lacks gpu if Slurm does not track GPUs there
+
+	isReserved     bool
+	mayServeShards bool // so that GPUs which look free are in use: Slurm counts shards apart from their GPUs
 }
 
 func (s *Files) presentOf(site *scenario.Scenario, jobs []*liveJob, at time.Time) *present {
@@ -73,7 +75,7 @@ func (p *present) readNodes(all []slurm.Node) (nodes []stuck.Node) {
 		if !isShown {
 			continue
 		}
-		n := &shownNode{Node: &all[i], entry: e, features: list(get(e, "AvailableFeatures")), allocated: allocatedOn(e)}
+		n := shownAs(&all[i], e)
 		p.nodes[n.Name] = n
 		p.countsMemory = p.countsMemory || n.allocated[memory] > 0
 
@@ -87,17 +89,16 @@ func (p *present) readNodes(all []slurm.Node) (nodes []stuck.Node) {
 	return nodes
 }
 
-// mayServeShards reports whether GPUs that look free may be in use. Slurm counts shards apart from their GPUs.
-func (n *shownNode) mayServeShards() bool {
-	if strings.Contains(get(n.entry, "CfgTRES"), "gres/shard") {
-		return strings.Contains(get(n.entry, "AllocTRES"), "gres/shard")
-	}
-	return n.Shards > 0 && n.allocated[cpu] > 0
-}
+func shownAs(node *slurm.Node, e slurm.Entry) *shownNode {
+	n := &shownNode{Node: node, features: list(get(e, "AvailableFeatures")), allocated: allocatedOn(e)}
+	state := get(e, "State")
+	n.isReserved = strings.Contains(state, "RESERVED") || strings.Contains(state, "MAINT")
 
-func (n *shownNode) isReserved() bool {
-	state := get(n.entry, "State")
-	return strings.Contains(state, "RESERVED") || strings.Contains(state, "MAINT")
+	n.mayServeShards = n.Shards > 0 && n.allocated[cpu] > 0
+	if tracksShards := strings.Contains(get(e, "CfgTRES"), "gres/shard"); tracksShards {
+		n.mayServeShards = strings.Contains(get(e, "AllocTRES"), "gres/shard")
+	}
+	return n
 }
 
 // allocatedOn takes a value that it cannot read as 0.

@@ -67,9 +67,9 @@ func (p *present) usableNodes(j *liveJob, partition *slurmsite.Partition) (map[s
 		case !isAllowed:
 		case j.GPUType != "" && (n.Slices != nil || strings.Contains(n.GPUModel, "+")):
 			return nil, fmt.Errorf("it does not show which types of GPU are free on %s", decode.Printable(n.Name))
-		case n.isReserved() && p.rules.Reservations == nil:
+		case n.isReserved && p.rules.Reservations == nil:
 			return nil, fmt.Errorf("it lacks the reservation of %s", decode.Printable(n.Name))
-		case n.mayServeShards():
+		case n.mayServeShards:
 			return nil, fmt.Errorf("it does not show which GPUs of %s serve shards", decode.Printable(n.Name))
 		case j.GPUType == "" || strings.EqualFold(j.GPUType, n.GPUModel):
 			among[n.Name] = ""
