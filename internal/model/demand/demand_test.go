@@ -151,18 +151,9 @@ func TestLateLoad(t *testing.T) {
 		{"a quarter shorter than a day", growing(400, hour/5, 2*hour), 0, 0},
 		{"too few late jobs", growing(80, Day, 2*hour), 0, 0},
 	} {
-		l := LateLoadOf(c.jobs, 1000, func(from, to int64) float64 { return 1000 * float64(to-from) })
-		load, doubled := l.WithMoreGPUs(0), l.WithMoreGPUs(1)
-		if math.Abs(load-c.load) > 0.05 || math.Abs(l.Rise-c.rise) > 0.05 || !near(doubled, load/2) {
-			t.Errorf("%s: load %v, with twice the GPUs %v, rise %v", c.name, load, doubled, l.Rise)
+		l := LateLoadOf(c.jobs, func(from, to int64) float64 { return 1000 * float64(to-from) })
+		if math.Abs(l.Load-c.load) > 0.05 || math.Abs(l.Rise-c.rise) > 0.05 {
+			t.Errorf("%s: load %v, rise %v", c.name, l.Load, l.Rise)
 		}
-	}
-}
-
-// Half of the cluster is retired, so adding half of it doubles what is left.
-func TestAddedGPUsCountAgainstThoseThatAreLeft(t *testing.T) {
-	l := LateLoadOf(stream(400, hour, hour), 2000, func(from, to int64) float64 { return 1000 * float64(to-from) })
-	if load, added := l.WithMoreGPUs(0), l.WithMoreGPUs(0.5); load == 0 || !near(added, load/2) {
-		t.Errorf("the load goes from %v to %v, want half", load, added)
 	}
 }

@@ -6,9 +6,8 @@ import "slices"
 // outgrown the cluster, or while nodes have been retired. It is zero if the end shows no rate.
 type LateLoad struct {
 	From int64   // ns at which the last quarter of the period begins
-	load float64 // in that quarter
+	Load float64 // in that quarter
 	Rise float64 // that load over the load of the whole period
-	kept float64 // the share of the cluster's GPUs that exist in that quarter and are no spares
 }
 
 const (
@@ -18,9 +17,8 @@ const (
 	fewestLate = 30
 )
 
-// LateLoadOf takes sorted jobs, at least one, and the milli-GPUs of the whole cluster. capacityBetween returns
-// the milli-GPU x ns that exist between two times.
-func LateLoadOf(jobs []Job, gpus int64, capacityBetween func(from, to int64) float64) LateLoad {
+// LateLoadOf takes sorted jobs, at least one. capacityBetween returns the milli-GPU x ns that exist between two times.
+func LateLoadOf(jobs []Job, capacityBetween func(from, to int64) float64) LateLoad {
 	// The last hundredth of the jobs does not count, or a straggler could stretch the period over idle days.
 	jobs = jobs[:len(jobs)-len(jobs)/100]
 	first, last := jobs[0].Submit, jobs[len(jobs)-1].Submit
@@ -49,8 +47,7 @@ func LateLoadOf(jobs []Job, gpus int64, capacityBetween func(from, to int64) flo
 		return LateLoad{}
 	}
 	load, mean := (lateWork+lateServices)/lateCapacity, (work+lateWork)/capacity
-	whole := float64(float64(gpus) * float64(quarter))
-	return LateLoad{From: from, load: load, Rise: load / mean, kept: lateCapacity / whole}
+	return LateLoad{From: from, Load: load, Rise: load / mean}
 }
 
 // sustainedWork sums the work of some jobs. A few large ones are events rather than a rate, so it drops
@@ -65,12 +62,4 @@ func sustainedWork(works []float64) (sustained float64) {
 		}
 	}
 	return sustained
-}
-
-// WithMoreGPUs returns the load if a share of the cluster is added to it and stays.
-func (l LateLoad) WithMoreGPUs(added float64) float64 {
-	if l.load == 0 {
-		return 0
-	}
-	return l.load / (1 + added/l.kept)
 }

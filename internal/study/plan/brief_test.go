@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
@@ -56,9 +57,9 @@ func TestUnknownLimitsGetTheSizesOfOnePoolAndNoPurchase(t *testing.T) {
 }
 
 // Repeated, the last jobs would hold four nodes for most of the log.
-func TestAPurchaseThatGuessedJobsDecideIsARange(t *testing.T) {
+func TestAPurchaseThatGuessedJobsDecideBeginsWithThatGuess(t *testing.T) {
 	p := planOfLog(t, 1, strings.Repeat("860000,700000,8,q0\n", 4), "warm")
-	if brief := briefOf(t, p); !strings.Contains(brief, "nodes, depending on what ran before the log") {
+	if brief := briefOf(t, p); !strings.HasPrefix(p.Decision, "If "+ranking.StartPremise(true)+", ") || !strings.Contains(brief, " in place of ") {
 		t.Error(brief)
 	}
 }
@@ -129,18 +130,6 @@ func TestChangesThatMayBeEnoughComeBeforeThePurchase(t *testing.T) {
 	p.WithChanges = &Sizing{Curve: []Point{{Range: &audit.Range{Low: p.Bound + 1}}}}
 	if got := s.action(p, notice.List{{Code: restsOnCorrection}}); got != "pack pods, measure again, and expect to buy 3 nodes" {
 		t.Error(got)
-	}
-}
-
-func TestAPurchaseThatTheOtherStartSparesAsksForALongerLog(t *testing.T) {
-	for nodes, isSpared := range map[int]bool{55: true, 62: false} {
-		p := &Plan{Kind: ChangeAndBuy, Nodes: Nodes{Today: 54, ToBuy: new(9)}, Choice: &size.Choice{}}
-		p.Input.Seconds = 1e6
-		result := &size.PolicyResult{OtherStart: &size.OtherStart{Start: "empty", Nodes: &nodes}}
-		p.steps = &steps{today: &scenario.Scenario{}, asIs: &sizing{result: result}}
-		if got := p.steps.precedingSentence(p); strings.Contains(got, "If the cluster started empty, 55 nodes would do") != isSpared || (got != "") != isSpared {
-			t.Errorf("with %d nodes: %q", nodes, got)
-		}
 	}
 }
 

@@ -103,8 +103,6 @@ func (s *steps) purchaseAction(p *Plan) string {
 		return "buy no nodes yet"
 	case nodes == 0:
 		return "buy no nodes"
-	case s.fewerWithOtherStart(p) >= 0:
-		return fmt.Sprintf("buy %d to %s, depending on what ran before the log%s", s.fewerWithOtherStart(p), text.Count(nodes, "node"), quotas)
 	case s.hiddenDemand() != nil:
 		return fmt.Sprintf("buy about %s%s", p.purchase(), quotas)
 	}
@@ -217,11 +215,6 @@ func (s *steps) firstStep(p *Plan) *statement {
 	case p.userBurst != nil && p.userBurst.Limit != nil:
 		action, outcome := ranking.BurstClauses(p.userBurst)
 		return &statement{action: action, outcome: outcome}
-	case p.restsOnStart():
-		other := s.asIs.result.OtherStart
-		nodes := text.Count(max(*other.Nodes, p.Nodes.Today), "node")
-		outcome := fmt.Sprintf("if %s, %s%s would do without any change", ranking.StartPremise(other.Start == "warm"), nodes, s.asIs.quotaClause())
-		return &statement{action: "before you buy, get a log that begins weeks earlier", outcome: outcome}
 	case waiting != nil && waiting.InOrder: // the simulation has that remedy
 		p95 := p.Record.Pair("p95")
 		outcome := fmt.Sprintf("the p95 wait of %s would then be %s", tableprint.Rounded(p95.Recorded), tableprint.Rounded(p95.Predicted))
@@ -231,12 +224,3 @@ func (s *steps) firstStep(p *Plan) *statement {
 }
 
 func (p *Plan) buys() bool { return p.Kind == Buy || p.Kind == ChangeAndBuy }
-
-// restsOnStart reports whether the other start of the log spares the changes and a third of the purchase.
-func (p *Plan) restsOnStart() bool {
-	if p.Kind != ChangeAndBuy || p.steps == nil || p.BuysOffer() {
-		return false
-	}
-	other := p.steps.asIs.result.OtherStart
-	return other != nil && other.Nodes != nil && 3*(*other.Nodes-p.Nodes.Today) <= 2**p.Nodes.ToBuy
-}

@@ -272,7 +272,7 @@ func TestAPlanWithoutAPurchaseGivesTheFewestNodesOfAWarmStart(t *testing.T) {
 	}
 	p := planSite(t, dir, "", 0, "max<=1m")
 	notes := notice.List(p.Findings).Only(notice.OtherStart).OfWeight(notice.MayChange)
-	if p.Kind != Keep || len(notes) != 1 || !strings.HasSuffix(notes[0].Text, "the fewest nodes are 4.") {
+	if p.Kind != Keep || len(notes) != 1 || !strings.HasSuffix(notes[0].Text, "takes 4 nodes in place of 3.") {
 		t.Errorf("%s: %+v", p.Decision, p.Findings)
 	}
 }

@@ -84,12 +84,18 @@ func (s *search) lifetime(nodes int) (Lifetime, error) {
 	})
 }
 
-// Outcome words both ends, to follow a number of nodes.
-func (l Lifetime) Outcome(holds, breaks string) string {
+// Sentence words both ends under a monthly growth. holds and breaks follow a number of nodes.
+func (l Lifetime) Sentence(growth float64, holds, breaks string) string {
+	outcome := holds + " in"
 	if l.Breaks {
-		return fmt.Sprintf("%s from month %d%s", breaks, l.Month, l.otherEnd())
+		outcome = breaks + " from"
 	}
-	return fmt.Sprintf("%s in month %d%s", holds, l.Month, l.otherEnd())
+	return fmt.Sprintf("With %s more demand each month, %s %s month %d%s.", PercentOf(growth), text.Count(l.Nodes, "node"), outcome, l.Month, l.otherEnd())
+}
+
+// OfTarget is the Sentence of nodes that last until they miss the target.
+func (l Lifetime) OfTarget(growth float64) string {
+	return l.Sentence(growth, text.Plural(l.Nodes, "still meets", "still meet")+" the target", meetOrMiss(l.Nodes, false)+" the target")
 }
 
 // otherEnd is a clause on SamePeaks, or "" if both ends agree.
@@ -104,19 +110,6 @@ func (l Lifetime) otherEnd() string {
 		return fmt.Sprintf(", or month %d"+condition, other.Month)
 	}
 	return fmt.Sprintf(", but not from month %d"+condition, l.SamePeaks.Month)
-}
-
-func (l Lifetime) sentence(growth float64) string {
-	cluster := text.Count(l.Nodes, "node")
-	if l.Breaks && l.Month == 0 {
-		return "On " + cluster + " the targets are missed already."
-	}
-	outcome := "still hold"
-	if l.Breaks {
-		outcome = "break"
-	}
-	return fmt.Sprintf("If demand grows by %s a month, the targets %s on %s in month %d, at %.2f times today's demand%s.",
-		PercentOf(growth), outcome, cluster, l.Month, l.Demand, l.otherEnd())
 }
 
 // growthNotes says so if there is no size whose growth could be followed.

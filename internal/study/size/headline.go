@@ -54,6 +54,8 @@ func (f *PolicyResult) action(q *Question) string {
 	switch {
 	case q.limits == record.LimitsUnknown:
 		return fmt.Sprintf("If %s, %s.", ranking.OnePool, action)
+	case f.OtherStart != nil && f.otherStartNotes()[0].InHeadline():
+		return fmt.Sprintf("If %s, %s.", f.OtherStart.OwnPremise(), action)
 	case q.isWhatIf():
 		return fmt.Sprintf("On top of your changes, %s.", action)
 	case len(q.changes) > 0:
@@ -138,7 +140,7 @@ func (f *PolicyResult) shortMargins(q *Question) (sentences []string) {
 	for _, l := range p.Lifetimes {
 		repeatsHeadline := l.Nodes == p.Today && !f.Today.suffices()
 		if !repeatsHeadline {
-			sentences = append(sentences, l.sentence(q.Growth))
+			sentences = append(sentences, l.OfTarget(q.Growth))
 		}
 	}
 	return sentences

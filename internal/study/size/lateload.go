@@ -1,7 +1,6 @@
 package size
 
 import (
-	"slices"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -41,13 +40,12 @@ func (f *PolicyResult) lateLoadNotes(q *Question) notice.List {
 		return nil
 	}
 	p := &f.Curve[f.answer]
-	values, verdict, added := p.Values, "the answer does not hold", 0.0
-	if f.Recommended != nil {
-		values, verdict = f.Recommended, "the recommendation is too small"
-		p, added = f.nearestToRecommended()
+	verdict := "the answer does not hold"
+	if f.Purchase != nil {
+		p, verdict = f.Purchase.point, "the recommendation is too small"
 	}
 	rise := p.median(func(s *Seed) float64 { return s.steady.late.Rise })
-	load := p.median(func(s *Seed) float64 { return s.steady.late.WithMoreGPUs(added) })
+	load := p.median(func(s *Seed) float64 { return s.steady.late.Load })
 	if rise < leastRise || load <= 1 {
 		return nil
 	}
@@ -57,21 +55,11 @@ func (f *PolicyResult) lateLoadNotes(q *Question) notice.List {
 	}
 	start := file.Duration(time.Duration(from).Round(time.Hour))
 	n := notice.Doubt(notice.RisingLoad, "In the last quarter of the period, from %s on, the load is %.1f times its mean and overloads the cluster "+
-		"(load %.2f with %s = %s). If that lasts, %s.", start, rise, load, q.Field, label(values), verdict)
+		"(load %.2f with %s = %s). If that lasts, %s.", start, rise, load, q.Field, label(p.Values), verdict)
 	if keepsTimesOfLog(q.evaluator.Base) {
 		n = n.WithRemedy(". ", "To size that part alone, add --set workload.trace.window.from=%s", start)
 	}
 	return notice.List{n.WithShort("The load rises in the last quarter of the log. If it stays there, this answer is too small.")}
-}
-
-// nearestToRecommended returns the recommended point. A recommendation beyond the range has no run,
-// and then it returns the last point, with the share of its nodes that the recommendation adds.
-func (f *PolicyResult) nearestToRecommended() (p *Point, added float64) {
-	if i := slices.IndexFunc(f.Curve, func(p Point) bool { return slices.Equal(p.Values, f.Recommended) }); i >= 0 {
-		return &f.Curve[i], 0
-	}
-	p = &f.Curve[len(f.Curve)-1]
-	return p, float64(f.Purchase.Today+f.Purchase.Difference)/float64(p.Nodes()) - 1
 }
 
 // keepsTimesOfLog reports whether the jobs come from a log whose times are those of the run, and

@@ -54,7 +54,7 @@ func steadyStateOf(r *sim.Result, offered *demand.Offered, confined *parts) stea
 		return steadyState{}
 	}
 	between := func(from, to int64) float64 { return capacityBetween(r, from, to) }
-	s := steadyState{load: load, sustained: work.IsSustained(), late: demand.LateLoadOf(jobs, r.Config.Cluster.Capacity()[topology.GPU], between)}
+	s := steadyState{load: load, sustained: work.IsSustained(), late: demand.LateLoadOf(jobs, between)}
 	busiest, ofPart := confined.busiest(work, offered.Arrivals, workOf)
 	if ofPart > fullLoad && load <= fullLoad {
 		s.part, s.load = busiest, ofPart

@@ -118,8 +118,7 @@ func (a *Answer) comparedGrowth() []string {
 		return nil
 	}
 	l := f.Purchase.Lifetimes[len(f.Purchase.Lifetimes)-1]
-	return []string{fmt.Sprintf("With %s more demand each month, %s under %s %s.", PercentOf(a.question.Growth),
-		text.Count(l.Nodes, "node"), f.Policy, l.Outcome("still meet the target", "miss the target"))}
+	return []string{"Under " + f.Policy + ": " + l.OfTarget(a.question.Growth)}
 }
 
 // What needed returns for a policy without an answer.

@@ -27,19 +27,6 @@ func (s *search) findScarcity(f *PolicyResult) (*scarcity, error) {
 	}
 	toBuy := f.Choice.point.Nodes() - s.q.todaysNodes
 
-	trial := s.over(nil, nil)
-	trial.q.Seeds, trial.need = nil, 1 // another seed could draw the jobs again
-	trial.bestFit = s.bestFit
-	sufficesWithout := func(resources []topology.Resource, added int) (bool, error) {
-		return trial.probe(s.q.todaysNodes+added, func() (*scenario.Scenario, error) {
-			smaller, err := s.q.reduced(f.Choice, added)
-			if err != nil {
-				return nil, err
-			}
-			return withinShares(smaller, resources), nil
-		})
-	}
-
 	// 1. Only a resource of which some pod asks for more than its GPUs' share can run out first.
 	exceeded := lists.Filter([]topology.Resource{topology.CPU, topology.Memory}, func(r topology.Resource) bool { return exceedsShare(s.q.given, r) })
 	var suspects [][]topology.Resource
@@ -53,7 +40,7 @@ func (s *search) findScarcity(f *PolicyResult) (*scarcity, error) {
 	// 2. Name the one that saves most nodes, and both only if together they save more.
 	var found *scarcity
 	for _, resources := range suspects {
-		saves, err := sufficesWithout(resources, toBuy-1)
+		fewer, saves, err := s.leastPurchase(f.Choice, toBuy-1, func(smaller *scenario.Scenario) *scenario.Scenario { return withinShares(smaller, resources) })
 		if err != nil {
 			return nil, err
 		}
@@ -61,10 +48,7 @@ func (s *search) findScarcity(f *PolicyResult) (*scarcity, error) {
 			continue
 		}
 
-		toBuy, err = leastThat(func(added int) (bool, error) { return sufficesWithout(resources, added) }, -1, toBuy-1)
-		if err != nil {
-			return nil, err
-		}
+		toBuy = fewer
 		columns := slices.DeleteFunc(lists.Map(resources, s.q.given.RequestColumn), func(title string) bool { return title == "" })
 		found = &scarcity{resources: resources, columns: lists.Distinct(columns), nodes: s.q.todaysNodes + toBuy, isToday: toBuy == 0}
 		if found.isToday {

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
@@ -211,13 +212,17 @@ func (f *PolicyResult) otherStartNotes() notice.List {
 	if o == nil {
 		return nil
 	}
-	answer, short := "no value of the range meets the targets", "no size meets the target"
+	outcome := "no size meets the target"
 	if o.Nodes != nil {
-		answer = fmt.Sprintf("the answer is %d in place of %s", *o.Nodes, label(f.Answer))
-		short = "the fewest are " + text.Count(*o.Nodes, "node")
+		outcome = fmt.Sprintf("the target takes %s in place of %s", text.Count(*o.Nodes, "node"), label(f.Answer))
 	}
-	n := notice.Doubt(notice.OtherStart, "If the cluster starts %s, %s. The log has no waits that tell which start is right.", o.Start, answer).
-		WithRemedy("; ", "a figure that you know does, as in --recorded mean=31m").
-		WithShort("If the cluster starts %s, %s. A real wait, as in --recorded mean=31m, tells which start is right.", o.Start, short)
+	n := notice.Doubt(notice.OtherStart, "If %s, %s.", ranking.StartPremise(o.Start == "warm"), outcome).
+		WithRemedy(". ", "A real wait, as in --recorded mean=31m, tells whether that is so")
+	if needsNoNodes := o.Nodes != nil && max(*o.Nodes, f.decisive().Nodes()) <= f.Today.Nodes; needsNoNodes {
+		n.Weight = notice.MayChange
+	}
 	return notice.List{n}
 }
+
+// OwnPremise is a clause on the start that the answer has, and that a purchase therefore rests on.
+func (o *OtherStart) OwnPremise() string { return ranking.StartPremise(o.Start != "warm") }
