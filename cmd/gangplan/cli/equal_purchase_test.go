@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
@@ -21,6 +22,7 @@ type sizeAsIs struct {
 	Obstacle            size.Obstacle
 	Match, GradeOfCheck record.Match
 	Nodes, WithHeadroom int
+	LeadsWithCause      bool
 }
 
 // fourteenHours has three jobs of one node every 84 minutes, which two nodes run in two turns.
@@ -37,6 +39,12 @@ func fourteenHours(t *testing.T) string {
 func askSizeAndPlan(t *testing.T) {
 	withQuotas := func(t *testing.T) string { return sampleLog(t) + " --quotas llm=48,speech=16,vision=32" }
 	withoutScheduler := func(t *testing.T) string { return strings.TrimSuffix(monthOfThetaGPU(t), " --policy backfill") }
+	asScenario := func(t *testing.T) string {
+		log, _, _ := strings.Cut(sampleLog(t), " ")
+		path := filepath.Join(t.TempDir(), "site.yaml")
+		write(t, path, fmt.Sprintf("cluster: {synthetic: {hosts: 12, gpus: 8}}\nworkload: {trace: {file: %q}}\npolicies: [gang, backfill]\n", log))
+		return "-f " + path + " --quotas llm=48,speech=16,vision=32"
+	}
 	for _, c := range []struct {
 		name     string
 		input    func(*testing.T) string
@@ -46,6 +54,7 @@ func askSizeAndPlan(t *testing.T) {
 		{"the sample", withQuotas, "p95<=6h", ""},
 		{"a month of ThetaGPU", monthOfThetaGPU, "p95<=2h", ""},
 		{"the same without a scheduler", withoutScheduler, "p95<=2h", ""},
+		{"the sample as a scenario with two policies", asScenario, "p95<=6h", ""},
 		{"14 hours", fourteenHours, "p95<=30m", size.TooShort},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -64,12 +73,13 @@ func askSizeAndPlan(t *testing.T) {
 
 func sizeAsIsOf(t *testing.T, a size.Answer) sizeAsIs {
 	t.Helper()
-	today := &a.Policies[0]
-	if len(a.Policies) > 1 {
-		today = lists.Find(a.Policies, func(f *size.PolicyResult) bool { return f.Policy == "backfill" })
+	today := lists.Find(a.Policies, func(f *size.PolicyResult) bool { return strings.Contains(a.Opening.Subject, ranking.SchedulerOf(f.Policy)) })
+	if today == nil {
+		t.Fatalf("the first line names no scheduler: %s", a.Opening.Subject)
 	}
 
 	asIs := sizeAsIs{Policy: today.Policy, Obstacle: today.Obstacle, Match: today.Match, GradeOfCheck: record.Match(a.Check.Match)}
+	asIs.LeadsWithCause = a.Check.LacksWaiting
 	if today.Obstacle != "" || today.Purchase == nil {
 		return asIs
 	}
@@ -90,5 +100,7 @@ func planAsIs(p plan.Plan) sizeAsIs {
 		GradeOfCheck: record.Match(p.Check.Match),
 		Nodes:        file.Or(p.Nodes.AsIs, 0),
 		WithHeadroom: file.Or(p.Nodes.WithHeadroom, 0),
+
+		LeadsWithCause: p.Check.LacksWaiting,
 	}
 }

@@ -119,7 +119,7 @@ func TestAnUnexplainedWaitIsAddedAndNotMultiplied(t *testing.T) {
 	if !slices.Equal(f.Corrected.Answer, []string{"10"}) || math.Abs(onTen/3600-5.7) > 0.1 || today != 4*3600 {
 		t.Errorf("the corrected answer is %v, with %v s on 10 nodes and %v s today", f.Corrected.Answer, onTen, today)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "98% of its waiting is unexplained")
+	wantHeadline(t, f.Sentences[:f.Headline], "Buy no nodes.", "Poor match")
 }
 
 func TestNoClusterShrinksWhileItsRecordMissesTheTarget(t *testing.T) {

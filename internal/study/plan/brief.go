@@ -32,10 +32,8 @@ func (s *steps) opening(p *Plan) *answer.Opening {
 	case p.LeadsWithKubeScheduler():
 		o.Headline = s.fitting.Decision().Sentences()
 		o.Also = []string{p.statement.on("you run " + ranking.BatchScheduler)}
-	case answer.RestLeads(p.Check) && p.hasOnlyOptions() && p.ChangedToday() == nil:
-		o.Headline = p.statement.sentences()
 	case answer.RestLeads(p.Check):
-		o.Headline = append([]string{size.NodesMayHelp}, p.statement.sentences("the log lacks nothing")...)
+		o.Headline = p.decisionSentences()
 	case first != nil:
 		o.Headline = first.sentences()
 		o.Also = append(p.AfterRemedy.sentences(), p.statement.on("you skip that"))
@@ -52,6 +50,7 @@ func (s *steps) opening(p *Plan) *answer.Opening {
 	isConditional := p.HasEarlierStep() || p.Burst != nil || p.SlowClass != nil
 	if !isConditional {
 		o.Also = append(o.Also, p.HeadroomFigure()...)
+		o.Stated = []notice.Code{size.HeadroomMisses}
 	}
 	return o
 }

@@ -224,3 +224,12 @@ func (s *steps) firstStep(p *Plan) *statement {
 }
 
 func (p *Plan) buys() bool { return p.Kind == Buy || p.Kind == ChangeAndBuy }
+
+// decisionSentences words the statement. A size holds only on a condition if the unexplained waiting leads.
+func (p *Plan) decisionSentences() []string {
+	namesNoSize := p.hasOnlyOptions() && p.ChangedToday() == nil
+	if !answer.RestLeads(p.Check) || namesNoSize {
+		return p.statement.sentences()
+	}
+	return append([]string{size.NodesMayHelp}, p.statement.sentences(size.NoHiddenCause)...)
+}

@@ -43,22 +43,17 @@ func (a *Answer) opening() *answer.Opening {
 	switch leader := a.leader(); {
 	case q.doubts != nil:
 		o = a.Policies[0].opening(q)
-	case len(a.Policies) == 1:
-		o = leader.opening(q)
-		a.addValues(&o)
 	case leader != nil:
 		o = leader.opening(q)
-		if !o.IsRefusal {
-			o.Also = append(o.Also, a.underOtherPolicies(leader))
-		}
-		a.addPolicies(&o)
+		o.Also = append(o.Also, a.underOtherPolicies(leader)...)
+		a.addValues(&o, leader)
 	default:
 		o.Headline, o.Also = divide(a.comparedAnswers())
 		a.addPolicies(&o)
 	}
 
 	o.Subject = a.subject()
-	o.Stated = []notice.Code{notice.IndependentFailures} // failureNotes says what that means for the answer
+	o.Stated = []notice.Code{notice.IndependentFailures, HeadroomMisses} // failureNotes and headroomSentence have those
 	if o.IsRefusal {
 		o.Stated = lists.Map(notice.List(a.Findings).OfWeight(notice.StopsAnswer), func(n notice.Note) notice.Code { return n.Code })
 	}
@@ -80,8 +75,8 @@ func (a *Answer) addPolicies(o *answer.Opening) {
 	}
 }
 
-func (a *Answer) addValues(o *answer.Opening) {
-	q, f := a.question, &a.Policies[0]
+func (a *Answer) addValues(o *answer.Opening, f *PolicyResult) {
+	q := a.question
 	o.SetTable(f.hardwareTable(q))
 	corrected := "The waits are adjusted by how far the simulation missed the real ones."
 	if len(o.Rows) == 0 {
@@ -118,15 +113,15 @@ func (a *Answer) subject() string {
 		targets = append(targets, metrics.Title(t.Metric)+" "+boundWords[t.Op]+" "+value)
 	}
 	s := "Simulated " + text.Count(a.Policies[0].Curve[0].Seeds[0].demand.Jobs, "job")
-	if len(a.Policies) == 1 {
-		s += " under " + ranking.SchedulerOf(a.Policies[0].Policy)
-	}
-	s += ". Target: " + text.List(targets) + "."
+	target := " Target: " + text.List(targets) + "."
 
-	if today := a.underTodaysPolicy(); today != nil && !a.question.given.Today().IsKnown() {
-		s += " " + AssumedScheduler(today.Policy)
+	switch today, leader := a.underTodaysPolicy(), a.leader(); {
+	case today != nil && !a.question.given.Today().IsKnown():
+		return s + "." + target + " " + AssumedScheduler(today.Policy)
+	case leader != nil:
+		return s + " under " + ranking.SchedulerOf(leader.Policy) + "." + target
 	}
-	return s
+	return s + "." + target
 }
 
 // shortValue writes a metric of a point or of the record.
@@ -148,7 +143,7 @@ func (f *PolicyResult) hardwareTable(q *Question) tableprint.Grid {
 
 // AssumedScheduler says which scheduler the sizes assume if none is named, and why.
 func AssumedScheduler(policy string) string {
-	why := "the scenario's first"
+	why := "the first of the scenario's policies"
 	if policy == scenario.Batch {
 		why = "as most batch sites run that"
 	}

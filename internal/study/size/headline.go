@@ -31,6 +31,8 @@ func (f *PolicyResult) shortAnswer(q *Question) []string {
 		return append(offers, f.firstValueSentence(q))
 	case f.Purchase.Basis == ByRecord: // it overrules the fewest nodes
 		return []string{fmt.Sprintf("Plan for %s: %s.", f.Purchase.plannedNodes(q), noFewerByRecord), f.firstValueSentence(q)}
+	case answer.RestLeads(f.logCheck):
+		return []string{NodesMayHelp, f.action(q), f.firstValueSentence(q)}
 	}
 	return []string{f.action(q), f.firstValueSentence(q)}
 }
@@ -52,6 +54,8 @@ func (f *PolicyResult) action(q *Question) string {
 	}
 
 	switch {
+	case answer.RestLeads(f.logCheck):
+		return fmt.Sprintf("If %s, %s.", NoHiddenCause, action)
 	case q.limits == record.LimitsUnknown:
 		return fmt.Sprintf("If %s, %s.", ranking.OnePool, action)
 	case f.OtherStart != nil && f.otherStartNotes()[0].InHeadline():
@@ -80,7 +84,11 @@ func (f *PolicyResult) firstValueSentence(q *Question) string {
 	}
 
 	if q.buysNodes() {
-		return fmt.Sprintf("On %s, the fewest that meet the target%s, %s.", text.Count(p.Nodes(), "node"), seeds, p.figures(q.Targets))
+		fewest := "the fewest"
+		if skipsSmaller := p.Nodes() > 1 && q.positionOf(p.Nodes()-1) < 0; skipsSmaller {
+			fewest = "the fewest of the sizes tried"
+		}
+		return fmt.Sprintf("On %s, %s that meet the target%s, %s.", text.Count(p.Nodes(), "node"), fewest, seeds, p.figures(q.Targets))
 	}
 	return fmt.Sprintf("The %s %s that meets the target%s is %s: %s.", q.Extreme, q.valueNoun(), seeds, label(p.Values), p.figures(q.Targets))
 }
@@ -100,8 +108,11 @@ func (f *PolicyResult) noValueSentences(q *Question) []string {
 	return []string{none, fmt.Sprintf("At %s, %s.", label(last.Values), last.figures(q.Targets))}
 }
 
-// NodesMayHelp is all that an answer may say of more nodes, if the unexplained waiting leads and no size meets the target.
+// NodesMayHelp begins what an answer says of more nodes, if the unexplained waiting leads.
 const NodesMayHelp = "This log cannot tell whether more nodes would help."
+
+// NoHiddenCause is the premise of a size that follows NodesMayHelp.
+const NoHiddenCause = "you rule out a hidden cause"
 
 // lastSupported returns the last point of the curve that is within Corrected.MostNodes.
 func (f *PolicyResult) lastSupported() *Point {

@@ -23,19 +23,13 @@ func (q *Question) labelsIn(s *scenario.Scenario) []string {
 	return lists.AppendNew(labels, s.Today().Policy)
 }
 
-// underTodaysPolicy returns the result that leads a comparison for a log, or nil. If nothing shows the scheduler of a
-// scenario that lists its own policies, none of them leads.
+// underTodaysPolicy returns the result that leads a comparison for a log, as plan decides under that policy alone. It may be nil.
 func (a *Answer) underTodaysPolicy() *PolicyResult {
 	q := a.question
 	if !q.hasLog || !q.buysNodes() || q.rents || q.Labels != nil {
 		return nil
 	}
-	today := q.given.Today()
-	isListed := slices.ContainsFunc(q.given.Policies, func(c scenario.PolicyChoice) bool { return c.Label == today.Policy })
-	if isListed && !today.IsKnown() {
-		return nil
-	}
-	return lists.Find(a.Policies, func(f *PolicyResult) bool { return f.Policy == today.Policy })
+	return lists.Find(a.Policies, func(f *PolicyResult) bool { return f.Policy == q.given.Today().Policy })
 }
 
 // leader returns the result whose decision is the headline, or nil if the policies are only compared.
@@ -74,10 +68,13 @@ func (a *Answer) comparedAnswers() []string {
 	return append(sentences, a.comparedGrowth()...)
 }
 
-// underOtherPolicies follows the decision of the leader.
-func (a *Answer) underOtherPolicies(leader *PolicyResult) string {
+// underOtherPolicies follows the decision of the leader. It is nil if none of them has a size.
+func (a *Answer) underOtherPolicies(leader *PolicyResult) []string {
 	others := lists.Filter(a.Policies, func(f PolicyResult) bool { return f.Policy != leader.Policy })
-	return a.neededSentence(others)
+	if leader.Refusal != nil || !slices.ContainsFunc(others, func(f PolicyResult) bool { return f.hasSize() }) {
+		return nil
+	}
+	return []string{a.neededSentence(others)}
 }
 
 // neededSentence gives the answers under some policies.

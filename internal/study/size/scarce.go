@@ -125,5 +125,6 @@ func (c *scarcity) notes() notice.List {
 	if c.isToday {
 		nodes = "today's " + nodes
 	}
-	return notice.List{notice.Doubt(ScarceResource, "The requests for %s decide this purchase, as jobs wait for them beside free GPUs. Without that, %s would meet the target.", lacking, nodes)}
+	return notice.List{notice.Doubt(ScarceResource, "This purchase is for %s, and not for GPUs. "+
+		"If no job asked for more than its GPUs' share of a node, %s would meet the target.", lacking, nodes)}
 }

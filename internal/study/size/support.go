@@ -119,8 +119,8 @@ func (s *search) doubtOnSimulation(today *Today) *Refusal {
 	q := s.q
 
 	// A cluster that really met the targets, and can keep doing so, needs no model of its waits.
-	isOwnRecord := today.RecordedMet != nil && q.difference.With(s.record, today.Nodes, s.label).Allows(record.ForToday)
-	if isOwnRecord && *today.RecordedMet && today.suffices() && !q.rents && !q.isWhatIf() {
+	staysAsItIs := today.isKept() && q.difference.With(s.record, today.Nodes, s.label).Allows(record.ForToday)
+	if staysAsItIs && !q.rents && !q.isWhatIf() {
 		return nil
 	}
 

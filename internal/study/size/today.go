@@ -226,3 +226,8 @@ func (f *PolicyResult) otherStartNotes() notice.List {
 
 // OwnPremise is a clause on the start that the answer has, and that a purchase therefore rests on.
 func (o *OtherStart) OwnPremise() string { return ranking.StartPremise(o.Start != "warm") }
+
+// isKept reports whether today's nodes really met the targets, and can keep doing so. t may be nil.
+func (t *Today) isKept() bool {
+	return t != nil && t.RecordedMet != nil && *t.RecordedMet && t.suffices()
+}
