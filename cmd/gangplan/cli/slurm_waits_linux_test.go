@@ -15,7 +15,13 @@ func checkWaitsForNodes(c *slurmCluster) {
 	await := func(job, state string) {
 		c.until("job "+job+" is "+state, func() bool { return c.run("squeue", "-h", "-o", "%T %r", "-j", job) == state })
 	}
+	// The last job must end before the daemons do, or its slurmstepd would outlive the test.
+	cancelAll := func() {
+		c.run("scancel", "--partition=gpu")
+		c.until("no job is left", func() bool { return c.run("squeue", "-h") == "" })
+	}
 
+	cancelAll()
 	for _, scarce := range []struct {
 		name, resource, occupant, waiting string
 		flags                             []string
@@ -23,8 +29,6 @@ func checkWaitsForNodes(c *slurmCluster) {
 		{"scattered", "gres/gpu", "--gres=gpu:1 --mem=1G", "--gres=gpu:h100:4 --mem=1G --exclude=gpu01", nil},
 		{"memory", "memory", "--gres=gpu:1 --mem=60G", "--gres=gpu:1 --mem=20G --nodes=2", []string{"--anonymize"}},
 	} {
-		c.shell("scancel --partition=gpu")
-		c.until("no job is left", func() bool { return c.run("squeue", "-h") == "" })
 		for _, node := range []string{"gpu01", "gpu02"} {
 			await(submit(scarce.occupant+" --nodelist="+node), "RUNNING None")
 		}
@@ -47,5 +51,6 @@ func checkWaitsForNodes(c *slurmCluster) {
 
 		c.run("scancel", waits[0].InTheWay...)
 		await(job, "RUNNING None")
+		cancelAll()
 	}
 }
