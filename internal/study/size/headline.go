@@ -25,16 +25,18 @@ func (f *PolicyResult) shortAnswer(q *Question) []string {
 		return append(f.Mix.sentences(), offers...)
 	case f.buysOffer() && (f.Purchase != nil || q.byKind):
 		return offers
+	case f.sufficient == nil && f.answer >= 0 && f.Corrected == nil && f.Today != nil:
+		return []string{"No size is recommended, as only fewer nodes than today's meet the target.", firstValueSentence(q, &f.Curve[f.answer])}
 	case f.sufficient == nil:
 		return append(offers, f.noValueSentences(q)...)
 	case f.Purchase == nil || offers != nil:
-		return append(offers, f.firstValueSentence(q))
+		return append(offers, firstValueSentence(q, f.sufficient))
 	case f.Purchase.Basis == ByRecord: // it overrules the fewest nodes
-		return []string{fmt.Sprintf("Plan for %s: %s.", f.Purchase.plannedNodes(q), noFewerByRecord), f.firstValueSentence(q)}
+		return []string{fmt.Sprintf("Plan for %s: %s.", f.Purchase.plannedNodes(q), noFewerByRecord), firstValueSentence(q, f.sufficient)}
 	case answer.RestLeads(f.logCheck):
-		return []string{NodesMayHelp, f.action(q), f.firstValueSentence(q)}
+		return []string{NodesMayHelp, f.action(q), firstValueSentence(q, f.sufficient)}
 	}
-	return []string{f.action(q), f.firstValueSentence(q)}
+	return []string{f.action(q), firstValueSentence(q, f.sufficient)}
 }
 
 // saysUnexplained reports whether the waiting that the simulation lacks exceeds a target by itself.
@@ -75,9 +77,8 @@ func (q *Question) valueNoun() string {
 	return "value of " + q.Field
 }
 
-// firstValueSentence serves a result with a value that suffices.
-func (f *PolicyResult) firstValueSentence(q *Question) string {
-	p := f.sufficient
+// firstValueSentence names the first point that meets the targets.
+func firstValueSentence(q *Question, p *Point) string {
 	seeds := ""
 	if p.differs() {
 		seeds = fmt.Sprintf(" in %d of %d seeds", p.SeedsMet, len(p.Seeds))
