@@ -46,7 +46,7 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 		mark(f.sufficient.Values, "answer")
 		mark(f.Curve[min(f.answer+1, len(f.Curve)-1)].Values)
 	}
-	if f.answer >= 0 && f.Corrected != nil && !slices.Equal(f.Corrected.Answer, f.Answer) {
+	if f.answer >= 0 && f.Corrected != nil && !slices.Equal(f.Corrected.Answer, f.Answer) && f.Refusal == nil {
 		mark(f.Answer, "needed in the replay")
 	}
 	if f.answer > 0 {

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -68,6 +69,9 @@ func (f *PolicyResult) opening(q *Question) (o answer.Opening) {
 			o.Headline = append(o.Headline, f.Refusal.Remedy+".")
 		}
 		o.Also = f.ConditionalSize()
+	case f.Purchase != nil && f.Today.suffices() && f.Match == record.Poor: // such a replay must not headline a smaller cluster
+		sentences := f.shortAnswer(q)
+		o.Headline, o.Also = divide(slices.Concat(sentences[:1], f.shortToday(q), sentences[1:], f.shortMargins(q)))
 	default:
 		o.Headline, o.Also = divide(slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q)))
 	}

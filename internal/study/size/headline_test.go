@@ -1,0 +1,61 @@
+package size
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/answer"
+)
+
+// steadyJobs keep two of four nodes busy.
+const steadyJobs = `cluster: {synthetic: {hosts: 4, gpus: 8}}
+policies: [backfill]
+workload: {jobs: [{id: j, count: 48, submitEvery: 1h, gpus: 16, duration: 1h}]}`
+
+func TestTheHeadlineClaimsOnlyWhatTheRangeShows(t *testing.T) {
+	for _, c := range []struct{ vary, target, want string }{
+		{"nodes=1..4", "p95<=1m", "On 2 nodes, the fewest that meet"},
+		{"nodes=1,3,4", "p95<=1m", "On 3 nodes, the fewest of the sizes tried that meet"},
+		{"nodes=2..5", "utilisation>=90%", "No size is recommended, as only fewer nodes than today's meet the target. On 2 nodes"},
+	} {
+		a, _ := findAnswer(t, askOf(t, parse(t, steadyJobs), []string{c.vary}, c.target))
+		if got := strings.Join(a.Opening.Headline, " "); !strings.Contains(got, c.want) {
+			t.Errorf("%s: headline = %q, want %q", c.vary, got, c.want)
+		}
+	}
+}
+
+// A job starts at once each hour, and every seventh hour another one is held for three hours beside free nodes.
+func TestUnexplainedWaitingLeadsOnlyIfTodayMissesTheTarget(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
+	for hour := range 240 {
+		log += fmt.Sprintf("%d,%d,8,0\n", hour, 1+hour%2)
+		if hour%7 == 0 {
+			log += fmt.Sprintf("%d,1,8,3\n", hour)
+		}
+	}
+	path := filepath.Join(t.TempDir(), "log.csv")
+	if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f := parse(t, fmt.Sprintf("cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {trace: {file: %q}}\npolicies: [backfill]\n", path))
+
+	missed, _ := findAnswer(t, askOf(t, f, []string{"nodes=3..5"}, "p95<=30m"))
+	if !answer.RestLeads(missed.Check) || missed.Opening.Headline[0] != NodesMayHelp {
+		t.Errorf("headline = %q with the check %+v, want no verdict on nodes", missed.Opening.Headline, missed.Check)
+	}
+
+	met, result := findAnswer(t, askOf(t, f, []string{"nodes=3..5"}, "p95<=5h"))
+	headline := strings.Join(met.Opening.Headline, " ")
+	if answer.RestLeads(met.Check) || !strings.HasPrefix(headline, "Buy no nodes. Today's 4 nodes meet the target") {
+		t.Errorf("headline = %q with the check %+v, want today's nodes", headline, met.Check)
+	}
+
+	result.logCheck = missed.Check
+	if got := result.shortAnswer(met.question); got[0] != NodesMayHelp || !strings.HasPrefix(got[1], "If "+NoHiddenCause) {
+		t.Errorf("a size beside leading unexplained waiting = %q, want a condition", got)
+	}
+}
