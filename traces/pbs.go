@@ -177,17 +177,12 @@ func (r *reading) readPBSRun(e *entry, runs *attempts) error {
 // leaveOutSuspension gives a job that was suspended the walltime that it has used, as sacct's Elapsed does. Any other
 // job has held its nodes from its start to its end, with its prologue and the staging of its files.
 func (r *reading) leaveOutSuspension(e *entry, record pbsRecord) {
-	const longestPrologue = 10 * minute
-	used, err := parseDuration(record.get("resources_used.walltime"), second)
-	if r.err != nil || err != nil || used < 0 || used >= e.job.Duration {
+	if r.err != nil || !r.pbs.suspended[record.get("pbs_id")] {
 		return
 	}
-
-	switch {
-	case r.pbs.suspended[record.get("pbs_id")]:
-		e.job.Duration = used
-	case e.job.Duration-used > longestPrologue:
-		r.suspect("counts from its start to its end, but has used less walltime; if it was suspended, its work is overstated")
+	used, err := parseDuration(record.get("resources_used.walltime"), second)
+	if err == nil && used >= 0 {
+		e.job.Duration = min(used, e.job.Duration)
 	}
 }
 

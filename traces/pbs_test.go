@@ -77,22 +77,21 @@ func TestPBSCountsTheTimeInWhichAJobRan(t *testing.T) {
 	const suspended, used = "03/02/2026 00:00:00;z;1;\n", "resources_used.walltime=00:10:00"
 	rerun, last := pbsRun("R", 5, 105, ""), pbsRun("E", 200, 220, "")
 	for name, c := range map[string]struct {
-		files      []string
-		seconds    int64
-		isDoubtful bool
+		files   []string
+		seconds int64
 	}{
-		"a rerun":                  {[]string{rerun + last}, 120, false},
-		"in files of any order":    {[]string{last, rerun, rerun}, 120, false},
-		"it is still queued":       {[]string{rerun}, 100, false},
-		"deleted before its rerun": {[]string{rerun + pbsRun("E", 5, 900, "")}, 100, false},
-		"suspended":                {[]string{pbsRun("E", 5, 3605, used), suspended}, 600, false},
-		"a prologue":               {[]string{pbsRun("E", 5, 705, used)}, 700, false},
-		"no record of suspension":  {[]string{pbsRun("E", 5, 3605, used)}, 3600, true},
+		"a rerun":                  {[]string{rerun + last}, 120},
+		"in files of any order":    {[]string{last, rerun, rerun}, 120},
+		"it is still queued":       {[]string{rerun}, 100},
+		"deleted before its rerun": {[]string{rerun + pbsRun("E", 5, 900, "")}, 100},
+		"suspended":                {[]string{pbsRun("E", 5, 3605, used), suspended}, 600},
+		"suspended before a rerun": {[]string{suspended + pbsRun("R", 5, 3605, used) + pbsRun("E", 4000, 4020, used)}, 620},
+		"no record of suspension":  {[]string{pbsRun("E", 5, 3605, used)}, 3600},
 	} {
 		tr := mustReadFiles(t, c.files...)
 		j := tr.Jobs[0]
-		if len(tr.Jobs) != 1 || j.Duration != c.seconds*second || j.RecordedWait.Or(0) != 5*second || len(tr.Suspicious) > 0 != c.isDoubtful {
-			t.Errorf("%s: got %s with %v, want %d s after a wait of 5", name, describe(tr.Jobs), tr.Suspicious, c.seconds)
+		if len(tr.Jobs) != 1 || j.Duration != c.seconds*second || j.RecordedWait.Or(0) != 5*second {
+			t.Errorf("%s: got %s, want %d s after a wait of 5", name, describe(tr.Jobs), c.seconds)
 		}
 	}
 }
