@@ -131,7 +131,8 @@ func queuedJobOf(e slurm.Entry) *liveJob {
 
 	j := liveJobOf(func(column string) string { return get(e, cmp.Or(squeueTitles[column], column)) }, options)
 	j.isFromSqueue = true
-	if e.Has("eligible_time") && get(e, "ELIGIBLE_TIME") == "" {
+	isHeld := get(e, "PRIORITY") == "0" // whatever its reason, which is free text after a failed launch
+	if isHeld || e.Has("eligible_time") && get(e, "ELIGIBLE_TIME") == "" {
 		j.eligible = time.Time{}
 	}
 	return j

@@ -38,6 +38,7 @@ type shownNode struct {
 	features  []string
 	allocated stuck.Amounts // it lacks gpu if Slurm does not track GPUs there
 
+	keptBy         *liveJob // a running job with --exclusive=user, or nil
 	isReserved     bool
 	mayServeShards bool // so that GPUs which look free are in use: Slurm counts shards apart from their GPUs
 }
@@ -51,9 +52,22 @@ func (s *Files) presentOf(site *scenario.Scenario, jobs []*liveJob, at time.Time
 	if len(running) < len(jobs) {
 		snapshot.Nodes = p.readNodes(s.Nodes)
 		snapshot.Jobs = p.occupants(running, snapshot.Nodes)
+		p.markKeptNodes(running)
 	}
 	p.findRoom = snapshot.NewSearch()
 	return p
+}
+
+// markKeptNodes marks the nodes that a running job keeps for its user.
+func (p *present) markKeptNodes(running []*liveJob) {
+	for _, j := range lists.Filter(running, func(j *liveJob) bool { return j.options["exclusive"] == "user" }) {
+		hosts, _ := slurm.Hosts(j.nodeList)
+		for _, host := range hosts {
+			if n := p.nodes[host]; n != nil {
+				n.keptBy = j
+			}
+		}
+	}
 }
 
 func (p *present) isEligible(j *liveJob) bool {
@@ -115,6 +129,7 @@ func allocatedOn(node slurm.Entry) stuck.Amounts {
 }
 
 // closedStates words the states in which a node takes no job. One that is powered down does, since Slurm starts it.
+// The first match counts.
 var closedStates = []struct {
 	pattern *regexp.Regexp
 	words   string
@@ -122,6 +137,8 @@ var closedStates = []struct {
 	{regexp.MustCompile(`^DOWN`), "is down"},
 	{regexp.MustCompile(`DRAIN`), "is drained"},
 	{regexp.MustCompile(`FAIL`), "is failing"},
+	{regexp.MustCompile(`POWERING_DOWN`), "is powering down"},
+	{regexp.MustCompile(`POWER`), ""}, // it is off or booting, and so need not respond
 	{regexp.MustCompile(`NOT_RESPONDING|\*`), "is not responding"},
 }
 
@@ -133,7 +150,7 @@ func closedBecause(node slurm.Entry) string {
 			continue
 		}
 		reason := []rune(get(node, "Reason"))
-		if len(reason) == 0 {
+		if len(reason) == 0 || state.words == "" {
 			return state.words
 		}
 		return state.words + ` for "` + string(reason[:min(longestReason, len(reason))]) + `"`

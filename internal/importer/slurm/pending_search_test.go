@@ -19,7 +19,7 @@ func shown(name string, gpus, cpus, gibibytes int, settings string) string {
 		"   CfgTRES=cpu=32,gres/gpu=4\n   AllocTRES=cpu=%[2]d,gres/gpu=%[5]d\n\n", name, cpus, 1024*gibibytes, cmp.Or(settings, "Weight=1"), gpus)
 }
 
-var queueTitles = strings.Fields("JOBID STATE REASON PARTITION RESERVATION SUBMIT_TIME ELIGIBLE_TIME TIME_LIMIT PRIORITY NODES TRES_ALLOC " +
+var queueTitles = strings.Fields("JOBID STATE REASON USER PARTITION RESERVATION SUBMIT_TIME ELIGIBLE_TIME TIME_LIMIT PRIORITY NODES TRES_ALLOC " +
 	"TRES_PER_NODE TRES_PER_JOB OVER_SUBSCRIBE NODELIST REQ_NODES EXC_NODES LICENSES FEATURES")
 
 // queued returns a row of squeue from TITLE=VALUE. By default the job has been next since 09:00, and needs a node's GPUs.
@@ -117,6 +117,12 @@ func TestAPendingJobIsSearchedOnItsOwnNodes(t *testing.T) {
 
 		"drained nodes": {job: "PARTITION=first REASON=ReqNodeNotAvail,", files: withNodes(shown("g1", 1, 4, 8, drained)),
 			want: finding{Cause: "no-matching-node", Closed: `g1 is drained for "Low RealMemory";`}},
+		"a node that powers down": {job: "PARTITION=first", files: withNodes(shown("g1", 0, 0, 0, "State=IDLE+CLOUD+POWERING_DOWN")),
+			want: finding{Cause: "no-matching-node", Closed: "g1 is powering down;"}},
+		"a node that boots": {files: withNodes(shown("g1", 1, 4, 8, "State=MIXED+CLOUD+NOT_RESPONDING+POWERING_UP")), want: onNode("1")},
+		"a node of another user": {job: small + " PARTITION=first USER=ann", others: running("1", "g1", oneGPU+" USER=bo OVER_SUBSCRIBE=USER"),
+			want: finding{Cause: "no-matching-node", Closed: "g1 is kept for the user of job 1;"}},
+		"a node of its own user": {job: "USER=bo", others: running("1", "g1", oneGPU+" USER=bo OVER_SUBSCRIBE=USER"), want: onNode("1")},
 		"hidden jobs": {job: "PARTITION=first", files: withNodes(shown("g1", 2, 8, 16, "")),
 			want: finding{Cause: "no-room", Lacks: "gres/gpu g1", Without: "1 the unidentified jobs on g1", Starts: true}},
 		"a job with unequal shares": {job: "TRES_PER_NODE=gres:gpu:2 PARTITION=first", others: running("4", "g[1-2]", "cpu=4,node=2,gres/gpu=4"),
@@ -135,6 +141,7 @@ func TestAPendingJobIsSearchedOnItsOwnNodes(t *testing.T) {
 
 		"another reason":     {job: "REASON=Licenses", want: finding{Cause: stuck.Pending}},
 		"a held job":         {job: "REASON=JobHeldUser ELIGIBLE_TIME=N/A", want: finding{Cause: stuck.Held}},
+		"held by a requeue":  {job: "REASON=JobHoldMaxRequeue PRIORITY=0", want: finding{Cause: stuck.Held}},
 		"a throttled array":  {job: "REASON=JobArrayTaskLimit", want: finding{Cause: stuck.Held}},
 		"an impossible size": {job: "TRES_PER_NODE=gres:gpu:9", want: finding{Cause: stuck.Pending}},
 	} {

@@ -71,7 +71,10 @@ func (p *present) usableNodes(j *liveJob, partition *slurmsite.Partition) (map[s
 			return nil, fmt.Errorf("it lacks the reservation of %s", decode.Printable(n.Name))
 		case n.mayServeShards:
 			return nil, fmt.Errorf("it does not show which GPUs of %s serve shards", decode.Printable(n.Name))
-		case j.GPUType == "" || strings.EqualFold(j.GPUType, n.GPUModel):
+		case j.GPUType != "" && !strings.EqualFold(j.GPUType, n.GPUModel):
+		case n.keptBy != nil && n.keptBy.User != j.User:
+			among[n.Name] = "is kept for the user of job " + decode.Printable(n.keptBy.id)
+		default:
 			among[n.Name] = ""
 		}
 	}
