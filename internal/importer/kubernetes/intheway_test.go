@@ -53,6 +53,41 @@ func TestALowerPriorityOutsideTheTraceIsNotDenied(t *testing.T) {
 	}
 }
 
+func TestASavedDumpGivesItsRule(t *testing.T) {
+	for name, want := range map[string]obstacle.Rule{
+		"limit-kai":                        obstacle.QuotedLimit,
+		"limit-share":                      obstacle.AtLimit,
+		"limit-volcano":                    obstacle.AtLimit,
+		"limit-volcano-root":               obstacle.AtLimit,
+		"limit-yunikorn":                   obstacle.AtLimit,
+		"no-preemption-kueue-never":        obstacle.Forbidden,
+		"no-preemption-kueue-nominal":      obstacle.HolderWithin,
+		"no-preemption-kueue-reserved":     obstacle.AtLimit,
+		"no-preemption-pods-never":         obstacle.NeverPreempts,
+		"no-preemption-volcano-actions":    obstacle.NoAction,
+		"no-preemption-volcano-enqueue":    obstacle.NotEnqueued,
+		"no-preemption-volcano-gang":       obstacle.AtMinimum,
+		"no-preemption-yunikorn-fence":     obstacle.Fenced,
+		"no-preemption-yunikorn-guarantee": obstacle.NoGuarantee,
+	} {
+		if o := firstWait(t, savedWait(t, name+".yaml")).Obstacles; len(o) == 0 || o[0].Rule != want {
+			t.Errorf("%s: obstacles %+v, want the rule %s first", name, o, want)
+		}
+	}
+}
+
+func TestASavedDumpGivesItsCause(t *testing.T) {
+	for name, want := range map[string]stuck.Cause{
+		"admitted-but-suspended": "suspended-after-admission",
+		"pending-pods-ray":       "no-room",
+		"pending-pods-rollout":   "no-room",
+	} {
+		if got := firstWait(t, savedWait(t, name+".yaml")).Cause; got != want {
+			t.Errorf("%s: cause = %q, want %q", name, got, want)
+		}
+	}
+}
+
 func TestAQuotaAboveTheNodesSparesAJob(t *testing.T) {
 	dump := savedWait(t, "no-preemption-kueue-over-quota.yaml")
 	o := firstWait(t, dump).Obstacles
