@@ -29,7 +29,7 @@ func tresColumnsOf(header []string, columns []int) *tresColumns {
 
 // isBesideTRES reports whether a field takes a column by its usual name in such a table.
 func isBesideTRES(field string) bool {
-	return isTime(field) || slices.Contains([]string{"id", "state", "tenant", "nodes"}, field)
+	return isTime(field) || slices.Contains([]string{"id", "state", "tenant", "nodes", gpuTypeField}, field)
 }
 
 // findTRES sets r.tres if the table has such columns. The later files of a log are taken to be like the first.

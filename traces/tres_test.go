@@ -39,6 +39,14 @@ func TestAColumnOfTRESIsKnownByItsValues(t *testing.T) {
 	}
 }
 
+func TestAColumnOfGPUTypesAppliesBesideTRES(t *testing.T) {
+	rows := strings.NewReplacer(`node=2"`, `node=2",a100`, `node=1"`, `node=1",`).Replace(rowsWithTRES)
+	jobs := mustRead(t, "id,submit,start,end,resources,gpu_type"+rows, "").Jobs
+	if first, second := jobs[0].Slurm.GPUType, jobs[1].Slurm.GPUType; first != "a100" || second != "h100" {
+		t.Errorf("types %q and %q, want a100 from the column and h100 from the TRES", first, second)
+	}
+}
+
 func TestTheFirstGPUsMayComeLate(t *testing.T) {
 	withoutGPUs := strings.Repeat("\n0,2026-03-02 00:00:00,2026-03-02 00:00:00,2026-03-02 01:00:00,\"cpu=8,node=1\"", 2*sampledRows)
 	tr, err := readFiles(Options{GPUJobsOnly: true}, "id,submit,start,end,resources"+withoutGPUs+rowsWithTRES)
