@@ -39,7 +39,7 @@ func durationFlag(name, value string) (int64, error) {
 
 // inspectorFor takes the value of --nodes, which may be empty.
 func inspectorFor(nodes string) (*tracetool.Inspector, error) {
-	shape, err := quickstart.ParseShape(nodes)
+	shape, err := file.ParseShape(nodes)
 	if err == nil || nodes == "" {
 		return &tracetool.Inspector{NodeGPUs: shape.GPUs, ClusterGPUs: shape.Total()}, nil
 	}

@@ -47,6 +47,7 @@ type Cluster struct {
 	// change when the cluster grows.
 	Declared *topology.Cluster
 	JobGPUs  int64 // the milli-GPU to which a load refers
+	baseGPUs int64 // as in file.Scale
 	NodeGPUs int64 // the size of node by which jobs without a shape are divided
 	Spares   []sim.SparePool
 	Rented   [][]int32 // the nodes of each rented pool
@@ -75,11 +76,12 @@ type Cluster struct {
 
 // Growth says which nodes are added to the declared ones, or left out.
 type Growth struct {
-	Scale  float64        // scale.cluster; 0 means 1
-	Nodes  map[string]int // scale.nodes
-	Offers []file.Offer
-	Spares *file.Spares
-	Rented []file.RentedPool
+	BaseGPUs int64
+	Scale    float64        // scale.cluster; 0 means 1
+	Nodes    map[string]int // scale.nodes
+	Offers   []file.Offer
+	Spares   *file.Spares
+	Rented   []file.RentedPool
 	// A spare replaces only nodes of its own flavors and partitions.
 	Flavors []file.Flavor
 	Slurm   *file.Slurm
@@ -106,6 +108,7 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 	cluster := &Cluster{Cluster: declared, Declared: declared, DeclaredNames: NamesOf(declaredList.nodes),
 		entries: described.Nodes, likes: map[string]string{}, Bought: map[string]*file.Offer{}}
 	cluster.Guessed = declaredList.guessed
+	cluster.baseGPUs = growth.BaseGPUs
 	cluster.SizeJobsWithout(nil)
 	cluster.hasGPURacks = !ownsNone && showsRackSize(declared)
 	switch {
@@ -181,6 +184,7 @@ func (c *Cluster) SizeJobsWithout(later map[string]bool) {
 		first = c.Declared
 	}
 	c.JobGPUs, c.NodeGPUs = first.Capacity()[topology.GPU], cmp.Or(first.DominantNodeGPUs(), workloads.DefaultNodeGPUs)
+	c.JobGPUs = cmp.Or(c.baseGPUs*topology.Milli, c.JobGPUs)
 }
 
 func scaleCluster(list nodeList, y float64, r *stage.Report) nodeList {

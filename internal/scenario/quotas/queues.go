@@ -68,7 +68,7 @@ func Resolve(spec Spec, cluster *clusters.Cluster, r *stage.Report) Queues {
 	out.Cohorts = resolveCohorts(spec.Cohorts, spec.Flavors, spec.GPUResource, r)
 	checkScale(spec.Scale, r)
 	if spec.Scale.GrowsQuotas() {
-		scaleQuotas(&out, spec.Queues, spec.Scale.QuotaShares, cluster, r)
+		scaleQuotas(&out, spec.Queues, spec.Scale, cluster, r)
 	}
 	out.Locals = resolveLocalQueues(spec.LocalQueues, out.Names(), r)
 	out.Usage, out.ExtendedWeights = resolveAdmissionFairSharing(spec.FairSharing, spec.Imported, r)

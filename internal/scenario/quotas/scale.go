@@ -28,7 +28,15 @@ func quotaFactor(scale *file.Scale, cluster *clusters.Cluster) float64 {
 	if !scale.GrowsQuotas() || before == 0 {
 		return 1
 	}
-	return float64(after) / float64(before)
+	return float64(after) / float64(before) * listedPerBase(scale, cluster)
+}
+
+// listedPerBase returns the factor by which the listed nodes already differ from the cluster that the quotas were stated for.
+func listedPerBase(scale *file.Scale, cluster *clusters.Cluster) float64 {
+	if scale.BaseGPUs == 0 {
+		return 1
+	}
+	return float64(cluster.Declared.Capacity()[topology.GPU]) / topology.Milli / float64(scale.BaseGPUs)
 }
 
 // AssumeScaled states that scale.quotas has changed a quota.
@@ -37,13 +45,14 @@ func AssumeScaled(r *stage.Report) {
 }
 
 // scaleQuotas gives queues and cohorts the same share of a scaled cluster as of the declared one.
-func scaleQuotas(queues *Queues, given []file.Queue, shares map[string]float64, cluster *clusters.Cluster, r *stage.Report) {
+func scaleQuotas(queues *Queues, given []file.Queue, scale *file.Scale, cluster *clusters.Cluster, r *stage.Report) {
+	shares := scale.QuotaShares
 	if len(shares) > 0 && checkShares(queues, shares, r) && queues.Factor > 1 {
 		divideGain(queues, shares, r)
 		return
 	}
 	factor := queues.Factor
-	ofFlavor := flavorFactors(queues.Flavors, cluster, factor)
+	ofFlavor := flavorFactors(queues.Flavors, scale, cluster, factor)
 	changes := factor != 1
 	for flavor := range int32(len(queues.Flavors)) { // one may gain what another loses
 		changes = changes || ofFlavor(flavor) != 1
@@ -69,7 +78,7 @@ func scaleQuotas(queues *Queues, given []file.Queue, shares map[string]float64, 
 // flavorFactors returns the factor of each flavor's quota, which follows that flavor's own GPUs. Kueue would admit
 // jobs to quota that has grown without its nodes, where they wait although another flavor has room. A flavor
 // without GPUs gets the factor of the cluster.
-func flavorFactors(flavors []topology.Flavor, cluster *clusters.Cluster, ofCluster float64) func(flavor int32) float64 {
+func flavorFactors(flavors []topology.Flavor, scale *file.Scale, cluster *clusters.Cluster, ofCluster float64) func(flavor int32) float64 {
 	service := cluster.Largest()
 	factors := make([]float64, len(flavors))
 	for f := range flavors {
@@ -87,7 +96,7 @@ func flavorFactors(flavors []topology.Flavor, cluster *clusters.Cluster, ofClust
 		hasPool := func(nodes []int32) bool { return len(nodes) > 0 && flavors[f].Has(&cluster.Nodes[nodes[0]]) }
 		switch {
 		case before > 0:
-			factors[f] = float64(after) / float64(before)
+			factors[f] = float64(after) / float64(before) * listedPerBase(scale, cluster)
 		case slices.ContainsFunc(cluster.Rented, hasPool): // its quota was stated for the pool
 			factors[f] = 1
 		default:
