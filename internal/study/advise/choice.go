@@ -76,6 +76,16 @@ func (s *search) describe(best *option) *metrics.Recommendation {
 	return r
 }
 
+// On returns another scenario with one policy after the recommended changes, as far as they apply to it.
+func (c *Choice) On(other *scenario.Scenario) (*scenario.Scenario, error) {
+	q, today, err := questionOf(other)
+	if err != nil {
+		return nil, err
+	}
+	q.hasFairShare = c.search.hasFairShare
+	return newSearch(c.search.ctx, q, today, 1).optionOf(c.best.levers).Scenario, nil
+}
+
 // HasFairShare reports whether the log shows fair share or a priority, so that the choice could not turn it on.
 func (c *Choice) HasFairShare() bool {
 	return slices.Contains(c.search.untried, Untried{FairShare, string(fairShareSeemsOn)})
