@@ -73,6 +73,7 @@ type Line struct {
 	Band          []Range  // optional, one per point
 	Steps         bool     // a point holds until the next one
 	Style         int      // colour and dashes, from 1; 0: by the position in the panel
+	Bold          bool     // thicker than the others, and without dashes
 }
 
 // Point is a data point. One that is not finite leaves a gap in its line.

@@ -184,6 +184,10 @@ func (p *Panel) lineMarks() []lineMark {
 			nth = p.Lines[i].Style - 1
 		}
 		marks[i] = lineMark{&p.Lines[i], lineStyle(nth, len(p.Lines), p.Ordered)}
+		if p.Lines[i].Bold {
+			marks[i].style.Width *= 2
+			marks[i].style.Dashes = nil
+		}
 	}
 	return marks
 }
