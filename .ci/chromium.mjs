@@ -112,12 +112,14 @@ async function checkSelectors(page, {axes, cells}) {
   }
 }
 
-// checkOpening requires the headline and its table on the first screen, with charts below, and then unfolds the rest.
+// checkOpening requires the headline and its chart on the first screen, with the table below, and then unfolds the rest.
 async function checkOpening(page, name) {
   await page.setViewportSize({width: 1280, height: 900});
+  const chart = await page.locator('.opening svg').first().boundingBox();
   const table = await page.locator('.opening table').boundingBox();
-  assert.ok(table.y < 450, `the table of ${name} begins at ${table.y}`);
-  assert.equal(await page.locator('.opening svg').count(), name === 'sweep' ? 2 : 1);
+  assert.ok(chart.y < 450, `the chart of ${name} begins at ${chart.y}`);
+  assert.ok(chart.y < table.y, `the table of ${name} stands above its chart`);
+  assert.equal(await page.locator('.opening svg').count(), 2);
   for (const text of await page.locator('.opening :is(h1, .outcome, .notices)').allInnerTexts()) assert.doesNotMatch(text, /--\w/);
   assert.equal(await page.locator('section:visible').count(), 0);
   for (const summary of await page.locator('summary').all()) await summary.click();
@@ -131,9 +133,9 @@ const checks = {
   },
   demo: page => checkNumbers(page, json('demo')),
   sweep: page => checkSelectors(page, json('sweep')),
-  size: async page => assert.match(await page.textContent('#section-0'), /= 9 is the/),
+  size: async page => assert.match(await page.textContent('#section-0'), /meets the target is 9/),
   proposal: async page => {
-    assert.match(await page.textContent('.headline'), /trade-off.* has 16 GPUs/);
+    assert.match(await page.textContent('.headline'), /no winner.* needs 16 GPUs/);
     assert.deepEqual((await rowsOf(page.locator('#section-1 table')))[1], ['cluster.nodes[0].gpus', '8', '16']);
   },
   plan: async page => {

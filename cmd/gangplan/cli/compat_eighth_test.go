@@ -48,6 +48,7 @@ func TestRunsOfTheEighthReleaseRepeat(t *testing.T) {
 		"explain runs/steps/gang 74",
 		"sweep show sweep",
 		"sweep show racks",
+		"sweep merge -f racks/study.yaml --plots=false --out racks",
 		"report advice size -o -",
 		"sweep -f sweep/study.yaml --plots=false --out newsweep",
 		"check corpus",

@@ -16,6 +16,8 @@ func TestEqualQuestions(t *testing.T) {
 		{"the site in each format, with and without --out", askForSiteInEachFormat},
 		{"the headline of the screen, Markdown, the page and the sentences", askForHeadlineInEachFormat},
 		{"size and plan", askSizeAndPlan},
+		{"racks, nodes and a shape", askForSizeInEachSpelling},
+		{"sweep and plan", askSweepAndPlan},
 		{"check and run", askCheckAndRun},
 		{"PBS and sacct of one history", askPBSAndSacct},
 	} {

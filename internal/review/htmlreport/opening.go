@@ -19,10 +19,11 @@ type opening struct {
 	*answer.Screen
 	Whose   string // the figures are
 	Figures []keyFigure
+	Lead    []template.HTML // the chart that shows the headline, and stands under it
 	Chart   []template.HTML
 }
 
-// openingOf returns the parts of an answer that has a Brief, and draws some charts.
+// openingOf returns the parts of an answer that has a Brief, and draws some charts. The first shows its headline.
 func openingOf(a *answer.Answer, charts ...*figure.Chart) (*opening, error) {
 	var drawn section
 	for _, chart := range charts {
@@ -30,7 +31,8 @@ func openingOf(a *answer.Answer, charts ...*figure.Chart) (*opening, error) {
 			return nil, err
 		}
 	}
-	return &opening{Screen: a.Screen(answer.Page), Chart: drawn.Figures}, nil
+	lead := min(1, len(drawn.Figures))
+	return &opening{Screen: a.Screen(answer.Page), Lead: drawn.Figures[:lead], Chart: drawn.Figures[lead:]}, nil
 }
 
 // PageTable returns the table of the screen as the template takes it.
@@ -45,11 +47,12 @@ func (p *Page) open(a *answer.Answer, charts ...*figure.Chart) (err error) {
 
 // openRuns is open for one ranking.
 func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings) error {
-	chart := plots.Summary(ranking.Ordered(f))
+	rows := ranking.Ordered(f)
+	chart := plots.Summary(rows)
 	if steps := ranking.StepsIn(f); steps != nil {
-		chart = plots.Steps(steps)
+		rows, chart = steps.Rows(), plots.Steps(steps)
 	}
-	return p.open(&answer.Answer{Brief: ranking.Brief(f), Findings: notes}, chart)
+	return p.open(&answer.Answer{Brief: ranking.Brief(f), Findings: notes}, plots.Delays(rows), chart)
 }
 
 // addFigures adds tiles that set the answer of a sweep against today's setup.

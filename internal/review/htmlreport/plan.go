@@ -26,7 +26,6 @@ type planView struct {
 	Screen       *opening
 	Figures      []keyFigure
 	ChangeTexts  []string
-	Chart        []template.HTML // wide, and then narrow
 	WaitingChart []template.HTML // none without recorded waits
 	Tables       []answer.Table  // who loses, and the idle GPU-hours
 	Trust        []string
@@ -62,7 +61,8 @@ func Plan(p *plan.Plan) (*Page, error) {
 				return nil, err
 			}
 		}
-		v.Chart, v.Tables = drawn.Figures, append(v.Tables, idleTable(p))
+		v.Screen.Lead = drawn.Figures // wide, and then narrow
+		v.Tables = append(v.Tables, idleTable(p))
 	}
 	if p.HasWaiting() && len(p.Periods) > 0 {
 		var drawn section

@@ -18,8 +18,8 @@ import (
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// This file draws the two charts of a sweep's review. A policy has a colour, one axis runs along each panel, and any other
-// makes panels or groups of bars.
+// This file draws the two charts of a sweep's review. A policy has a colour, or else a demand has one. One axis runs along each
+// panel, and any other makes panels or groups of bars.
 
 // Bounds on what one slide can show.
 const (
@@ -34,16 +34,20 @@ const slideInches, slideScale = 11, 2
 // A slide is the arrangement of a review's setups in a chart.
 type slide struct {
 	*sweep.Review
-	shown              []*sweep.Setup
-	x, policy, further []*sweep.Dimension // the first two have one at most
-	hasBars            bool
-	omission           string // a sentence on the setups that are not shown, or ""
+	shown                []*sweep.Setup
+	x, coloured, further []*sweep.Dimension // the first two have one at most
+	hasBars              bool
+	omission             string // a sentence on the setups that are not shown, or ""
 }
 
 // newSlide takes the dimension along the panels, or nil for the size or else the last.
-func newSlide(r *sweep.Review, x *sweep.Dimension) *slide {
-	s := &slide{Review: r, shown: r.Setups, hasBars: true, policy: lists.Filter(r.Dimensions, (*sweep.Dimension).IsPolicy)}
-	settings := r.Except(r.Policy())
+func newSlide(r *sweep.Review, shown []*sweep.Setup, x *sweep.Dimension) *slide {
+	s := &slide{Review: r, shown: shown, hasBars: true}
+	policy := r.Policy()
+	if policy != nil {
+		s.coloured = []*sweep.Dimension{policy}
+	}
+	settings := r.Except(policy)
 	if len(settings) == 0 {
 		return s
 	}
@@ -52,8 +56,15 @@ func newSlide(r *sweep.Review, x *sweep.Dimension) *slide {
 		x = cmp.Or(r.WithRole(sweep.SizeRole), settings[len(settings)-1])
 	}
 	s.x = []*sweep.Dimension{x}
-	s.further = r.Except(r.Policy(), x)
+	s.further = r.Except(policy, x)
 	s.hasBars = x.Numbers == nil || len(sweep.Groups(s.shown, x)) <= mostValuesAsBars
+
+	// The sizes that each demand needs are where its line crosses one level.
+	if demand := r.WithRole(sweep.DemandRole); demand != nil && x.Role == sweep.SizeRole {
+		s.coloured = []*sweep.Dimension{demand}
+		s.further = lists.Filter(r.Except(demand, x), func(d *sweep.Dimension) bool { return len(sweep.Groups(shown, d)) > 1 })
+		s.hasBars = x.Numbers == nil
+	}
 
 	isCrowded := len(sweep.Groups(s.shown, s.further...)) > mostGroups || s.hasBars && len(s.shown) > mostBars
 	if isCrowded && s.further != nil {
@@ -68,20 +79,53 @@ func newSlide(r *sweep.Review, x *sweep.Dimension) *slide {
 	return s
 }
 
-// ReviewDelay draws the work delay of a sweep's setups.
+// ReviewDelay draws what the headline of a sweep says: its wait or delay, for the setups of its brief.
 func ReviewDelay(r *sweep.Review) *figure.Chart {
-	s := newSlide(r, nil)
-	c := s.chart("Work delay", "Work delay: finish minus ideal finish, averaged by GPU-hours.")
+	level, name := r.Level()
+	c := newSlide(r, r.Shown(), nil).timeChart(r.Leading())
+	if name == "" {
+		return c
+	}
+
+	c.Title += " (grey line: " + name + ")"
+	for i := range c.Panels {
+		p := &c.Panels[i]
+		if p.Bars != nil {
+			p.Uprights = append(p.Uprights, figure.Upright{X: level})
+			p.X.Max = max(p.X.Max, 1.1*level)
+		} else {
+			p.Guides = append(p.Guides, figure.Guide{Y: level}) // a text at its left end would cover today's point
+			p.Y.Max = max(p.Y.Max, 1.1*level)
+		}
+	}
+	return c
+}
+
+// ReviewSteps draws the work delay of all setups, also of those that the brief leaves out.
+func ReviewSteps(r *sweep.Review) *figure.Chart {
+	return newSlide(r, r.Setups, nil).timeChart(sweep.WorkDelay)
+}
+
+func (s *slide) timeChart(m *sweep.Measure) *figure.Chart {
+	definition := ranking.DelayLegend + " " + basisCaption(s.Candidates(), s.hasBars)
+	switch {
+	case m.IsReal:
+		definition = sweep.RealLegend
+	case m.Estimated != "":
+		definition = "Each value is the median over the seeds."
+	}
+
+	c := s.chart(strings.TrimSuffix(text.Sentence(m.Title), "."), definition)
 	for _, group := range sweep.Groups(s.shown, s.further...) {
-		c.Panels = append(c.Panels, s.panel(sweep.Describe(group[0], s.further), sweep.WorkDelay, group, s.x))
+		c.Panels = append(c.Panels, s.panel(sweep.Describe(group[0], s.further), m, group, s.x))
 	}
 	return s.arrange(c, 0)
 }
 
 // ReviewSummary draws the other figures of a sweep's brief. x is as for the flag --x, and may be nil.
 func ReviewSummary(r *sweep.Review, x *sweep.Dimension) *figure.Chart {
-	s, all := newSlide(r, x), r.Candidates()
-	c := s.chart(summaryTitle(all), summaryCaption(all))
+	s, all := newSlide(r, r.Shown(), x), r.Candidates()
+	c := s.chart(summaryTitle(all), summaryCaption(all)+" "+basisCaption(all, s.hasBars))
 
 	measures := r.SizeMeasures()
 	for _, f := range ranking.Figures() {
@@ -111,11 +155,12 @@ func ReviewSummary(r *sweep.Review, x *sweep.Dimension) *figure.Chart {
 
 // chart returns one without panels, whose caption lets it stand alone.
 func (s *slide) chart(title, definition string) *figure.Chart {
-	if axes := slices.Concat(s.x, s.further); len(axes) > 0 {
+	isSetting := func(d *sweep.Dimension) bool { return !d.IsPolicy() }
+	if axes := lists.Filter(slices.Concat(s.x, s.coloured, s.further), isSetting); len(axes) > 0 {
 		title += " by " + text.List(lists.Map(axes, func(d *sweep.Dimension) string { return d.Title }))
 	}
 
-	caption := []string{s.Subject(answer.Page), definition, basisCaption(s.Candidates(), s.hasBars), s.omission}
+	caption := []string{s.Subject(answer.Page), definition, s.omission}
 	if faulty := lists.Filter(s.shown, func(setup *sweep.Setup) bool { return setup.Fault != "" }); faulty != nil {
 		names := lists.Map(faulty, func(setup *sweep.Setup) string { return setup.Name })
 		caption = append(caption, "‡ Some jobs never finish with "+text.Few(names, mostGroups)+".")
@@ -183,7 +228,7 @@ func (s *slide) panel(title string, m *sweep.Measure, setups []*sweep.Setup, alo
 
 	for _, one := range s.series() {
 		own := lists.Map(places, func(same []*sweep.Setup) *sweep.Setup {
-			if at := slices.IndexFunc(same, func(setup *sweep.Setup) bool { return setup.Agrees(one.example, s.policy...) }); at >= 0 {
+			if at := slices.IndexFunc(same, func(setup *sweep.Setup) bool { return setup.Agrees(one.example, s.coloured...) }); at >= 0 {
 				return same[at]
 			}
 			return nil
@@ -201,12 +246,12 @@ func (s *slide) panel(title string, m *sweep.Measure, setups []*sweep.Setup, alo
 func (s *slide) valueAxis(m *sweep.Measure, room float64) figure.Axis {
 	a := figure.Axis{Min: m.Floor, Format: m.Format}
 	extent := 0.5
-	switch m.Heading {
-	case sweep.WorkDelay.Heading:
+	switch {
+	case m.IsTime:
 		a.Scale = figure.Seconds
 		a.Format = span
 		extent = time.Minute.Seconds()
-	case ranking.Held.Heading, ranking.Free.Heading, ranking.Requeues.Heading:
+	case m.Heading == ranking.Held.Heading, m.Heading == ranking.Free.Heading, m.Heading == ranking.Requeues.Heading:
 		a.Whole = true
 		a.Format = number
 		extent = 1
@@ -242,25 +287,27 @@ func (s *slide) settingAxis(places [][]*sweep.Setup) (a figure.Axis, today []fig
 	return a, today
 }
 
-// A policySeries is the setups of one policy, or of one row of the steps.
+// A policySeries is the setups of one policy, of one row of the steps, or of one demand.
 type policySeries struct {
 	name    string // "" for the only one
 	style   int
+	isBold  bool
 	example *sweep.Setup
 }
 
 // series gives the first row of each policy the colour that this has in every chart.
 func (s *slide) series() (all []policySeries) {
 	var keys []string
-	for _, same := range sweep.Groups(s.shown, s.policy...) {
+	for _, same := range sweep.Groups(s.shown, s.coloured...) {
 		first := same[0]
-		name := sweep.Describe(first, s.policy)
+		name := sweep.Describe(first, s.coloured)
 		key := first.Label()
-		if slices.Contains(keys, key) || name == ranking.RecommendedRow {
+		isDemand := len(s.coloured) > 0 && !s.coloured[0].IsPolicy()
+		if slices.Contains(keys, key) || name == ranking.RecommendedRow || isDemand {
 			key = name
 		}
 		keys = append(keys, key)
-		all = append(all, policySeries{name: ranking.Marked(name, &first.Candidate, s.Candidates()), example: first})
+		all = append(all, policySeries{name: ranking.Marked(name, &first.Candidate, s.Candidates()), isBold: !isDemand && s.IsRecommended(first), example: first})
 	}
 	for i, style := range styles(keys) {
 		all[i].style = style
@@ -289,7 +336,7 @@ func (p policySeries) layer(m *sweep.Measure, setups []*sweep.Setup) figure.Laye
 
 // line leaves a gap for a setup with a fault, which the caption names.
 func (p policySeries) line(m *sweep.Measure, setups []*sweep.Setup, x *sweep.Dimension) figure.Line {
-	l := figure.Line{Name: p.name, Style: p.style + 1}
+	l := figure.Line{Name: p.name, Style: p.style + 1, Bold: p.isBold}
 	for _, s := range setups {
 		if s == nil {
 			continue
@@ -300,7 +347,7 @@ func (p policySeries) line(m *sweep.Measure, setups []*sweep.Setup, x *sweep.Dim
 		}
 		l.Points = append(l.Points, at)
 		l.Band = append(l.Band, rangeOf(m.Values(s)))
-		if p.name == "" || m == sweep.WorkDelay {
+		if p.name == "" || m.IsTime {
 			l.Texts = append(l.Texts, m.Text(s))
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
-	"strings"
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -57,16 +57,37 @@ func TestEachPlottedDelayIsThatOfTheTable(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		for i, row := range s.Answer(f, nil, answer.Page).Brief.Table.Rows[1 : 1+2*sizes] {
-			for policy, cell := range row[1:] {
-				want, _, _ := strings.Cut(cell, "/")
-				for _, c := range []*figure.Chart{ReviewDelay(f.Review), curve} {
-					if got := delayIn(c.Panels[i%2], policy, i/2); got != want || (got == "undone") != (policy == 0 && i < 2) {
-						t.Errorf("seed %d, %q: %s is drawn as %s", seed, c.Title, row, got)
-					}
+		table := s.Answer(f, nil, answer.Page).Brief.Table
+		column := slices.Index(table.Header, sweep.WorkDelay.Heading)
+		for i, row := range table.Rows { // by policy, ratio and size
+			policy, ratio, size := i/(2*sizes), i/sizes%2, i%sizes
+			for _, c := range []*figure.Chart{ReviewDelay(f.Review), curve} {
+				if got := delayIn(c.Panels[ratio], policy, size); got != row[column] || (got == "undone") != (policy == 0 && size == 0) {
+					t.Errorf("seed %d, %q: %s is drawn as %s", seed, c.Title, row, got)
 				}
 			}
 		}
+	}
+}
+
+func TestEachDemandIsALineAcrossTheDelayToKeep(t *testing.T) {
+	s, _, err := randomReview(rand.New(rand.NewPCG(1, 0)), 3)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Axes[1].Name, s.Axes[1].Paths = "demand", []string{"scale.demand"}
+	cells, err := Cells(s, []string{"policy=gang"})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	r := s.Review(cells)
+	panels := ReviewDelay(r).Panels
+	if len(panels) != 1 || len(panels[0].Lines) != 2 || len(panels[0].Guides) != 1 {
+		t.Fatalf("panels = %+v, want one with two lines and a level", panels)
+	}
+	if got, want := panels[0].Guides[0].Y, sweep.WorkDelay.Mean(r.Base); got != want {
+		t.Errorf("level = %g, want %g", got, want)
 	}
 }
 

@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -8,6 +9,8 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -96,6 +99,36 @@ func Summary(all []*ranking.Candidate) *figure.Chart {
 	add(ranking.Requeues.Title, ranking.Requeues, layer(ranking.Requeues, "", dark))
 	c.Columns = len(c.Panels)
 	return c
+}
+
+// Delays draws both delays of as many of some candidates as fit. Those are the figures of a headline.
+func Delays(all []*ranking.Candidate) *figure.Chart {
+	shown := all[:min(len(all), maxRuns)]
+	faults := ranking.Faults(shown)
+	bars := &figure.Bars{Grouped: true, Categories: lists.Map(shown, func(c *ranking.Candidate) string { return ranking.Marked(c.Name, c, all) })}
+	for i, metric := range []string{metrics.WorkDelay, metrics.JobDelay} {
+		layer := figure.Layer{Name: metrics.Title(metric), Color: []figure.Color{dark, sky}[i]}
+		for k, c := range shown {
+			values, mean, words := c.Observations(metric), math.NaN(), cmp.Or(faults[k], tableprint.None)
+			if faults[k] != "" {
+				values = nil
+			}
+			if values != nil {
+				mean = stats.Mean(values)
+				words = tableprint.Rounded(mean)
+			}
+			layer.Values = append(layer.Values, mean)
+			layer.Texts = append(layer.Texts, words)
+			layer.Ranges = append(layer.Ranges, rangeOf(values))
+		}
+		bars.Layers = append(bars.Layers, layer)
+	}
+
+	const leastSeconds = 60
+	panel := figure.Panel{Bars: bars, X: figure.Axis{Scale: figure.Seconds, Format: span, Max: max(leastSeconds, endOfBars(bars.Layers))}}
+	caption := strings.Join([]string{ranking.Subject(all, "", answer.Page), ranking.DelayLegend, basisCaption(all, true)}, " ")
+	height := 2 + float64(0.4*float64(max(3, len(shown))))
+	return &figure.Chart{Title: "Work delay and job delay", Caption: caption, Panels: []figure.Panel{panel}, Width: 11, Height: height}
 }
 
 // Steps is Summary for the steps, with their terms.

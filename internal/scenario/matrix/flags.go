@@ -23,6 +23,9 @@ func StudyOf(base *file.File, dir string, axes []string) (*Study, error) {
 		if !ok || path == "" || values == "" {
 			return nil, fmt.Errorf("--vary %q: expected FIELD=A,B,C or FIELD=LO..HI:STEP, as in scale.demand=1,1.5", axis)
 		}
+		if path == NodesPath {
+			values = withFilesFrom(dir, values)
+		}
 		entry := strconv.Quote(strings.TrimSpace(path)) + ": " + axisText(values)
 		if _, err := file.ParseValue("--vary "+axis, entry); err != nil {
 			return nil, err

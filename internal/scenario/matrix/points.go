@@ -26,7 +26,8 @@ type axisValues struct {
 // point sets the field to a value.
 func (v *axisValues) point(n *yaml.Node) Point {
 	null := decode.Resolve(n).ShortTag() == "!!null" // leaves the field out
-	if v.of != nil && (!null || v.key.Value == file.SeedPath) {
+	isShapeOrFile := v.key.Value == NodesPath && decode.Resolve(n).ShortTag() == "!!str"
+	if v.of != nil && !isShapeOrFile && (!null || v.key.Value == file.SeedPath) {
 		v.Decode(n, reflect.New(v.of).Elem())
 	}
 	p := pointOf(labelOf(n), v.of)
@@ -53,7 +54,8 @@ func labelOf(n *yaml.Node) string {
 // points returns the point of a value, or the points of a range such as 1..10.
 func (v *axisValues) points(n *yaml.Node) []Point {
 	from, to, found := strings.Cut(decode.Resolve(n).Value, "..")
-	if decode.Resolve(n).Kind != yaml.ScalarNode || !found || unitOf(v.ranged) != "" || !isNumber(v.ranged) {
+	isPath := strings.HasPrefix(to, "/")
+	if decode.Resolve(n).Kind != yaml.ScalarNode || !found || isPath || unitOf(v.ranged) != "" || !isNumber(v.ranged) {
 		return []Point{v.point(n)}
 	}
 	return v.between(n, [3]string{from, to, "1"}, [3]*yaml.Node{n, n, n})
@@ -121,7 +123,7 @@ func (v *axisValues) between(n *yaml.Node, texts [3]string, nodes [3]*yaml.Node)
 
 // typeAt returns the type of the field at a path, or nil.
 func typeAt(p string) reflect.Type {
-	if p == NodesPath {
+	if p == NodesPath || p == RacksPath {
 		return reflect.TypeFor[int]()
 	}
 	steps, ok := file.SplitPath(p)

@@ -20,9 +20,6 @@ import (
 // StudyKind is the kind of a study file.
 const StudyKind = "Study"
 
-// NodesPath is no field of a scenario. An axis sets the number of nodes with it, and keeps the jobs.
-const NodesPath = "nodes"
-
 // Study runs one scenario for every combination of the values in a matrix.
 type Study struct {
 	APIVersion string `yaml:"apiVersion,required"`
@@ -177,9 +174,9 @@ func (r *studyReader) readMatrix() {
 		}
 		r.Axes = append(r.Axes, a)
 	})
-	byNodes, byFactor := setBy[NodesPath], setBy["scale.cluster"]
-	if byNodes != "" && byFactor != "" {
-		r.Fail(n, "nodes and scale.cluster both set the size of the cluster: expected one of them")
+	sizes := lists.Filter([]string{NodesPath, RacksPath, "scale.cluster"}, func(path string) bool { return setBy[path] != "" })
+	if len(sizes) > 1 {
+		r.Fail(n, "%s and %s both set the size of the cluster: expected one of them", sizes[0], sizes[1])
 	}
 }
 

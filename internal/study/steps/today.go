@@ -2,22 +2,20 @@ package steps
 
 import (
 	"context"
-	"fmt"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// This file makes the runs on today's cluster that a sweep of sizes needs beside its cells.
+// This file makes the runs that a sweep needs beside its cells.
 
-// RealWaitNote corrects the p95 wait in seconds that a policy of a log has on more nodes, if the log refutes it. Otherwise it is nil.
-// A note on a burst, for which nobody should buy nodes, comes first.
-func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes int, p95 float64) (notice.List, error) {
+// BurstNote names a burst of one user in the log of a scenario, for which nobody should buy nodes. Otherwise it is nil.
+func BurstNote(ctx context.Context, s *scenario.Scenario, label string) (notice.List, error) {
 	if !record.CanAudit(s) {
 		return nil, nil
 	}
@@ -26,27 +24,28 @@ func RealWaitNote(ctx context.Context, s *scenario.Scenario, label string, nodes
 		return nil, err
 	}
 	burst, err := record.FindBurst(ctx, own, label)
-	if err != nil {
+	if err != nil || burst == nil {
 		return nil, err
 	}
-	var sentences []string
-	if burst != nil {
-		sentences = []string{ranking.BurstRemedy(burst)}
-	}
-
-	today, err := study.Run(ctx, own.Config, study.Choices(own), study.Options{})
-	if err != nil {
-		return nil, err
-	}
-
-	sentences = append(sentences, realWaitClauses(nodes, record.RealP95(own, today[0], p95))...)
-	return lists.Map(sentences, func(sentence string) notice.Note { return notice.Doubt(notice.RealWait, "%s", sentence) }), nil
+	return notice.List{notice.Doubt(notice.RealWait, "%s", ranking.BurstRemedy(burst))}, nil
 }
 
-// realWaitClauses is empty for nil, and after a recovery, when the wait of the whole log is no longer today's.
-func realWaitClauses(nodes int, wait *metrics.RealWait) []string {
-	if wait == nil || wait.Waiting.Detail.Recovery() != nil {
-		return nil
+// Under returns a scenario with one of its policies alone, after the changes of a choice. choice may be nil.
+func Under(s *scenario.Scenario, label string, choice *advise.Choice) (*scenario.Scenario, error) {
+	own, err := only(s, label)
+	if err != nil || choice == nil {
+		return own, err
 	}
-	return []string{fmt.Sprintf("on %d nodes, %s", nodes, ranking.RealWait(wait))}
+	return choice.On(own)
+}
+
+// RunChanged runs a scenario that Under has changed, as a row beside the steps.
+func RunChanged(ctx context.Context, s *scenario.Scenario) (*metrics.Run, error) {
+	outcomes, err := study.Run(ctx, s.Config, study.Choices(s), study.Options{Replays: s.Replays})
+	if err != nil {
+		return nil, err
+	}
+	run := outcomes[0].Measure()
+	run.Setup = run.Setup.AsStep(metrics.CombinedRow, s.Config, s.Oversubscription)
+	return run, nil
 }

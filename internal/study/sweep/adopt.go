@@ -100,7 +100,14 @@ func (c *storedCell) answers(t *task) bool {
 	}
 	// The releases stored a scenario without the reference that it took from the base.
 	sameScenario := c.fingerprint == t.variant.standalone || c.fingerprint == t.variant.fingerprint
-	return sameScenario && slices.Equal(c.Manifest.Inputs, planned.Inputs)
+	return (sameScenario || c.lacksResize(t)) && slices.Equal(c.Manifest.Inputs, planned.Inputs)
+}
+
+// lacksResize reports whether the cell has the task's size in the spelling of its study, with which quotas and made-up jobs
+// may be others than the task's.
+func (c *storedCell) lacksResize(t *task) bool {
+	v := t.variant
+	return c.fingerprint != v.standalone && c.fingerprint != v.fingerprint && slices.Contains(v.asWritten, c.fingerprint)
 }
 
 // otherDefaults lists the parameters in which the cell differs from a planned run, as name=value.
@@ -118,6 +125,7 @@ func (c *storedCell) otherDefaults(planned *rundir.Manifest) (differing []string
 func (p *Plan) takeOver(version string, cells []*storedCell) {
 	p.assumptions = notice.List{}
 	p.warnings.Add(notice.Warning("other-version", "gangplan %s ran these cells; this version may give other results", version))
+	lacksResize := false
 	for i, t := range p.tasks {
 		planned := p.manifest(t)
 		for _, setting := range cells[i].otherDefaults(&planned) {
@@ -125,6 +133,16 @@ func (p *Plan) takeOver(version string, cells []*storedCell) {
 		}
 		p.assumptions.Add(notice.Parse(cells[i].Manifest.Assumptions...)...)
 		t.id, t.key = cells[i].id, cells[i].key
+		lacksResize = lacksResize || cells[i].lacksResize(t)
+	}
+
+	// The roles are those of this version's scenarios, and so would be any estimate of a size.
+	if lacksResize {
+		p.targets = nil
+		p.warnings.Add(notice.Warning("other-version", "these cells do not scale quotas and made-up jobs as this version does, so no size is named: run the sweep again"))
+		for i := range p.Axes {
+			p.Axes[i].Role = ""
+		}
 	}
 	p.version = version
 }

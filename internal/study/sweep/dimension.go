@@ -3,42 +3,16 @@ package sweep
 import (
 	"cmp"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 )
-
-// A Role says which question an axis asks.
-type Role string
-
-// The roles.
-const (
-	ChoiceRole  Role = "choice"  // which value is best
-	NetworkRole Role = "network" // how slow a network is enough
-	SizeRole    Role = "size"    // what each size gives
-	DemandRole  Role = "demand"  // what more jobs need
-)
-
-// roleOrder is that of the sentences. Each holds the choices before it.
-var roleOrder = []Role{ChoiceRole, NetworkRole, SizeRole, DemandRole}
-
-func (a *Axis) role() Role {
-	isSize := func(path string) bool { return path == matrix.NodesPath || path == "scale.cluster" }
-	isOutsideFabric := func(path string) bool { return !strings.HasPrefix(path+".", "fabric.") }
-	switch {
-	case slices.ContainsFunc(a.Paths, isSize):
-		return SizeRole
-	case a.Sets("scale.demand"), a.Sets("scale.load"), a.Sets("workload.scale.load"):
-		return DemandRole
-	case len(a.Paths) > 0 && !slices.ContainsFunc(a.Paths, isOutsideFabric):
-		return NetworkRole
-	}
-	return ChoiceRole
-}
 
 // setsNumber reports whether the axis has numbers for one field, whose name has a suffix.
 func (a *Axis) setsNumber(suffix string) bool {
@@ -53,12 +27,21 @@ type Dimension struct {
 	Title string // of a column, or of an axis of a chart
 
 	today int // the position of the scenario's own value, or -1
+
+	// counts is "node" or "GPU" if Numbers has the size that each value gives the cluster, and otherwise "".
+	counts string
 }
 
 // IsPolicy reports whether the values are policies, or the rows of the steps.
 func (d *Dimension) IsPolicy() bool { return d.Sets(policyPath) }
 
 func (d *Dimension) isRatio() bool { return d.setsNumber(".oversubscription") }
+
+// isFactor reports whether the values multiply the demand of the scenario.
+func (d *Dimension) isFactor() bool {
+	isOfScale := len(d.Paths) == 1 && strings.Contains(d.Paths[0], "scale.") && ranking.ChangesLoad(d.Paths[0])
+	return d.Role == DemandRole && d.Numbers != nil && isOfScale
+}
 
 func (d *Dimension) isTimeout() bool {
 	setsTimeout := slices.Contains(d.Paths, "waitForPodsReady.timeout") || slices.Contains(d.Paths, "waitForPodsReady")
@@ -87,12 +70,18 @@ func (d *Dimension) IsToday(s *Setup) bool { return s.at(d.Index) == d.today }
 // Label writes a setup's value for a place under the Title, as "4:1".
 func (d *Dimension) Label(s *Setup) string {
 	switch {
+	case d.IsPolicy() && file.PolicyName(d.value(s)) == s.cells[0].Policy: // the value may be an alias
+		return ranking.SchedulerOf(s.cells[0].Policy)
 	case d.IsPolicy():
 		return ranking.SchedulerOf(d.value(s))
 	case d.isRatio():
 		return d.value(s) + ":1"
-	case d.Role == DemandRole && d.Numbers != nil:
+	case d.isFactor():
 		return d.value(s) + "×"
+	case d.counts != "":
+		return text.Number(d.Number(s), 0)
+	case d.Sets(matrix.NodesPath): // the path of a file starts at the folder of the sweep
+		return strings.ReplaceAll(d.value(s), "../", "")
 	}
 	return d.value(s)
 }
@@ -104,31 +93,56 @@ func (d *Dimension) Phrase(s *Setup) string {
 		return d.Label(s)
 	case d.isRatio():
 		return d.Label(s) + " " + d.Title
-	case d.Role == SizeRole:
-		return text.Count(d.size(s), d.unit())
-	case d.Role == DemandRole && d.Numbers != nil && d.Number(s) == 1:
+	case d.counts != "":
+		return text.Count(d.size(s), d.counts)
+	case d.isFactor() && d.Number(s) == 1:
 		return "today's " + d.Title
-	case d.Role == DemandRole && d.Numbers != nil && d.Number(s) == 2:
+	case d.isFactor() && d.Number(s) == 2:
 		return "twice the " + d.Title
-	case d.Role == DemandRole && d.Numbers != nil:
+	case d.isFactor():
 		return d.value(s) + " times the " + d.Title
 	}
-	return d.Title + " " + d.value(s)
+	return d.Title + " " + d.Label(s)
 }
 
 // size counts a setup's cluster in the unit of an axis of sizes.
 func (d *Dimension) size(s *Setup) int {
-	if d.setsNumber(matrix.NodesPath) {
+	if d.counts != "" {
 		return int(d.Number(s))
 	}
 	return s.gpus()
 }
 
-func (d *Dimension) unit() string {
-	if d.setsNumber(matrix.NodesPath) {
-		return "node"
+func (d *Dimension) unit() string { return cmp.Or(d.counts, "GPU") }
+
+// countSizes gives an axis of sizes the words and numbers of the nodes, however it spells them. It counts GPUs if the nodes
+// are not alike, and leaves the values as they are if another axis changes the size too.
+func (g *pointGrid) countSizes(d *Dimension) {
+	if d.Sets(matrix.NodesPath) && d.Numbers != nil {
+		d.counts = "node"
+		return
 	}
-	return "GPU"
+
+	first := g.points[0]
+	hasOtherNodes := func(p *point) bool {
+		return p.cells[0].Nodes == 0 || p.gpus()*first.cells[0].Nodes != first.gpus()*p.cells[0].Nodes
+	}
+	unit, count := "node", func(p *point) int { return p.cells[0].Nodes }
+	if slices.ContainsFunc(g.points, hasOtherNodes) {
+		unit, count = "GPU", (*point).gpus
+	}
+
+	sizes := make([]float64, len(d.Values))
+	for _, p := range g.points {
+		at, size := p.at(d.Index), float64(count(p))
+		isTaken := slices.Contains(sizes, size)
+		if sizes[at] != size && (sizes[at] != 0 || isTaken) {
+			return
+		}
+		sizes[at] = size
+	}
+	d.Axis = new(*d.Axis)
+	d.Numbers, d.counts, d.Title = sizes, unit, unit+"s"
 }
 
 // Describe names a setup on some dimensions, as "12 nodes at twice the demand". A comma would not show where it ends in a list.
@@ -138,11 +152,17 @@ func Describe(s *Setup, on []*Dimension) string {
 
 // dimensions returns them in an order that does not depend on that of the study.
 func (g *pointGrid) dimensions() []*Dimension {
-	all := lists.Map(g.varying, func(axis int) *Dimension {
+	axes := g.varying
+	if g.isOfRecommendedPolicy() { // the recommendation stands beside the only policy
+		axes = lists.AppendNew(slices.Clone(axes), g.Axis(policyPath))
+	}
+
+	all := lists.Map(axes, func(axis int) *Dimension {
 		a := &g.Axes[axis]
-		d := &Dimension{Axis: a, Index: axis, Role: a.role(), Title: a.Name}
-		if d.isRatio() { // the name has the level if two levels vary
-			d.Title = strings.NewReplacer("oversubscription", "uplinks", ".", " ").Replace(a.Name)
+		d := &Dimension{Axis: a, Index: axis, Role: a.role()}
+		d.Title = d.title()
+		if d.Role == SizeRole {
+			g.countSizes(d)
 		}
 		d.today = g.todayOn(d)
 		return d
@@ -158,6 +178,25 @@ func (g *pointGrid) dimensions() []*Dimension {
 	return all
 }
 
+var (
+	tenantDemandPath = regexp.MustCompile(`^scale\.tenantDemand[.[]([^\]]+)\]?$`)
+	queueQuotaPath   = regexp.MustCompile(`^queues\[(\D[^\]]*)\]\.quota\.gpu$`)
+)
+
+// title is the name of the axis, unless that would not say what varies.
+func (d *Dimension) title() string {
+	path := strings.Join(d.Paths, " ")
+	switch {
+	case d.isRatio(): // the name has the level if two levels vary
+		return strings.NewReplacer("oversubscription", "uplinks", ".", " ").Replace(d.Name)
+	case tenantDemandPath.MatchString(path):
+		return tenantDemandPath.ReplaceAllString(path, "demand of $1")
+	case queueQuotaPath.MatchString(path):
+		return queueQuotaPath.ReplaceAllString(path, "${1}'s quota")
+	}
+	return d.Name
+}
+
 // todayOn also finds today's size and demand if another axis lacks its own value.
 func (g *pointGrid) todayOn(d *Dimension) int {
 	isToday := func(p *point) bool {
@@ -171,7 +210,7 @@ func (g *pointGrid) todayOn(d *Dimension) int {
 		case d.Role == SizeRole:
 			return float64(p.gpus()) == math.Round(g.Today.GPUs)
 		}
-		return d.Role == DemandRole && d.Numbers != nil && d.Numbers[p.at(d.Index)] == 1
+		return d.isFactor() && d.Numbers[p.at(d.Index)] == 1
 	}
 	if at := slices.IndexFunc(g.points, isToday); at >= 0 {
 		return g.points[at].at(d.Index)

@@ -133,7 +133,7 @@ func (f *Finding) details(m *report.Metric, axis int, groups [][]*point) (senten
 	// The ranking of a single choice is that of the conclusion, and says who loses and what it rests on.
 	dimensions := f.Review.Dimensions
 	isOneChoice := len(dimensions) == 0 || len(dimensions) == 1 && dimensions[0].Role == ChoiceRole
-	if isOneChoice && len(groups) == 1 && f.Rankings[0].Outcome != ranking.Unranked {
+	if isOneChoice && len(groups) == 1 && f.Rankings[0].Outcome != ranking.Unranked && f.Review.rankings != nil {
 		return append(sentences, f.Rankings[0].Sentences[1:]...)
 	}
 	return append(sentences, g.basisSentences()...)

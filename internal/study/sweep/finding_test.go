@@ -50,19 +50,19 @@ func TestFinding(t *testing.T) {
 		says, omit []string
 	}{
 		"follows the metric and the axis": {bySize + "metrics: [wait.p95_seconds]",
-			[]string{"finding - hosts=7 (56 GPUs at 168.00 USD an hour) has the lowest p95 wait: 3h30m", "11h with hosts=5 (40 GPUs at 120.00 USD"},
+			[]string{"- hosts=7 (56 GPUs at 168.00 USD an hour) has the lowest p95 wait: 3h30m", "11h with hosts=5 (40 GPUs at 120.00 USD"},
 			[]string{"waste", "does not make it the best"}},
 		"waste crowns nothing": {bySize + "metrics: [window.wasted_gpu_hours]",
 			[]string{"hosts=2 (16 GPUs at 48.00 USD an hour) has the lowest", "by delay and undone work it comes last"}, nil},
 		"utilisation crowns nothing": {bySize + "metrics: [window.utilisation]", []string{"it comes last"}, nil},
-		"no metric":                  {bySize, []string{"finding - There is no winner, but a trade-off", "The work delay by hosts: 17h15m"}, nil},
+		"no metric":                  {bySize, []string{"With 5 more nodes, the work delay of 17h would be 1.8h", "The work delay by hosts: 17h15m"}, nil},
 		"refused jobs": {"matrix: {cluster.synthetic.hosts: [1, 2]}\nmetrics: [window.idle_gpu_hours]",
 			[]string{"never finish with hosts=1 (up to 768.0 GPU-hours)"}, nil},
 		"load": {"matrix: {scale.load: [1, 2]}", []string{"change with load, so no value of it is a winner"}, []string{"wins", "lowest"}},
 		"equal seeds": {"matrix: {seed: 1..3, policy: [gang, backfill]}",
-			[]string{"3 seeds that change nothing: one observation", "The 3 seeds change nothing", "gang and backfill tie"}, []string{"median"}},
+			[]string{"3 seeds that change nothing: one observation", "The 3 seeds change nothing", "Keep Kueue, as nothing else clearly does better"}, []string{"median"}},
 		"policies by size": {"matrix: {cluster.synthetic.hosts: [2, 4], policy: [gang, backfill]}\nmetrics: [wait.p95_seconds]",
-			[]string{"ranked by delay in 2 settings: backfill and gang tie in 2"}, nil},
+			[]string{"Keep Kueue, as nothing else clearly does better", "With 2 more nodes"}, nil},
 		"cut off": {"  until: 12h\n" + bySize + "metrics: [wait.max_seconds]",
 			[]string{"2 at least 9h", "is unknown, because until cuts jobs off"}, []string{"never"}},
 	} {
@@ -106,6 +106,6 @@ func TestFindingInEveryFormat(t *testing.T) {
 
 func TestABriefHasTheNamedMetrics(t *testing.T) {
 	const metric = "metrics: [delay.work_seconds, wait.max_seconds]"
-	wantInBrief(t, written(t, sweepOfBatch(t, bySize+metric), "brief"), "2 (today) 17h 17h 34h")
-	wantInBrief(t, written(t, sweepOfBatch(t, "matrix: {nodes: [2, 4], policy: [gang, backfill]}\n"+metric), "brief"), "wait 2 (today) 34h 34h 4 11h 11h")
+	wantInBrief(t, written(t, sweepOfBatch(t, bySize+metric), "brief"), "2 (today) 100% 34,560 17h 17h 34h")
+	wantInBrief(t, written(t, sweepOfBatch(t, "matrix: {nodes: [2, 4], policy: [gang, backfill]}\n"+metric), "brief"), "backfill 2 100% 34,560 17h 17h 34h", "4 98% 69,120 5.5h 5.5h 11h")
 }

@@ -99,11 +99,13 @@ func publishResults(stage, dir string) error {
 }
 
 // removeOutdated removes another study's results, index first, so that they cannot be mistaken for
-// this study's. It keeps cells, and results that another process is publishing.
+// this study's. It keeps cells, results that another process is publishing, and the page until a new one replaces it.
 func (p *Plan) removeOutdated(dir string) error {
 	shown := p.shown()
-	switch s, err := Read(dir); {
-	case errors.Is(err, fs.ErrNotExist) || err == nil && p.produces(s):
+	s, err := Read(dir)
+	p.hasOutdatedPage = err != nil || !p.produces(s)
+	switch {
+	case errors.Is(err, fs.ErrNotExist) || !p.hasOutdatedPage:
 		return nil
 	case err == nil:
 		shown = s.Shown
@@ -113,7 +115,15 @@ func (p *Plan) removeOutdated(dir string) error {
 		return err
 	}
 	defer staging.Hold()()
-	return staging.Remove(dir, slices.Concat([]string{indexFile}, ReviewFiles, plotFiles(shown), tables)...)
+	return staging.Remove(dir, slices.Concat([]string{indexFile}, plotFiles(shown), tables)...)
+}
+
+// RemoveOutdatedPage is for a finished sweep that writes no page. That of another study must not stay beside its results.
+func (p *Plan) RemoveOutdatedPage(dir string) error {
+	if !p.hasOutdatedPage {
+		return nil
+	}
+	return staging.Remove(dir, ReviewFiles...)
 }
 
 // storedTables lists the paths in a folder at which some sweep may have put a table. A copy that

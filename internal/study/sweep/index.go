@@ -43,6 +43,12 @@ type Sweep struct {
 	Recommended *metrics.Run `json:"recommended_run,omitempty"`
 	// RecommendedFor is the digest of the run that those changes start from.
 	RecommendedFor string `json:"recommended_for,omitempty"`
+	// RecommendedRuns has those changes with each setting of the axes. Releases up to 0.8 stored none.
+	RecommendedRuns []RunsAt `json:"recommended_runs,omitempty"`
+
+	Targets []string `json:"targets,omitempty"` // as --target takes them
+	// Estimates is nil unless the sizes differ, and there are recorded waits or Targets.
+	Estimates []EstimateAt `json:"estimates,omitempty"`
 
 	Assumptions notice.List `json:"assumptions"`
 	Warnings    notice.List `json:"warnings"`
@@ -80,6 +86,7 @@ type Axis struct {
 	Name    string    `json:"name"`
 	Paths   []string  `json:"paths"`          // of the fields of the scenario that it sets
 	Unit    string    `json:"unit,omitempty"` // of the numbers: "s", "B" or none
+	Role    Role      `json:"role,omitempty"` // "" for seeds, for one value, and in the sweep of a release up to 0.8
 	Values  []string  `json:"values"`
 	Numbers []float64 `json:"numbers,omitempty"` // of the values, if all of them are numbers
 }
@@ -87,16 +94,17 @@ type Axis struct {
 // Cell is one run of a sweep. Its GPU-hours are extended to the latest end among cells with the
 // same `until`; its summary.json has the unextended values.
 type Cell struct {
-	ID         string        `json:"id"`
-	At         []int         `json:"at"`     // the position of its value on each axis
-	Values     []string      `json:"values"` // its value on each axis, as written
-	Policy     string        `json:"policy"` // the label
-	Seed       uint64        `json:"seed"`
-	Nodes      int           `json:"nodes,omitempty"` // 0 in the sweep of a release
-	Digest     string        `json:"digest"`
-	EndSeconds float64       `json:"end_seconds"` // its own end
-	Verdicts   int           `json:"verdicts"`
-	Metrics    report.Values `json:"metrics"`
+	ID          string        `json:"id"`
+	At          []int         `json:"at"`     // the position of its value on each axis
+	Values      []string      `json:"values"` // its value on each axis, as written
+	Policy      string        `json:"policy"` // the label
+	Seed        uint64        `json:"seed"`
+	Nodes       int           `json:"nodes,omitempty"`             // 0 in the sweep of a release
+	ExcessQuota float64       `json:"excess_quota_gpus,omitempty"` // by which all quotas together exceed the cluster
+	Digest      string        `json:"digest"`
+	EndSeconds  float64       `json:"end_seconds"` // its own end
+	Verdicts    int           `json:"verdicts"`
+	Metrics     report.Values `json:"metrics"`
 
 	Dir string `json:"-"` // a run directory for rundir.Open
 
@@ -157,6 +165,14 @@ func (s *Sweep) check() error {
 		isOnAxis := func(k int, a Axis) bool { return k < len(a.Values) }
 		if !slices.EqualFunc(s.Today.At, s.Axes, isOnAxis) {
 			return errors.New("today.at: expected a position on each axis")
+		}
+	}
+	if _, err := parseTargets(s.Targets); err != nil {
+		return err
+	}
+	for _, changed := range s.RecommendedRuns {
+		if len(changed.Runs) == 0 || slices.Contains(changed.Runs, nil) {
+			return errors.New("recommended_runs: expected a run for each seed")
 		}
 	}
 	for i := range s.Cells {

@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
@@ -10,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // A Measure is a figure of a setup. Tables and charts both take it from here, and so agree.
@@ -20,20 +22,40 @@ type Measure struct {
 	Floor   float64 // at which an axis begins
 	// Values returns it in each seed and replay, or nil if it is unknown.
 	Values func(*Setup) []float64
+	IsTime bool // in seconds
+
+	// Estimated is the metric whose range a plan would give, or "". Values then returns the ends of that range.
+	Estimated string
+	IsReal    bool // recorded waits have corrected that range
 }
 
-// Mean returns NaN if the figure is unknown.
+// Mean returns the expected value of an estimate, and NaN if the figure is unknown.
 func (m *Measure) Mean(s *Setup) float64 {
-	if values := m.Values(s); values != nil {
-		return stats.Mean(values)
+	values := m.Values(s)
+	switch {
+	case values == nil:
+		return math.NaN()
+	case m.Estimated != "":
+		return s.estimate.Times[m.Estimated].Expected
 	}
-	return math.NaN()
+	return stats.Mean(values)
 }
 
-// Text writes the mean, or else the setup's fault or a dash.
+// high returns the high end of an estimate, and otherwise the mean.
+func (m *Measure) high(s *Setup) float64 {
+	if m.Estimated != "" && m.Values(s) != nil {
+		return s.estimate.Times[m.Estimated].High
+	}
+	return m.Mean(s)
+}
+
+// Text writes the mean or the estimated range, or else the setup's fault or a dash.
 func (m *Measure) Text(s *Setup) string {
 	if m.Values(s) == nil {
 		return cmp.Or(s.Fault, tableprint.None)
+	}
+	if m.Estimated != "" {
+		return s.estimate.Times[m.Estimated].String()
 	}
 	return m.Format(m.Mean(s))
 }
@@ -69,8 +91,77 @@ func delayMeasure(metric string) *Measure {
 		}
 		return s.Observations(metric)
 	}
-	return &Measure{Heading: metrics.Title(metric), Title: metrics.Title(metric), Format: tableprint.Rounded, Values: values}
+	return &Measure{Heading: metrics.Title(metric), Title: metrics.Title(metric), Format: tableprint.Rounded, Values: values, IsTime: true}
 }
+
+// timeMeasure returns a wait or a delay as a plan would give it. A delay that no record corrects is the table's own.
+func (r *Review) timeMeasure(metric string) *Measure {
+	isReal := slices.ContainsFunc(r.grid.Estimates, func(e EstimateAt) bool { return e.Times[metric].IsReal })
+	switch {
+	case !isReal && metric == metrics.WorkDelay:
+		return WorkDelay
+	case !isReal && metric == metrics.JobDelay:
+		return jobDelay
+	}
+
+	m := &Measure{Title: metrics.Title(metric), Format: tableprint.Rounded, IsTime: true, Estimated: metric, IsReal: isReal}
+	if isReal {
+		m.Title = "real " + m.Title
+	}
+	m.Heading = m.Title
+	m.Values = func(s *Setup) []float64 {
+		if s.Fault != "" || s.estimate == nil {
+			return nil
+		}
+		if time, isFinite := s.estimate.Times[metric]; isFinite {
+			return []float64{time.Low, time.High}
+		}
+		return nil
+	}
+	return m
+}
+
+// realWait returns the real p95 wait, or nil without recorded waits.
+func (r *Review) realWait() *Measure {
+	if m := r.timeMeasure(record.MetricOf("p95")); m.IsReal {
+		return m
+	}
+	return nil
+}
+
+// sizeMeasure returns the measure by which a size is named.
+func (r *Review) sizeMeasure() *Measure {
+	if len(r.targets) > 0 {
+		return r.timeMeasure(r.targets[0].Metric)
+	}
+	return cmp.Or(r.realWait(), WorkDelay)
+}
+
+// Leading returns the measure of the headline's sentence on the sizes or the demands, and otherwise the work delay.
+func (r *Review) Leading() *Measure {
+	if r.WithRole(SizeRole) == nil || r.keepsDelay() {
+		return WorkDelay
+	}
+	return r.sizeMeasure()
+}
+
+// keepsDelay reports whether the headline has the sizes on which other demands keep the delay of the chosen setup.
+func (r *Review) keepsDelay() bool {
+	return r.WithRole(SizeRole) != nil && r.WithRole(DemandRole) != nil && len(r.targets) == 0
+}
+
+// Level returns the value of Leading that the headline sets the sizes against, and its name. The name is "" if there is none.
+func (r *Review) Level() (seconds float64, name string) {
+	switch {
+	case len(r.targets) > 0:
+		return r.targets[0].Value, "the target of " + tableprint.Rounded(r.targets[0].Value)
+	case r.keepsDelay() && WorkDelay.Values(r.Chosen) != nil:
+		return WorkDelay.Mean(r.Chosen), "the " + WorkDelay.Text(r.Chosen) + " to keep"
+	}
+	return 0, ""
+}
+
+const slowdownHeading = "slowdown"
 
 // FigureMeasure has no value for a setup with a fault, whose stuck jobs are neither slowed nor requeued. The GPUs that they
 // hold do count.
@@ -86,7 +177,7 @@ func FigureMeasure(f *ranking.Figure) *Measure {
 		m.Title = "GPU-hours held by gangs"
 	}
 	if f == ranking.Slowdown {
-		m.Heading = "slowdown"
+		m.Heading = slowdownHeading
 		m.Floor = 1
 	}
 	return m

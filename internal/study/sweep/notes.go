@@ -27,7 +27,7 @@ func (r *Review) notes() (notes notice.List) {
 		all = lists.Filter(all, func(c *ranking.Candidate) bool { return c.Step() != "" })
 	}
 	base := &r.Base.Candidate
-	spokenOf := lists.Filter(r.Setups, func(s *Setup) bool { return r.steps == nil || r.Policy().IsToday(s) })
+	spokenOf := lists.Filter(r.Setups, func(s *Setup) bool { return !r.advises() || r.Policy().IsToday(s) })
 	notes = append(verdictsFrom(base, all), ranking.HoldNotes(notSmaller(base, candidatesOf(spokenOf)), nil)...)
 
 	notes.Add(ranking.DeclinedNotes(r.recommendation())...)
@@ -43,6 +43,7 @@ func (r *Review) notes() (notes notice.List) {
 		notes.Add(notice.Doubt(notice.GuessedModels, "The slowdowns rest on guessed training models.").WithRemedy(". ", "Before you buy a network, state yours in workload.rules"))
 	}
 	notes.Add(r.sizeNotes()...)
+	notes.Add(r.doubts...)
 	for _, f := range r.rankings {
 		notes.Add(ranking.Notes(f).Where(func(n notice.Note) bool { return n.Weight > notice.Background && !notes.Has(n.Code) })...)
 	}

@@ -39,6 +39,9 @@ type Plan struct {
 	variants  []*variant    // the distinct scenarios
 	today     *Today
 	log       record.Reference // of the scenario as written
+	targets   []string         // see SetTargets
+
+	hasOutdatedPage bool // see RemoveOutdatedPage
 
 	assumptions, warnings notice.List
 }
@@ -92,6 +95,7 @@ func NewPlanOn(ctx context.Context, site *study.Evaluator, s *matrix.Study, vers
 	if err := p.checkAxesAreUsed(); err != nil {
 		return nil, err
 	}
+	p.assignRoles(of)
 	p.assumptions, p.warnings = notice.List{}, notice.List{}
 	for _, v := range p.variants {
 		p.assumptions.Add(v.assumptions...)

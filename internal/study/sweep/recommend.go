@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -14,24 +15,24 @@ import (
 )
 
 // recommend makes the choice of changes for the scenario without the axes, if the sweep has steps or varies only the size of a log's
-// cluster. Nobody should buy what a setting gives. It returns the notes on that choice.
-func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (notice.List, error) {
+// cluster. Nobody should buy what a setting gives. It returns that choice if it has changes, and the notes on it.
+func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*advise.Choice, notice.List, error) {
 	s, _, invalid := p.evaluator.Resolve(nil)
 	if invalid != nil { // the axes complete it
-		return nil, nil
+		return nil, nil, nil
 	}
 	label := results.SpeaksOf()
 	if label == "" || !s.Parsed().Steps && s.TraceFormat == "" {
-		return nil, nil
+		return nil, nil, nil
 	}
 	if probe := *s; probe.Select([]string{label}) != nil { // only an axis has that policy
-		return nil, nil
+		return nil, nil, nil
 	}
 
 	var facts metrics.Step
 	choice, err := steps.Recommend(ctx, s, label, &facts, study.Options{Replays: advise.ReplaysOf(s), Parallel: parallel})
 	if err != nil || choice.Recommendation == nil {
-		return nil, err
+		return nil, nil, err
 	}
 	results.Recommendation = cmp.Or(facts.OfAssumed, facts.Recommendation)
 	results.Recommended = new(choice.Row(&facts))
@@ -45,7 +46,58 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (not
 	if facts.HasFairShare {
 		notes.Add(notice.Warning(notice.Untried, ranking.FairShareSeemsOn))
 	}
-	return notes, err
+	if !choice.Recommendation.HasChanges() {
+		return nil, notes, err
+	}
+	return choice, notes, err
+}
+
+// RunsAt has the runs of the recommended changes with one setting.
+type RunsAt struct {
+	At   []int          `json:"at"`   // as in Today
+	Runs []*metrics.Run `json:"runs"` // one for each seed
+}
+
+// runChanges runs a choice with the setting of some cells.
+func (p *Plan) runChanges(ctx context.Context, results *Sweep, choice *advise.Choice, cells []plannedCell) (runs []*metrics.Run, err error) {
+	label, seeds := results.recommendation().Policy, seedsOf(cells)
+	today := results.todayUnder(label)
+	hasRun := p.isToday(cells[0]) && len(seeds) == 1 && today != nil && today.Digest == results.RecommendedFor
+	if hasRun && (today.RanOnce() || len(today.Replays) == len(results.Recommended.Replays)) {
+		return results.recommendedBeside(today).Runs, nil
+	}
+
+	s, err := cells[0].task.variant.Load()
+	if err != nil {
+		return nil, err
+	}
+	changed, err := steps.Under(s, label, choice)
+	if err != nil {
+		return nil, err
+	}
+	for _, seed := range seeds {
+		seeded, err := changed.WithSeed(seed)
+		if err != nil {
+			return nil, err
+		}
+		run, err := steps.RunChanged(ctx, seeded)
+		if err != nil {
+			return nil, err
+		}
+		ranking.TrimGroups(run)
+		runs = append(runs, run)
+	}
+	return runs, nil
+}
+
+// recommendedLike returns the runs of the recommended changes with the setting of a point, or nil.
+func (s *Sweep) recommendedLike(p *point) *ranking.Candidate {
+	at := s.settingOf(p.cells[0].At)
+	found := lists.Find(s.RecommendedRuns, func(r *RunsAt) bool { return slices.Equal(r.At, at) })
+	if found == nil {
+		return nil
+	}
+	return &ranking.Candidate{Name: ranking.RecommendedRow, Runs: found.Runs, Origin: p.Origin}
 }
 
 // recommendation returns that for the scheduler of the first step, or nil.

@@ -22,6 +22,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // The results of a sweep, beside its index.
@@ -56,17 +57,20 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	}
 	p.checkToday(s)
 
-	onChoice, err := p.recommend(ctx, s, parallel)
+	choice, onChoice, err := p.recommend(ctx, s, parallel)
 	if err != nil {
 		return nil, err
 	}
 	s.Warnings.Add(onChoice...)
 
-	onLargest, err := p.checkLargest(ctx, s)
+	if err := p.estimate(ctx, s, choice, parallel); err != nil {
+		return nil, err
+	}
+	onPurchase, err := p.purchaseNotes(ctx, s)
 	if err != nil {
 		return nil, err
 	}
-	s.Warnings.Add(onLargest...)
+	s.Warnings.Add(onPurchase...)
 
 	finding, err := s.Finding(s.cells(), answer.Text)
 	if err != nil {
@@ -130,6 +134,8 @@ func (p *Plan) produces(s *Sweep) bool {
 	own.Recommendation = s.Recommendation
 	own.Recommended = s.Recommended
 	own.RecommendedFor = s.RecommendedFor
+	own.RecommendedRuns = s.RecommendedRuns
+	own.Estimates = s.Estimates
 	beforeRuns := func(warnings notice.List) []string {
 		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
 			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer, notice.Untried, ranking.NoTimeLimits).Strings()
@@ -141,7 +147,7 @@ func (p *Plan) produces(s *Sweep) bool {
 
 // index returns the parts of the index that are known before any run.
 func (p *Plan) index() *Sweep {
-	return &Sweep{APIVersion: apiVersion, Kind: indexKind, Name: p.Name(), Version: p.version, Axes: p.Axes, Shown: p.shown(), Today: p.today,
+	return &Sweep{APIVersion: apiVersion, Kind: indexKind, Name: p.Name(), Version: p.version, Axes: p.Axes, Shown: p.shown(), Today: p.today, Targets: p.targets,
 		Assumptions: p.assumptions, Warnings: p.warnings, Cells: make([]Cell, len(p.cells))}
 }
 
@@ -161,6 +167,8 @@ func (p *Plan) gather(ctx context.Context, dir string, parallel int) (*Sweep, er
 		s.Cells[i] = Cell{ID: c.task.id, At: c.at, Values: c.values, Policy: summary.Policy, Seed: summary.Seed,
 			Digest: summary.Digest, EndSeconds: summary.EndSeconds, Verdicts: len(summary.Verdicts), Dir: run.Dir,
 			Nodes: c.task.variant.nodes, outline: outlineOf(summary.Run)}
+		traits := c.task.variant.traits
+		s.Cells[i].ExcessQuota = float64(max(0, traits.quotaGPUs-traits.gpus)) / topology.Milli
 		// Until all ends are known, only what Extended reads is kept.
 		summary.Run = metrics.Run{Metrics: summary.Metrics, Window: summary.Window}
 		summary.Fragmentation, summary.Waiting = nil, nil

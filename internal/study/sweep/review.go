@@ -7,11 +7,13 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // A Review is what the brief, the page and the charts of a sweep show. It has a Verdict for each axis, which compares
@@ -28,6 +30,12 @@ type Review struct {
 	verdicts []Verdict
 	rankings []*ranking.Finding // that the verdicts rest on
 	rival    *Setup             // today's policy or the next best, beside the chosen one; may be nil
+	cited    []*Setup           // that the sentences rest on
+	named    *Setup             // the size in the headline; may be nil
+	targets  []size.Target
+	onQuotas []string    // sentences of the headline
+	remarks  []string    // that follow the headline
+	doubts   notice.List // about the choices
 }
 
 // A Setup is one combination of values, with all its seeds. In a sweep with steps, their rows take the place of the policies.
@@ -35,6 +43,8 @@ type Setup struct {
 	point
 	// Fault stands in place of the delays if they leave out jobs that another setup finishes. It is "" otherwise.
 	Fault string
+
+	estimate *size.Estimate // may be nil
 }
 
 // Review decides on some cells of the sweep, at least one.
@@ -45,8 +55,13 @@ func (g *pointGrid) review() *Review {
 	r.Setups = lists.Map(g.points, func(p *point) *Setup { return &Setup{point: *p} })
 	if r.steps != nil {
 		r.Setups = r.setupsOfSteps()
+	} else if g.isOfRecommendedPolicy() {
+		r.Setups = append(r.Setups, r.setupsOfChanges()...)
+	}
+	if r.advises() {
 		r.Policy().today = 0
 	}
+	r.targets, _ = parseTargets(g.Targets) // Read has checked them
 	for _, d := range r.Dimensions {
 		slices.SortStableFunc(r.Setups, func(a, b *Setup) int { return cmp.Compare(d.Number(a), d.Number(b)) })
 	}
@@ -54,6 +69,7 @@ func (g *pointGrid) review() *Review {
 	faults := ranking.Faults(r.Candidates())
 	for i, s := range r.Setups {
 		s.Fault = faults[i]
+		s.estimate = r.estimateOf(s)
 		r.name(s)
 	}
 

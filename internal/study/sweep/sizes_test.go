@@ -24,7 +24,7 @@ func TestASweepOfSizesSaysWhatTheLosersNeed(t *testing.T) {
 		"[2, 3, 4]": "Against Kueue, Kueue with topology is worth over 1 node.",
 		"3..5":      "is worth 2 nodes.",
 		"[7, 4, 3]": "is worth 2 to 4 nodes.",
-		"[3, 5]":    "nodes Kueue Kueue with topology delay 3 (today) 2.7h/48m 0s/0s 5 0s/0s 0s/0s",
+		"[3, 5]":    "is worth at most 2 nodes.",
 	} {
 		p, err := tryPlan(scattered+nodes, "v1.0.0")
 		if err != nil {

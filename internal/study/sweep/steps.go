@@ -67,31 +67,89 @@ func commonRows(lines []stepLine) []string {
 	return lists.Map(rows, func(c *ranking.Candidate) string { return c.Name })
 }
 
-// setupsOfSteps returns a setup for each row of each setting. A recommendation that is no step has run on today's alone.
+// setupsOfSteps returns a setup for each row of each setting. Releases up to 0.8 ran a recommendation that is no step on today's alone.
 func (r *Review) setupsOfSteps() (setups []*Setup) {
-	axis := r.Policy().Index
 	for _, l := range r.steps {
-		rows := slices.Insert(l.Rows(), 1, nil)
-		if l.Recommended.Name == ranking.RecommendedRow && r.grid.IsToday(l.first.cells[0]) {
+		rows := slices.Insert(l.Rows(), 1, r.grid.recommendedLike(l.first))
+		if rows[1] == nil && l.Recommended.Name == ranking.RecommendedRow && r.grid.IsToday(l.first.cells[0]) {
 			rows[1] = l.Recommended
 		}
 
 		for position, row := range rows {
-			if row == nil {
-				continue
+			if row != nil {
+				setups = append(setups, r.setupOfRow(row, position, l.first))
 			}
-			s := &Setup{point: point{Candidate: *row}}
-			for _, run := range row.Runs {
-				like := l.first.cells[0]
-				c := &Cell{At: slices.Clone(like.At), Values: slices.Clone(like.Values), Digest: run.Digest, Metrics: run.Metrics, Dir: like.Dir}
-				c.At[axis] = position
-				c.Values[axis] = row.Name
-				s.cells = append(s.cells, c)
-			}
-			setups = append(setups, s)
 		}
 	}
 	return setups
+}
+
+// isOfRecommendedPolicy reports whether all points have one policy, whose recommended changes have run beside them.
+func (g *pointGrid) isOfRecommendedPolicy() bool {
+	return g.RecommendedRuns != nil && len(g.Axes[g.Axis(policyPath)].Values) == 1
+}
+
+// advises reports whether the dimension of the policies has today's scheduler first, and then changes to it.
+func (r *Review) advises() bool { return r.steps != nil || r.grid.isOfRecommendedPolicy() }
+
+// setupsOfChanges returns the recommended setups of a sweep without steps.
+func (r *Review) setupsOfChanges() (setups []*Setup) {
+	for _, p := range r.grid.points {
+		if row := r.grid.recommendedLike(p); row != nil {
+			setups = append(setups, r.setupOfRow(row, 1, p))
+		}
+	}
+	return setups
+}
+
+// setupOfRow gives some runs a position among the policies, and otherwise the setting of a point.
+func (r *Review) setupOfRow(row *ranking.Candidate, position int, setting *point) *Setup {
+	axis, like := r.Policy().Index, setting.cells[0]
+	s := &Setup{point: point{Candidate: *row}}
+	for _, run := range row.Runs {
+		c := &Cell{At: slices.Clone(like.At), Values: slices.Clone(like.Values), Digest: run.Digest, Metrics: run.Metrics, Dir: like.Dir,
+			Nodes: like.Nodes, ExcessQuota: like.ExcessQuota}
+		c.At[axis] = position
+		c.Values[axis] = row.Name
+		s.cells = append(s.cells, c)
+	}
+	return s
+}
+
+// IsRecommended reports whether a setup has the recommended changes, with any setting.
+func (r *Review) IsRecommended(s *Setup) bool {
+	switch {
+	case !r.advises() || !r.recommendation().HasChanges():
+		return false
+	case r.grid.RecommendedRuns != nil || r.steps == nil:
+		return r.Policy().value(s) == ranking.RecommendedRow
+	}
+	return r.Policy().value(s) == r.baseSteps().Recommended.Name
+}
+
+// changed returns a setup with the recommended changes, or nil.
+func (r *Review) changed(s *Setup) *Setup {
+	if !r.advises() {
+		return nil
+	}
+	line := r.line(s, r.Policy())
+	if at := slices.IndexFunc(line, r.IsRecommended); at >= 0 {
+		return line[at]
+	}
+	return nil
+}
+
+// Shown returns the setups of the brief and the first chart. Of the steps, those are today's, the recommended one, and any that
+// a sentence names.
+func (r *Review) Shown() []*Setup {
+	if r.steps == nil {
+		return r.Setups
+	}
+	policy := r.Policy()
+	return lists.Filter(r.Setups, func(s *Setup) bool {
+		isCited := slices.ContainsFunc(r.cited, func(cited *Setup) bool { return cited.Agrees(s, policy) })
+		return policy.IsToday(s) || r.IsRecommended(s) || s.Step() == metrics.AssumedRow || isCited
+	})
 }
 
 // baseSteps returns those with the setting of Base.
@@ -121,6 +179,8 @@ func (r *Review) recommended() *ranking.Candidate {
 	switch {
 	case !r.recommendation().HasChanges() || !r.recommendsForBase():
 		return nil
+	case r.changed(r.Base) != nil:
+		return &r.changed(r.Base).Candidate
 	case r.steps != nil:
 		return r.baseSteps().Recommended
 	}
@@ -145,7 +205,7 @@ func (r *Review) recommendationSentences() []string {
 // premise begins a sentence on today's scheduler that follows the recommendation of another setup.
 func (r *Review) premise() string {
 	if r.recommendation().HasChanges() {
-		return "with the scheduler as it is, "
+		return "without that, "
 	}
 	return ""
 }
@@ -157,10 +217,10 @@ func (r *Review) onOtherSchedulers() []string {
 	if assumed := r.baseSteps().AssumedRow(); assumed != nil {
 		s := r.setupOf(assumed)
 		if d := r.WithRole(SizeRole); d != nil {
-			sentences = append(sentences, fmt.Sprintf("Under %s as it is, %s.", ranking.BatchScheduler, sizeClause(d, r.line(s, d), s)))
+			sentences = append(sentences, fmt.Sprintf("If you run %s, %s.", ranking.BatchScheduler, r.nameSize(d, s).clause))
 		}
 		if d := r.WithRole(DemandRole); d != nil {
-			sentences = append(sentences, fmt.Sprintf("Under %s as it is, %s.", ranking.BatchScheduler, delaysClause(d, r.line(s, d))))
+			sentences = append(sentences, fmt.Sprintf("Under %s as it is, %s.", ranking.BatchScheduler, delaysClause(d, r.line(s, d), s)))
 		}
 	}
 

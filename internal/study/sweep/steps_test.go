@@ -55,23 +55,13 @@ func briefOfSteps(t *testing.T, scenario string, vary ...string) string {
 	return brief.String()
 }
 
-func TestTheTableHasTheSettingThatLeadsTheHeadline(t *testing.T) {
-	const blocked = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
-  queues: [{name: q, strategy: StrictFIFO}], workload: {jobs: [{id: long, gpus: 8, duration: 10h},
-  {id: large, submit: 1m, gpus: 16, duration: 10m}, {id: small, submit: 5m, gpus: 8, duration: 4h}]}}`
-	brief := briefOfSteps(t, blocked, "nodes=2,4")
-	if !regexp.MustCompile(`(?s)Kueue +recommended.*\n  2 \(today\) +\S+ +14m/3.3h.*\n  4 +\S+ +– `).MatchString(brief) {
-		t.Error(brief)
-	}
-}
-
 func TestJobsThatNeverFitAreNoSignOfRoom(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {jobs: [{id: job, gpus: 8, duration: 2h}, {id: large, submit: 9h, pods: 3, gpusPerPod: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3,4"), "On 2 nodes, some jobs never finish; 3 nodes are")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3,4"), "Some jobs never finish on 2 nodes; with 1 more node")
 
 	roomy := strings.Replace(site, "hosts: 2", "hosts: 4", 1)
-	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,3,4,5"), "On 2 nodes, some jobs never finish;", "delay 2 undone")
+	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,3,4,5"), "On 3 nodes, the work delay would stay at 0s", "2 11% undone undone")
 }
 
 // Each job really waited for five hours on an idle cluster.
@@ -88,23 +78,7 @@ func TestASweepLeadsWithTheRealWaitingThatItLacks(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "of the waiting was", "On 3 nodes, the real p95 wait would stay at 5.0h.", "Match: poor")
-}
-
-// Each day, one job lacks a node for two hours, and another really waited for one hour on an idle cluster.
-func TestASweepOfSizesGivesTheWaitThatTheLogLeaves(t *testing.T) {
-	t.Chdir(t.TempDir())
-	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
-	for day := range 20 {
-		log += fmt.Sprintf("%d,2,16,0\n%[1]d,2,8,7200\n%d,1,8,3600\n", 24*day, 24*day+12)
-	}
-	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
-		t.Fatal(err)
-	}
-
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
-  workload: {trace: log.csv}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "On 3 nodes, the real p95 wait of 2.0h would be 60m to 1.2h.")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "of its waiting is unexplained", "3 33% 5.0h", "cannot tell whether more nodes would help", "Match: poor")
 }
 
 func TestAPolicyWithoutARowHasNoCaveat(t *testing.T) {
@@ -226,7 +200,7 @@ func TestASweepOfASupposedSchedulerAlsoAnswersForSlurm(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log.csv, start: empty, logged: {policyFromFlag: true}}}`
 	brief := briefOfSteps(t, site, "nodes=2,3")
-	wantInBrief(t, brief, "If you run kube-scheduler, ", "Under Slurm as it is, 2 nodes are", "work finishes 1.2h late", "backfill")
+	wantInBrief(t, brief, "If you run kube-scheduler, ", "If you run Slurm, on 3 nodes, the work delay of 1.2h would be 0s", "backfill")
 }
 
 func TestASweepOfDemandLeadsWithItsDelays(t *testing.T) {
@@ -235,7 +209,7 @@ func TestASweepOfDemandLeadsWithItsDelays(t *testing.T) {
 	wantInBrief(t, briefOfSteps(t, site, "scale.load=1,2"), "The work delay is 0s with today's load and 30m with twice the load.")
 }
 
-// As in TestASweepOfSizesGivesTheWaitThatTheLogLeaves, but nobody has named the scheduler.
+// As in TestEachSizeHasTheWaitThatTheLogLeaves, but nobody has named the scheduler.
 func TestTheAnswerForSlurmHasTheWaitThatTheLogLeaves(t *testing.T) {
 	t.Chdir(t.TempDir())
 	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
@@ -248,7 +222,7 @@ func TestTheAnswerForSlurmHasTheWaitThatTheLogLeaves(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log.csv, logged: {policyFromFlag: true}}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If you run Slurm, on 3 nodes, the real p95 wait of 2.0h would be 60m to 1.2h.")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If you run Slurm, with 1 more node, the real p95 wait of 2.0h would be 60m to 1.2h")
 }
 
 // A heavy user asks for more than the node has. Fair share lets the light user's jobs pass, and the work waits as long.
@@ -265,7 +239,7 @@ func TestASweepOfAnOverloadedClusterComparesItsSizes(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv, start: empty}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2"), "1 node is 100% busy, and work finishes 2.1d late")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2"), "on 2 nodes, the work delay of 2.1d would be 5.2h")
 
 	busier := strings.Replace(site, "steps: true", "scale: {demand: 3}, replays: 1, steps: true", 1)
 	wantInBrief(t, briefOfSteps(t, busier, "nodes=1,2"), "Add GPUs or cut the demand", "the largest size here has 16.")

@@ -31,8 +31,10 @@ type variant struct {
 	stepsOwner  string // as steps.Owner returns it
 	seed        uint64
 	fingerprint string
-	standalone  string // the fingerprint of the scenario that its cells store
+	standalone  string   // the fingerprint of the scenario that its cells store
+	asWritten   []string // those two without resize, which releases up to 0.8 applied only to a number of nodes
 	ownHash     string
+	traits      traits
 	nodes       int
 	cost        float64
 	assumptions notice.List
@@ -42,7 +44,14 @@ type variant struct {
 
 // describe resolves the scenario and keeps only its metadata.
 func (s *variant) describe(e *study.Evaluator) error {
-	if err := scaleToNodes(e, s.set); err != nil {
+	asWritten, invalid := e.Base.Vary(scenario.WithGuessedNetwork(e.Base, s.set, e.Dir)...)
+	if invalid == nil {
+		s.asWritten = []string{asWritten.Fingerprint(), asWritten.Standalone().Fingerprint()}
+	}
+
+	var err error
+	s.set, err = resize(e, s.set)
+	if err != nil {
 		return err
 	}
 	r, f, err := e.Resolve(s.set)
@@ -58,6 +67,7 @@ func (s *variant) describe(e *study.Evaluator) error {
 	}
 	s.stepsOwner = steps.Owner(r, r.Policies)
 	s.ownHash = r.OwnHash()
+	s.traits = traitsOf(r)
 	s.assumptions, s.warnings = study.StoredNotes(r), r.Warnings
 	s.nodes, s.cost = r.Nodes(), cost(r.Config)
 	s.groups = metrics.GroupNamesOf(r.Config)

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/audit"
 )
 
 // A Verdict is the answer for one axis.
@@ -20,7 +21,8 @@ type Verdict struct {
 	Sentence string `json:"sentence"`
 	// At has the values at which the other axes are held.
 	At map[string]string `json:"at"`
-	// Best has the values of a choice or a network that are as good as any. Chosen is "" if none is recommended.
+	// Best has the values of a choice or a network that are as good as any. Chosen is "" if none is recommended. Of sizes, it is
+	// the one that meets the target or, without a target, the one that the sentence names.
 	Best   []string      `json:"best,omitempty"`
 	Chosen string        `json:"chosen,omitempty"`
 	Values []ValueResult `json:"values"`
@@ -34,6 +36,8 @@ type ValueResult struct {
 	BusyShare        *float64 `json:"busy_share"`
 	MonthlyCost      *float64 `json:"monthly_cost,omitempty"`
 	Needs            *Need    `json:"needs,omitempty"` // of a demand, if the size varies too
+
+	RealP95WaitSeconds *audit.Range `json:"real_p95_wait_seconds,omitempty"` // if the sizes differ, and the log has waits
 }
 
 // decide goes through the axes. A choice moves Chosen, so that the later sentences hold with it.
@@ -41,7 +45,13 @@ func (r *Review) decide() {
 	r.Chosen = r.Base
 	r.verdicts = []Verdict{}
 	for _, d := range r.Dimensions {
+		if d.IsPolicy() && r.advises() && r.steps == nil { // the study has no such axis
+			continue
+		}
 		line := r.line(r.Chosen, d)
+		if !d.IsPolicy() || r.steps == nil {
+			r.cited = append(r.cited, line...)
+		}
 		v := r.newVerdict(d, line)
 		switch {
 		case d.IsPolicy() && r.steps != nil:
@@ -53,7 +63,7 @@ func (r *Review) decide() {
 		case !r.hasDelays():
 			v.Sentence = d.rank(line).Sentences[0]
 		case d.Role == SizeRole:
-			v.Sentence = text.Sentence(r.premise() + sizeClause(d, line, r.Chosen))
+			r.decideSize(&v, d)
 		case d.Role == DemandRole:
 			r.decideDemand(&v, d, line)
 		case slices.Contains(r.grid.inert, d.Index):
@@ -65,6 +75,7 @@ func (r *Review) decide() {
 		}
 		r.verdicts = append(r.verdicts, v)
 	}
+	r.onQuotas = r.quotaSentences()
 }
 
 func (r *Review) newVerdict(d *Dimension, line []*Setup) Verdict {
@@ -72,14 +83,20 @@ func (r *Review) newVerdict(d *Dimension, line []*Setup) Verdict {
 	for _, other := range r.Except(d) {
 		v.At[other.Name] = other.value(line[0])
 	}
+
+	wait := r.realWait()
 	for _, s := range line {
-		v.Values = append(v.Values, ValueResult{
+		result := ValueResult{
 			Value:            d.value(s),
 			WorkDelaySeconds: tableprint.Finite(WorkDelay.Mean(s)),
 			JobDelaySeconds:  tableprint.Finite(jobDelay.Mean(s)),
 			BusyShare:        tableprint.Finite(busy.Mean(s)),
 			MonthlyCost:      tableprint.Finite(monthlyCost.Mean(s)),
-		})
+		}
+		if wait != nil && wait.Values(s) != nil {
+			result.RealP95WaitSeconds = new(s.estimate.Times[wait.Estimated].Range)
+		}
+		v.Values = append(v.Values, result)
 	}
 	return v
 }
@@ -112,66 +129,6 @@ func (d *Dimension) named(s *Setup) *ranking.Candidate {
 	return &c
 }
 
-// decideChoice takes the best value, and in a tie today's.
-func (r *Review) decideChoice(v *Verdict, d *Dimension, line []*Setup) {
-	premise := ""
-	if other := r.lineThatDiffers(d, line); other != nil {
-		line = other
-		*v = r.newVerdict(d, line)
-		premise = r.under(line[0])
-	}
-
-	f := d.rank(line)
-	r.rankings = append(r.rankings, f)
-	if f.Outcome == ranking.Unranked {
-		v.Sentence = unranked(f, d, line)
-		return
-	}
-
-	best := lists.Filter(line, func(s *Setup) bool { return slices.Contains(f.Best, d.Phrase(s)) })
-	v.Best = lists.Map(best, d.value)
-	chosen := todaysOrBest(d, best)
-	beaten := lists.Filter(line, func(s *Setup) bool { return chosen.Beats(&s.Candidate) })
-	costsDiffer := slices.ContainsFunc(best, func(s *Setup) bool { return s.CostsMoreThan(&chosen.Candidate) || chosen.CostsMoreThan(&s.Candidate) })
-	if f.Outcome == ranking.TradeOff || costsDiffer || WorkDelay.Values(chosen) == nil {
-		v.Sentence = strings.Join(ranking.Brief(f).Headline, " ")
-		return
-	}
-
-	verb := "use"
-	if d.IsToday(chosen) {
-		verb = "keep"
-	}
-	var clause string
-	switch {
-	case len(best) > 1 && d.IsToday(chosen):
-		clause = fmt.Sprintf("keep %s, as nothing else clearly does better: work finishes %s late", d.Phrase(chosen), WorkDelay.Text(chosen))
-	case len(best) > 1:
-		tied := text.Alternatives(lists.Map(sample(best, mostValues, chosen), d.Phrase))
-		clause = fmt.Sprintf("use %s, which tie: work finishes %s late", tied, text.Span(lists.Map(best, func(s *Setup) float64 { return s.Amount(metrics.WorkDelay) }), tableprint.Rounded))
-	case beaten == nil:
-		clause = fmt.Sprintf("%s %s: work finishes %s late", verb, d.Phrase(chosen), WorkDelay.Text(chosen))
-	default:
-		clause = fmt.Sprintf("%s %s: %s", verb, d.Phrase(chosen), ranking.Advantage(d.named(chosen), d.named(todaysOrBest(d, beaten))))
-	}
-	v.Sentence = text.Sentence(cmp.Or(premise, r.premise()) + clause)
-	v.Chosen = d.value(chosen)
-
-	if premise == "" && r.steps == nil { // the recommendation is for the scenario as it is
-		r.Chosen = chosen
-	}
-	if d.IsPolicy() {
-		r.rival = todaysOrBest(d, lists.Filter(line, func(s *Setup) bool { return s != chosen }))
-	}
-}
-
-func todaysOrBest(d *Dimension, setups []*Setup) *Setup {
-	if at := slices.IndexFunc(setups, d.IsToday); at >= 0 {
-		return setups[at]
-	}
-	return slices.MinFunc(setups, byOutcome)
-}
-
 // lineThatDiffers returns the line of the best policy that uses a setting, if the chosen one does not. Otherwise it is nil.
 func (r *Review) lineThatDiffers(d *Dimension, own []*Setup) []*Setup {
 	differs := func(line []*Setup) bool {
@@ -191,12 +148,12 @@ func (r *Review) lineThatDiffers(d *Dimension, own []*Setup) []*Setup {
 // under begins a clause on a setup's policy or step. It is "" if the sweep has only one.
 func (r *Review) under(s *Setup) string {
 	switch policy := r.Policy(); {
-	case policy == nil:
+	case policy == nil, r.advises() && r.steps == nil:
 		return ""
 	case r.steps != nil && s.Step() == metrics.TopologyStep:
 		return "with topology, "
 	case r.steps != nil && !policy.IsToday(s):
-		return fmt.Sprintf("in the column %q, ", policy.Label(s))
+		return fmt.Sprintf("in the rows %q, ", policy.Label(s))
 	default:
 		return "under " + policy.Label(s) + ", "
 	}
@@ -207,7 +164,7 @@ func unranked(f *ranking.Finding, d *Dimension, line []*Setup) string {
 	if !ranking.HasDifferentJobs(f) || ranking.HasUnknownSpeeds(f) {
 		return f.Sentences[0]
 	}
-	sentence := fmt.Sprintf("The jobs or their ideal speed change with %s, so no value wins: %s.", d.Title, delaysClause(d, line))
+	sentence := fmt.Sprintf("The jobs or their ideal speed change with %s, so no value wins: %s.", d.Title, delaysClause(d, line, line[0]))
 	return cmp.Or(ranking.WhyOneLogDiffers(candidatesOf(line)), sentence)
 }
 
@@ -220,8 +177,9 @@ func sample[T comparable](items []T, n int, kept ...T) []T {
 	return lists.Filter(items, func(item T) bool { return slices.Contains(kept, item) })
 }
 
-func delaysClause(d *Dimension, line []*Setup) string {
-	return "the work delay is " + text.List(lists.Map(sample(line, mostValues), func(s *Setup) string {
+// delaysClause gives the delay at both ends of a line, and that of base.
+func delaysClause(d *Dimension, line []*Setup, base *Setup) string {
+	return "the work delay is " + text.List(lists.Map(sample(line, 2, base), func(s *Setup) string {
 		if s.Fault != "" {
 			return "unknown with " + d.Phrase(s) + " (some jobs never finish)"
 		}

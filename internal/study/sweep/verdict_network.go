@@ -26,6 +26,7 @@ func (r *Review) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
 
 	clause := r.under(r.Chosen) + d.networkClause(line) + r.networkException(d, line)
 	if other := r.lineOfRival(d); len(other) > 1 {
+		r.cited = append(r.cited, other...)
 		clause += "; " + r.under(other[0]) + d.networkClause(other) + r.networkException(d, other)
 	}
 	v.Sentence = text.Sentence(clause)

@@ -3,98 +3,171 @@ package sweep
 import (
 	"fmt"
 	"slices"
-	"strings"
-	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
-// sizeClause gives the busy share, the delay and the cost of a few sizes, with that of base among them.
-func sizeClause(d *Dimension, line []*Setup, base *Setup) string {
-	var parts []string
-	for _, s := range sample(line, mostValues, base) {
-		size := d.Phrase(s)
-		if monthlyCost.Values(s) != nil {
-			size += fmt.Sprintf(" (%s a month)", tableprint.Money(monthlyCost.Mean(s), ranking.Currency(s.Runs[0])))
-		}
+// A namedSize is the one size of a line that a sentence gives.
+type namedSize struct {
+	*Setup        // nil if no size can be named
+	isEnough bool // it meets the targets, or there are none
+	clause   string
+}
 
-		if s.Fault != "" {
-			parts = append(parts, fmt.Sprintf("on %s, some jobs never finish", size))
-			continue
-		}
-		verb := text.Plural(d.size(s), "is", "are")
-		parts = append(parts, fmt.Sprintf("%s %s %s busy, and work finishes %s late", size, verb, busy.Text(s), WorkDelay.Text(s)))
+// decideSize names one size. If the recommended changes meet the targets on fewer nodes, it names theirs.
+func (r *Review) decideSize(v *Verdict, d *Dimension) {
+	named := r.nameSize(d, r.Chosen)
+	if named.isEnough {
+		v.Chosen = d.value(named.Setup)
 	}
-	return strings.Join(parts, "; ")
-}
+	v.Sentence = text.Sentence(r.premise() + named.clause)
+	r.named = named.Setup
 
-// A Need bounds the size that keeps the delays. A bound is 0 if it lies beyond the sizes of the sweep.
-type Need struct {
-	MoreThan int    `json:"more_than,omitempty"`
-	AtMost   int    `json:"at_most,omitempty"`
-	Unit     string `json:"unit"` // node or GPU
-}
-
-// needOf finds the smallest of some ascending sizes from which on none is behind.
-func needOf(d *Dimension, sizes []*Setup, isBehind func(*Setup) bool) Need {
-	need := Need{Unit: d.unit()}
-	for _, s := range slices.Backward(sizes) {
-		if isBehind(s) {
-			need.MoreThan = d.size(s)
-			break
-		}
-		need.AtMost = d.size(s)
-	}
-	return need
-}
-
-func (n Need) String() string {
-	switch {
-	case n.AtMost == 0:
-		return "over " + text.Count(n.MoreThan, n.Unit)
-	case n.MoreThan == 0:
-		return "at most " + text.Count(n.AtMost, n.Unit)
-	case n.AtMost == n.MoreThan+1:
-		return text.Count(n.AtMost, n.Unit)
-	}
-	return text.Number(float64(n.MoreThan+1), 0) + " to " + text.Count(n.AtMost, n.Unit)
-}
-
-var bothDelays = []string{metrics.WorkDelay, metrics.JobDelay}
-
-// behind returns the test of whether a setup leaves jobs undone, or has one of some delays over a minute longer than a target.
-// However small a share that is, such a size is no upper bound of a need.
-func behind(target *ranking.Candidate, delays ...string) func(*Setup) bool {
-	return func(s *Setup) bool {
-		isLonger := func(delay string) bool { return s.Amount(delay)-target.Amount(delay) > time.Minute.Seconds() }
-		return s.Fault != "" || WorkDelay.Values(s) == nil || slices.ContainsFunc(delays, isLonger)
-	}
-}
-
-// decideDemand gives the sizes that keep the delays of the chosen setup or, with one size, the delay of each demand.
-func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
-	size, target := r.WithRole(SizeRole), r.Chosen
-	if size == nil || target.Fault != "" {
-		v.Sentence = text.Sentence(r.premise() + delaysClause(d, line))
+	// The ranges keep the unexplained waiting, so they are no ground to say that nodes would not help.
+	if answer.RestLeads(r.check()) && !r.improves(named) {
+		v.Sentence, v.Chosen = size.NodesMayHelp, ""
 		return
 	}
 
-	var needs []string
-	for i, s := range line {
-		if s == target {
-			continue
-		}
-		need := needOf(size, r.line(s, size), behind(&target.Candidate, bothDelays...))
-		v.Values[i].Needs = &need
-		needs = append(needs, d.Phrase(s)+" needs "+need.String())
+	changed := r.changed(r.Chosen)
+	if changed == nil || len(r.targets) == 0 {
+		return
+	}
+	withChanges := r.nameSize(d, changed)
+	if withChanges.isEnough && (!named.isEnough || d.size(withChanges.Setup) < d.size(named.Setup)) {
+		r.remarks = append(r.remarks, v.Sentence)
+		v.Sentence = text.Sentence("with that, " + withChanges.clause)
+		v.Chosen = d.value(withChanges.Setup)
+		r.named = withChanges.Setup
+	}
+}
+
+// improves reports whether a named size meets the targets or, without any, halves the measure of the chosen setup.
+func (r *Review) improves(named namedSize) bool {
+	if !named.isEnough || len(r.targets) > 0 {
+		return named.isEnough
+	}
+	m := r.sizeMeasure()
+	return r.Chosen.Fault != "" || 2*m.high(named.Setup) <= m.high(r.Chosen)
+}
+
+func (s *Setup) meetsTargets() bool { return s.Fault == "" && s.estimate != nil && s.estimate.Meets }
+
+func (s *Setup) mayMeetTargets() bool {
+	return s.Fault == "" && s.estimate != nil && s.estimate.MayMeet
+}
+
+// nameSize chooses among the sizes of a setup.
+func (r *Review) nameSize(d *Dimension, base *Setup) namedSize {
+	m := r.sizeMeasure()
+	line := r.line(base, d)
+	measured := lists.Filter(line, func(s *Setup) bool { return m.Values(s) != nil })
+	if measured == nil {
+		return namedSize{clause: "some jobs never finish even on " + d.Phrase(line[len(line)-1])}
+	}
+	if len(r.targets) > 0 {
+		return r.sizeForTargets(d, base, measured)
 	}
 
-	kept := size.Phrase(target)
-	if d.Numbers == nil || d.Number(target) != 1 {
-		kept += " at " + d.Phrase(target)
+	named := sizeWithoutTarget(m, d, base, measured)
+	clause := r.outcome(d, base, named)
+	switch {
+	case m.Values(base) == nil:
+		clause = fmt.Sprintf("some jobs never finish on %s; %s", d.Phrase(base), clause)
+	case named == base && base != line[0]:
+		clause += "; the smaller sizes do clearly worse"
 	}
-	v.Sentence = fmt.Sprintf("To keep the %s of %s, %s.", WorkDelay.Text(target), kept, text.List(evenlySpaced(needs, mostValues)))
+	return namedSize{named, true, clause}
+}
+
+// sizeForTargets follows the rule of a plan. sizes ascend.
+func (r *Review) sizeForTargets(d *Dimension, base *Setup, sizes []*Setup) namedSize {
+	largest := sizes[len(sizes)-1]
+	larger := lists.Filter(sizes, func(s *Setup) bool { return d.size(s) > d.size(base) })
+	if !base.meetsTargets() { // a smaller cluster could meet them only by chance
+		sizes = larger
+	}
+
+	if at := slices.IndexFunc(sizes, (*Setup).meetsTargets); at >= 0 {
+		s := sizes[at]
+		return namedSize{s, true, fmt.Sprintf("the smallest size here that meets the target is %s: %s", d.Phrase(s), r.figures(base, s))}
+	}
+	if at := slices.IndexFunc(larger, (*Setup).mayMeetTargets); at >= 0 {
+		s := larger[at]
+		return namedSize{s, false, fmt.Sprintf("no size here is sure to meet the target, but %s may be a first stage: %s", d.Phrase(s), r.figures(base, s))}
+	}
+	if largest.mayMeetTargets() {
+		return namedSize{largest, false, "no size here is sure to meet the target: " + r.outcome(d, base, largest)}
+	}
+	return namedSize{largest, false, "no size here meets the target: " + r.outcome(d, base, largest)}
+}
+
+// sizeWithoutTarget takes ascending sizes, each of which has the measure.
+func sizeWithoutTarget(m *Measure, d *Dimension, base *Setup, sizes []*Setup) *Setup {
+	largest := sizes[len(sizes)-1]
+	firstOrLargest := func(isEnough func(*Setup) bool) *Setup {
+		at := slices.IndexFunc(sizes, func(s *Setup) bool { return s.Overload() == nil && isEnough(s) })
+		if at < 0 {
+			return largest
+		}
+		return sizes[at]
+	}
+
+	today := m.high(base)
+	switch {
+	case m.Values(base) == nil: // any size that finishes the jobs is better
+		return firstOrLargest(func(s *Setup) bool { return d.size(s) > d.size(base) })
+	case largest == base, today <= slackSeconds: // the question is how few nodes do
+		return firstOrLargest(func(s *Setup) bool { return m.high(s) <= today+slackSeconds })
+	}
+	return firstOrLargest(func(s *Setup) bool { return d.size(s) > d.size(base) && 2*m.high(s) <= today })
+}
+
+// outcome gives a size, as a difference from today's where that is known, and its figures.
+func (r *Review) outcome(d *Dimension, base, s *Setup) string {
+	words := "on " + d.Phrase(s)
+	added := d.size(s) - d.size(base)
+	switch {
+	case !r.MarksToday(base, d) || d.counts == "":
+	case added > 0 && r.premise() == "": // "without that, with" would be hard to read
+		words = "with " + text.CountOf(added, "more "+d.counts, "more "+d.counts+"s")
+	case added == 0:
+		words = "on today's " + d.Phrase(s)
+	}
+	return words + ", " + r.figures(base, s)
+}
+
+// figures gives the wait or delay of a size against that of base, its busy share and its cost.
+func (r *Review) figures(base, s *Setup) string {
+	m, d := r.sizeMeasure(), r.WithRole(SizeRole)
+	if r.IsRecommended(base) {
+		base = r.Chosen
+	}
+
+	var clause string
+	switch {
+	case s == base:
+		clause = fmt.Sprintf("the %s is %s", m.Title, m.Text(s))
+	case m.Values(base) == nil:
+		clause = fmt.Sprintf("the %s would be %s", m.Title, m.Text(s))
+	case !r.MarksToday(base, d):
+		clause = fmt.Sprintf("the %s would be %s, against %s on %s", m.Title, m.Text(s), m.Text(base), d.Phrase(base))
+	case m.Text(s) == m.Text(base):
+		clause = fmt.Sprintf("the %s would stay at %s", m.Title, m.Text(s))
+	default:
+		clause = fmt.Sprintf("the %s of %s would be %s", m.Title, m.Text(base), m.Text(s))
+	}
+
+	if busy.Values(s) != nil {
+		clause += size.BusyClause(busy.Mean(s))
+	}
+	if monthlyCost.Values(s) != nil {
+		clause += fmt.Sprintf(", for %s a month in all", tableprint.Money(monthlyCost.Mean(s), ranking.Currency(s.Runs[0])))
+	}
+	return clause
 }

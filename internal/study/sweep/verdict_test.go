@@ -84,13 +84,38 @@ func TestVerdictsIgnoreTheOrderAndRejectNoEqualOfAWinner(t *testing.T) {
 			t.Fatalf("seed %d:\n%+v\n%+v", seed, verdicts, other)
 		}
 		for _, v := range verdicts {
-			for _, equal := range lists.GroupBy(v.Values, func(r ValueResult) float64 { return *r.WorkDelaySeconds }) {
+			// The values of a choice are equal only if they are so at every size and demand.
+			delaysOf := func(r ValueResult) string {
+				if v.Role != ChoiceRole {
+					return fmt.Sprint(*r.WorkDelaySeconds)
+				}
+				return fmt.Sprint(overSizesAndDemands(axes, v, r.Value, hours))
+			}
+			for _, equal := range lists.GroupBy(v.Values, delaysOf) {
 				if len(lists.GroupBy(equal, func(r ValueResult) bool { return slices.Contains(v.Best, r.Value) })) > 1 {
 					t.Errorf("seed %d: %+v parts equal values", seed, v)
 				}
 			}
 		}
 	}
+}
+
+// overSizesAndDemands returns the delays of one value of a verdict, with the other settings as that holds them.
+func overSizesAndDemands(axes []Axis, v Verdict, value string, hours func(map[string]string) float64) (delays []float64) {
+	held := lists.Map(axes, func(a Axis) Axis {
+		switch {
+		case a.Name == v.Axis:
+			return axisOn(a.Paths[0], value)
+		case a.role() == SizeRole, a.role() == DemandRole:
+			return a
+		}
+		return axisOn(a.Paths[0], v.At[a.Name])
+	})
+	for _, c := range madeUpSweep(held, hours).Cells {
+		delay, _ := c.Metrics.Get(metrics.WorkDelay)
+		delays = append(delays, delay)
+	}
+	return delays
 }
 
 func TestASlowerNetworkNeverWins(t *testing.T) {
@@ -127,13 +152,13 @@ func TestMoreDemandNeedsTheSizeThatKeepsTheDelay(t *testing.T) {
 	hours := map[string]float64{"8 1": 5, "8 2": 20, "12 2": 6, "16 2": 4, "8 3": 50, "12 3": 4, "16 3": 9}
 	axes := []Axis{axisOn("nodes", "8", "12", "16"), axisOn("scale.demand", "1", "2", "3")}
 	s := madeUpSweep(axes, func(v map[string]string) float64 { return hours[v["nodes"]+" "+v["demand"]] })
-	wantInBrief(t, verdictsOf(s)[1].Sentence, "To keep the 5.0h of 8 nodes, twice the demand needs 13 to 16 nodes and 3 times the demand needs over 16 nodes.")
+	wantInBrief(t, verdictsOf(s)[1].Sentence, "To keep the work delay of 5.0h on 8 nodes, twice the demand needs 13 to 16 nodes and 3 times the demand needs over 16 nodes.")
 }
 
 func TestADelayToKeepNamesADemandThatIsNotTodays(t *testing.T) {
 	axes := []Axis{axisOn("nodes", "8", "12"), axisOn("scale.demand", "2", "3")}
 	s := madeUpSweep(axes, func(map[string]string) float64 { return 5 })
-	wantInBrief(t, verdictsOf(s)[1].Sentence, "To keep the 5.0h of 8 nodes at twice the demand,")
+	wantInBrief(t, verdictsOf(s)[1].Sentence, "To keep the work delay of 5.0h on 8 nodes at twice the demand,")
 }
 
 func TestATimeoutNeedsTheStartUpTime(t *testing.T) {

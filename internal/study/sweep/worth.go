@@ -96,7 +96,8 @@ func (r *Review) sparedSentence(g *gain, premise string) string {
 // sizes that have been run.
 func (r *Review) finerSizes() []int {
 	d := r.WithRole(SizeRole)
-	if r.steps == nil || d == nil || !d.Sets(matrix.NodesPath) {
+	countsNodes := d != nil && d.Sets(matrix.NodesPath) && r.grid.Axes[d.Index].Numbers != nil
+	if r.steps == nil || !countsNodes || len(r.targets) > 0 {
 		return nil
 	}
 

@@ -1,0 +1,196 @@
+package sweep
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/internal/study/steps"
+)
+
+// This file makes the runs that an answer needs with each setting, beside the cells: those of the recommendation, and those by
+// which a plan would judge a size.
+
+// EstimateAt is what a plan would say of one policy with one setting.
+type EstimateAt struct {
+	At     []int  `json:"at"`     // as in Today
+	Policy string `json:"policy"` // a label, or "recommended"
+	size.Estimate
+}
+
+// SetTargets takes the values of --target, by which the answer chooses a size.
+func (p *Plan) SetTargets(texts []string) error {
+	targets, err := parseTargets(texts)
+	if err != nil || len(targets) == 0 {
+		return err
+	}
+	if !p.variesSize() {
+		return errors.New("--target chooses a size, but all cells have the same GPUs: add an axis such as --vary nodes=32,40")
+	}
+	if _, _, invalid := p.evaluator.Resolve(nil); invalid != nil {
+		return fmt.Errorf("--target needs a scenario that is complete without the axes: %w", invalid)
+	}
+	p.targets = texts
+	return p.CheckMetrics(lists.Map(targets, func(t size.Target) string { return t.Metric }))
+}
+
+func parseTargets(texts []string) ([]size.Target, error) {
+	targets, err := size.ParseTargets(texts)
+	for i, t := range targets {
+		if !t.BoundsTime() {
+			return nil, fmt.Errorf("--target %s: expected an upper bound on a wait or a delay, as in 'p95<=30m'", texts[i])
+		}
+	}
+	return targets, err
+}
+
+func (p *Plan) variesSize() bool {
+	return slices.ContainsFunc(p.Axes, func(a Axis) bool { return a.Role == SizeRole })
+}
+
+// settingOf returns the positions of a cell, with -1 for the policy and the seed.
+func (s *Sweep) settingOf(at []int) []int {
+	at = slices.Clone(at)
+	for a := range s.Axes {
+		if s.Axes[a].Sets(policyPath) || s.Axes[a].Sets(seedPath) {
+			at[a] = -1
+		}
+	}
+	return at
+}
+
+func seedsOf(cells []plannedCell) []uint64 {
+	return lists.Distinct(lists.Map(cells, func(c plannedCell) uint64 { return c.task.seed }))
+}
+
+// An estimatedRow is a policy whose sizes an answer may name.
+type estimatedRow struct {
+	name, label string
+	changes     *advise.Choice // nil for the policy as it is
+	by          *size.Estimator
+}
+
+// estimate fills RecommendedRuns and Estimates. choice may be nil.
+func (p *Plan) estimate(ctx context.Context, results *Sweep, choice *advise.Choice, parallel int) error {
+	if results.Axis(policyPath) < 0 { // a named axis sets the policy, so the recommendation has no place beside it
+		choice = nil
+	}
+	rows, err := p.estimatedRows(ctx, results, choice)
+	if err != nil {
+		return err
+	}
+
+	settings := lists.GroupBy(p.cells, func(c plannedCell) string { return fmt.Sprint(results.settingOf(c.at)) })
+	changed := make([]RunsAt, len(settings))
+	estimates := make([][]EstimateAt, len(settings))
+	ctx = study.WithSlots(ctx, parallel)
+	err = study.Each(ctx, len(settings), parallel, func(ctx context.Context, i int) (err error) {
+		at := results.settingOf(settings[i][0].at)
+		estimates[i], err = estimateSetting(ctx, rows, at, settings[i])
+		if err != nil || choice == nil {
+			return err
+		}
+		changed[i].At = at
+		changed[i].Runs, err = p.runChanges(ctx, results, choice, settings[i])
+		return err
+	})
+
+	results.Estimates = slices.Concat(estimates...)
+	if choice != nil {
+		results.RecommendedRuns = changed
+	}
+	return err
+}
+
+// estimatedRows returns nil unless the sizes differ, and the log has waits or the user has a target.
+func (p *Plan) estimatedRows(ctx context.Context, results *Sweep, choice *advise.Choice) (rows []estimatedRow, err error) {
+	today, _, invalid := p.evaluator.ResolveFrom(p.evaluator.Today(), nil)
+	if invalid != nil || !p.variesSize() || p.targets == nil && !record.Exists(today) {
+		return nil, nil
+	}
+	targets, _ := parseTargets(p.targets) // SetTargets has checked them
+
+	// The steps speak of one scheduler, and of the assumed one if that is another. Each is today's under its own premise.
+	labels := lists.Distinct(lists.Map(results.Cells, func(c Cell) string { return c.Policy }))
+	lines := results.newPointGrid(results.cells()).findSteps()
+	if lines != nil {
+		labels = []string{lines[0].All[0].Label()}
+	}
+	if lines != nil && lines[0].AssumedRow() != nil {
+		labels = append(labels, lines[0].AssumedRow().Label())
+	}
+
+	var by *size.Estimator
+	for _, label := range labels {
+		recorded := label
+		if lines == nil && len(labels) > 1 { // the recorded waits are those of one of them
+			recorded = cmp.Or(today.Today().Policy, label)
+		}
+		if by == nil || lines != nil {
+			by, err = size.NewEstimator(ctx, p.evaluator, recorded, targets)
+		}
+		if err != nil || p.targets == nil && !by.HasRecord() {
+			return nil, err
+		}
+		rows = append(rows, estimatedRow{name: label, label: label, by: by})
+	}
+	if choice != nil {
+		rows = append(rows, estimatedRow{name: ranking.RecommendedRow, label: rows[0].label, changes: choice, by: rows[0].by})
+	}
+	return rows, nil
+}
+
+func estimateSetting(ctx context.Context, rows []estimatedRow, at []int, cells []plannedCell) (estimates []EstimateAt, err error) {
+	if rows == nil {
+		return nil, nil
+	}
+	variant := cells[0].task.variant
+	s, err := rows[0].by.Resolve(variant.set)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, row := range rows {
+		isOfSetting := slices.ContainsFunc(cells, func(c plannedCell) bool { return variant.policies[c.task.choice].Label == row.label })
+		if !isOfSetting && !s.Parsed().Steps { // the study excludes it
+			continue
+		}
+		candidate, err := steps.Under(s, row.label, row.changes)
+		if err != nil {
+			return nil, err
+		}
+		estimate, err := row.by.Of(ctx, candidate, seedsOf(cells))
+		if err != nil {
+			return nil, err
+		}
+		estimates = append(estimates, EstimateAt{at, row.name, estimate})
+	}
+	return estimates, nil
+}
+
+// estimateOf returns nil for a setup that has none, such as a further step.
+func (r *Review) estimateOf(s *Setup) *size.Estimate {
+	name := s.Label()
+	switch {
+	case r.advises() && r.Policy().value(s) == ranking.RecommendedRow:
+		name = ranking.RecommendedRow
+	case r.steps != nil && !r.Policy().IsToday(s) && s.Step() != metrics.AssumedRow:
+		return nil
+	}
+
+	at := r.grid.settingOf(s.cells[0].At)
+	found := lists.Find(r.grid.Estimates, func(e *EstimateAt) bool { return e.Policy == name && slices.Equal(e.At, at) })
+	if found == nil {
+		return nil
+	}
+	return &found.Estimate
+}

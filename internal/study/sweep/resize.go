@@ -1,0 +1,229 @@
+package sweep
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// This file turns each spelling of a size into fields of a scenario, so that equal clusters get equal quotas and jobs.
+
+const (
+	factorField = "scale.cluster"
+	racksField  = "cluster.synthetic.racks"
+	hostsField  = "cluster.synthetic.hosts"
+	gpusField   = "cluster.synthetic.gpus"
+)
+
+// A resizing has the overrides of one cell while they are rewritten.
+type resizing struct {
+	*study.Evaluator
+	set []file.Override
+}
+
+// resize returns the overrides that a cell runs with. The error is that of an invalid value or scenario.
+func resize(e *study.Evaluator, set []file.Override) ([]file.Override, error) {
+	r := &resizing{e, slices.Clone(set)}
+	for _, step := range []func() error{r.spellOutShape, r.spellOutRacks, r.scaleByRacks, r.keepBase, r.scaleToNodes} {
+		if err := step(); err != nil {
+			return nil, err
+		}
+	}
+	return r.set, nil
+}
+
+func (r *resizing) find(path string) int {
+	return slices.IndexFunc(r.set, func(o file.Override) bool { return o.Path.String() == path })
+}
+
+// take removes an override, and returns its value.
+func (r *resizing) take(at int) file.Value {
+	given := r.set[at].Value
+	r.set = slices.Delete(r.set, at, at+1)
+	return given
+}
+
+// add sets pairs of a path and a value last, so that no other override replaces them.
+func (r *resizing) add(origin string, pairs ...string) error {
+	for pair := range slices.Chunk(pairs, 2) {
+		o, err := file.Set(origin, pair[0], pair[1])
+		if err != nil {
+			return err
+		}
+		r.set = append(r.set, o)
+	}
+	return nil
+}
+
+func refuse(given file.Value, path, format string, args ...any) error {
+	return decode.Errorf(given.Origin, given.Node.Line, given.Node.Column, path, format, args...)
+}
+
+func countOf(given file.Value, path string) (int, error) {
+	count, err := strconv.Atoi(given.String())
+	if err != nil || count < 1 {
+		return 0, refuse(given, path, "%s: expected a whole number above 0", decode.Quote(given.String()))
+	}
+	return count, nil
+}
+
+// shape returns that of the scenario, if it has racks of equal hosts and no levels above them.
+func (r *resizing) shape() (shape file.Shape, isRegular bool) {
+	listed := r.Base.Cluster.Synthetic
+	if listed == nil || listed.Counts["hosts"] == 0 {
+		return shape, false
+	}
+	for level, count := range listed.Counts {
+		if count > 1 && level != "racks" && level != "hosts" {
+			return shape, false
+		}
+	}
+	return file.Shape{Racks: int64(max(1, listed.Counts["racks"])), Hosts: int64(listed.Counts["hosts"]), GPUs: int64(listed.GPUs)}, true
+}
+
+// spellOutShape replaces a shape or a file of nodes. A shape sets only what differs, so the nodes keep their model and labels.
+func (r *resizing) spellOutShape() error {
+	at := r.find(matrix.NodesPath)
+	if at < 0 || r.set[at].Value.Node.ShortTag() != "!!str" {
+		return nil
+	}
+	given := r.take(at)
+	shape, notShape := file.ParseShape(given.Node.Value)
+	if notShape != nil {
+		return r.readNodes(given)
+	}
+
+	number := func(n int64) string { return strconv.FormatInt(n, 10) }
+	today, isRegular := r.shape()
+	switch {
+	case !isRegular:
+		return r.add(given.Origin, "cluster", "{synthetic: {}}", racksField, number(shape.Racks), hostsField, number(shape.Hosts), gpusField, number(shape.GPUs))
+	case shape.Hosts == today.Hosts && shape.GPUs == today.GPUs:
+		return r.add(given.Origin, racksField, number(shape.Racks))
+	}
+	return r.add(given.Origin, racksField, number(shape.Racks), hostsField, number(shape.Hosts), gpusField, number(shape.GPUs))
+}
+
+func (r *resizing) readNodes(given file.Value) error {
+	name := given.Node.Value
+	path := name
+	if !filepath.IsAbs(name) {
+		path = filepath.Join(r.Dir, name)
+	}
+	if _, err := os.Stat(path); err != nil {
+		return refuse(given, matrix.NodesPath, "%s: expected a whole number, NODESxGPUS such as 32x8, RACKSxNODESxGPUS or a file of nodes", decode.Quote(name))
+	}
+	return r.add(given.Origin, "cluster", "from: {file: "+strconv.Quote(name)+", readResources: true}")
+}
+
+func (r *resizing) spellOutRacks() error {
+	at := r.find(matrix.RacksPath)
+	if at < 0 {
+		return nil
+	}
+	given := r.take(at)
+	if _, err := countOf(given, matrix.RacksPath); err != nil {
+		return err
+	}
+	if _, isRegular := r.shape(); !isRegular {
+		return refuse(given, matrix.RacksPath, "the cluster is no RACKSxNODESxGPUS: vary nodes instead")
+	}
+	return r.add(given.Origin, racksField, given.String())
+}
+
+func changesCluster(o file.Override) bool { return strings.HasPrefix(o.Path.String()+".", "cluster.") }
+
+// scaleByRacks gives more or fewer of the same racks the scenario that their number of nodes has.
+func (r *resizing) scaleByRacks() error {
+	at := r.find(racksField)
+	today, isRegular := r.shape()
+	isScaled := r.Base.Scale.Cluster != 0 || len(r.Base.Scale.Nodes) > 0
+	if at < 0 || !isRegular || isScaled {
+		return nil
+	}
+
+	racks, invalid := countOf(r.set[at].Value, racksField) // the scenario reports that
+	resizesToo := func(o file.Override) bool { return o.Path.String() != racksField && matrix.MayResize(o.Path.String()) }
+	if invalid != nil || slices.ContainsFunc(r.set, resizesToo) {
+		return nil
+	}
+	return r.add(r.take(at).Origin, factorField, factor(racks, int(today.Racks)))
+}
+
+func factor(count, today int) string {
+	return strconv.FormatFloat(float64(count)/float64(today), 'f', -1, 64)
+}
+
+// keepBase lets proportional quotas and made-up jobs refer to the scenario's own cluster, although the cell lists other nodes.
+func (r *resizing) keepBase() error {
+	base := r.Base
+
+	// The quota of a flavor must follow its own nodes, which one number cannot describe.
+	growsQuotas := base.Scale.GrowsQuotas() && len(base.Flavors) <= 1
+	refersToSize := growsQuotas || base.Workload.Synthetic != nil
+	at := slices.IndexFunc(r.set, changesCluster)
+	if at < 0 || !refersToSize || base.Scale.BaseGPUs != 0 {
+		return nil
+	}
+
+	listedGPUs := func(set []file.Override) int64 {
+		isCount := func(o file.Override) bool { return o.Path.String() == matrix.NodesPath }
+		s, _, invalid := r.Resolve(slices.DeleteFunc(slices.Clone(set), isCount))
+		if invalid != nil { // the axes complete the scenario, or the cell reports the error
+			return 0
+		}
+		return s.ListedGPUs() / topology.Milli
+	}
+	today := listedGPUs(nil)
+	if today == 0 || today == listedGPUs(r.set) {
+		return nil
+	}
+	return r.add(r.set[at].Value.Origin, "scale.baseGPUs", strconv.FormatInt(today, 10))
+}
+
+// scaleToNodes replaces a number of nodes by a field that yields it. The other overrides may change the cluster that is scaled.
+func (r *resizing) scaleToNodes() error {
+	at := r.find(matrix.NodesPath)
+	if at < 0 {
+		return nil
+	}
+	given := r.take(at)
+	nodes, err := countOf(given, matrix.NodesPath)
+	if err != nil {
+		return err
+	}
+
+	unscaled := &resizing{r.Evaluator, slices.Clone(r.set)}
+	if err := unscaled.add(given.Origin, factorField, "1"); err != nil {
+		return err
+	}
+	declared, _, err := r.Resolve(unscaled.set)
+	switch {
+	case err != nil:
+		return err
+	case len(declared.Parsed().Scale.Nodes) > 0:
+		return refuse(given, matrix.NodesPath, "scale.nodes sets them too: vary one of its entries")
+	case nodes > declared.Nodes() && r.Base.Scale.Cluster == 0 && growsWithinRack(declared):
+		return r.add(given.Origin, hostsField, strconv.Itoa(nodes))
+	}
+	return r.add(given.Origin, factorField, factor(nodes, declared.Nodes()))
+}
+
+// growsWithinRack reports whether further nodes can join a cluster's only rack, so that 32x8 grows to 36x8.
+// scale.cluster would open a second rack. It is still needed where jobs or quotas refer to the declared size.
+func growsWithinRack(s *scenario.Scenario) bool {
+	f := s.Parsed()
+	shape := f.Cluster.Synthetic
+	isOnePlainRack := shape != nil && shape.Counts["hosts"] == s.Nodes() && shape.NVLinkHosts <= 1
+	refersToSize := f.Workload.Synthetic != nil || f.Scale.Quotas == "proportional"
+	return isOnePlainRack && !refersToSize
+}

@@ -1,0 +1,127 @@
+package sweep
+
+import (
+	"encoding/binary"
+	"fmt"
+	"hash/fnv"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// A Role says which question an axis asks.
+type Role string
+
+// The roles.
+const (
+	ChoiceRole  Role = "choice"  // which value is best
+	NetworkRole Role = "network" // how slow a network is enough
+	SizeRole    Role = "size"    // which size is enough
+	DemandRole  Role = "demand"  // what other jobs or failures need
+)
+
+// roleOrder is that of the sentences. Each holds the choices before it.
+var roleOrder = []Role{ChoiceRole, NetworkRole, SizeRole, DemandRole}
+
+// traits has what a role depends on in a resolved scenario. Those that are no amounts are only compared.
+type traits struct {
+	gpus, quotaGPUs  int64 // milli-GPU, without spares and rented nodes; quotaGPUs is 0 without a limit to compare
+	arrivals, work   uint64
+	failures, fabric string
+}
+
+func traitsOf(s *scenario.Scenario) traits {
+	c, f := s.Config, s.Parsed()
+	t := traits{gpus: s.OwnedGPUs(), failures: tableprint.MustMarshal(f.Failures), fabric: tableprint.MustMarshal(f.Fabric)}
+	for _, pool := range c.Spares {
+		for _, node := range pool.Spares {
+			t.gpus -= c.Cluster.Nodes[node].Allocatable[topology.GPU]
+		}
+	}
+	total, isLimit := scenario.TotalGPUQuota(c)
+	if isLimit && len(f.Rented) == 0 { // quota beyond the owned nodes is meant for the pools
+		t.quotaGPUs = total
+	}
+
+	arrivals, work := fnv.New64a(), fnv.New64a()
+	var number [8]byte
+	for i := range c.NumJobs() {
+		j := c.Job(i)
+		arrivals.Write(binary.LittleEndian.AppendUint64(number[:0], uint64(j.Submit)))
+		work.Write(binary.LittleEndian.AppendUint64(number[:0], uint64(j.TotalGPUs())))
+		work.Write(binary.LittleEndian.AppendUint64(number[:0], uint64(j.Duration)))
+	}
+	t.arrivals, t.work = arrivals.Sum64(), work.Sum64()
+	return t
+}
+
+// assignRoles compares the scenarios that differ on one axis alone. of has the variant of each cell.
+func (p *Plan) assignRoles(of []*variant) {
+	cells := p.study.Cells()
+	for axis := range p.Axes {
+		a := &p.Axes[axis]
+		if len(a.Values) < 2 || a.Sets(seedPath) {
+			continue
+		}
+
+		var roles []Role
+		firstOfLine := map[string]traits{}
+		for i, at := range cells {
+			line := fmt.Sprint(at[:axis], at[axis+1:])
+			first, isKnown := firstOfLine[line]
+			if !isKnown {
+				firstOfLine[line] = of[i].traits
+				continue
+			}
+			roles = lists.AppendNew(roles, roleBetween(first, of[i].traits))
+		}
+		a.Role = firstRole(roles)
+	}
+}
+
+func roleBetween(a, b traits) Role {
+	// The ideal duration of a training job depends on the fabric, which asks for no other work.
+	hasOtherWork := a.work != b.work && a.fabric == b.fabric
+	switch {
+	case a.gpus != b.gpus:
+		return SizeRole
+	case a.arrivals != b.arrivals, hasOtherWork, a.failures != b.failures:
+		return DemandRole
+	case a.fabric != b.fabric:
+		return NetworkRole
+	}
+	return ChoiceRole
+}
+
+// firstRole returns the role of an axis whose values differ in several ways, or "" if no two of them can be compared.
+func firstRole(roles []Role) Role {
+	for _, role := range []Role{SizeRole, DemandRole, NetworkRole, ChoiceRole} {
+		if slices.Contains(roles, role) {
+			return role
+		}
+	}
+	return ""
+}
+
+// role goes by the paths for an axis that has none stored, as in the sweeps of releases up to 0.8.
+func (a *Axis) role() Role {
+	isSize := func(path string) bool { return path == matrix.NodesPath || path == factorField }
+	isOutsideFabric := func(path string) bool { return !strings.HasPrefix(path+".", "fabric.") }
+	switch {
+	case a.Role != "":
+		return a.Role
+	case slices.ContainsFunc(a.Paths, isSize):
+		return SizeRole
+	case slices.ContainsFunc(a.Paths, ranking.ChangesLoad):
+		return DemandRole
+	case len(a.Paths) > 0 && !slices.ContainsFunc(a.Paths, isOutsideFabric):
+		return NetworkRole
+	}
+	return ChoiceRole
+}
