@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -16,10 +15,6 @@ import (
 )
 
 func label(values []string) string { return strings.Join(values, " / ") }
-
-func (q *Question) condition() string {
-	return strings.Join(lists.Map(q.Targets, Target.String), " and ")
-}
 
 func (p *Point) text(metric string) string { return metricText(p.Metrics, metric) }
 
