@@ -172,20 +172,15 @@ func TestAGoodMatchNamesAFirstPartThatIsFarOff(t *testing.T) {
 
 func TestTwoGradesBeginWithThePoorOne(t *testing.T) {
 	for _, c := range []struct {
-		last     record.Match
-		recorded float64 // against 3000 simulated seconds in the whole log
+		last, whole record.Match
 		want     string
 	}{
-		{record.Fair, 3000, "Fair match"},
-		{record.Poor, 3000, "Poor match for the last jobs by size, but good for the whole log"},
-		{record.Fair, 9000, "Poor match for all jobs, but fair for the last ones"},
-		{record.Poor, 9000, "Poor match"},
+		{record.Fair, record.Good, "Fair match"},
+		{record.Poor, record.Good, "Poor match for the last jobs by size, but good for the whole log"},
+		{record.Fair, record.Poor, "Poor match for all jobs, but fair for the last ones"},
+		{record.Poor, record.Poor, "Poor match"},
 	} {
-		whole := &record.Record{Recorded: map[string]float64{}, Simulated: map[string]float64{}}
-		for _, statistic := range []string{"mean", "p90"} {
-			whole.Recorded[record.MetricOf(statistic)], whole.Simulated[record.MetricOf(statistic)] = c.recorded, 3000
-		}
-		r := Report{Match: c.last, record: whole}
+		r := Report{Match: c.last, record: &record.Record{Match: c.whole}}
 		if got := r.grades(); got != c.want {
 			t.Errorf("%v: got %q", c, got)
 		}
