@@ -74,7 +74,9 @@ func askSizeAndPlan(t *testing.T) {
 
 func sizeAsIsOf(t *testing.T, a size.Answer) sizeAsIs {
 	t.Helper()
-	today := lists.Find(a.Policies, func(f *size.PolicyResult) bool { return strings.Contains(a.Opening.Subject, ranking.SchedulerOf(f.Policy)) })
+	today := lists.Find(a.Policies, func(f *size.PolicyResult) bool {
+		return strings.Contains(a.Opening.Subject, ranking.SchedulerOf(f.Policy))
+	})
 	if today == nil {
 		t.Fatalf("the first line names no scheduler: %s", a.Opening.Subject)
 	}

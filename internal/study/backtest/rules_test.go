@@ -173,7 +173,7 @@ func TestAGoodMatchNamesAFirstPartThatIsFarOff(t *testing.T) {
 func TestTwoGradesBeginWithThePoorOne(t *testing.T) {
 	for _, c := range []struct {
 		last, whole record.Match
-		want     string
+		want        string
 	}{
 		{record.Fair, record.Good, "Fair match"},
 		{record.Poor, record.Good, "Poor match for the last jobs by size, but good for the whole log"},
