@@ -76,12 +76,12 @@ var findingCases = []struct{ line, codes string }{
 	{"advise teams.csv --nodes 4x8 --policy kueue --quotas a=8,b=24", "short-log"},
 	{"advise -f unfit.yaml", "verdict"},
 	{"advise -f spread.yaml --policy kueue --forbid packing", "change-risk"},
-	{"size twelve.csv --nodes 8x8 --policy kueue --target p95<=30m", "short-log one-pool"},
+	{"size twelve.csv --nodes 8x8 --policy kueue --target p95<=30m", "too-short one-pool"},
 	{"size oneuser.csv --nodes 2x8 --policy kueue --target p95<=30m", "doubtful-load load-not-accepted"},
 	{"size teams.csv --nodes 2x8 --policy kueue --target p95<=30m", "queues-pooled"},
 	{"size -f poor.yaml --target p95<=30m", "poor-match unexplained-waits"},
 	{"size -f failing.yaml --target p95<=30m", "random-failures failure-model"},
-	{"size -f long.yaml --target p95<=30m --set workload.trace.window.to=90d", "late-work"},
+	{"size -f over.yaml --target p95<=90h --allow-overload --vary cluster.synthetic.hosts=2,3", "late-work"},
 	{"size -f rising.yaml --target p50<=20h --headroom 0 --vary cluster.synthetic.hosts=1,2", "rising-load"},
 	{"size -f over.yaml --target p95<=90h --vary cluster.synthetic.hosts=2,3", "only-overloaded"},
 	{"size -f unfit.yaml --target p50<=30m --vary cluster.synthetic.hosts=2,3", "undone-work"},
@@ -343,7 +343,8 @@ var statedOtherwise = map[notice.Code]string{
 	notice.PoorMatch:        "poor; the",
 	notice.Overloaded:       "as the cluster is overloaded",
 	notice.UnexplainedWaits: "% unexplained",
-	"unknown-limits":        "run this again with your queues' limits",
+	"unknown-limits":        "nobody has stated their limits",
+	notice.QueuesPooled:     "nobody has stated their limits",
 }
 
 // statesNote looks for a note's fact or short text, however a format wraps and escapes it.

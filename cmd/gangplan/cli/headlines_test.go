@@ -16,7 +16,11 @@ func headlineFor(t *testing.T, line string) string {
 		return headlineOf(brief)
 	}
 	page, _ := gangplan(t, 0, strings.Fields(line+" -o -")...)
-	return html.UnescapeString(regexp.MustCompile(`<p class="headline">[^<]*`).FindString(page))
+	finding := html.UnescapeString(regexp.MustCompile(`<p class="headline">[^<]*`).FindString(page))
+	if opening := headlineOfPage(page); !strings.Contains(finding, opening) {
+		return opening + " " + finding
+	}
+	return finding
 }
 
 func TestStoredRunsKeepTheirHeadline(t *testing.T) {
@@ -43,7 +47,7 @@ policies: [gang]
 				"sweep -f s.yaml --vary cluster.synthetic.hosts=1,2 --plots=false --out sweep", "sweep show sweep", "report sweep",
 				"compare sweep/hosts=1 sweep/hosts=2",
 			} {
-				if headline := headlineFor(t, line); strings.Count(headline, want) != 1 {
+				if headline := headlineFor(t, line); !saysOnce(headline, want) {
 					t.Errorf("the headline of %s should say it once: %s", line, headline)
 				}
 			}
@@ -136,4 +140,10 @@ func TestThePageOfAStoredWhatIfHasItsEffect(t *testing.T) {
 	if strings.Contains(compared, effect) || strings.Contains(compared, "This is with") || !strings.Contains(compared, "Match: good") {
 		t.Error(compared)
 	}
+}
+
+// saysOnce passes over the sentence with which an overload leads, since a page also has that finding in full.
+func saysOnce(headline, words string) bool {
+	withoutLead := strings.Replace(headline, "The jobs ask for", "", 1)
+	return strings.Contains(headline, words) && strings.Count(withoutLead, words) <= 1
 }

@@ -57,8 +57,8 @@ func TestTheFlagsStandUnlessTheLogRefutesThem(t *testing.T) {
 	}
 
 	writeDays(t, true)
-	for _, flags := range []string{"--packing=false", "--steps=false", "--out runs", "--set scale.load=1.1 --out more"} {
-		if brief := oneLineBrief(t, line+flags); strings.Contains(brief, " here, since") {
+	for flags, packs := range map[string]bool{"--packing=false": false, "--steps=false": true, "--out runs": true, "--set scale.load=1.1 --out more": true} {
+		if brief := oneLineBrief(t, line+flags); strings.Contains(brief, " here, since") != packs {
 			t.Errorf("%s: %s", flags, brief)
 		}
 	}

@@ -46,7 +46,7 @@ func (f *Finding) check() notice.List {
 	}
 	notes := slices.Concat(f.workNotes(), f.undoneNotes(), verdictNotes(f.all), overloadNotes(f.all), f.lossNotes(), f.indirectLossNotes())
 	notes = slices.Concat(notes, f.ineligibleNotes(), f.holdNotes(), zoneNotes(f.all))
-	notes = slices.Concat(notes, TimeLimitNotes(f.all), f.checkpointNotes(), f.untestedTieNotes(), f.guessedModelNotes(), f.packingNotes())
+	notes = slices.Concat(notes, TimeLimitNotes(f.all), CheckpointNotes(f.all), f.untestedTieNotes(), f.guessedModelNotes(), f.packingNotes())
 	return slices.Concat(notes, f.calibrationNotes(), notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
 		notice.Each(unspentWork, notice.MayReverse, f.unspentWork()), f.chanceNotes(), f.basisNotes(), f.exclusionNotes())
 }

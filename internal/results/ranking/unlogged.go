@@ -14,7 +14,8 @@ import (
 // NoTimeLimits is the code of the notes on a log that lacks them.
 const NoTimeLimits notice.Code = "no-time-limits"
 
-const lostFromStart notice.Code = "lost-from-start"
+// LostFromStart is the code of CheckpointNotes.
+const LostFromStart notice.Code = "lost-from-start"
 
 const lostWork = "window.gpu_hours.lost"
 
@@ -48,14 +49,14 @@ func TimeLimitNotes(candidates []*Candidate) notice.List {
 		"This compares true run times with an assumed limit of %s for every job.", assumed)}
 }
 
-// checkpointNotes warns where the candidates differ in discarded work, which checkpoints would mostly save.
-func (f *Finding) checkpointNotes() notice.List {
-	least, most := slices.MinFunc(f.all, byAmount(lostWork)), slices.MaxFunc(f.all, byAmount(lostWork))
+// CheckpointNotes warns where some candidates differ in discarded work, which checkpoints would mostly save.
+func CheckpointNotes(candidates []*Candidate) notice.List {
+	least, most := slices.MinFunc(candidates, byAmount(lostWork)), slices.MaxFunc(candidates, byAmount(lostWork))
 	difference := most.amount(lostWork) - least.amount(lostWork)
 	isUnstated := most.setup().NoCheckpoints && least.setup().NoCheckpoints
 	if !isUnstated || difference <= leastLostShare*most.amount(submittedWork) {
 		return nil
 	}
-	n := notice.Doubt(lostFromStart, "The log has no checkpoints, so an interrupted job starts again from zero.")
+	n := notice.Doubt(LostFromStart, "The log has no checkpoints, so an interrupted job starts again from zero.")
 	return notice.List{n.WithRemedy("; ", "if yours resume, state that in workload.rules")}
 }

@@ -37,7 +37,7 @@ func TestDiscardedWorkRestsOnTheLackOfCheckpoints(t *testing.T) {
 		a, b := logged("a", 100, 1000, 0), logged("b", 1000, 1000, 0)
 		b.Runs[0].Metrics = b.Runs[0].Metrics.With(metrics.Values{{Name: lostWork, Number: c.lost}})
 		a.Runs[0].Setup.NoCheckpoints, b.Runs[0].Setup.NoCheckpoints = c.none, true
-		if f := Rank([]Candidate{a, b}); f.notes.Has(lostFromStart) != c.want {
+		if f := Rank([]Candidate{a, b}); f.notes.Has(LostFromStart) != c.want {
 			t.Errorf("%+v: %s", c, f.Sentences[0])
 		}
 	}

@@ -161,7 +161,7 @@ func scenarios(sides []*side, o Options) (*Page, error) {
 	if slices.ContainsFunc(subjects, isPriced) && !haveOneCurrency(subjects) {
 		p.section(answer.Cost).Sentences = []string{"The costs by cause need prices in one currency in every scenario."}
 	}
-	p.qualifyRuns(ranked)
+	p.qualifyRuns(f, ranked)
 	p.reproduceSides(sides, o)
 	return p, p.openRuns(f, ranked.Findings)
 }

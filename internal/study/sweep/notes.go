@@ -36,6 +36,9 @@ func (r *Review) notes() (notes notice.List) {
 	} else {
 		notes.Add(ranking.TimeLimitNotes(all)...)
 	}
+	if !notes.Has(ranking.LostFromStart) {
+		notes.Add(ranking.CheckpointNotes(all)...)
+	}
 	if recommended := r.recommendation(); recommended.HasChanges() && len(recommended.Losers) > 0 && !notes.Has(notice.GroupsLose) {
 		notes.Add(notice.Doubt(notice.GroupsLose, "%s", ranking.WorstLoser(recommended.Losers, "today")))
 	}
