@@ -81,7 +81,7 @@ var findingCases = []struct{ line, codes string }{
 	{"size teams.csv --nodes 2x8 --policy kueue --target p95<=30m", "queues-pooled"},
 	{"size -f poor.yaml --target p95<=30m", "poor-match unexplained-waits"},
 	{"size -f failing.yaml --target p95<=30m", "random-failures failure-model"},
-	{"size -f over.yaml --target p95<=90h --allow-overload --vary cluster.synthetic.hosts=2,3", "late-work"},
+	{"size -f long.yaml --target p95<=30m --set workload.trace.window.to=90d --vary cluster.synthetic.hosts=2,3", "late-work"},
 	{"size -f rising.yaml --target p50<=20h --headroom 0 --vary cluster.synthetic.hosts=1,2", "rising-load"},
 	{"size -f over.yaml --target p95<=90h --vary cluster.synthetic.hosts=2,3", "only-overloaded"},
 	{"size -f unfit.yaml --target p50<=30m --vary cluster.synthetic.hosts=2,3", "undone-work"},
