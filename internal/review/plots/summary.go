@@ -92,7 +92,7 @@ func Summary(all []*ranking.Candidate) *figure.Chart {
 		}
 		c.Panels = append(c.Panels, p)
 	}
-	add(ranking.Idle.Title, ranking.Held, layer(ranking.Held, "held, gang incomplete", heldColor), layer(ranking.Free, "left free", purple))
+	add("idle while jobs wait", ranking.Held, layer(ranking.Held, "held, gang incomplete", heldColor), layer(ranking.Free, "left free", purple))
 	if ranking.SlowdownMatters(all) {
 		add(ranking.Slowdown.Title, ranking.Slowdown, layer(ranking.Slowdown, "", sky))
 	}
