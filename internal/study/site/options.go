@@ -55,7 +55,7 @@ type Use int
 const (
 	ForChoice   Use = iota // of policies or settings: run, sweep and advise
 	ForPlan                // a choice, and a purchase under today's scheduler
-	ForSize                // a purchase under any policies
+	ForSize                // a purchase under any policies: size, and a sweep with a target
 	ForBacktest            // the purchase's cluster beside the record
 	ForInit                // a scenario that the user will edit
 	ForGate                // manifests give the scheduler and the meaning of priorities, and the log starts empty
