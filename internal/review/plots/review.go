@@ -110,7 +110,7 @@ func (s *slide) timeChart(m *sweep.Measure) *figure.Chart {
 	definition := ranking.DelayLegend + " " + basisCaption(s.Candidates(), s.hasBars)
 	switch {
 	case m.IsReal:
-		definition = sweep.RealLegend
+		definition = s.RealLegend() + " " + s.rangeCaption()
 	case m.Estimated != "":
 		definition = "Each value is the median over the seeds."
 	}
@@ -120,6 +120,18 @@ func (s *slide) timeChart(m *sweep.Measure) *figure.Chart {
 		c.Panels = append(c.Panels, s.panel(sweep.Describe(group[0], s.further), m, group, s.x))
 	}
 	return s.arrange(c, 0)
+}
+
+// rangeCaption says how to read a real wait.
+func (s *slide) rangeCaption() string {
+	caption := "Dots are expected waits, and bands show their range."
+	if s.hasBars {
+		caption = "Bars are expected waits, and thin lines show their range."
+	}
+	if _, target := s.Level(); target != "" {
+		caption += " The top of the range must meet the target."
+	}
+	return caption
 }
 
 // ReviewSummary draws the other figures of a sweep's brief. x is as for the flag --x, and may be nil.

@@ -5,11 +5,13 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -76,6 +78,10 @@ func TestEachDemandIsALineAcrossTheDelayToKeep(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.Axes[1].Name, s.Axes[1].Paths = "demand", []string{"scale.demand"}
+	for i := range s.Cells { // the higher demand needs more nodes
+		c := &s.Cells[i]
+		c.Metrics[len(c.Metrics)-1].Number = float64(3600 * c.At[1]) // the job delay
+	}
 	cells, err := Cells(s, []string{"policy=gang"})
 	if err != nil {
 		t.Fatal(err)
@@ -88,6 +94,26 @@ func TestEachDemandIsALineAcrossTheDelayToKeep(t *testing.T) {
 	}
 	if got, want := panels[0].Guides[0].Y, sweep.WorkDelay.Mean(r.Base); got != want {
 		t.Errorf("level = %g, want %g", got, want)
+	}
+}
+
+func TestTheCaptionSaysHowToReadARealWait(t *testing.T) {
+	s, _, err := randomReview(rand.New(rand.NewPCG(1, 0)), 4)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cells, err := Cells(s, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Estimates = []sweep.EstimateAt{{Estimate: size.Estimate{Times: map[string]size.Time{"wait.p95_seconds": {IsReal: true}}}}}
+
+	for _, targets := range [][]string{nil, {"p95<=2h"}} {
+		s.Targets = targets
+		caption := ReviewDelay(s.Review(cells)).Caption
+		if !strings.Contains(caption, "Dots are expected waits") || strings.Contains(caption, "must meet the target") != (targets != nil) {
+			t.Errorf("targets %q: caption = %q, want the meaning of the dots, and of the range for a target", targets, caption)
+		}
 	}
 }
 

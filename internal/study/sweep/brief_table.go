@@ -5,13 +5,17 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -114,14 +118,20 @@ func (r *Review) gridOf(labelled []*Dimension, rows []*Setup, columns []ranking.
 	return grid
 }
 
-// isTodaysRow goes by the other axes alone if today's scheduler is none of the policies.
+// isTodaysRow takes the assumed scheduler if today's is unknown. The sweep of a release has none, and goes by the other axes.
 func (r *Review) isTodaysRow(s *Setup) bool {
 	policy := r.Policy()
 	settings := r.Except(policy)
 	if len(settings) == 0 {
 		return r.MarksToday(s, r.Dimensions...)
 	}
-	return r.MarksToday(s, settings...) && (policy == nil || policy.today < 0 || policy.IsToday(s))
+	if !r.MarksToday(s, settings...) {
+		return false
+	}
+	if policy == nil || policy.today >= 0 {
+		return policy == nil || policy.IsToday(s)
+	}
+	return r.grid.Today.Policy == "" || r.grid.Today.Policy == s.cells[0].Policy
 }
 
 func (r *Review) column(m *Measure) ranking.Measure {
@@ -175,10 +185,13 @@ func (r *Review) legend(rows []*Setup) []string {
 		legend = append(legend, means)
 	}
 	if r.realWait() != nil {
-		legend = append(legend, RealLegend)
+		legend = append(legend, r.RealLegend())
 	}
 	if r.realWait() != nil && answer.RestLeads(r.check()) {
 		legend = append(legend, size.RestStays)
+	}
+	if len(r.targets) > 0 {
+		legend = append(legend, "Target: "+text.List(lists.Map(r.targets, boundText))+".")
 	}
 	if len(r.targets) > 0 && len(r.Base.Runs) > 1 {
 		legend = append(legend, "A size meets the target if at least nine seeds of ten do.")
@@ -198,5 +211,15 @@ func (r *Review) legend(rows []*Setup) []string {
 	return legend
 }
 
-// RealLegend defines the Measure of a real wait.
-const RealLegend = "Real: the replay, corrected by the recorded waits as in a plan."
+func boundText(t size.Target) string {
+	return metrics.Title(t.Metric) + " at most " + file.Duration(t.Value*float64(time.Second)).String()
+}
+
+// RealLegend defines the Measure of a real wait. Of several quotas, a plan may raise some alone, and then has other waits.
+func (r *Review) RealLegend() string {
+	const corrected = "Real: the replay, corrected by the recorded waits"
+	if r.grid.Assumptions.Has(notice.QuotasFollowCluster) && len(lists.Filter(r.scenario.Queues, hasQuota)) > 1 {
+		return corrected + "; quotas grow in proportion."
+	}
+	return corrected + " as in a plan."
+}

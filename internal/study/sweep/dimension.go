@@ -5,6 +5,7 @@ import (
 	"math"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -95,6 +96,8 @@ func (d *Dimension) Phrase(s *Setup) string {
 		return d.Label(s) + " " + d.Title
 	case d.counts != "":
 		return text.Count(d.size(s), d.counts)
+	case d.Sets(matrix.NodesPath) && d.value(s) == strconv.Itoa(s.cells[0].Nodes): // another value is a shape or a file
+		return text.Count(s.cells[0].Nodes, "node")
 	case d.isFactor() && d.Number(s) == 1:
 		return "today's " + d.Title
 	case d.isFactor() && d.Number(s) == 2:

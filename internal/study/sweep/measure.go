@@ -145,10 +145,8 @@ func (r *Review) Leading() *Measure {
 	return r.sizeMeasure()
 }
 
-// keepsDelay reports whether the headline has the sizes on which other demands keep the delay of the chosen setup.
-func (r *Review) keepsDelay() bool {
-	return r.WithRole(SizeRole) != nil && r.WithRole(DemandRole) != nil && len(r.targets) == 0
-}
+// keepsDelay reports whether the headline has the larger sizes on which other demands keep the delay of the chosen setup.
+func (r *Review) keepsDelay() bool { return r.needsNodes && len(r.targets) == 0 }
 
 // Level returns the value of Leading that the headline sets the sizes against, and its name. The name is "" if there is none.
 func (r *Review) Level() (seconds float64, name string) {

@@ -36,6 +36,8 @@ type Review struct {
 	onQuotas []string    // sentences of the headline
 	remarks  []string    // that follow the headline
 	doubts   notice.List // about the choices
+
+	needsNodes bool // some demand needs a larger size than that of Chosen
 }
 
 // A Setup is one combination of values, with all its seeds. In a sweep with steps, their rows take the place of the policies.

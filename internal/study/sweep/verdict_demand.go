@@ -73,7 +73,7 @@ func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
 		isBehind = func(s *Setup) bool { return !s.meetsTargets() }
 	}
 
-	var needs []string
+	var needs, sameSize []string
 	for i, s := range line {
 		if s == base {
 			continue
@@ -82,7 +82,18 @@ func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
 		need := needOf(size, sizes, isBehind)
 		v.Values[i].Needs = &need
 		needs = append(needs, d.Phrase(s)+" needs "+need.String())
+		if need.AtMost == size.size(base) {
+			sameSize = append(sameSize, d.Phrase(s))
+		}
+		if need.AtMost == 0 || need.AtMost > size.size(base) {
+			r.needsNodes = true
+		}
 		r.cited = append(r.cited, lists.Filter(sizes, func(s *Setup) bool { return size.size(s) == cmp.Or(need.AtMost, need.MoreThan) })...)
 	}
-	v.Sentence = text.Sentence(r.premise() + goal + ", " + text.List(evenlySpaced(needs, mostValues)))
+
+	clause := goal + ", " + text.List(evenlySpaced(needs, mostValues))
+	if namesBase := !hasTarget || r.MarksToday(base, size); namesBase && len(sameSize) == len(needs) {
+		clause = fmt.Sprintf("for %s, no more nodes are needed %s", text.List(evenlySpaced(sameSize, mostValues)), goal)
+	}
+	v.Sentence = r.sizeSentence(r.premise() + clause)
 }

@@ -25,7 +25,7 @@ func (r *Review) decideSize(v *Verdict, d *Dimension) {
 	if named.isEnough {
 		v.Chosen = d.value(named.Setup)
 	}
-	v.Sentence = text.Sentence(r.premise() + named.clause)
+	v.Sentence = r.sizeSentence(r.premise() + named.clause)
 	r.named = named.Setup
 
 	// The ranges keep the unexplained waiting, so they are no ground to say that nodes would not help.
@@ -41,10 +41,18 @@ func (r *Review) decideSize(v *Verdict, d *Dimension) {
 	withChanges := r.nameSize(d, changed)
 	if withChanges.isEnough && (!named.isEnough || d.size(withChanges.Setup) < d.size(named.Setup)) {
 		r.remarks = append(r.remarks, v.Sentence)
-		v.Sentence = text.Sentence("with that, " + withChanges.clause)
+		v.Sentence = r.sizeSentence("with that, " + withChanges.clause)
 		v.Chosen = d.value(withChanges.Setup)
 		r.named = withChanges.Setup
 	}
+}
+
+// sizeSentence begins a clause that names a size with its condition, if the unexplained waiting leads.
+func (r *Review) sizeSentence(clause string) string {
+	if answer.RestLeads(r.check()) {
+		clause = "if " + size.NoHiddenCause + ", " + clause
+	}
+	return text.Sentence(clause)
 }
 
 // improves reports whether a named size meets the targets or, without any, halves the measure of the chosen setup.
@@ -95,7 +103,11 @@ func (r *Review) sizeForTargets(d *Dimension, base *Setup, sizes []*Setup) named
 
 	if at := slices.IndexFunc(sizes, (*Setup).meetsTargets); at >= 0 {
 		s := sizes[at]
-		return namedSize{s, true, fmt.Sprintf("the smallest size here that meets the target is %s: %s", d.Phrase(s), r.figures(base, s))}
+		phrase := d.Phrase(s)
+		if r.MarksToday(s, d) {
+			phrase = "today's " + phrase
+		}
+		return namedSize{s, true, fmt.Sprintf("the smallest size here that meets the target is %s: %s", phrase, r.figures(base, s))}
 	}
 	if at := slices.IndexFunc(larger, (*Setup).mayMeetTargets); at >= 0 {
 		s := larger[at]
@@ -149,14 +161,15 @@ func (r *Review) figures(base, s *Setup) string {
 		base = r.Chosen
 	}
 
-	var clause string
+	var clause, against string
 	switch {
 	case s == base:
 		clause = fmt.Sprintf("the %s is %s", m.Title, m.Text(s))
 	case m.Values(base) == nil:
 		clause = fmt.Sprintf("the %s would be %s", m.Title, m.Text(s))
 	case !r.MarksToday(base, d):
-		clause = fmt.Sprintf("the %s would be %s, against %s on %s", m.Title, m.Text(s), m.Text(base), d.Phrase(base))
+		clause = fmt.Sprintf("the %s would be %s", m.Title, m.Text(s))
+		against = fmt.Sprintf(", against %s on %s", m.Text(base), d.Phrase(base))
 	case m.Text(s) == m.Text(base):
 		clause = fmt.Sprintf("the %s would stay at %s", m.Title, m.Text(s))
 	default:
@@ -169,5 +182,5 @@ func (r *Review) figures(base, s *Setup) string {
 	if monthlyCost.Values(s) != nil {
 		clause += fmt.Sprintf(", for %s a month in all", tableprint.Money(monthlyCost.Mean(s), ranking.Currency(s.Runs[0])))
 	}
-	return clause
+	return clause + against
 }

@@ -3,11 +3,15 @@ package sweep
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -123,4 +127,64 @@ func TestTheRecommendationRunsAtEverySize(t *testing.T) {
 func TestATargetNeedsSizesAndABoundOnATime(t *testing.T) {
 	wantError(t, planOf(t, "matrix: {seed: [1, 2]}").SetTargets([]string{"p95<=1h"}), "--vary nodes")
 	wantError(t, planOf(t, "matrix: {nodes: [4, 6]}").SetTargets([]string{"utilisation>=50%"}), "upper bound")
+}
+
+func TestASizeHasItsConditionIfUnexplainedWaitingLeads(t *testing.T) {
+	demands := madeUpSweep([]Axis{axisOn("nodes", "8", "12"), axisOn("scale.demand", "1", "2")}, func(v map[string]string) float64 {
+		return map[string]float64{"8 1": 5, "8 2": 9}[v["nodes"]+" "+v["demand"]]
+	})
+	demands.Today = &Today{At: []int{0, 0}}
+	for _, s := range []*Sweep{demands, withRealWaits([2]float64{9, 9}, [2]float64{8, 8}, [2]float64{0, 1})} {
+		s.Today.Check = &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 8 * 3600}
+		got := s.Review(s.cells()).headline()
+		if len(got) != 2 || got[0] != size.NodesMayHelp || !strings.HasPrefix(got[1], "If "+size.NoHiddenCause) {
+			t.Errorf("headline = %q, want the doubt, and then a size on its condition", got)
+		}
+	}
+}
+
+func TestTheSizeLeadsIfNoDemandNeedsNodes(t *testing.T) {
+	s := madeUpSweep([]Axis{axisOn("nodes", "8", "12"), axisOn("scale.demand", "1", "2")}, func(map[string]string) float64 { return 5 })
+	r := s.Review(s.cells())
+	want := []string{r.verdicts[0].Sentence, "For twice the demand, no more nodes are needed to keep the work delay of 5.0h on 8 nodes."}
+	if got := r.headline(); !slices.Equal(got, want) {
+		t.Errorf("headline = %q, want %q", got, want)
+	}
+}
+
+func TestTheBriefHasTheTargetAndSaysThatTodayMeetsIt(t *testing.T) {
+	s := withRealWaits([2]float64{9, 9}, [2]float64{1, 1}, [2]float64{0, 1})
+	s.Targets = []string{"p95<=2h"}
+	r := s.Review(s.cells())
+	wantInBrief(t, r.verdicts[0].Sentence, "meets the target is today's 8 nodes")
+	wantInBrief(t, strings.Join(r.legend(r.Setups), " "), "Target: p95 wait at most 2h.")
+}
+
+func TestTheBusyShareStandsBesideItsSize(t *testing.T) {
+	s := sizesOf(9, 4, 1)
+	s.Today = nil
+	for i := range s.Cells {
+		s.Cells[i].Metrics = append(s.Cells[i].Metrics, metrics.Value{Name: "window.utilisation", Number: 0.36})
+	}
+	wantInBrief(t, verdictsOf(s)[0].Sentence, "with the GPUs 36% busy, against 9.0h on 4 nodes.")
+}
+
+func TestANumberBesideAShapeCountsNodes(t *testing.T) {
+	s := storedSweep(t, spreadPods, "nodes=2,3")
+	r := s.Review(s.cells())
+	d := r.WithRole(SizeRole)
+	d.counts = "" // as when two values have the same GPUs
+	if got := d.Phrase(r.Setups[0]); got != "2 nodes" {
+		t.Errorf("phrase = %q, want 2 nodes", got)
+	}
+}
+
+func TestSeveralGrowingQuotasAreNotThoseOfAPlan(t *testing.T) {
+	s := sizesOf(2, 1)
+	s.Assumptions.Add(notice.Warning(notice.QuotasFollowCluster, "The quotas grow."))
+	r := s.Review(s.cells())
+	for _, want := range []string{"as in a plan", "quotas grow in proportion"} {
+		r.scenario.Queues = append(r.scenario.Queues, file.Queue{ResourceGroups: []file.ResourceGroup{}})
+		wantInBrief(t, r.RealLegend(), want)
+	}
 }

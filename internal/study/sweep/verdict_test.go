@@ -158,7 +158,7 @@ func TestMoreDemandNeedsTheSizeThatKeepsTheDelay(t *testing.T) {
 func TestADelayToKeepNamesADemandThatIsNotTodays(t *testing.T) {
 	axes := []Axis{axisOn("nodes", "8", "12"), axisOn("scale.demand", "2", "3")}
 	s := madeUpSweep(axes, func(map[string]string) float64 { return 5 })
-	wantInBrief(t, verdictsOf(s)[1].Sentence, "To keep the work delay of 5.0h on 8 nodes at twice the demand,")
+	wantInBrief(t, verdictsOf(s)[1].Sentence, "keep the work delay of 5.0h on 8 nodes at twice the demand")
 }
 
 func TestATimeoutNeedsTheStartUpTime(t *testing.T) {
