@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -70,6 +71,9 @@ func NewEstimator(ctx context.Context, e *study.Evaluator, label string, targets
 func (e *Estimator) HasRecord() bool {
 	return e.search.isRecorded(Target{Metric: record.MetricOf("p95"), Op: "<="})
 }
+
+// Check sets the scenario, with the demand of its log, against the recorded waits. It is nil without any.
+func (e *Estimator) Check() *metrics.LogCheck { return e.search.logCheck }
 
 // Resolve returns the scenario with some overrides, and with the users that a purchase may rest on.
 func (e *Estimator) Resolve(overrides []file.Override) (*scenario.Scenario, error) {

@@ -55,7 +55,9 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 		}
 		s.Warnings.Add(append(mismatch, causes...)...)
 	}
-	p.checkToday(s)
+	if err := p.checkToday(ctx, s); err != nil {
+		return nil, err
+	}
 
 	choice, onChoice, err := p.recommend(ctx, s, parallel)
 	if err != nil {

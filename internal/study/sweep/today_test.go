@@ -5,7 +5,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/scenario"
 )
 
 func TestADefaultThatIsSpelledOutIsToday(t *testing.T) {
@@ -77,4 +82,61 @@ func TestTodaysUplinksAreFoundOnTheirAxis(t *testing.T) {
 	if !slices.Equal(p.today.At, []int{-1, 1}) {
 		t.Errorf("today is at %v, want the second value", p.today.At)
 	}
+}
+
+// restLeadsOnIdleCluster sweeps a log whose jobs really waited for five hours on two idle nodes, and reports whether that leads.
+func restLeadsOnIdleCluster(t *testing.T, scale, axis string, targets ...string) bool {
+	t.Helper()
+	rows := "submit_hours,duration_hours,gpus,recorded_wait_hours\n0,250,8,0\n"
+	for i := range 80 {
+		rows += fmt.Sprintf("%d,1,1,5\n", 3*i)
+	}
+	log := filepath.Join(t.TempDir(), "jobs.csv")
+	if err := os.WriteFile(log, []byte(rows+"264,1,16,0\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1alpha1, kind: Study, keep: summary, matrix: {%s},
+  scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: %q}, policies: [backfill], scale: {%s}}}`, axis, log, scale), "v1.0.0")
+	if err == nil {
+		err = p.SetTargets(targets)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	run(t, p, Options{Dir: dir})
+	check := finish(t, p, dir).Today.Check
+	if check == nil {
+		t.Fatalf("%s with the scale {%s} has no check", axis, scale)
+	}
+	return answer.RestLeads(check)
+}
+
+func TestTheLogIsCheckedWhicheverCellsAreSwept(t *testing.T) {
+	for _, c := range []struct{ scale, axis string }{
+		{"", "nodes: [2, 3]"}, {"", "nodes: [3, 4]"}, {"demand: 1.3", "nodes: [2, 3]"}, {"", "scale.demand: [1.3, 1.5]"},
+	} {
+		if !restLeadsOnIdleCluster(t, c.scale, c.axis) {
+			t.Errorf("%+v: the unexplained waiting does not lead", c)
+		}
+	}
+}
+
+func TestNoCauseLeadsIfTheRecordMeetsTheTarget(t *testing.T) {
+	for target, want := range map[string]bool{"p95<=6h": false, "p95<=4h": true} {
+		if got := restLeadsOnIdleCluster(t, "", "nodes: [3, 4]", target); got != want {
+			t.Errorf("%s: the unexplained waiting leads = %t, want %t", target, got, want)
+		}
+	}
+}
+
+func TestOneRowIsTodaysIfTheSchedulerIsAssumed(t *testing.T) {
+	s := madeUpSweep([]Axis{axisOn("policy", "gang", "backfill"), axisOn("nodes", "8", "12")}, func(map[string]string) float64 { return 1 })
+	s.Today = &Today{Policy: "backfill", Source: scenario.Assumed, At: []int{-1, 0}}
+	r := s.Review(s.cells())
+	if rows := lists.Filter(r.Setups, r.isTodaysRow); len(rows) != 1 || rows[0].cells[0].Policy != "backfill" {
+		t.Errorf("%d rows are today's, want that of backfill alone", len(rows))
+	}
+	wantInBrief(t, strings.Join(r.Assumed(), "; "), "today's scheduler is backfill")
 }
