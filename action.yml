@@ -31,7 +31,7 @@ runs:
       rm -f "$RUNNER_TEMP/gangplan-comment.md"
       cd "$GITHUB_ACTION_PATH"
       # hashFiles reads only the workspace, and an action may lie outside it.
-      checksum=$(find . -name .git -prune -o -type f -print | LC_ALL=C sort | tr '\n' '\0' | xargs -0 git hash-object | git hash-object --stdin)
+      checksum=$(find . -name .git -prune -o -path ./bin -prune -o -type f -print | LC_ALL=C sort | tr '\n' '\0' | xargs -0 git hash-object | git hash-object --stdin)
       echo "checksum=$checksum" >> "$GITHUB_OUTPUT"
   - id: cache
     if: inputs.package == ''
