@@ -32,6 +32,7 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		GPUs:           metrics.GPUsOf(c),
 		OneNode:        len(c.Cluster.Nodes) == 1,
 		Feedback:       c.Feedback,
+		Expected:       s.Expected,
 		NoCheckpoints:  s.Parsed().Workload.Trace != nil && !hasCheckpoints(c),
 	}
 	if hardware.Of(c).Logged != nil {

@@ -3,8 +3,6 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"regexp"
-	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -33,9 +31,12 @@ study.yaml, which varies its demand. Without --trace, it makes up four weeks of 
 			if showsSteps(cmd, f.trace != "", f.set...) {
 				f.set = append(f.set, "steps=true")
 			}
-			stated := f.set
 			if f.trace == "" {
-				f.set = slices.Concat(quickstart.NewClusterSettings(), stated)
+				// If only some policies packed, topology would get the credit for packing.
+				if !cmd.Flags().Changed("packing") {
+					f.set = append([]string{"packing=true"}, f.set...)
+				}
+				f.set = quickstart.NewClusterSettings(f.set)
 			}
 			in, err := f.load(cmd, site.Purpose{Use: site.ForInit, Stores: site.StoresNone})
 			if err != nil {
@@ -45,10 +46,8 @@ study.yaml, which varies its demand. Without --trace, it makes up four weeks of 
 			if err := s.Replace(in.Base, in.Traces); err != nil {
 				return err
 			}
-			if f.trace == "" {
-				if err := s.MakeNewCluster(slices.ContainsFunc(stated, statesJobs.MatchString)); err != nil {
-					return err
-				}
+			if err := s.StateDemand(); err != nil {
+				return err
 			}
 			files, err := s.Save(staging.Init)
 			if err != nil {
@@ -63,8 +62,6 @@ study.yaml, which varies its demand. Without --trace, it makes up four weeks of 
 	cmd.Flags().StringVar(&f.scenarioDir, "out", ".", "folder to write into")
 	return cmd
 }
-
-var statesJobs = regexp.MustCompile(`^workload(\.synthetic(\.jobs)?)?=`)
 
 // lacksJobs is the error of a command that got neither a scenario nor a log. nodes may be "".
 func lacksJobs(cmd *cobra.Command, nodes string) error {

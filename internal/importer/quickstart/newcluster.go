@@ -1,50 +1,57 @@
 package quickstart
 
 import (
-	"fmt"
+	"cmp"
 	"math"
 	"slices"
-	"time"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
-)
-
-// A cluster without a log gets made-up jobs. They last four weeks, since a cluster that starts empty needs days to fill.
-const (
-	madeUpPeriod = 28 * 24 * time.Hour
-	mostJobs     = 20_000
+	"github.com/gangplan/gangplan/topology"
 )
 
 // Seeds is the axis with which made-up jobs are swept. With one draw, a slower network can win by chance.
 const Seeds = "1..3"
 
+// madeUpJobs marks the scenarios that releases up to 0.8 wrote for a new cluster.
 const madeUpJobs = asGenerated + "the jobs are made up, and a sweep draws them with three seeds"
 
-// NewClusterSettings returns the values of --set that a scenario without a log starts from. Its control plane acts as that of a log.
-func NewClusterSettings() []string {
-	return []string{
-		"timing=kubernetes",
-		"ties=random",
-		"notice={after: 1h, action: suspend}",
-		"waitForPodsReady={}",
-		fmt.Sprint("workload.synthetic.jobs=", mostJobs),
+// NewClusterSettings returns some values of --set after those that a scenario without a log starts from. Its control plane
+// acts as that of a log. Listed jobs replace the mix.
+func NewClusterSettings(stated []string) []string {
+	sets := func(field string) bool {
+		return slices.ContainsFunc(stated, func(s string) bool { return strings.HasPrefix(s, field) })
 	}
+	mix := "workload.synthetic.jobs=null"
+	if sets("workload.jobs") && !sets("workload.synthetic") {
+		mix = "workload.synthetic=null"
+	}
+	return append([]string{"timing=kubernetes", "ties=random", "notice={after: 1h, action: suspend}", "waitForPodsReady={}", mix}, stated...)
 }
 
-// MakeNewCluster marks a scenario with NewClusterSettings, and cuts its jobs to four weeks unless their number is stated.
-func (s *Start) MakeNewCluster(statesJobs bool) error {
-	if s.file.Workload.Synthetic == nil {
+// StateDemand rewrites the mix of a scenario with NewClusterSettings in GPUs, so that no change of the nodes changes the jobs.
+func (s *Start) StateDemand() error {
+	if s.file.Workload.Synthetic == nil || s.file.Workload.Trace != nil {
 		return nil
 	}
-	s.Keep(madeUpJobs)
 
-	period := time.Duration(s.Config.Job(s.Config.NumJobs() - 1).Submit)
-	if statesJobs || period <= madeUpPeriod {
-		return nil
-	}
+	mix := *s.file.Workload.Synthetic
+	const digits = 1e6 // more would show the rounding of the product
+	gpus := float64(s.ListedGPUs() / topology.Milli)
+	mix.DemandGPUs = cmp.Or(mix.DemandGPUs, math.Round(mix.Load*gpus*digits)/digits)
+	mix.Load = 0
+	mix.LargestJobGPUs = mix.LargestJob()
+	mix.CheckpointCost = cmp.Or(mix.CheckpointCost, new(file.Duration(0)))
 
 	var c Changes
-	c.Set(generated, "workload.synthetic.jobs", fmt.Sprint(math.Ceil(mostJobs*madeUpPeriod.Hours()/period.Hours())))
+	c.Set(generated, "workload.synthetic", file.Block(mix))
+	comment := func(field, value, sentence string) {
+		c.Set(generated, "workload.synthetic."+field, value+" # "+sentence)
+	}
+	comment("mix", mix.Mix, "llm, deep-learning or pretraining; if you know your teams' jobs, list them instead")
+	comment("demandGPUs", file.Inline(mix.DemandGPUs), "the GPUs that the jobs ask for on average")
+	comment("largestJobGPUs", file.Inline(mix.LargestJobGPUs), "a power of two; larger jobs of the mix shrink to it, and run longer")
+	comment("checkpointCost", file.Inline(*mix.CheckpointCost), "the pause of a job of 32 GPUs or more, after every 30m")
 	f, err := c.Apply(s.file)
 	if err != nil {
 		return err
@@ -52,7 +59,8 @@ func (s *Start) MakeNewCluster(statesJobs bool) error {
 	return s.Replace(f, nil)
 }
 
-// IsNewCluster reports whether MakeNewCluster has marked a scenario, and it still has made-up jobs.
-func IsNewCluster(f *file.File) bool {
-	return f.Workload.Synthetic != nil && slices.Contains(f.Assumed, madeUpJobs)
+// TakesSeeds reports whether a sweep draws the jobs of a scenario with Seeds, unless it is given others.
+func TakesSeeds(f *file.File) bool {
+	isOfRelease := f.Workload.Synthetic != nil && slices.Contains(f.Assumed, madeUpJobs)
+	return f.Seed == nil && (f.IsNewCluster() || isOfRelease)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/uint128"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -36,6 +37,8 @@ type Setup struct {
 	LoggedUnder string `json:"logged_under,omitempty"`
 	// GuessedModels says that the training models of logged jobs were drawn at random.
 	GuessedModels bool `json:"guessed_models,omitempty"`
+	// Expected is nil unless the cluster is new.
+	Expected *demand.Expected `json:"expected_work,omitempty"`
 	// Guesses is nil unless the scenario has a log and asks for the steps, whose answer names them.
 	Guesses *Guesses `json:"guesses,omitempty"`
 	// NoCheckpoints says that the jobs come from a log, and that none is stated to write checkpoints.

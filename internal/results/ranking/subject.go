@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
@@ -39,7 +41,8 @@ func Subject(candidates []*Candidate, scheduler string, medium answer.Medium) st
 
 	log := candidates[0].Runs[0].Log
 	if log == nil {
-		return "Simulated " + jobs + phrase(" over ", period) + end
+		expected := lists.Map(candidates, func(c *Candidate) *demand.Expected { return c.setup().Expected })
+		return demand.MadeUp(expected...) + "Simulated " + jobs + phrase(" over ", period) + end
 	}
 	start := log.Name + ": " + jobs + " in " + cmp.Or(period, tableprint.Rounded(log.Seconds))
 	dated := start + phrase(" from ", log.From) + end

@@ -442,3 +442,7 @@ ties: random
 steps: true
 today: gang
 notice: {after: 1h, action: suspend}
+---
+workload:
+  jobs: [{id: tune, gpus: 8, duration: 4h, submitEvery: 1d, arrivals: random}]
+  synthetic: {mix: llm, jobs: 20, demandGPUs: 50, largestJobGPUs: 32, checkpointCost: 1m}

@@ -72,6 +72,9 @@ func awaitedEntry(p decode.Path, earlier []file.Job, id string, submit file.Dura
 		if last < 0 {
 			continue
 		}
+		if e.Arrivals == file.RandomArrivals { // a copy may arrive until the period ends
+			last = e.Count
+		}
 		if at := e.Submit + file.Duration(last)*e.SubmitEvery; at > submit {
 			r.Fail(p, "%s is submitted at %s, after this job: expected a job that is submitted by %s", decode.Quote(id), at, submit)
 		}

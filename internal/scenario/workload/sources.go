@@ -2,6 +2,9 @@ package workload
 
 import (
 	"cmp"
+	"errors"
+	"iter"
+	"math"
 	"math/bits"
 	"slices"
 
@@ -58,7 +61,7 @@ func scaleLoad(jobs *joblist.List, spec Spec, r *stage.Report) bool {
 	})
 }
 
-// syntheticJobs draws the jobs. Their load is that of the cluster before scale.cluster.
+// syntheticJobs draws the jobs.
 func syntheticJobs(w *file.Workload, seed uint64, cluster *clusters.Cluster, r *stage.Report) jobList {
 	given := w.Synthetic
 	p := decode.At("workload", "synthetic")
@@ -73,20 +76,8 @@ func syntheticJobs(w *file.Workload, seed uint64, cluster *clusters.Cluster, r *
 	if !withinLimit(p.To("jobs"), limits.Jobs, int64(given.Jobs), r) {
 		return jobList{}
 	}
-	stream, err := workloads.Synthetic{
-		Mix: given.Mix, Jobs: given.Jobs, Load: given.Load, StartHour: given.StartHour, SharePodSets: true,
-		ClusterGPUs: loadGPUs(given.Shares, cluster), NodeGPUs: cluster.NodeGPUs, Seed: seed,
-	}.Stream()
-	if e, ok := err.(*workloads.FieldError); ok {
-		field := e.Field
-		if field == "start_hour" {
-			field = "startHour"
-		}
-		r.Fail(p.To(field), "%s", e.Problem)
-	} else if err != nil {
-		r.Fail(p, "%v", err)
-	}
-	if err != nil {
+	stream := drawMix(p, given, seed, cluster, r)
+	if stream == nil {
 		return jobList{}
 	}
 	jobs := &joblist.List{}
@@ -94,6 +85,9 @@ func syntheticJobs(w *file.Workload, seed uint64, cluster *clusters.Cluster, r *
 	for drawn := range stream {
 		j := *drawn
 		j.Submit += int64(given.Submit)
+		if j.CheckpointInterval > 0 && given.CheckpointCost != nil {
+			j.CheckpointCost = int64(*given.CheckpointCost)
+		}
 		if isAddition {
 			j.ID = "synthetic-" + j.ID
 		}
@@ -110,7 +104,69 @@ func syntheticJobs(w *file.Workload, seed uint64, cluster *clusters.Cluster, r *
 	}}
 }
 
-// loadGPUs returns the GPUs to which a synthetic load refers.
+// drawMix returns nil after an error.
+func drawMix(p decode.Path, given *file.SyntheticJobs, seed uint64, cluster *clusters.Cluster, r *stage.Report) iter.Seq[*workloads.Job] {
+	amount, ok := r.OneOf(p, []string{"demandGPUs", "load"}, given.DemandGPUs != 0, given.Load != 0)
+	if !ok {
+		return nil
+	}
+	mix := workloads.Synthetic{
+		Mix: given.Mix, Jobs: given.Jobs, Load: given.Load, StartHour: given.StartHour, SharePodSets: true,
+		ClusterGPUs: loadGPUs(given.Shares, cluster), NodeGPUs: cluster.NodeGPUs, Seed: seed,
+	}
+
+	// A mix shrinks its jobs to half of ClusterGPUs. So the stated largest job decides those GPUs, and the nodes do not.
+	if largest := given.LargestJob(); largest > 0 {
+		if bits.OnesCount32(uint32(largest)) != 1 {
+			below := int64(1) << (bits.Len32(uint32(largest)) - 1)
+			r.Fail(p.To("largestJobGPUs"), "%d: expected a power of two, such as %d or %d; workload.jobs takes any size", largest, below, 2*below)
+			return nil
+		}
+		mix.ClusterGPUs = 2 * int64(min(largest, workloads.MaxGPUs))
+		mix.Load = demandGPUs(given, cluster) / float64(mix.ClusterGPUs)
+	}
+	if mix.Jobs == 0 {
+		mix.Jobs = jobsOfPeriod(mix)
+	}
+
+	stream, err := mix.Stream()
+	e, isOfField := errors.AsType[*workloads.FieldError](err)
+	switch {
+	case err == nil:
+	case !isOfField:
+		r.Fail(p, "%v", err)
+	case e.Field == "start_hour":
+		r.Fail(p.To("startHour"), "%s", e.Problem)
+	case e.Field == "load" && mix.Load != given.Load:
+		r.Fail(p.To(amount), "the jobs would arrive over more than 100 years: expected more demand or fewer jobs")
+	default:
+		r.Fail(p.To(e.Field), "%s", e.Problem)
+	}
+	return stream
+}
+
+// jobsOfPeriod returns how many jobs of a mix arrive in madeUpPeriod. No seed changes that number.
+func jobsOfPeriod(mix workloads.Synthetic) int {
+	const sample, most = 4096, 20_000
+	mix.Jobs, mix.Seed = sample, 1
+	stream, err := mix.Stream()
+	if err != nil { // the caller meets the same error
+		return sample
+	}
+
+	var last int64
+	for j := range stream {
+		last = j.Submit
+	}
+	return int(min(most, math.Ceil(sample*float64(madeUpPeriod)/float64(max(1, last)))))
+}
+
+// demandGPUs returns the GPUs that a mix asks for on average.
+func demandGPUs(given *file.SyntheticJobs, cluster *clusters.Cluster) float64 {
+	return cmp.Or(given.DemandGPUs, given.Load*float64(loadGPUs(given.Shares, cluster)))
+}
+
+// loadGPUs returns the GPUs to which a synthetic load refers. They are those before scale.cluster.
 func loadGPUs(shares []file.LoadShare, cluster *clusters.Cluster) int64 {
 	var sum int64
 	for i := range shares {

@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -18,7 +19,7 @@ import (
 // brief presents the advice on one screen. It reads only what an answer stores.
 func (a *Answer) brief() *answer.Brief {
 	scheduler := ranking.SchedulerOf(a.Policy)
-	b := &answer.Brief{Subject: "Searched the settings of " + scheduler + " for lower delays.", Check: a.Check, Assumed: a.Assumed}
+	b := &answer.Brief{Subject: demand.MadeUp(a.Expected) + "Searched the settings of " + scheduler + " for lower delays.", Check: a.Check, Assumed: a.Assumed}
 	if a.Log != nil {
 		b.Subject = a.Log.String() + ", under " + scheduler + "."
 	}

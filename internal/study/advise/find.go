@@ -94,6 +94,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	}
 	a := newAnswer(q, given, today)
 	a.Log = study.LogOf(given)
+	a.Expected = given.Expected
 	a.IsWhatIf = q.evaluator.WhatIf != nil
 
 	// 1. Compare today's setup with what the site has recorded.

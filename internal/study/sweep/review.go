@@ -196,7 +196,7 @@ func (r *Review) SizesDiffer() bool {
 // MarksToday reports whether a setup has today's values on some dimensions. Made-up jobs have no today.
 func (r *Review) MarksToday(s *Setup, on ...*Dimension) bool {
 	isOther := func(d *Dimension) bool { return !d.IsToday(s) || d.IsPolicy() && r.grid.Today.knownPolicy() == "" }
-	return len(on) > 0 && !slices.ContainsFunc(on, isOther) && r.scenario.Workload.Synthetic == nil
+	return len(on) > 0 && !slices.ContainsFunc(on, isOther) && r.scenario.Workload.Synthetic == nil && !r.scenario.IsNewCluster()
 }
 
 // setupOf returns the setup with the runs of a candidate, or nil.

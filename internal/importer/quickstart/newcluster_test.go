@@ -1,0 +1,47 @@
+package quickstart
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+func newCluster(t *testing.T, nodes string, stated ...string) *file.File {
+	t.Helper()
+	c := &Changes{}
+	c.SetNodes(nodes, ".")
+	for _, setting := range NewClusterSettings(stated) {
+		path, value, _ := strings.Cut(setting, "=")
+		c.Set("--set", path, value)
+	}
+	s, err := New(c, ".", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := s.StateDemand(); err != nil {
+		t.Fatal(err)
+	}
+	return s.Parsed()
+}
+
+func TestANewClusterStatesItsDemandInGPUs(t *testing.T) {
+	want := &file.SyntheticJobs{Mix: "llm", DemandGPUs: 25.6, LargestJobGPUs: 16, CheckpointCost: new(file.Duration(0))}
+	for name, f := range map[string]*file.File{
+		"by default":    newCluster(t, "2x2x8"),
+		"with a load":   newCluster(t, "16x2x8", "workload.synthetic.load=0.1"),
+		"with a demand": newCluster(t, "1x8", "workload.synthetic.demandGPUs=25.6"),
+	} {
+		if got := f.Workload.Synthetic; !reflect.DeepEqual(got, want) || !TakesSeeds(f) {
+			t.Errorf("%s: mix = %+v, want %+v and several seeds", name, got, want)
+		}
+	}
+}
+
+func TestListedJobsReplaceTheMix(t *testing.T) {
+	f := newCluster(t, "2x8", "workload.jobs=[{id: a, gpus: 8, duration: 1h, submitEvery: 1d, arrivals: random}]")
+	if f.Workload.Synthetic != nil || !f.IsNewCluster() {
+		t.Errorf("workload = %+v, want a new cluster without a mix", f.Workload)
+	}
+}

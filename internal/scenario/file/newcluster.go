@@ -1,0 +1,40 @@
+package file
+
+import (
+	"math"
+	"slices"
+)
+
+// RandomArrivals is the value of Job.Arrivals with which the seed draws the submissions.
+const RandomArrivals = "random"
+
+// HasRandomArrivals reports whether the seed draws the submissions of some listed jobs.
+func (w *Workload) HasRandomArrivals() bool {
+	return slices.ContainsFunc(w.Jobs, func(j Job) bool { return j.Arrivals == RandomArrivals })
+}
+
+// IsDrawn reports whether there is no log, and each seed draws other jobs.
+func (w *Workload) IsDrawn() bool {
+	return w.Trace == nil && (w.Synthetic != nil || w.HasRandomArrivals())
+}
+
+// IsNewCluster reports whether the scenario states the work that a planner expects, in place of a log. Its nodes are
+// then a first guess. A mix with only a load does not count, since its jobs follow from those nodes.
+func (f *File) IsNewCluster() bool {
+	w := &f.Workload
+	statesGPUs := w.Synthetic != nil && w.Synthetic.LargestJob() > 0
+	return w.Trace == nil && !f.Cluster.Imported && (statesGPUs || w.HasRandomArrivals())
+}
+
+// LargestJob returns the GPUs to which larger jobs shrink, or 0 if those follow from the cluster.
+func (s *SyntheticJobs) LargestJob() int32 {
+	if s.LargestJobGPUs > 0 || s.DemandGPUs == 0 {
+		return s.LargestJobGPUs
+	}
+
+	gpus := int32(1)
+	for 2*float64(gpus) < s.DemandGPUs && gpus < math.MaxInt32/4 {
+		gpus *= 2
+	}
+	return gpus
+}
