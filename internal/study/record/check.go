@@ -33,7 +33,7 @@ func (r Reference) Grade(run Waits) *metrics.LogCheck {
 		}
 	}
 
-	check.Match = string(r.matchOf(run, Error(graded)))
+	check.Match = string(r.waits.matchOf(run, Error(graded)))
 	return check
 }
 

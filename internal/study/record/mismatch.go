@@ -2,12 +2,12 @@ package record
 
 import (
 	"cmp"
-	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -96,53 +96,40 @@ func Mismatch(s *scenario.Scenario, d *report.Document) notice.List {
 	return newReference(s, Waits{all.Recorded.Mean, ReferenceOf(s).waits.p90, all.Recorded.P95}).Mismatch(runs)
 }
 
-// Mismatch returns a note if the mean wait of no run comes within a factor of two of the recorded one, or else its p95, or
-// if all runs have the error that makes a match poor for the other commands.
+// Mismatch returns a note if each of some runs is a poor match. It has the figure that the nearest run misses most.
 // A scenario that has been tested may since have been changed on purpose, and then other waits than the
 // recorded ones are its point. Its match is that of the test.
 func (r Reference) Mismatch(runs []Waits) notice.List {
 	if r.tested != nil && MatchOf(r.tested.Error) == Poor {
 		return poorMatch("in its backtest, simulated waits were off by a factor of %.1f", r.tested.Error)
 	}
-	if r.tested != nil {
+
+	checks := lists.Filter(lists.Map(runs, r.Grade), func(c *metrics.LogCheck) bool { return c != nil })
+	isNear := func(c *metrics.LogCheck) bool { return c.Match != string(Poor) }
+	if len(checks) == 0 || slices.ContainsFunc(checks, isNear) {
 		return nil
 	}
 
-	if nearest, isFar := nearestTo(r.waits.mean, lists.Map(runs, func(w Waits) *float64 { return w.mean }), 0); isFar {
-		return poorMatch("its mean wait was %s, and here it is %s", tableprint.Rounded(*r.waits.mean), tableprint.Rounded(nearest))
-	}
-	if nearest, isFar := nearestTo(r.waits.p95, lists.Map(runs, func(w Waits) *float64 { return w.p95 }), Slack); isFar {
-		return poorMatch("its p95 wait was %s, and here it is %s", tableprint.Rounded(*r.waits.p95), tableprint.Rounded(nearest))
-	}
-	return r.waits.pooledMismatch(runs)
+	offBy := func(c *metrics.LogCheck) float64 { return Error([]Pair{{c.RecordedSeconds, c.ReplaySeconds}}) }
+	nearest := slices.MinFunc(checks, func(a, b *metrics.LogCheck) int { return cmp.Compare(offBy(a), offBy(b)) })
+	return poorMatch("its %s wait was %s, and here it is %s",
+		nearest.Statistic, tableprint.Rounded(nearest.RecordedSeconds), tableprint.Rounded(nearest.ReplaySeconds))
 }
 
-// matchOf is the one grade of a run, whose waits have some Error. A single statistic that is far off makes it Poor too.
-func (r Reference) matchOf(run Waits, err float64) Match {
-	if r.Mismatch([]Waits{run}) != nil {
+// matchOf is the one grade of a run, whose waits have some Error. A mean or a p95 that is off twofold makes it Poor too.
+func (recorded Waits) matchOf(run Waits, err float64) Match {
+	if isOffTwofold(recorded.mean, run.mean, 0) || isOffTwofold(recorded.p95, run.p95, Slack) {
 		return Poor
 	}
 	return MatchOf(err)
 }
 
-// pooledMismatch grades as Record.WholeError does, and names the mean of the best run, unless only its p90 is that far off.
-func (recorded Waits) pooledMismatch(runs []Waits) notice.List {
-	isUnknown := func(w Waits) bool { return w.mean == nil || w.p90 == nil }
-	if isUnknown(recorded) || len(runs) == 0 || slices.ContainsFunc(runs, isUnknown) {
-		return nil
+// isOffTwofold adds a slack to both waits, and is false if either is unknown.
+func isOffTwofold(recorded, simulated *float64, slack float64) bool {
+	if recorded == nil || simulated == nil {
+		return false
 	}
-
-	pairsOf := func(run Waits) []Pair { return []Pair{{*recorded.mean, *run.mean}, {*recorded.p90, *run.p90}} }
-	best := pairsOf(slices.MinFunc(runs, func(a, b Waits) int { return cmp.Compare(Error(pairsOf(a)), Error(pairsOf(b))) }))
-	if MatchOf(Error(best)) != Poor {
-		return nil
-	}
-
-	statistic, p := "mean", best[0]
-	if MatchOf(Error(best[:1])) != Poor {
-		statistic, p = "p90", best[1]
-	}
-	return poorMatch("its %s wait was %s, and here it is %s", statistic, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
+	return max(*recorded, *simulated)+slack >= 2*(min(*recorded, *simulated)+slack) && ranking.FarApart(*recorded, *simulated)
 }
 
 // FitsBetter reports whether a run with some change is clearly closer to the recorded waits than today's run.
@@ -159,20 +146,6 @@ func (r Reference) errorOf(run Waits) (pooled float64, isKnown bool) {
 		return 0, false
 	}
 	return Error([]Pair{{*r.waits.mean, *run.mean}, {*r.waits.p95, *run.p95}}), true
-}
-
-// nearestTo returns the nearest of the known simulated waits, and whether all are off twofold once a slack is added.
-func nearestTo(recorded *float64, simulated []*float64, slack float64) (nearest float64, isFar bool) {
-	simulated = lists.Filter(simulated, func(wait *float64) bool { return wait != nil })
-	if recorded == nil || len(simulated) == 0 {
-		return 0, false
-	}
-
-	isClose := func(wait *float64) bool {
-		return max(*recorded, *wait)+slack < 2*(min(*recorded, *wait)+slack) || !ranking.FarApart(*recorded, *wait)
-	}
-	byDistance := func(a, b *float64) int { return cmp.Compare(math.Abs(*a-*recorded), math.Abs(*b-*recorded)) }
-	return *slices.MinFunc(simulated, byDistance), !slices.ContainsFunc(simulated, isClose)
 }
 
 func poorMatch(format string, args ...any) notice.List {

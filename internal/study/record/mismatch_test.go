@@ -47,8 +47,8 @@ func TestTheWholeLogHasThePoorMatchOfARun(t *testing.T) {
 			Simulated: map[string]float64{MetricOf("mean"): 900, MetricOf("p90"): 3000, MetricOf("p95"): 6000},
 		}
 		r.grade()
-		if got := r.Match; got != want || MatchOf(r.WholeError()) == Poor {
-			t.Errorf("a mean wait of %vs has a %s match, with an error of %v", recordedMean, got, r.WholeError())
+		if got := r.Match; got != want || MatchOf(r.wholeError()) == Poor {
+			t.Errorf("a mean wait of %vs has a %s match, with an error of %v", recordedMean, got, r.wholeError())
 		}
 	}
 }

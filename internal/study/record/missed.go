@@ -119,10 +119,7 @@ func (r *Record) Waiting() *metrics.RecordedWaiting {
 	if r == nil || r.audit == nil || !r.audit.HasWaiting() || r.Pair("mean").Recorded <= Slack {
 		return nil
 	}
-	waiting := r.audit.Recorded()
-	waiting.InOrder = waiting.InOrder && r.UnderstatesWaits() // otherwise the run has that order too
-	waiting.ReplayP95Seconds = new(r.Pair("p95").Predicted)
-	return waiting
+	return r.audit.Recorded()
 }
 
 // ShowsNoLimits reports whether under a tenth of the recorded waiting was at evident limits, and the run without any is no poor match. r may be nil.

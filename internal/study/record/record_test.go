@@ -88,11 +88,11 @@ func TestAFigureMissesBeyondAGoodMatch(t *testing.T) {
 	}
 }
 
-func TestARunAdmitsMissingTheMeanWaitByAFactorOfTwo(t *testing.T) {
+func TestARunAdmitsAMeanWaitThatIsOffTwofoldOrMatchesPoorly(t *testing.T) {
 	for _, c := range []struct {
 		recorded, simulated float64
 		admits              bool
-	}{{1000, 1999, false}, {1000, 2000, true}, {1000, 500, true}, {5, 50, false}} {
+	}{{1000, 1950, false}, {1000, 1970, true}, {400, 799, false}, {400, 800, true}, {1000, 500, true}, {5, 50, false}} {
 		if got := (Reference{waits: Waits{mean: &c.recorded}}).Mismatch([]Waits{{mean: new(c.simulated)}}); (got != nil) != c.admits {
 			t.Errorf("%+v: %q", c, got)
 		}

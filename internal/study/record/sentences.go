@@ -27,6 +27,9 @@ func (r *Record) worst() string {
 // UnderstatesWaits reports whether the match is poor because real waits were longer.
 func (r *Record) UnderstatesWaits() bool { return r.Match == Poor && r.Pair(r.worst()).TooShort() }
 
+// OverstatesWaits reports whether the match is poor because real waits were shorter. r may be nil.
+func (r *Record) OverstatesWaits() bool { return r != nil && r.Match == Poor && !r.UnderstatesWaits() }
+
 // Code returns that of the note on a match: good-match, fair-match or notice.PoorMatch.
 func (m Match) Code() notice.Code { return notice.Code(m + "-match") }
 
@@ -55,7 +58,7 @@ func (r *Record) Note() notice.Note {
 		ofBacktest = " The last jobs alone match poorly."
 	}
 	return r.Match.Note("%s with the record: simulated waits are off by a factor of %.2f. On %s the %s was %s, and is %s in the simulation.%s",
-		r.Match.Opening(), r.WholeError(), text.Count(r.Nodes, "node"), wait, tableprint.Duration(p.Recorded), tableprint.Duration(p.Predicted), ofBacktest).
+		r.Match.Opening(), r.wholeError(), text.Count(r.Nodes, "node"), wait, tableprint.Duration(p.Recorded), tableprint.Duration(p.Predicted), ofBacktest).
 		WithShort("%s the real %s was %s, and the simulated one %s.",
 			opening, wait, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
 }
