@@ -77,7 +77,7 @@ var findingCases = []struct{ line, codes string }{
 	{"advise -f unfit.yaml", "verdict"},
 	{"advise -f spread.yaml --policy kueue --forbid packing", "change-risk"},
 	{"size twelve.csv --nodes 8x8 --policy kueue --target p95<=30m", "too-short one-pool"},
-	{"size oneuser.csv --nodes 2x8 --policy kueue --target p95<=30m", "doubtful-load load-not-accepted"},
+	{"size oneuser.csv --nodes 2x8 --policy kueue --target p95<=30m", "doubtful-load"},
 	{"size teams.csv --nodes 2x8 --policy kueue --target p95<=30m", "queues-pooled"},
 	{"size -f poor.yaml --target p95<=30m", "poor-match unexplained-waits"},
 	{"size -f failing.yaml --target p95<=30m", "random-failures failure-model"},

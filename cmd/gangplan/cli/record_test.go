@@ -283,7 +283,7 @@ func TestTheRecordIsCreditedOnlyToTheSetupThatHadIt(t *testing.T) {
 		{"today/scenario.yaml --policy gang", "Today's 8 nodes", "target: the p95 wait was"},
 		{"site.yaml --policy gang", "Today's 8 nodes", "target: the p95 wait was"},
 		{"site.yaml" + halved, "With your changes, 8 nodes miss the target", "No answer"},
-		{"reacting.csv.gz --nodes 4x8 --policy backfill", "No answer is given", "meet the target"},
+		{"reacting.csv.gz --nodes 4x8 --policy backfill", "This log cannot tell", "meet the target"},
 	} {
 		out := either(t, words("size "+c.line+sizes+" --target p95<=4h -o brief")...)
 		if headline := headlineOf(out); !strings.Contains(headline, c.want) || strings.Contains(headline, c.unwanted) {

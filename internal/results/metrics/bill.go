@@ -19,6 +19,7 @@ import (
 type Bill struct {
 	From, To     int64 // the period, in ns
 	OwnedPerHour float64
+	OwnedGPUs    float64 // the mean over the period
 	Priced       bool    // false if owned GPUs have no price
 	Rent         float64 // in the period, and for the work that is put off beyond it
 
@@ -35,6 +36,7 @@ func BillOf(r *sim.Result) (b Bill) {
 	b.From, b.To = billedPeriod(r)
 	owned := OwnedBetween(r.Config, b.From, b.To)
 	b.OwnedPerHour, b.owned, b.Priced = owned.PerHour, owned.total, isPriced(r.Config)
+	b.OwnedGPUs = owned.GPUs
 	_, b.Rent, _ = rentedBill(r, allUses...)
 	b.Rent += rentPutOff(r)
 	return b

@@ -27,7 +27,7 @@ func (a *Answer) brief() *answer.Brief {
 	b.Headline = a.decision()
 	if a.Verdict != Change && a.Verdict != Nothing {
 		b.IsRefusal = true
-		b.Stated = []notice.Code{notice.ShortLog, unranked, record.LoadNotAccepted}
+		b.Stated = []notice.Code{notice.ShortLog, unranked, loadNotAccepted}
 		if a.Verdict == Doubtful {
 			b.Stated = append(b.Stated, lists.Map(notice.List(a.Findings).OfWeight(notice.StopsAnswer), func(n notice.Note) notice.Code { return n.Code })...)
 		}

@@ -16,10 +16,25 @@ import (
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
+// loadNotAccepted is the code of the note with which refuseLoad ends.
+const loadNotAccepted notice.Code = "load-not-accepted"
+
 // refuseLoad ends a search whose load can hardly be the cluster's.
 func (a *Answer) refuseLoad(doubts notice.List) {
-	a.Verdict, a.Doubts = Doubtful, lists.Map(doubts, notice.Note.Subject)
-	a.Sentences, a.notes = record.Refusal("No advice is given", doubts)
+	a.Verdict = Doubtful
+	a.Doubts = lists.Map(doubts, notice.Note.Subject)
+	a.notes = doubts
+
+	if unit := doubts.Only(notice.AssumedUnit); unit != nil { // the other doubts may follow from it
+		a.Sentences = []string{"No advice is given, because " + unit[0].Text + ".", text.Sentence(unit[0].Remedy)}
+	} else {
+		next := notice.Doubt(loadNotAccepted, "Check the log and the nodes.").WithRemedy(". ", "If they are right, --accept-load gives the answer")
+		first := "No advice is given, because this load can hardly be the cluster's: " + a.Doubts[0] + "."
+		others := lists.Map(a.Doubts[1:], func(doubt string) string { return "Also, " + doubt + "." })
+		a.Sentences = slices.Concat([]string{first}, others, []string{next.Sentence()})
+		a.notes = notice.Join(doubts, notice.List{next})
+	}
+
 	a.Headline = len(a.Sentences)
 	a.Findings = record.Findings(a.notes, a.Assumptions, a.Warnings, false)
 }

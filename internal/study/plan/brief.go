@@ -65,7 +65,7 @@ func (s *steps) refuse(p *Plan, o *answer.Opening) {
 	}
 
 	o.Stated = []notice.Code{notice.Code(p.Obstacle), conditionalSize}
-	if s.guessedUnit(p) != nil {
+	if p.Obstacle == DoubtfulLoad {
 		o.Stated = append(o.Stated, notice.AssumedUnit)
 	}
 }

@@ -17,7 +17,5 @@
 //     the rest of the recorded wait is clearly longer than the simulated one, and an upper bound for
 //     part-of-node, which the simulation may have too.
 //   - Recorded waits still have a burst, so with them the purchase without it is an upper bound.
-//   - A log with room fits any scheduler. If nobody has named it, a size below today's is run under
-//     kube-scheduler too.
 //   - A rented pool hides the waits that a change could cure, so the plan also searches without it.
 package plan

@@ -50,7 +50,7 @@ func (s *steps) statementOf(p *Plan, notes notice.List) (st statement) {
 		st = p.optionsStatement()
 	case p.leadsWithSizes():
 		st = statement{action: p.chooseTarget(), outcome: s.outcome(p)}
-		st.also = []string{fmt.Sprintf("To meet %s, %s.", s.target(p), s.action(p, notes))}
+		st.also = []string{fmt.Sprintf("To meet the default target (%s), %s.", s.bounds(), s.action(p, notes))}
 	default:
 		st = statement{action: s.action(p, notes), outcome: s.outcome(p)}
 	}
@@ -86,10 +86,8 @@ func (s *steps) purchaseAction(p *Plan) string {
 	switch {
 	case p.QuotasGrow && p.Mix != nil && p.Mix.Cheapest.Rents && !s.poolsHaveQuota:
 		quotas = ", raising the quotas to cover them"
-	case p.Choice.Quotas != nil:
-		quotas = ", raising " + p.Choice.RaisedQuotas()
 	case p.QuotasGrow:
-		quotas = ", raising the quotas in proportion"
+		quotas = s.decided(p).raisedQuotas()
 	}
 
 	switch nodes, couldRent := *p.Nodes.ToBuy, s.rentSentence != ""; {

@@ -124,7 +124,7 @@ func TestAPlanBuysNothingForAFewHeldJobs(t *testing.T) {
 func TestAFallbackPurchaseNamesTheQuotasOfItsRun(t *testing.T) {
 	choice := &size.Choice{Quotas: []size.RaisedQuota{{Queue: "nlp", GPUs: 88}}}
 	s := &sizing{quotasGrow: true, result: &size.PolicyResult{Choice: choice}}
-	if got := s.quotasOfChoice(); got != ", raising the quota of nlp to 88 GPUs" {
+	if got := s.raisedQuotas(); got != ", raising the quota of nlp to 88 GPUs" {
 		t.Error(got)
 	}
 }

@@ -15,10 +15,9 @@ const moveTarget = "gang-topology"
 // without knowing that another scheduler would spare many. Only a log alone can be replayed under any scheduler.
 func (s *steps) weighMove(ctx context.Context, p *Plan) error {
 	isKubernetesOwn := slices.Contains([]string{"per-pod", "gang", moveTarget}, s.today.Policies[0].Name)
-	buys := p.Kind == Buy || p.Kind == ChangeAndBuy
 	isForbidden := slices.ContainsFunc(s.Forbid, func(name string) bool { return name == "packing" || name == gangAdmission || name == "topology" })
 	isUnlikeReplay := p.Record != nil && p.Record.Match == record.Poor // it may already have what the move would gain
-	if !buys || isUnlikeReplay || isForbidden || !s.LogAlone || isKubernetesOwn || p.Offers != nil {
+	if !p.buys() || isUnlikeReplay || isForbidden || !s.LogAlone || isKubernetesOwn || p.Offers != nil {
 		return nil
 	}
 	moved, err := record.With(s.site.Base, "policies", "["+moveTarget+"]")

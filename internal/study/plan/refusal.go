@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -21,12 +21,7 @@ func (s *steps) refusalOf(p *Plan) *size.Refusal {
 	r := &size.Refusal{Obstacle: p.Obstacle}
 	switch p.Obstacle {
 	case DoubtfulLoad:
-		if unit := s.guessedUnit(p); unit != nil {
-			r.Because = unit[0].Text
-			break
-		}
-		r.Because, r.Remedy = s.advice.Doubts[0], size.AcceptLoad
-		r.More = lists.Map(s.advice.Doubts[1:], func(doubt string) string { return "Also, " + doubt + "." })
+		return size.RefusalOfLoad(record.Doubts(s.today))
 	case UnexplainedWaits:
 		return size.UnexplainedBy(p.Record)
 	case Unconfirmed:

@@ -31,25 +31,49 @@ func TestThePlanLeadsWithKubeSchedulerIfOnlyThatFitsTheLog(t *testing.T) {
 }
 
 // On two nodes, the small jobs of each day share one under backfill, and take both under kube-scheduler.
-func TestTheFewestNodesOfAnAssumedSchedulerAreTriedWithSpreading(t *testing.T) {
+func TestAPlanShowsNoSmallerClusterForAnAssumedScheduler(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
 	for day := range 40 {
 		log += fmt.Sprintf("%d,10,4,0\n%d,9,4,0\n%d,1,8,0\n", 24*day, 24*day+1, 24*day+2)
 	}
-	const want = "Under kube-scheduler, 2 nodes miss the target, with a p95 wait of 8.0h."
-	if brief := briefOf(t, planWithoutScheduler(t, 4, log)); !strings.Contains(brief, want) {
-		t.Error(brief)
+	p := planWithoutScheduler(t, 4, log)
+
+	if *p.Nodes.AsIs != 2 {
+		t.Errorf("fewest nodes = %d, want 2", *p.Nodes.AsIs)
+	}
+	if rows := p.Table().Rows; len(rows) != 1 {
+		t.Errorf("rows = %q, want only today's", rows)
+	}
+}
+
+// The large job of each day really waited for an hour. Under kube-scheduler it waits for eight.
+func TestNoPlanRestsOnAnAssumedSchedulerThatWaitsFarLongerThanTheLog(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
+	for day := range 40 {
+		log += fmt.Sprintf("%d,10,4,0\n%d,9,4,0\n%d,1,8,1\n%d,1,16,0\n", 24*day, 24*day+1, 24*day+2, 24*day+16)
+	}
+
+	if p := planWithPolicies(t, "[per-pod, gang]", 2, log); p.Obstacle != UnexplainedWaits {
+		t.Errorf("obstacle = %q, want %q: %s", p.Obstacle, UnexplainedWaits, p.Decision)
+	}
+	if p := planWithPolicies(t, "[per-pod]", 2, log); p.Obstacle != "" {
+		t.Errorf("obstacle = %q for a stated scheduler, want none", p.Obstacle)
 	}
 }
 
 func planWithoutScheduler(t *testing.T, nodes int, log string) *Plan {
 	t.Helper()
+	return planWithPolicies(t, "[backfill, per-pod]", nodes, log)
+}
+
+func planWithPolicies(t *testing.T, policies string, nodes int, log string) *Plan {
+	t.Helper()
 	t.Chdir(t.TempDir())
 	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill, per-pod],
-  cluster: {synthetic: {hosts: %d, gpus: 8}}, workload: {start: empty, trace: jobs.csv}}`, nodes))
+	f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: %s,
+  cluster: {synthetic: {hosts: %d, gpus: 8}}, workload: {start: empty, trace: jobs.csv}}`, policies, nodes))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -44,7 +44,7 @@ func (p *Plan) restsOnBurst() bool {
 
 // slowClassOf returns nil unless a plan adds nodes for a p95 wait that is mainly of one class, and has no other condition.
 func (s *steps) slowClassOf(ctx context.Context, p *Plan) (*SlowClass, error) {
-	addsNodes := p.hasOnlyOptions() || p.Kind == Buy || p.Kind == ChangeAndBuy
+	addsNodes := p.hasOnlyOptions() || p.buys()
 	isConditional := p.WhatIf != nil || p.restsOnBurst()
 	if !addsNodes || isConditional || p.Metric != record.MetricOf("p95") {
 		return nil, nil

@@ -30,29 +30,14 @@ func (s *steps) findFirstStage(ctx context.Context, p *Plan) error {
 		return err
 	}
 
-	listed := lists.Map(p.Sizes[1:], func(o Option) *size.Point { return o.choice.Point() })
-	for _, point := range append(listed, largest) {
-		if point.Nodes() <= most && s.isExpectedToMeet(point) {
-			p.FirstStage = s.stageOf(p, point)
+	listed := lists.Map(p.Sizes[1:], func(o Option) *size.Choice { return o.choice })
+	for _, c := range append(listed, largest) {
+		if c.Point().Nodes() <= most && s.isExpectedToMeet(c.Point()) {
+			p.FirstStage = s.optionOf(c)
 			break
 		}
 	}
 	return nil
-}
-
-// stageOf prices the nodes of a point as those of the purchase, which are of the same kind.
-func (s *steps) stageOf(p *Plan, point *size.Point) *Option {
-	stage := s.optionAt(point)
-	stage.Cost = p.costLike(p.Purchase, stage.Nodes)
-	return stage
-}
-
-// costLike scales the cost of an option to another size. It is nil without prices.
-func (p *Plan) costLike(o *Option, nodes int) *Cost {
-	if o.Cost == nil {
-		return nil
-	}
-	return &Cost{Amount: o.Cost.Amount * float64(nodes-p.Nodes.Today) / float64(o.Nodes-p.Nodes.Today), Currency: o.Cost.Currency}
 }
 
 func (s *steps) isExpectedToMeet(point *size.Point) bool {

@@ -59,23 +59,6 @@ func LoadNotes(s *scenario.Scenario) (notes notice.List) {
 	return notes
 }
 
-// LoadNotAccepted is the code of the note with which a Refusal ends.
-const LoadNotAccepted notice.Code = "load-not-accepted"
-
-// Refusal returns the conclusion and the notes of a command that gives no answer because of some Doubts.
-// withheld names the answer, as in "No advice is given".
-func Refusal(withheld string, doubts notice.List) (sentences []string, notes notice.List) {
-	if unit := doubts.Only(notice.AssumedUnit); unit != nil { // the other doubts may follow from it
-		return []string{withheld + ", because " + unit[0].Text + ".", text.Sentence(unit[0].Remedy)}, doubts
-	}
-	sentences = []string{withheld + ", because this load can hardly be the cluster's: " + doubts[0].Subject() + "."}
-	for _, doubt := range doubts[1:] {
-		sentences = append(sentences, "Also, "+doubt.Subject()+".")
-	}
-	next := notice.Doubt(LoadNotAccepted, "Check the log and the nodes.").WithRemedy(". ", "If they are right, --accept-load gives the answer")
-	return append(sentences, next.Sentence()), notice.Join(doubts, notice.List{next})
-}
-
 // Limits is what a scenario knows of the limits of its queues.
 type Limits string
 

@@ -8,9 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // Growth is followed for at most this many months, and up to this factor of demand.
@@ -75,12 +73,8 @@ func MoreDemand(f *file.File, factor float64, samePeaks bool) []string {
 
 func (s *search) lifetime(nodes int) (Lifetime, error) {
 	return LifetimeOf(nodes, s.q.Growth, func(factor float64, samePeaks bool) (bool, error) {
-		more, err := record.Sets(MoreDemand(s.q.evaluator.Base, factor, samePeaks)...)
-		if err != nil {
-			return false, err
-		}
 		grown := s.over(nil, nil) // without the curve, which has other jobs
-		return grown.probe(nodes, func() (*scenario.Scenario, error) { return s.q.withNodes(nodes, more...) })
+		return grown.probeWith(nodes, MoreDemand(s.q.evaluator.Base, factor, samePeaks)...)
 	})
 }
 
@@ -131,10 +125,6 @@ func (s *search) peakNotes() (notice.List, error) {
 	if !q.spreadsGrowth || !q.buysNodes() || q.doubts != nil || q.rents || s.sufficient < 0 {
 		return nil, nil
 	}
-	atPeaks, err := record.Sets("scale.samePeaks", "true")
-	if err != nil {
-		return nil, err
-	}
 	nodes := q.nodesAt(s.sufficient)
 	if q.OnlyPurchase { // a plan gives no nodes up
 		nodes = max(nodes, q.todaysNodes)
@@ -142,7 +132,7 @@ func (s *search) peakNotes() (notice.List, error) {
 	most := max(nodes, cmp.Or(s.mostNodes, q.nodesAt(len(q.Values)-1)))
 	crowded := s.over(nil, nil) // without the curve, which has other jobs
 	more, err := firstThat(func(more int) (bool, error) {
-		return crowded.probe(nodes+more, func() (*scenario.Scenario, error) { return q.withNodes(nodes+more, atPeaks...) })
+		return crowded.probeWith(nodes+more, "scale.samePeaks", "true")
 	}, most-nodes)
 	if err != nil || more == 0 {
 		return nil, err

@@ -13,7 +13,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // The codes of the notes on a search, beside those that package notice has.
@@ -60,15 +59,10 @@ const (
 	valuesTried    notice.Code = "values-tried"
 )
 
-func (q *Question) refusal() ([]string, notice.List) {
-	return record.Refusal("No answer is given", q.doubts)
-}
-
 // check decides the notes of one policy's result.
 func (f *PolicyResult) check(q *Question) notice.List {
 	if q.doubts != nil {
-		_, notes := q.refusal()
-		return append(notes, f.searchNotes(q)...)
+		return slices.Concat(q.doubts, f.searchNotes(q))
 	}
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
 		f.operatorNotes(), f.raisedQuotaNotes(q), f.shortQuotas.notes(), f.feedbackNotes(q), f.oversized.notes(), f.scarce.notes(),

@@ -19,7 +19,8 @@ func TestTheSizesOfAnOutlook(t *testing.T) {
 		{"the most that the record supports", 2, 3, "--yy", 3, 3},
 		{"more than the record supports", 2, 3, "---y", 0, 0},
 	} {
-		s := &search{q: &Question{Field: Nodes, Extreme: "smallest", baseNodes: c.today, todaysNodes: c.today}, mostNodes: c.most, mostGPUs: int64(c.most)}
+		s := &search{q: &Question{Field: Nodes, Extreme: "smallest", baseNodes: c.today, todaysNodes: c.today, catalogue: &catalogue{}}}
+		s.mostNodes, s.mostGPUs = c.most, int64(c.most)
 		for i, mark := range c.suffice {
 			p := &Point{Values: []string{strconv.Itoa(i + 1)}, metCorrected: mark == 'y', Seeds: []Seed{{ownedGPUs: int64(i + 1)}}}
 			s.points, s.q.Values = append(s.points, p), append(s.q.Values, p.Values)
@@ -29,7 +30,9 @@ func TestTheSizesOfAnOutlook(t *testing.T) {
 		}
 		f := &PolicyResult{Today: &Today{Nodes: c.today, point: s.points[c.today-1]}}
 		s.chooseFromCurve(f)
-		if o := f.sizes(); o.Fewest != c.fewest || o.Needed != c.needed {
+		a := &Answer{Policies: []PolicyResult{*f}, question: s.q, first: s}
+		s.q.Targets = []Target{{}}
+		if o := a.Outlook(); o.Fewest != c.fewest || o.Needed != c.needed {
 			t.Errorf("%s: the fewest are %d and the needed %d, want %d and %d", c.name, o.Fewest, o.Needed, c.fewest, c.needed)
 		}
 	}

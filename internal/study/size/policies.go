@@ -143,39 +143,7 @@ func policiesOf(results []PolicyResult) []string {
 	return lists.Map(results, func(f PolicyResult) string { return f.Policy })
 }
 
-// topics stand for the doubts of a search beside the names of policies.
-var topics = map[notice.Code]string{
-	notice.Deadlocks:        "gangs can deadlock",
-	partialGang:             "gangs can deadlock",
-	NeedsOperator:           "gangs block each other until an operator steps in",
-	notice.UndoneWork:       "some jobs never finish",
-	notice.Overloaded:       "the answer is overloaded",
-	onlyOverloaded:          "only overloaded values meet the target",
-	OversizedJobs:           "jobs that never fit today take some of the nodes",
-	onlyUnfit:               "the target holds only where jobs never fit",
-	notice.PoorMatch:        "the simulation matches the record poorly",
-	notice.UnexplainedWaits: "the recorded waits have a cause that is not simulated",
-	quotasMustGrow:          "the quotas must grow too",
-	ShortQuotas:             "the quotas cover only a part of the cluster",
-	waitsForQuota:           "jobs wait mostly for quota",
-	notice.RisingLoad:       "the load at the end of the log is too high",
-	notice.OtherStart:       "the start of the log decides",
-	notice.LateWork:         "the empty start is too optimistic",
-	notMonotone:             "some later values miss the target",
-	notice.ShortLog:         "the log is too short",
-	projectEffect:           "the answer includes the added jobs",
-	addedJobsWait:           "some added jobs wait longer than the target",
-	ScarceResource:          "CPUs or memory decide the purchase",
-	onePool:                 "all jobs share one pool",
-	notice.IgnoredSettings:  "settings of the scenario are ignored",
-	notice.RandomFailures:   "the failures are uncertain",
-	failureModel:            "the failures are uncertain",
-	UnknownSpeed:            "the speeds of some GPU models are unknown",
-	OtherHardware:           "other hardware may cost less",
-}
-
-// ownNotes joins the notes of all policies. With several policies each note names those that it concerns, and the
-// doubts share one line of a screen.
+// ownNotes joins the notes of all policies. With several policies each note names those that it concerns.
 func (a *Answer) ownNotes() (notes notice.List) {
 	if len(a.Policies) == 1 || a.Doubts != nil {
 		return a.Policies[0].Notes
@@ -199,26 +167,10 @@ func (a *Answer) ownNotes() (notes notice.List) {
 		}
 	}
 
-	concerned := func(same []notice.Note) []string {
-		return lists.Distinct(lists.Map(same, func(n notice.Note) string { return n.Policies[0] }))
-	}
-	topicOf := func(n notice.Note) string { return topics[n.Code] }
-	sharesLine := func(n notice.Note) bool { return n.InHeadline() && topicOf(n) != "" }
-
-	var clauses []string
-	for _, same := range lists.GroupBy(all.Where(sharesLine), topicOf) {
-		clause := topicOf(same[0])
-		if policies := concerned(same); len(policies) < len(a.Policies) {
-			clause = "under " + text.List(policies) + " " + clause
-		}
-		clauses = append(clauses, clause)
-	}
 	for _, same := range lists.GroupBy(all, notice.Note.String) {
 		n := slices.MaxFunc(same, func(x, y notice.Note) int { return cmp.Compare(x.Weight, y.Weight) })
-		n.Policies = concerned(same)
+		n.Policies = lists.Distinct(lists.Map(same, func(n notice.Note) string { return n.Policies[0] }))
 		switch {
-		case sharesLine(n):
-			n.Short = "Beware: " + strings.Join(clauses, "; ") + ". --policy NAME says more."
 		case n.Code == oneBurst && notes.Has(oneBurst): // one policy's figures are enough for a headline
 			n.Weight = notice.Background
 		case len(n.Policies) < len(a.Policies):

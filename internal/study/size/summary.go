@@ -54,12 +54,12 @@ func (p *Point) ends(metric string) string {
 // opening has what to do under one policy, and the further decisions.
 func (f *PolicyResult) opening(q *Question) (o answer.Opening) {
 	switch {
-	case q.doubts != nil:
-		o.IsRefusal = true
-		o.Headline, _ = q.refusal()
 	case f.Refusal != nil:
 		o.IsRefusal = true
 		o.Headline = f.Refusal.Sentences("what to buy")
+		if !q.buysNodes() {
+			o.Headline = f.Refusal.Sentences("which value meets the target")
+		}
 		if f.Refusal.Remedy != "" {
 			o.Headline = append(o.Headline, f.Refusal.Remedy+".")
 		}

@@ -2,7 +2,9 @@ package size
 
 import (
 	"slices"
+	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -40,7 +42,7 @@ type Refusal struct {
 // The remedies that name a flag.
 const (
 	StateLimits = "State them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none"
-	AcceptLoad  = "If the log and the nodes are right, --accept-load gives the answer"
+	acceptLoad  = "If the log and the nodes are right, --accept-load gives the answer"
 )
 
 // Sentences says that the log cannot tell something, such as "what to buy", and why.
@@ -53,10 +55,22 @@ func (r *Refusal) Note() notice.Note {
 	return notice.Doubt(notice.Code(r.Obstacle), "%s", r.Because).WithRemedy(". ", "%s", r.Remedy).Weighing(notice.StopsAnswer)
 }
 
-// refusal returns nil if the log supports a purchase, or the question asks for none. today is nil in that case.
+// RefusalOfLoad words one or more record.Doubts.
+func RefusalOfLoad(doubts notice.List) *Refusal {
+	if unit := doubts.Only(notice.AssumedUnit); unit != nil { // the other doubts may follow from it
+		return &Refusal{Obstacle: DoubtfulLoad, Because: unit[0].Text, Remedy: strings.TrimSuffix(text.Sentence(unit[0].Remedy), ".")}
+	}
+	others := lists.Map(doubts[1:], func(n notice.Note) string { return "Also, " + n.Subject() + "." })
+	return &Refusal{Obstacle: DoubtfulLoad, Because: doubts[0].Subject(), More: others, Remedy: acceptLoad}
+}
+
+// refusal returns nil if the log supports a purchase. today is nil if the question asks for none, and then only the load matters.
 func (s *search) refusal(today *Today) *Refusal {
 	q := s.q
-	if today == nil || q.doubts != nil {
+	if q.doubts != nil {
+		return RefusalOfLoad(q.doubts)
+	}
+	if today == nil {
 		return nil
 	}
 
@@ -67,7 +81,10 @@ func (s *search) refusal(today *Today) *Refusal {
 
 	// 2. Six days with the wait of each job support a size whatever the match and the limits, since the waiting that nodes do not
 	// cure stays in every range. Any other size rests on the simulation alone.
-	if isAudited := s.auditsToday && s.isRecorded(q.Targets[0]); !isAudited {
+	// So does one for an assumed scheduler under which jobs wait far longer than they did: nodes and changes would get credit for
+	// curing waits that the cluster does not have. A batch scheduler adds none of its own.
+	isGuess := q.PolicyAssumed && s.label != scenario.Batch
+	if !s.isAudited() || isGuess && s.record.OverstatesWaits() {
 		if short := q.shortLog(today); short != nil {
 			return short
 		}
@@ -84,6 +101,9 @@ func (s *search) refusal(today *Today) *Refusal {
 	}
 	return nil
 }
+
+// isAudited reports whether the record has the waits of each job for six days, and covers the first target.
+func (s *search) isAudited() bool { return s.auditsToday && s.isRecorded(s.q.Targets[0]) }
 
 // shortLog returns nil if the jobs show the demand. Jobs that a user has listed are meant as they are.
 func (q *Question) shortLog(today *Today) *Refusal {
@@ -129,7 +149,7 @@ func (s *search) doubtOnSimulation(today *Today) *Refusal {
 		match = s.record.Match
 	}
 	switch {
-	case match == record.Poor && !s.record.UnderstatesWaits():
+	case s.record.OverstatesWaits():
 		return &Refusal{Obstacle: UnexplainedWaits, Because: "simulated waits are much longer than the real ones", More: []string{"Check the nodes and the scheduler."}}
 	case match == record.Poor && today.RecordedMet == nil:
 		return UnexplainedBy(s.record)
@@ -152,7 +172,7 @@ func smallerClusterOf(logged *scenario.Scenario) *Refusal {
 	if doubt == nil {
 		return nil
 	}
-	return &Refusal{Obstacle: DoubtfulLoad, Because: doubt[0].Text, Remedy: doubt[0].Remedy + ". " + AcceptLoad, NodesOfLog: nodes}
+	return &Refusal{Obstacle: DoubtfulLoad, Because: doubt[0].Text, Remedy: doubt[0].Remedy + ". " + acceptLoad, NodesOfLog: nodes}
 }
 
 // unlistedQuotas returns the resources with quotas that a dump lacks.

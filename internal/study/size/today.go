@@ -1,7 +1,6 @@
 package size
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -34,11 +33,6 @@ func (t *Today) missedInRecord() bool { return t != nil && t.RecordedMet != nil 
 func (t *Today) Choice() *Choice { return &Choice{point: t.point} }
 
 func (t *Today) suffices() bool { return t.point.suffices() }
-
-// overloadSentence follows one which says that the recorded waits meet the target.
-func (t *Today) overloadSentence() string {
-	return "But more work arrives than " + cmp.Or(t.point.OverloadedPart(), "they") + " can do."
-}
 
 // over returns a search with the same targets and record over other values. The caller closes its ahead.
 func (s *search) over(values [][]string, build func(i int) (*scenario.Scenario, error)) *search {
@@ -179,18 +173,15 @@ func (s *search) otherStart(start string) (*OtherStart, error) {
 	} else if s.points[answer].lateShare() >= demand.EmptyStartMatters {
 		probe = min(probe, max(nodes, q.todaysNodes))
 	}
-	withStart, err := record.Sets("workload.start", start)
-	if err != nil || probe < 1 {
-		return nil, err
+	if probe < 1 {
+		return nil, nil
 	}
 	restarted := s.over(nil, nil) // without the curve, which has other jobs
 	restarted.q.correction = nil  // answer is as simulated
 	if other.Start == "empty" {   // it has fewer jobs, so no more of them may be left out
 		restarted.bestFit = s.bestFit
 	}
-	meets := func(nodes int) (bool, error) {
-		return restarted.probe(nodes, func() (*scenario.Scenario, error) { return q.withNodes(nodes, withStart...) })
-	}
+	meets := func(nodes int) (bool, error) { return restarted.probeWith(nodes, "workload.start", start) }
 	met, err := meets(probe)
 	if differs := err == nil && met == (other.Start == "empty"); !differs {
 		return nil, err

@@ -28,7 +28,7 @@ func (f *PolicyResult) shortToday(q *Question) []string {
 	switch {
 	case t.suffices() == *t.RecordedMet: // the sizes that follow are corrected, and agree with the record
 	case t.point.Overloaded:
-		sentences = append(sentences, t.overloadSentence())
+		sentences = append(sentences, "But more work arrives than "+cmp.Or(t.point.OverloadedPart(), "they")+" can do.")
 	case t.Met && !*t.RecordedMet:
 		sentences = append(sentences, "The simulation meets it, so its sizes are too small.")
 	case !t.Met && *t.RecordedMet:
@@ -55,6 +55,8 @@ func (f *PolicyResult) simulatedToday(q *Question) string {
 		return fmt.Sprintf("%s %s the target in the simulation, but not with corrected waits.", nodes, verb)
 	case t.point.onlyOverloaded:
 		return fmt.Sprintf("%s %s the target, because more work arrives than %s can do.", nodes, verb, cmp.Or(t.point.OverloadedPart(), "they"))
+	case t.point.passedOver:
+		return fmt.Sprintf("%s %s the target, because %s can never fit.", nodes, verb, text.Count(t.point.Undone.NeverFits.Jobs, "job"))
 	case t.Met && f.Match == record.Poor:
 		return fmt.Sprintf("%s %s the target in the simulation.", nodes, verb)
 	case t.Met && q.limits == record.LimitsUnknown:
@@ -117,32 +119,18 @@ func (t *Today) recordedFigure(q *Question) (title, value string) {
 // comparedToday is shortToday for several policies.
 func (a *Answer) comparedToday() []string {
 	q := a.question
+	if recorded := lists.Find(a.Policies, func(f *PolicyResult) bool { return f.hasOwnRecord(q) }); recorded != nil {
+		return recorded.shortToday(q)
+	}
 	t := a.Policies[0].Today
 	if t == nil {
 		return nil
 	}
 
-	recorded := lists.Find(a.Policies, func(f *PolicyResult) bool { return f.hasOwnRecord(q) })
-	overloaded := lists.Find(a.Policies, func(f *PolicyResult) bool { return f.Today.point.Overloaded })
 	met := lists.Filter(a.Policies, func(f PolicyResult) bool { return f.Today.suffices() })
-	nodes := q.todaysSubject(t.Nodes)
-	verb := meetOrMiss(t.Nodes, len(met) > 0)
-
-	var verdict string
-	switch {
-	case recorded != nil:
-		verdict = recorded.Today.recordedSentence(q)
-	case 0 < len(met) && len(met) < len(a.Policies):
-		verdict = fmt.Sprintf("%s %s the target only under %s.", nodes, verb, text.List(policiesOf(met)))
-	default:
-		verdict = fmt.Sprintf("%s %s the target.", nodes, verb)
+	verdict := fmt.Sprintf("%s %s the target", q.todaysSubject(t.Nodes), meetOrMiss(t.Nodes, len(met) > 0))
+	if 0 < len(met) && len(met) < len(a.Policies) {
+		verdict += " only under " + text.List(policiesOf(met))
 	}
-
-	sentences := []string{verdict}
-	if recorded == nil {
-		sentences = append(sentences, t.missWithoutChanges(q)...)
-	} else if *recorded.Today.RecordedMet && overloaded != nil {
-		sentences = append(sentences, overloaded.Today.overloadSentence())
-	}
-	return together(sentences)
+	return together(append([]string{verdict + "."}, t.missWithoutChanges(q)...))
 }
