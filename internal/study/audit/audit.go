@@ -191,7 +191,7 @@ func divide(log Log) (*Audit, *sweep) {
 
 	// 2. The log lacks the jobs that came after its last submission, and may lack those before its first. The waiting
 	// at those ends is split like the rest.
-	a := &Audit{Seconds: s.last - s.first, Peak: s.cluster.peak.gpus, log: log}
+	a := &Audit{Seconds: s.last - s.first, Peak: s.cluster.peak.gpus, log: log, waits: make([]Causes, 0, len(s.jobs))}
 	var allEarly float64
 	for i := range s.jobs {
 		j := &s.jobs[i]
@@ -228,8 +228,17 @@ type Range struct {
 func (a *Audit) Waits() []Causes { return a.waits }
 
 // measuredJobs are in the order of Waits.
-func (a *Audit) measuredJobs() []Job {
-	return lists.Filter(a.log.Jobs, func(j Job) bool { return !j.Unmeasured })
+func (a *Audit) measuredJobs() []*Job {
+	return slices.DeleteFunc(pointersTo(a.log.Jobs), func(j *Job) bool { return j.Unmeasured })
+}
+
+// pointersTo returns a list that can be sorted or filtered, at a twentieth of the memory of a copy.
+func pointersTo(jobs []Job) []*Job {
+	pointers := make([]*Job, len(jobs))
+	for i := range jobs {
+		pointers[i] = &jobs[i]
+	}
+	return pointers
 }
 
 // MeanWait is in seconds.

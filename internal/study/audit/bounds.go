@@ -37,7 +37,7 @@ func (j *job) atPeaksOf(matches func(*group) bool, open Causes) (part Causes) {
 
 	part.Limits = open.UnstatedLimits()
 	if seen := j.waited.sum(); seen > 0 {
-		part.Limits = min(part.Limits, j.atLimitOf[at]*waitOf(*j.Job)/seen)
+		part.Limits = min(part.Limits, j.atLimitOf[at]*waitOf(j.Job)/seen)
 	}
 	part.whileFull = open.whileFull * part.Limits / open.UnstatedLimits()
 	return part

@@ -67,16 +67,14 @@ func (a *Audit) findCauses(s *sweep) {
 			continue
 		}
 
-		explained := make([]Causes, len(q.jobs))
-		for i, j := range q.jobs {
-			explained[i] = found.explains(j, q.open[i])
-		}
-		share := lists.Sum(lists.Map(explained, Causes.sum)) / q.all
+		share := q.shareOf(found.explains)
 		if share < leastShare {
 			continue
 		}
 
-		for i := range q.open {
+		explained := make([]Causes, len(q.jobs))
+		for i, j := range q.jobs {
+			explained[i] = found.explains(j, q.open[i])
 			q.open[i].add(explained[i], -1)
 		}
 		a.Causes = append(a.Causes, metrics.NewCause(row.kind, min(1, share), q.withWaits(found.evidence, explained)))
@@ -107,6 +105,21 @@ func newInquiry(a *Audit, s *sweep) *inquiry {
 		}
 	}
 	return q
+}
+
+// shareOf returns the part of all waiting that a finding.explains takes from the open seconds.
+func (q *inquiry) shareOf(explains func(*job, Causes) Causes) float64 {
+	var seconds float64
+	for i, j := range q.jobs {
+		seconds += explains(j, q.open[i]).sum()
+	}
+	return seconds / q.all
+}
+
+// isTooSmall reports whether a cause that explains at most some waiting would stay unnamed. A row asks this before it gathers
+// costly evidence, such as another audit.
+func (q *inquiry) isTooSmall(explains func(*job, Causes) Causes) bool {
+	return q.shareOf(explains) < leastShare
 }
 
 // withWaits adds the p95 wait to some evidence, with and without the explained seconds of each job.

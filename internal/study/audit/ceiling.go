@@ -18,6 +18,9 @@ func (q *inquiry) fewerNodes() *finding {
 	if q.Waiting.Held < leastShare || len(q.log.ByModel) > 1 { // a job may have waited for its model
 		return nil
 	}
+	if q.isTooSmall(allWithRoom) {
+		return nil
+	}
 	if q.sweep.scarceResource() != "" { // a lack of CPUs or memory keeps the use of GPUs low with all nodes in service
 		return nil
 	}
@@ -36,7 +39,8 @@ func (q *inquiry) fewerNodes() *finding {
 	begin, end := s.stretches[first].from, s.stretches[last].to
 
 	// 2. Its jobs must have waited for nodes, had the cluster been that small. Quotas keep the use low too, but at no one level.
-	if !q.waitedForNodes(level, begin, end) {
+	explains := withRoomBetween(begin, end)
+	if q.isTooSmall(explains) || !q.waitedForNodes(level, begin, end) {
 		return nil
 	}
 
@@ -57,7 +61,7 @@ func (q *inquiry) fewerNodes() *finding {
 
 	held := s.longestHeld()
 	held.Ceiling = c
-	return &finding{metrics.CauseDetail{Held: held}, withRoomBetween(begin, end)}
+	return &finding{metrics.CauseDetail{Held: held}, explains}
 }
 
 func (j *Job) waitedBetween(begin, end float64) bool { return j.Start > begin && j.Submit < end }

@@ -33,6 +33,10 @@ func (s *sweep) longestHeld() *metrics.HeldJobs {
 
 // partOfNode explains the waiting beside GPUs that running jobs kept from others: by their placement, their CPUs or their memory.
 func (q *inquiry) partOfNode() *finding {
+	if q.isTooSmall(allWithRoom) {
+		return nil
+	}
+
 	held := q.sweep.longestHeld()
 	held.Fragmented, held.Exclusive = q.sweep.fragmentation()
 	if q.waitedForEnds() {

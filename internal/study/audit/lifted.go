@@ -13,7 +13,7 @@ import (
 
 // formerLimit explains the waiting with room until the backlog of such a limit was gone.
 func (q *inquiry) formerLimit() *finding {
-	lifted := q.liftedLimit(q.sweep)
+	lifted := q.liftedLimit()
 	if lifted == nil {
 		return nil
 	}
@@ -24,8 +24,9 @@ func (q *inquiry) formerLimit() *finding {
 }
 
 // liftedLimit returns nil unless such a limit had most of the waiting, and the waits have halved since.
-func (a *Audit) liftedLimit(s *sweep) *metrics.LiftedLimit {
-	if a.Waiting.Held+a.Waiting.Unclear <= a.Waiting.Nodes || len(s.groups) == 0 {
+func (q *inquiry) liftedLimit() *metrics.LiftedLimit {
+	s := q.sweep
+	if q.Waiting.Held+q.Waiting.Unclear <= q.Waiting.Nodes || q.isTooSmall(allWithRoom) {
 		return nil
 	}
 
@@ -33,7 +34,7 @@ func (a *Audit) liftedLimit(s *sweep) *metrics.LiftedLimit {
 	for _, groups := range lists.GroupBy(s.groups, func(g *group) metrics.LimitKind { return g.kind }) {
 		mostHeld := slices.MaxFunc(groups, func(a, b *group) int { return cmp.Compare(a.held, b.held) })
 		for _, amountOf := range []func(usage) int64{func(u usage) int64 { return u.gpus }, func(u usage) int64 { return u.jobs }} {
-			if lifted := a.liftedAt(s, mostHeld, s.endOfLongestPeak(mostHeld, amountOf)); lifted != nil {
+			if lifted := q.liftedAt(mostHeld, s.endOfLongestPeak(mostHeld, amountOf)); lifted != nil {
 				return lifted
 			}
 		}
@@ -104,25 +105,26 @@ func (a *Audit) recoveryAt(s *sweep, time float64) *metrics.Recovery {
 }
 
 // liftedAt is liftedLimit for one group and one time.
-func (a *Audit) liftedAt(s *sweep, g *group, time float64) *metrics.LiftedLimit {
-	// 1. The later jobs must have far shorter waits.
-	recovery := a.recoveryAt(s, time)
+func (q *inquiry) liftedAt(g *group, time float64) *metrics.LiftedLimit {
+	// 1. The waiting until the end of the backlog must be enough for a cause.
+	s := q.sweep
+	if q.isTooSmall(withRoomBetween(s.first, s.endOfBacklog(time))) {
+		return nil
+	}
+
+	// 2. The later jobs must have far shorter waits.
+	recovery := q.recoveryAt(s, time)
 	if recovery == nil {
 		return nil
 	}
 
-	// 2. The waits also end if the group only stops submitting.
-	own := lists.Filter(a.log.Jobs, func(j Job) bool { return j.nameAs(g.kind) == g.name })
-	rate := func(from, to float64) float64 {
-		submitted := lists.Filter(own, func(j Job) bool { return from <= j.Submit && j.Submit < to })
-		return lists.Sum(lists.Map(submitted, workOf)) / (to - from)
-	}
-	if 2*rate(time, s.last) < rate(s.first, time) {
+	// 3. The waits also end if the group only stops submitting.
+	if 2*s.demandOf(g, time, s.last) < s.demandOf(g, s.first, time) {
 		return nil
 	}
 
-	// 3. The earlier part alone must show a limit of that group as its main cause.
-	log := a.log
+	// 4. The earlier part alone must show a limit of that group as its main cause.
+	log := q.log
 	log.Jobs = lists.Filter(log.Jobs, func(j Job) bool { return j.Start < time })
 	for i := range log.Jobs {
 		if j := &log.Jobs[i]; g.kind != metrics.OfUser && j.nameAs(g.kind) == g.name {
@@ -141,13 +143,25 @@ func (a *Audit) liftedAt(s *sweep, g *group, time float64) *metrics.LiftedLimit 
 		return nil
 	}
 
-	// 4. An exemption for one job also exceeds a limit, but does not last.
+	// 5. An exemption for one job also exceeds a limit, but does not last.
 	if s.daysBeyond(g, limit) < fewestDays {
 		return nil
 	}
 
 	return &metrics.LiftedLimit{Limit: metrics.RecordedLimit{Kind: g.kind, Names: limit.Names[:1], GPUs: limit.GPUs, Jobs: limit.Jobs},
 		Recovery: *recovery}
+}
+
+// demandOf returns the milli-GPU that a group's submissions between two times would keep busy.
+func (s *sweep) demandOf(g *group, from, to float64) float64 {
+	var work float64
+	for i := range s.jobs {
+		j := s.jobs[i].Job
+		if j.nameAs(g.kind) == g.name && from <= j.Submit && j.Submit < to {
+			work += workOf(j)
+		}
+	}
+	return work / (to - from)
 }
 
 // daysBeyond counts those on which a start took a group beyond a limit.

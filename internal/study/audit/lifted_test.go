@@ -76,3 +76,16 @@ func TestABacklogLastsUntilTheQueueIsAsUsual(t *testing.T) {
 		t.Error(s.endOfBacklog(10*hour) / hour)
 	}
 }
+
+// Another audit of the earlier days is the costliest evidence of all.
+func TestALiftedLimitIsNotLookedForIfOtherCausesHaveTheWaiting(t *testing.T) {
+	for left, isFound := range map[float64]bool{0.21: true, 0.19: false} {
+		q := newInquiry(divide(limitedUntil(6, 2, 1, 0)))
+		for i := range q.open {
+			q.open[i].add(q.open[i], left-1)
+		}
+		if got := q.liftedLimit() != nil; got != isFound {
+			t.Errorf("with %v of the waiting left, found = %v, want %v", left, got, isFound)
+		}
+	}
+}

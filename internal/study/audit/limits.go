@@ -116,7 +116,7 @@ func (u *usage) raiseTo(other usage) {
 // lastingEvents are the starts and ends without the last minute of each job, or the second half of a shorter one. A log
 // often records an end some seconds after the start that took its place, and that overlap would hide a limit.
 func (s *sweep) lastingEvents() []event {
-	var events []event
+	events := make([]event, 0, 2*len(s.jobs))
 	for i := range s.jobs {
 		j := &s.jobs[i]
 		events = append(events, event{j.Start, j, 1}, event{j.End - min(slack, float64((j.End-j.Start)/2)), j, -1})

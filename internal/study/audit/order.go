@@ -14,15 +14,15 @@ import (
 // slack is the seconds by which the times of a log may be off.
 const slack = 60
 
-func bySubmission(jobs []Job) []Job {
-	return slices.SortedStableFunc(slices.Values(jobs), func(a, b Job) int { return cmp.Compare(a.Submit, b.Submit) })
+func bySubmission(jobs []*Job) []*Job {
+	return slices.SortedStableFunc(slices.Values(jobs), func(a, b *Job) int { return cmp.Compare(a.Submit, b.Submit) })
 }
 
 // startsInOrder reports whether under a hundredth of the jobs that arrived behind a waiting one passed it. Backfill lets
 // far more pass, unless all have one size. Each queue with a stated quota has an order of its own.
-func startsInOrder(jobs []Job) bool {
+func startsInOrder(all []Job) bool {
 	const fewest = 100 // jobs, which rule out chance
-	jobs = bySubmission(jobs)
+	jobs := bySubmission(pointersTo(all))
 
 	var behind, passed, smaller int
 	lastStarts := map[string]float64{}
@@ -53,7 +53,7 @@ func startsInOrder(jobs []Job) bool {
 // ShowsPriorities reports whether a hundredth of the jobs passed another user's that was no larger and asked for no more time.
 // Backfill alone never lets them. A limit does, so a job that mostly waited at an unstated one does not count as passed.
 func (a *Audit) ShowsPriorities() bool {
-	wasAtLimit := map[Job]bool{}
+	wasAtLimit := map[*Job]bool{}
 	measured := a.measuredJobs()
 	for i, wait := range a.waits {
 		if 2*wait.UnstatedLimits() > wait.sum() {
@@ -63,9 +63,9 @@ func (a *Audit) ShowsPriorities() bool {
 
 	var waiting []lastStarts
 	passed := 0
-	for _, j := range bySubmission(a.log.Jobs) {
+	for _, j := range bySubmission(pointersTo(a.log.Jobs)) {
 		waiting = slices.DeleteFunc(waiting, func(l lastStarts) bool { return l.ofAll <= j.Submit })
-		if slices.ContainsFunc(waiting, func(l lastStarts) bool { return l.isPassedBy(&j) }) {
+		if slices.ContainsFunc(waiting, func(l lastStarts) bool { return l.isPassedBy(j) }) {
 			passed++
 		}
 
@@ -74,7 +74,7 @@ func (a *Audit) ShowsPriorities() bool {
 		}
 		own := lists.Find(waiting, func(l *lastStarts) bool { return l.gpus == j.GPUs && l.requested == j.Requested })
 		if own != nil {
-			own.add(&j)
+			own.add(j)
 		} else {
 			waiting = append(waiting, lastStarts{gpus: j.GPUs, requested: j.Requested, user: j.User, ofAll: j.Start, ofOthers: math.Inf(-1)})
 		}

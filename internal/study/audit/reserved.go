@@ -29,6 +29,10 @@ func (h holder) othersGPUs(j *job) float64 {
 
 // reservation explains the waiting with room while the jobs outside such nodes were near their peak.
 func (q *inquiry) reservation() *finding {
+	if q.isTooSmall(allWithRoom) {
+		return nil
+	}
+
 	s := q.sweep
 	_, isExclusive := s.fragmentation()
 	if !q.waitedForEnds() || isExclusive || len(q.log.ByModel) > 1 || s.scarceResource() != "" {

@@ -28,10 +28,10 @@ func (a *Audit) SlowClass() *Class {
 	measured := a.measuredJobs()
 	allWaited, allWork := lists.Sum(lists.Map(measured, waitOf)), lists.Sum(lists.Map(measured, workOf))
 
-	divisions := []func(Job) Class{
-		func(j Job) Class { return Class{Name: "queue " + j.Queue} },
-		func(j Job) Class { return Class{Name: "QOS " + j.QOS} },
-		func(j Job) Class { return Class{Name: "priority " + strconv.Itoa(int(j.Priority))} },
+	divisions := []func(*Job) Class{
+		func(j *Job) Class { return Class{Name: "queue " + j.Queue} },
+		func(j *Job) Class { return Class{Name: "QOS " + j.QOS} },
+		func(j *Job) Class { return Class{Name: "priority " + strconv.Itoa(int(j.Priority))} },
 	}
 	if a.Burst() == nil { // which says more about a user or a week
 		divisions = append(slices.Insert(divisions, 0, classOfUser), a.busyPeriod(measured, 7, "week"), a.busyPeriod(measured, 10, "ten days"))
@@ -45,7 +45,7 @@ func (a *Audit) SlowClass() *Class {
 				continue
 			}
 
-			class.OthersP95 = a.p95(func(j *Job) bool { return classOf(*j).Name != class.Name })
+			class.OthersP95 = a.p95(func(j *Job) bool { return classOf(j).Name != class.Name })
 			if 3*class.OthersP95 <= a.p95(func(*Job) bool { return true }) {
 				return &class
 			}
@@ -54,7 +54,7 @@ func (a *Audit) SlowClass() *Class {
 	return nil
 }
 
-func classOfUser(j Job) Class {
+func classOfUser(j *Job) Class {
 	if j.User == "" {
 		return Class{}
 	}
@@ -76,16 +76,16 @@ func (a *Audit) heldUser() *Class {
 	return &Class{Name: "user " + user, OthersP95: othersP95}
 }
 
-func waitOf(j Job) float64 { return j.Start - j.Submit }
-func workOf(j Job) float64 { return float64(float64(j.GPUs) * (j.End - j.Start)) }
+func waitOf(j *Job) float64 { return j.Start - j.Submit }
+func workOf(j *Job) float64 { return float64(float64(j.GPUs) * (j.End - j.Start)) }
 
 // busyPeriod returns a function that names the days with most waiting for the jobs submitted in them, and no class for the others.
 // It names none unless those had a demand of their own, as before a deadline: every log has a worst week.
-func (a *Audit) busyPeriod(jobs []Job, days float64, noun string) func(Job) Class {
+func (a *Audit) busyPeriod(jobs []*Job, days float64, noun string) func(*Job) Class {
 	length := float64(days * secondsOfDay)
 	jobs = bySubmission(jobs)
 
-	var busiest []Job
+	var busiest []*Job
 	var waited, most float64
 	first := 0
 	for last, j := range jobs {
@@ -101,19 +101,19 @@ func (a *Audit) busyPeriod(jobs []Job, days float64, noun string) func(Job) Clas
 	const lastDays = 5 * secondsOfDay
 	end := jobs[len(jobs)-1].Submit
 	rest := end - jobs[0].Submit - length
-	work := func(of []Job) float64 { return lists.Sum(lists.Map(of, workOf)) }
+	work := func(of []*Job) float64 { return lists.Sum(lists.Map(of, workOf)) }
 	busyRate := 1.5 * (work(jobs) - work(busiest)) / max(1, rest)
 
 	standsOut := rest >= 1.75*length && work(busiest) > busyRate*length
-	mayLast := work(lists.Filter(jobs, func(j Job) bool { return j.Submit > end-lastDays })) > busyRate*lastDays
+	mayLast := work(lists.Filter(jobs, func(j *Job) bool { return j.Submit > end-lastDays })) > busyRate*lastDays
 	endsLog := busiest != nil && busiest[len(busiest)-1].Submit > end-float64(2*secondsOfDay)
 	if !standsOut || mayLast || endsLog {
-		return func(Job) Class { return Class{} }
+		return func(*Job) Class { return Class{} }
 	}
 
 	from, to := busiest[0].Submit, busiest[len(busiest)-1].Submit
 	name := "the busy " + noun + " from " + cmp.Or(a.dateOf(from), "day "+strconv.Itoa(dayOf(from-jobs[0].Submit)))
-	return func(j Job) Class {
+	return func(j *Job) Class {
 		if j.Submit < from || j.Submit > to {
 			return Class{}
 		}

@@ -18,7 +18,7 @@ func (a *Audit) adoptSlowStart() {
 
 	// The smallest jobs fit any free GPU, so those that always had room waited for nothing else.
 	jobs := a.measuredJobs()
-	fewestGPUs := slices.Min(lists.Map(jobs, func(j Job) int64 { return j.GPUs }))
+	fewestGPUs := slices.Min(lists.Map(jobs, func(j *Job) int64 { return j.GPUs }))
 	var delays []float64
 	for i, wait := range a.waits {
 		if jobs[i].GPUs == fewestGPUs && wait.Held == wait.sum() {

@@ -205,7 +205,7 @@ func (s *sweep) enqueue(j *job) {
 	c.tree, _ = c.tree.exchange(j.position, len(c.jobs), leafOf(j))
 
 	s.waiting++
-	s.queuedWork += workOf(*j.Job)
+	s.queuedWork += workOf(j.Job)
 }
 
 func (s *sweep) dequeue(j *job, period int) {
@@ -213,13 +213,14 @@ func (s *sweep) dequeue(j *job, period int) {
 	var leaf *subtree
 	c.tree, leaf = c.tree.exchange(j.position, len(c.jobs), nil)
 	s.settle(leaf, period)
+	j.forNodes = nil // only a waiting job can still turn out to be held
 	if c.tree == nil {
 		at := slices.Index(s.cohorts, c)
 		s.cohorts = slices.Delete(s.cohorts, at, at+1)
 	}
 
 	s.waiting--
-	s.queuedWork -= workOf(*j.Job)
+	s.queuedWork -= workOf(j.Job)
 }
 
 func (s *sweep) closePeriod(period int) {
