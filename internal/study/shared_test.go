@@ -241,3 +241,18 @@ func TestATentativeRunLeavesWhatWasForeseen(t *testing.T) {
 		}
 	}
 }
+
+func TestPodPreemptionMakesAnotherRunOnlyIfPodPrioritiesDiffer(t *testing.T) {
+	for priority, want := range map[string]int{"priority: 0": 0, "priority: 1": 1, "podPriority: 1": 1, "priority: 1, podPriority: 0": 0} {
+		under := func(preemption string) *scenario.Scenario {
+			workload := "{jobs: [{id: a, gpus: 8, duration: 1h}, {id: b, gpus: 8, duration: 1h, " + priority + "}]}"
+			return onLog(t, "workload", workload, "policies", "[{name: gang, podPreemption: '"+preemption+"'}]")
+		}
+
+		_, run := counting(t)
+		run(under("off"), Options{IsKept: true})
+		if _, runs := run(under("on"), Options{}); runs != want {
+			t.Errorf("with %s: %d further runs, want %d", priority, runs, want)
+		}
+	}
+}
