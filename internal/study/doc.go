@@ -6,7 +6,7 @@
 //
 // Every run of a command goes through Run, which first looks among the simulations that the command holds;
 // shared.go says for how long. Two runs are the same if their sim.Config has equal contents and their policy
-// has equal parameters. Purpose is the one rule by which the size of a log lowers the replays.
+// has equal parameters, as far as they can act. Purpose is the one rule by which the size of a log lowers the replays.
 //
 //   - A page learns which times it shows only once all its runs have ended. A command that will write one
 //     calls Expect first, and the runs then write a sim.AllocationLog to a temporary file.
@@ -18,6 +18,7 @@
 //   - The context also carries the status line. Each simulation reports to it, so other code only calls
 //     progress.Stage.
 //   - A run of which only the delays are read calls Engine.SkipClaims.
+//   - A run that matters only below some delay gets that as its Options.Ceiling.
 //   - No search changes the Evaluator that it is given. Evaluator.On returns one for another file, which
 //     shares the traces.
 package study

@@ -10,8 +10,8 @@ import (
 )
 
 // LaterReplays returns the replays of a choice after the first, up to Options.Replays in all. It serves a caller that has
-// measured the first one and dropped its result. The error is as for Run.
-func LaterReplays(ctx context.Context, cfg *sim.Config, c Choice, opts Options) ([]metrics.Replay, error) {
+// measured the first one and dropped its result, and that may have made some later ones. The error is as for Run.
+func LaterReplays(ctx context.Context, cfg *sim.Config, c Choice, made []metrics.Replay, opts Options) ([]metrics.Replay, error) {
 	if err := limits.Runs.Check(int64(opts.Replays)); err != nil {
 		return nil, fmt.Errorf("the replays make %w", err)
 	}
@@ -22,8 +22,9 @@ func LaterReplays(ctx context.Context, cfg *sim.Config, c Choice, opts Options) 
 	defer all.release([]*simulation{r.simulation})
 
 	later := make([]metrics.Replay, max(1, opts.Replays)-1)
-	err := Each(ctx, len(later), opts.Parallel, func(ctx context.Context, i int) (err error) {
-		later[i], err = r.later(ctx, i+1)
+	from := copy(later, made)
+	err := Each(ctx, len(later)-from, opts.Parallel, func(ctx context.Context, i int) (err error) {
+		later[from+i], err = r.later(ctx, from+i+1)
 		return err
 	})
 	return later, err

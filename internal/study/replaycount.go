@@ -1,34 +1,38 @@
 package study
 
 // One rule ties the work of a command to the size of its log: a setup gets UsualReplays as long as its jobs, times the
-// weight of its purpose, are at most mostWeightedJobs. Otherwise it gets one. The size never decides which setups run.
+// weight of its purpose, are at most mostWeightedJobs. Otherwise it gets the fewest that serve that purpose. The size never
+// decides which setups run.
 const (
 	UsualReplays     = 5
 	mostWeightedJobs = 50_000
 )
 
-// A Purpose is the weight of some runs, which is about how often a command repeats them on other inputs.
-type Purpose int
+// A Purpose is the reason for some runs.
+type Purpose struct {
+	weight int // about how often a command repeats them on other inputs
+	fewest int // replays
+}
 
 // The purposes.
-const (
-	ForAnswer Purpose = 1  // the table and the recommendation
-	ForCheck  Purpose = 5  // other uplinks, time limits, starts and sizes
-	ForCells  Purpose = 10 // of a sweep. Their real number must not count, or one more value would outdate the finished cells.
+var (
+	// ForAnswer is that of today's setup and the recommended one, and of all setups if the choice is close.
+	ForAnswer = Purpose{weight: 1, fewest: 1}
+	// ForRivals is that of the other setups in the table and in the choice. It takes two replays to see whether that is close.
+	ForRivals = Purpose{weight: 5, fewest: 2}
+	// ForCheck is that of other uplinks, time limits, starts and sizes.
+	ForCheck = Purpose{weight: 5, fewest: 1}
+	// ForCells is that of a sweep. The real number of its cells must not count, or one more value would outdate the finished ones.
+	ForCells = Purpose{weight: 10, fewest: 1}
 )
 
 // Replays returns the number that a log of some jobs gets, unless the user has stated one.
-func (p Purpose) Replays(jobs int) int {
-	if jobs > mostWeightedJobs/int(p) {
-		return 1
-	}
-	return UsualReplays
-}
+func (p Purpose) Replays(jobs int) int { return p.Lowered(UsualReplays, jobs) }
 
-// Lowered returns the replays of an answer for a log that is small enough for the purpose, and otherwise 1.
+// Lowered returns the replays of an answer for a log that is small enough for the purpose, and otherwise at most the fewest.
 func (p Purpose) Lowered(replays, jobs int) int {
-	if p.Replays(jobs) == 1 {
-		return 1
+	if jobs > mostWeightedJobs/p.weight {
+		return min(max(1, replays), p.fewest)
 	}
 	return replays
 }

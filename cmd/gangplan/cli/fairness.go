@@ -18,7 +18,7 @@ type fairnessFlags struct {
 }
 
 func (f *fairnessFlags) add(flags *pflag.FlagSet) {
-	countVar(flags, &f.replays, "replays", 0, 1, "runs of each policy, all but the first with jittered submissions; default from the scenario, or 5 when run compares a log, or 1")
+	countVar(flags, &f.replays, "replays", 0, 1, "runs of each policy, all but the first with jittered submissions; default from the scenario, or up to 5 when run compares a log, or 1")
 	f.addPacking(flags)
 }
 

@@ -3,7 +3,6 @@ package cli
 import (
 	"bytes"
 	"fmt"
-	"io"
 	"maps"
 	"strings"
 	"sync"
@@ -13,8 +12,8 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// runsOf returns the runs of the engine that a command finishes.
-func runsOf(t *testing.T, line string) (runs []study.Finished) {
+// runsOf returns the runs of the engine that a command finishes, and its output.
+func runsOf(t *testing.T, args []string) (runs []study.Finished, output string) {
 	t.Helper()
 	var mu sync.Mutex
 	ctx := study.Sharing(t.Context(), func(f study.Finished) {
@@ -22,11 +21,11 @@ func runsOf(t *testing.T, line string) (runs []study.Finished) {
 		defer mu.Unlock()
 		runs = append(runs, f)
 	})
-	var errOut bytes.Buffer
-	if code := execute(ctx, strings.Fields(line), strings.NewReader(""), io.Discard, &errOut); code != 0 {
-		t.Fatalf("gangplan %s: exit code %d: %s", line, code, errOut.String())
+	var out, errOut bytes.Buffer
+	if code := execute(ctx, args, strings.NewReader(""), &out, &errOut); code != 0 {
+		t.Fatalf("gangplan %q: exit code %d: %s", args, code, errOut.String())
 	}
-	return runs
+	return runs, out.String()
 }
 
 func isSameRun(a, b study.Finished) bool {
@@ -110,7 +109,7 @@ func TestNoCommandFinishesTwoRunsOfOneConfigurationAndPolicy(t *testing.T) {
 		{"plan long.csv --nodes 10x8 --policy backfill --accept-load", 0},
 		{"plan short.csv --nodes 10x8 --policy kueue --accept-load", 0},
 	} {
-		runs := runsOf(t, c.line)
+		runs, _ := runsOf(t, strings.Fields(c.line))
 		if len(runs) == 0 || c.runs > 0 && len(runs) != c.runs {
 			t.Errorf("%s: %d runs, want %d", c.line, len(runs), c.runs)
 		}

@@ -9,7 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
-// The guide's commands give its table, and an answer that needs no further run.
+// The guide's commands give its table, and an answer that needs no further run. Few simulations of Venus run to their end.
 func TestStepsOfPublicLogs(t *testing.T) {
 	if os.Getenv("GANGPLAN_SHARED") == "" || testing.Short() {
 		t.Skip("needs GANGPLAN_SHARED")
@@ -19,10 +19,14 @@ func TestStepsOfPublicLogs(t *testing.T) {
 	if len(commands) != 2 {
 		t.Fatalf("the page has %d commands on public logs", len(commands))
 	}
-	row := regexp.MustCompile(`(?m)^(?:kube-scheduler|\+ \w+|Kueue alone|backfill)  +(\S+)`)
+	row := regexp.MustCompile(`(?m)^(?:kube-scheduler|\+ \w+|Kueue alone|backfill)‡? +(\S+)`)
 	turningPoints := []string{"8:1", "16:1"}
 	for i, command := range commands {
-		brief, _ := gangplan(t, exitOK, lists.Map(words(command[1]+" -o brief"), os.ExpandEnv)...)
+		runs, brief := runsOf(t, lists.Map(words(command[1]+" -o brief"), os.ExpandEnv))
+		if isVenus := i == 0; isVenus && len(runs) > 28 {
+			t.Errorf("%d simulations of Venus ran to their end, want at most 28", len(runs))
+		}
+
 		delays := lists.Map(row.FindAllStringSubmatch(brief, -1), func(m []string) string { return m[1] })
 		if want := "| " + strings.Join(delays, " | ") + " |\n"; !strings.Contains(page, want) {
 			t.Errorf("the page lacks %q", want)

@@ -4,27 +4,56 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file says what the figures of a table or chart are means of.
 
-const oneReplayMark = "†"
+const oneReplayMark, fewerReplaysMark = "†", "‡"
 
-// Marked adds a mark to the label of a candidate that has one replay, among others that have several.
+// Marked adds a mark to the label of a candidate that has fewer replays than another.
 func Marked(label string, c *Candidate, among []*Candidate) string {
-	if c.lacksReplaysOf(among) {
+	switch {
+	case !c.lacksReplaysOf(among):
+		return label
+	case c.Runs[0].RanOnce():
 		return label + oneReplayMark
 	}
-	return label
+	return label + fewerReplaysMark
 }
 
 func (c *Candidate) lacksReplaysOf(among []*Candidate) bool {
-	return c.Runs[0].RanOnce() && slices.ContainsFunc(among, func(other *Candidate) bool { return !other.Runs[0].RanOnce() })
+	return slices.ContainsFunc(among, func(other *Candidate) bool { return other.replaysRun() > c.replaysRun() })
 }
 
-// MeansLegend names the replays and seeds of some candidates, and explains the mark of Marked. It is "" if each ran once.
+// replaysRun counts the replays of one seed, also those that repeat another.
+func (c *Candidate) replaysRun() int { return max(1, len(c.Runs[0].Replays)) }
+
+// marksLegend explains the marks of Marked in a parenthesis with a leading space. It is "" if no candidate has one.
+func marksLegend(all []*Candidate) string {
+	marked := lists.Filter(all, func(c *Candidate) bool { return c.lacksReplaysOf(all) })
+	counts := lists.Distinct(lists.Map(marked, (*Candidate).replaysRun))
+
+	var marks []string
+	if slices.Contains(counts, 1) {
+		marks = append(marks, oneReplayMark+" one replay")
+	}
+	switch several := lists.Filter(counts, func(n int) bool { return n > 1 }); {
+	case len(several) == 1:
+		marks = append(marks, fewerReplaysMark+" "+text.Count(several[0], "replay"))
+	case len(several) > 1:
+		marks = append(marks, fewerReplaysMark+" fewer")
+	}
+
+	if marks == nil {
+		return ""
+	}
+	return " (" + strings.Join(marks, ", ") + ")"
+}
+
+// MeansLegend names the replays and seeds of some candidates, and explains the marks of Marked. It is "" if each ran once.
 func MeansLegend(all []*Candidate) string {
 	most := slices.MaxFunc(all, func(a, b *Candidate) int { return len(a.Runs[0].Replays) - len(b.Runs[0].Replays) })
 	run := most.Runs[0]
@@ -49,10 +78,7 @@ func MeansLegend(all []*Candidate) string {
 	if len(metrics.FiguresByReplay(run)) < len(run.Replays) {
 		legend = "Delays are means of " + text.List(over) + ", and the other figures are of the first replay"
 	}
-	if slices.ContainsFunc(all, func(c *Candidate) bool { return c.lacksReplaysOf(all) }) {
-		return legend + " (" + oneReplayMark + " one replay)."
-	}
-	return legend + "."
+	return legend + marksLegend(all) + "."
 }
 
 // meansAndRanges adds to MeansLegend how far the figures of the first candidate vary, so that a reader can tell a gain from noise.

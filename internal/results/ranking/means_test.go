@@ -37,3 +37,14 @@ func TestTheFiguresOfAReleaseAreThoseOfItsFirstReplay(t *testing.T) {
 		t.Error(Requeues.Text(stored), legend)
 	}
 }
+
+func TestARowWithFewerReplaysIsMarked(t *testing.T) {
+	all := []*Candidate{withRequeues("today", 1, 2, 3), withRequeues("rival", 1, 2), withRequeues("what-if", 1)}
+	labels := lists.Map(all, func(c *Candidate) string { return Marked(c.Name, c, all) })
+	if want := []string{"today", "rival‡", "what-if†"}; !slices.Equal(labels, want) {
+		t.Errorf("labels = %q, want %q", labels, want)
+	}
+	if got, want := MeansLegend(all), "All are means of 3 replays († one replay, ‡ 2 replays)."; got != want {
+		t.Errorf("legend = %q, want %q", got, want)
+	}
+}

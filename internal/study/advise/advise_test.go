@@ -144,7 +144,7 @@ func TestAShortLogSupportsNoAdvice(t *testing.T) {
 }
 
 func TestTheBudgetBoundsTheSearch(t *testing.T) {
-	q := ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "gang-topology")
+	q := ask(parse(t, twoQueues+"waitForPodsReady: {timeout: 10m}\n"+listed+pairs("p", 50, 0)), "", "gang")
 	q.Runs = fewestRuns
 	a := find(t, q)
 	if !strings.Contains(strings.Join(a.Sentences[:a.Headline], " "), "a larger --runs may find more") {

@@ -94,6 +94,14 @@ func (c *Choice) HasFairShare() bool {
 // TodaysDigest returns that of the first replay without any change.
 func (c *Choice) TodaysDigest() string { return c.search.today.replayed.run.Digest }
 
+// ReplaysFor returns the replays that a setup gets beside the choice, given the digest of its first one.
+func (c *Choice) ReplaysFor(digest string) int {
+	if digest == c.TodaysDigest() || digest == c.best.replayed.run.Digest {
+		return c.search.replays
+	}
+	return c.search.rivalReplays
+}
+
 // Row returns the run of the recommended setup, as a row beside some first step. It has the names under which releases
 // store a setting or a combination.
 func (c *Choice) Row(first *metrics.Step) metrics.Run {

@@ -2,11 +2,14 @@ package advise
 
 import (
 	"cmp"
+	"math"
 	"slices"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // In one replay, a setup has the score
@@ -19,73 +22,133 @@ const (
 	pointFactor  = 1.1     // so each lever must remove about a tenth of what is left
 	heavyPoints  = 3       // of a heavy lever, and of gangs that block each other; any other lever has one
 	margin       = 2       // the standard errors of a safe gain, and the factor by which the worst group may lose
+	clearFactor  = 1.25    // between all scores of two setups, from which the gain of one needs no further replays
 )
 
 // Topology is hard to undo and reclaim evicts jobs. Kueue's topology also packs, and at one point it would take the
 // credit of packing.
 var heavyLevers = []string{topologyLever, "reclaim"}
 
+func isHeavy(lever string) bool { return slices.Contains(heavyLevers, lever) }
+
 // choose returns the setup to recommend, which may be today's.
 func (s *search) choose() (*option, error) {
-	// 1. Begin at today's setup, with all replays.
-	current := s.today
-	if err := s.replay(current); err != nil || !current.replayed.isRankable() {
-		return current, err
+	// 1. Give today's setup all replays.
+	if err := s.replay(s.replays, s.today); err != nil || !s.today.replayed.isRankable() {
+		return s.today, err
 	}
 
+	// 2. Move from it to better setups, for as long as there is one.
+	mayHaveFewReplays := s.rivalReplays < s.replays
+	best, err := s.descend()
+	if err != nil || best == s.today || !mayHaveFewReplays {
+		return best, err
+	}
+
+	// 3. The last one gets all replays too, and must still beat today's.
+	if err := s.replay(s.replays, best); err != nil || s.beatsToday(best) {
+		return best, err
+	}
+
+	// 4. Otherwise the first replays have misled the search, which is repeated with all of them.
+	s.rivalReplays = s.replays
+	return s.descend()
+}
+
+// descend begins at today's setup, and returns the first one that has no better neighbour.
+func (s *search) descend() (*option, error) {
+	path := []*option{s.today}
 	for {
-		current.wasCurrent = true
-
-		// 2. Move to a better setup that has one lever more or less.
-		next, err := s.firstBetter(current, s.oneLeverFrom(current))
-
-		// 3. If there is none, switch two. One lever can hide the gain of another, or do its work at a lower cost.
-		if next == nil && err == nil {
-			next, err = s.firstBetter(current, s.twoLeversFrom(current))
-		}
-
-		// 4. If there is still none, the current setup is the recommendation.
+		next, err := s.betterNeighbour(path)
 		if next == nil {
-			return current, err
+			return path[len(path)-1], err
 		}
-		current = next
+		path = append(path, next)
 	}
+}
+
+// betterNeighbour returns a setup that is better than the last one of a path, and not on that path. It may be nil.
+func (s *search) betterNeighbour(path []*option) (*option, error) {
+	current := path[len(path)-1]
+	for _, neighbours := range []func(*option) []*option{
+		s.oneLightLeverFrom, // what these gain lowers the ceiling of the heavy levers, which then stop early
+		s.oneLeverFrom,
+		s.twoLeversFrom, // one lever can hide the gain of another, or do its work at a lower cost
+	} {
+		near := lists.Filter(neighbours(current), func(o *option) bool { return !slices.Contains(path, o) })
+		next, err := s.firstBetter(current, near)
+		if next != nil || err != nil {
+			return next, err
+		}
+	}
+	return nil, nil
 }
 
 // firstBetter returns the first of some setups that is better than the current one and safe, or nil.
 func (s *search) firstBetter(current *option, near []*option) (*option, error) {
-	scores := s.scores(current, current.replayed)
-	mean := stats.Mean(scores)
-	worst := slices.Max(scores)
-
-	// Run each setup once, unless it would lose even without any delay.
+	// 1. Leave out the setups that would lose even without any delay.
 	near = lists.Filter(near, func(o *option) bool {
-		canWin := slackSeconds*o.price() < mean || current.replayed.leavesWorkUndone()
-		return canWin && !o.wasCurrent
+		return slackSeconds*o.price() < s.meanScore(current, current.replayed) || current.replayed.leavesWorkUndone()
 	})
-	near, err := s.runOnce(current, near)
+
+	// 2. Run each of the others once, until it cannot beat the worst replay of the current setup.
+	worst := slices.Max(s.scores(current, current.replayed))
+	near, err := s.runOnce(current, near, func(o *option) time.Duration { return ceilingOf(o, current, worst) })
 	if err != nil {
 		return nil, err
 	}
 
-	// Best first, replay those that beat the worst replay of the current setup.
+	// 3. Best first, replay those that do beat it.
 	slices.SortStableFunc(near, func(a, b *option) int { return cmp.Compare(s.meanScore(a, a.once), s.meanScore(b, b.once)) })
 	for _, o := range near {
 		isPromising := o.once.isBetter(current.replayed, s.meanScore(o, o.once) < worst)
-		if !isPromising || !s.canReplay(o) {
+		if !isPromising || !s.canAfford(current, o) {
 			continue
 		}
-		if err := s.replay(o); err != nil {
+		if err := s.replayAgainst(current, o); err != nil {
 			return nil, err
 		}
 
 		o.objection = s.objectionTo(o)
-		if o.objection == "" && o.replayed.isBetter(current.replayed, s.meanScore(o, o.replayed) < mean) {
+		if o.objection == "" && s.beats(o, current) {
 			return o, nil
 		}
 	}
 	return nil, nil
 }
+
+// ceilingOf returns the mean delay from which a setup cannot beat some score of the current one, rounded up to seconds. It is 0
+// if there is none, as when the setup could win by finishing more work.
+func ceilingOf(o, current *option, score float64) time.Duration {
+	seconds := math.Ceil(score/o.price() - slackSeconds)
+	fitsDuration := seconds < math.MaxInt64/float64(time.Second)
+	if current.replayed.leavesWorkUndone() || !study.TakesCeiling(o.Config) || !fitsDuration {
+		return 0
+	}
+	return time.Duration(seconds) * time.Second
+}
+
+// replayAgainst gives a setup the replays that its comparison with the current one takes. The few of a rival can only show a
+// clear and safe gain. Any other result makes the choice a close one, in which each setup gets all replays.
+func (s *search) replayAgainst(current, o *option) error {
+	if err := s.replay(s.rivalReplays, o); err != nil {
+		return err
+	}
+
+	isClear := clearFactor*slices.Max(s.scores(o, o.replayed)) < slices.Min(s.scores(current, current.replayed))
+	if isClear && s.objectionTo(o) == "" && s.beats(o, current) {
+		return nil
+	}
+	s.rivalReplays = s.replays
+	return s.replay(s.replays, current, o)
+}
+
+// beats compares two replayed setups.
+func (s *search) beats(o, other *option) bool {
+	return o.replayed.isBetter(other.replayed, s.meanScore(o, o.replayed) < s.meanScore(other, other.replayed))
+}
+
+func (s *search) beatsToday(o *option) bool { return s.beats(o, s.today) && s.objectionTo(o) == "" }
 
 // isBetter lets the score decide between two trials, unless one finishes clearly more work. Delays leave out the jobs
 // that never finish, so a deadlock can have a perfect score.
@@ -104,8 +167,9 @@ func (s *search) objectionTo(o *option) metrics.DeclineReason {
 	}
 
 	// The replays of both setups have the same submissions, so they are compared in pairs.
-	gains := s.scores(s.today, today)
-	for i, score := range s.scores(o, o.replayed) {
+	scores := s.scores(o, o.replayed)
+	gains := s.scores(s.today, today)[:len(scores)]
+	for i, score := range scores {
 		gains[i] -= score / o.price()
 	}
 	standardError := 0.0 // one replay has none, and its answer says that it may be chance
@@ -143,7 +207,7 @@ func (s *search) meanScore(o *option, t *trial) float64 { return stats.Mean(s.sc
 func (o *option) price() float64 {
 	points := 0
 	for _, lever := range o.levers {
-		if slices.Contains(heavyLevers, lever) {
+		if isHeavy(lever) {
 			points += heavyPoints
 		} else {
 			points++

@@ -49,9 +49,24 @@ func (t *trial) withGroup(kind metrics.GroupKind, minutes float64) *trial {
 	return t
 }
 
-// chooseFrom runs the procedure on a table in place of simulations. Only the levers of the table are allowed, and a setup that it
-// lacks is days late.
+// first returns a trial with only some of its replays.
+func (t *trial) first(replays int) *trial {
+	if replays == study.UsualReplays {
+		return t
+	}
+	run := metrics.Run{Metrics: t.run.Replays[0].Metrics}
+	return (&trial{run: run}).withReplays(t.run.Replays[1:replays])
+}
+
+// chooseFrom runs the procedure on a table in place of simulations.
 func chooseFrom(t *testing.T, policy string, trials table) *Choice {
+	t.Helper()
+	s := searchOf(t, policy, trials)
+	return must(s.choice(t.Context(), s.today.setup, policy, study.UsualReplays))
+}
+
+// searchOf allows only the levers of a table, and a setup that the table lacks is days late.
+func searchOf(t *testing.T, policy string, trials table) *search {
 	t.Helper()
 	levers := strings.Split(strings.Join(slices.Collect(maps.Keys(trials)), "+"), "+")
 	allowed := lists.Filter(Names(), func(name string) bool { return slices.Contains(levers, name) })
@@ -66,10 +81,9 @@ func chooseFrom(t *testing.T, policy string, trials table) *Choice {
 	for set := range 1 << len(allowed) {
 		o := s.optionOf(lists.Filter(allowed, func(name string) bool { return set>>slices.Index(allowed, name)&1 == 1 }))
 		all := cmp.Or(trials[strings.Join(o.levers, "+")], late(9000))
-		first := &trial{run: metrics.Run{Metrics: all.run.Replays[0].Metrics}}
-		q.trials.entryOf(o.Scenario).byReplays = map[int]*trial{1: first, study.UsualReplays: all}
+		q.trials.entryOf(o.Scenario).byReplays = map[int]*trial{1: all.first(1), 2: all.first(2), study.UsualReplays: all}
 	}
-	return must(q.choice(t.Context(), today, policy, study.UsualReplays))
+	return s
 }
 
 func TestTheProcedure(t *testing.T) {
@@ -94,6 +108,8 @@ func TestTheProcedure(t *testing.T) {
 		{"two levers help only together", "gang", table{"": late(95), "packing+borrowing": late(10)}, "packing+borrowing", ""},
 		{"packing takes the place of topology", "gang",
 			table{"": late(500), "topology": late(200), "topology+borrowing": late(50), "packing+borrowing": late(55)}, "packing+borrowing", ""},
+		{"a light lever comes before a better heavy one", "gang",
+			table{"": late(500), "topology": late(50), "packing": late(100), "packing+borrowing": late(40)}, "packing+borrowing", ""},
 		{"the timeouts exclude each other", "gang", table{"": late(95), "timeout+longer-timeout": late(1)}, "", ""},
 
 		{"blocked gangs pay for gang admission", "per-pod", table{"": blocked(95), "gang-admission": late(110)}, "gang-admission", ""},
@@ -130,5 +146,71 @@ func TestASetupThatCannotWinDoesNotRun(t *testing.T) {
 	c := chooseFrom(t, "gang", table{"": late(3), "packing": late(3), "topology": late(0)})
 	if tried := c.search.tried; len(tried) != 1 || !tried[0].has("packing") || c.search.spent != 6 {
 		t.Errorf("%d setups ran, in %d runs with today's", len(tried), c.search.spent)
+	}
+}
+
+func TestARivalGetsAllReplaysOnlyIfTheChoiceIsClose(t *testing.T) {
+	for _, c := range []struct {
+		name   string
+		trials table
+		want   string
+		runs   map[string]int // of some setups
+		rivals int            // the replays of the other rows
+	}{
+		{"two clear gains", table{"": late(500), "packing": late(200), "packing+borrowing": late(50)},
+			"packing+borrowing", map[string]int{"": 5, "packing": 2, "packing+borrowing": 5}, 2},
+		{"a gain of just over a quarter", table{"": late(500), "packing": late(200), "packing+borrowing": late(141)},
+			"packing+borrowing", map[string]int{"packing": 2}, 2},
+		{"a gain of just under a quarter", table{"": late(500), "packing": late(200), "packing+borrowing": late(142)},
+			"packing+borrowing", map[string]int{"packing": 5, "packing+borrowing": 5}, 5},
+		{"two replays decline no setup", table{"": late(500), "packing": late(1, 340, 1, 1, 1)},
+			"packing", map[string]int{"packing": 5}, 5},
+		{"the later replays refute a clear gain", table{"": late(500), "packing": late(10, 10, 900, 900, 900), "borrowing": late(300)},
+			"borrowing", map[string]int{"packing": 5, "borrowing": 5}, 5},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s := searchOf(t, "gang", c.trials)
+			s.rivalReplays = 2
+			best := must(s.choose())
+			if got := strings.Join(best.levers, "+"); got != c.want || s.rivalReplays != c.rivals {
+				t.Errorf("got %q with %d replays of a rival, want %q with %d", got, s.rivalReplays, c.want, c.rivals)
+			}
+
+			spent := 0
+			for _, o := range append(s.tried, s.today) {
+				replays := 1
+				if o.replayed != nil {
+					replays = len(o.replayed.replays())
+				}
+				spent += replays
+				if want, isGiven := c.runs[strings.Join(o.levers, "+")]; isGiven && replays != want {
+					t.Errorf("%q has %d replays, want %d", o.levers, replays, want)
+				}
+			}
+			if s.spent != spent {
+				t.Errorf("the budget counts %d runs, want %d", s.spent, spent)
+			}
+		})
+	}
+}
+
+func TestTheBudgetKeepsTheLastReplaysOfTheRecommendation(t *testing.T) {
+	for budget := fewestRuns; budget < 20; budget++ {
+		s := searchOf(t, "gang", table{"": late(500), "packing": late(200), "packing+borrowing": late(160)})
+		s.rivalReplays = 2
+		s.Runs = budget
+		best := must(s.choose())
+		if s.spent > budget || len(best.replayed.replays()) != study.UsualReplays {
+			t.Errorf("a budget of %d takes %d runs, and gives %q %d replays", budget, s.spent, best.levers, len(best.replayed.replays()))
+		}
+	}
+}
+
+// Today's worst score is 110 minutes, which one point allows up to a delay of 85. With borrowing, whose replays vary, it rises to 148.5.
+func TestAStoppedSetupRunsAgainUnderAHigherCeiling(t *testing.T) {
+	s := searchOf(t, "gang", table{"": late(95), "packing": late(100), "borrowing": late(1, 1, 1, 1, 120)})
+	must(s.choose())
+	if packing := s.optionOf([]string{"packing"}); packing.reached == 0 || packing.once == nil {
+		t.Errorf("packing has stopped at %v, and has its first replay: %v", packing.reached, packing.once != nil)
 	}
 }

@@ -179,13 +179,17 @@ func (a *Answer) addChanges(ctx context.Context, q *Question, steps ...*step) er
 	if len(steps) == 0 {
 		return nil
 	}
-	replays := a.choice.search.replays
-	isConfirmed, err := q.helpsLaterJobs(ctx, a.advised, steps[len(steps)-1].to, replays)
+	search, last := a.choice.search, steps[len(steps)-1]
+	isConfirmed, err := q.helpsLaterJobs(ctx, a.advised, last.to, search.replays)
 	if err != nil {
 		return err
 	}
 
 	for _, st := range steps {
+		replays := search.rivalReplays
+		if st == last {
+			replays = search.replays
+		}
 		after, err := q.measure(ctx, st.to.Scenario, replays)
 		if err != nil {
 			return err

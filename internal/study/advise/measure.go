@@ -2,9 +2,11 @@ package advise
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -23,6 +25,8 @@ type measured struct {
 
 	mu        sync.Mutex // held while it runs
 	byReplays map[int]*trial
+	later     []metrics.Replay // all that have run after the first
+	exceeds   time.Duration    // the highest ceiling that has stopped the first replay
 }
 
 // entryOf compares the contents of scenarios, since two files can describe the same setup.
@@ -49,29 +53,66 @@ func (q *Question) measure(ctx context.Context, s *scenario.Scenario, replays in
 	m := q.trials.entryOf(s)
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if t := m.byReplays[replays]; t != nil {
+	return m.trial(ctx, s, q.optionsFor(s, replays))
+}
+
+// measureBelow returns the first replay of a scenario, or nil if the mean of its delays reaches a ceiling; 0 is none. The result
+// is nil also if the whole replay is at hand, so that an answer does not depend on what a command has run before.
+func (q *Question) measureBelow(ctx context.Context, s *scenario.Scenario, ceiling time.Duration) (*trial, error) {
+	if ceiling == 0 {
+		return q.measure(ctx, s, 1)
+	}
+
+	m := q.trials.entryOf(s)
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if ceiling <= m.exceeds {
+		return nil, nil
+	}
+
+	opts := q.optionsFor(s, 1)
+	opts.Ceiling = ceiling
+	first, err := m.trial(ctx, s, opts)
+	if errors.Is(err, study.ErrAboveCeiling) {
+		m.exceeds = ceiling
+		return nil, nil
+	}
+	if err != nil || first.delays().MeanSeconds() >= ceiling.Seconds() {
+		return nil, err
+	}
+	return first, nil
+}
+
+func (q *Question) optionsFor(s *scenario.Scenario, replays int) study.Options {
+	isSmall := study.ForCheck.Replays(s.Config.NumJobs()) > 1
+	return study.Options{Replays: replays, Parallel: q.Parallel, IsKept: q.KeepsRuns && isSmall}
+}
+
+// trial makes those of the replays in some options that the entry lacks. The caller holds its lock.
+func (m *measured) trial(ctx context.Context, s *scenario.Scenario, opts study.Options) (*trial, error) {
+	if t := m.byReplays[opts.Replays]; t != nil {
 		return t, nil
 	}
 
 	choices := study.Choices(s)
-	isSmall := study.ForCheck.Replays(s.Config.NumJobs()) > 1
-	opts := study.Options{Replays: replays, Parallel: q.Parallel, IsKept: q.KeepsRuns && isSmall}
-	if first := m.byReplays[1]; first != nil {
-		later, err := study.LaterReplays(ctx, s.Config, choices[0], opts)
+	switch {
+	case m.byReplays[1] == nil:
+		outcomes, err := study.Run(ctx, s.Config, choices, opts)
 		if err != nil {
 			return nil, err
 		}
-		m.byReplays[replays] = first.withReplays(later)
-		return m.byReplays[replays], nil
+		m.byReplays[1] = firstTrialOf(outcomes[0])
+		m.later = outcomes[0].Replays
+	case len(m.later) < opts.Replays-1:
+		later, err := study.LaterReplays(ctx, s.Config, choices[0], m.later, opts)
+		if err != nil {
+			return nil, err
+		}
+		m.later = later
 	}
 
-	outcomes, err := study.Run(ctx, s.Config, choices, opts)
-	if err != nil {
-		return nil, err
-	}
-	m.byReplays[1] = firstTrialOf(outcomes[0])
-	m.byReplays[replays] = m.byReplays[1].withReplays(outcomes[0].Replays)
-	return m.byReplays[replays], nil
+	m.byReplays[opts.Replays] = m.byReplays[1].withReplays(m.later[:opts.Replays-1])
+	return m.byReplays[opts.Replays], nil
 }
 
 func firstTrialOf(o study.Outcome) *trial {

@@ -27,7 +27,7 @@ func (c *Choice) OnMoreNodes() (*metrics.MoreNodes, error) {
 		return nil, nil
 	}
 	larger := other.today
-	if err := other.replay(larger); err != nil {
+	if err := other.replay(other.replays, larger); err != nil {
 		return nil, err
 	}
 

@@ -3,6 +3,7 @@ package advise
 import (
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -14,13 +15,20 @@ type option struct {
 	levers []string // with their prerequisites, in the order of Names
 	steps  []*step  // that make them
 
-	once, replayed *trial  // nil until it has had its first replay, and all of them
-	from           *option // the current setup when it first ran
+	once, replayed *trial        // nil until it has had its first replay, and the later ones
+	reached        time.Duration // the highest ceiling at which its first replay has stopped, or 0
+	runs           int           // that it has taken from the budget
+	from           *option       // the current setup when it first ran
 	wasCurrent     bool
 	objection      metrics.DeclineReason
 }
 
 func (o *option) has(lever string) bool { return slices.Contains(o.levers, lever) }
+
+// oneLightLeverFrom returns those of oneLeverFrom that gain no heavy lever.
+func (s *search) oneLightLeverFrom(o *option) []*option {
+	return lists.Filter(s.oneLeverFrom(o), func(near *option) bool { return !slices.ContainsFunc(near.leversBeyond(o), isHeavy) })
+}
 
 // oneLeverFrom returns the setups with one lever more or less.
 func (s *search) oneLeverFrom(o *option) (near []*option) {

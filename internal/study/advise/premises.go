@@ -85,14 +85,13 @@ func (c *Choice) retest(other *search) (*Retest, error) {
 	today := other.today
 	changed := other.optionOf(c.best.levers)
 	for _, o := range []*option{today, changed} {
-		if err := other.replay(o); err != nil || !o.replayed.isRankable() {
+		if err := other.replay(other.replays, o); err != nil || !o.replayed.isRankable() {
 			return nil, err
 		}
 	}
 	r := &Retest{Today: today.replayed.run, After: changed.replayed.delays()}
 
-	hasLowerScore := other.meanScore(changed, changed.replayed) < other.meanScore(today, today.replayed)
-	if changed.replayed.isBetter(today.replayed, hasLowerScore) && other.objectionTo(changed) == "" {
+	if other.beatsToday(changed) {
 		return r, nil
 	}
 

@@ -73,12 +73,12 @@ func (a *Answer) changesGrid() *tableprint.Grid {
 	}
 	work, job := a.Before.delayTexts()
 	g.Rows = [][]string{{"today", work, "", job, "", "", ""}}
-	measures := []Measures{a.Before}
+	measures := []*Measures{&a.Before}
 	for _, c := range a.Changes {
 		work, job = c.After.delayTexts()
 		g.Rows = append(g.Rows, []string{c.Label(), work, c.saving(c.SavedWorkDelay),
 			job, c.saving(c.SavedJobDelay), text.Number(max(0, c.Discards), 0), countLosers(c.Losers)})
-		measures = append(measures, c.After)
+		measures = append(measures, &c.After)
 	}
 	addUndone(g, measures)
 	return g
@@ -92,14 +92,18 @@ func (m Measures) delayTexts() (work, job string) {
 	return hours(m.WorkDelay), hours(m.JobDelay)
 }
 
-// addUndone adds a column if some row, whose measures are given, leaves work undone.
-func addUndone(g *tableprint.Grid, measures []Measures) {
-	if !slices.ContainsFunc(measures, func(m Measures) bool { return m.Undone > 0 }) {
+// addUndone adds a column if some row, whose measures are given, leaves work undone. A stopped trial has nil.
+func addUndone(g *tableprint.Grid, measures []*Measures) {
+	if !slices.ContainsFunc(measures, func(m *Measures) bool { return m != nil && m.Undone > 0 }) {
 		return
 	}
 	g.Header = append(g.Header, "undone GPU-h")
 	for i, m := range measures {
-		g.Rows[i] = append(g.Rows[i], text.Number(m.Undone, 0))
+		cell := tableprint.None
+		if m != nil {
+			cell = text.Number(m.Undone, 0)
+		}
+		g.Rows[i] = append(g.Rows[i], cell)
 	}
 }
 
@@ -139,7 +143,7 @@ func countLosers(losers []Loser) string {
 func (a *Answer) triedGrid() *tableprint.Grid {
 	g := &tableprint.Grid{Title: "what was tried", Header: []string{"jobs", "candidate", "work delay", "job delay", "result"}}
 	last := ""
-	var measures []Measures
+	var measures []*Measures
 	var scores [][]string
 	for _, t := range a.Tried {
 		jobs, base := "first part", "today"
@@ -154,18 +158,21 @@ func (a *Answer) triedGrid() *tableprint.Grid {
 		}
 		if jobs+base != last {
 			work, job := t.Before.delayTexts()
-			g.Rows, measures = append(g.Rows, []string{jobs, base, work, job, ""}), append(measures, t.Before)
+			g.Rows, measures = append(g.Rows, []string{jobs, base, work, job, ""}), append(measures, &t.Before)
 			scores = append(scores, []string{scoreText(t.ScoreBeforeSeconds), ""})
 		}
 		last = jobs + base
-		work, job := t.After.delayTexts()
-		if t.Result == Unknown {
-			work, job = tableprint.None, tableprint.None
+		work, job := tableprint.None, tableprint.None
+		if t.After != nil && t.Result != Unknown {
+			work, job = t.After.delayTexts()
 		}
 		row := []string{"", "+ " + label(t.Name, t.Includes), work, job, string(t.Result)}
 		g.Rows, measures = append(g.Rows, row), append(measures, t.After)
 
 		score := scoreText(t.ScoreSeconds)
+		if t.Result == Stopped {
+			score = "at least " + score
+		}
 		if t.Declined != "" {
 			score += " (" + string(t.Declined) + ")"
 		}

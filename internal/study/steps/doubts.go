@@ -85,7 +85,7 @@ func replayWhatIfs(ctx context.Context, s *scenario.Scenario, whatIfs []*ranking
 			continue
 		}
 
-		later, err := study.LaterReplays(ctx, s.Config, o.Choice, opts)
+		later, err := study.LaterReplays(ctx, s.Config, o.Choice, nil, opts)
 		if err != nil {
 			return err
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -164,5 +165,33 @@ func TestKueueAfterKubeSchedulerLetsTheQueuesBorrow(t *testing.T) {
 	at := slices.IndexFunc(rows, func(r row) bool { return r.Setup.Step.Name == metrics.GangStep })
 	if err != nil || at < 0 || rows[at].Config.Queues[0].Cohort == "" {
 		t.Errorf("no row with Kueue has a cohort: %v", err)
+	}
+}
+
+// Packing clearly pays for the first three jobs, and the others only make the log a large one.
+func TestOnALargeLogOnlyTodayAndTheRecommendationGetAllReplays(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	const brief = "  - {id: brief, count: 9998, submit: 12h, submitEvery: 2m, gpus: 1, duration: 1ms}\n"
+	f, err := file.Parse("test", []byte(fragmented+brief+"today: per-pod\ntiming: kubernetes"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := resolved(t, f)
+	outcomes, _, err := Run(t.Context(), s, study.Options{Replays: study.UsualReplays, SkipsReplays: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	steps := ranking.StepsIn(study.Compare(s, outcomes).Finding)
+	got := lists.Map(steps.Rows(), func(c *ranking.Candidate) int { return len(c.Runs[0].Replays) })
+	if want := []int{5, 5, 2, 2, 2}; !slices.Equal(got, want) || steps.Recommended.Step() != metrics.PackingStep {
+		t.Errorf("the rows have %v replays, and %q is recommended; want %v and packing", got, steps.Recommended.Name, want)
+	}
+
+	s.SetReplays(study.UsualReplays)
+	if got := advise.RivalReplays(s, s.Replays); got != s.Replays {
+		t.Errorf("a rival gets %d replays, want the stated %d", got, s.Replays)
 	}
 }

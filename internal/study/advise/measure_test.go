@@ -1,0 +1,106 @@
+package advise
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// randomSite returns a busy cluster with two queues, and the policy that it runs. Jobs can be preempted, fail with their nodes, reach
+// their time limits, and exceed their quota, which leaves them undone under some setups only.
+func randomSite(seed uint64) (fields, policy string) {
+	r := rand.New(rand.NewPCG(seed, 0))
+	oneOf := func(values ...string) string { return values[r.IntN(len(values))] }
+
+	preemption := oneOf("", ", preemption: {withinClusterQueue: LowerPriority}")
+	fields = fmt.Sprintf("replays: 2\ncluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\n"+
+		"queues: [{name: a, quota: {gpu: 16}%s}, {name: b, quota: {gpu: 16}}]\n", preemption)
+	fields += oneOf("", "failures: {meanUptime: 5d, meanRepair: 1h}\n")
+	fields += oneOf("", "waitForPodsReady: {timeout: 10m, requeuingStrategy: {backoffLimitCount: 2}}\n")
+
+	limit := oneOf("", "", "", "2h", "4h")
+	fields += listed + oneOf("", "  - {id: oversized, queue: b, submit: 30h, gpus: 24, duration: 1m}\n")
+	for i := range 24 {
+		job := fmt.Sprintf("id: j%d, queue: %s, submit: %dm, duration: %dm, gpus: %s, priority: %d",
+			i, oneOf("a", "a", "b"), r.IntN(600), 10+r.IntN(150), oneOf("1", "2", "4", "8", "8", "16"), r.IntN(2))
+		if limit != "" {
+			job += ", timeLimit: " + limit
+		}
+		fields += "  - {" + job + "}\n"
+	}
+	return fields, oneOf("per-pod", "per-pod", "gang", "gang-topology", "volcano", "backfill")
+}
+
+func choiceOn(t *testing.T, q *Question) *Choice {
+	t.Helper()
+	given, today, err := q.start()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return must(q.choice(t.Context(), today, "today", ReplaysOf(given)))
+}
+
+func countStopped(c *Choice) int {
+	return len(lists.Filter(c.search.tried, func(o *option) bool { return o.once == nil }))
+}
+
+// A late `until` changes no delay, but leaves the runs without a ceiling.
+func TestStoppingChangesNoRecommendation(t *testing.T) {
+	var stopped, changed, lostWork int
+	for seed := range uint64(24) {
+		fields, policy := randomSite(seed)
+		got := choiceOn(t, ask(parse(t, fields), "", policy))
+		want := choiceOn(t, ask(parse(t, fields+"until: 20d\n"), "", policy))
+		if countStopped(want) > 0 || !reflect.DeepEqual(got.Recommendation, want.Recommendation) || got.search.spent != want.search.spent {
+			t.Errorf("seed %d: got %+v in %d runs, want %+v in %d", seed, got.Recommendation, got.search.spent, want.Recommendation, want.search.spent)
+		}
+
+		stopped += countStopped(got)
+		if got.Recommendation.HasChanges() {
+			changed++
+		}
+		leavesUndone := func(o *option) bool { return o.once.leavesWorkUndone() }
+		if countStopped(got) > 0 && slices.ContainsFunc(want.search.tried, leavesUndone) {
+			lostWork++
+		}
+	}
+
+	if stopped == 0 || changed == 0 || lostWork == 0 {
+		t.Errorf("the sites test too little: %d setups stopped, %d sites changed, %d had undone work", stopped, changed, lostWork)
+	}
+}
+
+func TestAStoppedSetupIsListedAlikeIfItsWholeRunIsAtHand(t *testing.T) {
+	f := parse(t, twoQueues+listed+pairs("p", 50, 0))
+	var finished atomic.Int32
+	ctx := study.Sharing(t.Context(), func(study.Finished) { finished.Add(1) })
+	q := ask(f, "", "gang-topology", "borrowing")
+	q.Parallel = 1
+	stopping := must(Find(ctx, q))
+
+	isWhole := func(tried Tried) bool { return tried.Result != Stopped || tried.After != nil }
+	if len(stopping.Tried) == 0 || slices.ContainsFunc(stopping.Tried, isWhole) || finished.Load() != study.UsualReplays {
+		t.Fatalf("%d runs have ended, want only today's; tried: %+v", finished.Load(), stopping.Tried)
+	}
+	if first := stopping.Tried[0]; first.ScoreSeconds < first.ScoreBeforeSeconds || first.Result.Harms() {
+		t.Errorf("the first trial is %+v, want a bound above today's score, and no known harm", first)
+	}
+	if row := strings.Join(stopping.triedGrid().Rows[1], " "); !strings.Contains(row, "at least") {
+		t.Errorf("the row %q does not give its score as a bound", row)
+	}
+
+	q = ask(f, "", "gang-topology", "borrowing")
+	for _, o := range stopping.choice.search.tried {
+		must(q.measure(t.Context(), o.Scenario, 1))
+	}
+	if atHand := find(t, q); !reflect.DeepEqual(atHand.Tried, stopping.Tried) || atHand.Runs != stopping.Runs {
+		t.Errorf("got %+v in %d runs, want %+v in %d", atHand.Tried, atHand.Runs, stopping.Tried, stopping.Runs)
+	}
+}

@@ -1,0 +1,76 @@
+package study
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// stopsAt reports whether a run ends at a ceiling that lies some time from its own mean delay.
+func stopsAt(t *testing.T, s *scenario.Scenario, offset time.Duration) bool {
+	t.Helper()
+	whole, err := Run(t.Context(), s.Config, Choices(s), Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	mean := metrics.DelaysOf(whole[0].Measure().Metrics).MeanSeconds()
+	_, err = Run(t.Context(), s.Config, Choices(s), Options{Ceiling: time.Duration(mean*1e9) + offset})
+	if err != nil && !errors.Is(err, ErrAboveCeiling) {
+		t.Fatal(err)
+	}
+	return err != nil
+}
+
+func TestARunStopsExactlyIfItsMeanDelayExceedsTheCeiling(t *testing.T) {
+	for _, pairs := range [][]string{
+		{"policies", "[gang-topology]"}, // whose work is that of the logged run under another policy
+		{"policies", "[backfill]", "workload.logged", "null"},
+		{"policies", "[backfill]", "window", "{from: 1h, to: 2h}"},
+		{"policies", "[backfill]", "failures", "{meanUptime: 1d, meanRepair: 10m}"},
+	} {
+		s := onLog(t, pairs...)
+		above, below := stopsAt(t, s, time.Microsecond), stopsAt(t, s, -time.Microsecond)
+		if above || !below {
+			t.Errorf("%q: stops just above its delay: %v, and just below: %v; want false and true", pairs, above, below)
+		}
+	}
+}
+
+func TestAWaitThatIsNoDelayStopsNoRun(t *testing.T) {
+	for name, change := range map[string]func(*workloads.Job){
+		"the job is held":        func(j *workloads.Job) { j.Conditions = &workloads.Conditions{Begin: 100 * hour} },
+		"the job never finishes": func(j *workloads.Job) { j.Duration, j.TimeLimit = 200*hour, 100*hour },
+	} {
+		cfg := deadlockConfig(t)
+		change(&cfg.Jobs[len(cfg.Jobs)-1])
+		_, err := Run(t.Context(), cfg, choose(t, "gang"), Options{Ceiling: time.Hour})
+		if err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
+func TestSomeRunsTakeNoCeiling(t *testing.T) {
+	if !TakesCeiling(deadlockConfig(t)) {
+		t.Error("plain jobs take none")
+	}
+	for name, change := range map[string]func(*sim.Config){
+		"until":    func(c *sim.Config) { c.Until = hour },
+		"feedback": func(c *sim.Config) { c.Feedback = true },
+		"speeds":   func(c *sim.Config) { hardware.Of(c).Speeds = &hardware.Speeds{} },
+		"roles":    func(c *sim.Config) { c.Jobs[0].PodSets[0].Role = &workloads.Role{EndsJob: true} },
+	} {
+		cfg := deadlockConfig(t)
+		change(cfg)
+		if TakesCeiling(cfg) {
+			t.Errorf("a run with %s takes one", name)
+		}
+	}
+}
