@@ -18,6 +18,7 @@ func TestEqualQuestions(t *testing.T) {
 		{"size and plan", askSizeAndPlan},
 		{"racks, nodes and a shape", askForSizeInEachSpelling},
 		{"sweep and plan", askSweepAndPlan},
+		{"two first guesses", askWithTwoFirstGuesses},
 		{"check and run", askCheckAndRun},
 		{"PBS and sacct of one history", askPBSAndSacct},
 	} {

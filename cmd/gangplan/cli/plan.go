@@ -25,6 +25,7 @@ import (
 type decisionFlags struct {
 	todayFlags
 	headroom, growth string
+	seeds            string
 	targets, forbid  []string
 	parallel         int
 }
@@ -45,6 +46,7 @@ gangplan applies nothing. See docs/guides/plan.md.`,
 	}
 	f.addInput(cmd)
 	f.start.addAcceptLoad(cmd.Flags())
+	cmd.Flags().StringVar(&f.seeds, "seeds", "", seedsUsage)
 	f.add(cmd)
 	return cmd
 }
@@ -52,7 +54,7 @@ gangplan applies nothing. See docs/guides/plan.md.`,
 // add adds the flags that do not describe the site.
 func (f *decisionFlags) add(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringArrayVar(&f.targets, "target", nil, "upper bound on a wait or a delay; default 'p95<=30m'")
+	flags.StringArrayVar(&f.targets, "target", nil, "upper bound on a wait or a delay; default 'p95<=30m', or for a new cluster a work delay of 1h")
 	flags.StringSliceVar(&f.forbid, "forbid", nil, "changes to leave out, as in advise")
 	flags.StringVar(&f.headroom, "headroom", "20%", "the room for growth that the answer offers beside the fewest nodes")
 	flags.StringVar(&f.growth, "growth", "0%", "monthly growth of demand; gives the month in which the target breaks")
@@ -108,6 +110,10 @@ func (f *decisionFlags) question(cmd *cobra.Command) (q *plan.Question, err erro
 		return nil, err
 	}
 	q.Growth, err = size.ParsePercent("--growth", f.growth)
+	if err != nil {
+		return nil, err
+	}
+	q.Seeds, err = size.ParseSeeds(f.seeds)
 	if err != nil {
 		return nil, err
 	}

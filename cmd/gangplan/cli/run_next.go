@@ -50,6 +50,9 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 		policy = []string{"--policy", s.Policies[0].Label}
 	}
 	site := append(evidentQuotaFlags(s.Assumptions), policy...)
+	if s.Expected != nil { // the nodes of this run are a guess
+		return nextOnSameInput(cmd, "plan", site...)
+	}
 
 	if compared == nil {
 		if record.CanBacktest(s) && !f.isWhatIf {

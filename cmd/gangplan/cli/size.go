@@ -31,6 +31,8 @@ type sizeFlags struct {
 	whatIf *record.WhatIf
 }
 
+const seedsUsage = "random seeds, as 1..10 or 3,5,8; default from the scenario, or 1..10 for made-up jobs"
+
 func newSize() *cobra.Command {
 	var f sizeFlags
 	cmd := &cobra.Command{
@@ -59,9 +61,9 @@ Corrected waits do not change the exit code.`,
 	flags := cmd.Flags()
 	flags.StringVarP(&f.start.file, "file", "f", "", "the scenario; - reads standard input")
 	flags.StringArrayVar(&f.vary, "vary", nil, "field and values: FIELD=LO..HI[:STEP] or FIELD=A,B,C; default nodes, in a range that suits the jobs")
-	flags.StringArrayVar(&f.targets, "target", nil, "METRIC OP VALUE, where OP is <=, <, >=, > or ==; p95<=30m bounds the wait")
+	flags.StringArrayVar(&f.targets, "target", nil, "METRIC OP VALUE, where OP is <=, <, >=, > or ==; p95<=30m bounds the wait; default for a new cluster: a work delay of 1h")
 	flags.StringSliceVar(&f.policies, "policy", nil, "policies to run, by label or name; default all in the scenario")
-	flags.StringVar(&f.seeds, "seeds", "", "random seeds, as 1..10 or 3,5,8; default from the scenario")
+	flags.StringVar(&f.seeds, "seeds", "", seedsUsage)
 	flags.Float64Var(&f.confidence, "confidence", 0.95, "confidence level for the pass rate over seeds")
 	flags.Float64Var(&f.share, "share", 0.5, "pass rate over seeds that a value must exceed")
 	f.start.fairness.add(flags)
@@ -119,7 +121,7 @@ func (f *sizeFlags) show(cmd *cobra.Command, sizing *size.Answer) error {
 	case a.Brief.IsRefusal && f.out == "": // the headline asks for other input
 	case f.out != "":
 		a.Brief.Wrote, a.Brief.Next = filepath.Join(f.out, size.File), nextCommand("report", f.out, "-o", "sizing.html")
-	case len(sizing.Changes) == 0 && len(sizing.Policies) == 1:
+	case len(sizing.Changes) == 0 && len(sizing.Policies) == 1 && sizing.Expected == nil:
 		a.Brief.Next = nextOnSameInput(cmd, "advise", "--policy", sizing.Policies[0].Policy)
 	default:
 		a.Brief.Next = again(cmd, "--out", unusedName("sizing"))

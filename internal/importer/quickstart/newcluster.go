@@ -26,7 +26,8 @@ func NewClusterSettings(stated []string) []string {
 	if sets("workload.jobs") && !sets("workload.synthetic") {
 		mix = "workload.synthetic=null"
 	}
-	return append([]string{"timing=kubernetes", "ties=random", "notice={after: 1h, action: suspend}", "waitForPodsReady={}", mix}, stated...)
+	const policies = "policies=[gang-topology, gang, per-pod]" // a size assumes the first
+	return append([]string{"timing=kubernetes", "ties=random", "notice={after: 1h, action: suspend}", "waitForPodsReady={}", policies, mix}, stated...)
 }
 
 // StateDemand rewrites the mix of a scenario with NewClusterSettings in GPUs, so that no change of the nodes changes the jobs.

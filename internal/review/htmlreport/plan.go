@@ -74,7 +74,27 @@ func Plan(p *plan.Plan) (*Page, error) {
 	return &Page{Title: "Capacity plan", About: p.Subject(), plan: v}, nil
 }
 
+// wholeFigures are those of a new cluster. There are none without a size.
+func wholeFigures(p *plan.Plan) []keyFigure {
+	if p.After == nil || p.Nodes.WithHeadroom == nil {
+		return nil
+	}
+	fewest := keyFigure{"nodes without headroom", strconv.Itoa(p.After.Nodes), "for the made-up jobs"}
+	if p.Cost != nil {
+		fewest.Note = p.Cost.String() + " for 30 days"
+	}
+	return []keyFigure{
+		{"nodes that you need", strconv.Itoa(*p.Nodes.WithHeadroom), fmt.Sprintf("with %.0f%% headroom", 100*p.Headroom)},
+		fewest,
+		{metrics.Title(p.Metric), tableprint.RoundedWait(p.After.Wait), "on " + text.Count(p.After.Nodes, "node") + "; the target is " + plan.BoundText(p.Bound)},
+	}
+}
+
 func keyFigures(p *plan.Plan) []keyFigure {
+	if p.IsWhole {
+		return wholeFigures(p)
+	}
+
 	wait, nodes := metrics.Title(p.Metric), text.Count(p.Nodes.Today, "node")
 	rentsAll := p.Nodes.Today == 0
 	if rentsAll {

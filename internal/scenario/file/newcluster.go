@@ -19,10 +19,10 @@ func (w *Workload) IsDrawn() bool {
 }
 
 // IsNewCluster reports whether the scenario states the work that a planner expects, in place of a log. Its nodes are
-// then a first guess. A mix with only a load does not count, since its jobs follow from those nodes.
+// then a first guess. A mix with a load does not count, since its jobs follow from those nodes.
 func (f *File) IsNewCluster() bool {
 	w := &f.Workload
-	statesGPUs := w.Synthetic != nil && w.Synthetic.LargestJob() > 0
+	statesGPUs := w.Synthetic != nil && w.Synthetic.DemandGPUs > 0
 	return w.Trace == nil && !f.Cluster.Imported && (statesGPUs || w.HasRandomArrivals())
 }
 

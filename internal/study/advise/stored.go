@@ -91,6 +91,9 @@ func (a *Answer) Files(dir, command string, withPatches bool) (files []staging.F
 	return files, outdated, nil
 }
 
+// FileNames returns all names that Files may use.
+func FileNames() []string { return append([]string{File, ScenarioFile}, schedulerFiles...) }
+
 // AdvisedFile returns the scenario after the changes. It keeps the match from before them, by which size
 // corrects its waits. It drops what the import saw, which the changes outdate, so that a further script
 // needs a new dump.

@@ -71,9 +71,13 @@ func (s *steps) refuse(p *Plan, o *answer.Opening) {
 }
 
 func (s *steps) legend(p *Plan) []string {
-	legend := []string{"Target: " + s.bounds() + "."}
+	bounds := s.bounds()
+	if s.asIs != nil {
+		bounds += s.asIs.answer.SeedsClause()
+	}
+	legend := []string{"Target: " + bounds + "."}
 	if p.DefaultTarget {
-		legend[0] = "Default target: " + s.bounds() + "."
+		legend[0] = "Default target: " + bounds + "."
 	}
 	if p.AsIs != nil && p.AsIs.Corrected && !p.ByOptions {
 		legend = append(legend, p.Correction())
@@ -82,7 +86,7 @@ func (s *steps) legend(p *Plan) []string {
 		legend = append(legend, size.RestStays)
 	}
 	if waitRisesWithNodes(p.Sizes) {
-		legend = append(legend, "A larger cluster can wait longer by chance, as other jobs then start first.")
+		legend = append(legend, "A larger size waits longer than a smaller one. The plan has not tested why.")
 	}
 	if len(p.Sizes) > 0 && size.BacklogNotes(s.today) != nil {
 		legend = append(legend, "Larger sizes begin with less of today's backlog, or none; run and sweep keep it.")

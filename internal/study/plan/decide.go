@@ -124,16 +124,12 @@ func (e evidence) changesHarm() bool { return e.asIs.isBelow(e.withChanges) }
 
 // plan draws the conclusions of the steps.
 func (s *steps) plan() *Plan {
-	first := s.targets[0]
-	p := &Plan{Input: s.input(), DefaultTarget: s.Targets == nil, Metric: first.Metric, Bound: first.Value, Growth: s.Growth, Headroom: s.Headroom,
-		Recommendation: s.recommendation, Limits: s.advice.Limits, Changes: s.advice.Changes, Losers: s.advice.Losers, Nodes: Nodes{Today: s.today.Nodes()},
-		Currency: file.Or(s.file.Prices, file.Prices{}).Currency,
-		Steps:    s.listed(), steps: s, Assumptions: s.advice.Assumptions, Warnings: notice.Join(s.notes, s.advice.Warnings)}
+	p := s.blankPlan()
+	p.Nodes.Today = s.today.Nodes()
+	p.Recommendation, p.Limits, p.Changes, p.Losers = s.recommendation, s.advice.Limits, s.advice.Changes, s.advice.Losers
+	p.Assumptions, p.Warnings = s.advice.Assumptions, notice.Join(s.notes, s.advice.Warnings)
 	if backlog := size.BacklogNotes(s.today); backlog != nil {
 		p.Assumptions = notice.Join(p.Assumptions, backlog)
-	}
-	for _, t := range s.targets {
-		p.Targets = append(p.Targets, t.String())
 	}
 	if s.asIs != nil {
 		s.describeToday(p)
@@ -175,11 +171,19 @@ func (s *steps) plan() *Plan {
 	return p
 }
 
+// blankPlan has the question and the steps, and no conclusion.
+func (s *steps) blankPlan() *Plan {
+	first := s.targets[0]
+	return &Plan{Input: s.input(), Targets: lists.Map(s.targets, size.Target.String), DefaultTarget: s.Targets == nil,
+		Metric: first.Metric, Bound: first.Value, Growth: s.Growth, Headroom: s.Headroom,
+		Currency: file.Or(s.file.Prices, file.Prices{}).Currency, Steps: s.listed(), steps: s}
+}
+
 func (s *steps) input() Input {
 	c := s.today.Config
 	log := study.Submissions(s.today)
 	return Input{Name: cmp.Or(log.Name, s.today.Name, "the scenario"), Jobs: log.Jobs, Seconds: log.Seconds, From: log.From,
-		Policy: s.today.Policies[0].Label, PolicyAssumed: len(s.notes) > 0,
+		Policy: s.today.Policies[0].Label, PolicyAssumed: len(s.notes) > 0, Expected: s.today.Expected,
 		GPUs: float64(scenario.InService(c).Total()[topology.GPU]) / topology.Milli}
 }
 

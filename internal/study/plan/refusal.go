@@ -33,8 +33,9 @@ func (s *steps) refusalOf(p *Plan) *size.Refusal {
 		r.Because, r.More = because, []string{remedy}
 	default:
 		curve := cmp.Or(s.withChanges, s.asIs).result.Curve
-		r.Because = "no change and no size up to " + text.Count(curve[len(curve)-1].Nodes(), "node") + " meets the target"
-		r.More = []string{"Jobs may wait at a limit that does not grow with the cluster, or for a kind of node that it lacks."}
+		largest := pointOf(&curve[len(curve)-1], p.Metric)
+		r.Because = "no change and no size up to " + text.Count(largest.Nodes, "node") + " meets the target"
+		r.More = []string{fmt.Sprintf("On those nodes, the %s would be %s.", metrics.Title(p.Metric), largest.waitText())}
 	}
 	return r
 }

@@ -109,9 +109,12 @@ func (p *Plan) Save(dir string, page []byte, input *staging.Draft) error {
 
 // adviceFiles returns the files to write into AdviceFolder and those to remove, relative to the plan's folder.
 func (p *Plan) adviceFiles(dir, command string) (files []staging.File, outdated []string, err error) {
-	advice := *p.steps.advice
-	advice.Version = p.Version
-	files, outdated, err = advice.Files(filepath.Join(dir, AdviceFolder), command, p.HasPatches())
+	outdated = advise.FileNames()
+	if !p.IsWhole {
+		advice := *p.steps.advice
+		advice.Version = p.Version
+		files, outdated, err = advice.Files(filepath.Join(dir, AdviceFolder), command, p.HasPatches())
+	}
 	for i, f := range files {
 		files[i].Name = filepath.Join(AdviceFolder, f.Name)
 	}

@@ -61,3 +61,23 @@ func TestQuotasMayNameAccountsOrTenants(t *testing.T) {
 		}
 	}
 }
+
+func TestQuotasMayNameListedTeams(t *testing.T) {
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}},
+  workload: {jobs: [{id: a, tenant: vision, gpus: 8, duration: 1h}, {id: b, tenant: speech, gpus: 8, duration: 1h}]}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := &study.Evaluator{Base: f}
+	if err := StateQuotas(e, "vision=8,speech=8"); err != nil {
+		t.Fatal(err)
+	}
+
+	s, _, err := e.Resolve(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if first, second := s.Config.Job(0), s.Config.Job(1); first.Queue != "vision" || second.Queue != "speech" || len(s.Config.Queues) != 2 {
+		t.Errorf("the jobs are in %s and %s of %d queues, want one for each team", first.Queue, second.Queue, len(s.Config.Queues))
+	}
+}

@@ -8,10 +8,13 @@ import (
 // fewValues is the size of a range that is cheaper to evaluate whole than to bisect.
 const fewValues = 12
 
-// bisects reports whether the search only bisects. That needs targets which more nodes help to meet.
-func (q *Question) bisects() bool {
+// bisects reports whether the search only bisects.
+func (q *Question) bisects() bool { return q.seeksFewest() && len(q.Values) > fewValues }
+
+// seeksFewest reports whether the search may skip sizes. That needs targets which more nodes help to meet.
+func (q *Question) seeksFewest() bool {
 	onlyTimes := !slices.ContainsFunc(q.Targets, func(t Target) bool { return !t.BoundsTime() })
-	return q.Bisect && !q.All && q.buysNodes() && onlyTimes && len(q.Values) > fewValues
+	return q.Bisect && !q.All && q.buysNodes() && onlyTimes
 }
 
 // BoundsTime reports whether the target is an upper bound on a wait or a delay.

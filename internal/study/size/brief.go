@@ -1,6 +1,7 @@
 package size
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -53,7 +55,10 @@ func (a *Answer) opening() *answer.Opening {
 	}
 
 	o.Subject = a.subject()
-	o.Stated = []notice.Code{notice.IndependentFailures, HeadroomMisses} // failureNotes and headroomSentence have those
+	o.Stated = []notice.Code{notice.IndependentFailures} // failureNotes has that
+	if !q.isWhole {
+		o.Stated = append(o.Stated, HeadroomMisses) // headroomSentence has that
+	}
 	if o.IsRefusal {
 		o.Stated = lists.Map(notice.List(a.Findings).OfWeight(notice.StopsAnswer), func(n notice.Note) notice.Code { return n.Code })
 	}
@@ -86,6 +91,9 @@ func (a *Answer) addValues(o *answer.Opening, f *PolicyResult) {
 	if f.Mix == nil {
 		o.Legend = f.Offers.Sources()
 	}
+	if q.climbs() {
+		o.Legend = append(o.Legend, "Each seed draws other jobs. A row has the medians of the seeds that were tried.")
+	}
 	if f.Curve[0].Corrected != nil {
 		o.Legend = append(o.Legend, corrected)
 	}
@@ -112,8 +120,8 @@ func (a *Answer) subject() string {
 		}
 		targets = append(targets, metrics.Title(t.Metric)+" "+boundWords[t.Op]+" "+value)
 	}
-	s := "Simulated " + text.Count(a.Policies[0].Curve[0].Seeds[0].demand.Jobs, "job")
-	target := " Target: " + text.List(targets) + "."
+	s := demand.MadeUp(a.Expected) + "Simulated " + text.Count(a.Policies[0].Curve[0].Seeds[0].demand.Jobs, "job")
+	target := " Target: " + text.List(targets) + a.SeedsClause() + "."
 
 	switch today, leader := a.underTodaysPolicy(), a.leader(); {
 	case today != nil && !a.question.given.Today().IsKnown():
@@ -122,6 +130,14 @@ func (a *Answer) subject() string {
 		return s + " under " + ranking.SchedulerOf(leader.Policy) + "." + target
 	}
 	return s + "." + target
+}
+
+// SeedsClause follows the targets if the seeds draw the jobs, and is "" otherwise. It needs an answer of Find.
+func (a *Answer) SeedsClause() string {
+	if given := a.question.given; given == nil || len(a.Seeds) == 1 || !drawsJobs(given.Parsed()) {
+		return ""
+	}
+	return fmt.Sprintf(", in %d of %d seeds", a.Needed, len(a.Seeds))
 }
 
 // shortValue writes a metric of a point or of the record.

@@ -29,9 +29,11 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 	if t := f.Today; t != nil {
 		mark(t.point.Values, answer.BaseLabel(q.isWhatIf()))
 		points = append(points, *t.point)
-		if f.Purchase != nil {
-			points = append(points, *f.Purchase.point)
-		}
+	}
+	if f.Purchase != nil {
+		points = append(points, *f.Purchase.point)
+	}
+	if q.buysNodes() {
 		slices.SortStableFunc(points, func(a, b Point) int { return a.Nodes() - b.Nodes() })
 	}
 	switch {
@@ -155,8 +157,10 @@ func (a *Answer) policyTable() tableprint.Grid {
 		f := &a.Policies[i]
 		row, p := []string{f.Policy, f.needed()}, f.decisive()
 		if q.buysNodes() {
-			recommended := cmp.Or(label(f.Recommended), tableprint.None)
-			row, p = append(row, recommended), f.Today.point
+			row = append(row, cmp.Or(label(f.Recommended), tableprint.None))
+		}
+		if f.Today != nil {
+			p = f.Today.point
 		}
 		row = append(row, shortValue(p.Metrics, target))
 		var c ranking.Candidate

@@ -184,8 +184,12 @@ func (p *Point) fitsFewerThan(other *Point) bool {
 		return false
 	}
 	for k := range p.Seeds {
-		inBoth, _ := slices.BinarySearch(p.Seeds[k].Undone.NeverFit, other.Seeds[k].Undone.Arrived)
-		if inBoth > len(other.Seeds[k].Undone.NeverFit) {
+		theirs := other.counterpart(p, k)
+		if theirs == nil {
+			continue
+		}
+		inBoth, _ := slices.BinarySearch(p.Seeds[k].Undone.NeverFit, theirs.Undone.Arrived)
+		if inBoth > len(theirs.Undone.NeverFit) {
 			return true
 		}
 	}

@@ -133,6 +133,11 @@ func (f *PolicyResult) missNotes(q *Question) (notes notice.List) {
 	}
 	n := notice.Warning(notice.GroupsMiss, "At %s the target is missed by %s. %s.", label(p.Values), text.Few(groups, shownMisses), served).
 		WithShort("At %s, %s. %s.", label(p.Values), worst(p), short)
+	if q.climbs() { // it has not looked for a size that serves all groups
+		first := metrics.Group{Kind: p.Misses[0].Kind, Name: p.Misses[0].Name}
+		n = notice.Warning(notice.GroupsMiss, "On %s, %s (%.0f%% of the work) miss the target in several seeds.",
+			text.Count(p.Nodes(), "node"), first.Label(), 100*p.Misses[0].Share)
+	}
 	if isProposed := chosen == nil && !f.saysUnexplained(q); !isProposed {
 		n.Weight = notice.Background
 	}

@@ -84,6 +84,9 @@ func firstValueSentence(q *Question, p *Point) string {
 		seeds = fmt.Sprintf(" in %d of %d seeds", p.SeedsMet, len(p.Seeds))
 	}
 
+	if q.climbs() { // it may have skipped a smaller size
+		return fmt.Sprintf("On %s, the target holds%s, and %s.", text.Count(p.Nodes(), "node"), seeds, p.figures(q.Targets))
+	}
 	if q.buysNodes() {
 		fewest := "the fewest"
 		if skipsSmaller := p.Nodes() > 1 && q.positionOf(p.Nodes()-1) < 0; skipsSmaller {

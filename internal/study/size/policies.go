@@ -23,10 +23,10 @@ func (q *Question) labelsIn(s *scenario.Scenario) []string {
 	return lists.AppendNew(labels, s.Today().Policy)
 }
 
-// underTodaysPolicy returns the result that leads a comparison for a log, as plan decides under that policy alone. It may be nil.
+// underTodaysPolicy returns the result that leads a comparison for a log or a whole cluster, as plan decides under that policy alone. It may be nil.
 func (a *Answer) underTodaysPolicy() *PolicyResult {
 	q := a.question
-	if !q.hasLog || !q.buysNodes() || q.rents || q.Labels != nil {
+	if !q.hasLog && !q.isWhole || !q.buysNodes() || q.rents || q.Labels != nil {
 		return nil
 	}
 	return lists.Find(a.Policies, func(f *PolicyResult) bool { return f.Policy == q.given.Today().Policy })

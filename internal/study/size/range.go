@@ -1,6 +1,7 @@
 package size
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -15,9 +16,14 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// DefaultVary returns a range of nodes, in the form of ParseVary, that has the scenario's own number.
+// DefaultVary returns a range of nodes, in the form of ParseVary, that has the scenario's own number unless that is a guess.
 // It begins at the mean demand for GPUs, or at one node if others can be rented, and ends at ampleGPUs.
 func DefaultVary(s *scenario.Scenario) (string, error) {
+	low, high, err := rangeOf(s)
+	return fmt.Sprintf("%s=%.0f..%.0f", Nodes, low, high), err
+}
+
+func rangeOf(s *scenario.Scenario) (low, high float64, err error) {
 	c := s.Config
 	pools := rental.PoolsOf(c)
 	nodes, capacity := float64(s.Nodes()), float64(s.OwnedGPUs())
@@ -26,8 +32,13 @@ func DefaultVary(s *scenario.Scenario) (string, error) {
 		perNode = float64(c.Cluster.Nodes[0].Allocatable[topology.GPU])
 	}
 	if perNode == 0 {
-		return "", errors.New("the cluster has no GPUs, so there is no default range: expected --vary FIELD=LO..HI")
+		return 0, 0, errors.New("the cluster has no GPUs, so there is no default range: expected --vary FIELD=LO..HI")
 	}
+	least := 1.0
+	if IsWhole(s) { // the number of its nodes is only a guess
+		nodes, least = 0, math.Ceil(s.Expected.LargestJobGPUs*topology.Milli/perNode)
+	}
+
 	var work float64
 	var end int64
 	typical := scenario.TypicalTimes(c)
@@ -44,21 +55,21 @@ func DefaultVary(s *scenario.Scenario) (string, error) {
 	if demand.IsBatch(float64(last-first), float64(end-first)) {
 		mean = 0 // a batch may wait as long as the targets allow
 	}
-	low := max(1, min(nodes, math.Floor(mean/perNode)))
+	low = max(1, least, min(cmp.Or(nodes, math.Inf(1)), math.Floor(mean/perNode)))
 	if slices.ContainsFunc(pools, func(p rental.Pool) bool { return len(p.Nodes) > 0 }) {
 		low = 1
 		if namesNodes(c) { // a smaller cluster may lack them
 			low = max(1, nodes)
 		}
 	}
-	high := max(nodes, math.Ceil(ampleGPUs(s)*topology.Milli/perNode), low+1)
+	high = max(nodes, math.Ceil(ampleGPUs(s)*topology.Milli/perNode), low+1)
 	if growsSeparateQuotas(s.Parsed()) { // today's nodes may idle in other queues, so the peak has to fit beside them
-		high = max(high, min(nodes+math.Ceil(ampleGPUs(s)/2*topology.Milli/perNode), float64(limits.Nodes.Int())))
+		high = max(high, min(cmp.Or(nodes, high)+math.Ceil(ampleGPUs(s)/2*topology.Milli/perNode), float64(limits.Nodes.Int())))
 	}
 	if len(s.Kinds()) > 1 { // today's nodes may be of no use to the jobs that wait
 		high = min(nodes+math.Ceil(ampleGPUs(s)*topology.Milli/perNode), float64(limits.Nodes.Int()))
 	}
-	return fmt.Sprintf("%s=%.0f..%.0f", Nodes, low, high), nil
+	return low, high, nil
 }
 
 func namesNodes(c *sim.Config) bool {

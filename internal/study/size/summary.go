@@ -64,6 +64,8 @@ func (f *PolicyResult) opening(q *Question) (o answer.Opening) {
 			o.Headline = append(o.Headline, f.Refusal.Remedy+".")
 		}
 		o.Also = f.ConditionalSize()
+	case f.Purchase != nil && q.isWhole:
+		o.Headline, o.Also = divide(f.wholeSentences(q))
 	case f.Purchase != nil && f.Today.suffices() && f.Match == record.Poor: // such a replay must not headline a smaller cluster
 		sentences := f.shortAnswer(q)
 		o.Headline, o.Also = divide(slices.Concat(sentences[:1], f.shortToday(q), sentences[1:], f.shortMargins(q)))
@@ -179,8 +181,10 @@ func (f *PolicyResult) coverage(q *Question) string {
 		return "the only value"
 	case n == len(q.Values):
 		return fmt.Sprintf("all %d values", n)
+	case q.climbs():
+		return fmt.Sprintf("%d of %d values, upwards from the size of one seed", n, len(q.Values))
 	case f.bisected:
-		return fmt.Sprintf("%d of %d values, by bisection. Neighbouring sizes can differ by chance", n, len(q.Values))
+		return fmt.Sprintf("%d of %d values, by bisection. A skipped size may meet the target too", n, len(q.Values))
 	}
 	return fmt.Sprintf("%d of %d values: %d evenly spaced, then by bisection and beside any answer", n, len(q.Values), scanPoints)
 }

@@ -224,6 +224,6 @@ func growsWithinRack(s *scenario.Scenario) bool {
 	f := s.Parsed()
 	shape := f.Cluster.Synthetic
 	isOnePlainRack := shape != nil && shape.Counts["hosts"] == s.Nodes() && shape.NVLinkHosts <= 1
-	refersToSize := f.Workload.Synthetic != nil || f.Scale.Quotas == "proportional"
+	refersToSize := f.Workload.Synthetic != nil && !f.IsNewCluster() || f.Scale.Quotas == "proportional"
 	return isOnePlainRack && !refersToSize
 }

@@ -1,0 +1,147 @@
+package size
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// This file has the purchase of a whole cluster. The scenario's nodes only give their kind and their racks, and their number
+// decides nothing.
+
+// NewClusterTarget applies if a question about a new cluster has none. A p95 wait would overlook the few jobs that have most
+// of the work, and can rise with the nodes.
+const NewClusterTarget = "delay.work_seconds<=1h"
+
+// IsWhole reports whether a search for the fewest nodes buys all of them. Offers, pools and kinds of node are weighed
+// against the nodes that a scenario lists, also in a new cluster.
+func IsWhole(s *scenario.Scenario) bool { return s.Expected != nil && buysOneKind(s) }
+
+func buysOneKind(s *scenario.Scenario) bool {
+	f := s.Parsed()
+	return len(f.Offers) == 0 && len(f.Rented) == 0 && len(f.Scale.Nodes) == 0 && len(s.Kinds()) == 1
+}
+
+// dropGuess rewrites the fields through which the number of a new cluster's nodes would still reach its size.
+func (q *Question) dropGuess(given *scenario.Scenario) error {
+	listed, err := q.scaledBy("1")
+	if err != nil {
+		return err
+	}
+	f := given.Parsed()
+	var pairs []string
+
+	// 1. Quotas become shares of each size, unless the scenario says how they scale.
+	total, isLimit := scenario.TotalGPUQuota(listed.Config)
+	mayGrow := f.Scale.BaseGPUs == 0 && (f.Scale.Quotas == "" || f.Scale.GrowsQuotas())
+	if given.StatesLimits() && isLimit && mayGrow && total >= topology.Milli {
+		pairs = []string{"scale.quotas", "proportional", "scale.baseGPUs", strconv.FormatInt(total/topology.Milli, 10)}
+	}
+
+	// 2. Each size is cut from one ample cluster of the same racks, or from one large rack. Copies of the guess would
+	// have other zones and names for each guess. Events may name the nodes as they are.
+	_, ample, err := rangeOf(listed)
+	if err != nil {
+		return err
+	}
+	shape := file.Or(f.Cluster.Synthetic, file.Synthetic{})
+	switch hosts := shape.Counts["hosts"]; {
+	case len(f.Events) > 0 || namesNodes(listed.Config):
+	case hosts == q.baseNodes && shape.NVLinkHosts <= 1:
+		q.baseNodes = int(ample)
+		pairs = append(pairs, "cluster.synthetic.hosts", strconv.Itoa(q.baseNodes))
+	case hosts*shape.Counts["racks"] == q.baseNodes:
+		racks := (int(ample) + hosts - 1) / hosts
+		q.baseNodes = racks * hosts
+		pairs = append(pairs, "cluster.synthetic.racks", strconv.Itoa(racks))
+	}
+
+	base, err := record.With(q.evaluator.Base, pairs...)
+	q.evaluator = q.evaluator.On(base)
+	return err
+}
+
+// buyWhole is buy for a cluster that has no nodes today.
+func (s *search) buyWhole(f *PolicyResult) (err error) {
+	defer s.ahead.Close()
+	if err := s.searchRange(); err != nil {
+		return err
+	}
+	if s.sufficient < 0 {
+		return s.checkLargestJob(s.points[s.before(len(s.points))])
+	}
+	f.sufficient = s.points[s.sufficient]
+	if err := s.checkLargestJob(f.sufficient); err != nil {
+		return err
+	}
+
+	none := &Today{point: &Point{Seeds: make([]Seed, len(f.sufficient.Seeds))}}
+	f.Choice = s.q.choiceOf(f.sufficient, none)
+	f.Choice.Owned[0].Today = 0
+	f.Purchase, err = s.recommend(none)
+	if err != nil {
+		return err
+	}
+	return s.listShares(f.Purchase)
+}
+
+// checkLargestJob fails if that job never fits at the answer, or without one at the largest size.
+func (s *search) checkLargestJob(p *Point) error {
+	gpus := s.q.given.Expected.LargestJobGPUs
+	isUnfit := slices.ContainsFunc(p.unfitJobs(nil), func(j unfitJob) bool { return j.gpus >= gpus })
+	if !isUnfit || s.q.AllowNeverFits {
+		return nil
+	}
+
+	nodes, remedy := s.q.nodesAt(len(s.points)-1), "give it pods that fit a node, and a quota that holds it"
+	if float64(nodes)*float64(s.q.kinds[0].GPUs) < gpus {
+		remedy = "make the job smaller, or search larger sizes with --vary"
+	}
+	return s.q.given.LargestJobError("a job of %g GPUs fits no size up to %s: %s", gpus, text.Count(nodes, "node"), remedy)
+}
+
+// listShares gives a purchase the quotas that its nodes were simulated with, if several queues share them.
+func (s *search) listShares(p *Purchase) error {
+	if f := s.q.given.Parsed(); len(f.Queues) < 2 || !f.Scale.GrowsQuotas() {
+		return nil
+	}
+	bought, err := s.q.withNodes(p.Difference)
+	if err != nil {
+		return err
+	}
+	for _, queue := range bought.Parsed().Queues {
+		p.shares = append(p.shares, RaisedQuota{Queue: queue.Name, GPUs: quotaOf(bought, queue.Name)})
+	}
+	return nil
+}
+
+// wholeSentences lead with the headroom, since sizes for made-up jobs often fall short of real logs with the same mean demand.
+func (f *PolicyResult) wholeSentences(q *Question) []string {
+	p := f.Purchase
+	nodes := text.Count(p.Difference, "node")
+	if p.Cost != nil {
+		nodes += fmt.Sprintf(" (%s in 30 days)", tableprint.Money(*p.Cost, p.Currency))
+	}
+	need := fmt.Sprintf("You need %s with %s headroom, as real demand is less even than these jobs.", nodes, PercentOf(p.Headroom))
+	if p.Headroom == 0 {
+		need = fmt.Sprintf("You need at least %s, as real demand is less even than these jobs.", nodes)
+	}
+
+	sentences := []string{need, firstValueSentence(q, f.sufficient)}
+	if p.shares != nil {
+		quotas := lists.Map(p.shares, func(s RaisedQuota) string { return fmt.Sprintf("%s=%g", s.Queue, s.GPUs) })
+		sentences = append(sentences, fmt.Sprintf("The quotas are shares of each size: %s GPUs on %s.", text.Few(quotas, 6), text.Count(p.Difference, "node")))
+	}
+	for _, l := range p.Lifetimes {
+		sentences = append(sentences, l.OfTarget(q.Growth))
+	}
+	return sentences
+}
