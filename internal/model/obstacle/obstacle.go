@@ -30,7 +30,7 @@ type Obstacle struct {
 	Change *Change `json:"-"`
 }
 
-// Rule is a kind of obstacle. The cases in each policy's obstacles_test.go name the upstream function of each.
+// Rule is a kind of obstacle. The cases that the tests give to obstacletest.Check name the upstream function of each.
 type Rule string
 
 // The rules that keep a job out, whatever runs.
