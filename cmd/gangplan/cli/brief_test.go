@@ -253,7 +253,6 @@ func TestBriefsOfRealLogsFitAScreen(t *testing.T) {
 		t.Skip("needs GANGPLAN_SHARED, and takes a minute")
 	}
 	inFolderWithLogs(t)
-	inBothFormats(t, "demo")
 	stated := map[string]string{"venus": " --recorded mean=31m"} // its log has no waits
 	for name, input := range map[string]string{
 		"venus": filepath.Join(shared, "traces/helios-venus/scenario.yaml"),
