@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/policies"
@@ -28,15 +30,12 @@ func runnableCommands(cmd *cobra.Command) (all []*cobra.Command) {
 	return all
 }
 
-// commandEntry gives a command's usage and the names of its flags, which its help explains.
-func commandEntry(cmd *cobra.Command) string {
+// commandRow gives a command's usage and the names of its flags, which its help explains.
+func commandRow(cmd *cobra.Command) string {
 	var flags []string
 	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) { flags = append(flags, "`--"+f.Name+"`") })
-	entry := fmt.Sprintf("\n## %s\n\n`%s %s`: %s.\n", commandName(cmd), cmd.Parent().CommandPath(), cmd.Use, cmd.Short)
-	if flags == nil {
-		return entry
-	}
-	return entry + "\nFlags: " + strings.Join(groupLogFlags(flags), ", ") + ".\n"
+	usage := strings.ReplaceAll(strings.TrimPrefix(cmd.Parent().CommandPath()+" "+cmd.Use, "gangplan "), "|", `\|`)
+	return fmt.Sprintf("|`%s`|%s.|%s|\n", usage, cmd.Short, strings.Join(groupLogFlags(flags), ", "))
 }
 
 // logFlags say how a log is read. The reference lists them once, as a group.
@@ -52,17 +51,13 @@ func groupLogFlags(names []string) []string {
 	return append(others, "log flags")
 }
 
-// taskTable lists the commands in the groups of the root's help.
-func taskTable(root *cobra.Command) string {
-	table := "\n|Task|Commands|\n|---|---|\n"
-	for _, group := range root.Groups() {
-		var names []string
-		for _, cmd := range root.Commands() {
-			if cmd.GroupID == group.ID {
-				names = append(names, "`"+cmd.Name()+"`")
-			}
+// taskTable lists the commands of one group of the root's help.
+func taskTable(root *cobra.Command, groupID string) string {
+	table := "\n## " + cmp.Or(groupID, "Other commands") + "\n\n|Command|Purpose|Flags|\n|---|---|---|\n"
+	for _, top := range root.Commands() {
+		if top.GroupID == groupID {
+			table += strings.Join(lists.Map(runnableCommands(top), commandRow), "")
 		}
-		table += fmt.Sprintf("|%s|%s|\n", group.ID, strings.Join(names, ", "))
 	}
 	return table
 }
@@ -76,10 +71,10 @@ func TestCommandReference(t *testing.T) {
 		"Exit codes: %d success, %d failed gate or comparison, %d invalid usage or input,\n"+
 		"%d internal error, %d interrupted.\n",
 		generatedNote, exitOK, exitFailed, exitUsage, exitInternal, exitInterrupted)
-	b.WriteString(taskTable(root))
-	for _, cmd := range runnableCommands(root) {
-		b.WriteString(commandEntry(cmd))
+	for _, group := range root.Groups() {
+		b.WriteString(taskTable(root, group.ID))
 	}
+	b.WriteString(taskTable(root, ""))
 	b.WriteString("\n## Shared flags\n")
 	b.WriteString("\nThe *log flags* are " + text.List(logFlags) + ".\n")
 	b.WriteString("\nEvery command also accepts the flags of the [limits](limits.md).\n")
