@@ -1,6 +1,7 @@
 package size
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -130,8 +131,8 @@ func (p *Point) counterpart(other *Point, k int) *Seed {
 	return lists.Find(p.Seeds, func(s *Seed) bool { return s.Seed == other.Seeds[k].Seed })
 }
 
-// pointOfHeadroom is pointAt for a size above one that suffices. No decision rests on it, so after a climb one seed that
-// meets the targets is enough.
+// pointOfHeadroom is pointAt for a size above the one that suffices. No decision rests on it, so after a climb one seed that
+// meets the targets is enough. That is the median seed, whose figures compare with those of the other rows.
 func (s *search) pointOfHeadroom(nodes int) (*Point, error) {
 	at := s.q.positionOf(nodes)
 	isKnown := at >= 0 && s.points[at] != nil
@@ -139,7 +140,11 @@ func (s *search) pointOfHeadroom(nodes int) (*Point, error) {
 		return s.pointAt(nodes)
 	}
 
-	p, err := s.withSeeds(s.q.Seeds[0]).aside(s.q, nodes)
+	metric := s.q.Targets[0].Metric
+	seeds := slices.SortedStableFunc(slices.Values(s.points[s.sufficient].Seeds), func(a, b Seed) int {
+		return cmp.Compare(number(a.Metrics, metric), number(b.Metrics, metric))
+	})
+	p, err := s.withSeeds(seeds[len(seeds)/2].Seed).aside(s.q, nodes)
 	if err != nil || p.suffices() {
 		return p, err
 	}

@@ -98,6 +98,8 @@ func (d *Dimension) Phrase(s *Setup) string {
 		return text.Count(d.size(s), d.counts)
 	case d.Sets(matrix.NodesPath) && d.value(s) == strconv.Itoa(s.cells[0].Nodes): // another value is a shape or a file
 		return text.Count(s.cells[0].Nodes, "node")
+	case d.isFactor() && d.Number(s) == 1 && s.isOfNewCluster():
+		return "the stated " + d.Title
 	case d.isFactor() && d.Number(s) == 1:
 		return "today's " + d.Title
 	case d.isFactor() && d.Number(s) == 2:
@@ -106,6 +108,11 @@ func (d *Dimension) Phrase(s *Setup) string {
 		return d.value(s) + " times the " + d.Title
 	}
 	return d.Title + " " + d.Label(s)
+}
+
+func (s *Setup) isOfNewCluster() bool {
+	setup := s.Runs[0].Setup
+	return setup != nil && setup.Expected != nil
 }
 
 // size counts a setup's cluster in the unit of an axis of sizes.
