@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -38,7 +39,7 @@ func (s *steps) planWhole(ctx context.Context, given *scenario.Scenario) (*Plan,
 
 	p := s.blankPlan()
 	p.IsWhole, p.Input.GPUs = true, 0
-	p.Kind, p.Obstacle = CannotTell, NoSize
+	p.Kind, p.Obstacle = CannotTell, cmp.Or(s.asIs.result.Obstacle, NoSize)
 	p.Opening, p.Decision, p.Reasons = &opening, strings.Join(opening.Headline, " "), append([]string{}, opening.Also...)
 	p.Changes, p.Losers = []advise.Advice{}, []advise.Loser{}
 	p.AsIs = s.asIs.curve(p.Metric)

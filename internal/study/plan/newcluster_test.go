@@ -2,6 +2,7 @@ package plan
 
 import (
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -22,9 +23,13 @@ func TestThePlanOfANewClusterBuysAllItsNodes(t *testing.T) {
 	}
 }
 
-func TestANewClusterThatNoSizeServes(t *testing.T) {
-	p := planOf(t, expectedWork+"timing: {bind: 2h}")
-	if p.Kind != CannotTell || p.Obstacle != NoSize || p.Nodes.ToBuy != nil {
-		t.Errorf("kind = %s, obstacle = %q, nodes = %+v, want no size", p.Kind, p.Obstacle, p.Nodes)
+func TestANewClusterWithoutASize(t *testing.T) {
+	for want, text := range map[Cause]string{
+		NoSize:       expectedWork + "timing: {bind: 2h}",
+		DoubtfulLoad: strings.Replace(expectedWork, "{jobs:", "{holes: [{lacks: other-users, detail: one team}], jobs:", 1),
+	} {
+		if p := planOf(t, text); p.Kind != CannotTell || p.Obstacle != want || p.Nodes.ToBuy != nil {
+			t.Errorf("kind = %s, obstacle = %q, nodes = %+v, want no size because of %q", p.Kind, p.Obstacle, p.Nodes, want)
+		}
 	}
 }

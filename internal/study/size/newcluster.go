@@ -75,6 +75,10 @@ func (s *search) buyWhole(f *PolicyResult) (err error) {
 	if err := s.searchRange(); err != nil {
 		return err
 	}
+	f.Refusal = s.refusal(nil)
+	if f.Refusal != nil {
+		return nil
+	}
 	if s.sufficient < 0 {
 		return s.checkLargestJob(s.points[s.before(len(s.points))])
 	}
