@@ -22,10 +22,12 @@ import (
 // checkLog gives a plan its Check.
 func (s *steps) checkLog(p *Plan) {
 	p.Check = p.Record.Check(cmp.Or(s.logged, s.today))
-	if p.Check == nil || p.Check.Waiting == nil {
+	if p.Check == nil {
 		return
 	}
-	p.Check.Waiting = p.recordedWaiting()
+	if p.Check.Waiting != nil {
+		p.Check.Waiting = p.recordedWaiting()
+	}
 
 	// The waiting that the runs lack does not matter if the record meets the target, or the plan has its remedy.
 	packsSpreadPods := p.Record.HasHoldsOfLog() && slices.Contains(advise.NamesOf(p.Changes), "packing")

@@ -99,3 +99,25 @@ func TestIdleHoursAreMeansOfTheReplaysOfASweep(t *testing.T) {
 		}
 	}
 }
+
+// Only a mean wait is on record, so no audit shows why the jobs waited.
+func TestNoCauseLeadsAPlanWhoseRecordMeetsTheTarget(t *testing.T) {
+	p := &Plan{Kind: Keep, Record: &record.Record{
+		Recorded:  map[string]float64{record.MetricOf("mean"): 7200},
+		Simulated: map[string]float64{record.MetricOf("mean"): 0},
+	}}
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}},
+  workload: {jobs: [{id: a, gpus: 1, duration: 1h}]}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	today, err := scenario.Resolve(f, ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	(&steps{today: today}).checkLog(p)
+	if cause := p.leadingCause(); cause != nil {
+		t.Errorf("leading cause = %+v, want none", cause)
+	}
+}

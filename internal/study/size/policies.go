@@ -167,16 +167,26 @@ func (a *Answer) ownNotes() (notes notice.List) {
 		}
 	}
 
+	var joined notice.List
 	for _, same := range lists.GroupBy(all, notice.Note.String) {
 		n := slices.MaxFunc(same, func(x, y notice.Note) int { return cmp.Compare(x.Weight, y.Weight) })
 		n.Policies = lists.Distinct(lists.Map(same, func(n notice.Note) string { return n.Policies[0] }))
-		switch {
-		case n.Code == oneBurst && notes.Has(oneBurst): // one policy's figures are enough for a headline
-			n.Weight = notice.Background
-		case len(n.Policies) < len(a.Policies):
+		if len(n.Policies) < len(a.Policies) {
 			n.Short = text.List(n.Policies) + ": " + n.Brief()
 		}
-		notes = append(notes, n)
+		joined = append(joined, n)
+	}
+
+	// A screen has room for the figures of only one policy in each kind of note.
+	for _, kind := range lists.GroupBy(joined, func(n notice.Note) notice.Code { return n.Code }) {
+		others := lists.Distinct(slices.Concat(lists.Map(kind[1:], func(n notice.Note) []string { return n.Policies })...))
+		isOnePerPolicy := !slices.ContainsFunc(kind[0].Policies, func(policy string) bool { return slices.Contains(others, policy) })
+		for _, n := range kind {
+			if others != nil && isOnePerPolicy {
+				n.Short = kind[0].Brief() + " Likewise under " + text.List(others) + "."
+			}
+			notes = append(notes, n)
+		}
 	}
 	return notes
 }

@@ -53,6 +53,9 @@ func (p *Point) ends(metric string) string {
 
 // opening has what to do under one policy, and the further decisions.
 func (f *PolicyResult) opening(q *Question) (o answer.Opening) {
+	// A poor match must not headline a smaller cluster. Nor must an assumed scheduler, since a log with room fits any.
+	isInDoubt := f.Match == record.Poor || q.hasLog && q.PolicyAssumed
+
 	switch {
 	case f.Refusal != nil:
 		o.IsRefusal = true
@@ -66,7 +69,7 @@ func (f *PolicyResult) opening(q *Question) (o answer.Opening) {
 		o.Also = f.ConditionalSize()
 	case f.Purchase != nil && q.isWhole:
 		o.Headline, o.Also = divide(f.wholeSentences(q))
-	case f.Purchase != nil && f.Today.suffices() && f.Match == record.Poor: // such a replay must not headline a smaller cluster
+	case f.Purchase != nil && f.Today != nil && f.Today.suffices() && isInDoubt:
 		sentences := f.shortAnswer(q)
 		o.Headline, o.Also = divide(slices.Concat(sentences[:1], f.shortToday(q), sentences[1:], f.shortMargins(q)))
 	default:

@@ -1,6 +1,7 @@
 package size
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -37,6 +38,8 @@ type Refusal struct {
 	Remedy   string   // names a flag, so a page leaves it out; may be ""
 
 	NodesOfLog string // the value of --nodes that the recorded use suggests, if the given one is in doubt
+
+	code notice.Code // of the finding, if that is not the Obstacle
 }
 
 // The remedies that name a flag.
@@ -52,13 +55,14 @@ func (r *Refusal) Sentences(what string) []string {
 
 // Note returns the finding that stops the answer.
 func (r *Refusal) Note() notice.Note {
-	return notice.Doubt(notice.Code(r.Obstacle), "%s", r.Because).WithRemedy(". ", "%s", r.Remedy).Weighing(notice.StopsAnswer)
+	return notice.Doubt(cmp.Or(r.code, notice.Code(r.Obstacle)), "%s", r.Because).WithRemedy(". ", "%s", r.Remedy).Weighing(notice.StopsAnswer)
 }
 
 // RefusalOfLoad words one or more record.Doubts.
 func RefusalOfLoad(doubts notice.List) *Refusal {
 	if unit := doubts.Only(notice.AssumedUnit); unit != nil { // the other doubts may follow from it
-		return &Refusal{Obstacle: DoubtfulLoad, Because: unit[0].Text, Remedy: strings.TrimSuffix(text.Sentence(unit[0].Remedy), ".")}
+		remedy := strings.TrimSuffix(text.Sentence(unit[0].Remedy), ".")
+		return &Refusal{Obstacle: DoubtfulLoad, Because: unit[0].Text, Remedy: remedy, code: notice.AssumedUnit}
 	}
 	others := lists.Map(doubts[1:], func(n notice.Note) string { return "Also, " + n.Subject() + "." })
 	return &Refusal{Obstacle: DoubtfulLoad, Because: doubts[0].Subject(), More: others, Remedy: acceptLoad}
@@ -83,8 +87,7 @@ func (s *search) refusal(today *Today) *Refusal {
 	// cure stays in every range. Any other size rests on the simulation alone.
 	// So does one for an assumed scheduler under which jobs wait far longer than they did: nodes and changes would get credit for
 	// curing waits that the cluster does not have. A batch scheduler adds none of its own.
-	isGuess := q.PolicyAssumed && s.label != scenario.Batch
-	if !s.isAudited() || isGuess && s.record.OverstatesWaits() {
+	if !s.isAudited() || s.assumesKubernetes() && s.record.OverstatesWaits() {
 		if short := q.shortLog(today); short != nil {
 			return short
 		}
@@ -100,6 +103,14 @@ func (s *search) refusal(today *Today) *Refusal {
 			Remedy: "Give the account of the dump that permission, and dump again"}
 	}
 	return nil
+}
+
+// assumesKubernetes reports whether the search is under a scheduler of Kubernetes that the cluster is only taken to run.
+func (s *search) assumesKubernetes() bool {
+	given := s.q.given
+	own := lists.Find(given.Policies, func(c *scenario.PolicyChoice) bool { return c.Label == s.label })
+	isAssumed := s.q.PolicyAssumed && own != nil && s.label == given.Today().Policy
+	return isAssumed && own.Root() != scenario.Batch && own.Root() != "slurm"
 }
 
 // isAudited reports whether the record has the waits of each job for six days, and covers the first target.

@@ -53,10 +53,10 @@ func (f *PolicyResult) simulatedToday(q *Question) string {
 	switch {
 	case t.Met != t.suffices():
 		return fmt.Sprintf("%s %s the target in the simulation, but not with corrected waits.", nodes, verb)
-	case t.point.onlyOverloaded:
+	case t.point.Overloaded:
 		return fmt.Sprintf("%s %s the target, because more work arrives than %s can do.", nodes, verb, cmp.Or(t.point.OverloadedPart(), "they"))
-	case t.point.passedOver:
-		return fmt.Sprintf("%s %s the target, because %s can never fit.", nodes, verb, text.Count(t.point.Undone.NeverFits.Jobs, "job"))
+	case t.point.Excluded:
+		return fmt.Sprintf("%s %s the target, and %s can never fit.", nodes, verb, text.Count(t.point.Undone.NeverFits.Jobs, "job"))
 	case t.Met && f.Match == record.Poor:
 		return fmt.Sprintf("%s %s the target in the simulation.", nodes, verb)
 	case t.Met && q.limits == record.LimitsUnknown:
