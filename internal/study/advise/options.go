@@ -19,7 +19,6 @@ type option struct {
 	reached        time.Duration // the highest ceiling at which its first replay has stopped, or 0
 	runs           int           // that it has taken from the budget
 	from           *option       // the current setup when it first ran
-	wasCurrent     bool
 	objection      metrics.DeclineReason
 }
 
