@@ -9,7 +9,7 @@ import (
 // mix is a population of jobs: classes in fixed proportions.
 type mix struct {
 	name       string
-	classes    []class // their slots add up to blockJobs
+	classes    []class // by ascending size; their slots add up to blockJobs
 	models     []modelChoice
 	gangsThird bool // gangs have a third of every block's GPU-hours, see block.balance
 }
@@ -130,6 +130,15 @@ var mixes = [...]mix{
 // Mixes returns the names of the synthetic mixes.
 func Mixes() []string {
 	return lists.Map(mixes[:], func(m mix) string { return m.name })
+}
+
+// LargestJobOf returns the GPUs of the largest job of a mix, or 0 if there is no such mix.
+func LargestJobOf(name string) int32 {
+	m := lookupMix(name)
+	if m == nil {
+		return 0
+	}
+	return m.class(blockJobs - 1).gpus
 }
 
 // ModelChoice lists the models for jobs of up to MaxGPUs GPUs; 0 means unbounded.

@@ -5,6 +5,7 @@ import (
 	"math"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -68,6 +69,44 @@ func TestExpectedWork(t *testing.T) {
 		if got := mustResolve(t, text).Expected; !reflect.DeepEqual(got, want) {
 			t.Errorf("%s:\nExpected = %+v, want %+v", text, got, want)
 		}
+	}
+}
+
+func TestTeamsArriveOverOnePeriod(t *testing.T) {
+	const team = "workload:\n  jobs:\n  - {id: tune, gpus: 8, duration: 12h, submitEvery: 12h, arrivals: random}\n  - "
+	for _, c := range []struct {
+		name, other string
+		days, mean  float64
+		isWarned    bool
+	}{
+		{"a stated count", "{id: a, gpus: 4, duration: 1d, submitEvery: 1d, count: 365, arrivals: random}", 365, 12, false},
+		{"a count by the clock", "{id: a, gpus: 4, duration: 1d, submitEvery: 1d, count: 365}", 365, 12, false},
+		{"a short count", "{id: a, gpus: 4, duration: 1d, submitEvery: 1d, count: 7, arrivals: random}", 28, 9, true},
+		{"rare jobs", "{id: a, gpus: 9, duration: 10d, submitEvery: 90d, arrivals: random}", 900, 9, false},
+		{"long jobs", "{id: a, gpus: 2, duration: 60d, submitEvery: 10d, arrivals: random}", 600, 20, false},
+		{"a late team", "{id: a, gpus: 4, duration: 1d, submit: 28d, submitEvery: 1d, arrivals: random}", 56, 10, false},
+		{"a service", "{id: a, gpus: 16, duration: 365d}", 28, 24, false},
+	} {
+		s := mustResolve(t, team+c.other)
+		tunes := lists.Filter(jobsIn(s), func(j workloads.Job) bool { return strings.HasPrefix(j.ID, "tune") })
+		if days := float64(len(tunes)) / 2; days != c.days {
+			t.Errorf("%s: the first team arrives for %g days, want %g", c.name, days, c.days)
+		}
+		if got := s.Expected.MeanGPUs; math.Abs(got-c.mean) > 1e-6 {
+			t.Errorf("%s: the mean is %g GPUs, want %g", c.name, got, c.mean)
+		}
+		if got := s.Warnings.Has("arrivals-end-early"); got != c.isWarned {
+			t.Errorf("%s: warned = %v, want %v", c.name, got, c.isWarned)
+		}
+	}
+}
+
+func TestAMixArrivesAsLongAsTheListedJobs(t *testing.T) {
+	const mix = "workload:\n  synthetic: {mix: llm, demandGPUs: 8}\n"
+	alone := mustResolve(t, mix).Config.NumJobs()
+	s := mustResolve(t, mix+"  jobs: [{id: a, gpus: 1, duration: 1h, submitEvery: 28d, arrivals: random}]")
+	if got, want := s.Config.NumJobs(), 10*alone+10; got != want {
+		t.Errorf("there are %d jobs, want the %d of ten times four weeks", got, want)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Seeds is the axis with which made-up jobs are swept. With one draw, a slower network can win by chance.
@@ -41,7 +42,7 @@ func (s *Start) StateDemand() error {
 	gpus := float64(s.ListedGPUs() / topology.Milli)
 	mix.DemandGPUs = cmp.Or(mix.DemandGPUs, math.Round(mix.Load*gpus*digits)/digits)
 	mix.Load = 0
-	mix.LargestJobGPUs = mix.LargestJob()
+	mix.LargestJobGPUs = min(mix.LargestJob(), workloads.LargestJobOf(mix.Mix))
 	mix.CheckpointCost = cmp.Or(mix.CheckpointCost, new(file.Duration(0)))
 
 	var c Changes

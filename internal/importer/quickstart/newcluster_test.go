@@ -39,6 +39,15 @@ func TestANewClusterStatesItsDemandInGPUs(t *testing.T) {
 	}
 }
 
+func TestANewClusterStatesNoLargerJobThanItsMixHas(t *testing.T) {
+	for mix, want := range map[string]int32{"deep-learning": 64, "llm": 512, "pretraining": 1024} {
+		f := newCluster(t, "64x8x8", "workload.synthetic.mix="+mix, "workload.synthetic.jobs=10")
+		if got := f.Workload.Synthetic.LargestJobGPUs; got != want {
+			t.Errorf("%s: largestJobGPUs = %d, want %d", mix, got, want)
+		}
+	}
+}
+
 func TestListedJobsReplaceTheMix(t *testing.T) {
 	f := newCluster(t, "2x8", "workload.jobs=[{id: a, gpus: 8, duration: 1h, submitEvery: 1d, arrivals: random}]")
 	if f.Workload.Synthetic != nil || !f.IsNewCluster() {

@@ -76,7 +76,7 @@ func syntheticJobs(w *file.Workload, seed uint64, cluster *clusters.Cluster, r *
 	if !withinLimit(p.To("jobs"), limits.Jobs, int64(given.Jobs), r) {
 		return jobList{}
 	}
-	stream := drawMix(p, given, seed, cluster, r)
+	stream := drawMix(p, given, periodOf(w), seed, cluster, r)
 	if stream == nil {
 		return jobList{}
 	}
@@ -105,7 +105,7 @@ func syntheticJobs(w *file.Workload, seed uint64, cluster *clusters.Cluster, r *
 }
 
 // drawMix returns nil after an error.
-func drawMix(p decode.Path, given *file.SyntheticJobs, seed uint64, cluster *clusters.Cluster, r *stage.Report) iter.Seq[*workloads.Job] {
+func drawMix(p decode.Path, given *file.SyntheticJobs, period int64, seed uint64, cluster *clusters.Cluster, r *stage.Report) iter.Seq[*workloads.Job] {
 	amount, ok := r.OneOf(p, []string{"demandGPUs", "load"}, given.DemandGPUs != 0, given.Load != 0)
 	if !ok {
 		return nil
@@ -113,6 +113,11 @@ func drawMix(p decode.Path, given *file.SyntheticJobs, seed uint64, cluster *clu
 	mix := workloads.Synthetic{
 		Mix: given.Mix, Jobs: given.Jobs, Load: given.Load, StartHour: given.StartHour, SharePodSets: true,
 		ClusterGPUs: loadGPUs(given.Shares, cluster), NodeGPUs: cluster.NodeGPUs, Seed: seed,
+	}
+
+	if most := workloads.LargestJobOf(given.Mix); given.LargestJobGPUs > most {
+		r.Fail(p.To("largestJobGPUs"), "%d: expected at most %d, the largest job of the mix %s; workload.jobs takes any size", given.LargestJobGPUs, most, given.Mix)
+		return nil
 	}
 
 	// A mix shrinks its jobs to half of ClusterGPUs. So the stated largest job decides those GPUs, and the nodes do not.
@@ -126,7 +131,7 @@ func drawMix(p decode.Path, given *file.SyntheticJobs, seed uint64, cluster *clu
 		mix.Load = demandGPUs(given, cluster) / float64(mix.ClusterGPUs)
 	}
 	if mix.Jobs == 0 {
-		mix.Jobs = jobsOfPeriod(mix)
+		mix.Jobs = jobsOfPeriod(mix, period)
 	}
 
 	stream, err := mix.Stream()
@@ -145,8 +150,8 @@ func drawMix(p decode.Path, given *file.SyntheticJobs, seed uint64, cluster *clu
 	return stream
 }
 
-// jobsOfPeriod returns how many jobs of a mix arrive in madeUpPeriod. No seed changes that number.
-func jobsOfPeriod(mix workloads.Synthetic) int {
+// jobsOfPeriod returns how many jobs of a mix arrive in a period, in ns. No seed changes that number.
+func jobsOfPeriod(mix workloads.Synthetic, period int64) int {
 	const sample, most = 4096, 20_000
 	mix.Jobs, mix.Seed = sample, 1
 	stream, err := mix.Stream()
@@ -158,7 +163,8 @@ func jobsOfPeriod(mix workloads.Synthetic) int {
 	for j := range stream {
 		last = j.Submit
 	}
-	return int(min(most, math.Ceil(sample*float64(madeUpPeriod)/float64(max(1, last)))))
+	usual := min(most, math.Ceil(sample*float64(madeUpPeriod)/float64(max(1, last))))
+	return int(usual * (float64(period) / float64(madeUpPeriod)))
 }
 
 // demandGPUs returns the GPUs that a mix asks for on average.
