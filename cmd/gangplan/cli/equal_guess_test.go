@@ -35,6 +35,29 @@ func askWithTwoFirstGuesses(t *testing.T) {
 
 	expectOneAnswer(t, sizes...)
 	expectOneAnswer(t, headlines...)
+	askForQuotasWithTwoFirstGuesses(t)
+}
+
+func askForQuotasWithTwoFirstGuesses(t *testing.T) {
+	const teams = `apiVersion: gangplan/v1alpha1
+kind: Scenario
+workload:
+  jobs:
+  - {id: train, tenant: llm, gpus: 16, duration: 10h, count: 20, submitEvery: 6h, arrivals: random}
+  - {id: test, tenant: speech, gpus: 4, duration: 6h, count: 60, submitEvery: 2h, arrivals: random}
+policies: [gang]
+seed: 1
+`
+	var delays []way[float64]
+	for _, racks := range []string{"2", "24"} {
+		write(t, "teams.yaml", teams+"cluster: {synthetic: {hosts: 2, gpus: 8, racks: "+racks+"}}")
+		const question = "teams.yaml --quotas llm=16,speech=8 --vary nodes=6,8"
+		swept := verdictOfSweep(t, question).Values[0].WorkDelaySeconds
+		curve := answerOf[size.Answer](t, "size "+question+" --all --target delay.work_seconds<=1000h").Policies[0].Curve
+		sized, _ := curve[0].Seeds[0].Metrics.Get("delay.work_seconds")
+		delays = append(delays, way[float64]{"sweep from " + racks + " racks", *swept}, way[float64]{"size from " + racks + " racks", sized})
+	}
+	expectOneAnswer(t, delays...)
 }
 
 func TestAPlanOfANewClusterIsStored(t *testing.T) {

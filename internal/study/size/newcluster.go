@@ -30,6 +30,19 @@ func buysOneKind(s *scenario.Scenario) bool {
 	return len(f.Offers) == 0 && len(f.Rented) == 0 && len(f.Scale.Nodes) == 0 && len(s.Kinds()) == 1
 }
 
+// QuotasAsShares returns the pairs of a path and a value that make a new cluster's quotas shares of any size, so that the
+// first guess does not scale them. There are none if the scenario says how they scale. Its scale.cluster must be 1.
+func QuotasAsShares(listed *scenario.Scenario) []string {
+	scale := listed.Parsed().Scale
+	total, isLimit := scenario.TotalGPUQuota(listed.Config)
+	hasQuotas := listed.StatesLimits() && isLimit && total >= topology.Milli
+	mayGrow := scale.BaseGPUs == 0 && (scale.Quotas == "" || scale.GrowsQuotas())
+	if !IsWhole(listed) || !hasQuotas || !mayGrow {
+		return nil
+	}
+	return []string{"scale.quotas", "proportional", "scale.baseGPUs", strconv.FormatInt(total/topology.Milli, 10)}
+}
+
 // dropGuess rewrites the fields through which the number of a new cluster's nodes would still reach its size.
 func (q *Question) dropGuess(given *scenario.Scenario) error {
 	listed, err := q.scaledBy("1")
@@ -37,14 +50,9 @@ func (q *Question) dropGuess(given *scenario.Scenario) error {
 		return err
 	}
 	f := given.Parsed()
-	var pairs []string
 
-	// 1. Quotas become shares of each size, unless the scenario says how they scale.
-	total, isLimit := scenario.TotalGPUQuota(listed.Config)
-	mayGrow := f.Scale.BaseGPUs == 0 && (f.Scale.Quotas == "" || f.Scale.GrowsQuotas())
-	if given.StatesLimits() && isLimit && mayGrow && total >= topology.Milli {
-		pairs = []string{"scale.quotas", "proportional", "scale.baseGPUs", strconv.FormatInt(total/topology.Milli, 10)}
-	}
+	// 1. Quotas become shares of each size.
+	pairs := QuotasAsShares(listed)
 
 	// 2. Each size is cut from one ample cluster of the same racks, or from one large rack. Copies of the guess would
 	// have other zones and names for each guess. Events may name the nodes as they are.

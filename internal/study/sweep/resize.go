@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -19,6 +20,7 @@ import (
 
 const (
 	factorField = "scale.cluster"
+	baseField   = "scale.baseGPUs"
 	racksField  = "cluster.synthetic.racks"
 	hostsField  = "cluster.synthetic.hosts"
 	gpusField   = "cluster.synthetic.gpus"
@@ -33,7 +35,7 @@ type resizing struct {
 // resize returns the overrides that a cell runs with. The error is that of an invalid value or scenario.
 func resize(e *study.Evaluator, set []file.Override) ([]file.Override, error) {
 	r := &resizing{e, slices.Clone(set)}
-	for _, step := range []func() error{r.spellOutShape, r.spellOutRacks, r.scaleByRacks, r.keepBase, r.scaleToNodes} {
+	for _, step := range []func() error{r.spellOutShape, r.spellOutRacks, r.scaleByRacks, r.shareQuotas, r.keepBase, r.scaleToNodes} {
 		if err := step(); err != nil {
 			return nil, err
 		}
@@ -163,6 +165,32 @@ func factor(count, today int) string {
 	return strconv.FormatFloat(float64(count)/float64(today), 'f', -1, 64)
 }
 
+// shareQuotas gives a size of a new cluster the quotas that a search for its size gives it.
+func (r *resizing) shareQuotas() error {
+	at := slices.IndexFunc(r.set, func(o file.Override) bool { return matrix.MayResize(o.Path.String()) })
+	if at < 0 || !r.Base.IsNewCluster() {
+		return nil
+	}
+	origin := r.set[at].Value.Origin
+	listed, err := r.unscaled(origin)
+	if err != nil {
+		return err
+	}
+	return r.add(origin, size.QuotasAsShares(listed)...)
+}
+
+// unscaled resolves the cell with the nodes that it lists.
+func (r *resizing) unscaled(origin string) (*scenario.Scenario, error) {
+	listed := &resizing{r.Evaluator, slices.DeleteFunc(slices.Clone(r.set), isNodeCount)}
+	if err := listed.add(origin, factorField, "1"); err != nil {
+		return nil, err
+	}
+	s, _, err := r.Resolve(listed.set)
+	return s, err
+}
+
+func isNodeCount(o file.Override) bool { return o.Path.String() == matrix.NodesPath }
+
 // keepBase lets proportional quotas and made-up jobs refer to the scenario's own cluster, although the cell lists other nodes.
 func (r *resizing) keepBase() error {
 	base := r.Base
@@ -171,13 +199,13 @@ func (r *resizing) keepBase() error {
 	growsQuotas := base.Scale.GrowsQuotas() && len(base.Flavors) <= 1
 	refersToSize := growsQuotas || base.Workload.Synthetic != nil
 	at := slices.IndexFunc(r.set, changesCluster)
-	if at < 0 || !refersToSize || base.Scale.BaseGPUs != 0 {
+	hasBase := base.Scale.BaseGPUs != 0 || r.find(baseField) >= 0
+	if at < 0 || !refersToSize || hasBase {
 		return nil
 	}
 
 	listedGPUs := func(set []file.Override) int64 {
-		isCount := func(o file.Override) bool { return o.Path.String() == matrix.NodesPath }
-		s, _, invalid := r.Resolve(slices.DeleteFunc(slices.Clone(set), isCount))
+		s, _, invalid := r.Resolve(slices.DeleteFunc(slices.Clone(set), isNodeCount))
 		if invalid != nil { // the axes complete the scenario, or the cell reports the error
 			return 0
 		}
@@ -187,7 +215,7 @@ func (r *resizing) keepBase() error {
 	if today == 0 || today == listedGPUs(r.set) {
 		return nil
 	}
-	return r.add(r.set[at].Value.Origin, "scale.baseGPUs", strconv.FormatInt(today, 10))
+	return r.add(r.set[at].Value.Origin, baseField, strconv.FormatInt(today, 10))
 }
 
 // scaleToNodes replaces a number of nodes by a field that yields it. The other overrides may change the cluster that is scaled.
@@ -202,11 +230,7 @@ func (r *resizing) scaleToNodes() error {
 		return err
 	}
 
-	unscaled := &resizing{r.Evaluator, slices.Clone(r.set)}
-	if err := unscaled.add(given.Origin, factorField, "1"); err != nil {
-		return err
-	}
-	declared, _, err := r.Resolve(unscaled.set)
+	declared, err := r.unscaled(given.Origin)
 	switch {
 	case err != nil:
 		return err
@@ -224,6 +248,7 @@ func growsWithinRack(s *scenario.Scenario) bool {
 	f := s.Parsed()
 	shape := f.Cluster.Synthetic
 	isOnePlainRack := shape != nil && shape.Counts["hosts"] == s.Nodes() && shape.NVLinkHosts <= 1
-	refersToSize := f.Workload.Synthetic != nil && !f.IsNewCluster() || f.Scale.Quotas == "proportional"
+	hasShares := f.IsNewCluster() && f.Scale.BaseGPUs != 0
+	refersToSize := f.Workload.Synthetic != nil && !f.IsNewCluster() || f.Scale.GrowsQuotas() && !hasShares
 	return isOnePlainRack && !refersToSize
 }
