@@ -44,7 +44,7 @@ func (a *Answer) brief() *answer.Brief {
 	}
 
 	var rows []ranking.Row
-	labels := append([]string{answer.BaseLabel(a.IsWhatIf)}, lists.Map(a.Changes, func(c Advice) string { return "+ " + c.Label() })...)
+	labels := append([]string{cmp.Or(a.guessLabel(), answer.BaseLabel(a.IsWhatIf))}, lists.Map(a.Changes, func(c Advice) string { return "+ " + c.Label() })...)
 	for i, label := range labels {
 		rows = append(rows, ranking.Row{Labels: []string{label}, Candidate: &ranking.Candidate{Runs: []*metrics.Run{&a.Setups[i]}}})
 	}
@@ -122,5 +122,13 @@ func (a *Answer) baseline() string {
 	if a.IsWhatIf {
 		return "before the change"
 	}
-	return "today"
+	return cmp.Or(a.guessLabel(), "today")
+}
+
+// guessLabel names the setup of a new cluster, which has no today. It is "" for any other.
+func (a *Answer) guessLabel() string {
+	if a.Expected == nil || a.IsWhatIf {
+		return ""
+	}
+	return "your scenario"
 }

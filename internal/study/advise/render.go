@@ -1,6 +1,7 @@
 package advise
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -67,12 +68,13 @@ func (a *Answer) changesGrid() *tableprint.Grid {
 	g := &tableprint.Grid{Title: a.measuredJobs(), Words: 1,
 		Header: []string{"change", "work delay", "saves", "job delay", "saves", "discards GPU-h", "losers"}}
 	const none = tableprint.None
+	base := cmp.Or(a.guessLabel(), "today")
 	if a.Verdict == Unranked || a.Verdict == Doubtful {
-		g.Rows = [][]string{{"today", none, none, none, none, none, none}}
+		g.Rows = [][]string{{base, none, none, none, none, none, none}}
 		return g
 	}
 	work, job := a.Before.delayTexts()
-	g.Rows = [][]string{{"today", work, "", job, "", "", ""}}
+	g.Rows = [][]string{{base, work, "", job, "", "", ""}}
 	measures := []*Measures{&a.Before}
 	for _, c := range a.Changes {
 		work, job = c.After.delayTexts()

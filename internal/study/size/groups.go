@@ -191,6 +191,9 @@ func (f *PolicyResult) quotaNotes(q *Question) notice.List {
 			"from each other, fewer nodes might do.", label(below.Values)).
 			WithRemedy(": ", "run advise before you buy").
 			WithShort("Jobs wait mostly for quota, so borrowing may save nodes: run advise first.")
+		if q.isWhole { // advise would run the nodes of the first guess
+			n = n.WithShort("Jobs wait mostly for quota, so borrowing may save nodes: enter this size and its quotas, and run advise.")
+		}
 		return notice.List{n}
 	}
 	last := f.decisive()
