@@ -38,19 +38,14 @@ func (s *search) choose() (*option, error) {
 		return s.today, err
 	}
 
-	// 2. Move from it to better setups, for as long as there is one.
+	// 2. Move from it to better setups, for as long as there is one. The last one has all replays too.
 	mayHaveFewReplays := s.rivalReplays < s.replays
 	best, err := s.descend()
-	if err != nil || best == s.today || !mayHaveFewReplays {
+	if err != nil || best == s.today || !mayHaveFewReplays || s.beatsToday(best) {
 		return best, err
 	}
 
-	// 3. The last one gets all replays too, and must still beat today's.
-	if err := s.replay(s.replays, best); err != nil || s.beatsToday(best) {
-		return best, err
-	}
-
-	// 4. Otherwise the first replays have misled the search, which is repeated with all of them.
+	// 3. If that does not beat today's, the first replays have misled the search, which is repeated with all of them.
 	s.rivalReplays = s.replays
 	return s.descend()
 }
@@ -70,14 +65,29 @@ func (s *search) descend() (*option, error) {
 // betterNeighbour returns a setup that is better than the last one of a path, and not on that path. It may be nil.
 func (s *search) betterNeighbour(path []*option) (*option, error) {
 	current := path[len(path)-1]
+	among := func(neighbours func(*option) []*option) (*option, error) {
+		near := lists.Filter(neighbours(current), func(o *option) bool { return !slices.Contains(path, o) })
+		return s.firstBetter(current, near)
+	}
+
+	// 1. A few replays of the current setup are enough to move on from it, but not to rule out its neighbours. Further ones
+	// can raise its worst score, and with that their ceilings.
+	if current.runs < s.replays {
+		if next, err := among(s.oneLightLeverFrom); next != nil || err != nil {
+			return next, err
+		}
+		if err := s.replay(s.replays, current); err != nil {
+			return nil, err
+		}
+	}
+
+	// 2. Try all neighbours against all its replays.
 	for _, neighbours := range []func(*option) []*option{
 		s.oneLightLeverFrom, // what these gain lowers the ceiling of the heavy levers, which then stop early
 		s.oneLeverFrom,
 		s.twoLeversFrom, // one lever can hide the gain of another, or do its work at a lower cost
 	} {
-		near := lists.Filter(neighbours(current), func(o *option) bool { return !slices.Contains(path, o) })
-		next, err := s.firstBetter(current, near)
-		if next != nil || err != nil {
+		if next, err := among(neighbours); next != nil || err != nil {
 			return next, err
 		}
 	}

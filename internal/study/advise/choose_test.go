@@ -165,6 +165,8 @@ func TestARivalGetsAllReplaysOnlyIfTheChoiceIsClose(t *testing.T) {
 			"packing+borrowing", map[string]int{"packing": 5, "packing+borrowing": 5}, 5},
 		{"two replays decline no setup", table{"": late(500), "packing": late(1, 340, 1, 1, 1)},
 			"packing", map[string]int{"packing": 5}, 5},
+		{"the later replays let a stopped neighbour win", table{"": late(500), "packing": late(100, 100, 200, 200, 200), "packing+borrowing": late(110)},
+			"packing+borrowing", map[string]int{"packing": 5, "packing+borrowing": 5}, 5},
 		{"the later replays refute a clear gain", table{"": late(500), "packing": late(10, 10, 900, 900, 900), "borrowing": late(300)},
 			"borrowing", map[string]int{"packing": 5, "borrowing": 5}, 5},
 	} {
