@@ -1,5 +1,7 @@
 package study
 
+import "github.com/gangplan/gangplan/internal/scenario"
+
 // One rule ties the work of a command to the size of its log: a setup gets UsualReplays as long as its jobs, times the
 // weight of its purpose, are at most mostWeightedJobs. Otherwise it gets the fewest that serve that purpose. The size never
 // decides which setups run.
@@ -27,10 +29,18 @@ var (
 )
 
 // Replays returns the number that a log of some jobs gets, unless the user has stated one.
-func (p Purpose) Replays(jobs int) int { return p.Lowered(UsualReplays, jobs) }
+func (p Purpose) Replays(jobs int) int { return p.lowered(UsualReplays, jobs) }
 
-// Lowered returns the replays of an answer for a log that is small enough for the purpose, and otherwise at most the fewest.
-func (p Purpose) Lowered(replays, jobs int) int {
+// Of returns how many of an answer's replays a scenario gets. A number that the user has stated holds for every purpose.
+func (p Purpose) Of(s *scenario.Scenario, replays int) int {
+	if s.Replays > 0 {
+		return replays
+	}
+	return p.lowered(replays, s.Config.NumJobs())
+}
+
+// lowered returns the replays of an answer for a log that is small enough for the purpose, and otherwise at most the fewest.
+func (p Purpose) lowered(replays, jobs int) int {
 	if jobs > mostWeightedJobs/p.weight {
 		return min(max(1, replays), p.fewest)
 	}

@@ -48,3 +48,17 @@ func TestARowWithFewerReplaysIsMarked(t *testing.T) {
 		t.Errorf("legend = %q, want %q", got, want)
 	}
 }
+
+func TestTheRankingCountsTheReplaysIfARivalHasFewer(t *testing.T) {
+	measured := func(name string, counts ...float64) *Candidate {
+		c := withRequeues(name, counts...)
+		c.Runs[0].Metrics = c.Runs[0].Metrics.With(metrics.Values{{Name: "work.jobs", Number: 1}})
+		return c
+	}
+	for want, rival := range map[bool]*Candidate{true: measured("rival", 1, 2), false: measured("rival", 1, 2, 3)} {
+		finding := &Finding{all: []*Candidate{measured("today", 1, 2, 3), rival}}
+		if header := finding.grid(Style{}).Header; slices.Contains(header, "replays") != want {
+			t.Errorf("header = %q, want a column of replays: %v", header, want)
+		}
+	}
+}

@@ -243,7 +243,7 @@ workload: {models: llm, jobs: [{id: j, count: 40, submitEvery: 3h, gpus: 16, dur
 func TestLocalityNeedsJobsThatUseTheNetwork(t *testing.T) {
 	const site = "cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\nfabric: h100-ndr\n"
 	a := find(t, ask(parse(t, site+listed+"  - {id: a, count: 4, gpus: 16, duration: 1h}"), "", "gang"))
-	tried := lists.Map(a.Tried, func(t Tried) string { return t.Name })
+	tried := lists.Map(a.AllTried(), func(t Tried) string { return t.Name })
 	if !slices.Contains(tried, "topology") || strings.Contains(fmt.Sprint(tried), "locality") {
 		t.Errorf("the search tried %v", tried)
 	}

@@ -23,8 +23,8 @@ type Extension struct {
 	Harms bool
 }
 
-// Harms reports whether a change has raised a delay, or may have left work undone. One that was stopped may only have gained too little.
-func (r Result) Harms() bool { return r != Wins && r != Same && r != Uncertain && r != Stopped }
+// Harms reports whether a change has raised a delay, or may have left work undone.
+func (r Result) Harms() bool { return r != Wins && r != Same && r != Uncertain }
 
 // Extension returns nil if a candidate is part of an answer of Find, or does not apply, or is forbidden or refused.
 func (a *Answer) Extension(q *Question, name string) *Extension {

@@ -186,11 +186,7 @@ func (a *Answer) addChanges(ctx context.Context, q *Question, steps ...*step) er
 	}
 
 	for _, st := range steps {
-		replays := search.rivalReplays
-		if st == last {
-			replays = search.replays
-		}
-		after, err := q.measure(ctx, st.to.Scenario, replays)
+		after, err := q.measure(ctx, st.to.Scenario, search.replays)
 		if err != nil {
 			return err
 		}

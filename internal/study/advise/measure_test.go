@@ -86,11 +86,11 @@ func TestAStoppedSetupIsListedAlikeIfItsWholeRunIsAtHand(t *testing.T) {
 	stopping := must(Find(ctx, q))
 
 	isWhole := func(tried Tried) bool { return tried.Result != Stopped || tried.After != nil }
-	if len(stopping.Tried) == 0 || slices.ContainsFunc(stopping.Tried, isWhole) || finished.Load() != study.UsualReplays {
+	if len(stopping.Stopped) == 0 || len(stopping.Tried) > 0 || slices.ContainsFunc(stopping.Stopped, isWhole) || finished.Load() != study.UsualReplays {
 		t.Fatalf("%d runs have ended, want only today's; tried: %+v", finished.Load(), stopping.Tried)
 	}
-	if first := stopping.Tried[0]; first.ScoreSeconds < first.ScoreBeforeSeconds || first.Result.Harms() {
-		t.Errorf("the first trial is %+v, want a bound above today's score, and no known harm", first)
+	if first := stopping.Stopped[0]; first.ScoreSeconds < first.ScoreBeforeSeconds {
+		t.Errorf("the first trial is %+v, want a bound above today's score", first)
 	}
 	if row := strings.Join(stopping.triedGrid().Rows[1], " "); !strings.Contains(row, "at least") {
 		t.Errorf("the row %q does not give its score as a bound", row)
@@ -100,7 +100,7 @@ func TestAStoppedSetupIsListedAlikeIfItsWholeRunIsAtHand(t *testing.T) {
 	for _, o := range stopping.choice.search.tried {
 		must(q.measure(t.Context(), o.Scenario, 1))
 	}
-	if atHand := find(t, q); !reflect.DeepEqual(atHand.Tried, stopping.Tried) || atHand.Runs != stopping.Runs {
-		t.Errorf("got %+v in %d runs, want %+v in %d", atHand.Tried, atHand.Runs, stopping.Tried, stopping.Runs)
+	if atHand := find(t, q); !reflect.DeepEqual(atHand.AllTried(), stopping.AllTried()) || atHand.Runs != stopping.Runs {
+		t.Errorf("got %+v in %d runs, want %+v in %d", atHand.AllTried(), atHand.Runs, stopping.AllTried(), stopping.Runs)
 	}
 }

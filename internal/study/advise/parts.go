@@ -42,7 +42,7 @@ func (q *Question) helpsLaterJobs(ctx context.Context, from, to *setup, replays 
 		return false, nil
 	}
 
-	replays = study.ForCheck.Lowered(replays, from.Config.NumJobs())
+	replays = study.ForCheck.Of(from.Scenario, replays)
 	before, err := q.measure(ctx, parts.heldOutPart(from.Scenario), replays)
 	if err != nil {
 		return false, err

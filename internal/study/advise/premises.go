@@ -73,7 +73,7 @@ func (c *Choice) searchWith(premise ...setting) *search {
 	if invalid != nil {
 		return nil
 	}
-	return newSearch(s.ctx, s.Question, today, study.ForCheck.Lowered(s.replays, s.today.Config.NumJobs()))
+	return newSearch(s.ctx, s.Question, today, study.ForCheck.Of(s.today.Scenario, s.replays))
 }
 
 func (c *Choice) retest(other *search) (*Retest, error) {

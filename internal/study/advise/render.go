@@ -28,12 +28,12 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 		if len(a.Losers) > 0 {
 			part.Tables = append(part.Tables, answer.Table{Grid: losersGrid(a.Losers), Topic: "Who loses"})
 		}
-		if len(a.Tried) > 0 {
+		if len(a.AllTried()) > 0 {
 			part.Tables = append(part.Tables, tried)
 		}
 	} else {
 		shown := changes
-		if a.Verdict != Change && len(a.Tried) > 0 {
+		if a.Verdict != Change && len(a.AllTried()) > 0 {
 			shown = tried
 		}
 		part.Title = a.title() + tableprint.Separator + shown.Title
@@ -147,7 +147,7 @@ func (a *Answer) triedGrid() *tableprint.Grid {
 	last := ""
 	var measures []*Measures
 	var scores [][]string
-	for _, t := range a.Tried {
+	for _, t := range a.AllTried() {
 		jobs, base := "first part", "today"
 		switch {
 		case !a.choseOnFirstPart():
@@ -173,7 +173,7 @@ func (a *Answer) triedGrid() *tableprint.Grid {
 
 		score := scoreText(t.ScoreSeconds)
 		if t.Result == Stopped {
-			score = "at least " + score
+			score = "at least " + tableprint.Rounded(t.ScoreSeconds)
 		}
 		if t.Declined != "" {
 			score += " (" + string(t.Declined) + ")"

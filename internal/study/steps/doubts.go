@@ -19,7 +19,7 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	if choice == nil {
 		return nil
 	}
-	opts.Replays = study.ForCheck.Lowered(opts.Replays, s.Config.NumJobs())
+	opts.Replays = study.ForCheck.Of(s, opts.Replays)
 
 	compared := ranking.StepsOf(lists.Map(outcomes, candidateOf))
 	if whatIfs := compared.WhatIfsToReplay(); opts.Replays > 1 && len(whatIfs) > 0 {

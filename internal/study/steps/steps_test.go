@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -191,7 +190,7 @@ func TestOnALargeLogOnlyTodayAndTheRecommendationGetAllReplays(t *testing.T) {
 	}
 
 	s.SetReplays(study.UsualReplays)
-	if got := advise.RivalReplays(s, s.Replays); got != s.Replays {
+	if got := study.ForRivals.Of(s, s.Replays); got != s.Replays {
 		t.Errorf("a rival gets %d replays, want the stated %d", got, s.Replays)
 	}
 }
