@@ -35,20 +35,23 @@ func commandRow(cmd *cobra.Command) string {
 	var flags []string
 	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) { flags = append(flags, "`--"+f.Name+"`") })
 	usage := strings.ReplaceAll(strings.TrimPrefix(cmd.Parent().CommandPath()+" "+cmd.Use, "gangplan "), "|", `\|`)
-	return fmt.Sprintf("|`%s`|%s.|%s|\n", usage, cmd.Short, strings.Join(groupLogFlags(flags), ", "))
+	return fmt.Sprintf("|`%s`|%s.|%s|\n", usage, cmd.Short, strings.Join(grouped(grouped(flags, "site flags", siteFlags), "log flags", logFlags), ", "))
 }
 
 // logFlags say how a log is read. The reference lists them once, as a group.
 var logFlags = []string{"`--arrivals`", "`--arrivals-only`", "`--columns`", "`--date-order`", "`--decimal`", "`--duration`",
 	"`--format`", "`--gpu-jobs-only`", "`--sheet`", "`--skip-bad-rows`", "`--timezone`"}
 
-// groupLogFlags replaces the logFlags by the name of their group, if names has all of them.
-func groupLogFlags(names []string) []string {
-	others := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(logFlags, name) })
-	if len(names)-len(others) < len(logFlags) {
+// siteFlags describe today's cluster.
+var siteFlags = []string{"`--file`", "`--nodes`", "`--packing`", "`--policy`", "`--price`", "`--quotas`", "`--recorded`", "`--set`", "`--trace`"}
+
+// grouped replaces the flags of a group by its title, if names has all of them.
+func grouped(names []string, title string, group []string) []string {
+	others := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(group, name) })
+	if len(names)-len(others) < len(group) {
 		return names
 	}
-	return append(others, "log flags")
+	return append(others, title)
 }
 
 // taskTable lists the commands of one group of the root's help.
@@ -76,6 +79,7 @@ func TestCommandReference(t *testing.T) {
 	}
 	b.WriteString(taskTable(root, ""))
 	b.WriteString("\n## Shared flags\n")
+	b.WriteString("\nThe *site flags* are " + text.List(siteFlags) + ".\n")
 	b.WriteString("\nThe *log flags* are " + text.List(logFlags) + ".\n")
 	b.WriteString("\nEvery command also accepts the flags of the [limits](limits.md).\n")
 	reporttest.GoldenFile(t, "../../../docs/reference/commands.md", b.String())

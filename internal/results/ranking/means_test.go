@@ -56,7 +56,7 @@ func TestTheRankingCountsTheReplaysIfARivalHasFewer(t *testing.T) {
 		return c
 	}
 	for want, rival := range map[bool]*Candidate{true: measured("rival", 1, 2), false: measured("rival", 1, 2, 3)} {
-		finding := &Finding{all: []*Candidate{measured("today", 1, 2, 3), rival}}
+		finding := &Finding{Outcome: Unranked, all: []*Candidate{measured("today", 1, 2, 3), rival}}
 		if header := finding.grid(Style{}).Header; slices.Contains(header, "replays") != want {
 			t.Errorf("header = %q, want a column of replays: %v", header, want)
 		}
