@@ -150,7 +150,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"size few.csv --nodes 2x8 --policy gang" + target, []string{"because it has only 2 jobs"}},
 		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Review the limit.", "at a limit of 16 GPUs"}},
 		{"size calm.yaml --policy gang" + target, []string{"Today's 2 nodes meet the target", "20% headroom"}},
-		{"size " + gridlock + " --vary nodes=4..8" + target, []string{"under per-pod gangs can deadlock"}},
+		{"size " + gridlock + " --vary nodes=4..8" + target, []string{"per-pod deadlocks"}},
 		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"With your changes, 1 node misses"}},
 	} {
 		t.Run(c.line, func(t *testing.T) {
