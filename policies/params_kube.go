@@ -19,8 +19,8 @@ var binderParams = slices.Concat([]Param{
 		Doc: "choice among nodes with equal scores: the first in the cluster, or one at random (seeded)"},
 	{Name: "sampling", Values: []string{"kube", "off"}, Default: "kube",
 		Doc: "kube scores a rotating sample of feasible nodes in clusters of 100 nodes or more; off scores all"},
-	{Name: "kubernetes", Values: []string{"1.32", "1.34", "1.36"}, Default: "1.34",
-		Doc: "kube-scheduler version, which sets the defaults of backoff and balance"},
+	{Name: "kubernetes", Values: []string{"1.32", "1.34", "1.35", "1.36", "1.37"}, Default: "1.34",
+		Doc: "kube-scheduler version, which sets the defaults of backoff and balance; 1.35 runs as 1.34, and 1.37 as 1.36"},
 	{Name: "backoff", Values: []string{"version", "early", "late"}, Default: "version",
 		Doc: "early (1.33 and later) pops from the backoff queue when no pod is active; applies only if the timing has backoffs"},
 	{Name: "balance", Values: []string{"version", "outcome", "change"}, Default: "version",
@@ -43,7 +43,7 @@ func binderOptions(s Settings) kubescheduler.Options {
 	default:
 		o.DeviceScorer = profile
 	}
-	o.Profile.Balanced.Compared = balance == "change" || balance == "version" && version == "1.36"
+	o.Profile.Balanced.Compared = balance == "change" || balance == "version" && version >= "1.36"
 	return o
 }
 

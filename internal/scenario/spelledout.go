@@ -23,7 +23,7 @@ func (s *Scenario) SpelledOut(c PolicyChoice) map[string]string {
 	spell("strategy", "queue", "StrictFIFO", !s.hasStrategy(quota.BestEffortFIFO))
 	spell("backoff", "version", "late", params["kubernetes"] == "1.32")
 	spell("backoff", "version", "early", true)
-	spell("balance", "version", "change", params["kubernetes"] == "1.36")
+	spell("balance", "version", "change", params["kubernetes"] >= "1.36")
 	spell("balance", "version", "outcome", true)
 	if c.Root() != "gang-topology" {
 		return params

@@ -95,3 +95,34 @@ func TestPodsInPermitBindToANodeThatWasCordonedSince(t *testing.T) {
 		t.Errorf("the jobs start at %v, want the second at 30", got)
 	}
 }
+
+func TestPodGroupsBreakTiesAsPerPodDoes(t *testing.T) {
+	cfg := cluster(t, 32, 1, job(0, 10, 4))
+	inOrder := []int32{0, 1, 2, 3}
+	for _, ties := range []string{"first", "random"} {
+		want := run(t, cfg, "per-pod", params{"ties": ties}).nodes(0)
+		if slices.Equal(want, inOrder) != (ties == "first") {
+			t.Fatalf("per-pod with ties %s: nodes %v", ties, want)
+		}
+		for _, policy := range []string{"native-gang", "coscheduling"} {
+			if got := run(t, cfg, policy, params{"ties": ties}).nodes(0); !slices.Equal(got, want) {
+				t.Errorf("%s with ties %s: nodes %v, want %v", policy, ties, got, want)
+			}
+		}
+	}
+}
+
+// Four single pods fill two racks of two hosts. At 10 s, one host of each rack is free, and at 100 s all are. The gang of
+// two waits for a whole rack. The last two gangs fit no rack, although each PodSet of the last does, and so start at once.
+func TestRequiredLevelHoldsForGangsThatFitADomain(t *testing.T) {
+	twoSets := job(300, 10, 2)
+	twoSets.PodSets = append(twoSets.PodSets, twoSets.PodSets[0])
+	twoSets.PodSets[1].Name = "other"
+	cfg := cluster(t, 4, 1, job(0, 10, 1), job(0, 100, 1), job(0, 10, 1), job(0, 100, 1), job(20, 10, 2), job(200, 10, 3), twoSets)
+
+	for version, start := range map[string]int64{"1.35": 20, "1.36": 100, "1.37": 100} {
+		given := params{"kubernetes": version, "requiredLevel": "rack"}
+		run(t, cfg, "native-gang", given).wantStarts(t, 0, 0, 0, 0, start, 200, 300)
+	}
+	run(t, cfg, "native-gang", nil).wantStarts(t, 0, 0, 0, 0, 20, 200, 300)
+}

@@ -23,7 +23,7 @@ func Declaration() policies.Declaration {
 	return policies.Declaration{
 		Name:    "coscheduling",
 		Doc:     "Coscheduling plugin, built from its specification: pods wait in Permit until their group has minMember",
-		Params:  []policies.Param{timeout.Param, reject.Param, podgroup.Profile, preemption, minResources},
+		Params:  []policies.Param{timeout.Param, reject.Param, podgroup.Profile, preemption, minResources, podgroup.Ties},
 		Pack:    podgroup.Pack,
 		Build:   func(s policies.Settings) sim.Policy { return options(s).Policy(s) },
 		Assumes: func(s policies.Settings, cfg *sim.Config) []string { return options(s).PodByPodNotes(cfg) },

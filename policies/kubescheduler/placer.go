@@ -24,6 +24,9 @@ func NewPlacer(v sim.View, profile *plugins.Profile) *Placer {
 	return p
 }
 
+// UseRandomTies makes the Placer break ties by seed, as Options.RandomTies does for a Binder.
+func (p *Placer) UseRandomTies() { p.k.randomTies = true }
+
 // Observe updates the pod counts of affinity terms and spread constraints.
 func (p *Placer) Observe(v sim.View, s sim.Signal) {
 	switch s.Kind {

@@ -21,13 +21,16 @@ func Declaration() policies.Declaration {
 		Name: "native-gang",
 		Doc:  "kube-scheduler's own gang scheduling, built from its specification: a PodGroup is bound whole or not at all",
 		Params: []policies.Param{
-			{Name: "kubernetes", Values: []string{"1.35", "1.36"}, Default: "1.36",
-				Doc: "1.36 schedules a group in one cycle; in 1.35 its pods keep their nodes in Permit for up to 5 minutes"},
+			{Name: "kubernetes", Values: []string{"1.35", "1.36", "1.37"}, Default: "1.36",
+				Doc: "1.36 schedules a group in one cycle; in 1.35 its pods keep their nodes in Permit for up to 5 minutes; 1.37 runs as 1.36"},
 			{Name: "preemption", Values: []string{"on", "off"}, Default: "on",
 				Doc: "whether a group evicts pods of lower priority if it then fits"},
 			podgroup.Profile,
 			{Name: "disruptionMode", Values: []string{"Pod", "PodGroup"}, Default: "Pod",
 				Doc: "whether 1.36 evicts single pods or whole jobs, for jobs whose PodGroup does not say"},
+			podgroup.Ties,
+			{Name: "requiredLevel", Level: true,
+				Doc: "from 1.36, the level that a gang requires if it names none and fits one domain of it; by default none"},
 		},
 		Pack:  podgroup.Pack,
 		Build: func(s policies.Settings) sim.Policy { return options(s).Policy(s) },
@@ -35,14 +38,27 @@ func Declaration() policies.Declaration {
 			features := append(slices.Clone(unmapped.Queues), unmapped.WorkloadPriorities, unmapped.PreferredTopology, unmapped.Slices,
 				unmapped.NotPreemptable)
 			if s.Get("kubernetes") == "1.35" {
-				features = append(features, unmapped.RequiredTopology, wholeGroups(s))
+				features = append(features, unmapped.RequiredTopology, wholeGroups(s), requiredLevel(s))
 			} else {
 				features = append(features, unmapped.Budgets)
 			}
 			return unmapped.Find(cfg, features...)
 		},
-		Assumes: func(s policies.Settings, cfg *sim.Config) []string { return options(s).PodByPodNotes(cfg) },
+		Assumes: assumptions,
 	}
+}
+
+func assumptions(s policies.Settings, cfg *sim.Config) []string {
+	notes := options(s).PodByPodNotes(cfg)
+	if s.Get("kubernetes") == "1.37" {
+		notes = append(notes, "the gang scheduling of Kubernetes 1.37 is simulated as that of 1.36")
+	}
+	return notes
+}
+
+// requiredLevel is the parameter for which Kubernetes 1.35 has no field.
+func requiredLevel(s policies.Settings) unmapped.Feature {
+	return unmapped.Feature{Name: "requiredLevel", Used: func(*sim.Config) bool { return s.Get("requiredLevel") != "" }}
 }
 
 // wholeGroups is the disruptionMode that Kubernetes 1.35 lacks.
@@ -57,5 +73,6 @@ func options(s policies.Settings) podgroup.Options {
 	if s.Get("kubernetes") == "1.35" {
 		return podgroup.Options{Preemption: preemption, PermitTimeout: permitTimeout, WaitPercent: 100}
 	}
-	return podgroup.Options{Preemption: preemption, WorkloadAware: true, Topology: true, DisruptionMode: s.Get("disruptionMode")}
+	return podgroup.Options{Preemption: preemption, WorkloadAware: true, Topology: true,
+		DefaultLevel: s.Get("requiredLevel"), DisruptionMode: s.Get("disruptionMode")}
 }

@@ -23,19 +23,25 @@ type Options struct {
 	// WorkloadAware chooses the victims for the whole group. Otherwise each pod chooses its own.
 	WorkloadAware bool
 	Topology      bool // honour a required topology level
+	// DefaultLevel, if not empty, is required of the gangs that require none themselves and fit one of its domains.
+	DefaultLevel string
 
 	// The values of podsets.DisruptionModeLabel and MinResourcesLabel for jobs without them. The
 	// latter is empty if the plugin has no minResources.
 	DisruptionMode, MinResources string
 }
 
-// Profile is the parameter that Policy reads.
+// Profile is a parameter that Policy reads.
 var Profile = policies.Param{Name: "profile", Values: []string{"spread", "pack"}, Default: "spread",
 	Doc: "node scoring: spread is kube-scheduler's default, pack is MostAllocated with GPU weight 5"}
 
+// Ties is the other one. Both plugins leave the choice of a pod's node to kube-scheduler, so it means what it does for per-pod.
+var Ties = policies.Param{Name: "ties", Values: []string{"first", "random"}, Default: "first",
+	Doc: "choice among nodes with equal scores: the first in the cluster, or one at random (seeded)"}
+
 // Policy returns per-pod with its Binder replaced.
 func (o Options) Policy(s policies.Settings) sim.Policy {
-	b := &binder{Options: o, profile: plugins.SpreadProfile()}
+	b := &binder{Options: o, profile: plugins.SpreadProfile(), randomTies: s.Get(Ties.Name) == "random"}
 	if s.Get(Profile.Name) == "pack" {
 		b.profile = plugins.PackProfile()
 	}
@@ -47,7 +53,8 @@ func (o Options) Policy(s policies.Settings) sim.Policy {
 
 type binder struct {
 	Options
-	profile *plugins.Profile
+	profile    *plugins.Profile
+	randomTies bool
 	state
 }
 
@@ -100,6 +107,9 @@ func (b *binder) Reset(v sim.View) {
 	b.state = state{placer: kubescheduler.NewPlacer(v, b.profile), groups: make([]group, v.Jobs()),
 		visible: make([]bool, v.Pods()), queue: queue.NewClasses(v.Jobs()), classOf: map[string]int32{},
 		levels: newLevels(v), lowest: order.Highest, preempts: b.Preemption && kubescheduler.PrioritiesDiffer(v)}
+	if b.randomTies {
+		b.placer.UseRandomTies()
+	}
 	if b.preempts {
 		b.scheduled, b.serialOf = order.NewList(order.NewCompactArena(v.Jobs())), slots.New[int64](v.Jobs())
 		for j := int32(0); j < int32(v.Jobs()) && !b.wholeGroups; j++ {

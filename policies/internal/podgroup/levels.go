@@ -1,8 +1,11 @@
 package podgroup
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -62,6 +65,10 @@ func (b *binder) GroupLevel(v sim.View, j int32) (level int32, ok bool) {
 
 // highestRequired returns the highest divided level that a PodSet requires, or -1: a PodGroup has one key.
 func (b *binder) highestRequired(v sim.View, j int32, isDivided func(level int32) bool) int32 {
+	if level := b.defaultLevel(v, j); level >= 0 && isDivided(level) {
+		return level
+	}
+
 	level, sets := int32(-1), v.Template(j).PodSets
 	for i := range sets {
 		if t := &sets[i].Topology; b.Topology && t.Mode == workloads.TopologyRequired {
@@ -72,4 +79,47 @@ func (b *binder) highestRequired(v sim.View, j int32, isDivided func(level int32
 		}
 	}
 	return level
+}
+
+// defaultLevel returns Options.DefaultLevel if that applies to a job, or -1. A PodGroup cannot merely prefer a level, so a
+// gang that is larger than every domain must go without the constraint, or it would never start.
+func (b *binder) defaultLevel(v sim.View, j int32) int32 {
+	if b.DefaultLevel == "" {
+		return -1
+	}
+	job := v.Template(j)
+	requiresLevel := func(s workloads.PodSet) bool { return s.Topology.Mode == workloads.TopologyRequired }
+	if job.Pods() == 1 || slices.ContainsFunc(job.PodSets, requiresLevel) {
+		return -1
+	}
+
+	level := v.Cluster().Level(b.DefaultLevel)
+	if level < 0 {
+		return -1
+	}
+	for domain, end := v.Cluster().DomainsAt(level); domain < end; domain++ {
+		if fitsEmptyDomain(v, j, domain) {
+			return level
+		}
+	}
+	return -1
+}
+
+// fitsEmptyDomain reports whether a domain without other jobs has room for all pods of a job. PodSets with GPUs compete for
+// the nodes, so each of their shapes needs room for all their pods. The same holds among those without GPUs.
+func fitsEmptyDomain(v sim.View, j, domain int32) bool {
+	first, end := v.SetsOf(j)
+	hasGPUs := func(set int32) bool { return v.PodRequest(set)[topology.GPU] > 0 }
+	for set := first; set < end; set++ {
+		var competing int32
+		for other := first; other < end; other++ {
+			if hasGPUs(other) == hasGPUs(set) {
+				competing += v.Count(other)
+			}
+		}
+		if v.Counts(sim.Empty, v.Shape(set))[domain] < competing {
+			return false
+		}
+	}
+	return true
 }
