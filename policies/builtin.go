@@ -14,7 +14,7 @@ import (
 var perPod = Declaration{
 	Name: "per-pod",
 	Pack: packByProfile,
-	Doc:  "default kube-scheduler: pods are scheduled one by one, without quota, gangs or timeout",
+	Doc:  "default kube-scheduler: pods are scheduled one by one, without gangs or timeout",
 	Params: slices.Concat(binderParams, []Param{{Name: "preemption", Values: []string{"on", "off"},
 		Default: "on", Doc: "whether an unschedulable pod preempts pods of lower priority"}}),
 	Configure: func(s Settings, o *Options) {
@@ -64,6 +64,7 @@ func (o Options) Policy() (sim.Policy, error) {
 	version, _ := kueueversion.Lookup(o.Kueue.Version)
 	p := sim.Policy{Admitter: admitter, Binder: binder,
 		Readiness: !o.Kueue.PassThrough, NoGangs: o.Kueue.PassThrough, GPUs: o.Scheduler.DeviceScorer != "",
+		Namespaced:   o.Kueue.PassThrough,
 		TAS:          o.Kueue.Topology != nil,
 		Blind:        o.Kueue.Topology != nil && !version.Has(kueueversion.NodeAffinity),
 		OneTASFlavor: version.Has(kueueversion.OneTASFlavor)}

@@ -10,9 +10,10 @@ import (
 
 // parts says what a policy is made of, and so which settings reach it.
 type parts struct {
-	kueue     *kueue.Options         // nil if the Admitter is the user's alone
-	scheduler *kubescheduler.Options // likewise for the Binder
-	readiness bool                   // see sim.Policy
+	kueue      *kueue.Options         // nil if the Admitter is the user's alone
+	scheduler  *kubescheduler.Options // likewise for the Binder
+	readiness  bool                   // see sim.Policy
+	namespaced bool                   // likewise
 }
 
 // parts returns false if the user's code fails. Register or the run reports that, with its line.
@@ -25,7 +26,7 @@ func (d *Declaration) parts(given map[string]string) (p parts, ok bool) {
 	if d.Configure != nil {
 		var o Options
 		d.Configure(Settings{d, given}, &o)
-		return parts{&o.Kueue, &o.Scheduler, !o.Kueue.PassThrough}, true
+		return parts{&o.Kueue, &o.Scheduler, !o.Kueue.PassThrough, o.Kueue.PassThrough}, true
 	}
 	return partsOf(d.Build(Settings{d, given}))
 }
@@ -42,7 +43,7 @@ func partsOf(policy sim.Policy) (parts, bool) {
 	v, _ := e.Inspect()
 	log := extension.LogOf(v)
 
-	p := parts{readiness: policy.Readiness}
+	p := parts{readiness: policy.Readiness, namespaced: policy.Namespaced}
 	if o, isUsed := log.Kueue.(kueue.Options); isUsed {
 		p.kueue = &o
 	}

@@ -3,6 +3,7 @@ package policies
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/policies/internal/unmapped"
 	"github.com/gangplan/gangplan/policies/kueue"
@@ -19,6 +20,10 @@ func (p parts) unmapped(cfg *sim.Config) []string {
 	passesThrough := p.kueue != nil && p.kueue.PassThrough
 	if !p.readiness && !passesThrough {
 		features = slices.Concat(features, []unmapped.Feature{unmapped.PodsReady, unmapped.ExecutionLimit})
+	}
+	if p.namespaced && unmapped.ResourceQuotasSuffice(cfg) {
+		features = lists.Filter(features, func(f unmapped.Feature) bool { return f.Name != unmapped.Quota.Name })
+		features = append(features, unmapped.Cohorts)
 	}
 	return unmapped.Find(cfg, features...)
 }

@@ -163,7 +163,9 @@ func (e *Engine) deactivateByUser(j int32) {
 	case Queued, Backoff:
 		e.emitFor(CauseDeactivated.why(), Deactivate, j, -1, -1, jb.pods)
 		e.withdraw(j, Deactivated)
-		e.operator.watch(j)
+		for _, o := range e.operators.of(jb.queue) {
+			o.watch(j)
+		}
 		jb.paused = true
 	}
 }

@@ -16,7 +16,7 @@ type ReasonClassifier interface {
 func (tx *Tx) Reclassify(job int32) { tx.e.claimChanged(job) }
 
 // The classes below those of a ReasonClassifier.
-const noClass, latencyClass int32 = -2, -1
+const noClass, resourceQuotaClass, latencyClass int32 = -3, -2, -1
 
 // claimGroup is the members of a claimRun that have one class. It keeps the reasons of their joint
 // claims, which a member copies when it leaves.
@@ -86,6 +86,8 @@ func (e *Engine) claimGroup(l *waitList, g *claimGroup, model int) {
 	why, joint := ReasonLatency, g.class == latencyClass
 	if g.class >= 0 {
 		why, joint = l.classifier.ClassReason(e.tx.View, g.class)
+	} else if g.class == resourceQuotaClass {
+		why, joint = ReasonQuota, true
 	}
 	if !joint {
 		for _, w := range g.members {
@@ -123,6 +125,8 @@ func (e *Engine) classOf(l *waitList, w *waiter) int32 {
 	switch admitted := jb.state == Admitted; {
 	case admitted && jb.podStep == 0, jb.state == Queued && !jb.visible:
 		return latencyClass
+	case e.isSuspendedForQuota(w.job):
+		return resourceQuotaClass
 	case l.classifier == nil, jb.state == Backoff, admitted && jb.onlyGatedLeft():
 		return noClass
 	}
@@ -131,6 +135,9 @@ func (e *Engine) classOf(l *waitList, w *waiter) int32 {
 			s.gated && jb.state == Admitted && s.request[topology.GPU] > 0 {
 			return noClass
 		}
+	}
+	if jb.refusedSets > 0 {
+		return resourceQuotaClass
 	}
 	return l.classifier.ReasonClass(e.tx.View, w.job)
 }

@@ -166,6 +166,9 @@ func (e *Engine) whyUnbound(j int32) Reason {
 	if jb.onlyGatedLeft() {
 		return ReasonGate
 	}
+	if jb.refusedSets > 0 {
+		return ReasonQuota
+	}
 	return e.policy.Binder.Why(e.tx.View, j)
 }
 
@@ -184,6 +187,8 @@ func (jb *job) onlyGatedLeft() bool {
 
 func (e *Engine) whyQueued(j int32) Reason {
 	switch jb := &e.jobs[j]; {
+	case e.isSuspendedForQuota(j):
+		return ReasonQuota
 	case jb.state == Backoff && jb.requeueAt > e.now:
 		e.claimsUntil = min(e.claimsUntil, jb.requeueAt)
 		return ReasonBackoff

@@ -27,6 +27,10 @@ type Config struct {
 	Flavors []topology.Flavor // ResourceFlavors; empty: one that matches all nodes
 	Actions []Action          // sorted by time
 
+	// ResourceQuotas has the indexes of the Queues that are namespaces with a ResourceQuota under a Policy.Namespaced.
+	// The limit of each is the most that the queue could use, borrowing included.
+	ResourceQuotas []int32
+
 	Failures *Failures // nil: only Actions and the Calendar take nodes down
 	Spares   []SparePool
 	Calendar []CalendarEntry

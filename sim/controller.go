@@ -114,6 +114,8 @@ type Policy struct {
 	Batch bool
 	// NoGangs says that the policy ignores a job's MinMember.
 	NoGangs bool
+	// Namespaced says that the policy keeps no quotas itself, so that the engine applies Config.ResourceQuotas.
+	Namespaced bool
 	// PodsAtOnce, if set, tells the two kinds of job under Volcano apart. The pods of a job for which
 	// it is true exist before admission, so their creation takes no time. Any other job is a Volcano
 	// Job, which replaces a pod as soon as it is gone, without a backoff.

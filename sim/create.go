@@ -191,6 +191,12 @@ func (e *Engine) scatterWave(j, end int32, length int64) {
 
 // createPod creates a pod within the Job controller's rate limit.
 func (e *Engine) createPod(p int32) {
+	set := e.pods.At(p).set
+	if e.sets[set].refused != nil && !e.hasQuotaFor(set) { // after a refusal, the controller makes no calls for the other pods
+		e.refusePod(p)
+		return
+	}
+
 	at := e.control.limits.jobs.next(e.now)
 	if at > e.now {
 		e.events.push(at, evPodCreate, p, e.jobs[e.pods.At(p).job].gen)
@@ -199,13 +205,19 @@ func (e *Engine) createPod(p int32) {
 	e.makePod(p)
 }
 
-// makePod creates a pod. One with a topology assignment has a scheduling gate at first.
+// makePod creates a pod, unless a ResourceQuota refuses it. One with a topology assignment has a scheduling gate at first.
 func (e *Engine) makePod(p int32) {
 	pd := e.pods.At(p)
 	if pd.done {
 		return
 	}
 	e.claimChanged(pd.job)
+	if !e.hasQuotaFor(pd.set) {
+		e.refusePod(p)
+		return
+	}
+
+	e.chargePod(pd.set)
 	pd.state, pd.ungated = PodPending, false
 	pd.gen++
 	e.observePod(ObservedPodCreated, p, -1)

@@ -171,6 +171,7 @@ func (tx *Tx) Move(pod, node int32) {
 	e.buf.lost = append(e.buf.lost[:0], pod)
 	e.breakBarrier(j, e.buf.lost, CausePreempted)
 	e.removePod(pod, 0)
+	e.chargePod(e.pods.At(pod).set)
 	e.pods.At(pod).state = PodPending
 	e.assume(pod, node)
 	e.bindAssumed(pod)

@@ -25,6 +25,8 @@ func (e *Engine) alive(ev *event) bool {
 		return !e.jobs[ev.id].gone()
 	case evPodRestart:
 		return e.jobs[ev.id].state == Admitted
+	case evRetry:
+		return e.resourceQuotas.byQueue[ev.id].gen == ev.gen
 	case evUntaint:
 		return e.nodes.cordonGen[ev.id] == ev.gen
 	case evPodGone:
@@ -56,6 +58,8 @@ func (e *Engine) handleAlive(ev *event) {
 		e.bind.woken(e.now)
 	case evUntaint:
 		e.untaint(ev.id)
+	case evRetry:
+		e.resourceQuotas.markChanged(e.resourceQuotas.byQueue[ev.id])
 	case evSpareReleased:
 		e.balance(&e.pools[e.nodes.status[ev.id].pool])
 	case evBackoffLimit:

@@ -24,7 +24,8 @@
 //  3. job deletion, deactivation and activation;
 //  4. arrivals, then other timers;
 //  5. Admitter cycles, pod creation and Binder cycles, until none progresses;
-//  6. samples.
+//  6. retries of refused pods, then the reviews of operators, after each of which step 5 is repeated;
+//  7. samples.
 //
 // So a pod that is ready at its timeout wins. A controller decides at the start of its cycle and is then busy
 // for the cycle's cost.
@@ -131,9 +132,11 @@
 //   - The life of a job: lifecycle.go, create.go, ratelimit.go, pods.go and progress.go. roles.go,
 //     waves.go, partial.go and reclaim.go handle jobs whose pods do not all start and end together.
 //     conditions.go holds a job until it is eligible, and cancel.go withdraws it for its user.
+//     resourcequota.go refuses pods beyond the quota of a namespace, and retries.go creates them later.
 //     restore.go places the jobs that are running at a warm start.
 //   - Disruptions: actions.go, faults.go, restart.go and evict.go. interruptions.go books their cost.
-//     operator.go separates gangs that block each other, and hold.go finds one that holds GPUs for days.
+//     operator.go separates gangs that block each other, operators.go divides that work among
+//     namespaces, and hold.go finds one that holds GPUs for days.
 //   - Capacity over time: capacitysource.go has the interface of actions, of the outages that the
 //     failures*.go files draw, and of the changes that calendar.go plans.
 //     nodestatus.go combines them for each node, spares.go replaces nodes, owners.go reserves them

@@ -50,6 +50,7 @@ const (
 	evVisible                          // 6: a queued job reaches the Admitter
 	evPodWave                          // 6: pods are created
 	evPodCreate                        // 6: a delayed pod creation
+	evRetry                            // 6: the Job controller retries pods that a ResourceQuota has refused
 	evPodVisible                       // 6: a job's created pods reach the Binder
 	evPodUngate                        // 6: a throttled removal of a scheduling gate
 	evReplace                          // 6: a lost pod is replaced
@@ -73,7 +74,7 @@ var rankOf = [numEventKinds]uint8{
 	evOutageStart: 3, evDrain: 3, evEntryTakes: 3, evRented: 3, evBackoffLimit: 3, evIdleNodeNoticed: 6,
 	evBringUp: 2, evUntaint: 2, evTakeDown: 3, evPodRestart: 3, evJobPolicy: 3, evConfigure: 4, evCancel: 4, evEligible: 5, evArrival: 5,
 	evReadyDeadline: 6, evBackoffEnd: 6, evVisible: 6, evPodWave: 6, evPodCreate: 6, evPodVisible: 6, evPodUngate: 6, evReplace: 6, evNodeNoticed: 6, evCheckpointStart: 6,
-	evTimeLimit: 6, evBudget: 6, evNotice: 6, evHoldEnd: 6, evStarvation: 6, evAdmitterWake: 6, evBinderWake: 6,
+	evRetry: 6, evTimeLimit: 6, evBudget: 6, evNotice: 6, evHoldEnd: 6, evStarvation: 6, evAdmitterWake: 6, evBinderWake: 6,
 }
 
 // passive reports whether the kind frees nothing, and so cannot end a deadlock.
@@ -95,7 +96,7 @@ func (k eventKind) endless() bool {
 type event struct {
 	time int64
 	seq  uint64 // rank in the high byte, then the order of scheduling
-	id   int32  // job, pod, node or slot
+	id   int32  // job, pod, node, queue or slot
 	gen  uint32
 	kind eventKind
 }

@@ -20,7 +20,7 @@ var contract = []struct {
 	{3, "a node goes down, containers fail", []eventKind{evTakeDown, evPodRestart, evJobPolicy, evOutageStart, evDrain, evEntryTakes, evRented, evBackoffLimit}},
 	{4, "quota, calendar and configuration changes", []eventKind{evConfigure, evCancel}},
 	{5, "arrivals", []eventKind{evArrival, evEligible}},
-	{6, "all other timers", []eventKind{evReadyDeadline, evBackoffEnd, evVisible, evPodWave, evPodCreate, evPodVisible, evPodUngate, evReplace, evNodeNoticed,
+	{6, "all other timers", []eventKind{evReadyDeadline, evBackoffEnd, evVisible, evPodWave, evPodCreate, evRetry, evPodVisible, evPodUngate, evReplace, evNodeNoticed,
 		evIdleNodeNoticed, evCheckpointStart, evTimeLimit, evBudget, evNotice, evHoldEnd, evStarvation, evAdmitterWake, evBinderWake}},
 }
 

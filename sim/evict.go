@@ -89,7 +89,7 @@ func (e *Engine) releaseQuota(j int32) {
 
 // requeueLater schedules the requeue of an evicted job that has released its quota.
 func (e *Engine) requeueLater(j int32) {
-	if e.operator.keepsSuspended(j) {
+	if e.isSuspended(j) {
 		return
 	}
 	jb := &e.jobs[j]
@@ -141,7 +141,7 @@ func (e *Engine) noticed(j int32) {
 	case Kill:
 		e.fail(j, CauseNotice)
 	case Suspend:
-		e.operator.reviewDue = true
+		e.operators.callFor(e.jobs[j].queue)
 	default:
 		e.evict(j, CauseNotice)
 	}

@@ -1,6 +1,9 @@
 package sim
 
-import "github.com/gangplan/gangplan/sim/ledger"
+import (
+	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/topology"
+)
 
 // ClaimJobByJob turns runs off, which gives the tests an oracle for them.
 func (e *Engine) ClaimJobByJob() {
@@ -23,4 +26,24 @@ func (e *Engine) TenantRates() (kept, walked []int64) {
 		walked = append(walked, int64(m.sums.Allocated[i].Lo), int64(m.sums.Claimed[i].Lo))
 	}
 	return kept, walked
+}
+
+// NamespaceGPUs returns the milli-GPU that are charged to a queue's ResourceQuota, and those of all its pods that exist.
+func (e *Engine) NamespaceGPUs(queue int32) (charged, existing int64) {
+	for _, j := range e.active {
+		jb := &e.jobs[j]
+		for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
+			if pd := e.pods.At(p); jb.queue == queue && pd.state != PodAbsent {
+				existing += e.sets[pd.set].request[topology.GPU]
+			}
+		}
+	}
+	for _, s := range e.terminating.all {
+		if s.node >= 0 && e.jobs[s.job].queue == queue {
+			existing += s.request[topology.GPU]
+		}
+	}
+
+	ns := e.resourceQuotas.byQueue[queue]
+	return ns.limit[topology.GPU] - ns.free[topology.GPU], existing
 }

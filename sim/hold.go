@@ -45,11 +45,9 @@ func (e *Engine) rankHold(j int32) {
 
 // largestHold includes the holds that last until the end.
 func (e *Engine) largestHold() Hold {
-	for _, j := range e.incompleteGangs() {
-		if e.jobs[j].holding {
-			e.meterHold(j)
-			e.rankHold(j)
-		}
+	for _, j := range e.incompleteGangs(func(jb *job) bool { return jb.holding }) {
+		e.meterHold(j)
+		e.rankHold(j)
 	}
 	return e.deadlock.largest
 }

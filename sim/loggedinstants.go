@@ -123,7 +123,7 @@ func (e *Engine) recordBackoff(j int32) {
 	}
 
 	next := jb.requeueAt + e.cfg.Timing.Requeue
-	if e.operator.keepsSuspended(j) {
+	if e.isSuspended(j) {
 		next = Never
 	} else if jb.charged {
 		next = max(next, e.now+e.releaseDelay(j))

@@ -43,6 +43,8 @@ func (e *Engine) whyNever(j int32) string {
 		return why
 	case !e.fitsEmpty(j):
 		return e.whyTooLarge(j)
+	case e.exceedsResourceQuota(j):
+		return "its pods together exceed the ResourceQuota of its queue " + e.quota.Name(jb.queue)
 	}
 	return cmp.Or(e.diagnose(j), e.whyNeverBound(j), "the scheduler would not admit it even on the empty cluster")
 }

@@ -103,6 +103,9 @@ func (e *Engine) removePods(j int32, grace int64) {
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
 		e.removePod(p, grace+e.spread(p))
 	}
+	for set, end := e.tx.SetsOf(j); set < end; set++ {
+		e.endRetries(set)
+	}
 	e.noteHolding(j)
 }
 
@@ -127,8 +130,10 @@ func (e *Engine) removePod(p int32, grace int64) {
 	case PodAbsent:
 		return
 	case PodPending:
+		e.refundPod(pd.set)
 		e.signalPod(PodDeleted, p)
 	case PodAssumed:
+		e.refundPod(pd.set)
 		node := pd.node
 		e.unassume(p)
 		e.signalPod(PodDeleted, p)
@@ -225,6 +230,7 @@ func (e *Engine) endTerminating(id int32) {
 
 // nodeFreed signals that a pod released its resources. Pipelined pods bind first.
 func (e *Engine) nodeFreed(set, pod, node int32) {
+	e.refundPod(set)
 	e.bindPipelined(node)
 	e.releaseSpare(node)
 	e.signal(NodeFreed, e.sets[set].job, pod, set, node)

@@ -64,6 +64,7 @@ func (e *Engine) resetControllers() {
 // setQuota evicts nothing: a queue above its new quota borrows, or admits nothing until it is below.
 func (e *Engine) setQuota(owner int32, items []quota.Item) {
 	e.quota.SetNominal(owner, items...)
+	e.readLimits()
 	e.logQuota(owner)
 	if int(owner) >= e.quota.Len() { // a cohort, whose change all its queues see
 		for q := range int32(e.quota.Len()) {

@@ -118,7 +118,7 @@ func (e *Engine) Finish() *Result {
 	rental.SetTimes(&r.rentalOutput, e.rented.closeBill(e))
 	r.quotas = slices.Clone(e.quotas.steps)
 	r.Idle = e.idle.close(e)
-	r.Interventions = e.operator.interventions
+	r.Interventions = e.operators.interventions()
 	r.LongHold = e.largestHold()
 	r.CrossZoneGangs = e.network.crossZoneGangs
 	r.Usage = e.closeUsage()

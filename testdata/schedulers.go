@@ -40,3 +40,8 @@ var SlurmSites []byte
 //
 //go:embed conformance/kube_scheduler_runs.jsonl.gz
 var KubeScheduler []byte
+
+// ResourceQuota has repeated runs of Jobs under a ResourceQuota, as gzipped JSON Lines.
+//
+//go:embed conformance/resource_quota_runs.jsonl.gz
+var ResourceQuota []byte

@@ -74,11 +74,13 @@ func (defaults policyDefaults) withOwnLosses(c PolicyChoice, notes notice.List) 
 }
 
 // NotesOnExcess returns the notes for a run in which a user's Admitter has admitted a job without quota. They are those
-// of per-pod, so there are none unless a quota is less than the cluster.
+// of per-pod without ResourceQuotas, so there are none unless a quota is less than the cluster.
 func (s *Scenario) NotesOnExcess(c PolicyChoice) notice.List {
 	const quotas = "queue quotas"
 	perPod, _ := policies.Lookup("per-pod")
-	hasQuotas := slices.Contains(perPod.TypedNotes(c.Label, nil, s.Config).IgnoredSettings(), quotas)
+	unenforced := *s.Config
+	unenforced.ResourceQuotas = nil
+	hasQuotas := slices.Contains(perPod.TypedNotes(c.Label, nil, &unenforced).IgnoredSettings(), quotas)
 	isSaid := slices.Contains(s.NotesOn(c).IgnoredSettings(), quotas)
 	if !c.isUndeclared() || !hasQuotas || isSaid {
 		return nil

@@ -51,25 +51,11 @@ const (
 )
 
 func (c *kubeSchedulerCase) check() (Outcome, error) {
-	if len(c.Runs) == 0 {
-		return Outcome{}, errors.New(`"runs" is empty`)
-	}
-	f, err := file.Parse(c.ID, []byte(c.Scenario))
+	cfg, simulated, err := c.simulateSeeds(kubeSchedulerSeeds)
 	if err != nil {
 		return Outcome{}, err
 	}
-	s, err := scenario.Resolve(f, ".")
-	if err != nil {
-		return Outcome{}, err
-	}
-	simulated := make([]gangRun, kubeSchedulerSeeds)
-	for i := range simulated {
-		simulated[i], err = c.simulate(s, uint64(i+1))
-		if err != nil {
-			return Outcome{}, err
-		}
-	}
-	misses := c.misses(s.Config, simulated)
+	misses := c.misses(cfg, simulated)
 	o := Outcome{ID: c.ID, Verdict: Within, Reason: strings.Join(misses, "; ")}
 	switch {
 	case misses != nil && c.KnownMiss != "":
@@ -78,6 +64,28 @@ func (c *kubeSchedulerCase) check() (Outcome, error) {
 		o.Verdict, o.Want, o.Got = Outside, "the figures of the recorded runs", misses
 	}
 	return o, nil
+}
+
+func (c *kubeSchedulerCase) simulateSeeds(seeds int) (*sim.Config, []gangRun, error) {
+	if len(c.Runs) == 0 {
+		return nil, nil, errors.New(`"runs" is empty`)
+	}
+	f, err := file.Parse(c.ID, []byte(c.Scenario))
+	if err != nil {
+		return nil, nil, err
+	}
+	s, err := scenario.Resolve(f, ".")
+	if err != nil {
+		return nil, nil, err
+	}
+	simulated := make([]gangRun, seeds)
+	for i := range simulated {
+		simulated[i], err = c.simulate(s, uint64(i+1))
+		if err != nil {
+			return nil, nil, err
+		}
+	}
+	return s.Config, simulated, nil
 }
 
 func (c *kubeSchedulerCase) simulate(s *scenario.Scenario, seed uint64) (run gangRun, err error) {

@@ -92,7 +92,7 @@ type Suite struct {
 // suites in the order they are shown. A new suite is one file and one line here.
 var suites = []Suite{scenarios, kubeScore, fgd, kueueQuota, kueueCycle, kueueTAS, kueueTASSequences, timelines,
 	maxMin, ringJobs, fluid, collectives, nccl, effects, volcanoSuite, yunikornSuite, liveSuite, kueueLiveSuite, slurmSuite, slurmSitesSuite,
-	kubeSchedulerSuite}
+	kubeSchedulerSuite, resourceQuotaSuite}
 
 // Suites returns every suite.
 func Suites() []Suite { return suites }

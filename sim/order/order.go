@@ -119,6 +119,15 @@ func (l *List) Len() int { return l.size }
 // First returns the first item, or None.
 func (l *List) First() int32 { return l.arena.item(l.head[0]) }
 
+// FirstFrom returns the first item whose key does not come before k, or None.
+func (l *List) FirstFrom(k Key) int32 {
+	at := &l.head
+	for lev := l.top - 1; lev >= 0; lev-- {
+		at = l.arena.seek(at, lev, k)
+	}
+	return l.arena.item(at[0])
+}
+
 // Next returns the item after one of the list, or None.
 func (l *List) Next(item int32) int32 {
 	a := l.arena

@@ -48,6 +48,7 @@ func (o Options) Policy(s policies.Settings) sim.Policy {
 	perPod, _ := policies.Lookup("per-pod")
 	p := perPod.New(nil)
 	p.Binder, p.NoGangs = b, false
+	p.Namespaced = false // no recording shows how these plugins treat a group with refused pods
 	return p
 }
 

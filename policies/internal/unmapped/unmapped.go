@@ -118,6 +118,17 @@ func some[T any](list []T, f func(*T) bool) bool {
 	return false
 }
 
+// Cohorts is what ResourceQuotas lack: each lets its queue use all that it could borrow, whatever the others use.
+var Cohorts = OfQueue("the shares of queues in a cohort", func(q *quota.Queue) bool { return q.Cohort != "" })
+
+// ResourceQuotasSuffice reports whether the engine's ResourceQuotas stand for the queues' quotas. They limit no extended resource.
+func ResourceQuotasSuffice(c *sim.Config) bool {
+	limitsExtended := func(q *quota.Queue) bool {
+		return some(q.Resolved(), func(g *quota.Group) bool { return len(g.Extended) > 0 })
+	}
+	return len(c.ResourceQuotas) > 0 && !some(c.Queues, limitsExtended)
+}
+
 // quotaBinds reports whether a queue has less than the cluster. The default queue has all of it.
 func quotaBinds(c *sim.Config) bool {
 	capacity := hardware.NewService(c.Cluster, c.Spares).Total()

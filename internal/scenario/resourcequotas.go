@@ -1,0 +1,45 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// resolveResourceQuotas returns the queues that have a ResourceQuota. Pending pods count against one, so even a quota of the
+// whole cluster refuses pods. A queue therefore gets none if its quota only stands for the cluster.
+func resolveResourceQuotas(f *file.File, c *sim.Config) (limited []int32) {
+	if !f.HasResourceQuotas() {
+		return nil
+	}
+
+	tree := quota.NewTree(c.Queues, c.Cohorts)
+	capacity := hardware.NewService(c.Cluster, c.Spares).Total()
+	for queue := range int32(len(c.Queues)) {
+		given := lists.Find(f.Queues, func(q *file.Queue) bool { return q.Name == c.Queues[queue].Name })
+		isStated := given != nil && !given.Unlimited && (given.Quota != nil || given.ResourceGroups != nil)
+		isSetLater := slices.ContainsFunc(c.Calendar, func(e sim.CalendarEntry) bool { return e.Do == sim.DoSetQuota && e.Queue == queue })
+		if isStated || isSetLater || isBelowCapacity(tree, queue, capacity) {
+			limited = append(limited, queue)
+		}
+	}
+	return limited
+}
+
+// isBelowCapacity reports whether a queue cannot use all of some resource, even by borrowing.
+func isBelowCapacity(tree *quota.Tree, queue int32, capacity topology.Resources) bool {
+	for resource, lacking := range capacity {
+		for flavor := range int32(tree.Flavors()) {
+			lacking -= min(lacking, tree.Potential(queue, tree.Of(flavor, resource)))
+		}
+		if lacking > 0 && tree.Lists(queue, resource) {
+			return true
+		}
+	}
+	return false
+}
