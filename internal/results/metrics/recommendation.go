@@ -12,6 +12,8 @@ type Recommendation struct {
 
 	// NeedsGuessedNetwork says that Changes would lack topology if the guessed training models were left out.
 	NeedsGuessedNetwork bool `json:"needs_guessed_network,omitempty"`
+	// BlockingDecides says that the delays alone would not pay for Changes, and that gangs block each other without them.
+	BlockingDecides bool `json:"blocking_decides,omitempty"`
 
 	Declined *Declined `json:"declined"` // nil if every setup that had all replays was safe
 }
@@ -63,5 +65,6 @@ type DeclineReason string
 const (
 	MayBeChance  DeclineReason = "chance"  // the gain is within two standard errors
 	LeavesUndone DeclineReason = "undone"  // more work never finishes, or the outcome of a job is unknown
+	IsSlower     DeclineReason = "slower"  // the mean of the two delays is clearly above today's
 	StarvesGroup DeclineReason = "starves" // the worst queue or size class waits over twice as long as today's worst
 )

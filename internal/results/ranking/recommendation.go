@@ -21,11 +21,19 @@ func Recommend(r *metrics.Recommendation) string {
 		return "keep the scheduler: " + delaysClause(r.Before) + "; no change clearly pays"
 	}
 
-	clause := r.Action + ": " + effect(r.Before, r.After)
+	clause := reasonedAction(r) + ": " + effect(r.Before, r.After)
 	if r.NeedsGuessedNetwork {
 		clause += ", if the guessed training models and network are right"
 	}
 	return clause
+}
+
+// reasonedAction gives the reason for changes whose delays do not show it.
+func reasonedAction(r *metrics.Recommendation) string {
+	if r.BlockingDecides {
+		return r.Action + ", as gangs otherwise block each other"
+	}
+	return r.Action
 }
 
 // A Decision has what the headline of a recommendation can name. All but the first may be empty.
@@ -42,7 +50,7 @@ func (d Decision) Sentences() []string {
 	outcome := delaysClause(d.Before)
 	switch {
 	case d.HasChanges():
-		action = d.Action
+		action = reasonedAction(d.Recommendation)
 		outcome = effect(d.Before, d.After)
 	case d.Burst != nil:
 		action, outcome = BurstClauses(d.Burst)

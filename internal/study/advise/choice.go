@@ -66,6 +66,8 @@ func (s *search) describe(best *option) *metrics.Recommendation {
 		Before:  today.delays(),
 		After:   best.replayed.delays(),
 		Losers:  losersOf(best.replayed.losers(today)),
+
+		BlockingDecides: s.blockingDecides(best),
 	}
 
 	unsafe := lists.Filter(s.tried, func(o *option) bool { return o.objection != "" })

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -176,6 +177,13 @@ func (s *search) objectionTo(o *option) metrics.DeclineReason {
 		return ""
 	}
 
+	// The points of blocked gangs may decide a tie, but must not hide a loss.
+	before := today.delays().MeanSeconds()
+	after := o.replayed.delays().MeanSeconds()
+	if after > before && ranking.FarApart(before, after) {
+		return metrics.IsSlower
+	}
+
 	// The replays of both setups have the same submissions, so they are compared in pairs.
 	scores := s.scores(o, o.replayed)
 	gains := s.scores(s.today, today)[:len(scores)]
@@ -209,6 +217,15 @@ func (s *search) scores(o *option, t *trial) (scores []float64) {
 		scores = append(scores, score)
 	}
 	return scores
+}
+
+// blockingDecides reports whether the best setup would not beat today's without the points of blocked gangs.
+func (s *search) blockingDecides(best *option) bool {
+	if best == s.today || best.replayed.finishesMoreThan(s.today.replayed) {
+		return false
+	}
+	byDelays := func(o *option) float64 { return (o.replayed.delays().MeanSeconds() + slackSeconds) * o.price() }
+	return byDelays(best) >= byDelays(s.today)
 }
 
 func (s *search) meanScore(o *option, t *trial) float64 { return stats.Mean(s.scores(o, t)) }

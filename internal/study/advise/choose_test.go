@@ -112,8 +112,10 @@ func TestTheProcedure(t *testing.T) {
 			table{"": late(500), "topology": late(50), "packing": late(100), "packing+borrowing": late(40)}, "packing+borrowing", ""},
 		{"the timeouts exclude each other", "gang", table{"": late(95), "timeout+longer-timeout": late(1)}, "", ""},
 
-		{"blocked gangs pay for gang admission", "per-pod", table{"": blocked(95), "gang-admission": late(110)}, "gang-admission", ""},
-		{"but not at any delay", "per-pod", table{"": blocked(95), "gang-admission": late(120)}, "", ""},
+		{"blocked gangs pay for gang admission", "per-pod", table{"": blocked(95), "gang-admission": late(105)}, "gang-admission", ""},
+		{"but not for a clearly slower setup", "per-pod", table{"": blocked(95), "gang-admission": late(106)}, "", metrics.IsSlower},
+		{"nor for minutes that the slack hides", "per-pod", table{"": blocked(1), "gang-admission": late(3)}, "", metrics.IsSlower},
+		{"nor at any delay", "per-pod", table{"": blocked(95), "gang-admission": late(120)}, "", ""},
 		{"they cost nothing if it is forbidden", "per-pod", table{"": blocked(95), "packing": late(95)}, "", ""},
 
 		{"the first replay must beat today's worst", "gang", table{"": late(95), "packing": late(90, 1, 1, 1, 1)}, "", ""},
@@ -138,6 +140,24 @@ func TestTheProcedure(t *testing.T) {
 				t.Errorf("the delays go from %+v to %+v", r.Before, r.After)
 			}
 		})
+	}
+}
+
+func TestARecommendationSaysIfBlockingDecides(t *testing.T) {
+	blocked := late(95).with(metrics.Interventions, 1)
+	for name, c := range map[string]struct {
+		today, admitted *trial
+		want            bool
+	}{
+		"the delays tie":        {blocked, late(86), true},
+		"the delays pay":        {blocked, late(84), false},
+		"nothing changes":       {blocked, late(200), false},
+		"more work is finished": {late(0).with(metrics.UndoneWork, 500), late(95), false},
+	} {
+		r := chooseFrom(t, "per-pod", table{"": c.today, "gang-admission": c.admitted}).Recommendation
+		if r.BlockingDecides != c.want {
+			t.Errorf("%s: BlockingDecides = %v, want %v", name, r.BlockingDecides, c.want)
+		}
 	}
 }
 
