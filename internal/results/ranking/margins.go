@@ -47,6 +47,12 @@ func farLowerDelay(c, other *Candidate) string {
 	return ""
 }
 
+// isAheadInSomeMeasure is false if another candidate ties with this one, or beats it without a trade-off.
+func (c *Candidate) isAheadInSomeMeasure(other *Candidate) bool {
+	sides := compared(c, other)
+	return sides.WorkDelay == A || sides.JobDelay == A || sides.Undone == A || sides.Speed == A
+}
+
 // prevails reports whether a change beats a row, or outweighs its cost.
 func prevails(change, row *Candidate) bool { return beats(change, row) || change.OutweighsCost(row) }
 

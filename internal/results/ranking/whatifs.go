@@ -45,16 +45,20 @@ func (c *Candidate) LacksTimeLimits() bool {
 	return estimates != nil && !estimates.Actual && estimates.WithoutLimit > most
 }
 
-// FasterScheduler is a sentence on the best of the FasterWhatIfs, or "" if there is none.
+// FasterScheduler is a sentence on the best of the FasterWhatIfs, or else on whether native gangs need Kueue. It may be "".
 func (s *Steps) FasterScheduler() string {
 	faster := s.FasterWhatIfs()
 	if len(faster) == 0 {
-		return ""
+		return s.onNeedOfKueue()
 	}
 
 	// The what-ifs are in the order of their complexity, so the first that the fastest does not beat is enough.
 	fastest := slices.MinFunc(faster, byAmount(metrics.WorkDelay))
 	best := faster[slices.IndexFunc(faster, func(c *Candidate) bool { return !beats(fastest, c) })]
+	return s.onMoveTo(best)
+}
+
+func (s *Steps) onMoveTo(best *Candidate) string {
 	delays := delaysClause(metrics.DelaysOf(best.Runs[0].Metrics))
 	switch {
 	case s.exactTimes != nil && farLowerDelay(best, s.exactTimes) == "":
@@ -63,6 +67,46 @@ func (s *Steps) FasterScheduler() string {
 		return fmt.Sprintf("If you move to %s and your jobs use the network as guessed, %s.", best.Name, delays)
 	}
 	return fmt.Sprintf("If you move to %s, %s.", best.Name, delays)
+}
+
+// A kueueNeed answers the question of a site with Kubernetes' own gangs.
+type kueueNeed int
+
+const (
+	kueueIsNoQuestion kueueNeed = iota // the site has another scheduler, or Kueue has not run
+	kueueKeepsQuotas                   // and the native gangs do not, so their delays do not compare
+	kueueIsAhead
+	kueueIsNotNeeded
+)
+
+// needOfKueue sets the recommended row against Kueue with topology, which it also returns.
+func (s *Steps) needOfKueue() (kueueNeed, *Candidate) {
+	at := slices.IndexFunc(s.whatIfs(), func(c *Candidate) bool { return c.Label() == "gang-topology" })
+	if s.All[0].Label() != "native-gang" || at < 0 {
+		return kueueIsNoQuestion, nil
+	}
+
+	kueue := s.whatIfs()[at]
+	switch {
+	case s.Recommended.setup().IgnoresQuotas():
+		return kueueKeepsQuotas, kueue
+	case kueue.isAheadInSomeMeasure(s.Recommended):
+		return kueueIsAhead, kueue
+	}
+	return kueueIsNotNeeded, kueue
+}
+
+func (s *Steps) onNeedOfKueue() string {
+	need, kueue := s.needOfKueue()
+	switch need {
+	case kueueIsNoQuestion:
+		return ""
+	case kueueKeepsQuotas:
+		return "These rows cannot tell whether Kueue is needed, as those of native-gang lack the quotas."
+	case kueueIsAhead:
+		return s.onMoveTo(kueue)
+	}
+	return fmt.Sprintf("Kueue is not needed for these delays: under %s, %s.", kueue.Name, delaysClause(metrics.DelaysOf(kueue.Runs[0].Metrics)))
 }
 
 // starvesAJob reports whether the longest wait doubles and rises by over a day. A scheduler without reservations gains on average by

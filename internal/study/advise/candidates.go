@@ -22,6 +22,7 @@ var (
 	kueue         = []string{"gang", "gang-topology"}
 	kubeScheduler = []string{"per-pod", "gang", "gang-topology", "coscheduling", "native-gang"}
 	mayGetKueue   = []string{"per-pod", "gang", "gang-topology"}
+	nativeGang    = []string{"native-gang"}
 	volcano       = []string{"volcano"}
 	yunikorn      = []string{"yunikorn"}
 	backfill      = []string{"backfill"}
@@ -46,6 +47,7 @@ var candidates = []candidate{
 	{"gang-admission", yunikorn, nil, addTaskGroups},
 
 	{"topology", mayGetKueue, []string{"gang-admission"}, enableTAS},
+	{"topology", nativeGang, nil, requireDomain},
 	{"topology", backfill, nil, useTopologyTree},
 	{"topology", slurm, nil, useSiteTopology},
 

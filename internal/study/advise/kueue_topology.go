@@ -235,12 +235,15 @@ func flavorsOfQueues(seen *file.Seen) map[string][]string {
 
 // gainsFromLocality reports whether the jobs could ask for a domain above the host, and run faster in
 // one. The jobs of an imported cluster state their own topology, which no setting of it changes.
-func (s *setup) gainsFromLocality() bool {
+func (s *setup) gainsFromLocality() bool { return !s.file.Cluster.Imported && s.gainsFromOneDomain() }
+
+// gainsFromOneDomain reports whether some job would run faster within one domain above the host.
+func (s *setup) gainsFromOneDomain() bool {
 	c := s.Config.Cluster
 	severalDomains := slices.ContainsFunc(c.Nodes, func(n topology.Node) bool {
 		return !slices.Equal(n.Path[:c.HostLevel()], c.Nodes[0].Path[:c.HostLevel()])
 	})
-	return s.Config.Fabric != nil && severalDomains && !s.file.Cluster.Imported && s.hasModels()
+	return s.Config.Fabric != nil && severalDomains && s.hasModels()
 }
 
 // hasModels reports whether some job uses the network.
