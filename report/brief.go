@@ -17,8 +17,8 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 	// Rows that stand against the record have only the jobs with a recorded start. Steps and what-ifs stand against today's run.
 	comparesWithRecord := logged != nil && ranking.StepsIn(f) == nil && !notice.List(d.Findings).Has(notice.WhatIf)
 	waits := ranking.Measure{Heading: "p95 wait", Cell: func(c *ranking.Candidate) string {
-		if comparesWithRecord {
-			at := slices.IndexFunc(d.Runs, func(r Run) bool { return r.Policy == c.Name })
+		at := slices.IndexFunc(d.Runs, func(r Run) bool { return r.Policy == c.Name })
+		if comparesWithRecord && at >= 0 { // the row with packing has only the waits of all jobs
 			return tableprint.RoundedWait(logged.Runs[at].P95)
 		}
 		values := c.Runs[0].Metrics

@@ -21,7 +21,9 @@ func (c *Candidate) setup() *metrics.Setup {
 
 func (c *Candidate) placement() string { return c.setup().Placement }
 func (c *Candidate) packs() bool       { return c.placement() == "packs" && !c.setup().OneNode }
-func (c *Candidate) spreads() bool     { return c.placement() == "spreads" && !c.setup().OneNode }
+
+// Spreads reports whether the policy spreads pods, and has several nodes for that.
+func (c *Candidate) Spreads() bool { return c.placement() == "spreads" && !c.setup().OneNode }
 
 // packingMayDecide reports whether the best all pack and some loser spreads. Packing is one setting
 // of any scheduler, so such a result is no reason to change schedulers.
@@ -29,7 +31,7 @@ func (f *Finding) packingMayDecide() bool {
 	bestPack := len(lists.Filter(f.best, (*Candidate).packs)) == len(f.best)
 	mayGain := func(c *Candidate) bool { // packing fills nodes, and does not keep a job off the uplinks
 		cause, _ := c.mainCause()
-		return c.spreads() && cause != badputCauses[ledger.StallContention]
+		return c.Spreads() && cause != badputCauses[ledger.StallContention]
 	}
 	return bestPack && slices.ContainsFunc(f.beaten, mayGain) && !f.variesPacking()
 }
@@ -37,14 +39,12 @@ func (f *Finding) packingMayDecide() bool {
 // variesPacking reports whether one policy runs with both placements. Packing is then the question, and
 // no hidden cause.
 func (f *Finding) variesPacking() bool {
-	return slices.ContainsFunc(lists.Filter(f.all, (*Candidate).packs), func(packing *Candidate) bool {
-		return slices.ContainsFunc(f.all, func(c *Candidate) bool { return c.spreads() && c.Runs[0].Policy == packing.Runs[0].Policy })
-	})
+	return slices.ContainsFunc(f.all, func(c *Candidate) bool { return c.Spreads() && c.hasPackingTwin(f.all) })
 }
 
-// packingNotes says which candidates pack and which spread, where that matters.
+// packingNotes says which candidates pack and which spread, where that matters. A PackingCheck replaces these notes.
 func (f *Finding) packingNotes() notice.List {
-	packers, spreading := lists.Filter(f.all, (*Candidate).packs), lists.Filter(f.all, (*Candidate).spreads)
+	packers, spreading := lists.Filter(f.all, (*Candidate).packs), lists.Filter(f.all, (*Candidate).Spreads)
 	if len(spreading) == 0 || f.variesPacking() {
 		return nil
 	}
@@ -55,7 +55,7 @@ func (f *Finding) packingNotes() notice.List {
 		pack := few(names(packers)) + text.Plural(len(packers), " packs", " pack")
 		n := notice.Warning(packing, "%s pods onto few nodes and %s them, which can matter more than the scheduler.", pack, spread(spreading))
 		if f.packingMayDecide() {
-			n = n.Weighing(notice.MayReverse).WithShort("%s", f.effectOfPacking())
+			n = n.Weighing(notice.MayReverse).WithShort("Packing pods onto few nodes may explain the lead; --packing does so under all.")
 		}
 		return notice.List{n.WithRemedy("; ", "--packing packs with all")}
 	}
@@ -64,19 +64,6 @@ func (f *Finding) packingNotes() notice.List {
 		return notice.List{n.WithRemedy("; ", "try --packing")}
 	}
 	return nil
-}
-
-// effectOfPacking gives the delay of the losers with packing, if they were run with their steps.
-func (f *Finding) effectOfPacking() string {
-	var clauses []string
-	for _, c := range lists.Filter(f.beaten, (*Candidate).spreads) {
-		packed := c.withPacking()
-		if packed == nil || !packed.hasWorkDelay() {
-			return "Packing pods onto few nodes may explain the lead; --packing does so under all."
-		}
-		clauses = append(clauses, rounded(packed, metrics.WorkDelay)+" late under "+c.Name)
-	}
-	return "With pods packed onto few nodes, work finishes " + text.List(clauses) + "."
 }
 
 // isFragmented reports whether most of the candidate's wasted GPU-hours are due to shape, and

@@ -87,9 +87,8 @@ func TestTwoPoliciesOfStoredStepsSayWhatPackingDoes(t *testing.T) {
 	slow, fast := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}
 	all := policiesWith(true, [...]stepRun{slow, {work: 12, job: 12}, fast, fast, slow})
 	all[0].Runs[0].Setup.Placement, all[2].Runs[0].Setup.Placement = "spreads", "packs"
-	notes := Rank([]Candidate{all[0], all[2]}).packingNotes()
-	const want = "With pods packed onto few nodes, work finishes 12m late under per-pod."
-	if len(notes) != 1 || notes[0].Brief() != want {
-		t.Errorf("got %+v, want %q", notes, want)
+	check := Rank([]Candidate{all[0], all[2]}).Packing
+	if check == nil || check.Of != "per-pod" || check.Delays.WorkSeconds != 12*60 {
+		t.Errorf("check = %+v, want a work delay of 12m under per-pod", check)
 	}
 }

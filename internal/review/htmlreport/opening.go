@@ -47,7 +47,7 @@ func (p *Page) open(a *answer.Answer, charts ...*figure.Chart) (err error) {
 
 // openRuns is open for one ranking.
 func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings) error {
-	rows := ranking.Ordered(f)
+	rows := ranking.WithPackedRows(f, ranking.Ordered(f))
 	chart := plots.Summary(rows)
 	if steps := ranking.StepsIn(f); steps != nil {
 		rows, chart = steps.Rows(), plots.Steps(steps)

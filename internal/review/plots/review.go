@@ -239,12 +239,7 @@ func (s *slide) panel(title string, m *sweep.Measure, setups []*sweep.Setup, alo
 	}
 
 	for _, one := range s.series() {
-		own := lists.Map(places, func(same []*sweep.Setup) *sweep.Setup {
-			if at := slices.IndexFunc(same, func(setup *sweep.Setup) bool { return setup.Agrees(one.example, s.coloured...) }); at >= 0 {
-				return same[at]
-			}
-			return nil
-		})
+		own := lists.Map(places, func(same []*sweep.Setup) *sweep.Setup { return s.setupOf(one, same) })
 		if s.hasBars {
 			p.Bars.Layers = append(p.Bars.Layers, one.layer(m, own))
 		} else {
@@ -252,6 +247,27 @@ func (s *slide) panel(title string, m *sweep.Measure, setups []*sweep.Setup, alo
 		}
 	}
 	return p
+}
+
+// setupOf returns the setup of a series at the place of some others, or nil.
+func (s *slide) setupOf(series policySeries, place []*sweep.Setup) *sweep.Setup {
+	at := slices.IndexFunc(place, func(setup *sweep.Setup) bool { return setup.Agrees(series.example, s.coloured...) })
+	switch {
+	case at < 0:
+		return nil
+	case !series.isPacked:
+		return place[at]
+	case place[at].Agrees(series.example, s.Dimensions...):
+		return series.example
+	}
+	return nil
+}
+
+// packed returns the further rows with packing whose own setups are shown.
+func (s *slide) packed() []*sweep.Setup {
+	return lists.Filter(s.Packed, func(packed *sweep.Setup) bool {
+		return slices.ContainsFunc(s.shown, func(setup *sweep.Setup) bool { return setup.Agrees(packed, s.Dimensions...) })
+	})
 }
 
 // valueAxis begins at the floor, so that noise looks small, and is the same in all panels. room is a factor for the numbers.
@@ -269,7 +285,7 @@ func (s *slide) valueAxis(m *sweep.Measure, room float64) figure.Axis {
 		extent = 1
 	}
 
-	for _, setup := range s.shown {
+	for _, setup := range slices.Concat(s.shown, s.packed()) {
 		extent = max(extent, rangeOf(m.Values(setup)).High-m.Floor)
 	}
 	a.Max = m.Floor + float64(room*extent)
@@ -305,6 +321,8 @@ type policySeries struct {
 	style   int
 	isBold  bool
 	example *sweep.Setup
+
+	isPacked bool // the example is a further row with packing, and the only setup
 }
 
 // series gives the first row of each policy the colour that this has in every chart.
@@ -320,6 +338,11 @@ func (s *slide) series() (all []policySeries) {
 		}
 		keys = append(keys, key)
 		all = append(all, policySeries{name: ranking.Marked(name, &first.Candidate, s.Candidates()), isBold: !isDemand && s.IsRecommended(first), example: first})
+	}
+	for _, packed := range s.packed() {
+		name := cmp.Or(sweep.Describe(packed, s.coloured), packed.Setting) + ranking.PackingMark
+		keys = append(keys, name)
+		all = append(all, policySeries{name: name, example: packed, isPacked: true})
 	}
 	for i, style := range styles(keys) {
 		all[i].style = style

@@ -129,3 +129,20 @@ func delayIn(p figure.Panel, policy, size int) string {
 	}
 	return tableprint.Rounded(v)
 }
+
+func TestARowWithPackingHasOneBar(t *testing.T) {
+	_, f, err := randomReview(rand.New(rand.NewPCG(1, 0)), 3)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := f.Review
+	r.Packed = []*sweep.Setup{new(*r.Setups[len(r.Setups)-1])} // the last ratio and size
+
+	var got []float64
+	for _, panel := range ReviewDelay(r).Panels {
+		got = append(got, panel.Bars.Layers[2].Values...)
+	}
+	if want := []float64{0, 0, 0, 0, 0, sweep.WorkDelay.Mean(r.Packed[0])}; !slices.Equal(got, want) {
+		t.Errorf("bars = %v, want %v", got, want)
+	}
+}

@@ -41,7 +41,8 @@ func drawSummary(in *Input, o *Options) (*figure.Chart, error) {
 		if steps := ranking.StepsOf(all); steps != nil {
 			return Steps(steps), nil
 		}
-		return Summary(all), nil
+		f := ranking.Rank(lists.Map(all, func(c *ranking.Candidate) ranking.Candidate { return *c }))
+		return Summary(ranking.WithPackedRows(f, all)), nil
 	}
 	t, err := newTable(in, o)
 	if err != nil {

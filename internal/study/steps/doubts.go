@@ -14,8 +14,11 @@ import (
 )
 
 // SettleDoubts makes the runs that qualify the choice of Run, which may be nil, and stores what they show with the first step.
-// The cells of a sweep have none of them.
+// Without steps, it only tests whether packing explains a lead. The cells of a sweep have none of these runs.
 func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, choice *advise.Choice, opts study.Options) error {
+	if !s.Parsed().Steps {
+		return addPackedRivals(ctx, s, outcomes, opts)
+	}
 	if choice == nil {
 		return nil
 	}

@@ -183,11 +183,7 @@ func markKubernetesStep(s *scenario.Scenario, p *scenario.PolicyChoice, own *stu
 		return nil
 	}
 
-	withPacking := *s
-	withPacking.Policies = []scenario.PolicyChoice{*p}
-	withPacking.Policies[0].Params, _ = p.Declaration.Packed(p.Params) // this step overrules no choice of the user's
-	withPacking.SetPacking()
-	r := newRow(&withPacking, packed, start)
+	r := newRow(WithPacking(s, *p), packed, start)
 	r.isPacked = true
 	return []row{r}
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -41,11 +40,10 @@ func Under(s *scenario.Scenario, label string, choice *advise.Choice) (*scenario
 
 // RunChanged runs a scenario that Under has changed, as a row beside the steps.
 func RunChanged(ctx context.Context, s *scenario.Scenario) (*metrics.Run, error) {
-	outcomes, err := study.Run(ctx, s.Config, study.Choices(s), study.Options{Replays: s.Replays})
+	run, err := RunAlone(ctx, s, s.Replays)
 	if err != nil {
 		return nil, err
 	}
-	run := outcomes[0].Measure()
 	run.Setup = run.Setup.AsStep(metrics.CombinedRow, s.Config, s.Oversubscription)
 	return run, nil
 }

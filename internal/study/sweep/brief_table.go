@@ -51,6 +51,9 @@ func (r *Review) fillTable(b *answer.Brief, rows []*Setup, medium answer.Medium)
 		slices.SortStableFunc(rows, func(a, b *Setup) int { return cmp.Compare(d.Number(a), d.Number(b)) })
 	}
 
+	b.OmittedRows = len(r.Setups) - len(rows)
+	rows = append(rows, r.Packed...) // last, so that the released rows keep their positions
+
 	columns := r.columns(rows)
 	b.Table = r.gridOf(labelled, rows, columns)
 	for _, heading := range r.spareColumns(rows, columns) {
@@ -60,7 +63,6 @@ func (r *Review) fillTable(b *answer.Brief, rows []*Setup, medium answer.Medium)
 		columns = slices.DeleteFunc(columns, func(m ranking.Measure) bool { return m.Heading == heading })
 		b.Table = r.gridOf(labelled, rows, columns)
 	}
-	b.OmittedRows = len(r.Setups) - len(rows)
 	b.Legend = r.legend(rows)
 }
 
@@ -105,7 +107,9 @@ func (r *Review) gridOf(labelled []*Dimension, rows []*Setup, columns []ranking.
 			cells = []string{s.Name}
 		}
 		last := &cells[len(cells)-1]
-		if r.isTodaysRow(s) {
+		if slices.Contains(r.Packed, s) {
+			cells[0] += ranking.PackingMark
+		} else if r.isTodaysRow(s) {
 			*last += answer.TodayMark
 		}
 		*last = ranking.Marked(*last, &s.Candidate, all)

@@ -42,7 +42,7 @@ func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {
 		}
 	}
 	for _, row := range RowsOf(cells, s.seedAxis()) {
-		p := &point{Candidate: ranking.Candidate{Runs: lists.Map(row, (*Cell).Run)}, cells: row}
+		p := &point{Candidate: ranking.Candidate{Runs: lists.Map(row, s.runOf)}, cells: row}
 		p.Name = g.name(p, g.varying)
 		p.Name = cmp.Or(p.Name, row[0].Policy)
 		p.Setting = g.name(p, g.except(g.policyAxis()))

@@ -68,6 +68,9 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if err := p.estimate(ctx, s, choice, parallel); err != nil {
 		return nil, err
 	}
+	if err := p.runPackedRivals(ctx, s); err != nil {
+		return nil, err
+	}
 	onPurchase, err := p.purchaseNotes(ctx, s)
 	if err != nil {
 		return nil, err
@@ -137,6 +140,7 @@ func (p *Plan) produces(s *Sweep) bool {
 	own.Recommended = s.Recommended
 	own.RecommendedFor = s.RecommendedFor
 	own.RecommendedRuns = s.RecommendedRuns
+	own.PackedRuns = s.PackedRuns
 	own.Estimates = s.Estimates
 	beforeRuns := func(warnings notice.List) []string {
 		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,

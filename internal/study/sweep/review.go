@@ -23,6 +23,7 @@ type Review struct {
 	Setups     []*Setup // in the order of their numbers on each dimension
 	Base       *Setup   // today's, as far as the sweep has it
 	Chosen     *Setup   // Base with the values that the verdicts choose
+	Packed     []*Setup // further rows: some of Setups with packing
 
 	grid     *pointGrid
 	steps    []stepLine // nil unless every setting has its steps
@@ -37,7 +38,8 @@ type Review struct {
 	remarks  []string    // that follow the headline
 	doubts   notice.List // about the choices
 
-	needsNodes bool // some demand needs a larger size than that of Chosen
+	nextToPack *Setup // should be among Packed, but has not run so; may be nil
+	needsNodes bool   // some demand needs a larger size than that of Chosen
 }
 
 // A Setup is one combination of values, with all its seeds. In a sweep with steps, their rows take the place of the policies.
@@ -201,8 +203,10 @@ func (r *Review) MarksToday(s *Setup, on ...*Dimension) bool {
 
 // setupOf returns the setup with the runs of a candidate, or nil.
 func (r *Review) setupOf(c *ranking.Candidate) *Setup {
-	if at := slices.IndexFunc(r.Setups, func(s *Setup) bool { return s.Runs[0] == c.Runs[0] }); at >= 0 {
-		return r.Setups[at]
+	for _, setups := range [][]*Setup{r.Setups, r.Packed} {
+		if at := slices.IndexFunc(setups, func(s *Setup) bool { return s.Runs[0] == c.Runs[0] }); at >= 0 {
+			return setups[at]
+		}
 	}
 	return nil
 }

@@ -202,12 +202,12 @@ func (r *Review) recommendationSentences() []string {
 	return d.Sentences()
 }
 
-// premise begins a sentence on today's scheduler that follows the recommendation of another setup.
+// premise begins a sentence on today's scheduler that follows the recommendation of another setup, or of packing.
 func (r *Review) premise() string {
 	if r.recommendation().HasChanges() {
 		return "without that, "
 	}
-	return ""
+	return r.underMatchedChoice()
 }
 
 // onOtherSchedulers answers for the assumed one, and names a what-if that is far faster.

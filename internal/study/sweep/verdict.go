@@ -26,6 +26,8 @@ type Verdict struct {
 	Best   []string      `json:"best,omitempty"`
 	Chosen string        `json:"chosen,omitempty"`
 	Values []ValueResult `json:"values"`
+	// Packing is nil unless a losing value of a choice has also run with packing.
+	Packing *ranking.PackingCheck `json:"packing,omitempty"`
 }
 
 // A ValueResult has the figures of one value of an axis. An unknown one is nil, as are the delays of a setup with a Fault.

@@ -129,6 +129,7 @@ func (r *Review) decideChoice(v *Verdict, d *Dimension, line []*Setup) {
 		r.rankings = append(r.rankings, f)
 		v.Best = lists.Map(lists.Filter(line, func(s *Setup) bool { return slices.Contains(f.Best, d.Phrase(s)) }), d.value)
 		v.Sentence = strings.Join(ranking.Brief(f).Headline, " ")
+		v.Packing = r.checkPackingInRanking(f)
 		if f.Outcome == ranking.Winner {
 			v.Chosen = v.Best[0]
 		}
@@ -149,6 +150,16 @@ func (r *Review) decideChoice(v *Verdict, d *Dimension, line []*Setup) {
 		r.rankings = append(r.rankings, f)
 	} else { // the notes of the ranking are about another winner
 		r.doubts.Add(notice.Each(notice.GroupsLose, notice.MayReverse, ranking.WhoLoses(d.named(chosen), d.named(rival))...)...)
+	}
+
+	// 5. If packing gives a loser as much, that is the answer, unless the site has the best value already.
+	v.Packing = r.checkPacking(d, c, chosen)
+	if v.Packing.ExplainsLead() {
+		sentences := v.Packing.Sentences()
+		if d.IsToday(chosen) {
+			sentences = slices.Insert(sentences, 0, v.Sentence)
+		}
+		v.Sentence = strings.Join(sentences, " ")
 	}
 
 	if premise == "" && r.steps == nil { // the recommendation is for the scenario as it is
