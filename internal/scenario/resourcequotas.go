@@ -14,7 +14,7 @@ import (
 // resolveResourceQuotas returns the queues that have a ResourceQuota. Pending pods count against one, so even a quota of the
 // whole cluster refuses pods. A queue therefore gets none if its quota only stands for the cluster.
 func resolveResourceQuotas(f *file.File, c *sim.Config) (limited []int32) {
-	if !f.HasResourceQuotas() {
+	if !file.Or(f.ResourceQuotas, false) {
 		return nil
 	}
 
@@ -42,4 +42,9 @@ func isBelowCapacity(tree *quota.Tree, queue int32, capacity topology.Resources)
 		}
 	}
 	return false
+}
+
+// HasResourceQuotas reports whether a policy of the scenario keeps the quotas of the queues as ResourceQuotas.
+func (s *Scenario) HasResourceQuotas(c *PolicyChoice) bool {
+	return len(s.Config.ResourceQuotas) > 0 && c.Root() == "per-pod"
 }

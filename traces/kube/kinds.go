@@ -127,29 +127,14 @@ func (d *Dump) skip(o *Object, kind string) {
 		d.noteLost(o, "its kind of "+decode.Printable(o.APIVersion)+" is not read")
 		return
 	}
-	if o.Kind == "ResourceQuota" && o.served && !limitsCompute(o) {
+	if o.Kind == resourceQuotaKind {
+		d.noteResourceQuota(o)
 		return
 	}
 	d.ignore(kind)
-	switch o.Kind {
-	case "HorizontalPodAutoscaler", "ScaledObject":
+	if o.Kind == "HorizontalPodAutoscaler" || o.Kind == "ScaledObject" {
 		d.unknown.add("each " + o.Kind + ": its target keeps its replicas")
-	case "ResourceQuota":
-		d.unknown.add("each ResourceQuota: pods may exceed it")
 	}
-}
-
-// limitsCompute reports whether a ResourceQuota limits devices, CPU or memory. Some providers put a quota
-// on the number of objects into every namespace.
-func limitsCompute(quota *Object) bool {
-	for _, m := range decode.Members(decode.Child(quota.node, "spec", "hard")) {
-		name := strings.TrimPrefix(strings.TrimPrefix(m.Key.Value, "requests."), "limits.")
-		isOfStorage := strings.Contains(name, ".storageclass.storage.k8s.io/")
-		if name == "cpu" || name == "memory" || isDevice(name) && !strings.HasPrefix(name, "count/") && !isOfStorage {
-			return true
-		}
-	}
-	return false
 }
 
 // noteLost names the first objects of each kind whose pods are missing from the result.

@@ -3,6 +3,7 @@ package notice
 // The codes that a package other than their producer asks for.
 const (
 	PolicyIgnoresSettings Code = "policy-ignores"        // see Ignores
+	IgnoredQuotas         Code = "ignored-quotas"        // its Policies do not win for that reason
 	PolicyAssumes         Code = "policy-assumes"        // a value that a policy has to assume
 	OverruledParameter    Code = "overruled-parameter"   // packing has replaced a stated parameter of a policy
 	Stated                Code = "stated"                // a sentence under a scenario's "assumed"

@@ -86,10 +86,8 @@ func (im *importer) decode(o *kube.Object, into any) bool {
 // addBatchQueues gives each queue its own GPUs, and divides the rest by weight among those that
 // have none, or else among all.
 func (im *importer) addBatchQueues(queues []batchQueue) {
-	var rest, weights int64
-	for _, n := range im.file.Cluster.Nodes {
-		rest += im.supply[n.Name].named[im.gpu] * topology.Milli
-	}
+	rest := im.totalGPUs()
+	var weights int64
 	allOwn := !slices.ContainsFunc(queues, func(q batchQueue) bool { return !q.own.Set })
 	for i, q := range queues {
 		if rest = max(0, rest-q.own.N); q.own.Set && !allOwn {
@@ -109,10 +107,7 @@ func (im *importer) addBatchQueues(queues []batchQueue) {
 			gpus-q.own.N)
 		im.recordOrigin(q.origin, nil, "queues", i)
 		im.file.Queues = append(im.file.Queues, out)
-		if s := im.shareOfNodes(&file.Flavor{}, im.gpu); s.GPUs > 0 && gpus >= topology.Milli {
-			s.Queue, s.GPUs = q.name, int32(min(int64(s.GPUs), gpus/topology.Milli))
-			im.batchShares = append(im.batchShares, s)
-		}
+		im.addShare(q.name, gpus)
 	}
 	im.file.Cohorts = []file.Cohort{{Name: "root",
 		Quota: &file.Quota{GPU: new(file.Milli(unassigned))}}}

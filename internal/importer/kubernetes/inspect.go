@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -67,7 +68,9 @@ func Inspect(s *scenario.Scenario) *Inspection {
 		}
 	}
 	for i := range s.Config.Queues {
-		in.addQuota(s.Config.Queues[i].Resolved())
+		if s.Config.Queues[i].Name != file.UnlimitedQueue(s.Parsed().Queues) {
+			in.addQuota(s.Config.Queues[i].Resolved())
+		}
 	}
 	for i := range s.Config.Cohorts {
 		in.addQuota(s.Config.Cohorts[i].Groups)

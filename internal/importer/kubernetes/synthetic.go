@@ -47,6 +47,15 @@ func (im *importer) loadShares() (shares []file.LoadShare) {
 	return append(shares, im.batchShares...)
 }
 
+// addShare gives a queue without flavors its part of the placeholder workload, by its quota in milli-GPU.
+func (im *importer) addShare(queue string, gpus int64) {
+	s := im.shareOfNodes(&file.Flavor{}, im.gpu)
+	if s.GPUs > 0 && gpus >= topology.Milli {
+		s.Queue, s.GPUs = queue, int32(min(int64(s.GPUs), gpus/topology.Milli))
+		im.batchShares = append(im.batchShares, s)
+	}
+}
+
 func flavorQuotas(groups []file.ResourceGroup) (all []file.FlavorQuota) {
 	for _, g := range groups {
 		all = append(all, g.Flavors...)

@@ -23,6 +23,9 @@ func (a *Answer) caveats(word func(notice.Note) string) (shown []string, omitted
 	if a.Brief.ExplainsIgnored != nil {
 		minor = minor.WithoutIgnored(a.Brief.ExplainsIgnored)
 	}
+	for _, n := range major.Only(notice.IgnoredQuotas) { // a policy that cannot win needs no second caveat
+		minor = minor.WithoutIgnored(func(policy string, _ notice.Setting) bool { return slices.Contains(n.Policies, policy) })
+	}
 	strict, others := minorCaveats(minor, word)
 
 	shown = lists.Distinct(slices.Concat(a.recordCaveats(), lists.Map(major, word), strict))

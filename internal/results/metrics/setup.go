@@ -15,6 +15,8 @@ import (
 type Setup struct {
 	Placement string   `json:"placement,omitempty"` // "packs" or "spreads"
 	Ignores   []string `json:"ignores,omitempty"`   // settings of the scenario that the policy ignores
+	// ResourceQuotas is nil unless the policy keeps the quotas of the queues in that way.
+	ResourceQuotas *ResourceQuotas `json:"resource_quotas,omitempty"`
 	// OneNode says that the cluster has a single node, so that Placement decides nothing.
 	OneNode bool `json:"one_node,omitempty"`
 	// Excluded lists the effects that the scenario makes impossible.
@@ -49,6 +51,20 @@ type Setup struct {
 
 	// Check is in the run of a comparison that stands for today, if the log has recorded waits.
 	Check *LogCheck `json:"log_check,omitempty"`
+}
+
+// ResourceQuotas holds what the delays under such quotas rest on.
+type ResourceQuotas struct {
+	// OperatorSeconds is the time after which a namespace's operator suspends blocked gangs, or 0 if none does.
+	OperatorSeconds float64 `json:"operator_seconds"`
+}
+
+// ResourceQuotasOf describes those of a configuration.
+func ResourceQuotasOf(c *sim.Config) *ResourceQuotas {
+	if c.Notice.Action != sim.Suspend {
+		return &ResourceQuotas{}
+	}
+	return &ResourceQuotas{OperatorSeconds: float64(c.Notice.After) / 1e9}
 }
 
 // Guesses holds the facts that decide whether topology pays, where a log and its user left them open.

@@ -13,8 +13,23 @@ import (
 
 const oneReplayMark, fewerReplaysMark = "†", "‡"
 
-// Marked adds a mark to the label of a candidate that has fewer replays than another.
+// Marked adds marks to the label of a row whose candidate ignores the quotas, or has fewer replays than another.
 func Marked(label string, c *Candidate, among []*Candidate) string {
+	if c.ignoresQuotas() {
+		label += noQuotasMark
+	}
+	return withReplaysMark(label, c, among)
+}
+
+// MarkedInChart is Marked for a bar or a line.
+func MarkedInChart(label string, c *Candidate, among []*Candidate) string {
+	if c.ignoresQuotas() {
+		label += noQuotasWords
+	}
+	return withReplaysMark(label, c, among)
+}
+
+func withReplaysMark(label string, c *Candidate, among []*Candidate) string {
 	switch {
 	case !c.lacksReplaysOf(among):
 		return label

@@ -18,7 +18,6 @@ const (
 	untestedTie    notice.Code = "untested-tie"
 	packing        notice.Code = "packing"
 	unequalRules   notice.Code = "unequal-rules"
-	ignoredQuotas  notice.Code = "ignored-quotas"
 	otherReference notice.Code = "other-reference"
 	unspentWork    notice.Code = "unspent-work"
 	unequalWork    notice.Code = "unequal-work"
@@ -56,7 +55,9 @@ func (f *Finding) ineligibleNotes() notice.List {
 		return nil
 	}
 	verbs := text.Plural(len(f.ineligible), "ignores the quotas, and so does", "ignore the quotas, and so do")
-	return notice.List{notice.Doubt(ignoredQuotas, "%s %s not win.", few(names(f.ineligible)), verbs)}
+	n := notice.Doubt(notice.IgnoredQuotas, "%s %s not win.", few(names(f.ineligible)), verbs)
+	n.Policies = lists.Map(f.ineligible, (*Candidate).Label)
+	return notice.List{n}
 }
 
 func (f *Finding) holdNotes() notice.List {

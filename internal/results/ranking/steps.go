@@ -166,9 +166,8 @@ func (s *Steps) AssumedRow() *Candidate {
 	return s.others[at]
 }
 
-// hidesPerPod reports whether kube-scheduler has no row. It ignores the quotas, so its short waits are no choice
-// that the site has.
-func (s *Steps) hidesPerPod() bool {
+// beginsWithQueues reports whether the scheduler of the first step keeps the site's quotas in queues of its own.
+func (s *Steps) beginsWithQueues() bool {
 	if s.BeginsAtToday() {
 		return s.facts().HasQuotas && s.All[0].Label() != "per-pod"
 	}
@@ -182,9 +181,9 @@ func (s *Steps) chooseOthers(policies []*Candidate) {
 	for _, c := range policies {
 		isKueueAlone := c.withPacking() != nil && c.Step() == "" || first.Label() == "per-pod" && c.Label() == "gang"
 		switch {
-		case isKueueAlone && s.kueueAlone == nil && !s.hidesPerPod() && !s.lendsQuotas():
+		case isKueueAlone && s.kueueAlone == nil && !s.beginsWithQueues() && !s.lendsQuotas():
 			s.kueueAlone = c
-		case c.Label() == "per-pod" && s.hidesPerPod():
+		case c.Label() == "per-pod" && s.beginsWithQueues() && !c.hasResourceQuotas(): // its short waits are no choice that the site has
 		case s.BeginsAtToday() && stepsCoverKubernetes && (c.Label() == "per-pod" || c.isKueue()):
 		default:
 			s.others = append(s.others, c)
@@ -197,7 +196,7 @@ func (s *Steps) nameRows() {
 	switch {
 	case s.BeginsAtToday():
 		first.Name = SchedulerOf(first.Label())
-	case s.hidesPerPod():
+	case s.beginsWithQueues():
 		first.Name = "Kueue"
 	default:
 		first.Name = "kube-scheduler"
@@ -211,12 +210,15 @@ func (s *Steps) nameRows() {
 	}
 	if s.Borrowing != nil {
 		s.Borrowing.Name = "borrowing alone"
+		if first.hasResourceQuotas() { // which cannot lend
+			s.Borrowing.Name = "Kueue borrowing"
+		}
 	}
 	if s.exactTimes != nil {
 		s.exactTimes.Name = "exact time limits"
 	}
 	for _, c := range s.others {
-		if s.BeginsAtToday() || c.Step() == metrics.AssumedRow {
+		if s.BeginsAtToday() || c.Step() == metrics.AssumedRow || c.hasResourceQuotas() {
 			c.Name = SchedulerOf(c.Label())
 		}
 	}
@@ -238,12 +240,13 @@ func (s *Steps) addsKueue(step *Candidate) bool {
 	if s.BeginsAtToday() {
 		return step.isKueue() && s.All[0].Label() == "per-pod"
 	}
-	return !s.hidesPerPod() && step.Step() != metrics.PackingStep
+	return !s.beginsWithQueues() && step.Step() != metrics.PackingStep
 }
 
-// lendsQuotas reports whether the steps with Kueue also let the queues borrow.
+// lendsQuotas reports whether the steps with Kueue also let the queues borrow, because the first step ignores the quotas.
 func (s *Steps) lendsQuotas() bool {
-	return s.BeginsAtToday() && s.facts().HasQuotas && s.All[0].Label() == "per-pod"
+	keepsNoQuotas := s.All[0].Label() == "per-pod" && !s.All[0].hasResourceQuotas()
+	return s.BeginsAtToday() && s.facts().HasQuotas && keepsNoQuotas
 }
 
 // Rows returns the steps, and then the rows beside them.

@@ -337,7 +337,7 @@ func (s *slide) series() (all []policySeries) {
 			key = name
 		}
 		keys = append(keys, key)
-		all = append(all, policySeries{name: ranking.Marked(name, &first.Candidate, s.Candidates()), isBold: !isDemand && s.IsRecommended(first), example: first})
+		all = append(all, policySeries{name: ranking.MarkedInChart(name, &first.Candidate, s.Candidates()), isBold: !isDemand && s.IsRecommended(first), example: first})
 	}
 	for _, packed := range s.packed() {
 		name := cmp.Or(sweep.Describe(packed, s.coloured), packed.Setting) + ranking.PackingMark

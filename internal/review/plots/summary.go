@@ -80,7 +80,9 @@ func Summary(all []*ranking.Candidate) *figure.Chart {
 			Ranges: lists.Map(shown, func(c *ranking.Candidate) figure.Range { return rangeOf(f.Values(c)) }),
 			Values: lists.Map(shown, func(c *ranking.Candidate) float64 { return valueOf(f, c) })}
 	}
-	names := lists.Map(shown, func(c *ranking.Candidate) string { return ranking.Marked(c.Name, c, all) + caveat(c.Runs[0].Metrics) })
+	names := lists.Map(shown, func(c *ranking.Candidate) string {
+		return ranking.MarkedInChart(c.Name, c, all) + caveat(c.Runs[0].Metrics)
+	})
 	add := func(title string, f *ranking.Figure, layers ...figure.Layer) {
 		p := newPanel(title, f, all)
 		if p.Empty == "" {
@@ -106,7 +108,7 @@ func Summary(all []*ranking.Candidate) *figure.Chart {
 func Delays(all []*ranking.Candidate) *figure.Chart {
 	shown := all[:min(len(all), maxRuns)]
 	faults := ranking.Faults(shown)
-	bars := &figure.Bars{Grouped: true, Categories: lists.Map(shown, func(c *ranking.Candidate) string { return ranking.Marked(c.Name, c, all) })}
+	bars := &figure.Bars{Grouped: true, Categories: lists.Map(shown, func(c *ranking.Candidate) string { return ranking.MarkedInChart(c.Name, c, all) })}
 	for i, metric := range []string{metrics.WorkDelay, metrics.JobDelay} {
 		layer := figure.Layer{Name: metrics.Title(metric), Color: []figure.Color{dark, sky}[i]}
 		for k, c := range shown {
@@ -135,7 +137,7 @@ func Delays(all []*ranking.Candidate) *figure.Chart {
 // Steps is Summary for the steps, with their terms.
 func Steps(steps *ranking.Steps) *figure.Chart {
 	c := Summary(steps.Rows())
-	c.Caption = strings.Join(slices.Concat([]string{c.Caption}, steps.WhatIfLegend("rows", nil), ranking.Terms(steps.All)), " ")
+	c.Caption = strings.Join(slices.Concat([]string{c.Caption}, steps.WhatIfLegend("rows", nil), ranking.Terms(steps.WithAssumptions())), " ")
 	return c
 }
 

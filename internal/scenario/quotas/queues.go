@@ -36,6 +36,9 @@ type Queues struct {
 
 	Defaults []hardware.DefaultQuota // the quotas that the file does not state
 
+	// OfOtherNamespaces is set if the queues are the namespaces of an imported cluster. It names the one for those without a quota.
+	OfOtherNamespaces string
+
 	Listed bool    // false for the one queue of a scenario that lists none
 	Factor float64 // by which scale.quotas changes a quota that is not that of a flavor
 }
@@ -64,6 +67,9 @@ func Resolve(spec Spec, cluster *clusters.Cluster, r *stage.Report) Queues {
 		if given.Quota == nil && given.ResourceGroups == nil {
 			out.Defaults = []hardware.DefaultQuota{{Name: given.Name, Slices: spec.GPUResource}}
 		}
+	}
+	if spec.Imported && spec.LocalQueues == nil {
+		out.OfOtherNamespaces = file.UnlimitedQueue(spec.Queues)
 	}
 	out.Cohorts = resolveCohorts(spec.Cohorts, spec.Flavors, spec.GPUResource, r)
 	checkScale(spec.Scale, r)

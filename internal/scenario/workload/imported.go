@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"cmp"
 	"io"
 	"maps"
 	"slices"
@@ -20,6 +21,20 @@ import (
 // OutsideKueue is the queue, without quota, of an imported cluster's objects that name no queue.
 // No Kubernetes object can have this name.
 const OutsideKueue = "(outside Kueue)"
+
+// applyNamespace sends a job to the queue of its namespace, in a cluster whose queues are its ResourceQuotas. A log without
+// namespaces may have them as its queues or its tenants.
+func (c *jobChecker) applyNamespace(j *workloads.Job) {
+	if c.tree.OfOtherNamespaces == "" || c.queues[j.Queue] {
+		return
+	}
+
+	j.RecordedQueue = cmp.Or(j.RecordedQueue, j.Queue)
+	j.Queue = cmp.Or(j.Namespace, j.Tenant)
+	if !c.queues[j.Queue] {
+		j.Queue = c.tree.OfOtherNamespaces
+	}
+}
 
 // localQueueOf applies Kueue's meaning of a queue name: the LocalQueue in the job's namespace, by
 // default the one called default.

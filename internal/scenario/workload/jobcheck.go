@@ -98,6 +98,7 @@ func (c *jobChecker) check(j *workloads.Job) (field, problem string) {
 		return "", problem
 	}
 	c.route(j)
+	c.applyNamespace(j)
 	c.applyQueueLabel(j)
 	j.Queue = c.localQueueOf(j)
 	if field, problem = validate(j); problem != "" {

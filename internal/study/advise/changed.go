@@ -34,14 +34,19 @@ func stepWith(candidate string) metrics.StepName {
 func candidatesOf(from *scenario.Scenario, steps ...metrics.StepName) (names []string) {
 	for _, step := range steps {
 		names = append(names, stepCandidates[step]...)
-		if step == metrics.GangStep && from.Policies[0].Name == "per-pod" && HasQuotas(from) {
-			names = append(names, "borrowing") // kube-scheduler keeps no quota, so fixed ones would be a second change
+		if step == metrics.GangStep && from.Policies[0].Name == "per-pod" && PerPodIgnoresQuotas(from) {
+			names = append(names, "borrowing") // fixed quotas would be a second change
 		}
 	}
 	return names
 }
 
-// HasQuotas reports whether the site has limits, which kube-scheduler alone could not keep.
+// PerPodIgnoresQuotas reports whether the site has limits that are no ResourceQuotas, as a Slurm site or an older scenario has.
+func PerPodIgnoresQuotas(s *scenario.Scenario) bool {
+	return HasQuotas(s) && len(s.Config.ResourceQuotas) == 0
+}
+
+// HasQuotas reports whether the site has limits.
 func HasQuotas(s *scenario.Scenario) bool {
 	f := s.Parsed()
 	return f.Slurm != nil || slices.ContainsFunc(f.Queues, func(q file.Queue) bool { return q.Quota != nil || q.ResourceGroups != nil })

@@ -152,6 +152,11 @@ func borrowWithKueue(s *setup) *edit {
 	if limited := limitedCohorts(s.file); len(limited) > 0 {
 		caveats = append(caveats, "The borrowing and lending limits of Cohorts stay ("+text.Few(limited, fewNames)+"), and still bind the queues below them.")
 	}
+	if s.hadResourceQuotas {
+		e.action = actions["borrowing"] + " (lift the ResourceQuotas once Kueue is in place)"
+		caveats = append(caveats, "The ResourceQuotas still refuse the pods that would borrow. Lift their GPU limits yourself, "+
+			"once Kueue admits all jobs of their namespaces.")
+	}
 	e.caveat = strings.Join(caveats, " ")
 	e.say("Put all ClusterQueues into one cohort, and remove their borrowingLimit and lendingLimit. " +
 		"Jobs that have borrowed keep running after an undo. " + e.caveat)

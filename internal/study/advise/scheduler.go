@@ -18,7 +18,7 @@ type KubeFit struct{ choice *Choice }
 // FitKubeScheduler serves a log whose scheduler nobody has named, and whose waits the assumed one lacks. If kube-scheduler has
 // them, what looks like a hold may be its spreading of pods. Otherwise the result is nil. The error is that of a run.
 func FitKubeScheduler(ctx context.Context, logged *scenario.Scenario) (*KubeFit, error) {
-	isAssumed := logged.Warnings.Has(notice.UsualPolicy) && !HasQuotas(logged)
+	isAssumed := logged.Warnings.Has(notice.UsualPolicy) && !PerPodIgnoresQuotas(logged)
 	if !isAssumed || !record.HasWaits(logged.Config) || record.LacksMainCause(logged) {
 		return nil, nil
 	}

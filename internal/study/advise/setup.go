@@ -22,6 +22,9 @@ type setup struct {
 	file      *file.File
 	overrides []file.Override // from the user's file
 	key       string          // the overrides as text; equal keys mean equal setups
+
+	// hadResourceQuotas says that today's setup has them. A real cluster keeps them until somebody lifts them.
+	hadResourceQuotas bool
 }
 
 func (s *setup) policy() *scenario.PolicyChoice { return &s.Policies[0] }
@@ -148,7 +151,8 @@ func (s *setup) with(resolve resolver, sets []setting) (*setup, error) {
 		return nil, err
 	}
 	resolved, f, err := resolve(overrides)
-	return &setup{resolved, f, overrides, key}, err
+	hasResourceQuotas := s.Scenario != nil && s.HasResourceQuotas(s.policy()) // the first setup is made from an empty one
+	return &setup{resolved, f, overrides, key, s.hadResourceQuotas || hasResourceQuotas}, err
 }
 
 // onlyPolicy leaves a scenario nothing but a policy, which is then policies[0] and today's.

@@ -175,7 +175,7 @@ func rowsOfKubernetes(s *scenario.Scenario, listed []scenario.PolicyChoice, p *s
 
 // markKubernetesStep gives a policy its step among those of Kubernetes, and returns it with packing if that is a step too.
 func markKubernetesStep(s *scenario.Scenario, p *scenario.PolicyChoice, own *study.Choice, start metrics.Start) []row {
-	plain, packed := stepsOf(p.Name, advise.HasQuotas(s))
+	plain, packed := stepsOf(p.Name, beginsAtKueue(s))
 	if plain != "" {
 		own.Setup = asStep(own.Setup, s, plain, start)
 	}
@@ -188,12 +188,19 @@ func markKubernetesStep(s *scenario.Scenario, p *scenario.PolicyChoice, own *stu
 	return []row{r}
 }
 
+// beginsAtKueue reports whether the steps of Kubernetes leave out kube-scheduler. They do if it would ignore the quotas.
+// They also do for a log with quotas, so that no headline rests on both an assumed scheduler and an assumed operator.
+func beginsAtKueue(s *scenario.Scenario) bool {
+	isLogAlone := s.Today().Policy == scenario.Batch
+	return advise.PerPodIgnoresQuotas(s) || advise.HasQuotas(s) && isLogAlone
+}
+
 // stepsOf returns the steps of Kubernetes that a policy makes as it is and with packing; "" is none.
-func stepsOf(policy string, hasQuotas bool) (plain, packed metrics.StepName) {
+func stepsOf(policy string, isKueueFirst bool) (plain, packed metrics.StepName) {
 	switch {
 	case policy == "gang-topology":
 		return metrics.TopologyStep, ""
-	case policy == "per-pod" && !hasQuotas, policy == "gang" && hasQuotas:
+	case policy == "per-pod" && !isKueueFirst, policy == "gang" && isKueueFirst:
 		return metrics.DefaultStep, metrics.PackingStep
 	case policy == "gang":
 		return "", metrics.GangStep

@@ -1,0 +1,51 @@
+package ranking
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// This file says how the rows of a comparison treat the quotas of the queues.
+
+// noQuotasMark follows the label of a row whose policy ignores the quotas. A chart has room for words.
+const noQuotasMark, noQuotasWords = "§", " (no quotas)"
+
+func (c *Candidate) ignoresQuotas() bool { return c.setup().IgnoresQuotas() }
+
+// hasResourceQuotas reports whether the policy keeps the quotas by refusing single pods.
+func (c *Candidate) hasResourceQuotas() bool { return c.setup().ResourceQuotas != nil }
+
+// quotaLegend explains noQuotasMark, if a candidate has it.
+func quotaLegend(all []*Candidate) []string {
+	if !slices.ContainsFunc(all, (*Candidate).ignoresQuotas) {
+		return nil
+	}
+	return []string{"A row with " + noQuotasMark + " ignores the quotas."}
+}
+
+// AssumedOperators has a clause on the rows with ResourceQuotas, if there are any. Gangs often split such a quota, so
+// the delays of those rows rest on how soon somebody separates them.
+func AssumedOperators(rows []*Candidate) []string {
+	rows = lists.Filter(rows, (*Candidate).hasResourceQuotas)
+	if rows == nil {
+		return nil
+	}
+
+	const premise = "kube-scheduler's quotas are ResourceQuotas"
+	seconds := lists.Map(rows, func(c *Candidate) float64 { return c.setup().ResourceQuotas.OperatorSeconds })
+	if slices.Max(seconds) == 0 {
+		return []string{premise + ", and no operator suspends blocked gangs"}
+	}
+
+	counts := lists.Map(rows, func(c *Candidate) float64 { return float64(c.Interventions()) })
+	times := text.Span(counts, whole) + " times"
+	if slices.Max(counts) == 0 {
+		times = "never needed"
+	} else if slices.Min(counts) == 1 && slices.Max(counts) == 1 {
+		times = "once"
+	}
+	return []string{premise + ", and each team's operator clears blocked gangs after " + text.Span(seconds, tableprint.Duration) + " (" + times + ")"}
+}
