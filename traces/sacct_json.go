@@ -61,7 +61,7 @@ func readSacctJSON(r *reading) error {
 	own := slices.Clone(r.table.Header)
 	header := append(strings.Fields("JobID State Submit Eligible Start End ElapsedRaw TimelimitRaw Reason Reservation "+
 		"AllocTRES ReqTRES"), own...)
-	for key, column := range map[string]string{"state": "", "reservation": "", "name": "JobName"} {
+	for key, column := range map[string]string{"state": "", "reservation": "", "name": "JobName", "nodes": "NodeList"} {
 		if i := slices.Index(header, key); i >= 0 {
 			header[i] = column
 		}

@@ -38,22 +38,22 @@ type NetworkGuess struct {
 // f has a fabric, and the changes that the user has given. c is its cluster.
 func GuessNetwork(f *file.File, c *topology.Cluster, given []file.Override) NetworkGuess {
 	var g NetworkGuess
-	g.guessUplinks(f, c, given)
+	g.guessUplinks(f, c, given, slices.ContainsFunc(given, replacesFabric))
 	g.guessDomains(f, c, given)
 	return g
 }
 
-func (g *NetworkGuess) guessUplinks(f *file.File, c *topology.Cluster, given []file.Override) {
+// guessUplinks takes the ratio from the profile if the user has named that.
+func (g *NetworkGuess) guessUplinks(f *file.File, c *topology.Cluster, given []file.Override, isNamed bool) {
 	rack := c.HostLevel() - 1
-	hasRacks := rack >= 0 && c.LevelStart[rack+1]-c.LevelStart[rack] > 1
-	if !hasRacks || removes(given, ratioField(c.Levels[rack])) {
+	if racksOf(c) <= 1 || removes(given, ratioField(c.Levels[rack])) {
 		return
 	}
 	profile, _ := fabric.Lookup(f.Fabric.Profile) // a custom one has no tiers
 	isOpen := func(level string) bool { return f.Fabric.Levels[level].Oversubscription == 0 }
 
 	// A cluster with levels of its own above the racks has a place for each tier of a profile.
-	isNamed, hasOnlyRacks := slices.ContainsFunc(given, replacesFabric), hasOnlyRacks(f, c)
+	hasOnlyRacks := hasOnlyRacks(f, c)
 	if isNamed && !hasOnlyRacks {
 		return
 	}
@@ -174,7 +174,7 @@ func WithGuessedNetwork(base *file.File, given []file.Override, dir string) []fi
 	if invalid != nil || varied.Fabric == nil {
 		return given
 	}
-	c := declaredCluster(varied, dir)
+	c := clusterOf(varied, clusters.Growth{}, dir)
 	if c == nil {
 		return given
 	}
@@ -210,12 +210,49 @@ func WithGuessedNetwork(base *file.File, given []file.Override, dir string) []fi
 	return append(changes, guess.Changes...)
 }
 
-// declaredCluster returns the cluster of a file before any growth, or nil if it is invalid.
-func declaredCluster(f *file.File, dir string) *topology.Cluster {
+// WithGuessedUplinks completes overrides that give several racks to a generated scenario with one. They get the uplinks that
+// --nodes gives the same shape. It returns any other overrides as they are, and so a stated scale.cluster too.
+func WithGuessedUplinks(base *file.File, given []file.Override, dir string) []file.Override {
+	mayAddRacks := func(o file.Override) bool { return o.Field() == "cluster" || o.Path.String() == withinField }
+	if base.Fabric == nil || !slices.ContainsFunc(given, mayAddRacks) {
+		return given
+	}
+	guessesProfile := base.Guesses(decode.At("fabric"), "as generated, fabric "+base.Fabric.Profile)
+	isGenerated := guessesProfile || file.Or(base.Workload.Logged, file.Logged{}).PolicyFromFlag
+	if !isGenerated {
+		return given
+	}
+
+	// 1. A cluster that had racks already has its ratio, unless the user has removed that.
+	before := clusterOf(base, clusters.Growth{}, dir)
+	if before == nil || racksOf(before) > 1 {
+		return given
+	}
+	varied, invalid := base.With(given...)
+	if invalid != nil || varied.Fabric == nil {
+		return given
+	}
+	after := clusterOf(varied, clusters.Growth{Scale: varied.Scale.Cluster, Nodes: varied.Scale.Nodes, Within: varied.Scale.Within}, dir)
+	if after == nil {
+		return given
+	}
+
+	// 2. Guess the ratio if it is open, and list it as assumed.
+	var guess NetworkGuess
+	guess.guessUplinks(varied, after, given, !guessesProfile || slices.ContainsFunc(given, replacesFabric))
+	if guess.Uplinks != "" {
+		sentence := "as varied, fabric " + varied.Fabric.Profile + guess.Uplinks
+		guess.set(decode.At("assumed"), file.Block(append(slices.Clone(varied.Assumed), sentence)))
+	}
+	return slices.Concat(given, guess.Changes)
+}
+
+// clusterOf returns the cluster of a file with some growth, or nil if it is invalid.
+func clusterOf(f *file.File, growth clusters.Growth, dir string) *topology.Cluster {
 	files := &stage.Files{Open: func(name string) (string, io.ReadCloser, error) { return openFrom(dir, name) }}
-	cluster := clusters.Resolve(&f.Cluster, clusters.Growth{}, f.Resources.GPUResource(), files, stage.NewReport(f))
+	cluster := clusters.Resolve(&f.Cluster, growth, f.Resources.GPUResource(), files, stage.NewReport(f))
 	if cluster == nil {
 		return nil
 	}
-	return cluster.Declared
+	return cluster.Cluster
 }

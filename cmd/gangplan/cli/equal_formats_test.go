@@ -148,7 +148,7 @@ func askForSiteInEachFormat(t *testing.T) {
 // The upgrade page gives this flag for the replay that release 0.8 made in a pipe.
 func TestAStatedSettingGivesThePipedReplayOfTheEighthRelease(t *testing.T) {
 	inEighthRelease(t)
-	expectCommand(t, "run inputs/quotas.csv --nodes 8x8 --policy kueue --set packing=false --out new", exitOK, "")
+	expectCommand(t, "run inputs/quotas.csv --nodes 8x8 --policy kueue --infer=false --out new", exitOK, "")
 	expectCommand(t, "diff runs/plain/gang new/gang", exitOK, "The runs are equal")
 }
 

@@ -49,16 +49,18 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	case len(s.Policies) == 1 && cmd.Flags().Changed("policy"):
 		policy = []string{"--policy", s.Policies[0].Label}
 	}
-	site := append(evidentQuotaFlags(s.Assumptions), policy...)
+	stated := append(evidentQuotaFlags(s.Assumptions), policy...)
+	hasPools := s.Parsed().Cluster.GPUModels != nil && f.start.isLogAlone() // which no flag of a backtest can state
+	canBacktest := record.CanBacktest(s) && !f.isWhatIf && !hasPools
 	if s.Expected != nil { // the nodes of this run are a guess
-		return nextOnSameInput(cmd, "plan", site...)
+		return nextOnSameInput(cmd, "plan", policy...)
 	}
 
 	if compared == nil {
-		if record.CanBacktest(s) && !f.isWhatIf {
-			return nextOnSameInput(cmd, "backtest", site...)
+		if canBacktest {
+			return nextOnSameInput(cmd, "backtest", stated...)
 		}
-		return nextOnSameInput(cmd, "advise", site...)
+		return nextOnSameInput(cmd, "advise", policy...)
 	}
 
 	// advise and plan check the recorded waits too. After a poor match, a plan still gives ranges if it can audit the log.
@@ -66,16 +68,16 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	isDistrusted := record.Doubts(s) != nil && record.LoadNotes(s) == nil || isPoorMatch && !compared.LeadsWithChange() && !record.CanAudit(s)
 	asksForSize := s.TraceFormat != "" && !compared.LeadsWithChange()
 	switch {
-	case record.CanBacktest(s) && !f.isWhatIf && isDistrusted:
-		return nextOnSameInput(cmd, "backtest", site...)
+	case canBacktest && isDistrusted:
+		return nextOnSameInput(cmd, "backtest", stated...)
 	case compared.RecordedPeaks() != nil && f.start.isLogAlone():
 		return stepsWithQuotas(cmd, compared.RecordedPeaks().Flag(), cmp.Or(named, compared.All[0].Label()))
 	case compared.DependsOnScheduler() && isPoorMatch && f.start.isLogAlone():
 		return nextOnSameInput(cmd, "run", "--policy", s.Today().Policy, "--steps")
 	case asksForSize: // a plan includes the search of advise
-		return nextOnSameInput(cmd, "plan", site...)
+		return nextOnSameInput(cmd, "plan", policy...)
 	}
-	return nextOnSameInput(cmd, "advise", site...)
+	return nextOnSameInput(cmd, "advise", policy...)
 }
 
 // stepsWithQuotas returns the command that follows an answer whose log shows quotas. The user can correct them there, and

@@ -148,9 +148,9 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 		return nil, err
 	}
 	options := site.Purpose{Use: site.ForSize}
-	options.GrowsQuotas = f.vary == nil // as in a plan
+	options.GrowsQuotas = f.vary == nil || len(f.vary) == 1 && isNodesAxis(f.vary[0]) // as in a plan and a sweep
 	options.AsksAboutNetwork = slices.ContainsFunc(slices.Concat(f.vary, f.targets), ofNetwork.MatchString)
-	options.Infers = !slices.ContainsFunc(f.vary, statesSetup.MatchString)
+	options.Infers = true
 	in, err := f.start.load(cmd, options)
 	if err != nil {
 		return nil, err

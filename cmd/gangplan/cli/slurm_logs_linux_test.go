@@ -49,6 +49,7 @@ for d in oneline sinfo grouped; do cp ../topology.conf $d; done`)
 		}
 	}
 	checkDump(c)
+	checkPools(c)
 }
 
 // runLoggedJobs runs a gang with steps, an array, a heterogeneous job and a requeued job, and

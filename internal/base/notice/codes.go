@@ -63,7 +63,9 @@ const (
 	LargeLeverToday  Code = "large-lever-today" // LeverToday for a change that halves the work delay
 	LeverToday       Code = "lever-today"       // what a change of the scheduler gives without more nodes
 	IgnoredSettings  Code = "ignored-settings"  // the answer holds only without what its policy ignores
-	MixedNodes       Code = "mixed-nodes"       // sizes repeat a list of unlike nodes
+	MixedNodes       Code = "mixed-nodes"       // the kinds of node keep their proportions at each size
+	ResizedKinds     Code = "resized-kinds"     // the nodes of each kind that a size adds or removes
+	UnusedHosts      Code = "unused-hosts"      // the hosts of a log are invalid, or do not fit the nodes
 	RandomFailures   Code = "random-failures"   // one draw of failures decides
 	Chance           Code = "chance"            // the result was seen in one replay
 	GroupsLose       Code = "groups-lose"       // a queue, tenant or size class is worse off

@@ -48,6 +48,9 @@ func ParseStated(sentence string) Note {
 // NodesOfOneMomentText begins the sentence of NodesOfOneMoment.
 const NodesOfOneMomentText = "the nodes are those of one moment"
 
+// ResizedKindsText begins the sentence of ResizedKinds.
+const ResizedKindsText = "today's mix on "
+
 // OneQueueText is the assumption that a generated scenario states while it has no queues.
 const OneQueueText = "one queue for all jobs, without quotas for tenants"
 
@@ -68,12 +71,19 @@ const (
 	EvidentQuotasText = "the quotas are the peaks at which jobs waited, as with --quotas "
 	// OwnNodesText is followed by the nodes of each GPU model, as in a100=12,h100=4.
 	OwnNodesText = "each GPU model has its own nodes here, as the queues' names and peaks show: "
+	// PoolsText is followed by the nodes of each pool, as in h100=8,b[01-04]=4.
+	PoolsText = "each job keeps to the pools of nodes that the log's NodeList shows for its class: "
+	// UnusedHostsText is followed by the reason.
+	UnusedHostsText = "no pools of nodes are taken from the log's NodeList: "
 )
 
 // Inferred has the settings of a scenario that only its log shows. A zero field is not shown.
 type Inferred struct {
 	OwnNodes string // as in a100=12,h100=4
+	Pools    string // likewise, from the hosts of the jobs
 	Quotas   string // the value of --quotas
+
+	UnusedHosts string // why the hosts of the jobs give no pools
 
 	StrictOrder, Borrowing, Packing bool
 	MayPack                         bool // the log shows neither packed nor spread pods
@@ -87,6 +97,8 @@ func (i Inferred) Sentences() (sentences []string) {
 		}
 	}
 	add(i.OwnNodes != "", OwnNodesText+i.OwnNodes)
+	add(i.Pools != "", PoolsText+i.Pools)
+	add(i.UnusedHosts != "", UnusedHostsText+i.UnusedHosts)
 	add(i.Quotas != "", EvidentQuotasText+text.ShellWord(i.Quotas))
 	add(i.StrictOrder, StrictOrderText)
 	add(i.Borrowing, QueuesBorrowText)
@@ -107,6 +119,8 @@ func ParseInferred(sentences []string) Inferred {
 	}
 	return Inferred{
 		OwnNodes:    valueAfter(OwnNodesText),
+		Pools:       valueAfter(PoolsText),
+		UnusedHosts: valueAfter(UnusedHostsText),
 		Quotas:      text.FromShellWord(valueAfter(EvidentQuotasText)),
 		StrictOrder: slices.Contains(sentences, StrictOrderText),
 		Borrowing:   slices.Contains(sentences, QueuesBorrowText),
@@ -148,10 +162,12 @@ var known = []Note{
 	{Code: OneQueue, Text: OneQueueText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: StrictOrderText},
-	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText, Short: "The scheduler packs pods here, since only that fits the recorded starts; if yours spreads them, give --packing=false."},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText},
 	{Code: MayPack, Weight: MayReverse, Text: MayPackText, Short: "Packing helps only if pods are spread today, which the log does not confirm; if yours are packed, give --packing, and check CPU and memory requests."},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: PoolsText},
+	{Code: UnusedHosts, Weight: MayReverse, Text: UnusedHostsText},
 }
 
 func parse(sentence string) Note {
@@ -218,6 +234,9 @@ var heavy = []Note{
 	{Code: MayPack, Weight: MayReverse, Text: MayPackText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: PoolsText},
+	{Code: UnusedHosts, Weight: MayReverse, Text: UnusedHostsText},
+	{Code: ResizedKinds, Weight: MayChange, Text: ResizedKindsText},
 	{Code: PoorMatch, Weight: MayReverse, Text: "poor match with the log: "},
 	{Code: LateWork, Weight: MayReverse, Text: "of the log's work lies after its last submission"},
 	{Code: LogExceedsCluster, Weight: MayReverse, Text: "the log's recorded starts need more than the cluster's"},

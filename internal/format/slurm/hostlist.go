@@ -38,6 +38,34 @@ func Hosts(list string) (hosts []string, err error) {
 	return hosts, nil
 }
 
+// Ranges joins the hosts that follow each other in their numbers, as in gpu[01-04]. Hosts expands each range again.
+func Ranges(hosts []string) (ranges []string) {
+	for len(hosts) > 0 {
+		prefix := strings.TrimRight(hosts[0], "0123456789")
+		digits := hosts[0][len(prefix):]
+		first, notNumbered := strconv.Atoi(digits)
+		if notNumbered != nil || len(digits) > mostRangeDigits {
+			ranges = append(ranges, hosts[0])
+			hosts = hosts[1:]
+			continue
+		}
+
+		n := 1
+		for n < len(hosts) && hosts[n] == fmt.Sprintf("%s%0*d", prefix, len(digits), first+n) {
+			n++
+		}
+		if n > 1 {
+			digits += "-" + hosts[n-1][len(prefix):]
+		}
+		ranges = append(ranges, prefix+"["+digits+"]")
+		hosts = hosts[n:]
+	}
+	return ranges
+}
+
+// mostRangeDigits leaves the last number of a range within the nine digits that hostPart takes.
+const mostRangeDigits = 8
+
 const maxHostName = 253
 
 var hostPart = regexp.MustCompile(`^(?:[^\[\]]+|\[(\d{1,9}(?:-\d{1,9})?(?:,\d{1,9}(?:-\d{1,9})?)*)\])`)

@@ -1,6 +1,8 @@
 package input
 
 import (
+	"strings"
+
 	"github.com/gangplan/gangplan/internal/importer/manifests"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -14,7 +16,7 @@ type Request struct {
 	Dir      string              // the folder at which the scenario's relative paths start
 	Traces   *workload.Traces    // keeps the log that Load reads; may be nil
 
-	StatesQuotas bool // the caller adds queues to the site, so a change of them is a what-if
+	StatesQuotas bool // the caller may add queues to the site, so a change of them is a what-if
 	NoWhatIfs    bool // all changes describe today's cluster
 }
 
@@ -86,6 +88,12 @@ func (in *Input) WhatIfs() []string { return append(in.addedJobs.Words(), in.wha
 
 // Changed returns a site with the what-ifs, and with its manifests expanded.
 func (in *Input) Changed(site *file.File) (*file.File, error) { return in.expand(site, in.whatIfs) }
+
+// WithScale returns a site with only those what-ifs that change the amount of nodes, which may name their kinds.
+func (in *Input) WithScale(site *file.File) (*file.File, error) {
+	ofNodes, _ := in.whatIfs.Split(func(o file.Override) bool { return strings.HasPrefix(o.Path.String(), "scale.nodes") })
+	return ofNodes.Apply(site)
+}
 
 // Today returns a site without any what-if, and with its manifests expanded.
 func (in *Input) Today(site *file.File) (*file.File, error) {

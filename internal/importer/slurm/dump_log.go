@@ -18,10 +18,6 @@ import (
 	"github.com/gangplan/gangplan/internal/model/coverage"
 )
 
-const sacctFields = "JobID,JobIDRaw,JobName,User,Account,Cluster,Partition,QOS,Priority,State,ExitCode,Reason," +
-	"Submit,Eligible,Start,End,Elapsed,Suspended,Timelimit,ReqNodes,NNodes,ReqCPUS,ReqMem,ReqTRES,AllocTRES,NodeList," +
-	"Constraints,Reservation,Flags"
-
 // newerFields are tried in order. sacct has SegmentSize from 25.05, and SubmitLine from 21.08.
 var newerFields = []string{",SegmentSize,SubmitLine", ",SubmitLine", ""}
 
@@ -45,7 +41,7 @@ func fetchLog(ctx context.Context, since, now time.Time, a *slurm.Anonymizer) (*
 	fields, length, dropped := newerFields, now.Sub(since), 0
 	for from := since; from.Before(now); {
 		// In a federation, sacct may show the jobs of other clusters unless it gets --local.
-		command := []string{"sacct", "-a", "-X", "-D", "-P", "-S", formatDate(from), "--local", "-o", sacctFields + fields[0]}
+		command := []string{"sacct", "-a", "-X", "-D", "-P", "-S", formatDate(from), "--local", "-o", slurm.SacctFields + fields[0]}
 		to := from.Add(length)
 		if to.Before(now) {
 			command = append(command, "-E", formatDate(to))

@@ -44,10 +44,12 @@ func (a *Answer) Screen(medium Medium) *Screen {
 	s.add("Also", b.Also...)
 	s.add("Gate", b.Gate)
 	s.add("Cost", b.Cost)
+	s.add("Found", foundLine(a.Findings, medium))
 	s.add("Match", matchLine(b.Check))
 	s.add("Waiting", cmp.Or(waitingLine(b.Check), b.ReplayWaiting))
 	s.add("Demand", b.Demand)
-	s.add("Assumed", strings.Join(b.Assumed, "; "))
+	sizes := notice.List(a.Findings).Only(notice.ResizedKinds).Strings()
+	s.add("Assumed", strings.Join(slices.Concat(b.Assumed, sizes), "; "))
 
 	s.Caveats, s.omittedCaveats = a.caveats(word)
 	return s

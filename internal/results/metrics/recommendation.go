@@ -15,7 +15,29 @@ type Recommendation struct {
 	// BlockingDecides says that the delays alone would not pay for Changes, and that gangs block each other without them.
 	BlockingDecides bool `json:"blocking_decides,omitempty"`
 
+	BorrowedNodes BorrowedNodes `json:"borrowed_nodes,omitempty"` // "" unless Changes let the queues borrow
+
 	Declined *Declined `json:"declined"` // nil if every setup that had all replays was safe
+}
+
+// BorrowedNodes is the doubt about the nodes that queues would borrow from each other. It is "" if there is none.
+type BorrowedNodes string
+
+// The doubts.
+const (
+	UnknownNodes BorrowedNodes = "unknown"    // the log has no hosts, so each queue may have its own nodes
+	OtherNodes   BorrowedNodes = "other-kind" // some queue never ran on the nodes that it would borrow
+)
+
+// Premise returns the clause on which advice to borrow holds, or nil.
+func (b BorrowedNodes) Premise() []string {
+	switch b {
+	case UnknownNodes:
+		return []string{"the queues can use the same nodes"}
+	case OtherNodes:
+		return []string{"jobs may move to another kind of node"}
+	}
+	return nil
 }
 
 // HasChanges is false for nil.

@@ -105,7 +105,8 @@ type Step struct {
 // MoreNodes is the first step on a larger cluster, whose quotas have grown with it.
 type MoreNodes struct {
 	Added            int     `json:"added"`
-	IsMix            bool    `json:"mix,omitempty"` // each of several kinds of node grows alike
+	IsMix            bool    `json:"mix,omitempty"`   // each of several kinds of node grows alike
+	Kinds            string  `json:"kinds,omitempty"` // the added nodes of such a mix, as in "2 of h100 and 1 of v100"
 	GrowsQuotas      bool    `json:"quotas_grow,omitempty"`
 	WorkDelaySeconds float64 `json:"work_delay_seconds"`
 	JobDelaySeconds  float64 `json:"job_delay_seconds"`

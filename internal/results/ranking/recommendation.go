@@ -22,6 +22,9 @@ func Recommend(r *metrics.Recommendation) string {
 	}
 
 	clause := reasonedAction(r) + ": " + effect(r.Before, r.After)
+	if premise := r.BorrowedNodes.Premise(); premise != nil {
+		clause = "if " + premise[0] + ", " + clause
+	}
 	if r.NeedsGuessedNetwork {
 		clause += ", if the guessed training models and network are right"
 	}
@@ -58,9 +61,9 @@ func (d Decision) Sentences() []string {
 		outcome = onMoreNodes(d.MoreNodes, d.Before)
 	}
 
-	premises := d.Premises
+	premises := slices.Concat(d.BorrowedNodes.Premise(), d.Premises)
 	if d.NeedsGuessedNetwork {
-		premises = append(slices.Clone(premises), "your jobs use the network as guessed")
+		premises = append(premises, "your jobs use the network as guessed")
 	}
 	if premises != nil {
 		action = "if " + text.List(premises) + ", " + action
@@ -91,6 +94,9 @@ func onMoreNodes(more *metrics.MoreNodes, today metrics.Delays) string {
 	nodes := text.CountOf(more.Added, "more node", "more nodes")
 	if more.IsMix {
 		nodes += " in today's mix"
+	}
+	if more.Kinds != "" {
+		nodes += " (" + more.Kinds + ")"
 	}
 	if more.GrowsQuotas {
 		nodes += " and quotas to match"

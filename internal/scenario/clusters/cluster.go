@@ -67,7 +67,7 @@ type Cluster struct {
 	entries []file.Node     // of cluster.nodes, whose names stand for all their copies in a hostlist
 
 	hasGPURacks bool              // the owned nodes show how large a rack is
-	likes       map[string]string // for each node of an addition, the declared node that it is like
+	likes       map[string]string // for each node of an addition or of scale.within, the declared node that it is like
 
 	// Stocked also has the nodes of pools that are never in stock, which events and flavors may name.
 	// It is nil without such pools.
@@ -79,6 +79,7 @@ type Growth struct {
 	BaseGPUs int64
 	Scale    float64        // scale.cluster; 0 means 1
 	Nodes    map[string]int // scale.nodes
+	Within   string         // scale.within
 	Offers   []file.Offer
 	Spares   *file.Spares
 	Rented   []file.RentedPool
@@ -243,6 +244,9 @@ func listNodes(described *file.Cluster, files *stage.Files, r *stage.Report) (no
 		}, described, r)
 	case "from":
 		list = nodesFrom(described.From, described, files, r)
+	}
+	if r.Errors.Len() == before {
+		replaceModels(list.nodes, described.GPUModels, r)
 	}
 	return list, r.Errors.Len() == before
 }

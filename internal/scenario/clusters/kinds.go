@@ -2,6 +2,7 @@ package clusters
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -24,6 +25,35 @@ type Kind struct {
 	Nodes int    // after scaling, without spares
 
 	members []int // among the declared nodes
+}
+
+// Listed returns the number of the kind's nodes before scaling.
+func (k Kind) Listed() int { return len(k.members) }
+
+// OfKind returns the words that follow a number of nodes of a kind, such as "of h100" or "like gpu[01-08]".
+func OfKind(name, model string) string {
+	if namesHosts := name != model || strings.Contains(name, "["); namesHosts {
+		return "like " + name
+	}
+	return "of " + name
+}
+
+// InProportion returns n positions of weights, of which each beginning has their proportions. It is Adams' method of
+// apportionment, so a rare kind of node is the last to vanish.
+func InProportion(weights []int, n int) []int {
+	order, taken := make([]int, n), make([]int, len(weights))
+	for at := range order {
+		next := 0
+		for i, weight := range weights {
+			isBehind := int64(taken[i])*int64(weights[next]) < int64(taken[next])*int64(weight)
+			if isBehind || weights[next] == 0 {
+				next = i
+			}
+		}
+		order[at] = next
+		taken[next]++
+	}
+	return order
 }
 
 // kindsOf returns the kinds of the declared nodes, by name. The cluster must not be scaled yet.
@@ -62,8 +92,10 @@ func (cluster *Cluster) kindsOf(nodes []topology.Node, growth Growth) (kinds []K
 // and Copied.
 func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report) nodeList {
 	scaled := declared
+	keptLevels := cluster.levelsDownTo(growth.Within, r)
 	if growth.Scale != 0 && growth.Scale != 1 {
 		scaled = scaleCluster(declared, growth.Scale, r)
+		cluster.keepDomains(scaled.nodes, declared.nodes, keptLevels)
 	}
 	count, total, unscaled := len(declared.nodes), len(scaled.nodes), *cluster
 	cluster.Cut, cluster.Copied = total < count, total > count
@@ -96,6 +128,7 @@ func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report)
 	for _, k := range kinds {
 		own := lists.Map(k.members, func(i int) topology.Node { return declared.nodes[i] })
 		nodes, _ := topology.Multiply(own, float64(k.Nodes)/float64(len(own))) // it fails only for no nodes
+		cluster.keepDomains(nodes, own, keptLevels)
 		for i := range nodes {
 			placed[int64(i/len(own))*int64(count)+int64(k.members[i%len(own)])] = nodes[i]
 		}
@@ -111,7 +144,7 @@ func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report)
 	if len(kinds) > 1 {
 		n := int64(count)
 		slices.SortFunc(places, func(a, b int64) int {
-			return cmp.Or(cmp.Compare(a/n, b/n), compareNames(declared.nodes[a%n].Name, declared.nodes[b%n].Name))
+			return cmp.Or(cmp.Compare(a/n, b/n), CompareNames(declared.nodes[a%n].Name, declared.nodes[b%n].Name))
 		})
 	}
 	scaled.nodes = lists.Map(places, func(place int64) topology.Node { return placed[place] })
@@ -119,8 +152,37 @@ func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report)
 	return scaled
 }
 
-// compareNames puts gpu-9 before gpu-10.
-func compareNames(a, b string) int {
+// levelsDownTo counts the levels from the highest to that of scale.within, which may be "".
+func (cluster *Cluster) levelsDownTo(within string, r *stage.Report) int {
+	aboveHosts := cluster.Levels[:cluster.HostLevel()]
+	at := slices.Index(aboveHosts, within)
+	if within != "" && at < 0 {
+		r.Fail(decode.At("scale", "within"), "%s: expected a level above the hosts; the levels are %s", decode.Quote(within), text.List(cluster.Levels))
+	}
+	return at + 1
+}
+
+// keepDomains moves the copies that topology.Multiply has made back into the domains of their originals, at the highest levels.
+// Schedulers break ties by name, so the copies get names that sort as those of a larger synthetic cluster would.
+func (cluster *Cluster) keepDomains(multiplied, originals []topology.Node, levels int) {
+	if levels == 0 {
+		return
+	}
+	for i := len(originals); i < len(multiplied); i++ {
+		node, original := &multiplied[i], &originals[i%len(originals)]
+		prefix := fmt.Sprintf("x%05d-", i/len(originals)+1)
+		node.Name = prefix + original.Name
+		cluster.likes[node.Name] = original.Name
+
+		copy(node.Path, original.Path)
+		for level := levels; level < len(node.Path); level++ {
+			node.Path[level] = prefix + node.Path[level]
+		}
+	}
+}
+
+// CompareNames puts gpu-9 before gpu-10.
+func CompareNames(a, b string) int {
 	const digits = "0123456789"
 	return cmp.Or(cmp.Compare(strings.TrimRight(a, digits), strings.TrimRight(b, digits)), len(a)-len(b), cmp.Compare(a, b))
 }

@@ -234,7 +234,8 @@ func (f *File) Vary(overrides ...Override) (*File, error) {
 	}
 	sets := func(field string) bool {
 		return slices.ContainsFunc(overrides, func(o Override) bool {
-			return strings.HasPrefix(o.Path.String()+".", field+".")
+			completesBase := field == "fabric" && o.Value.Origin == Generated // a guess for new racks is no other network
+			return strings.HasPrefix(o.Path.String()+".", field+".") && !completesBase
 		})
 	}
 	out.base, out.ownCluster = f.base, f.ownCluster // f may be such a point itself

@@ -26,10 +26,32 @@ func selects(s *file.JobSelector, j *workloads.Job) bool {
 		return false
 	case s.Partition != "" && !j.InPartition(s.Partition), s.Namespace != "" && s.Namespace != j.Namespace:
 		return false
+	case s.Class != nil && *s.Class != classOf(j):
+		return false
 	case s.MaxGPUs != 0 && gpus > int64(s.MaxGPUs)*topology.Milli:
 		return false
 	}
 	return gpus >= int64(s.MinGPUs)*topology.Milli
+}
+
+// constraintsLabel has the Constraints of a job of sacct.
+const constraintsLabel = "gangplan constraints"
+
+func classOf(j *workloads.Job) file.JobClass {
+	return file.JobClass{Partition: j.Partition, Constraints: j.Labels[constraintsLabel], GPUType: j.Slurm.GPUType}
+}
+
+// labelConstraints gives the jobs of a log their constraints, which are by row, if some rule asks for them.
+func labelConstraints(jobs *joblist.List, constraints map[int64]string, rules []file.Rule) {
+	hasClass := func(rule file.Rule) bool { return rule.When.Class != nil }
+	if len(constraints) == 0 || !slices.ContainsFunc(rules, hasClass) {
+		return
+	}
+	for _, j := range jobs.Edit() {
+		if text := constraints[j.Row]; text != "" {
+			setLabel(j, constraintsLabel, text)
+		}
+	}
 }
 
 // keepRecordedQueues lets an audit look for limits in the queues of a log, although some rules will pool them.
@@ -114,10 +136,11 @@ func changeGPUPods(j *workloads.Job, change func(*workloads.PodSet)) {
 	}
 }
 
-// checkRules refuses a rule that selects no job, which would make a what-if seem to have no effect.
-func checkRules(selected []int, r *stage.Report) {
+// checkRules refuses a rule that selects no job, which would make a what-if seem to have no effect. A rare class may be absent
+// from a part of its log.
+func checkRules(rules []file.Rule, selected []int, r *stage.Report) {
 	for i, n := range selected {
-		if n == 0 {
+		if n == 0 && rules[i].When.Class == nil {
 			r.Fail(decode.At("workload", "rules", i, "when"), "no job is selected: check the names and sizes with gangplan trace inspect, or remove the rule")
 		}
 	}

@@ -86,13 +86,17 @@ func (a *Answer) advice() *metrics.Recommendation {
 	}
 
 	actions := lists.Map(a.Changes, func(c Advice) string { return cmp.Or(c.Action, Action(c.Name, c.TurnsOn)) })
-	return &metrics.Recommendation{
+	r := &metrics.Recommendation{
 		Changes:             made,
 		Action:              text.List(actions),
 		Before:              a.Before.delays(),
 		After:               a.After.delays(),
 		NeedsGuessedNetwork: a.Recommendation != nil && a.Recommendation.NeedsGuessedNetwork,
 	}
+	if a.advised != nil { // a stored answer has no scenario
+		r.BorrowedNodes = BorrowedNodes(made, a.advised.Scenario)
+	}
+	return r
 }
 
 func (m Measures) delays() metrics.Delays {

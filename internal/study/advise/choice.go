@@ -70,6 +70,8 @@ func (s *search) describe(best *option) *metrics.Recommendation {
 		BlockingDecides: s.blockingDecides(best),
 	}
 
+	r.BorrowedNodes = BorrowedNodes(r.Changes, s.today.Scenario)
+
 	unsafe := lists.Filter(s.tried, func(o *option) bool { return o.objection != "" })
 	if unsafe != nil {
 		o := slices.MinFunc(unsafe, func(a, b *option) int { return cmp.Compare(s.meanScore(a, a.replayed), s.meanScore(b, b.replayed)) })

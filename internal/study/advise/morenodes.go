@@ -2,7 +2,7 @@ package advise
 
 import (
 	"cmp"
-	"fmt"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
@@ -21,8 +21,12 @@ func (c *Choice) OnMoreNodes() (*metrics.MoreNodes, error) {
 	}
 
 	added := (today.Nodes() + 3) / 4
-	factor = factor * float64(today.Nodes()+added) / float64(today.Nodes())
-	other := c.searchWith(setting{"scale.cluster", fmt.Sprint(factor)}, setting{"scale.quotas", "proportional"})
+	sizer := today.Sizer()
+	settings := []setting{{"scale.quotas", "proportional"}}
+	for pair := range slices.Chunk(sizer.To(today.Nodes()+added), 2) {
+		settings = append(settings, setting{pair[0], pair[1]})
+	}
+	other := c.searchWith(settings...)
 	if other == nil {
 		return nil, nil
 	}
@@ -34,6 +38,7 @@ func (c *Choice) OnMoreNodes() (*metrics.MoreNodes, error) {
 	more := &metrics.MoreNodes{
 		Added:            larger.Nodes() - today.Nodes(),
 		IsMix:            len(today.Kinds()) > 1,
+		Kinds:            sizer.Difference(today.Nodes() + added),
 		GrowsQuotas:      HasQuotas(today.Scenario),
 		WorkDelaySeconds: larger.replayed.delays().WorkSeconds,
 		JobDelaySeconds:  larger.replayed.delays().JobSeconds,

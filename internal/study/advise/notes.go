@@ -264,8 +264,3 @@ func (a *Answer) topologyChange() string {
 
 // WithholdsPatches reports whether the advice has topology only for a guessed network, and so writes no patch.
 func (a *Answer) WithholdsPatches() bool { return a.withholdsPatches }
-
-// HasInferredQuotas reports whether the advised scenario has quotas that only the log suggests. No purchase may rest on those.
-func (a *Answer) HasInferredQuotas() bool {
-	return notice.ParseInferred(a.advised.file.Assumed).Quotas != ""
-}

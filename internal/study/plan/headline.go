@@ -12,7 +12,9 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -22,12 +24,14 @@ import (
 // if no row can be trusted.
 type statement struct {
 	action, outcome string
+	premises        []string // clauses on what the action takes for granted about the site
 	also            []string // sentences on what may spare a part of it, and on the alternatives
 }
 
 // sentences begins the action with some premises, which are clauses.
 func (st statement) sentences(premises ...string) []string {
 	action := st.action
+	premises = slices.Concat(st.premises, premises)
 	if len(premises) > 0 {
 		action = "if " + text.List(premises) + ", " + action
 	}
@@ -55,8 +59,29 @@ func (s *steps) statementOf(p *Plan, notes notice.List) (st statement) {
 		st = statement{action: s.action(p, notes), outcome: s.outcome(p)}
 	}
 
+	st.premises = s.premises(p)
 	st.also = slices.Concat(s.smallerPurchases(p), st.also)
 	return st
+}
+
+// premises names what only the log suggests, if the decision rests on it.
+func (s *steps) premises(p *Plan) (clauses []string) {
+	if p.MakesChanges() || p.ChangedToday() != nil {
+		clauses = s.borrowingPremise(p)
+	}
+	if isOfRecord := p.Kind == Keep && p.ShowsRecord(); isOfRecord {
+		return clauses
+	}
+	return append(clauses, record.QuotaPremise(s.file)...)
+}
+
+func (s *steps) borrowingPremise(p *Plan) []string {
+	return advise.BorrowedNodes(advise.NamesOf(p.Changes), s.today).Premise()
+}
+
+// onChanges words a clause that proposes the changes beside the decision.
+func (s *steps) onChanges(p *Plan, clause string) string {
+	return statement{action: clause}.on(s.borrowingPremise(p)...)
 }
 
 // action is that of a plan which decides on its nodes.

@@ -148,14 +148,17 @@ func TestTheWaitsOfLargeJobsCountByTheirWork(t *testing.T) {
 	}
 }
 
-func TestNoPurchaseRestsOnTheQuotasOfTheSteps(t *testing.T) {
+func TestAPurchaseKeepsInferredQuotasAsItsPremise(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte("submit_hours,duration_hours,gpus,queue\n0,1,8,a\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	e, err := WithoutGuessedQuotas(logIn(t, dir, "jobs.csv", oneNodeOfQuota+"\nassumed: ['"+notice.EvidentQuotasText+"a=8']"))
-	if err != nil || e.Base.Queues != nil || e.Base.Assumed != nil {
-		t.Errorf("%+v, %v", e.Base, err)
+	if err != nil || e.Base.Queues == nil || QuotaPremise(e.Base) == nil {
+		t.Fatalf("%+v, %v", e.Base, err)
+	}
+	if err := StateQuotas(e, "a=16"); err != nil || QuotaPremise(e.Base) != nil {
+		t.Errorf("stated quotas do not replace them: %+v, %v", e.Base, err)
 	}
 }
 

@@ -9,6 +9,6 @@
 //	facts -> nodes, quotas, recorded waits, start -> today -> what-ifs -> manifests
 //
 // Purpose names the intended differences between the commands. Changes are chosen on Site.Evaluator, and
-// Site.Purchase lacks its guessed quotas and training models. A scenario stores the inferred facts as
+// Site.Purchase lacks its guessed training models. A scenario stores the inferred facts as
 // sentences, which notice.ParseInferred alone reads. A match with the record always uses Evaluator.Today.
 package site

@@ -1,6 +1,8 @@
 package site
 
 import (
+	"cmp"
+
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/backtest"
@@ -25,7 +27,8 @@ type Fact[T any] struct {
 // Facts complete a command's input. A zero value leaves the setting as the scenario file, --set or the policy has it.
 type Facts struct {
 	Scheduler   Fact[string] // the label of a policy
-	OwnNodes    Fact[string] // the nodes of each GPU model, as in a100=12,h100=4
+	Pools       Fact[string] // the nodes of each pool that the hosts of the jobs show
+	OwnNodes    Fact[string] // the nodes of each GPU model, as in a100=12,h100=4, for a log without hosts
 	Quotas      Fact[string] // as --quotas takes them
 	StrictOrder Fact[bool]   // no job passes an earlier one of its queue
 	Borrowing   Fact[bool]
@@ -34,12 +37,17 @@ type Facts struct {
 
 	// MayPack says that pods are assumed to be spread, and that packed ones fit the log about as well.
 	MayPack bool
+	// UnusedHosts says why the hosts of the jobs give no pools, if the user should know that.
+	UnusedHosts string
 }
 
 // statedFacts takes the scenario of a log alone, or nil.
 func statedFacts(o *Options, log *scenario.Scenario) (f Facts) {
 	if log != nil {
 		f.Scheduler = schedulerOf(log.Today())
+	}
+	if log != nil && log.Parsed().Today != "" { // also where the log shows the same
+		f.Scheduler.Source = Stated
 	}
 	if o.Policy != "" {
 		f.Scheduler = Fact[string]{o.Policy, Stated}
@@ -65,6 +73,8 @@ func schedulerOf(today scenario.Today) Fact[string] {
 
 // with returns the facts with some that the log shows. What the user has stated stays.
 func (f Facts) with(shown notice.Inferred) Facts {
+	f.UnusedHosts = cmp.Or(shown.UnusedHosts, f.UnusedHosts)
+	adopt(&f.Pools, shown.Pools)
 	adopt(&f.OwnNodes, shown.OwnNodes)
 	adopt(&f.Quotas, shown.Quotas)
 	adopt(&f.StrictOrder, shown.StrictOrder)
@@ -86,6 +96,8 @@ func adopt[T comparable](fact *Fact[T], shown T) {
 // inferred returns the facts that an answer has to name, because only the log shows them.
 func (f Facts) inferred() notice.Inferred {
 	return notice.Inferred{
+		Pools:       f.Pools.ifShown(),
+		UnusedHosts: f.UnusedHosts,
 		OwnNodes:    f.OwnNodes.ifShown(),
 		Quotas:      f.Quotas.ifShown(),
 		StrictOrder: f.StrictOrder.ifShown(),
@@ -100,13 +112,4 @@ func (f Fact[T]) ifShown() (value T) {
 		value = f.Value
 	}
 	return value
-}
-
-// withoutGuessedQuotas also drops the order within those queues. In one pool it would hold back the jobs of all others.
-func (f Facts) withoutGuessedQuotas() Facts {
-	if f.Quotas.Source == Shown {
-		f.Quotas = Fact[string]{}
-		f.StrictOrder = Fact[bool]{}
-	}
-	return f
 }

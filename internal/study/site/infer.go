@@ -13,9 +13,9 @@ import (
 // A rule returns a cluster with one more setting if the log shows that, and otherwise the cluster itself.
 type rule func(context.Context, *cluster) (*cluster, error)
 
-// inferOwnNodes divides the nodes among the GPU models for which the queues are named.
+// inferOwnNodes divides the nodes among the GPU models for which the queues are named, in a log without hosts.
 func inferOwnNodes(ctx context.Context, c *cluster) (*cluster, error) {
-	if c.ChangesCluster {
+	if c.ChangesCluster || record.HasHosts(c.log) {
 		return c, nil
 	}
 	nodes := record.OwnNodesOf(c.log)
@@ -26,17 +26,16 @@ func inferOwnNodes(ctx context.Context, c *cluster) (*cluster, error) {
 }
 
 // inferQuotas gives the queues the peaks at which their jobs waited, if the replay lacks that waiting and has it with them.
-// The fit of an assumed scheduler shows too little for that.
 func inferQuotas(ctx context.Context, c *cluster) (*cluster, error) {
-	if c.facts.Quotas.Source == Stated || c.facts.Scheduler.Source == Assumed {
+	if c.facts.Quotas.Source == Stated {
 		return c, nil
 	}
 	s := c.asLogged()
 	if s == nil {
 		return c, nil
 	}
-	peaks := record.PeaksOf(s)
-	if peaks == nil || !c.canHaveQuotas(peaks.Flag()) {
+	peaks := c.peaksOf(s)
+	if peaks == "" {
 		return c, nil
 	}
 
@@ -44,18 +43,43 @@ func inferQuotas(ctx context.Context, c *cluster) (*cluster, error) {
 	if err != nil || !pooled.LacksWaiting() {
 		return c, err
 	}
-	return c.try(ctx, notice.Inferred{Quotas: peaks.Flag()}, func(limited record.Fit) bool {
+	return c.try(ctx, notice.Inferred{Quotas: peaks}, func(limited record.Fit) bool {
 		return limited.IsCloserThan(pooled) && !limited.UnderstatesWaits()
 	})
 }
 
-func (c *cluster) canHaveQuotas(quotas string) bool {
-	return record.StateQuotas(c.evaluator.On(c.evaluator.Base), quotas) == nil
+// peaksOf returns the value of --quotas that the waits of the logged cluster suggest, or "" if it can have none.
+func (c *cluster) peaksOf(logged *scenario.Scenario) string {
+	open := logged.Parsed()
+	if c.facts.Pools.Value != "" { // setLimits has given all jobs one queue, which would count as stated
+		var invalid error
+		open, invalid = record.WithoutQuotas(open)
+		if invalid == nil {
+			logged, invalid = c.root.ResolveAsIs(open)
+		}
+		if invalid != nil {
+			return ""
+		}
+	}
+
+	peaks := record.PeaksOf(logged)
+	if peaks == nil || record.StateQuotas(c.root.On(open), peaks.Flag()) != nil {
+		return ""
+	}
+	return peaks.Flag()
+}
+
+// knownScheduler returns the label of today's scheduler, or "" if that is only assumed.
+func (c *cluster) knownScheduler() string {
+	if c.facts.Scheduler.Source == Assumed {
+		return ""
+	}
+	return c.facts.Scheduler.Value
 }
 
 // inferStrictOrder gives Kueue's queues StrictFIFO if their jobs started in order, and that has their waits.
 func inferStrictOrder(ctx context.Context, c *cluster) (*cluster, error) {
-	if !slices.Contains([]string{"gang", "gang-topology"}, file.PolicyName(c.Policy)) {
+	if !slices.Contains([]string{"gang", "gang-topology"}, file.PolicyName(c.knownScheduler())) {
 		return c, nil
 	}
 	s := c.asLogged()
@@ -75,10 +99,10 @@ func inferStrictOrder(ctx context.Context, c *cluster) (*cluster, error) {
 	})
 }
 
-// inferBorrowing lets the queues borrow if the logged jobs ran above their stated quotas, and that fits their waits better. If it
+// inferBorrowing lets the queues borrow if the logged jobs ran above their quotas, and that fits their waits better. If it
 // leaves out much of the real waiting, some quota is more likely to be wrong.
 func inferBorrowing(ctx context.Context, c *cluster) (*cluster, error) {
-	if quotas := c.facts.Quotas; quotas.Source != Stated || quotas.Value == noQuotas {
+	if quotas := c.facts.Quotas.Value; quotas == "" || quotas == noQuotas {
 		return c, nil
 	}
 	s := c.asLogged()
@@ -98,7 +122,7 @@ func inferBorrowing(ctx context.Context, c *cluster) (*cluster, error) {
 
 // inferPacking turns packing on if the recorded waits show it, and notes if they show neither placement.
 func inferPacking(ctx context.Context, c *cluster) (*cluster, error) {
-	if c.Policy == "" || c.facts.Packing.Source == Stated {
+	if c.knownScheduler() == "" || c.facts.Packing.Source == Stated {
 		return c, nil
 	}
 	s := c.asLogged()

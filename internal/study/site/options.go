@@ -26,6 +26,8 @@ type Options struct {
 
 	// ChangesCluster says that --set or --vary refers to the nodes as they are given, so they cannot be divided by GPU model.
 	ChangesCluster bool
+	// ReplacesNodes says that --vary lists other nodes, on which the hosts of the log have no places.
+	ReplacesNodes bool
 
 	Purpose
 }
@@ -34,7 +36,7 @@ type Options struct {
 type Purpose struct {
 	Use Use
 
-	// Infers asks for the settings that a log shows. Otherwise the flags are taken as they are.
+	// Infers asks for the settings that a log shows. Otherwise the flags are taken as they are, as backtest, check and init do.
 	Infers bool
 	// Joins is the scenario of the stored runs that the new ones join, or nil.
 	Joins *file.File

@@ -2,11 +2,13 @@ package site
 
 import (
 	"errors"
+	"sync"
 
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // A reading is the input before any fact is added to it.
@@ -19,12 +21,15 @@ type reading struct {
 	given *file.File
 	log   *scenario.Scenario // a log alone on its nodes; nil if a scenario or manifests describe the cluster
 
+	pools func() (*record.PoolNodes, error) // findPools, called once
+
 	isOfPurchase bool
 }
 
 func read(o *Options) (*reading, error) {
 	r := &reading{Options: o, root: &study.Evaluator{Dir: o.Dir}, starts: map[limits]chosenStart{}}
 	r.root.Traces.Stdin = o.Stdin
+	r.pools = sync.OnceValues(r.findPools)
 	return r, r.applyChanges()
 }
 
@@ -52,7 +57,7 @@ func (r *reading) applyChanges() (err error) {
 		Changes:      &changes,
 		Dir:          r.Dir,
 		Traces:       &r.root.Traces,
-		StatesQuotas: r.Quotas != "",
+		StatesQuotas: r.Quotas != "" || r.Infers,
 		NoWhatIfs:    !r.Use.hasWhatIfs(),
 	})
 	if err != nil {

@@ -29,16 +29,13 @@ type cluster struct {
 // clusterWith writes some facts into the given scenario, and adds the start to them.
 func (r *reading) clusterWith(ctx context.Context, facts Facts) (*cluster, error) {
 	c := &cluster{reading: r, facts: facts, evaluator: r.root.On(r.given)}
-	edits := []func() error{c.setFairness, c.setLoggedPolicy, c.setPriorities, c.setModels, c.setLimits, c.setInferred, c.setWaitsAndPrice}
+	edits := []func() error{c.setFairness, c.setLoggedPolicy, c.setPriorities, c.setModels, c.setPools, c.setLimits, c.setInferred, c.setWaitsAndPrice}
 	for _, edit := range edits {
 		if err := edit(); err != nil {
 			return nil, err
 		}
 	}
-	if err := c.setStart(ctx); err != nil {
-		return nil, err
-	}
-	return c, c.addWhatIfs()
+	return c, c.setStart(ctx)
 }
 
 // set takes pairs of a path and a value.
@@ -113,10 +110,13 @@ func (c *cluster) setLimits() error {
 		}
 		quotas = record.QuotasBeside(c.evaluator, quotas)
 	}
+	if c.facts.Pools.Value != "" { // the pools are the limits of the partitions
+		quotas = cmp.Or(quotas, noQuotas)
+	}
 	if c.facts.StrictOrder.Value { // jobs with one order have one queue
 		quotas = cmp.Or(quotas, noQuotas)
 	}
-	c.limits = limits{nodes, quotas, c.facts.Borrowing.Value}
+	c.limits = limits{c.facts.Pools.Value, nodes, quotas, c.facts.Borrowing.Value}
 	if quotas == "" {
 		return nil
 	}

@@ -22,7 +22,7 @@ type Site struct {
 	*study.Evaluator
 	Facts
 
-	// Purchase is that cluster without guessed quotas and training models. It is nil unless the Use has a purchase.
+	// Purchase is that cluster without guessed training models. It is nil unless the Use has a purchase.
 	Purchase *study.Evaluator
 
 	Generated *quickstart.Start // nil unless the input is a log alone
@@ -55,12 +55,17 @@ func Settle(ctx context.Context, o Options) (*Site, error) {
 	// the earlier ones in place: nodes can explain what looks like a quota, and a quota what looks like spread pods.
 	hasStarts := r.log != nil && record.HasWaits(r.log.Config)
 	if hasStarts && o.Joins == nil && o.Infers {
-		for _, infer := range []rule{inferOwnNodes, inferQuotas, inferStrictOrder, inferBorrowing, inferPacking} {
+		for _, infer := range []rule{inferPools, inferOwnNodes, inferQuotas, inferStrictOrder, inferBorrowing, inferPacking} {
 			today, err = infer(ctx, today)
 			if err != nil {
 				return nil, err
 			}
 		}
+	}
+
+	// 5. Apply the what-ifs last, since they may change a setting that only the log shows.
+	if err := today.addWhatIfs(); err != nil {
+		return nil, err
 	}
 	settled := &Site{Evaluator: today.evaluator, Facts: today.facts, Generated: r.input.Generated, Traces: &r.root.Traces}
 	if !o.Use.hasPurchase() {
@@ -68,13 +73,16 @@ func Settle(ctx context.Context, o Options) (*Site, error) {
 		return settled, nil
 	}
 
-	// 5. No purchase may rest on a guess, so its cluster lacks the guessed quotas and training models.
+	// 6. A purchase has the same facts. It lacks the guessed training models, of which the log shows nothing.
 	r, err = r.forPurchase()
 	if err != nil {
 		return nil, err
 	}
-	purchase, err := r.clusterWith(ctx, today.facts.withoutGuessedQuotas())
+	purchase, err := r.clusterWith(ctx, today.facts)
 	if err != nil {
+		return nil, err
+	}
+	if err := purchase.addWhatIfs(); err != nil {
 		return nil, err
 	}
 	settled.Purchase = purchase.evaluator

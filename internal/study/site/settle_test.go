@@ -4,12 +4,14 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -79,10 +81,10 @@ func TestALogShowsWhatNobodyHasStated(t *testing.T) {
 		want      notice.Inferred
 	}{
 		{"own nodes", modelsLog, Options{Policy: "backfill"}, notice.Inferred{OwnNodes: "h100=1,v100=3"}},
-		{"a changed cluster", modelsLog, Options{ChangesCluster: true}, notice.Inferred{}},
+		{"a changed cluster", modelsLog, Options{ChangesCluster: true, Quotas: "none"}, notice.Inferred{}},
 		{"quotas", limitedLog, Options{Policy: "backfill"}, notice.Inferred{Quotas: "a=8,b=32"}},
 		{"stated quotas", limitedLog, Options{Policy: "backfill", Quotas: "none"}, notice.Inferred{}},
-		{"an assumed scheduler", limitedLog, Options{}, notice.Inferred{}},
+		{"an assumed scheduler", limitedLog, Options{}, notice.Inferred{Quotas: "a=8,b=32"}},
 		{"order", strictLog, Options{Policy: "kueue"}, notice.Inferred{StrictOrder: true}},
 		{"order without Kueue", strictLog, Options{Policy: "backfill"}, notice.Inferred{}},
 		{"borrowing", packedLog, Options{Policy: "backfill", Quotas: "a=2,b=30"}, notice.Inferred{Borrowing: true}},
@@ -128,26 +130,19 @@ func TestEveryChoiceHasTheSameCluster(t *testing.T) {
 	}
 }
 
-func TestOnlyThePurchaseDropsGuesses(t *testing.T) {
+func TestOnlyThePurchaseDropsGuessedModels(t *testing.T) {
 	plan := Purpose{Use: ForPlan}
 	s := settle(t.Context(), t, limitedLog, Options{Policy: "backfill", Purpose: plan})
 	if len(s.Base.Queues) != 2 || !s.Base.Workload.GuessesModels() {
 		t.Errorf("the choice has the queues %v and the models %v", s.Base.Queues, s.Base.Workload.Models)
 	}
-	if bought := s.Purchase.Base; bought.Queues != nil || bought.Workload.Models != nil {
+	if bought := s.Purchase.Base; len(bought.Queues) != 2 || bought.Workload.Models != nil {
 		t.Errorf("the purchase has the queues %v and the models %v", bought.Queues, bought.Workload.Models)
 	}
 
 	s = settle(t.Context(), t, packedLog, Options{Policy: "per-pod", Quotas: "a=8,b=24", Purpose: plan})
 	if bought := s.Purchase.Base; !bought.Packing || len(bought.Queues) != 2 {
 		t.Errorf("the purchase has packing %v and the queues %v", bought.Packing, bought.Queues)
-	}
-}
-
-func TestTheOrderOfGuessedQueuesIsNotThatOfOnePool(t *testing.T) {
-	facts := Facts{}.with(notice.Inferred{Quotas: "a=8,b=32", StrictOrder: true, Packing: true})
-	if got := facts.withoutGuessedQuotas().inferred(); got != (notice.Inferred{Packing: true}) {
-		t.Errorf("%+v", got)
 	}
 }
 
@@ -230,5 +225,32 @@ func TestVariantsOfASiteShareTheirJobs(t *testing.T) {
 	}
 	if changed.Config.Source == today.Config.Source || changed.Config.Template(0) != today.Config.Template(0) {
 		t.Error("expected two lists of jobs with the same templates")
+	}
+}
+
+func TestInferredQuotasActAsTheFlag(t *testing.T) {
+	fingerprints := func(quotas string) (all []string) {
+		o := Options{Quotas: quotas, Purpose: Purpose{Use: ForPlan, GrowsQuotas: true}}
+		s := settle(t.Context(), t, limitedLog, o, "queues[a].quota.gpu=16")
+		if s.WhatIf == nil {
+			t.Errorf("--quotas %q: the changed quota is no what-if", quotas)
+		}
+		for _, f := range []file.File{*s.Base, *s.Today(), *s.Purchase.Base} {
+			f.Assumed = nil
+			all = append(all, f.Fingerprint())
+		}
+		return all
+	}
+	if inferred, stated := fingerprints(""), fingerprints("a=8,b=32"); !slices.Equal(inferred, stated) {
+		t.Errorf("the what-if, today and the purchase = %v, want %v", inferred, stated)
+	}
+}
+
+func TestSettingsAreInferredUnderTheFieldToday(t *testing.T) {
+	if s := settle(t.Context(), t, strictLog, Options{}, "today=gang"); !s.StrictOrder.Value {
+		t.Errorf("facts = %+v, want strict order", s.Facts)
+	}
+	if s := settle(t.Context(), t, packedLog, Options{}, "today=per-pod"); !s.Packing.Value {
+		t.Errorf("facts = %+v, want packing", s.Facts)
 	}
 }

@@ -42,7 +42,7 @@ func (c *candidate) rent() float64 { return c.bill.PerHour() - c.bill.OwnedPerHo
 // pairsOf returns the paths and values that make the scenario a choice.
 func (q *Question) pairsOf(c *Choice) []string {
 	if c.Owned == nil {
-		return []string{"scale.cluster", scaleFor(c.point.Nodes(), q.baseNodes)}
+		return q.sizer.To(c.point.Nodes())
 	}
 	f := q.catalogue.file
 	pairs := q.owning(c.Owned)

@@ -84,7 +84,7 @@ func (s *search) redraw(best *candidate) (*search, error) {
 		return nil, nil
 	}
 
-	q := s.q.adding(inProportion(added, lists.Sum(added)))
+	q := s.q.adding(clusters.InProportion(added, lists.Sum(added)))
 	points := slices.Clone(s.points)
 	for i := range points {
 		if q.nodesAt(i) > q.todaysNodes {

@@ -1,7 +1,6 @@
 package size
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -42,10 +41,10 @@ func (lots Lots) HasOffer() bool {
 func (l Lot) words(nodes int) string {
 	words, isNamed := text.Count(nodes, "node"), l.GPUModel != "" && l.GPUModel != topology.UnnamedModel
 	switch {
-	case l.IsOffer, l.Name == l.GPUModel && isNamed:
+	case l.IsOffer:
 		words += " of " + l.Name
-	case l.Name != l.GPUModel:
-		words += " like " + l.Name
+	case isNamed, l.Name != l.GPUModel:
+		words += " " + clusters.OfKind(l.Name, l.GPUModel)
 	}
 	if isNamed && !strings.Contains(strings.ToLower(l.Name), strings.ToLower(l.GPUModel)) {
 		words += " (" + l.GPUModel + ")"
@@ -66,13 +65,12 @@ func (lots Lots) Purchase() string {
 // kindsOf returns today's kinds of node, with the most GPUs first. A cluster that lists no nodes can own those of its
 // first pool.
 func kindsOf(s *scenario.Scenario) []clusters.Kind {
-	kinds := s.Kinds()
+	kinds := s.KindsByGPUs()
 	if kinds == nil {
 		pool := &s.Parsed().Rented[0]
 		model := clusters.ModelOf(&file.Offer{GPUModel: pool.GPUModel}, s.Config.Cluster)
 		return []clusters.Kind{{Name: model, Model: model, GPUs: pool.GPUs, Nodes: s.Nodes()}}
 	}
-	slices.SortStableFunc(kinds, func(a, b clusters.Kind) int { return cmp.Compare(b.Nodes*b.GPUs, a.Nodes*a.GPUs) })
 	return kinds
 }
 
@@ -85,7 +83,7 @@ func (q *Question) adding(kinds []int) *Question {
 	return &other
 }
 
-// lotsAt divides a number of nodes among the kinds. It returns nil if they follow the order of the node list.
+// lotsAt divides a number of nodes among the kinds. It returns nil if the search does not choose among several.
 func (q *Question) lotsAt(nodes int) Lots {
 	if len(q.kinds) != 1 && !q.byKind {
 		return nil
@@ -100,28 +98,10 @@ func (q *Question) lotsAt(nodes int) Lots {
 	for i := range lots {
 		lots[i].Nodes = 0
 	}
-	for _, kind := range inProportion(lists.Map(lots, func(l Lot) int { return l.Today }), nodes) {
+	for _, kind := range clusters.InProportion(lists.Map(lots, func(l Lot) int { return l.Today }), nodes) {
 		lots[kind].Nodes++
 	}
 	return lots
-}
-
-// inProportion returns n positions of weights, of which each beginning has their proportions. It is Adams' method of
-// apportionment, so a rare kind of node is the last to vanish.
-func inProportion(weights []int, n int) []int {
-	order, taken := make([]int, n), make([]int, len(weights))
-	for at := range order {
-		next := 0
-		for i, weight := range weights {
-			isBehind := int64(taken[i])*int64(weights[next]) < int64(taken[next])*int64(weight)
-			if isBehind || weights[next] == 0 {
-				next = i
-			}
-		}
-		order[at] = next
-		taken[next]++
-	}
-	return order
 }
 
 // owning returns the paths and values that give the scenario some lots.
@@ -146,7 +126,7 @@ func (q *Question) owning(lots Lots) (pairs []string) {
 	}
 	switch {
 	case !q.evaluator.Base.Cluster.ListsNoNodes():
-		return append(pairs, "scale.nodes", file.Block(counts))
+		return append(pairs, q.sizer.ToKinds(counts)...)
 	case lots[0].Nodes == 0:
 		return append(pairs, "scale.cluster", "null")
 	}

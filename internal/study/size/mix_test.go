@@ -72,7 +72,7 @@ func TestAMixSaysWhichKindOfNodeItTried(t *testing.T) {
 	}
 	_, f := ask("nodes: []")
 	wantSentence(t, f, "Only nodes like those of the pool small were tried")
-	if a, _ := ask("synthetic: {hosts: 6, gpus: 8}"); a.question.mixedNodes {
+	if a, _ := ask("synthetic: {hosts: 6, gpus: 8}"); len(a.question.kinds) != 1 {
 		t.Error("a pool of another kind makes the owned nodes count as mixed")
 	}
 }

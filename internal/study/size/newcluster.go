@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -43,36 +42,14 @@ func QuotasAsShares(listed *scenario.Scenario) []string {
 	return []string{"scale.quotas", "proportional", "scale.baseGPUs", strconv.FormatInt(total/topology.Milli, 10)}
 }
 
-// dropGuess rewrites the fields through which the number of a new cluster's nodes would still reach its size.
-func (q *Question) dropGuess(given *scenario.Scenario) error {
+// shareQuotas keeps the number of a new cluster's nodes from reaching its size through the quotas.
+func (q *Question) shareQuotas() error {
 	listed, err := q.scaledBy("1")
 	if err != nil {
 		return err
 	}
-	f := given.Parsed()
 
-	// 1. Quotas become shares of each size.
-	pairs := QuotasAsShares(listed)
-
-	// 2. Each size is cut from one ample cluster of the same racks, or from one large rack. Copies of the guess would
-	// have other zones and names for each guess. Events may name the nodes as they are.
-	_, ample, err := rangeOf(listed)
-	if err != nil {
-		return err
-	}
-	shape := file.Or(f.Cluster.Synthetic, file.Synthetic{})
-	switch hosts := shape.Counts["hosts"]; {
-	case len(f.Events) > 0 || namesNodes(listed.Config):
-	case hosts == q.baseNodes && shape.NVLinkHosts <= 1:
-		q.baseNodes = int(ample)
-		pairs = append(pairs, "cluster.synthetic.hosts", strconv.Itoa(q.baseNodes))
-	case hosts*shape.Counts["racks"] == q.baseNodes:
-		racks := (int(ample) + hosts - 1) / hosts
-		q.baseNodes = racks * hosts
-		pairs = append(pairs, "cluster.synthetic.racks", strconv.Itoa(racks))
-	}
-
-	base, err := record.With(q.evaluator.Base, pairs...)
+	base, err := record.With(q.evaluator.Base, QuotasAsShares(listed)...)
 	q.evaluator = q.evaluator.On(base)
 	return err
 }

@@ -204,9 +204,13 @@ func (f *PolicyResult) setupNotes(q *Question) (notes notice.List) {
 	case f.Mix != nil:
 	case q.byKind && len(q.kinds) > 1 && len(q.further) == 0:
 		notes.Add(notice.Warning(notice.MixedNodes, "The nodes are of several kinds, which keep their proportions at each size."))
-	case q.mixedNodes && !q.byKind:
-		notes.Add(notice.Warning(notice.MixedNodes, "The nodes are of several kinds, and their list is repeated or cut in its order, whichever "+
+	case len(q.kinds) > 1 && !q.byKind:
+		notes.Add(notice.Warning(notice.MixedNodes, "The nodes are of several kinds, which keep their proportions whichever "+
 			"kind the jobs need.").WithRemedy(". ", "Without --vary, the search chooses the kinds"))
+		notes.Add(q.sizer.Notes(f.decisive().Nodes())...)
+	case q.isWhole && q.sizer.KeepsOneRack() && q.given.Config.Fabric != nil:
+		notes.Add(notice.Doubt("one-rack", "All nodes share one rack at every size, so no uplink slows a job.").
+			WithRemedy(". ", "Give racks, as with --nodes 2x4x8"))
 	}
 	return notes
 }

@@ -75,6 +75,10 @@ func (f *PolicyResult) opening(q *Question) (o answer.Opening) {
 	default:
 		o.Headline, o.Also = divide(slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q)))
 	}
+
+	if !o.IsRefusal && q.given != nil && q.buysNodes() {
+		o.Headline = OnQuotasOf(q.given.Parsed(), o.Headline)
+	}
 	return o
 }
 

@@ -18,7 +18,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Nodes is a pseudo-field that sets the node count through scale.cluster. Jobs are unchanged.
+// Nodes is a pseudo-field that sets the node count through a scenario.Sizer. Jobs are unchanged.
 const Nodes = "nodes"
 
 const maxValues = 1_000_000
@@ -172,18 +172,18 @@ func (v *Vary) changesLoad() bool {
 }
 
 // builder returns the constructor of the i-th scenario. It rejects conflicting fields.
-func (v *Vary) builder(e *study.Evaluator, base int) (func(i int) (*scenario.Scenario, error), error) {
+func (v *Vary) builder(e *study.Evaluator, sizer scenario.Sizer) (func(i int) (*scenario.Scenario, error), error) {
 	for _, i := range []int{0, v.Len() - 1} {
-		if err := v.contradicts(e.Base, i, base); err != nil {
+		if err := v.contradicts(e.Base, i, sizer); err != nil {
 			return nil, err
 		}
 	}
 	return func(i int) (*scenario.Scenario, error) {
-		overrides, err := v.overrides(i, base)
+		overrides, err := v.overrides(i, sizer)
 		if err != nil {
 			return nil, err
 		}
-		s, _, err := e.Resolve(overrides)
+		s, _, err := e.Resolve(slices.Concat(overrides...))
 		if err != nil {
 			return nil, err
 		}
@@ -196,21 +196,21 @@ func (v *Vary) varies(path string) bool {
 }
 
 // contradicts detects two overrides whose result depends on their order.
-func (v *Vary) contradicts(f *file.File, i, base int) error {
+func (v *Vary) contradicts(f *file.File, i int, sizer scenario.Sizer) error {
 	if len(v.axes) == 1 {
 		return nil
 	}
-	overrides, err := v.overrides(i, base)
+	overrides, err := v.overrides(i, sizer)
 	if err != nil {
 		return err
 	}
 	for b := range overrides {
 		for a := range b {
-			one, err := f.With(overrides[a], overrides[b])
+			one, err := f.With(slices.Concat(overrides[a], overrides[b])...)
 			if err != nil {
 				return err
 			}
-			other, err := f.With(overrides[b], overrides[a])
+			other, err := f.With(slices.Concat(overrides[b], overrides[a])...)
 			if err != nil {
 				return err
 			}
@@ -244,23 +244,26 @@ func isMixed(c *sim.Config, nodes []topology.Node) bool {
 	})
 }
 
-// scaleFor returns the value of scale.cluster that turns base nodes into n.
-func scaleFor(n, base int) string { return strconv.FormatFloat(float64(n)/float64(base), 'g', -1, 64) }
-
-func (v *Vary) overrides(i, base int) ([]file.Override, error) {
-	out := make([]file.Override, len(v.axes))
+// overrides returns those of the i-th value, for each axis.
+func (v *Vary) overrides(i int, sizer scenario.Sizer) ([][]file.Override, error) {
+	out := make([][]file.Override, len(v.axes))
 	for k, a := range v.axes {
-		path, value := a.path, a.values[i]
-		if path == Nodes {
+		value := a.values[i]
+		pairs := []string{a.path, value}
+		if a.path == Nodes {
 			n, err := strconv.ParseUint(value, 10, 31)
 			if err != nil || n == 0 {
 				return nil, fmt.Errorf("--vary: nodes: %q: expected a whole number above 0", value)
 			}
-			path, value = "scale.cluster", scaleFor(int(n), base)
+			pairs = sizer.To(int(n))
 		}
-		var err error
-		if out[k], err = file.Set("--vary", path, value); err != nil {
-			return nil, err
+
+		for pair := range slices.Chunk(pairs, 2) {
+			o, err := file.Set("--vary", pair[0], pair[1])
+			if err != nil {
+				return nil, err
+			}
+			out[k] = append(out[k], o)
 		}
 	}
 	return out, nil

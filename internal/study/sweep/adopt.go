@@ -98,16 +98,19 @@ func (c *storedCell) answers(t *task) bool {
 	if c.fingerprint == "" {
 		return c.Manifest.Scenario.Hash == planned.Scenario.Hash
 	}
-	// The releases stored a scenario without the reference that it took from the base.
-	sameScenario := c.fingerprint == t.variant.standalone || c.fingerprint == t.variant.fingerprint
-	return (sameScenario || c.lacksResize(t)) && slices.Equal(c.Manifest.Inputs, planned.Inputs)
+	return (c.hasScenarioOf(t.variant) || c.lacksResize(t)) && slices.Equal(c.Manifest.Inputs, planned.Inputs)
+}
+
+// hasScenarioOf also accepts a scenario without the reference that it took from the base, as the releases stored it.
+func (c *storedCell) hasScenarioOf(v *variant) bool {
+	return c.fingerprint == v.standalone || c.fingerprint == v.fingerprint || slices.Contains(v.asReleased(), c.fingerprint)
 }
 
 // lacksResize reports whether the cell has the task's size in the spelling of its study, with which quotas and made-up jobs
 // may be others than the task's.
 func (c *storedCell) lacksResize(t *task) bool {
 	v := t.variant
-	return c.fingerprint != v.standalone && c.fingerprint != v.fingerprint && slices.Contains(v.asWritten, c.fingerprint)
+	return !c.hasScenarioOf(v) && slices.Contains(v.asWritten, c.fingerprint)
 }
 
 // otherDefaults lists the parameters in which the cell differs from a planned run, as name=value.

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -29,18 +31,42 @@ const (
 // A resizing has the overrides of one cell while they are rewritten.
 type resizing struct {
 	*study.Evaluator
-	set []file.Override
+	set   []file.Override
+	notes notice.List // on the kinds of node that the cell adds or removes
 }
 
-// resize returns the overrides that a cell runs with. The error is that of an invalid value or scenario.
-func resize(e *study.Evaluator, set []file.Override) ([]file.Override, error) {
-	r := &resizing{e, slices.Clone(set)}
-	for _, step := range []func() error{r.spellOutShape, r.spellOutRacks, r.scaleByRacks, r.shareQuotas, r.keepBase, r.scaleToNodes} {
+// resize returns the overrides that a cell runs with, and notes on its nodes. The error is that of an invalid value or scenario.
+func resize(e *study.Evaluator, set []file.Override) ([]file.Override, notice.List, error) {
+	r := &resizing{Evaluator: e, set: slices.Clone(set)}
+	err := r.rewrite(r.toRacks, r.toNodes)
+	return r.set, r.notes, err
+}
+
+// A spelling returns the pairs of a path and a value that give an unscaled scenario a number of nodes.
+type spelling func(listed *scenario.Scenario, nodes int) []string
+
+func (r *resizing) rewrite(ofRacks, ofNodes spelling) error {
+	scaleByRacks := func() error { return r.scaleByRacks(ofRacks) }
+	scaleToNodes := func() error { return r.scaleToNodes(ofNodes) }
+	for _, step := range []func() error{r.spellOutShape, r.spellOutRacks, scaleByRacks, r.shareQuotas, r.keepBase, scaleToNodes} {
 		if err := step(); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	return r.set, nil
+	return nil
+}
+
+func (r *resizing) toRacks(listed *scenario.Scenario, nodes int) []string {
+	return r.toSize(listed.RackSizer(), nodes)
+}
+
+func (r *resizing) toNodes(listed *scenario.Scenario, nodes int) []string {
+	return r.toSize(listed.Sizer(), nodes)
+}
+
+func (r *resizing) toSize(sizer scenario.Sizer, nodes int) []string {
+	r.notes = sizer.Notes(nodes)
+	return sizer.To(nodes)
 }
 
 func (r *resizing) find(path string) int {
@@ -145,7 +171,7 @@ func (r *resizing) spellOutRacks() error {
 func changesCluster(o file.Override) bool { return strings.HasPrefix(o.Path.String()+".", "cluster.") }
 
 // scaleByRacks gives more or fewer of the same racks the scenario that their number of nodes has.
-func (r *resizing) scaleByRacks() error {
+func (r *resizing) scaleByRacks(spell spelling) error {
 	at := r.find(racksField)
 	today, isRegular := r.shape()
 	isScaled := r.Base.Scale.Cluster != 0 || len(r.Base.Scale.Nodes) > 0
@@ -155,14 +181,16 @@ func (r *resizing) scaleByRacks() error {
 
 	racks, invalid := countOf(r.set[at].Value, racksField) // the scenario reports that
 	resizesToo := func(o file.Override) bool { return o.Path.String() != racksField && matrix.MayResize(o.Path.String()) }
-	if invalid != nil || slices.ContainsFunc(r.set, resizesToo) {
+	if invalid != nil || racks > limits.Nodes.Int() || slices.ContainsFunc(r.set, resizesToo) {
 		return nil
 	}
-	return r.add(r.take(at).Origin, factorField, factor(racks, int(today.Racks)))
-}
 
-func factor(count, today int) string {
-	return strconv.FormatFloat(float64(count)/float64(today), 'f', -1, 64)
+	origin := r.take(at).Origin
+	listed, err := r.unscaled(origin)
+	if err != nil {
+		return err
+	}
+	return r.add(origin, spell(listed, racks*int(today.Hosts))...)
 }
 
 // shareQuotas gives a size of a new cluster the quotas that a search for its size gives it.
@@ -181,7 +209,7 @@ func (r *resizing) shareQuotas() error {
 
 // unscaled resolves the cell with the nodes that it lists.
 func (r *resizing) unscaled(origin string) (*scenario.Scenario, error) {
-	listed := &resizing{r.Evaluator, slices.DeleteFunc(slices.Clone(r.set), isNodeCount)}
+	listed := &resizing{Evaluator: r.Evaluator, set: slices.DeleteFunc(slices.Clone(r.set), isNodeCount)}
 	if err := listed.add(origin, factorField, "1"); err != nil {
 		return nil, err
 	}
@@ -219,7 +247,7 @@ func (r *resizing) keepBase() error {
 }
 
 // scaleToNodes replaces a number of nodes by a field that yields it. The other overrides may change the cluster that is scaled.
-func (r *resizing) scaleToNodes() error {
+func (r *resizing) scaleToNodes(spell spelling) error {
 	at := r.find(matrix.NodesPath)
 	if at < 0 {
 		return nil
@@ -236,19 +264,6 @@ func (r *resizing) scaleToNodes() error {
 		return err
 	case len(declared.Parsed().Scale.Nodes) > 0:
 		return refuse(given, matrix.NodesPath, "scale.nodes sets them too: vary one of its entries")
-	case nodes > declared.Nodes() && r.Base.Scale.Cluster == 0 && growsWithinRack(declared):
-		return r.add(given.Origin, hostsField, strconv.Itoa(nodes))
 	}
-	return r.add(given.Origin, factorField, factor(nodes, declared.Nodes()))
-}
-
-// growsWithinRack reports whether further nodes can join a cluster's only rack, so that 32x8 grows to 36x8.
-// scale.cluster would open a second rack. It is still needed where jobs or quotas refer to the declared size.
-func growsWithinRack(s *scenario.Scenario) bool {
-	f := s.Parsed()
-	shape := f.Cluster.Synthetic
-	isOnePlainRack := shape != nil && shape.Counts["hosts"] == s.Nodes() && shape.NVLinkHosts <= 1
-	hasShares := f.IsNewCluster() && f.Scale.BaseGPUs != 0
-	refersToSize := f.Workload.Synthetic != nil && !f.IsNewCluster() || f.Scale.GrowsQuotas() && !hasShares
-	return isOnePlainRack && !refersToSize
+	return r.add(given.Origin, spell(declared, nodes)...)
 }

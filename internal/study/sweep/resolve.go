@@ -27,10 +27,14 @@ func ResolveCell(e *study.Evaluator, axes []string) (*scenario.Scenario, error) 
 			return nil, fmt.Errorf("--vary %s: expected one value; `gangplan sweep` with the same flags and --out runs several", axis.Paths[0])
 		}
 	}
-	set, err = resize(e, set)
+	set, notes, err := resize(e, set)
 	if err != nil {
 		return nil, err
 	}
 	resolved, _, err := e.Resolve(set)
-	return resolved, err
+	if err != nil {
+		return nil, err
+	}
+	resolved.Assumptions.Add(notes...)
+	return resolved, nil
 }

@@ -20,9 +20,9 @@ func TestFurtherNodesJoinAnOnlyRack(t *testing.T) {
 		{"a later axis replaces the cluster", oneRack + jobs, "cluster.synthetic={hosts: 2, gpus: 8}", 1},
 		{"two racks", "cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\n" + jobs, "seed=1", 3},
 		{"NVLink domains", oneRack + jobs, "cluster.synthetic.nvlinkHosts=2", 2},
-		{"generated jobs", oneRack + "workload: {synthetic: {mix: llm, jobs: 3, load: 1}}\n", "seed=1", 2},
-		{"quotas that follow", oneRack + jobs, "scale.quotas=proportional", 2},
-		{"a scaled cluster", oneRack + jobs + "scale: {cluster: 2}\n", "seed=1", 2},
+		{"generated jobs", oneRack + "workload: {synthetic: {mix: llm, jobs: 3, load: 1}}\n", "seed=1", 1},
+		{"quotas that follow", oneRack + jobs, "scale.quotas=proportional", 1},
+		{"a scaled cluster", oneRack + jobs + "scale: {cluster: 2}\n", "seed=1", 1},
 	} {
 		base, err := file.Parse(c.name, []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+c.scenario))
 		if err != nil {

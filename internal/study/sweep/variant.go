@@ -31,8 +31,9 @@ type variant struct {
 	stepsOwner  string // as steps.Owner returns it
 	seed        uint64
 	fingerprint string
-	standalone  string   // the fingerprint of the scenario that its cells store
-	asWritten   []string // those two without resize, which releases up to 0.8 applied only to a number of nodes
+	standalone  string          // the fingerprint of the scenario that its cells store
+	asWritten   []string        // those two without resize, which releases up to 0.8 applied only to a number of nodes
+	asReleased  func() []string // those two in release 0.9
 	ownHash     string
 	traits      traits
 	nodes       int
@@ -44,16 +45,15 @@ type variant struct {
 
 // describe resolves the scenario and keeps only its metadata.
 func (s *variant) describe(e *study.Evaluator) error {
-	asWritten, invalid := e.Base.Vary(scenario.WithGuessedNetwork(e.Base, s.set, e.Dir)...)
-	if invalid == nil {
-		s.asWritten = []string{asWritten.Fingerprint(), asWritten.Standalone().Fingerprint()}
-	}
+	written := s.set
+	s.asWritten = fingerprintsOf(e, written)
+	s.asReleased = sync.OnceValue(func() []string { return releasedFingerprints(e, written) })
 
-	var err error
-	s.set, err = resize(e, s.set)
+	resized, notes, err := resize(e, written)
 	if err != nil {
 		return err
 	}
+	s.set = resized
 	r, f, err := e.Resolve(s.set)
 	if err != nil {
 		return err
@@ -69,6 +69,7 @@ func (s *variant) describe(e *study.Evaluator) error {
 	s.ownHash = r.OwnHash()
 	s.traits = traitsOf(r)
 	s.assumptions, s.warnings = study.StoredNotes(r), r.Warnings
+	s.assumptions.Add(notes...)
 	s.nodes, s.cost = r.Nodes(), cost(r.Config)
 	s.groups = metrics.GroupNamesOf(r.Config)
 	s.Load = func() (*scenario.Scenario, error) { return s.reload(e) }

@@ -1,0 +1,45 @@
+package slurm
+
+import "strings"
+
+// SacctFields are the columns that a dump asks of every version of sacct, and that errors suggest for an export.
+const SacctFields = "JobID,JobIDRaw,JobName,User,Account,Cluster,Partition,QOS,Priority,State,ExitCode,Reason," +
+	"Submit,Eligible,Start,End,Elapsed,Suspended,Timelimit,ReqNodes,NNodes,ReqCPUS,ReqMem,ReqTRES,AllocTRES,NodeList," +
+	"Constraints,Reservation,Flags"
+
+// A Class is the jobs that ask for their nodes in the same way. Constraints is an opaque text.
+type Class struct{ Partition, Constraints, GPUType string }
+
+// A Placement is where a job with GPUs ran.
+type Placement struct {
+	Class
+	NodeList      string // as sacct wrote it, so it may be invalid
+	AllocatedType string // of its GPUs, or ""
+}
+
+// Placements is what the columns NodeList and Constraints of a log say. Its zero value stands for a log without hosts.
+type Placements struct {
+	Records     map[Placement]*int // how many have each placement
+	Constraints map[int64]string   // by the row of each job that has any
+}
+
+// Add counts one record. It copies the texts that it keeps, since a reader reuses their memory.
+func (p *Placements) Add(at Placement) {
+	if p.Records == nil {
+		p.Records = map[Placement]*int{}
+	}
+	if p.Records[at] == nil {
+		at.NodeList = strings.Clone(at.NodeList)
+		at.AllocatedType = strings.Clone(at.AllocatedType)
+		p.Records[at] = new(int)
+	}
+	*p.Records[at]++
+}
+
+// InTrace is the part of a traces.Trace that has its Placements. It has no exported member.
+type InTrace struct{ ofJobs Placements }
+
+func (t *InTrace) placements() *Placements { return &t.ofJobs }
+
+// PlacementsOf returns those of a *traces.Trace.
+func PlacementsOf(trace interface{ placements() *Placements }) *Placements { return trace.placements() }

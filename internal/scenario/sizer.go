@@ -1,0 +1,160 @@
+package scenario
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology"
+)
+
+const withinField = "scale.within"
+
+// A Sizer makes the cluster of a scenario larger or smaller, in the same way for every command.
+type Sizer struct {
+	listed int             // the nodes before scaling, and at least 1
+	bought int             // the nodes of offers, which every size keeps
+	kinds  []clusters.Kind // as in KindsByGPUs
+	within string          // the value of scale.within for further nodes, or ""
+
+	keepsOneRack bool
+}
+
+// Sizer returns the Sizer that keeps the size of the racks, unless the cluster has only one. Then 32x8 grows to 36x8.
+func (s *Scenario) Sizer() Sizer {
+	z := s.RackSizer()
+	c := s.Config.Cluster
+	if s.hasOneOpenRack() && topology.NVLinkDomain(&c.Nodes[0]) == "" && s.file.Scale.Within == "" {
+		z.within = c.Levels[c.HostLevel()-1]
+		z.keepsOneRack = true
+	}
+	return z
+}
+
+// KeepsOneRack reports whether all nodes share a rack at every size.
+func (z Sizer) KeepsOneRack() bool { return z.keepsOneRack }
+
+// RackSizer returns the Sizer that always puts further nodes into new racks.
+func (s *Scenario) RackSizer() Sizer {
+	z := Sizer{kinds: s.KindsByGPUs()}
+	z.listed = max(1, lists.Sum(lists.Map(z.kinds, clusters.Kind.Listed)))
+	if z.kinds != nil {
+		z.bought = s.Nodes() - lists.Sum(z.today())
+	}
+
+	// Each copy of a cluster has its own zone, so the number of zones would depend on the first guess.
+	c := s.Config.Cluster
+	aboveRack := c.HostLevel() - 2
+	isFirstGuess := s.file.IsNewCluster() || s.hasOneOpenRack()
+	if aboveRack >= 0 && isFirstGuess && hasOnlyRacks(s.file, c) {
+		z.within = c.Levels[aboveRack]
+	}
+	z.within = cmp.Or(s.file.Scale.Within, z.within)
+	return z
+}
+
+// hasOneOpenRack reports whether the cluster lists one rack, which then says nothing about the size of racks. A rack in a dump
+// or in a scenario's own list of nodes is a real one.
+func (s *Scenario) hasOneOpenRack() bool {
+	f := s.file
+	isOfFlag := file.Or(f.Workload.Logged, file.Logged{}).PolicyFromFlag && !f.Cluster.Imported && f.Slurm == nil
+	return s.listedRacks == 1 && s.kinds != nil && (f.Cluster.Synthetic != nil || isOfFlag)
+}
+
+// racksOf counts the domains above the hosts. It is 0 for a cluster without such a level.
+func racksOf(c *topology.Cluster) int {
+	if c.HostLevel() == 0 {
+		return 0
+	}
+	first, last := c.DomainsAt(c.HostLevel() - 1)
+	return int(last - first)
+}
+
+// KindsByGPUs returns Kinds with the most GPUs first, which is the order in which they get further nodes.
+func (s *Scenario) KindsByGPUs() []clusters.Kind {
+	kinds := s.Kinds()
+	slices.SortStableFunc(kinds, func(a, b clusters.Kind) int { return cmp.Compare(b.Nodes*b.GPUs, a.Nodes*a.GPUs) })
+	return kinds
+}
+
+// To returns the pairs of a path and a value that give the cluster a number of nodes. Each kind of node keeps its share,
+// whatever the order of the node list.
+func (z Sizer) To(nodes int) []string {
+	if z.keepsList(nodes) {
+		factor := strconv.FormatFloat(float64(nodes-z.bought)/float64(z.listed), 'f', -1, 64)
+		return append([]string{"scale.cluster", factor}, z.placing(nodes-z.bought > z.listed)...)
+	}
+	return z.ToKinds(z.divide(nodes))
+}
+
+// keepsList reports whether scale.cluster gives a size. It also has the error for a size above the limit.
+func (z Sizer) keepsList(nodes int) bool {
+	return len(z.kinds) <= 1 || nodes-z.bought == z.listed || nodes > limits.Nodes.Int()
+}
+
+// ToKinds is To for a number of nodes of each kind, by its name.
+func (z Sizer) ToKinds(counts map[string]int) []string {
+	grows := slices.ContainsFunc(z.kinds, func(k clusters.Kind) bool { return counts[k.Name] > k.Listed() })
+	return append([]string{"scale.nodes", file.Block(counts)}, z.placing(grows)...)
+}
+
+func (z Sizer) placing(addsNodes bool) []string {
+	if !addsNodes || z.within == "" {
+		return nil
+	}
+	return []string{withinField, strconv.Quote(z.within)}
+}
+
+// today returns the nodes of each kind.
+func (z Sizer) today() []int {
+	return lists.Map(z.kinds, func(k clusters.Kind) int { return k.Nodes })
+}
+
+func (z Sizer) divide(nodes int) map[string]int {
+	counts := map[string]int{}
+	for _, k := range z.kinds {
+		counts[k.Name] = 0
+	}
+
+	for _, i := range clusters.InProportion(z.today(), max(0, nodes-z.bought)) {
+		counts[z.kinds[i].Name]++
+	}
+	return counts
+}
+
+// Difference names the nodes that To adds or removes, as in "2 of h100 and 1 of v100". It is "" for a cluster of one kind.
+func (z Sizer) Difference(nodes int) string {
+	if z.keepsList(nodes) {
+		return ""
+	}
+
+	counts := z.divide(nodes)
+	var parts []string
+	for _, k := range z.kinds {
+		if more := counts[k.Name] - k.Nodes; more != 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", max(more, -more), clusters.OfKind(k.Name, k.Model)))
+		}
+	}
+	return text.List(parts)
+}
+
+// Notes states the Difference of a size, if it has any.
+func (z Sizer) Notes(nodes int) notice.List {
+	difference := z.Difference(nodes)
+	if difference == "" {
+		return nil
+	}
+
+	verb := "adds"
+	if nodes-z.bought < z.listed {
+		verb = "removes"
+	}
+	return notice.List{notice.Warning(notice.ResizedKinds, "%s%s %s %s", notice.ResizedKindsText, text.Count(nodes, "node"), verb, difference)}
+}

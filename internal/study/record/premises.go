@@ -1,0 +1,94 @@
+package record
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// This file finds what a purchase, or advice to borrow, takes for granted about a site.
+
+// longestQuotas is the length in bytes up to which a headline has room for the quotas themselves.
+const longestQuotas = 60
+
+// QuotaPremise returns the clause on which a purchase holds if only the log shows its quotas, and otherwise nil.
+func QuotaPremise(f *file.File) []string {
+	switch quotas := notice.ParseInferred(f.Assumed).Quotas; {
+	case quotas == "":
+		return nil
+	case len(quotas) > longestQuotas:
+		return []string{"your quotas are those found in the log"}
+	default:
+		return []string{"your quotas are " + quotas}
+	}
+}
+
+// BorrowedNodesOf says what a log shows about the nodes that its queues would borrow. A full partition with its own nodes looks
+// like a quota, but its jobs may be unable to run anywhere else.
+func BorrowedNodesOf(s *scenario.Scenario) metrics.BorrowedNodes {
+	f := s.Parsed()
+	statesAccess := f.Slurm != nil || f.Cluster.Imported || len(f.Flavors) > 1
+	if s.TraceFormat == "" || statesAccess {
+		return ""
+	}
+
+	pools, invalid := PoolsOf(s.Placements())
+	lacksHosts := !HasHosts(s) || invalid != nil
+	switch {
+	case pools != nil && pools.differBetweenQueues(s):
+		return metrics.OtherNodes
+	case lacksHosts && (QuotaPremise(f) != nil || mayChangeModel(s)):
+		return metrics.UnknownNodes
+	}
+	return ""
+}
+
+// mayChangeModel reports whether the cluster has several GPU models, and the replay lets some job take any.
+func mayChangeModel(s *scenario.Scenario) bool {
+	for j := range s.Config.DistinctTemplates() {
+		if takesAnyModel(j) {
+			return len(s.Config.Cluster.Models) > 1
+		}
+	}
+	return false
+}
+
+func takesAnyModel(j *workloads.Job) bool {
+	isBound := slices.ContainsFunc(j.PodSets, func(set workloads.PodSet) bool { return len(set.Models) > 0 })
+	return j.TotalGPUs() > 0 && !isBound
+}
+
+// differBetweenQueues reports whether some queue never ran in one of the pools, although the replay lets its jobs run there.
+func (p *Pools) differBetweenQueues(s *scenario.Scenario) bool {
+	ofClass := map[slurm.Class]map[int]bool{}
+	for _, class := range p.classes {
+		ofClass[class.Class] = p.usedBy(class)
+	}
+
+	constraints := s.Placements().Constraints
+	ofQueue := map[string]map[int]bool{}
+	for i := range s.Config.NumJobs() {
+		j := s.Config.Job(i)
+		used := ofClass[slurm.Class{Partition: j.Partition, Constraints: constraints[j.Row], GPUType: j.Slurm.GPUType}]
+		if used == nil || j.Carried || !takesAnyModel(&j) {
+			continue
+		}
+		if ofQueue[j.Queue] == nil {
+			ofQueue[j.Queue] = map[int]bool{}
+		}
+		maps.Copy(ofQueue[j.Queue], used)
+	}
+
+	for _, used := range ofQueue {
+		if len(used) < p.count {
+			return true
+		}
+	}
+	return false
+}

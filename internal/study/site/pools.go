@@ -1,0 +1,87 @@
+package site
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// A misfit says why the valid hosts of a log cannot be put on the nodes.
+type misfit struct{ error }
+
+// inferPools keeps each class of jobs on the pools in which it ran, if the replay lacks waiting and is clearly closer with them.
+// On a cluster with room, a class may have missed some nodes by chance.
+func inferPools(ctx context.Context, c *cluster) (*cluster, error) {
+	pools, unusable := c.pools()
+	if pools == nil && unusable == nil {
+		return c, nil
+	}
+	withNotice := func() (*cluster, error) {
+		return c.with(ctx, notice.Inferred{UnusedHosts: text.OneLine(unusable.Error())})
+	}
+	_, isMisfit := errors.AsType[misfit](unusable)
+	if unusable != nil && !isMisfit {
+		return withNotice()
+	}
+
+	s := c.asLogged()
+	if s == nil {
+		return c, nil
+	}
+	shared, err := c.fitOf(ctx, s)
+	if err != nil || !shared.LacksWaiting() {
+		return c, err
+	}
+	if isMisfit {
+		return withNotice()
+	}
+	return c.try(ctx, notice.Inferred{Pools: pools.String()}, func(divided record.Fit) bool { return divided.IsCloserThan(shared) })
+}
+
+// findPools returns nil if the log shows none. The error is a misfit, or that of a hostlist.
+func (r *reading) findPools() (*record.PoolNodes, error) {
+	pools, err := record.PoolsOf(r.log.Placements())
+	if pools == nil {
+		return nil, err
+	}
+	if r.ReplacesNodes {
+		return nil, misfit{errors.New("--vary replaces the nodes; vary their number instead")}
+	}
+	nodes, err := pools.On(r.log)
+	if err != nil {
+		return nil, misfit{err}
+	}
+
+	// The pools may be too many, or other fields may name the GPU models that they replace.
+	divided, invalid := nodes.AddTo(r.given)
+	if invalid == nil {
+		divided, invalid = r.input.WithScale(divided)
+	}
+	if invalid == nil {
+		_, invalid = r.root.ResolveAsIs(divided)
+	}
+	if invalid != nil {
+		first, _, _ := strings.Cut(invalid.Error(), "\n")
+		return nil, misfit{fmt.Errorf("the scenario would be invalid with them (%s)", first)}
+	}
+	return nodes, nil
+}
+
+// setPools divides the nodes as the facts say. It fails if those are of stored runs with another log or other nodes.
+func (c *cluster) setPools() (err error) {
+	stored := c.facts.Pools.Value
+	if stored == "" {
+		return nil
+	}
+	pools, _ := c.pools() // nil after an error
+	if pools == nil || pools.String() != stored {
+		return fmt.Errorf("the stored runs have the pools %s: expected the same log and --nodes, or another folder", stored)
+	}
+	c.evaluator.Base, err = pools.AddTo(c.evaluator.Base)
+	return err
+}

@@ -1,0 +1,43 @@
+package traces
+
+import (
+	"cmp"
+	"strings"
+	"unique"
+
+	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+)
+
+// ofComponents stands for the constraints of a heterogeneous job. Its components may need different nodes, so it is in no
+// class with other jobs.
+const ofComponents = "(heterogeneous)"
+
+// readPlacement notes the class and the hosts of a record with GPUs. It expands no hostlist, so none can fail a reading.
+func (s *sacct) readPlacement(e *entry, tres slurm.TRES) {
+	isComponent := strings.Contains(e.job.ID, "+")
+	hasGPUs := tres.GPUs > 0 || tres.Shards > 0
+	if !hasGPUs && !isComponent {
+		return
+	}
+
+	log := slurm.PlacementsOf(s.trace)
+	constraints := cmp.Or(s.optional(s.constraints), e.options["constraint"])
+	if isComponent {
+		constraints = ofComponents
+	}
+	if constraints != "" {
+		constraints = unique.Make(constraints).Value() // a copy that the rows share
+		if log.Constraints == nil {
+			log.Constraints = map[int64]string{}
+		}
+		log.Constraints[e.job.Row] = constraints
+	}
+
+	hosts := s.optional(s.nodeList)
+	hasRun := !tableread.IsMissing(hosts) && hosts != "None assigned"
+	if hasRun && !isComponent {
+		class := slurm.Class{Partition: e.job.Partition, Constraints: constraints, GPUType: e.job.Slurm.GPUType}
+		log.Add(slurm.Placement{Class: class, NodeList: hosts, AllocatedType: tres.GPUType})
+	}
+}
